@@ -41,7 +41,7 @@ static void must(int rc, const char *what)
 
 static uint8_t *new_piece(void)
 {
-    uint8_t *at = sl_pages_new(SHARD_BYTES);
+    uint8_t *at = sl_aligned_alloc(SHARD_BYTES);
 
     if (at == NULL)
         die("memory");

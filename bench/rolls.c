@@ -32,7 +32,7 @@
 struct film {
     const struct sl_os *os;
     struct sl_vault *vault;
-    struct sl_writing *session;
+    struct sl_session_writer *session;
     unsigned long parts, packs; /* of each roll, of each part */
     bool linked;
 };
@@ -51,11 +51,11 @@ struct path {
 static struct path path_of(const struct film *f, size_t place, const struct sl_object *name)
 {
     const struct sl_keeper_info *k = &f->vault->keepers[place];
-    char text[SL_OBJECT_TEXT], id[SL_FOLDER_TEXT];
+    char text[SL_OBJECT_TEXT], id[SL_ID_TEXT];
     const char *top = k->url[0] == '/' ? k->url : k->alias;
     struct path path;
 
-    sl_object_text(name, text);
+    sl_object_name_text(name, text);
     sl_id_text(&k->id, id);
     for (int folder = 1; folder <= 4; folder += 3) { /* "f", "f/f0" */
         (void)snprintf(path.text, sizeof path.text, "%s/%s/%.*s", top, id, folder, text);
@@ -77,23 +77,23 @@ static void put(const struct film *f, size_t place, const struct sl_object *name
         fail(path.text);
 }
 
-static void write_entry(struct film *f, struct sl_entry_in *in, struct sl_view care,
+static void write_entry(struct film *f, struct sl_entry_args *in, struct sl_view care,
                         uint8_t hash[SL_SHA256_BYTES])
 {
-    SL_AUTO_CLEAR(buf) salted = sl_buf_upto(SL_SLIP_BYTES);
-    SL_AUTO_CLEAR(entry_out) out = { 0 };
+    SL_AUTO_CLEAR(buf) salted = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    SL_AUTO_CLEAR(encrypted_entry) out = { 0 };
     struct sl_err err = { 0 };
 
-    MUST(sl_care_body_write(care, &salted, in->care_hash, &err));
-    in->care_body = sl_buf_view(&salted);
-    MUST(sl_writing_entry(f->session, in, &out, &err));
+    MUST(sl_stored_entry_salt_body(care, &salted, in->journal_body_hash, &err));
+    in->journal_body = sl_buf_view(&salted);
+    MUST(sl_session_writer_make_entry(f->session, in, &out, &err));
     memcpy(hash, out.hash, SL_SHA256_BYTES);
     for (size_t i = 0; i < out.count; i++)
-        put(f, i, &out.names[i], out.slips + i * SL_SLIP_BYTES, SL_SLIP_BYTES);
+        put(f, i, &out.names[i], out.copies + i * SL_STORED_ENTRY_BYTES, SL_STORED_ENTRY_BYTES);
     for (size_t i = out.count; i < f->vault->keeper_count; i++) {
         struct sl_object name;
-        sl_object_of(&f->session->names, SL_OBJECT_SLIP, &f->vault->keepers[i].id, out.number, 0, 0,
-                     &name);
+        sl_object_derive_name(&f->session->name_key, SL_OBJECT_ENTRY, &f->vault->keepers[i].id,
+                              out.number, 0, 0, &name);
         if (link(path_of(f, 0, &out.names[0]).text, path_of(f, i, &name).text) != 0)
             fail("keepers cannot share a file here");
     }
@@ -115,12 +115,12 @@ static void write_manifest(struct sl_part *part, struct sl_buf *out)
     line->extent_count = 1;
     line->extents[0].pack = part->packs[0].number;
     line->extents[0].bytes = FILE_BYTES;
-    sl_random(line->sha256, sizeof line->sha256);
-    sl_random(line->xxh128, sizeof line->xxh128);
+    sl_random_bytes(line->sha256, sizeof line->sha256);
+    sl_random_bytes(line->xxh128, sizeof line->xxh128);
     MUST(sl_manifest_writer_new(&writer, &err));
-    MUST(sl_manifest_add(writer, line, &err));
-    part->manifest_raw = sl_manifest_raw_bytes(writer);
-    MUST(sl_manifest_finish(writer, out, &err));
+    MUST(sl_manifest_add_line(writer, line, &err));
+    part->manifest_raw_bytes = sl_manifest_uncompressed_bytes(writer);
+    MUST(sl_manifest_compress(writer, out, &err));
     part->inline_manifest = sl_buf_view(out);
     part->manifest_bytes = out->len;
     sl_sha256_of(part->inline_manifest, part->manifest_hash);
@@ -130,34 +130,38 @@ static void write_manifest(struct sl_part *part, struct sl_buf *out)
 /* The next one; `hash` is that of the entry with the part before, and becomes its own. */
 static void write_part(struct film *f, struct sl_part *part, uint8_t hash[SL_SHA256_BYTES])
 {
-    SL_AUTO_CLEAR(buf) manifest = sl_buf_upto(SL_SLIP_BYTES), header = sl_buf_upto(SL_SLIP_BYTES),
-                       body = sl_buf_upto(SL_SLIP_BYTES), sealed = sl_buf_upto(SL_SLIP_BYTES),
-                       care = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) manifest = sl_buf_upto(SL_STORED_ENTRY_BYTES),
+                       header = sl_buf_upto(SL_STORED_ENTRY_BYTES),
+                       body = sl_buf_upto(SL_STORED_ENTRY_BYTES),
+                       sealed = sl_buf_upto(SL_STORED_ENTRY_BYTES),
+                       care = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     const struct sl_locker_info *locker = &f->vault->lockers[0];
-    struct sl_part_care listed = { .first_pack = part->number * f->packs, .pack_count = f->packs };
-    struct sl_entry_in in = { .kind = SL_ENTRY_PART };
+    struct sl_part_journal_body listed = { .first_pack = part->number * f->packs,
+                                           .pack_count = f->packs };
+    struct sl_entry_args in = { .kind = SL_ENTRY_PART };
     struct sl_age_key key = { 0 };
     struct sl_err err = { 0 };
 
     part->locker = locker->id;
     part->epoch = locker->epoch;
-    memcpy(part->after, hash, SL_SHA256_BYTES);
+    memcpy(part->previous_part, hash, SL_SHA256_BYTES);
     part->last = part->number + 1 == f->parts;
     part->files = part->last ? f->parts : 0;
     part->bytes = part->files * FILE_BYTES;
     part->pack_count = f->packs;
-    MUST(sl_age_header_seal(&locker->recipient, 1, &header, &key, &err));
+    MUST(sl_age_header_create(&locker->recipient, 1, &header, &key, &err));
     sl_secret_free(key.bytes);
     for (size_t i = 0; i < part->pack_count; i++) {
         part->packs[i].number = listed.first_pack + i;
         part->packs[i].header = sl_buf_view(&header);
-        sl_random(part->packs[i].nonce, sizeof part->packs[i].nonce);
+        sl_random_bytes(part->packs[i].nonce, sizeof part->packs[i].nonce);
     }
     write_manifest(part, &manifest);
     MUST(sl_part_write(part, &body, &err));
-    MUST(sl_body_seal(sl_buf_view(&body), &locker->recipient, 1, &sealed, in.body_hash, &err));
-    MUST(sl_part_care_write(&listed, &care, &err));
-    in.sealed_body = sl_buf_view(&sealed);
+    MUST(sl_stored_entry_encrypt_body(sl_buf_view(&body), &locker->recipient, 1, &sealed,
+                                      in.body_hash, &err));
+    MUST(sl_part_journal_body_write(&listed, &care, &err));
+    in.encrypted_body = sl_buf_view(&sealed);
     write_entry(f, &in, sl_buf_view(&care), hash);
 }
 
@@ -166,43 +170,44 @@ static void write_roll(struct film *f, const char *name)
 {
     SL_AUTO_CLEAR(buf) opened = sl_buf_upto(4096), said = sl_buf_upto(4096),
                        closed = sl_buf_upto(4096);
-    const struct sl_opened begun = { .role = SL_ROLE_CAPTURE };
-    const struct sl_closed ended = { .packs = f->parts * f->packs };
-    struct sl_verdict_care verdict = { .parts = f->parts,
+    const struct sl_session_start_body begun = { .role = SL_ROLE_CAPTURE };
+    const struct sl_session_end_body ended = { .packs = f->parts * f->packs };
+    struct sl_verdict_body verdict = { .parts = f->parts,
                                        .packs = ended.packs,
                                        .need = f->vault->need };
-    struct sl_entry_in in = { .kind = SL_ENTRY_OPENED };
+    struct sl_entry_args in = { .kind = SL_ENTRY_OPENED };
     struct sl_part *part = calloc(1, sizeof *part);
     uint8_t hash[SL_SHA256_BYTES];
     struct sl_err err = { 0 };
 
     if (part == NULL)
         fail("no memory");
-    MUST(sl_writing_new(f->os, f->vault, &f->session, &err));
+    MUST(sl_session_writer_new(f->os, f->vault, &f->session, &err));
     if (f->linked) /* its slips still name all seats: these bytes are made already */
-        f->session->session.seat_count = 1;
-    MUST(sl_opened_write(&begun, &opened, &err));
+        f->session->session.slot_count = 1;
+    MUST(sl_session_start_body_write(&begun, &opened, &err));
     write_entry(f, &in, sl_buf_view(&opened), hash);
-    sl_id_draw(&part->roll);
+    sl_id_generate(&part->roll);
     part->roll_name = (struct sl_view){ (const uint8_t *)name, strlen(name) };
     for (; part->number < f->parts; part->number++)
         write_part(f, part, verdict.last_part);
     verdict.roll = part->roll;
-    MUST(sl_verdict_care_write(&verdict, &said, &err));
-    in = (struct sl_entry_in){ .kind = SL_ENTRY_VERDICT };
+    MUST(sl_verdict_body_write(&verdict, &said, &err));
+    in = (struct sl_entry_args){ .kind = SL_ENTRY_VERDICT };
     write_entry(f, &in, sl_buf_view(&said), hash);
-    MUST(sl_closed_write(&ended, &closed, &err));
-    in = (struct sl_entry_in){ .kind = SL_ENTRY_CLOSED };
+    MUST(sl_session_end_body_write(&ended, &closed, &err));
+    in = (struct sl_entry_args){ .kind = SL_ENTRY_CLOSED };
     write_entry(f, &in, sl_buf_view(&closed), hash);
     for (size_t i = 0; i < f->vault->keeper_count; i++) {
         const struct sl_keeper_info *k = &f->vault->keepers[i];
         for (unsigned long pack = 0; pack < ended.packs; pack++) {
             struct sl_object shard;
-            sl_object_of(&f->session->names, SL_OBJECT_FULL, &k->id, pack, k->shard, 0, &shard);
-            put(f, i, &shard, NULL, SL_FULL_BYTES);
+            sl_object_derive_name(&f->session->name_key, SL_OBJECT_SHARD, &k->id, pack, k->shard, 0,
+                                  &shard);
+            put(f, i, &shard, NULL, SL_SHARD_BYTES);
         }
     }
-    sl_writing_free(f->session);
+    sl_session_writer_free(f->session);
     free(part);
 }
 
@@ -220,12 +225,12 @@ int main(int argc, char **argv)
     f.packs = strtoul(argv[5], NULL, 10);
     if (f.packs < 1 || f.packs > SL_PART_PACKS_MAX)
         fail("so many packs are no part's");
-    MUST(sl_crypto_start(f.os, &err));
+    MUST(sl_crypto_init(f.os, &err));
     FILE *kit = fopen(argv[1], "rb");
     size_t bytes = kit != NULL ? fread(file, 1, sizeof file, kit) : 0;
     if (kit == NULL || fclose(kit) != 0)
         fail(argv[1]);
-    MUST(sl_kit_read(f.os, (struct sl_view){ file, bytes }, NULL, &words, &f.vault, &err));
+    MUST(sl_home_parse_kit(f.os, (struct sl_view){ file, bytes }, NULL, &words, &f.vault, &err));
     unsigned long first = strtoul(argv[2], NULL, 10), count = strtoul(argv[3], NULL, 10);
     for (unsigned long i = first; i < first + count; i++) {
         char name[32];

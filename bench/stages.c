@@ -31,9 +31,9 @@
 #define ROUNDS  4u  /* each stage sees PACKS * ROUNDS packs */
 
 #define PAYLOAD ((size_t)NEED * SL_SLICE_BYTES)
-#define CHUNKS  (PAYLOAD / SL_AGE_SEALED_CHUNK) /* whole ones: enough for a measure */
+#define CHUNKS  (PAYLOAD / SL_AGE_ENCRYPTED_CHUNK_BYTES) /* whole ones: enough for a measure */
 #define PLAIN   (CHUNKS * SL_AGE_CHUNK_BYTES)
-#define SPACING (PAYLOAD + SL_AGE_SEALED_CHUNK)
+#define SPACING (PAYLOAD + SL_AGE_ENCRYPTED_CHUNK_BYTES)
 
 struct world {
     const struct sl_os *os;
@@ -48,8 +48,8 @@ struct world {
     struct sl_age_payload *payload;
     struct sl_aead *aead;
     struct sl_tag_key tags;
-    struct sl_code *parity;
-    struct sl_second *second;
+    struct sl_shard_coder *parity;
+    struct sl_second_read *second;
     struct sl_sha256 *sha256;
     struct sl_keeper *keepers[KEEPERS];
     struct sl_id ids[KEEPERS];
@@ -69,12 +69,12 @@ static void die(const char *what, const struct sl_err *err)
 
 static uint8_t *full_at(const struct world *w, unsigned pack, unsigned keeper)
 {
-    return w->shards + ((size_t)pack * KEEPERS + keeper) * SL_FULL_BYTES;
+    return w->shards + ((size_t)pack * KEEPERS + keeper) * SL_SHARD_BYTES;
 }
 
 static uint8_t *slice_at(const struct world *w, unsigned pack, unsigned keeper)
 {
-    return full_at(w, pack, keeper) + SL_SHARD_HEAD_BYTES;
+    return full_at(w, pack, keeper) + SL_SHARD_HEADER_BYTES;
 }
 
 /* ---- the stages; each does one pack of one round ---- */
@@ -97,16 +97,16 @@ static void stage_second(struct world *w, unsigned pack, unsigned round)
     size_t got = 0;
 
     for (uint64_t left = PLAIN; left > 0; left -= got, at += got)
-        MUST(sl_second_read(w->second, path, &w->stamp, at, left, &piece, &got, &err));
+        MUST(sl_second_read_range(w->second, path, &w->stamp, at, left, &piece, &got, &err));
 }
 
 static void stage_sha256(struct world *w, unsigned pack, unsigned round)
 {
     (void)round;
     for (size_t i = 0; i < CHUNKS; i++)
-        sl_sha256_put(w->sha256,
-                      (struct sl_view){ w->plain + pack * SPACING + i * SL_AGE_CHUNK_BYTES,
-                                        SL_AGE_CHUNK_BYTES });
+        sl_sha256_update(w->sha256,
+                         (struct sl_view){ w->plain + pack * SPACING + i * SL_AGE_CHUNK_BYTES,
+                                           SL_AGE_CHUNK_BYTES });
 }
 
 static volatile uint64_t kept; /* so that no result is thrown away by the compiler */
@@ -117,7 +117,7 @@ static void stage_xxh128(struct world *w, unsigned pack, unsigned round)
 
     (void)round;
     (void)XXH3_128bits_reset(&state);
-    sl_xxh128_put(&state, (struct sl_view){ w->plain + pack * SPACING, PLAIN });
+    sl_xxh128_update(&state, (struct sl_view){ w->plain + pack * SPACING, PLAIN });
     kept += XXH3_128bits_digest(&state).low64;
 }
 
@@ -125,8 +125,9 @@ static void stage_seal(struct world *w, unsigned pack, unsigned round)
 {
     (void)round;
     for (size_t i = 0; i < CHUNKS; i++)
-        sl_age_chunk_seal(w->payload, i, false, w->plain + pack * SPACING + i * SL_AGE_CHUNK_BYTES,
-                          SL_AGE_CHUNK_BYTES, w->sealed + pack * SPACING + i * SL_AGE_SEALED_CHUNK);
+        sl_age_chunk_encrypt(w->payload, i, false,
+                             w->plain + pack * SPACING + i * SL_AGE_CHUNK_BYTES, SL_AGE_CHUNK_BYTES,
+                             w->sealed + pack * SPACING + i * SL_AGE_ENCRYPTED_CHUNK_BYTES);
 }
 
 static void stage_code(struct world *w, unsigned pack, unsigned round)
@@ -134,7 +135,7 @@ static void stage_code(struct world *w, unsigned pack, unsigned round)
     uint8_t *to[] = { slice_at(w, pack, 3), slice_at(w, pack, 4) };
 
     (void)round;
-    sl_code_run_payload(w->parity, w->sealed + pack * SPACING, to);
+    sl_shard_coder_encode_payload(w->parity, w->sealed + pack * SPACING, to);
 }
 
 static void stage_tags(struct world *w, unsigned pack, unsigned round)
@@ -143,7 +144,7 @@ static void stage_tags(struct world *w, unsigned pack, unsigned round)
         struct sl_shard_id id = { &w->tags, (uint64_t)round * PACKS + pack, (uint8_t)k };
         const uint8_t *slice = k < NEED ? w->sealed + pack * SPACING + (size_t)k * SL_SLICE_BYTES
                                         : slice_at(w, pack, k);
-        sl_shard_head_make(w->aead, &id, slice, full_at(w, pack, k));
+        sl_shard_header_make(w->aead, &id, slice, full_at(w, pack, k));
     }
 }
 
@@ -156,16 +157,16 @@ static void stage_decode(struct world *w, unsigned pack, unsigned round)
     const uint8_t *have = choices[(round * PACKS + pack) % 10];
     const uint8_t *from[NEED];
     struct sl_err err = { 0 };
-    struct sl_slices s;
+    struct sl_shard_slices s;
     struct sl_view view;
 
     for (unsigned i = 0; i < NEED; i++)
         from[i] = have[i] < NEED ? w->sealed + pack * SPACING + (size_t)have[i] * SL_SLICE_BYTES
                                  : slice_at(w, pack, have[i]);
-    MUST(sl_slices_over(NEED, have, from, &s, &err));
+    MUST(sl_shard_slices_init(NEED, have, from, &s, &err));
     for (size_t i = 0; i < CHUNKS; i++) {
-        MUST(sl_slices_view(&s, i * SL_AGE_SEALED_CHUNK, SL_AGE_SEALED_CHUNK, w->scratch, &view,
-                            &err));
+        MUST(sl_shard_slices_read_payload(&s, i * SL_AGE_ENCRYPTED_CHUNK_BYTES,
+                                          SL_AGE_ENCRYPTED_CHUNK_BYTES, w->scratch, &view, &err));
         kept += view.at[0];
     }
 }
@@ -176,10 +177,10 @@ static void stage_open(struct world *w, unsigned pack, unsigned round)
 
     (void)round;
     for (size_t i = 0; i < CHUNKS; i++) {
-        struct sl_view in = { w->sealed + pack * SPACING + i * SL_AGE_SEALED_CHUNK,
-                              SL_AGE_SEALED_CHUNK };
-        MUST(sl_age_chunk_open(w->payload, i, false, in,
-                               w->opened + pack * SPACING + i * SL_AGE_CHUNK_BYTES, &err));
+        struct sl_view in = { w->sealed + pack * SPACING + i * SL_AGE_ENCRYPTED_CHUNK_BYTES,
+                              SL_AGE_ENCRYPTED_CHUNK_BYTES };
+        MUST(sl_age_chunk_decrypt(w->payload, i, false, in,
+                                  w->opened + pack * SPACING + i * SL_AGE_CHUNK_BYTES, &err));
     }
 }
 
@@ -197,7 +198,7 @@ static void object_of(unsigned pack, unsigned round, struct sl_object *ret)
     static const uint8_t zero[8];
     uint64_t number = (uint64_t)round * PACKS + pack;
 
-    ret->kind = SL_OBJECT_FULL;
+    ret->kind = SL_OBJECT_SHARD;
     memset(ret->name, 0, sizeof ret->name);
     memcpy(ret->name + sizeof zero, &number, sizeof number);
     ret->name[0] = (uint8_t)(number * 37u);
@@ -208,7 +209,7 @@ static void pieces_of(const struct world *w, unsigned pack, unsigned k, struct s
     const uint8_t *slice =
         k < NEED ? w->sealed + pack * SPACING + (size_t)k * SL_SLICE_BYTES : slice_at(w, pack, k);
 
-    ret[0] = (struct sl_view){ full_at(w, pack, k), SL_SHARD_HEAD_BYTES };
+    ret[0] = (struct sl_view){ full_at(w, pack, k), SL_SHARD_HEADER_BYTES };
     ret[1] = (struct sl_view){ slice, SL_SLICE_BYTES };
 }
 
@@ -235,8 +236,9 @@ static void stage_back(struct world *w, unsigned pack, unsigned round)
     object_of(pack, round, &name);
     for (unsigned k = 0; k < KEEPERS; k++) {
         pieces_of(w, pack, k, pieces);
-        MUST(sl_keeper_prove(w->keepers[k], &name, pieces, 2,
-                             (struct sl_pages){ w->scratch, SL_KEEPER_SCRATCH }, &proof, &err));
+        MUST(sl_keeper_verify(w->keepers[k], &name, pieces, 2,
+                              (struct sl_aligned_memory){ w->scratch, SL_KEEPER_SCRATCH_BYTES },
+                              &proof, &err));
     }
 }
 
@@ -271,7 +273,7 @@ static void open_card(struct world *w)
     w->name = strrchr(w->file, '/') + 1;
     *slash = '\0';
     MUST(sl_card_open(w->os, folder, &w->card, &err));
-    MUST(sl_second_new(w->card, &w->second, &err));
+    MUST(sl_second_read_new(w->card, &w->second, &err));
     free(folder);
 }
 
@@ -284,8 +286,8 @@ static void open_keepers(struct world *w)
         (void)snprintf(path, sizeof path, "%s/%u", w->folder, k);
         if (w->os->mkdirat(w->os->self, SL_OS_CWD, path, 0700) != 0)
             die(path, &err);
-        sl_id_draw(&w->ids[k]);
-        const struct sl_keeper_at at = {
+        sl_id_generate(&w->ids[k]);
+        const struct sl_keeper_config at = {
             .os = w->os, .url = path, .labels = "", .folder = &w->ids[k], .create = true
         };
         MUST(sl_keeper_open(&at, &w->keepers[k], &err));
@@ -303,7 +305,7 @@ static void open_crypto(struct world *w)
     MUST(sl_age_payload_new(&key, zero, &w->payload, &err));
     MUST(sl_aead_new(&w->aead, &err));
     MUST(sl_sha256_new(&w->sha256, &err));
-    MUST(sl_code_new(NEED, NULL, want, sizeof want, &w->parity, &err));
+    MUST(sl_shard_coder_new(NEED, NULL, want, sizeof want, &w->parity, &err));
     sl_secret_free(key.bytes);
 }
 
@@ -357,12 +359,12 @@ int main(int argc, char **argv)
     }
     w.file = argv[1];
     w.folder = argv[2];
-    MUST(sl_crypto_start(w.os, &err));
+    MUST(sl_crypto_init(w.os, &err));
     w.plain = pages(PACKS * SPACING);
     w.sealed = pages(PACKS * SPACING);
     w.opened = pages(PACKS * SPACING);
-    w.shards = pages((size_t)PACKS * KEEPERS * SL_FULL_BYTES);
-    w.scratch = pages(SL_KEEPER_SCRATCH);
+    w.shards = pages((size_t)PACKS * KEEPERS * SL_SHARD_BYTES);
+    w.scratch = pages(SL_KEEPER_SCRATCH_BYTES);
     open_card(&w);
     open_keepers(&w);
     open_crypto(&w);

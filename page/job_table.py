@@ -11,7 +11,7 @@ ROW = re.compile(r'\{\s*"([\w-]+)",\s*([\w\s|]+),\s*\{((?:\s*"[^"\\]*",?)+)\s*\}
 
 def as_json() -> str:
     """Each job's flags and words, by its name."""
-    table = SOURCE.read_text("utf-8").split("ERRANDS[] = {")[1].split("\n};")[0]
+    table = SOURCE.read_text("utf-8").split("JOBS[] = {")[1].split("\n};")[0]
     table = re.sub(r"/\*.*?\*/", "", table, flags=re.S)
     if rest := ROW.sub("", table).strip():
         raise ValueError(f"{SOURCE.name}: this is not a row of the table: {rest}")

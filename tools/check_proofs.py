@@ -22,7 +22,7 @@ DAYS_MAX = 30
 SHARED = [f"{BASE}/bytes.c", f"{FORMAT}/field_writer.c"]
 PREPROCESSOR = ["-Iinclude", "-Isrc/common", "-Isrc/storage", "-Itests/proofs",
                 "-Itests/proofs/include", "-include", "compiler.h"]
-REDIRECTS = ("-Dsl_cur_take=split_sl_cur_take -Dsl_text_read=split_sl_text_read "
+REDIRECTS = ("-Dsl_cur_take=split_sl_cur_take -Dsl_field_read_text=split_sl_text_read "
              "-Dsl_alias_check=stub_alias_check")  # see harness.h and stubs.h
 TEXT = [f"{BASE}/utf8.c", f"{BASE}/message.c"]
 # The other files whose functions a file's decoders call.
@@ -40,7 +40,7 @@ OPTIONS = [
 ]
 # More options for the runs that include a file. They change precision and speed, not the claim.
 TUNING = {
-    f"{BASE}/hex.c": ["-eva-subdivide-non-linear-function=sl_hex_digit:1000",
+    f"{BASE}/hex.c": ["-eva-subdivide-non-linear-function=sl_hex_digit_value:1000",
                       "-eva-slevel-function=read_with:200"],
     f"{FORMAT}/control_bodies.c": ["-eva-slevel-function=read_revoked:8,judge_revoked:0"],
 }

@@ -13,5 +13,5 @@
 #define sl_fail_memory(err)     ((void)(sl_fail_memory)(err), SL_E_SYSTEM)
 #undef SL_FAIL_AS
 #define SL_FAIL_AS(kind, err, rc, ...) ((void)(kind), sl_fail(err, rc, __VA_ARGS__))
-#define sl_have(given, err)                                                                        \
-    ((given) != NULL ? SL_OK : ((void)(sl_have)((given), (err)), SL_E_SYSTEM))
+#define sl_check_alloc(given, err)                                                                 \
+    ((given) != NULL ? SL_OK : ((void)(sl_check_alloc)((given), (err)), SL_E_SYSTEM))

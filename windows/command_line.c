@@ -8,40 +8,40 @@
 #include <stdlib.h>
 #include <string.h>
 
-static bool ends_argument(char c)
+static bool is_argument_end(char c)
 {
     return c == '\0' || c == ' ' || c == '\t';
 }
 
 /* Judges a quote that follows a backslash. `argument` is what came before the backslash. */
-static bool closes_path(const char *argument, size_t len, const char *quote)
+static bool is_closing_quote_of_path(const char *argument, size_t len, const char *quote)
 {
     if (len == 0 || memchr(argument, '"', len) != NULL ||
-        !(ends_argument(quote[1]) || quote[1] == ','))
+        !(is_argument_end(quote[1]) || quote[1] == ','))
         return false;
     const char *next = strchr(quote + 1, '"');
-    return next == NULL || ends_argument(next[-1]) || next[-1] == '='; /* no other closes it */
+    return next == NULL || is_argument_end(next[-1]) || next[-1] == '='; /* no other closes it */
 }
 
 /* Decodes the argument at `start` in place, and returns the rest of the line. */
-static char *read_argument(char *start, bool typed)
+static char *unquote_argument(char *start, bool typed_by_user)
 {
     char *in = start, *out = start;
     bool quoted = false;
 
-    while (*in != '\0' && (quoted || !ends_argument(*in))) {
-        const size_t slashes = strspn(in, "\\");
-        if (in[slashes] != '"') {
+    while (*in != '\0' && (quoted || !is_argument_end(*in))) {
+        const size_t backslashes = strspn(in, "\\");
+        if (in[backslashes] != '"') {
             *out++ = *in++;
             continue;
         }
-        in += slashes;
-        const bool path =
-            typed && quoted && slashes == 1 && closes_path(start, (size_t)(out - start), in);
-        const size_t kept = path ? 1 : slashes / 2;
+        in += backslashes;
+        const bool ends_path = typed_by_user && quoted && backslashes == 1 &&
+                               is_closing_quote_of_path(start, (size_t)(out - start), in);
+        const size_t kept = ends_path ? 1 : backslashes / 2;
         memset(out, '\\', kept);
         out += kept;
-        if (slashes % 2 == 1 && !path)
+        if (backslashes % 2 == 1 && !ends_path)
             *out++ = '"';
         else if (quoted && in[1] == '"')
             *out++ = *in++;
@@ -54,7 +54,7 @@ static char *read_argument(char *start, bool typed)
     return in;
 }
 
-char **sl_windows_split_command_line(char *line, bool typed, int *count)
+char **sl_windows_split_command_line(char *line, bool typed_by_user, int *count)
 {
     char **arguments = calloc(strlen(line) / 2 + 3, sizeof *arguments);
 
@@ -63,7 +63,7 @@ char **sl_windows_split_command_line(char *line, bool typed, int *count)
     *count = 0;
     do {
         arguments[(*count)++] = line;
-        line = read_argument(line, typed);
+        line = unquote_argument(line, typed_by_user);
     } while (*line != '\0');
     return arguments;
 }

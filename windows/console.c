@@ -17,18 +17,18 @@
 static struct {
     HANDLE handle;
     DWORD mode;
-} found[3];
+} original[3];
 
 static struct { /* the rest of the line that was typed last; only one thread reads the console */
     char text[3 * LINE_UNITS];
     size_t at, len;
-} typed;
+} pending_line;
 
-static atomic_bool reading, interrupted;
+static atomic_bool is_reading, interrupted;
 
-static int fail(int why)
+static int fail_with_errno(int error)
 {
-    errno = why;
+    errno = error;
     return -1;
 }
 
@@ -39,26 +39,26 @@ bool sl_windows_is_console(void *handle)
     return GetConsoleMode(handle, &mode);
 }
 
-bool sl_windows_console_start(void)
+bool sl_windows_console_enable_ansi(void)
 {
-    static const DWORD names[] = { STD_INPUT_HANDLE, STD_OUTPUT_HANDLE, STD_ERROR_HANDLE };
-    const DWORD wanted = ENABLE_PROCESSED_OUTPUT | ENABLE_VIRTUAL_TERMINAL_PROCESSING;
+    static const DWORD streams[] = { STD_INPUT_HANDLE, STD_OUTPUT_HANDLE, STD_ERROR_HANDLE };
+    const DWORD ansi_flags = ENABLE_PROCESSED_OUTPUT | ENABLE_VIRTUAL_TERMINAL_PROCESSING;
     bool colours = false;
 
     for (int i = 0; i < 3; i++)
-        if (GetConsoleMode(GetStdHandle(names[i]), &found[i].mode))
-            found[i].handle = GetStdHandle(names[i]);
+        if (GetConsoleMode(GetStdHandle(streams[i]), &original[i].mode))
+            original[i].handle = GetStdHandle(streams[i]);
     for (int i = 1; i < 3; i++)
-        if (found[i].handle != NULL)
-            colours = SetConsoleMode(found[i].handle, found[i].mode | wanted);
+        if (original[i].handle != NULL)
+            colours = SetConsoleMode(original[i].handle, original[i].mode | ansi_flags);
     return colours;
 }
 
 void sl_windows_console_restore(void)
 {
     for (int i = 0; i < 3; i++)
-        if (found[i].handle != NULL)
-            (void)SetConsoleMode(found[i].handle, found[i].mode);
+        if (original[i].handle != NULL)
+            (void)SetConsoleMode(original[i].handle, original[i].mode);
 }
 
 bool sl_windows_console_size(unsigned short *columns, unsigned short *rows)
@@ -77,72 +77,74 @@ ssize_t sl_windows_console_write(void *console, const void *from, size_t count)
     const char *text = from;
     wchar_t wide[WRITE_BYTES];
     size_t len = count < WRITE_BYTES ? count : WRITE_BYTES;
-    DWORD done = 0, now = 0;
+    DWORD done = 0, written = 0;
 
     for (int i = 0; i < 3 && len < count && (text[len] & 0xc0) == 0x80; i++)
         len--; /* a short write ends between two characters */
     const DWORD units = (DWORD)MultiByteToWideChar(CP_UTF8, 0, text, (int)len, wide, WRITE_BYTES);
-    while (done < units && WriteConsoleW(console, wide + done, units - done, &now, NULL) && now > 0)
-        done += now;
+    while (done < units && WriteConsoleW(console, wide + done, units - done, &written, NULL) &&
+           written > 0)
+        done += written;
     SecureZeroMemory(wide, units * sizeof *wide); /* it may be a recovery phrase */
-    return done == units ? (ssize_t)len : fail(EIO);
+    return done == units ? (ssize_t)len : fail_with_errno(EIO);
 }
 
 /* Reads one line, without its end. A line that is too long is consumed, so that the shell does not
  * get the rest of a passphrase. */
-static ssize_t read_line(HANDLE console, char *to, size_t room)
+static ssize_t read_console_line(HANDLE console, char *to, size_t capacity)
 {
     wchar_t wide[LINE_UNITS];
     DWORD units = 0;
-    int why = 0, len = 0;
+    int error = 0, len = 0;
 
-    reading = true;
+    is_reading = true;
     do {
         if (interrupted || !ReadConsoleW(console, wide, LINE_UNITS, &units, NULL) || units == 0 ||
             interrupted) {
-            why = EINTR;
+            error = EINTR;
             break;
         }
         if (wide[units - 1] != L'\n')
-            why = EMSGSIZE;
+            error = EMSGSIZE;
     } while (wide[units - 1] != L'\n');
-    reading = false;
-    while (why == 0 && units > 0 && (wide[units - 1] == L'\n' || wide[units - 1] == L'\r'))
+    is_reading = false;
+    while (error == 0 && units > 0 && (wide[units - 1] == L'\n' || wide[units - 1] == L'\r'))
         units--;
-    if (why == 0 && units > 0) {
-        len = WideCharToMultiByte(CP_UTF8, 0, wide, (int)units, to, (int)room, NULL, NULL);
-        why = len == 0 || room == 0 ? EMSGSIZE : 0;
+    if (error == 0 && units > 0) {
+        len = WideCharToMultiByte(CP_UTF8, 0, wide, (int)units, to, (int)capacity, NULL, NULL);
+        error = len == 0 || capacity == 0 ? EMSGSIZE : 0;
     }
     SecureZeroMemory(wide, sizeof wide);
-    return why == 0 ? len : fail(why);
+    return error == 0 ? len : fail_with_errno(error);
 }
 
 ssize_t sl_windows_console_read(void *console, void *to, size_t count)
 {
-    if (typed.at == typed.len) {
-        const ssize_t len = read_line(console, typed.text, sizeof typed.text - 1);
+    if (pending_line.at == pending_line.len) {
+        const ssize_t len =
+            read_console_line(console, pending_line.text, sizeof pending_line.text - 1);
         if (len < 0)
             return -1;
-        if (len > 0 && (typed.text[0] == CTRL_D || typed.text[0] == CTRL_Z))
+        if (len > 0 && (pending_line.text[0] == CTRL_D || pending_line.text[0] == CTRL_Z))
             return 0;
-        typed.text[len] = '\n';
-        typed.at = 0;
-        typed.len = (size_t)len + 1;
+        pending_line.text[len] = '\n';
+        pending_line.at = 0;
+        pending_line.len = (size_t)len + 1;
     }
-    if (count > typed.len - typed.at)
-        count = typed.len - typed.at;
-    memcpy(to, typed.text + typed.at, count);
-    SecureZeroMemory(typed.text + typed.at, count);
-    typed.at += count;
+    if (count > pending_line.len - pending_line.at)
+        count = pending_line.len - pending_line.at;
+    memcpy(to, pending_line.text + pending_line.at, count);
+    SecureZeroMemory(pending_line.text + pending_line.at, count);
+    pending_line.at += count;
     return (ssize_t)count;
 }
 
-int sl_windows_console_ready(void *console, unsigned ms)
+int sl_windows_console_wait_input(void *console, unsigned ms)
 {
     INPUT_RECORD event;
     DWORD count = 0;
 
-    if (typed.at < typed.len)
+    if (pending_line.at < pending_line.len)
         return 1;
     if (WaitForSingleObject(console, ms) == WAIT_TIMEOUT)
         return 0;
@@ -155,7 +157,7 @@ int sl_windows_console_ready(void *console, unsigned ms)
             return 1;
         (void)ReadConsoleInputW(console, &event, 1, &count);
     }
-    return fail(EIO);
+    return fail_with_errno(EIO);
 }
 
 static HANDLE open_console(const wchar_t *name)
@@ -174,33 +176,34 @@ void sl_windows_console_interrupt(void)
     DWORD count = 0;
 
     interrupted = true;
-    if (!reading)
+    if (!is_reading)
         return;
     HANDLE in = open_console(L"CONIN$");
     (void)WriteConsoleInputW(in, &(INPUT_RECORD){ KEY_EVENT, { .KeyEvent = enter } }, 1, &count);
     (void)CloseHandle(in);
 }
 
-ssize_t sl_windows_ask(void *, const char *prompt, void *to, size_t room)
+ssize_t sl_windows_console_prompt_secret(void *, const char *prompt, void *to, size_t capacity)
 {
     HANDLE in = open_console(L"CONIN$"), out = open_console(L"CONOUT$");
     DWORD mode = 0;
     ssize_t len = -1;
-    int why = ENXIO;
+    int error = ENXIO;
     /* A program that another one started may have a console that nobody sees. */
-    const bool seen = found[0].handle != NULL || found[1].handle != NULL || found[2].handle != NULL;
+    const bool is_visible =
+        original[0].handle != NULL || original[1].handle != NULL || original[2].handle != NULL;
 
-    if (seen && GetConsoleMode(in, &mode) &&
+    if (is_visible && GetConsoleMode(in, &mode) &&
         SetConsoleMode(in, (mode | ENABLE_LINE_INPUT | ENABLE_PROCESSED_INPUT) &
                                ~(DWORD)ENABLE_ECHO_INPUT)) {
         (void)FlushConsoleInputBuffer(in);
         (void)sl_windows_console_write(out, prompt, strlen(prompt));
-        len = read_line(in, to, room);
-        why = errno;
+        len = read_console_line(in, to, capacity);
+        error = errno;
         (void)SetConsoleMode(in, mode);
         (void)sl_windows_console_write(out, "\n", 1);
     }
     (void)CloseHandle(in);
     (void)CloseHandle(out);
-    return len >= 0 ? len : fail(why);
+    return len >= 0 ? len : fail_with_errno(error);
 }

@@ -10,7 +10,7 @@
 #include <sys/types.h>
 
 /* Turns on colours and cursor movement, and returns whether the console understands them. */
-bool sl_windows_console_start(void);
+bool sl_windows_console_enable_ansi(void);
 /* Leaves the console as it was found. */
 void sl_windows_console_restore(void);
 
@@ -21,10 +21,10 @@ ssize_t sl_windows_console_write(void *console, const void *from, size_t count);
 /* Reads typed lines, each ended by "\n". Ctrl-D or Ctrl-Z ends the input; Ctrl-C gives EINTR. */
 ssize_t sl_windows_console_read(void *console, void *to, size_t count);
 /* Returns 1 once the user has begun to type, or 0 after `ms`. */
-int sl_windows_console_ready(void *console, unsigned ms);
+int sl_windows_console_wait_input(void *console, unsigned ms);
 
 /* Makes the current read, and every later one, fail with EINTR. Any thread may call it. */
 void sl_windows_console_interrupt(void);
 
 /* The `ask` of struct sl_os. */
-ssize_t sl_windows_ask(void *self, const char *prompt, void *to, size_t room);
+ssize_t sl_windows_console_prompt_secret(void *self, const char *prompt, void *to, size_t capacity);

@@ -16,11 +16,12 @@
 #define SHARE_ALL       (FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE)
 #define PATH_CHARACTERS 32768u
 
-static ssize_t read_unbuffered(const struct sl_os *os, int fd, void *to, size_t count, off_t at)
+static ssize_t read_unbuffered(const struct sl_os *os, int fd, void *to, size_t count, off_t offset)
 {
     HANDLE file =
-        ReOpenFile(sl_windows_handle(fd), GENERIC_READ, SHARE_ALL, FILE_FLAG_NO_BUFFERING);
-    OVERLAPPED position = { .Offset = (DWORD)at, .OffsetHigh = (DWORD)((uint64_t)at >> 32) };
+        ReOpenFile(sl_windows_handle_from_fd(fd), GENERIC_READ, SHARE_ALL, FILE_FLAG_NO_BUFFERING);
+    OVERLAPPED position = { .Offset = (DWORD)offset,
+                            .OffsetHigh = (DWORD)((uint64_t)offset >> 32) };
     DWORD got = 0;
 
     (void)os;
@@ -28,10 +29,10 @@ static ssize_t read_unbuffered(const struct sl_os *os, int fd, void *to, size_t 
         errno = ENOTSUP;
         return -1;
     }
-    const BOOL done = ReadFile(file, to, (DWORD)count, &got, &position);
+    const BOOL succeeded = ReadFile(file, to, (DWORD)count, &got, &position);
     const DWORD cause = GetLastError();
     CloseHandle(file);
-    if (done)
+    if (succeeded)
         return (ssize_t)got;
     errno = cause == ERROR_INVALID_PARAMETER ? EINVAL : EIO;
     return -1;
@@ -45,18 +46,18 @@ static bool query_device(const wchar_t *name, DWORD query, void *ret, DWORD byte
 
     if (device == INVALID_HANDLE_VALUE)
         return false;
-    const BOOL done = DeviceIoControl(device, query, NULL, 0, ret, bytes, &got, NULL);
+    const BOOL succeeded = DeviceIoControl(device, query, NULL, 0, ret, bytes, &got, NULL);
     CloseHandle(device);
-    return done && got == bytes;
+    return succeeded && got == bytes;
 }
 
-static bool bytes_read(const struct sl_os *os, int fd, uint64_t *ret)
+static bool get_disk_read_counter(const struct sl_os *os, int fd, uint64_t *ret)
 {
     wchar_t name[PATH_CHARACTERS]; /* "\\?\Volume{...}\folder\file" */
     STORAGE_DEVICE_NUMBER disk = { 0 };
     DISK_PERFORMANCE counts = { 0 };
-    const DWORD length =
-        GetFinalPathNameByHandleW(sl_windows_handle(fd), name, PATH_CHARACTERS, VOLUME_NAME_GUID);
+    const DWORD length = GetFinalPathNameByHandleW(sl_windows_handle_from_fd(fd), name,
+                                                   PATH_CHARACTERS, VOLUME_NAME_GUID);
     wchar_t *end = length > 0 && length < PATH_CHARACTERS ? wcschr(name, L'}') : NULL;
 
     (void)os;
@@ -73,28 +74,29 @@ static bool bytes_read(const struct sl_os *os, int fd, uint64_t *ret)
     return true;
 }
 
-static void file_system(const struct sl_os *os, int fd, char ret[SL_DISK_PROBE_TEXT])
+static void get_file_system_name(const struct sl_os *os, int fd, char ret[SL_DISK_PROBE_TEXT])
 {
     wchar_t type[MAX_PATH + 1];
 
     (void)os;
-    if (!GetVolumeInformationByHandleW(sl_windows_handle(fd), NULL, 0, NULL, NULL, NULL, type,
-                                       MAX_PATH + 1) ||
+    if (!GetVolumeInformationByHandleW(sl_windows_handle_from_fd(fd), NULL, 0, NULL, NULL, NULL,
+                                       type, MAX_PATH + 1) ||
         WideCharToMultiByte(CP_UTF8, 0, type, -1, ret, SL_DISK_PROBE_TEXT, NULL, NULL) == 0)
         ret[0] = '\0';
 }
 
 /* GetVersionEx() reports no version newer than the program's manifest names. */
-static void system_version(const struct sl_os *os, char ret[SL_DISK_PROBE_TEXT])
+static void get_windows_version(const struct sl_os *os, char ret[SL_DISK_PROBE_TEXT])
 {
-    typedef LONG WINAPI version_call(OSVERSIONINFOW *);
+    typedef LONG WINAPI get_version_fn(OSVERSIONINFOW *);
     HMODULE ntdll = GetModuleHandleW(L"ntdll.dll");
-    version_call *get = (version_call *)(void (*)(void))GetProcAddress(ntdll, "RtlGetVersion");
+    get_version_fn *get_version =
+        (get_version_fn *)(void (*)(void))GetProcAddress(ntdll, "RtlGetVersion");
     OSVERSIONINFOW version = { .dwOSVersionInfoSize = sizeof version };
 
     (void)os;
-    if (get != NULL)
-        (void)get(&version);
+    if (get_version != NULL)
+        (void)get_version(&version);
     if (GetProcAddress(ntdll, "wine_get_version") != NULL)
         (void)snprintf(ret, SL_DISK_PROBE_TEXT, "Wine");
     else
@@ -102,10 +104,10 @@ static void system_version(const struct sl_os *os, char ret[SL_DISK_PROBE_TEXT])
                        version.dwMinorVersion, version.dwBuildNumber);
 }
 
-const struct sl_disk_probes *sl_disk_probes_real(void)
+const struct sl_disktest_probes *sl_disktest_probes_native(void)
 {
-    static const struct sl_disk_probes probes = { read_unbuffered, bytes_read, file_system,
-                                                  system_version };
+    static const struct sl_disktest_probes probes = { read_unbuffered, get_disk_read_counter,
+                                                      get_file_system_name, get_windows_version };
 
     return &probes;
 }

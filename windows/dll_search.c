@@ -8,7 +8,7 @@
 #include <iphlpapi.h>
 
 /* Runs before the libraries' constructors. */
-__attribute__((constructor(101))) static void search_system_folder_only(void)
+__attribute__((constructor(101))) static void restrict_dll_search_path(void)
 {
     if (!SetDefaultDllDirectories(LOAD_LIBRARY_SEARCH_SYSTEM32))
         abort();

@@ -20,16 +20,16 @@ static const char *const PATH_VARIABLES[] = {
 
 char *sl_windows_getenv(const char *name)
 {
-    wchar_t *wide_name = sl_windows_text_wide(name), wide[VALUE_UNITS];
+    wchar_t *wide_name = sl_windows_text_to_wide(name), wide[VALUE_UNITS];
     const DWORD units = GetEnvironmentVariableW(wide_name, wide, VALUE_UNITS);
 
     free(wide_name);
     if (units == 0 || units >= VALUE_UNITS)
         return NULL;
-    char *value = sl_windows_text_keep(sl_windows_text_utf8(wide));
+    char *value = sl_windows_text_intern(sl_windows_text_to_utf8(wide));
     for (size_t i = 0; i < sizeof PATH_VARIABLES / sizeof *PATH_VARIABLES; i++)
         if (strcmp(name, PATH_VARIABLES[i]) == 0)
-            return (char *)sl_path_from_user(value);
+            return (char *)sl_user_path_to_internal(value);
     return value;
 }
 
@@ -37,12 +37,12 @@ int sl_windows_setenv(const char *name, const char *value, int replace)
 {
     if (!replace && sl_windows_getenv(name) != NULL)
         return 0;
-    wchar_t *wide_name = sl_windows_text_wide(name);
-    wchar_t *wide = value != NULL ? sl_windows_text_wide(value) : NULL;
-    const BOOL done = SetEnvironmentVariableW(wide_name, wide);
+    wchar_t *wide_name = sl_windows_text_to_wide(name);
+    wchar_t *wide = value != NULL ? sl_windows_text_to_wide(value) : NULL;
+    const BOOL succeeded = SetEnvironmentVariableW(wide_name, wide);
     free(wide_name);
     free(wide);
-    return done ? 0 : -1;
+    return succeeded ? 0 : -1;
 }
 
 int sl_windows_unsetenv(const char *name)

@@ -13,7 +13,7 @@ static const struct sl_catalogue *catalogue; /* NULL: English */
 static _Thread_local locale_t thread_locale; /* NULL: the program's */
 
 /* Whether a name such as "fa", "fa_IR.UTF-8" or "fa-IR" is of this language. */
-static bool is_language(const char *name, const char *language)
+static bool locale_has_language(const char *name, const char *language)
 {
     const size_t len = strcspn(name, "_-.@: ");
 
@@ -23,9 +23,9 @@ static bool is_language(const char *name, const char *language)
 /* The first language that we have, of a list such as "de:fr". */
 static const struct sl_catalogue *find_catalogue(const char *list)
 {
-    while (*list != '\0' && !is_language(list, "en") && !is_language(list, "C")) {
+    while (*list != '\0' && !locale_has_language(list, "en") && !locale_has_language(list, "C")) {
         for (const struct sl_catalogue *c = sl_catalogues; c->language != NULL; c++)
-            if (is_language(list, c->language))
+            if (locale_has_language(list, c->language))
                 return c;
         list += strcspn(list, ":");
         list += strspn(list, ":");
@@ -33,7 +33,7 @@ static const struct sl_catalogue *find_catalogue(const char *list)
     return NULL;
 }
 
-static const char *display_language(void)
+static const char *get_display_language(void)
 {
     switch (PRIMARYLANGID(GetUserDefaultUILanguage())) {
     case LANG_ARABIC: return "ar";
@@ -44,20 +44,20 @@ static const char *display_language(void)
     }
 }
 
-void sl_cli_tongue(const struct sl_os *, const char *, bool to_programs)
+void sl_cli_select_language(const struct sl_os *, const char *, bool machine_output)
 {
-    const char *wanted = getenv("LANGUAGE");
+    const char *requested = getenv("LANGUAGE");
 
-    if (!to_programs)
-        catalogue = find_catalogue(wanted != NULL ? wanted : display_language());
+    if (!machine_output)
+        catalogue = find_catalogue(requested != NULL ? requested : get_display_language());
 }
 
 locale_t uselocale(locale_t locale)
 {
-    locale_t before = thread_locale;
+    locale_t previous = thread_locale;
 
     thread_locale = locale;
-    return before;
+    return previous;
 }
 
 static int compare_english(const void *text, const void *message)

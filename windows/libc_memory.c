@@ -11,40 +11,43 @@
 /* Callers ask for more than REGION_ALIGNMENT only to get Linux's huge pages. */
 void *aligned_alloc(size_t, size_t bytes)
 {
-    void *at = VirtualAlloc(NULL, bytes > 0 ? bytes : 1, MEM_RESERVE | MEM_COMMIT, PAGE_READWRITE);
+    void *address =
+        VirtualAlloc(NULL, bytes > 0 ? bytes : 1, MEM_RESERVE | MEM_COMMIT, PAGE_READWRITE);
 
-    if (at == NULL)
+    if (address == NULL)
         errno = ENOMEM;
-    return at;
+    return address;
 }
 
-void __real_free(void *at);
+void __real_free(void *address);
 
 /* A block of the heap follows a header, so it never starts a region. */
-void __wrap_free(void *at)
+void __wrap_free(void *address)
 {
     MEMORY_BASIC_INFORMATION region;
 
-    if (at != NULL && (uintptr_t)at % REGION_ALIGNMENT == 0 &&
-        VirtualQuery(at, &region, sizeof region) != 0 && region.AllocationBase == at)
-        (void)VirtualFree(at, 0, MEM_RELEASE);
+    if (address != NULL && (uintptr_t)address % REGION_ALIGNMENT == 0 &&
+        VirtualQuery(address, &region, sizeof region) != 0 && region.AllocationBase == address)
+        (void)VirtualFree(address, 0, MEM_RELEASE);
     else
-        __real_free(at);
+        __real_free(address);
 }
 
-int madvise(void *at, size_t bytes, int advice)
+int madvise(void *address, size_t bytes, int advice)
 {
-    if (advice != MADV_DONTNEED || VirtualAlloc(at, bytes, MEM_RESET, PAGE_READWRITE) == NULL) {
+    if (advice != MADV_DONTNEED ||
+        VirtualAlloc(address, bytes, MEM_RESET, PAGE_READWRITE) == NULL) {
         errno = EINVAL;
         return -1;
     }
-    (void)VirtualUnlock(at, bytes); /* takes pages that are not locked out of the working set */
+    /* takes pages that are not locked out of the working set */
+    (void)VirtualUnlock(address, bytes);
     return 0;
 }
 
 /* A process may lock only its minimum working set, which is 200 KiB until it asks for more. Every
  * user may ask. If Windows refuses, the command warns that keys may be swapped to disk. */
-__attribute__((constructor)) static void allow_locked_memory(void)
+__attribute__((constructor)) static void raise_memory_lock_limit(void)
 {
     (void)SetProcessWorkingSetSize(GetCurrentProcess(), LOCKED_BYTES, 2 * LOCKED_BYTES);
 }

@@ -6,19 +6,19 @@
 
 struct comparison {
     int (*compare)(const void *, const void *, void *);
-    void *context;
+    void *ctx;
 };
 
-static int context_first(void *comparison, const void *a, const void *b)
+static int adapt_qsort_s_comparator(void *comparison, const void *a, const void *b)
 {
     const struct comparison *c = comparison;
 
-    return c->compare(a, b, c->context);
+    return c->compare(a, b, c->ctx);
 }
 
 void qsort_r(void *base, size_t count, size_t size,
-             int (*compare)(const void *, const void *, void *), void *context)
+             int (*compare)(const void *, const void *, void *), void *ctx)
 {
     if (count > 1)
-        qsort_s(base, count, size, context_first, &(struct comparison){ compare, context });
+        qsort_s(base, count, size, adapt_qsort_s_comparator, &(struct comparison){ compare, ctx });
 }

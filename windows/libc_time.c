@@ -8,8 +8,8 @@
 
 #include "base/os.h"
 
-#define NS_PER_SECOND INT64_C(1000000000)
-#define DAY           INT64_C(86400)
+#define NS_PER_SECOND   INT64_C(1000000000)
+#define SECONDS_PER_DAY INT64_C(86400)
 
 int __secs_to_tm(long long seconds, struct tm *ret);
 long long __tm_to_secs(const struct tm *date);
@@ -34,7 +34,8 @@ time_t timegm(struct tm *date)
 /* Outside msvcrt's years, local time is UTC. */
 struct tm *localtime_r(const time_t *seconds, struct tm *ret)
 {
-    if (*seconds > DAY && *seconds < DAY * 365 * 1000 && localtime_s(ret, seconds) == 0)
+    if (*seconds > SECONDS_PER_DAY && *seconds < SECONDS_PER_DAY * 365 * 1000 &&
+        localtime_s(ret, seconds) == 0)
         return ret;
     return gmtime_r(seconds, ret);
 }
@@ -44,15 +45,15 @@ size_t __wrap_strftime(char *to, size_t size, const char *format, const struct t
 {
     const char *zone = strstr(format, "%z");
     struct tm local = *date;
-    char filled[256];
+    char expanded[256];
 
     if (zone == NULL)
         return __real_strftime(to, size, format, date);
     const time_t seconds = mktime(&local);
-    const int minutes = seconds > DAY ? (int)(__tm_to_secs(date) - seconds) / 60 : 0;
-    (void)snprintf(filled, sizeof filled, "%.*s%+05d%s", (int)(zone - format), format,
+    const int minutes = seconds > SECONDS_PER_DAY ? (int)(__tm_to_secs(date) - seconds) / 60 : 0;
+    (void)snprintf(expanded, sizeof expanded, "%.*s%+05d%s", (int)(zone - format), format,
                    minutes / 60 * 100 + minutes % 60, zone + 2);
-    return __real_strftime(to, size, filled, date);
+    return __real_strftime(to, size, expanded, date);
 }
 
 /* pipeline/threads.c gives a deadline on the monotonic clock, which winpthreads does not have. */
@@ -62,7 +63,7 @@ int __wrap_pthread_cond_timedwait(pthread_cond_t *condition, pthread_mutex_t *mu
     const struct sl_os *os = sl_os_real();
     const int64_t ns =
         deadline->tv_sec * NS_PER_SECOND + deadline->tv_nsec - (int64_t)os->monotonic_ns(os->self);
-    const struct timespec left = { ns / NS_PER_SECOND, (long)(ns % NS_PER_SECOND) };
+    const struct timespec remaining = { ns / NS_PER_SECOND, (long)(ns % NS_PER_SECOND) };
 
-    return ns > 0 ? pthread_cond_timedwait_relative_np(condition, mutex, &left) : ETIMEDOUT;
+    return ns > 0 ? pthread_cond_timedwait_relative_np(condition, mutex, &remaining) : ETIMEDOUT;
 }

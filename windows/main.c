@@ -22,19 +22,19 @@
 int sl_main(int argc, char **argv);
 int wmain(void);
 
-static const char *program_path(void)
+static const char *get_program_path(void)
 {
     wchar_t wide[PATH_UNITS] = L"";
 
     (void)GetModuleFileNameW(NULL, wide, PATH_UNITS);
-    return sl_path_from_user(sl_windows_text_keep(sl_windows_text_utf8(wide)));
+    return sl_user_path_to_internal(sl_windows_text_intern(sl_windows_text_to_utf8(wide)));
 }
 
 /* Keys and temporary files stay beside the program, so that they leave with its USB stick and not
  * with the laptop (WIN-10). */
 static void set_default_folders(const char *program)
 {
-    char *path = sl_windows_text_new(strlen(program) + sizeof "/" HOME_NAME);
+    char *path = sl_windows_text_alloc(strlen(program) + sizeof "/" HOME_NAME);
     const char *name = strrchr(program, '/');
     const size_t len = name != NULL ? (size_t)(name - program) : 0;
 
@@ -63,7 +63,7 @@ static bool has_own_console(void)
 }
 
 /* Explorer passes the full path of a kit or card that is dropped on the program. */
-static bool is_dropped(const char *argument)
+static bool is_drag_and_drop_path(const char *argument)
 {
     const char *extension = strrchr(argument, '.');
 
@@ -75,34 +75,36 @@ static void wait_for_enter(void)
 {
     char typed[64];
 
-    (void)sl_windows_ask(NULL, _("Press Enter to close this window."), typed, sizeof typed);
+    (void)sl_windows_console_prompt_secret(NULL, _("Press Enter to close this window."), typed,
+                                           sizeof typed);
 }
 
 int wmain(void)
 {
     static char web[] = "web";
-    const bool typed = sl_windows_getenv("SAFELIGHT_INTERNAL_PATHS") == NULL;
+    const bool typed_by_user = sl_windows_getenv("SAFELIGHT_INTERNAL_PATHS") == NULL;
     const bool own_console = has_own_console();
     int argc = 0;
-    char **argv =
-        sl_windows_split_command_line(sl_windows_text_utf8(GetCommandLineW()), typed, &argc);
+    char **argv = sl_windows_split_command_line(sl_windows_text_to_utf8(GetCommandLineW()),
+                                                typed_by_user, &argc);
 
     if (argv == NULL)
         return EXIT_FAILURE;
     /* An empty card reader must give an error, not a dialog. */
     (void)SetErrorMode(SEM_FAILCRITICALERRORS | SEM_NOOPENFILEERRORBOX);
-    argv[0] = (char *)program_path();
+    argv[0] = (char *)get_program_path();
     set_default_folders(argv[0]);
-    set_posix_variables(sl_windows_console_start());
+    set_posix_variables(sl_windows_console_enable_ansi());
 
-    const bool clicked = argc == 1 ? own_console : argc == 2 && is_dropped(argv[1]);
-    if (clicked) {
+    const bool from_explorer =
+        argc == 1 ? own_console : argc == 2 && is_drag_and_drop_path(argv[1]);
+    if (from_explorer) {
         argv[argc++] = argv[1];
         argv[1] = web;
     }
 
     const int status = sl_main(argc, argv);
-    if (status != 0 && clicked && own_console && !sl_cli_is_stopping())
+    if (status != 0 && from_explorer && own_console && !sl_cli_signals_stop_requested())
         wait_for_enter();
     sl_windows_console_restore();
     return status;

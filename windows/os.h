@@ -14,8 +14,8 @@
 #include "base/os.h"
 
 /* Returns the handle that a descriptor owns, or INVALID_HANDLE_VALUE with errno. */
-HANDLE sl_windows_handle(int fd);
+HANDLE sl_windows_handle_from_fd(int fd);
 
 /* Sets errno from a code of GetLastError(), and returns -1. EBUSY means that another program has
  * the file open, and ENODEV that the disk is gone. */
-int sl_windows_fail(DWORD code);
+int sl_windows_fail_with_code(DWORD code);

@@ -16,7 +16,7 @@
 
 /* FAT reports no size for a folder, though each uses a cluster. Without this, a card with a folder
  * for each clip would seem to hold data that was not listed. */
-static int64_t cluster_blocks(HANDLE folder)
+static int64_t blocks_per_cluster(HANDLE folder)
 {
     FILE_FS_SIZE_INFORMATION size;
     IO_STATUS_BLOCK io;
@@ -29,34 +29,35 @@ static int64_t cluster_blocks(HANDLE folder)
 
 int nt_stat(HANDLE handle, struct stat *ret)
 {
-    FILE_ALL_INFORMATION all;
+    FILE_ALL_INFORMATION info;
     IO_STATUS_BLOCK io;
     const NTSTATUS status =
-        NtQueryInformationFile(handle, &io, &all, sizeof all, FileAllInformation);
+        NtQueryInformationFile(handle, &io, &info, sizeof info, FileAllInformation);
 
-    if (status != NT_BUFFER_OVERFLOW && nt_status(status) != 0) /* only the name does not fit */
+    /* only the name does not fit */
+    if (status != NT_BUFFER_OVERFLOW && nt_check_status(status) != 0)
         return -1;
-    const FILE_STANDARD_INFORMATION *standard = &all.StandardInformation;
+    const FILE_STANDARD_INFORMATION *standard = &info.StandardInformation;
     *ret = (struct stat){
-        .st_ino = (ino_t)all.InternalInformation.IndexNumber.QuadPart,
+        .st_ino = (ino_t)info.InternalInformation.IndexNumber.QuadPart,
         .st_mode = standard->Directory ? S_IFDIR | 0755 : S_IFREG | 0644,
         .st_nlink = standard->DeletePending ? 0 : standard->NumberOfLinks,
         .st_uid = geteuid(),
         .st_size = standard->EndOfFile.QuadPart,
         .st_blocks = (standard->AllocationSize.QuadPart + 511) / 512,
-        .st_mtim = nt_timespec(all.BasicInformation.LastWriteTime.QuadPart),
+        .st_mtim = nt_ticks_to_timespec(info.BasicInformation.LastWriteTime.QuadPart),
     };
     if (standard->Directory && ret->st_blocks == 0)
-        ret->st_blocks = cluster_blocks(handle);
-    if ((all.BasicInformation.FileAttributes & FILE_ATTRIBUTE_REPARSE_POINT) != 0 &&
-        IsReparseTagNameSurrogate(nt_reparse_tag(handle)))
+        ret->st_blocks = blocks_per_cluster(handle);
+    if ((info.BasicInformation.FileAttributes & FILE_ATTRIBUTE_REPARSE_POINT) != 0 &&
+        IsReparseTagNameSurrogate(nt_get_reparse_tag(handle)))
         ret->st_mode = S_IFLNK | 0777;
     return 0;
 }
 
 int nt_fstat(void *, int fd, struct stat *ret)
 {
-    struct nt_file *file = nt_file(fd);
+    struct nt_file *file = nt_file_from_fd(fd);
 
     if (file == NULL)
         return -1;
@@ -75,33 +76,33 @@ int nt_fstat(void *, int fd, struct stat *ret)
         *ret = (struct stat){ .st_mode = S_IFIFO }; /* inherited without the right to ask */
         return 0;
     }
-    ret->st_dev = nt_file_device(file); /* a deleted file may have no name to take it from */
+    ret->st_dev = nt_file_device_id(file); /* a deleted file may have no name to take it from */
     return ret->st_dev != 0 || ret->st_nlink == 0 || !file->seekable ? 0 : -1;
 }
 
 int nt_fstatat(void *, int dir, const char *path, struct stat *ret)
 {
-    AUTO_PLACE place = { 0 };
+    AUTO_LOCATION location = { 0 };
 
-    if (nt_resolve(dir, path, 0, &place) != 0)
+    if (nt_resolve_path(dir, path, 0, &location) != 0)
         return -1;
-    const size_t len = wcslen(place.name);
-    const bool is_start = len == 0 || place.name[len - 1] == L'\\';
-    AUTO_HANDLE handle =
-        nt_create(place.folder, place.name, 0, FILE_OPEN, is_start ? 0 : FILE_OPEN_REPARSE_POINT);
+    const size_t len = wcslen(location.name);
+    const bool is_root_or_self = len == 0 || location.name[len - 1] == L'\\';
+    AUTO_HANDLE handle = nt_create_file(location.folder, location.name, 0, FILE_OPEN,
+                                        is_root_or_self ? 0 : FILE_OPEN_REPARSE_POINT);
     if (handle == NULL || nt_stat(handle, ret) != 0)
         return -1;
     const bool is_in_dir = dir != SL_OS_CWD && strchr(path, '/') == NULL;
-    ret->st_dev = is_in_dir ? nt_file_device(nt_file(dir)) : nt_device(handle);
+    ret->st_dev = is_in_dir ? nt_file_device_id(nt_file_from_fd(dir)) : nt_get_device_id(handle);
     return ret->st_dev != 0 ? 0 : -1;
 }
 
 int nt_fchmod(void *, int fd, mode_t)
 {
-    return nt_file(fd) != NULL ? 0 : -1;
+    return nt_file_from_fd(fd) != NULL ? 0 : -1;
 }
 
-static FILETIME file_time(struct timespec when, int64_t first_s, int64_t last_s)
+static FILETIME to_clamped_filetime(struct timespec when, int64_t first_s, int64_t last_s)
 {
     FILETIME time = { 0 }; /* leaves the date as it is */
 
@@ -115,31 +116,31 @@ static FILETIME file_time(struct timespec when, int64_t first_s, int64_t last_s)
     return time;
 }
 
-static int set_times_within(HANDLE handle, const struct timespec times[2], int64_t first_s,
-                            int64_t last_s)
+static int set_clamped_file_times(HANDLE handle, const struct timespec times[2], int64_t first_s,
+                                  int64_t last_s)
 {
-    const FILETIME accessed = file_time(times[0], first_s, last_s);
-    const FILETIME modified = file_time(times[1], first_s, last_s);
+    const FILETIME accessed = to_clamped_filetime(times[0], first_s, last_s);
+    const FILETIME modified = to_clamped_filetime(times[1], first_s, last_s);
 
-    return nt_check(SetFileTime(handle, NULL, &accessed, &modified));
+    return nt_check_win32(SetFileTime(handle, NULL, &accessed, &modified));
 }
 
 /* Linux stores the nearest date that the file system can hold; Windows refuses. */
-static int set_times(HANDLE handle, const struct timespec times[2])
+static int set_file_times(HANDLE handle, const struct timespec times[2])
 {
-    if (set_times_within(handle, times, 1 - SECONDS_TO_1970, NTFS_LAST_S) == 0)
+    if (set_clamped_file_times(handle, times, 1 - SECONDS_TO_1970, NTFS_LAST_S) == 0)
         return 0;
-    return errno == EINVAL ? set_times_within(handle, times, FAT_FIRST_S, FAT_LAST_S) : -1;
+    return errno == EINVAL ? set_clamped_file_times(handle, times, FAT_FIRST_S, FAT_LAST_S) : -1;
 }
 
 int nt_futimens(void *, int fd, const struct timespec times[2])
 {
-    const struct nt_file *file = nt_file(fd);
+    const struct nt_file *file = nt_file_from_fd(fd);
 
-    if (file != NULL && set_times(file->handle, times) == 0)
+    if (file != NULL && set_file_times(file->handle, times) == 0)
         return 0;
     if (file == NULL || errno != EACCES)
         return -1;
-    AUTO_HANDLE writable = nt_create(file->handle, L"", FILE_WRITE_ATTRIBUTES, FILE_OPEN, 0);
-    return writable != NULL ? set_times(writable, times) : -1;
+    AUTO_HANDLE writable = nt_create_file(file->handle, L"", FILE_WRITE_ATTRIBUTES, FILE_OPEN, 0);
+    return writable != NULL ? set_file_times(writable, times) : -1;
 }

@@ -12,7 +12,7 @@
 #define RECALL_ON_DATA_ACCESS 0x00400000u
 
 /* With links and short names resolved, and one backslash at the end. Returns 0 on failure. */
-static int final_path(HANDLE handle, wchar_t ret[NT_PATH_MAX])
+static int get_canonical_path(HANDLE handle, wchar_t ret[NT_PATH_MAX])
 {
     DWORD len = GetFinalPathNameByHandleW(handle, ret, NT_PATH_MAX, 0);
 
@@ -23,7 +23,7 @@ static int final_path(HANDLE handle, wchar_t ret[NT_PATH_MAX])
     return (int)len;
 }
 
-static bool is_below_variable(HANDLE handle, const wchar_t *variable)
+static bool is_inside_env_folder(HANDLE handle, const wchar_t *variable)
 {
     wchar_t root[NT_PATH_MAX], path[NT_PATH_MAX];
     const DWORD value_len = GetEnvironmentVariableW(variable, root, NT_PATH_MAX);
@@ -34,41 +34,43 @@ static bool is_below_variable(HANDLE handle, const wchar_t *variable)
                                 NULL, OPEN_EXISTING, FILE_FLAG_BACKUP_SEMANTICS, NULL);
     if (folder == INVALID_HANDLE_VALUE)
         return false;
-    const int len = final_path(folder, root);
+    const int len = get_canonical_path(folder, root);
     (void)CloseHandle(folder);
-    return len > 0 && final_path(handle, path) >= len &&
+    return len > 0 && get_canonical_path(handle, path) >= len &&
            CompareStringOrdinal(root, len, path, len, TRUE) == CSTR_EQUAL;
 }
 
-static bool is_placeholder(HANDLE handle)
+static bool is_cloud_placeholder(HANDLE handle)
 {
     FILE_BASIC_INFO info;
 
-    return (nt_reparse_tag(handle) & ~CLOUD_TAG_VARIANTS) == CLOUD_TAG ||
+    return (nt_get_reparse_tag(handle) & ~CLOUD_TAG_VARIANTS) == CLOUD_TAG ||
            (GetFileInformationByHandleEx(handle, FileBasicInfo, &info, sizeof info) &&
             (info.FileAttributes & RECALL_ON_DATA_ACCESS) != 0);
 }
 
 /* This also knows a new folder, which is not a placeholder yet. Older systems lack the library. */
-static bool is_below_sync_root(HANDLE handle)
+static bool is_inside_cloud_sync_root(HANDLE handle)
 {
-    typedef HRESULT WINAPI root_info(HANDLE file, int kind, void *ret, DWORD size, DWORD *ret_size);
+    typedef HRESULT WINAPI get_root_info_fn(HANDLE file, int kind, void *ret, DWORD size,
+                                            DWORD *ret_size);
     HMODULE library = LoadLibraryExW(L"cldapi.dll", NULL, LOAD_LIBRARY_SEARCH_SYSTEM32);
     LARGE_INTEGER root_id;
 
     if (library == NULL)
         return false;
-    root_info *get =
-        (root_info *)(void (*)(void))GetProcAddress(library, "CfGetSyncRootInfoByHandle");
-    const bool below = get != NULL && SUCCEEDED(get(handle, 0, &root_id, sizeof root_id, NULL));
+    get_root_info_fn *get_root_info =
+        (get_root_info_fn *)(void (*)(void))GetProcAddress(library, "CfGetSyncRootInfoByHandle");
+    const bool is_inside = get_root_info != NULL &&
+                           SUCCEEDED(get_root_info(handle, 0, &root_id, sizeof root_id, NULL));
     (void)FreeLibrary(library);
-    return below;
+    return is_inside;
 }
 
-bool nt_is_synced(HANDLE handle)
+bool nt_is_cloud_synced(HANDLE handle)
 {
-    return is_below_variable(handle, L"OneDrive") ||
-           is_below_variable(handle, L"OneDriveConsumer") ||
-           is_below_variable(handle, L"OneDriveCommercial") || is_placeholder(handle) ||
-           is_below_sync_root(handle);
+    return is_inside_env_folder(handle, L"OneDrive") ||
+           is_inside_env_folder(handle, L"OneDriveConsumer") ||
+           is_inside_env_folder(handle, L"OneDriveCommercial") || is_cloud_placeholder(handle) ||
+           is_inside_cloud_sync_root(handle);
 }

@@ -17,7 +17,7 @@
 static struct nt_file files[FILES_MAX];
 static SRWLOCK table_lock = SRWLOCK_INIT;
 
-struct nt_file *nt_file(int fd)
+struct nt_file *nt_file_from_fd(int fd)
 {
     static const DWORD standard[] = { STD_INPUT_HANDLE, STD_OUTPUT_HANDLE, STD_ERROR_HANDLE };
 
@@ -33,9 +33,9 @@ struct nt_file *nt_file(int fd)
     return NULL;
 }
 
-HANDLE sl_windows_handle(int fd)
+HANDLE sl_windows_handle_from_fd(int fd)
 {
-    const struct nt_file *file = nt_file(fd);
+    const struct nt_file *file = nt_file_from_fd(fd);
 
     if (file != NULL && file->handle != NULL)
         return file->handle;
@@ -43,7 +43,7 @@ HANDLE sl_windows_handle(int fd)
     return INVALID_HANDLE_VALUE;
 }
 
-static void release(struct nt_file *file)
+static void release_file_resources(struct nt_file *file)
 {
     if (file->locked && file->folder_lock == NULL) /* Windows may do this only some time later */
         (void)UnlockFile(file->handle, 0, LOCK_OFFSET_HIGH, 1, 0);
@@ -56,7 +56,7 @@ static void release(struct nt_file *file)
     free(file->listing);
 }
 
-int nt_file_add(struct nt_file file)
+int nt_allocate_fd(struct nt_file file)
 {
     int fd = STANDARD_FILES;
 
@@ -69,42 +69,42 @@ int nt_file_add(struct nt_file file)
     ReleaseSRWLockExclusive(&table_lock);
     if (fd < FILES_MAX)
         return fd;
-    release(&file);
-    return nt_fail(EMFILE);
+    release_file_resources(&file);
+    return nt_fail_with_errno(EMFILE);
 }
 
-uint64_t nt_file_device(struct nt_file *file)
+uint64_t nt_file_device_id(struct nt_file *file)
 {
     if (file->device == 0)
-        file->device = nt_device(file->handle);
+        file->device = nt_get_device_id(file->handle);
     return file->device;
 }
 
-void nt_file_each(void (*visit)(struct nt_file *file, void *context), void *context)
+void nt_for_each_open_file(void (*visit)(struct nt_file *file, void *ctx), void *ctx)
 {
     AcquireSRWLockShared(&table_lock);
     for (int fd = STANDARD_FILES; fd < FILES_MAX; fd++)
         if (files[fd].in_use)
-            visit(&files[fd], context);
+            visit(&files[fd], ctx);
     ReleaseSRWLockShared(&table_lock);
 }
 
 int nt_close(void *, int fd)
 {
-    struct nt_file *file = nt_file(fd);
-    const int before = errno; /* callers close files while they report an earlier failure */
+    struct nt_file *file = nt_file_from_fd(fd);
+    const int saved_errno = errno; /* callers close files while they report an earlier failure */
 
     if (file == NULL)
         return -1;
-    const int rc = nt_flush_changes(file), why = rc == 0 ? before : errno;
+    const int rc = nt_flush_if_dirty(file), error = rc == 0 ? saved_errno : errno;
     AcquireSRWLockExclusive(&table_lock);
     struct nt_file closed = *file;
     *file = (struct nt_file){ 0 };
     ReleaseSRWLockExclusive(&table_lock);
     if (fd < STANDARD_FILES)
         (void)SetStdHandle(STD_INPUT_HANDLE - (DWORD)fd, NULL);
-    release(&closed);
-    errno = why;
+    release_file_resources(&closed);
+    errno = error;
     return rc;
 }
 
@@ -120,10 +120,10 @@ static int lock_folder(struct nt_file *folder, const struct stat *st)
     const DWORD code = GetLastError();
     if (code == ERROR_ALREADY_EXISTS || code == ERROR_ACCESS_DENIED) { /* denied: another user's */
         nt_handle_clear(&event);
-        return nt_fail(EWOULDBLOCK);
+        return nt_fail_with_errno(EWOULDBLOCK);
     }
     folder->folder_lock = event;
-    return event != NULL ? 0 : sl_windows_fail(code);
+    return event != NULL ? 0 : sl_windows_fail_with_code(code);
 }
 
 static int lock_file(const struct nt_file *file)
@@ -131,12 +131,13 @@ static int lock_file(const struct nt_file *file)
     if (LockFile(file->handle, 0, LOCK_OFFSET_HIGH, 1, 0))
         return 0;
     const DWORD code = GetLastError();
-    return code == ERROR_LOCK_VIOLATION ? nt_fail(EWOULDBLOCK) : sl_windows_fail(code);
+    return code == ERROR_LOCK_VIOLATION ? nt_fail_with_errno(EWOULDBLOCK)
+                                        : sl_windows_fail_with_code(code);
 }
 
-int nt_lock(void *self, int fd)
+int nt_lock_file(void *self, int fd)
 {
-    struct nt_file *file = nt_file(fd);
+    struct nt_file *file = nt_file_from_fd(fd);
     struct stat st;
 
     if (file == NULL || nt_fstat(self, fd, &st) != 0)

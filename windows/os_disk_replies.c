@@ -27,36 +27,36 @@ enum {
     BUS_UFS = 19
 };
 
-size_t nt_decode_extents(struct sl_view reply, struct nt_extent ret[NT_EXTENTS_MAX])
+size_t nt_decode_volume_extents(struct sl_view reply, struct nt_extent ret[NT_EXTENTS_MAX])
 {
     struct sl_cur cur = sl_cur_over(reply);
-    VOLUME_DISK_EXTENTS head = { 0 };
+    VOLUME_DISK_EXTENTS header = { 0 };
 
-    sl_cur_copy(&cur, (uint8_t *)&head, offsetof(VOLUME_DISK_EXTENTS, Extents));
-    if (cur.spoilt || head.NumberOfDiskExtents > NT_EXTENTS_MAX)
+    sl_cur_copy(&cur, (uint8_t *)&header, offsetof(VOLUME_DISK_EXTENTS, Extents));
+    if (cur.failed || header.NumberOfDiskExtents > NT_EXTENTS_MAX)
         return 0;
-    for (size_t i = 0; i < head.NumberOfDiskExtents; i++) {
+    for (size_t i = 0; i < header.NumberOfDiskExtents; i++) {
         DISK_EXTENT extent = { 0 };
         sl_cur_copy(&cur, (uint8_t *)&extent, sizeof extent);
-        if (cur.spoilt || extent.ExtentLength.QuadPart <= 0)
+        if (cur.failed || extent.ExtentLength.QuadPart <= 0)
             return 0;
         ret[i] = (struct nt_extent){ extent.DiskNumber, (uint64_t)extent.StartingOffset.QuadPart,
                                      (uint64_t)extent.ExtentLength.QuadPart };
     }
-    return head.NumberOfDiskExtents;
+    return header.NumberOfDiskExtents;
 }
 
-struct nt_drive nt_decode_drive(struct sl_view reply)
+struct nt_drive nt_decode_drive_properties(struct sl_view reply)
 {
     struct sl_cur cur = sl_cur_over(reply);
     STORAGE_DEVICE_DESCRIPTOR device = { 0 };
 
     sl_cur_copy(&cur, (uint8_t *)&device, offsetof(STORAGE_DEVICE_DESCRIPTOR, RawPropertiesLength));
-    switch (cur.spoilt ? 0 : (int)device.BusType) {
+    switch (cur.failed ? 0 : (int)device.BusType) {
     case BUS_1394:
     case BUS_USB:
     case BUS_SD:
-    case BUS_MMC: return (struct nt_drive){ .physical = true, .unplugs = true };
+    case BUS_MMC: return (struct nt_drive){ .physical = true, .removable = true };
     case BUS_SCSI:
     case BUS_ATAPI:
     case BUS_ATA:
@@ -64,12 +64,12 @@ struct nt_drive nt_decode_drive(struct sl_view reply)
     case BUS_SAS:
     case BUS_SATA:
     case BUS_NVME:
-    case BUS_UFS: return (struct nt_drive){ .physical = true, .unplugs = device.RemovableMedia };
+    case BUS_UFS: return (struct nt_drive){ .physical = true, .removable = device.RemovableMedia };
     default: return (struct nt_drive){ 0 };
     }
 }
 
-static bool is_reserved(const PARTITION_INFORMATION_EX *partition)
+static bool is_reserved_partition(const PARTITION_INFORMATION_EX *partition)
 {
     static const GUID types[] = {
         /* EFI; Microsoft reserved */
@@ -84,37 +84,39 @@ static bool is_reserved(const PARTITION_INFORMATION_EX *partition)
 }
 
 /* An MBR layout also lists its empty rows, and the containers of logical partitions. */
-static bool holds_data(const PARTITION_INFORMATION_EX *partition)
+static bool is_data_partition(const PARTITION_INFORMATION_EX *partition)
 {
     return partition->PartitionLength.QuadPart > 0 &&
            (partition->PartitionStyle != PARTITION_STYLE_MBR ||
             !IsContainerPartition(partition->Mbr.PartitionType));
 }
 
-ssize_t nt_decode_layout(struct sl_view reply, struct nt_extent mine, struct sl_os_volume *ret,
-                         size_t max)
+ssize_t nt_decode_partition_layout(struct sl_view reply, struct nt_extent file_extent,
+                                   struct sl_os_volume *ret, size_t max)
 {
     struct sl_cur cur = sl_cur_over(reply);
-    DRIVE_LAYOUT_INFORMATION_EX head = { 0 };
+    DRIVE_LAYOUT_INFORMATION_EX header = { 0 };
     size_t count = 0;
     bool found = false;
 
-    sl_cur_copy(&cur, (uint8_t *)&head, offsetof(DRIVE_LAYOUT_INFORMATION_EX, PartitionEntry));
-    for (DWORD i = 0; i < head.PartitionCount && !cur.spoilt && count < max; i++) {
+    sl_cur_copy(&cur, (uint8_t *)&header, offsetof(DRIVE_LAYOUT_INFORMATION_EX, PartitionEntry));
+    for (DWORD i = 0; i < header.PartitionCount && !cur.failed && count < max; i++) {
         PARTITION_INFORMATION_EX partition = { 0 };
         sl_cur_copy(&cur, (uint8_t *)&partition, sizeof partition);
-        if (!holds_data(&partition))
+        if (!is_data_partition(&partition))
             continue;
         struct sl_os_volume *volume = &ret[count++];
         *volume = (struct sl_os_volume){
             .bytes = (uint64_t)partition.PartitionLength.QuadPart,
-            .mine = (uint64_t)partition.StartingOffset.QuadPart == mine.offset,
-            .reserved = is_reserved(&partition),
+            .holds_file = (uint64_t)partition.StartingOffset.QuadPart == file_extent.offset,
+            .reserved = is_reserved_partition(&partition),
         };
-        (void)snprintf(volume->name, sizeof volume->name, "disk%up%u", mine.disk, (unsigned)count);
-        found |= volume->mine;
+        (void)snprintf(volume->name, sizeof volume->name, "disk%up%u", file_extent.disk,
+                       (unsigned)count);
+        found |= volume->holds_file;
     }
-    if (cur.spoilt || !found)
+    if (cur.failed || !found)
         return -1;
-    return count == 1 && mine.offset == 0 ? 0 : (ssize_t)count; /* 0: it has no partition table */
+    /* 0: it has no partition table */
+    return count == 1 && file_extent.offset == 0 ? 0 : (ssize_t)count;
 }

@@ -16,15 +16,16 @@ struct nt_extent { /* a part of a volume */
 
 struct nt_drive {
     bool physical; /* false for an image file, Storage Spaces, iSCSI, or an unknown bus */
-    bool unplugs;
+    bool removable;
 };
 
 /* IOCTL_VOLUME_GET_VOLUME_DISK_EXTENTS. Returns the count, or 0 if unknown. */
-size_t nt_decode_extents(struct sl_view reply, struct nt_extent ret[NT_EXTENTS_MAX]);
+size_t nt_decode_volume_extents(struct sl_view reply, struct nt_extent ret[NT_EXTENTS_MAX]);
 
 /* IOCTL_STORAGE_QUERY_PROPERTY for StorageDeviceProperty. */
-struct nt_drive nt_decode_drive(struct sl_view reply);
+struct nt_drive nt_decode_drive_properties(struct sl_view reply);
 
-/* IOCTL_DISK_GET_DRIVE_LAYOUT_EX for the disk of `mine`. Returns the same as os->volumes(). */
-ssize_t nt_decode_layout(struct sl_view reply, struct nt_extent mine, struct sl_os_volume *ret,
-                         size_t max);
+/* IOCTL_DISK_GET_DRIVE_LAYOUT_EX for the disk of `file_extent`. Returns the same as
+ * os->volumes(). */
+ssize_t nt_decode_partition_layout(struct sl_view reply, struct nt_extent file_extent,
+                                   struct sl_os_volume *ret, size_t max);

@@ -13,33 +13,33 @@
 
 #include "os_disk_replies.h"
 
-#define LETTERS        26u
+#define DRIVE_LETTERS  26u
 #define MOUNT_LINE_MAX 96u
 
-struct reply {
+struct ioctl_reply {
     _Alignas(8) uint8_t bytes[20480]; /* a layout of 128 partitions fits */
 };
 
-struct storage { /* the disks below a volume */
+struct backing_disks { /* the disks below a volume */
     struct nt_extent extents[NT_EXTENTS_MAX];
     size_t count; /* 0: unknown, as for a share, a virtual disk or an encrypted container */
-    bool unplugs;
+    bool removable;
 };
 
 struct file_system {
-    enum sl_os_system type;
+    enum sl_os_fs_type type;
     bool read_only;
 };
 
 /* ---- asking the drivers ---- */
 
 /* Returns an empty view on failure. */
-static struct sl_view query(const wchar_t *name, DWORD code, struct reply *reply)
+static struct sl_view query_device(const wchar_t *name, DWORD code, struct ioctl_reply *reply)
 {
     STORAGE_PROPERTY_QUERY property = { .PropertyId = StorageDeviceProperty,
                                         .QueryType = PropertyStandardQuery };
     const bool has_input = code == IOCTL_STORAGE_QUERY_PROPERTY;
-    AUTO_HANDLE device = nt_create(NULL, name, SYNCHRONIZE, FILE_OPEN, 0);
+    AUTO_HANDLE device = nt_create_file(NULL, name, SYNCHRONIZE, FILE_OPEN, 0);
     DWORD len = 0;
 
     memset(reply, 0, sizeof *reply);
@@ -50,69 +50,69 @@ static struct sl_view query(const wchar_t *name, DWORD code, struct reply *reply
     return (struct sl_view){ reply->bytes, len };
 }
 
-static struct sl_view query_disk(uint32_t disk, DWORD code, struct reply *reply)
+static struct sl_view query_disk(uint32_t disk, DWORD code, struct ioctl_reply *reply)
 {
     wchar_t name[32] = L"\\??\\PhysicalDrive";
 
     (void)_ultow(disk, name + wcslen(name), 10);
-    return query(name, code, reply);
+    return query_device(name, code, reply);
 }
 
-static struct storage storage_of_volume(const wchar_t *name)
+static struct backing_disks find_disks_of_volume(const wchar_t *name)
 {
-    struct storage storage = { 0 };
-    struct reply reply;
+    struct backing_disks disks = { 0 };
+    struct ioctl_reply reply;
 
-    storage.count = nt_decode_extents(query(name, IOCTL_VOLUME_GET_VOLUME_DISK_EXTENTS, &reply),
-                                      storage.extents);
-    for (size_t i = 0; i < storage.count; i++) {
-        const struct nt_drive drive = nt_decode_drive(
-            query_disk(storage.extents[i].disk, IOCTL_STORAGE_QUERY_PROPERTY, &reply));
+    disks.count = nt_decode_volume_extents(
+        query_device(name, IOCTL_VOLUME_GET_VOLUME_DISK_EXTENTS, &reply), disks.extents);
+    for (size_t i = 0; i < disks.count; i++) {
+        const struct nt_drive drive = nt_decode_drive_properties(
+            query_disk(disks.extents[i].disk, IOCTL_STORAGE_QUERY_PROPERTY, &reply));
         if (!drive.physical)
-            return (struct storage){ 0 };
-        storage.unplugs |= drive.unplugs;
+            return (struct backing_disks){ 0 };
+        disks.removable |= drive.removable;
     }
-    return storage;
+    return disks;
 }
 
-static int storage_of(int fd, struct storage *ret)
+static int find_disks_of_file(int fd, struct backing_disks *ret)
 {
-    const struct nt_file *file = nt_file(fd);
+    const struct nt_file *file = nt_file_from_fd(fd);
     wchar_t name[NT_PATH_MAX];
     struct stat st;
 
     if (file == NULL || nt_stat(file->handle, &st) != 0) /* fails once the medium is gone */
         return -1;
-    const int len = nt_kernel_name(file->handle, name);
+    const int len = nt_get_kernel_path(file->handle, name);
     if (len < 0)
         return -1;
     name[len] = L'\0';
-    *ret = storage_of_volume(name);
+    *ret = find_disks_of_volume(name);
     return 0;
 }
 
-static struct file_system file_system_of(HANDLE handle)
+static struct file_system get_file_system_info(HANDLE handle)
 {
-    struct file_system system = { SL_OS_SYSTEM_OTHER, false };
+    struct file_system fs = { SL_OS_FS_OTHER, false };
     wchar_t name[MAX_PATH + 1];
     DWORD flags = 0;
 
     if (!GetVolumeInformationByHandleW(handle, NULL, 0, NULL, NULL, &flags, name, ARRAYSIZE(name)))
-        return system;
-    system.read_only = (flags & FILE_READ_ONLY_VOLUME) != 0;
+        return fs;
+    fs.read_only = (flags & FILE_READ_ONLY_VOLUME) != 0;
     if (_wcsicmp(name, L"exFAT") == 0)
-        system.type = SL_OS_SYSTEM_EXFAT;
+        fs.type = SL_OS_FS_EXFAT;
     else if (_wcsnicmp(name, L"FAT", 3) == 0)
-        system.type = SL_OS_SYSTEM_FAT;
-    return system;
+        fs.type = SL_OS_FS_FAT;
+    return fs;
 }
 
-enum sl_os_system nt_file_system(HANDLE handle)
+enum sl_os_fs_type nt_get_fs_type(HANDLE handle)
 {
-    return file_system_of(handle).type;
+    return get_file_system_info(handle).type;
 }
 
-static char system_letter(void)
+static char get_system_drive_letter(void)
 {
     wchar_t folder[MAX_PATH] = L"C";
 
@@ -120,171 +120,172 @@ static char system_letter(void)
     return (char)_wcsupr(folder)[0];
 }
 
-static struct storage storage_of_drive(char letter)
+static struct backing_disks find_disks_of_drive(char letter)
 {
-    return storage_of_volume((const wchar_t[]){ '\\', '?', '?', '\\', (wchar_t)letter, ':', 0 });
+    return find_disks_of_volume((const wchar_t[]){ '\\', '?', '?', '\\', (wchar_t)letter, ':', 0 });
 }
 
 /* ---- the volume of a file ---- */
 
 /* exFAT's allocation bitmap uses clusters but has no name. */
-static void count_clusters(const FILE_FS_FULL_SIZE_INFORMATION *size, enum sl_os_system type,
-                           struct sl_os_space *ret)
+static void compute_fat_usage(const FILE_FS_FULL_SIZE_INFORMATION *size, enum sl_os_fs_type type,
+                              struct sl_os_space *ret)
 {
     const uint32_t cluster = size->SectorsPerAllocationUnit * size->BytesPerSector;
-    const uint64_t all = (uint64_t)size->TotalAllocationUnits.QuadPart;
-    const uint64_t used = all - (uint64_t)size->ActualAvailableAllocationUnits.QuadPart;
+    const uint64_t total = (uint64_t)size->TotalAllocationUnits.QuadPart;
+    const uint64_t used = total - (uint64_t)size->ActualAvailableAllocationUnits.QuadPart;
 
-    if (type == SL_OS_SYSTEM_OTHER || cluster == 0)
+    if (type == SL_OS_FS_OTHER || cluster == 0)
         return;
-    ret->letters = type == SL_OS_SYSTEM_EXFAT;
-    const uint64_t bitmap = ret->letters ? ((all + 7) / 8 + cluster - 1) / cluster : 0;
+    ret->has_upcase_table = type == SL_OS_FS_EXFAT;
+    const uint64_t bitmap = ret->has_upcase_table ? ((total + 7) / 8 + cluster - 1) / cluster : 0;
     ret->used_bytes = used > bitmap ? (used - bitmap) * cluster : 0;
     ret->cluster_bytes = cluster;
 }
 
-int nt_space(void *, int fd, struct sl_os_space *ret)
+int nt_describe_file_system(void *, int fd, struct sl_os_space *ret)
 {
-    HANDLE handle = sl_windows_handle(fd);
+    HANDLE handle = sl_windows_handle_from_fd(fd);
     FILE_FS_FULL_SIZE_INFORMATION size;
     IO_STATUS_BLOCK io;
-    struct storage storage;
+    struct backing_disks disks;
 
-    if (storage_of(fd, &storage) != 0 ||
-        nt_status(NtQueryVolumeInformationFile(handle, &io, &size, sizeof size,
-                                               FileFsFullSizeInformation)) != 0)
+    if (find_disks_of_file(fd, &disks) != 0 ||
+        nt_check_status(NtQueryVolumeInformationFile(handle, &io, &size, sizeof size,
+                                                     FileFsFullSizeInformation)) != 0)
         return -1;
     const uint64_t cluster = (uint64_t)size.SectorsPerAllocationUnit * size.BytesPerSector;
-    const struct file_system system = file_system_of(handle);
+    const struct file_system fs = get_file_system_info(handle);
     *ret = (struct sl_os_space){
         .free_bytes = (uint64_t)size.CallerAvailableAllocationUnits.QuadPart * cluster,
-        .all_bytes = (uint64_t)size.TotalAllocationUnits.QuadPart * cluster,
+        .total_bytes = (uint64_t)size.TotalAllocationUnits.QuadPart * cluster,
         .free_files = UINT64_MAX,
-        .cached_below = storage.count == 0,
-        .unplugs = storage.unplugs,
-        .keeps_atime = system.read_only,
-        .read_only = system.read_only,
+        .has_lower_cache = disks.count == 0,
+        .removable = disks.removable,
+        .keeps_atime = fs.read_only,
+        .read_only = fs.read_only,
         .windows = true,
-        .synced = nt_is_synced(handle),
+        .cloud_synced = nt_is_cloud_synced(handle),
     };
-    if (storage.count > 0) /* some cloud drives call themselves FAT32 */
-        count_clusters(&size, system.type, ret);
+    if (disks.count > 0) /* some cloud drives call themselves FAT32 */
+        compute_fat_usage(&size, fs.type, ret);
     return 0;
 }
 
-int nt_disk(void *, int fd, char ret[SL_OS_DISK_TEXT])
+int nt_disk_names(void *, int fd, char ret[SL_OS_DISK_TEXT])
 {
-    struct storage storage;
+    struct backing_disks disks;
 
-    if (storage_of(fd, &storage) != 0)
+    if (find_disks_of_file(fd, &disks) != 0)
         return -1;
     ret[0] = '\0';
-    for (size_t i = 0; i < storage.count; i++) {
+    for (size_t i = 0; i < disks.count; i++) {
         const size_t len = strlen(ret);
         size_t first = 0;
-        while (storage.extents[first].disk != storage.extents[i].disk)
+        while (disks.extents[first].disk != disks.extents[i].disk)
             first++;
         if (first == i)
             (void)snprintf(ret + len, SL_OS_DISK_TEXT - len, "%sdisk%u", i > 0 ? "+" : "",
-                           storage.extents[i].disk);
+                           disks.extents[i].disk);
     }
     return 0;
 }
 
 /* A CFexpress card in a Thunderbolt reader looks like a built-in disk. So only the disk that holds
  * Windows counts as one that nobody formats. */
-ssize_t nt_volumes(void *, int fd, struct sl_os_volume *ret, size_t max)
+ssize_t nt_list_volumes(void *, int fd, struct sl_os_volume *ret, size_t max)
 {
-    const struct storage system = storage_of_drive(system_letter());
-    struct storage storage;
-    struct reply reply;
+    const struct backing_disks system_disks = find_disks_of_drive(get_system_drive_letter());
+    struct backing_disks disks;
+    struct ioctl_reply reply;
 
-    if (storage_of(fd, &storage) != 0)
+    if (find_disks_of_file(fd, &disks) != 0)
         return -1;
-    if (storage.count != 1)
-        return nt_fail(EOPNOTSUPP);
-    const struct nt_extent mine = storage.extents[0];
-    if (system.count > 0 && system.extents[0].disk == mine.disk)
+    if (disks.count != 1)
+        return nt_fail_with_errno(EOPNOTSUPP);
+    const struct nt_extent file_extent = disks.extents[0];
+    if (system_disks.count > 0 && system_disks.extents[0].disk == file_extent.disk)
         return 0;
-    const ssize_t count = nt_decode_layout(
-        query_disk(mine.disk, IOCTL_DISK_GET_DRIVE_LAYOUT_EX, &reply), mine, ret, max);
-    return count < 0 ? nt_fail(EOPNOTSUPP) : count;
+    const ssize_t count = nt_decode_partition_layout(
+        query_disk(file_extent.disk, IOCTL_DISK_GET_DRIVE_LAYOUT_EX, &reply), file_extent, ret,
+        max);
+    return count < 0 ? nt_fail_with_errno(EOPNOTSUPP) : count;
 }
 
 /* The number of the medium stays unknown, so no card is ever cleared. */
-int nt_medium(void *, int fd, struct sl_os_medium *ret)
+int nt_identify_medium(void *, int fd, struct sl_os_medium *ret)
 {
-    struct storage storage;
+    struct backing_disks disks;
 
-    if (storage_of(fd, &storage) != 0)
+    if (find_disks_of_file(fd, &disks) != 0)
         return -1;
-    *ret = (struct sl_os_medium){ .system = nt_file_system(sl_windows_handle(fd)),
-                                  .card = storage.unplugs };
+    *ret = (struct sl_os_medium){ .fs_type = nt_get_fs_type(sl_windows_handle_from_fd(fd)),
+                                  .card = disks.removable };
     return 0;
 }
 
 /* ---- all drives ---- */
 
 /* A network drive is never opened here: a server that is down would hold everything up. */
-static bool is_remote(char letter)
+static bool is_network_drive(char letter)
 {
     return GetDriveTypeW((const wchar_t[]){ (wchar_t)letter, ':', '\\', 0 }) == DRIVE_REMOTE;
 }
 
-static HANDLE open_drive(char letter)
+static HANDLE open_drive_root(char letter)
 {
     const wchar_t root[] = { '\\', '?', '?', '\\', (wchar_t)letter, ':', '\\', 0 };
 
-    return nt_create(NULL, root, SYNCHRONIZE, FILE_OPEN, FILE_DIRECTORY_FILE);
+    return nt_create_file(NULL, root, SYNCHRONIZE, FILE_OPEN, FILE_DIRECTORY_FILE);
 }
 
-static void write_mount(char letter, uint64_t system_device, char ret[MOUNT_LINE_MAX])
+static void format_mount_line(char letter, uint64_t system_device, char ret[MOUNT_LINE_MAX])
 {
     DWORD serial = 0; /* as the mount's number, it distinguishes the next card in one reader */
 
-    if (is_remote(letter)) {
+    if (is_network_drive(letter)) {
         (void)snprintf(ret, MOUNT_LINE_MAX, "0 0 0:0 / /media/%c rw - cifs %c: rw\n", letter,
                        letter);
         return;
     }
-    AUTO_HANDLE root = open_drive(letter);
-    const uint64_t device = root != NULL ? nt_device(root) : 0;
+    AUTO_HANDLE root = open_drive_root(letter);
+    const uint64_t device = root != NULL ? nt_get_device_id(root) : 0;
     if (device == 0 || device == system_device)
         return;
     (void)GetVolumeInformationByHandleW(root, NULL, 0, &serial, NULL, NULL, NULL, 0);
     (void)snprintf(ret, MOUNT_LINE_MAX, "%lu 0 %u:%u / /media/%c %s - disk %c: rw\n", serial,
                    major(device), minor(device), letter,
-                   file_system_of(root).read_only ? "ro" : "rw", letter);
+                   get_file_system_info(root).read_only ? "ro" : "rw", letter);
 }
 
-char *nt_mount_table(void)
+char *nt_generate_mount_table(void)
 {
-    AUTO_HANDLE system = open_drive(system_letter());
-    const uint64_t system_device = system != NULL ? nt_device(system) : 0;
-    char *table = calloc(LETTERS, MOUNT_LINE_MAX);
+    AUTO_HANDLE system_root = open_drive_root(get_system_drive_letter());
+    const uint64_t system_device = system_root != NULL ? nt_get_device_id(system_root) : 0;
+    char *table = calloc(DRIVE_LETTERS, MOUNT_LINE_MAX);
 
     for (char letter = 'A'; table != NULL && letter <= 'Z'; letter++)
-        write_mount(letter, system_device, table + strlen(table));
+        format_mount_line(letter, system_device, table + strlen(table));
     return table;
 }
 
 /* Windows mounts every volume that it can read, so one without a letter is of no use here. */
-size_t nt_removable(void *, struct sl_os_removable *ret, size_t max)
+size_t nt_list_removable(void *, struct sl_os_removable *ret, size_t max)
 {
     size_t count = 0;
 
     for (char letter = 'A'; letter <= 'Z' && count < max; letter++) {
-        if (letter == system_letter() || is_remote(letter))
+        if (letter == get_system_drive_letter() || is_network_drive(letter))
             continue;
-        const struct storage storage = storage_of_drive(letter);
-        if (!storage.unplugs)
+        const struct backing_disks disks = find_disks_of_drive(letter);
+        if (!disks.removable)
             continue;
-        AUTO_HANDLE root = open_drive(letter);
+        AUTO_HANDLE root = open_drive_root(letter);
         struct sl_os_removable *volume = &ret[count++];
         *volume = (struct sl_os_removable){ .device = { letter, ':' },
-                                            .number = root != NULL ? nt_device(root) : 0,
-                                            .bytes = storage.extents[0].bytes };
-        (void)snprintf(volume->disk, sizeof volume->disk, "disk%u", storage.extents[0].disk);
+                                            .number = root != NULL ? nt_get_device_id(root) : 0,
+                                            .bytes = disks.extents[0].bytes };
+        (void)snprintf(volume->disk, sizeof volume->disk, "disk%u", disks.extents[0].disk);
     }
     return count;
 }

@@ -16,7 +16,7 @@
 #define BITLOCKER_LOCKED    0x80310000u
 
 static const struct {
-    int why;
+    int error;
     DWORD codes[12];
 } ERRORS[] = {
     { ENOENT,
@@ -57,33 +57,34 @@ static const struct {
     { ENOEXEC, { ERROR_BAD_EXE_FORMAT, ERROR_EXE_MACHINE_TYPE_MISMATCH } },
 };
 
-int sl_windows_fail(DWORD code)
+int sl_windows_fail_with_code(DWORD code)
 {
     for (size_t i = 0; i < ARRAYSIZE(ERRORS); i++)
         for (const DWORD *known = ERRORS[i].codes; *known != 0; known++)
             if (*known == code)
-                return nt_fail(ERRORS[i].why);
-    return nt_fail(EIO);
+                return nt_fail_with_errno(ERRORS[i].error);
+    return nt_fail_with_errno(EIO);
 }
 
-int nt_check(BOOL succeeded)
+int nt_check_win32(BOOL succeeded)
 {
-    return succeeded ? 0 : sl_windows_fail(GetLastError());
+    return succeeded ? 0 : sl_windows_fail_with_code(GetLastError());
 }
 
-int nt_status(NTSTATUS status)
+int nt_check_status(NTSTATUS status)
 {
     switch (status) { /* Windows itself calls these "access denied" or "not found" */
-    case NT_FILE_IS_A_DIRECTORY: return nt_fail(EISDIR);
+    case NT_FILE_IS_A_DIRECTORY: return nt_fail_with_errno(EISDIR);
     case NT_DELETE_PENDING:
-    case NT_FILE_DELETED: return nt_fail(ENOENT);
+    case NT_FILE_DELETED: return nt_fail_with_errno(ENOENT);
     case NT_NO_SUCH_DEVICE:
-    case NT_VOLUME_DISMOUNTED: return nt_fail(ENODEV);
-    default: return NT_SUCCESS(status) ? 0 : sl_windows_fail(RtlNtStatusToDosError(status));
+    case NT_VOLUME_DISMOUNTED: return nt_fail_with_errno(ENODEV);
+    default:
+        return NT_SUCCESS(status) ? 0 : sl_windows_fail_with_code(RtlNtStatusToDosError(status));
     }
 }
 
-bool nt_wait_for_scanner(unsigned *tries)
+bool nt_wait_for_virus_scanner(unsigned *tries)
 {
     if (*tries == SCANNER_TRIES)
         return false;

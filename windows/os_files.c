@@ -18,34 +18,35 @@
 
 /* ---- opening ---- */
 
-static int add_handle(HANDLE handle, bool seekable)
+static int allocate_fd_for_handle(HANDLE handle, bool seekable)
 {
-    return handle == NULL ? -1
-                          : nt_file_add((struct nt_file){ .handle = handle, .seekable = seekable });
+    return handle == NULL
+               ? -1
+               : nt_allocate_fd((struct nt_file){ .handle = handle, .seekable = seekable });
 }
 
-static int add_text(char *text)
+static int allocate_fd_for_text(char *text)
 {
-    return text == NULL ? -1 : nt_file_add((struct nt_file){ .text = text, .seekable = true });
+    return text == NULL ? -1 : nt_allocate_fd((struct nt_file){ .text = text, .seekable = true });
 }
 
-static char *host_name(void)
+static char *get_host_name(void)
 {
     wchar_t wide[256];
     char name[3 * ARRAYSIZE(wide)];
     DWORD len = ARRAYSIZE(wide);
 
-    if (nt_check(GetComputerNameExW(ComputerNameDnsHostname, wide, &len)) != 0 ||
+    if (nt_check_win32(GetComputerNameExW(ComputerNameDnsHostname, wide, &len)) != 0 ||
         nt_from_wide(wide, len, name, sizeof name) < 0)
         return NULL;
     return strdup(name);
 }
 
 /* Every file has a name here, but Windows deletes this one even if the process is killed. */
-static HANDLE open_temporary(const struct nt_place *place, ACCESS_MASK access)
+static HANDLE open_temporary_file(const struct nt_location *location, ACCESS_MASK access)
 {
-    AUTO_HANDLE folder =
-        nt_create(place->folder, place->name, SYNCHRONIZE, FILE_OPEN, FILE_DIRECTORY_FILE);
+    AUTO_HANDLE folder = nt_create_file(location->folder, location->name, SYNCHRONIZE, FILE_OPEN,
+                                        FILE_DIRECTORY_FILE);
     uint64_t number = 0;
     char name[32];
     wchar_t wide[32];
@@ -54,11 +55,12 @@ static HANDLE open_temporary(const struct nt_place *place, ACCESS_MASK access)
         return NULL;
     (void)snprintf(name, sizeof name, "%016" PRIx64 ".tmp", number);
     (void)nt_to_wide(sl_view_of(name), wide, ARRAYSIZE(wide));
-    return nt_create(folder, wide, access | DELETE, FILE_CREATE,
-                     FILE_NON_DIRECTORY_FILE | FILE_DELETE_ON_CLOSE);
+    return nt_create_file(folder, wide, access | DELETE, FILE_CREATE,
+                          FILE_NON_DIRECTORY_FILE | FILE_DELETE_ON_CLOSE);
 }
 
-static HANDLE open_named(const struct nt_place *place, ACCESS_MASK access, int flags, bool follow)
+static HANDLE open_named_file(const struct nt_location *location, ACCESS_MASK access, int flags,
+                              bool follow_links)
 {
     ULONG disposition = FILE_OPEN, options = 0;
 
@@ -68,12 +70,12 @@ static HANDLE open_named(const struct nt_place *place, ACCESS_MASK access, int f
         options = FILE_DIRECTORY_FILE;
     else if ((flags & O_ACCMODE) != O_RDONLY && disposition != FILE_CREATE)
         options = FILE_NON_DIRECTORY_FILE;
-    if (follow && disposition != FILE_CREATE)
-        return nt_create(place->folder, place->name, access, disposition, options);
+    if (follow_links && disposition != FILE_CREATE)
+        return nt_create_file(location->folder, location->name, access, disposition, options);
 
-    AUTO_HANDLE handle = nt_create(place->folder, place->name, access, disposition,
-                                   options | FILE_OPEN_REPARSE_POINT);
-    const DWORD tag = handle != NULL && place->name[0] != L'\0' ? nt_reparse_tag(handle) : 0;
+    AUTO_HANDLE handle = nt_create_file(location->folder, location->name, access, disposition,
+                                        options | FILE_OPEN_REPARSE_POINT);
+    const DWORD tag = handle != NULL && location->name[0] != L'\0' ? nt_get_reparse_tag(handle) : 0;
     if (tag == 0)
         return SL_TAKE(handle);
     if (IsReparseTagNameSurrogate(tag)) { /* a symbolic link or a junction */
@@ -81,10 +83,10 @@ static HANDLE open_named(const struct nt_place *place, ACCESS_MASK access, int f
         return NULL;
     }
     /* A deduplicated file or a cloud's placeholder reads as zeros unless its driver takes part. */
-    return nt_create(place->folder, place->name, access, FILE_OPEN, options);
+    return nt_create_file(location->folder, location->name, access, FILE_OPEN, options);
 }
 
-static ACCESS_MASK access_for(int flags)
+static ACCESS_MASK access_mask_from_flags(int flags)
 {
     if ((flags & O_PATH) != 0)
         return SYNCHRONIZE;
@@ -94,23 +96,25 @@ static ACCESS_MASK access_for(int flags)
 
 int nt_open(void *self, int dir, const char *path, int flags, mode_t, uint64_t resolve)
 {
-    const bool follow = (flags & O_NOFOLLOW) == 0 && (resolve & NT_RESOLVE_NO_LINKS) == 0;
-    const ACCESS_MASK access = access_for(flags);
-    AUTO_PLACE place = { 0 };
+    const bool follow_links = (flags & O_NOFOLLOW) == 0 && (resolve & NT_RESOLVE_NO_LINKS) == 0;
+    const ACCESS_MASK access = access_mask_from_flags(flags);
+    AUTO_LOCATION location = { 0 };
 
     if ((flags & O_DIRECT) != 0) /* unbuffered reads have not been tested on a real Windows */
-        return nt_fail(EINVAL);
-    if (dir == SL_OS_CWD && strcmp(path, SL_MOUNTS_LIST) == 0)
-        return add_text(nt_mount_table());
+        return nt_fail_with_errno(EINVAL);
+    if (dir == SL_OS_CWD && strcmp(path, SL_MOUNTS_TABLE_PATH) == 0)
+        return allocate_fd_for_text(nt_generate_mount_table());
     if (dir == SL_OS_CWD && strcmp(path, "/proc/sys/kernel/hostname") == 0)
-        return add_text(host_name());
+        return allocate_fd_for_text(get_host_name());
     if (dir == SL_OS_CWD && strcmp(path, "/dev/null") == 0)
-        return add_handle(nt_create(NULL, NT_NULL_DEVICE, access, FILE_OPEN, 0), false);
-    if (nt_resolve(dir, path, resolve, &place) != 0)
+        return allocate_fd_for_handle(nt_create_file(NULL, NT_NULL_DEVICE, access, FILE_OPEN, 0),
+                                      false);
+    if (nt_resolve_path(dir, path, resolve, &location) != 0)
         return -1;
     if ((flags & O_TMPFILE) == O_TMPFILE)
-        return add_handle(open_temporary(&place, access), true);
-    const int fd = add_handle(open_named(&place, access, flags, follow), true);
+        return allocate_fd_for_handle(open_temporary_file(&location, access), true);
+    const int fd =
+        allocate_fd_for_handle(open_named_file(&location, access, flags, follow_links), true);
     if (fd >= 0 && (flags & O_TRUNC) != 0 && nt_ftruncate(self, fd, 0) != 0) {
         (void)nt_close(self, fd);
         return -1;
@@ -121,7 +125,7 @@ int nt_open(void *self, int dir, const char *path, int flags, mode_t, uint64_t r
 /* ---- reading and writing ---- */
 
 /* Restarts the computer's sleep timer while footage moves. An idle program lets it sleep. */
-static void stay_awake(size_t bytes)
+static void keep_computer_awake(size_t bytes)
 {
     static _Atomic uint64_t total;
 
@@ -130,80 +134,82 @@ static void stay_awake(size_t bytes)
 }
 
 /* FAT reports a full disk when a file reaches 4 GiB. */
-static int fail_to_grow(const struct nt_file *file, DWORD code, off_t size)
+static int set_errno_for_failed_write(const struct nt_file *file, DWORD code, off_t size)
 {
     if (code == ERROR_DISK_FULL && size > UINT32_MAX &&
-        nt_file_system(file->handle) == SL_OS_SYSTEM_FAT)
-        return nt_fail(EFBIG);
-    return sl_windows_fail(code);
+        nt_get_fs_type(file->handle) == SL_OS_FS_FAT)
+        return nt_fail_with_errno(EFBIG);
+    return sl_windows_fail_with_code(code);
 }
 
-static OVERLAPPED offset_of(off_t at)
+static OVERLAPPED overlapped_at_offset(off_t offset)
 {
-    return (OVERLAPPED){ .Offset = (DWORD)at, .OffsetHigh = (DWORD)(at >> 32) };
+    return (OVERLAPPED){ .Offset = (DWORD)offset, .OffsetHigh = (DWORD)(offset >> 32) };
 }
 
-static ssize_t read_text(const char *text, void *to, size_t count, off_t at)
+static ssize_t read_generated_text(const char *text, void *to, size_t count, off_t offset)
 {
-    const char *rest = text + strnlen(text, (size_t)at);
+    const char *rest = text + strnlen(text, (size_t)offset);
     const size_t len = strnlen(rest, count);
 
     memcpy(to, rest, len);
     return (ssize_t)len;
 }
 
-static ssize_t read_at(const struct nt_file *file, void *to, size_t count, off_t at)
+static ssize_t read_at(const struct nt_file *file, void *to, size_t count, off_t offset)
 {
-    OVERLAPPED offset = offset_of(at);
+    OVERLAPPED overlapped = overlapped_at_offset(offset);
     DWORD done = 0;
     struct stat st;
 
     if (file->text != NULL)
-        return read_text(file->text, to, count, at);
+        return read_generated_text(file->text, to, count, offset);
     for (unsigned tries = 0;
-         !ReadFile(file->handle, to, (DWORD)min(count, TRANSFER_MAX), &done, &offset);) {
+         !ReadFile(file->handle, to, (DWORD)min(count, TRANSFER_MAX), &done, &overlapped);) {
         const DWORD code = GetLastError();
         if (code == ERROR_HANDLE_EOF)
             return 0;
         if (nt_stat(file->handle, &st) == 0 && S_ISDIR(st.st_mode))
-            return nt_fail(EISDIR);
-        if (code != ERROR_LOCK_VIOLATION || !nt_wait_for_scanner(&tries))
-            return sl_windows_fail(code);
+            return nt_fail_with_errno(EISDIR);
+        if (code != ERROR_LOCK_VIOLATION || !nt_wait_for_virus_scanner(&tries))
+            return sl_windows_fail_with_code(code);
     }
-    stay_awake(done);
+    keep_computer_awake(done);
     return done;
 }
 
-static ssize_t write_at(struct nt_file *file, const void *from, size_t count, off_t at)
+static ssize_t write_at(struct nt_file *file, const void *from, size_t count, off_t offset)
 {
-    OVERLAPPED offset = offset_of(at);
+    OVERLAPPED overlapped = overlapped_at_offset(offset);
     DWORD done = 0;
 
     for (unsigned tries = 0;
-         !WriteFile(file->handle, from, (DWORD)min(count, TRANSFER_MAX), &done, &offset);) {
+         !WriteFile(file->handle, from, (DWORD)min(count, TRANSFER_MAX), &done, &overlapped);) {
         const DWORD code = GetLastError();
-        if (code != ERROR_LOCK_VIOLATION || !nt_wait_for_scanner(&tries))
-            return fail_to_grow(file, code, at + (off_t)count);
+        if (code != ERROR_LOCK_VIOLATION || !nt_wait_for_virus_scanner(&tries))
+            return set_errno_for_failed_write(file, code, offset + (off_t)count);
     }
     file->dirty = true;
-    stay_awake(done);
+    keep_computer_awake(done);
     return done;
 }
 
-static ssize_t transfer(int fd, bool writes, const struct iovec *pieces, int count, off_t at)
+static ssize_t read_or_write_iovecs(int fd, bool is_write, const struct iovec *pieces, int count,
+                                    off_t offset)
 {
-    struct nt_file *file = nt_file(fd);
+    struct nt_file *file = nt_file_from_fd(fd);
     ssize_t total = 0;
 
     if (file == NULL)
         return -1;
-    if (at < 0)
-        return nt_fail(EINVAL);
+    if (offset < 0)
+        return nt_fail_with_errno(EINVAL);
     if (!file->seekable && GetFileType(file->handle) != FILE_TYPE_DISK)
-        return nt_fail(ESPIPE);
+        return nt_fail_with_errno(ESPIPE);
     for (const struct iovec *piece = pieces; piece < pieces + count; piece++) {
-        const ssize_t done = writes ? write_at(file, piece->iov_base, piece->iov_len, at + total)
-                                    : read_at(file, piece->iov_base, piece->iov_len, at + total);
+        const ssize_t done = is_write
+                                 ? write_at(file, piece->iov_base, piece->iov_len, offset + total)
+                                 : read_at(file, piece->iov_base, piece->iov_len, offset + total);
         if (done < 0)
             return total > 0 ? total : -1;
         total += done;
@@ -213,17 +219,17 @@ static ssize_t transfer(int fd, bool writes, const struct iovec *pieces, int cou
     return total;
 }
 
-ssize_t nt_preadv(void *, int fd, const struct iovec *to, int count, off_t at)
+ssize_t nt_preadv(void *, int fd, const struct iovec *to, int count, off_t offset)
 {
-    return transfer(fd, false, to, count, at);
+    return read_or_write_iovecs(fd, false, to, count, offset);
 }
 
-ssize_t nt_pwritev(void *, int fd, const struct iovec *from, int count, off_t at)
+ssize_t nt_pwritev(void *, int fd, const struct iovec *from, int count, off_t offset)
 {
-    return transfer(fd, true, from, count, at);
+    return read_or_write_iovecs(fd, true, from, count, offset);
 }
 
-static ssize_t advance(struct nt_file *file, ssize_t done)
+static ssize_t advance_file_position(struct nt_file *file, ssize_t done)
 {
     if (done > 0)
         file->position += done;
@@ -232,27 +238,27 @@ static ssize_t advance(struct nt_file *file, ssize_t done)
 
 ssize_t nt_read(void *, int fd, void *to, size_t count)
 {
-    struct nt_file *file = nt_file(fd);
+    struct nt_file *file = nt_file_from_fd(fd);
 
     if (file == NULL)
         return -1;
-    return file->seekable ? advance(file, read_at(file, to, count, file->position))
+    return file->seekable ? advance_file_position(file, read_at(file, to, count, file->position))
                           : nt_stream_read(file, to, count);
 }
 
 ssize_t nt_write(void *, int fd, const void *from, size_t count)
 {
-    struct nt_file *file = nt_file(fd);
+    struct nt_file *file = nt_file_from_fd(fd);
 
     if (file == NULL)
         return -1;
-    return file->seekable ? advance(file, write_at(file, from, count, file->position))
+    return file->seekable ? advance_file_position(file, write_at(file, from, count, file->position))
                           : nt_stream_write(file, from, count);
 }
 
 int nt_ftruncate(void *, int fd, off_t size)
 {
-    struct nt_file *file = nt_file(fd);
+    struct nt_file *file = nt_file_from_fd(fd);
     FILE_END_OF_FILE_INFO end = { .EndOfFile.QuadPart = size };
 
     if (file == NULL)
@@ -260,8 +266,8 @@ int nt_ftruncate(void *, int fd, off_t size)
     for (unsigned tries = 0;
          !SetFileInformationByHandle(file->handle, FileEndOfFileInfo, &end, sizeof end);) {
         const DWORD code = GetLastError();
-        if (code != ERROR_USER_MAPPED_FILE || !nt_wait_for_scanner(&tries))
-            return fail_to_grow(file, code, size);
+        if (code != ERROR_USER_MAPPED_FILE || !nt_wait_for_virus_scanner(&tries))
+            return set_errno_for_failed_write(file, code, size);
     }
     file->dirty = true;
     return 0;

@@ -8,58 +8,59 @@
 
 #define FAILURES_MAX 32u
 
-static struct failure { /* a failed flush that no syncfs() has reported yet */
-    uint64_t device;    /* 0: it may have been on any volume */
-    int why;
+static struct flush_failure { /* a failed flush that no syncfs() has reported yet */
+    uint64_t device;          /* 0: it may have been on any volume */
+    int error;
 } failures[FAILURES_MAX];
 static SRWLOCK failures_lock = SRWLOCK_INIT;
 
-static void remember_failure(uint64_t device, int why)
+static void remember_flush_failure(uint64_t device, int error)
 {
     size_t i = 0;
 
     AcquireSRWLockExclusive(&failures_lock);
-    while (i < FAILURES_MAX - 1 && failures[i].why != 0 && failures[i].device != device)
+    while (i < FAILURES_MAX - 1 && failures[i].error != 0 && failures[i].device != device)
         i++;
-    failures[i] = (struct failure){ i < FAILURES_MAX - 1 ? device : 0, why };
+    failures[i] = (struct flush_failure){ i < FAILURES_MAX - 1 ? device : 0, error };
     ReleaseSRWLockExclusive(&failures_lock);
 }
 
-static int report_failure(uint64_t device)
+static int consume_flush_failure(uint64_t device)
 {
-    int why = 0;
+    int error = 0;
 
     AcquireSRWLockExclusive(&failures_lock);
-    for (struct failure *f = failures; f < failures + FAILURES_MAX; f++)
-        if (f->why != 0 && (f->device == device || f->device == 0)) {
-            why = f->why;
-            f->why = 0;
+    for (struct flush_failure *f = failures; f < failures + FAILURES_MAX; f++)
+        if (f->error != 0 && (f->device == device || f->device == 0)) {
+            error = f->error;
+            f->error = 0;
         }
     ReleaseSRWLockExclusive(&failures_lock);
-    return why != 0 ? nt_fail(why) : 0;
+    return error != 0 ? nt_fail_with_errno(error) : 0;
 }
 
 /* A flush needs one of the two rights to write. In C:\ a standard user has only the first. */
 static int reopen_and_flush(HANDLE handle, ULONG options)
 {
-    AUTO_HANDLE writable = nt_create(handle, L"", FILE_APPEND_DATA, FILE_OPEN, options);
+    AUTO_HANDLE writable = nt_create_file(handle, L"", FILE_APPEND_DATA, FILE_OPEN, options);
 
     if (writable == NULL && errno == EACCES)
-        writable = nt_create(handle, L"", FILE_WRITE_DATA, FILE_OPEN, options);
+        writable = nt_create_file(handle, L"", FILE_WRITE_DATA, FILE_OPEN, options);
     if (writable == NULL) /* this program cannot have changed what it may not write */
         return errno == EACCES || errno == EROFS ? 0 : -1;
-    return nt_check(FlushFileBuffers(writable));
+    return nt_check_win32(FlushFileBuffers(writable));
 }
 
 static int flush_folder(HANDLE folder)
 {
     AUTO_HANDLE root = NULL;
 
-    if (nt_file_system(folder) != SL_OS_SYSTEM_OTHER)
+    if (nt_get_fs_type(folder) != SL_OS_FS_OTHER)
         folder = root = nt_open_volume_root(folder);
     if (folder != NULL && reopen_and_flush(folder, FILE_DIRECTORY_FILE) == 0)
         return 0;
-    return nt_fail(errno == EOPNOTSUPP ? EINVAL : errno); /* as Linux says it of a share */
+    /* as Linux says it of a share */
+    return nt_fail_with_errno(errno == EOPNOTSUPP ? EINVAL : errno);
 }
 
 int nt_flush(HANDLE handle)
@@ -68,51 +69,51 @@ int nt_flush(HANDLE handle)
 
     if (nt_stat(handle, &st) == 0 && S_ISDIR(st.st_mode))
         return flush_folder(handle);
-    if (nt_check(FlushFileBuffers(handle)) == 0)
+    if (nt_check_win32(FlushFileBuffers(handle)) == 0)
         return 0;
     return errno == EACCES ? reopen_and_flush(handle, 0) : -1;
 }
 
-int nt_flush_changes(struct nt_file *file)
+int nt_flush_if_dirty(struct nt_file *file)
 {
     struct stat st;
 
     if (!atomic_exchange(&file->dirty, false) ||
         (nt_stat(file->handle, &st) == 0 && st.st_nlink == 0) ||
-        nt_check(FlushFileBuffers(file->handle)) == 0)
+        nt_check_win32(FlushFileBuffers(file->handle)) == 0)
         return 0;
-    const int why = errno;
-    remember_failure(nt_file_device(file), why);
-    return nt_fail(why);
+    const int error = errno;
+    remember_flush_failure(nt_file_device_id(file), error);
+    return nt_fail_with_errno(error);
 }
 
 int nt_fsync(void *, int fd)
 {
-    struct nt_file *file = nt_file(fd);
+    struct nt_file *file = nt_file_from_fd(fd);
 
     if (file == NULL)
         return -1;
     if (!file->seekable && GetFileType(file->handle) != FILE_TYPE_DISK)
-        return nt_fail(EINVAL);
-    return file->dirty ? nt_flush_changes(file) : nt_flush(file->handle);
+        return nt_fail_with_errno(EINVAL);
+    return file->dirty ? nt_flush_if_dirty(file) : nt_flush(file->handle);
 }
 
-static void flush_if_on(struct nt_file *file, void *device)
+static void flush_if_on_device(struct nt_file *file, void *device)
 {
-    if (file->dirty && nt_file_device(file) == *(const uint64_t *)device)
-        (void)nt_flush_changes(file);
+    if (file->dirty && nt_file_device_id(file) == *(const uint64_t *)device)
+        (void)nt_flush_if_dirty(file);
 }
 
 int nt_syncfs(void *, int fd)
 {
-    struct nt_file *file = nt_file(fd);
-    uint64_t device = file != NULL ? nt_file_device(file) : 0;
+    struct nt_file *file = nt_file_from_fd(fd);
+    uint64_t device = file != NULL ? nt_file_device_id(file) : 0;
 
     if (device == 0)
         return -1;
-    nt_file_each(flush_if_on, &device);
+    nt_for_each_open_file(flush_if_on_device, &device);
     AUTO_HANDLE root = nt_open_volume_root(file->handle);
     if (root == NULL ? errno != EACCES : flush_folder(root) != 0 && errno != EINVAL)
         return -1;
-    return report_failure(device);
+    return consume_flush_failure(device);
 }

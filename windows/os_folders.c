@@ -29,35 +29,35 @@ struct nt_listing {
 };
 
 /* Opens a link itself, not its target. */
-static HANDLE open_name(int dir, const char *path, ACCESS_MASK access, ULONG disposition,
-                        ULONG options)
+static HANDLE open_without_following(int dir, const char *path, ACCESS_MASK access,
+                                     ULONG disposition, ULONG options)
 {
-    AUTO_PLACE place = { 0 };
+    AUTO_LOCATION location = { 0 };
 
-    if (nt_resolve(dir, path, 0, &place) != 0)
+    if (nt_resolve_path(dir, path, 0, &location) != 0)
         return NULL;
-    return nt_create(place.folder, place.name, access, disposition,
-                     options | FILE_OPEN_REPARSE_POINT);
+    return nt_create_file(location.folder, location.name, access, disposition,
+                          options | FILE_OPEN_REPARSE_POINT);
 }
 
 int nt_mkdirat(void *self, int dir, const char *path, mode_t)
 {
     AUTO_HANDLE folder =
-        open_name(dir, path, FILE_LIST_DIRECTORY, FILE_CREATE, FILE_DIRECTORY_FILE);
-    const int why = errno;
+        open_without_following(dir, path, FILE_LIST_DIRECTORY, FILE_CREATE, FILE_DIRECTORY_FILE);
+    const int error = errno;
     struct stat st;
 
     if (folder != NULL)
         return 0;
     /* Callers create each folder of a path in turn. For a drive's root, Windows denies access. */
     const bool exists =
-        why == EEXIST || strcmp(path, "/media") == 0 || nt_fstatat(self, dir, path, &st) == 0;
-    return nt_fail(exists ? EEXIST : why);
+        error == EEXIST || strcmp(path, "/media") == 0 || nt_fstatat(self, dir, path, &st) == 0;
+    return nt_fail_with_errno(exists ? EEXIST : error);
 }
 
 static bool is_unsupported(NTSTATUS status)
 {
-    return nt_status(status) != 0 && (errno == EINVAL || errno == EOPNOTSUPP);
+    return nt_check_status(status) != 0 && (errno == EINVAL || errno == EOPNOTSUPP);
 }
 
 static bool is_read_only(HANDLE handle)
@@ -68,8 +68,8 @@ static bool is_read_only(HANDLE handle)
            (info.FileAttributes & FILE_ATTRIBUTE_READONLY) != 0;
 }
 
-static NTSTATUS set_name(HANDLE handle, const struct nt_place *to, FILE_INFORMATION_CLASS how,
-                         ULONG flags)
+static NTSTATUS rename_or_link(HANDLE handle, const struct nt_location *to,
+                               FILE_INFORMATION_CLASS info_class, ULONG flags)
 {
     struct { /* FILE_RENAME_INFORMATION and FILE_LINK_INFORMATION */
         ULONG flags;
@@ -80,23 +80,24 @@ static NTSTATUS set_name(HANDLE handle, const struct nt_place *to, FILE_INFORMAT
     IO_STATUS_BLOCK io;
 
     memcpy(info.name, to->name, info.bytes);
-    return NtSetInformationFile(handle, &io, &info, sizeof info, how);
+    return NtSetInformationFile(handle, &io, &info, sizeof info, info_class);
 }
 
 int nt_linkat(void *, int dir_from, const char *from, int dir_to, const char *to)
 {
-    AUTO_HANDLE source = open_name(dir_from, from, SYNCHRONIZE, FILE_OPEN, 0);
-    AUTO_PLACE target = { 0 };
+    AUTO_HANDLE source = open_without_following(dir_from, from, SYNCHRONIZE, FILE_OPEN, 0);
+    AUTO_LOCATION target = { 0 };
 
-    if (source == NULL || nt_resolve(dir_to, to, NT_RESOLVE_PARENT, &target) != 0)
+    if (source == NULL || nt_resolve_path(dir_to, to, NT_RESOLVE_PARENT, &target) != 0)
         return -1;
-    return nt_status(set_name(source, &target, FileLinkInformation, 0));
+    return nt_check_status(rename_or_link(source, &target, FileLinkInformation, 0));
 }
 
 /* Windows also denies a rename if the target is open, or a file below the folder that is moved. */
-static int explain_denial(HANDLE source, const struct nt_place *to, bool replace)
+static int errno_for_denied_rename(HANDLE source, const struct nt_location *to, bool replace)
 {
-    AUTO_HANDLE target = nt_create(to->folder, to->name, 0, FILE_OPEN, FILE_OPEN_REPARSE_POINT);
+    AUTO_HANDLE target =
+        nt_create_file(to->folder, to->name, 0, FILE_OPEN, FILE_OPEN_REPARSE_POINT);
     struct stat st;
 
     if (target == NULL)
@@ -108,30 +109,32 @@ static int explain_denial(HANDLE source, const struct nt_place *to, bool replace
     return is_read_only(target) ? EACCES : EBUSY;
 }
 
-static int try_rename(HANDLE source, const struct nt_place *to, bool replace)
+static int try_rename(HANDLE source, const struct nt_location *to, bool replace)
 {
-    NTSTATUS status = replace ? set_name(source, to, RENAME_EX, REPLACE_AS_POSIX) : 0;
+    NTSTATUS status = replace ? rename_or_link(source, to, RENAME_EX, REPLACE_AS_POSIX) : 0;
 
     if (!replace || is_unsupported(status))
-        status = set_name(source, to, FileRenameInformation, replace);
+        status = rename_or_link(source, to, FileRenameInformation, replace);
     if (status == NT_DELETE_PENDING)
-        return nt_fail(EBUSY);
-    return status == NT_ACCESS_DENIED ? nt_fail(explain_denial(source, to, replace))
-                                      : nt_status(status);
+        return nt_fail_with_errno(EBUSY);
+    return status == NT_ACCESS_DENIED
+               ? nt_fail_with_errno(errno_for_denied_rename(source, to, replace))
+               : nt_check_status(status);
 }
 
 int nt_renameat(void *, int dir_from, const char *from, int dir_to, const char *to, bool replace)
 {
     /* With the right to write, so that no scanner can come between the rename and the flush. */
-    AUTO_HANDLE source = open_name(dir_from, from, DELETE | FILE_APPEND_DATA, FILE_OPEN, 0);
-    AUTO_PLACE target = { 0 };
+    AUTO_HANDLE source =
+        open_without_following(dir_from, from, DELETE | FILE_APPEND_DATA, FILE_OPEN, 0);
+    AUTO_LOCATION target = { 0 };
 
     if (source == NULL && (errno == EACCES || errno == EISDIR))
-        source = open_name(dir_from, from, DELETE, FILE_OPEN, 0);
-    if (source == NULL || nt_resolve(dir_to, to, NT_RESOLVE_PARENT, &target) != 0)
+        source = open_without_following(dir_from, from, DELETE, FILE_OPEN, 0);
+    if (source == NULL || nt_resolve_path(dir_to, to, NT_RESOLVE_PARENT, &target) != 0)
         return -1;
     for (unsigned tries = 0; try_rename(source, &target, replace) != 0;)
-        if (errno != EBUSY || !nt_wait_for_scanner(&tries))
+        if (errno != EBUSY || !nt_wait_for_virus_scanner(&tries))
             return -1;
     /* On FAT, it is the flush of the file that writes its new name. */
     return nt_flush(source) == 0 || errno == EINVAL ? 0 : -1;
@@ -140,40 +143,41 @@ int nt_renameat(void *, int dir_from, const char *from, int dir_to, const char *
 static int try_delete(HANDLE handle)
 {
     ULONG flags = DELETE_AS_POSIX;
-    BOOLEAN yes = TRUE;
+    BOOLEAN should_delete = TRUE;
     IO_STATUS_BLOCK io;
     NTSTATUS status = NtSetInformationFile(handle, &io, &flags, sizeof flags, DISPOSITION_EX);
 
     if (is_unsupported(status))
-        status = NtSetInformationFile(handle, &io, &yes, sizeof yes, FileDispositionInformation);
+        status = NtSetInformationFile(handle, &io, &should_delete, sizeof should_delete,
+                                      FileDispositionInformation);
     if (status == NT_CANNOT_DELETE && !is_read_only(handle)) /* a program has mapped it */
-        return nt_fail(EBUSY);
-    return nt_status(status);
+        return nt_fail_with_errno(EBUSY);
+    return nt_check_status(status);
 }
 
 int nt_unlinkat(void *, int dir, const char *path, int flags)
 {
-    const bool folder = (flags & AT_REMOVEDIR) != 0;
-    AUTO_HANDLE handle = open_name(dir, path, DELETE, FILE_OPEN, 0);
+    const bool is_folder = (flags & AT_REMOVEDIR) != 0;
+    AUTO_HANDLE handle = open_without_following(dir, path, DELETE, FILE_OPEN, 0);
     struct stat st;
 
     if (handle == NULL || nt_stat(handle, &st) != 0)
         return -1;
-    if (S_ISDIR(st.st_mode) != folder) /* a junction counts as a link, not as a folder */
-        return nt_fail(folder ? ENOTDIR : EISDIR);
+    if (S_ISDIR(st.st_mode) != is_folder) /* a junction counts as a link, not as a folder */
+        return nt_fail_with_errno(is_folder ? ENOTDIR : EISDIR);
     for (unsigned tries = 0; try_delete(handle) != 0;)
-        if (errno != EBUSY || !nt_wait_for_scanner(&tries))
+        if (errno != EBUSY || !nt_wait_for_virus_scanner(&tries))
             return -1;
     return 0;
 }
 
-static int take_entry(struct nt_listing *listing, struct sl_os_entry *ret)
+static int next_folder_entry(struct nt_listing *listing, struct sl_os_entry *ret)
 {
     const FILE_ID_BOTH_DIR_INFO *entry = listing->next;
-    const void *after = (const uint8_t *)entry + entry->NextEntryOffset;
+    const void *following = (const uint8_t *)entry + entry->NextEntryOffset;
 
-    listing->next = entry->NextEntryOffset != 0 ? after : NULL;
-    ret->number = (uint64_t)entry->FileId.QuadPart;
+    listing->next = entry->NextEntryOffset != 0 ? following : NULL;
+    ret->inode = (uint64_t)entry->FileId.QuadPart;
     ret->type = (entry->FileAttributes & FILE_ATTRIBUTE_DIRECTORY) != 0 ? DT_DIR : DT_REG;
     if ((entry->FileAttributes & FILE_ATTRIBUTE_REPARSE_POINT) != 0)
         ret->type = DT_UNKNOWN;
@@ -181,9 +185,9 @@ static int take_entry(struct nt_listing *listing, struct sl_os_entry *ret)
                         sizeof ret->name);
 }
 
-ssize_t nt_list(void *, int fd, struct sl_os_entry *ret, size_t max)
+ssize_t nt_list_folder(void *, int fd, struct sl_os_entry *ret, size_t max)
 {
-    struct nt_file *folder = nt_file(fd);
+    struct nt_file *folder = nt_file_from_fd(fd);
     size_t count = 0;
 
     if (folder == NULL)
@@ -192,7 +196,7 @@ ssize_t nt_list(void *, int fd, struct sl_os_entry *ret, size_t max)
         folder->listing = calloc(1, sizeof *folder->listing);
     struct nt_listing *listing = folder->listing;
     if (listing == NULL)
-        return nt_fail(ENOMEM);
+        return nt_fail_with_errno(ENOMEM);
     /* It reads only while it has nothing to return, so that an error is never taken for the end. */
     while (count < max && (count == 0 || listing->next != NULL)) {
         if (listing->next == NULL) {
@@ -203,11 +207,11 @@ ssize_t nt_list(void *, int fd, struct sl_os_entry *ret, size_t max)
             if (status == NT_NO_MORE_FILES ||
                 status == NT_NO_SUCH_FILE) /* an empty root has no "." */
                 return 0;
-            if (nt_status(status) != 0)
+            if (nt_check_status(status) != 0)
                 return -1;
             listing->next = (const void *)listing->entries;
         }
-        if (take_entry(listing, &ret[count]) < 0)
+        if (next_folder_entry(listing, &ret[count]) < 0)
             return -1;
         if (strcmp(ret[count].name, ".") != 0 && strcmp(ret[count].name, "..") != 0)
             count++;

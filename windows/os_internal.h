@@ -20,9 +20,9 @@
 #define TICKS_PER_SECOND INT64_C(10000000)    /* of a FILETIME */
 #define SECONDS_TO_1970  INT64_C(11644473600) /* from 1601 */
 
-static inline int nt_fail(int why)
+static inline int nt_fail_with_errno(int error)
 {
-    errno = why;
+    errno = error;
     return -1;
 }
 
@@ -34,7 +34,7 @@ static inline void nt_handle_clear(HANDLE *handle)
 }
 #define AUTO_HANDLE __attribute__((cleanup(nt_handle_clear))) HANDLE
 
-static inline struct timespec nt_timespec(int64_t ticks)
+static inline struct timespec nt_ticks_to_timespec(int64_t ticks)
 {
     return (struct timespec){ ticks / TICKS_PER_SECOND - SECONDS_TO_1970,
                               (long)(ticks % TICKS_PER_SECOND) * 100 };
@@ -53,11 +53,11 @@ static inline struct timespec nt_timespec(int64_t ticks)
 #define NT_FILE_DELETED        ((NTSTATUS)0xC0000123)
 #define NT_VOLUME_DISMOUNTED   ((NTSTATUS)0xC000026E)
 
-int nt_check(BOOL succeeded);
-int nt_status(NTSTATUS status);
+int nt_check_win32(BOOL succeeded);
+int nt_check_status(NTSTATUS status);
 /* Pauses before another try at a file that a virus scanner or an indexer may have open. Returns
  * false after about three seconds in total. `*tries` starts at 0. */
-bool nt_wait_for_scanner(unsigned *tries);
+bool nt_wait_for_virus_scanner(unsigned *tries);
 
 /* ---- os_descriptors.c ---- */
 
@@ -65,7 +65,7 @@ struct nt_file {
     HANDLE handle;
     bool in_use, seekable, locked;
     atomic_bool dirty;       /* changed since its last flush */
-    _Atomic uint64_t device; /* 0 until nt_file_device() is called */
+    _Atomic uint64_t device; /* 0 until nt_file_device_id() is called */
     off_t position;          /* for read() and write(); Windows moves its own in preadv() too */
     HANDLE folder_lock;
     char *text; /* the content of a generated file, which has no handle */
@@ -73,48 +73,48 @@ struct nt_file {
     struct nt_pipe_writer *writer;
 };
 
-struct nt_file *nt_file(int fd);
+struct nt_file *nt_file_from_fd(int fd);
 /* Returns a new descriptor. It owns the members of `file`, which are released on failure too. */
-int nt_file_add(struct nt_file file);
-uint64_t nt_file_device(struct nt_file *file);
-void nt_file_each(void (*visit)(struct nt_file *file, void *context), void *context);
+int nt_allocate_fd(struct nt_file file);
+uint64_t nt_file_device_id(struct nt_file *file);
+void nt_for_each_open_file(void (*visit)(struct nt_file *file, void *ctx), void *ctx);
 int nt_close(void *self, int fd);
-int nt_lock(void *self, int fd);
+int nt_lock_file(void *self, int fd);
 
 /* ---- os_paths.c ---- */
 
-struct nt_place {              /* a name as the kernel takes it */
+struct nt_location {           /* a name as the kernel takes it */
     HANDLE folder;             /* NULL: the name is absolute */
     HANDLE owned;              /* the same as `folder`, unless that belongs to a descriptor */
     wchar_t name[NT_PATH_MAX]; /* empty: the folder itself */
 };
-void nt_place_clear(struct nt_place *place);
-#define AUTO_PLACE __attribute__((cleanup(nt_place_clear))) struct nt_place
+void nt_location_clear(struct nt_location *location);
+#define AUTO_LOCATION __attribute__((cleanup(nt_location_clear))) struct nt_location
 
 /* Another volume can be reached only through a link, so all three flags refuse links. */
 #define NT_RESOLVE_NO_LINKS (RESOLVE_NO_SYMLINKS | RESOLVE_BENEATH | RESOLVE_NO_XDEV)
 /* In `resolve`: the name in the result is the last component only. */
 #define NT_RESOLVE_PARENT   (UINT64_C(1) << 63)
-int nt_resolve(int dir, const char *path, uint64_t resolve, struct nt_place *ret);
+int nt_resolve_path(int dir, const char *path, uint64_t resolve, struct nt_location *ret);
 /* NtCreateFile. With an `access` of 0 the handle serves only for queries. */
-HANDLE nt_create(HANDLE folder, const wchar_t *name, ACCESS_MASK access, ULONG disposition,
-                 ULONG options);
-DWORD nt_reparse_tag(HANDLE handle); /* 0: it has none */
+HANDLE nt_create_file(HANDLE folder, const wchar_t *name, ACCESS_MASK access, ULONG disposition,
+                      ULONG options);
+DWORD nt_get_reparse_tag(HANDLE handle); /* 0: it has none */
 /* Writes the kernel's name of a file: \Device\HarddiskVolume3\film. Returns the length of the part
  * that names the volume. */
-int nt_kernel_name(HANDLE handle, wchar_t ret[NT_PATH_MAX]);
+int nt_get_kernel_path(HANDLE handle, wchar_t ret[NT_PATH_MAX]);
 HANDLE nt_open_volume_root(HANDLE handle);
-uint64_t nt_device(HANDLE handle); /* st_dev, or 0 with errno */
+uint64_t nt_get_device_id(HANDLE handle); /* st_dev, or 0 with errno */
 /* Converts any path to an absolute one in the form that Windows uses. */
-int nt_full_path(const char *path, wchar_t ret[PATH_MAX]);
+int nt_to_absolute_path(const char *path, wchar_t ret[PATH_MAX]);
 
 /* ---- os_files.c ---- */
 
 int nt_open(void *self, int dir, const char *path, int flags, mode_t mode, uint64_t resolve);
 ssize_t nt_read(void *self, int fd, void *to, size_t count);
 ssize_t nt_write(void *self, int fd, const void *from, size_t count);
-ssize_t nt_preadv(void *self, int fd, const struct iovec *to, int count, off_t at);
-ssize_t nt_pwritev(void *self, int fd, const struct iovec *from, int count, off_t at);
+ssize_t nt_preadv(void *self, int fd, const struct iovec *to, int count, off_t offset);
+ssize_t nt_pwritev(void *self, int fd, const struct iovec *from, int count, off_t offset);
 int nt_ftruncate(void *self, int fd, off_t size);
 
 /* ---- os_attributes.c ---- */
@@ -129,7 +129,7 @@ int nt_futimens(void *self, int fd, const struct timespec times[2]);
 
 int nt_flush(HANDLE handle);
 /* Flushes a file if it was changed. The next syncfs() of its volume reports a failure too. */
-int nt_flush_changes(struct nt_file *file);
+int nt_flush_if_dirty(struct nt_file *file);
 int nt_fsync(void *self, int fd);
 int nt_syncfs(void *self, int fd);
 
@@ -140,36 +140,36 @@ int nt_linkat(void *self, int dir_from, const char *from, int dir_to, const char
 int nt_renameat(void *self, int dir_from, const char *from, int dir_to, const char *to,
                 bool replace);
 int nt_unlinkat(void *self, int dir, const char *path, int flags);
-ssize_t nt_list(void *self, int fd, struct sl_os_entry *ret, size_t max);
+ssize_t nt_list_folder(void *self, int fd, struct sl_os_entry *ret, size_t max);
 
 /* ---- os_disks.c, os_cloud.c ---- */
 
-enum sl_os_system nt_file_system(HANDLE handle);
-char *nt_mount_table(void); /* as base/mounts.c reads it; the caller frees it */
-int nt_space(void *self, int fd, struct sl_os_space *ret);
-int nt_disk(void *self, int fd, char ret[SL_OS_DISK_TEXT]);
-ssize_t nt_volumes(void *self, int fd, struct sl_os_volume *ret, size_t max);
-int nt_medium(void *self, int fd, struct sl_os_medium *ret);
-size_t nt_removable(void *self, struct sl_os_removable *ret, size_t max);
-bool nt_is_synced(HANDLE handle);
+enum sl_os_fs_type nt_get_fs_type(HANDLE handle);
+char *nt_generate_mount_table(void); /* as base/mounts.c reads it; the caller frees it */
+int nt_describe_file_system(void *self, int fd, struct sl_os_space *ret);
+int nt_disk_names(void *self, int fd, char ret[SL_OS_DISK_TEXT]);
+ssize_t nt_list_volumes(void *self, int fd, struct sl_os_volume *ret, size_t max);
+int nt_identify_medium(void *self, int fd, struct sl_os_medium *ret);
+size_t nt_list_removable(void *self, struct sl_os_removable *ret, size_t max);
+bool nt_is_cloud_synced(HANDLE handle);
 
 /* ---- os_pipes.c ---- */
 
 /* Creates a pipe to or from a child process, and returns the descriptor of our end. */
-int nt_pipe(bool to_child, HANDLE *ret_child_end);
+int nt_create_child_pipe(bool to_child, HANDLE *ret_child_end);
 void nt_pipe_writer_close(struct nt_pipe_writer *writer);
 ssize_t nt_stream_read(struct nt_file *file, void *to, size_t count);
 ssize_t nt_stream_write(struct nt_file *file, const void *from, size_t count);
-int nt_ready(void *self, int fd, bool to_write, unsigned ms);
+int nt_wait_ready(void *self, int fd, bool to_write, unsigned ms);
 
 /* ---- os_processes.c ---- */
 
 int nt_run_command_line(const wchar_t *program, wchar_t *command_line, struct sl_buf *out);
-int nt_run(void *self, const char *const *argv, struct sl_buf *out);
-int nt_start(void *self, const struct sl_os_start *how, struct sl_os_child *ret);
-int nt_wait(void *self, int child, unsigned ms);
-int nt_kill(void *self, int child);
-int nt_interrupt(void *self, int child);
+int nt_run_program(void *self, const char *const *argv, struct sl_buf *out);
+int nt_start_child(void *self, const struct sl_os_start_args *start_args, struct sl_os_child *ret);
+int nt_wait_child(void *self, int child, unsigned ms);
+int nt_kill_child(void *self, int child);
+int nt_interrupt_child(void *self, int child);
 
 /* ---- os_text.c ---- */
 
@@ -180,4 +180,4 @@ int nt_interrupt(void *self, int child);
 int nt_to_wide(struct sl_view text, wchar_t *ret, size_t capacity);
 int nt_from_wide(const wchar_t *text, size_t len, char *ret, size_t capacity);
 /* Quotes the arguments so that the C library of the child splits them as they were given. */
-int nt_command_line(const char *const *argv, wchar_t ret[NT_COMMAND_LINE_MAX]);
+int nt_build_command_line(const char *const *argv, wchar_t ret[NT_COMMAND_LINE_MAX]);

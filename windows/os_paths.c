@@ -9,17 +9,17 @@
 #include <wchar.h>
 #include <xxhash.h>
 
-#define DRIVES "/media/"
-#define SHARES L"\\Device\\Mup\\"
+#define DRIVE_PREFIX   "/media/"
+#define NETWORK_PREFIX L"\\Device\\Mup\\"
 
-HANDLE nt_create(HANDLE folder, const wchar_t *name, ACCESS_MASK access, ULONG disposition,
-                 ULONG options)
+HANDLE nt_create_file(HANDLE folder, const wchar_t *name, ACCESS_MASK access, ULONG disposition,
+                      ULONG options)
 {
     UNICODE_STRING text;
-    OBJECT_ATTRIBUTES where = { .Length = sizeof where,
-                                .RootDirectory = folder,
-                                .ObjectName = &text,
-                                .Attributes = OBJ_CASE_INSENSITIVE };
+    OBJECT_ATTRIBUTES attributes = { .Length = sizeof attributes,
+                                     .RootDirectory = folder,
+                                     .ObjectName = &text,
+                                     .Attributes = OBJ_CASE_INSENSITIVE };
     unsigned tries = 0;
 
     RtlInitUnicodeString(&text, name);
@@ -31,20 +31,20 @@ HANDLE nt_create(HANDLE folder, const wchar_t *name, ACCESS_MASK access, ULONG d
         IO_STATUS_BLOCK io;
         HANDLE handle = NULL;
         const NTSTATUS status = NtCreateFile(
-            &handle, access | FILE_READ_ATTRIBUTES, &where, &io, NULL, FILE_ATTRIBUTE_NORMAL,
+            &handle, access | FILE_READ_ATTRIBUTES, &attributes, &io, NULL, FILE_ATTRIBUTE_NORMAL,
             FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE, disposition, options, NULL, 0);
-        if (nt_status(status) == 0)
+        if (nt_check_status(status) == 0)
             return handle;
         /* A deleted file occupies its name until every program has closed it. */
         if (status == NT_DELETE_PENDING && disposition != FILE_OPEN)
             errno = EBUSY;
-    } while (errno == EBUSY && nt_wait_for_scanner(&tries));
+    } while (errno == EBUSY && nt_wait_for_virus_scanner(&tries));
     if (errno == ENODEV && folder == NULL) /* an empty card reader keeps its letter */
         errno = ENOENT;
     return NULL;
 }
 
-DWORD nt_reparse_tag(HANDLE handle)
+DWORD nt_get_reparse_tag(HANDLE handle)
 {
     FILE_ATTRIBUTE_TAG_INFO info;
 
@@ -56,7 +56,7 @@ DWORD nt_reparse_tag(HANDLE handle)
 
 /* ---- from a handle to its volume ---- */
 
-int nt_kernel_name(HANDLE handle, wchar_t ret[NT_PATH_MAX])
+int nt_get_kernel_path(HANDLE handle, wchar_t ret[NT_PATH_MAX])
 {
     struct {
         UNICODE_STRING name;
@@ -65,57 +65,58 @@ int nt_kernel_name(HANDLE handle, wchar_t ret[NT_PATH_MAX])
     ULONG bytes = 0;
     size_t len = 0;
 
-    if (nt_status(NtQueryObject(handle, ObjectNameInformation, &info, sizeof info, &bytes)) != 0)
+    if (nt_check_status(NtQueryObject(handle, ObjectNameInformation, &info, sizeof info, &bytes)) !=
+        0)
         return -1;
     if (info.name.Length == 0)
-        return nt_fail(ENODEV);
+        return nt_fail_with_errno(ENODEV);
     memcpy(ret, info.name.Buffer, info.name.Length);
     ret[info.name.Length / sizeof *ret] = L'\0';
-    const bool shared =
-        _wcsnicmp(ret, SHARES, wcslen(SHARES)) == 0; /* then host and share follow */
-    for (unsigned parts = shared ? 4 : 2; parts > 0 && ret[len] != L'\0'; parts--)
+    /* then host and share follow */
+    const bool is_network = _wcsnicmp(ret, NETWORK_PREFIX, wcslen(NETWORK_PREFIX)) == 0;
+    for (unsigned parts = is_network ? 4 : 2; parts > 0 && ret[len] != L'\0'; parts--)
         len += 1 + wcscspn(ret + len + 1, L"\\");
     return (int)len;
 }
 
 /* Not the serial number of the volume: cards that one camera formatted may all have the same. */
-uint64_t nt_device(HANDLE handle)
+uint64_t nt_get_device_id(HANDLE handle)
 {
     wchar_t name[NT_PATH_MAX];
-    const int len = nt_kernel_name(handle, name);
+    const int len = nt_get_kernel_path(handle, name);
 
     return len < 0 ? 0 : XXH3_64bits(_wcsupr(name), (size_t)len * sizeof *name) | 1;
 }
 
-static HANDLE open_prefix(wchar_t *name, size_t len)
+static HANDLE open_path_prefix(wchar_t *name, size_t len)
 {
     name[len] = L'\\';
     name[len + 1] = L'\0';
-    return nt_create(NULL, name, SYNCHRONIZE, FILE_OPEN, FILE_DIRECTORY_FILE);
+    return nt_create_file(NULL, name, SYNCHRONIZE, FILE_OPEN, FILE_DIRECTORY_FILE);
 }
 
 HANDLE nt_open_volume_root(HANDLE handle)
 {
     wchar_t name[NT_PATH_MAX];
-    const int len = nt_kernel_name(handle, name);
+    const int len = nt_get_kernel_path(handle, name);
 
-    return len < 0 ? NULL : open_prefix(name, (size_t)len);
+    return len < 0 ? NULL : open_path_prefix(name, (size_t)len);
 }
 
 /* The kernel knows no "..". The root of a volume is its own parent. */
-static HANDLE open_parent(HANDLE folder)
+static HANDLE open_parent_folder(HANDLE folder)
 {
     wchar_t name[NT_PATH_MAX];
-    const int root = nt_kernel_name(folder, name);
+    const int root_len = nt_get_kernel_path(folder, name);
 
-    if (root < 0)
+    if (root_len < 0)
         return NULL;
     size_t len = wcslen(name);
-    while (len > (size_t)root && name[len - 1] == L'\\')
+    while (len > (size_t)root_len && name[len - 1] == L'\\')
         len--;
-    while (len > (size_t)root && name[--len] != L'\\') {
+    while (len > (size_t)root_len && name[--len] != L'\\') {
     }
-    return open_prefix(name, len);
+    return open_path_prefix(name, len);
 }
 
 /* ---- where a path starts ---- */
@@ -130,148 +131,155 @@ static bool is_separator(char c)
     return c == '/' || c == '\\';
 }
 
-static bool ends_name(char c)
+static bool is_component_end(char c)
 {
     return c == '/' || c == '\0';
 }
 
-static int check_length(DWORD len)
+static int check_path_length(DWORD len)
 {
-    return len >= PATH_MAX ? nt_fail(ENAMETOOLONG) : nt_check(len > 0);
+    return len >= PATH_MAX ? nt_fail_with_errno(ENAMETOOLONG) : nt_check_win32(len > 0);
 }
 
 /* Writes the folder in which `*path` starts, as Windows spells it, and advances to the rest. */
-static int take_start(const char **path, wchar_t ret[PATH_MAX])
+static int split_off_base_folder(const char **path, wchar_t ret[PATH_MAX])
 {
     const char *at = *path + (strncmp(*path, "\\\\?\\", 4) == 0 ? 4 : 0);
-    const size_t drives = strlen(DRIVES);
+    const size_t prefix_len = strlen(DRIVE_PREFIX);
     wchar_t start[] = L"?:\\";
 
-    if (strncmp(at, DRIVES, drives) == 0 && is_letter(at[drives]) && ends_name(at[drives + 1])) {
-        start[0] = (wchar_t)at[drives];
-        *path = at + drives + 1;
+    if (strncmp(at, DRIVE_PREFIX, prefix_len) == 0 && is_letter(at[prefix_len]) &&
+        is_component_end(at[prefix_len + 1])) {
+        start[0] = (wchar_t)at[prefix_len];
+        *path = at + prefix_len + 1;
     } else if (is_letter(at[0]) && at[1] == ':' && (is_separator(at[2]) || at[2] == '\0')) {
         start[0] = (wchar_t)at[0];
         *path = at + 2;
     } else if (is_separator(at[0]) && is_separator(at[1])) {
         if (at[2] == '.' || at[2] == '?') /* a device, not a share */
-            return nt_fail(EINVAL);
+            return nt_fail_with_errno(EINVAL);
         *path = at + 2;
         return nt_to_wide(sl_view_of("\\\\"), ret, PATH_MAX) < 0 ? -1 : 0;
     } else if (at[0] == '/') {
-        return nt_fail(ENOENT);
+        return nt_fail_with_errno(ENOENT);
     } else {
-        return check_length(GetFullPathNameW(at[0] == '\\' ? L"\\" : L".", PATH_MAX, ret, NULL));
+        return check_path_length(
+            GetFullPathNameW(at[0] == '\\' ? L"\\" : L".", PATH_MAX, ret, NULL));
     }
     memcpy(ret, _wcsupr(start), sizeof start);
     return 0;
 }
 
-int nt_full_path(const char *path, wchar_t ret[PATH_MAX])
+int nt_to_absolute_path(const char *path, wchar_t ret[PATH_MAX])
 {
     wchar_t joined[NT_PATH_MAX];
 
-    if (take_start(&path, joined) != 0)
+    if (split_off_base_folder(&path, joined) != 0)
         return -1;
     size_t len = wcslen(joined);
     if (joined[len - 1] != L'\\')
         joined[len++] = L'\\';
     if (nt_to_wide(sl_view_of(path + strspn(path, "/\\")), joined + len, NT_PATH_MAX - len) < 0)
         return -1;
-    return check_length(GetFullPathNameW(joined, PATH_MAX, ret, NULL));
+    return check_path_length(GetFullPathNameW(joined, PATH_MAX, ret, NULL));
 }
 
 /* ---- walking ---- */
 
-void nt_place_clear(struct nt_place *place)
+void nt_location_clear(struct nt_location *location)
 {
-    nt_handle_clear(&place->owned);
+    nt_handle_clear(&location->owned);
 }
 
-static int append(struct nt_place *place, const wchar_t *name)
+static int append_to_path(struct nt_location *location, const wchar_t *name)
 {
-    size_t len = wcslen(place->name);
+    size_t len = wcslen(location->name);
 
     if (len + wcslen(name) + 2 > NT_PATH_MAX)
-        return nt_fail(ENAMETOOLONG);
-    if (len > 0 && place->name[len - 1] != L'\\')
-        place->name[len++] = L'\\';
-    wmemcpy(place->name + len, name, wcslen(name) + 1);
+        return nt_fail_with_errno(ENAMETOOLONG);
+    if (len > 0 && location->name[len - 1] != L'\\')
+        location->name[len++] = L'\\';
+    wmemcpy(location->name + len, name, wcslen(name) + 1);
     return 0;
 }
 
 /* A backslash would lead out of the folder, and a colon would name a hidden stream. */
-static int append_component(struct nt_place *place, struct sl_view component)
+static int append_component(struct nt_location *location, struct sl_view component)
 {
     wchar_t name[SL_NAME_MAX + 1];
 
     if (nt_to_wide(component, name, ARRAYSIZE(name)) < 0)
         return -1;
-    return wcspbrk(name, L"\\:") != NULL ? nt_fail(EINVAL) : append(place, name);
+    return wcspbrk(name, L"\\:") != NULL ? nt_fail_with_errno(EINVAL)
+                                         : append_to_path(location, name);
 }
 
-static int move_to(struct nt_place *place, HANDLE folder)
+static int set_base_folder(struct nt_location *location, HANDLE folder)
 {
-    nt_place_clear(place);
-    place->folder = place->owned = folder;
-    place->name[0] = L'\0';
+    nt_location_clear(location);
+    location->folder = location->owned = folder;
+    location->name[0] = L'\0';
     return folder != NULL ? 0 : -1;
 }
 
 /* Opens the folder that has been named so far. */
-static int descend(struct nt_place *place, bool follow)
+static int open_pending_folder(struct nt_location *location, bool follow_links)
 {
-    const ULONG options = FILE_DIRECTORY_FILE | (follow ? 0 : FILE_OPEN_REPARSE_POINT);
+    const ULONG options = FILE_DIRECTORY_FILE | (follow_links ? 0 : FILE_OPEN_REPARSE_POINT);
 
-    if (place->name[0] == L'\0')
+    if (location->name[0] == L'\0')
         return 0;
-    if (move_to(place, nt_create(place->folder, place->name, SYNCHRONIZE, FILE_OPEN, options)) != 0)
+    if (set_base_folder(location, nt_create_file(location->folder, location->name, SYNCHRONIZE,
+                                                 FILE_OPEN, options)) != 0)
         return -1;
-    return !follow && IsReparseTagNameSurrogate(nt_reparse_tag(place->folder)) ? nt_fail(ELOOP) : 0;
+    return !follow_links && IsReparseTagNameSurrogate(nt_get_reparse_tag(location->folder))
+               ? nt_fail_with_errno(ELOOP)
+               : 0;
 }
 
-static int begin(int dir, const char **path, struct nt_place *ret)
+static int start_path_resolution(int dir, const char **path, struct nt_location *ret)
 {
     wchar_t start[PATH_MAX];
 
     if (dir != SL_OS_CWD && **path != '/') {
-        ret->folder = sl_windows_handle(dir);
+        ret->folder = sl_windows_handle_from_fd(dir);
         return ret->folder != INVALID_HANDLE_VALUE ? 0 : -1;
     }
-    if (take_start(path, start) != 0)
+    if (split_off_base_folder(path, start) != 0)
         return -1;
-    const bool shared = start[0] == L'\\';
-    return append(ret, shared ? L"\\??\\UNC" : L"\\??") != 0
+    const bool is_network = start[0] == L'\\';
+    return append_to_path(ret, is_network ? L"\\??\\UNC" : L"\\??") != 0
                ? -1
-               : append(ret, start + (shared ? 2 : 0));
+               : append_to_path(ret, start + (is_network ? 2 : 0));
 }
 
-int nt_resolve(int dir, const char *path, uint64_t resolve, struct nt_place *ret)
+int nt_resolve_path(int dir, const char *path, uint64_t resolve, struct nt_location *ret)
 {
     const char *separators = dir == SL_OS_CWD && path[0] != '/' ? "/\\" : "/";
-    const bool follow = (resolve & NT_RESOLVE_NO_LINKS) == 0,
+    const bool follow_links = (resolve & NT_RESOLVE_NO_LINKS) == 0,
                beneath = (resolve & RESOLVE_BENEATH) != 0;
 
     if (path[0] == '\0')
-        return nt_fail(ENOENT);
+        return nt_fail_with_errno(ENOENT);
     if (path[0] == '/' && beneath)
-        return nt_fail(EXDEV);
-    if (begin(dir, &path, ret) != 0)
+        return nt_fail_with_errno(EXDEV);
+    if (start_path_resolution(dir, &path, ret) != 0)
         return -1;
     for (path += strspn(path, separators); *path != '\0';) {
         const struct sl_view component = { (const uint8_t *)path, strcspn(path, separators) };
-        const bool up = sl_view_is(component, "..");
+        const bool is_parent = sl_view_is(component, "..");
         path += component.len;
         path += strspn(path, separators);
-        if (up && beneath)
-            return nt_fail(EXDEV);
+        if (is_parent && beneath)
+            return nt_fail_with_errno(EXDEV);
         /* The kernel walks several components at once, but follows every link on the way. */
-        const bool stop = up || !follow || (*path == '\0' && (resolve & NT_RESOLVE_PARENT) != 0);
-        if (stop && descend(ret, follow) != 0)
+        const bool must_open =
+            is_parent || !follow_links || (*path == '\0' && (resolve & NT_RESOLVE_PARENT) != 0);
+        if (must_open && open_pending_folder(ret, follow_links) != 0)
             return -1;
-        if (up && move_to(ret, open_parent(ret->folder)) != 0)
+        if (is_parent && set_base_folder(ret, open_parent_folder(ret->folder)) != 0)
             return -1;
-        if (!up && !sl_view_is(component, ".") && append_component(ret, component) != 0)
+        if (!is_parent && !sl_view_is(component, ".") && append_component(ret, component) != 0)
             return -1;
     }
     return 0;

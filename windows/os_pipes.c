@@ -18,17 +18,17 @@ struct nt_pipe_writer {
     HANDLE pipe;
     HANDLE idle; /* an event: while it is not set, the members below belong to the background */
     DWORD len, error;
-    uint8_t piece[PIPE_BYTES];
+    uint8_t chunk[PIPE_BYTES];
 };
 
-static DWORD WINAPI write_piece(void *context)
+static DWORD WINAPI write_pending_chunk(void *ctx)
 {
-    struct nt_pipe_writer *writer = context;
+    struct nt_pipe_writer *writer = ctx;
     DWORD done = 0;
 
-    if (!WriteFile(writer->pipe, writer->piece, writer->len, &done, NULL))
+    if (!WriteFile(writer->pipe, writer->chunk, writer->len, &done, NULL))
         writer->error = GetLastError();
-    explicit_bzero(writer->piece, writer->len); /* it may have been a passphrase */
+    explicit_bzero(writer->chunk, writer->len); /* it may have been a passphrase */
     (void)SetEvent(writer->idle);
     return 0;
 }
@@ -37,18 +37,18 @@ static ssize_t write_in_background(struct nt_pipe_writer *writer, const void *fr
 {
     (void)WaitForSingleObject(writer->idle, INFINITE);
     if (writer->error != 0)
-        return sl_windows_fail(writer->error);
-    memcpy(writer->piece, from, len);
+        return sl_windows_fail_with_code(writer->error);
+    memcpy(writer->chunk, from, len);
     writer->len = len;
     (void)ResetEvent(writer->idle);
-    if (!QueueUserWorkItem(write_piece, writer, WT_EXECUTELONGFUNCTION))
-        (void)write_piece(writer);
+    if (!QueueUserWorkItem(write_pending_chunk, writer, WT_EXECUTELONGFUNCTION))
+        (void)write_pending_chunk(writer);
     return len;
 }
 
-static DWORD WINAPI close_when_idle(void *context)
+static DWORD WINAPI close_pipe_when_idle(void *ctx)
 {
-    struct nt_pipe_writer *writer = context;
+    struct nt_pipe_writer *writer = ctx;
 
     (void)WaitForSingleObject(writer->idle, INFINITE);
     nt_handle_clear(&writer->pipe);
@@ -59,27 +59,27 @@ static DWORD WINAPI close_when_idle(void *context)
 
 void nt_pipe_writer_close(struct nt_pipe_writer *writer)
 {
-    if (!QueueUserWorkItem(close_when_idle, writer, WT_EXECUTELONGFUNCTION))
-        (void)close_when_idle(writer);
+    if (!QueueUserWorkItem(close_pipe_when_idle, writer, WT_EXECUTELONGFUNCTION))
+        (void)close_pipe_when_idle(writer);
 }
 
-int nt_pipe(bool to_child, HANDLE *ret_child_end)
+int nt_create_child_pipe(bool to_child, HANDLE *ret_child_end)
 {
-    HANDLE ours = NULL;
+    HANDLE parent_end = NULL;
 
-    if (nt_check(CreatePipe(to_child ? ret_child_end : &ours, to_child ? &ours : ret_child_end,
-                            NULL, PIPE_BYTES)) != 0)
+    if (nt_check_win32(CreatePipe(to_child ? ret_child_end : &parent_end,
+                                  to_child ? &parent_end : ret_child_end, NULL, PIPE_BYTES)) != 0)
         return -1;
     if (!to_child)
-        return nt_file_add((struct nt_file){ .handle = ours });
+        return nt_allocate_fd((struct nt_file){ .handle = parent_end });
     struct nt_pipe_writer *writer = calloc(1, sizeof *writer);
     if (writer == NULL || (writer->idle = CreateEventW(NULL, TRUE, TRUE, NULL)) == NULL) {
         free(writer);
-        nt_handle_clear(&ours);
-        return nt_fail(ENOMEM);
+        nt_handle_clear(&parent_end);
+        return nt_fail_with_errno(ENOMEM);
     }
-    writer->pipe = ours;
-    return nt_file_add((struct nt_file){ .handle = ours, .writer = writer });
+    writer->pipe = parent_end;
+    return nt_allocate_fd((struct nt_file){ .handle = parent_end, .writer = writer });
 }
 
 ssize_t nt_stream_read(struct nt_file *file, void *to, size_t count)
@@ -91,7 +91,8 @@ ssize_t nt_stream_read(struct nt_file *file, void *to, size_t count)
     if (ReadFile(file->handle, to, (DWORD)min(count, PIPE_BYTES), &done, NULL))
         return done;
     const DWORD code = GetLastError();
-    return code == ERROR_BROKEN_PIPE || code == ERROR_HANDLE_EOF ? 0 : sl_windows_fail(code);
+    return code == ERROR_BROKEN_PIPE || code == ERROR_HANDLE_EOF ? 0
+                                                                 : sl_windows_fail_with_code(code);
 }
 
 ssize_t nt_stream_write(struct nt_file *file, const void *from, size_t count)
@@ -105,26 +106,27 @@ ssize_t nt_stream_write(struct nt_file *file, const void *from, size_t count)
         return write_in_background(file->writer, from, len);
     if (sl_windows_is_console(file->handle))
         return sl_windows_console_write(file->handle, from, count);
-    return nt_check(WriteFile(file->handle, from, len, &done, NULL)) != 0 ? -1 : (ssize_t)done;
+    return nt_check_win32(WriteFile(file->handle, from, len, &done, NULL)) != 0 ? -1
+                                                                                : (ssize_t)done;
 }
 
 /* A failure counts as ready: the read then reports it, or the end of the input. */
 static int wait_for_input(HANDLE pipe, unsigned ms)
 {
-    const ULONGLONG began = GetTickCount64();
-    DWORD waiting = 0;
+    const ULONGLONG start_ms = GetTickCount64();
+    DWORD available = 0;
 
-    while (PeekNamedPipe(pipe, NULL, 0, NULL, &waiting, NULL) && waiting == 0) {
-        if (ms != SL_OS_FOR_EVER && GetTickCount64() - began >= ms)
+    while (PeekNamedPipe(pipe, NULL, 0, NULL, &available, NULL) && available == 0) {
+        if (ms != SL_OS_NO_TIMEOUT && GetTickCount64() - start_ms >= ms)
             return 0;
         Sleep(POLL_MS);
     }
     return 1;
 }
 
-int nt_ready(void *, int fd, bool to_write, unsigned ms)
+int nt_wait_ready(void *, int fd, bool to_write, unsigned ms)
 {
-    const struct nt_file *file = nt_file(fd);
+    const struct nt_file *file = nt_file_from_fd(fd);
 
     if (file == NULL)
         return -1;
@@ -134,6 +136,6 @@ int nt_ready(void *, int fd, bool to_write, unsigned ms)
     if (to_write || file->seekable)
         return 1;
     if (sl_windows_is_console(file->handle))
-        return sl_windows_console_ready(file->handle, ms);
+        return sl_windows_console_wait_input(file->handle, ms);
     return GetFileType(file->handle) == FILE_TYPE_PIPE ? wait_for_input(file->handle, ms) : 1;
 }

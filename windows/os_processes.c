@@ -18,10 +18,10 @@ struct child {
     struct child *next;
     DWORD id;
     HANDLE process, job;
-    HANDLE stop; /* the event that a Safelight process treats as Ctrl-C */
+    HANDLE stop_event; /* the event that a Safelight process treats as Ctrl-C */
 };
 
-struct launch {
+struct launch_args {
     const wchar_t *program;
     wchar_t *command_line;
     DWORD flags;
@@ -59,7 +59,7 @@ static void free_child(struct child *child)
 {
     nt_handle_clear(&child->process);
     nt_handle_clear(&child->job);
-    nt_handle_clear(&child->stop);
+    nt_handle_clear(&child->stop_event);
     free(child);
 }
 
@@ -72,40 +72,44 @@ static int find_program(const char *name, wchar_t ret[PATH_MAX])
     const wchar_t *folders = _wgetenv(L"PATH");
     wchar_t wide[PATH_MAX];
 
-    if (strpbrk(name, "/\\") != NULL ? nt_full_path(name, wide) != 0
+    if (strpbrk(name, "/\\") != NULL ? nt_to_absolute_path(name, wide) != 0
                                      : nt_to_wide(sl_view_of(name), wide, PATH_MAX) < 0)
         return -1;
     if (wcschr(wide, L'\\') == NULL && (folders == NULL || folders[0] == L'\0'))
-        return nt_fail(ENOENT);
+        return nt_fail_with_errno(ENOENT);
     const DWORD len = SearchPathW(folders, wide, L".exe", PATH_MAX, ret, NULL);
     if (len < 4 || len >= PATH_MAX)
-        return nt_fail(ENOENT);
-    return _wcsicmp(ret + len - 4, L".exe") == 0 ? 0 : nt_fail(ENOEXEC);
+        return nt_fail_with_errno(ENOENT);
+    return _wcsicmp(ret + len - 4, L".exe") == 0 ? 0 : nt_fail_with_errno(ENOEXEC);
 }
 
-static int open_streams(const struct sl_os_start *how, HANDLE theirs[STREAMS], int ours[STREAMS])
+static int open_child_streams(const struct sl_os_start_args *start_args, HANDLE child_ends[STREAMS],
+                              int parent_fds[STREAMS])
 {
-    const bool piped[STREAMS] = { how->in, how->out, how->says };
-    const struct nt_file *errors = how->quiet || how->says ? NULL : nt_file(2);
+    const bool piped[STREAMS] = { start_args->pipe_stdin, start_args->pipe_stdout,
+                                  start_args->pipe_stderr };
+    const struct nt_file *own_stderr =
+        start_args->discard_stderr || start_args->pipe_stderr ? NULL : nt_file_from_fd(2);
     HANDLE self = GetCurrentProcess();
 
-    if (errors != NULL &&
-        !DuplicateHandle(self, errors->handle, self, &theirs[2], 0, FALSE, DUPLICATE_SAME_ACCESS))
-        theirs[2] = NULL; /* this process has left its console */
+    if (own_stderr != NULL && !DuplicateHandle(self, own_stderr->handle, self, &child_ends[2], 0,
+                                               FALSE, DUPLICATE_SAME_ACCESS))
+        child_ends[2] = NULL; /* this process has left its console */
     for (int i = 0; i < STREAMS; i++) {
-        if (piped[i] && (ours[i] = nt_pipe(i == 0, &theirs[i])) < 0)
+        if (piped[i] && (parent_fds[i] = nt_create_child_pipe(i == 0, &child_ends[i])) < 0)
             return -1;
-        if (theirs[i] == NULL)
-            theirs[i] = nt_create(NULL, NT_NULL_DEVICE, FILE_GENERIC_READ | FILE_GENERIC_WRITE,
-                                  FILE_OPEN, 0);
-        if (theirs[i] == NULL || nt_check(SetHandleInformation(theirs[i], HANDLE_FLAG_INHERIT,
-                                                               HANDLE_FLAG_INHERIT)) != 0)
+        if (child_ends[i] == NULL)
+            child_ends[i] = nt_create_file(NULL, NT_NULL_DEVICE,
+                                           FILE_GENERIC_READ | FILE_GENERIC_WRITE, FILE_OPEN, 0);
+        if (child_ends[i] == NULL ||
+            nt_check_win32(
+                SetHandleInformation(child_ends[i], HANDLE_FLAG_INHERIT, HANDLE_FLAG_INHERIT)) != 0)
             return -1;
     }
     return 0;
 }
 
-static int create_suspended(struct launch *launch, PROCESS_INFORMATION *ret)
+static int create_suspended_process(struct launch_args *launch, PROCESS_INFORMATION *ret)
 {
     uint64_t attributes[32];
     SIZE_T size = sizeof attributes;
@@ -121,9 +125,10 @@ static int create_suspended(struct launch *launch, PROCESS_INFORMATION *ret)
     const DWORD flags = launch->flags | CREATE_SUSPENDED | EXTENDED_STARTUPINFO_PRESENT |
                         (has_console ? 0 : DETACHED_PROCESS);
 
-    if (nt_check(InitializeProcThreadAttributeList(startup.lpAttributeList, 1, 0, &size)) != 0)
+    if (nt_check_win32(InitializeProcThreadAttributeList(startup.lpAttributeList, 1, 0, &size)) !=
+        0)
         return -1;
-    const int rc = nt_check(
+    const int rc = nt_check_win32(
         UpdateProcThreadAttribute(startup.lpAttributeList, 0, PROC_THREAD_ATTRIBUTE_HANDLE_LIST,
                                   launch->streams, sizeof launch->streams, NULL, NULL) &&
         CreateProcessW(launch->program, launch->command_line, NULL, NULL, TRUE, flags, NULL, NULL,
@@ -141,13 +146,13 @@ static bool set_job_limits(HANDLE job, DWORD flags)
 
 /* The job and the event exist before the child runs, so that no request to stop comes too early.
  * Returns the process id. */
-static int spawn(struct launch *launch)
+static int spawn_in_job_object(struct launch_args *launch)
 {
     struct child *child = calloc(1, sizeof *child);
     PROCESS_INFORMATION created = { 0 };
     char stop_name[48];
 
-    if (child == NULL || create_suspended(launch, &created) != 0) {
+    if (child == NULL || create_suspended_process(launch, &created) != 0) {
         free(child);
         return -1;
     }
@@ -155,12 +160,12 @@ static int spawn(struct launch *launch)
     child->id = created.dwProcessId;
     child->process = created.hProcess;
     (void)snprintf(stop_name, sizeof stop_name, "Local\\safelight-stop-%lu", child->id);
-    child->stop = CreateEventA(NULL, TRUE, FALSE, stop_name);
-    child->job = child->stop != NULL ? CreateJobObjectW(NULL, NULL) : NULL;
-    if (nt_check(child->job != NULL &&
-                 set_job_limits(child->job, JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE) &&
-                 AssignProcessToJobObject(child->job, child->process) &&
-                 ResumeThread(thread) != (DWORD)-1) != 0) {
+    child->stop_event = CreateEventA(NULL, TRUE, FALSE, stop_name);
+    child->job = child->stop_event != NULL ? CreateJobObjectW(NULL, NULL) : NULL;
+    if (nt_check_win32(child->job != NULL &&
+                       set_job_limits(child->job, JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE) &&
+                       AssignProcessToJobObject(child->job, child->process) &&
+                       ResumeThread(thread) != (DWORD)-1) != 0) {
         (void)TerminateProcess(child->process, STATUS_KILLED);
         free_child(child);
         return -1;
@@ -169,48 +174,56 @@ static int spawn(struct launch *launch)
     return (int)child->id;
 }
 
-static int start(struct launch launch, const struct sl_os_start *how, struct sl_os_child *ret)
+static int start_child_with_streams(struct launch_args launch,
+                                    const struct sl_os_start_args *start_args,
+                                    struct sl_os_child *ret)
 {
-    int ours[STREAMS] = { -1, -1, -1 };
-    const int id = open_streams(how, launch.streams, ours) == 0 ? spawn(&launch) : -1;
+    int parent_fds[STREAMS] = { -1, -1, -1 };
+    const int id = open_child_streams(start_args, launch.streams, parent_fds) == 0
+                       ? spawn_in_job_object(&launch)
+                       : -1;
 
     for (int i = 0; i < STREAMS; i++) {
         nt_handle_clear(&launch.streams[i]);
-        if (id < 0 && ours[i] >= 0)
-            (void)nt_close(NULL, ours[i]);
+        if (id < 0 && parent_fds[i] >= 0)
+            (void)nt_close(NULL, parent_fds[i]);
     }
     if (id < 0)
         return -1;
-    *ret = (struct sl_os_child){ .id = id, .in = ours[0], .out = ours[1], .said = ours[2] };
+    *ret = (struct sl_os_child){
+        .id = id, .stdin_fd = parent_fds[0], .stdout_fd = parent_fds[1], .stderr_fd = parent_fds[2]
+    };
     return 0;
 }
 
-int nt_start(void *, const struct sl_os_start *how, struct sl_os_child *ret)
+int nt_start_child(void *, const struct sl_os_start_args *start_args, struct sl_os_child *ret)
 {
     wchar_t program[PATH_MAX], command_line[NT_COMMAND_LINE_MAX];
 
-    if (find_program(how->argv[0], program) != 0 || nt_command_line(how->argv, command_line) != 0)
+    if (find_program(start_args->argv[0], program) != 0 ||
+        nt_build_command_line(start_args->argv, command_line) != 0)
         return -1;
-    if (how->passes) /* only the sandbox for ffmpeg uses descriptor 3, and Windows has none */
-        return nt_fail(ENOSYS);
-    return start((struct launch){ .program = program,
-                                  .command_line = command_line,
-                                  .flags = CREATE_NEW_PROCESS_GROUP },
-                 how, ret);
+    /* only the sandbox for ffmpeg uses descriptor 3, and Windows has none */
+    if (start_args->has_extra_fd)
+        return nt_fail_with_errno(ENOSYS);
+    return start_child_with_streams((struct launch_args){ .program = program,
+                                                          .command_line = command_line,
+                                                          .flags = CREATE_NEW_PROCESS_GROUP },
+                                    start_args, ret);
 }
 
 /* ---- ending ---- */
 
-int nt_wait(void *, int id, unsigned ms)
+int nt_wait_child(void *, int id, unsigned ms)
 {
     const struct child *child = find_child(id, false);
     DWORD status = 0;
 
     if (child == NULL)
-        return nt_fail(ECHILD);
+        return nt_fail_with_errno(ECHILD);
     if (WaitForSingleObject(child->process, ms) == WAIT_TIMEOUT)
-        return nt_fail(EAGAIN);
-    if (nt_check(GetExitCodeProcess(child->process, &status)) != 0)
+        return nt_fail_with_errno(EAGAIN);
+    if (nt_check_win32(GetExitCodeProcess(child->process, &status)) != 0)
         return -1;
     (void)set_job_limits(child->job,
                          0); /* a browser or a password agent that it started lives on */
@@ -218,24 +231,25 @@ int nt_wait(void *, int id, unsigned ms)
     return status <= INT_MAX ? (int)status : STATUS_CRASHED;
 }
 
-int nt_kill(void *, int id)
+int nt_kill_child(void *, int id)
 {
     const struct child *child = find_child(id, false);
 
-    return child == NULL ? nt_fail(ESRCH) : nt_check(TerminateJobObject(child->job, STATUS_KILLED));
+    return child == NULL ? nt_fail_with_errno(ESRCH)
+                         : nt_check_win32(TerminateJobObject(child->job, STATUS_KILLED));
 }
 
-int nt_interrupt(void *, int id)
+int nt_interrupt_child(void *, int id)
 {
     const struct child *child = find_child(id, false);
 
-    return child == NULL ? nt_fail(ESRCH) : nt_check(SetEvent(child->stop));
+    return child == NULL ? nt_fail_with_errno(ESRCH) : nt_check_win32(SetEvent(child->stop_event));
 }
 
 /* ---- running to completion ---- */
 
 /* Reads to the end even if `out` is full, so that the child does not block. */
-static bool capture(int fd, struct sl_buf *out)
+static bool capture_output(int fd, struct sl_buf *out)
 {
     uint8_t piece[4096];
     ssize_t got = 0;
@@ -250,22 +264,23 @@ static bool capture(int fd, struct sl_buf *out)
 
 int nt_run_command_line(const wchar_t *program, wchar_t *command_line, struct sl_buf *out)
 {
-    const struct sl_os_start how = { .out = out != NULL };
+    const struct sl_os_start_args start_args = { .pipe_stdout = out != NULL };
     struct sl_os_child child;
 
-    if (start((struct launch){ .program = program, .command_line = command_line }, &how, &child) !=
-        0)
+    if (start_child_with_streams(
+            (struct launch_args){ .program = program, .command_line = command_line }, &start_args,
+            &child) != 0)
         return -1;
-    const bool captured = out == NULL || capture(child.out, out);
-    const int status = nt_wait(NULL, child.id, SL_OS_FOR_EVER);
-    return captured ? status : nt_fail(EIO);
+    const bool captured = out == NULL || capture_output(child.stdout_fd, out);
+    const int status = nt_wait_child(NULL, child.id, SL_OS_NO_TIMEOUT);
+    return captured ? status : nt_fail_with_errno(EIO);
 }
 
-int nt_run(void *, const char *const *argv, struct sl_buf *out)
+int nt_run_program(void *, const char *const *argv, struct sl_buf *out)
 {
     wchar_t program[PATH_MAX], command_line[NT_COMMAND_LINE_MAX];
 
-    if (find_program(argv[0], program) != 0 || nt_command_line(argv, command_line) != 0)
+    if (find_program(argv[0], program) != 0 || nt_build_command_line(argv, command_line) != 0)
         return -1;
     return nt_run_command_line(program, command_line, out);
 }

@@ -29,17 +29,17 @@ static void nt_write_back(void *, int, off_t, size_t)
     /* The cache manager of Windows starts writing within a second, and takes no hint. */
 }
 
-static int nt_forget(void *, int, off_t, size_t)
+static int nt_drop_cache(void *, int, off_t, size_t)
 {
-    return nt_fail(EOPNOTSUPP); /* no call says which pages are cached */
+    return nt_fail_with_errno(EOPNOTSUPP); /* no call says which pages are cached */
 }
 
-static int nt_clock(void *, struct timespec *ret)
+static int nt_wall_clock(void *, struct timespec *ret)
 {
     FILETIME now;
 
     GetSystemTimePreciseAsFileTime(&now);
-    *ret = nt_timespec((int64_t)now.dwHighDateTime << 32 | now.dwLowDateTime);
+    *ret = nt_ticks_to_timespec((int64_t)now.dwHighDateTime << 32 | now.dwLowDateTime);
     return 0;
 }
 
@@ -54,9 +54,9 @@ static uint64_t nt_monotonic_ns(void *)
 /* In this order, a delay between the two readings cannot pass for a suspend. */
 static uint64_t nt_suspended_ns(void *self)
 {
-    const uint64_t all = GetTickCount64() * NS_PER_MS, awake = nt_monotonic_ns(self);
+    const uint64_t since_boot = GetTickCount64() * NS_PER_MS, awake = nt_monotonic_ns(self);
 
-    return all > awake + CLOCK_SKEW_NS ? all - awake : 0;
+    return since_boot > awake + CLOCK_SKEW_NS ? since_boot - awake : 0;
 }
 
 static void nt_sleep_ms(void *, unsigned ms)
@@ -68,11 +68,11 @@ static int nt_random(void *, void *to, size_t count)
 {
     for (size_t done = 0; done < count; done += RANDOM_MAX)
         if (!SystemFunction036((uint8_t *)to + done, (ULONG)min(count - done, RANDOM_MAX)))
-            return nt_fail(EIO);
+            return nt_fail_with_errno(EIO);
     return 0;
 }
 
-static LONG WINAPI end_without_report(EXCEPTION_POINTERS *crash)
+static LONG WINAPI exit_without_crash_report(EXCEPTION_POINTERS *crash)
 {
     (void)TerminateProcess(GetCurrentProcess(), crash->ExceptionRecord->ExceptionCode);
     return EXCEPTION_EXECUTE_HANDLER;
@@ -80,15 +80,15 @@ static LONG WINAPI end_without_report(EXCEPTION_POINTERS *crash)
 
 /* Windows Error Reporting would save the memory of a crashed process, and may send it away. Other
  * processes keep only the rights to identify this one, to wait for it and to end it. */
-static int nt_no_dumps(void *)
+static int nt_disable_dumps(void *)
 {
     const DWORD rights = PROCESS_QUERY_LIMITED_INFORMATION | PROCESS_TERMINATE | SYNCHRONIZE;
     union {
-        ACL head;
+        ACL header;
         DWORD bytes[64];
     } acl;
     struct {
-        TOKEN_USER head;
+        TOKEN_USER header;
         uint8_t sid[SECURITY_MAX_SID_SIZE];
     } user;
     SECURITY_DESCRIPTOR security;
@@ -96,18 +96,18 @@ static int nt_no_dumps(void *)
     DWORD len = 0;
 
     (void)SetErrorMode(GetErrorMode() | SEM_NOGPFAULTERRORBOX);
-    (void)SetUnhandledExceptionFilter(end_without_report);
-    return nt_check(
+    (void)SetUnhandledExceptionFilter(exit_without_crash_report);
+    return nt_check_win32(
         OpenProcessToken(GetCurrentProcess(), TOKEN_QUERY, &token) &&
         GetTokenInformation(token, TokenUser, &user, sizeof user, &len) &&
-        InitializeAcl(&acl.head, sizeof acl, ACL_REVISION) &&
-        AddAccessAllowedAce(&acl.head, ACL_REVISION, rights, user.head.User.Sid) &&
+        InitializeAcl(&acl.header, sizeof acl, ACL_REVISION) &&
+        AddAccessAllowedAce(&acl.header, ACL_REVISION, rights, user.header.User.Sid) &&
         InitializeSecurityDescriptor(&security, SECURITY_DESCRIPTOR_REVISION) &&
-        SetSecurityDescriptorDacl(&security, TRUE, &acl.head, FALSE) &&
+        SetSecurityDescriptorDacl(&security, TRUE, &acl.header, FALSE) &&
         SetKernelObjectSecurity(GetCurrentProcess(), DACL_SECURITY_INFORMATION, &security));
 }
 
-static uint64_t nt_peak_bytes(void *)
+static uint64_t nt_peak_memory(void *)
 {
     PROCESS_MEMORY_COUNTERS counters = { 0 };
 
@@ -141,30 +141,30 @@ const struct sl_os *sl_os_real(void)
         .linkat = nt_linkat,
         .renameat = nt_renameat,
         .unlinkat = nt_unlinkat,
-        .list = nt_list,
-        .lock = nt_lock,
-        .space = nt_space,
-        .forget = nt_forget,
-        .disk = nt_disk,
-        .volumes = nt_volumes,
-        .medium = nt_medium,
-        .removable = nt_removable,
-        .clock = nt_clock,
+        .list = nt_list_folder,
+        .lock = nt_lock_file,
+        .space = nt_describe_file_system,
+        .drop_cache = nt_drop_cache,
+        .disk_names = nt_disk_names,
+        .volumes = nt_list_volumes,
+        .medium = nt_identify_medium,
+        .removable = nt_list_removable,
+        .clock = nt_wall_clock,
         .monotonic_ns = nt_monotonic_ns,
         .suspended_ns = nt_suspended_ns,
         .sleep_ms = nt_sleep_ms,
         .random = nt_random,
-        .run = nt_run,
-        .start = nt_start,
-        .wait = nt_wait,
-        .kill = nt_kill,
-        .interrupt = nt_interrupt,
-        .ask = sl_windows_ask,
-        .ready = nt_ready,
-        .no_dumps = nt_no_dumps,
-        .peak_bytes = nt_peak_bytes,
+        .run = nt_run_program,
+        .start = nt_start_child,
+        .wait = nt_wait_child,
+        .kill = nt_kill_child,
+        .interrupt = nt_interrupt_child,
+        .prompt_secret = sl_windows_console_prompt_secret,
+        .wait_ready = nt_wait_ready,
+        .disable_dumps = nt_disable_dumps,
+        .peak_bytes = nt_peak_memory,
         .exit = nt_exit,
-        .proves_nothing = true,
+        .cannot_bypass_cache = true,
     };
     return &real;
 }

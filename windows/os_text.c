@@ -28,9 +28,9 @@ int nt_to_wide(struct sl_view text, wchar_t *ret, size_t capacity)
             used = utf8proc_iterate(at, (utf8proc_ssize_t)(text.len - i), &point);
         /* Two halves in a row would be a second spelling of another name. */
         if (used < 0 || (len > 0 && IS_SURROGATE_PAIR(ret[len - 1], point)))
-            return nt_fail(EINVAL);
+            return nt_fail_with_errno(EINVAL);
         if (len + (point > 0xffff ? 2 : 1) >= capacity)
-            return nt_fail(ENAMETOOLONG);
+            return nt_fail_with_errno(ENAMETOOLONG);
         if (point > 0xffff) {
             ret[len++] = (wchar_t)(HIGH_SURROGATE_START + ((point - 0x10000) >> 10));
             point = LOW_SURROGATE_START + (point & 0x3ff);
@@ -53,7 +53,7 @@ int nt_from_wide(const wchar_t *text, size_t len, char *ret, size_t capacity)
             point = 0x10000 + ((point & 0x3ff) << 10 | (text[++i] & 0x3ff));
         const size_t count = (size_t)utf8proc_encode_char(point, bytes); /* takes surrogates */
         if (done + count >= capacity)
-            return nt_fail(ENAMETOOLONG);
+            return nt_fail_with_errno(ENAMETOOLONG);
         memcpy(ret + done, bytes, count);
         done += count;
     }
@@ -61,7 +61,7 @@ int nt_from_wide(const wchar_t *text, size_t len, char *ret, size_t capacity)
     return (int)done;
 }
 
-static bool repeat(struct sl_buf *line, char byte, size_t times)
+static bool append_repeated(struct sl_buf *line, char byte, size_t times)
 {
     for (; times > 0; times--)
         if (sl_buf_put(line, (struct sl_view){ (const uint8_t *)&byte, 1 }, NULL) != SL_OK)
@@ -70,28 +70,29 @@ static bool repeat(struct sl_buf *line, char byte, size_t times)
 }
 
 /* Backslashes are special only before a quotation mark, where they must be doubled. */
-static bool put_argument(struct sl_buf *line, const char *argument)
+static bool append_quoted_argument(struct sl_buf *line, const char *argument)
 {
     size_t backslashes = 0;
 
     if (argument[0] != '\0' && strpbrk(argument, " \t\n\v\"*?") == NULL)
         return sl_buf_put(line, sl_view_of(argument), NULL) == SL_OK;
-    bool fits = repeat(line, '"', 1);
+    bool fits = append_repeated(line, '"', 1);
     for (const char *at = argument; fits && *at != '\0'; at++) {
-        fits = repeat(line, '\\', *at == '"' ? backslashes + 1 : 0) && repeat(line, *at, 1);
+        fits = append_repeated(line, '\\', *at == '"' ? backslashes + 1 : 0) &&
+               append_repeated(line, *at, 1);
         backslashes = *at == '\\' ? backslashes + 1 : 0;
     }
-    return fits && repeat(line, '\\', backslashes) && repeat(line, '"', 1);
+    return fits && append_repeated(line, '\\', backslashes) && append_repeated(line, '"', 1);
 }
 
-int nt_command_line(const char *const *argv, wchar_t ret[NT_COMMAND_LINE_MAX])
+int nt_build_command_line(const char *const *argv, wchar_t ret[NT_COMMAND_LINE_MAX])
 {
     SL_AUTO_CLEAR(buf) line = sl_buf_upto(3 * NT_COMMAND_LINE_MAX);
 
     for (size_t i = 0; argv[i] != NULL; i++)
-        if (!repeat(&line, ' ', i > 0 ? 1 : 0) || !put_argument(&line, argv[i]))
-            return nt_fail(E2BIG);
+        if (!append_repeated(&line, ' ', i > 0 ? 1 : 0) || !append_quoted_argument(&line, argv[i]))
+            return nt_fail_with_errno(E2BIG);
     if (nt_to_wide(sl_buf_view(&line), ret, NT_COMMAND_LINE_MAX) < 0)
-        return nt_fail(errno == ENAMETOOLONG ? E2BIG : errno);
+        return nt_fail_with_errno(errno == ENAMETOOLONG ? E2BIG : errno);
     return 0;
 }

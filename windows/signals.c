@@ -18,43 +18,44 @@
 #define LAST_LINE_MS   1000
 #define CLOSING_MS     3500 /* Windows ends the program five seconds after its console is closed */
 
-static struct line {
+static struct prepared_line {
     size_t len;
-    char text[SL_CLI_READY_BYTES];
-} lines[SL_CLI_READY_COUNT];
+    char text[SL_CLI_SIGNAL_TEXT_BYTES];
+} prepared_lines[SL_CLI_SIGNAL_TEXT_COUNT];
 static SRWLOCK lines_lock = SRWLOCK_INIT;
 
-static struct sl *running; /* both are set before the handlers are */
-static const struct sl_os *machine;
+static struct sl *running_context; /* both are set before the handlers are */
+static const struct sl_os *output_os;
 static atomic_bool stopping;
-static HANDLE watcher, exiting;
+static HANDLE watcher_thread, exit_event;
 
-void sl_cli_ready(enum sl_cli_ready what, struct sl_view text)
+void sl_cli_signals_set_text(enum sl_cli_signals_text which, struct sl_view text)
 {
     AcquireSRWLockExclusive(&lines_lock);
-    lines[what].len = text.len < SL_CLI_READY_BYTES ? text.len : SL_CLI_READY_BYTES;
-    memcpy(lines[what].text, text.at, lines[what].len);
+    prepared_lines[which].len =
+        text.len < SL_CLI_SIGNAL_TEXT_BYTES ? text.len : SL_CLI_SIGNAL_TEXT_BYTES;
+    memcpy(prepared_lines[which].text, text.at, prepared_lines[which].len);
     ReleaseSRWLockExclusive(&lines_lock);
 }
 
-bool sl_cli_is_stopping(void)
+bool sl_cli_signals_stop_requested(void)
 {
     return atomic_load(&stopping);
 }
 
-static DWORD WINAPI write_line(void *prepared)
+static DWORD WINAPI write_prepared_line(void *prepared)
 {
     AcquireSRWLockShared(&lines_lock);
-    const struct line line = *(struct line *)prepared;
+    const struct prepared_line line = *(struct prepared_line *)prepared;
     ReleaseSRWLockShared(&lines_lock);
-    (void)sl_os_write_all(machine, 2, line.text, line.len);
+    (void)sl_os_write_all(output_os, 2, line.text, line.len);
     return 0;
 }
 
 /* A full pipe or a paused console must not prevent the stop. */
-static void print(enum sl_cli_ready what)
+static void print_line_with_timeout(enum sl_cli_signals_text which)
 {
-    HANDLE writer = CreateThread(NULL, 0, write_line, &lines[what], 0, NULL);
+    HANDLE writer = CreateThread(NULL, 0, write_prepared_line, &prepared_lines[which], 0, NULL);
 
     if (writer == NULL)
         return;
@@ -65,12 +66,13 @@ static void print(enum sl_cli_ready what)
 static void request_stop(void)
 {
     if (!atomic_exchange(&stopping, true)) {
-        print(SL_CLI_READY_STOPPING); /* first, so that it cannot follow the verdict */
-        sl_stop(running);
+        /* first, so that it cannot follow the verdict */
+        print_line_with_timeout(SL_CLI_SIGNAL_TEXT_STOPPING);
+        sl_stop(running_context);
         sl_windows_console_interrupt();
         return;
     }
-    print(SL_CLI_READY_LAST);
+    print_line_with_timeout(SL_CLI_SIGNAL_TEXT_LAST);
     sl_windows_console_restore();
     (void)TerminateProcess(GetCurrentProcess(), EXIT_CANCELLED);
 }
@@ -87,7 +89,7 @@ static BOOL WINAPI on_console_event(DWORD event)
 
 static DWORD WINAPI watch_stop_event(void *event)
 {
-    while (WaitForMultipleObjects(2, (HANDLE[]){ event, exiting }, FALSE, INFINITE) ==
+    while (WaitForMultipleObjects(2, (HANDLE[]){ event, exit_event }, FALSE, INFINITE) ==
            WAIT_OBJECT_0) {
         (void)ResetEvent(event);
         request_stop();
@@ -96,22 +98,22 @@ static DWORD WINAPI watch_stop_event(void *event)
 }
 
 /* Otherwise the thread would be killed at any point, and Wine may print that after the verdict. */
-static void end_watcher(void)
+static void stop_watcher_thread(void)
 {
-    (void)SetEvent(exiting);
-    (void)WaitForSingleObject(watcher, INFINITE);
+    (void)SetEvent(exit_event);
+    (void)WaitForSingleObject(watcher_thread, INFINITE);
 }
 
-void sl_cli_signals(struct sl *sl, const struct sl_os *os)
+void sl_cli_signals_install(struct sl *sl, const struct sl_os *os)
 {
     char name[64];
 
-    running = sl;
-    machine = os;
+    running_context = sl;
+    output_os = os;
     (void)SetConsoleCtrlHandler(on_console_event, TRUE);
     (void)snprintf(name, sizeof name, "Local\\safelight-stop-%lu", GetCurrentProcessId());
     HANDLE event = CreateEventA(NULL, TRUE, FALSE, name);
-    exiting = CreateEventA(NULL, TRUE, FALSE, NULL);
-    watcher = CreateThread(NULL, 0, watch_stop_event, event, 0, NULL);
-    (void)atexit(end_watcher);
+    exit_event = CreateEventA(NULL, TRUE, FALSE, NULL);
+    watcher_thread = CreateThread(NULL, 0, watch_stop_event, event, 0, NULL);
+    (void)atexit(stop_watcher_thread);
 }

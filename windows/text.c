@@ -9,13 +9,13 @@
 #include <string.h>
 #include <windows.h>
 
-static struct kept {
-    struct kept *next;
+static struct interned_text {
+    struct interned_text *next;
     char *text;
-} * kept;
-static SRWLOCK kept_lock = SRWLOCK_INIT;
+} * interned;
+static SRWLOCK interned_lock = SRWLOCK_INIT;
 
-static void *allocate(size_t bytes)
+static void *allocate_or_exit(size_t bytes)
 {
     void *memory = calloc(1, bytes);
 
@@ -26,42 +26,42 @@ static void *allocate(size_t bytes)
     return memory;
 }
 
-char *sl_windows_text_new(size_t bytes)
+char *sl_windows_text_alloc(size_t bytes)
 {
-    return allocate(bytes);
+    return allocate_or_exit(bytes);
 }
 
-char *sl_windows_text_utf8(const wchar_t *wide)
+char *sl_windows_text_to_utf8(const wchar_t *wide)
 {
     const size_t bytes = 3 * wcslen(wide) + 1;
-    char *text = allocate(bytes);
+    char *text = allocate_or_exit(bytes);
 
     (void)WideCharToMultiByte(CP_UTF8, 0, wide, -1, text, (int)bytes, NULL, NULL);
     return text;
 }
 
-wchar_t *sl_windows_text_wide(const char *text)
+wchar_t *sl_windows_text_to_wide(const char *text)
 {
     const size_t units = strlen(text) + 1;
-    wchar_t *wide = allocate(units * sizeof *wide);
+    wchar_t *wide = allocate_or_exit(units * sizeof *wide);
 
     (void)MultiByteToWideChar(CP_UTF8, 0, text, -1, wide, (int)units);
     return wide;
 }
 
-char *sl_windows_text_keep(char *text)
+char *sl_windows_text_intern(char *text)
 {
-    AcquireSRWLockExclusive(&kept_lock);
-    struct kept *one = kept;
-    while (one != NULL && strcmp(one->text, text) != 0)
-        one = one->next;
-    if (one == NULL) {
-        one = allocate(sizeof *one);
-        *one = (struct kept){ kept, text };
-        kept = one;
+    AcquireSRWLockExclusive(&interned_lock);
+    struct interned_text *node = interned;
+    while (node != NULL && strcmp(node->text, text) != 0)
+        node = node->next;
+    if (node == NULL) {
+        node = allocate_or_exit(sizeof *node);
+        *node = (struct interned_text){ interned, text };
+        interned = node;
     } else {
         free(text);
     }
-    ReleaseSRWLockExclusive(&kept_lock);
-    return one->text;
+    ReleaseSRWLockExclusive(&interned_lock);
+    return node->text;
 }

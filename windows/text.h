@@ -8,10 +8,10 @@
 #include <stddef.h>
 
 /* The caller frees the results. */
-char *sl_windows_text_new(size_t bytes); /* filled with zeros */
-char *sl_windows_text_utf8(const wchar_t *wide);
-wchar_t *sl_windows_text_wide(const char *text);
+char *sl_windows_text_alloc(size_t bytes); /* filled with zeros */
+char *sl_windows_text_to_utf8(const wchar_t *wide);
+wchar_t *sl_windows_text_to_wide(const char *text);
 
 /* Takes an allocated text, and returns an equal one that remains valid until the process ends.
  * Equal texts are stored once. */
-char *sl_windows_text_keep(char *text);
+char *sl_windows_text_intern(char *text);

@@ -43,18 +43,18 @@ static void escape_for_url(const char *path, char ret[3u * WEB_PATH_TEXT])
         ret += snprintf(ret, 4, *at < '-' || *at > 'z' ? "%%%02X" : "%c", *at);
 }
 
-sl_rc web_browser_start(struct web_browser *b, unsigned port, struct sl_err *err)
+sl_rc web_browser_start(struct web_browser *browser, unsigned port, struct sl_err *err)
 {
-    const char *drive = b->place->path + strlen("/media/");
+    const char *drive = browser->runtime->path + strlen("/media/");
     char folder[WEB_PATH_TEXT], url[3u * WEB_PATH_TEXT];
     char profile[ARGUMENT_TEXT], start[ARGUMENT_TEXT], proxy[48];
 
-    (void)snprintf(folder, sizeof folder, "%c:%s/%s", drive[0], drive + 1, b->folder);
+    (void)snprintf(folder, sizeof folder, "%c:%s/%s", drive[0], drive + 1, browser->folder);
     escape_for_url(folder, url);
     (void)snprintf(profile, sizeof profile, "--user-data-dir=%s", folder);
     (void)snprintf(start, sizeof start, "--app=file:///%s/start.html", url);
     (void)snprintf(proxy, sizeof proxy, "--proxy-server=127.0.0.1:%u", port);
-    const char *const argv[] = { b->program,
+    const char *const argv[] = { browser->program,
                                  profile,
                                  proxy,
                                  "--inprivate",
@@ -67,8 +67,8 @@ sl_rc web_browser_start(struct web_browser *b, unsigned port, struct sl_err *err
                                  "--start-maximized",
                                  start,
                                  NULL };
-    const struct sl_os_start how = { .argv = argv, .quiet = true };
-    if (sl_child_start(b->place->dir.os, &how, &b->child) != 0)
-        return sl_fail_errno(err, _("cannot start the browser '%s'"), b->program);
+    const struct sl_os_start_args start_args = { .argv = argv, .discard_stderr = true };
+    if (sl_child_start(browser->runtime->dir.os, &start_args, &browser->child) != 0)
+        return sl_fail_errno(err, _("cannot start the browser '%s'"), browser->program);
     return SL_OK;
 }

@@ -13,7 +13,7 @@
 #define TABLE_SPARE 16384u /* bytes for connections that open between two calls */
 #define TRIES       4u
 
-PSID sl_windows_user_of(HANDLE process, union sl_windows_user *buffer)
+PSID sl_windows_get_process_user(HANDLE process, union sl_windows_user *buffer)
 {
     HANDLE token = NULL;
     DWORD used = 0;
@@ -25,48 +25,50 @@ PSID sl_windows_user_of(HANDLE process, union sl_windows_user *buffer)
     return known ? buffer->token.User.Sid : NULL;
 }
 
-static bool is_endpoint(DWORD address, DWORD port, unsigned wanted)
+static bool is_loopback_endpoint(DWORD address, DWORD port, unsigned expected_port)
 {
-    return ntohl(address) == INADDR_LOOPBACK && ntohs((u_short)port) == wanted;
+    return ntohl(address) == INADDR_LOOPBACK && ntohs((u_short)port) == expected_port;
 }
 
-static DWORD caller_in(const MIB_TCPROW_OWNER_PID *rows, DWORD count, unsigned from, unsigned to)
+static DWORD find_pid_in_tcp_table(const MIB_TCPROW_OWNER_PID *rows, DWORD count,
+                                   unsigned client_port, unsigned server_port)
 {
     for (const MIB_TCPROW_OWNER_PID *row = rows; row < rows + count; row++)
         if (row->dwState == MIB_TCP_STATE_ESTAB &&
-            is_endpoint(row->dwLocalAddr, row->dwLocalPort, from) &&
-            is_endpoint(row->dwRemoteAddr, row->dwRemotePort, to))
+            is_loopback_endpoint(row->dwLocalAddr, row->dwLocalPort, client_port) &&
+            is_loopback_endpoint(row->dwRemoteAddr, row->dwRemotePort, server_port))
             return row->dwOwningPid;
     return 0;
 }
 
 /* Returns the ID of the calling process, or 0 if it is unknown. */
-static DWORD find_caller(unsigned from, unsigned to)
+static DWORD find_client_pid(unsigned client_port, unsigned server_port)
 {
-    DWORD bytes = 0, caller = 0;
+    DWORD bytes = 0, pid = 0;
 
-    for (unsigned i = 0; i < TRIES && caller == 0; i++) {
+    for (unsigned i = 0; i < TRIES && pid == 0; i++) {
         bytes += TABLE_SPARE;
         MIB_TCPTABLE_OWNER_PID *table = malloc(bytes);
         if (table != NULL && GetExtendedTcpTable(table, &bytes, FALSE, AF_INET,
                                                  TCP_TABLE_OWNER_PID_CONNECTIONS, 0) == NO_ERROR)
-            caller = caller_in(table->table, table->dwNumEntries, from, to);
+            pid =
+                find_pid_in_tcp_table(table->table, table->dwNumEntries, client_port, server_port);
         free(table);
     }
-    return caller;
+    return pid;
 }
 
-bool sl_httpd_is_own(const struct sl_os *, unsigned from, unsigned to)
+bool sl_httpd_is_same_user(const struct sl_os *, unsigned client_port, unsigned server_port)
 {
     union sl_windows_user our_buffer, their_buffer;
-    const DWORD id = find_caller(from, to);
-    HANDLE caller = id != 0 ? OpenProcess(PROCESS_QUERY_LIMITED_INFORMATION, FALSE, id) : NULL;
+    const DWORD pid = find_client_pid(client_port, server_port);
+    HANDLE process = pid != 0 ? OpenProcess(PROCESS_QUERY_LIMITED_INFORMATION, FALSE, pid) : NULL;
 
-    if (caller == NULL)
+    if (process == NULL)
         return false;
-    PSID ours = sl_windows_user_of(GetCurrentProcess(), &our_buffer);
-    PSID theirs = sl_windows_user_of(caller, &their_buffer);
-    CloseHandle(caller);
+    PSID ours = sl_windows_get_process_user(GetCurrentProcess(), &our_buffer);
+    PSID theirs = sl_windows_get_process_user(process, &their_buffer);
+    CloseHandle(process);
     return ours != NULL && theirs != NULL && EqualSid(ours, theirs);
 }
 
@@ -79,29 +81,32 @@ bool httpd_needs_exclusive_bind(void)
 
 static bool bind_free_port(SOCKET s, struct sockaddr_in *ret)
 {
-    const BOOL yes = TRUE;
+    const BOOL enable = TRUE;
     int len = sizeof *ret;
 
     *ret = (struct sockaddr_in){ .sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK) };
-    return setsockopt(s, SOL_SOCKET, SO_EXCLUSIVEADDRUSE, (const char *)&yes, sizeof yes) == 0 &&
+    return setsockopt(s, SOL_SOCKET, SO_EXCLUSIVEADDRUSE, (const char *)&enable, sizeof enable) ==
+               0 &&
            bind(s, (struct sockaddr *)ret, len) == 0 &&
            getsockname(s, (struct sockaddr *)ret, &len) == 0;
 }
 
-bool sl_windows_guard_works(const struct sl_os *os)
+bool sl_windows_peer_user_self_test(const struct sl_os *os)
 {
-    struct sockaddr_in from, to;
+    struct sockaddr_in client_address, server_address;
     WSADATA winsock;
 
     if (WSAStartup(MAKEWORD(2, 2), &winsock) != 0)
         return false;
     const SOCKET server = socket(AF_INET, SOCK_STREAM, 0), client = socket(AF_INET, SOCK_STREAM, 0);
-    const bool works = bind_free_port(server, &to) && bind_free_port(client, &from) &&
-                       listen(server, 1) == 0 &&
-                       !sl_httpd_is_own(os, ntohs(from.sin_port), ntohs(to.sin_port)) &&
-                       connect(client, (struct sockaddr *)&to, sizeof to) == 0 &&
-                       send(client, "", 1, 0) == 1 && /* only now does Wine name the process */
-                       sl_httpd_is_own(os, ntohs(from.sin_port), ntohs(to.sin_port));
+    const bool works =
+        bind_free_port(server, &server_address) && bind_free_port(client, &client_address) &&
+        listen(server, 1) == 0 &&
+        !sl_httpd_is_same_user(os, ntohs(client_address.sin_port),
+                               ntohs(server_address.sin_port)) &&
+        connect(client, (struct sockaddr *)&server_address, sizeof server_address) == 0 &&
+        send(client, "", 1, 0) == 1 && /* only now does Wine name the process */
+        sl_httpd_is_same_user(os, ntohs(client_address.sin_port), ntohs(server_address.sin_port));
     closesocket(client);
     closesocket(server);
     WSACleanup();

@@ -14,8 +14,8 @@ union sl_windows_user {
 };
 
 /* Returns the SID of the account that runs `process`, stored in `buffer`; NULL if it is unknown. */
-PSID sl_windows_user_of(HANDLE process, union sl_windows_user *buffer);
+PSID sl_windows_get_process_user(HANDLE process, union sl_windows_user *buffer);
 
-/* Tests sl_httpd_is_own() with two sockets of this process: it must refuse them until they are
- * connected, and accept them afterwards. */
-bool sl_windows_guard_works(const struct sl_os *os);
+/* Tests sl_httpd_is_same_user() with two sockets of this process: it must refuse them until they
+ * are connected, and accept them afterwards. */
+bool sl_windows_peer_user_self_test(const struct sl_os *os);

@@ -16,53 +16,54 @@
 #include "text.h"
 #include "web/system.h"
 
-#define DRIVES    "/media/"
-#define FOLDER    L"safelight-window"
-#define LABEL_MAX 32u /* UTF-16 units, on NTFS */
+#define DRIVE_PREFIX        "/media/"
+#define RUNTIME_FOLDER_NAME L"safelight-window"
+#define LABEL_MAX           32u /* UTF-16 units, on NTFS */
 
-struct web_features web_system_features(void)
+struct web_system_features web_system_get_features(void)
 {
-    return (struct web_features){ .mount = false, .remote_keepers = false };
+    return (struct web_system_features){ .mount = false, .remote_keepers = false };
 }
 
 /* ---- the runtime folder ---- */
 
 /* Fails for a folder without a drive letter, which is on another computer. */
-static bool find_folder(wchar_t wide[MAX_PATH], char path[WEB_PLACE_MAX])
+static bool get_runtime_folder_path(wchar_t wide[MAX_PATH], char path[WEB_RUNTIME_PATH_MAX])
 {
     const DWORD len = GetTempPathW(MAX_PATH, wide);
 
-    if (len < 3 || len + wcslen(FOLDER) >= MAX_PATH || wide[1] != L':')
+    if (len < 3 || len + wcslen(RUNTIME_FOLDER_NAME) >= MAX_PATH || wide[1] != L':')
         return false;
-    memcpy(wide + len, FOLDER, sizeof FOLDER);
-    const char *typed = sl_windows_text_keep(sl_windows_text_utf8(wide));
-    return (size_t)snprintf(path, WEB_PLACE_MAX, "%s", sl_path_from_user(typed)) < WEB_PLACE_MAX;
+    memcpy(wide + len, RUNTIME_FOLDER_NAME, sizeof RUNTIME_FOLDER_NAME);
+    const char *windows_path = sl_windows_text_intern(sl_windows_text_to_utf8(wide));
+    return (size_t)snprintf(path, WEB_RUNTIME_PATH_MAX, "%s",
+                            sl_user_path_to_internal(windows_path)) < WEB_RUNTIME_PATH_MAX;
 }
 
-static bool create_private(const wchar_t *folder, PSID user)
+static bool create_private_folder(const wchar_t *folder, PSID user)
 {
     DWORD
     buffer[(sizeof(ACL) + sizeof(ACCESS_ALLOWED_ACE) + SECURITY_MAX_SID_SIZE) / sizeof(DWORD)];
-    ACL *list = (ACL *)buffer;
+    ACL *acl = (ACL *)buffer;
     SECURITY_DESCRIPTOR descriptor;
     SECURITY_ATTRIBUTES attributes = { sizeof attributes, &descriptor, FALSE };
 
-    return InitializeAcl(list, sizeof buffer, ACL_REVISION) &&
-           AddAccessAllowedAceEx(list, ACL_REVISION, OBJECT_INHERIT_ACE | CONTAINER_INHERIT_ACE,
+    return InitializeAcl(acl, sizeof buffer, ACL_REVISION) &&
+           AddAccessAllowedAceEx(acl, ACL_REVISION, OBJECT_INHERIT_ACE | CONTAINER_INHERIT_ACE,
                                  FILE_ALL_ACCESS, user) &&
            InitializeSecurityDescriptor(&descriptor, SECURITY_DESCRIPTOR_REVISION) &&
            SetSecurityDescriptorOwner(&descriptor, user, FALSE) &&
-           SetSecurityDescriptorDacl(&descriptor, TRUE, list, FALSE) &&
+           SetSecurityDescriptorDacl(&descriptor, TRUE, acl, FALSE) &&
            SetSecurityDescriptorControl(&descriptor, SE_DACL_PROTECTED, SE_DACL_PROTECTED) &&
            (CreateDirectoryW(folder, &attributes) || GetLastError() == ERROR_ALREADY_EXISTS);
 }
 
 /* The system's own account can read everything in any case. */
-static bool admits_only(ACL *list, PSID user)
+static bool acl_allows_only_user(ACL *acl, PSID user)
 {
-    for (DWORD i = 0; i < list->AceCount; i++) {
+    for (DWORD i = 0; i < acl->AceCount; i++) {
         void *found = NULL;
-        if (!GetAce(list, i, &found))
+        if (!GetAce(acl, i, &found))
             return false;
         ACCESS_ALLOWED_ACE *entry = found;
         if (entry->Header.AceType != ACCESS_ALLOWED_ACE_TYPE ||
@@ -74,42 +75,44 @@ static bool admits_only(ACL *list, PSID user)
 }
 
 /* The folder may have existed before, or be on FAT, which has no access lists. */
-static bool is_private(const wchar_t *folder, PSID user)
+static bool is_folder_private(const wchar_t *folder, PSID user)
 {
     PSECURITY_DESCRIPTOR descriptor = NULL;
     PSID owner = NULL;
-    ACL *list = NULL;
+    ACL *acl = NULL;
 
     if (GetNamedSecurityInfoW(folder, SE_FILE_OBJECT,
                               OWNER_SECURITY_INFORMATION | DACL_SECURITY_INFORMATION, &owner, NULL,
-                              &list, NULL, &descriptor) != ERROR_SUCCESS)
+                              &acl, NULL, &descriptor) != ERROR_SUCCESS)
         return false;
-    const bool ours =
-        owner != NULL && EqualSid(owner, user) && list != NULL && admits_only(list, user);
+    const bool is_private =
+        owner != NULL && EqualSid(owner, user) && acl != NULL && acl_allows_only_user(acl, user);
     LocalFree(descriptor);
-    return ours;
+    return is_private;
 }
 
-sl_rc web_place_open(const struct sl_os *os, const char *, struct web_place *ret,
-                     struct sl_err *err)
+sl_rc web_system_open_runtime_dir(const struct sl_os *os, const char *, struct web_runtime *ret,
+                                  struct sl_err *err)
 {
-    struct web_place p = { .dir = { os, -1 }, .on_disk = true };
+    struct web_runtime runtime = { .dir = { os, -1 }, .on_disk = true };
     union sl_windows_user buffer;
-    PSID user = sl_windows_user_of(GetCurrentProcess(), &buffer);
+    PSID user = sl_windows_get_process_user(GetCurrentProcess(), &buffer);
     wchar_t folder[MAX_PATH];
 
-    if (user == NULL || !find_folder(folder, p.path) || !create_private(folder, user))
+    if (user == NULL || !get_runtime_folder_path(folder, runtime.path) ||
+        !create_private_folder(folder, user))
         return sl_fail(err, SL_E_SYSTEM, _("cannot write to the folder '%s'"), "%TMP%");
-    p.dir.fd = os->open(os->self, SL_OS_CWD, p.path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0, 0);
-    if (p.dir.fd < 0 || !is_private(folder, user)) {
-        sl_web_place_clear(&p);
+    runtime.dir.fd =
+        os->open(os->self, SL_OS_CWD, runtime.path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0, 0);
+    if (runtime.dir.fd < 0 || !is_folder_private(folder, user)) {
+        sl_web_runtime_clear(&runtime);
         return sl_fail(err, SL_E_REFUSED,
                        _("the folder '%s' is not private to your account\n"
                          "  remove it, and start Safelight again"),
-                       sl_show(p.path).text);
+                       sl_printable(runtime.path).text);
     }
     (void)SetFileAttributesW(folder, FILE_ATTRIBUTE_NOT_CONTENT_INDEXED);
-    *ret = p;
+    *ret = runtime;
     return SL_OK;
 }
 
@@ -117,7 +120,7 @@ sl_rc web_place_open(const struct sl_os *os, const char *, struct web_place *ret
 
 sl_rc web_system_prepare(const struct sl_os *os, struct sl_err *err)
 {
-    if (!sl_windows_guard_works(os))
+    if (!sl_windows_peer_user_self_test(os))
         return sl_fail(err, SL_E_REFUSED,
                        _("the window does not start, because it cannot keep other accounts of this "
                          "computer out\n"
@@ -128,15 +131,16 @@ sl_rc web_system_prepare(const struct sl_os *os, struct sl_err *err)
     return SL_OK;
 }
 
-void web_system_drive(const char *folder, char ret[WEB_DRIVE_TEXT])
+void web_system_drive_label(const char *folder, char ret[WEB_DRIVE_TEXT])
 {
     wchar_t wide[LABEL_MAX + 1];
     char label[3 * LABEL_MAX + 1];
 
     ret[0] = '\0';
-    if (strncmp(folder, DRIVES, strlen(DRIVES)) != 0 || strlen(folder) != strlen(DRIVES) + 1)
+    if (strncmp(folder, DRIVE_PREFIX, strlen(DRIVE_PREFIX)) != 0 ||
+        strlen(folder) != strlen(DRIVE_PREFIX) + 1)
         return;
-    const char letter = folder[strlen(DRIVES)];
+    const char letter = folder[strlen(DRIVE_PREFIX)];
     const wchar_t root[] = { (wchar_t)letter, L':', L'\\', L'\0' };
     if (GetVolumeInformationW(root, wide, LABEL_MAX + 1, NULL, NULL, NULL, NULL, 0) &&
         WideCharToMultiByte(CP_UTF8, 0, wide, -1, label, sizeof label, NULL, NULL) > 1)

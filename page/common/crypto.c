@@ -13,9 +13,9 @@
 #include "crypto/derive.h"
 #include "crypto/internal.h"
 
-void sl_crypto_must(bool done)
+void sl_crypto_abort_unless(bool succeeded)
 {
-    if (!done)
+    if (!succeeded)
         abort();
 }
 
@@ -38,35 +38,35 @@ struct sl_sha256 {
 
 sl_rc sl_sha256_new(struct sl_sha256 **ret, struct sl_err *err)
 {
-    struct sl_sha256 *h = malloc(sizeof *h);
+    struct sl_sha256 *hash = malloc(sizeof *hash);
 
-    if (h == NULL)
+    if (hash == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot start a hash"));
-    sl_sha256_restart(h);
-    *ret = h;
+    sl_sha256_restart(hash);
+    *ret = hash;
     return SL_OK;
 }
 
-void sl_sha256_restart(struct sl_sha256 *h)
+void sl_sha256_restart(struct sl_sha256 *hash)
 {
-    (void)crypto_hash_sha256_init(&h->state); /* always 0, as all of them */
+    (void)crypto_hash_sha256_init(&hash->state); /* always 0, as all of them */
 }
 
-void sl_sha256_put(struct sl_sha256 *h, struct sl_view in)
+void sl_sha256_update(struct sl_sha256 *hash, struct sl_view in)
 {
-    (void)crypto_hash_sha256_update(&h->state, in.at, in.len);
+    (void)crypto_hash_sha256_update(&hash->state, in.at, in.len);
 }
 
-void sl_sha256_now(const struct sl_sha256 *h, uint8_t ret[SL_SHA256_BYTES])
+void sl_sha256_get_digest(const struct sl_sha256 *hash, uint8_t ret[SL_SHA256_BYTES])
 {
-    struct sl_sha256 copy = *h;
+    struct sl_sha256 copy = *hash;
 
     (void)crypto_hash_sha256_final(&copy.state, ret);
 }
 
-void sl_sha256_free(struct sl_sha256 *h)
+void sl_sha256_free(struct sl_sha256 *hash)
 {
-    free(h);
+    free(hash);
 }
 
 void sl_sha256_of(struct sl_view in, uint8_t ret[SL_SHA256_BYTES])
@@ -76,12 +76,12 @@ void sl_sha256_of(struct sl_view in, uint8_t ret[SL_SHA256_BYTES])
 
 void sl_sha256_of_pieces(const struct sl_view *in, size_t count, uint8_t ret[SL_SHA256_BYTES])
 {
-    struct sl_sha256 h;
+    struct sl_sha256 hash;
 
-    sl_sha256_restart(&h);
+    sl_sha256_restart(&hash);
     for (size_t i = 0; i < count; i++)
-        sl_sha256_put(&h, in[i]);
-    (void)crypto_hash_sha256_final(&h.state, ret);
+        sl_sha256_update(&hash, in[i]);
+    (void)crypto_hash_sha256_final(&hash.state, ret);
 }
 
 /* ---- HMAC and HKDF ---- */
@@ -91,13 +91,14 @@ void sl_hmac_sha256(struct sl_view key, struct sl_view in, uint8_t ret[SL_SHA256
     sl_hmac_sha256_of_pieces(key, in, NULL, 0, ret);
 }
 
-void sl_hmac_sha256_of_pieces(struct sl_view key, struct sl_view head, const struct sl_view *pieces,
-                              size_t count, uint8_t ret[SL_SHA256_BYTES])
+void sl_hmac_sha256_of_pieces(struct sl_view key, struct sl_view prefix,
+                              const struct sl_view *pieces, size_t count,
+                              uint8_t ret[SL_SHA256_BYTES])
 {
     crypto_auth_hmacsha256_state state;
 
     (void)crypto_auth_hmacsha256_init(&state, key.at, key.len);
-    (void)crypto_auth_hmacsha256_update(&state, head.at, head.len);
+    (void)crypto_auth_hmacsha256_update(&state, prefix.at, prefix.len);
     for (size_t i = 0; i < count; i++)
         (void)crypto_auth_hmacsha256_update(&state, pieces[i].at, pieces[i].len);
     (void)crypto_auth_hmacsha256_final(&state, ret);
@@ -108,17 +109,17 @@ void sl_hkdf_sha256(struct sl_view key, struct sl_view salt, struct sl_view info
                     size_t count)
 {
     uint8_t extracted[SL_SHA256_BYTES], block[SL_SHA256_BYTES];
-    struct sl_view last = { 0 }, under = { extracted, sizeof extracted };
+    struct sl_view previous = { 0 }, prk = { extracted, sizeof extracted };
 
     sl_hmac_sha256(salt, key, extracted);
-    for (uint8_t number = 1; count > 0; number++) {
-        const struct sl_view pieces[] = { info, { &number, 1 } };
-        size_t step = count < sizeof block ? count : sizeof block;
-        sl_hmac_sha256_of_pieces(under, last, pieces, 2, block);
-        memcpy(ret, block, step);
-        last = (struct sl_view){ block, sizeof block };
-        ret += step;
-        count -= step;
+    for (uint8_t counter = 1; count > 0; counter++) {
+        const struct sl_view pieces[] = { info, { &counter, 1 } };
+        size_t chunk_len = count < sizeof block ? count : sizeof block;
+        sl_hmac_sha256_of_pieces(prk, previous, pieces, 2, block);
+        memcpy(ret, block, chunk_len);
+        previous = (struct sl_view){ block, sizeof block };
+        ret += chunk_len;
+        count -= chunk_len;
     }
     sl_wipe(extracted, sizeof extracted);
     sl_wipe(block, sizeof block);
@@ -132,11 +133,11 @@ struct sl_aead {
 
 sl_rc sl_aead_new(struct sl_aead **ret, struct sl_err *err)
 {
-    struct sl_aead *a = calloc(1, sizeof *a);
+    struct sl_aead *aead = calloc(1, sizeof *aead);
 
-    if (a == NULL)
+    if (aead == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a cipher"));
-    *ret = a;
+    *ret = aead;
     return SL_OK;
 }
 
@@ -145,30 +146,32 @@ sl_rc sl_aead_new_for_chunks(struct sl_aead **ret, struct sl_err *err)
     return sl_aead_new(ret, err);
 }
 
-void sl_aead_key(struct sl_aead *a, const uint8_t key[SL_AEAD_KEY_BYTES])
+void sl_aead_set_key(struct sl_aead *aead, const uint8_t key[SL_AEAD_KEY_BYTES])
 {
-    memcpy(a->key, key, sizeof a->key);
+    memcpy(aead->key, key, sizeof aead->key);
 }
 
-void sl_aead_free(struct sl_aead *a)
+void sl_aead_free(struct sl_aead *aead)
 {
-    if (a != NULL)
-        sl_wipe(a, sizeof *a);
-    free(a);
+    if (aead != NULL)
+        sl_wipe(aead, sizeof *aead);
+    free(aead);
 }
 
-void sl_aead_seal(struct sl_aead *a, const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view more,
-                  const uint8_t *in, size_t len, uint8_t *out, uint8_t tag[SL_AEAD_TAG_BYTES])
+void sl_aead_seal(struct sl_aead *aead, const uint8_t nonce[SL_AEAD_NONCE_BYTES],
+                  struct sl_view associated, const uint8_t *in, size_t len, uint8_t *out,
+                  uint8_t tag[SL_AEAD_TAG_BYTES])
 {
-    (void)crypto_aead_chacha20poly1305_ietf_encrypt_detached(out, tag, NULL, in, len, more.at,
-                                                             more.len, NULL, nonce, a->key);
+    (void)crypto_aead_chacha20poly1305_ietf_encrypt_detached(
+        out, tag, NULL, in, len, associated.at, associated.len, NULL, nonce, aead->key);
 }
 
-bool sl_aead_open(struct sl_aead *a, const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view more,
-                  const uint8_t *in, size_t len, const uint8_t tag[SL_AEAD_TAG_BYTES], uint8_t *out)
+bool sl_aead_open(struct sl_aead *aead, const uint8_t nonce[SL_AEAD_NONCE_BYTES],
+                  struct sl_view associated, const uint8_t *in, size_t len,
+                  const uint8_t tag[SL_AEAD_TAG_BYTES], uint8_t *out)
 {
-    if (crypto_aead_chacha20poly1305_ietf_decrypt_detached(out, NULL, in, len, tag, more.at,
-                                                           more.len, nonce, a->key) == 0)
+    if (crypto_aead_chacha20poly1305_ietf_decrypt_detached(out, NULL, in, len, tag, associated.at,
+                                                           associated.len, nonce, aead->key) == 0)
         return true;
     sl_wipe(out, len);
     return false;

@@ -9,18 +9,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TOLD_MAX (1u << 24)
+#define RESULTS_MAX (1u << 24)
 
 static struct {
     uint8_t *at;
     size_t len;
-} given[PAGE_PLACES];
-static struct sl_buf told = { .limit = TOLD_MAX };
+} inputs[PAGE_INPUT_SLOTS];
+static struct sl_buf results = { .limit = RESULTS_MAX };
 
 /* What assert() ends in: libc's own would write to a file, and a page has none. */
-_Noreturn void __assert_fail(const char *what, const char *file, int line, const char *function)
+_Noreturn void __assert_fail(const char *condition, const char *file, int line,
+                             const char *function)
 {
-    (void)what;
+    (void)condition;
     (void)file;
     (void)line;
     (void)function;
@@ -39,80 +40,81 @@ char *getenv(const char *name)
 /* Forget what was given and told. */
 PAGE_CALL(page_anew)
 {
-    for (size_t i = 0; i < PAGE_PLACES; i++) {
-        if (given[i].at != NULL)
-            explicit_bzero(given[i].at, given[i].len); /* it may have been a passphrase */
-        free(given[i].at);
-        given[i].at = NULL;
-        given[i].len = 0;
+    for (size_t i = 0; i < PAGE_INPUT_SLOTS; i++) {
+        if (inputs[i].at != NULL)
+            explicit_bzero(inputs[i].at, inputs[i].len); /* it may have been a passphrase */
+        free(inputs[i].at);
+        inputs[i].at = NULL;
+        inputs[i].len = 0;
     }
-    sl_buf_clear(&told);
+    sl_buf_clear(&results);
 }
 
 /* Room for a file, which the script fills. */
-__attribute__((export_name("page_room"))) uint8_t *page_room(unsigned place, size_t bytes)
+__attribute__((export_name("page_room"))) uint8_t *page_room(unsigned slot, size_t bytes)
 {
-    if (place >= PAGE_PLACES || given[place].at != NULL)
+    if (slot >= PAGE_INPUT_SLOTS || inputs[slot].at != NULL)
         abort();
-    given[place].at = malloc(bytes + 1);
-    if (given[place].at == NULL)
+    inputs[slot].at = malloc(bytes + 1);
+    if (inputs[slot].at == NULL)
         abort();
-    given[place].len = bytes;
-    return given[place].at;
+    inputs[slot].len = bytes;
+    return inputs[slot].at;
 }
 
 __attribute__((export_name("page_told"))) const uint8_t *page_told(void)
 {
-    return told.at;
+    return results.at;
 }
 
 __attribute__((export_name("page_told_bytes"))) size_t page_told_bytes(void)
 {
-    return told.len;
+    return results.len;
 }
 
 /* Room for a translated sentence, which stays. */
 __attribute__((export_name("page_word_room"))) char *page_word_room(size_t bytes)
 {
-    char *room = malloc(bytes);
+    char *buffer = malloc(bytes);
 
-    if (room == NULL)
+    if (buffer == NULL)
         abort();
-    return room;
+    return buffer;
 }
 
 /* ---- called by the pages' C ---- */
 
-struct sl_view page_given(unsigned place)
+struct sl_view page_get_input(unsigned slot)
 {
-    return (struct sl_view){ given[place].at, given[place].len };
+    return (struct sl_view){ inputs[slot].at, inputs[slot].len };
 }
 
 /* Its length in four bytes, and the bytes. */
-static void put(struct sl_view in)
+static void append_length_prefixed(struct sl_view in)
 {
     uint32_t len = (uint32_t)in.len;
 
-    if (sl_buf_put(&told, (struct sl_view){ (const uint8_t *)&len, sizeof len }, NULL) != SL_OK ||
-        sl_buf_put(&told, in, NULL) != SL_OK)
+    if (sl_buf_put(&results, (struct sl_view){ (const uint8_t *)&len, sizeof len }, NULL) !=
+            SL_OK ||
+        sl_buf_put(&results, in, NULL) != SL_OK)
         abort();
 }
 
-void page_tell(const char *name, struct sl_view value)
+void page_report(const char *name, struct sl_view value)
 {
-    put((struct sl_view){ (const uint8_t *)name, strlen(name) });
-    put(value);
+    append_length_prefixed((struct sl_view){ (const uint8_t *)name, strlen(name) });
+    append_length_prefixed(value);
 }
 
-void page_tell_text(const char *name, const char *value)
+void page_report_text(const char *name, const char *value)
 {
-    page_tell(name, (struct sl_view){ (const uint8_t *)value, strlen(value) });
+    page_report(name, (struct sl_view){ (const uint8_t *)value, strlen(value) });
 }
 
-void page_tell_number(const char *name, unsigned value)
+void page_report_number(const char *name, unsigned value)
 {
     char text[16];
 
     (void)snprintf(text, sizeof text, "%u", value);
-    page_tell_text(name, text);
+    page_report_text(name, text);
 }

@@ -10,14 +10,14 @@
 /* Defines a function that the script can call. */
 #define PAGE_CALL(name) __attribute__((export_name(#name))) void name(void)
 
-#define PAGE_PLACES 40u
+#define PAGE_INPUT_SLOTS 40u
 
-/* Returns the input in slot `place`. `at` is NULL if none was given; for an empty file it is not
+/* Returns the input in slot `slot`. `at` is NULL if none was given; for an empty file it is not
  * NULL. */
-struct sl_view page_given(unsigned place);
+struct sl_view page_get_input(unsigned slot);
 
 /* Passes a named result to the script. If memory runs out, the page aborts, as it does on a bug in
  * its C code. */
-void page_tell(const char *name, struct sl_view value);
-void page_tell_text(const char *name, const char *value);
-void page_tell_number(const char *name, unsigned value);
+void page_report(const char *name, struct sl_view value);
+void page_report_text(const char *name, const char *value);
+void page_report_number(const char *name, unsigned value);

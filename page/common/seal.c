@@ -8,20 +8,20 @@
 
 static struct sl_age_writer *writer;
 
-static void tell(sl_rc rc, struct sl_buf *sealed)
+static void report_ciphertext(sl_rc rc, struct sl_buf *ciphertext)
 {
     if (rc != SL_OK)
-        return page_tell_text("wrong", "failed");
-    page_tell("sealed", sl_buf_view(sealed));
+        return page_report_text("wrong", "failed");
+    page_report("sealed", sl_buf_view(ciphertext));
 }
 
-static sl_rc begin(const struct sl_age_recipient *to, bool letters)
+static sl_rc start_age_writer(const struct sl_age_recipient *recipient, bool armored)
 {
     SL_AUTO_CLEAR(buf) header = sl_buf_upto(SL_AGE_HEADER_MAX);
     struct sl_age_key key = { 0 };
 
-    SL_TRY(sl_age_header_seal(to, 1, &header, &key, NULL));
-    sl_rc rc = sl_age_writer_new(sl_buf_view(&header), &key, letters, &writer, NULL);
+    SL_TRY(sl_age_header_create(recipient, 1, &header, &key, NULL));
+    sl_rc rc = sl_age_writer_new(sl_buf_view(&header), &key, armored, &writer, NULL);
     sl_secret_free(key.bytes);
     return rc;
 }
@@ -30,31 +30,31 @@ static sl_rc begin(const struct sl_age_recipient *to, bool letters)
  * that can be pasted. Tells "wrong" where that is no recipient. */
 PAGE_CALL(page_seal)
 {
-    struct sl_age_recipient to;
+    struct sl_age_recipient recipient;
 
     sl_age_writer_free(writer);
     writer = NULL;
-    if (sl_age_recipient_read(page_given(0), &to, NULL) != SL_OK)
-        return page_tell_text("wrong", "recipient");
-    if (begin(&to, page_given(1).at != NULL) != SL_OK)
-        page_tell_text("wrong", "failed");
+    if (sl_age_recipient_parse(page_get_input(0), &recipient, NULL) != SL_OK)
+        return page_report_text("wrong", "recipient");
+    if (start_age_writer(&recipient, page_get_input(1).at != NULL) != SL_OK)
+        page_report_text("wrong", "failed");
 }
 
 /* It goes on with what is at place 0. Tells "sealed". */
 PAGE_CALL(page_seal_put)
 {
-    struct sl_view in = page_given(0);
-    SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(2 * in.len + 2 * SL_AGE_STREAM_SLACK);
+    struct sl_view in = page_get_input(0);
+    SL_AUTO_CLEAR(buf) ciphertext = sl_buf_upto(2 * in.len + 2 * SL_AGE_STREAM_SLACK);
 
-    tell(sl_age_writer_put(writer, in, &sealed, NULL), &sealed);
+    report_ciphertext(sl_age_writer_push(writer, in, &ciphertext, NULL), &ciphertext);
 }
 
 /* It ends. Tells the rest of "sealed". */
 PAGE_CALL(page_seal_end)
 {
-    SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(2 * SL_AGE_STREAM_SLACK);
+    SL_AUTO_CLEAR(buf) ciphertext = sl_buf_upto(2 * SL_AGE_STREAM_SLACK);
 
-    tell(sl_age_writer_finish(writer, &sealed, NULL), &sealed);
+    report_ciphertext(sl_age_writer_finish(writer, &ciphertext, NULL), &ciphertext);
     sl_age_writer_free(writer);
     writer = NULL;
 }

@@ -14,32 +14,32 @@
 static struct {
     struct sl_age_reader *reader;
     uint64_t file_bytes;
-    bool armored, begun; /* the file is text; something of the clip came out */
-    const char *wrong;   /* what it means when the next step fails */
+    bool armored, has_output; /* the file is text; something of the clip came out */
+    const char *error_code;   /* what it means when the next step fails */
 } clip;
 
 /* How long the payload is, at least: in armor 48 bytes take a line of 64 and its end. */
-static uint64_t payload_bytes(size_t header)
+static uint64_t min_payload_bytes(size_t header_len)
 {
-    uint64_t sealed = clip.armored ? clip.file_bytes / 66 * 48 : clip.file_bytes;
-    uint64_t before = header + SL_AGE_NONCE_BYTES;
+    uint64_t binary_bytes = clip.armored ? clip.file_bytes / 66 * 48 : clip.file_bytes;
+    uint64_t overhead = header_len + SL_AGE_NONCE_BYTES;
 
-    return sealed > before ? sealed - before : 0;
+    return binary_bytes > overhead ? binary_bytes - overhead : 0;
 }
 
-static sl_rc open_header(void *self, struct sl_view header, struct sl_age_key *key,
-                         struct sl_err *err)
+static sl_rc decrypt_clip_header(void *ctx, struct sl_view header, struct sl_age_key *key,
+                                 struct sl_err *err)
 {
-    bool locked = false;
+    bool needs_passphrase = false;
 
-    (void)self;
-    SL_TRY(sl_age_header_wants_passphrase(header, &locked, err));
-    if (locked || payload_bytes(header.len) > sl_age_payload_bytes(SL_PAGE_CLIP_MAX)) {
-        clip.wrong = locked ? "clip-locked" : "clip-too-large";
+    (void)ctx;
+    SL_TRY(sl_age_header_needs_passphrase(header, &needs_passphrase, err));
+    if (needs_passphrase || min_payload_bytes(header.len) > sl_age_payload_size(SL_PAGE_CLIP_MAX)) {
+        clip.error_code = needs_passphrase ? "clip-locked" : "clip-too-large";
         return SL_E_REFUSED;
     }
-    sl_rc rc = sl_age_header_open(header, &at_work.me, 1, key, err);
-    clip.wrong = rc == SL_E_REFUSED ? "clip-for-another" : "clip-changed";
+    sl_rc rc = sl_age_header_unwrap_key(header, &current_trustee.identity, 1, key, err);
+    clip.error_code = rc == SL_E_REFUSED ? "clip-for-another" : "clip-changed";
     return rc;
 }
 
@@ -52,52 +52,52 @@ void trustee_forget_clip(void)
 /* Begin with a file of as many bytes as the number at place 0 says. */
 PAGE_CALL(page_clip)
 {
-    static const struct sl_age_unlock unlock = { .open = open_header };
+    static const struct sl_age_key_provider key_provider = { .unwrap_key = decrypt_clip_header };
 
     trustee_forget_clip();
-    clip.file_bytes = (uint64_t)trustee_number(0);
-    clip.begun = false;
-    clip.wrong = "not-clip";
-    (void)trustee_right(sl_age_reader_new(&unlock, &clip.reader, NULL), "failed");
+    clip.file_bytes = (uint64_t)trustee_parse_number(0);
+    clip.has_output = false;
+    clip.error_code = "not-clip";
+    (void)trustee_ok_or_report(sl_age_reader_new(&key_provider, &clip.reader, NULL), "failed");
 }
 
 /* Invitations are sealed to the same key. Who takes one for a clip must not be led to save it open:
  * what the program writes begins with SL and a word, and a newline ends that within eight bytes. */
-static bool is_ours(struct sl_view plain)
+static bool has_safelight_magic(struct sl_view plaintext)
 {
-    return plain.len >= 8 && memcmp(plain.at, "SL", 2) == 0 &&
-           (plain.at[7] == '\n' || (plain.at[6] == '\n' && plain.at[7] == 0));
+    return plaintext.len >= 8 && memcmp(plaintext.at, "SL", 2) == 0 &&
+           (plaintext.at[7] == '\n' || (plaintext.at[6] == '\n' && plaintext.at[7] == 0));
 }
 
-static void tell(sl_rc rc, struct sl_view plain)
+static void report_plaintext(sl_rc rc, struct sl_view plaintext)
 {
-    if (rc == SL_OK && plain.len > 0 && !clip.begun) {
-        clip.begun = true;
-        if (is_ours(plain))
-            return trustee_wrong("no-clip");
+    if (rc == SL_OK && plaintext.len > 0 && !clip.has_output) {
+        clip.has_output = true;
+        if (has_safelight_magic(plaintext))
+            return trustee_report_error("no-clip");
     }
-    if (trustee_right(rc, clip.wrong))
-        page_tell("plain", plain);
+    if (trustee_ok_or_report(rc, clip.error_code))
+        page_report("plain", plaintext);
 }
 
 /* The file goes on with what is at place 0. Tells "plain": what can be read by now. */
 PAGE_CALL(page_clip_put)
 {
-    struct sl_view in = page_given(0);
-    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(in.len + SL_AGE_STREAM_SLACK);
+    struct sl_view in = page_get_input(0);
+    SL_AUTO_CLEAR(buf) plaintext = sl_buf_upto(in.len + SL_AGE_STREAM_SLACK);
 
-    if (!clip.begun)
-        clip.armored = sl_armor_begins(in);
-    sl_rc rc = sl_age_reader_put(clip.reader, in, &plain, NULL);
-    tell(rc, sl_buf_view(&plain));
+    if (!clip.has_output)
+        clip.armored = sl_armor_detect(in);
+    sl_rc rc = sl_age_reader_push(clip.reader, in, &plaintext, NULL);
+    report_plaintext(rc, sl_buf_view(&plaintext));
 }
 
 /* The file ends. Tells the rest; where nothing is wrong, all of it was whole. */
 PAGE_CALL(page_clip_end)
 {
-    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_AGE_STREAM_SLACK);
+    SL_AUTO_CLEAR(buf) plaintext = sl_buf_upto(SL_AGE_STREAM_SLACK);
 
-    sl_rc rc = sl_age_reader_finish(clip.reader, &plain, NULL);
-    tell(rc, sl_buf_view(&plain));
+    sl_rc rc = sl_age_reader_finish(clip.reader, &plaintext, NULL);
+    report_plaintext(rc, sl_buf_view(&plaintext));
     trustee_forget_clip();
 }

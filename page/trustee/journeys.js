@@ -7,7 +7,7 @@
 /* global attempt, bdi, choose, date, day, digits, given, journeys, part, plainDigits */
 /* global complain, fileName, nameFilesAfter, press, put, said, save, show, unlessWrong */
 
-const REQUESTS_MAX = 64; // SL_POST_TEXTS_MAX
+const REQUESTS_MAX = 64; // SL_ARMOR_TEXTS_MAX
 
 /** Replaces the errors that ask for another file, where the rest of the file is usable. */
 const SKIP_REASONS = new Map([["cut", "damaged-request"], ["other-film", "foreign-request"]]);

@@ -16,76 +16,81 @@
 /* ---- telling ---- */
 
 /* One of those who are named: who it is, and the six words that are compared with them. */
-static void tell_one(unsigned number, const char *alias, const char *words)
+static void report_candidate(unsigned number, const char *alias, const char *code)
 {
     char name[32], numbers[SL_WORDS_TEXT];
 
-    sl_words_numbers(words, numbers);
+    sl_words_numbers(code, numbers);
     (void)snprintf(name, sizeof name, "who-%u", number);
-    page_tell_text(name, alias);
+    page_report_text(name, alias);
     (void)snprintf(name, sizeof name, "words-%u", number);
-    page_tell_text(name, words);
+    page_report_text(name, code);
     (void)snprintf(name, sizeof name, "numbers-%u", number);
-    page_tell_text(name, numbers);
+    page_report_text(name, numbers);
 }
 
-static sl_rc tell_newcomers(const struct sl_quorum_order *o, struct sl_err *err)
+static sl_rc report_proposed_trustees(const struct sl_motion_text *motion, struct sl_err *err)
 {
-    char words[SL_WORDS_BYTES];
+    char code[SL_VERIFICATION_CODE_BYTES];
 
-    for (unsigned i = 0; i < o->count; i++) {
-        SL_AUTO_CLEAR(buf) card = sl_buf_upto(SL_CARD_BYTES_MAX);
-        SL_TRY(sl_person_card_write(&o->trustees[i].card, &card, err));
-        sl_words_of("card", sl_buf_view(&card), words);
-        tell_one(i + 1, o->trustees[i].alias, words);
+    for (unsigned i = 0; i < motion->count; i++) {
+        SL_AUTO_CLEAR(buf) contact = sl_buf_upto(SL_CONTACT_BYTES_MAX);
+        SL_TRY(sl_contact_file_write(&motion->trustees[i].contact, &contact, err));
+        sl_verification_code_compute("card", sl_buf_view(&contact), code);
+        report_candidate(i + 1, motion->trustees[i].alias, code);
     }
-    page_tell_number("need", o->need);
-    page_tell_number("count", o->count);
+    page_report_number("need", motion->need);
+    page_report_number("count", motion->count);
     return SL_OK;
 }
 
-static void tell_maker(const struct sl_quorum_order *o)
+static void report_proposed_admin(const struct sl_motion_text *motion)
 {
-    char words[SL_WORDS_BYTES];
+    char code[SL_VERIFICATION_CODE_BYTES];
 
-    sl_words_of("key", (struct sl_view){ o->maker.key, sizeof o->maker.key }, words);
-    tell_one(1, o->maker.alias, words);
+    sl_verification_code_compute(
+        "key", (struct sl_view){ motion->new_admin.key, sizeof motion->new_admin.key }, code);
+    report_candidate(1, motion->new_admin.alias, code);
 }
 
 /* ---- reading ---- */
 
-static const char *read_order(struct sl_view given, struct sl_quorum_order *o)
+static const char *read_and_check_motion(struct sl_view input, struct sl_motion_text *motion)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX), text = sl_buf_upto(SL_LETTER_ROOM);
-    bool undone = false;
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX),
+                       text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
+    bool was_repaired = false;
 
-    sl_rc rc = given.len <= SL_LETTER_FILE_MAX ? sl_text_utf8(given, &file, NULL) : SL_E_USAGE;
+    sl_rc rc = input.len <= SL_LETTER_FILE_MAX ? sl_text_to_utf8(input, &file, NULL) : SL_E_USAGE;
     if (rc == SL_OK)
-        rc = sl_letter_undo(sl_buf_view(&file), &text, &undone, NULL);
+        rc = sl_letter_normalise(sl_buf_view(&file), &text, &was_repaired, NULL);
     if (rc == SL_E_SYSTEM)
         return "memory";
-    if (rc != SL_OK || !sl_quorum_order_is(sl_buf_view(&text)))
+    if (rc != SL_OK || !sl_motion_text_has_header(sl_buf_view(&text)))
         return "not-order";
-    if (sl_quorum_order_read(sl_buf_view(&text), o, NULL) != SL_OK)
+    if (sl_motion_text_read(sl_buf_view(&text), motion, NULL) != SL_OK)
         return "bad-order";
-    if (!sl_same(o->production, at_work.vault->production, sizeof o->production))
+    if (!sl_constant_time_equal(motion->production, current_trustee.vault->production,
+                                sizeof motion->production))
         return "other-film";
-    return o->epoch == at_work.quorum.epoch ? NULL : "not-yours-to-order";
+    return motion->epoch == current_trustee.quorum.epoch ? NULL : "not-yours-to-order";
 }
 
 /* Look at the order at place 0: tells who is to be what. */
 PAGE_CALL(page_order)
 {
-    struct sl_quorum_order *o = calloc(1, sizeof *o); /* some 10 KiB */
-    const char *wrong = o != NULL ? NULL : "memory";
+    struct sl_motion_text *motion = calloc(1, sizeof *motion); /* some 10 KiB */
+    const char *error_code = motion != NULL ? NULL : "memory";
 
-    if (wrong == NULL)
-        wrong = page_given(0).len > 0 ? read_order(page_given(0), o) : "nothing";
-    if (wrong == NULL && o->of_trustees && tell_newcomers(o, NULL) != SL_OK)
-        wrong = "failed";
-    else if (wrong == NULL && !o->of_trustees)
-        tell_maker(o);
-    if (wrong != NULL)
-        trustee_wrong(wrong);
-    free(o);
+    if (error_code == NULL)
+        error_code = page_get_input(0).len > 0 ? read_and_check_motion(page_get_input(0), motion)
+                                               : "nothing";
+    if (error_code == NULL && motion->replaces_trustees &&
+        report_proposed_trustees(motion, NULL) != SL_OK)
+        error_code = "failed";
+    else if (error_code == NULL && !motion->replaces_trustees)
+        report_proposed_admin(motion);
+    if (error_code != NULL)
+        trustee_report_error(error_code);
+    free(motion);
 }

@@ -20,54 +20,59 @@
 
 #define KEY_FILE_MAX (1u << 20)
 
-struct trustee at_work;
+struct trustee current_trustee;
 
 /* ---- telling ---- */
 
-void trustee_wrong(const char *code)
+void trustee_report_error(const char *code)
 {
-    page_tell_text("wrong", code);
+    page_report_text("wrong", code);
 }
 
-bool trustee_right(sl_rc rc, const char *code)
+bool trustee_ok_or_report(sl_rc rc, const char *code)
 {
     if (rc != SL_OK)
-        trustee_wrong(rc == SL_E_SYSTEM ? "memory" : code);
+        trustee_report_error(rc == SL_E_SYSTEM ? "memory" : code);
     return rc == SL_OK;
 }
 
-void trustee_tell_words(const char *words)
+void trustee_report_verification_code(const char *code)
 {
     char numbers[SL_WORDS_TEXT];
 
-    sl_words_numbers(words, numbers);
-    page_tell_text("words", words);
-    page_tell_text("numbers", numbers);
+    sl_words_numbers(code, numbers);
+    page_report_text("words", code);
+    page_report_text("numbers", numbers);
 }
 
-sl_rc trustee_armor(struct sl_view sealed, struct sl_buf *out, struct sl_err *err)
+sl_rc trustee_append_armored(struct sl_view encrypted, struct sl_buf *out, struct sl_err *err)
 {
-    struct sl_armor_writer w = { 0 };
+    struct sl_armor_writer writer = { 0 };
 
-    SL_TRY(sl_armor_write(&w, sealed, out, err));
-    return sl_armor_finish(&w, out, err);
+    SL_TRY(sl_armor_write(&writer, encrypted, out, err));
+    return sl_armor_write_finish(&writer, out, err);
 }
 
-void trustee_tell_key(void)
+void trustee_report_key_file(void)
 {
-    SL_AUTO_CLEAR(buf) both = sl_buf_upto(KEY_FILE_MAX);
+    SL_AUTO_CLEAR(buf) key_file = sl_buf_upto(KEY_FILE_MAX);
 
-    if (trustee_right(sl_buf_put(&both, sl_buf_view(&at_work.key), NULL), "failed") &&
-        trustee_right(sl_buf_put(&both, sl_buf_view(&at_work.invitation), NULL), "failed"))
-        page_tell("key", sl_buf_view(&both));
+    if (trustee_ok_or_report(
+            sl_buf_put(&key_file, sl_buf_view(&current_trustee.encrypted_identity), NULL),
+            "failed") &&
+        trustee_ok_or_report(sl_buf_put(&key_file, sl_buf_view(&current_trustee.invitation), NULL),
+                             "failed"))
+        page_report("key", sl_buf_view(&key_file));
 }
 
 void trustee_report_name(void)
 {
-    if (at_work.name[0] == '\0' && at_work.vault != NULL && at_work.share.number > 0)
-        page_tell_text("name", at_work.vault->trustees[at_work.share.number - 1].alias);
+    if (current_trustee.name[0] == '\0' && current_trustee.vault != NULL &&
+        current_trustee.share.number > 0)
+        page_report_text("name",
+                         current_trustee.vault->trustees[current_trustee.share.number - 1].alias);
     else
-        page_tell_text("name", at_work.name);
+        page_report_text("name", current_trustee.name);
 }
 
 /* ---- a new person ---- */
@@ -76,39 +81,40 @@ void trustee_report_name(void)
 PAGE_CALL(page_forget)
 {
     trustee_forget_clip();
-    sl_age_identity_free(at_work.me);
-    sl_buf_clear(&at_work.key);
-    sl_buf_clear(&at_work.invitation);
-    sl_vault_free(at_work.vault);
-    sl_share_clear(&at_work.share);
-    at_work = (struct trustee){ .key = sl_buf_upto(KEY_FILE_MAX),
-                                .invitation = sl_buf_upto(KEY_FILE_MAX) };
+    sl_age_identity_free(current_trustee.identity);
+    sl_buf_clear(&current_trustee.encrypted_identity);
+    sl_buf_clear(&current_trustee.invitation);
+    sl_vault_free(current_trustee.vault);
+    sl_share_clear(&current_trustee.share);
+    current_trustee = (struct trustee){ .encrypted_identity = sl_buf_upto(KEY_FILE_MAX),
+                                        .invitation = sl_buf_upto(KEY_FILE_MAX) };
 }
 
-static sl_rc make_card(struct sl_err *err)
+static sl_rc generate_identity_and_contact(struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) card = sl_buf_upto(SL_CARD_BYTES_MAX), text = sl_buf_upto(SL_POST_TEXT_MAX);
-    char words[SL_WORDS_BYTES];
+    SL_AUTO_CLEAR(buf) contact = sl_buf_upto(SL_CONTACT_BYTES_MAX),
+                       text = sl_buf_upto(SL_ARMOR_TEXT_MAX);
+    char code[SL_VERIFICATION_CODE_BYTES];
 
-    SL_TRY(sl_age_identity_new(&at_work.me, err));
-    SL_TRY(sl_card_write(at_work.name, at_work.me, &card, err));
-    SL_TRY(sl_post_write(SL_POST_CARD, sl_buf_view(&card), &text, err));
-    sl_words_of("card", sl_buf_view(&card), words);
-    trustee_tell_words(words);
-    page_tell("card", sl_buf_view(&text));
+    SL_TRY(sl_age_identity_new(&current_trustee.identity, err));
+    SL_TRY(sl_contact_file_create(current_trustee.name, current_trustee.identity, &contact, err));
+    SL_TRY(sl_armor_text_write(SL_ARMOR_TEXT_CONTACT, sl_buf_view(&contact), &text, err));
+    sl_verification_code_compute("card", sl_buf_view(&contact), code);
+    trustee_report_verification_code(code);
+    page_report("card", sl_buf_view(&text));
     return SL_OK;
 }
 
 /* The person of this name: at place 0. */
 PAGE_CALL(page_person)
 {
-    struct sl_view name = page_given(0);
+    struct sl_view name = page_get_input(0);
 
     page_forget();
     if (name.len > SL_PERSON_NAME_MAX || memchr(name.at, '\0', name.len) != NULL)
-        return trustee_wrong("name");
-    memcpy(at_work.name, name.at, name.len);
-    (void)trustee_right(make_card(NULL), "name");
+        return trustee_report_error("name");
+    memcpy(current_trustee.name, name.at, name.len);
+    (void)trustee_ok_or_report(generate_identity_and_contact(NULL), "name");
 }
 
 /* ---- the passphrase ---- */
@@ -116,94 +122,98 @@ PAGE_CALL(page_person)
 /* One that nobody guesses. */
 PAGE_CALL(page_draw)
 {
-    char words[SL_WORDS_BYTES];
+    char passphrase[SL_VERIFICATION_CODE_BYTES];
 
-    sl_words_draw(words);
-    trustee_tell_words(words);
-    sl_wipe(words, sizeof words);
+    sl_bip39_generate_passphrase(passphrase);
+    trustee_report_verification_code(passphrase);
+    sl_wipe(passphrase, sizeof passphrase);
 }
 
-static sl_rc lock(const struct sl_secret *words, struct sl_err *err)
+static sl_rc encrypt_identity(const struct sl_secret *passphrase, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
-    SL_AUTO_CLEAR(buf) sealed = { 0 };
+    SL_AUTO_CLEAR(buf) encrypted = { 0 };
 
-    SL_TRY(sl_person_text(at_work.name, at_work.me, &text, err));
-    SL_TRY(sl_home_seal(sl_secret_expose(text), words, SL_WORK_PAGE, &sealed, err));
-    at_work.key.len = 0;
-    return trustee_armor(sl_buf_view(&sealed), &at_work.key, err);
+    SL_TRY(sl_home_format_identity(current_trustee.name, current_trustee.identity, &text, err));
+    SL_TRY(sl_home_encrypt(sl_secret_expose(text), passphrase, SL_WORK_FACTOR_BROWSER, &encrypted,
+                           err));
+    current_trustee.encrypted_identity.len = 0;
+    return trustee_append_armored(sl_buf_view(&encrypted), &current_trustee.encrypted_identity,
+                                  err);
 }
 
 /* The passphrase at place 0 locks the key file. */
 PAGE_CALL(page_lock)
 {
-    SL_AUTO_FREE(secret) *words = NULL;
+    SL_AUTO_FREE(secret) *passphrase = NULL;
 
-    if (page_given(0).len == 0 || page_given(0).len > SL_AGE_PASSPHRASE_MAX ||
-        sl_passphrase_weakness(page_given(0)) != NULL)
-        return trustee_wrong("weak");
-    if (trustee_right(sl_secret_copy(page_given(0), &words, NULL), "failed") &&
-        trustee_right(lock(words, NULL), "failed"))
-        trustee_tell_key();
+    if (page_get_input(0).len == 0 || page_get_input(0).len > SL_AGE_PASSPHRASE_MAX ||
+        sl_passphrase_weakness(page_get_input(0)) != NULL)
+        return trustee_report_error("weak");
+    if (trustee_ok_or_report(sl_secret_copy(page_get_input(0), &passphrase, NULL), "failed") &&
+        trustee_ok_or_report(encrypt_identity(passphrase, NULL), "failed"))
+        trustee_report_key_file();
 }
 
 /* ---- the key file ---- */
 
 /* NULL: it asks for a passphrase, as the identity does. */
-static const char *judge_identity(struct sl_view file)
+static const char *check_identity_header(struct sl_view file)
 {
-    size_t header = 0;
-    bool wants = false;
+    size_t header_len = 0;
+    bool needs_passphrase = false;
 
-    if (sl_age_header_length(file, &header, NULL) != SL_OK ||
-        sl_age_header_wants_passphrase((struct sl_view){ file.at, header }, &wants, NULL) != SL_OK)
+    if (sl_age_header_length(file, &header_len, NULL) != SL_OK ||
+        sl_age_header_needs_passphrase((struct sl_view){ file.at, header_len }, &needs_passphrase,
+                                       NULL) != SL_OK)
         return "key-cut";
-    return wants ? NULL : "not-key";
+    return needs_passphrase ? NULL : "not-key";
 }
 
-/* sl_person_text() writes the name as a comment in the identity's first line. */
-static void read_name(struct sl_view identity)
+/* sl_home_format_identity() writes the name as a comment in the identity's first line. */
+static void read_person_name(struct sl_view identity)
 {
     static const char prefix[] = "# safelight person: ";
     const size_t skip = sizeof prefix - 1;
     const struct sl_view line = sl_view_until(&identity, '\n');
 
-    if (line.len > skip && line.len - skip <= SL_PERSON_NAME_MAX && sl_same(line.at, prefix, skip))
-        memcpy(at_work.name, line.at + skip, line.len - skip);
+    if (line.len > skip && line.len - skip <= SL_PERSON_NAME_MAX &&
+        sl_constant_time_equal(line.at, prefix, skip))
+        memcpy(current_trustee.name, line.at + skip, line.len - skip);
 }
 
-static const char *unlock(struct sl_view sealed)
+static const char *decrypt_identity(struct sl_view encrypted)
 {
-    SL_AUTO_FREE(secret) *words = NULL, *text = NULL;
+    SL_AUTO_FREE(secret) *passphrase = NULL, *text = NULL;
 
-    if (page_given(1).len == 0)
+    if (page_get_input(1).len == 0)
         return "no-passphrase";
-    if (page_given(1).len > SL_AGE_PASSPHRASE_MAX)
+    if (page_get_input(1).len > SL_AGE_PASSPHRASE_MAX)
         return "passphrase";
-    sl_rc rc = sl_secret_copy(page_given(1), &words, NULL);
+    sl_rc rc = sl_secret_copy(page_get_input(1), &passphrase, NULL);
     if (rc == SL_OK)
-        rc = sl_home_unseal(sealed, words, &text, NULL);
+        rc = sl_home_decrypt(encrypted, passphrase, &text, NULL);
     if (rc != SL_OK)
         return rc == SL_E_SYSTEM ? "memory" : rc == SL_E_REFUSED ? "passphrase" : "key-cut";
-    if (sl_person_text_read(sl_secret_expose(text), &at_work.me, NULL) != SL_OK ||
-        trustee_armor(sealed, &at_work.key, NULL) != SL_OK)
+    if (sl_home_parse_identity(sl_secret_expose(text), &current_trustee.identity, NULL) != SL_OK ||
+        trustee_append_armored(encrypted, &current_trustee.encrypted_identity, NULL) != SL_OK)
         return "not-key";
-    read_name(sl_secret_expose(text));
+    read_person_name(sl_secret_expose(text));
     return NULL;
 }
 
 /* The identity comes first, and an invitation that was accepted behind it. */
-static const char *take_part(struct sl_view sealed)
+static const char *load_key_file_part(struct sl_view encrypted)
 {
-    const char *wrong = NULL;
+    const char *error_code = NULL;
 
-    if (at_work.me == NULL) {
-        wrong = judge_identity(sealed);
-        return wrong == NULL ? unlock(sealed) : wrong;
+    if (current_trustee.identity == NULL) {
+        error_code = check_identity_header(encrypted);
+        return error_code == NULL ? decrypt_identity(encrypted) : error_code;
     }
-    if (at_work.vault == NULL)
-        wrong = trustee_invite(sealed, NULL);
-    return wrong == NULL || strcmp(wrong, "memory") == 0 ? wrong : "key-cut";
+    if (current_trustee.vault == NULL)
+        error_code = trustee_load_invitation(encrypted, NULL);
+    return error_code == NULL || strcmp(error_code, "memory") == 0 ? error_code : "key-cut";
 }
 
 /* Open the key file at place 0 with the passphrase at place 1. Tells "trustee" where an invitation
@@ -215,18 +225,18 @@ PAGE_CALL(page_unlock)
     page_forget();
     for (size_t i = 0; rc == SL_OK; i++) {
         SL_AUTO_CLEAR(buf) part = sl_buf_upto(KEY_FILE_MAX);
-        rc = sl_text_armored_at(page_given(0), i, &part, NULL);
-        const char *wrong = rc == SL_OK ? take_part(sl_buf_view(&part)) : NULL;
-        if (wrong != NULL)
-            return trustee_wrong(wrong);
+        rc = sl_text_extract_nth_age_file(page_get_input(0), i, &part, NULL);
+        const char *error_code = rc == SL_OK ? load_key_file_part(sl_buf_view(&part)) : NULL;
+        if (error_code != NULL)
+            return trustee_report_error(error_code);
     }
     if (rc != SL_E_MISSING)
-        return trustee_wrong(rc == SL_E_SYSTEM ? "memory" : "key-cut");
-    if (at_work.me == NULL)
-        return trustee_wrong(page_given(0).len == 0 ? "no-key" : "not-key");
+        return trustee_report_error(rc == SL_E_SYSTEM ? "memory" : "key-cut");
+    if (current_trustee.identity == NULL)
+        return trustee_report_error(page_get_input(0).len == 0 ? "no-key" : "not-key");
     trustee_report_name();
-    if (at_work.vault != NULL)
-        page_tell_text("trustee", "");
+    if (current_trustee.vault != NULL)
+        page_report_text("trustee", "");
 }
 
 /* ---- paper ---- */
@@ -235,36 +245,38 @@ PAGE_CALL(page_unlock)
 PAGE_CALL(page_paper)
 {
     SL_AUTO_FREE(secret) *key = NULL;
-    unsigned numbers[SL_PAPER_NUMBERS];
-    char text[SL_PAPER_NUMBERS * 5 + 1];
+    unsigned numbers[SL_RECOVERY_PHRASE_LENGTH];
+    char text[SL_RECOVERY_PHRASE_LENGTH * 5 + 1];
     size_t used = 0;
 
-    if (!trustee_right(sl_age_identity_secret(at_work.me, &key, NULL), "failed"))
+    if (!trustee_ok_or_report(sl_age_identity_copy_secret(current_trustee.identity, &key, NULL),
+                              "failed"))
         return;
-    sl_paper_write(sl_secret_expose(key).at, numbers);
-    for (size_t i = 0; i < SL_PAPER_NUMBERS; i++)
+    sl_recovery_phrase_encode(sl_secret_expose(key).at, numbers);
+    for (size_t i = 0; i < SL_RECOVERY_PHRASE_LENGTH; i++)
         used +=
             (size_t)snprintf(text + used, sizeof text - used, "%s%u", i > 0 ? " " : "", numbers[i]);
-    page_tell_text("paper", text);
+    page_report_text("paper", text);
     sl_wipe(numbers, sizeof numbers);
     sl_wipe(text, sizeof text);
 }
 
 /* What was typed, as numbers: false, and told, where that cannot be. WORDS-1, WORDS-2 */
-static bool read_typed(struct sl_view text, unsigned ret[SL_PAPER_NUMBERS])
+static bool parse_recovery_phrase(struct sl_view text, unsigned ret[SL_RECOVERY_PHRASE_LENGTH])
 {
     struct sl_phrase_sheet sheet = { 0 };
 
-    if (!trustee_right(sl_phrase_add(&sheet, text, NULL), "few-numbers"))
+    if (!trustee_ok_or_report(sl_phrase_sheet_add_text(&sheet, text, NULL), "few-numbers"))
         return false;
-    bool complete = sheet.count == SL_PAPER_NUMBERS;
+    bool complete = sheet.count == SL_RECOVERY_PHRASE_LENGTH;
     if (complete) {
         memcpy(ret, sheet.numbers, sizeof sheet.numbers);
-    } else if (sheet.problem == SL_PHRASE_FINE || sheet.problem == SL_PHRASE_TOO_MANY) {
-        trustee_wrong("few-numbers");
+    } else if (sheet.problem == SL_PHRASE_OK || sheet.problem == SL_PHRASE_TOO_MANY) {
+        trustee_report_error("few-numbers");
     } else {
-        trustee_wrong(sheet.problem == SL_PHRASE_NOT_A_WORD ? "wrong-number" : "wrong-numbers");
-        page_tell_number("place", sheet.problem_position);
+        trustee_report_error(sheet.problem == SL_PHRASE_NOT_A_WORD ? "wrong-number"
+                                                                   : "wrong-numbers");
+        page_report_number("place", sheet.problem_position);
     }
     sl_wipe(&sheet, sizeof sheet);
     return complete;
@@ -273,21 +285,21 @@ static bool read_typed(struct sl_view text, unsigned ret[SL_PAPER_NUMBERS])
 /* Be the person of the numbers at place 0, or of the words that stand for them. */
 PAGE_CALL(page_recover)
 {
-    unsigned numbers[SL_PAPER_NUMBERS] = { 0 };
+    unsigned numbers[SL_RECOVERY_PHRASE_LENGTH] = { 0 };
     uint8_t key[SL_AGE_X25519_BYTES];
 
     page_forget();
-    if (!read_typed(page_given(0), numbers))
+    if (!parse_recovery_phrase(page_get_input(0), numbers))
         return;
-    bool right = sl_paper_read(numbers, key);
+    bool is_valid = sl_recovery_phrase_decode(numbers, key);
     enum sl_phrase_order order =
-        right ? SL_PHRASE_NO_ORDER : sl_phrase_reorder(numbers, NULL, NULL);
+        is_valid ? SL_PHRASE_NO_ORDER : sl_phrase_find_reading_order(numbers, NULL, NULL);
     sl_wipe(numbers, sizeof numbers);
-    if (!right)
-        return trustee_wrong(order == SL_PHRASE_NO_ORDER ? "wrong-numbers"
-                                                         : sl_phrase_order_code(order));
-    (void)trustee_right(
-        sl_age_identity_from((struct sl_view){ key, sizeof key }, &at_work.me, NULL),
-        "wrong-numbers");
+    if (!is_valid)
+        return trustee_report_error(
+            order == SL_PHRASE_NO_ORDER ? "wrong-numbers" : sl_phrase_order_reason_code(order));
+    (void)trustee_ok_or_report(sl_age_identity_from_bytes((struct sl_view){ key, sizeof key },
+                                                          &current_trustee.identity, NULL),
+                               "wrong-numbers");
     sl_wipe(key, sizeof key);
 }

@@ -23,211 +23,229 @@
 
 /* ---- an invitation ---- */
 
-struct invited { /* views of `in` point into `plain` */
-    struct sl_secret *plain;
-    struct sl_invitation in;
-    struct sl_founding founding;
+struct decrypted_invitation { /* views of `in` point into `plaintext` */
+    struct sl_secret *plaintext;
+    struct sl_invitation fields;
+    struct sl_setup_entry setup;
 };
 
-static const char *judge_invitation(const struct invited *i)
+static const char *load_vault_and_share(const struct decrypted_invitation *invitation)
 {
-    struct sl_vault *v = at_work.vault;
+    struct sl_vault *vault = current_trustee.vault;
 
-    sl_rc rc = sl_invited_vault(&i->in, &i->founding, at_work.me, v, NULL);
+    sl_rc rc = sl_invitation_fill_vault(&invitation->fields, &invitation->setup,
+                                        current_trustee.identity, vault, NULL);
     if (rc == SL_OK)
-        rc = sl_vault_quorum(v, &at_work.quorum, NULL);
+        rc = sl_quorum_load_current(vault, &current_trustee.quorum, NULL);
     if (rc == SL_OK)
-        rc = sl_invited_lockers(v, &at_work.quorum, NULL);
+        rc = sl_invitation_check_lockers(vault, &current_trustee.quorum, NULL);
     if (rc != SL_OK)
         return rc == SL_E_SYSTEM ? "memory" : "bad-invitation";
-    rc = sl_invited_share(&i->in, &i->founding, &at_work.quorum, &at_work.share, NULL);
+    rc = sl_invitation_check_share(&invitation->fields, &invitation->setup, &current_trustee.quorum,
+                                   &current_trustee.share, NULL);
     return rc == SL_OK ? NULL : rc == SL_E_SYSTEM ? "memory" : "bad-share";
 }
 
-static const char *read_invitation(struct sl_view sealed, struct invited *i)
+static const char *decrypt_invitation(struct sl_view encrypted,
+                                      struct decrypted_invitation *invitation)
 {
-    struct sl_age_identity *const with[] = { at_work.me };
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
-    struct sl_sign_key sign = { 0 };
+    struct sl_age_identity *const identities[] = { current_trustee.identity };
+    uint8_t own_public_key[SL_SIGN_PUBLIC_BYTES];
+    struct sl_sign_key signing_key = { 0 };
 
-    sl_rc rc = sl_age_open_secret(sealed, with, 1, &i->plain, NULL);
+    sl_rc rc = sl_age_decrypt_to_secret(encrypted, identities, 1, &invitation->plaintext, NULL);
     if (rc != SL_OK)
         return rc == SL_E_SYSTEM ? "memory" : rc == SL_E_REFUSED ? "for-another" : "changed";
-    rc = sl_invitation_read(sl_secret_expose(i->plain), &i->in, &i->founding, NULL);
+    rc = sl_invitation_read(sl_secret_expose(invitation->plaintext), &invitation->fields,
+                            &invitation->setup, NULL);
     if (rc == SL_OK)
-        rc = sl_person_sign_key(at_work.me, &sign, NULL);
+        rc = sl_contact_derive_sign_key(current_trustee.identity, &signing_key, NULL);
     if (rc != SL_OK)
         return rc == SL_E_SYSTEM ? "memory" : "bad-invitation";
-    sl_sign_key_public(&sign, mine);
-    sl_secret_free(sign.bytes);
-    if (!sl_same(mine, i->in.to, sizeof mine))
+    sl_sign_get_public_key(&signing_key, own_public_key);
+    sl_secret_free(signing_key.bytes);
+    if (!sl_constant_time_equal(own_public_key, invitation->fields.invitee, sizeof own_public_key))
         return "for-another";
-    if (i->in.as != SL_INVITED_TRUSTEE)
+    if (invitation->fields.role != SL_INVITED_TRUSTEE)
         return "not-trustee";
     /* What others hand on wants the journal's word, which a page cannot ask for (BACK-2). */
-    bool own = sl_same(mine, i->in.by, sizeof mine) && i->in.share.len > 0;
-    return i->in.handed_on && !own ? "bad-invitation" : NULL;
+    bool is_self_issued =
+        sl_constant_time_equal(own_public_key, invitation->fields.signer, sizeof own_public_key) &&
+        invitation->fields.share.len > 0;
+    return invitation->fields.forwarded && !is_self_issued ? "bad-invitation" : NULL;
 }
 
-static const char *invite(struct sl_view sealed, struct invited *i, char *words)
+static const char *decrypt_and_store_invitation(struct sl_view encrypted,
+                                                struct decrypted_invitation *invitation, char *code)
 {
-    const char *wrong = read_invitation(sealed, i);
+    const char *error_code = decrypt_invitation(encrypted, invitation);
 
-    if (wrong == NULL)
-        wrong = judge_invitation(i);
-    if (wrong == NULL && trustee_armor(sealed, &at_work.invitation, NULL) != SL_OK)
-        wrong = "memory";
-    if (wrong == NULL && words != NULL)
-        sl_words_of("invitation", sl_secret_expose(i->plain), words);
-    return wrong;
+    if (error_code == NULL)
+        error_code = load_vault_and_share(invitation);
+    if (error_code == NULL &&
+        trustee_append_armored(encrypted, &current_trustee.invitation, NULL) != SL_OK)
+        error_code = "memory";
+    if (error_code == NULL && code != NULL)
+        sl_verification_code_compute("invitation", sl_secret_expose(invitation->plaintext), code);
+    return error_code;
 }
 
-const char *trustee_invite(struct sl_view sealed, char *words)
+const char *trustee_load_invitation(struct sl_view encrypted, char *code)
 {
-    struct invited *i = calloc(1, sizeof *i); /* too large for a page's stack */
-    const char *wrong = "memory";
+    /* too large for a page's stack */
+    struct decrypted_invitation *invitation = calloc(1, sizeof *invitation);
+    const char *error_code = "memory";
 
-    sl_vault_free(SL_TAKE(at_work.vault));
-    sl_share_clear(&at_work.share);
-    at_work.invitation.len = 0;
-    if (i != NULL && sl_vault_new(&at_work.vault, NULL) == SL_OK)
-        wrong = invite(sealed, i, words);
-    if (i != NULL)
-        sl_secret_free(i->plain);
-    free(i);
-    if (wrong != NULL)
-        sl_vault_free(SL_TAKE(at_work.vault));
-    return wrong;
+    sl_vault_free(SL_TAKE(current_trustee.vault));
+    sl_share_clear(&current_trustee.share);
+    current_trustee.invitation.len = 0;
+    if (invitation != NULL && sl_vault_new(&current_trustee.vault, NULL) == SL_OK)
+        error_code = decrypt_and_store_invitation(encrypted, invitation, code);
+    if (invitation != NULL)
+        sl_secret_free(invitation->plaintext);
+    free(invitation);
+    if (error_code != NULL)
+        sl_vault_free(SL_TAKE(current_trustee.vault));
+    return error_code;
 }
 
 /* Look at the invitation at place 0. An old key file has one, too, behind what its passphrase
  * locks. */
 PAGE_CALL(page_invitation)
 {
-    char words[SL_WORDS_BYTES];
-    const char *wrong = "not-invitation";
+    char code[SL_VERIFICATION_CODE_BYTES];
+    const char *error_code = "not-invitation";
     sl_rc rc = SL_OK;
 
-    if (page_given(0).len == 0)
-        return trustee_wrong("nothing");
-    for (size_t i = 0; rc == SL_OK && wrong != NULL; i++) {
-        SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(2 * (size_t)SL_INVITATION_MAX);
-        rc = sl_text_armored_at(page_given(0), i, &sealed, NULL);
+    if (page_get_input(0).len == 0)
+        return trustee_report_error("nothing");
+    for (size_t i = 0; rc == SL_OK && error_code != NULL; i++) {
+        SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(2 * (size_t)SL_INVITATION_MAX);
+        rc = sl_text_extract_nth_age_file(page_get_input(0), i, &encrypted, NULL);
         if (rc == SL_OK)
-            wrong = trustee_invite(sl_buf_view(&sealed), words);
+            error_code = trustee_load_invitation(sl_buf_view(&encrypted), code);
     }
     if (rc == SL_E_USAGE)
-        wrong = "cut";
-    if (wrong != NULL)
-        return trustee_wrong(wrong);
-    trustee_tell_words(words);
+        error_code = "cut";
+    if (error_code != NULL)
+        return trustee_report_error(error_code);
+    trustee_report_verification_code(code);
     trustee_report_name();
-    page_tell_number("need", at_work.quorum.need);
-    page_tell_number("count", at_work.quorum.count);
+    page_report_number("need", current_trustee.quorum.need);
+    page_report_number("count", current_trustee.quorum.count);
 }
 
 /* Accept it: tells the text for the maker, and the key file with the invitation in it. */
 PAGE_CALL(page_accept)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto((size_t)SL_ACK_TEXTS * SL_POST_TEXT_MAX);
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto((size_t)SL_ACK_TEXTS * SL_ARMOR_TEXT_MAX);
 
-    if (!trustee_right(sl_invited_text(at_work.vault, &at_work.share, &text, NULL), "failed"))
+    if (!trustee_ok_or_report(sl_invitation_write_ack_text(current_trustee.vault,
+                                                           &current_trustee.share, &text, NULL),
+                              "failed"))
         return;
-    page_tell("text", sl_buf_view(&text));
-    trustee_tell_key();
+    page_report("text", sl_buf_view(&text));
+    trustee_report_key_file();
 }
 
 /* ---- a request ---- */
 
 static struct {
     struct sl_request request;
-    struct sl_sealed_locker sealed;
+    struct sl_locker_key encrypted_key;
     struct sl_locker_text text; /* if the invitation does not have the locker */
-    int place;                  /* in the invitation, or -1 */
-} asked;
+    int locker_index;           /* in the invitation, or -1 */
+} pending;
 
 /* What stands in a text where no request does. */
-static const char *what_else(struct sl_view letter)
+static const char *classify_non_request(struct sl_view message)
 {
-    SL_AUTO_CLEAR(buf) other = sl_buf_upto(SL_POST_INPUT_MAX);
+    SL_AUTO_CLEAR(buf) other = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX);
 
-    if (sl_quorum_order_is(letter))
+    if (sl_motion_text_has_header(message))
         return "is-order";
-    if (sl_text_armored_at(letter, 0, &other, NULL) == SL_OK)
+    if (sl_text_extract_nth_age_file(message, 0, &other, NULL) == SL_OK)
         return "is-invitation";
-    if (sl_post_read(SL_POST_CARD, letter, 0, &other, NULL) == SL_OK)
+    if (sl_armor_text_read(SL_ARMOR_TEXT_CONTACT, message, 0, &other, NULL) == SL_OK)
         return "is-card";
-    if (sl_post_read(SL_POST_ANSWER, letter, 0, &other, NULL) == SL_OK)
+    if (sl_armor_text_read(SL_ARMOR_TEXT_ANSWER, message, 0, &other, NULL) == SL_OK)
         return "is-answer";
     return "not-request";
 }
 
 /* Everything that a trustee's program checks before it computes anything with C. */
-static const char *judge_request(struct sl_view bytes, struct sl_view letter)
+static const char *validate_unlock_request(struct sl_view bytes, struct sl_view message)
 {
-    const struct sl_vault *v = at_work.vault;
-    struct sl_request *r = &asked.request;
+    const struct sl_vault *vault = current_trustee.vault;
+    struct sl_request *request = &pending.request;
 
-    if (sl_request_read(bytes, r, NULL) != SL_OK)
+    if (sl_request_read(bytes, request, NULL) != SL_OK)
         return "bad-request";
-    if (!sl_same(r->production, v->production, sizeof v->production))
+    if (!sl_constant_time_equal(request->production, vault->production, sizeof vault->production))
         return "other-film";
-    sl_rc rc = sl_locker_text_find(letter, &at_work.quorum, r, &asked.text, NULL);
+    sl_rc rc = sl_locker_text_find(message, &current_trustee.quorum, request, &pending.text, NULL);
     if (rc == SL_E_REFUSED || rc == SL_E_SYSTEM)
         return rc == SL_E_SYSTEM ? "memory" : "bad-request";
-    asked.place = sl_vault_locker_of(v, &r->locker, r->locker_epoch);
-    if (asked.place < 0 && rc != SL_OK)
+    pending.locker_index =
+        sl_vault_find_locker_by_id(vault, &request->locker, request->locker_epoch);
+    if (pending.locker_index < 0 && rc != SL_OK)
         return rc == SL_E_BROKEN ? "cut" : "other-locker";
-    if (asked.place < 0)
-        asked.sealed = asked.text.key;
-    else if (sl_vault_sealed(v, NULL, &r->locker, r->locker_epoch, &asked.sealed, NULL) != SL_OK)
+    if (pending.locker_index < 0)
+        pending.encrypted_key = pending.text.key;
+    else if (sl_quorum_find_locker_key(vault, NULL, &request->locker, request->locker_epoch,
+                                       &pending.encrypted_key, NULL) != SL_OK)
         return "bad-request";
-    if (sl_locker_check(&at_work.quorum, &asked.sealed, NULL) != SL_OK ||
-        sl_request_check(&at_work.quorum, &asked.sealed, r, NULL) != SL_OK)
+    if (sl_locker_key_verify(&current_trustee.quorum, &pending.encrypted_key, NULL) != SL_OK ||
+        sl_request_check_matches_locker(&current_trustee.quorum, &pending.encrypted_key, request,
+                                        NULL) != SL_OK)
         return "bad-request";
     return NULL;
 }
 
-static void tell_seconds(const char *name, int64_t seconds)
+static void report_unix_time(const char *name, int64_t seconds)
 {
     char text[32];
 
     (void)snprintf(text, sizeof text, "%lld", (long long)seconds);
-    page_tell_text(name, text);
+    page_report_text(name, text);
 }
 
 /* LTEXT-5: only what the statement itself signs. */
-static void tell_statement(const struct sl_locker_text *t)
+static void report_statement(const struct sl_locker_text *locker_text)
 {
-    char id[SL_HEX_TEXT(SL_ID_BYTES) + 1] = "", words[SL_WORDS_BYTES], numbers[SL_WORDS_TEXT];
+    char id[SL_HEX_LEN(SL_ID_BYTES) + 1] = "", code[SL_VERIFICATION_CODE_BYTES],
+                                      numbers[SL_WORDS_TEXT];
 
-    sl_hex_write((struct sl_view){ t->key.locker.bytes, SL_ID_BYTES }, id);
-    page_tell_text("statement", id);
-    tell_seconds("written", sl_statement_day(t));
-    if (sl_statement_signs(t) == SL_SIGNS_NO_AUTHOR)
+    sl_hex_encode((struct sl_view){ locker_text->key.locker.bytes, SL_ID_BYTES }, id);
+    page_report_text("statement", id);
+    report_unix_time("written", sl_locker_text_claimed_day(locker_text));
+    if (sl_locker_text_match_author(locker_text) == SL_AUTHOR_MATCH_UNSTATED)
         return;
-    sl_words_of("key", (struct sl_view){ t->author, sizeof t->author }, words);
-    sl_words_numbers(words, numbers);
-    page_tell_text("author-words", words);
-    page_tell_text("author-numbers", numbers);
-    page_tell_text("author", t->name);
-    if (sl_same(t->author, at_work.vault->maker, sizeof t->author))
-        page_tell_text("by-maker", "");
+    sl_verification_code_compute(
+        "key", (struct sl_view){ locker_text->author, sizeof locker_text->author }, code);
+    sl_words_numbers(code, numbers);
+    page_report_text("author-words", code);
+    page_report_text("author-numbers", numbers);
+    page_report_text("author", locker_text->name);
+    if (sl_constant_time_equal(locker_text->author, current_trustee.vault->admin,
+                               sizeof locker_text->author))
+        page_report_text("by-maker", "");
 }
 
-static void tell_subject(void)
+static void report_requested_locker(void)
 {
-    if (asked.place >= 0)
-        return page_tell_text("locker", at_work.vault->lockers[asked.place].alias);
-    if (asked.text.statement)
-        return tell_statement(&asked.text);
-    page_tell_text("locker", asked.text.name);
-    page_tell_text("later", "");
+    if (pending.locker_index >= 0)
+        return page_report_text("locker",
+                                current_trustee.vault->lockers[pending.locker_index].alias);
+    if (pending.text.is_statement)
+        return report_statement(&pending.text);
+    page_report_text("locker", pending.text.name);
+    page_report_text("later", "");
 }
 
-int64_t trustee_number(unsigned place)
+int64_t trustee_parse_number(unsigned slot)
 {
-    struct sl_view in = page_given(place);
+    struct sl_view in = page_get_input(slot);
     int64_t number = 0;
 
     for (size_t i = 0; i < in.len && i < 15; i++)
@@ -239,55 +257,64 @@ int64_t trustee_number(unsigned place)
  * file. Reports "end" if the file has no request with that index. */
 PAGE_CALL(page_request)
 {
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_POST_TEXT_MAX);
-    const struct sl_request *r = &asked.request;
-    char words[SL_WORDS_BYTES];
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
+    const struct sl_request *request = &pending.request;
+    char code[SL_VERIFICATION_CODE_BYTES];
 
-    asked.request = (struct sl_request){ 0 };
-    sl_rc rc =
-        sl_post_read(SL_POST_REQUEST, page_given(0), (size_t)trustee_number(2), &bytes, NULL);
+    pending.request = (struct sl_request){ 0 };
+    sl_rc rc = sl_armor_text_read(SL_ARMOR_TEXT_REQUEST, page_get_input(0),
+                                  (size_t)trustee_parse_number(2), &bytes, NULL);
     if (rc == SL_E_MISSING || rc == SL_E_USAGE) {
-        page_tell_text("end", "");
-        return trustee_wrong(page_given(0).len == 0 ? "nothing" : what_else(page_given(0)));
+        page_report_text("end", "");
+        return trustee_report_error(
+            page_get_input(0).len == 0 ? "nothing" : classify_non_request(page_get_input(0)));
     }
-    if (!trustee_right(rc, "cut"))
+    if (!trustee_ok_or_report(rc, "cut"))
         return;
-    const char *wrong = judge_request(sl_buf_view(&bytes), page_given(0));
-    if (wrong == NULL && sl_request_fresh(r, trustee_number(1), NULL) != SL_OK)
-        wrong = "expired";
-    if (wrong != NULL)
-        return trustee_wrong(wrong);
-    sl_words_of("request", sl_buf_view(&bytes), words);
-    trustee_tell_words(words);
-    tell_subject();
-    page_tell_text("reason", r->reason);
-    tell_seconds("expires", r->expires);
-    if (sl_same(r->requester, at_work.vault->maker, sizeof r->requester))
-        page_tell_text("maker", "");
+    const char *error_code = validate_unlock_request(sl_buf_view(&bytes), page_get_input(0));
+    if (error_code == NULL &&
+        sl_request_check_not_expired(request, trustee_parse_number(1), NULL) != SL_OK)
+        error_code = "expired";
+    if (error_code != NULL)
+        return trustee_report_error(error_code);
+    sl_verification_code_compute("request", sl_buf_view(&bytes), code);
+    trustee_report_verification_code(code);
+    report_requested_locker();
+    page_report_text("reason", request->reason);
+    report_unix_time("expires", request->expires);
+    if (sl_constant_time_equal(request->requester, current_trustee.vault->admin,
+                               sizeof request->requester))
+        page_report_text("maker", "");
 }
 
-static sl_rc answer(bool yes, struct sl_buf *text, struct sl_err *err)
+static sl_rc write_encrypted_answer(bool approve, struct sl_buf *text, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(4096);
-    const struct sl_asked what = { &at_work.quorum, &asked.sealed, &asked.request };
-    const struct sl_sign_key *key = &at_work.vault->sign;
-    const char *to = asked.request.recipient;
+    SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(4096);
+    const struct sl_answer_args question = { &current_trustee.quorum, &pending.encrypted_key,
+                                             &pending.request };
+    const struct sl_sign_key *key = &current_trustee.vault->sign_key;
+    const char *recipient_text = pending.request.recipient;
     struct sl_age_recipient recipient;
-    struct sl_answer a;
+    struct sl_answer answer;
 
-    SL_TRY(yes ? sl_answer_yes(&what, &at_work.share, key, NULL, &a, err)
-               : sl_answer_no(&what, at_work.share.number, key, NULL, &a, err));
-    SL_TRY(sl_age_recipient_read((struct sl_view){ (const uint8_t *)to, strlen(to) }, &recipient,
-                                 err));
-    SL_TRY(sl_age_seal(&recipient, 1, (struct sl_view){ a.bytes, sizeof a.bytes }, &sealed, err));
-    return sl_post_write(SL_POST_ANSWER, sl_buf_view(&sealed), text, err);
+    SL_TRY(approve ? sl_answer_create_approval(&question, &current_trustee.share, key, NULL,
+                                               &answer, err)
+                   : sl_answer_create_refusal(&question, current_trustee.share.number, key, NULL,
+                                              &answer, err));
+    SL_TRY(sl_age_recipient_parse(
+        (struct sl_view){ (const uint8_t *)recipient_text, strlen(recipient_text) }, &recipient,
+        err));
+    SL_TRY(sl_age_encrypt(&recipient, 1, (struct sl_view){ answer.bytes, sizeof answer.bytes },
+                          &encrypted, err));
+    return sl_armor_text_write(SL_ARMOR_TEXT_ANSWER, sl_buf_view(&encrypted), text, err);
 }
 
 /* Answer the request that was looked at last: yes where place 0 has something. */
 PAGE_CALL(page_answer)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_POST_TEXT_MAX);
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ARMOR_TEXT_MAX);
 
-    if (trustee_right(answer(page_given(0).len > 0, &text, NULL), "bad-request"))
-        page_tell("text", sl_buf_view(&text));
+    if (trustee_ok_or_report(write_encrypted_answer(page_get_input(0).len > 0, &text, NULL),
+                             "bad-request"))
+        page_report("text", sl_buf_view(&text));
 }

@@ -10,37 +10,37 @@
 #include "quorum/quorum.h"
 
 struct trustee {
-    char name[128];             /* "" if the key was restored from paper */
-    struct sl_age_identity *me; /* NULL until a key is loaded */
-    struct sl_buf key;          /* `me`, encrypted with the passphrase, in armor */
-    struct sl_buf invitation;   /* encrypted to `me`, in armor; empty until one is accepted */
-    struct sl_vault *vault;     /* the content of that invitation */
+    char name[128];                   /* "" if the key was restored from paper */
+    struct sl_age_identity *identity; /* NULL until a key is loaded */
+    struct sl_buf encrypted_identity; /* `identity`, encrypted with the passphrase, in armor */
+    struct sl_buf invitation; /* encrypted to `identity`, in armor; empty until one is accepted */
+    struct sl_vault *vault;   /* the content of that invitation */
     struct sl_quorum quorum;
     struct sl_share share;
 };
-extern struct trustee at_work;
+extern struct trustee current_trustee;
 
 /* Reports an error code to the script. */
-void trustee_wrong(const char *code);
+void trustee_report_error(const char *code);
 /* Returns true if rc is SL_OK. Otherwise reports `code`, or a lack of memory if rc is
  * SL_E_SYSTEM. */
-bool trustee_right(sl_rc rc, const char *code);
+bool trustee_ok_or_report(sl_rc rc, const char *code);
 
 /* Parses the decimal number in this input slot. */
-int64_t trustee_number(unsigned place);
+int64_t trustee_parse_number(unsigned slot);
 
 /* Appends an encrypted file in armor. */
-sl_rc trustee_armor(struct sl_view sealed, struct sl_buf *out, struct sl_err *err);
+sl_rc trustee_append_armored(struct sl_view encrypted, struct sl_buf *out, struct sl_err *err);
 /* Passes the key file to the script: the identity, then the invitation. */
-void trustee_tell_key(void);
+void trustee_report_key_file(void);
 /* Passes the person's name to the script, which names the saved files after it. */
 void trustee_report_name(void);
 /* Passes a verification code to the script, as six words and as their numbers. */
-void trustee_tell_words(const char *words);
+void trustee_report_verification_code(const char *code);
 
-/* Decrypts and validates an invitation. If it is valid, stores it in at_work and returns NULL.
- * Otherwise returns the error code. `words`, if not NULL, receives its verification code. */
-const char *trustee_invite(struct sl_view sealed, char *words);
+/* Decrypts and validates an invitation. If it is valid, stores it in current_trustee and returns
+ * NULL. Otherwise returns the error code. `code`, if not NULL, receives its verification code. */
+const char *trustee_load_invitation(struct sl_view encrypted, char *code);
 
 /* Discards the clip that is being decrypted, and its key. */
 void trustee_forget_clip(void);

@@ -13,42 +13,44 @@
 #include "text/text.h"
 #include "voice/given.h"
 
-#define SHOWN SL_PLAIN_BYTES(SL_RELEASE_PATH_MAX)
+#define ESCAPED_PATH_BYTES SL_ESCAPED_BYTES(SL_RELEASE_PATH_MAX)
 
 static struct {
-    struct sl_voice_file voice;
-    struct sl_release *list; /* NULL before enough have signed it: TEXT-4 */
-    uint8_t hash[SL_SHA256_BYTES];
-    struct sl_sha256 *running;
+    struct sl_signers_file signers;
+    struct sl_release *release; /* NULL before enough have signed it: TEXT-4 */
+    uint8_t release_hash[SL_SHA256_BYTES];
+    struct sl_sha256 *file_hasher;
     struct sl_release_facts facts;
-    enum { FILE_WHOLE, FILE_ALTERED, FILE_MISSING } is[SL_RELEASE_FILES_MAX];
-    char *there[SL_RELEASE_FILES_MAX]; /* the name under which it arrived; NULL: its own */
-    char altered[SHOWN], other[SHOWN]; /* the first of each */
+    enum { FILE_INTACT, FILE_ALTERED, FILE_MISSING } file_states[SL_RELEASE_FILES_MAX];
+    char *found_as[SL_RELEASE_FILES_MAX]; /* the name under which it arrived; NULL: its own */
+    /* the first of each */
+    char first_altered[ESCAPED_PATH_BYTES], first_unlisted[ESCAPED_PATH_BYTES];
 } film;
 
 /* ---- its list ---- */
 
-static sl_rc weigh(struct sl_err *err)
+static sl_rc verify_and_load_release(struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX), text = sl_buf_upto(SL_LETTER_ROOM);
-    SL_AUTO_FREE(release) *list = NULL;
-    struct sl_found found;
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX),
+                       text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
+    SL_AUTO_FREE(release) *release = NULL;
+    struct sl_signature_search found;
 
-    if (page_given(LETTER).len > SL_LETTER_FILE_MAX)
+    if (page_get_input(SLOT_LETTER).len > SL_LETTER_FILE_MAX)
         return sl_fail(err, SL_E_USAGE,
                        _("RELEASE.txt is too large to be the file list of a film."));
-    SL_TRY(sl_text_utf8(page_given(LETTER), &file, err));
-    SL_TRY(sl_voice_file_read(page_given(VOICE), &film.voice, err));
-    SL_TRY(page_signatures(LETTER, &film.voice, sl_buf_view(&file), &found, err));
-    SL_TRY(
-        sl_text_weigh(&film.voice, sl_buf_view(&file), found.view, &text, &film.facts.list, err));
-    if (film.facts.list.as != SL_WEIGHED_MAKERS)
+    SL_TRY(sl_text_to_utf8(page_get_input(SLOT_LETTER), &file, err));
+    SL_TRY(sl_signers_file_read(page_get_input(SLOT_SIGNERS), &film.signers, err));
+    SL_TRY(page_collect_signatures(SLOT_LETTER, &film.signers, sl_buf_view(&file), &found, err));
+    SL_TRY(sl_verify_signed_text(&film.signers, sl_buf_view(&file), found.signatures, &text,
+                                 &film.facts.signatures, err));
+    if (film.facts.signatures.outcome != SL_VERIFY_FILMMAKERS)
         return SL_OK;
-    SL_TRY(sl_release_new(&list, err));
-    SL_TRY(sl_release_read(sl_buf_view(&text), list, err));
-    sl_sha256_of(sl_buf_view(&text), film.hash);
-    film.facts.files = list->file_count;
-    film.list = SL_TAKE(list);
+    SL_TRY(sl_release_new(&release, err));
+    SL_TRY(sl_release_read(sl_buf_view(&text), release, err));
+    sl_sha256_of(sl_buf_view(&text), film.release_hash);
+    film.facts.files = release->file_count;
+    film.release = SL_TAKE(release);
     return SL_OK;
 }
 
@@ -58,26 +60,26 @@ PAGE_CALL(page_film)
 {
     struct sl_err err = { 0 };
 
-    sl_release_free(film.list);
-    sl_sha256_free(film.running);
+    sl_release_free(film.release);
+    sl_sha256_free(film.file_hasher);
     for (size_t i = 0; i < SL_RELEASE_FILES_MAX; i++)
-        free(film.there[i]);
+        free(film.found_as[i]);
     memset(&film, 0, sizeof film);
-    sl_rc rc = sl_sha256_new(&film.running, &err);
+    sl_rc rc = sl_sha256_new(&film.file_hasher, &err);
     if (rc == SL_OK)
-        rc = weigh(&err);
+        rc = verify_and_load_release(&err);
     if (rc != SL_OK)
-        return page_tell_outcome(rc, err.text);
-    for (size_t i = 0; film.list != NULL && i < film.list->file_count; i++)
-        page_tell_text("file", film.list->files[i].path);
+        return page_report_outcome(rc, err.text);
+    for (size_t i = 0; film.release != NULL && i < film.release->file_count; i++)
+        page_report_text("file", film.release->files[i].path);
 }
 
 /* ---- its files ---- */
 
 /* The path that the script gave, ended by NUL. */
-static const char *given_path(char ret[SL_PATH_MAX + 1])
+static const char *copy_input_path(char ret[SL_PATH_MAX + 1])
 {
-    struct sl_view path = page_given(0);
+    struct sl_view path = page_get_input(0);
 
     (void)snprintf(ret, SL_PATH_MAX + 1, "%.*s", (int)path.len, (const char *)path.at);
     return ret;
@@ -85,14 +87,14 @@ static const char *given_path(char ret[SL_PATH_MAX + 1])
 
 PAGE_CALL(page_film_piece)
 {
-    sl_sha256_put(film.running, page_given(0));
+    sl_sha256_update(film.file_hasher, page_get_input(0));
 }
 
 /* The hash of all pieces since it was asked last. */
-static void take_hash(uint8_t ret[SL_SHA256_BYTES])
+static void finish_file_hash(uint8_t ret[SL_SHA256_BYTES])
 {
-    sl_sha256_now(film.running, ret);
-    sl_sha256_restart(film.running);
+    sl_sha256_get_digest(film.file_hasher, ret);
+    sl_sha256_restart(film.file_hasher);
 }
 
 /* The pieces since the last call were the file of this path; of one that is missing there were
@@ -100,42 +102,46 @@ static void take_hash(uint8_t ret[SL_SHA256_BYTES])
 PAGE_CALL(page_film_file)
 {
     char path[SL_PATH_MAX + 1];
-    uint8_t have[SL_SHA256_BYTES];
-    const struct sl_release_file *f = sl_release_find(film.list, given_path(path));
+    uint8_t actual_hash[SL_SHA256_BYTES];
+    const struct sl_release_file *file = sl_release_find_file(film.release, copy_input_path(path));
 
-    take_hash(have);
-    if (f == NULL || (page_given(1).at == NULL && memcmp(have, f->sha256, sizeof have) == 0))
+    finish_file_hash(actual_hash);
+    if (file == NULL || (page_get_input(1).at == NULL &&
+                         memcmp(actual_hash, file->sha256, sizeof actual_hash) == 0))
         return;
-    film.is[f - film.list->files] = page_given(1).at != NULL ? FILE_MISSING : FILE_ALTERED;
+    film.file_states[file - film.release->files] =
+        page_get_input(1).at != NULL ? FILE_MISSING : FILE_ALTERED;
 }
 
 /* They were the file of this path, which the list does not name: a browser calls it "film (1).mov".
  * Tells a "theirs" for each missing one whose bytes these are. */
 PAGE_CALL(page_film_stray)
 {
-    uint8_t have[SL_SHA256_BYTES];
-    char shown[SHOWN];
+    uint8_t actual_hash[SL_SHA256_BYTES];
+    char escaped_path[ESCAPED_PATH_BYTES];
 
-    take_hash(have);
-    (void)sl_plain(page_given(0), shown, sizeof shown);
-    for (size_t i = 0; i < film.list->file_count; i++) {
-        const struct sl_release_file *f = &film.list->files[i];
-        if (film.is[i] != FILE_MISSING || memcmp(have, f->sha256, sizeof have) != 0)
+    finish_file_hash(actual_hash);
+    (void)sl_message_escape(page_get_input(0), escaped_path, sizeof escaped_path);
+    for (size_t i = 0; i < film.release->file_count; i++) {
+        const struct sl_release_file *file = &film.release->files[i];
+        if (film.file_states[i] != FILE_MISSING ||
+            memcmp(actual_hash, file->sha256, sizeof actual_hash) != 0)
             continue;
-        film.is[i] = FILE_WHOLE;
-        film.there[i] = strdup(shown);
-        page_tell_text("theirs", f->path);
+        film.file_states[i] = FILE_INTACT;
+        film.found_as[i] = strdup(escaped_path);
+        page_report_text("theirs", file->path);
     }
 }
 
 /* Whether the small file at place 1 is one of their signatures, and nothing else. */
-static bool is_signature(void)
+static bool is_input_trustee_signature(void)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_TEXT_ROOM(page_given(1).len));
-    struct sl_ssh_signature s;
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_TEXT_OUTPUT_MAX(page_get_input(1).len));
+    struct sl_ssh_signature signature;
 
-    return sl_text_saved(page_given(1), &text, NULL) == SL_OK &&
-           sl_ssh_signature_read(sl_buf_view(&text), &s) && sl_voice_number(&film.voice, &s) != 0;
+    return sl_text_normalise_file(page_get_input(1), &text, NULL) == SL_OK &&
+           sl_ssh_signature_parse(sl_buf_view(&text), &signature) &&
+           sl_signature_signer_number(&film.signers, &signature) != 0;
 }
 
 /* A file lies in the folder; a small one is given, too. */
@@ -143,11 +149,12 @@ PAGE_CALL(page_film_lies)
 {
     char path[SL_PATH_MAX + 1];
 
-    (void)given_path(path);
-    if (sl_release_passes_over(path) || sl_release_find(film.list, path) != NULL || is_signature())
+    (void)copy_input_path(path);
+    if (sl_release_is_ignored_path(path) || sl_release_find_file(film.release, path) != NULL ||
+        is_input_trustee_signature())
         return;
-    if (film.facts.others++ == 0)
-        (void)sl_plain(page_given(0), film.other, sizeof film.other);
+    if (film.facts.unlisted++ == 0)
+        (void)sl_message_escape(page_get_input(0), film.first_unlisted, sizeof film.first_unlisted);
 }
 
 /* ---- who wants it back, and the verdict ---- */
@@ -155,111 +162,116 @@ PAGE_CALL(page_film_lies)
 /* Any text, at place 0. Tells "withdrawal" where it says that it takes this film back. */
 PAGE_CALL(page_film_withdrawal)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX), text = sl_buf_upto(SL_LETTER_ROOM);
-    struct sl_withdrawal says;
-    bool undone = false;
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX),
+                       text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
+    struct sl_withdrawal withdrawal;
+    bool was_repaired = false;
 
-    if (film.list != NULL && page_given(0).len <= SL_LETTER_FILE_MAX &&
-        sl_text_utf8(page_given(0), &file, NULL) == SL_OK &&
-        sl_letter_undo(sl_buf_view(&file), &text, &undone, NULL) == SL_OK &&
-        sl_withdrawal_read(sl_buf_view(&text), &says, NULL) == SL_OK && !says.objection &&
-        memcmp(says.release, film.hash, sizeof film.hash) == 0)
-        page_tell_text("withdrawal", "");
+    if (film.release != NULL && page_get_input(0).len <= SL_LETTER_FILE_MAX &&
+        sl_text_to_utf8(page_get_input(0), &file, NULL) == SL_OK &&
+        sl_letter_normalise(sl_buf_view(&file), &text, &was_repaired, NULL) == SL_OK &&
+        sl_withdrawal_read(sl_buf_view(&text), &withdrawal, NULL) == SL_OK &&
+        !withdrawal.is_objection &&
+        memcmp(withdrawal.release, film.release_hash, sizeof film.release_hash) == 0)
+        page_report_text("withdrawal", "");
 }
 
 /* What is too long for a text, or no UTF-8, was signed by nobody. An objection is the same text
  * whoever makes it, so none has to come. */
-static uint32_t who_signed(unsigned text, const struct sl_withdrawal *about)
+static uint32_t find_withdrawal_signers(unsigned slot, const struct sl_withdrawal *expected)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX);
-    struct sl_found found;
-    uint32_t by = 0;
+    struct sl_signature_search found;
+    uint32_t signer_mask = 0;
 
-    if (page_given(text).len <= SL_LETTER_FILE_MAX &&
-        (about->objection ? sl_withdrawal_write(about, &file, NULL)
-                          : sl_text_utf8(page_given(text), &file, NULL)) == SL_OK &&
-        page_signatures(text, &film.voice, sl_buf_view(&file), &found, NULL) == SL_OK)
-        (void)sl_withdrawal_weigh(&film.voice, sl_buf_view(&file), found.view, about, &by, NULL);
-    return by;
+    if (page_get_input(slot).len <= SL_LETTER_FILE_MAX &&
+        (expected->is_objection ? sl_withdrawal_write(expected, &file, NULL)
+                                : sl_text_to_utf8(page_get_input(slot), &file, NULL)) == SL_OK &&
+        page_collect_signatures(slot, &film.signers, sl_buf_view(&file), &found, NULL) == SL_OK)
+        (void)sl_withdrawal_find_signers(&film.signers, sl_buf_view(&file), found.signatures,
+                                         expected, &signer_mask, NULL);
+    return signer_mask;
 }
 
-static void look_against(void)
+static void evaluate_withdrawal(void)
 {
-    struct sl_withdrawal about = { 0 };
+    struct sl_withdrawal expected = { 0 };
 
-    memcpy(about.release, film.hash, sizeof about.release);
-    (void)snprintf(about.film, sizeof about.film, "%s", film.list->film);
-    uint32_t by = who_signed(LETTER, &about);
-    about.objection = true;
-    film.facts.asked_back = page_given(LETTER).at != NULL;
-    film.facts.back = sl_withdrawing(film.voice.need, by, who_signed(OBJECTION, &about));
+    memcpy(expected.release, film.release_hash, sizeof expected.release);
+    (void)snprintf(expected.film, sizeof expected.film, "%s", film.release->film);
+    uint32_t signer_mask = find_withdrawal_signers(SLOT_LETTER, &expected);
+    expected.is_objection = true;
+    film.facts.has_withdrawal = page_get_input(SLOT_LETTER).at != NULL;
+    film.facts.withdrawal = sl_withdrawal_count_signatures(
+        film.signers.need, signer_mask, find_withdrawal_signers(SLOT_OBJECTION, &expected));
 }
 
-static void count_files(void)
+static void count_bad_files(void)
 {
-    struct sl_release_facts *f = &film.facts;
+    struct sl_release_facts *facts = &film.facts;
 
-    f->altered = f->missing = 0;
-    for (size_t i = 0; film.list != NULL && i < film.list->file_count; i++) {
-        if (film.is[i] == FILE_WHOLE)
+    facts->altered = facts->missing = 0;
+    for (size_t i = 0; film.release != NULL && i < film.release->file_count; i++) {
+        if (film.file_states[i] == FILE_INTACT)
             continue;
-        if (f->altered++ == 0)
-            (void)sl_plain(sl_view_of(film.list->files[i].path), film.altered, sizeof film.altered);
-        f->missing += film.is[i] == FILE_MISSING;
+        if (facts->altered++ == 0)
+            (void)sl_message_escape(sl_view_of(film.release->files[i].path), film.first_altered,
+                                    sizeof film.first_altered);
+        facts->missing += film.file_states[i] == FILE_MISSING;
     }
 }
 
 /* Who plays them needs the names that they should have. */
-static void tell_renamed(void)
+static void report_renamed_files(void)
 {
-    char text[2 * SHOWN + 128];
+    char text[2 * ESCAPED_PATH_BYTES + 128];
 
-    for (size_t i = 0; film.list != NULL && i < film.list->file_count; i++) {
-        if (film.there[i] == NULL)
+    for (size_t i = 0; film.release != NULL && i < film.release->file_count; i++) {
+        if (film.found_as[i] == NULL)
             continue;
         (void)snprintf(text, sizeof text,
                        _("  %s is missing, but its content is here under the name %s\n"),
-                       film.list->files[i].path, film.there[i]);
-        page_tell_text("note", text);
+                       film.release->files[i].path, film.found_as[i]);
+        page_report_text("note", text);
     }
 }
 
 /* Its files only where all of them are whole: what was altered is not shown. */
-static void tell_list(void)
+static void report_release(void)
 {
-    const struct sl_release *r = film.list;
+    const struct sl_release *release = film.release;
 
-    page_tell_text("film", r->film);
-    page_tell_text("cut", r->cut);
-    if (r->not_before[0] != '\0')
-        page_tell_text("not-before", r->not_before);
-    for (size_t i = 0; i < r->contact_count; i++)
-        page_tell_text("contact", r->contacts[i]);
-    for (size_t i = 0; film.facts.altered == 0 && i < r->file_count; i++)
-        page_tell_text("whole", r->files[i].path);
+    page_report_text("film", release->film);
+    page_report_text("cut", release->cut);
+    if (release->not_before[0] != '\0')
+        page_report_text("not-before", release->not_before);
+    for (size_t i = 0; i < release->contact_count; i++)
+        page_report_text("contact", release->contacts[i]);
+    for (size_t i = 0; film.facts.altered == 0 && i < release->file_count; i++)
+        page_report_text("whole", release->files[i].path);
 }
 
 /* WITHDRAWAL.txt and OBJECTION.txt with their signatures, where they lie there. */
 PAGE_CALL(page_film_verdict)
 {
-    struct sl_release_facts *f = &film.facts;
-    char sentence[SL_RELEASE_SENTENCE];
+    struct sl_release_facts *facts = &film.facts;
+    char sentence[SL_RELEASE_VERDICT_SIZE];
 
-    count_files();
-    f->first_altered = film.altered;
-    f->first_other = film.other;
-    if (film.list != NULL)
-        look_against();
-    sl_weighed_later(&f->list, page_later_voice());
-    sl_rc rc = sl_release_sentence(f, sentence);
-    page_tell_outcome(rc, sentence);
-    if (f->list.as == SL_WEIGHED_HEIRS)
-        page_tell_text("heirs", f->list.heirs);
-    if (f->list.undone)
-        page_tell_text(
+    count_bad_files();
+    facts->first_altered = film.first_altered;
+    facts->first_unlisted = film.first_unlisted;
+    if (film.release != NULL)
+        evaluate_withdrawal();
+    sl_verify_merge_successor(&facts->signatures, page_get_successor_result());
+    sl_rc rc = sl_release_verdict_describe(facts, sentence);
+    page_report_outcome(rc, sentence);
+    if (facts->signatures.outcome == SL_VERIFY_SUCCESSOR)
+        page_report_text("heirs", facts->signatures.successor_fingerprint);
+    if (facts->signatures.was_normalised)
+        page_report_text(
             "note",
             _("A mail program had changed the line endings. They were restored for this check."));
-    tell_renamed();
-    if (film.list != NULL)
-        tell_list();
+    report_renamed_files();
+    if (film.release != NULL)
+        report_release();
 }

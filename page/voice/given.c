@@ -8,38 +8,40 @@
 
 #define SIGNATURE_FILE_MAX 4096u
 
-static void take_named(unsigned place, struct sl_view ret[SL_TRUSTEES_MAX])
+static void get_named_signature_files(unsigned slot, struct sl_view ret[SL_TRUSTEES_MAX])
 {
     static const uint8_t damaged[] = { '?' }; /* an empty file, or one that is far too long */
 
     for (unsigned i = 1; i <= SL_TRUSTEES_MAX; i++) {
-        struct sl_view file = page_given(place + i);
+        struct sl_view file = page_get_input(slot + i);
         bool fits = file.len > 0 && file.len <= SIGNATURE_FILE_MAX;
         if (file.at != NULL)
             ret[i - 1] = fits ? file : (struct sl_view){ damaged, sizeof damaged };
     }
 }
 
-sl_rc page_signatures(unsigned place, const struct sl_voice_file *v, struct sl_view file,
-                      struct sl_found *ret, struct sl_err *err)
+sl_rc page_collect_signatures(unsigned slot, const struct sl_signers_file *signers,
+                              struct sl_view file, struct sl_signature_search *ret,
+                              struct sl_err *err)
 {
-    struct sl_view named[SL_TRUSTEES_MAX] = { 0 }, more = page_given(UNNAMED);
-    struct sl_ssh_signature s;
+    struct sl_view named[SL_TRUSTEES_MAX] = { 0 }, others = page_get_input(SLOT_OTHER_SIGNATURES);
+    struct sl_ssh_signature signature;
 
-    take_named(place, named);
-    SL_TRY(sl_found_begin(ret, v, file, named, err));
-    for (; more.len >= SL_SSH_SIGNATURE_TEXT; more.at += SL_SSH_SIGNATURE_TEXT) {
-        if (sl_ssh_signature_read((struct sl_view){ more.at, SL_SSH_SIGNATURE_TEXT }, &s))
-            SL_TRY(sl_found_try(ret, &s, err));
-        more.len -= SL_SSH_SIGNATURE_TEXT;
+    get_named_signature_files(slot, named);
+    SL_TRY(sl_signature_search_init(ret, signers, file, named, err));
+    for (; others.len >= SL_SSH_SIGNATURE_TEXT; others.at += SL_SSH_SIGNATURE_TEXT) {
+        if (sl_ssh_signature_parse((struct sl_view){ others.at, SL_SSH_SIGNATURE_TEXT },
+                                   &signature))
+            SL_TRY(sl_signature_search_add_if_valid(ret, &signature, err));
+        others.len -= SL_SSH_SIGNATURE_TEXT;
     }
     return SL_OK;
 }
 
-bool page_signed(const struct sl_found *f)
+bool page_has_signature(const struct sl_signature_search *found)
 {
     for (size_t i = 0; i < SL_TRUSTEES_MAX; i++)
-        if (f->view[i].len > 0)
+        if (found->signatures[i].len > 0)
             return true;
     return false;
 }
@@ -47,27 +49,27 @@ bool page_signed(const struct sl_found *f)
 /* Any file, at place 0: the signatures in it, as they are given back at UNNAMED. */
 PAGE_CALL(page_find_signatures)
 {
-    struct sl_ssh_signature all[SL_TRUSTEES_MAX];
+    struct sl_ssh_signature signatures[SL_TRUSTEES_MAX];
     char text[SL_SSH_SIGNATURE_TEXT + 1];
     size_t count = 0;
 
-    (void)sl_text_signatures(page_given(0), all, SL_TRUSTEES_MAX, &count, NULL);
+    (void)sl_text_find_signatures(page_get_input(0), signatures, SL_TRUSTEES_MAX, &count, NULL);
     for (size_t i = 0; i < count; i++) {
-        sl_ssh_signature_write(&all[i], text);
-        page_tell_text("signature", text);
+        sl_ssh_signature_format(&signatures[i], text);
+        page_report_text("signature", text);
     }
 }
 
-void page_tell_outcome(sl_rc rc, const char *sentence)
+void page_report_outcome(sl_rc rc, const char *sentence)
 {
-    static const char *const words[] = {
+    static const char *const codes[] = {
         [SL_OK] = "ok",           [SL_E_SYSTEM] = "failed",
         [SL_E_USAGE] = "usage",   [SL_E_MISSING] = "missing",
         [SL_E_BROKEN] = "broken", [SL_E_REFUSED] = "refused",
         [SL_E_UNSAFE] = "unsafe",
     };
 
-    page_tell_text("code", words[rc]);
+    page_report_text("code", codes[rc]);
     if (sentence[0] != '\0')
-        page_tell_text("sentence", sentence);
+        page_report_text("sentence", sentence);
 }

@@ -11,24 +11,25 @@
 
 /* Signature i is i slots after its text. */
 enum {
-    VOICE,
-    LETTER,
-    OBJECTION = LETTER + SL_TRUSTEES_MAX + 1,
-    UNNAMED = OBJECTION + SL_TRUSTEES_MAX + 1,
-    PLACES_USED,
+    SLOT_SIGNERS,
+    SLOT_LETTER,
+    SLOT_OBJECTION = SLOT_LETTER + SL_TRUSTEES_MAX + 1,
+    SLOT_OTHER_SIGNATURES = SLOT_OBJECTION + SL_TRUSTEES_MAX + 1,
+    SLOTS_USED,
 };
 
-_Static_assert(PLACES_USED <= PAGE_PLACES, "places");
+_Static_assert(SLOTS_USED <= PAGE_INPUT_SLOTS, "places");
 
-/* Finds the signatures of the text in slot `place`, whose content is `file`. The slots after it
- * hold the signatures that have the expected names. *ret borrows from `v` and `file`. */
-sl_rc page_signatures(unsigned place, const struct sl_voice_file *v, struct sl_view file,
-                      struct sl_found *ret, struct sl_err *err);
+/* Finds the signatures of the text in slot `slot`, whose content is `file`. The slots after it
+ * hold the signatures that have the expected names. *ret borrows from `signers` and `file`. */
+sl_rc page_collect_signatures(unsigned slot, const struct sl_signers_file *signers,
+                              struct sl_view file, struct sl_signature_search *ret,
+                              struct sl_err *err);
 /* Returns true if any signature was found, valid or not. */
-bool page_signed(const struct sl_found *f);
+bool page_has_signature(const struct sl_signature_search *found);
 
 /* Returns the result for the successor signers files given to page_later(), for
- * sl_weighed_later(). */
-const struct sl_weighed *page_later_voice(void);
+ * sl_verify_merge_successor(). */
+const struct sl_verify_result *page_get_successor_result(void);
 /* Reports the outcome to the script: a fixed code, and a sentence (may be empty). */
-void page_tell_outcome(sl_rc rc, const char *sentence);
+void page_report_outcome(sl_rc rc, const char *sentence);

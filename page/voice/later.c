@@ -8,27 +8,29 @@
 
 #include "text/text.h"
 
-static struct sl_weighed later;
+static struct sl_verify_result successor_result;
 
-const struct sl_weighed *page_later_voice(void)
+const struct sl_verify_result *page_get_successor_result(void)
 {
-    return &later;
+    return &successor_result;
 }
 
-static sl_rc look_at(struct sl_view given, struct sl_err *err)
+static sl_rc check_successor_signers(struct sl_view input, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX), text = sl_buf_upto(SL_LETTER_ROOM);
-    struct sl_voice_file v;
-    struct sl_found found;
-    struct sl_weighed one;
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX),
+                       text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
+    struct sl_signers_file signers;
+    struct sl_signature_search found;
+    struct sl_verify_result result;
 
-    if (given.len > SL_LETTER_FILE_MAX)
+    if (input.len > SL_LETTER_FILE_MAX)
         return SL_OK;
-    SL_TRY(sl_text_utf8(given, &file, err));
-    SL_TRY(sl_voice_file_read(page_given(VOICE), &v, err));
-    SL_TRY(page_signatures(LETTER, &v, sl_buf_view(&file), &found, err));
-    SL_TRY(sl_text_weigh(&v, sl_buf_view(&file), found.view, &text, &one, err));
-    sl_weighed_later(&later, &one);
+    SL_TRY(sl_text_to_utf8(input, &file, err));
+    SL_TRY(sl_signers_file_read(page_get_input(SLOT_SIGNERS), &signers, err));
+    SL_TRY(page_collect_signatures(SLOT_LETTER, &signers, sl_buf_view(&file), &found, err));
+    SL_TRY(
+        sl_verify_signed_text(&signers, sl_buf_view(&file), found.signatures, &text, &result, err));
+    sl_verify_merge_successor(&successor_result, &result);
     return SL_OK;
 }
 
@@ -36,8 +38,8 @@ static sl_rc look_at(struct sl_view given, struct sl_err *err)
  * voice says nothing here. */
 PAGE_CALL(page_later)
 {
-    if (page_given(LETTER).at == NULL)
-        later = (struct sl_weighed){ .as = SL_WEIGHED_STRANGERS };
+    if (page_get_input(SLOT_LETTER).at == NULL)
+        successor_result = (struct sl_verify_result){ .outcome = SL_VERIFY_UNKNOWN_SIGNERS };
     else
-        (void)look_at(page_given(LETTER), NULL);
+        (void)check_successor_signers(page_get_input(SLOT_LETTER), NULL);
 }

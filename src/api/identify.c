@@ -9,105 +9,110 @@
 #include "text/text.h"
 #include "trustees/trustee_history.h"
 
-struct identifying {
+struct file_scan {
     struct sl_view file;
-    sl_identified *each;
-    void *who;
+    sl_identified *callback;
+    void *ctx;
     bool found, damaged;
 };
 
-static void report(struct identifying *i, const char *kind, const char *name)
+static void report_content(struct file_scan *scan, const char *kind, const char *name)
 {
-    i->found = true;
-    i->each(i->who, kind, name);
+    scan->found = true;
+    scan->callback(scan->ctx, kind, name);
 }
 
-static sl_rc request_id(struct sl_view bytes, char ret[SL_REQUEST_ID_TEXT])
+static sl_rc parse_request_id(struct sl_view bytes, char ret[SL_REQUEST_ID_TEXT])
 {
     struct sl_request request;
 
     SL_TRY(sl_request_read(bytes, &request, NULL));
-    sl_request_text(&request, ret);
+    sl_history_request_hash_hex(&request, ret);
     return SL_OK;
 }
 
-static void find_texts(struct identifying *i, enum sl_post_kind kind, const char *called)
+static void find_texts_of_kind(struct file_scan *scan, enum sl_armor_text_kind kind,
+                               const char *kind_name)
 {
-    for (size_t n = 0; n < SL_POST_TEXTS_MAX; n++) {
-        SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_POST_TEXT_MAX);
-        struct sl_person_card contact = { 0 };
+    for (size_t n = 0; n < SL_ARMOR_TEXTS_MAX; n++) {
+        SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
+        struct sl_contact_info contact = { 0 };
         char id[SL_REQUEST_ID_TEXT] = "";
-        sl_rc rc = sl_post_read(kind, i->file, n, &bytes, NULL);
+        sl_rc rc = sl_armor_text_read(kind, scan->file, n, &bytes, NULL);
         if (rc == SL_E_MISSING || rc == SL_E_USAGE)
             return;
-        if (rc == SL_OK && kind == SL_POST_CARD)
-            rc = sl_card_read(sl_buf_view(&bytes), &contact, NULL);
-        if (rc == SL_OK && kind == SL_POST_REQUEST)
-            rc = request_id(sl_buf_view(&bytes), id);
+        if (rc == SL_OK && kind == SL_ARMOR_TEXT_CONTACT)
+            rc = sl_contact_file_parse(sl_buf_view(&bytes), &contact, NULL);
+        if (rc == SL_OK && kind == SL_ARMOR_TEXT_REQUEST)
+            rc = parse_request_id(sl_buf_view(&bytes), id);
         if (rc == SL_OK)
-            report(i, called, kind == SL_POST_CARD ? contact.name : id[0] != '\0' ? id : NULL);
-        i->damaged |= rc != SL_OK;
+            report_content(scan, kind_name,
+                           kind == SL_ARMOR_TEXT_CONTACT ? contact.name
+                           : id[0] != '\0'               ? id
+                                                         : NULL);
+        scan->damaged |= rc != SL_OK;
     }
 }
 
 /* The content is encrypted, so only the header can tell these apart. */
-static void report_age(struct identifying *i, struct sl_view file, const char *with_passphrase,
-                       const char *with_key)
+static void report_age_file(struct file_scan *scan, struct sl_view file,
+                            const char *kind_if_passphrase, const char *kind_if_key)
 {
-    size_t header = 0;
-    bool passphrase = false;
+    size_t header_len = 0;
+    bool has_passphrase = false;
 
-    if (sl_age_header_length(file, &header, NULL) == SL_OK &&
-        sl_age_header_wants_passphrase((struct sl_view){ file.at, header }, &passphrase, NULL) ==
-            SL_OK)
-        report(i, passphrase ? with_passphrase : with_key, NULL);
+    if (sl_age_header_length(file, &header_len, NULL) == SL_OK &&
+        sl_age_header_needs_passphrase((struct sl_view){ file.at, header_len }, &has_passphrase,
+                                       NULL) == SL_OK)
+        report_content(scan, has_passphrase ? kind_if_passphrase : kind_if_key, NULL);
     else
-        i->damaged = true;
+        scan->damaged = true;
 }
 
 /* Only the first counts: a key file has its invitation behind it. */
-static void find_armored(struct identifying *i)
+static void find_armored_age_file(struct file_scan *scan)
 {
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_ROOM(i->file.len));
-    const sl_rc rc = sl_text_armored_at(i->file, 0, &bytes, NULL);
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(scan->file.len));
+    const sl_rc rc = sl_text_extract_nth_age_file(scan->file, 0, &bytes, NULL);
 
     if (rc == SL_OK)
-        report_age(i, sl_buf_view(&bytes), "key-file", "invitation");
-    i->damaged |= rc == SL_E_USAGE;
+        report_age_file(scan, sl_buf_view(&bytes), "key-file", "invitation");
+    scan->damaged |= rc == SL_E_USAGE;
 }
 
-static sl_rc find_binary(void *who, struct sl_view part, struct sl_err *)
+static sl_rc on_mail_part(void *ctx, struct sl_view part, struct sl_err *)
 {
-    if (sl_text_is_age(part))
-        report_age(who, part, "kit", "encrypted");
+    if (sl_text_is_binary_age_file(part))
+        report_age_file(ctx, part, "kit", "encrypted");
     return SL_OK;
 }
 
-sl_rc sl_identify_file(struct sl *sl, const char *path, sl_identified *each, void *who,
+sl_rc sl_identify_file(struct sl *sl, const char *path, sl_identified *callback, void *ctx,
                        struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_POST_INPUT_MAX);
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX);
     SL_AUTO_FREE(secret) *invitation = NULL;
 
     sl_rc rc = sl_file_read(sl, path, _("file of this kind"), &file, err);
     SL_TRY(rc == SL_E_BROKEN ? sl_fail_kind(err, SL_E_USAGE, "unknown-file") : rc);
-    struct identifying i = { .file = sl_buf_view(&file), .each = each, .who = who };
-    find_armored(&i);
-    find_texts(&i, SL_POST_CARD, "contact");
-    find_texts(&i, SL_POST_REQUEST, "request");
-    find_texts(&i, SL_POST_ANSWER, "answer");
-    SL_TRY(sl_text_mail_parts(i.file, find_binary, &i, err));
-    rc = sl_keeper_invitation_find(i.file, &invitation, NULL);
+    struct file_scan scan = { .file = sl_buf_view(&file), .callback = callback, .ctx = ctx };
+    find_armored_age_file(&scan);
+    find_texts_of_kind(&scan, SL_ARMOR_TEXT_CONTACT, "contact");
+    find_texts_of_kind(&scan, SL_ARMOR_TEXT_REQUEST, "request");
+    find_texts_of_kind(&scan, SL_ARMOR_TEXT_ANSWER, "answer");
+    SL_TRY(sl_text_for_each_mail_part(scan.file, on_mail_part, &scan, err));
+    rc = sl_text_find_keeper_invitation(scan.file, &invitation, NULL);
     if (rc == SL_OK || rc == SL_E_REFUSED)
-        report(&i, "keeper-invitation", NULL);
-    if (i.damaged || rc == SL_E_USAGE) {
+        report_content(&scan, "keeper-invitation", NULL);
+    if (scan.damaged || rc == SL_E_USAGE) {
         (void)sl_fail(err, SL_E_USAGE,
                       _("the text was changed in transit: characters are missing or altered\n"
                         "  ask the sender to send it again as an attached file"));
         return sl_fail_kind(err, SL_E_USAGE, "damaged");
     }
-    if (i.found)
+    if (scan.found)
         return SL_OK;
-    (void)sl_fail(err, SL_E_USAGE, _("Safelight recognises nothing in '%s'"), sl_show(path).text);
+    (void)sl_fail(err, SL_E_USAGE, _("Safelight recognises nothing in '%s'"),
+                  sl_printable(path).text);
     return sl_fail_kind(err, SL_E_USAGE, "unknown-file");
 }

@@ -12,43 +12,44 @@
 #include "keepd/keepd.h"
 #include "net/net.h"
 
-#define NAMES_MAX 1000u /* "film-1000" is no name that anybody wants */
+#define DEFAULT_NAMES_MAX 1000u /* "film-1000" is no name that anybody wants */
 
 /* ---- inviting ---- */
 
-void sl_keep_invited_clear(struct sl_keep_invited *i)
+void sl_keep_invited_clear(struct sl_keep_invited *invitation)
 {
-    sl_secret_free(i->words);
-    i->words = NULL;
+    sl_secret_free(invitation->words);
+    invitation->words = NULL;
 }
 
 static sl_rc check_address(const char *address, struct sl_err *err)
 {
     char text[300];
-    struct sl_url u = { 0 };
+    struct sl_net_url url = { 0 };
 
     int len = snprintf(text, sizeof text, "keep://%s", address);
-    if (len < 0 || (size_t)len >= sizeof text || sl_url_read(text, &u, NULL) != SL_OK ||
-        u.port == 0 || u.user[0] != '\0' || u.path[0] != '\0')
+    if (len < 0 || (size_t)len >= sizeof text || sl_net_url_parse(text, &url, NULL) != SL_OK ||
+        url.port == 0 || url.user[0] != '\0' || url.path[0] != '\0')
         return sl_fail(
             err, SL_E_USAGE,
             _("'%s' is not a valid address: give the HOST:PORT at which others reach this machine"),
-            sl_show(address).text);
+            sl_printable(address).text);
     return SL_OK;
 }
 
 /* The first name that is free, where the owner gave none. */
-static sl_rc invite(struct sl *sl, const struct sl_keep_invite *job, struct sl_keep_invited *ret,
-                    struct sl_keepd_invited *made, struct sl_err *err)
+static sl_rc create_invitation(struct sl *sl, const struct sl_keep_invite *job,
+                               struct sl_keep_invited *ret, struct sl_keepd_invite_result *created,
+                               struct sl_err *err)
 {
     if (job->name != NULL) {
         (void)snprintf(ret->name, sizeof ret->name, "%.64s", job->name);
-        return sl_keepd_invite(sl->os, job->root, job->name, job->quota, made, err);
+        return sl_keepd_invite(sl->os, job->root, job->name, job->quota, created, err);
     }
     sl_rc rc = SL_E_USAGE;
-    for (unsigned i = 1; i <= NAMES_MAX && rc == SL_E_USAGE; i++) {
+    for (unsigned i = 1; i <= DEFAULT_NAMES_MAX && rc == SL_E_USAGE; i++) {
         (void)snprintf(ret->name, sizeof ret->name, i > 1 ? "film-%u" : "film", i);
-        rc = sl_keepd_invite(sl->os, job->root, ret->name, job->quota, made, err);
+        rc = sl_keepd_invite(sl->os, job->root, ret->name, job->quota, created, err);
     }
     return rc;
 }
@@ -56,45 +57,46 @@ static sl_rc invite(struct sl *sl, const struct sl_keep_invite *job, struct sl_k
 sl_rc sl_keep_invite_one(struct sl *sl, const struct sl_keep_invite *job,
                          struct sl_keep_invited *ret, struct sl_err *err)
 {
-    struct sl_keepd_invited made = { 0 };
-    struct sl_keep_invited done = { 0 };
-    char fingerprint[SL_HEX_TEXT(SL_SHA256_BYTES) + 1] = { 0 };
+    struct sl_keepd_invite_result created = { 0 };
+    struct sl_keep_invited result = { 0 };
+    char fingerprint[SL_HEX_LEN(SL_SHA256_BYTES) + 1] = { 0 };
 
     if (job->root == NULL || job->address == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("give the storage folder and the address that others connect to: --root "
                          "DIR --address HOST:PORT"));
     SL_TRY(check_address(job->address, err));
-    SL_TRY(invite(sl, job, &done, &made, err));
-    sl_hex_write((struct sl_view){ made.fingerprint, sizeof made.fingerprint }, fingerprint);
-    (void)snprintf(done.url, sizeof done.url, "keep://%s/%s", job->address, fingerprint);
-    done.words = SL_TAKE(made.words);
-    *ret = done;
+    SL_TRY(create_invitation(sl, job, &result, &created, err));
+    sl_hex_encode((struct sl_view){ created.fingerprint, sizeof created.fingerprint }, fingerprint);
+    (void)snprintf(result.url, sizeof result.url, "keep://%s/%s", job->address, fingerprint);
+    result.words = SL_TAKE(created.credentials);
+    *ret = result;
     return SL_OK;
 }
 
-void sl_keep_invited_line(const struct sl_keep_invited *i,
-                          void (*each)(void *who, const void *bytes, size_t count), void *who)
+void sl_keep_invited_line(const struct sl_keep_invited *invitation,
+                          void (*callback)(void *ctx, const void *bytes, size_t count), void *ctx)
 {
-    struct sl_view words = sl_secret_expose(i->words);
+    struct sl_view credentials = sl_secret_expose(invitation->words);
 
-    each(who, i->url, strlen(i->url));
-    if (i->url[0] != '\0')
-        each(who, " ", 1);
-    each(who, words.at, words.len);
+    callback(ctx, invitation->url, strlen(invitation->url));
+    if (invitation->url[0] != '\0')
+        callback(ctx, " ", 1);
+    callback(ctx, credentials.at, credentials.len);
 }
 
 /* ---- looking, revoking ---- */
 
-struct showing {
-    sl_keep_each_line *each;
-    void *who;
+struct list_context {
+    sl_keep_each_line *callback;
+    void *ctx;
 };
 
-static sl_rc show(void *who, const struct sl_keepd_line *line, struct sl_err *err)
+static sl_rc on_invitation(void *ctx, const struct sl_keepd_invitation_info *line,
+                           struct sl_err *err)
 {
-    struct showing *s = who;
-    struct sl_keep_line l = {
+    struct list_context *list = ctx;
+    struct sl_keep_line public_line = {
         .name = line->name,
         .quota = line->quota,
         .bytes = line->used,
@@ -103,47 +105,47 @@ static sl_rc show(void *who, const struct sl_keepd_line *line, struct sl_err *er
         .revoked = line->revoked,
     };
 
-    return s->each(s->who, &l, err);
+    return list->callback(list->ctx, &public_line, err);
 }
 
-static sl_rc needs_root(const char *root, struct sl_err *err)
+static sl_rc require_root_folder(const char *root, struct sl_err *err)
 {
     return root != NULL
                ? SL_OK
                : sl_fail(err, SL_E_USAGE, _("give the server's storage folder: --root DIR"));
 }
 
-sl_rc sl_keep_list_all(struct sl *sl, const char *root, sl_keep_each_line *each, void *who,
+sl_rc sl_keep_list_all(struct sl *sl, const char *root, sl_keep_each_line *callback, void *ctx,
                        struct sl_err *err)
 {
-    struct showing s = { .each = each, .who = who };
+    struct list_context list = { .callback = callback, .ctx = ctx };
 
-    SL_TRY(needs_root(root, err));
-    return sl_keepd_list(sl->os, root, show, &s, err);
+    SL_TRY(require_root_folder(root, err));
+    return sl_keepd_list_invitations(sl->os, root, on_invitation, &list, err);
 }
 
-_Static_assert(SL_KEEP_PAGE_ROOM == SL_KEEPD_PAGE_TEXT, "room for the address of the page");
+_Static_assert(SL_KEEP_PAGE_ROOM == SL_KEEPD_PAGE_URL_TEXT, "room for the address of the page");
 
 sl_rc sl_keep_page(struct sl *sl, const char *root, char ret[SL_KEEP_PAGE_ROOM], struct sl_err *err)
 {
-    SL_TRY(needs_root(root, err));
-    return sl_keepd_page(sl->os, root, ret, err);
+    SL_TRY(require_root_folder(root, err));
+    return sl_keepd_get_page_url(sl->os, root, ret, err);
 }
 
 sl_rc sl_keep_revoke_one(struct sl *sl, const char *root, const char *name, struct sl_err *err)
 {
-    SL_TRY(needs_root(root, err));
-    return sl_keepd_revoke(sl->os, root, name, err);
+    SL_TRY(require_root_folder(root, err));
+    return sl_keepd_revoke_invitation(sl->os, root, name, err);
 }
 
 sl_rc sl_keep_renew_one(struct sl *sl, const char *root, const char *name,
                         struct sl_keep_invited *ret, struct sl_err *err)
 {
-    struct sl_keep_invited done = { 0 };
+    struct sl_keep_invited result = { 0 };
 
-    SL_TRY(needs_root(root, err));
-    SL_TRY(sl_keepd_renew(sl->os, root, name, &done.words, err));
-    (void)snprintf(done.name, sizeof done.name, "%.64s", name);
-    *ret = done;
+    SL_TRY(require_root_folder(root, err));
+    SL_TRY(sl_keepd_renew_tokens(sl->os, root, name, &result.words, err));
+    (void)snprintf(result.name, sizeof result.name, "%.64s", name);
+    *ret = result;
     return SL_OK;
 }

@@ -14,59 +14,61 @@
 sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *ret,
                     struct sl_err *err)
 {
-    SL_AUTO_FREE(keepd) *k = NULL;
-    struct sl_keepd_state s = { 0 };
-    char page[SL_KEEPD_PAGE_TEXT] = "";
+    SL_AUTO_FREE(keepd) *server = NULL;
+    struct sl_keepd_state state = { 0 };
+    char page_url[SL_KEEPD_PAGE_URL_TEXT] = "";
 
     if (job->root == NULL || job->listen == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("give the storage folder and the address to listen on: --root DIR "
                          "--listen ADDR:PORT"));
-    SL_TRY(sl_keepd_new(sl->os, job->root, job->listen, job->quota, &k, err));
-    sl_keepd_state_of(k, &s);
+    SL_TRY(sl_keepd_new(sl->os, job->root, job->listen, job->quota, &server, err));
+    sl_keepd_get_state(server, &state);
     sl_warn_unlocked(sl);
-    sl_tell(sl, SL_SAY_INFO,
-            N_("keeper server running at %s: %llu object so far; stop with Ctrl-C or SIGTERM",
-               "keeper server running at %s: %llu objects so far; stop with Ctrl-C or SIGTERM",
-               s.objects),
-            s.where, (unsigned long long)s.objects);
-    if (s.as_root)
-        sl_tell(
+    sl_log(sl, SL_SAY_INFO,
+           N_("keeper server running at %s: %llu object so far; stop with Ctrl-C or SIGTERM",
+              "keeper server running at %s: %llu objects so far; stop with Ctrl-C or SIGTERM",
+              state.objects),
+           state.address, (unsigned long long)state.objects);
+    if (state.as_root)
+        sl_log(
             sl, SL_SAY_WARNING,
             _("the server is running as root and does not need to: an ordinary account is safer"));
-    if (s.in_memory)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("the keeper's folder is on a RAM disk: a power cut will erase everything in it"));
+    if (state.in_memory)
+        sl_log(sl, SL_SAY_WARNING,
+               _("the keeper's folder is on a RAM disk: a power cut will erase everything in it"));
 
     /* The words of a service end up in the system's log: there the command is named that shows the
      * page. */
     if (job->show_page) {
-        SL_TRY(sl_keepd_page(sl->os, job->root, page, err));
-        sl_tell(sl, SL_SAY_INFO,
-                _("this keeper's status page, for a browser on this machine (keep its address "
-                  "secret):\n"
-                  "  %s"),
-                page);
-        sl_wipe(page, sizeof page);
+        SL_TRY(sl_keepd_get_page_url(sl->os, job->root, page_url, err));
+        sl_log(sl, SL_SAY_INFO,
+               _("this keeper's status page, for a browser on this machine (keep its address "
+                 "secret):\n"
+                 "  %s"),
+               page_url);
+        sl_wipe(page_url, sizeof page_url);
     } else {
-        sl_tell(sl, SL_SAY_INFO,
-                _("to see the secret address of the keeper server's status page: safelight keep "
-                  "page --root DIR"));
+        sl_log(sl, SL_SAY_INFO,
+               _("to see the secret address of the keeper server's status page: safelight keep "
+                 "page --root DIR"));
     }
 
     /* Until somebody stops it. */
-    uint64_t told = s.disk_errors;
-    while (sl_go_on(sl, NULL) == SL_OK) {
+    uint64_t reported_errors = state.disk_errors;
+    while (sl_check_cancelled(sl, NULL) == SL_OK) {
         sl->os->sleep_ms(sl->os->self, TICK_MS);
-        sl_keepd_tick(k);
-        sl_keepd_state_of(k, &s);
-        if (s.disk_errors > told)
-            sl_tell(sl, SL_SAY_WARNING,
-                    _("a read or write failed on the keeper's disk (failures so far: %llu)"),
-                    (unsigned long long)s.disk_errors);
-        told = s.disk_errors;
+        sl_keepd_tick(server);
+        sl_keepd_get_state(server, &state);
+        if (state.disk_errors > reported_errors)
+            sl_log(sl, SL_SAY_WARNING,
+                   _("a read or write failed on the keeper's disk (failures so far: %llu)"),
+                   (unsigned long long)state.disk_errors);
+        reported_errors = state.disk_errors;
     }
-    *ret = (struct sl_kept){ .objects = s.objects, .bytes = s.used, .disk_errors = s.disk_errors };
-    (void)snprintf(ret->where, sizeof ret->where, "%s", s.where);
+    *ret = (struct sl_kept){ .objects = state.objects,
+                             .bytes = state.used,
+                             .disk_errors = state.disk_errors };
+    (void)snprintf(ret->where, sizeof ret->where, "%s", state.address);
     return SL_OK;
 }

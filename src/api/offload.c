@@ -25,151 +25,154 @@
 /* ---- what an offload goes to ---- */
 
 /* Who is lost for good is left out of every run. */
-static sl_rc without_bits(const struct sl_vault *v, const struct sl_offload *job, uint32_t *ret,
-                          struct sl_err *err)
+static sl_rc get_excluded_keepers(const struct sl_vault *v, const struct sl_offload *job,
+                                  uint32_t *ret, struct sl_err *err)
 {
     *ret = v->lost;
     for (size_t i = 0; i < job->without_count; i++) {
-        size_t place = 0;
-        SL_TRY(sl_vault_find_keeper(v, job->without[i], &place, err));
-        *ret |= 1u << place;
+        size_t keeper_index = 0;
+        SL_TRY(sl_production_find_keeper(v, job->without[i], &keeper_index, err));
+        *ret |= 1u << keeper_index;
     }
     return SL_OK;
 }
 
 /* An offload that does not depend on the journal only looks for changes. If the key has no known
  * copy, nobody else should have made any, so it does not wait for a server. */
-static enum sl_reading reading_for(const struct sl_vault_open *o)
+static enum sl_production_read_mode choose_journal_read_mode(const struct sl_production *prod)
 {
-    if (!sl_vault_holds_lockers(o->vault))
-        return SL_READ_GLANCE;
-    return sl_copies_key(o->home, o->vault) == SL_KEY_HERE ? SL_READ_LOCAL_CHANGES
-                                                           : SL_READ_CHANGES;
+    if (!sl_vault_holds_locker_keys(prod->vault))
+        return SL_READ_QUICK;
+    return sl_copies_only_key_status(prod->home, prod->vault) == SL_KEY_HERE ? SL_READ_LOCAL_CHANGES
+                                                                             : SL_READ_CHANGES;
 }
 
 /* Footage that is sealed to a key which nobody can put together is lost with the card, and nobody
  * looks for what a revoked key wrote. Kits cannot ask: who makes one is asked then. */
-static const char *doubt_offload(const struct sl_production_state *s, int locker)
+static const char *describe_access_risk(const struct sl_production_state *state, int locker)
 {
-    const struct sl_vault *v = s->open->vault;
+    const struct sl_vault *v = state->prod->vault;
 
-    if (s->known != NULL && sl_vault_is_revoked(v, s->known))
+    if (state->known != NULL && sl_production_is_own_key_revoked(v, state->known))
         return _("the key of this key folder is revoked: its offloads are untrusted until the "
                  "administrator accepts them");
-    if (v->care_identity == NULL || v->quorum_bytes == 0 || v->locker_identities[locker] != NULL)
+    if (v->journal_identity == NULL || v->quorum_bytes == 0 || v->locker_identities[locker] != NULL)
         return NULL;
-    if (s->journal == NULL)
+    if (state->journal == NULL)
         return _("cannot check that enough trustees can unlock the locker: no keeper answers");
-    sl_vault_doubt(v, s->journal, s->open->doubt);
-    return s->open->doubt;
+    sl_quorum_acceptance_warning(v, state->journal, state->prod->locker_warning);
+    return state->prod->locker_warning;
 }
 
-static sl_rc choose_locker(struct sl *sl, struct sl_vault_open *o, const char *name,
-                           struct sl_offload_in *ret, struct sl_err *err)
+static sl_rc choose_locker(struct sl *sl, struct sl_production *prod, const char *name,
+                           struct sl_offload_args *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production_state) state = { 0 };
-    struct sl_err why = { 0 }, warning = { 0 };
+    struct sl_err cause = { 0 }, warning = { 0 };
 
     /* A journal that cannot be read must not keep a card from being copied. */
-    const sl_rc rc = sl_production_read(sl, o, reading_for(o), &state, &why);
+    const sl_rc rc =
+        sl_production_state_read(sl, prod, choose_journal_read_mode(prod), &state, &cause);
     if (rc != SL_OK && rc != SL_E_CANCELLED)
-        sl_tell(sl, SL_SAY_WARNING, _("cannot check whether the locker was replaced: %s"),
-                why.text);
-    SL_TRY(sl_locker_target_or_old(sl, &state, name != NULL ? name : sl_locker_only(o->vault),
-                                   &ret->locker, &warning, err));
-    ret->exposed = warning.rc != SL_OK;
-    if (ret->exposed)
-        sl_tell(sl, SL_SAY_WARNING, "%s", warning.text);
-    ret->doubt = doubt_offload(&state, ret->locker);
-    if (state.journal != NULL && !state.journal->people) {
-        sl_onward_carry(sl, state.journal);
-        o->journal = SL_TAKE(state.journal);
+        sl_log(sl, SL_SAY_WARNING, _("cannot check whether the locker was replaced: %s"),
+               cause.text);
+    SL_TRY(sl_recipient_locker_for_card(
+        sl, &state, name != NULL ? name : sl_recipient_only_locker_name(prod->vault), &ret->locker,
+        &warning, err));
+    ret->locker_exposed = warning.rc != SL_OK;
+    if (ret->locker_exposed)
+        sl_log(sl, SL_SAY_WARNING, "%s", warning.text);
+    ret->locker_problem = describe_access_risk(&state, ret->locker);
+    if (state.journal != NULL && !state.journal->control_only) {
+        sl_forward_to_lagging_keepers(sl, state.journal);
+        prod->journal = SL_TAKE(state.journal);
     }
     return SL_OK;
 }
 
 /* Fill in all but card and roll; *ret borrows from *open, which the caller clears, also after a
  * failure. */
-static sl_rc prepare(struct sl *sl, const struct sl_offload *job, struct sl_vault_open *open,
-                     struct sl_offload_in *ret, struct sl_err *err)
+static sl_rc prepare_offload_args(struct sl *sl, const struct sl_offload *job,
+                                  struct sl_production *prod, struct sl_offload_args *ret,
+                                  struct sl_err *err)
 {
-    *ret = (struct sl_offload_in){ .os = sl_os_of(sl),
-                                   .mhl = job->mhl,
-                                   .report = job->report,
-                                   .send_all = job->send_all,
-                                   .leave_out = job->leave_out,
-                                   .leave_out_count = job->leave_out_count,
-                                   .deleted = job->deleted,
-                                   .deleted_count = job->deleted_count,
-                                   .dry_run = job->dry_run,
-                                   .one_thread = job->one_thread,
-                                   .low_memory = job->at.low_memory,
-                                   .clear_ask = job->clear ? NULL : job->clear_ask,
-                                   .clear_who = job->clear_who,
-                                   .unplug = job->unplug,
-                                   .unplug_who = job->unplug_who,
-                                   .unplugged = job->unplugged };
+    *ret = (struct sl_offload_args){ .os = sl_context_os(sl),
+                                     .mhl = job->mhl,
+                                     .report = job->report,
+                                     .send_all = job->send_all,
+                                     .leave_out = job->leave_out,
+                                     .leave_out_count = job->leave_out_count,
+                                     .deleted = job->deleted,
+                                     .deleted_count = job->deleted_count,
+                                     .dry_run = job->dry_run,
+                                     .one_thread = job->one_thread,
+                                     .low_memory = job->at.low_memory,
+                                     .clear_ask = job->clear ? NULL : job->clear_ask,
+                                     .clear_ctx = job->clear_who,
+                                     .unplug = job->unplug,
+                                     .unplug_ctx = job->unplug_who,
+                                     .unplugged = job->unplugged };
     if (job->unplugged != NULL)
         *job->unplugged = (struct sl_unplugged){ 0 };
     if (job->unplug != NULL && (job->clear || job->proxies)) /* PAGE-9 */
         return sl_fail(err, SL_E_USAGE, _("--unplug cannot be used with --clear or --proxies"));
-    SL_TRY(sl_vault_open(sl, &job->at, open, err));
-    if (open->vault->role == SL_ROLE_TRUSTEE)
+    SL_TRY(sl_production_open(sl, &job->at, prod, err));
+    if (prod->vault->role == SL_ROLE_TRUSTEE)
         return sl_fail(err, SL_E_REFUSED,
                        _("a trustee's key folder cannot offload: its footage would not be trusted\n"
                          "  use a kit, or a member's key folder"));
-    SL_TRY(choose_locker(sl, open, job->locker, ret, err));
-    SL_TRY(without_bits(open->vault, job, &ret->without, err));
-    ret->key_in_memory = sl_copies_key_in_memory(open->home, open->vault);
+    SL_TRY(choose_locker(sl, prod, job->locker, ret, err));
+    SL_TRY(get_excluded_keepers(prod->vault, job, &ret->without, err));
+    ret->key_in_memory = sl_copies_is_only_key_in_ram(prod->home, prod->vault);
     if (job->dry_run) /* a real run gives it as a reason */
-        sl_copies_warn(sl, open->home, open->vault);
-    ret->voice = &open->voice;
-    ret->home = open->home;
-    ret->vault = open->vault;
-    ret->journal = &open->journal;
-    ret->kit = open->kit;
+        sl_copies_warn_if_key_in_ram(sl, prod->home, prod->vault);
+    ret->reporter = &prod->reporter;
+    ret->home = prod->home;
+    ret->vault = prod->vault;
+    ret->journal = &prod->journal;
+    ret->kit = prod->is_kit;
     return SL_OK;
 }
 
-static bool is_own(struct sl *sl, const struct sl_offload *job, const char *card)
+static bool is_in_user_directory(struct sl *sl, const struct sl_offload *job, const char *card)
 {
-    return job->person != NULL && sl_folder_within(sl_os_of(sl), card, job->person);
+    return job->person != NULL && sl_file_is_within_folder(sl_context_os(sl), card, job->person);
 }
 
 sl_rc sl_offload_card(struct sl *sl, const struct sl_offload *job, struct sl_verdict *verdict,
                       struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
     const struct sl_queued card = { job->card, job->roll };
-    struct sl_clear_wish *wish = NULL;
-    struct sl_offload_in in;
+    struct sl_clear_consent *consent = NULL;
+    struct sl_offload_args args;
 
     *verdict = (struct sl_verdict){ 0 };
     if (job->card == NULL || job->roll == NULL)
         return sl_fail(err, SL_E_USAGE, _("an offload needs a card and the name of a roll"));
     SL_TRY(sl_alias_check(sl_view_of(job->roll), _("roll"), err));
-    SL_TRY(prepare(sl, job, &open, &in, err));
-    SL_TRY(sl_clear_wishes(sl, job, &card, 1, &wish, err));
-    in.card = job->card;
-    in.roll = job->roll;
-    in.own = is_own(sl, job, job->card);
-    in.clears = wish;
-    sl_rc rc = sl_report_offload(sl, &in, verdict, err);
-    free(wish);
+    SL_TRY(prepare_offload_args(sl, job, &prod, &args, err));
+    SL_TRY(sl_clear_confirm_cards(sl, job, &card, 1, &consent, err));
+    args.card = job->card;
+    args.roll = job->roll;
+    args.in_user_dir = is_in_user_directory(sl, job, job->card);
+    args.clear_request = consent;
+    sl_rc rc = sl_report_run_offload(sl, &args, verdict, err);
+    free(consent);
     return rc == SL_OK || rc == SL_E_UNSAFE
                ? rc
-               : sl_note(err, rc, _("offloading '%s'"), sl_show(job->card).text);
+               : sl_note(err, rc, _("offloading '%s'"), sl_printable(job->card).text);
 }
 
 sl_rc sl_offload_forget(struct sl *sl, const struct sl_home_at *at, const char *roll, bool dry_run,
                         unsigned *dropped, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
 
     *dropped = 0;
     SL_TRY(sl_alias_check(sl_view_of(roll), _("roll"), err));
-    SL_TRY(sl_vault_open(sl, at, &open, err));
-    SL_TRY(sl_state_forget(open.home, open.vault, roll, dry_run, dropped, err));
+    SL_TRY(sl_production_open(sl, at, &prod, err));
+    SL_TRY(sl_state_delete_by_roll_name(prod.home, prod.vault, roll, dry_run, dropped, err));
     if (*dropped == 0)
         return sl_fail(err, SL_E_MISSING, _("this machine has no unfinished roll '%s'"), roll);
     return SL_OK;
@@ -178,29 +181,29 @@ sl_rc sl_offload_forget(struct sl *sl, const struct sl_home_at *at, const char *
 /* ---- before anything begins ---- */
 
 /* Which folder it is, whatever its path; false: it cannot be said, and its turn will tell why. */
-static bool folder_of(const struct sl_os *os, const char *card, struct stat *ret)
+static bool stat_folder(const struct sl_os *os, const char *card, struct stat *ret)
 {
     SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, card, O_PATH | O_DIRECTORY, 0, 0) };
 
     return dir.fd >= 0 && os->fstat(os->self, dir.fd, ret) == 0;
 }
 
-static sl_rc differ(const struct sl_os *os, const struct sl_queued *a, const struct sl_queued *b,
-                    struct sl_err *err)
+static sl_rc check_cards_differ(const struct sl_os *os, const struct sl_queued *a,
+                                const struct sl_queued *b, struct sl_err *err)
 {
-    struct stat one, other;
+    struct stat stat_a, stat_b;
 
     if (strcmp(a->roll, b->roll) == 0)
         return sl_fail(err, SL_E_USAGE, _("two cards cannot both become roll '%s'"), a->roll);
-    if (folder_of(os, a->card, &one) && folder_of(os, b->card, &other) &&
-        one.st_dev == other.st_dev && one.st_ino == other.st_ino)
-        return sl_fail(err, SL_E_USAGE, _("'%s' and '%s' are the same card"), sl_show(a->card).text,
-                       sl_show(b->card).text);
+    if (stat_folder(os, a->card, &stat_a) && stat_folder(os, b->card, &stat_b) &&
+        stat_a.st_dev == stat_b.st_dev && stat_a.st_ino == stat_b.st_ino)
+        return sl_fail(err, SL_E_USAGE, _("'%s' and '%s' are the same card"),
+                       sl_printable(a->card).text, sl_printable(b->card).text);
     return SL_OK;
 }
 
-static sl_rc look_over(const struct sl_os *os, const struct sl_queued *cards, size_t count,
-                       struct sl_err *err)
+static sl_rc validate_queue(const struct sl_os *os, const struct sl_queued *cards, size_t count,
+                            struct sl_err *err)
 {
     if (count == 0)
         return sl_fail(err, SL_E_USAGE, _("an offload needs a card and the name of a roll"));
@@ -208,80 +211,82 @@ static sl_rc look_over(const struct sl_os *os, const struct sl_queued *cards, si
         struct sl_view roll = sl_view_of(cards[i].roll);
         SL_TRY(sl_alias_check(roll, _("roll"), err));
         for (size_t k = 0; k < i; k++)
-            SL_TRY(differ(os, &cards[k], &cards[i], err));
+            SL_TRY(check_cards_differ(os, &cards[k], &cards[i], err));
     }
     return SL_OK;
 }
 
 /* ---- one after the other ---- */
 
-static unsigned gravity(sl_rc rc)
+static unsigned error_severity(sl_rc rc)
 {
-    static const sl_rc order[] = { SL_OK,        SL_E_UNSAFE,  SL_E_RETRY,
-                                   SL_E_USAGE,   SL_E_MISSING, SL_E_SYSTEM,
-                                   SL_E_REFUSED, SL_E_BROKEN,  SL_E_CANCELLED };
-    unsigned at = 0;
+    static const sl_rc by_severity[] = { SL_OK,        SL_E_UNSAFE,  SL_E_RETRY,
+                                         SL_E_USAGE,   SL_E_MISSING, SL_E_SYSTEM,
+                                         SL_E_REFUSED, SL_E_BROKEN,  SL_E_CANCELLED };
+    unsigned rank = 0;
 
-    while (order[at] != rc && at + 1 < sizeof order / sizeof *order)
-        at++;
-    return at;
+    while (by_severity[rank] != rc && rank + 1 < sizeof by_severity / sizeof *by_severity)
+        rank++;
+    return rank;
 }
 
-static void offload_one(struct sl *sl, struct sl_offload_in *in, const struct sl_queued *which,
-                        struct sl_verdict *verdict, struct sl_err *outcome)
+static void offload_queued_card(struct sl *sl, struct sl_offload_args *args,
+                                const struct sl_queued *card, struct sl_verdict *verdict,
+                                struct sl_err *outcome)
 {
-    in->card = which->card;
-    in->roll = which->roll;
+    args->card = card->card;
+    args->roll = card->roll;
     *verdict = (struct sl_verdict){ 0 };
     *outcome = (struct sl_err){ 0 };
-    if (sl_go_on(sl, NULL) != SL_OK) {
+    if (sl_check_cancelled(sl, NULL) != SL_OK) {
         (void)sl_fail(outcome, SL_E_CANCELLED, _("the offload of '%s' was not started"),
-                      sl_show(which->card).text);
+                      sl_printable(card->card).text);
         return;
     }
-    sl_rc rc = sl_report_offload(sl, in, verdict, outcome);
+    sl_rc rc = sl_report_run_offload(sl, args, verdict, outcome);
     if (rc == SL_OK)
         *outcome = (struct sl_err){ 0 }; /* what went wrong on the way was cured */
     else if (verdict->sentence[0] == '\0')
-        (void)sl_note(outcome, rc, _("offloading '%s'"), sl_show(which->card).text);
+        (void)sl_note(outcome, rc, _("offloading '%s'"), sl_printable(card->card).text);
 }
 
 /* ---- what safe rolls left here, until somebody has heard of them ---- */
 
-struct sl_unheard {
-    struct sl_vault_open open;
-    struct sl_state_place **states; /* room for one of each card; NULL: it was not safe */
-    struct sl_small **smalls;       /* likewise; NULL: it has no proxy clips */
+struct sl_offload_cleanup {
+    struct sl_production prod;
+    struct sl_state_slot **states;      /* room for one of each card; NULL: it was not safe */
+    struct sl_proxy_roll **proxy_rolls; /* likewise; NULL: it has no proxy clips */
     size_t count;
-    bool stopped; /* before every card was safe: the user will probably repeat the command */
+    bool cancelled; /* before every card was safe: the user will probably repeat the command */
 };
 
-static void sl_unheard_free(struct sl_unheard *r)
+static void sl_offload_cleanup_free(struct sl_offload_cleanup *pending)
 {
-    if (r == NULL)
+    if (pending == NULL)
         return;
-    for (size_t i = 0; r->states != NULL && i < r->count; i++)
-        sl_state_place_free(r->states[i]);
-    for (size_t i = 0; r->smalls != NULL && i < r->count; i++)
-        sl_small_free(r->smalls[i]);
-    free(r->states);
-    free(r->smalls);
-    sl_vault_open_clear(&r->open);
-    free(r);
+    for (size_t i = 0; pending->states != NULL && i < pending->count; i++)
+        sl_state_slot_free(pending->states[i]);
+    for (size_t i = 0; pending->proxy_rolls != NULL && i < pending->count; i++)
+        sl_proxy_roll_free(pending->proxy_rolls[i]);
+    free(pending->states);
+    free(pending->proxy_rolls);
+    sl_production_clear(&pending->prod);
+    free(pending);
 }
-SL_OWNED(unheard)
+SL_OWNED(offload_cleanup)
 
-static sl_rc sl_unheard_new(size_t count, struct sl_unheard **ret, struct sl_err *err)
+static sl_rc sl_offload_cleanup_new(size_t count, struct sl_offload_cleanup **ret,
+                                    struct sl_err *err)
 {
-    SL_AUTO_FREE(unheard) *r = calloc(1, sizeof *r);
+    SL_AUTO_FREE(offload_cleanup) *pending = calloc(1, sizeof *pending);
 
-    SL_TRY(sl_have(r, err));
-    r->count = count;
-    r->states = calloc(count, sizeof(struct sl_state_place *));
-    SL_TRY(sl_have(r->states, err));
-    r->smalls = calloc(count, sizeof(struct sl_small *));
-    SL_TRY(sl_have(r->smalls, err));
-    *ret = SL_TAKE(r);
+    SL_TRY(sl_check_alloc(pending, err));
+    pending->count = count;
+    pending->states = calloc(count, sizeof(struct sl_state_slot *));
+    SL_TRY(sl_check_alloc(pending->states, err));
+    pending->proxy_rolls = calloc(count, sizeof(struct sl_proxy_roll *));
+    SL_TRY(sl_check_alloc(pending->proxy_rolls, err));
+    *ret = SL_TAKE(pending);
     return SL_OK;
 }
 
@@ -289,186 +294,198 @@ static sl_rc sl_unheard_new(size_t count, struct sl_unheard **ret, struct sl_err
  * the disk comes first, while a repeated command still finds the states. */
 void sl_offload_done(struct sl *sl)
 {
-    SL_AUTO_FREE(unheard) *r = SL_TAKE(sl->unheard);
+    SL_AUTO_FREE(offload_cleanup) *pending = SL_TAKE(sl->offload_cleanup);
     SL_AUTO_FREE(spool) *spool = NULL;
-    bool any = false;
+    bool any_safe = false;
 
-    for (size_t i = 0; r != NULL && i < r->count; i++) {
-        if (r->smalls[i] != NULL)
-            sl_small_forget(r->smalls[i], true);
-        if (r->states[i] != NULL)
-            (void)sl_state_retire(r->states[i], NULL);
-        any |= r->states[i] != NULL;
+    for (size_t i = 0; pending != NULL && i < pending->count; i++) {
+        if (pending->proxy_rolls[i] != NULL)
+            sl_proxy_roll_drop_progress(pending->proxy_rolls[i], true);
+        if (pending->states[i] != NULL)
+            (void)sl_state_retire(pending->states[i], NULL);
+        any_safe |= pending->states[i] != NULL;
     }
-    if (!any || r->stopped)
+    if (!any_safe || pending->cancelled)
         return;
-    (void)sl_spool_open(r->open.home, r->open.vault, &spool, NULL);
-    sl_held_files_clear(&sl->held);
-    sl_held_files_add(&sl->held, r->open.home, r->open.vault, "state");
-    sl_held_files_add(&sl->held, r->open.home, r->open.vault, "ledger");
-    (void)sl_state_drop_retired(r->open.home, r->open.vault, NULL);
+    (void)sl_spool_open(pending->prod.home, pending->prod.vault, &spool, NULL);
+    sl_deferred_removal_clear(&sl->held_files);
+    sl_deferred_removal_open_files(&sl->held_files, pending->prod.home, pending->prod.vault,
+                                   "state");
+    sl_deferred_removal_open_files(&sl->held_files, pending->prod.home, pending->prod.vault,
+                                   "ledger");
+    (void)sl_state_delete_retired(pending->prod.home, pending->prod.vault, NULL);
     if (spool != NULL)
-        (void)sl_spool_tidy(spool, NULL);
+        (void)sl_spool_delete_unneeded(spool, NULL);
 }
 
 /* ---- several, one after the other ---- */
 
 /* Under which other names they were begun here; whoever is told may change those in the queue. */
-static sl_rc tell_begun(struct sl_offload_in *in, const struct sl_offload *job,
-                        const struct sl_queued *cards, size_t count, void *who, struct sl_err *err)
+static sl_rc report_interrupted_rolls(struct sl_offload_args *args, const struct sl_offload *job,
+                                      const struct sl_queued *cards, size_t count, void *ctx,
+                                      struct sl_err *err)
 {
     char name[SL_ALIAS_MAX + 1];
 
     if (job->begun == NULL || job->dry_run) /* looking for it may make a folder */
         return SL_OK;
     for (size_t i = 0; i < count; i++) {
-        in->card = cards[i].card;
-        in->roll = cards[i].roll;
-        sl_offload_begun_as(in, name);
+        args->card = cards[i].card;
+        args->roll = cards[i].roll;
+        sl_offload_find_other_roll_name(args, name);
         if (name[0] != '\0')
-            SL_TRY(job->begun(who, i, name, err));
+            SL_TRY(job->begun(ctx, i, name, err));
     }
-    return look_over(in->os, cards, count, err);
+    return validate_queue(args->os, cards, count, err);
 }
 
 /* Whoever shares a disk with a later card is told of when that is read; so is who comes after. */
-static sl_rc tell_ready(struct sl_card_result *turns, size_t count, size_t read, size_t *told,
-                        sl_queue_each *each, void *who, struct sl_err *err)
+static sl_rc report_ready_verdicts(struct sl_card_result *results, size_t count, size_t read_count,
+                                   size_t *reported_count, sl_queue_each *callback, void *ctx,
+                                   struct sl_err *err)
 {
-    for (; *told < read && turns[*told].last < read; ++*told) {
-        struct sl_card_result *t = &turns[*told];
-        sl_turn_end(turns, count, *told);
-        SL_TRY(each(who, t->card, &t->verdict, &t->outcome, err));
+    for (; *reported_count < read_count && results[*reported_count].last_sibling < read_count;
+         ++*reported_count) {
+        struct sl_card_result *result = &results[*reported_count];
+        sl_siblings_finish_verdict(results, count, *reported_count);
+        SL_TRY(callback(ctx, result->card, &result->verdict, &result->outcome, err));
     }
     return SL_OK;
 }
 
 /* ---- their small copies ---- */
 
-static sl_rc small_first(const struct sl_offload *job, struct sl_offload_in *in,
-                         const struct sl_queued *which, struct sl_small **ret, struct sl_err *err)
+static sl_rc send_existing_proxies(const struct sl_offload *job, struct sl_offload_args *args,
+                                   const struct sl_queued *card, struct sl_proxy_roll **ret,
+                                   struct sl_err *err)
 {
-    in->card = which->card;
-    in->roll = which->roll;
-    if (in->unplug != NULL) /* proxy clips go first only for the sake of a server */
+    args->card = card->card;
+    args->roll = card->roll;
+    if (args->unplug != NULL) /* proxy clips go first only for the sake of a server */
         return SL_OK;
-    SL_TRY(sl_small_new(in, job->proxies, ret, err));
+    SL_TRY(sl_proxy_roll_new(args, job->proxies, ret, err));
     if (*ret != NULL)
-        sl_small_first(*ret);
+        sl_proxy_roll_send_existing(*ret);
     return SL_OK;
 }
 
 /* Every verdict is spoken, and nothing changes it any more. */
-static void small_last(struct sl_small **smalls, const struct sl_card_result *turns, size_t count)
+static void finish_proxy_rolls(struct sl_proxy_roll **proxy_rolls,
+                               const struct sl_card_result *results, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        const sl_rc rc = turns[i].outcome.rc;
-        if (smalls[i] != NULL && (rc == SL_OK || rc == SL_E_UNSAFE))
-            sl_small_make(smalls[i]);
-        if (smalls[i] != NULL)
-            sl_small_end(smalls[i], rc == SL_OK);
+        const sl_rc rc = results[i].outcome.rc;
+        if (proxy_rolls[i] != NULL && (rc == SL_OK || rc == SL_E_UNSAFE))
+            sl_proxy_roll_generate_missing(proxy_rolls[i]);
+        if (proxy_rolls[i] != NULL)
+            sl_proxy_roll_finish(proxy_rolls[i], rc == SL_OK);
     }
 }
 
-static sl_rc offload_all(struct sl *sl, const struct sl_offload *job, struct sl_offload_in *in,
-                         struct sl_card_result *turns, struct sl_small **smalls, size_t count,
-                         sl_queue_each *each, void *who, struct sl_err *err)
+static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
+                               struct sl_offload_args *args, struct sl_card_result *results,
+                               struct sl_proxy_roll **proxy_rolls, size_t count,
+                               sl_queue_each *callback, void *ctx, struct sl_err *err)
 {
     sl_rc rc = SL_OK;
-    size_t told = 0;
+    size_t reported_count = 0;
 
     for (size_t i = 0; i < count && rc == SL_OK; i++) {
-        if (count > 1 && sl_go_on(sl, NULL) == SL_OK)
-            sl_tell(sl, SL_SAY_INFO, _("card %zu of %zu: '%s' becomes roll %s"), i + 1, count,
-                    sl_show(turns[i].card->card).text, turns[i].card->roll);
-        sl_turn_begin(turns, count, i, in);
-        in->own = is_own(sl, job, turns[i].card->card);
-        in->clears = turns[i].clears;
-        rc = small_first(job, in, turns[i].card, &smalls[i], err);
+        if (count > 1 && sl_check_cancelled(sl, NULL) == SL_OK)
+            sl_log(sl, SL_SAY_INFO, _("card %zu of %zu: '%s' becomes roll %s"), i + 1, count,
+                   sl_printable(results[i].card->card).text, results[i].card->roll);
+        sl_siblings_prepare_card(results, count, i, args);
+        args->in_user_dir = is_in_user_directory(sl, job, results[i].card->card);
+        args->clear_request = results[i].clear_request;
+        rc = send_existing_proxies(job, args, results[i].card, &proxy_rolls[i], err);
         if (rc == SL_OK) {
-            offload_one(sl, in, turns[i].card, &turns[i].verdict, &turns[i].outcome);
-            rc = tell_ready(turns, count, i + 1, &told, each, who, err);
+            offload_queued_card(sl, args, results[i].card, &results[i].verdict,
+                                &results[i].outcome);
+            rc = report_ready_verdicts(results, count, i + 1, &reported_count, callback, ctx, err);
         }
     }
-    small_last(smalls, turns, count);
+    finish_proxy_rolls(proxy_rolls, results, count);
     for (size_t i = 0; i < count && !job->remember; i++)
-        if (smalls[i] != NULL)
-            sl_small_forget(smalls[i], false);
+        if (proxy_rolls[i] != NULL)
+            sl_proxy_roll_drop_progress(proxy_rolls[i], false);
     return rc;
 }
 
 /* The gravest failure is the queue's. */
-static sl_rc sum_up(const struct sl_card_result *turns, size_t count, struct sl_err *err)
+static sl_rc summarize_queue_result(const struct sl_card_result *results, size_t count,
+                                    struct sl_err *err)
 {
-    const struct sl_err *gravest = &turns[0].outcome;
-    size_t bad = 0;
+    const struct sl_err *worst = &results[0].outcome;
+    size_t failed_count = 0;
 
     for (size_t i = 0; i < count; i++) {
-        bad += turns[i].outcome.rc != SL_OK ? 1 : 0;
-        if (gravity(turns[i].outcome.rc) > gravity(gravest->rc))
-            gravest = &turns[i].outcome;
+        failed_count += results[i].outcome.rc != SL_OK ? 1 : 0;
+        if (error_severity(results[i].outcome.rc) > error_severity(worst->rc))
+            worst = &results[i].outcome;
     }
-    if (gravest->rc == SL_OK)
+    if (worst->rc == SL_OK)
         return SL_OK;
     if (count == 1)
-        return sl_fail(err, gravest->rc, "%s", gravest->text);
-    return sl_fail(err, gravest->rc, _("do not format yet: cards that are not safe: %zu of %zu"),
-                   bad, count);
+        return sl_fail(err, worst->rc, "%s", worst->text);
+    return sl_fail(err, worst->rc, _("do not format yet: cards that are not safe: %zu of %zu"),
+                   failed_count, count);
 }
 
 /* Whoever hears the order formats all cards of the queue, and what lies on any of them. */
-static sl_rc find_cards(const struct sl_queued *cards, size_t count, struct sl_offload_in *in,
-                        struct sl_disk_card **ret, struct sl_err *err)
+static sl_rc locate_queued_cards(const struct sl_queued *cards, size_t count,
+                                 struct sl_offload_args *args, struct sl_domain_card **ret,
+                                 struct sl_err *err)
 {
-    struct sl_disk_card *all = calloc(count, sizeof *all);
+    struct sl_domain_card *locations = calloc(count, sizeof *locations);
 
-    SL_TRY(sl_have(all, err));
-    in->cards = *ret = all;
+    SL_TRY(sl_check_alloc(locations, err));
+    args->cards = *ret = locations;
     for (size_t i = 0; i < count; i++)
-        if (sl_offload_place(in->os, cards[i].card, &all[in->card_count]))
-            in->card_count++;
+        if (sl_offload_locate_card(args->os, cards[i].card, &locations[args->card_count]))
+            args->card_count++;
     return SL_OK;
 }
 
 sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct sl_queued *cards,
-                       size_t count, sl_queue_each *each, void *who, struct sl_err *err)
+                       size_t count, sl_queue_each *callback, void *ctx, struct sl_err *err)
 {
-    SL_AUTO_FREE(unheard) *r = NULL;
-    struct sl_card_result *turns = NULL;
-    struct sl_disk_card *places = NULL;
-    struct sl_clear_wish *wishes = NULL;
-    struct sl_offload_in in;
+    SL_AUTO_FREE(offload_cleanup) *pending = NULL;
+    struct sl_card_result *results = NULL;
+    struct sl_domain_card *locations = NULL;
+    struct sl_clear_consent *consents = NULL;
+    struct sl_offload_args args;
 
-    SL_TRY(look_over(sl_os_of(sl), cards, count, err));
+    SL_TRY(validate_queue(sl_context_os(sl), cards, count, err));
     if (job->unplug != NULL && count > 1)
         return sl_fail(err, SL_E_USAGE, _("--unplug works with only one card: name that card"));
-    SL_TRY(sl_unheard_new(count, &r, err));
-    SL_TRY(prepare(sl, job, &r->open, &in, err));
+    SL_TRY(sl_offload_cleanup_new(count, &pending, err));
+    SL_TRY(prepare_offload_args(sl, job, &pending->prod, &args, err));
     for (size_t i = 0; i < count; i++)
-        SL_TRY(sl_report_place(sl, &in, cards[i].card, err));
-    SL_TRY(tell_begun(&in, job, cards, count, who, err));
+        SL_TRY(sl_report_check_destination(sl, &args, cards[i].card, err));
+    SL_TRY(report_interrupted_rolls(&args, job, cards, count, ctx, err));
     if (count > 1) /* a question would hold up the cards behind it */
-        in.clear_ask = NULL;
-    SL_TRY(sl_clear_wishes(sl, job, cards, count, &wishes, err));
-    sl_rc rc = find_cards(cards, count, &in, &places, err);
+        args.clear_ask = NULL;
+    SL_TRY(sl_clear_confirm_cards(sl, job, cards, count, &consents, err));
+    sl_rc rc = locate_queued_cards(cards, count, &args, &locations, err);
     if (rc == SL_OK)
-        rc = sl_turns_new(sl_os_of(sl), cards, count, &turns, err);
+        rc = sl_siblings_new_results(sl_context_os(sl), cards, count, &results, err);
     for (size_t i = 0; rc == SL_OK && job->remember && i < count; i++)
-        turns[i].kept = &r->states[i];
-    for (size_t i = 0; rc == SL_OK && wishes != NULL && i < count; i++)
-        turns[i].clears = &wishes[i];
+        results[i].safe_state = &pending->states[i];
+    for (size_t i = 0; rc == SL_OK && consents != NULL && i < count; i++)
+        results[i].clear_request = &consents[i];
     if (rc == SL_OK)
-        rc = offload_all(sl, job, &in, turns, r->smalls, count, each, who, err);
-    bool remembers = rc == SL_OK && job->remember;
+        rc = offload_all_cards(sl, job, &args, results, pending->proxy_rolls, count, callback, ctx,
+                               err);
+    bool defer_cleanup = rc == SL_OK && job->remember;
     if (rc == SL_OK)
-        rc = sum_up(turns, count, err);
-    if (remembers) {
+        rc = summarize_queue_result(results, count, err);
+    if (defer_cleanup) {
         sl_offload_done(sl); /* of an earlier queue */
-        r->stopped = rc == SL_E_CANCELLED;
-        sl->unheard = SL_TAKE(r);
+        pending->cancelled = rc == SL_E_CANCELLED;
+        sl->offload_cleanup = SL_TAKE(pending);
     }
-    sl_turns_free(turns, count);
-    free(places);
-    free(wishes);
+    sl_siblings_free_results(results, count);
+    free(locations);
+    free(consents);
     return rc;
 }

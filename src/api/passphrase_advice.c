@@ -9,21 +9,22 @@
 #include "home/passphrase.h"
 #include "home/passphrase_strength.h"
 
-void sl_passphrase_suggest(struct sl *, void (*show)(void *who, const char *words), void *who)
+void sl_passphrase_suggest(struct sl *, void (*show)(void *ctx, const char *passphrase), void *ctx)
 {
-    char words[SL_WORDS_BYTES];
+    char passphrase[SL_VERIFICATION_CODE_BYTES];
 
-    sl_words_draw(words);
-    show(who, words);
-    sl_wipe(words, sizeof words);
+    sl_bip39_generate_passphrase(passphrase);
+    show(ctx, passphrase);
+    sl_wipe(passphrase, sizeof passphrase);
 }
 
 sl_rc sl_passphrase_test(struct sl *sl, const struct sl_passphrase_from *from,
                          const char **weakness, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *words = NULL;
+    SL_AUTO_FREE(secret) *passphrase = NULL;
 
-    SL_TRY(sl_passphrase_read(sl_os_of(sl), from, sl_passphrase_yours(), false, &words, err));
-    *weakness = sl_passphrase_weakness(sl_secret_expose(words));
+    SL_TRY(sl_passphrase_read(sl_context_os(sl), from, sl_passphrase_home_prompt(), false,
+                              &passphrase, err));
+    *weakness = sl_passphrase_weakness(sl_secret_expose(passphrase));
     return SL_OK;
 }

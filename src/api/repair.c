@@ -18,10 +18,10 @@
 
 /* Two runs would read everything twice, and use up two names for each damaged entry. A home that
  * cannot be written still repairs, and warns when it cannot save its findings. */
-static sl_rc run_alone(const struct sl_vault_open *o, struct sl_seen_folder *lock,
-                       struct sl_err *err)
+static sl_rc lock_out_other_repairs(const struct sl_production *prod, struct sl_seen_folder *lock,
+                                    struct sl_err *err)
 {
-    if (sl_seen_folder_open(lock, o->home, o->vault, true, NULL) != SL_OK ||
+    if (sl_seen_folder_open(lock, prod->home, prod->vault, true, NULL) != SL_OK ||
         !sl_seen_folder_is_busy(lock, "repairing"))
         return SL_OK;
     return sl_fail_kind(err,
@@ -34,126 +34,133 @@ static sl_rc run_alone(const struct sl_vault_open *o, struct sl_seen_folder *loc
 
 /* An old disk may turn up. A roll that is whole again must count again, or its next damage would
  * go unreported. */
-static sl_rc take_back_rolls(struct sl *sl, const struct sl_survey *survey, struct sl_err *err)
+static sl_rc reinstate_recovered_rolls(struct sl *sl, const struct sl_survey *survey,
+                                       struct sl_err *err)
 {
     const struct sl_journal *j = survey->journal;
 
-    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
-        const struct sl_roll roll = sl_roll_at(j, i);
-        const struct sl_item item = sl_roll_item(j, &roll);
-        struct sl_roll_health found;
-        if (!sl_findings_given_up(j->findings, item))
+    for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        const struct sl_item_id item = sl_survey_roll_item_id(j, &roll);
+        struct sl_roll_health health;
+        if (!sl_findings_is_given_up(j->findings, item))
             continue;
-        SL_TRY(sl_survey_roll(survey, &roll, &found, err));
-        if (found.given_up)
+        SL_TRY(sl_survey_roll_health(survey, &roll, &health, err));
+        if (health.given_up)
             continue;
-        SL_TRY(sl_findings_give_up(j->findings, item, false, err));
-        sl_tell(sl, SL_SAY_INFO,
-                _("roll %s was given up as lost, but is whole again and counts again in the "
-                  "production's health"),
-                roll.number);
+        SL_TRY(sl_findings_set_given_up(j->findings, item, false, err));
+        sl_log(sl, SL_SAY_INFO,
+               _("roll %s was given up as lost, but is whole again and counts again in the "
+                 "production's health"),
+               roll.number);
     }
     sl_findings_save_or_warn(j->findings);
     return SL_OK;
 }
 
 /* Likewise, entries that have come back must not hide the loss of others. */
-static sl_rc take_back_entries(const struct sl_survey *survey, struct sl_err *err)
+static sl_rc reinstate_recovered_entries(const struct sl_survey *survey, struct sl_err *err)
 {
-    struct sl_findings *f = survey->journal->findings;
+    struct sl_findings *findings = survey->journal->findings;
 
-    if (survey->unreadable_entries >= sl_findings_given_up_entries(f))
+    if (survey->unreadable_entries >= sl_findings_given_up_entry_count(findings))
         return SL_OK;
-    SL_TRY(sl_findings_give_up_entries(f, survey->unreadable_entries, err));
-    sl_findings_save_or_warn(f);
+    SL_TRY(sl_findings_give_up_entries(findings, survey->unreadable_entries, err));
+    sl_findings_save_or_warn(findings);
     return SL_OK;
 }
 
 /* Returns the reachable keepers for which the spool has anything. */
-static sl_rc find_waiting(const struct sl_vault_open *o, const struct sl_journal *j, uint32_t *ret,
-                          struct sl_err *err)
+static sl_rc find_keepers_with_spooled_data(const struct sl_production *prod,
+                                            const struct sl_journal *j, uint32_t *ret,
+                                            struct sl_err *err)
 {
     SL_AUTO_FREE(spool) *spool = NULL;
 
     *ret = 0;
-    if (sl_spool_open(o->home, o->vault, &spool, NULL) != SL_OK) /* see run_alone() */
+    /* see lock_out_other_repairs() */
+    if (sl_spool_open(prod->home, prod->vault, &spool, NULL) != SL_OK)
         return SL_OK;
-    SL_TRY(sl_spool_keepers(spool, o->vault, ret, err));
+    SL_TRY(sl_survey_find_spooled_keepers(spool, prod->vault, ret, err));
     for (size_t i = 0; i < j->keeper_count; i++)
-        if (j->keepers[i].away || sl_vault_lost(o->vault, i) || sl_journal_keeper_is_copied(j, i))
+        if (j->keepers[i].unreachable || sl_vault_keeper_is_lost(prod->vault, i) ||
+            sl_journal_keeper_has_second_copy(j, i))
             *ret &= ~(1u << i);
     return SL_OK;
 }
 
 /* REPAIR-1: the spool may have the only copy of a shard, and its copies need no confirmation. The
  * journal is loaded again afterwards, because the spool holds entries too. */
-static sl_rc send_spool(struct sl *sl, const struct sl_repair *job, struct sl_vault_open *o,
+static sl_rc send_spool(struct sl *sl, const struct sl_repair *job, struct sl_production *prod,
                         struct sl_journal **j, struct sl_repaired *ret, struct sl_err *err)
 {
     struct sl_sent sent = { 0 };
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
     uint32_t waiting = 0;
 
-    SL_TRY(find_waiting(o, *j, &waiting, err));
+    SL_TRY(find_keepers_with_spooled_data(prod, *j, &waiting, err));
     if (waiting == 0)
         return SL_OK;
-    const struct sl_sending_in in = { .os = sl_os_of(sl),
-                                      .voice = &o->voice,
-                                      .home = o->home,
-                                      .vault = o->vault,
-                                      .one_thread = job->one_thread || job->at.one_thread,
-                                      .low_memory = job->at.low_memory,
-                                      .skipped = ~waiting };
+    const struct sl_uploader_args args = { .os = sl_context_os(sl),
+                                           .reporter = &prod->reporter,
+                                           .home = prod->home,
+                                           .vault = prod->vault,
+                                           .one_thread = job->one_thread || job->at.one_thread,
+                                           .low_memory = job->at.low_memory,
+                                           .skipped = ~waiting };
     sl_journal_free(SL_TAKE(*j));
-    const sl_rc rc = sl_send_waiting(&in, &sent, &why);
-    SL_TRY(sl_go_on(sl, err));
+    const sl_rc rc = sl_upload_spooled_objects(&args, &sent, &cause);
+    SL_TRY(sl_check_cancelled(sl, err));
     if (rc != SL_OK) /* REPAIR-9 */
-        sl_tell(sl, SL_SAY_WARNING,
-                _("the data that waits in this key folder could not be sent: %s"), why.text);
+        sl_log(sl, SL_SAY_WARNING,
+               _("the data that waits in this key folder could not be sent: %s"), cause.text);
     ret->sent_objects = sent.objects;
-    return sl_vault_journal_within(sl, o, false, SL_PATIENCE_ANSWER, j, err);
+    return sl_production_load_journal_within(sl, prod, false, SL_TIMEOUT_INTERACTIVE, j, err);
 }
 
 /* REPAIR-11: another repair would meet the same obstacles, so `status` has to know them. */
-static sl_rc record_obstacles(const struct sl_vault_open *o, const struct sl_journal *j,
-                              struct sl_repaired *r, struct sl_err *err)
+static sl_rc record_obstacles(const struct sl_production *prod, const struct sl_journal *j,
+                              struct sl_repaired *result, struct sl_err *err)
 {
     uint32_t waiting = 0;
 
-    SL_TRY(find_waiting(o, j, &waiting, err));
-    for (unsigned i = 0; i < r->keeper_count; i++) {
-        struct sl_repaired_keeper *k = &r->keepers[i];
-        if (k->away || k->lost)
+    SL_TRY(find_keepers_with_spooled_data(prod, j, &waiting, err));
+    for (unsigned i = 0; i < result->keeper_count; i++) {
+        struct sl_repaired_keeper *keeper = &result->keepers[i];
+        if (keeper->away || keeper->lost)
             continue;
-        if (k->obstacle == SL_OBSTACLE_NONE && (waiting >> i & 1) != 0 &&
-            k->missing_shards > k->rebuilt_shards) {
-            k->obstacle = SL_OBSTACLE_STORAGE;
-            (void)snprintf(k->trouble, sizeof k->trouble, "%s",
+        if (keeper->obstacle == SL_OBSTACLE_NONE && (waiting >> i & 1) != 0 &&
+            keeper->missing_shards > keeper->rebuilt_shards) {
+            keeper->obstacle = SL_OBSTACLE_STORAGE;
+            (void)snprintf(keeper->trouble, sizeof keeper->trouble, "%s",
                            _("it did not take the data that waits in this key folder"));
         }
-        sl_findings_set_obstacle(j->findings, i, k->obstacle);
+        sl_findings_set_obstacle(j->findings, i, keeper->obstacle);
     }
     sl_findings_save_or_warn(j->findings);
     return SL_OK;
 }
 
-static bool has_faults(const struct sl_repaired_keeper *k)
+static bool keeper_has_faults(const struct sl_repaired_keeper *keeper)
 {
-    return k->missing_shards + k->damaged_shards + k->missing_entries + k->damaged_entries > 0;
+    return keeper->missing_shards + keeper->damaged_shards + keeper->missing_entries +
+               keeper->damaged_entries >
+           0;
 }
 
-static sl_rc judge(const struct sl_journal *j, const struct sl_repaired *r, struct sl_err *err)
+static sl_rc check_repair_outcome(const struct sl_journal *j, const struct sl_repaired *result,
+                                  struct sl_err *err)
 {
-    if (r->health.level != SL_HEALTH_GOOD)
-        return sl_fail(err, sl_health_rc(&r->health),
+    if (result->health.level != SL_HEALTH_GOOD)
+        return sl_fail(err, sl_health_rc(&result->health),
                        _("the production's health is not good: some stored data is not verified, "
                          "at risk, damaged or possibly forged"));
-    for (unsigned i = 0; i < r->keeper_count; i++)
-        if (r->keepers[i].obstacle != SL_OBSTACLE_NONE ||
-            (sl_journal_keeper_is_copied(j, i) && has_faults(&r->keepers[i])))
+    for (unsigned i = 0; i < result->keeper_count; i++)
+        if (result->keepers[i].obstacle != SL_OBSTACLE_NONE ||
+            (sl_journal_keeper_has_second_copy(j, i) && keeper_has_faults(&result->keepers[i])))
             return sl_fail_kind(err,
                                 sl_fail(err, SL_E_UNSAFE, _("keeper '%s' could not be repaired"),
-                                        sl_show(r->keepers[i].alias).text),
+                                        sl_printable(result->keepers[i].alias).text),
                                 "not-repaired");
     return SL_OK;
 }
@@ -161,37 +168,37 @@ static sl_rc judge(const struct sl_journal *j, const struct sl_repaired *r, stru
 sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repaired *ret,
                     struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_CLEAR(seen_folder) lock = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     SL_AUTO_CLEAR(survey) survey = { 0 };
 
     *ret = (struct sl_repaired){ 0 };
-    SL_TRY(sl_vault_open(sl, &job->at, &open, err));
-    if (!job->dry_run && open.vault->care_identity != NULL)
-        SL_TRY(run_alone(&open, &lock, err));
-    /* Not sl_vault_journal(), which forwards entries without comparing their copies. */
-    SL_TRY(sl_vault_journal_within(sl, &open, false, SL_PATIENCE_ANSWER, &j, err));
+    SL_TRY(sl_production_open(sl, &job->at, &prod, err));
+    if (!job->dry_run && prod.vault->journal_identity != NULL)
+        SL_TRY(lock_out_other_repairs(&prod, &lock, err));
+    /* Not sl_production_load_journal(), which forwards entries without comparing their copies. */
+    SL_TRY(sl_production_load_journal_within(sl, &prod, false, SL_TIMEOUT_INTERACTIVE, &j, err));
     if (!job->dry_run)
-        SL_TRY(send_spool(sl, job, &open, &j, ret, err));
-    const struct sl_care_in in = { .os = sl_os_of(sl),
-                                   .voice = &open.voice,
-                                   .home = open.home,
-                                   .vault = open.vault,
-                                   .journal = j,
-                                   .one_thread = job->one_thread,
-                                   .low_memory = job->at.low_memory };
-    SL_TRY(sl_care_repair(&in, job, ret, err));
-    sl_misplaced_tell(sl, j);
+        SL_TRY(send_spool(sl, job, &prod, &j, ret, err));
+    const struct sl_audit_args args = { .os = sl_context_os(sl),
+                                        .reporter = &prod.reporter,
+                                        .home = prod.home,
+                                        .vault = prod.vault,
+                                        .journal = j,
+                                        .one_thread = job->one_thread,
+                                        .low_memory = job->at.low_memory };
+    SL_TRY(sl_audit_repair(&args, job, ret, err));
+    sl_misplaced_files_warn(sl, j);
     if (!job->dry_run)
-        SL_TRY(record_obstacles(&open, j, ret, err));
-    SL_TRY(sl_health_look(&open, j, true, &survey, &ret->health, err));
+        SL_TRY(record_obstacles(&prod, j, ret, err));
+    SL_TRY(sl_health_survey_keepers(&prod, j, true, &survey, &ret->health, err));
     if (!job->dry_run) {
-        SL_TRY(take_back_rolls(sl, &survey, err));
-        SL_TRY(take_back_entries(&survey, err));
+        SL_TRY(reinstate_recovered_rolls(sl, &survey, err));
+        SL_TRY(reinstate_recovered_entries(&survey, err));
     }
     ret->detail = survey.detail;
-    sl_health_expect_keepers(&open, &ret->health);
+    sl_health_allow_for_new_keepers(&prod, &ret->health);
     ret->ran = true;
-    return judge(j, ret, err);
+    return check_repair_outcome(j, ret, err);
 }

@@ -14,49 +14,49 @@
 #include "transfer/findings.h"
 
 /* A card that was offloaded twice has two rolls with one name, so only damaged ones are chosen. */
-static sl_rc find_damaged(const struct sl_survey *survey, const char *typed, struct sl_roll *ret,
-                          struct sl_err *err)
+static sl_rc find_unrepairable_roll(const struct sl_survey *survey, const char *roll_name,
+                                    struct sl_roll *ret, struct sl_err *err)
 {
     const struct sl_journal *j = survey->journal;
     struct sl_roll numbered[2];
-    const bool is_number = sl_journal_numbered(j, typed, numbered) > 0;
-    size_t named = 0, damaged = 0;
+    const bool is_number = sl_journal_find_rolls_by_number(j, roll_name, numbered) > 0;
+    size_t match_count = 0, damaged_count = 0;
     bool all_given_up = true;
 
-    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
-        const struct sl_roll roll = sl_roll_at(j, i);
+    for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
         struct sl_roll_health health;
-        bool hopeless = false;
+        bool unrepairable = false;
         if (is_number ? strcmp(roll.number, numbered[0].number) != 0
-                      : !sl_vault_means(j, &roll, typed))
+                      : !sl_roll_lookup_matches(j, &roll, roll_name))
             continue;
-        named++;
-        SL_TRY(sl_survey_roll(survey, &roll, &health, err));
-        SL_TRY(sl_survey_is_hopeless(survey, &roll, &hopeless, err));
-        if (!hopeless)
+        match_count++;
+        SL_TRY(sl_survey_roll_health(survey, &roll, &health, err));
+        SL_TRY(sl_survey_can_give_up_roll(survey, &roll, &unrepairable, err));
+        if (!unrepairable)
             continue;
-        if (damaged++ > 0 && strcmp(roll.number, ret->number) != 0)
+        if (damaged_count++ > 0 && strcmp(roll.number, ret->number) != 0)
             return sl_fail(err, SL_E_USAGE,
                            _("several damaged rolls are called '%s'\n"
                              "  give the number of one of them: %s or %s"),
-                           sl_show(typed).text, ret->number, roll.number);
+                           sl_printable(roll_name).text, ret->number, roll.number);
         if (all_given_up) /* of several with one number, each run takes the next */
             *ret = roll;
         all_given_up &= health.given_up;
     }
-    if (named == 0)
+    if (match_count == 0)
         return sl_fail_kind(err,
                             sl_fail(err, SL_E_MISSING,
                                     _("this key folder knows of no trusted roll '%s'\n"
                                       "  to list the rolls: safelight status"),
-                                    sl_show(typed).text),
+                                    sl_printable(roll_name).text),
                             "no-roll");
-    if (damaged == 0)
+    if (damaged_count == 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("roll '%s' was not given up as lost: it is not known to be beyond repair\n"
                          "  connect all keepers, or mark those that are gone as lost, then run: "
                          "safelight repair"),
-                       sl_show(typed).text);
+                       sl_printable(roll_name).text);
     return SL_OK;
 }
 
@@ -73,27 +73,28 @@ static sl_rc check_entries_lost(const struct sl_survey *survey, struct sl_err *e
 sl_rc sl_repair_give_up(struct sl *sl, const struct sl_give_up *job, struct sl_given_up *ret,
                         struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     SL_AUTO_CLEAR(survey) survey = { 0 };
-    struct sl_given_up done = { 0 };
+    struct sl_given_up result = { 0 };
     struct sl_roll roll = { 0 };
 
-    SL_TRY(sl_vault_open(sl, &job->at, &open, err));
-    SL_TRY(sl_vault_journal_within(sl, &open, false, SL_PATIENCE_ANSWER, &j, err));
-    sl_misplaced_tell(sl, j);
-    SL_TRY(sl_health_look(&open, j, true, &survey, &done.health, err));
-    SL_TRY(job->roll != NULL ? find_damaged(&survey, job->roll, &roll, err)
+    SL_TRY(sl_production_open(sl, &job->at, &prod, err));
+    SL_TRY(sl_production_load_journal_within(sl, &prod, false, SL_TIMEOUT_INTERACTIVE, &j, err));
+    sl_misplaced_files_warn(sl, j);
+    SL_TRY(sl_health_survey_keepers(&prod, j, true, &survey, &result.health, err));
+    SL_TRY(job->roll != NULL ? find_unrepairable_roll(&survey, job->roll, &roll, err)
                              : check_entries_lost(&survey, err));
     if (!job->dry_run) {
-        SL_TRY(job->roll != NULL
-                   ? sl_findings_give_up(j->findings, sl_roll_item(j, &roll), true, err)
-                   : sl_findings_give_up_entries(j->findings, survey.lost_entries, err));
+        SL_TRY(
+            job->roll != NULL
+                ? sl_findings_set_given_up(j->findings, sl_survey_roll_item_id(j, &roll), true, err)
+                : sl_findings_give_up_entries(j->findings, survey.lost_entries, err));
         SL_TRY(sl_findings_save(j->findings, err));
-        SL_TRY(sl_survey_production(&survey, &done.health, err));
+        SL_TRY(sl_survey_production_health(&survey, &result.health, err));
     }
-    (void)snprintf(done.number, sizeof done.number, "%s", roll.number);
-    done.detail = survey.detail;
-    *ret = done;
+    (void)snprintf(result.number, sizeof result.number, "%s", roll.number);
+    result.detail = survey.detail;
+    *ret = result;
     return SL_OK;
 }

@@ -6,11 +6,12 @@
 
 #include "context/production.h"
 
-/* Adds the cause to *why, the error of a roll that was not restored completely. `lacked` is each
- * keeper's `lacks_shards` before this roll. */
-void sl_restore_explain(const struct sl_vault_open *o, const struct sl_journal *j,
-                        const struct sl_roll *roll, const uint64_t lacked[SL_KEEPERS_MAX],
-                        const struct sl_restored *r, struct sl_err *why);
+/* Adds the cause to *failure, the error of a roll that was not restored completely.
+ * `missing_before` is each keeper's `lacks_shards` before this roll. */
+void sl_restore_advice_add_cause(const struct sl_production *prod, const struct sl_journal *j,
+                                 const struct sl_roll *roll,
+                                 const uint64_t missing_before[SL_KEEPERS_MAX],
+                                 const struct sl_restored *result, struct sl_err *failure);
 /* Warns if the spool has journal entries that no reachable keeper has. */
-void sl_restore_warn_unsent(struct sl *sl, const struct sl_vault_open *o,
-                            const struct sl_journal *j);
+void sl_restore_advice_warn_unsent(struct sl *sl, const struct sl_production *prod,
+                                   const struct sl_journal *j);

@@ -13,102 +13,109 @@
 #include "home/state.h"
 
 /* What cannot be asked has no mates here; its offload tells why. */
-static sl_rc know_volumes(const struct sl_os *os, struct sl_card_result *t, struct sl_err *err)
+static sl_rc list_disk_partitions(const struct sl_os *os, struct sl_card_result *result,
+                                  struct sl_err *err)
 {
-    SL_AUTO_FD dir = { os,
-                       os->open(os->self, SL_OS_CWD, t->card->card, O_PATH | O_DIRECTORY, 0, 0) };
+    SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, result->card->card, O_PATH | O_DIRECTORY,
+                                    0, 0) };
     ssize_t count = 0;
 
-    t->volumes = calloc(SL_OS_VOLUMES_MAX, sizeof *t->volumes);
-    SL_TRY(sl_have(t->volumes, err));
+    result->volumes = calloc(SL_OS_VOLUMES_MAX, sizeof *result->volumes);
+    SL_TRY(sl_check_alloc(result->volumes, err));
     if (dir.fd >= 0)
-        count = os->volumes(os->self, dir.fd, t->volumes, SL_OS_VOLUMES_MAX);
-    t->volume_count = count > 0 ? (size_t)count : 0;
+        count = os->volumes(os->self, dir.fd, result->volumes, SL_OS_VOLUMES_MAX);
+    result->volume_count = count > 0 ? (size_t)count : 0;
     return SL_OK;
 }
 
-/* The partition of `one` on which the other card lies, or NULL. Two folders of one partition are no
- * mates: one lies beside the other. */
-static const struct sl_os_volume *volume_of(const struct sl_card_result *one,
-                                            const struct sl_card_result *other)
+/* The partition of `card` on which the other card lies, or NULL. Two folders of one partition are
+ * no mates: one lies beside the other. */
+static const struct sl_os_volume *find_sibling_partition(const struct sl_card_result *card,
+                                                         const struct sl_card_result *other)
 {
-    for (size_t i = 0; i < one->volume_count; i++)
+    for (size_t i = 0; i < card->volume_count; i++)
         for (size_t k = 0; k < other->volume_count; k++)
-            if (!one->volumes[i].mine && other->volumes[k].mine &&
-                strcmp(one->volumes[i].name, other->volumes[k].name) == 0)
-                return &one->volumes[i];
+            if (!card->volumes[i].holds_file && other->volumes[k].holds_file &&
+                strcmp(card->volumes[i].name, other->volumes[k].name) == 0)
+                return &card->volumes[i];
     return NULL;
 }
 
-sl_rc sl_turns_new(const struct sl_os *os, const struct sl_queued *cards, size_t count,
-                   struct sl_card_result **ret, struct sl_err *err)
+sl_rc sl_siblings_new_results(const struct sl_os *os, const struct sl_queued *cards, size_t count,
+                              struct sl_card_result **ret, struct sl_err *err)
 {
-    struct sl_card_result *turns = *ret = calloc(count, sizeof *turns);
+    struct sl_card_result *results = *ret = calloc(count, sizeof *results);
 
-    SL_TRY(sl_have(turns, err));
+    SL_TRY(sl_check_alloc(results, err));
     for (size_t i = 0; i < count; i++) {
-        turns[i].card = &cards[i];
-        turns[i].last = i;
-        turns[i].mates = calloc(count, sizeof *turns[i].mates);
-        SL_TRY(sl_have(turns[i].mates, err));
+        results[i].card = &cards[i];
+        results[i].last_sibling = i;
+        results[i].siblings = calloc(count, sizeof *results[i].siblings);
+        SL_TRY(sl_check_alloc(results[i].siblings, err));
         if (count > 1)
-            SL_TRY(know_volumes(os, &turns[i], err));
+            SL_TRY(list_disk_partitions(os, &results[i], err));
     }
     for (size_t i = 0; i < count; i++)
         for (size_t k = 0; k < count; k++)
-            if (i != k && volume_of(&turns[i], &turns[k]) != NULL && k > turns[i].last)
-                turns[i].last = k;
+            if (i != k && find_sibling_partition(&results[i], &results[k]) != NULL &&
+                k > results[i].last_sibling)
+                results[i].last_sibling = k;
     return SL_OK;
 }
 
-void sl_turns_free(struct sl_card_result *turns, size_t count)
+void sl_siblings_free_results(struct sl_card_result *results, size_t count)
 {
-    for (size_t i = 0; turns != NULL && i < count; i++) {
-        sl_state_place_free(turns[i].left);
-        free(turns[i].volumes);
-        free(turns[i].mates);
+    for (size_t i = 0; results != NULL && i < count; i++) {
+        sl_state_slot_free(results[i].pending_state);
+        free(results[i].volumes);
+        free(results[i].siblings);
     }
-    free(turns);
+    free(results);
 }
 
-static bool is_safe(const struct sl_card_result *t)
+static bool is_card_safe_by_itself(const struct sl_card_result *result)
 {
-    return t->verdict.safe || (t->left != NULL && t->together.safe);
+    return result->verdict.safe || (result->pending_state != NULL && result->combined_verdict.safe);
 }
 
-void sl_turn_begin(struct sl_card_result *turns, size_t count, size_t at, struct sl_offload_in *in)
+void sl_siblings_prepare_card(struct sl_card_result *results, size_t count, size_t card_index,
+                              struct sl_offload_args *args)
 {
-    struct sl_card_result *t = &turns[at];
+    struct sl_card_result *result = &results[card_index];
 
-    t->mate_count = 0;
+    result->sibling_count = 0;
     for (size_t i = 0; i < count; i++) {
-        const struct sl_os_volume *v = i != at ? volume_of(t, &turns[i]) : NULL;
-        if (v == NULL)
+        const struct sl_os_volume *volume =
+            i != card_index ? find_sibling_partition(result, &results[i]) : NULL;
+        if (volume == NULL)
             continue;
-        struct sl_offload_mate *m = &t->mates[t->mate_count++];
-        *m = (struct sl_offload_mate){ .roll = turns[i].card->roll, .done = is_safe(&turns[i]) };
-        (void)snprintf(m->volume, sizeof m->volume, "%s", v->name);
+        struct sl_offload_partition *sibling = &result->siblings[result->sibling_count++];
+        *sibling = (struct sl_offload_partition){ .roll = results[i].card->roll,
+                                                  .done = is_card_safe_by_itself(&results[i]) };
+        (void)snprintf(sibling->volume, sizeof sibling->volume, "%s", volume->name);
     }
-    in->mates = t->mates;
-    in->mate_count = t->mate_count;
-    in->together = t->mate_count > 0 ? &t->together : NULL;
-    in->left = &t->left;
-    in->kept = t->kept;
+    args->partitions = result->siblings;
+    args->partition_count = result->sibling_count;
+    args->combined_verdict = result->sibling_count > 0 ? &result->combined_verdict : NULL;
+    args->partition_state = &result->pending_state;
+    args->finished_state = result->safe_state;
 }
 
-void sl_turn_end(struct sl_card_result *turns, size_t count, size_t at)
+void sl_siblings_finish_verdict(struct sl_card_result *results, size_t count, size_t card_index)
 {
-    struct sl_card_result *t = &turns[at];
-    bool all = t->left != NULL;
+    struct sl_card_result *result = &results[card_index];
+    bool all_safe = result->pending_state != NULL;
 
-    for (size_t i = 0; i < count && all; i++)
-        all = i == at || volume_of(t, &turns[i]) == NULL || is_safe(&turns[i]);
-    if (!all)
+    for (size_t i = 0; i < count && all_safe; i++)
+        all_safe = i == card_index || find_sibling_partition(result, &results[i]) == NULL ||
+                   is_card_safe_by_itself(&results[i]);
+    if (!all_safe)
         return;
-    if (t->kept != NULL)
-        *t->kept = SL_TAKE(t->left);
+    if (result->safe_state != NULL)
+        *result->safe_state = SL_TAKE(result->pending_state);
     else
-        (void)sl_state_drop(t->left, NULL); /* else the next run looks at this card again */
-    t->verdict = t->together;
-    t->outcome = (struct sl_err){ 0 };
+        /* else the next run looks at this card again */
+        (void)sl_state_delete(result->pending_state, NULL);
+    result->verdict = result->combined_verdict;
+    result->outcome = (struct sl_err){ 0 };
 }

@@ -11,23 +11,26 @@ struct sl_card_result { /* one card of a queue, and its result */
     const struct sl_queued *card;
     size_t volume_count;
     struct sl_os_volume *volumes; /* the partitions of its disk */
-    struct sl_offload_mate *mates;
-    size_t mate_count;
-    size_t last; /* index of the last card in the queue on the same disk, which may be this one */
-    struct sl_verdict verdict, together;
-    struct sl_state_place *left;
-    const struct sl_clear_wish *clears; /* owned by the queue; NULL: clearing was not requested */
-    struct sl_state_place **kept;       /* receives the saved state of a safe roll; may be NULL */
+    struct sl_offload_partition *siblings;
+    size_t sibling_count;
+    /* index of the last card in the queue on the same disk, which may be this one */
+    size_t last_sibling;
+    struct sl_verdict verdict, combined_verdict;
+    struct sl_state_slot *pending_state;
+    /* owned by the queue; NULL: clearing was not requested */
+    const struct sl_clear_consent *clear_request;
+    struct sl_state_slot **safe_state; /* receives the saved state of a safe roll; may be NULL */
     struct sl_err outcome;
 };
 
 /* Allocate `count` turns in *ret. The caller frees them, even after a failure. */
-sl_rc sl_turns_new(const struct sl_os *os, const struct sl_queued *cards, size_t count,
-                   struct sl_card_result **ret, struct sl_err *err);
-void sl_turns_free(struct sl_card_result *turns, size_t count);
+sl_rc sl_siblings_new_results(const struct sl_os *os, const struct sl_queued *cards, size_t count,
+                              struct sl_card_result **ret, struct sl_err *err);
+void sl_siblings_free_results(struct sl_card_result *results, size_t count);
 
-/* Before a card's offload, record in `in` which other partitions of its disk are already safe. */
-void sl_turn_begin(struct sl_card_result *turns, size_t count, size_t at, struct sl_offload_in *in);
+/* Before a card's offload, record in `args` which other partitions of its disk are already safe. */
+void sl_siblings_prepare_card(struct sl_card_result *results, size_t count, size_t card_index,
+                              struct sl_offload_args *args);
 /* Call this when all cards of the disk have been read. The card becomes safe if it was only waiting
  * for the others, and they are safe. */
-void sl_turn_end(struct sl_card_result *turns, size_t count, size_t at);
+void sl_siblings_finish_verdict(struct sl_card_result *results, size_t count, size_t card_index);

@@ -89,7 +89,7 @@ static inline ssize_t desk_count_read(struct machine *m, const struct machine_fi
 /* Makes the machine behave like a browser (or Windows), or like Linux. */
 static inline void desk_system(bool browser)
 {
-    desk.m.os.forget = browser ? desk_no_forget : machine_forget;
+    desk.m.os.drop_cache = browser ? desk_no_forget : machine_forget;
     if (desk.windows)
         windows_boot(&desk.m, browser);
     desk.m.os.volumes = browser ? desk_no_volumes : machine_volumes;
@@ -142,7 +142,7 @@ static inline unsigned desk_shards(unsigned keeper)
     unsigned count = 0;
 
     for (unsigned i = desk.founded[keeper].count; i < d->count; i++)
-        count += !d->nodes[i].folder && d->nodes[i].seen->len == SL_FULL_BYTES ? 1 : 0;
+        count += !d->nodes[i].folder && d->nodes[i].seen->len == SL_SHARD_BYTES ? 1 : 0;
     return count;
 }
 

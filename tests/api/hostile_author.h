@@ -25,7 +25,7 @@
 
 struct hostile {
     struct insider in;
-    struct sl_writing *writing;
+    struct sl_session_writer *writing;
     size_t pack_count;
     struct sl_part_pack packs[HOSTILE_PACKS_MAX];
     struct sl_buf headers[HOSTILE_PACKS_MAX];
@@ -45,7 +45,7 @@ static inline void hostile_begin(struct hostile *h, struct world *w, unsigned ne
     uint8_t own = h->in.vault->need;
     if (need != 0)
         h->in.vault->need = (uint8_t)need;
-    insider_must(&h->in, sl_writing_new(sl_os_real(), h->in.vault, &h->writing, &h->in.err),
+    insider_must(&h->in, sl_session_writer_new(sl_os_real(), h->in.vault, &h->writing, &h->in.err),
                  "session");
     h->in.vault->need = own;
 }
@@ -54,17 +54,17 @@ static inline void hostile_end(struct hostile *h)
 {
     for (size_t i = 0; i < h->pack_count; i++)
         sl_buf_clear(&h->headers[i]);
-    sl_writing_free(h->writing);
+    sl_session_writer_free(h->writing);
     free(h->text);
     insider_end(&h->in);
 }
 
 /* ---- packs ---- */
 
-static inline void hostile_put(struct hostile *h, size_t seat, const struct sl_object *name,
+static inline void hostile_put(struct hostile *h, size_t keeper_slot, const struct sl_object *name,
                                const struct sl_view *pieces, size_t count)
 {
-    const struct sl_keeper_info *info = &h->in.vault->keepers[seat];
+    const struct sl_keeper_info *info = &h->in.vault->keepers[keeper_slot];
     SL_AUTO_FREE(keeper) *k = NULL;
 
     insider_must(&h->in, fake_reach(sl_os_real(), info->url, &info->id, false, &k, &h->in.err),
@@ -73,30 +73,33 @@ static inline void hostile_put(struct hostile *h, size_t seat, const struct sl_o
 }
 
 /* An entry to every keeper. */
-static inline void hostile_send(struct hostile *h, const struct sl_entry_out *e)
+static inline void hostile_send(struct hostile *h, const struct sl_encrypted_entry *e)
 {
     for (size_t i = 0; i < e->count; i++)
-        hostile_put(h, i, &e->names[i],
-                    &(struct sl_view){ e->slips + i * SL_SLIP_BYTES, SL_SLIP_BYTES }, 1);
+        hostile_put(
+            h, i, &e->names[i],
+            &(struct sl_view){ e->copies + i * SL_STORED_ENTRY_BYTES, SL_STORED_ENTRY_BYTES }, 1);
 }
 
-static inline void hostile_shard(struct hostile *h, size_t seat, const struct sl_pack *p)
+static inline void hostile_shard(struct hostile *h, size_t keeper_slot, const struct sl_pack *p)
 {
     const struct sl_session *s = &h->writing->session;
-    uint8_t *slice = malloc(SL_SLICE_BYTES), head[SL_SHARD_HEAD_BYTES];
-    struct sl_shard_id id = { &h->writing->tags, p->head.number, s->seats[seat].shard };
+    uint8_t *slice = malloc(SL_SLICE_BYTES), head[SL_SHARD_HEADER_BYTES];
+    struct sl_shard_id id = { &h->writing->tag_key, p->header.number, s->slots[keeper_slot].shard };
     struct sl_view pieces[] = { { head, sizeof head }, { slice, SL_SLICE_BYTES } };
     struct sl_object name;
-    SL_AUTO_FREE(code) *code = NULL;
+    SL_AUTO_FREE(shard_coder) *code = NULL;
 
     world_must(slice != NULL, "slice");
-    insider_must(&h->in, sl_code_new(s->need, NULL, &s->seats[seat].shard, 1, &code, &h->in.err),
-                 "code");
-    sl_code_run_payload(code, p->payload, &slice);
-    sl_shard_head_make(h->in.tags, &id, slice, head);
-    sl_object_of(&h->writing->names, SL_OBJECT_FULL, &s->seats[seat].keeper, p->head.number,
-                 s->seats[seat].shard, 0, &name);
-    hostile_put(h, seat, &name, pieces, 2);
+    insider_must(
+        &h->in,
+        sl_shard_coder_new(s->need, NULL, &s->slots[keeper_slot].shard, 1, &code, &h->in.err),
+        "code");
+    sl_shard_coder_encode_payload(code, p->payload, &slice);
+    sl_shard_header_make(h->in.tags, &id, slice, head);
+    sl_object_derive_name(&h->writing->name_key, SL_OBJECT_SHARD, &s->slots[keeper_slot].keeper,
+                          p->header.number, s->slots[keeper_slot].shard, 0, &name);
+    hostile_put(h, keeper_slot, &name, pieces, 2);
     free(slice);
 }
 
@@ -105,9 +108,9 @@ static inline void hostile_pack(struct hostile *h, const uint8_t *bytes, size_t 
 {
     SL_AUTO_FREE(pack) *p = NULL;
     const struct sl_locker_info *locker = &h->in.vault->lockers[0];
-    struct sl_pack_head head = { .locker = locker->id,
-                                 .epoch = locker->epoch,
-                                 .number = h->pack_count };
+    struct sl_pack_header head = { .locker = locker->id,
+                                   .epoch = locker->epoch,
+                                   .number = h->pack_count };
     size_t i = h->pack_count++;
 
     world_must(i < HOSTILE_PACKS_MAX, "packs");
@@ -116,11 +119,12 @@ static inline void hostile_pack(struct hostile *h, const uint8_t *bytes, size_t 
     insider_must(&h->in, sl_pack_new(h->writing->session.need, &p, &h->in.err), "pack");
     sl_pack_begin(p, &head);
     sl_pack_append(p, (struct sl_view){ bytes, count });
-    insider_must(&h->in, sl_pack_seal(p, &locker->recipient, &h->in.err), "seal");
-    for (size_t seat = 0; seat < h->writing->session.seat_count; seat++)
-        hostile_shard(h, seat, p);
+    insider_must(&h->in, sl_pack_encrypt(p, &locker->recipient, &h->in.err), "seal");
+    for (size_t keeper_slot = 0; keeper_slot < h->writing->session.slot_count; keeper_slot++)
+        hostile_shard(h, keeper_slot, p);
     h->headers[i] = sl_buf_upto(SL_PART_PACK_HEADER_MAX);
-    insider_must(&h->in, sl_buf_put(&h->headers[i], sl_buf_view(&p->header), &h->in.err), "head");
+    insider_must(&h->in, sl_buf_put(&h->headers[i], sl_buf_view(&p->age_header), &h->in.err),
+                 "head");
     h->packs[i] = (struct sl_part_pack){ .number = i, .header = sl_buf_view(&h->headers[i]) };
     memcpy(h->packs[i].nonce, p->nonce, sizeof p->nonce);
 }
@@ -190,24 +194,29 @@ static inline void hostile_folder(struct hostile *h, const char *path)
 
 static inline void hostile_entry(struct hostile *h, const struct sl_part *part)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES), sealed = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES),
+                       sealed = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     SL_AUTO_CLEAR(buf) care = sl_buf_upto(4096), salted = sl_buf_upto(4096);
-    SL_AUTO_CLEAR(entry_out) out = { 0 };
-    struct sl_part_care listed = { .first_pack = part->pack_count > 0 ? part->packs[0].number : 0,
-                                   .pack_count = part->pack_count };
-    struct sl_entry_in in = { .kind = SL_ENTRY_PART };
+    SL_AUTO_CLEAR(encrypted_entry) out = { 0 };
+    struct sl_part_journal_body listed = { .first_pack =
+                                               part->pack_count > 0 ? part->packs[0].number : 0,
+                                           .pack_count = part->pack_count };
+    struct sl_entry_args in = { .kind = SL_ENTRY_PART };
 
     insider_must(&h->in, sl_part_write(part, &body, &h->in.err), "part");
     insider_must(&h->in,
-                 sl_body_seal(sl_buf_view(&body), &h->in.vault->lockers[0].recipient, 1, &sealed,
-                              in.body_hash, &h->in.err),
+                 sl_stored_entry_encrypt_body(sl_buf_view(&body),
+                                              &h->in.vault->lockers[0].recipient, 1, &sealed,
+                                              in.body_hash, &h->in.err),
                  "body");
-    insider_must(&h->in, sl_part_care_write(&listed, &care, &h->in.err), "care");
-    insider_must(&h->in, sl_care_body_write(sl_buf_view(&care), &salted, in.care_hash, &h->in.err),
-                 "care body");
-    in.sealed_body = sl_buf_view(&sealed);
-    in.care_body = sl_buf_view(&salted);
-    insider_must(&h->in, sl_writing_entry(h->writing, &in, &out, &h->in.err), "entry");
+    insider_must(&h->in, sl_part_journal_body_write(&listed, &care, &h->in.err), "care");
+    insider_must(
+        &h->in,
+        sl_stored_entry_salt_body(sl_buf_view(&care), &salted, in.journal_body_hash, &h->in.err),
+        "care body");
+    in.encrypted_body = sl_buf_view(&sealed);
+    in.journal_body = sl_buf_view(&salted);
+    insider_must(&h->in, sl_session_writer_make_entry(h->writing, &in, &out, &h->in.err), "entry");
     hostile_send(h, &out);
     memcpy(h->last_hash, out.hash, sizeof h->last_hash);
 }
@@ -228,16 +237,16 @@ static inline void hostile_part(struct hostile *h, const char *roll, uint64_t nu
     if (h->in_pack)
         hostile_pack(h, packed, len);
     if (number == 0)
-        sl_id_draw(&h->roll);
+        sl_id_generate(&h->roll);
     part->roll = h->roll;
     part->roll_name = (struct sl_view){ (const uint8_t *)roll, strlen(roll) };
     part->locker = h->in.vault->lockers[0].id;
     part->epoch = h->in.vault->lockers[0].epoch;
     part->number = number;
     if (number > 0)
-        memcpy(part->after, h->last_hash, sizeof part->after);
+        memcpy(part->previous_part, h->last_hash, sizeof part->previous_part);
     part->last = last;
-    part->manifest_raw = h->text_bytes;
+    part->manifest_raw_bytes = h->text_bytes;
     part->manifest_bytes = len;
     if (!h->in_pack)
         part->inline_manifest = (struct sl_view){ packed, len };

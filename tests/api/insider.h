@@ -53,7 +53,8 @@ static inline void insider_enter(struct insider *in, struct world *w)
     insider_must(in,
                  sl_home_open(sl_os_real(), world_path(w, "abroad"), false, &in->home, &in->err),
                  "home");
-    insider_must(in, sl_home_load(in->home, NULL, &none, NULL, &in->vault, &in->err), "vault");
+    insider_must(in, sl_home_load_vault(in->home, NULL, &none, NULL, &in->vault, &in->err),
+                 "vault");
     insider_must(in, sl_aead_new(&in->tags, &in->err), "tags");
 }
 
@@ -70,10 +71,10 @@ static inline void insider_look(struct insider *in)
 static inline const char *insider_path(const struct insider *in, unsigned number,
                                        const struct sl_object *o)
 {
-    char folder[SL_FOLDER_TEXT], text[SL_OBJECT_TEXT], name[128];
+    char folder[SL_ID_TEXT], text[SL_OBJECT_TEXT], name[128];
 
     sl_id_text(&in->vault->keepers[number - 1].id, folder);
-    sl_object_text(o, text);
+    sl_object_name_text(o, text);
     (void)snprintf(name, sizeof name, "keepers/%u/%s/%s", number, folder, text);
     return world_path(in->w, name);
 }
@@ -83,8 +84,9 @@ static inline void insider_lose(const struct insider *in, const struct sl_journa
 {
     for (unsigned number = 1; number <= in->vault->keeper_count; number++) {
         struct sl_object o;
-        sl_object_by_wrapped(&COPY(sl_session_at(in->journal, e->session))->names, SL_OBJECT_SLIP,
-                             &in->vault->keepers[number - 1].id, e->number, 0, 0, &o);
+        sl_object_derive_name_wrapped(
+            &COPY(sl_journal_session_at(in->journal, e->session))->name_key, SL_OBJECT_ENTRY,
+            &in->vault->keepers[number - 1].id, e->number, 0, 0, &o);
         world_must(unlink(insider_path(in, number, &o)) == 0, "a slip");
     }
 }
@@ -92,17 +94,19 @@ static inline void insider_lose(const struct insider *in, const struct sl_journa
 /* The only roll's first part: what tests of shards look at. */
 static inline const struct sl_journal_entry *insider_part(const struct insider *in)
 {
-    world_must(in->journal->roll_count > 0 && sl_roll_at(in->journal, 0).part_count > 0, "a part");
-    return COPY(sl_roll_part(in->journal, COPY(sl_roll_at(in->journal, 0)), 0));
+    world_must(in->journal->roll_count > 0 && sl_journal_roll_at(in->journal, 0).part_count > 0,
+               "a part");
+    return COPY(sl_journal_roll_part(in->journal, COPY(sl_journal_roll_at(in->journal, 0)), 0));
 }
 
 static inline const char *insider_shard(const struct insider *in, unsigned number, uint64_t pack)
 {
-    const struct sl_journal_session s = sl_session_at(in->journal, insider_part(in)->session);
+    const struct sl_journal_session s =
+        sl_journal_session_at(in->journal, insider_part(in)->session);
     struct sl_object o;
 
-    sl_object_by_wrapped(&s.names, SL_OBJECT_FULL, &in->vault->keepers[number - 1].id, pack,
-                         in->vault->keepers[number - 1].shard, 0, &o);
+    sl_object_derive_name_wrapped(&s.name_key, SL_OBJECT_SHARD, &in->vault->keepers[number - 1].id,
+                                  pack, in->vault->keepers[number - 1].shard, 0, &o);
     return insider_path(in, number, &o);
 }
 
@@ -110,18 +114,19 @@ static inline const char *insider_shard(const struct insider *in, unsigned numbe
 static inline void insider_forge(struct insider *in, unsigned number, uint64_t pack, size_t at)
 {
     struct sl_tag_key key = { 0 };
-    uint8_t *object = malloc(SL_FULL_BYTES);
+    uint8_t *object = malloc(SL_SHARD_BYTES);
     int fd = open(insider_shard(in, number, pack), O_RDWR | O_CLOEXEC);
 
-    const struct sl_journal_session s = sl_session_at(in->journal, insider_part(in)->session);
+    const struct sl_journal_session s =
+        sl_journal_session_at(in->journal, insider_part(in)->session);
 
-    insider_must(in, sl_keyring_secret(&s.tags, &key.bytes, &in->err), "tag key");
-    world_must(object != NULL && fd >= 0 && pread(fd, object, SL_FULL_BYTES, 0) == SL_FULL_BYTES,
+    insider_must(in, sl_keyring_unwrap_to_secret(&s.tag_key, &key.bytes, &in->err), "tag key");
+    world_must(object != NULL && fd >= 0 && pread(fd, object, SL_SHARD_BYTES, 0) == SL_SHARD_BYTES,
                "shard");
-    object[SL_SHARD_HEAD_BYTES + at] ^= 0x40;
+    object[SL_SHARD_HEADER_BYTES + at] ^= 0x40;
     struct sl_shard_id id = { &key, pack, in->vault->keepers[number - 1].shard };
-    sl_shard_head_make(in->tags, &id, object + SL_SHARD_HEAD_BYTES, object);
-    world_must(pwrite(fd, object, SL_FULL_BYTES, 0) == SL_FULL_BYTES && close(fd) == 0, "forge");
+    sl_shard_header_make(in->tags, &id, object + SL_SHARD_HEADER_BYTES, object);
+    world_must(pwrite(fd, object, SL_SHARD_BYTES, 0) == SL_SHARD_BYTES && close(fd) == 0, "forge");
     sl_secret_free(key.bytes);
     free(object);
 }

@@ -11,7 +11,7 @@
 #define NEW_LAST  6u
 
 struct heirs {
-    struct crew c;
+    struct team c;
     char id[65];
 };
 
@@ -23,8 +23,8 @@ static inline sl_rc order_them(struct heirs *h, const char *dealers, struct sl_o
     const char *cards[NEW_LAST - NEW_FIRST + 1];
 
     for (unsigned i = NEW_FIRST; i <= NEW_LAST; i++)
-        cards[i - NEW_FIRST] = crew_paper(&h->c, crew_trustee(i), "card");
-    struct sl_order_trustees job = { .at = world_at(&h->c.w, CREW_EDITOR),
+        cards[i - NEW_FIRST] = team_paper(&h->c, team_trustee(i), "card");
+    struct sl_order_trustees job = { .at = world_at(&h->c.w, TEAM_EDITOR),
                                      .cards = cards,
                                      .card_count = NEW_LAST - NEW_FIRST + 1,
                                      .quorum = 2,
@@ -36,14 +36,14 @@ static inline sl_rc order_them(struct heirs *h, const char *dealers, struct sl_o
 
 static inline sl_rc approve(struct heirs *h, const struct sl_os *os, const char *who)
 {
-    return crew_answer_as(&h->c, os, who, &(struct sl_answer_job){ .id = h->id, .yes = true });
+    return team_answer_as(&h->c, os, who, &(struct sl_answer_job){ .id = h->id, .yes = true });
 }
 
 static inline sl_rc invite(struct heirs *h, const char *who)
 {
     struct sl *sl = world_start(&h->c.w, NULL);
-    struct sl_invite job = { .at = world_at(&h->c.w, CREW_EDITOR),
-                             .card = crew_paper(&h->c, who, "card") };
+    struct sl_invite job = { .at = world_at(&h->c.w, TEAM_EDITOR),
+                             .card = team_paper(&h->c, who, "card") };
     struct sl_invited got;
 
     return world_finish(&h->c.w, sl, sl_invite_person(sl, &job, &got, &h->c.w.err));
@@ -67,9 +67,9 @@ static inline void ordered(struct heirs *h)
     struct sl_order_shown line;
 
     *h = (struct heirs){ 0 };
-    crew_whole(&h->c, 2, 3);
+    team_whole(&h->c, 2, 3);
     for (unsigned i = NEW_FIRST; i <= NEW_LAST; i++)
-        crew_must(&h->c, crew_person(&h->c, NULL, crew_trustee(i)), "a new trustee");
+        team_must(&h->c, team_person(&h->c, NULL, team_trustee(i)), "a new trustee");
     CHECK_EQ(order_them(h, "t1,t2", &line), SL_E_RETRY);
     CHECK_EQ(approve(h, NULL, "t1"), SL_OK);
     CHECK_EQ(approve(h, NULL, "t3"), SL_OK);
@@ -83,7 +83,7 @@ static inline void dealt(struct heirs *h)
     CHECK_EQ(approve(h, NULL, "t1"), SL_OK);
     CHECK_EQ(approve(h, NULL, "t2"), SL_OK);
     for (unsigned i = NEW_FIRST; i <= NEW_LAST; i++)
-        CHECK_EQ(invite(h, crew_trustee(i)), SL_OK);
+        CHECK_EQ(invite(h, team_trustee(i)), SL_OK);
 }
 
 static inline void accepted(struct heirs *h)
@@ -91,7 +91,7 @@ static inline void accepted(struct heirs *h)
     dealt(h);
     for (unsigned i = NEW_FIRST; i <= NEW_LAST; i++) {
         struct sl_accepted got = { 0 };
-        CHECK_EQ(crew_accept_as(&h->c, NULL, crew_trustee(i), "invite", NULL, &got), SL_OK);
+        CHECK_EQ(team_accept_as(&h->c, NULL, team_trustee(i), "invite", NULL, &got), SL_OK);
         CHECK(got.number == i - NEW_FIRST + 1 && got.need == 2 && got.trustees == 3);
     }
 }
@@ -99,7 +99,7 @@ static inline void accepted(struct heirs *h)
 static inline sl_rc order_the_next(struct heirs *h, struct sl_order_shown *ret)
 {
     struct sl *sl = world_start(&h->c.w, NULL);
-    const char *cards[] = { crew_paper(&h->c, "t7", "card"), crew_paper(&h->c, "t8", "card") };
+    const char *cards[] = { team_paper(&h->c, "t7", "card"), team_paper(&h->c, "t8", "card") };
     struct sl_order_trustees job = {
         .at = world_at(&h->c.w, "t6"), .cards = cards, .card_count = 2, .quorum = 2
     };
@@ -113,8 +113,8 @@ static inline void hand_over(struct heirs *h)
 {
     CHECK_EQ(approve(h, NULL, "t1"), SL_OK);
     CHECK_EQ(approve(h, NULL, "t2"), SL_OK);
-    crew_must(&h->c, crew_person(&h->c, NULL, "t7"), "a newer trustee");
-    crew_must(&h->c, crew_person(&h->c, NULL, "t8"), "another one");
+    team_must(&h->c, team_person(&h->c, NULL, "t7"), "a newer trustee");
+    team_must(&h->c, team_person(&h->c, NULL, "t8"), "another one");
 }
 
 /* After order_the_next(): t7 and t8 are. */
@@ -127,9 +127,9 @@ static inline void hand_on_again(struct heirs *h)
     CHECK_EQ(order_the_next(h, &line), SL_E_RETRY);
     CHECK(line.holds && strcmp(line.next, "deal") == 0);
     for (unsigned i = NEW_FIRST; i <= NEW_LAST; i++)
-        if (strstr(line.waits_for, crew_trustee(i)) != NULL)
-            CHECK_EQ(approve(h, NULL, crew_trustee(i)), SL_OK);
+        if (strstr(line.waits_for, team_trustee(i)) != NULL)
+            CHECK_EQ(approve(h, NULL, team_trustee(i)), SL_OK);
     CHECK(invite(h, "t7") == SL_OK && invite(h, "t8") == SL_OK);
-    CHECK(crew_accept(&h->c, NULL, "t7") == SL_OK && crew_accept(&h->c, NULL, "t8") == SL_OK);
+    CHECK(team_accept(&h->c, NULL, "t7") == SL_OK && team_accept(&h->c, NULL, "t8") == SL_OK);
     CHECK(approve(h, NULL, "t5") == SL_OK && approve(h, NULL, "t6") == SL_OK);
 }

@@ -17,63 +17,66 @@ static uint32_t restored_seed;
 static size_t restored_keepers; /* how many the recovery record has */
 
 /* Leave a recovery record at the keepers. Returns the recovery phrase. */
-static inline struct sl_key_words restored_prepare(struct crew *c, const char *who)
+static inline struct sl_key_words restored_prepare(struct team *c, const char *who)
 {
     const struct sl_key_words words = words_of(c, who);
     struct sl *sl = world_start(&c->w, NULL);
     struct sl_home_at at = world_at(&c->w, who);
     struct sl_way_back_left left;
-    struct sl_vault_open o = { 0 };
+    struct sl_production o = { 0 };
 
-    crew_must(c, sl_vault_open(sl, &at, &o, &c->w.err), who);
+    team_must(c, sl_production_open(sl, &at, &o, &c->w.err), who);
     restored_keepers = o.vault->keeper_count;
-    sl_vault_open_clear(&o);
-    crew_must(c, world_finish(&c->w, sl, sl_way_back_leave(sl, &at, &left, &c->w.err)), who);
+    sl_production_clear(&o);
+    team_must(c, world_finish(&c->w, sl, sl_way_back_leave(sl, &at, &left, &c->w.err)), who);
     restored_seed = (uint32_t)check_seed(1);
     return words;
 }
 
 /* Move about two thirds of the stored entries out of sight, or back. */
-static inline void restored_hide(const struct crew *c, const glob_t *slips, uint32_t seed,
+static inline void restored_hide(const struct team *c, const glob_t *stored_entries, uint32_t seed,
                                  bool away)
 {
-    for (size_t i = 0; i < slips->gl_pathc; i++) {
+    for (size_t i = 0; i < stored_entries->gl_pathc; i++) {
         char hidden[FOLDER_TEXT + 32];
         seed = seed * 1664525u + 1013904223u;
         (void)snprintf(hidden, sizeof hidden, "%s/hidden-%zu", c->w.dir, i);
         if ((seed >> 16) % 3 != 0)
-            CHECK_EQ(away ? rename(slips->gl_pathv[i], hidden) : rename(hidden, slips->gl_pathv[i]),
+            CHECK_EQ(away ? rename(stored_entries->gl_pathv[i], hidden)
+                          : rename(hidden, stored_entries->gl_pathv[i]),
                      0);
     }
 }
 
 /* A home reads what it remembers first. So a look at a part of the entries changes their order. */
-static inline void restored_shuffle(struct crew *c, uint32_t seed)
+static inline void restored_shuffle(struct team *c, uint32_t seed)
 {
-    SL_AUTO_CLEAR(vault_open) o = { 0 };
+    SL_AUTO_CLEAR(production) o = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl *sl = world_start(&c->w, NULL);
     const struct sl_home_at at = world_at(&c->w, RESTORED);
-    glob_t slips;
+    glob_t stored_entries;
 
-    world_must(glob(world_path(&c->w, "keepers/*/*/s/*/*"), 0, NULL, &slips) == 0, "entries");
+    world_must(glob(world_path(&c->w, "keepers/*/*/s/*/*"), 0, NULL, &stored_entries) == 0,
+               "entries");
     folder_remove(world_path(&c->w, RESTORED "/productions/film/seen")); /* from the restore */
-    crew_must(c, sl_vault_open(sl, &at, &o, &c->w.err), RESTORED);
+    team_must(c, sl_production_open(sl, &at, &o, &c->w.err), RESTORED);
     o.vault->keeper_count = restored_keepers; /* the restore has chosen the others in order 0 */
-    crew_must(c, sl_home_save(o.home, o.vault, o.words, &c->w.err), RESTORED);
-    restored_hide(c, &slips, seed, true);
-    crew_must(c,
-              sl_journal_load_at(o.home, o.vault, false, SL_PATIENCE_ANSWER, NULL, &j, &c->w.err),
+    team_must(c, sl_home_save_vault(o.home, o.vault, o.passphrase, &c->w.err), RESTORED);
+    restored_hide(c, &stored_entries, seed, true);
+    team_must(c,
+              sl_journal_load_with_home(o.home, o.vault, false, SL_TIMEOUT_INTERACTIVE, NULL, &j,
+                                        &c->w.err),
               "a part of the journal");
-    restored_hide(c, &slips, seed, false);
-    globfree(&slips);
+    restored_hide(c, &stored_entries, seed, false);
+    globfree(&stored_entries);
     sl_journal_free(SL_TAKE(j));
-    sl_vault_open_clear(&o);
+    sl_production_clear(&o);
     sl_end(sl);
 }
 
 /* Make the home RESTORED anew. `order` 0 reads the entries as the keepers list them. */
-static inline void restored_home(struct crew *c, const struct sl_key_words *words, unsigned order)
+static inline void restored_home(struct team *c, const struct sl_key_words *words, unsigned order)
 {
     folder_remove(world_path(&c->w, RESTORED));
     struct sl *sl = world_start(&c->w, NULL);
@@ -82,7 +85,7 @@ static inline void restored_home(struct crew *c, const struct sl_key_words *word
                            .keeper = world_keeper(&c->w, 1) };
     struct sl_back_come come;
 
-    crew_must(c, world_finish(&c->w, sl, sl_person_back(sl, &job, &come, &c->w.err)), RESTORED);
+    team_must(c, world_finish(&c->w, sl, sl_person_back(sl, &job, &come, &c->w.err)), RESTORED);
     (void)close(job.words.fd);
     if (order > 0)
         restored_shuffle(c, restored_seed + order - 1);

@@ -8,7 +8,7 @@
 
 #include "api/dishonest_member.h"
 
-static inline struct sl_key_words words_of(struct crew *c, const char *who)
+static inline struct sl_key_words words_of(struct team *c, const char *who)
 {
     struct sl *sl = world_start(&c->w, NULL);
     struct sl_home_at at = world_at(&c->w, who);
@@ -44,12 +44,12 @@ static inline int pipe_of(const char *text)
 }
 
 /* A home and a card out of words. */
-static inline sl_rc come_back(struct crew *c, const char *who, const char *text, const char *card)
+static inline sl_rc come_back(struct team *c, const char *who, const char *text, const char *card)
 {
     struct sl *sl = world_start(&c->w, NULL);
     struct sl_back job = { .at = world_at(&c->w, who),
                            .words = { .fd = pipe_of(text), .card = card },
-                           .out = crew_paper(c, who, "card") };
+                           .out = team_paper(c, who, "card") };
     struct sl_back_come come;
     sl_rc rc = world_finish(&c->w, sl, sl_person_back(sl, &job, &come, &c->w.err));
 

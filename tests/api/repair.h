@@ -23,7 +23,7 @@ struct site {
     struct sl_repaired done;                      /* by the last repair */
 };
 
-static uint8_t site_buffer[SL_FULL_BYTES], site_truth[SL_FULL_BYTES];
+static uint8_t site_buffer[SL_SHARD_BYTES], site_truth[SL_SHARD_BYTES];
 
 /* Call it after the list of keepers has changed. */
 static inline void site_load_vault(struct site *s)
@@ -33,7 +33,7 @@ static inline void site_load_vault(struct site *s)
 
     sl_vault_free(SL_TAKE(s->vault));
     CHECK_EQ(sl_home_open(sl_os_real(), world_path(&s->w, "abroad"), false, &home, NULL), SL_OK);
-    world_must(sl_home_load(home, NULL, &none, NULL, &s->vault, NULL) == SL_OK, "vault");
+    world_must(sl_home_load_vault(home, NULL, &none, NULL, &s->vault, NULL) == SL_OK, "vault");
 }
 
 static inline uint8_t site_shard(const struct site *s, unsigned keeper)
@@ -41,7 +41,8 @@ static inline uint8_t site_shard(const struct site *s, unsigned keeper)
     uint8_t number = 0;
     bool given = false;
 
-    CHECK(sl_shard_of(&s->session.explained, &s->vault->keepers[keeper - 1], &number, &given));
+    CHECK(sl_fetch_find_shard_number(&s->session.brief, &s->vault->keepers[keeper - 1], &number,
+                                     &given));
     return number;
 }
 
@@ -51,8 +52,9 @@ static inline const char *site_path(const struct site *s, unsigned keeper, unsig
     const struct insider now = { .w = s->keys.w, .vault = s->vault };
     struct sl_object name;
 
-    sl_object_by_wrapped(&s->session.names, SL_OBJECT_FULL, &s->vault->keepers[keeper - 1].id, pack,
-                         site_shard(s, keeper), attempt, &name);
+    sl_object_derive_name_wrapped(&s->session.name_key, SL_OBJECT_SHARD,
+                                  &s->vault->keepers[keeper - 1].id, pack, site_shard(s, keeper),
+                                  attempt, &name);
     return insider_path(&now, keeper, &name);
 }
 
@@ -62,7 +64,7 @@ static inline bool site_read(const char *path, uint8_t *to)
 
     if (fd < 0)
         return false;
-    CHECK_EQ(read(fd, to, SL_FULL_BYTES), SL_FULL_BYTES);
+    CHECK_EQ(read(fd, to, SL_SHARD_BYTES), SL_SHARD_BYTES);
     CHECK_EQ(close(fd), 0);
     return true;
 }
@@ -71,18 +73,19 @@ static inline void site_new(struct site *s, unsigned keepers, unsigned need, uns
 {
     *s = (struct site){ .packs = packs };
     world_new(&s->w, keepers, need);
-    world_file(&s->w, "card/clip.mov", 1, (size_t)(packs - 1) * need * SL_FULL_BYTES + 100000);
+    world_file(&s->w, "card/clip.mov", 1, (size_t)(packs - 1) * need * SL_SHARD_BYTES + 100000);
     CHECK_EQ(world_offload(&s->w, NULL, "A001", NULL), SL_OK);
     insider_enter(&s->keys, &s->w);
     insider_look(&s->keys);
     site_load_vault(s);
-    const struct sl_roll roll = sl_roll_at(s->keys.journal, 0);
+    const struct sl_roll roll = sl_journal_roll_at(s->keys.journal, 0);
     world_must(roll.packs == packs, "the number of packs");
-    s->session = sl_session_at(s->keys.journal, sl_roll_part(s->keys.journal, &roll, 0).session);
-    CHECK_EQ(sl_keyring_secret(&s->session.tags, &s->tag_key.bytes, NULL), SL_OK);
+    s->session = sl_journal_session_at(s->keys.journal,
+                                       sl_journal_roll_part(s->keys.journal, &roll, 0).session);
+    CHECK_EQ(sl_keyring_unwrap_to_secret(&s->session.tag_key, &s->tag_key.bytes, NULL), SL_OK);
     for (unsigned pack = 0; pack < packs; pack++) {
         for (unsigned keeper = 1; keeper <= need; keeper++) {
-            uint8_t *slice = s->slices[pack][keeper - 1] = malloc(SL_FULL_BYTES);
+            uint8_t *slice = s->slices[pack][keeper - 1] = malloc(SL_SHARD_BYTES);
             world_must(slice != NULL && site_read(site_path(s, keeper, pack, 0), slice), "a shard");
         }
     }
@@ -103,31 +106,32 @@ static inline void site_end(struct site *s)
 static inline void site_compute(const struct site *s, unsigned keeper, unsigned pack, bool forged)
 {
     const struct sl_shard_id id = { &s->tag_key, pack, site_shard(s, keeper) };
-    uint8_t *slice = site_truth + SL_SHARD_HEAD_BYTES, numbers[SL_NEED_MAX];
+    uint8_t *slice = site_truth + SL_SHARD_HEADER_BYTES, numbers[SL_NEED_MAX];
     const uint8_t *from[SL_NEED_MAX];
 
     for (unsigned i = 0; i < s->w.need; i++) {
         numbers[i] = site_shard(s, i + 1);
-        from[i] = s->slices[pack][i] + SL_SHARD_HEAD_BYTES;
+        from[i] = s->slices[pack][i] + SL_SHARD_HEADER_BYTES;
     }
-    CHECK_EQ(sl_code_rebuild(s->w.need, numbers, from, site_shard(s, keeper), slice, NULL), SL_OK);
+    CHECK_EQ(sl_shard_rebuild_slice(s->w.need, numbers, from, site_shard(s, keeper), slice, NULL),
+             SL_OK);
     slice[5000] ^= forged ? 1 : 0;
-    sl_shard_head_make(s->keys.tags, &id, slice, site_truth);
+    sl_shard_header_make(s->keys.tags, &id, slice, site_truth);
 }
 
 static inline enum copy site_judge(const struct site *s, unsigned keeper, unsigned pack,
                                    uint32_t attempt)
 {
     const struct sl_shard_id id = { &s->tag_key, pack, site_shard(s, keeper) };
-    const struct sl_view bytes = { site_buffer, SL_FULL_BYTES };
+    const struct sl_view bytes = { site_buffer, SL_SHARD_BYTES };
 
     if (!site_read(site_path(s, keeper, pack, attempt), site_buffer))
         return COPY_ABSENT;
     site_compute(s, keeper, pack, false);
-    if (memcmp(site_buffer, site_truth, SL_FULL_BYTES) == 0)
+    if (memcmp(site_buffer, site_truth, SL_SHARD_BYTES) == 0)
         return COPY_TRUE;
-    return sl_shard_check(s->keys.tags, &id, bytes, NULL, NULL) == SL_OK ? COPY_FORGED
-                                                                         : COPY_ROTTEN;
+    return sl_shard_verify(s->keys.tags, &id, bytes, NULL, NULL) == SL_OK ? COPY_FORGED
+                                                                          : COPY_ROTTEN;
 }
 
 static inline void site_rot(const char *path)
@@ -146,7 +150,7 @@ static inline void site_forge(const struct site *s, unsigned keeper, unsigned pa
     site_compute(s, keeper, pack, true);
     world_folders_to(&s->w, path + strlen(s->w.dir) + 1);
     (void)unlink(path);
-    CHECK_EQ(folder_write(path, site_truth, SL_FULL_BYTES), 0);
+    CHECK_EQ(folder_write(path, site_truth, SL_SHARD_BYTES), 0);
 }
 
 static inline sl_rc site_repair_as(struct site *s, const struct sl_os *os, const char *home,

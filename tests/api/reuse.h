@@ -124,10 +124,10 @@ static inline void again_mark(const struct world *w, unsigned number)
     world_copy(world_keeper(w, number), world_path(w, name));
 }
 
-enum again_deed { AGAIN_LOSES, AGAIN_ALTERS };
+enum again_body { AGAIN_LOSES, AGAIN_ALTERS };
 
 /* Keeper `number` loses or alters every shard that it held at that time. */
-static inline void again_spoil(const struct world *w, unsigned number, enum again_deed deed)
+static inline void again_spoil(const struct world *w, unsigned number, enum again_body fields)
 {
     static struct out_objects o;
     char from[FOLDER_TEXT * 4];
@@ -139,7 +139,7 @@ static inline void again_spoil(const struct world *w, unsigned number, enum agai
     for (size_t i = 0; i < o.count; i++) {
         char at[FOLDER_TEXT * 4];
         (void)snprintf(at, sizeof at, "%s/keepers/%u%s", w->dir, number, o.path[i] + strlen(from));
-        if (deed == AGAIN_LOSES) {
+        if (fields == AGAIN_LOSES) {
             world_must(unlink(at) == 0, at);
             continue;
         }

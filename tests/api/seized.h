@@ -11,7 +11,7 @@
 #include "journal/later_lockers.h"
 
 /* The caller clears *ret. */
-static inline sl_rc crew_seized(struct crew *c, const struct sl_os *os, const char *name,
+static inline sl_rc team_seized(struct team *c, const struct sl_os *os, const char *name,
                                 struct sl_seized_done *ret)
 {
     struct sl *sl = world_start(&c->w, os);
@@ -23,14 +23,14 @@ static inline sl_rc crew_seized(struct crew *c, const struct sl_os *os, const ch
 }
 
 /* Counts the later lockers that the keepers show to a trustee. */
-static inline size_t crew_later_lockers(struct crew *c)
+static inline size_t team_later_lockers(struct team *c)
 {
     struct sl_journal *j = NULL;
     struct inside in;
 
     inside_enter(&in, c, "t1");
-    inside_must(&in, sl_vault_journal(in.sl, &in.o, false, &j, &in.err), "journal");
-    const size_t count = j->later.count;
+    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    const size_t count = j->later_lockers.count;
     sl_journal_free(j);
     inside_leave(&in);
     return count;

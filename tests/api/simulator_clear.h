@@ -85,7 +85,7 @@ static inline int hunt_clear_medium(void *self, int fd, struct sl_os_medium *ret
 
     if (machine_fstat(self, fd, &st) != 0)
         return -1;
-    *ret = (struct sl_os_medium){ .system = SL_OS_SYSTEM_FAT,
+    *ret = (struct sl_os_medium){ .fs_type = SL_OS_FS_FAT,
                                   .number = hunt_clear_is_card(self, fd) ? 7 : 0,
                                   .card = hunt_clear_is_card(self, fd) };
     return 0;
@@ -136,8 +136,8 @@ static inline void hunt_clear_begin(struct machine *m, uint64_t seed)
     disk_new(d, "/proc/self", "mounts");
     int len = snprintf(line, sizeof line, "36 35 %u:%u / /media/card rw - vfat /dev/sdb1 rw\n",
                        major(number), minor(number));
-    disk_file(d, "", strrchr(SL_MOUNTS_LIST, '/') + 1, 0, (size_t)len);
-    struct disk_node *n = &d->nodes[disk_look(d, 0, strrchr(SL_MOUNTS_LIST, '/') + 1)];
+    disk_file(d, "", strrchr(SL_MOUNTS_TABLE_PATH, '/') + 1, 0, (size_t)len);
+    struct disk_node *n = &d->nodes[disk_look(d, 0, strrchr(SL_MOUNTS_TABLE_PATH, '/') + 1)];
     memcpy(n->seen->at, line, (size_t)len);
     disk_sync_all(d);
 }

@@ -38,13 +38,13 @@ static inline ssize_t hunt_write(void *self, int fd, const void *from, size_t co
     return done;
 }
 
-static inline void hunt_everybody(struct crew *c, const struct sl_os *os,
-                                  sl_rc (*does)(struct crew *c, const struct sl_os *os,
+static inline void hunt_everybody(struct team *c, const struct sl_os *os,
+                                  sl_rc (*does)(struct team *c, const struct sl_os *os,
                                                 const char *who))
 {
     for (unsigned i = 1; i <= HUNT_TRUSTEES; i++)
-        crew_must(c, does(c, os, crew_trustee(i)), "a trustee");
-    crew_must(c, does(c, os, CREW_EDITOR), "the editor");
+        team_must(c, does(c, os, team_trustee(i)), "a trustee");
+    team_must(c, does(c, os, TEAM_EDITOR), "the editor");
 }
 
 static inline sl_rc hunt_kit(struct world *w, const struct sl_os *os)
@@ -65,16 +65,16 @@ static inline sl_rc hunt_kit(struct world *w, const struct sl_os *os)
 /* A production with trustees, who have accepted, and a kit for the set. */
 static inline void hunt_found_with_trustees(struct world *w, const struct sl_os *os)
 {
-    struct crew c = { .w = *w };
+    struct team c = { .w = *w };
     const char *cards[HUNT_TRUSTEES];
     char grant[FOLDER_TEXT];
     const char *const grants[] = { grant };
 
-    hunt_everybody(&c, os, crew_person);
+    hunt_everybody(&c, os, team_person);
     for (unsigned i = 0; i < HUNT_TRUSTEES; i++)
-        cards[i] = crew_paper(&c, crew_trustee(i + 1), "card");
-    (void)snprintf(grant, sizeof grant, "sound=%.200s", crew_paper(&c, CREW_EDITOR, "card"));
-    crew_must(&c,
+        cards[i] = team_paper(&c, team_trustee(i + 1), "card");
+    (void)snprintf(grant, sizeof grant, "sound=%.200s", team_paper(&c, TEAM_EDITOR, "card"));
+    team_must(&c,
               world_found_as(&c.w, os,
                              &(struct sl_init){ .trustees = cards,
                                                 .trustee_count = HUNT_TRUSTEES,
@@ -83,24 +83,24 @@ static inline void hunt_found_with_trustees(struct world *w, const struct sl_os 
                                                 .grants = grants,
                                                 .grant_count = 1 }),
               "the founding");
-    hunt_everybody(&c, os, crew_accept);
-    crew_must(&c, hunt_kit(&c.w, os), "the kit");
+    hunt_everybody(&c, os, team_accept);
+    team_must(&c, hunt_kit(&c.w, os), "the kit");
     *w = c.w;
 }
 
 /* The trustees open the locker to the editor, whose home reads from now on. */
 static inline bool hunt_trustees_open(struct world *w, const struct sl_os *os)
 {
-    struct crew c = { .w = *w };
+    struct team c = { .w = *w };
     struct sl_opening ret = { 0 };
 
-    sl_rc rc = crew_open(&c, os, "the home is lost", NULL);
+    sl_rc rc = team_open(&c, os, "the home is lost", NULL);
     for (unsigned i = 1; rc == SL_OK && i <= HUNT_TRUSTEES; i++)
-        rc = crew_answer(&c, os, crew_trustee(i), true);
+        rc = team_answer(&c, os, team_trustee(i), true);
     if (rc == SL_OK)
-        rc = crew_open(&c, os, NULL, &ret);
+        rc = team_open(&c, os, NULL, &ret);
     *w = c.w;
-    w->reader = CREW_EDITOR;
+    w->reader = TEAM_EDITOR;
     if (rc != SL_OK)
         printf("# the trustees cannot open it: %s\n", w->err.text);
     return rc == SL_OK;

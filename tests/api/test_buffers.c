@@ -20,7 +20,7 @@ static struct {
     void *at;
     size_t bytes;
 } buffers[BUFFERS_MAX];
-static size_t held, most;
+static size_t held, max_bytes;
 
 static void note(void *was, void *is, size_t bytes)
 {
@@ -31,7 +31,7 @@ static void note(void *was, void *is, size_t bytes)
         i++;
     if (i < BUFFERS_MAX) {
         held = held - buffers[i].bytes + bytes;
-        most = held > most ? held : most;
+        max_bytes = held > max_bytes ? held : max_bytes;
         buffers[i].at = is;
         buffers[i].bytes = bytes;
     }
@@ -56,8 +56,9 @@ void free(void *at)
 
 static bool within(const char *what)
 {
-    printf("# %s: %zu MiB, %u are allowed\n", what, most >> 20, ALLOWED);
-    return most > (size_t)ALLOWED << 19 && most <= (size_t)ALLOWED << 20; /* they were counted */
+    printf("# %s: %zu MiB, %u are allowed\n", what, max_bytes >> 20, ALLOWED);
+    /* they were counted */
+    return max_bytes > (size_t)ALLOWED << 19 && max_bytes <= (size_t)ALLOWED << 20;
 }
 
 static void buffers__of_packs_fit_128_MiB_with_the_program(void)
@@ -68,14 +69,15 @@ static void buffers__of_packs_fit_128_MiB_with_the_program(void)
     w.threads = true;
     out_card(&w);
     CHECK_EQ(world_offload(&w, NULL, "FEW", NULL), SL_OK);
-    most = held;
+    max_bytes = held;
     CHECK_EQ(world_restore(&w, NULL, "camera/FEW", "few", NULL), SL_OK);
-    CHECK(most > 0 && most <= (size_t)ALLOWED << 19); /* no room for packs that it does not have */
-    most = held;
+    /* no room for packs that it does not have */
+    CHECK(max_bytes > 0 && max_bytes <= (size_t)ALLOWED << 19);
+    max_bytes = held;
     world_file(&w, "card/CLIP/C0004.MXF", 10, 80000000); /* more packs than are under way at once */
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
     CHECK(within("offload"));
-    most = held;
+    max_bytes = held;
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     CHECK(within("restore"));
     CHECK(world_same(&w, "card", "back"));

@@ -32,7 +32,7 @@ static const struct sl_os *world_with_calendar(void)
     return &os;
 }
 
-static void ask(struct crew *c, const char *who, uint16_t wait_days)
+static void ask(struct team *c, const char *who, uint16_t wait_days)
 {
     const struct sl_text_body text = { .purpose = SL_TEXT_LETTER,
                                        .wait_days = wait_days,
@@ -42,35 +42,35 @@ static void ask(struct crew *c, const char *who, uint16_t wait_days)
 
     inside_enter(&in, c, who);
     in.sl->os = world_with_calendar();
-    inside_must(&in, sl_vault_journal(in.sl, &in.o, false, &j, &in.err), "journal");
-    inside_must(&in, sl_text_ask(in.sl, &in.o, j, &text, NULL, &in.err), "asking");
+    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_sign_text_send_request(in.sl, &in.o, j, &text, NULL, &in.err), "asking");
     inside_leave(&in);
 }
 
 /* The maker's voice, and a text that waits for 30 days of somebody's silence. "earlier" is what the
  * keepers held before it was asked for. */
-static void begin_by(struct crew *c, const char *who)
+static void begin_by(struct team *c, const char *who)
 {
     struct sl_voice_got got;
 
     today = 20000;
-    crew_whole(c, 2, 3);
+    team_whole(c, 2, 3);
     struct sl *sl = world_start(&c->w, world_with_calendar());
     const struct sl_voice_get job = { .at = world_at(&c->w, "maker"),
                                       .out = world_path(&c->w, "voice") };
-    crew_must(c, world_finish(&c->w, sl, sl_voice_fetch(sl, &job, &got, &c->w.err)), "a voice");
+    team_must(c, world_finish(&c->w, sl, sl_voice_fetch(sl, &job, &got, &c->w.err)), "a voice");
     world_copy(world_path(&c->w, "keepers"), world_path(&c->w, "earlier"));
     ask(c, who, 30);
 }
 
-static void begin(struct crew *c)
+static void begin(struct team *c)
 {
     begin_by(c, "maker");
 }
 
-static sl_rc sign(struct crew *c, const char *who, bool now)
+static sl_rc sign(struct team *c, const char *who, bool now)
 {
-    return crew_answer_as(c, world_with_calendar(), who,
+    return team_answer_as(c, world_with_calendar(), who,
                           &(struct sl_answer_job){ .id = THE_FILM_ID, .yes = true, .now = now });
 }
 
@@ -88,7 +88,7 @@ static sl_rc keep_line(void *who, const struct sl_text_line *line, struct sl_err
     return SL_OK;
 }
 
-static struct sl_text_line look(struct crew *c, const char *who)
+static struct sl_text_line look(struct team *c, const char *who)
 {
     struct sl *sl = world_start(&c->w, world_with_calendar());
     struct sl_home_at at = world_at(&c->w, who);
@@ -101,18 +101,18 @@ static struct sl_text_line look(struct crew *c, const char *who)
     return line;
 }
 
-static void alive(struct crew *c, const char *who)
+static void alive(struct team *c, const char *who)
 {
     struct sl *sl = world_start(&c->w, world_with_calendar());
     struct sl_home_at at = world_at(&c->w, who);
 
-    crew_must(c, world_finish(&c->w, sl, sl_say_alive(sl, &at, &c->w.err)), "a sign of life");
+    team_must(c, world_finish(&c->w, sl, sl_say_alive(sl, &at, &c->w.err)), "a sign of life");
 }
 
 /* VIGIL-3, VIGIL-4 */
 static void trustee__signs_on_the_day_and_not_before(void)
 {
-    struct crew c;
+    struct team c;
 
     begin(&c);
     CHECK_EQ(sign(&c, "t1", false), SL_E_REFUSED);
@@ -132,13 +132,13 @@ static void trustee__signs_on_the_day_and_not_before(void)
     today++;
     CHECK(!look(&c, "t1").early);
     CHECK_EQ(sign(&c, "t1", false), SL_OK);
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* VIGIL-2 */
 static void silence__ends_with_a_sign_and_no_clock_brings_it(void)
 {
-    struct crew c;
+    struct team c;
 
     begin(&c);
     CHECK(look(&c, "t1").early);
@@ -156,7 +156,7 @@ static void silence__ends_with_a_sign_and_no_clock_brings_it(void)
     CHECK_EQ(line.first_seen, 20000 * (int64_t)DAY);
     today += 6;
     CHECK_EQ(look(&c, "t1").silent_days, 6);
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* VIGIL-1: however long it lasts, whoever looks changes nothing at any keeper. */
@@ -164,39 +164,39 @@ static void silence__brings_nothing_but_a_question(void)
 {
     struct sl_status status;
     struct inside in;
-    struct crew c;
+    struct team c;
 
     begin(&c);
     for (unsigned i = 1; i <= c.count; i++)
-        (void)look(&c, crew_trustee(i));
+        (void)look(&c, team_trustee(i));
     world_copy(world_path(&c.w, "keepers"), world_path(&c.w, "before"));
     for (unsigned week = 1; week <= 10; week++) {
         today += 7;
         for (unsigned i = 1; i <= c.count; i++)
-            CHECK_EQ(look(&c, crew_trustee(i)).silent_days, 7 * week);
+            CHECK_EQ(look(&c, team_trustee(i)).silent_days, 7 * week);
     }
-    CHECK_EQ(crew_status(&c, &status), SL_OK);
+    CHECK_EQ(team_status(&c, &status), SL_OK);
     CHECK(world_same(&c.w, "keepers", "before"));
     inside_enter(&in, &c, "maker");
-    CHECK_EQ(inside_count(&in, SL_ENTRY_SAID), 0);
+    CHECK_EQ(inside_count(&in, SL_ENTRY_SIGNATURE), 0);
     inside_leave(&in);
-    crew_end(&c);
+    team_end(&c);
 }
 
-static sl_rc read_text(struct crew *c, const char *who)
+static sl_rc read_text(struct team *c, const char *who)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     SL_AUTO_FREE(journal) *j = NULL;
     struct inside in;
     size_t at = 0;
 
     inside_enter(&in, c, who);
-    inside_must(&in, sl_vault_journal(in.sl, &in.o, false, &j, &in.err), "journal");
-    while (at < j->words.count &&
-           (j->words.at[at].kind != SL_ENTRY_TEXT || j->words.at[at].says->is_voice))
+    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    while (at < j->control.count &&
+           (j->control.at[at].kind != SL_ENTRY_TEXT || j->control.at[at].fields->is_signers_file))
         at++;
-    world_must(at < j->words.count, "the text");
-    sl_rc rc = sl_journal_body(j, &j->words.at[at], &body, NULL);
+    world_must(at < j->control.count, "the text");
+    sl_rc rc = sl_journal_decrypt_body(j, &j->control.at[at], &body, NULL);
     inside_leave(&in);
     return rc;
 }
@@ -204,16 +204,16 @@ static sl_rc read_text(struct crew *c, const char *who)
 /* Whoever has the maker's home learns that something waits, and not what. */
 static void text__opens_in_no_home_but_the_trustees(void)
 {
-    struct crew c;
+    struct team c;
 
     begin(&c);
     CHECK_EQ(read_text(&c, "t1"), SL_OK);
     CHECK_EQ(read_text(&c, "maker"), SL_E_REFUSED);
-    CHECK_EQ(read_text(&c, CREW_EDITOR), SL_E_REFUSED);
-    crew_end(&c);
+    CHECK_EQ(read_text(&c, TEAM_EDITOR), SL_E_REFUSED);
+    team_end(&c);
 }
 
-static struct crew *here;
+static struct team *here;
 static uint64_t dies_at;
 
 #define WRITES                                                                                     \
@@ -240,7 +240,7 @@ static void look_and_die(void *who)
 static void silence__survives_every_killed_look(void)
 {
     int ended = WORLD_KILLED;
-    struct crew c;
+    struct team c;
 
     begin(&c);
     here = &c;
@@ -252,60 +252,62 @@ static void silence__survives_every_killed_look(void)
         ended = world_apart(look_and_die, NULL);
     CHECK(ended == 0 && dies_at > 3);
     CHECK_EQ(look(&c, "t1").silent_days, 5);
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* VOICE-13: asking once more, without a wait, shortens nothing. */
 static void wait__is_the_longest_that_was_asked_for(void)
 {
-    struct crew c;
+    struct team c;
 
     begin(&c);
-    ask(&c, CREW_EDITOR, 0);
+    ask(&c, TEAM_EDITOR, 0);
     CHECK_EQ(look(&c, "t1").wait_days, 30);
     CHECK_EQ(sign(&c, "t1", false), SL_E_REFUSED);
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* Nor does a longer one take the place of the maker's silence. */
 static void wait__is_for_everybody_who_asked_for_one(void)
 {
-    struct crew c;
+    struct team c;
 
     begin(&c);
-    ask(&c, CREW_EDITOR, 31);
+    ask(&c, TEAM_EDITOR, 31);
     CHECK_EQ(look(&c, "t1").wait_days, 31);
     for (unsigned week = 1; week <= 5; week++) {
         today += 7;
-        alive(&c, week % 2 == 0 ? CREW_EDITOR : "maker");
+        alive(&c, week % 2 == 0 ? TEAM_EDITOR : "maker");
         struct sl_text_line line = look(&c, "t1");
         CHECK(line.silent_days == 0 && line.heard == week);
     }
     CHECK_EQ(sign(&c, "t1", false), SL_E_REFUSED);
-    crew_end(&c);
+    team_end(&c);
 }
 
-static void lose_the_entry(const struct crew *c)
+static void lose_the_entry(const struct team *c)
 {
     folder_remove(world_path(&c->w, "keepers"));
     world_copy(world_path(&c->w, "earlier"), world_path(&c->w, "keepers"));
 }
 
-static void damage_what_is_known(struct crew *c)
+static void damage_what_is_known(struct team *c)
 {
     uint8_t hash[SL_SHA256_BYTES];
     struct inside in;
 
     sl_sha256_of(THE_FILM, hash);
     inside_enter(&in, c, "t1");
-    inside_must(&in, sl_noted_put(in.o.home, in.o.vault, SL_NOTED_SILENCE, hash, THE_FILM, &in.err),
+    inside_must(&in,
+                sl_request_note_store(in.o.home, in.o.vault, SL_REQUEST_NOTE_SILENCE, hash,
+                                      THE_FILM, &in.err),
                 "damage");
     inside_leave(&in);
 }
 
-static sl_rc sign_by_hand(struct crew *c)
+static sl_rc sign_by_hand(struct team *c)
 {
-    return crew_answer_as(c, world_with_calendar(), "t1",
+    return team_answer_as(c, world_with_calendar(), "t1",
                           &(struct sl_answer_job){ .in = world_path(&c->w, "film.txt"),
                                                    .out = world_path(&c->w, "film.1.sig"),
                                                    .yes = true });
@@ -314,7 +316,7 @@ static sl_rc sign_by_hand(struct crew *c)
 /* Keepers that answer and lack the entry hide no wait that this home has seen. */
 static void wait__is_known_where_no_keeper_shows_it(void)
 {
-    struct crew c;
+    struct team c;
 
     begin(&c);
     world_must(folder_write(world_path(&c.w, "film.txt"), THE_FILM.at, THE_FILM.len) == 0, "film");
@@ -322,16 +324,16 @@ static void wait__is_known_where_no_keeper_shows_it(void)
     lose_the_entry(&c);
     CHECK_EQ(sign_by_hand(&c), SL_E_REFUSED);
     CHECK(world_said(&c.w, "only after 30 days without a check-in"));
-    ask(&c, CREW_EDITOR, 0); /* who only collects */
+    ask(&c, TEAM_EDITOR, 0); /* who only collects */
     CHECK_EQ(look(&c, "t1").wait_days, 30);
     CHECK_EQ(sign(&c, "t1", false), SL_E_REFUSED);
-    ask(&c, CREW_EDITOR, 7);
+    ask(&c, TEAM_EDITOR, 7);
     CHECK_EQ(look(&c, "t1").wait_days, 30);
     lose_the_entry(&c);
     damage_what_is_known(&c);
     CHECK_EQ(sign_by_hand(&c), SL_E_REFUSED);
     CHECK(world_said(&c.w, "check-in cannot be read, so counting starts again today"));
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* Damage what `in` holds, and did not hold earlier. */
@@ -357,22 +359,22 @@ static void damage_new(const char *in, const char *earlier)
 /* An entry that is known to be there, and cannot be read now, may be the one that waits. */
 static void wait__is_feared_where_an_entry_cannot_be_read(void)
 {
-    struct crew c;
+    struct team c;
 
     begin(&c);
     CHECK_EQ(read_text(&c, "t1"), SL_OK); /* this home knows the journal, and has shown no text */
     damage_new(world_path(&c.w, "keepers"), world_path(&c.w, "earlier"));
-    ask(&c, CREW_EDITOR, 0);
+    ask(&c, TEAM_EDITOR, 0);
     CHECK_EQ(sign(&c, "t1", false), SL_E_REFUSED);
     CHECK(world_said(&c.w, "a journal entry that requests this signature cannot be read now"));
     CHECK_EQ(sign(&c, "t1", true), SL_OK);
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* VOICE-13: read or not, it holds up nothing that somebody else asks for. */
 static void wait_of_a_trustee__is_feared_for_their_own_text_alone(void)
 {
-    struct crew c;
+    struct team c;
 
     begin_by(&c, "t2");
     CHECK_EQ(read_text(&c, "t1"), SL_OK);
@@ -380,15 +382,15 @@ static void wait_of_a_trustee__is_feared_for_their_own_text_alone(void)
     ask(&c, "t2", 0);
     CHECK_EQ(sign(&c, "t1", false), SL_E_REFUSED);
     CHECK(world_said(&c.w, "a journal entry that requests this signature cannot be read now"));
-    ask(&c, CREW_EDITOR, 0);
+    ask(&c, TEAM_EDITOR, 0);
     CHECK_EQ(sign(&c, "t1", false), SL_OK);
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* ---- a film's list ---- */
 
 /* `cut` NULL: go on with the list that lies there. */
-static sl_rc make_on(struct crew *c, const struct sl_os *os, const char *cut, unsigned if_silent)
+static sl_rc make_on(struct team *c, const struct sl_os *os, const char *cut, unsigned if_silent)
 {
     struct sl *sl = world_start(&c->w, os);
     const struct sl_release_make job = { .at = world_at(&c->w, "maker"),
@@ -422,7 +424,7 @@ static sl_rc waits(void *who, const struct sl_text_line *line, struct sl_err *er
     return SL_OK;
 }
 
-static void look_at_all(struct crew *c, unsigned *texts)
+static void look_at_all(struct team *c, unsigned *texts)
 {
     struct sl *sl = world_start(&c->w, world_with_calendar());
     struct sl_home_at at = world_at(&c->w, "t1");
@@ -436,7 +438,7 @@ static void list__that_waits_is_asked_for_at_once_by_no_later_run(void)
 {
     int ended = WORLD_KILLED;
     unsigned texts = 0, went_on = 0;
-    struct crew c;
+    struct team c;
 
     begin(&c);
     here = &c;
@@ -453,7 +455,7 @@ static void list__that_waits_is_asked_for_at_once_by_no_later_run(void)
     CHECK(ended == 0 && went_on > 0);
     look_at_all(&c, &texts);
     CHECK(texts > went_on);
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* What waits here for a keeper with room still waits for silence when the same is asked again. */
@@ -462,7 +464,7 @@ static void list__lies_there_once_a_keeper_knows_that_it_waits(void)
     const struct sl_os *os = world_with_calendar();
     struct world_os *disk = os->self;
     unsigned texts = 0;
-    struct crew c;
+    struct team c;
 
     begin(&c);
     world_file(&c.w, "night/night.mp4", 1, 1000);
@@ -478,7 +480,7 @@ static void list__lies_there_once_a_keeper_knows_that_it_waits(void)
     CHECK(world_is_there(&c.w, "night/RELEASE.txt"));
     look_at_all(&c, &texts);
     CHECK_EQ(texts, 2);
-    crew_end(&c);
+    team_end(&c);
 }
 
 int main(void)

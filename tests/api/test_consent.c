@@ -14,7 +14,7 @@
 #define FORGED_TEXT "I never said that."
 
 struct scene {
-    struct crew c;
+    struct team c;
     struct sl_key_words words; /* of the editor, who reads `sound` */
     char id[SL_RECORD_ID_TEXT];
 };
@@ -35,15 +35,15 @@ static void submit(struct scene *s)
     world_file(w, "me.jpg", 5, 5000);
     struct sl *sl = world_start(w, NULL);
     const struct sl_record_add job = {
-        .at = world_at(w, CREW_EDITOR), .locker = "sound", .files = files, .file_count = 2
+        .at = world_at(w, TEAM_EDITOR), .locker = "sound", .files = files, .file_count = 2
     };
     CHECK_EQ(world_finish(w, sl, sl_record_tell(sl, &job, note_id, s->id, &w->err)), SL_OK);
 }
 
 static void begin(struct scene *s)
 {
-    crew_whole(&s->c, 2, 3);
-    s->words = restored_prepare(&s->c, CREW_EDITOR);
+    team_whole(&s->c, 2, 3);
+    s->words = restored_prepare(&s->c, TEAM_EDITOR);
     submit(s);
 }
 
@@ -94,15 +94,15 @@ static void check_exported_in_any_order(struct scene *s, unsigned texts)
     }
 }
 
-static void plant(struct scene *s, const char *who, const struct sl_telling_word *words,
+static void plant(struct scene *s, const char *who, const struct sl_testimony_field *words,
                   size_t count)
 {
     struct inside in;
 
     inside_enter(&in, &s->c, who);
     inside_must(&in,
-                sl_telling_say(in.sl, &in.o, NULL, inside_locker(&in, "sound"), words, count,
-                               sl_view_of(FORGED_TEXT), &in.err),
+                sl_testimony_publish_entry(in.sl, &in.o, NULL, inside_locker(&in, "sound"), words,
+                                           count, sl_view_of(FORGED_TEXT), &in.err),
                 "planting");
     inside_leave(&in);
 }
@@ -113,9 +113,9 @@ static void plant_sorting(struct scene *s, const char *who, const char *turn, co
     char id[SL_RECORD_ID_TEXT] = "";
     struct sl_id drawn;
 
-    sl_id_draw(&drawn);
-    sl_hex_write((struct sl_view){ drawn.bytes, sizeof drawn.bytes }, id);
-    const struct sl_telling_word words[] = {
+    sl_id_generate(&drawn);
+    sl_hex_encode((struct sl_view){ drawn.bytes, sizeof drawn.bytes }, id);
+    const struct sl_testimony_field words[] = {
         { "id", sl_view_of(id) },       { "what", sl_view_of("sorted") },
         { "about", sl_view_of(s->id) }, { "heard", sl_view_of("self") },
         { "may", sl_view_of(may) },     { "turn", sl_view_of(turn) },
@@ -125,8 +125,8 @@ static void plant_sorting(struct scene *s, const char *who, const char *turn, co
 
 static void plant_text(struct scene *s, const char *who, const char *id)
 {
-    const struct sl_telling_word words[] = { { "id", sl_view_of(id) },
-                                             { "what", sl_view_of("told") } };
+    const struct sl_testimony_field words[] = { { "id", sl_view_of(id) },
+                                                { "what", sl_view_of("told") } };
 
     plant(s, who, words, 2);
 }
@@ -140,21 +140,21 @@ static void withdrawal__outranks_every_forged_turn(void)
     struct scene s;
 
     begin(&s);
-    CHECK_EQ(allow(&s, CREW_EDITOR, s.id, "court"), SL_OK);
-    CHECK_EQ(allow(&s, CREW_EDITOR, s.id, ""), SL_OK);
+    CHECK_EQ(allow(&s, TEAM_EDITOR, s.id, "court"), SL_OK);
+    CHECK_EQ(allow(&s, TEAM_EDITOR, s.id, ""), SL_OK);
     plant_sorting(&s, "maker", "3", "court"); /* the very next turn */
     plant_sorting(&s, "maker", "77", "court");
-    CHECK_EQ(exported(&s, CREW_EDITOR), 0);
+    CHECK_EQ(exported(&s, TEAM_EDITOR), 0);
     for (size_t i = 0; i < sizeof turns / sizeof *turns; i++) {
         plant_sorting(&s, "maker", turns[i], "court");
-        CHECK_EQ(allow(&s, CREW_EDITOR, s.id, "court"), SL_OK);
-        CHECK_EQ(exported(&s, CREW_EDITOR), 1);
+        CHECK_EQ(allow(&s, TEAM_EDITOR, s.id, "court"), SL_OK);
+        CHECK_EQ(exported(&s, TEAM_EDITOR), 1);
         restored_home(&s.c, &s.words, 0);
         CHECK_EQ(allow(&s, RESTORED, s.id, ""), SL_OK);
-        CHECK_EQ(exported(&s, CREW_EDITOR), 0);
+        CHECK_EQ(exported(&s, TEAM_EDITOR), 0);
     }
     check_exported_in_any_order(&s, 0);
-    crew_end(&s.c);
+    team_end(&s.c);
 }
 
 /* TELL-9: its withdrawal wraps round to turn 1 after a forged turn. */
@@ -163,14 +163,14 @@ static void earlier_release__sorts_by_turns(void)
     struct scene s;
 
     begin(&s);
-    plant_sorting(&s, CREW_EDITOR, "1", "");
-    plant_sorting(&s, CREW_EDITOR, "2", "court");
-    CHECK_EQ(exported(&s, CREW_EDITOR), 1);
-    plant_sorting(&s, CREW_EDITOR, "3", "");
+    plant_sorting(&s, TEAM_EDITOR, "1", "");
+    plant_sorting(&s, TEAM_EDITOR, "2", "court");
+    CHECK_EQ(exported(&s, TEAM_EDITOR), 1);
+    plant_sorting(&s, TEAM_EDITOR, "3", "");
     plant_sorting(&s, "maker", "4294967295", "court");
-    plant_sorting(&s, CREW_EDITOR, "1", "");
-    CHECK_EQ(exported(&s, CREW_EDITOR), 0);
-    crew_end(&s.c);
+    plant_sorting(&s, TEAM_EDITOR, "1", "");
+    CHECK_EQ(exported(&s, TEAM_EDITOR), 0);
+    team_end(&s.c);
 }
 
 /* TELL-8: more than one entry can list. */
@@ -181,20 +181,20 @@ static void sorting__replaces_any_number_of_others(void)
     begin(&s);
     for (unsigned i = 0; i < 40; i++)
         plant_sorting(&s, "maker", "9", "");
-    CHECK_EQ(allow(&s, CREW_EDITOR, s.id, "court"), SL_OK);
-    CHECK_EQ(exported(&s, CREW_EDITOR), 1);
-    crew_end(&s.c);
+    CHECK_EQ(allow(&s, TEAM_EDITOR, s.id, "court"), SL_OK);
+    CHECK_EQ(exported(&s, TEAM_EDITOR), 1);
+    team_end(&s.c);
 }
 
 /* A sorting repeats the words of the one before it, which a forger chooses. */
 static void withdrawal__is_written_after_any_words(void)
 {
-    static char who[SL_TELLING_WORDS_MAX - 160];
+    static char who[SL_TESTIMONY_FIELDS_BYTES_MAX - 160];
     struct scene s;
 
     begin(&s);
     memset(who, 'x', sizeof who - 1);
-    const struct sl_telling_word words[] = {
+    const struct sl_testimony_field words[] = {
         { "id", sl_view_of("0123456789abcdef0123456789abcdef") },
         { "what", sl_view_of("sorted") },
         { "about", sl_view_of(s.id) },
@@ -206,10 +206,10 @@ static void withdrawal__is_written_after_any_words(void)
         { "who", sl_view_of(who) },
     };
     plant(&s, "maker", words, sizeof words / sizeof *words);
-    CHECK_EQ(exported(&s, CREW_EDITOR), 1);
-    CHECK_EQ(allow(&s, CREW_EDITOR, s.id, ""), SL_OK);
-    CHECK_EQ(exported(&s, CREW_EDITOR), 0);
-    crew_end(&s.c);
+    CHECK_EQ(exported(&s, TEAM_EDITOR), 1);
+    CHECK_EQ(allow(&s, TEAM_EDITOR, s.id, ""), SL_OK);
+    CHECK_EQ(exported(&s, TEAM_EDITOR), 0);
+    team_end(&s.c);
 }
 
 /* ---- ids ---- */
@@ -237,7 +237,7 @@ static void same_id__hides_no_text_and_stops_no_withdrawal(void)
     struct scene s;
 
     begin(&s);
-    CHECK_EQ(allow(&s, CREW_EDITOR, s.id, "court"), SL_OK);
+    CHECK_EQ(allow(&s, TEAM_EDITOR, s.id, "court"), SL_OK);
     plant_text(&s, "maker", s.id);
     check_exported_in_any_order(&s, 1);
     CHECK_EQ(show(&s, s.id, text), SL_E_USAGE);
@@ -247,11 +247,11 @@ static void same_id__hides_no_text_and_stops_no_withdrawal(void)
         memcpy(name, listed - (sizeof name - 1), sizeof name - 1);
     CHECK(show(&s, name, text) == SL_OK && strcmp(text, TRUE_TEXT) == 0);
     CHECK_EQ(allow(&s, RESTORED, s.id, ""), SL_OK);
-    CHECK_EQ(exported(&s, CREW_EDITOR), 0);
+    CHECK_EQ(exported(&s, TEAM_EDITOR), 0);
     CHECK_EQ(allow(&s, RESTORED, s.id, "court"), SL_E_USAGE);
     CHECK_EQ(allow(&s, RESTORED, name, "court"), SL_OK);
-    CHECK_EQ(exported(&s, CREW_EDITOR), 1);
-    crew_end(&s.c);
+    CHECK_EQ(exported(&s, TEAM_EDITOR), 1);
+    team_end(&s.c);
 }
 
 static void reject_advised_key(struct world *w)
@@ -278,13 +278,13 @@ static void revoked_key__shadows_nothing(void)
     struct world *w = &s.c.w;
 
     begin(&s);
-    crew_must(&s.c, crew_person(&s.c, NULL, "bob"), "a member");
+    team_must(&s.c, team_person(&s.c, NULL, "bob"), "a member");
     struct sl *sl = world_start(w, NULL);
     const struct sl_invite invite = { .at = world_at(w, "maker"),
-                                      .card = crew_paper(&s.c, "bob", "card") };
+                                      .card = team_paper(&s.c, "bob", "card") };
     CHECK_EQ(world_finish(w, sl, sl_invite_person(sl, &invite, &invited, &w->err)), SL_OK);
-    CHECK_EQ(crew_accept(&s.c, NULL, "bob"), SL_OK);
-    CHECK_EQ(allow(&s, CREW_EDITOR, s.id, "court"), SL_OK);
+    CHECK_EQ(team_accept(&s.c, NULL, "bob"), SL_OK);
+    CHECK_EQ(allow(&s, TEAM_EDITOR, s.id, "court"), SL_OK);
     sl = world_start(w, NULL);
     CHECK_EQ(world_finish(w, sl, sl_member_revoke(sl, &invite.at, "bob", false, &revoked, &w->err)),
              SL_OK);
@@ -303,7 +303,7 @@ static void revoked_key__shadows_nothing(void)
     CHECK_EQ(allow(&s, RESTORED, s.id, ""), SL_OK);
     plant_sorting(&s, "bob", "3", "court");
     check_exported_in_any_order(&s, 0);
-    crew_end(&s.c);
+    team_end(&s.c);
 }
 
 static int long_ago(void *self, struct timespec *ret)
@@ -321,7 +321,7 @@ static void roll_of_the_same_name__hides_no_file(void)
     struct world *w = &s.c.w;
 
     begin(&s);
-    CHECK_EQ(allow(&s, CREW_EDITOR, s.id, "court"), SL_OK);
+    CHECK_EQ(allow(&s, TEAM_EDITOR, s.id, "court"), SL_OK);
     (void)snprintf(roll, sizeof roll, "told-%.16s", s.id);
     world_file(w, "card/1.jpg", 9, 5000);
     w->home = "maker";
@@ -330,27 +330,28 @@ static void roll_of_the_same_name__hides_no_file(void)
     struct sl_os os = *world_os_start(&disk);
     os.clock = long_ago;
     CHECK_EQ(world_offload(w, &os, roll, NULL), SL_OK);
-    CHECK_EQ(exported(&s, CREW_EDITOR), 1);
-    crew_end(&s.c);
+    CHECK_EQ(exported(&s, TEAM_EDITOR), 1);
+    team_end(&s.c);
 }
 
 /* ---- statements for the trustees ---- */
 
 /* A session whose key has this number as its seed. */
-static struct sl_writing *session_of_seed(struct inside *in, uint16_t number)
+static struct sl_session_writer *session_of_seed(struct inside *in, uint16_t number)
 {
     const uint8_t seed[SL_SIGN_SEED_BYTES] = { (uint8_t)number, (uint8_t)(number >> 8) };
     SL_AUTO_CLEAR(buf) block = sl_buf_upto(SL_SESSION_BLOCK_MAX);
-    struct sl_writing *w = NULL;
+    struct sl_session_writer *w = NULL;
 
-    inside_must(in, sl_writing_new(sl_os_real(), in->o.vault, &w, &in->err), "a session");
-    sl_secret_free(SL_TAKE(w->sign.bytes));
+    inside_must(in, sl_session_writer_new(sl_os_real(), in->o.vault, &w, &in->err), "a session");
+    sl_secret_free(SL_TAKE(w->sign_key.bytes));
     sl_secret_free(SL_TAKE(w->block));
-    CHECK_EQ(sl_secret_copy((struct sl_view){ seed, sizeof seed }, &w->sign.bytes, NULL), SL_OK);
-    sl_sign_key_public(&w->sign, w->session.session);
-    memcpy(w->session.name_key, sl_secret_expose(w->names.bytes).at, SL_SESSION_KEY_BYTES);
-    memcpy(w->session.tag_key, sl_secret_expose(w->tags.bytes).at, SL_SESSION_KEY_BYTES);
-    sl_session_certify(&w->session, &in->o.vault->sign);
+    CHECK_EQ(sl_secret_copy((struct sl_view){ seed, sizeof seed }, &w->sign_key.bytes, NULL),
+             SL_OK);
+    sl_sign_get_public_key(&w->sign_key, w->session.session);
+    memcpy(w->session.name_key, sl_secret_expose(w->name_key.bytes).at, SL_SESSION_KEY_BYTES);
+    memcpy(w->session.tag_key, sl_secret_expose(w->tag_key.bytes).at, SL_SESSION_KEY_BYTES);
+    sl_session_certify(&w->session, &in->o.vault->sign_key);
     CHECK_EQ(sl_session_write(&w->session, &block, NULL), SL_OK);
     CHECK_EQ(sl_secret_copy(sl_buf_view(&block), &w->block, NULL), SL_OK);
     return w;
@@ -359,33 +360,36 @@ static struct sl_writing *session_of_seed(struct inside *in, uint16_t number)
 /* A statement for the trustees. The sealed key of a `broken` one names no recipient. */
 static void plant_statement(struct scene *s, const char *who, uint16_t seed, bool broken)
 {
-    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_LOCKER_BYTES_MAX);
-    SL_AUTO_CLEAR(buf) salted = sl_buf_upto(SL_SLIP_BYTES);
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_LOCKER_KEY_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) salted = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     SL_AUTO_FREE(age_identity) *identity = NULL;
-    struct sl_entry_in entry = { .kind = SL_ENTRY_TELLING };
-    struct sl_sealed_locker key;
+    struct sl_entry_args entry = { .kind = SL_ENTRY_TESTIMONY };
+    struct sl_locker_key key;
     struct sl_age_recipient to;
     struct inside in;
     struct sl_id id;
 
     inside_enter(&in, &s->c, who);
-    const struct pen pen = { .vault = in.o.vault };
-    struct sl_writing *w = session_of_seed(&in, seed);
-    sl_telling_key_id(w->session.session, &id);
+    const struct writer writer = { .vault = in.o.vault };
+    struct sl_session_writer *w = session_of_seed(&in, seed);
+    sl_testimony_key_id(w->session.session, &id);
     inside_must(&in, sl_age_identity_new(&identity, &in.err), "a key");
-    sl_age_identity_recipient(identity, &to);
-    inside_must(&in, sl_locker_seal(&in.quorum, &id, 0, identity, &key, &in.err), "sealing");
+    sl_age_identity_to_recipient(identity, &to);
+    inside_must(&in, sl_locker_key_encrypt(&in.quorum, &id, 0, identity, &key, &in.err), "sealing");
     if (broken)
         key.recipient[0] = 'x';
-    CHECK_EQ(sl_locker_write(&key, &care, NULL), SL_OK);
-    CHECK_EQ(sl_care_body_write(sl_buf_view(&care), &salted, entry.care_hash, NULL), SL_OK);
-    CHECK_EQ(sl_body_seal(sl_view_of(FORGED_TEXT), &to, 1, &body, entry.body_hash, NULL), SL_OK);
-    entry.care_body = sl_buf_view(&salted);
-    entry.sealed_body = sl_buf_view(&body);
-    pen_opened(&pen, w, PEN_ALL);
-    pen_raw(&pen, w, &entry, PEN_ALL, NULL);
-    sl_writing_free(w);
+    CHECK_EQ(sl_locker_key_write(&key, &care, NULL), SL_OK);
+    CHECK_EQ(sl_stored_entry_salt_body(sl_buf_view(&care), &salted, entry.journal_body_hash, NULL),
+             SL_OK);
+    CHECK_EQ(
+        sl_stored_entry_encrypt_body(sl_view_of(FORGED_TEXT), &to, 1, &body, entry.body_hash, NULL),
+        SL_OK);
+    entry.journal_body = sl_buf_view(&salted);
+    entry.encrypted_body = sl_buf_view(&body);
+    writer_opened(&writer, w, WRITER_ALL);
+    writer_raw(&writer, w, &entry, WRITER_ALL, NULL);
+    sl_session_writer_free(w);
     inside_leave(&in);
 }
 
@@ -406,23 +410,23 @@ static void short_name__of_two_statements_opens_neither(void)
     struct world *w = &s.c.w;
 
     begin(&s);
-    plant_statement(&s, CREW_EDITOR, 6253, false);
+    plant_statement(&s, TEAM_EDITOR, 6253, false);
     plant_statement(&s, "maker", 15996, false);
     for (unsigned order = 0; order < RESTORED_ORDERS; order++) {
         restored_home(&s.c, &s.words, order);
-        CHECK_EQ(crew_open_as(&s.c, NULL, RESTORED, &open, NULL), SL_E_USAGE);
+        CHECK_EQ(team_open_as(&s.c, NULL, RESTORED, &open, NULL), SL_E_USAGE);
         CHECK(world_said(w, "2 testimonies are called"));
     }
     open.locker = "text-2e032df9d9a6bd5b633936b645e2b255";
-    CHECK_EQ(crew_open_as(&s.c, NULL, RESTORED, &open, NULL), SL_OK);
+    CHECK_EQ(team_open_as(&s.c, NULL, RESTORED, &open, NULL), SL_OK);
     struct sl *sl = world_start(w, NULL);
     const struct sl_home_at at = world_at(w, "t1");
     CHECK_EQ(world_finish(w, sl, sl_request_list(sl, &at, keep_locker, shown, &w->err)), SL_OK);
     CHECK(strcmp(shown, open.locker) == 0);
-    CHECK(crew_answer(&s.c, NULL, "t1", true) == SL_OK &&
-          crew_answer(&s.c, NULL, "t2", true) == SL_OK);
-    CHECK(crew_open_as(&s.c, NULL, RESTORED, &open, &opening) == SL_OK && opening.open);
-    crew_end(&s.c);
+    CHECK(team_answer(&s.c, NULL, "t1", true) == SL_OK &&
+          team_answer(&s.c, NULL, "t2", true) == SL_OK);
+    CHECK(team_open_as(&s.c, NULL, RESTORED, &open, &opening) == SL_OK && opening.open);
+    team_end(&s.c);
 }
 
 static void broken_statement__stops_no_withdrawal(void)
@@ -430,12 +434,12 @@ static void broken_statement__stops_no_withdrawal(void)
     struct scene s;
 
     begin(&s);
-    CHECK_EQ(allow(&s, CREW_EDITOR, s.id, "court"), SL_OK);
+    CHECK_EQ(allow(&s, TEAM_EDITOR, s.id, "court"), SL_OK);
     plant_statement(&s, "maker", 1, true);
     restored_home(&s.c, &s.words, 0);
     CHECK_EQ(allow(&s, RESTORED, s.id, ""), SL_OK);
     CHECK_EQ(exported(&s, RESTORED), 0);
-    crew_end(&s.c);
+    team_end(&s.c);
 }
 
 int main(void)

@@ -121,19 +121,19 @@ static void offload__refers_to_the_part_that_has_the_pack(void)
     insider_enter(&in, &w);
     insider_look(&in);
     CHECK_EQ(in.journal->roll_count, 3);
-    const struct sl_roll first = sl_roll_at(in.journal, 0);
+    const struct sl_roll first = sl_journal_roll_at(in.journal, 0);
     for (size_t i = 1; i < in.journal->roll_count; i++) {
-        const struct sl_roll r = sl_roll_at(in.journal, i);
+        const struct sl_roll r = sl_journal_roll_at(in.journal, i);
         SL_AUTO_CLEAR(pack_runs) packs = { 0 };
-        CHECK_EQ(sl_journal_packs(in.journal, &r, &packs, NULL), SL_OK);
+        CHECK_EQ(sl_journal_list_roll_packs(in.journal, &r, &packs, NULL), SL_OK);
         CHECK_EQ(packs.lost, 0);
         CHECK_EQ(packs.packs, 1 + 3); /* its own, and those of the first roll with the clips */
-        const struct sl_journal_entry e = sl_roll_part(in.journal, &r, 0);
-        struct sl_part_says says = { 0 };
-        CHECK_EQ(sl_journal_part_says(in.journal, &e, &says, NULL), SL_OK);
+        const struct sl_journal_entry e = sl_journal_roll_part(in.journal, &r, 0);
+        struct sl_part_fields says = { 0 };
+        CHECK_EQ(sl_journal_part_fields(in.journal, &e, &says, NULL), SL_OK);
         CHECK_EQ(says.earlier_count, 1);
-        CHECK(memcmp(sl_part_refers_to(in.journal, &says, 0).entry, first.last, SL_SHA256_BYTES) ==
-              0);
+        CHECK(memcmp(sl_journal_part_reference_at(in.journal, &says, 0).entry, first.last_part_hash,
+                     SL_SHA256_BYTES) == 0);
     }
     insider_end(&in);
     world_end(&w);
@@ -153,15 +153,15 @@ static void offload__speaks_of_no_seat_that_is_not_there(void)
     insider_enter(&in, &w);
     insider_look(&in);
     for (size_t i = 0; i < in.journal->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(in.journal, i);
-        SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-        struct sl_part_care says = { 0 };
+        const struct sl_journal_entry e = sl_journal_entry_at(in.journal, i);
+        SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+        struct sl_part_journal_body says = { 0 };
         if (e.kind != SL_ENTRY_PART)
             continue;
         parts++;
-        CHECK_EQ(sl_journal_care(in.journal, &e, &care, NULL), SL_OK);
-        CHECK_EQ(sl_part_care_read(sl_buf_view(&care), &says, NULL), SL_OK);
-        CHECK_EQ(says.proved, 7);
+        CHECK_EQ(sl_journal_read_journal_body(in.journal, &e, &care, NULL), SL_OK);
+        CHECK_EQ(sl_part_journal_body_read(sl_buf_view(&care), &says, NULL), SL_OK);
+        CHECK_EQ(says.verified, 7);
     }
     CHECK_EQ(parts, 2);
     insider_end(&in);
@@ -217,11 +217,11 @@ static void offload__does_not_wait_for_what_takes_too_long(void)
 static size_t found_within(struct insider *in, size_t extents, uint64_t *bytes)
 {
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(earlier) *e = NULL;
+    SL_AUTO_FREE(reuse) *e = NULL;
     static struct world_os os;
-    struct sl_reporter voice = { .who = in->w, .say = world_hear };
-    struct sl_earlier_in job = { .os = world_os_start(&os),
-                                 .voice = &voice,
+    struct sl_reporter voice = { .ctx = in->w, .report = world_hear };
+    struct sl_reuse_args job = { .os = world_os_start(&os),
+                                 .reporter = &voice,
                                  .home = in->home,
                                  .vault = in->vault,
                                  .name = "A002",
@@ -230,7 +230,7 @@ static size_t found_within(struct insider *in, size_t extents, uint64_t *bytes)
 
     insider_must(in, sl_card_open(job.os, world_path(in->w, "card"), &card, &in->err), "card");
     job.card = card;
-    insider_must(in, sl_earlier_find(&job, &e, &in->err), "earlier");
+    insider_must(in, sl_reuse_find_files(&job, &e, &in->err), "earlier");
     *bytes = e->bytes;
     return e->file_count;
 }

@@ -13,7 +13,7 @@
 /* ---- before: what keepers still have of an earlier roll ---- */
 
 /* All that a keeper held after the first roll. */
-static void spoil_first(const struct world *w, unsigned keepers, enum again_deed deed)
+static void spoil_first(const struct world *w, unsigned keepers, enum again_body deed)
 {
     for (unsigned i = 1; i <= keepers; i++)
         again_spoil(w, i, deed);
@@ -29,7 +29,7 @@ static void first_roll(struct world *w, unsigned keepers, struct sl_verdict *v)
 
 static void offload__sends_anew_what_too_few_keepers_have(void)
 {
-    static const enum again_deed deeds[] = { AGAIN_LOSES, AGAIN_ALTERS };
+    static const enum again_body deeds[] = { AGAIN_LOSES, AGAIN_ALTERS };
 
     for (size_t i = 0; i < 2; i++) {
         struct world w;
@@ -223,7 +223,7 @@ static void check__proves_it_without_a_key_that_reads(void)
     struct world w;
     struct insider in;
     struct sl_verdict first, v;
-    struct sl_reporter voice = { .who = &w, .say = world_hear };
+    struct sl_reporter voice = { .ctx = &w, .report = world_hear };
 
     first_roll(&w, 3, &first);
     again_offload(&w, "A001", &v);
@@ -233,17 +233,18 @@ static void check__proves_it_without_a_key_that_reads(void)
         in.vault->locker_identities[i] = NULL;
     }
     insider_look(&in);
-    CHECK(in.journal->roll_count == 0 && in.journal->shut_count == 2);
-    struct sl_care_in job = { .os = world_os_start(&os),
-                              .voice = &voice,
-                              .home = in.home,
-                              .vault = in.vault,
-                              .journal = in.journal,
-                              .one_thread = true };
+    CHECK(in.journal->roll_count == 0 && in.journal->locked_count == 2);
+    struct sl_audit_args job = { .os = world_os_start(&os),
+                                 .reporter = &voice,
+                                 .home = in.home,
+                                 .vault = in.vault,
+                                 .journal = in.journal,
+                                 .one_thread = true };
     for (unsigned lost = 0; lost < 2; lost++) {
         for (size_t i = 0; i < 2; i++) {
-            CHECK_EQ(sl_care_check(&job, COPY(sl_roll_at(in.journal, in.journal->roll_count + i)),
-                                   &c, NULL),
+            CHECK_EQ(sl_audit_check_roll(
+                         &job, COPY(sl_journal_roll_at(in.journal, in.journal->roll_count + i)), &c,
+                         NULL),
                      lost ? SL_E_UNSAFE : SL_OK);
             CHECK(c.packs == first.packs || c.packs == 1 + 3);
             CHECK(!c.readable);
@@ -265,7 +266,7 @@ static void restore__needs_no_belief_in_who_sent_it_first(void)
     struct world w;
     struct insider in;
     struct sl_verdict v;
-    struct sl_reporter voice = { .who = &w, .say = world_hear };
+    struct sl_reporter voice = { .ctx = &w, .report = world_hear };
 
     again_new(&w, 3, 2);
     w.home = "on-set";
@@ -276,30 +277,30 @@ static void restore__needs_no_belief_in_who_sent_it_first(void)
     insider_enter(&in, &w);
     insider_look(&in);
     struct sl_journal *j = in.journal;
-    const struct sl_roll first = sl_roll_at(j, 0), *second = COPY(sl_roll_at(j, 1));
+    const struct sl_roll first = sl_journal_roll_at(j, 0), *second = COPY(sl_journal_roll_at(j, 1));
     for (size_t i = 0; i < j->entry_count; i++) {
-        struct sl_journal_entry e = sl_entry_at(j, i);
-        if (e.session != sl_roll_part(j, &first, 0).session)
+        struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        if (e.session != sl_journal_roll_part(j, &first, 0).session)
             continue;
         e.trust = SL_TRUST_REVOKED;
         e.readable = false;
-        sl_entry_keep(j, &e);
+        sl_journal_update_entry(j, &e);
     }
-    struct sl_care_in care = { .os = world_os_start(&os),
-                               .voice = &voice,
-                               .home = in.home,
-                               .vault = in.vault,
-                               .journal = j,
-                               .one_thread = true };
-    CHECK_EQ(sl_care_check(&care, second, &c, &w.err), SL_OK);
+    struct sl_audit_args care = { .os = world_os_start(&os),
+                                  .reporter = &voice,
+                                  .home = in.home,
+                                  .vault = in.vault,
+                                  .journal = j,
+                                  .one_thread = true };
+    CHECK_EQ(sl_audit_check_roll(&care, second, &c, &w.err), SL_OK);
     CHECK_EQ(c.packs, 1 + 3);
-    struct sl_restore_in out = { .os = care.os,
-                                 .voice = &voice,
-                                 .vault = in.vault,
-                                 .journal = j,
-                                 .roll = second,
-                                 .dest = world_path(&w, "back") };
-    CHECK_EQ(sl_restore_run(&out, &r, &w.err), SL_OK);
+    struct sl_restore_args out = { .os = care.os,
+                                   .reporter = &voice,
+                                   .vault = in.vault,
+                                   .journal = j,
+                                   .roll = second,
+                                   .dest = world_path(&w, "back") };
+    CHECK_EQ(sl_restore_roll(&out, &r, &w.err), SL_OK);
     CHECK(world_same(&w, "card", "back"));
     insider_end(&in);
     world_end(&w);
@@ -313,34 +314,34 @@ static void roll__is_checked_and_comes_back_with_its_parts_put_aside(void)
     struct world w;
     struct insider in;
     struct sl_verdict v;
-    struct sl_reporter voice = { .who = &w, .say = world_hear };
+    struct sl_reporter voice = { .ctx = &w, .report = world_hear };
 
     again_new(&w, 3, 2);
     for (unsigned i = 0; i < 3; i++)
         again_offload(&w, "A001", &v);
     CHECK_EQ(v.referred_files, 2);
     insider_enter(&in, &w);
-    sl_home_journal_held(in.home, 0);
-    CHECK_EQ(
-        sl_journal_load_at(in.home, in.vault, false, SL_PATIENCE_ANSWER, NULL, &in.journal, NULL),
-        SL_OK);
+    sl_home_set_journal_memory(in.home, 0);
+    CHECK_EQ(sl_journal_load_with_home(in.home, in.vault, false, SL_TIMEOUT_INTERACTIVE, NULL,
+                                       &in.journal, NULL),
+             SL_OK);
     for (size_t i = 0; i < 3; i++) {
         static struct world_os os;
         const char back[] = { 'b', (char)('0' + i), '\0' };
-        const struct sl_care_in care = { .os = world_os_start(&os),
-                                         .voice = &voice,
-                                         .home = in.home,
-                                         .vault = in.vault,
-                                         .journal = in.journal };
-        const struct sl_restore_in out = { .os = care.os,
-                                           .voice = &voice,
-                                           .vault = in.vault,
-                                           .journal = in.journal,
-                                           .roll = COPY(sl_roll_at(in.journal, i)),
-                                           .dest = world_path(&w, back) };
-        CHECK_EQ(sl_restore_run(&out, &r, &w.err), SL_OK);
+        const struct sl_audit_args care = { .os = world_os_start(&os),
+                                            .reporter = &voice,
+                                            .home = in.home,
+                                            .vault = in.vault,
+                                            .journal = in.journal };
+        const struct sl_restore_args out = { .os = care.os,
+                                             .reporter = &voice,
+                                             .vault = in.vault,
+                                             .journal = in.journal,
+                                             .roll = COPY(sl_journal_roll_at(in.journal, i)),
+                                             .dest = world_path(&w, back) };
+        CHECK_EQ(sl_restore_roll(&out, &r, &w.err), SL_OK);
         CHECK(world_same(&w, "card", back));
-        CHECK_EQ(sl_care_check(&care, out.roll, &c, &w.err), SL_OK);
+        CHECK_EQ(sl_audit_check_roll(&care, out.roll, &c, &w.err), SL_OK);
     }
     insider_end(&in);
     world_end(&w);
@@ -603,7 +604,7 @@ static void status__does_not_count_a_keeper_on_the_cards_disk(void)
     w.home = "abroad";
     world_file(&w, "card/a", 1, 5000);
     (void)world_os_start(&os);
-    os.fault.os.disk = card_beside_the_third;
+    os.fault.os.disk_names = card_beside_the_third;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_OK);
     CHECK_EQ(v.may_be_lost, 1);
     (void)again_check(&w, "A001", true, &c); /* nobody knows their disks here */

@@ -495,7 +495,7 @@ static sl_rc offload_until(struct world *w, uint64_t at_bytes, struct sl_verdict
     (void)world_os_start(&os);
     os.jump_ns = UINT64_C(61000000000);
     w->err = (struct sl_err){ 0 };
-    CHECK_EQ(sl_start_on(&os.fault.os, &talk, &s.sl, &w->err), SL_OK);
+    CHECK_EQ(sl_library_start_with_os(&os.fault.os, &talk, &s.sl, &w->err), SL_OK);
     sl_rc rc = sl_offload_card(s.sl, &job, v, &w->err);
     sl_end(s.sl);
     return rc;

@@ -249,9 +249,9 @@ static void send__goes_on_behind_what_a_keeper_spoilt(void)
     waits.count = 0;
     out_collect(world_path(&w, "on-set"), false, "f", &waits);
     CHECK(waits.count > 0);
-    const char *name = strstr(waits.path[0], "/f/") - (SL_FOLDER_TEXT - 1);
+    const char *name = strstr(waits.path[0], "/f/") - (SL_ID_TEXT - 1);
     (void)snprintf(to, sizeof to, "keepers/3/%s", name);
-    world_file(&w, to, 77, SL_FULL_BYTES);
+    world_file(&w, to, 77, SL_SHARD_BYTES);
     out_forget(&waits);
     CHECK_EQ(world_send(&w, NULL, NULL), SL_OK);
     CHECK(world_said(&w, "differs from the data that was sent; run: safelight keeper fill k3"));
@@ -417,23 +417,31 @@ static void begin_session(struct hostile *h, const struct sl_name_key *names, si
                           bool waits)
 {
     SL_AUTO_CLEAR(buf) care = sl_buf_upto(4096), salted = sl_buf_upto(4096);
-    SL_AUTO_CLEAR(entry_out) out = { 0 };
-    SL_AUTO_FREE(writing) *writing = NULL;
+    SL_AUTO_CLEAR(encrypted_entry) out = { 0 };
+    SL_AUTO_FREE(session_writer) *writing = NULL;
     SL_AUTO_FREE(spool) *spool = NULL;
-    struct sl_entry_in in = { .kind = SL_ENTRY_OPENED };
+    struct sl_entry_args in = { .kind = SL_ENTRY_OPENED };
     const struct sl_vault *v = h->in.vault;
 
-    CHECK_EQ(sl_opened_write(&(struct sl_opened){ .role = SL_ROLE_MAKER }, &care, NULL), SL_OK);
-    CHECK_EQ(sl_care_body_write(sl_buf_view(&care), &salted, in.care_hash, NULL), SL_OK);
-    in.care_body = sl_buf_view(&salted);
-    insider_must(&h->in, sl_writing_new_named(sl_os_real(), v, names, &writing, &h->in.err), "new");
-    insider_must(&h->in, sl_writing_entry(writing, &in, &out, &h->in.err), "entry");
+    CHECK_EQ(sl_session_start_body_write(&(struct sl_session_start_body){ .role = SL_ROLE_ADMIN },
+                                         &care, NULL),
+             SL_OK);
+    CHECK_EQ(sl_stored_entry_salt_body(sl_buf_view(&care), &salted, in.journal_body_hash, NULL),
+             SL_OK);
+    in.journal_body = sl_buf_view(&salted);
+    insider_must(&h->in,
+                 sl_session_writer_new_with_key(sl_os_real(), v, names, &writing, &h->in.err),
+                 "new");
+    insider_must(&h->in, sl_session_writer_make_entry(writing, &in, &out, &h->in.err), "entry");
     if (given < v->keeper_count)
-        hostile_put(h, given, &out.names[given],
-                    &(struct sl_view){ out.slips + given * SL_SLIP_BYTES, SL_SLIP_BYTES }, 1);
+        hostile_put(
+            h, given, &out.names[given],
+            &(struct sl_view){ out.copies + given * SL_STORED_ENTRY_BYTES, SL_STORED_ENTRY_BYTES },
+            1);
     if (!waits)
         return;
-    const struct sl_view slip = { out.slips + (size_t)3 * SL_SLIP_BYTES, SL_SLIP_BYTES };
+    const struct sl_view slip = { out.copies + (size_t)3 * SL_STORED_ENTRY_BYTES,
+                                  SL_STORED_ENTRY_BYTES };
     insider_must(&h->in, sl_spool_open(h->in.home, v, &spool, &h->in.err), "spool");
     CHECK_EQ(sl_spool_put(spool, &v->keepers[3].id, &out.names[3], &slip, 1, NULL), SL_OK);
 }
@@ -449,11 +457,11 @@ static void check__asks_for_an_entry_beside_two_of_one_name(void)
     again_new(&w, 4, 2);
     again_offload(&w, "A001", &v);
     hostile_begin(&h, &w, 0);
-    begin_session(&h, &h.writing->names, 0, true);
-    begin_session(&h, &h.writing->names, 1, false);
+    begin_session(&h, &h.writing->name_key, 0, true);
+    begin_session(&h, &h.writing->name_key, 1, false);
     /* Only who reads every copy meets both; the home remembers them. */
-    CHECK_EQ(sl_journal_load_at(h.in.home, h.in.vault, true, SL_PATIENCE_ANSWER, NULL,
-                                &h.in.journal, NULL),
+    CHECK_EQ(sl_journal_load_with_home(h.in.home, h.in.vault, true, SL_TIMEOUT_INTERACTIVE, NULL,
+                                       &h.in.journal, NULL),
              SL_OK);
     world_hide(&w, 4, true);
     CHECK_EQ(again_check(&w, "A001", true, &c), SL_OK);

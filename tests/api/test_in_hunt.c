@@ -48,7 +48,7 @@
 
 static const char *const PATHS[DISKS] = {
     "/keepers/1", "/keepers/2", "/keepers/3", "/keepers/4", "/card", "/on-set", "/abroad",
-    "/back",      HUNT_SECOND,  "/copy",      "/people",    "/t1",   "/t2",     ("/" CREW_EDITOR)
+    "/back",      HUNT_SECOND,  "/copy",      "/people",    "/t1",   "/t2",     ("/" TEAM_EDITOR)
 };
 
 struct shape { /* of a production, and how it was founded */

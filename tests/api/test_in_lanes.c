@@ -35,7 +35,7 @@ static ssize_t slow_pwritev(void *self, int fd, const struct iovec *from, int co
 {
     struct slow *s = self;
 
-    if (!s->reads && bytes_of(from, count) > SL_SLIP_BYTES + 64 &&
+    if (!s->reads && bytes_of(from, count) > SL_STORED_ENTRY_BYTES + 64 &&
         strstr(world_os_path(fd), s->path) != NULL) {
         unsigned number = atomic_fetch_add(&s->writes, 1) + 1;
         while (atomic_load(&s->hold) && number > s->most)
@@ -48,7 +48,7 @@ static ssize_t slow_pwritev(void *self, int fd, const struct iovec *from, int co
 static ssize_t slow_preadv(void *self, int fd, const struct iovec *to, int count, off_t at)
 {
     struct slow *s = self;
-    bool large = s->reads && bytes_of(to, count) > SL_SLIP_BYTES + 64;
+    bool large = s->reads && bytes_of(to, count) > SL_STORED_ENTRY_BYTES + 64;
 
     if (!large)
         return world_os_preadv(self, fd, to, count, at);
@@ -180,7 +180,7 @@ static sl_rc offload_until_pushing(struct world *w, struct slow *s, struct watch
     atomic_store(&s->hold, true); /* however fast this machine is */
     w->heard[0] = '\0';
     w->err = (struct sl_err){ 0 };
-    CHECK_EQ(sl_start_on(&s->os.fault.os, &talk, &watch->sl, &w->err), SL_OK);
+    CHECK_EQ(sl_library_start_with_os(&s->os.fault.os, &talk, &watch->sl, &w->err), SL_OK);
     w->rc = sl_offload_card(watch->sl, &job, v, &w->err);
     sl_end(watch->sl);
     for (unsigned i = 0; i < v->remark_count; i++)
@@ -332,7 +332,7 @@ static void offload__takes_a_keeper_back_that_was_stuck(void)
     struct sl_offload job = world_offload_job(&w, "A001");
     s.most = 2;
     atomic_store(&s.hold, true);
-    CHECK_EQ(sl_start_on(os, &talk, &sl, &w.err), SL_OK);
+    CHECK_EQ(sl_library_start_with_os(os, &talk, &sl, &w.err), SL_OK);
     CHECK_EQ(sl_offload_card(sl, &job, &v, &w.err), SL_OK);
     sl_end(sl);
     CHECK(!atomic_load(&s.hold));
@@ -389,7 +389,7 @@ static void offload__asks_a_late_keeper_for_its_disk(void)
         (void)slow_start(&s, "keepers/1", 20);
         s.os.opening = come_late;
         s.os.jump_ns = UINT64_C(11000000000); /* more than PROBE_MS of a lane */
-        s.os.fault.os.disk = disk_of_keeper;
+        s.os.fault.os.disk_names = disk_of_keeper;
         atomic_store(&one_disk, same != 0);
         atomic_store(&opened, 0);
         late_world = &w;
@@ -432,7 +432,7 @@ static sl_rc restore_slowly(struct world *w, const struct sl_os *os, struct came
     struct sl *sl = NULL;
 
     job.at.connections = connections;
-    CHECK_EQ(sl_start_on(os, &talk, &sl, &w->err), SL_OK);
+    CHECK_EQ(sl_library_start_with_os(os, &talk, &sl, &w->err), SL_OK);
     sl_rc rc = sl_restore_tree(sl, &job, &r, &w->err);
     sl_end(sl);
     return rc;
@@ -578,7 +578,7 @@ static void lean_offload__is_not_held_back_by_a_stuck_keeper(void)
     const struct sl_os *os = slow_start(&s, "keepers/8", 0);
     struct sl_offload job = world_offload_job(&w, "A001");
     atomic_store(&s.hold, true);
-    CHECK_EQ(sl_start_on(os, &talk, &sl, &w.err), SL_OK);
+    CHECK_EQ(sl_library_start_with_os(os, &talk, &sl, &w.err), SL_OK);
     CHECK_EQ(sl_offload_card(sl, &job, &v, &w.err), SL_OK);
     sl_end(sl);
     CHECK_EQ(v.proved, 8);

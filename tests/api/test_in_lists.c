@@ -261,13 +261,13 @@ static void offload__holds_the_card_against_its_lists(void)
 /* What the history leaves out is not missed in it, and our generation leaves it out as well. */
 static void offload__keeps_to_what_a_history_leaves_out(void)
 {
-    struct sl_mhl_ignore tmp = sl_mhl_ignore_none();
+    struct sl_mhl_ignore tmp = sl_mhl_ignore_empty();
     struct world w;
     char all[1024];
 
     world_new(&w, 3, 1);
     small_card(&w, "card");
-    CHECK_EQ(sl_mhl_ignore_add(&tmp, scene_view("*.tmp"), NULL), SL_OK);
+    CHECK_EQ(sl_mhl_ignore_add_pattern(&tmp, scene_view("*.tmp"), NULL), SL_OK);
     scene_ignore = &tmp;
     one_generation(&w);
     scene_ignore = NULL;
@@ -654,13 +654,13 @@ static void recover__brings_the_cards_own_list_where_ours_is_lost(void)
     CHECK_EQ(world_offload(&w, with, "A001", NULL), SL_OK);
     insider_enter(&in, &w);
     insider_look(&in);
-    const struct sl_roll r = sl_roll_at(in.journal, 0);
+    const struct sl_roll r = sl_journal_roll_at(in.journal, 0);
     CHECK(r.part_count > 2);
     const char *const run[] = {
         "sh", "-c", script, "recover", world_path(&w, "."), source != NULL ? source : ".", NULL
     };
     for (size_t left = r.part_count; left > 1 && rc != 0 && rc != 77; left--) {
-        insider_lose(&in, COPY(sl_roll_part(in.journal, &r, left - 1)));
+        insider_lose(&in, COPY(sl_journal_roll_part(in.journal, &r, left - 1)));
         rc = scene_run(run);
     }
     if (rc == 77)

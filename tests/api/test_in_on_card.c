@@ -106,7 +106,7 @@ static int card_reader(void *self, int fd, struct sl_os_space *ret)
 {
     int rc = world_os_space(self, fd, ret);
 
-    ret->unplugs = unplugs && strstr(world_os_path(fd), "/keepers/3") == NULL;
+    ret->removable = unplugs && strstr(world_os_path(fd), "/keepers/3") == NULL;
     return rc;
 }
 
@@ -124,7 +124,7 @@ static void offload__believes_labels_on_a_disk_that_stays_and_says_so(void)
         found(&w);
         world_file(&w, "card/day-1/a.wav", 1, 5000);
         (void)world_os_start(&os);
-        os.fault.os.disk = two_disks;
+        os.fault.os.disk_names = two_disks;
         os.fault.os.space = card_reader;
         unplugs = out != 0;
         w.home = "abroad";
@@ -146,7 +146,7 @@ static int zfs_space(void *self, int fd, struct sl_os_space *ret)
 {
     int rc = world_os_space(self, fd, ret);
 
-    ret->zfs = ret->cached_below = strstr(world_os_path(fd), "/keepers/") != NULL;
+    ret->zfs = ret->has_lower_cache = strstr(world_os_path(fd), "/keepers/") != NULL;
     return rc;
 }
 
@@ -172,7 +172,7 @@ static void offload__believes_zfs_only_on_the_persons_word(void)
         world_file(&w, "card/CLIP/a.bin", 1, 5000);
         (void)world_os_start(&os);
         os.fault.os.space = zfs_space;
-        os.fault.os.forget = zfs_forget;
+        os.fault.os.drop_cache = zfs_forget;
         CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), word != 0 ? SL_OK : SL_E_UNSAFE);
         CHECK_EQ(v.proved, word != 0 ? 2 : 0);
         CHECK(word != 0 ? world_said(&w, "ZFS really does not cache the files of 2 keepers")

@@ -119,7 +119,7 @@ static int served_space(void *self, int fd, struct sl_os_space *ret)
     int rc = world_os_space(self, fd, ret);
 
     if (strstr(world_os_path(fd), "/card") != NULL)
-        ret->by_program = ret->cached_below = true;
+        ret->fuse = ret->has_lower_cache = true;
     return rc;
 }
 
@@ -156,9 +156,9 @@ static void offload__is_safe_once_the_kernel_mounts_the_card(void)
     for (int phone = 1; phone >= 0; phone--) {
         struct world_os filling = { 0 };
         const struct sl_os *served = world_os_start(&filling);
-        filling.fault.os.forget = keeps_all;
+        filling.fault.os.drop_cache = keeps_all;
         filling.fault.os.space = served_space;
-        filling.fault.os.disk = phone ? no_disk : its_disk;
+        filling.fault.os.disk_names = phone ? no_disk : its_disk;
         CHECK_EQ(world_offload(&w, served, "A001", &v), SL_E_UNSAFE);
         CHECK(has_reason(&v, "memory", phone ? "card reader" : "udisksctl mount"));
     }
@@ -221,11 +221,12 @@ static void old_digest(const struct world *w, uint8_t ret[SL_SHA256_BYTES])
 }
 
 /* What waits in the spool, as that release listed it beside the state: sealed under the card. */
-static uint64_t age_owed(struct world *w, const struct sl_vault_open *o, const uint8_t *card)
+static uint64_t age_owed(struct world *w, const struct sl_production *o, const uint8_t *card)
 {
     static const uint8_t nonce[SL_AEAD_NONCE_BYTES];
     static struct sl_object names[64];
-    uint8_t info[18 + 32] = "safelight/1 state", key[SL_AEAD_KEY_BYTES], list[64 * SL_OWED_BYTES];
+    uint8_t info[18 + 32] = "safelight/1 state", key[SL_AEAD_KEY_BYTES],
+                      list[64 * SL_LEGACY_SPOOL_ITEM_BYTES];
     uint8_t file[8 + 32 + sizeof list + SL_AEAD_TAG_BYTES] = "SLSTATE1";
     const struct sl_id *keeper = &o->vault->keepers[0].id;
     SL_AUTO_FREE(spool) *spool = NULL;
@@ -233,20 +234,20 @@ static uint64_t age_owed(struct world *w, const struct sl_vault_open *o, const u
     size_t count = 0;
 
     CHECK_EQ(sl_spool_open(o->home, o->vault, &spool, NULL), SL_OK);
-    CHECK_EQ(sl_spool_names(spool, keeper, false, NULL, names, 64, &count, NULL), SL_OK);
+    CHECK_EQ(sl_spool_list_names(spool, keeper, false, NULL, names, 64, &count, NULL), SL_OK);
     CHECK(count > 0 && count < 64);
     for (size_t i = 0; i < count; i++) {
-        uint8_t *one = list + i * SL_OWED_BYTES;
+        uint8_t *one = list + i * SL_LEGACY_SPOOL_ITEM_BYTES;
         memcpy(one, keeper->bytes, SL_ID_BYTES);
         one[SL_ID_BYTES] = (uint8_t)names[i].kind;
         memcpy(one + SL_ID_BYTES + 1, names[i].name, SL_NAME_BYTES);
     }
-    size_t len = count * SL_OWED_BYTES;
-    sl_hkdf_sha256(sl_secret_expose(o->vault->state.bytes),
+    size_t len = count * SL_LEGACY_SPOOL_ITEM_BYTES;
+    sl_hkdf_sha256(sl_secret_expose(o->vault->state_key.bytes),
                    (struct sl_view){ card, SL_SHA256_BYTES }, (struct sl_view){ info, sizeof info },
                    key, sizeof key);
     CHECK_EQ(sl_aead_new(&seal, NULL), SL_OK);
-    sl_aead_key(seal, key);
+    sl_aead_set_key(seal, key);
     sl_aead_seal(seal, nonce, (struct sl_view){ (const uint8_t *)"owed", 4 }, list, len, file + 40,
                  file + 40 + len);
     const char *folder = world_path(w, "on-set/productions/film/state");
@@ -268,44 +269,44 @@ static uint64_t age_owed(struct world *w, const struct sl_vault_open *o, const u
 /* Move the state to where that release would have it, as it would have written it. */
 static void age_state(struct world *w)
 {
-    static struct sl_card_former formers[SL_CARD_FORMERS_MAX];
-    SL_AUTO_CLEAR(vault_open) o = { 0 };
+    static struct sl_card_legacy_id formers[SL_CARD_LEGACY_IDS_MAX];
+    SL_AUTO_CLEAR(production) o = { 0 };
     SL_AUTO_FREE(card) *card = NULL;
-    struct sl_state_place *place = NULL;
+    struct sl_state_slot *place = NULL;
     struct sl_home_at at = world_at(w, "on-set");
     struct sl *sl = world_start(w, NULL);
-    struct sl_waiting_slip slips[SL_KEEPERS_MAX];
+    struct sl_state_pending_entry slips[SL_KEEPERS_MAX];
     struct sl_card_identity id;
     struct sl_roll_state state, none;
     struct sl_buf bytes = { 0 }, no_bytes = { 0 };
     enum sl_state_found found;
     size_t count = 0, former = 0, slip_count = 0, no_slips = 0;
 
-    CHECK_EQ(sl_vault_open(sl, &at, &o, NULL), SL_OK);
+    CHECK_EQ(sl_production_open(sl, &at, &o, NULL), SL_OK);
     CHECK_EQ(sl_card_open(sl_os_real(), world_path(w, "card"), &card, NULL), SL_OK);
     CHECK_EQ(sl_card_identify(card, NULL, &id, NULL), SL_OK);
-    CHECK_EQ(sl_card_formers(card, formers, &count, NULL), SL_OK);
-    while (former + 1 < count && formers[former].later_s != 0)
+    CHECK_EQ(sl_card_compute_legacy_ids(card, formers, &count, NULL), SL_OK);
+    while (former + 1 < count && formers[former].time_shift_s != 0)
         former++;
     const struct sl_id *locker = &o.vault->lockers[0].id;
-    CHECK_EQ(sl_state_open(o.home, o.vault, id.card, locker, "A001", &place, &found, &state, &bytes,
-                           slips, &slip_count, NULL),
+    CHECK_EQ(sl_state_open_slot(o.home, o.vault, id.card, locker, "A001", &place, &found, &state,
+                                &bytes, slips, &slip_count, NULL),
              SL_OK);
-    CHECK(found == SL_STATE_GOES_ON && state.whole && state.steady);
-    CHECK_EQ(sl_state_drop(place, NULL), SL_OK);
-    sl_state_place_free(place);
-    CHECK_EQ(sl_state_open(o.home, o.vault, formers[former].card, locker, "A001", &place, &found,
-                           &none, &no_bytes, slips + slip_count, &no_slips, NULL),
+    CHECK(found == SL_STATE_RESUMABLE && state.complete && state.stable_digest);
+    CHECK_EQ(sl_state_delete(place, NULL), SL_OK);
+    sl_state_slot_free(place);
+    CHECK_EQ(sl_state_open_slot(o.home, o.vault, formers[former].card, locker, "A001", &place,
+                                &found, &none, &no_bytes, slips + slip_count, &no_slips, NULL),
              SL_OK);
     old_digest(w, state.digest);
-    state.steady = false;
+    state.stable_digest = false;
     state.clock_s = 0;
     memset(state.name, 0, sizeof state.name);
-    state.noted_from = state.noted_to = 0;
+    state.ledger_from = state.ledger_to = 0;
     CHECK_EQ(sl_state_save(place, &state, slips, slip_count, NULL), SL_OK);
-    state.owed = age_owed(w, &o, formers[former].card);
+    state.legacy_spool_count = age_owed(w, &o, formers[former].card);
     CHECK_EQ(sl_state_save(place, &state, slips, slip_count, NULL), SL_OK);
-    sl_state_place_free(place);
+    sl_state_slot_free(place);
     sl_secret_free(state.sessions);
     sl_buf_clear(&bytes);
     sl_buf_clear(&no_bytes);

@@ -274,7 +274,7 @@ static void offload__does_not_count_a_keeper_on_the_cards_disk(void)
     CHECK_EQ(world_home(&w, NULL, SL_HOME_ON_SET, "on-set"), SL_OK);
     small_card(&w);
     (void)world_os_start(&os);
-    os.fault.os.disk = by_path;
+    os.fault.os.disk_names = by_path;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_OK);
     CHECK(world_said(&w, "'k3' does not count: it is on the same disk as the card"));
     CHECK_EQ(v.proved, 2);
@@ -299,17 +299,17 @@ static void offload__counts_unlabelled_keepers_by_their_disk(void)
     CHECK_EQ(world_home(&w, NULL, SL_HOME_ON_SET, "on-set"), SL_OK);
     small_card(&w);
     (void)world_os_start(&os);
-    os.fault.os.disk = one_disk;
+    os.fault.os.disk_names = one_disk;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
     CHECK(has_reason(&v, "too-few", "only 1 disk"));
     (void)world_os_start(&os);
-    os.fault.os.disk = no_disk;
+    os.fault.os.disk_names = no_disk;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A002", &v), SL_E_UNSAFE);
     CHECK(has_reason(&v, "too-few", "only 1 disk"));
     CHECK(strstr(w.heard, "not checked: whether") == NULL &&
           strstr(w.heard, "you declared") == NULL);
     (void)world_os_start(&os); /* one is known, and the others may lie on it too */
-    os.fault.os.disk = first_is_known;
+    os.fault.os.disk_names = first_is_known;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A003", &v), SL_E_UNSAFE);
     CHECK(has_reason(&v, "too-few", "only 1 disk"));
     CHECK(world_said(&w, "declare the disk with device= when you add a keeper"));
@@ -558,7 +558,7 @@ static void offload__stops_where_no_shard_has_room(void)
 static void offload__stops_where_no_slip_has_room(void)
 {
     offload__stops_where_nothing_has_room_and_goes_on(
-        SL_SLIP_BYTES + 48); /* with its hash and its group in the spool */
+        SL_STORED_ENTRY_BYTES + 48); /* with its hash and its group in the spool */
 }
 
 /* A killed run left a keeper out; the one that goes on does not. */
@@ -627,7 +627,7 @@ static int room_for_one(void *self, int fd, struct sl_os_space *ret)
     int rc = world_os_space(self, fd, ret);
 
     if (strstr(world_os_path(fd), "keepers/") != NULL)
-        ret->free_bytes = SL_FULL_BYTES * 3 / 2;
+        ret->free_bytes = SL_SHARD_BYTES * 3 / 2;
     return rc;
 }
 
@@ -641,7 +641,7 @@ static void offload__takes_the_same_word_for_room_as_for_the_verdict(void)
     world_new(&w, 3, 2); /* each with device= */
     small_card(&w);
     (void)world_os_start(&os);
-    os.fault.os.disk = one_disk;
+    os.fault.os.disk_names = one_disk;
     os.fault.os.space = room_for_one;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", NULL), SL_OK);
     world_end(&w);

@@ -33,7 +33,7 @@ static const struct sl_os *os_of_today(void)
     return &os;
 }
 
-static sl_rc make_voice(struct crew *c, const char *who, const char *without,
+static sl_rc make_voice(struct team *c, const char *who, const char *without,
                         struct sl_voice_got *ret)
 {
     struct sl *sl = world_start(&c->w, NULL);
@@ -52,20 +52,20 @@ static void ask(struct inside *in, struct sl_journal *j, uint16_t wait_days)
                                        .wait_days = wait_days,
                                        .text = THE_FILM };
 
-    inside_must(in, sl_text_ask(in->sl, &in->o, j, &text, NULL, &in->err), "asking");
+    inside_must(in, sl_sign_text_send_request(in->sl, &in->o, j, &text, NULL, &in->err), "asking");
 }
 
 /* A production with a voice, in which `who` has asked for a signature. */
-static void begin(struct crew *c, const char *who, uint16_t wait_days)
+static void begin(struct team *c, const char *who, uint16_t wait_days)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_voice_got got;
     struct inside in;
 
-    crew_whole(c, 2, 3);
-    crew_must(c, make_voice(c, "maker", NULL, &got), "a voice");
+    team_whole(c, 2, 3);
+    team_must(c, make_voice(c, "maker", NULL, &got), "a voice");
     inside_enter(&in, c, who);
-    inside_must(&in, sl_vault_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     ask(&in, j, wait_days);
     sl_journal_free(SL_TAKE(j));
     inside_leave(&in);
@@ -73,79 +73,81 @@ static void begin(struct crew *c, const char *who, uint16_t wait_days)
 
 /* ---- signatures ---- */
 
-static void flood_signatures(struct crew *c)
+static void flood_signatures(struct team *c)
 {
     SL_AUTO_CLEAR(buf) care = sl_buf_upto(4096);
-    struct sl_said_deed junk = { .number = 1 };
-    struct sl_saying says[JUNK];
+    struct sl_signature_body junk = { .number = 1 };
+    struct sl_entry_content says[JUNK];
     struct inside in;
 
     inside_enter(&in, c, "t1");
-    sl_sha256_of(THE_FILM, junk.text);
-    CHECK_EQ(sl_said_deed_write(&junk, &care, NULL), SL_OK);
+    sl_sha256_of(THE_FILM, junk.text_hash);
+    CHECK_EQ(sl_signature_body_write(&junk, &care, NULL), SL_OK);
     for (size_t i = 0; i < JUNK; i++)
-        says[i] = (struct sl_saying){ .kind = SL_ENTRY_SAID, .care = sl_buf_view(&care) };
-    inside_must(&in, sl_scribe_once(in.sl, &in.o, NULL, says, JUNK, &in.err), "junk");
+        says[i] = (struct sl_entry_content){ .kind = SL_ENTRY_SIGNATURE,
+                                             .journal_body = sl_buf_view(&care) };
+    inside_must(&in, sl_entries_publish(in.sl, &in.o, NULL, says, JUNK, &in.err), "junk");
     inside_leave(&in);
 }
 
-static uint32_t signers(struct crew *c)
+static uint32_t signers(struct team *c)
 {
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_signers s = { 0 };
-    struct sl_makers m;
+    struct sl_signers_tally s = { 0 };
+    struct sl_signers_state m;
     struct inside in;
 
     inside_enter(&in, c, RESTORED);
-    inside_must(&in, sl_vault_journal(in.sl, &in.o, false, &j, &in.err), "journal");
-    inside_must(&in, sl_makers_load(in.sl, &in.o, j, &m, &in.err), "the voice");
-    CHECK_EQ(sl_makers_signers(j, &m.quorum, &m.voice, THE_FILM, &s, NULL), SL_OK);
-    sl_makers_clear(&m);
+    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_signers_load(in.sl, &in.o, j, &m, &in.err), "the voice");
+    CHECK_EQ(sl_signers_collect_signatures(j, &m.quorum, &m.parsed, THE_FILM, &s, NULL), SL_OK);
+    sl_signers_state_clear(&m);
     sl_journal_free(SL_TAKE(j));
     inside_leave(&in);
-    return s.yes;
+    return s.signed_mask;
 }
 
 /* VOICE-17 */
 static void signature__counts_under_any_flood_of_its_own_key(void)
 {
     const struct sl_answer_job yes = { .id = THE_FILM_ID, .yes = true };
-    struct crew c;
+    struct team c;
 
     begin(&c, "maker", 0);
-    const struct sl_key_words words = restored_prepare(&c, CREW_EDITOR);
-    CHECK_EQ(crew_answer_as(&c, NULL, "t1", &yes), SL_OK);
-    CHECK_EQ(crew_answer_as(&c, NULL, "t2", &yes), SL_OK);
+    const struct sl_key_words words = restored_prepare(&c, TEAM_EDITOR);
+    CHECK_EQ(team_answer_as(&c, NULL, "t1", &yes), SL_OK);
+    CHECK_EQ(team_answer_as(&c, NULL, "t2", &yes), SL_OK);
     flood_signatures(&c);
     for (unsigned order = 0; order < RESTORED_ORDERS; order++) {
         restored_home(&c, &words, order);
         CHECK_EQ(signers(&c), 1u << 1 | 1u << 2);
     }
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* VOICE-18: trustee 1 announces, long ago by its own word, the key of trustee 2. */
 static void second_signing_key__is_never_chosen_silently(void)
 {
     SL_AUTO_CLEAR(buf) care = sl_buf_upto(4096);
-    struct sl_voice_deed deed = { .number = 1 };
+    struct sl_signing_key_body fields = { .number = 1 };
     struct sl_sign_key key = { 0 };
     struct sl_voice_got got = { 0 };
     struct inside in;
-    struct crew c;
+    struct team c;
 
-    crew_whole(&c, 2, 3);
+    team_whole(&c, 2, 3);
     const struct sl_key_words words = restored_prepare(&c, "maker");
     inside_enter(&in, &c, "t2");
-    CHECK_EQ(sl_makers_own_key(in.o.vault, &key, NULL), SL_OK);
-    sl_sign_key_public(&key, deed.key);
+    CHECK_EQ(sl_signers_get_own_key(in.o.vault, &key, NULL), SL_OK);
+    sl_sign_get_public_key(&key, fields.key);
     sl_secret_free(key.bytes);
     inside_leave(&in);
     inside_enter(&in, &c, "t1");
     in.sl->os = os_of_today();
-    sl_voice_deed_sign(&deed, in.o.vault->production, &in.o.vault->sign);
-    CHECK_EQ(sl_voice_deed_write(&deed, &care, NULL), SL_OK);
-    inside_say(&in, &(struct sl_saying){ .kind = SL_ENTRY_VOICE, .care = sl_buf_view(&care) });
+    sl_signing_key_body_sign(&fields, in.o.vault->production, &in.o.vault->sign_key);
+    CHECK_EQ(sl_signing_key_body_write(&fields, &care, NULL), SL_OK);
+    inside_say(&in, &(struct sl_entry_content){ .kind = SL_ENTRY_SIGNING_KEY,
+                                                .journal_body = sl_buf_view(&care) });
     inside_leave(&in);
     for (unsigned order = 0; order < RESTORED_ORDERS; order++) {
         restored_home(&c, &words, order);
@@ -157,33 +159,34 @@ static void second_signing_key__is_never_chosen_silently(void)
     CHECK_EQ(got.keys, 3);
     CHECK_EQ(make_voice(&c, RESTORED, "t1", &got), SL_OK);
     CHECK_EQ(got.keys, 2);
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* ---- silence ---- */
 
 /* The administrator's key names new members, and each asks for the same wait. */
-static void flood_waits(struct crew *c)
+static void flood_waits(struct team *c)
 {
-    SL_AUTO_FREE(scribe) *b = NULL;
+    SL_AUTO_FREE(entry_writer) *b = NULL;
     struct sl_sign_key keys[PUPPETS] = { 0 };
     struct inside in;
 
     inside_enter(&in, c, "maker");
-    inside_must(&in, sl_scribe_open(in.sl, in.o.home, in.o.vault, NULL, false, &b, &in.err), "pen");
+    inside_must(&in, sl_entry_writer_open(in.sl, in.o.home, in.o.vault, NULL, false, &b, &in.err),
+                "pen");
     for (unsigned i = 0; i < PUPPETS; i++) {
         uint8_t key[SL_SIGN_PUBLIC_BYTES];
         char alias[16];
         (void)snprintf(alias, sizeof alias, "member-%u", i);
         CHECK_EQ(sl_sign_key_new(&keys[i], NULL), SL_OK);
-        sl_sign_key_public(&keys[i], key);
-        CHECK_EQ(sl_scribe_say_author(b, key, SL_ROLE_MEMBER, alias, NULL), SL_OK);
+        sl_sign_get_public_key(&keys[i], key);
+        CHECK_EQ(sl_entry_writer_add_author(b, key, SL_ROLE_MEMBER, alias, NULL), SL_OK);
     }
-    CHECK(sl_scribe_close(b, NULL) == SL_OK && sl_scribe_send(b, NULL) == SL_OK);
-    sl_scribe_free(SL_TAKE(b));
+    CHECK(sl_entry_writer_close(b, NULL) == SL_OK && sl_entry_writer_send(b, NULL) == SL_OK);
+    sl_entry_writer_free(SL_TAKE(b));
     for (unsigned i = 0; i < PUPPETS; i++) {
-        sl_secret_free(in.o.vault->sign.bytes);
-        in.o.vault->sign = keys[i];
+        sl_secret_free(in.o.vault->sign_key.bytes);
+        in.o.vault->sign_key = keys[i];
         ask(&in, NULL, 30);
     }
     inside_leave(&in);
@@ -208,7 +211,7 @@ static sl_rc keep_text(void *who, const struct sl_text_line *line, struct sl_err
     return SL_OK;
 }
 
-static struct listed list_asked(struct crew *c)
+static struct listed list_asked(struct team *c)
 {
     struct sl *sl = world_start(&c->w, os_of_today());
     struct sl_home_at at = world_at(&c->w, RESTORED);
@@ -223,9 +226,9 @@ static struct listed list_asked(struct crew *c)
 /* VIGIL-5 */
 static void living_author__is_heard_among_any_number_of_silent_ones(void)
 {
-    struct crew c;
+    struct team c;
 
-    begin(&c, CREW_EDITOR, 30);
+    begin(&c, TEAM_EDITOR, 30);
     const struct sl_key_words words = restored_prepare(&c, "t1");
     flood_waits(&c);
     for (unsigned order = 0; order < RESTORED_ORDERS; order++) {
@@ -234,12 +237,12 @@ static void living_author__is_heard_among_any_number_of_silent_ones(void)
         today += 7;
         CHECK_EQ(list_asked(&c).text.silent_days, 7);
         struct sl *sl = world_start(&c.w, NULL);
-        struct sl_home_at at = world_at(&c.w, CREW_EDITOR);
+        struct sl_home_at at = world_at(&c.w, TEAM_EDITOR);
         CHECK_EQ(world_finish(&c.w, sl, sl_say_alive(sl, &at, &c.w.err)), SL_OK);
         today += 7;
         CHECK_EQ(list_asked(&c).text.silent_days, 0);
     }
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* ---- requests and answers ---- */
@@ -247,19 +250,19 @@ static void living_author__is_heard_among_any_number_of_silent_ones(void)
 /* VOICE-19: later entries claim the request's hash, and hold something else. */
 static void request__is_listed_whoever_claims_its_hash(void)
 {
-    static const char *const forgers[] = { "maker", CREW_EDITOR };
+    static const char *const forgers[] = { "maker", TEAM_EDITOR };
     struct sl_buf bytes, junk = sl_buf_upto(16);
-    struct sl_sealed_locker locker;
+    struct sl_locker_key locker;
     struct sl_request r;
     struct inside in;
-    struct crew c;
+    struct team c;
 
-    crew_whole(&c, 2, 3);
+    team_whole(&c, 2, 3);
     const struct sl_key_words words = restored_prepare(&c, "t1");
-    inside_enter(&in, &c, CREW_EDITOR);
+    inside_enter(&in, &c, TEAM_EDITOR);
     in.sl->os = os_of_today();
     inside_sealed(&in, "camera", &locker);
-    inside_ask(&in, &locker, &in.o.vault->sign, &r, &bytes);
+    inside_ask(&in, &locker, &in.o.vault->sign_key, &r, &bytes);
     inside_say_request(&in, &r, &bytes);
     inside_leave(&in);
     CHECK_EQ(sl_buf_put(&junk, sl_view_of("junk"), NULL), SL_OK);
@@ -274,35 +277,35 @@ static void request__is_listed_whoever_claims_its_hash(void)
     }
     sl_buf_clear(&bytes);
     sl_buf_clear(&junk);
-    crew_end(&c);
+    team_end(&c);
 }
 
 static void false_answer__is_named_before_and_after_the_true_one(void)
 {
-    struct sl_sealed_locker locker;
+    struct sl_locker_key locker;
     struct sl_answer answers[2];
     struct sl_request r;
     struct sl_buf bytes;
     struct inside in;
-    struct crew c;
+    struct team c;
 
-    crew_whole(&c, 2, 3);
+    team_whole(&c, 2, 3);
     inside_enter(&in, &c, "t1");
     inside_sealed(&in, "camera", &locker);
-    inside_ask(&in, &locker, &in.o.vault->sign, &r, &bytes);
+    inside_ask(&in, &locker, &in.o.vault->sign_key, &r, &bytes);
     inside_answer(&in, &locker, &r, &answers[0]);
     answers[1] = answers[0];
     inside_lie(&in, &answers[1]);
     for (unsigned first = 0; first < 2; first++) {
-        struct sl_gathering g;
-        CHECK_EQ(sl_gathering_begin(&in.quorum, &locker, &g, NULL), SL_OK);
-        (void)sl_gathering_add(&g, &r, &answers[first], NULL);
-        (void)sl_gathering_add(&g, &r, &answers[1 - first], NULL);
-        CHECK(g.yes == 1u << 1 && g.false_by == 1u << 1);
+        struct sl_combiner g;
+        CHECK_EQ(sl_combiner_init(&in.quorum, &locker, &g, NULL), SL_OK);
+        (void)sl_combiner_add_answer(&g, &r, &answers[first], NULL);
+        (void)sl_combiner_add_answer(&g, &r, &answers[1 - first], NULL);
+        CHECK(g.approved == 1u << 1 && g.cheaters == 1u << 1);
     }
     sl_buf_clear(&bytes);
     inside_leave(&in);
-    crew_end(&c);
+    team_end(&c);
 }
 
 int main(void)

@@ -13,11 +13,11 @@
 struct place { /* a daemon with one invitation */
     char folder[FOLDER_TEXT], url[SL_KEEPER_URL_MAX];
     struct sl_keepd *daemon;
-    struct sl_keepd_invited invited;
+    struct sl_keepd_invite_result invited;
     struct sl_keepd_state state;
 };
 
-static const struct sl_net_rules QUICK = { .tries = 1, .silence_ms = 20000 };
+static const struct sl_net_settings QUICK = { .tries = 1, .stall_ms = 20000 };
 
 static void place_url(struct place *p, uint8_t flip)
 {
@@ -27,7 +27,7 @@ static void place_url(struct place *p, uint8_t flip)
     for (size_t i = 0; i < SL_SHA256_BYTES; i++)
         (void)snprintf(hex + 2 * i, 3, "%02x", p->invited.fingerprint[i]);
     p->invited.fingerprint[3] ^= flip;
-    (void)snprintf(p->url, sizeof p->url, "keep://%s/%s", p->state.where, hex);
+    (void)snprintf(p->url, sizeof p->url, "keep://%s/%s", p->state.address, hex);
 }
 
 static void place_start(struct place *p, uint64_t quota)
@@ -37,22 +37,22 @@ static void place_start(struct place *p, uint64_t quota)
     if (sl_keepd_new(sl_os_real(), p->folder, "127.0.0.1:0", 0, &p->daemon, NULL) != SL_OK ||
         sl_keepd_invite(sl_os_real(), p->folder, "film", quota, &p->invited, NULL) != SL_OK)
         exit(EXIT_FAILURE);
-    sl_keepd_state_of(p->daemon, &p->state);
+    sl_keepd_get_state(p->daemon, &p->state);
     place_url(p, 0);
 }
 
 static void place_end(struct place *p)
 {
     sl_keepd_free(p->daemon);
-    sl_keepd_invited_clear(&p->invited);
+    sl_keepd_invite_result_clear(&p->invited);
     folder_remove(p->folder);
 }
 
 /* The words of the invitation that `names` has, one a line as keeper/credentials.h wants them. */
 static struct sl_secret *words_of(const struct place *p, const char *names)
 {
-    char text[SL_ACCESS_MAX] = "";
-    struct sl_view all = sl_secret_expose(p->invited.words);
+    char text[SL_CREDENTIALS_BYTES_MAX] = "";
+    struct sl_view all = sl_secret_expose(p->invited.credentials);
     static const char *const labels[] = { "audit", "entry", "read", "write" };
     struct sl_secret *ret = NULL;
     size_t used = 0;
@@ -73,13 +73,13 @@ static struct sl_secret *words_of(const struct place *p, const char *names)
 static sl_rc reach(const struct place *p, const struct sl_secret *words, bool create,
                    struct sl_keeper **ret, struct sl_err *err)
 {
-    struct sl_keeper_at at = { .os = sl_os_real(),
-                               .net = &QUICK,
-                               .url = p->url,
-                               .labels = "",
-                               .access = words,
-                               .folder = &OBJECTS_FOLDER,
-                               .create = create };
+    struct sl_keeper_config at = { .os = sl_os_real(),
+                                   .net = &QUICK,
+                                   .url = p->url,
+                                   .labels = "",
+                                   .credentials = words,
+                                   .folder = &OBJECTS_FOLDER,
+                                   .create = create };
 
     return sl_keeper_open(&at, ret, err);
 }
@@ -89,7 +89,7 @@ static void keeper__on_this_machine_is_not_far_by_another_name(void)
 {
     struct place p;
     struct sl_keeper *k = NULL;
-    struct sl_keeper_place where;
+    struct sl_keeper_location where;
     char url[sizeof p.url];
 
     place_start(&p, 0);
@@ -99,8 +99,8 @@ static void keeper__on_this_machine_is_not_far_by_another_name(void)
     (void)snprintf(p.url, sizeof p.url, "%s", url);
     CHECK_EQ(reach(&p, words, true, &k, NULL), SL_OK);
     if (k != NULL) {
-        sl_keeper_place_of(k, &where);
-        CHECK(!where.far && strcmp(where.disk, "") == 0);
+        sl_keeper_get_location(k, &where);
+        CHECK(!where.is_remote && strcmp(where.disk, "") == 0);
     }
     sl_keeper_free(k);
     place_end(&p);
@@ -119,7 +119,7 @@ static void pin__another_certificate_is_refused(void) /* KEEP-1 */
     CHECK(strstr(err.text, "keep://127.0.0.1:") != NULL);
     place_url(&p, 0);
     CHECK_EQ(reach(&p, words, true, &k, &err), SL_OK);
-    CHECK(k != NULL && !sl_keeper_is_far(k) && sl_keeper_can_prove(k));
+    CHECK(k != NULL && !sl_keeper_is_remote(k) && sl_keeper_can_verify(k));
     sl_keeper_free(k);
     place_end(&p);
 }
@@ -156,29 +156,29 @@ static void powers__are_those_of_the_token(void)
 {
     static const struct {
         const char *words;
-        struct sl_keeper_powers can;
+        struct sl_keeper_permissions can;
     } rows[] = {
         { "w",
-          { .write = SL_CAN_YES,
-            .read = SL_CAN_NO,
-            .list = SL_CAN_NO,
-            .prove = SL_CAN_YES,
-            .overwrite = SL_CAN_NO,
-            .remove = SL_CAN_NO } },
+          { .write = SL_PERMISSION_YES,
+            .read = SL_PERMISSION_NO,
+            .list = SL_PERMISSION_NO,
+            .verify = SL_PERMISSION_YES,
+            .overwrite = SL_PERMISSION_NO,
+            .remove = SL_PERMISSION_NO } },
         { "r",
-          { .write = SL_CAN_NO,
-            .read = SL_CAN_YES,
-            .list = SL_CAN_YES,
-            .prove = SL_CAN_YES,
-            .overwrite = SL_CAN_NO,
-            .remove = SL_CAN_NO } },
+          { .write = SL_PERMISSION_NO,
+            .read = SL_PERMISSION_YES,
+            .list = SL_PERMISSION_YES,
+            .verify = SL_PERMISSION_YES,
+            .overwrite = SL_PERMISSION_NO,
+            .remove = SL_PERMISSION_NO } },
         { "a",
-          { .write = SL_CAN_NO,
-            .read = SL_CAN_NO,
-            .list = SL_CAN_YES,
-            .prove = SL_CAN_YES,
-            .overwrite = SL_CAN_NO,
-            .remove = SL_CAN_NO } },
+          { .write = SL_PERMISSION_NO,
+            .read = SL_PERMISSION_NO,
+            .list = SL_PERMISSION_YES,
+            .verify = SL_PERMISSION_YES,
+            .overwrite = SL_PERMISSION_NO,
+            .remove = SL_PERMISSION_NO } },
     };
     struct place p;
 
@@ -186,22 +186,22 @@ static void powers__are_those_of_the_token(void)
     for (size_t i = 0; i < 3; i++) {
         SL_AUTO_FREE(secret) *words = words_of(&p, rows[i].words);
         SL_AUTO_FREE(keeper) *k = NULL;
-        struct sl_keeper_powers can = { 0 };
-        struct sl_keeper_pace pace = { 0 };
+        struct sl_keeper_permissions can = { 0 };
+        struct sl_keeper_speed pace = { 0 };
         unsigned listed = 0;
         CHECK_EQ(reach(&p, words, i == 0, &k, NULL), SL_OK);
-        CHECK_EQ(sl_keeper_try(k, &can, NULL), SL_OK);
+        CHECK_EQ(sl_keeper_test_permissions(k, &can, NULL), SL_OK);
         CHECK(memcmp(&can, &rows[i].can, sizeof can) == 0);
         for (int again = 0; again < 2; again++) { /* the same object each time */
-            CHECK_EQ(sl_keeper_pace(k, &pace, NULL), SL_OK);
+            CHECK_EQ(sl_keeper_measure_speed(k, &pace, NULL), SL_OK);
             CHECK_EQ(pace.write_ns > 0, i == 0);
             CHECK_EQ(pace.read_ns > 0, i == 1);
-            CHECK_EQ(pace.left, i == 0);
+            CHECK_EQ(pace.probe_remains, i == 0);
         }
         /* What was tried with is nobody's object. */
-        CHECK_EQ(sl_keeper_list(k, SL_OBJECT_SLIP, count, &listed, NULL, NULL),
+        CHECK_EQ(sl_keeper_list(k, SL_OBJECT_ENTRY, count, &listed, NULL, NULL),
                  i == 0 ? SL_E_REFUSED : SL_OK);
-        CHECK_EQ(sl_keeper_list(k, SL_OBJECT_FULL, count, &listed, NULL, NULL),
+        CHECK_EQ(sl_keeper_list(k, SL_OBJECT_SHARD, count, &listed, NULL, NULL),
                  i == 0 ? SL_E_REFUSED : SL_OK);
         CHECK_EQ(listed, 0);
     }
@@ -213,21 +213,21 @@ static void put__says_when_it_is_full_and_proves_what_it_holds(void)
     struct place p;
     struct sl_keeper *k = NULL;
     struct sl_err err = { 0 };
-    struct sl_object a = object_named(SL_OBJECT_SLIP, 1), b = object_named(SL_OBJECT_SLIP, 2);
+    struct sl_object a = object_named(SL_OBJECT_ENTRY, 1), b = object_named(SL_OBJECT_ENTRY, 2);
     enum sl_proof proof = SL_PROOF_NONE;
     uint64_t space = 0;
 
-    place_start(&p, SL_SLIP_BYTES);
+    place_start(&p, SL_STORED_ENTRY_BYTES);
     SL_AUTO_FREE(secret) *words = words_of(&p, "w");
     CHECK_EQ(reach(&p, words, true, &k, NULL), SL_OK);
     CHECK_EQ(object_put(k, &a, 0, NULL), SL_OK);
     CHECK_EQ(object_put(k, &b, 0, &err), SL_E_SYSTEM);
     CHECK(strstr(err.text, "is full") != NULL);
     CHECK_EQ(object_prove(k, &a, 0, &proof, NULL), SL_OK);
-    CHECK(proof == SL_PROOF_FAR || proof == SL_PROOF_MEMORY);
+    CHECK(proof == SL_PROOF_REMOTE || proof == SL_PROOF_MEMORY);
     CHECK_EQ(object_prove(k, &a, 1, &proof, NULL), SL_E_BROKEN);
     CHECK_EQ(object_prove(k, &b, 0, &proof, NULL), SL_E_MISSING);
-    CHECK_EQ(sl_keeper_space(k, &space, NULL), SL_OK);
+    CHECK_EQ(sl_keeper_get_free_space(k, &space, NULL), SL_OK);
     CHECK_EQ(space, 0);
     sl_keeper_free(k);
     place_end(&p);
@@ -238,8 +238,8 @@ static void entry_right__stores_what_is_said_and_nothing_else(void) /* KEEP-21, 
 {
     struct place p;
     struct sl_keeper *maker = NULL, *member = NULL;
-    struct sl_object said = object_named(SL_OBJECT_SLIP, 1),
-                     shard = object_named(SL_OBJECT_FULL, 1);
+    struct sl_object said = object_named(SL_OBJECT_ENTRY, 1),
+                     shard = object_named(SL_OBJECT_SHARD, 1);
     enum sl_proof proof = SL_PROOF_NONE;
     SL_AUTO_FREE(secret) *token = NULL;
     SL_AUTO_FREE(secret) *made = NULL;
@@ -249,18 +249,18 @@ static void entry_right__stores_what_is_said_and_nothing_else(void) /* KEEP-21, 
     SL_AUTO_FREE(secret) *reads = words_of(&p, "ar");
     SL_AUTO_FREE(secret) *taking_part = words_of(&p, "aer");
     CHECK_EQ(reach(&p, all, true, &maker, NULL), SL_OK);
-    CHECK_EQ(sl_keeper_entry_right(maker, &token, NULL), SL_OK);
-    CHECK_EQ(sl_access_with_entry(reads, sl_secret_expose(token), &made, NULL), SL_OK);
-    CHECK(sl_secret_same(made, taking_part));
+    CHECK_EQ(sl_keeper_enable_entry_token(maker, &token, NULL), SL_OK);
+    CHECK_EQ(sl_credentials_with_entry_token(reads, sl_secret_expose(token), &made, NULL), SL_OK);
+    CHECK(sl_secret_equal(made, taking_part));
     CHECK_EQ(reach(&p, taking_part, false, &member, NULL), SL_OK);
     CHECK_EQ(object_put(member, &said, 0, NULL), SL_E_REFUSED); /* a roll's entry, say */
-    member->says = true;
+    member->may_use_entry_token = true;
     CHECK_EQ(object_put(member, &said, 0, NULL), SL_OK);
     CHECK_EQ(object_put(member, &said, 1, NULL), SL_E_REFUSED);
     CHECK_EQ(object_prove(member, &said, 0, &proof, NULL), SL_OK);
     CHECK_EQ(object_put(member, &shard, 0, NULL), SL_E_REFUSED);
     SL_AUTO_FREE(secret) *none = NULL;
-    CHECK_EQ(sl_keeper_entry_right(member, &none, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_keeper_enable_entry_token(member, &none, NULL), SL_E_REFUSED);
     CHECK(none == NULL);
     sl_keeper_free(member);
     sl_keeper_free(maker);
@@ -271,7 +271,7 @@ static void proof__of_what_is_old_is_asked_for_by_sending_it_again(void) /* KEEP
 {
     struct place p;
     struct sl_keeper *k = NULL;
-    struct sl_object a = object_named(SL_OBJECT_SLIP, 1);
+    struct sl_object a = object_named(SL_OBJECT_ENTRY, 1);
     enum sl_proof proof = SL_PROOF_NONE;
     char path[1024];
     struct stat before = { 0 }, after = { 0 };
@@ -281,7 +281,7 @@ static void proof__of_what_is_old_is_asked_for_by_sending_it_again(void) /* KEEP
     CHECK_EQ(reach(&p, words, true, &k, NULL), SL_OK);
     CHECK_EQ(object_put(k, &a, 0, NULL), SL_OK);
     char text[SL_OBJECT_TEXT];
-    sl_object_text(&a, text);
+    sl_object_name_text(&a, text);
     (void)snprintf(path, sizeof path, "%s/invited/%s/" OBJECTS_FOLDER_TEXT "/%s", p.folder,
                    p.invited.id, text);
     CHECK_EQ(stat(path, &before), 0);
@@ -300,7 +300,7 @@ static void away__is_said_to_be_so(void)
     struct place p;
     struct sl_keeper *k = NULL;
     struct sl_err err = { 0 };
-    struct sl_object a = object_named(SL_OBJECT_SLIP, 1);
+    struct sl_object a = object_named(SL_OBJECT_ENTRY, 1);
 
     place_start(&p, 0);
     SL_AUTO_FREE(secret) *words = words_of(&p, "w");
@@ -308,7 +308,7 @@ static void away__is_said_to_be_so(void)
     sl_keepd_free(p.daemon);
     p.daemon = NULL;
     CHECK_EQ(object_put(k, &a, 0, &err), SL_E_RETRY);
-    CHECK(strstr(err.text, p.state.where) != NULL);
+    CHECK(strstr(err.text, p.state.address) != NULL);
     sl_keeper_free(k);
     place_end(&p);
 }
@@ -339,14 +339,14 @@ static bool put_on_a_bad_disk(enum fault_how how, uint64_t at, int why)
     struct place p = { 0 };
     struct os_fault f;
     struct sl_keeper *k = NULL;
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 3);
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 3);
     enum sl_proof proof = SL_PROOF_NONE;
 
     folder_new(NULL, p.folder);
     os_fault_start(&f, FAULT_WRITES & ~FAULT_BIT(CALL_OPEN), how, 0, why);
     CHECK_EQ(sl_keepd_new(&f.os, p.folder, "127.0.0.1:0", 0, &p.daemon, NULL), SL_OK);
     CHECK_EQ(sl_keepd_invite(sl_os_real(), p.folder, "film", 0, &p.invited, NULL), SL_OK);
-    sl_keepd_state_of(p.daemon, &p.state);
+    sl_keepd_get_state(p.daemon, &p.state);
     place_url(&p, 0);
     SL_AUTO_FREE(secret) *words = words_of(&p, "raw");
     CHECK_EQ(reach(&p, words, true, &k, NULL), SL_OK);
@@ -360,7 +360,7 @@ static bool put_on_a_bad_disk(enum fault_how how, uint64_t at, int why)
     k = NULL;
     sl_keepd_free(p.daemon);
     CHECK_EQ(sl_keepd_new(sl_os_real(), p.folder, "127.0.0.1:0", 0, &p.daemon, NULL), SL_OK);
-    sl_keepd_state_of(p.daemon, &p.state);
+    sl_keepd_get_state(p.daemon, &p.state);
     place_url(&p, 0);
     CHECK_EQ(reach(&p, words, false, &k, NULL), SL_OK);
     sl_rc got = object_get(k, &o, 0);
@@ -400,7 +400,7 @@ int main(void)
         CASE(put__is_never_held_where_the_disk_failed),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -16,7 +16,7 @@ static int long_ago(void *self, struct timespec *ret)
     return 0;
 }
 
-static sl_rc add_keeper(struct crew *c, const char *who, const char *name)
+static sl_rc add_keeper(struct team *c, const char *who, const char *name)
 {
     char spec[FOLDER_TEXT + 64];
     struct sl_filled filled;
@@ -29,21 +29,21 @@ static sl_rc add_keeper(struct crew *c, const char *who, const char *name)
 }
 
 /* A command that reads the journal, as trustees do if `people`. */
-static void read_journal(struct crew *c, const char *who, bool people)
+static void read_journal(struct team *c, const char *who, bool people)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     struct inside in;
 
     inside_enter(&in, c, who);
-    in.o.people = people;
-    inside_must(&in, sl_vault_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    in.o.control_only = people;
+    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     sl_journal_free(SL_TAKE(j));
     inside_leave(&in);
 }
 
 /* The keeper that a home has in the folder `name`; its alias is empty if there is none. *all is a
  * digest of the set of the home's keepers. */
-static struct sl_keeper_info keeper_in(struct crew *c, const char *who, const char *name,
+static struct sl_keeper_info keeper_in(struct team *c, const char *who, const char *name,
                                        uint64_t *all)
 {
     struct sl_keeper_info ret = { 0 };
@@ -64,18 +64,18 @@ static struct sl_keeper_info keeper_in(struct crew *c, const char *who, const ch
     return ret;
 }
 
-static bool has(struct crew *c, const char *who, const char *name)
+static bool has(struct team *c, const char *who, const char *name)
 {
     return keeper_in(c, who, name, NULL).alias[0] != '\0';
 }
 
 /* Backdated KEEPER entries. The first three each copy one thing of `like`, if that is given. */
-static void forge(struct crew *c, const char *who, const struct sl_keeper_info *like,
+static void forge(struct team *c, const char *who, const struct sl_keeper_info *like,
                   unsigned count)
 {
     static struct world_os disk;
     struct sl_os os = *world_os_start(&disk);
-    struct sl_saying says[FLOOD];
+    struct sl_entry_content says[FLOOD];
     struct sl_buf bodies[FLOOD];
     struct inside in;
 
@@ -83,27 +83,28 @@ static void forge(struct crew *c, const char *who, const struct sl_keeper_info *
     os.clock = long_ago;
     in.sl->os = &os;
     for (unsigned i = 0; i < count; i++) {
-        struct sl_keeper_deed deed = { .keeper.shard = (uint8_t)(100 + i) };
-        sl_id_draw(&deed.keeper.id);
-        (void)snprintf(deed.keeper.alias, sizeof deed.keeper.alias, "junk-%u", i);
-        (void)snprintf(deed.keeper.url, sizeof deed.keeper.url, "%s/nowhere/%u", c->w.dir, i);
+        struct sl_keeper_body fields = { .keeper.shard = (uint8_t)(100 + i) };
+        sl_id_generate(&fields.keeper.id);
+        (void)snprintf(fields.keeper.alias, sizeof fields.keeper.alias, "junk-%u", i);
+        (void)snprintf(fields.keeper.url, sizeof fields.keeper.url, "%s/nowhere/%u", c->w.dir, i);
         if (like != NULL && i == 0)
-            memcpy(deed.keeper.alias, like->alias, sizeof like->alias);
+            memcpy(fields.keeper.alias, like->alias, sizeof like->alias);
         if (like != NULL && (i == 1 || i == 2))
-            deed.keeper.shard = like->shard;
+            fields.keeper.shard = like->shard;
         if (like != NULL && i == 2)
-            deed.keeper.id = like->id;
+            fields.keeper.id = like->id;
         bodies[i] = sl_buf_upto(4096);
-        CHECK_EQ(sl_keeper_deed_write(&deed, &bodies[i], NULL), SL_OK);
-        says[i] = (struct sl_saying){ .kind = SL_ENTRY_KEEPER, .care = sl_buf_view(&bodies[i]) };
+        CHECK_EQ(sl_keeper_body_write(&fields, &bodies[i], NULL), SL_OK);
+        says[i] = (struct sl_entry_content){ .kind = SL_ENTRY_KEEPER,
+                                             .journal_body = sl_buf_view(&bodies[i]) };
     }
-    inside_must(&in, sl_scribe_once(in.sl, &in.o, NULL, says, count, &in.err), "forging");
+    inside_must(&in, sl_entries_publish(in.sl, &in.o, NULL, says, count, &in.err), "forging");
     for (unsigned i = 0; i < count; i++)
         sl_buf_clear(&bodies[i]);
     inside_leave(&in);
 }
 
-static void offload(struct crew *c)
+static void offload(struct team *c)
 {
     world_file(&c->w, "card/a.bin", 7, 100000);
     c->w.home = "maker";
@@ -116,10 +117,10 @@ static void offload(struct crew *c)
 static void true_keepers__are_found_among_forged_ones(void)
 {
     uint64_t sets[RESTORED_ORDERS];
-    struct crew c;
+    struct team c;
 
-    crew_whole(&c, 2, 3);
-    const struct sl_key_words words = restored_prepare(&c, CREW_EDITOR);
+    team_whole(&c, 2, 3);
+    const struct sl_key_words words = restored_prepare(&c, TEAM_EDITOR);
     CHECK_EQ(add_keeper(&c, "maker", "attic"), SL_OK);
     offload(&c);
     CHECK_EQ(add_keeper(&c, "maker", "cellar"), SL_OK);
@@ -140,16 +141,16 @@ static void true_keepers__are_found_among_forged_ones(void)
     read_journal(&c, "maker", false); /* DEED-24: a key in force makes no home drop a keeper */
     read_journal(&c, "maker", false);
     CHECK(has(&c, "maker", "attic") && has(&c, "maker", "cellar"));
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* DEED-24: while the true folder is unplugged, the hash may favour a forged address of its id. */
 static void forged_address__gives_way_once_the_folder_is_there(void)
 {
-    struct crew c;
+    struct team c;
 
-    crew_whole(&c, 2, 3);
-    const struct sl_key_words words = restored_prepare(&c, CREW_EDITOR);
+    team_whole(&c, 2, 3);
+    const struct sl_key_words words = restored_prepare(&c, TEAM_EDITOR);
     CHECK_EQ(add_keeper(&c, "maker", "attic"), SL_OK);
     const struct sl_keeper_info attic = keeper_in(&c, "maker", "attic", NULL);
     CHECK_EQ(rename(attic.url, world_path(&c.w, "unplugged")), 0);
@@ -160,22 +161,22 @@ static void forged_address__gives_way_once_the_folder_is_there(void)
     CHECK_EQ(rename(world_path(&c.w, "unplugged"), attic.url), 0);
     read_journal(&c, RESTORED, false);
     CHECK(has(&c, RESTORED, "attic"));
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* The trustees order the heir, who cancels so many sessions of the thief's. */
-static void replace_administrator(struct crew *c, unsigned undone)
+static void replace_administrator(struct team *c, unsigned undone)
 {
     struct sl_order_settled settled;
     struct sl_order_shown line;
     struct sl *sl = world_start(&c->w, NULL);
     const struct sl_order_maker order = { .at = world_at(&c->w, "t1"),
-                                          .card = crew_paper(c, HEIR, "card") };
+                                          .card = team_paper(c, HEIR, "card") };
     const struct sl_answer_job yes = { .id = line.id, .yes = true };
 
     CHECK_EQ(world_finish(&c->w, sl, sl_order_maker(sl, &order, &line, &c->w.err)), SL_E_RETRY);
-    CHECK_EQ(crew_answer_as(c, NULL, "t1", &yes), SL_OK);
-    CHECK_EQ(crew_answer_as(c, NULL, "t2", &yes), SL_OK);
+    CHECK_EQ(team_answer_as(c, NULL, "t1", &yes), SL_OK);
+    CHECK_EQ(team_answer_as(c, NULL, "t2", &yes), SL_OK);
     forge(c, "maker", NULL, FLOOD); /* nobody has seen it: `settle` lists it first */
     read_journal(c, HEIR, false);   /* the first look makes it the administrator's home */
     read_journal(c, HEIR, false);
@@ -186,9 +187,9 @@ static void replace_administrator(struct crew *c, unsigned undone)
 }
 
 /* Sessions that name every shard number. */
-static void use_every_number(struct crew *c)
+static void use_every_number(struct team *c)
 {
-    const struct sl_saying nothing = { .kind = SL_ENTRY_CHECKPOINT };
+    const struct sl_entry_content nothing = { .kind = SL_ENTRY_CHECKPOINT };
     struct inside in;
 
     inside_enter(&in, c, "maker");
@@ -199,10 +200,10 @@ static void use_every_number(struct crew *c)
             if (k->url[0] == '\0')
                 (void)snprintf(k->url, sizeof k->url, "%s/nowhere", c->w.dir);
             if (v->keeper_count > 2)
-                sl_id_draw(&k->id);
+                sl_id_generate(&k->id);
             k->shard = (uint8_t)(number + v->keeper_count);
         }
-        (void)sl_scribe_once(in.sl, &in.o, NULL, &nothing, 0, &in.err);
+        (void)sl_entries_publish(in.sl, &in.o, NULL, &nothing, 0, &in.err);
     }
     inside_leave(&in);
 }
@@ -211,18 +212,18 @@ static void use_every_number(struct crew *c)
 static void ended_key_blocks_nothing(unsigned undone)
 {
     struct sl_invited invited;
-    struct crew c;
+    struct team c;
 
-    crew_whole(&c, 2, 3);
-    const struct sl_key_words words = restored_prepare(&c, CREW_EDITOR);
+    team_whole(&c, 2, 3);
+    const struct sl_key_words words = restored_prepare(&c, TEAM_EDITOR);
     CHECK_EQ(add_keeper(&c, "maker", "attic"), SL_OK);
     offload(&c);
-    crew_must(&c, crew_person(&c, NULL, HEIR), HEIR);
+    team_must(&c, team_person(&c, NULL, HEIR), HEIR);
     struct sl *sl = world_start(&c.w, NULL);
     const struct sl_invite invite = { .at = world_at(&c.w, "maker"),
-                                      .card = crew_paper(&c, HEIR, "card") };
+                                      .card = team_paper(&c, HEIR, "card") };
     CHECK_EQ(world_finish(&c.w, sl, sl_invite_person(sl, &invite, &invited, &c.w.err)), SL_OK);
-    CHECK_EQ(crew_accept(&c, NULL, HEIR), SL_OK);
+    CHECK_EQ(team_accept(&c, NULL, HEIR), SL_OK);
     replace_administrator(&c, undone);
     use_every_number(&c);
     CHECK_EQ(rename(world_path(&c.w, "attic"), world_path(&c.w, "unplugged")), 0);
@@ -237,7 +238,7 @@ static void ended_key_blocks_nothing(unsigned undone)
         read_journal(&c, RESTORED, false);
         CHECK(has(&c, RESTORED, "barn") && has(&c, RESTORED, "attic"));
     }
-    crew_end(&c);
+    team_end(&c);
 }
 
 static void cancelled_keepers__give_way_to_the_new_administrator(void)

@@ -18,15 +18,15 @@ static struct sl_home_at at(const struct world *w, const char *home)
 
 static void say(const struct world *w, struct sl *sl, uint32_t kind, const struct sl_buf *body)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) open = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_saying says = { .kind = kind, .care = sl_buf_view(body) };
+    struct sl_entry_content says = { .kind = kind, .journal_body = sl_buf_view(body) };
     struct sl_home_at home = at(w, "abroad");
     struct sl_err err = { 0 };
 
-    CHECK_EQ(sl_vault_open(sl, &home, &open, &err), SL_OK);
-    CHECK_EQ(sl_vault_journal(sl, &open, false, &j, &err), SL_OK);
-    CHECK_EQ(sl_scribe_once(sl, &open, j, &says, 1, &err), SL_OK);
+    CHECK_EQ(sl_production_open(sl, &home, &open, &err), SL_OK);
+    CHECK_EQ(sl_production_load_journal(sl, &open, false, &j, &err), SL_OK);
+    CHECK_EQ(sl_entries_publish(sl, &open, j, &says, 1, &err), SL_OK);
     if (err.text[0] != '\0')
         printf("# %s\n", err.text);
 }
@@ -34,15 +34,15 @@ static void say(const struct world *w, struct sl *sl, uint32_t kind, const struc
 static struct sl_id say_keeper_at(const struct world *w, struct sl *sl, const char *alias,
                                   const char *url, uint8_t shard, const char *words)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
-    struct sl_keeper_deed deed = { .keeper = { .shard = shard } };
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct sl_keeper_body deed = { .keeper = { .shard = shard } };
 
     (void)usleep(1100000); /* what is claimed has seconds: who came first shall be told apart */
-    sl_id_draw(&deed.keeper.id);
+    sl_id_generate(&deed.keeper.id);
     (void)snprintf(deed.keeper.alias, sizeof deed.keeper.alias, "%s", alias);
     (void)snprintf(deed.keeper.url, sizeof deed.keeper.url, "%s", url);
-    deed.access = (struct sl_view){ (const uint8_t *)words, strlen(words) };
-    CHECK_EQ(sl_keeper_deed_write(&deed, &body, NULL), SL_OK);
+    deed.credentials = (struct sl_view){ (const uint8_t *)words, strlen(words) };
+    CHECK_EQ(sl_keeper_body_write(&deed, &body, NULL), SL_OK);
     say(w, sl, SL_ENTRY_KEEPER, &body);
     return deed.keeper.id;
 }
@@ -72,17 +72,17 @@ static void keeper__that_was_added_is_taken_up_and_kept(void)
     say_keeper(&w, sl, "barn", 202, "");          /* the name of another */
     say_keeper(&w, sl, "shed", 200, "");          /* the shard number of another */
     for (int i = 0; i < 2; i++) {                 /* shown, and not called; then in the home */
-        SL_AUTO_CLEAR(vault_open) open = { 0 };
+        SL_AUTO_CLEAR(production) open = { 0 };
         SL_AUTO_FREE(journal) *j = NULL;
         struct sl_view word;
-        CHECK_EQ(sl_vault_open(sl, &abroad, &open, &err), SL_OK);
+        CHECK_EQ(sl_production_open(sl, &abroad, &open, &err), SL_OK);
         size_t before = open.vault->keeper_count;
         if (i == 0)
-            CHECK_EQ(sl_vault_journal(sl, &open, false, &j, &err), SL_OK);
+            CHECK_EQ(sl_production_load_journal(sl, &open, false, &j, &err), SL_OK);
         const struct sl_vault *v = open.vault;
         size_t n = v->keeper_count;
         CHECK_EQ(n, before);
-        CHECK_EQ(open.met_keepers, i == 0);
+        CHECK_EQ(open.has_deferred_keepers, i == 0);
         if (i == 0) {
             CHECK(strstr(w.heard,
                          "the administrator added keeper 'barn': dav://127.0.0.1:1/barn") != NULL);
@@ -91,8 +91,9 @@ static void keeper__that_was_added_is_taken_up_and_kept(void)
         }
         CHECK(n >= 4 && strcmp(v->keepers[n - 2].alias, "barn") == 0);
         CHECK_EQ(v->keepers[n - 2].shard, 200);
-        CHECK(sl_access_word(v->access[n - 2], SL_ACCESS_READ, "read", &word) && word.len == 1);
-        CHECK(strcmp(v->keepers[n - 1].alias, "loft") == 0 && v->access[n - 1] == NULL);
+        CHECK(sl_credentials_get(v->credentials[n - 2], SL_ACCESS_READ, "read", &word) &&
+              word.len == 1);
+        CHECK(strcmp(v->keepers[n - 1].alias, "loft") == 0 && v->credentials[n - 1] == NULL);
     }
     sl_end(sl);
     world_end(&w);
@@ -102,13 +103,13 @@ static void keeper__that_was_added_is_taken_up_and_kept(void)
 
 static void say_right(const struct world *w, struct sl *sl, const struct sl_id *keeper)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     uint8_t token[SL_KEEP_TOKEN_BYTES];
-    struct sl_right_deed deed = { *keeper, { token, sizeof token } };
+    struct sl_entry_token_body deed = { *keeper, { token, sizeof token } };
 
     memset(token, 0xcc, sizeof token);
-    CHECK_EQ(sl_right_deed_write(&deed, &body, NULL), SL_OK);
-    say(w, sl, SL_ENTRY_RIGHT, &body);
+    CHECK_EQ(sl_entry_token_body_write(&deed, &body, NULL), SL_OK);
+    say(w, sl, SL_ENTRY_TOKEN, &body);
 }
 
 /* Who was invited before there was such a right finds it in the journal, and keeps it. */
@@ -125,23 +126,23 @@ static void right__is_taken_up_for_a_keeper_that_has_one(void) /* DEED-19 */
     struct sl_id box = say_keeper_at(&w, sl, "box", "keep://127.0.0.1:1/" TOKEN_TEXT, 200,
                                      "read=" TOKEN_TEXT "\n");
     for (int i = 0; i < 3; i++) { /* the keeper is met; then the right; then both are in the home */
-        SL_AUTO_CLEAR(vault_open) open = { 0 };
+        SL_AUTO_CLEAR(production) open = { 0 };
         SL_AUTO_FREE(journal) *j = NULL;
         struct sl_view word;
-        CHECK_EQ(sl_vault_open(sl, &reader, &open, NULL), SL_OK);
+        CHECK_EQ(sl_production_open(sl, &reader, &open, NULL), SL_OK);
         if (i < 2)
-            CHECK_EQ(sl_vault_journal(sl, &open, false, &j, NULL), SL_OK);
+            CHECK_EQ(sl_production_load_journal(sl, &open, false, &j, NULL), SL_OK);
         const struct sl_vault *v = open.vault;
         CHECK_EQ(v->keeper_count, i == 0 ? 2 : 3);
         if (i == 0) {
-            sl_id_draw(&nobody);
+            sl_id_generate(&nobody);
             say_right(&w, sl, &nobody);
             say_right(&w, sl, &v->keepers[0].id); /* a folder */
             say_right(&w, sl, &box);
             continue;
         }
-        CHECK(v->access[0] == NULL && v->access[1] == NULL);
-        CHECK(sl_access_word(v->access[2], SL_ACCESS_ENTRY, "entry", &word) &&
+        CHECK(v->credentials[0] == NULL && v->credentials[1] == NULL);
+        CHECK(sl_credentials_get(v->credentials[2], SL_ACCESS_ENTRY, "entry", &word) &&
               memcmp(word.at, TOKEN_TEXT, word.len) == 0);
     }
     sl_end(sl);
@@ -153,25 +154,25 @@ static void right__is_taken_up_for_a_keeper_that_has_one(void) /* DEED-19 */
 static void say_moved(const struct world *w, struct sl *sl, const struct sl_keeper_info *keeper,
                       const char *url)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
-    struct sl_keeper_deed deed = { .keeper = *keeper };
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct sl_keeper_body deed = { .keeper = *keeper };
 
     (void)usleep(1100000); /* as above */
     (void)snprintf(deed.keeper.url, sizeof deed.keeper.url, "%s", url);
-    CHECK_EQ(sl_moved_deed_write(&deed, &body, NULL), SL_OK);
+    CHECK_EQ(sl_keeper_moved_body_write(&deed, &body, NULL), SL_OK);
     say(w, sl, SL_ENTRY_MOVED, &body);
 }
 
 /* A home opens and reads the journal: where is the first keeper for it, and does it answer? */
 static bool lies_at(const struct world *w, struct sl *sl, const char *home, const char *url)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) open = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_home_at where = at(w, home);
 
-    CHECK_EQ(sl_vault_open(sl, &where, &open, NULL), SL_OK);
-    CHECK_EQ(sl_vault_journal(sl, &open, false, &j, NULL), SL_OK);
-    return strcmp(open.vault->keepers[0].url, url) == 0 && !j->keepers[0].away;
+    CHECK_EQ(sl_production_open(sl, &where, &open, NULL), SL_OK);
+    CHECK_EQ(sl_production_load_journal(sl, &open, false, &j, NULL), SL_OK);
+    return strcmp(open.vault->keepers[0].url, url) == 0 && !j->keepers[0].unreachable;
 }
 
 /* The maker says where it is; another home follows a folder at once, and keeps it (DEED-26). */
@@ -217,7 +218,7 @@ static sl_rc make_kit(struct world *w)
 /* DEED-26 */
 static void new_server__is_shown_before_a_kit_or_a_copy_gets_it(void)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) open = { 0 };
     struct world w;
 
     world_new(&w, 2, 1);
@@ -228,7 +229,7 @@ static void new_server__is_shown_before_a_kit_or_a_copy_gets_it(void)
     CHECK_EQ(world_home(&w, NULL, SL_HOME_ABROAD, "copy"), SL_E_RETRY);
     CHECK_EQ(world_home(&w, NULL, SL_HOME_ABROAD, "copy"), SL_OK);
     const struct sl_home_at copy = at(&w, "copy");
-    CHECK_EQ(sl_vault_open(sl, &copy, &open, NULL), SL_OK);
+    CHECK_EQ(sl_production_open(sl, &copy, &open, NULL), SL_OK);
     CHECK_EQ(open.vault->keeper_count, 4);
     CHECK_EQ(make_kit(&w), SL_E_RETRY);
     const char *shown = strstr(w.heard, "added keeper 'barn'");
@@ -278,15 +279,15 @@ static void keeper__moves_to_no_place_of_another(void)
 static void keeper__keeps_its_address_until_the_new_one_has_answered(void)
 {
     static const char *const wrong[] = { "nowhere", "empty" };
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) open = { 0 };
     struct world w;
-    char inside[64] = "empty/", id[SL_FOLDER_TEXT];
+    char inside[64] = "empty/", id[SL_ID_TEXT];
 
     world_new(&w, 3, 2);
     struct sl *sl = world_start(&w, NULL);
     struct sl_home_at maker = at(&w, "abroad");
     CHECK_EQ(world_home(&w, NULL, SL_HOME_ABROAD, "reader"), SL_OK);
-    CHECK_EQ(sl_vault_open(sl, &maker, &open, NULL), SL_OK);
+    CHECK_EQ(sl_production_open(sl, &maker, &open, NULL), SL_OK);
     const struct sl_keeper_info keeper = open.vault->keepers[0];
     sl_id_text(&keeper.id, id);
     (void)snprintf(inside, sizeof inside, "empty/%s", id);
@@ -313,7 +314,7 @@ static void raids__take_a_server_by_all_its_names(void)
                                          "net:nas.local+net:192.168.1.5" };
     static struct sl_status_raid raids[SL_RAIDS_MAX];
     struct sl_keeper_line lines[4] = { 0 };
-    struct sl_keeper_place where[4] = { 0 };
+    struct sl_keeper_location where[4] = { 0 };
     SL_AUTO_FREE(vault) *v = NULL;
     unsigned count = 0;
 
@@ -326,7 +327,7 @@ static void raids__take_a_server_by_all_its_names(void)
         (void)snprintf(lines[i].disk, sizeof lines[i].disk, "%s", disks[i]);
         (void)snprintf(where[i].disk, sizeof where[i].disk, "%s", disks[i]);
     }
-    sl_keepers_raids(v, lines, where, raids, &count);
+    sl_keepers_list_raids(v, lines, where, raids, &count);
     CHECK_EQ(count, 3); /* this machine with its disk, the box, the disk */
     CHECK_EQ(raids[1].keepers, 1u | 2u | 8u);
     CHECK_EQ(raids[2].keepers, 4u);
@@ -354,7 +355,7 @@ static void left__is_who_has_everything_now(void)
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         SL_AUTO_CLEAR(pager) pager = { 0 };
-        SL_AUTO_CLEAR(table) sets = sl_table_of_numbers(&pager);
+        SL_AUTO_CLEAR(table) sets = sl_table_new_numbers(&pager);
         static struct sl_status s;
         s = (struct sl_status){ .need = 2, .keeper_count = 4, .raid_count = 1, .roll_count = 2 };
         for (unsigned k = 0; k < 2; k++)
@@ -364,7 +365,7 @@ static void left__is_who_has_everything_now(void)
             s.keepers[k].away = (rows[i].away >> k & 1) != 0;
             s.keepers[k].lied_slips = rows[i].lies >> k & 1;
         }
-        sl_keepers_left(&s, &sets);
+        sl_keepers_count_survivors(&s, &sets);
         if (s.left != rows[i].left || s.raids[0].left != rows[i].after_raid)
             printf("# %s: %u, %u\n", rows[i].why, s.left, s.raids[0].left);
         CHECK_EQ(s.left, rows[i].left);
@@ -372,7 +373,7 @@ static void left__is_who_has_everything_now(void)
         CHECK_EQ(s.raids[0].suffice, rows[i].suffice);
         CHECK_EQ(s.have_all, s.here & rows[i].full[0] & rows[i].full[1]);
         sl_table_clear(&sets); /* a home that cannot see what they hold: who answers */
-        sl_keepers_left(&s, &sets);
+        sl_keepers_count_survivors(&s, &sets);
         CHECK_EQ(s.left, 4 - __builtin_popcount(rows[i].away | rows[i].lies));
     }
 }

@@ -54,13 +54,13 @@ static sl_rc add(struct world *w, const struct sl_os *os, unsigned n)
 
 static size_t known(struct world *w)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) open = { 0 };
     struct sl_home_at at = world_at(w, "abroad");
     struct sl *sl = world_start(w, NULL);
 
-    CHECK_EQ(sl_vault_open(sl, &at, &open, NULL), SL_OK);
+    CHECK_EQ(sl_production_open(sl, &at, &open, NULL), SL_OK);
     size_t count = open.vault->keeper_count;
-    sl_vault_open_clear(&open);
+    sl_production_clear(&open);
     sl_end(sl);
     return count;
 }
@@ -82,7 +82,7 @@ static void add__refuses_a_keeper_that_takes_no_film(void)
 /* DEED-25. Four random numbers are consecutive once in five million runs. */
 static void add__draws_a_number_and_warns_if_half_are_away(void)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) open = { 0 };
     unsigned steps_of_one = 0;
     struct world w;
 
@@ -95,14 +95,14 @@ static void add__draws_a_number_and_warns_if_half_are_away(void)
     }
     const struct sl_home_at at = world_at(&w, "abroad");
     struct sl *sl = world_start(&w, NULL);
-    CHECK_EQ(sl_vault_open(sl, &at, &open, NULL), SL_OK);
+    CHECK_EQ(sl_production_open(sl, &at, &open, NULL), SL_OK);
     for (const struct sl_keeper_info *k = open.vault->keepers + 2; k < open.vault->keepers + 6;
          k++) {
         CHECK(k->shard >= 32);
         steps_of_one += abs(k->shard - k[-1].shard) == 1 ? 1 : 0;
     }
     CHECK(steps_of_one < 3);
-    sl_vault_open_clear(&open);
+    sl_production_clear(&open);
     sl_end(sl);
     world_end(&w);
 }

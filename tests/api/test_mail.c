@@ -9,7 +9,7 @@
 #include "check.h"
 #include "context/mail_copy.h"
 
-static struct crew crew;
+static struct team team;
 static unsigned files;
 
 /* Returns false to leave the entry out; may change it. */
@@ -20,25 +20,25 @@ static const char *new_file(void)
     char name[32];
 
     (void)snprintf(name, sizeof name, "mail%u", ++files);
-    return world_path(&crew.w, name);
+    return world_path(&team.w, name);
 }
 
 static sl_rc write_as(sl_rc (*call)(struct sl *, const struct sl_home_at *, const char *,
                                     struct sl_mail_report *, struct sl_err *),
                       const char *who, const char *path, struct sl_mail_report *ret)
 {
-    struct sl *sl = world_start(&crew.w, NULL);
-    const struct sl_home_at at = world_at(&crew.w, who);
+    struct sl *sl = world_start(&team.w, NULL);
+    const struct sl_home_at at = world_at(&team.w, who);
 
-    return world_finish(&crew.w, sl, call(sl, &at, path, ret, &crew.w.err));
+    return world_finish(&team.w, sl, call(sl, &at, path, ret, &team.w.err));
 }
 
 static sl_rc open_as(const char *who, const char *path, bool store, struct sl_mail_report *ret)
 {
-    struct sl *sl = world_start(&crew.w, NULL);
-    const struct sl_mail_open job = { .at = world_at(&crew.w, who), .in = path, .dry_run = !store };
+    struct sl *sl = world_start(&team.w, NULL);
+    const struct sl_mail_open job = { .at = world_at(&team.w, who), .in = path, .dry_run = !store };
 
-    return world_finish(&crew.w, sl, sl_mail_open(sl, &job, ret, &crew.w.err));
+    return world_finish(&team.w, sl, sl_mail_open(sl, &job, ret, &team.w.err));
 }
 
 /* Writes a changed copy of a file, signed by `who`. */
@@ -50,21 +50,21 @@ static const char *forge(const char *from, enum sl_mail_kind kind, const char *w
     uint64_t bytes = 0;
     struct inside in;
 
-    inside_enter(&in, &crew, who);
+    inside_enter(&in, &team, who);
     inside_must(&in,
-                sl_mail_file_read(in.sl, world_path(&crew.w, from), in.o.vault, kind, &m, &in.err),
+                sl_mail_file_read(in.sl, world_path(&team.w, from), in.o.vault, kind, &m, &in.err),
                 "read");
-    inside_must(&in, sl_mail_begin(&w, &m.head, &in.err), "begin");
+    inside_must(&in, sl_mail_writer_begin(&w, &m.header, &in.err), "begin");
     for (size_t i = 0; i < m.count; i++) {
         struct sl_mail_entry e = m.entries[i];
         struct sl_entry_record r;
         inside_must(
             &in,
-            sl_entry_record_read((struct sl_view){ e.slip.record_bytes, SL_ENTRY_RECORD_BYTES }, &r,
-                                 &in.err),
+            sl_entry_record_read((struct sl_view){ e.stored.record_bytes, SL_ENTRY_RECORD_BYTES },
+                                 &r, &in.err),
             "record");
         if (each == NULL || each(&e, &r, &in))
-            inside_must(&in, sl_mail_add(&w, &e, &in.err), "add");
+            inside_must(&in, sl_mail_writer_add(&w, &e, &in.err), "add");
     }
     const char *path = new_file();
     inside_must(&in,
@@ -77,12 +77,12 @@ static const char *forge(const char *from, enum sl_mail_kind kind, const char *w
 
 static const char *forge_journal(change *each)
 {
-    return forge("journal", SL_MAIL_JOURNAL, CREW_EDITOR, each);
+    return forge("journal", SL_MAIL_JOURNAL, TEAM_EDITOR, each);
 }
 
 static bool refused_as(sl_rc rc, const char *kind)
 {
-    return rc == SL_E_REFUSED && strcmp(crew.w.err.kind, kind) == 0;
+    return rc == SL_E_REFUSED && strcmp(team.w.err.kind, kind) == 0;
 }
 
 /* A roll by the administrator; the editor asks, and is revoked; then the file "journal". */
@@ -92,19 +92,19 @@ static void prepare(void)
     struct sl_member_revoked revoked;
     struct sl_verdict verdict;
 
-    crew_whole(&crew, 2, 3);
-    struct sl_offload job = world_offload_job(&crew.w, "A001");
-    job.at = world_at(&crew.w, "maker");
-    world_file(&crew.w, "card/CLIP/C1.MXF", 1, 5000);
-    crew_must(&crew, world_offload_as(&crew.w, NULL, &job, &verdict), "offload");
-    crew_must(&crew, crew_open(&crew, NULL, "the cut", NULL), "request");
-    struct sl *sl = world_start(&crew.w, NULL);
-    const struct sl_home_at at = world_at(&crew.w, "maker");
-    crew_must(&crew,
-              world_finish(&crew.w, sl,
-                           sl_member_revoke(sl, &at, CREW_EDITOR, false, &revoked, &crew.w.err)),
+    team_whole(&team, 2, 3);
+    struct sl_offload job = world_offload_job(&team.w, "A001");
+    job.at = world_at(&team.w, "maker");
+    world_file(&team.w, "card/CLIP/C1.MXF", 1, 5000);
+    team_must(&team, world_offload_as(&team.w, NULL, &job, &verdict), "offload");
+    team_must(&team, team_open(&team, NULL, "the cut", NULL), "request");
+    struct sl *sl = world_start(&team.w, NULL);
+    const struct sl_home_at at = world_at(&team.w, "maker");
+    team_must(&team,
+              world_finish(&team.w, sl,
+                           sl_member_revoke(sl, &at, TEAM_EDITOR, false, &revoked, &team.w.err)),
               "revoke");
-    crew_must(&crew, write_as(sl_mail_make, "t3", world_path(&crew.w, "journal"), &made), "make");
+    team_must(&team, write_as(sl_mail_make, "t3", world_path(&team.w, "journal"), &made), "make");
 }
 
 /* ---- journal files ---- */
@@ -114,7 +114,7 @@ static unsigned parts, bodies, skipped;
 static bool count_rolls(struct sl_mail_entry *e, const struct sl_entry_record *r, struct inside *)
 {
     parts += r->kind == SL_ENTRY_PART ? 1 : 0;
-    bodies += r->kind == SL_ENTRY_PART && e->slip.body.len > 0 ? 1 : 0;
+    bodies += r->kind == SL_ENTRY_PART && e->stored.body.len > 0 ? 1 : 0;
     skipped += e->skipped;
     return true;
 }
@@ -128,7 +128,7 @@ static void a_roll__is_abridged_and_nothing_counts_as_missing(void)
     CHECK_EQ(parts, 1);
     CHECK_EQ(bodies, 0);
     CHECK(skipped >= 2);
-    CHECK_EQ(open_as("t1", world_path(&crew.w, "journal"), false, &got), SL_OK);
+    CHECK_EQ(open_as("t1", world_path(&team.w, "journal"), false, &got), SL_OK);
     CHECK_EQ(got.missing, 0);
     CHECK(got.newest > 0 && got.newest <= got.made);
 }
@@ -157,20 +157,20 @@ static void a_revocation__that_is_left_out_or_skipped_counts_as_missing(void)
     CHECK(refused_as(open_as("t1", forge_journal(drop_revocation), true, &got), "mail-incomplete"));
     CHECK_EQ(got.missing, 1);
     CHECK(refused_as(open_as("t1", forge_journal(skip_revocation), true, &got), "mail-incomplete"));
-    CHECK(!world_is_there(&crew.w, "t1/productions/film/seen/mail.age"));
+    CHECK(!world_is_there(&team.w, "t1/productions/film/seen/mail.age"));
 }
 
 static bool alter_revocation(struct sl_mail_entry *e, const struct sl_entry_record *r,
                              struct inside *)
 {
-    e->slip.care_body.len -= r->kind == SL_ENTRY_REVOKED ? 1 : 0;
+    e->stored.journal_body.len -= r->kind == SL_ENTRY_REVOKED ? 1 : 0;
     return true;
 }
 
 static bool drop_request_body(struct sl_mail_entry *e, const struct sl_entry_record *r,
                               struct inside *)
 {
-    e->slip.body.len = r->kind == SL_ENTRY_REQUEST ? 0 : e->slip.body.len;
+    e->stored.body.len = r->kind == SL_ENTRY_REQUEST ? 0 : e->stored.body.len;
     return true;
 }
 
@@ -193,10 +193,11 @@ static bool claim_revocation(struct sl_mail_entry *e, const struct sl_entry_reco
 
     if (r->kind != SL_ENTRY_REVOKED)
         return true;
-    inside_must(in, sl_session_read(e->slip.session, r->production, r->session, &s, &in->err), "s");
-    sl_session_certify(&s, &in->o.vault->sign);
+    inside_must(in, sl_session_read(e->stored.session, r->production, r->session, &s, &in->err),
+                "s");
+    sl_session_certify(&s, &in->o.vault->sign_key);
     inside_must(in, sl_session_write(&s, &block, &in->err), "block");
-    e->slip.session = sl_buf_view(&block);
+    e->stored.session = sl_buf_view(&block);
     return true;
 }
 
@@ -205,7 +206,7 @@ static void a_revocation__that_was_seen_once_cannot_be_hidden_or_replaced(void)
 {
     struct sl_mail_report got;
 
-    CHECK_EQ(open_as("t2", world_path(&crew.w, "journal"), true, &got), SL_OK);
+    CHECK_EQ(open_as("t2", world_path(&team.w, "journal"), true, &got), SL_OK);
     CHECK(refused_as(open_as("t2", forge_journal(drop_revocation), true, &got), "mail-revoked"));
     CHECK(refused_as(open_as("t2", forge_journal(claim_revocation), true, &got), "mail-revoked"));
 }
@@ -232,14 +233,14 @@ static bool usurp(struct sl_mail_entry *e, const struct sl_entry_record *r, stru
         return true;
     if (r->number == 0) {
         block = sl_buf_fixed(bytes, sizeof bytes);
-        inside_must(in, sl_session_read(e->slip.session, r->production, r->session, &s, &in->err),
+        inside_must(in, sl_session_read(e->stored.session, r->production, r->session, &s, &in->err),
                     "session");
         inside_must(in, sl_sign_key_new(&stranger, &in->err), "key");
-        sl_session_certify(&s, as_stranger ? &stranger : &in->o.vault->sign);
+        sl_session_certify(&s, as_stranger ? &stranger : &in->o.vault->sign_key);
         sl_secret_free(stranger.bytes);
         inside_must(in, sl_session_write(&s, &block, &in->err), "block");
     }
-    e->slip.session = sl_buf_view(&block);
+    e->stored.session = sl_buf_view(&block);
     return true;
 }
 
@@ -251,7 +252,7 @@ static void a_revocation__under_another_authors_name_counts_as_missing(void)
 
     (void)forge_journal(find_revoking);
     CHECK(refused_as(open_as("t3", forge_journal(usurp), false, &got), "mail-revoked"));
-    CHECK_EQ(unlink(world_path(&crew.w, "t3/productions/film/seen/remembered.age")), 0);
+    CHECK_EQ(unlink(world_path(&team.w, "t3/productions/film/seen/remembered.age")), 0);
     CHECK(refused_as(open_as("t3", forge_journal(usurp), false, &got), "mail-incomplete"));
     as_stranger = true;
     CHECK(refused_as(open_as("t3", forge_journal(usurp), false, &got), "mail-incomplete"));
@@ -268,18 +269,19 @@ static void a_file__with_a_wrong_signature_or_from_a_stranger_is_refused(void)
     uint64_t bytes = 0;
     const char *path = new_file();
 
-    inside_enter(&in, &crew, "t3");
-    CHECK_EQ(sl_mail_file_read(in.sl, world_path(&crew.w, "journal"), in.o.vault, SL_MAIL_JOURNAL,
+    inside_enter(&in, &team, "t3");
+    CHECK_EQ(sl_mail_file_read(in.sl, world_path(&team.w, "journal"), in.o.vault, SL_MAIL_JOURNAL,
                                &m, &in.err),
              SL_OK);
-    sl_secret_free(in.o.vault->sign.bytes);
-    inside_must(&in, sl_sign_key_new(&in.o.vault->sign, &in.err), "key");
+    sl_secret_free(in.o.vault->sign_key.bytes);
+    inside_must(&in, sl_sign_key_new(&in.o.vault->sign_key, &in.err), "key");
     inside_must(&in,
-                sl_mail_pack(sl_buf_view(&m.content), &in.o.vault->sign, &packed, digest, &in.err),
+                sl_mail_compress_and_sign(sl_buf_view(&m.content), &in.o.vault->sign_key, &packed,
+                                          digest, &in.err),
                 "pack");
     CHECK_EQ(packed.len % 65536, 0);
     memcpy(packed.at + 12, m.sender, sizeof m.sender);
-    CHECK_EQ(sl_mail_unpack(sl_buf_view(&packed), &again, &in.err), SL_E_BROKEN);
+    CHECK_EQ(sl_mail_verify_and_parse(sl_buf_view(&packed), &again, &in.err), SL_E_BROKEN);
     CHECK_EQ(sl_mail_file_write(in.sl, path, in.o.vault, sl_buf_view(&m.content), digest, &bytes,
                                 &in.err),
              SL_OK);
@@ -303,22 +305,22 @@ static void a_reply__holds_only_its_senders_entries_each_once(void)
 {
     struct sl_mail_report got;
 
-    for (unsigned i = 1; i <= crew.w.keepers; i++)
-        world_hide(&crew.w, i, true);
-    CHECK_EQ(crew_answer(&crew, NULL, "t2", false), SL_E_RETRY);
-    CHECK_EQ(write_as(sl_mail_reply, "t2", world_path(&crew.w, "reply"), &got), SL_OK);
-    for (unsigned i = 1; i <= crew.w.keepers; i++)
-        world_hide(&crew.w, i, false);
-    const size_t before = world_count(&crew.w, "keepers", "s");
+    for (unsigned i = 1; i <= team.w.keepers; i++)
+        world_hide(&team.w, i, true);
+    CHECK_EQ(team_answer(&team, NULL, "t2", false), SL_E_RETRY);
+    CHECK_EQ(write_as(sl_mail_reply, "t2", world_path(&team.w, "reply"), &got), SL_OK);
+    for (unsigned i = 1; i <= team.w.keepers; i++)
+        world_hide(&team.w, i, false);
+    const size_t before = world_count(&team.w, "keepers", "s");
     CHECK(refused_as(
         write_as(sl_mail_carry, "maker", forge("reply", SL_MAIL_REPLY, "t1", NULL), &got),
         "mail-invalid"));
     CHECK(refused_as(
         write_as(sl_mail_carry, "maker", forge("reply", SL_MAIL_REPLY, "t2", repeat_first), &got),
         "mail-invalid"));
-    CHECK_EQ(world_count(&crew.w, "keepers", "s"), before);
-    CHECK_EQ(write_as(sl_mail_carry, "maker", world_path(&crew.w, "reply"), &got), SL_OK);
-    CHECK_EQ(world_count(&crew.w, "keepers", "s"), before + got.added * crew.w.keepers);
+    CHECK_EQ(world_count(&team.w, "keepers", "s"), before);
+    CHECK_EQ(write_as(sl_mail_carry, "maker", world_path(&team.w, "reply"), &got), SL_OK);
+    CHECK_EQ(world_count(&team.w, "keepers", "s"), before + got.added * team.w.keepers);
     CHECK(got.added >= 3);
 }
 
@@ -336,6 +338,6 @@ int main(void)
 
     prepare();
     const int status = check_run(cases, sizeof cases / sizeof *cases);
-    crew_end(&crew);
+    team_end(&team);
     return status;
 }

@@ -10,30 +10,30 @@
 #define HEIR   "reza"
 #define READER "t3" /* says nothing, and so has read nothing */
 
-static void let_in(struct crew *c, const char *who)
+static void let_in(struct team *c, const char *who)
 {
     struct sl_invited got;
 
-    crew_must(c, crew_person(c, NULL, who), "a person");
+    team_must(c, team_person(c, NULL, who), "a person");
     struct sl *sl = world_start(&c->w, NULL);
     const struct sl_invite job = { .at = world_at(&c->w, "maker"),
-                                   .card = crew_paper(c, who, "card") };
+                                   .card = team_paper(c, who, "card") };
     CHECK_EQ(world_finish(&c->w, sl, sl_invite_person(sl, &job, &got, &c->w.err)), SL_OK);
-    CHECK_EQ(crew_accept(c, NULL, who), SL_OK);
+    CHECK_EQ(team_accept(c, NULL, who), SL_OK);
 }
 
-static void becomes_maker(struct crew *c, const char *who)
+static void becomes_maker(struct team *c, const char *who)
 {
     struct sl_order_settled settled;
     struct sl_order_shown line;
     struct sl *sl = world_start(&c->w, NULL);
     const struct sl_order_maker order = { .at = world_at(&c->w, "t1"),
-                                          .card = crew_paper(c, who, "card") };
+                                          .card = team_paper(c, who, "card") };
     const struct sl_answer_job yes = { .id = line.id, .yes = true };
 
     CHECK_EQ(world_finish(&c->w, sl, sl_order_maker(sl, &order, &line, &c->w.err)), SL_E_RETRY);
-    CHECK_EQ(crew_answer_as(c, NULL, "t1", &yes), SL_OK);
-    CHECK_EQ(crew_answer_as(c, NULL, "t2", &yes), SL_OK);
+    CHECK_EQ(team_answer_as(c, NULL, "t1", &yes), SL_OK);
+    CHECK_EQ(team_answer_as(c, NULL, "t2", &yes), SL_OK);
     sl = world_start(&c->w, NULL);
     const struct sl_order_settle settle = { .at = world_at(&c->w, who) };
     CHECK_EQ(world_finish(&c->w, sl, sl_order_settle(sl, &settle, &settled, &c->w.err)), SL_OK);
@@ -41,35 +41,36 @@ static void becomes_maker(struct crew *c, const char *who)
 }
 
 /* The slips of an entry go out of every keeper's sight, or come back. */
-static void hide(const struct crew *c, const struct sl_journal *j, size_t entry, bool away)
+static void hide(const struct team *c, const struct sl_journal *j, size_t entry, bool away)
 {
-    const struct sl_journal_entry e = sl_entry_at(j, entry);
+    const struct sl_journal_entry e = sl_journal_entry_at(j, entry);
 
     for (unsigned i = 0; i < j->keeper_count; i++) {
-        char text[SL_OBJECT_TEXT], id[SL_FOLDER_TEXT], there[FOLDER_TEXT * 3], aside[32];
+        char text[SL_OBJECT_TEXT], id[SL_ID_TEXT], there[FOLDER_TEXT * 3], moved[32];
         const struct sl_keeper_info *k = j->keepers[i].info;
         struct sl_object o;
-        sl_object_by_wrapped(&COPY(sl_session_at(j, e.session))->names, SL_OBJECT_SLIP, &k->id,
-                             e.number, 0, 0, &o);
-        sl_object_text(&o, text);
+        sl_object_derive_name_wrapped(&COPY(sl_journal_session_at(j, e.session))->name_key,
+                                      SL_OBJECT_ENTRY, &k->id, e.number, 0, 0, &o);
+        sl_object_name_text(&o, text);
         sl_id_text(&k->id, id);
         (void)snprintf(there, sizeof there, "%.500s/%s/%s", k->url, id, text);
-        (void)snprintf(aside, sizeof aside, "hidden-%u", i);
-        const char *hidden = world_path(&c->w, aside);
+        (void)snprintf(moved, sizeof moved, "hidden-%u", i);
+        const char *hidden = world_path(&c->w, moved);
         CHECK_EQ(away ? rename(there, hidden) : rename(hidden, there), 0);
     }
 }
 
 /* Whether the reader takes the founding's maker for one, by a look at what people say. */
-static bool first_maker_speaks(struct crew *c)
+static bool first_maker_speaks(struct team *c)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     struct inside in;
 
     inside_enter(&in, c, READER);
-    sl_rc rc = sl_journal_load_people(in.o.home, in.o.vault, SL_PATIENCE_ANSWER, NULL, &j, &in.err);
+    sl_rc rc = sl_journal_load_control_entries(in.o.home, in.o.vault, SL_TIMEOUT_INTERACTIVE, NULL,
+                                               &j, &in.err);
     inside_must(&in, rc, "journal");
-    bool speaks = (sl_journal_orders(j)->now.makers & 1) != 0;
+    bool speaks = (sl_journal_quorum_chain(j)->current.admins & 1) != 0;
     sl_journal_free(SL_TAKE(j));
     inside_leave(&in);
     return speaks;
@@ -82,15 +83,15 @@ static void maker__has_ended_whichever_entry_a_home_reads_last(void)
     SL_AUTO_FREE(journal) *j = NULL;
     unsigned decisive = 0;
     struct inside in;
-    struct crew c;
+    struct team c;
 
-    crew_whole(&c, 2, 3);
+    team_whole(&c, 2, 3);
     let_in(&c, HEIR);
     becomes_maker(&c, HEIR);
-    becomes_maker(&c, CREW_EDITOR);
+    becomes_maker(&c, TEAM_EDITOR);
     world_copy(world_path(&c.w, READER), world_path(&c.w, "unread"));
-    inside_enter(&in, &c, CREW_EDITOR);
-    inside_must(&in, sl_vault_journal(in.sl, &in.o, true, &j, &in.err), "journal");
+    inside_enter(&in, &c, TEAM_EDITOR);
+    inside_must(&in, sl_production_load_journal(in.sl, &in.o, true, &j, &in.err), "journal");
     for (size_t i = 0; i < j->entry_count; i++) {
         folder_remove(world_path(&c.w, READER));
         world_copy(world_path(&c.w, "unread"), world_path(&c.w, READER));
@@ -102,7 +103,7 @@ static void maker__has_ended_whichever_entry_a_home_reads_last(void)
     CHECK(decisive >= 4); /* the first order, its two yeses, the heir's word */
     sl_journal_free(SL_TAKE(j));
     inside_leave(&in);
-    crew_end(&c);
+    team_end(&c);
 }
 
 int main(void)

@@ -50,18 +50,18 @@ static void heirs__open_what_was_sealed_to_those_before_them(void)
 
     no_share_goes_while_few_keepers_answer(&h);
 
-    CHECK_EQ(crew_open(&h.c, NULL, "the cut", &o), SL_OK);
+    CHECK_EQ(team_open(&h.c, NULL, "the cut", &o), SL_OK);
     CHECK(o.asked && o.need == 2);
     for (unsigned i = 1; i <= 3; i++) {
-        CHECK_EQ(crew_answer(&h.c, NULL, crew_trustee(i), true), SL_E_MISSING);
-        CHECK(!has_share(&h, crew_trustee(i)));
+        CHECK_EQ(team_answer(&h.c, NULL, team_trustee(i), true), SL_E_MISSING);
+        CHECK(!has_share(&h, team_trustee(i)));
     }
-    CHECK_EQ(crew_answer(&h.c, NULL, "t5", true), SL_OK);
-    CHECK_EQ(crew_open(&h.c, NULL, NULL, &o), SL_E_RETRY);
-    CHECK_EQ(crew_answer(&h.c, NULL, "t6", true), SL_OK);
-    CHECK_EQ(crew_open(&h.c, NULL, NULL, &o), SL_OK);
+    CHECK_EQ(team_answer(&h.c, NULL, "t5", true), SL_OK);
+    CHECK_EQ(team_open(&h.c, NULL, NULL, &o), SL_E_RETRY);
+    CHECK_EQ(team_answer(&h.c, NULL, "t6", true), SL_OK);
+    CHECK_EQ(team_open(&h.c, NULL, NULL, &o), SL_OK);
     CHECK(o.open);
-    crew_end(&h.c);
+    team_end(&h.c);
 }
 
 /* DEAL-1, DEAL-6, DEAL-7, ORDER-2: in no other order, which everybody reads. */
@@ -75,7 +75,7 @@ static void old_trustees__do_one_thing_after_the_other(void)
     CHECK_EQ(approve(&h, NULL, "t1"), SL_OK);
     CHECK_EQ(approve(&h, NULL, "t1"), SL_E_RETRY);
     CHECK_EQ(invite(&h, "t4"), SL_OK);
-    CHECK_EQ(crew_accept_as(&h.c, NULL, "t4", "invite", NULL, &got), SL_E_RETRY);
+    CHECK_EQ(team_accept_as(&h.c, NULL, "t4", "invite", NULL, &got), SL_E_RETRY);
     CHECK(got.number == 0 && world_said(&h.c.w, "waiting for t2"));
     CHECK(!has_share(&h, "t4"));
     CHECK_EQ(approve(&h, NULL, "t2"), SL_OK);
@@ -83,7 +83,7 @@ static void old_trustees__do_one_thing_after_the_other(void)
     CHECK(got.number == 1 && has_share(&h, "t4"));
     CHECK_EQ(approve(&h, NULL, "t1"), SL_E_RETRY); /* t5 and t6 have not accepted */
     CHECK(world_said(&h.c.w, "t5 t6"));
-    crew_end(&h.c);
+    team_end(&h.c);
 }
 
 /* ---- a maker whom only one of them wants ---- */
@@ -93,13 +93,13 @@ static void want_maker(struct heirs *h, const char *who)
 {
     struct sl_order_shown line;
 
-    crew_must(&h->c, crew_person(&h->c, NULL, "t7"), "who is to be maker");
+    team_must(&h->c, team_person(&h->c, NULL, "t7"), "who is to be maker");
     struct sl *sl = world_start(&h->c.w, NULL);
-    const struct sl_order_maker job = { .at = world_at(&h->c.w, CREW_EDITOR),
-                                        .card = crew_paper(&h->c, "t7", "card") };
+    const struct sl_order_maker job = { .at = world_at(&h->c.w, TEAM_EDITOR),
+                                        .card = team_paper(&h->c, "t7", "card") };
     CHECK_EQ(world_finish(&h->c.w, sl, sl_order_maker(sl, &job, &line, &h->c.w.err)), SL_E_RETRY);
     CHECK_EQ(
-        crew_answer_as(&h->c, NULL, who, &(struct sl_answer_job){ .id = line.id, .yes = true }),
+        team_answer_as(&h->c, NULL, who, &(struct sl_answer_job){ .id = line.id, .yes = true }),
         SL_OK);
 }
 
@@ -111,16 +111,16 @@ static void trustee__who_wants_another_maker_is_told_before_both_yeses(void)
     struct sl_order_shown line;
     struct heirs h = { 0 };
 
-    crew_whole(&h.c, 2, 3);
+    team_whole(&h.c, 2, 3);
     for (unsigned i = NEW_FIRST; i <= NEW_LAST; i++)
-        crew_must(&h.c, crew_person(&h.c, NULL, crew_trustee(i)), "a new trustee");
+        team_must(&h.c, team_person(&h.c, NULL, team_trustee(i)), "a new trustee");
     want_maker(&h, "t1");
     CHECK_EQ(order_them(&h, "t1,t2", &line), SL_E_RETRY);
     CHECK_EQ(approve(&h, NULL, "t3"), SL_OK);
     CHECK(strstr(h.c.w.heard, told) == NULL);
     CHECK_EQ(approve(&h, NULL, "t1"), SL_OK);
     CHECK(world_said(&h.c.w, told));
-    crew_end(&h.c);
+    team_end(&h.c);
 
     accepted(&h);
     want_maker(&h, "t1");
@@ -130,7 +130,7 @@ static void trustee__who_wants_another_maker_is_told_before_both_yeses(void)
     CHECK(world_said(&h.c.w, told));
     CHECK_EQ(order_them(&h, NULL, &line), SL_OK);
     CHECK(strcmp(line.next, "done") == 0);
-    crew_end(&h.c);
+    team_end(&h.c);
 }
 
 /* ---- and once more ---- */
@@ -140,13 +140,14 @@ static bool is_on_card(const struct inside *in, const char *who)
 {
     char mine[SL_AGE_RECIPIENT_TEXT];
     struct sl_age_recipient to;
-    struct sl_card_file card;
+    struct sl_contact_file card;
 
-    inside_must(in, sl_card_file_read(in->sl, crew_paper(in->c, who, "card"), &card, NULL), "card");
-    sl_age_identity_recipient(in->o.vault->person, &to);
-    sl_age_recipient_text(&to, mine);
+    inside_must(in, sl_file_read_contact(in->sl, team_paper(in->c, who, "card"), &card, NULL),
+                "card");
+    sl_age_identity_to_recipient(in->o.vault->person, &to);
+    sl_age_recipient_to_text(&to, mine);
     char there[SL_AGE_RECIPIENT_TEXT];
-    sl_age_recipient_text(&card.card.recipient, there);
+    sl_age_recipient_to_text(&card.contact.recipient, there);
     return strcmp(mine, there) == 0;
 }
 
@@ -162,20 +163,20 @@ static void heirs__hand_on_in_their_turn_and_keep_no_key(void)
     CHECK_EQ(approve(&h, NULL, "t1"), SL_E_REFUSED); /* not theirs to order any more */
     hand_on_again(&h);
 
-    CHECK_EQ(crew_open(&h.c, NULL, "the cut", NULL), SL_OK);
+    CHECK_EQ(team_open(&h.c, NULL, "the cut", NULL), SL_OK);
     CHECK(world_is_there(&h.c.w, "t4/identity.txt"));
-    CHECK(crew_answer(&h.c, NULL, "t4", true) != SL_OK);
+    CHECK(team_answer(&h.c, NULL, "t4", true) != SL_OK);
     CHECK(!has_share(&h, "t4") && !world_is_there(&h.c.w, "t4/identity.txt"));
-    CHECK_EQ(crew_answer(&h.c, NULL, "t4", true), SL_E_MISSING);
+    CHECK_EQ(team_answer(&h.c, NULL, "t4", true), SL_E_MISSING);
     inside_enter(&t4, &h.c, "t4");
     CHECK(!is_on_card(&t4, "t4"));
     inside_leave(&t4);
     CHECK(world_is_there(&h.c.w, "t1/identity.txt")); /* a person's, who got no such thing */
-    CHECK_EQ(crew_answer(&h.c, NULL, "t7", true), SL_OK);
-    CHECK_EQ(crew_open(&h.c, NULL, NULL, NULL), SL_E_RETRY);
-    CHECK_EQ(crew_answer(&h.c, NULL, "t8", true), SL_OK);
-    CHECK_EQ(crew_open(&h.c, NULL, NULL, NULL), SL_OK);
-    crew_end(&h.c);
+    CHECK_EQ(team_answer(&h.c, NULL, "t7", true), SL_OK);
+    CHECK_EQ(team_open(&h.c, NULL, NULL, NULL), SL_E_RETRY);
+    CHECK_EQ(team_answer(&h.c, NULL, "t8", true), SL_OK);
+    CHECK_EQ(team_open(&h.c, NULL, NULL, NULL), SL_OK);
+    team_end(&h.c);
 }
 
 /* ---- a cheat ---- */
@@ -183,33 +184,34 @@ static void heirs__hand_on_in_their_turn_and_keep_no_key(void)
 /* t2 deals to t4 another value than was published: sealed and well-formed. */
 static void deal_falsely(struct heirs *h)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_DEALING_BYTES_MAX), sealed = sl_buf_upto(4096);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_RESHARE_DEALING_BYTES_MAX), sealed = sl_buf_upto(4096);
     SL_AUTO_FREE(secret) *plain = NULL;
     SL_AUTO_FREE(journal) *j = NULL;
-    SL_AUTO_FREE(journal_order) *order = NULL;
+    SL_AUTO_FREE(journal_motion) *order = NULL;
     struct sl_share share = { 0 };
-    struct sl_dealing one;
+    struct sl_reshare_dealing one;
     struct inside t2;
 
     inside_enter(&t2, &h->c, "t2");
-    inside_must(&t2, sl_vault_journal(t2.sl, &t2.o, false, &j, &t2.err), "journal");
-    inside_must(&t2, sl_motion_find(j, h->id, &order, &t2.err), "order");
-    const struct sl_quorum_order *is = &order->is;
-    inside_must(&t2, sl_vault_share(&t2.o, &share, &t2.err), "share");
-    inside_must(&t2, sl_dealing_write(is, &t2.quorum, &share, &body, &t2.err), "dealing");
-    inside_must(&t2, sl_dealing_read(sl_buf_view(&body), &one, &t2.err), "dealing");
+    inside_must(&t2, sl_production_load_journal(t2.sl, &t2.o, false, &j, &t2.err), "journal");
+    inside_must(&t2, sl_motions_find_by_prefix(j, h->id, &order, &t2.err), "order");
+    const struct sl_motion_text *is = &order->parsed;
+    inside_must(&t2, sl_quorum_load_own_share(&t2.o, &share, &t2.err), "share");
+    inside_must(&t2, sl_reshare_dealing_write(is, &t2.quorum, &share, &body, &t2.err), "dealing");
+    inside_must(&t2, sl_reshare_dealing_read(sl_buf_view(&body), &one, &t2.err), "dealing");
     share.number = 1; /* the dealer's own share, as if it were t4's value */
     share.need = is->need;
     share.count = is->count;
     share.epoch = is->epoch + 1;
-    inside_must(&t2, sl_value_write(&share, &plain, &t2.err), "value");
-    inside_must(
-        &t2,
-        sl_age_seal(&is->trustees[0].card.recipient, 1, sl_secret_expose(plain), &sealed, &t2.err),
-        "value");
-    CHECK_EQ(sealed.len, one.values[0].len);
-    memcpy(body.at + (one.values[0].at - body.at), sealed.at, sealed.len);
-    inside_say(&t2, &(struct sl_saying){ .kind = SL_ENTRY_DEALT, .care = sl_buf_view(&body) });
+    inside_must(&t2, sl_quorum_subshare_write(&share, &plain, &t2.err), "value");
+    inside_must(&t2,
+                sl_age_encrypt(&is->trustees[0].contact.recipient, 1, sl_secret_expose(plain),
+                               &sealed, &t2.err),
+                "value");
+    CHECK_EQ(sealed.len, one.subshares[0].len);
+    memcpy(body.at + (one.subshares[0].at - body.at), sealed.at, sealed.len);
+    inside_say(&t2, &(struct sl_entry_content){ .kind = SL_ENTRY_RESHARE,
+                                                .journal_body = sl_buf_view(&body) });
     sl_share_clear(&share);
     inside_leave(&t2);
 }
@@ -224,21 +226,21 @@ static void dealer__who_cheats_one_is_named_and_nothing_is_accepted(void)
     CHECK_EQ(approve(&h, NULL, "t1"), SL_OK);
     deal_falsely(&h);
     for (unsigned i = NEW_FIRST; i <= NEW_LAST; i++)
-        CHECK_EQ(invite(&h, crew_trustee(i)), SL_OK);
-    CHECK_EQ(crew_accept_as(&h.c, NULL, "t4", "invite", NULL, &got), SL_E_REFUSED);
+        CHECK_EQ(invite(&h, team_trustee(i)), SL_OK);
+    CHECK_EQ(team_accept_as(&h.c, NULL, "t4", "invite", NULL, &got), SL_E_REFUSED);
     CHECK(world_said(&h.c.w, "'t2' sent invalid data for making the new trustees' shares") &&
           world_said(&h.c.w, "nothing was accepted"));
     CHECK(!has_share(&h, "t4"));
-    CHECK_EQ(crew_accept(&h.c, NULL, "t5"), SL_OK); /* t5's value is right */
-    CHECK_EQ(crew_accept(&h.c, NULL, "t6"), SL_OK);
+    CHECK_EQ(team_accept(&h.c, NULL, "t5"), SL_OK); /* t5's value is right */
+    CHECK_EQ(team_accept(&h.c, NULL, "t6"), SL_OK);
     CHECK_EQ(approve(&h, NULL, "t1"), SL_E_RETRY); /* so the old ones stay */
-    CHECK_EQ(crew_open(&h.c, NULL, "the cut", NULL), SL_OK);
-    CHECK_EQ(crew_answer(&h.c, NULL, "t1", true), SL_OK);
-    CHECK_EQ(crew_answer(&h.c, NULL, "t3", true), SL_OK);
-    CHECK_EQ(crew_open(&h.c, NULL, NULL, NULL), SL_OK);
+    CHECK_EQ(team_open(&h.c, NULL, "the cut", NULL), SL_OK);
+    CHECK_EQ(team_answer(&h.c, NULL, "t1", true), SL_OK);
+    CHECK_EQ(team_answer(&h.c, NULL, "t3", true), SL_OK);
+    CHECK_EQ(team_open(&h.c, NULL, NULL, NULL), SL_OK);
     CHECK_EQ(order_them(&h, "t1,t3", &line), SL_E_RETRY); /* what was ordered is shown again */
     CHECK(line.holds);
-    crew_end(&h.c);
+    team_end(&h.c);
 }
 
 /* ---- two at once ---- */
@@ -246,24 +248,26 @@ static void dealer__who_cheats_one_is_named_and_nothing_is_accepted(void)
 /* What no program does: t1 hands over to those of this order, too. */
 static void hand_over_as_well(struct heirs *h)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_YES_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_VOTE_BYTES_MAX);
     SL_AUTO_FREE(journal) *j = NULL;
-    SL_AUTO_FREE(journal_order) *order = NULL;
-    SL_AUTO_CLEAR(handing) handing = { 0 };
+    SL_AUTO_FREE(journal_motion) *order = NULL;
+    SL_AUTO_CLEAR(motion_handover) handing = { 0 };
     struct sl_share share = { 0 };
     struct inside t1;
 
     inside_enter(&t1, &h->c, "t1");
-    inside_must(&t1, sl_vault_journal(t1.sl, &t1.o, false, &j, &t1.err), "journal");
-    inside_must(&t1, sl_motion_find(j, h->id, &order, &t1.err), "order");
-    inside_must(&t1, sl_handing_look(j, order, NULL, &handing, &t1.err), "look");
-    CHECK_EQ(handing.next, SL_HANDING_OVER);
-    inside_must(&t1, sl_vault_share(&t1.o, &share, &t1.err), "share");
+    inside_must(&t1, sl_production_load_journal(t1.sl, &t1.o, false, &j, &t1.err), "journal");
+    inside_must(&t1, sl_motions_find_by_prefix(j, h->id, &order, &t1.err), "order");
+    inside_must(&t1, sl_motion_handover_load(j, order, NULL, &handing, &t1.err), "look");
+    CHECK_EQ(handing.next_step, SL_HANDOVER_STEP_HAND_OVER);
+    inside_must(&t1, sl_quorum_load_own_share(&t1.o, &share, &t1.err), "share");
     inside_must(&t1,
-                sl_yes_write(&handing.old->is, &share, &t1.o.vault->sign, handing.order->is.hash,
-                             &handing.heirs.is, &body, &t1.err),
+                sl_vote_write(&handing.old_quorum->block, &share, &t1.o.vault->sign_key,
+                              handing.motion->parsed.hash, &handing.new_quorum.block, &body,
+                              &t1.err),
                 "a second yes");
-    inside_say(&t1, &(struct sl_saying){ .kind = SL_ENTRY_YES, .care = sl_buf_view(&body) });
+    inside_say(&t1, &(struct sl_entry_content){ .kind = SL_ENTRY_VOTE,
+                                                .journal_body = sl_buf_view(&body) });
     sl_share_clear(&share);
     inside_leave(&t1);
 }
@@ -278,24 +282,24 @@ static void status__names_who_handed_over_to_two(void)
 
     accepted(&h);
     (void)snprintf(first, sizeof first, "%s", h.id);
-    crew_must(&h.c, crew_person(&h.c, NULL, "t7"), "another trustee");
-    crew_must(&h.c, crew_person(&h.c, NULL, "t8"), "another one");
+    team_must(&h.c, team_person(&h.c, NULL, "t7"), "another trustee");
+    team_must(&h.c, team_person(&h.c, NULL, "t8"), "another one");
     CHECK_EQ(order_the_next(&h, &line), SL_E_RETRY);
     CHECK(approve(&h, NULL, "t1") == SL_OK && approve(&h, NULL, "t2") == SL_OK);
     CHECK_EQ(order_the_next(&h, &line), SL_E_RETRY);
     for (unsigned i = 1; i <= 3; i++)
-        if (strstr(line.waits_for, crew_trustee(i)) != NULL)
-            CHECK_EQ(approve(&h, NULL, crew_trustee(i)), SL_OK);
+        if (strstr(line.waits_for, team_trustee(i)) != NULL)
+            CHECK_EQ(approve(&h, NULL, team_trustee(i)), SL_OK);
     CHECK(invite(&h, "t7") == SL_OK && invite(&h, "t8") == SL_OK);
-    CHECK(crew_accept(&h.c, NULL, "t7") == SL_OK && crew_accept(&h.c, NULL, "t8") == SL_OK);
-    CHECK_EQ(crew_answer_as(&h.c, NULL, "t1", &(struct sl_answer_job){ .id = first, .yes = true }),
+    CHECK(team_accept(&h.c, NULL, "t7") == SL_OK && team_accept(&h.c, NULL, "t8") == SL_OK);
+    CHECK_EQ(team_answer_as(&h.c, NULL, "t1", &(struct sl_answer_job){ .id = first, .yes = true }),
              SL_OK);
-    CHECK_EQ(crew_status(&h.c, &s), SL_OK);
+    CHECK_EQ(team_status(&h.c, &s), SL_OK);
     CHECK(s.torn_count == 0 && !s.heirs);
     hand_over_as_well(&h);
-    CHECK_EQ(crew_status(&h.c, &s), SL_OK);
+    CHECK_EQ(team_status(&h.c, &s), SL_OK);
     CHECK(s.torn_count == 1 && strcmp(s.torn[0], "t1") == 0);
-    crew_end(&h.c);
+    team_end(&h.c);
 }
 
 /* ---- killed ---- */
@@ -337,7 +341,7 @@ static void dies_and_goes_on(struct heirs *h, const char *who,
 
 static sl_rc accept_one(struct heirs *h, const struct sl_os *os, const char *who)
 {
-    return crew_accept(&h->c, os, who);
+    return team_accept(&h->c, os, who);
 }
 
 /* DEAL-2: each run deals, accepts and hands over the same as the one before that died. */
@@ -351,17 +355,17 @@ static void runs__that_die_between_two_entries_are_run_again(void)
     dies_and_goes_on(&h, "t1", approve);
     CHECK_EQ(approve(&h, NULL, "t2"), SL_OK);
     for (unsigned i = NEW_FIRST; i <= NEW_LAST; i++)
-        CHECK_EQ(invite(&h, crew_trustee(i)), SL_OK);
+        CHECK_EQ(invite(&h, team_trustee(i)), SL_OK);
     dies_and_goes_on(&h, "t4", accept_one);
-    CHECK_EQ(crew_verify(&h.c, NULL, "t4"), SL_E_RETRY);
-    CHECK_EQ(crew_accept(&h.c, NULL, "t5"), SL_OK);
-    CHECK_EQ(crew_accept(&h.c, NULL, "t6"), SL_OK);
+    CHECK_EQ(team_verify(&h.c, NULL, "t4"), SL_E_RETRY);
+    CHECK_EQ(team_accept(&h.c, NULL, "t5"), SL_OK);
+    CHECK_EQ(team_accept(&h.c, NULL, "t6"), SL_OK);
     dies_and_goes_on(&h, "t1", approve);
     CHECK_EQ(approve(&h, NULL, "t2"), SL_OK);
     CHECK_EQ(order_them(&h, NULL, &line), SL_OK);
-    CHECK_EQ(crew_verify(&h.c, NULL, "t4"), SL_OK);
+    CHECK_EQ(team_verify(&h.c, NULL, "t4"), SL_OK);
     CHECK_EQ(claim(&h, NULL, "t4", &got), SL_OK); /* the same again, at any time */
-    crew_end(&h.c);
+    team_end(&h.c);
 }
 
 int main(void)

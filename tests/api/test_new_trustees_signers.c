@@ -31,7 +31,7 @@ static sl_rc voice(struct heirs *h, const char *who, const char *to, struct sl_v
 
 static sl_rc sign(struct heirs *h, const char *who, const char *id)
 {
-    return crew_answer_as(&h->c, NULL, who, &(struct sl_answer_job){ .id = id, .yes = true });
+    return team_answer_as(&h->c, NULL, who, &(struct sl_answer_job){ .id = id, .yes = true });
 }
 
 static sl_rc check(struct heirs *h, const char *text, const char *by, struct sl_letter_checked *ret)
@@ -45,7 +45,7 @@ static sl_rc check(struct heirs *h, const char *text, const char *by, struct sl_
 static sl_rc say(struct heirs *h, struct sl_said_letter *ret)
 {
     struct sl *sl = world_start(&h->c.w, NULL);
-    const struct sl_say job = { .at = world_at(&h->c.w, CREW_EDITOR),
+    const struct sl_say job = { .at = world_at(&h->c.w, TEAM_EDITOR),
                                 .text = given(h, "new", "letter.txt") };
 
     return world_finish(&h->c.w, sl, sl_say_letter(sl, &job, ret, &h->c.w.err));
@@ -56,7 +56,7 @@ static void succeeded(struct heirs *h, struct sl_voice_got *first)
 {
     *first = (struct sl_voice_got){ 0 };
     accepted(h);
-    crew_must(&h->c, voice(h, "maker", "old", first), "the first voice");
+    team_must(&h->c, voice(h, "maker", "old", first), "the first voice");
     CHECK_EQ(first->need, 2);
     hand_over(h);
 }
@@ -103,7 +103,7 @@ static void heirs__have_a_voice_that_the_one_before_leads_to(void)
     const struct sl_answer_job by_hand = { .in = given(&h, "new", "VOICE.txt"),
                                            .out = given(&h, "new", "VOICE.3.sig"),
                                            .yes = true };
-    CHECK_EQ(crew_answer_as(&h.c, NULL, "t3", &by_hand), SL_OK);
+    CHECK_EQ(team_answer_as(&h.c, NULL, "t3", &by_hand), SL_OK);
     CHECK_EQ(voice(&h, "maker", "new", &got), SL_OK);
     CHECK_EQ(got.before_signers, 2);
 
@@ -115,9 +115,9 @@ static void heirs__have_a_voice_that_the_one_before_leads_to(void)
     CHECK_EQ(check(&h, given(&h, "new", "VOICE.txt"), NULL, &is), SL_E_USAGE);
 
     /* Another home has the same one; what came by hand lies in one folder only. */
-    CHECK_EQ(voice(&h, CREW_EDITOR, "again", &first), SL_E_RETRY);
+    CHECK_EQ(voice(&h, TEAM_EDITOR, "again", &first), SL_E_RETRY);
     CHECK(strcmp(first.sha256, got.sha256) == 0);
-    crew_end(&h.c);
+    team_end(&h.c);
 }
 
 /* VOICE-14: there is nobody whom it could lead away from the voice before. */
@@ -128,11 +128,11 @@ static void heirs__speak_at_once_where_nobody_spoke_before(void)
 
     accepted(&h);
     hand_over(&h);
-    CHECK_EQ(voice(&h, CREW_EDITOR, "new", &got), SL_E_RETRY);
+    CHECK_EQ(voice(&h, TEAM_EDITOR, "new", &got), SL_E_RETRY);
     CHECK(sign(&h, "t4", got.sha256) == SL_OK && sign(&h, "t5", got.sha256) == SL_OK);
-    CHECK_EQ(voice(&h, CREW_EDITOR, "new", &got), SL_OK);
+    CHECK_EQ(voice(&h, TEAM_EDITOR, "new", &got), SL_OK);
     CHECK(got.before_need == 0 && !world_is_there(&h.c.w, "voice-new/VOICE.1.sig"));
-    crew_end(&h.c);
+    team_end(&h.c);
 }
 
 /* VOICE-14, VOICE-15 */
@@ -151,7 +151,7 @@ static void letter__is_signed_by_new_trustees_and_judged_once_their_voice_is_fil
     const struct sl_answer_job by_hand = { .in = given(&h, "new", "letter.txt"),
                                            .out = given(&h, "new", "letter.1.sig"),
                                            .yes = true };
-    CHECK_EQ(crew_answer_as(&h.c, NULL, "t1", &by_hand), SL_E_REFUSED);
+    CHECK_EQ(team_answer_as(&h.c, NULL, "t1", &by_hand), SL_E_REFUSED);
     CHECK(world_said(&h.c.w, "new trustees sign for the film-makers now, so your signature"));
     CHECK_EQ(sign(&h, "t5", said.sha256), SL_OK);
     CHECK_EQ(sign(&h, "t6", said.sha256), SL_OK);
@@ -162,10 +162,10 @@ static void letter__is_signed_by_new_trustees_and_judged_once_their_voice_is_fil
     CHECK_EQ(check(&h, letter, given(&h, "old", "VOICE.txt"), &is), SL_E_UNSAFE);
     CHECK(strcmp(is.next_digits, got.digits) == 0);
     CHECK_EQ(check(&h, letter, given(&h, "again", "VOICE.txt"), &is), SL_E_MISSING);
-    CHECK_EQ(voice(&h, CREW_EDITOR, "again", &got), SL_OK);
+    CHECK_EQ(voice(&h, TEAM_EDITOR, "again", &got), SL_OK);
     CHECK_EQ(check(&h, letter, given(&h, "again", "VOICE.txt"), &is), SL_OK);
     CHECK(is.next_digits[0] == '\0');
-    crew_end(&h.c);
+    team_end(&h.c);
 }
 
 /* ---- films ---- */
@@ -173,7 +173,7 @@ static void letter__is_signed_by_new_trustees_and_judged_once_their_voice_is_fil
 static sl_rc release(struct heirs *h, struct sl_release_made *ret)
 {
     struct sl *sl = world_start(&h->c.w, NULL);
-    const struct sl_release_make job = { .at = world_at(&h->c.w, CREW_EDITOR),
+    const struct sl_release_make job = { .at = world_at(&h->c.w, TEAM_EDITOR),
                                          .folder = world_path(&h->c.w, "night"),
                                          .film = "Night",
                                          .cut = "final" };
@@ -217,7 +217,7 @@ static void film__of_new_trustees_leads_to_their_voice(void)
     struct heirs h;
 
     accepted(&h);
-    crew_must(&h.c, voice(&h, "maker", "old", &first), "the first voice");
+    team_must(&h.c, voice(&h, "maker", "old", &first), "the first voice");
     film_lies(&h);
     CHECK_EQ(release(&h, &made), SL_E_RETRY);
     CHECK_EQ(sign(&h, "t1", made.list.sha256), SL_OK);
@@ -236,7 +236,7 @@ static void film__of_new_trustees_leads_to_their_voice(void)
     CHECK_EQ(voice(&h, "maker", "new", &got), SL_OK);
     CHECK_EQ(check_film(&h, "new", &is), SL_OK);
     CHECK_EQ(is.next_digits[0], '\0');
-    crew_end(&h.c);
+    team_end(&h.c);
 }
 
 static sl_rc against(struct heirs *h, const char *who,
@@ -262,21 +262,21 @@ static void film__is_taken_back_by_those_who_released_it(void) /* WITHDRAW-2 */
     struct heirs h;
 
     accepted(&h);
-    crew_must(&h.c, voice(&h, "maker", "old", &first), "the first voice");
+    team_must(&h.c, voice(&h, "maker", "old", &first), "the first voice");
     released(&h, "t1", "t2");
     hand_over(&h);
     heirs_speak(&h, &got);
     CHECK_EQ(release(&h, &made), SL_OK); /* run again, it is still theirs */
-    CHECK_EQ(against(&h, CREW_EDITOR, sl_withdraw_release, &back), SL_E_RETRY);
+    CHECK_EQ(against(&h, TEAM_EDITOR, sl_withdraw_release, &back), SL_E_RETRY);
     CHECK(back.need == 2 && strcmp(back.by[0].alias, "t1") == 0);
     CHECK(sign(&h, "t4", back.sha256) != SL_OK);
     CHECK_EQ(sign(&h, "t1", back.sha256), SL_OK);
     CHECK_EQ(against(&h, "t2", sl_object_release, &back), SL_OK);
-    CHECK_EQ(against(&h, CREW_EDITOR, sl_withdraw_release, &back), SL_E_REFUSED);
+    CHECK_EQ(against(&h, TEAM_EDITOR, sl_withdraw_release, &back), SL_E_REFUSED);
     CHECK(world_said(&h.c.w, "can no longer be withdrawn"));
     CHECK_EQ(check_film(&h, "old", &is), SL_OK);
     CHECK(is.asked_back && !is.withdrawn && is.objections == 1);
-    crew_end(&h.c);
+    team_end(&h.c);
 }
 
 /* ---- past trustees ---- */
@@ -284,7 +284,7 @@ static void film__is_taken_back_by_those_who_released_it(void) /* WITHDRAW-2 */
 /* VOICE-16: keepers may show a home other trustees than it saw when it signed. */
 static void past_trustee__signs_no_second_voice(void)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_VOICE_FILE_MAX);
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_SIGNERS_FILE_MAX);
     struct sl_voice_got first, got;
     struct inside t1;
     struct heirs h;
@@ -292,14 +292,14 @@ static void past_trustee__signs_no_second_voice(void)
     handed_word_on(&h, &first, &got);
     inside_enter(&t1, &h.c, "t1");
     inside_must(&t1, sl_file_read(t1.sl, given(&h, "old", "VOICE.txt"), "", &file, &t1.err), "one");
-    inside_must(
-        &t1,
-        sl_kept_voice_put(t1.o.home, t1.o.vault, SL_KEPT_VOICE_NEXT, sl_buf_view(&file), &t1.err),
-        "another that was signed");
+    inside_must(&t1,
+                sl_signers_files_store(t1.o.home, t1.o.vault, SL_SIGNERS_FILES_NEXT,
+                                       sl_buf_view(&file), &t1.err),
+                "another that was signed");
     inside_leave(&t1);
     CHECK_EQ(sign(&h, "t1", got.sha256), SL_E_REFUSED);
     CHECK(world_said(&h.c.w, "cannot sign a second one"));
-    crew_end(&h.c);
+    team_end(&h.c);
 }
 
 /* What was sealed to a card that was wiped nobody reads: who had it signs by hand. */
@@ -308,7 +308,7 @@ static void take_back_by_hand(struct heirs *h, const char *one, const char *othe
     const char *const who[] = { one, other };
     struct sl_said_letter back = { 0 };
 
-    CHECK_EQ(against(h, CREW_EDITOR, sl_withdraw_release, &back), SL_E_RETRY);
+    CHECK_EQ(against(h, TEAM_EDITOR, sl_withdraw_release, &back), SL_E_RETRY);
     CHECK_EQ(strcmp(back.by[0].alias, one), 0);
     for (unsigned i = 0; i < 2; i++) {
         char out[64];
@@ -317,9 +317,9 @@ static void take_back_by_hand(struct heirs *h, const char *one, const char *othe
         const struct sl_answer_job job = { .in = world_path(&h->c.w, "night/WITHDRAWAL.txt"),
                                            .out = world_path(&h->c.w, out),
                                            .yes = true };
-        CHECK_EQ(crew_answer_as(&h->c, NULL, who[i], &job), SL_OK);
+        CHECK_EQ(team_answer_as(&h->c, NULL, who[i], &job), SL_OK);
     }
-    CHECK_EQ(against(h, CREW_EDITOR, sl_withdraw_release, &back), SL_OK);
+    CHECK_EQ(against(h, TEAM_EDITOR, sl_withdraw_release, &back), SL_OK);
 }
 
 /* DEAL-8, VOICE-16, WITHDRAW-2: their cards are wiped, and the keys of their voices are not. */
@@ -334,14 +334,14 @@ static void heirs__hand_their_word_on_in_their_turn(void)
     released(&h, "t4", "t6");
     CHECK_EQ(order_the_next(&h, &line), SL_E_RETRY);
     hand_on_again(&h);
-    CHECK_EQ(voice(&h, CREW_EDITOR, "third", &third), SL_E_RETRY);
+    CHECK_EQ(voice(&h, TEAM_EDITOR, "third", &third), SL_E_RETRY);
     CHECK(sign(&h, "t7", third.sha256) == SL_OK && sign(&h, "t8", third.sha256) == SL_OK);
     CHECK_EQ(sign(&h, "t1", third.sha256), SL_E_REFUSED);
     CHECK(world_said(&h.c.w, "the trustees who replaced you must sign"));
     CHECK_EQ(sign(&h, "t4", third.sha256), SL_OK);
     CHECK(!world_is_there(&h.c.w, "t4/identity.txt"));
     CHECK_EQ(sign(&h, "t5", third.sha256), SL_OK);
-    CHECK_EQ(voice(&h, CREW_EDITOR, "third", &third), SL_OK);
+    CHECK_EQ(voice(&h, TEAM_EDITOR, "third", &third), SL_OK);
     CHECK_EQ(third.before_signers, 2);
 
     /* Step by step, and not from the first to the third. */
@@ -349,7 +349,7 @@ static void heirs__hand_their_word_on_in_their_turn(void)
     CHECK_EQ(check(&h, text, given(&h, "new", "VOICE.txt"), &is), SL_E_UNSAFE);
     CHECK_EQ(check(&h, text, given(&h, "old", "VOICE.txt"), &is), SL_E_REFUSED);
     take_back_by_hand(&h, "t4", "t5");
-    crew_end(&h.c);
+    team_end(&h.c);
 }
 
 /* ---- killed ---- */
@@ -367,7 +367,7 @@ static void t4_looks(void *who)
     (void)world_os_start(&os);
     os.dies_at = dies_at;
     os.chosen = FAULT_BIT(CALL_PWRITEV) | FAULT_BIT(CALL_RENAMEAT) | FAULT_BIT(CALL_UNLINKAT);
-    CHECK_EQ(crew_answer_as(&here->c, &os.fault.os, "t4",
+    CHECK_EQ(team_answer_as(&here->c, &os.fault.os, "t4",
                             &(struct sl_answer_job){ .id = next_voice, .yes = true }),
              SL_E_REFUSED);
 }
@@ -384,20 +384,20 @@ static void past_trustee__killed_while_their_card_is_wiped_loses_no_voice(void)
     handed_word_on(&h, &first, &second);
     CHECK_EQ(order_the_next(&h, &line), SL_E_RETRY);
     hand_on_again(&h);
-    CHECK_EQ(voice(&h, CREW_EDITOR, "third", &third), SL_E_RETRY);
+    CHECK_EQ(voice(&h, TEAM_EDITOR, "third", &third), SL_E_RETRY);
     CHECK(sign(&h, "t7", third.sha256) == SL_OK && sign(&h, "t8", third.sha256) == SL_OK);
     inside_enter(&t4, &h.c, "t4");
     inside_must(&t4,
-                sl_kept_voice_put(t4.o.home, t4.o.vault, SL_KEPT_VOICE_NEXT, sl_view_of("another"),
-                                  &t4.err),
+                sl_signers_files_store(t4.o.home, t4.o.vault, SL_SIGNERS_FILES_NEXT,
+                                       sl_view_of("another"), &t4.err),
                 "another that was signed");
     inside_leave(&t4);
     here = &h;
     next_voice = third.sha256;
-    crew_freeze(&h.c);
+    team_freeze(&h.c);
     for (dies_at = sample_first(1, 5); ended == WORLD_KILLED && check_failures == 0;
          dies_at += sample_step(1, 5)) {
-        crew_thaw(&h.c);
+        team_thaw(&h.c);
         CHECK(world_is_there(&h.c.w, "t4/identity.txt"));
         ended = world_apart(t4_looks, NULL);
         CHECK_EQ(sign(&h, "t4", third.sha256), SL_E_REFUSED);
@@ -408,8 +408,8 @@ static void past_trustee__killed_while_their_card_is_wiped_loses_no_voice(void)
                    h.c.w.err.text);
     }
     CHECK(ended == 0 && dies_at > 5 && sample_injected(dies_at, 1, 5));
-    crew_unfreeze(&h.c);
-    crew_end(&h.c);
+    team_unfreeze(&h.c);
+    team_end(&h.c);
 }
 
 int main(void)

@@ -81,8 +81,9 @@ static void lose_slip(const struct insider *in, unsigned number)
     const struct sl_journal_entry *e = insider_part(in);
     struct sl_object o;
 
-    sl_object_by_wrapped(&COPY(sl_session_at(in->journal, e->session))->names, SL_OBJECT_SLIP,
-                         &in->vault->keepers[number - 1].id, e->number, 0, 0, &o);
+    sl_object_derive_name_wrapped(&COPY(sl_journal_session_at(in->journal, e->session))->name_key,
+                                  SL_OBJECT_ENTRY, &in->vault->keepers[number - 1].id, e->number, 0,
+                                  0, &o);
     world_must(unlink(insider_path(in, number, &o)) == 0, "a slip");
 }
 
@@ -172,18 +173,22 @@ static void number__is_of_one_card_whatever_others_are_called(void)
 static void write_roll(struct world *w, const char *name, const uint8_t left[SL_SESSION_BYTES])
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096), salted = sl_buf_upto(4096);
-    SL_AUTO_CLEAR(entry_out) out = { 0 };
-    struct sl_opened opened = { .role = SL_ROLE_MAKER, .goes_on = true, .left_entries = 1 };
-    struct sl_entry_in in = { .kind = SL_ENTRY_OPENED };
+    SL_AUTO_CLEAR(encrypted_entry) out = { 0 };
+    struct sl_session_start_body opened = { .role = SL_ROLE_ADMIN,
+                                            .resumes = true,
+                                            .resumed_entries = 1 };
+    struct sl_entry_args in = { .kind = SL_ENTRY_OPENED };
     struct hostile h;
 
     hostile_begin(&h, w, 0);
-    memcpy(opened.left_session, left, sizeof opened.left_session);
-    insider_must(&h.in, sl_opened_write(&opened, &body, &h.in.err), "opened");
-    insider_must(&h.in, sl_care_body_write(sl_buf_view(&body), &salted, in.care_hash, &h.in.err),
-                 "care");
-    in.care_body = sl_buf_view(&salted);
-    insider_must(&h.in, sl_writing_entry(h.writing, &in, &out, &h.in.err), "entry");
+    memcpy(opened.resumed_session, left, sizeof opened.resumed_session);
+    insider_must(&h.in, sl_session_start_body_write(&opened, &body, &h.in.err), "opened");
+    insider_must(
+        &h.in,
+        sl_stored_entry_salt_body(sl_buf_view(&body), &salted, in.journal_body_hash, &h.in.err),
+        "care");
+    in.journal_body = sl_buf_view(&salted);
+    insider_must(&h.in, sl_session_writer_make_entry(h.writing, &in, &out, &h.in.err), "entry");
     hostile_send(&h, &out);
     hostile_folder(&h, "\"path\":\"CLIP\"");
     hostile_part(&h, name, 0, true, false);
@@ -200,7 +205,7 @@ static void number__that_two_rolls_share_is_asked_about(void)
     world_new(&w, 3, 1);
     write_roll(&w, "A001", left);
     write_roll(&w, "B001", left);
-    sl_roll_number(left, number);
+    sl_session_roll_number(left, number);
     CHECK_EQ(check_roll(&w, number, false, &seen), SL_E_USAGE);
     CHECK_EQ(seen.count, 0);
     CHECK(strstr(w.err.text, "'camera/A001' by ") != NULL);

@@ -44,7 +44,7 @@ static bool card_fails(void)
 static int card_open(void *self, int dir, const char *path, int flags, mode_t mode,
                      uint64_t resolve)
 {
-    if (strcmp(path, SL_MOUNTS_LIST) == 0)
+    if (strcmp(path, SL_MOUNTS_TABLE_PATH) == 0)
         path = mounts;
     if ((flags & O_CREAT) != 0 && is_card(world_os_path(dir))) {
         if (card_fails())
@@ -89,7 +89,7 @@ static int card_medium(void *self, int fd, struct sl_os_medium *ret)
 {
     (void)self;
     (void)fd;
-    *ret = (struct sl_os_medium){ .system = SL_OS_SYSTEM_FAT, .number = number, .card = true };
+    *ret = (struct sl_os_medium){ .fs_type = SL_OS_FS_FAT, .number = number, .card = true };
     return 0;
 }
 
@@ -145,7 +145,7 @@ static void begin(void)
     os.fault.os.fstat = card_fstat;
     os.fault.os.space = card_space;
     os.fault.os.medium = card_medium;
-    os.fault.os.disk = keepers_disk;
+    os.fault.os.disk_names = keepers_disk;
     os.fault.os.pwritev = card_pwritev;
     os.fault.os.unlinkat = card_unlinkat;
     os.fault.os.run = card_run;
@@ -430,7 +430,8 @@ static void offload__says_what_is_left_when_it_is_stopped(void)
     begin();
     struct sl_offload job = world_offload_job(&world, "A001");
     job.clear = true;
-    CHECK_EQ(sl_start_on(&os.fault.os, &(struct sl_talk){ 0 }, &running, &world.err), SL_OK);
+    CHECK_EQ(sl_library_start_with_os(&os.fault.os, &(struct sl_talk){ 0 }, &running, &world.err),
+             SL_OK);
     CHECK_EQ(sl_offload_card(running, &job, &v, &world.err), SL_E_CANCELLED);
     sl_end(SL_TAKE(running));
     CHECK(strncmp(world.err.text, "stopped\n", 8) == 0); /* and not what is lost of the offload */

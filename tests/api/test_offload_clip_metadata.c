@@ -103,10 +103,10 @@ static void report__of_clips_is_not_cut_by_the_end_of_a_part(void)
 static atomic_uint_fast64_t slept_ns;
 
 /* A program that says nothing, and then a minute has gone by. */
-static int start_sleeper(void *, const struct sl_os_start *how, struct sl_os_child *ret)
+static int start_sleeper(void *, const struct sl_os_start_args *how, struct sl_os_child *ret)
 {
     static const char *const sleeps[] = { "sleep", "3000", NULL };
-    struct sl_os_start other = *how;
+    struct sl_os_start_args other = *how;
 
     other.argv = sleeps;
     slept_ns += MINUTE_NS;

@@ -14,12 +14,13 @@ static bool last_line_is(const char *text)
 {
     struct sl_verdict_line line = { 0 };
 
-    (desk.v.kept ? sl_verdict_line_keep : sl_verdict_line_add)(&line, "A001", desk.v.safe);
-    sl_verdict_line_conditions(&line, desk.v.said_disks, &desk.unplugged);
-    const struct sl_verdict_line_text got = sl_verdict_line_text(&line, true);
+    (desk.v.kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(&line, "A001",
+                                                                          desk.v.safe);
+    sl_verdict_line_add_conditions(&line, desk.v.said_disks, &desk.unplugged);
+    const struct sl_verdict_line_text got = sl_verdict_line_build_text(&line, true);
     if (strcmp(got.text, text) != 0)
         printf("# the last line is: %s\n", got.text);
-    return strcmp(got.text, text) == 0 && got.says != SL_VERDICT_LINE_SAFE;
+    return strcmp(got.text, text) == 0 && got.result != SL_VERDICT_LINE_SAFE;
 }
 
 static sl_rc take_roll(void *who, const struct sl_status *, const struct sl_status_rolls *rolls,
@@ -54,7 +55,7 @@ static void all_steps__give_a_verdict_with_its_if_which_check_and_status_repeat(
     CHECK(desk.asked_for[SL_UNPLUG_PULL_DISK] == KEEPERS && desk.asked_again == 0);
     CHECK(desk.read_back[CARD] >= 70800);
     for (unsigned i = 0; i < KEEPERS; i++) /* and ejected after the last entry */
-        CHECK(desk.read_back[i] >= SL_FULL_BYTES && desk.m.disks[i].away);
+        CHECK(desk.read_back[i] >= SL_SHARD_BYTES && desk.m.disks[i].away);
     for (unsigned recall = 2; recall > 0; recall--) {
         CHECK_EQ(desk_check("A001", false, recall == 2), SL_OK);
         CHECK(last_line_is(line) && desk.v.said_disks == 4);
@@ -236,13 +237,13 @@ static void returns_as_before(unsigned disk)
 static void returns_with_a_bit_of_a_shard_changed(unsigned disk)
 {
     if (disk == 1)
-        desk_flip(desk_object(1, SL_FULL_BYTES), SL_FULL_BYTES - 1);
+        desk_flip(desk_object(1, SL_SHARD_BYTES), SL_SHARD_BYTES - 1);
 }
 
 static void returns_with_a_bit_of_an_entry_changed(unsigned disk)
 {
     if (disk == 1)
-        desk_flip(desk_object(1, SL_SLIP_BYTES), 0);
+        desk_flip(desk_object(1, SL_STORED_ENTRY_BYTES), 0);
 }
 
 /* PAGE-3, PAGE-6, SAFE-14 */
@@ -265,9 +266,9 @@ static void disk_that_returns_damaged__withholds_the_verdict_until_the_card_is_s
     CHECK(desk_offload("A001") == SL_OK && desk.v.resumed_bytes == 0 && desk.v.proved == 4);
 }
 
-static int slips_once(struct machine *m, struct disk *d, enum fault_call call)
+static int disconnects_once(struct machine *m, struct disk *d, enum fault_call call)
 {
-    if (d == &m->disks[1] && call == CALL_PREADV && desk.read_back[1] >= SL_SLIP_BYTES &&
+    if (d == &m->disks[1] && call == CALL_PREADV && desk.read_back[1] >= SL_STORED_ENTRY_BYTES &&
         desk.asked_for[SL_UNPLUG_RETURN_CARD] > 0) {
         d->away = true;
         m->trouble = NULL;
@@ -275,13 +276,13 @@ static int slips_once(struct machine *m, struct disk *d, enum fault_call call)
     return 0;
 }
 
-static void cable_that_slips_during_the_read_back__is_asked_for_again(void)
+static void cable_pulled_during_the_read_back__is_asked_for_again(void)
 {
     desk_reset();
-    desk.m.trouble = slips_once;
+    desk.m.trouble = disconnects_once;
     CHECK(desk_offload("A001") == SL_OK && desk.v.proved == 4);
     CHECK(desk.asked_for[SL_UNPLUG_RETURN_DISK] == KEEPERS + 1 &&
-          desk.read_back[1] >= SL_FULL_BYTES);
+          desk.read_back[1] >= SL_SHARD_BYTES);
 }
 
 /* PAGE-6 */
@@ -354,7 +355,7 @@ static void card_that_differs__marks_its_roll_until_a_later_reading_agrees(void)
 static int camera_records_meanwhile(struct machine *m, struct disk *d, enum fault_call call)
 {
     if (d == &m->disks[3] && call == CALL_PREADV && desk.asked_for[SL_UNPLUG_RETURN_CARD] > 0 &&
-        desk.read_back[3] >= SL_SLIP_BYTES) {
+        desk.read_back[3] >= SL_STORED_ENTRY_BYTES) {
         card_returns_with_a_new_clip(CARD);
         m->trouble = NULL;
     }
@@ -487,7 +488,7 @@ static void kill_at_each_step__proves_nothing_and_the_next_run_reads_everything_
         CHECK(desk_offload("A001") == SL_OK && desk.asked == questions);
         CHECK_EQ(desk_shards(0), 1);
         for (unsigned i = 0; i < KEEPERS; i++)
-            CHECK(desk.read_back[i] >= SL_FULL_BYTES);
+            CHECK(desk.read_back[i] >= SL_SHARD_BYTES);
     }
 }
 
@@ -512,7 +513,7 @@ static void first_shard_returns_changed(unsigned disk)
     struct disk *d = &desk.m.disks[1];
     unsigned i = desk.founded[1].count;
 
-    while (disk == 1 && (d->nodes[i].folder || d->nodes[i].kept->len != SL_FULL_BYTES))
+    while (disk == 1 && (d->nodes[i].folder || d->nodes[i].kept->len != SL_SHARD_BYTES))
         i++;
     if (disk == 1)
         desk_flip(&d->nodes[i], 9);
@@ -594,7 +595,7 @@ int main(void)
         CASE(disk_and_card_that_return_elsewhere__are_recognised),
         CASE(disk_that_does_not_return__does_not_count),
         CASE(disk_that_returns_damaged__withholds_the_verdict_until_the_card_is_sent_again),
-        CASE(cable_that_slips_during_the_read_back__is_asked_for_again),
+        CASE(cable_pulled_during_the_read_back__is_asked_for_again),
         CASE(files_of_earlier_rolls__are_sent_and_read_back_again),
         CASE(card_that_differs__marks_its_roll_until_a_later_reading_agrees),
         CASE(card_that_is_not_the_same__withholds_the_verdict_here_and_in_check),

@@ -50,12 +50,12 @@ static void returning(unsigned disk)
         desk_flip(&d->nodes[disk_look(d, 0, "CLIP/a.bin")], draw(70000));
         return;
     }
-    struct disk_node *n = desk_object(disk, SL_FULL_BYTES);
+    struct disk_node *n = desk_object(disk, SL_SHARD_BYTES);
     bool open = false;
     for (unsigned fd = 0; fd < MACHINE_FILES; fd++)
         open |= desk.m.files[fd].disk == d;
     if (n != NULL && draw(2) == 0)
-        desk_flip(n, draw(SL_FULL_BYTES));
+        desk_flip(n, draw(SL_SHARD_BYTES));
     else if (!open)
         disk_copy(d, &desk.founded[disk]);
     desk_system(true);

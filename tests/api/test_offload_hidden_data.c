@@ -21,9 +21,9 @@ static int card_space(void *self, int fd, struct sl_os_space *ret)
 
     if (strstr(world_os_path(fd), "/card") == NULL)
         return rc;
-    ret->names = card.names;
-    ret->unhide = card.unhide;
-    ret->bound = card.bound;
+    ret->file_count = card.names;
+    ret->unhide_option = card.unhide;
+    ret->subfolder_mount = card.bound;
     (void)snprintf(ret->device, sizeof ret->device, "/dev/sdx1");
     return rc;
 }
@@ -49,7 +49,7 @@ static ssize_t card_volumes(void *self, int fd, struct sl_os_volume *ret, size_t
         return 0;
     for (size_t i = 0; i < volume_count && i < room; i++) {
         ret[i] = volumes[i];
-        ret[i].mine = i == mine;
+        ret[i].holds_file = i == mine;
     }
     return (ssize_t)volume_count;
 }

@@ -57,7 +57,7 @@ static const struct sl_os *see_all(void)
 
 static bool can(void)
 {
-    const char *why = sl_cage_words(sl_cage_try(sl_os_real()));
+    const char *why = sl_media_sandbox_status_text(sl_media_sandbox_check(sl_os_real()));
 
     if (why != NULL)
         check_skip(why);

@@ -51,7 +51,7 @@ static struct sl *start(unsigned back_after_s)
     struct sl *sl = world_start(&w, &disk.fault.os);
     if (sl == NULL)
         abort();
-    sl->talk.progress = waits;
+    sl->callbacks.progress = waits;
     return sl;
 }
 

@@ -521,10 +521,10 @@ static void restore__of_one_file_reads_its_pieces_and_no_more(void)
     insider_enter(&in, &w);
     insider_look(&in);
     const off_t at = 28 * SL_LEAF_BYTES;
-    spoil(insider_shard(&in, 2, 0), SL_SHARD_HEAD_BYTES + at);
+    spoil(insider_shard(&in, 2, 0), SL_SHARD_HEADER_BYTES + at);
     brings_the_small_one(&w, &r, &read);
     CHECK_EQ(r.keepers[1].lied_shards, 1);
-    spoil(insider_shard(&in, 2, 0), SL_SHARD_HEAD_BYTES + at);
+    spoil(insider_shard(&in, 2, 0), SL_SHARD_HEADER_BYTES + at);
     insider_forge(&in, 2, 0, (size_t)at);
     brings_the_small_one(&w, &r, &read);
     CHECK_EQ(r.keepers[1].lied_shards, 1);

@@ -13,23 +13,23 @@ static void flood(struct world *w, unsigned count)
 {
     struct insider in;
     struct sl_vault *as = calloc(1, sizeof *as);
-    struct sl_entry_in says = { .kind = SL_ENTRY_CLOSED };
+    struct sl_entry_args says = { .kind = SL_ENTRY_CLOSED };
 
     insider_enter(&in, w);
     world_must(as != NULL, "memory");
     *as = *in.vault; /* borrowed */
     for (unsigned i = 0; i < count; i++) {
-        SL_AUTO_FREE(writing) *session = NULL;
-        SL_AUTO_CLEAR(entry_out) out = { 0 };
+        SL_AUTO_FREE(session_writer) *session = NULL;
+        SL_AUTO_CLEAR(encrypted_entry) out = { 0 };
         char folder[1024];
-        insider_must(&in, sl_sign_key_new(&as->sign, &in.err), "key");
-        insider_must(&in, sl_writing_new(sl_os_real(), as, &session, &in.err), "session");
-        insider_must(&in, sl_writing_entry(session, &says, &out, &in.err), "entry");
+        insider_must(&in, sl_sign_key_new(&as->sign_key, &in.err), "key");
+        insider_must(&in, sl_session_writer_new(sl_os_real(), as, &session, &in.err), "session");
+        insider_must(&in, sl_session_writer_make_entry(session, &says, &out, &in.err), "entry");
         const char *path = insider_path(&in, 1, &out.names[0]);
         (void)snprintf(folder, sizeof folder, "%.*s", (int)(strrchr(path, '/') - path), path);
         (void)mkdir(folder, 0700);
-        world_must(folder_write(path, out.slips, SL_SLIP_BYTES) == 0, "slip");
-        sl_secret_free(as->sign.bytes);
+        world_must(folder_write(path, out.copies, SL_STORED_ENTRY_BYTES) == 0, "slip");
+        sl_secret_free(as->sign_key.bytes);
     }
     free(as);
     insider_end(&in);
@@ -47,7 +47,7 @@ static void flood__leaves_every_roll_and_is_counted(void)
     hostile_file(&h, "\"path\":\"a\"", 0, bytes, 0, sizeof bytes);
     hostile_part(&h, "A001", 0, true, false);
     hostile_end(&h);
-    flood(&w, SL_DOUBTED_SESSIONS_MAX + OVER);
+    flood(&w, SL_UNTRUSTED_SESSIONS_MAX + OVER);
     for (unsigned look = 0; look < 2; look++) { /* the first time, and every other */
         struct sl_home_at at = world_at(&w, "abroad");
         struct sl *sl = world_start(&w, NULL);
@@ -58,7 +58,7 @@ static void flood__leaves_every_roll_and_is_counted(void)
         CHECK_EQ(s.over_sessions, OVER);
         CHECK_EQ(s.over_entries, OVER);
         CHECK(strcmp(s.over_by, "unauthorised keys") == 0);
-        CHECK_EQ(s.unbelieved, SL_DOUBTED_SESSIONS_MAX + OVER);
+        CHECK_EQ(s.unbelieved, SL_UNTRUSTED_SESSIONS_MAX + OVER);
         CHECK_EQ(s.roll_count, 1);
         CHECK_EQ(s.keepers[0].lied_slips + s.keepers[0].lacks_slips, 0);
         sl_status_clear(&s);

@@ -472,17 +472,17 @@ static void be_quiet(void *who, enum sl_level level, const char *text)
 
 static sl_rc restore_roll(struct insider *in, const struct sl_roll *roll, struct sl_restored *ret)
 {
-    static const struct sl_reporter voice = { .say = be_quiet };
-    struct sl_restore_in job = { .os = sl_os_real(),
-                                 .voice = &voice,
-                                 .vault = in->vault,
-                                 .journal = in->journal,
-                                 .roll = roll,
-                                 .dest = world_path(in->w, "box/dest"),
-                                 .one_thread = true };
+    static const struct sl_reporter voice = { .report = be_quiet };
+    struct sl_restore_args job = { .os = sl_os_real(),
+                                   .reporter = &voice,
+                                   .vault = in->vault,
+                                   .journal = in->journal,
+                                   .roll = roll,
+                                   .dest = world_path(in->w, "box/dest"),
+                                   .one_thread = true };
 
     *ret = (struct sl_restored){ 0 };
-    return sl_restore_run(&job, ret, &in->err);
+    return sl_restore_roll(&job, ret, &in->err);
 }
 
 static void one(struct insider *in, unsigned number, bool must_refuse, unsigned *refused)

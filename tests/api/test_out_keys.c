@@ -41,11 +41,11 @@ static void restore__needs_the_lockers_key(void)
     w.locker = "sound";
     CHECK_EQ(world_offload(&w, NULL, "S001", NULL), SL_OK);
     insider_enter(&in, &w);
-    int camera = sl_vault_locker(in.vault, "camera");
+    int camera = sl_vault_find_locker(in.vault, "camera");
     struct sl_age_identity *key = in.vault->locker_identities[camera];
     in.vault->locker_identities[camera] = NULL;
     insider_must(&in, sl_home_open(sl_os_real(), world_path(&w, "poor"), true, &poor, &in.err), "");
-    insider_must(&in, sl_home_store(poor, in.vault, NULL, false, &in.err), "poor home");
+    insider_must(&in, sl_home_store_new_vault(poor, in.vault, NULL, false, &in.err), "poor home");
     in.vault->locker_identities[camera] = key;
     insider_end(&in);
 
@@ -85,7 +85,7 @@ static void restore__believes_nothing_of_another_production(void)
     insider_enter(&ours, &w);
     insider_enter(&theirs, &other);
     for (unsigned i = 0; i < 3; i++) {
-        char mine[SL_FOLDER_TEXT], yours[SL_FOLDER_TEXT], name[96], from[FOLDER_TEXT * 4];
+        char mine[SL_ID_TEXT], yours[SL_ID_TEXT], name[96], from[FOLDER_TEXT * 4];
         sl_id_text(&ours.vault->keepers[i].id, mine);
         sl_id_text(&theirs.vault->keepers[i].id, yours);
         (void)snprintf(name, sizeof name, "keepers/%u/%s", i + 1, yours);
@@ -117,7 +117,7 @@ static void restore__finds_its_own_among_others(void)
     insider_enter(&ours, &w);
     insider_enter(&theirs, &other);
     for (unsigned i = 0; i < 3; i++) {
-        char mine[SL_FOLDER_TEXT], yours[SL_FOLDER_TEXT], name[96], from[FOLDER_TEXT * 4];
+        char mine[SL_ID_TEXT], yours[SL_ID_TEXT], name[96], from[FOLDER_TEXT * 4];
         sl_id_text(&ours.vault->keepers[i].id, mine);
         sl_id_text(&theirs.vault->keepers[i].id, yours);
         (void)snprintf(name, sizeof name, "keepers/%u/%s/s", i + 1, yours);

@@ -133,8 +133,8 @@ static void make_fifo(const struct damaged *d)
 static void copy_file(const char *from, const char *to)
 {
     FILE *in = fopen(from, "re");
-    uint8_t *bytes = malloc(SL_FULL_BYTES);
-    size_t got = in != NULL && bytes != NULL ? fread(bytes, 1, SL_FULL_BYTES, in) : 0;
+    uint8_t *bytes = malloc(SL_SHARD_BYTES);
+    size_t got = in != NULL && bytes != NULL ? fread(bytes, 1, SL_SHARD_BYTES, in) : 0;
 
     world_must(got > 0 && fclose(in) == 0, from);
     put_bytes(to, bytes, got);
@@ -157,7 +157,7 @@ static void replace_by_foreign(const struct damaged *d)
     static struct out_objects theirs;
 
     theirs.count = 0;
-    out_collect(foreign_from, false, d->bytes == SL_FULL_BYTES ? "f" : "s", &theirs);
+    out_collect(foreign_from, false, d->bytes == SL_SHARD_BYTES ? "f" : "s", &theirs);
     world_must(theirs.count > 0, foreign_from);
     copy_file(theirs.path[d->index % theirs.count], d->path);
     out_forget(&theirs);
@@ -173,7 +173,7 @@ static void damage_keeper(struct world *w, unsigned number, const char *kind,
     out_objects(w, number, kind, &o);
     for (size_t i = 0; i < o.count; i++) {
         struct damaged d = { w, o.path[i], i + 1 < o.count ? o.path[i + 1] : NULL,
-                             kind[0] == 'f' ? SL_FULL_BYTES : SL_SLIP_BYTES, i };
+                             kind[0] == 'f' ? SL_SHARD_BYTES : SL_STORED_ENTRY_BYTES, i };
         how(&d);
     }
     out_forget(&o);
@@ -301,17 +301,17 @@ static void restore__names_a_keeper_that_is_caught_on_the_way(void)
     insider_enter(&in, &w);
     insider_look(&in);
     const struct sl_journal_entry *e = insider_part(&in);
-    sl_object_by_wrapped(&COPY(sl_session_at(in.journal, e->session))->names, SL_OBJECT_SLIP,
-                         &in.vault->keepers[0].id, e->number, 0, 0, &o);
+    sl_object_derive_name_wrapped(&COPY(sl_journal_session_at(in.journal, e->session))->name_key,
+                                  SL_OBJECT_ENTRY, &in.vault->keepers[0].id, e->number, 0, 0, &o);
     flip_at(insider_path(&in, 1, &o), 5000, 1);
-    const struct sl_reporter voice = sl_vault_reporter(in.sl);
-    const struct sl_restore_in job = { .os = sl_os_real(),
-                                       .voice = &voice,
-                                       .vault = in.vault,
-                                       .journal = in.journal,
-                                       .roll = COPY(sl_roll_at(in.journal, 0)),
-                                       .dest = world_path(&w, "back") };
-    CHECK_EQ(sl_restore_run(&job, &r, &in.err), SL_OK);
+    const struct sl_reporter voice = sl_production_reporter(in.sl);
+    const struct sl_restore_args job = { .os = sl_os_real(),
+                                         .reporter = &voice,
+                                         .vault = in.vault,
+                                         .journal = in.journal,
+                                         .roll = COPY(sl_journal_roll_at(in.journal, 0)),
+                                         .dest = world_path(&w, "back") };
+    CHECK_EQ(sl_restore_roll(&job, &r, &in.err), SL_OK);
     CHECK(r.keepers[0].lied_slips == 1 && r.keepers[1].lied_slips == 0);
     insider_end(&in);
     out_drop(&w, "back");

@@ -117,7 +117,7 @@ static void restore__goes_on_after_a_roll_with_nothing_in_it(void)
     hostile_folder(&h, "\"path\":\"x\"");
     hostile_part(&h, "B-FOLDER", 0, true, false);
     hostile_folder(&h, "\"path\":\"y\"");
-    sl_id_draw(&h.roll);
+    sl_id_generate(&h.roll);
     hostile_part(&h, "C-LATE", 1, true, false); /* its first part is nowhere */
     hostile_folder(&h, "\"path\":\"z\"");
     hostile_part(&h, "D-FOLDER", 0, true, false);

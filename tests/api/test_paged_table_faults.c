@@ -21,7 +21,7 @@ void faulty_read(const struct sl_paged *b, size_t at, void *to,
 void faulty_read(const struct sl_paged *b, size_t at, void *to, size_t count)
 {
     if (__atomic_add_fetch(&reads, 1, __ATOMIC_RELAXED) == failing_read)
-        (void)sl_fail(&b->pager->failed, SL_E_SYSTEM, "a page cannot be read back");
+        (void)sl_fail(&b->pager->error, SL_E_SYSTEM, "a page cannot be read back");
     real_read(b, at, to, count);
 }
 
@@ -53,7 +53,7 @@ static void fail_each_read(const struct world *w, const char *home, sl_rc (*comm
 }
 
 static struct site site;
-static struct crew crew;
+static struct team team;
 
 static sl_rc expect_unsafe(void *who, const struct sl_checked *roll, struct sl_err *err)
 {
@@ -98,7 +98,7 @@ static void repair__never_calls_a_lost_roll_good(void)
 
 static sl_rc approve(void)
 {
-    return crew_answer(&crew, NULL, crew_trustee(1), true);
+    return team_answer(&team, NULL, team_trustee(1), true);
 }
 
 static void approve__never_answers_a_revoked_member(void)
@@ -106,17 +106,17 @@ static void approve__never_answers_a_revoked_member(void)
     static struct sl_opening asked;
     struct sl_member_revoked revoked;
 
-    crew_whole(&crew, 2, 3);
-    CHECK_EQ(crew_open(&crew, NULL, "the edit", &asked), SL_OK);
-    struct sl *sl = world_start(&crew.w, NULL);
-    const struct sl_home_at at = world_at(&crew.w, "maker");
-    const sl_rc rc = sl_member_revoke(sl, &at, CREW_EDITOR, false, &revoked, &crew.w.err);
-    CHECK_EQ(world_finish(&crew.w, sl, rc), SL_OK);
+    team_whole(&team, 2, 3);
+    CHECK_EQ(team_open(&team, NULL, "the edit", &asked), SL_OK);
+    struct sl *sl = world_start(&team.w, NULL);
+    const struct sl_home_at at = world_at(&team.w, "maker");
+    const sl_rc rc = sl_member_revoke(sl, &at, TEAM_EDITOR, false, &revoked, &team.w.err);
+    CHECK_EQ(world_finish(&team.w, sl, rc), SL_OK);
 
-    const size_t stored = world_count(&crew.w, "keepers", "s");
-    fail_each_read(&crew.w, "t1", approve, SL_E_REFUSED);
-    CHECK_EQ(world_count(&crew.w, "keepers", "s"), stored);
-    crew_end(&crew);
+    const size_t stored = world_count(&team.w, "keepers", "s");
+    fail_each_read(&team.w, "t1", approve, SL_E_REFUSED);
+    CHECK_EQ(world_count(&team.w, "keepers", "s"), stored);
+    team_end(&team);
 }
 
 int main(void)

@@ -35,7 +35,7 @@ static sl_rc list(void)
     struct sl *sl = NULL;
 
     shown.count = 0;
-    CHECK_EQ(sl_start_on(&os, &talk, &sl, NULL), SL_OK);
+    CHECK_EQ(sl_library_start_with_os(&os, &talk, &sl, NULL), SL_OK);
     sl_rc rc = sl_plugged_list(sl, keep, NULL, NULL);
     sl_end(sl);
     return rc;

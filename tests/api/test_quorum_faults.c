@@ -13,9 +13,9 @@
 #define CALLS_MAX sample_size(3000, 4500) /* a series ends up to two strides past its last call */
 
 struct journey {
-    void (*begin)(struct crew *c); /* to the state in which it is run */
-    sl_rc (*run)(struct crew *c, const struct sl_os *os);
-    void (*again)(struct crew *c, bool done); /* `done`: it said that all went well */
+    void (*begin)(struct team *c); /* to the state in which it is run */
+    sl_rc (*run)(struct team *c, const struct sl_os *os);
+    void (*again)(struct team *c, bool done); /* `done`: it said that all went well */
     uint64_t stride;
 };
 
@@ -42,7 +42,7 @@ static int look_for_keys(const char *path, const struct stat *st, int type, stru
 }
 
 /* With keepers and among the papers that people send no key lies open. */
-static bool no_key_outside(const struct crew *c)
+static bool no_key_outside(const struct team *c)
 {
     leak = false;
     (void)nftw(world_path(&c->w, "keepers"), look_for_keys, 16, FTW_PHYS);
@@ -50,7 +50,7 @@ static bool no_key_outside(const struct crew *c)
     return !leak;
 }
 
-static void nothing_waits(struct crew *c, const char *who)
+static void nothing_waits(struct team *c, const char *who)
 {
     struct sl_sent sent;
 
@@ -61,7 +61,7 @@ static void nothing_waits(struct crew *c, const char *who)
 
 /* ---- the loops ---- */
 
-static void show(const struct crew *c, const char *what, uint64_t at)
+static void show(const struct team *c, const char *what, uint64_t at)
 {
     if (check_failures != 0)
         printf("# that was with %s at call %ju; %d %s\n# %s\n", what, (uintmax_t)at, (int)c->w.rc,
@@ -74,7 +74,7 @@ static unsigned short_stride(const struct journey *j, bool only_writes)
     return (unsigned)j->stride / (only_writes ? 3 : 1) * 12 + 1;
 }
 
-static void fails_everywhere(struct crew *c, const struct journey *j, enum fault_how how)
+static void fails_everywhere(struct team *c, const struct journey *j, enum fault_how how)
 {
     uint64_t most = FAULT_ALL & ~FAULT_BIT(CALL_RANDOM) &
                     ~FAULT_BIT(CALL_FORGET); /* the two kinds of trouble meet different calls */
@@ -83,7 +83,7 @@ static void fails_everywhere(struct crew *c, const struct journey *j, enum fault
 
     for (bool came = true; came && check_failures == 0; at += sample_step(j->stride, wide)) {
         static struct world_os os;
-        crew_thaw(c);
+        team_thaw(c);
         sl_rc rc = j->run(c, world_os_trouble(&os, how == FAULT_EVER ? FAULT_WRITES : most, how, at,
                                               how == FAULT_EVER ? ENOSPC : EIO));
         came = os_fault_hit(&os.fault);
@@ -98,7 +98,7 @@ static void fails_everywhere(struct crew *c, const struct journey *j, enum fault
 }
 
 struct attempt {
-    struct crew *c;
+    struct team *c;
     const struct journey *j;
     uint64_t at;
 };
@@ -113,7 +113,7 @@ static void dying(void *who)
     CHECK_EQ(a->j->run(a->c, &os.fault.os), SL_OK);
 }
 
-static void dies_everywhere(struct crew *c, const struct journey *j)
+static void dies_everywhere(struct team *c, const struct journey *j)
 {
     const unsigned first = 3, wide = short_stride(j, false);
     uint64_t at = sample_first(first, wide);
@@ -121,7 +121,7 @@ static void dies_everywhere(struct crew *c, const struct journey *j)
     for (int ended = WORLD_KILLED; ended == WORLD_KILLED && check_failures == 0;
          at += sample_step(j->stride, wide)) {
         struct attempt a = { c, j, at };
-        crew_thaw(c);
+        team_thaw(c);
         ended = world_apart(dying, &a);
         CHECK(ended == WORLD_KILLED || ended == 0);
         CHECK(no_key_outside(c));
@@ -134,24 +134,24 @@ static void dies_everywhere(struct crew *c, const struct journey *j)
 
 static void in_trouble(const struct journey *j)
 {
-    struct crew c;
+    struct team c;
 
     j->begin(&c);
-    crew_freeze(&c);
+    team_freeze(&c);
     fails_everywhere(&c, j, FAULT_ERRNO);
     if (check_failures == 0)
         fails_everywhere(&c, j, FAULT_EVER);
     if (check_failures == 0)
         dies_everywhere(&c, j);
-    crew_unfreeze(&c);
-    crew_end(&c);
+    team_unfreeze(&c);
+    team_end(&c);
 }
 
 /* ---- founding ---- */
 
-static void cards_only(struct crew *c)
+static void cards_only(struct team *c)
 {
-    crew_bare(c, 2, 3);
+    team_bare(c, 2, 3);
 }
 
 /* A run that came to its end, and was killed before it could say so: the words are said again. */
@@ -159,32 +159,32 @@ static void cards_only(struct crew *c)
 
 /* What was founded is whole: everybody accepts, reads the words that the maker read, and the test
  * locker opens. */
-static void founded(struct crew *c, const struct sl_init_done *shown, const char *heard)
+static void founded(struct team *c, const struct sl_init_done *shown, const char *heard)
 {
     struct sl_accepted a;
     struct sl_status s;
 
     nothing_waits(c, "maker");
     for (unsigned number = 0; number <= c->count; number++) {
-        const char *who = number == 0 ? CREW_EDITOR : crew_trustee(number);
-        CHECK_EQ(crew_accept_as(c, NULL, who, "invite", NULL, &a), SL_OK);
+        const char *who = number == 0 ? TEAM_EDITOR : team_trustee(number);
+        CHECK_EQ(team_accept_as(c, NULL, who, "invite", NULL, &a), SL_OK);
         bool same = strstr(heard, a.words) != NULL;
         for (unsigned i = 0; i < shown->invited; i++)
             same |= strcmp(shown->invitations[i].alias, who) == 0 &&
                     strcmp(shown->invitations[i].words, a.words) == 0;
         CHECK(same);
     }
-    CHECK_EQ(crew_status(c, &s), SL_OK);
+    CHECK_EQ(team_status(c, &s), SL_OK);
     CHECK_EQ(s.accepted, c->count);
     CHECK(s.test_opened && s.foreign_slips == 0 && s.missing_entries == 0);
-    CHECK(crew_tidy(c));
+    CHECK(team_tidy(c));
 }
 
-static void found_again(struct crew *c, bool done)
+static void found_again(struct team *c, bool done)
 {
     static char heard[sizeof c->w.heard];
     SL_AUTO_CLEAR(init_done) shown = { 0 };
-    sl_rc rc = crew_found_as(c, NULL, &shown);
+    sl_rc rc = team_found_as(c, NULL, &shown);
 
     if (rc == SL_E_REFUSED)
         CHECK(world_said(&c->w, "already has a production 'film'") && world_said(&c->w, BEFORE));
@@ -196,37 +196,37 @@ static void found_again(struct crew *c, bool done)
 
 static void founding__in_any_trouble_is_whole_or_made_anew(void)
 {
-    in_trouble(&(struct journey){ cards_only, crew_found, found_again, 67 });
+    in_trouble(&(struct journey){ cards_only, team_found, found_again, 67 });
 }
 
 /* ---- accepting ---- */
 
-static void founded_only(struct crew *c)
+static void founded_only(struct team *c)
 {
-    crew_new(c, 2, 3);
+    team_new(c, 2, 3);
 }
 
-static sl_rc t1_accepts(struct crew *c, const struct sl_os *os)
+static sl_rc t1_accepts(struct team *c, const struct sl_os *os)
 {
-    return crew_accept(c, os, "t1");
+    return team_accept(c, os, "t1");
 }
 
-static void accepted_again(struct crew *c, bool done)
+static void accepted_again(struct team *c, bool done)
 {
     struct sl_status s;
 
     if (done) { /* then it is believed, as soon as keepers can be reached */
         nothing_waits(c, "t1");
-        CHECK_EQ(crew_status(c, &s), SL_OK);
+        CHECK_EQ(team_status(c, &s), SL_OK);
         CHECK_EQ(s.accepted, 1);
     }
-    CHECK_EQ(crew_accept(c, NULL, "t1"), SL_OK);
-    CHECK_EQ(crew_verify(c, NULL, "t1"), SL_OK);
+    CHECK_EQ(team_accept(c, NULL, "t1"), SL_OK);
+    CHECK_EQ(team_verify(c, NULL, "t1"), SL_OK);
     CHECK_EQ(world_count(&c->w, "t1/productions", NULL) > 0, true);
     nothing_waits(c, "t1");
-    CHECK_EQ(crew_status(c, &s), SL_OK);
+    CHECK_EQ(team_status(c, &s), SL_OK);
     CHECK_EQ(s.accepted, 1);
-    CHECK(s.convicted == 0 && crew_tidy(c));
+    CHECK(s.convicted == 0 && team_tidy(c));
 }
 
 static void accepting__in_any_trouble_is_gone_on_with(void)
@@ -234,9 +234,9 @@ static void accepting__in_any_trouble_is_gone_on_with(void)
     in_trouble(&(struct journey){ founded_only, t1_accepts, accepted_again, 31 });
 }
 
-static sl_rc ana_accepts(struct crew *c, const struct sl_os *os)
+static sl_rc ana_accepts(struct team *c, const struct sl_os *os)
 {
-    return crew_accept(c, os, CREW_EDITOR);
+    return team_accept(c, os, TEAM_EDITOR);
 }
 
 static sl_rc note_state(void *who, const struct sl_locker_line *line, struct sl_err *err)
@@ -247,7 +247,7 @@ static sl_rc note_state(void *who, const struct sl_locker_line *line, struct sl_
 }
 
 /* Whether WHO reads camera (0) or sound (1). */
-static bool reads(struct crew *c, const char *who, unsigned locker)
+static bool reads(struct team *c, const char *who, unsigned locker)
 {
     enum sl_locker_state state[2] = { SL_LOCKER_SHUT, SL_LOCKER_SHUT };
     struct sl *sl = world_start(&c->w, NULL);
@@ -257,11 +257,11 @@ static bool reads(struct crew *c, const char *who, unsigned locker)
     return state[locker] != SL_LOCKER_SHUT;
 }
 
-static void ana_again(struct crew *c, bool done)
+static void ana_again(struct team *c, bool done)
 {
-    CHECK(!done || reads(c, CREW_EDITOR, 1));
-    CHECK_EQ(crew_accept(c, NULL, CREW_EDITOR), SL_OK);
-    CHECK(reads(c, CREW_EDITOR, 1) && !reads(c, CREW_EDITOR, 0) && crew_tidy(c));
+    CHECK(!done || reads(c, TEAM_EDITOR, 1));
+    CHECK_EQ(team_accept(c, NULL, TEAM_EDITOR), SL_OK);
+    CHECK(reads(c, TEAM_EDITOR, 1) && !reads(c, TEAM_EDITOR, 0) && team_tidy(c));
 }
 
 static void accepting__to_read_in_any_trouble_is_gone_on_with(void)
@@ -271,36 +271,36 @@ static void accepting__to_read_in_any_trouble_is_gone_on_with(void)
 
 /* ---- asking, answering, opening ---- */
 
-static void everybody(struct crew *c)
+static void everybody(struct team *c)
 {
-    crew_whole(c, 2, 3);
+    team_whole(c, 2, 3);
 }
 
-static sl_rc ana_asks(struct crew *c, const struct sl_os *os)
+static sl_rc ana_asks(struct team *c, const struct sl_os *os)
 {
-    return crew_open(c, os, "the cut", NULL);
+    return team_open(c, os, "the cut", NULL);
 }
 
-static void opens_with(struct crew *c, const char *a, const char *b)
+static void opens_with(struct team *c, const char *a, const char *b)
 {
     struct sl_opening o;
 
-    CHECK_EQ(crew_answer(c, NULL, a, true), SL_OK);
-    CHECK_EQ(crew_answer(c, NULL, b, true), SL_OK);
-    CHECK_EQ(crew_open(c, NULL, NULL, &o), SL_OK);
-    CHECK(o.open && reads(c, CREW_EDITOR, 0));
+    CHECK_EQ(team_answer(c, NULL, a, true), SL_OK);
+    CHECK_EQ(team_answer(c, NULL, b, true), SL_OK);
+    CHECK_EQ(team_open(c, NULL, NULL, &o), SL_OK);
+    CHECK(o.open && reads(c, TEAM_EDITOR, 0));
     CHECK_EQ(o.lied, 0);
 }
 
-static void asked_again(struct crew *c, bool done)
+static void asked_again(struct team *c, bool done)
 {
     struct sl_opening o;
 
-    nothing_waits(c, CREW_EDITOR);
-    sl_rc rc = crew_open(c, NULL, NULL, &o);
+    nothing_waits(c, TEAM_EDITOR);
+    sl_rc rc = team_open(c, NULL, NULL, &o);
     if (rc == SL_E_USAGE) {
         CHECK(!done && world_said(&c->w, "there is no request for locker"));
-        rc = crew_open(c, NULL, "the cut", &o);
+        rc = team_open(c, NULL, "the cut", &o);
         CHECK_EQ(rc, SL_OK);
     } else {
         CHECK_EQ(rc, SL_E_RETRY);
@@ -313,24 +313,24 @@ static void asking__in_any_trouble_is_not_lost_once_it_was_said(void)
     in_trouble(&(struct journey){ everybody, ana_asks, asked_again, 61 });
 }
 
-static void asked(struct crew *c)
+static void asked(struct team *c)
 {
-    crew_whole(c, 2, 3);
-    crew_must(c, crew_open(c, NULL, "the cut", NULL), "asking");
+    team_whole(c, 2, 3);
+    team_must(c, team_open(c, NULL, "the cut", NULL), "asking");
 }
 
-static sl_rc t1_consents(struct crew *c, const struct sl_os *os)
+static sl_rc t1_consents(struct team *c, const struct sl_os *os)
 {
-    return crew_answer(c, os, "t1", true);
+    return team_answer(c, os, "t1", true);
 }
 
-static void consented_again(struct crew *c, bool done)
+static void consented_again(struct team *c, bool done)
 {
     struct sl_opening o;
 
     if (done) {
         nothing_waits(c, "t1");
-        CHECK_EQ(crew_open(c, NULL, NULL, &o), SL_E_RETRY);
+        CHECK_EQ(team_open(c, NULL, NULL, &o), SL_E_RETRY);
         CHECK_EQ(o.yes, 1);
     }
     opens_with(c, "t1", "t2");
@@ -341,25 +341,25 @@ static void answering__in_any_trouble_is_not_lost_once_it_was_said(void)
     in_trouble(&(struct journey){ asked, t1_consents, consented_again, 61 });
 }
 
-static void answered(struct crew *c)
+static void answered(struct team *c)
 {
     asked(c);
-    crew_must(c, crew_answer(c, NULL, "t1", true), "a yes");
-    crew_must(c, crew_answer(c, NULL, "t2", true), "a yes");
+    team_must(c, team_answer(c, NULL, "t1", true), "a yes");
+    team_must(c, team_answer(c, NULL, "t2", true), "a yes");
 }
 
-static sl_rc ana_collects(struct crew *c, const struct sl_os *os)
+static sl_rc ana_collects(struct team *c, const struct sl_os *os)
 {
-    return crew_open(c, os, NULL, NULL);
+    return team_open(c, os, NULL, NULL);
 }
 
-static void collected_again(struct crew *c, bool done)
+static void collected_again(struct team *c, bool done)
 {
     struct sl_opening o;
 
-    CHECK(!done || reads(c, CREW_EDITOR, 0));
-    CHECK_EQ(crew_open(c, NULL, NULL, &o), SL_OK);
-    CHECK(o.open && reads(c, CREW_EDITOR, 0) && crew_tidy(c));
+    CHECK(!done || reads(c, TEAM_EDITOR, 0));
+    CHECK_EQ(team_open(c, NULL, NULL, &o), SL_OK);
+    CHECK(o.open && reads(c, TEAM_EDITOR, 0) && team_tidy(c));
 }
 
 static void opening__in_any_trouble_opens_when_it_is_run_again(void)
@@ -369,41 +369,41 @@ static void opening__in_any_trouble_opens_when_it_is_run_again(void)
 
 /* ---- inviting and granting ---- */
 
-static void with_ben(struct crew *c)
+static void with_ben(struct team *c)
 {
     everybody(c);
-    crew_must(c, crew_person(c, NULL, "ben"), "ben");
+    team_must(c, team_person(c, NULL, "ben"), "ben");
 }
 
-static sl_rc invites_ben_as(struct crew *c, const struct sl_os *os, struct sl_invited *ret)
+static sl_rc invites_ben_as(struct team *c, const struct sl_os *os, struct sl_invited *ret)
 {
     struct sl *sl = world_start(&c->w, os);
-    struct sl_invite job = { .at = world_at(&c->w, "maker"), .card = crew_paper(c, "ben", "card") };
+    struct sl_invite job = { .at = world_at(&c->w, "maker"), .card = team_paper(c, "ben", "card") };
 
     return sl == NULL ? c->w.rc
                       : world_finish(&c->w, sl, sl_invite_person(sl, &job, ret, &c->w.err));
 }
 
-static sl_rc invites_ben(struct crew *c, const struct sl_os *os)
+static sl_rc invites_ben(struct team *c, const struct sl_os *os)
 {
     struct sl_invited unread;
 
     return invites_ben_as(c, os, &unread);
 }
 
-static sl_rc grants_ben(struct crew *c, const struct sl_os *os)
+static sl_rc grants_ben(struct team *c, const struct sl_os *os)
 {
     struct sl *sl = world_start(&c->w, os);
-    struct sl_grant job = { .at = world_at(&c->w, CREW_EDITOR),
+    struct sl_grant job = { .at = world_at(&c->w, TEAM_EDITOR),
                             .locker = "sound",
-                            .card = crew_paper(c, "ben", "card") };
+                            .card = team_paper(c, "ben", "card") };
     struct sl_granted ret;
 
     return sl == NULL ? c->w.rc
                       : world_finish(&c->w, sl, sl_grant_locker(sl, &job, &ret, &c->w.err));
 }
 
-static void invited_again(struct crew *c, bool done)
+static void invited_again(struct team *c, bool done)
 {
     static char heard[sizeof c->w.heard];
     struct sl_invited shown;
@@ -417,10 +417,10 @@ static void invited_again(struct crew *c, bool done)
         CHECK(rc == SL_OK && !done);
     memcpy(heard, c->w.heard, sizeof heard);
     nothing_waits(c, "maker");
-    CHECK_EQ(crew_accept_as(c, NULL, "ben", "invite", NULL, &a), SL_OK);
+    CHECK_EQ(team_accept_as(c, NULL, "ben", "invite", NULL, &a), SL_OK);
     CHECK(strcmp(shown.words, a.words) == 0 || strstr(heard, a.words) != NULL);
     CHECK_EQ(grants_ben(c, NULL), SL_OK); /* the key is known: it may be granted to */
-    CHECK(reads(c, "ben", 1) && crew_tidy(c));
+    CHECK(reads(c, "ben", 1) && team_tidy(c));
 }
 
 static void inviting__in_any_trouble_is_done_again(void)
@@ -428,19 +428,19 @@ static void inviting__in_any_trouble_is_done_again(void)
     in_trouble(&(struct journey){ with_ben, invites_ben, invited_again, 53 });
 }
 
-static void ben_invited(struct crew *c)
+static void ben_invited(struct team *c)
 {
     with_ben(c);
-    crew_must(c, invites_ben(c, NULL), "inviting ben");
-    crew_must(c, crew_accept(c, NULL, "ben"), "ben's acceptance");
+    team_must(c, invites_ben(c, NULL), "inviting ben");
+    team_must(c, team_accept(c, NULL, "ben"), "ben's acceptance");
 }
 
-static void granted_again(struct crew *c, bool done)
+static void granted_again(struct team *c, bool done)
 {
     if (!done)
         CHECK_EQ(grants_ben(c, NULL), SL_OK);
-    nothing_waits(c, CREW_EDITOR);
-    CHECK(reads(c, "ben", 1) && crew_tidy(c));
+    nothing_waits(c, TEAM_EDITOR);
+    CHECK(reads(c, "ben", 1) && team_tidy(c));
 }
 
 static void granting__in_any_trouble_is_done_again(void)
@@ -450,25 +450,25 @@ static void granting__in_any_trouble_is_done_again(void)
 
 /* ---- kits ---- */
 
-static sl_rc makes_kit(struct crew *c, const struct sl_os *os)
+static sl_rc makes_kit(struct team *c, const struct sl_os *os)
 {
-    return crew_kit(c, os, false);
+    return team_kit(c, os, false);
 }
 
 /* The kit at people/set.kit offloads. */
-static void kit_works(struct crew *c)
+static void kit_works(struct team *c)
 {
     struct sl_home_at at = world_at(&c->w, "set");
     struct sl *sl = world_start(&c->w, NULL);
     struct sl_status s;
 
-    at.kit = crew_paper(c, "set", "kit");
+    at.kit = team_paper(c, "set", "kit");
     CHECK_EQ(world_finish(&c->w, sl, sl_status_of(sl, &at, &s, &c->w.err)), SL_OK);
     CHECK(!s.can_read && s.locker_count == 1);
     sl_status_clear(&s);
 }
 
-static sl_rc revokes_kit(struct crew *c, const struct sl_os *os)
+static sl_rc revokes_kit(struct team *c, const struct sl_os *os)
 {
     struct sl *sl = world_start(&c->w, os);
     struct sl_home_at at = world_at(&c->w, "maker");
@@ -479,9 +479,9 @@ static sl_rc revokes_kit(struct crew *c, const struct sl_os *os)
                : world_finish(&c->w, sl, sl_kit_revoke_one(sl, &at, "set", false, &ret, &c->w.err));
 }
 
-static void made_again(struct crew *c, bool done)
+static void made_again(struct team *c, bool done)
 {
-    sl_rc rc = crew_kit(c, NULL, false);
+    sl_rc rc = team_kit(c, NULL, false);
 
     if (rc == SL_E_USAGE)
         CHECK(world_said(&c->w, "already exists and will not be overwritten") &&
@@ -491,7 +491,7 @@ static void made_again(struct crew *c, bool done)
     nothing_waits(c, "maker");
     kit_works(c);
     CHECK_EQ(revokes_kit(c, NULL), SL_OK); /* the name stands for this one, and no other */
-    CHECK(crew_tidy(c));
+    CHECK(team_tidy(c));
 }
 
 static void kit__in_any_trouble_is_whole_or_made_anew(void)
@@ -499,20 +499,20 @@ static void kit__in_any_trouble_is_whole_or_made_anew(void)
     in_trouble(&(struct journey){ everybody, makes_kit, made_again, 43 });
 }
 
-static void with_kit(struct crew *c)
+static void with_kit(struct team *c)
 {
     everybody(c);
-    crew_must(c, crew_kit(c, NULL, false), "a kit");
+    team_must(c, team_kit(c, NULL, false), "a kit");
 }
 
-static void revoked_again(struct crew *c, bool done)
+static void revoked_again(struct team *c, bool done)
 {
     nothing_waits(c, "maker");
     sl_rc rc = revokes_kit(c, NULL);
     CHECK(rc == SL_E_REFUSED || (rc == SL_OK && !done));
     CHECK(rc == SL_OK || world_said(&c->w, "is already revoked"));
     CHECK_EQ(revokes_kit(c, NULL), SL_E_REFUSED);
-    CHECK(crew_tidy(c));
+    CHECK(team_tidy(c));
 }
 
 static void revoking__in_any_trouble_is_done_again(void)
@@ -522,13 +522,13 @@ static void revoking__in_any_trouble_is_done_again(void)
 
 /* ---- a keeper more ---- */
 
-static void founded_with_a_disk(struct crew *c)
+static void founded_with_a_disk(struct team *c)
 {
     founded_only(c);
     world_folder(&c->w, "keepers/3");
 }
 
-static sl_rc adds_keeper(struct crew *c, const struct sl_os *os)
+static sl_rc adds_keeper(struct team *c, const struct sl_os *os)
 {
     struct sl *sl = world_start(&c->w, os);
     char spec[FOLDER_TEXT + 64];
@@ -541,7 +541,7 @@ static sl_rc adds_keeper(struct crew *c, const struct sl_os *os)
 }
 
 /* A keeper's folder with nothing in it, of an attempt that came to nothing, would be a second. */
-static size_t folders_in(const struct crew *c, const char *disk)
+static size_t folders_in(const struct team *c, const char *disk)
 {
     DIR *dir = opendir(world_path(&c->w, disk));
     struct dirent *d = NULL;
@@ -554,18 +554,18 @@ static size_t folders_in(const struct crew *c, const char *disk)
     return count;
 }
 
-static void added_again(struct crew *c, bool done)
+static void added_again(struct team *c, bool done)
 {
     struct sl_status s;
 
     (void)done;
     CHECK_EQ(adds_keeper(c, NULL), SL_OK);
     nothing_waits(c, "maker");
-    CHECK_EQ(crew_status(c, &s), SL_OK);
+    CHECK_EQ(team_status(c, &s), SL_OK);
     CHECK(s.missing_entries == 0 && s.foreign_slips == 0);
     CHECK_EQ(world_count(&c->w, "keepers/3", "s"), world_count(&c->w, "keepers/1", "s"));
     CHECK_EQ(folders_in(c, "keepers/3"), 1);
-    CHECK(crew_tidy(c));
+    CHECK(team_tidy(c));
 }
 
 static void a_keeper__added_in_any_trouble_is_filled_by_the_same_words(void)
@@ -573,14 +573,14 @@ static void a_keeper__added_in_any_trouble_is_filled_by_the_same_words(void)
     in_trouble(&(struct journey){ founded_with_a_disk, adds_keeper, added_again, 61 });
 }
 
-static void founded_and_carried(struct crew *c)
+static void founded_and_carried(struct team *c)
 {
     founded_only(c);
     world_must(rename(world_keeper(&c->w, 1), world_path(&c->w, "keepers/carried")) == 0,
                "carrying a keeper");
 }
 
-static sl_rc moves_keeper(struct crew *c, const struct sl_os *os)
+static sl_rc moves_keeper(struct team *c, const struct sl_os *os)
 {
     struct sl *sl = world_start(&c->w, os);
     struct sl_keeper_move job = { .at = world_at(&c->w, "maker"),
@@ -590,17 +590,17 @@ static sl_rc moves_keeper(struct crew *c, const struct sl_os *os)
     return sl == NULL ? c->w.rc : world_finish(&c->w, sl, sl_keeper_move_one(sl, &job, &c->w.err));
 }
 
-static void moved_again(struct crew *c, bool done)
+static void moved_again(struct team *c, bool done)
 {
     struct sl_status s;
 
     (void)done;
     CHECK_EQ(moves_keeper(c, NULL), SL_OK);
     nothing_waits(c, "maker");
-    CHECK_EQ(crew_status(c, &s), SL_OK);
+    CHECK_EQ(team_status(c, &s), SL_OK);
     CHECK(s.missing_entries == 0 && s.foreign_slips == 0);
     CHECK_EQ(world_count(&c->w, "keepers/carried", "s"), world_count(&c->w, "keepers/2", "s"));
-    CHECK(crew_tidy(c));
+    CHECK(team_tidy(c));
 }
 
 static void a_keeper__moved_in_any_trouble_is_moved_by_the_same_words(void)

@@ -230,8 +230,8 @@ static const uint8_t *entry_of(const struct hostile *h, const char *roll)
     const struct sl_journal *j = h->in.journal;
 
     for (size_t i = 0; i < j->roll_count; i++)
-        if (strcmp(sl_roll_at(j, i).name, roll) == 0)
-            return COPY(sl_roll_at(j, i))->last;
+        if (strcmp(sl_journal_roll_at(j, i).name, roll) == 0)
+            return COPY(sl_journal_roll_at(j, i))->last_part_hash;
     world_must(false, roll);
     return NULL;
 }

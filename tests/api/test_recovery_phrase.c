@@ -6,7 +6,7 @@
 
 #include "crypto/recovery_phrase.h"
 
-static sl_rc test_words(struct crew *c, const char *who, const char *text, const char *card)
+static sl_rc test_words(struct team *c, const char *who, const char *text, const char *card)
 {
     struct sl *sl = world_start(&c->w, NULL);
     struct sl_home_at at = world_at(&c->w, who);
@@ -20,28 +20,28 @@ static sl_rc test_words(struct crew *c, const char *who, const char *text, const
 /* WORDS-2 */
 static void words__that_are_wrong_are_named_by_their_place(void)
 {
-    struct crew c;
+    struct team c;
 
-    crew_bare(&c, 1, 1);
-    struct sl_key_words ana = words_of(&c, CREW_EDITOR), other = words_of(&c, "t1");
-    CHECK_EQ(test_words(&c, CREW_EDITOR, said(&ana, 0, ""), NULL), SL_OK);
-    CHECK_EQ(test_words(&c, CREW_EDITOR, said(&ana, 7, "aple"), NULL), SL_E_USAGE);
+    team_bare(&c, 1, 1);
+    struct sl_key_words ana = words_of(&c, TEAM_EDITOR), other = words_of(&c, "t1");
+    CHECK_EQ(test_words(&c, TEAM_EDITOR, said(&ana, 0, ""), NULL), SL_OK);
+    CHECK_EQ(test_words(&c, TEAM_EDITOR, said(&ana, 7, "aple"), NULL), SL_E_USAGE);
     CHECK(world_said(
         &c.w, "word 7, 'aple', is not in the word list. Did you mean able, apple or maple?"));
-    CHECK_EQ(test_words(&c, CREW_EDITOR, said(&ana, 7, "open-sesame"), NULL), SL_E_USAGE);
+    CHECK_EQ(test_words(&c, TEAM_EDITOR, said(&ana, 7, "open-sesame"), NULL), SL_E_USAGE);
     CHECK(world_said(&c.w, "word 8 is not in the word list") &&
           strstr(c.w.err.text, "sesame") == NULL);
-    CHECK_EQ(test_words(&c, CREW_EDITOR, said(&ana, 9, ""), NULL), SL_E_USAGE);
+    CHECK_EQ(test_words(&c, TEAM_EDITOR, said(&ana, 9, ""), NULL), SL_E_USAGE);
     CHECK(world_said(&c.w, "you entered 23 words"));
-    CHECK_EQ(test_words(&c, CREW_EDITOR, said(&ana, 24, "fly fly"), NULL), SL_E_USAGE);
+    CHECK_EQ(test_words(&c, TEAM_EDITOR, said(&ana, 24, "fly fly"), NULL), SL_E_USAGE);
     CHECK(world_said(&c.w, "more than 24"));
-    CHECK_EQ(test_words(&c, CREW_EDITOR, said(&ana, 3, strcmp(ana.word[2], "fly") ? "fly" : "fox"),
+    CHECK_EQ(test_words(&c, TEAM_EDITOR, said(&ana, 3, strcmp(ana.word[2], "fly") ? "fly" : "fox"),
                         NULL),
              SL_E_REFUSED);
     CHECK(world_said(&c.w, "word 3 is wrong"));
-    CHECK_EQ(test_words(&c, CREW_EDITOR, said(&other, 0, ""), NULL), SL_E_REFUSED);
+    CHECK_EQ(test_words(&c, TEAM_EDITOR, said(&other, 0, ""), NULL), SL_E_REFUSED);
     CHECK(world_said(&c.w, "another person"));
-    crew_end(&c);
+    team_end(&c);
 }
 
 static const char *const *typed_lines; /* what the person at the terminal types, to NULL */
@@ -65,24 +65,24 @@ static void words__at_a_terminal_are_asked_for_until_each_is_one(void)
 {
     static struct world_os os;
     char first[SAID], rest[SAID];
-    struct crew c;
+    struct team c;
 
-    crew_bare(&c, 1, 1);
-    struct sl_key_words ana = words_of(&c, CREW_EDITOR);
+    team_bare(&c, 1, 1);
+    struct sl_key_words ana = words_of(&c, TEAM_EDITOR);
     (void)snprintf(first, sizeof first, "%s %s aple %s", ana.word[0], ana.word[1], ana.word[3]);
     size_t used = 0;
     for (unsigned i = 2; i < SL_KEY_WORDS; i++)
         used += (size_t)snprintf(rest + used, sizeof rest - used, "%u ", ana.number[i]);
     typed_lines = (const char *const[]){ first, "", rest, NULL };
     (void)world_os_start(&os);
-    os.fault.os.ask = type;
+    os.fault.os.prompt_secret = type;
     struct sl *sl = world_start(&c.w, &os.fault.os);
-    struct sl_home_at at = world_at(&c.w, CREW_EDITOR);
+    struct sl_home_at at = world_at(&c.w, TEAM_EDITOR);
     const struct sl_words_from from = { .fd = -1 };
     CHECK_EQ(world_finish(&c.w, sl, sl_words_test(sl, &at, &from, &c.w.err)), SL_OK);
     CHECK(strstr(prompts, "Did you mean able, apple or maple? Check your recovery phrase.\nword 3: "
                           "\nword 3: \n") != NULL);
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* ---- put right by a card ---- */
@@ -91,11 +91,11 @@ static void words__at_a_terminal_are_asked_for_until_each_is_one(void)
 static void words__that_a_card_knows_are_put_right(void)
 {
     struct sl_key_words ana, swapped;
-    struct crew c;
+    struct team c;
 
-    crew_bare(&c, 1, 1);
-    const char *card = crew_paper(&c, CREW_EDITOR, "card");
-    ana = swapped = words_of(&c, CREW_EDITOR);
+    team_bare(&c, 1, 1);
+    const char *card = team_paper(&c, TEAM_EDITOR, "card");
+    ana = swapped = words_of(&c, TEAM_EDITOR);
     memcpy(swapped.word[2], ana.word[9], sizeof ana.word[0]);
     memcpy(swapped.word[9], ana.word[2], sizeof ana.word[0]);
     if (strcmp(ana.word[2], ana.word[9]) != 0) {
@@ -109,13 +109,13 @@ static void words__that_a_card_knows_are_put_right(void)
     CHECK_EQ(come_back(&c, "three", said(&ana, 1, "?"), card), SL_OK);
     CHECK_EQ(test_words(&c, "three", said(&ana, 0, ""), NULL), SL_OK);
     CHECK_EQ(come_back(&c, "four", said(&ana, 1, "?"), NULL), SL_E_USAGE);
-    CHECK_EQ(come_back(&c, "four", said(&ana, 0, ""), crew_paper(&c, "t1", "card")), SL_E_REFUSED);
+    CHECK_EQ(come_back(&c, "four", said(&ana, 0, ""), team_paper(&c, "t1", "card")), SL_E_REFUSED);
     CHECK(!world_is_there(&c.w, "four") && !world_is_there(&c.w, "people/four.card"));
     CHECK_EQ(come_back(&c, "t1", said(&ana, 0, ""), NULL), SL_E_USAGE); /* that card is there */
-    crew_forget(&c, "t1", "card");
+    team_forget(&c, "t1", "card");
     CHECK_EQ(come_back(&c, "t1", said(&ana, 0, ""), NULL), SL_E_REFUSED);
     CHECK(world_said(&c.w, "belongs to another person"));
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* X25519 passes over these five bits of a key: three of word 1, two of word 23. */
@@ -128,9 +128,10 @@ static struct sl_key_words words_of_key(const uint8_t key[SL_AGE_X25519_BYTES])
 {
     struct sl_key_words words;
 
-    sl_paper_write(key, words.number);
+    sl_recovery_phrase_encode(key, words.number);
     for (unsigned i = 0; i < SL_KEY_WORDS; i++)
-        (void)snprintf(words.word[i], sizeof words.word[i], "%s", sl_word(words.number[i] - 1));
+        (void)snprintf(words.word[i], sizeof words.word[i], "%s",
+                       sl_bip39_get_word(words.number[i] - 1));
     return words;
 }
 
@@ -156,19 +157,19 @@ static void words__of_the_same_recipient_are_not_the_same_person(void)
 {
     for (size_t way = 0; way < sizeof PASSED_OVER / sizeof *PASSED_OVER; way++) {
         struct sl_key_words own, twin;
-        struct crew c;
+        struct team c;
 
-        crew_bare(&c, 1, 1);
+        team_bare(&c, 1, 1);
         find_twins(way, &own, &twin);
         CHECK_EQ(come_back(&c, "own", said(&own, 0, ""), NULL), SL_OK);
-        const char *card = crew_paper(&c, "own", "card");
+        const char *card = team_paper(&c, "own", "card");
         CHECK_EQ(come_back(&c, "unread", said(&own, PASSED_OVER[way].word, "?"), card), SL_OK);
         CHECK_EQ(test_words(&c, "unread", said(&own, 0, ""), NULL), SL_OK);
         CHECK_EQ(come_back(&c, "miswritten", said(&twin, 0, ""), card), SL_OK);
         CHECK_EQ(test_words(&c, "miswritten", said(&own, 0, ""), NULL), SL_OK);
-        crew_forget(&c, "own", "card");
+        team_forget(&c, "own", "card");
         CHECK_EQ(come_back(&c, "own", said(&twin, 0, ""), NULL), SL_E_REFUSED);
-        crew_end(&c);
+        team_end(&c);
     }
 }
 
@@ -178,9 +179,9 @@ static void words__in_a_wrong_order_that_passes_the_checksum_are_noticed(void)
     uint8_t key[SL_AGE_X25519_BYTES], other[SL_AGE_X25519_BYTES];
     struct sl_key_words own, reversed;
     uint32_t n = 0;
-    struct crew c;
+    struct team c;
 
-    crew_bare(&c, 1, 1);
+    team_bare(&c, 1, 1);
     for (size_t i = 0; i < sizeof key; i++)
         key[i] = (uint8_t)(37 * i);
     do {
@@ -189,15 +190,15 @@ static void words__in_a_wrong_order_that_passes_the_checksum_are_noticed(void)
         own = words_of_key(key);
         for (unsigned i = 0; i < SL_KEY_WORDS; i++)
             reversed.number[i] = own.number[SL_KEY_WORDS - 1 - i];
-    } while (!sl_paper_read(reversed.number, other));
+    } while (!sl_recovery_phrase_decode(reversed.number, other));
     reversed = words_of_key(other);
     CHECK_EQ(come_back(&c, "own", said(&own, 0, ""), NULL), SL_OK);
     CHECK_EQ(test_words(&c, "own", said(&reversed, 0, ""), NULL), SL_E_REFUSED);
     CHECK(strcmp(c.w.err.kind, "phrase-reversed") == 0);
-    CHECK_EQ(come_back(&c, "new", said(&reversed, 0, ""), crew_paper(&c, "own", "card")), SL_OK);
+    CHECK_EQ(come_back(&c, "new", said(&reversed, 0, ""), team_paper(&c, "own", "card")), SL_OK);
     CHECK(world_said(&c.w, "from the right"));
     CHECK_EQ(test_words(&c, "new", said(&own, 0, ""), NULL), SL_OK);
-    crew_end(&c);
+    team_end(&c);
 }
 
 static const struct check_case cases[] = {

@@ -19,13 +19,13 @@ static int open_named(void *self, int dir, const char *path, int flags, mode_t m
                          resolve);
 }
 
-static void put(const struct crew *c, const char *name, const char *text)
+static void put(const struct team *c, const char *name, const char *text)
 {
     world_folders_to(&c->w, name);
     CHECK_EQ(folder_write(world_path(&c->w, name), text, strlen(text)), 0);
 }
 
-static sl_rc make(struct crew *c, bool although, struct sl_release_made *ret)
+static sl_rc make(struct team *c, bool although, struct sl_release_made *ret)
 {
     const struct sl_release_make job = { .at = world_at(&c->w, "maker"),
                                          .folder = world_path(&c->w, "night"),
@@ -43,18 +43,18 @@ static sl_rc make(struct crew *c, bool although, struct sl_release_made *ret)
                       : world_finish(&c->w, sl, sl_make_release(sl, &job, ret, &c->w.err));
 }
 
-static void speak(struct crew *c)
+static void speak(struct team *c)
 {
     struct sl *sl = world_start(&c->w, NULL);
     const struct sl_voice_get job = { .at = world_at(&c->w, "maker"),
                                       .out = world_path(&c->w, "given") };
     struct sl_voice_got got;
 
-    crew_must(c, world_finish(&c->w, sl, sl_voice_fetch(sl, &job, &got, &c->w.err)), "a voice");
+    team_must(c, world_finish(&c->w, sl, sl_voice_fetch(sl, &job, &got, &c->w.err)), "a voice");
 }
 
 /* The maker's home handed out this page, which another program made. */
-static void hand_out(struct crew *c, const char *page)
+static void hand_out(struct team *c, const char *page)
 {
     SL_AUTO_CLEAR(buf) voice = sl_buf_upto(8192);
     struct inside in;
@@ -63,8 +63,9 @@ static void hand_out(struct crew *c, const char *page)
     inside_must(&in, sl_file_read(in.sl, world_path(&c->w, "given/VOICE.txt"), "", &voice, &in.err),
                 "the voice");
     inside_must(&in,
-                sl_handed_keep(in.o.home, in.o.vault->person, sl_buf_view(&voice),
-                               (struct sl_view){ (const uint8_t *)page, strlen(page) }, &in.err),
+                sl_issued_page_store(in.o.home, in.o.vault->person, sl_buf_view(&voice),
+                                     (struct sl_view){ (const uint8_t *)page, strlen(page) },
+                                     &in.err),
                 "the page");
     inside_leave(&in);
 }
@@ -72,9 +73,9 @@ static void hand_out(struct crew *c, const char *page)
 static void release__goes_out_with_the_page_that_was_handed_out(void) /* VOICE-6 */
 {
     struct sl_release_made made = { 0 };
-    struct crew c;
+    struct team c;
 
-    crew_whole(&c, 2, 3);
+    team_whole(&c, 2, 3);
     speak(&c);
     hand_out(&c, "the page that festivals have");
     put(&c, "night/night.mp4", "the film");
@@ -86,15 +87,15 @@ static void release__goes_out_with_the_page_that_was_handed_out(void) /* VOICE-6
     CHECK_EQ(made.files, 4); /* the film, the page, VOICE.txt and READ-ME.txt */
     put(&c, "page", "the page that festivals have");
     CHECK(world_same_bytes(world_path(&c.w, "page"), world_path(&c.w, "night/voice.html")));
-    crew_end(&c);
+    team_end(&c);
 }
 
 static void release__names_this_machine_to_nobody(void) /* RELEASE-2 */
 {
     struct sl_release_made made = { 0 };
-    struct crew c;
+    struct team c;
 
-    crew_whole(&c, 2, 3);
+    team_whole(&c, 2, 3);
     speak(&c);
     put(&c, "night/night.mp4", "encoded on " HOST " by somebody");
     CHECK_EQ(make(&c, false, &made), SL_E_REFUSED);
@@ -102,23 +103,23 @@ static void release__names_this_machine_to_nobody(void) /* RELEASE-2 */
     CHECK(!world_is_there(&c.w, "night/RELEASE.txt"));
     CHECK_EQ(make(&c, true, &made), SL_E_RETRY);
     CHECK(world_said(&c.w, "contains '" HOST "'"));
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* What every release says is no sign of who wrote it, though a machine may be called so. */
 static void release__finds_nobody_in_its_own_words(void) /* RELEASE-2 */
 {
     struct sl_release_made made = { 0 };
-    struct crew c;
+    struct team c;
 
-    crew_whole(&c, 2, 3);
+    team_whole(&c, 2, 3);
     speak(&c);
     hand_out(&c, "a page made with safelight");
     put(&c, "night/night.mp4", "the film");
     host_name = "safelight";
     CHECK_EQ(make(&c, false, &made), SL_E_RETRY);
     host_name = HOST;
-    crew_end(&c);
+    team_end(&c);
 }
 
 int main(void)

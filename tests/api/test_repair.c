@@ -17,12 +17,12 @@ static size_t objects(void)
 
 static const char *entry_path(unsigned keeper, size_t index)
 {
-    const struct sl_journal_entry e = sl_entry_at(s.keys.journal, index);
-    const struct sl_journal_session session = sl_session_at(s.keys.journal, e.session);
+    const struct sl_journal_entry e = sl_journal_entry_at(s.keys.journal, index);
+    const struct sl_journal_session session = sl_journal_session_at(s.keys.journal, e.session);
     struct sl_object name;
 
-    sl_object_by_wrapped(&session.names, SL_OBJECT_SLIP, &s.vault->keepers[keeper - 1].id, e.number,
-                         0, 0, &name);
+    sl_object_derive_name_wrapped(&session.name_key, SL_OBJECT_ENTRY,
+                                  &s.vault->keepers[keeper - 1].id, e.number, 0, 0, &name);
     return insider_path(&s.keys, keeper, &name);
 }
 
@@ -146,7 +146,7 @@ static void note_first_pack(struct world_os *os, const char *path, const struct 
 }
 
 /* REPAIR-1 */
-static void repair__begins_with_the_pack_that_has_the_least_margin(void)
+static void repair__begins_with_the_pack_that_has_the_smallest_margin(void)
 {
     static struct world_os os;
     int first = -1;
@@ -271,7 +271,7 @@ static uint64_t packs_in_runs(unsigned runs)
     uint64_t packs = 0;
 
     for (unsigned i = 0; i < runs; i++) {
-        (void)repair_within(SL_FULL_BYTES);
+        (void)repair_within(SL_SHARD_BYTES);
         CHECK(s.done.ran && s.done.verified_packs <= 1);
         packs += s.done.verified_packs;
     }
@@ -552,7 +552,7 @@ int main(void)
         CASE(repair__puts_back_every_rotten_entry_and_shard),
         CASE(repair__gives_up_on_a_keeper_after_the_fourth_rot_of_one_shard),
         CASE(repair__first_rebuilds_what_check_found_and_a_dry_run_changes_nothing),
-        CASE(repair__begins_with_the_pack_that_has_the_least_margin),
+        CASE(repair__begins_with_the_pack_that_has_the_smallest_margin),
         CASE(forgery__blames_nobody_and_is_not_copied_until_the_liar_is_lost),
         CASE(forgery__stays_disputed_when_the_witness_rots),
         CASE(forgery__is_never_a_source_after_its_dispute_has_ended),

@@ -171,7 +171,7 @@ static void repair(struct model *m, bool last)
         if (done->health.level == SL_HEALTH_GOOD)
             CHECK(true_shards(m, pack, 0) > m->s->w.need);
     }
-    seen.rebuilt += done->written_bytes >= SL_FULL_BYTES ? 1 : 0;
+    seen.rebuilt += done->written_bytes >= SL_SHARD_BYTES ? 1 : 0;
     seen.disputed += done->disputed_packs > 0 ? 1 : 0;
     seen.waiting += done->waiting_packs > 0 ? 1 : 0;
     seen.good += rc == SL_OK ? 1 : 0;

@@ -38,7 +38,7 @@ static bool is_back(struct world *w, const uint8_t *bytes)
 /* To the first keeper alone, which takes a quarter of the disk. */
 static void write_empty_rolls(struct hostile *h, unsigned from, unsigned until)
 {
-    h->writing->session.seat_count = 1;
+    h->writing->session.slot_count = 1;
     for (unsigned i = from; i < until; i++) {
         char name[16];
         (void)snprintf(name, sizeof name, "R%05u", i);
@@ -49,7 +49,7 @@ static void write_empty_rolls(struct hostile *h, unsigned from, unsigned until)
 
 /* ---- aside ---- */
 
-#define ROLLS_ASIDE 1100u /* more than stay beside a pack with --low-memory */
+#define ROLLS_SPILLED 1100u /* more than stay beside a pack with --low-memory */
 
 static struct {
     struct sl_os os;
@@ -57,7 +57,7 @@ static struct {
     unsigned fails_at;
 } disk;
 
-static ssize_t read_aside(void *self, int fd, const struct iovec *to, int count, off_t at)
+static ssize_t read_spilled(void *self, int fd, const struct iovec *to, int count, off_t at)
 {
     struct stat st;
 
@@ -80,13 +80,13 @@ static void scene_new(struct scene *s)
 {
     s->bytes = out_bytes(FILE_BYTES, 1);
     world_new(&s->w, 4, 3);
-    s->voice = (struct sl_reporter){ .who = &s->w, .say = world_hear };
+    s->voice = (struct sl_reporter){ .ctx = &s->w, .report = world_hear };
     hostile_begin(&s->h, &s->w, 0);
     write_roll(&s->h, s->bytes);
-    write_empty_rolls(&s->h, 0, ROLLS_ASIDE);
+    write_empty_rolls(&s->h, 0, ROLLS_SPILLED);
     s->h.in.vault->net.low_memory = true;
     disk.os = *sl_os_real();
-    disk.os.preadv = read_aside;
+    disk.os.preadv = read_spilled;
     CHECK_EQ(sl_home_open(&disk.os, world_path(&s->w, "abroad"), false, &s->home, NULL), SL_OK);
 }
 
@@ -105,8 +105,8 @@ static struct sl_journal *load(struct scene *s, unsigned fails_at)
     sl_journal_free(SL_TAKE(s->h.in.journal));
     disk.fails_at = 0;
     disk.reads = 0;
-    CHECK_EQ(sl_journal_load_at(s->home, s->h.in.vault, false, SL_PATIENCE_ANSWER, NULL,
-                                &s->h.in.journal, NULL),
+    CHECK_EQ(sl_journal_load_with_home(s->home, s->h.in.vault, false, SL_TIMEOUT_INTERACTIVE, NULL,
+                                       &s->h.in.journal, NULL),
              SL_OK);
     CHECK_EQ(disk.reads, 0);
     disk.fails_at = fails_at;
@@ -118,20 +118,20 @@ static sl_rc restore(struct scene *s, bool one_thread, unsigned fails_at)
     static struct sl_restored r;
     struct sl_journal *j = load(s, fails_at);
     char dest[PATH_MAX];
-    const struct sl_restore_in in = { .os = sl_os_real(),
-                                      .voice = &s->voice,
-                                      .home = s->home,
-                                      .vault = j->vault,
-                                      .journal = j,
-                                      .roll = COPY(sl_roll_at(j, 0)),
-                                      .dest = dest,
-                                      .one_thread = one_thread,
-                                      .low_memory = true };
+    const struct sl_restore_args in = { .os = sl_os_real(),
+                                        .reporter = &s->voice,
+                                        .home = s->home,
+                                        .vault = j->vault,
+                                        .journal = j,
+                                        .roll = COPY(sl_journal_roll_at(j, 0)),
+                                        .dest = dest,
+                                        .one_thread = one_thread,
+                                        .low_memory = true };
 
     r = (struct sl_restored){ 0 };
     (void)snprintf(dest, sizeof dest, "%s", world_path(&s->w, "back"));
     out_drop(&s->w, "back");
-    sl_rc rc = sl_restore_run(&in, &r, &s->w.err);
+    sl_rc rc = sl_restore_roll(&in, &r, &s->w.err);
     for (unsigned i = 0; i < r.keeper_count; i++) {
         const struct sl_keeper_report *k = &r.keepers[i];
         CHECK(k->lied_shards + k->lied_slips + k->lacks_shards == 0 && !k->away);
@@ -146,7 +146,7 @@ static void restore__has_the_journal_make_way(void)
     scene_new(&s);
     for (unsigned threads = 2; threads > 0; threads--) {
         CHECK(restore(&s, threads == 1, 0) == SL_OK && is_back(&s.w, s.bytes));
-        CHECK(disk.reads >= 3 && s.h.in.journal->pager->frame_count <= SL_PAGER_HELD_LOW);
+        CHECK(disk.reads >= 3 && s.h.in.journal->pager->frame_count <= SL_PAGER_LOW_MEMORY_PAGES);
     }
     for (unsigned at = disk.reads; at > 0; at = sample_size(at - 1, at / 4)) {
         const sl_rc rc = restore(&s, true, at);
@@ -159,15 +159,15 @@ static sl_rc check(struct scene *s, bool one_thread, unsigned fails_at)
 {
     static struct sl_checked said;
     struct sl_journal *j = load(s, fails_at);
-    const struct sl_care_in in = { .os = sl_os_real(),
-                                   .voice = &s->voice,
-                                   .home = s->home,
-                                   .vault = j->vault,
-                                   .journal = j,
-                                   .one_thread = one_thread,
-                                   .low_memory = true };
+    const struct sl_audit_args in = { .os = sl_os_real(),
+                                      .reporter = &s->voice,
+                                      .home = s->home,
+                                      .vault = j->vault,
+                                      .journal = j,
+                                      .one_thread = one_thread,
+                                      .low_memory = true };
 
-    sl_rc rc = sl_care_check(&in, COPY(sl_roll_at(j, 0)), &said, &s->w.err);
+    sl_rc rc = sl_audit_check_roll(&in, COPY(sl_journal_roll_at(j, 0)), &said, &s->w.err);
     for (unsigned i = 0; i < said.keeper_count; i++) {
         const struct sl_check_keeper *k = &said.keepers[i];
         CHECK(k->lied_slips + k->lied_shards + k->lacks_shards == 0);
@@ -185,7 +185,7 @@ static void check__has_the_journal_make_way(void)
     scene_new(&s);
     const sl_rc verdict = check(&s, false, 0);
     CHECK(verdict != SL_E_SYSTEM && check(&s, true, 0) == verdict);
-    CHECK(disk.reads >= 3 && s.h.in.journal->pager->frame_count <= SL_PAGER_HELD_LOW);
+    CHECK(disk.reads >= 3 && s.h.in.journal->pager->frame_count <= SL_PAGER_LOW_MEMORY_PAGES);
     for (unsigned at = disk.reads, all = at; at > 0;
          at = sample_size(at - (at > 8 ? all / 8 : 1), at / 8)) {
         const sl_rc rc = check(&s, true, at);
@@ -215,8 +215,9 @@ static size_t weigh(struct world *w, const struct sl_vault *v, size_t rolls)
     const struct mallinfo2 before = mallinfo2();
 
     CHECK_EQ(sl_home_open(sl_os_real(), world_path(w, "abroad"), false, &home, NULL), SL_OK);
-    sl_home_journal_held(home, 1u << 20);
-    CHECK_EQ(sl_journal_load_at(home, v, false, SL_PATIENCE_ANSWER, NULL, &j, NULL), SL_OK);
+    sl_home_set_journal_memory(home, 1u << 20);
+    CHECK_EQ(sl_journal_load_with_home(home, v, false, SL_TIMEOUT_INTERACTIVE, NULL, &j, NULL),
+             SL_OK);
     CHECK(j != NULL && j->roll_count == rolls);
     const struct mallinfo2 now = mallinfo2();
     return now.uordblks + now.hblkhd - before.uordblks - before.hblkhd;
@@ -272,7 +273,7 @@ static void look_into_all(struct scene *s, struct sl *sl)
     world_must(sl_look_open(sl, &job, &look, NULL) == SL_OK, "look");
     const uint64_t locker = find(look, SL_LOOK_TOP, "camera");
     const uint64_t file = find(look, find(look, locker, "A001"), "b");
-    for (unsigned i = 0; i < ROLLS_ASIDE; i++) {
+    for (unsigned i = 0; i < ROLLS_SPILLED; i++) {
         char name[16];
         (void)snprintf(name, sizeof name, "R%05u", i);
         const uint64_t roll = find(look, locker, name);
@@ -308,7 +309,7 @@ static void rolls__are_all_shown_without_being_held(void)
     const struct sl_home_at at = world_at(&s.w, "abroad");
     look_into_all(&s, sl);
     CHECK_EQ(sl_status_of(sl, &at, &whole, NULL), SL_OK);
-    CHECK_EQ(whole.roll_count, ROLLS_ASIDE + 1);
+    CHECK_EQ(whole.roll_count, ROLLS_SPILLED + 1);
     CHECK_EQ(sl_status_show(sl, &at, true, compare_status, &whole, &s.w.err), SL_E_USAGE);
     CHECK(strstr(s.w.err.text, "status lists no roll at position 1101") != NULL);
     sl_status_clear(&whole);

@@ -9,7 +9,7 @@
 
 static size_t leaf(unsigned number)
 {
-    return sl_shard_leaf_at(number) + 77;
+    return sl_shard_leaf_offset(number) + 77;
 }
 
 struct scene {

@@ -236,8 +236,8 @@ static void used_in__says_where_it_cannot_tell_two_clips_apart(void)
 /* A path that is not found because its page is lost must not look like one that nobody wanted. */
 static void restore__fails_where_the_list_of_its_paths_is_lost(void)
 {
-    SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = 1 };
-    const struct sl_reporter voice = { .who = &w, .say = world_hear };
+    SL_AUTO_CLEAR(pager) pager = { .spill = &SPILL, .max_cached = 1 };
+    const struct sl_reporter voice = { .ctx = &w, .report = world_hear };
     struct insider in;
     sl_rc rc = SL_E_SYSTEM;
     unsigned n = 0;
@@ -245,25 +245,28 @@ static void restore__fails_where_the_list_of_its_paths_is_lost(void)
     insider_enter(&in, &w);
     insider_look(&in);
     while (rc == SL_E_SYSTEM) {
-        SL_AUTO_CLEAR(roster) paths = sl_roster_new(&pager, 0);
-        const struct sl_restore_in job = { .os = sl_os_real(),
-                                           .voice = &voice,
-                                           .vault = in.vault,
-                                           .journal = in.journal,
-                                           .roll = copy_of_roll(in.journal, 0, sl_view_of("A001")),
-                                           .paths = &paths,
-                                           .path_count = 2,
-                                           .dest = world_path(&w, "back") };
+        SL_AUTO_CLEAR(name_index) paths = sl_name_index_new(&pager, 0);
+        const struct sl_restore_args job = { .os = sl_os_real(),
+                                             .reporter = &voice,
+                                             .vault = in.vault,
+                                             .journal = in.journal,
+                                             .roll =
+                                                 copy_of_roll(in.journal, 0, sl_view_of("A001")),
+                                             .paths = &paths,
+                                             .path_count = 2,
+                                             .dest = world_path(&w, "back") };
         struct sl_restored r = { 0 };
-        aside_disk.fails_at = 0;
-        CHECK_EQ(sl_roster_add(&paths, 0, sl_view_of("PRIVATE/CLIP/C0001.MP4"), NULL, NULL), SL_OK);
-        CHECK_EQ(sl_roster_add(&paths, 0, sl_view_of("PRIVATE/CLIP/C0002.THM"), NULL, NULL), SL_OK);
-        CHECK_EQ(sl_roster_settle(&paths, NULL), SL_OK);
-        aside_disk.fails_at = aside_disk.reads + ++n;
+        spill_disk.fails_at = 0;
+        CHECK_EQ(sl_name_index_add(&paths, 0, sl_view_of("PRIVATE/CLIP/C0001.MP4"), NULL, NULL),
+                 SL_OK);
+        CHECK_EQ(sl_name_index_add(&paths, 0, sl_view_of("PRIVATE/CLIP/C0002.THM"), NULL, NULL),
+                 SL_OK);
+        CHECK_EQ(sl_name_index_build(&paths, NULL), SL_OK);
+        spill_disk.fails_at = spill_disk.reads + ++n;
         out_drop(&w, "back");
-        rc = sl_restore_run(&job, &r, &w.err);
-        CHECK_EQ(rc, aside_disk.reads >= aside_disk.fails_at ? SL_E_SYSTEM : SL_OK);
-        sl_roster_clear(&paths);
+        rc = sl_restore_roll(&job, &r, &w.err);
+        CHECK_EQ(rc, spill_disk.reads >= spill_disk.fails_at ? SL_E_SYSTEM : SL_OK);
+        sl_name_index_clear(&paths);
         sl_pager_clear(&pager);
     }
     CHECK(n > 10);

@@ -36,7 +36,7 @@ static sl_rc see(void *who, const struct sl_scrubbed_file *file, struct sl_err *
 
 static bool can(void)
 {
-    const char *why = sl_cage_words(sl_cage_try(sl_os_real()));
+    const char *why = sl_media_sandbox_status_text(sl_media_sandbox_check(sl_os_real()));
 
     if (why != NULL)
         check_skip(why);
@@ -55,7 +55,7 @@ static sl_rc scrub_on(const struct sl_os *os, const char *const *files, size_t c
     const struct sl_talk silent = { 0 };
     struct sl_err err = { 0 };
 
-    CHECK_EQ(sl_start_on(os, &silent, &seen->sl, &err), SL_OK);
+    CHECK_EQ(sl_library_start_with_os(os, &silent, &seen->sl, &err), SL_OK);
     sl_rc rc = sl_scrub_files(seen->sl, &job, see, seen, ret, &err);
     CHECK(rc == SL_OK || err.text[0] != '\0');
     sl_end(seen->sl);

@@ -57,7 +57,7 @@ static sl_rc seal_on(const struct sl_os *os, const char *in, const char *out, bo
     struct sl_err err = { 0 };
     struct sl *sl = NULL;
 
-    sl_rc rc = sl_start_on(os, &silent, &sl, &err);
+    sl_rc rc = sl_library_start_with_os(os, &silent, &sl, &err);
     if (rc == SL_OK)
         rc = sl_seal_file(sl, &job, &err);
     sl_end(sl);
@@ -78,7 +78,7 @@ static sl_rc unseal_on(const struct sl_os *os, const char *in, const char *out, 
     struct sl_err err = { 0 };
     struct sl *sl = NULL;
 
-    sl_rc rc = sl_start_on(os, &silent, &sl, &err);
+    sl_rc rc = sl_library_start_with_os(os, &silent, &sl, &err);
     if (rc == SL_OK)
         rc = sl_unseal_file(sl, &job, &err);
     sl_end(sl);
@@ -203,11 +203,11 @@ static bool prepare(void)
 
     for (size_t i = 0; i < sizeof plain; i++)
         plain[i] = (uint8_t)(i * 7 + i / 251);
-    if (sl_crypto_start(real(), &err) != SL_OK || sl_age_identity_new(&id, &err) != SL_OK ||
-        sl_age_identity_text(id, &text, &err) != SL_OK)
+    if (sl_crypto_init(real(), &err) != SL_OK || sl_age_identity_new(&id, &err) != SL_OK ||
+        sl_age_identity_to_text(id, &text, &err) != SL_OK)
         return false;
-    sl_age_identity_recipient(id, &to);
-    sl_age_recipient_text(&to, recipient);
+    sl_age_identity_to_recipient(id, &to);
+    sl_age_recipient_to_text(&to, recipient);
     put_file(key_path, sl_secret_expose(text).at, SL_AGE_IDENTITY_TEXT - 1);
     put_file(in_path, plain, sizeof plain);
     sl_secret_free(text);

@@ -14,13 +14,13 @@
 
 #define LETTER "We show the film.\n"
 
-static void put(const struct crew *c, const char *name, const char *text)
+static void put(const struct team *c, const char *name, const char *text)
 {
     world_folders_to(&c->w, name);
     CHECK_EQ(folder_write(world_path(&c->w, name), text, strlen(text)), 0);
 }
 
-static sl_rc voice(struct crew *c, const char *who, const char *in, struct sl_voice_got *ret)
+static sl_rc voice(struct team *c, const char *who, const char *in, struct sl_voice_got *ret)
 {
     struct sl *sl = world_start(&c->w, NULL);
     char out[FOLDER_TEXT + 64];
@@ -32,16 +32,16 @@ static sl_rc voice(struct crew *c, const char *who, const char *in, struct sl_vo
     return sl == NULL ? c->w.rc : world_finish(&c->w, sl, sl_voice_fetch(sl, &job, ret, &c->w.err));
 }
 
-static void begin(struct crew *c)
+static void begin(struct team *c)
 {
     struct sl_voice_got got;
 
-    crew_whole(c, 2, 3);
-    crew_must(c, voice(c, "maker", NULL, &got), "a voice");
+    team_whole(c, 2, 3);
+    team_must(c, voice(c, "maker", NULL, &got), "a voice");
 }
 
 /* An entry that asks for that text, by somebody who writes what no program of ours would. */
-static void ask(struct crew *c, const char *who, const char *text, uint16_t purpose, uint16_t days)
+static void ask(struct team *c, const char *who, const char *text, uint16_t purpose, uint16_t days)
 {
     const struct sl_text_body about = { .purpose = purpose,
                                         .wait_days = days,
@@ -50,44 +50,44 @@ static void ask(struct crew *c, const char *who, const char *text, uint16_t purp
     struct inside in;
 
     inside_enter(&in, c, who);
-    inside_must(&in, sl_vault_journal(in.sl, &in.o, false, &j, &in.err), "journal");
-    inside_must(&in, sl_text_ask(in.sl, &in.o, j, &about, NULL, &in.err), "asking");
+    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_sign_text_send_request(in.sl, &in.o, j, &about, NULL, &in.err), "asking");
     inside_leave(&in);
 }
 
-static sl_rc sign(struct crew *c, const char *who, const char *text,
+static sl_rc sign(struct team *c, const char *who, const char *text,
                   const struct sl_answer_job *how)
 {
     struct sl_answer_job job = *how;
     struct sl_request r;
     char id[SL_REQUEST_ID_TEXT];
 
-    sl_said_text(sl_view_of(text), &r);
-    sl_request_text(&r, id);
+    sl_history_key_for_text(sl_view_of(text), &r);
+    sl_history_request_hash_hex(&r, id);
     job.id = id;
     job.yes = true;
-    return crew_answer_as(c, NULL, who, &job);
+    return team_answer_as(c, NULL, who, &job);
 }
 
 /* ---- a second voice ---- */
 
 /* Of the keys that were announced, less that of trustee 3; by whoever has the maker's home. */
-static void write_voice_without_t3(struct crew *c)
+static void write_voice_without_t3(struct team *c)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_VOICE_FILE_MAX);
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_SIGNERS_FILE_MAX);
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_makers m = { 0 };
-    struct sl_voice_file v;
+    struct sl_signers_state m = { 0 };
+    struct sl_signers_file v;
     struct inside in;
 
     inside_enter(&in, c, "maker");
-    inside_must(&in, sl_vault_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     m.quorum = in.quorum;
-    sl_makers_announced(&m, j, &v);
-    v.has &= ~(1u << 3);
-    inside_must(&in, sl_voice_file_write(&v, &file, &in.err), "voice");
-    const struct sl_text_body about = { .purpose = SL_TEXT_VOICE, .text = sl_buf_view(&file) };
-    inside_must(&in, sl_text_ask(in.sl, &in.o, j, &about, NULL, &in.err), "asking");
+    sl_signers_get_announced_keys(&m, j, &v);
+    v.present &= ~(1u << 3);
+    inside_must(&in, sl_signers_file_write(&v, &file, &in.err), "voice");
+    const struct sl_text_body about = { .purpose = SL_TEXT_SIGNERS, .text = sl_buf_view(&file) };
+    inside_must(&in, sl_sign_text_send_request(in.sl, &in.o, j, &about, NULL, &in.err), "asking");
     inside_leave(&in);
 }
 
@@ -95,11 +95,11 @@ static void write_voice_without_t3(struct crew *c)
 static void second_voice__silences_no_trustee(void)
 {
     struct sl_voice_got got = { 0 }, mine = { 0 };
-    struct crew c;
+    struct team c;
 
     begin(&c);
     write_voice_without_t3(&c);
-    ask(&c, CREW_EDITOR, LETTER, SL_TEXT_LETTER, 0);
+    ask(&c, TEAM_EDITOR, LETTER, SL_TEXT_LETTER, 0);
     CHECK_EQ(sign(&c, "t3", LETTER, &(struct sl_answer_job){ 0 }), SL_OK);
     CHECK(world_said(&c.w, "the signers file does not include your signing key"));
     CHECK_EQ(sign(&c, "t1", LETTER, &(struct sl_answer_job){ 0 }), SL_OK); /* her line is in both */
@@ -109,41 +109,41 @@ static void second_voice__silences_no_trustee(void)
     CHECK(strcmp(got.sha256, mine.sha256) == 0);
 
     /* A home for which both would do keeps none, until somebody compared the digits. */
-    CHECK_EQ(voice(&c, CREW_EDITOR, NULL, &got), SL_E_REFUSED);
+    CHECK_EQ(voice(&c, TEAM_EDITOR, NULL, &got), SL_E_REFUSED);
     CHECK(world_said(&c.w, "several signers files"));
-    CHECK_EQ(voice(&c, CREW_EDITOR, world_path(&c.w, "voice-maker/VOICE.txt"), &got), SL_OK);
-    CHECK_EQ(voice(&c, CREW_EDITOR, NULL, &got), SL_OK);
+    CHECK_EQ(voice(&c, TEAM_EDITOR, world_path(&c.w, "voice-maker/VOICE.txt"), &got), SL_OK);
+    CHECK_EQ(voice(&c, TEAM_EDITOR, NULL, &got), SL_OK);
     CHECK(strcmp(got.sha256, mine.sha256) == 0);
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* What an earlier version kept of the false one goes, once the true one comes by hand. */
 static void voice_by_hand__takes_the_place_of_one_without_my_line(void)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_VOICE_FILE_MAX);
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_SIGNERS_FILE_MAX);
     struct sl_voice_got got = { 0 }, mine = { 0 };
-    struct sl_voice_file v;
+    struct sl_signers_file v;
     struct inside in;
-    struct crew c;
+    struct team c;
 
     begin(&c);
     CHECK_EQ(voice(&c, "maker", NULL, &mine), SL_OK);
     inside_enter(&in, &c, "t3");
-    struct sl_makers m = { .file = sl_buf_upto(SL_VOICE_FILE_MAX) };
+    struct sl_signers_state m = { .file = sl_buf_upto(SL_SIGNERS_FILE_MAX) };
     inside_must(&in,
                 sl_file_read(in.sl, world_path(&c.w, "voice-maker/VOICE.txt"), "", &file, &in.err),
                 "reading");
-    inside_must(&in, sl_voice_file_read(sl_buf_view(&file), &v, &in.err), "the voice");
-    v.has &= ~(1u << 3);
+    inside_must(&in, sl_signers_file_read(sl_buf_view(&file), &v, &in.err), "the voice");
+    v.present &= ~(1u << 3);
     file.len = 0;
-    inside_must(&in, sl_voice_file_write(&v, &file, &in.err), "another");
-    inside_must(&in, sl_makers_keep(&m, &in.o, sl_buf_view(&file), &in.err), "keeping");
-    sl_makers_clear(&m);
+    inside_must(&in, sl_signers_file_write(&v, &file, &in.err), "another");
+    inside_must(&in, sl_signers_save_file(&m, &in.o, sl_buf_view(&file), &in.err), "keeping");
+    sl_signers_state_clear(&m);
     inside_leave(&in);
     CHECK_EQ(voice(&c, "t3", world_path(&c.w, "voice-maker/VOICE.txt"), &got), SL_OK);
     CHECK_EQ(voice(&c, "t3", NULL, &got), SL_OK);
     CHECK(strcmp(got.sha256, mine.sha256) == 0);
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* ---- entries that block ---- */
@@ -169,28 +169,28 @@ static const char *release_text(void)
 /* VOICE-13: under another purpose, and with a wait of a trustee's own. */
 static void one_entry__blocks_no_release(void)
 {
-    struct crew c;
+    struct team c;
 
     begin(&c);
     ask(&c, "t2", release_text(), SL_TEXT_LETTER, 1);
     ask(&c, "maker", release_text(), SL_TEXT_RELEASE, 0);
     ask(&c, "t2", release_text(), SL_TEXT_RELEASE, 3650);
     CHECK_EQ(sign(&c, "t1", release_text(), &(struct sl_answer_job){ 0 }), SL_OK);
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* What a trustee alone asks to wait for waits, all the same. */
 static void wait_of_a_trustee__holds_for_their_own_text(void)
 {
-    struct crew c;
+    struct team c;
 
     begin(&c);
     ask(&c, "t2", LETTER, SL_TEXT_LETTER, 30);
     CHECK_EQ(sign(&c, "t1", LETTER, &(struct sl_answer_job){ 0 }), SL_E_REFUSED);
     CHECK(world_said(&c.w, "only after 30 days"));
-    ask(&c, CREW_EDITOR, LETTER, SL_TEXT_LETTER, 0);
+    ask(&c, TEAM_EDITOR, LETTER, SL_TEXT_LETTER, 0);
     CHECK_EQ(sign(&c, "t1", LETTER, &(struct sl_answer_job){ 0 }), SL_OK);
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* ---- who asks ---- */
@@ -213,7 +213,7 @@ static sl_rc count_text(void *who, const struct sl_text_line *line, struct sl_er
 
     (void)err;
     s->count++;
-    if (strcmp(line->who, CREW_EDITOR) == 0) {
+    if (strcmp(line->who, TEAM_EDITOR) == 0) {
         s->by_editor++;
         s->sent = line->sent;
         s->revoked |= line->revoked;
@@ -223,7 +223,7 @@ static sl_rc count_text(void *who, const struct sl_text_line *line, struct sl_er
     return SL_OK;
 }
 
-static struct seen look(struct crew *c, bool all)
+static struct seen look(struct team *c, bool all)
 {
     struct sl *sl = world_start(&c->w, NULL);
     struct sl_home_at at = world_at(&c->w, "t1");
@@ -239,45 +239,45 @@ static struct seen look(struct crew *c, bool all)
 static void many_texts_of_one_home__bury_nobody_elses(void)
 {
     char text[32];
-    struct crew c;
+    struct team c;
 
     begin(&c);
     ask(&c, "maker", LETTER, SL_TEXT_LETTER, 0);
     for (unsigned i = 0; i < SL_ASKED_NEWEST + 4; i++) {
         (void)snprintf(text, sizeof text, "Letter %u.\n", i);
-        ask(&c, CREW_EDITOR, text, SL_TEXT_LETTER, 0);
+        ask(&c, TEAM_EDITOR, text, SL_TEXT_LETTER, 0);
     }
     struct seen s = look(&c, false);
     CHECK(s.by_editor == SL_ASKED_NEWEST && s.sent == SL_ASKED_NEWEST + 4);
     CHECK(s.count == SL_ASKED_NEWEST + 1 && s.first_of_maker >= 1 && s.first_of_maker <= 2);
     CHECK_EQ(look(&c, true).count, SL_ASKED_NEWEST + 5);
-    ask(&c, CREW_EDITOR, LETTER, SL_TEXT_LETTER, 0); /* what is asked for twice stands once */
+    ask(&c, TEAM_EDITOR, LETTER, SL_TEXT_LETTER, 0); /* what is asked for twice stands once */
     CHECK_EQ(look(&c, true).count, SL_ASKED_NEWEST + 5);
-    crew_end(&c);
+    team_end(&c);
 }
 
 static void text_from_before_the_key_was_taken_back__wants_more_than_a_yes(void)
 {
     struct sl_member_revoked ret;
-    struct crew c;
+    struct team c;
 
     begin(&c);
-    ask(&c, CREW_EDITOR, LETTER, SL_TEXT_LETTER, 0);
+    ask(&c, TEAM_EDITOR, LETTER, SL_TEXT_LETTER, 0);
     struct sl *sl = world_start(&c.w, NULL);
     struct sl_home_at at = world_at(&c.w, "maker");
-    CHECK_EQ(world_finish(&c.w, sl, sl_member_revoke(sl, &at, CREW_EDITOR, false, &ret, &c.w.err)),
+    CHECK_EQ(world_finish(&c.w, sl, sl_member_revoke(sl, &at, TEAM_EDITOR, false, &ret, &c.w.err)),
              SL_OK);
     CHECK(look(&c, false).revoked);
     CHECK_EQ(sign(&c, "t1", LETTER, &(struct sl_answer_job){ 0 }), SL_E_REFUSED);
     CHECK(world_said(&c.w, "--vouch"));
     CHECK_EQ(sign(&c, "t1", LETTER, &(struct sl_answer_job){ .vouch = true }), SL_OK);
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* ---- a film that was watched ---- */
 
 /* What the maker's program writes into the folder with the film. */
-static void make_list(struct crew *c, char *text, size_t room)
+static void make_list(struct team *c, char *text, size_t room)
 {
     const struct sl_release_make job = { .at = world_at(&c->w, "maker"),
                                          .folder = world_path(&c->w, "cut"),
@@ -302,7 +302,7 @@ static void make_list(struct crew *c, char *text, size_t room)
 static void watched_film__may_lack_what_is_laid_beside_it(void)
 {
     char text[4096];
-    struct crew c;
+    struct team c;
 
     begin(&c);
     put(&c, "cut/night.mp4", "moving pictures\n");
@@ -318,12 +318,12 @@ static void watched_film__may_lack_what_is_laid_beside_it(void)
     make_list(&c, text, sizeof text);
     CHECK_EQ(sign(&c, "t2", text, &how), SL_E_REFUSED);
     CHECK(world_said(&c.w, "it includes 'READ-ME.txt', which is not in that folder"));
-    crew_end(&c);
+    team_end(&c);
 }
 
 static void watched_film__is_the_one_that_is_signed(void)
 {
-    struct crew c;
+    struct team c;
 
     begin(&c);
     ask(&c, "maker", release_text(), SL_TEXT_RELEASE, 0);
@@ -339,7 +339,7 @@ static void watched_film__is_the_one_that_is_signed(void)
     put(&c, "seen/.DS_Store", "a Mac's\n");
     CHECK_EQ(sign(&c, "t1", release_text(), &how), SL_OK);
     CHECK(world_said(&c.w, "are exactly those of the film in"));
-    crew_end(&c);
+    team_end(&c);
 }
 
 /* ---- what a home that is off tells ---- */
@@ -360,31 +360,31 @@ static bool has_name(const char *folder, const char *part)
 /* An earlier version named notes by the hash of a public text. They are read, then renamed. */
 static void note__tells_nobody_which_text_it_is_about(void)
 {
-    char id[SL_REQUEST_ID_TEXT], older[SL_DRAWER_NAME_MAX + 1];
+    char id[SL_REQUEST_ID_TEXT], older[SL_SECRET_FILE_NAME_MAX + 1];
     const char *asked = "t1/productions/film/asked";
     struct sl_request r;
     struct inside in;
-    struct crew c;
+    struct team c;
 
     begin(&c);
-    ask(&c, CREW_EDITOR, LETTER, SL_TEXT_LETTER, 0);
-    sl_said_text(sl_view_of(LETTER), &r);
-    sl_request_text(&r, id);
+    ask(&c, TEAM_EDITOR, LETTER, SL_TEXT_LETTER, 0);
+    sl_history_key_for_text(sl_view_of(LETTER), &r);
+    sl_history_request_hash_hex(&r, id);
     (void)snprintf(older, sizeof older, "s-%s", id);
     inside_enter(&in, &c, "t1");
     inside_must(&in,
-                sl_drawer_put(in.o.home, in.o.vault, SL_DRAWER_ASKED, older,
-                              sl_view_of("yes 00112233445566778899aabbccddeeff"), &in.err),
+                sl_secret_file_store(in.o.home, in.o.vault, SL_SECRET_DIR_REQUESTS, older,
+                                     sl_view_of("yes 00112233445566778899aabbccddeeff"), &in.err),
                 "an older note");
-    CHECK(sl_said_before(&in.o, &r) == SL_SAID_YES);
+    CHECK(sl_history_get_answer(&in.o, &r) == SL_HISTORY_APPROVED);
     inside_leave(&in);
     CHECK(has_name(world_path(&c.w, asked), id));
     CHECK_EQ(look(&c, false).count, 1);
     CHECK(!has_name(world_path(&c.w, asked), id));
     inside_enter(&in, &c, "t1");
-    CHECK(sl_said_before(&in.o, &r) == SL_SAID_YES);
+    CHECK(sl_history_get_answer(&in.o, &r) == SL_HISTORY_APPROVED);
     inside_leave(&in);
-    crew_end(&c);
+    team_end(&c);
 }
 
 int main(void)

@@ -42,7 +42,7 @@ static void add(const char *alias, const char *url)
 static bool says(const char *where, unsigned seconds, const char *what)
 {
     said = 0;
-    vault->net.quiet(vault->net.quiet_who, where, seconds);
+    vault->net.on_stall(vault->net.stall_ctx, where, seconds);
     return what == NULL ? said == 0 : said == 1 && strstr(last, what) != NULL;
 }
 
@@ -54,14 +54,14 @@ static void keeper__is_named_where_nothing_gets_through(void)
     struct sl *sl = NULL;
 
     os.monotonic_ns = now;
-    CHECK_EQ(sl_start_on(&os, &talk, &sl, NULL), SL_OK);
+    CHECK_EQ(sl_library_start_with_os(&os, &talk, &sl, NULL), SL_OK);
     CHECK_EQ(sl_vault_new(&vault, NULL), SL_OK);
     add("home", "/mnt/disk");
     add("cloud", "davs://film@cloud.example/dav");
     add("bucket", "s3://s3.example/night");
     add("left", "sftp://film@arc.example:22/a");
     add("right", "sftp://film@arc.example:22/b");
-    sl_vault_net(sl, &at, vault);
+    sl_production_set_net_options(sl, &at, vault);
     CHECK(says("cloud.example:443", 10, "keeper 'cloud': no data has been transferred for 10 s"));
     clock_ns += 30 * SECOND;
     CHECK(says("cloud.example:443", 40, NULL)); /* said a moment ago */

@@ -36,7 +36,7 @@ static sl_rc note_told(void *who, const struct sl_record_added *one, struct sl_e
 }
 
 /* A text, and a film of oneself. */
-static sl_rc tell(struct crew *c, const char *who, const char *reader)
+static sl_rc tell(struct team *c, const char *who, const char *reader)
 {
     struct sl *sl = world_start(&c->w, NULL);
     struct sl_record_added told = { 0 };
@@ -52,7 +52,7 @@ static sl_rc tell(struct crew *c, const char *who, const char *reader)
     return world_finish(&c->w, sl, sl_record_tell(sl, &job, note_told, &told, &c->w.err));
 }
 
-static void list(struct crew *c, const char *who, struct heard *ret)
+static void list(struct team *c, const char *who, struct heard *ret)
 {
     struct sl *sl = world_start(&c->w, NULL);
     const struct sl_home_at at = world_at(&c->w, who);
@@ -62,7 +62,7 @@ static void list(struct crew *c, const char *who, struct heard *ret)
              SL_OK);
 }
 
-static void reads_all(struct crew *c, const char *who, const struct heard *h)
+static void reads_all(struct team *c, const char *who, const struct heard *h)
 {
     struct sl *sl = world_start(&c->w, NULL);
     const struct sl_home_at at = world_at(&c->w, who);
@@ -80,49 +80,49 @@ static void reads_all(struct crew *c, const char *who, const struct heard *h)
 static void a_statement__is_opened_by_its_trustees_alone(void)
 {
     char name[32] = "";
-    struct crew c;
+    struct team c;
     struct heard h;
 
-    crew_whole(&c, 2, 3);
+    team_whole(&c, 2, 3);
     CHECK_EQ(tell(&c, "maker", "trustees"), SL_OK);
-    list(&c, CREW_EDITOR, &h);          /* who reads `sound` */
+    list(&c, TEAM_EDITOR, &h);          /* who reads `sound` */
     CHECK(h.count == 0 && h.shut == 2); /* a text, and what says of its file */
     const char *said = strstr(c.w.heard, "safelight unlock text-");
     CHECK(said != NULL);
     if (said != NULL)
         (void)sscanf(said, "safelight unlock %31s", name);
     const struct sl_open open = { .locker = name, .reason = "she is on television" };
-    CHECK_EQ(crew_open_as(&c, NULL, CREW_EDITOR, &open, NULL), SL_OK);
-    CHECK_EQ(crew_answer(&c, NULL, "t1", true), SL_OK);
-    CHECK_EQ(crew_open_as(&c, NULL, CREW_EDITOR, &open, NULL), SL_E_RETRY);
-    list(&c, CREW_EDITOR, &h);
+    CHECK_EQ(team_open_as(&c, NULL, TEAM_EDITOR, &open, NULL), SL_OK);
+    CHECK_EQ(team_answer(&c, NULL, "t1", true), SL_OK);
+    CHECK_EQ(team_open_as(&c, NULL, TEAM_EDITOR, &open, NULL), SL_E_RETRY);
+    list(&c, TEAM_EDITOR, &h);
     CHECK_EQ(h.count, 0);
-    CHECK_EQ(crew_answer(&c, NULL, "t3", true), SL_OK);
-    CHECK_EQ(crew_open_as(&c, NULL, CREW_EDITOR, &open, NULL), SL_OK);
-    list(&c, CREW_EDITOR, &h);
+    CHECK_EQ(team_answer(&c, NULL, "t3", true), SL_OK);
+    CHECK_EQ(team_open_as(&c, NULL, TEAM_EDITOR, &open, NULL), SL_OK);
+    list(&c, TEAM_EDITOR, &h);
     CHECK(h.count == 1 && strcmp(h.text, WORDS) == 0 && h.there);
-    reads_all(&c, CREW_EDITOR, &h);
+    reads_all(&c, TEAM_EDITOR, &h);
     CHECK_EQ(tell(&c, "maker", "trustees"), SL_OK); /* another one stays shut */
-    list(&c, CREW_EDITOR, &h);
+    list(&c, TEAM_EDITOR, &h);
     CHECK_EQ(h.count, 1);
-    CHECK_EQ(crew_open(&c, NULL, NULL, NULL), SL_E_USAGE); /* and so does the film */
-    crew_end(&c);
+    CHECK_EQ(team_open(&c, NULL, NULL, NULL), SL_E_USAGE); /* and so does the film */
+    team_end(&c);
 }
 
 static void a_text_for_one_person__is_read_by_them(void)
 {
-    struct crew c;
+    struct team c;
     struct heard h;
 
-    crew_whole(&c, 2, 3);
-    CHECK_EQ(tell(&c, "maker", crew_paper(&c, CREW_EDITOR, "card")), SL_OK);
+    team_whole(&c, 2, 3);
+    CHECK_EQ(tell(&c, "maker", team_paper(&c, TEAM_EDITOR, "card")), SL_OK);
     list(&c, "maker", &h);
     CHECK_EQ(h.count, 0);
-    list(&c, CREW_EDITOR, &h);
+    list(&c, TEAM_EDITOR, &h);
     CHECK(h.count == 1 && h.there);
-    reads_all(&c, CREW_EDITOR, &h);
+    reads_all(&c, TEAM_EDITOR, &h);
     CHECK(tell(&c, "maker", "people/absent.card") != SL_OK);
-    crew_end(&c);
+    team_end(&c);
 }
 
 int main(void)

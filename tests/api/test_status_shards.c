@@ -37,7 +37,7 @@ static void add_stranger(const struct insider *in, unsigned number)
     char *last = &path[strlen(path) - 1];
     *last = *last == '0' ? '1' : '0';
     int fd = open(path, O_CREAT | O_WRONLY | O_EXCL, 0600);
-    world_must(fd >= 0 && ftruncate(fd, SL_FULL_BYTES) == 0 && close(fd) == 0, "an object");
+    world_must(fd >= 0 && ftruncate(fd, SL_SHARD_BYTES) == 0 && close(fd) == 0, "an object");
 }
 
 static void begin(struct world *w, struct insider *in)
@@ -74,19 +74,19 @@ static void status__sees_who_lost_its_shards_or_went_away(void)
     struct world w;
     struct insider in;
     struct sl_status s = { 0 };
-    char path[512], aside[512];
+    char path[512], moved[512];
 
     begin(&w, &in);
     (void)snprintf(path, sizeof path, "%s", insider_shard(&in, 1, 0));
-    (void)snprintf(aside, sizeof aside, "%s", world_path(&w, "aside"));
-    world_must(rename(path, aside) == 0, "a shard");
+    (void)snprintf(moved, sizeof moved, "%s", world_path(&w, "aside"));
+    world_must(rename(path, moved) == 0, "a shard");
     world_hide(&w, 2, true);
     CHECK_EQ(known(&w, &s), SL_OK);
     CHECK(s.keepers[0].lacks_shards == 1 && s.keepers[1].away && s.rolls[0].full == 4);
     CHECK_EQ(s.left, 1);
     sl_status_clear(&s);
     world_hide(&w, 2, false);
-    world_must(rename(aside, path) == 0, "a shard");
+    world_must(rename(moved, path) == 0, "a shard");
     add_stranger(&in, 1);
     add_stranger(&in, 2);
     CHECK_EQ(shards(&w, 1, false), 2); /* it had lacked something: its list is wanted once more */

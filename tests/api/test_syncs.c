@@ -20,62 +20,62 @@ static int count_sync(void *self, int fd)
     return world_os_fsync(self, fd);
 }
 
-static sl_rc found(struct crew *c, const struct sl_os *os)
+static sl_rc found(struct team *c, const struct sl_os *os)
 {
-    return crew_found(c, os);
+    return team_found(c, os);
 }
 
-static sl_rc accept(struct crew *c, const struct sl_os *os)
+static sl_rc accept(struct team *c, const struct sl_os *os)
 {
-    return crew_accept(c, os, "t1");
+    return team_accept(c, os, "t1");
 }
 
-static void accept_others(struct crew *c)
+static void accept_others(struct team *c)
 {
-    crew_must(c, crew_accept(c, NULL, "t2"), "a trustee");
-    crew_must(c, crew_accept(c, NULL, "t3"), "a trustee");
-    crew_must(c, crew_accept(c, NULL, CREW_EDITOR), "the editor");
+    team_must(c, team_accept(c, NULL, "t2"), "a trustee");
+    team_must(c, team_accept(c, NULL, "t3"), "a trustee");
+    team_must(c, team_accept(c, NULL, TEAM_EDITOR), "the editor");
 }
 
-static sl_rc invite(struct crew *c, const struct sl_os *os)
+static sl_rc invite(struct team *c, const struct sl_os *os)
 {
     struct sl *sl = world_start(&c->w, os);
-    struct sl_invite job = { .at = world_at(&c->w, "maker"), .card = crew_paper(c, "ben", "card") };
+    struct sl_invite job = { .at = world_at(&c->w, "maker"), .card = team_paper(c, "ben", "card") };
     struct sl_invited ret;
 
     return world_finish(&c->w, sl, sl_invite_person(sl, &job, &ret, &c->w.err));
 }
 
-static sl_rc make_kit(struct crew *c, const struct sl_os *os)
+static sl_rc make_kit(struct team *c, const struct sl_os *os)
 {
-    return crew_kit(c, os, false);
+    return team_kit(c, os, false);
 }
 
-static sl_rc ask(struct crew *c, const struct sl_os *os)
+static sl_rc ask(struct team *c, const struct sl_os *os)
 {
-    return crew_open(c, os, "the edit", NULL);
+    return team_open(c, os, "the edit", NULL);
 }
 
-static sl_rc answer(struct crew *c, const struct sl_os *os)
+static sl_rc answer(struct team *c, const struct sl_os *os)
 {
-    return crew_answer(c, os, "t1", true);
+    return team_answer(c, os, "t1", true);
 }
 
 static void commands__sync_no_more_than_they_must(void)
 {
     static const struct {
         const char *name;
-        sl_rc (*run)(struct crew *c, const struct sl_os *os);
-        unsigned most; /* with two keepers */
+        sl_rc (*run)(struct team *c, const struct sl_os *os);
+        unsigned max; /* with two keepers */
     } commands[] = {
         { "init", found, 78 },        { "accept", accept, 34 }, { "invite", invite, 34 },
         { "kit make", make_kit, 34 }, { "open", ask, 29 },      { "approve", answer, 31 },
     };
-    struct crew c;
+    struct team c;
 
-    crew_bare(&c, 2, 3);
+    team_bare(&c, 2, 3);
     CHECK_EQ(c.w.keepers, 2);
-    crew_must(&c, crew_person(&c, NULL, "ben"), "ben");
+    team_must(&c, team_person(&c, NULL, "ben"), "ben");
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
         static struct world_os os;
         (void)world_os_start(&os);
@@ -83,11 +83,11 @@ static void commands__sync_no_more_than_they_must(void)
         atomic_store(&syncs, 0);
         CHECK_EQ(commands[i].run(&c, &os.fault.os), SL_OK);
         printf("# %s: %u syncs\n", commands[i].name, atomic_load(&syncs));
-        CHECK(atomic_load(&syncs) <= commands[i].most);
+        CHECK(atomic_load(&syncs) <= commands[i].max);
         if (commands[i].run == accept)
             accept_others(&c);
     }
-    crew_end(&c);
+    team_end(&c);
 }
 
 int main(void)

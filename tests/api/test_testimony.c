@@ -162,11 +162,11 @@ static void the_machine_that_told__keeps_no_word_of_it(void)
 }
 
 /* TELL-5: neither what else was done that day, nor the hour. */
-static void a_telling__stands_alone_in_its_session_by_whole_days(void)
+static void a_testimony__stands_alone_in_its_session_by_whole_days(void)
 {
     struct sl_record_added told;
-    SL_AUTO_CLEAR(archive) a = { 0 };
-    unsigned tellings = 0, parts = 0;
+    SL_AUTO_CLEAR(testimony_record) a = { 0 };
+    unsigned testimonies = 0, parts = 0;
     struct world w;
 
     begin(&w);
@@ -175,24 +175,25 @@ static void a_telling__stands_alone_in_its_session_by_whole_days(void)
     CHECK_EQ(tell(&w, "on-set", files, 2, &told), SL_OK);
     struct sl *sl = world_start(&w, NULL);
     const struct sl_home_at at = world_at(&w, "abroad");
-    CHECK_EQ(sl_archive_open(sl, &at, &a, &w.err), SL_OK);
-    for (size_t i = 0; i < a.all.count; i++) {
-        struct sl_session_walk walk = sl_session_walk(a.journal, a.all.at[i].entry->session);
-        for (struct sl_journal_entry e; sl_session_next(&walk, &e);) {
-            tellings += e.kind == SL_ENTRY_TELLING ? 1 : 0;
+    CHECK_EQ(sl_testimony_record_load(sl, &at, &a, &w.err), SL_OK);
+    for (size_t i = 0; i < a.entries.count; i++) {
+        struct sl_journal_walk walk =
+            sl_journal_walk_session(a.journal, a.entries.at[i].entry->session);
+        for (struct sl_journal_entry e; sl_journal_walk_next(&walk, &e);) {
+            testimonies += e.kind == SL_ENTRY_TESTIMONY ? 1 : 0;
             CHECK(e.kind == SL_ENTRY_OPENED || e.kind == SL_ENTRY_CLOSED ||
-                  e.kind == SL_ENTRY_TELLING);
-            CHECK_EQ(e.claimed % 86400, 0);
+                  e.kind == SL_ENTRY_TESTIMONY);
+            CHECK_EQ(e.claimed_time % 86400, 0);
         }
     }
     for (size_t i = 0; i < a.journal->entry_count; i++)
-        if (sl_entry_at(a.journal, i).kind == SL_ENTRY_PART) {
+        if (sl_journal_entry_at(a.journal, i).kind == SL_ENTRY_PART) {
             parts++;
-            CHECK_EQ(sl_entry_at(a.journal, i).claimed % 86400, 0);
+            CHECK_EQ(sl_journal_entry_at(a.journal, i).claimed_time % 86400, 0);
         }
-    CHECK(tellings == 4 && parts == 1); /* two texts that are read, two in each one's session */
-    sl_archive_clear(&a);
-    a = (struct sl_archive){ 0 };
+    CHECK(testimonies == 4 && parts == 1); /* two texts that are read, two in each one's session */
+    sl_testimony_record_clear(&a);
+    a = (struct sl_testimony_record){ 0 };
     sl_end(sl);
     world_end(&w);
 }
@@ -200,7 +201,7 @@ static void a_telling__stands_alone_in_its_session_by_whole_days(void)
 /* Nobody has to type again what cannot be a text. */
 static void a_text_that_is_none__goes_as_a_file(void)
 {
-    static char much[SL_TELLING_TEXT_MAX + 2];
+    static char much[SL_TESTIMONY_TEXT_MAX + 2];
     const char *const texts[] = { "caf\xe9", much };
     struct sl_record_added told;
     struct heard h;
@@ -510,18 +511,18 @@ static void a_court__gets_the_summary_and_a_table_with_titles(void)
 /* ---- planted ---- */
 
 /* Somebody who has seized the home on set says what the program there never says. */
-static void plant(struct world *w, const struct sl_telling_word *words, size_t count,
+static void plant(struct world *w, const struct sl_testimony_field *words, size_t count,
                   const char *text)
 {
     struct sl *sl = world_start(w, NULL);
     const struct sl_home_at at = world_at(w, "on-set");
-    struct sl_vault_open o = { 0 };
+    struct sl_production o = { 0 };
 
-    CHECK_EQ(sl_vault_open(sl, &at, &o, &w->err), SL_OK);
-    CHECK_EQ(sl_telling_say(sl, &o, NULL, sl_vault_locker(o.vault, "sound"), words, count,
-                            sl_view_of(text), &w->err),
+    CHECK_EQ(sl_production_open(sl, &at, &o, &w->err), SL_OK);
+    CHECK_EQ(sl_testimony_publish_entry(sl, &o, NULL, sl_vault_find_locker(o.vault, "sound"), words,
+                                        count, sl_view_of(text), &w->err),
              SL_OK);
-    sl_vault_open_clear(&o);
+    sl_production_clear(&o);
     sl_end(sl);
 }
 
@@ -534,7 +535,7 @@ static void a_seized_kit__cannot_have_a_text_shown(void)
     begin(&w);
     const char *const files[] = { world_path(&w, "told.txt") };
     CHECK_EQ(tell(&w, "on-set", files, 1, &told), SL_OK);
-    const struct sl_telling_word sorted[] = {
+    const struct sl_testimony_field sorted[] = {
         { "id", sl_view_of("00112233445566778899aabbccddeeff") },
         { "what", sl_view_of("sorted") },
         { "about", sl_view_of(told.id) },
@@ -544,7 +545,7 @@ static void a_seized_kit__cannot_have_a_text_shown(void)
     };
     plant(&w, sorted, 6, "lies");
     CHECK(list(&w, "abroad", &h) == SL_OK && h.count == 1 && !h.sorted && h.may[0] == '\0');
-    const struct sl_telling_word file[] = {
+    const struct sl_testimony_field file[] = {
         { "id", sl_view_of("00112233445566778899aabbccddee00") },
         { "what", sl_view_of("file") },
         { "about", sl_view_of(told.id) },
@@ -552,8 +553,8 @@ static void a_seized_kit__cannot_have_a_text_shown(void)
     };
     plant(&w, file, 4, "");
     CHECK(list(&w, "abroad", &h) == SL_OK && h.count == 1 && h.files == 0);
-    const struct sl_telling_word again[] = { { "id", sl_view_of(told.id) },
-                                             { "what", sl_view_of("told") } };
+    const struct sl_testimony_field again[] = { { "id", sl_view_of(told.id) },
+                                                { "what", sl_view_of("told") } };
     plant(&w, again, 2, "I never said that.");
     CHECK(list(&w, "abroad", &h) == SL_OK && h.count == 2 && h.twice);
     world_end(&w);
@@ -562,7 +563,7 @@ static void a_seized_kit__cannot_have_a_text_shown(void)
 /* TELL-6 */
 static void what_nobody_knows__is_shown(void)
 {
-    const struct sl_telling_word words[] = {
+    const struct sl_testimony_field words[] = {
         { "id", sl_view_of("00112233445566778899aabbccddeeff") },
         { "what", sl_view_of("forecast") },
     };
@@ -580,7 +581,7 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(text_and_files__come_back_where_they_may_be_read),
         CASE(the_machine_that_told__keeps_no_word_of_it),
-        CASE(a_telling__stands_alone_in_its_session_by_whole_days),
+        CASE(a_testimony__stands_alone_in_its_session_by_whole_days),
         CASE(a_text_that_is_none__goes_as_a_file),
         CASE(nothing__is_told_where_one_file_is_wrong),
         CASE(without_a_line__it_waits_and_is_sent_later),

@@ -54,14 +54,14 @@ static void plain_offload__is_not_proved_and_unplugging_sends_nothing_again(void
 
     desk_reset();
     CHECK(plain_offload("A001") == SL_E_UNSAFE && desk_has_reason("no-proof"));
-    sl_verdict_line_add(&line, "A001", desk.v.safe);
-    sl_verdict_line_conditions(&line, desk.v.said_disks, &desk.unplugged);
-    CHECK(strcmp(sl_verdict_line_text(&line, false).text,
+    sl_verdict_line_add_card(&line, "A001", desk.v.safe);
+    sl_verdict_line_add_conditions(&line, desk.v.said_disks, &desk.unplugged);
+    CHECK(strcmp(sl_verdict_line_build_text(&line, false).text,
                  "copied, not proved: do not format: A001") == 0);
     CHECK(desk_check("A001", false, false) == SL_E_UNSAFE && desk_has_reason("reading"));
     const unsigned shards = desk_shards(0);
     CHECK(desk_offload("A001") == SL_OK && desk_shards(0) == shards && !desk.was_busy);
-    CHECK(desk.read_back[0] >= SL_FULL_BYTES);
+    CHECK(desk.read_back[0] >= SL_SHARD_BYTES);
     CHECK(desk_check("A001", true, false) == SL_E_UNSAFE && desk_has_reason("no-proof"));
     CHECK(desk_check("A001", true, true) == SL_E_UNSAFE && desk_has_reason("no-proof"));
     CHECK(desk_check("A001", false, false) == SL_OK && desk.unplugged.card);
@@ -185,7 +185,7 @@ static void repair_new_keeper_and_new_locker__work_and_say_what_is_unproved(void
 
     desk_reset();
     offload_on_linux("A001");
-    desk_flip(desk_object(0, SL_FULL_BYTES), 9000);
+    desk_flip(desk_object(0, SL_SHARD_BYTES), 9000);
     const struct sl_home_at at = world_at(&desk.w, "abroad");
     const struct sl_repair repair = { .at = at, .one_thread = true };
     CHECK(RUN(sl_repair_run, &repair, &repaired) == SL_OK || world_said(&desk.w, "repaired"));
@@ -241,7 +241,7 @@ static void names_that_windows_cannot_hold__are_changed_and_no_file_is_lost(void
         CHECK(world_said(&desk.w, "it is restored as 'aux~"));
         for (size_t i = 0; i < count; i++) {
             const char *name = restored(8 * (i + 1));
-            CHECK(sl_windows_allows(sl_view_of(name)) &&
+            CHECK(sl_windows_is_valid_name(sl_view_of(name)) &&
                   (strcmp(name, names[i]) == 0) == (i < staying));
         }
         CHECK(strcmp(restored(808), "a.bin") == 0 && strcmp(restored(70000), "a.bin") == 0);
@@ -264,8 +264,8 @@ static void rolls_with_such_names__get_their_own_folders_and_reports(void)
         CHECK(strcmp(restored(8 * (i + 1)), "a.bin") == 0);
     (void)report("camera/day:1", &got);
     CHECK(strcmp(got.files[0], "/back/day%3A1.csv") == 0 && world_said(&desk.w, "instead"));
-    const struct sl_card_file person = { .alias = "aux", .ignore_file_name = true };
-    CHECK_EQ(RUN(sl_card_file_beside, &person, "/back", ".invite", got.files[0], 99), SL_OK);
+    const struct sl_contact_file person = { .alias = "aux", .ignore_file_name = true };
+    CHECK_EQ(RUN(sl_file_path_from_contact, &person, "/back", ".invite", got.files[0], 99), SL_OK);
     CHECK(strcmp(got.files[0], "/back/%61ux.invite") == 0);
 }
 
@@ -301,12 +301,12 @@ static void typed_names_and_cloud_folders__are_refused_before_writing(void)
 
 static sl_rc open_scratch_files(struct sl *with, const struct sl_home_at *at, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) open = { 0 };
     SL_AUTO_FD one = { &desk.m.os, -1 }, two = one;
 
-    SL_TRY(sl_vault_open(with, at, &open, err));
-    SL_TRY(sl_scratch_file(open.home, open.vault, &one.fd, err));
-    return sl_scratch_file(open.home, open.vault, &two.fd, err);
+    SL_TRY(sl_production_open(with, at, &open, err));
+    SL_TRY(sl_scratch_create_unnamed_file(open.home, open.vault, &one.fd, err));
+    return sl_scratch_create_unnamed_file(open.home, open.vault, &two.fd, err);
 }
 
 static void two_scratch_files__can_be_open_at_once(void)
@@ -316,7 +316,7 @@ static void two_scratch_files__can_be_open_at_once(void)
     CHECK_EQ(RUN(open_scratch_files, &at), SL_OK);
 }
 
-static void duplicate_of_a_keeper__can_be_set_aside(void)
+static void duplicate_of_a_keeper__can_be_left_out(void)
 {
     unsigned others = 0;
 
@@ -349,7 +349,7 @@ int main(void)
         CASE(rolls_with_such_names__get_their_own_folders_and_reports),
         CASE(typed_names_and_cloud_folders__are_refused_before_writing),
         CASE(two_scratch_files__can_be_open_at_once),
-        CASE(duplicate_of_a_keeper__can_be_set_aside),
+        CASE(duplicate_of_a_keeper__can_be_left_out),
         CASE(no_command_above__was_blocked_by_its_own_open_files),
     };
 

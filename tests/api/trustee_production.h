@@ -4,37 +4,37 @@
  * must agree, and an editor ("ana") to whom `sound` is granted and `camera` is not. Everybody has a
  * home of their own, without passphrases, named as they are; cards and invitations lie in people/.
  *
- *     struct crew c;
- *     crew_new(&c, 2, 3);                       cards, founding
- *     CHECK_EQ(crew_accept(&c, NULL, "t1"), SL_OK);
- *     crew_end(&c);
+ *     struct team c;
+ *     team_new(&c, 2, 3);                       cards, founding
+ *     CHECK_EQ(team_accept(&c, NULL, "t1"), SL_OK);
+ *     team_end(&c);
  */
 #pragma once
 
 #include "fake/world.h"
 
-struct crew {
+struct team {
     struct world w;
     unsigned need, count;
     char request[SL_REQUEST_ID_TEXT]; /* the last one that was made */
 };
 
-#define CREW_EDITOR "ana"
+#define TEAM_EDITOR "ana"
 
-static inline const char *crew_trustee(unsigned number)
+static inline const char *team_trustee(unsigned number)
 {
     static const char *const names[] = { "t1", "t2", "t3", "t4", "t5", "t6", "t7" };
 
     return names[number - 1];
 }
 
-static inline bool crew_is_trustee(const char *who)
+static inline bool team_is_trustee(const char *who)
 {
     return who[0] == 't';
 }
 
 /* "people/WHO.ENDING" */
-static inline const char *crew_paper(const struct crew *c, const char *who, const char *ending)
+static inline const char *team_paper(const struct team *c, const char *who, const char *ending)
 {
     char name[64];
 
@@ -42,19 +42,19 @@ static inline const char *crew_paper(const struct crew *c, const char *who, cons
     return world_path(&c->w, name);
 }
 
-static inline void crew_forget(const struct crew *c, const char *who, const char *ending)
+static inline void team_forget(const struct team *c, const char *who, const char *ending)
 {
-    (void)unlink(crew_paper(c, who, ending));
+    (void)unlink(team_paper(c, who, ending));
 }
 
 /* ---- journeys ---- */
 
-static inline sl_rc crew_person(struct crew *c, const struct sl_os *os, const char *who)
+static inline sl_rc team_person(struct team *c, const struct sl_os *os, const char *who)
 {
     struct sl *sl = world_start(&c->w, os);
     struct sl_person_new job = { .at = world_at(&c->w, who),
                                  .name = who,
-                                 .out = crew_paper(c, who, "card") };
+                                 .out = team_paper(c, who, "card") };
     struct sl_person_shown shown;
 
     return sl == NULL ? c->w.rc
@@ -62,7 +62,7 @@ static inline sl_rc crew_person(struct crew *c, const struct sl_os *os, const ch
 }
 
 /* `done` may be NULL. */
-static inline sl_rc crew_found_as(struct crew *c, const struct sl_os *os, struct sl_init_done *done)
+static inline sl_rc team_found_as(struct team *c, const struct sl_os *os, struct sl_init_done *done)
 {
     static const char *const lockers[] = { "camera", "sound" };
     static char specs[WORLD_KEEPERS_MAX][FOLDER_TEXT + 64], grant[FOLDER_TEXT + 64];
@@ -78,8 +78,8 @@ static inline sl_rc crew_found_as(struct crew *c, const struct sl_os *os, struct
         keepers[i] = specs[i];
     }
     for (unsigned i = 0; i < c->count; i++)
-        cards[i] = crew_paper(c, crew_trustee(i + 1), "card");
-    (void)snprintf(grant, sizeof grant, "sound=%.280s", crew_paper(c, CREW_EDITOR, "card"));
+        cards[i] = team_paper(c, team_trustee(i + 1), "card");
+    (void)snprintf(grant, sizeof grant, "sound=%.280s", team_paper(c, TEAM_EDITOR, "card"));
     struct sl_init job = { .at = world_at(&c->w, "maker"),
                            .keepers = keepers,
                            .keeper_count = c->w.keepers,
@@ -97,21 +97,21 @@ static inline sl_rc crew_found_as(struct crew *c, const struct sl_os *os, struct
     return world_finish(&c->w, sl, sl_init_production(sl, &job, done, &c->w.err));
 }
 
-static inline sl_rc crew_found(struct crew *c, const struct sl_os *os)
+static inline sl_rc team_found(struct team *c, const struct sl_os *os)
 {
-    return crew_found_as(c, os, NULL);
+    return team_found_as(c, os, NULL);
 }
 
 /* `paper`: "invite", or the ending of another file; `out`: an acknowledgement's ending, or NULL. */
-static inline sl_rc crew_accept_as(struct crew *c, const struct sl_os *os, const char *who,
+static inline sl_rc team_accept_as(struct team *c, const struct sl_os *os, const char *who,
                                    const char *paper, const char *out, struct sl_accepted *ret)
 {
     static struct sl_accepted unread;
     struct sl *sl = world_start(&c->w, os);
     struct sl_accept job = { .at = world_at(&c->w, who),
-                             .invitation = crew_paper(c, who, paper),
-                             .trustee = crew_is_trustee(who),
-                             .out = out != NULL ? crew_paper(c, who, out) : NULL };
+                             .invitation = team_paper(c, who, paper),
+                             .trustee = team_is_trustee(who),
+                             .out = out != NULL ? team_paper(c, who, out) : NULL };
 
     return sl == NULL ? c->w.rc
                       : world_finish(
@@ -119,19 +119,19 @@ static inline sl_rc crew_accept_as(struct crew *c, const struct sl_os *os, const
                             sl_accept_invitation(sl, &job, ret != NULL ? ret : &unread, &c->w.err));
 }
 
-static inline sl_rc crew_accept(struct crew *c, const struct sl_os *os, const char *who)
+static inline sl_rc team_accept(struct team *c, const struct sl_os *os, const char *who)
 {
-    return crew_accept_as(c, os, who, "invite", NULL, NULL);
+    return team_accept_as(c, os, who, "invite", NULL, NULL);
 }
 
-static inline sl_rc crew_kit(struct crew *c, const struct sl_os *os, bool before)
+static inline sl_rc team_kit(struct team *c, const struct sl_os *os, bool before)
 {
     static const char *const lockers[] = { "camera" };
     struct sl *sl = world_start(&c->w, os);
     struct sl_kit_make job = { .at = world_at(&c->w, "maker"),
                                .lockers = lockers,
                                .locker_count = 1,
-                               .out = crew_paper(c, "set", "kit"),
+                               .out = team_paper(c, "set", "kit"),
                                .new_from.fd = -1,
                                .new_no_passphrase = true,
                                .before_acceptance = before };
@@ -141,7 +141,7 @@ static inline sl_rc crew_kit(struct crew *c, const struct sl_os *os, bool before
                       : world_finish(&c->w, sl, sl_kit_make_one(sl, &job, &made, &c->w.err));
 }
 
-static inline sl_rc crew_open_as(struct crew *c, const struct sl_os *os, const char *who,
+static inline sl_rc team_open_as(struct team *c, const struct sl_os *os, const char *who,
                                  const struct sl_open *as, struct sl_opening *ret)
 {
     static struct sl_opening unread;
@@ -162,14 +162,14 @@ static inline sl_rc crew_open_as(struct crew *c, const struct sl_os *os, const c
 }
 
 /* Ask for `camera` (with a reason), or collect. */
-static inline sl_rc crew_open(struct crew *c, const struct sl_os *os, const char *reason,
+static inline sl_rc team_open(struct team *c, const struct sl_os *os, const char *reason,
                               struct sl_opening *ret)
 {
-    return crew_open_as(c, os, CREW_EDITOR,
+    return team_open_as(c, os, TEAM_EDITOR,
                         &(struct sl_open){ .reason = reason, .expires_days = 30 }, ret);
 }
 
-static inline sl_rc crew_answer_as(struct crew *c, const struct sl_os *os, const char *who,
+static inline sl_rc team_answer_as(struct team *c, const struct sl_os *os, const char *who,
                                    const struct sl_answer_job *as)
 {
     struct sl *sl = world_start(&c->w, os);
@@ -181,12 +181,12 @@ static inline sl_rc crew_answer_as(struct crew *c, const struct sl_os *os, const
                       : world_finish(&c->w, sl, sl_answer_request(sl, &job, &said, &c->w.err));
 }
 
-static inline sl_rc crew_answer(struct crew *c, const struct sl_os *os, const char *who, bool yes)
+static inline sl_rc team_answer(struct team *c, const struct sl_os *os, const char *who, bool yes)
 {
-    return crew_answer_as(c, os, who, &(struct sl_answer_job){ .id = c->request, .yes = yes });
+    return team_answer_as(c, os, who, &(struct sl_answer_job){ .id = c->request, .yes = yes });
 }
 
-static inline sl_rc crew_verify(struct crew *c, const struct sl_os *os, const char *who)
+static inline sl_rc team_verify(struct team *c, const struct sl_os *os, const char *who)
 {
     struct sl *sl = world_start(&c->w, os);
     struct sl_home_at at = world_at(&c->w, who);
@@ -197,7 +197,7 @@ static inline sl_rc crew_verify(struct crew *c, const struct sl_os *os, const ch
 }
 
 /* As the maker sees it; no rolls are kept. */
-static inline sl_rc crew_status(struct crew *c, struct sl_status *ret)
+static inline sl_rc team_status(struct team *c, struct sl_status *ret)
 {
     c->w.reader = "maker";
     sl_rc rc = world_status(&c->w, NULL, ret);
@@ -210,7 +210,7 @@ static inline sl_rc crew_status(struct crew *c, struct sl_status *ret)
 
 /* ---- beginnings ---- */
 
-static inline void crew_must(struct crew *c, sl_rc rc, const char *what)
+static inline void team_must(struct team *c, sl_rc rc, const char *what)
 {
     if (rc == SL_OK)
         return;
@@ -219,38 +219,38 @@ static inline void crew_must(struct crew *c, sl_rc rc, const char *what)
 }
 
 /* Homes and cards, nothing founded. */
-static inline void crew_bare(struct crew *c, unsigned need, unsigned count)
+static inline void team_bare(struct team *c, unsigned need, unsigned count)
 {
-    *c = (struct crew){ .need = need, .count = count };
+    *c = (struct team){ .need = need, .count = count };
     world_bare(&c->w, 2, 1);
     world_folder(&c->w, "people");
     for (unsigned i = 1; i <= count; i++)
-        crew_must(c, crew_person(c, NULL, crew_trustee(i)), "a trustee");
-    crew_must(c, crew_person(c, NULL, CREW_EDITOR), "the editor");
+        team_must(c, team_person(c, NULL, team_trustee(i)), "a trustee");
+    team_must(c, team_person(c, NULL, TEAM_EDITOR), "the editor");
 }
 
-static inline void crew_new(struct crew *c, unsigned need, unsigned count)
+static inline void team_new(struct team *c, unsigned need, unsigned count)
 {
-    crew_bare(c, need, count);
-    crew_must(c, crew_found(c, NULL), "the founding");
+    team_bare(c, need, count);
+    team_must(c, team_found(c, NULL), "the founding");
 }
 
 /* And everybody has accepted. */
-static inline void crew_whole(struct crew *c, unsigned need, unsigned count)
+static inline void team_whole(struct team *c, unsigned need, unsigned count)
 {
-    crew_new(c, need, count);
+    team_new(c, need, count);
     for (unsigned i = 1; i <= count; i++)
-        crew_must(c, crew_accept(c, NULL, crew_trustee(i)), "a trustee's acceptance");
-    crew_must(c, crew_accept(c, NULL, CREW_EDITOR), "the editor's acceptance");
+        team_must(c, team_accept(c, NULL, team_trustee(i)), "a trustee's acceptance");
+    team_must(c, team_accept(c, NULL, TEAM_EDITOR), "the editor's acceptance");
 }
 
-static inline void crew_end(struct crew *c)
+static inline void team_end(struct team *c)
 {
     world_end(&c->w);
 }
 
 /* Keep everything as it is now, and go back to it. */
-static inline void crew_freeze(struct crew *c)
+static inline void team_freeze(struct team *c)
 {
     char to[FOLDER_TEXT + 16];
 
@@ -258,7 +258,7 @@ static inline void crew_freeze(struct crew *c)
     world_copy(c->w.dir, to);
 }
 
-static inline void crew_thaw(struct crew *c)
+static inline void team_thaw(struct team *c)
 {
     char from[FOLDER_TEXT + 16];
 
@@ -267,7 +267,7 @@ static inline void crew_thaw(struct crew *c)
     world_copy(from, c->w.dir);
 }
 
-static inline void crew_unfreeze(struct crew *c)
+static inline void team_unfreeze(struct team *c)
 {
     char from[FOLDER_TEXT + 16];
 
@@ -278,7 +278,7 @@ static inline void crew_unfreeze(struct crew *c)
 /* ---- what nobody may find ---- */
 
 /* Nothing half-written lies in a home, with a keeper or among the papers. */
-static inline bool crew_tidy(const struct crew *c)
+static inline bool team_tidy(const struct team *c)
 {
     return world_count_at(c->w.dir, "t", false) == 0;
 }

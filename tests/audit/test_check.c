@@ -8,13 +8,14 @@
 
 static sl_rc check(struct packs *p, struct sl_checked *ret)
 {
-    struct sl_care_in in = packs_in(p);
+    struct sl_audit_args in = packs_in(p);
     struct sl_err err = { 0 };
 
-    CHECK_EQ(p->journal->shut_count, 1);
-    if (p->journal->shut_count != 1)
+    CHECK_EQ(p->journal->locked_count, 1);
+    if (p->journal->locked_count != 1)
         return SL_E_MISSING;
-    return sl_care_check(&in, COPY(sl_roll_at(p->journal, p->journal->roll_count)), ret, &err);
+    return sl_audit_check_roll(&in, COPY(sl_journal_roll_at(p->journal, p->journal->roll_count)),
+                               ret, &err);
 }
 
 static void spoil(const struct packs *p, unsigned place, uint64_t pack)
@@ -25,7 +26,7 @@ static void spoil(const struct packs *p, unsigned place, uint64_t pack)
         CHECK_EQ(chmod(packs_path(p, place, pack, (uint8_t)place), 0600), 0);
         fd = open(packs_path(p, place, pack, (uint8_t)place), O_WRONLY | O_CLOEXEC);
     }
-    CHECK_EQ(pwrite(fd, "x", 1, SL_FULL_BYTES / 2), 1);
+    CHECK_EQ(pwrite(fd, "x", 1, SL_SHARD_BYTES / 2), 1);
     CHECK_EQ(close(fd), 0);
 }
 
@@ -42,8 +43,8 @@ static void check__is_safe_once_all_have_proved(void)
     packs_new(&p, SL_VERDICT_ALL);
     CHECK_EQ(check(&p, &c), SL_OK);
     CHECK(c.verdict.safe && c.said && c.whole && !c.readable);
-    CHECK_EQ(c.verdict.may_be_lost, SEATS - NEED);
-    for (unsigned i = 0; i < SEATS; i++) {
+    CHECK_EQ(c.verdict.may_be_lost, KEEPER_SLOTS - NEED);
+    for (unsigned i = 0; i < KEEPER_SLOTS; i++) {
         CHECK(c.keepers[i].proved);
         CHECK_EQ(c.keepers[i].proved_shards, PACKS);
     }
@@ -85,8 +86,8 @@ static void check__says_what_cannot_be_rebuilt(void)
 /* Care has not seen the card: without the word of the machine that has, nothing is safe. */
 static void check__is_never_safe_without_the_offloading_machines_word(void)
 {
-    static const uint32_t said[] = { SL_VERDICT_READING, SL_VERDICT_PACKS, SL_VERDICT_NOTHING,
-                                     SL_VERDICT_WHOLE };
+    static const uint32_t said[] = { SL_VERDICT_READS_AGREE, SL_VERDICT_PACKS_CHECKED,
+                                     SL_VERDICT_NOTHING_SKIPPED, SL_VERDICT_COMPLETE };
 
     for (size_t i = 0; i < sizeof said / sizeof *said; i++) {
         struct sl_checked c;
@@ -94,8 +95,8 @@ static void check__is_never_safe_without_the_offloading_machines_word(void)
         packs_new(&p, SL_VERDICT_ALL & ~said[i]);
         CHECK_EQ(check(&p, &c), SL_E_UNSAFE);
         CHECK_EQ(c.verdict.reason_count, 1);
-        CHECK_EQ(c.verdict.may_be_lost, SEATS - NEED); /* keepers are not to blame */
-        pen_lose(&p.pen, p.pen.maker, 2, 7);           /* the verdict itself */
+        CHECK_EQ(c.verdict.may_be_lost, KEEPER_SLOTS - NEED); /* keepers are not to blame */
+        writer_lose(&p.writer, p.writer.maker, 2, 7);         /* the verdict itself */
         packs_read(&p);
         CHECK_EQ(check(&p, &c), SL_E_UNSAFE);
         CHECK(!c.said && !c.verdict.safe);

@@ -7,7 +7,7 @@
 
 #include <sys/wait.h>
 
-#define ADDED   SEATS /* its place, and the number of its shards */
+#define ADDED   KEEPER_SLOTS /* its place, and the number of its shards */
 #define ENTRIES 3u
 
 #ifdef CHECK_SANITIZED
@@ -16,19 +16,19 @@
 #define EVERY 29u
 #endif
 
-static uint8_t should[PACKS][SL_FULL_BYTES], is[SL_FULL_BYTES]; /* its shards; one that it has */
+static uint8_t should[PACKS][SL_SHARD_BYTES], is[SL_SHARD_BYTES]; /* its shards; one that it has */
 
 /* One more folder, empty. */
 static void add_keeper(struct packs *p)
 {
-    struct sl_keeper_info *k = &p->pen.vault->keepers[ADDED];
+    struct sl_keeper_info *k = &p->writer.vault->keepers[ADDED];
 
-    sl_id_draw(&k->id);
+    sl_id_generate(&k->id);
     k->shard = ADDED;
     (void)snprintf(k->alias, sizeof k->alias, "barn");
-    (void)snprintf(k->url, sizeof k->url, "%s", folder_path(p->pen.dir, "barn"));
+    (void)snprintf(k->url, sizeof k->url, "%s", folder_path(p->writer.dir, "barn"));
     (void)snprintf(k->labels, sizeof k->labels, "device=barn");
-    p->pen.vault->keeper_count = ADDED + 1;
+    p->writer.vault->keeper_count = ADDED + 1;
     for (uint64_t pack = 0; pack < PACKS; pack++)
         packs_shard(p, pack, ADDED, should[pack]);
 }
@@ -36,7 +36,7 @@ static void add_keeper(struct packs *p)
 static void empty_it(struct packs *p)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
-    const struct sl_keeper_info *at = &p->pen.vault->keepers[ADDED];
+    const struct sl_keeper_info *at = &p->writer.vault->keepers[ADDED];
 
     folder_remove(at->url);
     CHECK_EQ(mkdir(at->url, 0700), 0);
@@ -46,11 +46,11 @@ static void empty_it(struct packs *p)
 
 static sl_rc fill(struct packs *p, bool dry_run, struct sl_filled *ret)
 {
-    struct sl_care_in in = packs_in(p);
+    struct sl_audit_args in = packs_in(p);
     struct sl_err err = { 0 };
 
     *ret = (struct sl_filled){ 0 };
-    sl_rc rc = sl_care_fill(&in, ADDED, dry_run, ret, &err);
+    sl_rc rc = sl_audit_fill_keeper(&in, ADDED, dry_run, ret, &err);
     if (rc != SL_OK)
         printf("# %.*s\n", (int)strcspn(err.text, "\n"), err.text);
     return rc;
@@ -108,8 +108,8 @@ static void fill__gives_nothing_twice_to_who_could_not_be_asked(void)
 
     begin(&p);
     CHECK_EQ(fill(&p, false, &f), SL_OK);
-    const char *url = p.pen.vault->keepers[ADDED].url;
-    (void)snprintf(away, sizeof away, "%s", folder_path(p.pen.dir, "away"));
+    const char *url = p.writer.vault->keepers[ADDED].url;
+    (void)snprintf(away, sizeof away, "%s", folder_path(p.writer.dir, "away"));
     CHECK_EQ(rename(url, away), 0);
     packs_read(&p);
     CHECK_EQ(rename(away, url), 0);
@@ -130,7 +130,7 @@ static void fill__gives_nothing_twice_after_one_bad_reading(void)
     begin(&p);
     CHECK_EQ(fill(&p, false, &f), SL_OK);
     sl_journal_free(SL_TAKE(p.journal));
-    CHECK_EQ(sl_journal_load(&p.os.fault.os, p.pen.vault, true, NULL, &p.journal, NULL), SL_OK);
+    CHECK_EQ(sl_journal_load(&p.os.fault.os, p.writer.vault, true, NULL, &p.journal, NULL), SL_OK);
     p.os.fault.chosen = FAULT_BIT(CALL_PREADV);
     p.os.fault.why = EIO;
     p.os.fault.at = 1;
@@ -158,7 +158,7 @@ static void fill__says_what_it_cannot_rebuild_and_gives_the_rest(void)
 
 static void expect_all_shards(void *who, const struct sl_progress *progress)
 {
-    CHECK(progress->all_bytes != PACKS * SL_FULL_BYTES || has_all(who));
+    CHECK(progress->all_bytes != PACKS * SL_SHARD_BYTES || has_all(who));
 }
 
 static void fill__copies_missing_shards_before_it_reads_the_others(void)
@@ -170,20 +170,20 @@ static void fill__copies_missing_shards_before_it_reads_the_others(void)
     CHECK_EQ(fill(&p, false, &f), SL_OK);
     CHECK_EQ(unlink(packs_path(&p, ADDED, PACKS - 1, ADDED)), 0);
     packs_read(&p);
-    p.voice = (struct sl_reporter){ .progress = expect_all_shards, .who = &p };
-    struct sl_care_in in = packs_in(&p);
+    p.voice = (struct sl_reporter){ .progress = expect_all_shards, .ctx = &p };
+    struct sl_audit_args in = packs_in(&p);
     in.one_thread = true;
-    CHECK_EQ(sl_care_fill(&in, ADDED, false, &f, NULL), SL_OK);
+    CHECK_EQ(sl_audit_fill_keeper(&in, ADDED, false, &f, NULL), SL_OK);
     packs_end(&p);
 }
 
 static int half_written(const struct packs *p)
 {
-    char id[SL_FOLDER_TEXT], path[SL_FOLDER_TEXT + 16];
+    char id[SL_ID_TEXT], path[SL_ID_TEXT + 16];
 
-    sl_id_text(&p->pen.vault->keepers[ADDED].id, id);
+    sl_id_text(&p->writer.vault->keepers[ADDED].id, id);
     (void)snprintf(path, sizeof path, "barn/%s/t", id);
-    return folder_names(folder_path(p->pen.dir, path));
+    return folder_names(folder_path(p->writer.dir, path));
 }
 
 /* True: it came to its end before that call. */

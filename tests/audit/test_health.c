@@ -12,24 +12,25 @@
 #define NOW     (20000 * DAY)
 
 static struct sl_keeper_info info[KEEPERS];
-static struct sl_keeper_place where[KEEPERS];
+static struct sl_keeper_location where[KEEPERS];
 
 /* One letter for each keeper. Upper case: it is reachable; lower case: it is away.
  * G good, M missing, D damaged, F forged, U still in a spool, L good but marked lost,
  * X forged and marked lost, O good but with too much damage to record,
  * B missing and the last repair failed there, H in this home's spool,
  * S good and on the first keeper's disk, N good and with the first keeper's shard number. */
-static struct sl_grade grade_of(const char *letters, struct sl_copies *c,
-                                struct sl_health_keepers *k)
+static struct sl_health_grade grade_of(const char *letters, struct sl_health_copies *c,
+                                       struct sl_health_keepers *k)
 {
     *k = (struct sl_health_keepers){ .count = (unsigned)strlen(letters), .now = NOW };
     for (unsigned i = 0; i < k->count; i++) {
         const char is = (char)(letters[i] & ~0x20);
         const uint32_t bit = 1u << i;
-        where[i] = (struct sl_keeper_place){ .disk = { 'd', (char)('a' + (is == 'S' ? 0 : i)) } };
-        k->seats[i] = (struct sl_disk_seat){ &info[i], &where[i] };
+        where[i] =
+            (struct sl_keeper_location){ .disk = { 'd', (char)('a' + (is == 'S' ? 0 : i)) } };
+        k->domain_keepers[i] = (struct sl_domain_keeper){ &info[i], &where[i] };
         k->rounds[i].verified_since = NOW - DAY;
-        k->away |= is != letters[i] ? bit : 0;
+        k->unreachable |= is != letters[i] ? bit : 0;
         k->lost |= is == 'L' || is == 'X' ? bit : 0;
         k->overflowed |= is == 'O' ? bit : 0;
         c->eligible |= bit;
@@ -42,12 +43,12 @@ static struct sl_grade grade_of(const char *letters, struct sl_copies *c,
         c->unsent |= is == 'U' ? bit : 0;
     }
     c->disputed |= c->forged != 0;
-    return sl_health_grade(k, c);
+    return sl_health_grade_copies(k, c);
 }
 
-static struct sl_grade grade(const char *letters, unsigned need, bool entry)
+static struct sl_health_grade grade(const char *letters, unsigned need, bool entry)
 {
-    struct sl_copies c = { .need = need, .entry = entry };
+    struct sl_health_copies c = { .need = need, .is_entry = entry };
     struct sl_health_keepers k;
 
     return grade_of(letters, &c, &k);
@@ -97,11 +98,11 @@ static void health__grades_a_pack_or_entry_by_its_copies(void)
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        const struct sl_grade g = grade(rows[i].keepers, 2, rows[i].entry);
-        if (g.level != rows[i].level || g.next != rows[i].next || g.margin != rows[i].margin)
+        const struct sl_health_grade g = grade(rows[i].keepers, 2, rows[i].entry);
+        if (g.level != rows[i].level || g.next_step != rows[i].next || g.margin != rows[i].margin)
             (void)printf("# keepers %s\n", rows[i].keepers);
         CHECK_EQ(g.level, rows[i].level);
-        CHECK_EQ(g.next, rows[i].next);
+        CHECK_EQ(g.next_step, rows[i].next);
         CHECK_EQ(g.margin, rows[i].margin);
     }
     CHECK_EQ(grade("GdGg", 2, false).keeper, 3); /* the keeper whose return helps */
@@ -110,20 +111,20 @@ static void health__grades_a_pack_or_entry_by_its_copies(void)
 
 static void health__blames_nobody_for_a_dispute_and_counts_nobody(void)
 {
-    struct sl_copies c = { .need = 2, .disputed = true };
+    struct sl_health_copies c = { .need = 2, .disputed = true };
     struct sl_health_keepers k;
-    const struct sl_grade g = grade_of("GGGG", &c, &k);
+    const struct sl_health_grade g = grade_of("GGGG", &c, &k);
 
     CHECK_EQ(g.level, SL_HEALTH_DISPUTED);
-    CHECK_EQ(g.next, SL_STEP_RESTORE);
+    CHECK_EQ(g.next_step, SL_STEP_RESTORE);
     CHECK_EQ(g.margin, -2);
-    CHECK_EQ(sl_health_distrusted(&k, &c), 15);
+    CHECK_EQ(sl_health_distrusted_keepers(&k, &c), 15);
 }
 
 static void health__is_unknown_without_a_recent_round_at_every_keeper(void)
 {
     static const struct {
-        struct sl_round round; /* of the last of four keepers */
+        struct sl_verify_round round; /* of the last of four keepers */
         const char *keepers;
         unsigned percent;
         enum sl_health_step next;
@@ -139,13 +140,13 @@ static void health__is_unknown_without_a_recent_round_at_every_keeper(void)
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct sl_copies c = { .need = 2 };
-        struct sl_tally tally = { 0 };
+        struct sl_health_copies c = { .need = 2 };
+        struct sl_health_tally tally = { 0 };
         struct sl_health_keepers k;
         struct sl_health h;
-        sl_tally_add(&tally, grade_of(rows[i].keepers, &c, &k), 1);
+        sl_health_tally_add(&tally, grade_of(rows[i].keepers, &c, &k), 1);
         k.rounds[3] = rows[i].round;
-        CHECK_EQ(sl_health_judge(&k, &tally, tally.least_margin, &h),
+        CHECK_EQ(sl_health_evaluate(&k, &tally, tally.min_margin, &h),
                  rows[i].next == SL_STEP_RECONNECT ? 3 : -1);
         CHECK_EQ(h.level, rows[i].percent > 0 ? SL_HEALTH_UNKNOWN : SL_HEALTH_GOOD);
         CHECK_EQ(h.unverified_percent, rows[i].percent);
@@ -191,7 +192,7 @@ static void health__never_promises_a_loss_that_would_be_fatal(void)
         char letters[KEEPERS + 1];
         random_letters(&seed, letters);
         const unsigned need = 1 + below(&seed, 3);
-        const struct sl_grade g = grade(letters, need, false);
+        const struct sl_health_grade g = grade(letters, need, false);
         good += g.level == SL_HEALTH_GOOD ? 1 : 0;
         CHECK_EQ(g.level == SL_HEALTH_GOOD, g.margin >= 1);
         for (unsigned gone = 0; gone < 1u << KEEPERS; gone++)
@@ -210,7 +211,7 @@ static void health__is_never_damaged_by_unplugging_a_disk(void)
         random_letters(&seed, letters);
         const unsigned need = 1 + below(&seed, 3);
         const bool entry = below(&seed, 2) == 0;
-        const struct sl_grade before = grade(letters, need, entry);
+        const struct sl_health_grade before = grade(letters, need, entry);
         for (char *one = letters; *one != '\0'; one++)
             if (*one != 'L' && below(&seed, 2) == 0)
                 *one |= 0x20;
@@ -222,22 +223,23 @@ static void health__is_never_damaged_by_unplugging_a_disk(void)
 static void health__does_not_depend_on_the_order_of_packs(void)
 {
     for (uint64_t n = 0, seed = check_seed(3); n < 500; n++) {
-        struct sl_tally forward = { 0 }, backward = { 0 };
-        struct sl_grade grades[5];
+        struct sl_health_tally forward = { 0 }, backward = { 0 };
+        struct sl_health_grade grades[5];
         uint64_t at_worst = 0;
         for (unsigned i = 0; i < 5; i++) {
             char letters[KEEPERS + 1];
             random_letters(&seed, letters);
             grades[i] = grade(letters, 2, below(&seed, 3) == 0);
-            sl_tally_add(&forward, grades[i], 3);
+            sl_health_tally_add(&forward, grades[i], 3);
         }
         for (unsigned i = 5; i-- > 0;) {
-            sl_tally_add(&backward, grades[i], 3);
+            sl_health_tally_add(&backward, grades[i], 3);
             CHECK(grades[i].level <= forward.worst.level);
-            CHECK(grades[i].margin >= forward.least_margin);
+            CHECK(grades[i].margin >= forward.min_margin);
             at_worst += grades[i].level == forward.worst.level ? 3 : 0;
         }
-        CHECK(!sl_tally_worse(&forward, &backward) && !sl_tally_worse(&backward, &forward));
+        CHECK(!sl_health_tally_is_worse(&forward, &backward) &&
+              !sl_health_tally_is_worse(&backward, &forward));
         CHECK_EQ(forward.packs, backward.packs);
         CHECK_EQ(forward.packs + forward.entries, at_worst);
     }

@@ -11,8 +11,8 @@ static bool alike(const char *a, const char *b)
 {
     char one[65], other[65];
 
-    sl_alike(a, one);
-    sl_alike(b, other);
+    sl_confusables_skeleton(a, one);
+    sl_confusables_skeleton(b, other);
     return strcmp(one, other) == 0;
 }
 

@@ -31,18 +31,19 @@ static void base64__knows_its_rfc(void)
         struct sl_view plain = text(row[i].plain);
         char wrote[16];
         uint8_t back[16];
-        size_t made = sl_base64_write(plain, wrote);
+        size_t made = sl_base64_encode(plain, wrote);
 
         CHECK(made == strlen(row[i].bare) && memcmp(wrote, row[i].bare, made) == 0);
-        CHECK_EQ(made, SL_BASE64_COLUMNS(plain.len));
-        made = sl_base64_write_padded(plain, wrote);
+        CHECK_EQ(made, SL_BASE64_LEN(plain.len));
+        made = sl_base64_encode_padded(plain, wrote);
         CHECK(made == strlen(row[i].padded) && memcmp(wrote, row[i].padded, made) == 0);
-        CHECK_EQ(made, SL_BASE64_PADDED(plain.len));
-        CHECK(sl_base64_read(text(row[i].bare), back, &made));
+        CHECK_EQ(made, SL_BASE64_PADDED_LEN(plain.len));
+        CHECK(sl_base64_decode(text(row[i].bare), back, &made));
         CHECK(made == plain.len && memcmp(back, row[i].plain, made) == 0);
-        CHECK(sl_base64_read_padded(text(row[i].padded), back, plain.len, &made));
+        CHECK(sl_base64_decode_padded(text(row[i].padded), back, plain.len, &made));
         CHECK(made == plain.len && memcmp(back, row[i].plain, made) == 0);
-        CHECK(made == 0 || !sl_base64_read_padded(text(row[i].padded), back, plain.len - 1, &made));
+        CHECK(made == 0 ||
+              !sl_base64_decode_padded(text(row[i].padded), back, plain.len - 1, &made));
     }
 }
 
@@ -59,9 +60,9 @@ static void base64__refuses_every_other_text(void)
     size_t made = 77;
 
     for (size_t i = 0; i < sizeof bare / sizeof *bare; i++)
-        CHECK(!sl_base64_read(text(bare[i]), back, &made));
+        CHECK(!sl_base64_decode(text(bare[i]), back, &made));
     for (size_t i = 0; i < sizeof padded / sizeof *padded; i++)
-        CHECK(!sl_base64_read_padded(text(padded[i]), back, sizeof back, &made));
+        CHECK(!sl_base64_decode_padded(text(padded[i]), back, sizeof back, &made));
     CHECK_EQ(made, 77);
 }
 

@@ -47,7 +47,7 @@ static void cur__gives_zeroes_past_the_end_and_stays_spoilt(void)
                            : w == 2 ? sl_cur_u32(&c)
                                     : sl_cur_u64(&c);
             CHECK_EQ(got, 0);
-            CHECK(c.spoilt);
+            CHECK(c.failed);
             CHECK_EQ(sl_cur_u8(&c), 0); /* although one byte may be there */
             CHECK(!sl_cur_done(&c));
         }
@@ -61,10 +61,10 @@ static void cur__take_gives_a_view_inside_or_nothing(void)
 
     CHECK(a.at == TEN && a.len == 4);
     CHECK_EQ(none.len, 0);
-    CHECK(b.at == NULL && b.len == 0 && c.spoilt);
+    CHECK(b.at == NULL && b.len == 0 && c.failed);
     c = over(10);
     CHECK_EQ(sl_cur_take(&c, SIZE_MAX).len, 0);
-    CHECK(c.spoilt);
+    CHECK(c.failed);
 }
 
 static void cur__part_is_bounded_by_its_own_length(void)
@@ -73,10 +73,10 @@ static void cur__part_is_bounded_by_its_own_length(void)
 
     CHECK_EQ(sl_cur_u16(&part), 0x0201);
     CHECK_EQ(sl_cur_u16(&part), 0);
-    CHECK(part.spoilt && !c.spoilt);
+    CHECK(part.failed && !c.failed);
     CHECK_EQ(sl_cur_u8(&c), 4);
     part = sl_cur_part(&c, 100);
-    CHECK(part.spoilt && c.spoilt);
+    CHECK(part.failed && c.failed);
 }
 
 static void cur__copy_fills_with_zeroes_what_is_not_there(void)
@@ -87,7 +87,7 @@ static void cur__copy_fills_with_zeroes_what_is_not_there(void)
     sl_cur_copy(&c, to, 2);
     CHECK(to[0] == 1 && to[1] == 2 && to[2] == 9);
     sl_cur_copy(&c, to, 4);
-    CHECK(to[0] == 0 && to[1] == 0 && to[2] == 0 && to[3] == 0 && c.spoilt);
+    CHECK(to[0] == 0 && to[1] == 0 && to[2] == 0 && to[3] == 0 && c.failed);
 }
 
 static void buf__grows_up_to_its_limit_and_no_further(void)

@@ -8,11 +8,11 @@
 
 #include "check.h"
 
-static void slips__are_counted(void)
+static void edits__are_counted(void)
 {
     static const struct {
         const char *typed, *name;
-        unsigned slips;
+        unsigned edits;
     } rows[] = {
         { "", "", 0 },
         { "restore", "restore", 0 },
@@ -28,8 +28,8 @@ static void slips__are_counted(void)
                                              longer[SL_EDIT_DISTANCE_WORD_MAX + 2] = { 0 };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        CHECK_EQ(sl_edit_distance(rows[i].typed, rows[i].name), rows[i].slips);
-        CHECK_EQ(sl_edit_distance(rows[i].name, rows[i].typed), rows[i].slips);
+        CHECK_EQ(sl_edit_distance(rows[i].typed, rows[i].name), rows[i].edits);
+        CHECK_EQ(sl_edit_distance(rows[i].name, rows[i].typed), rows[i].edits);
     }
     memset(longest, 'a', SL_EDIT_DISTANCE_WORD_MAX);
     memset(longer, 'a', SL_EDIT_DISTANCE_WORD_MAX + 1);
@@ -40,7 +40,7 @@ static void slips__are_counted(void)
 
 int main(void)
 {
-    static const struct check_case cases[] = { CASE(slips__are_counted) };
+    static const struct check_case cases[] = { CASE(edits__are_counted) };
 
     return check_run(cases, sizeof cases / sizeof *cases);
 }

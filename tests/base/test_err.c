@@ -114,20 +114,20 @@ static void try__leaves_with_the_first_failure(void)
     CHECK_EQ(calls, 3);
 }
 
-struct sl_thing {
+struct sl_ledger_subject {
     int *freed;
 };
 
-static void sl_thing_free(struct sl_thing *t)
+static void sl_ledger_subject_free(struct sl_ledger_subject *t)
 {
     if (t != NULL)
         ++*t->freed;
 }
-SL_OWNED(thing)
+SL_OWNED(ledger_subject)
 
-static struct sl_thing *hand_on(struct sl_thing *t)
+static struct sl_ledger_subject *hand_on(struct sl_ledger_subject *t)
 {
-    SL_AUTO_FREE(thing) *mine = t;
+    SL_AUTO_FREE(ledger_subject) *mine = t;
 
     return SL_TAKE(mine);
 }
@@ -135,13 +135,13 @@ static struct sl_thing *hand_on(struct sl_thing *t)
 static void own__frees_what_was_not_handed_on(void)
 {
     int freed = 0;
-    struct sl_thing thing = { &freed };
+    struct sl_ledger_subject thing = { &freed };
 
     CHECK(hand_on(&thing) == &thing);
     CHECK_EQ(freed, 0);
     {
-        SL_AUTO_FREE(thing) *mine = &thing;
-        SL_AUTO_FREE(thing) *nothing = NULL;
+        SL_AUTO_FREE(ledger_subject) *mine = &thing;
+        SL_AUTO_FREE(ledger_subject) *nothing = NULL;
         CHECK(mine != nothing);
     }
     CHECK_EQ(freed, 1);

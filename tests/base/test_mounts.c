@@ -34,7 +34,8 @@ static const char *plugged_in(void *stops)
 
     seen[0] = '\0';
     CHECK_EQ(sl_mounts_read(&os, &m, NULL), SL_OK);
-    CHECK_EQ(sl_mounts_plugged(&m, note, stops, NULL), stops != NULL ? SL_E_CANCELLED : SL_OK);
+    CHECK_EQ(sl_mounts_each_removable(&m, note, stops, NULL),
+             stops != NULL ? SL_E_CANCELLED : SL_OK);
     return seen;
 }
 
@@ -86,7 +87,7 @@ static void plugged__passes_over_lines_of_another_form(void)
                                 "36 35 8:17 / /media/c rw a:1 b:2 - ext4 /dev/sdb1 rw";
 
     begin();
-    CHECK_EQ(folder_write(plugged_path(SL_MOUNTS_LIST), lines, sizeof lines - 1), 0);
+    CHECK_EQ(folder_write(plugged_path(SL_MOUNTS_TABLE_PATH), lines, sizeof lines - 1), 0);
     CHECK(strcmp(plugged_in(NULL), "/media/b;/media/c;") == 0);
     plugged_none();
     CHECK(strcmp(plugged_in(NULL), "") == 0); /* no list: nothing is known */
@@ -119,7 +120,7 @@ static void served__is_said_by_the_nearest_mount(void)
     plugged_list("/srv/nas/disk", "ext4");
     CHECK_EQ(sl_mounts_read(&os, &m, NULL), SL_OK);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
-        CHECK_EQ(sl_mounts_is_served(&m, rows[i].path), rows[i].is);
+        CHECK_EQ(sl_mounts_is_remote_or_fuse(&m, rows[i].path), rows[i].is);
     folder_remove(folder);
 }
 
@@ -150,15 +151,16 @@ static void where__tells_of_all_places_of_one_device(void)
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         SL_AUTO_CLEAR(mounts) m = { 0 };
-        struct sl_mounts_where w;
+        struct sl_mounts_summary w;
         begin();
-        CHECK_EQ(folder_write(plugged_path(SL_MOUNTS_LIST), rows[i].lines, strlen(rows[i].lines)),
-                 0);
+        CHECK_EQ(
+            folder_write(plugged_path(SL_MOUNTS_TABLE_PATH), rows[i].lines, strlen(rows[i].lines)),
+            0);
         CHECK_EQ(sl_mounts_read(&os, &m, NULL), SL_OK);
-        sl_mounts_where(&m, makedev(8, 17), &w);
+        sl_mounts_summarise_device(&m, makedev(8, 17), &w);
         CHECK_EQ(w.count, rows[i].is.count);
-        CHECK_EQ(w.plugged, rows[i].is.plugged);
-        CHECK_EQ(w.whole, rows[i].is.whole);
+        CHECK_EQ(w.in_media_folder, rows[i].is.plugged);
+        CHECK_EQ(w.root_mounted, rows[i].is.whole);
         CHECK_EQ(w.read_only, rows[i].is.read_only);
         CHECK(strcmp(w.source, w.count > 0 ? "/dev/sdb1" : "") == 0 || i == 4);
         folder_remove(folder);

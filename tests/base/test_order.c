@@ -31,8 +31,8 @@ static void order__is_safe_only_when_every_card_is(void)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct sl_verdict_line o = { 0 };
         for (unsigned k = 0; rows[i].names[k] != NULL; k++)
-            sl_verdict_line_add(&o, rows[i].names[k], (rows[i].safe >> k & 1) != 0);
-        struct sl_verdict_line_text line = sl_verdict_line_text(&o, !rows[i].failed);
+            sl_verdict_line_add_card(&o, rows[i].names[k], (rows[i].safe >> k & 1) != 0);
+        struct sl_verdict_line_text line = sl_verdict_line_build_text(&o, !rows[i].failed);
         CHECK(strcmp(line.text, rows[i].says) == 0);
         if (strcmp(line.text, rows[i].says) != 0)
             printf("# %s\n", line.text);
@@ -55,12 +55,12 @@ static void order__goes_on_with_what_it_rests_on(void)
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct sl_verdict_line o = { 0 };
-        sl_verdict_line_add(&o, "A001", true);
-        sl_verdict_line_rests_on(&o, rows[i].first);
-        sl_verdict_line_add(&o, "B001", rows[i].safe);
-        sl_verdict_line_rests_on(&o, rows[i].second);
-        CHECK(strcmp(sl_verdict_line_text(&o, true).text, rows[i].says) == 0);
-        CHECK(strncmp(sl_verdict_line_text(&o, false).text, "do not format: ", 15) == 0);
+        sl_verdict_line_add_card(&o, "A001", true);
+        sl_verdict_line_assume_disks(&o, rows[i].first);
+        sl_verdict_line_add_card(&o, "B001", rows[i].safe);
+        sl_verdict_line_assume_disks(&o, rows[i].second);
+        CHECK(strcmp(sl_verdict_line_build_text(&o, true).text, rows[i].says) == 0);
+        CHECK(strncmp(sl_verdict_line_build_text(&o, false).text, "do not format: ", 15) == 0);
     }
 }
 
@@ -69,18 +69,18 @@ static void order__says_of_no_folder_that_it_may_be_formatted(void)
 {
     struct sl_verdict_line o = { 0 };
 
-    sl_verdict_line_keep(&o, "cut-12", true);
-    CHECK(strcmp(sl_verdict_line_text(&o, true).text, "kept: cut-12") == 0);
-    CHECK(strcmp(sl_verdict_line_text(&o, false).text, "do not format: cut-12") == 0);
-    sl_verdict_line_rests_on(&o, 2);
-    CHECK(strcmp(sl_verdict_line_text(&o, true).text,
+    sl_verdict_line_add_folder(&o, "cut-12", true);
+    CHECK(strcmp(sl_verdict_line_build_text(&o, true).text, "kept: cut-12") == 0);
+    CHECK(strcmp(sl_verdict_line_build_text(&o, false).text, "do not format: cut-12") == 0);
+    sl_verdict_line_assume_disks(&o, 2);
+    CHECK(strcmp(sl_verdict_line_build_text(&o, true).text,
                  "kept: cut-12, if 2 disks are what you said") == 0);
-    sl_verdict_line_add(&o, "A001", true);
-    sl_verdict_line_rests_on(&o, 0);
-    CHECK(strcmp(sl_verdict_line_text(&o, true).text,
+    sl_verdict_line_add_card(&o, "A001", true);
+    sl_verdict_line_assume_disks(&o, 0);
+    CHECK(strcmp(sl_verdict_line_build_text(&o, true).text,
                  "safe to format: A001; kept: cut-12, if 2 disks are what you said") == 0);
-    sl_verdict_line_keep(&o, "cut-13", false);
-    CHECK(strcmp(sl_verdict_line_text(&o, true).text,
+    sl_verdict_line_add_folder(&o, "cut-13", false);
+    CHECK(strcmp(sl_verdict_line_build_text(&o, true).text,
                  "do not format: cut-13 is not safe (cards: cut-12, A001, cut-13)") == 0);
 }
 
@@ -92,9 +92,9 @@ static void order__counts_the_cards_that_it_has_no_room_for(void)
 
     for (unsigned i = 0; i < 1000; i++) {
         (void)snprintf(name, sizeof name, "roll-%04u", i);
-        sl_verdict_line_add(&o, name, true);
+        sl_verdict_line_add_card(&o, name, true);
     }
-    struct sl_verdict_line_text line = sl_verdict_line_text(&o, true);
+    struct sl_verdict_line_text line = sl_verdict_line_build_text(&o, true);
     const char *more = strstr(line.text, " and ");
     CHECK(strncmp(line.text, "safe to format: roll-0000, roll-0001, ", 38) == 0);
     CHECK(more != NULL);
@@ -103,8 +103,8 @@ static void order__counts_the_cards_that_it_has_no_room_for(void)
     unsigned shown = 0, rest = 0;
     CHECK_EQ(sscanf(more - 9, "roll-%u and %u more", &shown, &rest), 2);
     CHECK_EQ(shown + 1 + rest, 1000);
-    sl_verdict_line_add(&o, "last", false);
-    CHECK(strncmp(sl_verdict_line_text(&o, true).text,
+    sl_verdict_line_add_card(&o, "last", false);
+    CHECK(strncmp(sl_verdict_line_build_text(&o, true).text,
                   "do not format: last is not safe (cards: roll-0000", 49) == 0);
 }
 
@@ -113,13 +113,13 @@ static void order__names_what_was_to_be_cleared_and_was_not(void)
 {
     struct sl_verdict_line o = { 0 };
 
-    sl_verdict_line_add(&o, "A001", true);
-    sl_verdict_line_add(&o, "B001", true);
-    sl_verdict_line_not_cleared(&o, "B001");
-    struct sl_verdict_line_text line = sl_verdict_line_text(&o, true);
+    sl_verdict_line_add_card(&o, "A001", true);
+    sl_verdict_line_add_card(&o, "B001", true);
+    sl_verdict_line_add_uncleared(&o, "B001");
+    struct sl_verdict_line_text line = sl_verdict_line_build_text(&o, true);
     CHECK(strcmp(line.text, "safe to format: A001, B001; not overwritten: B001") == 0);
-    CHECK_EQ(line.says, SL_VERDICT_LINE_SAFE_IF);
-    CHECK(strcmp(sl_verdict_line_text(&o, false).text, "do not format: A001, B001") == 0);
+    CHECK_EQ(line.result, SL_VERDICT_LINE_SAFE_IF);
+    CHECK(strcmp(sl_verdict_line_build_text(&o, false).text, "do not format: A001, B001") == 0);
 }
 
 int main(void)

@@ -233,7 +233,7 @@ static bool goes(int fd)
 {
     unsigned tries = 50;
 
-    while (os->forget(os->self, fd, 0, CACHED_BYTES) != 0 && --tries > 0)
+    while (os->drop_cache(os->self, fd, 0, CACHED_BYTES) != 0 && --tries > 0)
         continue;
     return tries > 0;
 }
@@ -249,10 +249,10 @@ static void forget__drops_what_was_synced_and_says_what_stays(void)
     memset(bytes, 7, sizeof bytes);
     CHECK_EQ(sl_os_pwrite_all(os, fd, bytes, sizeof bytes, 0), 0);
     if (space.in_memory) {
-        CHECK(os->forget(os->self, fd, 0, sizeof bytes) != 0);
+        CHECK(os->drop_cache(os->self, fd, 0, sizeof bytes) != 0);
         check_skip("the folder for tests lies in memory, which keeps everything");
     } else {
-        CHECK_EQ(os->forget(os->self, fd, 0, sizeof bytes), 1); /* dirty pages cannot go */
+        CHECK_EQ(os->drop_cache(os->self, fd, 0, sizeof bytes), 1); /* dirty pages cannot go */
         CHECK_EQ(os->fsync(os->self, fd), 0);
         for (unsigned i = 0; i < 100; i++) { /* again and again: looking leaves no trace */
             CHECK(goes(fd));
@@ -269,7 +269,7 @@ static void forget__does_not_know_of_pipes(void)
 
     os = sl_os_real();
     CHECK_EQ(pipe2(ends, O_CLOEXEC), 0);
-    CHECK_EQ(os->forget(os->self, ends[0], 0, 100), -1);
+    CHECK_EQ(os->drop_cache(os->self, ends[0], 0, 100), -1);
     (void)close(ends[0]);
     (void)close(ends[1]);
 }
@@ -281,14 +281,14 @@ static void pipes__are_read_and_written_whole(void)
 
     os = sl_os_real();
     CHECK_EQ(pipe2(ends, O_CLOEXEC), 0);
-    CHECK_EQ(os->ready(os->self, ends[0], false, 0), 0);
-    CHECK_EQ(os->ready(os->self, ends[1], true, 0), 1);
+    CHECK_EQ(os->wait_ready(os->self, ends[0], false, 0), 0);
+    CHECK_EQ(os->wait_ready(os->self, ends[1], true, 0), 1);
     CHECK_EQ(sl_os_write_all(os, ends[1], "hello", 5), 0);
-    CHECK_EQ(os->ready(os->self, ends[0], false, 1000), 1);
+    CHECK_EQ(os->wait_ready(os->self, ends[0], false, 1000), 1);
     CHECK_EQ(os->read(os->self, ends[0], back, sizeof back), 5);
     CHECK(memcmp(back, "hello", 5) == 0);
     (void)close(ends[1]);
-    CHECK_EQ(os->ready(os->self, ends[0], false, 1000), 1); /* it has ended */
+    CHECK_EQ(os->wait_ready(os->self, ends[0], false, 1000), 1); /* it has ended */
     CHECK_EQ(os->read(os->self, ends[0], back, sizeof back), 0);
     CHECK_EQ(sl_os_write_all(os, ends[1], "x", 1), -1);
     (void)close(ends[0]);
@@ -349,7 +349,7 @@ static void no_dumps__forbids_core_dumps(void)
     pid_t child = fork();
     if (child == 0) {
         struct rlimit have = { 1, 1 };
-        _exit(os->no_dumps(os->self) == 0 && getrlimit(RLIMIT_CORE, &have) == 0 &&
+        _exit(os->disable_dumps(os->self) == 0 && getrlimit(RLIMIT_CORE, &have) == 0 &&
                       have.rlim_cur == 0
                   ? 0
                   : 1);
@@ -459,11 +459,11 @@ static bool forget_whole(int times)
 {
     struct sl_os stubborn = *sl_os_real();
 
-    stubborn.forget = stubborn_forget;
+    stubborn.drop_cache = stubborn_forget;
     stubborn.sleep_ms = note_pause;
     still_there = times;
     forgot = paused_ms = 0;
-    return sl_os_forget_whole(&stubborn, 0, 1);
+    return sl_os_drop_file_cache(&stubborn, 0, 1);
 }
 
 /* Pages that somebody has in hand for a moment are waited for; those that stay are not "gone". */
@@ -471,7 +471,7 @@ static void forgetting__is_tried_again_and_not_for_ever(void)
 {
     CHECK(forget_whole(0) && forgot == 1 && paused_ms == 0);
     CHECK(forget_whole(3) && forgot == 4 && paused_ms == 7);
-    CHECK(!forget_whole(1000) && forgot == SL_OS_FORGET_TRIES && paused_ms == 31);
+    CHECK(!forget_whole(1000) && forgot == SL_OS_DROP_CACHE_TRIES && paused_ms == 31);
     CHECK(!forget_whole(-1) && forgot == 1);
 }
 

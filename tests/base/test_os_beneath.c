@@ -53,9 +53,9 @@ static void slave(const char *of, const char *path)
 
 static const char *disks(unsigned major_number, unsigned minor_number)
 {
-    static struct sl_beneath b;
+    static struct sl_os_storage b;
 
-    sl_beneath_device(sys, major_number, minor_number, &b);
+    sl_os_storage_describe_device(sys, major_number, minor_number, &b);
     return b.disks;
 }
 
@@ -107,7 +107,7 @@ static void beneath__one_disk_twice_is_one(void)
 /* Half a name would make two keepers of one loss. */
 static void beneath__a_part_that_nobody_knows_makes_the_whole_unknown(void)
 {
-    struct sl_beneath b;
+    struct sl_os_storage b;
 
     make_machine();
     device("v/dm-1", "254:1", false);
@@ -117,8 +117,8 @@ static void beneath__a_part_that_nobody_knows_makes_the_whole_unknown(void)
     CHECK(strcmp(disks(254, 1), "") == 0);
     device("v/loop0", "7:0", false);
     make("devices/v/loop0/loop/backing_file", "/nowhere/image (deleted)\n");
-    sl_beneath_device(sys, 7, 0, &b);
-    CHECK(strcmp(b.disks, "") == 0 && b.cached);
+    sl_os_storage_describe_device(sys, 7, 0, &b);
+    CHECK(strcmp(b.disks, "") == 0 && b.has_lower_cache);
     folder_remove(sys);
 }
 
@@ -133,14 +133,14 @@ static void beneath__a_circle_ends(void)
 
 static void beneath__compressed_memory_is_memory(void)
 {
-    struct sl_beneath b;
+    struct sl_os_storage b;
 
     make_machine();
     device("v/zram0", "253:0", false);
-    sl_beneath_device(sys, 253, 0, &b);
+    sl_os_storage_describe_device(sys, 253, 0, &b);
     CHECK(b.in_memory);
-    sl_beneath_device(sys, 8, 0, &b);
-    CHECK(!b.in_memory && !b.cached);
+    sl_os_storage_describe_device(sys, 8, 0, &b);
+    CHECK(!b.in_memory && !b.has_lower_cache);
     folder_remove(sys);
 }
 
@@ -158,7 +158,7 @@ static void beneath__what_hangs_outside_can_be_unplugged(void)
         { "pci0000:00/0000:00:1c.4/0000:05:00.0/nvme/nvme1/nvme1n1", "259:1", true },
         { "pci0000:00/0000:00:1d.4/0000:04:00.0/nvme/nvme0/nvme0n1", "259:0", false },
     };
-    struct sl_beneath b;
+    struct sl_os_storage b;
     char at[FOLDER_TEXT];
 
     folder_new(NULL, sys);
@@ -170,22 +170,22 @@ static void beneath__what_hangs_outside_can_be_unplugged(void)
         device(rows[i].path, rows[i].number, false);
         make(at, "0\n");
         CHECK_EQ(sscanf(rows[i].number, "%u:%u", &ma, &mi), 2); /* NOLINT(cert-err34-c) */
-        sl_beneath_device(sys, ma, mi, &b);
-        CHECK_EQ(b.unplugs, rows[i].unplugs);
+        sl_os_storage_describe_device(sys, ma, mi, &b);
+        CHECK_EQ(b.removable, rows[i].unplugs);
     }
     device("v/dm-0", "254:0", false); /* an encrypted volume on the card */
     slave("v/dm-0", rows[1].path);
-    sl_beneath_device(sys, 254, 0, &b);
-    CHECK(b.unplugs);
+    sl_os_storage_describe_device(sys, 254, 0, &b);
+    CHECK(b.removable);
     folder_remove(sys);
 }
 
 static void beneath__zfs_and_its_like_keep_what_they_read(void)
 {
-    CHECK(sl_beneath_hoards(0x2fc12fc1));  /* ZFS */
-    CHECK(sl_beneath_hoards(0x01021997));  /* 9p */
-    CHECK(!sl_beneath_hoards(0xef53));     /* ext4 */
-    CHECK(!sl_beneath_hoards(0x58465342)); /* XFS */
+    CHECK(sl_os_storage_always_caches(0x2fc12fc1));  /* ZFS */
+    CHECK(sl_os_storage_always_caches(0x01021997));  /* 9p */
+    CHECK(!sl_os_storage_always_caches(0xef53));     /* ext4 */
+    CHECK(!sl_os_storage_always_caches(0x58465342)); /* XFS */
 }
 
 int main(void)

@@ -20,7 +20,7 @@ static int disk_of(const char *path, char ret[DISK_TEXT])
 {
     const struct sl_os *os = sl_os_real();
     int fd = os->open(os->self, SL_OS_CWD, path, O_RDONLY, 0, 0);
-    int rc = os->disk(os->self, fd, ret);
+    int rc = os->disk_names(os->self, fd, ret);
 
     (void)os->close(os->self, fd);
     return rc;
@@ -56,7 +56,7 @@ static void disk__fails_for_what_is_not_open(void)
 {
     char disk[DISK_TEXT] = "x";
 
-    CHECK_EQ(sl_os_real()->disk(NULL, -1, disk), -1);
+    CHECK_EQ(sl_os_real()->disk_names(NULL, -1, disk), -1);
     CHECK_EQ(errno, EBADF);
 }
 
@@ -152,9 +152,9 @@ static void forget__empties_what_a_container_file_keeps(void)
     CHECK_EQ(folder_write(file, bytes, sizeof bytes), 0);
     int fd = open(file, O_RDWR | O_CLOEXEC);
     CHECK_EQ(fsync(fd), 0);
-    CHECK(os->space(os->self, fd, &space) == 0 && space.cached_below);
+    CHECK(os->space(os->self, fd, &space) == 0 && space.has_lower_cache);
     CHECK(cached_pages(c.image) >= sizeof bytes / 4096);
-    CHECK_EQ(os->forget(os->self, fd, 0, sizeof bytes), 0);
+    CHECK_EQ(os->drop_cache(os->self, fd, 0, sizeof bytes), 0);
     CHECK(cached_pages(c.image) < sizeof bytes / 4096 / 4); /* what ext4 read meanwhile */
     (void)close(fd);
     container_end(&c);

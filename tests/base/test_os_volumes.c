@@ -42,13 +42,13 @@ static void partition(const char *name, const char *number, const char *sectors,
 
 static ssize_t look(const char *mine, struct sl_os_volume ret[4])
 {
-    struct sl_beneath_plugged of = { 0 };
+    struct sl_os_storage_removable of = { 0 };
     char udev[FOLDER_TEXT + 8];
 
     (void)snprintf(of.disk, sizeof of.disk, "%s/sdx", root);
     (void)snprintf(of.volume, sizeof of.volume, "%s", mine);
     (void)snprintf(udev, sizeof udev, "%s/udev", root);
-    return sl_volumes_of(&of, udev, ret, 4);
+    return sl_os_volumes_list(&of, udev, ret, 4);
 }
 
 static void volumes__of_a_card_are_told_with_length_and_kind(void)
@@ -66,7 +66,7 @@ static void volumes__of_a_card_are_told_with_length_and_kind(void)
     for (size_t i = 0; i < 3; i++) {
         seen |= 1u << (v[i].name[3] - '0');
         CHECK_EQ(v[i].reserved, strcmp(v[i].name, "sdx1") == 0);
-        CHECK_EQ(v[i].mine, strcmp(v[i].name, "sdx2") == 0);
+        CHECK_EQ(v[i].holds_file, strcmp(v[i].name, "sdx2") == 0);
         CHECK(strcmp(v[i].name, "sdx2") != 0 || v[i].bytes == UINT64_C(60000000) * 512);
     }
     CHECK_EQ(seen, 14);
@@ -91,14 +91,14 @@ static bool is_reserved(const uint8_t *table, size_t bytes, uint64_t at)
 {
     char kind[40];
 
-    sl_volume_kind_in((struct sl_view){ table, bytes }, at, kind);
-    return sl_volume_kind_is_reserved(kind);
+    sl_os_volumes_find_type((struct sl_view){ table, bytes }, at, kind);
+    return sl_os_volumes_is_reserved_type(kind);
 }
 
 static void table__says_which_partition_is_efis(void)
 {
     static const uint8_t sign[8] = { 'E', 'F', 'I', ' ', 'P', 'A', 'R', 'T' };
-    static uint8_t mbr[512], gpt[SL_TABLE_BYTES];
+    static uint8_t mbr[512], gpt[SL_PARTITION_TABLE_BYTES];
 
     mbr[510] = gpt[510] = 0x55;
     mbr[511] = gpt[511] = 0xaa;
@@ -142,7 +142,7 @@ static void medium__is_a_card_only_where_it_was_made_to_be_taken_out(void)
 
     folder_new(NULL, root);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct sl_beneath_plugged of = { 0 };
+        struct sl_os_storage_removable of = { 0 };
         struct sl_os_medium m;
         char path[FOLDER_TEXT];
         (void)snprintf(path, sizeof path, "%.200s/diskseq", rows[i].disk);
@@ -151,12 +151,12 @@ static void medium__is_a_card_only_where_it_was_made_to_be_taken_out(void)
         if (rows[i].type != NULL)
             make(path, rows[i].type);
         (void)snprintf(of.disk, sizeof of.disk, "%s/%s", root, rows[i].disk);
-        sl_medium_of(&of, &m);
+        sl_os_volumes_identify_medium(&of, &m);
         CHECK_EQ(m.card, rows[i].card);
         CHECK_EQ(m.number, i == 0 ? 17 : 0);
     }
     struct sl_os_medium none = { .number = 1, .card = true };
-    sl_medium_of(&(struct sl_beneath_plugged){ 0 }, &none);
+    sl_os_volumes_identify_medium(&(struct sl_os_storage_removable){ 0 }, &none);
     CHECK(none.number == 0 && !none.card); /* it was pulled out */
     folder_remove(root);
 }
@@ -199,7 +199,7 @@ static void removable__lists_the_volumes_that_could_be_mounted(void)
     block_device("usb2/sdc", "8:32", "0");          /* an empty card reader */
     block_device("usb3/sdd", "8:48", "500000");     /* without a partition table */
     (void)snprintf(udev, sizeof udev, "%s/udev", root);
-    CHECK_EQ(sl_removable_volumes(root, udev, v, 4), 2);
+    CHECK_EQ(sl_os_volumes_list_removable(root, udev, v, 4), 2);
     CHECK(strcmp(v[0].device, "/dev/sdb2") == 0 && strcmp(v[0].disk, "/dev/sdb") == 0);
     CHECK_EQ(v[0].bytes, UINT64_C(300000) * 512);
     CHECK(strcmp(v[1].device, "/dev/sdd") == 0 && !v[1].loop);

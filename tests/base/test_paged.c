@@ -8,14 +8,14 @@
 #include "base/own.h"
 #include "fake/spill.h"
 
-#define PAGE   ((size_t)SL_ASIDE_PAGE_BYTES)
-#define HELD   ((size_t)3)
-#define SHARES 3u
-#define MOST   (40 * PAGE)
+#define PAGE      ((size_t)SL_SPILL_PAGE_BYTES)
+#define HELD      ((size_t)3)
+#define SHARES    3u
+#define MAX_BYTES (40 * PAGE)
 
 struct twin { /* paged bytes, and the same in memory */
     struct sl_paged paged;
-    uint8_t plain[MOST];
+    uint8_t plain[MAX_BYTES];
 };
 
 static size_t draw(uint64_t *seed, size_t below)
@@ -32,13 +32,13 @@ static bool step(struct twin *t, uint64_t *seed)
     size_t count = draw(seed, what % 2 == 0 ? 20 : sizeof bytes);
 
     memset(bytes, (int)(1 + draw(seed, 255)), count);
-    if (what == 0 || len + count > MOST) {
+    if (what == 0 || len + count > MAX_BYTES) {
         sl_paged_clear(&t->paged);
         return t->paged.len == 0;
     }
     if (what < 20) {
         memcpy(t->plain + len, bytes, count);
-        return sl_paged_put(&t->paged, bytes, count, NULL) == SL_OK;
+        return sl_paged_append(&t->paged, bytes, count, NULL) == SL_OK;
     }
     if (what < 30) { /* also on pages that others have given back */
         memset(t->plain + len, 0, count);
@@ -58,35 +58,35 @@ static bool step(struct twin *t, uint64_t *seed)
 }
 
 /* The most pages that were in memory. */
-static size_t play(const struct sl_aside *aside, size_t room, uint64_t seed)
+static size_t play(const struct sl_spill *spill, size_t room, uint64_t seed)
 {
     static struct twin twins[SHARES];
-    struct sl_pager pager = { .aside = aside, .held_most = HELD };
-    size_t most = 0;
+    struct sl_pager pager = { .spill = spill, .max_cached = HELD };
+    size_t max = 0;
     bool same = true;
 
-    aside_disk = (struct aside_disk){ .room = room };
+    spill_disk = (struct spill_disk){ .room = room };
     for (unsigned i = 0; i < SHARES; i++)
         twins[i].paged = (struct sl_paged){ .pager = &pager };
     for (unsigned i = 0; i < 30000 && same; i++) {
         same = step(&twins[draw(&seed, SHARES)], &seed);
-        most = pager.frame_count > most ? pager.frame_count : most;
+        max = pager.frame_count > max ? pager.frame_count : max;
     }
     CHECK(same);
-    CHECK_EQ(sl_pager_sound(&pager, NULL), SL_OK);
-    CHECK(pager.page_count <= SHARES * MOST / PAGE); /* those given back are used again */
+    CHECK_EQ(sl_pager_status(&pager, NULL), SL_OK);
+    CHECK(pager.page_count <= SHARES * MAX_BYTES / PAGE); /* those given back are used again */
     for (unsigned i = 0; i < SHARES; i++)
         sl_paged_clear(&twins[i].paged);
     CHECK_EQ(pager.frame_count, 0);
     sl_pager_clear(&pager);
-    CHECK_EQ(aside_disk.open, 0);
-    return most;
+    CHECK_EQ(spill_disk.open, 0);
+    return max;
 }
 
 static void paged__is_as_memory_is_and_holds_little(void)
 {
-    CHECK_EQ(play(&ASIDE, 0, check_seed(1)), HELD);
-    CHECK(aside_disk.reads > 1000);
+    CHECK_EQ(play(&SPILL, 0, check_seed(1)), HELD);
+    CHECK(spill_disk.reads > 1000);
 }
 
 static void paged__stays_in_memory_without_a_place_or_without_room(void)
@@ -94,46 +94,46 @@ static void paged__stays_in_memory_without_a_place_or_without_room(void)
     const uint64_t seed = check_seed(1);
 
     CHECK(play(NULL, 0, seed) > 10 * HELD);
-    CHECK_EQ(aside_disk.writes, 0);
-    CHECK(play(&ASIDE, 12 * PAGE, seed) > 10 * HELD);
-    CHECK(aside_disk.writes > 0);
+    CHECK_EQ(spill_disk.writes, 0);
+    CHECK(play(&SPILL, 12 * PAGE, seed) > 10 * HELD);
+    CHECK(spill_disk.writes > 0);
 }
 
 static void paged__writes_nothing_that_was_only_read(void)
 {
-    SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = HELD };
+    SL_AUTO_CLEAR(pager) pager = { .spill = &SPILL, .max_cached = HELD };
     SL_AUTO_CLEAR(paged) b = { .pager = &pager };
     uint8_t byte = 7;
 
-    aside_disk = (struct aside_disk){ 0 };
-    CHECK_EQ(sl_paged_grow(&b, MOST, NULL), SL_OK);
+    spill_disk = (struct spill_disk){ 0 };
+    CHECK_EQ(sl_paged_grow(&b, MAX_BYTES, NULL), SL_OK);
     sl_paged_write(&b, 0, &byte, 1);
-    for (size_t at = 0; at < 3 * MOST; at += PAGE) {
-        sl_paged_read(&b, at % MOST, &byte, 1);
-        CHECK_EQ(byte, at % MOST == 0 ? 7 : 0);
+    for (size_t at = 0; at < 3 * MAX_BYTES; at += PAGE) {
+        sl_paged_read(&b, at % MAX_BYTES, &byte, 1);
+        CHECK_EQ(byte, at % MAX_BYTES == 0 ? 7 : 0);
     }
-    CHECK_EQ(aside_disk.writes, 1);
+    CHECK_EQ(spill_disk.writes, 1);
 }
 
 static void page__that_is_lost_spoils_the_pager_for_good(void)
 {
-    static uint8_t all[MOST];
-    SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = HELD };
+    static uint8_t all[MAX_BYTES];
+    SL_AUTO_CLEAR(pager) pager = { .spill = &SPILL, .max_cached = HELD };
     SL_AUTO_CLEAR(paged) b = { .pager = &pager };
-    SL_AUTO_CLEAR(buf) copy = sl_buf_upto(MOST);
+    SL_AUTO_CLEAR(buf) copy = sl_buf_upto(MAX_BYTES);
     struct sl_err err = { 0 };
 
-    aside_disk = (struct aside_disk){ .fails_at = 2 };
+    spill_disk = (struct spill_disk){ .fails_at = 2 };
     memset(all, 7, sizeof all);
-    CHECK_EQ(sl_paged_put(&b, all, sizeof all, NULL), SL_OK);
+    CHECK_EQ(sl_paged_append(&b, all, sizeof all, NULL), SL_OK);
     sl_paged_read(&b, 0, all, 2 * PAGE);
     CHECK(all[0] == 0 && all[PAGE] == 0); /* not half of it */
     sl_paged_read(&b, 0, all + 2 * PAGE, 1);
     CHECK_EQ(all[2 * PAGE], 0);
-    CHECK_EQ(sl_pager_sound(&pager, &err), SL_E_SYSTEM);
+    CHECK_EQ(sl_pager_status(&pager, &err), SL_E_SYSTEM);
     CHECK(strstr(err.text, "a bad sector") != NULL);
-    CHECK_EQ(sl_paged_put(&b, all, 1, NULL), SL_E_SYSTEM);
-    CHECK_EQ(sl_paged_copy(&b, 0, 1, &copy, NULL), SL_E_SYSTEM);
+    CHECK_EQ(sl_paged_append(&b, all, 1, NULL), SL_E_SYSTEM);
+    CHECK_EQ(sl_paged_copy_to_buf(&b, 0, 1, &copy, NULL), SL_E_SYSTEM);
 }
 
 /* Every 1000th byte of 24 MiB is what its place makes it. */
@@ -154,18 +154,18 @@ static bool goes_through(struct sl_paged *b, bool writes)
 
 static void many_bytes__leave_next_to_nothing_in_memory(void)
 {
-    SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = 2000 };
+    SL_AUTO_CLEAR(pager) pager = { .spill = &SPILL, .max_cached = 2000 };
     SL_AUTO_CLEAR(paged) b = { .pager = &pager };
     uint8_t byte = 1;
 
-    aside_disk = (struct aside_disk){ 0 };
+    spill_disk = (struct spill_disk){ 0 };
     CHECK_EQ(sl_paged_grow(&b, 24u << 20, NULL), SL_OK);
     CHECK(goes_through(&b, true) && goes_through(&b, false) && pager.frame_count == 2000);
     CHECK_EQ(pager.page_count, 256 + 23); /* those of the first MiB, and one for each other */
     sl_pager_shrink(&pager, HELD);
     CHECK_EQ(pager.frame_count, 0);
     CHECK(goes_through(&b, false) && pager.frame_count == HELD);
-    sl_paged_cut(&b, 1500000);
+    sl_paged_truncate(&b, 1500000);
     CHECK(goes_through(&b, false) && sl_paged_grow(&b, 8u << 20, NULL) == SL_OK);
     for (size_t at = 1500000; at < b.len && byte == 1; at += 1000)
         byte = sl_paged_compare(&b, at, (struct sl_view){ (const uint8_t *)"", 1 }) == 0;

@@ -9,7 +9,7 @@
 static void proposed_need__is_the_largest_that_survives_a_raid_on_the_set(void)
 {
     for (unsigned disks = 0; disks <= 32; disks++) {
-        const unsigned k = sl_proposed_need(disks);
+        const unsigned k = sl_raid_propose_need(disks);
         CHECK(disks < 3 ? k == 1 : 2 * k + 1 <= disks && 2 * (k + 1) + 1 > disks);
     }
 }
@@ -18,10 +18,11 @@ static void check_advice(const struct sl_raid_facts *f)
 {
     const struct sl_raid_advice a = sl_raid_advise(f);
 
-    CHECK_EQ(f->left + a.move + a.update + a.add, f->left > f->need ? f->left : f->need);
-    CHECK(a.move <= f->movable && a.update <= f->keepers - f->taken - f->left);
+    CHECK_EQ(f->surviving + a.move + a.update + a.add,
+             f->surviving > f->need ? f->surviving : f->need);
+    CHECK(a.move <= f->movable && a.update <= f->keepers - f->seized - f->surviving);
     CHECK(a.move == 0 || f->keepers - a.move + a.add_on_set > f->need);
-    CHECK(a.add == 0 || f->keepers - f->taken + f->movable < f->need);
+    CHECK(a.add == 0 || f->keepers - f->seized + f->movable < f->need);
 }
 
 static void advice__can_be_followed_and_leaves_enough_keepers(void)
@@ -30,9 +31,9 @@ static void advice__can_be_followed_and_leaves_enough_keepers(void)
 
     for (f.keepers = 1; f.keepers <= 7; f.keepers++)
         for (f.need = 1; f.need <= 7; f.need++)
-            for (f.taken = 0; f.taken <= f.keepers; f.taken++)
-                for (f.movable = 0; f.movable <= f.taken; f.movable++)
-                    for (f.left = 0; f.left <= f.keepers - f.taken; f.left++)
+            for (f.seized = 0; f.seized <= f.keepers; f.seized++)
+                for (f.movable = 0; f.movable <= f.seized; f.movable++)
+                    for (f.surviving = 0; f.surviving <= f.keepers - f.seized; f.surviving++)
                         check_advice(&f);
 }
 

@@ -52,11 +52,11 @@ static void plain__escapes_what_acts_and_keeps_what_is_seen(void)
 {
     for (size_t i = 0; i < sizeof NAMES / sizeof *NAMES; i++) {
         char out[256];
-        const char *got = sl_plain(view(NAMES[i].in, NAMES[i].len), out, sizeof out);
+        const char *got = sl_message_escape(view(NAMES[i].in, NAMES[i].len), out, sizeof out);
         if (strcmp(got, NAMES[i].out) != 0)
             printf("# %s: '%s', not '%s'\n", NAMES[i].why, got, NAMES[i].out);
         CHECK(got == out && strcmp(got, NAMES[i].out) == 0);
-        CHECK(strlen(got) < SL_PLAIN_BYTES(NAMES[i].len));
+        CHECK(strlen(got) < SL_ESCAPED_BYTES(NAMES[i].len));
     }
 }
 
@@ -66,7 +66,7 @@ static void plain__cuts_at_a_whole_character_in_any_room(void)
         for (size_t room = 1; room <= strlen(NAMES[i].out); room++) {
             char out[256];
             memset(out, 'Z', sizeof out);
-            size_t len = strlen(sl_plain(view(NAMES[i].in, NAMES[i].len), out, room));
+            size_t len = strlen(sl_message_escape(view(NAMES[i].in, NAMES[i].len), out, room));
             CHECK(len < room);
             CHECK(out[room] == 'Z');
             CHECK(memcmp(out, NAMES[i].out, len) == 0);
@@ -86,8 +86,8 @@ static void plain__keeps_its_promise_of_room_for_every_code_point(void)
         for (size_t i = len; i-- > 1;)
             in[i] = (uint8_t)(0x80 | ((p >> (6 * (len - 1 - i))) & 0x3f));
         in[0] = (uint8_t)(first[len] | (p >> (6 * (len - 1))));
-        (void)sl_plain((struct sl_view){ in, len }, out, sizeof out);
-        if (strlen(out) >= SL_PLAIN_BYTES(len) || strlen(out) == 0 || (uint8_t)out[0] < 0x20) {
+        (void)sl_message_escape((struct sl_view){ in, len }, out, sizeof out);
+        if (strlen(out) >= SL_ESCAPED_BYTES(len) || strlen(out) == 0 || (uint8_t)out[0] < 0x20) {
             printf("# U+%04x\n", (unsigned)p);
             CHECK(false);
         }
@@ -114,9 +114,9 @@ static void typed__is_the_same_word_to_a_shell(void)
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         char command[64], got[64] = "", exact[64];
-        const struct sl_typed typed = sl_typed(rows[i].word);
+        const struct sl_shell_quoted typed = sl_shell_quoted(rows[i].word);
         CHECK(strcmp(typed.text, rows[i].typed) == 0);
-        (void)sl_type(rows[i].word, exact, SL_TYPED_BYTES(strlen(rows[i].word)));
+        (void)sl_shell_quote(rows[i].word, exact, SL_SHELL_QUOTED_BYTES(strlen(rows[i].word)));
         CHECK(strcmp(exact, rows[i].typed) == 0);
         (void)snprintf(command, sizeof command, "printf '%%s\n' %s", rows[i].typed);
         FILE *shell = popen(command, "re"); /* NOLINT(cert-env33-c): a row of this table */
@@ -130,13 +130,13 @@ static void utf8_point__reads_one_code_point(void)
 {
     size_t len = 9;
 
-    CHECK_EQ(sl_utf8_point(view(S("a")), &len), 'a');
+    CHECK_EQ(sl_utf8_decode_char(view(S("a")), &len), 'a');
     CHECK_EQ(len, 1);
-    CHECK_EQ(sl_utf8_point(view(S("\xe2\x82\xacx")), &len), 0x20ac);
+    CHECK_EQ(sl_utf8_decode_char(view(S("\xe2\x82\xacx")), &len), 0x20ac);
     CHECK_EQ(len, 3);
-    CHECK_EQ(sl_utf8_point(view(S("\xf0\x9f\x8e\xac")), &len), 0x1f3ac);
+    CHECK_EQ(sl_utf8_decode_char(view(S("\xf0\x9f\x8e\xac")), &len), 0x1f3ac);
     CHECK_EQ(len, 4);
-    (void)sl_utf8_point(view(S("\xe2\x82")), &len);
+    (void)sl_utf8_decode_char(view(S("\xe2\x82")), &len);
     CHECK_EQ(len, 0);
 }
 

@@ -33,15 +33,15 @@ static void own__are_files_in_any_folder_and_folders_at_the_top(void)
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
-        if (sl_systems_own(rows[i].path) != rows[i].is)
+        if (sl_system_files_match_path(rows[i].path) != rows[i].is)
             check_that(0, rows[i].path, __FILE__, __LINE__);
 }
 
 static void folders__say_whether_they_take_what_people_threw_away(void)
 {
-    CHECK(sl_systems_folder(".trashes")->takes);
-    CHECK(!sl_systems_folder("system volume information")->takes);
-    CHECK(sl_systems_folder("DCIM") == NULL);
+    CHECK(sl_system_files_find_folder(".trashes")->may_hold_user_files);
+    CHECK(!sl_system_files_find_folder("system volume information")->may_hold_user_files);
+    CHECK(sl_system_files_find_folder("DCIM") == NULL);
 }
 
 int main(void)

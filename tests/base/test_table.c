@@ -38,7 +38,7 @@ static void rows__are_sorted_found_and_made_unique(void)
     static const uint32_t counts[] = { 0, 1, 2, 436, 437, 31 * 436, 31 * 436 + 1, 40000 };
 
     for (size_t n = 0; n < sizeof counts / sizeof *counts; n++) {
-        SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = 4 };
+        SL_AUTO_CLEAR(pager) pager = { .spill = &SPILL, .max_cached = 4 };
         SL_AUTO_CLEAR(table) t = sl_table_new(&pager, sizeof(struct row));
         const uint32_t count = counts[n];
         uint64_t came = 0;
@@ -49,12 +49,12 @@ static void rows__are_sorted_found_and_made_unique(void)
         for (size_t i = 0; i < t.count; i++) {
             sl_table_get(&t, i, &r);
             wrong += r.key != i / 2 || r.rest[291] != (uint8_t)r.came;
-            wrong += i % 97 == 0 && sl_table_seek(&t, &r, by_key, NULL) != i / 2 * 2;
+            wrong += i % 97 == 0 && sl_table_lower_bound(&t, &r, by_key, NULL) != i / 2 * 2;
             came += r.came;
         }
         CHECK(t.count == count && wrong == 0 && 2 * came + count == (uint64_t)count * count);
-        CHECK_EQ(sl_table_seek(&t, &(struct row){ .key = count + 1 }, by_key, NULL), count);
-        sl_table_each_once(&t, by_key, NULL);
+        CHECK_EQ(sl_table_lower_bound(&t, &(struct row){ .key = count + 1 }, by_key, NULL), count);
+        sl_table_remove_duplicates(&t, by_key, NULL);
         for (size_t i = 0; i < t.count; i++) {
             sl_table_get(&t, i, &r);
             wrong += r.key != i;
@@ -66,11 +66,11 @@ static void rows__are_sorted_found_and_made_unique(void)
 static void sorting__fails_where_a_page_is_lost(void)
 {
     for (unsigned at = 1; at < 400; at += 37) {
-        SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = 4 };
+        SL_AUTO_CLEAR(pager) pager = { .spill = &SPILL, .max_cached = 4 };
         SL_AUTO_CLEAR(table) t = sl_table_new(&pager, sizeof(struct row));
-        aside_disk = (struct aside_disk){ 0 };
+        spill_disk = (struct spill_disk){ 0 };
         fill(&t, 3000);
-        aside_disk.fails_at = aside_disk.reads + at;
+        spill_disk.fails_at = spill_disk.reads + at;
         CHECK_EQ(sl_table_sort(&t, by_key, NULL, NULL), SL_E_SYSTEM);
     }
 }
@@ -78,14 +78,14 @@ static void sorting__fails_where_a_page_is_lost(void)
 static void numbers__are_settled_and_zero_where_they_grow_again(void)
 {
     SL_AUTO_CLEAR(pager) pager = { 0 };
-    SL_AUTO_CLEAR(table) t = sl_table_of_numbers(&pager);
+    SL_AUTO_CLEAR(table) t = sl_table_new_numbers(&pager);
 
     for (size_t i = 0; i < 5000; i++)
         CHECK(sl_table_add_number(&t, 1 + (5000 - i) % 3, NULL) == SL_OK);
-    CHECK(sl_table_settle_numbers(&t, NULL) == SL_OK && t.count == 3);
-    CHECK(sl_table_number(&t, 0) == 1 && sl_table_number(&t, 2) == 3);
+    CHECK(sl_table_sort_unique_numbers(&t, NULL) == SL_OK && t.count == 3);
+    CHECK(sl_table_get_number(&t, 0) == 1 && sl_table_get_number(&t, 2) == 3);
     CHECK_EQ(sl_table_grow(&t, 5000, NULL), SL_OK);
-    CHECK(sl_table_number(&t, 3) == 0 && sl_table_number(&t, 4999) == 0);
+    CHECK(sl_table_get_number(&t, 3) == 0 && sl_table_get_number(&t, 4999) == 0);
 }
 
 int main(void)

@@ -22,9 +22,9 @@ static void utf8__is_told_from_other_bytes(void)
     };
 
     for (size_t i = 0; i < sizeof good / sizeof *good; i++)
-        CHECK(sl_utf8_valid(text(good[i])));
+        CHECK(sl_utf8_is_valid(text(good[i])));
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
-        CHECK(!sl_utf8_valid(text(bad[i])));
+        CHECK(!sl_utf8_is_valid(text(bad[i])));
 }
 
 static void sentence__ends_with_a_whole_character(void)
@@ -35,9 +35,10 @@ static void sentence__ends_with_a_whole_character(void)
     for (size_t len = 0; len < sizeof whole / sizeof *whole; len++) {
         char cut[16] = { 0 };
         memcpy(cut, clapper, len);
-        CHECK_EQ(sl_utf8_sentence(cut).len, whole[len]);
+        CHECK_EQ(sl_utf8_trim_partial_char(cut).len, whole[len]);
     }
-    CHECK_EQ(sl_utf8_sentence("\x80\x80\x80\x80").len, 4); /* not cut, but wrong: not for us */
+    /* not cut, but wrong: not for us */
+    CHECK_EQ(sl_utf8_trim_partial_char("\x80\x80\x80\x80").len, 4);
 }
 
 static void fits__says_how_many_letters_are_too_many(void)
@@ -60,7 +61,7 @@ static void fits__says_how_many_letters_are_too_many(void)
 
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct sl_err err = { 0 };
-        sl_rc rc = sl_utf8_fits(text(cases[i].text), cases[i].most, "a name", &err);
+        sl_rc rc = sl_utf8_check_length(text(cases[i].text), cases[i].most, "a name", &err);
         CHECK_EQ(rc, cases[i].says == NULL ? SL_OK : SL_E_USAGE);
         CHECK(strcmp(err.text, cases[i].says == NULL ? "" : cases[i].says) == 0);
     }

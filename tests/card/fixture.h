@@ -116,7 +116,7 @@ struct spoilt_os {
     int open_errno;
     bool no_noatime, no_direct_open, no_direct_read;
     int read_errno;
-    size_t read_most;      /* bytes of one read, or 0 */
+    size_t read_max;       /* bytes of one read, or 0 */
     void (*on_read)(void); /* called once, before the next read */
     int forget_gives;      /* 2: as it is */
     unsigned forget_late;  /* so often something stays first */
@@ -171,10 +171,10 @@ static inline ssize_t spoilt_preadv(void *self, int fd, const struct iovec *to, 
     if (fd == s->direct_fd)
         s->misaligned |=
             at % 4096 != 0 || first.iov_len % 4096 != 0 || (uintptr_t)first.iov_base % 4096 != 0;
-    if (s->read_most == 0)
+    if (s->read_max == 0)
         return sl_os_real()->preadv(NULL, fd, to, count, at);
-    if (first.iov_len > s->read_most)
-        first.iov_len = s->read_most;
+    if (first.iov_len > s->read_max)
+        first.iov_len = s->read_max;
     return sl_os_real()->preadv(NULL, fd, &first, 1, at);
 }
 
@@ -218,7 +218,7 @@ static inline int spoilt_forget(void *self, int fd, off_t at, size_t count)
         errno = EOPNOTSUPP;
         return s->forget_gives;
     }
-    return sl_os_real()->forget(NULL, fd, at, count);
+    return sl_os_real()->drop_cache(NULL, fd, at, count);
 }
 
 static inline int spoilt_space(void *self, int fd, struct sl_os_space *ret)
@@ -240,6 +240,6 @@ static inline void spoilt_os_init(struct spoilt_os *s)
     s->os.preadv = spoilt_preadv;
     s->os.list = spoilt_list;
     s->os.fstatat = spoilt_fstatat;
-    s->os.forget = spoilt_forget;
+    s->os.drop_cache = spoilt_forget;
     s->os.space = spoilt_space;
 }

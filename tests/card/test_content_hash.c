@@ -30,9 +30,9 @@ static void hash_in_pieces(struct sl_content_hash *h, size_t bytes, size_t piece
         buffer[i] = scene_byte(i);
     sl_content_hash_restart(h);
     for (size_t at = 0; at < bytes; at += piece)
-        sl_content_hash_put(
+        sl_content_hash_update(
             h, (struct sl_view){ buffer + at, bytes - at < piece ? bytes - at : piece });
-    sl_content_hash_now(h, ret);
+    sl_content_hash_digest(h, ret);
 }
 
 /* Run a tool over a file of every size and compare the first word it prints. False where the
@@ -102,14 +102,14 @@ static void content_hash__runs_on_after_being_asked(void)
     struct sl_err err = { 0 };
 
     CHECK_EQ(sl_content_hash_new(&h, &err), SL_OK);
-    sl_content_hash_put(h, scene_view("first "));
-    sl_content_hash_now(h, &halfway);
-    sl_content_hash_put(h, (struct sl_view){ NULL, 0 });
-    sl_content_hash_put(h, scene_view("second"));
-    sl_content_hash_now(h, &whole);
+    sl_content_hash_update(h, scene_view("first "));
+    sl_content_hash_digest(h, &halfway);
+    sl_content_hash_update(h, (struct sl_view){ NULL, 0 });
+    sl_content_hash_update(h, scene_view("second"));
+    sl_content_hash_digest(h, &whole);
     sl_content_hash_restart(h);
-    sl_content_hash_put(h, scene_view("first second"));
-    sl_content_hash_now(h, &again);
+    sl_content_hash_update(h, scene_view("first second"));
+    sl_content_hash_digest(h, &again);
     CHECK(memcmp(&whole, &again, sizeof whole) == 0);
     CHECK(memcmp(halfway.sha256, whole.sha256, sizeof whole.sha256) != 0);
     CHECK(memcmp(halfway.xxh128, whole.xxh128, sizeof whole.xxh128) != 0);
@@ -136,14 +136,14 @@ static void content_hash__is_the_same_with_narrow_vectors(void)
 {
     static const size_t pieces[] = { 7, 1000, 300001 };
 
-    if (!sl_has_avx2()) {
+    if (!sl_xxh128_has_avx2()) {
         check_skip("this processor has narrow ones only");
         return;
     }
     for (size_t i = 0; i < sizeof SIZES / sizeof *SIZES; i++) {
         for (size_t j = 0; j < sizeof pieces / sizeof *pieces; j++) {
-            XXH128_hash_t narrow = xxh_by(sl_xxh128_put_plain, SIZES[i], pieces[j]);
-            XXH128_hash_t wide = xxh_by(sl_xxh128_put, SIZES[i], pieces[j]);
+            XXH128_hash_t narrow = xxh_by(sl_xxh128_update_plain, SIZES[i], pieces[j]);
+            XXH128_hash_t wide = xxh_by(sl_xxh128_update, SIZES[i], pieces[j]);
             CHECK(XXH128_isEqual(narrow, wide));
         }
     }
@@ -163,11 +163,11 @@ static void *hash_clip(void *self)
     struct sl_content_digest digest;
     struct sl_digests digests;
 
-    sl_content_hash_put(clip->hash, bytes);
-    sl_content_hash_now(clip->hash, &digest);
+    sl_content_hash_update(clip->hash, bytes);
+    sl_content_hash_digest(clip->hash, &digest);
     CHECK_EQ(sl_digest_set_start(clip->set, SL_HASH_ALL, NULL), SL_OK);
-    sl_digest_set_put(clip->set, bytes);
-    sl_digest_set_end(clip->set, &digests);
+    sl_digest_set_update(clip->set, bytes);
+    sl_digest_set_finish(clip->set, &digests);
     return NULL;
 }
 
@@ -206,7 +206,7 @@ int main(void)
         CASE(content_hash__leaves_nothing_of_the_clip_on_the_stack),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

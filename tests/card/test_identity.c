@@ -28,7 +28,7 @@ static bool same_card(const struct sl_card_identity *a, const struct sl_card_ide
 
 static bool same_walk(const struct sl_card_identity *a, const struct sl_card_identity *b)
 {
-    return memcmp(a->walk, b->walk, sizeof a->walk) == 0;
+    return memcmp(a->walk_hash, b->walk_hash, sizeof a->walk_hash) == 0;
 }
 
 /* "large" is sampled, "small" read whole; every time is set, so that only a case's own change
@@ -228,8 +228,11 @@ static void identity__stays_whatever_machine_the_card_was_in(void)
         after = identify();
         CHECK(same_card(&before, &after));
         CHECK(!same_walk(&before, &after)); /* while it is offloaded nothing may move */
-        CHECK_EQ(after.clock_s - before.clock_s, i == 0 ? 12600 : i == 1 ? -25 * 3600 : 0);
-        CHECK_EQ(memcmp(after.systems, before.systems, sizeof after.systems) != 0, i >= 3);
+        CHECK_EQ(after.first_mtime_s - before.first_mtime_s, i == 0   ? 12600
+                                                             : i == 1 ? -25 * 3600
+                                                                      : 0);
+        CHECK_EQ(memcmp(after.os_files_hash, before.os_files_hash, sizeof after.os_files_hash) != 0,
+                 i >= 3);
         scene_end();
     }
 }
@@ -254,14 +257,14 @@ static void throw_a_clip_away(void)
 static void hide_a_clip(void)
 {
     scene_file("clips/._large", 1);
-    scene_must(truncate(scene_path("clips/._large"), SL_CARD_ASTRAY_LEAST) == 0, "truncate");
+    scene_must(truncate(scene_path("clips/._large"), SL_CARD_CLIP_BYTES_MIN) == 0, "truncate");
 }
 
 static void hide_a_clip_with_the_index(void)
 {
     scene_folder(".fseventsd");
     scene_file(".fseventsd/a", 1);
-    scene_must(truncate(scene_path(".fseventsd/a"), SL_CARD_ASTRAY_LEAST) == 0, "truncate");
+    scene_must(truncate(scene_path(".fseventsd/a"), SL_CARD_CLIP_BYTES_MIN) == 0, "truncate");
 }
 
 static void put_an_index_elsewhere(void)
@@ -289,7 +292,7 @@ static void identity__takes_no_footage_for_a_systems_own(void)
 /* The identity of release 0.1, put together by hand, for a card of one empty file. */
 static void formers__know_a_card_of_release_0_1(void)
 {
-    static struct sl_card_former formers[SL_CARD_FORMERS_MAX];
+    static struct sl_card_legacy_id formers[SL_CARD_LEGACY_IDS_MAX];
     static const uint8_t walked[] = "d\1\0\0\0."
                                     "\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0"
                                     "f\4\0\0\0clip"
@@ -307,14 +310,14 @@ static void formers__know_a_card_of_release_0_1(void)
     scene_file("._clip", 4);
     scene_times("clip", 1, 10000 - 12600, 7); /* it was 10000 when the roll was begun */
     CHECK_EQ(sl_card_open(sl_os_real(), scene_root, &card, NULL), SL_OK);
-    CHECK_EQ(sl_card_formers(card, formers, &count, NULL), SL_OK);
-    CHECK_EQ(count, SL_CARD_FORMERS_MAX);
+    CHECK_EQ(sl_card_compute_legacy_ids(card, formers, &count, NULL), SL_OK);
+    CHECK_EQ(count, SL_CARD_LEGACY_IDS_MAX);
     for (size_t i = 0; i < count; i++) {
         if (memcmp(formers[i].card, by_hand, sizeof by_hand) != 0)
             continue;
         hits++;
-        CHECK_EQ(formers[i].later_s, 12600);
-        CHECK(formers[i].without_systems);
+        CHECK_EQ(formers[i].time_shift_s, 12600);
+        CHECK(formers[i].without_os_files);
     }
     CHECK_EQ(hits, 1);
     scene_end();
@@ -334,9 +337,9 @@ static void card__is_seen_as_it_was(void)
     scene_file(".fseventsd/a", 7);
     scene_file("._clips", 7);
     CHECK_EQ(sl_card_open(sl_os_real(), scene_root, &card, NULL), SL_OK);
-    sl_card_see_as(card, -12600, true);
-    CHECK_EQ(sl_card_walk_whole(card, walk, &totals, NULL), SL_OK);
-    CHECK(memcmp(walk, before.walk, sizeof walk) == 0);
+    sl_card_adjust_listing(card, -12600, true);
+    CHECK_EQ(sl_card_hash_listing(card, walk, &totals, NULL), SL_OK);
+    CHECK(memcmp(walk, before.walk_hash, sizeof walk) == 0);
     CHECK_EQ(totals.files, before.totals.files);
     CHECK_EQ(totals.bytes, before.totals.bytes);
     scene_end();
@@ -483,7 +486,7 @@ int main(void)
         CASE(identity__fails_where_a_file_shrinks_under_it),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

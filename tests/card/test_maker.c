@@ -8,7 +8,8 @@
 #include "card/camera_internal.h"
 #include "check.h"
 
-static void see_size(struct sl_maker *m, enum sl_card_type type, const char *path, uint64_t size)
+static void see_size(struct sl_camera_scan *m, enum sl_card_type type, const char *path,
+                     uint64_t size)
 {
     static struct sl_card_item item;
 
@@ -16,11 +17,11 @@ static void see_size(struct sl_maker *m, enum sl_card_type type, const char *pat
     item.stamp.size = size;
     item.path_bytes = strlen(path);
     memcpy(item.path, path, item.path_bytes + 1);
-    sl_maker_see(m, &item);
+    sl_camera_scan_item(m, &item);
 }
 
 /* A path that ends in '/' is a folder, one that ends in "=0" an empty file. */
-static void see(struct sl_maker *m, const char *path)
+static void see(struct sl_camera_scan *m, const char *path)
 {
     char text[SL_PATH_MAX + 1];
     size_t len = strlen(path);
@@ -37,18 +38,18 @@ static void see(struct sl_maker *m, const char *path)
     }
 }
 
-static struct sl_maker *fresh(void)
+static struct sl_camera_scan *fresh(void)
 {
-    struct sl_maker *m = NULL;
+    struct sl_camera_scan *m = NULL;
 
-    if (sl_maker_new(&m, NULL) != SL_OK) {
+    if (sl_camera_scan_new(&m, NULL) != SL_OK) {
         printf("Bail out! no memory\n");
         exit(EXIT_FAILURE);
     }
     return m;
 }
 
-static bool remarks(const struct sl_maker_report *r, const char *part)
+static bool remarks(const struct sl_camera_report *r, const char *part)
 {
     for (unsigned i = 0; i < r->remark_count; i++)
         if (strstr(r->remarks[i], part) != NULL)
@@ -66,15 +67,15 @@ struct card {
 
 static void look(const struct card *c)
 {
-    SL_AUTO_FREE(maker) *m = fresh();
-    struct sl_maker_report r;
+    SL_AUTO_FREE(camera_scan) *m = fresh();
+    struct sl_camera_report r;
 
     see(m, ".");
     for (size_t i = 0; i < 10 && c->paths[i] != NULL; i++)
         see(m, c->paths[i]);
-    sl_maker_tell(m, &r);
+    sl_camera_make_report(m, &r);
     if (strcmp(r.id, c->id) != 0 || r.clips != c->clips)
-        printf("# %s is taken for %s\n", c->paths[0], r.words);
+        printf("# %s is taken for %s\n", c->paths[0], r.display_name);
     CHECK(strcmp(r.id, c->id) == 0);
     CHECK_EQ(r.clips, c->clips);
     CHECK_EQ(r.remark_count, c->remark_count);
@@ -519,16 +520,16 @@ static void maker__remarks_names_that_others_cannot_have(void)
 
 static void maker__says_so_where_it_cannot_tell_capitals(void)
 {
-    SL_AUTO_FREE(maker) *m = fresh();
-    struct sl_maker_report r;
+    SL_AUTO_FREE(camera_scan) *m = fresh();
+    struct sl_camera_report r;
 
-    freelocale(m->letters);
-    m->letters = (locale_t)0; /* as where C.UTF-8 is not installed */
+    freelocale(m->locale);
+    m->locale = (locale_t)0; /* as where C.UTF-8 is not installed */
     see(m, "É");
     see(m, "é");
     see(m, "A");
     see(m, "a");
-    sl_maker_tell(m, &r);
+    sl_camera_make_report(m, &r);
     CHECK_EQ(r.remark_count, 2);
     CHECK(remarks(&r, "1 file name differs"));
     CHECK(remarks(&r, "2 file names were not compared by case"));
@@ -537,14 +538,14 @@ static void maker__says_so_where_it_cannot_tell_capitals(void)
 /* ARRI's serial number, and whatever else a name holds, stays out of the sentences. */
 static void maker__says_no_more_of_a_name_than_reel_and_number(void)
 {
-    SL_AUTO_FREE(maker) *m = fresh();
-    struct sl_maker_report r;
+    SL_AUTO_FREE(camera_scan) *m = fresh();
+    struct sl_camera_report r;
 
     see(m, "A004C001_20100610_R1JL.mov=0");
     see(m, "A004C003_20100610_R1JL.mov");
     see(m, "A004C003_20100610_r1jl.MOV");
     see(m, "secret\x01");
-    sl_maker_tell(m, &r);
+    sl_camera_make_report(m, &r);
     CHECK(r.remark_count >= 4);
     CHECK(!remarks(&r, "R1JL"));
     CHECK(!remarks(&r, "2010"));
@@ -553,8 +554,8 @@ static void maker__says_no_more_of_a_name_than_reel_and_number(void)
 
 static void maker__takes_a_hundred_thousand_files(void)
 {
-    SL_AUTO_FREE(maker) *m = fresh();
-    struct sl_maker_report r;
+    SL_AUTO_FREE(camera_scan) *m = fresh();
+    struct sl_camera_report r;
     char path[200];
 
     for (unsigned i = 0; i < 100000; i++) {
@@ -563,7 +564,7 @@ static void maker__takes_a_hundred_thousand_files(void)
                        i / 1000, i / 1000, i);
         see(m, path);
     }
-    sl_maker_tell(m, &r);
+    sl_camera_make_report(m, &r);
     CHECK(strcmp(r.id, "arri-raw") == 0);
     CHECK_EQ(r.clips, 100); /* a frame is no clip */
     CHECK_EQ(r.remark_count, 0);
@@ -571,20 +572,20 @@ static void maker__takes_a_hundred_thousand_files(void)
 
 static void maker__says_where_its_tables_are_full(void)
 {
-    SL_AUTO_FREE(maker) *m = fresh();
-    struct sl_maker_report r;
+    SL_AUTO_FREE(camera_scan) *m = fresh();
+    struct sl_camera_report r;
     char path[200];
 
-    for (unsigned i = 0; i < SL_MAKER_NAMES_MAX + 10; i++) {
+    for (unsigned i = 0; i < SL_CAMERA_NAMES_MAX + 10; i++) {
         (void)snprintf(path, sizeof path, "x%u", i);
         see(m, path);
     }
-    for (unsigned i = 0; i < SL_MAKER_SERIES_MAX + 5; i++) {
+    for (unsigned i = 0; i < SL_CAMERA_SERIES_MAX + 5; i++) {
         (void)snprintf(path, sizeof path, "A%03uC001_20120610_R1JL.mov", i);
         see(m, path);
     }
-    sl_maker_tell(m, &r);
-    CHECK_EQ(r.clips, SL_MAKER_SERIES_MAX + 5); /* counted all the same */
+    sl_camera_make_report(m, &r);
+    CHECK_EQ(r.clips, SL_CAMERA_SERIES_MAX + 5); /* counted all the same */
     CHECK(remarks(&r, "more than 64 reels"));
     CHECK(remarks(&r, "79 file names were not compared"));
 }
@@ -592,8 +593,8 @@ static void maker__says_where_its_tables_are_full(void)
 /* Numbers at the edge of what is followed, and a path as long as one can be. */
 static void maker__holds_at_the_edges(void)
 {
-    SL_AUTO_FREE(maker) *m = fresh();
-    struct sl_maker_report r;
+    SL_AUTO_FREE(camera_scan) *m = fresh();
+    struct sl_camera_report r;
     char path[SL_PATH_MAX + 1];
 
     see(m, "BDMV/STREAM/09999.MTS");
@@ -605,7 +606,7 @@ static void maker__holds_at_the_edges(void)
     path[sizeof path - 2] = 'x';
     path[sizeof path - 1] = '\0';
     see(m, path);
-    sl_maker_tell(m, &r);
+    sl_camera_make_report(m, &r);
     CHECK_EQ(r.clips, 3);
     CHECK_EQ(r.remark_count, 0);
 }
@@ -623,11 +624,11 @@ static void maker__names_the_reel_where_all_clips_are_of_one(void)
     };
 
     for (size_t i = 0; i < sizeof cards / sizeof *cards; i++) {
-        SL_AUTO_FREE(maker) *m = fresh();
-        struct sl_maker_report r;
+        SL_AUTO_FREE(camera_scan) *m = fresh();
+        struct sl_camera_report r;
         for (size_t k = 0; k < 3 && cards[i].clips[k] != NULL; k++)
             see(m, cards[i].clips[k]);
-        sl_maker_tell(m, &r);
+        sl_camera_make_report(m, &r);
         CHECK(strcmp(r.reel, cards[i].reel) == 0);
     }
 }
@@ -635,15 +636,15 @@ static void maker__names_the_reel_where_all_clips_are_of_one(void)
 /* Whether files with these digits between `before` and `after` get the remark. */
 static bool lacks_parts(const char *before, const char *digits, const char *after)
 {
-    SL_AUTO_FREE(maker) *m = fresh();
-    struct sl_maker_report r;
+    SL_AUTO_FREE(camera_scan) *m = fresh();
+    struct sl_camera_report r;
     char path[200];
 
     for (; *digits != '\0'; digits++) {
         (void)snprintf(path, sizeof path, "%s%c%s", before, *digits, after);
         see(m, path);
     }
-    sl_maker_tell(m, &r);
+    sl_camera_make_report(m, &r);
     return remarks(&r, "parts or frames");
 }
 

@@ -23,7 +23,7 @@ static sl_rc walk_with(const struct sl_os *os, struct sl_err *err)
     SL_AUTO_FREE(card) *card = NULL;
 
     SL_TRY(sl_card_open(os, scene_root, &card, err));
-    return sl_card_walk_whole(card, NULL, NULL, err);
+    return sl_card_hash_listing(card, NULL, NULL, err);
 }
 
 /* Make a file of `path_bytes` beneath the card: 15 folders, "x", and a name that makes it up. */
@@ -48,19 +48,21 @@ static void make_deep_file(size_t path_bytes)
 
 static void read_both_ways(struct sl_card *card, const struct sl_card_item *item)
 {
-    SL_AUTO_FREE(reading) *r = NULL;
-    SL_AUTO_FREE(second) *s = NULL;
+    SL_AUTO_FREE(first_read) *r = NULL;
+    SL_AUTO_FREE(second_read) *s = NULL;
     struct sl_err err = { 0 };
     char bytes[8] = "";
     struct iovec to = { bytes, sizeof bytes };
     const uint8_t *piece = NULL;
     size_t got = 0;
 
-    CHECK_EQ(sl_reading_open(card, sl_card_path(item), &item->stamp, &r, &err), SL_OK);
-    CHECK_EQ(sl_reading_next(r, &to, 1, &got, &err), SL_OK);
+    CHECK_EQ(sl_first_read_open(card, sl_card_item_path(item), &item->stamp, &r, &err), SL_OK);
+    CHECK_EQ(sl_first_read_next(r, &to, 1, &got, &err), SL_OK);
     CHECK(got == 4 && memcmp(bytes, "deep", 4) == 0);
-    CHECK_EQ(sl_second_new(card, &s, &err), SL_OK);
-    CHECK_EQ(sl_second_read(s, sl_card_path(item), &item->stamp, 0, 4, &piece, &got, &err), SL_OK);
+    CHECK_EQ(sl_second_read_new(card, &s, &err), SL_OK);
+    CHECK_EQ(
+        sl_second_read_range(s, sl_card_item_path(item), &item->stamp, 0, 4, &piece, &got, &err),
+        SL_OK);
     CHECK(got == 4 && memcmp(piece, "deep", 4) == 0);
 }
 
@@ -77,12 +79,12 @@ static void walk__takes_a_path_of_4096_bytes(void)
     CHECK_EQ(sl_card_open(sl_os_real(), scene_root, &card, &err), SL_OK);
     CHECK_EQ(sl_card_walk_new(card, &walk, &err), SL_OK);
     for (int i = 0; i < 18; i++)
-        CHECK_EQ(sl_card_next(walk, &item, &more, &err), SL_OK);
+        CHECK_EQ(sl_card_walk_next(walk, &item, &more, &err), SL_OK);
     CHECK(more);
     CHECK_EQ(item.path_bytes, SL_PATH_MAX);
     CHECK_EQ(strlen(item.path), SL_PATH_MAX);
     read_both_ways(card, &item);
-    CHECK_EQ(sl_card_next(walk, &item, &more, &err), SL_OK);
+    CHECK_EQ(sl_card_walk_next(walk, &item, &more, &err), SL_OK);
     CHECK(!more);
     scene_end();
 }
@@ -118,7 +120,7 @@ static void walk__comes_back_from_deep_folders(void)
         path[len - 1] = 'm';
     }
     CHECK_EQ(sl_card_open(sl_os_real(), scene_root, &card, &err), SL_OK);
-    CHECK_EQ(sl_card_walk_whole(card, NULL, &totals, &err), SL_OK);
+    CHECK_EQ(sl_card_hash_listing(card, NULL, &totals, &err), SL_OK);
     CHECK_EQ(totals.files, 80);
     CHECK_EQ(totals.folders, 41);
     scene_end();
@@ -139,8 +141,8 @@ static void walk__counts_items_to_the_limit(void)
         CHECK_EQ(sl_card_open(sl_os_real(), scene_root, &card, &err), SL_OK);
         CHECK_EQ(sl_card_walk_new(card, &walk, &err), SL_OK);
         walk->items = SL_ROLL_FILES_MAX - spare;
-        CHECK_EQ(sl_card_next(walk, &item, &more, &err), SL_OK);
-        CHECK_EQ(sl_card_next(walk, &item, &more, &err), spare == 2 ? SL_OK : SL_E_USAGE);
+        CHECK_EQ(sl_card_walk_next(walk, &item, &more, &err), SL_OK);
+        CHECK_EQ(sl_card_walk_next(walk, &item, &more, &err), spare == 2 ? SL_OK : SL_E_USAGE);
     }
     CHECK(strstr(err.text, "10000000") != NULL);
     scene_end();
@@ -161,8 +163,8 @@ static void walk__holds_names_to_the_limit(void)
 
         CHECK_EQ(sl_card_open(sl_os_real(), scene_root, &card, &err), SL_OK);
         CHECK_EQ(sl_card_walk_new(card, &walk, &err), SL_OK);
-        walk->held_bytes = SL_CARD_NAMES_BYTES_MAX - spare;
-        CHECK_EQ(sl_card_next(walk, &item, &more, &err), spare == need ? SL_OK : SL_E_USAGE);
+        walk->name_bytes = SL_CARD_NAMES_BYTES_MAX - spare;
+        CHECK_EQ(sl_card_walk_next(walk, &item, &more, &err), spare == need ? SL_OK : SL_E_USAGE);
     }
     CHECK(strstr(err.text, "too many names") != NULL);
     scene_end();
@@ -281,10 +283,10 @@ static void walk__passes_a_closed_folder_where_it_is_told_to(void)
         s.open_errno = faults[i].why;
         CHECK_EQ(sl_card_open(&s.os, scene_path("."), &card, NULL), SL_OK);
         CHECK_EQ(sl_card_walk_new(card, &walk, NULL), SL_OK);
-        sl_card_walk_pass_closed(walk);
+        sl_card_walk_skip_denied(walk);
         while (rc == SL_OK && more) {
-            rc = sl_card_next(walk, &item, &more, NULL);
-            closed |= rc == SL_OK && more && item.type == SL_CARD_CLOSED;
+            rc = sl_card_walk_next(walk, &item, &more, NULL);
+            closed |= rc == SL_OK && more && item.type == SL_CARD_DENIED;
         }
         CHECK_EQ(rc, faults[i].rc);
         CHECK_EQ(closed, rc == SL_OK);
@@ -300,10 +302,10 @@ static void walk__passes_over_what_a_system_keeps_and_closes(void)
         int why;
         enum sl_card_type type; /* SL_CARD_FOLDER: it ends the walk */
     } faults[] = {
-        { "lost+found", EACCES, SL_CARD_SYSTEM },
-        { ".Spotlight-V100", EPERM, SL_CARD_SYSTEM },
-        { "System Volume Information", EACCES, SL_CARD_SYSTEM },
-        { "$Recycle.Bin/S-1-5-18", EACCES, SL_CARD_SYSTEM },
+        { "lost+found", EACCES, SL_CARD_OS_DENIED },
+        { ".Spotlight-V100", EPERM, SL_CARD_OS_DENIED },
+        { "System Volume Information", EACCES, SL_CARD_OS_DENIED },
+        { "$Recycle.Bin/S-1-5-18", EACCES, SL_CARD_OS_DENIED },
         { ".fseventsd", EIO, SL_CARD_FOLDER },
         { "DCIM/.Trashes", EACCES, SL_CARD_FOLDER }, /* systems have theirs at the top */
         { "lost+found.old", EACCES, SL_CARD_FOLDER },
@@ -327,12 +329,12 @@ static void walk__passes_over_what_a_system_keeps_and_closes(void)
         CHECK_EQ(sl_card_open(&s.os, scene_path("."), &card, NULL), SL_OK);
         CHECK_EQ(sl_card_walk_new(card, &walk, NULL), SL_OK);
         while (rc == SL_OK && more) {
-            rc = sl_card_next(walk, &item, &more, NULL);
-            passed |= rc == SL_OK && more && item.type == SL_CARD_SYSTEM &&
+            rc = sl_card_walk_next(walk, &item, &more, NULL);
+            passed |= rc == SL_OK && more && item.type == SL_CARD_OS_DENIED &&
                       strcmp(item.path, faults[i].folder) == 0;
         }
-        CHECK_EQ(rc, faults[i].type == SL_CARD_SYSTEM ? SL_OK : SL_E_SYSTEM);
-        CHECK_EQ(passed, faults[i].type == SL_CARD_SYSTEM);
+        CHECK_EQ(rc, faults[i].type == SL_CARD_OS_DENIED ? SL_OK : SL_E_SYSTEM);
+        CHECK_EQ(passed, faults[i].type == SL_CARD_OS_DENIED);
         scene_end();
     }
 }
@@ -342,7 +344,7 @@ static void note_closed(void *who, const struct sl_card_item *item)
     char *told = who;
     size_t used = strlen(told);
 
-    if (item->type == SL_CARD_CLOSED)
+    if (item->type == SL_CARD_DENIED)
         (void)snprintf(told + used, 200 - used, "%s ", item->path);
 }
 
@@ -368,7 +370,7 @@ static void identity__tells_at_once_of_all_that_is_closed(void)
     s.open_name = "shut";
     s.open_errno = EACCES;
     CHECK_EQ(sl_card_open(&s.os, scene_path("."), &card, NULL), SL_OK);
-    CHECK_EQ(sl_card_identify(card, &(struct sl_card_seer){ note_closed, told }, &id, &err),
+    CHECK_EQ(sl_card_identify(card, &(struct sl_card_observer){ note_closed, told }, &id, &err),
              SL_E_SYSTEM);
     CHECK(strcmp(told, "a/shut b/clip.shut ") == 0);
     CHECK(strstr(err.text, "cannot read 'a/shut' and 1 more on the card") != NULL);
@@ -402,7 +404,7 @@ static void open__follows_a_link_that_the_person_gave(void)
     scene_file("real/clip", 2);
     scene_must(symlink("real", scene_path("link")) == 0, "link");
     CHECK_EQ(sl_card_open(sl_os_real(), scene_path("link"), &card, &err), SL_OK);
-    CHECK_EQ(sl_card_walk_whole(card, NULL, &totals, &err), SL_OK);
+    CHECK_EQ(sl_card_hash_listing(card, NULL, &totals, &err), SL_OK);
     CHECK_EQ(totals.bytes, 2);
     CHECK(sl_card_fd(card) >= 0);
     scene_end();
@@ -412,12 +414,12 @@ static void messages__escape_names_and_keep_the_end_of_long_ones(void)
 {
     char shown[SL_CARD_SHOWN_BYTES], name[600];
 
-    CHECK(strcmp(sl_card_shown(scene_view("a\x1b[31mb"), shown), "a\\x1b[31mb") == 0);
+    CHECK(strcmp(sl_card_display_path(scene_view("a\x1b[31mb"), shown), "a\\x1b[31mb") == 0);
     for (size_t len = 180; len < 240; len++) { /* around the edge, two bytes a character */
         for (size_t i = 0; i < len; i++)
             memcpy(name + 2 * i, "\xd8\xb5", 2);
         memcpy(name + 2 * len, "end", 4);
-        (void)sl_card_shown(scene_view(name), shown);
+        (void)sl_card_display_path(scene_view(name), shown);
         CHECK(strlen(shown) < SL_CARD_SHOWN_BYTES);
         CHECK(strncmp(shown, "...\xd8", 4) == 0);
         CHECK(strcmp(shown + strlen(shown) - 3, "end") == 0);
@@ -425,7 +427,7 @@ static void messages__escape_names_and_keep_the_end_of_long_ones(void)
     for (size_t len = 200; len < 240; len++) {
         memset(name, 'x', len);
         name[len] = '\0';
-        (void)sl_card_shown(scene_view(name), shown);
+        (void)sl_card_display_path(scene_view(name), shown);
         CHECK_EQ(strlen(shown), len < SL_CARD_SHOWN_BYTES - 3 ? len : SL_CARD_SHOWN_BYTES - 1);
     }
 }
@@ -450,7 +452,7 @@ int main(void)
         CASE(messages__escape_names_and_keep_the_end_of_long_ones),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -66,7 +66,7 @@ static ssize_t part_list(void *self, int fd, struct sl_os_entry *ret, size_t roo
     }
     ssize_t count = sl_os_real()->list(self, fd, ret, room);
     for (ssize_t i = 0; i < count && part_number != NULL; i++)
-        ret[i].number = part_number(ret[i].number);
+        ret[i].inode = part_number(ret[i].inode);
     return count;
 }
 
@@ -102,18 +102,18 @@ static void make_folders(const char *path)
     scene_must(sl_os_real()->run(NULL, argv, NULL) == 0, path);
 }
 
-static struct sl_card_rest rest_of(const char *folder)
+static struct sl_card_unread rest_of(const char *folder)
 {
-    const struct sl_card_totals walked = { .held = 5 << 20 };
+    const struct sl_card_totals walked = { .allocated_bytes = 5 << 20 };
     SL_AUTO_FREE(card) *card = NULL;
 
     CHECK_EQ(sl_card_open(&part_os, scene_path(folder), &card, NULL), SL_OK);
-    return sl_card_rest(card, &walked);
+    return sl_card_find_unread_data(card, &walked);
 }
 
-static bool leaves(const char *folder, enum sl_card_beside kind, const char *name)
+static bool leaves(const char *folder, enum sl_card_unread_kind kind, const char *name)
 {
-    struct sl_card_rest rest = rest_of(folder);
+    struct sl_card_unread rest = rest_of(folder);
 
     if (rest.kind == kind && strcmp(rest.name, name) == 0)
         return true;
@@ -164,7 +164,7 @@ static void part__knows_cards_and_disks(void)
             make_folders(path);
         }
         (void)snprintf(path, sizeof path, "%s%s", rows[i].disk ? "my/" : "", rows[i].given);
-        CHECK(leaves(path, rows[i].beside[0] != '\0' ? SL_CARD_NAMED : SL_CARD_ALONE,
+        CHECK(leaves(path, rows[i].beside[0] != '\0' ? SL_UNREAD_SIBLING : SL_UNREAD_NONE,
                      rows[i].beside));
         scene_end();
     }
@@ -176,15 +176,15 @@ static void part__counts_bytes_where_no_name_tells(void)
     part_new();
     make_folders("18Y12M31");
     make_folders("18Y12M30");
-    CHECK(leaves("18Y12M31", SL_CARD_ALONE, "")); /* not FAT */
+    CHECK(leaves("18Y12M31", SL_UNREAD_NONE, "")); /* not FAT */
     part_used = 6 << 20;
-    CHECK(leaves("18Y12M31", SL_CARD_ALONE, ""));
+    CHECK(leaves("18Y12M31", SL_UNREAD_NONE, ""));
     part_used = 105 << 20;
-    CHECK(leaves("18Y12M31", SL_CARD_MORE, ""));
+    CHECK(leaves("18Y12M31", SL_UNREAD_BYTES_OUTSIDE, ""));
     CHECK_EQ(rest_of("18Y12M31").bytes, 100 << 20);
-    CHECK(leaves(".", SL_CARD_ASTRAY, ""));
+    CHECK(leaves(".", SL_UNREAD_ORPHAN_BYTES, ""));
     part_used = 6 << 20;
-    CHECK(leaves(".", SL_CARD_ALONE, ""));
+    CHECK(leaves(".", SL_UNREAD_NONE, ""));
     scene_end();
 }
 
@@ -196,9 +196,9 @@ static void part__asks_no_other_mount(void)
     make_folders("AVCHD/BDMV");
     part_mount = "VIDEO";
     part_dead = true;
-    CHECK(leaves("DCIM", SL_CARD_NAMED, "AVCHD"));
+    CHECK(leaves("DCIM", SL_UNREAD_SIBLING, "AVCHD"));
     scene_must(rmdir(scene_path("AVCHD/BDMV")) == 0, "rmdir");
-    CHECK(leaves("DCIM", SL_CARD_ALONE, ""));
+    CHECK(leaves("DCIM", SL_UNREAD_NONE, ""));
     scene_end();
 }
 
@@ -225,15 +225,15 @@ static void part__does_without_inode_numbers(void)
     make_folders("DCIM");
     make_folders("PRIVATE/AVCHD");
     part_number = no_number;
-    CHECK(leaves("DCIM", SL_CARD_NAMED, "PRIVATE"));
-    CHECK(leaves("PRIVATE", SL_CARD_NAMED, "DCIM"));
+    CHECK(leaves("DCIM", SL_UNREAD_SIBLING, "PRIVATE"));
+    CHECK(leaves("PRIVATE", SL_UNREAD_SIBLING, "DCIM"));
     scene_must(stat(scene_path("DCIM"), &st) == 0, "stat");
     part_wrong = st.st_ino;
     part_number = same_number;
-    CHECK(leaves("DCIM", SL_CARD_NAMED, "PRIVATE"));
+    CHECK(leaves("DCIM", SL_UNREAD_SIBLING, "PRIVATE"));
     part_mount = "PRIVATE"; /* what is mounted there is of the same file system: mount --bind */
     part_number = no_number;
-    CHECK(leaves("PRIVATE", SL_CARD_ALONE, ""));
+    CHECK(leaves("PRIVATE", SL_UNREAD_NONE, ""));
     scene_end();
 }
 
@@ -242,9 +242,9 @@ static void part__cannot_be_known_where_listing_fails(void)
     part_new();
     make_folders("DCIM");
     part_list_errno = EIO;
-    CHECK(leaves("DCIM", SL_CARD_UNSEEN, ""));
+    CHECK(leaves("DCIM", SL_UNREAD_UNKNOWN, ""));
     part_list_errno = 0;
-    CHECK(leaves("DCIM", SL_CARD_ALONE, ""));
+    CHECK(leaves("DCIM", SL_UNREAD_NONE, ""));
     scene_end();
 }
 
@@ -260,8 +260,8 @@ static void part__passes_folders_that_are_closed(void)
     make_folders("DCIM/closed/A001");
     scene_must(chmod(scene_path("home"), 0311) == 0, "chmod");
     scene_must(chmod(scene_path("DCIM/closed"), 0311) == 0, "chmod");
-    CHECK(leaves("home/anna/A001", SL_CARD_ALONE, ""));
-    CHECK(leaves("DCIM/closed/A001", SL_CARD_UNSEEN, ""));
+    CHECK(leaves("home/anna/A001", SL_UNREAD_NONE, ""));
+    CHECK(leaves("DCIM/closed/A001", SL_UNREAD_UNKNOWN, ""));
     scene_must(chmod(scene_path("home"), 0755) == 0, "chmod");
     scene_must(chmod(scene_path("DCIM/closed"), 0755) == 0, "chmod");
     scene_end();
@@ -275,7 +275,7 @@ static sl_rc identify_without(const char *const *paths, size_t count, struct sl_
     SL_AUTO_FREE(card) *card = NULL;
 
     SL_TRY(sl_card_open(&part_os, scene_root, &card, err));
-    SL_TRY(sl_card_leave_out(card, paths, count, err));
+    SL_TRY(sl_card_exclude_paths(card, paths, count, err));
     return sl_card_identify(card, NULL, id, err);
 }
 
@@ -341,7 +341,7 @@ int main(void)
         CASE(left__says_how_the_card_spells_it),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -10,19 +10,19 @@ struct told {
     const char *path, *copy, *as; /* copy NULL: the clip has none */
 };
 
-static struct sl_clips look_at(const char *const *paths)
+static struct sl_proxy_pairs look_at(const char *const *paths)
 {
-    SL_AUTO_FREE(clips_seen) *seen = NULL;
+    SL_AUTO_FREE(proxy_scan) *seen = NULL;
     static struct sl_card_item item;
-    struct sl_clips ret = { 0 };
+    struct sl_proxy_pairs ret = { 0 };
 
-    CHECK_EQ(sl_clips_seen_new(&seen, NULL), SL_OK);
+    CHECK_EQ(sl_proxy_scan_new(&seen, NULL), SL_OK);
     for (size_t i = 0; paths[i] != NULL; i++) {
         item = (struct sl_card_item){ .type = SL_CARD_FILE, .stamp.size = 100 + i };
         item.path_bytes = (size_t)snprintf(item.path, sizeof item.path, "%s", paths[i]);
-        sl_clips_see(seen, &item);
+        sl_proxy_scan_item(seen, &item);
     }
-    CHECK_EQ(sl_clips_find(seen, &ret, NULL), SL_OK);
+    CHECK_EQ(sl_proxy_pairs_find(seen, &ret, NULL), SL_OK);
     return ret;
 }
 
@@ -33,17 +33,17 @@ static bool same(const char *a, const char *b)
 
 static void check_card(const char *const *paths, const struct told *want, size_t count)
 {
-    struct sl_clips c = look_at(paths);
+    struct sl_proxy_pairs c = look_at(paths);
 
     CHECK_EQ(c.count, count);
     for (size_t i = 0; i < c.count && i < count; i++) {
-        if (!same(c.at[i].path, want[i].path) || !same(c.at[i].copy, want[i].copy) ||
-            !same(c.at[i].as, want[i].as))
-            printf("# %s has %s, called %s\n", c.at[i].path, c.at[i].copy, c.at[i].as);
-        CHECK(same(c.at[i].path, want[i].path) && same(c.at[i].copy, want[i].copy));
-        CHECK(same(c.at[i].as, want[i].as));
+        if (!same(c.at[i].path, want[i].path) || !same(c.at[i].proxy, want[i].copy) ||
+            !same(c.at[i].roll_path, want[i].as))
+            printf("# %s has %s, called %s\n", c.at[i].path, c.at[i].proxy, c.at[i].roll_path);
+        CHECK(same(c.at[i].path, want[i].path) && same(c.at[i].proxy, want[i].copy));
+        CHECK(same(c.at[i].roll_path, want[i].as));
     }
-    sl_clips_clear(&c);
+    sl_proxy_pairs_clear(&c);
 }
 
 #define CARD(paths, ...)                                                                           \

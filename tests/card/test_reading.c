@@ -21,7 +21,7 @@ static bool as_written(const uint8_t *bytes, size_t count, uint64_t at)
 }
 
 /* Read "clip" to its end in calls of `count` pieces of `bytes` each. */
-static sl_rc read_clip(struct sl_reading *r, int count, size_t bytes, struct sl_err *err)
+static sl_rc read_clip(struct sl_first_read *r, int count, size_t bytes, struct sl_err *err)
 {
     struct iovec to[256];
     size_t got = 1;
@@ -29,7 +29,7 @@ static sl_rc read_clip(struct sl_reading *r, int count, size_t bytes, struct sl_
     for (uint64_t at = 0; got > 0; at += got) {
         for (int i = 0; i < count; i++)
             to[i] = (struct iovec){ space + (size_t)i * bytes, bytes };
-        SL_TRY(sl_reading_next(r, to, count, &got, err));
+        SL_TRY(sl_first_read_next(r, to, count, &got, err));
         CHECK(got == (size_t)count * bytes || at + got == CLIP_BYTES);
         CHECK(as_written(space, got, at));
     }
@@ -56,10 +56,10 @@ static void reading__gives_every_byte_in_pieces_of_any_size(void)
     CHECK_EQ(sl_card_open(&s.os, scene_root, &card, &err), SL_OK);
     struct sl_card_stamp stamp = scene_stamp("clip");
     for (size_t i = 0; i < sizeof ways / sizeof *ways; i++) {
-        SL_AUTO_FREE(reading) *r = NULL;
+        SL_AUTO_FREE(first_read) *r = NULL;
 
-        s.read_most = ways[i].read_most;
-        CHECK_EQ(sl_reading_open(card, scene_view("clip"), &stamp, &r, &err), SL_OK);
+        s.read_max = ways[i].read_most;
+        CHECK_EQ(sl_first_read_open(card, scene_view("clip"), &stamp, &r, &err), SL_OK);
         CHECK_EQ(read_clip(r, ways[i].count, ways[i].bytes, &err), SL_OK);
     }
     scene_end();
@@ -67,14 +67,14 @@ static void reading__gives_every_byte_in_pieces_of_any_size(void)
 
 #define LONG_BYTES 4195007u /* a long file is read past the cache, by windows of its own */
 
-static sl_rc read_long(struct sl_reading *r, size_t bytes, uint64_t from, struct sl_err *err)
+static sl_rc read_long(struct sl_first_read *r, size_t bytes, uint64_t from, struct sl_err *err)
 {
     struct iovec to[] = { { space, bytes / 3 }, { space + bytes / 3, bytes - bytes / 3 } };
     size_t got = 1;
     uint64_t at = from;
 
     for (; got > 0; at += got) {
-        SL_TRY(sl_reading_next(r, to, 2, &got, err));
+        SL_TRY(sl_first_read_next(r, to, 2, &got, err));
         CHECK(got == bytes || at + got == LONG_BYTES);
         CHECK(as_written(space, got, at));
     }
@@ -103,13 +103,13 @@ static void reading__gives_long_files_however_the_disk_lets_itself_be_read(void)
     CHECK_EQ(sl_card_open(&s.os, scene_root, &card, &err), SL_OK);
     struct sl_card_stamp stamp = scene_stamp("clip");
     for (size_t i = 0; i < sizeof ways / sizeof *ways; i++) {
-        SL_AUTO_FREE(reading) *r = NULL;
+        SL_AUTO_FREE(first_read) *r = NULL;
 
         s.no_direct_open = ways[i].no_open;
         s.no_direct_read = ways[i].no_read;
-        s.read_most = ways[i].read_most;
-        CHECK_EQ(sl_reading_open(card, scene_view("clip"), &stamp, &r, &err), SL_OK);
-        CHECK_EQ(sl_reading_skip(r, ways[i].from, &err), SL_OK);
+        s.read_max = ways[i].read_most;
+        CHECK_EQ(sl_first_read_open(card, scene_view("clip"), &stamp, &r, &err), SL_OK);
+        CHECK_EQ(sl_first_read_seek(r, ways[i].from, &err), SL_OK);
         CHECK_EQ(read_long(r, ways[i].bytes, ways[i].from, &err), SL_OK);
     }
     scene_end();
@@ -124,7 +124,7 @@ static void reading__refuses_a_long_file_that_is_cut_while_it_is_read(void)
 {
     struct spoilt_os s;
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(reading) *r = NULL;
+    SL_AUTO_FREE(first_read) *r = NULL;
     struct iovec to = { space, 200000 };
     struct sl_err err = { 0 };
     size_t got = 0;
@@ -135,11 +135,11 @@ static void reading__refuses_a_long_file_that_is_cut_while_it_is_read(void)
     spoilt_os_init(&s);
     struct sl_card_stamp stamp = scene_stamp("clip");
     CHECK_EQ(sl_card_open(&s.os, scene_root, &card, &err), SL_OK);
-    CHECK_EQ(sl_reading_open(card, scene_view("clip"), &stamp, &r, &err), SL_OK);
-    CHECK_EQ(sl_reading_next(r, &to, 1, &got, &err), SL_OK);
+    CHECK_EQ(sl_first_read_open(card, scene_view("clip"), &stamp, &r, &err), SL_OK);
+    CHECK_EQ(sl_first_read_next(r, &to, 1, &got, &err), SL_OK);
     s.on_read = cut_long_clip;
     for (unsigned i = 0; i < 100 && rc == SL_OK; i++)
-        rc = sl_reading_next(r, &to, 1, &got, &err);
+        rc = sl_first_read_next(r, &to, 1, &got, &err);
     CHECK_EQ(rc, SL_E_BROKEN);
     scene_end();
 }
@@ -147,7 +147,7 @@ static void reading__refuses_a_long_file_that_is_cut_while_it_is_read(void)
 static void reading__passes_over_empty_pieces(void)
 {
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(reading) *r = NULL;
+    SL_AUTO_FREE(first_read) *r = NULL;
     struct sl_err err = { 0 };
     size_t got = 0;
 
@@ -157,12 +157,12 @@ static void reading__passes_over_empty_pieces(void)
     struct iovec to[] = { { space, 0 }, { space, 4 }, { space, 0 }, { space + 4, 20 } };
     memset(space, 0xee, 64);
     CHECK_EQ(sl_card_open(sl_os_real(), scene_root, &card, &err), SL_OK);
-    CHECK_EQ(sl_reading_open(card, scene_view("clip"), &stamp, &r, &err), SL_OK);
-    CHECK_EQ(sl_reading_next(r, to, 4, &got, &err), SL_OK);
+    CHECK_EQ(sl_first_read_open(card, scene_view("clip"), &stamp, &r, &err), SL_OK);
+    CHECK_EQ(sl_first_read_next(r, to, 4, &got, &err), SL_OK);
     CHECK_EQ(got, 10);
     CHECK(as_written(space, 10, 0));
     CHECK_EQ(space[10], 0xee);
-    CHECK_EQ(sl_reading_next(r, to, 4, &got, &err), SL_OK);
+    CHECK_EQ(sl_first_read_next(r, to, 4, &got, &err), SL_OK);
     CHECK_EQ(got, 0);
     scene_end();
 }
@@ -170,7 +170,7 @@ static void reading__passes_over_empty_pieces(void)
 static void reading__ends_at_once_in_an_empty_file(void)
 {
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(reading) *r = NULL;
+    SL_AUTO_FREE(first_read) *r = NULL;
     struct iovec to = { space, 10 };
     struct sl_err err = { 0 };
     size_t got = 9;
@@ -179,8 +179,8 @@ static void reading__ends_at_once_in_an_empty_file(void)
     scene_file("none", 0);
     struct sl_card_stamp stamp = scene_stamp("none");
     CHECK_EQ(sl_card_open(sl_os_real(), scene_root, &card, &err), SL_OK);
-    CHECK_EQ(sl_reading_open(card, scene_view("none"), &stamp, &r, &err), SL_OK);
-    CHECK_EQ(sl_reading_next(r, &to, 1, &got, &err), SL_OK);
+    CHECK_EQ(sl_first_read_open(card, scene_view("none"), &stamp, &r, &err), SL_OK);
+    CHECK_EQ(sl_first_read_next(r, &to, 1, &got, &err), SL_OK);
     CHECK_EQ(got, 0);
     scene_end();
 }
@@ -188,7 +188,7 @@ static void reading__ends_at_once_in_an_empty_file(void)
 static void reading__skips_to_where_an_earlier_run_stopped(void)
 {
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(reading) *r = NULL;
+    SL_AUTO_FREE(first_read) *r = NULL;
     struct iovec to = { space, 100 };
     struct sl_err err = { 0 };
     size_t got = 0;
@@ -197,14 +197,14 @@ static void reading__skips_to_where_an_earlier_run_stopped(void)
     scene_file("clip", 1000);
     struct sl_card_stamp stamp = scene_stamp("clip");
     CHECK_EQ(sl_card_open(sl_os_real(), scene_root, &card, &err), SL_OK);
-    CHECK_EQ(sl_reading_open(card, scene_view("clip"), &stamp, &r, &err), SL_OK);
-    CHECK_EQ(sl_reading_skip(r, 1001, &err), SL_E_USAGE);
-    CHECK_EQ(sl_reading_skip(r, 950, &err), SL_OK);
-    CHECK_EQ(sl_reading_next(r, &to, 1, &got, &err), SL_OK);
+    CHECK_EQ(sl_first_read_open(card, scene_view("clip"), &stamp, &r, &err), SL_OK);
+    CHECK_EQ(sl_first_read_seek(r, 1001, &err), SL_E_USAGE);
+    CHECK_EQ(sl_first_read_seek(r, 950, &err), SL_OK);
+    CHECK_EQ(sl_first_read_next(r, &to, 1, &got, &err), SL_OK);
     CHECK_EQ(got, 50);
     CHECK(as_written(space, 50, 950));
-    CHECK_EQ(sl_reading_skip(r, 1000, &err), SL_OK);
-    CHECK_EQ(sl_reading_next(r, &to, 1, &got, &err), SL_OK);
+    CHECK_EQ(sl_first_read_seek(r, 1000, &err), SL_OK);
+    CHECK_EQ(sl_first_read_next(r, &to, 1, &got, &err), SL_OK);
     CHECK_EQ(got, 0);
     scene_end();
 }
@@ -268,7 +268,7 @@ static void reading__refuses_a_file_that_changes_while_it_is_read(void)
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++) {
         struct spoilt_os s;
         SL_AUTO_FREE(card) *card = NULL;
-        SL_AUTO_FREE(reading) *r = NULL;
+        SL_AUTO_FREE(first_read) *r = NULL;
         struct iovec to = { space, sizeof space };
         struct sl_err err = { 0 };
         size_t got = 77;
@@ -279,9 +279,9 @@ static void reading__refuses_a_file_that_changes_while_it_is_read(void)
         memset(space, 0xee, sizeof space);
         spoilt_os_init(&s);
         CHECK_EQ(sl_card_open(&s.os, scene_root, &card, &err), SL_OK);
-        CHECK_EQ(sl_reading_open(card, scene_view("clip"), &stamp, &r, &err), SL_OK);
+        CHECK_EQ(sl_first_read_open(card, scene_view("clip"), &stamp, &r, &err), SL_OK);
         s.on_read = changes[i].change;
-        CHECK_EQ(sl_reading_next(r, &to, 1, &got, &err), SL_E_BROKEN);
+        CHECK_EQ(sl_first_read_next(r, &to, 1, &got, &err), SL_E_BROKEN);
         CHECK(strstr(err.text, "'clip' changed while the card was being read") != NULL);
         CHECK(strstr(err.text, changes[i].says) != NULL);
         CHECK_EQ(got, 77);
@@ -306,7 +306,7 @@ static void reading__refuses_a_file_that_is_not_the_one_walked(void)
 
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++) {
         SL_AUTO_FREE(card) *card = NULL;
-        struct sl_reading *r = NULL;
+        struct sl_first_read *r = NULL;
         struct sl_err err = { 0 };
 
         scene_new();
@@ -314,7 +314,7 @@ static void reading__refuses_a_file_that_is_not_the_one_walked(void)
         struct sl_card_stamp stamp = scene_stamp("clip");
         changes[i].change();
         CHECK_EQ(sl_card_open(sl_os_real(), scene_root, &card, &err), SL_OK);
-        CHECK_EQ(sl_reading_open(card, scene_view("clip"), &stamp, &r, &err), SL_E_BROKEN);
+        CHECK_EQ(sl_first_read_open(card, scene_view("clip"), &stamp, &r, &err), SL_E_BROKEN);
         CHECK(strstr(err.text, changes[i].says) != NULL);
         CHECK(r == NULL);
         scene_end();
@@ -337,8 +337,8 @@ static void reading__never_leaves_the_card(void)
     stamp = scene_stamp("inner/clip");
     CHECK_EQ(sl_card_open(sl_os_real(), scene_path("inner"), &card, &err), SL_OK);
     for (size_t i = 0; i < sizeof ways_out / sizeof *ways_out; i++) {
-        struct sl_reading *r = NULL;
-        CHECK(sl_reading_open(card, scene_view(ways_out[i]), &stamp, &r, &err) != SL_OK);
+        struct sl_first_read *r = NULL;
+        CHECK(sl_first_read_open(card, scene_view(ways_out[i]), &stamp, &r, &err) != SL_OK);
         CHECK(r == NULL);
     }
     scene_end();
@@ -348,9 +348,9 @@ static void reading__names_the_file_that_cannot_be_read(void)
 {
     struct spoilt_os s;
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(reading) *r = NULL;
+    SL_AUTO_FREE(first_read) *r = NULL;
     struct iovec to = { space, 10 };
-    struct sl_reading *none = NULL;
+    struct sl_first_read *none = NULL;
     struct sl_err err = { 0 };
     size_t got = 77;
 
@@ -359,14 +359,14 @@ static void reading__names_the_file_that_cannot_be_read(void)
     struct sl_card_stamp stamp = scene_stamp("clip");
     spoilt_os_init(&s);
     CHECK_EQ(sl_card_open(&s.os, scene_root, &card, &err), SL_OK);
-    CHECK_EQ(sl_reading_open(card, scene_view("clip"), &stamp, &r, &err), SL_OK);
+    CHECK_EQ(sl_first_read_open(card, scene_view("clip"), &stamp, &r, &err), SL_OK);
     s.read_errno = EIO;
-    CHECK_EQ(sl_reading_next(r, &to, 1, &got, &err), SL_E_SYSTEM);
+    CHECK_EQ(sl_first_read_next(r, &to, 1, &got, &err), SL_E_SYSTEM);
     CHECK(strstr(err.text, "cannot read 'clip' on the card: Input/output error") != NULL);
     CHECK_EQ(got, 77);
     s.open_name = "clip";
     s.open_errno = EACCES;
-    CHECK_EQ(sl_reading_open(card, scene_view("clip"), &stamp, &none, &err), SL_E_SYSTEM);
+    CHECK_EQ(sl_first_read_open(card, scene_view("clip"), &stamp, &none, &err), SL_E_SYSTEM);
     CHECK(strstr(err.text, "cannot read 'clip' on the card: permission denied") != NULL);
     scene_end();
 }
@@ -374,7 +374,7 @@ static void reading__names_the_file_that_cannot_be_read(void)
 static void reading__fails_on_a_file_closed_to_this_person(void)
 {
     SL_AUTO_FREE(card) *card = NULL;
-    struct sl_reading *r = NULL;
+    struct sl_first_read *r = NULL;
     struct sl_err err = { 0 };
 
     if (geteuid() == 0) {
@@ -386,7 +386,7 @@ static void reading__fails_on_a_file_closed_to_this_person(void)
     scene_must(chmod(scene_path("clip"), 0) == 0, "chmod");
     struct sl_card_stamp stamp = scene_stamp("clip");
     CHECK_EQ(sl_card_open(sl_os_real(), scene_root, &card, &err), SL_OK);
-    CHECK_EQ(sl_reading_open(card, scene_view("clip"), &stamp, &r, &err), SL_E_SYSTEM);
+    CHECK_EQ(sl_first_read_open(card, scene_view("clip"), &stamp, &r, &err), SL_E_SYSTEM);
     CHECK(strstr(err.text, "'clip'") != NULL);
     scene_end();
 }

@@ -19,7 +19,7 @@ static bool as_written(const uint8_t *bytes, size_t count, uint64_t at)
 }
 
 /* Read `len` bytes from `at` on and compare them. */
-static sl_rc read_range(struct sl_second *s, const char *name, uint64_t at, uint64_t len,
+static sl_rc read_range(struct sl_second_read *s, const char *name, uint64_t at, uint64_t len,
                         struct sl_err *err)
 {
     struct sl_card_stamp stamp = scene_stamp(name);
@@ -27,8 +27,8 @@ static sl_rc read_range(struct sl_second *s, const char *name, uint64_t at, uint
     size_t got = 0;
 
     while (len > 0) {
-        SL_TRY(sl_second_read(s, scene_view(name), &stamp, at, len, &piece, &got, err));
-        CHECK(got > 0 && got <= len && got <= SL_CARD_AT_ONCE);
+        SL_TRY(sl_second_read_range(s, scene_view(name), &stamp, at, len, &piece, &got, err));
+        CHECK(got > 0 && got <= len && got <= SL_CARD_REQUEST_BYTES);
         CHECK(as_written(piece, got, at));
         at += got;
         len -= got;
@@ -36,7 +36,7 @@ static sl_rc read_range(struct sl_second *s, const char *name, uint64_t at, uint
     return SL_OK;
 }
 
-static void read_every_range(struct sl_second *s)
+static void read_every_range(struct sl_second_read *s)
 {
     static const struct {
         uint64_t at, len;
@@ -72,42 +72,42 @@ static void second__gives_the_same_bytes_by_every_way(void)
         bool no_open, no_read, in_memory;
         int forget_gives;
         size_t read_most;
-        enum sl_past at_best;
+        enum sl_cache_bypass at_best;
     } ways[] = {
-        { false, false, false, 2, 0, SL_PAST_DIRECT },
-        { false, false, false, -1, 0, SL_PAST_DIRECT },
-        { false, false, false, 2, 8192, SL_PAST_DIRECT },
-        { true, false, false, 0, 0, SL_PAST_FORGOTTEN },
-        { false, true, false, 0, 0, SL_PAST_FORGOTTEN },
-        { true, false, false, 0, 777, SL_PAST_FORGOTTEN },
-        { true, false, false, 1, 0, SL_PAST_CACHE },
-        { true, false, false, -1, 0, SL_PAST_CACHE },
-        { false, true, false, -1, 0, SL_PAST_CACHE },
-        { false, false, true, 0, 0, SL_PAST_CACHE },
+        { false, false, false, 2, 0, SL_BYPASS_DIRECT },
+        { false, false, false, -1, 0, SL_BYPASS_DIRECT },
+        { false, false, false, 2, 8192, SL_BYPASS_DIRECT },
+        { true, false, false, 0, 0, SL_BYPASS_EVICTED },
+        { false, true, false, 0, 0, SL_BYPASS_EVICTED },
+        { true, false, false, 0, 777, SL_BYPASS_EVICTED },
+        { true, false, false, 1, 0, SL_BYPASS_NONE },
+        { true, false, false, -1, 0, SL_BYPASS_NONE },
+        { false, true, false, -1, 0, SL_BYPASS_NONE },
+        { false, false, true, 0, 0, SL_BYPASS_NONE },
     };
     bool direct_here = false;
 
     for (size_t i = 0; i < sizeof ways / sizeof *ways; i++) {
         struct spoilt_os s;
         SL_AUTO_FREE(card) *card = NULL;
-        SL_AUTO_FREE(second) *second = NULL;
+        SL_AUTO_FREE(second_read) *second = NULL;
         struct sl_err err = { 0 };
 
         start(&s);
         s.no_direct_open = ways[i].no_open;
         s.no_direct_read = ways[i].no_read;
         s.forget_gives = ways[i].forget_gives;
-        s.read_most = ways[i].read_most;
+        s.read_max = ways[i].read_most;
         s.space.in_memory = ways[i].in_memory;
         CHECK_EQ(sl_card_open(&s.os, scene_root, &card, &err), SL_OK);
-        CHECK_EQ(sl_second_new(card, &second, &err), SL_OK);
-        CHECK_EQ(sl_second_weakest(second), SL_PAST_DIRECT);
+        CHECK_EQ(sl_second_read_new(card, &second, &err), SL_OK);
+        CHECK_EQ(sl_second_read_weakest_bypass(second), SL_BYPASS_DIRECT);
         read_every_range(second);
         CHECK(!s.misaligned);
-        if (ways[i].at_best == SL_PAST_DIRECT)
-            direct_here = direct_here || sl_second_weakest(second) == SL_PAST_DIRECT;
+        if (ways[i].at_best == SL_BYPASS_DIRECT)
+            direct_here = direct_here || sl_second_read_weakest_bypass(second) == SL_BYPASS_DIRECT;
         else
-            CHECK_EQ(sl_second_weakest(second), ways[i].at_best);
+            CHECK_EQ(sl_second_read_weakest_bypass(second), ways[i].at_best);
         scene_end();
     }
     if (!direct_here)
@@ -115,19 +115,19 @@ static void second__gives_the_same_bytes_by_every_way(void)
 }
 
 /* A card that cannot be read past the cache by O_DIRECT. */
-static void open_cached(struct spoilt_os *s, struct sl_card **card, struct sl_second **second)
+static void open_cached(struct spoilt_os *s, struct sl_card **card, struct sl_second_read **second)
 {
     start(s);
     s->no_direct_open = true;
     CHECK_EQ(sl_card_open(&s->os, scene_root, card, NULL), SL_OK);
-    CHECK_EQ(sl_second_new(*card, second, NULL), SL_OK);
+    CHECK_EQ(sl_second_read_new(*card, second, NULL), SL_OK);
 }
 
 static void second__shows_each_range_gone_before_it_reads_it(void)
 {
     struct spoilt_os s;
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(second) *second = NULL;
+    SL_AUTO_FREE(second_read) *second = NULL;
     struct sl_err err = { 0 };
 
     open_cached(&s, &card, &second);
@@ -137,7 +137,7 @@ static void second__shows_each_range_gone_before_it_reads_it(void)
         CHECK_EQ(s.reads, i + 1);
         CHECK_EQ(s.forgets_at_read, i + 1);
     }
-    CHECK_EQ(sl_second_weakest(second), SL_PAST_FORGOTTEN);
+    CHECK_EQ(sl_second_read_weakest_bypass(second), SL_BYPASS_EVICTED);
     scene_end();
 }
 
@@ -146,14 +146,14 @@ static void second__waits_for_what_is_still_being_written(void)
 {
     struct spoilt_os s;
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(second) *second = NULL;
+    SL_AUTO_FREE(second_read) *second = NULL;
     struct sl_err err = { 0 };
 
     open_cached(&s, &card, &second);
     s.forget_gives = 0;
     s.forget_late = 7;
     CHECK_EQ(read_range(second, "clip", 0, 100, &err), SL_OK);
-    CHECK_EQ(sl_second_weakest(second), SL_PAST_FORGOTTEN);
+    CHECK_EQ(sl_second_read_weakest_bypass(second), SL_BYPASS_EVICTED);
     scene_end();
 }
 
@@ -169,24 +169,24 @@ static void second__waits_for_a_guest_and_not_for_ever(void)
     static const struct {
         bool guest;
         unsigned late;
-        enum sl_past way;
-    } rows[] = { { true, 100, SL_PAST_FORGOTTEN },
-                 { false, 100, SL_PAST_CACHE },
-                 { true, 100000, SL_PAST_CACHE } };
+        enum sl_cache_bypass way;
+    } rows[] = { { true, 100, SL_BYPASS_EVICTED },
+                 { false, 100, SL_BYPASS_NONE },
+                 { true, 100000, SL_BYPASS_NONE } };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct spoilt_os s;
         SL_AUTO_FREE(card) *card = NULL;
-        SL_AUTO_FREE(second) *second = NULL;
+        SL_AUTO_FREE(second_read) *second = NULL;
         struct sl_err err = { 0 };
         open_cached(&s, &card, &second);
         s.os.sleep_ms = no_sleep;
         s.forget_gives = 0;
         s.forget_late = rows[i].late;
         if (rows[i].guest)
-            sl_card_guest(card, true);
+            sl_card_track_other_reader(card, true);
         CHECK_EQ(read_range(second, "clip", 0, 100, &err), SL_OK);
-        CHECK_EQ(sl_second_weakest(second), rows[i].way);
+        CHECK_EQ(sl_second_read_weakest_bypass(second), rows[i].way);
         scene_end();
     }
 }
@@ -196,7 +196,7 @@ static void second__really_forgets_what_was_just_read(void)
 {
     struct spoilt_os s;
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(second) *second = NULL;
+    SL_AUTO_FREE(second_read) *second = NULL;
     struct sl_err err = { 0 };
     struct sl_os_space space;
 
@@ -205,15 +205,15 @@ static void second__really_forgets_what_was_just_read(void)
     CHECK_EQ(sl_card_open(&s.os, scene_root, &card, &err), SL_OK);
     scene_must(sl_os_real()->space(NULL, sl_card_fd(card), &space) == 0, "space");
     int fd = open(scene_path("clip"), O_RDONLY | O_CLOEXEC);
-    int probe = sl_os_real()->forget(NULL, fd, 0, 4096);
+    int probe = sl_os_real()->drop_cache(NULL, fd, 0, 4096);
     static uint8_t all[CLIP_BYTES];
     scene_must(fd >= 0 && pread(fd, all, sizeof all, 0) == CLIP_BYTES && close(fd) == 0, "clip");
-    CHECK_EQ(sl_second_new(card, &second, &err), SL_OK);
+    CHECK_EQ(sl_second_read_new(card, &second, &err), SL_OK);
     if (space.in_memory || probe != 0) {
         check_skip("the temporary folder's file system forgets nothing");
     } else {
         CHECK_EQ(read_range(second, "clip", 0, CLIP_BYTES, &err), SL_OK);
-        CHECK_EQ(sl_second_weakest(second), SL_PAST_FORGOTTEN);
+        CHECK_EQ(sl_second_read_weakest_bypass(second), SL_BYPASS_EVICTED);
     }
     scene_end();
 }
@@ -221,7 +221,7 @@ static void second__really_forgets_what_was_just_read(void)
 static void second__says_that_memory_is_memory(void)
 {
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(second) *second = NULL;
+    SL_AUTO_FREE(second_read) *second = NULL;
     struct sl_err err = { 0 };
     struct sl_os_space space = { 0 };
 
@@ -233,12 +233,12 @@ static void second__says_that_memory_is_memory(void)
     scene_file("clip", 5000);
     CHECK_EQ(sl_card_open(sl_os_real(), scene_root, &card, &err), SL_OK);
     scene_must(sl_os_real()->space(NULL, sl_card_fd(card), &space) == 0, "space");
-    CHECK_EQ(sl_second_new(card, &second, &err), SL_OK);
+    CHECK_EQ(sl_second_read_new(card, &second, &err), SL_OK);
     CHECK_EQ(read_range(second, "clip", 10, 4990, &err), SL_OK);
     if (!space.in_memory)
         check_skip("/dev/shm is not in memory here");
     else
-        CHECK_EQ(sl_second_weakest(second), SL_PAST_CACHE);
+        CHECK_EQ(sl_second_read_weakest_bypass(second), SL_BYPASS_NONE);
     scene_end();
 }
 
@@ -246,17 +246,17 @@ static void second__remembers_the_weakest_way(void)
 {
     struct spoilt_os s;
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(second) *second = NULL;
+    SL_AUTO_FREE(second_read) *second = NULL;
     struct sl_err err = { 0 };
 
     open_cached(&s, &card, &second);
     s.forget_gives = 1;
     CHECK_EQ(read_range(second, "small", 0, 3, &err), SL_OK);
-    CHECK_EQ(sl_second_weakest(second), SL_PAST_CACHE);
+    CHECK_EQ(sl_second_read_weakest_bypass(second), SL_BYPASS_NONE);
     s.no_direct_open = false;
     s.forget_gives = 0;
     CHECK_EQ(read_range(second, "clip", 0, 100, &err), SL_OK);
-    CHECK_EQ(sl_second_weakest(second), SL_PAST_CACHE);
+    CHECK_EQ(sl_second_read_weakest_bypass(second), SL_BYPASS_NONE);
     scene_end();
 }
 
@@ -264,28 +264,29 @@ static void second__keeps_the_file_open_and_reads_no_block_twice(void)
 {
     struct spoilt_os s;
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(second) *second = NULL;
+    SL_AUTO_FREE(second_read) *second = NULL;
     struct sl_card_stamp stamp;
     struct sl_err err = { 0 };
     const uint8_t *piece = NULL;
-    size_t got = 0, reads = (CLIP_BYTES + SL_CARD_AT_ONCE_LOW - 1) / SL_CARD_AT_ONCE_LOW;
+    size_t got = 0,
+           reads = (CLIP_BYTES + SL_CARD_REQUEST_BYTES_LOW - 1) / SL_CARD_REQUEST_BYTES_LOW;
 
     start(&s);
     CHECK_EQ(sl_card_open(&s.os, scene_root, &card, &err), SL_OK);
-    sl_card_read_less(card);
-    CHECK_EQ(sl_second_new(card, &second, &err), SL_OK);
+    sl_card_use_less_memory(card);
+    CHECK_EQ(sl_second_read_new(card, &second, &err), SL_OK);
     stamp = scene_stamp("clip");
     s.no_direct_open = true; /* one open a file, and reads that are not cut short */
     s.opens = 0;
     for (uint64_t at = 0; at < CLIP_BYTES; at += got)
-        CHECK_EQ(sl_second_read(second, scene_view("clip"), &stamp, at, CLIP_BYTES - at, &piece,
-                                &got, &err),
+        CHECK_EQ(sl_second_read_range(second, scene_view("clip"), &stamp, at, CLIP_BYTES - at,
+                                      &piece, &got, &err),
                  SL_OK);
     CHECK_EQ(s.opens, 1);
     CHECK_EQ(s.reads, reads);
-    CHECK_EQ(
-        sl_second_read(second, scene_view("clip"), &stamp, CLIP_BYTES - 9, 3, &piece, &got, &err),
-        SL_OK);
+    CHECK_EQ(sl_second_read_range(second, scene_view("clip"), &stamp, CLIP_BYTES - 9, 3, &piece,
+                                  &got, &err),
+             SL_OK);
     CHECK_EQ(s.reads, reads); /* it stands in the buffer */
     CHECK(as_written(piece, got, CLIP_BYTES - 9));
     scene_end();
@@ -317,7 +318,7 @@ static void second__refuses_a_file_that_changes(void)
     for (size_t i = 0; i < sizeof changes / sizeof *changes * 2; i++) {
         struct spoilt_os s;
         SL_AUTO_FREE(card) *card = NULL;
-        SL_AUTO_FREE(second) *second = NULL;
+        SL_AUTO_FREE(second_read) *second = NULL;
         struct sl_err err = { 0 };
         const uint8_t *piece = NULL;
         size_t got = 77;
@@ -325,13 +326,13 @@ static void second__refuses_a_file_that_changes(void)
         start(&s);
         struct sl_card_stamp stamp = scene_stamp("clip");
         CHECK_EQ(sl_card_open(&s.os, scene_root, &card, &err), SL_OK);
-        CHECK_EQ(sl_second_new(card, &second, &err), SL_OK);
+        CHECK_EQ(sl_second_read_new(card, &second, &err), SL_OK);
         if (i % 2 == 0) /* before it is opened, or while it is read */
             changes[i / 2]();
         else
             s.on_read = changes[i / 2];
-        CHECK_EQ(sl_second_read(second, scene_view("clip"), &stamp, CLIP_BYTES - 50, 50, &piece,
-                                &got, &err),
+        CHECK_EQ(sl_second_read_range(second, scene_view("clip"), &stamp, CLIP_BYTES - 50, 50,
+                                      &piece, &got, &err),
                  SL_E_BROKEN);
         CHECK(strstr(err.text, "'clip' changed while the card was being read") != NULL);
         CHECK_EQ(got, 77);
@@ -343,12 +344,12 @@ static void second__does_not_take_a_failing_medium_for_a_refusal(void)
 {
     struct spoilt_os s;
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(second) *second = NULL;
+    SL_AUTO_FREE(second_read) *second = NULL;
     struct sl_err err = { 0 };
 
     start(&s);
     CHECK_EQ(sl_card_open(&s.os, scene_root, &card, &err), SL_OK);
-    CHECK_EQ(sl_second_new(card, &second, &err), SL_OK);
+    CHECK_EQ(sl_second_read_new(card, &second, &err), SL_OK);
     s.read_errno = EIO;
     CHECK_EQ(read_range(second, "clip", 0, 10, &err), SL_E_SYSTEM);
     CHECK_EQ(s.reads, 1);
@@ -365,7 +366,7 @@ static void second__refuses_ranges_that_the_file_does_not_have(void)
         uint64_t at, len;
     } ranges[] = { { 0, 0 }, { 3, 1 }, { 0, 4 }, { 4, 0 }, { UINT64_MAX, 2 }, { 2, UINT64_MAX } };
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(second) *second = NULL;
+    SL_AUTO_FREE(second_read) *second = NULL;
     struct sl_err err = { 0 };
     const uint8_t *piece = NULL;
     size_t got = 0;
@@ -373,10 +374,10 @@ static void second__refuses_ranges_that_the_file_does_not_have(void)
     start(&s);
     struct sl_card_stamp stamp = scene_stamp("small");
     CHECK_EQ(sl_card_open(&s.os, scene_root, &card, &err), SL_OK);
-    CHECK_EQ(sl_second_new(card, &second, &err), SL_OK);
+    CHECK_EQ(sl_second_read_new(card, &second, &err), SL_OK);
     for (size_t i = 0; i < sizeof ranges / sizeof *ranges; i++)
-        CHECK_EQ(sl_second_read(second, scene_view("small"), &stamp, ranges[i].at, ranges[i].len,
-                                &piece, &got, &err),
+        CHECK_EQ(sl_second_read_range(second, scene_view("small"), &stamp, ranges[i].at,
+                                      ranges[i].len, &piece, &got, &err),
                  SL_E_USAGE);
     CHECK_EQ(s.reads, 0);
     scene_end();
@@ -386,7 +387,7 @@ static void second__leaves_nothing_of_the_card_in_memory(void)
 {
     struct spoilt_os s;
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(second) *second = NULL;
+    SL_AUTO_FREE(second_read) *second = NULL;
     struct sl_err err = { 0 };
     const uint8_t *piece = NULL;
     size_t got = 0, left = 0;
@@ -394,15 +395,16 @@ static void second__leaves_nothing_of_the_card_in_memory(void)
     start(&s);
     struct sl_card_stamp stamp = scene_stamp("clip");
     CHECK_EQ(sl_card_open(&s.os, scene_root, &card, &err), SL_OK);
-    sl_card_read_less(card);
-    CHECK_EQ(sl_second_new(card, &second, &err), SL_OK);
-    sl_second_forget(second); /* nothing was read yet */
-    CHECK_EQ(sl_second_read(second, scene_view("clip"), &stamp, 0, CLIP_BYTES, &piece, &got, &err),
-             SL_OK);
-    CHECK_EQ(got, SL_CARD_AT_ONCE_LOW);
+    sl_card_use_less_memory(card);
+    CHECK_EQ(sl_second_read_new(card, &second, &err), SL_OK);
+    sl_second_read_wipe(second); /* nothing was read yet */
+    CHECK_EQ(
+        sl_second_read_range(second, scene_view("clip"), &stamp, 0, CLIP_BYTES, &piece, &got, &err),
+        SL_OK);
+    CHECK_EQ(got, SL_CARD_REQUEST_BYTES_LOW);
     const uint8_t *most = piece; /* a shorter range now stands in front of what is left of it */
     CHECK_EQ(read_range(second, "small", 0, 3, &err), SL_OK);
-    sl_second_forget(second);
+    sl_second_read_wipe(second);
     for (size_t i = 0; i < got; i++)
         left += most[i] != 0;
     CHECK_EQ(left, 0);

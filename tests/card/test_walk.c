@@ -28,7 +28,7 @@ static void expect(const struct sl_os *os, const char *const *want, size_t count
     CHECK_EQ(sl_card_open(os, scene_root, &card, &err), SL_OK);
     CHECK_EQ(sl_card_walk_new(card, &walk, &err), SL_OK);
     for (;; seen++) {
-        sl_rc rc = sl_card_next(walk, &item, &more, &err);
+        sl_rc rc = sl_card_walk_next(walk, &item, &more, &err);
         CHECK_EQ(rc, SL_OK);
         if (rc != SL_OK || !more)
             break;
@@ -41,7 +41,7 @@ static void expect(const struct sl_os *os, const char *const *want, size_t count
         CHECK(seen < count && "fdlpsbm"[item.type] == want[seen][0]);
     }
     CHECK_EQ(seen, count);
-    CHECK_EQ(sl_card_next(walk, &item, &more, &err), SL_OK);
+    CHECK_EQ(sl_card_walk_next(walk, &item, &more, &err), SL_OK);
     CHECK(!more); /* and ever after */
 }
 
@@ -52,7 +52,7 @@ static struct sl_card_totals walk_for(const struct sl_os *os, uint8_t hash[SL_SH
     struct sl_err err = { 0 };
 
     CHECK_EQ(sl_card_open(os, scene_root, &card, &err), SL_OK);
-    CHECK_EQ(sl_card_walk_whole(card, hash, &totals, &err), SL_OK);
+    CHECK_EQ(sl_card_hash_listing(card, hash, &totals, &err), SL_OK);
     return totals;
 }
 
@@ -114,13 +114,13 @@ static void walk__sorts_folders_larger_than_one_listing(void)
     }
     CHECK_EQ(sl_card_open(sl_os_real(), scene_root, &card, &err), SL_OK);
     CHECK_EQ(sl_card_walk_new(card, &walk, &err), SL_OK);
-    CHECK_EQ(sl_card_next(walk, &item, &more, &err), SL_OK);
+    CHECK_EQ(sl_card_walk_next(walk, &item, &more, &err), SL_OK);
     for (unsigned i = 0; i < 1000; i++) {
         (void)snprintf(name, sizeof name, "f%03u", i);
-        CHECK_EQ(sl_card_next(walk, &item, &more, &err), SL_OK);
+        CHECK_EQ(sl_card_walk_next(walk, &item, &more, &err), SL_OK);
         CHECK(more && strcmp(item.path, name) == 0);
     }
-    CHECK_EQ(sl_card_next(walk, &item, &more, &err), SL_OK);
+    CHECK_EQ(sl_card_walk_next(walk, &item, &more, &err), SL_OK);
     CHECK(!more);
     scene_end();
 }
@@ -139,10 +139,10 @@ static void walk__gives_sizes_times_and_modes(void)
     scene_times("clip", 1, -7, 999999999);
     CHECK_EQ(sl_card_open(sl_os_real(), scene_root, &card, &err), SL_OK);
     CHECK_EQ(sl_card_walk_new(card, &walk, &err), SL_OK);
-    CHECK_EQ(sl_card_next(walk, &item, &more, &err), SL_OK);
+    CHECK_EQ(sl_card_walk_next(walk, &item, &more, &err), SL_OK);
     CHECK_EQ(item.stamp.size, 0); /* folders have none, whatever their file system says */
     CHECK_EQ(item.mode, 0700);
-    CHECK_EQ(sl_card_next(walk, &item, &more, &err), SL_OK);
+    CHECK_EQ(sl_card_walk_next(walk, &item, &more, &err), SL_OK);
     CHECK_EQ(item.stamp.size, 12345);
     CHECK_EQ(item.stamp.mtime_s, -7);
     CHECK_EQ(item.stamp.mtime_ns, 999999999);
@@ -194,8 +194,8 @@ static void walk__tells_of_devices(void)
 static void types__are_told_in_words(void)
 {
     for (int type = SL_CARD_FILE; type <= SL_CARD_FILLER; type++) {
-        CHECK(strcmp(sl_card_type_words((enum sl_card_type)type), "?") != 0);
-        CHECK_EQ(sl_card_skipped((enum sl_card_type)type), type > SL_CARD_FOLDER);
+        CHECK(strcmp(sl_card_type_text((enum sl_card_type)type), "?") != 0);
+        CHECK_EQ(sl_card_type_is_skipped((enum sl_card_type)type), type > SL_CARD_FOLDER);
     }
 }
 
@@ -209,10 +209,10 @@ static void make_zeros(const char *name, off_t bytes)
  * a clip; so is everything where no mark lies there. */
 static void walk__passes_over_what_clearing_left(void)
 {
-    char name[SL_FILLER_NAME], place[SL_FILLER_PLACE];
+    char name[SL_FILLER_NAME_BYTES], place[SL_FILLER_SLOT_NAME_BYTES];
     struct sl_card_totals t;
 
-    sl_filler_name(SL_FILLERS_MAX - 1, name);
+    sl_card_filler_name(SL_FILLERS_MAX - 1, name);
     CHECK(strcmp(name, "FILL9999.BIN") == 0);
     scene_new();
     make_zeros("FILL0002.BIN", 2 * SL_FILLER_ZEROS);
@@ -230,8 +230,8 @@ static void walk__passes_over_what_clearing_left(void)
     t = walk_for(sl_os_real(), NULL);
     CHECK(t.fillers == 3 && t.skipped == 3 && t.files == 4);
     CHECK_EQ(t.bytes, 1 + SL_FILLER_ZEROS + 9000 + 1);
-    for (unsigned more = 0; more <= SL_FILLER_MORE; more++) { /* places in the folder */
-        sl_filler_place(17, more, place);
+    for (unsigned more = 0; more <= SL_FILLER_EXTRA_SLOTS_MAX; more++) { /* places in the folder */
+        sl_card_slot_filler_name(17, more, place);
         CHECK_EQ(strlen(place), 8 + 15 * more);
         make_zeros(place, 0);
     }
@@ -312,7 +312,7 @@ static void walk__changes_no_access_time(void)
         scene_times(names[i], 1000000 + (time_t)i, 2000000, 0);
     CHECK_EQ(sl_card_open(sl_os_real(), scene_root, &card, &err), SL_OK);
     CHECK_EQ(sl_card_identify(card, NULL, &id, &err), SL_OK);
-    CHECK(sl_card_remark(card) == NULL);
+    CHECK(sl_card_atime_remark(card) == NULL);
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         scene_must(lstat(scene_path(names[i]), &st) == 0, names[i]);
         CHECK_EQ(st.st_atim.tv_sec, 1000000 + (time_t)i);
@@ -341,12 +341,12 @@ static void walk__remarks_where_access_times_may_move(void)
     s.no_noatime = true;
     s.set_space = true;
     CHECK_EQ(sl_card_open(&s.os, scene_root, &card, &err), SL_OK);
-    CHECK_EQ(sl_card_walk_whole(card, NULL, NULL, &err), SL_OK);
-    CHECK(sl_card_remark(card) != NULL);
+    CHECK_EQ(sl_card_hash_listing(card, NULL, NULL, &err), SL_OK);
+    CHECK(sl_card_atime_remark(card) != NULL);
     s.space.keeps_atime = true;
     CHECK_EQ(sl_card_open(&s.os, scene_root, &quiet, &err), SL_OK);
-    CHECK_EQ(sl_card_walk_whole(quiet, NULL, NULL, &err), SL_OK);
-    CHECK(sl_card_remark(quiet) == NULL);
+    CHECK_EQ(sl_card_hash_listing(quiet, NULL, NULL, &err), SL_OK);
+    CHECK(sl_card_atime_remark(quiet) == NULL);
     scene_end();
 }
 
@@ -393,19 +393,19 @@ static void given_files__are_all_that_the_card_has(void)
     char paths[2][4096];
     (void)snprintf(paths[0], sizeof paths[0], "%s", scene_path("elsewhere/Summons.JPG"));
     (void)snprintf(paths[1], sizeof paths[1], "%s", scene_path("elsewhere/memo.ogg"));
-    const struct sl_card_given given[] = { { "2.ogg", paths[1] }, { "1.jpg", paths[0] } };
+    const struct sl_card_listed_file given[] = { { "2.ogg", paths[1] }, { "1.jpg", paths[0] } };
     CHECK_EQ(sl_card_open(sl_os_real(), scene_path("."), &card, &err), SL_OK);
-    sl_card_give(card, given, 2);
+    sl_card_set_file_list(card, given, 2);
     CHECK_EQ(sl_card_walk_new(card, &walk, &err), SL_OK);
-    while (sl_card_next(walk, &item, &more, &err) == SL_OK && more) {
+    while (sl_card_walk_next(walk, &item, &more, &err) == SL_OK && more) {
         size_t used = strlen(met);
         (void)snprintf(met + used, sizeof met - used, "%.20s:%d ", item.path, (int)item.stamp.size);
     }
     CHECK(strcmp(met, ".:0 1.jpg:700 2.ogg:30 ") == 0);
-    int fd = sl_card_reach(card, scene_view("1.jpg"), 0);
+    int fd = sl_card_open_path(card, scene_view("1.jpg"), 0);
     CHECK(fd >= 0 && sl_os_real()->close(sl_os_real()->self, fd) == 0);
-    CHECK(sl_card_reach(card, scene_view("elsewhere/../beside.txt"), 0) < 0 ||
-          sl_card_reach(card, scene_view("3.jpg"), 0) < 0);
+    CHECK(sl_card_open_path(card, scene_view("elsewhere/../beside.txt"), 0) < 0 ||
+          sl_card_open_path(card, scene_view("3.jpg"), 0) < 0);
     scene_end();
 }
 
@@ -428,7 +428,7 @@ int main(void)
         CASE(given_files__are_all_that_the_card_has),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

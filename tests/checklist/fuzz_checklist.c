@@ -10,12 +10,12 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    SL_AUTO_CLEAR(buf) again = sl_buf_upto(SL_LIST_BYTES_MAX);
-    SL_AUTO_FREE(list) *list = NULL;
+    SL_AUTO_CLEAR(buf) again = sl_buf_upto(SL_CHECKLIST_BYTES_MAX);
+    SL_AUTO_FREE(checklist) *list = NULL;
 
-    if (sl_list_read((struct sl_view){ data, size }, &list, NULL) != SL_OK)
+    if (sl_checklist_decode((struct sl_view){ data, size }, &list, NULL) != SL_OK)
         return 0;
-    if (sl_list_write(list, &again, NULL) != SL_OK || again.len != size ||
+    if (sl_checklist_encode(list, &again, NULL) != SL_OK || again.len != size ||
         memcmp(again.at, data, size) != 0)
         abort();
     return 0;

@@ -67,17 +67,18 @@ static struct sl_home_at home(const char *path)
     return (struct sl_home_at){ .home = path, .from.fd = -1, .no_passphrase = true };
 }
 
-static void step(struct sl_setup_job job)
+static void step(struct sl_checklist_job job)
 {
-    SL_AUTO_FREE(setup_report) *report = NULL;
+    SL_AUTO_FREE(checklist_report) *report = NULL;
 
     job.at = home("director");
-    const sl_rc rc = sl_setup_run(sl, &job, &report, &err);
+    const sl_rc rc = sl_checklist_run(sl, &job, &report, &err);
     if (rc != SL_OK)
         printf("# step %d: %s\n", (int)job.action, err.text);
     CHECK_EQ(rc, SL_OK);
 }
-#define STEP(what, ...) step((struct sl_setup_job){ .action = SL_SETUP_##what, __VA_ARGS__ })
+#define STEP(what, ...)                                                                            \
+    step((struct sl_checklist_job){ .action = SL_CHECKLIST_##what, __VA_ARGS__ })
 
 static sl_rc make_kit(bool before_acceptance)
 {
@@ -129,7 +130,7 @@ static void invite_and_call(const char *name, bool trustee)
 }
 
 /* Returns false if the step ended before that change. */
-static bool killed_at(enum sl_setup_action action, int change)
+static bool killed_at(enum sl_checklist_action action, int change)
 {
     int status = 0;
 
@@ -137,7 +138,7 @@ static bool killed_at(enum sl_setup_action action, int change)
     const pid_t child = fork();
     if (child == 0) {
         changes_left = change;
-        step((struct sl_setup_job){ .action = action });
+        step((struct sl_checklist_job){ .action = action });
         _exit(check_failures > 0);
     }
     CHECK_EQ(waitpid(child, &status, 0), child);
@@ -145,18 +146,18 @@ static bool killed_at(enum sl_setup_action action, int change)
     return WEXITSTATUS(status) == KILLED;
 }
 
-static void kill_everywhere(enum sl_setup_action action)
+static void kill_everywhere(enum sl_checklist_action action)
 {
     int change = (int)sample_first(0, SHORT_STRIDE);
 
     for (bool killed = true; killed && check_failures == 0;
          change += (int)sample_size(1, SHORT_STRIDE)) {
         plan();
-        if (action == SL_SETUP_RESTART)
+        if (action == SL_CHECKLIST_RESTART)
             STEP(CREATE, .proxy = NULL);
         killed = killed_at(action, change);
         CHECK(make_kit(true) != SL_OK);
-        step((struct sl_setup_job){ .action = action });
+        step((struct sl_checklist_job){ .action = action });
         STEP(CREATE, .proxy = NULL);
         invite_and_call("ed", false);
         invite_and_call("ana", true);
@@ -168,12 +169,12 @@ static void kill_everywhere(enum sl_setup_action action)
 
 static void create__can_be_killed_anywhere(void)
 {
-    kill_everywhere(SL_SETUP_CREATE);
+    kill_everywhere(SL_CHECKLIST_CREATE);
 }
 
 static void restart__can_be_killed_anywhere(void)
 {
-    kill_everywhere(SL_SETUP_RESTART);
+    kill_everywhere(SL_CHECKLIST_RESTART);
 }
 
 int main(void)
@@ -188,7 +189,7 @@ int main(void)
     os.fsync = os.syncfs = no_sync;
     changes_left = -1;
     if (mkdtemp(work) == NULL || chdir(work) != 0 ||
-        sl_start_on(&os, &(struct sl_talk){ 0 }, &sl, &err) != SL_OK)
+        sl_library_start_with_os(&os, &(struct sl_talk){ 0 }, &sl, &err) != SL_OK)
         return EXIT_FAILURE;
     const int status = check_run(cases, sizeof cases / sizeof *cases);
     shell("rm -rf ./*");

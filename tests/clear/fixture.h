@@ -52,34 +52,34 @@ static inline void scene_new(void)
     scene_new_as(false);
 }
 
-static inline struct sl_clear_in scene_in(void)
+static inline struct sl_clear_args scene_in(void)
 {
-    return (struct sl_clear_in){ .os = &card.os, .voice = &voice, .card = named };
+    return (struct sl_clear_args){ .os = &card.os, .reporter = &voice, .card = named };
 }
 
-static inline sl_rc scene_look(struct sl_clear_seen *ret)
+static inline sl_rc scene_look(struct sl_clear_snapshot *ret)
 {
-    const struct sl_clear_in in = scene_in();
+    const struct sl_clear_args in = scene_in();
 
-    return sl_clear_look(&in, ret, NULL);
+    return sl_clear_inspect_card(&in, ret, NULL);
 }
 
 /* As an offload judges that has just found the roll safe, of a person who wants it. */
-static inline enum sl_clear_no scene_judge(const struct sl_clear_seen *seen)
+static inline enum sl_clear_refusal scene_judge(const struct sl_clear_snapshot *seen)
 {
     static const struct sl_verdict safe = { .safe = true };
     struct sl_clear_facts f = seen->facts;
 
-    f.said = f.again = &safe;
-    f.same = f.yes = true;
-    return sl_clear_judge(&f);
+    f.verdict = f.recheck = &safe;
+    f.same_card = f.confirmed = true;
+    return sl_clear_check_all_conditions(&f);
 }
 
-static inline sl_rc scene_clear(const struct sl_clear_seen *seen, bool *begun)
+static inline sl_rc scene_clear(const struct sl_clear_snapshot *seen, bool *begun)
 {
-    const struct sl_clear_in in = scene_in();
+    const struct sl_clear_args in = scene_in();
 
-    return sl_clear_run(&in, seen, begun, NULL);
+    return sl_clear_erase_card(&in, seen, begun, NULL);
 }
 
 /* Nothing is listed, and the raw medium holds neither film nor a name, nor a piece of one. */

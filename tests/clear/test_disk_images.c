@@ -37,11 +37,11 @@ static const char *const FILES[] = {
 
 struct kind {
     const char *name, *type; /* NULL: exfat-fuse */
-    enum sl_os_system system;
+    enum sl_os_fs_type system;
 };
-static const struct kind FAT32 = { "FAT32", "vfat", SL_OS_SYSTEM_FAT },
-                         EXFAT = { "exFAT", "exfat", SL_OS_SYSTEM_EXFAT },
-                         FUSED = { "exFAT of exfat-fuse", NULL, SL_OS_SYSTEM_EXFAT };
+static const struct kind FAT32 = { "FAT32", "vfat", SL_OS_FS_FAT },
+                         EXFAT = { "exFAT", "exfat", SL_OS_FS_EXFAT },
+                         FUSED = { "exFAT of exfat-fuse", NULL, SL_OS_FS_EXFAT };
 
 static const struct kind *now;
 static char top[FOLDER_TEXT], loop[64];
@@ -98,8 +98,8 @@ static void cut_off(void)
 static void format_anew(void)
 {
     CHECK(RUN("umount", at("on")));
-    CHECK(now->system == SL_OS_SYSTEM_FAT ? RUN("mkfs.vfat", "-F", "32", "-s", "8", loop)
-                                          : RUN("mkfs.exfat", "-c", "4096", loop));
+    CHECK(now->system == SL_OS_FS_FAT ? RUN("mkfs.vfat", "-F", "32", "-s", "8", loop)
+                                      : RUN("mkfs.exfat", "-c", "4096", loop));
     CHECK(mount_card() && RUN("touch", at("on/FILL0000.BIN")));
 }
 
@@ -109,7 +109,7 @@ static int fake_medium(void *self, int fd, struct sl_os_medium *ret)
 {
     (void)self;
     (void)fd;
-    *ret = (struct sl_os_medium){ .system = now->system, .number = 7, .card = true };
+    *ret = (struct sl_os_medium){ .fs_type = now->system, .number = 7, .card = true };
     return 0;
 }
 
@@ -128,7 +128,7 @@ static int fake_space(void *self, int fd, struct sl_os_space *ret)
     uint64_t bitmap = (((uint64_t)clusters + 7) / 8 + CLUSTER - 1) / CLUSTER * CLUSTER;
     ret->used_bytes = (uint64_t)clusters * CLUSTER - ret->free_bytes - bitmap;
     ret->cluster_bytes = CLUSTER;
-    ret->letters = true;
+    ret->has_upcase_table = true;
     return 0;
 }
 
@@ -178,7 +178,7 @@ static int fake_syncfs(void *self, int fd)
     return sl_os_real()->syncfs(self, fd);
 }
 
-static sl_rc clear(struct sl_clear_seen *seen, struct sl_err *err)
+static sl_rc clear(struct sl_clear_snapshot *seen, struct sl_err *err)
 {
     static const struct sl_reporter voice;
     struct sl_os os = *sl_os_real();
@@ -191,9 +191,9 @@ static sl_rc clear(struct sl_clear_seen *seen, struct sl_err *err)
     os.pwritev = fake_pwritev;
     os.unlinkat = fake_unlinkat;
     os.syncfs = fake_syncfs;
-    const struct sl_clear_in in = { .os = &os, .voice = &voice, .card = at("on") };
-    sl_rc rc = sl_clear_look(&in, seen, err);
-    return rc == SL_OK ? sl_clear_run(&in, seen, &begun, err) : rc;
+    const struct sl_clear_args in = { .os = &os, .reporter = &voice, .card = at("on") };
+    sl_rc rc = sl_clear_inspect_card(&in, seen, err);
+    return rc == SL_OK ? sl_clear_erase_card(&in, seen, &begun, err) : rc;
 }
 
 /* ---- the card ---- */
@@ -261,11 +261,10 @@ static bool make_card(const struct kind *kind, const char *size, size_t bytes)
     image_bytes = strtoul(size, NULL, 10) << 20;
     folder_new(NULL, top);
     (void)mkdir(at("on"), 0755);
-    bool made =
-        geteuid() == 0 && RUN("truncate", "-s", size, at("image")) &&
-        (kind->system == SL_OS_SYSTEM_FAT ? RUN("mkfs.vfat", "-F", "32", "-s", "8", at("image"))
-                                          : RUN("mkfs.exfat", "-c", "4096", at("image"))) &&
-        put_in();
+    bool made = geteuid() == 0 && RUN("truncate", "-s", size, at("image")) &&
+                (kind->system == SL_OS_FS_FAT ? RUN("mkfs.vfat", "-F", "32", "-s", "8", at("image"))
+                                              : RUN("mkfs.exfat", "-c", "4096", at("image"))) &&
+                put_in();
     if (!made) {
         check_skip("this machine mounts no such image: that takes root, a driver, loop devices");
         take_out();
@@ -366,7 +365,7 @@ static int recovered(void)
 
 static void leaves_nothing(const struct kind *kind)
 {
-    struct sl_clear_seen seen;
+    struct sl_clear_snapshot seen;
     struct sl_err err = { 0 };
     unsigned names = 0, all = 0;
 
@@ -393,7 +392,7 @@ static void leaves_nothing(const struct kind *kind)
 /* Whatever is listed is whole; and film beneath is marked, or nothing is gone yet. */
 static void holds(uint64_t seed)
 {
-    char name[SL_FILLER_NAME];
+    char name[SL_FILLER_NAME_BYTES];
     bool broken = false, marked = false;
     unsigned there = 0, names = 0, all = 0;
 
@@ -404,7 +403,7 @@ static void holds(uint64_t seed)
     }
     for (uint32_t i = 0; i < 2; i++) {
         char path[40];
-        sl_filler_name(i, name);
+        sl_card_filler_name(i, name);
         (void)snprintf(path, sizeof path, "on/%s", name);
         marked |= access(at(path), F_OK) == 0;
     }
@@ -416,7 +415,7 @@ static void holds(uint64_t seed)
 
 static void is_killed(uint64_t seed)
 {
-    struct sl_clear_seen seen;
+    struct sl_clear_snapshot seen;
     struct sl_err err = { 0 };
     unsigned names = 0, all = 0;
     int status = 0;
@@ -509,7 +508,7 @@ int main(void)
         CASE(exfat_fuse__is_gone_on_with_after_kills_and_power_cuts),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -11,14 +11,14 @@
 static void clearing__leaves_neither_film_nor_names(void)
 {
     for (unsigned exfat = 0; exfat < 2; exfat++) {
-        struct sl_clear_seen seen;
+        struct sl_clear_snapshot seen;
         bool begun = false;
         scene_new_as(exfat != 0);
         CHECK(fat_has(&card, "film0009")); /* deleted, and found */
         for (size_t i = 0; i < sizeof NAMES / sizeof *NAMES; i++)
             CHECK(fat_has(&card, NAMES[i]));
         CHECK_EQ(scene_look(&seen), SL_OK);
-        CHECK_EQ(scene_judge(&seen), SL_CLEAR_MAY);
+        CHECK_EQ(scene_judge(&seen), SL_CLEAR_ALLOWED);
         CHECK_EQ(scene_clear(&seen, &begun), SL_OK);
         CHECK(begun && scene_is_bare());
         CHECK_EQ(scene_look(&seen), SL_OK); /* CLEAR-9: now it is like one that was formatted */
@@ -33,7 +33,7 @@ static void clearing__leaves_neither_film_nor_names(void)
 static void clearing__leaves_no_piece_of_a_name(void)
 {
     for (unsigned n = 0; n < 12; n += CHECK_SPARSE) {
-        struct sl_clear_seen seen;
+        struct sl_clear_snapshot seen;
         char name[FAT_NAME], gap[FAT_NAME] = "";
         bool begun = false;
         scene_new_as(true);
@@ -58,7 +58,7 @@ static void clearing__leaves_no_piece_of_a_name(void)
 static void clearing__needs_no_room(void)
 {
     for (unsigned exfat = 0; exfat < 2; exfat++) {
-        struct sl_clear_seen seen;
+        struct sl_clear_snapshot seen;
         char path[64];
         bool begun = false;
         scene_new_as(exfat != 0);
@@ -87,7 +87,7 @@ static void clearing__needs_no_room(void)
 static void clearing__stops_where_one_cluster_belongs_to_no_file(void)
 {
     for (unsigned exfat = 0; exfat < 2; exfat++) {
-        struct sl_clear_seen seen;
+        struct sl_clear_snapshot seen;
         bool begun = false;
         uint16_t last = FAT_CLUSTERS - 1;
         scene_new_as(exfat != 0);
@@ -127,7 +127,7 @@ static bool is_whole(unsigned node)
  * is marked (CLEAR-11), or nothing was done to it yet. */
 static void holds(const char *when, uint64_t number)
 {
-    struct sl_clear_seen seen;
+    struct sl_clear_snapshot seen;
     unsigned clips = 0;
     bool wrong = scene_look(&seen) != SL_OK;
 
@@ -156,7 +156,7 @@ static void holds(const char *when, uint64_t number)
 /* The next run judges anew, and ends it. Where the mark is gone there is nothing to end. */
 static void goes_on(void)
 {
-    struct sl_clear_seen seen;
+    struct sl_clear_snapshot seen;
     bool begun = false;
 
     CHECK_EQ(scene_look(&seen), SL_OK);
@@ -164,7 +164,7 @@ static void goes_on(void)
         CHECK(!fat_has(&card, "C0001") && !fat_has(&card, "PRIVATE"));
         return;
     }
-    CHECK_EQ(scene_judge(&seen), SL_CLEAR_MAY);
+    CHECK_EQ(scene_judge(&seen), SL_CLEAR_ALLOWED);
     CHECK_EQ(scene_clear(&seen, &begun), SL_OK);
     CHECK(scene_is_bare());
 }
@@ -180,7 +180,7 @@ static void dies_everywhere(bool exfat, bool cuts)
     bool died = true;
 
     for (uint64_t n = exfat ? 2 : 1; died; n = next_call(n)) {
-        struct sl_clear_seen seen;
+        struct sl_clear_snapshot seen;
         bool begun = false;
         scene_new_as(exfat);
         CHECK_EQ(scene_look(&seen), SL_OK);
@@ -221,7 +221,7 @@ static int unlinkat_settled(void *self, int dir, const char *path, int flags)
 static void clearing__takes_the_mark_off_when_all_else_is_on_the_card(void)
 {
     for (unsigned exfat = 0; exfat < 2; exfat++) {
-        struct sl_clear_seen seen;
+        struct sl_clear_snapshot seen;
         bool begun = false;
         scene_new_as(exfat != 0);
         card.cuts = true;
@@ -245,10 +245,10 @@ static void clearing__goes_on_after_several_kills_and_power_cuts(void)
         scene_new_as(seed % 2 == 0);
         for (unsigned life = 0; life < 3; life++) {
             uint64_t chance = fault_mix(4 * seed + life);
-            struct sl_clear_seen seen;
+            struct sl_clear_snapshot seen;
             bool begun = false;
             CHECK_EQ(scene_look(&seen), SL_OK);
-            if (scene_judge(&seen) != SL_CLEAR_MAY) /* it came to its end */
+            if (scene_judge(&seen) != SL_CLEAR_ALLOWED) /* it came to its end */
                 break;
             memcpy(card.settled, card.now, sizeof *card.now);
             card.dies_at = 1 + chance % (chance % 3 == 0 ? 900 : 40);
@@ -273,14 +273,14 @@ static bool stopped(void *who)
 static void clearing__stops_when_asked_and_goes_on(void)
 {
     for (unsigned n = 1; n < 40; n += 3) {
-        struct sl_clear_seen seen;
+        struct sl_clear_snapshot seen;
         bool begun = false;
         scene_new();
         CHECK_EQ(scene_look(&seen), SL_OK);
         left_to_ask = n;
-        voice.stopped = stopped;
+        voice.is_cancelled = stopped;
         CHECK_EQ(scene_clear(&seen, &begun), SL_E_CANCELLED);
-        voice.stopped = NULL;
+        voice.is_cancelled = NULL;
         fat_boot(&card);
         holds("stopped", n);
         goes_on();
@@ -295,7 +295,7 @@ static void clearing__stops_when_asked_and_goes_on(void)
 static void clearing__tries_nothing_after_an_error(void)
 {
     for (uint64_t n = 1; n < 400; n = next_call(n)) {
-        struct sl_clear_seen seen;
+        struct sl_clear_snapshot seen;
         bool begun = false;
         scene_new();
         CHECK_EQ(scene_look(&seen), SL_OK);
@@ -312,7 +312,7 @@ static void clearing__tries_nothing_after_an_error(void)
 static void clearing__writes_nothing_on_the_next_card(void)
 {
     for (uint64_t n = 1; n < 400; n = next_call(n)) {
-        struct sl_clear_seen seen;
+        struct sl_clear_snapshot seen;
         bool begun = false;
         scene_new();
         CHECK_EQ(scene_look(&seen), SL_OK);
@@ -326,14 +326,14 @@ static void clearing__writes_nothing_on_the_next_card(void)
 /* CLEAR-8: what nobody judged stays, and so does everything else then. */
 static void clearing__touches_nothing_on_a_card_that_changed(void)
 {
-    struct sl_clear_seen seen, now;
+    struct sl_clear_snapshot seen, now;
     bool begun = true;
 
     scene_new();
     CHECK_EQ(scene_look(&seen), SL_OK);
     fat_put(&card, "PRIVATE/M4ROOT/CLIP/C0010.MP4", 10, 5000);
     CHECK_EQ(scene_look(&now), SL_OK);
-    CHECK(!sl_clear_is_same(&seen, &now));
+    CHECK(!sl_clear_is_same_card(&seen, &now));
     CHECK_EQ(scene_clear(&seen, &begun), SL_E_BROKEN);
     CHECK(!begun && fat_look(&card, -1, "FILL0000.BIN") < 0);
     card.number = 8;
@@ -372,7 +372,7 @@ static void clearing__leaves_a_clip_that_changes_or_comes_while_others_go(void)
                  { shoot_more, "PRIVATE/M4ROOT/CLIP/C0012.MP4" } };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct sl_clear_seen seen;
+        struct sl_clear_snapshot seen;
         bool begun = false;
         scene_new();
         card.os.unlinkat = unlinkat_late;
@@ -399,9 +399,9 @@ static void play(void)
 static void clearing__waits_until_players_are_closed(void)
 {
     for (unsigned late = 0; late < 2; late++) {
-        struct sl_clear_seen seen;
+        struct sl_clear_snapshot seen;
         struct sl_err err = { 0 };
-        const struct sl_clear_in in = scene_in();
+        const struct sl_clear_args in = scene_in();
         bool begun = false;
         scene_new();
         card.os.unlinkat = unlinkat_late;
@@ -409,7 +409,7 @@ static void clearing__waits_until_players_are_closed(void)
         meanwhile = late != 0 ? play : NULL;
         if (late == 0)
             play();
-        CHECK_EQ(sl_clear_run(&in, &seen, &begun, &err), SL_E_RETRY);
+        CHECK_EQ(sl_clear_erase_card(&in, &seen, &begun, &err), SL_E_RETRY);
         CHECK(strcmp(err.kind, "in-use") == 0);
         CHECK_EQ(begun, late != 0);
         CHECK_EQ(fat_look(&card, -1, "FILL0000.BIN") >= 0, late != 0);
@@ -424,9 +424,9 @@ static void clearing__waits_until_players_are_closed(void)
  * free space reaches it. */
 static void clearing__is_not_done_while_film_lies_beyond_reach(void)
 {
-    struct sl_clear_seen seen;
+    struct sl_clear_snapshot seen;
     struct sl_err err = { 0 };
-    const struct sl_clear_in in = scene_in();
+    const struct sl_clear_args in = scene_in();
     bool begun = false;
 
     scene_new();
@@ -437,8 +437,8 @@ static void clearing__is_not_done_while_film_lies_beyond_reach(void)
     clip->first = 0; /* and its clusters stay taken */
     clip->size = 0;
     CHECK_EQ(scene_look(&seen), SL_OK);
-    CHECK_EQ(scene_judge(&seen), SL_CLEAR_ASTRAY);
-    CHECK_EQ(sl_clear_run(&in, &seen, &begun, &err), SL_E_SYSTEM); /* had it come later */
+    CHECK_EQ(scene_judge(&seen), SL_CLEAR_UNACCOUNTED_DATA);
+    CHECK_EQ(sl_clear_erase_card(&in, &seen, &begun, &err), SL_E_SYSTEM); /* had it come later */
     CHECK(strcmp(err.kind, "astray") == 0 && begun);
     CHECK(fat_look(&card, -1, "FILL0000.BIN") >= 0 && fat_has(&card, "film0011"));
     struct fat_node repaired = { .first = first };
@@ -467,7 +467,7 @@ int main(void)
         CASE(clearing__is_not_done_while_film_lies_beyond_reach),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -41,8 +41,8 @@ static struct sl_cli_out begin(void)
     machine.write = catch_write;
     memset(&caught, 0, sizeof caught);
     sl_cli_out_init(&o, &machine, false);
-    o.terminal = o.seen = o.screen = false;
-    o.bold = false;
+    o.stderr_is_tty = o.stdout_is_tty = o.both_are_ttys = false;
+    o.stderr_colours = false;
     return o;
 }
 
@@ -51,7 +51,7 @@ static void out__keeps_results_and_talk_apart(void)
     struct sl_cli_out o = begin();
 
     sl_cli_print(&o, "%d clips\n", 3);
-    sl_cli_say(&o, SL_SAY_INFO, "looking");
+    sl_cli_report_message(&o, SL_SAY_INFO, "looking");
     CHECK_EQ(sl_cli_flush(&o, NULL), SL_OK);
     CHECK(strcmp(caught.text[1], "3 clips\n") == 0);
     CHECK(strcmp(caught.text[2], "safelight: looking\n") == 0);
@@ -65,9 +65,9 @@ static void out__says_as_much_as_was_asked_for(void)
 
         o.quiet = mode == 1;
         o.verbose = mode == 2;
-        sl_cli_say(&o, SL_SAY_DETAIL, "a");
-        sl_cli_say(&o, SL_SAY_INFO, "b");
-        sl_cli_say(&o, SL_SAY_WARNING, "c");
+        sl_cli_report_message(&o, SL_SAY_DETAIL, "a");
+        sl_cli_report_message(&o, SL_SAY_INFO, "b");
+        sl_cli_report_message(&o, SL_SAY_WARNING, "c");
         CHECK_EQ(strstr(caught.text[2], ": a\n") != NULL, mode == 2);
         CHECK_EQ(strstr(caught.text[2], ": b\n") != NULL, mode != 1);
         CHECK(strstr(caught.text[2], ": c\n") != NULL);
@@ -93,9 +93,10 @@ static void warning__is_said_once_in_a_run(void)
 
         o.progress = json ? SL_CLI_PROGRESS_JSON : SL_CLI_PROGRESS_AUTO;
         for (int roll = 0; roll < 17; roll++) {
-            sl_cli_say(&o, SL_SAY_WARNING, "keeper 'c' is away");
-            sl_cli_say(&o, SL_SAY_WARNING, roll % 2 ? "keeper 'c'" : "keeper 'b' is away");
-            sl_cli_say(&o, SL_SAY_INFO, "a roll");
+            sl_cli_report_message(&o, SL_SAY_WARNING, "keeper 'c' is away");
+            sl_cli_report_message(&o, SL_SAY_WARNING,
+                                  roll % 2 ? "keeper 'c'" : "keeper 'b' is away");
+            sl_cli_report_message(&o, SL_SAY_INFO, "a roll");
         }
         CHECK_EQ(times(caught.text[2], "'c' is away"), 1);
         CHECK_EQ(times(caught.text[2], "'b' is away"), 1);
@@ -123,15 +124,15 @@ static void json__has_lists_of_any_length(void)
 
     machine.write = count_write;
     o.json = true;
-    struct sl_json_pen *pen = sl_cli_pen(&o, "v");
-    sl_json_array(pen, "all");
+    struct sl_json_writer *pen = sl_cli_json_begin(&o, "v");
+    sl_json_begin_array(pen, "all");
     for (size_t i = 0; i < count; i++) {
-        sl_json_object(pen, NULL);
-        sl_json_bool(pen, "whole", true);
+        sl_json_begin_object(pen, NULL);
+        sl_json_put_bool(pen, "whole", true);
         sl_json_end(pen);
     }
     sl_json_end(pen);
-    sl_cli_pen_close(&o, SL_OK, &(struct sl_err){ 0 });
+    sl_cli_json_finish(&o, SL_OK, &(struct sl_err){ 0 });
     CHECK_EQ(sl_cli_flush(&o, NULL), SL_OK);
     CHECK_EQ(caught.len[1], strlen(around) + count * strlen(item)); /* a line end for a comma */
     sl_cli_out_clear(&o);
@@ -160,9 +161,9 @@ static void json__prints_one_object_and_no_sentence(void)
 
     o.json = true;
     sl_cli_print(&o, "for people\n");
-    struct sl_json_pen *pen = sl_cli_pen(&o, "status");
-    sl_json_u64(pen, "need", 3);
-    sl_cli_pen_close(&o, SL_E_REFUSED, &err);
+    struct sl_json_writer *pen = sl_cli_json_begin(&o, "status");
+    sl_json_put_u64(pen, "need", 3);
+    sl_cli_json_finish(&o, SL_E_REFUSED, &err);
     CHECK_EQ(sl_cli_flush(&o, NULL), SL_OK);
     CHECK(strcmp(caught.text[1], "{\"verb\":\"status\",\"need\":3,\"exit\":5,\"code\":\"refused\","
                                  "\"error\":\"wrong passphrase\\u000a  \\\"quoted\\\"\"}\n") == 0);
@@ -174,13 +175,13 @@ static void json__is_not_written_unless_it_is_asked_for(void)
     struct sl_cli_out o = begin();
     struct sl_err err = { 0 };
 
-    struct sl_json_pen *pen = sl_cli_pen(&o, "ls");
-    sl_json_array(pen, "entries");
+    struct sl_json_writer *pen = sl_cli_json_begin(&o, "ls");
+    sl_json_begin_array(pen, "entries");
     sl_cli_print(&o, "for people\n");
-    sl_cli_pen_name(sl_cli_pen(&o, "ls"), NULL, NULL, "a");
-    CHECK_EQ(sl_cli_drain(&o, &err), SL_OK);
+    sl_cli_json_name(sl_cli_json_begin(&o, "ls"), NULL, NULL, "a");
+    CHECK_EQ(sl_cli_flush_if_full(&o, &err), SL_OK);
     sl_json_end(pen);
-    sl_cli_pen_close(&o, SL_OK, &err);
+    sl_cli_json_finish(&o, SL_OK, &err);
     CHECK_EQ(sl_cli_flush(&o, &err), SL_OK);
     CHECK(strcmp(caught.text[1], "for people\n") == 0);
     sl_cli_out_clear(&o);
@@ -192,13 +193,13 @@ static void json__closes_its_object_also_after_a_drained_listing(void)
     struct sl_err err = { 0 };
 
     o.json = true;
-    struct sl_json_pen *pen = sl_cli_pen(&o, "ls");
-    sl_json_array(pen, "entries");
-    sl_json_word(pen, NULL, "a");
+    struct sl_json_writer *pen = sl_cli_json_begin(&o, "ls");
+    sl_json_begin_array(pen, "entries");
+    sl_json_put_string(pen, NULL, "a");
     CHECK_EQ(sl_cli_flush(&o, NULL), SL_OK);
-    sl_json_word(pen, NULL, "b");
+    sl_json_put_string(pen, NULL, "b");
     sl_json_end(pen);
-    sl_cli_pen_close(&o, SL_OK, &err);
+    sl_cli_json_finish(&o, SL_OK, &err);
     CHECK_EQ(sl_cli_flush(&o, NULL), SL_OK);
     CHECK(strcmp(caught.text[1],
                  "{\"verb\":\"ls\",\"entries\":[\"a\",\"b\"],\"exit\":0,\"code\":\"ok\"}\n") == 0);
@@ -216,8 +217,8 @@ static void json__survives_a_sentence_cut_within_a_character(void)
 
         memcpy(err.text, whole, len);
         o.json = true;
-        (void)sl_cli_pen(&o, "ls");
-        sl_cli_pen_close(&o, SL_E_BROKEN, &err);
+        (void)sl_cli_json_begin(&o, "ls");
+        sl_cli_json_finish(&o, SL_E_BROKEN, &err);
         CHECK_EQ(sl_cli_flush(&o, NULL), SL_OK);
         CHECK(strstr(caught.text[1], "\"code\":\"broken\"") != NULL);
         if (len == strlen(whole))
@@ -233,8 +234,8 @@ static void progress__leaves_no_trace_of_the_bar_before_a_message(void)
 
     o.progress = SL_CLI_PROGRESS_BAR;
     o.columns = 40;
-    sl_cli_say_progress(&o, &p);
-    sl_cli_say(&o, SL_SAY_INFO, "hello");
+    sl_cli_report_progress(&o, &p);
+    sl_cli_report_message(&o, SL_SAY_INFO, "hello");
     const char *message = strstr(caught.text[2], "\rsafelight: hello\n");
     CHECK(message != NULL);
     CHECK(message != NULL && message - caught.text[2] >= 2 * (long)strlen("seal  50%  1 B of 2 B"));
@@ -247,7 +248,7 @@ static void progress__as_json_makes_messages_json_too(void)
     struct sl_cli_out o = begin();
 
     o.progress = SL_CLI_PROGRESS_JSON;
-    sl_cli_say(&o, SL_SAY_WARNING, "a \"b\"");
+    sl_cli_report_message(&o, SL_SAY_WARNING, "a \"b\"");
     CHECK(strcmp(caught.text[2], "{\"say\":\"warning\",\"text\":\"a \\\"b\\\"\"}\n") == 0);
     sl_cli_out_clear(&o);
 }
@@ -262,7 +263,7 @@ static void exit_codes__are_those_of_the_manual(void)
 
     for (size_t rc = 0; rc < sizeof want / sizeof *want; rc++) {
         CHECK_EQ(sl_cli_exit_code((sl_rc)rc), want[rc]);
-        CHECK(sl_cli_code_word((sl_rc)rc)[0] != '\0');
+        CHECK(sl_cli_rc_name((sl_rc)rc)[0] != '\0');
     }
 }
 
@@ -274,11 +275,11 @@ static void number__takes_digits_up_to_its_limit_and_nothing_else(void)
     unsigned got = 77;
 
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
-        CHECK_EQ(sl_cli_number(bad[i], 16, "--need", &got, NULL), SL_E_USAGE);
+        CHECK_EQ(sl_cli_parse_number(bad[i], 16, "--need", &got, NULL), SL_E_USAGE);
     CHECK_EQ(got, 77);
-    CHECK_EQ(sl_cli_number("16", 16, "--need", &got, NULL), SL_OK);
+    CHECK_EQ(sl_cli_parse_number("16", 16, "--need", &got, NULL), SL_OK);
     CHECK_EQ(got, 16);
-    CHECK_EQ(sl_cli_number("0", 16, "--need", &got, NULL), SL_OK);
+    CHECK_EQ(sl_cli_parse_number("0", 16, "--need", &got, NULL), SL_OK);
     CHECK_EQ(got, 0);
 }
 
@@ -286,12 +287,12 @@ static void out__talks_elsewhere_where_standard_output_is_a_file(void)
 {
     struct sl_cli_out o = begin();
 
-    CHECK_EQ(sl_cli_take_stdout(&o, NULL, NULL), SL_OK);
-    CHECK_EQ(sl_cli_take_stdout(&o, "ans.txt", NULL), SL_OK);
+    CHECK_EQ(sl_cli_reserve_stdout(&o, NULL, NULL), SL_OK);
+    CHECK_EQ(sl_cli_reserve_stdout(&o, "ans.txt", NULL), SL_OK);
     sl_cli_print(&o, "one\n");
     CHECK_EQ(sl_cli_flush(&o, NULL), SL_OK);
     CHECK(strcmp(caught.text[1], "one\n") == 0);
-    CHECK_EQ(sl_cli_take_stdout(&o, "-", NULL), SL_OK);
+    CHECK_EQ(sl_cli_reserve_stdout(&o, "-", NULL), SL_OK);
     sl_cli_print(&o, "two\n");
     CHECK_EQ(sl_cli_flush(&o, NULL), SL_OK);
     CHECK(strcmp(caught.text[1], "one\n") == 0);
@@ -305,7 +306,7 @@ static void json__does_not_share_standard_output_with_a_file(void)
     struct sl_err err = { 0 };
 
     o.json = true;
-    CHECK_EQ(sl_cli_take_stdout(&o, "-", &err), SL_E_USAGE);
+    CHECK_EQ(sl_cli_reserve_stdout(&o, "-", &err), SL_E_USAGE);
     CHECK(strstr(err.text, "the JSON output and the file cannot both") != NULL);
     sl_cli_out_clear(&o);
 }
@@ -315,9 +316,9 @@ static void out__what_must_be_read_before_an_answer_is_told_in_any_mode(void)
     struct sl_cli_out o = begin();
 
     o.json = o.quiet = true;
-    sl_cli_tell(&o, "request %d\n", 7);
+    sl_cli_print_stderr(&o, "request %d\n", 7);
     CHECK(strcmp(caught.text[2], "request 7\n") == 0);
-    CHECK_EQ(o.waiting.len, 0);
+    CHECK_EQ(o.stdout_buffer.len, 0);
     sl_cli_out_clear(&o);
 }
 
@@ -329,11 +330,11 @@ static void verdict__is_said_once_on_one_screen(void)
 
     for (int screen = 0; screen <= 1; screen++) {
         struct sl_cli_out o = begin();
-        o.screen = screen == 1;
-        sl_cli_printed(&o, "not yet safe");
-        sl_cli_say_outcome(&o, &unsafe);
-        CHECK(strcmp(caught.text[2], o.screen ? "" : "safelight: not yet safe\n") == 0);
-        sl_cli_say_outcome(&o, &other);
+        o.both_are_ttys = screen == 1;
+        sl_cli_mark_verdict_printed(&o, "not yet safe");
+        sl_cli_report_final_error(&o, &unsafe);
+        CHECK(strcmp(caught.text[2], o.both_are_ttys ? "" : "safelight: not yet safe\n") == 0);
+        sl_cli_report_final_error(&o, &other);
         CHECK(strstr(caught.text[2], "safelight: disk full\n") != NULL);
         sl_cli_out_clear(&o);
     }
@@ -360,16 +361,16 @@ static void order__is_the_last_that_is_said(void)
         struct sl_cli_out o = begin();
         struct sl_err err = { .rc = rows[i].rc, .text = "disk full" };
         struct sl_verdict_line card = { 0 };
-        sl_verdict_line_add(&card, "A001", true);
-        CHECK_EQ(sl_cli_order_give(&o, rows[i].rc), rows[i].rc); /* none is due */
+        sl_verdict_line_add_card(&card, "A001", true);
+        CHECK_EQ(sl_cli_print_verdict_line(&o, rows[i].rc), rows[i].rc); /* none is due */
         CHECK(caught.len[1] + caught.len[2] == 0);
         o.json = rows[i].json;
-        o.taken = rows[i].taken;
+        o.stdout_reserved = rows[i].taken;
         caught.fails = rows[i].fails;
-        sl_cli_order(&o, &card);
+        sl_cli_set_verdict_line(&o, &card);
         if (rows[i].rc != SL_OK)
-            sl_cli_say_outcome(&o, &err);
-        CHECK_EQ(sl_cli_order_give(&o, rows[i].rc), rows[i].left);
+            sl_cli_report_final_error(&o, &err);
+        CHECK_EQ(sl_cli_print_verdict_line(&o, rows[i].rc), rows[i].left);
         CHECK(strcmp(caught.text[1], rows[i].out) == 0);
         size_t len = strlen(rows[i].end);
         CHECK(caught.len[2] >= len &&
@@ -398,13 +399,13 @@ static void order__stands_out_at_a_terminal_and_nowhere_else(void)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct sl_cli_out o = begin();
         struct sl_verdict_line card = { 0 };
-        sl_verdict_line_add(&card, "A001", rows[i].safe);
-        sl_verdict_line_rests_on(&card, rows[i].said_disks);
-        o.dumb = false;
-        o.seen = rows[i].seen;
+        sl_verdict_line_add_card(&card, "A001", rows[i].safe);
+        sl_verdict_line_assume_disks(&card, rows[i].said_disks);
+        o.dumb_terminal = false;
+        o.stdout_is_tty = rows[i].seen;
         o.colours = rows[i].colours;
-        sl_cli_order(&o, &card);
-        CHECK_EQ(sl_cli_order_give(&o, SL_OK), SL_OK);
+        sl_cli_set_verdict_line(&o, &card);
+        CHECK_EQ(sl_cli_print_verdict_line(&o, SL_OK), SL_OK);
         CHECK(strcmp(caught.text[1], rows[i].out) == 0);
         sl_cli_out_clear(&o);
     }
@@ -421,15 +422,15 @@ static void words__the_first_says_what_is_meant(void)
     unsigned what = 77;
 
     optind = 1;
-    CHECK_EQ(sl_cli_which(&a, names, &what, NULL), SL_OK);
+    CHECK_EQ(sl_cli_parse_subcommand(&a, names, &what, NULL), SL_OK);
     CHECK_EQ(what, 1);
-    CHECK_EQ(sl_cli_words(&a, 1, 1, "FILE", &word, NULL), SL_OK);
+    CHECK_EQ(sl_cli_get_args(&a, 1, 1, "FILE", &word, NULL), SL_OK);
     CHECK(word == file);
     optind = 1;
-    CHECK_EQ(sl_cli_which(&b, names, &what, &err), SL_E_USAGE);
+    CHECK_EQ(sl_cli_parse_subcommand(&b, names, &what, &err), SL_E_USAGE);
     CHECK(strcmp(err.text, "'fly' is not one of: new, accept") == 0);
     optind = 2;
-    CHECK_EQ(sl_cli_which(&b, names, &what, &err), SL_E_USAGE);
+    CHECK_EQ(sl_cli_parse_subcommand(&b, names, &what, &err), SL_E_USAGE);
     CHECK(strcmp(err.text, "trustee needs one of these subcommands: new, accept") == 0);
     CHECK_EQ(what, 1);
 }
@@ -446,24 +447,24 @@ static void words__go_where_the_table_says(void)
     unsigned need = 0;
     const struct sl_cli_option own[] = {
         { "recipient", .letter = 'r', .list = &to, .count = &count },
-        { "force", .yes = &force },
-        { "armor", .yes = &armor, .letter = 'a' },
-        { "need", .number = &need, .most = 3 },
+        { "force", .flag = &force },
+        { "armor", .flag = &armor, .letter = 'a' },
+        { "need", .number = &need, .max = 3 },
         { 0 },
     };
     struct sl_err err = { 0 };
 
     c.argc = 7;
     c.argv = good;
-    CHECK_EQ(sl_cli_read(&c, own, NULL), SL_OK);
+    CHECK_EQ(sl_cli_parse_options(&c, own, NULL), SL_OK);
     CHECK(count == 2 && strcmp(to[0], "a") == 0 && strcmp(to[1], "b") == 0);
     CHECK(force && !armor);
     CHECK_EQ(need, 3);
     CHECK(optind == 6 && good[optind] == in);
     c.argc = 3;
     c.argv = bad;
-    CHECK_EQ(sl_cli_read(&c, own, &err), SL_E_USAGE);
-    free(c.lists);
+    CHECK_EQ(sl_cli_parse_options(&c, own, &err), SL_E_USAGE);
+    free(c.option_values);
     CHECK(strcmp(err.text, "--need needs a whole number from 0 to 3, not '4'") == 0);
 }
 
@@ -471,14 +472,14 @@ static sl_rc read_new(char *first, char *second, struct sl_passphrase_new *job)
 {
     char verb[] = "passphrase";
     char *words[] = { verb, first, second, NULL };
-    const struct sl_cli_option own[] = { SL_CLI_NEW_ROWS(job), { 0 } };
+    const struct sl_cli_option own[] = { SL_CLI_NEW_PASSPHRASE_OPTIONS(job), { 0 } };
     struct sl_cli c = { .argc = second != NULL ? 3 : 2, .argv = words };
 
     *job = (struct sl_passphrase_new){ .new_from.fd = -1 };
-    sl_rc rc = sl_cli_read(&c, own, NULL);
-    free(c.lists);
+    sl_rc rc = sl_cli_parse_options(&c, own, NULL);
+    free(c.option_values);
     SL_TRY(rc);
-    return sl_cli_fits_new(&job->new_from, job->new_no_passphrase, NULL);
+    return sl_cli_check_new_passphrase_args(&job->new_from, job->new_no_passphrase, NULL);
 }
 
 static void words__a_new_passphrase_and_none_are_not_both_meant(void)

@@ -101,8 +101,8 @@ static void draw(const struct sl_progress *p, unsigned columns, unsigned rows)
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_CLI_PANEL_BYTES);
     struct sl_cli_bar b = { 0 };
 
-    CHECK(sl_cli_bar_due(&b, p, SECOND, 100));
-    CHECK_EQ(sl_cli_panel(&b, p, SECOND, columns, rows, &text, NULL), SL_OK);
+    CHECK(sl_cli_bar_update(&b, p, SECOND, 100));
+    CHECK_EQ(sl_cli_panel_render(&b, p, SECOND, columns, rows, &text, NULL), SL_OK);
     show(&text);
     CHECK_EQ(screen.y, 0); /* the cursor rests where the panel begins */
     CHECK_EQ(screen.x, 0);
@@ -144,11 +144,11 @@ static void panel__shows_how_fast_each_stage_is(void)
     struct sl_cli_bar b = { 0 };
 
     memset(&screen, 0, sizeof screen);
-    (void)sl_cli_bar_due(&b, &p, SECOND, 100);
+    (void)sl_cli_bar_update(&b, &p, SECOND, 100);
     later.read_bytes += 2000000;
     later.checked_bytes += 1000000;
-    CHECK(sl_cli_bar_due(&b, &later, 2 * SECOND, 100));
-    CHECK_EQ(sl_cli_panel(&b, &later, 2 * SECOND, 80, 24, &text, NULL), SL_OK);
+    CHECK(sl_cli_bar_update(&b, &later, 2 * SECOND, 100));
+    CHECK_EQ(sl_cli_panel_render(&b, &later, 2 * SECOND, 80, 24, &text, NULL), SL_OK);
     show(&text);
     CHECK(strstr(screen.at[2], "  2.0 MB/s") != NULL);
     CHECK(strstr(screen.at[3], "  1.0 MB/s") != NULL);
@@ -187,13 +187,13 @@ static void panel__is_one_line_where_the_terminal_is_low_or_narrow(void)
     struct sl_progress p = at_work(5);
 
     memset(&screen, 0, sizeof screen);
-    draw(&p, 80, SL_CLI_PANEL_ROWS - 1);
+    draw(&p, 80, SL_CLI_PANEL_ROWS_MIN - 1);
     CHECK_EQ(screen.lines, 1);
     memset(&screen, 0, sizeof screen);
-    draw(&p, SL_CLI_PANEL_COLUMNS - 1, 24);
+    draw(&p, SL_CLI_PANEL_COLUMNS_MIN - 1, 24);
     CHECK_EQ(screen.lines, 1);
     memset(&screen, 0, sizeof screen);
-    draw(&p, SL_CLI_PANEL_COLUMNS, 24);
+    draw(&p, SL_CLI_PANEL_COLUMNS_MIN, 24);
     CHECK_EQ(screen.lines, 10);
 }
 
@@ -207,8 +207,8 @@ static void panel__leaves_nothing_of_the_one_before(void)
     draw(&p, 60, 24);
     CHECK_EQ(screen.lines, 6);
     CHECK(!shows("keeper-1"));
-    show(&(struct sl_buf){ .at = (uint8_t *)(uintptr_t)SL_CLI_PANEL_OFF,
-                           .len = sizeof SL_CLI_PANEL_OFF - 1 });
+    show(&(struct sl_buf){ .at = (uint8_t *)(uintptr_t)SL_CLI_PANEL_ERASE,
+                           .len = sizeof SL_CLI_PANEL_ERASE - 1 });
     CHECK(!shows("o") && !shows("["));
 }
 
@@ -220,10 +220,10 @@ static void line__counts_columns_as_a_terminal_does(void)
         check_skip("no C.UTF-8 on this machine");
         return;
     }
-    CHECK_EQ(sl_cli_columns("attic"), 5);
-    CHECK_EQ(sl_cli_columns("نما"), 3);
-    CHECK_EQ(sl_cli_columns("フィルム"), 8);
-    CHECK_EQ(sl_cli_columns("e\u0301"), 1); /* a letter and the mark above it */
+    CHECK_EQ(sl_cli_line_text_width("attic"), 5);
+    CHECK_EQ(sl_cli_line_text_width("نما"), 3);
+    CHECK_EQ(sl_cli_line_text_width("フィルム"), 8);
+    CHECK_EQ(sl_cli_line_text_width("e\u0301"), 1); /* a letter and the mark above it */
 }
 
 static void line__gives_a_name_of_any_bytes_its_columns(void)
@@ -239,7 +239,7 @@ static void line__gives_a_name_of_any_bytes_its_columns(void)
     (void)setlocale(LC_CTYPE, "C.UTF-8");
     for (size_t i = 0; i < sizeof row / sizeof *row; i++) {
         struct sl_cli_line l = { .columns = 9 };
-        CHECK(sl_cli_line_name(&l, row[i].name, 8) && sl_cli_line_add(&l, "|"));
+        CHECK(sl_cli_line_append_name(&l, row[i].name, 8) && sl_cli_line_append(&l, "|"));
         CHECK(strcmp(l.text, row[i].want) == 0);
         if (strcmp(l.text, row[i].want) != 0)
             printf("# '%s' is shown as '%s'\n", row[i].name, l.text);
@@ -250,9 +250,9 @@ static void line__leaves_away_whole_what_does_not_fit(void)
 {
     struct sl_cli_line l = { .columns = 6 };
 
-    CHECK(sl_cli_line_add(&l, "1234"));
-    CHECK(!sl_cli_line_add(&l, "567"));
-    CHECK(sl_cli_line_add(&l, "56"));
+    CHECK(sl_cli_line_append(&l, "1234"));
+    CHECK(!sl_cli_line_append(&l, "567"));
+    CHECK(sl_cli_line_append(&l, "56"));
     CHECK(strcmp(l.text, "123456") == 0);
 }
 

@@ -49,7 +49,7 @@ static struct sl_cli fresh(const char *answers)
     os = *sl_os_real();
     os.write = keep_write;
     os.read = type_one;
-    os.ready = is_ready;
+    os.wait_ready = is_ready;
     sl_cli_out_init(&c.out, &os, false);
     c.out.columns = 60;
     said[0] = '\0';
@@ -66,9 +66,9 @@ static sl_rc is_short(void *who, const char *answer, struct sl_err *err)
 static void question__takes_what_is_typed_without_its_blanks(void)
 {
     struct sl_cli c = fresh("  A001 \nrest");
-    char got[SL_CLI_TYPED];
+    char got[SL_CLI_ANSWER_BYTES];
 
-    CHECK_EQ(sl_cli_question(&c, "roll", "A002", NULL, NULL, got, NULL), SL_OK);
+    CHECK_EQ(sl_cli_ask(&c, "roll", "A002", NULL, NULL, got, NULL), SL_OK);
     CHECK(strcmp(got, "A001") == 0);
     CHECK(strcmp(typed, "rest") == 0);
     CHECK(strcmp(said, "roll [A002]: ") == 0);
@@ -78,9 +78,9 @@ static void question__takes_what_is_typed_without_its_blanks(void)
 static void question__takes_the_proposal_for_enter(void)
 {
     struct sl_cli c = fresh("\n");
-    char got[SL_CLI_TYPED];
+    char got[SL_CLI_ANSWER_BYTES];
 
-    CHECK_EQ(sl_cli_question(&c, "roll", "A002", NULL, NULL, got, NULL), SL_OK);
+    CHECK_EQ(sl_cli_ask(&c, "roll", "A002", NULL, NULL, got, NULL), SL_OK);
     CHECK(strcmp(got, "A002") == 0);
     sl_cli_out_clear(&c.out);
 }
@@ -88,9 +88,9 @@ static void question__takes_the_proposal_for_enter(void)
 static void question__is_asked_again_until_the_answer_is_right(void)
 {
     struct sl_cli c = fresh("longer\nA001\n");
-    char got[SL_CLI_TYPED];
+    char got[SL_CLI_ANSWER_BYTES];
 
-    CHECK_EQ(sl_cli_question(&c, "roll", NULL, is_short, NULL, got, NULL), SL_OK);
+    CHECK_EQ(sl_cli_ask(&c, "roll", NULL, is_short, NULL, got, NULL), SL_OK);
     CHECK(strcmp(got, "A001") == 0);
     CHECK(strcmp(said, "roll:   'longer' is long\nroll: ") == 0);
     sl_cli_out_clear(&c.out);
@@ -99,9 +99,9 @@ static void question__is_asked_again_until_the_answer_is_right(void)
 static void question__ends_where_the_terminal_does(void)
 {
     struct sl_cli c = fresh("A0");
-    char got[SL_CLI_TYPED] = "as it was";
+    char got[SL_CLI_ANSWER_BYTES] = "as it was";
 
-    CHECK_EQ(sl_cli_question(&c, "roll", "A002", NULL, NULL, got, NULL), SL_E_CANCELLED);
+    CHECK_EQ(sl_cli_ask(&c, "roll", "A002", NULL, NULL, got, NULL), SL_E_CANCELLED);
     CHECK(strcmp(got, "as it was") == 0);
     sl_cli_out_clear(&c.out);
 }
@@ -131,35 +131,36 @@ static void numbers__are_read_in_every_digit(void)
     unsigned got[3];
 
     for (size_t i = 0; i < sizeof same / sizeof *same; i++) {
-        CHECK_EQ(sl_cli_numbers(same[i], 1, 12, got, 3), 3);
+        CHECK_EQ(sl_cli_parse_number_list(same[i], 1, 12, got, 3), 3);
         CHECK(got[0] == 1 && got[1] == 12 && got[2] == 3);
     }
     for (size_t i = 0; i < sizeof none / sizeof *none; i++)
-        CHECK_EQ(sl_cli_numbers(none[i], 1, 12, got, 3), 0);
+        CHECK_EQ(sl_cli_parse_number_list(none[i], 1, 12, got, 3), 0);
 }
 
 static void yes__has_a_first_letter_and_capitals(void)
 {
     static const struct {
         const char *typed;
-        enum sl_cli_yes is;
+        enum sl_cli_answer is;
     } rows[] = {
-        { "yes", SL_CLI_YES },       { " Yes ", SL_CLI_YES },     { "YES", SL_CLI_YES },
-        { "y", SL_CLI_YES_SHORT },   { "Y\t", SL_CLI_YES_SHORT }, { "", SL_CLI_YES_NOT },
-        { "n", SL_CLI_YES_NOT },     { "no", SL_CLI_YES_NOT },    { "yesterday", SL_CLI_YES_NOT },
-        { "y e s", SL_CLI_YES_NOT },
+        { "yes", SL_CLI_ANSWER_YES },         { " Yes ", SL_CLI_ANSWER_YES },
+        { "YES", SL_CLI_ANSWER_YES },         { "y", SL_CLI_ANSWER_SHORT_YES },
+        { "Y\t", SL_CLI_ANSWER_SHORT_YES },   { "", SL_CLI_ANSWER_OTHER },
+        { "n", SL_CLI_ANSWER_OTHER },         { "no", SL_CLI_ANSWER_OTHER },
+        { "yesterday", SL_CLI_ANSWER_OTHER }, { "y e s", SL_CLI_ANSWER_OTHER },
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
-        CHECK_EQ(sl_cli_yes_of(rows[i].typed), rows[i].is);
+        CHECK_EQ(sl_cli_parse_yes(rows[i].typed), rows[i].is);
 }
 
 static void last_yes__takes_its_first_letter_for_it(void)
 {
     struct sl_cli c = fresh("y\nn\n");
 
-    CHECK_EQ(sl_cli_last_yes(&c, "Found it", NULL), SL_OK);
-    CHECK_EQ(sl_cli_last_yes(&c, "Found it", NULL), SL_E_CANCELLED);
+    CHECK_EQ(sl_cli_ask_final_confirmation(&c, "Found it", NULL), SL_OK);
+    CHECK_EQ(sl_cli_ask_final_confirmation(&c, "Found it", NULL), SL_E_CANCELLED);
 }
 
 static ssize_t type_secretly(void *self, const char *prompt, void *to, size_t room)
@@ -179,11 +180,11 @@ static void want_yes__asks_again_for_the_whole_word(void)
     struct sl_cli c = fresh("y\nyes\ny\nno\n");
 
     os = *c.out.os;
-    os.ask = type_secretly;
+    os.prompt_secret = type_secretly;
     c.out.os = &os;
-    CHECK_EQ(sl_cli_want_yes(&c, "Open it?", "left", NULL), SL_OK);
+    CHECK_EQ(sl_cli_require_yes(&c, "Open it?", "left", NULL), SL_OK);
     CHECK(strstr(said, "full word") != NULL);
-    CHECK_EQ(sl_cli_want_yes(&c, "Open it?", "left", NULL), SL_E_CANCELLED);
+    CHECK_EQ(sl_cli_require_yes(&c, "Open it?", "left", NULL), SL_E_CANCELLED);
 }
 
 int main(void)

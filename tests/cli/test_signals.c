@@ -30,9 +30,9 @@ _Noreturn static void be_stopped_twice(int number, bool unread)
     if (sl_start(&(struct sl_talk){ 0 }, &sl, NULL) != SL_OK)
         _exit(1);
     sl_cli_out_init(&o, sl_os_real(), false);
-    sl_cli_signals(sl, sl_os_real());
-    sl_verdict_line_add(&cards, "A001", false);
-    sl_cli_order(&o, &cards);
+    sl_cli_signals_install(sl, sl_os_real());
+    sl_verdict_line_add_card(&cards, "A001", false);
+    sl_cli_set_verdict_line(&o, &cards);
     (void)raise(number);
     sl_cli_warn(&o, "a warning that was under way");
     if (unread)

@@ -9,14 +9,14 @@
 #include "base/own.h"
 #include "check.h"
 
-static const struct sl_cli_wrap TO = { .columns = 30, .further = 2 };
+static const struct sl_cli_wrap_layout TO = { .columns = 30, .extra_indent = 2 };
 
 /* Whether `text` becomes `want` there. */
 static bool becomes(const char *text, const char *want)
 {
     SL_AUTO_CLEAR(buf) out = sl_buf_upto(4096);
 
-    CHECK_EQ(sl_cli_wrap(text, &TO, &out, NULL), SL_OK);
+    CHECK_EQ(sl_cli_wrap_text(text, &TO, &out, NULL), SL_OK);
     return out.len == strlen(want) && (out.len == 0 || memcmp(out.at, want, out.len) == 0);
 }
 
@@ -66,10 +66,10 @@ static void wrap__leaves_lines_from_right_to_left_alone(void)
 static void wrap__changes_nothing_where_there_is_no_terminal(void)
 {
     SL_AUTO_CLEAR(buf) out = sl_buf_upto(4096);
-    const struct sl_cli_wrap to = { .columns = 0, .further = 2 };
+    const struct sl_cli_wrap_layout to = { .columns = 0, .extra_indent = 2 };
     static const char text[] = "  it holds  other bytes under this name, and more of them\n";
 
-    CHECK_EQ(sl_cli_wrap(text, &to, &out, NULL), SL_OK);
+    CHECK_EQ(sl_cli_wrap_text(text, &to, &out, NULL), SL_OK);
     CHECK(out.len == strlen(text) && memcmp(out.at, text, out.len) == 0);
 }
 

@@ -14,7 +14,7 @@
 
 static bool read_credentials(const char *path, struct sl_secret **ret)
 {
-    uint8_t text[SL_ACCESS_MAX];
+    uint8_t text[SL_CREDENTIALS_BYTES_MAX];
     char url[8];
     FILE *file = fopen(path, "re");
 
@@ -23,17 +23,17 @@ static bool read_credentials(const char *path, struct sl_secret **ret)
     const struct sl_view content = { text, fread(text, 1, sizeof text, file) };
     (void)fclose(file);
     return content.len <= 1 || /* an empty line: the SSH agent has the key */
-           sl_access_read(sl_os_real(), content, url, sizeof url, ret, NULL) == SL_OK;
+           sl_credentials_parse(sl_os_real(), content, url, sizeof url, ret, NULL) == SL_OK;
 }
 
 int main(int argc, char **argv)
 {
-    const struct sl_net_rules net = { .tries = 1 }; /* a retry could hide a refused call */
+    const struct sl_net_settings net = { .tries = 1 }; /* a retry could hide a refused call */
     int failures = 0;
 
     if (argc == 1)
         return printf("%zu\n", PROMISE_COUNT) > 0 ? EXIT_SUCCESS : EXIT_FAILURE;
-    if (argc < 4 || sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (argc < 4 || sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     printf("1..%zu\n", PROMISE_COUNT);
     for (size_t i = 0; i < PROMISE_COUNT; i++) {

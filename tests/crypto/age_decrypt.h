@@ -21,10 +21,10 @@ static inline sl_rc kit_unlock(void *self, struct sl_view header, struct sl_age_
                                struct sl_err *err)
 {
     struct kit_keys *k = self;
-    sl_rc rc = sl_age_header_open(header, k->identity, k->identities, key, err);
+    sl_rc rc = sl_age_header_unwrap_key(header, k->identity, k->identities, key, err);
 
     for (size_t i = 0; i < k->passphrases && rc == SL_E_REFUSED; i++)
-        rc = sl_age_header_open_passphrase(header, k->passphrase[i], SL_AGE_WORK_MAX, key, err);
+        rc = sl_age_header_unwrap_scrypt(header, k->passphrase[i], SL_AGE_WORK_MAX, key, err);
     return rc;
 }
 
@@ -32,14 +32,14 @@ static inline sl_rc kit_unlock(void *self, struct sl_view header, struct sl_age_
 static inline sl_rc kit_open(struct kit_keys *k, struct sl_view file, size_t piece,
                              struct sl_buf *out, struct sl_err *err)
 {
-    struct sl_age_unlock unlock = { .self = k, .open = kit_unlock };
+    struct sl_age_key_provider unlock = { .self = k, .unwrap_key = kit_unlock };
     SL_AUTO_FREE(age_reader) *r = NULL;
     struct sl_cur c = sl_cur_over(file);
 
     SL_TRY(sl_age_reader_new(&unlock, &r, err));
     while (c.left > 0) {
         size_t some = c.left < piece ? c.left : piece;
-        SL_TRY(sl_age_reader_put(r, sl_cur_take(&c, some), out, err));
+        SL_TRY(sl_age_reader_push(r, sl_cur_take(&c, some), out, err));
     }
     return sl_age_reader_finish(r, out, err);
 }
@@ -57,7 +57,7 @@ static inline struct sl_age_identity *kit_identity(struct sl_age_recipient *reci
 
     if (sl_age_identity_new(&i, NULL) != SL_OK)
         abort();
-    sl_age_identity_recipient(i, recipient);
+    sl_age_identity_to_recipient(i, recipient);
     return i;
 }
 

@@ -19,7 +19,7 @@ static inline void ready(void)
 {
     struct sl_err err = { 0 };
 
-    if (sl_crypto_start(sl_os_real(), &err) != SL_OK) {
+    if (sl_crypto_init(sl_os_real(), &err) != SL_OK) {
         printf("Bail out! %s\n", err.text);
         exit(EXIT_FAILURE);
     }

@@ -10,16 +10,17 @@
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct sl_view in = { data, size };
-    struct sl_age_head head = { 0 }, again = { 0 };
+    struct sl_age_header head = { 0 }, again = { 0 };
     struct sl_err err = { 0 };
 
-    if (sl_age_head_read(in, &head, &err) != SL_OK)
+    if (sl_age_header_parse(in, &head, &err) != SL_OK)
         return 0;
-    sl_crypto_must(sl_age_work_factor(in) <= (head.scrypt ? SL_AGE_WORK_MAX : 0));
-    sl_crypto_must(head.bytes <= size && head.stanza_count > 0);
-    sl_crypto_must(sl_age_head_read((struct sl_view){ data, head.bytes }, &again, &err) == SL_OK);
-    sl_crypto_must(again.bytes == head.bytes && again.stanza_count == head.stanza_count);
-    sl_crypto_must(sl_age_head_read((struct sl_view){ data, head.bytes - 1 }, &again, &err) ==
-                   SL_E_RETRY);
+    sl_crypto_abort_unless(sl_age_read_work_factor(in) <= (head.has_scrypt ? SL_AGE_WORK_MAX : 0));
+    sl_crypto_abort_unless(head.bytes <= size && head.stanza_count > 0);
+    sl_crypto_abort_unless(
+        sl_age_header_parse((struct sl_view){ data, head.bytes }, &again, &err) == SL_OK);
+    sl_crypto_abort_unless(again.bytes == head.bytes && again.stanza_count == head.stanza_count);
+    sl_crypto_abort_unless(
+        sl_age_header_parse((struct sl_view){ data, head.bytes - 1 }, &again, &err) == SL_E_RETRY);
     return 0;
 }

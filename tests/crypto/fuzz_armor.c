@@ -23,7 +23,7 @@ static sl_rc unwrap(struct sl_view text, size_t piece, struct sl_buf *out)
 
 static void same(const struct sl_buf *a, const struct sl_buf *b)
 {
-    sl_crypto_must(a->len == b->len && (a->len == 0 || memcmp(a->at, b->at, a->len) == 0));
+    sl_crypto_abort_unless(a->len == b->len && (a->len == 0 || memcmp(a->at, b->at, a->len) == 0));
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -33,13 +33,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct sl_armor_writer w = { 0 };
 
     sl_rc whole = unwrap(in, SIZE_MAX, &a);
-    sl_crypto_must(unwrap(in, 3, &b) == whole);
+    sl_crypto_abort_unless(unwrap(in, 3, &b) == whole);
     same(&a, &b);
-    sl_crypto_must(whole != SL_OK || sl_armor_begins(in));
-    sl_crypto_must(sl_armor_write(&w, sl_buf_view(&a), &text, NULL) == SL_OK);
-    sl_crypto_must(sl_armor_finish(&w, &text, NULL) == SL_OK);
+    sl_crypto_abort_unless(whole != SL_OK || sl_armor_detect(in));
+    sl_crypto_abort_unless(sl_armor_write(&w, sl_buf_view(&a), &text, NULL) == SL_OK);
+    sl_crypto_abort_unless(sl_armor_write_finish(&w, &text, NULL) == SL_OK);
     b.len = 0;
-    sl_crypto_must(unwrap(sl_buf_view(&text), 61, &b) == SL_OK);
+    sl_crypto_abort_unless(unwrap(sl_buf_view(&text), 61, &b) == SL_OK);
     same(&a, &b);
     sl_buf_clear(&a);
     sl_buf_clear(&b);

@@ -14,10 +14,10 @@ static void check(const char *prefix, struct sl_view in)
     uint8_t bytes[SL_BECH32_BYTES];
     char text[SL_BECH32_TEXT_MAX];
 
-    if (sl_bech32_read(in, prefix, bytes) != SL_BECH32_GOOD)
+    if (sl_bech32_decode(in, prefix, bytes) != SL_BECH32_OK)
         return;
-    size_t count = sl_bech32_write(prefix, bytes, text);
-    sl_crypto_must(count == in.len && memcmp(text, in.at, count) == 0);
+    size_t count = sl_bech32_encode(prefix, bytes, text);
+    sl_crypto_abort_unless(count == in.len && memcmp(text, in.at, count) == 0);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

@@ -15,13 +15,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     SL_AUTO_FREE(secret) *again = NULL;
 
     if (!started)
-        sl_crypto_must(sl_crypto_start(sl_os_real(), NULL) == SL_OK);
+        sl_crypto_abort_unless(sl_crypto_init(sl_os_real(), NULL) == SL_OK);
     started = true;
-    if (sl_rsa_restore((struct sl_view){ data, size }, &pem, NULL) != SL_OK)
+    if (sl_rsa_compact_to_pem((struct sl_view){ data, size }, &pem, NULL) != SL_OK)
         return 0;
     struct sl_view text = sl_secret_expose(pem);
     text.len--; /* the NUL */
-    if (sl_rsa_shorten(text, "", &again, NULL) == SL_OK)
-        sl_crypto_must(sl_rsa_is_short(sl_secret_expose(again)));
+    if (sl_rsa_compact_from_pem(text, "", &again, NULL) == SL_OK)
+        sl_crypto_abort_unless(sl_rsa_is_compact(sl_secret_expose(again)));
     return 0;
 }

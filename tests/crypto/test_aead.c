@@ -24,7 +24,7 @@ static void check_vector(struct sl_aead *a, struct foreign *f, const struct name
     struct sl_view nonce = foreign_hex(f, n->nonce);
     uint8_t got[SL_AEAD_TAG_BYTES];
 
-    sl_aead_key(a, foreign_hex(f, n->key).at);
+    sl_aead_set_key(a, foreign_hex(f, n->key).at);
     for (int round = 0; round < 2; round++) { /* the second time without keying */
         sl_aead_seal(a, nonce.at, more, plain.at, plain.len, out, got);
         CHECK(foreign_same(sealed, out, plain.len));
@@ -44,7 +44,7 @@ static void check_refused(struct sl_aead *a, struct foreign *f, const struct nam
     static uint8_t back[LEN_MAX];
     struct sl_view sealed = foreign_hex(f, n->sealed);
 
-    sl_aead_key(a, foreign_hex(f, n->key).at);
+    sl_aead_set_key(a, foreign_hex(f, n->key).at);
     CHECK(!sl_aead_open(a, foreign_hex(f, n->nonce).at, foreign_hex(f, n->more), sealed.at,
                         sealed.len, foreign_hex(f, n->tag).at, back));
 }
@@ -59,7 +59,7 @@ static void check_file(const char *path, const struct names *n, size_t least)
 
     if (!foreign_open(&f, path, "COUNT"))
         return check_skip(FOREIGN_NO_PYTHON);
-    CHECK_EQ(sl_aead_new_by(library, &a, NULL), SL_OK);
+    CHECK_EQ(sl_aead_new_with_library(library, &a, NULL), SL_OK);
     while (foreign_next(&f)) {
         struct sl_view nonce = foreign_hex(&f, n->nonce);
         if (nonce.len != SL_AEAD_NONCE_BYTES)
@@ -98,8 +98,8 @@ static void seals_and_opens_in_place_across_its_steps(void)
 
     for (size_t i = 0; i < LEN_MAX; i++)
         plain[i] = (uint8_t)(i * 31 + i / 256);
-    CHECK_EQ(sl_aead_new_by(library, &a, NULL), SL_OK);
-    sl_aead_key(a, key);
+    CHECK_EQ(sl_aead_new_with_library(library, &a, NULL), SL_OK);
+    sl_aead_set_key(a, key);
     for (size_t i = 0; i < sizeof lens / sizeof *lens; i++) {
         struct sl_view more = { plain, lens[i] };
         memcpy(same, plain, lens[i]);
@@ -120,15 +120,16 @@ static void seals_one_message_alike_without_a_context(void)
     const struct sl_view sealed = { one, sizeof one };
     SL_AUTO_FREE(aead) *a = NULL;
 
-    CHECK_EQ(sl_aead_new_by(library, &a, NULL), SL_OK);
-    sl_aead_key(a, key);
+    CHECK_EQ(sl_aead_new_with_library(library, &a, NULL), SL_OK);
+    sl_aead_set_key(a, key);
     sl_aead_seal(a, nonce, (struct sl_view){ 0 }, plain, sizeof plain, want, tag);
-    sl_aead_seal_one(key, nonce, (struct sl_view){ plain, sizeof plain }, one, tag_one);
+    sl_aead_seal_oneshot(key, nonce, (struct sl_view){ plain, sizeof plain }, one, tag_one);
     CHECK(memcmp(want, one, sizeof one) == 0 && memcmp(tag, tag_one, sizeof tag) == 0);
     tag_one[0] ^= 1;
-    CHECK(!sl_aead_open_one(key, nonce, sealed, tag_one, want));
+    CHECK(!sl_aead_open_oneshot(key, nonce, sealed, tag_one, want));
     CHECK(memcmp(want, plain, sizeof want) != 0);
-    CHECK(sl_aead_open_one(key, nonce, sealed, tag, one) && memcmp(one, plain, sizeof one) == 0);
+    CHECK(sl_aead_open_oneshot(key, nonce, sealed, tag, one) &&
+          memcmp(one, plain, sizeof one) == 0);
 }
 
 static void tags_what_is_only_associated(void)
@@ -139,8 +140,8 @@ static void tags_what_is_only_associated(void)
     SL_AUTO_FREE(aead) *a = NULL;
     uint8_t tag[SL_AEAD_TAG_BYTES], other[SL_AEAD_TAG_BYTES];
 
-    CHECK_EQ(sl_aead_new_by(library, &a, NULL), SL_OK);
-    sl_aead_key(a, key);
+    CHECK_EQ(sl_aead_new_with_library(library, &a, NULL), SL_OK);
+    sl_aead_set_key(a, key);
     sl_aead_seal(a, nonce, (struct sl_view){ leaf, sizeof leaf }, NULL, 0, NULL, tag);
     CHECK(sl_aead_open(a, nonce, (struct sl_view){ leaf, sizeof leaf }, NULL, 0, tag, NULL));
     leaf[65535] ^= 0x80;
@@ -179,14 +180,14 @@ static void libraries__open_what_the_other_sealed_and_nothing_altered(void)
 
     for (size_t i = 0; i < LEN_MAX; i++)
         plain[i] = (uint8_t)(i * 131 + i / 256);
-    CHECK_EQ(sl_aead_new_by(&sl_aead_openssl, &both[0], NULL), SL_OK);
-    CHECK_EQ(sl_aead_new_by(&sl_aead_gcrypt, &both[1], NULL), SL_OK);
+    CHECK_EQ(sl_aead_new_with_library(&sl_aead_openssl, &both[0], NULL), SL_OK);
+    CHECK_EQ(sl_aead_new_with_library(&sl_aead_gcrypt, &both[1], NULL), SL_OK);
     for (size_t len = 1, turn = 0; len <= LEN_MAX; len += 1 + len / 64, turn++) {
         struct sl_aead *seals = both[turn % 2], *opens = both[1 - turn % 2];
         memcpy(key, plain + turn, sizeof key);
         nonce[turn % sizeof nonce]++;
-        sl_aead_key(seals, key);
-        sl_aead_key(opens, key);
+        sl_aead_set_key(seals, key);
+        sl_aead_set_key(opens, key);
         sl_aead_seal(seals, nonce, none, plain, len, sealed, tag);
         sealed[len - 1] ^= 1;
         CHECK(!sl_aead_open(opens, nonce, none, sealed, len, tag, back));

@@ -71,7 +71,7 @@ static void put_identity(const struct sl_age_identity *id)
 {
     SL_AUTO_FREE(secret) *text = NULL;
 
-    CHECK_EQ(sl_age_identity_text(id, &text, NULL), SL_OK);
+    CHECK_EQ(sl_age_identity_to_text(id, &text, NULL), SL_OK);
     struct sl_view t = sl_secret_expose(text);
     put_file("key", (struct sl_view){ t.at, t.len - 1 });
 }
@@ -90,9 +90,9 @@ static void age__opens_what_is_sealed_here(void)
         SL_AUTO_FREE(age_writer) *w = NULL;
         struct sl_view in = { plain, LENGTHS[i] };
 
-        CHECK_EQ(sl_age_header_seal(to, 2, &header, &key, NULL), SL_OK);
+        CHECK_EQ(sl_age_header_create(to, 2, &header, &key, NULL), SL_OK);
         CHECK_EQ(sl_age_writer_new(sl_buf_view(&header), &key, i % 2 == 0, &w, NULL), SL_OK);
-        CHECK_EQ(sl_age_writer_put(w, in, &file, NULL), SL_OK);
+        CHECK_EQ(sl_age_writer_push(w, in, &file, NULL), SL_OK);
         CHECK_EQ(sl_age_writer_finish(w, &file, NULL), SL_OK);
         put_file("sealed", sl_buf_view(&file));
         CHECK_EQ(run("age -d -i key sealed >opened"), 0);
@@ -113,7 +113,7 @@ static void age__is_opened_here(void)
     char text[SL_AGE_RECIPIENT_TEXT], line[256];
 
     k.identity[k.identities++] = kit_identity(&to);
-    sl_age_recipient_text(&to, text);
+    sl_age_recipient_to_text(&to, text);
     if (!there_is("age"))
         check_skip(NO_AGE);
     for (size_t i = 0; i < LENGTHS_COUNT && there_is("age"); i++) {
@@ -149,16 +149,16 @@ static void age_keygen__makes_keys_that_are_read_here(void)
         struct sl_view line = foreign_line(&c), named = line;
         if (line.len > strlen(mark) && memcmp(line.at, mark, strlen(mark)) == 0) {
             named = (struct sl_view){ line.at + strlen(mark), line.len - strlen(mark) };
-            CHECK_EQ(sl_age_recipient_read(named, &r, NULL), SL_OK);
+            CHECK_EQ(sl_age_recipient_parse(named, &r, NULL), SL_OK);
         } else if (line.len > 0 && line.at[0] != '#') {
-            CHECK_EQ(sl_age_identity_read(line, &id, NULL), SL_OK);
+            CHECK_EQ(sl_age_identity_parse(line, &id, NULL), SL_OK);
             struct sl_age_recipient own;
-            sl_age_identity_recipient(id, &own);
+            sl_age_identity_to_recipient(id, &own);
             same = memcmp(&own, &r, sizeof r) == 0;
         }
     }
     CHECK(same);
-    sl_age_recipient_text(&r, public);
+    sl_age_recipient_to_text(&r, public);
     CHECK(memmem(text.at, text.len, public, strlen(public)) != NULL);
     sl_buf_clear(&text);
 }
@@ -193,8 +193,8 @@ static void age__and_we_open_each_others_passphrases(void)
     CHECK_EQ(kit_open(&k, sl_buf_view(&file), 8191, &out, NULL), SL_OK);
     CHECK(foreign_same(sl_buf_view(&out), plain, 70000));
     file.len = 0;
-    CHECK_EQ(sl_age_seal_passphrase(text_view("red lamp"), 16, (struct sl_view){ plain, 70000 },
-                                    &file, NULL),
+    CHECK_EQ(sl_age_encrypt_with_passphrase(text_view("red lamp"), 16,
+                                            (struct sl_view){ plain, 70000 }, &file, NULL),
              SL_OK);
     put_file("sealed", sl_buf_view(&file));
     CHECK_EQ(run("rm -f opened; python3 key age -d -o opened sealed >log2"), 0);

@@ -20,15 +20,15 @@ static void keys__read_back_their_own_texts(void)
     SL_AUTO_FREE(age_identity) *back = NULL;
     char public[SL_AGE_RECIPIENT_TEXT];
 
-    CHECK_EQ(sl_age_identity_text(i, &text, NULL), SL_OK);
+    CHECK_EQ(sl_age_identity_to_text(i, &text, NULL), SL_OK);
     struct sl_view t = sl_secret_expose(text);
     CHECK_EQ(t.len, SL_AGE_IDENTITY_TEXT);
     CHECK_EQ(t.at[t.len - 1], 0);
-    CHECK_EQ(sl_age_identity_read((struct sl_view){ t.at, t.len - 1 }, &back, NULL), SL_OK);
-    CHECK(sl_secret_same(i->scalar, back->scalar));
-    sl_age_recipient_text(&r, public);
+    CHECK_EQ(sl_age_identity_parse((struct sl_view){ t.at, t.len - 1 }, &back, NULL), SL_OK);
+    CHECK(sl_secret_equal(i->scalar, back->scalar));
+    sl_age_recipient_to_text(&r, public);
     CHECK_EQ(strlen(public) + 1, SL_AGE_RECIPIENT_TEXT);
-    CHECK_EQ(sl_age_recipient_read(text_view(public), &again, NULL), SL_OK);
+    CHECK_EQ(sl_age_recipient_parse(text_view(public), &again, NULL), SL_OK);
     CHECK(memcmp(&again, &r, sizeof r) == 0);
     sl_age_identity_free(i);
 }
@@ -44,9 +44,9 @@ static void keys__match_the_specifications_pair(void)
     struct sl_age_recipient r = { 0 };
     char text[SL_AGE_RECIPIENT_TEXT];
 
-    CHECK_EQ(sl_age_identity_read(text_view(SECRET), &i, NULL), SL_OK);
-    sl_age_identity_recipient(i, &r);
-    sl_age_recipient_text(&r, text);
+    CHECK_EQ(sl_age_identity_parse(text_view(SECRET), &i, NULL), SL_OK);
+    sl_age_identity_to_recipient(i, &r);
+    sl_age_recipient_to_text(&r, text);
     CHECK(strcmp(text, PUBLIC) == 0);
 }
 
@@ -58,23 +58,23 @@ static void keys__of_another_form_are_refused_and_never_repeated(void)
     struct sl_err err = { 0 };
     char text[SL_BECH32_TEXT_MAX];
 
-    CHECK_EQ(sl_age_recipient_read(text_view(SECRET), &r, &err), SL_E_USAGE);
+    CHECK_EQ(sl_age_recipient_parse(text_view(SECRET), &r, &err), SL_E_USAGE);
     CHECK(strstr(err.text, "secret") != NULL && strstr(err.text, "GFPYY") == NULL);
-    CHECK_EQ(sl_age_identity_read(text_view(PUBLIC), &i, &err), SL_E_USAGE);
+    CHECK_EQ(sl_age_identity_parse(text_view(PUBLIC), &i, &err), SL_E_USAGE);
     for (size_t at = 0; at < strlen(SECRET); at++) {
         (void)snprintf(text, sizeof text, "%s", SECRET);
         text[at] ^= 1;
-        CHECK_EQ(sl_age_identity_read(text_view(text), &i, &err), SL_E_USAGE);
+        CHECK_EQ(sl_age_identity_parse(text_view(text), &i, &err), SL_E_USAGE);
         CHECK(strstr(err.text, "GFPYY") == NULL);
-        CHECK_EQ(sl_age_identity_read((struct sl_view){ (const uint8_t *)SECRET, at }, &i, &err),
+        CHECK_EQ(sl_age_identity_parse((struct sl_view){ (const uint8_t *)SECRET, at }, &i, &err),
                  SL_E_USAGE);
     }
-    (void)sl_bech32_write("age-secret-key-", zero, text); /* lower case is not age's */
-    CHECK_EQ(sl_age_identity_read(text_view(text), &i, &err), SL_E_USAGE);
-    (void)sl_bech32_write("AGE", zero, text);
-    CHECK_EQ(sl_age_recipient_read(text_view(text), &r, &err), SL_E_USAGE);
-    (void)sl_bech32_write("age", zero, text); /* a point of low order */
-    CHECK_EQ(sl_age_recipient_read(text_view(text), &r, &err), SL_E_USAGE);
+    (void)sl_bech32_encode("age-secret-key-", zero, text); /* lower case is not age's */
+    CHECK_EQ(sl_age_identity_parse(text_view(text), &i, &err), SL_E_USAGE);
+    (void)sl_bech32_encode("AGE", zero, text);
+    CHECK_EQ(sl_age_recipient_parse(text_view(text), &r, &err), SL_E_USAGE);
+    (void)sl_bech32_encode("age", zero, text); /* a point of low order */
+    CHECK_EQ(sl_age_recipient_parse(text_view(text), &r, &err), SL_E_USAGE);
     CHECK(strstr(err.text, "anyone could decrypt") != NULL);
     CHECK(i == NULL && r.point[0] == 9);
 }
@@ -99,7 +99,7 @@ static void recipient__that_is_none_is_told_why(void)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct sl_age_recipient r;
         struct sl_err err = { 0 };
-        CHECK_EQ(sl_age_recipient_read(text_view(rows[i].text), &r, &err), SL_E_USAGE);
+        CHECK_EQ(sl_age_recipient_parse(text_view(rows[i].text), &r, &err), SL_E_USAGE);
         CHECK(strstr(err.text, rows[i].says) != NULL);
     }
 }
@@ -186,18 +186,18 @@ static void header__opens_for_each_of_its_recipients_and_no_other(void)
     for (size_t i = 0; i < COUNT; i++)
         id[i] = kit_identity(&to[i]);
     CHECK_EQ(sl_buf_put(&header, sl_view_of("before"), NULL), SL_OK); /* it appends */
-    CHECK_EQ(sl_age_header_seal(to, COUNT, &header, &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create(to, COUNT, &header, &key, NULL), SL_OK);
     struct sl_view h = { header.at + 6, header.len - 6 };
     for (size_t i = 0; i < COUNT; i++) {
         struct sl_age_identity *with[] = { other, id[i] };
-        CHECK_EQ(sl_age_header_open(h, with, 2, &got, NULL), SL_OK);
-        CHECK(sl_secret_same(key.bytes, got.bytes));
+        CHECK_EQ(sl_age_header_unwrap_key(h, with, 2, &got, NULL), SL_OK);
+        CHECK(sl_secret_equal(key.bytes, got.bytes));
         sl_secret_free(SL_TAKE(got.bytes));
         sl_age_identity_free(id[i]);
     }
-    CHECK_EQ(sl_age_header_open(h, &other, 1, &got, NULL), SL_E_REFUSED);
-    CHECK_EQ(sl_age_header_open(h, NULL, 0, &got, NULL), SL_E_REFUSED);
-    CHECK_EQ(sl_age_header_open_passphrase(h, text_view("x"), 22, &got, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_age_header_unwrap_key(h, &other, 1, &got, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_age_header_unwrap_key(h, NULL, 0, &got, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_age_header_unwrap_scrypt(h, text_view("x"), 22, &got, NULL), SL_E_REFUSED);
     CHECK(got.bytes == NULL);
     sl_age_identity_free(other);
     sl_secret_free(key.bytes);
@@ -212,11 +212,12 @@ static void header__is_known_by_its_own_file_key(void)
     struct sl_age_recipient to;
     struct sl_age_identity *id = kit_identity(&to);
 
-    CHECK_EQ(sl_age_header_seal(&to, 1, &one, &key, NULL), SL_OK);
-    CHECK_EQ(sl_age_header_seal(&to, 1, &two, &other, NULL), SL_OK);
-    CHECK_EQ(sl_age_header_is_of(sl_buf_view(&one), &key, NULL), SL_OK);
-    CHECK_EQ(sl_age_header_is_of(sl_buf_view(&two), &key, NULL), SL_E_REFUSED);
-    CHECK_EQ(sl_age_header_is_of((struct sl_view){ one.at, one.len - 1 }, &key, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_age_header_create(&to, 1, &one, &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create(&to, 1, &two, &other, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_check_key(sl_buf_view(&one), &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_check_key(sl_buf_view(&two), &key, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_age_header_check_key((struct sl_view){ one.at, one.len - 1 }, &key, NULL),
+             SL_E_BROKEN);
     sl_secret_free(key.bytes);
     sl_secret_free(other.bytes);
     sl_age_identity_free(id);
@@ -233,12 +234,12 @@ static void header__takes_one_to_the_most_recipients(void)
 
     for (size_t i = 0; i <= SL_AGE_STANZAS_MAX; i++)
         to[i] = r;
-    CHECK_EQ(sl_age_header_seal(to, 0, &header, &key, &err), SL_E_USAGE);
-    CHECK_EQ(sl_age_header_seal(to, SL_AGE_STANZAS_MAX + 1u, &header, &key, &err), SL_E_USAGE);
+    CHECK_EQ(sl_age_header_create(to, 0, &header, &key, &err), SL_E_USAGE);
+    CHECK_EQ(sl_age_header_create(to, SL_AGE_STANZAS_MAX + 1u, &header, &key, &err), SL_E_USAGE);
     CHECK_EQ(header.len, 0);
-    CHECK_EQ(sl_age_header_seal(to, SL_AGE_STANZAS_MAX, &header, &key, &err), SL_OK);
-    CHECK_EQ(sl_age_header_open(sl_buf_view(&header), &id, 1, &got, &err), SL_OK);
-    CHECK(sl_secret_same(key.bytes, got.bytes));
+    CHECK_EQ(sl_age_header_create(to, SL_AGE_STANZAS_MAX, &header, &key, &err), SL_OK);
+    CHECK_EQ(sl_age_header_unwrap_key(sl_buf_view(&header), &id, 1, &got, &err), SL_OK);
+    CHECK(sl_secret_equal(key.bytes, got.bytes));
     free(to);
     sl_secret_free(key.bytes);
     sl_secret_free(got.bytes);
@@ -253,14 +254,14 @@ static void header__with_any_bit_flipped_is_refused(void)
     struct sl_buf header = sl_buf_upto(HEADER_MAX);
     struct sl_age_key key = { 0 }, got = { 0 };
 
-    CHECK_EQ(sl_age_header_seal(to, 2, &header, &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create(to, 2, &header, &key, NULL), SL_OK);
     for (size_t bit = 0; bit < header.len * 8; bit++) {
         header.at[bit / 8] ^= (uint8_t)(1u << bit % 8);
-        CHECK(sl_age_header_open(sl_buf_view(&header), &id, 1, &got, NULL) != SL_OK);
+        CHECK(sl_age_header_unwrap_key(sl_buf_view(&header), &id, 1, &got, NULL) != SL_OK);
         header.at[bit / 8] ^= (uint8_t)(1u << bit % 8);
     }
     CHECK(got.bytes == NULL);
-    CHECK_EQ(sl_age_header_open(sl_buf_view(&header), &id, 1, &got, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_unwrap_key(sl_buf_view(&header), &id, 1, &got, NULL), SL_OK);
     sl_secret_free(key.bytes);
     sl_secret_free(got.bytes);
     sl_age_identity_free(id);
@@ -276,20 +277,20 @@ static void header__length_asks_for_more_at_every_cut(void)
     struct sl_age_key key = { 0 }, got = { 0 };
     size_t len = 0;
 
-    CHECK_EQ(sl_age_header_seal(&to, 1, &header, &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create(&to, 1, &header, &key, NULL), SL_OK);
     CHECK_EQ(sl_age_header_length((struct sl_view){ 0 }, &len, NULL), SL_E_RETRY);
     for (size_t cut = 1; cut < header.len; cut++) {
         SL_AUTO_FREE(secret) *guarded = NULL; /* whoever reads on behind it, ends */
         CHECK_EQ(sl_secret_copy((struct sl_view){ header.at, cut }, &guarded, NULL), SL_OK);
         struct sl_view piece = sl_secret_expose(guarded);
         CHECK_EQ(sl_age_header_length(piece, &len, NULL), SL_E_RETRY);
-        CHECK_EQ(sl_age_header_open(piece, &id, 1, &got, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_age_header_unwrap_key(piece, &id, 1, &got, NULL), SL_E_BROKEN);
     }
     size_t whole = header.len;
     CHECK_EQ(sl_buf_put(&header, (struct sl_view){ (const uint8_t *)"\0\n->", 4 }, NULL), SL_OK);
     CHECK_EQ(sl_age_header_length(sl_buf_view(&header), &len, NULL), SL_OK);
     CHECK_EQ(len, whole);
-    CHECK_EQ(sl_age_header_open(sl_buf_view(&header), &id, 1, &got, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_age_header_unwrap_key(sl_buf_view(&header), &id, 1, &got, NULL), SL_E_BROKEN);
     sl_secret_free(key.bytes);
     sl_age_identity_free(id);
     sl_buf_clear(&header);
@@ -304,17 +305,17 @@ static void passphrase__opens_its_header_and_no_other_does(void)
     struct sl_err err = { 0 };
     bool wants = false;
 
-    CHECK_EQ(sl_age_header_seal_passphrase(text_view("red lamp"), 10, &header, &key, &err), SL_OK);
+    CHECK_EQ(sl_age_header_create_scrypt(text_view("red lamp"), 10, &header, &key, &err), SL_OK);
     struct sl_view h = sl_buf_view(&header);
-    CHECK_EQ(sl_age_header_wants_passphrase(h, &wants, &err), SL_OK);
+    CHECK_EQ(sl_age_header_needs_passphrase(h, &wants, &err), SL_OK);
     CHECK(wants);
-    CHECK_EQ(sl_age_header_open(h, &id, 1, &got, &err), SL_E_REFUSED);
-    CHECK_EQ(sl_age_header_open_passphrase(h, text_view("Red lamp"), 22, &got, &err), SL_E_REFUSED);
-    CHECK_EQ(sl_age_header_open_passphrase(h, (struct sl_view){ 0 }, 22, &got, &err), SL_E_REFUSED);
-    CHECK_EQ(sl_age_header_open_passphrase(h, text_view("red lamp"), 9, &got, &err), SL_E_BROKEN);
+    CHECK_EQ(sl_age_header_unwrap_key(h, &id, 1, &got, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_age_header_unwrap_scrypt(h, text_view("Red lamp"), 22, &got, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_age_header_unwrap_scrypt(h, (struct sl_view){ 0 }, 22, &got, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_age_header_unwrap_scrypt(h, text_view("red lamp"), 9, &got, &err), SL_E_BROKEN);
     CHECK(strstr(err.text, "work factor is above 9") != NULL);
-    CHECK_EQ(sl_age_header_open_passphrase(h, text_view("red lamp"), 10, &got, &err), SL_OK);
-    CHECK(sl_secret_same(key.bytes, got.bytes));
+    CHECK_EQ(sl_age_header_unwrap_scrypt(h, text_view("red lamp"), 10, &got, &err), SL_OK);
+    CHECK(sl_secret_equal(key.bytes, got.bytes));
     sl_secret_free(key.bytes);
     sl_secret_free(got.bytes);
     sl_age_identity_free(id);
@@ -329,13 +330,13 @@ static void passphrase__has_one_to_the_most_bytes(void)
     struct sl_err err = { 0 };
 
     memset(words, 'w', sizeof words);
-    CHECK_EQ(sl_age_header_seal_passphrase((struct sl_view){ 0 }, 1, &header, &key, &err),
+    CHECK_EQ(sl_age_header_create_scrypt((struct sl_view){ 0 }, 1, &header, &key, &err),
              SL_E_USAGE);
-    CHECK_EQ(sl_age_header_seal_passphrase((struct sl_view){ words, sizeof words }, 1, &header,
-                                           &key, &err),
+    CHECK_EQ(sl_age_header_create_scrypt((struct sl_view){ words, sizeof words }, 1, &header, &key,
+                                         &err),
              SL_E_USAGE);
-    CHECK_EQ(sl_age_header_seal_passphrase((struct sl_view){ words, SL_AGE_PASSPHRASE_MAX }, 1,
-                                           &header, &key, &err),
+    CHECK_EQ(sl_age_header_create_scrypt((struct sl_view){ words, SL_AGE_PASSPHRASE_MAX }, 1,
+                                         &header, &key, &err),
              SL_OK);
     sl_secret_free(key.bytes);
     sl_buf_clear(&header);

@@ -32,7 +32,7 @@ static void take_field(struct vector *v, struct foreign_field f)
     else if (is_key(f, "passphrase") && v->keys.passphrases < KIT_KEYS_MAX)
         v->keys.passphrase[v->keys.passphrases++] = f.value;
     else if (is_key(f, "identity") && v->keys.identities < KIT_KEYS_MAX &&
-             sl_age_identity_read(f.value, &v->keys.identity[v->keys.identities], NULL) == SL_OK)
+             sl_age_identity_parse(f.value, &v->keys.identity[v->keys.identities], NULL) == SL_OK)
         v->keys.identities++; /* keys of kinds we do not have cannot match anyway */
 }
 

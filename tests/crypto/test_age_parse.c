@@ -31,12 +31,12 @@ static void header__takes_whatever_the_grammar_allows(void)
     };
 
     for (size_t i = 0; i < sizeof good / sizeof *good; i++) {
-        struct sl_age_head head = { 0 };
+        struct sl_age_header head = { 0 };
         struct sl_err err = { 0 };
-        CHECK_EQ(sl_age_head_read(text_view(good[i].text), &head, &err), SL_OK);
+        CHECK_EQ(sl_age_header_parse(text_view(good[i].text), &head, &err), SL_OK);
         CHECK_EQ(head.stanza_count, good[i].stanzas);
         CHECK_EQ(head.bytes, strlen(good[i].text));
-        CHECK_EQ(head.covered.len, head.bytes - strlen(MAC) + 3);
+        CHECK_EQ(head.mac_input.len, head.bytes - strlen(MAC) + 3);
         if (err.rc != SL_OK)
             printf("# %zu: %s\n", i, err.text);
     }
@@ -49,15 +49,16 @@ struct bad {
 static void check_refused(const struct bad *bad, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        struct sl_age_head head = { .bytes = 77 };
+        struct sl_age_header head = { .bytes = 77 };
         struct sl_age_key key = { 0 };
-        sl_rc rc = sl_age_head_read(text_view(bad[i].text), &head, NULL);
+        sl_rc rc = sl_age_header_parse(text_view(bad[i].text), &head, NULL);
         if (rc != SL_E_BROKEN)
             printf("# %s\n", bad[i].why);
         CHECK_EQ(rc, SL_E_BROKEN);
         CHECK_EQ(head.bytes, 77);
         /* Whoever opens it must not be told to look for another key. */
-        CHECK_EQ(sl_age_header_open(text_view(bad[i].text), NULL, 0, &key, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_age_header_unwrap_key(text_view(bad[i].text), NULL, 0, &key, NULL),
+                 SL_E_BROKEN);
     }
 }
 
@@ -176,8 +177,8 @@ static void header__refuses_work_that_is_too_much_however_it_is_written(void)
 
         (void)snprintf(text, sizeof text, V "-> scrypt rF0/NwblUHHTpgQgRpe5CQ %s\n" BODY MAC,
                        much[i]);
-        CHECK_EQ(sl_age_header_open_passphrase(text_view(text), text_view("password"),
-                                               SL_AGE_WORK_MAX, &key, &err),
+        CHECK_EQ(sl_age_header_unwrap_scrypt(text_view(text), text_view("password"),
+                                             SL_AGE_WORK_MAX, &key, &err),
                  SL_E_BROKEN);
         CHECK(strstr(err.text, "above 22") != NULL);
     }
@@ -195,7 +196,7 @@ static void header__names_the_version_it_does_not_know(void)
 static void header__stops_at_its_limits(void)
 {
     struct sl_buf text = sl_buf_upto(2u << 20);
-    struct sl_age_head head = { 0 };
+    struct sl_age_header head = { 0 };
     struct sl_err err = { 0 };
 
     CHECK_EQ(sl_buf_put(&text, sl_view_of(V), NULL), SL_OK);
@@ -203,18 +204,18 @@ static void header__stops_at_its_limits(void)
         CHECK_EQ(sl_buf_put(&text, sl_view_of(G), NULL), SL_OK);
     size_t most = text.len;
     CHECK_EQ(sl_buf_put(&text, sl_view_of(MAC), NULL), SL_OK);
-    CHECK_EQ(sl_age_head_read(sl_buf_view(&text), &head, &err), SL_OK);
+    CHECK_EQ(sl_age_header_parse(sl_buf_view(&text), &head, &err), SL_OK);
     text.len = most;
     CHECK_EQ(sl_buf_put(&text, sl_view_of(G MAC), NULL), SL_OK);
-    CHECK_EQ(sl_age_head_read(sl_buf_view(&text), &head, &err), SL_E_BROKEN);
+    CHECK_EQ(sl_age_header_parse(sl_buf_view(&text), &head, &err), SL_E_BROKEN);
 
     text.len = 0; /* one endless body */
     CHECK_EQ(sl_buf_put(&text, sl_view_of(V "-> g\n"), NULL), SL_OK);
     while (text.len < SL_AGE_HEADER_MAX)
         CHECK_EQ(sl_buf_put(&text, sl_view_of(FULL), NULL), SL_OK);
-    CHECK_EQ(sl_age_head_read((struct sl_view){ text.at, SL_AGE_HEADER_MAX - 1 }, &head, &err),
+    CHECK_EQ(sl_age_header_parse((struct sl_view){ text.at, SL_AGE_HEADER_MAX - 1 }, &head, &err),
              SL_E_RETRY);
-    CHECK_EQ(sl_age_head_read((struct sl_view){ text.at, SL_AGE_HEADER_MAX }, &head, &err),
+    CHECK_EQ(sl_age_header_parse((struct sl_view){ text.at, SL_AGE_HEADER_MAX }, &head, &err),
              SL_E_BROKEN);
     sl_buf_clear(&text);
 }

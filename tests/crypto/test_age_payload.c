@@ -10,7 +10,7 @@
 #include "crypto/derive.h"
 
 #define CHUNK  SL_AGE_CHUNK_BYTES
-#define SEALED SL_AGE_SEALED_CHUNK
+#define SEALED SL_AGE_ENCRYPTED_CHUNK_BYTES
 #define MOST   (3u * CHUNK + 100u)
 
 static uint8_t plain[MOST];
@@ -31,12 +31,13 @@ static void make(struct sample *s, size_t len, bool armored)
 
     *s = (struct sample){ .file = sl_buf_upto(1u << 20) };
     s->keys.identity[s->keys.identities++] = kit_identity(&to);
-    CHECK_EQ(sl_age_header_seal(&to, 1, &header, &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create(&to, 1, &header, &key, NULL), SL_OK);
     s->chunks = header.len + SL_AGE_NONCE_BYTES;
     CHECK_EQ(sl_age_writer_new(sl_buf_view(&header), &key, armored, &w, NULL), SL_OK);
     for (size_t at = 0, piece = 1; at < len; at += piece, piece = piece * 3 + 1) {
         size_t some = len - at < piece ? len - at : piece;
-        CHECK_EQ(sl_age_writer_put(w, (struct sl_view){ plain + at, some }, &s->file, NULL), SL_OK);
+        CHECK_EQ(sl_age_writer_push(w, (struct sl_view){ plain + at, some }, &s->file, NULL),
+                 SL_OK);
     }
     CHECK_EQ(sl_age_writer_finish(w, &s->file, NULL), SL_OK);
     sl_secret_free(key.bytes);
@@ -82,14 +83,14 @@ static void whole__agrees_with_the_stream_both_ways(void)
         struct sample s;
 
         k.identity[0] = kit_identity(&to);
-        CHECK_EQ(sl_age_seal(&to, 1, (struct sl_view){ plain, LENGTHS[i] }, &file, NULL), SL_OK);
+        CHECK_EQ(sl_age_encrypt(&to, 1, (struct sl_view){ plain, LENGTHS[i] }, &file, NULL), SL_OK);
         CHECK_EQ(kit_open(&k, sl_buf_view(&file), 9999, &out, NULL), SL_OK);
         CHECK(out.len == LENGTHS[i] && (out.len == 0 || memcmp(out.at, plain, out.len) == 0));
         out.len = 0;
         make(&s, LENGTHS[i], false);
-        CHECK_EQ(sl_age_open(sl_buf_view(&s.file), s.keys.identity, 1, &out, NULL), SL_OK);
+        CHECK_EQ(sl_age_decrypt(sl_buf_view(&s.file), s.keys.identity, 1, &out, NULL), SL_OK);
         CHECK(out.len == LENGTHS[i] && (out.len == 0 || memcmp(out.at, plain, out.len) == 0));
-        CHECK_EQ(sl_age_payload_bytes(LENGTHS[i]), s.file.len - s.chunks);
+        CHECK_EQ(sl_age_payload_size(LENGTHS[i]), s.file.len - s.chunks);
         clear(&s);
         kit_clear(&k);
         sl_buf_clear(&file);
@@ -105,20 +106,20 @@ static void whole__opens_nothing_where_anything_is_wrong(void)
     CHECK_EQ(sl_buf_put(&out, (struct sl_view){ plain, 5 }, NULL), SL_OK);
     make(&s, CHUNK + 30, false);
     for (size_t cut = 0; cut < s.file.len; cut += cut + 50 < s.file.len && cut > 300 ? 997 : 1)
-        CHECK_EQ(sl_age_open((struct sl_view){ s.file.at, cut }, s.keys.identity, 1, &out, NULL),
+        CHECK_EQ(sl_age_decrypt((struct sl_view){ s.file.at, cut }, s.keys.identity, 1, &out, NULL),
                  SL_E_BROKEN);
     for (size_t bit = s.chunks * 8 - 128; bit < s.file.len * 8; bit += 4099) {
         s.file.at[bit / 8] ^= (uint8_t)(1u << bit % 8);
-        CHECK_EQ(sl_age_open(sl_buf_view(&s.file), s.keys.identity, 1, &out, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_age_decrypt(sl_buf_view(&s.file), s.keys.identity, 1, &out, NULL), SL_E_BROKEN);
         s.file.at[bit / 8] ^= (uint8_t)(1u << bit % 8);
     }
     struct sl_buf small = sl_buf_upto(CHUNK); /* a limit of the caller's own */
-    CHECK_EQ(sl_age_open(sl_buf_view(&s.file), s.keys.identity, 1, &small, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_age_decrypt(sl_buf_view(&s.file), s.keys.identity, 1, &small, NULL), SL_E_BROKEN);
     CHECK_EQ(out.len, 5);
     CHECK_EQ(small.len, 0);
     struct sl_err err = { 0 };
     s.file.len = s.chunks - 1;
-    CHECK_EQ(sl_age_open(sl_buf_view(&s.file), s.keys.identity, 1, &out, &err), SL_E_BROKEN);
+    CHECK_EQ(sl_age_decrypt(sl_buf_view(&s.file), s.keys.identity, 1, &out, &err), SL_E_BROKEN);
     CHECK(strstr(err.text, "ends just after its header") != NULL);
     sl_buf_clear(&out);
     clear(&s);
@@ -134,18 +135,18 @@ static void whole__opens_to_the_last_byte_of_its_room(void)
 
     make(&s, CHUNK, false);
     CHECK_EQ(sl_buf_put(&room, (struct sl_view){ plain, 4 }, NULL), SL_OK);
-    CHECK_EQ(sl_age_open(sl_buf_view(&s.file), s.keys.identity, 1, &room, NULL), SL_OK);
+    CHECK_EQ(sl_age_decrypt(sl_buf_view(&s.file), s.keys.identity, 1, &room, NULL), SL_OK);
     room.len = 5;
-    CHECK_EQ(sl_age_open(sl_buf_view(&s.file), s.keys.identity, 1, &room, &err), SL_E_BROKEN);
+    CHECK_EQ(sl_age_decrypt(sl_buf_view(&s.file), s.keys.identity, 1, &room, &err), SL_E_BROKEN);
     CHECK(room.len == 5 && strstr(err.text, "holds more than 65540 bytes") != NULL);
     for (size_t over = 0; over < 2; over++) {
         struct sl_view content = { bytes, SL_SECRET_BYTES_MAX + over };
         struct sl_buf file = sl_buf_upto(2 * SL_SECRET_BYTES_MAX);
         struct sl_age_recipient to;
         struct sl_age_identity *id = kit_identity(&to);
-        CHECK_EQ(sl_age_seal(&to, 1, content, &file, NULL), SL_OK);
+        CHECK_EQ(sl_age_encrypt(&to, 1, content, &file, NULL), SL_OK);
         out.len = 0;
-        CHECK_EQ(sl_age_open(sl_buf_view(&file), &id, 1, &out, &err),
+        CHECK_EQ(sl_age_decrypt(sl_buf_view(&file), &id, 1, &out, &err),
                  over == 0 ? SL_OK : SL_E_BROKEN);
         CHECK_EQ(out.len, over == 0 ? SL_SECRET_BYTES_MAX : 0);
         CHECK(over == 0 || strstr(err.text, "holds more than 16777216 bytes") != NULL);
@@ -164,20 +165,22 @@ static void whole__under_a_passphrase_opens_into_a_secret(void)
     SL_AUTO_FREE(secret) *got = NULL;
     struct sl_view words = text_view("red lamp");
 
-    CHECK_EQ(sl_age_seal_passphrase(words, 10, (struct sl_view){ plain, CHUNK + 5 }, &file, NULL),
+    CHECK_EQ(sl_age_encrypt_with_passphrase(words, 10, (struct sl_view){ plain, CHUNK + 5 }, &file,
+                                            NULL),
              SL_OK);
     struct sl_view f = sl_buf_view(&file);
-    CHECK_EQ(sl_age_open_passphrase(f, text_view("lamp"), 22, &got, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_age_decrypt_with_passphrase(f, text_view("lamp"), 22, &got, NULL), SL_E_REFUSED);
     CHECK(got == NULL);
-    CHECK_EQ(sl_age_open_passphrase(f, words, 22, &got, NULL), SL_OK);
+    CHECK_EQ(sl_age_decrypt_with_passphrase(f, words, 22, &got, NULL), SL_OK);
     CHECK_EQ(sl_secret_expose(got).len, CHUNK + 5);
     CHECK(memcmp(sl_secret_expose(got).at, plain, CHUNK + 5) == 0);
     file.at[file.len - 1] ^= 1;
     SL_AUTO_FREE(secret) *none = NULL;
-    CHECK_EQ(sl_age_open_passphrase(f, words, 22, &none, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_age_decrypt_with_passphrase(f, words, 22, &none, NULL), SL_E_BROKEN);
     file.len = 0;
-    CHECK_EQ(sl_age_seal_passphrase(words, 10, (struct sl_view){ 0 }, &file, NULL), SL_OK);
-    CHECK_EQ(sl_age_open_passphrase(sl_buf_view(&file), words, 22, &none, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_age_encrypt_with_passphrase(words, 10, (struct sl_view){ 0 }, &file, NULL), SL_OK);
+    CHECK_EQ(sl_age_decrypt_with_passphrase(sl_buf_view(&file), words, 22, &none, NULL),
+             SL_E_BROKEN);
     CHECK(none == NULL);
     sl_buf_clear(&file);
 }
@@ -191,16 +194,16 @@ static void whole__to_a_key_opens_into_a_secret(void)
     struct sl_age_identity *with[] = { other, mine };
     struct sl_err err = { 0 };
 
-    CHECK_EQ(sl_age_seal(&to, 1, (struct sl_view){ plain, CHUNK + 5 }, &file, NULL), SL_OK);
-    CHECK_EQ(sl_age_open_secret(sl_buf_view(&file), with, 1, &none, NULL), SL_E_REFUSED);
-    CHECK_EQ(sl_age_open_secret(sl_buf_view(&file), with, 2, &got, NULL), SL_OK);
+    CHECK_EQ(sl_age_encrypt(&to, 1, (struct sl_view){ plain, CHUNK + 5 }, &file, NULL), SL_OK);
+    CHECK_EQ(sl_age_decrypt_to_secret(sl_buf_view(&file), with, 1, &none, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_age_decrypt_to_secret(sl_buf_view(&file), with, 2, &got, NULL), SL_OK);
     CHECK(got != NULL && sl_secret_expose(got).len == CHUNK + 5 &&
           memcmp(sl_secret_expose(got).at, plain, CHUNK + 5) == 0);
     file.at[file.len - 1] ^= 1;
-    CHECK_EQ(sl_age_open_secret(sl_buf_view(&file), with, 2, &none, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_age_decrypt_to_secret(sl_buf_view(&file), with, 2, &none, NULL), SL_E_BROKEN);
     file.len = 0;
-    CHECK_EQ(sl_age_seal(&to, 1, (struct sl_view){ 0 }, &file, NULL), SL_OK);
-    CHECK_EQ(sl_age_open_secret(sl_buf_view(&file), with, 2, &none, &err), SL_E_BROKEN);
+    CHECK_EQ(sl_age_encrypt(&to, 1, (struct sl_view){ 0 }, &file, NULL), SL_OK);
+    CHECK_EQ(sl_age_decrypt_to_secret(sl_buf_view(&file), with, 2, &none, &err), SL_E_BROKEN);
     CHECK(none == NULL &&
           strstr(err.text, "a secret to encrypt must be 1 to 16777216 bytes") != NULL);
 }
@@ -215,20 +218,21 @@ static void chunk__opens_in_any_order_and_under_its_own_number_only(void)
     struct sl_age_key key = { 0 };
     SL_AUTO_FREE(age_payload) *p = NULL;
 
-    CHECK_EQ(sl_secret_new(SL_AGE_FILE_KEY_BYTES, &key.bytes, NULL), SL_OK);
+    CHECK_EQ(sl_secret_new_random(SL_AGE_FILE_KEY_BYTES, &key.bytes, NULL), SL_OK);
     CHECK_EQ(sl_age_payload_new(&key, nonce, &p, NULL), SL_OK);
     for (unsigned i = 0; i < 4; i++)
-        sl_age_chunk_seal(p, index[i], false, plain, CHUNK, sealed[i]);
+        sl_age_chunk_encrypt(p, index[i], false, plain, CHUNK, sealed[i]);
     for (unsigned turn = 0; turn < 16; turn++) {
         unsigned i = 3 - turn % 4, as = turn / 4;
         sl_rc want = i == as ? SL_OK : SL_E_BROKEN;
         struct sl_view in = { sealed[i], SEALED };
-        CHECK_EQ(sl_age_chunk_open(p, index[as], false, in, back, NULL), want);
+        CHECK_EQ(sl_age_chunk_decrypt(p, index[as], false, in, back, NULL), want);
         CHECK_EQ(memcmp(back, plain, CHUNK) == 0, i == as);
-        CHECK_EQ(sl_age_chunk_open(p, index[as], true, in, back, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_age_chunk_decrypt(p, index[as], true, in, back, NULL), SL_E_BROKEN);
     }
-    CHECK_EQ(sl_age_chunk_open(p, 0, false, (struct sl_view){ sealed[0], SEALED }, sealed[0], NULL),
-             SL_OK); /* in place */
+    CHECK_EQ(
+        sl_age_chunk_decrypt(p, 0, false, (struct sl_view){ sealed[0], SEALED }, sealed[0], NULL),
+        SL_OK); /* in place */
     CHECK(memcmp(sealed[0], plain, CHUNK) == 0);
     sl_secret_free(key.bytes);
 }
@@ -240,16 +244,16 @@ static void chunk__of_a_length_that_cannot_be_is_refused(void)
     struct sl_age_key key = { 0 };
     SL_AUTO_FREE(age_payload) *p = NULL;
 
-    CHECK_EQ(sl_secret_new(SL_AGE_FILE_KEY_BYTES, &key.bytes, NULL), SL_OK);
+    CHECK_EQ(sl_secret_new_random(SL_AGE_FILE_KEY_BYTES, &key.bytes, NULL), SL_OK);
     CHECK_EQ(sl_age_payload_new(&key, nonce, &p, NULL), SL_OK);
     for (size_t len = 0; len <= SEALED + 1; len += len == 17 ? SEALED - 19 : 1) {
         struct sl_view in = { sealed, len };
-        CHECK_EQ(sl_age_chunk_open(p, 0, false, in, back, NULL), SL_E_BROKEN);
-        CHECK_EQ(sl_age_chunk_open(p, 0, true, in, back, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_age_chunk_decrypt(p, 0, false, in, back, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_age_chunk_decrypt(p, 0, true, in, back, NULL), SL_E_BROKEN);
     }
-    sl_age_chunk_seal(p, 0, true, plain, 0, sealed);
-    CHECK_EQ(sl_age_chunk_open(p, 0, true, (struct sl_view){ sealed, 16 }, back, NULL), SL_OK);
-    CHECK_EQ(sl_age_chunk_open(p, 1, true, (struct sl_view){ sealed, 16 }, back, NULL),
+    sl_age_chunk_encrypt(p, 0, true, plain, 0, sealed);
+    CHECK_EQ(sl_age_chunk_decrypt(p, 0, true, (struct sl_view){ sealed, 16 }, back, NULL), SL_OK);
+    CHECK_EQ(sl_age_chunk_decrypt(p, 1, true, (struct sl_view){ sealed, 16 }, back, NULL),
              SL_E_BROKEN);
     sl_secret_free(key.bytes);
 }
@@ -259,16 +263,16 @@ static void payload__lengths_answer_each_other(void)
     uint64_t back = 77;
 
     for (uint64_t plain_bytes = 0; plain_bytes < 3 * CHUNK; plain_bytes += 1 + plain_bytes / 7) {
-        CHECK(sl_age_plain_bytes(sl_age_payload_bytes(plain_bytes), &back));
+        CHECK(sl_age_plaintext_size(sl_age_payload_size(plain_bytes), &back));
         CHECK_EQ(back, plain_bytes);
     }
-    CHECK(sl_age_plain_bytes(sl_age_payload_bytes(SL_AGE_PLAIN_MAX), &back));
+    CHECK(sl_age_plaintext_size(sl_age_payload_size(SL_AGE_PLAIN_MAX), &back));
     CHECK_EQ(back, SL_AGE_PLAIN_MAX);
     for (unsigned none = 0; none < 16; none++)
-        CHECK(!sl_age_plain_bytes(none, &back));
+        CHECK(!sl_age_plaintext_size(none, &back));
     for (unsigned over = 1; over <= 16; over++)
-        CHECK(!sl_age_plain_bytes(SEALED + over, &back));
-    CHECK(sl_age_plain_bytes(SEALED + 17, &back) && back == CHUNK + 1);
+        CHECK(!sl_age_plaintext_size(SEALED + over, &back));
+    CHECK(sl_age_plaintext_size(SEALED + 17, &back) && back == CHUNK + 1);
 }
 
 /* ---- damage, as the test kit's stream_* vectors have it ---- */
@@ -417,7 +421,7 @@ static void seal_empty(const struct sl_age_key *key, const uint8_t *nonce, uint8
     CHECK_EQ(sl_aead_new(&a, NULL), SL_OK);
     sl_hkdf_sha256(sl_secret_expose(key->bytes), (struct sl_view){ nonce, SL_AGE_NONCE_BYTES },
                    text_view("payload"), payload_key, sizeof payload_key);
-    sl_aead_key(a, payload_key);
+    sl_aead_set_key(a, payload_key);
     sl_aead_seal(a, number, (struct sl_view){ 0 }, NULL, 0, NULL, ret);
 }
 
@@ -434,10 +438,10 @@ static void stream__refuses_an_empty_last_chunk(void)
     uint8_t by_hand[SL_AGE_TAG_BYTES];
 
     s.keys.identity[s.keys.identities++] = kit_identity(&to);
-    CHECK_EQ(sl_age_header_seal(&to, 1, &s.file, &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create(&to, 1, &s.file, &key, NULL), SL_OK);
     CHECK_EQ(sl_buf_put(&s.file, (struct sl_view){ nonce, sizeof nonce }, NULL), SL_OK);
     CHECK_EQ(sl_age_payload_new(&key, nonce, &p, NULL), SL_OK);
-    sl_age_chunk_seal(p, 0, false, plain, CHUNK, chunk);
+    sl_age_chunk_encrypt(p, 0, false, plain, CHUNK, chunk);
     CHECK_EQ(sl_buf_put(&s.file, (struct sl_view){ chunk, SEALED }, NULL), SL_OK);
     seal_empty(&key, nonce, by_hand);
     CHECK_EQ(sl_buf_put(&s.file, (struct sl_view){ by_hand, sizeof by_hand }, NULL), SL_OK);
@@ -459,14 +463,14 @@ static void reader__asks_once_and_stays_refused(void)
 {
     struct sample s;
     int asked = 0;
-    struct sl_age_unlock unlock = { &asked, cannot_open };
+    struct sl_age_key_provider unlock = { &asked, cannot_open };
     SL_AUTO_FREE(age_reader) *r = NULL;
     struct sl_buf out = sl_buf_upto(1u << 20);
 
     make(&s, 10, false);
     CHECK_EQ(sl_age_reader_new(&unlock, &r, NULL), SL_OK);
-    CHECK_EQ(sl_age_reader_put(r, sl_buf_view(&s.file), &out, NULL), SL_E_CANCELLED);
-    CHECK_EQ(sl_age_reader_put(r, sl_buf_view(&s.file), &out, NULL), SL_E_CANCELLED);
+    CHECK_EQ(sl_age_reader_push(r, sl_buf_view(&s.file), &out, NULL), SL_E_CANCELLED);
+    CHECK_EQ(sl_age_reader_push(r, sl_buf_view(&s.file), &out, NULL), SL_E_CANCELLED);
     CHECK_EQ(sl_age_reader_finish(r, &out, NULL), SL_E_CANCELLED);
     CHECK_EQ(asked, 1);
     CHECK_EQ(out.len, 0);
@@ -477,14 +481,14 @@ static void reader__asks_once_and_stays_refused(void)
 static void reader__refuses_at_once_what_is_no_age_file(void)
 {
     int asked = 0;
-    struct sl_age_unlock unlock = { &asked, cannot_open };
+    struct sl_age_key_provider unlock = { &asked, cannot_open };
     SL_AUTO_FREE(age_reader) *r = NULL;
     struct sl_buf out = sl_buf_upto(1u << 20);
     uint8_t film[4096];
 
     memset(film, 'x', sizeof film);
     CHECK_EQ(sl_age_reader_new(&unlock, &r, NULL), SL_OK);
-    CHECK_EQ(sl_age_reader_put(r, (struct sl_view){ film, sizeof film }, &out, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_age_reader_push(r, (struct sl_view){ film, sizeof film }, &out, NULL), SL_E_BROKEN);
     CHECK(asked == 0 && out.len == 0);
 }
 

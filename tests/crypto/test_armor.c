@@ -35,8 +35,8 @@ static void armor__reads_back_what_it_wrote_at_every_length(void)
             size_t some = len - at < piece ? len - at : piece;
             CHECK_EQ(sl_armor_write(&w, (struct sl_view){ bytes + at, some }, &text, NULL), SL_OK);
         }
-        CHECK_EQ(sl_armor_finish(&w, &text, NULL), SL_OK);
-        CHECK(sl_armor_begins(sl_buf_view(&text)));
+        CHECK_EQ(sl_armor_write_finish(&w, &text, NULL), SL_OK);
+        CHECK(sl_armor_detect(sl_buf_view(&text)));
         for (size_t p = 1; p < 70; p += 17) {
             struct sl_buf back = sl_buf_upto(1024);
             CHECK_EQ(unwrap(sl_buf_view(&text), p, &back), SL_OK);
@@ -66,7 +66,7 @@ static void armor__forgives_line_ends_and_lines_of_white_space_outside(void)
             CHECK(back.len == 3 && memcmp(back.at, "\x00\x01\x02", 3) == 0);
             sl_buf_clear(&back);
         }
-        CHECK(sl_armor_begins(text_view(good[i])));
+        CHECK(sl_armor_detect(text_view(good[i])));
     }
 }
 
@@ -127,16 +127,16 @@ static void armor__takes_just_so_much_white_space(void)
 {
     for (int behind = 0; behind < 2; behind++) {
         for (size_t over = 0; over < 2; over++) {
-            static char blank[SL_ARMOR_BLANK_MAX + 2];
+            static char blank[SL_ARMOR_WHITESPACE_MAX + 2];
             char text[4096];
             struct sl_buf back = sl_buf_upto(64);
 
             memset(blank, '\n', sizeof blank);
-            blank[SL_ARMOR_BLANK_MAX + over] = 0;
+            blank[SL_ARMOR_WHITESPACE_MAX + over] = 0;
             (void)snprintf(text, sizeof text, "%s" B "AAEC\n" E "%s", behind ? "" : blank,
                            behind ? blank : "");
             CHECK_EQ(unwrap(text_view(text), 100, &back), over ? SL_E_BROKEN : SL_OK);
-            CHECK(sl_armor_begins((struct sl_view){ (const uint8_t *)text, SL_ARMOR_PEEK }));
+            CHECK(sl_armor_detect((struct sl_view){ (const uint8_t *)text, SL_ARMOR_PEEK }));
             sl_buf_clear(&back);
         }
     }

@@ -17,9 +17,9 @@ static void bech32__knows_the_specifications_example(void)
     char text[SL_BECH32_TEXT_MAX];
 
     memset(want, 'B', sizeof want);
-    CHECK_EQ(sl_bech32_read(text_view(EXAMPLE), PREFIX, bytes), SL_BECH32_GOOD);
+    CHECK_EQ(sl_bech32_decode(text_view(EXAMPLE), PREFIX, bytes), SL_BECH32_OK);
     CHECK(memcmp(bytes, want, sizeof want) == 0);
-    CHECK_EQ(sl_bech32_write(PREFIX, bytes, text), strlen(EXAMPLE));
+    CHECK_EQ(sl_bech32_encode(PREFIX, bytes, text), strlen(EXAMPLE));
     CHECK(strcmp(text, EXAMPLE) == 0);
 }
 
@@ -29,17 +29,17 @@ static void bech32__refuses_each_damage_by_its_name(void)
         const char *why;
         size_t at;
         char put;
-        enum sl_bech32 want;
+        enum sl_bech32_result want;
     } row[] = {
-        { "another prefix", 0, 'B', SL_BECH32_PREFIX },
-        { "no separator", 15, '2', SL_BECH32_PREFIX },
-        { "mixed case", 20, 'y', SL_BECH32_CASE },
-        { "a foreign letter", 20, 'B', SL_BECH32_FOREIGN },
-        { "a second separator", 20, '1', SL_BECH32_FOREIGN },
-        { "an 8-bit character", 20, (char)0xe9, SL_BECH32_FOREIGN },
-        { "a slip in the data", 20, 'Z', SL_BECH32_CHECKSUM },
-        { "a slip in the checksum", 73, 'Z', SL_BECH32_CHECKSUM },
-        { "cut", 73, 0, SL_BECH32_LENGTH },
+        { "another prefix", 0, 'B', SL_BECH32_BAD_PREFIX },
+        { "no separator", 15, '2', SL_BECH32_BAD_PREFIX },
+        { "mixed case", 20, 'y', SL_BECH32_MIXED_CASE },
+        { "a foreign letter", 20, 'B', SL_BECH32_BAD_CHARACTER },
+        { "a second separator", 20, '1', SL_BECH32_BAD_CHARACTER },
+        { "an 8-bit character", 20, (char)0xe9, SL_BECH32_BAD_CHARACTER },
+        { "a slip in the data", 20, 'Z', SL_BECH32_BAD_CHECKSUM },
+        { "a slip in the checksum", 73, 'Z', SL_BECH32_BAD_CHECKSUM },
+        { "cut", 73, 0, SL_BECH32_BAD_LENGTH },
     };
     uint8_t bytes[SL_BECH32_BYTES] = { 55 };
     char text[sizeof EXAMPLE + 1];
@@ -47,14 +47,14 @@ static void bech32__refuses_each_damage_by_its_name(void)
     for (size_t i = 0; i < sizeof row / sizeof *row; i++) {
         memcpy(text, EXAMPLE, sizeof EXAMPLE);
         text[row[i].at] = row[i].put;
-        if (sl_bech32_read(text_view(text), PREFIX, bytes) != row[i].want)
+        if (sl_bech32_decode(text_view(text), PREFIX, bytes) != row[i].want)
             printf("# %s\n", row[i].why);
-        CHECK_EQ(sl_bech32_read(text_view(text), PREFIX, bytes), row[i].want);
+        CHECK_EQ(sl_bech32_decode(text_view(text), PREFIX, bytes), row[i].want);
     }
     memcpy(text, EXAMPLE, sizeof EXAMPLE);
     memcpy(text + strlen(EXAMPLE), "Q", 2); /* BIP-173's own weakness needs a P before it */
-    CHECK_EQ(sl_bech32_read(text_view(text), PREFIX, bytes), SL_BECH32_LENGTH);
-    CHECK_EQ(sl_bech32_read(text_view(""), PREFIX, bytes), SL_BECH32_PREFIX);
+    CHECK_EQ(sl_bech32_decode(text_view(text), PREFIX, bytes), SL_BECH32_BAD_LENGTH);
+    CHECK_EQ(sl_bech32_decode(text_view(""), PREFIX, bytes), SL_BECH32_BAD_PREFIX);
     CHECK_EQ(bytes[0], 55);
 }
 
@@ -65,7 +65,7 @@ static void bech32__refuses_bits_that_are_left_over(void)
         "AGE-SECRET-KEY-1GFPYYSJZGFPYYSJZGFPYYSJZGFPYYSJZGFPYYSJZGFPYYSJZGFPPG0UGY5";
     uint8_t bytes[SL_BECH32_BYTES];
 
-    CHECK_EQ(sl_bech32_read(text_view(over), PREFIX, bytes), SL_BECH32_LENGTH);
+    CHECK_EQ(sl_bech32_decode(text_view(over), PREFIX, bytes), SL_BECH32_BAD_LENGTH);
 }
 
 static const struct check_case cases[] = {

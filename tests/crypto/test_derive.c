@@ -42,17 +42,17 @@ static void sha256__tells_the_digest_so_far_and_runs_on(void)
     uint8_t got[SL_SHA256_BYTES];
 
     CHECK_EQ(sl_sha256_new(&h, NULL), SL_OK);
-    sl_sha256_now(h, got);
+    sl_sha256_get_digest(h, got);
     CHECK(is_hex(got, EMPTY));
-    sl_sha256_put(h, text_view("ab"));
-    sl_sha256_now(h, got);
-    sl_sha256_put(h, text_view("c"));
-    sl_sha256_now(h, got);
+    sl_sha256_update(h, text_view("ab"));
+    sl_sha256_get_digest(h, got);
+    sl_sha256_update(h, text_view("c"));
+    sl_sha256_get_digest(h, got);
     CHECK(is_hex(got, ABC));
-    sl_sha256_now(h, got); /* asking changes nothing */
+    sl_sha256_get_digest(h, got); /* asking changes nothing */
     CHECK(is_hex(got, ABC));
     sl_sha256_restart(h);
-    sl_sha256_now(h, got);
+    sl_sha256_get_digest(h, got);
     CHECK(is_hex(got, EMPTY));
 }
 
@@ -74,13 +74,13 @@ static void mac__gives_what_hmac_gives_whichever_key_came_before(void)
     SL_AUTO_FREE(mac) *m = NULL;
     uint8_t bytes[200], want[SL_SHA256_BYTES], got[SL_SHA256_BYTES];
 
-    sl_random(bytes, sizeof bytes);
+    sl_random_bytes(bytes, sizeof bytes);
     CHECK_EQ(sl_mac_new(&m, NULL), SL_OK);
     for (size_t key = 0; m != NULL && key <= 96; key += 32) {
-        sl_mac_take(m, (struct sl_view){ bytes, key });
+        sl_mac_set_key(m, (struct sl_view){ bytes, key });
         for (size_t len = 0; len <= sizeof bytes; len++) {
             sl_hmac_sha256((struct sl_view){ bytes, key }, (struct sl_view){ bytes, len }, want);
-            sl_mac_of(m, (struct sl_view){ bytes, len }, got);
+            sl_mac_compute(m, (struct sl_view){ bytes, len }, got);
             CHECK(memcmp(got, want, sizeof got) == 0);
         }
     }
@@ -153,11 +153,11 @@ static void hkdf__agrees_with_wycheproof(void)
 static void wide_hash__is_siphash(void)
 {
     static const uint8_t key[] = { 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15 };
-    uint8_t got[SL_WIDE_HASH_BYTES];
+    uint8_t got[SL_SIPHASH128_BYTES];
 
-    sl_wide_hash(key, (struct sl_view){ 0 }, got);
+    sl_digest_siphash128(key, (struct sl_view){ 0 }, got);
     CHECK(is_hex(got, "a3817f04ba25a8e66df67214c7550293"));
-    sl_wide_hash(key, (struct sl_view){ key, 1 }, got);
+    sl_digest_siphash128(key, (struct sl_view){ key, 1 }, got);
     CHECK(is_hex(got, "da87c1d86b99af44347659119b22fc45"));
 }
 

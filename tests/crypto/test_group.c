@@ -52,15 +52,15 @@ static void point__knows_the_multiples_of_its_rfc(void)
     struct sl_point p, sum, base;
     struct sl_scalar n;
 
-    sl_point_base(&base);
+    sl_point_get_generator(&base);
     sum = base;
     for (uint32_t i = 0; i < sizeof MULTIPLES / sizeof *MULTIPLES; i++) {
         unhex32(MULTIPLES[i], want);
-        sl_scalar_number(i + 1, &n);
-        CHECK(sl_point_base_times(&n, &p) && memcmp(p.bytes, want, 32) == 0);
-        CHECK(sl_point_times(&base, &n, &p) && memcmp(p.bytes, want, 32) == 0);
-        CHECK(sl_point_same(&p, &sum));
-        CHECK(sl_point_read(want, &p));
+        sl_scalar_from_u32(i + 1, &n);
+        CHECK(sl_point_mul_base(&n, &p) && memcmp(p.bytes, want, 32) == 0);
+        CHECK(sl_point_mul(&base, &n, &p) && memcmp(p.bytes, want, 32) == 0);
+        CHECK(sl_point_equal(&p, &sum));
+        CHECK(sl_point_decode(want, &p));
         CHECK(sl_point_add(&sum, &base, &sum));
     }
 }
@@ -73,7 +73,7 @@ static void point__refuses_every_bad_encoding_of_its_rfc(void)
     memset(&p, 7, sizeof p);
     for (size_t i = 0; i < sizeof BAD / sizeof *BAD; i++) {
         unhex32(BAD[i], bytes);
-        CHECK(!sl_point_read(bytes, &p));
+        CHECK(!sl_point_decode(bytes, &p));
     }
     CHECK(p.bytes[0] == 7 && p.bytes[31] == 7); /* untouched */
 }
@@ -83,12 +83,12 @@ static void point__refuses_the_top_bit(void)
     uint8_t bytes[32] = { [31] = 0x80 }; /* the identity */
     struct sl_point p;
 
-    CHECK(!sl_point_read(bytes, &p));
+    CHECK(!sl_point_decode(bytes, &p));
     for (size_t i = 0; i < sizeof MULTIPLES / sizeof *MULTIPLES; i++) {
         unhex32(MULTIPLES[i], bytes);
-        CHECK(sl_point_read(bytes, &p));
+        CHECK(sl_point_decode(bytes, &p));
         bytes[31] |= 0x80;
-        CHECK(!sl_point_read(bytes, &p));
+        CHECK(!sl_point_decode(bytes, &p));
     }
 }
 
@@ -100,13 +100,13 @@ static void point__is_never_the_identity(void)
     struct sl_scalar none = { 0 }, below;
     uint8_t bytes[32];
 
-    sl_point_base(&base);
+    sl_point_get_generator(&base);
     unhex32(BELOW, bytes);
-    CHECK(sl_scalar_read(bytes, &below)); /* -1 */
-    CHECK(sl_point_base_times(&below, &minus));
-    CHECK(!sl_point_read(zero, &p));
-    CHECK(!sl_point_base_times(&none, &p));
-    CHECK(!sl_point_times(&base, &none, &p));
+    CHECK(sl_scalar_decode(bytes, &below)); /* -1 */
+    CHECK(sl_point_mul_base(&below, &minus));
+    CHECK(!sl_point_decode(zero, &p));
+    CHECK(!sl_point_mul_base(&none, &p));
+    CHECK(!sl_point_mul(&base, &none, &p));
     CHECK(!sl_point_add(&base, &minus, &p));
     CHECK(p.bytes[0] == 7); /* untouched */
 }
@@ -114,22 +114,22 @@ static void point__is_never_the_identity(void)
 static void sum__may_be_the_identity_on_its_way(void)
 {
     struct sl_point base, minus, got;
-    struct sl_sum sum = { 0 };
+    struct sl_point_sum sum = { 0 };
     struct sl_scalar below, three;
     uint8_t bytes[32];
 
-    sl_point_base(&base);
+    sl_point_get_generator(&base);
     unhex32(BELOW, bytes);
-    CHECK(sl_scalar_read(bytes, &below) && sl_point_base_times(&below, &minus));
-    sl_scalar_number(3, &three);
-    CHECK(!sl_sum_point(&sum, &got));
-    sl_sum_times(&sum, &three); /* three times nothing */
-    CHECK(!sl_sum_point(&sum, &got));
-    sl_sum_add(&sum, &base);
-    sl_sum_add(&sum, &minus);
-    CHECK(!sl_sum_point(&sum, &got));
-    sl_sum_add_times(&sum, &three, &base);
-    CHECK(sl_sum_point(&sum, &got));
+    CHECK(sl_scalar_decode(bytes, &below) && sl_point_mul_base(&below, &minus));
+    sl_scalar_from_u32(3, &three);
+    CHECK(!sl_point_sum_get(&sum, &got));
+    sl_point_sum_mul(&sum, &three); /* three times nothing */
+    CHECK(!sl_point_sum_get(&sum, &got));
+    sl_point_sum_add(&sum, &base);
+    sl_point_sum_add(&sum, &minus);
+    CHECK(!sl_point_sum_get(&sum, &got));
+    sl_point_sum_add_product(&sum, &three, &base);
+    CHECK(sl_point_sum_get(&sum, &got));
     unhex32(MULTIPLES[2], bytes);
     CHECK(memcmp(got.bytes, bytes, 32) == 0);
 }
@@ -141,12 +141,12 @@ static void scalar__is_below_the_order(void)
     uint8_t bytes[32];
 
     unhex32(ORDER, bytes);
-    CHECK(!sl_scalar_read(bytes, &n));
-    CHECK(!sl_scalar_read(ones, &n));
+    CHECK(!sl_scalar_decode(bytes, &n));
+    CHECK(!sl_scalar_decode(ones, &n));
     CHECK_EQ(n.bytes[0], 7); /* untouched */
     unhex32(BELOW, bytes);
-    CHECK(sl_scalar_read(bytes, &n));
-    CHECK(sl_scalar_read((const uint8_t[32]){ 0 }, &n)); /* zero is one */
+    CHECK(sl_scalar_decode(bytes, &n));
+    CHECK(sl_scalar_decode((const uint8_t[32]){ 0 }, &n)); /* zero is one */
     CHECK(!sl_scalar_invert(&n, &n));
 }
 
@@ -154,9 +154,9 @@ static void scalar__adds_up(void)
 {
     struct sl_scalar a, b, sum, product, inverse, one;
 
-    sl_scalar_number(0x01020304, &a);
-    sl_scalar_number(77, &b);
-    sl_scalar_number(1, &one);
+    sl_scalar_from_u32(0x01020304, &a);
+    sl_scalar_from_u32(77, &b);
+    sl_scalar_from_u32(1, &one);
     sl_scalar_add(&a, &b, &sum);
     CHECK_EQ(sum.bytes[0], 4 + 77);
     CHECK_EQ(sum.bytes[3], 1);
@@ -174,27 +174,27 @@ static void secret_scalar__does_what_a_public_one_does(void)
     struct sl_scalar public, challenge, want, got, nonce_public;
     struct sl_point base, a, b;
 
-    CHECK_EQ(sl_scalar_draw(&k, NULL), SL_OK);
-    CHECK_EQ(sl_scalar_draw(&nonce, NULL), SL_OK);
-    CHECK(sl_scalar_read(sl_secret_expose(k).at, &public));
-    CHECK(sl_scalar_read(sl_secret_expose(nonce).at, &nonce_public));
-    sl_point_base(&base);
-    CHECK(sl_point_base_times_secret(k, &a) && sl_point_base_times(&public, &b));
-    CHECK(sl_point_same(&a, &b));
-    CHECK(sl_point_times_secret(&b, k, &a) && sl_point_times(&b, &public, &b));
-    CHECK(sl_point_same(&a, &b));
-    sl_scalar_number(1234567, &challenge);
-    sl_scalar_answer(nonce, &challenge, k, &got);
+    CHECK_EQ(sl_scalar_generate(&k, NULL), SL_OK);
+    CHECK_EQ(sl_scalar_generate(&nonce, NULL), SL_OK);
+    CHECK(sl_scalar_decode(sl_secret_expose(k).at, &public));
+    CHECK(sl_scalar_decode(sl_secret_expose(nonce).at, &nonce_public));
+    sl_point_get_generator(&base);
+    CHECK(sl_point_mul_base_secret(k, &a) && sl_point_mul_base(&public, &b));
+    CHECK(sl_point_equal(&a, &b));
+    CHECK(sl_point_mul_secret(&b, k, &a) && sl_point_mul(&b, &public, &b));
+    CHECK(sl_point_equal(&a, &b));
+    sl_scalar_from_u32(1234567, &challenge);
+    sl_scalar_proof_response(nonce, &challenge, k, &got);
     sl_scalar_mul(&challenge, &public, &want);
     sl_scalar_sub(&nonce_public, &want, &want);
     CHECK(memcmp(&got, &want, sizeof got) == 0);
     sl_scalar_mul(&public, &challenge, &want);
     sl_scalar_add(&want, &nonce_public, &want);
-    sl_scalar_horner(k, &challenge, nonce);
+    sl_scalar_horner_step(k, &challenge, nonce);
     CHECK(memcmp(sl_secret_expose(k).at, want.bytes, sizeof want.bytes) == 0);
     sl_scalar_mul(&challenge, &nonce_public, &got);
     sl_scalar_add(&want, &got, &want);
-    sl_scalar_add_times(k, &challenge, nonce);
+    sl_scalar_add_product(k, &challenge, nonce);
     CHECK(memcmp(sl_secret_expose(k).at, want.bytes, sizeof want.bytes) == 0);
     sl_secret_free(k);
     sl_secret_free(nonce);
@@ -207,11 +207,11 @@ static void secret_scalar__reads_only_what_is_below_the_order(void)
     uint8_t bytes[32];
 
     unhex32(ORDER, bytes);
-    CHECK_EQ(sl_scalar_secret_read((struct sl_view){ bytes, 32 }, &k, &err), SL_E_BROKEN);
+    CHECK_EQ(sl_scalar_secret_decode((struct sl_view){ bytes, 32 }, &k, &err), SL_E_BROKEN);
     CHECK(k == NULL && err.text[0] != '\0');
     unhex32(BELOW, bytes);
-    CHECK_EQ(sl_scalar_secret_read((struct sl_view){ bytes, 31 }, &k, NULL), SL_E_BROKEN);
-    CHECK_EQ(sl_scalar_secret_read((struct sl_view){ bytes, 32 }, &k, NULL), SL_OK);
+    CHECK_EQ(sl_scalar_secret_decode((struct sl_view){ bytes, 31 }, &k, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_scalar_secret_decode((struct sl_view){ bytes, 32 }, &k, NULL), SL_OK);
     sl_secret_free(k);
 }
 
@@ -242,7 +242,7 @@ static void expand__knows_its_rfc(void)
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct sl_view message = text_view(rows[i].message);
-        sl_expand_sha512(text_view(dst), &message, 1, got, sizeof got);
+        sl_group_expand_message(text_view(dst), &message, 1, got, sizeof got);
         unhex32(rows[i].want, want);
         CHECK(memcmp(got, want, sizeof got) == 0);
     }
@@ -254,13 +254,13 @@ static void expand__binds_length_purpose_and_message(void)
     uint8_t a[200], b[200], c[64];
     struct sl_view abc = text_view("abc");
 
-    sl_expand_sha512(text_view("purpose"), &abc, 1, a, sizeof a);
-    sl_expand_sha512(text_view("purpose"), (struct sl_view[]){ text_view("ab"), text_view("c") }, 2,
-                     b, sizeof b);
+    sl_group_expand_message(text_view("purpose"), &abc, 1, a, sizeof a);
+    sl_group_expand_message(text_view("purpose"),
+                            (struct sl_view[]){ text_view("ab"), text_view("c") }, 2, b, sizeof b);
     CHECK(memcmp(a, b, sizeof a) == 0);
-    sl_expand_sha512(text_view("purpose2"), &abc, 1, b, sizeof b);
+    sl_group_expand_message(text_view("purpose2"), &abc, 1, b, sizeof b);
     CHECK(memcmp(a, b, 64) != 0);
-    sl_expand_sha512(text_view("purpose"), &abc, 1, c, sizeof c);
+    sl_group_expand_message(text_view("purpose"), &abc, 1, c, sizeof c);
     CHECK(memcmp(a, c, sizeof c) != 0);
     CHECK(memcmp(a, a + 64, 64) != 0 && memcmp(a + 64, a + 128, 64) != 0);
 }
@@ -279,9 +279,9 @@ static void check_oprf(struct oprf *o, struct sl_view blinded)
     struct sl_buf want = sl_buf_upto(64);
 
     foreign_unhex(blinded, &want);
-    CHECK(o->blind.len == 32 && want.len == 32 && sl_scalar_read(o->blind.at, &n));
-    sl_point_hash(sl_buf_view(&o->dst), &input, 1, &p);
-    CHECK(sl_point_times(&p, &n, &got) && foreign_same(sl_buf_view(&want), got.bytes, 32));
+    CHECK(o->blind.len == 32 && want.len == 32 && sl_scalar_decode(o->blind.at, &n));
+    sl_group_hash_to_point(sl_buf_view(&o->dst), &input, 1, &p);
+    CHECK(sl_point_mul(&p, &n, &got) && foreign_same(sl_buf_view(&want), got.bytes, 32));
     o->seen++;
     sl_buf_clear(&want);
 }

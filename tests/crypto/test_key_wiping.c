@@ -27,7 +27,7 @@ static void key__that_is_not_wiped_is_found(void)
 
     if (!can_look())
         return;
-    sl_random(key, sizeof key);
+    sl_random_bytes(key, sizeof key);
     CHECK(leaves((struct sl_view){ key, sizeof key }, forget_to_wipe, key));
     CHECK(holds((uintptr_t)key, sizeof key, (struct sl_view){ key, sizeof key }));
 }
@@ -45,7 +45,7 @@ static void open_header(void *who)
 {
     struct opened *o = who;
 
-    CHECK_EQ(sl_age_header_open(sl_buf_view(&o->header), &o->id, 1, &o->key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_unwrap_key(sl_buf_view(&o->header), &o->id, 1, &o->key, NULL), SL_OK);
 }
 
 /* The one that the file key is wrapped in, as C2SP age.md derives it. */
@@ -53,9 +53,9 @@ static void wrapping_key(const struct opened *o, const struct sl_age_recipient *
 {
     static const char front[] = "age-encryption.org/v1\n-> X25519 ";
     uint8_t salt[2 * SL_AGE_X25519_BYTES], shared[SL_AGE_X25519_BYTES];
-    struct sl_view share = { o->header.at + strlen(front), SL_BASE64_COLUMNS(SL_AGE_X25519_BYTES) };
+    struct sl_view share = { o->header.at + strlen(front), SL_BASE64_LEN(SL_AGE_X25519_BYTES) };
 
-    CHECK(sl_age_bytes_read(share, salt, SL_AGE_X25519_BYTES));
+    CHECK(sl_age_decode_base64(share, salt, SL_AGE_X25519_BYTES));
     CHECK(sl_x25519(shared, sl_secret_expose(o->id->scalar).at, salt));
     memcpy(salt + SL_AGE_X25519_BYTES, to->point, SL_AGE_X25519_BYTES);
     sl_hkdf_sha256((struct sl_view){ shared, sizeof shared }, (struct sl_view){ salt, sizeof salt },
@@ -72,10 +72,10 @@ static void header__that_was_opened_leaves_no_key(void)
     if (!can_look())
         return;
     o.id = kit_identity(&to);
-    CHECK_EQ(sl_age_header_seal(&to, 1, &o.header, &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create(&to, 1, &o.header, &key, NULL), SL_OK);
     wrapping_key(&o, &to, wrapping);
     CHECK(!leaves((struct sl_view){ wrapping, sizeof wrapping }, open_header, &o));
-    CHECK(sl_secret_same(key.bytes, o.key.bytes));
+    CHECK(sl_secret_equal(key.bytes, o.key.bytes));
     sl_secret_free(SL_TAKE(o.key.bytes));
     CHECK(!leaves(sl_secret_expose(key.bytes), open_header, &o));
     sl_secret_free(o.key.bytes);
@@ -100,7 +100,7 @@ static void payload__leaves_no_key(void)
 
     if (!can_look())
         return;
-    CHECK_EQ(sl_secret_new(SL_AGE_FILE_KEY_BYTES, &o.key.bytes, NULL), SL_OK);
+    CHECK_EQ(sl_secret_new_random(SL_AGE_FILE_KEY_BYTES, &o.key.bytes, NULL), SL_OK);
     sl_hkdf_sha256(sl_secret_expose(o.key.bytes), (struct sl_view){ NONCE, sizeof NONCE },
                    text_view("payload"), key, sizeof key);
     CHECK(!leaves((struct sl_view){ key, sizeof key }, begin_payload, &o));
@@ -174,14 +174,14 @@ static void lies_in_locked_memory(const struct sl_aead_library *library)
 
     if (!can_look())
         return;
-    CHECK_EQ(sl_secret_new(SL_AEAD_KEY_BYTES, &key, NULL), SL_OK);
-    CHECK_EQ(sl_aead_new_by(library, &a, NULL), SL_OK);
+    CHECK_EQ(sl_secret_new_random(SL_AEAD_KEY_BYTES, &key, NULL), SL_OK);
+    CHECK_EQ(sl_aead_new_with_library(library, &a, NULL), SL_OK);
     CHECK_EQ(sl_mac_new(&m, NULL), SL_OK);
-    sl_aead_key(a, sl_secret_expose(key).at);
+    sl_aead_set_key(a, sl_secret_expose(key).at);
     sl_aead_seal(a, nonce, (struct sl_view){ 0 }, text, sizeof text, text, tag);
-    sl_mac_take(m, sl_secret_expose(key));
-    sl_mac_of(m, (struct sl_view){ text, sizeof text }, mac);
-    if (sl_secret_is_locked())
+    sl_mac_set_key(m, sl_secret_expose(key));
+    sl_mac_compute(m, (struct sl_view){ text, sizeof text }, mac);
+    if (sl_secret_memory_is_locked())
         CHECK(!may_be_swapped(sl_secret_expose(key)));
     else
         check_skip("the system locks no memory");
@@ -210,8 +210,8 @@ static void name_something(void *key)
     uint8_t mac[SL_SHA256_BYTES];
 
     CHECK_EQ(sl_mac_new(&m, NULL), SL_OK);
-    sl_mac_take(m, (struct sl_view){ key, SL_SHA256_BYTES });
-    sl_mac_of(m, text_view("a name"), mac);
+    sl_mac_set_key(m, (struct sl_view){ key, SL_SHA256_BYTES });
+    sl_mac_compute(m, text_view("a name"), mac);
 }
 
 static void mac__leaves_no_key(void)
@@ -221,7 +221,7 @@ static void mac__leaves_no_key(void)
 
     if (!can_look())
         return;
-    sl_random(key, sizeof key);
+    sl_random_bytes(key, sizeof key);
     for (size_t p = 0; p < sizeof pads; p++) {
         for (size_t i = 0; i < sizeof key; i++)
             padded[i] = key[i] ^ pads[p];

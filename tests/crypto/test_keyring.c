@@ -40,9 +40,9 @@ static void wrapped_key__says_nothing(void)
                                 again = sl_keyring_wrap(one, key);
     CHECK(memcmp(first.bytes, key, 8) != 0 && memcmp(first.bytes, again.bytes, 8) != 0);
     CHECK(memcmp(first.bytes, sl_keyring_wrap(other, key).bytes, 8) != 0);
-    CHECK_EQ(sl_keyring_secret(&again, &back, NULL), SL_OK);
+    CHECK_EQ(sl_keyring_unwrap_to_secret(&again, &back, NULL), SL_OK);
     CHECK(memcmp(sl_secret_expose(back).at, key, sizeof key) == 0);
-    CHECK_EQ(sl_keyring_secret(&(struct sl_wrapped_key){ 0 }, &back, NULL),
+    CHECK_EQ(sl_keyring_unwrap_to_secret(&(struct sl_wrapped_key){ 0 }, &back, NULL),
              SL_OK); /* a lost page */
     CHECK(memcmp(sl_secret_expose(back).at, (const uint8_t[sizeof key]){ 0 }, sizeof key) == 0);
 }

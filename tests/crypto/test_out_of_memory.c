@@ -24,7 +24,7 @@ static void file__for_which_there_is_no_memory_is_neither_sealed_nor_opened(void
 {
     SL_AUTO_CLEAR(buf) out = sl_buf_upto(4096);
     static const uint8_t nonce[SL_AGE_NONCE_BYTES];
-    const struct sl_age_unlock unlock = { 0 };
+    const struct sl_age_key_provider unlock = { 0 };
     SL_AUTO_FREE(age_payload) *p = NULL;
     SL_AUTO_FREE(age_reader) *r = NULL;
     SL_AUTO_FREE(age_writer) *w = NULL;
@@ -33,13 +33,13 @@ static void file__for_which_there_is_no_memory_is_neither_sealed_nor_opened(void
     struct sl_age_recipient to;
     struct sl_age_identity *id = kit_identity(&to);
 
-    CHECK_EQ(sl_age_header_seal(&to, 1, &out, &key, NULL), SL_OK);
-    if (want_begin(SL_AGE_SEALED_CHUNK)) {
+    CHECK_EQ(sl_age_header_create(&to, 1, &out, &key, NULL), SL_OK);
+    if (want_begin(SL_AGE_ENCRYPTED_CHUNK_BYTES)) {
         CHECK_EQ(sl_age_writer_new(sl_buf_view(&out), &key, false, &w, &err), SL_E_SYSTEM);
         CHECK(w == NULL && strstr(err.text, "out of memory") != NULL);
         out.len = 0;
         err.text[0] = '\0';
-        CHECK_EQ(sl_age_seal(&to, 1, text_view("a clip"), &out, &err), SL_E_SYSTEM);
+        CHECK_EQ(sl_age_encrypt(&to, 1, text_view("a clip"), &out, &err), SL_E_SYSTEM);
         CHECK(strstr(err.text, "out of memory") != NULL);
         CHECK_EQ(sl_age_reader_new(&unlock, &r, &err), SL_E_SYSTEM);
         CHECK(r == NULL && strstr(err.text, "out of memory") != NULL);

@@ -22,13 +22,13 @@ static void check_line(struct sl_view line, struct sl_buf part[4])
     }
     struct sl_view message = sl_buf_view(&part[2]);
     CHECK_EQ(sl_secret_copy((struct sl_view){ part[0].at, 32 }, &key.bytes, NULL), SL_OK);
-    sl_sign_key_public(&key, public);
+    sl_sign_get_public_key(&key, public);
     CHECK(foreign_same(sl_buf_view(&part[1]), public, sizeof public));
-    sl_sign_bytes(&key, message, got);
+    sl_sign_raw(&key, message, got);
     CHECK(memcmp(got, part[3].at, sizeof got) == 0);
-    CHECK(sl_sign_check_bytes(public, message, got));
+    CHECK(sl_sign_verify_raw(public, message, got));
     got[part[2].len % SL_SIGNATURE_BYTES] ^= 1;
-    CHECK(!sl_sign_check_bytes(public, message, got));
+    CHECK(!sl_sign_verify_raw(public, message, got));
     sl_secret_free(key.bytes);
 }
 
@@ -56,16 +56,16 @@ static void sign__keeps_purposes_and_messages_apart(void)
     uint8_t public[SL_SIGN_PUBLIC_BYTES], signature[SL_SIGNATURE_BYTES];
 
     CHECK_EQ(sl_sign_key_new(&key, NULL), SL_OK);
-    sl_sign_key_public(&key, public);
-    sl_sign(&key, "entry", text_view("body"), signature);
-    CHECK(sl_sign_check(public, "entry", text_view("body"), signature));
-    CHECK(!sl_sign_check(public, "order", text_view("body"), signature));
-    CHECK(!sl_sign_check(public, "entryb", text_view("ody"), signature));
-    CHECK(!sl_sign_check(public, "entry", text_view("bodz"), signature));
-    CHECK(!sl_sign_check(public, "entry", text_view("bod"), signature));
+    sl_sign_get_public_key(&key, public);
+    sl_sign_message(&key, "entry", text_view("body"), signature);
+    CHECK(sl_sign_verify(public, "entry", text_view("body"), signature));
+    CHECK(!sl_sign_verify(public, "order", text_view("body"), signature));
+    CHECK(!sl_sign_verify(public, "entryb", text_view("ody"), signature));
+    CHECK(!sl_sign_verify(public, "entry", text_view("bodz"), signature));
+    CHECK(!sl_sign_verify(public, "entry", text_view("bod"), signature));
     for (unsigned bit = 0; bit < SL_SIGNATURE_BYTES * 8; bit++) {
         signature[bit / 8] ^= (uint8_t)(1u << bit % 8);
-        CHECK(!sl_sign_check(public, "entry", text_view("body"), signature));
+        CHECK(!sl_sign_verify(public, "entry", text_view("body"), signature));
         signature[bit / 8] ^= (uint8_t)(1u << bit % 8);
     }
     sl_secret_free(key.bytes);
@@ -78,10 +78,10 @@ static void sign__takes_the_longest_message_and_checks_none_that_is_longer(void)
     uint8_t public[SL_SIGN_PUBLIC_BYTES], signature[SL_SIGNATURE_BYTES];
 
     CHECK_EQ(sl_sign_key_new(&key, NULL), SL_OK);
-    sl_sign_key_public(&key, public);
-    sl_sign(&key, "", (struct sl_view){ message, SL_SIGN_MESSAGE_MAX }, signature);
-    CHECK(sl_sign_check(public, "", (struct sl_view){ message, SL_SIGN_MESSAGE_MAX }, signature));
-    CHECK(!sl_sign_check(public, "", (struct sl_view){ message, sizeof message }, signature));
+    sl_sign_get_public_key(&key, public);
+    sl_sign_message(&key, "", (struct sl_view){ message, SL_SIGN_MESSAGE_MAX }, signature);
+    CHECK(sl_sign_verify(public, "", (struct sl_view){ message, SL_SIGN_MESSAGE_MAX }, signature));
+    CHECK(!sl_sign_verify(public, "", (struct sl_view){ message, sizeof message }, signature));
     sl_secret_free(key.bytes);
 }
 
@@ -99,9 +99,9 @@ static void sign__refuses_keys_of_low_order_and_not_canonical(void)
 
     memcpy(not_canonical, order_two, sizeof not_canonical);
     not_canonical[0] = 0xee;
-    CHECK(!sl_sign_check(identity, "entry", text_view("any"), signature));
-    CHECK(!sl_sign_check(order_two, "entry", text_view("any"), signature));
-    CHECK(!sl_sign_check(not_canonical, "entry", text_view("any"), signature));
+    CHECK(!sl_sign_verify(identity, "entry", text_view("any"), signature));
+    CHECK(!sl_sign_verify(order_two, "entry", text_view("any"), signature));
+    CHECK(!sl_sign_verify(not_canonical, "entry", text_view("any"), signature));
 }
 
 static const struct check_case cases[] = {

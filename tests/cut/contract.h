@@ -15,8 +15,8 @@ static inline sl_rc check_media(void *who, const struct sl_cut_media *m, struct 
 {
     (void)err;
     *(bool *)who = true;
-    if (!sl_utf8_valid(sl_view_of(m->path)) || !sl_utf8_valid(sl_view_of(m->name)) ||
-        !sl_utf8_valid(sl_view_of(m->reel)) || strchr(m->path, '\\') != NULL)
+    if (!sl_utf8_is_valid(sl_view_of(m->path)) || !sl_utf8_is_valid(sl_view_of(m->name)) ||
+        !sl_utf8_is_valid(sl_view_of(m->reel)) || strchr(m->path, '\\') != NULL)
         abort();
     return SL_OK;
 }

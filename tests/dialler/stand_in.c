@@ -20,11 +20,13 @@ static int start_dialler(void)
     struct sl_fd control = { .fd = -1 };
     int status = 0;
 
-    if (sl_helper_start(SL_DIALLER_PROGRAM, SOCK_SEQPACKET, &dialler, &control, NULL) != SL_OK ||
-        !sl_packet_send(STDIN_FILENO, &dialler.is.id, sizeof dialler.is.id, &control.fd, 1))
+    if (sl_program_start_helper(SL_DIALLER_PROGRAM, SOCK_SEQPACKET, &dialler, &control, NULL) !=
+            SL_OK ||
+        !sl_socket_send_packet(STDIN_FILENO, &dialler.process.id, sizeof dialler.process.id,
+                               &control.fd, 1))
         return 1;
     sl_fd_clear(&control);
-    return waitpid(dialler.is.id, &status, 0) < 0 || status != 0;
+    return waitpid(dialler.process.id, &status, 0) < 0 || status != 0;
 }
 
 /* Tries to open the files that the test names, and never ends by itself. */
@@ -36,11 +38,11 @@ static void act_as_network_process(void)
         char path[1024];
     } file;
 
-    (void)sl_packet_send(SL_HELPER_SOCKET, &pid, sizeof pid, &dialler, 1);
-    while (sl_packet_receive(SL_HELPER_SOCKET, &file, sizeof file, NULL, 0)) {
+    (void)sl_socket_send_packet(SL_HELPER_SOCKET, &pid, sizeof pid, &dialler, 1);
+    while (sl_socket_receive_packet(SL_HELPER_SOCKET, &file, sizeof file, NULL, 0)) {
         SL_AUTO_FD opened = { sl_os_real(), open(file.path, file.flags, 0600) };
         const int error = opened.fd < 0 ? errno : 0;
-        (void)sl_packet_send(SL_HELPER_SOCKET, &error, sizeof error, NULL, 0);
+        (void)sl_socket_send_packet(SL_HELPER_SOCKET, &error, sizeof error, NULL, 0);
     }
     (void)pause();
 }

@@ -43,8 +43,8 @@ static struct world {
     enum fault fault;
     char top[FOLDER_TEXT], work[64];
     struct sl *sl;
-    struct sl_tested_disk disk;
-    struct sl_disk_test test;
+    struct sl_disktest_disk disk;
+    struct sl_disktest test;
     struct sl_err err;
     uint64_t now_ms, counted;
     unsigned questions, folders_made, flushes, pull_at, stop_at;
@@ -96,8 +96,8 @@ static int fake_space(void *self, int fd, struct sl_os_space *ret)
     (void)self, (void)fd;
     *ret = (struct sl_os_space){ .free_bytes = world.fault == FULL ? 1u << 20 : 20u << 20,
                                  .windows = world.fault == HOLDS_WINDOWS,
-                                 .unplugs = world.fault != BUILT_IN,
-                                 .cached_below = world.fault == LOWER_CACHE };
+                                 .removable = world.fault != BUILT_IN,
+                                 .has_lower_cache = world.fault == LOWER_CACHE };
     (void)snprintf(ret->device, sizeof ret->device, "/dev/%s",
                    world.fault == CONTAINER ? "loop7" : "CANARY");
     return 0;
@@ -175,7 +175,7 @@ static sl_rc answer(void *who, const char *folder, bool *ret, struct sl_err *err
     return SL_OK;
 }
 
-static void obey(void *who, enum sl_disk_step step)
+static void obey(void *who, enum sl_disktest_step step)
 {
     char path[FOLDER_TEXT * 2];
 
@@ -198,16 +198,17 @@ static void obey(void *who, enum sl_disk_step step)
 static void begin(enum fault fault)
 {
     static struct sl_os os;
-    static struct sl_disk_probes probes = { fake_unbuffered, fake_count, fake_file_system, NULL };
+    static struct sl_disktest_probes probes = { fake_unbuffered, fake_count, fake_file_system,
+                                                NULL };
 
     world = (struct world){ .fault = fault, .disk.folder = STICK };
-    world.test = (struct sl_disk_test){ .probes = &probes,
-                                        .disks = &world.disk,
-                                        .count = 1,
-                                        .bytes = 2u << 20,
-                                        .may_pull = answer,
-                                        .instruct = obey };
-    probes.system_version = sl_disk_probes_real()->system_version;
+    world.test = (struct sl_disktest){ .probes = &probes,
+                                       .disks = &world.disk,
+                                       .count = 1,
+                                       .bytes = 2u << 20,
+                                       .may_pull = answer,
+                                       .instruct = obey };
+    probes.system_version = sl_disktest_probes_native()->system_version;
     os = *sl_os_real();
     os.open = fake_open;
     os.mkdirat = fake_mkdir;
@@ -215,7 +216,7 @@ static void begin(enum fault fault)
     os.lock = fake_lock;
     os.fsync = fake_fsync;
     os.space = fake_space;
-    os.disk = fake_disk;
+    os.disk_names = fake_disk;
     os.volumes = fake_volumes;
     os.medium = fake_medium;
     os.monotonic_ns = fake_now;
@@ -223,12 +224,12 @@ static void begin(enum fault fault)
     folder_new("/var/tmp", world.top);
     plugged_begin(&os, world.top);
     plugged_add(STICK, "vfat");
-    CHECK_EQ(sl_start_on(&os, &(struct sl_talk){ 0 }, &world.sl, NULL), SL_OK);
+    CHECK_EQ(sl_library_start_with_os(&os, &(struct sl_talk){ 0 }, &world.sl, NULL), SL_OK);
 }
 
 static sl_rc run(void)
 {
-    return sl_disk_test_run(world.sl, &world.test, &world.err);
+    return sl_disktest_run(world.sl, &world.test, &world.err);
 }
 
 static void end(void)
@@ -243,10 +244,10 @@ static void honest_stick__passes_and_is_found_under_another_name(void)
 {
     begin(HONEST);
     CHECK_EQ(run(), SL_OK);
-    for (unsigned check = 0; check < SL_DISK_CHECKS; check++)
+    for (unsigned check = 0; check < SL_DISK_CHECK_COUNT; check++)
         CHECK_EQ(world.disk.facts.results[check], SL_DISK_PASSED);
     CHECK_EQ(world.disk.facts.flushed_files, 10);
-    CHECK_EQ(sl_disk_test_outcome(&world.test, NULL), SL_OK);
+    CHECK_EQ(sl_disktest_outcome(&world.test, NULL), SL_OK);
     CHECK_EQ(rmdir(plugged_path(RENAMED)), 0);
     end();
 }
@@ -255,8 +256,8 @@ static void each_fault__is_found_and_never_passes(void)
 {
     static const struct {
         enum fault fault;
-        enum sl_disk_check check;
-        enum sl_disk_result result;
+        enum sl_disktest_check check;
+        enum sl_disktest_result result;
     } rows[] = {
         { OVERWRITES, SL_DISK_CREATE, SL_DISK_FAILED },
         { RENAME_OVERWRITES, SL_DISK_RENAME, SL_DISK_FAILED },
@@ -281,7 +282,7 @@ static void each_fault__is_found_and_never_passes(void)
         begin(rows[i].fault);
         CHECK_EQ(run(), SL_OK);
         CHECK_EQ(world.disk.facts.results[rows[i].check], rows[i].result);
-        CHECK_EQ(sl_disk_test_outcome(&world.test, NULL), SL_E_SYSTEM);
+        CHECK_EQ(sl_disktest_outcome(&world.test, NULL), SL_E_SYSTEM);
         end();
     }
 }
@@ -313,7 +314,7 @@ static void pull__is_not_offered_for_a_stick_with_any_file(void)
         plugged_make(STICK "/.Trash-1000/files");
         CHECK_EQ(folder_write(plugged_path(files[i]), "k", 1), 0);
         CHECK_EQ(run(), SL_OK);
-        world.disk = (struct sl_tested_disk){ .folder = STICK "/empty" };
+        world.disk = (struct sl_disktest_disk){ .folder = STICK "/empty" };
         CHECK_EQ(run(), SL_OK);
         CHECK_EQ(world.questions, 0);
         CHECK_EQ(access(plugged_path(files[i]), F_OK), 0);
@@ -336,7 +337,8 @@ static void card__is_only_read_whichever_folder_is_named(void)
         CHECK_EQ(run(), SL_OK);
         CHECK_EQ(world.folders_made + world.questions, 0);
         CHECK_EQ(world.disk.facts.results[SL_DISK_UNBUFFERED], SL_DISK_PASSED);
-        CHECK_EQ(sl_disk_report_path(world.sl, world.disk.folder, report, NULL), SL_E_USAGE);
+        CHECK_EQ(sl_disktest_choose_report_path(world.sl, world.disk.folder, report, NULL),
+                 SL_E_USAGE);
         end();
     }
 }
@@ -370,8 +372,8 @@ static void report__has_no_text_from_the_machine(void)
 
     begin(LOSES_FILE);
     CHECK_EQ(run(), SL_OK);
-    CHECK_EQ(sl_disk_report_path(world.sl, world.top, path, NULL), SL_OK);
-    CHECK_EQ(sl_disk_report_write(world.sl, &world.test, path, NULL), SL_OK);
+    CHECK_EQ(sl_disktest_choose_report_path(world.sl, world.top, path, NULL), SL_OK);
+    CHECK_EQ(sl_disktest_write_report(world.sl, &world.test, path, NULL), SL_OK);
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
     CHECK(read(fd, text, sizeof text - 1) > 0);
     close(fd);

@@ -8,35 +8,35 @@
 #include "fake/folder.h"
 #include "fake/os_fault.h"
 
-struct a_shelf {
+struct a_filestore {
     char folder[FOLDER_TEXT];
-    struct sl_shelf *shelf;
+    struct sl_filestore *filestore;
 };
 
-static inline struct sl_shelf *shelf_in(const struct sl_os *os, const char *folder)
+static inline struct sl_filestore *filestore_in(const struct sl_os *os, const char *folder)
 {
-    struct sl_shelf *s = NULL;
+    struct sl_filestore *s = NULL;
     int fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 
-    if (fd < 0 || sl_shelf_new(os, fd, &s, NULL) != SL_OK) {
+    if (fd < 0 || sl_filestore_new(os, fd, &s, NULL) != SL_OK) {
         perror("no shelf for this test");
         exit(EXIT_FAILURE);
     }
     return s;
 }
 
-static inline struct a_shelf shelf_set_up(void)
+static inline struct a_filestore filestore_set_up(void)
 {
-    struct a_shelf a;
+    struct a_filestore a;
 
     folder_new(NULL, a.folder);
-    a.shelf = shelf_in(sl_os_real(), a.folder);
+    a.filestore = filestore_in(sl_os_real(), a.folder);
     return a;
 }
 
-static inline void shelf_take_down(struct a_shelf *a)
+static inline void filestore_take_down(struct a_filestore *a)
 {
-    sl_shelf_free(a->shelf);
+    sl_filestore_free(a->filestore);
     folder_remove(a->folder);
 }
 

@@ -72,7 +72,7 @@ static bool holds(const char *folder, const char *path, const uint8_t *bytes, si
 /* Put two files of head and slice, as shards are. */
 static void put_two(unsigned direct, unsigned buffered)
 {
-    struct a_shelf a = shelf_set_up();
+    struct a_filestore a = filestore_set_up();
     struct sl_os picky = *sl_os_real();
     uint8_t *bytes = large_bytes();
     struct sl_view shard[] = { { bytes, 4096 }, { bytes + 4096, LARGE } };
@@ -80,17 +80,17 @@ static void put_two(unsigned direct, unsigned buffered)
     disk.direct = disk.buffered = 0;
     picky.open = picky_open;
     picky.pwritev = picky_pwritev;
-    struct sl_shelf *s = shelf_in(&picky, a.folder);
-    CHECK_EQ(sl_shelf_put(s, "f/one", shard, 2, NULL), SL_OK);
-    CHECK_EQ(sl_shelf_put(s, "f/two", shard, 2, NULL), SL_OK);
+    struct sl_filestore *s = filestore_in(&picky, a.folder);
+    CHECK_EQ(sl_filestore_put(s, "f/one", shard, 2, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put(s, "f/two", shard, 2, NULL), SL_OK);
     CHECK_EQ(disk.direct, direct);
     CHECK_EQ(disk.buffered, buffered);
     CHECK(holds(a.folder, "f/one", bytes, LARGE + 4096));
     CHECK(holds(a.folder, "f/two", bytes, LARGE + 4096));
     CHECK_EQ(folder_names(folder_path(a.folder, "t")), 0);
-    sl_shelf_free(s);
+    sl_filestore_free(s);
     free(bytes);
-    shelf_take_down(&a);
+    filestore_take_down(&a);
 }
 
 static void put__writes_large_files_past_the_page_cache(void)
@@ -111,7 +111,7 @@ static void put__tries_direct_writes_once_where_they_are_refused(void)
 
 static void put__writes_small_or_crooked_pieces_as_ever(void)
 {
-    struct a_shelf a = shelf_set_up();
+    struct a_filestore a = filestore_set_up();
     struct sl_os picky = *sl_os_real();
     uint8_t *bytes = large_bytes();
     struct sl_view small = { bytes, 65536 }, crooked = { bytes + 1, LARGE };
@@ -119,16 +119,16 @@ static void put__writes_small_or_crooked_pieces_as_ever(void)
 
     disk.direct = disk.buffered = 0;
     picky.open = picky_open;
-    struct sl_shelf *s = shelf_in(&picky, a.folder);
-    CHECK_EQ(sl_shelf_put(s, "s/small", &small, 1, NULL), SL_OK);
-    CHECK_EQ(sl_shelf_put(s, "f/crooked", &crooked, 1, NULL), SL_OK);
-    CHECK_EQ(sl_shelf_put(s, "f/odd", odd, 2, NULL), SL_OK);
+    struct sl_filestore *s = filestore_in(&picky, a.folder);
+    CHECK_EQ(sl_filestore_put(s, "s/small", &small, 1, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put(s, "f/crooked", &crooked, 1, NULL), SL_OK);
+    CHECK_EQ(sl_filestore_put(s, "f/odd", odd, 2, NULL), SL_OK);
     CHECK_EQ(disk.direct, 0);
     CHECK_EQ(disk.buffered, 3);
     CHECK(holds(a.folder, "f/crooked", bytes + 1, LARGE));
-    sl_shelf_free(s);
+    sl_filestore_free(s);
     free(bytes);
-    shelf_take_down(&a);
+    filestore_take_down(&a);
 }
 
 int main(void)

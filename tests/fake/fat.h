@@ -343,7 +343,7 @@ static inline int fat_open(void *self, int dir, const char *path, int flags, mod
 
     (void)mode;
     (void)resolve;
-    if (strcmp(path, SL_MOUNTS_LIST) == 0)
+    if (strcmp(path, SL_MOUNTS_TABLE_PATH) == 0)
         return fat_fd(f, FAT_MOUNTS);
     if (strcmp(path, "..") == 0) /* of a folder: any other of the card */
         return fat_fd(f, f->files[dir - FAT_FD].node == 0 ? FAT_ABOVE : 0);
@@ -524,7 +524,7 @@ static inline ssize_t fat_list(void *self, int fd, struct sl_os_entry *ret, size
     while (count < room && fat_next(f, folder, &at, &first, name, &node)) {
         (void)snprintf(ret[count].name, sizeof ret[count].name, "%s", name);
         ret[count].type = f->now->nodes[node].folder ? DT_DIR : DT_REG;
-        ret[count++].number = node + 1u;
+        ret[count++].inode = node + 1u;
     }
     f->files[fd - FAT_FD].listed = (unsigned)at;
     return (ssize_t)count;
@@ -543,8 +543,8 @@ static inline int fat_space(void *self, int fd, struct sl_os_space *ret)
                               .free_files = UINT64_MAX,
                               .used_bytes = all - free_bytes + (f->exfat ? 2ull * FAT_CLUSTER : 0),
                               .cluster_bytes = FAT_CLUSTER,
-                              .letters = f->exfat,
-                              .unplugs = true };
+                              .has_upcase_table = f->exfat,
+                              .removable = true };
     return 0;
 }
 
@@ -561,7 +561,7 @@ static inline ssize_t fat_volumes(void *self, int fd, struct sl_os_volume *ret, 
     (void)self;
     (void)fd;
     (void)room;
-    ret[0] = (struct sl_os_volume){ .name = "sdb1", .bytes = 1u << 30, .mine = true };
+    ret[0] = (struct sl_os_volume){ .name = "sdb1", .bytes = 1u << 30, .holds_file = true };
     return 1;
 }
 
@@ -570,7 +570,7 @@ static inline int fat_medium(void *self, int fd, struct sl_os_medium *ret)
     struct fat *f = self;
 
     (void)fd;
-    *ret = (struct sl_os_medium){ .system = f->exfat ? SL_OS_SYSTEM_EXFAT : SL_OS_SYSTEM_FAT,
+    *ret = (struct sl_os_medium){ .fs_type = f->exfat ? SL_OS_FS_EXFAT : SL_OS_FS_FAT,
                                   .number = f->number,
                                   .card = true };
     return 0;
@@ -622,7 +622,7 @@ static inline void fat_start(struct fat *f)
     f->os.unlinkat = fat_unlinkat;
     f->os.list = fat_list;
     f->os.space = fat_space;
-    f->os.disk = fat_disk;
+    f->os.disk_names = fat_disk;
     f->os.volumes = fat_volumes;
     f->os.medium = fat_medium;
     f->os.run = fat_run;

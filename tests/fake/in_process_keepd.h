@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Our daemon (keepd/) and its keeper (client/keep_client.c) in one process, with no network between
- * them: a request of sl_net_ask() goes straight to the daemon's own handler. So its rules hold in a
- * test that has nothing real beneath it (machine.h). The address keep://10.0.0.N leads to the
- * daemon whose folder is "/keepers/N"; it starts when it is first asked.
+ * them: a request of sl_net_send_request() goes straight to the daemon's own handler. So its rules
+ * hold in a test that has nothing real beneath it (machine.h). The address keep://10.0.0.N leads to
+ * the daemon whose folder is "/keepers/N"; it starts when it is first asked.
  *
  * A program that includes this has no other server and no other way to one.
  */
@@ -63,12 +63,12 @@ void sl_httpd_free(struct sl_httpd *h)
     free(h);
 }
 
-void sl_httpd_where(const struct sl_httpd *h, char ret[SL_HTTPD_LISTEN_TEXT])
+void sl_httpd_get_listen_address(const struct sl_httpd *h, char ret[SL_HTTPD_LISTEN_TEXT])
 {
     memcpy(ret, h->where, sizeof h->where);
 }
 
-void sl_httpd_tick(struct sl_httpd *h)
+void sl_httpd_enforce_deadlines(struct sl_httpd *h)
 {
     (void)h;
 }
@@ -86,19 +86,19 @@ static inline struct sl_view near_header(const struct sl_net_request *q, const c
 
 static inline sl_rc near_answer(const struct sl_httpd_handler *h, void *state,
                                 const struct sl_httpd_reply *r, const struct sl_net_request *q,
-                                struct sl_net_answer *ret, struct sl_err *err)
+                                struct sl_net_response *ret, struct sl_err *err)
 {
-    uint64_t bytes = r->streams ? r->stream : r->body.len;
+    uint64_t bytes = r->is_streamed ? r->stream_bytes : r->body.len;
 
-    *ret = (struct sl_net_answer){ .status = r->status, .length = bytes };
+    *ret = (struct sl_net_response){ .status = r->status, .length = bytes };
     (void)snprintf(ret->range, sizeof ret->range, "%s", r->range);
-    if (q->grow != NULL)
-        return sl_buf_put(q->grow, sl_buf_view(&r->body), err);
-    ret->bytes = (size_t)bytes < q->room ? (size_t)bytes : q->room;
-    if (!r->streams && ret->bytes > 0)
-        memcpy(q->to, r->body.at, ret->bytes);
-    for (size_t done = 0; r->streams && done < ret->bytes;) {
-        ssize_t got = h->read(h->who, state, done, q->to + done, ret->bytes - done);
+    if (q->append_to != NULL)
+        return sl_buf_put(q->append_to, sl_buf_view(&r->body), err);
+    ret->bytes = (size_t)bytes < q->capacity ? (size_t)bytes : q->capacity;
+    if (!r->is_streamed && ret->bytes > 0)
+        memcpy(q->buffer, r->body.at, ret->bytes);
+    for (size_t done = 0; r->is_streamed && done < ret->bytes;) {
+        ssize_t got = h->read(h->ctx, state, done, q->buffer + done, ret->bytes - done);
         if (got <= 0)
             return sl_fail(err, SL_E_RETRY, "the daemon hung up");
         done += (size_t)got;
@@ -115,7 +115,7 @@ static inline void near_body(const struct sl_net_request *q, uint8_t *to)
 }
 
 static inline sl_rc near_serve(const struct sl_httpd_handler *h, const char *target,
-                               const struct sl_net_request *q, struct sl_net_answer *ret,
+                               const struct sl_net_request *q, struct sl_net_response *ret,
                                struct sl_err *err)
 {
     struct sl_httpd_request asked = { .method = q->method,
@@ -127,14 +127,14 @@ static inline sl_rc near_serve(const struct sl_httpd_handler *h, const char *tar
 
     for (size_t i = 0; i < q->body_count; i++)
         asked.length += q->body[i].len;
-    asked.has_length = asked.framed = strcmp(q->method, "GET") != 0;
-    h->begin(h->who, &asked, &state, &r);
+    asked.has_length = asked.has_body = strcmp(q->method, "GET") != 0;
+    h->begin(h->ctx, &asked, &state, &r);
     if (r.status == 0) {
-        near_body(q, r.to);
-        h->body(h->who, state, &r);
+        near_body(q, r.receive_buffer);
+        h->body(h->ctx, state, &r);
     }
     sl_rc rc = near_answer(h, state, &r, q, ret, err);
-    h->end(h->who, state);
+    h->end(h->ctx, state);
     sl_buf_clear(&r.body);
     return rc;
 }
@@ -153,13 +153,13 @@ static inline struct sl_httpd *near_daemon(unsigned number, struct sl_err *err)
     return near.servers[number];
 }
 
-bool sl_net_may_pass(unsigned status)
+bool sl_net_is_retryable_status(unsigned status)
 {
     return status >= 500;
 }
 
-sl_rc sl_net_ask(struct sl_net *n, const struct sl_net_request *q, struct sl_net_answer *ret,
-                 struct sl_err *err)
+sl_rc sl_net_send_request(struct sl_net *n, const struct sl_net_request *q,
+                          struct sl_net_response *ret, struct sl_err *err)
 {
     const char *target = strstr(q->url, NEAR_PORT "/");
     struct sl_err why = { 0 };
@@ -189,7 +189,7 @@ static inline void near_stop(void)
 static inline sl_rc near_invite(const struct sl_os *os, unsigned number, const char *out,
                                 struct sl_err *err)
 {
-    struct sl_keepd_invited invited = { 0 };
+    struct sl_keepd_invite_result invited = { 0 };
     char root[24], text[512], *end = text;
 
     near.os = os;
@@ -198,7 +198,7 @@ static inline sl_rc near_invite(const struct sl_os *os, unsigned number, const c
     end += snprintf(text, sizeof text, "keep://" NEAR_HOST "%u" NEAR_PORT "/", number);
     for (size_t i = 0; i < sizeof invited.fingerprint; i++)
         end += snprintf(end, 3, "%02x", invited.fingerprint[i]);
-    struct sl_view words = sl_secret_expose(invited.words);
+    struct sl_view words = sl_secret_expose(invited.credentials);
     end += snprintf(end, sizeof text - (size_t)(end - text), "\n%.*s\n", (int)words.len,
                     (const char *)words.at);
     for (char *at = text; at < end; at++) /* a word a line */
@@ -208,6 +208,6 @@ static inline sl_rc near_invite(const struct sl_os *os, unsigned number, const c
     bool done = fd >= 0 && os->pwritev(os->self, fd, &all, 1, 0) == end - text;
     if (fd >= 0)
         (void)os->close(os->self, fd);
-    sl_keepd_invited_clear(&invited);
+    sl_keepd_invite_result_clear(&invited);
     return done ? SL_OK : sl_fail(err, SL_E_SYSTEM, "'%s' cannot be written", out);
 }

@@ -9,7 +9,7 @@
 static inline sl_rc fake_reach(const struct sl_os *os, const char *url, const struct sl_id *folder,
                                bool create, struct sl_keeper **ret, struct sl_err *err)
 {
-    struct sl_keeper_at at = {
+    struct sl_keeper_config at = {
         .os = os, .url = url, .labels = "", .folder = folder, .create = create
     };
 

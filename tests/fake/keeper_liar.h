@@ -102,8 +102,9 @@ static inline sl_rc liar_answer(struct keeper_liar *l, const struct sl_object *n
 }
 
 static inline sl_rc liar_prove(struct sl_keeper *k, const struct sl_object *name,
-                               const struct sl_view *pieces, size_t count, struct sl_pages scratch,
-                               enum sl_proof *ret, struct sl_err *err)
+                               const struct sl_view *pieces, size_t count,
+                               struct sl_aligned_memory scratch, enum sl_proof *ret,
+                               struct sl_err *err)
 {
     struct keeper_liar *l = liar_of(k);
 
@@ -111,7 +112,7 @@ static inline sl_rc liar_prove(struct sl_keeper *k, const struct sl_object *name
     if (liar_lies(l, LIE_FLIP, name) ||
         (!liar_same(name, &l->last) && liar_lies(l, LIE_SWAP, name)))
         return sl_fail(err, SL_E_BROKEN, "the keeper's object does not hold what was sent");
-    return l->real->kind->prove(l->real, name, pieces, count, scratch, ret, err);
+    return l->real->kind->verify(l->real, name, pieces, count, scratch, ret, err);
 }
 
 static inline sl_rc liar_get(struct sl_keeper *k, const struct sl_object *name, uint64_t from,
@@ -129,7 +130,7 @@ static inline sl_rc liar_get(struct sl_keeper *k, const struct sl_object *name, 
 
 struct liar_list {
     struct keeper_liar *liar;
-    sl_keeper_each each;
+    sl_keeper_object_fn each;
     void *who;
 };
 
@@ -145,8 +146,9 @@ static inline sl_rc liar_each(void *who, const struct sl_object *name, uint64_t 
     return list->each(list->who, name, bytes, err);
 }
 
-static inline sl_rc liar_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_each each,
-                              void *who, uint64_t *odd, struct sl_err *err)
+static inline sl_rc liar_list(struct sl_keeper *k, enum sl_object_kind kind,
+                              sl_keeper_object_fn each, void *who, uint64_t *odd,
+                              struct sl_err *err)
 {
     struct liar_list list = { liar_of(k), each, who };
 
@@ -157,7 +159,7 @@ static inline sl_rc liar_list(struct sl_keeper *k, enum sl_object_kind kind, sl_
 
 static inline sl_rc liar_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
 {
-    return sl_keeper_space(liar_of(k)->real, free_bytes, err);
+    return sl_keeper_get_free_space(liar_of(k)->real, free_bytes, err);
 }
 
 static inline void liar_free(struct sl_keeper *k)
@@ -174,16 +176,16 @@ static inline struct sl_keeper *keeper_liar_new(struct sl_keeper *real, enum lie
         .scheme = "liar",
         .free = liar_free,
         .put = liar_put,
-        .prove = liar_prove,
+        .verify = liar_prove,
         .get = liar_get,
         .list = liar_list,
-        .space = liar_space,
+        .get_free_space = liar_space,
     };
     struct keeper_liar *l = calloc(1, sizeof *l);
 
     if (l == NULL)
         abort();
-    l->keeper = (struct sl_keeper){ .kind = &liar_kind, .can_prove = true };
+    l->keeper = (struct sl_keeper){ .kind = &liar_kind, .can_verify = true };
     l->real = real;
     l->lie = lie;
     l->share = share;
@@ -208,6 +210,6 @@ static inline sl_rc keeper_liar_roll_back(struct sl_keeper *k, struct sl_err *er
     struct keeper_liar *l = liar_of(k);
 
     l->old_count = 0;
-    SL_TRY(sl_keeper_list(l->real, SL_OBJECT_FULL, liar_remember, l, NULL, err));
-    return sl_keeper_list(l->real, SL_OBJECT_SLIP, liar_remember, l, NULL, err);
+    SL_TRY(sl_keeper_list(l->real, SL_OBJECT_SHARD, liar_remember, l, NULL, err));
+    return sl_keeper_list(l->real, SL_OBJECT_ENTRY, liar_remember, l, NULL, err);
 }

@@ -521,7 +521,7 @@ static inline ssize_t machine_list(void *self, int fd, struct sl_os_entry *ret, 
             continue;
         (void)snprintf(ret[count].name, sizeof ret[count].name, "%s", n->text);
         ret[count].type = f->disk->nodes[n->node].folder ? DT_DIR : DT_REG;
-        ret[count++].number = n->node + 2u; /* as machine_stat() has it */
+        ret[count++].inode = n->node + 2u; /* as machine_stat() has it */
     }
     return count;
 }
@@ -550,9 +550,9 @@ static inline int machine_space(void *self, int fd, struct sl_os_space *ret)
         return -1;
     *ret = (struct sl_os_space){ .free_bytes = UINT64_C(1) << 40,
                                  .free_files = 1u << 30,
-                                 .names = f->disk->hides != NULL ? f->disk->count : 0,
-                                 .unhide = f->disk->hides != NULL ? "unhide" : NULL,
-                                 .unplugs = f->disk->unplugs };
+                                 .file_count = f->disk->hides != NULL ? f->disk->count : 0,
+                                 .unhide_option = f->disk->hides != NULL ? "unhide" : NULL,
+                                 .removable = f->disk->unplugs };
     return 0;
 }
 
@@ -590,7 +590,7 @@ static inline ssize_t machine_volumes(void *self, int fd, struct sl_os_volume *r
         return -1;
     if (!f->disk->parted || room < 2)
         return 0;
-    ret[0] = (struct sl_os_volume){ .name = "one", .bytes = 1u << 30, .mine = true };
+    ret[0] = (struct sl_os_volume){ .name = "one", .bytes = 1u << 30, .holds_file = true };
     ret[1] = (struct sl_os_volume){ .name = "two", .bytes = 1u << 30 };
     return 2;
 }
@@ -658,8 +658,8 @@ static inline void machine_start(struct machine *m, uint64_t seed)
     m->os.list = machine_list;
     m->os.lock = machine_lock;
     m->os.space = machine_space;
-    m->os.forget = machine_forget;
-    m->os.disk = machine_device;
+    m->os.drop_cache = machine_forget;
+    m->os.disk_names = machine_device;
     m->os.volumes = machine_volumes;
     m->os.clock = machine_clock;
     m->os.monotonic_ns = machine_monotonic_ns;

@@ -161,16 +161,17 @@ FAULT_SIMPLE(ssize_t, list, CALL_LIST, fd,
              (void *self, int fd, struct sl_os_entry *ret, size_t room), fd, ret, room)
 FAULT_SIMPLE(int, lock, CALL_LOCK, fd, (void *self, int fd), fd)
 FAULT_SIMPLE(int, space, CALL_SPACE, fd, (void *self, int fd, struct sl_os_space *ret), fd, ret)
-FAULT_SIMPLE(int, forget, CALL_FORGET, fd, (void *self, int fd, off_t at, size_t count), fd, at,
+FAULT_SIMPLE(int, drop_cache, CALL_FORGET, fd, (void *self, int fd, off_t at, size_t count), fd, at,
              count)
-FAULT_SIMPLE(int, disk, CALL_DISK, fd, (void *self, int fd, char ret[SL_OS_DISK_TEXT]), fd, ret)
+FAULT_SIMPLE(int, disk_names, CALL_DISK, fd, (void *self, int fd, char ret[SL_OS_DISK_TEXT]), fd,
+             ret)
 FAULT_SIMPLE(ssize_t, volumes, CALL_VOLUMES, fd,
              (void *self, int fd, struct sl_os_volume *ret, size_t room), fd, ret, room)
 FAULT_SIMPLE(int, medium, CALL_MEDIUM, fd, (void *self, int fd, struct sl_os_medium *ret), fd, ret)
 FAULT_SIMPLE(int, run, CALL_RUN, -1, (void *self, const char *const *argv, struct sl_buf *out),
              argv, out)
 FAULT_SIMPLE(int, start, CALL_START, -1,
-             (void *self, const struct sl_os_start *how, struct sl_os_child *ret), how, ret)
+             (void *self, const struct sl_os_start_args *how, struct sl_os_child *ret), how, ret)
 
 /* It may fail, and syncs nothing: the disk is everybody's, who would all be waited for. */
 static inline int fault_syncfs(void *self, int fd)
@@ -336,8 +337,8 @@ static inline void os_fault_start(struct os_fault *f, uint64_t chosen, enum faul
     f->os.list = fault_list;
     f->os.lock = fault_lock;
     f->os.space = fault_space;
-    f->os.forget = fault_forget;
-    f->os.disk = fault_disk;
+    f->os.drop_cache = fault_drop_cache;
+    f->os.disk_names = fault_disk_names;
     f->os.volumes = fault_volumes;
     f->os.medium = fault_medium;
     f->os.clock = fault_clock;

@@ -23,7 +23,7 @@ static struct {
 static inline int plugged_open(void *self, int dir, const char *path, int flags, mode_t mode,
                                uint64_t resolve)
 {
-    static const char *const moved[] = { "/media/", "/run/media/", "/mnt", SL_MOUNTS_LIST };
+    static const char *const moved[] = { "/media/", "/run/media/", "/mnt", SL_MOUNTS_TABLE_PATH };
     char there[FOLDER_TEXT * 4];
 
     for (size_t i = 0; i < sizeof moved / sizeof *moved; i++) {
@@ -58,7 +58,7 @@ static inline void plugged_make(const char *path)
 /* Blanks in `folder` are to be given as the kernel does ("\040") in `listed`. */
 static inline void plugged_list(const char *listed, const char *type)
 {
-    FILE *f = fopen(plugged_path(SL_MOUNTS_LIST), "ae");
+    FILE *f = fopen(plugged_path(SL_MOUNTS_TABLE_PATH), "ae");
 
     if (f == NULL ||
         fprintf(f, "36 35 8:17 / %s rw,noatime shared:7 - %s /dev/sdb1 rw\n", listed, type) < 0 ||
@@ -86,5 +86,5 @@ static inline void plugged_begin(struct sl_os *os, const char *folder)
 /* Everything is out again. */
 static inline void plugged_none(void)
 {
-    (void)unlink(plugged_path(SL_MOUNTS_LIST));
+    (void)unlink(plugged_path(SL_MOUNTS_TABLE_PATH));
 }

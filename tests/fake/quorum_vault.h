@@ -32,7 +32,7 @@ static inline void fake_quorum(struct sl_vault *v, enum sl_role role)
         t->recipient = v->lockers[i % 2].recipient;
     }
     for (size_t i = 0; i < v->locker_count; i++) {
-        v->sealed[i] = fake_bytes((uint8_t)(0x10 + i), 290 + i);
+        v->encrypted_keys[i] = fake_bytes((uint8_t)(0x10 + i), 290 + i);
         sl_age_identity_free(v->locker_identities[i]);
         v->locker_identities[i] = NULL;
     }

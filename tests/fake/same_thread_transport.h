@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Replaces keeper/remote_transport.c: the bytes of a call go to sl_serve_call() in the same thread.
- * The clients then use the test's clock, and the sanitizers watch them. Include this in one file of
- * a program that links client/.
+ * Replaces keeper/remote_transport.c: the bytes of a call go to sl_serve_next_call() in the same
+ * thread. The clients then use the test's clock, and the sanitizers watch them. Include this in one
+ * file of a program that links client/.
  */
 #pragma once
 
@@ -19,8 +19,8 @@ struct byte_queue {
 };
 
 struct sl_transport {
-    const struct sl_net_rules *rules;
-    struct sl_server server;
+    const struct sl_net_settings *rules;
+    struct sl_serve_state server;
     struct byte_queue calls, replies;
     unsigned reports;
     bool greeted, ended;
@@ -43,7 +43,7 @@ static bool server_sends(void *context, struct sl_view bytes)
 {
     struct sl_transport *t = context;
 
-    return !sl_net_stopped(t->rules) && sl_buf_put(&t->replies.bytes, bytes, NULL) == SL_OK;
+    return !sl_net_is_cancelled(t->rules) && sl_buf_put(&t->replies.bytes, bytes, NULL) == SL_OK;
 }
 
 /* A request to pay is granted at once. The main process waits when it reads the replies. */
@@ -54,7 +54,7 @@ static bool server_receives(void *context, uint8_t *to, size_t count)
     return queue_take(&t->calls, to, count) == count || count == 1;
 }
 
-sl_rc sl_transport_new(const struct sl_os *os, const struct sl_net_rules *rules,
+sl_rc sl_transport_new(const struct sl_os *os, const struct sl_net_settings *rules,
                        const struct sl_endpoint *, struct sl_transport **ret, struct sl_err *err)
 {
     struct sl_transport *t = calloc(1, sizeof *t);
@@ -62,7 +62,7 @@ sl_rc sl_transport_new(const struct sl_os *os, const struct sl_net_rules *rules,
     if (t == NULL)
         return sl_fail_memory(err);
     t->rules = rules;
-    t->server = (struct sl_server){
+    t->server = (struct sl_serve_state){
         .os = os, .send = server_sends, .receive = server_receives, .context = t
     };
     t->calls.bytes = t->replies.bytes = sl_buf_upto((size_t)1 << 31);
@@ -75,7 +75,7 @@ void sl_transport_free(struct sl_transport *t)
     if (t == NULL)
         return;
     t->server.disconnected = true;
-    sl_server_clear(&t->server);
+    sl_serve_state_clear(&t->server);
     sl_buf_clear(&t->calls.bytes);
     sl_buf_clear(&t->replies.bytes);
     free(t);
@@ -86,7 +86,7 @@ ssize_t sl_transport_send(struct sl_transport *t, struct sl_view bytes, unsigned
     sl_rc rc = SL_OK;
 
     if (!t->greeted) {
-        const struct sl_hello hello = sl_hello_ours(true);
+        const struct sl_hello hello = sl_hello_create(true);
         rc = sl_buf_put(&t->replies.bytes,
                         (struct sl_view){ (const uint8_t *)&hello, sizeof hello }, NULL);
         t->greeted = true;
@@ -99,12 +99,12 @@ ssize_t sl_transport_send(struct sl_transport *t, struct sl_view bytes, unsigned
 ssize_t sl_transport_receive(struct sl_transport *t, uint8_t *to, size_t count, unsigned)
 {
     if (!t->ended && t->calls.bytes.len > 0)
-        t->ended = !sl_serve_call(&t->server);
+        t->ended = !sl_serve_next_call(&t->server);
     return t->ended ? -1 : (ssize_t)queue_take(&t->replies, to, count);
 }
 
 /* "Started", and then "connected" without an address. */
-ssize_t sl_transport_report(struct sl_transport *t, struct sl_dial_report *ret, unsigned)
+ssize_t sl_transport_receive_report(struct sl_transport *t, struct sl_dial_report *ret, unsigned)
 {
     *ret = (struct sl_dial_report){ 0 };
     return t->reports++ < 2;

@@ -201,7 +201,7 @@ static inline int windows_space(void *self, int fd, struct sl_os_space *ret)
     const int rc = machine_space(self, fd, ret);
 
     ret->windows = true;
-    ret->synced = machine_file(self, fd)->disk == windows.synced;
+    ret->cloud_synced = machine_file(self, fd)->disk == windows.synced;
     return rc;
 }
 
@@ -209,7 +209,7 @@ static inline int windows_space(void *self, int fd, struct sl_os_space *ret)
 static inline void windows_boot(struct machine *m, bool on)
 {
     m->one = (pthread_mutex_t)PTHREAD_RECURSIVE_MUTEX_INITIALIZER_NP;
-    m->os.proves_nothing = disk_ignores_case = on;
+    m->os.cannot_bypass_cache = disk_ignores_case = on;
     m->os.open = on ? windows_open : machine_open;
     m->os.close = on ? windows_close : machine_close;
     m->os.unlinkat = on ? windows_unlinkat : machine_unlinkat;
@@ -219,6 +219,6 @@ static inline void windows_boot(struct machine *m, bool on)
     m->os.fstatat = on ? windows_fstatat : machine_fstatat;
     m->os.mkdirat = on ? windows_mkdirat : machine_mkdirat;
     m->os.linkat = on ? windows_linkat : machine_linkat;
-    m->os.forget = on ? windows_forget : machine_forget;
+    m->os.drop_cache = on ? windows_forget : machine_forget;
     m->os.space = on ? windows_space : machine_space;
 }

@@ -339,7 +339,7 @@ static inline struct sl *world_start(struct world *w, const struct sl_os *os)
         os = world_os_start(&disk);
     w->heard[0] = '\0';
     w->err = (struct sl_err){ 0 };
-    w->rc = sl_start_on(os, &talk, &sl, &w->err);
+    w->rc = sl_library_start_with_os(os, &talk, &sl, &w->err);
     return sl;
 }
 
@@ -529,11 +529,11 @@ static inline sl_rc world_status(struct world *w, const struct sl_os *os, struct
 
 /* ---- in a process of its own ---- */
 
-/* Run `journey` in a child that its filling may kill; returns how it ended: its exit status,
+/* Run `scenario` in a child that its filling may kill; returns how it ended: its exit status,
  * or 256 + signal. A child that was killed by world_os exits with WORLD_KILLED. What the parent
  * holds and no longer needs is given back first: it would count as the child's memory, and each
  * page of it that the child uses would be copied. */
-static inline int world_apart(void (*journey)(void *who), void *who)
+static inline int world_apart(void (*scenario)(void *who), void *who)
 {
     int status = 0;
 
@@ -541,7 +541,7 @@ static inline int world_apart(void (*journey)(void *who), void *who)
     (void)malloc_trim(0);
     pid_t pid = fork();
     if (pid == 0) {
-        journey(who);
+        scenario(who);
         (void)fflush(stdout);
         _exit(check_failures != 0);
     }

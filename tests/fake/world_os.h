@@ -230,7 +230,7 @@ static inline const struct sl_os *world_os_over(struct world_os *w)
     os->lock = world_os_lock;
     os->random = world_os_random;
     os->space = world_os_space;
-    os->forget = world_os_forget;
+    os->drop_cache = world_os_forget;
     os->monotonic_ns = world_os_monotonic;
     return os;
 }

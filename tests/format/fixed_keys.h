@@ -60,7 +60,7 @@ static inline void fixed_start(void)
     fixed.block = 0;
     fixed.left_count = 0;
     /* First with the kernel's: SHA-256 is not there before the room has started. */
-    if (sl_crypto_start(sl_os_real(), &err) != SL_OK || sl_crypto_start(&fixed.os, &err) != SL_OK) {
+    if (sl_crypto_init(sl_os_real(), &err) != SL_OK || sl_crypto_init(&fixed.os, &err) != SL_OK) {
         printf("Bail out! %s\n", err.text);
         exit(EXIT_FAILURE);
     }
@@ -129,7 +129,7 @@ static inline struct sl_age_identity *fixed_identity(uint8_t byte)
     uint8_t scalar[SL_AGE_X25519_BYTES];
 
     memset(scalar, byte, sizeof scalar);
-    CHECK(sl_age_identity_from(view_of(scalar, sizeof scalar), &i, NULL) == SL_OK);
+    CHECK(sl_age_identity_from_bytes(view_of(scalar, sizeof scalar), &i, NULL) == SL_OK);
     return i;
 }
 
@@ -138,7 +138,7 @@ static inline struct sl_age_recipient fixed_recipient(uint8_t byte)
     struct sl_age_identity *i = fixed_identity(byte);
     struct sl_age_recipient r = { 0 };
 
-    sl_age_identity_recipient(i, &r);
+    sl_age_identity_to_recipient(i, &r);
     sl_age_identity_free(i);
     return r;
 }
@@ -155,19 +155,19 @@ static inline void fixed_public(uint8_t byte, uint8_t ret[SL_SIGN_PUBLIC_BYTES])
 {
     struct sl_sign_key key = fixed_sign_key(byte);
 
-    sl_sign_key_public(&key, ret);
+    sl_sign_get_public_key(&key, ret);
     sl_secret_free(key.bytes);
 }
 
 /* Three keepers of which any two suffice, one locker. */
-static inline void fixed_founding(struct sl_founding *f)
+static inline void fixed_setup_entry(struct sl_setup_entry *f)
 {
     static const char *const aliases[] = { "attic", "lab", "arc" };
 
     memset(f, 0, sizeof *f);
-    fixed_public(FIXED_AUTHOR, f->maker);
+    fixed_public(FIXED_AUTHOR, f->admin);
     f->need = 2;
-    f->care = fixed_recipient(FIXED_CARE);
+    f->journal_recipient = fixed_recipient(FIXED_CARE);
     f->keeper_count = 3;
     for (size_t i = 0; i < 3; i++) {
         struct sl_keeper_info *k = &f->keepers[i];
@@ -184,7 +184,7 @@ static inline void fixed_founding(struct sl_founding *f)
 }
 
 /* Three trustees of whom two suffice; commitments 7 G and 8 G. */
-static inline void fixed_quorum(struct sl_founding *f)
+static inline void fixed_quorum(struct sl_setup_entry *f)
 {
     static const char *const aliases[] = { "ana", "bo", "cy" };
     struct sl_buf block = { .at = f->quorum, .cap = sizeof f->quorum, .limit = sizeof f->quorum };
@@ -193,8 +193,8 @@ static inline void fixed_quorum(struct sl_founding *f)
     for (uint32_t i = 0; i < 2; i++) {
         struct sl_scalar n;
         struct sl_point point = { 0 };
-        sl_scalar_number(7 + i, &n);
-        CHECK(sl_point_base_times(&n, &point));
+        sl_scalar_from_u32(7 + i, &n);
+        CHECK(sl_point_mul_base(&n, &point));
         CHECK(sl_buf_put(&block, view_of(point.bytes, sizeof point.bytes), NULL) == SL_OK);
     }
     f->quorum_suite = 1;
@@ -220,9 +220,9 @@ static inline void fixed_session(struct sl_session *s)
     memset(s->name_key, FIXED_NAMES, sizeof s->name_key);
     memset(s->tag_key, FIXED_TAGS, sizeof s->tag_key);
     s->need = 2;
-    s->seat_count = 3;
+    s->slot_count = 3;
     for (size_t i = 0; i < 3; i++)
-        s->seats[i] = (struct sl_seat){ fixed_id((uint8_t)(FIXED_KEEPERS + i)), (uint8_t)i };
+        s->slots[i] = (struct sl_keeper_slot){ fixed_id((uint8_t)(FIXED_KEEPERS + i)), (uint8_t)i };
     sl_session_certify(s, &author);
     sl_secret_free(author.bytes);
 }
@@ -235,12 +235,12 @@ static inline void fixed_record(const struct sl_session *s, struct sl_entry_reco
     memcpy(r->session, s->session, sizeof r->session);
     r->number = 5;
     memset(r->previous, 0xcd, sizeof r->previous);
-    r->claimed = 1700000000;
+    r->claimed_time = 1700000000;
     r->kind = SL_ENTRY_PART;
 }
 
 /* Write and sign a record into a slip. */
-static inline void fixed_sign(const struct sl_entry_record *r, struct sl_slip *s)
+static inline void fixed_sign(const struct sl_entry_record *r, struct sl_stored_entry *s)
 {
     struct sl_sign_key key = fixed_sign_key(FIXED_SESSION);
 

@@ -20,29 +20,29 @@ static void must_be(struct sl_view in, struct sl_buf *back, sl_rc written)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     SL_AUTO_CLEAR(buf) back = sl_buf_upto(1u << 20);
-    static struct sl_founding founding;
+    static struct sl_setup_entry founding;
     struct sl_view in = { data, size };
-    struct sl_opened opened;
-    struct sl_closed closed;
-    struct sl_author author;
+    struct sl_session_start_body opened;
+    struct sl_session_end_body closed;
+    struct sl_author_body author;
     struct sl_checkpoint checkpoint;
     struct sl_misread_mark mark;
-    struct sl_verdict_care verdict;
+    struct sl_verdict_body verdict;
     struct sl_qualification qualification;
     struct sl_err err;
 
-    if (sl_founding_read(in, &founding, &err) == SL_OK)
-        must_be(in, &back, sl_founding_write(&founding, &back, &err));
-    if (sl_opened_read(in, &opened, &err) == SL_OK)
-        must_be(in, &back, sl_opened_write(&opened, &back, &err));
-    if (sl_closed_read(in, &closed, &err) == SL_OK)
-        must_be(in, &back, sl_closed_write(&closed, &back, &err));
-    if (sl_author_read(in, &author, &err) == SL_OK)
-        must_be(in, &back, sl_author_write(&author, &back, &err));
+    if (sl_setup_entry_read(in, &founding, &err) == SL_OK)
+        must_be(in, &back, sl_setup_entry_write(&founding, &back, &err));
+    if (sl_session_start_body_read(in, &opened, &err) == SL_OK)
+        must_be(in, &back, sl_session_start_body_write(&opened, &back, &err));
+    if (sl_session_end_body_read(in, &closed, &err) == SL_OK)
+        must_be(in, &back, sl_session_end_body_write(&closed, &back, &err));
+    if (sl_author_body_read(in, &author, &err) == SL_OK)
+        must_be(in, &back, sl_author_body_write(&author, &back, &err));
     if (sl_misread_mark_read(in, &mark, &err) == SL_OK)
         must_be(in, &back, sl_misread_mark_write(&mark, &back, &err));
-    if (sl_verdict_care_read(in, &verdict, &err) == SL_OK)
-        must_be(in, &back, sl_verdict_care_write(&verdict, &back, &err));
+    if (sl_verdict_body_read(in, &verdict, &err) == SL_OK)
+        must_be(in, &back, sl_verdict_body_write(&verdict, &back, &err));
     if (sl_qualification_read(in, &qualification, &err) == SL_OK)
         must_be(in, &back, sl_qualification_write(&qualification, &back, &err));
     (void)sl_checkpoint_read(in, &checkpoint, &err);

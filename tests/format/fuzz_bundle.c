@@ -16,7 +16,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
     if (fixed.os.random == NULL)
         fixed_start();
-    for (struct sl_view rest = view_of(data, size); sl_bundle_next(&rest, &piece);)
+    for (struct sl_view rest = view_of(data, size); sl_bundle_next_piece(&rest, &piece);)
         if (piece.body.at + piece.body.len + rest.len != data + size)
             abort();
     if (sl_entry_set_read(view_of(data, size), &set, &err) != SL_OK ||

@@ -22,45 +22,45 @@ static void must_be(struct sl_view in, struct sl_buf *back, sl_rc written)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     SL_AUTO_CLEAR(buf) back = sl_buf_upto(1u << 20);
-    static struct sl_revoked_deed revoked;
+    static struct sl_revocation_body revoked;
     struct sl_view in = { data, size };
-    struct sl_locker_deed locker;
+    struct sl_locker_body locker;
     struct sl_locker_name named;
     struct sl_decision_body decision;
-    struct sl_grant_care grant;
+    struct sl_grant_journal_body grant;
     struct sl_grant_body granted;
-    struct sl_request_care request;
-    struct sl_answer_care answer;
-    struct sl_accepted_deed accepted;
-    struct sl_keeper_deed keeper;
-    struct sl_right_deed right;
+    struct sl_request_journal_body request;
+    struct sl_answer_journal_body answer;
+    struct sl_acceptance_body accepted;
+    struct sl_keeper_body keeper;
+    struct sl_entry_token_body right;
     struct sl_err err;
 
-    if (sl_locker_deed_read(in, &locker, &err) == SL_OK)
-        must_be(in, &back, sl_locker_deed_write(&locker, &back, &err));
+    if (sl_locker_body_read(in, &locker, &err) == SL_OK)
+        must_be(in, &back, sl_locker_body_write(&locker, &back, &err));
     if (sl_locker_name_read(in, &named, &err) == SL_OK)
         must_be(in, &back, sl_locker_name_write(&named, &back, &err));
-    if (sl_grant_care_read(in, &grant, &err) == SL_OK)
-        must_be(in, &back, sl_grant_care_write(&grant, &back, &err));
+    if (sl_grant_journal_body_read(in, &grant, &err) == SL_OK)
+        must_be(in, &back, sl_grant_journal_body_write(&grant, &back, &err));
     if (sl_grant_body_read(in, &granted, &err) == SL_OK)
         must_be(in, &back, sl_grant_body_write(&granted, &back, &err));
-    if (sl_request_care_read(in, &request, &err) == SL_OK)
-        must_be(in, &back, sl_request_care_write(&request, &back, &err));
-    if (sl_answer_care_read(in, &answer, &err) == SL_OK)
-        must_be(in, &back, sl_answer_care_write(&answer, &back, &err));
-    if (sl_accepted_deed_read(in, &accepted, &err) == SL_OK)
-        must_be(in, &back, sl_accepted_deed_write(&accepted, &back, &err));
-    if (sl_revoked_deed_read(in, &revoked, &err) == SL_OK)
-        must_be(in, &back, sl_revoked_deed_write(&revoked, &back, &err));
-    if (sl_believed_deed_read(in, &revoked, &err) == SL_OK)
-        must_be(in, &back, sl_believed_deed_write(&revoked, &back, &err));
+    if (sl_request_journal_body_read(in, &request, &err) == SL_OK)
+        must_be(in, &back, sl_request_journal_body_write(&request, &back, &err));
+    if (sl_answer_journal_body_read(in, &answer, &err) == SL_OK)
+        must_be(in, &back, sl_answer_journal_body_write(&answer, &back, &err));
+    if (sl_acceptance_body_read(in, &accepted, &err) == SL_OK)
+        must_be(in, &back, sl_acceptance_body_write(&accepted, &back, &err));
+    if (sl_revocation_body_read(in, &revoked, &err) == SL_OK)
+        must_be(in, &back, sl_revocation_body_write(&revoked, &back, &err));
+    if (sl_trusted_body_read(in, &revoked, &err) == SL_OK)
+        must_be(in, &back, sl_trusted_body_write(&revoked, &back, &err));
     if (sl_decision_read(in, &decision, &err) == SL_OK)
         must_be(in, &back, sl_decision_write(&decision, &back, &err));
-    if (sl_keeper_deed_read(in, &keeper, &err) == SL_OK)
-        must_be(in, &back, sl_keeper_deed_write(&keeper, &back, &err));
-    if (sl_moved_deed_read(in, &keeper, &err) == SL_OK)
-        must_be(in, &back, sl_moved_deed_write(&keeper, &back, &err));
-    if (sl_right_deed_read(in, &right, &err) == SL_OK)
-        must_be(in, &back, sl_right_deed_write(&right, &back, &err));
+    if (sl_keeper_body_read(in, &keeper, &err) == SL_OK)
+        must_be(in, &back, sl_keeper_body_write(&keeper, &back, &err));
+    if (sl_keeper_moved_body_read(in, &keeper, &err) == SL_OK)
+        must_be(in, &back, sl_keeper_moved_body_write(&keeper, &back, &err));
+    if (sl_entry_token_body_read(in, &right, &err) == SL_OK)
+        must_be(in, &back, sl_entry_token_body_write(&right, &back, &err));
     return 0;
 }

@@ -9,7 +9,7 @@
 static void one(struct sl_view in, const struct sl_sign_key *maker)
 {
     SL_AUTO_CLEAR(buf) back = sl_buf_upto(SL_INVITATION_MAX);
-    static struct sl_founding founding;
+    static struct sl_setup_entry founding;
     struct sl_invitation i;
     struct sl_err err;
 

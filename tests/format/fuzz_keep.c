@@ -23,22 +23,22 @@ static void same(struct sl_view in, const char *text)
 static sl_rc write_again(void *who, const struct sl_object *name, uint64_t bytes,
                          struct sl_err *err)
 {
-    return sl_keep_line_write(who, name->name, bytes, err);
+    return sl_keep_listing_add_line(who, name->name, bytes, err);
 }
 
 static void page(struct sl_view in)
 {
     SL_AUTO_CLEAR(buf) again = sl_buf_upto(SL_KEEP_PAGE_BYTES);
-    struct sl_keep_target asked = { .what = SL_KEEP_LIST }, next;
+    struct sl_keep_target asked = { .kind = SL_KEEP_LIST }, next;
     size_t lines = 0;
     bool more = false;
 
-    asked.object.kind = SL_OBJECT_SLIP;
-    if (sl_keep_page_read(in, &asked, write_again, &again, &next, &more, NULL) != SL_OK)
+    asked.object.kind = SL_OBJECT_ENTRY;
+    if (sl_keep_listing_read_page(in, &asked, write_again, &again, &next, &more, NULL) != SL_OK)
         return;
     for (size_t i = 0; i < in.len; i++)
         lines += in.at[i] == '\n' ? 1 : 0;
-    must(sl_keep_page_end(&again, lines - 1, more, NULL) == SL_OK);
+    must(sl_keep_listing_end_page(&again, lines - 1, more, NULL) == SL_OK);
     must(again.len == in.len && memcmp(again.at, in.at, in.len) == 0);
 }
 
@@ -54,14 +54,14 @@ static void small(uint8_t which, struct sl_view in)
         sl_keep_target_text(&t, text);
         same(in, text);
     }
-    if (which == 'r' && sl_keep_range_read(in, SL_SLIP_BYTES, &from, &count, NULL) == SL_OK)
-        must(count > 0 && from < SL_SLIP_BYTES && count <= SL_SLIP_BYTES - from);
+    if (which == 'r' && sl_keep_range_read(in, SL_STORED_ENTRY_BYTES, &from, &count, NULL) == SL_OK)
+        must(count > 0 && from < SL_STORED_ENTRY_BYTES && count <= SL_STORED_ENTRY_BYTES - from);
     if (which == 'p' && sl_keep_proof_read(in, mac, &medium, NULL) == SL_OK) {
         (void)sl_keep_proof_text(mac, medium, text);
         same(in, text);
     }
-    if (which == 's' && sl_keep_space_read(in, &count, NULL) == SL_OK) {
-        (void)sl_keep_space_text(count, text);
+    if (which == 's' && sl_keep_free_space_read(in, &count, NULL) == SL_OK) {
+        (void)sl_keep_free_space_text(count, text);
         same(in, text);
     }
 }

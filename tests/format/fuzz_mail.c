@@ -17,13 +17,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
     if (fixed.os.random == NULL)
         fixed_start();
-    (void)sl_mail_unpack(view_of(data, size), &unpacked, &err);
+    (void)sl_mail_verify_and_parse(view_of(data, size), &unpacked, &err);
     if (sl_buf_put(&content, view_of(data, size), &err) != SL_OK ||
-        sl_mail_read(&content, &m, &err) != SL_OK)
+        sl_mail_parse_content(&content, &m, &err) != SL_OK)
         return 0;
     for (size_t i = 0; i < m.count; i++)
-        if (sl_mail_judge(&m, &m.entries[i], NULL, &record, &session, &err) == SL_OK &&
-            !sl_entry_record_signed(m.entries[i].slip.record_bytes, m.entries[i].slip.signature))
+        if (sl_mail_verify_entry(&m, &m.entries[i], NULL, &record, &session, &err) == SL_OK &&
+            !sl_entry_record_verify(m.entries[i].stored.record_bytes,
+                                    m.entries[i].stored.signature))
             abort();
     /* What was read can be written and read again, and has nothing that it lacks itself. */
     if (sl_mail_merge(&m, &m, &merged, &added, &err) != SL_OK || added != 0 ||

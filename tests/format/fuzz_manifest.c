@@ -24,7 +24,7 @@ static sl_rc see(void *who, const struct sl_manifest_line *line, struct sl_err *
         abort();
     for (size_t i = 0; line->type == SL_MANIFEST_FILE && i < line->extent_count; i++) {
         sum += line->extents[i].bytes;
-        bool here = !sl_extent_is_earlier(&line->extents[i]);
+        bool here = !sl_extent_is_in_earlier_part(&line->extents[i]);
         if (here && (line->extents[i].pack > 1 || line->extents[i].offset >= 4189056))
             abort();
         if (line->extents[i].offset + line->extents[i].bytes > 67026832)
@@ -51,7 +51,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     part.packs[1].number = 1;
     part.manifest_offset = 4000000;
     part.manifest_bytes = len;
-    part.manifest_raw = size;
+    part.manifest_raw_bytes = size;
     sl_sha256_of(view_of(packed, len), part.manifest_hash);
     (void)sl_manifest_walk(view_of(packed, len), &part, 1, see, &part, &err);
     return 0;

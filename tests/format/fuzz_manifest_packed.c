@@ -28,10 +28,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (fixed.os.random == NULL)
         fixed_start();
     part.manifest_bytes = size;
-    part.manifest_raw = raw < SL_MANIFEST_RAW_MAX ? raw : 100;
+    part.manifest_raw_bytes = raw < SL_MANIFEST_RAW_MAX ? raw : 100;
     sl_sha256_of(view_of(data, size), part.manifest_hash);
     sl_rc rc = sl_manifest_walk(view_of(data, size), &part, 1, see, &lines, &err);
-    if (rc == SL_OK && lines > part.manifest_raw)
+    if (rc == SL_OK && lines > part.manifest_raw_bytes)
         abort();
     return 0;
 }

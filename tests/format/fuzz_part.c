@@ -13,7 +13,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     SL_AUTO_CLEAR(buf) back = sl_buf_upto(4u << 20);
     struct sl_view in = { data, size };
     struct sl_part part;
-    struct sl_part_care care;
+    struct sl_part_journal_body care;
     struct sl_err err;
 
     if (sl_part_read(in, SL_NEED_MAX, &part, &err) == SL_OK) {
@@ -22,8 +22,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
             abort();
         back.len = 0;
     }
-    if (sl_part_care_read(in, &care, &err) == SL_OK &&
-        (sl_part_care_write(&care, &back, &err) != SL_OK || back.len != size ||
+    if (sl_part_journal_body_read(in, &care, &err) == SL_OK &&
+        (sl_part_journal_body_write(&care, &back, &err) != SL_OK || back.len != size ||
          memcmp(back.at, data, size) != 0))
         abort();
     return 0;

@@ -19,7 +19,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     }
     if (sl_session_read(view_of(data, size), want.production, want.session, &s, &err) != SL_OK)
         return 0;
-    if (!sl_session_certified(&s) || sl_session_write(&s, &back, &err) != SL_OK)
+    if (!sl_session_is_certified(&s) || sl_session_write(&s, &back, &err) != SL_OK)
         abort();
     if (back.len != size || memcmp(back.at, data, size) != 0)
         abort();

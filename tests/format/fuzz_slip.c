@@ -13,26 +13,27 @@ static int within(struct sl_view piece, const uint8_t *data, size_t size)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    struct sl_head heads[SL_HEADS_MAX];
+    struct sl_session_head heads[SL_HEADS_MAX];
     struct sl_session session;
     struct sl_entry_record record;
-    struct sl_slip s;
+    struct sl_stored_entry s;
     struct sl_err err;
     size_t count = 0;
 
     if (fixed.os.random == NULL)
         fixed_start();
-    if (sl_heads_read(view_of(data, size), heads, &count, &err) == SL_OK && count > SL_HEADS_MAX)
+    if (sl_session_heads_read(view_of(data, size), heads, &count, &err) == SL_OK &&
+        count > SL_HEADS_MAX)
         abort();
-    if (sl_slip_read(view_of(data, size), &s, &err) != SL_OK)
+    if (sl_stored_entry_parse(view_of(data, size), &s, &err) != SL_OK)
         return 0;
     if (!within(s.session, data, size) || !within(s.heads, data, size) ||
-        !within(s.body, data, size) || !within(s.care_body, data, size))
+        !within(s.body, data, size) || !within(s.journal_body, data, size))
         abort();
-    if (!within(sl_slip_care_body(&s), data, size))
+    if (!within(sl_stored_entry_journal_body(&s), data, size))
         abort();
-    if (sl_slip_judge(&s, &record, &session, &err) == SL_OK &&
-        !sl_entry_record_signed(s.record_bytes, s.signature))
+    if (sl_stored_entry_verify(&s, &record, &session, &err) == SL_OK &&
+        !sl_entry_record_verify(s.record_bytes, s.signature))
         abort();
     return 0;
 }

@@ -20,26 +20,26 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     SL_AUTO_CLEAR(buf) back = sl_buf_upto(1u << 20);
     struct sl_view in = { data, size };
-    struct sl_voice_deed voice;
+    struct sl_signing_key_body voice;
     struct sl_text_body text;
-    struct sl_text_care told;
-    struct sl_said_deed said;
-    struct sl_alive_deed alive;
+    struct sl_text_journal_body told;
+    struct sl_signature_body said;
+    struct sl_check_in_body alive;
     struct sl_err err;
     static bool started;
 
-    if (!started && sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (!started && sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         abort();
     started = true;
-    if (sl_voice_deed_read(in, &voice, &err) == SL_OK)
-        must_be(in, &back, sl_voice_deed_write(&voice, &back, &err));
+    if (sl_signing_key_body_read(in, &voice, &err) == SL_OK)
+        must_be(in, &back, sl_signing_key_body_write(&voice, &back, &err));
     if (sl_text_body_read(in, &text, &err) == SL_OK)
         must_be(in, &back, sl_text_body_write(&text, &back, &err));
-    if (sl_text_care_read(in, &told, &err) == SL_OK)
-        must_be(in, &back, sl_text_care_write(&told, &back, &err));
-    if (sl_said_deed_read(in, &said, &err) == SL_OK)
-        must_be(in, &back, sl_said_deed_write(&said, &back, &err));
-    if (sl_alive_deed_read(in, &alive, &err) == SL_OK)
-        must_be(in, &back, sl_alive_deed_write(&alive, &back, &err));
+    if (sl_text_journal_body_read(in, &told, &err) == SL_OK)
+        must_be(in, &back, sl_text_journal_body_write(&told, &back, &err));
+    if (sl_signature_body_read(in, &said, &err) == SL_OK)
+        must_be(in, &back, sl_signature_body_write(&said, &back, &err));
+    if (sl_check_in_body_read(in, &alive, &err) == SL_OK)
+        must_be(in, &back, sl_check_in_body_write(&alive, &back, &err));
     return 0;
 }

@@ -19,24 +19,24 @@ static bool same(struct sl_view a, struct sl_view b)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     SL_AUTO_CLEAR(buf) back = sl_buf_upto(1u << 20);
-    static struct sl_dated dated;
+    static struct sl_timestamp_page dated;
     struct sl_view in = { data, size };
-    struct sl_telling told, again;
+    struct sl_testimony told, again;
     struct sl_err err;
     static bool started;
 
-    if (!started && sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (!started && sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         abort();
     started = true;
-    if (sl_telling_read(in, &told, &err) == SL_OK) {
-        if (sl_telling_write(&told, &back, &err) != SL_OK ||
-            sl_telling_read(sl_buf_view(&back), &again, &err) != SL_OK ||
-            !same(told.words, again.words) || !same(told.text, again.text))
+    if (sl_testimony_read(in, &told, &err) == SL_OK) {
+        if (sl_testimony_write(&told, &back, &err) != SL_OK ||
+            sl_testimony_read(sl_buf_view(&back), &again, &err) != SL_OK ||
+            !same(told.fields, again.fields) || !same(told.text, again.text))
             abort();
         back.len = 0;
     }
-    if (sl_dated_read(in, &dated, &err) == SL_OK)
-        if (sl_dated_write(&dated, &back, &err) != SL_OK || !same(in, sl_buf_view(&back)))
+    if (sl_timestamp_page_read(in, &dated, &err) == SL_OK)
+        if (sl_timestamp_page_write(&dated, &back, &err) != SL_OK || !same(in, sl_buf_view(&back)))
             abort();
     return 0;
 }

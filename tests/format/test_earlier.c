@@ -38,7 +38,7 @@ static sl_rc see(void *who, const struct sl_manifest_line *line, struct sl_err *
 static sl_rc walk(struct sl_view text, struct sl_err *err)
 {
     static uint8_t packed[1u << 20];
-    struct sl_part part = { .pack_count = 2, .manifest_raw = text.len };
+    struct sl_part part = { .pack_count = 2, .manifest_raw_bytes = text.len };
     size_t len = ZSTD_compress(packed, sizeof packed, text.at, text.len, 1);
 
     part.packs[0].number = 10;
@@ -86,7 +86,7 @@ static void extents__may_lie_in_earlier_parts(void)
         struct sl_err err = { 0 };
         CHECK_EQ(walk_one(good[i], &err), SL_OK);
         CHECK_EQ(seen.count, 2);
-        CHECK(sl_extent_is_earlier(&seen.last.extents[0]));
+        CHECK(sl_extent_is_in_earlier_part(&seen.last.extents[0]));
         if (err.text[0] != '\0')
             printf("# %s: %s\n", good[i], err.text);
     }
@@ -162,10 +162,10 @@ static void line__of_130_extents_in_earlier_parts_survives(void)
     CHECK_EQ(sl_manifest_line_read(view_of(b.at, b.len - 1), &back, NULL), SL_OK);
     CHECK(memcmp(back.extents, l.extents, sizeof l.extents) == 0);
     CHECK_EQ(sl_manifest_writer_new(&w, NULL), SL_OK);
-    while (sl_manifest_add(w, &l, NULL) == SL_OK) /* it says that it is full before it is */
+    while (sl_manifest_add_line(w, &l, NULL) == SL_OK) /* it says that it is full before it is */
         ;
-    CHECK(sl_manifest_raw_bytes(w) <= SL_MANIFEST_RAW_MAX);
-    CHECK(sl_manifest_raw_bytes(w) > SL_MANIFEST_RAW_MAX - 2 * b.len);
+    CHECK(sl_manifest_uncompressed_bytes(w) <= SL_MANIFEST_RAW_MAX);
+    CHECK(sl_manifest_uncompressed_bytes(w) > SL_MANIFEST_RAW_MAX - 2 * b.len);
 }
 
 /* ---- what care is told ---- */
@@ -177,18 +177,18 @@ static const uint8_t A[SL_SHA256_BYTES] = { 0xaa }, B[SL_SHA256_BYTES] = { 0xbb 
 static void refer__joins_what_touches(void)
 {
     static const uint64_t packs[] = { 5, 7, 6, 5, 9, 4, 8, 7, 20 };
-    struct sl_part_care care = { .first_pack = 1 }, back;
+    struct sl_part_journal_body care = { .first_pack = 1 }, back;
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(4096);
 
     for (size_t i = 0; i < sizeof packs / sizeof *packs; i++) {
-        CHECK(sl_part_care_refer(&care, B, packs[i]));
-        CHECK(sl_part_care_refer(&care, A, packs[i] + 1));
+        CHECK(sl_part_add_reused_pack(&care, B, packs[i]));
+        CHECK(sl_part_add_reused_pack(&care, A, packs[i] + 1));
         b.len = 0;
-        CHECK_EQ(sl_part_care_write(&care, &b, NULL), SL_OK);
+        CHECK_EQ(sl_part_journal_body_write(&care, &b, NULL), SL_OK);
     }
     CHECK_EQ(care.earlier_count, 4);
     CHECK_EQ(b.len, 32 + 4 * 44);
-    CHECK_EQ(sl_part_care_read(sl_buf_view(&b), &back, NULL), SL_OK);
+    CHECK_EQ(sl_part_journal_body_read(sl_buf_view(&b), &back, NULL), SL_OK);
     CHECK_EQ(back.earlier_count, 4);
     CHECK(back.earlier[0].first_pack == 5 && back.earlier[0].pack_count == 6);
     CHECK(back.earlier[1].first_pack == 21 && back.earlier[1].pack_count == 1);
@@ -198,17 +198,17 @@ static void refer__joins_what_touches(void)
 
 static void refer__says_when_there_is_no_room(void)
 {
-    struct sl_part_care care = { .first_pack = 1 }, before;
+    struct sl_part_journal_body care = { .first_pack = 1 }, before;
 
     for (uint64_t i = 0; i < SL_PART_EARLIER_MAX; i++)
-        CHECK(sl_part_care_refer(&care, A, 2 * i));
+        CHECK(sl_part_add_reused_pack(&care, A, 2 * i));
     before = care;
-    CHECK(!sl_part_care_refer(&care, A, 1000));
-    CHECK(!sl_part_care_refer(&care, B, 0));
+    CHECK(!sl_part_add_reused_pack(&care, A, 1000));
+    CHECK(!sl_part_add_reused_pack(&care, B, 0));
     CHECK(memcmp(&before, &care, sizeof care) == 0);
-    CHECK(sl_part_care_refer(&care, A, 2)); /* is there */
-    CHECK(sl_part_care_refer(&care, A, 3)); /* closes a gap */
-    CHECK(sl_part_care_refer(&care, B, 0)); /* so there is room again */
+    CHECK(sl_part_add_reused_pack(&care, A, 2)); /* is there */
+    CHECK(sl_part_add_reused_pack(&care, A, 3)); /* closes a gap */
+    CHECK(sl_part_add_reused_pack(&care, B, 0)); /* so there is room again */
     CHECK_EQ(care.earlier_count, SL_PART_EARLIER_MAX);
 }
 
@@ -228,18 +228,18 @@ static void part_care__refuses_packs_that_cannot_be(void)
         { "its part stands behind the next one's", 32, 0xbc },
         { "its part is none", 32, 0 },
     };
-    struct sl_part_care care = { .first_pack = 1 }, back = { .proved = 77 };
+    struct sl_part_journal_body care = { .first_pack = 1 }, back = { .verified = 77 };
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(8192);
 
-    CHECK(sl_part_care_refer(&care, A, 10) && sl_part_care_refer(&care, A, 15));
-    CHECK(sl_part_care_refer(&care, B, 3));
-    CHECK_EQ(sl_part_care_write(&care, &b, NULL), SL_OK);
-    CHECK_EQ(sl_part_care_read(sl_buf_view(&b), &back, NULL), SL_OK);
-    back.proved = 77;
+    CHECK(sl_part_add_reused_pack(&care, A, 10) && sl_part_add_reused_pack(&care, A, 15));
+    CHECK(sl_part_add_reused_pack(&care, B, 3));
+    CHECK_EQ(sl_part_journal_body_write(&care, &b, NULL), SL_OK);
+    CHECK_EQ(sl_part_journal_body_read(sl_buf_view(&b), &back, NULL), SL_OK);
+    back.verified = 77;
     for (size_t i = 0; i < sizeof damage / sizeof *damage; i++) {
         uint8_t was = b.at[damage[i].at];
         b.at[damage[i].at] = damage[i].byte;
-        if (sl_part_care_read(sl_buf_view(&b), &back, NULL) != SL_E_BROKEN) {
+        if (sl_part_journal_body_read(sl_buf_view(&b), &back, NULL) != SL_E_BROKEN) {
             printf("# %s\n", damage[i].why);
             check_that(0, "refused", __FILE__, __LINE__);
         }
@@ -247,19 +247,19 @@ static void part_care__refuses_packs_that_cannot_be(void)
     }
     for (size_t len = 33; len < b.len; len++)
         if ((len - 32) % 44 != 0)
-            CHECK_EQ(sl_part_care_read(view_of(b.at, len), &back, NULL), SL_E_BROKEN);
-    CHECK_EQ(back.proved, 77);
+            CHECK_EQ(sl_part_journal_body_read(view_of(b.at, len), &back, NULL), SL_E_BROKEN);
+    CHECK_EQ(back.verified, 77);
     care.earlier_count = 0;
     for (uint64_t i = 0; i < SL_PART_EARLIER_MAX; i++)
-        CHECK(sl_part_care_refer(&care, A, 2 * i));
+        CHECK(sl_part_add_reused_pack(&care, A, 2 * i));
     b.len = 0;
-    CHECK_EQ(sl_part_care_write(&care, &b, NULL), SL_OK);
-    CHECK_EQ(sl_part_care_read(sl_buf_view(&b), &back, NULL), SL_OK);
+    CHECK_EQ(sl_part_journal_body_write(&care, &b, NULL), SL_OK);
+    CHECK_EQ(sl_part_journal_body_read(sl_buf_view(&b), &back, NULL), SL_OK);
     struct sl_buf one_more = sl_buf_upto(8192);
     CHECK_EQ(sl_buf_put(&one_more, sl_buf_view(&b), NULL), SL_OK);
     CHECK_EQ(sl_buf_put(&one_more, view_of(b.at + b.len - 44, 44), NULL), SL_OK);
     one_more.at[one_more.len - 44] = 0xbb;
-    CHECK_EQ(sl_part_care_read(sl_buf_view(&one_more), &back, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_part_journal_body_read(sl_buf_view(&one_more), &back, NULL), SL_E_BROKEN);
     sl_buf_clear(&one_more);
 }
 

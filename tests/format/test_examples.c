@@ -40,7 +40,7 @@ static void say_hex(const char *what, struct sl_view in)
 {
     char text[256] = { 0 };
 
-    sl_hex_write(in, text);
+    sl_hex_encode(in, text);
     say("%-10s %s\n", what, text);
 }
 
@@ -58,7 +58,7 @@ static void dump(const char *what, struct sl_view in)
     say("%s, %zu bytes:\n", what, in.len);
     for (size_t at = 0; at < in.len; at += 32) {
         char text[65] = { 0 };
-        sl_hex_write(view_of(in.at + at, in.len - at < 32 ? in.len - at : 32), text);
+        sl_hex_encode(view_of(in.at + at, in.len - at < 32 ? in.len - at : 32), text);
         say("%04zx  %s\n", at, text);
     }
 }
@@ -92,9 +92,9 @@ static void say_name(enum sl_object_kind kind, uint64_t number, uint8_t shard, u
     char text[SL_OBJECT_TEXT];
     struct sl_object o;
 
-    sl_object_of(&key, kind, &keeper, number, shard, attempt, &o);
-    sl_object_text(&o, text);
-    say("%s number %llu, shard %u, attempt %u: %s\n", kind == SL_OBJECT_FULL ? "pack" : "entry",
+    sl_object_derive_name(&key, kind, &keeper, number, shard, attempt, &o);
+    sl_object_name_text(&o, text);
+    say("%s number %llu, shard %u, attempt %u: %s\n", kind == SL_OBJECT_SHARD ? "pack" : "entry",
         (unsigned long long)number, shard, attempt, text);
     sl_secret_free(key.bytes);
 }
@@ -102,9 +102,9 @@ static void say_name(enum sl_object_kind kind, uint64_t number, uint8_t shard, u
 static void example__names(void)
 {
     begin();
-    say_name(SL_OBJECT_FULL, 7, 2, 0);
-    say_name(SL_OBJECT_FULL, 7, 2, 1);
-    say_name(SL_OBJECT_SLIP, 5, 0, 0);
+    say_name(SL_OBJECT_SHARD, 7, 2, 0);
+    say_name(SL_OBJECT_SHARD, 7, 2, 1);
+    say_name(SL_OBJECT_ENTRY, 5, 0, 0);
     page_holds_it("names");
 }
 
@@ -115,10 +115,10 @@ static void example__entry(void)
 
     begin();
     make_entry(&e);
-    dump("record", view_of(e.slip.record_bytes, SL_ENTRY_RECORD_BYTES));
-    say_hex("signature", view_of(e.slip.signature, 32));
-    say_hex("", view_of(e.slip.signature + 32, 32));
-    sl_entry_record_hash(e.slip.record_bytes, e.slip.signature, hash);
+    dump("record", view_of(e.stored_entry.record_bytes, SL_ENTRY_RECORD_BYTES));
+    say_hex("signature", view_of(e.stored_entry.signature, 32));
+    say_hex("", view_of(e.stored_entry.signature + 32, 32));
+    sl_entry_record_hash(e.stored_entry.record_bytes, e.stored_entry.signature, hash);
     say_hex("hash", view_of(hash, sizeof hash));
     page_holds_it("entry");
     clear_entry(&e);
@@ -132,11 +132,11 @@ static void example__session(void)
 
     begin();
     make_entry(&e);
-    dump("block", e.slip.session);
+    dump("block", e.stored_entry.session);
     sl_session_block_hash(&e.session, hash);
     say("SHA-256 of it up to the certificate:\n");
     say_hex("", view_of(hash, sizeof hash));
-    sl_roll_number(e.session.session, number);
+    sl_session_roll_number(e.session.session, number);
     say("number of a roll that was begun in it: %s\n", number);
     page_holds_it("session");
     clear_entry(&e);
@@ -144,24 +144,25 @@ static void example__session(void)
 
 static void example__slip(void)
 {
-    static uint8_t sealed[SL_SLIP_BYTES];
-    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SLIP_BYTES);
+    static uint8_t sealed[SL_STORED_ENTRY_BYTES];
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     struct sl_age_identity *care = fixed_identity(FIXED_CARE);
     char recipient[SL_AGE_RECIPIENT_TEXT];
     struct sl_age_recipient to = fixed_recipient(FIXED_CARE);
-    struct sl_slip back;
+    struct sl_stored_entry back;
     struct entry e;
 
     begin();
     make_entry(&e);
-    seal(&e.slip, sealed);
-    CHECK_EQ(sl_slip_open(view_of(sealed, sizeof sealed), &care, 1, &plain, &back, NULL), SL_OK);
-    sl_age_recipient_text(&to, recipient);
+    seal(&e.stored_entry, sealed);
+    CHECK_EQ(sl_stored_entry_decrypt(view_of(sealed, sizeof sealed), &care, 1, &plain, &back, NULL),
+             SL_OK);
+    sl_age_recipient_to_text(&to, recipient);
     say("care       %s\n", recipient);
-    dump("heads", e.slip.heads);
-    dump("care body", e.slip.care_body);
+    dump("heads", e.stored_entry.heads);
+    dump("care body", e.stored_entry.journal_body);
     dump("content begins", view_of(plain.at, 16));
-    say_sum("the body as it is sealed", e.slip.body);
+    say_sum("the body as it is sealed", e.stored_entry.body);
     say_sum("the content", sl_buf_view(&plain));
     say_sum("the slip", view_of(sealed, sizeof sealed));
     page_holds_it("stored-entry");
@@ -171,8 +172,8 @@ static void example__slip(void)
 
 static void example__pack(void)
 {
-    struct sl_pack_head h = { .epoch = 1, .number = 7 };
-    uint8_t bytes[SL_PACK_HEAD_BYTES];
+    struct sl_pack_header h = { .epoch = 1, .number = 7 };
+    uint8_t bytes[SL_PACK_HEADER_BYTES];
     struct sl_session s;
 
     begin();
@@ -180,7 +181,7 @@ static void example__pack(void)
     memcpy(h.production, s.production, sizeof h.production);
     memcpy(h.session, s.session, sizeof h.session);
     h.locker = fixed_id(FIXED_LOCKER_ID);
-    sl_pack_head_write(&h, bytes);
+    sl_pack_header_write(&h, bytes);
     dump("head", view_of(bytes, sizeof bytes));
     for (unsigned k = 1; k <= SL_NEED_MAX; k++)
         say("k = %2u: payload %8llu, plaintext %8llu, content %8llu\n", k,
@@ -195,7 +196,7 @@ static struct sl_buf example_frame(struct sl_buf *lines)
     struct sl_manifest_line folder = { .type = SL_MANIFEST_FOLDER, .path = "A001" };
     struct sl_manifest_line clip = { .type = SL_MANIFEST_FILE, .path = "A001/C0001.MXF" };
     struct sl_buf frame = sl_buf_upto(65536);
-    struct sl_pen p = sl_pen_to(&frame, NULL);
+    struct sl_writer p = sl_writer_to(&frame, NULL);
 
     folder.path_bytes = 4;
     folder.mode = 0755;
@@ -211,13 +212,13 @@ static struct sl_buf example_frame(struct sl_buf *lines)
     clip.extents[0] = (struct sl_extent){ .pack = 7, .offset = 0, .bytes = 11 };
     CHECK_EQ(sl_manifest_line_write(&folder, lines, NULL), SL_OK);
     CHECK_EQ(sl_manifest_line_write(&clip, lines, NULL), SL_OK);
-    sl_pen_u32(&p, 0xfd2fb528);
-    sl_pen_u8(&p, 0x60);
-    sl_pen_u16(&p, (uint16_t)(lines->len - 256));
-    sl_pen_u8(&p, (uint8_t)(lines->len << 3 | 1));
-    sl_pen_u16(&p, (uint16_t)(lines->len >> 5));
-    sl_pen_view(&p, sl_buf_view(lines));
-    CHECK_EQ(sl_pen_done(&p), SL_OK);
+    sl_writer_u32(&p, 0xfd2fb528);
+    sl_writer_u8(&p, 0x60);
+    sl_writer_u16(&p, (uint16_t)(lines->len - 256));
+    sl_writer_u8(&p, (uint8_t)(lines->len << 3 | 1));
+    sl_writer_u16(&p, (uint16_t)(lines->len >> 5));
+    sl_writer_view(&p, sl_buf_view(lines));
+    CHECK_EQ(sl_writer_finish(&p), SL_OK);
     return frame;
 }
 
@@ -233,14 +234,14 @@ static void example_made(struct sl_buf *out)
                                       .until = 4,
                                       .extent_count = 1,
                                       .extents = { { .pack = 7, .offset = 11, .bytes = 4 } },
-                                      .made = "mhl",
+                                      .generated_kind = "mhl",
                                       .replaces = true,
-                                      .head = { .generations = 2 } };
+                                      .chain = { .generations = 2 } };
 
     sl_sha256_of(view_text("2nd\n"), chain.sha256);
     memset(chain.xxh128, 0xbb, sizeof chain.xxh128);
-    memset(chain.instead_of, 0xcc, sizeof chain.instead_of);
-    memset(chain.head.sha256, 0xdd, sizeof chain.head.sha256);
+    memset(chain.replaced_hash, 0xcc, sizeof chain.replaced_hash);
+    memset(chain.chain.sha256, 0xdd, sizeof chain.chain.sha256);
     CHECK_EQ(sl_manifest_line_write(&chain, out, NULL), SL_OK);
 }
 
@@ -271,12 +272,12 @@ static void example__part_and_manifest(void)
     SL_AUTO_CLEAR(buf) frame = example_frame(&lines), out = sl_buf_upto(65536);
     struct sl_age_recipient to = fixed_recipient(FIXED_LOCKER);
     struct sl_part part = { .roll = fixed_id(FIXED_ROLL), .pack_count = 1, .last = true };
-    struct sl_part_care care = { .first_pack = 7, .pack_count = 1, .proved = 5 };
+    struct sl_part_journal_body care = { .first_pack = 7, .pack_count = 1, .verified = 5 };
     struct sl_age_key key = { 0 };
     size_t count = 0;
 
     begin();
-    CHECK_EQ(sl_age_header_seal(&to, 1, &header, &key, NULL), SL_OK);
+    CHECK_EQ(sl_age_header_create(&to, 1, &header, &key, NULL), SL_OK);
     part.roll_name = view_text("A001");
     part.locker = fixed_id(FIXED_LOCKER_ID);
     part.epoch = 1;
@@ -284,10 +285,10 @@ static void example__part_and_manifest(void)
     part.bytes = 11;
     part.packs[0].number = 7;
     part.packs[0].header = sl_buf_view(&header);
-    sl_random(part.packs[0].nonce, sizeof part.packs[0].nonce);
+    sl_random_bytes(part.packs[0].nonce, sizeof part.packs[0].nonce);
     part.inline_manifest = sl_buf_view(&frame);
     part.manifest_bytes = frame.len;
-    part.manifest_raw = lines.len;
+    part.manifest_raw_bytes = lines.len;
     sl_sha256_of(sl_buf_view(&frame), part.manifest_hash);
     CHECK_EQ(sl_manifest_walk(sl_buf_view(&frame), &part, 2, count_lines, &count, NULL), SL_OK);
     CHECK_EQ(count, 2);
@@ -296,13 +297,13 @@ static void example__part_and_manifest(void)
     say("... and then the manifest\n");
     say_sum("the part", sl_buf_view(&out));
     out.len = 0;
-    CHECK_EQ(sl_part_care_write(&care, &out, NULL), SL_OK);
+    CHECK_EQ(sl_part_journal_body_write(&care, &out, NULL), SL_OK);
     dump("body for care", sl_buf_view(&out));
     uint8_t entry[SL_SHA256_BYTES];
     memset(entry, 0xee, sizeof entry);
-    CHECK(sl_part_care_refer(&care, entry, 3) && sl_part_care_refer(&care, entry, 4));
+    CHECK(sl_part_add_reused_pack(&care, entry, 3) && sl_part_add_reused_pack(&care, entry, 4));
     out.len = 0;
-    CHECK_EQ(sl_part_care_write(&care, &out, NULL), SL_OK);
+    CHECK_EQ(sl_part_journal_body_write(&care, &out, NULL), SL_OK);
     dump("the same where files lie in packs 3 and 4 of the part in entry 32 times ee",
          sl_buf_view(&out));
     page_holds_it("part");
@@ -330,31 +331,33 @@ static void example__part_and_manifest(void)
 static void example__bodies(void)
 {
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(65536);
-    struct sl_opened opened = { .role = SL_ROLE_CAPTURE, .goes_on = true, .left_entries = 3 };
-    struct sl_closed closed = { .packs = 12 };
-    struct sl_author author = { .role = SL_ROLE_CAPTURE, .alias = "set" };
-    static struct sl_founding founding;
+    struct sl_session_start_body opened = { .role = SL_ROLE_CAPTURE,
+                                            .resumes = true,
+                                            .resumed_entries = 3 };
+    struct sl_session_end_body closed = { .packs = 12 };
+    struct sl_author_body author = { .role = SL_ROLE_CAPTURE, .alias = "set" };
+    static struct sl_setup_entry founding;
     uint8_t production[SL_PRODUCTION_BYTES];
 
     begin();
     CHECK_EQ(sl_buf_put(&b, view_of((uint8_t[SL_SALT_BYTES]){ 0 }, SL_SALT_BYTES), NULL), SL_OK);
     memset(b.at, 0x77, SL_SALT_BYTES);
-    fixed_founding(&founding);
-    CHECK_EQ(sl_founding_write(&founding, &b, NULL), SL_OK);
-    sl_production_of(sl_buf_view(&b), production);
+    fixed_setup_entry(&founding);
+    CHECK_EQ(sl_setup_entry_write(&founding, &b, NULL), SL_OK);
+    sl_setup_production_id(sl_buf_view(&b), production);
     dump("founding", view_of(b.at + SL_SALT_BYTES, b.len - SL_SALT_BYTES));
     say_hex("production", view_of(production, sizeof production));
     b.len = 0;
-    fixed_public(FIXED_SESSION, opened.left_session);
-    opened.left_packs = 9;
-    CHECK_EQ(sl_opened_write(&opened, &b, NULL), SL_OK);
+    fixed_public(FIXED_SESSION, opened.resumed_session);
+    opened.resumed_packs = 9;
+    CHECK_EQ(sl_session_start_body_write(&opened, &b, NULL), SL_OK);
     dump("opened", sl_buf_view(&b));
     b.len = 0;
-    CHECK_EQ(sl_closed_write(&closed, &b, NULL), SL_OK);
+    CHECK_EQ(sl_session_end_body_write(&closed, &b, NULL), SL_OK);
     dump("closed", sl_buf_view(&b));
     b.len = 0;
     fixed_public(FIXED_AUTHOR, author.key);
-    CHECK_EQ(sl_author_write(&author, &b, NULL), SL_OK);
+    CHECK_EQ(sl_author_body_write(&author, &b, NULL), SL_OK);
     dump("author", sl_buf_view(&b));
     page_holds_it("production-entries");
 }
@@ -362,16 +365,16 @@ static void example__bodies(void)
 static void example__founding_with_a_quorum(void)
 {
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(65536);
-    static struct sl_founding founding;
+    static struct sl_setup_entry founding;
     size_t common;
 
     begin();
-    fixed_founding(&founding);
-    CHECK_EQ(sl_founding_write(&founding, &b, NULL), SL_OK);
+    fixed_setup_entry(&founding);
+    CHECK_EQ(sl_setup_entry_write(&founding, &b, NULL), SL_OK);
     common = b.len;
     b.len = 0;
     fixed_quorum(&founding);
-    CHECK_EQ(sl_founding_write(&founding, &b, NULL), SL_OK);
+    CHECK_EQ(sl_setup_entry_write(&founding, &b, NULL), SL_OK);
     dump("behind the lockers", view_of(b.at + common, b.len - common));
     page_holds_it("production-entries");
 }
@@ -380,14 +383,14 @@ static void example__founding_with_a_quorum(void)
 static void example__deeds(void)
 {
     begin();
-    for (size_t i = 0; i < DEED_KINDS; i++) {
+    for (size_t i = 0; i < BODY_KINDS; i++) {
         SL_AUTO_CLEAR(buf) b = sl_buf_upto(65536);
-        CHECK_EQ(deed_write(i, &b), SL_OK);
-        if (i == DEED_ANSWER) {
+        CHECK_EQ(body_write(i, &b), SL_OK);
+        if (i == BODY_ANSWER) {
             dump("answer, 560 bytes, begins", view_of(b.at, 64));
             say("... and so on to its end\n");
         } else {
-            dump(deed_names[i], sl_buf_view(&b));
+            dump(body_names[i], sl_buf_view(&b));
         }
     }
     page_holds_it("access-entries");
@@ -396,20 +399,20 @@ static void example__deeds(void)
 static void example__checkpoint(void)
 {
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(4096);
-    struct sl_pen p = sl_pen_to(&b, NULL);
+    struct sl_writer p = sl_writer_to(&b, NULL);
     struct sl_checkpoint back;
     uint8_t hash[SL_SHA256_BYTES];
 
     begin();
     sl_sha256_of(view_text("the list"), hash);
-    sl_pen_stamp(&p, "SLCHECK\n");
-    sl_pen_u32(&p, 0);
-    sl_pen_u64(&p, 100);
-    sl_pen_u64(&p, 12345);
-    sl_pen_bytes(&p, hash, sizeof hash);
-    sl_pen_u64(&p, 20);
-    sl_pen_u64(&p, 1);
-    CHECK_EQ(sl_pen_done(&p), SL_OK);
+    sl_writer_magic(&p, "SLCHECK\n");
+    sl_writer_u32(&p, 0);
+    sl_writer_u64(&p, 100);
+    sl_writer_u64(&p, 12345);
+    sl_writer_bytes(&p, hash, sizeof hash);
+    sl_writer_u64(&p, 20);
+    sl_writer_u64(&p, 1);
+    CHECK_EQ(sl_writer_finish(&p), SL_OK);
     CHECK_EQ(sl_checkpoint_read(sl_buf_view(&b), &back, NULL), SL_OK);
     CHECK(back.entries == 100 && back.bytes == 12345 && back.first_pack == 20);
     dump("checkpoint", sl_buf_view(&b));
@@ -419,16 +422,16 @@ static void example__checkpoint(void)
 static void example__verdict(void)
 {
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(4096);
-    struct sl_verdict_care v = {
-        .flags = SL_VERDICT_ALL, .parts = 2, .packs = 7, .need = 2, .proved = 5
+    struct sl_verdict_body v = {
+        .flags = SL_VERDICT_ALL, .parts = 2, .packs = 7, .need = 2, .verified = 5
     };
-    struct sl_verdict_care back;
+    struct sl_verdict_body back;
 
     begin();
     memset(v.roll.bytes, 0x30, sizeof v.roll.bytes);
     sl_sha256_of(view_text("the last part"), v.last_part);
-    CHECK_EQ(sl_verdict_care_write(&v, &b, NULL), SL_OK);
-    CHECK_EQ(sl_verdict_care_read(sl_buf_view(&b), &back, NULL), SL_OK);
+    CHECK_EQ(sl_verdict_body_write(&v, &b, NULL), SL_OK);
+    CHECK_EQ(sl_verdict_body_read(sl_buf_view(&b), &back, NULL), SL_OK);
     dump("verdict", sl_buf_view(&b));
     page_holds_it("production-entries");
 }
@@ -437,7 +440,7 @@ static void example__qualification(void)
 {
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(4096);
     const struct sl_qualification q = { .flags = SL_QUALIFIED_CARD | SL_QUALIFIED_DELETED,
-                                        .declared_apart = 5 };
+                                        .declared_separate = 5 };
 
     begin();
     CHECK_EQ(sl_qualification_write(&q, &b, NULL), SL_OK);
@@ -452,11 +455,11 @@ static void example__age(void)
     SL_AUTO_CLEAR(buf) locked = sl_buf_upto(4096);
 
     begin();
-    CHECK_EQ(sl_age_seal(&to, 1, view_text("hello\n"), &sealed, NULL), SL_OK);
+    CHECK_EQ(sl_age_encrypt(&to, 1, view_text("hello\n"), &sealed, NULL), SL_OK);
     dump("to the recipient", sl_buf_view(&sealed));
-    CHECK_EQ(
-        sl_age_seal_passphrase(view_text("green apples"), 10, view_text("hello\n"), &locked, NULL),
-        SL_OK);
+    CHECK_EQ(sl_age_encrypt_with_passphrase(view_text("green apples"), 10, view_text("hello\n"),
+                                            &locked, NULL),
+             SL_OK);
     dump("under the passphrase", sl_buf_view(&locked));
     page_holds_it("age");
 }
@@ -467,7 +470,7 @@ static void example__stream(void)
     uint8_t bytes[40];
 
     begin();
-    sl_random(bytes, sizeof bytes);
+    sl_random_bytes(bytes, sizeof bytes);
     say_hex("stream", view_of(bytes, 32));
     say_hex("", view_of(bytes + 32, 8));
     page_holds_it("README");

@@ -13,19 +13,19 @@ static bool same_view(struct sl_view a, struct sl_view b)
 
 static void check_same(const struct sl_invitation *have, const struct sl_invitation *want)
 {
-    CHECK_EQ(have->as, want->as);
-    CHECK(memcmp(have->to, want->to, sizeof want->to) == 0);
-    CHECK(same_view(have->founding, want->founding));
-    CHECK(same_view(have->care_identity, want->care_identity));
+    CHECK_EQ(have->role, want->role);
+    CHECK(memcmp(have->invitee, want->invitee, sizeof want->invitee) == 0);
+    CHECK(same_view(have->setup_body, want->setup_body));
+    CHECK(same_view(have->journal_identity, want->journal_identity));
     CHECK(same_view(have->share, want->share));
     CHECK(same_view(have->test_locker, want->test_locker));
     CHECK(same_view(have->test_request, want->test_request));
-    CHECK_EQ(have->sealed_count, want->sealed_count);
-    for (size_t i = 0; i < want->sealed_count; i++)
-        CHECK(same_view(have->sealed[i], want->sealed[i]));
+    CHECK_EQ(have->encrypted_key_count, want->encrypted_key_count);
+    for (size_t i = 0; i < want->encrypted_key_count; i++)
+        CHECK(same_view(have->encrypted_keys[i], want->encrypted_keys[i]));
     CHECK_EQ(have->grant_count, want->grant_count);
     for (size_t i = 0; i < want->grant_count; i++) {
-        CHECK(sl_id_same(&have->grants[i].locker, &want->grants[i].locker));
+        CHECK(sl_id_equal(&have->grants[i].locker, &want->grants[i].locker));
         CHECK_EQ(have->grants[i].epoch, want->grants[i].epoch);
         CHECK(same_view(have->grants[i].identity, want->grants[i].identity));
     }
@@ -34,7 +34,7 @@ static void check_same(const struct sl_invitation *have, const struct sl_invitat
 /* Written, the same as by the page alone, and read back. */
 static void check_journey(const struct people *s)
 {
-    static struct sl_founding founding;
+    static struct sl_setup_entry founding;
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(1u << 20), by_page = sl_buf_upto(1u << 20);
     struct sl_invitation back = { 0 };
     struct sl_err err = { 0 };
@@ -47,7 +47,7 @@ static void check_journey(const struct people *s)
     people_bytes(s, &by_page);
     CHECK(same_view(sl_buf_view(&b), sl_buf_view(&by_page)));
     check_same(&back, &s->invitation);
-    CHECK(memcmp(&founding, &s->founding, sizeof founding) == 0);
+    CHECK(memcmp(&founding, &s->setup_entry, sizeof founding) == 0);
 }
 
 static void invitation__of_a_trustee_reads_as_written(void)
@@ -66,7 +66,7 @@ static void invitation__of_a_member_reads_as_written(void)
     struct people s;
 
     people_new(&s, true);
-    s.invitation.as = SL_INVITED_MEMBER;
+    s.invitation.role = SL_INVITED_MEMBER;
     s.invitation.share = (struct sl_view){ 0 };
     check_journey(&s);
     people_end(&s);
@@ -78,7 +78,7 @@ static void invitation__of_a_member_reads_as_written(void)
 /* PEOPLE-9, PEOPLE-12, PEOPLE-14, PEOPLE-17: by another key than the maker's, which it names. */
 static void invitation__that_was_handed_on_names_its_writer(void)
 {
-    static struct sl_founding founding;
+    static struct sl_setup_entry founding;
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(1u << 20);
     struct sl_invitation back;
     struct people s;
@@ -87,15 +87,15 @@ static void invitation__that_was_handed_on_names_its_writer(void)
     sl_secret_free(s.maker.bytes);
     s.maker = fixed_sign_key(0x31); /* a member, say */
     CHECK_EQ(sl_invitation_write(&s.invitation, &s.maker, &b, NULL), SL_E_REFUSED);
-    sl_sign_key_public(&s.maker, s.invitation.by);
-    s.invitation.handed_on = true;
+    sl_sign_get_public_key(&s.maker, s.invitation.signer);
+    s.invitation.forwarded = true;
     check_journey(&s);
     s.invitation.share = (struct sl_view){ 0 };
-    s.invitation.sealed_count = 0;
+    s.invitation.encrypted_key_count = 0;
     check_journey(&s);
-    s.invitation.as = SL_INVITED_MAKER;
+    s.invitation.role = SL_INVITED_ADMIN;
     check_journey(&s);
-    s.invitation.by[3] ^= 1;
+    s.invitation.signer[3] ^= 1;
     people_bytes(&s, &b);
     CHECK_EQ(sl_invitation_read(sl_buf_view(&b), &back, &founding, NULL), SL_E_REFUSED);
     b.at[8] = 5; /* FORMAT-3 */
@@ -110,19 +110,19 @@ static void fill(struct people *s, size_t sealed_bytes)
 {
     static uint8_t sealed[SL_INVITATION_MAX];
 
-    s->founding.locker_count = SL_LOCKERS_MAX;
+    s->setup_entry.locker_count = SL_LOCKERS_MAX;
     for (size_t i = 1; i < SL_LOCKERS_MAX; i++) {
-        s->founding.lockers[i] = s->founding.lockers[0];
-        s->founding.lockers[i].id = fixed_id((uint8_t)(0x80 + i));
-        s->founding.lockers[i].epoch = (uint32_t)i;
-        (void)snprintf(s->founding.lockers[i].alias, SL_ALIAS_MAX + 1, "locker%zu", i);
+        s->setup_entry.lockers[i] = s->setup_entry.lockers[0];
+        s->setup_entry.lockers[i].id = fixed_id((uint8_t)(0x80 + i));
+        s->setup_entry.lockers[i].epoch = (uint32_t)i;
+        (void)snprintf(s->setup_entry.lockers[i].alias, SL_ALIAS_MAX + 1, "locker%zu", i);
     }
     people_found(s);
-    s->invitation.sealed_count = s->invitation.grant_count = SL_LOCKERS_MAX;
+    s->invitation.encrypted_key_count = s->invitation.grant_count = SL_LOCKERS_MAX;
     for (size_t i = 0; i < SL_LOCKERS_MAX; i++) {
-        s->invitation.sealed[i] = view_of(sealed, sealed_bytes);
-        s->invitation.grants[i].locker = s->founding.lockers[i].id;
-        s->invitation.grants[i].epoch = s->founding.lockers[i].epoch;
+        s->invitation.encrypted_keys[i] = view_of(sealed, sealed_bytes);
+        s->invitation.grants[i].locker = s->setup_entry.lockers[i].id;
+        s->invitation.grants[i].epoch = s->setup_entry.lockers[i].epoch;
         s->invitation.grants[i].identity = s->invitation.grants[0].identity;
     }
 }
@@ -131,7 +131,7 @@ static void fill(struct people *s, size_t sealed_bytes)
 static void invitation__has_keepers_enough_and_none_twice(void)
 {
     struct people s;
-    static uint8_t words[SL_ACCESS_MAX + 1];
+    static uint8_t words[SL_CREDENTIALS_BYTES_MAX + 1];
     static const char *const says[] = { "must have more than the 2 needed",
                                         "twice",
                                         "twice",
@@ -141,18 +141,18 @@ static void invitation__has_keepers_enough_and_none_twice(void)
 
     for (size_t i = 0; i < sizeof says / sizeof *says; i++) {
         SL_AUTO_CLEAR(buf) b = sl_buf_upto(1u << 20);
-        static struct sl_founding founding;
+        static struct sl_setup_entry founding;
         struct sl_invitation back;
         struct sl_err err = { 0 };
         people_new(&s, true);
-        struct sl_invited_keeper *k = s.invitation.keepers;
+        struct sl_invitation_keeper *k = s.invitation.keepers;
         switch (i) {
         case 0: s.invitation.keeper_count = 2; break;
         case 1: k[3].info.shard = 1; break;
         case 2: k[3].info.id = k[0].info.id; break;
         case 3: (void)snprintf(k[3].info.alias, sizeof k[3].info.alias, "lab"); break;
         case 4: k[3].info.url[3] = '\n'; break;
-        default: k[3].access = view_of(words, sizeof words); break;
+        default: k[3].credentials = view_of(words, sizeof words); break;
         }
         CHECK_EQ(sl_invitation_write(&s.invitation, &s.maker, &b, &err), SL_E_BROKEN);
         CHECK(people_says(&err, says[i]) && b.len == 0);
@@ -166,20 +166,20 @@ static void invitation__has_keepers_enough_and_none_twice(void)
 /* PEOPLE-18: 64 lockers as long as the quorum room makes them fit; the limit is one byte wide. */
 static void invitation__of_64_lockers_fits_its_limit(void)
 {
-    static struct sl_founding founding;
+    static struct sl_setup_entry founding;
     static struct people s;
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(1u << 20);
     struct sl_invitation back;
     struct sl_err err = { 0 };
 
     people_new(&s, true);
-    fill(&s, 2776); /* SL_LOCKER_BYTES_MAX of the quorum room */
+    fill(&s, 2776); /* SL_LOCKER_KEY_BYTES_MAX of the quorum room */
     check_journey(&s);
     people_bytes(&s, &b);
     size_t room = SL_INVITATION_MAX - b.len, each = room / SL_LOCKERS_MAX;
     fill(&s, 2776 + each);
     s.invitation.test_request.len += room - each * SL_LOCKERS_MAX;
-    static uint8_t request[SL_CARRIED_MAX];
+    static uint8_t request[SL_EMBEDDED_BYTES_MAX];
     s.invitation.test_request.at = request;
     check_journey(&s);
     b.len = 0;
@@ -198,7 +198,7 @@ static void invitation__of_64_lockers_fits_its_limit(void)
 /* PEOPLE-8 */
 static void invitation__refuses_every_other_length(void)
 {
-    static struct sl_founding founding;
+    static struct sl_setup_entry founding;
     struct sl_invitation back = { .grant_count = 77 };
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(1u << 20);
     struct people s;
@@ -217,7 +217,7 @@ static void invitation__refuses_every_other_length(void)
 /* PEOPLE-8, PEOPLE-17: one bit of any byte. */
 static void invitation__of_which_a_bit_was_changed_is_refused(void)
 {
-    static struct sl_founding founding;
+    static struct sl_setup_entry founding;
     struct sl_invitation back = { .grant_count = 77 };
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(1u << 20);
     struct people s;
@@ -238,7 +238,7 @@ static void invitation__of_which_a_bit_was_changed_is_refused(void)
 /* Signed by the maker, refused all the same: by the reader, and by the writer before it. */
 static void check_refused(const struct people *s, const char *says)
 {
-    static struct sl_founding founding;
+    static struct sl_setup_entry founding;
     struct sl_invitation back = { .grant_count = 77 };
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(1u << 20);
     struct sl_err err = { 0 };
@@ -258,9 +258,9 @@ static void invitation__refuses_kinds_it_does_not_know(void)
     struct people s;
 
     people_new(&s, true);
-    s.invitation.as = (enum sl_invited_as)0;
+    s.invitation.role = (enum sl_invitation_role)0;
     check_refused(&s, "kind 0");
-    s.invitation.as = (enum sl_invited_as)3;
+    s.invitation.role = (enum sl_invitation_role)3;
     check_refused(&s, "kind 3");
     people_end(&s);
 }
@@ -268,19 +268,19 @@ static void invitation__refuses_kinds_it_does_not_know(void)
 /* PEOPLE-10 */
 static void invitation__holds_a_founding(void)
 {
-    static uint8_t huge[SL_SLIP_BYTES + 1];
+    static uint8_t huge[SL_STORED_ENTRY_BYTES + 1];
     struct people s;
 
     people_new(&s, true);
-    s.invitation.founding = (struct sl_view){ 0 };
+    s.invitation.setup_body = (struct sl_view){ 0 };
     check_refused(&s, "settings in it have the wrong size, 0 bytes");
-    s.invitation.founding = view_of(s.salted.at, SL_SALT_BYTES);
+    s.invitation.setup_body = view_of(s.salted.at, SL_SALT_BYTES);
     check_refused(&s, "settings in it have the wrong size, 32 bytes");
-    s.invitation.founding = view_of(s.salted.at, SL_SALT_BYTES + 1);
+    s.invitation.setup_body = view_of(s.salted.at, SL_SALT_BYTES + 1);
     check_refused(&s, "first journal entry is damaged or of another kind");
-    s.invitation.founding = view_of(s.salted.at, s.salted.len - 1);
+    s.invitation.setup_body = view_of(s.salted.at, s.salted.len - 1);
     check_refused(&s, "the production's first journal entry");
-    s.invitation.founding = view_of(huge, sizeof huge);
+    s.invitation.setup_body = view_of(huge, sizeof huge);
     check_refused(&s, "settings in it have the wrong size, 65537 bytes");
     people_end(&s);
 }
@@ -291,15 +291,15 @@ static void invitation__holds_the_care_key_of_the_founding(void)
     struct people s;
 
     people_new(&s, true);
-    struct sl_view good = s.invitation.care_identity;
-    s.invitation.care_identity = s.invitation.grants[0].identity;
+    struct sl_view good = s.invitation.journal_identity;
+    s.invitation.journal_identity = s.invitation.grants[0].identity;
     check_refused(
         &s, "the key that decrypts the journal differs from what the production was created with");
-    s.invitation.care_identity = view_of(good.at, good.len - 1);
+    s.invitation.journal_identity = view_of(good.at, good.len - 1);
     check_refused(&s, "the key that decrypts the journal is not a valid key");
-    s.invitation.care_identity = view_of(good.at, good.len + 1); /* with its NUL */
+    s.invitation.journal_identity = view_of(good.at, good.len + 1); /* with its NUL */
     check_refused(&s, "the key that decrypts the journal is not a valid key");
-    s.invitation.care_identity = (struct sl_view){ 0 };
+    s.invitation.journal_identity = (struct sl_view){ 0 };
     check_refused(&s, "the key that decrypts the journal is not a valid key");
     people_end(&s);
 }
@@ -318,15 +318,15 @@ static void invitation__holds_a_share_exactly_for_trustees(void)
     s.invitation.share = view_of(share, 89);
     check_refused(&s, "share has 89 bytes");
     s.invitation.share = view_of(share, 88);
-    people_person_public(FIXED_PERSON + 2, s.invitation.to); /* trustee 3 */
+    people_person_public(FIXED_PERSON + 2, s.invitation.invitee); /* trustee 3 */
     check_journey(&s);
-    people_person_public(FIXED_PERSON + 3, s.invitation.to);
+    people_person_public(FIXED_PERSON + 3, s.invitation.invitee);
     check_refused(&s, "a trustee who was not named when the production was created");
-    s.invitation.as = SL_INVITED_MEMBER;
+    s.invitation.role = SL_INVITED_MEMBER;
     check_refused(&s, "share has 88 bytes; expected 0");
     people_end(&s);
     people_new(&s, false);
-    s.invitation.as = SL_INVITED_TRUSTEE;
+    s.invitation.role = SL_INVITED_TRUSTEE;
     check_refused(&s, "a trustee who was not named when the production was created");
     s.invitation.share = view_of(share, 88);
     check_refused(&s, "a trustee who was not named when the production was created");
@@ -336,7 +336,7 @@ static void invitation__holds_a_share_exactly_for_trustees(void)
 /* PEOPLE-13 */
 static void invitation__holds_a_test_exactly_with_a_quorum(void)
 {
-    static uint8_t huge[SL_CARRIED_MAX + 1];
+    static uint8_t huge[SL_EMBEDDED_BYTES_MAX + 1];
     struct people s;
 
     people_new(&s, true);
@@ -363,26 +363,26 @@ static void invitation__holds_a_test_exactly_with_a_quorum(void)
 /* PEOPLE-14 */
 static void invitation__holds_one_sealed_locker_for_each(void)
 {
-    static uint8_t huge[SL_CARRIED_MAX + 1];
+    static uint8_t huge[SL_EMBEDDED_BYTES_MAX + 1];
     struct people s;
 
     people_new(&s, true);
-    s.invitation.sealed[1] = s.invitation.sealed[0];
-    s.invitation.sealed_count = 2;
+    s.invitation.encrypted_keys[1] = s.invitation.encrypted_keys[0];
+    s.invitation.encrypted_key_count = 2;
     check_refused(&s, "2 encrypted locker keys; expected 1");
-    s.invitation.sealed_count = 0;
+    s.invitation.encrypted_key_count = 0;
     check_refused(&s, "0 encrypted locker keys; expected 1");
-    s.invitation.sealed_count = SL_LOCKERS_MAX + 1;
+    s.invitation.encrypted_key_count = SL_LOCKERS_MAX + 1;
     check_refused(&s, "65 encrypted locker keys; the limit is 64");
-    s.invitation.sealed_count = 1;
-    s.invitation.sealed[0] = (struct sl_view){ 0 };
+    s.invitation.encrypted_key_count = 1;
+    s.invitation.encrypted_keys[0] = (struct sl_view){ 0 };
     check_refused(&s, "encrypted locker key is 0 bytes");
-    s.invitation.sealed[0] = view_of(huge, sizeof huge);
+    s.invitation.encrypted_keys[0] = view_of(huge, sizeof huge);
     check_refused(&s, "encrypted locker key is 8193 bytes");
     people_end(&s);
     people_new(&s, false);
-    s.invitation.sealed[0] = view_of(huge, 1);
-    s.invitation.sealed_count = 1;
+    s.invitation.encrypted_keys[0] = view_of(huge, 1);
+    s.invitation.encrypted_key_count = 1;
     check_refused(&s, "1 encrypted locker keys; expected 0");
     people_end(&s);
 }
@@ -393,19 +393,19 @@ static void invitation__grants_lockers_of_the_founding_once(void)
     struct people s;
 
     people_new(&s, true);
-    struct sl_invited_grant good = s.invitation.grants[0];
+    struct sl_invitation_grant good = s.invitation.grants[0];
     s.invitation.grants[1] = good;
     s.invitation.grant_count = 2;
     check_refused(&s, "the same locker twice");
     s.invitation.grants[1].epoch = 1;
     check_refused(&s, "a locker that the production was not created with");
-    s.invitation.grant_count = SL_INVITED_GRANTS_MAX + 1;
+    s.invitation.grant_count = SL_INVITATION_GRANTS_MAX + 1;
     check_refused(&s, "65 grants; the limit is 64");
     s.invitation.grant_count = 1;
     s.invitation.grants[0].locker = fixed_id(FIXED_ROLL);
     check_refused(&s, "a locker that the production was not created with");
     s.invitation.grants[0] = good;
-    s.invitation.grants[0].identity = s.invitation.care_identity;
+    s.invitation.grants[0].identity = s.invitation.journal_identity;
     check_refused(&s, "a locker's key differs from what the production was created with");
     s.invitation.grants[0].identity = (struct sl_view){ 0 };
     check_refused(&s, "a locker's key is not a valid key");
@@ -418,18 +418,18 @@ static void invitation__grants_each_locker_its_own_key(void)
     struct people s;
 
     people_new(&s, false);
-    s.founding.locker_count = 2;
-    s.founding.lockers[1] = s.founding.lockers[0];
-    s.founding.lockers[1].id = fixed_id(FIXED_ROLL);
-    s.founding.lockers[1].alias[0] = 'k';
-    s.founding.lockers[1].recipient = fixed_recipient(FIXED_PERSON);
+    s.setup_entry.locker_count = 2;
+    s.setup_entry.lockers[1] = s.setup_entry.lockers[0];
+    s.setup_entry.lockers[1].id = fixed_id(FIXED_ROLL);
+    s.setup_entry.lockers[1].alias[0] = 'k';
+    s.setup_entry.lockers[1].recipient = fixed_recipient(FIXED_PERSON);
     people_found(&s);
     s.invitation.grants[1] = s.invitation.grants[0];
     s.invitation.grants[1].locker = fixed_id(FIXED_ROLL);
     s.invitation.grant_count = 2;
     check_refused(
         &s, "differs from what the production was created with"); /* the key of the other locker */
-    s.founding.lockers[1].recipient = s.founding.lockers[0].recipient;
+    s.setup_entry.lockers[1].recipient = s.setup_entry.lockers[0].recipient;
     people_found(&s);
     check_journey(&s);
     people_end(&s);
@@ -438,7 +438,7 @@ static void invitation__grants_each_locker_its_own_key(void)
 /* PEOPLE-17 */
 static void invitation__is_signed_by_the_foundings_maker_for_this(void)
 {
-    static struct sl_founding founding;
+    static struct sl_setup_entry founding;
     struct sl_sign_key other = fixed_sign_key(FIXED_SESSION);
     struct sl_invitation back = { .grant_count = 77 };
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(1u << 20);
@@ -467,7 +467,7 @@ static void invitation__is_signed_by_the_foundings_maker_for_this(void)
 /* PEOPLE-8 */
 static void invitation__names_a_version_it_does_not_know(void)
 {
-    static struct sl_founding founding;
+    static struct sl_setup_entry founding;
     struct sl_invitation back;
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(1u << 20);
     struct sl_err err = { 0 };

@@ -59,9 +59,9 @@ static void target__refuses_every_other_spelling(void) /* KEEP-3 */
     };
 
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
-        struct sl_keep_target t = { .after = true };
+        struct sl_keep_target t = { .has_after = true };
         CHECK_EQ(sl_keep_target_read(view(bad[i]), &t, NULL), SL_E_BROKEN);
-        CHECK(t.after);
+        CHECK(t.has_after);
     }
 }
 
@@ -98,11 +98,11 @@ static sl_rc add(void *who, const struct sl_object *name, uint64_t bytes, struct
 
 static sl_rc read_page(const char *text, bool after, uint64_t *sum, bool *more)
 {
-    struct sl_keep_target asked = { .what = SL_KEEP_LIST, .after = after }, next;
+    struct sl_keep_target asked = { .kind = SL_KEEP_LIST, .has_after = after }, next;
 
-    asked.object.kind = SL_OBJECT_SLIP;
+    asked.object.kind = SL_OBJECT_ENTRY;
     asked.object.name[15] = 1; /* AA */
-    return sl_keep_page_read(view(text), &asked, add, sum, &next, more, NULL);
+    return sl_keep_listing_read_page(view(text), &asked, add, sum, &next, more, NULL);
 }
 
 static void page__is_shown_whole(void)
@@ -150,9 +150,9 @@ static void page__cut_off_or_out_of_order_shows_nothing(void) /* KEEP-11, KEEP-1
 
 static void proof__is_that_of_the_page(void) /* KEEP-14 */
 {
-    static uint8_t bytes[SL_SLIP_BYTES];
+    static uint8_t bytes[SL_STORED_ENTRY_BYTES];
     struct sl_view pieces[] = { { bytes, 1000 }, { bytes + 1000, sizeof bytes - 1000 } };
-    struct sl_keep_target t = { .what = SL_KEEP_OBJECT };
+    struct sl_keep_target t = { .kind = SL_KEEP_OBJECT };
     uint8_t nonce[SL_KEEP_NONCE_BYTES] = { 0 }, mac[SL_SHA256_BYTES], back[SL_SHA256_BYTES];
     char text[SL_KEEP_ANSWER_MAX];
     bool medium = false;
@@ -160,8 +160,8 @@ static void proof__is_that_of_the_page(void) /* KEEP-14 */
     memset(bytes, 7, sizeof bytes);
     memset(t.folder.bytes, 0x10, sizeof t.folder.bytes);
     memset(t.object.name, 0xab, sizeof t.object.name);
-    t.object.kind = SL_OBJECT_SLIP;
-    sl_keep_mac(nonce, &t, pieces, 2, mac);
+    t.object.kind = SL_OBJECT_ENTRY;
+    sl_keep_compute_proof(nonce, &t, pieces, 2, mac);
     size_t len = sl_keep_proof_text(mac, true, text);
     CHECK_EQ(len, strlen(text));
     CHECK(strcmp(text,
@@ -169,7 +169,7 @@ static void proof__is_that_of_the_page(void) /* KEEP-14 */
     CHECK_EQ(sl_keep_proof_read(view(text), back, &medium, NULL), SL_OK);
     CHECK(medium && memcmp(mac, back, sizeof mac) == 0);
     nonce[0] = 1;
-    sl_keep_mac(nonce, &t, pieces, 2, back);
+    sl_keep_compute_proof(nonce, &t, pieces, 2, back);
     CHECK(memcmp(mac, back, sizeof mac) != 0);
 }
 
@@ -191,10 +191,10 @@ static void answers__refuse_what_they_are_not(void)
     bool medium = false;
 
     for (size_t i = 0; i < sizeof spaces / sizeof *spaces; i++)
-        CHECK_EQ(sl_keep_space_read(view(spaces[i]), &bytes, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_keep_free_space_read(view(spaces[i]), &bytes, NULL), SL_E_BROKEN);
     for (size_t i = 0; i < sizeof proofs / sizeof *proofs; i++)
         CHECK_EQ(sl_keep_proof_read(view(proofs[i]), mac, &medium, NULL), SL_E_BROKEN);
-    CHECK_EQ(sl_keep_space_read(view("free 18446744073709551615\n"), &bytes, NULL), SL_OK);
+    CHECK_EQ(sl_keep_free_space_read(view("free 18446744073709551615\n"), &bytes, NULL), SL_OK);
     CHECK(bytes == UINT64_MAX);
 }
 
@@ -210,7 +210,7 @@ int main(void)
         CASE(answers__refuse_what_they_are_not),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -29,7 +29,7 @@ static void good_part(void)
 static void name_manifest(struct sl_view packed, uint64_t raw)
 {
     part.manifest_bytes = packed.len;
-    part.manifest_raw = raw;
+    part.manifest_raw_bytes = raw;
     sl_sha256_of(packed, part.manifest_hash);
 }
 
@@ -563,18 +563,18 @@ static void writer__and_reader_agree_on_80000_files(void)
     for (int round = 0; round < 2; round++) {
         size_t wrong = 0;
         l = folder_line(".");
-        CHECK_EQ(sl_manifest_add(w, &l, NULL), SL_OK);
+        CHECK_EQ(sl_manifest_add_line(w, &l, NULL), SL_OK);
         for (size_t i = 0; i < files; i++) {
             (void)snprintf(path, sizeof path, "A%03d/C%07zu.MXF", round, i);
             l = file_line(path, 10, i * 7, 7);
             sl_sha256_of(view_text(path), l.sha256);
-            wrong += sl_manifest_add(w, &l, NULL) != SL_OK;
+            wrong += sl_manifest_add_line(w, &l, NULL) != SL_OK;
         }
         CHECK_EQ(wrong, 0);
-        uint64_t raw = sl_manifest_raw_bytes(w);
+        uint64_t raw = sl_manifest_uncompressed_bytes(w);
         packed.len = 0;
-        CHECK_EQ(sl_manifest_finish(w, &packed, NULL), SL_OK);
-        CHECK_EQ(sl_manifest_raw_bytes(w), 0); /* afresh */
+        CHECK_EQ(sl_manifest_compress(w, &packed, NULL), SL_OK);
+        CHECK_EQ(sl_manifest_uncompressed_bytes(w), 0); /* afresh */
         name_manifest(sl_buf_view(&packed), raw);
         CHECK_EQ(walk(sl_buf_view(&packed), NULL), SL_OK);
         CHECK_EQ(seen.count, files + 1);
@@ -611,12 +611,12 @@ static void writer__is_full_before_its_limit(void)
     memset(l.path, 1, SL_PATH_MAX); /* every byte becomes six */
     l.path_bytes = SL_PATH_MAX;
     CHECK_EQ(sl_manifest_writer_new(&w, NULL), SL_OK);
-    while ((rc = sl_manifest_add(w, &l, NULL)) == SL_OK && count < 100000)
+    while ((rc = sl_manifest_add_line(w, &l, NULL)) == SL_OK && count < 100000)
         count++;
     CHECK_EQ(rc, SL_E_USAGE);
-    uint64_t raw = sl_manifest_raw_bytes(w);
+    uint64_t raw = sl_manifest_uncompressed_bytes(w);
     CHECK(raw > SL_MANIFEST_RAW_MAX - (1u << 20) && raw <= SL_MANIFEST_RAW_MAX);
-    CHECK_EQ(sl_manifest_finish(w, &packed, NULL), SL_OK);
+    CHECK_EQ(sl_manifest_compress(w, &packed, NULL), SL_OK);
     name_manifest(sl_buf_view(&packed), raw);
     CHECK_EQ(walk(sl_buf_view(&packed), NULL), SL_OK);
     CHECK_EQ(seen.count, count);
@@ -630,11 +630,11 @@ static void writer__that_cannot_finish_keeps_its_lines(void)
 
     good_part();
     CHECK_EQ(sl_manifest_writer_new(&w, NULL), SL_OK);
-    CHECK_EQ(sl_manifest_add(w, &l, NULL), SL_OK);
-    uint64_t raw = sl_manifest_raw_bytes(w);
-    CHECK_EQ(sl_manifest_finish(w, &small, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_manifest_add_line(w, &l, NULL), SL_OK);
+    uint64_t raw = sl_manifest_uncompressed_bytes(w);
+    CHECK_EQ(sl_manifest_compress(w, &small, NULL), SL_E_BROKEN);
     CHECK_EQ(small.len, 0);
-    CHECK_EQ(sl_manifest_finish(w, &packed, NULL), SL_OK);
+    CHECK_EQ(sl_manifest_compress(w, &packed, NULL), SL_OK);
     name_manifest(sl_buf_view(&packed), raw);
     CHECK_EQ(walk(sl_buf_view(&packed), NULL), SL_OK);
     CHECK_EQ(seen.count, 1);

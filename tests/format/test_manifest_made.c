@@ -27,10 +27,10 @@ static bool survives(const struct sl_manifest_line *l)
 
     CHECK_EQ(sl_manifest_line_write(l, &b, NULL), SL_OK);
     CHECK_EQ(sl_manifest_line_read(view_of(b.at, b.len - 1), &back, NULL), SL_OK);
-    return strcmp(l->made, back.made) == 0 && l->replaced == back.replaced &&
-           l->replaces == back.replaces && memcmp(l->instead_of, back.instead_of, 32) == 0 &&
-           l->head.generations == back.head.generations &&
-           memcmp(l->head.sha256, back.head.sha256, 32) == 0;
+    return strcmp(l->generated_kind, back.generated_kind) == 0 && l->replaced == back.replaced &&
+           l->replaces == back.replaces && memcmp(l->replaced_hash, back.replaced_hash, 32) == 0 &&
+           l->chain.generations == back.chain.generations &&
+           memcmp(l->chain.sha256, back.chain.sha256, 32) == 0;
 }
 
 /* MANIFEST-18 to 20 */
@@ -41,15 +41,15 @@ static void line__keeps_what_is_said_of_made_files(void)
     l.replaced = true;
     CHECK(survives(&l));
     l.replaced = false;
-    (void)snprintf(l.made, sizeof l.made, "abcdefghijklmnop");
+    (void)snprintf(l.generated_kind, sizeof l.generated_kind, "abcdefghijklmnop");
     CHECK(survives(&l));
     l.replaces = true;
-    memset(l.instead_of, 7, sizeof l.instead_of);
-    l.head.generations = UINT32_MAX;
-    memset(l.head.sha256, 9, sizeof l.head.sha256);
+    memset(l.replaced_hash, 7, sizeof l.replaced_hash);
+    l.chain.generations = UINT32_MAX;
+    memset(l.chain.sha256, 9, sizeof l.chain.sha256);
     CHECK(survives(&l));
     l = a_line(SL_MANIFEST_FOLDER);
-    (void)snprintf(l.made, sizeof l.made, "mhl");
+    (void)snprintf(l.generated_kind, sizeof l.generated_kind, "mhl");
     CHECK(survives(&l));
 }
 
@@ -64,7 +64,7 @@ static sl_rc count(void *who, const struct sl_manifest_line *line, struct sl_err
 static sl_rc walk(const struct sl_buf *text, size_t *seen, struct sl_err *err)
 {
     static uint8_t packed[65536];
-    struct sl_part part = { .pack_count = 1, .manifest_raw = text->len };
+    struct sl_part part = { .pack_count = 1, .manifest_raw_bytes = text->len };
     size_t len = ZSTD_compress(packed, sizeof packed, text->at, text->len, 1);
 
     part.manifest_bytes = len;
@@ -81,7 +81,7 @@ static void walk__takes_no_card_behind_what_was_made(void)
     struct sl_err err = { 0 };
     size_t seen = 0;
 
-    (void)snprintf(made.made, sizeof made.made, "later");
+    (void)snprintf(made.generated_kind, sizeof made.generated_kind, "later");
     CHECK_EQ(sl_manifest_line_write(&card, &text, NULL), SL_OK);
     CHECK_EQ(sl_manifest_line_write(&made, &text, NULL), SL_OK);
     CHECK_EQ(walk(&text, &seen, &err), SL_OK);

@@ -31,7 +31,7 @@ static void good_part(struct sl_part *p)
     p->locker = fixed_id(FIXED_LOCKER_ID);
     p->epoch = 1;
     p->number = 4;
-    memset(p->after, 0x44, sizeof p->after);
+    memset(p->previous_part, 0x44, sizeof p->previous_part);
     p->last = true;
     p->files = 12;
     p->bytes = 3456;
@@ -43,7 +43,7 @@ static void good_part(struct sl_part *p)
     }
     p->manifest_offset = 1000;
     p->manifest_bytes = 200;
-    p->manifest_raw = 900;
+    p->manifest_raw_bytes = 900;
     memset(p->manifest_hash, 0x55, sizeof p->manifest_hash);
 }
 
@@ -63,15 +63,15 @@ static void part__reads_what_it_writes(void)
     SL_AUTO_CLEAR(buf) b = written(&p);
     CHECK_EQ(b.len, 168 + 4 + 3 * (8 + 16 + 2 + header.len));
     CHECK_EQ(sl_part_read(sl_buf_view(&b), 3, &back, NULL), SL_OK);
-    CHECK(sl_id_same(&back.roll, &p.roll) && sl_id_same(&back.locker, &p.locker));
+    CHECK(sl_id_equal(&back.roll, &p.roll) && sl_id_equal(&back.locker, &p.locker));
     CHECK(back.roll_name.len == 4 && memcmp(back.roll_name.at, "A001", 4) == 0);
     CHECK(back.epoch == 1 && back.number == 4 && back.last && back.files == 12);
     CHECK(back.bytes == 3456 && back.pack_count == 3 && back.packs[2].number == 104);
     CHECK(back.packs[2].nonce[15] == 2 && back.packs[1].header.len == header.len);
     CHECK(back.inline_manifest.len == 0 && back.manifest_offset == 1000);
-    CHECK(back.manifest_bytes == 200 && back.manifest_raw == 900);
+    CHECK(back.manifest_bytes == 200 && back.manifest_raw_bytes == 900);
     CHECK(memcmp(back.manifest_hash, p.manifest_hash, 32) == 0);
-    CHECK(memcmp(back.after, p.after, 32) == 0);
+    CHECK(memcmp(back.previous_part, p.previous_part, 32) == 0);
 }
 
 /* PART-8: no packs at all, the manifest here (a roll of folders and empty files). */
@@ -85,7 +85,7 @@ static void part__may_carry_its_manifest(void)
     p.manifest_offset = 0;
     p.manifest_bytes = p.inline_manifest.len;
     p.number = 0;
-    memset(p.after, 0, sizeof p.after);
+    memset(p.previous_part, 0, sizeof p.previous_part);
     SL_AUTO_CLEAR(buf) b = written(&p);
     CHECK_EQ(sl_part_read(sl_buf_view(&b), 1, &back, NULL), SL_OK);
     CHECK(back.pack_count == 0 && back.inline_manifest.len == 10);
@@ -185,7 +185,7 @@ static void part__is_not_written_where_no_reader_would_take_it(void)
     struct sl_part p;
 
     good_part(&p);
-    memset(p.after, 0, sizeof p.after);
+    memset(p.previous_part, 0, sizeof p.previous_part);
     CHECK_EQ(sl_part_write(&p, &b, NULL), SL_E_BROKEN);
     good_part(&p);
     p.packs[1].number = p.packs[0].number;
@@ -245,27 +245,29 @@ static void part__roll_name_is_64_bytes_at_most(void)
 /* PART-11, PART-12 */
 static void part_care__reads_what_it_writes_and_nothing_else(void)
 {
-    struct sl_part_care care = { .first_pack = 100, .pack_count = 1024, .proved = 0x80000005 };
-    struct sl_part_care back = { .proved = 77 };
+    struct sl_part_journal_body care = { .first_pack = 100,
+                                         .pack_count = 1024,
+                                         .verified = 0x80000005 };
+    struct sl_part_journal_body back = { .verified = 77 };
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(64);
 
-    CHECK_EQ(sl_part_care_write(&care, &b, NULL), SL_OK);
+    CHECK_EQ(sl_part_journal_body_write(&care, &b, NULL), SL_OK);
     CHECK_EQ(b.len, 32);
     for (size_t len = 0; len < b.len; len++)
-        CHECK_EQ(sl_part_care_read(view_of(b.at, len), &back, NULL), SL_E_BROKEN);
-    CHECK_EQ(back.proved, 77);
-    CHECK_EQ(sl_part_care_read(sl_buf_view(&b), &back, NULL), SL_OK);
-    CHECK(back.first_pack == 100 && back.pack_count == 1024 && back.proved == 0x80000005);
+        CHECK_EQ(sl_part_journal_body_read(view_of(b.at, len), &back, NULL), SL_E_BROKEN);
+    CHECK_EQ(back.verified, 77);
+    CHECK_EQ(sl_part_journal_body_read(sl_buf_view(&b), &back, NULL), SL_OK);
+    CHECK(back.first_pack == 100 && back.pack_count == 1024 && back.verified == 0x80000005);
     b.at[24]++; /* 1025 packs */
-    CHECK_EQ(sl_part_care_read(sl_buf_view(&b), &back, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_part_journal_body_read(sl_buf_view(&b), &back, NULL), SL_E_BROKEN);
     b.at[24]--;
     memset(b.at + 16, 0xff, 8); /* the last number wraps */
-    CHECK_EQ(sl_part_care_read(sl_buf_view(&b), &back, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_part_journal_body_read(sl_buf_view(&b), &back, NULL), SL_E_BROKEN);
     CHECK_EQ(sl_buf_put(&b, view_of("", 1), NULL), SL_OK);
-    CHECK_EQ(sl_part_care_read(sl_buf_view(&b), &back, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_part_journal_body_read(sl_buf_view(&b), &back, NULL), SL_E_BROKEN);
     care.pack_count++;
     b.len = 0;
-    CHECK_EQ(sl_part_care_write(&care, &b, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_part_journal_body_write(&care, &b, NULL), SL_E_BROKEN);
 }
 
 int main(void)
@@ -286,7 +288,7 @@ int main(void)
     header = sl_buf_upto(SL_PART_PACK_HEADER_MAX);
     struct sl_age_recipient to = fixed_recipient(FIXED_LOCKER);
     struct sl_age_key key = { 0 };
-    if (sl_age_header_seal(&to, 1, &header, &key, NULL) != SL_OK)
+    if (sl_age_header_create(&to, 1, &header, &key, NULL) != SL_OK)
         return EXIT_FAILURE;
     sl_secret_free(key.bytes);
     int status = check_run(cases, sizeof cases / sizeof *cases);

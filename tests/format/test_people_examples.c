@@ -51,16 +51,16 @@ static void dump(const char *what, struct sl_view in)
     say("%s, %zu bytes:\n", what, in.len);
     for (size_t at = 0; at < in.len; at += 32) {
         char text[65] = { 0 };
-        sl_hex_write(view_of(in.at + at, in.len - at < 32 ? in.len - at : 32), text);
+        sl_hex_encode(view_of(in.at + at, in.len - at < 32 ? in.len - at : 32), text);
         say("%04zx  %s\n", at, text);
     }
 }
 
 static void say_words(const char *what, struct sl_view in)
 {
-    char words[SL_WORDS_BYTES];
+    char words[SL_VERIFICATION_CODE_BYTES];
 
-    sl_words_of(what, in, words);
+    sl_verification_code_compute(what, in, words);
     say("words      %s\n", words);
 }
 
@@ -89,7 +89,7 @@ static void page_holds_it(void)
 /* PEOPLE-2, PEOPLE-3 */
 static void example__card(void)
 {
-    SL_AUTO_CLEAR(buf) b = sl_buf_upto(SL_CARD_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) b = sl_buf_upto(SL_CONTACT_BYTES_MAX);
     struct sl_age_identity *ana = fixed_identity(FIXED_PERSON);
     struct sl_secret *text = NULL;
     struct sl_sign_key key = { 0 };
@@ -97,11 +97,11 @@ static void example__card(void)
 
     begin();
     struct sl_view identity = people_text(ana, &text);
-    CHECK_EQ(sl_person_sign_key(ana, &key, NULL), SL_OK);
-    sl_hex_write(sl_secret_expose(key.bytes), seed);
+    CHECK_EQ(sl_contact_derive_sign_key(ana, &key, NULL), SL_OK);
+    sl_hex_encode(sl_secret_expose(key.bytes), seed);
     say("identity   %.*s\n", (int)identity.len, (const char *)identity.at);
     say("seed       %s\n", seed);
-    CHECK_EQ(sl_card_write("Ana", ana, &b, NULL), SL_OK);
+    CHECK_EQ(sl_contact_file_create("Ana", ana, &b, NULL), SL_OK);
     dump("card", sl_buf_view(&b));
     say_words("card", sl_buf_view(&b));
     page_holds_it();

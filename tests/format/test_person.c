@@ -20,7 +20,7 @@ static struct said true_card(void)
 {
     struct sl_age_recipient r = fixed_recipient(FIXED_PERSON);
 
-    sl_age_recipient_text(&r, ana_recipient);
+    sl_age_recipient_to_text(&r, ana_recipient);
     return (struct said){ "SLCARD\n\0", 1, 1, view_text("Ana"), view_text(ana_recipient) };
 }
 
@@ -29,21 +29,21 @@ static struct sl_buf card_bytes(const struct said *s)
 {
     struct sl_age_identity *ana = fixed_identity(FIXED_PERSON);
     struct sl_buf out = sl_buf_upto(4096);
-    struct sl_pen p = sl_pen_to(&out, NULL);
+    struct sl_writer p = sl_writer_to(&out, NULL);
     uint8_t sign[SL_SIGN_PUBLIC_BYTES], signature[SL_SIGNATURE_BYTES];
     struct sl_sign_key key = { 0 };
 
-    CHECK_EQ(sl_person_sign_key(ana, &key, NULL), SL_OK);
-    sl_sign_key_public(&key, sign);
-    sl_pen_bytes(&p, s->magic, 8);
-    sl_pen_u32(&p, s->version);
-    sl_pen_u16(&p, s->suite);
-    sl_pen_u8(&p, (uint8_t)s->name.len);
-    sl_pen_view(&p, s->name);
+    CHECK_EQ(sl_contact_derive_sign_key(ana, &key, NULL), SL_OK);
+    sl_sign_get_public_key(&key, sign);
+    sl_writer_bytes(&p, s->magic, 8);
+    sl_writer_u32(&p, s->version);
+    sl_writer_u16(&p, s->suite);
+    sl_writer_u8(&p, (uint8_t)s->name.len);
+    sl_writer_view(&p, s->name);
     people_short(&p, s->recipient);
-    sl_pen_bytes(&p, sign, sizeof sign);
-    CHECK_EQ(sl_pen_done(&p), SL_OK);
-    sl_sign(&key, "safelight/1 card", sl_buf_view(&out), signature);
+    sl_writer_bytes(&p, sign, sizeof sign);
+    CHECK_EQ(sl_writer_finish(&p), SL_OK);
+    sl_sign_message(&key, "safelight/1 card", sl_buf_view(&out), signature);
     CHECK_EQ(sl_buf_put(&out, view_of(signature, sizeof signature), NULL), SL_OK);
     sl_secret_free(key.bytes);
     sl_age_identity_free(ana);
@@ -53,7 +53,7 @@ static struct sl_buf card_bytes(const struct said *s)
 static sl_rc write_named(const char *name, struct sl_buf *out, struct sl_err *err)
 {
     struct sl_age_identity *ana = fixed_identity(FIXED_PERSON);
-    sl_rc rc = sl_card_write(name, ana, out, err);
+    sl_rc rc = sl_contact_file_create(name, ana, out, err);
 
     sl_age_identity_free(ana);
     return rc;
@@ -82,20 +82,21 @@ static void card__reads_what_it_writes(void)
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(4096);
     struct said same = true_card();
     SL_AUTO_CLEAR(buf) by_page = card_bytes(&same);
-    SL_AUTO_CLEAR(buf) copy = sl_buf_upto(SL_CARD_BYTES_MAX);
-    struct sl_person_card card = { 0 };
+    SL_AUTO_CLEAR(buf) copy = sl_buf_upto(SL_CONTACT_BYTES_MAX);
+    struct sl_contact_info card = { 0 };
 
     CHECK_EQ(write_named("Ana", &b, NULL), SL_OK);
     CHECK(b.len == by_page.len && memcmp(b.at, by_page.at, b.len) == 0);
-    CHECK_EQ(sl_card_read(sl_buf_view(&b), &card, NULL), SL_OK);
+    CHECK_EQ(sl_contact_file_parse(sl_buf_view(&b), &card, NULL), SL_OK);
     people_person_public(FIXED_PERSON, sign);
     CHECK(strcmp(card.name, "Ana") == 0);
     CHECK(memcmp(card.recipient.point, r.point, sizeof r.point) == 0);
-    CHECK(memcmp(card.sign, sign, sizeof sign) == 0);
-    CHECK_EQ(sl_person_card_write(&card, &copy, NULL), SL_OK);
+    CHECK(memcmp(card.sign_key, sign, sizeof sign) == 0);
+    CHECK_EQ(sl_contact_file_write(&card, &copy, NULL), SL_OK);
     CHECK(b.len == copy.len && memcmp(b.at, copy.at, b.len) == 0);
     CHECK_EQ(write_named("Bo", &b, NULL), SL_OK); /* appends */
-    CHECK_EQ(sl_card_read(view_of(b.at + by_page.len, b.len - by_page.len), &card, NULL), SL_OK);
+    CHECK_EQ(sl_contact_file_parse(view_of(b.at + by_page.len, b.len - by_page.len), &card, NULL),
+             SL_OK);
     CHECK(strcmp(card.name, "Bo") == 0);
 }
 
@@ -112,10 +113,10 @@ static void card__holds_names_as_people_write_them(void)
     };
 
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-        SL_AUTO_CLEAR(buf) b = sl_buf_upto(SL_CARD_BYTES_MAX);
-        struct sl_person_card card = { 0 };
+        SL_AUTO_CLEAR(buf) b = sl_buf_upto(SL_CONTACT_BYTES_MAX);
+        struct sl_contact_info card = { 0 };
         CHECK_EQ(write_named(names[i], &b, NULL), SL_OK);
-        CHECK_EQ(sl_card_read(sl_buf_view(&b), &card, NULL), SL_OK);
+        CHECK_EQ(sl_contact_file_parse(sl_buf_view(&b), &card, NULL), SL_OK);
         CHECK(strcmp(card.name, names[i]) == 0);
     }
 }
@@ -144,14 +145,14 @@ static void card__refuses_names_that_act_on_a_terminal(void)
 
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         struct said bad = true_card();
-        struct sl_person_card card = { .name = "as it was" };
+        struct sl_contact_info card = { .name = "as it was" };
         struct sl_err err = { 0 };
         SL_AUTO_CLEAR(buf) b = sl_buf_upto(4096);
         bad.name = view_text(names[i]);
         SL_AUTO_CLEAR(buf) by_page = card_bytes(&bad);
         CHECK_EQ(write_named(names[i], &b, &err), SL_E_USAGE);
         CHECK(people_says(&err, "name in a contact file") && b.len == 0);
-        CHECK_EQ(sl_card_read(sl_buf_view(&by_page), &card, &err), SL_E_BROKEN);
+        CHECK_EQ(sl_contact_file_parse(sl_buf_view(&by_page), &card, &err), SL_E_BROKEN);
         CHECK(people_says(&err, "name in a contact file") && strcmp(card.name, "as it was") == 0);
     }
 }
@@ -160,12 +161,12 @@ static void card__refuses_names_that_act_on_a_terminal(void)
 static void card__refuses_a_nul_in_a_name(void)
 {
     struct said bad = true_card();
-    struct sl_person_card card;
+    struct sl_contact_info card;
     struct sl_err err = { 0 };
 
     bad.name = view_of("An\0a", 4);
     SL_AUTO_CLEAR(buf) b = card_bytes(&bad);
-    CHECK_EQ(sl_card_read(sl_buf_view(&b), &card, &err), SL_E_BROKEN);
+    CHECK_EQ(sl_contact_file_parse(sl_buf_view(&b), &card, &err), SL_E_BROKEN);
     CHECK(people_says(&err, "NUL"));
 }
 
@@ -174,12 +175,12 @@ static void card__refuses_every_other_length(void)
 {
     struct said good = true_card();
     SL_AUTO_CLEAR(buf) b = card_bytes(&good);
-    struct sl_person_card card = { .name = "as it was" };
+    struct sl_contact_info card = { .name = "as it was" };
 
     for (size_t len = 0; len < b.len; len++)
-        CHECK_EQ(sl_card_read(view_of(b.at, len), &card, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_contact_file_parse(view_of(b.at, len), &card, NULL), SL_E_BROKEN);
     CHECK_EQ(sl_buf_put(&b, view_of("", 1), NULL), SL_OK);
-    CHECK_EQ(sl_card_read(sl_buf_view(&b), &card, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_contact_file_parse(sl_buf_view(&b), &card, NULL), SL_E_BROKEN);
     CHECK(strcmp(card.name, "as it was") == 0);
 }
 
@@ -214,9 +215,9 @@ static void card__says_what_is_wrong_with_it(void)
     bad[7].recipient = view_text("");
     for (size_t i = 0; i < 8; i++) {
         SL_AUTO_CLEAR(buf) b = card_bytes(&bad[i]);
-        struct sl_person_card card = { .name = "as it was" };
+        struct sl_contact_info card = { .name = "as it was" };
         struct sl_err err = { 0 };
-        CHECK_EQ(sl_card_read(sl_buf_view(&b), &card, &err), SL_E_BROKEN);
+        CHECK_EQ(sl_contact_file_parse(sl_buf_view(&b), &card, &err), SL_E_BROKEN);
         CHECK(people_says(&err, says[i]) && strcmp(card.name, "as it was") == 0);
     }
 }
@@ -226,16 +227,16 @@ static void card__of_which_a_bit_was_changed_is_refused(void)
 {
     struct said good = true_card();
     SL_AUTO_CLEAR(buf) b = card_bytes(&good);
-    struct sl_person_card card;
+    struct sl_contact_info card;
     struct sl_err err = { 0 };
 
     for (size_t bit = 0; bit < 8 * b.len; bit++) {
         b.at[bit / 8] ^= (uint8_t)(1u << bit % 8);
-        CHECK(sl_card_read(sl_buf_view(&b), &card, &err) != SL_OK);
+        CHECK(sl_contact_file_parse(sl_buf_view(&b), &card, &err) != SL_OK);
         b.at[bit / 8] ^= (uint8_t)(1u << bit % 8);
     }
     b.at[NAME_AT] = 'B'; /* fine in itself, and not what was signed */
-    CHECK_EQ(sl_card_read(sl_buf_view(&b), &card, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_contact_file_parse(sl_buf_view(&b), &card, &err), SL_E_REFUSED);
     CHECK(people_says(&err, "altered"));
 }
 
@@ -248,15 +249,15 @@ static void card__is_signed_by_its_own_key_for_this(void)
     SL_AUTO_CLEAR(buf) b = card_bytes(&good);
     struct sl_view covered = view_of(b.at, b.len - SL_SIGNATURE_BYTES);
     uint8_t *signature = b.at + covered.len;
-    struct sl_person_card card;
+    struct sl_contact_info card;
 
-    CHECK_EQ(sl_person_sign_key(person, &ana, NULL), SL_OK);
-    sl_sign(&other, "safelight/1 card", covered, signature);
-    CHECK_EQ(sl_card_read(sl_buf_view(&b), &card, NULL), SL_E_REFUSED);
-    sl_sign(&ana, "safelight/1 request", covered, signature);
-    CHECK_EQ(sl_card_read(sl_buf_view(&b), &card, NULL), SL_E_REFUSED);
-    sl_sign(&ana, "safelight/1 card", covered, signature);
-    CHECK_EQ(sl_card_read(sl_buf_view(&b), &card, NULL), SL_OK);
+    CHECK_EQ(sl_contact_derive_sign_key(person, &ana, NULL), SL_OK);
+    sl_sign_message(&other, "safelight/1 card", covered, signature);
+    CHECK_EQ(sl_contact_file_parse(sl_buf_view(&b), &card, NULL), SL_E_REFUSED);
+    sl_sign_message(&ana, "safelight/1 request", covered, signature);
+    CHECK_EQ(sl_contact_file_parse(sl_buf_view(&b), &card, NULL), SL_E_REFUSED);
+    sl_sign_message(&ana, "safelight/1 card", covered, signature);
+    CHECK_EQ(sl_contact_file_parse(sl_buf_view(&b), &card, NULL), SL_OK);
     sl_secret_free(ana.bytes);
     sl_secret_free(other.bytes);
     sl_age_identity_free(person);

@@ -12,7 +12,7 @@ static void good_record(struct sl_entry_record *r)
     fixed_record(&s, r);
     memset(r->heads, 0x11, sizeof r->heads);
     memset(r->body, 0x22, sizeof r->body);
-    memset(r->care_body, 0x33, sizeof r->care_body);
+    memset(r->journal_body, 0x33, sizeof r->journal_body);
 }
 
 static int same_record(const struct sl_entry_record *a, const struct sl_entry_record *b)
@@ -20,8 +20,8 @@ static int same_record(const struct sl_entry_record *a, const struct sl_entry_re
     return memcmp(a->production, b->production, 32) == 0 &&
            memcmp(a->session, b->session, 32) == 0 && a->number == b->number &&
            memcmp(a->previous, b->previous, 32) == 0 && memcmp(a->heads, b->heads, 32) == 0 &&
-           a->claimed == b->claimed && a->kind == b->kind && memcmp(a->body, b->body, 32) == 0 &&
-           memcmp(a->care_body, b->care_body, 32) == 0;
+           a->claimed_time == b->claimed_time && a->kind == b->kind &&
+           memcmp(a->body, b->body, 32) == 0 && memcmp(a->journal_body, b->journal_body, 32) == 0;
 }
 
 static void record__reads_what_it_writes(void)
@@ -33,7 +33,7 @@ static void record__reads_what_it_writes(void)
     sl_entry_record_write(&r, bytes);
     CHECK_EQ(sl_entry_record_read(view_of(bytes, sizeof bytes), &back, NULL), SL_OK);
     CHECK(same_record(&r, &back));
-    r.claimed = -1;
+    r.claimed_time = -1;
     r.number = UINT64_MAX;
     sl_entry_record_write(&r, bytes);
     CHECK_EQ(sl_entry_record_read(view_of(bytes, sizeof bytes), &back, NULL), SL_OK);
@@ -131,17 +131,17 @@ static void record__keeps_a_kind_it_does_not_know(void)
 static void record__every_flipped_bit_breaks_the_signature(void)
 {
     struct sl_entry_record r;
-    struct sl_slip s = { 0 };
+    struct sl_stored_entry s = { 0 };
 
     good_record(&r);
     fixed_sign(&r, &s);
-    CHECK(sl_entry_record_signed(s.record_bytes, s.signature));
+    CHECK(sl_entry_record_verify(s.record_bytes, s.signature));
     for (size_t bit = 0; bit < 8u * (SL_ENTRY_RECORD_BYTES + SL_SIGNATURE_BYTES); bit++) {
         uint8_t *at = bit / 8 < SL_ENTRY_RECORD_BYTES
                           ? s.record_bytes + bit / 8
                           : s.signature + (bit / 8 - SL_ENTRY_RECORD_BYTES);
         *at ^= (uint8_t)(1u << bit % 8);
-        CHECK(!sl_entry_record_signed(s.record_bytes, s.signature));
+        CHECK(!sl_entry_record_verify(s.record_bytes, s.signature));
         *at ^= (uint8_t)(1u << bit % 8);
     }
 }
@@ -150,18 +150,19 @@ static void record__every_flipped_bit_breaks_the_signature(void)
 static void record__refuses_another_key_and_another_purpose(void)
 {
     struct sl_entry_record r;
-    struct sl_slip s = { 0 };
+    struct sl_stored_entry s = { 0 };
     struct sl_sign_key other = fixed_sign_key(FIXED_AUTHOR), own = fixed_sign_key(FIXED_SESSION);
 
     good_record(&r);
     sl_entry_record_write(&r, s.record_bytes);
     sl_entry_record_sign(&other, s.record_bytes, s.signature);
-    CHECK(!sl_entry_record_signed(s.record_bytes, s.signature));
-    sl_sign(&own, "safelight/1 session", view_of(s.record_bytes, SL_ENTRY_RECORD_BYTES),
-            s.signature);
-    CHECK(!sl_entry_record_signed(s.record_bytes, s.signature));
-    sl_sign(&own, "safelight/1 entry", view_of(s.record_bytes, SL_ENTRY_RECORD_BYTES), s.signature);
-    CHECK(sl_entry_record_signed(s.record_bytes, s.signature));
+    CHECK(!sl_entry_record_verify(s.record_bytes, s.signature));
+    sl_sign_message(&own, "safelight/1 session", view_of(s.record_bytes, SL_ENTRY_RECORD_BYTES),
+                    s.signature);
+    CHECK(!sl_entry_record_verify(s.record_bytes, s.signature));
+    sl_sign_message(&own, "safelight/1 entry", view_of(s.record_bytes, SL_ENTRY_RECORD_BYTES),
+                    s.signature);
+    CHECK(sl_entry_record_verify(s.record_bytes, s.signature));
     sl_secret_free(other.bytes);
     sl_secret_free(own.bytes);
 }
@@ -178,7 +179,7 @@ static void hashes__are_over_the_bytes_as_they_stand(void)
     sl_sha256_of(view_of(joined, sizeof joined), want);
     sl_entry_record_hash(joined, joined + SL_ENTRY_RECORD_BYTES, have);
     CHECK(memcmp(want, have, sizeof want) == 0);
-    CHECK_EQ(sl_care_body_write(view_text("body"), &salted, have, NULL), SL_OK);
+    CHECK_EQ(sl_stored_entry_salt_body(view_text("body"), &salted, have, NULL), SL_OK);
     CHECK(salted.len == SL_SALT_BYTES + 4 && memcmp(salted.at + SL_SALT_BYTES, "body", 4) == 0);
     sl_sha256_of(sl_buf_view(&salted), want);
     CHECK(memcmp(want, have, sizeof want) == 0);

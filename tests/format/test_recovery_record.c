@@ -11,7 +11,7 @@ static bool is(const struct sl_secret *have, const char *want)
 {
     char text[2 * 32 + 1] = { 0 };
 
-    sl_hex_write(sl_secret_expose(have), text);
+    sl_hex_encode(sl_secret_expose(have), text);
     return strcmp(text, want) == 0;
 }
 
@@ -20,20 +20,23 @@ static void way_back__has_the_keys_of_the_page(void)
 {
     struct sl_age_identity *ana = fixed_identity(0x50);
     const struct sl_id keeper = fixed_id(0x10);
-    struct sl_way_back_keys keys;
+    struct sl_recovery_keys keys;
     struct sl_object name;
     char text[SL_OBJECT_TEXT];
 
-    CHECK_EQ(sl_way_back_keys(ana, 0, &keys, NULL), SL_OK);
-    CHECK(is(keys.names.bytes, "19bd6ad42c208e40fc5fd6143032b5b98201843ad66b57f6cbf92ca59f3ed9e7"));
-    CHECK(is(keys.slip.bytes, "83c26bf6649ec940aab23490e2ba131f"));
-    sl_object_of(&keys.names, SL_OBJECT_SLIP, &keeper, SL_WAY_BACK_NUMBER, 0, 0, &name);
-    sl_object_text(&name, text);
+    CHECK_EQ(sl_recovery_keys_derive(ana, 0, &keys, NULL), SL_OK);
+    CHECK(is(keys.name_key.bytes,
+             "19bd6ad42c208e40fc5fd6143032b5b98201843ad66b57f6cbf92ca59f3ed9e7"));
+    CHECK(is(keys.file_key.bytes, "83c26bf6649ec940aab23490e2ba131f"));
+    sl_object_derive_name(&keys.name_key, SL_OBJECT_ENTRY, &keeper, SL_RECOVERY_ENTRY_NUMBER, 0, 0,
+                          &name);
+    sl_object_name_text(&name, text);
     CHECK(strcmp(text, "s/ca/cab6e024e51bc506218c87a19e78aef2") == 0);
-    sl_way_back_keys_clear(&keys);
-    CHECK_EQ(sl_way_back_keys(ana, SL_WAYS_BACK_MAX - 1, &keys, NULL), SL_OK);
-    CHECK(is(keys.names.bytes, "38a03c8df043921610fb0bd0a16e0cd07a1bcf5596ec4fd1f3d4aa48e258f4d8"));
-    sl_way_back_keys_clear(&keys);
+    sl_recovery_keys_clear(&keys);
+    CHECK_EQ(sl_recovery_keys_derive(ana, SL_RECOVERY_RECORDS_MAX - 1, &keys, NULL), SL_OK);
+    CHECK(is(keys.name_key.bytes,
+             "38a03c8df043921610fb0bd0a16e0cd07a1bcf5596ec4fd1f3d4aa48e258f4d8"));
+    sl_recovery_keys_clear(&keys);
     sl_age_identity_free(ana);
 }
 
@@ -43,33 +46,39 @@ static struct sl_age_key key_of(uint8_t byte)
 }
 
 /* BACK-4: sealed twice it is two slips, and the file key of the one opens the other. */
-static void slip__opens_by_its_file_key_alone(void)
+static void stored_entry__opens_by_its_file_key_alone(void)
 {
-    static uint8_t one[SL_SLIP_BYTES], two[SL_SLIP_BYTES];
-    SL_AUTO_CLEAR(buf) plain = sl_buf_upto((size_t)2 * SL_SLIP_BYTES);
+    static uint8_t one[SL_STORED_ENTRY_BYTES], two[SL_STORED_ENTRY_BYTES];
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto((size_t)2 * SL_STORED_ENTRY_BYTES);
     struct sl_age_identity *care = fixed_identity(FIXED_CARE), *other = fixed_identity(0x51);
     struct sl_age_recipient to;
     struct sl_age_key key = key_of(7), wrong = key_of(8), found = { 0 };
-    struct sl_slip back = { 0 };
+    struct sl_stored_entry back = { 0 };
     struct entry e;
 
     make_entry(&e);
-    sl_age_identity_recipient(care, &to);
-    CHECK_EQ(sl_slip_seal_with(&e.slip, &to, &key, one, NULL), SL_OK);
-    CHECK_EQ(sl_slip_file_key(view_of(one, sizeof one), &care, 1, &found, NULL), SL_OK);
-    CHECK(sl_secret_same(found.bytes, key.bytes));
-    CHECK_EQ(sl_slip_seal_with(&e.slip, &to, &found, two, NULL), SL_OK);
-    CHECK(memcmp(one + SL_SLIP_BYTES / 2, two + SL_SLIP_BYTES / 2, 64) != 0);
-    CHECK_EQ(sl_slip_open_with(view_of(two, sizeof two), &key, &plain, &back, NULL), SL_OK);
-    CHECK(memcmp(back.record_bytes, e.slip.record_bytes, sizeof back.record_bytes) == 0);
-    CHECK_EQ(sl_slip_open(view_of(two, sizeof two), &care, 1, &plain, &back, NULL), SL_OK);
+    sl_age_identity_to_recipient(care, &to);
+    CHECK_EQ(sl_stored_entry_encrypt_with_key(&e.stored_entry, &to, &key, one, NULL), SL_OK);
+    CHECK_EQ(sl_stored_entry_file_key(view_of(one, sizeof one), &care, 1, &found, NULL), SL_OK);
+    CHECK(sl_secret_equal(found.bytes, key.bytes));
+    CHECK_EQ(sl_stored_entry_encrypt_with_key(&e.stored_entry, &to, &found, two, NULL), SL_OK);
+    CHECK(memcmp(one + SL_STORED_ENTRY_BYTES / 2, two + SL_STORED_ENTRY_BYTES / 2, 64) != 0);
+    CHECK_EQ(sl_stored_entry_decrypt_with_key(view_of(two, sizeof two), &key, &plain, &back, NULL),
+             SL_OK);
+    CHECK(memcmp(back.record_bytes, e.stored_entry.record_bytes, sizeof back.record_bytes) == 0);
+    CHECK_EQ(sl_stored_entry_decrypt(view_of(two, sizeof two), &care, 1, &plain, &back, NULL),
+             SL_OK);
     size_t had = plain.len;
-    CHECK_EQ(sl_slip_open_with(view_of(two, sizeof two), &wrong, &plain, &back, NULL),
+    CHECK_EQ(
+        sl_stored_entry_decrypt_with_key(view_of(two, sizeof two), &wrong, &plain, &back, NULL),
+        SL_E_REFUSED);
+    two[SL_STORED_ENTRY_BYTES - 1] ^= 1;
+    CHECK_EQ(sl_stored_entry_decrypt_with_key(view_of(two, sizeof two), &key, &plain, &back, NULL),
+             SL_E_BROKEN);
+    CHECK_EQ(sl_stored_entry_decrypt_with_key(view_of(two, 200), &key, &plain, &back, NULL),
+             SL_E_BROKEN);
+    CHECK_EQ(sl_stored_entry_file_key(view_of(one, sizeof one), &other, 1, &found, NULL),
              SL_E_REFUSED);
-    two[SL_SLIP_BYTES - 1] ^= 1;
-    CHECK_EQ(sl_slip_open_with(view_of(two, sizeof two), &key, &plain, &back, NULL), SL_E_BROKEN);
-    CHECK_EQ(sl_slip_open_with(view_of(two, 200), &key, &plain, &back, NULL), SL_E_BROKEN);
-    CHECK_EQ(sl_slip_file_key(view_of(one, sizeof one), &other, 1, &found, NULL), SL_E_REFUSED);
     CHECK_EQ(plain.len, had);
     clear_entry(&e);
     sl_secret_free(key.bytes);
@@ -83,7 +92,7 @@ int main(void)
 {
     static const struct check_case cases[] = {
         CASE(way_back__has_the_keys_of_the_page),
-        CASE(slip__opens_by_its_file_key_alone),
+        CASE(stored_entry__opens_by_its_file_key_alone),
     };
 
     fixed_start();

@@ -42,7 +42,7 @@ static void certify_bytes(const struct sl_session *s, struct sl_buf *b)
     CHECK_EQ(sl_buf_put(&message, view_of(b->at + AT_AUTHOR, 32), NULL), SL_OK);
     sl_sha256_of(view_of(b->at, block), hash);
     CHECK_EQ(sl_buf_put(&message, view_of(hash, sizeof hash), NULL), SL_OK);
-    sl_sign(&author, "safelight/1 session", sl_buf_view(&message), b->at + block);
+    sl_sign_message(&author, "safelight/1 session", sl_buf_view(&message), b->at + block);
     sl_buf_clear(&message);
     sl_secret_free(author.bytes);
 }
@@ -56,9 +56,9 @@ static void session__reads_what_it_writes(void)
     CHECK_EQ(b.len, 176 + SEAT * 3);
     CHECK_EQ(read_back(&s, sl_buf_view(&b), &back, NULL), SL_OK);
     CHECK(memcmp(back.author, s.author, 32) == 0 && memcmp(back.name_key, s.name_key, 32) == 0);
-    CHECK(memcmp(back.tag_key, s.tag_key, 32) == 0 && back.need == 2 && back.seat_count == 3);
-    CHECK(sl_id_same(&back.seats[2].keeper, &s.seats[2].keeper) && back.seats[2].shard == 2);
-    CHECK(sl_session_certified(&back));
+    CHECK(memcmp(back.tag_key, s.tag_key, 32) == 0 && back.need == 2 && back.slot_count == 3);
+    CHECK(sl_id_equal(&back.slots[2].keeper, &s.slots[2].keeper) && back.slots[2].shard == 2);
+    CHECK(sl_session_is_certified(&back));
 }
 
 /* The limits of SESSION-3 and SESSION-4 at their edges: 16 of 32 with shards up to 255. */
@@ -69,14 +69,14 @@ static void session__of_16_of_32_fits(void)
 
     fixed_session(&s);
     s.need = SL_NEED_MAX;
-    s.seat_count = SL_KEEPERS_MAX;
+    s.slot_count = SL_KEEPERS_MAX;
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
-        s.seats[i] = (struct sl_seat){ fixed_id((uint8_t)i), (uint8_t)(255 - i) };
+        s.slots[i] = (struct sl_keeper_slot){ fixed_id((uint8_t)i), (uint8_t)(255 - i) };
     sl_session_certify(&s, &author);
     SL_AUTO_CLEAR(buf) b = written(&s);
     CHECK(b.len <= SL_SESSION_BLOCK_MAX);
     CHECK_EQ(read_back(&s, sl_buf_view(&b), &back, NULL), SL_OK);
-    CHECK_EQ(back.seats[31].shard, 224);
+    CHECK_EQ(back.slots[31].shard, 224);
     sl_secret_free(author.bytes);
 }
 
@@ -145,7 +145,7 @@ static void session__refuses_one_keeper_twice(void)
     certify_bytes(&s, &b);
     CHECK_EQ(read_back(&s, sl_buf_view(&b), &back, &err), SL_E_BROKEN);
     CHECK(strstr(err.text, "twice") != NULL);
-    s.seats[1].keeper = s.seats[0].keeper;
+    s.slots[1].keeper = s.slots[0].keeper;
     CHECK_EQ(sl_session_write(&s, &b, NULL), SL_E_BROKEN); /* nor is it written */
 }
 
@@ -186,14 +186,14 @@ static void session__is_checked_without_its_keys(void)
     sl_session_block_hash(&s, hash);
     sl_sha256_of(view_of(b.at, b.len - SL_SIGNATURE_BYTES), sum);
     CHECK(memcmp(hash, sum, sizeof sum) == 0);
-    CHECK(sl_session_certified_by(s.production, s.session, s.author, hash, s.certificate));
+    CHECK(sl_session_is_certified_by(s.production, s.session, s.author, hash, s.certificate));
     uint8_t *const fields[] = { s.production, s.session, s.author, hash, s.certificate };
     for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
         fields[i][7] ^= 1;
-        CHECK(!sl_session_certified_by(s.production, s.session, s.author, hash, s.certificate));
+        CHECK(!sl_session_is_certified_by(s.production, s.session, s.author, hash, s.certificate));
         fields[i][7] ^= 1;
     }
-    CHECK(sl_session_certified_by(s.production, s.session, s.author, hash, s.certificate));
+    CHECK(sl_session_is_certified_by(s.production, s.session, s.author, hash, s.certificate));
 }
 
 /* SESSION-7; the worked example has the number of this session. */
@@ -212,14 +212,14 @@ static void roll_number__is_read_however_it_was_typed(void)
     struct sl_session s;
 
     fixed_session(&s);
-    sl_roll_number(s.session, number);
+    sl_session_roll_number(s.session, number);
     CHECK(strcmp(number, "148-149-523") == 0);
     for (size_t i = 0; i < sizeof typed / sizeof *typed; i++) {
         memset(read, 0, sizeof read);
-        CHECK(sl_roll_number_read(typed[i], read));
+        CHECK(sl_session_parse_roll_number(typed[i], read));
         CHECK(strcmp(read, number) == 0);
     }
-    CHECK(sl_roll_number_read("000-000-007", read)); /* zeroes are digits */
+    CHECK(sl_session_parse_roll_number("000-000-007", read)); /* zeroes are digits */
     CHECK(strcmp(read, "000-000-007") == 0);
 }
 
@@ -239,7 +239,7 @@ static void roll_number__is_nothing_else(void)
     char read[SL_ROLL_NUMBER_TEXT] = "as it was";
 
     for (size_t i = 0; i < sizeof others / sizeof *others; i++)
-        CHECK(!sl_roll_number_read(others[i], read));
+        CHECK(!sl_session_parse_roll_number(others[i], read));
     CHECK(strcmp(read, "as it was") == 0);
 }
 

@@ -8,7 +8,7 @@
 
 static struct sl_buf speech_bytes(size_t kind)
 {
-    struct sl_buf out = sl_buf_upto(SL_SLIP_BYTES);
+    struct sl_buf out = sl_buf_upto(SL_STORED_ENTRY_BYTES);
 
     CHECK_EQ(speech_write(kind, &out), SL_OK);
     return out;
@@ -18,23 +18,23 @@ static void speech__reads_what_it_writes(void)
 {
     SL_AUTO_CLEAR(buf) a = speech_bytes(SPEECH_VOICE), b = speech_bytes(SPEECH_TEXT);
     SL_AUTO_CLEAR(buf) c = speech_bytes(SPEECH_TOLD_VOICE), d = speech_bytes(SPEECH_SAID);
-    struct sl_voice_deed voice = { 0 };
+    struct sl_signing_key_body voice = { 0 };
     struct sl_text_body text = { 0 };
-    struct sl_text_care told = { 0 };
-    struct sl_said_deed said = { 0 };
+    struct sl_text_journal_body told = { 0 };
+    struct sl_signature_body said = { 0 };
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
 
     fixed_public(FIXED_SESSION, key);
-    CHECK_EQ(sl_voice_deed_read(sl_buf_view(&a), &voice, NULL), SL_OK);
+    CHECK_EQ(sl_signing_key_body_read(sl_buf_view(&a), &voice, NULL), SL_OK);
     CHECK(a.len == 116 && voice.number == 3 && voice.epoch == 1);
     CHECK(memcmp(voice.key, key, sizeof key) == 0);
     CHECK_EQ(sl_text_body_read(sl_buf_view(&b), &text, NULL), SL_OK);
     CHECK(text.purpose == SL_TEXT_LETTER && text.wait_days == 0 && text.text.len == 10);
-    CHECK_EQ(sl_text_care_read(sl_buf_view(&c), &told, NULL), SL_OK);
-    CHECK(told.voice.len == 20 && memcmp(told.voice.at, "# SAFELIGHT", 11) == 0);
-    CHECK_EQ(sl_said_deed_read(sl_buf_view(&d), &said, NULL), SL_OK);
-    CHECK(d.len == 624 && said.number == 3 && said.text[0] == 0xee && said.signature[63] == 0xcc &&
-          said.mark[511] == 0xdd);
+    CHECK_EQ(sl_text_journal_body_read(sl_buf_view(&c), &told, NULL), SL_OK);
+    CHECK(told.signers_file.len == 20 && memcmp(told.signers_file.at, "# SAFELIGHT", 11) == 0);
+    CHECK_EQ(sl_signature_body_read(sl_buf_view(&d), &said, NULL), SL_OK);
+    CHECK(d.len == 624 && said.number == 3 && said.text_hash[0] == 0xee &&
+          said.signature[63] == 0xcc && said.duress_field[511] == 0xdd);
 }
 
 static void speech__refuses_every_other_length_and_version(void)
@@ -91,17 +91,17 @@ static void voice_key__is_its_trustees_for_one_production(void)
 {
     SL_AUTO_CLEAR(buf) b = speech_bytes(SPEECH_VOICE);
     uint8_t trustee[SL_SIGN_PUBLIC_BYTES], other[SL_PRODUCTION_BYTES] = { 0xac };
-    struct sl_voice_deed d;
+    struct sl_signing_key_body d;
 
     fixed_public(FIXED_AUTHOR, trustee);
-    CHECK_EQ(sl_voice_deed_read(sl_buf_view(&b), &d, NULL), SL_OK);
-    CHECK(sl_voice_deed_signed(&d, speech_production, trustee));
-    CHECK(!sl_voice_deed_signed(&d, other, trustee));
-    CHECK(!sl_voice_deed_signed(&d, speech_production, d.key));
+    CHECK_EQ(sl_signing_key_body_read(sl_buf_view(&b), &d, NULL), SL_OK);
+    CHECK(sl_signing_key_body_verify(&d, speech_production, trustee));
+    CHECK(!sl_signing_key_body_verify(&d, other, trustee));
+    CHECK(!sl_signing_key_body_verify(&d, speech_production, d.key));
     for (size_t i = 14; i < b.len; i++) {
         b.at[i] ^= 1;
-        CHECK(sl_voice_deed_read(sl_buf_view(&b), &d, NULL) != SL_OK ||
-              !sl_voice_deed_signed(&d, speech_production, trustee));
+        CHECK(sl_signing_key_body_read(sl_buf_view(&b), &d, NULL) != SL_OK ||
+              !sl_signing_key_body_verify(&d, speech_production, trustee));
         b.at[i] ^= 1;
     }
 }
@@ -123,7 +123,7 @@ static void example__stands_on_the_page(void)
                                  b.len, b.len > 128 ? ", begins" : "");
         for (size_t at = 0; at < b.len && at < 128; at += 32) {
             char text[65] = "";
-            sl_hex_write(view_of(b.at + at, b.len - at < 32 ? b.len - at : 32), text);
+            sl_hex_encode(view_of(b.at + at, b.len - at < 32 ? b.len - at : 32), text);
             used += (size_t)snprintf(block + used, sizeof block - used, "%04zx  %s\n", at, text);
         }
     }

@@ -17,7 +17,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
     if (sl_later_locker_read((struct sl_view){ data, size }, &l, &sealed, NULL) != SL_OK)
         return 0;
-    sl_later_long_name(&l.said, 4, name);
+    sl_later_locker_name_with_id(&l.announced, 4, name);
     if (sl_later_locker_write(&l, sealed, &back, NULL) != SL_OK || back.len != size ||
         memcmp(back.at, data, size) != 0 || strchr(name, '~') == NULL)
         abort();

@@ -12,14 +12,14 @@
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     size_t plain = size < STATE_PLAIN_BYTES ? size : STATE_PLAIN_BYTES, count = 0;
-    struct sl_waiting_slip slips[SL_KEEPERS_MAX];
+    struct sl_state_pending_entry slips[SL_KEEPERS_MAX];
     struct sl_roll_state state;
     struct sl_view rest = { data + plain, size - plain };
 
-    if (sl_state_read((struct sl_view){ data, plain }, rest, &state, slips, &count, NULL) != SL_OK)
+    if (sl_state_parse((struct sl_view){ data, plain }, rest, &state, slips, &count, NULL) != SL_OK)
         return 0;
     for (size_t i = 0; i < count; i++)
-        if (slips[i].bytes < rest.at || slips[i].bytes + SL_SLIP_BYTES > rest.at + rest.len)
+        if (slips[i].bytes < rest.at || slips[i].bytes + SL_STORED_ENTRY_BYTES > rest.at + rest.len)
             abort();
     sl_secret_free(state.sessions);
     return 0;

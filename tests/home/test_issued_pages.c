@@ -18,21 +18,21 @@ static struct sl_view text_view(const char *text)
 static sl_rc find(struct sl_age_identity *person, const char *voice, struct sl_buf *ret)
 {
     ret->len = 0;
-    return sl_handed_find(home, person, text_view(voice), ret, NULL);
+    return sl_issued_page_load(home, person, text_view(voice), ret, NULL);
 }
 
 static void handed__gives_back_the_page_of_each_voice(void)
 {
-    SL_AUTO_CLEAR(buf) got = sl_buf_upto(SL_HANDED_BYTES_MAX);
-    SL_AUTO_CLEAR(buf) big = sl_buf_upto(SL_HANDED_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) got = sl_buf_upto(SL_ISSUED_PAGE_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) big = sl_buf_upto(SL_ISSUED_PAGE_BYTES_MAX);
     static const uint8_t piece[1 << 16] = { 'x' };
 
-    while (big.len < SL_HANDED_BYTES_MAX)
+    while (big.len < SL_ISSUED_PAGE_BYTES_MAX)
         CHECK_EQ(sl_buf_put(&big, (struct sl_view){ piece, sizeof piece }, NULL), SL_OK);
     CHECK_EQ(find(vault->person, "makers", &got), SL_E_MISSING);
-    CHECK_EQ(sl_handed_keep(home, vault->person, text_view("makers"), text_view("<p>"), NULL),
+    CHECK_EQ(sl_issued_page_store(home, vault->person, text_view("makers"), text_view("<p>"), NULL),
              SL_OK);
-    CHECK_EQ(sl_handed_keep(home, vault->person, text_view("mine"), sl_buf_view(&big), NULL),
+    CHECK_EQ(sl_issued_page_store(home, vault->person, text_view("mine"), sl_buf_view(&big), NULL),
              SL_OK);
     CHECK(find(vault->person, "makers", &got) == SL_OK && got.len == 3 &&
           memcmp(got.at, "<p>", 3) == 0);
@@ -63,10 +63,11 @@ static unsigned damage(void)
 static void handed__is_nobodys_but_its_persons_and_damage_is_said(void)
 {
     SL_AUTO_FREE(vault) *other = fake_vault("/d", 3, 2);
-    SL_AUTO_CLEAR(buf) got = sl_buf_upto(SL_HANDED_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) got = sl_buf_upto(SL_ISSUED_PAGE_BYTES_MAX);
 
     fake_quorum(other, SL_ROLE_MEMBER);
-    CHECK_EQ(sl_handed_keep(home, vault->person, text_view("v"), text_view("a page"), NULL), SL_OK);
+    CHECK_EQ(sl_issued_page_store(home, vault->person, text_view("v"), text_view("a page"), NULL),
+             SL_OK);
     CHECK_EQ(find(other->person, "v", &got), SL_E_MISSING); /* not even its name tells */
     CHECK(damage() > 0);
     CHECK_EQ(find(vault->person, "v", &got), SL_E_BROKEN);
@@ -81,7 +82,7 @@ int main(void)
     };
 
     vault = fake_vault("/d", 3, 2);
-    fake_quorum(vault, SL_ROLE_MAKER);
+    fake_quorum(vault, SL_ROLE_ADMIN);
     return home_run(access("/dev/shm", W_OK) == 0 ? "/dev/shm" : NULL, cases,
                     sizeof cases / sizeof *cases);
 }

@@ -59,8 +59,8 @@ static bool same_person(const struct sl_age_identity *a, const struct sl_age_ide
 
     if (a == NULL || b == NULL)
         return false;
-    sl_age_identity_recipient(a, &x);
-    sl_age_identity_recipient(b, &y);
+    sl_age_identity_to_recipient(a, &x);
+    sl_age_identity_to_recipient(b, &y);
     return memcmp(x.point, y.point, sizeof x.point) == 0;
 }
 
@@ -77,20 +77,20 @@ static void person__is_kept_once_and_opens_with_its_words_only(void)
     struct sl_err err = { 0 };
     struct stat st;
 
-    CHECK(!sl_home_has_person(h));
-    CHECK_EQ(sl_home_person(h, &NOWHERE, NULL, &back, &err), SL_E_MISSING);
+    CHECK(!sl_home_has_identity(h));
+    CHECK_EQ(sl_home_identity_load(h, &NOWHERE, NULL, &back, &err), SL_E_MISSING);
     CHECK(strstr(err.text, "person new") != NULL);
     CHECK_EQ(sl_age_identity_new(&me, NULL), SL_OK);
-    CHECK_EQ(sl_home_person_store(h, "Ana", me, words, true, NULL), SL_OK);
-    CHECK(sl_home_has_person(h));
-    CHECK_EQ(sl_home_person_store(h, "Ana", me, words, true, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_home_identity_store(h, "Ana", me, words, true, NULL), SL_OK);
+    CHECK(sl_home_has_identity(h));
+    CHECK_EQ(sl_home_identity_store(h, "Ana", me, words, true, NULL), SL_E_REFUSED);
     CHECK(stat(in_home("person", "identity.age"), &st) == 0 && (st.st_mode & 0777) == 0600);
-    CHECK_EQ(sl_home_person(h, &from, &got, &back, &err), SL_OK);
+    CHECK_EQ(sl_home_identity_load(h, &from, &got, &back, &err), SL_OK);
     CHECK(same_person(me, back));
     CHECK(got != NULL && sl_secret_expose(got).len == strlen("open sesame"));
     sl_age_identity_free(SL_TAKE(back));
     (void)words_file("open barley\n");
-    CHECK_EQ(sl_home_person(h, &from, NULL, &back, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_home_identity_load(h, &from, NULL, &back, &err), SL_E_REFUSED);
     CHECK(back == NULL && strstr(err.text, "personal key") != NULL);
 }
 
@@ -102,7 +102,7 @@ static void person__in_the_clear_is_a_file_that_age_reads(void)
     char text[600] = "", line[3][200] = { "", "", "" };
 
     CHECK_EQ(sl_age_identity_new(&me, NULL), SL_OK);
-    CHECK_EQ(sl_home_person_store(h, "Ana", me, NULL, false, NULL), SL_OK);
+    CHECK_EQ(sl_home_identity_store(h, "Ana", me, NULL, false, NULL), SL_OK);
     FILE *f = fopen(in_home("clear", "identity.txt"), "re");
     CHECK(f != NULL && fread(text, 1, sizeof text - 1, f) > 0);
     if (f != NULL)
@@ -111,7 +111,7 @@ static void person__in_the_clear_is_a_file_that_age_reads(void)
     CHECK(strcmp(line[0], "# safelight person: Ana") == 0);
     CHECK(strncmp(line[1], "# public key: age1", 18) == 0);
     CHECK(strncmp(line[2], "AGE-SECRET-KEY-1", 16) == 0);
-    CHECK_EQ(sl_home_person(h, &NOWHERE, NULL, &back, NULL), SL_OK);
+    CHECK_EQ(sl_home_identity_load(h, &NOWHERE, NULL, &back, NULL), SL_OK);
     CHECK(same_person(me, back));
 }
 
@@ -125,7 +125,7 @@ static void person__that_is_damaged_is_said_to_be(void)
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
         struct sl_err err = { 0 };
         CHECK_EQ(folder_write(in_home("damaged", "identity.txt"), bad[i], strlen(bad[i])), 0);
-        CHECK_EQ(sl_home_person(h, &NOWHERE, NULL, &back, &err), SL_E_BROKEN);
+        CHECK_EQ(sl_home_identity_load(h, &NOWHERE, NULL, &back, &err), SL_E_BROKEN);
         CHECK(back == NULL && err.text[0] != '\0' && strstr(err.text, "QQQQ") == NULL);
     }
 }
@@ -136,7 +136,7 @@ static struct sl_secret *a_share(uint8_t mark)
 {
     struct sl_secret *ret = NULL;
 
-    CHECK_EQ(sl_secret_blank(SHARE_BYTES, &ret, NULL), SL_OK);
+    CHECK_EQ(sl_secret_new_zeroed(SHARE_BYTES, &ret, NULL), SL_OK);
     memset(sl_secret_fill(ret), mark, SHARE_BYTES);
     return ret;
 }
@@ -144,8 +144,9 @@ static struct sl_secret *a_share(uint8_t mark)
 static bool is_share(struct sl_secret *got, uint8_t mark)
 {
     SL_AUTO_FREE(secret) *want = a_share(mark);
-    bool same = got != NULL && sl_secret_expose(got).len == SHARE_BYTES &&
-                sl_same(sl_secret_expose(got).at, sl_secret_expose(want).at, SHARE_BYTES);
+    bool same =
+        got != NULL && sl_secret_expose(got).len == SHARE_BYTES &&
+        sl_constant_time_equal(sl_secret_expose(got).at, sl_secret_expose(want).at, SHARE_BYTES);
 
     sl_secret_free(got);
     return same;
@@ -175,8 +176,8 @@ static void make_second(const char *home, unsigned right)
     struct sl_age_recipient to;
 
     CHECK_EQ(sl_age_identity_new(&nobody, NULL), SL_OK);
-    sl_age_identity_recipient(nobody, &to);
-    CHECK_EQ(sl_age_seal(&to, 1, sl_secret_expose(share), &sealed, NULL), SL_OK);
+    sl_age_identity_to_recipient(nobody, &to);
+    CHECK_EQ(sl_age_encrypt(&to, 1, sl_secret_expose(share), &sealed, NULL), SL_OK);
     if (right == 2)
         CHECK_EQ(rename(share_file(home, 1), share_file(home, 2)), 0);
     CHECK_EQ(folder_write(share_file(home, 3 - right), sealed.at, sealed.len), 0);
@@ -226,8 +227,8 @@ static void share__of_an_earlier_version_opens_and_loses_its_second_file(void)
         CHECK_EQ(sl_home_share_store(h, v, share, NULL, true, NULL), SL_OK);
         CHECK(has_share("two", 1) && !has_share("two", 2));
     }
-    CHECK_EQ(sl_home_share_wipe(h, v, NULL), SL_OK);
-    CHECK_EQ(sl_home_share_wipe(h, v, NULL), SL_E_MISSING);
+    CHECK_EQ(sl_home_share_delete(h, v, NULL), SL_OK);
+    CHECK_EQ(sl_home_share_delete(h, v, NULL), SL_E_MISSING);
 }
 
 /* ---- kits ---- */
@@ -236,8 +237,8 @@ static struct sl_vault *a_kit(void)
 {
     struct sl_vault *v = fake_vault("/d", 3, 2);
 
-    sl_age_identity_free(v->care_identity);
-    v->care_identity = NULL;
+    sl_age_identity_free(v->journal_identity);
+    v->journal_identity = NULL;
     for (size_t i = 0; i < v->locker_count; i++) {
         sl_age_identity_free(v->locker_identities[i]);
         v->locker_identities[i] = NULL;
@@ -259,12 +260,12 @@ static void kit__reads_what_it_wrote_and_has_a_folder_that_says_nothing(void)
     struct sl_passphrase_from from = { .fd = -1, .file = words_file("open sesame\n") };
     struct sl_err err = { 0 };
 
-    CHECK_EQ(sl_kit_write(v, NULL, 4, &plain, NULL), SL_OK);
-    CHECK_EQ(sl_kit_write(v, words, 4, &locked, NULL), SL_OK);
-    CHECK_EQ(sl_kit_read(sl_os_real(), sl_secret_expose(plain), &NOWHERE, &got, &clear, NULL),
+    CHECK_EQ(sl_home_encode_vault_file(v, NULL, 4, &plain, NULL), SL_OK);
+    CHECK_EQ(sl_home_encode_vault_file(v, words, 4, &locked, NULL), SL_OK);
+    CHECK_EQ(sl_home_parse_kit(sl_os_real(), sl_secret_expose(plain), &NOWHERE, &got, &clear, NULL),
              SL_OK);
     CHECK(got == NULL);
-    CHECK_EQ(sl_kit_read(sl_os_real(), sl_secret_expose(locked), &from, &got, &sealed, NULL),
+    CHECK_EQ(sl_home_parse_kit(sl_os_real(), sl_secret_expose(locked), &from, &got, &sealed, NULL),
              SL_OK);
     CHECK(got != NULL);
     CHECK(clear != NULL && sealed != NULL && strcmp(clear->folder, sealed->folder) == 0);
@@ -274,7 +275,7 @@ static void kit__reads_what_it_wrote_and_has_a_folder_that_says_nothing(void)
     CHECK(memmem(bytes.at, bytes.len, v->keepers[0].url, strlen(v->keepers[0].url)) == NULL);
     (void)words_file("open barley\n");
     struct sl_vault *none = NULL;
-    CHECK_EQ(sl_kit_read(sl_os_real(), bytes, &from, NULL, &none, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_home_parse_kit(sl_os_real(), bytes, &from, NULL, &none, &err), SL_E_REFUSED);
     CHECK(none == NULL && strstr(err.text, "kit") != NULL);
 }
 
@@ -288,21 +289,21 @@ static void kit__is_no_home_and_no_other_file(void)
     struct sl_err err = { 0 };
     struct sl_view junk = { (const uint8_t *)"hello", 5 };
 
-    CHECK_EQ(sl_kit_read(sl_os_real(), junk, &NOWHERE, NULL, &none, &err), SL_E_BROKEN);
+    CHECK_EQ(sl_home_parse_kit(sl_os_real(), junk, &NOWHERE, NULL, &none, &err), SL_E_BROKEN);
     CHECK(strstr(err.text, "safelight kit") != NULL);
-    CHECK_EQ(sl_kit_write(maker, NULL, 4, &text, NULL), SL_OK);
-    CHECK_EQ(sl_kit_read(sl_os_real(), sl_secret_expose(text), &NOWHERE, NULL, &none, &err),
+    CHECK_EQ(sl_home_encode_vault_file(maker, NULL, 4, &text, NULL), SL_OK);
+    CHECK_EQ(sl_home_parse_kit(sl_os_real(), sl_secret_expose(text), &NOWHERE, NULL, &none, &err),
              SL_E_BROKEN);
     sl_secret_free(SL_TAKE(text));
-    CHECK_EQ(sl_age_identity_new(&reads->care_identity, NULL), SL_OK);
-    sl_age_identity_recipient(reads->care_identity, &reads->care);
-    CHECK_EQ(sl_kit_write(reads, NULL, 4, &text, NULL), SL_OK);
-    CHECK_EQ(sl_kit_read(sl_os_real(), sl_secret_expose(text), &NOWHERE, NULL, &none, &err),
+    CHECK_EQ(sl_age_identity_new(&reads->journal_identity, NULL), SL_OK);
+    sl_age_identity_to_recipient(reads->journal_identity, &reads->journal_recipient);
+    CHECK_EQ(sl_home_encode_vault_file(reads, NULL, 4, &text, NULL), SL_OK);
+    CHECK_EQ(sl_home_parse_kit(sl_os_real(), sl_secret_expose(text), &NOWHERE, NULL, &none, &err),
              SL_E_BROKEN);
     CHECK(none == NULL && strstr(err.text, "contains decryption keys") != NULL);
     struct sl_view cut = sl_secret_expose(text);
     cut.len /= 2;
-    CHECK_EQ(sl_kit_read(sl_os_real(), cut, &NOWHERE, NULL, &none, &err), SL_E_BROKEN);
+    CHECK_EQ(sl_home_parse_kit(sl_os_real(), cut, &NOWHERE, NULL, &none, &err), SL_E_BROKEN);
     CHECK(none == NULL);
 }
 
@@ -321,9 +322,9 @@ static void live(struct lived *l, const char *name, const struct sl_secret *word
     l->name = name;
     l->vault = fake_vault("/d", 3, 2);
     fake_quorum(l->vault, SL_ROLE_TRUSTEE);
-    CHECK_EQ(sl_home_person_store(h, "Ana", l->vault->person, words, true, NULL), SL_OK);
+    CHECK_EQ(sl_home_identity_store(h, "Ana", l->vault->person, words, true, NULL), SL_OK);
     CHECK_EQ(sl_home_share_store(h, l->vault, share, words, true, NULL), SL_OK);
-    CHECK_EQ(sl_home_store(h, l->vault, words, true, NULL), SL_OK);
+    CHECK_EQ(sl_home_store_new_vault(h, l->vault, words, true, NULL), SL_OK);
 }
 
 /* Everything opens with these words. */
@@ -333,7 +334,7 @@ static void opens(const struct lived *l, const struct sl_secret *words)
     SL_AUTO_FREE(vault) *v = NULL;
     struct sl_secret *share = NULL;
 
-    CHECK_EQ(sl_home_load_with(h, "film", words, &v, NULL), SL_OK);
+    CHECK_EQ(sl_home_load_vault_with(h, "film", words, &v, NULL), SL_OK);
     CHECK(v != NULL && same_person(v->person, l->vault->person));
     CHECK_EQ(sl_home_share_load(h, l->vault, words, &share, NULL), SL_OK);
     CHECK(is_share(share, 5));
@@ -343,10 +344,10 @@ static sl_rc reseal(const struct sl_os *os, const struct lived *l, const struct 
                     const struct sl_secret *new, unsigned *files, struct sl_err *err)
 {
     SL_AUTO_FREE(home) *h = NULL;
-    struct sl_words_change change = { old, new, true };
+    struct sl_home_passphrase_change change = { old, new, true };
 
     SL_TRY(sl_home_open(os, folder_path(dir, l->name), false, &h, err));
-    return sl_home_reseal(h, &change, files, err);
+    return sl_home_reencrypt(h, &change, files, err);
 }
 
 static bool there(const struct lived *l, const char *name)
@@ -366,11 +367,11 @@ static void passphrase__is_changed_for_all_of_a_home_and_back_to_none(void)
 
     live(&l, "changed", NULL);
     SL_AUTO_FREE(home) *h = home_at(sl_os_real(), "changed");
-    CHECK(sl_home_is_sealed(h, &sealed, NULL) == SL_OK && !sealed);
+    CHECK(sl_home_has_passphrase(h, &sealed, NULL) == SL_OK && !sealed);
     CHECK_EQ(reseal(sl_os_real(), &l, NULL, one, &files, &err), SL_OK);
     CHECK_EQ(files, 3);
     CHECK(!there(&l, "identity.txt") && !there(&l, "productions/film/vault.txt"));
-    CHECK(sl_home_is_sealed(h, &sealed, NULL) == SL_OK && sealed);
+    CHECK(sl_home_has_passphrase(h, &sealed, NULL) == SL_OK && sealed);
     opens(&l, one);
     CHECK_EQ(reseal(sl_os_real(), &l, two, two, &files, &err), SL_E_REFUSED);
     CHECK(strstr(err.text, "identity.age") != NULL);
@@ -379,7 +380,7 @@ static void passphrase__is_changed_for_all_of_a_home_and_back_to_none(void)
     CHECK_EQ(files, 3);
     opens(&l, two);
     struct sl_vault *none = NULL;
-    CHECK_EQ(sl_home_load_with(h, "film", one, &none, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_home_load_vault_with(h, "film", one, &none, NULL), SL_E_REFUSED);
     CHECK_EQ(reseal(sl_os_real(), &l, two, NULL, &files, &err), SL_OK);
     CHECK(!there(&l, "identity.age") && !there(&l, "productions/film/vault.age"));
     opens(&l, NULL);
@@ -475,7 +476,7 @@ int main(void)
         CASE(passphrase__taken_from_a_home_and_killed_is_taken_by_the_next_run),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     folder_new(access("/dev/shm", W_OK) == 0 ? "/dev/shm" : NULL, dir);
     int rc = check_run(cases, sizeof cases / sizeof *cases);

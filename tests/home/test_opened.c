@@ -43,7 +43,7 @@ static void begin(void)
     (void)remove(folder_path(dir, "identity.txt"));
     sl_home_free(home);
     CHECK_EQ(sl_home_open(sl_os_real(), dir, true, &home, NULL), SL_OK);
-    CHECK_EQ(sl_home_store(home, vault, NULL, true, NULL), SL_OK);
+    CHECK_EQ(sl_home_store_new_vault(home, vault, NULL, true, NULL), SL_OK);
 }
 
 /* The file as earlier versions left it: with camera's key at the end of its line. */
@@ -54,11 +54,11 @@ static void leave_stray(void)
     char recipient[SL_AGE_RECIPIENT_TEXT];
     static char old[1 << 16], new[1 << 16];
 
-    CHECK_EQ(sl_vault_write(vault, &text, NULL), SL_OK);
-    CHECK_EQ(sl_age_identity_text(camera, &key, NULL), SL_OK);
+    CHECK_EQ(sl_vault_encode(vault, &text, NULL), SL_OK);
+    CHECK_EQ(sl_age_identity_to_text(camera, &key, NULL), SL_OK);
     (void)snprintf(old, sizeof old, "%.*s", (int)sl_secret_expose(text).len,
                    (const char *)sl_secret_expose(text).at);
-    sl_age_recipient_text(&vault->lockers[0].recipient, recipient);
+    sl_age_recipient_to_text(&vault->lockers[0].recipient, recipient);
     char *end = strstr(strstr(old, "\nlocker "), recipient) + strlen(recipient);
     int len = snprintf(new, sizeof new, "%.*s %s%s", (int)(end - old), old,
                        (const char *)sl_secret_expose(key).at, end);
@@ -71,8 +71,8 @@ static void load(void)
 {
     sl_vault_free(vault);
     vault = NULL;
-    CHECK_EQ(sl_home_load_with(home, "film", NULL, &vault, NULL), SL_OK);
-    CHECK_EQ(sl_opened_tidy(home, vault, NULL, NULL), SL_OK);
+    CHECK_EQ(sl_home_load_vault_with(home, "film", NULL, &vault, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_migrate_legacy(home, vault, NULL, NULL), SL_OK);
     CHECK(vault->locker_identities[0] == NULL && vault->locker_identities[1] == NULL);
     CHECK_EQ(strays(), 0);
 }
@@ -81,33 +81,35 @@ static bool is_open(int locker)
 {
     SL_AUTO_FREE(age_identity) *got = NULL;
 
-    return sl_opened_load(home, vault, locker, &got, NULL) == SL_OK && got != NULL;
+    return sl_locker_keys_load(home, vault, locker, &got, NULL) == SL_OK && got != NULL;
 }
 
 /* VAULT-8 */
 static void opened__is_written_into_no_vault_file(void)
 {
     begin();
-    CHECK_EQ(sl_opened_keep(home, vault, 0, camera, NULL), SL_OK);
-    CHECK_EQ(sl_opened_keep(home, vault, 1, camera, NULL), SL_E_BROKEN);
-    CHECK_EQ(sl_opened_load(home, vault, 0, &vault->locker_identities[0], NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_store(home, vault, 0, camera, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_store(home, vault, 1, camera, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_locker_keys_load(home, vault, 0, &vault->locker_identities[0], NULL), SL_OK);
     CHECK(vault->locker_identities[0] != NULL);
-    CHECK_EQ(sl_home_save(home, vault, NULL, NULL), SL_OK);
+    CHECK_EQ(sl_home_save_vault(home, vault, NULL, NULL), SL_OK);
     CHECK_EQ(strays(), 0);
 }
 
 static void closed__stays_so_until_its_person_wants_it(void)
 {
     begin();
-    CHECK_EQ(sl_opened_keep(home, vault, 0, camera, NULL), SL_OK);
-    CHECK_EQ(sl_opened_close(home, vault, 0, NULL), SL_OK);
-    CHECK(sl_opened_is_closed(home, vault, 0) && !sl_opened_is_closed(home, vault, 1));
-    CHECK_EQ(sl_opened_keep(home, vault, 0, camera, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_store(home, vault, 0, camera, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_lock(home, vault, 0, NULL), SL_OK);
+    CHECK(sl_locker_keys_has_lock_mark(home, vault, 0) &&
+          !sl_locker_keys_has_lock_mark(home, vault, 1));
+    CHECK_EQ(sl_locker_keys_store(home, vault, 0, camera, NULL), SL_OK);
     CHECK(!is_open(0));
-    CHECK_EQ(sl_opened_want(home, vault, 0, NULL), SL_OK);
-    CHECK_EQ(sl_opened_keep(home, vault, 0, camera, NULL), SL_OK);
-    CHECK_EQ(sl_opened_want(home, vault, 0, NULL), SL_OK); /* what is open stays so */
-    CHECK(is_open(0) && !sl_opened_is_closed(home, vault, 0));
+    CHECK_EQ(sl_locker_keys_remove_lock_mark(home, vault, 0, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_store(home, vault, 0, camera, NULL), SL_OK);
+    /* what is open stays so */
+    CHECK_EQ(sl_locker_keys_remove_lock_mark(home, vault, 0, NULL), SL_OK);
+    CHECK(is_open(0) && !sl_locker_keys_has_lock_mark(home, vault, 0));
 }
 
 /* A home abroad had its keys in that file alone. */
@@ -117,8 +119,8 @@ static void stray__of_a_copy_is_open_as_it_was(void)
     leave_stray();
     load();
     CHECK(is_open(0) && !is_open(1));
-    CHECK_EQ(sl_opened_keep(home, vault, 1, sound, NULL), SL_OK);
-    CHECK_EQ(sl_opened_close(home, vault, 0, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_store(home, vault, 1, sound, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_lock(home, vault, 0, NULL), SL_OK);
     CHECK(!is_open(0) && is_open(1));
 }
 
@@ -126,7 +128,7 @@ static void stray__of_a_copy_is_open_as_it_was(void)
 static void stray__of_a_copy_stays_open_beside_another(void)
 {
     begin();
-    CHECK_EQ(sl_opened_keep(home, vault, 1, sound, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_store(home, vault, 1, sound, NULL), SL_OK);
     leave_stray();
     load();
     CHECK(is_open(0) && is_open(1));
@@ -135,22 +137,22 @@ static void stray__of_a_copy_stays_open_beside_another(void)
 static void stray__of_a_locker_that_was_closed_is_gone(void)
 {
     begin();
-    CHECK_EQ(sl_home_person_store(home, "Ed", vault->person, NULL, true, NULL), SL_OK);
-    CHECK_EQ(sl_opened_keep(home, vault, 1, sound, NULL), SL_OK);
+    CHECK_EQ(sl_home_identity_store(home, "Ed", vault->person, NULL, true, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_store(home, vault, 1, sound, NULL), SL_OK);
     leave_stray();
     load();
-    CHECK(!is_open(0) && sl_opened_is_closed(home, vault, 0));
+    CHECK(!is_open(0) && sl_locker_keys_has_lock_mark(home, vault, 0));
     CHECK(is_open(1));
 }
 
 static void stray__goes_when_the_passphrase_is_changed(void)
 {
-    struct sl_words_change none = { NULL, NULL, true };
+    struct sl_home_passphrase_change none = { NULL, NULL, true };
     unsigned files = 0;
 
     begin();
     leave_stray();
-    CHECK_EQ(sl_home_reseal(home, &none, &files, NULL), SL_OK);
+    CHECK_EQ(sl_home_reencrypt(home, &none, &files, NULL), SL_OK);
     CHECK_EQ(strays(), 0);
     CHECK(is_open(0));
 }

@@ -42,7 +42,7 @@ static const struct sl_passphrase_from NOWHERE = { .fd = -1 };
 static void forget(void)
 {
     machine = *sl_os_real();
-    machine.ask = ask;
+    machine.prompt_secret = ask;
     memset(&typed, 0, sizeof typed);
 }
 
@@ -52,7 +52,7 @@ static void check_got(const struct sl_secret *s, const char *want)
     if (s == NULL)
         return;
     CHECK_EQ(sl_secret_expose(s).len, strlen(want));
-    CHECK(sl_same(sl_secret_expose(s).at, want, strlen(want)));
+    CHECK(sl_constant_time_equal(sl_secret_expose(s).at, want, strlen(want)));
 }
 
 static void passphrase__typed_once_to_open(void)
@@ -160,8 +160,8 @@ static void passphrase__a_named_source_asks_nobody(void)
     struct sl_err err = { 0 };
 
     forget();
-    CHECK(sl_passphrase_named(&from));
-    CHECK(!sl_passphrase_named(&NOWHERE));
+    CHECK(sl_passphrase_is_noninteractive(&from));
+    CHECK(!sl_passphrase_is_noninteractive(&NOWHERE));
     CHECK_EQ(sl_passphrase_read(&machine, &from, "passphrase", true, &s, &err), SL_OK);
     CHECK_EQ(typed.asked, 0);
     check_got(s, "from a command");
@@ -173,8 +173,9 @@ static sl_rc opens_apples(void *who, const struct sl_secret *words, struct sl_er
     struct sl_view got = sl_secret_expose(words);
 
     (*tried)++;
-    return got.len == 6 && sl_same(got.at, "apples", 6) ? SL_OK
-                                                        : sl_fail(err, SL_E_REFUSED, "wrong");
+    return got.len == 6 && sl_constant_time_equal(got.at, "apples", 6)
+               ? SL_OK
+               : sl_fail(err, SL_E_REFUSED, "wrong");
 }
 
 static void passphrase__a_wrong_one_may_be_typed_again(void)
@@ -185,8 +186,8 @@ static void passphrase__a_wrong_one_may_be_typed_again(void)
     forget();
     typed.answer[0] = "aples";
     typed.answer[1] = "apples";
-    CHECK_EQ(sl_passphrase_open(&machine, &NOWHERE, sl_passphrase_yours(), opens_apples, &tried, &s,
-                                NULL),
+    CHECK_EQ(sl_passphrase_read_and_check(&machine, &NOWHERE, sl_passphrase_home_prompt(),
+                                          opens_apples, &tried, &s, NULL),
              SL_OK);
     CHECK(strcmp(typed.prompt[0], "your passphrase: ") == 0);
     CHECK(strcmp(typed.prompt[1], "wrong passphrase; your passphrase: ") == 0);
@@ -203,7 +204,7 @@ static void passphrase__is_not_asked_for_without_end(void)
     forget();
     for (unsigned i = 0; i < 8; i++)
         typed.answer[i] = "pears";
-    CHECK_EQ(sl_passphrase_open(&machine, &NOWHERE, "p", opens_apples, &tried, &s, NULL),
+    CHECK_EQ(sl_passphrase_read_and_check(&machine, &NOWHERE, "p", opens_apples, &tried, &s, NULL),
              SL_E_REFUSED);
     CHECK_EQ(tried, SL_PASSPHRASE_TRIES);
     CHECK(s == NULL);
@@ -216,7 +217,7 @@ static void passphrase__a_named_source_is_tried_once(void)
     unsigned tried = 0;
 
     forget();
-    CHECK_EQ(sl_passphrase_open(&machine, &from, "p", opens_apples, &tried, &s, NULL),
+    CHECK_EQ(sl_passphrase_read_and_check(&machine, &from, "p", opens_apples, &tried, &s, NULL),
              SL_E_REFUSED);
     CHECK_EQ(tried, 1);
     CHECK_EQ(typed.asked, 0);
@@ -283,7 +284,7 @@ int main(void)
     };
     struct sl_err err = { 0 };
 
-    if (sl_crypto_start(sl_os_real(), &err) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), &err) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

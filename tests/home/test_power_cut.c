@@ -21,11 +21,11 @@ static void home__lasts_with_the_folders_that_lead_to_it(void)
         machine_start(&m, seed);
         (void)machine_disk(&m, "/disk", "sda");
         CHECK_EQ(sl_home_open(&m.os, PLACE, true, &h, NULL), SL_OK);
-        CHECK_EQ(sl_home_store(h, v, NULL, false, NULL), SL_OK);
+        CHECK_EQ(sl_home_store_new_vault(h, v, NULL, false, NULL), SL_OK);
         sl_home_free(SL_TAKE(h));
         machine_boot(&m, true);
         CHECK_EQ(sl_home_open(&m.os, PLACE, false, &h, NULL), SL_OK);
-        CHECK(h != NULL && sl_home_knows(h, v->alias));
+        CHECK(h != NULL && sl_home_has_production(h, v->alias));
         sl_home_free(h);
         machine_end(&m);
     }

@@ -21,7 +21,7 @@ static sl_rc write_text(struct sl_scratch *s, uint64_t bytes, size_t step)
         size_t now = bytes - at < step ? (size_t)(bytes - at) : step;
         for (size_t i = 0; i < now; i++)
             piece[i] = byte_at(at + i);
-        SL_TRY(sl_scratch_put(s, (struct sl_view){ piece, now }, NULL));
+        SL_TRY(sl_scratch_append(s, (struct sl_view){ piece, now }, NULL));
         at += now;
     }
     return SL_OK;
@@ -73,10 +73,10 @@ static void scratch__takes_its_first_bytes_anew(void)
     static uint8_t first[400000], back[400001];
 
     CHECK_EQ(sl_scratch_new(home, vault, &s, NULL), SL_OK);
-    CHECK_EQ(sl_scratch_put(s, (struct sl_view){ first, sizeof first }, NULL), SL_OK);
+    CHECK_EQ(sl_scratch_append(s, (struct sl_view){ first, sizeof first }, NULL), SL_OK);
     CHECK_EQ(write_text(s, 1000000, 70000), SL_OK);
     memset(first, 'x', sizeof first);
-    sl_scratch_patch(s, (struct sl_view){ first, sizeof first });
+    sl_scratch_overwrite_start(s, (struct sl_view){ first, sizeof first });
     CHECK_EQ(sl_scratch_read(s, 0, back, sizeof back, NULL), SL_OK);
     CHECK(memcmp(back, first, sizeof first) == 0 && back[400000] == byte_at(400000));
     CHECK(reads_back(s, sizeof first, 65536));
@@ -94,7 +94,7 @@ static void scratch__leaves_nothing_in_the_home(void)
     CHECK_EQ(sl_scratch_new(watched, vault, &s, NULL), SL_OK);
     uint64_t before = atomic_load(&f.calls);
     int names = names_in_state();
-    CHECK_EQ(write_text(s, SL_SCRATCH_HELD_BYTES + 65535, 5000), SL_OK);
+    CHECK_EQ(write_text(s, SL_SCRATCH_IN_MEMORY_BYTES + 65535, 5000), SL_OK);
     CHECK_EQ(atomic_load(&f.calls), before);
     CHECK_EQ(write_text(s, 2u << 20, 5000), SL_OK);
     CHECK(atomic_load(&f.calls) > before);
@@ -124,7 +124,7 @@ static void scratch__fails_where_the_home_does(void)
 
 static struct {
     struct os_fault fault;
-    uint8_t last[SL_ASIDE_PAGE_BYTES];
+    uint8_t last[SL_SPILL_PAGE_BYTES];
 } seen;
 
 static ssize_t see_write(void *self, int fd, const struct iovec *from, int count, off_t at)
@@ -138,25 +138,25 @@ static ssize_t see_write(void *self, int fd, const struct iovec *from, int count
 /* The same bytes at the same place never look the same, and only the last writing opens. */
 static void pages__are_sealed_anew_each_time_with_a_home_and_without(void)
 {
-    static const uint8_t page[SL_ASIDE_PAGE_BYTES] = { 1, 2, 3 };
+    static const uint8_t page[SL_SPILL_PAGE_BYTES] = { 1, 2, 3 };
     uint8_t before[sizeof page], back[sizeof page];
     SL_AUTO_FREE(home) *watched = NULL;
-    struct sl_scratch_place place;
+    struct sl_scratch_spill place;
 
     os_fault_start(&seen.fault, 0, FAULT_ERRNO, 0, 0);
     CHECK_EQ(sl_home_open(&seen.fault.os, dir, false, &watched, NULL), SL_OK);
     seen.fault.os.pwritev = see_write;
     for (int homeless = 0; homeless < 2; homeless++) {
-        const struct sl_aside *a = homeless ? sl_scratch_homeless(&place, &seen.fault.os)
-                                            : sl_scratch_aside(&place, watched, vault);
+        const struct sl_spill *a = homeless ? sl_scratch_spill_in_temp_dir(&place, &seen.fault.os)
+                                            : sl_scratch_spill_in_home(&place, watched, vault);
         uint64_t first = 0, second = 0, other = 0;
         void *file = NULL;
-        CHECK_EQ(a->open(a->who, &file, NULL), SL_OK);
-        CHECK_EQ(a->put_page(file, 5, page, &first, NULL), SL_OK);
+        CHECK_EQ(a->open(a->ctx, &file, NULL), SL_OK);
+        CHECK_EQ(a->write_page(file, 5, page, &first, NULL), SL_OK);
         memcpy(before, seen.last, sizeof before);
-        CHECK_EQ(a->put_page(file, 5, page, &second, NULL), SL_OK);
+        CHECK_EQ(a->write_page(file, 5, page, &second, NULL), SL_OK);
         CHECK(memcmp(before, page, 16) != 0 && memcmp(before, seen.last, 16) != 0);
-        CHECK_EQ(a->put_page(file, 0, before, &other, NULL), SL_OK);
+        CHECK_EQ(a->write_page(file, 0, before, &other, NULL), SL_OK);
         CHECK_EQ(a->read_page(file, 5, second, back, NULL), SL_OK);
         CHECK(memcmp(back, page, sizeof page) == 0);
         CHECK_EQ(a->read_page(file, 5, first, back, NULL), SL_E_SYSTEM);

@@ -16,7 +16,7 @@ static sl_rc opens(struct sl_view file, const char *typed)
     SL_AUTO_FREE(secret) *words = NULL, *text = NULL;
 
     CHECK_EQ(sl_secret_copy(view(typed), &words, NULL), SL_OK);
-    sl_rc rc = sl_home_unseal(file, words, &text, NULL);
+    sl_rc rc = sl_home_decrypt(file, words, &text, NULL);
     CHECK(rc != SL_OK || sl_secret_expose(text).len == 4);
     return rc;
 }
@@ -34,7 +34,7 @@ static void sealed__opens_however_it_is_typed(void)
         SL_AUTO_FREE(secret) *words = NULL;
         SL_AUTO_CLEAR(buf) file = { 0 };
         CHECK_EQ(sl_secret_copy(view(typed[i]), &words, NULL), SL_OK);
-        CHECK_EQ(sl_home_seal(view("keys"), words, 4, &file, NULL), SL_OK);
+        CHECK_EQ(sl_home_encrypt(view("keys"), words, 4, &file, NULL), SL_OK);
         for (size_t j = 0; j < 3; j++)
             CHECK_EQ(opens(sl_buf_view(&file), typed[j]), SL_OK);
         CHECK_EQ(opens(sl_buf_view(&file), "cafe \xdb\xb1\xda\xa9"), SL_E_REFUSED);
@@ -64,7 +64,8 @@ static void sealed__before_opens_as_it_did(void)
 
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
         SL_AUTO_CLEAR(buf) file = sl_buf_upto(4096);
-        CHECK_EQ(sl_age_seal_passphrase(view(table[i].then), 4, view("keys"), &file, NULL), SL_OK);
+        CHECK_EQ(sl_age_encrypt_with_passphrase(view(table[i].then), 4, view("keys"), &file, NULL),
+                 SL_OK);
         CHECK_EQ(opens(sl_buf_view(&file), table[i].now), table[i].rc);
     }
 }
@@ -79,10 +80,10 @@ static void sealed__with_the_bytes_of_utf_16_opens_too(void)
     SL_AUTO_CLEAR(buf) new = { 0 };
 
     CHECK_EQ(sl_secret_copy(bytes, &words, NULL), SL_OK);
-    CHECK_EQ(sl_age_seal_passphrase(bytes, 4, view("keys"), &old, NULL), SL_OK);
-    CHECK_EQ(sl_home_unseal(sl_buf_view(&old), words, &before, NULL), SL_OK);
-    CHECK_EQ(sl_home_seal(view("keys"), words, 4, &new, NULL), SL_OK);
-    CHECK_EQ(sl_home_unseal(sl_buf_view(&new), words, &now, NULL), SL_OK);
+    CHECK_EQ(sl_age_encrypt_with_passphrase(bytes, 4, view("keys"), &old, NULL), SL_OK);
+    CHECK_EQ(sl_home_decrypt(sl_buf_view(&old), words, &before, NULL), SL_OK);
+    CHECK_EQ(sl_home_encrypt(view("keys"), words, 4, &new, NULL), SL_OK);
+    CHECK_EQ(sl_home_decrypt(sl_buf_view(&new), words, &now, NULL), SL_OK);
     CHECK_EQ(opens(sl_buf_view(&new), "ab"), SL_OK); /* as its owner types it */
 }
 
@@ -94,7 +95,7 @@ int main(void)
         CASE(sealed__with_the_bytes_of_utf_16_opens_too),
     };
 
-    return sl_crypto_start(sl_os_real(), NULL) == SL_OK
+    return sl_crypto_init(sl_os_real(), NULL) == SL_OK
                ? check_run(cases, sizeof cases / sizeof *cases)
                : 1;
 }

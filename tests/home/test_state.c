@@ -8,14 +8,14 @@
 #include "home/fixture.h"
 
 static uint8_t card[SL_SHA256_BYTES] = { 1, 2, 3 };
-static uint8_t slip_bytes[2][SL_SLIP_BYTES];
+static uint8_t slip_bytes[2][SL_STORED_ENTRY_BYTES];
 
-struct opened { /* what sl_state_open() gives */
-    struct sl_state_place *place;
+struct opened { /* what sl_state_open_slot() gives */
+    struct sl_state_slot *place;
     enum sl_state_found found;
     struct sl_roll_state state;
     struct sl_buf bytes;
-    struct sl_waiting_slip slips[SL_KEEPERS_MAX];
+    struct sl_state_pending_entry slips[SL_KEEPERS_MAX];
     size_t count;
     struct sl_err err;
 };
@@ -24,8 +24,8 @@ static sl_rc open_as(struct opened *o, const struct sl_vault *v, const uint8_t *
                      const struct sl_id *locker, const char *roll)
 {
     *o = (struct opened){ 0 };
-    return sl_state_open(home, v, which, locker, roll, &o->place, &o->found, &o->state, &o->bytes,
-                         o->slips, &o->count, &o->err);
+    return sl_state_open_slot(home, v, which, locker, roll, &o->place, &o->found, &o->state,
+                              &o->bytes, o->slips, &o->count, &o->err);
 }
 
 static sl_rc open_it(struct opened *o)
@@ -35,7 +35,7 @@ static sl_rc open_it(struct opened *o)
 
 static void leave(struct opened *o)
 {
-    sl_state_place_free(o->place);
+    sl_state_slot_free(o->place);
     sl_buf_clear(&o->bytes);
 }
 
@@ -46,17 +46,17 @@ static struct sl_roll_state some_state(uint64_t items)
                                .offset = 99,
                                .entries = 4,
                                .packs = 77,
-                               .all_packs = 200,
-                               .all_parts = 5,
-                               .kept = 5,
-                               .weak = 2,
-                               .unproved = 8,
-                               .took = 3,
-                               .referred_files = 6,
-                               .referred_bytes = 1u << 31,
-                               .whole = true,
-                               .begun_s = -5,
-                               .steady = true,
+                               .total_packs = 200,
+                               .total_parts = 5,
+                               .held_or_spooled = 5,
+                               .read_from_cache = 2,
+                               .reused_unverified = 8,
+                               .accepted_unverified = 3,
+                               .reused_files = 6,
+                               .reused_bytes = 1u << 31,
+                               .complete = true,
+                               .started_s = -5,
+                               .stable_digest = true,
                                .clock_s = -6,
                                .name = "A001",
                                .first_session = { 5, 6 } };
@@ -64,19 +64,19 @@ static struct sl_roll_state some_state(uint64_t items)
     memset(s.last_part, 7, sizeof s.last_part);
     memset(s.digest, 8, sizeof s.digest);
     memset(s.session, 9, sizeof s.session);
-    memset(s.systems, 10, sizeof s.systems);
-    sl_id_draw(&s.roll);
+    memset(s.system_files_hash, 10, sizeof s.system_files_hash);
+    sl_id_generate(&s.roll);
     return s;
 }
 
-static void some_slips(struct sl_waiting_slip slips[2])
+static void some_slips(struct sl_state_pending_entry slips[2])
 {
     for (unsigned i = 0; i < 2; i++) {
-        slips[i] = (struct sl_waiting_slip){ .keeper = vault->keepers[i].id,
-                                             .name.kind = SL_OBJECT_SLIP,
-                                             .bytes = slip_bytes[i] };
-        sl_random(slips[i].name.name, SL_NAME_BYTES);
-        sl_random(slip_bytes[i], SL_SLIP_BYTES);
+        slips[i] = (struct sl_state_pending_entry){ .keeper = vault->keepers[i].id,
+                                                    .name.kind = SL_OBJECT_ENTRY,
+                                                    .bytes = slip_bytes[i] };
+        sl_random_bytes(slips[i].name.name, SL_NAME_BYTES);
+        sl_random_bytes(slip_bytes[i], SL_STORED_ENTRY_BYTES);
     }
 }
 
@@ -88,7 +88,7 @@ static int states(void)
 static void state__comes_back_with_its_slips(void)
 {
     struct sl_roll_state s = some_state(11);
-    struct sl_waiting_slip slips[2];
+    struct sl_state_pending_entry slips[2];
     struct opened o;
     unsigned count = 9;
 
@@ -100,28 +100,29 @@ static void state__comes_back_with_its_slips(void)
     CHECK_EQ(sl_state_count(home, vault, &count, NULL), SL_OK);
     CHECK_EQ(count, 1);
     CHECK_EQ(open_it(&o), SL_OK);
-    CHECK_EQ(o.found, SL_STATE_GOES_ON);
+    CHECK_EQ(o.found, SL_STATE_RESUMABLE);
     CHECK(memcmp(&o.state.roll, &s.roll, sizeof s.roll) == 0);
     CHECK(memcmp(o.state.last_part, s.last_part, sizeof s.last_part) == 0);
     CHECK(memcmp(o.state.digest, s.digest, sizeof s.digest) == 0);
     CHECK(memcmp(o.state.session, s.session, sizeof s.session) == 0);
     CHECK(o.state.next_part == 3 && o.state.items == 11 && o.state.offset == 99);
-    CHECK(o.state.entries == 4 && o.state.packs == 77 && o.state.all_packs == 200);
-    CHECK(o.state.all_parts == 5 && o.state.kept == 5 && o.state.weak == 2 && o.state.whole);
-    CHECK_EQ(o.state.begun_s, -5);
-    CHECK(o.state.steady && o.state.clock_s == -6 && strcmp(o.state.name, "A001") == 0);
+    CHECK(o.state.entries == 4 && o.state.packs == 77 && o.state.total_packs == 200);
+    CHECK(o.state.total_parts == 5 && o.state.held_or_spooled == 5 &&
+          o.state.read_from_cache == 2 && o.state.complete);
+    CHECK_EQ(o.state.started_s, -5);
+    CHECK(o.state.stable_digest && o.state.clock_s == -6 && strcmp(o.state.name, "A001") == 0);
     CHECK(o.state.first_session[0] == 5 && o.state.first_session[1] == 6);
-    CHECK(memcmp(o.state.systems, s.systems, sizeof s.systems) == 0);
-    CHECK(o.state.unproved == 8 && o.state.referred_files == 6);
-    CHECK_EQ(o.state.referred_bytes, 1u << 31);
+    CHECK(memcmp(o.state.system_files_hash, s.system_files_hash, sizeof s.system_files_hash) == 0);
+    CHECK(o.state.reused_unverified == 8 && o.state.reused_files == 6);
+    CHECK_EQ(o.state.reused_bytes, 1u << 31);
     CHECK_EQ(o.count, 2);
     for (size_t i = 0; i < o.count && i < 2; i++) {
         CHECK(memcmp(&o.slips[i].keeper, &slips[i].keeper, SL_ID_BYTES) == 0);
         CHECK(memcmp(&o.slips[i].name, &slips[i].name, sizeof slips[i].name) == 0);
-        CHECK(memcmp(o.slips[i].bytes, slips[i].bytes, SL_SLIP_BYTES) == 0);
+        CHECK(memcmp(o.slips[i].bytes, slips[i].bytes, SL_STORED_ENTRY_BYTES) == 0);
     }
-    CHECK_EQ(sl_state_drop(o.place, NULL), SL_OK);
-    CHECK_EQ(sl_state_drop(o.place, NULL), SL_OK); /* gone is gone */
+    CHECK_EQ(sl_state_delete(o.place, NULL), SL_OK);
+    CHECK_EQ(sl_state_delete(o.place, NULL), SL_OK); /* gone is gone */
     leave(&o);
     CHECK_EQ(states(), 0); /* the lock's file too */
 }
@@ -138,18 +139,18 @@ static void state__tells_the_cards_other_name(void)
     changed[31] ^= 1;
     CHECK_EQ(open_it(&o), SL_OK);
     CHECK_EQ(sl_state_save(o.place, &s, NULL, 0, NULL), SL_OK);
-    CHECK_EQ(sl_state_other_name(home, vault, card, "A002", name, NULL), SL_OK);
+    CHECK_EQ(sl_state_find_other_roll_name(home, vault, card, "A002", name, NULL), SL_OK);
     CHECK(strcmp(name, "A001") == 0);
-    CHECK_EQ(sl_state_other_name(home, vault, card, "A001", name, NULL), SL_OK);
+    CHECK_EQ(sl_state_find_other_roll_name(home, vault, card, "A001", name, NULL), SL_OK);
     CHECK(name[0] == '\0');
-    CHECK_EQ(sl_state_other_name(home, vault, changed, "A002", name, NULL), SL_OK);
+    CHECK_EQ(sl_state_find_other_roll_name(home, vault, changed, "A002", name, NULL), SL_OK);
     CHECK(name[0] == '\0');
     CHECK_EQ(open_as(&other, vault, changed, &vault->lockers[0].id, "A001"), SL_OK);
-    CHECK(sl_state_is_there(other.place, card, &vault->lockers[0].id, "A001"));
-    CHECK(!sl_state_is_there(other.place, card, &vault->lockers[0].id, "A002"));
-    CHECK(!sl_state_is_there(other.place, changed, &vault->lockers[0].id, "A001"));
+    CHECK(sl_state_exists_for_card(other.place, card, &vault->lockers[0].id, "A001"));
+    CHECK(!sl_state_exists_for_card(other.place, card, &vault->lockers[0].id, "A002"));
+    CHECK(!sl_state_exists_for_card(other.place, changed, &vault->lockers[0].id, "A001"));
     leave(&other);
-    CHECK_EQ(sl_state_drop(o.place, NULL), SL_OK);
+    CHECK_EQ(sl_state_delete(o.place, NULL), SL_OK);
     leave(&o);
 }
 
@@ -180,8 +181,8 @@ static void state__is_found_only_by_who_has_card_and_key(void)
     CHECK_EQ(o.found, SL_STATE_NONE);
     leave(&o);
     CHECK_EQ(open_it(&o), SL_OK);
-    CHECK_EQ(o.found, SL_STATE_GOES_ON);
-    CHECK_EQ(sl_state_drop(o.place, NULL), SL_OK);
+    CHECK_EQ(o.found, SL_STATE_RESUMABLE);
+    CHECK_EQ(sl_state_delete(o.place, NULL), SL_OK);
     leave(&o);
 }
 
@@ -213,7 +214,7 @@ static void change(const char *path, off_t at, uint8_t with)
 static void state__does_not_open_with_any_byte_altered(void)
 {
     struct sl_roll_state s = some_state(1);
-    struct sl_waiting_slip slips[2];
+    struct sl_state_pending_entry slips[2];
     char path[FOLDER_TEXT * 2];
     struct opened o;
     struct stat st;
@@ -232,7 +233,7 @@ static void state__does_not_open_with_any_byte_altered(void)
         change(path, at, (uint8_t)(1 << at % 8));
     }
     CHECK_EQ(open_it(&o), SL_OK);
-    CHECK_EQ(o.found, SL_STATE_GOES_ON); /* undone, it opens: nothing was written over */
+    CHECK_EQ(o.found, SL_STATE_RESUMABLE); /* undone, it opens: nothing was written over */
     leave(&o);
     static const off_t sizes[] = { 0, 7, 40, 4151, 4152, 70000 };
     for (size_t i = sizeof sizes / sizeof *sizes; i > 0; i--) {
@@ -247,8 +248,8 @@ static void state__does_not_open_with_any_byte_altered(void)
     CHECK_EQ(sl_state_save(o.place, &s, NULL, 0, NULL), SL_OK); /* and written over when needed */
     leave(&o);
     CHECK_EQ(open_it(&o), SL_OK);
-    CHECK_EQ(o.found, SL_STATE_GOES_ON);
-    CHECK_EQ(sl_state_drop(o.place, NULL), SL_OK);
+    CHECK_EQ(o.found, SL_STATE_RESUMABLE);
+    CHECK_EQ(sl_state_delete(o.place, NULL), SL_OK);
     leave(&o);
 }
 
@@ -273,7 +274,7 @@ static void state__is_sealed_afresh_every_time(void)
     for (size_t i = 8; i < 4100; i++)
         equal += first[i] == second[i];
     CHECK(equal < 100); /* of 4092: by chance 16 */
-    CHECK_EQ(sl_state_drop(o.place, NULL), SL_OK);
+    CHECK_EQ(sl_state_delete(o.place, NULL), SL_OK);
     leave(&o);
 }
 
@@ -285,22 +286,22 @@ static void state__is_not_written_over_an_older_copy(void)
     struct opened o;
 
     CHECK_EQ(open_it(&o), SL_OK);
-    CHECK(!sl_state_stands(o.place));
+    CHECK(!sl_state_is_unchanged_on_disk(o.place));
     CHECK_EQ(sl_state_save(o.place, &s, NULL, 0, NULL), SL_OK);
     state_file(path);
     (void)snprintf(aside, sizeof aside, "%s.aside", path);
     CHECK_EQ(link(path, aside), 0);
     CHECK_EQ(sl_state_save(o.place, &s, NULL, 0, NULL), SL_OK);
-    CHECK(sl_state_stands(o.place));
+    CHECK(sl_state_is_unchanged_on_disk(o.place));
     CHECK_EQ(rename(aside, path), 0);
-    CHECK(!sl_state_stands(o.place));
+    CHECK(!sl_state_is_unchanged_on_disk(o.place));
     s.items = 2;
     CHECK_EQ(sl_state_save(o.place, &s, NULL, 0, NULL), SL_E_SYSTEM);
     leave(&o);
     CHECK_EQ(open_it(&o), SL_OK); /* from there on */
     CHECK_EQ(o.state.items, 1);
     CHECK_EQ(sl_state_save(o.place, &s, NULL, 0, NULL), SL_OK);
-    CHECK_EQ(sl_state_drop(o.place, NULL), SL_OK);
+    CHECK_EQ(sl_state_delete(o.place, NULL), SL_OK);
     leave(&o);
 }
 
@@ -322,16 +323,16 @@ static void state__gives_each_offload_its_own_place(void)
     leave(&more);
     leave(&o[5]); /* killed: its state is found, by one only */
     CHECK_EQ(open_it(&more), SL_OK);
-    CHECK_EQ(more.found, SL_STATE_GOES_ON);
+    CHECK_EQ(more.found, SL_STATE_RESUMABLE);
     CHECK_EQ(more.state.items, 5);
     CHECK_EQ(open_it(&o[5]), SL_E_RETRY);
     leave(&o[5]);
-    CHECK_EQ(sl_state_drop(more.place, NULL), SL_OK);
+    CHECK_EQ(sl_state_delete(more.place, NULL), SL_OK);
     leave(&more);
     for (unsigned i = 0; i < SL_STATE_SLOTS_MAX; i++) {
         if (i == 5)
             continue;
-        CHECK_EQ(sl_state_drop(o[i].place, NULL), SL_OK);
+        CHECK_EQ(sl_state_delete(o[i].place, NULL), SL_OK);
         leave(&o[i]);
     }
     CHECK_EQ(states(), 0);
@@ -348,13 +349,13 @@ static void state__is_found_in_whichever_place_it_was_left(void)
     CHECK_EQ(open_it(&second), SL_OK);
     CHECK_EQ(sl_state_save(first.place, &s, NULL, 0, NULL), SL_OK);
     CHECK_EQ(sl_state_save(second.place, &s, NULL, 0, NULL), SL_OK);
-    CHECK_EQ(sl_state_drop(first.place, NULL), SL_OK);
+    CHECK_EQ(sl_state_delete(first.place, NULL), SL_OK);
     leave(&first);
     leave(&second);
     CHECK_EQ(open_it(&second), SL_OK);
-    CHECK_EQ(second.found, SL_STATE_GOES_ON);
+    CHECK_EQ(second.found, SL_STATE_RESUMABLE);
     CHECK_EQ(second.state.items, 42);
-    CHECK_EQ(sl_state_drop(second.place, NULL), SL_OK);
+    CHECK_EQ(sl_state_delete(second.place, NULL), SL_OK);
     leave(&second);
     CHECK_EQ(states(), 0);
 }
@@ -377,14 +378,14 @@ static void strangers__are_held_against_rolls_only_where_the_name_is_theirs(void
 
     CHECK_EQ(open_it(&o), SL_OK);
     CHECK_EQ(sl_state_save(o.place, &s, NULL, 0, NULL), SL_OK);
-    CHECK_EQ(sl_state_strangers(home, vault, "Z999", NULL, &known, &count, NULL), SL_OK);
+    CHECK_EQ(sl_state_count_unknown_rolls(home, vault, "Z999", NULL, &known, &count, NULL), SL_OK);
     CHECK(count == 0 && asked == 0);
-    CHECK_EQ(sl_state_strangers(home, vault, "A001", NULL, &known, &count, NULL), SL_OK);
+    CHECK_EQ(sl_state_count_unknown_rolls(home, vault, "A001", NULL, &known, &count, NULL), SL_OK);
     CHECK(count == 1 && asked == 2);
     known.count = 3;
-    CHECK_EQ(sl_state_strangers(home, vault, "A001", NULL, &known, &count, NULL), SL_OK);
+    CHECK_EQ(sl_state_count_unknown_rolls(home, vault, "A001", NULL, &known, &count, NULL), SL_OK);
     CHECK_EQ(count, 0);
-    CHECK_EQ(sl_state_drop(o.place, NULL), SL_OK);
+    CHECK_EQ(sl_state_delete(o.place, NULL), SL_OK);
     leave(&o);
 }
 

@@ -82,14 +82,14 @@ static void passphrase__of_some_words_is_taken(void)
 /* What is offered must be taken, and is another each time. */
 static void passphrase__of_six_drawn_words_is_taken(void)
 {
-    char last[SL_WORDS_BYTES] = "", words[SL_WORDS_BYTES];
+    char last[SL_VERIFICATION_CODE_BYTES] = "", words[SL_VERIFICATION_CODE_BYTES];
 
     for (unsigned i = 0; i < 2000; i++) {
         unsigned blanks = 0;
-        sl_words_draw(words);
+        sl_bip39_generate_passphrase(words);
         for (const char *at = words; *at != '\0'; at++)
             blanks += *at == ' ' ? 1 : 0;
-        CHECK_EQ(blanks, SL_WORDS_SPOKEN - 1);
+        CHECK_EQ(blanks, SL_VERIFICATION_CODE_WORDS - 1);
         CHECK(!is_weak(words) && strcmp(words, last) != 0);
         memcpy(last, words, sizeof last);
     }
@@ -116,7 +116,7 @@ int main(void)
         CASE(passphrase__of_any_length_is_judged),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -86,7 +86,7 @@ static struct played play(const char *swaps, const char *path, const char *text)
 static bool in_the_clear(struct played p)
 {
     p.os.self = &p;
-    bool clear = sl_swap_in_the_clear(&p.os);
+    bool clear = sl_swap_may_be_unencrypted(&p.os);
     CHECK(p.open == NULL);
     return clear;
 }

@@ -15,7 +15,7 @@ static struct sl_secret *text_of(const struct sl_vault *v)
 {
     struct sl_secret *text = NULL;
 
-    CHECK_EQ(sl_vault_write(v, &text, NULL), SL_OK);
+    CHECK_EQ(sl_vault_encode(v, &text, NULL), SL_OK);
     return text;
 }
 
@@ -41,39 +41,39 @@ static void vault__reads_what_it_wrote(void)
     SL_AUTO_FREE(vault) *back = NULL;
 
     SL_AUTO_FREE(secret) *text = text_of(v);
-    CHECK_EQ(sl_vault_read(sl_secret_expose(text), &back, NULL), SL_OK);
+    CHECK_EQ(sl_vault_parse(sl_secret_expose(text), &back, NULL), SL_OK);
     check_same(v, back);
-    CHECK_EQ(sl_vault_locker(back, "sound"), 1);
-    CHECK_EQ(sl_vault_locker(back, "cut"), -1);
-    CHECK_EQ(sl_vault_locker_of(back, &v->lockers[1].id, 0), 1);
-    CHECK_EQ(sl_vault_locker_of(back, &v->lockers[1].id, 1), -1);
+    CHECK_EQ(sl_vault_find_locker(back, "sound"), 1);
+    CHECK_EQ(sl_vault_find_locker(back, "cut"), -1);
+    CHECK_EQ(sl_vault_find_locker_by_id(back, &v->lockers[1].id, 0), 1);
+    CHECK_EQ(sl_vault_find_locker_by_id(back, &v->lockers[1].id, 1), -1);
 }
 
 /* The worked example of docs/format/vault.md: a kit for the production of production-entries.md. */
 static struct sl_vault *kit_of_the_page(void)
 {
     SL_AUTO_CLEAR(buf) founding = sl_buf_upto(4096);
-    struct sl_founding f;
+    struct sl_setup_entry f;
     struct sl_vault *v = NULL;
     uint8_t salt[32];
 
     CHECK_EQ(sl_vault_new(&v, NULL), SL_OK);
-    fixed_founding(&f);
+    fixed_setup_entry(&f);
     memset(salt, 0x77, sizeof salt);
     CHECK_EQ(sl_buf_put(&founding, view_of(salt, sizeof salt), NULL), SL_OK);
-    CHECK_EQ(sl_founding_write(&f, &founding, NULL), SL_OK);
-    sl_production_of(sl_buf_view(&founding), v->production);
+    CHECK_EQ(sl_setup_entry_write(&f, &founding, NULL), SL_OK);
+    sl_setup_production_id(sl_buf_view(&founding), v->production);
     (void)snprintf(v->alias, sizeof v->alias, "kit");
     v->role = SL_ROLE_CAPTURE;
     v->need = f.need;
-    v->sign.bytes = fixed_secret(2, 32);
-    v->state.bytes = fixed_secret(3, 32);
-    v->care = f.care;
+    v->sign_key.bytes = fixed_secret(2, 32);
+    v->state_key.bytes = fixed_secret(3, 32);
+    v->journal_recipient = f.journal_recipient;
     v->locker_count = f.locker_count;
     v->lockers[0] = f.lockers[0];
     v->keeper_count = f.keeper_count;
     memcpy(v->keepers, f.keepers, sizeof f.keepers);
-    sl_keeper_labels_on_set(v->keepers, v->keeper_count);
+    sl_keeper_anonymise_labels(v->keepers, v->keeper_count);
     return v;
 }
 
@@ -105,8 +105,8 @@ static void vault__of_a_home_on_set_has_no_identity(void)
     SL_AUTO_FREE(vault) *v = fake_vault("/d", 3, 2);
     SL_AUTO_FREE(vault) *back = NULL;
 
-    sl_age_identity_free(v->care_identity);
-    v->care_identity = NULL;
+    sl_age_identity_free(v->journal_identity);
+    v->journal_identity = NULL;
     for (size_t i = 0; i < 2; i++) {
         sl_age_identity_free(v->locker_identities[i]);
         v->locker_identities[i] = NULL;
@@ -115,8 +115,8 @@ static void vault__of_a_home_on_set_has_no_identity(void)
     SL_AUTO_FREE(secret) *text = text_of(v);
     struct sl_view bare = sl_secret_expose(text);
     CHECK(memmem(bare.at, bare.len, "AGE-SECRET-KEY", 14) == NULL);
-    CHECK_EQ(sl_vault_read(bare, &back, NULL), SL_OK);
-    CHECK(back->care_identity == NULL && back->locker_identities[0] == NULL);
+    CHECK_EQ(sl_vault_parse(bare, &back, NULL), SL_OK);
+    CHECK(back->journal_identity == NULL && back->locker_identities[0] == NULL);
 }
 
 static void vault__at_its_limits_is_written_and_read(void)
@@ -132,7 +132,7 @@ static void vault__at_its_limits_is_written_and_read(void)
         v->keepers[i].url[SL_KEEPER_URL_MAX] = v->keepers[i].labels[SL_KEEPER_LABELS_MAX] = '\0';
     }
     SL_AUTO_FREE(secret) *text = text_of(v);
-    CHECK_EQ(sl_vault_read(sl_secret_expose(text), &back, NULL), SL_OK);
+    CHECK_EQ(sl_vault_parse(sl_secret_expose(text), &back, NULL), SL_OK);
     check_same(v, back);
 }
 
@@ -140,21 +140,21 @@ static void vault__keeps_words_and_proxy(void)
 {
     SL_AUTO_FREE(vault) *v = fake_vault("/d", SL_KEEPERS_MAX, 2);
     SL_AUTO_FREE(vault) *back = NULL;
-    static uint8_t words[SL_ACCESS_MAX];
+    static uint8_t words[SL_CREDENTIALS_BYTES_MAX];
 
     memset(words, 'x', sizeof words);
     memcpy(words, "a=", 2);
     words[sizeof words - 1] = '\n';
     for (size_t i = 0; i + 1 < SL_KEEPERS_MAX; i++) /* the last one wants nothing shown */
-        CHECK_EQ(sl_secret_copy((struct sl_view){ words, sizeof words }, &v->access[i], NULL),
+        CHECK_EQ(sl_secret_copy((struct sl_view){ words, sizeof words }, &v->credentials[i], NULL),
                  SL_OK);
     (void)snprintf(v->net.proxy, sizeof v->net.proxy, "socks5h://me:secret@127.0.0.1:9050");
     SL_AUTO_FREE(secret) *text = text_of(v);
-    CHECK_EQ(sl_vault_read(sl_secret_expose(text), &back, NULL), SL_OK);
+    CHECK_EQ(sl_vault_parse(sl_secret_expose(text), &back, NULL), SL_OK);
     check_same(v, back);
     CHECK(strcmp(back->net.proxy, v->net.proxy) == 0);
-    CHECK(back->access[0] != NULL && sl_secret_same(back->access[0], v->access[0]));
-    CHECK(back->access[SL_KEEPERS_MAX - 1] == NULL);
+    CHECK(back->credentials[0] != NULL && sl_secret_equal(back->credentials[0], v->credentials[0]));
+    CHECK(back->credentials[SL_KEEPERS_MAX - 1] == NULL);
 }
 
 /* ---- damage ---- */
@@ -184,7 +184,7 @@ static sl_rc read_text(const char *text, size_t len)
     struct sl_vault *untouched = (struct sl_vault *)dir, *v = untouched;
     struct sl_err err = { 0 };
 
-    sl_rc rc = sl_vault_read((struct sl_view){ (const uint8_t *)text, len }, &v, &err);
+    sl_rc rc = sl_vault_parse((struct sl_view){ (const uint8_t *)text, len }, &v, &err);
     if (rc == SL_OK)
         sl_vault_free(v);
     else
@@ -302,7 +302,7 @@ static sl_rc load(const char *path, const char *alias, const char *words_file,
     struct sl_passphrase_from from = words(words_file);
 
     SL_TRY(sl_home_open(sl_os_real(), path, false, &h, err));
-    return sl_home_load(h, alias, &from, NULL, ret, err);
+    return sl_home_load_vault(h, alias, &from, NULL, ret, err);
 }
 
 static void store(const char *path, const struct sl_vault *v, const char *passphrase)
@@ -315,7 +315,7 @@ static void store(const char *path, const struct sl_vault *v, const char *passph
                                 &secret, NULL),
                  SL_OK);
     CHECK_EQ(sl_home_open(sl_os_real(), path, true, &h, NULL), SL_OK);
-    CHECK_EQ(sl_home_store(h, v, secret, true, NULL), SL_OK);
+    CHECK_EQ(sl_home_store_new_vault(h, v, secret, true, NULL), SL_OK);
 }
 
 static void flip(const char *path, off_t at)
@@ -412,7 +412,7 @@ static void home__writes_over_no_production(void)
     (void)snprintf(path, sizeof path, "%.200s", folder_path(dir, "twice"));
     store(path, v, NULL);
     CHECK_EQ(sl_home_open(sl_os_real(), path, false, &h, NULL), SL_OK);
-    CHECK_EQ(sl_home_store(h, other, NULL, true, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_home_store_new_vault(h, other, NULL, true, NULL), SL_E_REFUSED);
     CHECK_EQ(load(path, NULL, NULL, &back, NULL), SL_OK);
     check_same(v, back);
 }
@@ -463,11 +463,11 @@ static void keeper_spec__reads_places_and_labels(void)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct sl_keeper_info k = { .shard = 7 };
         char device[SL_KEEPER_LABELS_MAX + 1];
-        CHECK_EQ(sl_keeper_spec_read(rows[i].text, &k, NULL), SL_OK);
+        CHECK_EQ(sl_keeper_parse_spec(rows[i].text, &k, NULL), SL_OK);
         CHECK(strcmp(k.alias, rows[i].alias) == 0);
         CHECK(strcmp(k.url, rows[i].url) == 0);
         CHECK(strcmp(k.labels, rows[i].labels) == 0);
-        sl_keeper_label(k.labels, "device", device, sizeof device);
+        sl_keeper_get_label(k.labels, "device", device, sizeof device);
         CHECK(strcmp(device, rows[i].device) == 0);
         CHECK_EQ(k.shard, 7);
     }
@@ -489,11 +489,11 @@ static void keeper_spec__refuses_what_is_no_keeper(void)
     struct sl_keeper_info k = { 0 };
 
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
-        CHECK_EQ(sl_keeper_spec_read(bad[i], &k, NULL), SL_E_USAGE);
+        CHECK_EQ(sl_keeper_parse_spec(bad[i], &k, NULL), SL_E_USAGE);
     memset(big + 3, 'x', sizeof big - 4);
-    CHECK_EQ(sl_keeper_spec_read(big, &k, NULL), SL_E_USAGE);
+    CHECK_EQ(sl_keeper_parse_spec(big, &k, NULL), SL_E_USAGE);
     big[2 + SL_KEEPER_URL_MAX] = '\0';
-    CHECK_EQ(sl_keeper_spec_read(big, &k, NULL), SL_OK);
+    CHECK_EQ(sl_keeper_parse_spec(big, &k, NULL), SL_OK);
 }
 
 static void keeper_labels__on_set_name_nobody_and_tell_devices_apart(void)
@@ -509,7 +509,7 @@ static void keeper_labels__on_set_name_nobody_and_tell_devices_apart(void)
 
     for (size_t i = 0; i < 5; i++)
         (void)snprintf(k[i].labels, sizeof k[i].labels, "%s", rows[i][0]);
-    sl_keeper_labels_on_set(k, 5);
+    sl_keeper_anonymise_labels(k, 5);
     for (size_t i = 0; i < 5; i++)
         CHECK(strcmp(k[i].labels, rows[i][1]) == 0);
 }

@@ -21,7 +21,7 @@ static struct sl_secret *text_of(const struct sl_vault *v)
 {
     struct sl_secret *text = NULL;
 
-    CHECK_EQ(sl_vault_write(v, &text, NULL), SL_OK);
+    CHECK_EQ(sl_vault_encode(v, &text, NULL), SL_OK);
     return text;
 }
 
@@ -32,29 +32,29 @@ static bool same_buf(const struct sl_buf *a, const struct sl_buf *b)
 
 static void vault__with_a_quorum_reads_what_it_wrote(void)
 {
-    static const enum sl_role roles[] = { SL_ROLE_MAKER, SL_ROLE_MEMBER, SL_ROLE_TRUSTEE };
+    static const enum sl_role roles[] = { SL_ROLE_ADMIN, SL_ROLE_MEMBER, SL_ROLE_TRUSTEE };
 
     for (size_t r = 0; r < sizeof roles / sizeof *roles; r++) {
         SL_AUTO_FREE(vault) *v = a_vault(roles[r]);
         SL_AUTO_FREE(vault) *back = NULL;
         SL_AUTO_FREE(secret) *text = text_of(v);
         struct sl_age_recipient mine, theirs;
-        CHECK_EQ(sl_vault_read(sl_secret_expose(text), &back, NULL), SL_OK);
+        CHECK_EQ(sl_vault_parse(sl_secret_expose(text), &back, NULL), SL_OK);
         if (back == NULL)
             return;
         SL_AUTO_FREE(secret) *again = text_of(back);
-        CHECK(sl_secret_same(text, again));
+        CHECK(sl_secret_equal(text, again));
         CHECK_EQ(back->role, roles[r]);
         CHECK_EQ(back->quorum_bytes, v->quorum_bytes);
         CHECK(memcmp(back->quorum, v->quorum, v->quorum_bytes) == 0);
         CHECK_EQ(back->trustee_count, 3);
         CHECK(memcmp(back->trustees, v->trustees, sizeof v->trustees) == 0);
         CHECK(back->person != NULL && back->locker_identities[0] == NULL);
-        sl_age_identity_recipient(v->person, &mine);
-        sl_age_identity_recipient(back->person, &theirs);
+        sl_age_identity_to_recipient(v->person, &mine);
+        sl_age_identity_to_recipient(back->person, &theirs);
         CHECK(memcmp(mine.point, theirs.point, sizeof mine.point) == 0);
         for (size_t i = 0; i < v->locker_count; i++)
-            CHECK(same_buf(&v->sealed[i], &back->sealed[i]));
+            CHECK(same_buf(&v->encrypted_keys[i], &back->encrypted_keys[i]));
         CHECK(same_buf(&v->test_locker, &back->test_locker));
         CHECK(same_buf(&v->test_request, &back->test_request));
     }
@@ -63,14 +63,14 @@ static void vault__with_a_quorum_reads_what_it_wrote(void)
 /* The most that can be: every trustee, every locker, each as long as X25519 makes it. */
 static void vault__with_a_quorum_at_its_limits_is_written_and_read(void)
 {
-    SL_AUTO_FREE(vault) *v = a_vault(SL_ROLE_MAKER);
+    SL_AUTO_FREE(vault) *v = a_vault(SL_ROLE_ADMIN);
     SL_AUTO_FREE(vault) *back = NULL;
 
     for (size_t i = v->locker_count; i < SL_LOCKERS_MAX; i++) {
         v->lockers[i] = v->lockers[0];
-        sl_id_draw(&v->lockers[i].id);
+        sl_id_generate(&v->lockers[i].id);
         (void)snprintf(v->lockers[i].alias, sizeof v->lockers[i].alias, "l%zu", i);
-        v->sealed[i] = fake_bytes((uint8_t)i, 700);
+        v->encrypted_keys[i] = fake_bytes((uint8_t)i, 700);
     }
     v->locker_count = SL_LOCKERS_MAX;
     for (size_t i = v->trustee_count; i < SL_TRUSTEES_MAX; i++) {
@@ -80,7 +80,7 @@ static void vault__with_a_quorum_at_its_limits_is_written_and_read(void)
     v->trustee_count = v->quorum[15] = SL_TRUSTEES_MAX;
     v->quorum_bytes = sizeof v->quorum;
     SL_AUTO_FREE(secret) *text = text_of(v);
-    CHECK_EQ(sl_vault_read(sl_secret_expose(text), &back, NULL), SL_OK);
+    CHECK_EQ(sl_vault_parse(sl_secret_expose(text), &back, NULL), SL_OK);
     CHECK(back != NULL && back->trustee_count == SL_TRUSTEES_MAX);
 }
 
@@ -91,7 +91,7 @@ static sl_rc read_text(const char *text, size_t len)
     struct sl_vault *v = NULL;
     struct sl_err err = { 0 };
 
-    sl_rc rc = sl_vault_read((struct sl_view){ (const uint8_t *)text, len }, &v, &err);
+    sl_rc rc = sl_vault_parse((struct sl_view){ (const uint8_t *)text, len }, &v, &err);
     CHECK(rc == SL_OK || (v == NULL && err.text[0] != '\0'));
     CHECK(strstr(err.text, "AGE-SECRET-KEY") == NULL);
     sl_vault_free(v);
@@ -214,7 +214,7 @@ static void vault__refuses_a_doubled_line_of_a_quorum(void)
 static void vault__without_a_quorum_refuses_each_of_its_lines(void)
 {
     static const char *const words[] = { "quorum", "test", "trustee", "sealed" };
-    SL_AUTO_FREE(vault) *v = a_vault(SL_ROLE_MAKER);
+    SL_AUTO_FREE(vault) *v = a_vault(SL_ROLE_ADMIN);
     SL_AUTO_FREE(vault) *plain = fake_vault("/d", 3, 2);
     SL_AUTO_FREE(secret) *text = text_of(v);
     SL_AUTO_FREE(secret) *bare = text_of(plain);
@@ -249,7 +249,7 @@ static void vault__with_a_quorum_cut_anywhere_is_refused(void)
 static struct sl_vault *an_heired_vault(void)
 {
     struct sl_vault *v = a_vault(SL_ROLE_MEMBER);
-    struct sl_vault_heirs *h = &v->heirs;
+    struct sl_vault_successors *h = &v->successors;
 
     h->quorum_bytes = v->quorum_bytes;
     memcpy(h->quorum, v->quorum, v->quorum_bytes);
@@ -271,21 +271,21 @@ static void vault__with_later_trustees_is_one_that_earlier_versions_refuse(void)
     size_t count = 0;
 
     CHECK(memcmp(sl_secret_expose(text).at, "safelight-home 2\n", 17) == 0);
-    CHECK_EQ(sl_vault_read(sl_secret_expose(text), &back, NULL), SL_OK);
+    CHECK_EQ(sl_vault_parse(sl_secret_expose(text), &back, NULL), SL_OK);
     if (back == NULL)
         return;
     SL_AUTO_FREE(secret) *again = text_of(back);
-    CHECK(sl_secret_same(text, again));
+    CHECK(sl_secret_equal(text, again));
     CHECK(strcmp(sl_vault_trustees(back, &count)[1].alias, "heir2") == 0);
     CHECK_EQ(count, 2);
     CHECK_EQ(back->trustee_count, 3);
-    CHECK_EQ(sl_sign_key_new(&back->voice, NULL), SL_OK); /* a past trustee's */
+    CHECK_EQ(sl_sign_key_new(&back->text_sign_key, NULL), SL_OK); /* a past trustee's */
     SL_AUTO_FREE(secret) *spoken = text_of(back);
     SL_AUTO_FREE(vault) *past = NULL;
-    CHECK_EQ(sl_vault_read(sl_secret_expose(spoken), &past, NULL), SL_OK);
-    CHECK(past != NULL && sl_secret_same(past->voice.bytes, back->voice.bytes));
-    sl_secret_free(SL_TAKE(back->voice.bytes));
-    back->heirs = (struct sl_vault_heirs){ 0 };
+    CHECK_EQ(sl_vault_parse(sl_secret_expose(spoken), &past, NULL), SL_OK);
+    CHECK(past != NULL && sl_secret_equal(past->text_sign_key.bytes, back->text_sign_key.bytes));
+    sl_secret_free(SL_TAKE(back->text_sign_key.bytes));
+    back->successors = (struct sl_vault_successors){ 0 };
     SL_AUTO_FREE(secret) *first = text_of(back); /* who never saw an order writes as ever */
     CHECK(memcmp(sl_secret_expose(first).at, "safelight-home 1\n", 17) == 0);
     CHECK_EQ(sl_vault_trustees(back, &count), back->trustees);
@@ -309,7 +309,7 @@ static void vault__refuses_later_trustees_in_the_first_version_and_halves_of_the
     line_of(whole, "heir", line);
     (void)snprintf(twice, sizeof twice, "%s\n%s", line, line);
     CHECK_EQ(read_text(bad, with_line(whole, "heir", 0, twice, bad)), SL_E_BROKEN);
-    v->heirs = (struct sl_vault_heirs){ 0 };
+    v->successors = (struct sl_vault_successors){ 0 };
     SL_AUTO_FREE(secret) *none = text_of(v);
     memcpy(bad, sl_secret_expose(none).at, sl_secret_expose(none).len);
     bad[15] = '2';

@@ -30,12 +30,12 @@ static inline const struct sl_roll *copy_of_roll(const struct sl_journal *j, int
 {
     struct sl_roll roll;
 
-    return sl_journal_roll(j, locker, name, &roll) ? COPY(roll) : NULL;
+    return sl_journal_find_roll(j, locker, name, &roll) ? COPY(roll) : NULL;
 }
 
 static inline bool copy_is_key(const struct sl_wrapped_key *wrapped, const struct sl_secret *key)
 {
     SL_AUTO_FREE(secret) *its = NULL;
 
-    return sl_keyring_secret(wrapped, &its, NULL) == SL_OK && sl_secret_same(its, key);
+    return sl_keyring_unwrap_to_secret(wrapped, &its, NULL) == SL_OK && sl_secret_equal(its, key);
 }

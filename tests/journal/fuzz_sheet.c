@@ -14,7 +14,7 @@
 #define HEAD_BYTES 48u
 
 struct file {
-    uint8_t bytes[HEAD_BYTES + 2 * SL_AGE_SEALED_CHUNK];
+    uint8_t bytes[HEAD_BYTES + 2 * SL_AGE_ENCRYPTED_CHUNK_BYTES];
     size_t count;
 };
 
@@ -48,9 +48,9 @@ static struct sl_age_payload *make_seal(const struct sl_vault *v)
     struct sl_age_payload *seal = NULL;
     struct sl_age_key key = { 0 };
 
-    if (sl_secret_blank(SL_AGE_FILE_KEY_BYTES, &key.bytes, NULL) != SL_OK)
+    if (sl_secret_new_zeroed(SL_AGE_FILE_KEY_BYTES, &key.bytes, NULL) != SL_OK)
         abort();
-    sl_hkdf_sha256(sl_secret_expose(v->state.bytes), (struct sl_view){ zero, sizeof zero },
+    sl_hkdf_sha256(sl_secret_expose(v->state_key.bytes), (struct sl_view){ zero, sizeof zero },
                    (struct sl_view){ info, sizeof info }, sl_secret_fill(key.bytes),
                    SL_AGE_FILE_KEY_BYTES);
     if (sl_age_payload_new(&key, zero, &seal, NULL) != SL_OK)
@@ -71,13 +71,14 @@ static void write_file(const struct sl_vault *v, struct sl_view in, struct file 
     if (rows.len > 0)
         memcpy(chunk, rows.at, rows.len < sizeof chunk ? rows.len : sizeof chunk);
     memcpy(f->bytes, "SLREAD\n\0\1", 9);
-    sl_age_chunk_seal(seal, 0, false, chunk, sizeof chunk, f->bytes + HEAD_BYTES);
+    sl_age_chunk_encrypt(seal, 0, false, chunk, sizeof chunk, f->bytes + HEAD_BYTES);
     chunk[0] = 0;
     if (last > 0)
         memcpy(chunk, in.at + 1, last);
     last = last > 0 ? last : 1;
-    sl_age_chunk_seal(seal, 1, true, chunk, last, f->bytes + HEAD_BYTES + SL_AGE_SEALED_CHUNK);
-    f->count = HEAD_BYTES + SL_AGE_SEALED_CHUNK + last + SL_AGE_TAG_BYTES;
+    sl_age_chunk_encrypt(seal, 1, true, chunk, last,
+                         f->bytes + HEAD_BYTES + SL_AGE_ENCRYPTED_CHUNK_BYTES);
+    f->count = HEAD_BYTES + SL_AGE_ENCRYPTED_CHUNK_BYTES + last + SL_AGE_TAG_BYTES;
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -85,23 +86,24 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     static struct file f;
     static struct sl_vault v;
     struct sl_os os = { .self = &f, .preadv = read_some, .fstat = look_at };
-    struct sl_row row = { .kind = SL_ROW_ENTRY };
-    struct sl_row_place at = { 0 };
-    SL_AUTO_FREE(sheet) *s = NULL;
+    struct sl_cache_row row = { .kind = SL_CACHE_ROW_ENTRY };
+    struct sl_cache_range at = { 0 };
+    SL_AUTO_FREE(cache_file) *s = NULL;
 
-    if (v.state.bytes == NULL && (sl_crypto_start(sl_os_real(), NULL) != SL_OK ||
-                                  sl_secret_blank(32, &v.state.bytes, NULL) != SL_OK))
+    if (v.state_key.bytes == NULL && (sl_crypto_init(sl_os_real(), NULL) != SL_OK ||
+                                      sl_secret_new_zeroed(32, &v.state_key.bytes, NULL) != SL_OK))
         abort();
     write_file(&v, (struct sl_view){ data, size }, &f);
-    if (sl_sheet_open(&os, 0, &v, SL_SHEET_OF_HOME, &s, NULL) != SL_OK)
+    if (sl_cache_file_open(&os, 0, &v, SL_CACHE_HOME_KEY, &s, NULL) != SL_OK)
         return 0;
-    while (row.kind != SL_ROW_END && sl_sheet_next(s, &row, &at, NULL) == SL_OK) {
+    while (row.kind != SL_CACHE_ROW_END && sl_cache_file_next_row(s, &row, &at, NULL) == SL_OK) {
         struct sl_view body;
-        struct sl_row again;
-        if (row.kind == SL_ROW_ENTRY)
-            (void)sl_sheet_body(s, &row.body, &body, NULL);
-        if (row.kind != SL_ROW_END && (sl_sheet_again(s, &at, &again, NULL) != SL_OK ||
-                                       again.kind != row.kind || again.bytes.len != row.bytes.len))
+        struct sl_cache_row again;
+        if (row.kind == SL_CACHE_ROW_ENTRY)
+            (void)sl_cache_file_read_body(s, &row.body, &body, NULL);
+        if (row.kind != SL_CACHE_ROW_END &&
+            (sl_cache_file_read_row_at(s, &at, &again, NULL) != SL_OK || again.kind != row.kind ||
+             again.bytes.len != row.bytes.len))
             abort();
     }
     return 0;

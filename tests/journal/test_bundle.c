@@ -8,21 +8,24 @@
 #include "journal/sample_authors.h"
 
 /* Writes an entry into a set, and to no keeper. */
-static void enclose(struct cast *c, struct sl_writing *w, uint32_t kind, const struct sl_buf *body,
-                    struct sl_entry_set *to)
+static void enclose(struct cast *c, struct sl_session_writer *w, uint32_t kind,
+                    const struct sl_buf *body, struct sl_entry_set *to)
 {
-    SL_AUTO_CLEAR(buf) salted = sl_buf_upto(SL_SLIP_BYTES), plain = sl_buf_upto(SL_SLIP_BYTES);
-    SL_AUTO_CLEAR(entry_out) out = { 0 };
-    struct sl_entry_in in = { .kind = kind };
-    struct sl_slip slip;
+    SL_AUTO_CLEAR(buf) salted = sl_buf_upto(SL_STORED_ENTRY_BYTES),
+                       plain = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    SL_AUTO_CLEAR(encrypted_entry) out = { 0 };
+    struct sl_entry_args in = { .kind = kind };
+    struct sl_stored_entry stored_entry;
 
-    CHECK_EQ(sl_care_body_write(sl_buf_view(body), &salted, in.care_hash, NULL), SL_OK);
-    in.care_body = sl_buf_view(&salted);
-    CHECK_EQ(sl_writing_entry(w, &in, &out, NULL), SL_OK);
-    CHECK_EQ(sl_slip_open((struct sl_view){ out.slips, SL_SLIP_BYTES },
-                          &c->pen.vault->care_identity, 1, &plain, &slip, NULL),
+    CHECK_EQ(sl_stored_entry_salt_body(sl_buf_view(body), &salted, in.journal_body_hash, NULL),
              SL_OK);
-    CHECK_EQ(sl_entry_set_add(to, &slip, NULL), SL_OK);
+    in.journal_body = sl_buf_view(&salted);
+    CHECK_EQ(sl_session_writer_make_entry(w, &in, &out, NULL), SL_OK);
+    CHECK_EQ(sl_stored_entry_decrypt((struct sl_view){ out.copies, SL_STORED_ENTRY_BYTES },
+                                     &c->writer.vault->journal_identity, 1, &plain, &stored_entry,
+                                     NULL),
+             SL_OK);
+    CHECK_EQ(sl_entry_set_add(to, &stored_entry, NULL), SL_OK);
 }
 
 /* Entries in which `signer` authorises the kit, and a check-in, which no bundle can enclose. */
@@ -30,15 +33,15 @@ static struct sl_buf content_by(struct cast *c, struct sl_sign_key *signer, unsi
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
     SL_AUTO_CLEAR(entry_set) set = { 0 };
-    SL_AUTO_FREE(writing) *w = pen_author(&c->pen, signer);
+    SL_AUTO_FREE(session_writer) *w = writer_author(&c->writer, signer);
     struct sl_buf content = sl_buf_upto(SL_BUNDLE_CONTENT_MAX);
-    struct sl_author kit = { .role = SL_ROLE_CAPTURE, .alias = "set" };
+    struct sl_author_body kit = { .role = SL_ROLE_CAPTURE, .alias = "set" };
 
-    sl_sign_key_public(&c->capture, kit.key);
-    CHECK_EQ(sl_author_write(&kit, &body, NULL), SL_OK);
+    sl_sign_get_public_key(&c->capture, kit.key);
+    CHECK_EQ(sl_author_body_write(&kit, &body, NULL), SL_OK);
     for (unsigned i = 0; i < count; i++)
         enclose(c, w, SL_ENTRY_AUTHOR, &body, &set);
-    enclose(c, w, SL_ENTRY_ALIVE, &body, &set);
+    enclose(c, w, SL_ENTRY_CHECK_IN, &body, &set);
     CHECK_EQ(sl_entry_set_write(&set, &content, NULL), SL_OK);
     return content;
 }
@@ -48,17 +51,23 @@ static unsigned write_roll(struct cast *c, const struct sl_buf *content)
 {
     SL_AUTO_CLEAR(buf) bundle = sl_buf_upto(SL_BUNDLE_BYTES_MAX);
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096), salted = sl_buf_upto(4096);
-    SL_AUTO_FREE(writing) *w = pen_author(&c->pen, &c->capture);
-    struct sl_entry_in in = { .kind = SL_ENTRY_OPENED };
+    SL_AUTO_FREE(session_writer) *w = writer_author(&c->writer, &c->capture);
+    struct sl_entry_args in = { .kind = SL_ENTRY_OPENED };
     unsigned count = 0;
 
-    CHECK_EQ(sl_opened_write(&(struct sl_opened){ .role = SL_ROLE_CAPTURE }, &body, NULL), SL_OK);
-    CHECK_EQ(sl_care_body_write(sl_buf_view(&body), &salted, in.care_hash, NULL), SL_OK);
-    in.care_body = sl_buf_view(&salted);
-    CHECK_EQ(sl_bundle_encrypt(sl_buf_view(content), &c->pen.vault->care, &bundle, NULL), SL_OK);
-    for (struct sl_view rest = sl_buf_view(&bundle); sl_bundle_attach(&rest, &in); count++) {
-        pen_raw(&c->pen, w, &in, PEN_ALL, NULL);
-        in = (struct sl_entry_in){ .kind = SL_ENTRY_BUNDLE };
+    CHECK_EQ(sl_session_start_body_write(&(struct sl_session_start_body){ .role = SL_ROLE_CAPTURE },
+                                         &body, NULL),
+             SL_OK);
+    CHECK_EQ(sl_stored_entry_salt_body(sl_buf_view(&body), &salted, in.journal_body_hash, NULL),
+             SL_OK);
+    in.journal_body = sl_buf_view(&salted);
+    CHECK_EQ(
+        sl_bundle_encrypt(sl_buf_view(content), &c->writer.vault->journal_recipient, &bundle, NULL),
+        SL_OK);
+    for (struct sl_view rest = sl_buf_view(&bundle); sl_bundle_attach_next_piece(&rest, &in);
+         count++) {
+        writer_raw(&c->writer, w, &in, WRITER_ALL, NULL);
+        in = (struct sl_entry_args){ .kind = SL_ENTRY_BUNDLE };
     }
     cast_writes(c, w, SL_ENTRY_PART);
     return count;
@@ -69,7 +78,7 @@ static bool knows_kit(const struct cast *c, const struct sl_journal *j)
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
     char alias[SL_ALIAS_MAX + 1];
 
-    sl_sign_key_public(&c->capture, key);
+    sl_sign_get_public_key(&c->capture, key);
     return j != NULL && sl_journal_role_of(j, key, alias) == SL_ROLE_CAPTURE;
 }
 
@@ -80,20 +89,21 @@ static void bundle__of_two_pieces_is_read_and_remembered(void)
 
     cast_new(&c);
     {
-        SL_AUTO_CLEAR(buf) content = content_by(&c, &c.pen.vault->sign, 150);
+        SL_AUTO_CLEAR(buf) content = content_by(&c, &c.writer.vault->sign_key, 150);
         SL_AUTO_FREE(home) *home = NULL;
         CHECK_EQ(write_roll(&c, &content), 2);
         CHECK_EQ(write_roll(&c, &content), 2);
-        SL_AUTO_FREE(journal) *j = pen_read(&c.pen, false), *people = NULL, *alone = NULL;
+        SL_AUTO_FREE(journal) *j = writer_read(&c.writer, false), *people = NULL, *alone = NULL;
         CHECK_EQ(j->roll_count, 2);
         CHECK_EQ(j->entry_count, 150 + 2 * 3);
-        CHECK_EQ(sl_journal_unstored(j), 150);
-        CHECK_EQ(j->missing + j->unbelieved, 0);
-        CHECK_EQ(sl_home_open(sl_os_real(), folder_path(c.pen.dir, "home"), true, &home, NULL),
+        CHECK_EQ(sl_remembered_count_unstored(j), 150);
+        CHECK_EQ(j->missing + j->untrusted, 0);
+        CHECK_EQ(sl_home_open(sl_os_real(), folder_path(c.writer.dir, "home"), true, &home, NULL),
                  SL_OK);
-        CHECK_EQ(sl_journal_load_people(home, c.pen.vault, SL_PATIENCE_ANSWER, NULL, &people, NULL),
+        CHECK_EQ(sl_journal_load_control_entries(home, c.writer.vault, SL_TIMEOUT_INTERACTIVE, NULL,
+                                                 &people, NULL),
                  SL_OK);
-        CHECK_EQ(sl_journal_load_remembered(home, c.pen.vault, &alone, NULL), SL_OK);
+        CHECK_EQ(sl_remembered_load_journal(home, c.writer.vault, &alone, NULL), SL_OK);
         CHECK(knows_kit(&c, people) && knows_kit(&c, alone));
     }
     cast_end(&c);
@@ -108,8 +118,8 @@ static void bundle__that_is_forged_or_damaged_authorises_nobody(void)
     cast_new(&other);
     {
         SL_AUTO_CLEAR(buf) own = content_by(&c, &c.capture, 1);
-        SL_AUTO_CLEAR(buf) foreign = content_by(&other, &c.pen.vault->sign, 1);
-        SL_AUTO_CLEAR(buf) real = content_by(&c, &c.pen.vault->sign, 1);
+        SL_AUTO_CLEAR(buf) foreign = content_by(&other, &c.writer.vault->sign_key, 1);
+        SL_AUTO_CLEAR(buf) real = content_by(&c, &c.writer.vault->sign_key, 1);
         const size_t signature = 16 + SL_ENTRY_RECORD_BYTES;
         write_roll(&c, &own);
         write_roll(&c, &foreign);
@@ -118,13 +128,13 @@ static void bundle__that_is_forged_or_damaged_authorises_nobody(void)
         real.at[signature] ^= 1;
         real.len--;
         write_roll(&c, &real);
-        SL_AUTO_FREE(journal) *j = pen_read(&c.pen, false);
+        SL_AUTO_FREE(journal) *j = writer_read(&c.writer, false);
         CHECK_EQ(j->roll_count, 0);
         CHECK_EQ(j->revoked_count, 4);
-        CHECK_EQ(sl_journal_unstored(j), 0);
+        CHECK_EQ(sl_remembered_count_unstored(j), 0);
         real.len++;
         write_roll(&c, &real);
-        SL_AUTO_FREE(journal) *then = pen_read(&c.pen, false);
+        SL_AUTO_FREE(journal) *then = writer_read(&c.writer, false);
         CHECK_EQ(then->roll_count, 5);
     }
     cast_end(&other);

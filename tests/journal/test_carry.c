@@ -16,7 +16,7 @@ static void begin(struct cast *c)
 {
     cast_new(c);
     CHECK(server_start(&server, (const char *const[]){ "tests/keeper/dav_fake.py", NULL }));
-    (void)snprintf(c->pen.vault->keepers[1].url, sizeof c->pen.vault->keepers[1].url,
+    (void)snprintf(c->writer.vault->keepers[1].url, sizeof c->writer.vault->keepers[1].url,
                    "dav://127.0.0.1:%u/good", server_port(&server));
     cast_begin(c);
 }
@@ -29,22 +29,22 @@ static void end(struct cast *c)
 
 static void speaks(struct cast *c, struct sl_sign_key *who, uint32_t to)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
-    struct sl_writing *w = pen_author(&c->pen, who);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct sl_session_writer *w = writer_author(&c->writer, who);
 
-    pen_opened(&c->pen, w, to);
-    CHECK_EQ(cast_deed(c, SL_ENTRY_ACCEPTED, &body), SL_OK);
-    pen_care(&c->pen, w, SL_ENTRY_ACCEPTED, sl_buf_view(&body), to);
-    pen_closed(&c->pen, w, to);
-    sl_writing_free(w);
+    writer_opened(&c->writer, w, to);
+    CHECK_EQ(cast_body(c, SL_ENTRY_ACCEPTED, &body), SL_OK);
+    writer_care(&c->writer, w, SL_ENTRY_ACCEPTED, sl_buf_view(&body), to);
+    writer_closed(&c->writer, w, to);
+    sl_session_writer_free(w);
 }
 
 static void accuses(const struct sl_journal *j, uint64_t folder_lacks, uint64_t folder_behind,
                     uint64_t server_lacks, uint64_t server_behind)
 {
-    CHECK_EQ(j->keepers[0].lacks, folder_lacks);
+    CHECK_EQ(j->keepers[0].missing, folder_lacks);
     CHECK_EQ(j->keepers[0].behind, folder_behind);
-    CHECK_EQ(j->keepers[1].lacks, server_lacks);
+    CHECK_EQ(j->keepers[1].missing, server_lacks);
     CHECK_EQ(j->keepers[1].behind, server_behind);
 }
 
@@ -56,20 +56,21 @@ static void carry__brings_to_each_what_it_was_never_given(void)
     speaks(&c, &c.trustees[0], FOLDER);
     speaks(&c, &c.trustees[1], SERVER);
     {
-        SL_AUTO_FREE(journal) *j = pen_read(&c.pen, false);
+        SL_AUTO_FREE(journal) *j = writer_read(&c.writer, false);
         accuses(j, 0, 3, 0, 3);
         for (size_t i = 0; i < j->entry_count; i++)
             for (size_t k = 0; k < 2; k++)
-                if ((sl_entry_at(j, i).behind >> k & 1) != 0)
-                    CHECK_EQ(sl_journal_carry(
-                                 j, k, (struct sl_journal_entry[]){ sl_entry_at(j, i) }, NULL),
-                             SL_OK);
+                if ((sl_journal_entry_at(j, i).behind >> k & 1) != 0)
+                    CHECK_EQ(
+                        sl_journal_replicate_entry(
+                            j, k, (struct sl_journal_entry[]){ sl_journal_entry_at(j, i) }, NULL),
+                        SL_OK);
         accuses(j, 0, 0, 0, 0);
     }
-    SL_AUTO_FREE(journal) *again = pen_read(&c.pen, true);
+    SL_AUTO_FREE(journal) *again = writer_read(&c.writer, true);
     accuses(again, 0, 0, 0, 0);
     for (size_t i = 0; i < again->entry_count; i++)
-        CHECK_EQ(sl_entry_at(again, i).held, FOLDER | SERVER);
+        CHECK_EQ(sl_journal_entry_at(again, i).held_by, FOLDER | SERVER);
     end(&c);
 }
 
@@ -79,9 +80,9 @@ static void keeper__that_was_given_an_entry_lacks_it(void)
     struct cast c;
 
     begin(&c);
-    pen_opened(&c.pen, c.pen.maker, FOLDER);
+    writer_opened(&c.writer, c.writer.maker, FOLDER);
     speaks(&c, &c.stranger, FOLDER);
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, false);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, false);
     accuses(j, 0, 0, 1, 0);
     end(&c);
 }
@@ -92,9 +93,9 @@ static void carry__is_not_for_what_nobody_believes(void)
     struct cast c;
 
     begin(&c);
-    cast_takes_back(&c, c.pen.maker, &c.member, NULL, 0);
+    cast_takes_back(&c, c.writer.maker, &c.member, NULL, 0);
     speaks(&c, &c.member, FOLDER);
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, false);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, false);
     accuses(j, 0, 0, 0, 0);
     end(&c);
 }

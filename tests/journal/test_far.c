@@ -54,27 +54,27 @@ static void hear_out(void)
         } while (server_listen(&servers[i], 0));
 }
 
-static void far_away(struct pen *p, const char *last)
+static void far_away(struct writer *p, const char *last)
 {
-    pen_new(p, KEEPERS);
+    writer_new(p, KEEPERS);
     for (unsigned i = 0; i < KEEPERS; i++) {
         CHECK(server_start(&servers[i], (const char *const[]){ "tests/keeper/dav_fake.py", NULL }));
         ports[i] = server_port(&servers[i]);
         (void)snprintf(p->vault->keepers[i].url, sizeof p->vault->keepers[i].url,
                        "dav://127.0.0.1:%u/%s", ports[i], i + 1 == KEEPERS ? last : "good");
     }
-    pen_opened(p, p->maker, PEN_ALL);
+    writer_opened(p, p->maker, WRITER_ALL);
     for (unsigned i = 1; i < ENTRIES; i++) {
-        pen_care(p, p->maker, 99, (struct sl_view){ (const uint8_t *)"news", 4 }, PEN_ALL);
+        writer_care(p, p->maker, 99, (struct sl_view){ (const uint8_t *)"news", 4 }, WRITER_ALL);
         hear_out();
     }
 }
 
-static void end(struct pen *p)
+static void end(struct writer *p)
 {
     for (unsigned i = 0; i < KEEPERS; i++)
         server_stop(&servers[i]);
-    pen_end(p);
+    writer_end(p);
 }
 
 static void all_is_there(const struct sl_journal *j, uint32_t held)
@@ -82,24 +82,24 @@ static void all_is_there(const struct sl_journal *j, uint32_t held)
     CHECK_EQ(j->entry_count, ENTRIES);
     CHECK_EQ(j->gaps + j->convicted + j->missing, 0);
     for (size_t i = 0; i < j->entry_count; i++)
-        CHECK_EQ(sl_entry_at(j, i).held, held);
+        CHECK_EQ(sl_journal_entry_at(j, i).held_by, held);
     for (size_t i = 0; i < j->keeper_count; i++)
-        CHECK_EQ(j->keepers[i].lied + j->keepers[i].lacks + j->keepers[i].foreign, 0);
+        CHECK_EQ(j->keepers[i].lied + j->keepers[i].missing + j->keepers[i].unrecognised, 0);
 }
 
 /* With fewer connections allowed than there are keepers, none is kept. */
 static void journal__is_the_same_over_many_connections_and_over_one(void)
 {
-    struct pen p;
+    struct writer p;
 
     far_away(&p, "good");
     for (unsigned most = 0; most <= 1; most++) {
         for (unsigned thorough = 0; thorough < 2; thorough++) {
             p.vault->net.connections = most;
-            SL_AUTO_FREE(journal) *j = pen_read(&p, thorough != 0);
+            SL_AUTO_FREE(journal) *j = writer_read(&p, thorough != 0);
             all_is_there(j, 7);
             /* all keepers have hands ready, or the one that had much to say */
-            unsigned ready = (thorough ? KEEPERS : 1) * SL_HANDS_READY;
+            unsigned ready = (thorough ? KEEPERS : 1) * SL_HANDLE_POOL_SIZE;
             check_connections(most == 0 ? KEEPERS + ready : 0);
             hear_out();
         }
@@ -109,14 +109,14 @@ static void journal__is_the_same_over_many_connections_and_over_one(void)
 
 static void journal__accuses_no_keeper_that_leaves_while_it_is_asked(void)
 {
-    struct pen p;
+    struct writer p;
 
     far_away(&p, "leaves");
     p.vault->net.tries = 1;
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     all_is_there(j, 3);
-    CHECK(j->keepers[KEEPERS - 1].away && j->keepers[KEEPERS - 1].handle == NULL);
-    CHECK(j->keepers[KEEPERS - 1].trouble[0] != '\0');
+    CHECK(j->keepers[KEEPERS - 1].unreachable && j->keepers[KEEPERS - 1].handle == NULL);
+    CHECK(j->keepers[KEEPERS - 1].first_error[0] != '\0');
     end(&p);
 }
 

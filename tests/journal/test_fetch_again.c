@@ -12,17 +12,19 @@ static void writes_grant(struct cast *c, const struct sl_age_recipient *to)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096), sealed = sl_buf_upto(8192),
                        care = sl_buf_upto(4096), salted = sl_buf_upto(4096);
-    struct sl_grant_body granted = { .locker = c->pen.vault->lockers[1].id };
-    struct sl_entry_in in = { .kind = SL_ENTRY_GRANT };
+    struct sl_grant_body granted = { .locker = c->writer.vault->lockers[1].id };
+    struct sl_entry_args in = { .kind = SL_ENTRY_GRANT };
 
     granted.identity = (struct sl_view){ (const uint8_t *)"AGE-SECRET-KEY-1X", 17 };
     CHECK_EQ(sl_grant_body_write(&granted, &body, NULL), SL_OK);
-    CHECK_EQ(sl_body_seal(sl_buf_view(&body), to, 1, &sealed, in.body_hash, NULL), SL_OK);
-    CHECK_EQ(cast_deed(c, SL_ENTRY_GRANT, &care), SL_OK);
-    CHECK_EQ(sl_care_body_write(sl_buf_view(&care), &salted, in.care_hash, NULL), SL_OK);
-    in.sealed_body = sl_buf_view(&sealed);
-    in.care_body = sl_buf_view(&salted);
-    pen_raw(&c->pen, c->pen.maker, &in, PEN_ALL, NULL);
+    CHECK_EQ(sl_stored_entry_encrypt_body(sl_buf_view(&body), to, 1, &sealed, in.body_hash, NULL),
+             SL_OK);
+    CHECK_EQ(cast_body(c, SL_ENTRY_GRANT, &care), SL_OK);
+    CHECK_EQ(sl_stored_entry_salt_body(sl_buf_view(&care), &salted, in.journal_body_hash, NULL),
+             SL_OK);
+    in.encrypted_body = sl_buf_view(&sealed);
+    in.journal_body = sl_buf_view(&salted);
+    writer_raw(&c->writer, c->writer.maker, &in, WRITER_ALL, NULL);
 }
 
 static void again__opens_a_body_for_the_person_of_the_home(void)
@@ -33,18 +35,18 @@ static void again__opens_a_body_for_the_person_of_the_home(void)
 
     cast_new(&c);
     cast_begin(&c);
-    CHECK_EQ(sl_age_identity_new(&c.pen.vault->person, NULL), SL_OK);
+    CHECK_EQ(sl_age_identity_new(&c.writer.vault->person, NULL), SL_OK);
     CHECK_EQ(sl_age_identity_new(&other, NULL), SL_OK);
-    sl_age_identity_recipient(c.pen.vault->person, &to);
+    sl_age_identity_to_recipient(c.writer.vault->person, &to);
     writes_grant(&c, &to);
-    sl_age_identity_recipient(other, &to);
+    sl_age_identity_to_recipient(other, &to);
     writes_grant(&c, &to);
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, true);
     for (uint64_t i = 3; i <= 4; i++) {
-        SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+        SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
         struct sl_grant_body granted;
-        const struct sl_journal_entry *e = cast_entry(j, c.pen.maker, i);
-        CHECK_EQ(sl_journal_body(j, e, &body, NULL), i == 3 ? SL_OK : SL_E_REFUSED);
+        const struct sl_journal_entry *e = cast_entry(j, c.writer.maker, i);
+        CHECK_EQ(sl_journal_decrypt_body(j, e, &body, NULL), i == 3 ? SL_OK : SL_E_REFUSED);
         if (i == 4)
             continue;
         CHECK_EQ(sl_grant_body_read(sl_buf_view(&body), &granted, NULL), SL_OK);
@@ -57,18 +59,19 @@ static void again__opens_a_body_for_the_person_of_the_home(void)
 static void again__gives_the_body_for_care_without_its_salt(void)
 {
     struct cast c;
-    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES), want = sl_buf_upto(SL_SLIP_BYTES);
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_STORED_ENTRY_BYTES),
+                       want = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
 
     cast_new(&c);
     cast_begin(&c);
-    cast_writes(&c, c.pen.maker, SL_ENTRY_REQUEST);
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
-    const struct sl_journal_entry *e = cast_entry(j, c.pen.maker, 3);
-    CHECK_EQ(sl_journal_care(j, e, &care, NULL), SL_OK);
-    CHECK_EQ(cast_deed(&c, SL_ENTRY_REQUEST, &want), SL_OK);
+    cast_writes(&c, c.writer.maker, SL_ENTRY_REQUEST);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, true);
+    const struct sl_journal_entry *e = cast_entry(j, c.writer.maker, 3);
+    CHECK_EQ(sl_journal_read_journal_body(j, e, &care, NULL), SL_OK);
+    CHECK_EQ(cast_body(&c, SL_ENTRY_REQUEST, &want), SL_OK);
     CHECK(care.len == want.len && memcmp(care.at, want.at, care.len) == 0);
-    CHECK_EQ(sl_journal_body(j, e, &body, NULL), SL_E_MISSING);
+    CHECK_EQ(sl_journal_decrypt_body(j, e, &body, NULL), SL_E_MISSING);
     cast_end(&c);
 }
 
@@ -81,19 +84,20 @@ static void again__knows_what_deeds_are_about_without_fetching(void)
     memset(eights, 8, sizeof eights);
     cast_new(&c);
     cast_begin(&c);
-    struct sl_writing *w = pen_author(&c.pen, &c.member), *t = pen_author(&c.pen, &c.trustees[0]);
+    struct sl_session_writer *w = writer_author(&c.writer, &c.member),
+                             *t = writer_author(&c.writer, &c.trustees[0]);
     cast_writes(&c, w, SL_ENTRY_GRANT);
     cast_writes(&c, w, SL_ENTRY_REQUEST);
     cast_writes(&c, t, SL_ENTRY_ANSWER);
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, false);
-    CHECK(memcmp(cast_entry(j, w, 0)->says->to, sevens, 32) == 0);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, false);
+    CHECK(memcmp(cast_entry(j, w, 0)->fields->subject_key, sevens, 32) == 0);
     CHECK_EQ(cast_entry(j, w, 0)->locker, 1);
-    CHECK(memcmp(cast_entry(j, w, 1)->says->request, eights, 32) == 0);
+    CHECK(memcmp(cast_entry(j, w, 1)->fields->subject_hash, eights, 32) == 0);
     CHECK_EQ(cast_entry(j, w, 1)->locker, 1);
-    CHECK(memcmp(cast_entry(j, t, 0)->says->request, nines, 32) == 0);
+    CHECK(memcmp(cast_entry(j, t, 0)->fields->subject_hash, nines, 32) == 0);
     CHECK_EQ(cast_entry(j, t, 0)->locker, -1);
-    sl_writing_free(w);
-    sl_writing_free(t);
+    sl_session_writer_free(w);
+    sl_session_writer_free(t);
     cast_end(&c);
 }
 
@@ -104,38 +108,38 @@ static void again__knows_a_locker_by_its_epoch_too(void)
 
     cast_new(&c);
     cast_begin(&c);
-    cast_writes(&c, c.pen.maker, SL_ENTRY_GRANT);
-    c.pen.vault->lockers[1].epoch = 1;
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, false);
-    CHECK_EQ(cast_entry(j, c.pen.maker, 3)->locker, -1);
+    cast_writes(&c, c.writer.maker, SL_ENTRY_GRANT);
+    c.writer.vault->lockers[1].epoch = 1;
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, false);
+    CHECK_EQ(cast_entry(j, c.writer.maker, 3)->locker, -1);
     cast_end(&c);
 }
 
 static void again__shows_the_whole_of_an_entry(void)
 {
     struct cast c;
-    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SLIP_BYTES);
-    struct sl_slip slip;
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct sl_stored_entry slip;
     struct sl_entry_record record;
     struct sl_session session;
     uint8_t hash[SL_SHA256_BYTES];
 
     cast_new(&c);
     cast_begin(&c);
-    cast_writes(&c, c.pen.maker, SL_ENTRY_PART);
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, false);
-    const struct sl_journal_entry *e = cast_entry(j, c.pen.maker, 3);
-    CHECK_EQ(sl_journal_whole(j, e, &plain, &slip, &record, &session, NULL), SL_OK);
+    cast_writes(&c, c.writer.maker, SL_ENTRY_PART);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, false);
+    const struct sl_journal_entry *e = cast_entry(j, c.writer.maker, 3);
+    CHECK_EQ(sl_journal_fetch_full_entry(j, e, &plain, &slip, &record, &session, NULL), SL_OK);
     sl_entry_record_hash(slip.record_bytes, slip.signature, hash);
     CHECK(memcmp(hash, said_part(j, e).hash, sizeof hash) == 0 && record.kind == SL_ENTRY_PART);
-    CHECK(sl_session_certified(&session) && slip.body.len > 0 && slip.care_body.len > 0);
-    CHECK(memcmp(session.author, c.pen.vault->maker, sizeof session.author) == 0);
+    CHECK(sl_session_is_certified(&session) && slip.body.len > 0 && slip.journal_body.len > 0);
+    CHECK(memcmp(session.author, c.writer.vault->admin, sizeof session.author) == 0);
     cast_end(&c);
 }
 
 static bool zero(const void *at, size_t len)
 {
-    return sl_all_zero((struct sl_view){ at, len });
+    return sl_view_is_all_zero((struct sl_view){ at, len });
 }
 
 /* Neither who writes nor who reads keeps a session's keys outside guarded memory. */
@@ -143,20 +147,21 @@ static void again__leaves_no_session_key_in_plain_memory(void)
 {
     struct cast c;
 
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
 
     cast_new(&c);
     cast_begin(&c);
-    cast_writes(&c, c.pen.maker, SL_ENTRY_PART);
-    const struct sl_session *mine = &c.pen.maker->session;
+    cast_writes(&c, c.writer.maker, SL_ENTRY_PART);
+    const struct sl_session *mine = &c.writer.maker->session;
     CHECK(zero(mine->name_key, 32) && zero(mine->tag_key, 32));
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
-    const struct sl_journal_session *s = cast_session(j, c.pen.maker);
-    CHECK(copy_is_key(&s->names, c.pen.maker->names.bytes));
-    CHECK_EQ(sl_journal_part(j, cast_entry(j, c.pen.maker, 3), &body, NULL), SL_OK);
-    CHECK(copy_is_key(&s->tags, c.pen.maker->tags.bytes));
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, true);
+    const struct sl_journal_session *s = cast_session(j, c.writer.maker);
+    CHECK(copy_is_key(&s->name_key, c.writer.maker->name_key.bytes));
+    CHECK_EQ(sl_journal_decrypt_part(j, cast_entry(j, c.writer.maker, 3), &body, NULL), SL_OK);
+    CHECK(copy_is_key(&s->tag_key, c.writer.maker->tag_key.bytes));
     CHECK(body.len > 0);
-    CHECK(zero(sl_secret_expose(j->room.guarded).at, SL_SLIP_BYTES)); /* no slip stays open */
+    /* no slip stays open */
+    CHECK(zero(sl_secret_expose(j->buffers.guarded).at, SL_STORED_ENTRY_BYTES));
 
     cast_end(&c);
 }

@@ -8,7 +8,7 @@
 
 struct scene {
     struct cast c;
-    struct sl_writing *capture;
+    struct sl_session_writer *capture;
     struct sl_journal *j;
 };
 
@@ -17,30 +17,30 @@ static void scene_new(struct scene *s)
     *s = (struct scene){ 0 };
     cast_new(&s->c);
     cast_begin(&s->c);
-    s->capture = pen_author(&s->c.pen, &s->c.capture);
+    s->capture = writer_author(&s->c.writer, &s->c.capture);
     cast_writes(&s->c, s->capture, SL_ENTRY_OPENED);
     cast_writes(&s->c, s->capture, SL_ENTRY_PART);
-    s->j = pen_read(&s->c.pen, false);
+    s->j = writer_read(&s->c.writer, false);
     CHECK_EQ(s->j->roll_count, 1);
 }
 
 static void scene_end(struct scene *s)
 {
     sl_journal_free(s->j);
-    sl_writing_free(s->capture);
+    sl_session_writer_free(s->capture);
     cast_end(&s->c);
 }
 
 /* Where the slip of an entry lies at a keeper. */
-static void slip_path(const struct scene *s, const struct sl_writing *w, uint64_t number,
-                      unsigned place, char ret[FOLDER_TEXT * 3])
+static void stored_entry_path(const struct scene *s, const struct sl_session_writer *w,
+                              uint64_t number, unsigned place, char ret[FOLDER_TEXT * 3])
 {
-    const struct sl_keeper_info *k = &s->c.pen.vault->keepers[place];
-    char text[SL_OBJECT_TEXT], id[SL_FOLDER_TEXT];
+    const struct sl_keeper_info *k = &s->c.writer.vault->keepers[place];
+    char text[SL_OBJECT_TEXT], id[SL_ID_TEXT];
     struct sl_object o;
 
-    sl_object_of(&w->names, SL_OBJECT_SLIP, &k->id, number, 0, 0, &o);
-    sl_object_text(&o, text);
+    sl_object_derive_name(&w->name_key, SL_OBJECT_ENTRY, &k->id, number, 0, 0, &o);
+    sl_object_name_text(&o, text);
     sl_id_text(&k->id, id);
     (void)snprintf(ret, (size_t)FOLDER_TEXT * 3, "%.500s/%s/%s", k->url, id, text);
 }
@@ -49,8 +49,8 @@ static bool is_same(const struct scene *s)
 {
     bool same = false;
 
-    CHECK_EQ(sl_journal_anew(s->j, sl_roll_at(s->j, 0).locker, COPY(sl_roll_at(s->j, 0)), NULL,
-                             &same, NULL),
+    CHECK_EQ(sl_journal_reverify_parts(s->j, sl_journal_roll_at(s->j, 0).locker,
+                                       COPY(sl_journal_roll_at(s->j, 0)), NULL, &same, NULL),
              SL_OK);
     return same;
 }
@@ -62,20 +62,22 @@ static void anew__finds_what_is_right_at_every_keeper(void)
 
     scene_new(&s);
     CHECK(is_same(&s));
-    CHECK_EQ(sl_journal_anew(s.j, sl_roll_at(s.j, 0).locker, NULL, NULL, &same, NULL), SL_OK);
+    CHECK_EQ(
+        sl_journal_reverify_parts(s.j, sl_journal_roll_at(s.j, 0).locker, NULL, NULL, &same, NULL),
+        SL_OK);
     CHECK(same);
     scene_end(&s);
 }
 
 /* From one number on to before another: zeros in place of what the keeper had. */
-static void zero_slips(const struct scene *s, const struct sl_writing *w, uint64_t from,
-                       uint64_t until, unsigned place)
+static void zero_stored_entries(const struct scene *s, const struct sl_session_writer *w,
+                                uint64_t from, uint64_t until, unsigned place)
 {
-    static const uint8_t nothing[SL_SLIP_BYTES];
+    static const uint8_t nothing[SL_STORED_ENTRY_BYTES];
     char path[FOLDER_TEXT * 3];
 
     for (uint64_t number = from; number < until; number++) {
-        slip_path(s, w, number, place, path);
+        stored_entry_path(s, w, number, place, path);
         CHECK_EQ(folder_write(path, nothing, sizeof nothing), 0);
     }
 }
@@ -86,7 +88,7 @@ static void anew__notices_who_lies_anywhere_in_a_short_journal(void)
 
     for (unsigned place = 0; place < 2; place++) {
         scene_new(&s);
-        zero_slips(&s, s.c.pen.maker, 1, 2, place);
+        zero_stored_entries(&s, s.c.writer.maker, 1, 2, place);
         CHECK(!is_same(&s));
         scene_end(&s);
     }
@@ -96,9 +98,9 @@ static void scene_of_many(struct scene *s)
 {
     scene_new(s);
     sl_journal_free(s->j);
-    while (s->c.pen.maker->number < 300)
-        cast_writes(&s->c, s->c.pen.maker, SL_ENTRY_CHECKPOINT);
-    s->j = pen_read(&s->c.pen, false);
+    while (s->c.writer.maker->next_number < 300)
+        cast_writes(&s->c, s->c.writer.maker, SL_ENTRY_CHECKPOINT);
+    s->j = writer_read(&s->c.writer, false);
     CHECK(is_same(s));
 }
 
@@ -107,7 +109,7 @@ static void anew__notices_who_lies_about_the_roll_in_a_long_one(void)
     struct scene s;
 
     scene_of_many(&s);
-    zero_slips(&s, s.capture, 1, 2, 1);
+    zero_stored_entries(&s, s.capture, 1, 2, 1);
     CHECK(!is_same(&s));
     scene_end(&s);
 }
@@ -118,8 +120,8 @@ static void anew__notices_who_lies_about_all_others_in_a_long_one(void)
     struct scene s;
 
     scene_of_many(&s);
-    zero_slips(&s, s.capture, 0, 1, 1);
-    zero_slips(&s, s.c.pen.maker, 0, s.c.pen.maker->number, 1);
+    zero_stored_entries(&s, s.capture, 0, 1, 1);
+    zero_stored_entries(&s, s.c.writer.maker, 0, s.c.writer.maker->next_number, 1);
     CHECK(!is_same(&s));
     scene_end(&s);
 }
@@ -130,8 +132,8 @@ static void anew__takes_no_other_entry_for_the_part(void)
     struct scene s;
 
     scene_new(&s);
-    slip_path(&s, s.capture, 0, 1, from);
-    slip_path(&s, s.capture, 1, 1, to);
+    stored_entry_path(&s, s.capture, 0, 1, from);
+    stored_entry_path(&s, s.capture, 1, 1, to);
     CHECK_EQ(unlink(to), 0);
     CHECK_EQ(link(from, to), 0); /* it is signed, and of the same session */
     CHECK(!is_same(&s));

@@ -10,9 +10,9 @@
 #define OTHER 2u
 
 /* A roll of the kit's, and its session. */
-static struct sl_writing *shoot(struct cast *c)
+static struct sl_session_writer *shoot(struct cast *c)
 {
-    struct sl_writing *w = pen_author(&c->pen, &c->capture);
+    struct sl_session_writer *w = writer_author(&c->writer, &c->capture);
 
     cast_writes(c, w, SL_ENTRY_OPENED);
     cast_writes(c, w, SL_ENTRY_PART);
@@ -25,8 +25,8 @@ static void all_is_honest(const struct sl_journal *j)
     CHECK_EQ(j->convicted, 0);
     for (size_t i = 0; i < j->keeper_count; i++) {
         CHECK_EQ(j->keepers[i].lied, 0);
-        CHECK_EQ(j->keepers[i].lacks, 0);
-        CHECK_EQ(j->keepers[i].foreign, 0);
+        CHECK_EQ(j->keepers[i].missing, 0);
+        CHECK_EQ(j->keepers[i].unrecognised, 0);
     }
 }
 
@@ -36,25 +36,25 @@ static void limit__a_flood_under_drawn_keys_is_counted_and_left_out(void)
 
     cast_new(&c);
     cast_begin(&c);
-    struct sl_writing *w = shoot(&c);
-    flood(&c, NULL, SL_DOUBTED_SESSIONS_MAX + OVER, FIRST, NULL);
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, false);
+    struct sl_session_writer *w = shoot(&c);
+    flood(&c, NULL, SL_UNTRUSTED_SESSIONS_MAX + OVER, FIRST, NULL);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, false);
     all_is_honest(j);
     CHECK_EQ(j->roll_count, 1);
-    CHECK_EQ(j->over_sessions, OVER);
-    CHECK_EQ(j->over_entries, OVER);
-    CHECK_EQ(j->unbelieved, SL_DOUBTED_SESSIONS_MAX + OVER);
-    CHECK_EQ(j->entry_count, 3 + 2 + SL_DOUBTED_SESSIONS_MAX);
-    CHECK(strcmp(j->over_text, "unauthorised keys") == 0);
+    CHECK_EQ(j->dropped_sessions, OVER);
+    CHECK_EQ(j->dropped_entries, OVER);
+    CHECK_EQ(j->untrusted, SL_UNTRUSTED_SESSIONS_MAX + OVER);
+    CHECK_EQ(j->entry_count, 3 + 2 + SL_UNTRUSTED_SESSIONS_MAX);
+    CHECK(strcmp(j->flood_author, "unauthorised keys") == 0);
     CHECK_EQ(cast_belief(j, w, 1), SL_TRUST_YES);
     for (size_t i = 0; i < j->entry_count; i++) { /* each is still found where it lies */
-        const struct sl_journal_entry e = sl_entry_at(j, i);
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         struct sl_object name;
         struct sl_view bytes;
-        CHECK_EQ(sl_journal_slip_at(j, 1, &e, &j->room, &name, &bytes, NULL),
-                 (e.held & OTHER) != 0 ? SL_OK : SL_E_MISSING);
+        CHECK_EQ(sl_journal_fetch_from_keeper(j, 1, &e, &j->buffers, &name, &bytes, NULL),
+                 (e.held_by & OTHER) != 0 ? SL_OK : SL_E_MISSING);
     }
-    sl_writing_free(w);
+    sl_session_writer_free(w);
     cast_end(&c);
 }
 
@@ -66,29 +66,29 @@ static void limit__a_flood_pushes_out_nothing_that_others_have_seen(void)
 
     cast_new(&c);
     cast_begin(&c);
-    struct sl_writing *listed = shoot(&c), *held = shoot(&c), *seen = NULL;
-    struct sl_head kept = cast_head(listed), head = { .number = 0 };
-    flood(&c, &c.capture, SL_DOUBTED_SESSIONS_MAX + OVER, FIRST, NULL);
-    seen = pen_author(&c.pen, &c.capture);
-    pen_opened(&c.pen, seen, OTHER); /* the last of all, and at one keeper */
+    struct sl_session_writer *listed = shoot(&c), *held = shoot(&c), *seen = NULL;
+    struct sl_session_head kept = cast_head(listed), head = { .number = 0 };
+    flood(&c, &c.capture, SL_UNTRUSTED_SESSIONS_MAX + OVER, FIRST, NULL);
+    seen = writer_author(&c.writer, &c.capture);
+    writer_opened(&c.writer, seen, OTHER); /* the last of all, and at one keeper */
     memcpy(head.session, seen->session.session, sizeof head.session);
     memcpy(head.hash, seen->previous, sizeof head.hash);
-    struct sl_writing *member = pen_author(&c.pen, &c.member);
-    CHECK_EQ(sl_writing_saw(member, &head, 1, NULL), SL_OK);
+    struct sl_session_writer *member = writer_author(&c.writer, &c.member);
+    CHECK_EQ(sl_session_writer_set_heads(member, &head, 1, NULL), SL_OK);
     cast_writes(&c, member, SL_ENTRY_OPENED);
-    cast_takes_back(&c, c.pen.maker, &c.capture, &kept, 1);
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
+    cast_takes_back(&c, c.writer.maker, &c.capture, &kept, 1);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, true);
     CHECK_EQ(j->missing, 0);
     CHECK_EQ(j->roll_count, 1);
     CHECK_EQ(cast_belief(j, listed, 1), SL_TRUST_YES);
     CHECK_EQ(cast_belief(j, held, 1), SL_TRUST_REVOKED);
     CHECK_EQ(cast_belief(j, seen, 0), SL_TRUST_REVOKED);
-    CHECK_EQ(j->over_sessions, OVER + 2); /* for the two that were kept before it */
-    CHECK(strcmp(j->over_text, "'set'") == 0);
-    sl_writing_free(listed);
-    sl_writing_free(held);
-    sl_writing_free(seen);
-    sl_writing_free(member);
+    CHECK_EQ(j->dropped_sessions, OVER + 2); /* for the two that were kept before it */
+    CHECK(strcmp(j->flood_author, "'set'") == 0);
+    sl_session_writer_free(listed);
+    sl_session_writer_free(held);
+    sl_session_writer_free(seen);
+    sl_session_writer_free(member);
     cast_end(&c);
 }
 
@@ -112,14 +112,14 @@ static void limit__an_author_who_is_named_last_keeps_everything(void)
     cast_new(&c);
     cast_begin(&c);
     for (uint64_t i = 0; i < 3; i++)
-        pen_lose(&c.pen, c.pen.maker, i, FIRST);
-    flood(&c, &c.capture, SL_DOUBTED_SESSIONS_MAX + OVER, FIRST, NULL);
+        writer_lose(&c.writer, c.writer.maker, i, FIRST);
+    flood(&c, &c.capture, SL_UNTRUSTED_SESSIONS_MAX + OVER, FIRST, NULL);
     unsigned before = count_maps();
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, false);
-    CHECK(count_maps() < before + SL_DOUBTED_SESSIONS_MAX / 2);
-    CHECK_EQ(j->over_sessions, 0);
-    CHECK_EQ(j->unbelieved, 0);
-    CHECK_EQ(j->entry_count, 3 + SL_DOUBTED_SESSIONS_MAX + OVER);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, false);
+    CHECK(count_maps() < before + SL_UNTRUSTED_SESSIONS_MAX / 2);
+    CHECK_EQ(j->dropped_sessions, 0);
+    CHECK_EQ(j->untrusted, 0);
+    CHECK_EQ(j->entry_count, 3 + SL_UNTRUSTED_SESSIONS_MAX + OVER);
     cast_end(&c);
 }
 

@@ -6,7 +6,7 @@
 #include "fake/spill.h"
 #include "journal/listing.h"
 
-static const uint64_t SAID[] = { SL_SLIP_BYTES, 100, UINT64_MAX, UINT64_MAX };
+static const uint64_t SAID[] = { SL_STORED_ENTRY_BYTES, 100, UINT64_MAX, UINT64_MAX };
 static const bool WHOLE[] = { true, false, true, false };
 #define KINDS (sizeof SAID / sizeof *SAID)
 
@@ -15,12 +15,12 @@ static size_t listed;
 /* In the order of their numbers. Slip i has the name 2i + 1. */
 static struct sl_object name_of(size_t number)
 {
-    return (struct sl_object){ .kind = SL_OBJECT_SLIP,
+    return (struct sl_object){ .kind = SL_OBJECT_ENTRY,
                                .name = { (uint8_t)(number >> 8), (uint8_t)number } };
 }
 
-static sl_rc list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_each each, void *who,
-                  uint64_t *odd, struct sl_err *err)
+static sl_rc list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_object_fn each,
+                  void *who, uint64_t *odd, struct sl_err *err)
 {
     (void)k;
     (void)kind;
@@ -45,38 +45,38 @@ static sl_rc get(struct sl_keeper *k, const struct sl_object *name, uint64_t fro
     return WHOLE[kind] ? SL_OK : sl_fail(err, SL_E_BROKEN, "another length");
 }
 
-static struct listing *read_so_many(struct sl_pager *pager, size_t count)
+static struct lister *read_so_many(struct sl_pager *pager, size_t count)
 {
     static const struct sl_keeper_kind kind = { .scheme = "fake", .list = list, .get = get };
     struct sl_keeper handle = { .kind = &kind };
-    struct listing *l = NULL;
+    struct lister *l = NULL;
 
     listed = count;
     CHECK_EQ(sl_listing_read(&handle, pager, &l, NULL), SL_OK);
     if (l == NULL)
         abort();
-    CHECK_EQ(sl_listing_order(l, NULL), SL_OK);
+    CHECK_EQ(sl_listing_build_index(l, NULL), SL_OK);
     return l;
 }
 
 /* Each under its name, and nothing before, between or behind them. */
-static bool has_all(struct listing *l)
+static bool has_all(struct lister *l)
 {
-    struct listed at;
+    struct listing_row at;
     bool all = l->rows.count == listed && !sl_listing_find(l, name_of(2 * listed).name, &at);
 
     for (size_t i = 0; i < listed && all; i++)
         all = !sl_listing_find(l, name_of(2 * i).name, &at) &&
               sl_listing_find(l, name_of(2 * i + 1).name, &at) && at.row == i &&
-              at.odd_size != WHOLE[i % KINDS] &&
-              memcmp(sl_listing_at(l, i).name, name_of(2 * i + 1).name, sizeof at.name) == 0;
-    return all && sl_pager_sound(l->rows.bytes.pager, NULL) == SL_OK;
+              at.wrong_size != WHOLE[i % KINDS] &&
+              memcmp(sl_listing_row_at(l, i).name, name_of(2 * i + 1).name, sizeof at.name) == 0;
+    return all && sl_pager_status(l->rows.bytes.pager, NULL) == SL_OK;
 }
 
-static void listing__asks_how_long_a_slip_is_where_that_is_not_said(void)
+static void listing__asks_how_long_a_stored_entry_is_where_that_is_not_said(void)
 {
     SL_AUTO_CLEAR(pager) pager = { 0 };
-    struct listing *l = read_so_many(&pager, KINDS);
+    struct lister *l = read_so_many(&pager, KINDS);
 
     CHECK(has_all(l));
     sl_listing_free(l);
@@ -85,15 +85,15 @@ static void listing__asks_how_long_a_slip_is_where_that_is_not_said(void)
 /* ---- aside ---- */
 
 /* These names begin alike, as a keeper's would that makes them up. */
-static void names__put_aside_are_found_alike(void)
+static void spilled_names__are_found_alike(void)
 {
     static const size_t counts[] = { 0, 1, 31, 32, 33, 64, 128, 1000, 20000 };
 
     for (size_t i = 0; i < sizeof counts / sizeof *counts; i++) {
-        SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = 2 };
-        struct listing *l = read_so_many(&pager, counts[i]);
+        SL_AUTO_CLEAR(pager) pager = { .spill = &SPILL, .max_cached = 2 };
+        struct lister *l = read_so_many(&pager, counts[i]);
         CHECK(has_all(l) && pager.frame_count <= 2);
-        CHECK_EQ(sl_listing_thin(l, 0, NULL), SL_OK); /* none of them is usual */
+        CHECK_EQ(sl_listing_compact(l, 0, NULL), SL_OK); /* none of them is usual */
         CHECK(has_all(l));
         sl_listing_free(l);
     }
@@ -101,32 +101,32 @@ static void names__put_aside_are_found_alike(void)
 
 static void names__stay_where_the_home_takes_none(void)
 {
-    SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = 2 };
+    SL_AUTO_CLEAR(pager) pager = { .spill = &SPILL, .max_cached = 2 };
 
-    aside_disk = (struct aside_disk){ .room = (size_t)2 * SL_ASIDE_PAGE_BYTES };
-    struct listing *l = read_so_many(&pager, 1000);
-    CHECK(pager.full && has_all(l));
+    spill_disk = (struct spill_disk){ .room = (size_t)2 * SL_SPILL_PAGE_BYTES };
+    struct lister *l = read_so_many(&pager, 1000);
+    CHECK(pager.file_full && has_all(l));
     sl_listing_free(l);
 }
 
 static void names__that_cannot_be_read_back_are_not_just_absent(void)
 {
-    SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = 2 };
-    struct listed at;
+    SL_AUTO_CLEAR(pager) pager = { .spill = &SPILL, .max_cached = 2 };
+    struct listing_row at;
 
-    aside_disk = (struct aside_disk){ 0 };
-    struct listing *l = read_so_many(&pager, 1000);
-    aside_disk.fails_at = aside_disk.reads + 1;
+    spill_disk = (struct spill_disk){ 0 };
+    struct lister *l = read_so_many(&pager, 1000);
+    spill_disk.fails_at = spill_disk.reads + 1;
     CHECK(!sl_listing_find(l, name_of(1).name, &at));
-    CHECK_EQ(sl_pager_sound(&pager, NULL), SL_E_SYSTEM);
+    CHECK_EQ(sl_pager_status(&pager, NULL), SL_E_SYSTEM);
     sl_listing_free(l);
 }
 
 int main(void)
 {
     static const struct check_case cases[] = {
-        CASE(listing__asks_how_long_a_slip_is_where_that_is_not_said),
-        CASE(names__put_aside_are_found_alike),
+        CASE(listing__asks_how_long_a_stored_entry_is_where_that_is_not_said),
+        CASE(spilled_names__are_found_alike),
         CASE(names__stay_where_the_home_takes_none),
         CASE(names__that_cannot_be_read_back_are_not_just_absent),
     };

@@ -14,110 +14,110 @@ static void nobody_is_accused(const struct sl_journal *j)
     CHECK_EQ(j->gaps, 0);
     CHECK_EQ(j->convicted, 0);
     for (size_t i = 0; i < j->keeper_count; i++) {
-        CHECK_EQ(j->keepers[i].lacks, 0);
+        CHECK_EQ(j->keepers[i].missing, 0);
         CHECK_EQ(j->keepers[i].lied, 0);
-        CHECK(!j->keepers[i].away);
+        CHECK(!j->keepers[i].unreachable);
     }
 }
 
-static void three_entries(struct pen *p)
+static void three_entries(struct writer *p)
 {
-    pen_new(p, 3);
-    pen_opened(p, p->maker, PEN_ALL);
-    pen_closed(p, p->maker, PEN_ALL);
-    pen_care(p, p->maker, 99, (struct sl_view){ (const uint8_t *)"news", 4 }, PEN_ALL);
+    writer_new(p, 3);
+    writer_opened(p, p->maker, WRITER_ALL);
+    writer_closed(p, p->maker, WRITER_ALL);
+    writer_care(p, p->maker, 99, (struct sl_view){ (const uint8_t *)"news", 4 }, WRITER_ALL);
 }
 
 static void journal__keeps_and_counts_an_unknown_kind(void)
 {
-    struct pen p;
+    struct writer p;
 
     three_entries(&p);
     for (unsigned thorough = 0; thorough < 2; thorough++) {
-        SL_AUTO_FREE(journal) *j = pen_read(&p, thorough != 0);
+        SL_AUTO_FREE(journal) *j = writer_read(&p, thorough != 0);
         nobody_is_accused(j);
         CHECK_EQ(j->session_count, 1);
         CHECK_EQ(j->entry_count, 3);
         CHECK_EQ(j->unknown_kinds, 1);
-        CHECK_EQ(j->unbelieved, 0);
+        CHECK_EQ(j->untrusted, 0);
         for (size_t i = 0; i < j->entry_count; i++)
-            CHECK_EQ(sl_entry_at(j, i).held, 7);
+            CHECK_EQ(sl_journal_entry_at(j, i).held_by, 7);
     }
-    pen_end(&p);
+    writer_end(&p);
 }
 
 /* What a newer program wrote hides nothing from an older one. */
 static void journal__reads_on_behind_an_unknown_kind(void)
 {
-    struct pen_part part = { .name = "A001", .last = true };
+    struct writer_part part = { .name = "A001", .last = true };
     uint8_t hash[SL_SHA256_BYTES];
-    struct pen p;
+    struct writer p;
 
     three_entries(&p);
-    sl_id_draw(&part.roll);
-    pen_writes_part(&p, p.maker, &part, hash);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    sl_id_generate(&part.roll);
+    writer_writes_part(&p, p.maker, &part, hash);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     nobody_is_accused(j);
     CHECK_EQ(j->unknown_kinds, 1);
     CHECK_EQ(j->roll_count, 1);
-    pen_end(&p);
+    writer_end(&p);
 }
 
 static void journal__lets_a_stranger_change_nothing(void)
 {
-    struct pen p;
+    struct writer p;
     struct sl_sign_key sign = { 0 };
     uint8_t hash[SL_SHA256_BYTES];
-    struct pen_part part = { .name = "A001", .last = true };
+    struct writer_part part = { .name = "A001", .last = true };
 
     three_entries(&p);
-    struct sl_writing *w = pen_author(&p, &sign);
-    sl_id_draw(&part.roll);
-    pen_opened(&p, w, 1); /* with one keeper only, though all have a seat */
-    pen_names_author(&p, w, &sign, SL_ROLE_CAPTURE);
-    pen_names_author(&p, w, &sign, SL_ROLE_MEMBER);
-    pen_writes_part(&p, w, &part, hash);
-    w->number += 5; /* a hole in its chain */
-    pen_opened(&p, w, 2);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    struct sl_session_writer *w = writer_author(&p, &sign);
+    sl_id_generate(&part.roll);
+    writer_opened(&p, w, 1); /* with one keeper only, though all have a seat */
+    writer_names_author(&p, w, &sign, SL_ROLE_CAPTURE);
+    writer_names_author(&p, w, &sign, SL_ROLE_MEMBER);
+    writer_writes_part(&p, w, &part, hash);
+    w->next_number += 5; /* a hole in its chain */
+    writer_opened(&p, w, 2);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     nobody_is_accused(j);
     CHECK_EQ(j->session_count, 2);
-    CHECK_EQ(j->unbelieved, 5);
+    CHECK_EQ(j->untrusted, 5);
     CHECK_EQ(j->roll_count, 0);
-    sl_writing_free(w);
+    sl_session_writer_free(w);
     sl_secret_free(sign.bytes);
-    pen_end(&p);
+    writer_end(&p);
 }
 
 /* A capture machine that the maker named writes rolls, and names nobody. */
 static void journal__believes_an_author_as_far_as_the_role_goes(void)
 {
-    struct pen p;
+    struct writer p;
     struct sl_sign_key set = { 0 }, friend = { 0 };
     uint8_t hash[SL_SHA256_BYTES];
-    struct pen_part mine = { .name = "A001", .last = true }, theirs = { .name = "B001" };
+    struct writer_part mine = { .name = "A001", .last = true }, theirs = { .name = "B001" };
 
     three_entries(&p);
-    struct sl_writing *w = pen_author(&p, &set), *f = pen_author(&p, &friend);
-    sl_id_draw(&mine.roll);
-    sl_id_draw(&theirs.roll);
-    pen_names_author(&p, p.maker, &set, SL_ROLE_CAPTURE);
-    pen_opened(&p, w, PEN_ALL);
-    pen_writes_part(&p, w, &mine, hash);
-    pen_names_author(&p, w, &friend, SL_ROLE_CAPTURE); /* not its to say */
-    pen_opened(&p, f, PEN_ALL);
-    pen_writes_part(&p, f, &theirs, hash);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    struct sl_session_writer *w = writer_author(&p, &set), *f = writer_author(&p, &friend);
+    sl_id_generate(&mine.roll);
+    sl_id_generate(&theirs.roll);
+    writer_names_author(&p, p.maker, &set, SL_ROLE_CAPTURE);
+    writer_opened(&p, w, WRITER_ALL);
+    writer_writes_part(&p, w, &mine, hash);
+    writer_names_author(&p, w, &friend, SL_ROLE_CAPTURE); /* not its to say */
+    writer_opened(&p, f, WRITER_ALL);
+    writer_writes_part(&p, f, &theirs, hash);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     nobody_is_accused(j);
-    CHECK_EQ(j->unbelieved, 3);
+    CHECK_EQ(j->untrusted, 3);
     CHECK_EQ(j->roll_count, 1);
-    CHECK(j->roll_count == 1 && strcmp(sl_roll_at(j, 0).name, "A001") == 0 &&
-          strcmp(sl_roll_at(j, 0).author, "set") == 0);
-    sl_writing_free(w);
-    sl_writing_free(f);
+    CHECK(j->roll_count == 1 && strcmp(sl_journal_roll_at(j, 0).name, "A001") == 0 &&
+          strcmp(sl_journal_roll_at(j, 0).author, "set") == 0);
+    sl_session_writer_free(w);
+    sl_session_writer_free(f);
     sl_secret_free(set.bytes);
     sl_secret_free(friend.bytes);
-    pen_end(&p);
+    writer_end(&p);
 }
 
 /* ---- a session that contradicts itself ---- */
@@ -125,73 +125,73 @@ static void journal__believes_an_author_as_far_as_the_role_goes(void)
 /* ENTRY-11 */
 static void journal__convicts_a_session_of_two_entries_of_one_number(void)
 {
-    struct pen p;
+    struct writer p;
     uint8_t before[SL_SHA256_BYTES], hash[SL_SHA256_BYTES];
-    struct pen_part part = { .name = "A001", .last = true };
+    struct writer_part part = { .name = "A001", .last = true };
 
-    pen_new(&p, 2);
-    sl_id_draw(&part.roll);
-    pen_opened(&p, p.maker, PEN_ALL);
+    writer_new(&p, 2);
+    sl_id_generate(&part.roll);
+    writer_opened(&p, p.maker, WRITER_ALL);
     memcpy(before, p.maker->previous, sizeof before);
-    pen_writes_part(&p, p.maker, &part, hash);
-    SL_AUTO_FREE(journal) *fine = pen_read(&p, true);
+    writer_writes_part(&p, p.maker, &part, hash);
+    SL_AUTO_FREE(journal) *fine = writer_read(&p, true);
     CHECK_EQ(fine->roll_count, 1);
-    p.maker->number = 0; /* the same number again, for the second keeper only */
+    p.maker->next_number = 0; /* the same number again, for the second keeper only */
     memset(p.maker->previous, 0, sizeof p.maker->previous);
     char *slips[SLIPS_MAX];
-    size_t count = pen_slips(&p, 1, slips, SLIPS_MAX);
+    size_t count = writer_stored_entries(&p, 1, slips, SLIPS_MAX);
     CHECK_EQ(count, 2);
     for (size_t i = 0; i < count; i++)
         CHECK_EQ(unlink(slips[i]), 0);
-    pen_care(&p, p.maker, SL_ENTRY_CLOSED, (struct sl_view){ (const uint8_t *)"x", 1 }, 2);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    writer_care(&p, p.maker, SL_ENTRY_CLOSED, (struct sl_view){ (const uint8_t *)"x", 1 }, 2);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     CHECK_EQ(j->convicted, 1);
-    CHECK(sl_session_at(j, 0).convicted && !sl_session_at(j, 0).believed);
+    CHECK(sl_journal_session_at(j, 0).convicted && !sl_journal_session_at(j, 0).trusted);
     CHECK_EQ(j->roll_count, 0); /* nothing of it is believed any more */
     for (size_t i = 0; i < count; i++)
         free(slips[i]);
-    pen_end(&p);
+    writer_end(&p);
 }
 
 /* ---- what is missing ---- */
 
-static void lose_entry(struct pen *p, uint64_t number, uint32_t at)
+static void lose_entry(struct writer *p, uint64_t number, uint32_t at)
 {
-    pen_lose(p, p->maker, number, at);
+    writer_lose(p, p->maker, number, at);
 }
 
 static void journal__names_the_keeper_that_lacks_an_entry(void)
 {
-    struct pen p;
+    struct writer p;
 
     three_entries(&p);
     lose_entry(&p, 1, 1u << 2);
     for (unsigned thorough = 0; thorough < 2; thorough++) {
-        SL_AUTO_FREE(journal) *j = pen_read(&p, thorough != 0);
+        SL_AUTO_FREE(journal) *j = writer_read(&p, thorough != 0);
         CHECK_EQ(j->gaps, 0);
         CHECK_EQ(j->entry_count, 3);
-        CHECK_EQ(j->keepers[0].lacks + j->keepers[1].lacks, 0);
-        CHECK_EQ(j->keepers[2].lacks, 1);
+        CHECK_EQ(j->keepers[0].missing + j->keepers[1].missing, 0);
+        CHECK_EQ(j->keepers[2].missing, 1);
     }
-    pen_end(&p);
+    writer_end(&p);
 }
 
 /* ENTRY-12 */
 static void journal__sees_an_entry_that_nobody_shows(void)
 {
-    struct pen p;
+    struct writer p;
 
     three_entries(&p);
-    lose_entry(&p, 1, PEN_ALL);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    lose_entry(&p, 1, WRITER_ALL);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     CHECK_EQ(j->gaps, 1);
     CHECK_EQ(j->entry_count, 2);
-    CHECK_EQ(j->unbelieved, 0);
-    lose_entry(&p, 2, PEN_ALL); /* the end of a chain: nothing tells */
-    SL_AUTO_FREE(journal) *shorter = pen_read(&p, true);
+    CHECK_EQ(j->untrusted, 0);
+    lose_entry(&p, 2, WRITER_ALL); /* the end of a chain: nothing tells */
+    SL_AUTO_FREE(journal) *shorter = writer_read(&p, true);
     CHECK_EQ(shorter->gaps, 0);
     CHECK_EQ(shorter->entry_count, 1);
-    pen_end(&p);
+    writer_end(&p);
 }
 
 /* ---- what is wrong at one keeper ---- */
@@ -209,7 +209,7 @@ static void damage(const char *path, off_t at)
 
 static void cut(const char *path)
 {
-    CHECK_EQ(truncate(path, SL_SLIP_BYTES - 1), 0);
+    CHECK_EQ(truncate(path, SL_STORED_ENTRY_BYTES - 1), 0);
 }
 
 static void flip_first(const char *path)
@@ -219,14 +219,14 @@ static void flip_first(const char *path)
 
 static void flip_last(const char *path)
 {
-    damage(path, SL_SLIP_BYTES - 1);
+    damage(path, SL_STORED_ENTRY_BYTES - 1);
 }
 
 static void scribble(const char *path)
 {
-    static uint8_t noise[SL_SLIP_BYTES];
+    static uint8_t noise[SL_STORED_ENTRY_BYTES];
 
-    sl_random(noise, sizeof noise);
+    sl_random_bytes(noise, sizeof noise);
     CHECK_EQ(folder_write(path, noise, sizeof noise), 0);
 }
 
@@ -236,40 +236,40 @@ static void journal__names_the_keeper_whose_slip_is_wrong(void)
     const uint64_t seed = check_seed(1);
 
     for (size_t h = 0; h < sizeof how / sizeof *how; h++) {
-        struct pen p;
-        char path[PEN_PATH];
+        struct writer p;
+        char path[WRITER_PATH];
         three_entries(&p);
-        pen_entry_path(&p, p.maker, (seed + h) % 3, 1, path);
+        writer_entry_path(&p, p.maker, (seed + h) % 3, 1, path);
         how[h](path);
-        SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+        SL_AUTO_FREE(journal) *j = writer_read(&p, true);
         CHECK_EQ(j->entry_count, 3);
         CHECK_EQ(j->gaps, 0);
         CHECK_EQ(j->keepers[1].lied, 1);
-        CHECK_EQ(j->keepers[1].foreign, 0);
-        CHECK(j->keepers[1].trouble[0] != '\0');
+        CHECK_EQ(j->keepers[1].unrecognised, 0);
+        CHECK(j->keepers[1].first_error[0] != '\0');
         CHECK_EQ(j->keepers[0].lied + j->keepers[2].lied, 0);
-        pen_end(&p);
+        writer_end(&p);
     }
 }
 
 enum forged { FORGED_NOTHING, FORGED_SIGNATURE, FORGED_CERTIFICATE, FORGED_COUNT };
 
 /* By somebody who has the care key: it opens, and one bit of a signature is another. */
-static void seal_anew(const struct pen *p, const char *path, enum forged what)
+static void seal_anew(const struct writer *p, const char *path, enum forged what)
 {
-    static uint8_t bytes[SL_SLIP_BYTES];
-    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SLIP_BYTES);
-    struct sl_slip slip;
+    static uint8_t bytes[SL_STORED_ENTRY_BYTES];
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct sl_stored_entry slip;
     FILE *in = fopen(path, "rb");
 
     if (in == NULL || fread(bytes, sizeof bytes, 1, in) != 1 || fclose(in) != 0 ||
-        sl_slip_open((struct sl_view){ bytes, sizeof bytes }, &p->vault->care_identity, 1, &plain,
-                     &slip, NULL) != SL_OK)
+        sl_stored_entry_decrypt((struct sl_view){ bytes, sizeof bytes },
+                                &p->vault->journal_identity, 1, &plain, &slip, NULL) != SL_OK)
         abort();
     slip.signature[0] ^= what == FORGED_SIGNATURE;
     plain.at[slip.session.at + slip.session.len - SL_SIGNATURE_BYTES - plain.at] ^=
         what == FORGED_CERTIFICATE;
-    CHECK_EQ(sl_slip_seal(&slip, &p->maker->care, bytes, NULL), SL_OK);
+    CHECK_EQ(sl_stored_entry_encrypt(&slip, &p->maker->journal_recipient, bytes, NULL), SL_OK);
     CHECK_EQ(folder_write(path, bytes, sizeof bytes), 0);
 }
 
@@ -278,59 +278,59 @@ static void journal__names_the_keeper_whose_copy_has_another_signature(void)
 {
     for (unsigned n = 0; n < 3 * FORGED_COUNT; n++) {
         const unsigned place = n / FORGED_COUNT, what = n % FORGED_COUNT;
-        struct pen p;
+        struct writer p;
         char *slips[SLIPS_MAX];
         three_entries(&p);
-        size_t count = pen_slips(&p, place, slips, SLIPS_MAX);
+        size_t count = writer_stored_entries(&p, place, slips, SLIPS_MAX);
         for (size_t i = 0; i < count; i++) {
             seal_anew(&p, slips[i], what);
             free(slips[i]);
         }
-        SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+        SL_AUTO_FREE(journal) *j = writer_read(&p, true);
         CHECK_EQ(j->entry_count, 3);
         for (unsigned i = 0; i < 3; i++)
             CHECK_EQ(j->keepers[i].lied, i == place && what != FORGED_NOTHING ? 3 : 0);
-        pen_end(&p);
+        writer_end(&p);
     }
 }
 
 /* Two slips of one keeper change places: each is right, and stands where it should not. */
 static void journal__names_the_keeper_that_swapped_slips(void)
 {
-    struct pen p;
-    char path[PEN_PATH], other[PEN_PATH], aside[FOLDER_TEXT * 4];
+    struct writer p;
+    char path[WRITER_PATH], other[WRITER_PATH], aside[FOLDER_TEXT * 4];
 
     three_entries(&p);
     const uint64_t seed = check_seed(1);
-    pen_entry_path(&p, p.maker, seed % 3, 1, path);
-    pen_entry_path(&p, p.maker, (seed + 1) % 3, 1, other);
+    writer_entry_path(&p, p.maker, seed % 3, 1, path);
+    writer_entry_path(&p, p.maker, (seed + 1) % 3, 1, other);
     (void)snprintf(aside, sizeof aside, "%s/aside", p.dir);
     CHECK(rename(path, aside) == 0 && rename(other, path) == 0 && rename(aside, other) == 0);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     CHECK_EQ(j->keepers[1].lied, 2);
     CHECK_EQ(j->entry_count, 3);
     CHECK_EQ(j->keepers[0].lied + j->keepers[2].lied, 0);
-    pen_end(&p);
+    writer_end(&p);
 }
 
 /* NAME-6 */
 static void journal__counts_a_slip_under_a_strange_name(void)
 {
-    struct pen p;
-    char path[PEN_PATH], other[FOLDER_TEXT * 4];
+    struct writer p;
+    char path[WRITER_PATH], other[FOLDER_TEXT * 4];
 
     three_entries(&p);
-    pen_entry_path(&p, p.maker, check_seed(1) % 3, 1, path);
+    writer_entry_path(&p, p.maker, check_seed(1) % 3, 1, path);
     (void)snprintf(other, sizeof other, "%s", path);
     char *digit = other + strlen(other) - 1;
     *digit = *digit == '0' ? '1' : '0';
     CHECK_EQ(rename(path, other), 0);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
-    CHECK_EQ(j->keepers[1].lacks, 1);
-    CHECK_EQ(j->keepers[1].foreign, 1);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
+    CHECK_EQ(j->keepers[1].missing, 1);
+    CHECK_EQ(j->keepers[1].unrecognised, 1);
     CHECK_EQ(j->keepers[1].lied, 0);
-    CHECK(strstr(j->keepers[1].trouble, "name") != NULL);
-    pen_end(&p);
+    CHECK(strstr(j->keepers[1].first_error, "name") != NULL);
+    writer_end(&p);
 }
 
 /* ---- what is not ours ---- */
@@ -338,85 +338,86 @@ static void journal__counts_a_slip_under_a_strange_name(void)
 /* Slips of another production, sealed to the same care by who knows it; and noise. */
 static void journal__counts_what_is_not_its_own(void)
 {
-    struct pen p;
+    struct writer p;
     uint8_t other[SL_PRODUCTION_BYTES];
-    struct sl_writing *w = NULL;
-    char id[SL_FOLDER_TEXT], path[FOLDER_TEXT * 3];
+    struct sl_session_writer *w = NULL;
+    char id[SL_ID_TEXT], path[FOLDER_TEXT * 3];
 
     three_entries(&p);
     memcpy(other, p.vault->production, sizeof other);
     p.vault->production[0] ^= 1;
-    CHECK_EQ(sl_writing_new(sl_os_real(), p.vault, &w, NULL), SL_OK);
+    CHECK_EQ(sl_session_writer_new(sl_os_real(), p.vault, &w, NULL), SL_OK);
     p.vault->production[0] ^= 1;
-    pen_opened(&p, w, 1);
+    writer_opened(&p, w, 1);
     sl_id_text(&p.vault->keepers[0].id, id);
     (void)snprintf(path, sizeof path, "%.500s/%s/s/aa", p.vault->keepers[0].url, id);
     (void)mkdir(path, 0700);
     (void)snprintf(path, sizeof path, "%.500s/%s/s/aa/aa112233445566778899aabbccddeeff",
                    p.vault->keepers[0].url, id);
     scribble(path);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     nobody_is_accused(j);
-    CHECK_EQ(j->keepers[0].foreign, 2);
+    CHECK_EQ(j->keepers[0].unrecognised, 2);
     CHECK_EQ(j->session_count, 1);
     CHECK_EQ(j->entry_count, 3);
-    sl_writing_free(w);
-    pen_end(&p);
+    sl_session_writer_free(w);
+    writer_end(&p);
 }
 
 /* An author of ours writes what nobody can read: it stays in the chain, and no keeper is to
  * blame. */
 static void journal__keeps_a_malformed_entry_of_its_own(void)
 {
-    struct pen p;
+    struct writer p;
     uint8_t hash[SL_SHA256_BYTES];
-    struct pen_part bad = { .name = "A001", .last = true, .bad_body = true },
-                    good = { .name = "B001", .last = true };
+    struct writer_part bad = { .name = "A001", .last = true, .bad_body = true },
+                       good = { .name = "B001", .last = true };
 
     three_entries(&p);
-    sl_id_draw(&bad.roll);
-    sl_id_draw(&good.roll);
-    pen_care(&p, p.maker, SL_ENTRY_AUTHOR, (struct sl_view){ (const uint8_t *)"??", 2 }, PEN_ALL);
-    pen_writes_part(&p, p.maker, &bad, hash);
-    pen_writes_part(&p, p.maker, &good, hash);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    sl_id_generate(&bad.roll);
+    sl_id_generate(&good.roll);
+    writer_care(&p, p.maker, SL_ENTRY_AUTHOR, (struct sl_view){ (const uint8_t *)"??", 2 },
+                WRITER_ALL);
+    writer_writes_part(&p, p.maker, &bad, hash);
+    writer_writes_part(&p, p.maker, &good, hash);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     nobody_is_accused(j);
     CHECK_EQ(j->entry_count, 6);
-    CHECK_EQ(j->unbelieved, 2);
+    CHECK_EQ(j->untrusted, 2);
     CHECK_EQ(j->roll_count, 1);
     for (size_t i = 0; i < 3; i++)
-        CHECK_EQ(j->keepers[i].foreign, 0);
-    pen_end(&p);
+        CHECK_EQ(j->keepers[i].unrecognised, 0);
+    writer_end(&p);
 }
 
 /* PART-16: whoever may write to one locker has its recipient alone, and knows the others'
  * numbers. */
 static void journal__believes_no_part_that_names_another_locker_than_it_is_sealed_to(void)
 {
-    struct pen p;
+    struct writer p;
     uint8_t hash[SL_SHA256_BYTES];
-    struct pen_part stray = { .name = "A001", .last = true, .names = 1 },
-                    good = { .name = "B001", .last = true };
+    struct writer_part stray = { .name = "A001", .last = true, .names = 1 },
+                       good = { .name = "B001", .last = true };
 
     three_entries(&p);
-    sl_id_draw(&stray.roll);
-    sl_id_draw(&good.roll);
-    pen_writes_part(&p, p.maker, &stray, hash);
-    pen_writes_part(&p, p.maker, &good, hash);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    sl_id_generate(&stray.roll);
+    sl_id_generate(&good.roll);
+    writer_writes_part(&p, p.maker, &stray, hash);
+    writer_writes_part(&p, p.maker, &good, hash);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     nobody_is_accused(j);
-    CHECK_EQ(j->unbelieved, 1);
+    CHECK_EQ(j->untrusted, 1);
     CHECK_EQ(j->roll_count, 1);
     CHECK(copy_of_roll(j, 1, (struct sl_view){ (const uint8_t *)"A001", 4 }) == NULL);
     CHECK(copy_of_roll(j, 0, (struct sl_view){ (const uint8_t *)"B001", 4 }) != NULL);
-    pen_end(&p);
+    writer_end(&p);
 }
 
 /* ---- who answers ---- */
 
 static void journal__is_read_while_any_keeper_answers(void)
 {
-    struct pen p;
+    struct writer p;
     struct sl_journal *none = NULL;
     struct sl_err err = { 0 };
     char away[FOLDER_TEXT * 3];
@@ -427,27 +428,27 @@ static void journal__is_read_while_any_keeper_answers(void)
         CHECK_EQ(rename(p.vault->keepers[i].url, away), 0);
         if (i == 2)
             break;
-        SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+        SL_AUTO_FREE(journal) *j = writer_read(&p, true);
         CHECK_EQ(j->entry_count, 3);
-        CHECK(j->keepers[i].away && j->keepers[i].trouble[0] != '\0');
+        CHECK(j->keepers[i].unreachable && j->keepers[i].first_error[0] != '\0');
     }
     CHECK_EQ(sl_journal_load(sl_os_real(), p.vault, true, NULL, &none, &err), SL_E_RETRY);
     CHECK(none == NULL && strstr(err.text, "none of the 3 keepers is reachable") != NULL);
-    pen_end(&p);
+    writer_end(&p);
 }
 
 static void journal__is_closed_to_a_home_that_can_only_write(void)
 {
-    struct pen p;
+    struct writer p;
     struct sl_journal *none = NULL;
     struct sl_err err = { 0 };
 
     three_entries(&p);
-    sl_age_identity_free(p.vault->care_identity);
-    p.vault->care_identity = NULL;
+    sl_age_identity_free(p.vault->journal_identity);
+    p.vault->journal_identity = NULL;
     CHECK_EQ(sl_journal_load(sl_os_real(), p.vault, true, NULL, &none, &err), SL_E_REFUSED);
     CHECK(none == NULL && strstr(err.text, "is write-only") != NULL);
-    pen_end(&p);
+    writer_end(&p);
 }
 
 static bool at_once(void *who)
@@ -458,43 +459,43 @@ static bool at_once(void *who)
 
 static void journal__stops_when_asked(void)
 {
-    struct pen p;
+    struct writer p;
     struct sl_journal *none = NULL;
-    struct sl_reporter voice = { .stopped = at_once };
+    struct sl_reporter voice = { .is_cancelled = at_once };
 
     three_entries(&p);
     CHECK_EQ(sl_journal_load(sl_os_real(), p.vault, true, &voice, &none, NULL), SL_E_CANCELLED);
     CHECK(none == NULL);
-    pen_end(&p);
+    writer_end(&p);
 }
 
 /* ---- bodies ---- */
 
 static void journal__opens_a_body_from_whoever_has_it(void)
 {
-    struct pen p;
+    struct writer p;
     uint8_t hash[SL_SHA256_BYTES];
-    struct pen_part part = { .name = "A001", .last = true };
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+    struct writer_part part = { .name = "A001", .last = true };
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     char *slips[SLIPS_MAX];
 
-    pen_new(&p, 2);
-    sl_id_draw(&part.roll);
-    pen_writes_part(&p, p.maker, &part, hash);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
-    CHECK_EQ(sl_journal_body(j, COPY(sl_entry_at(j, 0)), &body, NULL), SL_OK);
+    writer_new(&p, 2);
+    sl_id_generate(&part.roll);
+    writer_writes_part(&p, p.maker, &part, hash);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
+    CHECK_EQ(sl_journal_decrypt_body(j, COPY(sl_journal_entry_at(j, 0)), &body, NULL), SL_OK);
     CHECK(body.len > 0);
     for (unsigned i = 0; i < 2; i++) { /* wrong at the first: from the second; wrong at both: no */
-        size_t count = pen_slips(&p, i, slips, SLIPS_MAX), before = body.len;
+        size_t count = writer_stored_entries(&p, i, slips, SLIPS_MAX), before = body.len;
         CHECK_EQ(count, 1);
         scribble(slips[0]);
         free(slips[0]);
-        CHECK_EQ(sl_journal_body(j, COPY(sl_entry_at(j, 0)), &body, NULL),
+        CHECK_EQ(sl_journal_decrypt_body(j, COPY(sl_journal_entry_at(j, 0)), &body, NULL),
                  i == 0 ? SL_OK : SL_E_BROKEN);
         CHECK(i == 0 ? body.len == 2 * before : body.len == before);
         CHECK(j->keepers[i].lied > 0);
     }
-    pen_end(&p);
+    writer_end(&p);
 }
 
 int main(void)

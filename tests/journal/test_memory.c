@@ -11,7 +11,7 @@
 
 struct scene {
     struct cast c;
-    struct sl_writing *capture;
+    struct sl_session_writer *capture;
     struct sl_home *home;
     char said[4096];
 };
@@ -35,30 +35,30 @@ static void scene_new(struct scene *s)
     cast_new(&s->c);
     cast_begin(&s->c);
     for (uint32_t kind = SL_ENTRY_OPENED; kind <= SL_ENTRY_KIND_LAST; kind++)
-        cast_writes(&s->c, s->c.pen.maker, kind);
-    s->capture = pen_author(&s->c.pen, &s->c.capture);
+        cast_writes(&s->c, s->c.writer.maker, kind);
+    s->capture = writer_author(&s->c.writer, &s->c.capture);
     cast_writes(&s->c, s->capture, SL_ENTRY_OPENED);
     cast_writes(&s->c, s->capture, SL_ENTRY_PART);
-    CHECK_EQ(sl_home_open(&disk.os, folder_path(s->c.pen.dir, "home"), true, &s->home, NULL),
+    CHECK_EQ(sl_home_open(&disk.os, folder_path(s->c.writer.dir, "home"), true, &s->home, NULL),
              SL_OK);
 }
 
 static void scene_end(struct scene *s)
 {
-    sl_writing_free(s->capture);
+    sl_session_writer_free(s->capture);
     sl_home_free(s->home);
     cast_end(&s->c);
 }
 
 static struct sl_journal *look(struct scene *s, bool thorough)
 {
-    struct sl_reporter voice = { .who = s, .say = note };
+    struct sl_reporter voice = { .ctx = s, .report = note };
     struct sl_journal *j = NULL;
 
     s->said[0] = '\0';
-    CHECK_EQ(
-        sl_journal_load_at(s->home, s->c.pen.vault, thorough, SL_PATIENCE_ANSWER, &voice, &j, NULL),
-        SL_OK);
+    CHECK_EQ(sl_journal_load_with_home(s->home, s->c.writer.vault, thorough, SL_TIMEOUT_INTERACTIVE,
+                                       &voice, &j, NULL),
+             SL_OK);
     if (j == NULL)
         abort();
     return j;
@@ -76,14 +76,14 @@ static size_t remembered(const struct sl_journal *j)
     size_t count = 0;
 
     for (size_t i = 0; i < j->entry_count; i++)
-        count += said_link(j, COPY(sl_entry_at(j, i))).remembered.sheet > 0 ? 1 : 0;
+        count += said_link(j, COPY(sl_journal_entry_at(j, i))).cache_position.file > 0 ? 1 : 0;
     return count;
 }
 
 /* The journal says what one that nobody remembers anything for would say. */
 static void says_the_same(const struct scene *s, const struct sl_journal *j)
 {
-    SL_AUTO_FREE(journal) *fresh = pen_read(&s->c.pen, false);
+    SL_AUTO_FREE(journal) *fresh = writer_read(&s->c.writer, false);
 
     CHECK_EQ(j->entry_count, fresh->entry_count);
     CHECK_EQ(j->session_count, fresh->session_count);
@@ -91,19 +91,21 @@ static void says_the_same(const struct scene *s, const struct sl_journal *j)
     CHECK_EQ(j->missing, fresh->missing);
     CHECK_EQ(j->gaps, fresh->gaps);
     CHECK_EQ(j->convicted, fresh->convicted);
-    CHECK_EQ(j->unbelieved, fresh->unbelieved);
-    CHECK_EQ(j->told->heads.count, fresh->told->heads.count);
+    CHECK_EQ(j->untrusted, fresh->untrusted);
+    CHECK_EQ(j->tables->heads.count, fresh->tables->heads.count);
     for (size_t i = 0; i < j->keeper_count; i++) {
-        CHECK_EQ(j->keepers[i].lacks, fresh->keepers[i].lacks);
+        CHECK_EQ(j->keepers[i].missing, fresh->keepers[i].missing);
         CHECK_EQ(j->keepers[i].lied, fresh->keepers[i].lied);
-        CHECK_EQ(j->keepers[i].foreign, fresh->keepers[i].foreign);
+        CHECK_EQ(j->keepers[i].unrecognised, fresh->keepers[i].unrecognised);
     }
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        size_t session = sl_journal_session(fresh, sl_session_at(j, e.session).explained.session);
-        size_t at = sl_journal_find(fresh, session, e.number);
-        CHECK(at < fresh->entry_count && said_alike(j, &e, fresh, COPY(sl_entry_at(fresh, at))) &&
-              said_held_alike(&e, COPY(sl_entry_at(fresh, at))));
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        size_t session =
+            sl_journal_session_by_key(fresh, sl_journal_session_at(j, e.session).brief.session);
+        size_t at = sl_journal_find_entry(fresh, session, e.number);
+        CHECK(at < fresh->entry_count &&
+              said_alike(j, &e, fresh, COPY(sl_journal_entry_at(fresh, at))) &&
+              said_held_alike(&e, COPY(sl_journal_entry_at(fresh, at))));
     }
 }
 
@@ -111,9 +113,9 @@ static void says_the_same(const struct scene *s, const struct sl_journal *j)
 static void spoil_all(const struct scene *s, unsigned place)
 {
     static char *paths[256];
-    static const uint8_t nothing[SL_SLIP_BYTES];
+    static const uint8_t nothing[SL_STORED_ENTRY_BYTES];
 
-    for (size_t i = pen_slips(&s->c.pen, place, paths, 256); i > 0; free(paths[--i]))
+    for (size_t i = writer_stored_entries(&s->c.writer, place, paths, 256); i > 0; free(paths[--i]))
         CHECK_EQ(folder_write(paths[i - 1], nothing, sizeof nothing), 0);
 }
 
@@ -122,7 +124,7 @@ static const char *seen_path(const struct scene *s, const char *name)
     char file[256];
 
     (void)snprintf(file, sizeof file, "home/productions/film/seen/%s", name);
-    return folder_path(s->c.pen.dir, file);
+    return folder_path(s->c.writer.dir, file);
 }
 
 /* Leaves only the cache: the key folder also keeps some signed entries (test_bundle.c). */
@@ -158,7 +160,7 @@ static void memory__is_asked_before_a_keeper(void)
     SL_AUTO_FREE(journal) *j = look(&s, false);
     CHECK_EQ(remembered(j), j->entry_count);
     says_the_same(&s, j);
-    cast_writes(&s.c, s.c.pen.maker, SL_ENTRY_LOCKER);
+    cast_writes(&s.c, s.c.writer.maker, SL_ENTRY_LOCKER);
     SL_AUTO_FREE(journal) *more = look(&s, false);
     CHECK_EQ(more->entry_count, j->entry_count + 1);
     CHECK_EQ(remembered(more), j->entry_count); /* one is new */
@@ -174,7 +176,8 @@ static void memory__is_asked_before_a_keeper(void)
 
 static void memory__gives_a_part_with_the_keys_of_its_session(void)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES), again = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES),
+                       again = sl_buf_upto(SL_STORED_ENTRY_BYTES);
 
     struct scene s;
 
@@ -183,44 +186,45 @@ static void memory__gives_a_part_with_the_keys_of_its_session(void)
     SL_AUTO_FREE(journal) *thorough = look(&s, true);
     SL_AUTO_FREE(journal) *j = look(&s, false);
     const struct sl_journal_entry *part = cast_entry(thorough, s.capture, 1);
-    CHECK_EQ(sl_journal_part(thorough, part, &body, NULL), SL_OK);
+    CHECK_EQ(sl_journal_decrypt_part(thorough, part, &body, NULL), SL_OK);
     spoil_all(&s, 0);
     spoil_all(&s, 1);
-    CHECK_EQ(sl_journal_part(j, cast_entry(j, s.capture, 1), &again, NULL), SL_OK);
+    CHECK_EQ(sl_journal_decrypt_part(j, cast_entry(j, s.capture, 1), &again, NULL), SL_OK);
     CHECK(body.len > 0 && body.len == again.len && memcmp(body.at, again.at, body.len) == 0);
-    CHECK(copy_is_key(&cast_session(j, s.capture)->tags, s.capture->tags.bytes));
-    CHECK_EQ(sl_journal_part(thorough, part, &again, NULL), SL_E_BROKEN); /* asks keepers */
+    CHECK(copy_is_key(&cast_session(j, s.capture)->tag_key, s.capture->tag_key.bytes));
+    CHECK_EQ(sl_journal_decrypt_part(thorough, part, &again, NULL), SL_E_BROKEN); /* asks keepers */
 
     scene_end(&s);
 }
 
 static void memory__has_what_care_reads_and_bodies_of_parts_and_tellings(void)
 {
-    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-    struct sl_row row = { 0 };
+    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct sl_cache_row row = { 0 };
     struct scene s;
     uint32_t number = 0;
 
     scene_new(&s);
     for (unsigned i = 0; i < 2; i++) { /* one that has a body and is no part */
-        struct sl_entry_in in = { .kind = SL_ENTRY_GRANT, .body_hash = { 1 } };
-        in.sealed_body = (struct sl_view){ (const uint8_t *)"sealed", 6 };
-        pen_raw(&s.c.pen, s.c.pen.maker, &in, PEN_ALL, NULL);
+        struct sl_entry_args in = { .kind = SL_ENTRY_GRANT, .body_hash = { 1 } };
+        in.encrypted_body = (struct sl_view){ (const uint8_t *)"sealed", 6 };
+        writer_raw(&s.c.writer, s.c.writer.maker, &in, WRITER_ALL, NULL);
     }
     look_once(&s);
     SL_AUTO_FREE(journal) *j = look(&s, false);
     spoil_all(&s, 0);
     spoil_all(&s, 1);
-    CHECK_EQ(sl_journal_care(j, cast_entry(j, s.c.pen.maker, 0), &care, NULL), SL_OK);
+    CHECK_EQ(sl_journal_read_journal_body(j, cast_entry(j, s.c.writer.maker, 0), &care, NULL),
+             SL_OK);
     CHECK(care.len > 0);
-    struct sl_sheet *sheet = sl_memory_sheet(j->memory, &number);
+    struct sl_cache_file *sheet = sl_cache_next_file(j->cache, &number);
     unsigned bodies = 0, parts = 0, told = 0;
     do {
-        CHECK_EQ(sl_sheet_next(sheet, &row, NULL, NULL), SL_OK);
-        parts += row.kind == SL_ROW_ENTRY && row.record.kind == SL_ENTRY_PART ? 1 : 0;
-        told += row.kind == SL_ROW_ENTRY && row.record.kind == SL_ENTRY_TELLING ? 1 : 0;
-        bodies += row.kind == SL_ROW_ENTRY && row.body.bytes > 0 ? 1 : 0;
-    } while (row.kind != SL_ROW_END);
+        CHECK_EQ(sl_cache_file_next_row(sheet, &row, NULL, NULL), SL_OK);
+        parts += row.kind == SL_CACHE_ROW_ENTRY && row.record.kind == SL_ENTRY_PART ? 1 : 0;
+        told += row.kind == SL_CACHE_ROW_ENTRY && row.record.kind == SL_ENTRY_TESTIMONY ? 1 : 0;
+        bodies += row.kind == SL_CACHE_ROW_ENTRY && row.body.bytes > 0 ? 1 : 0;
+    } while (row.kind != SL_CACHE_ROW_END);
     CHECK_EQ(parts, 2);
     CHECK_EQ(bodies, parts + told);
     scene_end(&s);
@@ -234,17 +238,17 @@ static void memory__is_no_evidence_that_a_keeper_holds_it(void)
 
     scene_new(&s);
     look_once(&s);
-    pen_lose(&s.c.pen, s.c.pen.maker, 4, 1u << 0);
+    writer_lose(&s.c.writer, s.c.writer.maker, 4, 1u << 0);
     SL_AUTO_FREE(journal) *one = look(&s, false);
-    CHECK_EQ(one->keepers[0].lacks, 1);
+    CHECK_EQ(one->keepers[0].missing, 1);
     says_the_same(&s, one);
-    pen_lose(&s.c.pen, s.c.pen.maker, 4, 1u << 1);
+    writer_lose(&s.c.writer, s.c.writer.maker, 4, 1u << 1);
     SL_AUTO_FREE(journal) *spare = look(&s, false);
-    CHECK_EQ(cast_entry(spare, s.c.pen.maker, 4)->held, 0);
+    CHECK_EQ(cast_entry(spare, s.c.writer.maker, 4)->held_by, 0);
     drop_signed_copies(&s);
     SL_AUTO_FREE(journal) *none = look(&s, false);
     CHECK_EQ(none->entry_count, one->entry_count - 1);
-    CHECK(cast_entry(none, s.c.pen.maker, 4) == NULL);
+    CHECK(cast_entry(none, s.c.writer.maker, 4) == NULL);
     CHECK_EQ(none->missing, one->missing + 1);
     says_the_same(&s, none);
     scene_end(&s);
@@ -266,11 +270,11 @@ static void memory__is_not_asked_by_a_thorough_load(void)
 }
 
 /* A keeper alters one of its slips; then it is as it was. */
-static uint8_t right[SL_SLIP_BYTES];
+static uint8_t right[SL_STORED_ENTRY_BYTES];
 
 static void alter(const char *path)
 {
-    static const uint8_t wrong[SL_SLIP_BYTES];
+    static const uint8_t wrong[SL_STORED_ENTRY_BYTES];
     FILE *f = fopen(path, "re");
 
     CHECK(f != NULL && fread(right, 1, sizeof right, f) == sizeof right);
@@ -291,12 +295,12 @@ static void liar__is_caught_once_whatever_it_altered(void)
     struct scene s;
 
     scene_new(&s);
-    size_t count = pen_slips(&s.c.pen, 0, paths, 64);
+    size_t count = writer_stored_entries(&s.c.writer, 0, paths, 64);
     CHECK(count > 1);
     for (size_t i = 0; i < count; i++) {
         alter(paths[i]);
-        SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, false);
-        CHECK(j->keepers[0].lied == 1 && j->keepers[0].foreign == 0);
+        SL_AUTO_FREE(journal) *j = writer_read(&s.c.writer, false);
+        CHECK(j->keepers[0].lied == 1 && j->keepers[0].unrecognised == 0);
         put_back(paths[i]);
         free(paths[i]);
     }
@@ -306,13 +310,13 @@ static void liar__is_caught_once_whatever_it_altered(void)
 /* Who was caught is read again, whoever knows the entry; and is not accused once it is right. */
 static void memory__does_not_cover_up_for_a_liar(void)
 {
-    char path[PEN_PATH];
+    char path[WRITER_PATH];
     struct scene s;
 
     scene_new(&s);
     const uint64_t seed = check_seed(1);
-    const struct sl_writing *w = seed % 2 == 0 ? s.c.pen.maker : s.capture;
-    pen_entry_path(&s.c.pen, w, seed / 2 % w->number, 0, path);
+    const struct sl_session_writer *w = seed % 2 == 0 ? s.c.writer.maker : s.capture;
+    writer_entry_path(&s.c.writer, w, seed / 2 % w->next_number, 0, path);
     alter(path);
     for (unsigned i = 0; i < 3; i++) {
         SL_AUTO_FREE(journal) *j = look(&s, false);
@@ -350,10 +354,10 @@ static void memory__keeps_the_proof_against_a_session(void)
     struct scene s;
 
     scene_new(&s);
-    struct sl_writing fork = *s.capture;
-    fork.number = 1;
+    struct sl_session_writer fork = *s.capture;
+    fork.next_number = 1;
     memcpy(fork.previous, s.capture->previous, sizeof fork.previous);
-    pen_second(&s.c.pen, &fork, SL_ENTRY_VERDICT);
+    writer_second(&s.c.writer, &fork, SL_ENTRY_VERDICT);
     for (unsigned i = 0; i < 3; i++) {
         SL_AUTO_FREE(journal) *j = look(&s, i == 0);
         CHECK_EQ(j->convicted, 1);
@@ -369,7 +373,7 @@ static void damage(const struct scene *s, const char *name, unsigned how)
     FILE *f = fopen(seen_path(s, name), "re");
     size_t count = f != NULL ? fread(bytes, 1, sizeof bytes, f) : 0;
 
-    CHECK(count > SL_SLIP_BYTES);
+    CHECK(count > SL_STORED_ENTRY_BYTES);
     if (f != NULL)
         (void)fclose(f);
     bytes[how == 0 ? 0 : how == 1 ? 20 : how == 2 ? 60 : count - 1] ^= 1;
@@ -428,11 +432,11 @@ static void memory__of_an_older_copy_learns_only_what_came_since(void)
     look_once(&s);
     (void)snprintf(now, sizeof now, "%s", seen_path(&s, ""));
     now[strlen(now) - 1] = '\0';
-    (void)snprintf(older, sizeof older, "%s", folder_path(s.c.pen.dir, "older"));
+    (void)snprintf(older, sizeof older, "%s", folder_path(s.c.writer.dir, "older"));
     CHECK_EQ(rename(now, older), 0);
     CHECK_EQ(mkdir(now, 0700), 0);
     look_once(&s);
-    pen_lose(&s.c.pen, s.c.pen.maker, 4, PEN_ALL);
+    writer_lose(&s.c.writer, s.c.writer.maker, 4, WRITER_ALL);
     cast_writes(&s.c, s.capture, SL_ENTRY_PART);
     look_once(&s);
     CHECK_EQ(sheets(&s, "read-", name), 2);
@@ -442,7 +446,7 @@ static void memory__of_an_older_copy_learns_only_what_came_since(void)
     SL_AUTO_FREE(journal) *j = look(&s, false);
     CHECK(s.said[0] == '\0');
     CHECK_EQ(remembered(j), j->entry_count - 1); /* the part is new to it */
-    CHECK(cast_entry(j, s.c.pen.maker, 4) == NULL);
+    CHECK(cast_entry(j, s.c.writer.maker, 4) == NULL);
     says_the_same(&s, j);
     SL_AUTO_FREE(journal) *again = look(&s, false);
     CHECK_EQ(remembered(again), again->entry_count);
@@ -463,7 +467,8 @@ static void memory__that_cannot_be_written_is_said_and_harms_nothing(void)
     CHECK(strstr(s.said, "cannot save this key folder's copy of the entries") != NULL);
     os_fault_start(&disk, 0, FAULT_ERRNO, 0, 0);
     look_once(&s);
-    CHECK_EQ(sl_memory_forget(s.home, s.c.pen.vault, &(struct sl_forgotten){ 0 }, NULL), SL_OK);
+    CHECK_EQ(sl_cache_delete_all(s.home, s.c.writer.vault, &(struct sl_cache_deleted){ 0 }, NULL),
+             SL_OK);
     for (unsigned at = 1; hit && at < 64; at++) {
         os_fault_start(&disk, FAULT_BIT(CALL_PWRITEV), FAULT_EVER, at, ENOSPC);
         SL_AUTO_FREE(journal) *j = look(&s, false);
@@ -489,18 +494,18 @@ static void memory__that_cannot_be_written_is_said_and_harms_nothing(void)
 static void parts_are_known(struct scene *s, bool known)
 {
     SL_AUTO_CLEAR(pager) pager = { 0 };
-    SL_AUTO_FREE(parts) *parts = NULL;
+    SL_AUTO_FREE(clip_parts) *parts = NULL;
 
-    CHECK_EQ(sl_parts_open(s->home, s->c.pen.vault, &pager, &parts, NULL), SL_OK);
+    CHECK_EQ(sl_cache_parts_open(s->home, s->c.writer.vault, &pager, &parts, NULL), SL_OK);
     SL_AUTO_FREE(journal) *j = look(s, false);
     CHECK(s->said[0] == '\0'); /* a damaged one costs opening them again */
-    CHECK(j->parts == NULL);
+    CHECK(j->part_cache == NULL);
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        struct sl_part_told told = { 0 };
-        CHECK_EQ(sl_parts_tell(parts, said_link(j, &e).hash, &told, NULL), SL_OK);
-        CHECK_EQ(told.known, known && e.kind == SL_ENTRY_PART);
-        CHECK(!told.known ||
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        struct sl_cached_part told = { 0 };
+        CHECK_EQ(sl_cache_parts_lookup(parts, said_link(j, &e).hash, &told, NULL), SL_OK);
+        CHECK_EQ(told.is_cached, known && e.kind == SL_ENTRY_PART);
+        CHECK(!told.is_cached ||
               (told.locker == e.locker && said_same_body(told.body, said_part(j, &e).body)));
     }
     says_the_same(s, j);
@@ -519,8 +524,8 @@ static void parts__are_opened_once(void)
         damage(&s, name, how);
         parts_are_known(&s, false);
     }
-    struct sl_forgotten gone = { 0 }; /* before a border */
-    CHECK_EQ(sl_memory_forget(s.home, s.c.pen.vault, &gone, NULL), SL_OK);
+    struct sl_cache_deleted gone = { 0 }; /* before a border */
+    CHECK_EQ(sl_cache_delete_all(s.home, s.c.writer.vault, &gone, NULL), SL_OK);
     CHECK_EQ(sheets(&s, "parts-", name) + sheets(&s, "read-", name), 0);
     scene_end(&s);
 }
@@ -530,24 +535,25 @@ static void parts__are_opened_once(void)
 static void parts__and_entries_stand_apart(void)
 {
     static const uint8_t nothing[1];
-    struct sl_row row = { .kind = SL_ROW_PART };
+    struct sl_cache_row row = { .kind = SL_CACHE_ROW_PART };
     struct scene s;
 
     scene_new(&s);
-    for (int locker = SL_SHEET_OF_HOME; locker <= 0; locker++, row.kind = SL_ROW_HEADS) {
-        const struct sl_vault *v = s.c.pen.vault;
-        SL_AUTO_FREE(sheet_out) *out = NULL;
-        SL_AUTO_FREE(sheet) *in = NULL;
-        struct sl_row got;
-        CHECK_EQ(folder_write(folder_path(s.c.pen.dir, "sheet"), nothing, 0), 0);
-        SL_AUTO_FD f = { &disk.os, open(folder_path(s.c.pen.dir, "sheet"), O_RDWR | O_CLOEXEC) };
-        CHECK_EQ(sl_sheet_begin(&disk.os, f.fd, v, locker, &out, NULL), SL_OK);
-        CHECK_EQ(sl_sheet_add(out, &row, (struct sl_view){ 0 }, NULL, NULL), SL_OK);
-        CHECK_EQ(sl_sheet_end(out, NULL), SL_OK);
-        CHECK_EQ(sl_sheet_open(&disk.os, f.fd, v, locker == 0 ? SL_SHEET_OF_HOME : 0, &in, NULL),
-                 SL_E_BROKEN);
-        CHECK_EQ(sl_sheet_open(&disk.os, f.fd, v, locker, &in, NULL), SL_OK);
-        CHECK_EQ(sl_sheet_next(in, &got, NULL, NULL), SL_E_BROKEN);
+    for (int locker = SL_CACHE_HOME_KEY; locker <= 0; locker++, row.kind = SL_CACHE_ROW_HEADS) {
+        const struct sl_vault *v = s.c.writer.vault;
+        SL_AUTO_FREE(cache_file_writer) *out = NULL;
+        SL_AUTO_FREE(cache_file) *in = NULL;
+        struct sl_cache_row got;
+        CHECK_EQ(folder_write(folder_path(s.c.writer.dir, "sheet"), nothing, 0), 0);
+        SL_AUTO_FD f = { &disk.os, open(folder_path(s.c.writer.dir, "sheet"), O_RDWR | O_CLOEXEC) };
+        CHECK_EQ(sl_cache_file_begin(&disk.os, f.fd, v, locker, &out, NULL), SL_OK);
+        CHECK_EQ(sl_cache_file_add_row(out, &row, (struct sl_view){ 0 }, NULL, NULL), SL_OK);
+        CHECK_EQ(sl_cache_file_finish(out, NULL), SL_OK);
+        CHECK_EQ(
+            sl_cache_file_open(&disk.os, f.fd, v, locker == 0 ? SL_CACHE_HOME_KEY : 0, &in, NULL),
+            SL_E_BROKEN);
+        CHECK_EQ(sl_cache_file_open(&disk.os, f.fd, v, locker, &in, NULL), SL_OK);
+        CHECK_EQ(sl_cache_file_next_row(in, &got, NULL, NULL), SL_E_BROKEN);
     }
     scene_end(&s);
 }
@@ -559,13 +565,13 @@ static void parts__are_forgotten_with_their_locker(void)
     char name[64];
 
     scene_new(&s);
-    struct sl_vault *v = s.c.pen.vault;
+    struct sl_vault *v = s.c.writer.vault;
     CHECK_EQ(sl_age_identity_new(&v->person, NULL), SL_OK);
-    CHECK_EQ(sl_opened_keep(s.home, v, 0, v->locker_identities[0], NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_store(s.home, v, 0, v->locker_identities[0], NULL), SL_OK);
     look_once(&s);
     CHECK_EQ(sheets(&s, "parts-", name), 1);
-    CHECK_EQ(sl_opened_close(s.home, v, 0, NULL), SL_OK);
-    CHECK_EQ(sl_parts_forget(s.home, v, 0, NULL), SL_OK);
+    CHECK_EQ(sl_locker_keys_lock(s.home, v, 0, NULL), SL_OK);
+    CHECK_EQ(sl_cache_parts_delete(s.home, v, 0, NULL), SL_OK);
     CHECK_EQ(sheets(&s, "parts-", name), 0);
     look_once(&s); /* a command that had opened the home before */
     CHECK_EQ(sheets(&s, "parts-", name), 0);
@@ -578,14 +584,14 @@ static void parts__are_forgotten_with_their_locker(void)
 /* Rows of entries in all sheets. */
 static size_t rows(const struct sl_journal *j)
 {
-    struct sl_sheet *sheet = NULL;
+    struct sl_cache_file *sheet = NULL;
     size_t count = 0;
 
-    for (uint32_t i = 0; (sheet = sl_memory_sheet(j->memory, &i)) != NULL; i++) {
-        struct sl_row row = { .kind = SL_ROW_ENTRY };
-        while (row.kind != SL_ROW_END) {
-            CHECK_EQ(sl_sheet_next(sheet, &row, NULL, NULL), SL_OK);
-            count += row.kind == SL_ROW_ENTRY ? 1 : 0;
+    for (uint32_t i = 0; (sheet = sl_cache_next_file(j->cache, &i)) != NULL; i++) {
+        struct sl_cache_row row = { .kind = SL_CACHE_ROW_ENTRY };
+        while (row.kind != SL_CACHE_ROW_END) {
+            CHECK_EQ(sl_cache_file_next_row(sheet, &row, NULL, NULL), SL_OK);
+            count += row.kind == SL_CACHE_ROW_ENTRY ? 1 : 0;
         }
     }
     return count;
@@ -598,13 +604,13 @@ static void memory__of_many_runs_becomes_few_sheets(void)
 
     scene_new(&s);
     SL_AUTO_FREE(journal) *early = look(&s, false);
-    for (unsigned i = 0; i < 2 * SL_MEMORY_SHEETS; i++) {
+    for (unsigned i = 0; i < 2 * SL_CACHE_FILES_MAX; i++) {
         cast_writes(&s.c, s.capture, SL_ENTRY_PART);
         look_once(&s);
-        CHECK(sheets(&s, "read-", name) <= SL_MEMORY_SHEETS);
+        CHECK(sheets(&s, "read-", name) <= SL_CACHE_FILES_MAX);
     }
     SL_AUTO_FREE(journal) *j = look(&s, false);
-    CHECK_EQ(j->entry_count, early->entry_count + 2 * SL_MEMORY_SHEETS);
+    CHECK_EQ(j->entry_count, early->entry_count + 2 * SL_CACHE_FILES_MAX);
     CHECK_EQ(remembered(j), j->entry_count);
     CHECK_EQ(rows(j), j->entry_count);
     says_the_same(&s, j);
@@ -622,16 +628,16 @@ static void memory__that_two_learned_at_once_is_kept_once(void)
     look_once(&s);
     CHECK_EQ(sheets(&s, "read-", name), 1);
     (void)snprintf(from, sizeof from, "%s", seen_path(&s, name));
-    for (unsigned i = 0; i < SL_MEMORY_SHEETS; i++) {
+    for (unsigned i = 0; i < SL_CACHE_FILES_MAX; i++) {
         (void)snprintf(name, sizeof name, "read-%032x", i);
         CHECK_EQ(link(from, seen_path(&s, name)), 0);
     }
     SL_AUTO_FREE(journal) *third = look(&s, false);
-    CHECK_EQ(rows(third), (SL_MEMORY_SHEETS + 1) * third->entry_count);
+    CHECK_EQ(rows(third), (SL_CACHE_FILES_MAX + 1) * third->entry_count);
     cast_writes(&s.c, s.capture, SL_ENTRY_PART);
     look_once(&s);
     CHECK_EQ(sheets(&s, "read-", name), 1);
-    CHECK_EQ(rows(third), (SL_MEMORY_SHEETS + 1) * third->entry_count);
+    CHECK_EQ(rows(third), (SL_CACHE_FILES_MAX + 1) * third->entry_count);
     SL_AUTO_FREE(journal) *j = look(&s, false);
     CHECK_EQ(rows(j), third->entry_count + 1);
     says_the_same(&s, j);

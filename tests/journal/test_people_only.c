@@ -26,7 +26,7 @@ static ssize_t count_preadv(void *self, int fd, const struct iovec *to, int coun
 
 struct scene {
     struct cast c;
-    struct sl_writing *kits[KITS], *member;
+    struct sl_session_writer *kits[KITS], *member;
     uint64_t words; /* entries by people */
     struct sl_home *home;
     unsigned homes;
@@ -40,37 +40,39 @@ static void new_home(struct scene *s)
     sl_home_free(s->home);
     s->home = NULL;
     (void)snprintf(name, sizeof name, "home%u", s->homes++);
-    CHECK_EQ(sl_home_open(&counted, folder_path(s->c.pen.dir, name), true, &s->home, NULL), SL_OK);
+    CHECK_EQ(sl_home_open(&counted, folder_path(s->c.writer.dir, name), true, &s->home, NULL),
+             SL_OK);
 }
 
 /* Entries of one session of a kit: what care reads of each is the same. */
-static void write_kits(const struct scene *s, struct sl_writing *w, unsigned entries)
+static void write_kits(const struct scene *s, struct sl_session_writer *w, unsigned entries)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096), salted = sl_buf_upto(8192);
-    struct sl_entry_in in = { .kind = SL_ENTRY_VERDICT };
+    struct sl_entry_args in = { .kind = SL_ENTRY_VERDICT };
 
-    CHECK_EQ(cast_deed(&s->c, SL_ENTRY_VERDICT, &body), SL_OK);
-    CHECK_EQ(sl_care_body_write(sl_buf_view(&body), &salted, in.care_hash, NULL), SL_OK);
-    in.care_body = sl_buf_view(&salted);
+    CHECK_EQ(cast_body(&s->c, SL_ENTRY_VERDICT, &body), SL_OK);
+    CHECK_EQ(sl_stored_entry_salt_body(sl_buf_view(&body), &salted, in.journal_body_hash, NULL),
+             SL_OK);
+    in.journal_body = sl_buf_view(&salted);
     for (unsigned i = 0; i < entries; i++)
-        flood_put(&s->c.pen, w, &in, PEN_ALL);
+        flood_put(&s->c.writer, w, &in, WRITER_ALL);
 }
 
 static void scene_new(struct scene *s, unsigned entries)
 {
     static const uint32_t said[] = { SL_ENTRY_OPENED, SL_ENTRY_REQUEST, SL_ENTRY_TEXT,
-                                     SL_ENTRY_ALIVE, SL_ENTRY_CLOSED };
+                                     SL_ENTRY_CHECK_IN, SL_ENTRY_CLOSED };
 
     *s = (struct scene){ 0 };
     counted = *sl_os_real();
     counted.preadv = count_preadv;
     cast_new(&s->c);
     cast_begin(&s->c);
-    s->member = pen_author(&s->c.pen, &s->c.member);
+    s->member = writer_author(&s->c.writer, &s->c.member);
     for (size_t i = 0; i < sizeof said / sizeof *said; i++)
         cast_writes(&s->c, s->member, said[i]);
     for (unsigned i = 0; i < KITS; i++) {
-        s->kits[i] = pen_author(&s->c.pen, &s->c.capture);
+        s->kits[i] = writer_author(&s->c.writer, &s->c.capture);
         write_kits(s, s->kits[i], entries);
     }
     s->words = 3 + sizeof said / sizeof *said;
@@ -80,8 +82,8 @@ static void scene_new(struct scene *s, unsigned entries)
 static void scene_end(struct scene *s)
 {
     for (unsigned i = 0; i < KITS; i++)
-        sl_writing_free(s->kits[i]);
-    sl_writing_free(s->member);
+        sl_session_writer_free(s->kits[i]);
+    sl_session_writer_free(s->member);
     sl_home_free(s->home);
     cast_end(&s->c);
 }
@@ -91,7 +93,8 @@ static struct sl_journal *ask_people(const struct scene *s)
     struct sl_journal *j = NULL;
 
     atomic_store(&bytes_read, 0);
-    CHECK_EQ(sl_journal_load_people(s->home, s->c.pen.vault, SL_PATIENCE_ANSWER, NULL, &j, NULL),
+    CHECK_EQ(sl_journal_load_control_entries(s->home, s->c.writer.vault, SL_TIMEOUT_INTERACTIVE,
+                                             NULL, &j, NULL),
              SL_OK);
     if (j == NULL)
         abort();
@@ -100,16 +103,17 @@ static struct sl_journal *ask_people(const struct scene *s)
 
 /* ---- how much ---- */
 
-static void named__is_a_kits_session_by_one_slip(void)
+static void named__is_a_kits_session_by_one_stored_entry(void)
 {
     struct scene s;
 
     scene_new(&s, ENTRIES);
     SL_AUTO_FREE(journal) *j = ask_people(&s);
-    uint64_t slips = atomic_load(&bytes_read) / SL_SLIP_BYTES;
-    printf("# %" PRIu64 " slips for %u sessions and %" PRIu64 " words\n", slips, KITS, s.words);
-    CHECK(slips >= KITS + s.words);
-    CHECK(slips < KITS * ENTRIES / 3);
+    uint64_t stored_entries = atomic_load(&bytes_read) / SL_STORED_ENTRY_BYTES;
+    printf("# %" PRIu64 " slips for %u sessions and %" PRIu64 " words\n", stored_entries, KITS,
+           s.words);
+    CHECK(stored_entries >= KITS + s.words);
+    CHECK(stored_entries < KITS * ENTRIES / 3);
     CHECK_EQ(j->entry_count, (uint64_t)KITS * ENTRIES + s.words);
     SL_AUTO_FREE(journal) *again = ask_people(&s);
     CHECK(atomic_load(&bytes_read) < (KITS + s.words) * 4096); /* from this home alone */
@@ -124,8 +128,8 @@ static void named__is_it_also_for_who_has_no_home_yet(void)
 
     scene_new(&s, ENTRIES);
     atomic_store(&bytes_read, 0);
-    CHECK_EQ(sl_journal_load_first(&counted, s.c.pen.vault, NULL, &j, NULL), SL_OK);
-    CHECK(atomic_load(&bytes_read) / SL_SLIP_BYTES < KITS * ENTRIES / 3);
+    CHECK_EQ(sl_journal_load_for_invitee(&counted, s.c.writer.vault, NULL, &j, NULL), SL_OK);
+    CHECK(atomic_load(&bytes_read) / SL_STORED_ENTRY_BYTES < KITS * ENTRIES / 3);
     CHECK(j != NULL && j->entry_count == (uint64_t)KITS * ENTRIES + s.words);
     scene_end(&s);
 }
@@ -140,20 +144,21 @@ static void sessions__keep_nothing_that_others_have(void)
     scene_new(&s, 2);
     for (unsigned round = 0; round < 2; round++) { /* from keepers, from the home */
         SL_AUTO_FREE(journal) *j = ask_people(&s);
-        CHECK_EQ(sl_journal_recall(j, s.home, NULL, NULL), SL_OK);
-        const struct sl_journal_session *one = COPY(sl_session_at(
-                                            j, sl_journal_session(j, s.kits[0]->session.session))),
-                                        *other = COPY(sl_session_at(
-                                            j, sl_journal_session(j, s.kits[1]->session.session)));
+        CHECK_EQ(sl_rollback_check_and_record(j, s.home, NULL, NULL), SL_OK);
+        const struct sl_journal_session
+            *one = COPY(
+                sl_journal_session_at(j, sl_journal_session_by_key(j, s.kits[0]->session.session))),
+            *other = COPY(
+                sl_journal_session_at(j, sl_journal_session_by_key(j, s.kits[1]->session.session)));
         CHECK(one->author[0] != '\0' && one->author == other->author);
-        CHECK(one->explained.seats == other->explained.seats);
-        CHECK(memcmp(one->explained.seats, s.kits[0]->session.seats,
-                     one->explained.seat_count * sizeof(struct sl_seat)) == 0);
+        CHECK(one->brief.slots == other->brief.slots);
+        CHECK(memcmp(one->brief.slots, s.kits[0]->session.slots,
+                     one->brief.slot_count * sizeof(struct sl_keeper_slot)) == 0);
     }
-    SL_AUTO_FREE(journal) *whole = pen_read(&s.c.pen, false);
-    CHECK_EQ(sl_journal_recall(whole, s.home, NULL, NULL), SL_OK);
-    CHECK(whole->missing == 0 && whole->told->named.count == 0);
-    CHECK(whole->told->verdicts.count == 0 && whole->told->loading.count == 0);
+    SL_AUTO_FREE(journal) *whole = writer_read(&s.c.writer, false);
+    CHECK_EQ(sl_rollback_check_and_record(whole, s.home, NULL, NULL), SL_OK);
+    CHECK(whole->missing == 0 && whole->tables->expected.count == 0);
+    CHECK(whole->tables->verdicts.count == 0 && whole->tables->loading.count == 0);
     scene_end(&s);
 }
 
@@ -162,16 +167,16 @@ static void sessions__keep_nothing_that_others_have(void)
 /* Whoever answers says how far others had come, as who has read everything does. */
 static void named__is_read_where_it_is_the_newest_that_is_told(void)
 {
-    struct sl_head told[SL_HEADS_MAX], want[SL_HEADS_MAX];
+    struct sl_session_head told[SL_HEADS_MAX], want[SL_HEADS_MAX];
     size_t count = 0, all = 0;
     struct scene s;
 
     scene_new(&s, 4);
     SL_AUTO_FREE(journal) *j = ask_people(&s);
-    SL_AUTO_FREE(journal) *whole = pen_read(&s.c.pen, false);
-    CHECK_EQ(sl_journal_read_newest(j, NULL, NULL), SL_OK);
-    CHECK_EQ(sl_journal_heads(j, told, &count, NULL), SL_OK);
-    CHECK_EQ(sl_journal_heads(whole, want, &all, NULL), SL_OK);
+    SL_AUTO_FREE(journal) *whole = writer_read(&s.c.writer, false);
+    CHECK_EQ(sl_journal_fetch_newest_entries(j, NULL, NULL), SL_OK);
+    CHECK_EQ(sl_journal_list_heads(j, told, &count, NULL), SL_OK);
+    CHECK_EQ(sl_journal_list_heads(whole, want, &all, NULL), SL_OK);
     CHECK_EQ(all, KITS + 2);
     CHECK_EQ(count, all);
     for (size_t i = 0; i < all && i < count; i++)
@@ -191,24 +196,25 @@ static void says_the_same(const struct sl_journal *j, const struct sl_journal *a
     CHECK_EQ(j->missing, all->missing);
     CHECK_EQ(j->missing_text[0] == '\0', all->missing_text[0] == '\0');
     CHECK_EQ(j->disagreements, all->disagreements);
-    CHECK_EQ(j->unbelieved, all->unbelieved);
+    CHECK_EQ(j->untrusted, all->untrusted);
     CHECK_EQ(j->unknown_kinds, all->unknown_kinds);
     CHECK_EQ(j->gaps, all->gaps);
     for (size_t i = 0; i < j->keeper_count; i++) {
-        CHECK_EQ(j->keepers[i].lacks, all->keepers[i].lacks);
+        CHECK_EQ(j->keepers[i].missing, all->keepers[i].missing);
         CHECK_EQ(j->keepers[i].lied, all->keepers[i].lied);
-        CHECK_EQ(j->keepers[i].foreign, all->keepers[i].foreign);
+        CHECK_EQ(j->keepers[i].unrecognised, all->keepers[i].unrecognised);
     }
     for (size_t i = 0; i < all->entry_count; i++) {
-        const struct sl_journal_entry *e = COPY(sl_entry_at(all, i));
-        const struct sl_journal_session *s = COPY(sl_session_at(all, e->session));
-        size_t at = sl_journal_find(j, sl_journal_session(j, s->explained.session), e->number);
+        const struct sl_journal_entry *e = COPY(sl_journal_entry_at(all, i));
+        const struct sl_journal_session *s = COPY(sl_journal_session_at(all, e->session));
+        size_t at =
+            sl_journal_find_entry(j, sl_journal_session_by_key(j, s->brief.session), e->number);
         CHECK(at < j->entry_count);
         if (at == j->entry_count)
             continue;
-        CHECK_EQ(sl_entry_at(j, at).held, e->held);
-        CHECK(said_alike(j, COPY(sl_entry_at(j, at)), all, e) ||
-              (sl_entry_at(j, at).unread && !sl_journal_is_person(s->role)));
+        CHECK_EQ(sl_journal_entry_at(j, at).held_by, e->held_by);
+        CHECK(said_alike(j, COPY(sl_journal_entry_at(j, at)), all, e) ||
+              (sl_journal_entry_at(j, at).unread && !sl_journal_role_is_person(s->role)));
     }
 }
 
@@ -216,11 +222,12 @@ static struct sl_journal *ask_all(const struct scene *s, struct sl_home *home)
 {
     struct sl_journal *j = NULL;
 
-    CHECK_EQ(sl_journal_load_at(home, s->c.pen.vault, false, SL_PATIENCE_ANSWER, NULL, &j, NULL),
+    CHECK_EQ(sl_journal_load_with_home(home, s->c.writer.vault, false, SL_TIMEOUT_INTERACTIVE, NULL,
+                                       &j, NULL),
              SL_OK);
     if (j == NULL)
         abort();
-    CHECK_EQ(sl_journal_recall(j, home, NULL, NULL), SL_OK);
+    CHECK_EQ(sl_rollback_check_and_record(j, home, NULL, NULL), SL_OK);
     return j;
 }
 
@@ -235,22 +242,22 @@ static void lose_some(const struct scene *s, unsigned *seed, uint64_t left[KITS 
 {
     for (unsigned i = 0; i < 4; i++) {
         unsigned which = draw(seed, KITS + 1), more = 1 + draw(seed, 3);
-        const struct sl_writing *w = which < KITS ? s->kits[which] : s->member;
+        const struct sl_session_writer *w = which < KITS ? s->kits[which] : s->member;
         uint32_t at = draw(seed, 2) > 0 ? 1u : 3u;
         bool middle = draw(seed, 2) > 0;
-        if (left[which] != w->number)
+        if (left[which] != w->next_number)
             continue; /* each once */
-        uint64_t first = middle ? 1 : w->number - more;
+        uint64_t first = middle ? 1 : w->next_number - more;
         for (unsigned k = 0; k < more; k++)
-            pen_lose(&s->c.pen, w, first + k, at);
+            writer_lose(&s->c.writer, w, first + k, at);
         left[which] = 0;
     }
 }
 
 /* Half of what the kit wrote stays believed, of every other session. */
-static void take_kit_back(const struct scene *s, const struct sl_head halves[KITS])
+static void take_kit_back(const struct scene *s, const struct sl_session_head halves[KITS])
 {
-    struct sl_head kept[KITS];
+    struct sl_session_head kept[KITS];
     size_t count = 0;
 
     for (unsigned i = 0; i < KITS; i += 2) {
@@ -260,13 +267,13 @@ static void take_kit_back(const struct scene *s, const struct sl_head halves[KIT
             kept[at] = kept[at - 1];
         kept[at] = halves[i];
     }
-    cast_takes_back(&s->c, s->c.pen.maker, &s->c.capture, kept, count);
+    cast_takes_back(&s->c, s->c.writer.maker, &s->c.capture, kept, count);
 }
 
 static void play(unsigned seed)
 {
     struct sl_home *reader = NULL;
-    struct sl_head halves[KITS];
+    struct sl_session_head halves[KITS];
     uint64_t left[KITS + 1];
     struct scene s;
 
@@ -274,19 +281,19 @@ static void play(unsigned seed)
     for (unsigned i = 0; i < KITS; i++) {
         halves[i] = cast_head(s.kits[i]);
         write_kits(&s, s.kits[i], 2 + draw(&seed, 3));
-        left[i] = s.kits[i]->number;
+        left[i] = s.kits[i]->next_number;
     }
-    left[KITS] = s.member->number;
+    left[KITS] = s.member->next_number;
     if (draw(&seed, 2) > 0)
         take_kit_back(&s, halves);
     if (draw(&seed, 2) > 0) /* keys that nobody named */
-        flood(&s.c, NULL, 3, PEN_ALL, NULL);
-    CHECK_EQ(sl_home_open(sl_os_real(), folder_path(s.c.pen.dir, "reader"), true, &reader, NULL),
+        flood(&s.c, NULL, 3, WRITER_ALL, NULL);
+    CHECK_EQ(sl_home_open(sl_os_real(), folder_path(s.c.writer.dir, "reader"), true, &reader, NULL),
              SL_OK);
     for (unsigned turn = 0; turn < 3; turn++) {
         SL_AUTO_FREE(journal) *all = ask_all(&s, reader);
         SL_AUTO_FREE(journal) *j = ask_people(&s);
-        CHECK_EQ(sl_journal_recall(j, s.home, NULL, NULL), SL_OK);
+        CHECK_EQ(sl_rollback_check_and_record(j, s.home, NULL, NULL), SL_OK);
         says_the_same(j, all);
         lose_some(&s, &seed, left);
     }
@@ -309,7 +316,7 @@ static void named__says_of_people_what_all_entries_say(void)
 int main(void)
 {
     static const struct check_case cases[] = {
-        CASE(named__is_a_kits_session_by_one_slip),
+        CASE(named__is_a_kits_session_by_one_stored_entry),
         CASE(named__is_it_also_for_who_has_no_home_yet),
         CASE(sessions__keep_nothing_that_others_have),
         CASE(named__is_read_where_it_is_the_newest_that_is_told),

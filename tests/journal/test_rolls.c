@@ -6,14 +6,14 @@
 #include "journal/entry_copies.h"
 #include "journal/fixture.h"
 
-static struct pen p;
+static struct writer p;
 
-static void part(struct sl_writing *w, const struct sl_id *roll, const char *name, uint64_t number,
-                 bool last, uint8_t hash[SL_SHA256_BYTES])
+static void part(struct sl_session_writer *w, const struct sl_id *roll, const char *name,
+                 uint64_t number, bool last, uint8_t hash[SL_SHA256_BYTES])
 {
-    struct pen_part what = { .roll = *roll, .name = name, .number = number, .last = last };
+    struct writer_part what = { .roll = *roll, .name = name, .number = number, .last = last };
 
-    pen_writes_part(&p, w, &what, hash);
+    writer_writes_part(&p, w, &what, hash);
 }
 
 static const struct sl_roll *roll(struct sl_journal *j, const char *name)
@@ -27,18 +27,18 @@ static void roll__is_a_chain_of_parts(void)
     struct sl_id id;
     uint8_t hash[SL_SHA256_BYTES];
 
-    pen_new(&p, 2);
-    sl_id_draw(&id);
+    writer_new(&p, 2);
+    sl_id_generate(&id);
     for (uint64_t i = 0; i < 5; i++)
         part(p.maker, &id, "A001", i, i == 4, hash);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     const struct sl_roll *r = roll(j, "A001");
-    CHECK(r != NULL && r->whole);
+    CHECK(r != NULL && r->complete);
     CHECK_EQ(r != NULL ? r->part_count : 0, 5);
     CHECK(roll(j, "A001~2") == NULL && roll(j, "B001") == NULL && roll(j, "A00") == NULL);
     for (size_t i = 0; r != NULL && i < r->part_count; i++)
-        CHECK_EQ(said_part(j, COPY(sl_roll_part(j, r, i))).body.number, i);
-    pen_end(&p);
+        CHECK_EQ(said_part(j, COPY(sl_journal_roll_part(j, r, i))).body.number, i);
+    writer_end(&p);
 }
 
 static void roll__without_its_end_is_not_whole(void)
@@ -46,14 +46,14 @@ static void roll__without_its_end_is_not_whole(void)
     struct sl_id id;
     uint8_t hash[SL_SHA256_BYTES];
 
-    pen_new(&p, 2);
-    sl_id_draw(&id);
+    writer_new(&p, 2);
+    sl_id_generate(&id);
     for (uint64_t i = 0; i < 3; i++)
         part(p.maker, &id, "A001", i, false, hash);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     const struct sl_roll *r = roll(j, "A001");
-    CHECK(r != NULL && !r->whole && r->part_count == 3);
-    pen_end(&p);
+    CHECK(r != NULL && !r->complete && r->part_count == 3);
+    writer_end(&p);
 }
 
 /* Part 1 is not there, or cites another part 0: what follows does not count. */
@@ -62,19 +62,19 @@ static void roll__ends_at_a_hole(void)
     struct sl_id id, other;
     uint8_t hash[SL_SHA256_BYTES];
 
-    pen_new(&p, 2);
-    sl_id_draw(&id);
-    sl_id_draw(&other);
+    writer_new(&p, 2);
+    sl_id_generate(&id);
+    sl_id_generate(&other);
     part(p.maker, &id, "A001", 0, false, hash);
     part(p.maker, &id, "A001", 2, true, hash);
     part(p.maker, &other, "B001", 0, false, hash);
     hash[0] ^= 1;
     part(p.maker, &other, "B001", 1, true, hash);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     const struct sl_roll *a = roll(j, "A001"), *b = roll(j, "B001");
-    CHECK(a != NULL && !a->whole && a->part_count == 1);
-    CHECK(b != NULL && !b->whole && b->part_count == 1);
-    pen_end(&p);
+    CHECK(a != NULL && !a->complete && a->part_count == 1);
+    CHECK(b != NULL && !b->complete && b->part_count == 1);
+    writer_end(&p);
 }
 
 /* A part without any before it is a roll of nothing, not a crash. */
@@ -83,13 +83,13 @@ static void roll__without_its_beginning_has_no_parts(void)
     struct sl_id id;
     uint8_t hash[SL_SHA256_BYTES] = { 1 };
 
-    pen_new(&p, 2);
-    sl_id_draw(&id);
+    writer_new(&p, 2);
+    sl_id_generate(&id);
     part(p.maker, &id, "A001", 3, true, hash);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     const struct sl_roll *r = roll(j, "A001");
-    CHECK(r != NULL && !r->whole && r->part_count == 0);
-    pen_end(&p);
+    CHECK(r != NULL && !r->complete && r->part_count == 0);
+    writer_end(&p);
 }
 
 /* A machine put back to yesterday writes part 1 twice; the one that ends the roll counts. */
@@ -98,8 +98,8 @@ static void roll__that_forked_follows_what_leads_to_its_end(void)
     for (unsigned turn = 0; turn < 8; turn++) { /* hashes decide the order, so more than once */
         struct sl_id id;
         uint8_t zero[SL_SHA256_BYTES], one[SL_SHA256_BYTES], dead[SL_SHA256_BYTES];
-        pen_new(&p, 2);
-        sl_id_draw(&id);
+        writer_new(&p, 2);
+        sl_id_generate(&id);
         part(p.maker, &id, "A001", 0, false, zero);
         memcpy(one, zero, sizeof one);
         memcpy(dead, zero, sizeof dead);
@@ -107,10 +107,10 @@ static void roll__that_forked_follows_what_leads_to_its_end(void)
         part(p.maker, &id, "A001", 1, false, one);
         part(p.maker, &id, "A001", 2, false, one);
         part(p.maker, &id, "A001", 3, true, one);
-        SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+        SL_AUTO_FREE(journal) *j = writer_read(&p, true);
         const struct sl_roll *r = roll(j, "A001");
-        CHECK(r != NULL && r->whole && r->part_count == 4);
-        pen_end(&p);
+        CHECK(r != NULL && r->complete && r->part_count == 4);
+        writer_end(&p);
     }
 }
 
@@ -120,8 +120,8 @@ static void roll__that_forked_is_not_led_astray(void)
     for (unsigned turn = 0; turn < 8; turn++) {
         struct sl_id id;
         uint8_t zero[SL_SHA256_BYTES], one[SL_SHA256_BYTES], dead[SL_SHA256_BYTES];
-        pen_new(&p, 2);
-        sl_id_draw(&id);
+        writer_new(&p, 2);
+        sl_id_generate(&id);
         part(p.maker, &id, "A001", 0, false, zero);
         memcpy(one, zero, sizeof one);
         memcpy(dead, zero, sizeof dead);
@@ -130,10 +130,10 @@ static void roll__that_forked_is_not_led_astray(void)
         part(p.maker, &id, "A001", 1, false, one);
         part(p.maker, &id, "A001", 2, false, one);
         part(p.maker, &id, "A001", 3, true, one);
-        SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+        SL_AUTO_FREE(journal) *j = writer_read(&p, true);
         const struct sl_roll *r = roll(j, "A001");
-        CHECK(r != NULL && r->whole && r->part_count == 4);
-        pen_end(&p);
+        CHECK(r != NULL && r->complete && r->part_count == 4);
+        writer_end(&p);
     }
 }
 
@@ -142,22 +142,22 @@ static void roll__of_a_name_that_is_taken_gets_a_number(void)
     uint8_t hash[SL_SHA256_BYTES];
     struct sl_id id;
 
-    pen_new(&p, 2);
+    writer_new(&p, 2);
     for (unsigned i = 0; i < 3; i++) {
-        sl_id_draw(&id);
+        sl_id_generate(&id);
         part(p.maker, &id, "A001", 0, true, hash);
     }
-    sl_id_draw(&id);
+    sl_id_generate(&id);
     part(p.maker, &id, "A002", 0, true, hash);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     CHECK_EQ(j->roll_count, 4);
     CHECK(roll(j, "A001") != NULL && roll(j, "A001~2") != NULL && roll(j, "A001~3") != NULL);
     CHECK(roll(j, "A001~4") == NULL && roll(j, "A002") != NULL && roll(j, "A002~2") == NULL);
-    SL_AUTO_FREE(journal) *again = pen_read(&p, false);
+    SL_AUTO_FREE(journal) *again = writer_read(&p, false);
     for (size_t i = 0; i < j->roll_count && again->roll_count == j->roll_count; i++)
-        CHECK(sl_id_same(&COPY(sl_roll_at(j, i))->id,
-                         &COPY(sl_roll_at(again, i))->id)); /* the same names every time */
-    pen_end(&p);
+        CHECK(sl_id_equal(&COPY(sl_journal_roll_at(j, i))->id,
+                          &COPY(sl_journal_roll_at(again, i))->id)); /* the same names every time */
+    writer_end(&p);
 }
 
 /* PART-18: whoever restores makes a folder of that name. */
@@ -167,24 +167,24 @@ static void roll__of_a_name_that_is_no_folders_is_not_believed(void)
     struct sl_id id;
     uint8_t hash[SL_SHA256_BYTES];
 
-    pen_new(&p, 2);
+    writer_new(&p, 2);
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-        sl_id_draw(&id);
+        sl_id_generate(&id);
         part(p.maker, &id, names[i], 0, true, hash);
     }
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     CHECK_EQ(j->entry_count, sizeof names / sizeof *names);
-    CHECK_EQ(j->unbelieved, j->entry_count);
+    CHECK_EQ(j->untrusted, j->entry_count);
     CHECK_EQ(j->roll_count, 0);
-    pen_end(&p);
+    writer_end(&p);
 }
 
-static void verdict(struct sl_writing *w, const struct sl_verdict_care *v)
+static void verdict(struct sl_session_writer *w, const struct sl_verdict_body *v)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
 
-    CHECK_EQ(sl_verdict_care_write(v, &body, NULL), SL_OK);
-    pen_care(&p, w, SL_ENTRY_VERDICT, sl_buf_view(&body), PEN_ALL);
+    CHECK_EQ(sl_verdict_body_write(v, &body, NULL), SL_OK);
+    writer_care(&p, w, SL_ENTRY_VERDICT, sl_buf_view(&body), WRITER_ALL);
 }
 
 /* PART-19: a machine put back to yesterday ends the roll twice. What more keepers had proved is
@@ -194,23 +194,23 @@ static void roll__with_two_ends_shows_the_better_proved(void)
     for (unsigned turn = 0; turn < 4; turn++) { /* hashes decide the order, so more than once */
         struct sl_id id;
         uint8_t zero[SL_SHA256_BYTES], one[SL_SHA256_BYTES];
-        struct sl_verdict_care v = { .parts = 1, .need = 1 };
-        pen_new(&p, 2);
-        sl_id_draw(&id);
+        struct sl_verdict_body v = { .parts = 1, .need = 1 };
+        writer_new(&p, 2);
+        sl_id_generate(&id);
         part(p.maker, &id, "A001", 0, true, zero);
         part(p.maker, &id, "A001", 0, true, one);
         v.roll = id;
         memcpy(v.last_part, turn % 2 == 0 ? zero : one, sizeof v.last_part);
-        v.proved = 1;
+        v.verified = 1;
         verdict(p.maker, &v);
         memcpy(v.last_part, turn % 2 == 0 ? one : zero, sizeof v.last_part);
-        v.proved = 3;
+        v.verified = 3;
         verdict(p.maker, &v);
-        SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+        SL_AUTO_FREE(journal) *j = writer_read(&p, true);
         const struct sl_roll *r = roll(j, "A001");
-        CHECK(r != NULL && r->whole && r->part_count == 1);
-        CHECK(r != NULL && memcmp(r->last, v.last_part, sizeof v.last_part) == 0);
-        pen_end(&p);
+        CHECK(r != NULL && r->complete && r->part_count == 1);
+        CHECK(r != NULL && memcmp(r->last_part_hash, v.last_part, sizeof v.last_part) == 0);
+        writer_end(&p);
     }
 }
 
@@ -220,22 +220,22 @@ static void roll__with_two_ends_counts_no_seat_that_is_not_there(void)
     for (unsigned turn = 0; turn < 4; turn++) {
         struct sl_id id;
         uint8_t ends[2][SL_SHA256_BYTES];
-        struct sl_verdict_care v = { .parts = 1, .need = 1, .proved = 3 };
-        pen_new(&p, 2);
-        sl_id_draw(&id);
+        struct sl_verdict_body v = { .parts = 1, .need = 1, .verified = 3 };
+        writer_new(&p, 2);
+        sl_id_generate(&id);
         part(p.maker, &id, "A001", 0, true, ends[0]);
         part(p.maker, &id, "A001", 0, true, ends[1]);
         v.roll = id;
         memcpy(v.last_part, ends[turn % 2], sizeof v.last_part);
         verdict(p.maker, &v);
         memcpy(v.last_part, ends[1 - turn % 2], sizeof v.last_part);
-        v.proved = UINT32_MAX << 1; /* the second seat, and thirty that are none */
+        v.verified = UINT32_MAX << 1; /* the second seat, and thirty that are none */
         verdict(p.maker, &v);
-        SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+        SL_AUTO_FREE(journal) *j = writer_read(&p, true);
         const struct sl_roll *r = roll(j, "A001");
         CHECK(r != NULL && r->part_count == 1 &&
-              memcmp(r->last, ends[turn % 2], SL_SHA256_BYTES) == 0);
-        pen_end(&p);
+              memcmp(r->last_part_hash, ends[turn % 2], SL_SHA256_BYTES) == 0);
+        writer_end(&p);
     }
 }
 
@@ -246,11 +246,11 @@ static void verdict__is_believed_of_its_own_roll_only(void)
     uint8_t hash[SL_SHA256_BYTES] = { 0 };
     struct sl_sign_key sign = { 0 };
 
-    pen_new(&p, 3);
+    writer_new(&p, 3);
     part(p.maker, &id, "A001", 0, true, hash);
-    struct sl_verdict_care right = { .flags = 3, .roll = id, .parts = 1, .need = 2 };
+    struct sl_verdict_body right = { .flags = 3, .roll = id, .parts = 1, .need = 2 };
     memcpy(right.last_part, hash, sizeof hash);
-    struct sl_verdict_care wrong[4] = { right, right, right, right };
+    struct sl_verdict_body wrong[4] = { right, right, right, right };
     wrong[0].roll = other;
     wrong[1].last_part[5] ^= 1;
     wrong[2].parts = 2;
@@ -259,73 +259,73 @@ static void verdict__is_believed_of_its_own_roll_only(void)
         wrong[i].flags = SL_VERDICT_ALL;
         verdict(p.maker, &wrong[i]);
     }
-    struct sl_writing *member = pen_author(&p, &sign);
-    pen_names_author(&p, p.maker, &sign, SL_ROLE_MEMBER);
-    pen_opened(&p, member, PEN_ALL);
-    struct sl_verdict_care others = right;
+    struct sl_session_writer *member = writer_author(&p, &sign);
+    writer_names_author(&p, p.maker, &sign, SL_ROLE_MEMBER);
+    writer_opened(&p, member, WRITER_ALL);
+    struct sl_verdict_body others = right;
     others.flags = SL_VERDICT_ALL;
     verdict(member, &others);
-    SL_AUTO_FREE(journal) *none = pen_read(&p, true);
+    SL_AUTO_FREE(journal) *none = writer_read(&p, true);
     CHECK(roll(none, "A001") != NULL && !roll(none, "A001")->has_verdict);
     verdict(p.maker, &right);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     const struct sl_roll *of = roll(j, "A001");
     CHECK(of != NULL && of->has_verdict && of->verdict_flags == 3);
-    sl_writing_free(member);
+    sl_session_writer_free(member);
     sl_secret_free(sign.bytes);
-    pen_end(&p);
+    writer_end(&p);
 }
 
 /* BODY-21: an offload runs again until it is safe. Each run reads the card anew, and may see more
  * in the way than the one before: its word counts. */
 static void verdict__is_that_of_the_last_run(void)
 {
-    static const uint32_t flags[] = { SL_VERDICT_ALL, SL_VERDICT_ALL & ~SL_VERDICT_NOTHING,
-                                      SL_VERDICT_ALL & ~SL_VERDICT_READING, SL_VERDICT_ALL };
+    static const uint32_t flags[] = { SL_VERDICT_ALL, SL_VERDICT_ALL & ~SL_VERDICT_NOTHING_SKIPPED,
+                                      SL_VERDICT_ALL & ~SL_VERDICT_READS_AGREE, SL_VERDICT_ALL };
     struct sl_id id = { { 9 } };
-    struct sl_verdict_care v = { .roll = id, .parts = 1, .need = 2 };
-    struct sl_writing *run[4] = { NULL };
+    struct sl_verdict_body v = { .roll = id, .parts = 1, .need = 2 };
+    struct sl_session_writer *run[4] = { NULL };
 
-    pen_new(&p, 3);
+    writer_new(&p, 3);
     part(p.maker, &id, "A001", 0, true, v.last_part);
     for (size_t i = 0; i < 4; i++) {
-        run[i] = pen_goes_on(&p, (i > 0 ? run[i - 1] : p.maker)->session.session);
+        run[i] = writer_goes_on(&p, (i > 0 ? run[i - 1] : p.maker)->session.session);
         v.flags = flags[i];
         verdict(run[i], &v);
-        SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+        SL_AUTO_FREE(journal) *j = writer_read(&p, true);
         const struct sl_roll *of = roll(j, "A001");
         CHECK(of != NULL && of->has_verdict && of->verdict_flags == flags[i]);
     }
     for (size_t i = 0; i < 4; i++)
-        sl_writing_free(run[i]);
-    pen_end(&p);
+        sl_session_writer_free(run[i]);
+    writer_end(&p);
 }
 
 /* One run of a roll of proxy clips as earlier versions wrote it: a session, a part, a verdict. */
 static void proxies_run(const struct sl_sign_key *author, uint8_t id, uint64_t number, bool last,
                         uint8_t hash[SL_SHA256_BYTES])
 {
-    struct sl_verdict_care v = { .flags = SL_VERDICT_READING | SL_VERDICT_PACKS,
+    struct sl_verdict_body v = { .flags = SL_VERDICT_READS_AGREE | SL_VERDICT_PACKS_CHECKED,
                                  .roll = { { id } },
                                  .parts = number + 1,
                                  .need = 2 };
     struct sl_vault as = *p.vault;
-    struct sl_writing *w = NULL;
+    struct sl_session_writer *w = NULL;
 
-    as.sign = *author;
-    CHECK_EQ(sl_writing_new(sl_os_real(), &as, &w, NULL), SL_OK);
-    pen_opened(&p, w, PEN_ALL);
+    as.sign_key = *author;
+    CHECK_EQ(sl_session_writer_new(sl_os_real(), &as, &w, NULL), SL_OK);
+    writer_opened(&p, w, WRITER_ALL);
     part(w, &v.roll, "A001-proxies", number, last, hash);
-    v.flags |= last ? SL_VERDICT_WHOLE : 0;
+    v.flags |= last ? SL_VERDICT_COMPLETE : 0;
     memcpy(v.last_part, hash, sizeof v.last_part);
     verdict(w, &v);
-    sl_writing_free(w);
+    sl_session_writer_free(w);
 }
 
 static struct sl_journal *read_without_locker(void)
 {
     struct sl_age_identity *locker = SL_TAKE(p.vault->locker_identities[0]);
-    struct sl_journal *j = pen_read(&p, true);
+    struct sl_journal *j = writer_read(&p, true);
 
     p.vault->locker_identities[0] = locker;
     return j;
@@ -336,19 +336,19 @@ static void proxies__of_several_runs_are_one_roll_without_the_locker(void)
 {
     uint8_t one[SL_SHA256_BYTES] = { 0 }, two[SL_SHA256_BYTES] = { 0 };
 
-    pen_new(&p, 3);
+    writer_new(&p, 3);
     for (uint64_t number = 0; number < 3; number++) {
-        proxies_run(&p.vault->sign, 1, number, number == 2, one);
-        proxies_run(&p.vault->sign, 2, number, number == 2, two);
+        proxies_run(&p.vault->sign_key, 1, number, number == 2, one);
+        proxies_run(&p.vault->sign_key, 2, number, number == 2, two);
     }
     SL_AUTO_FREE(journal) *j = read_without_locker();
-    CHECK_EQ(j->shut_count, 2);
-    for (size_t i = 0; i < j->shut_count; i++) {
-        const struct sl_roll r = sl_roll_at(j, i);
-        CHECK(r.whole && r.has_verdict && r.part_count == 3);
+    CHECK_EQ(j->locked_count, 2);
+    for (size_t i = 0; i < j->locked_count; i++) {
+        const struct sl_roll r = sl_journal_roll_at(j, i);
+        CHECK(r.complete && r.has_verdict && r.part_count == 3);
         CHECK_EQ(r.qualified, SL_QUALIFIED_PROXIES);
     }
-    pen_end(&p);
+    writer_end(&p);
 }
 
 /* BODY-26 */
@@ -357,17 +357,17 @@ static void proxies__are_not_continued_by_another_author(void)
     uint8_t hash[SL_SHA256_BYTES] = { 0 };
     struct sl_sign_key other = { 0 };
 
-    pen_new(&p, 3);
-    sl_writing_free(pen_author(&p, &other));
-    pen_names_author(&p, p.maker, &other, SL_ROLE_CAPTURE);
-    proxies_run(&p.vault->sign, 1, 0, false, hash);
+    writer_new(&p, 3);
+    sl_session_writer_free(writer_author(&p, &other));
+    writer_names_author(&p, p.maker, &other, SL_ROLE_CAPTURE);
+    proxies_run(&p.vault->sign_key, 1, 0, false, hash);
     proxies_run(&other, 1, 1, true, hash);
     SL_AUTO_FREE(journal) *j = read_without_locker();
-    CHECK_EQ(j->shut_count, 2);
-    for (size_t i = 0; i < j->shut_count; i++)
-        CHECK(!sl_roll_at(j, i).whole && sl_roll_at(j, i).qualified == 0);
+    CHECK_EQ(j->locked_count, 2);
+    for (size_t i = 0; i < j->locked_count; i++)
+        CHECK(!sl_journal_roll_at(j, i).complete && sl_journal_roll_at(j, i).qualified == 0);
     sl_secret_free(other.bytes);
-    pen_end(&p);
+    writer_end(&p);
 }
 
 /* SESSION-7: an offload that was interrupted goes on in other sessions, and the number stays. */
@@ -379,32 +379,34 @@ static void number__is_that_of_the_first_session(void)
     char first[SL_ROLL_NUMBER_TEXT], gone[SL_ROLL_NUMBER_TEXT];
     struct sl_roll shares[2];
 
-    pen_new(&p, 3);
-    pen_opened(&p, p.maker, PEN_ALL);
-    struct sl_writing *killed = pen_goes_on(&p, p.maker->session.session); /* wrote no part */
-    struct sl_writing *last = pen_goes_on(&p, killed->session.session);
+    writer_new(&p, 3);
+    writer_opened(&p, p.maker, WRITER_ALL);
+    /* wrote no part */
+    struct sl_session_writer *killed = writer_goes_on(&p, p.maker->session.session);
+    struct sl_session_writer *last = writer_goes_on(&p, killed->session.session);
     part(last, &id, "A001", 0, false, hash);
     part(last, &id, "A001", 1, true, hash);
-    struct sl_writing *behind = pen_goes_on(&p, lost); /* no keeper gives that one */
+    struct sl_session_writer *behind = writer_goes_on(&p, lost); /* no keeper gives that one */
     part(behind, &other, "B001", 0, true, hash);
-    sl_roll_number(p.maker->session.session, first);
-    sl_roll_number(lost, gone);
-    SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+    sl_session_roll_number(p.maker->session.session, first);
+    sl_session_roll_number(lost, gone);
+    SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     const struct sl_roll *a = roll(j, "A001"), *b = roll(j, "B001");
     CHECK(a != NULL && strcmp(a->number, first) == 0);
     CHECK(b != NULL && strcmp(b->number, gone) == 0);
-    CHECK(sl_journal_numbered(j, first, shares) == 1 && a != NULL && shares[0].index == a->index);
-    CHECK(sl_journal_numbered(j, "A001", shares) == 0);
+    CHECK(sl_journal_find_rolls_by_number(j, first, shares) == 1 && a != NULL &&
+          shares[0].index == a->index);
+    CHECK(sl_journal_find_rolls_by_number(j, "A001", shares) == 0);
     struct sl_age_identity *camera = SL_TAKE(p.vault->locker_identities[0]);
-    SL_AUTO_FREE(journal) *shut = pen_read(&p, true); /* who cannot open the locker */
+    SL_AUTO_FREE(journal) *shut = writer_read(&p, true); /* who cannot open the locker */
     p.vault->locker_identities[0] = camera;
-    CHECK(shut->roll_count == 0 && shut->shut_count == 2);
-    CHECK(sl_journal_numbered(shut, first, shares) == 1);
-    CHECK(sl_journal_numbered(shut, gone, shares) == 1);
-    sl_writing_free(killed);
-    sl_writing_free(last);
-    sl_writing_free(behind);
-    pen_end(&p);
+    CHECK(shut->roll_count == 0 && shut->locked_count == 2);
+    CHECK(sl_journal_find_rolls_by_number(shut, first, shares) == 1);
+    CHECK(sl_journal_find_rolls_by_number(shut, gone, shares) == 1);
+    sl_session_writer_free(killed);
+    sl_session_writer_free(last);
+    sl_session_writer_free(behind);
+    writer_end(&p);
 }
 
 int main(void)

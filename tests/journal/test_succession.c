@@ -33,9 +33,9 @@ struct fact {
 struct world {
     uint32_t seed, shown; /* of 100 things each home sees so many, at each look */
     bool copies;          /* old homes were copied */
-    struct sl_offices_in all;
-    size_t asked_by[SL_ORDERS_MAX]; /* quorum */
-    uint32_t evil, maker_count;     /* makers who are the thief's */
+    struct sl_succession_args all;
+    size_t asked_by[SL_MOTIONS_MAX]; /* quorum */
+    uint32_t evil, maker_count;      /* makers who are the thief's */
     struct fact facts[FACTS_MAX];
     size_t fact_count;
     bool seen[SL_QUORUMS_MAX][TRUSTEES + 1][FACTS_MAX]; /* by the trustees of each block */
@@ -58,25 +58,25 @@ static bool one_in(struct world *w, uint32_t of)
 
 /* ---- what a home has seen ---- */
 
-static void add(struct sl_offices_in *in, const struct fact *f)
+static void add(struct sl_succession_args *in, const struct fact *f)
 {
     if (f->kind == YES)
-        in->orders[f->what].yes[f->by] |= 1u << f->number;
+        in->motions[f->what].votes[f->by] |= 1u << f->number;
     if (f->kind == HAND)
-        in->quorums[f->what].handed[f->by] |= 1u << f->number;
+        in->quorums[f->what].handovers[f->by] |= 1u << f->number;
     if (f->kind == END)
-        in->takes_back[f->what] |= 1u << f->number;
+        in->revocations[f->what] |= 1u << f->number;
 }
 
 /* What is known of it to who has seen these; NULL: everything. */
-static void judge(const struct world *w, const bool *seen, struct sl_offices_in *in,
-                  struct sl_offices *ret)
+static void judge(const struct world *w, const bool *seen, struct sl_succession_args *in,
+                  struct sl_succession *ret)
 {
     *in = w->all;
     for (size_t i = 0; i < w->fact_count; i++)
         if (seen == NULL || seen[i])
             add(in, &w->facts[i]);
-    sl_offices_judge(in, ret);
+    sl_succession_evaluate(in, ret);
 }
 
 static bool is_said(const struct world *w, struct fact f)
@@ -108,53 +108,53 @@ static void say(struct world *w, bool *seen, enum kind kind, size_t what, size_t
 
 static void ask(struct world *w)
 {
-    struct sl_offices_in in;
-    struct sl_offices now;
+    struct sl_succession_args in;
+    struct sl_succession now;
     size_t quorum = draw(w, (uint32_t)w->all.quorum_count);
     bool thief = one_in(w, 4);
 
-    if (w->all.order_count == SL_ORDERS_MAX || w->maker_count == SL_MAKERS_MAX)
+    if (w->all.motion_count == SL_MOTIONS_MAX || w->maker_count == SL_ADMINS_MAX)
         return;
     judge(w, thief ? NULL : w->seen[quorum][2 + draw(w, TRUSTEES - 1)], &in, &now);
     if (!thief && (now.quorums >> quorum & 1) == 0)
         return;
-    size_t order = w->all.order_count++;
-    struct sl_ordered *o = &w->all.orders[order];
-    o->trustees = one_in(w, 2);
-    o->makers = now.makers;
+    size_t order = w->all.motion_count++;
+    struct sl_succession_motion *o = &w->all.motions[order];
+    o->for_trustees = one_in(w, 2);
+    o->admins = now.admins;
     w->asked_by[order] = quorum;
-    if (!o->trustees || thief) {
-        o->maker = (uint8_t)w->maker_count;
+    if (!o->for_trustees || thief) {
+        o->admin = (uint8_t)w->maker_count;
         w->evil |= thief ? 1u << w->maker_count : 0;
         w->maker_count++;
     }
-    if (o->trustees && thief && one_in(w, 2)) /* slipped in among the makers there are */
-        o->makers |= 1u << o->maker;
+    if (o->for_trustees && thief && one_in(w, 2)) /* slipped in among the makers there are */
+        o->admins |= 1u << o->admin;
 }
 
 /* Whether somebody honest who sees this agrees. */
 static bool is_right(const struct world *w, size_t order, size_t quorum,
-                     const struct sl_offices *now)
+                     const struct sl_succession *now)
 {
-    const struct sl_ordered *o = &w->all.orders[order];
-    uint32_t names = o->makers | (o->trustees ? 0 : 1u << o->maker);
+    const struct sl_succession_motion *o = &w->all.motions[order];
+    uint32_t names = o->admins | (o->for_trustees ? 0 : 1u << o->admin);
 
     return (now->quorums >> quorum & 1) != 0 && (names & w->evil) == 0 &&
-           (o->trustees ? (now->makers & ~o->makers) == 0 : now->makers == o->makers);
+           (o->for_trustees ? (now->admins & ~o->admins) == 0 : now->admins == o->admins);
 }
 
 /* ---- trustees ---- */
 
 /* DEAL-8: who sees newer trustees in force wipes; and what was dealt for an order beside. */
-static void wipe(struct world *w, size_t quorum, unsigned number, const struct sl_offices_in *in,
-                 const struct sl_offices *now)
+static void wipe(struct world *w, size_t quorum, unsigned number,
+                 const struct sl_succession_args *in, const struct sl_succession *now)
 {
-    size_t before = quorum == 0 ? 0 : w->asked_by[w->all.quorums[quorum].order];
+    size_t before = quorum == 0 ? 0 : w->asked_by[w->all.quorums[quorum].motion];
     bool ever = (now->quorums_ever >> quorum & 1) != 0, handed = false;
     bool older = ((now->quorums_ever & ~now->quorums) >> (ever ? quorum : before) & 1) != 0;
 
     for (size_t q = 0; q < w->all.quorum_count; q++)
-        handed |= in->quorums[quorum].handed[q] != 0;
+        handed |= in->quorums[quorum].handovers[q] != 0;
     if (!older || (!ever && handed) || number == THIEF || !w->share[quorum][number])
         return;
     w->share[quorum][number] = false;
@@ -169,9 +169,9 @@ static void deal(struct world *w, size_t order)
     if (block == SL_QUORUMS_MAX)
         return;
     for (size_t q = 1, of_it = 0; q < block; q++)
-        if (w->all.quorums[q].order == order && ++of_it == 2)
+        if (w->all.quorums[q].motion == order && ++of_it == 2)
             return;
-    w->all.quorums[block] = (struct sl_heirs){ .order = (uint8_t)order, .need = NEED };
+    w->all.quorums[block] = (struct sl_succession_quorum){ .motion = (uint8_t)order, .need = NEED };
     w->all.quorum_count++;
 }
 
@@ -193,7 +193,7 @@ static bool is_dropped(struct world *w, size_t order, size_t quorum)
         yes += w->facts[i].kind == YES && w->facts[i].what == order && w->facts[i].by == quorum &&
                w->facts[i].number != THIEF;
     if (yes < NEED)
-        w->dropped |= 1u << w->all.orders[order].maker;
+        w->dropped |= 1u << w->all.motions[order].admin;
     return yes < NEED;
 }
 
@@ -201,34 +201,35 @@ static bool is_dropped(struct world *w, size_t order, size_t quorum)
  * them before the others have dropped that one. Whoever handed over orders no maker any more. */
 static bool is_torn(struct world *w, size_t order, size_t quorum, unsigned number)
 {
-    const struct sl_ordered *o = &w->all.orders[order];
+    const struct sl_succession_motion *o = &w->all.motions[order];
 
-    if (!o->trustees)
-        return handed_already(w, quorum, number) || (w->dropped >> o->maker & 1) != 0;
+    if (!o->for_trustees)
+        return handed_already(w, quorum, number) || (w->dropped >> o->admin & 1) != 0;
     for (size_t i = 0; i < w->fact_count; i++) {
         const struct fact *f = &w->facts[i];
-        const struct sl_ordered *other = &w->all.orders[f->what];
-        if (f->kind == YES && f->by == quorum && f->number == number && !other->trustees &&
-            (o->makers >> other->maker & 1) == 0 && !is_dropped(w, f->what, quorum))
+        const struct sl_succession_motion *other = &w->all.motions[f->what];
+        if (f->kind == YES && f->by == quorum && f->number == number && !other->for_trustees &&
+            (o->admins >> other->admin & 1) == 0 && !is_dropped(w, f->what, quorum))
             return true;
     }
     return false;
 }
 
 static void decide(struct world *w, size_t quorum, unsigned number, bool evil, bool *seen,
-                   const struct sl_offices *now, const struct sl_offices_in *in)
+                   const struct sl_succession *now, const struct sl_succession_args *in)
 {
-    for (size_t o = 0; o < w->all.order_count; o++) {
+    for (size_t o = 0; o < w->all.motion_count; o++) {
         bool right = is_right(w, o, quorum, now);
         if (w->asked_by[o] != quorum || !(evil || (right && !is_torn(w, o, quorum, number))))
             continue;
         say(w, seen, YES, o, quorum, number);
-        if (w->all.orders[o].trustees && __builtin_popcount(in->orders[o].yes[quorum]) >= (int)NEED)
+        if (w->all.motions[o].for_trustees &&
+            __builtin_popcount(in->motions[o].votes[quorum]) >= (int)NEED)
             if (evil ||
                 one_in(w, 2)) /* an honest one deals once; THIEF again, to make another block */
                 deal(w, o);
         for (size_t b = 1; b < w->all.quorum_count; b++)
-            if (w->all.quorums[b].order == o && w->accepted[b] == EVERYBODY &&
+            if (w->all.quorums[b].motion == o && w->accepted[b] == EVERYBODY &&
                 (evil || !handed_already(w, quorum, number)))
                 say(w, seen, HAND, b, quorum, number);
     }
@@ -236,8 +237,8 @@ static void decide(struct world *w, size_t quorum, unsigned number, bool evil, b
 
 static void trustee(struct world *w)
 {
-    struct sl_offices_in in;
-    struct sl_offices now;
+    struct sl_succession_args in;
+    struct sl_succession now;
     size_t quorum = draw(w, (uint32_t)w->all.quorum_count);
     unsigned number = 1 + draw(w, TRUSTEES);
     bool *seen = w->seen[quorum][number], evil = number == THIEF;
@@ -260,7 +261,7 @@ static void accept(struct world *w)
     bool other = false;
 
     for (size_t b = 1; b < w->all.quorum_count; b++)
-        other |= b != block && w->all.quorums[b].order == w->all.quorums[block].order &&
+        other |= b != block && w->all.quorums[b].motion == w->all.quorums[block].motion &&
                  (w->accepted[b] >> number & 1) != 0;
     if (block >= w->all.quorum_count || (other && number != THIEF))
         return;
@@ -272,12 +273,12 @@ static void accept(struct world *w)
 
 static void maker(struct world *w)
 {
-    if (w->all.order_count == 0)
+    if (w->all.motion_count == 0)
         return;
-    const struct sl_ordered *o = &w->all.orders[draw(w, (uint32_t)w->all.order_count)];
-    for (unsigned m = 0; m < w->maker_count && !o->trustees; m++)
-        if ((o->makers >> m & 1) != 0)
-            say(w, NULL, END, o->maker, 0, m);
+    const struct sl_succession_motion *o = &w->all.motions[draw(w, (uint32_t)w->all.motion_count)];
+    for (unsigned m = 0; m < w->maker_count && !o->for_trustees; m++)
+        if ((o->admins >> m & 1) != 0)
+            say(w, NULL, END, o->admin, 0, m);
 }
 
 struct end { /* of a world */
@@ -286,16 +287,16 @@ struct end { /* of a world */
 
 static void look(struct world *w, struct end *e)
 {
-    struct sl_offices_in in;
-    struct sl_offices now;
+    struct sl_succession_args in;
+    struct sl_succession now;
 
     judge(w, NULL, &in, &now);
     e->turned |= now.quorums_ever != 1;
-    e->thief |= (now.makers & w->evil) != 0;
-    e->back |= (now.makers & w->was) != 0;
+    e->thief |= (now.admins & w->evil) != 0;
+    e->back |= (now.admins & w->was) != 0;
     e->two |= __builtin_popcount(now.quorums) > 1;
-    e->none |= now.makers == 0;
-    w->was |= now.ended;
+    e->none |= now.admins == 0;
+    w->was |= now.former_admins;
     e->shut = 1;
     for (size_t q = 0; q < w->all.quorum_count; q++) {
         unsigned shares = 0;
@@ -366,91 +367,93 @@ static void thief__becomes_no_maker_and_footage_opens(void)
 
 /* ---- the rules, one by one ---- */
 
-static struct sl_offices_in two_of_three(void)
+static struct sl_succession_args two_of_three(void)
 {
-    return (struct sl_offices_in){ .quorums = { { .need = 2 } }, .quorum_count = 1 };
+    return (struct sl_succession_args){ .quorums = { { .need = 2 } }, .quorum_count = 1 };
 }
 
 static void order__counts_once_enough_of_one_quorum_agree(void)
 {
-    struct sl_offices_in in = two_of_three();
-    struct sl_offices now;
+    struct sl_succession_args in = two_of_three();
+    struct sl_succession now;
 
-    in.order_count = 1;
-    in.orders[0] = (struct sl_ordered){ .maker = 1, .makers = 1, .yes = { 1u << 2 } };
-    sl_offices_judge(&in, &now);
-    CHECK_EQ(now.makers, 1); /* ORDER-3 */
-    CHECK_EQ(now.orders, 0);
-    in.orders[0].yes[0] |= 1u << 3;
-    sl_offices_judge(&in, &now);
-    CHECK_EQ(now.makers, 3);
-    CHECK_EQ(now.orders, 1);
+    in.motion_count = 1;
+    in.motions[0] = (struct sl_succession_motion){ .admin = 1, .admins = 1, .votes = { 1u << 2 } };
+    sl_succession_evaluate(&in, &now);
+    CHECK_EQ(now.admins, 1); /* ORDER-3 */
+    CHECK_EQ(now.motions, 0);
+    in.motions[0].votes[0] |= 1u << 3;
+    sl_succession_evaluate(&in, &now);
+    CHECK_EQ(now.admins, 3);
+    CHECK_EQ(now.motions, 1);
 }
 
 static void old_maker__ends_by_whom_trustees_named_and_never_comes_back(void)
 {
-    struct sl_offices_in in = two_of_three();
-    struct sl_offices now;
+    struct sl_succession_args in = two_of_three();
+    struct sl_succession now;
 
-    in.order_count = 2;
-    in.orders[0] = (struct sl_ordered){ .maker = 1, .makers = 1, .yes = { 6 } };
-    in.takes_back[0] = 2; /* the seized one says so of the new one, in vain */
-    in.takes_back[1] = 1;
-    sl_offices_judge(&in, &now);
-    CHECK_EQ(now.makers, 2); /* ORDER-5 */
-    CHECK_EQ(now.ended, 1);
-    in.orders[1] = (struct sl_ordered){ .maker = 2, .makers = 2, .yes = { 6 } };
-    in.takes_back[2] = 2; /* the new one is seized, too, and ended by the next */
-    sl_offices_judge(&in, &now);
-    CHECK_EQ(now.makers, 4);
-    CHECK_EQ(now.ended, 3);
+    in.motion_count = 2;
+    in.motions[0] = (struct sl_succession_motion){ .admin = 1, .admins = 1, .votes = { 6 } };
+    in.revocations[0] = 2; /* the seized one says so of the new one, in vain */
+    in.revocations[1] = 1;
+    sl_succession_evaluate(&in, &now);
+    CHECK_EQ(now.admins, 2); /* ORDER-5 */
+    CHECK_EQ(now.former_admins, 1);
+    in.motions[1] = (struct sl_succession_motion){ .admin = 2, .admins = 2, .votes = { 6 } };
+    in.revocations[2] = 2; /* the new one is seized, too, and ended by the next */
+    sl_succession_evaluate(&in, &now);
+    CHECK_EQ(now.admins, 4);
+    CHECK_EQ(now.former_admins, 3);
 }
 
 /* DEAL-7: after enough have handed over, what old trustees order late changes nothing (ORDER-4). */
 static void new_trustees__are_in_force_once_old_ones_handed_over(void)
 {
-    struct sl_offices_in in = two_of_three();
-    struct sl_offices now;
+    struct sl_succession_args in = two_of_three();
+    struct sl_succession now;
 
-    in.order_count = 2;
+    in.motion_count = 2;
     in.quorum_count = 2;
-    in.orders[0] = (struct sl_ordered){ .trustees = true, .makers = 1, .yes = { 6 } };
-    in.quorums[1] = (struct sl_heirs){ .need = 3, .handed = { 1u << 1 } };
-    sl_offices_judge(&in, &now);
+    in.motions[0] =
+        (struct sl_succession_motion){ .for_trustees = true, .admins = 1, .votes = { 6 } };
+    in.quorums[1] = (struct sl_succession_quorum){ .need = 3, .handovers = { 1u << 1 } };
+    sl_succession_evaluate(&in, &now);
     CHECK_EQ(now.quorums, 1);
-    in.quorums[1].handed[0] |= 1u << 2;
-    in.orders[1] = (struct sl_ordered){ .maker = 1, .makers = 1, .yes = { 6 } };
-    in.takes_back[1] = 1;
-    sl_offices_judge(&in, &now);
+    in.quorums[1].handovers[0] |= 1u << 2;
+    in.motions[1] = (struct sl_succession_motion){ .admin = 1, .admins = 1, .votes = { 6 } };
+    in.revocations[1] = 1;
+    sl_succession_evaluate(&in, &now);
     CHECK_EQ(now.quorums, 2);
     CHECK_EQ(now.quorums_ever, 3);
-    CHECK_EQ(now.makers, 1);
-    in.orders[1].yes[1] = 6; /* of three who are needed now */
-    sl_offices_judge(&in, &now);
-    CHECK_EQ(now.makers, 1);
-    in.orders[1].yes[1] = 14;
-    sl_offices_judge(&in, &now);
-    CHECK_EQ(now.makers, 2);
+    CHECK_EQ(now.admins, 1);
+    in.motions[1].votes[1] = 6; /* of three who are needed now */
+    sl_succession_evaluate(&in, &now);
+    CHECK_EQ(now.admins, 1);
+    in.motions[1].votes[1] = 14;
+    sl_succession_evaluate(&in, &now);
+    CHECK_EQ(now.admins, 2);
 }
 
 /* A maker of the old trustees whom the new ones' order lists stays what they made of him. */
 static void order__of_old_trustees_counts_where_it_led_to_todays_makers(void)
 {
-    struct sl_offices_in in = two_of_three();
-    struct sl_offices now;
+    struct sl_succession_args in = two_of_three();
+    struct sl_succession now;
 
-    in.order_count = 3;
+    in.motion_count = 3;
     in.quorum_count = 2;
-    in.orders[0] = (struct sl_ordered){ .maker = 1, .makers = 1, .yes = { 6 } };
-    in.orders[1] = (struct sl_ordered){ .maker = 2, .makers = 2, .yes = { 6 } };
-    in.orders[2] = (struct sl_ordered){ .trustees = true, .makers = 4, .yes = { 6 } };
-    in.quorums[1] = (struct sl_heirs){ .order = 2, .need = 2, .handed = { 6 } };
-    in.takes_back[1] = 1;
-    in.takes_back[2] = 2;
-    sl_offices_judge(&in, &now);
-    CHECK_EQ(now.makers, 4); /* ORDER-4 */
-    CHECK_EQ(now.ended, 3);
-    CHECK_EQ(now.orders, 3);
+    in.motions[0] = (struct sl_succession_motion){ .admin = 1, .admins = 1, .votes = { 6 } };
+    in.motions[1] = (struct sl_succession_motion){ .admin = 2, .admins = 2, .votes = { 6 } };
+    in.motions[2] =
+        (struct sl_succession_motion){ .for_trustees = true, .admins = 4, .votes = { 6 } };
+    in.quorums[1] = (struct sl_succession_quorum){ .motion = 2, .need = 2, .handovers = { 6 } };
+    in.revocations[1] = 1;
+    in.revocations[2] = 2;
+    sl_succession_evaluate(&in, &now);
+    CHECK_EQ(now.admins, 4); /* ORDER-4 */
+    CHECK_EQ(now.former_admins, 3);
+    CHECK_EQ(now.motions, 3);
 }
 
 int main(void)

@@ -10,16 +10,16 @@
 /* A kit with two sessions of three entries: one that the maker has seen, one that came later. */
 struct scene {
     struct cast c;
-    struct sl_writing *seen, *later;
-    struct sl_head heads[4]; /* heads[n]: of the first n entries of the seen session */
+    struct sl_session_writer *seen, *later;
+    struct sl_session_head heads[4]; /* heads[n]: of the first n entries of the seen session */
 };
 
 static void scene_new(struct scene *s)
 {
     cast_new(&s->c);
     cast_begin(&s->c);
-    s->seen = pen_author(&s->c.pen, &s->c.capture);
-    s->later = pen_author(&s->c.pen, &s->c.capture);
+    s->seen = writer_author(&s->c.writer, &s->c.capture);
+    s->later = writer_author(&s->c.writer, &s->c.capture);
     static const uint32_t kinds[] = { SL_ENTRY_OPENED, SL_ENTRY_PART, SL_ENTRY_CLOSED };
     for (size_t i = 0; i < 3; i++) {
         s->heads[i] = cast_head(s->seen);
@@ -31,25 +31,25 @@ static void scene_new(struct scene *s)
 
 static void scene_end(struct scene *s)
 {
-    sl_writing_free(s->seen);
-    sl_writing_free(s->later);
+    sl_session_writer_free(s->seen);
+    sl_session_writer_free(s->later);
     cast_end(&s->c);
 }
 
 /* The first `count` entries of the seen session are believed, and no other of the kit's. */
 static void believed_are(const struct scene *s, uint64_t count)
 {
-    SL_AUTO_FREE(journal) *j = pen_read(&s->c.pen, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&s->c.writer, true);
 
     for (uint64_t i = 0; i < 3; i++) {
         CHECK_EQ(cast_belief(j, s->seen, i), i < count ? SL_TRUST_YES : SL_TRUST_REVOKED);
         CHECK_EQ(cast_belief(j, s->later, i), SL_TRUST_REVOKED);
     }
     CHECK_EQ(j->roll_count, count > 1 ? 1 : 0);
-    CHECK_EQ(j->unbelieved, 6 - count);
+    CHECK_EQ(j->untrusted, 6 - count);
     CHECK_EQ(j->missing, 0);
     CHECK_EQ(j->convicted, 0);
-    CHECK(cast_session(j, s->seen)->revoked && cast_session(j, s->seen)->believed_below == count);
+    CHECK(cast_session(j, s->seen)->revoked && cast_session(j, s->seen)->trusted_below == count);
 }
 
 static void revoked__keeps_what_is_listed_and_nothing_else(void)
@@ -57,7 +57,7 @@ static void revoked__keeps_what_is_listed_and_nothing_else(void)
     for (size_t count = 1; count <= 3; count++) {
         struct scene s;
         scene_new(&s);
-        cast_takes_back(&s.c, s.c.pen.maker, &s.c.capture, &s.heads[count], 1);
+        cast_takes_back(&s.c, s.c.writer.maker, &s.c.capture, &s.heads[count], 1);
         believed_are(&s, count);
         scene_end(&s);
     }
@@ -69,10 +69,10 @@ static void revoked__adds_up_what_several_entries_list(void)
     struct scene s;
 
     scene_new(&s);
-    cast_takes_back(&s.c, s.c.pen.maker, &s.c.capture, &s.heads[1], 1);
-    cast_takes_back(&s.c, s.c.pen.maker, &s.c.capture, &s.heads[3], 1);
-    cast_takes_back(&s.c, s.c.pen.maker, &s.c.capture, &s.heads[2], 1);
-    cast_takes_back(&s.c, s.c.pen.maker, &s.c.capture, NULL, 0);
+    cast_takes_back(&s.c, s.c.writer.maker, &s.c.capture, &s.heads[1], 1);
+    cast_takes_back(&s.c, s.c.writer.maker, &s.c.capture, &s.heads[3], 1);
+    cast_takes_back(&s.c, s.c.writer.maker, &s.c.capture, &s.heads[2], 1);
+    cast_takes_back(&s.c, s.c.writer.maker, &s.c.capture, NULL, 0);
     believed_are(&s, 3);
     scene_end(&s);
 }
@@ -84,9 +84,9 @@ static void revoked__believes_nothing_of_another_history(void)
 
     scene_new(&s);
     s.heads[2].hash[5] ^= 1;
-    cast_takes_back(&s.c, s.c.pen.maker, &s.c.capture, &s.heads[2], 1);
+    cast_takes_back(&s.c, s.c.writer.maker, &s.c.capture, &s.heads[2], 1);
     believed_are(&s, 0);
-    SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&s.c.writer, true);
     CHECK_EQ(j->disagreements, 1);
     CHECK(strstr(j->disagreement_text, "entry 1 by 'set'") != NULL);
     scene_end(&s);
@@ -98,23 +98,24 @@ static void revoked__lets_the_finder_of_a_kit_change_nothing(void)
     struct scene s;
 
     scene_new(&s);
-    cast_takes_back(&s.c, s.c.pen.maker, &s.c.capture, &s.heads[3], 1);
-    struct sl_writing *thief = pen_author(&s.c.pen, &s.c.capture);
-    struct sl_head head = { .number = 77 };
+    cast_takes_back(&s.c, s.c.writer.maker, &s.c.capture, &s.heads[3], 1);
+    struct sl_session_writer *thief = writer_author(&s.c.writer, &s.c.capture);
+    struct sl_session_head head = { .number = 77 };
     memset(head.session, 5, sizeof head.session);
-    CHECK_EQ(sl_writing_saw(thief, &head, 1, NULL), SL_OK); /* of what does not exist */
+    /* of what does not exist */
+    CHECK_EQ(sl_session_writer_set_heads(thief, &head, 1, NULL), SL_OK);
     cast_writes(&s.c, thief, SL_ENTRY_OPENED);
-    thief->number += 1000;
+    thief->next_number += 1000;
     cast_writes(&s.c, thief, SL_ENTRY_PART);
     s.seen->previous[0] ^= 1; /* and goes on with what was believed, from another past */
     cast_writes(&s.c, s.seen, SL_ENTRY_OPENED);
-    SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&s.c.writer, true);
     CHECK_EQ(cast_belief(j, thief, 0), SL_TRUST_REVOKED);
     CHECK_EQ(cast_belief(j, thief, 1001), SL_TRUST_REVOKED);
     CHECK_EQ(j->gaps, 0);
     CHECK_EQ(j->missing, 0);
     CHECK_EQ(j->roll_count, 1);
-    sl_writing_free(thief);
+    sl_session_writer_free(thief);
     scene_end(&s);
 }
 
@@ -124,9 +125,9 @@ static void revoked__is_a_witness_to_what_it_lists(void)
     struct scene s;
 
     scene_new(&s);
-    cast_takes_back(&s.c, s.c.pen.maker, &s.c.capture, &s.heads[3], 1);
-    pen_lose(&s.c.pen, s.seen, 2, PEN_ALL);
-    SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
+    cast_takes_back(&s.c, s.c.writer.maker, &s.c.capture, &s.heads[3], 1);
+    writer_lose(&s.c.writer, s.seen, 2, WRITER_ALL);
+    SL_AUTO_FREE(journal) *j = writer_read(&s.c.writer, true);
     CHECK_EQ(j->missing, 1);
     CHECK(strstr(j->missing_text, "entry 2 by 'set' is missing, although 'maker' saw it") != NULL);
     scene_end(&s);
@@ -137,13 +138,13 @@ static void revoked__takes_nothing_from_other_authors(void)
     struct scene s;
 
     scene_new(&s);
-    struct sl_writing *member = pen_author(&s.c.pen, &s.c.member);
+    struct sl_session_writer *member = writer_author(&s.c.writer, &s.c.member);
     cast_writes(&s.c, member, SL_ENTRY_OPENED);
-    cast_takes_back(&s.c, s.c.pen.maker, &s.c.capture, NULL, 0);
-    SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
+    cast_takes_back(&s.c, s.c.writer.maker, &s.c.capture, NULL, 0);
+    SL_AUTO_FREE(journal) *j = writer_read(&s.c.writer, true);
     CHECK_EQ(cast_belief(j, member, 0), SL_TRUST_YES);
     CHECK(!cast_session(j, member)->revoked);
-    sl_writing_free(member);
+    sl_session_writer_free(member);
     scene_end(&s);
 }
 
@@ -154,17 +155,17 @@ static void revoked__cannot_be_a_trustee_or_the_maker(void)
 
     cast_new(&c);
     cast_begin(&c);
-    struct sl_writing *trustee = pen_author(&c.pen, &c.trustees[0]);
-    pen_names_author(&c.pen, c.pen.maker, &c.trustees[0], SL_ROLE_MEMBER);
-    cast_takes_back(&c, c.pen.maker, &c.trustees[0], NULL, 0);
-    cast_takes_back(&c, c.pen.maker, &c.pen.vault->sign, NULL, 0);
+    struct sl_session_writer *trustee = writer_author(&c.writer, &c.trustees[0]);
+    writer_names_author(&c.writer, c.writer.maker, &c.trustees[0], SL_ROLE_MEMBER);
+    cast_takes_back(&c, c.writer.maker, &c.trustees[0], NULL, 0);
+    cast_takes_back(&c, c.writer.maker, &c.writer.vault->sign_key, NULL, 0);
     cast_writes(&c, trustee, SL_ENTRY_ANSWER);
-    pen_names_author(&c.pen, c.pen.maker, &c.stranger, SL_ROLE_MEMBER);
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
+    writer_names_author(&c.writer, c.writer.maker, &c.stranger, SL_ROLE_MEMBER);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, true);
     CHECK_EQ(cast_belief(j, trustee, 0), SL_TRUST_YES);
-    CHECK_EQ(j->unbelieved, 0);
-    CHECK(!cast_session(j, c.pen.maker)->revoked);
-    sl_writing_free(trustee);
+    CHECK_EQ(j->untrusted, 0);
+    CHECK(!cast_session(j, c.writer.maker)->revoked);
+    sl_session_writer_free(trustee);
     cast_end(&c);
 }
 
@@ -172,20 +173,20 @@ static void revoked__cannot_be_a_trustee_or_the_maker(void)
 
 static void takes_all_back(struct scene *s)
 {
-    cast_takes_back(&s->c, s->c.pen.maker, &s->c.capture, NULL, 0);
+    cast_takes_back(&s->c, s->c.writer.maker, &s->c.capture, NULL, 0);
 }
 
 /* What status would name: the maker's word for the roll that ends in this session. */
-static void believes(struct scene *s, const struct sl_writing *w)
+static void believes(struct scene *s, const struct sl_session_writer *w)
 {
-    static struct sl_revoked_deed deed;
-    SL_AUTO_FREE(journal) *j = pen_read(&s->c.pen, true);
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+    static struct sl_revocation_body deed;
+    SL_AUTO_FREE(journal) *j = writer_read(&s->c.writer, true);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
 
-    CHECK_EQ(sl_journal_believable(j, cast_entry(j, w, 1), &deed, NULL), SL_OK);
+    CHECK_EQ(sl_journal_list_sessions_to_trust(j, cast_entry(j, w, 1), &deed, NULL), SL_OK);
     CHECK_EQ(deed.count, 1);
-    CHECK_EQ(sl_believed_deed_write(&deed, &body, NULL), SL_OK);
-    pen_care(&s->c.pen, s->c.pen.maker, SL_ENTRY_BELIEVED, sl_buf_view(&body), PEN_ALL);
+    CHECK_EQ(sl_trusted_body_write(&deed, &body, NULL), SL_OK);
+    writer_care(&s->c.writer, s->c.writer.maker, SL_ENTRY_TRUSTED, sl_buf_view(&body), WRITER_ALL);
 }
 
 static void revoked__rolls_are_shown_apart(void)
@@ -193,15 +194,16 @@ static void revoked__rolls_are_shown_apart(void)
     struct scene s;
 
     scene_new(&s);
-    cast_takes_back(&s.c, s.c.pen.maker, &s.c.capture, &s.heads[3], 1);
-    SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
+    cast_takes_back(&s.c, s.c.writer.maker, &s.c.capture, &s.heads[3], 1);
+    SL_AUTO_FREE(journal) *j = writer_read(&s.c.writer, true);
     CHECK(j->roll_count == 1 && j->revoked_count == 1);
-    CHECK(strcmp(sl_roll_at(j, 0).name, "A001") == 0 && !sl_roll_at(j, 0).revoked);
-    CHECK(strcmp(sl_roll_at(j, sl_journal_believed_rolls(j)).name, "A001~2") == 0 &&
-          sl_roll_at(j, sl_journal_believed_rolls(j)).revoked);
-    CHECK(sl_roll_at(j, sl_journal_believed_rolls(j)).whole &&
-          sl_roll_at(j, sl_journal_believed_rolls(j)).part_count == 1);
-    CHECK(sl_roll_part(j, COPY(sl_roll_at(j, 1)), 0).session == cast_session(j, s.later)->index);
+    CHECK(strcmp(sl_journal_roll_at(j, 0).name, "A001") == 0 && !sl_journal_roll_at(j, 0).revoked);
+    CHECK(strcmp(sl_journal_roll_at(j, sl_journal_trusted_roll_count(j)).name, "A001~2") == 0 &&
+          sl_journal_roll_at(j, sl_journal_trusted_roll_count(j)).revoked);
+    CHECK(sl_journal_roll_at(j, sl_journal_trusted_roll_count(j)).complete &&
+          sl_journal_roll_at(j, sl_journal_trusted_roll_count(j)).part_count == 1);
+    CHECK(sl_journal_roll_part(j, COPY(sl_journal_roll_at(j, 1)), 0).session ==
+          cast_session(j, s.later)->index);
     scene_end(&s);
 }
 
@@ -211,14 +213,14 @@ static void revoked__roll_takes_no_other_ones_name(void)
     struct scene s;
 
     scene_new(&s);
-    cast_takes_back(&s.c, s.c.pen.maker, &s.c.capture, &s.heads[3], 1);
-    struct sl_writing *member = pen_author(&s.c.pen, &s.c.member);
+    cast_takes_back(&s.c, s.c.writer.maker, &s.c.capture, &s.heads[3], 1);
+    struct sl_session_writer *member = writer_author(&s.c.writer, &s.c.member);
     cast_writes(&s.c, member, SL_ENTRY_OPENED);
     cast_writes(&s.c, member, SL_ENTRY_PART); /* the last of three to be written */
-    SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&s.c.writer, true);
     CHECK(j->roll_count == 2 && j->revoked_count == 1);
-    CHECK(strcmp(sl_roll_at(j, sl_journal_believed_rolls(j)).name, "A001~3") == 0);
-    sl_writing_free(member);
+    CHECK(strcmp(sl_journal_roll_at(j, sl_journal_trusted_roll_count(j)).name, "A001~3") == 0);
+    sl_session_writer_free(member);
     scene_end(&s);
 }
 
@@ -227,24 +229,24 @@ static void revoked__roll_takes_no_other_ones_name(void)
 static void revoked__session_hides_no_shut_roll(void)
 {
     struct scene s;
-    struct sl_opened opened = { .role = SL_ROLE_CAPTURE, .goes_on = true };
+    struct sl_session_start_body opened = { .role = SL_ROLE_CAPTURE, .resumes = true };
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
 
     scene_new(&s);
-    cast_takes_back(&s.c, s.c.pen.maker, &s.c.capture, &s.heads[3], 1);
-    struct sl_writing *thief = pen_author(&s.c.pen, &s.c.capture);
-    memcpy(opened.left_session, s.seen->session.session, sizeof opened.left_session);
-    CHECK_EQ(sl_opened_write(&opened, &body, NULL), SL_OK);
-    pen_care(&s.c.pen, thief, SL_ENTRY_OPENED, sl_buf_view(&body), PEN_ALL);
+    cast_takes_back(&s.c, s.c.writer.maker, &s.c.capture, &s.heads[3], 1);
+    struct sl_session_writer *thief = writer_author(&s.c.writer, &s.c.capture);
+    memcpy(opened.resumed_session, s.seen->session.session, sizeof opened.resumed_session);
+    CHECK_EQ(sl_session_start_body_write(&opened, &body, NULL), SL_OK);
+    writer_care(&s.c.writer, thief, SL_ENTRY_OPENED, sl_buf_view(&body), WRITER_ALL);
     cast_writes(&s.c, thief, SL_ENTRY_PART);
-    for (size_t i = 0; i < s.c.pen.vault->locker_count; i++) {
-        sl_age_identity_free(s.c.pen.vault->locker_identities[i]);
-        s.c.pen.vault->locker_identities[i] = NULL;
+    for (size_t i = 0; i < s.c.writer.vault->locker_count; i++) {
+        sl_age_identity_free(s.c.writer.vault->locker_identities[i]);
+        s.c.writer.vault->locker_identities[i] = NULL;
     }
-    SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
-    CHECK(j->roll_count == 0 && j->shut_count == 1 && j->revoked_count == 2);
-    CHECK_EQ(j->shut_count > 0 ? sl_roll_at(j, j->roll_count).part_count : 0, 1);
-    sl_writing_free(thief);
+    SL_AUTO_FREE(journal) *j = writer_read(&s.c.writer, true);
+    CHECK(j->roll_count == 0 && j->locked_count == 1 && j->revoked_count == 2);
+    CHECK_EQ(j->locked_count > 0 ? sl_journal_roll_at(j, j->roll_count).part_count : 0, 1);
+    sl_session_writer_free(thief);
     scene_end(&s);
 }
 
@@ -256,7 +258,7 @@ static void believed__is_one_roll_and_no_other(void)
     scene_new(&s);
     takes_all_back(&s);
     believes(&s, s.later);
-    SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&s.c.writer, true);
     for (uint64_t i = 0; i < 3; i++) {
         CHECK_EQ(cast_belief(j, s.later, i), SL_TRUST_YES);
         CHECK_EQ(cast_belief(j, s.seen, i), SL_TRUST_REVOKED);
@@ -265,41 +267,41 @@ static void believed__is_one_roll_and_no_other(void)
     scene_end(&s);
 }
 
-static void decides(struct scene *s, struct sl_writing *by, enum sl_decision decision)
+static void decides(struct scene *s, struct sl_session_writer *by, enum sl_decision decision)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     const struct sl_decision_body d = { .decision = (uint16_t)decision };
 
     CHECK_EQ(sl_decision_write(&d, &body, NULL), SL_OK);
-    pen_care(&s->c.pen, by, SL_ENTRY_DECISION, sl_buf_view(&body), PEN_ALL);
+    writer_care(&s->c.writer, by, SL_ENTRY_DECISION, sl_buf_view(&body), WRITER_ALL);
 }
 
 /* DEED-31, DEED-33 */
 static void unknown_key__has_one_roll_trusted_and_the_rest_rejected(void)
 {
     const uint8_t hash[SL_SHA256_BYTES] = { 1 };
-    struct sl_writing *rolls[2];
+    struct sl_session_writer *rolls[2];
     struct scene s;
 
     scene_new(&s);
     for (size_t i = 0; i < 2; i++) {
-        rolls[i] = pen_author(&s.c.pen, &s.c.stranger);
+        rolls[i] = writer_author(&s.c.writer, &s.c.stranger);
         cast_writes(&s.c, rolls[i], SL_ENTRY_OPENED);
         cast_writes(&s.c, rolls[i], SL_ENTRY_PART);
     }
     believes(&s, rolls[0]);
     cast_writes(&s.c, rolls[0], SL_ENTRY_PART);
     for (int by_administrator = 0; by_administrator < 2; by_administrator++) {
-        decides(&s, by_administrator ? s.c.pen.maker : rolls[1], SL_DECISION_REJECT_UNKNOWN);
-        SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
+        decides(&s, by_administrator ? s.c.writer.maker : rolls[1], SL_DECISION_REJECT_UNKNOWN);
+        SL_AUTO_FREE(journal) *j = writer_read(&s.c.writer, true);
         CHECK_EQ(cast_belief(j, rolls[0], 1), SL_TRUST_YES);
         CHECK_EQ(cast_belief(j, rolls[0], 2), SL_TRUST_REVOKED);
         CHECK_EQ(cast_belief(j, rolls[1], 1), SL_TRUST_UNKNOWN_AUTHOR);
-        CHECK_EQ(sl_decision_on(j, cast_entry(j, rolls[1], 1), hash),
+        CHECK_EQ(sl_decision_on_entry(j, cast_entry(j, rolls[1], 1), hash),
                  by_administrator ? SL_REJECTED : SL_UNDECIDED);
     }
-    sl_writing_free(rolls[0]);
-    sl_writing_free(rolls[1]);
+    sl_session_writer_free(rolls[0]);
+    sl_session_writer_free(rolls[1]);
     scene_end(&s);
 }
 
@@ -312,7 +314,7 @@ static void believed__is_nothing_that_comes_later(void)
     takes_all_back(&s);
     believes(&s, s.later);
     cast_writes(&s.c, s.later, SL_ENTRY_PART);
-    SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&s.c.writer, true);
     CHECK_EQ(cast_belief(j, s.later, 2), SL_TRUST_YES);
     CHECK_EQ(cast_belief(j, s.later, 3), SL_TRUST_REVOKED);
     CHECK(j->roll_count == 1 && j->revoked_count == 2);
@@ -323,14 +325,14 @@ static void believed__is_nothing_that_comes_later(void)
 static void believed__of_a_key_in_use_changes_nothing(void)
 {
     struct scene s;
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
 
     scene_new(&s);
     CHECK_EQ(cast_believed(&s.c.capture, &s.heads[1], 1, &body), SL_OK);
-    pen_care(&s.c.pen, s.c.pen.maker, SL_ENTRY_BELIEVED, sl_buf_view(&body), PEN_ALL);
-    SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
+    writer_care(&s.c.writer, s.c.writer.maker, SL_ENTRY_TRUSTED, sl_buf_view(&body), WRITER_ALL);
+    SL_AUTO_FREE(journal) *j = writer_read(&s.c.writer, true);
     CHECK_EQ(cast_belief(j, s.seen, 2), SL_TRUST_YES);
-    CHECK(!cast_session(j, s.seen)->revoked && j->unbelieved == 0 && j->revoked_count == 0);
+    CHECK(!cast_session(j, s.seen)->revoked && j->untrusted == 0 && j->revoked_count == 0);
     scene_end(&s);
 }
 
@@ -338,17 +340,17 @@ static void believed__of_a_key_in_use_changes_nothing(void)
 static void believed__is_nothing_by_anybody_elses_word(void)
 {
     struct scene s;
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
 
     scene_new(&s);
     takes_all_back(&s);
-    struct sl_writing *member = pen_author(&s.c.pen, &s.c.member);
+    struct sl_session_writer *member = writer_author(&s.c.writer, &s.c.member);
     CHECK_EQ(cast_believed(&s.c.capture, &s.heads[3], 1, &body), SL_OK);
-    pen_care(&s.c.pen, member, SL_ENTRY_BELIEVED, sl_buf_view(&body), PEN_ALL);
-    SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
+    writer_care(&s.c.writer, member, SL_ENTRY_TRUSTED, sl_buf_view(&body), WRITER_ALL);
+    SL_AUTO_FREE(journal) *j = writer_read(&s.c.writer, true);
     CHECK_EQ(cast_belief(j, member, 0), SL_TRUST_NOT_ALLOWED);
     CHECK_EQ(cast_belief(j, s.seen, 1), SL_TRUST_REVOKED);
-    sl_writing_free(member);
+    sl_session_writer_free(member);
     scene_end(&s);
 }
 

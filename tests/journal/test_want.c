@@ -47,18 +47,18 @@ static void want__of_memory_is_held_against_no_keeper(void)
 #endif
     cast_new(&c);
     cast_begin(&c);
-    c.pen.vault->net.connections = 1; /* no threads: they would need maps, too */
+    c.writer.vault->net.connections = 1; /* no threads: they would need maps, too */
     bool all = take_all(&maps);
     for (unsigned i = 0; all && i < MAPS_TRIED; i++, give_back(&maps)) {
         SL_AUTO_FREE(journal) *j = NULL;
-        sl_rc rc = sl_journal_load(sl_os_real(), c.pen.vault, true, NULL, &j, NULL);
+        sl_rc rc = sl_journal_load(sl_os_real(), c.writer.vault, true, NULL, &j, NULL);
         failed += rc == SL_E_SYSTEM ? 1 : 0;
         if (rc == SL_E_SYSTEM)
             continue;
         CHECK_EQ(rc, SL_OK);
         CHECK_EQ(j != NULL ? j->entry_count : 0, 3);
         for (size_t k = 0; j != NULL && k < j->keeper_count; k++)
-            CHECK_EQ(j->keepers[k].lied + j->keepers[k].foreign + j->keepers[k].lacks, 0);
+            CHECK_EQ(j->keepers[k].lied + j->keepers[k].unrecognised + j->keepers[k].missing, 0);
     }
     if (maps.at != MAP_FAILED)
         (void)munmap(maps.at, (size_t)2 * MAPS_MAX * PAGE);

@@ -29,13 +29,13 @@ static const char *const kind_names[SL_ENTRY_KIND_LAST] = {
 
 /* A session writes one entry of every kind, in order; of those that its author may write each is
  * believed and each other is `otherwise`. An unknown kind comes last. */
-static void cells(const char *who, const struct cast *c, struct sl_writing *w, const char *may,
-                  enum sl_trust otherwise)
+static void cells(const char *who, const struct cast *c, struct sl_session_writer *w,
+                  const char *may, enum sl_trust otherwise)
 {
     CHECK_EQ(strlen(may), SL_ENTRY_KIND_LAST);
     for (uint32_t kind = 1; kind <= UNKNOWN_KIND; kind++)
         cast_writes(c, w, kind);
-    SL_AUTO_FREE(journal) *j = pen_read(&c->pen, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&c->writer, true);
     for (uint32_t kind = 1; kind <= SL_ENTRY_KIND_LAST; kind++) {
         int want = may[kind - 1] == 'y' ? (int)SL_TRUST_YES : (int)otherwise;
         int have = cast_belief(j, w, kind - 1);
@@ -50,7 +50,7 @@ static void cells(const char *who, const struct cast *c, struct sl_writing *w, c
     size_t believed = 0;
     for (const char *m = may; *m != '\0'; m++)
         believed += *m == 'y' ? 1 : 0;
-    CHECK_EQ(j->unbelieved, SL_ENTRY_KIND_LAST - believed);
+    CHECK_EQ(j->untrusted, SL_ENTRY_KIND_LAST - believed);
     CHECK_EQ(j->roll_count, may[SL_ENTRY_PART - 1] == 'y' ? 1 : 0);
 }
 
@@ -59,17 +59,17 @@ static void journal__believes_each_kind_of_the_makers_but_answers(void)
     struct cast c;
 
     cast_new(&c);
-    cells("maker", &c, c.pen.maker, MAKERS, SL_TRUST_NOT_ALLOWED);
+    cells("maker", &c, c.writer.maker, MAKERS, SL_TRUST_NOT_ALLOWED);
     cast_end(&c);
 }
 
 static void row(const char *who, struct cast *c, struct sl_sign_key *key, const char *may,
                 enum sl_trust otherwise)
 {
-    struct sl_writing *w = pen_author(&c->pen, key);
+    struct sl_session_writer *w = writer_author(&c->writer, key);
 
     cells(who, c, w, may, otherwise);
-    sl_writing_free(w);
+    sl_session_writer_free(w);
 }
 
 static void journal__believes_of_a_capture_machine_rolls_only(void)
@@ -122,7 +122,7 @@ static void journal__believes_nothing_of_a_trustee_of_no_quorum(void)
 
     cast_new(&c);
     cast_begin(&c);
-    c.pen.vault->quorum_bytes = c.pen.vault->trustee_count = 0;
+    c.writer.vault->quorum_bytes = c.writer.vault->trustee_count = 0;
     row("no trustee", &c, &c.trustees[0], NOTHING, SL_TRUST_UNKNOWN_AUTHOR);
     cast_end(&c);
 }
@@ -134,7 +134,7 @@ static void journal__believes_nothing_of_a_key_taken_back(void)
         cast_new(&c);
         cast_begin(&c);
         struct sl_sign_key *key = member != 0 ? &c.member : &c.capture;
-        cast_takes_back(&c, c.pen.maker, key, NULL, 0);
+        cast_takes_back(&c, c.writer.maker, key, NULL, 0);
         row("taken back", &c, key, NOTHING, SL_TRUST_REVOKED);
         cast_end(&c);
     }
@@ -147,27 +147,28 @@ static void journal__believes_nothing_of_a_convicted_session(void)
         struct cast c;
         cast_new(&c);
         cast_begin(&c);
-        struct sl_sign_key *const keys[] = { &c.pen.vault->sign, &c.capture, &c.member,
+        struct sl_sign_key *const keys[] = { &c.writer.vault->sign_key, &c.capture, &c.member,
                                              &c.trustees[1] };
-        struct sl_writing *w = pen_author(&c.pen, keys[who]);
-        struct sl_writing *other = pen_author(&c.pen, keys[who]);
-        pen_opened(&c.pen, other, PEN_ALL);
+        struct sl_session_writer *w = writer_author(&c.writer, keys[who]);
+        struct sl_session_writer *other = writer_author(&c.writer, keys[who]);
+        writer_opened(&c.writer, other, WRITER_ALL);
         for (uint32_t kind = 1; kind <= SL_ENTRY_KIND_LAST; kind++)
             cast_writes(&c, w, kind);
-        struct sl_writing again = *w; /* the last number a second time: attempt 1 at one keeper */
-        again.number = 0;
+        /* the last number a second time: attempt 1 at one keeper */
+        struct sl_session_writer again = *w;
+        again.next_number = 0;
         memset(again.previous, 0, sizeof again.previous);
-        SL_AUTO_FREE(journal) *fine = pen_read(&c.pen, true);
+        SL_AUTO_FREE(journal) *fine = writer_read(&c.writer, true);
         CHECK_EQ(fine->convicted, 0);
-        pen_second(&c.pen, &again, SL_ENTRY_CLOSED);
-        SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
+        writer_second(&c.writer, &again, SL_ENTRY_CLOSED);
+        SL_AUTO_FREE(journal) *j = writer_read(&c.writer, true);
         CHECK_EQ(j->convicted, 1);
         for (uint64_t number = 0; number < SL_ENTRY_KIND_LAST; number++)
             CHECK_EQ(cast_belief(j, w, number), SL_TRUST_CONVICTED);
         CHECK_EQ(cast_belief(j, other, 0), SL_TRUST_YES);
-        CHECK_EQ(cast_belief(j, c.pen.maker, 0), SL_TRUST_YES);
-        sl_writing_free(w);
-        sl_writing_free(other);
+        CHECK_EQ(cast_belief(j, c.writer.maker, 0), SL_TRUST_YES);
+        sl_session_writer_free(w);
+        sl_session_writer_free(other);
         cast_end(&c);
     }
 }
@@ -180,11 +181,11 @@ static void journal__believes_a_founding_only_as_the_first_entry(void)
 
     cast_new(&c);
     cast_begin(&c);
-    cast_writes(&c, c.pen.maker, SL_ENTRY_FOUNDING); /* once more, as entry 3 */
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
-    CHECK_EQ(cast_belief(j, c.pen.maker, 0), SL_TRUST_YES);
-    CHECK_EQ(cast_belief(j, c.pen.maker, 3), SL_TRUST_NOT_ALLOWED);
-    CHECK_EQ(j->unbelieved, 1);
+    cast_writes(&c, c.writer.maker, SL_ENTRY_SETUP); /* once more, as entry 3 */
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, true);
+    CHECK_EQ(cast_belief(j, c.writer.maker, 0), SL_TRUST_YES);
+    CHECK_EQ(cast_belief(j, c.writer.maker, 3), SL_TRUST_NOT_ALLOWED);
+    CHECK_EQ(j->untrusted, 1);
     cast_end(&c);
 }
 
@@ -195,13 +196,14 @@ static void journal__believes_no_other_founding(void)
 
     cast_new(&c);
     cast_begin(&c);
-    struct sl_writing *w = pen_author(&c.pen, &c.pen.vault->sign);
-    pen_care(&c.pen, w, SL_ENTRY_FOUNDING,
-             (struct sl_view){ c.founding.at + SL_SALT_BYTES, c.founding.len - SL_SALT_BYTES },
-             PEN_ALL);
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
+    struct sl_session_writer *w = writer_author(&c.writer, &c.writer.vault->sign_key);
+    writer_care(
+        &c.writer, w, SL_ENTRY_SETUP,
+        (struct sl_view){ c.setup_entry.at + SL_SALT_BYTES, c.setup_entry.len - SL_SALT_BYTES },
+        WRITER_ALL);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, true);
     CHECK_EQ(cast_belief(j, w, 0), SL_TRUST_NOT_ALLOWED);
-    sl_writing_free(w);
+    sl_session_writer_free(w);
     cast_end(&c);
 }
 
@@ -211,15 +213,16 @@ static void journal__believes_no_malformed_body_of_any_kind(void)
 
     cast_new(&c);
     cast_begin(&c);
-    uint64_t first = c.pen.maker->number;
+    uint64_t first = c.writer.maker->next_number;
     for (uint32_t kind = 1; kind <= SL_ENTRY_KIND_LAST; kind++)
-        pen_care(&c.pen, c.pen.maker, kind, (struct sl_view){ (const uint8_t *)"??", 2 }, PEN_ALL);
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
+        writer_care(&c.writer, c.writer.maker, kind, (struct sl_view){ (const uint8_t *)"??", 2 },
+                    WRITER_ALL);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, true);
     for (uint32_t kind = 1; kind <= SL_ENTRY_KIND_LAST; kind++) {
-        int want = kind == SL_ENTRY_ANSWER || kind == SL_ENTRY_SAID || kind == SL_ENTRY_DEALT
+        int want = kind == SL_ENTRY_ANSWER || kind == SL_ENTRY_SIGNATURE || kind == SL_ENTRY_RESHARE
                        ? (int)SL_TRUST_NOT_ALLOWED
                        : (int)SL_TRUST_MALFORMED;
-        CHECK_EQ(cast_belief(j, c.pen.maker, first + kind - 1), want);
+        CHECK_EQ(cast_belief(j, c.writer.maker, first + kind - 1), want);
     }
     CHECK_EQ(j->gaps, 0);
     CHECK_EQ(j->missing, 0);
@@ -232,36 +235,41 @@ static void journal__believes_a_telling_that_is_sealed_to_one_key(void)
     struct cast c;
 
     cast_new(&c);
-    cast_telling(&c, c.pen.maker, 1);
-    cast_telling(&c, c.pen.maker, 2);
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
-    CHECK_EQ(cast_belief(j, c.pen.maker, 0), SL_TRUST_YES);
-    CHECK_EQ(cast_belief(j, c.pen.maker, 1), SL_TRUST_MALFORMED);
+    cast_testimony(&c, c.writer.maker, 1);
+    cast_testimony(&c, c.writer.maker, 2);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, true);
+    CHECK_EQ(cast_belief(j, c.writer.maker, 0), SL_TRUST_YES);
+    CHECK_EQ(cast_belief(j, c.writer.maker, 1), SL_TRUST_MALFORMED);
     cast_end(&c);
 }
 
 /* A key for trustees lies beside a text. */
-static void telling_for_trustees(struct cast *c, struct sl_writing *w, const struct sl_id *id)
+static void telling_for_trustees(struct cast *c, struct sl_session_writer *w,
+                                 const struct sl_id *id)
 {
     static const char words[] = "id=00112233445566778899aabbccddeeff\nwhat=told\n";
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES), sealed = sl_buf_upto(SL_SLIP_BYTES);
-    SL_AUTO_CLEAR(buf) key = sl_buf_upto(SL_SLIP_BYTES), care = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES),
+                       sealed = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    SL_AUTO_CLEAR(buf) key = sl_buf_upto(SL_STORED_ENTRY_BYTES),
+                       care = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     SL_AUTO_FREE(age_identity) *identity = NULL;
-    struct sl_entry_in in = { .kind = SL_ENTRY_TELLING };
-    const struct sl_telling t = { sl_view_of(words), sl_view_of("I took part freely.") };
-    struct sl_sealed_locker l;
+    struct sl_entry_args in = { .kind = SL_ENTRY_TESTIMONY };
+    const struct sl_testimony t = { sl_view_of(words), sl_view_of("I took part freely.") };
+    struct sl_locker_key l;
     struct sl_age_recipient to;
 
     CHECK_EQ(sl_age_identity_new(&identity, NULL), SL_OK);
-    sl_age_identity_recipient(identity, &to);
-    CHECK_EQ(sl_locker_seal(&c->quorum, id, 0, identity, &l, NULL), SL_OK);
-    CHECK_EQ(sl_locker_write(&l, &key, NULL), SL_OK);
-    CHECK_EQ(sl_telling_write(&t, &body, NULL), SL_OK);
-    CHECK_EQ(sl_body_seal(sl_buf_view(&body), &to, 1, &sealed, in.body_hash, NULL), SL_OK);
-    CHECK_EQ(sl_care_body_write(sl_buf_view(&key), &care, in.care_hash, NULL), SL_OK);
-    in.sealed_body = sl_buf_view(&sealed);
-    in.care_body = sl_buf_view(&care);
-    pen_raw(&c->pen, w, &in, PEN_ALL, NULL);
+    sl_age_identity_to_recipient(identity, &to);
+    CHECK_EQ(sl_locker_key_encrypt(&c->quorum, id, 0, identity, &l, NULL), SL_OK);
+    CHECK_EQ(sl_locker_key_write(&l, &key, NULL), SL_OK);
+    CHECK_EQ(sl_testimony_write(&t, &body, NULL), SL_OK);
+    CHECK_EQ(sl_stored_entry_encrypt_body(sl_buf_view(&body), &to, 1, &sealed, in.body_hash, NULL),
+             SL_OK);
+    CHECK_EQ(sl_stored_entry_salt_body(sl_buf_view(&key), &care, in.journal_body_hash, NULL),
+             SL_OK);
+    in.encrypted_body = sl_buf_view(&sealed);
+    in.journal_body = sl_buf_view(&care);
+    writer_raw(&c->writer, w, &in, WRITER_ALL, NULL);
 }
 
 /* TELL-3: the key of another text, or of a locker, is opened under no other name. */
@@ -272,17 +280,17 @@ static void journal__believes_a_texts_key_in_its_own_session_alone(void)
 
     cast_new(&c);
     cast_begin(&c);
-    struct sl_writing *w = pen_author(&c.pen, &c.member);
-    sl_telling_key_id(w->session.session, &own);
-    sl_telling_key_id(c.pen.maker->session.session, &other);
+    struct sl_session_writer *w = writer_author(&c.writer, &c.member);
+    sl_testimony_key_id(w->session.session, &own);
+    sl_testimony_key_id(c.writer.maker->session.session, &other);
     telling_for_trustees(&c, w, &own);
     telling_for_trustees(&c, w, &other);
-    telling_for_trustees(&c, w, &c.pen.vault->lockers[0].id);
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
+    telling_for_trustees(&c, w, &c.writer.vault->lockers[0].id);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, true);
     CHECK_EQ(cast_belief(j, w, 0), SL_TRUST_YES);
     CHECK_EQ(cast_belief(j, w, 1), SL_TRUST_MALFORMED);
     CHECK_EQ(cast_belief(j, w, 2), SL_TRUST_MALFORMED);
-    sl_writing_free(w);
+    sl_session_writer_free(w);
     cast_end(&c);
 }
 
@@ -296,21 +304,21 @@ static void journal__lets_only_the_maker_name_and_take_back(void)
         cast_new(&c);
         cast_begin(&c);
         struct sl_sign_key *const keys[] = { &c.capture, &c.member, &c.trustees[0], &c.stranger,
-                                             &c.pen.vault->sign };
-        struct sl_writing *w = pen_author(&c.pen, keys[who]);
-        struct sl_writing *named = pen_author(&c.pen, &c.stranger);
-        struct sl_writing *kit = pen_author(&c.pen, &c.capture);
-        pen_names_author(&c.pen, w, &c.stranger, SL_ROLE_MEMBER);
+                                             &c.writer.vault->sign_key };
+        struct sl_session_writer *w = writer_author(&c.writer, keys[who]);
+        struct sl_session_writer *named = writer_author(&c.writer, &c.stranger);
+        struct sl_session_writer *kit = writer_author(&c.writer, &c.capture);
+        writer_names_author(&c.writer, w, &c.stranger, SL_ROLE_MEMBER);
         cast_takes_back(&c, w, &c.capture, NULL, 0);
-        pen_opened(&c.pen, named, PEN_ALL);
-        pen_opened(&c.pen, kit, PEN_ALL);
-        SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
+        writer_opened(&c.writer, named, WRITER_ALL);
+        writer_opened(&c.writer, kit, WRITER_ALL);
+        SL_AUTO_FREE(journal) *j = writer_read(&c.writer, true);
         bool maker = who == 4;
         CHECK_EQ(cast_belief(j, named, 0), maker ? SL_TRUST_YES : SL_TRUST_UNKNOWN_AUTHOR);
         CHECK_EQ(cast_belief(j, kit, 0), maker ? SL_TRUST_REVOKED : SL_TRUST_YES);
-        sl_writing_free(w);
-        sl_writing_free(named);
-        sl_writing_free(kit);
+        sl_session_writer_free(w);
+        sl_session_writer_free(named);
+        sl_session_writer_free(kit);
         cast_end(&c);
     }
 }
@@ -322,23 +330,23 @@ static void journal__takes_nothing_from_a_convicted_session_of_the_makers(void)
 
     cast_new(&c);
     cast_begin(&c);
-    struct sl_writing *w = pen_author(&c.pen, &c.pen.vault->sign);
-    struct sl_writing *named = pen_author(&c.pen, &c.stranger);
-    struct sl_writing *kit = pen_author(&c.pen, &c.capture);
-    pen_names_author(&c.pen, w, &c.stranger, SL_ROLE_MEMBER);
+    struct sl_session_writer *w = writer_author(&c.writer, &c.writer.vault->sign_key);
+    struct sl_session_writer *named = writer_author(&c.writer, &c.stranger);
+    struct sl_session_writer *kit = writer_author(&c.writer, &c.capture);
+    writer_names_author(&c.writer, w, &c.stranger, SL_ROLE_MEMBER);
     cast_takes_back(&c, w, &c.capture, NULL, 0);
-    pen_opened(&c.pen, named, PEN_ALL);
-    pen_opened(&c.pen, kit, PEN_ALL);
-    struct sl_writing again = *w;
-    again.number = 0;
+    writer_opened(&c.writer, named, WRITER_ALL);
+    writer_opened(&c.writer, kit, WRITER_ALL);
+    struct sl_session_writer again = *w;
+    again.next_number = 0;
     memset(again.previous, 0, sizeof again.previous);
-    pen_second(&c.pen, &again, SL_ENTRY_CLOSED);
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
+    writer_second(&c.writer, &again, SL_ENTRY_CLOSED);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, true);
     CHECK_EQ(cast_belief(j, named, 0), SL_TRUST_UNKNOWN_AUTHOR);
     CHECK_EQ(cast_belief(j, kit, 0), SL_TRUST_YES);
-    sl_writing_free(w);
-    sl_writing_free(named);
-    sl_writing_free(kit);
+    sl_session_writer_free(w);
+    sl_session_writer_free(named);
+    sl_session_writer_free(kit);
     cast_end(&c);
 }
 
@@ -349,37 +357,37 @@ static void journal__lets_nobody_rename_a_trustee_or_the_maker(void)
 
     cast_new(&c);
     cast_begin(&c);
-    struct sl_writing *w = pen_author(&c.pen, &c.trustees[2]);
-    pen_names_author(&c.pen, c.pen.maker, &c.trustees[2], SL_ROLE_MEMBER);
-    pen_names_author(&c.pen, c.pen.maker, &c.pen.vault->sign, SL_ROLE_CAPTURE);
+    struct sl_session_writer *w = writer_author(&c.writer, &c.trustees[2]);
+    writer_names_author(&c.writer, c.writer.maker, &c.trustees[2], SL_ROLE_MEMBER);
+    writer_names_author(&c.writer, c.writer.maker, &c.writer.vault->sign_key, SL_ROLE_CAPTURE);
     cast_writes(&c, w, SL_ENTRY_ANSWER);
     cast_writes(&c, w, SL_ENTRY_GRANT);
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, true);
     CHECK_EQ(cast_belief(j, w, 0), SL_TRUST_YES);
     CHECK_EQ(cast_belief(j, w, 1), SL_TRUST_NOT_ALLOWED);
     CHECK(strcmp(cast_session(j, w)->author, "t3") == 0);
-    CHECK_EQ(cast_session(j, c.pen.maker)->role, SL_ROLE_MAKER);
-    sl_writing_free(w);
+    CHECK_EQ(cast_session(j, c.writer.maker)->role, SL_ROLE_ADMIN);
+    sl_session_writer_free(w);
     cast_end(&c);
 }
 
 /* Two of the founding's trustees order others in their place. */
 static void order_heirs(const struct cast *c, struct heirs *ret)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ORDER_TEXT_MAX), yes = sl_buf_upto(SL_YES_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_MOTION_TEXT_MAX), yes = sl_buf_upto(SL_VOTE_BYTES_MAX);
 
     heirs_new(ret, &c->quorum, 2, 3, 2 | 4);
-    memcpy(ret->order.makers[0].key, c->pen.vault->maker, SL_SIGN_PUBLIC_BYTES);
+    memcpy(ret->order.admins[0].key, c->writer.vault->admin, SL_SIGN_PUBLIC_BYTES);
     heirs_text(&ret->order, &text);
     for (unsigned i = 0; i < 2; i++) {
         struct sl_sign_key key = c->trustees[i];
-        struct sl_writing *w = pen_author(&c->pen, &key);
-        pen_care(&c->pen, w, SL_ENTRY_ORDER, sl_buf_view(&text), PEN_ALL);
+        struct sl_session_writer *w = writer_author(&c->writer, &key);
+        writer_care(&c->writer, w, SL_ENTRY_MOTION, sl_buf_view(&text), WRITER_ALL);
         yes.len = 0;
-        CHECK_EQ(sl_yes_write(&c->quorum, &c->shares[i], &key, ret->order.hash, NULL, &yes, NULL),
+        CHECK_EQ(sl_vote_write(&c->quorum, &c->shares[i], &key, ret->order.hash, NULL, &yes, NULL),
                  SL_OK);
-        pen_care(&c->pen, w, SL_ENTRY_YES, sl_buf_view(&yes), PEN_ALL);
-        sl_writing_free(w);
+        writer_care(&c->writer, w, SL_ENTRY_VOTE, sl_buf_view(&yes), WRITER_ALL);
+        sl_session_writer_free(w);
     }
 }
 
@@ -402,19 +410,21 @@ static void journal__believes_a_voice_key_only_of_the_trustee_whose_it_is(void)
     cast_new(&c);
     cast_begin(&c);
     order_heirs(&c, &h);
-    CHECK_EQ(sl_person_sign_key(h.persons[1], &key, NULL), SL_OK);
-    struct sl_writing *w = pen_author(&c.pen, &key);
+    CHECK_EQ(sl_contact_derive_sign_key(h.persons[1], &key, NULL), SL_OK);
+    struct sl_session_writer *w = writer_author(&c.writer, &key);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
-        struct sl_voice_deed d = { .number = rows[i].number, .epoch = rows[i].epoch, .key = { 7 } };
-        sl_voice_deed_sign(&d, c.pen.vault->production, &key);
-        CHECK_EQ(sl_voice_deed_write(&d, &body, NULL), SL_OK);
-        pen_care(&c.pen, w, SL_ENTRY_VOICE, sl_buf_view(&body), PEN_ALL);
+        SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+        struct sl_signing_key_body d = { .number = rows[i].number,
+                                         .epoch = rows[i].epoch,
+                                         .key = { 7 } };
+        sl_signing_key_body_sign(&d, c.writer.vault->production, &key);
+        CHECK_EQ(sl_signing_key_body_write(&d, &body, NULL), SL_OK);
+        writer_care(&c.writer, w, SL_ENTRY_SIGNING_KEY, sl_buf_view(&body), WRITER_ALL);
     }
-    SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, true);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
         CHECK_EQ(cast_belief(j, w, i), rows[i].trust);
-    sl_writing_free(w);
+    sl_session_writer_free(w);
     sl_secret_free(key.bytes);
     heirs_end(&h);
     cast_end(&c);
@@ -428,18 +438,18 @@ static void journal__takes_the_name_that_was_said_first(void)
 
     cast_new(&c);
     cast_begin(&c);
-    struct sl_writing *w = pen_author(&c.pen, &c.capture);
-    pen_names_author(&c.pen, c.pen.maker, &c.capture, SL_ROLE_MEMBER);
+    struct sl_session_writer *w = writer_author(&c.writer, &c.capture);
+    writer_names_author(&c.writer, c.writer.maker, &c.capture, SL_ROLE_MEMBER);
     cast_writes(&c, w, SL_ENTRY_OPENED);
     enum sl_role first = 0;
     for (unsigned i = 0; i < 2; i++) {
-        SL_AUTO_FREE(journal) *j = pen_read(&c.pen, i != 0);
+        SL_AUTO_FREE(journal) *j = writer_read(&c.writer, i != 0);
         if (i == 0)
             first = cast_session(j, w)->role;
         CHECK(first != 0);
         CHECK_EQ(cast_session(j, w)->role, first);
     }
-    sl_writing_free(w);
+    sl_session_writer_free(w);
     cast_end(&c);
 }
 

@@ -15,7 +15,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
     if (size > 1u << 20)
         return 0;
-    sl_rc rc = sl_json_read((struct sl_view){ data, size }, &j, &err);
+    sl_rc rc = sl_json_parse((struct sl_view){ data, size }, &j, &err);
     if ((rc == SL_OK) != (j != NULL) || (rc != SL_OK && err.rc != rc))
         abort();
     for (size_t i = 0; rc == SL_OK && i < sizeof keys / sizeof *keys; i++) {
@@ -28,7 +28,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         (void)sl_json_get_hex(j, keys[i], bytes, 32, &err);
         (void)sl_json_get_base64(j, keys[i], bytes, sizeof bytes, &count, &err);
         (void)sl_json_get_int(j, keys[i], 0, 9, &n, &err);
-        if (sl_json_get_array(j, keys[i], 16, &part, &err) == SL_OK && sl_json_count(part) > 16)
+        if (sl_json_get_array(j, keys[i], 16, &part, &err) == SL_OK &&
+            sl_json_array_length(part) > 16)
             abort();
     }
     return 0;

@@ -14,7 +14,7 @@ static sl_rc read_rc(struct sl_view in)
 {
     SL_AUTO_FREE(json) *j = NULL;
     struct sl_err err = { 0 };
-    sl_rc rc = sl_json_read(in, &j, &err);
+    sl_rc rc = sl_json_parse(in, &j, &err);
 
     CHECK((rc == SL_OK) == (j != NULL));
     CHECK(rc == SL_OK || (err.rc == rc && err.text[0] != '\0'));
@@ -142,7 +142,7 @@ static void fields__are_what_they_are_and_nothing_else(void)
     int64_t n = 77;
     bool flag = false;
 
-    CHECK_EQ(sl_json_read(text(SAMPLE), &j, NULL), SL_OK);
+    CHECK_EQ(sl_json_parse(text(SAMPLE), &j, NULL), SL_OK);
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         const char *k = names[i];
         CHECK_EQ(sl_json_get_text(j, k, &s, NULL), strchr("thx", *k) != NULL ? SL_OK : SL_E_BROKEN);
@@ -150,7 +150,7 @@ static void fields__are_what_they_are_and_nothing_else(void)
                  *k == 'i' ? SL_OK : SL_E_BROKEN);
         CHECK_EQ(sl_json_get_bool(j, k, &flag, NULL), *k == 'b' ? SL_OK : SL_E_BROKEN);
         CHECK_EQ(sl_json_get_array(j, k, 9, &part, NULL), *k == 'a' ? SL_OK : SL_E_BROKEN);
-        CHECK(sl_json_has(j, k) == (*k != 'm'));
+        CHECK(sl_json_has_field(j, k) == (*k != 'm'));
     }
     CHECK(n == -5 && flag && s.len == 4 && memcmp(s.at, "AP8=", 4) == 0);
 }
@@ -163,7 +163,7 @@ static void fields__keep_to_their_bounds(void)
     size_t count = 0;
     int64_t n = 77;
 
-    CHECK_EQ(sl_json_read(text(SAMPLE), &j, NULL), SL_OK);
+    CHECK_EQ(sl_json_parse(text(SAMPLE), &j, NULL), SL_OK);
     CHECK_EQ(sl_json_get_int(j, "i", -4, 9, &n, NULL), SL_E_BROKEN);
     CHECK_EQ(sl_json_get_int(j, "i", -9, -6, &n, NULL), SL_E_BROKEN);
     CHECK_EQ(n, 77);
@@ -175,15 +175,15 @@ static void fields__keep_to_their_bounds(void)
     CHECK_EQ(sl_json_get_base64(j, "x", out, 1, &count, NULL), SL_E_BROKEN);
     CHECK_EQ(sl_json_get_array(j, "a", 2, &a, NULL), SL_E_BROKEN);
     CHECK_EQ(sl_json_get_array(j, "a", 3, &a, NULL), SL_OK);
-    CHECK_EQ(sl_json_count(a), 3);
-    CHECK_EQ(sl_json_item_int(a, 0, 0, 1, "a", &n, NULL), SL_OK);
+    CHECK_EQ(sl_json_array_length(a), 3);
+    CHECK_EQ(sl_json_array_get_int(a, 0, 0, 1, "a", &n, NULL), SL_OK);
     CHECK_EQ(n, 1);
-    CHECK_EQ(sl_json_item_int(a, 1, 0, 9, "a", &n, NULL), SL_E_BROKEN);
-    CHECK_EQ(sl_json_item_int(a, 2, 0, 9, "a", &n, NULL), SL_E_BROKEN);
-    CHECK_EQ(sl_json_item_int(a, 3, 0, 9, "a", &n, NULL), SL_E_BROKEN);
-    CHECK_EQ(sl_json_item_array(a, 1, 1, "a", &inner, NULL), SL_E_BROKEN);
-    CHECK_EQ(sl_json_item_array(a, 1, 2, "a", &inner, NULL), SL_OK);
-    CHECK_EQ(sl_json_item_array(a, 0, 2, "a", &inner, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_json_array_get_int(a, 1, 0, 9, "a", &n, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_json_array_get_int(a, 2, 0, 9, "a", &n, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_json_array_get_int(a, 3, 0, 9, "a", &n, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_json_array_get_array(a, 1, 1, "a", &inner, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_json_array_get_array(a, 1, 2, "a", &inner, NULL), SL_OK);
+    CHECK_EQ(sl_json_array_get_array(a, 0, 2, "a", &inner, NULL), SL_E_BROKEN);
 }
 
 static void items__may_be_hex(void)
@@ -192,13 +192,13 @@ static void items__may_be_hex(void)
     const struct sl_json *a = NULL;
     uint8_t out[2] = { 7, 7 };
 
-    CHECK_EQ(sl_json_read(text("{\"a\":[\"00ff\",\"00FF\",255]}"), &j, NULL), SL_OK);
+    CHECK_EQ(sl_json_parse(text("{\"a\":[\"00ff\",\"00FF\",255]}"), &j, NULL), SL_OK);
     CHECK_EQ(sl_json_get_array(j, "a", 3, &a, NULL), SL_OK);
     for (size_t i = 1; i < 4; i++)
-        CHECK_EQ(sl_json_item_hex(a, i, "a", out, 2, NULL), SL_E_BROKEN);
-    CHECK_EQ(sl_json_item_hex(a, 0, "a", out, 2, NULL), SL_OK);
+        CHECK_EQ(sl_json_array_get_hex(a, i, "a", out, 2, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_json_array_get_hex(a, 0, "a", out, 2, NULL), SL_OK);
     CHECK(out[0] == 0 && out[1] == 255);
-    CHECK_EQ(sl_json_item_hex(a, 0, "a", out, 1, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_json_array_get_hex(a, 0, "a", out, 1, NULL), SL_E_BROKEN);
 }
 
 /* What a hostile text says of itself does not reach a terminal raw. */
@@ -207,7 +207,7 @@ static void errors__show_no_control_characters(void)
     SL_AUTO_FREE(json) *j = NULL;
     struct sl_err err = { 0 };
 
-    CHECK_EQ(sl_json_read(text("{\"a\":\x1b[31m\xe2\x80\xae}"), &j, &err), SL_E_BROKEN);
+    CHECK_EQ(sl_json_parse(text("{\"a\":\x1b[31m\xe2\x80\xae}"), &j, &err), SL_E_BROKEN);
     CHECK(strchr(err.text, 0x1b) == NULL && strstr(err.text, "\xe2\x80\xae") == NULL);
 }
 

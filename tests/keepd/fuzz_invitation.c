@@ -14,7 +14,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     SL_AUTO_CLEAR(buf) again = sl_buf_upto(KEEPD_TEXT_MAX);
     struct keepd_invitation i;
 
-    if (sl_keepd_invitation_read((struct sl_view){ data, size }, &i, NULL) != SL_OK)
+    if (sl_keepd_invitation_parse((struct sl_view){ data, size }, &i, NULL) != SL_OK)
         return 0;
     if (sl_keepd_invitation_write(&i, &again, NULL) != SL_OK || again.len != size ||
         memcmp(again.at, data, size) != 0)

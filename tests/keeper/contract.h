@@ -15,20 +15,20 @@
 struct world {
     const char *url, *labels;
     const struct sl_secret *access;
-    const struct sl_net_rules *net;
+    const struct sl_net_settings *net;
     struct sl_id folder;
     enum lie lie;
 };
 
 static struct sl_keeper *reach(const struct world *w)
 {
-    struct sl_keeper_at at = { .os = sl_os_real(),
-                               .net = w->net,
-                               .url = w->url,
-                               .labels = w->labels,
-                               .access = w->access,
-                               .folder = &w->folder,
-                               .create = true };
+    struct sl_keeper_config at = { .os = sl_os_real(),
+                                   .net = w->net,
+                                   .url = w->url,
+                                   .labels = w->labels,
+                                   .credentials = w->access,
+                                   .folder = &w->folder,
+                                   .create = true };
     struct sl_keeper *k = NULL;
     struct sl_err err = { 0 };
 
@@ -68,10 +68,10 @@ static const char *comes_back(struct sl_keeper *k, const struct sl_object *o)
 static const char *gives_back_what_was_put(const struct world *w)
 {
     SL_AUTO_FREE(keeper) *k = reach(w);
-    const struct sl_object objects[] = { object_named(SL_OBJECT_FULL, 1),
-                                         object_named(SL_OBJECT_FULL, 2),
-                                         object_named(SL_OBJECT_SLIP, 3),
-                                         object_named(SL_OBJECT_SLIP, 4) };
+    const struct sl_object objects[] = { object_named(SL_OBJECT_SHARD, 1),
+                                         object_named(SL_OBJECT_SHARD, 2),
+                                         object_named(SL_OBJECT_ENTRY, 3),
+                                         object_named(SL_OBJECT_ENTRY, 4) };
 
     if (k == NULL)
         return NOT_REACHED;
@@ -90,11 +90,17 @@ static const char *gives_back_what_was_put(const struct world *w)
 static const char *gives_any_part_of_an_object(const struct world *w)
 {
     static const size_t parts[][2] = {
-        { 0, 1 },    { 4096, 65536 }, { 4095, 4097 },           { SL_FULL_BYTES - 1, 1 },
-        { 12, 345 }, { 7, 0 },        { SL_FULL_BYTES - 9, 9 }, { SL_FULL_BYTES, 0 },
+        { 0, 1 },
+        { 4096, 65536 },
+        { 4095, 4097 },
+        { SL_SHARD_BYTES - 1, 1 },
+        { 12, 345 },
+        { 7, 0 },
+        { SL_SHARD_BYTES - 9, 9 },
+        { SL_SHARD_BYTES, 0 },
     };
     SL_AUTO_FREE(keeper) *k = reach(w);
-    struct sl_object o = object_named(SL_OBJECT_FULL, 5);
+    struct sl_object o = object_named(SL_OBJECT_SHARD, 5);
 
     if (k == NULL)
         return NOT_REACHED;
@@ -102,11 +108,11 @@ static const char *gives_any_part_of_an_object(const struct world *w)
         return NOT_PUT;
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
         size_t from = parts[i][0], count = parts[i][1];
-        objects_back[count < SL_FULL_BYTES ? count : 0] = 0x5a;
+        objects_back[count < SL_SHARD_BYTES ? count : 0] = 0x5a;
         if (sl_keeper_get(k, &o, from, count, objects_back, NULL) != SL_OK ||
             memcmp(objects_back, objects_bytes + from, count) != 0)
             return "a part does not come back as it was";
-        if (count < SL_FULL_BYTES && objects_back[count] != 0x5a)
+        if (count < SL_SHARD_BYTES && objects_back[count] != 0x5a)
             return "more than the part was written";
     }
     return NULL;
@@ -115,7 +121,7 @@ static const char *gives_any_part_of_an_object(const struct world *w)
 static const char *takes_the_same_again_and_refuses_other_bytes(const struct world *w)
 {
     SL_AUTO_FREE(keeper) *k = reach(w);
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 6);
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 6);
     struct sl_err err = { 0 };
 
     if (k == NULL)
@@ -130,9 +136,9 @@ static const char *takes_the_same_again_and_refuses_other_bytes(const struct wor
 static const char *misses_what_was_never_put(const struct world *w)
 {
     SL_AUTO_FREE(keeper) *k = reach(w);
-    struct sl_object slip = object_named(SL_OBJECT_SLIP, 7);
-    struct sl_object full = object_named(SL_OBJECT_FULL, 7);
-    enum sl_proof proof = SL_PROOF_MEDIUM;
+    struct sl_object stored_entry = object_named(SL_OBJECT_ENTRY, 7);
+    struct sl_object full = object_named(SL_OBJECT_SHARD, 7);
+    enum sl_proof proof = SL_PROOF_DISK;
     struct sl_err err = { 0 };
 
     if (k == NULL)
@@ -141,7 +147,7 @@ static const char *misses_what_was_never_put(const struct world *w)
         return "a missing object is not said to be missing";
     if (object_prove(k, &full, 0, &proof, NULL) != SL_E_MISSING || proof != SL_PROOF_NONE)
         return "a missing object is proved";
-    if (object_put(k, &slip, 0, NULL) != SL_OK)
+    if (object_put(k, &stored_entry, 0, NULL) != SL_OK)
         return NOT_PUT;
     if (sl_keeper_get(k, &full, 0, 1, objects_back, NULL) != SL_E_MISSING)
         return "a slip is taken for the full object of that name";
@@ -151,8 +157,8 @@ static const char *misses_what_was_never_put(const struct world *w)
 static const char *proves_what_it_holds_and_nothing_else(const struct world *w)
 {
     SL_AUTO_FREE(keeper) *k = reach(w);
-    struct sl_object first = object_named(SL_OBJECT_SLIP, 50);
-    struct sl_object o = object_named(SL_OBJECT_FULL, 8);
+    struct sl_object first = object_named(SL_OBJECT_ENTRY, 50);
+    struct sl_object o = object_named(SL_OBJECT_SHARD, 8);
     enum sl_proof proof = SL_PROOF_NONE;
 
     if (k == NULL)
@@ -161,7 +167,7 @@ static const char *proves_what_it_holds_and_nothing_else(const struct world *w)
         return NOT_PUT;
     if (object_prove(k, &o, 0, &proof, NULL) != SL_OK)
         return NOT_PROVED;
-    if (sl_keeper_can_prove(k) != (proof != SL_PROOF_NONE))
+    if (sl_keeper_can_verify(k) != (proof != SL_PROOF_NONE))
         return "it does not prove as its kind says";
     if (object_prove(k, &o, 1, &proof, NULL) != SL_E_BROKEN || proof != SL_PROOF_NONE)
         return "bytes that it does not hold are proved";
@@ -195,29 +201,31 @@ static sl_rc see(void *who, const struct sl_object *name, uint64_t bytes, struct
 static const char *lists_every_object_of_a_kind_once(const struct world *w)
 {
     SL_AUTO_FREE(keeper) *k = reach(w);
-    struct seen slips = { .kind = SL_OBJECT_SLIP }, fulls = { .kind = SL_OBJECT_FULL };
-    struct sl_object full = object_named(SL_OBJECT_FULL, 100);
+    struct seen stored_entries = { .kind = SL_OBJECT_ENTRY }, fulls = { .kind = SL_OBJECT_SHARD };
+    struct sl_object full = object_named(SL_OBJECT_SHARD, 100);
     uint64_t odd = 7;
 
     if (k == NULL)
         return NOT_REACHED;
-    if (sl_keeper_list(k, SL_OBJECT_SLIP, see, &slips, &odd, NULL) != SL_OK || odd != 0)
+    if (sl_keeper_list(k, SL_OBJECT_ENTRY, see, &stored_entries, &odd, NULL) != SL_OK || odd != 0)
         return "a keeper without slips cannot be listed";
     for (unsigned i = 0; i < LISTED; i++) {
-        struct sl_object o = object_named(SL_OBJECT_SLIP, 100 + i);
+        struct sl_object o = object_named(SL_OBJECT_ENTRY, 100 + i);
         if (object_put(k, &o, 0, NULL) != SL_OK)
             return NOT_PUT;
     }
     if (object_put(k, &full, 0, NULL) != SL_OK)
         return NOT_PUT;
-    if (sl_keeper_list(k, SL_OBJECT_SLIP, see, &slips, NULL, NULL) != SL_OK ||
-        sl_keeper_list(k, SL_OBJECT_FULL, see, &fulls, &odd, NULL) != SL_OK)
+    if (sl_keeper_list(k, SL_OBJECT_ENTRY, see, &stored_entries, NULL, NULL) != SL_OK ||
+        sl_keeper_list(k, SL_OBJECT_SHARD, see, &fulls, &odd, NULL) != SL_OK)
         return NOT_LISTED;
     for (unsigned i = 0; i < LISTED; i++) {
-        if (slips.times[i] != 1 || fulls.times[i] != (i == 0))
+        if (stored_entries.times[i] != 1 || fulls.times[i] != (i == 0))
             return "an object is not listed once";
     }
-    if (slips.others + fulls.others + slips.wrong_length + fulls.wrong_length + odd > 0)
+    if (stored_entries.others + fulls.others + stored_entries.wrong_length + fulls.wrong_length +
+            odd >
+        0)
         return "more is listed than was put, or with another length";
     return NULL;
 }
@@ -238,11 +246,11 @@ static const char *stops_listing_when_told(const struct world *w)
     if (k == NULL)
         return NOT_REACHED;
     for (unsigned i = 0; i < 3; i++) {
-        struct sl_object o = object_named(SL_OBJECT_SLIP, 200 + i);
+        struct sl_object o = object_named(SL_OBJECT_ENTRY, 200 + i);
         if (object_put(k, &o, 0, NULL) != SL_OK)
             return NOT_PUT;
     }
-    if (sl_keeper_list(k, SL_OBJECT_SLIP, had_enough, &calls, NULL, NULL) != SL_E_CANCELLED)
+    if (sl_keeper_list(k, SL_OBJECT_ENTRY, had_enough, &calls, NULL, NULL) != SL_E_CANCELLED)
         return "a failure while listing is lost";
     return calls == 1 ? NULL : "listing goes on after a failure";
 }
@@ -251,7 +259,7 @@ static const char *shows_through_one_handle_what_another_put(const struct world 
 {
     SL_AUTO_FREE(keeper) *one = reach(w);
     SL_AUTO_FREE(keeper) *two = reach(w);
-    struct sl_object o = object_named(SL_OBJECT_FULL, 300);
+    struct sl_object o = object_named(SL_OBJECT_SHARD, 300);
     enum sl_proof proof = SL_PROOF_NONE;
 
     if (one == NULL || two == NULL)
@@ -268,15 +276,15 @@ static const char *shows_through_one_handle_what_another_put(const struct world 
 static const char *says_how_much_fits_and_where(const struct world *w)
 {
     SL_AUTO_FREE(keeper) *k = reach(w);
-    struct sl_keeper_place where;
+    struct sl_keeper_location where;
     uint64_t bytes = 0;
 
     if (k == NULL)
         return NOT_REACHED;
     memset(&where, 'x', sizeof where);
-    if (sl_keeper_space(k, &bytes, NULL) != SL_OK || bytes == 0)
+    if (sl_keeper_get_free_space(k, &bytes, NULL) != SL_OK || bytes == 0)
         return "it does not say how much fits";
-    sl_keeper_place_of(k, &where);
+    sl_keeper_get_location(k, &where);
     if (memchr(where.disk, '\0', sizeof where.disk) == NULL)
         return "it does not say where it is";
     return NULL;
@@ -286,7 +294,7 @@ static const char *says_how_much_fits_and_where(const struct world *w)
 static const char *knows(struct sl_keeper *k, const struct sl_object *o, bool is)
 {
     bool there = !is;
-    sl_rc rc = sl_keeper_holds(k, o, &there, NULL);
+    sl_rc rc = sl_keeper_has_object(k, o, &there, NULL);
 
     if (rc == SL_E_REFUSED && strncmp(k->kind->scheme, "s3", 2) == 0)
         return NULL;
@@ -298,20 +306,20 @@ static const char *knows(struct sl_keeper *k, const struct sl_object *o, bool is
 static const char *tells_what_it_holds_also_to_who_may_only_write(const struct world *w)
 {
     SL_AUTO_FREE(secret) *less = NULL;
-    struct sl_object full = object_named(SL_OBJECT_FULL, 8);
-    struct sl_object slip = object_named(SL_OBJECT_SLIP, 8);
+    struct sl_object full = object_named(SL_OBJECT_SHARD, 8);
+    struct sl_object stored_entry = object_named(SL_OBJECT_ENTRY, 8);
     struct world writer = *w;
     bool narrower = false;
 
     if (w->access != NULL &&
-        sl_access_narrow(w->access, SL_ACCESS_WRITE, &less, &narrower, NULL) == SL_OK)
+        sl_credentials_for_role(w->access, SL_ACCESS_WRITE, &less, &narrower, NULL) == SL_OK)
         writer.access = less;
     SL_AUTO_FREE(keeper) *k = reach(&writer);
     if (k == NULL)
         return NOT_REACHED;
-    if (object_put(k, &slip, 0, NULL) != SL_OK)
+    if (object_put(k, &stored_entry, 0, NULL) != SL_OK)
         return NOT_PUT;
-    const char *wrong = knows(k, &slip, true);
+    const char *wrong = knows(k, &stored_entry, true);
     return wrong != NULL ? wrong : knows(k, &full, false);
 }
 
@@ -338,7 +346,7 @@ static const struct promise {
 /* What a keeper breaks of a promise, in a folder that nobody had before. */
 static const char *try_promise(const struct promise *p, struct world w)
 {
-    sl_id_draw(&w.folder);
+    sl_id_generate(&w.folder);
     return p->kept(&w);
 }
 

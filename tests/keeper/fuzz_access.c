@@ -30,15 +30,16 @@ static void narrowed(const struct sl_secret *words)
     bool narrower = false;
     struct sl_view value;
 
-    if (sl_access_narrow(words, SL_ACCESS_WRITE, &kit, &narrower, NULL) != SL_OK ||
-        sl_access_for_reader(words, &reader, NULL) != SL_OK)
+    if (sl_credentials_for_role(words, SL_ACCESS_WRITE, &kit, &narrower, NULL) != SL_OK ||
+        sl_credentials_for_reader(words, &reader, NULL) != SL_OK)
         abort();
-    if (sl_access_word(kit, SL_ACCESS_READ, "read", &value) ||
-        sl_access_word(reader, SL_ACCESS_WRITE, "write", &value))
+    if (sl_credentials_get(kit, SL_ACCESS_READ, "read", &value) ||
+        sl_credentials_get(reader, SL_ACCESS_WRITE, "write", &value))
         abort();
-    if (kit != NULL && (sl_access_check(sl_secret_expose(kit), NULL) != SL_OK ||
-                        sl_access_narrow(kit, SL_ACCESS_WRITE, &again, &narrower, NULL) != SL_OK ||
-                        again == NULL || !sl_secret_same(kit, again)))
+    if (kit != NULL &&
+        (sl_credentials_validate(sl_secret_expose(kit), NULL) != SL_OK ||
+         sl_credentials_for_role(kit, SL_ACCESS_WRITE, &again, &narrower, NULL) != SL_OK ||
+         again == NULL || !sl_secret_equal(kit, again)))
         abort();
 }
 
@@ -49,19 +50,20 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     SL_AUTO_FREE(secret) *words = NULL;
     char url[64] = "";
 
-    if (!started && sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (!started && sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         abort();
     started = true;
     os.open = no_file;
-    if (sl_access_check((struct sl_view){ data, size }, NULL) == SL_OK) {
+    if (sl_credentials_validate((struct sl_view){ data, size }, NULL) == SL_OK) {
         SL_AUTO_FREE(secret) *copy = NULL;
         if (sl_secret_copy((struct sl_view){ data, size }, &copy, NULL) != SL_OK)
             abort();
         narrowed(copy);
     }
-    if (sl_access_read(&os, (struct sl_view){ data, size }, url, sizeof url, &words, NULL) != SL_OK)
+    if (sl_credentials_parse(&os, (struct sl_view){ data, size }, url, sizeof url, &words, NULL) !=
+        SL_OK)
         return 0;
-    if (words != NULL && sl_access_check(sl_secret_expose(words), NULL) != SL_OK)
+    if (words != NULL && sl_credentials_validate(sl_secret_expose(words), NULL) != SL_OK)
         abort();
     if (words != NULL)
         narrowed(words);

@@ -8,14 +8,14 @@
 #include "client/dav_multistatus.h"
 #include "fuzz/fuzz.h"
 
-static sl_rc note(void *who, const struct sl_dav_thing *thing, struct sl_err *err)
+static sl_rc note(void *who, const struct sl_dav_resource *thing, struct sl_err *err)
 {
     char name[64];
 
     (void)err;
     if (strnlen(thing->href, sizeof thing->href) == sizeof thing->href)
         abort();
-    if (sl_dav_name(thing->href, "127.0.0.1", "/dav/f/", name, sizeof name) &&
+    if (sl_dav_child_name(thing->href, "127.0.0.1", "/dav/f/", name, sizeof name) &&
         (strchr(name, '/') != NULL || strlen(name) >= sizeof name))
         abort();
     ++*(size_t *)who;
@@ -30,9 +30,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
     if (size > 1u << 20)
         return 0;
-    sl_rc rc = sl_dav_multistatus_read(in, note, &things, &err);
+    sl_rc rc = sl_dav_multistatus_parse(in, note, &things, &err);
     if (rc != SL_OK && err.rc != rc)
         abort();
-    (void)sl_dav_date(in);
+    (void)sl_dav_parse_date(in);
     return 0;
 }

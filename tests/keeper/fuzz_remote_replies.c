@@ -24,27 +24,28 @@ static void check_error(sl_rc rc, const struct sl_err *err)
 
 static void use(struct sl_keeper *k)
 {
-    static _Alignas(SL_PAGE_BYTES) uint8_t scratch[SL_PAGE_BYTES], content[SL_SLIP_BYTES];
-    const struct sl_object name = { .kind = SL_OBJECT_SLIP };
+    static _Alignas(SL_PAGE_BYTES) uint8_t scratch[SL_PAGE_BYTES], content[SL_STORED_ENTRY_BYTES];
+    const struct sl_object name = { .kind = SL_OBJECT_ENTRY };
     const struct sl_view piece = { content, sizeof content };
     enum sl_proof proof = SL_PROOF_NONE;
-    struct sl_keeper_powers powers;
-    struct sl_keeper_place place;
+    struct sl_keeper_permissions powers;
+    struct sl_keeper_location place;
     struct sl_err err = { 0 };
-    char note[SL_KEEPER_NOTE];
+    char note[SL_KEEPER_NOTE_TEXT];
     uint8_t part[8];
 
-    sl_random(content, 32); /* or the fuzzer would learn the right answer from a comparison */
+    sl_random_bytes(content, 32); /* or the fuzzer would learn the right answer from a comparison */
     check_error(sl_keeper_list(k, name.kind, ignore_name, NULL, NULL, &err), &err);
     check_error(sl_keeper_get(k, &name, 0, sizeof part, part, &err), &err);
-    check_error(sl_keeper_try(k, &powers, &err), &err);
-    check_error(sl_keeper_note(k, note, &err), &err);
-    check_error(sl_keeper_prove(k, &name, &piece, 1, (struct sl_pages){ scratch, sizeof scratch },
-                                &proof, &err),
+    check_error(sl_keeper_test_permissions(k, &powers, &err), &err);
+    check_error(sl_keeper_get_status_note(k, note, &err), &err);
+    check_error(sl_keeper_verify(k, &name, &piece, 1,
+                                 (struct sl_aligned_memory){ scratch, sizeof scratch }, &proof,
+                                 &err),
                 &err);
-    sl_keeper_place_of(k, &place);
+    sl_keeper_get_location(k, &place);
     if (proof != SL_PROOF_NONE || strchr(note, '\n') != NULL ||
-        (place.far && strstr(place.disk, "net:keeper.test+net:192.0.2.1") != place.disk))
+        (place.is_remote && strstr(place.disk, "net:keeper.test+net:192.0.2.1") != place.disk))
         abort();
 }
 
@@ -52,8 +53,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static const char *const urls[] = { "davs://keeper.test/film", "s3://keeper.test/film",
                                         "sftp://user@keeper.test/film", (SCRIPT_KEEP) };
-    struct sl_net_pace pace = { 0 };
-    const struct sl_net_rules rules = { .down_bytes_s = 1 << 20, .pace = &pace };
+    struct sl_net_rate_limiter pace = { 0 };
+    const struct sl_net_settings rules = { .down_bytes_s = 1 << 20, .rate_limiter = &pace };
     const struct sl_id folder = { 0 };
     struct sl_keeper *k = NULL;
     struct sl_err err = { 0 };
@@ -62,7 +63,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         return 0;
     script_begin();
     script_bytes(data + 1, size - 1);
-    const struct sl_keeper_at at = {
+    const struct sl_keeper_config at = {
         .os = &script.os, .net = &rules, .url = urls[data[0] % 4], .labels = "", .folder = &folder
     };
     check_error(sl_keeper_open(&at, &k, &err), &err);

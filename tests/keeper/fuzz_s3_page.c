@@ -16,14 +16,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
     if (size > 1u << 20)
         return 0;
-    sl_rc rc = sl_keeper_s3_page((struct sl_view){ data, size }, "p/", SL_OBJECT_FULL, &p, &err);
-    if (rc == SL_OK && p.more && p.next[0] == '\0')
+    sl_rc rc = sl_s3_page_parse((struct sl_view){ data, size }, "p/", SL_OBJECT_SHARD, &p, &err);
+    if (rc == SL_OK && p.has_more && p.next_token[0] == '\0')
         abort();
     if (rc != SL_OK && (p.entries != NULL || p.count > 0 || err.text[0] == '\0'))
         abort();
     for (size_t i = 0; i < p.count; i++)
-        if (p.entries[i].name.kind != SL_OBJECT_FULL)
+        if (p.entries[i].name.kind != SL_OBJECT_SHARD)
             abort();
-    sl_keeper_s3_page_clear(&p);
+    sl_s3_page_clear(&p);
     return 0;
 }

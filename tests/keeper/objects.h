@@ -17,8 +17,8 @@ static const struct sl_id OBJECTS_FOLDER = { { 0x11, 0x22, 0x33, 0x44, 0x55, 0x6
                                                0xaa, 0xbb, 0xcc, 0xdd, 0xee, 0xff, 0x00 } };
 #define OBJECTS_FOLDER_TEXT "112233445566778899aabbccddeeff00"
 
-static uint8_t objects_bytes[SL_FULL_BYTES], objects_back[SL_FULL_BYTES];
-static _Alignas(SL_KEEPER_SCRATCH_ALIGN) uint8_t objects_scratch[SL_KEEPER_SCRATCH];
+static uint8_t objects_bytes[SL_SHARD_BYTES], objects_back[SL_SHARD_BYTES];
+static _Alignas(SL_KEEPER_SCRATCH_ALIGN) uint8_t objects_scratch[SL_KEEPER_SCRATCH_BYTES];
 
 static inline struct sl_object object_named(enum sl_object_kind kind, unsigned number)
 {
@@ -51,8 +51,9 @@ static inline sl_rc object_put(struct sl_keeper *k, const struct sl_object *o, u
                                struct sl_err *err)
 {
     struct sl_view all = object_bytes(o, version);
-    struct sl_view pieces[] = { { all.at, SL_SHARD_HEAD_BYTES },
-                                { all.at + SL_SHARD_HEAD_BYTES, all.len - SL_SHARD_HEAD_BYTES } };
+    struct sl_view pieces[] = { { all.at, SL_SHARD_HEADER_BYTES },
+                                { all.at + SL_SHARD_HEADER_BYTES,
+                                  all.len - SL_SHARD_HEADER_BYTES } };
 
     return sl_keeper_put(k, o, pieces, 2, err);
 }
@@ -61,11 +62,13 @@ static inline sl_rc object_prove(struct sl_keeper *k, const struct sl_object *o,
                                  enum sl_proof *ret, struct sl_err *err)
 {
     struct sl_view all = object_bytes(o, version);
-    struct sl_view pieces[] = { { all.at, SL_SHARD_HEAD_BYTES },
-                                { all.at + SL_SHARD_HEAD_BYTES, all.len - SL_SHARD_HEAD_BYTES } };
+    struct sl_view pieces[] = { { all.at, SL_SHARD_HEADER_BYTES },
+                                { all.at + SL_SHARD_HEADER_BYTES,
+                                  all.len - SL_SHARD_HEADER_BYTES } };
 
-    return sl_keeper_prove(k, o, pieces, 2,
-                           (struct sl_pages){ objects_scratch, sizeof objects_scratch }, ret, err);
+    return sl_keeper_verify(k, o, pieces, 2,
+                            (struct sl_aligned_memory){ objects_scratch, sizeof objects_scratch },
+                            ret, err);
 }
 
 /* Get all of it; SL_E_BROKEN where the bytes are not that version's. */

@@ -13,7 +13,7 @@
 #include "keeper/objects.h"
 #include "net/net.h"
 
-static const struct sl_net_rules S3_NET = { .tries = 1, .silence_ms = 20000 };
+static const struct sl_net_settings S3_NET = { .tries = 1, .stall_ms = 20000 };
 
 /* Run argv to its end; its output goes beside the TAP. */
 static inline int s3_run(const char *const *argv)
@@ -79,8 +79,8 @@ static inline struct sl_secret *s3_words(const char *text)
     struct sl_err err = { 0 };
     char url[64] = "";
 
-    if (sl_access_read(sl_os_real(), (struct sl_view){ (const uint8_t *)text, strlen(text) }, url,
-                       sizeof url, &access, &err) != SL_OK) {
+    if (sl_credentials_parse(sl_os_real(), (struct sl_view){ (const uint8_t *)text, strlen(text) },
+                             url, sizeof url, &access, &err) != SL_OK) {
         printf("# %s\n", err.text);
         exit(EXIT_FAILURE);
     }
@@ -91,13 +91,13 @@ static inline sl_rc s3_open_on(const struct sl_os *os, const char *url, const ch
                                const struct sl_secret *access, const struct sl_id *folder,
                                bool create, struct sl_keeper **ret, struct sl_err *err)
 {
-    struct sl_keeper_at at = { .os = os,
-                               .net = &S3_NET,
-                               .url = url,
-                               .labels = labels,
-                               .access = access,
-                               .folder = folder,
-                               .create = create };
+    struct sl_keeper_config at = { .os = os,
+                                   .net = &S3_NET,
+                                   .url = url,
+                                   .labels = labels,
+                                   .credentials = access,
+                                   .folder = folder,
+                                   .create = create };
 
     return sl_keeper_open(&at, ret, err);
 }

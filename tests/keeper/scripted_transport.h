@@ -43,18 +43,18 @@ static inline void script_bytes(const void *bytes, size_t len)
         abort();
 }
 
-static inline void script_reply(struct sl_reply reply)
+static inline void script_reply(struct sl_remote_reply reply)
 {
     uint8_t buffer[2 + SL_REPLY_MAX];
 
     reply.type = reply.type != 0 ? reply.type : SL_REPLY_DONE;
-    const struct sl_view bytes = sl_reply_write(&reply, buffer);
+    const struct sl_view bytes = sl_remote_reply_encode(&reply, buffer);
     script_bytes(bytes.at, bytes.len);
 }
 
 static inline void script_hello(void)
 {
-    const struct sl_hello hello = sl_hello_ours(true);
+    const struct sl_hello hello = sl_hello_create(true);
 
     script_bytes(&hello, sizeof hello);
 }
@@ -64,7 +64,7 @@ static inline void script_begin(void)
     sl_buf_clear(&script.replies);
     sl_buf_clear(&script.received);
     memset(&script, 0, sizeof script);
-    script.replies = script.received = sl_buf_upto(SL_FULL_BYTES);
+    script.replies = script.received = sl_buf_upto(SL_SHARD_BYTES);
     script.peer = (struct sl_dial_report){ .address = "192.0.2.1" };
     script.now_ns = 1;
     script.os = *sl_os_real();
@@ -73,7 +73,7 @@ static inline void script_begin(void)
     script_hello();
 }
 
-sl_rc sl_transport_new(const struct sl_os *, const struct sl_net_rules *,
+sl_rc sl_transport_new(const struct sl_os *, const struct sl_net_settings *,
                        const struct sl_endpoint *, struct sl_transport **ret, struct sl_err *)
 {
     script.started++;
@@ -108,7 +108,7 @@ ssize_t sl_transport_receive(struct sl_transport *, uint8_t *to, size_t count, u
     return (ssize_t)len;
 }
 
-ssize_t sl_transport_report(struct sl_transport *, struct sl_dial_report *ret, unsigned)
+ssize_t sl_transport_receive_report(struct sl_transport *, struct sl_dial_report *ret, unsigned)
 {
     if (script.reports == (script.peer.address[0] != '\0' ? 2 : 1))
         return 0;

@@ -16,7 +16,7 @@ static struct sl_view view_of(const char *text)
 
 static sl_rc reads(const char *text, char url[64], struct sl_secret **ret, struct sl_err *err)
 {
-    return sl_access_read(sl_os_real(), view_of(text), url, 64, ret, err);
+    return sl_credentials_parse(sl_os_real(), view_of(text), url, 64, ret, err);
 }
 
 static struct sl_secret *good(const char *text)
@@ -38,12 +38,12 @@ static bool is(const struct sl_secret *words, const char *text)
     return have.len == strlen(text) && (have.len == 0 || memcmp(have.at, text, have.len) == 0);
 }
 
-static bool word_is(const struct sl_secret *words, enum sl_access_part part, const char *name,
+static bool word_is(const struct sl_secret *words, enum sl_access_role part, const char *name,
                     const char *value)
 {
     struct sl_view have;
 
-    return sl_access_word(words, part, name, &have) && have.len == strlen(value) &&
+    return sl_credentials_get(words, part, name, &have) && have.len == strlen(value) &&
            memcmp(have.at, value, have.len) == 0;
 }
 
@@ -72,7 +72,7 @@ static void read__puts_words_into_their_one_form(void)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         SL_AUTO_FREE(secret) *words = good(rows[i].given);
         CHECK(is(words, rows[i].form));
-        CHECK(words == NULL || sl_access_check(sl_secret_expose(words), NULL) == SL_OK);
+        CHECK(words == NULL || sl_credentials_validate(sl_secret_expose(words), NULL) == SL_OK);
     }
 }
 
@@ -137,8 +137,8 @@ static void read__refuses_odd_words_and_shows_nothing_of_them(void)
     }
     SL_AUTO_FREE(secret) *words = NULL;
     char url[64] = "";
-    CHECK_EQ(sl_access_read(sl_os_real(), (struct sl_view){ (const uint8_t *)"a=b\0c", 5 }, url, 64,
-                            &words, NULL),
+    CHECK_EQ(sl_credentials_parse(sl_os_real(), (struct sl_view){ (const uint8_t *)"a=b\0c", 5 },
+                                  url, 64, &words, NULL),
              SL_E_USAGE);
 }
 
@@ -148,28 +148,28 @@ static void read__takes_utf_16(void)
     SL_AUTO_FREE(secret) *words = NULL;
     char url[64] = "";
 
-    CHECK_EQ(sl_access_read(sl_os_real(), (struct sl_view){ file, sizeof file }, url, sizeof url,
-                            &words, NULL),
+    CHECK_EQ(sl_credentials_parse(sl_os_real(), (struct sl_view){ file, sizeof file }, url,
+                                  sizeof url, &words, NULL),
              SL_OK);
     CHECK(is(words, "k=\xc3\xa9\n"));
 }
 
 static void read__keeps_to_its_limits(void)
 {
-    char text[SL_ACCESS_MAX + 2], url[64] = "";
+    char text[SL_CREDENTIALS_BYTES_MAX + 2], url[64] = "";
     SL_AUTO_FREE(secret) *words = NULL;
     SL_AUTO_FREE(secret) *more = NULL;
 
     memset(text, 'x', sizeof text);
     memcpy(text, "a=", 2);
-    text[SL_ACCESS_MAX - 1] = '\n';
-    text[SL_ACCESS_MAX] = '\0';
+    text[SL_CREDENTIALS_BYTES_MAX - 1] = '\n';
+    text[SL_CREDENTIALS_BYTES_MAX] = '\0';
     CHECK_EQ(reads(text, url, &words, NULL), SL_OK);
     CHECK(is(words, text));
-    memcpy(text + SL_ACCESS_MAX - 1, "x", 2);
+    memcpy(text + SL_CREDENTIALS_BYTES_MAX - 1, "x", 2);
     CHECK_EQ(reads(text, url, &more, NULL), SL_E_USAGE);
     size_t len = 0;
-    for (unsigned i = 0; i <= SL_ACCESS_WORDS_MAX; i++) {
+    for (unsigned i = 0; i <= SL_CREDENTIALS_COUNT_MAX; i++) {
         CHECK_EQ(reads(len > 0 ? text : "", url, &more, NULL), SL_OK);
         sl_secret_free(SL_TAKE(more));
         len += (size_t)sprintf(text + len, "a%u=b\n", i);
@@ -180,7 +180,7 @@ static void read__keeps_to_its_limits(void)
 static void read__takes_a_file_as_base64(void)
 {
     char dir[FOLDER_TEXT], text[FOLDER_TEXT * 5], url[64] = "";
-    static uint8_t big[SL_ACCESS_FILE_MAX + 1];
+    static uint8_t big[SL_CREDENTIALS_FILE_MAX + 1];
     SL_AUTO_FREE(secret) *words = NULL;
     SL_AUTO_FREE(secret) *back = NULL;
     struct sl_view value;
@@ -190,7 +190,7 @@ static void read__takes_a_file_as_base64(void)
     (void)snprintf(text, sizeof text, "key=@%s\nuser=me\n", folder_path(dir, "key"));
     CHECK_EQ(reads(text, url, &words, NULL), SL_OK);
     CHECK(is(words, "key=AP8gbGluZQo=\nuser=me\n"));
-    CHECK(sl_access_word(words, SL_ACCESS_WRITE, "key", &value));
+    CHECK(sl_credentials_get(words, SL_ACCESS_WRITE, "key", &value));
     CHECK_EQ(sl_secret_from_base64(value, &back, NULL), SL_OK);
     CHECK(is(back, "") == false && memcmp(sl_secret_expose(back).at, "\0\xff line\n", 8) == 0);
     CHECK_EQ(folder_write(folder_path(dir, "big"), big, sizeof big), 0);
@@ -211,9 +211,9 @@ static void check__takes_the_one_form_only(void)
         "a=b\r\n", "A=b\n", "keep://x\n", "\n",         "a=b \n",
     };
 
-    CHECK_EQ(sl_access_check(view_of("a=@/etc/passwd\nb=c\n"), NULL), SL_OK);
+    CHECK_EQ(sl_credentials_validate(view_of("a=@/etc/passwd\nb=c\n"), NULL), SL_OK);
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
-        CHECK_EQ(sl_access_check(view_of(bad[i]), NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_credentials_validate(view_of(bad[i]), NULL), SL_E_BROKEN);
 }
 
 static void word__is_the_parts_own_first(void)
@@ -226,9 +226,9 @@ static void word__is_the_parts_own_first(void)
     CHECK(word_is(w, SL_ACCESS_AUDIT, "key", "all"));
     CHECK(word_is(w, SL_ACCESS_WRITE, "write", "T"));
     CHECK(word_is(w, SL_ACCESS_AUDIT, "only", "r"));
-    CHECK(!sl_access_word(w, SL_ACCESS_WRITE, "only", &none) && none.len == 0);
-    CHECK(!sl_access_word(w, SL_ACCESS_WRITE, "ke", &none));
-    CHECK(!sl_access_word(NULL, SL_ACCESS_READ, "key", &none));
+    CHECK(!sl_credentials_get(w, SL_ACCESS_WRITE, "only", &none) && none.len == 0);
+    CHECK(!sl_credentials_get(w, SL_ACCESS_WRITE, "ke", &none));
+    CHECK(!sl_credentials_get(NULL, SL_ACCESS_READ, "key", &none));
 }
 
 static void narrow__leaves_each_what_it_needs(void)
@@ -252,15 +252,15 @@ static void narrow__leaves_each_what_it_needs(void)
         SL_AUTO_FREE(secret) *kit = NULL;
         SL_AUTO_FREE(secret) *reader = NULL;
         bool narrower = !rows[i].apart;
-        CHECK_EQ(sl_access_narrow(w, SL_ACCESS_WRITE, &kit, &narrower, NULL), SL_OK);
-        CHECK_EQ(sl_access_for_reader(w, &reader, NULL), SL_OK);
+        CHECK_EQ(sl_credentials_for_role(w, SL_ACCESS_WRITE, &kit, &narrower, NULL), SL_OK);
+        CHECK_EQ(sl_credentials_for_reader(w, &reader, NULL), SL_OK);
         CHECK(is(kit, rows[i].kit));
         CHECK(is(reader, rows[i].reader));
         CHECK_EQ(narrower, rows[i].apart);
     }
     SL_AUTO_FREE(secret) *none = NULL;
     bool narrower = false;
-    CHECK_EQ(sl_access_narrow(NULL, SL_ACCESS_WRITE, &none, &narrower, NULL), SL_OK);
+    CHECK_EQ(sl_credentials_for_role(NULL, SL_ACCESS_WRITE, &none, &narrower, NULL), SL_OK);
     CHECK(none == NULL && narrower);
 }
 
@@ -276,7 +276,8 @@ static void entry__takes_the_place_of_another(void)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         SL_AUTO_FREE(secret) *w = good(rows[i][0]);
         SL_AUTO_FREE(secret) *with = NULL;
-        CHECK_EQ(sl_access_with_entry(w, (struct sl_view){ token, sizeof token }, &with, NULL),
+        CHECK_EQ(sl_credentials_with_entry_token(w, (struct sl_view){ token, sizeof token }, &with,
+                                                 NULL),
                  SL_OK);
         CHECK(is(with, rows[i][1]));
     }
@@ -297,7 +298,7 @@ int main(void)
         CASE(entry__takes_the_place_of_another),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

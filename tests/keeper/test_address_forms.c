@@ -16,7 +16,7 @@ static sl_rc read_it(const char *place, struct sl_keeper_info *k, struct sl_err 
 
     *k = (struct sl_keeper_info){ 0 };
     (void)snprintf(spec, sizeof spec, "k=%s", place);
-    sl_rc rc = sl_keeper_spec_read(spec, k, err);
+    sl_rc rc = sl_keeper_parse_spec(spec, k, err);
     return rc == SL_OK ? sl_keeper_kind_of(k->url, &kind, err) : rc;
 }
 
@@ -96,13 +96,14 @@ static void labels__stay_where_another_is_said(void)
     struct sl_keeper_info k = { .labels = "host-key=SHA256:new" };
     struct sl_err err = { 0 };
 
-    CHECK_EQ(sl_keeper_labels_keep(&k, "device=nas,operator=Ana,host-key=SHA256:old,tls=no", &err),
-             SL_OK);
+    CHECK_EQ(
+        sl_keeper_inherit_labels(&k, "device=nas,operator=Ana,host-key=SHA256:old,tls=no", &err),
+        SL_OK);
     CHECK(strcmp(k.labels, "host-key=SHA256:new,operator=Ana,device=nas") == 0);
-    CHECK_EQ(sl_keeper_labels_keep(&k, "device=nas,operator=Eva,lock-days=9", &err), SL_OK);
+    CHECK_EQ(sl_keeper_inherit_labels(&k, "device=nas,operator=Eva,lock-days=9", &err), SL_OK);
     CHECK(strcmp(k.labels, "host-key=SHA256:new,operator=Ana,device=nas,lock-days=9") == 0);
     (void)snprintf(k.labels, sizeof k.labels, "device=%0*d", (int)sizeof k.labels - 8, 0);
-    CHECK_EQ(sl_keeper_labels_keep(&k, "country=FR", &err), SL_E_USAGE);
+    CHECK_EQ(sl_keeper_inherit_labels(&k, "country=FR", &err), SL_E_USAGE);
 }
 
 int main(void)

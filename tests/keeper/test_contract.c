@@ -76,7 +76,7 @@ int main(void)
     int bad = 0;
 
     _Static_assert(LIES_COUNT == LIE_COUNT - 1, "every lie is tried");
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     printf("1..%zu\n", sizeof PLACES / sizeof *PLACES * PROMISE_COUNT + LIES_COUNT);
     for (size_t i = 0; i < sizeof PLACES / sizeof *PLACES; i++) {

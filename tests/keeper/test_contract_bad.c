@@ -13,8 +13,8 @@
 #include "fake/server.h"
 
 /* For those that stall. An honest answer here comes within milliseconds. */
-static const struct sl_net_rules IMPATIENT = { .tries = 1, .silence_ms = 1000 };
-static const struct sl_net_rules PATIENT = { .tries = 2, .silence_ms = 20000 };
+static const struct sl_net_settings IMPATIENT = { .tries = 1, .stall_ms = 1000 };
+static const struct sl_net_settings PATIENT = { .tries = 2, .stall_ms = 20000 };
 
 static const struct served DAEMON = { "keep", "keep", NULL, "url", true };
 static const struct served SSHD = { "sftp", "sshd", "keeper/bad_sftp.py", "url", false };
@@ -233,7 +233,7 @@ int main(void)
     size_t number = 0;
     int bad = 0;
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     if (!start_all()) {
         printf("Bail out! a server does not start\n");

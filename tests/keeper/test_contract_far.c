@@ -56,7 +56,7 @@ static int try_server(const struct served *s, size_t *number)
     if (status != 0) {
         bad = not_running(s, status, number);
     } else {
-        struct sl_net_rules net = { .tries = 2, .silence_ms = 20000 };
+        struct sl_net_settings net = { .tries = 2, .stall_ms = 20000 };
         struct world w = { .url = r.url, .labels = r.labels, .access = r.access, .net = &net };
         for (size_t p = 0; p < PROMISE_COUNT; p++) {
             if (s->one_folder && call(s, "fresh", r.dir) == 0) {
@@ -79,17 +79,17 @@ static const struct served STOCK = { "dav on stock nginx", "debian", "nginx-stoc
 static void names_the_line_to_change(const struct running *r)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
-    struct sl_keeper_pace pace = { 0 };
+    struct sl_keeper_speed pace = { 0 };
     struct sl_err err = { 0 };
-    const struct sl_keeper_at at = { .os = sl_os_real(),
-                                     .url = r->url,
-                                     .labels = r->labels,
-                                     .folder = &OBJECTS_FOLDER,
-                                     .create = true };
+    const struct sl_keeper_config at = { .os = sl_os_real(),
+                                         .url = r->url,
+                                         .labels = r->labels,
+                                         .folder = &OBJECTS_FOLDER,
+                                         .create = true };
 
     CHECK_EQ(sl_keeper_open(&at, &k, &err), SL_OK);
     if (k != NULL)
-        CHECK_EQ(sl_keeper_pace(k, &pace, &err), SL_E_SYSTEM);
+        CHECK_EQ(sl_keeper_measure_speed(k, &pace, &err), SL_E_SYSTEM);
     if (strstr(err.text, "client_max_body_size 8m") == NULL)
         printf("# it says: %s\n", err.text);
     CHECK(strstr(err.text, "client_max_body_size 8m") != NULL);
@@ -118,7 +118,7 @@ int main(int argc, char **argv)
     size_t number = 0;
     int bad = 0;
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     if (argc == 1)
         printf("1..%zu\n", SERVERS_COUNT * PROMISE_COUNT + (check_short_form() ? 0 : 1));

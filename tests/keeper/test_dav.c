@@ -15,8 +15,8 @@
 
 static struct held fake;
 
-static const struct sl_net_rules ONCE = { .tries = 1, .silence_ms = 20000 };
-static const struct sl_net_rules PATIENT = { .silence_ms = 20000 };
+static const struct sl_net_settings ONCE = { .tries = 1, .stall_ms = 20000 };
+static const struct sl_net_settings PATIENT = { .stall_ms = 20000 };
 
 struct way { /* how Apache is reached */
     const char *url, *path, *access, *labels;
@@ -37,13 +37,13 @@ static sl_rc go(const struct way *w, struct sl_keeper **ret, struct sl_err *err)
     (void)snprintf(labels, sizeof labels, "%s", w->labels);
     if (strcmp(w->labels, "labels") == 0)
         read_line("labels", labels, sizeof labels);
-    const struct sl_keeper_at at = { .os = sl_os_real(),
-                                     .net = &PATIENT,
-                                     .url = url,
-                                     .labels = labels,
-                                     .access = access,
-                                     .folder = w->folder != NULL ? w->folder : &OBJECTS_FOLDER,
-                                     .create = w->create };
+    const struct sl_keeper_config at = { .os = sl_os_real(),
+                                         .net = &PATIENT,
+                                         .url = url,
+                                         .labels = labels,
+                                         .credentials = access,
+                                         .folder = w->folder != NULL ? w->folder : &OBJECTS_FOLDER,
+                                         .create = w->create };
     return sl_keeper_open(&at, ret, err);
 }
 
@@ -76,15 +76,15 @@ static const char *fake_url(const char *kind)
 
 static sl_rc go_fake(const char *url, unsigned tries, struct sl_keeper **ret, struct sl_err *err)
 {
-    static struct sl_net_rules rules;
+    static struct sl_net_settings rules;
 
-    rules = (struct sl_net_rules){ .tries = tries, .silence_ms = 20000 };
-    const struct sl_keeper_at at = { .os = sl_os_real(),
-                                     .net = &rules,
-                                     .url = url,
-                                     .labels = "",
-                                     .folder = &OBJECTS_FOLDER,
-                                     .create = true };
+    rules = (struct sl_net_settings){ .tries = tries, .stall_ms = 20000 };
+    const struct sl_keeper_config at = { .os = sl_os_real(),
+                                         .net = &rules,
+                                         .url = url,
+                                         .labels = "",
+                                         .folder = &OBJECTS_FOLDER,
+                                         .create = true };
     return sl_keeper_open(&at, ret, err);
 }
 
@@ -210,7 +210,7 @@ static void open__refuses_a_file_where_a_folder_should_be(void)
 
 static void put__leaves_no_draft_behind_and_lays_objects_out_as_the_format_says(void)
 {
-    struct sl_object full = { SL_OBJECT_FULL, { 0xab, 0xcd, 0xef } };
+    struct sl_object full = { SL_OBJECT_SHARD, { 0xab, 0xcd, 0xef } };
     struct stat st;
 
     if (!with_apache(NULL))
@@ -221,18 +221,18 @@ static void put__leaves_no_draft_behind_and_lays_objects_out_as_the_format_says(
     CHECK_EQ(object_put(k, &full, 0, NULL), SL_OK);
     CHECK_EQ(object_put(k, &full, 0, NULL), SL_OK);
     CHECK_EQ(object_put(k, &full, 1, NULL), SL_E_REFUSED);
-    CHECK(!sl_keeper_is_far(k));
+    CHECK(!sl_keeper_is_remote(k));
     sl_keeper_free(SL_TAKE(k));
     CHECK_EQ(folder_names(folder_path(apache_folder, INNER("t"))), 0);
     CHECK_EQ(stat(folder_path(apache_folder, INNER("f/ab/abcdef00000000000000000000000000")), &st),
              0);
-    CHECK_EQ(st.st_size, SL_FULL_BYTES);
+    CHECK_EQ(st.st_size, SL_SHARD_BYTES);
 }
 
 static void prove__finds_an_object_that_was_cut_or_changed(void)
 {
     static const char there[] = INNER("s/5c/5c5c0000000000000000000000000000");
-    struct sl_object slip = { SL_OBJECT_SLIP, { 0x5c, 0x5c } };
+    struct sl_object slip = { SL_OBJECT_ENTRY, { 0x5c, 0x5c } };
     enum sl_proof proof = SL_PROOF_NONE;
     char path[FOLDER_TEXT * 4];
 
@@ -243,14 +243,14 @@ static void prove__finds_an_object_that_was_cut_or_changed(void)
         return;
     CHECK_EQ(object_put(k, &slip, 0, NULL), SL_OK);
     CHECK_EQ(object_prove(k, &slip, 0, &proof, NULL), SL_OK);
-    CHECK_EQ(proof, SL_PROOF_FAR);
+    CHECK_EQ(proof, SL_PROOF_REMOTE);
     (void)snprintf(path, sizeof path, "%s/%s", apache_folder, there);
-    CHECK_EQ(truncate(path, SL_SLIP_BYTES - 1), 0);
+    CHECK_EQ(truncate(path, SL_STORED_ENTRY_BYTES - 1), 0);
     CHECK_EQ(object_prove(k, &slip, 0, &proof, NULL), SL_E_BROKEN);
     CHECK_EQ(sl_keeper_get(k, &slip, 0, 8, objects_back, NULL), SL_E_BROKEN);
-    CHECK_EQ(truncate(path, SL_SLIP_BYTES + 1), 0);
+    CHECK_EQ(truncate(path, SL_STORED_ENTRY_BYTES + 1), 0);
     CHECK_EQ(object_prove(k, &slip, 0, &proof, NULL), SL_E_BROKEN);
-    CHECK_EQ(sl_keeper_get(k, &slip, 0, SL_SLIP_BYTES, objects_back, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_keeper_get(k, &slip, 0, SL_STORED_ENTRY_BYTES, objects_back, NULL), SL_E_BROKEN);
     CHECK_EQ(object_put(k, &slip, 0, NULL), SL_E_REFUSED);
 }
 
@@ -274,7 +274,7 @@ static void put__lets_exactly_one_of_two_writers_win(void)
     if (!with_apache(NULL))
         return;
     for (unsigned i = 0; i < 24; i++) {
-        struct sl_object o = object_named(i < 20 ? SL_OBJECT_SLIP : SL_OBJECT_FULL, 700 + i);
+        struct sl_object o = object_named(i < 20 ? SL_OBJECT_ENTRY : SL_OBJECT_SHARD, 700 + i);
         int start[2], how[2] = { 0 };
         pid_t pids[2];
         CHECK_EQ(pipe2(start, O_CLOEXEC), 0);
@@ -298,12 +298,12 @@ static void put__lets_exactly_one_of_two_writers_win(void)
 
 static void put__killed_on_its_way_shows_nothing(void)
 {
-    struct sl_object o = object_named(SL_OBJECT_FULL, 800);
+    struct sl_object o = object_named(SL_OBJECT_SHARD, 800);
     struct sl_id folder;
 
     if (!with_apache(NULL))
         return;
-    sl_id_draw(&folder);
+    sl_id_generate(&folder);
     SL_AUTO_FREE(keeper) *k = go_good(&folder);
     if (k == NULL)
         return;
@@ -324,8 +324,8 @@ static void put__killed_on_its_way_shows_nothing(void)
         (void)waitpid(pid, NULL, 0);
         (void)close(ready[0]);
         (void)close(ready[1]);
-        struct seen fulls = { .kind = SL_OBJECT_FULL };
-        CHECK_EQ(sl_keeper_list(k, SL_OBJECT_FULL, see, &fulls, NULL, NULL), SL_OK);
+        struct seen fulls = { .kind = SL_OBJECT_SHARD };
+        CHECK_EQ(sl_keeper_list(k, SL_OBJECT_SHARD, see, &fulls, NULL, NULL), SL_OK);
         sl_rc rc = object_get(k, &o, 0); /* nothing, or all of it */
         CHECK(rc == SL_OK || rc == SL_E_MISSING);
         CHECK_EQ(fulls.wrong_length, 0);
@@ -334,22 +334,24 @@ static void put__killed_on_its_way_shows_nothing(void)
 
 static void powers__are_those_of_an_account_that_may_do_everything(void)
 {
-    struct sl_keeper_powers p = { 0 };
-    struct sl_keeper_pace pace = { 0 };
+    struct sl_keeper_permissions p = { 0 };
+    struct sl_keeper_speed pace = { 0 };
     struct sl_id folder;
 
     if (!with_apache(NULL))
         return;
-    sl_id_draw(&folder);
+    sl_id_generate(&folder);
     SL_AUTO_FREE(keeper) *k = go_good(&folder);
     if (k == NULL)
         return;
-    CHECK_EQ(sl_keeper_try(k, &p, NULL), SL_OK);
-    CHECK(p.write == SL_CAN_YES && p.read == SL_CAN_YES && p.list == SL_CAN_YES);
-    CHECK(p.prove == SL_CAN_YES && p.overwrite == SL_CAN_YES && p.remove == SL_CAN_YES);
-    CHECK_EQ(sl_keeper_pace(k, &pace, NULL), SL_OK);
-    CHECK(pace.write_ns > 0 && pace.read_ns > 0 && !pace.left);
-    char hex[SL_FOLDER_TEXT], drafts[SL_FOLDER_TEXT + 32];
+    CHECK_EQ(sl_keeper_test_permissions(k, &p, NULL), SL_OK);
+    CHECK(p.write == SL_PERMISSION_YES && p.read == SL_PERMISSION_YES &&
+          p.list == SL_PERMISSION_YES);
+    CHECK(p.verify == SL_PERMISSION_YES && p.overwrite == SL_PERMISSION_YES &&
+          p.remove == SL_PERMISSION_YES);
+    CHECK_EQ(sl_keeper_measure_speed(k, &pace, NULL), SL_OK);
+    CHECK(pace.write_ns > 0 && pace.read_ns > 0 && !pace.probe_remains);
+    char hex[SL_ID_TEXT], drafts[SL_ID_TEXT + 32];
     sl_id_text(&folder, hex);
     (void)snprintf(drafts, sizeof drafts, "data/keeper/%s/t", hex);
     CHECK_EQ(folder_names(folder_path(apache_folder, drafts)), 0);
@@ -407,12 +409,12 @@ static void open__judges_address_and_labels_before_it_dials(void)
             CHECK_EQ(sl_secret_copy((struct sl_view){ (const uint8_t *)text, strlen(text) },
                                     &access, NULL),
                      SL_OK);
-        const struct sl_keeper_at at = { .os = sl_os_real(),
-                                         .net = &ONCE,
-                                         .url = wrong[i].url,
-                                         .labels = wrong[i].labels,
-                                         .access = access,
-                                         .folder = &OBJECTS_FOLDER };
+        const struct sl_keeper_config at = { .os = sl_os_real(),
+                                             .net = &ONCE,
+                                             .url = wrong[i].url,
+                                             .labels = wrong[i].labels,
+                                             .credentials = access,
+                                             .folder = &OBJECTS_FOLDER };
         CHECK_EQ(sl_keeper_open(&at, &k, &err), SL_E_USAGE);
         CHECK(says(&err, wrong[i].said));
         CHECK(strstr(err.text, "geheim") == NULL);
@@ -427,15 +429,15 @@ static void trust__reads_fingerprints_with_and_without_colons(void)
                                  "FF:00:11:22:33:44:55:66:77:88:99:AA:BB:CC:DD:EE:FF";
     static const char mixed[] =
         "pin=00:112233445566778899AABBccddeeff00112233445566778899aabbccddeeff";
-    struct sl_keeper_trust t = { 0 };
+    struct sl_tls_trust t = { 0 };
 
-    CHECK_EQ(sl_keeper_trust_read(plain, NULL, &t, NULL), SL_OK);
+    CHECK_EQ(sl_tls_trust_parse(plain, NULL, &t, NULL), SL_OK);
     CHECK(t.net.has_pin && !t.net.has_key_pin && t.net.pin[31] == 0xff && t.net.pin[10] == 0xaa);
-    CHECK_EQ(sl_keeper_trust_read(colons, NULL, &t, NULL), SL_OK);
+    CHECK_EQ(sl_tls_trust_parse(colons, NULL, &t, NULL), SL_OK);
     CHECK(!t.net.has_pin && t.net.has_key_pin && t.net.key_pin[15] == 0xff);
-    CHECK_EQ(sl_keeper_trust_read(mixed, NULL, &t, NULL), SL_E_USAGE);
+    CHECK_EQ(sl_tls_trust_parse(mixed, NULL, &t, NULL), SL_E_USAGE);
     CHECK(t.net.has_key_pin); /* untouched */
-    CHECK_EQ(sl_keeper_trust_read("", NULL, &t, NULL), SL_OK);
+    CHECK_EQ(sl_tls_trust_parse("", NULL, &t, NULL), SL_OK);
     CHECK(!t.net.has_pin && !t.net.has_key_pin && t.net.ca.len == 0);
 }
 
@@ -477,15 +479,15 @@ static void put__says_why_a_server_does_not_take_it(void)
     };
 
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
-        struct sl_object o = object_named(SL_OBJECT_FULL, 900);
+        struct sl_object o = object_named(SL_OBJECT_SHARD, 900);
         SL_AUTO_FREE(keeper) *k = fake_of(bad[i].kind, 1);
-        struct seen fulls = { .kind = SL_OBJECT_FULL };
+        struct seen fulls = { .kind = SL_OBJECT_SHARD };
         struct sl_err err = { 0 };
         if (k == NULL)
             continue;
         CHECK_EQ(object_put(k, &o, 0, &err), bad[i].rc);
         CHECK(says(&err, bad[i].said) && says(&err, "accessing keeper 'dav://127.0.0.1:"));
-        CHECK_EQ(sl_keeper_list(k, SL_OBJECT_FULL, see, &fulls, NULL, NULL), SL_OK);
+        CHECK_EQ(sl_keeper_list(k, SL_OBJECT_SHARD, see, &fulls, NULL, NULL), SL_OK);
         CHECK_EQ(fulls.others, 0);
     }
 }
@@ -495,7 +497,7 @@ static void put__gets_over_a_busy_server_and_a_lost_answer(void)
     static const char *const kinds[] = { "good", "busy", "lost-move", "go" };
 
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
-        struct sl_object o = object_named(SL_OBJECT_SLIP, 901);
+        struct sl_object o = object_named(SL_OBJECT_ENTRY, 901);
         SL_AUTO_FREE(keeper) *k = fake_of(kinds[i], 3);
         if (k == NULL)
             continue;
@@ -516,7 +518,7 @@ static void get__takes_the_right_part_from_servers_without_ranges(void)
                     { "other-range", SL_E_BROKEN } };
 
     for (size_t i = 0; i < sizeof servers / sizeof *servers; i++) {
-        struct sl_object o = object_named(SL_OBJECT_SLIP, 902);
+        struct sl_object o = object_named(SL_OBJECT_ENTRY, 902);
         SL_AUTO_FREE(keeper) *k = fake_of(servers[i].kind, 1);
         if (k == NULL)
             continue;
@@ -529,16 +531,16 @@ static void get__takes_the_right_part_from_servers_without_ranges(void)
 
 static void prove__is_none_where_reading_is_forbidden(void)
 {
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 903);
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 903);
     SL_AUTO_FREE(keeper) *k = fake_of("forbids-read", 1);
-    enum sl_proof proof = SL_PROOF_FAR;
+    enum sl_proof proof = SL_PROOF_REMOTE;
 
     if (k == NULL)
         return;
     CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
     CHECK_EQ(object_prove(k, &o, 0, &proof, NULL), SL_OK);
     CHECK_EQ(proof, SL_PROOF_NONE);
-    CHECK(!sl_keeper_can_prove(k));
+    CHECK(!sl_keeper_can_verify(k));
     CHECK_EQ(object_get(k, &o, 0), SL_E_REFUSED);
 }
 
@@ -546,14 +548,14 @@ static void prove__is_none_where_reading_is_forbidden(void)
 static void prove__goes_by_the_last_answer_alone(void)
 {
     for (int lies = 0; lies < 2; lies++) {
-        struct sl_object o = object_named(SL_OBJECT_SLIP, 904);
+        struct sl_object o = object_named(SL_OBJECT_ENTRY, 904);
         SL_AUTO_FREE(keeper) *k = fake_of(lies ? "breaks-off-lies" : "breaks-off", 3);
         enum sl_proof proof = SL_PROOF_NONE;
         if (k == NULL)
             continue;
         CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
         CHECK_EQ(object_prove(k, &o, 0, &proof, NULL), lies ? SL_E_BROKEN : SL_OK);
-        CHECK_EQ(proof, lies ? SL_PROOF_NONE : SL_PROOF_FAR);
+        CHECK_EQ(proof, lies ? SL_PROOF_NONE : SL_PROOF_REMOTE);
     }
 }
 
@@ -569,15 +571,15 @@ static void list__refuses_what_is_cut_endless_or_about_something_else(void)
     };
 
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
-        struct sl_object o = object_named(SL_OBJECT_SLIP, 904);
-        struct seen slips = { .kind = SL_OBJECT_SLIP };
+        struct sl_object o = object_named(SL_OBJECT_ENTRY, 904);
+        struct seen slips = { .kind = SL_OBJECT_ENTRY };
         struct sl_err err = { 0 };
         uint64_t odd = 7;
         SL_AUTO_FREE(keeper) *k = fake_of(bad[i].kind, 1);
         if (k == NULL)
             continue;
         CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
-        CHECK_EQ(sl_keeper_list(k, SL_OBJECT_SLIP, see, &slips, &odd, &err), SL_E_BROKEN);
+        CHECK_EQ(sl_keeper_list(k, SL_OBJECT_ENTRY, see, &slips, &odd, &err), SL_E_BROKEN);
         CHECK(says(&err, bad[i].said) && says(&err, "listing keeper 'dav://127.0.0.1:"));
         CHECK_EQ(odd, 7);
     }
@@ -585,8 +587,8 @@ static void list__refuses_what_is_cut_endless_or_about_something_else(void)
 
 static void list__counts_strangers_and_follows_none(void)
 {
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 905);
-    struct seen slips = { .kind = SL_OBJECT_SLIP };
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 905);
+    struct seen slips = { .kind = SL_OBJECT_ENTRY };
     uint64_t odd = 0;
     SL_AUTO_FREE(keeper) *k = fake_of("foreign-list", 1);
     SL_AUTO_FREE(keeper) *other = fake_of("twice-host", 1);
@@ -594,14 +596,14 @@ static void list__counts_strangers_and_follows_none(void)
     if (k == NULL || other == NULL)
         return;
     CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
-    CHECK_EQ(sl_keeper_list(k, SL_OBJECT_SLIP, see, &slips, &odd, NULL), SL_OK);
+    CHECK_EQ(sl_keeper_list(k, SL_OBJECT_ENTRY, see, &slips, &odd, NULL), SL_OK);
     CHECK_EQ(slips.others, 1);
     CHECK_EQ(odd, 18); /* nine in s/, nine in its one folder */
     while (held_listen(&fake, 100))
         ;
     CHECK(strstr(fake.said, "etc/passwd") == NULL && strstr(fake.said, "/other/") == NULL);
     CHECK_EQ(object_put(other, &o, 0, NULL), SL_OK);
-    CHECK_EQ(sl_keeper_list(other, SL_OBJECT_SLIP, see, &slips, &odd, NULL), SL_OK);
+    CHECK_EQ(sl_keeper_list(other, SL_OBJECT_ENTRY, see, &slips, &odd, NULL), SL_OK);
     CHECK_EQ(slips.others, 2);
     CHECK_EQ(odd, 0);
 }
@@ -609,7 +611,7 @@ static void list__counts_strangers_and_follows_none(void)
 static void put__takes_away_old_drafts_and_leaves_young_ones(void)
 {
     char url[256];
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 906);
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 906);
     struct sl_keeper *k = NULL;
 
     (void)snprintf(url, sizeof url, "%s", fake_url("old-draft"));
@@ -663,7 +665,7 @@ int main(void)
         CASE(servers__end_when_they_are_told_to),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     (void)signal(SIGPIPE, SIG_IGN);
     return check_run(cases, sizeof cases / sizeof *cases);

@@ -19,14 +19,14 @@ static struct server fake;
 static struct sl_keeper *reach(const char *kind)
 {
     static struct sl_os os;
-    static struct sl_net_rules rules = { .tries = 1, .silence_ms = SILENCE_MS };
+    static struct sl_net_settings rules = { .tries = 1, .stall_ms = SILENCE_MS };
     char url[128];
-    const struct sl_keeper_at at = { .os = &os,
-                                     .net = &rules,
-                                     .url = url,
-                                     .labels = "",
-                                     .folder = &OBJECTS_FOLDER,
-                                     .create = true };
+    const struct sl_keeper_config at = { .os = &os,
+                                         .net = &rules,
+                                         .url = url,
+                                         .labels = "",
+                                         .folder = &OBJECTS_FOLDER,
+                                         .create = true };
     struct sl_keeper *k = NULL;
     struct sl_err err = { 0 };
 
@@ -45,7 +45,7 @@ static void claim__of_a_dead_writer_ends_by_no_clock(void)
 
     for (size_t i = 0; i < 2; i++) {
         SL_AUTO_FREE(keeper) *k = reach(kinds[i]);
-        struct sl_object o = object_named(SL_OBJECT_SLIP, 7);
+        struct sl_object o = object_named(SL_OBJECT_ENTRY, 7);
         struct sl_err err = { 0 };
         if (k == NULL)
             return;
@@ -62,7 +62,7 @@ static void claim__of_many_objects_leaves_one_thing_in_the_trash(void)
     unsigned before = server_lines(&fake, "DELETE");
 
     for (unsigned i = 0; i < 7 && k != NULL; i++) {
-        struct sl_object o = object_named(SL_OBJECT_SLIP, 20 + i);
+        struct sl_object o = object_named(SL_OBJECT_ENTRY, 20 + i);
         CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
     }
     sl_keeper_free(k);
@@ -74,7 +74,7 @@ static void claim__of_many_objects_leaves_one_thing_in_the_trash(void)
 static void claim__that_cannot_be_ended_is_not_waited_for_for_ever(void)
 {
     SL_AUTO_FREE(keeper) *k = reach("claimed-for-ever");
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 8);
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 8);
     struct sl_err err = { 0 };
 
     if (k == NULL)
@@ -101,13 +101,13 @@ static void list__finds_again_what_was_put_under_any_path(void)
 
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
         SL_AUTO_FREE(keeper) *k = reach(paths[i]);
-        struct sl_object o = object_named(SL_OBJECT_SLIP, 9);
+        struct sl_object o = object_named(SL_OBJECT_ENTRY, 9);
         unsigned seen = 0;
         uint64_t odd = 0;
         if (k == NULL)
             return;
         CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
-        CHECK_EQ(sl_keeper_list(k, SL_OBJECT_SLIP, count_it, &seen, &odd, NULL), SL_OK);
+        CHECK_EQ(sl_keeper_list(k, SL_OBJECT_ENTRY, count_it, &seen, &odd, NULL), SL_OK);
         CHECK(seen == 1 && odd == 0);
     }
 }
@@ -115,10 +115,10 @@ static void list__finds_again_what_was_put_under_any_path(void)
 static void pace__says_that_no_whole_shard_is_taken(void)
 {
     SL_AUTO_FREE(keeper) *k = reach("small");
-    struct sl_keeper_pace pace = { 0 };
+    struct sl_keeper_speed pace = { 0 };
     struct sl_err err = { 0 };
 
-    CHECK_EQ(k != NULL ? sl_keeper_pace(k, &pace, &err) : SL_OK, SL_E_SYSTEM);
+    CHECK_EQ(k != NULL ? sl_keeper_measure_speed(k, &pace, &err) : SL_OK, SL_E_SYSTEM);
     CHECK(strstr(err.text, "rejects files of 4 MiB") != NULL &&
           strstr(err.text, "client_max_body_size") != NULL);
 }
@@ -133,7 +133,7 @@ int main(void)
         CASE(list__finds_again_what_was_put_under_any_path),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK ||
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK ||
         !server_start(&fake, (const char *const[]){ "tests/keeper/dav_fake.py", NULL }))
         return EXIT_FAILURE;
     int rc = check_run(cases, sizeof cases / sizeof *cases);

@@ -24,7 +24,7 @@ static const char *object_path(const char *folder, const struct sl_object *o)
 {
     char text[SL_OBJECT_TEXT], inner[SL_OBJECT_TEXT + sizeof OBJECTS_FOLDER_TEXT];
 
-    sl_object_text(o, text);
+    sl_object_name_text(o, text);
     (void)snprintf(inner, sizeof inner, "%s/%s", OBJECTS_FOLDER_TEXT, text);
     return folder_path(folder, inner);
 }
@@ -108,7 +108,7 @@ static void open__makes_its_folder_only_when_asked_to(void)
     CHECK_EQ(st.st_mode & 07777, 0700);
     CHECK_EQ(folder_names(folder_path(folder, OBJECTS_FOLDER_TEXT)), 0);
     CHECK_EQ(fake_reach(sl_os_real(), folder, &OBJECTS_FOLDER, false, &k, NULL), SL_OK);
-    CHECK(!sl_keeper_is_far(k));
+    CHECK(!sl_keeper_is_remote(k));
     sl_keeper_free(k);
     folder_remove(folder);
 }
@@ -135,14 +135,14 @@ static void put__lays_objects_out_as_the_format_says(void)
 
     folder_new(NULL, folder);
     SL_AUTO_FREE(keeper) *k = reach(sl_os_real(), folder);
-    struct sl_object full = { SL_OBJECT_FULL, { 0xab, 0xcd, 0xef } };
-    struct sl_object slip = { SL_OBJECT_SLIP, { 0x00, 0x01, 0x02 } };
+    struct sl_object full = { SL_OBJECT_SHARD, { 0xab, 0xcd, 0xef } };
+    struct sl_object slip = { SL_OBJECT_ENTRY, { 0x00, 0x01, 0x02 } };
     CHECK_EQ(object_put(k, &full, 0, NULL), SL_OK);
     CHECK_EQ(object_put(k, &slip, 0, NULL), SL_OK);
     CHECK_EQ(stat(folder_path(folder, INNER("f/ab/abcdef00000000000000000000000000")), &st), 0);
-    CHECK_EQ(st.st_size, SL_FULL_BYTES);
+    CHECK_EQ(st.st_size, SL_SHARD_BYTES);
     CHECK_EQ(stat(folder_path(folder, INNER("s/00/00010200000000000000000000000000")), &st), 0);
-    CHECK_EQ(st.st_size, SL_SLIP_BYTES);
+    CHECK_EQ(st.st_size, SL_STORED_ENTRY_BYTES);
     folder_remove(folder);
 }
 
@@ -161,7 +161,7 @@ static void put__says_that_the_disk_is_full_or_gone(void)
         { CALL_MKDIRAT, ENOENT, SL_E_RETRY, "is the disk still plugged in?" },
         { CALL_MKDIRAT, EROFS, SL_E_SYSTEM, "Read-only" },
     };
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 1);
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 1);
 
     for (size_t i = 0; i < sizeof trouble / sizeof *trouble; i++) {
         char folder[FOLDER_TEXT];
@@ -184,7 +184,7 @@ static void put__says_that_the_disk_is_full_or_gone(void)
 static void put__says_when_the_folder_was_wiped_under_it(void)
 {
     char folder[FOLDER_TEXT];
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 1);
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 1);
     struct sl_err err = { 0 };
 
     folder_new(NULL, folder);
@@ -197,9 +197,10 @@ static void put__says_when_the_folder_was_wiped_under_it(void)
 
 static void get__refuses_an_object_of_another_length(void)
 {
-    static const off_t lengths[] = { 0, 1, SL_SLIP_BYTES - 1, SL_SLIP_BYTES + 1, SL_FULL_BYTES };
+    static const off_t lengths[] = { 0, 1, SL_STORED_ENTRY_BYTES - 1, SL_STORED_ENTRY_BYTES + 1,
+                                     SL_SHARD_BYTES };
     char folder[FOLDER_TEXT];
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 1);
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 1);
     enum sl_proof proof = SL_PROOF_NONE;
 
     folder_new(NULL, folder);
@@ -219,7 +220,7 @@ static void get__refuses_an_object_of_another_length(void)
 static void get__opens_nothing_but_plain_files_in_its_own_folder(void)
 {
     char folder[FOLDER_TEXT], real[FOLDER_TEXT * 4];
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 1);
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 1);
     enum sl_proof proof = SL_PROOF_NONE;
 
     folder_new(NULL, folder);
@@ -251,7 +252,7 @@ static sl_rc count_objects(void *who, const struct sl_object *name, uint64_t byt
 static void list__passes_by_what_is_not_ours_and_counts_it(void)
 {
     char folder[FOLDER_TEXT];
-    struct sl_object o = { SL_OBJECT_SLIP, { 0xab, 0xcd } };
+    struct sl_object o = { SL_OBJECT_ENTRY, { 0xab, 0xcd } };
     unsigned count = 0;
     uint64_t odd = 0;
     static const char *const files[] = {
@@ -271,7 +272,7 @@ static void list__passes_by_what_is_not_ours_and_counts_it(void)
     CHECK_EQ(mkdir(folder_path(folder, INNER("s/AB")), 0700), 0);
     CHECK_EQ(symlink("ab", folder_path(folder, INNER("s/cd"))), 0);
     CHECK_EQ(mkdir(folder_path(folder, INNER("s/ab/abce0000000000000000000000000000")), 0700), 0);
-    CHECK_EQ(sl_keeper_list(k, SL_OBJECT_SLIP, count_objects, &count, &odd, NULL), SL_OK);
+    CHECK_EQ(sl_keeper_list(k, SL_OBJECT_ENTRY, count_objects, &count, &odd, NULL), SL_OK);
     CHECK_EQ(count, 1);
     CHECK_EQ(odd, sizeof files / sizeof *files + 3);
     folder_remove(folder);
@@ -284,7 +285,7 @@ static void list__fails_where_a_disk_does_not_answer(void)
         unsigned at; /* the first, or the next: of the folder, of an object in it */
     } faults[] = { { CALL_OPEN, 1 }, { CALL_LIST, 1 }, { CALL_FSTATAT, 1 }, { CALL_FSTATAT, 2 } };
     char folder[FOLDER_TEXT];
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 1);
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 1);
 
     folder_new(NULL, folder);
     struct sl_keeper *k = reach(sl_os_real(), folder);
@@ -296,7 +297,8 @@ static void list__fails_where_a_disk_does_not_answer(void)
         os_fault_start(&f, FAULT_BIT(faults[i].call), FAULT_EVER, 0, EIO);
         k = reach(&f.os, folder);
         f.at = faults[i].at + atomic_load(&f.calls);
-        CHECK_EQ(sl_keeper_list(k, SL_OBJECT_SLIP, count_objects, &count, NULL, NULL), SL_E_SYSTEM);
+        CHECK_EQ(sl_keeper_list(k, SL_OBJECT_ENTRY, count_objects, &count, NULL, NULL),
+                 SL_E_SYSTEM);
         sl_keeper_free(k);
     }
     folder_remove(folder);
@@ -329,12 +331,12 @@ static void pace__writes_and_reads_and_leaves_nothing(void)
 {
     char folder[FOLDER_TEXT];
     struct sl_keeper *k = NULL;
-    struct sl_keeper_pace pace = { 0 };
+    struct sl_keeper_speed pace = { 0 };
 
     folder_new(NULL, folder);
     CHECK_EQ(fake_reach(sl_os_real(), folder, &OBJECTS_FOLDER, true, &k, NULL), SL_OK);
-    CHECK_EQ(sl_keeper_pace(k, &pace, NULL), SL_OK);
-    CHECK(pace.write_ns > 0 && pace.read_ns > 0 && !pace.left);
+    CHECK_EQ(sl_keeper_measure_speed(k, &pace, NULL), SL_OK);
+    CHECK(pace.write_ns > 0 && pace.read_ns > 0 && !pace.probe_remains);
     CHECK_EQ(folder_names(folder_path(folder, OBJECTS_FOLDER_TEXT "/t")), 0);
     sl_keeper_free(k);
     folder_remove(folder);
@@ -352,7 +354,7 @@ static void put__makes_all_folders_for_whoever_brings_many_shards(void)
     for (unsigned wrong = 0; wrong < 2; wrong++) {
         struct sl_keeper *k = reach(&f.os, folder);
         for (unsigned i = 1; i <= 32; i++) {
-            struct sl_object o = object_named(SL_OBJECT_FULL, i);
+            struct sl_object o = object_named(SL_OBJECT_SHARD, i);
             if (wrong == 0)
                 CHECK(folder_names(folder_path(folder, INNER("f"))) < 32);
             if (wrong == 1 && i == 32)

@@ -35,19 +35,19 @@ static void begin(const char *red, const char *blue)
     }
 }
 
-static struct sl_keeper_at way(size_t which)
+static struct sl_keeper_config way(size_t which)
 {
-    return (struct sl_keeper_at){ .os = &os,
-                                  .url = all[which].url,
-                                  .labels = all[which].labels,
-                                  .folder = &all[which].id,
-                                  .all = all,
-                                  .count = 2 };
+    return (struct sl_keeper_config){ .os = &os,
+                                      .url = all[which].url,
+                                      .labels = all[which].labels,
+                                      .folder = &all[which].id,
+                                      .keepers = all,
+                                      .keeper_count = 2 };
 }
 
 static sl_rc reach(size_t which, struct sl_keeper **ret, struct sl_err *err)
 {
-    struct sl_keeper_at at = way(which);
+    struct sl_keeper_config at = way(which);
 
     return sl_keeper_open(&at, ret, err);
 }
@@ -77,22 +77,22 @@ static void copy(const char *from, const char *to)
 static bool gives_to(size_t which, const char *path)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
-    struct sl_object o = { SL_OBJECT_SLIP, { 0x77, (uint8_t)which } };
-    char id[SL_FOLDER_TEXT], name[SL_OBJECT_TEXT], there[256];
+    struct sl_object o = { SL_OBJECT_ENTRY, { 0x77, (uint8_t)which } };
+    char id[SL_ID_TEXT], name[SL_OBJECT_TEXT], there[256];
     enum sl_proof proof = SL_PROOF_NONE;
 
     if (reach(which, &k, NULL) != SL_OK || object_put(k, &o, 0, NULL) != SL_OK ||
         object_prove(k, &o, 0, &proof, NULL) != SL_OK)
         return false;
     sl_id_text(&all[which].id, id);
-    sl_object_text(&o, name);
+    sl_object_name_text(&o, name);
     (void)snprintf(there, sizeof there, "%s/%s/%s", path, id, name);
     return access(plugged_path(there), F_OK) == 0;
 }
 
 static void disks__of_one_label_may_change_places(void)
 {
-    struct sl_keeper_place where;
+    struct sl_keeper_location where;
 
     begin("/media/ana/DISK", "/media/ana/DISK1");
     move("/media/ana/DISK", "/media/ana/x");
@@ -101,11 +101,11 @@ static void disks__of_one_label_may_change_places(void)
     CHECK(gives_to(0, "/media/ana/DISK1"));
     CHECK(gives_to(1, "/media/ana/DISK"));
     SL_AUTO_FREE(keeper) *k = NULL;
-    char note[SL_KEEPER_NOTE];
+    char note[SL_KEEPER_NOTE_TEXT];
     CHECK_EQ(reach(0, &k, NULL), SL_OK);
-    sl_keeper_place_of(k, &where);
-    CHECK(where.within.number != 0);
-    CHECK_EQ(sl_keeper_note(k, note, NULL), SL_OK);
+    sl_keeper_get_location(k, &where);
+    CHECK(where.found_in.inode != 0);
+    CHECK_EQ(sl_keeper_get_status_note(k, note, NULL), SL_OK);
     CHECK(strstr(note, "'/media/ana/DISK1'") != NULL);
     folder_remove(folder);
 }
@@ -155,12 +155,12 @@ static void disks__that_are_away_are_asked_for(void)
 
 static void copies__are_both_named_and_given_nothing(void)
 {
-    struct sl_object o = { SL_OBJECT_SLIP, { 1 } }, more = { SL_OBJECT_SLIP, { 2 } };
-    struct sl_keeper_powers powers;
-    struct sl_keeper_pace pace;
+    struct sl_object o = { SL_OBJECT_ENTRY, { 1 } }, more = { SL_OBJECT_ENTRY, { 2 } };
+    struct sl_keeper_permissions powers;
+    struct sl_keeper_speed pace;
     enum sl_proof proof = SL_PROOF_NONE;
     struct sl_keeper *k = NULL;
-    char note[SL_KEEPER_NOTE];
+    char note[SL_KEEPER_NOTE_TEXT];
 
     begin("/media/ana/RED", "/media/ana/BLUE");
     CHECK_EQ(reach(0, &k, NULL), SL_OK);
@@ -174,11 +174,11 @@ static void copies__are_both_named_and_given_nothing(void)
     struct sl_err errs[4] = { 0 };
     CHECK_EQ(object_put(k, &more, 0, &errs[0]), SL_E_RETRY);
     CHECK_EQ(object_prove(k, &o, 0, &proof, &errs[1]), SL_E_RETRY);
-    CHECK_EQ(sl_keeper_try(k, &powers, &errs[2]), SL_E_RETRY);
-    CHECK_EQ(sl_keeper_pace(k, &pace, &errs[3]), SL_E_RETRY);
+    CHECK_EQ(sl_keeper_test_permissions(k, &powers, &errs[2]), SL_E_RETRY);
+    CHECK_EQ(sl_keeper_measure_speed(k, &pace, &errs[3]), SL_E_RETRY);
     for (size_t i = 0; i < 4; i++)
         CHECK(strstr(errs[i].text, "'/media/ana/RED' and '/media/ana/RED1'") != NULL);
-    CHECK_EQ(sl_keeper_note(k, note, NULL), SL_OK);
+    CHECK_EQ(sl_keeper_get_status_note(k, note, NULL), SL_OK);
     CHECK(strstr(note, "'/media/ana/RED', '/media/ana/RED1'") != NULL);
     CHECK_EQ(object_get(k, &o, 0), SL_OK); /* what is there can be read */
     sl_keeper_free(k);
@@ -191,7 +191,7 @@ static void copies__are_both_named_and_given_nothing(void)
 
 static void choose__sets_the_other_copies_aside_and_loses_nothing(void)
 {
-    struct sl_object o = { SL_OBJECT_SLIP, { 1 } };
+    struct sl_object o = { SL_OBJECT_ENTRY, { 1 } };
     struct sl_keeper *k = NULL;
     struct sl_err err = { 0 };
     unsigned others = 77;
@@ -202,19 +202,19 @@ static void choose__sets_the_other_copies_aside_and_loses_nothing(void)
     sl_keeper_free(k);
     copy("/media/ana/RED", "/media/ana/RED1");
     plugged_list("/media/ana/RED1", "ext4");
-    struct sl_keeper_at at = way(0);
-    CHECK_EQ(sl_keeper_choose(&at, "/media/ana/BLUE", &others, &err), SL_E_MISSING);
-    CHECK_EQ(sl_keeper_choose(&at, "/media/ana/NONE", &others, &err), SL_E_MISSING);
+    struct sl_keeper_config at = way(0);
+    CHECK_EQ(sl_keeper_choose_copy(&at, "/media/ana/BLUE", &others, &err), SL_E_MISSING);
+    CHECK_EQ(sl_keeper_choose_copy(&at, "/media/ana/NONE", &others, &err), SL_E_MISSING);
     CHECK_EQ(others, 77);
     CHECK(!gives_to(0, "/media/ana/RED"));
-    CHECK_EQ(sl_keeper_choose(&at, "/media/ana/RED1", &others, &err), SL_OK);
+    CHECK_EQ(sl_keeper_choose_copy(&at, "/media/ana/RED1", &others, &err), SL_OK);
     CHECK_EQ(others, 1);
     CHECK(gives_to(0, "/media/ana/RED1"));
     CHECK_EQ(folder_names(plugged_path("/media/ana/RED/" OBJECTS_FOLDER_TEXT ".copy/s")), 1);
-    CHECK_EQ(sl_keeper_choose(&at, "/media/ana/RED1", &others, &err), SL_OK);
+    CHECK_EQ(sl_keeper_choose_copy(&at, "/media/ana/RED1", &others, &err), SL_OK);
     CHECK_EQ(others, 0);
     copy("/media/ana/RED1/" OBJECTS_FOLDER_TEXT, "/media/ana/RED/" OBJECTS_FOLDER_TEXT); /* again */
-    CHECK_EQ(sl_keeper_choose(&at, "/media/ana/RED1", &others, &err), SL_OK);
+    CHECK_EQ(sl_keeper_choose_copy(&at, "/media/ana/RED1", &others, &err), SL_OK);
     CHECK_EQ(folder_names(plugged_path("/media/ana/RED/" OBJECTS_FOLDER_TEXT ".copy2/s")),
              folder_names(plugged_path("/media/ana/RED1/" OBJECTS_FOLDER_TEXT "/s")));
     folder_remove(folder);

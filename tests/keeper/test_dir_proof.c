@@ -8,7 +8,7 @@
 #include "check.h"
 
 static bool refuse_open, refuse_read;
-static int forget_says; /* what a fake forget() answers; 2: ask the kernel */
+static int forget_says; /* what a fake drop_cache() answers; 2: ask the kernel */
 static int last_direct;
 
 static int picky_open(void *self, int dir, const char *path, int flags, mode_t mode,
@@ -39,7 +39,7 @@ static ssize_t picky_preadv(void *self, int fd, const struct iovec *to, int coun
 static int picky_forget(void *self, int fd, off_t at, size_t count)
 {
     if (forget_says == 2)
-        return sl_os_real()->forget(self, fd, at, count);
+        return sl_os_real()->drop_cache(self, fd, at, count);
     errno = EOPNOTSUPP;
     return forget_says;
 }
@@ -55,7 +55,7 @@ static struct sl_keeper *reach(const char *folder)
     picky = *sl_os_real();
     picky.open = picky_open;
     picky.preadv = picky_preadv;
-    picky.forget = picky_forget;
+    picky.drop_cache = picky_forget;
     refuse_open = refuse_read = false;
     last_direct = -1;
     forget_says = 2;
@@ -73,8 +73,8 @@ static struct sl_keeper *reach(const char *folder)
 /* A proof of both kinds of object. */
 static enum sl_proof proof_of(struct sl_keeper *k)
 {
-    struct sl_object full = object_named(SL_OBJECT_FULL, 1);
-    struct sl_object slip = object_named(SL_OBJECT_SLIP, 1);
+    struct sl_object full = object_named(SL_OBJECT_SHARD, 1);
+    struct sl_object slip = object_named(SL_OBJECT_ENTRY, 1);
     enum sl_proof a = SL_PROOF_NONE, b = SL_PROOF_NONE;
     bool again = refuse_read;
 
@@ -95,7 +95,7 @@ static void prove__reads_past_the_page_cache_on_a_disk(void)
     struct sl_keeper *k = reach(folder);
     enum sl_proof proof = proof_of(k);
     if (on_a_disk)
-        CHECK_EQ(proof, SL_PROOF_MEDIUM);
+        CHECK_EQ(proof, SL_PROOF_DISK);
     else
         check_skip("the folder for tests lies in memory");
     sl_keeper_free(k);
@@ -111,7 +111,7 @@ static void prove__shows_that_pages_are_gone_where_direct_reads_are_refused(void
     refuse_open = true;
     enum sl_proof proof = proof_of(k);
     if (on_a_disk)
-        CHECK_EQ(proof, SL_PROOF_MEDIUM);
+        CHECK_EQ(proof, SL_PROOF_DISK);
     else
         check_skip("the folder for tests lies in memory");
     refuse_open = false;
@@ -161,7 +161,7 @@ static int spoil(const char *folder, const struct sl_object *o, off_t at)
     char text[SL_OBJECT_TEXT], path[FOLDER_TEXT * 2];
     uint8_t byte = 0;
 
-    sl_object_text(o, text);
+    sl_object_name_text(o, text);
     (void)snprintf(path, sizeof path, "%s/%s/%s", folder, OBJECTS_FOLDER_TEXT, text);
     int fd = open(path, O_RDWR | O_CLOEXEC);
     bool done = fd >= 0 && pread(fd, &byte, 1, at) == 1;
@@ -173,9 +173,9 @@ static int spoil(const char *folder, const struct sl_object *o, off_t at)
 static void prove__notices_one_wrong_bit_anywhere(void)
 {
     static const off_t places[] = { 0,       4095,    4096,    65535,
-                                    1048575, 1048576, 4000000, SL_FULL_BYTES - 1 };
+                                    1048575, 1048576, 4000000, SL_SHARD_BYTES - 1 };
     char folder[FOLDER_TEXT];
-    struct sl_object o = object_named(SL_OBJECT_FULL, 1);
+    struct sl_object o = object_named(SL_OBJECT_SHARD, 1);
 
     folder_new(NULL, folder);
     for (int refuse = 0; refuse < 2; refuse++) {
@@ -183,7 +183,7 @@ static void prove__notices_one_wrong_bit_anywhere(void)
         refuse_open = refuse;
         CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
         for (size_t i = 0; i < sizeof places / sizeof *places; i++) {
-            enum sl_proof proof = SL_PROOF_MEDIUM;
+            enum sl_proof proof = SL_PROOF_DISK;
             struct sl_err err = { 0 };
             CHECK_EQ(spoil(folder, &o, places[i]), 0);
             CHECK_EQ(object_prove(k, &o, 0, &proof, &err), SL_E_BROKEN);
@@ -202,13 +202,13 @@ static void prove__fails_where_the_disk_fails(void)
 {
     static const enum fault_call calls[] = { CALL_OPEN, CALL_FSTAT, CALL_PREADV };
     char folder[FOLDER_TEXT];
-    struct sl_object o = object_named(SL_OBJECT_FULL, 1);
+    struct sl_object o = object_named(SL_OBJECT_SHARD, 1);
 
     folder_new(NULL, folder);
     for (size_t i = 0; i < sizeof calls / sizeof *calls; i++) {
         struct os_fault f;
         struct sl_keeper *k = NULL;
-        enum sl_proof proof = SL_PROOF_MEDIUM;
+        enum sl_proof proof = SL_PROOF_DISK;
         os_fault_start(&f, FAULT_BIT(calls[i]), FAULT_EVER, 0, EIO);
         CHECK_EQ(fake_reach(&f.os, folder, &OBJECTS_FOLDER, true, &k, NULL), SL_OK);
         CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);

@@ -14,23 +14,25 @@
 #define SFTP   "sftp://user@keeper.test/film"
 #define SECOND UINT64_C(1000000000)
 
-static const struct sl_object NAME = { .kind = SL_OBJECT_SLIP };
-static uint8_t content[SL_SLIP_BYTES];
+static const struct sl_object NAME = { .kind = SL_OBJECT_ENTRY };
+static uint8_t content[SL_STORED_ENTRY_BYTES];
 static const struct sl_view CONTENT = { content, sizeof content };
 static struct sl_secret *credentials;
-static struct sl_net_rules rules;
+static struct sl_net_settings rules;
 static struct sl_err err;
 
-static struct sl_keeper_at keeper_at(const char *url, const char *labels)
+static struct sl_keeper_config keeper_at(const char *url, const char *labels)
 {
     static const struct sl_id folder;
 
-    return (struct sl_keeper_at){ &script.os, &rules, url, labels, credentials, .folder = &folder };
+    return (struct sl_keeper_config){ &script.os, &rules,      url,
+                                      labels,     credentials, .folder = &folder };
 }
 
-static struct sl_keeper *open_with(const char *url, const char *labels, struct sl_reply opened)
+static struct sl_keeper *open_with(const char *url, const char *labels,
+                                   struct sl_remote_reply opened)
 {
-    const struct sl_keeper_at at = keeper_at(url, labels);
+    const struct sl_keeper_config at = keeper_at(url, labels);
     struct sl_keeper *k = NULL;
 
     script_reply(opened);
@@ -43,17 +45,17 @@ static struct sl_keeper *open_with(const char *url, const char *labels, struct s
 
 static struct sl_keeper *open_keeper(const char *url)
 {
-    rules = (struct sl_net_rules){ .tries = 1, .silence_ms = 1000 };
+    rules = (struct sl_net_settings){ .tries = 1, .stall_ms = 1000 };
     script_begin();
-    return open_with(url, "", (struct sl_reply){ .met = true });
+    return open_with(url, "", (struct sl_remote_reply){ .has_responded = true });
 }
 
 static sl_rc prove(struct sl_keeper *k, enum sl_proof expected)
 {
     static _Alignas(SL_PAGE_BYTES) uint8_t scratch[SL_PAGE_BYTES];
-    enum sl_proof proof = SL_PROOF_FAR;
-    sl_rc rc = sl_keeper_prove(k, &NAME, &CONTENT, 1, (struct sl_pages){ scratch, sizeof scratch },
-                               &proof, &err);
+    enum sl_proof proof = SL_PROOF_REMOTE;
+    sl_rc rc = sl_keeper_verify(
+        k, &NAME, &CONTENT, 1, (struct sl_aligned_memory){ scratch, sizeof scratch }, &proof, &err);
 
     CHECK_EQ(proof, expected);
     return rc;
@@ -68,7 +70,7 @@ static sl_rc get(struct sl_keeper *k)
 
 static void script_content(uint32_t bytes)
 {
-    script_reply((struct sl_reply){ .follows = bytes });
+    script_reply((struct sl_remote_reply){ .payload_bytes = bytes });
     script_bytes(content, bytes);
 }
 
@@ -79,15 +81,15 @@ static void proof__by_reading_needs_every_byte(void)
     SL_AUTO_FREE(keeper) *k = open_keeper(DAV);
 
     script_content(sizeof content);
-    CHECK_EQ(prove(k, SL_PROOF_FAR), SL_OK);
-    CHECK_EQ(script.received.len, sizeof(struct sl_call));
+    CHECK_EQ(prove(k, SL_PROOF_REMOTE), SL_OK);
+    CHECK_EQ(script.received.len, sizeof(struct sl_remote_call_header));
     for (size_t from_end = 1; from_end <= sizeof content; from_end *= 16) {
         script_content(sizeof content);
         script.replies.at[script.replies.len - from_end] ^= 1;
         CHECK_EQ(prove(k, SL_PROOF_NONE), SL_E_BROKEN);
     }
-    script_reply((struct sl_reply){
-        .yes = true, .evidence = { .forbidden = true, .has_digest = true, .independent = true } });
+    script_reply((struct sl_remote_reply){
+        .flag = true, .evidence = { .forbidden = true, .has_digest = true, .independent = true } });
     CHECK_EQ(prove(k, SL_PROOF_NONE), SL_OK);
     script_content(sizeof content - 1);
     CHECK_EQ(prove(k, SL_PROOF_NONE), SL_E_RETRY);
@@ -96,15 +98,15 @@ static void proof__by_reading_needs_every_byte(void)
 static void proof__by_mac_cannot_be_replayed(void)
 {
     SL_AUTO_FREE(keeper) *k = open_keeper(SCRIPT_KEEP);
-    const struct sl_keep_target target = { .what = SL_KEEP_OBJECT, .object = NAME };
-    struct sl_reply reply = { .evidence = { .has_digest = true, .independent = true } };
-    struct sl_call call;
+    const struct sl_keep_target target = { .kind = SL_KEEP_OBJECT, .object = NAME };
+    struct sl_remote_reply reply = { .evidence = { .has_digest = true, .independent = true } };
+    struct sl_remote_call_header call;
 
     script_reply(reply);
     CHECK_EQ(prove(k, SL_PROOF_NONE), SL_E_BROKEN);
     CHECK_EQ(script.received.len, sizeof call);
     memcpy(&call, script.received.at, sizeof call);
-    sl_keep_mac(call.nonce, &target, &CONTENT, 1, reply.evidence.digest);
+    sl_keep_compute_proof(call.nonce, &target, &CONTENT, 1, reply.evidence.digest);
     script_reply(reply);
     CHECK_EQ(prove(k, SL_PROOF_NONE), SL_E_BROKEN);
 }
@@ -113,24 +115,25 @@ static void proof__is_not_sent_the_object_where_a_token_may_audit(void)
 {
     SL_AUTO_FREE(keeper) *k = open_keeper(SCRIPT_KEEP);
 
-    script_reply((struct sl_reply){ .evidence.forbidden = true });
+    script_reply((struct sl_remote_reply){ .evidence.forbidden = true });
     CHECK_EQ(prove(k, SL_PROOF_NONE), SL_E_REFUSED);
-    CHECK_EQ(script.received.len, sizeof(struct sl_call));
+    CHECK_EQ(script.received.len, sizeof(struct sl_remote_call_header));
 }
 
 static void proof__by_etag_needs_the_md5(void)
 {
     SL_AUTO_FREE(keeper) *k = open_keeper(S3);
-    const struct sl_reply forbidden = { .evidence.forbidden = true };
-    const struct sl_reply wrong = { .evidence = { .has_digest = true, .independent = true } };
-    struct sl_reply right = wrong;
+    const struct sl_remote_reply forbidden = { .evidence.forbidden = true };
+    const struct sl_remote_reply wrong = { .evidence = { .has_digest = true,
+                                                         .independent = true } };
+    struct sl_remote_reply right = wrong;
 
     CHECK(sl_md5_of_pieces(&CONTENT, 1, right.evidence.digest));
     script_reply(wrong);
     script_reply(forbidden);
     CHECK_EQ(prove(k, SL_PROOF_NONE), SL_OK);
     script_reply(right);
-    CHECK_EQ(prove(k, SL_PROOF_FAR), SL_OK);
+    CHECK_EQ(prove(k, SL_PROOF_REMOTE), SL_OK);
     script_reply(wrong);
     script_reply(forbidden);
     CHECK_EQ(prove(k, SL_PROOF_NONE), SL_E_BROKEN);
@@ -141,17 +144,17 @@ static void proof__by_etag_needs_the_md5(void)
 
 static void reply__with_a_wrong_length_or_code_is_no_lie_of_the_keeper(void)
 {
-    static const struct sl_reply replies[] = {
-        { .follows = 0 },
-        { .follows = 7 },
-        { .follows = 9 },
-        { .follows = UINT32_MAX },
-        { .rc = SL_E_BROKEN, .follows = 8 },
+    static const struct sl_remote_reply replies[] = {
+        { .payload_bytes = 0 },
+        { .payload_bytes = 7 },
+        { .payload_bytes = 9 },
+        { .payload_bytes = UINT32_MAX },
+        { .rc = SL_E_BROKEN, .payload_bytes = 8 },
         { .rc = SL_E_CANCELLED },
         { .rc = SL_E_UNSAFE },
-        { .follows = 8, .key = "0123456789+net:x" },
-        { .type = SL_REPLY_PAY, .pay_bytes = 1 },
-        { .type = SL_REPLY_NAMES, .names = { content, SL_LISTED_BYTES } },
+        { .payload_bytes = 8, .key = "0123456789+net:x" },
+        { .type = SL_REPLY_BANDWIDTH, .requested_bytes = 1 },
+        { .type = SL_REPLY_NAMES, .names = { content, SL_LIST_ITEM_BYTES } },
     };
 
     for (size_t i = 0; i < sizeof replies / sizeof *replies; i++) {
@@ -167,11 +170,11 @@ static void reply__with_a_wrong_length_or_code_is_no_lie_of_the_keeper(void)
 static void death__at_any_byte_is_temporary(void)
 {
     for (size_t len = 0, all = 1; len <= all; len++) {
-        const struct sl_keeper_at at = keeper_at(DAV, "");
+        const struct sl_keeper_config at = keeper_at(DAV, "");
         SL_AUTO_FREE(keeper) *k = NULL;
         script_begin();
-        script_reply((struct sl_reply){ .met = true });
-        script_reply((struct sl_reply){ .type = SL_REPLY_PROGRESS });
+        script_reply((struct sl_remote_reply){ .has_responded = true });
+        script_reply((struct sl_remote_reply){ .type = SL_REPLY_PROGRESS });
         script_content(8);
         all = script.replies.len;
         script.replies.len = len;
@@ -187,9 +190,9 @@ static void next_call__starts_another_process(void)
 
     CHECK_EQ(get(k), SL_E_RETRY);
     script_hello();
-    script_reply((struct sl_reply){ .rc = SL_E_MISSING }); /* the folder, not the object */
+    script_reply((struct sl_remote_reply){ .rc = SL_E_MISSING }); /* the folder, not the object */
     CHECK_EQ(get(k), SL_E_RETRY);
-    script_reply((struct sl_reply){ .met = true });
+    script_reply((struct sl_remote_reply){ .has_responded = true });
     script_content(8);
     CHECK_EQ(get(k), SL_OK);
     CHECK_EQ(script.started, 2);
@@ -198,7 +201,7 @@ static void next_call__starts_another_process(void)
 static void credentials__go_only_to_a_confined_process_of_this_build(void)
 {
     static const size_t changed[] = { 0, offsetof(struct sl_hello, confined) };
-    const struct sl_keeper_at at = keeper_at(DAV, "");
+    const struct sl_keeper_config at = keeper_at(DAV, "");
     struct sl_keeper *k = NULL;
 
     for (size_t i = 0; i < 2; i++) {
@@ -214,11 +217,13 @@ static void text__is_escaped_indented_and_never_a_verdict(void)
 {
     SL_AUTO_FREE(keeper) *k = open_keeper(DAV);
 
-    script_reply((struct sl_reply){ .rc = SL_E_REFUSED, .text = sl_view_of("\r\033[K\nkept: A") });
+    script_reply(
+        (struct sl_remote_reply){ .rc = SL_E_REFUSED, .text = sl_view_of("\r\033[K\nkept: A") });
     CHECK_EQ(get(k), SL_E_REFUSED);
     CHECK(strcmp(err.text, "keeper.test:443: \\x0d\\x1b[K\n  kept: A\n"
                            "  while accessing keeper '" DAV "'") == 0);
-    script_reply((struct sl_reply){ .rc = SL_E_REFUSED, .text = sl_view_of("\nSAFE to format") });
+    script_reply(
+        (struct sl_remote_reply){ .rc = SL_E_REFUSED, .text = sl_view_of("\nSAFE to format") });
     CHECK_EQ(get(k), SL_E_RETRY);
     CHECK(strstr(err.text, "format") == NULL);
 }
@@ -226,14 +231,15 @@ static void text__is_escaped_indented_and_never_a_verdict(void)
 static void fingerprint__cannot_add_a_label(void)
 {
     static const char text[] = SCRIPT_TOKEN ",tls=no";
-    const struct sl_keeper_at at = keeper_at(DAV, "");
+    const struct sl_keeper_config at = keeper_at(DAV, "");
     char fingerprint[SL_FINGERPRINT_TEXT];
 
     for (uint32_t len = 63; len < sizeof text; len++) {
         script_begin();
-        script_reply((struct sl_reply){ .follows = len });
+        script_reply((struct sl_remote_reply){ .payload_bytes = len });
         script_bytes(text, len);
-        CHECK_EQ(sl_remote_fingerprint(&at, fingerprint, &err), len == 64 ? SL_OK : SL_E_RETRY);
+        CHECK_EQ(sl_remote_fetch_fingerprint(&at, fingerprint, &err),
+                 len == 64 ? SL_OK : SL_E_RETRY);
         CHECK(memmem(script.received.at, script.received.len, "audit=", 6) == NULL);
     }
 }
@@ -244,7 +250,8 @@ static void progress__extends_no_deadline(void)
 {
     for (unsigned delay_ms = 0; delay_ms <= 400; delay_ms += 400) {
         SL_AUTO_FREE(keeper) *k = open_keeper(DAV);
-        script_reply((struct sl_reply){ SL_REPLY_PROGRESS, SL_MOVED_YES, .acknowledged = 1000 });
+        script_reply(
+            (struct sl_remote_reply){ SL_REPLY_PROGRESS, SL_ACTIVITY_DATA, .acknowledged = 1000 });
         script.then = THEN_REPEATS;
         script.delay_ms = delay_ms;
         CHECK_EQ(get(k), SL_E_RETRY);
@@ -262,7 +269,7 @@ static void frozen_process__is_given_up_or_cancelled(void)
     for (int cancels = 0; cancels < 2; cancels++) {
         SL_AUTO_FREE(keeper) *k = open_keeper(DAV);
         script.then = THEN_FREEZES;
-        rules.stopped = cancels ? after_two_seconds : NULL;
+        rules.is_cancelled = cancels ? after_two_seconds : NULL;
         CHECK_EQ(get(k), cancels ? SL_E_CANCELLED : SL_E_RETRY);
         CHECK_EQ(script.now_ns / SECOND, cancels ? 2 : 21);
         CHECK_EQ(script.running, 0);
@@ -272,12 +279,12 @@ static void frozen_process__is_given_up_or_cancelled(void)
 static void rate_limit__is_spent_one_gulp_at_a_time(void)
 {
     SL_AUTO_FREE(keeper) *k = open_keeper(DAV);
-    struct sl_net_pace pace = { 0 };
+    struct sl_net_rate_limiter pace = { 0 };
 
-    rules.pace = &pace;
+    rules.rate_limiter = &pace;
     rules.down_bytes_s = 40000;
-    script_reply((struct sl_reply){ .type = SL_REPLY_PAY, .pay_bytes = 10000 });
-    script_reply((struct sl_reply){ .type = SL_REPLY_PAY, .pay_bytes = 10001 });
+    script_reply((struct sl_remote_reply){ .type = SL_REPLY_BANDWIDTH, .requested_bytes = 10000 });
+    script_reply((struct sl_remote_reply){ .type = SL_REPLY_BANDWIDTH, .requested_bytes = 10001 });
     CHECK_EQ(get(k), SL_E_RETRY);
     CHECK_EQ(pace.down_ns, SECOND / 4);
 }
@@ -293,10 +300,11 @@ static void listing__has_an_end(void)
     SL_AUTO_FREE(keeper) *k = open_keeper(SCRIPT_KEEP);
     uint64_t count = 0;
 
-    script_reply((struct sl_reply){
-        .type = SL_REPLY_NAMES, .names = { content, (size_t)SL_LISTED_MAX * SL_LISTED_BYTES } });
+    script_reply((struct sl_remote_reply){
+        .type = SL_REPLY_NAMES,
+        .names = { content, (size_t)SL_LIST_ITEMS_MAX * SL_LIST_ITEM_BYTES } });
     script.then = THEN_REPEATS;
-    CHECK_EQ(sl_keeper_list(k, SL_OBJECT_FULL, count_name, &count, NULL, &err), SL_E_RETRY);
+    CHECK_EQ(sl_keeper_list(k, SL_OBJECT_SHARD, count_name, &count, NULL, &err), SL_E_RETRY);
     CHECK_EQ(count >> 20, 16);
 }
 
@@ -328,22 +336,22 @@ static void place__comes_from_the_address_the_dialler_and_the_pin(void)
           "host-key=ssh-ed25519 YWJj comment",
           { .address = "192.0.2.1" },
           "+net:192.0.2.1+pub:ffffffffffffffff+pub:ba7816bf8f01cfea" },
-        { DAV, "", { .address = "192.0.2.1", .self = 1 }, NULL },
+        { DAV, "", { .address = "192.0.2.1", .is_local = 1 }, NULL },
         { DAV, "", { .address = "" }, NULL },
     };
 
-    rules = (struct sl_net_rules){ 0 };
+    rules = (struct sl_net_settings){ 0 };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct sl_keeper_place place;
+        struct sl_keeper_location place;
         script_begin();
         script.peer = rows[i].peer;
         SL_AUTO_FREE(keeper) *k =
             open_with(rows[i].url, rows[i].labels,
-                      (struct sl_reply){ .met = true, .key = "ffffffffffffffff" });
-        sl_keeper_place_of(k, &place);
-        CHECK_EQ(place.far, rows[i].names != NULL);
-        CHECK_EQ(place.silent, rows[i].peer.address[0] == '\0');
-        CHECK_EQ(sl_disk_shared(place.disk, "net:keeper.test"), place.far);
+                      (struct sl_remote_reply){ .has_responded = true, .key = "ffffffffffffffff" });
+        sl_keeper_get_location(k, &place);
+        CHECK_EQ(place.is_remote, rows[i].names != NULL);
+        CHECK_EQ(place.no_response, rows[i].peer.address[0] == '\0');
+        CHECK_EQ(sl_domain_share_disk_or_host(place.disk, "net:keeper.test"), place.is_remote);
         CHECK(strcmp(place.disk + strcspn(place.disk, "+"),
                      rows[i].names != NULL ? rows[i].names : "") == 0);
     }
@@ -352,14 +360,14 @@ static void place__comes_from_the_address_the_dialler_and_the_pin(void)
 static void place__keeps_the_first_address(void)
 {
     SL_AUTO_FREE(keeper) *k = open_keeper(DAV);
-    struct sl_keeper_place place;
+    struct sl_keeper_location place;
 
     script.peer = (struct sl_dial_report){ .address = "192.0.2.2" };
     script.reports = 1;
     script_content(8);
     CHECK_EQ(get(k), SL_OK);
-    sl_keeper_place_of(k, &place);
-    CHECK(script.reports == 2 && sl_disk_shared(place.disk, "net:192.0.2.1"));
+    sl_keeper_get_location(k, &place);
+    CHECK(script.reports == 2 && sl_domain_share_disk_or_host(place.disk, "net:192.0.2.1"));
 }
 
 int main(void)
@@ -383,9 +391,9 @@ int main(void)
         CASE(place__keeps_the_first_address),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK ||
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK ||
         sl_secret_copy(sl_view_of("audit=" SCRIPT_TOKEN "\n"), &credentials, NULL) != SL_OK)
         return EXIT_FAILURE;
-    sl_random(content, sizeof content);
+    sl_random_bytes(content, sizeof content);
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -10,11 +10,11 @@
 #define HEAD "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n"
 
 struct told {
-    struct sl_dav_thing things[8];
+    struct sl_dav_resource things[8];
     unsigned count;
 };
 
-static sl_rc note(void *who, const struct sl_dav_thing *thing, struct sl_err *err)
+static sl_rc note(void *who, const struct sl_dav_resource *thing, struct sl_err *err)
 {
     struct told *t = who;
 
@@ -31,7 +31,7 @@ static sl_rc read_text(const char *text)
     struct sl_view in = { (const uint8_t *)text, strlen(text) };
 
     told = (struct told){ 0 };
-    return sl_dav_multistatus_read(in, note, &told, NULL);
+    return sl_dav_multistatus_parse(in, note, &told, NULL);
 }
 
 static struct sl_view view_of(const char *text)
@@ -60,12 +60,12 @@ static void multistatus__reads_any_prefix_and_keeps_only_what_is_there(void)
     CHECK_EQ(told.count, 2);
     CHECK(strcmp(told.things[0].href, "/a/b%20c/") == 0 && told.things[0].is_folder);
     CHECK_EQ(told.things[0].bytes, UINT64_MAX);
-    CHECK_EQ(told.things[0].free, 123);
-    CHECK_EQ(told.things[0].changed_s, 1795843413);
+    CHECK_EQ(told.things[0].free_bytes, 123);
+    CHECK_EQ(told.things[0].modified_s, 1795843413);
     CHECK(strcmp(told.things[1].href, "/a/x") == 0 && !told.things[1].is_folder);
     CHECK_EQ(told.things[1].bytes, 65536);
-    CHECK_EQ(told.things[1].free, UINT64_MAX);
-    CHECK_EQ(told.things[1].changed_s, -1);
+    CHECK_EQ(told.things[1].free_bytes, UINT64_MAX);
+    CHECK_EQ(told.things[1].modified_s, -1);
 }
 
 static void multistatus__refuses_what_is_none(void)
@@ -109,15 +109,15 @@ static void multistatus__takes_no_number_that_is_none(void)
 
 static void date__reads_the_one_form_and_no_other(void)
 {
-    CHECK_EQ(sl_dav_date(view_of("Thu, 01 Jan 1970 00:00:00 GMT")), 0);
-    CHECK_EQ(sl_dav_date(view_of("Tue, 29 Feb 2028 23:59:59 GMT")), 1835481599);
-    CHECK_EQ(sl_dav_date(view_of("Wed, 01 Mar 2028 00:00:00 GMT")), 1835481600);
-    CHECK_EQ(sl_dav_date(view_of("Sun, 31 Dec 2000 23:59:60 GMT")), 978307200);
-    CHECK_EQ(sl_dav_date(view_of("Thu, 01 Foo 1970 00:00:00 GMT")), -1);
-    CHECK_EQ(sl_dav_date(view_of("Thu, 01 Jan 1970 00:00:00 CET")), -1);
-    CHECK_EQ(sl_dav_date(view_of("Thu, 01 Jan 1969 00:00:00 GMT")), -1);
-    CHECK_EQ(sl_dav_date(view_of("Thu, 0x Jan 1970 00:00:00 GMT")), -1);
-    CHECK_EQ(sl_dav_date(view_of("")), -1);
+    CHECK_EQ(sl_dav_parse_date(view_of("Thu, 01 Jan 1970 00:00:00 GMT")), 0);
+    CHECK_EQ(sl_dav_parse_date(view_of("Tue, 29 Feb 2028 23:59:59 GMT")), 1835481599);
+    CHECK_EQ(sl_dav_parse_date(view_of("Wed, 01 Mar 2028 00:00:00 GMT")), 1835481600);
+    CHECK_EQ(sl_dav_parse_date(view_of("Sun, 31 Dec 2000 23:59:60 GMT")), 978307200);
+    CHECK_EQ(sl_dav_parse_date(view_of("Thu, 01 Foo 1970 00:00:00 GMT")), -1);
+    CHECK_EQ(sl_dav_parse_date(view_of("Thu, 01 Jan 1970 00:00:00 CET")), -1);
+    CHECK_EQ(sl_dav_parse_date(view_of("Thu, 01 Jan 1969 00:00:00 GMT")), -1);
+    CHECK_EQ(sl_dav_parse_date(view_of("Thu, 0x Jan 1970 00:00:00 GMT")), -1);
+    CHECK_EQ(sl_dav_parse_date(view_of("")), -1);
 }
 
 static void name__is_one_step_beneath_the_folder_at_the_same_host(void)
@@ -151,7 +151,7 @@ static void name__is_one_step_beneath_the_folder_at_the_same_host(void)
 
     for (size_t i = 0; i < sizeof hrefs / sizeof *hrefs; i++) {
         char name[17] = "?";
-        bool ours = sl_dav_name(hrefs[i].href, "box.example", "/a b/f/", name, sizeof name);
+        bool ours = sl_dav_child_name(hrefs[i].href, "box.example", "/a b/f/", name, sizeof name);
         CHECK_EQ(ours, hrefs[i].name != NULL);
         if (ours != (hrefs[i].name != NULL) || (ours && strcmp(name, hrefs[i].name) != 0)) {
             printf("# '%s' is '%s'\n", hrefs[i].href, name);
@@ -159,8 +159,8 @@ static void name__is_one_step_beneath_the_folder_at_the_same_host(void)
         }
     }
     char name[8];
-    CHECK(sl_dav_name("http://[::1]:80/f/ab", "::1", "/f/", name, sizeof name));
-    CHECK(!sl_dav_name("http://[::1/f/ab", "::1", "/f/", name, sizeof name));
+    CHECK(sl_dav_child_name("http://[::1]:80/f/ab", "::1", "/f/", name, sizeof name));
+    CHECK(!sl_dav_child_name("http://[::1/f/ab", "::1", "/f/", name, sizeof name));
 }
 
 int main(void)

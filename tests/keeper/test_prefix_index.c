@@ -33,7 +33,7 @@ static void draw(struct row *rows, size_t count, size_t same, uint8_t with)
     }
 }
 
-static void holds(struct sl_fronts *f, size_t count, size_t same, uint8_t with)
+static void holds(struct sl_prefix_index *f, size_t count, size_t same, uint8_t with)
 {
     static struct row rows[20000], want[20000];
     size_t wrong = 0;
@@ -41,50 +41,50 @@ static void holds(struct sl_fronts *f, size_t count, size_t same, uint8_t with)
     draw(rows, count, same, with);
     memcpy(want, rows, count * sizeof *rows);
     qsort(want, count, sizeof *want, by_name);
-    sl_fronts_sort(f, rows, count, sizeof *rows);
+    sl_prefix_index_sort(f, rows, count, sizeof *rows);
     CHECK(memcmp(rows, want, count * sizeof *rows) == 0);
     if (count % 2 == 0) /* the same comes of rows that are in order */
-        sl_fronts_of_sorted(f, rows, count, sizeof *rows);
+        sl_prefix_index_build(f, rows, count, sizeof *rows);
     for (size_t i = 0; i < count; i++) {
-        sl_fronts_foresee(f, rows, sizeof *rows, want[i].name);
-        const struct row *found = sl_fronts_find(f, rows, count, sizeof *rows, want[i].name);
+        sl_prefix_index_prefetch(f, rows, sizeof *rows, want[i].name);
+        const struct row *found = sl_prefix_index_find(f, rows, count, sizeof *rows, want[i].name);
         wrong += found == NULL || memcmp(found, &want[i], sizeof *found) != 0;
         want[i].name[SL_NAME_BYTES - 1] |= 1;
-        wrong += sl_fronts_find(f, rows, count, sizeof *rows, want[i].name) != NULL;
+        wrong += sl_prefix_index_find(f, rows, count, sizeof *rows, want[i].name) != NULL;
     }
     CHECK_EQ(wrong, 0);
 }
 
 static void fronts__sort_and_find_any_number_of_names(void)
 {
-    struct sl_fronts f = { 0 };
+    struct sl_prefix_index f = { 0 };
 
     holds(&f, 20000, 0, 0);
     for (size_t count = 0; count < 70; count++)
         holds(&f, count, 0, 0);
-    sl_fronts_clear(&f);
+    sl_prefix_index_clear(&f);
 }
 
 static void fronts__take_names_that_begin_alike_or_are_the_same(void)
 {
-    struct sl_fronts f = { 0 };
+    struct sl_prefix_index f = { 0 };
 
     for (size_t same = 1; same <= SL_NAME_BYTES; same *= 2) {
         holds(&f, 5000, same, 0);
         holds(&f, 5000, same, 0xff);
     }
-    sl_fronts_clear(&f);
+    sl_prefix_index_clear(&f);
 }
 
 static void fronts__find_nothing_where_nothing_was_listed(void)
 {
     static const uint8_t name[SL_NAME_BYTES];
-    struct sl_fronts f = { 0 };
+    struct sl_prefix_index f = { 0 };
 
-    CHECK(sl_fronts_find(&f, NULL, 0, sizeof name, name) == NULL);
-    sl_fronts_sort(&f, NULL, 0, sizeof name);
-    CHECK(sl_fronts_find(&f, NULL, 0, sizeof name, name) == NULL);
-    sl_fronts_clear(&f);
+    CHECK(sl_prefix_index_find(&f, NULL, 0, sizeof name, name) == NULL);
+    sl_prefix_index_sort(&f, NULL, 0, sizeof name);
+    CHECK(sl_prefix_index_find(&f, NULL, 0, sizeof name, name) == NULL);
+    sl_prefix_index_clear(&f);
 }
 
 int main(void)

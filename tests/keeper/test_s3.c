@@ -61,7 +61,7 @@ static void s3__says_what_is_wrong_and_what_to_do(void)
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         SL_AUTO_FREE(keeper) *k = reach(rows[i].bucket);
-        struct sl_object o = object_named(SL_OBJECT_SLIP, 1);
+        struct sl_object o = object_named(SL_OBJECT_ENTRY, 1);
         struct sl_err err = { 0 };
         sl_rc rc = object_put(k, &o, 0, &err);
         if (strcmp(rows[i].bucket, "all200bare") == 0) {
@@ -84,9 +84,9 @@ static void s3__proves_only_what_the_store_holds(void)
         enum sl_proof proof;
         bool can_prove;
     } rows[] = {
-        { "good", SL_OK, SL_PROOF_FAR, true },
-        { "sse", SL_OK, SL_PROOF_FAR, true },
-        { "many-parts", SL_OK, SL_PROOF_FAR, true },
+        { "good", SL_OK, SL_PROOF_REMOTE, true },
+        { "sse", SL_OK, SL_PROOF_REMOTE, true },
+        { "many-parts", SL_OK, SL_PROOF_REMOTE, true },
         { "blind", SL_OK, SL_PROOF_NONE, false },
         { "sse-blind", SL_OK, SL_PROOF_NONE, false },
         { "cuts", SL_E_BROKEN, SL_PROOF_NONE, true },
@@ -102,17 +102,17 @@ static void s3__proves_only_what_the_store_holds(void)
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         SL_AUTO_FREE(keeper) *k = reach(rows[i].bucket);
-        struct sl_object o = object_named(SL_OBJECT_FULL, 2);
+        struct sl_object o = object_named(SL_OBJECT_SHARD, 2);
         enum sl_proof proof = SL_PROOF_NONE;
         struct sl_err err = { 0 };
         (void)object_put(k, &o, 0, &err);
         sl_rc rc = object_prove(k, &o, 0, &proof, &err);
         if (rc != rows[i].rc || proof != rows[i].proof ||
-            sl_keeper_can_prove(k) != rows[i].can_prove)
+            sl_keeper_can_verify(k) != rows[i].can_prove)
             printf("# %s: %d, proof %d: %s\n", rows[i].bucket, (int)rc, (int)proof, err.text);
         CHECK_EQ(rc, rows[i].rc);
         CHECK_EQ(proof, rows[i].proof);
-        CHECK_EQ(sl_keeper_can_prove(k), rows[i].can_prove);
+        CHECK_EQ(sl_keeper_can_verify(k), rows[i].can_prove);
     }
 }
 
@@ -124,10 +124,10 @@ static void s3__sends_the_checksum_that_a_locking_bucket_wants(void)
         sl_rc rc;
         enum sl_proof proof;
     } rows[] = {
-        { "locks", "", SL_OK, SL_PROOF_FAR },
-        { "locks", "lock-days=3", SL_OK, SL_PROOF_FAR },
-        { "locks-by-md5", "", SL_OK, SL_PROOF_FAR },
-        { "locks-by-md5", "lock-days=3", SL_OK, SL_PROOF_FAR },
+        { "locks", "", SL_OK, SL_PROOF_REMOTE },
+        { "locks", "lock-days=3", SL_OK, SL_PROOF_REMOTE },
+        { "locks-by-md5", "", SL_OK, SL_PROOF_REMOTE },
+        { "locks-by-md5", "lock-days=3", SL_OK, SL_PROOF_REMOTE },
         { "locks-by-md5-believes", "", SL_E_BROKEN,
           SL_PROOF_NONE }, /* our own sum proves nothing */
     };
@@ -138,18 +138,18 @@ static void s3__sends_the_checksum_that_a_locking_bucket_wants(void)
                        rows[i].bucket);
         SL_AUTO_FREE(keeper) *writer = s3_reach(url, rows[i].labels, access_words, &OBJECTS_FOLDER);
         SL_AUTO_FREE(keeper) *later = s3_reach(url, "", access_words, &OBJECTS_FOLDER);
-        struct sl_keeper_powers can = { 0 };
+        struct sl_keeper_permissions can = { 0 };
         struct sl_err err = { 0 };
         for (unsigned n = 0; n < 2; n++) {
-            struct sl_object o = object_named(SL_OBJECT_SLIP, 50 + 2 * i + n);
+            struct sl_object o = object_named(SL_OBJECT_ENTRY, 50 + 2 * i + n);
             enum sl_proof proof = SL_PROOF_NONE;
             SAYS(object_put(writer, &o, 0, &err), SL_OK, err, "");
             CHECK_EQ(object_prove(n == 0 ? writer : later, &o, 0, &proof, &err), rows[i].rc);
             CHECK_EQ(proof, rows[i].proof);
         }
         if (rows[i].rc == SL_OK)
-            SAYS(sl_keeper_try(later, &can, &err), SL_OK, err, "");
-        CHECK_EQ(can.write, rows[i].rc == SL_OK ? SL_CAN_YES : SL_CAN_UNKNOWN);
+            SAYS(sl_keeper_test_permissions(later, &can, &err), SL_OK, err, "");
+        CHECK_EQ(can.write, rows[i].rc == SL_OK ? SL_PERMISSION_YES : SL_PERMISSION_UNKNOWN);
     }
 }
 
@@ -157,7 +157,7 @@ static void s3__shows_the_token_of_keys_that_are_lent(void)
 {
     struct sl_secret *words =
         s3_words("access-key=AKEY\nsecret-key=x\nsession-token=the token/+=\n");
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 70);
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 70);
     struct sl_err err = { 0 };
     char url[256];
 
@@ -174,8 +174,8 @@ static void s3__shows_the_token_of_keys_that_are_lent(void)
 static void s3__tells_a_missing_object_from_one_that_is_forbidden(void)
 {
     SL_AUTO_FREE(keeper) *k = reach("lists-not");
-    struct sl_object there = object_named(SL_OBJECT_SLIP, 71);
-    struct sl_object gone = object_named(SL_OBJECT_SLIP, 72);
+    struct sl_object there = object_named(SL_OBJECT_ENTRY, 71);
+    struct sl_object gone = object_named(SL_OBJECT_ENTRY, 72);
     enum sl_proof proof = SL_PROOF_NONE;
     struct sl_err err = { 0 };
 
@@ -193,7 +193,7 @@ static void s3__never_overwrites_even_where_the_store_would(void)
     for (size_t i = 0; i < sizeof buckets / sizeof *buckets; i++) {
         SL_AUTO_FREE(keeper) *k = reach(buckets[i]);
         for (unsigned n = 10; n < 14; n++) {
-            struct sl_object o = object_named(SL_OBJECT_SLIP, n);
+            struct sl_object o = object_named(SL_OBJECT_ENTRY, n);
             struct sl_err err = { 0 };
             CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
             CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
@@ -210,7 +210,7 @@ static void s3__looks_no_more_where_the_store_keeps(void)
     SL_AUTO_FREE(keeper) *k = reach("good3");
 
     for (unsigned n = 0; n < 6; n++) {
-        struct sl_object o = object_named(SL_OBJECT_SLIP, n);
+        struct sl_object o = object_named(SL_OBJECT_ENTRY, n);
         CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
     }
     CHECK_EQ(puts_of("good3"), 7);
@@ -222,7 +222,7 @@ static void s3__sends_once_what_a_store_does_not_let_be_replaced(void)
     SL_AUTO_FREE(keeper) *k = reach("retains");
 
     for (unsigned n = 0; n < 6; n++) {
-        struct sl_object o = object_named(SL_OBJECT_SLIP, n);
+        struct sl_object o = object_named(SL_OBJECT_ENTRY, n);
         CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
         CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK); /* it is there */
     }
@@ -235,13 +235,14 @@ static void s3__takes_only_the_range_it_asked_for(void)
 
     for (size_t i = 0; i < sizeof buckets / sizeof *buckets; i++) {
         SL_AUTO_FREE(keeper) *k = reach(buckets[i]);
-        struct sl_object o = object_named(SL_OBJECT_SLIP, 20);
+        struct sl_object o = object_named(SL_OBJECT_ENTRY, 20);
         CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
         CHECK_EQ(sl_keeper_get(k, &o, 5, 6000, objects_back, NULL), SL_E_BROKEN);
-        CHECK_EQ(sl_keeper_get(k, &o, SL_SLIP_BYTES - 1, 1, objects_back, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_keeper_get(k, &o, SL_STORED_ENTRY_BYTES - 1, 1, objects_back, NULL),
+                 SL_E_BROKEN);
     }
     SL_AUTO_FREE(keeper) *k = reach("no-ranges");
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 20);
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 20);
     CHECK_EQ(object_get(k, &o, 0), SL_OK); /* all of it is all of it */
 }
 
@@ -282,7 +283,7 @@ static void s3__believes_no_list_that_lies(void)
         struct sl_err err = { 0 };
         unsigned seen = 0;
         uint64_t odd = 0;
-        sl_rc rc = sl_keeper_list(k, SL_OBJECT_SLIP, count_it, &seen, &odd, &err);
+        sl_rc rc = sl_keeper_list(k, SL_OBJECT_ENTRY, count_it, &seen, &odd, &err);
         if (rc != rows[i].rc || seen != rows[i].seen || odd != rows[i].odd)
             printf("# %s: seen %u, odd %u\n", rows[i].bucket, seen, (unsigned)odd);
         SAYS(rc, rows[i].rc, err, rows[i].says);
@@ -303,7 +304,7 @@ static void s3__finds_again_what_it_stored_under_any_prefix(void)
 
     for (size_t i = 0; i < sizeof buckets / sizeof *buckets; i++) {
         for (size_t n = 0; n < sizeof prefixes / sizeof *prefixes; n++) {
-            struct sl_object o = object_named(SL_OBJECT_SLIP, 40);
+            struct sl_object o = object_named(SL_OBJECT_ENTRY, 40);
             struct sl_err err = { 0 };
             unsigned seen = 0;
             uint64_t odd = 0;
@@ -312,7 +313,7 @@ static void s3__finds_again_what_it_stored_under_any_prefix(void)
             SL_AUTO_FREE(keeper) *k = reach(place);
             CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
             CHECK_EQ(object_get(k, &o, 0), SL_OK);
-            SAYS(sl_keeper_list(k, SL_OBJECT_SLIP, count_it, &seen, &odd, &err), SL_OK, err, "");
+            SAYS(sl_keeper_list(k, SL_OBJECT_ENTRY, count_it, &seen, &odd, &err), SL_OK, err, "");
             if (seen != 1 || odd != 0)
                 printf("# %s: seen %u, odd %u\n", place, seen, (unsigned)odd);
             CHECK(seen == 1 && odd == 0);
@@ -325,7 +326,7 @@ static void s3__tries_what_the_keys_can_do(void)
     static const struct {
         const char *bucket;
         sl_rc rc;
-        struct sl_keeper_powers can;
+        struct sl_keeper_permissions can;
     } rows[] = {
         { "good", SL_OK, { 2, 2, 2, 2, 2, 2 } },
         { "ignores", SL_OK, { 2, 2, 2, 2, 2, 2 } },
@@ -339,12 +340,12 @@ static void s3__tries_what_the_keys_can_do(void)
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         SL_AUTO_FREE(keeper) *k = reach(rows[i].bucket);
-        struct sl_keeper_powers p = { 0 };
+        struct sl_keeper_permissions p = { 0 };
         struct sl_err err = { 0 };
-        CHECK_EQ(sl_keeper_try(k, &p, &err), rows[i].rc);
+        CHECK_EQ(sl_keeper_test_permissions(k, &p, &err), rows[i].rc);
         if (memcmp(&p, &rows[i].can, sizeof p) != 0)
             printf("# %s: w%d r%d l%d p%d o%d d%d %s\n", rows[i].bucket, (int)p.write, (int)p.read,
-                   (int)p.list, (int)p.prove, (int)p.overwrite, (int)p.remove, err.text);
+                   (int)p.list, (int)p.verify, (int)p.overwrite, (int)p.remove, err.text);
         CHECK(memcmp(&p, &rows[i].can, sizeof p) == 0);
     }
 }
@@ -363,11 +364,11 @@ static void s3__measures_and_finds_out_who_gives_other_bytes(void)
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         SL_AUTO_FREE(keeper) *k = reach(rows[i].bucket);
-        struct sl_keeper_pace p = { 0 };
-        CHECK_EQ(sl_keeper_pace(k, &p, NULL), rows[i].rc);
+        struct sl_keeper_speed p = { 0 };
+        CHECK_EQ(sl_keeper_measure_speed(k, &p, NULL), rows[i].rc);
         CHECK_EQ(p.write_ns > 0, rows[i].writes);
         CHECK_EQ(p.read_ns > 0, rows[i].reads);
-        CHECK_EQ(p.left, rows[i].left);
+        CHECK_EQ(p.probe_remains, rows[i].left);
     }
 }
 
@@ -376,7 +377,7 @@ static void s3__that_may_not_store_says_so_and_speaks_of_no_size(void)
     SL_AUTO_FREE(keeper) *k = reach("denied");
     struct sl_err err = { 0 };
 
-    CHECK_EQ(sl_keeper_must_take(k, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_keeper_check_accepts_shard(k, &err), SL_E_REFUSED);
     CHECK(strstr(err.text, "these S3 keys do not have permission to store an object") != NULL);
     CHECK(strstr(err.text, "4 MiB") == NULL);
 }
@@ -442,7 +443,7 @@ static void s3__says_at_once_what_is_wrong_when_it_is_added(void)
 static void s3__uses_each_key_for_its_part(void)
 {
     struct sl_secret *words = s3_words("write.access-key=w\nwrite.secret-key=x\n");
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 30);
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 30);
     struct sl_err err = { 0 };
     unsigned seen = 0;
     char url[256];
@@ -450,16 +451,16 @@ static void s3__uses_each_key_for_its_part(void)
     (void)snprintf(url, sizeof url, "s3://127.0.0.1:%s/good/some/prefix/", s3_line(dir, "port"));
     SL_AUTO_FREE(keeper) *k = s3_reach(url, "", words, &OBJECTS_FOLDER);
     CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
-    SAYS(sl_keeper_list(k, SL_OBJECT_SLIP, count_it, &seen, NULL, &err), SL_E_REFUSED, err,
+    SAYS(sl_keeper_list(k, SL_OBJECT_ENTRY, count_it, &seen, NULL, &err), SL_E_REFUSED, err,
          "no S3 credentials");
-    CHECK(!sl_keeper_is_far(k));
+    CHECK(!sl_keeper_is_remote(k));
     struct sl_secret *reader = s3_words("read.access-key=r\nread.secret-key=x\n");
     SL_AUTO_FREE(keeper) *r = s3_reach(url, "", reader, &OBJECTS_FOLDER);
     CHECK_EQ(object_get(r, &o, 0), SL_OK);
-    CHECK_EQ(sl_keeper_list(r, SL_OBJECT_SLIP, count_it, &seen, NULL, &err), SL_OK);
+    CHECK_EQ(sl_keeper_list(r, SL_OBJECT_ENTRY, count_it, &seen, NULL, &err), SL_OK);
     CHECK_EQ(seen, 1);
     SAYS(object_put(r, &o, 0, &err), SL_OK, err, "");
-    o = object_named(SL_OBJECT_SLIP, 31);
+    o = object_named(SL_OBJECT_ENTRY, 31);
     SAYS(object_put(r, &o, 0, &err), SL_E_REFUSED, err, "no S3 credentials");
     sl_secret_free(words);
     sl_secret_free(reader);
@@ -493,16 +494,16 @@ static bool sleep_once(void *who)
 static void s3__signs_again_after_a_sleep(void)
 {
     struct sl_os os = *sl_os_real();
-    struct sl_net_sleep record = { 0 };
-    struct sl_net_rules rules = { .tries = 1, .sleep = &record };
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 1);
+    struct sl_net_sleep_record record = { 0 };
+    struct sl_net_settings rules = { .tries = 1, .sleep_record = &record };
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 1);
     char url[256];
-    const struct sl_keeper_at at = { .os = &os,
-                                     .net = &rules,
-                                     .url = url,
-                                     .labels = "",
-                                     .access = access_words,
-                                     .folder = &OBJECTS_FOLDER };
+    const struct sl_keeper_config at = { .os = &os,
+                                         .net = &rules,
+                                         .url = url,
+                                         .labels = "",
+                                         .credentials = access_words,
+                                         .folder = &OBJECTS_FOLDER };
     SL_AUTO_FREE(keeper) *k = NULL; /* freed before `os` and `rules` end */
 
     (void)snprintf(url, sizeof url, "s3://127.0.0.1:%s/in-2020", s3_line(dir, "port"));
@@ -512,7 +513,7 @@ static void s3__signs_again_after_a_sleep(void)
     CHECK_EQ(sl_keeper_open(&at, &k, NULL), SL_OK);
     if (k == NULL)
         return;
-    rules.stopped = sleep_once;
+    rules.is_cancelled = sleep_once;
     CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
     CHECK_EQ(object_get(k, &o, 0), SL_OK);
 }
@@ -542,7 +543,7 @@ int main(void)
     int bad = EXIT_FAILURE;
     pid_t fake = -1;
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     access_words = s3_words("access-key=AKEY\nsecret-key=the secret itself\n");
     folder_new(NULL, dir);

@@ -33,7 +33,7 @@ static struct sl_id drawn(void)
 {
     struct sl_id folder;
 
-    sl_id_draw(&folder);
+    sl_id_generate(&folder);
     return folder;
 }
 
@@ -74,7 +74,7 @@ static sl_rc prove_one(struct sl_keeper *k, const struct sl_object *o)
     enum sl_proof proof = SL_PROOF_NONE;
 
     SL_TRY(object_prove(k, o, 0, &proof, NULL));
-    return proof == SL_PROOF_FAR ? SL_OK : SL_E_BROKEN;
+    return proof == SL_PROOF_REMOTE ? SL_OK : SL_E_BROKEN;
 }
 
 static int work(const struct many *m, unsigned worker, const struct sl_id *folder)
@@ -139,11 +139,11 @@ static void list_all(enum sl_object_kind kind, unsigned want, const struct sl_id
 static void ceph__holds_many_slips_and_full_objects(void)
 {
     const struct many todo[] = {
-        { "slips put", SL_OBJECT_SLIP, slip_count, put_one },
-        { "full objects put", SL_OBJECT_FULL, full_count, put_one },
-        { "full objects proved", SL_OBJECT_FULL, full_count, prove_one },
-        { "slips read", SL_OBJECT_SLIP, slip_count, read_one },
-        { "full objects read", SL_OBJECT_FULL, full_count, read_one },
+        { "slips put", SL_OBJECT_ENTRY, slip_count, put_one },
+        { "full objects put", SL_OBJECT_SHARD, full_count, put_one },
+        { "full objects proved", SL_OBJECT_SHARD, full_count, prove_one },
+        { "slips read", SL_OBJECT_ENTRY, slip_count, read_one },
+        { "full objects read", SL_OBJECT_SHARD, full_count, read_one },
     };
     struct sl_id folder = drawn();
 
@@ -153,8 +153,8 @@ static void ceph__holds_many_slips_and_full_objects(void)
     }
     for (size_t i = 0; i < sizeof todo / sizeof *todo; i++)
         by_all(&todo[i], &folder);
-    list_all(SL_OBJECT_SLIP, slip_count, &folder);
-    list_all(SL_OBJECT_FULL, full_count, &folder);
+    list_all(SL_OBJECT_ENTRY, slip_count, &folder);
+    list_all(SL_OBJECT_SHARD, full_count, &folder);
 }
 
 /* ---- what goes wrong ---- */
@@ -172,7 +172,7 @@ static sl_rc try_put(const struct sl_os *os, const char *url, const char *labels
                      struct sl_err *err)
 {
     struct sl_secret *access = s3_words(words);
-    struct sl_object o = object_named(SL_OBJECT_FULL, 1);
+    struct sl_object o = object_named(SL_OBJECT_SHARD, 1);
     struct sl_id folder = drawn();
     struct sl_keeper *k = NULL;
 
@@ -220,9 +220,9 @@ static void ceph__is_told_what_is_wrong(void)
 
 static void ceph__locks_what_is_put(void)
 {
-    struct sl_keeper_powers p = { 0 };
+    struct sl_keeper_permissions p = { 0 };
     struct sl_err err = { 0 };
-    char note[SL_KEEPER_NOTE];
+    char note[SL_KEEPER_NOTE_TEXT];
     struct sl_id folder = drawn();
 
     if (why_not != NULL) {
@@ -232,14 +232,15 @@ static void ceph__locks_what_is_put(void)
     struct sl_secret *access = keys();
     SL_AUTO_FREE(keeper) *k = s3_reach(s3_line(one, "locked.url"), "lock-days=2", access, &folder);
     SL_AUTO_FREE(keeper) *open = s3_reach(s3_line(one, "url"), "", access, &folder);
-    CHECK_EQ(sl_keeper_try(k, &p, &err), SL_OK);
-    CHECK(p.write == SL_CAN_YES && p.read == SL_CAN_YES && p.list == SL_CAN_YES);
-    CHECK(p.prove == SL_CAN_YES && p.remove == SL_CAN_NO);
-    CHECK_EQ(sl_keeper_note(k, note, &err), SL_OK);
+    CHECK_EQ(sl_keeper_test_permissions(k, &p, &err), SL_OK);
+    CHECK(p.write == SL_PERMISSION_YES && p.read == SL_PERMISSION_YES &&
+          p.list == SL_PERMISSION_YES);
+    CHECK(p.verify == SL_PERMISSION_YES && p.remove == SL_PERMISSION_NO);
+    CHECK_EQ(sl_keeper_get_status_note(k, note, &err), SL_OK);
     CHECK(strstr(note, "for 2 days") != NULL);
-    CHECK_EQ(sl_keeper_try(open, &p, &err), SL_OK);
-    CHECK(p.remove == SL_CAN_YES && p.overwrite == SL_CAN_YES);
-    CHECK_EQ(sl_keeper_note(open, note, &err), SL_OK);
+    CHECK_EQ(sl_keeper_test_permissions(open, &p, &err), SL_OK);
+    CHECK(p.remove == SL_PERMISSION_YES && p.overwrite == SL_PERMISSION_YES);
+    CHECK_EQ(sl_keeper_get_status_note(open, note, &err), SL_OK);
     CHECK(strstr(note, "does not protect files against deletion") != NULL);
 }
 
@@ -298,7 +299,7 @@ int main(int argc, char **argv)
         slip_count = 10000;
         full_count = 200;
     }
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     folder_new(NULL, one);
     folder_new(NULL, two);

@@ -128,7 +128,7 @@ static void field(FILE *f, const char *text, const char *after)
     (void)fprintf(f, "\"%s", after);
 }
 
-static void write_row(FILE *f, const struct row *r, const struct sl_s3_signed *s)
+static void write_row(FILE *f, const struct row *r, const struct sl_s3_signed_request *s)
 {
     const char *all[] = { r->method,    r->host,
                           r->path,      r->region,
@@ -151,7 +151,7 @@ static void write_row(FILE *f, const struct row *r, const struct sl_s3_signed *s
 
 static void sign__agrees_with_another_signer(void)
 {
-    static struct sl_s3_signed ours[ROWS_COUNT];
+    static struct sl_s3_signed_request ours[ROWS_COUNT];
     char dir[FOLDER_TEXT], command[SL_PATH_MAX * 2], line[2048];
     struct sl_err err = { 0 };
     bool skipped = false;
@@ -190,7 +190,7 @@ static void sign__agrees_with_another_signer(void)
 
 static void sign__escapes_the_target_as_it_was_signed(void)
 {
-    struct sl_s3_signed s = { 0 };
+    struct sl_s3_signed_request s = { 0 };
     struct sl_s3_request q = request_of(&ROWS[2]);
     struct sl_s3_key key = key_of(&ROWS[2]);
     struct sl_err err = { 0 };
@@ -204,7 +204,7 @@ static void sign__escapes_the_target_as_it_was_signed(void)
 /* The other signer has judged headers; a token is one more. */
 static void sign__signs_a_token_as_the_header_that_it_is(void)
 {
-    static struct sl_s3_signed by_key, by_header;
+    static struct sl_s3_signed_request by_key, by_header;
     const char token[] = "FwoGZXIvYXdz/+==";
     struct sl_s3_pair header = { "x-amz-security-token", token };
     struct sl_s3_key key = key_of(&ROWS[0]);
@@ -224,9 +224,9 @@ static void sign__signs_a_token_as_the_header_that_it_is(void)
 
 static void sign__refuses_what_is_too_long_or_said_twice(void)
 {
-    static char longer[SL_S3_TARGET];
+    static char longer[SL_S3_TARGET_TEXT];
     struct sl_s3_pair twice[] = { { "a", "1" }, { "a", "1" } };
-    struct sl_s3_signed s = { 0 };
+    struct sl_s3_signed_request s = { 0 };
     struct sl_s3_key key = key_of(&ROWS[0]);
     struct sl_err err = { 0 };
 
@@ -258,7 +258,7 @@ int main(void)
         CASE(sign__refuses_what_is_too_long_or_said_twice),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

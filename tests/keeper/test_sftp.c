@@ -18,25 +18,25 @@
 #include "keeper/with_sshd.h"
 #include "net/net.h"
 
-static struct sl_net_rules quick = { .tries = 1, .silence_ms = 2000 };
-static struct sl_net_rules once = { .tries = 1, .silence_ms = 20000 };
-static struct sl_net_rules patient = { .tries = 4, .silence_ms = 20000 };
+static struct sl_net_settings quick = { .tries = 1, .stall_ms = 2000 };
+static struct sl_net_settings once = { .tries = 1, .stall_ms = 20000 };
+static struct sl_net_settings patient = { .tries = 4, .stall_ms = 20000 };
 
-static sl_rc reach(const struct sl_net_rules *net, const char *place, const char *label,
+static sl_rc reach(const struct sl_net_settings *net, const char *place, const char *label,
                    const struct sl_secret *access, struct sl_keeper **ret, struct sl_err *err)
 {
-    struct sl_keeper_at at = { .os = sl_os_real(),
-                               .net = net,
-                               .url = place,
-                               .labels = label,
-                               .access = access,
-                               .folder = &OBJECTS_FOLDER,
-                               .create = true };
+    struct sl_keeper_config at = { .os = sl_os_real(),
+                                   .net = net,
+                                   .url = place,
+                                   .labels = label,
+                                   .credentials = access,
+                                   .folder = &OBJECTS_FOLDER,
+                                   .create = true };
 
     return sl_keeper_open(&at, ret, err);
 }
 
-static struct sl_keeper *reached(const struct sl_net_rules *net)
+static struct sl_keeper *reached(const struct sl_net_settings *net)
 {
     struct sl_keeper *k = NULL;
     struct sl_err err = { 0 };
@@ -60,7 +60,7 @@ static const char *path_of(const struct sl_object *o)
 {
     char text[SL_OBJECT_TEXT];
 
-    sl_object_text(o, text);
+    sl_object_name_text(o, text);
     return inside(text);
 }
 
@@ -103,7 +103,7 @@ static void open__takes_only_the_pinned_server(void)
         return;
     (void)snprintf(print, sizeof print, "host-key=%.50s", at);
     CHECK_EQ(reach(&once, url, print, words, &k, NULL), SL_OK);
-    CHECK(k != NULL && k->met && strlen(k->pin) == 20 && strncmp(k->pin, "pub:", 4) == 0);
+    CHECK(k != NULL && k->has_responded && strlen(k->pin) == 20 && strncmp(k->pin, "pub:", 4) == 0);
     CHECK(k != NULL && k->key[0] == '\0'); /* it showed the pinned key, and no other */
     sl_keeper_free(k);
 }
@@ -117,7 +117,7 @@ static void open__knows_servers_by_known_hosts(void)
     const char *port = strrchr(url, ':') + 1;
 
     for (size_t i = 0; i < 3; i++) {
-        char line[512], text[SL_ACCESS_MAX], key[SL_ACCESS_MAX];
+        char line[512], text[SL_CREDENTIALS_BYTES_MAX], key[SL_CREDENTIALS_BYTES_MAX];
         int len = snprintf(line, sizeof line, "%s[127.0.0.1]:%.*s %s\n", lines[i].mark,
                            (int)strcspn(port, "/"), port, labels + strlen("host-key="));
         CHECK_EQ(folder_write(folder_path(dir, "known"), line, (size_t)len), 0);
@@ -160,7 +160,7 @@ static void open__says_why_it_is_not_let_in(void)
 static void open__passes_over_what_a_login_prints(void)
 {
     struct sl_keeper *k = NULL;
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 90);
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 90);
 
     CHECK_EQ(folder_write(folder_path(dir, "how"), "greets", 6), 0);
     CHECK_EQ(server("stop") + server_told("start", "keeper/bad_sftp.py"), 0);
@@ -260,10 +260,10 @@ static void open__never_makes_the_root(void)
 static void put__goes_on_when_the_server_comes_back(void)
 {
     SL_AUTO_FREE(keeper) *k = reached(&patient);
-    struct sl_object o = object_named(SL_OBJECT_FULL, 1), p = object_named(SL_OBJECT_FULL, 2);
-    struct sl_keeper_powers powers;
-    struct sl_keeper_pace pace = { 0 };
-    char note[SL_KEEPER_NOTE];
+    struct sl_object o = object_named(SL_OBJECT_SHARD, 1), p = object_named(SL_OBJECT_SHARD, 2);
+    struct sl_keeper_permissions powers;
+    struct sl_keeper_speed pace = { 0 };
+    char note[SL_KEEPER_NOTE_TEXT];
 
     if (k == NULL)
         return;
@@ -272,21 +272,22 @@ static void put__goes_on_when_the_server_comes_back(void)
     CHECK_EQ(server("start"), 0);
     CHECK_EQ(object_put(k, &p, 0, NULL), SL_OK);
     CHECK_EQ(object_get(k, &o, 0), SL_OK);
-    CHECK_EQ(sl_keeper_note(k, note, NULL), SL_OK);
+    CHECK_EQ(sl_keeper_get_status_note(k, note, NULL), SL_OK);
     CHECK(strcmp(note, "this server flushes stored data to disk") == 0);
-    CHECK_EQ(sl_keeper_try(k, &powers, NULL), SL_OK);
-    CHECK(powers.write == SL_CAN_YES && powers.read == SL_CAN_YES && powers.list == SL_CAN_YES &&
-          powers.remove == SL_CAN_YES && powers.overwrite == SL_CAN_YES);
-    CHECK_EQ(sl_keeper_pace(k, &pace, NULL), SL_OK);
-    CHECK(pace.write_ns > 0 && pace.read_ns > 0 && !pace.left);
+    CHECK_EQ(sl_keeper_test_permissions(k, &powers, NULL), SL_OK);
+    CHECK(powers.write == SL_PERMISSION_YES && powers.read == SL_PERMISSION_YES &&
+          powers.list == SL_PERMISSION_YES && powers.remove == SL_PERMISSION_YES &&
+          powers.overwrite == SL_PERMISSION_YES);
+    CHECK_EQ(sl_keeper_measure_speed(k, &pace, NULL), SL_OK);
+    CHECK(pace.write_ns > 0 && pace.read_ns > 0 && !pace.probe_remains);
     CHECK_EQ(folder_names(inside("t")), 0);
-    CHECK(!sl_keeper_is_far(k));
+    CHECK(!sl_keeper_is_remote(k));
 }
 
 static void put__says_that_the_server_is_away(void)
 {
     SL_AUTO_FREE(keeper) *k = reached(&once);
-    struct sl_object o = object_named(SL_OBJECT_FULL, 3);
+    struct sl_object o = object_named(SL_OBJECT_SHARD, 3);
     struct sl_err err = { 0 };
 
     if (k == NULL)
@@ -307,20 +308,20 @@ static bool asked_to_stop(void *who)
 static void stall__is_ended_by_silence_and_by_who_stops(void)
 {
     unsigned asked = 0;
-    struct sl_net_rules silent = once;
-    struct sl_net_rules stopping = { .tries = 1, .silence_ms = 60000, .who = &asked };
-    const struct sl_net_rules *rules[] = { &silent, &stopping };
+    struct sl_net_settings silent = once;
+    struct sl_net_settings stopping = { .tries = 1, .stall_ms = 60000, .ctx = &asked };
+    const struct sl_net_settings *rules[] = { &silent, &stopping };
     static const sl_rc rc[] = { SL_E_RETRY, SL_E_CANCELLED };
     static const char *const said[] = { "not responded for 1 second", "stopped" };
-    struct sl_object o = object_named(SL_OBJECT_FULL, 4);
+    struct sl_object o = object_named(SL_OBJECT_SHARD, 4);
 
     for (size_t i = 0; i < 2; i++) {
         SL_AUTO_FREE(keeper) *k = reached(rules[i]);
         struct sl_err err = { 0 };
         if (k == NULL)
             return;
-        silent.silence_ms = 1000; /* only now: the login may take longer */
-        stopping.stopped = i == 1 ? asked_to_stop : NULL;
+        silent.stall_ms = 1000; /* only now: the login may take longer */
+        stopping.is_cancelled = i == 1 ? asked_to_stop : NULL;
         CHECK_EQ(server_told("signal", "STOP"), 0);
         CHECK_EQ(object_put(k, &o, 0, &err), rc[i]);
         CHECK(strstr(err.text, said[i]) != NULL);
@@ -372,7 +373,7 @@ static void open__survives_what_speaks_no_ssh(void)
 static void get__refuses_strangers_things(void)
 {
     SL_AUTO_FREE(keeper) *k = reached(&patient);
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 5);
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 5);
     struct sl_err err = { 0 };
     enum sl_proof proof = SL_PROOF_NONE;
 
@@ -380,7 +381,7 @@ static void get__refuses_strangers_things(void)
         return;
     CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
     CHECK_EQ(object_prove(k, &o, 0, &proof, NULL), SL_OK);
-    CHECK_EQ(proof, SL_PROOF_FAR);
+    CHECK_EQ(proof, SL_PROOF_REMOTE);
     CHECK_EQ(truncate(path_of(&o), 100), 0);
     CHECK_EQ(sl_keeper_get(k, &o, 0, 1, objects_back, &err), SL_E_BROKEN);
     CHECK(strstr(err.text, "has 100 bytes at the keeper") != NULL);
@@ -409,20 +410,20 @@ static sl_rc see(void *who, const struct sl_object *name, uint64_t bytes, struct
 static void list__counts_what_is_not_ours(void)
 {
     SL_AUTO_FREE(keeper) *k = reached(&patient);
-    struct sl_object o = { SL_OBJECT_SLIP, { 0xab, 0xcd } };
+    struct sl_object o = { SL_OBJECT_ENTRY, { 0xab, 0xcd } };
     unsigned before = 0, seen = 0;
     uint64_t odd = 0;
 
     if (k == NULL)
         return;
-    CHECK_EQ(sl_keeper_list(k, SL_OBJECT_SLIP, see, &before, &odd, NULL), SL_OK);
+    CHECK_EQ(sl_keeper_list(k, SL_OBJECT_ENTRY, see, &before, &odd, NULL), SL_OK);
     CHECK_EQ(odd, 0);
     CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
     CHECK_EQ(folder_write(inside("s/.DS_Store"), "x", 1), 0);
     CHECK_EQ(folder_write(inside("s/ab/readme"), "x", 1), 0);
     CHECK_EQ(symlink("/etc/passwd", inside("s/ab/abcd0000000000000000000000000001")), 0);
     CHECK_EQ(symlink("ab", inside("s/ac")), 0);
-    CHECK_EQ(sl_keeper_list(k, SL_OBJECT_SLIP, see, &seen, &odd, NULL), SL_OK);
+    CHECK_EQ(sl_keeper_list(k, SL_OBJECT_ENTRY, see, &seen, &odd, NULL), SL_OK);
     CHECK_EQ(seen, before + 1);
     CHECK_EQ(odd, 4);
 }
@@ -430,7 +431,7 @@ static void list__counts_what_is_not_ours(void)
 static void put__clears_away_what_dead_writers_left(void)
 {
     SL_AUTO_FREE(keeper) *k = reached(&patient);
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 6);
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 6);
     char old[FOLDER_TEXT * 4], fresh[FOLDER_TEXT * 4];
     struct utimbuf then = { time(NULL) - 7200, time(NULL) - 7200 };
 
@@ -450,7 +451,8 @@ static void put__cut_short_by_the_servers_disk_leaves_nothing(void)
 {
     static const char limited[] =
         "trap '' XFSZ; ulimit -f 2000; exec sh \"$SL_SOURCE/tests/servers/sshd.sh\" start \"$0\"";
-    struct sl_object o = object_named(SL_OBJECT_FULL, 18), small = object_named(SL_OBJECT_SLIP, 18);
+    struct sl_object o = object_named(SL_OBJECT_SHARD, 18),
+                     small = object_named(SL_OBJECT_ENTRY, 18);
     struct sl_err err = { 0 };
 
     if (why_not != NULL) {
@@ -476,7 +478,7 @@ static void put__cut_short_by_the_servers_disk_leaves_nothing(void)
 static void put__says_what_is_not_permitted(void)
 {
     SL_AUTO_FREE(keeper) *k = reached(&patient);
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 7);
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 7);
     struct sl_err err = { 0 };
 
     if (geteuid() == 0) {
@@ -499,7 +501,8 @@ static sl_rc pinned(const char *at, const char *text, char ret[SL_KEEPER_LABELS_
     sl_rc rc = SL_OK;
 
     (void)snprintf(info.url, sizeof info.url, "%s", at);
-    rc = sl_keeper_pin(&info, NULL, (struct sl_view){ (const uint8_t *)text, strlen(text) }, err);
+    rc = sl_keeper_pin_host_key(&info, NULL,
+                                (struct sl_view){ (const uint8_t *)text, strlen(text) }, err);
     (void)snprintf(ret, SL_KEEPER_LABELS_MAX + 1, "%s", info.labels);
     return rc;
 }
@@ -587,19 +590,19 @@ static void still_sleep(void *self, unsigned ms)
 static void limit__holds_what_is_put_and_got(void)
 {
     struct sl_os os = *sl_os_real();
-    struct sl_net_pace pace = { 0 };
-    struct sl_net_rules rules = {
-        .tries = 1, .up_bytes_s = 500000, .down_bytes_s = 200000, .pace = &pace
+    struct sl_net_rate_limiter pace = { 0 };
+    struct sl_net_settings rules = {
+        .tries = 1, .up_bytes_s = 500000, .down_bytes_s = 200000, .rate_limiter = &pace
     };
-    struct sl_keeper_at at = { .os = &os,
-                               .net = &rules,
-                               .url = url,
-                               .labels = labels,
-                               .access = words,
-                               .folder = &OBJECTS_FOLDER,
-                               .create = true };
-    struct sl_object o = object_named(SL_OBJECT_FULL, 8);
-    uint64_t up_ms = SL_FULL_BYTES / 500, down_ms = SL_FULL_BYTES / 200;
+    struct sl_keeper_config at = { .os = &os,
+                                   .net = &rules,
+                                   .url = url,
+                                   .labels = labels,
+                                   .credentials = words,
+                                   .folder = &OBJECTS_FOLDER,
+                                   .create = true };
+    struct sl_object o = object_named(SL_OBJECT_SHARD, 8);
+    uint64_t up_ms = SL_SHARD_BYTES / 500, down_ms = SL_SHARD_BYTES / 200;
     SL_AUTO_FREE(keeper) *k = NULL; /* freed before `os` and `rules` end */
 
     clock_ns = 1000000000ull;
@@ -642,7 +645,7 @@ int main(void)
     };
 
     (void)signal(SIGPIPE, SIG_IGN);
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     start();
     if (why_not != NULL) {

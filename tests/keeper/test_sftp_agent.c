@@ -31,14 +31,14 @@ static bool with_agent(const char *others, const char *security_key)
 /* As a verb does it: a passing fault is tried again. */
 static sl_rc reach(struct sl_err *err)
 {
-    static const struct sl_net_rules patient = { .tries = 4, .silence_ms = 20000 };
+    static const struct sl_net_settings patient = { .tries = 4, .stall_ms = 20000 };
     SL_AUTO_FREE(keeper) *k = NULL;
-    const struct sl_keeper_at at = { .os = sl_os_real(),
-                                     .net = &patient,
-                                     .url = url,
-                                     .labels = labels,
-                                     .folder = &OBJECTS_FOLDER,
-                                     .create = true };
+    const struct sl_keeper_config at = { .os = sl_os_real(),
+                                         .net = &patient,
+                                         .url = url,
+                                         .labels = labels,
+                                         .folder = &OBJECTS_FOLDER,
+                                         .create = true };
 
     return sl_keeper_open(&at, &k, err);
 }
@@ -109,7 +109,7 @@ int main(void)
         CASE(open__bothers_a_server_once_that_has_seen_enough_keys),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     start();
     if (why_not != NULL) {

@@ -30,16 +30,16 @@ static void start_server_late(void *self, unsigned ms)
 static void put__goes_on_when_the_network_is_back_after_a_sleep(void)
 {
     struct sl_os os = still_world();
-    struct sl_net_sleep record = { 0 };
-    struct sl_net_rules rules = { .tries = 1, .sleep = &record };
-    struct sl_keeper_at at = { .os = &os,
-                               .net = &rules,
-                               .url = url,
-                               .labels = labels,
-                               .access = words,
-                               .folder = &OBJECTS_FOLDER,
-                               .create = true };
-    struct sl_object o = object_named(SL_OBJECT_SLIP, 9);
+    struct sl_net_sleep_record record = { 0 };
+    struct sl_net_settings rules = { .tries = 1, .sleep_record = &record };
+    struct sl_keeper_config at = { .os = &os,
+                                   .net = &rules,
+                                   .url = url,
+                                   .labels = labels,
+                                   .credentials = words,
+                                   .folder = &OBJECTS_FOLDER,
+                                   .create = true };
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 9);
     SL_AUTO_FREE(keeper) *k = NULL; /* freed before `os` and `rules` end */
 
     os.suspended_ns = read_suspended;
@@ -61,7 +61,7 @@ int main(void)
     };
 
     (void)signal(SIGPIPE, SIG_IGN);
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     start();
     if (why_not != NULL) {

@@ -10,7 +10,7 @@
 #include "keeper/with_sshd.h"
 #include "net/net.h"
 
-static struct sl_net_rules rules = { .tries = 4, .silence_ms = 20000 };
+static struct sl_net_settings rules = { .tries = 4, .stall_ms = 20000 };
 
 /* sshd anew, with these lines before its own. */
 static void sshd_has(const char *lines)
@@ -22,13 +22,13 @@ static void sshd_has(const char *lines)
 static sl_rc reach(const char *label, const struct sl_secret *access, struct sl_keeper **ret,
                    struct sl_err *err)
 {
-    struct sl_keeper_at at = { .os = sl_os_real(),
-                               .net = &rules,
-                               .url = url,
-                               .labels = label,
-                               .access = access,
-                               .folder = &OBJECTS_FOLDER,
-                               .create = true };
+    struct sl_keeper_config at = { .os = sl_os_real(),
+                                   .net = &rules,
+                                   .url = url,
+                                   .labels = label,
+                                   .credentials = access,
+                                   .folder = &OBJECTS_FOLDER,
+                                   .create = true };
 
     return sl_keeper_open(&at, ret, err);
 }
@@ -62,7 +62,7 @@ static void open__agrees_with_hardened_and_old_servers(void)
 
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
         sshd_has(lines[i]);
-        serves(SL_OBJECT_SLIP, lines[i], labels, words);
+        serves(SL_OBJECT_ENTRY, lines[i], labels, words);
     }
 }
 
@@ -122,7 +122,7 @@ static void open__shows_keys_of_every_sort_and_form(void)
         (void)snprintf(text, sizeof text, "key=@%s\n%s%s", folder_path(dir, keys[i].name),
                        keys[i].pass[0] != '\0' ? "key-words=" : "", keys[i].pass);
         struct sl_secret *w = words_of(text);
-        serves(SL_OBJECT_SLIP, keys[i].name, labels, w);
+        serves(SL_OBJECT_ENTRY, keys[i].name, labels, w);
         sl_secret_free(w);
     }
 }
@@ -189,9 +189,9 @@ static void read__has_room_for_long_keys(void)
                    "write.key-words=some words\n",
                    pem, plain, plain, plain);
     w = words_of(text);
-    CHECK(w != NULL && sl_access_check(sl_secret_expose(w), NULL) == SL_OK);
-    CHECK(sl_access_word(w, SL_ACCESS_WRITE, "key", &one) && one.len > 600);
-    CHECK(sl_access_word(w, SL_ACCESS_READ, "key", &other) && other.len > 600);
+    CHECK(w != NULL && sl_credentials_validate(sl_secret_expose(w), NULL) == SL_OK);
+    CHECK(sl_credentials_get(w, SL_ACCESS_WRITE, "key", &one) && one.len > 600);
+    CHECK(sl_credentials_get(w, SL_ACCESS_READ, "key", &other) && other.len > 600);
     CHECK(one.len != other.len || memcmp(one.at, other.at, one.len) != 0);
     sl_secret_free(w);
     w = NULL;
@@ -205,8 +205,9 @@ static void read__has_room_for_long_keys(void)
     for (size_t i = 0; i < 2; i++) {
         int len = snprintf(text, sizeof text, "password=x\nkey=@%s\n%s%s\n", sealed,
                            refused[i].more, i == 1 ? sealed : "");
-        CHECK_EQ(sl_access_read(sl_os_real(), (struct sl_view){ (uint8_t *)text, (size_t)len },
-                                none, sizeof none, &w, &err),
+        CHECK_EQ(sl_credentials_parse(sl_os_real(),
+                                      (struct sl_view){ (uint8_t *)text, (size_t)len }, none,
+                                      sizeof none, &w, &err),
                  SL_E_USAGE);
         CHECK(strstr(err.text, refused[i].says) != NULL && strstr(err.text, "line ") != NULL);
         CHECK(w == NULL);
@@ -227,11 +228,12 @@ static void open__knows_servers_by_an_rsa_key(void)
     key[read_file(folder_path(dir, "rsa-host.pub"), key, sizeof key)] = '\0';
     (void)snprintf(text, sizeof text, "[127.0.0.1]:%.*s %s\n", (int)strcspn(port, "/"), port, key);
     (void)snprintf(info.url, sizeof info.url, "%s", url);
-    CHECK_EQ(sl_keeper_pin(&info, NULL, (struct sl_view){ (uint8_t *)text, strlen(text) }, NULL),
+    CHECK_EQ(sl_keeper_pin_host_key(&info, NULL, (struct sl_view){ (uint8_t *)text, strlen(text) },
+                                    NULL),
              SL_OK);
     CHECK(strstr(info.labels, " ssh-rsa") != NULL);
     (void)snprintf(label, sizeof label, "%s", info.labels);
-    serves(SL_OBJECT_SLIP, "RSA host key", label, words);
+    serves(SL_OBJECT_ENTRY, "RSA host key", label, words);
 }
 
 static void open__shows_sshd_a_password(void)
@@ -242,7 +244,7 @@ static void open__shows_sshd_a_password(void)
 
     CHECK_EQ(folder_write(folder_path(dir, "password"), "open sesame\n", 12), 0);
     sshd_has("PubkeyAuthentication no\n");
-    serves(SL_OBJECT_SLIP, "password", labels, good);
+    serves(SL_OBJECT_ENTRY, "password", labels, good);
     CHECK_EQ(reach(labels, bad, &k, &err), SL_E_REFUSED);
     CHECK(strstr(err.text, "rejected this password") != NULL);
     sl_keeper_free(k);
@@ -261,7 +263,7 @@ static void put__goes_on_while_keys_are_renewed(void)
 
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
         sshd_has(lines[i]);
-        serves(SL_OBJECT_FULL, lines[i], labels, words);
+        serves(SL_OBJECT_SHARD, lines[i], labels, words);
     }
 }
 
@@ -274,7 +276,7 @@ static void put__goes_on_after_the_server_closed_an_idle_session(void)
 
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
         SL_AUTO_FREE(keeper) *k = NULL;
-        struct sl_object o = object_named(SL_OBJECT_SLIP, 100 + (unsigned)i);
+        struct sl_object o = object_named(SL_OBJECT_ENTRY, 100 + (unsigned)i);
         struct sl_err err = { 0 };
         sshd_has(lines[i]);
         CHECK_EQ(reach(labels, words, &k, &err), SL_OK);
@@ -297,7 +299,7 @@ int main(void)
         CASE(put__goes_on_after_the_server_closed_an_idle_session),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     start();
     if (why_not != NULL) {

@@ -64,7 +64,7 @@ static inline void read_line(const char *dir, const char *name, char *ret, size_
 
 static inline bool read_access(struct running *r)
 {
-    static char text[SL_ACCESS_MAX + SL_KEEPER_URL_MAX];
+    static char text[SL_CREDENTIALS_BYTES_MAX + SL_KEEPER_URL_MAX];
     char url[SL_KEEPER_URL_MAX + 1] = "";
     FILE *f = fopen(folder_path(r->dir, "keeper.access"), "re");
     struct sl_err err = { 0 };
@@ -73,8 +73,8 @@ static inline bool read_access(struct running *r)
         return true;
     size_t len = fread(text, 1, sizeof text, f);
     (void)fclose(f);
-    if (sl_access_read(sl_os_real(), (struct sl_view){ (const uint8_t *)text, len }, url,
-                       sizeof url, &r->access, &err) != SL_OK)
+    if (sl_credentials_parse(sl_os_real(), (struct sl_view){ (const uint8_t *)text, len }, url,
+                             sizeof url, &r->access, &err) != SL_OK)
         printf("# %s\n", err.text);
     if (url[0] != '\0')
         (void)snprintf(r->url, sizeof r->url, "%s", url);

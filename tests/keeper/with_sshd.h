@@ -67,15 +67,15 @@ static inline struct sl_secret *words_of(const char *text)
     struct sl_err err = { 0 };
     char none[8];
 
-    if (sl_access_read(sl_os_real(), (struct sl_view){ (const uint8_t *)text, strlen(text) }, none,
-                       sizeof none, &ret, &err) != SL_OK)
+    if (sl_credentials_parse(sl_os_real(), (struct sl_view){ (const uint8_t *)text, strlen(text) },
+                             none, sizeof none, &ret, &err) != SL_OK)
         printf("# %s\n", err.text);
     return ret;
 }
 
 static inline void start(void)
 {
-    char text[SL_ACCESS_MAX];
+    char text[SL_CREDENTIALS_BYTES_MAX];
 
     folder_new(NULL, dir);
     int status = server("start");

@@ -10,11 +10,11 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    struct sl_media_look l;
+    struct sl_media_info l;
 
-    if (size > SL_MEDIA_TOLD_MAX)
+    if (size > SL_MEDIA_OUTPUT_MAX)
         return 0;
-    sl_media_read((struct sl_view){ data, size }, &l);
+    sl_media_parse_probe_output((struct sl_view){ data, size }, &l);
     if (strlen(l.codec) >= sizeof l.codec ||
         strspn(l.timecode, "0123456789:;") != strlen(l.timecode))
         abort();

@@ -13,10 +13,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     const struct sl_view in = { data, size };
     struct media_headers headers = { 0 };
 
-    media_read_moov(in, &headers);
-    media_read_matroska(0x1654ae6b, in, &headers); /* Tracks */
-    media_read_matroska(0x1043a770, in, &headers); /* Chapters */
-    if (headers.count > MEDIA_TRACKS_MAX || media_read_picture(in).orientation > 8)
+    media_headers_parse_moov(in, &headers);
+    media_headers_parse_matroska(0x1654ae6b, in, &headers); /* Tracks */
+    media_headers_parse_matroska(0x1043a770, in, &headers); /* Chapters */
+    if (headers.count > MEDIA_TRACKS_MAX || media_headers_parse_picture(in).orientation > 8)
         abort();
     return 0;
 }

@@ -10,17 +10,17 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    SL_AUTO_CLEAR(buf) once = sl_buf_upto(SL_STILL_BYTES_MAX);
-    SL_AUTO_CLEAR(buf) twice = sl_buf_upto(SL_STILL_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) once = sl_buf_upto(SL_THUMBNAIL_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) twice = sl_buf_upto(SL_THUMBNAIL_BYTES_MAX);
     const struct sl_view in = { data, size };
 
-    (void)sl_media_may_open(in);
-    if (sl_still_read(in, &once, NULL) != SL_OK) {
+    (void)sl_preview_is_media_file(in);
+    if (sl_preview_sanitize_jpeg(in, &once, NULL) != SL_OK) {
         if (once.len > 0)
             abort();
         return 0;
     }
-    if (once.len > size || sl_still_read(sl_buf_view(&once), &twice, NULL) != SL_OK ||
+    if (once.len > size || sl_preview_sanitize_jpeg(sl_buf_view(&once), &twice, NULL) != SL_OK ||
         twice.len != once.len)
         abort();
     return 0;

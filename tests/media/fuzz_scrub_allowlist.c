@@ -12,7 +12,9 @@
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const struct sl_view in = { data, size };
-    bool (*const judges[])(struct sl_view) = { media_bare_jpeg, media_bare_png, media_bare_mp4 };
+    bool (*const judges[])(struct sl_view) = { scrub_allowlist_accepts_jpeg,
+                                               scrub_allowlist_accepts_png,
+                                               scrub_allowlist_accepts_mp4 };
 
     if (size == 0 || size > 1u << 20)
         return 0;

@@ -5,17 +5,17 @@
 #include "check.h"
 #include "media/media.h"
 
-static struct sl_media_look read_it(const char *told)
+static struct sl_media_info read_it(const char *told)
 {
-    struct sl_media_look look;
+    struct sl_media_info look;
 
-    sl_media_read(sl_view_of(told), &look);
+    sl_media_parse_probe_output(sl_view_of(told), &look);
     return look;
 }
 
 static void told__is_the_first_film_and_all_sound(void)
 {
-    struct sl_media_look l = read_it(
+    struct sl_media_info l = read_it(
         "index=0\ncodec_name=mjpeg\ncodec_type=video\nwidth=9\nheight=9\n"
         "DISPOSITION:attached_pic=1\n"
         "index=1\ncodec_name=h264\ncodec_type=video\nwidth=1920\nheight=1080\nnb_frames=250\n"
@@ -23,17 +23,17 @@ static void told__is_the_first_film_and_all_sound(void)
         "index=2\ncodec_name=aac\ncodec_type=audio\nindex=3\ncodec_type=audio\n"
         "duration=10.010000\n");
 
-    CHECK(l.film && strcmp(l.codec, "h264") == 0);
+    CHECK(l.has_video && strcmp(l.codec, "h264") == 0);
     CHECK_EQ(l.width, 1920);
     CHECK_EQ(l.frames, 250);
-    CHECK_EQ(l.sounds, 2);
+    CHECK_EQ(l.audio_tracks, 2);
     CHECK_EQ(l.duration_ms, 10010);
     CHECK(strcmp(l.timecode, "01:00:00;02") == 0);
 }
 
 static void told__counts_pictures_by_their_ticks(void)
 {
-    struct sl_media_look l =
+    struct sl_media_info l =
         read_it("index=0\ncodec_name=mpeg2video\ncodec_type=video\nwidth=9\nheight=9\n"
                 "r_frame_rate=30000/1001\ntime_base=1001/30000\nduration_ts=77\nnb_frames=N/A\n");
 
@@ -45,14 +45,14 @@ static void told__counts_pictures_by_their_ticks(void)
 
 static void told__twice_counts_once(void)
 {
-    struct sl_media_look l =
+    struct sl_media_info l =
         read_it("index=0\ncodec_name=h264\ncodec_type=video\nwidth=9\nheight=9\nfield_order=tt\n"
                 "nb_read_packets=26\nindex=1\ncodec_type=audio\n\n"
                 "index=0\ncodec_name=h264\ncodec_type=video\nindex=1\ncodec_type=audio\n");
 
-    CHECK_EQ(l.sounds, 1);
+    CHECK_EQ(l.audio_tracks, 1);
     CHECK_EQ(l.frames, 26);
-    CHECK(l.fields);
+    CHECK(l.interlaced);
 }
 
 static void told__has_no_word_that_ffmpeg_would_obey(void)
@@ -69,9 +69,9 @@ static void told__has_no_word_that_ffmpeg_would_obey(void)
 
 static void told__nothing_is_no_film(void)
 {
-    CHECK(!read_it("").film);
-    CHECK(!read_it("index=0\ncodec_name=unknown\ncodec_type=video\nwidth=9\nheight=9\n").film);
-    CHECK(!read_it("index=0\ncodec_name=h264\ncodec_type=video\nwidth=0\nheight=9\n").film);
+    CHECK(!read_it("").has_video);
+    CHECK(!read_it("index=0\ncodec_name=unknown\ncodec_type=video\nwidth=9\nheight=9\n").has_video);
+    CHECK(!read_it("index=0\ncodec_name=h264\ncodec_type=video\nwidth=0\nheight=9\n").has_video);
 }
 
 int main(void)

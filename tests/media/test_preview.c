@@ -19,9 +19,9 @@
 static void still__keeps_the_picture_and_no_notes(void)
 {
     const struct sl_view want = V(BEGIN TABLES FRAME SCAN END);
-    SL_AUTO_CLEAR(buf) out = sl_buf_upto(SL_STILL_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) out = sl_buf_upto(SL_THUMBNAIL_BYTES_MAX);
 
-    CHECK_EQ(sl_still_read(V(BEGIN NOTES TABLES FRAME SCAN END), &out, NULL), SL_OK);
+    CHECK_EQ(sl_preview_sanitize_jpeg(V(BEGIN NOTES TABLES FRAME SCAN END), &out, NULL), SL_OK);
     CHECK(out.len == want.len && memcmp(out.at, want.at, want.len) == 0);
 }
 
@@ -39,37 +39,41 @@ static void still__refuses_all_else(void)
         V(BEGIN TABLES "\xff\xc2\x00\x07\x08\x00\xb4\x01\x40" SCAN END), /* progressive */
         V(BEGIN "\xff\xdb\x00\x01" FRAME SCAN END),
     };
-    SL_AUTO_CLEAR(buf) out = sl_buf_upto(SL_STILL_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) out = sl_buf_upto(SL_THUMBNAIL_BYTES_MAX);
 
     for (size_t i = 0; i < sizeof others / sizeof *others; i++)
-        CHECK_EQ(sl_still_read(others[i], &out, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_preview_sanitize_jpeg(others[i], &out, NULL), SL_E_BROKEN);
     for (size_t len = 0; len < whole.len; len++)
-        CHECK_EQ(sl_still_read((struct sl_view){ whole.at, len }, &out, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_preview_sanitize_jpeg((struct sl_view){ whole.at, len }, &out, NULL),
+                 SL_E_BROKEN);
     CHECK_EQ(out.len, 0);
 }
 
 static void sound__begins_by_the_recorders_clock(void)
 {
-    struct sl_media_look l;
+    struct sl_media_info l;
 
-    sl_media_read(V("index=0\ncodec_name=pcm_s24le\ncodec_type=audio\nsample_rate=48000\n"
-                    "duration=5.004979\nTAG:time_reference=2190940753\n"),
-                  &l);
-    CHECK(!l.film && strcmp(l.sound_codec, "pcm_s24le") == 0);
-    CHECK(strcmp(l.sound_begins, "12:40:44") == 0);
-    sl_media_read(V("index=0\ncodec_type=audio\nsample_rate=0\nTAG:time_reference=1\n"), &l);
-    CHECK(l.sound_begins[0] == '\0');
+    sl_media_parse_probe_output(
+        V("index=0\ncodec_name=pcm_s24le\ncodec_type=audio\nsample_rate=48000\n"
+          "duration=5.004979\nTAG:time_reference=2190940753\n"),
+        &l);
+    CHECK(!l.has_video && strcmp(l.audio_codec, "pcm_s24le") == 0);
+    CHECK(strcmp(l.audio_start, "12:40:44") == 0);
+    sl_media_parse_probe_output(
+        V("index=0\ncodec_type=audio\nsample_rate=0\nTAG:time_reference=1\n"), &l);
+    CHECK(l.audio_start[0] == '\0');
 }
 
 /* A raw format in a container that ffmpeg knows is no "sound only". */
 static void film__that_nothing_knows_is_told(void)
 {
-    struct sl_media_look l;
+    struct sl_media_info l;
 
-    sl_media_read(V("index=0\ncodec_name=unknown\ncodec_type=video\nwidth=6144\nheight=3456\n"
-                    "index=1\ncodec_name=pcm_s24le\ncodec_type=audio\n"),
-                  &l);
-    CHECK(!l.film && l.unknown_film && l.sounds == 1);
+    sl_media_parse_probe_output(
+        V("index=0\ncodec_name=unknown\ncodec_type=video\nwidth=6144\nheight=3456\n"
+          "index=1\ncodec_name=pcm_s24le\ncodec_type=audio\n"),
+        &l);
+    CHECK(!l.has_video && l.has_unknown_video && l.audio_tracks == 1);
 }
 
 int main(void)

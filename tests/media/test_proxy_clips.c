@@ -15,7 +15,7 @@ static bool is_stopped(void *who)
     return stops;
 }
 
-static const struct sl_reporter voice = { .stopped = is_stopped };
+static const struct sl_reporter voice = { .is_cancelled = is_stopped };
 
 struct taken {
     struct sl_buf bytes;
@@ -47,22 +47,22 @@ static void frame(void *who, uint64_t frames)
     t->frames = frames;
 }
 
-static sl_rc copy(int fd, const struct sl_media_look *look, struct taken *ret)
+static sl_rc copy(int fd, const struct sl_media_info *look, struct taken *ret)
 {
     const struct sl_media_sink to = { ret, take, patch };
-    const struct sl_media_copying watch = { ret, frame };
+    const struct sl_media_progress watch = { ret, frame };
 
     *ret = (struct taken){ .bytes = sl_buf_upto(64u << 20) };
-    return sl_media_copy(os, &voice, fd, look, &to, &watch, NULL);
+    return sl_media_make_proxy(os, &voice, fd, look, &to, &watch, NULL);
 }
 
-static int look_at(const struct taken *t, struct sl_media_look *ret)
+static int look_at(const struct taken *t, struct sl_media_info *ret)
 {
     FILE *f = fopen(clip_path("copy.mp4"), "we");
 
     CHECK(f != NULL && fwrite(t->bytes.at, 1, t->bytes.len, f) == t->bytes.len && fclose(f) == 0);
     int fd = open(clip_path("copy.mp4"), O_PATH | O_CLOEXEC);
-    CHECK_EQ(sl_media_look(os, &voice, fd, ret, NULL), SL_OK);
+    CHECK_EQ(sl_media_probe(os, &voice, fd, ret, NULL), SL_OK);
     return fd;
 }
 
@@ -98,13 +98,13 @@ static void times_of(const char *name, struct sl_buf *ret)
 static void copy__shows_each_picture_when_its_clip_does(void)
 {
     SL_AUTO_CLEAR(buf) was = sl_buf_upto(1u << 16), is = sl_buf_upto(1u << 16);
-    struct sl_media_look look;
+    struct sl_media_info look;
     struct taken t;
 
     if (!clip_can())
         return;
     int fd = clip_make("c.mov", "");
-    CHECK_EQ(sl_media_look(os, &voice, fd, &look, NULL), SL_OK);
+    CHECK_EQ(sl_media_probe(os, &voice, fd, &look, NULL), SL_OK);
     CHECK_EQ(copy(fd, &look, &t), SL_OK);
     (void)close(look_at(&t, &look));
     times_of("c.mov", &was);
@@ -119,22 +119,22 @@ static void copy__has_all_of_the_clip(void)
     static const struct {
         const char *name, *how;
     } clips[] = { { "a.mov", "" }, { "b.mxf", "-c:v mpeg2video -c:a pcm_s16le -ar 48000" } };
-    struct sl_media_look was, is;
+    struct sl_media_info was, is;
     struct taken t;
 
     if (!clip_can())
         return;
     for (size_t i = 0; i < sizeof clips / sizeof *clips; i++) {
         int fd = clip_make(clips[i].name, clips[i].how);
-        CHECK_EQ(sl_media_look(os, &voice, fd, &was, NULL), SL_OK);
+        CHECK_EQ(sl_media_probe(os, &voice, fd, &was, NULL), SL_OK);
         CHECK_EQ(was.frames, 30);
-        CHECK(was.film && strcmp(was.timecode, "01:02:03:04") == 0);
+        CHECK(was.has_video && strcmp(was.timecode, "01:02:03:04") == 0);
         CHECK_EQ(copy(fd, &was, &t), SL_OK);
         CHECK_EQ(t.frames, 30);
         CHECK(is_ordinary(&t));
         int made = look_at(&t, &is);
         CHECK_EQ(is.frames, 30);
-        CHECK_EQ(is.sounds, 2);
+        CHECK_EQ(is.audio_tracks, 2);
         CHECK_EQ(is.height, 540);
         CHECK(strcmp(is.codec, "h264") == 0 && strcmp(is.timecode, was.timecode) == 0);
         CHECK(is.duration_ms >= 1180 && is.duration_ms <= 1260);
@@ -146,13 +146,13 @@ static void copy__has_all_of_the_clip(void)
 
 static void copy__that_lacks_a_picture_is_none(void)
 {
-    struct sl_media_look look;
+    struct sl_media_info look;
     struct taken t;
 
     if (!clip_can())
         return;
     int fd = clip_make("a.mov", "");
-    CHECK_EQ(sl_media_look(os, &voice, fd, &look, NULL), SL_OK);
+    CHECK_EQ(sl_media_probe(os, &voice, fd, &look, NULL), SL_OK);
     look.frames++;
     CHECK_EQ(copy(fd, &look, &t), SL_E_BROKEN);
     sl_buf_clear(&t.bytes);
@@ -162,7 +162,7 @@ static void copy__that_lacks_a_picture_is_none(void)
 /* Cut off in the middle: its index, or its end, is gone. */
 static void copy__of_a_broken_clip_is_none(void)
 {
-    struct sl_media_look look;
+    struct sl_media_info look;
     struct taken t = { 0 };
 
     if (!clip_can())
@@ -170,20 +170,20 @@ static void copy__of_a_broken_clip_is_none(void)
     (void)close(clip_make("a.mov", ""));
     CHECK_EQ(truncate(clip_path("a.mov"), 20000), 0);
     int fd = open(clip_path("a.mov"), O_PATH | O_CLOEXEC);
-    CHECK(sl_media_look(os, &voice, fd, &look, NULL) != SL_OK || copy(fd, &look, &t) != SL_OK);
+    CHECK(sl_media_probe(os, &voice, fd, &look, NULL) != SL_OK || copy(fd, &look, &t) != SL_OK);
     sl_buf_clear(&t.bytes);
     (void)close(fd);
 }
 
 static void copy__stops_when_asked(void)
 {
-    struct sl_media_look look;
+    struct sl_media_info look;
     struct taken t;
 
     if (!clip_can())
         return;
     int fd = clip_make("a.mov", "");
-    CHECK_EQ(sl_media_look(os, &voice, fd, &look, NULL), SL_OK);
+    CHECK_EQ(sl_media_probe(os, &voice, fd, &look, NULL), SL_OK);
     stops = true;
     CHECK_EQ(copy(fd, &look, &t), SL_E_CANCELLED);
     stops = false;

@@ -18,14 +18,14 @@ static int ask(const char *program, const char *const *args, int clip, char *to,
     SL_AUTO_CHILD c = { 0 };
     size_t len = 0;
 
-    CHECK_EQ(sl_cage_start(os, program, args, clip, &c, NULL), SL_OK);
+    CHECK_EQ(sl_media_sandbox_start(os, program, args, clip, &c, NULL), SL_OK);
     for (ssize_t got = 1; got > 0 && len<room - 1; len += got> 0 ? (size_t)got : 0)
-        got = os->read(os->self, c.is.out, to + len, room - 1 - len);
+        got = os->read(os->self, c.process.stdout_fd, to + len, room - 1 - len);
     to[len] = '\0';
-    return sl_child_wait(&c, SL_OS_FOR_EVER);
+    return sl_child_wait(&c, SL_OS_NO_TIMEOUT);
 }
 
-static void cage__has_the_clip_and_no_home(void)
+static void sandbox__has_the_clip_and_no_home(void)
 {
     char told[4096];
 
@@ -41,7 +41,7 @@ static void cage__has_the_clip_and_no_home(void)
     (void)close(fd);
 }
 
-static void cage__can_write_nowhere(void)
+static void sandbox__can_write_nowhere(void)
 {
     static const char *const places[] = { "/in", "/new", "/usr/new", "/etc/new" };
     char told[4096];
@@ -57,7 +57,7 @@ static void cage__can_write_nowhere(void)
 }
 
 /* A server on this machine, which hears of whoever calls it. */
-static void cage__reaches_no_network(void)
+static void sandbox__reaches_no_network(void)
 {
     struct sockaddr_in at = { .sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK) };
     socklen_t len = sizeof at;
@@ -84,7 +84,7 @@ static void look__follows_no_list(void)
         "ffconcat version 1.0\nfile /usr/share/common-licenses/GPL-3\nfile /in\n",
         "#EXTM3U\n#EXT-X-TARGETDURATION:9\n#EXTINF:9,\nhttp://127.0.0.1:1/a.ts\n#EXT-X-ENDLIST\n",
     };
-    struct sl_media_look look;
+    struct sl_media_info look;
 
     if (!clip_can())
         return;
@@ -92,23 +92,23 @@ static void look__follows_no_list(void)
         FILE *f = fopen(clip_path("list.mp4"), "we");
         CHECK(f != NULL && fputs(lists[i], f) >= 0 && fclose(f) == 0);
         int fd = open(clip_path("list.mp4"), O_PATH | O_CLOEXEC);
-        CHECK_EQ(sl_media_look(os, &voice, fd, &look, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_media_probe(os, &voice, fd, &look, NULL), SL_E_BROKEN);
         (void)close(fd);
     }
 }
 
 static void try__says_what_is_missing(void)
 {
-    CHECK(sl_cage_words(SL_CAGE_WORKS) == NULL);
-    for (int t = SL_CAGE_NO_BWRAP; t <= SL_CAGE_FORBIDDEN; t++)
-        CHECK(sl_cage_words((enum sl_cage_trouble)t) != NULL);
+    CHECK(sl_media_sandbox_status_text(SL_MEDIA_SANDBOX_WORKS) == NULL);
+    for (int t = SL_MEDIA_SANDBOX_NO_BWRAP; t <= SL_MEDIA_SANDBOX_FORBIDDEN; t++)
+        CHECK(sl_media_sandbox_status_text((enum sl_media_sandbox_status)t) != NULL);
 }
 
 int main(void)
 {
     static const struct check_case cases[] = {
-        CASE(cage__has_the_clip_and_no_home), CASE(cage__can_write_nowhere),
-        CASE(cage__reaches_no_network),       CASE(look__follows_no_list),
+        CASE(sandbox__has_the_clip_and_no_home), CASE(sandbox__can_write_nowhere),
+        CASE(sandbox__reaches_no_network),       CASE(look__follows_no_list),
         CASE(try__says_what_is_missing),
     };
 

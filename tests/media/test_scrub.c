@@ -66,21 +66,22 @@ static void patch(void *who, struct sl_view first)
 static sl_rc judge(const char *name, enum sl_media_kind kind)
 {
     int fd = open(clip_path(name), O_RDONLY | O_CLOEXEC);
-    sl_rc rc = sl_media_scrub_judge(os, &voice, fd, kind, NULL);
+    sl_rc rc = sl_media_scrub_verify(os, &voice, fd, kind, NULL);
 
     (void)close(fd);
     return rc;
 }
 
 /* "copy" beside it, judged. */
-static sl_rc scrub(const char *name, struct sl_media_scrub *ret)
+static sl_rc scrub(const char *name, struct sl_media_scrub_plan *ret)
 {
     struct sl_buf copy = sl_buf_upto(64u << 20);
     const struct sl_media_sink to = { &copy, take, patch };
     int fd = open(clip_path(name), O_RDONLY | O_CLOEXEC);
 
     CHECK(fd >= 0);
-    sl_rc rc = sl_media_scrub_look(os, &voice, fd, (struct sl_media_choice){ 0 }, ret, NULL);
+    sl_rc rc =
+        sl_media_scrub_make_plan(os, &voice, fd, (struct sl_media_track_choice){ 0 }, ret, NULL);
     if (rc == SL_OK)
         rc = sl_media_scrub_copy(os, &voice, fd, ret, &to, NULL, NULL);
     if (rc == SL_OK)
@@ -117,8 +118,8 @@ static void make_films(void)
 static void film__keeps_its_pictures_and_nothing_else(void)
 {
     static const char *const films[] = { "tags.mov", "track.ts" };
-    struct sl_media_scrub what;
-    struct sl_media_look is;
+    struct sl_media_scrub_plan what;
+    struct sl_media_info is;
 
     if (!clip_can())
         return;
@@ -126,13 +127,13 @@ static void film__keeps_its_pictures_and_nothing_else(void)
     for (size_t i = 0; i < sizeof films / sizeof *films; i++) {
         CHECK(has_planted(films[i]));
         CHECK_EQ(scrub(films[i], &what), SL_OK);
-        CHECK_EQ(what.kind, SL_MEDIA_FILM);
+        CHECK_EQ(what.kind, SL_MEDIA_VIDEO);
         CHECK(!has_planted("copy"));
         int fd = open(clip_path("copy"), O_PATH | O_CLOEXEC);
-        CHECK_EQ(sl_media_look(os, &voice, fd, &is, NULL), SL_OK);
+        CHECK_EQ(sl_media_probe(os, &voice, fd, &is, NULL), SL_OK);
         (void)close(fd);
         CHECK_EQ(is.frames, 30);
-        CHECK_EQ(is.sounds, 1);
+        CHECK_EQ(is.audio_tracks, 1);
         CHECK(is.width == 640 && is.height == 360 && is.timecode[0] == '\0');
         run("ffmpeg -v error -xerror -i copy -f null -"); /* it plays */
     }
@@ -141,8 +142,8 @@ static void film__keeps_its_pictures_and_nothing_else(void)
 /* A telephone's: the file says "turn me", and the copy is turned. */
 static void film__stands_upright(void)
 {
-    struct sl_media_scrub what;
-    struct sl_media_look is;
+    struct sl_media_scrub_plan what;
+    struct sl_media_info is;
 
     if (!clip_can())
         return;
@@ -150,7 +151,7 @@ static void film__stands_upright(void)
         "ffmpeg -v error -i flat.mp4 -c copy -metadata:s:v rotate=90 -y turned.mp4");
     CHECK_EQ(scrub("turned.mp4", &what), SL_OK);
     int fd = open(clip_path("copy"), O_PATH | O_CLOEXEC);
-    CHECK_EQ(sl_media_look(os, &voice, fd, &is, NULL), SL_OK);
+    CHECK_EQ(sl_media_probe(os, &voice, fd, &is, NULL), SL_OK);
     (void)close(fd);
     CHECK(is.width == 360 && is.height == 640);
 }
@@ -158,14 +159,14 @@ static void film__stands_upright(void)
 /* Shortened on a telephone: what was cut off is still in the file, and in no copy. */
 static void film__has_no_picture_that_was_cut_off(void)
 {
-    struct sl_media_scrub what;
+    struct sl_media_scrub_plan what;
 
     if (!clip_can())
         return;
     run("ffmpeg -v error " PICTURES "-c:v mpeg4 -g 30 -y whole.mov && "
         "ffmpeg -v error -ss 0.4 -i whole.mov -c copy -y short.mov");
     CHECK_EQ(scrub("short.mov", &what), SL_OK);
-    CHECK_EQ(what.look.frames, 20);
+    CHECK_EQ(what.info.frames, 20);
 }
 
 /* ---- pictures ---- */
@@ -197,7 +198,7 @@ static void make_photo(void)
 
 static void photo__stands_upright_and_tells_nothing(void)
 {
-    struct sl_media_scrub what;
+    struct sl_media_scrub_plan what;
     struct sl_buf size = sl_buf_upto(64);
     char command[1024];
     const char *const argv[] = { "sh", "-c", command, NULL };
@@ -219,7 +220,7 @@ static void photo__stands_upright_and_tells_nothing(void)
 /* Half of a photograph is no copy of it, though ffmpeg would fill it up with grey. */
 static void photo__that_was_cut_off_has_no_copy(void)
 {
-    struct sl_media_scrub what;
+    struct sl_media_scrub_plan what;
 
     if (!clip_can())
         return;
@@ -230,7 +231,7 @@ static void photo__that_was_cut_off_has_no_copy(void)
 /* Somebody erased a face in a drawing program: it became transparent, and is still there. */
 static void drawing__shows_nothing_that_was_erased(void)
 {
-    struct sl_media_scrub what;
+    struct sl_media_scrub_plan what;
 
     if (!clip_can())
         return;
@@ -254,7 +255,7 @@ static void drawing__shows_nothing_that_was_erased(void)
 /* The last of six microphones, which a player would take for the loudspeaker behind. */
 static void sound__has_every_microphone(void)
 {
-    struct sl_media_scrub what;
+    struct sl_media_scrub_plan what;
     bool loud = false;
 
     if (!clip_can())
@@ -262,7 +263,7 @@ static void sound__has_every_microphone(void)
     run("ffmpeg -v error " SOUND "-af 'pan=5.1|c3=c0' -metadata title=" PLANTED " -y six.wav");
     CHECK(has_planted("six.wav"));
     CHECK_EQ(scrub("six.wav", &what), SL_OK);
-    CHECK_EQ(what.kind, SL_MEDIA_SOUND);
+    CHECK_EQ(what.kind, SL_MEDIA_AUDIO);
     CHECK(!has_planted("copy"));
     run("ffmpeg -v error -i copy -f s8 -y raw");
     struct sl_buf raw = bytes_of("raw");
@@ -310,12 +311,12 @@ static void judge__refuses_a_film_with_anything_else(void)
         { "", "", 0 },                             /* a message */
         { NULL, NULL, 0 },                         /* something behind the end */
     };
-    struct sl_media_scrub what;
+    struct sl_media_scrub_plan what;
 
     if (!clip_can())
         return;
     run("ffmpeg -v error " PICTURES "-y plain.mp4");
-    CHECK_EQ(judge("plain.mp4", SL_MEDIA_FILM), SL_E_BROKEN); /* ffmpeg's version is in it */
+    CHECK_EQ(judge("plain.mp4", SL_MEDIA_VIDEO), SL_E_BROKEN); /* ffmpeg's version is in it */
     CHECK_EQ(scrub("plain.mp4", &what), SL_OK);
     for (size_t i = 0; i < sizeof altered / sizeof *altered; i++) {
         struct sl_buf copy = bytes_of("copy");
@@ -326,7 +327,7 @@ static void judge__refuses_a_film_with_anything_else(void)
         else
             replace(&copy, altered[i].was, altered[i].is, altered[i].len);
         write_file("altered", sl_buf_view(&copy));
-        CHECK_EQ(judge("altered", SL_MEDIA_FILM), SL_E_BROKEN);
+        CHECK_EQ(judge("altered", SL_MEDIA_VIDEO), SL_E_BROKEN);
         sl_buf_clear(&copy);
     }
 }
@@ -338,21 +339,21 @@ static void judge__refuses_pictures_with_another_part(void)
     static const uint8_t png[] = "\x89PNG\r\n\x1a\n\0\0\0\1IDATx....\0\0\0\0IEND....";
     static const uint8_t text[] = "\x89PNG\r\n\x1a\n\0\0\0\1tEXtx....\0\0\0\0IEND....";
 
-    CHECK(media_bare_jpeg((struct sl_view){ jpeg, sizeof jpeg - 1 }));
-    CHECK(!media_bare_jpeg((struct sl_view){ jpeg, sizeof jpeg }));
-    CHECK(!media_bare_jpeg((struct sl_view){ jpeg, sizeof jpeg - 2 }));
-    CHECK(!media_bare_jpeg((struct sl_view){ noted, sizeof noted }));
-    CHECK(media_bare_png((struct sl_view){ png, sizeof png - 1 }));
-    CHECK(!media_bare_png((struct sl_view){ png, sizeof png }));
-    CHECK(!media_bare_png((struct sl_view){ text, sizeof text - 1 }));
-    CHECK(!media_bare_mp4((struct sl_view){ png, 0 }));
+    CHECK(scrub_allowlist_accepts_jpeg((struct sl_view){ jpeg, sizeof jpeg - 1 }));
+    CHECK(!scrub_allowlist_accepts_jpeg((struct sl_view){ jpeg, sizeof jpeg }));
+    CHECK(!scrub_allowlist_accepts_jpeg((struct sl_view){ jpeg, sizeof jpeg - 2 }));
+    CHECK(!scrub_allowlist_accepts_jpeg((struct sl_view){ noted, sizeof noted }));
+    CHECK(scrub_allowlist_accepts_png((struct sl_view){ png, sizeof png - 1 }));
+    CHECK(!scrub_allowlist_accepts_png((struct sl_view){ png, sizeof png }));
+    CHECK(!scrub_allowlist_accepts_png((struct sl_view){ text, sizeof text - 1 }));
+    CHECK(!scrub_allowlist_accepts_mp4((struct sl_view){ png, 0 }));
 }
 
 /* Another reader of metadata finds none: no date but zero, no place, no text but these. */
 static void copy__is_clean_by_exiftool(void)
 {
     static const char *const files[] = { "tags.mov", "track.ts", "photo" };
-    struct sl_media_scrub what;
+    struct sl_media_scrub_plan what;
 
     if (!clip_can())
         return;

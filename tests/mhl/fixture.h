@@ -79,18 +79,18 @@ static inline sl_rc scene_digests(struct sl_card *card, const struct sl_card_ite
 {
     static uint8_t piece[65536];
     SL_AUTO_FREE(digest_set) *set = NULL;
-    SL_AUTO_FREE(reading) *r = NULL;
+    SL_AUTO_FREE(first_read) *r = NULL;
     struct iovec to = { piece, sizeof piece };
     size_t got = 0;
 
     SL_TRY(sl_digest_set_new(&set, err));
     SL_TRY(sl_digest_set_start(set, which, err));
-    SL_TRY(sl_reading_open(card, sl_card_path(item), &item->stamp, &r, err));
+    SL_TRY(sl_first_read_open(card, sl_card_item_path(item), &item->stamp, &r, err));
     do {
-        SL_TRY(sl_reading_next(r, &to, 1, &got, err));
-        sl_digest_set_put(set, (struct sl_view){ piece, got });
+        SL_TRY(sl_first_read_next(r, &to, 1, &got, err));
+        sl_digest_set_update(set, (struct sl_view){ piece, got });
     } while (got > 0);
-    sl_digest_set_end(set, ret);
+    sl_digest_set_finish(set, ret);
     return SL_OK;
 }
 
@@ -98,7 +98,7 @@ static inline sl_rc scene_digests(struct sl_card *card, const struct sl_card_ite
 
 static uint64_t scene_left_out;
 static const struct sl_mhl_ignore *scene_ignore; /* of what is written; NULL: nothing more */
-static struct sl_mhl_roots scene_roots;
+static struct sl_mhl_folder_hashes scene_roots;
 
 static inline sl_rc scene_write_into(struct sl_card *card, struct sl_mhl_writer *w, unsigned which,
                                      enum sl_mhl_action action)
@@ -110,17 +110,17 @@ static inline sl_rc scene_write_into(struct sl_card *card, struct sl_mhl_writer 
     SL_TRY(sl_card_walk_new(card, &walk, NULL));
     for (;;) {
         struct sl_digests d = { 0 };
-        SL_TRY(sl_card_next(walk, &item, &more, NULL));
+        SL_TRY(sl_card_walk_next(walk, &item, &more, NULL));
         if (!more)
             return SL_OK;
         if (item.type == SL_CARD_FOLDER) {
-            SL_TRY(sl_mhl_writer_folder(w, sl_card_path(&item), item.stamp.mtime_s, NULL));
+            SL_TRY(sl_mhl_writer_add_folder(w, sl_card_item_path(&item), item.stamp.mtime_s, NULL));
             continue;
         }
         SL_TRY(scene_digests(card, &item, which, &d, NULL));
-        struct sl_mhl_written f = { sl_card_path(&item), item.stamp.size, item.stamp.mtime_s, &d,
-                                    action };
-        SL_TRY(sl_mhl_writer_file(w, &f, NULL));
+        struct sl_mhl_file_info f = { sl_card_item_path(&item), item.stamp.size, item.stamp.mtime_s,
+                                      &d, action };
+        SL_TRY(sl_mhl_writer_add_file(w, &f, NULL));
     }
 }
 
@@ -129,25 +129,25 @@ static inline sl_rc scene_write(struct sl_mhl_chain *chain, unsigned which,
                                 enum sl_mhl_action action, struct sl_err *err)
 {
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(mhl_store) *store = NULL;
+    SL_AUTO_FREE(mhl_saver) *store = NULL;
     SL_AUTO_FREE(mhl_writer) *w = NULL;
     char name[SL_NAME_MAX + 1];
-    struct sl_mhl_write how = { .now_s = 1795853341 + (int64_t)chain->count,
-                                .hashes = which,
-                                .tool = "safelight",
-                                .tool_version = "0",
-                                .ignore = scene_ignore };
+    struct sl_mhl_writer_args how = { .now_s = 1795853341 + (int64_t)chain->count,
+                                      .hashes = which,
+                                      .tool = "safelight",
+                                      .tool_version = "0",
+                                      .ignore = scene_ignore };
 
     SL_TRY(sl_card_open(sl_os_real(), scene_root, &card, err));
-    SL_TRY(
-        sl_mhl_manifest_name((uint32_t)chain->count + 1, scene_view("A001"), how.now_s, name, err));
-    SL_TRY(sl_mhl_store_new(sl_os_real(), sl_card_fd(card), name, &store, err));
-    struct sl_mhl_sink sink = sl_mhl_store_sink(store);
+    SL_TRY(sl_mhl_make_manifest_name((uint32_t)chain->count + 1, scene_view("A001"), how.now_s,
+                                     name, err));
+    SL_TRY(sl_mhl_saver_new(sl_os_real(), sl_card_fd(card), name, &store, err));
+    struct sl_mhl_sink sink = sl_mhl_saver_get_sink(store);
     SL_TRY(sl_mhl_writer_new(&how, &sink, &w, err));
     SL_TRY(scene_write_into(card, w, which, action));
     SL_TRY(sl_mhl_writer_end(w, &scene_roots, err));
-    scene_left_out = sl_mhl_writer_left_out(w);
-    return sl_mhl_store_commit(store, chain, err);
+    scene_left_out = sl_mhl_writer_omitted_count(w);
+    return sl_mhl_saver_commit(store, chain, err);
 }
 
 /* The chain file as `chain` is now. */
@@ -197,31 +197,31 @@ static inline void scene_hear_left(void *who, struct sl_view root, const char *w
 struct scene_checking {
     struct sl_card *card;
     struct sl_mhl_check *check;
-    struct sl_mhl_extend *extend; /* or NULL */
+    struct sl_mhl_generation_adder *extend; /* or NULL */
 };
 
 static inline sl_rc scene_take(struct scene_checking *c, const struct sl_card_item *item,
                                struct sl_err *err)
 {
-    struct sl_view path = sl_card_path(item);
+    struct sl_view path = sl_card_item_path(item);
     struct sl_digests d = { 0 };
-    enum sl_mhl_said said;
+    enum sl_mhl_file_result said;
     unsigned wants = 0;
 
     if (c->extend != NULL)
-        SL_TRY(sl_mhl_extend_come_to(c->extend, path, err));
+        SL_TRY(sl_mhl_generation_advance_to(c->extend, path, err));
     if (item->type == SL_CARD_FOLDER) {
         SL_TRY(sl_mhl_check_folder(c->check, path, err));
-        return c->extend != NULL ? sl_mhl_extend_folder(c->extend, item, err) : SL_OK;
+        return c->extend != NULL ? sl_mhl_generation_add_folder(c->extend, item, err) : SL_OK;
     }
-    SL_TRY(sl_mhl_check_wants(c->check, path, &wants, err));
+    SL_TRY(sl_mhl_check_needed_hashes(c->check, path, &wants, err));
     if (c->extend != NULL)
-        wants |= sl_mhl_extend_wants(c->extend, path);
+        wants |= sl_mhl_generation_needed_hashes(c->extend, path);
     if (wants != 0)
         SL_TRY(scene_digests(c->card, item, wants, &d, err));
     SL_TRY(sl_mhl_check_file(c->check, path, item->stamp.size, &d, &said, err));
     if (c->extend != NULL)
-        sl_mhl_extend_file(c->extend, item, &d, said);
+        sl_mhl_generation_add_file(c->extend, item, &d, said);
     return SL_OK;
 }
 
@@ -232,68 +232,69 @@ static inline sl_rc scene_walk(struct scene_checking *c, struct sl_err *err)
     bool more = true;
 
     SL_TRY(sl_card_walk_new(c->card, &walk, err));
-    sl_card_walk_pass_closed(walk);
+    sl_card_walk_skip_denied(walk);
     for (;;) {
-        SL_TRY(sl_card_next(walk, &item, &more, err));
+        SL_TRY(sl_card_walk_next(walk, &item, &more, err));
         if (!more)
             break;
-        SL_TRY(item.type == SL_CARD_CLOSED ? sl_mhl_check_closed(c->check, sl_card_path(&item), err)
-                                           : scene_take(c, &item, err));
+        SL_TRY(item.type == SL_CARD_DENIED
+                   ? sl_mhl_check_unreadable_folder(c->check, sl_card_item_path(&item), err)
+                   : scene_take(c, &item, err));
     }
     if (c->extend != NULL)
-        SL_TRY(sl_mhl_extend_end(c->extend, err));
+        SL_TRY(sl_mhl_generation_finish_all(c->extend, err));
     return sl_mhl_check_end(c->check, err);
 }
 
 /* Check the tree; `now_s` is not 0: and make its histories longer, as if it were that time. */
-static inline sl_rc scene_verify(const struct sl_mhl_head *head, int64_t now_s,
+static inline sl_rc scene_verify(const struct sl_mhl_chain_head *head, int64_t now_s,
                                  struct scene_found *f, struct sl_err *err)
 {
     const struct sl_os *os = scene_os != NULL ? scene_os : sl_os_real();
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = 2 }; /* as on a large card */
-    SL_AUTO_CLEAR(mhl_places) places = sl_mhl_places_none(&pager);
+    SL_AUTO_CLEAR(pager) pager = { .spill = &SPILL, .max_cached = 2 }; /* as on a large card */
+    SL_AUTO_CLEAR(mhl_locations) places = sl_mhl_locations_empty(&pager);
     SL_AUTO_FREE(mhl_check) *check = NULL;
-    SL_AUTO_FREE(mhl_extend) *extend = NULL;
+    SL_AUTO_FREE(mhl_generation_adder) *extend = NULL;
 
     *f = (struct scene_found){ 0 };
     SL_TRY(sl_card_open(os, scene_root, &card, err));
-    SL_TRY(sl_mhl_places_find(card, &places, NULL, err));
-    struct sl_mhl_check_how how = {
-        .card = card, .places = &places, .os = os, .each = scene_hear, .who = f
+    SL_TRY(sl_mhl_locations_scan_card(card, &places, NULL, err));
+    struct sl_mhl_check_args how = {
+        .card = card, .locations = &places, .os = os, .on_finding = scene_hear, .ctx = f
     };
     if (head != NULL)
         how.head = *head;
     SL_TRY(sl_mhl_check_new(&how, &check, err));
-    struct sl_mhl_extend_how longer = { .check = check,
-                                        .os = os,
-                                        .card = card,
-                                        .write = { .now_s = now_s,
-                                                   .hashes = SL_HASH_BIT(SL_HASH_XXH128),
-                                                   .tool = "safelight",
-                                                   .tool_version = "0" },
-                                        .accept_folders = scene_accepts,
-                                        .not_written = scene_hear_left,
-                                        .who = f };
+    struct sl_mhl_generation_adder_args longer = { .check = check,
+                                                   .os = os,
+                                                   .card = card,
+                                                   .write = { .now_s = now_s,
+                                                              .hashes = SL_HASH_BIT(SL_HASH_XXH128),
+                                                              .tool = "safelight",
+                                                              .tool_version = "0" },
+                                                   .accept_folders = scene_accepts,
+                                                   .on_not_written = scene_hear_left,
+                                                   .ctx = f };
     if (now_s != 0)
-        SL_TRY(sl_mhl_extend_new(&longer, &extend, err));
+        SL_TRY(sl_mhl_generation_adder_new(&longer, &extend, err));
     struct scene_checking c = { card, check, extend };
     SL_TRY(scene_walk(&c, err));
-    f->counts = *sl_mhl_check_counts(check);
-    f->agrees = sl_mhl_check_agrees(check);
-    f->steps = sl_mhl_check_steps(check);
-    f->written = extend != NULL ? sl_mhl_extend_written(extend) : 0;
+    f->counts = *sl_mhl_check_get_counts(check);
+    f->agrees = sl_mhl_check_has_passed(check);
+    f->steps = sl_mhl_check_probe_count(check);
+    f->written = extend != NULL ? sl_mhl_generation_written_count(extend) : 0;
     return SL_OK;
 }
 
-static inline sl_rc scene_check(const struct sl_mhl_head *head, struct scene_found *f,
+static inline sl_rc scene_check(const struct sl_mhl_chain_head *head, struct scene_found *f,
                                 struct sl_err *err)
 {
     return scene_verify(head, 0, f, err);
 }
 
 /* Check it, and compare what is found ("altered a/b; missing c; "). */
-static inline bool scene_finds(const struct sl_mhl_head *head, const char *want)
+static inline bool scene_finds(const struct sl_mhl_chain_head *head, const char *want)
 {
     struct scene_found f;
     struct sl_err err = { 0 };

@@ -12,7 +12,7 @@
 #include "mhl/text.h"
 
 struct heard {
-    struct sl_mhl_book book, renamed;
+    struct sl_mhl_index book, renamed;
     struct sl_mhl_ignore ignore;
 };
 
@@ -22,27 +22,27 @@ static sl_rc record(void *who, const struct sl_mhl_record *r, struct sl_err *err
 
     if (!sl_mhl_path_is_safe(r->path))
         return SL_OK;
-    if (sl_mhl_ignores(&h->ignore, r->path, false) && h->ignore.count > SL_MHL_PATTERNS_MAX)
+    if (sl_mhl_ignore_matches(&h->ignore, r->path, false) && h->ignore.count > SL_MHL_PATTERNS_MAX)
         abort();
-    return sl_mhl_book_learn(&h->book, r, err);
+    return sl_mhl_index_add_record(&h->book, r, err);
 }
 
 static sl_rc pattern(void *who, struct sl_view text, struct sl_err *err)
 {
     struct heard *h = who;
 
-    return sl_mhl_ignore_add(&h->ignore, text, err);
+    return sl_mhl_ignore_add_pattern(&h->ignore, text, err);
 }
 
 static sl_rc reference(void *who, struct sl_view path, const struct sl_digests *d,
                        struct sl_err *err)
 {
-    char text[SL_HASH_TEXT_ROOM];
+    char text[SL_MHL_DIGEST_TEXT_SIZE];
 
     (void)who, (void)path, (void)err;
-    if ((d->have & SL_HASH_BIT(SL_HASH_C4)) != 0) {
-        sl_hash_text(SL_HASH_C4, d->at[SL_HASH_C4], text);
-        if (strlen(text) != SL_C4_TEXT_BYTES)
+    if ((d->present & SL_HASH_BIT(SL_HASH_C4)) != 0) {
+        sl_mhl_format_digest(SL_HASH_C4, d->at[SL_HASH_C4], text);
+        if (strlen(text) != SL_MHL_C4_TEXT_BYTES)
             abort();
     }
     return SL_OK;
@@ -54,24 +54,24 @@ static sl_rc folder(void *who, const struct sl_mhl_folder_record *r, struct sl_e
     struct heard *h = who;
 
     if (r->previous.len > 0 && sl_mhl_path_is_safe(r->path) && sl_mhl_path_is_safe(r->previous))
-        SL_TRY(sl_mhl_book_rename_folder(&h->renamed, r->previous, r->path, err));
+        SL_TRY(sl_mhl_index_rename_folder(&h->renamed, r->previous, r->path, err));
     return sl_mhl_path_is_safe(r->path) ? record(who, &one, err) : SL_OK;
 }
 
 /* Every name is the only one that fits, one after the other. */
-static sl_rc gather_all(struct sl_mhl_book *b, struct sl_err *err)
+static sl_rc gather_all(struct sl_mhl_index *b, struct sl_err *err)
 {
     const size_t count = b->count < 200 ? b->count : 200;
 
     for (uint32_t number = 1; number <= count; number++) {
         SL_AUTO_CLEAR(buf) path = { 0 };
         SL_AUTO_CLEAR(buf) name = { 0 };
-        const struct sl_mhl_entry e = sl_mhl_book_entry(b, number);
-        SL_TRY(sl_mhl_book_path(b, &e, &path, err));
+        const struct sl_mhl_entry e = sl_mhl_index_get_entry(b, number);
+        SL_TRY(sl_mhl_index_get_path(b, &e, &path, err));
         if (path.at[0] == '\0') /* where spellings meet */
             continue;
-        SL_TRY(sl_mhl_book_gather(b, sl_buf_view(&path), err));
-        SL_TRY(sl_mhl_book_name(b, sl_buf_view(&path), &name, err));
+        SL_TRY(sl_mhl_index_merge_spellings(b, sl_buf_view(&path), err));
+        SL_TRY(sl_mhl_index_get_listed_name(b, sl_buf_view(&path), &name, err));
         if (name.len > SL_PATH_MAX)
             abort();
     }
@@ -81,29 +81,30 @@ static sl_rc gather_all(struct sl_mhl_book *b, struct sl_err *err)
 static void as_manifest(struct sl_view in)
 {
     SL_AUTO_CLEAR(xml_parser) xml = { 0 };
-    static const uint8_t key[SL_SHORT_KEY_BYTES];
+    static const uint8_t key[SL_SIPHASH_KEY_BYTES];
     SL_AUTO_CLEAR(pager) pager = { 0 };
-    struct heard h = { sl_mhl_book_new(&pager, key), sl_mhl_book_new(&pager, key),
-                       sl_mhl_ignore_none() };
-    struct sl_mhl_manifest_ears ears = { &h, record, pattern, reference, folder };
+    struct heard h = { sl_mhl_index_new(&pager, key), sl_mhl_index_new(&pager, key),
+                       sl_mhl_ignore_empty() };
+    struct sl_mhl_manifest_callbacks ears = { &h, record, pattern, reference, folder };
     SL_AUTO_FREE(mhl_manifest) *m = NULL;
     struct sl_err err = { 0 };
 
-    (void)sl_mhl_book_list_begins(&h.renamed, (struct sl_view){ key, 0 }, 1, &err);
+    (void)sl_mhl_index_begin_manifest(&h.renamed, (struct sl_view){ key, 0 }, 1, &err);
     if (sl_mhl_manifest_new(&xml, &ears, &m, &err) == SL_OK &&
-        sl_mhl_manifest_put(m, in, &err) == SL_OK && sl_mhl_manifest_end(m, &err) == SL_OK &&
-        sl_mhl_book_generation_ends(&h.book, &err) == SL_OK &&
-        sl_mhl_book_follow(&h.book, &h.renamed, &err) == SL_OK)
+        sl_mhl_manifest_parse(m, in, &err) == SL_OK &&
+        sl_mhl_manifest_parse_end(m, &err) == SL_OK &&
+        sl_mhl_index_apply_file_renames(&h.book, &err) == SL_OK &&
+        sl_mhl_index_apply_folder_renames(&h.book, &h.renamed, &err) == SL_OK)
         (void)gather_all(&h.book, &err);
     for (uint32_t number = 1; number <= h.book.count; number++) {
-        static const struct sl_digests zeroes = { .have = SL_HASH_ALL };
-        const struct sl_mhl_entry e = sl_mhl_book_entry(&h.book, number);
-        struct sl_mhl_compared c = sl_mhl_book_compare(&h.book, &e, &zeroes, NULL);
-        if ((c.same || c.differs) != (e.have != 0))
+        static const struct sl_digests zeroes = { .present = SL_HASH_ALL };
+        const struct sl_mhl_entry e = sl_mhl_index_get_entry(&h.book, number);
+        struct sl_mhl_comparison c = sl_mhl_index_compare_file(&h.book, &e, &zeroes, NULL);
+        if ((c.same || c.differs) != (e.hash_mask != 0))
             abort();
     }
-    sl_mhl_book_clear(&h.book);
-    sl_mhl_book_clear(&h.renamed);
+    sl_mhl_index_clear(&h.book);
+    sl_mhl_index_clear(&h.renamed);
     sl_mhl_ignore_clear(&h.ignore);
 }
 
@@ -121,8 +122,8 @@ static void as_chain(struct sl_view in)
         abort();
     for (size_t i = 0; i < first.count; i++) {
         if (strcmp(first.links[i].path, again.links[i].path) != 0 ||
-            first.links[i].by != again.links[i].by ||
-            memcmp(first.links[i].other, again.links[i].other, 64) != 0 ||
+            first.links[i].hash_kind != again.links[i].hash_kind ||
+            memcmp(first.links[i].other_digest, again.links[i].other_digest, 64) != 0 ||
             memcmp(first.links[i].c4, again.links[i].c4, 64) != 0)
             abort();
     }

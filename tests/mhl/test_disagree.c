@@ -279,7 +279,7 @@ static void patterns__hide_nothing_that_a_list_has_a_hash_of(void)
 
     for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++) {
         struct sl_mhl_chain chain = { 0 };
-        struct sl_mhl_ignore ignore = sl_mhl_ignore_none();
+        struct sl_mhl_ignore ignore = sl_mhl_ignore_empty();
         int before = check_failures;
         scene_new();
         scene_folder("A");
@@ -287,7 +287,7 @@ static void patterns__hide_nothing_that_a_list_has_a_hash_of(void)
         scene_file("A/B/1.mov", "first");
         scene_file("A/2.mov", "second");
         CHECK_EQ(scene_write(&chain, XXH, SL_MHL_ORIGINAL, NULL), SL_OK);
-        CHECK_EQ(sl_mhl_ignore_add(&ignore, scene_view(patterns[i]), NULL), SL_OK);
+        CHECK_EQ(sl_mhl_ignore_add_pattern(&ignore, scene_view(patterns[i]), NULL), SL_OK);
         scene_ignore = &ignore;
         CHECK_EQ(scene_write(&chain, XXH, SL_MHL_VERIFIED, NULL), SL_OK);
         scene_ignore = NULL;
@@ -334,7 +334,7 @@ static void patterns__of_folders_leave_the_folder_in_the_hash_above(void)
     scene_file("ascmhl/ascmhl_chain.xml", chain);
     CHECK(scene_finds(NULL, ""));
     CHECK_EQ(scene_check(NULL, &f, NULL), SL_OK);
-    CHECK_EQ(f.counts.folders_agreed, 2);
+    CHECK_EQ(f.counts.folders_matched, 2);
     CHECK_EQ(scene_run((const char *const[]){ "rm", "-r", scene_path("B"), NULL }), 0);
     CHECK(scene_finds(NULL, ""));
     scene_file("c.mov", "FIRST");
@@ -358,7 +358,7 @@ static void rolls__without_a_list_are_named_beside_one_that_has_one(void)
     scene_file("A001/1.mhl", LIST(HASH("5", RIGHT)));
     CHECK(scene_finds(NULL, "new A002/CLIP/d.mov; new e.mov; "));
     CHECK_EQ(scene_check(NULL, &f, NULL), SL_OK);
-    CHECK(f.agrees && f.counts.agreed == 1 && f.counts.found[SL_MHL_NEW] == 2);
+    CHECK(f.agrees && f.counts.matched == 1 && f.counts.found[SL_MHL_NEW] == 2);
     scene_end();
 }
 
@@ -379,7 +379,7 @@ int main(void)
         CASE(rolls__without_a_list_are_named_beside_one_that_has_one),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -68,7 +68,7 @@ static void extend__writes_down_what_was_found(void)
     /* What was wrong is wrong still; what was new is known, and known to have come later. */
     CHECK(scene_finds(NULL, "altered Clips/1.mov; missing 3.mov; "));
     CHECK_EQ(scene_check(NULL, &f, NULL), SL_OK);
-    CHECK(f.counts.agreed == 2 && f.counts.later == 1);
+    CHECK(f.counts.matched == 2 && f.counts.added_later == 1);
     scene_end();
 }
 
@@ -156,7 +156,7 @@ static void extend__takes_nested_histories_along(void)
     CHECK(has("Clips/" M2, ">1.mov<"));
     CHECK(scene_finds(NULL, ""));
     CHECK_EQ(scene_check(NULL, &f, NULL), SL_OK);
-    CHECK_EQ(f.counts.folders_agreed, 3); /* each its own, and the outer one that of Clips */
+    CHECK_EQ(f.counts.folders_matched, 3); /* each its own, and the outer one that of Clips */
     CHECK_EQ(f.counts.folders_uncompared, 0);
     scene_end();
 }
@@ -205,7 +205,7 @@ int main(void)
         CASE(extend__leaves_a_damaged_history_as_it_is),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -117,18 +117,18 @@ static void faults__of_what_was_put_aside_end_the_check_and_accuse_no_file(void)
     scene_file("2.mov", "SECOND");
     scene_file("5.mov", "third");
     CHECK(unlink(scene_path("3.mov")) == 0 && unlink(scene_path("4.mov")) == 0);
-    aside_disk.reads = 0;
+    spill_disk.reads = 0;
     CHECK_EQ(scene_check(NULL, &sound, NULL), SL_OK);
     CHECK(strcmp(sound.text, "altered 2.mov; new 5.mov; moved 3.mov; missing 4.mov; ") == 0);
-    const unsigned reads = aside_disk.reads;
+    const unsigned reads = spill_disk.reads;
     CHECK(reads > 50);
-    for (aside_disk.fails_at = 1; aside_disk.fails_at <= reads; aside_disk.fails_at++) {
-        aside_disk.reads = 0;
+    for (spill_disk.fails_at = 1; spill_disk.fails_at <= reads; spill_disk.fails_at++) {
+        spill_disk.reads = 0;
         CHECK_EQ(scene_check(NULL, &f, NULL), SL_E_SYSTEM);
         CHECK(strncmp(f.text, sound.text, strlen(f.text)) == 0);
-        CHECK_EQ(aside_disk.open, 0);
+        CHECK_EQ(spill_disk.open, 0);
     }
-    aside_disk.fails_at = 0;
+    spill_disk.fails_at = 0;
     scene_end();
 }
 
@@ -176,7 +176,7 @@ int main(void)
         CASE(faults__a_list_cut_after_any_byte_is_told),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

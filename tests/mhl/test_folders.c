@@ -32,7 +32,7 @@ static void counts_are(uint64_t agreed, uint64_t uncompared)
     struct scene_found f;
 
     CHECK_EQ(scene_check(NULL, &f, NULL), SL_OK);
-    CHECK_EQ(f.counts.folders_agreed, agreed);
+    CHECK_EQ(f.counts.folders_matched, agreed);
     CHECK_EQ(f.counts.folders_uncompared, uncompared);
 }
 
@@ -127,7 +127,7 @@ int main(void)
         CASE(folders__of_a_day_of_damage_are_not_compared),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -45,7 +45,7 @@ static bool tells_more_than_new(const char *found)
     return false;
 }
 
-static void found_is(const struct sl_mhl_head *head, const char *want)
+static void found_is(const struct sl_mhl_chain_head *head, const char *want)
 {
     struct scene_found f;
     struct sl_err err = { 0 };
@@ -136,10 +136,10 @@ static void history__notices_a_manifest_that_is_gone(void)
 static void history__notices_a_generation_taken_off_chain_and_all(void)
 {
     struct sl_mhl_chain chain = { 0 };
-    struct sl_mhl_head head;
+    struct sl_mhl_chain_head head;
 
     two_generations(&chain);
-    CHECK(sl_mhl_head_of(&chain, 2, &head));
+    CHECK(sl_mhl_chain_compute_head(&chain, 2, &head));
     found_is(&head, "");
     chain.count = 1;
     scene_chain(&chain);
@@ -213,12 +213,12 @@ static void history__leaves_out_names_that_xml_cannot_carry(void)
 static void write_nested(struct sl_mhl_chain *inner, struct sl_mhl_chain *outer)
 {
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FREE(mhl_store) *store = NULL;
+    SL_AUTO_FREE(mhl_saver) *store = NULL;
     SL_AUTO_FREE(mhl_writer) *w = NULL;
     SL_AUTO_FREE(digest_set) *set = NULL;
-    struct sl_mhl_write how = { 1795853341, .hashes = SL_HASH_BIT(SL_HASH_XXH128), .tool = "t",
-                                .tool_version = "0" };
-    struct sl_mhl_roots roots = { 0 };
+    struct sl_mhl_writer_args how = { 1795853341, .hashes = SL_HASH_BIT(SL_HASH_XXH128),
+                                      .tool = "t", .tool_version = "0" };
+    struct sl_mhl_folder_hashes roots = { 0 };
     struct sl_digests d;
     char kept[sizeof scene_root];
 
@@ -228,22 +228,22 @@ static void write_nested(struct sl_mhl_chain *inner, struct sl_mhl_chain *outer)
     roots = scene_roots;
     memcpy(scene_root, kept, sizeof kept);
     CHECK_EQ(sl_card_open(sl_os_real(), scene_root, &card, NULL), SL_OK);
-    CHECK_EQ(sl_mhl_store_new(sl_os_real(), sl_card_fd(card), &M1[sizeof "ascmhl"], &store, NULL),
+    CHECK_EQ(sl_mhl_saver_new(sl_os_real(), sl_card_fd(card), &M1[sizeof "ascmhl"], &store, NULL),
              SL_OK);
-    struct sl_mhl_sink sink = sl_mhl_store_sink(store);
+    struct sl_mhl_sink sink = sl_mhl_saver_get_sink(store);
     CHECK_EQ(sl_mhl_writer_new(&how, &sink, &w, NULL), SL_OK);
-    CHECK_EQ(sl_mhl_writer_folder(w, scene_view("."), 0, NULL), SL_OK);
-    CHECK_EQ(sl_mhl_writer_nested(w, scene_view("Clips"), 0, &roots, scene_view("Clips/" M1),
-                                  inner->links[0].c4, NULL),
+    CHECK_EQ(sl_mhl_writer_add_folder(w, scene_view("."), 0, NULL), SL_OK);
+    CHECK_EQ(sl_mhl_writer_add_nested_history(w, scene_view("Clips"), 0, &roots,
+                                              scene_view("Clips/" M1), inner->links[0].c4, NULL),
              SL_OK);
     CHECK_EQ(sl_digest_set_new(&set, NULL), SL_OK);
     CHECK_EQ(sl_digest_set_start(set, how.hashes, NULL), SL_OK);
-    sl_digest_set_put(set, scene_view("beside"));
-    sl_digest_set_end(set, &d);
-    struct sl_mhl_written f = { scene_view("Sidecar.txt"), 6, 0, &d, SL_MHL_ORIGINAL };
-    CHECK_EQ(sl_mhl_writer_file(w, &f, NULL), SL_OK);
+    sl_digest_set_update(set, scene_view("beside"));
+    sl_digest_set_finish(set, &d);
+    struct sl_mhl_file_info f = { scene_view("Sidecar.txt"), 6, 0, &d, SL_MHL_ORIGINAL };
+    CHECK_EQ(sl_mhl_writer_add_file(w, &f, NULL), SL_OK);
     CHECK_EQ(sl_mhl_writer_end(w, &roots, NULL), SL_OK);
-    CHECK_EQ(sl_mhl_store_commit(store, outer, NULL), SL_OK);
+    CHECK_EQ(sl_mhl_saver_commit(store, outer, NULL), SL_OK);
 }
 
 static void nested__histories_are_held_together_by_references(void)
@@ -276,24 +276,25 @@ static void nested__histories_are_held_together_by_references(void)
 }
 
 /* The chain names its manifests, as they are now, by this hash. */
-static void name_manifests(struct sl_mhl_chain *chain, enum sl_trade_hash by)
+static void name_manifests(struct sl_mhl_chain *chain, enum sl_digest_kind by)
 {
     SL_AUTO_FREE(digest_set) *set = NULL;
 
     CHECK_EQ(sl_digest_set_new(&set, NULL), SL_OK);
     for (size_t i = 0; i < chain->count; i++) {
-        struct sl_mhl_link *l = &chain->links[i];
+        struct sl_mhl_chain_link *l = &chain->links[i];
         char path[SL_NAME_MAX + 16], text[65536];
         struct sl_digests d;
         (void)snprintf(path, sizeof path, "ascmhl/%s", l->path);
         FILE *f = fopen(scene_path(path), "re");
         scene_must(f != NULL, path);
         CHECK_EQ(sl_digest_set_start(set, SL_HASH_BIT(by), NULL), SL_OK);
-        sl_digest_set_put(set, (struct sl_view){ (uint8_t *)text, fread(text, 1, sizeof text, f) });
-        sl_digest_set_end(set, &d);
+        sl_digest_set_update(set,
+                             (struct sl_view){ (uint8_t *)text, fread(text, 1, sizeof text, f) });
+        sl_digest_set_finish(set, &d);
         (void)fclose(f);
-        l->by = by;
-        memcpy(by == SL_HASH_C4 ? l->c4 : l->other, d.at[by], 64);
+        l->hash_kind = by;
+        memcpy(by == SL_HASH_C4 ? l->c4 : l->other_digest, d.at[by], 64);
     }
     scene_chain(chain);
 }
@@ -301,14 +302,14 @@ static void name_manifests(struct sl_mhl_chain *chain, enum sl_trade_hash by)
 /* The ARRIRAW HDE Transcoder wrote such ones. */
 static void chain__may_name_manifests_by_another_hash_than_c4(void)
 {
-    static const enum sl_trade_hash kinds[] = { SL_HASH_MD5, SL_HASH_SHA1, SL_HASH_XXH64 };
+    static const enum sl_digest_kind kinds[] = { SL_HASH_MD5, SL_HASH_SHA1, SL_HASH_XXH64 };
 
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
         struct sl_mhl_chain chain = { 0 };
-        struct sl_mhl_head head;
+        struct sl_mhl_chain_head head;
         struct scene_found f;
         two_generations(&chain);
-        CHECK(sl_mhl_head_of(&chain, 2, &head));
+        CHECK(sl_mhl_chain_compute_head(&chain, 2, &head));
         name_manifests(&chain, kinds[i]);
         found_is(&head, "");
         CHECK_EQ(scene_verify(NULL, 1795853999, &f, NULL), SL_OK); /* it can be made longer */
@@ -440,7 +441,7 @@ static void check__costs_the_same_for_each_file(void)
         for (int g = 0; g < 3; g++)
             CHECK_EQ(scene_write(&chain, SL_HASH_BIT(SL_HASH_XXH64), SL_MHL_VERIFIED, NULL), SL_OK);
         CHECK_EQ(scene_check(NULL, &f, NULL), SL_OK);
-        CHECK_EQ(f.counts.agreed, files);
+        CHECK_EQ(f.counts.matched, files);
         steps[big] = f.steps;
         scene_end();
         sl_mhl_chain_clear(&chain);
@@ -470,7 +471,7 @@ int main(void)
         CASE(check__costs_the_same_for_each_file),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -94,7 +94,7 @@ int main(void)
         CASE(lists__in_a_folder_of_reports_name_what_lies_beside_it),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

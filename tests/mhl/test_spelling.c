@@ -134,7 +134,7 @@ static void history__of_decomposed_names_agrees_where_they_are_composed(void)
                  0);
         CHECK(scene_finds(NULL, ""));
         CHECK_EQ(scene_check(NULL, &f, NULL), SL_OK);
-        CHECK_EQ(f.counts.folders_agreed, 2);
+        CHECK_EQ(f.counts.folders_matched, 2);
         scene_file(COMPOSED "/" DECOMPOSED, "FIRST");
         CHECK(scene_finds(NULL, "altered " COMPOSED "/" DECOMPOSED "; "));
         scene_file(COMPOSED "/" DECOMPOSED, "first");
@@ -403,7 +403,7 @@ int main(void)
         CASE(lists__that_are_long_name_an_encoding_and_write_another),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

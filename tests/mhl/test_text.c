@@ -37,24 +37,24 @@ static void digests__are_those_of_other_tools(void)
     CHECK_EQ(sl_digest_set_new(&set, NULL), SL_OK);
     for (int again = 0; again < 2; again++) {
         CHECK_EQ(sl_digest_set_start(set, SL_HASH_ALL, NULL), SL_OK);
-        sl_digest_set_put(set, view("fi"));
-        sl_digest_set_put(set, view("rst"));
-        sl_digest_set_end(set, &d);
-        CHECK_EQ(d.have, SL_HASH_ALL);
+        sl_digest_set_update(set, view("fi"));
+        sl_digest_set_update(set, view("rst"));
+        sl_digest_set_finish(set, &d);
+        CHECK_EQ(d.present, SL_HASH_ALL);
         for (int k = 0; k < SL_HASH_COUNT; k++) {
-            char text[SL_HASH_TEXT_ROOM];
+            char text[SL_MHL_DIGEST_TEXT_SIZE];
             uint8_t back[SL_HASH_BYTES_MAX];
-            enum sl_trade_hash kind = SL_HASH_COUNT;
+            enum sl_digest_kind kind = SL_HASH_COUNT;
             bool good = false;
             if (k == SL_HASH_XXH32) /* its text is a number */
                 continue;
-            sl_hash_text((enum sl_trade_hash)k, d.at[k], text);
+            sl_mhl_format_digest((enum sl_digest_kind)k, d.at[k], text);
             if (strcmp(text, OF_FIRST[k]) != 0)
-                printf("# %s: %s\n", sl_hash_name((enum sl_trade_hash)k), text);
+                printf("# %s: %s\n", sl_mhl_hash_name((enum sl_digest_kind)k), text);
             CHECK(strcmp(text, OF_FIRST[k]) == 0);
-            CHECK(
-                sl_hash_read(sl_hash_name((enum sl_trade_hash)k), view(text), &kind, &good, back));
-            CHECK(good && (int)kind == k && memcmp(back, d.at[k], sl_hash_bytes(kind)) == 0);
+            CHECK(sl_mhl_parse_digest(sl_mhl_hash_name((enum sl_digest_kind)k), view(text), &kind,
+                                      &good, back));
+            CHECK(good && (int)kind == k && memcmp(back, d.at[k], sl_digest_kind_bytes(kind)) == 0);
         }
     }
 }
@@ -62,18 +62,18 @@ static void digests__are_those_of_other_tools(void)
 static void digests__of_classic_lists_are_read(void)
 {
     uint8_t big[64], little[64], decimal[64], turned[8];
-    enum sl_trade_hash kind;
+    enum sl_digest_kind kind;
     bool good = false;
 
-    CHECK(sl_hash_read("xxhash64be", view("0EA03b369a463d9d"), &kind, &good, big) && good);
-    CHECK(sl_hash_read("xxhash64", view("9d3d469a363ba00e"), &kind, &good, little) && good);
-    sl_hash_turn(little, turned);
+    CHECK(sl_mhl_parse_digest("xxhash64be", view("0EA03b369a463d9d"), &kind, &good, big) && good);
+    CHECK(sl_mhl_parse_digest("xxhash64", view("9d3d469a363ba00e"), &kind, &good, little) && good);
+    sl_mhl_reverse_xxh64(little, turned);
     CHECK(kind == SL_HASH_XXH64 && memcmp(big, turned, 8) == 0);
-    CHECK(sl_hash_read("xxhash", view("4294967295"), &kind, &good, decimal) && good);
+    CHECK(sl_mhl_parse_digest("xxhash", view("4294967295"), &kind, &good, decimal) && good);
     CHECK(kind == SL_HASH_XXH32 && memcmp(decimal, "\xff\xff\xff\xff", 4) == 0);
-    CHECK(sl_hash_read("xxhash", view("4294967296"), &kind, &good, decimal) && !good);
-    CHECK(sl_hash_read("c4", view("c4zz"), &kind, &good, big) && !good);
-    CHECK(!sl_hash_read("crc32", view("00"), &kind, &good, big));
+    CHECK(sl_mhl_parse_digest("xxhash", view("4294967296"), &kind, &good, decimal) && !good);
+    CHECK(sl_mhl_parse_digest("c4", view("c4zz"), &kind, &good, big) && !good);
+    CHECK(!sl_mhl_parse_digest("crc32", view("00"), &kind, &good, big));
 }
 
 static void digests__may_lack_the_zeroes_in_front(void)
@@ -94,9 +94,9 @@ static void digests__may_lack_the_zeroes_in_front(void)
 
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
         uint8_t digest[SL_HASH_BYTES_MAX];
-        enum sl_trade_hash kind;
+        enum sl_digest_kind kind;
         bool good = !table[i].good;
-        CHECK(sl_hash_read(table[i].element, view(table[i].text), &kind, &good, digest));
+        CHECK(sl_mhl_parse_digest(table[i].element, view(table[i].text), &kind, &good, digest));
         if (good != table[i].good)
             printf("# %s '%s'\n", table[i].element, table[i].text);
         CHECK_EQ(good, table[i].good);
@@ -107,11 +107,12 @@ static void digests__may_lack_the_zeroes_in_front(void)
 
 static void dates__are_utc(void)
 {
-    char text[SL_DATE_TEXT_ROOM];
+    char text[SL_MHL_DATE_TEXT_SIZE];
 
-    CHECK(sl_date_text(1579166100, text) && strcmp(text, "2020-01-16T09:15:00+00:00") == 0);
-    CHECK(sl_date_name(1579166100, text) && strcmp(text, "2020-01-16_091500Z") == 0);
-    CHECK(!sl_date_text(INT64_MAX, text) && !sl_date_text(-99999999999, text));
+    CHECK(sl_mhl_format_date(1579166100, text) && strcmp(text, "2020-01-16T09:15:00+00:00") == 0);
+    CHECK(sl_mhl_format_file_name_date(1579166100, text) &&
+          strcmp(text, "2020-01-16_091500Z") == 0);
+    CHECK(!sl_mhl_format_date(INT64_MAX, text) && !sl_mhl_format_date(-99999999999, text));
 }
 
 /* As git check-ignore has it. */
@@ -153,69 +154,69 @@ static void ignore__matches_as_git_does(void)
     };
 
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
-        struct sl_mhl_ignore set = sl_mhl_ignore_none();
-        CHECK_EQ(sl_mhl_ignore_add(&set, view(table[i].pattern), NULL), SL_OK);
-        if (sl_mhl_ignores(&set, view(table[i].path), table[i].folder) != table[i].out)
+        struct sl_mhl_ignore set = sl_mhl_ignore_empty();
+        CHECK_EQ(sl_mhl_ignore_add_pattern(&set, view(table[i].pattern), NULL), SL_OK);
+        if (sl_mhl_ignore_matches(&set, view(table[i].path), table[i].folder) != table[i].out)
             printf("# %zu: '%s' on '%s'\n", i, table[i].pattern, table[i].path);
-        CHECK_EQ(sl_mhl_ignores(&set, view(table[i].path), table[i].folder), table[i].out);
+        CHECK_EQ(sl_mhl_ignore_matches(&set, view(table[i].path), table[i].folder), table[i].out);
         sl_mhl_ignore_clear(&set);
     }
 }
 
 static void ignore__takes_back_and_only_grows(void)
 {
-    struct sl_mhl_ignore set = sl_mhl_ignore_none();
+    struct sl_mhl_ignore set = sl_mhl_ignore_empty();
 
     for (int twice = 0; twice < 2; twice++) {
-        CHECK_EQ(sl_mhl_ignore_add(&set, view("*.wav"), NULL), SL_OK);
-        CHECK_EQ(sl_mhl_ignore_add(&set, view("!keep.wav"), NULL), SL_OK);
+        CHECK_EQ(sl_mhl_ignore_add_pattern(&set, view("*.wav"), NULL), SL_OK);
+        CHECK_EQ(sl_mhl_ignore_add_pattern(&set, view("!keep.wav"), NULL), SL_OK);
     }
     CHECK_EQ(set.count, 2);
-    CHECK(sl_mhl_ignores(&set, view("a.wav"), false));
-    CHECK(!sl_mhl_ignores(&set, view("keep.wav"), false));
+    CHECK(sl_mhl_ignore_matches(&set, view("a.wav"), false));
+    CHECK(!sl_mhl_ignore_matches(&set, view("keep.wav"), false));
     for (unsigned i = 2; i < SL_MHL_PATTERNS_MAX; i++) {
         char text[16];
         (void)snprintf(text, sizeof text, "%u", i);
-        CHECK_EQ(sl_mhl_ignore_add(&set, view(text), NULL), SL_OK);
+        CHECK_EQ(sl_mhl_ignore_add_pattern(&set, view(text), NULL), SL_OK);
     }
-    CHECK_EQ(sl_mhl_ignore_add(&set, view("one more"), NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_mhl_ignore_add_pattern(&set, view("one more"), NULL), SL_E_BROKEN);
     sl_mhl_ignore_clear(&set);
 }
 
-static struct sl_pager pager = { .aside = &ASIDE, .held_most = 1 };
+static struct sl_pager pager = { .spill = &SPILL, .max_cached = 1 };
 
-static void learn(struct sl_mhl_book *b, const char *path, const char *previous, uint8_t md5,
+static void learn(struct sl_mhl_index *b, const char *path, const char *previous, uint8_t md5,
                   enum sl_mhl_action action)
 {
     struct sl_mhl_record r = { .path = view(path), .previous = view(previous) };
 
-    r.digests.have = SL_HASH_BIT(SL_HASH_MD5);
+    r.digests.present = SL_HASH_BIT(SL_HASH_MD5);
     r.digests.at[SL_HASH_MD5][0] = md5;
     r.action[SL_HASH_MD5] = action;
-    CHECK_EQ(sl_mhl_book_learn(b, &r, NULL), SL_OK);
+    CHECK_EQ(sl_mhl_index_add_record(b, &r, NULL), SL_OK);
 }
 
-static void list_begins(struct sl_mhl_book *b, const char *name, uint32_t generation)
+static void list_begins(struct sl_mhl_index *b, const char *name, uint32_t generation)
 {
-    CHECK_EQ(sl_mhl_book_list_begins(b, view(name), generation, NULL), SL_OK);
+    CHECK_EQ(sl_mhl_index_begin_manifest(b, view(name), generation, NULL), SL_OK);
 }
 
 /* "": a file with this MD5 agrees with all that is said; the list that it disagrees with; "?":
  * nothing is said; "-": of no such file. */
-static const char *judged(struct sl_mhl_book *b, const char *path, uint8_t md5)
+static const char *judged(struct sl_mhl_index *b, const char *path, uint8_t md5)
 {
-    static struct sl_mhl_compared c;
+    static struct sl_mhl_comparison c;
     struct sl_mhl_entry e;
-    struct sl_digests now = { .have = SL_HASH_BIT(SL_HASH_MD5) };
+    struct sl_digests now = { .present = SL_HASH_BIT(SL_HASH_MD5) };
 
     now.at[SL_HASH_MD5][0] = md5;
-    if (sl_mhl_book_find(b, view(path), &e) == NULL)
+    if (sl_mhl_index_find(b, view(path), &e) == NULL)
         return "-";
-    c = sl_mhl_book_compare(b, &e, &now, NULL);
-    return c.differs ? c.list : c.same ? "" : "?";
+    c = sl_mhl_index_compare_file(b, &e, &now, NULL);
+    return c.differs ? c.manifest : c.same ? "" : "?";
 }
 
-static bool judges(struct sl_mhl_book *b, const char *path, uint8_t md5, const char *want)
+static bool judges(struct sl_mhl_index *b, const char *path, uint8_t md5, const char *want)
 {
     const char *is = judged(b, path, md5);
 
@@ -226,8 +227,8 @@ static bool judges(struct sl_mhl_book *b, const char *path, uint8_t md5, const c
 
 static void book__names_a_list_that_disagrees_whichever_came_first(void)
 {
-    static const uint8_t key[SL_SHORT_KEY_BYTES];
-    struct sl_mhl_book b = sl_mhl_book_new(&pager, key);
+    static const uint8_t key[SL_SIPHASH_KEY_BYTES];
+    struct sl_mhl_index b = sl_mhl_index_new(&pager, key);
 
     list_begins(&b, "1", 1);
     learn(&b, "a", "", 1, SL_MHL_ORIGINAL);
@@ -243,93 +244,93 @@ static void book__names_a_list_that_disagrees_whichever_came_first(void)
     }
     CHECK(judges(&b, "f", 3, "?"));
     CHECK(judges(&b, "nobody", 0, "-"));
-    sl_mhl_book_clear(&b);
+    sl_mhl_index_clear(&b);
 }
 
 static void book__follows_names_that_change_places(void)
 {
-    static const uint8_t key[SL_SHORT_KEY_BYTES];
-    struct sl_mhl_book b = sl_mhl_book_new(&pager, key);
+    static const uint8_t key[SL_SIPHASH_KEY_BYTES];
+    struct sl_mhl_index b = sl_mhl_index_new(&pager, key);
 
     list_begins(&b, "1", 1);
     learn(&b, "a", "", 1, SL_MHL_ORIGINAL);
     learn(&b, "b", "", 2, SL_MHL_ORIGINAL);
-    CHECK_EQ(sl_mhl_book_generation_ends(&b, NULL), SL_OK);
+    CHECK_EQ(sl_mhl_index_apply_file_renames(&b, NULL), SL_OK);
     list_begins(&b, "2", 2);
     learn(&b, "b", "a", 1, SL_MHL_VERIFIED);
     learn(&b, "a", "b", 2, SL_MHL_ORIGINAL);
     learn(&b, "c", "gone", 3, SL_MHL_ORIGINAL);
-    CHECK_EQ(sl_mhl_book_generation_ends(&b, NULL), SL_OK);
+    CHECK_EQ(sl_mhl_index_apply_file_renames(&b, NULL), SL_OK);
     CHECK(judges(&b, "a", 2, ""));
     CHECK(judges(&b, "b", 1, ""));
     CHECK(judges(&b, "c", 3, ""));
     list_begins(&b, "3", 3);
     learn(&b, "d", "c", 9, SL_MHL_ORIGINAL);
-    CHECK_EQ(sl_mhl_book_generation_ends(&b, NULL), SL_OK);
+    CHECK_EQ(sl_mhl_index_apply_file_renames(&b, NULL), SL_OK);
     CHECK(judges(&b, "c", 3, "-"));
     CHECK(judges(&b, "d", 3, "3")); /* a new name makes no other bytes good */
     CHECK(judges(&b, "d", 9, "2"));
-    sl_mhl_book_clear(&b);
+    sl_mhl_index_clear(&b);
 }
 
 /* In one generation a file gets another name and a new one takes the old, in either order. */
 static void book__knows_a_new_file_under_an_old_name(void)
 {
-    static const uint8_t key[SL_SHORT_KEY_BYTES];
+    static const uint8_t key[SL_SIPHASH_KEY_BYTES];
 
     for (int late = 0; late < 2; late++) {
         for (uint8_t fresh = 1; fresh < 3; fresh++) { /* 1: it is a copy of the first */
-            struct sl_mhl_book b = sl_mhl_book_new(&pager, key);
+            struct sl_mhl_index b = sl_mhl_index_new(&pager, key);
             list_begins(&b, "1", 1);
             learn(&b, "a", "", 1, SL_MHL_ORIGINAL);
-            CHECK_EQ(sl_mhl_book_generation_ends(&b, NULL), SL_OK);
+            CHECK_EQ(sl_mhl_index_apply_file_renames(&b, NULL), SL_OK);
             list_begins(&b, "2", 2);
             if (late)
                 learn(&b, "b", "a", 1, SL_MHL_VERIFIED);
             learn(&b, "a", "", fresh, SL_MHL_ORIGINAL);
             if (!late)
                 learn(&b, "b", "a", 1, SL_MHL_VERIFIED);
-            CHECK_EQ(sl_mhl_book_generation_ends(&b, NULL), SL_OK);
+            CHECK_EQ(sl_mhl_index_apply_file_renames(&b, NULL), SL_OK);
             CHECK(judges(&b, "a", fresh, ""));
             CHECK(judges(&b, "b", 1, ""));
-            sl_mhl_book_clear(&b);
+            sl_mhl_index_clear(&b);
         }
     }
 }
 
-static void learn_size(struct sl_mhl_book *b, const char *path, uint64_t size)
+static void learn_size(struct sl_mhl_index *b, const char *path, uint64_t size)
 {
     const struct sl_mhl_record r = { .path = view(path), .has_size = true, .size = size };
 
-    CHECK_EQ(sl_mhl_book_learn(b, &r, NULL), SL_OK);
+    CHECK_EQ(sl_mhl_index_add_record(b, &r, NULL), SL_OK);
 }
 
 /* The clips of a card in frames all have one size: it says nothing of whose bytes they are. */
 static void book__knows_a_new_file_by_its_size_alone(void)
 {
-    static const uint8_t key[SL_SHORT_KEY_BYTES];
+    static const uint8_t key[SL_SIPHASH_KEY_BYTES];
     const struct sl_digests now = { 0 };
     const uint64_t other = 6;
 
     for (int copied = 0; copied < 2; copied++) {
-        struct sl_mhl_book b = sl_mhl_book_new(&pager, key);
+        struct sl_mhl_index b = sl_mhl_index_new(&pager, key);
         list_begins(&b, "1", 1);
         learn(&b, "a", "", 1, SL_MHL_ORIGINAL);
         learn_size(&b, "a", 5);
-        CHECK_EQ(sl_mhl_book_generation_ends(&b, NULL), SL_OK);
+        CHECK_EQ(sl_mhl_index_apply_file_renames(&b, NULL), SL_OK);
         list_begins(&b, "2", 2);
         learn_size(&b, "a", 5);
         if (copied)
             learn(&b, "a", "", 1, SL_MHL_ORIGINAL);
         learn(&b, "b", "a", 1, SL_MHL_VERIFIED);
-        CHECK_EQ(sl_mhl_book_generation_ends(&b, NULL), SL_OK);
+        CHECK_EQ(sl_mhl_index_apply_file_renames(&b, NULL), SL_OK);
         CHECK(judges(&b, "a", 2, copied ? "1" : "?"));
         CHECK(judges(&b, "b", 1, ""));
         CHECK(judges(&b, "b", 2, "1"));
         struct sl_mhl_entry a;
-        CHECK(sl_mhl_book_find(&b, view("a"), &a) != NULL &&
-              sl_mhl_book_compare(&b, &a, &now, &other).differs);
-        sl_mhl_book_clear(&b);
+        CHECK(sl_mhl_index_find(&b, view("a"), &a) != NULL &&
+              sl_mhl_index_compare_file(&b, &a, &now, &other).differs);
+        sl_mhl_index_clear(&b);
     }
 }
 
@@ -348,7 +349,7 @@ int main(void)
         CASE(book__knows_a_new_file_by_its_size_alone),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -15,7 +15,7 @@
 
 struct asked { /* what one request came to */
     sl_rc rc;
-    struct sl_net_answer a;
+    struct sl_net_response a;
     struct sl_err err;
     char text[4096]; /* the beginning of the body */
     size_t len;
@@ -26,11 +26,11 @@ static inline sl_rc ask_with(struct sl_net *net, struct sl_net_request q, struct
     struct sl_buf body = sl_buf_upto(ROOM);
 
     *ret = (struct asked){ 0 };
-    if (q.to == NULL && q.grow == NULL)
-        q.grow = &body;
+    if (q.buffer == NULL && q.append_to == NULL)
+        q.append_to = &body;
     if (q.method == NULL)
         q.method = "GET";
-    ret->rc = sl_net_ask(net, &q, &ret->a, &ret->err);
+    ret->rc = sl_net_send_request(net, &q, &ret->a, &ret->err);
     ret->len = body.len;
     if (body.len > 0)
         memcpy(ret->text, body.at,
@@ -39,7 +39,7 @@ static inline sl_rc ask_with(struct sl_net *net, struct sl_net_request q, struct
     return ret->rc;
 }
 
-static inline struct sl_net *new_net(const struct sl_net_rules *rules,
+static inline struct sl_net *new_net(const struct sl_net_settings *rules,
                                      const struct sl_net_trust *trust)
 {
     struct sl_net *net = NULL;

@@ -23,9 +23,9 @@ static void address__takes_good_ones_apart(void)
     };
 
     for (size_t i = 0; i < sizeof good / sizeof *good; i++) {
-        struct sl_url u;
+        struct sl_net_url u;
         struct sl_err err = { 0 };
-        CHECK_EQ(sl_url_read(good[i].text, &u, &err), SL_OK);
+        CHECK_EQ(sl_net_url_parse(good[i].text, &u, &err), SL_OK);
         if (err.rc != SL_OK) {
             printf("# %s: %s\n", good[i].text, err.text);
             continue;
@@ -74,9 +74,9 @@ static void address__refuses_bad_ones_and_shows_no_secret(void)
     };
 
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
-        struct sl_url u = { .port = 77 };
+        struct sl_net_url u = { .port = 77 };
         struct sl_err err = { 0 };
-        sl_rc rc = sl_url_read(bad[i], &u, &err);
+        sl_rc rc = sl_net_url_parse(bad[i], &u, &err);
         if (rc != SL_E_USAGE)
             printf("# taken: %s\n", bad[i]);
         CHECK_EQ(rc, SL_E_USAGE);
@@ -88,16 +88,16 @@ static void address__refuses_bad_ones_and_shows_no_secret(void)
 static void address__refuses_what_is_too_long(void)
 {
     char text[SL_NET_URL_MAX + 64];
-    struct sl_url u;
+    struct sl_net_url u;
 
     for (size_t len = 1; len <= SL_NET_URL_MAX + 8; len += 1 + len / 3) {
         snprintf(text, sizeof text, "s3://h/");
         memset(text + 7, 'a', len);
         text[7 + len] = '\0';
-        CHECK_EQ(sl_url_read(text, &u, NULL), len + 1 < sizeof u.path ? SL_OK : SL_E_USAGE);
+        CHECK_EQ(sl_net_url_parse(text, &u, NULL), len + 1 < sizeof u.path ? SL_OK : SL_E_USAGE);
         memset(text + 5, 'a', len);
         text[5 + len] = '\0';
-        CHECK_EQ(sl_url_read(text, &u, NULL), len < sizeof u.host ? SL_OK : SL_E_USAGE);
+        CHECK_EQ(sl_net_url_parse(text, &u, NULL), len < sizeof u.host ? SL_OK : SL_E_USAGE);
     }
 }
 
@@ -116,9 +116,9 @@ static void address__knows_this_machine(void)
     };
 
     for (size_t i = 0; i < sizeof hosts / sizeof *hosts; i++) {
-        struct sl_url u = { 0 };
+        struct sl_net_url u = { 0 };
         snprintf(u.host, sizeof u.host, "%s", hosts[i].host);
-        CHECK_EQ(sl_url_is_loopback(&u), hosts[i].here);
+        CHECK_EQ(sl_net_url_is_loopback(&u), hosts[i].here);
     }
 }
 
@@ -130,9 +130,9 @@ static void address__is_private_where_no_hoster_is(void)
                                         "fec0::1",    "nas.local",   "" };
 
     for (size_t i = 0; i < sizeof own / sizeof *own; i++)
-        CHECK(sl_net_is_private(own[i]));
+        CHECK(sl_net_is_private_address(own[i]));
     for (size_t i = 0; i < sizeof open / sizeof *open; i++)
-        CHECK(!sl_net_is_private(open[i]));
+        CHECK(!sl_net_is_private_address(open[i]));
 }
 
 static void escape__leaves_what_is_unreserved(void)
@@ -140,16 +140,16 @@ static void escape__leaves_what_is_unreserved(void)
     char to[64];
     struct sl_view in = { (const uint8_t *)"a/b c~\xc3\xa9.+", 10 };
 
-    CHECK(sl_url_escape(in, true, to, sizeof to));
+    CHECK(sl_net_url_escape(in, true, to, sizeof to));
     CHECK(strcmp(to, "a/b%20c~%C3%A9.%2B") == 0);
-    CHECK(sl_url_escape(in, false, to, sizeof to));
+    CHECK(sl_net_url_escape(in, false, to, sizeof to));
     CHECK(strcmp(to, "a%2Fb%20c~%C3%A9.%2B") == 0);
     for (size_t room = 1; room <= 18; room++) { /* 18 characters and a NUL do not fit */
         memset(to, 'x', sizeof to);
-        CHECK(!sl_url_escape(in, true, to, room));
+        CHECK(!sl_net_url_escape(in, true, to, room));
         CHECK(memchr(to, '\0', room) != NULL && to[room] == 'x');
     }
-    CHECK(sl_url_escape(in, true, to, 19));
+    CHECK(sl_net_url_escape(in, true, to, 19));
 }
 
 static void proxy__is_socks5h_at_an_address(void)
@@ -187,10 +187,10 @@ static void proxy__is_socks5h_at_an_address(void)
     char text[SL_NET_PROXY_MAX + 2];
 
     for (size_t i = 0; i < sizeof good / sizeof *good; i++)
-        CHECK_EQ(sl_net_proxy_check(good[i], NULL), SL_OK);
+        CHECK_EQ(sl_net_check_proxy_url(good[i], NULL), SL_OK);
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
         struct sl_err err = { 0 };
-        sl_rc rc = sl_net_proxy_check(bad[i], &err);
+        sl_rc rc = sl_net_check_proxy_url(bad[i], &err);
         if (rc != SL_E_USAGE)
             printf("# taken: %s\n", bad[i]);
         CHECK_EQ(rc, SL_E_USAGE);
@@ -199,7 +199,7 @@ static void proxy__is_socks5h_at_an_address(void)
     memset(text, 'a', sizeof text - 1);
     memcpy(text, "socks5h://", 10);
     text[sizeof text - 1] = '\0';
-    CHECK_EQ(sl_net_proxy_check(text, NULL), SL_E_USAGE);
+    CHECK_EQ(sl_net_check_proxy_url(text, NULL), SL_E_USAGE);
 }
 
 int main(void)

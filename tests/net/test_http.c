@@ -6,8 +6,8 @@
 #include "net/fixture.h"
 
 static struct server bad;
-static struct sl_net *net;                        /* tries as often as it likes */
-static struct sl_net_rules once = { .tries = 1 }; /* for what fails */
+static struct sl_net *net;                           /* tries as often as it likes */
+static struct sl_net_settings once = { .tries = 1 }; /* for what fails */
 static struct sl_net *net_once;
 
 static const char *at(const char *path)
@@ -27,7 +27,8 @@ static unsigned counted(const char *path)
     struct asked got;
     char line[256];
 
-    (void)ask_with(net, (struct sl_net_request){ .url = at("/count"), .again = true }, &got);
+    (void)ask_with(net, (struct sl_net_request){ .url = at("/count"), .is_idempotent = true },
+                   &got);
     snprintf(line, sizeof line, "\n%s ", path);
     const char *found = strstr(got.text, line);
     return found != NULL ? (unsigned)strtoul(found + strlen(line), NULL, 10) : 0;
@@ -37,7 +38,7 @@ static void body__comes_whole_and_bounded(void)
 {
     uint8_t to[1000];
     struct asked got;
-    struct sl_net_request q = { .url = at("/ok/1000"), .to = to, .room = sizeof to };
+    struct sl_net_request q = { .url = at("/ok/1000"), .buffer = to, .capacity = sizeof to };
 
     CHECK_EQ(ask_with(net, q, &got), SL_OK);
     CHECK_EQ(got.a.status, 200);
@@ -45,13 +46,13 @@ static void body__comes_whole_and_bounded(void)
     CHECK_EQ(got.a.length, 1000);
     for (size_t i = 0; i < sizeof to; i++)
         CHECK(to[i] == i % 251);
-    q.room = 999;
+    q.capacity = 999;
     to[999] = 77;
     got.a.status = 5;
     CHECK_EQ(ask_with(net, q, &got), SL_E_BROKEN);
     CHECK_EQ(to[999], 77);
     CHECK_EQ(got.a.status, 0); /* untouched */
-    q.room = 1000;
+    q.capacity = 1000;
     q.url = at("/ok/10");
     CHECK_EQ(ask_with(net, q, &got), SL_OK);
     CHECK_EQ(got.a.bytes, 10);
@@ -76,8 +77,8 @@ static void body__that_nobody_wants_is_cut_and_the_answer_stands(void)
 {
     uint8_t small[4] = { 0 };
     struct asked got;
-    struct sl_net_request q = { .url = at("/huge/404"), .to = small, .room = sizeof small };
-    struct sl_net_answer a;
+    struct sl_net_request q = { .url = at("/huge/404"), .buffer = small, .capacity = sizeof small };
+    struct sl_net_response a;
 
     CHECK_EQ(ask_with(net_once, q, &got), SL_OK);
     CHECK_EQ(got.a.status, 404);
@@ -87,10 +88,10 @@ static void body__that_nobody_wants_is_cut_and_the_answer_stands(void)
     CHECK_EQ(got.a.bytes, 4);
     CHECK(memcmp(small, "a li", 4) == 0);
     struct sl_net_request none = { .method = "GET", .url = at("/ok/5000") };
-    CHECK_EQ(sl_net_ask(net_once, &none, &a, NULL), SL_OK);
+    CHECK_EQ(sl_net_send_request(net_once, &none, &a, NULL), SL_OK);
     CHECK_EQ(a.bytes, 0);
     none.url = at("/endless");
-    CHECK_EQ(sl_net_ask(net_once, &none, &a, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_net_send_request(net_once, &none, &a, NULL), SL_E_BROKEN);
 }
 
 static void methods__are_sent_as_they_are_and_paths_too(void)
@@ -216,9 +217,11 @@ static void again__brings_an_upload_whole(void)
     static uint8_t big[3000000];
     struct sl_view pieces[] = { { big, 1000001 }, { big + 1000001, sizeof big - 1000001 } };
     struct asked got;
-    struct sl_net_request q = {
-        .method = "PUT", .url = at("/busy/1/1"), .body = pieces, .body_count = 2, .again = true
-    };
+    struct sl_net_request q = { .method = "PUT",
+                                .url = at("/busy/1/1"),
+                                .body = pieces,
+                                .body_count = 2,
+                                .is_idempotent = true };
     uint8_t sum[SL_SHA256_BYTES];
     char hex[2 * sizeof sum + 16];
 
@@ -243,21 +246,23 @@ static void again__is_only_where_it_helps(void)
 {
     static const unsigned answers[] = { 400, 401, 403, 404, 409, 412, 416 };
     static const unsigned passing[] = { 408, 429, 500, 502, 503 };
-    struct sl_net_rules two = { .tries = 2 };
+    struct sl_net_settings two = { .tries = 2 };
     struct sl_net *twice = new_net(&two, NULL);
     struct asked got;
     char path[64];
 
     for (size_t i = 0; i < sizeof answers / sizeof *answers; i++) {
         snprintf(path, sizeof path, "/status/%u?again", answers[i]);
-        CHECK_EQ(ask_with(twice, (struct sl_net_request){ .url = at(path), .again = true }, &got),
+        CHECK_EQ(ask_with(twice, (struct sl_net_request){ .url = at(path), .is_idempotent = true },
+                          &got),
                  SL_OK);
         CHECK_EQ(got.a.status, answers[i]);
         CHECK_EQ(counted(path), 1);
     }
     for (size_t i = 0; i < sizeof passing / sizeof *passing; i++) {
         snprintf(path, sizeof path, "/status/%u?again", passing[i]);
-        CHECK_EQ(ask_with(twice, (struct sl_net_request){ .url = at(path), .again = true }, &got),
+        CHECK_EQ(ask_with(twice, (struct sl_net_request){ .url = at(path), .is_idempotent = true },
+                          &got),
                  SL_OK);
         CHECK_EQ(got.a.status, passing[i]); /* an answer still, in the end */
         CHECK_EQ(counted(path), 2);
@@ -279,7 +284,8 @@ static void again__is_never_libcurls_choice(void)
              SL_E_RETRY);
     CHECK_EQ(counted("/drop/9?once"), 1);
     CHECK_EQ(ask_with(net_once, (struct sl_net_request){ .url = at("/leave") }, &got), SL_OK);
-    CHECK_EQ(ask_with(net_once, (struct sl_net_request){ .url = at("/ok/1"), .again = true }, &got),
+    CHECK_EQ(ask_with(net_once,
+                      (struct sl_net_request){ .url = at("/ok/1"), .is_idempotent = true }, &got),
              SL_OK);
 }
 
@@ -370,7 +376,7 @@ static void stream__is_connected_and_bare(void)
 /* With fewer connections than keepers none outlives its request. A stream is what SSH lives on. */
 static void stream__stays_where_connections_are_brief(void)
 {
-    static const struct sl_net_rules brief = { .tries = 1, .brief = true };
+    static const struct sl_net_settings brief = { .tries = 1, .no_keep_alive = true };
     struct sl_net *few = new_net(&brief, NULL);
     struct sl_err err = { 0 };
     int fd = -1;
@@ -408,7 +414,7 @@ int main(void)
     static const char *const words[] = { "tests/net/bad_server.py", NULL };
 
     signal(SIGPIPE, SIG_DFL); /* libcurl must not bring one */
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK || !server_start(&bad, words)) {
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK || !server_start(&bad, words)) {
         printf("Bail out! no server\n");
         return EXIT_FAILURE;
     }

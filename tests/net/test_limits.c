@@ -6,7 +6,7 @@
 #include "fake/simulated_clock.h"
 #include "net/fixture.h"
 
-#define HANG_MS (SL_NET_SILENCE_MS * 3 / 4) /* so that the default timeout passes no case */
+#define HANG_MS (SL_NET_STALL_MS * 3 / 4) /* so that the default timeout passes no case */
 
 static struct server bad;
 
@@ -20,7 +20,7 @@ static const char *at(const char *path)
     return url;
 }
 
-static sl_rc get(const struct sl_net_rules *rules, const char *path, struct asked *got)
+static sl_rc get(const struct sl_net_settings *rules, const char *path, struct asked *got)
 {
     struct sl_net *net = new_net(rules, NULL);
     sl_rc rc = ask_with(net, (struct sl_net_request){ .url = at(path) }, got);
@@ -41,8 +41,8 @@ static void silence_and_drips__are_dropped(void)
     static const char *const paths[] = { "/silence", "/silence-body", "/drip-line/100",
                                          "/drip-head/100", "/drip-body/100" };
     uint64_t late = 0; /* an end also where nothing drops it */
-    struct sl_net_rules rules = {
-        .tries = 1, .silence_ms = 1000, .stopped = stop_after, .who = &late
+    struct sl_net_settings rules = {
+        .tries = 1, .stall_ms = 1000, .is_cancelled = stop_after, .ctx = &late
     };
 
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
@@ -55,7 +55,7 @@ static void silence_and_drips__are_dropped(void)
     }
 }
 
-static struct sl_net *net_in(const struct sl_os *os, const struct sl_net_rules *rules)
+static struct sl_net *net_in(const struct sl_os *os, const struct sl_net_settings *rules)
 {
     struct sl_net *net = NULL;
 
@@ -75,11 +75,12 @@ static void stop__ends_a_wait(void)
 
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
         uint64_t when = now_ms() + 300;
-        struct sl_net_rules rules = { .stopped = stop_once_waiting, .who = &when };
+        struct sl_net_settings rules = { .is_cancelled = stop_once_waiting, .ctx = &when };
         const struct sl_os os = still_world();
         struct sl_net *net = net_in(&os, &rules);
         struct asked got;
-        (void)ask_with(net, (struct sl_net_request){ .url = at(paths[i]), .again = true }, &got);
+        (void)ask_with(net, (struct sl_net_request){ .url = at(paths[i]), .is_idempotent = true },
+                       &got);
         CHECK_EQ(got.rc, SL_E_CANCELLED);
         CHECK(stop_once_waiting(&when));
         CHECK(slept_ms <= 1000); /* of the 60 s in Retry-After */
@@ -123,11 +124,11 @@ static void quiet__is_told_while_it_lasts(void)
     static uint8_t body[8u << 20];
     struct sl_view piece = { body, sizeof body };
     struct sl_os os = *sl_os_real();
-    struct sl_net_rules rules = { .tries = 1,
-                                  .silence_ms = 1200000, /* whoever is told stops it before */
-                                  .stopped = was_told,
-                                  .quiet = hear,
-                                  .quiet_who = &heard };
+    struct sl_net_settings rules = { .tries = 1,
+                                     .stall_ms = 1200000, /* whoever is told stops it before */
+                                     .is_cancelled = was_told,
+                                     .on_stall = hear,
+                                     .stall_ctx = &heard };
     struct asked got;
 
     const struct sl_os still = still_world(); /* the machine may be busy */
@@ -152,8 +153,10 @@ static void limit__holds_down_and_up(void)
 {
     static uint8_t body[300000];
     struct sl_os os = still_world();
-    struct sl_net_pace pace = { 0 };
-    struct sl_net_rules rules = { .down_bytes_s = 200000, .up_bytes_s = 150000, .pace = &pace };
+    struct sl_net_rate_limiter pace = { 0 };
+    struct sl_net_settings rules = { .down_bytes_s = 200000,
+                                     .up_bytes_s = 150000,
+                                     .rate_limiter = &pace };
     struct sl_net *net = net_in(&os, &rules), *other = net_in(&os, &rules);
     struct sl_view piece = { body, sizeof body };
     struct asked got;
@@ -171,16 +174,17 @@ static void limit__holds_down_and_up(void)
     CHECK(strstr(got.text, " 300000") != NULL);
     sl_net_free(net);
     sl_net_free(other);
-    CHECK_EQ(sl_net_new(sl_os_real(), &(struct sl_net_rules){ .up_bytes_s = 1 }, NULL, &net, NULL),
-             SL_E_USAGE);
+    CHECK_EQ(
+        sl_net_new(sl_os_real(), &(struct sl_net_settings){ .up_bytes_s = 1 }, NULL, &net, NULL),
+        SL_E_USAGE);
 }
 
 /* What we hold back ourselves is no silence and no slowness of the server. */
 static void limit__is_no_silence(void)
 {
-    struct sl_net_pace pace = { 0 };
-    struct sl_net_rules rules = {
-        .tries = 1, .silence_ms = 3000, .down_bytes_s = 3000, .pace = &pace
+    struct sl_net_rate_limiter pace = { 0 };
+    struct sl_net_settings rules = {
+        .tries = 1, .stall_ms = 3000, .down_bytes_s = 3000, .rate_limiter = &pace
     };
     struct asked got;
 
@@ -219,7 +223,7 @@ static void back_off__grows_and_ends_at_a_minute(void)
     slept_ms = 0;
     CHECK_EQ(sl_net_back_off(&os, NULL, 4000000000u, NULL), SL_OK);
     CHECK(slept_ms <= 60000);
-    struct sl_net_rules rules = { .stopped = stop_now };
+    struct sl_net_settings rules = { .is_cancelled = stop_now };
     slept_ms = 0;
     CHECK_EQ(sl_net_back_off(&os, &rules, 9, NULL), SL_E_CANCELLED);
     CHECK_EQ(slept_ms, 0);
@@ -234,7 +238,7 @@ int main(void)
     };
     static const char *const words[] = { "tests/net/bad_server.py", NULL };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK || !server_start(&bad, words)) {
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK || !server_start(&bad, words)) {
         printf("Bail out! no server\n");
         return EXIT_FAILURE;
     }

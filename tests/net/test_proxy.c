@@ -14,14 +14,14 @@ static bool start_proxy(struct server *s, const char *one, const char *two, cons
     return server_start(s, words);
 }
 
-static void set_proxy(struct sl_net_rules *rules, const char *login, const char *host,
+static void set_proxy(struct sl_net_settings *rules, const char *login, const char *host,
                       unsigned port)
 {
-    *rules = (struct sl_net_rules){ .tries = 1 };
+    *rules = (struct sl_net_settings){ .tries = 1 };
     snprintf(rules->proxy, sizeof rules->proxy, "socks5h://%s%s:%u", login, host, port);
 }
 
-static sl_rc get(const struct sl_net_rules *rules, const char *host, struct asked *got)
+static sl_rc get(const struct sl_net_settings *rules, const char *host, struct asked *got)
 {
     struct sl_net *net = new_net(rules, NULL);
     char url[128];
@@ -47,7 +47,7 @@ static unsigned reached(void) /* connections that the target saw, this one inclu
 static void proxy__is_given_names(void)
 {
     struct server proxy;
-    struct sl_net_rules rules;
+    struct sl_net_settings rules;
     struct asked got;
     int fd = -1;
 
@@ -74,7 +74,7 @@ static void proxy__is_given_names(void)
 static void proxy__down_is_the_end(void)
 {
     struct server proxy;
-    struct sl_net_rules rules;
+    struct sl_net_settings rules;
     struct asked got;
     int fd = -1;
     unsigned before = reached();
@@ -95,7 +95,7 @@ static void proxy__down_is_the_end(void)
 static void proxy__asks_for_a_login(void)
 {
     struct server proxy;
-    struct sl_net_rules rules;
+    struct sl_net_settings rules;
     struct asked got;
 
     CHECK(start_proxy(&proxy, "--login", "a@b:p/q:r", NULL));
@@ -122,7 +122,7 @@ static void proxy__that_refuses_or_is_none(void)
                   { "5", SL_E_RETRY },
                   { "6", SL_E_RETRY } };
     struct server proxy;
-    struct sl_net_rules rules;
+    struct sl_net_settings rules;
     struct asked got;
     unsigned before = reached();
 
@@ -143,7 +143,7 @@ static void proxy__that_refuses_or_is_none(void)
 static void proxy__hears_what_libcurl_would_look_up_itself(void)
 {
     struct server proxy;
-    struct sl_net_rules rules;
+    struct sl_net_settings rules;
     struct asked got;
     char url[512] = "http://";
 
@@ -161,7 +161,7 @@ static void proxy__hears_what_libcurl_would_look_up_itself(void)
 static void proxy__of_the_environment_has_no_say(void)
 {
     struct server proxy;
-    struct sl_net_rules rules, none = { .tries = 1 };
+    struct sl_net_settings rules, none = { .tries = 1 };
     struct asked got;
     char url[64];
 
@@ -187,7 +187,7 @@ static void proxy__of_the_environment_has_no_say(void)
 static void proxy__is_judged_again_at_the_socket(void)
 {
     struct server proxy, elsewhere;
-    struct sl_net_rules rules, moved;
+    struct sl_net_settings rules, moved;
     struct sl_err err = { 0 };
     int fd = -1;
     unsigned before = reached();
@@ -216,7 +216,7 @@ static void password__in_the_clear_stays_here(void)
     SL_AUTO_FREE(secret) *user = secret_of("anna"), *password = secret_of("geheim");
     static const char *const hosts[] = { "keeper.example", "127.0.0.1" };
     struct server proxy;
-    struct sl_net_rules rules;
+    struct sl_net_settings rules;
     struct asked got;
     char url[128];
 
@@ -242,7 +242,7 @@ static void proxy__of_garbage_gives_no_handle(void)
     static const char *const bad_ones[] = { "socks5://127.0.0.1:1", "socks5h://tor:9050", "x" };
 
     for (size_t i = 0; i < sizeof bad_ones / sizeof *bad_ones; i++) {
-        struct sl_net_rules rules = { 0 };
+        struct sl_net_settings rules = { 0 };
         struct sl_net *net = NULL;
         snprintf(rules.proxy, sizeof rules.proxy, "%s", bad_ones[i]);
         CHECK_EQ(sl_net_new(sl_os_real(), &rules, NULL, &net, NULL), SL_E_USAGE);
@@ -265,7 +265,7 @@ int main(void)
     };
     static const char *const words[] = { "tests/net/bad_server.py", NULL };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK || !server_start(&bad, words)) {
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK || !server_start(&bad, words)) {
         printf("Bail out! no server\n");
         return EXIT_FAILURE;
     }

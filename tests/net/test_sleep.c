@@ -11,8 +11,8 @@
 static struct server bad;
 static uint64_t suspended_ns;
 static struct sl_os os;
-static struct sl_net_sleep record;
-static struct sl_net_rules rules;
+static struct sl_net_sleep_record record;
+static struct sl_net_settings rules;
 
 static uint64_t read_suspended(void *self)
 {
@@ -28,8 +28,8 @@ static struct sl_net *begin(void)
     os = still_world();
     os.suspended_ns = read_suspended;
     suspended_ns = HOUR; /* before this command began */
-    sl_net_sleep_begin(&os, &record);
-    rules = (struct sl_net_rules){ .tries = 1, .sleep = &record };
+    sl_net_init_sleep_record(&os, &record);
+    rules = (struct sl_net_settings){ .tries = 1, .sleep_record = &record };
     CHECK_EQ(sl_net_new(&os, &rules, NULL, &net, NULL), SL_OK);
     return net;
 }
@@ -39,7 +39,7 @@ static sl_rc get(struct sl_net *net, const char *path, bool again, struct asked 
     char url[256];
 
     (void)snprintf(url, sizeof url, "http://127.0.0.1:%u%s", server_port(&bad), path);
-    return ask_with(net, (struct sl_net_request){ .url = url, .again = again }, got);
+    return ask_with(net, (struct sl_net_request){ .url = url, .is_idempotent = again }, got);
 }
 
 static void request__is_repeated_until_the_network_is_back(void)
@@ -89,7 +89,7 @@ static void tries__that_fail_after_a_sleep_are_no_progress(void)
     struct asked got;
 
     os.sleep_ms = sleep_and_see_progress;
-    rules.moved_ns = &moved_ns;
+    rules.progress_ns = &moved_ns;
     suspended_ns += HOUR;
     CHECK_EQ(get(net, "/busy/3", true, &got), SL_OK);
     CHECK(slept_ms > 0 && moved_ns != 0);
@@ -112,12 +112,12 @@ static void connection__that_died_in_a_stop_is_dropped_in_seconds(void)
     unsigned calls = 0;
     struct asked got;
 
-    rules.stopped = stop_for_an_hour;
-    rules.who = &calls;
+    rules.is_cancelled = stop_for_an_hour;
+    rules.ctx = &calls;
     CHECK_EQ(get(net, "/silence", false, &got), SL_E_RETRY);
     CHECK(strstr(got.err.text, "lost while this computer was asleep") != NULL);
     CHECK(still_ns >= woke_ns + 5 * SECOND && still_ns < woke_ns + 30 * SECOND);
-    CHECK(sl_net_just_woke(&os, &rules));
+    CHECK(sl_net_has_just_woken(&os, &rules));
 }
 
 static unsigned long connections(struct sl_net *net)
@@ -151,7 +151,7 @@ int main(void)
     };
     static const char *const words[] = { "tests/net/bad_server.py", NULL };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK || !server_start(&bad, words)) {
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK || !server_start(&bad, words)) {
         printf("Bail out! no server\n");
         return EXIT_FAILURE;
     }

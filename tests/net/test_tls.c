@@ -43,7 +43,7 @@ static struct sl_view read_ca(const struct server *s)
 
 static sl_rc get(const struct server *s, const struct sl_net_trust *trust, struct asked *got)
 {
-    static const struct sl_net_rules once = { .tries = 1 };
+    static const struct sl_net_settings once = { .tries = 1 };
     struct sl_net *net = new_net(&once, trust);
     char url[64];
 
@@ -152,11 +152,11 @@ static void peer__is_known_by_its_key(void)
         trust.has_pin = pinned == 1;
         read_hex(&good, "pin", trust.pin);
         struct sl_net *net = new_net(NULL, &trust);
-        sl_net_peer_of(net, &peer);
+        sl_net_get_peer(net, &peer);
         CHECK(peer.key[0] == '\0');
         for (unsigned i = 0; i < 2; i++) { /* over a connection that was kept, too */
             CHECK_EQ(ask_with(net, (struct sl_net_request){ .url = url }, &got), SL_OK);
-            sl_net_peer_of(net, &peer);
+            sl_net_get_peer(net, &peer);
             CHECK(strlen(peer.key) == 16 && strncmp(peer.key, key, 16) == 0);
         }
         sl_net_free(net);
@@ -210,7 +210,7 @@ int main(void)
         return EXIT_FAILURE;
     snprintf(keys, sizeof keys, "%s/keys", folder);
     setenv("SSLKEYLOGFILE", keys, 1);
-    if (sl_crypto_start(sl_os_real(), NULL) == SL_OK && start_tls(&good, "good") &&
+    if (sl_crypto_init(sl_os_real(), NULL) == SL_OK && start_tls(&good, "good") &&
         start_tls(&expired, "expired") && start_tls(&other, "other"))
         status = check_run(cases, sizeof cases / sizeof *cases);
     else

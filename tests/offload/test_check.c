@@ -14,15 +14,15 @@
 
 struct scene {
     struct offload o;
-    struct sl_offload_in in;
+    struct sl_offload_args in;
     struct sl_reporter voice;
     struct sl_vault *vault;
     char dir[FOLDER_TEXT];
     uint64_t number; /* of the pack, and so of the first seat that is decoded */
-    void (*before)(struct scene *s, struct flight *f);  /* seal */
-    void (*between)(struct scene *s, struct flight *f); /* seal and check */
-    unsigned left;                                      /* packs that went on to be sent */
-    struct sl_content_hash *alone;                      /* hashes by turns, for comparison */
+    void (*before)(struct scene *s, struct pack_buffer *f);  /* seal */
+    void (*between)(struct scene *s, struct pack_buffer *f); /* seal and check */
+    unsigned left;                                           /* packs that went on to be sent */
+    struct sl_content_hash *alone;                           /* hashes by turns, for comparison */
 };
 
 static void say(void *who, enum sl_level level, const char *text)
@@ -38,31 +38,33 @@ static void scene_new(struct scene *s)
     static uint8_t bytes[BYTES];
     char path[FOLDER_TEXT * 2];
 
-    *s = (struct scene){ .voice.say = say };
+    *s = (struct scene){ .voice.report = say };
     folder_new(NULL, s->dir);
     s->vault = fake_vault(s->dir, KEEPERS, NEED);
     for (size_t i = 0; i < BYTES; i++)
         bytes[i] = (uint8_t)(i * 31 + i / 251);
     (void)snprintf(path, sizeof path, "%s/a.bin", s->dir);
     CHECK_EQ(folder_write(path, bytes, BYTES), 0);
-    s->in = (struct sl_offload_in){ .os = sl_os_real(), .voice = &s->voice, .vault = s->vault };
+    s->in =
+        (struct sl_offload_args){ .os = sl_os_real(), .reporter = &s->voice, .vault = s->vault };
     struct offload *o = &s->o;
-    o->in = &s->in;
+    o->args = &s->in;
     o->os = sl_os_real();
-    o->more_count = KEEPERS - NEED;
-    o->seat_count = KEEPERS;
+    o->parity_count = KEEPERS - NEED;
+    o->slot_count = KEEPERS;
     for (unsigned i = 0; i < KEEPERS; i++)
-        o->seats[i] = (struct known){ .info = &s->vault->keepers[i], .lane.place = i };
+        o->slots[i] =
+            (struct keeper_slot){ .info = &s->vault->keepers[i], .queue.keeper_index = i };
     CHECK_EQ(sl_card_open(o->os, s->dir, &o->card, NULL), SL_OK);
-    CHECK_EQ(sl_writing_new(o->os, s->vault, &o->session, NULL), SL_OK);
-    CHECK_EQ(sl_code_new(NEED, NULL, more, 1, &o->code, NULL), SL_OK);
-    CHECK_EQ(sl_gate_new(&o->gate, NULL), SL_OK); /* whoever watches looks through it */
-    struct flight *f = &o->flights[0];
+    CHECK_EQ(sl_session_writer_new(o->os, s->vault, &o->session, NULL), SL_OK);
+    CHECK_EQ(sl_shard_coder_new(NEED, NULL, more, 1, &o->erasure_code, NULL), SL_OK);
+    CHECK_EQ(sl_mutex_new(&o->mutex, NULL), SL_OK); /* whoever watches looks through it */
+    struct pack_buffer *f = &o->buffers[0];
     CHECK_EQ(sl_pack_new(NEED, &f->pack, NULL), SL_OK);
-    f->heads = aligned_alloc(4096, KEEPERS * SL_SHARD_HEAD_BYTES);
-    f->more = aligned_alloc(4096, SL_SLICE_BYTES);
-    f->stretches.paths = sl_buf_upto(4096);
-    if (f->heads == NULL || f->more == NULL)
+    f->shard_headers = aligned_alloc(4096, KEEPERS * SL_SHARD_HEADER_BYTES);
+    f->parity = aligned_alloc(4096, SL_SLICE_BYTES);
+    f->ranges.paths = sl_buf_upto(4096);
+    if (f->shard_headers == NULL || f->parity == NULL)
         abort();
 }
 
@@ -70,16 +72,16 @@ static void scene_end(struct scene *s)
 {
     struct offload *o = &s->o;
 
-    sl_gate_free(o->gate);
-    sl_pack_free(o->flights[0].pack);
-    free(o->flights[0].heads);
-    free(o->flights[0].more);
-    free(o->flights[0].stretches.at);
-    sl_buf_clear(&o->flights[0].stretches.paths);
-    sl_aead_free(o->seals[0]);
-    sl_second_free(o->seconds[0]);
-    sl_code_free(o->code);
-    sl_writing_free(o->session);
+    sl_mutex_free(o->mutex);
+    sl_pack_free(o->buffers[0].pack);
+    free(o->buffers[0].shard_headers);
+    free(o->buffers[0].parity);
+    free(o->buffers[0].ranges.at);
+    sl_buf_clear(&o->buffers[0].ranges.paths);
+    sl_aead_free(o->tag_ciphers[0]);
+    sl_second_read_free(o->second_reads[0]);
+    sl_shard_coder_free(o->erasure_code);
+    sl_session_writer_free(o->session);
     sl_card_free(o->card);
     sl_vault_free(s->vault);
     folder_remove(s->dir);
@@ -87,11 +89,11 @@ static void scene_end(struct scene *s)
 
 /* ---- the line: feed, seal, (alter), check, count ---- */
 
-static void read_card(struct scene *s, struct flight *f)
+static void read_card(struct scene *s, struct pack_buffer *f)
 {
-    struct sl_pack_head head = { .locker = s->vault->lockers[0].id, .number = s->number };
+    struct sl_pack_header head = { .locker = s->vault->lockers[0].id, .number = s->number };
     struct sl_view path = { (const uint8_t *)"a.bin", 5 };
-    struct stretch here = { .bytes = BYTES };
+    struct pack_range here = { .bytes = BYTES };
     struct sl_buf bytes = sl_buf_upto(BYTES);
     char text[FOLDER_TEXT * 2];
     struct stat st;
@@ -104,40 +106,40 @@ static void read_card(struct scene *s, struct flight *f)
     memcpy(head.production, s->vault->production, sizeof head.production);
     memcpy(head.session, s->o.session->session.session, sizeof head.session);
     sl_pack_begin(f->pack, &head);
-    f->stretches.count = 0;
-    f->stretches.paths.len = 0;
-    CHECK_EQ(sl_flight_note(f, path, &here, NULL), SL_OK);
+    f->ranges.count = 0;
+    f->ranges.paths.len = 0;
+    CHECK_EQ(sl_offload_add_pack_range(f, path, &here, NULL), SL_OK);
     for (size_t i = 0; i < BYTES; i++) {
         uint8_t one = (uint8_t)(i * 31 + i / 251);
         CHECK_EQ(sl_buf_put(&bytes, (struct sl_view){ &one, 1 }, NULL), SL_OK);
     }
     sl_pack_append(f->pack, sl_buf_view(&bytes));
-    f->content = BYTES;
+    f->content_bytes = BYTES;
     sl_buf_clear(&bytes);
 }
 
-static sl_rc feed(void *job, void *item, struct sl_line *line, struct sl_err *err)
+static sl_rc feed(void *job, void *item, struct sl_pipeline *line, struct sl_err *err)
 {
     struct scene *s = (struct scene *)job; /* struct offload is its first member */
 
     (void)item;
-    read_card(s, &s->o.flights[0]);
+    read_card(s, &s->o.buffers[0]);
     if (s->before != NULL)
-        s->before(s, &s->o.flights[0]);
-    sl_line_end(line);
-    return sl_line_pass(line, &s->o.flights[0], err);
+        s->before(s, &s->o.buffers[0]);
+    sl_pipeline_end_input(line);
+    return sl_pipeline_push(line, &s->o.buffers[0], err);
 }
 
-static sl_rc alter(void *job, void *item, struct sl_line *line, struct sl_err *err)
+static sl_rc alter(void *job, void *item, struct sl_pipeline *line, struct sl_err *err)
 {
     struct scene *s = job;
 
     if (s->between != NULL)
         s->between(s, item);
-    return sl_line_pass(line, item, err);
+    return sl_pipeline_push(line, item, err);
 }
 
-static sl_rc count(void *job, void *item, struct sl_line *line, struct sl_err *err)
+static sl_rc count(void *job, void *item, struct sl_pipeline *line, struct sl_err *err)
 {
     struct scene *s = job;
 
@@ -150,13 +152,14 @@ static sl_rc count(void *job, void *item, struct sl_line *line, struct sl_err *e
 
 static sl_rc run(struct scene *s, struct sl_err *err)
 {
-    static const struct sl_stage stages[] = {
-        { feed, 1, 0 },  { sl_offload_seal, 1, 1 }, { alter, 1, 1 }, { sl_offload_check, 1, 1 },
+    static const struct sl_pipeline_stage stages[] = {
+        { feed, 1, 0 },  { sl_offload_encrypt_stage, 1, 1 },
+        { alter, 1, 1 }, { sl_offload_check_stage, 1, 1 },
         { count, 1, 9 },
     };
 
     s->left = 0;
-    return sl_line_run(stages, sizeof stages / sizeof *stages, true, s, err);
+    return sl_pipeline_run(stages, sizeof stages / sizeof *stages, true, s, err);
 }
 
 /* ---- what is altered ---- */
@@ -164,41 +167,41 @@ static sl_rc run(struct scene *s, struct sl_err *err)
 static unsigned seat_altered;
 static uint64_t byte_altered;
 
-static void alter_shard(struct scene *s, struct flight *f)
+static void alter_shard(struct scene *s, struct pack_buffer *f)
 {
     (void)s;
     ((uint8_t *)(uintptr_t)f->slices[seat_altered])[byte_altered] ^= 8;
 }
 
-static void alter_nonce(struct scene *s, struct flight *f)
+static void alter_nonce(struct scene *s, struct pack_buffer *f)
 {
     (void)s;
     f->pack->nonce[5] ^= 1;
 }
 
-static void alter_head(struct scene *s, struct flight *f)
+static void alter_head(struct scene *s, struct pack_buffer *f)
 {
     (void)s;
-    f->pack->head.number++;
+    f->pack->header.number++;
 }
 
-static void alter_content(struct scene *s, struct flight *f)
+static void alter_content(struct scene *s, struct pack_buffer *f)
 {
     (void)s;
-    f->pack->payload[SL_PACK_HEAD_BYTES + byte_altered] ^= 1; /* within the first chunk */
+    f->pack->payload[SL_PACK_HEADER_BYTES + byte_altered] ^= 1; /* within the first chunk */
 }
 
-static void alter_claim(struct scene *s, struct flight *f)
+static void alter_claim(struct scene *s, struct pack_buffer *f)
 {
     (void)s;
-    f->content--; /* the last byte would count as padding */
+    f->content_bytes--; /* the last byte would count as padding */
 }
 
-static void forget_a_byte(struct scene *s, struct flight *f)
+static void forget_a_byte(struct scene *s, struct pack_buffer *f)
 {
     (void)s;
-    f->stretches.at[0].offset++;
-    f->stretches.at[0].bytes--;
+    f->ranges.at[0].offset++;
+    f->ranges.at[0].bytes--;
 }
 
 static void check__lets_a_good_pack_through(void)
@@ -210,7 +213,7 @@ static void check__lets_a_good_pack_through(void)
         struct sl_err err = { 0 };
         CHECK_EQ(run(&s, &err), SL_OK);
         CHECK_EQ(s.left, 1);
-        CHECK(s.o.flights[0].pack->key.bytes == NULL); /* wiped when its check has passed */
+        CHECK(s.o.buffers[0].pack->key.bytes == NULL); /* wiped when its check has passed */
         if (err.text[0] != '\0')
             printf("# %s\n", err.text);
     }
@@ -247,8 +250,8 @@ static void check__finds_what_else_is_altered(void)
 {
     static const struct {
         const char *what;
-        void (*before)(struct scene *s, struct flight *f);
-        void (*between)(struct scene *s, struct flight *f);
+        void (*before)(struct scene *s, struct pack_buffer *f);
+        void (*between)(struct scene *s, struct pack_buffer *f);
         const char *kind, *words;
     } rows[] = {
         { "the nonce", NULL, alter_nonce, "", "" },
@@ -279,16 +282,16 @@ static void check__finds_what_else_is_altered(void)
 /* ---- seal waits for the hand that hashes ---- */
 
 /* The last pieces of the pack are still to be hashed when the flight comes to be sealed. */
-static void hash_beside(struct scene *s, struct flight *f)
+static void hash_beside(struct scene *s, struct pack_buffer *f)
 {
     const size_t piece = 1u << 20;
 
     for (size_t i = 0; i < HASHING_PIECES - 1; i++) {
         struct iovec here = { f->pack->payload + i * piece, piece };
-        sl_content_hash_put(s->alone, (struct sl_view){ here.iov_base, piece });
-        CHECK_EQ(sl_hashing_put(&s->o, &here, piece, NULL), SL_OK);
+        sl_content_hash_update(s->alone, (struct sl_view){ here.iov_base, piece });
+        CHECK_EQ(sl_hashing_submit(&s->o, &here, piece, NULL), SL_OK);
     }
-    f->hashed = s->o.hashing.posted;
+    f->pieces_to_hash = s->o.hashing.posted;
 }
 
 static void seal__changes_nothing_that_is_not_hashed_yet(void)
@@ -302,10 +305,10 @@ static void seal__changes_nothing_that_is_not_hashed_yet(void)
     s.before = hash_beside;
     CHECK_EQ(run(&s, NULL), SL_OK);
     sl_hashing_wait(&s.o, UINT64_MAX);
-    sl_content_hash_now(s.o.reader.hash, &beside);
-    sl_content_hash_now(s.alone, &alone);
+    sl_content_hash_digest(s.o.reader.hash, &beside);
+    sl_content_hash_digest(s.alone, &alone);
     CHECK_EQ(memcmp(beside.sha256, alone.sha256, sizeof alone.sha256), 0);
-    sl_hashing_end(&s.o);
+    sl_hashing_stop_worker(&s.o);
     sl_content_hash_free(s.o.reader.hash);
     sl_content_hash_free(s.alone);
     scene_end(&s);

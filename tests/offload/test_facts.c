@@ -17,8 +17,8 @@ static ssize_t volume_count; /* partitions of the card; -1: that cannot be known
 
 struct scene {
     struct offload o;
-    struct sl_offload_in in;
-    struct sl_earlier earlier;
+    struct sl_offload_args in;
+    struct sl_reuse earlier;
     struct sl_verdict v;
 };
 
@@ -58,15 +58,15 @@ static void scene_new(struct scene *s)
     wall_time.tv_sec = 1800000000;
     space.free_bytes = UINT64_MAX;
     *s = (struct scene){ .in = { .os = &os, .home = home, .vault = vault, .roll = "A001" } };
-    s->o.in = &s->in;
+    s->o.args = &s->in;
     s->o.os = &os;
-    CHECK_EQ(sl_gate_new(&s->o.gate, NULL), SL_OK);
-    s->o.state.whole = true;
-    s->o.seat_count = KEEPERS;
+    CHECK_EQ(sl_mutex_new(&s->o.mutex, NULL), SL_OK);
+    s->o.state.complete = true;
+    s->o.slot_count = KEEPERS;
     for (unsigned i = 0; i < KEEPERS; i++) {
-        s->o.seats[i] = (struct known){ .info = &vault->keepers[i], .lane.place = i };
-        s->o.seats[i].held = s->o.seats[i].earlier = SL_HELD_PROVED;
-        (void)snprintf(s->o.seats[i].lane.where.disk, SL_OS_DISK_TEXT, "sd%c", 'a' + (char)i);
+        s->o.slots[i] = (struct keeper_slot){ .info = &vault->keepers[i], .queue.keeper_index = i };
+        s->o.slots[i].copy_state = s->o.slots[i].reused_state = SL_COPY_VERIFIED;
+        (void)snprintf(s->o.slots[i].queue.location.disk, SL_OS_DISK_TEXT, "sd%c", 'a' + (char)i);
     }
     (void)snprintf(path, sizeof path, "%s/card", dir);
     (void)mkdir(path, 0700);
@@ -76,9 +76,9 @@ static void scene_new(struct scene *s)
 static void scene_end(struct scene *s)
 {
     for (size_t i = 0; i <= CHECK_WORKERS; i++)
-        sl_second_free(s->o.seconds[i]);
+        sl_second_read_free(s->o.second_reads[i]);
     sl_card_free(s->o.card);
-    sl_gate_free(s->o.gate);
+    sl_mutex_free(s->o.mutex);
     space = (struct sl_os_space){ 0 };
     volume_count = 0;
 }
@@ -116,17 +116,17 @@ static void proofs__are_told_of_each_keeper_by_its_place(void)
 
     scene_new(&s);
     for (unsigned i = 0; i < KEEPERS; i++)
-        s.o.seats[i].lane.place = KEEPERS - 1 - i;
-    s.o.lies = (struct sl_disk_card){ .disk = "sdb", .unplugs = true };
-    s.o.seats[2].held = SL_HELD_UNHEARD;
-    s.o.seats[3].lane.waiting = 1;
-    s.o.seats[4].earlier = SL_HELD_LACKS;
-    struct sl_proved_roll r = sl_offload_proofs(&s.o);
-    CHECK_EQ(r.all, 1u << 4);
+        s.o.slots[i].queue.keeper_index = KEEPERS - 1 - i;
+    s.o.card_location = (struct sl_domain_card){ .disk = "sdb", .removable = true };
+    s.o.slots[2].copy_state = SL_COPY_UNREACHABLE;
+    s.o.slots[3].queue.waiting = 1;
+    s.o.slots[4].reused_state = SL_COPY_MISSING;
+    struct sl_ledger_roll_record r = sl_offload_verified_keepers(&s.o);
+    CHECK_EQ(r.verified, 1u << 4);
     CHECK_EQ(r.on_card, 1u << 3);
-    CHECK_EQ(r.all_but, 1u << 1);
-    CHECK_EQ(r.not_all, 0);
-    CHECK_EQ(sl_offload_proved(&s.o), 1u << 0); /* by seats */
+    CHECK_EQ(r.pending, 1u << 1);
+    CHECK_EQ(r.failed, 0);
+    CHECK_EQ(sl_offload_verified_slots(&s.o), 1u << 0); /* by seats */
     scene_end(&s);
 }
 
@@ -136,16 +136,16 @@ static void keeper__that_is_away_is_not_one_that_is_slow(void)
 
     scene_new(&s);
     for (unsigned i = 0; i < KEEPERS; i++) {
-        s.o.seats[i].lane.waiting = 7;
-        s.o.seats[i].lane.state = i % 2 == 0 ? SL_LANE_AWAY : SL_LANE_BEHIND;
+        s.o.slots[i].queue.waiting = 7;
+        s.o.slots[i].queue.state = i % 2 == 0 ? SL_UPLOAD_UNREACHABLE : SL_UPLOAD_BEHIND;
     }
-    sl_offload_judge(&s.o, &s.v);
+    sl_offload_make_verdict(&s.o, &s.v);
     CHECK(!s.v.safe && is(s.v.margin, "copied to this machine, not yet safe"));
     CHECK(is(kind_of(&s.v, "keeper 'k1'"), "keepers-away"));
     CHECK(is(kind_of(&s.v, "keeper 'k2'"), "waits"));
     s.in.without = 1u << 1;
-    s.o.seats[1] = s.o.seats[--s.o.seat_count];
-    sl_offload_judge(&s.o, &s.v);
+    s.o.slots[1] = s.o.slots[--s.o.slot_count];
+    sl_offload_make_verdict(&s.o, &s.v);
     CHECK(s.v.keepers == KEEPERS - 1 && is(kind_of(&s.v, "keeper 'k2'"), ""));
     CHECK(has_remark(&s.v, "keeper 'k2' was left out, as you requested"));
     scene_end(&s);
@@ -155,7 +155,7 @@ static void keeper__that_is_away_is_not_one_that_is_slow(void)
 
 static void is_unfinished(struct scene *s)
 {
-    s->o.state.whole = false;
+    s->o.state.complete = false;
 }
 
 static void left_one_out(struct scene *s)
@@ -171,8 +171,8 @@ static void left_many_out(struct scene *s)
 
 static void differs_from_its_lists(struct scene *s)
 {
-    s->o.lists.differing = 1;
-    (void)snprintf(s->o.lists.shown[0], sizeof s->o.lists.shown[0], "C0001 is not as listed");
+    s->o.mhl.differing = 1;
+    (void)snprintf(s->o.mhl.shown[0], sizeof s->o.mhl.shown[0], "C0001 is not as listed");
 }
 
 static void has_more_on_its_disk(struct scene *s)
@@ -184,14 +184,14 @@ static void has_more_on_its_disk(struct scene *s)
 static void is_half_mounted(struct scene *s)
 {
     (void)s;
-    space.bound = true;
+    space.subfolder_mount = true;
     (void)snprintf(space.device, sizeof space.device, "/dev/sdx1");
 }
 
 static void hides_files(struct scene *s)
 {
     (void)s;
-    space.unhide = "unhide";
+    space.unhide_option = "unhide";
 }
 
 static void cannot_say_its_partitions(struct scene *s)
@@ -202,12 +202,12 @@ static void cannot_say_its_partitions(struct scene *s)
 
 static void lost_its_home(struct scene *s)
 {
-    s->o.homeless = true;
+    s->o.home_unavailable = true;
 }
 
 static void has_a_doubtful_locker(struct scene *s)
 {
-    s->in.doubt = "nobody may be able to open it";
+    s->in.locker_problem = "nobody may be able to open it";
 }
 
 /* Each alone withholds the verdict, and what is of the card goes into the word for others. */
@@ -218,34 +218,34 @@ static void card__is_unsafe_for_each_fact_alone(void)
         const char *kind, *piece;
         uint32_t flag;
     } rows[] = {
-        { is_unfinished, "unfinished", "its offload did not finish", SL_VERDICT_WHOLE },
-        { left_one_out, "left-out", "a link was left out", SL_VERDICT_NOTHING },
-        { left_many_out, "left-out", "2 more items were left out", SL_VERDICT_NOTHING },
-        { differs_from_its_lists, "lists", "C0001 is not as listed", SL_VERDICT_READING },
+        { is_unfinished, "unfinished", "its offload did not finish", SL_VERDICT_COMPLETE },
+        { left_one_out, "left-out", "a link was left out", SL_VERDICT_NOTHING_SKIPPED },
+        { left_many_out, "left-out", "2 more items were left out", SL_VERDICT_NOTHING_SKIPPED },
+        { differs_from_its_lists, "lists", "C0001 is not as listed", SL_VERDICT_READS_AGREE },
         { has_more_on_its_disk, "beside", "4.0 GB of data outside this folder",
-          SL_VERDICT_NOTHING },
+          SL_VERDICT_NOTHING_SKIPPED },
         { is_half_mounted, "beside", "only one folder of /dev/sdx1 is mounted here",
-          SL_VERDICT_NOTHING },
+          SL_VERDICT_NOTHING_SKIPPED },
         { hides_files, "hidden", "mount it with 'udisksctl mount -o unhide -b DEVICE'",
-          SL_VERDICT_NOTHING },
+          SL_VERDICT_NOTHING_SKIPPED },
         { cannot_say_its_partitions, "partition", "whether the card has more partitions",
-          SL_VERDICT_NOTHING },
+          SL_VERDICT_NOTHING_SKIPPED },
         { lost_its_home, "home-away", "the key folder became unavailable", 0 },
         { has_a_doubtful_locker, "locker", "nobody may be able to open it", 0 },
     };
     struct scene s;
 
     scene_new(&s);
-    sl_offload_judge(&s.o, &s.v);
+    sl_offload_make_verdict(&s.o, &s.v);
     CHECK(s.v.safe && s.v.proved == KEEPERS);
-    CHECK_EQ(sl_offload_conditions(&s.o), SL_VERDICT_ALL);
+    CHECK_EQ(sl_offload_verdict_flags(&s.o), SL_VERDICT_ALL);
     scene_end(&s);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         scene_new(&s);
         rows[i].spoil(&s);
-        sl_offload_judge(&s.o, &s.v);
+        sl_offload_make_verdict(&s.o, &s.v);
         CHECK(!s.v.safe && is(kind_of(&s.v, rows[i].piece), rows[i].kind));
-        CHECK_EQ(sl_offload_conditions(&s.o), SL_VERDICT_ALL & ~rows[i].flag);
+        CHECK_EQ(sl_offload_verdict_flags(&s.o), SL_VERDICT_ALL & ~rows[i].flag);
         scene_end(&s);
     }
 }
@@ -255,8 +255,8 @@ static void partition__that_nobody_read_makes_the_card_unsafe(void)
 {
     static const struct {
         struct sl_os_volume other;
-        struct sl_offload_mate mate; /* another card of this run */
-        const char *says;            /* NULL: it is in nobody's way */
+        struct sl_offload_partition mate; /* another card of this run */
+        const char *says;                 /* NULL: it is in nobody's way */
     } rows[] = {
         { .other = { .name = "sdx2", .bytes = 4000000000 },
           .says = "the card has another partition, sdx2 (4.0 GB), which was not read" },
@@ -274,16 +274,18 @@ static void partition__that_nobody_read_makes_the_card_unsafe(void)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct scene s;
         scene_new(&s);
-        volumes[0] = (struct sl_os_volume){ .name = "sdx1", .bytes = 4000000000, .mine = true };
+        volumes[0] =
+            (struct sl_os_volume){ .name = "sdx1", .bytes = 4000000000, .holds_file = true };
         volumes[1] = rows[i].other;
         volume_count = 2;
-        s.in.mates = &rows[i].mate;
-        s.in.mate_count = rows[i].mate.roll != NULL ? 1 : 0;
-        sl_offload_judge(&s.o, &s.v);
+        s.in.partitions = &rows[i].mate;
+        s.in.partition_count = rows[i].mate.roll != NULL ? 1 : 0;
+        sl_offload_make_verdict(&s.o, &s.v);
         CHECK_EQ(s.v.safe, rows[i].says == NULL);
         CHECK(s.v.safe || is(kind_of(&s.v, rows[i].says), "partition"));
         /* Only this run knows both, and can say the order for the card. */
-        CHECK_EQ(sl_offload_conditions(&s.o) == SL_VERDICT_ALL, s.v.safe && s.in.mate_count == 0);
+        CHECK_EQ(sl_offload_verdict_flags(&s.o) == SL_VERDICT_ALL,
+                 s.v.safe && s.in.partition_count == 0);
         scene_end(&s);
     }
 }
@@ -291,7 +293,7 @@ static void partition__that_nobody_read_makes_the_card_unsafe(void)
 /* A second reading that came from memory, by the last of those that read. */
 static void read_from_memory(struct scene *s)
 {
-    struct sl_second **second = &s->o.seconds[CHECK_WORKERS];
+    struct sl_second_read **second = &s->o.second_reads[CHECK_WORKERS];
     struct sl_card_stamp stamp = { .size = 3 };
     char path[FOLDER_TEXT + 16];
     const uint8_t *piece = NULL;
@@ -303,8 +305,9 @@ static void read_from_memory(struct scene *s)
     CHECK_EQ(stat(path, &st), 0);
     stamp.mtime_s = st.st_mtim.tv_sec;
     stamp.mtime_ns = (uint32_t)st.st_mtim.tv_nsec;
-    CHECK_EQ(sl_second_new(s->o.card, second, NULL), SL_OK);
-    CHECK_EQ(sl_second_read(*second, sl_view_of("clip"), &stamp, 0, 3, &piece, &got, NULL), SL_OK);
+    CHECK_EQ(sl_second_read_new(s->o.card, second, NULL), SL_OK);
+    CHECK_EQ(sl_second_read_range(*second, sl_view_of("clip"), &stamp, 0, 3, &piece, &got, NULL),
+             SL_OK);
 }
 
 /* What helps on one kind of card is no help on another. */
@@ -323,13 +326,13 @@ static void cache__is_got_past_in_the_way_of_the_card(void)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct scene s;
         space.in_memory = true;
-        space.by_program = rows[i].by_program;
+        space.fuse = rows[i].by_program;
         scene_new(&s);
-        (void)snprintf(s.o.lies.disk, sizeof s.o.lies.disk, "%s", rows[i].disk);
+        (void)snprintf(s.o.card_location.disk, sizeof s.o.card_location.disk, "%s", rows[i].disk);
         read_from_memory(&s);
-        sl_offload_judge(&s.o, &s.v);
+        sl_offload_make_verdict(&s.o, &s.v);
         CHECK(!s.v.safe && is(kind_of(&s.v, rows[i].advice), "memory"));
-        CHECK_EQ(sl_offload_conditions(&s.o), SL_VERDICT_ALL & ~SL_VERDICT_READING);
+        CHECK_EQ(sl_offload_verdict_flags(&s.o), SL_VERDICT_ALL & ~SL_VERDICT_READS_AGREE);
         scene_end(&s);
     }
 }
@@ -341,19 +344,19 @@ static void remarks__are_made_where_they_are_true(void)
     struct scene s;
 
     scene_new(&s);
-    sl_offload_judge(&s.o, &s.v);
+    sl_offload_make_verdict(&s.o, &s.v);
     CHECK(!has_remark(&s.v, "A001") && !has_remark(&s.v, "clock"));
     CHECK(!has_remark(&s.v, "operating system file") && !has_remark(&s.v, "(null)"));
-    s.o.of_system = 1;
-    (void)snprintf(s.o.of_system_shown, sizeof s.o.of_system_shown, ".Trashes");
-    s.o.maker.remark_count = 1;
-    (void)snprintf(s.o.maker.remarks[0], sizeof s.o.maker.remarks[0], "a clip goes on elsewhere");
-    s.o.earlier = &s.earlier;
+    s.o.os_files_denied = 1;
+    (void)snprintf(s.o.os_files_shown, sizeof s.o.os_files_shown, ".Trashes");
+    s.o.camera.remark_count = 1;
+    (void)snprintf(s.o.camera.remarks[0], sizeof s.o.camera.remarks[0], "a clip goes on elsewhere");
+    s.o.reuse = &s.earlier;
     s.earlier.name_is_taken = true;
     (void)snprintf(s.earlier.other_name, sizeof s.earlier.other_name, "B002");
     wall_time.tv_sec = 1704067200 - 1; /* the last second of 2023 */
-    s.o.reports.taken = UINT64_MAX;
-    sl_offload_judge(&s.o, &s.v);
+    s.o.reports.names_taken = UINT64_MAX;
+    sl_offload_make_verdict(&s.o, &s.v);
     CHECK(s.v.safe &&
           has_remark(&s.v, "1 operating system file or folder on the card was skipped"));
     CHECK(has_remark(&s.v, "no permission to read it: .Trashes") &&
@@ -363,10 +366,10 @@ static void remarks__are_made_where_they_are_true(void)
     CHECK(has_remark(&s.v, "the roll has no report"));
     CHECK(has_remark(&s.v, "an earlier roll is also called 'A001'"));
     (void)snprintf(s.o.other_name, sizeof s.o.other_name, "C");
-    sl_offload_judge(&s.o, &s.v);
+    sl_offload_make_verdict(&s.o, &s.v);
     CHECK(has_remark(&s.v, "also started here as 'C'") && !has_remark(&s.v, "'B002'"));
     wall_time.tv_sec++;
-    sl_offload_judge(&s.o, &s.v);
+    sl_offload_make_verdict(&s.o, &s.v);
     CHECK(!has_remark(&s.v, "clock"));
     scene_end(&s);
 }
@@ -378,14 +381,14 @@ static void dry_run__says_what_each_keeper_would_be_given(void)
 
     scene_new(&s);
     s.in.send_all = true;
-    for (; s.o.seat_count < SL_KEEPERS_MAX; s.o.seat_count++)
-        s.o.seats[s.o.seat_count] = s.o.seats[0];
-    sl_offload_judge_nothing(&s.o, 4000000, &s.v);
+    for (; s.o.slot_count < SL_KEEPERS_MAX; s.o.slot_count++)
+        s.o.slots[s.o.slot_count] = s.o.slots[0];
+    sl_offload_make_dry_run_verdict(&s.o, 4000000, &s.v);
     CHECK(!s.v.safe && s.v.proved == 0 && s.v.reason_count == 0);
     CHECK(
         is(s.v.margin, "nothing was offloaded: each of the 32 keepers would receive about 4.0 MB"));
-    s.in.send_all = s.o.state.whole = false; /* earlier rolls may hold some of it */
-    sl_offload_judge_nothing(&s.o, 4000000, &s.v);
+    s.in.send_all = s.o.state.complete = false; /* earlier rolls may hold some of it */
+    sl_offload_make_dry_run_verdict(&s.o, 4000000, &s.v);
     CHECK(strstr(s.v.margin, "up to about 4.0 MB") != NULL);
     CHECK(has_remark(&s.v, "files that are already in earlier rolls will not be sent again"));
     scene_end(&s);
@@ -399,15 +402,15 @@ static void full_disk__is_named_where_nothing_else_is(void)
     struct scene s;
 
     scene_new(&s);
-    sl_offload_see_room(&s.o, NULL);
+    sl_offload_detect_disk_full(&s.o, NULL);
     (void)sl_fail(&err, SL_E_SYSTEM, "no room");
-    sl_offload_see_room(&s.o, &err);
+    sl_offload_detect_disk_full(&s.o, &err);
     CHECK(is(err.kind, "")); /* there is room enough */
     space.free_bytes = 1000;
-    sl_offload_see_room(&s.o, &err);
+    sl_offload_detect_disk_full(&s.o, &err);
     CHECK(is(err.kind, "disk-full") && is(err.text, "no room") && err.rc == SL_E_SYSTEM);
     (void)sl_fail_kind(&err, SL_E_REFUSED, "already-known");
-    sl_offload_see_room(&s.o, &err);
+    sl_offload_detect_disk_full(&s.o, &err);
     CHECK(is(err.kind, "already-known"));
     scene_end(&s);
 }
@@ -419,27 +422,27 @@ static void qualification__is_written_only_where_a_check_needs_it(void)
     struct scene s;
 
     scene_new(&s);
-    CHECK(!sl_offload_qualification(&s.o, &q));
-    s.o.lists.deleted = 1;
-    CHECK(sl_offload_qualification(&s.o, &q));
+    CHECK(!sl_offload_get_qualification(&s.o, &q));
+    s.o.mhl.deleted = 1;
+    CHECK(sl_offload_get_qualification(&s.o, &q));
     CHECK_EQ(q.flags, SL_QUALIFIED_CARD | SL_QUALIFIED_DELETED);
-    s.o.lists.deleted = 0;
+    s.o.mhl.deleted = 0;
     s.in.roll = "A001-proxies";
-    CHECK(!sl_offload_qualification(&s.o, &q));
+    CHECK(!sl_offload_get_qualification(&s.o, &q));
     left_one_out(&s);
-    CHECK(sl_offload_qualification(&s.o, &q) && q.flags == SL_QUALIFIED_CARD);
+    CHECK(sl_offload_get_qualification(&s.o, &q) && q.flags == SL_QUALIFIED_CARD);
     scene_end(&s);
     for (unsigned tied = 1; tied <= KEEPERS; tied++) {
         struct sl_keeper_info labelled = { .labels = "device=other" };
         scene_new(&s);
-        (void)snprintf(s.o.lies.disk, sizeof s.o.lies.disk, "sdx");
+        (void)snprintf(s.o.card_location.disk, sizeof s.o.card_location.disk, "sdx");
         for (unsigned i = 0; i < tied; i++) {
-            s.o.seats[i].info = &labelled;
-            (void)snprintf(s.o.seats[i].lane.where.disk, SL_OS_DISK_TEXT, "sdx");
+            s.o.slots[i].info = &labelled;
+            (void)snprintf(s.o.slots[i].queue.location.disk, SL_OS_DISK_TEXT, "sdx");
         }
         const bool needed = KEEPERS - tied >= NEED;
-        CHECK_EQ(sl_offload_qualification(&s.o, &q), needed);
-        CHECK_EQ(q.declared_apart, needed ? (1u << tied) - 1 : 0);
+        CHECK_EQ(sl_offload_get_qualification(&s.o, &q), needed);
+        CHECK_EQ(q.declared_separate, needed ? (1u << tied) - 1 : 0);
         scene_end(&s);
     }
 }

@@ -11,21 +11,21 @@
 
 struct scene {
     struct offload o;
-    struct sl_offload_in in;
+    struct sl_offload_args in;
     struct sl_content_hash *alone; /* hashes the same by turns */
 };
 
 static void scene_new(struct scene *s, bool one_thread)
 {
     *s = (struct scene){ .in.one_thread = one_thread };
-    s->o.in = &s->in;
+    s->o.args = &s->in;
     CHECK_EQ(sl_content_hash_new(&s->o.reader.hash, NULL), SL_OK);
     CHECK_EQ(sl_content_hash_new(&s->alone, NULL), SL_OK);
 }
 
 static void scene_end(struct scene *s)
 {
-    sl_hashing_end(&s->o);
+    sl_hashing_stop_worker(&s->o);
     sl_content_hash_free(s->o.reader.hash);
     sl_content_hash_free(s->alone);
 }
@@ -43,8 +43,8 @@ static void put(struct scene *s, uint8_t *at, size_t bytes)
 
     for (size_t i = 0; i < 4; i++)
         slots[i] = (struct iovec){ at + i * (PIECE / 4), PIECE / 4 };
-    CHECK_EQ(sl_hashing_put(&s->o, slots, bytes, NULL), SL_OK);
-    sl_content_hash_put(s->alone, (struct sl_view){ at, bytes });
+    CHECK_EQ(sl_hashing_submit(&s->o, slots, bytes, NULL), SL_OK);
+    sl_content_hash_update(s->alone, (struct sl_view){ at, bytes });
 }
 
 static void check_same(struct scene *s)
@@ -52,15 +52,16 @@ static void check_same(struct scene *s)
     struct sl_content_digest beside, alone;
 
     sl_hashing_wait(&s->o, UINT64_MAX);
-    sl_content_hash_now(s->o.reader.hash, &beside);
-    sl_content_hash_now(s->alone, &alone);
+    sl_content_hash_digest(s->o.reader.hash, &beside);
+    sl_content_hash_digest(s->alone, &alone);
     CHECK_EQ(memcmp(beside.sha256, alone.sha256, sizeof alone.sha256), 0);
     CHECK_EQ(memcmp(beside.xxh128, alone.xxh128, sizeof alone.xxh128), 0);
 }
 
 static void hashing__gives_what_hashing_by_turns_gives(void)
 {
-    static const size_t sizes[] = { PIECE, PIECE - 1, HASHING_LEAST, HASHING_LEAST - 1, 1, PIECE };
+    static const size_t sizes[] = { PIECE, PIECE - 1, HASHING_BYTES_MIN, HASHING_BYTES_MIN - 1,
+                                    1,     PIECE };
     static uint8_t bytes[ROUNDS][PIECE];
     struct scene s;
 
@@ -98,13 +99,13 @@ static void hashing__starts_no_thread_for_short_pieces_or_with_one(void)
     struct scene s;
 
     scene_new(&s, false);
-    put(&s, bytes, HASHING_LEAST - 1);
-    CHECK(s.o.hashing.crew == NULL);
+    put(&s, bytes, HASHING_BYTES_MIN - 1);
+    CHECK(s.o.hashing.thread == NULL);
     check_same(&s);
     scene_end(&s);
     scene_new(&s, true);
     put(&s, bytes, PIECE);
-    CHECK(s.o.hashing.crew == NULL);
+    CHECK(s.o.hashing.thread == NULL);
     check_same(&s);
     scene_end(&s);
 }
@@ -117,7 +118,7 @@ int main(void)
         CASE(hashing__starts_no_thread_for_short_pieces_or_with_one),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return 1;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -21,9 +21,9 @@ static uint8_t byte_at(uint64_t at)
     return (uint8_t)(x >> 56);
 }
 
-static struct sl_pack_head head_of(uint64_t number)
+static struct sl_pack_header head_of(uint64_t number)
 {
-    struct sl_pack_head h = { .epoch = 3, .number = number };
+    struct sl_pack_header h = { .epoch = 3, .number = number };
 
     memset(h.production, 1, sizeof h.production);
     memset(h.session, 2, sizeof h.session);
@@ -34,32 +34,32 @@ static struct sl_pack_head head_of(uint64_t number)
 /* Fill `content` bytes by slots of changing sizes, the last few by append. */
 static struct sl_pack *filled(unsigned need, uint64_t content)
 {
-    struct sl_pack_head head = head_of(7);
+    struct sl_pack_header head = head_of(7);
     struct sl_pack *p = NULL;
     uint64_t at = 0;
 
     CHECK_EQ(sl_pack_new(need, &p, NULL), SL_OK);
     sl_pack_begin(p, &head);
-    CHECK_EQ(sl_pack_room(p), sl_pack_content_bytes(need));
+    CHECK_EQ(sl_pack_free_bytes(p), sl_pack_content_bytes(need));
     while (content - at > 5) {
-        struct iovec slots[SL_PACK_SLOTS_MAX];
+        struct iovec slots[SL_PACK_IOVECS_MAX];
         uint64_t want = at % 7 == 0 ? 1000003 : 65537, got = 0;
         if (want > content - at - 5)
             want = content - at - 5;
-        int count = sl_pack_slots(p, want, slots);
+        int count = sl_pack_next_iovecs(p, want, slots);
         for (int i = 0; i < count; i++)
             for (size_t b = 0; b < slots[i].iov_len; b++)
                 ((uint8_t *)slots[i].iov_base)[b] = byte_at(at + got++);
         CHECK(got > 0 && got <= want);
-        sl_pack_filled(p, got);
+        sl_pack_mark_filled(p, got);
         at += got;
     }
     while (at < content) {
         uint8_t one = byte_at(at++);
         sl_pack_append(p, (struct sl_view){ &one, 1 });
     }
-    CHECK_EQ(sl_pack_content(p), content);
-    CHECK_EQ(sl_pack_room(p), sl_pack_content_bytes(need) - content);
+    CHECK_EQ(sl_pack_used_bytes(p), content);
+    CHECK_EQ(sl_pack_free_bytes(p), sl_pack_content_bytes(need) - content);
     return p;
 }
 
@@ -67,7 +67,7 @@ static struct sl_pack *sealed(unsigned need, uint64_t content)
 {
     struct sl_pack *p = filled(need, content);
 
-    CHECK_EQ(sl_pack_seal(p, &recipient, NULL), SL_OK);
+    CHECK_EQ(sl_pack_encrypt(p, &recipient, NULL), SL_OK);
     return p;
 }
 
@@ -83,10 +83,10 @@ static sl_rc fetch(void *who, uint64_t at, size_t len, uint8_t *scratch, struct 
     return SL_OK;
 }
 
-static sl_rc opened(struct sl_pack *p, const struct sl_pack_head *head, struct sl_pack_opener **ret,
-                    struct sl_err *err)
+static sl_rc opened(struct sl_pack *p, const struct sl_pack_header *head,
+                    struct sl_pack_decryptor **ret, struct sl_err *err)
 {
-    return sl_pack_opener_new(p->need, &p->key, p->nonce, head, fetch, p, ret, err);
+    return sl_pack_decryptor_new(p->need, &p->key, p->nonce, head, fetch, p, ret, err);
 }
 
 static sl_rc compare(void *who, uint64_t offset, struct sl_view plain, struct sl_err *err)
@@ -109,16 +109,16 @@ static void pack__gives_back_what_was_filled_in_for_every_k(void)
 {
     for (unsigned need = 1; need <= SL_NEED_MAX; need++) {
         uint64_t content = need <= 2 ? sl_pack_content_bytes(need) : 300001u * need;
-        struct sl_pack_head head = head_of(7);
+        struct sl_pack_header head = head_of(7);
         SL_AUTO_FREE(pack) *p = sealed(need, content);
-        SL_AUTO_FREE(pack_opener) *o = NULL;
+        SL_AUTO_FREE(pack_decryptor) *o = NULL;
         CHECK_EQ(p->payload_bytes, (uint64_t)need * SL_SLICE_BYTES);
-        CHECK_EQ(sl_age_payload_bytes(p->plain_bytes), p->payload_bytes);
+        CHECK_EQ(sl_age_payload_size(p->plain_bytes), p->payload_bytes);
         CHECK_EQ(opened(p, &head, &o, NULL), SL_OK);
         uint64_t next = 0;
-        CHECK_EQ(sl_pack_read(o, 0, content, compare, &next, NULL), SL_OK);
+        CHECK_EQ(sl_pack_decrypt_range(o, 0, content, compare, &next, NULL), SL_OK);
         CHECK_EQ(next, content);
-        CHECK_EQ(sl_pack_read_rest(o, content, NULL), SL_OK);
+        CHECK_EQ(sl_pack_verify_padding(o, content, NULL), SL_OK);
     }
 }
 
@@ -128,18 +128,18 @@ static void pack__is_read_from_anywhere(void)
         uint64_t at, bytes;
     } rows[] = { { 0, 1 },      { 65407, 1 },   { 65408, 1 }, { 65407, 2 },   { 1, 200000 },
                  { 999999, 1 }, { 999990, 10 }, { 5, 0 },     { 1000000, 0 }, { 130944, 65536 } };
-    struct sl_pack_head head = head_of(7);
+    struct sl_pack_header head = head_of(7);
     SL_AUTO_FREE(pack) *p = sealed(1, 1000000);
-    SL_AUTO_FREE(pack_opener) *o = NULL;
+    SL_AUTO_FREE(pack_decryptor) *o = NULL;
     static uint8_t into[200001];
 
     CHECK_EQ(opened(p, &head, &o, NULL), SL_OK);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         uint64_t next = rows[i].at;
-        CHECK_EQ(sl_pack_read(o, rows[i].at, rows[i].bytes, compare, &next, NULL), SL_OK);
+        CHECK_EQ(sl_pack_decrypt_range(o, rows[i].at, rows[i].bytes, compare, &next, NULL), SL_OK);
         CHECK_EQ(next, rows[i].at + rows[i].bytes);
         into[rows[i].bytes] = 0x5a;
-        CHECK_EQ(sl_pack_read_into(o, rows[i].at, rows[i].bytes, into, NULL), SL_OK);
+        CHECK_EQ(sl_pack_decrypt_into(o, rows[i].at, rows[i].bytes, into, NULL), SL_OK);
         CHECK_EQ(into[rows[i].bytes], 0x5a); /* not a byte more */
         for (size_t b = 0; b < rows[i].bytes; b++)
             if (into[b] != byte_at(rows[i].at + b)) {
@@ -148,11 +148,11 @@ static void pack__is_read_from_anywhere(void)
             }
     }
     uint64_t next = 0, all = sl_pack_content_bytes(1);
-    CHECK_EQ(sl_pack_read(o, all, 1, compare, &next, NULL), SL_E_BROKEN);
-    CHECK_EQ(sl_pack_read(o, all + 1, 0, compare, &next, NULL), SL_E_BROKEN);
-    CHECK_EQ(sl_pack_read(o, 1, UINT64_MAX, compare, &next, NULL), SL_E_BROKEN);
-    CHECK_EQ(sl_pack_read_into(o, all, 1, into, NULL), SL_E_BROKEN);
-    CHECK_EQ(sl_pack_read_rest(o, all + 1, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_pack_decrypt_range(o, all, 1, compare, &next, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_pack_decrypt_range(o, all + 1, 0, compare, &next, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_pack_decrypt_range(o, 1, UINT64_MAX, compare, &next, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_pack_decrypt_into(o, all, 1, into, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_pack_verify_padding(o, all + 1, NULL), SL_E_BROKEN);
 }
 
 /* Its chunks are not opened in their order: none may be left out. */
@@ -160,16 +160,16 @@ static void pack__is_read_across_its_slices(void)
 {
     const uint64_t all = sl_pack_content_bytes(3);
     const uint64_t rows[][2] = { { 0, all }, { 70001, all - 3 }, { 4100000, 8400000 } };
-    struct sl_pack_head head = head_of(7);
+    struct sl_pack_header head = head_of(7);
     SL_AUTO_FREE(pack) *p = sealed(3, all);
-    SL_AUTO_FREE(pack_opener) *o = NULL;
+    SL_AUTO_FREE(pack_decryptor) *o = NULL;
     uint8_t *into = malloc(all + 1);
 
     CHECK_EQ(opened(p, &head, &o, NULL), SL_OK);
     for (size_t i = 0; into != NULL && i < sizeof rows / sizeof *rows; i++) {
         uint64_t bytes = rows[i][1] - rows[i][0], right = 0;
         memset(into, 0x5a, all + 1);
-        CHECK_EQ(sl_pack_read_into(o, rows[i][0], bytes, into, NULL), SL_OK);
+        CHECK_EQ(sl_pack_decrypt_into(o, rows[i][0], bytes, into, NULL), SL_OK);
         while (right < bytes && into[right] == byte_at(rows[i][0] + right))
             right++;
         CHECK(right == bytes && into[bytes] == 0x5a);
@@ -197,14 +197,14 @@ static void pack__never_looks_again_at_what_it_called_spent(void)
 
     for (size_t i = 0; i < sizeof needs / sizeof *needs; i++) {
         const uint64_t all = sl_pack_content_bytes(needs[i]);
-        struct sl_pack_head head = head_of(7);
+        struct sl_pack_header head = head_of(7);
         SL_AUTO_FREE(pack) *p = sealed(needs[i], all);
-        SL_AUTO_FREE(pack_opener) *o = NULL;
+        SL_AUTO_FREE(pack_decryptor) *o = NULL;
         uint8_t *into = calloc(1, all);
         uint64_t right = 0;
         spent_bytes = 0;
         CHECK_EQ(opened(p, &head, &o, NULL), SL_OK);
-        CHECK(into != NULL && sl_pack_read_spending(o, into, spoil, p, NULL) == SL_OK);
+        CHECK(into != NULL && sl_pack_decrypt_and_release(o, into, spoil, p, NULL) == SL_OK);
         while (into != NULL && right < all && into[right] == byte_at(right))
             right++;
         CHECK_EQ(right, all);
@@ -216,14 +216,14 @@ static void pack__never_looks_again_at_what_it_called_spent(void)
 /* What follows the content is zero, and one that is not is refused. */
 static void pack__refuses_bytes_after_its_content(void)
 {
-    struct sl_pack_head head = head_of(7);
+    struct sl_pack_header head = head_of(7);
     SL_AUTO_FREE(pack) *p = sealed(1, 100000);
-    SL_AUTO_FREE(pack_opener) *o = NULL;
+    SL_AUTO_FREE(pack_decryptor) *o = NULL;
 
     CHECK_EQ(opened(p, &head, &o, NULL), SL_OK);
-    CHECK_EQ(sl_pack_read_rest(o, 100000, NULL), SL_OK);
+    CHECK_EQ(sl_pack_verify_padding(o, 100000, NULL), SL_OK);
     CHECK_EQ(byte_at(99999) != 0, 1);
-    CHECK_EQ(sl_pack_read_rest(o, 99999, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_pack_verify_padding(o, 99999, NULL), SL_E_BROKEN);
 }
 
 /* ---- it is an age file ---- */
@@ -237,7 +237,7 @@ static struct sl_buf age_file(const struct sl_pack *p)
 {
     struct sl_buf file = sl_buf_upto(SIZE_MAX / 2);
 
-    put(&file, p->header.at, p->header.len);
+    put(&file, p->age_header.at, p->age_header.len);
     put(&file, p->nonce, sizeof p->nonce);
     put(&file, p->payload, p->payload_bytes);
     return file;
@@ -247,15 +247,15 @@ static void pack__is_an_age_file_in_pieces(void)
 {
     SL_AUTO_FREE(pack) *p = sealed(2, 123457);
     SL_AUTO_CLEAR(buf) file = age_file(p), plain = sl_buf_upto(SIZE_MAX / 2);
-    struct sl_pack_head head = head_of(7);
-    uint8_t want[SL_PACK_HEAD_BYTES];
+    struct sl_pack_header head = head_of(7);
+    uint8_t want[SL_PACK_HEADER_BYTES];
 
-    CHECK_EQ(sl_age_open(sl_buf_view(&file), &reader, 1, &plain, NULL), SL_OK);
+    CHECK_EQ(sl_age_decrypt(sl_buf_view(&file), &reader, 1, &plain, NULL), SL_OK);
     CHECK_EQ(plain.len, sl_pack_plain_bytes(2));
-    sl_pack_head_write(&head, want);
+    sl_pack_header_write(&head, want);
     CHECK(memcmp(plain.at, want, sizeof want) == 0);
-    for (uint64_t i = 0; i + SL_PACK_HEAD_BYTES < plain.len; i++) {
-        uint8_t is = plain.at[SL_PACK_HEAD_BYTES + i];
+    for (uint64_t i = 0; i + SL_PACK_HEADER_BYTES < plain.len; i++) {
+        uint8_t is = plain.at[SL_PACK_HEADER_BYTES + i];
         if (is != (i < 123457 ? byte_at(i) : 0)) {
             CHECK_EQ(is, i < 123457 ? byte_at(i) : 0);
             break;
@@ -291,7 +291,7 @@ static void pack__is_opened_by_debians_age(void)
     (void)snprintf(key, sizeof key, "%s/key", dir);
     (void)snprintf(in, sizeof in, "%s/in.age", dir);
     (void)snprintf(out, sizeof out, "%s/out", dir);
-    CHECK_EQ(sl_age_identity_text(reader, &text, NULL), SL_OK);
+    CHECK_EQ(sl_age_identity_to_text(reader, &text, NULL), SL_OK);
     CHECK_EQ(folder_write(key, sl_secret_expose(text).at, SL_AGE_IDENTITY_TEXT - 1), 0);
     CHECK_EQ(folder_write(in, file.at, file.len), 0);
     int status = run_age(key, in, out);
@@ -313,7 +313,7 @@ static void pack__draws_key_and_nonce_for_every_sealing(void)
     size_t equal = 0;
 
     CHECK(memcmp(a->nonce, b->nonce, sizeof a->nonce) != 0);
-    CHECK(!sl_secret_same(a->key.bytes, b->key.bytes));
+    CHECK(!sl_secret_equal(a->key.bytes, b->key.bytes));
     for (size_t i = 0; i < 4096; i++)
         equal += a->payload[i] == b->payload[i];
     CHECK(equal < 100);
@@ -323,19 +323,19 @@ static void pack__draws_key_and_nonce_for_every_sealing(void)
 static void pack__begun_again_is_another_pack(void)
 {
     SL_AUTO_FREE(pack) *p = sealed(1, 500000);
-    SL_AUTO_FREE(pack_opener) *o = NULL;
-    struct sl_pack_head head = head_of(8);
+    SL_AUTO_FREE(pack_decryptor) *o = NULL;
+    struct sl_pack_header head = head_of(8);
     uint8_t one = byte_at(0);
     uint64_t next = 0;
 
     sl_pack_begin(p, &head);
-    CHECK(p->key.bytes == NULL && !p->sealed);
+    CHECK(p->key.bytes == NULL && !p->encrypted);
     sl_pack_append(p, (struct sl_view){ &one, 1 });
-    CHECK_EQ(sl_pack_seal(p, &recipient, NULL), SL_OK);
+    CHECK_EQ(sl_pack_encrypt(p, &recipient, NULL), SL_OK);
     CHECK_EQ(opened(p, &head, &o, NULL), SL_OK);
-    CHECK_EQ(sl_pack_read(o, 0, 1, compare, &next, NULL), SL_OK);
-    CHECK_EQ(sl_pack_read_rest(o, 1, NULL), SL_OK);
-    sl_pack_forget(p);
+    CHECK_EQ(sl_pack_decrypt_range(o, 0, 1, compare, &next, NULL), SL_OK);
+    CHECK_EQ(sl_pack_verify_padding(o, 1, NULL), SL_OK);
+    sl_pack_wipe_key(p);
     CHECK(p->key.bytes == NULL);
 }
 
@@ -346,8 +346,8 @@ static void pack__refuses_to_be_another_than_its_entry_says(void)
     SL_AUTO_FREE(pack) *p = sealed(1, 1000);
 
     for (unsigned i = 0; i < 5; i++) {
-        struct sl_pack_opener *o = NULL;
-        struct sl_pack_head head = head_of(7);
+        struct sl_pack_decryptor *o = NULL;
+        struct sl_pack_header head = head_of(7);
         struct sl_err err = { 0 };
         switch (i) {
         case 0: head.production[31] ^= 1; break;
@@ -363,13 +363,13 @@ static void pack__refuses_to_be_another_than_its_entry_says(void)
 
 static sl_rc read_all(struct sl_pack *p)
 {
-    struct sl_pack_head head = head_of(7);
-    SL_AUTO_FREE(pack_opener) *o = NULL;
+    struct sl_pack_header head = head_of(7);
+    SL_AUTO_FREE(pack_decryptor) *o = NULL;
     uint64_t next = 0;
 
     SL_TRY(opened(p, &head, &o, NULL));
-    SL_TRY(sl_pack_read(o, 0, 200000, compare, &next, NULL));
-    return sl_pack_read_rest(o, 200000, NULL);
+    SL_TRY(sl_pack_decrypt_range(o, 0, 200000, compare, &next, NULL));
+    return sl_pack_verify_padding(o, 200000, NULL);
 }
 
 static void pack__refuses_any_altered_byte(void)
@@ -397,8 +397,9 @@ static void pack__refuses_chunks_that_stand_elsewhere(void)
 {
     SL_AUTO_FREE(pack) *p = sealed(1, 200000);
     SL_AUTO_FREE(pack) *other = sealed(1, 200000);
-    static uint8_t aside[SL_AGE_SEALED_CHUNK];
-    uint8_t *one = p->payload + SL_AGE_SEALED_CHUNK, *two = one + SL_AGE_SEALED_CHUNK;
+    static uint8_t aside[SL_AGE_ENCRYPTED_CHUNK_BYTES];
+    uint8_t *one = p->payload + SL_AGE_ENCRYPTED_CHUNK_BYTES,
+            *two = one + SL_AGE_ENCRYPTED_CHUNK_BYTES;
 
     memcpy(aside, one, sizeof aside);
     memcpy(one, two, sizeof aside);
@@ -407,7 +408,7 @@ static void pack__refuses_chunks_that_stand_elsewhere(void)
     memcpy(two, one, sizeof aside);
     memcpy(one, aside, sizeof aside);
     CHECK_EQ(read_all(p), SL_OK);
-    memcpy(one, other->payload + SL_AGE_SEALED_CHUNK, sizeof aside);
+    memcpy(one, other->payload + SL_AGE_ENCRYPTED_CHUNK_BYTES, sizeof aside);
     CHECK_EQ(read_all(p), SL_E_BROKEN);
 }
 
@@ -428,9 +429,9 @@ int main(void)
         CASE(pack__refuses_chunks_that_stand_elsewhere),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK || sl_age_identity_new(&reader, NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK || sl_age_identity_new(&reader, NULL) != SL_OK)
         return EXIT_FAILURE;
-    sl_age_identity_recipient(reader, &recipient);
+    sl_age_identity_to_recipient(reader, &recipient);
     int rc = check_run(cases, sizeof cases / sizeof *cases);
     sl_age_identity_free(reader);
     return rc;

@@ -98,7 +98,7 @@ static void names(void)
     CHECK(OS(fstat, replaced, &a) == 0 && a.st_ino != b.st_ino && a.st_size == 5);
     const int dir = open_in(top, "d", O_DIRECTORY);
     CHECK(OS(list, dir, entries, 4) == 1 && strcmp(entries[0].name, "a") == 0);
-    CHECK(entries[0].number == b.st_ino && OS(list, dir, entries, 4) == 0);
+    CHECK(entries[0].inode == b.st_ino && OS(list, dir, entries, 4) == 0);
     CHECK(OS(unlinkat, dir, "a", 0) == 0 && OS(unlinkat, top, "d", AT_REMOVEDIR) == 0);
 }
 
@@ -146,10 +146,10 @@ static void claims(void)
 
     put(top, "claims", "x");
     const int fd = open_in(top, "claims", O_RDONLY);
-    FAILS(OS(forget, fd, 0, 1), ENOSYS);
+    FAILS(OS(drop_cache, fd, 0, 1), ENOSYS);
     FAILS(open_in(top, "claims", O_RDONLY | O_DIRECT), EINVAL);
     FAILS(OS(fstatat, top, "a\u200cb", &st), EINVAL); /* it may exist, so never ENOENT */
-    CHECK(OS(disk, fd, disk) == 0 && disk[0] == '\0');
+    CHECK(OS(disk_names, fd, disk) == 0 && disk[0] == '\0');
     CHECK(OS(space, fd, &space) == 0 && space.in_browser && space.free_bytes == UINT64_MAX);
 }
 
@@ -218,7 +218,7 @@ static int compare_slowly(const void *a, const void *b, void *direction)
     return *(const int *)direction * (*(const int *)a - *(const int *)b);
 }
 
-static void sort_and_count(void *gate, size_t number)
+static void sort_and_count(void *mutex, size_t number)
 {
     static int count;
     int values[] = { 3, 1, 4, 0, 2 }, direction = number % 2 == 0 ? 1 : -1;
@@ -227,20 +227,20 @@ static void sort_and_count(void *gate, size_t number)
     qsort_r(values, 5, sizeof *values, compare_slowly, &direction);
     for (int i = 0; i < 5; i++)
         CHECK(values[i] == (direction > 0 ? i : 4 - i));
-    sl_gate_lock(gate);
+    sl_mutex_lock(mutex);
     const int before = count++;
     OS(sleep_ms, 2);
     CHECK(count == before + 1 && errno == (int)number + 1);
-    sl_gate_unlock(gate);
+    sl_mutex_unlock(mutex);
     say("thread\n");
 }
 
 static void threads(void)
 {
-    struct sl_gate *gate = NULL;
+    struct sl_mutex *mutex = NULL;
 
-    CHECK(sl_gate_new(&gate, NULL) == SL_OK);
-    sl_crew_each(8, 8, sort_and_count, gate);
+    CHECK(sl_mutex_new(&mutex, NULL) == SL_OK);
+    sl_threads_parallel_for(8, 8, sort_and_count, mutex);
 }
 
 static void simd(void)

@@ -11,10 +11,10 @@
 #include "check.h"
 
 struct job {
-    struct sl_gate *gate;
+    struct sl_mutex *gate;
     unsigned arrived, want; /* under the gate */
     bool leave;
-    atomic_uint seen[SL_CREW_MAX]; /* how often each number worked */
+    atomic_uint seen[SL_THREADS_MAX]; /* how often each number worked */
     atomic_uint gone, inside;
 };
 
@@ -23,17 +23,17 @@ static void meet(void *who, size_t number)
     struct job *j = who;
 
     atomic_fetch_add(&j->seen[number], 1);
-    sl_gate_lock(j->gate);
+    sl_mutex_lock(j->gate);
     CHECK_EQ(atomic_fetch_add(&j->inside, 1), 0); /* one at a time */
     j->arrived++;
-    sl_gate_wake(j->gate);
+    sl_mutex_wake_all(j->gate);
     while (j->arrived < j->want && !j->leave) {
         atomic_fetch_sub(&j->inside, 1);
-        sl_gate_wait(j->gate, 0);
+        sl_mutex_wait(j->gate, 0);
         CHECK_EQ(atomic_fetch_add(&j->inside, 1), 0); /* waiting has given it back */
     }
     atomic_fetch_sub(&j->inside, 1);
-    sl_gate_unlock(j->gate);
+    sl_mutex_unlock(j->gate);
     atomic_fetch_add(&j->gone, 1);
 }
 
@@ -41,26 +41,26 @@ static void leave(void *who)
 {
     struct job *j = who;
 
-    sl_gate_lock(j->gate);
+    sl_mutex_lock(j->gate);
     j->leave = true;
-    sl_gate_wake(j->gate);
-    sl_gate_unlock(j->gate);
+    sl_mutex_wake_all(j->gate);
+    sl_mutex_unlock(j->gate);
 }
 
 static void crew__works_once_each_and_meets(void)
 {
-    static const size_t counts[] = { 1, 2, 7, SL_CREW_MAX };
+    static const size_t counts[] = { 1, 2, 7, SL_THREADS_MAX };
 
     for (size_t i = 0; i < sizeof counts / sizeof *counts; i++) {
         struct job j = { .want = (unsigned)counts[i] };
-        struct sl_crew *crew = NULL;
-        CHECK_EQ(sl_gate_new(&j.gate, NULL), SL_OK);
-        CHECK_EQ(sl_crew_start(counts[i], meet, leave, &j, &crew, NULL), SL_OK);
-        sl_crew_join(crew);
+        struct sl_threads *crew = NULL;
+        CHECK_EQ(sl_mutex_new(&j.gate, NULL), SL_OK);
+        CHECK_EQ(sl_threads_start(counts[i], meet, leave, &j, &crew, NULL), SL_OK);
+        sl_threads_join(crew);
         CHECK_EQ(atomic_load(&j.gone), counts[i]);
-        for (size_t n = 0; n < SL_CREW_MAX; n++)
+        for (size_t n = 0; n < SL_THREADS_MAX; n++)
             CHECK_EQ(atomic_load(&j.seen[n]), n < counts[i] ? 1 : 0);
-        sl_gate_free(j.gate);
+        sl_mutex_free(j.gate);
     }
 }
 
@@ -68,32 +68,32 @@ static void crew__works_once_each_and_meets(void)
 static void crew__leaves_when_it_is_told_to(void)
 {
     struct job j = { .want = 5 };
-    struct sl_crew *crew = NULL;
+    struct sl_threads *crew = NULL;
 
-    CHECK_EQ(sl_gate_new(&j.gate, NULL), SL_OK);
-    CHECK_EQ(sl_crew_start(4, meet, leave, &j, &crew, NULL), SL_OK);
-    sl_gate_lock(j.gate);
+    CHECK_EQ(sl_mutex_new(&j.gate, NULL), SL_OK);
+    CHECK_EQ(sl_threads_start(4, meet, leave, &j, &crew, NULL), SL_OK);
+    sl_mutex_lock(j.gate);
     while (j.arrived < 4)
-        sl_gate_wait(j.gate, 0);
-    sl_gate_unlock(j.gate);
+        sl_mutex_wait(j.gate, 0);
+    sl_mutex_unlock(j.gate);
     CHECK_EQ(atomic_load(&j.gone), 0);
     leave(&j);
-    sl_crew_join(crew);
+    sl_threads_join(crew);
     CHECK_EQ(atomic_load(&j.gone), 4);
-    sl_gate_free(j.gate);
+    sl_mutex_free(j.gate);
 }
 
 static void gate__lets_whoever_waits_go_by_itself(void)
 {
-    struct sl_gate *gate = NULL;
+    struct sl_mutex *gate = NULL;
 
-    CHECK_EQ(sl_gate_new(&gate, NULL), SL_OK);
-    sl_gate_lock(gate);
-    sl_gate_wait(gate, 1); /* nobody is there to wake it */
-    sl_gate_unlock(gate);
-    sl_gate_free(gate);
-    sl_gate_free(NULL);
-    sl_crew_join(NULL);
+    CHECK_EQ(sl_mutex_new(&gate, NULL), SL_OK);
+    sl_mutex_lock(gate);
+    sl_mutex_wait(gate, 1); /* nobody is there to wake it */
+    sl_mutex_unlock(gate);
+    sl_mutex_free(gate);
+    sl_mutex_free(NULL);
+    sl_threads_join(NULL);
 }
 
 /* ---- waiting for one thing ---- */
@@ -101,7 +101,7 @@ static void gate__lets_whoever_waits_go_by_itself(void)
 #define ROUNDS 200u
 
 struct errands {
-    struct sl_gate *gate;
+    struct sl_mutex *gate;
     unsigned there, done, woken_for_nothing;
     bool quit;
 };
@@ -123,50 +123,50 @@ static void do_errands(void *who, size_t number)
     struct errands *e = who;
 
     (void)number;
-    sl_gate_lock(e->gate);
+    sl_mutex_lock(e->gate);
     while (!e->quit) {
-        sl_gate_await(e->gate, has_errand, e, 0);
+        sl_mutex_wait_until(e->gate, has_errand, e, 0);
         e->woken_for_nothing += has_errand(e) ? 0 : 1;
         e->done += e->there;
         e->there = 0;
     }
-    sl_gate_unlock(e->gate);
+    sl_mutex_unlock(e->gate);
 }
 
 /* Nobody says that something moved, and in the end all leave, though only one is called. */
 static void await__calls_one_for_each_errand_and_all_in_the_end(void)
 {
     struct errands e = { 0 };
-    struct sl_crew *crew = NULL;
+    struct sl_threads *crew = NULL;
 
-    CHECK_EQ(sl_gate_new(&e.gate, NULL), SL_OK);
-    CHECK_EQ(sl_crew_start(8, do_errands, NULL, &e, &crew, NULL), SL_OK);
-    sl_gate_lock(e.gate);
+    CHECK_EQ(sl_mutex_new(&e.gate, NULL), SL_OK);
+    CHECK_EQ(sl_threads_start(8, do_errands, NULL, &e, &crew, NULL), SL_OK);
+    sl_mutex_lock(e.gate);
     for (unsigned i = 0; i < ROUNDS; i++) {
         e.there = 1;
-        sl_gate_wake(e.gate); /* is nothing to them */
+        sl_mutex_wake_all(e.gate); /* is nothing to them */
         while (!all_done(&e))
-            sl_gate_await(e.gate, all_done, &e, 0);
+            sl_mutex_wait_until(e.gate, all_done, &e, 0);
     }
     e.quit = true;
-    sl_gate_unlock(e.gate);
-    sl_crew_join(crew);
+    sl_mutex_unlock(e.gate);
+    sl_threads_join(crew);
     CHECK_EQ(e.done, ROUNDS);
     CHECK(e.woken_for_nothing <= 8); /* a hand that starts may come before one that was called */
-    sl_gate_free(e.gate);
+    sl_mutex_free(e.gate);
 }
 
 static void await__ends_with_its_time(void)
 {
     struct errands e = { 0 };
 
-    CHECK_EQ(sl_gate_new(&e.gate, NULL), SL_OK);
-    sl_gate_lock(e.gate);
-    sl_gate_await(e.gate, has_errand, &e, 1);
+    CHECK_EQ(sl_mutex_new(&e.gate, NULL), SL_OK);
+    sl_mutex_lock(e.gate);
+    sl_mutex_wait_until(e.gate, has_errand, &e, 1);
     CHECK(!has_errand(&e));
     e.there = 1; /* who has gone is asked no more: a sanitizer would see it */
-    sl_gate_unlock(e.gate);
-    sl_gate_free(e.gate);
+    sl_mutex_unlock(e.gate);
+    sl_mutex_free(e.gate);
 }
 
 struct turns {
@@ -186,7 +186,7 @@ static void each__does_every_number_once(void)
     for (size_t i = 0; i < sizeof hands / sizeof *hands; i++) {
         for (size_t count = 0; count <= 40; count += 20) {
             struct turns t = { 0 };
-            sl_crew_each(count, hands[i], note_turn, &t);
+            sl_threads_parallel_for(count, hands[i], note_turn, &t);
             for (size_t n = 0; n < 40; n++)
                 CHECK_EQ(atomic_load(&t.seen[n]), n < count ? 1 : 0);
         }

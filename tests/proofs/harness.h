@@ -49,11 +49,11 @@ struct sl_view split_sl_cur_take(struct sl_cur *c, size_t len)
     return sl_cur_take(c, len);
 }
 
-sl_rc split_sl_text_read(struct sl_cur *c, size_t len, size_t least, size_t max, char *ret,
-                         const char *what, struct sl_err *err)
+sl_rc split_sl_field_read_text(struct sl_cur *c, size_t len, size_t least, size_t max, char *ret,
+                               const char *what, struct sl_err *err)
 {
     if (c->spoilt || len > c->left)
-        return sl_text_read(c, len, least, max, ret, what, err);
+        return sl_field_read_text(c, len, least, max, ret, what, err);
     /*@ split len; */
-    return sl_text_read(c, len, least, max, ret, what, err);
+    return sl_field_read_text(c, len, least, max, ret, what, err);
 }

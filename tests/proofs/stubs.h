@@ -29,8 +29,8 @@ void sl_sha256_of(struct sl_view in, uint8_t ret[SL_SHA256_BYTES])
     Frama_C_make_unknown((char *)ret, SL_SHA256_BYTES);
 }
 
-bool sl_sign_check(const uint8_t key[SL_SIGN_PUBLIC_BYTES], const char *purpose,
-                   struct sl_view message, const uint8_t signature[SL_SIGNATURE_BYTES])
+bool sl_sign_verify(const uint8_t key[SL_SIGN_PUBLIC_BYTES], const char *purpose,
+                    struct sl_view message, const uint8_t signature[SL_SIGNATURE_BYTES])
 {
     readable((struct sl_view){ key, SL_SIGN_PUBLIC_BYTES });
     readable(message);

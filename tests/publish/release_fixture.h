@@ -19,7 +19,8 @@ static inline void released_write(const char *folder, const char *name, struct s
 
 static inline void released_put(const char *folder, size_t film_bytes)
 {
-    SL_AUTO_CLEAR(buf) voice = sl_buf_upto(SL_VOICE_FILE_MAX), list = sl_buf_upto(SL_LETTER_ROOM);
+    SL_AUTO_CLEAR(buf) voice = sl_buf_upto(SL_SIGNERS_FILE_MAX),
+                       list = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     SL_AUTO_FREE(release) *r = NULL;
     uint8_t *film = calloc(1, film_bytes);
     struct speakers s;
@@ -38,7 +39,7 @@ static inline void released_put(const char *folder, size_t film_bytes)
     free(film);
     speakers_new(&s, 1, 1);
     CHECK_EQ(sl_release_write(r, &list, NULL), SL_OK);
-    CHECK_EQ(sl_voice_file_write(&s.voice, &voice, NULL), SL_OK);
+    CHECK_EQ(sl_signers_file_write(&s.voice, &voice, NULL), SL_OK);
     speakers_sign(&s, sl_buf_view(&list));
     released_write(folder, "RELEASE.txt", sl_buf_view(&list));
     released_write(folder, "RELEASE.1.sig", view_of(s.signatures[0], SL_SSH_SIGNATURE_TEXT));
@@ -50,7 +51,7 @@ static inline void released_put(const char *folder, size_t film_bytes)
  * film. The caller removes it. */
 static inline void released_file(const char *folder, char ret[FOLDER_TEXT + 16])
 {
-    uint8_t bytes[SL_VOICE_FILE_MAX];
+    uint8_t bytes[SL_SIGNERS_FILE_MAX];
     FILE *f = fopen(folder_path(folder, "VOICE.txt"), "rbe");
     size_t count = f != NULL ? fread(bytes, 1, sizeof bytes, f) : 0;
 

@@ -126,7 +126,7 @@ int main(void)
 
     speakers_start();
     folder_new(NULL, folder);
-    CHECK_EQ(sl_start_on(sl_os_real(), &quiet, &sl, NULL), SL_OK);
+    CHECK_EQ(sl_library_start_with_os(sl_os_real(), &quiet, &sl, NULL), SL_OK);
     int rc = check_run(cases, sizeof cases / sizeof *cases);
     sl_end(sl);
     folder_remove(folder);

@@ -63,7 +63,7 @@ static sl_rc check(unsigned after, bool hides, struct sl_release_checked *ret)
     os.open = open_gone;
     os.preadv = preadv_gone;
     pulled = (struct pulled){ .after = after, .hides = hides };
-    CHECK_EQ(sl_start_on(&os, &quiet, &sl, &err), SL_OK);
+    CHECK_EQ(sl_library_start_with_os(&os, &quiet, &sl, &err), SL_OK);
     sl_rc rc = sl_check_release(sl, &job, ret, &err);
     (void)unlink(voice);
     CHECK((rc == SL_OK) == (err.text[0] == '\0'));

@@ -17,30 +17,30 @@ static uint32_t draw(uint32_t *seed)
 /* RELEASE-2 */
 static void tells__pass_over_short_words_and_doubles(void)
 {
-    struct sl_tells *t = malloc(sizeof *t);
+    struct sl_name_search *t = malloc(sizeof *t);
     const struct sl_view in = { (const uint8_t *)"xx anahita xx attic", 19 };
     size_t at = 0;
 
     CHECK(t != NULL);
-    sl_tells_begin(t);
-    CHECK(sl_tells_find(t, in, &at) == NULL);
-    CHECK_EQ(sl_tells_add(t, "", "attic", NULL), SL_OK);
-    CHECK_EQ(sl_tells_add(t, "", NULL, NULL), SL_OK);
+    sl_name_search_init(t);
+    CHECK(sl_name_search_find(t, in, &at) == NULL);
+    CHECK_EQ(sl_name_search_add(t, "", "attic", NULL), SL_OK);
+    CHECK_EQ(sl_name_search_add(t, "", NULL, NULL), SL_OK);
     CHECK_EQ(t->count, 0);
-    CHECK_EQ(sl_tells_add(t, "a person", "anahita", NULL), SL_OK);
-    CHECK_EQ(sl_tells_add(t, "a keeper", "anahita", NULL), SL_OK);
+    CHECK_EQ(sl_name_search_add(t, "a person", "anahita", NULL), SL_OK);
+    CHECK_EQ(sl_name_search_add(t, "a keeper", "anahita", NULL), SL_OK);
     CHECK_EQ(t->count, 1);
-    const struct sl_tell *found = sl_tells_find(t, in, &at);
-    CHECK(found != NULL && strcmp(found->what, "a person") == 0);
+    const struct sl_name_search_term *found = sl_name_search_find(t, in, &at);
+    CHECK(found != NULL && strcmp(found->description, "a person") == 0);
     CHECK_EQ(at, 3);
-    sl_tells_clear(t);
+    sl_name_search_clear(t);
     free(t);
 }
 
 /* Against looking at every byte, in texts of few letters, where much nearly fits. */
 static void tells__are_found_where_a_plain_search_finds_them(void)
 {
-    struct sl_tells *t = malloc(sizeof *t);
+    struct sl_name_search *t = malloc(sizeof *t);
     const uint32_t first = (uint32_t)check_seed(1);
     unsigned hits = 0;
 
@@ -50,12 +50,12 @@ static void tells__are_found_where_a_plain_search_finds_them(void)
         char words[3][12] = { "", "", "" };
         uint8_t in[200];
         size_t want = sizeof in, at = sizeof in;
-        sl_tells_begin(t);
+        sl_name_search_init(t);
         for (size_t w = 0; w < 3; w++) {
             size_t len = 6 + draw(&s) % 5;
             for (size_t i = 0; i < len; i++)
                 words[w][i] = (char)('a' + draw(&s) % 2);
-            CHECK_EQ(sl_tells_add(t, "", words[w], NULL), SL_OK);
+            CHECK_EQ(sl_name_search_add(t, "", words[w], NULL), SL_OK);
         }
         for (size_t i = 0; i < sizeof in; i++)
             in[i] = (uint8_t)('a' + draw(&s) % (2 + seed % 2));
@@ -64,11 +64,11 @@ static void tells__are_found_where_a_plain_search_finds_them(void)
                 if (strlen(words[w]) <= sizeof in - i &&
                     memcmp(in + i, words[w], strlen(words[w])) == 0)
                     want = i;
-        CHECK_EQ(sl_tells_find(t, (struct sl_view){ in, sizeof in }, &at) != NULL,
+        CHECK_EQ(sl_name_search_find(t, (struct sl_view){ in, sizeof in }, &at) != NULL,
                  want < sizeof in);
         CHECK_EQ(at, want);
         hits += want < sizeof in ? 1 : 0;
-        sl_tells_clear(t);
+        sl_name_search_clear(t);
     }
     CHECK(hits > 500 && hits < 3000);
     free(t);
@@ -102,23 +102,23 @@ static void tells__are_found_however_they_are_written(void)
           VIEW("by \xe9"
                "douard") }, /* no UTF-8 */
     };
-    struct sl_tells *t = malloc(sizeof *t);
+    struct sl_name_search *t = malloc(sizeof *t);
     const struct sl_view other = VIEW("parvane, p a r v a n e h, PARVANE, Ren\u00e9 Noir");
     size_t at = 0;
 
     CHECK(t != NULL);
-    sl_tells_begin(t);
+    sl_name_search_init(t);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        CHECK_EQ(sl_tells_add(t, "", rows[i].word, NULL), SL_OK);
-        CHECK(sl_tells_find(t, rows[i].in, &at) != NULL);
-        if (sl_tells_find(t, rows[i].in, &at) == NULL)
+        CHECK_EQ(sl_name_search_add(t, "", rows[i].word, NULL), SL_OK);
+        CHECK(sl_name_search_find(t, rows[i].in, &at) != NULL);
+        if (sl_name_search_find(t, rows[i].in, &at) == NULL)
             printf("# that was %zu\n", i);
-        sl_tells_clear(t);
+        sl_name_search_clear(t);
     }
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
-        CHECK_EQ(sl_tells_add(t, "", rows[i].word, NULL), SL_OK);
-    CHECK(sl_tells_find(t, other, &at) == NULL);
-    sl_tells_clear(t);
+        CHECK_EQ(sl_name_search_add(t, "", rows[i].word, NULL), SL_OK);
+    CHECK(sl_name_search_find(t, other, &at) == NULL);
+    sl_name_search_clear(t);
     free(t);
 }
 

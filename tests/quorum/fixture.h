@@ -22,7 +22,7 @@ struct scene {
     struct sl_share shares[SL_TRUSTEES_MAX];  /* number i at i - 1 */
     struct sl_sign_key keys[SL_TRUSTEES_MAX]; /* the same */
     struct sl_age_identity *identity;         /* the locker's */
-    struct sl_sealed_locker locker;
+    struct sl_locker_key locker;
     struct sl_sign_key requester;
     struct sl_request request;
     struct sl_buf request_bytes;
@@ -30,9 +30,11 @@ struct scene {
 
 enum { SCENE_TRUSTEES = 0x40, SCENE_REQUESTER = 0x60 }; /* bytes that signing seeds are made of */
 
-static inline struct sl_asked scene_asked(const struct scene *s)
+static inline struct sl_answer_args scene_asked(const struct scene *s)
 {
-    return (struct sl_asked){ .quorum = &s->quorum, .locker = &s->locker, .request = &s->request };
+    return (struct sl_answer_args){ .quorum = &s->quorum,
+                                    .locker = &s->locker,
+                                    .request = &s->request };
 }
 
 /* Sign what stands in s->request, into s->request_bytes. */
@@ -47,9 +49,9 @@ static inline void scene_ask(struct scene *s, const char *reason)
 {
     struct sl_age_recipient to = fixed_recipient(FIXED_CARE);
 
-    sl_request_for(&s->quorum, &s->locker, &s->request);
+    sl_request_init(&s->quorum, &s->locker, &s->request);
     s->request.expires = 1800000000;
-    sl_age_recipient_text(&to, s->request.recipient);
+    sl_age_recipient_to_text(&to, s->request.recipient);
     (void)snprintf(s->request.reason, sizeof s->request.reason, "%s", reason);
     scene_sign_request(s);
 }
@@ -59,14 +61,14 @@ static inline void scene_deal(struct scene *s)
 {
     for (size_t i = 0; i < SL_TRUSTEES_MAX; i++)
         sl_share_clear(&s->shares[i]);
-    CHECK_EQ(sl_quorum_deal(&s->quorum, s->shares, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_generate_shares(&s->quorum, s->shares, NULL), SL_OK);
 }
 
 static inline void scene_seal(struct scene *s, uint8_t locker_id, uint32_t epoch)
 {
     struct sl_id id = fixed_id(locker_id);
 
-    CHECK_EQ(sl_locker_seal(&s->quorum, &id, epoch, s->identity, &s->locker, NULL), SL_OK);
+    CHECK_EQ(sl_locker_key_encrypt(&s->quorum, &id, epoch, s->identity, &s->locker, NULL), SL_OK);
 }
 
 /* `production`: 32 times this byte. */
@@ -78,7 +80,7 @@ static inline void scene_found(struct scene *s, unsigned need, unsigned count, u
     s->quorum.count = (uint8_t)count;
     for (unsigned i = 0; i < count; i++) {
         s->keys[i] = fixed_sign_key((uint8_t)(SCENE_TRUSTEES + 1 + i));
-        sl_sign_key_public(&s->keys[i], s->quorum.keys[i]);
+        sl_sign_get_public_key(&s->keys[i], s->quorum.keys[i]);
     }
     s->requester = fixed_sign_key(SCENE_REQUESTER);
     s->identity = fixed_identity(FIXED_LOCKER);
@@ -108,9 +110,10 @@ static inline void scene_end(struct scene *s)
 static inline sl_rc scene_try_answer(const struct scene *s, unsigned number, struct sl_answer *ret,
                                      struct sl_err *err)
 {
-    struct sl_asked asked = scene_asked(s);
+    struct sl_answer_args asked = scene_asked(s);
 
-    return sl_answer_yes(&asked, &s->shares[number - 1], &s->keys[number - 1], NULL, ret, err);
+    return sl_answer_create_approval(&asked, &s->shares[number - 1], &s->keys[number - 1], NULL,
+                                     ret, err);
 }
 
 static inline void scene_answer(const struct scene *s, unsigned number, struct sl_answer *ret)
@@ -131,11 +134,11 @@ static inline void scene_resign(const struct scene *s, unsigned by, struct sl_an
     memcpy(a->bytes + AT_LOCKER, a->locker.bytes, SL_ID_BYTES);
     memcpy(a->bytes + AT_PRODUCTION, a->production, 32);
     memcpy(a->bytes + AT_REQUEST, a->request, 32);
-    memcpy(a->bytes + AT_PART, a->part.bytes, 32);
+    memcpy(a->bytes + AT_PART, a->partial.bytes, 32);
     memcpy(a->bytes + AT_PROOF, &a->proof, 64);
-    memcpy(a->bytes + AT_MARK, a->mark, SL_MARK_BYTES);
-    sl_sign(&s->keys[by - 1], "safelight/1 answer", view_of(a->bytes, AT_SIGNATURE),
-            a->bytes + AT_SIGNATURE);
+    memcpy(a->bytes + AT_MARK, a->mark, SL_ANSWER_MARK_BYTES);
+    sl_sign_message(&s->keys[by - 1], "safelight/1 answer", view_of(a->bytes, AT_SIGNATURE),
+                    a->bytes + AT_SIGNATURE);
 }
 
 /* Make a true answer false, signed by its author: s_i C + G instead of s_i C. */
@@ -143,8 +146,8 @@ static inline void scene_lie(const struct scene *s, struct sl_answer *a)
 {
     struct sl_point base;
 
-    sl_point_base(&base);
-    CHECK(sl_point_add(&a->part, &base, &a->part));
+    sl_point_get_generator(&base);
+    CHECK(sl_point_add(&a->partial, &base, &a->partial));
     scene_resign(s, a->number, a);
 }
 
@@ -155,8 +158,8 @@ static inline bool scene_is_identity(const struct scene *s, struct sl_age_identi
     char text[SL_AGE_RECIPIENT_TEXT] = "";
 
     if (opened != NULL) {
-        sl_age_identity_recipient(opened, &to);
-        sl_age_recipient_text(&to, text);
+        sl_age_identity_to_recipient(opened, &to);
+        sl_age_recipient_to_text(&to, text);
     }
     sl_age_identity_free(opened);
     return strcmp(text, s->locker.recipient) == 0;

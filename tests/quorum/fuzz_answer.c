@@ -8,7 +8,7 @@
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static struct scene s;
-    struct sl_gathering g;
+    struct sl_combiner g;
     struct sl_answer a;
     struct sl_err err;
 
@@ -20,8 +20,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         return 0;
     if (size != SL_ANSWER_BYTES || memcmp(a.bytes, data, size) != 0 || a.number < 1)
         abort();
-    if (sl_gathering_begin(&s.quorum, &s.locker, &g, &err) != SL_OK)
+    if (sl_combiner_init(&s.quorum, &s.locker, &g, &err) != SL_OK)
         abort();
-    (void)sl_gathering_add(&g, &s.request, &a, &err);
+    (void)sl_combiner_add_answer(&g, &s.request, &a, &err);
     return 0;
 }

@@ -15,9 +15,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     fixed_start();
     if (sl_locker_text_read(view_of(data, size), &t, NULL) != SL_OK)
         return 0;
-    sl_later_locker_id(&t.key, t.name, &id);
-    (void)sl_statement_signs(&t);
-    (void)sl_statement_day(&t);
+    sl_later_locker_id_from_key(&t.key, t.name, &id);
+    (void)sl_locker_text_match_author(&t);
+    (void)sl_locker_text_claimed_day(&t);
     if (sl_locker_text_write(&t, &back, NULL) != SL_OK || back.len != size ||
         memcmp(back.at, data, size) != 0)
         abort();

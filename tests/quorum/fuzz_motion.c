@@ -9,14 +9,14 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    SL_AUTO_CLEAR(buf) back = sl_buf_upto(SL_ORDER_TEXT_MAX);
-    struct sl_quorum_order o;
+    SL_AUTO_CLEAR(buf) back = sl_buf_upto(SL_MOTION_TEXT_MAX);
+    struct sl_motion_text o;
     struct sl_err err;
 
     fixed_start();
-    if (sl_quorum_order_read(view_of(data, size), &o, &err) != SL_OK)
+    if (sl_motion_text_read(view_of(data, size), &o, &err) != SL_OK)
         return 0;
-    if (sl_quorum_order_write(&o, &back, &err) != SL_OK || back.len != size ||
+    if (sl_motion_text_write(&o, &back, &err) != SL_OK || back.len != size ||
         memcmp(back.at, data, size) != 0)
         abort();
     return 0;

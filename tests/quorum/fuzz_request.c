@@ -15,8 +15,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         return 0;
     if (strlen(r.reason) < 1 || strlen(r.reason) > SL_REQUEST_REASON_MAX ||
         strlen(r.recipient) < 1 ||
-        SL_REQUEST_FIXED + strlen(r.recipient) + strlen(r.reason) + SL_SIGNATURE_BYTES != size)
+        SL_REQUEST_HEADER_BYTES + strlen(r.recipient) + strlen(r.reason) + SL_SIGNATURE_BYTES !=
+            size)
         abort();
-    (void)sl_request_fresh(&r, 0, &err);
+    (void)sl_request_check_not_expired(&r, 0, &err);
     return 0;
 }

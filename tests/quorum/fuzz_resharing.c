@@ -10,17 +10,17 @@ enum { DEALER = 14, ORDER = 24 };
 
 static void one(struct heirs *h, const struct sl_quorum *q, struct sl_view in)
 {
-    SL_AUTO_CLEAR(dealings) d = { 0 };
-    struct sl_dealing read;
+    SL_AUTO_CLEAR(reshare) d = { 0 };
+    struct sl_reshare_dealing read;
     struct sl_quorum block;
     struct sl_err err;
 
-    if (sl_dealing_read(in, &read, &err) != SL_OK)
+    if (sl_reshare_dealing_read(in, &read, &err) != SL_OK)
         return;
-    if (sl_dealings_begin(&h->order, q, h->persons[0], &d, &err) != SL_OK)
+    if (sl_reshare_init(&h->order, q, h->persons[0], &d, &err) != SL_OK)
         abort();
-    sl_rc rc = sl_dealings_add(&d, read.number, in, &err);
-    if ((rc == SL_OK) != (d.dealt != 0) || sl_dealings_block(&d, &block, &err) == SL_OK)
+    sl_rc rc = sl_reshare_add_dealing(&d, read.number, in, &err);
+    if ((rc == SL_OK) != (d.received != 0) || sl_reshare_compute_quorum(&d, &block, &err) == SL_OK)
         abort();
 }
 
@@ -35,7 +35,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         heirs_new(&h, &s.quorum, 2, 3, 2 | 4);
     }
     one(&h, &s.quorum, view_of(data, size));
-    if (size < ORDER + SL_SHA256_BYTES || size > SL_DEALING_BYTES_MAX)
+    if (size < ORDER + SL_SHA256_BYTES || size > SL_RESHARE_DEALING_BYTES_MAX)
         return 0;
     uint8_t *mine = malloc(size);
     if (mine == NULL)

@@ -12,9 +12,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct sl_err err;
 
     fixed_start();
-    if (sl_share_read(view_of(data, size), &s, &err) != SL_OK)
+    if (sl_quorum_share_read(view_of(data, size), &s, &err) != SL_OK)
         return 0;
-    if (sl_share_write(&s, &back, &err) != SL_OK || sl_secret_expose(back).len != size ||
+    if (sl_quorum_share_write(&s, &back, &err) != SL_OK || sl_secret_expose(back).len != size ||
         memcmp(sl_secret_expose(back).at, data, size) != 0)
         abort();
     return 0;

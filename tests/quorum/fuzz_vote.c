@@ -10,16 +10,16 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static struct scene s;
     struct sl_err err;
-    struct sl_yes y;
+    struct sl_vote y;
 
     if (s.quorum.count == 0) {
         fixed_start();
         scene_new(&s, 2, 3);
     }
-    if (sl_yes_read(view_of(data, size), s.quorum.production, &y, &err) != SL_OK)
+    if (sl_vote_read(view_of(data, size), s.quorum.production, &y, &err) != SL_OK)
         return 0;
-    if (y.answer.number < 1 || y.answer.says != SL_ANSWER_SAYS_YES)
+    if (y.answer.number < 1 || y.answer.decision != SL_ANSWER_APPROVAL)
         abort();
-    (void)sl_yes_check(&s.quorum, &y, &err);
+    (void)sl_vote_verify(&s.quorum, &y, &err);
     return 0;
 }

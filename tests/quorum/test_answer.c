@@ -25,11 +25,11 @@ enum { /* answer */
 };
 
 /* What the gatherer of `s` says to this answer. */
-static sl_rc count_it(const struct scene *s, const struct sl_answer *a, struct sl_gathering *g,
+static sl_rc count_it(const struct scene *s, const struct sl_answer *a, struct sl_combiner *g,
                       struct sl_err *err)
 {
-    CHECK_EQ(sl_gathering_begin(&s->quorum, &s->locker, g, NULL), SL_OK);
-    return sl_gathering_add(g, &s->request, a, err);
+    CHECK_EQ(sl_combiner_init(&s->quorum, &s->locker, g, NULL), SL_OK);
+    return sl_combiner_add_answer(g, &s->request, a, err);
 }
 
 /* QUORUM-30 */
@@ -37,20 +37,21 @@ static void answer__opens_with_another_ones_request_too(void)
 {
     struct sl_age_identity *opened = NULL;
     struct sl_request first;
-    struct sl_gathering g;
+    struct sl_combiner g;
     struct sl_answer a;
     struct scene s;
 
     scene_new(&s, 2, 3);
-    CHECK_EQ(sl_gathering_begin(&s.quorum, &s.locker, &g, NULL), SL_OK);
+    CHECK_EQ(sl_combiner_init(&s.quorum, &s.locker, &g, NULL), SL_OK);
     scene_answer(&s, 1, &a);
     first = s.request;
     scene_ask(&s, "the same, a year later");
-    CHECK_EQ(sl_gathering_add(&g, &s.request, &a, NULL), SL_E_REFUSED); /* not what was answered */
-    CHECK_EQ(sl_gathering_add(&g, &first, &a, NULL), SL_OK);
+    /* not what was answered */
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_combiner_add_answer(&g, &first, &a, NULL), SL_OK);
     scene_answer(&s, 3, &a);
-    CHECK_EQ(sl_gathering_add(&g, &s.request, &a, NULL), SL_OK); /* they add up */
-    CHECK_EQ(sl_gathering_open(&g, &opened, NULL), SL_OK);
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, NULL), SL_OK); /* they add up */
+    CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_OK);
     CHECK(scene_is_identity(&s, opened));
     scene_end(&s);
 }
@@ -62,7 +63,7 @@ static void answer__replayed_elsewhere_is_refused(void)
     struct scene s;
 
     for (unsigned what = 0; what < 5; what++) {
-        struct sl_gathering g;
+        struct sl_combiner g;
         struct sl_err err = { 0 };
         scene_new(&s, 2, 3);
         scene_answer(&s, 2, &a);
@@ -78,7 +79,7 @@ static void answer__replayed_elsewhere_is_refused(void)
         }
         scene_ask(&s, "the cut"); /* another request, in any case */
         CHECK_EQ(count_it(&s, &a, &g, &err), SL_E_REFUSED);
-        CHECK_EQ(g.false_by, 0);
+        CHECK_EQ(g.cheaters, 0);
         CHECK(says(&err, what < 2    ? "another locker, or another version of its key"
                          : what == 2 ? "another set of trustees (set number 0, not 1)"
                          : what == 3 ? "another production"
@@ -95,7 +96,7 @@ static void answer__relabelled_for_something_else_is_false(void)
     struct scene s;
 
     for (unsigned what = 0; what < 6; what++) {
-        struct sl_gathering g;
+        struct sl_combiner g;
         struct sl_err err = { 0 };
         scene_new(&s, 2, 3);
         scene_answer(&s, 2, &a);
@@ -119,7 +120,7 @@ static void answer__relabelled_for_something_else_is_false(void)
         scene_resign(&s, 2, &a);
         CHECK_EQ(count_it(&s, &a, &g, &err), SL_E_REFUSED);
         CHECK(says(&err, "trustee 2 sent a false answer"));
-        CHECK_EQ(g.false_by, 1u << 2);
+        CHECK_EQ(g.cheaters, 1u << 2);
         scene_end(&s);
     }
 }
@@ -133,11 +134,11 @@ static void answer__is_true_for_its_whole_statement_only(void)
     scene_new(&s, 2, 3);
     scene_answer(&s, 2, &a);
     for (unsigned what = 0; what < 9; what++) {
-        struct sl_sealed_locker l = s.locker;
+        struct sl_locker_key l = s.locker;
         struct sl_quorum q = s.quorum;
-        struct sl_asked asked = { .quorum = &q, .locker = &l, .request = &s.request };
+        struct sl_answer_args asked = { .quorum = &q, .locker = &l, .request = &s.request };
         other = a;
-        CHECK_EQ(sl_answer_true(&asked, &other, NULL), SL_OK);
+        CHECK_EQ(sl_answer_verify_proof(&asked, &other, NULL), SL_OK);
         q.epoch += what == 0;
         q.count = what == 1 ? 4 : q.count;
         q.need = what == 2 ? 1 : q.need;
@@ -147,8 +148,8 @@ static void answer__is_true_for_its_whole_statement_only(void)
         other.request[7] ^= what == 6;
         other.number = what == 7 ? 3 : other.number;
         if (what == 8)
-            sl_point_base(&l.c);
-        CHECK_EQ(sl_answer_true(&asked, &other, NULL), SL_E_REFUSED);
+            sl_point_get_generator(&l.c);
+        CHECK_EQ(sl_answer_verify_proof(&asked, &other, NULL), SL_E_REFUSED);
     }
     scene_end(&s);
 }
@@ -156,7 +157,7 @@ static void answer__is_true_for_its_whole_statement_only(void)
 /* The part of one trustee in the name of another: who signs it is named. */
 static void answer__with_the_part_of_another_is_false(void)
 {
-    struct sl_gathering g;
+    struct sl_combiner g;
     struct sl_err err = { 0 };
     struct sl_answer a;
     struct scene s;
@@ -167,60 +168,60 @@ static void answer__with_the_part_of_another_is_false(void)
     scene_resign(&s, 1, &a); /* signed by 1 still: that accuses nobody */
     CHECK_EQ(count_it(&s, &a, &g, &err), SL_E_REFUSED);
     CHECK(says(&err, "claims to be from trustee 3, but is not signed by that trustee"));
-    CHECK_EQ(g.false_by, 0);
+    CHECK_EQ(g.cheaters, 0);
     scene_resign(&s, 3, &a);
     CHECK_EQ(count_it(&s, &a, &g, &err), SL_E_REFUSED);
-    CHECK_EQ(g.false_by, 1u << 3);
+    CHECK_EQ(g.cheaters, 1u << 3);
     scene_end(&s);
 }
 
 /* QUORUM-9, QUORUM-22, QUORUM-26 */
 static void answer__of_trustee_0_above_m_or_twice_is_refused(void)
 {
-    struct sl_gathering g;
+    struct sl_combiner g;
     struct sl_err err = { 0 };
     struct sl_answer a;
     struct scene s;
 
     scene_new(&s, 2, 3);
-    struct sl_asked asked = scene_asked(&s);
+    struct sl_answer_args asked = scene_asked(&s);
     scene_answer(&s, 1, &a);
     CHECK_EQ(count_it(&s, &a, &g, NULL), SL_OK);
-    CHECK_EQ(sl_gathering_add(&g, &s.request, &a, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, &err), SL_E_REFUSED);
     CHECK(says(&err, "counted only once"));
     scene_answer(&s, 1, &a); /* with a fresh nonce: other bytes, the same trustee */
-    CHECK_EQ(sl_gathering_add(&g, &s.request, &a, NULL), SL_E_REFUSED);
-    CHECK_EQ(sl_gathering_missing(&g), 1);
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_combiner_approvals_needed(&g), 1);
     a.number = 0;
-    CHECK_EQ(sl_gathering_add(&g, &s.request, &a, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, &err), SL_E_REFUSED);
     CHECK(says(&err, "no trustee 0"));
     a.number = 4;
-    CHECK_EQ(sl_gathering_add(&g, &s.request, &a, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, &err), SL_E_REFUSED);
     CHECK(says(&err, "no trustee 4"));
-    CHECK_EQ(sl_answer_no(&asked, 0, &s.keys[0], NULL, &a, NULL), SL_E_REFUSED);
-    CHECK_EQ(sl_answer_no(&asked, 4, &s.keys[0], NULL, &a, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_answer_create_refusal(&asked, 0, &s.keys[0], NULL, &a, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_answer_create_refusal(&asked, 4, &s.keys[0], NULL, &a, NULL), SL_E_REFUSED);
     scene_end(&s);
 }
 
 static void answer__no_is_counted_as_no_until_a_yes(void)
 {
     struct sl_age_identity *opened = NULL;
-    struct sl_gathering g;
+    struct sl_combiner g;
     struct sl_answer a;
     struct scene s;
 
     scene_new(&s, 1, 2);
-    struct sl_asked asked = scene_asked(&s);
-    CHECK_EQ(sl_answer_no(&asked, 2, &s.keys[1], NULL, &a, NULL), SL_OK);
+    struct sl_answer_args asked = scene_asked(&s);
+    CHECK_EQ(sl_answer_create_refusal(&asked, 2, &s.keys[1], NULL, &a, NULL), SL_OK);
     CHECK_EQ(sl_answer_read(view_of(a.bytes, sizeof a.bytes), &a, NULL), SL_OK);
-    CHECK_EQ(a.says, SL_ANSWER_SAYS_NO);
+    CHECK_EQ(a.decision, SL_ANSWER_REFUSAL);
     CHECK_EQ(count_it(&s, &a, &g, NULL), SL_OK);
-    CHECK(g.no == 1u << 2 && g.yes == 0 && sl_gathering_missing(&g) == 1);
-    CHECK_EQ(sl_gathering_open(&g, &opened, NULL), SL_E_REFUSED);
+    CHECK(g.refused == 1u << 2 && g.approved == 0 && sl_combiner_approvals_needed(&g) == 1);
+    CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_E_REFUSED);
     scene_answer(&s, 2, &a);
-    CHECK_EQ(sl_gathering_add(&g, &s.request, &a, NULL), SL_OK);
-    CHECK(g.no == 0 && g.yes == 1u << 2);
-    CHECK_EQ(sl_gathering_open(&g, &opened, NULL), SL_OK);
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, NULL), SL_OK);
+    CHECK(g.refused == 0 && g.approved == 1u << 2);
+    CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_OK);
     CHECK(scene_is_identity(&s, opened));
     scene_end(&s);
 }
@@ -233,8 +234,9 @@ static void answer__is_not_given_to_what_does_not_belong_together(void)
     struct scene s;
 
     scene_new(&s, 2, 3);
-    struct sl_asked asked = scene_asked(&s);
-    CHECK_EQ(sl_answer_yes(&asked, &s.shares[0], &s.keys[1], NULL, &a, &err), SL_E_REFUSED);
+    struct sl_answer_args asked = scene_asked(&s);
+    CHECK_EQ(sl_answer_create_approval(&asked, &s.shares[0], &s.keys[1], NULL, &a, &err),
+             SL_E_REFUSED);
     CHECK(says(&err, "does not belong to trustee 1"));
     s.request.locker_epoch = 1;
     CHECK_EQ(scene_try_answer(&s, 1, &a, &err), SL_E_REFUSED);
@@ -259,23 +261,23 @@ static void answer__is_not_given_to_what_does_not_belong_together(void)
 
 static void answer__reads_what_it_writes(void)
 {
-    uint8_t mark[SL_MARK_BYTES];
+    uint8_t mark[SL_ANSWER_MARK_BYTES];
     struct sl_answer a, back;
     struct scene s;
 
     scene_new(&s, 2, 3);
-    struct sl_asked asked = scene_asked(&s);
+    struct sl_answer_args asked = scene_asked(&s);
     memset(mark, 0x5a, sizeof mark);
-    CHECK_EQ(sl_answer_yes(&asked, &s.shares[2], &s.keys[2], mark, &a, NULL), SL_OK);
+    CHECK_EQ(sl_answer_create_approval(&asked, &s.shares[2], &s.keys[2], mark, &a, NULL), SL_OK);
     CHECK_EQ(sl_answer_read(view_of(a.bytes, sizeof a.bytes), &back, NULL), SL_OK);
     CHECK(memcmp(back.bytes, a.bytes, sizeof a.bytes) == 0);
-    CHECK(back.number == 3 && back.says == SL_ANSWER_SAYS_YES && back.locker_epoch == 0);
+    CHECK(back.number == 3 && back.decision == SL_ANSWER_APPROVAL && back.locker_epoch == 0);
     CHECK(memcmp(back.mark, mark, sizeof mark) == 0);
-    CHECK(sl_point_same(&back.part, &a.part));
+    CHECK(sl_point_equal(&back.partial, &a.partial));
     CHECK(memcmp(back.request, s.request.hash, sizeof back.request) == 0);
     CHECK(memcmp(back.production, s.quorum.production, sizeof back.production) == 0);
-    CHECK_EQ(sl_answer_fits(&asked, &back, NULL), SL_OK);
-    CHECK_EQ(sl_answer_true(&asked, &back, NULL), SL_OK);
+    CHECK_EQ(sl_answer_check_matches_request(&asked, &back, NULL), SL_OK);
+    CHECK_EQ(sl_answer_verify_proof(&asked, &back, NULL), SL_OK);
     scene_answer(&s, 3, &back); /* without a mark: drawn, each time another */
     CHECK(memcmp(back.mark, mark, 32) != 0 && memcmp(back.mark, back.mark + 32, 32) != 0);
     scene_end(&s);
@@ -348,14 +350,14 @@ static void answer__with_any_bit_flipped_is_refused(void)
     scene_answer(&s, 1, &a);
     for (size_t at = 0; at < SL_ANSWER_BYTES; at++) {
         uint8_t bad[SL_ANSWER_BYTES];
-        struct sl_gathering g;
+        struct sl_combiner g;
         struct sl_answer back;
         memcpy(bad, a.bytes, sizeof bad);
         bad[at] ^= (uint8_t)(1u << at % 8);
         if (sl_answer_read(view_of(bad, sizeof bad), &back, NULL) != SL_OK)
             continue;
         CHECK_EQ(count_it(&s, &back, &g, NULL), SL_E_REFUSED);
-        CHECK_EQ(g.false_by, 0); /* whoever flipped it: not the trustee */
+        CHECK_EQ(g.cheaters, 0); /* whoever flipped it: not the trustee */
     }
     scene_end(&s);
 }
@@ -366,14 +368,14 @@ static void request__reads_what_it_writes(void)
     struct scene s;
 
     scene_new(&s, 2, 3);
-    CHECK_EQ(s.request_bytes.len, SL_REQUEST_FIXED + 62 + strlen("the cut") + 64);
+    CHECK_EQ(s.request_bytes.len, SL_REQUEST_HEADER_BYTES + 62 + strlen("the cut") + 64);
     CHECK_EQ(sl_request_read(sl_buf_view(&s.request_bytes), &back, NULL), SL_OK);
     CHECK(strcmp(back.reason, "the cut") == 0 && back.expires == 1800000000);
     CHECK(strcmp(back.recipient, s.request.recipient) == 0);
-    CHECK(sl_id_same(&back.id, &s.request.id) && sl_id_same(&back.locker, &s.locker.locker));
+    CHECK(sl_id_equal(&back.id, &s.request.id) && sl_id_equal(&back.locker, &s.locker.locker));
     CHECK(memcmp(back.requester, s.request.requester, 32) == 0);
     CHECK(memcmp(back.hash, s.request.hash, 32) == 0);
-    CHECK_EQ(sl_request_check(&s.quorum, &s.locker, &back, NULL), SL_OK);
+    CHECK_EQ(sl_request_check_matches_locker(&s.quorum, &s.locker, &back, NULL), SL_OK);
     struct sl_request again = s.request;
     scene_ask(&s, "the cut");
     CHECK(memcmp(again.hash, s.request.hash, 32) != 0); /* asking again is another request */
@@ -391,7 +393,7 @@ static void request__can_be_written_behind_something_else(void)
     CHECK_EQ(sl_buf_put(&out, view_text("before"), NULL), SL_OK);
     CHECK_EQ(sl_request_write(&s.request, &s.requester, &out, NULL), SL_OK);
     CHECK_EQ(sl_request_read(view_of(out.at + 6, out.len - 6), &back, NULL), SL_OK);
-    CHECK_EQ(sl_request_check(&s.quorum, &s.locker, &back, NULL), SL_OK);
+    CHECK_EQ(sl_request_check_matches_locker(&s.quorum, &s.locker, &back, NULL), SL_OK);
     CHECK(memcmp(back.hash, s.request.hash, sizeof back.hash) == 0);
     scene_end(&s);
 }
@@ -426,14 +428,14 @@ static void request__expires_when_it_says(void)
     struct sl_err err = { 0 };
     struct sl_request r = { .expires = 1800000000 };
 
-    CHECK_EQ(sl_request_fresh(&r, 1799999999, NULL), SL_OK);
-    CHECK_EQ(sl_request_fresh(&r, 1800000000, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_request_check_not_expired(&r, 1799999999, NULL), SL_OK);
+    CHECK_EQ(sl_request_check_not_expired(&r, 1800000000, &err), SL_E_REFUSED);
     CHECK(says(&err, "2027-01-15 08:00 UTC") && says(&err, "make a new request"));
     CHECK(says(&err, "according to this machine's clock")); /* others may still see it as open */
     r.expires = 0;                                          /* never */
-    CHECK_EQ(sl_request_fresh(&r, INT64_MAX, NULL), SL_OK);
+    CHECK_EQ(sl_request_check_not_expired(&r, INT64_MAX, NULL), SL_OK);
     r.expires = INT64_MAX - 1; /* no calendar has it */
-    CHECK_EQ(sl_request_fresh(&r, INT64_MAX, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_request_check_not_expired(&r, INT64_MAX, &err), SL_E_REFUSED);
 }
 
 /* QUORUM-16, QUORUM-17, QUORUM-18: signed anew where that is needed to get there. */
@@ -466,7 +468,8 @@ static void request__refuses_each_damaged_field(void)
         struct sl_err err = { 0 };
         memcpy(bad, s.request_bytes.at, len);
         memset(bad + damage[i].offset, damage[i].byte, damage[i].count);
-        sl_sign(&s.requester, "safelight/1 request", view_of(bad, len - 64), bad + len - 64);
+        sl_sign_message(&s.requester, "safelight/1 request", view_of(bad, len - 64),
+                        bad + len - 64);
         CHECK_EQ(sl_request_read(view_of(bad, len), &back, &err), SL_E_BROKEN);
         CHECK(says(&err, damage[i].says));
     }

@@ -119,12 +119,12 @@ static void share__reads_what_it_writes(void)
 
     scene_new(&s, 2, 3);
     for (unsigned i = 0; i < 3; i++) {
-        CHECK_EQ(sl_share_write(&s.shares[i], &b, NULL), SL_OK);
+        CHECK_EQ(sl_quorum_share_write(&s.shares[i], &b, NULL), SL_OK);
         CHECK_EQ(sl_secret_expose(b).len, SL_SHARE_BYTES);
-        CHECK_EQ(sl_share_read(sl_secret_expose(b), &back, NULL), SL_OK);
+        CHECK_EQ(sl_quorum_share_read(sl_secret_expose(b), &back, NULL), SL_OK);
         CHECK_EQ(back.number, i + 1);
-        CHECK_EQ(sl_share_check(&s.quorum, &back, NULL), SL_OK);
-        CHECK(sl_secret_same(back.key.bytes, s.shares[i].key.bytes));
+        CHECK_EQ(sl_quorum_verify_share(&s.quorum, &back, NULL), SL_OK);
+        CHECK(sl_secret_equal(back.key.bytes, s.shares[i].key.bytes));
         sl_share_clear(&back);
         sl_secret_free(b);
     }
@@ -157,26 +157,26 @@ static void share__refuses_each_damaged_field(void)
     struct scene s;
 
     scene_new(&s, 2, 3);
-    CHECK_EQ(sl_share_write(&s.shares[0], &b, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_share_write(&s.shares[0], &b, NULL), SL_OK);
     struct sl_view good = sl_secret_expose(b);
     for (size_t i = 0; i < sizeof damage / sizeof *damage; i++) {
         uint8_t bad[SL_SHARE_BYTES];
         struct sl_err err = { 0 };
         memcpy(bad, good.at, sizeof bad);
         memset(bad + damage[i].offset, damage[i].byte, damage[i].count);
-        CHECK_EQ(sl_share_read(view_of(bad, sizeof bad), &back, &err), SL_E_BROKEN);
+        CHECK_EQ(sl_quorum_share_read(view_of(bad, sizeof bad), &back, &err), SL_E_BROKEN);
         CHECK(says(&err, damage[i].says));
     }
     for (size_t len = 0; len < good.len; len++)
-        CHECK_EQ(sl_share_read(view_of(good.at, len), &back, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_quorum_share_read(view_of(good.at, len), &back, NULL), SL_E_BROKEN);
     uint8_t longer[SL_SHARE_BYTES + 1] = { 0 };
     memcpy(longer, good.at, good.len);
-    CHECK_EQ(sl_share_read(view_of(longer, sizeof longer), &back, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_quorum_share_read(view_of(longer, sizeof longer), &back, NULL), SL_E_BROKEN);
     CHECK(back.epoch == 77 && back.key.bytes == NULL); /* untouched */
     s.shares[0].number = 4;
     sl_secret_free(b);
     b = NULL;
-    CHECK_EQ(sl_share_write(&s.shares[0], &b, NULL), SL_E_USAGE);
+    CHECK_EQ(sl_quorum_share_write(&s.shares[0], &b, NULL), SL_E_USAGE);
     CHECK(b == NULL);
     scene_end(&s);
 }

@@ -18,7 +18,7 @@ static struct sl_secret *secret_of(struct sl_view hex)
     struct sl_secret *s = NULL;
 
     foreign_unhex(hex, &bytes);
-    CHECK_EQ(sl_scalar_secret_read(sl_buf_view(&bytes), &s, NULL), SL_OK);
+    CHECK_EQ(sl_scalar_secret_decode(sl_buf_view(&bytes), &s, NULL), SL_OK);
     sl_buf_clear(&bytes);
     return s;
 }
@@ -31,7 +31,7 @@ static struct sl_view field_hex(const struct foreign *f, const char *name)
 /* The RFC's secret and coefficient, dealt by our code. */
 static void deal_rfc(struct foreign *f, struct scene *s)
 {
-    SL_AUTO_CLEAR(poly) p = { .count = 2 };
+    SL_AUTO_CLEAR(quorum_poly) p = { .count = 2 };
     struct sl_cur lines = f->left; /* the record goes to the end of the file */
     struct sl_view public;
 
@@ -46,7 +46,7 @@ static void deal_rfc(struct foreign *f, struct scene *s)
         if (line.len == 64) /* the coefficient stands alone in its line */
             p.coefficients[1] = secret_of(line);
     }
-    CHECK_EQ(sl_poly_deal(&p, &s->quorum, s->shares, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_poly_make_shares(&p, &s->quorum, s->shares, NULL), SL_OK);
     CHECK(foreign_same(public, s->quorum.commitments[0].bytes, 32)); /* Y */
 }
 
@@ -72,7 +72,7 @@ static void deal__makes_the_shares_of_rfc_9591(void)
         unsigned number = (unsigned)foreign_number(&shares, "identifier");
         struct sl_secret *want = secret_of(field_hex(&shares, "participant_share"));
         CHECK(number >= 1 && number <= 3);
-        CHECK(sl_secret_same(s.shares[number - 1].key.bytes, want));
+        CHECK(sl_secret_equal(s.shares[number - 1].key.bytes, want));
         sl_secret_free(want);
         seen++;
     }
@@ -90,11 +90,12 @@ static void deal__refuses_numbers_that_cannot_be(void)
     for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
         struct sl_quorum q = { .need = wrong[i][0], .count = wrong[i][1] };
         struct sl_err err = { 0 };
-        CHECK_EQ(sl_quorum_deal(&q, shares, &err), SL_E_USAGE);
+        CHECK_EQ(sl_quorum_generate_shares(&q, shares, &err), SL_E_USAGE);
         CHECK(err.text[0] != '\0' && shares[0].key.bytes == NULL);
     }
-    CHECK_EQ(sl_quorum_possible(1, 1, NULL), SL_OK); /* whether it is wise is asked elsewhere */
-    CHECK_EQ(sl_quorum_possible(16, 16, NULL), SL_OK);
+    /* whether it is wise is asked elsewhere */
+    CHECK_EQ(sl_quorum_check_threshold(1, 1, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_check_threshold(16, 16, NULL), SL_OK);
 }
 
 /* QUORUM-8: a share is another one's, or altered, or nobody's. */
@@ -105,17 +106,17 @@ static void share__that_was_not_promised_is_refused(void)
 
     scene_new(&s, 3, 5);
     for (unsigned i = 0; i < 5; i++)
-        CHECK_EQ(sl_share_check(&s.quorum, &s.shares[i], NULL), SL_OK);
+        CHECK_EQ(sl_quorum_verify_share(&s.quorum, &s.shares[i], NULL), SL_OK);
     s.shares[1].number = 3;
-    CHECK_EQ(sl_share_check(&s.quorum, &s.shares[1], &err), SL_E_REFUSED);
+    CHECK_EQ(sl_quorum_verify_share(&s.quorum, &s.shares[1], &err), SL_E_REFUSED);
     CHECK(says(&err, "share 3") && says(&err, "false share"));
     s.shares[1].number = 0;
-    CHECK_EQ(sl_share_check(&s.quorum, &s.shares[1], NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_quorum_verify_share(&s.quorum, &s.shares[1], NULL), SL_E_REFUSED);
     s.shares[1].number = 6;
-    CHECK_EQ(sl_share_check(&s.quorum, &s.shares[1], NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_quorum_verify_share(&s.quorum, &s.shares[1], NULL), SL_E_REFUSED);
     s.shares[1].number = 2;
     sl_secret_fill(s.shares[1].key.bytes)[0] ^= 1;
-    CHECK_EQ(sl_share_check(&s.quorum, &s.shares[1], NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_quorum_verify_share(&s.quorum, &s.shares[1], NULL), SL_E_REFUSED);
     scene_end(&s);
 }
 
@@ -137,7 +138,7 @@ static void share__of_another_founding_is_refused_by_name(void)
         s.shares[0].epoch += rows[i].what == 1 ? 7 : 0;
         s.shares[0].need = rows[i].what == 2 ? 2 : 3;
         s.shares[0].count = rows[i].what == 3 ? 6 : 5;
-        CHECK_EQ(sl_share_check(&s.quorum, &s.shares[0], &err), SL_E_REFUSED);
+        CHECK_EQ(sl_quorum_verify_share(&s.quorum, &s.shares[0], &err), SL_E_REFUSED);
         CHECK(says(&err, rows[i].says));
         scene_end(&s);
     }
@@ -147,20 +148,21 @@ static void share__of_another_founding_is_refused_by_name(void)
  * since their list is exactly t long, and so no share fits them. */
 static void share__of_one_degree_too_many_is_refused_by_everybody(void)
 {
-    SL_AUTO_CLEAR(poly) p = { 0 };
+    SL_AUTO_CLEAR(quorum_poly) p = { 0 };
     struct sl_share shares[SL_TRUSTEES_MAX] = { 0 };
     struct scene s;
 
     scene_new(&s, 3, 5);
     struct sl_quorum published = s.quorum, four = s.quorum;
-    CHECK_EQ(sl_poly_draw(&p, 4, NULL), SL_OK);
-    CHECK_EQ(sl_poly_deal(&p, &published, shares, NULL), SL_E_USAGE); /* not by our dealer */
+    CHECK_EQ(sl_quorum_poly_generate(&p, 4, NULL), SL_OK);
+    /* not by our dealer */
+    CHECK_EQ(sl_quorum_poly_make_shares(&p, &published, shares, NULL), SL_E_USAGE);
     four.need = 4;
-    CHECK_EQ(sl_poly_deal(&p, &four, shares, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_poly_make_shares(&p, &four, shares, NULL), SL_OK);
     memcpy(published.commitments, four.commitments, 3 * sizeof(struct sl_point));
     for (unsigned i = 0; i < 5; i++) {
         shares[i].need = 3; /* as that dealer would say */
-        CHECK_EQ(sl_share_check(&published, &shares[i], NULL), SL_E_REFUSED);
+        CHECK_EQ(sl_quorum_verify_share(&published, &shares[i], NULL), SL_E_REFUSED);
         sl_share_clear(&shares[i]);
     }
     scene_end(&s);
@@ -183,7 +185,7 @@ static void deal__draws_every_coefficient_from_the_kernel(void)
 
     fixed.os.random = counting_random;
     drawn = 0;
-    CHECK_EQ(sl_quorum_deal(&q, shares, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_generate_shares(&q, shares, NULL), SL_OK);
     CHECK_EQ(drawn, 5 * SL_WIDE_BYTES);
     fixed.os.random = fixed_random;
     for (unsigned i = 0; i < 7; i++)
@@ -198,12 +200,12 @@ static void coefficients_of_one_deal(struct sl_scalar ret[3])
     struct sl_share shares[SL_TRUSTEES_MAX] = { 0 };
     struct sl_scalar s[3], two, half, x;
 
-    CHECK_EQ(sl_quorum_deal(&q, shares, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_generate_shares(&q, shares, NULL), SL_OK);
     for (unsigned i = 0; i < 3; i++) {
-        CHECK(sl_scalar_read(sl_secret_expose(shares[i].key.bytes).at, &s[i]));
+        CHECK(sl_scalar_decode(sl_secret_expose(shares[i].key.bytes).at, &s[i]));
         sl_share_clear(&shares[i]);
     }
-    sl_scalar_number(2, &two);
+    sl_scalar_from_u32(2, &two);
     CHECK(sl_scalar_invert(&two, &half));
     sl_scalar_sub(&s[0], &s[1], &x); /* s1 - s2 */
     sl_scalar_sub(&x, &s[1], &ret[2]);
@@ -278,7 +280,7 @@ static void deal__with_a_coefficient_of_zero_is_not_published(void)
         draws = 0;
         zero_from = which;
         zero_to = which + 1;
-        CHECK_EQ(sl_quorum_deal(&q, shares, &err), SL_E_SYSTEM);
+        CHECK_EQ(sl_quorum_generate_shares(&q, shares, &err), SL_E_SYSTEM);
         CHECK_EQ(draws, 3); /* nothing was drawn again */
         CHECK(says(&err, "random number generator is broken") && shares[0].key.bytes == NULL);
     }
@@ -288,21 +290,21 @@ static void deal__with_a_coefficient_of_zero_is_not_published(void)
 /* ... and as a number it is like any other: one degree lower, and the values right. */
 static void poly__with_a_leading_zero_has_the_right_values(void)
 {
-    SL_AUTO_CLEAR(poly) p = { .count = 3 };
+    SL_AUTO_CLEAR(quorum_poly) p = { .count = 3 };
     struct sl_secret *at[3] = { 0 };
     struct sl_scalar a, b, want, got, x;
 
-    CHECK_EQ(sl_scalar_draw(&p.coefficients[0], NULL), SL_OK);
-    CHECK_EQ(sl_scalar_draw(&p.coefficients[1], NULL), SL_OK);
-    CHECK_EQ(sl_secret_blank(SL_SCALAR_BYTES, &p.coefficients[2], NULL), SL_OK);
-    CHECK(sl_scalar_read(sl_secret_expose(p.coefficients[0]).at, &a));
-    CHECK(sl_scalar_read(sl_secret_expose(p.coefficients[1]).at, &b));
+    CHECK_EQ(sl_scalar_generate(&p.coefficients[0], NULL), SL_OK);
+    CHECK_EQ(sl_scalar_generate(&p.coefficients[1], NULL), SL_OK);
+    CHECK_EQ(sl_secret_new_zeroed(SL_SCALAR_BYTES, &p.coefficients[2], NULL), SL_OK);
+    CHECK(sl_scalar_decode(sl_secret_expose(p.coefficients[0]).at, &a));
+    CHECK(sl_scalar_decode(sl_secret_expose(p.coefficients[1]).at, &b));
     for (uint32_t i = 0; i < 3; i++) {
-        CHECK_EQ(sl_poly_at(&p, i + 1, &at[i], NULL), SL_OK);
-        sl_scalar_number(i + 1, &x);
+        CHECK_EQ(sl_quorum_poly_evaluate(&p, i + 1, &at[i], NULL), SL_OK);
+        sl_scalar_from_u32(i + 1, &x);
         sl_scalar_mul(&b, &x, &want);
         sl_scalar_add(&a, &want, &want);
-        CHECK(sl_scalar_read(sl_secret_expose(at[i]).at, &got));
+        CHECK(sl_scalar_decode(sl_secret_expose(at[i]).at, &got));
         CHECK(memcmp(&got, &want, sizeof got) == 0);
         sl_secret_free(at[i]);
     }
@@ -314,8 +316,8 @@ static void trustee__is_known_by_the_key(void)
 
     scene_new(&s, 2, 3);
     for (unsigned i = 0; i < 3; i++)
-        CHECK_EQ(sl_quorum_number(&s.quorum, s.quorum.keys[i]), i + 1);
-    CHECK_EQ(sl_quorum_number(&s.quorum, s.request.requester), 0); /* not one of them */
+        CHECK_EQ(sl_quorum_trustee_number(&s.quorum, s.quorum.keys[i]), i + 1);
+    CHECK_EQ(sl_quorum_trustee_number(&s.quorum, s.request.requester), 0); /* not one of them */
     scene_end(&s);
 }
 
@@ -325,16 +327,16 @@ static void deal__that_fails_halfway_keeps_no_share(void)
     struct sl_quorum q = { .need = 2, .count = 3 };
     struct sl_share shares[SL_TRUSTEES_MAX] = { 0 };
     struct sl_secret *taken[16] = { NULL }, *again = NULL;
-    SL_AUTO_CLEAR(poly) p = { 0 };
+    SL_AUTO_CLEAR(quorum_poly) p = { 0 };
 
-    CHECK_EQ(sl_poly_draw(&p, q.need, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_poly_generate(&p, q.need, NULL), SL_OK);
     for (size_t i = 0; i < sizeof taken / sizeof *taken; i++) /* whatever is kept for reuse */
-        CHECK_EQ(sl_secret_blank(SL_SCALAR_BYTES, &taken[i], NULL), SL_OK);
+        CHECK_EQ(sl_secret_new_zeroed(SL_SCALAR_BYTES, &taken[i], NULL), SL_OK);
     sl_secret_free(SL_TAKE(taken[0])); /* one is left */
     if (want_begin(1)) {
-        CHECK_EQ(sl_poly_deal(&p, &q, shares, NULL), SL_E_SYSTEM);
+        CHECK_EQ(sl_quorum_poly_make_shares(&p, &q, shares, NULL), SL_E_SYSTEM);
         CHECK(shares[0].key.bytes == NULL);
-        CHECK_EQ(sl_secret_blank(SL_SCALAR_BYTES, &again, NULL), SL_OK);
+        CHECK_EQ(sl_secret_new_zeroed(SL_SCALAR_BYTES, &again, NULL), SL_OK);
     }
     want_end();
     sl_secret_free(again);
@@ -352,16 +354,18 @@ static void combine__refuses_numbers_zero_doubled_and_above_m(void)
 
     scene_new(&s, 3, 5);
     for (unsigned i = 0; i < 3; i++)
-        CHECK_EQ(sl_quorum_share_point(&s.quorum, i + 1, &parts[i], NULL), SL_OK);
+        CHECK_EQ(sl_quorum_compute_public_share(&s.quorum, i + 1, &parts[i], NULL), SL_OK);
     for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++)
-        CHECK_EQ(sl_combine(wrong[i], parts, 3, 5, &got, NULL), SL_E_REFUSED);
-    CHECK_EQ(sl_combine(wrong[0], parts, 0, 5, &got, NULL), SL_E_REFUSED);
-    CHECK_EQ(sl_combine((const uint8_t[]){ 1, 2, 3 }, parts, 3, 2, &got, NULL), SL_E_REFUSED);
+        CHECK_EQ(sl_quorum_interpolate_points(wrong[i], parts, 3, 5, &got, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_quorum_interpolate_points(wrong[0], parts, 0, 5, &got, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_quorum_interpolate_points((const uint8_t[]){ 1, 2, 3 }, parts, 3, 2, &got, NULL),
+             SL_E_REFUSED);
     CHECK_EQ(got.bytes[0], 7); /* untouched */
-    CHECK_EQ(sl_combine((const uint8_t[]){ 1, 2, 3 }, parts, 3, 5, &got, NULL), SL_OK);
-    CHECK(sl_point_same(&got, &s.quorum.commitments[0])); /* 3 of s_i G give Y */
-    CHECK_EQ(sl_quorum_share_point(&s.quorum, 0, &got, NULL), SL_E_REFUSED);
-    CHECK_EQ(sl_quorum_share_point(&s.quorum, 6, &got, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_quorum_interpolate_points((const uint8_t[]){ 1, 2, 3 }, parts, 3, 5, &got, NULL),
+             SL_OK);
+    CHECK(sl_point_equal(&got, &s.quorum.commitments[0])); /* 3 of s_i G give Y */
+    CHECK_EQ(sl_quorum_compute_public_share(&s.quorum, 0, &got, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_quorum_compute_public_share(&s.quorum, 6, &got, NULL), SL_E_REFUSED);
     scene_end(&s);
 }
 
@@ -371,42 +375,45 @@ static void combine__goes_on_where_parts_cancel_on_the_way(void)
     struct sl_scalar three, minus, x = { 0 };
     struct sl_point parts[3], got, base;
 
-    sl_point_base(&base);
-    sl_scalar_number(3, &three); /* the weights of 1, 2, 3 at 0 are 3, -3, 1 */
+    sl_point_get_generator(&base);
+    sl_scalar_from_u32(3, &three); /* the weights of 1, 2, 3 at 0 are 3, -3, 1 */
     sl_scalar_sub(&x, &three, &minus);
     parts[0] = parts[1] = base;
-    CHECK(sl_point_base_times(&minus, &parts[2]));
-    CHECK_EQ(sl_combine((const uint8_t[]){ 1, 2, 3 }, parts, 3, 3, &got, NULL), SL_OK);
-    CHECK(sl_point_same(&got, &parts[2]));
+    CHECK(sl_point_mul_base(&minus, &parts[2]));
+    CHECK_EQ(sl_quorum_interpolate_points((const uint8_t[]){ 1, 2, 3 }, parts, 3, 3, &got, NULL),
+             SL_OK);
+    CHECK(sl_point_equal(&got, &parts[2]));
 }
 
 static void shares__of_two_foundings_never_combine(void)
 {
     struct sl_age_identity *opened = NULL;
-    struct sl_gathering g;
+    struct sl_combiner g;
     struct sl_answer a;
     struct scene s, other;
     struct sl_err err = { 0 };
 
     scene_new(&s, 2, 3);
     scene_found(&other, 2, 3, 0xcd);
-    CHECK_EQ(sl_gathering_begin(&s.quorum, &s.locker, &g, NULL), SL_OK);
+    CHECK_EQ(sl_combiner_init(&s.quorum, &s.locker, &g, NULL), SL_OK);
     scene_answer(&s, 1, &a);
-    CHECK_EQ(sl_gathering_add(&g, &s.request, &a, NULL), SL_OK);
-    struct sl_asked asked = scene_asked(&s);
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, NULL), SL_OK);
+    struct sl_answer_args asked = scene_asked(&s);
     /* Their program refuses to answer, ours to count what theirs would say. */
-    CHECK_EQ(sl_answer_yes(&asked, &other.shares[1], &other.keys[1], NULL, &a, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_answer_create_approval(&asked, &other.shares[1], &other.keys[1], NULL, &a, &err),
+             SL_E_REFUSED);
     CHECK(says(&err, "another production"));
     scene_answer(&other, 2, &a);
-    CHECK_EQ(sl_gathering_add(&g, &s.request, &a, NULL), SL_E_REFUSED);
-    CHECK_EQ(sl_gathering_missing(&g), 1);
-    CHECK_EQ(sl_gathering_open(&g, &opened, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_combiner_approvals_needed(&g), 1);
+    CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_E_REFUSED);
     /* And the numbers themselves, forced together, give another key. */
     struct sl_point parts[2], got;
-    CHECK(sl_point_times_secret(&s.locker.c, s.shares[0].key.bytes, &parts[0]));
-    CHECK(sl_point_times_secret(&s.locker.c, other.shares[1].key.bytes, &parts[1]));
-    CHECK_EQ(sl_combine((const uint8_t[]){ 1, 2 }, parts, 2, 3, &got, NULL), SL_OK);
-    CHECK_EQ(sl_locker_open_with(&s.quorum, &s.locker, &got, &opened, NULL), SL_E_BROKEN);
+    CHECK(sl_point_mul_secret(&s.locker.c, s.shares[0].key.bytes, &parts[0]));
+    CHECK(sl_point_mul_secret(&s.locker.c, other.shares[1].key.bytes, &parts[1]));
+    CHECK_EQ(sl_quorum_interpolate_points((const uint8_t[]){ 1, 2 }, parts, 2, 3, &got, NULL),
+             SL_OK);
+    CHECK_EQ(sl_quorum_decrypt_locker_key(&s.quorum, &s.locker, &got, &opened, NULL), SL_E_BROKEN);
     scene_end(&s);
     scene_end(&other);
 }
@@ -420,9 +427,9 @@ static void share__can_be_drilled_without_being_shown(void)
     struct scene s;
 
     scene_new(&s, 2, 3);
-    CHECK_EQ(sl_share_check(&s.quorum, &s.shares[2], NULL), SL_OK);
+    CHECK_EQ(sl_quorum_verify_share(&s.quorum, &s.shares[2], NULL), SL_OK);
     scene_answer(&s, 3, &a);
-    CHECK_EQ(sl_share_write(&s.shares[2], &bytes, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_share_write(&s.shares[2], &bytes, NULL), SL_OK);
     struct sl_view key = sl_secret_expose(s.shares[2].key.bytes);
     CHECK(memmem(a.bytes, sizeof a.bytes, key.at, key.len) == NULL);
     CHECK(memmem(sl_secret_expose(bytes).at, SL_SHARE_BYTES, key.at, key.len) !=

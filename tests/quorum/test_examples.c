@@ -52,7 +52,7 @@ static void dump(const char *what, struct sl_view in)
     say("%s, %zu bytes:\n", what, in.len);
     for (size_t at = 0; at < in.len; at += 32) {
         char text[65] = { 0 };
-        sl_hex_write(view_of(in.at + at, in.len - at < 32 ? in.len - at : 32), text);
+        sl_hex_encode(view_of(in.at + at, in.len - at < 32 ? in.len - at : 32), text);
         say("%04zx  %s\n", at, text);
     }
     keep(what, in);
@@ -93,12 +93,12 @@ static void example__quorum(void)
     CHECK_EQ(sl_quorum_write(&s.quorum, &out, NULL), SL_OK);
     dump("quorum", sl_buf_view(&out));
     for (unsigned i = 0; i < 2; i++) {
-        CHECK_EQ(sl_share_write(&s.shares[i], &share, NULL), SL_OK);
+        CHECK_EQ(sl_quorum_share_write(&s.shares[i], &share, NULL), SL_OK);
         dump(i == 0 ? "share 1" : "share 2", sl_secret_expose(share));
         sl_secret_free(share);
     }
     out.len = 0;
-    CHECK_EQ(sl_locker_write(&s.locker, &out, NULL), SL_OK);
+    CHECK_EQ(sl_locker_key_write(&s.locker, &out, NULL), SL_OK);
     dump("locker", sl_buf_view(&out));
     dump("request", sl_buf_view(&s.request_bytes));
     page_holds_it("quorum.md");
@@ -113,15 +113,17 @@ static void example__answer_as_text(void)
 
     fixed_start();
     scene_new(&s, 2, 3);
-    struct sl_asked asked = scene_asked(&s);
+    struct sl_answer_args asked = scene_asked(&s);
     scene_answer(&s, 1, &yes);
-    CHECK_EQ(sl_answer_no(&asked, 2, &s.keys[1], NULL, &no, NULL), SL_OK);
+    CHECK_EQ(sl_answer_create_refusal(&asked, 2, &s.keys[1], NULL, &no, NULL), SL_OK);
     keep("yes", view_of(yes.bytes, sizeof yes.bytes));
     keep("no", view_of(no.bytes, sizeof no.bytes));
-    CHECK_EQ(sl_post_write(SL_POST_REQUEST, sl_buf_view(&s.request_bytes), &text, NULL), SL_OK);
+    CHECK_EQ(sl_armor_text_write(SL_ARMOR_TEXT_REQUEST, sl_buf_view(&s.request_bytes), &text, NULL),
+             SL_OK);
     keep("request.txt", sl_buf_view(&text));
     text.len = 0;
-    CHECK_EQ(sl_post_write(SL_POST_ANSWER, view_of(yes.bytes, sizeof yes.bytes), &text, NULL),
+    CHECK_EQ(sl_armor_text_write(SL_ARMOR_TEXT_ANSWER, view_of(yes.bytes, sizeof yes.bytes), &text,
+                                 NULL),
              SL_OK);
     keep("answer.txt", sl_buf_view(&text));
     begin();
@@ -137,7 +139,7 @@ static void example__second_generator(void)
 
     fixed_start();
     begin();
-    sl_second_base(&p);
+    sl_quorum_second_generator(&p);
     dump("G'", view_of(p.bytes, sizeof p.bytes));
     page_holds_it("quorum.md");
 }
@@ -146,7 +148,7 @@ static void example__second_generator(void)
 static void example__order(void)
 {
     SL_AUTO_CLEAR(buf) out = sl_buf_upto(PAGE_MAX);
-    struct sl_quorum_order maker;
+    struct sl_motion_text maker;
     struct handed new;
     struct scene s;
     struct heirs h;
@@ -168,7 +170,7 @@ static void example__order(void)
 
     fixed_start();
     out.len = 0;
-    CHECK_EQ(sl_yes_write(&s.quorum, &s.shares[0], &s.keys[0], maker.hash, NULL, &out, NULL),
+    CHECK_EQ(sl_vote_write(&s.quorum, &s.shares[0], &s.keys[0], maker.hash, NULL, &out, NULL),
              SL_OK);
     begin();
     dump("a yes", sl_buf_view(&out));
@@ -185,7 +187,7 @@ static void example__order(void)
     page_holds_it("motions.md");
     out.len = 0;
     CHECK_EQ(
-        sl_yes_write(&s.quorum, &s.shares[1], &s.keys[1], h.order.hash, &new.quorum, &out, NULL),
+        sl_vote_write(&s.quorum, &s.shares[1], &s.keys[1], h.order.hash, &new.quorum, &out, NULL),
         SL_OK);
     keep("handed over", sl_buf_view(&out));
     handed_end(&new);
@@ -203,7 +205,7 @@ static void opens_by(const char *script, const char *pages)
 
     fixed_start();
     identity = fixed_identity(FIXED_LOCKER);
-    CHECK_EQ(sl_age_identity_text(identity, &text, NULL), SL_OK);
+    CHECK_EQ(sl_age_identity_to_text(identity, &text, NULL), SL_OK);
     (void)snprintf(want, sizeof want, "%s\n", (const char *)sl_secret_expose(text).at);
     (void)snprintf(command, sizeof command, "cd '%s' && python3 tests/quorum/%s %s",
                    source != NULL ? source : ".", script, pages);

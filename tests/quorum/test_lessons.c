@@ -58,7 +58,7 @@ static void deal_with(uint8_t of_secret, uint8_t of_others, struct sl_quorum *q)
     others = of_others;
     draws = 0;
     fixed.os.random = two_streams;
-    CHECK_EQ(sl_quorum_deal(q, shares, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_generate_shares(q, shares, NULL), SL_OK);
     fixed.os.random = fixed_random;
     CHECK_EQ(draws, NEED); /* what is not drawn cannot be random */
     for (unsigned i = 0; i < COUNT; i++)
@@ -75,13 +75,13 @@ static void armory__coefficients_are_no_function_of_the_secret(void)
     deal_with(1, 1, &a);
     deal_with(2, 1, &other_secret);
     deal_with(1, 2, &other_rest);
-    CHECK(!sl_point_same(&a.commitments[0], &other_secret.commitments[0]));
-    CHECK(sl_point_same(&a.commitments[0], &other_rest.commitments[0]));
+    CHECK(!sl_point_equal(&a.commitments[0], &other_secret.commitments[0]));
+    CHECK(sl_point_equal(&a.commitments[0], &other_rest.commitments[0]));
     for (unsigned i = 1; i < NEED; i++) {
-        CHECK(sl_point_same(&a.commitments[i], &other_secret.commitments[i]));
-        CHECK(!sl_point_same(&a.commitments[i], &other_rest.commitments[i]));
+        CHECK(sl_point_equal(&a.commitments[i], &other_secret.commitments[i]));
+        CHECK(!sl_point_equal(&a.commitments[i], &other_rest.commitments[i]));
         for (unsigned k = 0; k < i; k++)
-            CHECK(!sl_point_same(&a.commitments[i], &a.commitments[k]));
+            CHECK(!sl_point_equal(&a.commitments[i], &a.commitments[k]));
     }
 }
 
@@ -90,34 +90,34 @@ static void armory__coefficients_are_no_function_of_the_secret(void)
 /* The same secret dealt twice: epochs 0 and 1 of one quorum, Y the same. */
 static void deal_twice(struct scene *old, struct scene *new)
 {
-    SL_AUTO_CLEAR(poly) p = { 0 };
+    SL_AUTO_CLEAR(quorum_poly) p = { 0 };
 
     scene_new(old, NEED, COUNT);
     scene_new(new, NEED, COUNT);
-    CHECK_EQ(sl_poly_draw(&p, NEED, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_poly_generate(&p, NEED, NULL), SL_OK);
     for (unsigned epoch = 0; epoch < 2; epoch++) {
         struct scene *s = epoch == 0 ? old : new;
         for (unsigned i = 1; i < NEED; i++) { /* what is drawn anew, and what stays */
             sl_secret_free(p.coefficients[i]);
             p.coefficients[i] = NULL;
-            CHECK_EQ(sl_scalar_draw(&p.coefficients[i], NULL), SL_OK);
+            CHECK_EQ(sl_scalar_generate(&p.coefficients[i], NULL), SL_OK);
         }
         for (unsigned i = 0; i < SL_TRUSTEES_MAX; i++)
             sl_share_clear(&s->shares[i]);
         s->quorum.epoch = epoch;
-        CHECK_EQ(sl_poly_deal(&p, &s->quorum, s->shares, NULL), SL_OK);
+        CHECK_EQ(sl_quorum_poly_make_shares(&p, &s->quorum, s->shares, NULL), SL_OK);
     }
     scene_seal(old, FIXED_LOCKER_ID, 0);
     new->locker = old->locker;
     scene_ask(old, "the cut");
     scene_ask(new, "the cut");
-    CHECK(sl_point_same(&old->quorum.commitments[0], &new->quorum.commitments[0]));
+    CHECK(sl_point_equal(&old->quorum.commitments[0], &new->quorum.commitments[0]));
 }
 
 /* s_i C of trustee i by one of the dealings. */
 static void part_of(const struct scene *s, unsigned number, struct sl_point *ret)
 {
-    CHECK(sl_point_times_secret(&s->locker.c, s->shares[number - 1].key.bytes, ret));
+    CHECK(sl_point_mul_secret(&s->locker.c, s->shares[number - 1].key.bytes, ret));
 }
 
 /* Every three trustees, each with the old or the new share: three of one dealing open, every other
@@ -142,8 +142,10 @@ static void serai__every_mix_of_old_and_new_shares_opens_nothing(void)
             bool mixed = fresh != 0 && fresh != (1u << NEED) - 1;
             for (unsigned i = 0; i < NEED; i++)
                 part_of((fresh >> i & 1) != 0 ? &new : &old, numbers[i], &parts[i]);
-            CHECK_EQ(sl_combine(numbers, parts, NEED, COUNT, &shared, NULL), SL_OK);
-            sl_rc rc = sl_locker_open_with(&old.quorum, &old.locker, &shared, &opened, NULL);
+            CHECK_EQ(sl_quorum_interpolate_points(numbers, parts, NEED, COUNT, &shared, NULL),
+                     SL_OK);
+            sl_rc rc =
+                sl_quorum_decrypt_locker_key(&old.quorum, &old.locker, &shared, &opened, NULL);
             CHECK_EQ(rc, mixed ? SL_E_BROKEN : SL_OK);
             CHECK(mixed ? opened == NULL : scene_is_identity(&old, opened));
             opened_by += mixed ? 0 : 1;
@@ -160,24 +162,26 @@ static void serai__every_mix_of_old_and_new_shares_opens_nothing(void)
 static void serai__the_programs_refuse_what_is_of_another_epoch(void)
 {
     struct scene old, new;
-    struct sl_gathering g;
+    struct sl_combiner g;
     struct sl_answer a;
     struct sl_err err = { 0 };
 
     deal_twice(&old, &new);
-    CHECK_EQ(sl_share_check(&new.quorum, &new.shares[0], NULL), SL_OK);
-    CHECK_EQ(sl_share_check(&new.quorum, &old.shares[0], &err), SL_E_REFUSED);
+    CHECK_EQ(sl_quorum_verify_share(&new.quorum, &new.shares[0], NULL), SL_OK);
+    CHECK_EQ(sl_quorum_verify_share(&new.quorum, &old.shares[0], &err), SL_E_REFUSED);
     CHECK(says(&err, "set number 0, not 1"));
-    struct sl_asked asked = scene_asked(&new);
-    CHECK_EQ(sl_answer_yes(&asked, &old.shares[0], &old.keys[0], NULL, &a, &err), SL_E_REFUSED);
+    struct sl_answer_args asked = scene_asked(&new);
+    CHECK_EQ(sl_answer_create_approval(&asked, &old.shares[0], &old.keys[0], NULL, &a, &err),
+             SL_E_REFUSED);
     asked.request = &old.request;
-    CHECK_EQ(sl_answer_yes(&asked, &new.shares[0], &new.keys[0], NULL, &a, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_answer_create_approval(&asked, &new.shares[0], &new.keys[0], NULL, &a, &err),
+             SL_E_REFUSED);
     scene_answer(&old, 1, &a);
-    CHECK_EQ(sl_gathering_begin(&new.quorum, &new.locker, &g, NULL), SL_OK);
-    CHECK_EQ(sl_gathering_add(&g, &new.request, &a, &err), SL_E_REFUSED);
-    CHECK_EQ(sl_gathering_add(&g, &old.request, &a, &err), SL_E_REFUSED);
-    CHECK_EQ(g.yes, 0);
-    CHECK_EQ(g.false_by, 0); /* nobody lied */
+    CHECK_EQ(sl_combiner_init(&new.quorum, &new.locker, &g, NULL), SL_OK);
+    CHECK_EQ(sl_combiner_add_answer(&g, &new.request, &a, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_combiner_add_answer(&g, &old.request, &a, &err), SL_E_REFUSED);
+    CHECK_EQ(g.approved, 0);
+    CHECK_EQ(g.cheaters, 0); /* nobody lied */
     scene_end(&old);
     scene_end(&new);
 }

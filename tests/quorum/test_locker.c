@@ -17,15 +17,16 @@ enum { /* the block, docs/format/quorum.md */
 };
 
 /* A locker that its own maker opens with r Y: through the quorum's first two trustees. */
-static sl_rc open_by_two(const struct scene *s, const struct sl_sealed_locker *l,
+static sl_rc open_by_two(const struct scene *s, const struct sl_locker_key *l,
                          struct sl_age_identity **ret, struct sl_err *err)
 {
     struct sl_point parts[2], shared;
 
     for (unsigned i = 0; i < 2; i++)
-        CHECK(sl_point_times_secret(&l->c, s->shares[i].key.bytes, &parts[i]));
-    CHECK_EQ(sl_combine((const uint8_t[]){ 1, 2 }, parts, 2, 3, &shared, NULL), SL_OK);
-    return sl_locker_open_with(&s->quorum, l, &shared, ret, err);
+        CHECK(sl_point_mul_secret(&l->c, s->shares[i].key.bytes, &parts[i]));
+    CHECK_EQ(sl_quorum_interpolate_points((const uint8_t[]){ 1, 2 }, parts, 2, 3, &shared, NULL),
+             SL_OK);
+    return sl_quorum_decrypt_locker_key(&s->quorum, l, &shared, ret, err);
 }
 
 /* Plain ElGamal is malleable: C + x G is answered with s_i C + x s_i G, and whoever knows x takes
@@ -34,7 +35,7 @@ static sl_rc open_by_two(const struct scene *s, const struct sl_sealed_locker *l
  * statement, and without knowing r. Every trustee refuses, and says so. */
 static void locker__entered_with_c_plus_x_g_is_refused_by_every_trustee(void)
 {
-    struct sl_sealed_locker camera;
+    struct sl_locker_key camera;
     struct sl_point base2, x_g, x_g2;
     struct sl_secret *x = NULL;
     struct sl_answer a;
@@ -43,9 +44,9 @@ static void locker__entered_with_c_plus_x_g_is_refused_by_every_trustee(void)
     scene_new(&s, 2, 3);
     camera = s.locker;
     scene_seal(&s, 0x21, 0); /* the attacker's own, honestly made */
-    CHECK_EQ(sl_scalar_draw(&x, NULL), SL_OK);
-    sl_second_base(&base2);
-    CHECK(sl_point_base_times_secret(x, &x_g) && sl_point_times_secret(&base2, x, &x_g2));
+    CHECK_EQ(sl_scalar_generate(&x, NULL), SL_OK);
+    sl_quorum_second_generator(&base2);
+    CHECK(sl_point_mul_base_secret(x, &x_g) && sl_point_mul_secret(&base2, x, &x_g2));
     CHECK(sl_point_add(&camera.c, &x_g, &s.locker.c));
     for (unsigned proof = 0; proof < 3; proof++) {
         if (proof > 0) /* C' moved along: C + x G and C' + x G' have one logarithm, r + x */
@@ -54,8 +55,9 @@ static void locker__entered_with_c_plus_x_g_is_refused_by_every_trustee(void)
             s.locker.proof = camera.proof;
         if (proof == 2) { /* the best that can be made without r: with x for r + x */
             uint8_t context[SL_LOCKER_CONTEXT_BYTES];
-            struct sl_statement lie = sl_locker_statement(&s.quorum, &s.locker, context, &base2);
-            CHECK_EQ(sl_proof_make(&lie, x, &s.locker.proof, NULL), SL_OK);
+            struct sl_dleq_statement lie =
+                sl_quorum_locker_dleq_statement(&s.quorum, &s.locker, context, &base2);
+            CHECK_EQ(sl_quorum_dleq_prove(&lie, x, &s.locker.proof, NULL), SL_OK);
         }
         scene_ask(&s, "dailies of today");
         for (unsigned number = 1; number <= 3; number++) {
@@ -63,8 +65,8 @@ static void locker__entered_with_c_plus_x_g_is_refused_by_every_trustee(void)
             CHECK_EQ(scene_try_answer(&s, number, &a, &err), SL_E_REFUSED);
             CHECK(says(&err, "nobody should approve it"));
         }
-        struct sl_gathering g;
-        CHECK_EQ(sl_gathering_begin(&s.quorum, &s.locker, &g, NULL), SL_E_REFUSED);
+        struct sl_combiner g;
+        CHECK_EQ(sl_combiner_init(&s.quorum, &s.locker, &g, NULL), SL_E_REFUSED);
     }
     sl_secret_free(x);
     scene_end(&s);
@@ -81,16 +83,17 @@ static void locker__without_the_proof_the_attack_would_open_another(void)
     struct scene s;
 
     scene_new(&s, 2, 3);
-    CHECK_EQ(sl_scalar_draw(&x, NULL), SL_OK);
-    CHECK(sl_point_base_times_secret(x, &x_g) && sl_point_add(&s.locker.c, &x_g, &moved));
-    CHECK(sl_point_times_secret(&s.quorum.commitments[0], x, &x_y));
+    CHECK_EQ(sl_scalar_generate(&x, NULL), SL_OK);
+    CHECK(sl_point_mul_base_secret(x, &x_g) && sl_point_add(&s.locker.c, &x_g, &moved));
+    CHECK(sl_point_mul_secret(&s.quorum.commitments[0], x, &x_y));
     for (unsigned i = 0; i < 2; i++)
-        CHECK(sl_point_times_secret(&moved, s.shares[i].key.bytes, &parts[i]));
-    CHECK_EQ(sl_combine((const uint8_t[]){ 1, 2 }, parts, 2, 3, &shared, NULL), SL_OK);
-    sl_scalar_number(1, &one);
+        CHECK(sl_point_mul_secret(&moved, s.shares[i].key.bytes, &parts[i]));
+    CHECK_EQ(sl_quorum_interpolate_points((const uint8_t[]){ 1, 2 }, parts, 2, 3, &shared, NULL),
+             SL_OK);
+    sl_scalar_from_u32(1, &one);
     sl_scalar_sub(&none, &one, &minus);
-    CHECK(sl_point_times(&x_y, &minus, &x_y) && sl_point_add(&shared, &x_y, &shared));
-    CHECK_EQ(sl_locker_open_with(&s.quorum, &s.locker, &shared, &opened, NULL), SL_OK);
+    CHECK(sl_point_mul(&x_y, &minus, &x_y) && sl_point_add(&shared, &x_y, &shared));
+    CHECK_EQ(sl_quorum_decrypt_locker_key(&s.quorum, &s.locker, &shared, &opened, NULL), SL_OK);
     CHECK(scene_is_identity(&s, opened));
     sl_secret_free(x);
     scene_end(&s);
@@ -99,29 +102,29 @@ static void locker__without_the_proof_the_attack_would_open_another(void)
 /* QUORUM-12, QUORUM-13: each thing that the proof is bound to, changed alone. */
 static void locker__with_anything_changed_is_refused(void)
 {
-    struct sl_sealed_locker good;
+    struct sl_locker_key good;
     struct scene s;
 
     scene_new(&s, 2, 3);
     good = s.locker;
     for (unsigned what = 0; what < 8; what++) {
-        struct sl_sealed_locker l = good;
+        struct sl_locker_key l = good;
         struct sl_quorum q = s.quorum;
         l.production[0] ^= what == 0;
         l.locker.bytes[15] ^= what == 1;
         l.epoch += what == 2;
         l.recipient[10] = what == 3 ? (l.recipient[10] == 'q' ? 'p' : 'q') : l.recipient[10];
-        l.sealed[0] ^= what == 4;
-        l.sealed_bytes -= what == 5;
+        l.ciphertext[0] ^= what == 4;
+        l.ciphertext_bytes -= what == 5;
         if (what == 6)
-            sl_point_base(&l.c2);
+            sl_point_get_generator(&l.c2);
         if (what == 7)
-            sl_point_base(&q.commitments[0]);
-        CHECK_EQ(sl_locker_check(&q, &l, NULL), SL_E_REFUSED);
+            sl_point_get_generator(&q.commitments[0]);
+        CHECK_EQ(sl_locker_key_verify(&q, &l, NULL), SL_E_REFUSED);
     }
-    CHECK_EQ(sl_locker_check(&s.quorum, &good, NULL), SL_OK);
+    CHECK_EQ(sl_locker_key_verify(&s.quorum, &good, NULL), SL_OK);
     s.quorum.epoch++; /* shares dealt anew keep Y, and the lockers sealed to it */
-    CHECK_EQ(sl_locker_check(&s.quorum, &good, NULL), SL_OK);
+    CHECK_EQ(sl_locker_key_verify(&s.quorum, &good, NULL), SL_OK);
     scene_end(&s);
 }
 
@@ -132,7 +135,7 @@ static void locker__of_another_production_is_named_so(void)
 
     scene_new(&s, 2, 3);
     s.quorum.production[31] ^= 1;
-    CHECK_EQ(sl_locker_check(&s.quorum, &s.locker, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_locker_key_verify(&s.quorum, &s.locker, &err), SL_E_REFUSED);
     CHECK(says(&err, "another production"));
     scene_end(&s);
 }
@@ -149,10 +152,10 @@ static void locker__with_another_key_written_over_does_not_open(void)
     CHECK_EQ(open_by_two(&s, &s.locker, &opened, NULL), SL_OK); /* the control */
     CHECK(scene_is_identity(&s, opened));
     opened = NULL;
-    CHECK_EQ(sl_age_identity_text(s.identity, &mine, NULL), SL_OK);
-    CHECK_EQ(sl_age_identity_text(other, &theirs, NULL), SL_OK);
-    for (size_t i = 0; i < s.locker.sealed_bytes - 16; i++)
-        s.locker.sealed[i] ^= sl_secret_expose(mine).at[i] ^ sl_secret_expose(theirs).at[i];
+    CHECK_EQ(sl_age_identity_to_text(s.identity, &mine, NULL), SL_OK);
+    CHECK_EQ(sl_age_identity_to_text(other, &theirs, NULL), SL_OK);
+    for (size_t i = 0; i < s.locker.ciphertext_bytes - 16; i++)
+        s.locker.ciphertext[i] ^= sl_secret_expose(mine).at[i] ^ sl_secret_expose(theirs).at[i];
     CHECK_EQ(open_by_two(&s, &s.locker, &opened, &err), SL_E_BROKEN);
     CHECK(says(&err, "cannot be decrypted with the trustees' approvals") && opened == NULL);
     sl_secret_free(mine);
@@ -166,61 +169,61 @@ static void locker__that_holds_another_key_is_opened_and_not_believed(void)
 {
     struct sl_age_identity *opened = NULL, *other = fixed_identity(FIXED_CARE);
     struct sl_secret *r = NULL;
-    struct sl_gathering g;
+    struct sl_combiner g;
     struct sl_err err = { 0 };
     struct sl_answer a;
     struct scene s;
 
     scene_new(&s, 2, 3);
-    CHECK_EQ(sl_scalar_draw(&r, NULL), SL_OK);
-    CHECK_EQ(sl_locker_seal_as(&s.quorum, other, r, &s.locker, NULL), SL_OK);
-    CHECK_EQ(sl_gathering_begin(&s.quorum, &s.locker, &g, NULL), SL_OK);
+    CHECK_EQ(sl_scalar_generate(&r, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_encrypt_key_unchecked(&s.quorum, other, r, &s.locker, NULL), SL_OK);
+    CHECK_EQ(sl_combiner_init(&s.quorum, &s.locker, &g, NULL), SL_OK);
     scene_ask(&s, "the cut");
     for (unsigned number = 1; number <= 2; number++) {
         scene_answer(&s, number, &a);
-        CHECK_EQ(sl_gathering_add(&g, &s.request, &a, NULL), SL_OK);
+        CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, NULL), SL_OK);
     }
-    CHECK_EQ(sl_gathering_open(&g, &opened, &err), SL_E_BROKEN);
+    CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, &err), SL_E_BROKEN);
     CHECK(says(&err, "not the key of this locker") && opened == NULL);
     sl_secret_free(r);
     sl_age_identity_free(other);
     scene_end(&s);
 }
 
-static struct sl_buf written(const struct sl_sealed_locker *l)
+static struct sl_buf written(const struct sl_locker_key *l)
 {
-    struct sl_buf out = sl_buf_upto(SL_LOCKER_BYTES_MAX);
+    struct sl_buf out = sl_buf_upto(SL_LOCKER_KEY_BYTES_MAX);
 
-    CHECK_EQ(sl_locker_write(l, &out, NULL), SL_OK);
+    CHECK_EQ(sl_locker_key_write(l, &out, NULL), SL_OK);
     return out;
 }
 
 static void locker__reads_what_it_writes(void)
 {
-    struct sl_sealed_locker back;
+    struct sl_locker_key back;
     struct scene s;
 
     scene_new(&s, 2, 3);
     SL_AUTO_CLEAR(buf) b = written(&s.locker);
-    CHECK_EQ(b.len, SL_LOCKER_FIXED + 62 + 74 + 16);
-    CHECK_EQ(sl_locker_read(sl_buf_view(&b), &back, NULL), SL_OK);
+    CHECK_EQ(b.len, SL_LOCKER_KEY_HEADER_BYTES + 62 + 74 + 16);
+    CHECK_EQ(sl_locker_key_read(sl_buf_view(&b), &back, NULL), SL_OK);
     SL_AUTO_CLEAR(buf) again = written(&back);
     CHECK(again.len == b.len && memcmp(again.at, b.at, b.len) == 0);
-    CHECK_EQ(sl_locker_check(&s.quorum, &back, NULL), SL_OK);
+    CHECK_EQ(sl_locker_key_verify(&s.quorum, &back, NULL), SL_OK);
     scene_end(&s);
 }
 
 /* QUORUM-11 */
 static void locker__without_room_or_a_recipient_is_not_written(void)
 {
-    SL_AUTO_CLEAR(buf) out = sl_buf_upto(SL_LOCKER_FIXED);
+    SL_AUTO_CLEAR(buf) out = sl_buf_upto(SL_LOCKER_KEY_HEADER_BYTES);
     struct sl_err err = { 0 };
     struct scene s;
 
     scene_new(&s, 2, 3);
-    CHECK(sl_locker_write(&s.locker, &out, NULL) != SL_OK && out.len == 0);
+    CHECK(sl_locker_key_write(&s.locker, &out, NULL) != SL_OK && out.len == 0);
     s.locker.recipient[0] = '\0';
-    CHECK_EQ(sl_locker_write(&s.locker, &out, &err), SL_E_BROKEN);
+    CHECK_EQ(sl_locker_key_write(&s.locker, &out, &err), SL_E_BROKEN);
     CHECK(says(&err, "public key is 0 bytes") && out.len == 0);
     scene_end(&s);
 }
@@ -228,15 +231,15 @@ static void locker__without_room_or_a_recipient_is_not_written(void)
 /* QUORUM-11 */
 static void locker__refuses_every_other_length(void)
 {
-    struct sl_sealed_locker back = { .epoch = 77 };
+    struct sl_locker_key back = { .epoch = 77 };
     struct scene s;
 
     scene_new(&s, 2, 3);
     SL_AUTO_CLEAR(buf) b = written(&s.locker);
     for (size_t len = 0; len < b.len; len++)
-        CHECK_EQ(sl_locker_read(view_of(b.at, len), &back, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_locker_key_read(view_of(b.at, len), &back, NULL), SL_E_BROKEN);
     CHECK_EQ(sl_buf_put(&b, view_of("", 1), NULL), SL_OK);
-    CHECK_EQ(sl_locker_read(sl_buf_view(&b), &back, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_locker_key_read(sl_buf_view(&b), &back, NULL), SL_E_BROKEN);
     CHECK_EQ(back.epoch, 77); /* untouched */
     scene_end(&s);
 }
@@ -271,11 +274,11 @@ static void locker__refuses_each_damaged_field(void)
     scene_new(&s, 2, 3);
     SL_AUTO_CLEAR(buf) b = written(&s.locker);
     for (size_t i = 0; i < sizeof damage / sizeof *damage; i++) {
-        SL_AUTO_CLEAR(buf) bad = sl_buf_upto(SL_LOCKER_BYTES_MAX);
-        struct sl_sealed_locker back = { .epoch = 77 };
+        SL_AUTO_CLEAR(buf) bad = sl_buf_upto(SL_LOCKER_KEY_BYTES_MAX);
+        struct sl_locker_key back = { .epoch = 77 };
         CHECK_EQ(sl_buf_put(&bad, sl_buf_view(&b), NULL), SL_OK);
         memset(bad.at + damage[i].offset, damage[i].byte, damage[i].count);
-        CHECK_EQ(sl_locker_read(sl_buf_view(&bad), &back, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_locker_key_read(sl_buf_view(&bad), &back, NULL), SL_E_BROKEN);
         CHECK_EQ(back.epoch, 77);
     }
     scene_end(&s);
@@ -283,7 +286,7 @@ static void locker__refuses_each_damaged_field(void)
 
 static void locker__bits_flipped_anywhere_are_noticed(void)
 {
-    struct sl_sealed_locker back;
+    struct sl_locker_key back;
     struct scene s;
 
     scene_new(&s, 2, 3);
@@ -291,8 +294,8 @@ static void locker__bits_flipped_anywhere_are_noticed(void)
     for (size_t at = 0; at < b.len; at++) { /* one bit of every byte */
         uint8_t bit = (uint8_t)(1u << at % 8);
         b.at[at] ^= bit;
-        CHECK(sl_locker_read(sl_buf_view(&b), &back, NULL) != SL_OK ||
-              sl_locker_check(&s.quorum, &back, NULL) != SL_OK);
+        CHECK(sl_locker_key_read(sl_buf_view(&b), &back, NULL) != SL_OK ||
+              sl_locker_key_verify(&s.quorum, &back, NULL) != SL_OK);
         b.at[at] ^= bit;
     }
     scene_end(&s);

@@ -12,19 +12,21 @@ enum { HERON = 0x71, IBIS = 0x72, SESSION = 0x73, OTHER_SESSION = 0x74 }; /* see
 static sl_rc find_after(struct scene *s, const struct sl_locker_text *before,
                         const struct sl_locker_text *t)
 {
-    SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_POST_INPUT_MAX);
+    SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX);
     const struct sl_locker_text *texts[] = { before, t };
     struct sl_locker_text got = { 0 };
 
     for (size_t i = before == NULL ? 1 : 0; i < 2; i++) {
-        SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_POST_TEXT_MAX);
+        SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
         CHECK_EQ(sl_locker_text_write(texts[i], &bytes, NULL), SL_OK);
-        CHECK_EQ(sl_post_write(SL_POST_LOCKER, sl_buf_view(&bytes), &letter, NULL), SL_OK);
+        CHECK_EQ(sl_armor_text_write(SL_ARMOR_TEXT_LOCKER, sl_buf_view(&bytes), &letter, NULL),
+                 SL_OK);
     }
     s->request.locker = t->key.locker;
     sl_rc rc = sl_locker_text_find(sl_buf_view(&letter), &s->quorum, &s->request, &got, NULL);
-    CHECK(rc != SL_OK || (strcmp(got.name, t->name) == 0 &&
-                          sl_same(got.key.c.bytes, t->key.c.bytes, sizeof got.key.c.bytes)));
+    CHECK(rc != SL_OK ||
+          (strcmp(got.name, t->name) == 0 &&
+           sl_constant_time_equal(got.key.c.bytes, t->key.c.bytes, sizeof got.key.c.bytes)));
     return rc;
 }
 
@@ -42,8 +44,8 @@ static void later_locker(struct scene *s, const char *name, struct sl_locker_tex
     (void)snprintf(ret->name, sizeof ret->name, "%s", name);
     for (int round = 0; round < 2; round++) {
         fixed_start();
-        CHECK_EQ(sl_locker_seal(&s->quorum, &id, 0, s->identity, &ret->key, NULL), SL_OK);
-        sl_later_locker_id(&ret->key, name, &id);
+        CHECK_EQ(sl_locker_key_encrypt(&s->quorum, &id, 0, s->identity, &ret->key, NULL), SL_OK);
+        sl_later_locker_id_from_key(&ret->key, name, &id);
     }
 }
 
@@ -68,24 +70,24 @@ static void claim(struct sl_locker_text *t, uint8_t author)
 static void statement(struct scene *s, uint8_t session, uint8_t author, const char *name,
                       struct sl_locker_text *ret)
 {
-    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_POST_TEXT_MAX);
+    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_ARMOR_TEXT_MAX);
     struct sl_sign_key signer = fixed_sign_key(session), writer = fixed_sign_key(author);
-    struct sl_entry_record r = { .kind = SL_ENTRY_TELLING, .claimed = 86400 };
+    struct sl_entry_record r = { .kind = SL_ENTRY_TESTIMONY, .claimed_time = 86400 };
     struct sl_id id;
 
-    *ret = (struct sl_locker_text){ .statement = true };
+    *ret = (struct sl_locker_text){ .is_statement = true };
     memcpy(r.production, s->quorum.production, sizeof r.production);
-    sl_sign_key_public(&signer, r.session);
-    sl_sign_key_public(&writer, ret->author);
-    sl_telling_key_id(r.session, &id);
-    CHECK_EQ(sl_locker_seal(&s->quorum, &id, 0, s->identity, &ret->key, NULL), SL_OK);
+    sl_sign_get_public_key(&signer, r.session);
+    sl_sign_get_public_key(&writer, ret->author);
+    sl_testimony_key_id(r.session, &id);
+    CHECK_EQ(sl_locker_key_encrypt(&s->quorum, &id, 0, s->identity, &ret->key, NULL), SL_OK);
     if (name != NULL) {
         (void)snprintf(ret->name, sizeof ret->name, "%s", name);
-        sl_statement_salt(&ret->key, ret->author, name, ret->salt);
+        sl_locker_text_make_author_salt(&ret->key, ret->author, name, ret->salt);
     }
     CHECK_EQ(sl_buf_put(&care, view_of(ret->salt, sizeof ret->salt), NULL), SL_OK);
-    CHECK_EQ(sl_locker_write(&ret->key, &care, NULL), SL_OK);
-    sl_sha256_of(sl_buf_view(&care), r.care_body);
+    CHECK_EQ(sl_locker_key_write(&ret->key, &care, NULL), SL_OK);
+    sl_sha256_of(sl_buf_view(&care), r.journal_body);
     sl_entry_record_write(&r, ret->record);
     sl_entry_record_sign(&signer, ret->record, ret->signature);
     claim(ret, author);
@@ -109,7 +111,7 @@ static void later_locker__fits_one_name_and_one_key(void)
     forged.key = s.locker; /* of the founding */
     CHECK_EQ(find(&s, &forged), SL_E_REFUSED);
     CHECK_EQ(find_after(&s, &forged, &t), SL_OK);
-    sl_later_locker_id(&forged.key, forged.name, &forged.key.locker);
+    sl_later_locker_id_from_key(&forged.key, forged.name, &forged.key.locker);
     CHECK_EQ(find(&s, &forged), SL_E_REFUSED);
     later_locker(&s, "a name\nwith lines", &forged); /* LTEXT-1 */
     CHECK_EQ(find(&s, &forged), SL_E_REFUSED);
@@ -126,8 +128,8 @@ static void statement__cannot_be_passed_off_as_anothers(void)
     statement(&s, SESSION, HERON, "heron", &heron);
     statement(&s, OTHER_SESSION, IBIS, "ibis", &ibis);
     CHECK_EQ(find_after(&s, &heron, &ibis), SL_OK);
-    CHECK_EQ(sl_statement_signs(&ibis), SL_SIGNS_NAME);
-    CHECK_EQ(sl_statement_day(&ibis), 86400);
+    CHECK_EQ(sl_locker_text_match_author(&ibis), SL_AUTHOR_MATCH_NAME);
+    CHECK_EQ(sl_locker_text_claimed_day(&ibis), 86400);
     forged = heron;
     forged.key = ibis.key;
     CHECK_EQ(find(&s, &forged), SL_E_REFUSED);
@@ -138,10 +140,10 @@ static void statement__cannot_be_passed_off_as_anothers(void)
     CHECK_EQ(find(&s, &forged), SL_E_REFUSED);
     forged.name[0] = '\0';
     CHECK_EQ(find(&s, &forged), SL_E_REFUSED);
-    sl_statement_salt(&forged.key, forged.author, "", forged.salt);
+    sl_locker_text_make_author_salt(&forged.key, forged.author, "", forged.salt);
     CHECK_EQ(find(&s, &forged), SL_E_REFUSED);
     forged = ibis;
-    forged.statement = false;
+    forged.is_statement = false;
     CHECK_EQ(find(&s, &forged), SL_E_REFUSED);
     scene_end(&s);
 }
@@ -156,7 +158,8 @@ static void statement__without_a_signed_name_gets_none(void)
     for (size_t i = 0; i < 2; i++) {
         statement(&s, SESSION, IBIS, signs[i], &t);
         CHECK_EQ(find(&s, &t), SL_OK);
-        CHECK_EQ(sl_statement_signs(&t), i == 0 ? SL_SIGNS_NO_AUTHOR : SL_SIGNS_KEY);
+        CHECK_EQ(sl_locker_text_match_author(&t),
+                 i == 0 ? SL_AUTHOR_MATCH_UNSTATED : SL_AUTHOR_MATCH_KEY);
         t.name[0] = 'x';
         CHECK_EQ(find(&s, &t), SL_E_REFUSED);
     }

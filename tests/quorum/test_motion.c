@@ -12,9 +12,9 @@
 
 static bool reads(struct sl_view text)
 {
-    struct sl_quorum_order o = { .epoch = 77 };
+    struct sl_motion_text o = { .epoch = 77 };
     struct sl_err err = { 0 };
-    sl_rc rc = sl_quorum_order_read(text, &o, &err);
+    sl_rc rc = sl_motion_text_read(text, &o, &err);
 
     if (rc == SL_OK)
         return true;
@@ -26,8 +26,8 @@ static bool reads(struct sl_view text)
 /* ORDER-1 */
 static void order__of_a_maker_is_this_text(void)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ORDER_TEXT_MAX);
-    struct sl_quorum_order o, back;
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_MOTION_TEXT_MAX);
+    struct sl_motion_text o, back;
     uint8_t hash[SL_SHA256_BYTES];
     struct scene s;
 
@@ -37,18 +37,18 @@ static void order__of_a_maker_is_this_text(void)
     CHECK(sl_view_is(sl_buf_view(&text), FOR_IT));
     sl_sha256_of(sl_buf_view(&text), hash);
     CHECK(memcmp(o.hash, hash, sizeof hash) == 0);
-    CHECK_EQ(sl_quorum_order_read(sl_buf_view(&text), &back, NULL), SL_OK);
+    CHECK_EQ(sl_motion_text_read(sl_buf_view(&text), &back, NULL), SL_OK);
     CHECK(memcmp(back.hash, hash, sizeof hash) == 0);
-    CHECK(!back.of_trustees && strcmp(back.maker.alias, "reza") == 0);
-    CHECK_EQ(sl_quorum_order_check(&back, &s.quorum, NULL), SL_OK);
+    CHECK(!back.replaces_trustees && strcmp(back.new_admin.alias, "reza") == 0);
+    CHECK_EQ(sl_motion_text_check_quorum(&back, &s.quorum, NULL), SL_OK);
     scene_end(&s);
 }
 
 static void order__of_trustees_reads_what_it_writes(void)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ORDER_TEXT_MAX);
-    SL_AUTO_CLEAR(buf) again = sl_buf_upto(SL_ORDER_TEXT_MAX);
-    struct sl_quorum_order back;
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_MOTION_TEXT_MAX);
+    SL_AUTO_CLEAR(buf) again = sl_buf_upto(SL_MOTION_TEXT_MAX);
+    struct sl_motion_text back;
     struct scene s;
     struct heirs h;
 
@@ -56,11 +56,11 @@ static void order__of_trustees_reads_what_it_writes(void)
     heirs_new(&h, &s.quorum, 2, 16, 1u << 2 | 1u << 9 | 1u << 16);
     heirs_text(&h.order, &text);
     CHECK(memmem(text.at, text.len, "\n# dealers: 2 9 16\n", 19) != NULL);
-    CHECK_EQ(sl_quorum_order_read(sl_buf_view(&text), &back, NULL), SL_OK);
-    CHECK_EQ(sl_quorum_order_check(&back, &s.quorum, NULL), SL_OK);
-    CHECK(back.of_trustees && back.need == 2 && back.count == 16);
+    CHECK_EQ(sl_motion_text_read(sl_buf_view(&text), &back, NULL), SL_OK);
+    CHECK_EQ(sl_motion_text_check_quorum(&back, &s.quorum, NULL), SL_OK);
+    CHECK(back.replaces_trustees && back.need == 2 && back.count == 16);
     CHECK_EQ(back.dealers, h.order.dealers);
-    CHECK(strcmp(back.trustees[3].card.name, "Dé ") == 0); /* its blank, too */
+    CHECK(strcmp(back.trustees[3].contact.name, "Dé ") == 0); /* its blank, too */
     heirs_text(&back, &again);
     CHECK(again.len == text.len && memcmp(again.at, text.at, text.len) == 0);
     heirs_end(&h);
@@ -70,18 +70,18 @@ static void order__of_trustees_reads_what_it_writes(void)
 /* Two people who list the same makers order the same. */
 static void makers__stand_in_one_order(void)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ORDER_TEXT_MAX);
-    SL_AUTO_CLEAR(buf) turned = sl_buf_upto(SL_ORDER_TEXT_MAX);
-    struct sl_quorum_order o;
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_MOTION_TEXT_MAX);
+    SL_AUTO_CLEAR(buf) turned = sl_buf_upto(SL_MOTION_TEXT_MAX);
+    struct sl_motion_text o;
     struct scene s;
 
     scene_new(&s, 2, 3);
     heirs_maker(&s.quorum, &o);
-    for (o.maker_count = 0; o.maker_count < SL_ORDER_MAKERS_MAX; o.maker_count++)
-        fixed_public((uint8_t)(100 + o.maker_count), o.makers[o.maker_count].key);
+    for (o.admin_count = 0; o.admin_count < SL_MOTION_ADMINS_MAX; o.admin_count++)
+        fixed_public((uint8_t)(100 + o.admin_count), o.admins[o.admin_count].key);
     heirs_text(&o, &text);
-    for (size_t i = 0; i < SL_ORDER_MAKERS_MAX; i++)
-        fixed_public((uint8_t)(100 + (i + 5) * 7 % SL_ORDER_MAKERS_MAX), o.makers[i].key);
+    for (size_t i = 0; i < SL_MOTION_ADMINS_MAX; i++)
+        fixed_public((uint8_t)(100 + (i + 5) * 7 % SL_MOTION_ADMINS_MAX), o.admins[i].key);
     heirs_text(&o, &turned);
     CHECK(turned.len == text.len && memcmp(turned.at, text.at, text.len) == 0);
     CHECK(reads(sl_buf_view(&text)));
@@ -121,8 +121,8 @@ static void order__of_another_spelling_is_none(void)
 /* One bit anywhere of an order with cards: either none, or another order. */
 static void order__of_which_a_bit_was_changed_is_never_the_same(void)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ORDER_TEXT_MAX);
-    struct sl_quorum_order back;
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_MOTION_TEXT_MAX);
+    struct sl_motion_text back;
     struct scene s;
     struct heirs h;
 
@@ -132,7 +132,7 @@ static void order__of_which_a_bit_was_changed_is_never_the_same(void)
     size_t first_card = (size_t)((uint8_t *)memmem(text.at, text.len, "# trustee", 9) - text.at);
     for (size_t bit = 0; bit < 8 * text.len; bit += CHECK_SPARSE) {
         text.at[bit / 8] ^= (uint8_t)(1u << bit % 8);
-        if (sl_quorum_order_read(sl_buf_view(&text), &back, NULL) == SL_OK) {
+        if (sl_motion_text_read(sl_buf_view(&text), &back, NULL) == SL_OK) {
             CHECK(memcmp(back.hash, h.order.hash, sizeof back.hash) != 0);
             /* Of a card only what people call its person here. */
             CHECK(bit / 8 < first_card || strcmp(back.trustees[0].alias, "ana") != 0 ||
@@ -146,82 +146,82 @@ static void order__of_which_a_bit_was_changed_is_never_the_same(void)
 
 /* ---- what cannot be ordered ---- */
 
-static void need_one(struct sl_quorum_order *o)
+static void need_one(struct sl_motion_text *o)
 {
     o->need = 1;
 }
 
-static void need_more_than_there_are(struct sl_quorum_order *o)
+static void need_more_than_there_are(struct sl_motion_text *o)
 {
     o->need = 4;
 }
 
-static void have_seventeen(struct sl_quorum_order *o)
+static void have_seventeen(struct sl_motion_text *o)
 {
     o->count = SL_TRUSTEES_MAX + 1;
 }
 
-static void have_nobody_deal(struct sl_quorum_order *o)
+static void have_nobody_deal(struct sl_motion_text *o)
 {
     o->dealers = 0;
 }
 
-static void have_trustee_0_deal(struct sl_quorum_order *o)
+static void have_trustee_0_deal(struct sl_motion_text *o)
 {
     o->dealers |= 1;
 }
 
-static void have_trustee_17_deal(struct sl_quorum_order *o)
+static void have_trustee_17_deal(struct sl_motion_text *o)
 {
     o->dealers |= 1u << 17;
 }
 
-static void name_one_twice(struct sl_quorum_order *o)
+static void name_one_twice(struct sl_motion_text *o)
 {
     (void)snprintf(o->trustees[2].alias, sizeof o->trustees[2].alias, "ana");
 }
 
-static void have_one_card_twice(struct sl_quorum_order *o)
+static void have_one_card_twice(struct sl_motion_text *o)
 {
-    o->trustees[2].card = o->trustees[0].card;
+    o->trustees[2].contact = o->trustees[0].contact;
 }
 
-static void have_a_maker_twice(struct sl_quorum_order *o)
+static void have_a_maker_twice(struct sl_motion_text *o)
 {
-    o->makers[o->maker_count++] = o->makers[0];
+    o->admins[o->admin_count++] = o->admins[0];
 }
 
-static void have_no_maker(struct sl_quorum_order *o)
+static void have_no_maker(struct sl_motion_text *o)
 {
-    o->maker_count = 0;
+    o->admin_count = 0;
 }
 
-static void have_a_maker_as_trustee(struct sl_quorum_order *o)
+static void have_a_maker_as_trustee(struct sl_motion_text *o)
 {
-    memcpy(o->makers[0].key, o->trustees[1].card.sign, sizeof o->makers[0].key);
+    memcpy(o->admins[0].key, o->trustees[1].contact.sign_key, sizeof o->admins[0].key);
 }
 
-static void call_a_maker_nothing(struct sl_quorum_order *o)
+static void call_a_maker_nothing(struct sl_motion_text *o)
 {
-    o->makers[0].alias[0] = '\0';
+    o->admins[0].alias[0] = '\0';
 }
 
-static void call_a_trustee_two_words(struct sl_quorum_order *o)
+static void call_a_trustee_two_words(struct sl_motion_text *o)
 {
     (void)snprintf(o->trustees[1].alias, sizeof o->trustees[1].alias, "b o");
 }
 
-static void rename_a_card(struct sl_quorum_order *o)
+static void rename_a_card(struct sl_motion_text *o)
 {
-    (void)snprintf(o->trustees[1].card.name, sizeof o->trustees[1].card.name, "Reza");
+    (void)snprintf(o->trustees[1].contact.name, sizeof o->trustees[1].contact.name, "Reza");
 }
 
-static void put_a_recipient_on_a_card(struct sl_quorum_order *o)
+static void put_a_recipient_on_a_card(struct sl_motion_text *o)
 {
-    o->trustees[1].card.recipient = fixed_recipient(FIXED_CARE);
+    o->trustees[1].contact.recipient = fixed_recipient(FIXED_CARE);
 }
 
-static void come_after_the_last_epoch(struct sl_quorum_order *o)
+static void come_after_the_last_epoch(struct sl_motion_text *o)
 {
     o->epoch = UINT32_MAX;
 }
@@ -229,7 +229,7 @@ static void come_after_the_last_epoch(struct sl_quorum_order *o)
 static void order__says_what_cannot_be_ordered(void)
 {
     static const struct {
-        void (*change)(struct sl_quorum_order *o);
+        void (*change)(struct sl_motion_text *o);
         const char *says;
     } bad[] = {
         { need_one, "1 of 3" },
@@ -255,11 +255,11 @@ static void order__says_what_cannot_be_ordered(void)
     scene_new(&s, 2, 3);
     heirs_new(&h, &s.quorum, 2, 3, 2 | 8);
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
-        SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ORDER_TEXT_MAX);
-        struct sl_quorum_order o = h.order;
+        SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_MOTION_TEXT_MAX);
+        struct sl_motion_text o = h.order;
         struct sl_err err = { 0 };
         bad[i].change(&o);
-        CHECK_EQ(sl_quorum_order_write(&o, &text, &err), SL_E_USAGE);
+        CHECK_EQ(sl_motion_text_write(&o, &text, &err), SL_E_USAGE);
         CHECK(says(&err, bad[i].says) && text.len == 0);
     }
     heirs_end(&h);
@@ -268,25 +268,25 @@ static void order__says_what_cannot_be_ordered(void)
 
 /* ---- by whom it cannot be ordered ---- */
 
-static void refused(const struct sl_quorum_order *o, const struct sl_quorum *q, const char *what)
+static void refused(const struct sl_motion_text *o, const struct sl_quorum *q, const char *what)
 {
     struct sl_err err = { 0 };
 
-    CHECK_EQ(sl_quorum_order_check(o, q, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_motion_text_check_quorum(o, q, &err), SL_E_REFUSED);
     CHECK(says(&err, what));
 }
 
 /* ORDER-1, ORDER-6 */
 static void order__is_of_one_quorum_and_its_dealers_suffice(void)
 {
-    struct sl_quorum_order o;
+    struct sl_motion_text o;
     struct sl_quorum q;
     struct scene s;
     struct heirs h;
 
     scene_new(&s, 2, 3);
     heirs_new(&h, &s.quorum, 2, 3, 2 | 8);
-    CHECK_EQ(sl_quorum_order_check(&h.order, &s.quorum, NULL), SL_OK);
+    CHECK_EQ(sl_motion_text_check_quorum(&h.order, &s.quorum, NULL), SL_OK);
     q = s.quorum;
     q.production[0] ^= 1;
     refused(&h.order, &q, "another production");
@@ -300,10 +300,10 @@ static void order__is_of_one_quorum_and_its_dealers_suffice(void)
         refused(&o, &s.quorum, "2 of the 3 current trustees");
     }
     q = s.quorum; /* cy keeps the old key, which a seized home would have for ever */
-    memcpy(q.keys[0], h.order.trustees[2].card.sign, sizeof q.keys[0]);
+    memcpy(q.keys[0], h.order.trustees[2].contact.sign_key, sizeof q.keys[0]);
     refused(&h.order, &q, "'cy' has the key of a current trustee");
     heirs_maker(&s.quorum, &o);
-    memcpy(o.maker.key, s.quorum.keys[2], sizeof o.maker.key);
+    memcpy(o.new_admin.key, s.quorum.keys[2], sizeof o.new_admin.key);
     refused(&o, &s.quorum, "'reza' is a trustee");
     heirs_end(&h);
     scene_end(&s);

@@ -15,16 +15,18 @@ static struct sl_buf answer_text(struct scene *s, struct sl_answer *a)
 
     scene_new(s, 2, 3);
     scene_answer(s, 1, a);
-    CHECK_EQ(sl_post_write(SL_POST_ANSWER, view_of(a->bytes, sizeof a->bytes), &text, NULL), SL_OK);
+    CHECK_EQ(
+        sl_armor_text_write(SL_ARMOR_TEXT_ANSWER, view_of(a->bytes, sizeof a->bytes), &text, NULL),
+        SL_OK);
     return text;
 }
 
-static bool reads_as(struct sl_view letter, enum sl_post_kind kind, size_t index,
+static bool reads_as(struct sl_view letter, enum sl_armor_text_kind kind, size_t index,
                      struct sl_view want)
 {
     SL_AUTO_CLEAR(buf) got = sl_buf_upto(LETTER_MAX);
     struct sl_err err = { 0 };
-    sl_rc rc = sl_post_read(kind, letter, index, &got, &err);
+    sl_rc rc = sl_armor_text_read(kind, letter, index, &got, &err);
 
     if (rc != SL_OK)
         printf("# %s\n", err.text);
@@ -66,8 +68,8 @@ static void post__of_an_answer_fits_1500_characters(void)
     struct scene s;
     SL_AUTO_CLEAR(buf) text = answer_text(&s, &a);
 
-    CHECK(text.len <= SL_POST_TEXT_MAX);
-    CHECK(reads_as(sl_buf_view(&text), SL_POST_ANSWER, 0, view_of(a.bytes, sizeof a.bytes)));
+    CHECK(text.len <= SL_ARMOR_TEXT_MAX);
+    CHECK(reads_as(sl_buf_view(&text), SL_ARMOR_TEXT_ANSWER, 0, view_of(a.bytes, sizeof a.bytes)));
     for (size_t i = 0, column = 0; i < text.len; i++) {
         column = text.at[i] == '\n' ? 0 : column + 1;
         CHECK(column <= 64 && (text.at[i] == '\n' || (text.at[i] >= ' ' && text.at[i] < 0x7f)));
@@ -87,12 +89,12 @@ static void post__of_a_sealed_answer_fits_too(void)
 
     scene_new(&s, 2, 3);
     scene_answer(&s, 1, &a);
-    CHECK_EQ(sl_age_seal(&to, 1, view_of(a.bytes, SL_ANSWER_BYTES), &sealed, NULL), SL_OK);
+    CHECK_EQ(sl_age_encrypt(&to, 1, view_of(a.bytes, SL_ANSWER_BYTES), &sealed, NULL), SL_OK);
     CHECK_EQ(sealed.len, 980);
-    CHECK_EQ(sl_post_write(SL_POST_ANSWER, sl_buf_view(&sealed), &text, NULL), SL_OK);
-    CHECK(text.len <= SL_POST_TEXT_MAX);
-    CHECK_EQ(sl_post_read(SL_POST_ANSWER, sl_buf_view(&text), 0, &got, NULL), SL_OK);
-    CHECK_EQ(sl_age_open(sl_buf_view(&got), &care, 1, &plain, NULL), SL_OK);
+    CHECK_EQ(sl_armor_text_write(SL_ARMOR_TEXT_ANSWER, sl_buf_view(&sealed), &text, NULL), SL_OK);
+    CHECK(text.len <= SL_ARMOR_TEXT_MAX);
+    CHECK_EQ(sl_armor_text_read(SL_ARMOR_TEXT_ANSWER, sl_buf_view(&text), 0, &got, NULL), SL_OK);
+    CHECK_EQ(sl_age_decrypt(sl_buf_view(&got), &care, 1, &plain, NULL), SL_OK);
     CHECK(plain.len == SL_ANSWER_BYTES && memcmp(plain.at, a.bytes, plain.len) == 0);
     sl_age_identity_free(care);
     scene_end(&s);
@@ -101,21 +103,21 @@ static void post__of_a_sealed_answer_fits_too(void)
 /* A person's card, the longest there is, with a name that mail programs would chew on. */
 static void post__of_a_card_survives_mail(void)
 {
-    SL_AUTO_CLEAR(buf) card = sl_buf_upto(SL_CARD_BYTES_MAX), text = sl_buf_upto(LETTER_MAX),
+    SL_AUTO_CLEAR(buf) card = sl_buf_upto(SL_CONTACT_BYTES_MAX), text = sl_buf_upto(LETTER_MAX),
                        letter = sl_buf_upto(LETTER_MAX), got = sl_buf_upto(LETTER_MAX);
     struct sl_age_identity *ana = fixed_identity(FIXED_LOCKER);
-    struct sl_person_card back;
+    struct sl_contact_info back;
     static const char name[] = "> -----END SAFELIGHT CARD----- = From me 01234567890123456789 ok";
 
-    CHECK_EQ(sl_card_write(name, ana, &card, NULL), SL_OK);
+    CHECK_EQ(sl_contact_file_create(name, ana, &card, NULL), SL_OK);
     CHECK_EQ(strlen(name), SL_PERSON_NAME_MAX);
-    CHECK_EQ(sl_post_write(SL_POST_CARD, sl_buf_view(&card), &text, NULL), SL_OK);
-    CHECK(text.len < SL_POST_TEXT_MAX / 2 &&
+    CHECK_EQ(sl_armor_text_write(SL_ARMOR_TEXT_CONTACT, sl_buf_view(&card), &text, NULL), SL_OK);
+    CHECK(text.len < SL_ARMOR_TEXT_MAX / 2 &&
           memmem(text.at, 31, "-----BEGIN SAFELIGHT CARD-----\n", 31) == text.at);
     put(&letter, "Dear Bo,\nmy card:\n");
     rewrap(sl_buf_view(&text), 50, "> ", "\r\n", &letter);
-    CHECK_EQ(sl_post_read(SL_POST_CARD, sl_buf_view(&letter), 0, &got, NULL), SL_OK);
-    CHECK_EQ(sl_card_read(sl_buf_view(&got), &back, NULL), SL_OK);
+    CHECK_EQ(sl_armor_text_read(SL_ARMOR_TEXT_CONTACT, sl_buf_view(&letter), 0, &got, NULL), SL_OK);
+    CHECK_EQ(sl_contact_file_parse(sl_buf_view(&got), &back, NULL), SL_OK);
     CHECK(strcmp(back.name, name) == 0);
     sl_age_identity_free(ana);
 }
@@ -127,15 +129,15 @@ static void post__of_one_kind_is_not_read_as_another(void)
                                          "the part of a request that identifies the locker" };
     static const char *const lines[] = { "REQUEST", "ANSWER", "CARD", "LOCKER" };
 
-    for (enum sl_post_kind is = 0; is < SL_POST_KINDS; is++)
-        for (enum sl_post_kind want = 0; want < SL_POST_KINDS; want++) {
+    for (enum sl_armor_text_kind is = 0; is < SL_ARMOR_TEXT_KINDS; is++)
+        for (enum sl_armor_text_kind want = 0; want < SL_ARMOR_TEXT_KINDS; want++) {
             SL_AUTO_CLEAR(buf) text = sl_buf_upto(LETTER_MAX), got = sl_buf_upto(LETTER_MAX);
             struct sl_err err = { 0 };
             char sentence[96], body[64] = "", forged[256];
             if (is == want)
                 continue;
-            CHECK_EQ(sl_post_write(is, view_text("some bytes"), &text, NULL), SL_OK);
-            CHECK_EQ(sl_post_read(want, sl_buf_view(&text), 0, &got, &err), SL_E_USAGE);
+            CHECK_EQ(sl_armor_text_write(is, view_text("some bytes"), &text, NULL), SL_OK);
+            CHECK_EQ(sl_armor_text_read(want, sl_buf_view(&text), 0, &got, &err), SL_E_USAGE);
             (void)snprintf(sentence, sizeof sentence, "this is %s, not %s", names[is], names[want]);
             CHECK(says(&err, sentence));
             const uint8_t *first = memchr(text.at, '\n', text.len);
@@ -143,7 +145,7 @@ static void post__of_one_kind_is_not_read_as_another(void)
             (void)snprintf(forged, sizeof forged,
                            "-----BEGIN SAFELIGHT %s-----\n%s\n-----END SAFELIGHT %s-----\n",
                            lines[want], body, lines[want]);
-            CHECK_EQ(sl_post_read(want, view_text(forged), 0, &got, &err), SL_E_BROKEN);
+            CHECK_EQ(sl_armor_text_read(want, view_text(forged), 0, &got, &err), SL_E_BROKEN);
             CHECK(says(&err, "changed in transit") && got.len == 0);
         }
 }
@@ -158,14 +160,14 @@ static void post__of_the_longest_request_fits_too(void)
     memset(s.request.reason, 'a', SL_REQUEST_REASON_MAX);
     scene_sign_request(&s);
     struct sl_view bytes = sl_buf_view(&s.request_bytes);
-    CHECK_EQ(sl_post_write(SL_POST_REQUEST, bytes, &text, NULL), SL_OK);
-    CHECK(text.len <= SL_POST_TEXT_MAX);
-    CHECK(reads_as(sl_buf_view(&text), SL_POST_REQUEST, 0, bytes));
+    CHECK_EQ(sl_armor_text_write(SL_ARMOR_TEXT_REQUEST, bytes, &text, NULL), SL_OK);
+    CHECK(text.len <= SL_ARMOR_TEXT_MAX);
+    CHECK(reads_as(sl_buf_view(&text), SL_ARMOR_TEXT_REQUEST, 0, bytes));
     memset(s.request.recipient, 'a', SL_RECIPIENT_MAX); /* a recipient that is longer some day */
     s.request.recipient[SL_RECIPIENT_MAX] = '\0';
     scene_sign_request(&s);
     text.len = 0;
-    CHECK_EQ(sl_post_write(SL_POST_REQUEST, sl_buf_view(&s.request_bytes), &text, &err),
+    CHECK_EQ(sl_armor_text_write(SL_ARMOR_TEXT_REQUEST, sl_buf_view(&s.request_bytes), &text, &err),
              SL_E_USAGE);
     CHECK(says(&err, "1500 characters") && text.len == 0);
     scene_end(&s);
@@ -179,13 +181,13 @@ static void post__fits_1500_characters_to_the_last_byte(void)
     memset(bytes, 0xa5, sizeof bytes);
     for (size_t len = 1; len <= sizeof bytes; len++) {
         SL_AUTO_CLEAR(buf) text = sl_buf_upto(LETTER_MAX);
-        sl_rc rc = sl_post_write(SL_POST_ANSWER, view_of(bytes, len), &text, NULL);
-        CHECK(rc == SL_OK ? text.len <= SL_POST_TEXT_MAX : rc == SL_E_USAGE);
+        sl_rc rc = sl_armor_text_write(SL_ARMOR_TEXT_ANSWER, view_of(bytes, len), &text, NULL);
+        CHECK(rc == SL_OK ? text.len <= SL_ARMOR_TEXT_MAX : rc == SL_E_USAGE);
         if (rc != SL_OK)
             continue;
         CHECK(longest == len - 1); /* no gaps */
         longest = len;
-        CHECK(reads_as(sl_buf_view(&text), SL_POST_ANSWER, 0, view_of(bytes, len)));
+        CHECK(reads_as(sl_buf_view(&text), SL_ARMOR_TEXT_ANSWER, 0, view_of(bytes, len)));
     }
     CHECK_EQ(longest, 1053);
 }
@@ -227,8 +229,8 @@ static void post__survives_what_mail_programs_do(void)
         put(&letter, "Dear Bo,\n\nhere it is. -----\n\n");
         rewrap(sl_buf_view(&text), damage[i].columns, damage[i].begin, damage[i].end, &letter);
         put(&letter, "\n-- \nAna, Tel. +98 =3D\n");
-        bool good =
-            reads_as(sl_buf_view(&letter), SL_POST_ANSWER, 0, view_of(a.bytes, sizeof a.bytes));
+        bool good = reads_as(sl_buf_view(&letter), SL_ARMOR_TEXT_ANSWER, 0,
+                             view_of(a.bytes, sizeof a.bytes));
         if (!good)
             printf("# not after: %s\n", damage[i].why);
         CHECK(good);
@@ -249,7 +251,8 @@ static void post__survives_long_dashes(void)
         else
             CHECK_EQ(sl_buf_put(&letter, view_of(text.at + i, 1), NULL), SL_OK);
     }
-    CHECK(reads_as(sl_buf_view(&letter), SL_POST_ANSWER, 0, view_of(a.bytes, sizeof a.bytes)));
+    CHECK(
+        reads_as(sl_buf_view(&letter), SL_ARMOR_TEXT_ANSWER, 0, view_of(a.bytes, sizeof a.bytes)));
     scene_end(&s);
 }
 
@@ -264,25 +267,28 @@ static void post__reads_each_of_several_in_one_letter(void)
     for (unsigned i = 0; i < 2; i++) {
         scene_answer(&s, i + 1, &a[i]);
         put(&letter, "and another:\n");
-        CHECK_EQ(sl_post_write(SL_POST_ANSWER, view_of(a[i].bytes, SL_ANSWER_BYTES), &letter, NULL),
+        CHECK_EQ(sl_armor_text_write(SL_ARMOR_TEXT_ANSWER, view_of(a[i].bytes, SL_ANSWER_BYTES),
+                                     &letter, NULL),
                  SL_OK);
     }
     struct sl_view bytes = sl_buf_view(&s.request_bytes);
-    CHECK_EQ(sl_post_write(SL_POST_REQUEST, bytes, &letter, NULL), SL_OK);
+    CHECK_EQ(sl_armor_text_write(SL_ARMOR_TEXT_REQUEST, bytes, &letter, NULL), SL_OK);
     for (unsigned i = 0; i < 2; i++)
-        CHECK(reads_as(sl_buf_view(&letter), SL_POST_ANSWER, i, view_of(a[i].bytes, 780)));
-    CHECK(reads_as(sl_buf_view(&letter), SL_POST_REQUEST, 0, bytes));
-    CHECK_EQ(sl_post_read(SL_POST_ANSWER, sl_buf_view(&letter), 2, &got, &err), SL_E_MISSING);
+        CHECK(reads_as(sl_buf_view(&letter), SL_ARMOR_TEXT_ANSWER, i, view_of(a[i].bytes, 780)));
+    CHECK(reads_as(sl_buf_view(&letter), SL_ARMOR_TEXT_REQUEST, 0, bytes));
+    CHECK_EQ(sl_armor_text_read(SL_ARMOR_TEXT_ANSWER, sl_buf_view(&letter), 2, &got, &err),
+             SL_E_MISSING);
     CHECK(says(&err, "no further"));
-    CHECK_EQ(sl_post_read(SL_POST_ANSWER, sl_buf_view(&letter), SL_POST_TEXTS_MAX, &got, &err),
+    CHECK_EQ(sl_armor_text_read(SL_ARMOR_TEXT_ANSWER, sl_buf_view(&letter), SL_ARMOR_TEXTS_MAX,
+                                &got, &err),
              SL_E_MISSING);
     scene_end(&s);
 }
 
-static sl_rc refusal_of(struct sl_view letter, enum sl_post_kind kind, struct sl_err *err)
+static sl_rc refusal_of(struct sl_view letter, enum sl_armor_text_kind kind, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) got = sl_buf_upto(LETTER_MAX);
-    sl_rc rc = sl_post_read(kind, letter, 0, &got, err);
+    sl_rc rc = sl_armor_text_read(kind, letter, 0, &got, err);
 
     CHECK_EQ(got.len, 0);
     return rc;
@@ -299,7 +305,7 @@ static void post__that_holds_next_to_nothing_is_refused(void)
         (void)snprintf(letter, sizeof letter,
                        "-----BEGIN SAFELIGHT CARD-----\n%s\n-----END SAFELIGHT CARD-----\n",
                        bodies[i]);
-        CHECK_EQ(refusal_of(view_text(letter), SL_POST_CARD, &err), SL_E_BROKEN);
+        CHECK_EQ(refusal_of(view_text(letter), SL_ARMOR_TEXT_CONTACT, &err), SL_E_BROKEN);
         CHECK(says(&err, "changed in transit"));
     }
 }
@@ -307,23 +313,25 @@ static void post__that_holds_next_to_nothing_is_refused(void)
 /* Each its own message and way out. */
 static void post__says_what_is_wrong_with_a_letter(void)
 {
-    static uint8_t huge[SL_POST_INPUT_MAX + 1];
+    static uint8_t huge[SL_ARMOR_TEXT_INPUT_MAX + 1];
     struct sl_err err = { 0 };
     struct sl_answer a;
     struct scene s;
     SL_AUTO_CLEAR(buf) text = answer_text(&s, &a);
 
-    CHECK_EQ(refusal_of(view_text("Dear Bo, I say yes."), SL_POST_ANSWER, &err), SL_E_MISSING);
-    CHECK_EQ(refusal_of(view_text(""), SL_POST_ANSWER, &err), SL_E_MISSING);
-    CHECK_EQ(refusal_of(sl_buf_view(&text), SL_POST_REQUEST, &err), SL_E_USAGE);
+    CHECK_EQ(refusal_of(view_text("Dear Bo, I say yes."), SL_ARMOR_TEXT_ANSWER, &err),
+             SL_E_MISSING);
+    CHECK_EQ(refusal_of(view_text(""), SL_ARMOR_TEXT_ANSWER, &err), SL_E_MISSING);
+    CHECK_EQ(refusal_of(sl_buf_view(&text), SL_ARMOR_TEXT_REQUEST, &err), SL_E_USAGE);
     CHECK(says(&err, "a trustee's answer, not a request"));
-    CHECK_EQ(refusal_of(view_of(text.at, text.len - 40), SL_POST_ANSWER, &err), SL_E_BROKEN);
+    CHECK_EQ(refusal_of(view_of(text.at, text.len - 40), SL_ARMOR_TEXT_ANSWER, &err), SL_E_BROKEN);
     CHECK(says(&err, "last line is missing"));
-    CHECK_EQ(refusal_of(view_of(huge, sizeof huge), SL_POST_ANSWER, &err), SL_E_USAGE);
-    CHECK_EQ(refusal_of(view_of(huge, sizeof huge - 1), SL_POST_ANSWER, &err), SL_E_MISSING);
+    CHECK_EQ(refusal_of(view_of(huge, sizeof huge), SL_ARMOR_TEXT_ANSWER, &err), SL_E_USAGE);
+    CHECK_EQ(refusal_of(view_of(huge, sizeof huge - 1), SL_ARMOR_TEXT_ANSWER, &err), SL_E_MISSING);
     text.len = 0;
-    CHECK_EQ(sl_post_write(SL_POST_REQUEST, sl_buf_view(&s.request_bytes), &text, NULL), SL_OK);
-    CHECK_EQ(refusal_of(sl_buf_view(&text), SL_POST_ANSWER, &err), SL_E_USAGE);
+    CHECK_EQ(sl_armor_text_write(SL_ARMOR_TEXT_REQUEST, sl_buf_view(&s.request_bytes), &text, NULL),
+             SL_OK);
+    CHECK_EQ(refusal_of(sl_buf_view(&text), SL_ARMOR_TEXT_ANSWER, &err), SL_E_USAGE);
     CHECK(says(&err, "a request, not a trustee's answer"));
     scene_end(&s);
 }
@@ -344,14 +352,14 @@ static void post__notices_every_letter_that_changed(void)
         if (was == '\n')
             continue;
         text.at[at] = was == 'A' ? 'B' : 'A';
-        CHECK_EQ(refusal_of(sl_buf_view(&text), SL_POST_ANSWER, &err), SL_E_BROKEN);
+        CHECK_EQ(refusal_of(sl_buf_view(&text), SL_ARMOR_TEXT_ANSWER, &err), SL_E_BROKEN);
         text.at[at] = '*'; /* not a letter of ours at all */
-        CHECK_EQ(refusal_of(sl_buf_view(&text), SL_POST_ANSWER, &err), SL_E_BROKEN);
+        CHECK_EQ(refusal_of(sl_buf_view(&text), SL_ARMOR_TEXT_ANSWER, &err), SL_E_BROKEN);
         CHECK(says(&err, "changed in transit"));
         text.at[at] = was;
         CHECK_EQ(sl_buf_put(&bad, view_of(text.at, at), NULL), SL_OK); /* lost */
         CHECK_EQ(sl_buf_put(&bad, view_of(text.at + at + 1, text.len - at - 1), NULL), SL_OK);
-        CHECK_EQ(refusal_of(sl_buf_view(&bad), SL_POST_ANSWER, &err), SL_E_BROKEN);
+        CHECK_EQ(refusal_of(sl_buf_view(&bad), SL_ARMOR_TEXT_ANSWER, &err), SL_E_BROKEN);
     }
     scene_end(&s);
 }

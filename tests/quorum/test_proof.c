@@ -27,7 +27,7 @@ static size_t read_points(struct sl_view list, struct sl_point ret[BATCH_MAX])
 
     while (c.left > 0 && count < BATCH_MAX) {
         foreign_unhex(sl_cur_take(&c, 64), &bytes);
-        CHECK(bytes.len == 32 && sl_point_read(bytes.at, &ret[count]));
+        CHECK(bytes.len == 32 && sl_point_decode(bytes.at, &ret[count]));
         count++;
         (void)sl_cur_take(&c, c.left > 0 ? 1 : 0); /* the comma */
     }
@@ -45,7 +45,7 @@ static void tweak(const struct vector *v, struct sl_view context, struct sl_scal
 
     CHECK_EQ(sl_buf_put(&dst, view_text("HashToScalar-"), NULL), SL_OK);
     CHECK_EQ(sl_buf_put(&dst, context, NULL), SL_OK);
-    sl_scalar_hash(sl_buf_view(&dst), pieces, 3, &m);
+    sl_group_hash_to_scalar(sl_buf_view(&dst), pieces, 3, &m);
     sl_scalar_add(key, &m, key);
     sl_buf_clear(&dst);
 }
@@ -60,22 +60,22 @@ static void check_vector(struct vector *v, struct sl_view r)
     struct sl_scalar key;
     struct sl_point public;
 
-    CHECK(sl_scalar_read(v->secret.at, &key));
+    CHECK(sl_scalar_decode(v->secret.at, &key));
     if (v->mode == 2)
         tweak(v, context, &key);
-    CHECK(sl_point_base_times(&key, &public));
-    struct sl_statement s = { .context = context,
-                              .key = &public,
-                              .from = v->mode == 2 ? v->evaluated : v->blinded,
-                              .to = v->mode == 2 ? v->blinded : v->evaluated,
-                              .count = v->count };
-    CHECK(sl_proof_right(&s, &v->proof));
-    CHECK_EQ(sl_scalar_secret_read(view_of(key.bytes, 32), &k, NULL), SL_OK);
-    CHECK_EQ(sl_scalar_secret_read(r, &nonce, NULL), SL_OK);
-    CHECK(sl_proof_with(&s, k, nonce, &made));
+    CHECK(sl_point_mul_base(&key, &public));
+    struct sl_dleq_statement s = { .context = context,
+                                   .key = &public,
+                                   .from = v->mode == 2 ? v->evaluated : v->blinded,
+                                   .to = v->mode == 2 ? v->blinded : v->evaluated,
+                                   .count = v->count };
+    CHECK(sl_quorum_dleq_verify(&s, &v->proof));
+    CHECK_EQ(sl_scalar_secret_decode(view_of(key.bytes, 32), &k, NULL), SL_OK);
+    CHECK_EQ(sl_scalar_secret_decode(r, &nonce, NULL), SL_OK);
+    CHECK(sl_quorum_dleq_prove_with_nonce(&s, k, nonce, &made));
     CHECK(memcmp(&made, &v->proof, sizeof made) == 0);
     v->proof.response.bytes[0] ^= 1;
-    CHECK(!sl_proof_right(&s, &v->proof));
+    CHECK(!sl_quorum_dleq_verify(&s, &v->proof));
     v->seen++;
     sl_secret_free(k);
     sl_secret_free(nonce);
@@ -101,7 +101,7 @@ static void take_field(struct vector *v, const struct foreign_field *f)
     else if (foreign_is(f->name, "proof")) {
         foreign_unhex(value, &bytes);
         struct sl_cur c = sl_cur_over(sl_buf_view(&bytes));
-        CHECK(sl_proof_take(&c, &v->proof) && sl_cur_done(&c));
+        CHECK(sl_quorum_read_dleq_proof(&c, &v->proof) && sl_cur_done(&c));
     } else if (foreign_is(f->name, "r")) {
         foreign_unhex(value, &bytes);
         check_vector(v, sl_buf_view(&bytes));
@@ -136,7 +136,7 @@ static void proof__is_that_of_rfc_9497(void)
 struct truth { /* a statement with its own points, and a right proof of it */
     struct sl_secret *k;
     struct sl_point key, from[2], to[2];
-    struct sl_statement s;
+    struct sl_dleq_statement s;
     struct sl_dleq_proof proof;
 };
 
@@ -145,45 +145,45 @@ static void truth_new(struct truth *t)
     struct sl_view names[] = { view_text("one"), view_text("two") };
 
     memset(t, 0, sizeof *t);
-    CHECK_EQ(sl_scalar_draw(&t->k, NULL), SL_OK);
-    CHECK(sl_point_base_times_secret(t->k, &t->key));
+    CHECK_EQ(sl_scalar_generate(&t->k, NULL), SL_OK);
+    CHECK(sl_point_mul_base_secret(t->k, &t->key));
     for (size_t i = 0; i < 2; i++) {
-        sl_point_hash(view_text("test"), &names[i], 1, &t->from[i]);
-        CHECK(sl_point_times_secret(&t->from[i], t->k, &t->to[i]));
+        sl_group_hash_to_point(view_text("test"), &names[i], 1, &t->from[i]);
+        CHECK(sl_point_mul_secret(&t->from[i], t->k, &t->to[i]));
     }
-    t->s = (struct sl_statement){ view_text("a test"), &t->key, t->from, t->to, 2 };
-    CHECK_EQ(sl_proof_make(&t->s, t->k, &t->proof, NULL), SL_OK);
-    CHECK(sl_proof_right(&t->s, &t->proof));
+    t->s = (struct sl_dleq_statement){ view_text("a test"), &t->key, t->from, t->to, 2 };
+    CHECK_EQ(sl_quorum_dleq_prove(&t->s, t->k, &t->proof, NULL), SL_OK);
+    CHECK(sl_quorum_dleq_verify(&t->s, &t->proof));
 }
 
 static void proof__holds_for_its_statement_only(void)
 {
     struct truth t;
-    struct sl_statement s;
+    struct sl_dleq_statement s;
     struct sl_point other;
 
     truth_new(&t);
-    sl_second_base(&other);
+    sl_quorum_second_generator(&other);
     s = t.s;
     s.context = view_text("a tesT");
-    CHECK(!sl_proof_right(&s, &t.proof));
+    CHECK(!sl_quorum_dleq_verify(&s, &t.proof));
     s = t.s;
     s.count = 1;
-    CHECK(!sl_proof_right(&s, &t.proof));
+    CHECK(!sl_quorum_dleq_verify(&s, &t.proof));
     s = t.s;
     s.key = &other;
-    CHECK(!sl_proof_right(&s, &t.proof));
+    CHECK(!sl_quorum_dleq_verify(&s, &t.proof));
     for (size_t i = 0; i < 2; i++) {
         struct sl_point kept = t.from[i];
         t.from[i] = other;
-        CHECK(!sl_proof_right(&t.s, &t.proof));
+        CHECK(!sl_quorum_dleq_verify(&t.s, &t.proof));
         t.from[i] = kept;
         kept = t.to[i];
         t.to[i] = other;
-        CHECK(!sl_proof_right(&t.s, &t.proof));
+        CHECK(!sl_quorum_dleq_verify(&t.s, &t.proof));
         t.to[i] = kept;
     }
-    CHECK(sl_proof_right(&t.s, &t.proof)); /* all is as it was */
+    CHECK(sl_quorum_dleq_verify(&t.s, &t.proof)); /* all is as it was */
     sl_secret_free(t.k);
 }
 
@@ -198,7 +198,7 @@ static void proof__with_any_bit_flipped_is_wrong(void)
         memcpy(bytes, &t.proof, sizeof bytes);
         bytes[bit / 8] ^= (uint8_t)(1u << bit % 8);
         struct sl_cur c = sl_cur_over(view_of(bytes, sizeof bytes));
-        CHECK(!sl_proof_take(&c, &bad) || !sl_proof_right(&t.s, &bad));
+        CHECK(!sl_quorum_read_dleq_proof(&c, &bad) || !sl_quorum_dleq_verify(&t.s, &bad));
     }
     sl_secret_free(t.k);
 }
@@ -209,9 +209,9 @@ static void proof__of_a_false_statement_cannot_be_made_so(void)
     struct truth t;
 
     truth_new(&t);
-    sl_second_base(&t.to[1]);
-    CHECK_EQ(sl_proof_make(&t.s, t.k, &proof, NULL), SL_OK); /* it knows not that it lies */
-    CHECK(!sl_proof_right(&t.s, &proof));
+    sl_quorum_second_generator(&t.to[1]);
+    CHECK_EQ(sl_quorum_dleq_prove(&t.s, t.k, &proof, NULL), SL_OK); /* it knows not that it lies */
+    CHECK(!sl_quorum_dleq_verify(&t.s, &proof));
     sl_secret_free(t.k);
 }
 
@@ -225,7 +225,7 @@ static void proof__of_no_point_is_not_made(void)
 
     truth_new(&t);
     memset(t.to, 0, sizeof t.to);
-    CHECK_EQ(sl_proof_make(&t.s, t.k, &proof, &err), SL_E_SYSTEM);
+    CHECK_EQ(sl_quorum_dleq_prove(&t.s, t.k, &proof, &err), SL_E_SYSTEM);
     CHECK(says(&err, "random number generator is broken") &&
           memcmp(&proof, &untouched, sizeof proof) == 0);
     sl_secret_free(t.k);
@@ -238,20 +238,20 @@ static void proof__of_zeroes_is_wrong(void)
     struct truth t;
 
     truth_new(&t);
-    CHECK(!sl_proof_right(&t.s, &zero));
+    CHECK(!sl_quorum_dleq_verify(&t.s, &zero));
     sl_secret_free(t.k);
 }
 
-static bool same_nonce(const struct sl_statement *s, const struct sl_secret *k,
-                       const struct sl_statement *other, const struct sl_secret *other_k)
+static bool same_nonce(const struct sl_dleq_statement *s, const struct sl_secret *k,
+                       const struct sl_dleq_statement *other, const struct sl_secret *other_k)
 {
     struct sl_secret *a = NULL, *b = NULL;
 
     fixed_start(); /* the machine was set back: the same random bytes come again */
-    CHECK_EQ(sl_proof_nonce(s, k, &a, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_dleq_generate_nonce(s, k, &a, NULL), SL_OK);
     fixed_start();
-    CHECK_EQ(sl_proof_nonce(other, other_k, &b, NULL), SL_OK);
-    bool same = sl_secret_same(a, b);
+    CHECK_EQ(sl_quorum_dleq_generate_nonce(other, other_k, &b, NULL), SL_OK);
+    bool same = sl_secret_equal(a, b);
     sl_secret_free(a);
     sl_secret_free(b);
     return same;
@@ -262,7 +262,7 @@ static bool same_nonce(const struct sl_statement *s, const struct sl_secret *k,
 static void proof__takes_no_nonce_twice(void)
 {
     struct sl_secret *other_k = NULL, *a = NULL, *b = NULL;
-    struct sl_statement other;
+    struct sl_dleq_statement other;
     struct sl_point point;
     struct truth t;
 
@@ -272,14 +272,14 @@ static void proof__takes_no_nonce_twice(void)
     other.context = view_text("b test");
     CHECK(!same_nonce(&t.s, t.k, &other, t.k));
     other = t.s;
-    sl_second_base(&point);
+    sl_quorum_second_generator(&point);
     other.key = &point;
     CHECK(!same_nonce(&t.s, t.k, &other, t.k));
-    CHECK_EQ(sl_scalar_draw(&other_k, NULL), SL_OK);
+    CHECK_EQ(sl_scalar_generate(&other_k, NULL), SL_OK);
     CHECK(!same_nonce(&t.s, t.k, &t.s, other_k));
-    CHECK_EQ(sl_proof_nonce(&t.s, t.k, &a, NULL), SL_OK);
-    CHECK_EQ(sl_proof_nonce(&t.s, t.k, &b, NULL), SL_OK);
-    CHECK(!sl_secret_same(a, b));
+    CHECK_EQ(sl_quorum_dleq_generate_nonce(&t.s, t.k, &a, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_dleq_generate_nonce(&t.s, t.k, &b, NULL), SL_OK);
+    CHECK(!sl_secret_equal(a, b));
     sl_secret_free(a);
     sl_secret_free(b);
     sl_secret_free(other_k);

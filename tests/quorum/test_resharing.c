@@ -30,7 +30,7 @@ static void world_new(struct world *w)
     heirs_new(&w->heirs, &w->scene.quorum, 2, 3, DEALERS);
     for (unsigned i = 1; i <= 5; i++)
         if ((DEALERS >> i & 1) != 0) {
-            w->bodies[i] = sl_buf_upto(SL_DEALING_BYTES_MAX);
+            w->bodies[i] = sl_buf_upto(SL_RESHARE_DEALING_BYTES_MAX);
             heirs_deal(&w->heirs, &w->scene.quorum, w->scene.shares, i, &w->bodies[i]);
         }
 }
@@ -45,13 +45,13 @@ static void world_end(struct world *w)
 
 /* New trustee `mine` (0: nobody) adds a body of dealer `by`. */
 static sl_rc add(struct world *w, unsigned mine, unsigned by, struct sl_view body,
-                 struct sl_dealings *ret, struct sl_err *err)
+                 struct sl_reshare *ret, struct sl_err *err)
 {
     struct sl_age_identity *person = mine > 0 ? w->heirs.persons[mine - 1] : NULL;
 
-    if (ret->order == NULL)
-        CHECK_EQ(sl_dealings_begin(&w->heirs.order, &w->scene.quorum, person, ret, NULL), SL_OK);
-    return sl_dealings_add(ret, by, body, err);
+    if (ret->motion == NULL)
+        CHECK_EQ(sl_reshare_init(&w->heirs.order, &w->scene.quorum, person, ret, NULL), SL_OK);
+    return sl_reshare_add_dealing(ret, by, body, err);
 }
 
 /* ---- what is dealt ---- */
@@ -60,30 +60,31 @@ static sl_rc add(struct world *w, unsigned mine, unsigned by, struct sl_view bod
 static void dealt_on__the_locker_opens_as_before(void)
 {
     struct sl_age_identity *opened = NULL;
-    struct sl_gathering g;
+    struct sl_combiner g;
     struct handed new;
     struct world w;
 
     world_new(&w);
     heirs_take(&w.heirs, &w.scene.quorum, w.scene.shares, &new);
-    CHECK(sl_point_same(&new.quorum.commitments[0], &w.scene.quorum.commitments[0]));
+    CHECK(sl_point_equal(&new.quorum.commitments[0], &w.scene.quorum.commitments[0]));
     CHECK(new.quorum.epoch == 1 && new.quorum.need == 2 && new.quorum.count == 3);
-    CHECK_EQ(sl_locker_check(&new.quorum, &w.scene.locker, NULL), SL_OK);
-    CHECK_EQ(sl_gathering_begin(&new.quorum, &w.scene.locker, &g, NULL), SL_OK);
-    sl_request_for(&new.quorum, &w.scene.locker, &w.scene.request);
+    CHECK_EQ(sl_locker_key_verify(&new.quorum, &w.scene.locker, NULL), SL_OK);
+    CHECK_EQ(sl_combiner_init(&new.quorum, &w.scene.locker, &g, NULL), SL_OK);
+    sl_request_init(&new.quorum, &w.scene.locker, &w.scene.request);
     (void)snprintf(w.scene.request.recipient, sizeof w.scene.request.recipient, "age1");
     (void)snprintf(w.scene.request.reason, sizeof w.scene.request.reason, "the cut");
     scene_sign_request(&w.scene);
     for (unsigned j = 2; j <= 3; j++) {
-        struct sl_asked asked = { &new.quorum, &w.scene.locker, &w.scene.request };
+        struct sl_answer_args asked = { &new.quorum, &w.scene.locker, &w.scene.request };
         struct sl_sign_key key = { 0 };
         struct sl_answer a;
-        CHECK_EQ(sl_person_sign_key(w.heirs.persons[j - 1], &key, NULL), SL_OK);
-        CHECK_EQ(sl_answer_yes(&asked, &new.shares[j - 1], &key, NULL, &a, NULL), SL_OK);
-        CHECK_EQ(sl_gathering_add(&g, &w.scene.request, &a, NULL), SL_OK);
+        CHECK_EQ(sl_contact_derive_sign_key(w.heirs.persons[j - 1], &key, NULL), SL_OK);
+        CHECK_EQ(sl_answer_create_approval(&asked, &new.shares[j - 1], &key, NULL, &a, NULL),
+                 SL_OK);
+        CHECK_EQ(sl_combiner_add_answer(&g, &w.scene.request, &a, NULL), SL_OK);
         sl_secret_free(key.bytes);
     }
-    CHECK_EQ(sl_gathering_open(&g, &opened, NULL), SL_OK);
+    CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_OK);
     CHECK(scene_is_identity(&w.scene, opened));
     handed_end(&new);
     world_end(&w);
@@ -92,7 +93,7 @@ static void dealt_on__the_locker_opens_as_before(void)
 /* DEAL-5: members and old trustees, who were dealt nothing, know the new quorum, too. */
 static void block__is_the_same_for_who_is_no_new_trustee(void)
 {
-    SL_AUTO_CLEAR(dealings) d = { 0 };
+    SL_AUTO_CLEAR(reshare) d = { 0 };
     struct sl_quorum block = { .epoch = 77 };
     struct sl_err err = { 0 };
     struct handed new;
@@ -102,13 +103,13 @@ static void block__is_the_same_for_who_is_no_new_trustee(void)
     heirs_take(&w.heirs, &w.scene.quorum, w.scene.shares, &new);
     CHECK_EQ(add(&w, 0, 4, sl_buf_view(&w.bodies[4]), &d, NULL), SL_OK);
     CHECK_EQ(add(&w, 0, 1, sl_buf_view(&w.bodies[1]), &d, NULL), SL_OK);
-    CHECK_EQ(sl_dealings_missing(&d), 1u << 3);
-    CHECK_EQ(sl_dealings_block(&d, &block, &err), SL_E_MISSING);
+    CHECK_EQ(sl_reshare_missing_dealers(&d), 1u << 3);
+    CHECK_EQ(sl_reshare_compute_quorum(&d, &block, &err), SL_E_MISSING);
     CHECK(says(&err, "trustee 3 has not made the shares for the new trustees yet") &&
           block.epoch == 77);
     CHECK_EQ(add(&w, 0, 3, sl_buf_view(&w.bodies[3]), &d, NULL), SL_OK);
-    CHECK_EQ(sl_dealings_block(&d, &block, NULL), SL_OK);
-    CHECK(sl_quorum_same(&block, &new.quorum));
+    CHECK_EQ(sl_reshare_compute_quorum(&d, &block, NULL), SL_OK);
+    CHECK(sl_quorum_equal(&block, &new.quorum));
     handed_end(&new);
     world_end(&w);
 }
@@ -116,8 +117,8 @@ static void block__is_the_same_for_who_is_no_new_trustee(void)
 /* DEAL-2: a run that was killed begins again; a home that came back from a copy deals once more. */
 static void dealer__deals_the_same_again(void)
 {
-    SL_AUTO_CLEAR(buf) again = sl_buf_upto(SL_DEALING_BYTES_MAX);
-    SL_AUTO_CLEAR(dealings) d = { 0 };
+    SL_AUTO_CLEAR(buf) again = sl_buf_upto(SL_RESHARE_DEALING_BYTES_MAX);
+    SL_AUTO_CLEAR(reshare) d = { 0 };
     struct sl_quorum block;
     struct sl_share share = { 0 };
     struct world w;
@@ -131,8 +132,8 @@ static void dealer__deals_the_same_again(void)
     for (unsigned i = 1; i <= 4; i++)
         if (w.bodies[i].len > 0)
             CHECK_EQ(add(&w, 2, i, sl_buf_view(&w.bodies[i]), &d, NULL), SL_OK);
-    CHECK_EQ(sl_dealings_share(&d, &block, &share, NULL), SL_OK); /* and it counts once */
-    w.heirs.order.dealers = 1u << 2 | 1u << 3 | 1u << 4;          /* another order: all is new */
+    CHECK_EQ(sl_reshare_compute_share(&d, &block, &share, NULL), SL_OK); /* and it counts once */
+    w.heirs.order.dealers = 1u << 2 | 1u << 3 | 1u << 4; /* another order: all is new */
     heirs_settle(&w.heirs);
     heirs_deal(&w.heirs, &w.scene.quorum, w.scene.shares, 3, &again);
     CHECK(memcmp(again.at + DEAL_POINTS, w.bodies[3].at + DEAL_POINTS, SL_POINT_BYTES) == 0);
@@ -143,29 +144,29 @@ static void dealer__deals_the_same_again(void)
 
 static void dealer__is_one_of_the_order_with_the_share_of_its_quorum(void)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_DEALING_BYTES_MAX);
-    struct sl_quorum_order maker;
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_RESHARE_DEALING_BYTES_MAX);
+    struct sl_motion_text maker;
     struct sl_err err = { 0 };
     struct sl_quorum other;
-    struct sl_dealings d;
+    struct sl_reshare d;
     struct world w;
 
     world_new(&w);
     const struct sl_quorum *q = &w.scene.quorum;
-    struct sl_quorum_order *o = &w.heirs.order;
-    CHECK_EQ(sl_dealing_write(o, q, &w.scene.shares[1], &body, &err), SL_E_REFUSED);
+    struct sl_motion_text *o = &w.heirs.order;
+    CHECK_EQ(sl_reshare_dealing_write(o, q, &w.scene.shares[1], &body, &err), SL_E_REFUSED);
     CHECK(says(&err, "this motion did not choose trustee 2"));
     other = *q;
     other.epoch = 1;
-    CHECK_EQ(sl_dealing_write(o, &other, &w.scene.shares[0], &body, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_reshare_dealing_write(o, &other, &w.scene.shares[0], &body, &err), SL_E_REFUSED);
     other.epoch = 0;
     other.commitments[0] = other.commitments[1];
-    CHECK_EQ(sl_dealing_write(o, &other, &w.scene.shares[0], &body, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_reshare_dealing_write(o, &other, &w.scene.shares[0], &body, &err), SL_E_REFUSED);
     CHECK(says(&err, "share 1"));
     heirs_maker(q, &maker);
-    CHECK_EQ(sl_dealing_write(&maker, q, &w.scene.shares[0], &body, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_reshare_dealing_write(&maker, q, &w.scene.shares[0], &body, &err), SL_E_REFUSED);
     CHECK(says(&err, "no new trustees"));
-    CHECK_EQ(sl_dealings_begin(o, q, w.scene.identity, &d, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_reshare_init(o, q, w.scene.identity, &d, &err), SL_E_REFUSED);
     CHECK(says(&err, "does not include your contact file"));
     CHECK(body.len == 0);
     world_end(&w);
@@ -174,21 +175,20 @@ static void dealer__is_one_of_the_order_with_the_share_of_its_quorum(void)
 /* ---- who deals falsely: DEAL-3, DEAL-4 ---- */
 
 /* Trustee 3 deals as a program would that was changed: `order` and `share` are what it believes. */
-static void cheat(struct world *w, const struct sl_quorum_order *order,
-                  const struct sl_share *share)
+static void cheat(struct world *w, const struct sl_motion_text *order, const struct sl_share *share)
 {
     struct sl_quorum q = w->scene.quorum;
     struct sl_point own;
 
-    CHECK(sl_point_base_times_secret(share->key.bytes, &own));
+    CHECK(sl_point_mul_base_secret(share->key.bytes, &own));
     q.need = 1; /* the quorum in which everybody has this share */
     q.commitments[0] = own;
     struct sl_share as = *share;
     as.need = 1;
-    struct sl_quorum_order alone = *order;
+    struct sl_motion_text alone = *order;
     alone.dealers = 1u << 3;
     w->bodies[3].len = 0;
-    CHECK_EQ(sl_dealing_write(&alone, &q, &as, &w->bodies[3], NULL), SL_OK);
+    CHECK_EQ(sl_reshare_dealing_write(&alone, &q, &as, &w->bodies[3], NULL), SL_OK);
 }
 
 static void another_share(struct world *w)
@@ -200,25 +200,25 @@ static void another_share(struct world *w)
 }
 
 /* Where what is sealed for number 2 begins, behind its length. */
-static uint8_t *second_value(struct world *w, struct sl_dealing *one)
+static uint8_t *second_value(struct world *w, struct sl_reshare_dealing *one)
 {
-    CHECK_EQ(sl_dealing_read(sl_buf_view(&w->bodies[3]), one, NULL), SL_OK);
-    return w->bodies[3].at + (one->values[1].at - w->bodies[3].at);
+    CHECK_EQ(sl_reshare_dealing_read(sl_buf_view(&w->bodies[3]), one, NULL), SL_OK);
+    return w->bodies[3].at + (one->subshares[1].at - w->bodies[3].at);
 }
 
 /* Seal this, to new trustee `to`, as what number 2 is dealt. */
 static void put_value(struct world *w, const struct sl_share *value, unsigned to)
 {
-    SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(SL_VALUE_SEALED_MAX);
+    SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(SL_RESHARE_SUBSHARE_MAX);
     struct sl_secret *plain = NULL;
-    struct sl_dealing one;
+    struct sl_reshare_dealing one;
     uint8_t *at = second_value(w, &one);
 
-    CHECK_EQ(sl_value_write(value, &plain, NULL), SL_OK);
-    CHECK_EQ(sl_age_seal(&w->heirs.order.trustees[to - 1].card.recipient, 1,
-                         sl_secret_expose(plain), &sealed, NULL),
+    CHECK_EQ(sl_quorum_subshare_write(value, &plain, NULL), SL_OK);
+    CHECK_EQ(sl_age_encrypt(&w->heirs.order.trustees[to - 1].contact.recipient, 1,
+                            sl_secret_expose(plain), &sealed, NULL),
              SL_OK);
-    CHECK_EQ(sealed.len, one.values[1].len);
+    CHECK_EQ(sealed.len, one.subshares[1].len);
     memcpy(at, sealed.at, sealed.len);
     sl_secret_free(plain);
 }
@@ -249,15 +249,15 @@ static void anothers_value(struct world *w)
 {
     struct sl_share values[SL_TRUSTEES_MAX] = { 0 };
     struct sl_quorum q = { .epoch = 1, .need = 2, .count = 3 };
-    SL_AUTO_CLEAR(poly) p = { 0 };
+    SL_AUTO_CLEAR(quorum_poly) p = { 0 };
 
     memcpy(q.production, w->heirs.order.production, sizeof q.production);
-    CHECK_EQ(sl_poly_draw(&p, 2, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_poly_generate(&p, 2, NULL), SL_OK);
     sl_secret_free(p.coefficients[0]);
     CHECK_EQ(
         sl_secret_copy(sl_secret_expose(w->scene.shares[2].key.bytes), &p.coefficients[0], NULL),
         SL_OK);
-    CHECK_EQ(sl_poly_deal(&p, &q, values, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_poly_make_shares(&p, &q, values, NULL), SL_OK);
     memcpy(w->bodies[3].at + DEAL_POINTS, q.commitments, (size_t)2 * SL_POINT_BYTES);
     put_value(w, &values[0], 2);
     for (size_t i = 0; i < 3; i++)
@@ -266,14 +266,14 @@ static void anothers_value(struct world *w)
 
 static void a_value_that_nobody_opens(struct world *w)
 {
-    struct sl_dealing one;
+    struct sl_reshare_dealing one;
 
-    second_value(w, &one)[one.values[1].len - 1] ^= 1;
+    second_value(w, &one)[one.subshares[1].len - 1] ^= 1;
 }
 
 static void a_higher_degree(struct world *w)
 {
-    struct sl_quorum_order o = w->heirs.order;
+    struct sl_motion_text o = w->heirs.order;
 
     o.need++;
     cheat(w, &o, &w->scene.shares[2]);
@@ -317,7 +317,7 @@ static void dealer__who_deals_falsely_is_named(void)
     };
 
     for (size_t i = 0; i < sizeof cheats / sizeof *cheats; i++) {
-        SL_AUTO_CLEAR(dealings) mine = { 0 }, others = { 0 };
+        SL_AUTO_CLEAR(reshare) mine = { 0 }, others = { 0 };
         struct sl_err err = { 0 };
         struct sl_quorum block;
         struct world w;
@@ -329,12 +329,12 @@ static void dealer__who_deals_falsely_is_named(void)
         }
         CHECK_EQ(add(&w, 2, 3, sl_buf_view(&w.bodies[3]), &mine, &err), SL_E_REFUSED);
         CHECK(says(&err, cheats[i].says));
-        CHECK_EQ(mine.false_by, 1u << 3);
-        CHECK_EQ(sl_dealings_block(&mine, &block, &err), SL_E_REFUSED);
+        CHECK_EQ(mine.cheaters, 1u << 3);
+        CHECK_EQ(sl_reshare_compute_quorum(&mine, &block, &err), SL_E_REFUSED);
         CHECK(says(&err, "trustee 3 made false shares"));
         CHECK_EQ(add(&w, 0, 3, sl_buf_view(&w.bodies[3]), &others, NULL),
                  cheats[i].others_notice ? SL_E_REFUSED : SL_OK);
-        CHECK_EQ(others.false_by, cheats[i].others_notice ? 1u << 3 : 0);
+        CHECK_EQ(others.cheaters, cheats[i].others_notice ? 1u << 3 : 0);
         world_end(&w);
     }
 }
@@ -343,20 +343,20 @@ static void dealer__who_deals_falsely_is_named(void)
 static void dealer__who_deals_twice_and_differently_is_named(void)
 {
     for (unsigned turned = 0; turned < 2; turned++) {
-        SL_AUTO_CLEAR(buf) good = sl_buf_upto(SL_DEALING_BYTES_MAX);
-        SL_AUTO_CLEAR(dealings) d = { 0 };
+        SL_AUTO_CLEAR(buf) good = sl_buf_upto(SL_RESHARE_DEALING_BYTES_MAX);
+        SL_AUTO_CLEAR(reshare) d = { 0 };
         struct sl_err err = { 0 };
         struct world w;
         world_new(&w);
         CHECK_EQ(sl_buf_put(&good, sl_buf_view(&w.bodies[3]), NULL), SL_OK);
-        struct sl_quorum_order o = w.heirs.order;
+        struct sl_motion_text o = w.heirs.order;
         o.hash[0] ^= 1; /* other coefficients */
         cheat(&w, &o, &w.scene.shares[2]);
         w.bodies[3].at[DEAL_ORDER] ^= 1;
         struct sl_view two[] = { sl_buf_view(&good), sl_buf_view(&w.bodies[3]) };
         CHECK_EQ(add(&w, 1, 3, two[turned], &d, NULL), SL_OK);
         CHECK_EQ(add(&w, 1, 3, two[1 - turned], &d, &err), SL_E_REFUSED);
-        CHECK(says(&err, "trustee 3 made two different sets of shares") && d.false_by == 1u << 3);
+        CHECK(says(&err, "trustee 3 made two different sets of shares") && d.cheaters == 1u << 3);
         world_end(&w);
     }
 }
@@ -365,8 +365,8 @@ static void dealer__who_deals_twice_and_differently_is_named(void)
  * mouth. */
 static void dealing__of_nobody_who_was_to_deal_is_passed_over(void)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_DEALING_BYTES_MAX);
-    SL_AUTO_CLEAR(dealings) d = { 0 };
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_RESHARE_DEALING_BYTES_MAX);
+    SL_AUTO_CLEAR(reshare) d = { 0 };
     struct sl_err err = { 0 };
     struct heirs other;
     struct world w;
@@ -382,11 +382,11 @@ static void dealing__of_nobody_who_was_to_deal_is_passed_over(void)
     CHECK(says(&err, "this motion did not choose trustee 2"));
     CHECK_EQ(add(&w, 1, 5, sl_buf_view(&w.bodies[3]), &d, &err), SL_E_REFUSED);
     CHECK(says(&err, "trustee 5 made the new trustees' shares in the name of trustee 3"));
-    CHECK(d.false_by == 0 && d.dealt == 0);
+    CHECK(d.cheaters == 0 && d.received == 0);
     for (unsigned i = 1; i <= 4; i++)
         if (w.bodies[i].len > 0)
             CHECK_EQ(add(&w, 1, i, sl_buf_view(&w.bodies[i]), &d, NULL), SL_OK);
-    CHECK_EQ(sl_dealings_missing(&d), 0);
+    CHECK_EQ(sl_reshare_missing_dealers(&d), 0);
     heirs_end(&other);
     world_end(&w);
 }
@@ -395,7 +395,7 @@ static void dealing__of_nobody_who_was_to_deal_is_passed_over(void)
  * nothing. Nobody can say which of them it was. */
 static void dealers__whose_commitments_cancel_make_no_quorum(void)
 {
-    SL_AUTO_CLEAR(dealings) d = { 0 };
+    SL_AUTO_CLEAR(reshare) d = { 0 };
     struct sl_point sum = { 0 };
     struct sl_err err = { 0 };
     struct sl_quorum block;
@@ -405,13 +405,13 @@ static void dealers__whose_commitments_cancel_make_no_quorum(void)
     CHECK_EQ(add(&w, 0, 1, sl_buf_view(&w.bodies[1]), &d, NULL), SL_OK);
     CHECK_EQ(add(&w, 0, 4, sl_buf_view(&w.bodies[4]), &d, NULL), SL_OK);
     struct sl_scalar weight, minus, zero = { 0 };
-    sl_weight_of((const uint8_t[]){ 1, 3, 4 }, 3, 1, &weight);
+    sl_quorum_lagrange_coefficient((const uint8_t[]){ 1, 3, 4 }, 3, 1, &weight);
     CHECK(sl_scalar_invert(&weight, &minus));
     sl_scalar_sub(&zero, &minus, &minus);
-    CHECK(sl_point_times(&d.sums[1].point, &minus, &sum));
+    CHECK(sl_point_mul(&d.sums[1].point, &minus, &sum));
     memcpy(w.bodies[3].at + DEAL_POINTS + SL_POINT_BYTES, sum.bytes, SL_POINT_BYTES);
     CHECK_EQ(add(&w, 0, 3, sl_buf_view(&w.bodies[3]), &d, NULL), SL_OK);
-    CHECK_EQ(sl_dealings_block(&d, &block, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_reshare_compute_quorum(&d, &block, &err), SL_E_REFUSED);
     CHECK(says(&err, "sabotaged them"));
     world_end(&w);
 }
@@ -437,7 +437,7 @@ static void dealing__of_another_form_is_refused(void)
         { DEAL_POINTS + 64, 0 },
         { DEAL_POINTS + 65, 9 },
     };
-    struct sl_dealing d = { .number = 77 };
+    struct sl_reshare_dealing d = { .number = 77 };
     struct world w;
 
     world_new(&w);
@@ -445,13 +445,13 @@ static void dealing__of_another_form_is_refused(void)
     for (size_t i = 0; i < sizeof damage / sizeof *damage; i++) {
         uint8_t before = b->at[damage[i].at];
         b->at[damage[i].at] = damage[i].byte;
-        CHECK_EQ(sl_dealing_read(sl_buf_view(b), &d, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_reshare_dealing_read(sl_buf_view(b), &d, NULL), SL_E_BROKEN);
         b->at[damage[i].at] = before;
     }
     for (size_t len = 0; len < b->len; len++)
-        CHECK_EQ(sl_dealing_read(view_of(b->at, len), &d, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_reshare_dealing_read(view_of(b->at, len), &d, NULL), SL_E_BROKEN);
     CHECK_EQ(d.number, 77);
-    CHECK_EQ(sl_dealing_read(sl_buf_view(b), &d, NULL), SL_OK);
+    CHECK_EQ(sl_reshare_dealing_read(sl_buf_view(b), &d, NULL), SL_OK);
     world_end(&w);
 }
 
@@ -482,10 +482,10 @@ static void four_quorums_in_a_line__open_what_the_first_sealed(void)
     for (unsigned n = 0; n < 4; n++) {
         uint32_t enough = (2u << need[n]) - 2u;
         CHECK(heirs_open(line[n].shares, ~0u, NULL, enough, &c, &got));
-        CHECK(sl_point_same(&got, &right));
+        CHECK(sl_point_equal(&got, &right));
         for (unsigned old = 0; old < n; old++) /* one share of another quorum among them */
             CHECK(!heirs_open(line[n].shares, ~2u, line[old].shares, enough, &c, &got) ||
-                  !sl_point_same(&got, &right));
+                  !sl_point_equal(&got, &right));
     }
     for (unsigned n = 1; n < 4; n++)
         handed_end(&line[n]);

@@ -7,8 +7,8 @@
 #include "new_trustees.h"
 #include "sample.h"
 
-#define MOST       5u
-#define MOST_SHORT 4u
+#define TRUSTEES_MAX       5u
+#define TRUSTEES_MAX_SHORT 4u
 
 static unsigned turns; /* which set of dealers is next */
 
@@ -27,7 +27,7 @@ static bool opens(const struct sealed *l, const struct sl_share *new, uint32_t w
 {
     struct sl_point got;
 
-    return heirs_open(new, whose, old, who, &l->c, &got) && sl_point_same(&got, &l->right);
+    return heirs_open(new, whose, old, who, &l->c, &got) && sl_point_equal(&got, &l->right);
 }
 
 /* Sets of new trustees, and the same with old shares put in the place of some. */
@@ -49,13 +49,13 @@ static void try_sets(const struct sealed *l, const struct scene *s, const struct
 
 static void hand_on(const struct scene *s, const struct sealed *l, uint32_t dealers)
 {
-    for (unsigned count = 2; count <= sample_size(MOST, MOST_SHORT); count++)
+    for (unsigned count = 2; count <= sample_size(TRUSTEES_MAX, TRUSTEES_MAX_SHORT); count++)
         for (unsigned need = 2; need <= count; need++) {
             struct handed new;
             struct heirs h;
             heirs_new(&h, &s->quorum, need, count, dealers);
             heirs_take(&h, &s->quorum, s->shares, &new);
-            CHECK(sl_point_same(&new.quorum.commitments[0], &s->quorum.commitments[0]));
+            CHECK(sl_point_equal(&new.quorum.commitments[0], &s->quorum.commitments[0]));
             try_sets(l, s, &new);
             handed_end(&new);
             heirs_end(&h);
@@ -66,9 +66,9 @@ static void all_of_five__hand_on_to_all_of_five(void)
 {
     bool whole = getenv("SL_WHOLE") != NULL;
 
-    for (unsigned count = 1; count <= sample_size(MOST, MOST_SHORT); count++)
+    for (unsigned count = 1; count <= sample_size(TRUSTEES_MAX, TRUSTEES_MAX_SHORT); count++)
         for (unsigned need = 1; need <= count; need++) {
-            uint32_t sets[1u << MOST], first = (2u << need) - 2u;
+            uint32_t sets[1u << TRUSTEES_MAX], first = (2u << need) - 2u;
             struct sealed l;
             struct scene s;
             size_t found = 0;

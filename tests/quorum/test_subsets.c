@@ -28,9 +28,9 @@ static void room_new(struct room *r, unsigned need, unsigned count)
 }
 
 /* Sets here: trustee i is bit i - 1. */
-static void gather(const struct room *r, uint32_t givers, uint32_t liars, struct sl_gathering *ret)
+static void gather(const struct room *r, uint32_t givers, uint32_t liars, struct sl_combiner *ret)
 {
-    CHECK_EQ(sl_gathering_begin(&r->scene.quorum, &r->scene.locker, ret, NULL), SL_OK);
+    CHECK_EQ(sl_combiner_init(&r->scene.quorum, &r->scene.locker, ret, NULL), SL_OK);
     for (unsigned i = 0; i < r->scene.quorum.count; i++) {
         bool lies = (liars >> i & 1) != 0;
         struct sl_err err = { 0 };
@@ -38,13 +38,13 @@ static void gather(const struct room *r, uint32_t givers, uint32_t liars, struct
         if ((givers >> i & 1) == 0)
             continue;
         (void)snprintf(name, sizeof name, "trustee %u sent a false answer", i + 1);
-        sl_rc rc =
-            sl_gathering_add(ret, &r->scene.request, lies ? &r->false_[i] : &r->good[i], &err);
+        sl_rc rc = sl_combiner_add_answer(ret, &r->scene.request,
+                                          lies ? &r->false_[i] : &r->good[i], &err);
         CHECK_EQ(rc, lies ? SL_E_REFUSED : SL_OK);
         CHECK(!lies || says(&err, name));
     }
-    CHECK_EQ(ret->false_by, (givers & liars) << 1);
-    CHECK_EQ(ret->yes, (givers & ~liars) << 1);
+    CHECK_EQ(ret->cheaters, (givers & liars) << 1);
+    CHECK_EQ(ret->approved, (givers & ~liars) << 1);
 }
 
 /* Opens if, and only if, t true answers were given. */
@@ -53,11 +53,12 @@ static void opens_as_it_should(const struct room *r, uint32_t givers, uint32_t l
     unsigned honest = (unsigned)__builtin_popcount(givers & ~liars);
     unsigned need = r->scene.quorum.need;
     struct sl_age_identity *opened = NULL;
-    struct sl_gathering g;
+    struct sl_combiner g;
 
     gather(r, givers, liars, &g);
-    CHECK_EQ(sl_gathering_missing(&g), honest < need ? need - honest : 0);
-    CHECK_EQ(sl_gathering_open(&g, &opened, NULL), honest < need ? SL_E_REFUSED : SL_OK);
+    CHECK_EQ(sl_combiner_approvals_needed(&g), honest < need ? need - honest : 0);
+    CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL),
+             honest < need ? SL_E_REFUSED : SL_OK);
     CHECK(honest < need ? opened == NULL : scene_is_identity(&r->scene, opened));
 }
 
@@ -70,11 +71,13 @@ static void right_point(const struct room *r, struct sl_point *ret)
 
     for (uint8_t i = 0; i < r->scene.quorum.need; i++) {
         numbers[i] = i + 1;
-        parts[i] = r->good[i].part;
+        parts[i] = r->good[i].partial;
     }
-    CHECK_EQ(sl_combine(numbers, parts, r->scene.quorum.need, r->scene.quorum.count, ret, NULL),
+    CHECK_EQ(sl_quorum_interpolate_points(numbers, parts, r->scene.quorum.need,
+                                          r->scene.quorum.count, ret, NULL),
              SL_OK);
-    CHECK_EQ(sl_locker_open_with(&r->scene.quorum, &r->scene.locker, ret, &opened, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_decrypt_locker_key(&r->scene.quorum, &r->scene.locker, ret, &opened, NULL),
+             SL_OK);
     CHECK(scene_is_identity(&r->scene, opened)); /* the control: this one does open */
 }
 
@@ -91,12 +94,13 @@ static void below_the_quorum_it_is_another_key(const struct room *r, uint32_t gi
         if ((givers >> i & 1) == 0)
             continue;
         numbers[count] = (uint8_t)(i + 1);
-        parts[count++] = r->good[i].part;
+        parts[count++] = r->good[i].partial;
     }
     right_point(r, &right);
-    CHECK_EQ(sl_combine(numbers, parts, count, r->scene.quorum.count, &got, NULL), SL_OK);
-    CHECK(!sl_point_same(&got, &right));
-    CHECK_EQ(sl_locker_open_with(&r->scene.quorum, &r->scene.locker, &got, &opened, NULL),
+    CHECK_EQ(sl_quorum_interpolate_points(numbers, parts, count, r->scene.quorum.count, &got, NULL),
+             SL_OK);
+    CHECK(!sl_point_equal(&got, &right));
+    CHECK_EQ(sl_quorum_decrypt_locker_key(&r->scene.quorum, &r->scene.locker, &got, &opened, NULL),
              SL_E_BROKEN);
     CHECK(opened == NULL);
 }
@@ -170,18 +174,18 @@ static void subsets__of_sixteen_open_too(void)
 
     for (size_t n = 0; n < sizeof needs / sizeof *needs; n++) {
         struct sl_age_identity *opened = NULL;
-        struct sl_gathering g;
+        struct sl_combiner g;
         struct sl_answer a;
         struct scene s;
 
         scene_new(&s, needs[n], SL_TRUSTEES_MAX);
-        CHECK_EQ(sl_gathering_begin(&s.quorum, &s.locker, &g, NULL), SL_OK);
+        CHECK_EQ(sl_combiner_init(&s.quorum, &s.locker, &g, NULL), SL_OK);
         for (unsigned i = 0; i < needs[n]; i++) { /* the last ones: large numbers */
-            CHECK_EQ(sl_gathering_open(&g, &opened, NULL), SL_E_REFUSED);
+            CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_E_REFUSED);
             scene_answer(&s, SL_TRUSTEES_MAX - i, &a);
-            CHECK_EQ(sl_gathering_add(&g, &s.request, &a, NULL), SL_OK);
+            CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, NULL), SL_OK);
         }
-        CHECK_EQ(sl_gathering_open(&g, &opened, NULL), SL_OK);
+        CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_OK);
         CHECK(scene_is_identity(&s, opened));
         scene_end(&s);
     }

@@ -37,7 +37,7 @@ static inline void stage_end(struct stage *s)
 {
     int above = openat(s->dir, "..", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 
-    CHECK_EQ(sl_tree_wipe(s->os, above, strrchr(s->path, '/') + 1, false, NULL), SL_OK);
+    CHECK_EQ(sl_tree_remove(s->os, above, strrchr(s->path, '/') + 1, false, NULL), SL_OK);
     close(above);
     close(s->dir);
 }

@@ -10,17 +10,17 @@
 #include "fixture.h"
 #include "rehearse/card_copy.h"
 
-static struct sl_facts_job job_of(const struct stage *s)
+static struct sl_snapshot_job job_of(const struct stage *s)
 {
-    return (struct sl_facts_job){ .os = s->os, .dir = s->dir, .file = "facts" };
+    return (struct sl_snapshot_job){ .os = s->os, .dir = s->dir, .file = "facts" };
 }
 
 /* A small card with everything that matters, and its facts. */
 static struct stage stage_with_card(void)
 {
     struct stage s = stage_new();
-    struct sl_facts_job job = job_of(&s);
-    struct sl_facts sum;
+    struct sl_snapshot_job job = job_of(&s);
+    struct sl_snapshot_totals sum;
 
     put_folder(&s, "card");
     put_folder(&s, "card/A");
@@ -32,7 +32,7 @@ static struct stage stage_with_card(void)
     put_time(&s, "card/A/one.mxf", 315532801, 987654321);
     put_time(&s, "card/A.txt", -2, 7);
     CHECK_EQ(fchmodat(s.dir, "card/A/one.mxf", 0640, 0), 0);
-    CHECK_EQ(sl_facts_record(&job, at_stage(&s, "card"), &sum, NULL), SL_OK);
+    CHECK_EQ(sl_snapshot_create(&job, at_stage(&s, "card"), &sum, NULL), SL_OK);
     CHECK_EQ(sum.files, 4);
     CHECK_EQ(sum.folders, 3);
     CHECK_EQ(sum.bytes, 29);
@@ -42,11 +42,11 @@ static struct stage stage_with_card(void)
 static void copy_card(const struct stage *s)
 {
     SL_AUTO_FREE(card) *card = NULL;
-    struct sl_facts sum;
+    struct sl_snapshot_totals sum;
     int dir = -1;
 
     put_folder(s, "back");
-    CHECK_EQ(sl_tree_folder(s->os, s->dir, "back", &dir, NULL), SL_OK);
+    CHECK_EQ(sl_tree_open_folder(s->os, s->dir, "back", &dir, NULL), SL_OK);
     CHECK_EQ(sl_card_open(s->os, at_stage(s, "card"), &card, NULL), SL_OK);
     CHECK_EQ(sl_card_copy(s->os, card, dir, NULL, NULL, &sum, NULL), SL_OK);
     CHECK_EQ(sum.files, 4);
@@ -57,17 +57,17 @@ static void copy_card(const struct stage *s)
 static void facts_compare__agrees_with_a_copy_and_the_card_is_not_touched(void)
 {
     struct stage s = stage_with_card();
-    struct sl_facts_job job = job_of(&s);
-    struct sl_facts_verdict v;
+    struct sl_snapshot_job job = job_of(&s);
+    struct sl_snapshot_diff v;
 
     copy_card(&s);
-    CHECK_EQ(sl_facts_compare(&job, at_stage(&s, "back"), &v, NULL), SL_OK);
-    CHECK(sl_facts_agree(&v));
+    CHECK_EQ(sl_snapshot_compare(&job, at_stage(&s, "back"), &v, NULL), SL_OK);
+    CHECK(sl_snapshot_matches(&v));
     CHECK_EQ(v.same.files, 4);
     CHECK_EQ(v.same.folders, 3);
     CHECK_EQ(v.same.bytes, 29);
-    CHECK_EQ(sl_facts_compare(&job, at_stage(&s, "card"), &v, NULL), SL_OK);
-    CHECK(sl_facts_agree(&v));
+    CHECK_EQ(sl_snapshot_compare(&job, at_stage(&s, "card"), &v, NULL), SL_OK);
+    CHECK(sl_snapshot_matches(&v));
     stage_end(&s);
 }
 
@@ -165,16 +165,16 @@ static void facts_compare__finds_each_single_difference(void)
 
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct stage s = stage_with_card();
-        struct sl_facts_job job = job_of(&s);
-        struct sl_facts_verdict v;
+        struct sl_snapshot_job job = job_of(&s);
+        struct sl_snapshot_diff v;
         copy_card(&s);
         cases[i].change(&s);
-        CHECK_EQ(sl_facts_compare(&job, at_stage(&s, "back"), &v, NULL), SL_OK);
-        if (sl_facts_agree(&v) || v.missing != cases[i].missing || v.extra != cases[i].extra ||
-            v.differ != cases[i].differ) {
+        CHECK_EQ(sl_snapshot_compare(&job, at_stage(&s, "back"), &v, NULL), SL_OK);
+        if (sl_snapshot_matches(&v) || v.missing != cases[i].missing || v.extra != cases[i].extra ||
+            v.different != cases[i].differ) {
             printf("# %s: %llu missing, %llu extra, %llu differ\n", cases[i].why,
                    (unsigned long long)v.missing, (unsigned long long)v.extra,
-                   (unsigned long long)v.differ);
+                   (unsigned long long)v.different);
             check_that(0, "the difference is found as what it is", __FILE__, __LINE__);
         }
         stage_end(&s);
@@ -186,9 +186,9 @@ static void facts_compare__takes_a_card_of_many_long_names(void)
 {
     enum { FILES = 3000 };
     struct stage s = stage_new();
-    struct sl_facts_job job = job_of(&s);
-    struct sl_facts_verdict v;
-    struct sl_facts sum;
+    struct sl_snapshot_job job = job_of(&s);
+    struct sl_snapshot_diff v;
+    struct sl_snapshot_totals sum;
     char name[256];
 
     put_folder(&s, "card");
@@ -196,36 +196,36 @@ static void facts_compare__takes_a_card_of_many_long_names(void)
         (void)snprintf(name, sizeof name, "card/%0200u", i);
         put_text(&s, name, "x");
     }
-    CHECK_EQ(sl_facts_record(&job, at_stage(&s, "card"), &sum, NULL), SL_OK);
+    CHECK_EQ(sl_snapshot_create(&job, at_stage(&s, "card"), &sum, NULL), SL_OK);
     CHECK_EQ(sum.files, FILES);
-    CHECK_EQ(sl_facts_compare(&job, at_stage(&s, "card"), &v, NULL), SL_OK);
-    CHECK(sl_facts_agree(&v));
+    CHECK_EQ(sl_snapshot_compare(&job, at_stage(&s, "card"), &v, NULL), SL_OK);
+    CHECK(sl_snapshot_matches(&v));
     put_folder(&s, "empty");
-    CHECK_EQ(sl_facts_compare(&job, at_stage(&s, "empty"), &v, NULL), SL_OK);
+    CHECK_EQ(sl_snapshot_compare(&job, at_stage(&s, "empty"), &v, NULL), SL_OK);
     CHECK_EQ(v.missing, FILES);
-    CHECK_EQ(v.told, SL_FACTS_SHOWN);
+    CHECK_EQ(v.message_count, SL_SNAPSHOT_MESSAGES_MAX);
     stage_end(&s);
 }
 
 static void facts_record__never_writes_over_other_facts(void)
 {
     struct stage s = stage_with_card();
-    struct sl_facts_job job = job_of(&s);
-    struct sl_facts sum;
+    struct sl_snapshot_job job = job_of(&s);
+    struct sl_snapshot_totals sum;
 
-    CHECK_EQ(sl_facts_record(&job, at_stage(&s, "card"), &sum, NULL), SL_E_SYSTEM);
+    CHECK_EQ(sl_snapshot_create(&job, at_stage(&s, "card"), &sum, NULL), SL_E_SYSTEM);
     stage_end(&s);
 }
 
 static void facts_compare__refuses_damaged_facts(void)
 {
     struct stage s = stage_with_card();
-    struct sl_facts_job job = job_of(&s);
-    struct sl_facts_verdict v = { .told = 77 };
+    struct sl_snapshot_job job = job_of(&s);
+    struct sl_snapshot_diff v = { .message_count = 77 };
 
     put_file(&s, "facts", "f\0\0\0\0 cut short", 15);
-    CHECK_EQ(sl_facts_compare(&job, at_stage(&s, "card"), &v, NULL), SL_E_BROKEN);
-    CHECK_EQ(v.told, 77); /* untouched on failure */
+    CHECK_EQ(sl_snapshot_compare(&job, at_stage(&s, "card"), &v, NULL), SL_E_BROKEN);
+    CHECK_EQ(v.message_count, 77); /* untouched on failure */
     stage_end(&s);
 }
 
@@ -238,7 +238,7 @@ int main(void)
         CASE(facts_record__never_writes_over_other_facts),
         CASE(facts_compare__refuses_damaged_facts),
     };
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -43,7 +43,7 @@ static void sample_card__plays_and_holds_every_oddity(void)
         check_skip("no ffmpeg here");
         return;
     }
-    CHECK_EQ(sl_sample_card(s.os, dir, at_stage(&s, "card"), 3, NULL, NULL, NULL), SL_OK);
+    CHECK_EQ(sl_sample_create_card(s.os, dir, at_stage(&s, "card"), 3, NULL, NULL, NULL), SL_OK);
     for (size_t i = 0; i < sizeof clips / sizeof *clips; i++)
         CHECK(plays(&s, clips[i]));
     CHECK_EQ(fstatat(s.dir, "card/PRIVATE/M4ROOT/CLIP/C0003.MP4", &st, 0), 0);
@@ -81,7 +81,7 @@ static void sample_card__says_how_to_go_on_without_ffmpeg(void)
     struct sl_err err = { 0 };
 
     bare.run = no_program;
-    CHECK_EQ(sl_sample_card(&bare, s.dir, s.path, 3, NULL, NULL, &err), SL_E_MISSING);
+    CHECK_EQ(sl_sample_create_card(&bare, s.dir, s.path, 3, NULL, NULL, &err), SL_E_MISSING);
     CHECK(strstr(err.text, "apt install ffmpeg") != NULL);
     CHECK(strstr(err.text, "--card") != NULL);
     stage_end(&s);

@@ -20,7 +20,7 @@ static void tree_wipe__removes_everything_and_follows_no_link(void)
     CHECK_EQ(symlinkat("../outside", s.dir, "in/link"), 0);
     CHECK_EQ(mkfifo(at_stage(&s, "in/a/fifo"), 0600), 0);
     CHECK_EQ(fchmodat(s.dir, "in/a", 0555, 0), 0); /* a folder that nobody may write to */
-    CHECK_EQ(sl_tree_wipe(s.os, s.dir, "in", false, NULL), SL_OK);
+    CHECK_EQ(sl_tree_remove(s.os, s.dir, "in", false, NULL), SL_OK);
     CHECK(!is_there(&s, "in"));
     CHECK(is_there(&s, "outside/precious"));
     stage_end(&s);
@@ -32,7 +32,7 @@ static void tree_wipe__leaves_the_folder_where_asked(void)
 
     put_folder(&s, "in");
     put_text(&s, "in/file", "x");
-    CHECK_EQ(sl_tree_wipe(s.os, s.dir, "in", true, NULL), SL_OK);
+    CHECK_EQ(sl_tree_remove(s.os, s.dir, "in", true, NULL), SL_OK);
     CHECK(is_there(&s, "in"));
     CHECK(!is_there(&s, "in/file"));
     stage_end(&s);
@@ -42,7 +42,7 @@ static void tree_wipe__is_content_with_what_is_not_there(void)
 {
     struct stage s = stage_new();
 
-    CHECK_EQ(sl_tree_wipe(s.os, s.dir, "nothing", false, NULL), SL_OK);
+    CHECK_EQ(sl_tree_remove(s.os, s.dir, "nothing", false, NULL), SL_OK);
     stage_end(&s);
 }
 
@@ -63,9 +63,9 @@ static void tree_wipe__goes_as_deep_as_a_card_may(void)
             (void)strcat(path, "/d");
     }
     close(at);
-    CHECK_EQ(sl_tree_folder(s.os, s.dir, path, &at, NULL), SL_OK);
+    CHECK_EQ(sl_tree_open_folder(s.os, s.dir, path, &at, NULL), SL_OK);
     close(at);
-    CHECK_EQ(sl_tree_wipe(s.os, s.dir, "d", false, NULL), SL_OK);
+    CHECK_EQ(sl_tree_remove(s.os, s.dir, "d", false, NULL), SL_OK);
     CHECK(!is_there(&s, "d"));
     stage_end(&s);
 }
@@ -83,7 +83,7 @@ static void tree_wipe__takes_a_folder_of_many_names(void)
         else
             put_text(&s, name, "");
     }
-    CHECK_EQ(sl_tree_wipe(s.os, s.dir, "in", false, NULL), SL_OK);
+    CHECK_EQ(sl_tree_remove(s.os, s.dir, "in", false, NULL), SL_OK);
     CHECK(!is_there(&s, "in"));
     stage_end(&s);
 }
@@ -98,7 +98,7 @@ static void lay(bool link, nlink_t names)
     put_folder(&s, "from/f");
     put_folder(&s, "from/empty");
     put_text(&s, "from/f/x", "bytes");
-    CHECK_EQ(sl_tree_lay_aside(s.os, s.dir, "from", "to", link, NULL), SL_OK);
+    CHECK_EQ(sl_tree_copy(s.os, s.dir, "from", "to", link, NULL), SL_OK);
     CHECK_EQ(fstatat(s.dir, "from/f/x", &a, 0), 0);
     CHECK_EQ(fstatat(s.dir, "to/f/x", &b, 0), 0);
     CHECK_EQ(b.st_nlink, names);
@@ -108,7 +108,7 @@ static void lay(bool link, nlink_t names)
     CHECK_EQ(read(fd, text, sizeof text), 5);
     CHECK_EQ(memcmp(text, "bytes", 5), 0);
     close(fd);
-    CHECK(sl_tree_lay_aside(s.os, s.dir, "from", "to", link, NULL) != SL_OK); /* it is there */
+    CHECK(sl_tree_copy(s.os, s.dir, "from", "to", link, NULL) != SL_OK); /* it is there */
     stage_end(&s);
 }
 

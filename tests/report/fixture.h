@@ -40,7 +40,7 @@ static const struct sl_report_facts scene_facts = {
     .keepers = scene_keepers,
     .keeper_count = 5,
     .need = 3,
-    .begun_s = 1796000000,
+    .started_s = 1796000000,
     .version = "0.1.0",
     .hashes = scene_hashes,
     .hash_count = 3,
@@ -137,18 +137,18 @@ static inline void scene_text_clear(struct scene_text *t)
 
 /* The whole scene in all kinds. The caller clears the texts. */
 static inline sl_rc scene_write(const struct sl_report_facts *facts,
-                                struct scene_text texts[SL_REPORT_KINDS], struct sl_err *err)
+                                struct scene_text texts[SL_REPORT_FORMATS], struct sl_err *err)
 {
     SL_AUTO_FREE(report) *r = NULL;
-    struct sl_report_sink sinks[SL_REPORT_KINDS];
+    struct sl_report_sink sinks[SL_REPORT_FORMATS];
 
-    for (unsigned k = 0; k < SL_REPORT_KINDS; k++) {
+    for (unsigned k = 0; k < SL_REPORT_FORMATS; k++) {
         texts[k].text = sl_buf_upto(TEXT_MAX);
         texts[k].first = sl_buf_upto(TEXT_MAX);
         sinks[k] = (struct sl_report_sink){ &texts[k], scene_put };
     }
     SL_TRY(sl_report_new(facts, sinks, &r, err));
     for (size_t i = 0; i < SCENE_ITEMS; i++)
-        SL_TRY(sl_report_add(r, &scene_items[i], err));
+        SL_TRY(sl_report_add_item(r, &scene_items[i], err));
     return sl_report_end(r, err);
 }

@@ -17,24 +17,24 @@ static sl_rc take(void *who, struct sl_view text, struct sl_err *err)
     return sl_buf_put(who, text, err);
 }
 
-static sl_rc take_page(void *who, enum sl_report_kind, struct sl_view text, struct sl_err *err)
+static sl_rc take_page(void *who, enum sl_report_format, struct sl_view text, struct sl_err *err)
 {
     return take(who, text, err);
 }
 
 static void add_to_set(struct sl_view stored)
 {
-    static const bool wanted[SL_REPORT_KINDS] = { true, true, true };
-    const struct sl_report_member member = { .roll.path = "camera/A001", .time = "" };
+    static const bool wanted[SL_REPORT_FORMATS] = { true, true, true };
+    const struct sl_report_set_member member = { .roll.path = "camera/A001", .time = "" };
     struct sl_pager pager = { 0 };
     struct sl_report_set *set = NULL;
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK ||
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK ||
         sl_report_set_new(&pager, wanted, true, &set, NULL) != SL_OK ||
-        sl_report_set_put(set, SL_REPORT_JSON, stored, NULL) != SL_OK ||
-        sl_report_set_put(set, SL_REPORT_HTML, stored, NULL) != SL_OK)
+        sl_report_set_put_stored_text(set, SL_REPORT_JSON, stored, NULL) != SL_OK ||
+        sl_report_set_put_stored_text(set, SL_REPORT_HTML, stored, NULL) != SL_OK)
         abort();
-    const sl_rc rc = sl_report_set_add(set, &member, NULL);
+    const sl_rc rc = sl_report_set_add_roll(set, &member, NULL);
     if (rc != SL_OK && rc != SL_E_BROKEN) /* any other failure would stop the whole report */
         abort();
     sl_report_set_free(set);
@@ -45,20 +45,21 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     SL_AUTO_CLEAR(buf) out = sl_buf_upto(SIZE_MAX / 2);
     SL_AUTO_FREE(workbook) *book = NULL;
-    const struct sl_report_taker to = { .who = &out, .put = take_page };
-    struct sl_report_copy page = sl_report_copy_of(SL_REPORT_HTML, NULL, &to);
+    const struct sl_report_receiver to = { .ctx = &out, .put = take_page };
+    struct sl_report_copy page = sl_report_copy_init(SL_REPORT_HTML, NULL, &to);
 
     if (size == 0)
         return 0;
     const struct sl_view one = { data, size / 2 }, two = { data + size / 2, size - size / 2 };
     add_to_set((struct sl_view){ data, size });
-    page.begun = true; /* it has its verdict */
+    page.verdict_written = true; /* it has its verdict */
     if (sl_report_copy_put(&page, one, NULL) != SL_OK ||
         sl_report_copy_put(&page, two, NULL) != SL_OK || out.len > size)
         abort();
     sl_report_copy_clear(&page);
     if (sl_workbook_new(&(struct sl_report_sink){ &out, take }, &book, NULL) != SL_OK ||
-        sl_workbook_put(book, one, NULL) != SL_OK || sl_workbook_put(book, two, NULL) != SL_OK)
+        sl_workbook_put_csv(book, one, NULL) != SL_OK ||
+        sl_workbook_put_csv(book, two, NULL) != SL_OK)
         abort();
     (void)sl_workbook_end(book, NULL);
     return 0;

@@ -10,7 +10,7 @@
 #define PICTURE "<img src=\"data:image/jpeg;base64,"
 
 static const struct sl_report_clip CLIP = { .path = S("<img src=x>\n<im/<i.mov"),
-                                            .look = "picture",
+                                            .status = "picture",
                                             .duration_ms = 3723450,
                                             .timecode = "01:00:00;02",
                                             .codec = "=1+1;=2,<img>",
@@ -18,38 +18,38 @@ static const struct sl_report_clip CLIP = { .path = S("<img src=x>\n<im/<i.mov")
                                             .height = 2160 };
 
 /* Three clips, so that pictures lie within the head that a copy holds back, and behind it. */
-static void write_all(bool pictures, struct scene_text texts[SL_REPORT_KINDS])
+static void write_all(bool pictures, struct scene_text texts[SL_REPORT_FORMATS])
 {
     static const uint8_t jpeg[9001] = { 0xff, 0xd8 };
     const struct sl_report_item item = { .path = CLIP.path, .hashes = scene_sums, .clip = &CLIP };
-    struct sl_report_sink sinks[SL_REPORT_KINDS];
+    struct sl_report_sink sinks[SL_REPORT_FORMATS];
     SL_AUTO_FREE(report) *r = NULL;
 
-    for (unsigned k = 0; k < SL_REPORT_KINDS; k++) {
+    for (unsigned k = 0; k < SL_REPORT_FORMATS; k++) {
         texts[k] = (struct scene_text){ sl_buf_upto(TEXT_MAX), sl_buf_upto(TEXT_MAX), 0, 0 };
         sinks[k] = (struct sl_report_sink){ &texts[k], scene_put };
     }
     CHECK_EQ(sl_report_new(&scene_facts, sinks, &r, NULL), SL_OK);
     for (unsigned i = 0; i < 3; i++)
-        CHECK_EQ(
-            sl_report_show(r, &CLIP, (struct sl_view){ jpeg, pictures ? sizeof jpeg : 0 }, NULL),
-            SL_OK);
-    CHECK_EQ(sl_report_add(r, &item, NULL), SL_OK);
+        CHECK_EQ(sl_report_add_clip(r, &CLIP, (struct sl_view){ jpeg, pictures ? sizeof jpeg : 0 },
+                                    NULL),
+                 SL_OK);
+    CHECK_EQ(sl_report_add_item(r, &item, NULL), SL_OK);
     CHECK_EQ(sl_report_end(r, NULL), SL_OK);
 }
 
-static void clear_all(struct scene_text texts[SL_REPORT_KINDS])
+static void clear_all(struct scene_text texts[SL_REPORT_FORMATS])
 {
-    for (unsigned k = 0; k < SL_REPORT_KINDS; k++)
+    for (unsigned k = 0; k < SL_REPORT_FORMATS; k++)
         scene_text_clear(&texts[k]);
 }
 
-static sl_rc take(void *who, enum sl_report_kind, struct sl_view text, struct sl_err *err)
+static sl_rc take(void *who, enum sl_report_format, struct sl_view text, struct sl_err *err)
 {
     return sl_buf_put(who, text, err);
 }
 
-static sl_rc taken(void *, enum sl_report_kind, struct sl_err *)
+static sl_rc taken(void *, enum sl_report_format, struct sl_err *)
 {
     return SL_OK;
 }
@@ -59,8 +59,8 @@ static struct sl_buf copy_of(struct sl_view page, size_t piece, bool pictures)
     struct sl_buf out = sl_buf_upto(TEXT_MAX);
     const struct sl_verdict verdict = scene_verdict(true);
     const struct sl_report_verdict said = { .verdict = &verdict, .roll = "A001" };
-    const struct sl_report_taker to = { &out, take, taken, pictures };
-    struct sl_report_copy c = sl_report_copy_of(SL_REPORT_HTML, &said, &to);
+    const struct sl_report_receiver to = { &out, take, taken, pictures };
+    struct sl_report_copy c = sl_report_copy_init(SL_REPORT_HTML, &said, &to);
 
     for (size_t at = 0; at < page.len; at += piece) {
         const struct sl_view some = { page.at + at, page.len - at < piece ? page.len - at : piece };
@@ -79,7 +79,7 @@ static uint8_t *find(const struct sl_buf *in, const char *what)
 static void copy__loses_its_pictures_and_nothing_else(void)
 {
     static const size_t pieces[] = { 1, 2, 3, 4, 5, 7, 4096, 1u << 20 };
-    struct scene_text texts[SL_REPORT_KINDS];
+    struct scene_text texts[SL_REPORT_FORMATS];
     unsigned count = 0;
 
     write_all(true, texts);
@@ -101,7 +101,7 @@ static void copy__loses_its_pictures_and_nothing_else(void)
 
 static void clip__is_text_in_every_kind(void)
 {
-    struct scene_text texts[SL_REPORT_KINDS];
+    struct scene_text texts[SL_REPORT_FORMATS];
 
     write_all(false, texts);
     const struct sl_buf *page = &texts[SL_REPORT_HTML].text;
@@ -121,7 +121,7 @@ int main(void)
         CASE(clip__is_text_in_every_kind),
     };
 
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

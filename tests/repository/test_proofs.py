@@ -11,7 +11,7 @@ import tempfile
 
 SOURCE = pathlib.Path(sys.argv[1]).resolve()
 CURSOR, DECODER = "src/common/base/bytes.c", "src/storage/format/pack_header.c"
-TABLE, READ = "tests/proofs/decoders.txt", "sl_pack_head_read"
+TABLE, READ = "tests/proofs/decoders.txt", "sl_pack_header_read"
 STORE = "*ret = h;"
 PAST_END = (READ, DECODER, STORE, "h.epoch = in.at[in.len]; *ret = h;", "out of bounds read")
 
@@ -22,7 +22,7 @@ FAULTS = [
     ("an_off_by_one_in_a_decoder", *PAST_END),
     ("the_same_fault_a_second_time", *PAST_END),
     ("a_decoder_that_accepts_nothing", READ, DECODER, STORE, "return SL_E_BROKEN;", "unreachable"),
-    ("a_function_without_body", READ, DECODER, STORE, "sl_id_draw(&h.locker);",
+    ("a_function_without_body", READ, DECODER, STORE, "sl_id_generate(&h.locker);",
      "Neither code nor specification"),
     ("an_unknown_property", READ, DECODER, STORE, "/*@ assert h.epoch < 9; */", "Unknown: h.epoch"),
     ("a_failed_run", READ, DECODER, STORE, "*ret = ;", "frama-c failed"),

@@ -13,7 +13,7 @@ struct forged {
     bool sound; /* every choice so far was `need` different shards */
 };
 
-static bool opens(void *who, const struct sl_gathered *g, const unsigned *chosen)
+static bool opens(void *who, const struct sl_fetched_shards *g, const unsigned *chosen)
 {
     struct forged *f = who;
     uint32_t seen = 0;
@@ -33,11 +33,11 @@ static unsigned bits(uint32_t mask)
 
 static bool finds(unsigned need, unsigned count, uint32_t mask)
 {
-    struct sl_gathered g = { .count = count };
+    struct sl_fetched_shards g = { .count = count };
     struct forged f = { mask, need, 0, true };
     unsigned chosen[SL_NEED_MAX];
 
-    bool found = sl_swap_search(&g, need, opens, &f, chosen);
+    bool found = sl_restore_find_valid_shards(&g, need, opens, &f, chosen);
     CHECK(f.sound);
     if (found)
         CHECK(opens(&f, &g, chosen)); /* what it says is what it tried */

@@ -77,7 +77,7 @@ static bool connect_by_fast_open(void)
 
 static bool send_a_descriptor(void)
 {
-    return sl_packet_send(own.local[0], "x", 1, &own.connected, 1);
+    return sl_socket_send_packet(own.local[0], "x", 1, &own.connected, 1);
 }
 
 static bool send_urgent_data(void)
@@ -323,7 +323,7 @@ static void landlock__alone_guards_files_and_processes_if_present(void)
 static void helper__continues_only_with_seccomp(void)
 {
     const bool has_seccomp = strcmp(missing_feature, "seccomp") != 0;
-    struct sl_hello hello = sl_hello_ours(false);
+    struct sl_hello hello = sl_hello_create(false);
     SL_AUTO_FD ours = { .fd = -1 };
     SL_AUTO_FD theirs = { .fd = -1 };
     struct sl_err err = { 0 };
@@ -332,8 +332,9 @@ static void helper__continues_only_with_seccomp(void)
     CHECK(sl_socket_send_all(ours.fd, (struct sl_view){ (uint8_t *)&hello, sizeof hello }));
     const pid_t child = must_fork();
     if (child == 0)
-        _exit(dup2(theirs.fd, SL_HELPER_SOCKET) >= 0 && sl_hello_answer_confined() ? WORKED
-                                                                                   : REFUSED);
+        _exit(dup2(theirs.fd, SL_HELPER_SOCKET) >= 0 && sl_hello_enter_sandbox_and_reply()
+                  ? WORKED
+                  : REFUSED);
     sl_fd_clear(&theirs);
     CHECK(sl_socket_receive_all(ours.fd, (uint8_t *)&hello, sizeof hello));
     CHECK_EQ(hello.confined, has_seccomp);

@@ -70,7 +70,7 @@ static void stream__refuses_a_descriptor(void)
     PAIR(SOCK_STREAM, a, b);
     PAIR(SOCK_STREAM, kept, passed);
 
-    CHECK(sl_packet_send(a.fd, "x", 1, &passed.fd, 1));
+    CHECK(sl_socket_send_packet(a.fd, "x", 1, &passed.fd, 1));
     sl_fd_clear(&passed);
     CHECK(!has_ended(kept.fd));
     CHECK_EQ(sl_socket_receive(b.fd, large, 1, 0), -1);
@@ -85,9 +85,9 @@ static void exchange_packet(size_t size, size_t fds_sent, size_t fds_allowed)
     int fds[] = { passed.fd, passed.fd };
     char packet[4];
 
-    CHECK(sl_packet_send(a.fd, "abcde", size, fds, fds_sent));
+    CHECK(sl_socket_send_packet(a.fd, "abcde", size, fds, fds_sent));
     sl_fd_clear(&passed);
-    CHECK_EQ(sl_packet_receive(b.fd, packet, sizeof packet, fds, fds_allowed), valid);
+    CHECK_EQ(sl_socket_receive_packet(b.fd, packet, sizeof packet, fds, fds_allowed), valid);
     CHECK(!valid || memcmp(packet, "abcd", sizeof packet) == 0);
     for (size_t i = 0; i < fds_allowed; i++) {
         if (valid && i < fds_sent)
@@ -112,8 +112,8 @@ static void packet__fails_at_a_closed_socket(void)
     PAIR(SOCK_SEQPACKET, a, b);
 
     sl_fd_clear(&b);
-    CHECK(!sl_packet_send(a.fd, "x", 1, NULL, 0));
-    CHECK(!sl_packet_receive(a.fd, large, 1, NULL, 0));
+    CHECK(!sl_socket_send_packet(a.fd, "x", 1, NULL, 0));
+    CHECK(!sl_socket_receive_packet(a.fd, large, 1, NULL, 0));
 }
 
 int main(void)

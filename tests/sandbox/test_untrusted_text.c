@@ -9,7 +9,8 @@ static char shown[100];
 
 static bool becomes(const char *text, size_t size, const char *expected)
 {
-    return sl_untrusted_text(sl_view_of(text), shown, size) && strcmp(shown, expected) == 0;
+    return sl_untrusted_text_sanitise(sl_view_of(text), shown, size) &&
+           strcmp(shown, expected) == 0;
 }
 
 static void ordinary_message__is_unchanged(void)
@@ -28,7 +29,8 @@ static void later_lines__are_indented(void)
 static void controls_and_invalid_bytes__are_escaped(void)
 {
     CHECK(becomes("\r\033[K\xff\u2028\xd9", sizeof shown, "\\x0d\\x1b[K\\xff\\u{2028}\\xd9"));
-    CHECK(sl_untrusted_text((struct sl_view){ (const uint8_t *)"a\0b", 3 }, shown, sizeof shown));
+    CHECK(sl_untrusted_text_sanitise((struct sl_view){ (const uint8_t *)"a\0b", 3 }, shown,
+                                     sizeof shown));
     CHECK(strcmp(shown, "a\\x00b") == 0);
 }
 
@@ -43,8 +45,9 @@ static void truncation__splits_no_character_escape_or_indent(void)
 
 static void verdict__is_refused_on_any_line(void)
 {
-    CHECK(!sl_untrusted_text(sl_view_of("safe to format: A001"), shown, sizeof shown));
-    CHECK(!sl_untrusted_text(sl_view_of("error\nit is safe to format"), shown, sizeof shown));
+    CHECK(!sl_untrusted_text_sanitise(sl_view_of("safe to format: A001"), shown, sizeof shown));
+    CHECK(!sl_untrusted_text_sanitise(sl_view_of("error\nit is safe to format"), shown,
+                                      sizeof shown));
 }
 
 int main(void)

@@ -20,7 +20,7 @@ static void all_shards(unsigned need, uint8_t *ret)
     const uint8_t *from[SL_NEED_MAX];
     uint8_t *to[SL_SHARDS_MAX];
     uint32_t state = need;
-    SL_AUTO_FREE(code) *code = NULL;
+    SL_AUTO_FREE(shard_coder) *code = NULL;
 
     fill_drawn(data, need * BLOCK, &state);
     for (unsigned i = 0; i < need; i++)
@@ -29,9 +29,9 @@ static void all_shards(unsigned need, uint8_t *ret)
         want[i] = (uint8_t)i;
         to[i] = ret + i * BLOCK;
     }
-    CHECK_EQ(sl_code_new(need, NULL, want, SL_SHARDS_MAX, &code, NULL), SL_OK);
+    CHECK_EQ(sl_shard_coder_new(need, NULL, want, SL_SHARDS_MAX, &code, NULL), SL_OK);
     if (code != NULL)
-        sl_code_run(code, from, to, BLOCK);
+        sl_shard_coder_compute(code, from, to, BLOCK);
 }
 
 /* SHARD-2, SHARD-3 */
@@ -90,7 +90,7 @@ static void everything_from(unsigned need, const uint8_t *have, const uint8_t *s
     static uint8_t made[SL_SHARDS_MAX * BLOCK];
     const uint8_t *from[SL_NEED_MAX];
     uint8_t *to[SL_SHARDS_MAX], want[SL_SHARDS_MAX];
-    SL_AUTO_FREE(code) *code = NULL;
+    SL_AUTO_FREE(shard_coder) *code = NULL;
 
     for (unsigned i = 0; i < need; i++)
         from[i] = shards + have[i] * BLOCK;
@@ -99,10 +99,10 @@ static void everything_from(unsigned need, const uint8_t *have, const uint8_t *s
         to[i] = made + want[i] * BLOCK;
     }
     memset(made, 0, sizeof made);
-    CHECK_EQ(sl_code_new(need, have, want, SL_SHARDS_MAX, &code, NULL), SL_OK);
+    CHECK_EQ(sl_shard_coder_new(need, have, want, SL_SHARDS_MAX, &code, NULL), SL_OK);
     if (code == NULL)
         return;
-    sl_code_run(code, from, to, BLOCK);
+    sl_shard_coder_compute(code, from, to, BLOCK);
     CHECK(memcmp(made, shards, sizeof made) == 0);
 }
 
@@ -159,19 +159,19 @@ static void code__every_length_gives_the_same_bytes(void)
     const uint8_t *from[NEED] = { data[0], data[1], data[2] };
     uint8_t *to_whole[MADE] = { whole[0], whole[1] }, *to_part[MADE] = { part[0], part[1] };
     uint32_t state = 3;
-    SL_AUTO_FREE(code) *code = NULL;
+    SL_AUTO_FREE(shard_coder) *code = NULL;
 
     fill_drawn(&data[0][0], sizeof data, &state);
-    CHECK_EQ(sl_code_new(NEED, NULL, want, MADE, &code, NULL), SL_OK);
+    CHECK_EQ(sl_shard_coder_new(NEED, NULL, want, MADE, &code, NULL), SL_OK);
     for (size_t at = 0; at < MOST; at++) { /* a byte at a time: no vectors */
         const uint8_t *one[NEED] = { data[0] + at, data[1] + at, data[2] + at };
         uint8_t *to[MADE] = { to_whole[0] + at, to_whole[1] + at };
-        sl_code_run(code, one, to, 1);
+        sl_shard_coder_compute(code, one, to, 1);
     }
     for (size_t i = 0; i < sizeof lengths / sizeof *lengths; i++) {
         size_t len = lengths[i];
         memset(part, 0xa5, sizeof part);
-        sl_code_run(code, from, to_part, len);
+        sl_shard_coder_compute(code, from, to_part, len);
         for (unsigned m = 0; m < MADE; m++) {
             CHECK(memcmp(part[m], whole[m], len) == 0);
             CHECK_EQ(part[m][len], 0xa5); /* and not one more */
@@ -188,16 +188,16 @@ static void code__a_whole_payload_is_coded_and_a_lost_slice_rebuilt(void)
     uint8_t *to[2] = { made, made + SL_SLICE_BYTES };
     const uint8_t *from[NEED] = { to[1], payload + SL_SLICE_BYTES, to[0] };
     uint32_t state = 7;
-    SL_AUTO_FREE(code) *code = NULL;
+    SL_AUTO_FREE(shard_coder) *code = NULL;
 
     fill_drawn(payload, (size_t)NEED * SL_SLICE_BYTES, &state);
-    CHECK_EQ(sl_code_new(NEED, NULL, want, 2, &code, NULL), SL_OK);
-    sl_code_run_payload(code, payload, to);
-    CHECK_EQ(sl_code_rebuild(NEED, have, from, 2, again, NULL), SL_OK);
+    CHECK_EQ(sl_shard_coder_new(NEED, NULL, want, 2, &code, NULL), SL_OK);
+    sl_shard_coder_encode_payload(code, payload, to);
+    CHECK_EQ(sl_shard_rebuild_slice(NEED, have, from, 2, again, NULL), SL_OK);
     CHECK(memcmp(again, payload + 2 * (size_t)SL_SLICE_BYTES, SL_SLICE_BYTES) == 0);
-    CHECK_EQ(sl_code_rebuild(NEED, have, from, 0, again, NULL), SL_OK);
+    CHECK_EQ(sl_shard_rebuild_slice(NEED, have, from, 0, again, NULL), SL_OK);
     CHECK(memcmp(again, payload, SL_SLICE_BYTES) == 0);
-    CHECK_EQ(sl_code_rebuild(NEED, have, from, 3, again, NULL), SL_OK); /* one that is had */
+    CHECK_EQ(sl_shard_rebuild_slice(NEED, have, from, 3, again, NULL), SL_OK); /* one that is had */
     CHECK(memcmp(again, to[0], SL_SLICE_BYTES) == 0);
     free(payload);
     free(made);
@@ -208,33 +208,33 @@ static void code__refuses_what_cannot_be(void)
 {
     static const uint8_t twice[] = { 5, 1, 5 }, fine[] = { 5, 1, 2 };
     static const uint8_t want[SL_SHARDS_MAX + 1] = { 9 };
-    struct sl_code *code = NULL;
+    struct sl_shard_coder *code = NULL;
     struct sl_err err = { .rc = SL_OK };
     uint8_t byte = 0x5a;
     const uint8_t *from[SL_NEED_MAX] = { &byte };
 
-    CHECK_EQ(sl_code_new(0, NULL, want, 1, &code, &err), SL_E_USAGE);
-    CHECK_EQ(sl_code_new(SL_NEED_MAX + 1, NULL, want, 1, &code, &err), SL_E_USAGE);
+    CHECK_EQ(sl_shard_coder_new(0, NULL, want, 1, &code, &err), SL_E_USAGE);
+    CHECK_EQ(sl_shard_coder_new(SL_NEED_MAX + 1, NULL, want, 1, &code, &err), SL_E_USAGE);
     CHECK(strstr(err.text, "17") != NULL);
-    CHECK_EQ(sl_code_new(3, twice, want, 1, &code, &err), SL_E_USAGE);
+    CHECK_EQ(sl_shard_coder_new(3, twice, want, 1, &code, &err), SL_E_USAGE);
     CHECK(strstr(err.text, "shard 5") != NULL);
-    CHECK_EQ(sl_code_new(3, fine, want, SL_SHARDS_MAX + 1, &code, &err), SL_E_USAGE);
-    CHECK_EQ(sl_code_rebuild(3, twice, from, 9, &byte, &err), SL_E_USAGE);
+    CHECK_EQ(sl_shard_coder_new(3, fine, want, SL_SHARDS_MAX + 1, &code, &err), SL_E_USAGE);
+    CHECK_EQ(sl_shard_rebuild_slice(3, twice, from, 9, &byte, &err), SL_E_USAGE);
     CHECK(code == NULL);
     CHECK_EQ(byte, 0x5a);
-    CHECK_EQ(sl_code_new(3, fine, want, 0, &code, &err), SL_OK); /* nothing wanted */
-    sl_code_free(code);
-    sl_code_free(NULL);
+    CHECK_EQ(sl_shard_coder_new(3, fine, want, 0, &code, &err), SL_OK); /* nothing wanted */
+    sl_shard_coder_free(code);
+    sl_shard_coder_free(NULL);
 }
 
 static void code__for_which_there_is_no_memory_is_not_made(void)
 {
     const uint8_t want[] = { 9 };
     struct sl_err err = { 0 };
-    SL_AUTO_FREE(code) *code = NULL;
+    SL_AUTO_FREE(shard_coder) *code = NULL;
 
     if (want_begin(32)) {
-        CHECK_EQ(sl_code_new(8, NULL, want, 1, &code, &err), SL_E_SYSTEM);
+        CHECK_EQ(sl_shard_coder_new(8, NULL, want, 1, &code, &err), SL_E_SYSTEM);
         CHECK(code == NULL && strstr(err.text, "out of memory") != NULL);
     }
     want_end();

@@ -66,15 +66,15 @@ static void page_has(const char *text, const char *what, const char *value)
 static void shard_head__is_the_one_on_the_page(void)
 {
     char *text = page(), out[200];
-    const uint8_t *head = w.object, *slice = w.object + SL_SHARD_HEAD_BYTES;
+    const uint8_t *head = w.object, *slice = w.object + SL_SHARD_HEADER_BYTES;
 
     for (size_t row = 0; row < 4; row++)
         page_has(text, "the head's start", hex(head + 16 * row, 16, out));
     page_has(text, "the last leaf's tag", hex(head + 32 + 63 * 16, 16, out));
     page_has(text, "the slice's start", hex(slice, 16, out));
     page_has(text, "the slice's sum", sha256_hex(of(slice, SL_SLICE_BYTES), out));
-    page_has(text, "the head's sum", sha256_hex(of(head, SL_SHARD_HEAD_BYTES), out));
-    page_has(text, "the object's sum", sha256_hex(of(head, SL_FULL_BYTES), out));
+    page_has(text, "the head's sum", sha256_hex(of(head, SL_SHARD_HEADER_BYTES), out));
+    page_has(text, "the object's sum", sha256_hex(of(head, SL_SHARD_BYTES), out));
     page_has(text, "the payload's sum", w.payload_sum);
     free(text);
 }
@@ -106,10 +106,10 @@ static void shard_page__shows_the_matrix_as_it_is(void)
     const uint8_t *from[3] = { one[0], one[1], one[2] };
     uint8_t rows[3][3], *to[3] = { rows[0], rows[1], rows[2] };
     char *text = page(), out[200];
-    SL_AUTO_FREE(code) *code = NULL;
+    SL_AUTO_FREE(shard_coder) *code = NULL;
 
-    CHECK_EQ(sl_code_new(3, NULL, want, 3, &code, NULL), SL_OK);
-    sl_code_run(code, from, to, 3);
+    CHECK_EQ(sl_shard_coder_new(3, NULL, want, 3, &code, NULL), SL_OK);
+    sl_shard_coder_compute(code, from, to, 3);
     for (unsigned i = 0; i < 3; i++) {
         char line[sizeof out + 20];
         (void)snprintf(line, sizeof line, "| %u | `%s` |", want[i], hex(rows[i], 3, out));
@@ -140,7 +140,7 @@ static FILE *run_plain(const char *slice_path, const char *head_path)
 static void shard_head__is_what_the_page_says_written_in_plain_python(void)
 {
     char folder[] = "/tmp/safelight-head-XXXXXX", slice_path[64], head_path[64];
-    uint8_t head[SL_SHARD_HEAD_BYTES + 1];
+    uint8_t head[SL_SHARD_HEADER_BYTES + 1];
 
     CHECK(mkdtemp(folder) != NULL);
     (void)snprintf(slice_path, sizeof slice_path, "%s/slice", folder);
@@ -149,12 +149,12 @@ static void shard_head__is_what_the_page_says_written_in_plain_python(void)
     CHECK(slice != NULL);
     if (slice == NULL)
         return;
-    CHECK_EQ(fwrite(w.object + SL_SHARD_HEAD_BYTES, 1, SL_SLICE_BYTES, slice), SL_SLICE_BYTES);
+    CHECK_EQ(fwrite(w.object + SL_SHARD_HEADER_BYTES, 1, SL_SLICE_BYTES, slice), SL_SLICE_BYTES);
     CHECK_EQ(fclose(slice), 0);
     FILE *made = run_plain(slice_path, head_path);
     if (made != NULL) {
-        CHECK_EQ(fread(head, 1, sizeof head, made), SL_SHARD_HEAD_BYTES);
-        CHECK(memcmp(head, w.object, SL_SHARD_HEAD_BYTES) == 0);
+        CHECK_EQ(fread(head, 1, sizeof head, made), SL_SHARD_HEADER_BYTES);
+        CHECK(memcmp(head, w.object, SL_SHARD_HEADER_BYTES) == 0);
         (void)fclose(made);
     }
     (void)remove(slice_path);
@@ -164,64 +164,67 @@ static void shard_head__is_what_the_page_says_written_in_plain_python(void)
 
 static void shard_check__accepts_what_was_written(void)
 {
-    struct sl_shard_head head;
+    struct sl_shard_header head;
     uint64_t bad = 1;
 
-    CHECK_EQ(sl_shard_check(w.aead, &w.id, of(w.object, SL_FULL_BYTES), &bad, NULL), SL_OK);
+    CHECK_EQ(sl_shard_verify(w.aead, &w.id, of(w.object, SL_SHARD_BYTES), &bad, NULL), SL_OK);
     CHECK(bad == 0);
-    CHECK_EQ(sl_shard_check(w.aead, &w.id, of(w.object, SL_FULL_BYTES), NULL, NULL), SL_OK);
-    CHECK_EQ(sl_shard_head_read(w.aead, &w.id, of(w.object, SL_SHARD_HEAD_BYTES), &head, NULL),
-             SL_OK);
-    size_t at = SL_SHARD_HEAD_BYTES;
+    CHECK_EQ(sl_shard_verify(w.aead, &w.id, of(w.object, SL_SHARD_BYTES), NULL, NULL), SL_OK);
+    CHECK_EQ(
+        sl_shard_header_verify(w.aead, &w.id, of(w.object, SL_SHARD_HEADER_BYTES), &head, NULL),
+        SL_OK);
+    size_t at = SL_SHARD_HEADER_BYTES;
     for (unsigned i = 0; i < SL_LEAVES; i++) {
         struct sl_view leaf = of(w.object + at, sl_shard_leaf_bytes(i));
-        CHECK_EQ(sl_shard_leaf_at(i), at);
-        CHECK_EQ(sl_shard_leaf_check(w.aead, &w.id, &head, i, leaf, NULL), SL_OK);
+        CHECK_EQ(sl_shard_leaf_offset(i), at);
+        CHECK_EQ(sl_shard_verify_leaf(w.aead, &w.id, &head, i, leaf, NULL), SL_OK);
         at += leaf.len;
     }
-    CHECK_EQ(at, SL_FULL_BYTES);
+    CHECK_EQ(at, SL_SHARD_BYTES);
 }
 
 /* SHARD-7 to SHARD-10: nothing in a head is free. */
 static void shard_head__refuses_every_single_bit_flipped(void)
 {
-    uint8_t bad[SL_SHARD_HEAD_BYTES];
-    struct sl_shard_head head, untouched;
+    uint8_t bad[SL_SHARD_HEADER_BYTES];
+    struct sl_shard_header head, untouched;
 
     memset(&head, 0x5a, sizeof head);
     untouched = head;
     memcpy(bad, w.object, sizeof bad);
     for (size_t bit = 0; bit < 8 * sizeof bad; bit++) {
         bad[bit / 8] ^= (uint8_t)(1u << bit % 8);
-        CHECK_EQ(sl_shard_head_read(w.aead, &w.id, of(bad, sizeof bad), &head, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_shard_header_verify(w.aead, &w.id, of(bad, sizeof bad), &head, NULL),
+                 SL_E_BROKEN);
         bad[bit / 8] ^= (uint8_t)(1u << bit % 8);
     }
     CHECK(memcmp(&head, &untouched, sizeof head) == 0);
-    CHECK_EQ(sl_shard_head_read(w.aead, &w.id, of(bad, sizeof bad), &head, NULL), SL_OK);
+    CHECK_EQ(sl_shard_header_verify(w.aead, &w.id, of(bad, sizeof bad), &head, NULL), SL_OK);
 }
 
 /* SHARD-4, SHARD-6 */
 static void shard_head__refuses_every_other_length(void)
 {
-    static const size_t objects[] = { 0, 1, SL_SHARD_HEAD_BYTES, SL_SLICE_BYTES,
-                                      SL_FULL_BYTES - 1 };
-    struct sl_shard_head head;
+    static const size_t objects[] = { 0, 1, SL_SHARD_HEADER_BYTES, SL_SLICE_BYTES,
+                                      SL_SHARD_BYTES - 1 };
+    struct sl_shard_header head;
     struct sl_err err;
 
-    for (size_t len = 0; len <= SL_SHARD_HEAD_BYTES + 1; len++) {
-        if (len != SL_SHARD_HEAD_BYTES)
-            CHECK_EQ(sl_shard_head_read(w.aead, &w.id, of(w.object, len), &head, &err),
+    for (size_t len = 0; len <= SL_SHARD_HEADER_BYTES + 1; len++) {
+        if (len != SL_SHARD_HEADER_BYTES)
+            CHECK_EQ(sl_shard_header_verify(w.aead, &w.id, of(w.object, len), &head, &err),
                      SL_E_BROKEN);
     }
     CHECK(strstr(err.text, "is 4097 bytes, not 4096") != NULL);
     for (size_t i = 0; i < sizeof objects / sizeof *objects; i++) {
         uint64_t bad = 0;
-        CHECK_EQ(sl_shard_check(w.aead, &w.id, of(w.object, objects[i]), &bad, NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_shard_verify(w.aead, &w.id, of(w.object, objects[i]), &bad, NULL), SL_E_BROKEN);
         CHECK(bad == UINT64_MAX);
     }
-    memcpy(w.copy, w.object, SL_FULL_BYTES);
-    w.copy[SL_FULL_BYTES] = 0;
-    CHECK_EQ(sl_shard_check(w.aead, &w.id, of(w.copy, SL_FULL_BYTES + 1), NULL, &err), SL_E_BROKEN);
+    memcpy(w.copy, w.object, SL_SHARD_BYTES);
+    w.copy[SL_SHARD_BYTES] = 0;
+    CHECK_EQ(sl_shard_verify(w.aead, &w.id, of(w.copy, SL_SHARD_BYTES + 1), NULL, &err),
+             SL_E_BROKEN);
     CHECK(strstr(err.text, "4194305 bytes, not 4194304") != NULL);
 }
 
@@ -247,13 +250,14 @@ static void shard_head__says_what_is_wrong(void)
     };
 
     for (size_t i = 0; i < sizeof damage / sizeof *damage; i++) {
-        uint8_t bad[SL_SHARD_HEAD_BYTES];
-        struct sl_shard_head head;
+        uint8_t bad[SL_SHARD_HEADER_BYTES];
+        struct sl_shard_header head;
         struct sl_err err = { .rc = SL_OK };
         memcpy(bad, w.object, sizeof bad);
         CHECK(bad[damage[i].offset] != damage[i].byte);
         bad[damage[i].offset] = damage[i].byte;
-        CHECK_EQ(sl_shard_head_read(w.aead, &w.id, of(bad, sizeof bad), &head, &err), SL_E_BROKEN);
+        CHECK_EQ(sl_shard_header_verify(w.aead, &w.id, of(bad, sizeof bad), &head, &err),
+                 SL_E_BROKEN);
         CHECK(strstr(err.text, damage[i].says) != NULL);
         CHECK(strstr(err.text, "shard 3 of pack 7") != NULL);
     }
@@ -271,7 +275,7 @@ static void shard_check__refuses_another_pack_shard_or_session(void)
     others[3].number = 255;
     others[4].key = &w.other_key;
     for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
-        CHECK_EQ(sl_shard_check(w.aead, &others[i], of(w.object, SL_FULL_BYTES), &bad, NULL),
+        CHECK_EQ(sl_shard_verify(w.aead, &others[i], of(w.object, SL_SHARD_BYTES), &bad, NULL),
                  SL_E_BROKEN);
         CHECK(bad == UINT64_MAX);
     }
@@ -283,17 +287,17 @@ static void shard_check__names_the_leaf_that_was_altered(void)
     uint32_t state = (uint32_t)check_seed(11);
     struct sl_err err;
 
-    memcpy(w.copy, w.object, SL_FULL_BYTES);
+    memcpy(w.copy, w.object, SL_SHARD_BYTES);
     for (unsigned leaf = 0; leaf < SL_LEAVES; leaf++) {
         size_t len = sl_shard_leaf_bytes(leaf),
                drawn = (draw(&state) * 65536ul + draw(&state)) % len;
         size_t spots[] = { 0, len - 1, drawn };
         for (size_t i = 0; i < 3; i++) {
-            uint8_t *spot = w.copy + sl_shard_leaf_at(leaf) + spots[i];
+            uint8_t *spot = w.copy + sl_shard_leaf_offset(leaf) + spots[i];
             char name[64];
             uint64_t bad = 0;
             *spot ^= i == 1 ? 0x80 : 1;
-            CHECK_EQ(sl_shard_check(w.aead, &w.id, of(w.copy, SL_FULL_BYTES), &bad, &err),
+            CHECK_EQ(sl_shard_verify(w.aead, &w.id, of(w.copy, SL_SHARD_BYTES), &bad, &err),
                      SL_E_BROKEN);
             *spot ^= i == 1 ? 0x80 : 1;
             CHECK(bad == UINT64_C(1) << leaf);
@@ -308,11 +312,11 @@ static void shard_check__tells_all_that_is_bad(void)
     uint64_t bad = 0;
     struct sl_err err;
 
-    memcpy(w.copy, w.object, SL_FULL_BYTES);
-    w.copy[sl_shard_leaf_at(5)] ^= 1;
-    w.copy[sl_shard_leaf_at(40) + 7] ^= 1;
-    w.copy[SL_FULL_BYTES - 1] ^= 1;
-    CHECK_EQ(sl_shard_check(w.aead, &w.id, of(w.copy, SL_FULL_BYTES), &bad, &err), SL_E_BROKEN);
+    memcpy(w.copy, w.object, SL_SHARD_BYTES);
+    w.copy[sl_shard_leaf_offset(5)] ^= 1;
+    w.copy[sl_shard_leaf_offset(40) + 7] ^= 1;
+    w.copy[SL_SHARD_BYTES - 1] ^= 1;
+    CHECK_EQ(sl_shard_verify(w.aead, &w.id, of(w.copy, SL_SHARD_BYTES), &bad, &err), SL_E_BROKEN);
     CHECK(bad == (UINT64_C(1) << 5 | UINT64_C(1) << 40 | UINT64_C(1) << 63));
     CHECK(strstr(err.text, "piece 5 ") != NULL);
 }
@@ -321,57 +325,58 @@ static void shard_check__refuses_leaves_that_changed_places(void)
 {
     uint64_t bad = 0;
 
-    memcpy(w.copy, w.object, SL_FULL_BYTES); /* leaves and tags swapped alike: the head tells */
+    memcpy(w.copy, w.object, SL_SHARD_BYTES); /* leaves and tags swapped alike: the head tells */
     memcpy(w.copy + 32, w.object + 48, 16);
     memcpy(w.copy + 48, w.object + 32, 16);
-    memcpy(w.copy + sl_shard_leaf_at(0), w.object + sl_shard_leaf_at(1), SL_LEAF_BYTES);
-    memcpy(w.copy + sl_shard_leaf_at(1), w.object + sl_shard_leaf_at(0), SL_LEAF_BYTES);
-    CHECK_EQ(sl_shard_check(w.aead, &w.id, of(w.copy, SL_FULL_BYTES), &bad, NULL), SL_E_BROKEN);
+    memcpy(w.copy + sl_shard_leaf_offset(0), w.object + sl_shard_leaf_offset(1), SL_LEAF_BYTES);
+    memcpy(w.copy + sl_shard_leaf_offset(1), w.object + sl_shard_leaf_offset(0), SL_LEAF_BYTES);
+    CHECK_EQ(sl_shard_verify(w.aead, &w.id, of(w.copy, SL_SHARD_BYTES), &bad, NULL), SL_E_BROKEN);
     CHECK(bad == UINT64_MAX);
-    memcpy(w.copy, w.object, SL_SHARD_HEAD_BYTES); /* leaves alone */
-    CHECK_EQ(sl_shard_check(w.aead, &w.id, of(w.copy, SL_FULL_BYTES), &bad, NULL), SL_E_BROKEN);
+    memcpy(w.copy, w.object, SL_SHARD_HEADER_BYTES); /* leaves alone */
+    CHECK_EQ(sl_shard_verify(w.aead, &w.id, of(w.copy, SL_SHARD_BYTES), &bad, NULL), SL_E_BROKEN);
     CHECK(bad == 3);
 }
 
 static void shard_leaf__alone_is_refused_when_it_is_not_the_one(void)
 {
-    struct sl_shard_head head;
+    struct sl_shard_header head;
     struct sl_err err = { 0 };
     struct sl_shard_id other = w.id;
-    const uint8_t *slice = w.object + SL_SHARD_HEAD_BYTES;
+    const uint8_t *slice = w.object + SL_SHARD_HEADER_BYTES;
     uint8_t *last = w.copy;
 
     other.number = 4;
-    CHECK_EQ(sl_shard_head_read(w.aead, &w.id, of(w.object, SL_SHARD_HEAD_BYTES), &head, NULL),
-             SL_OK);
-    CHECK_EQ(sl_shard_leaf_check(w.aead, &w.id, &head, 1, of(slice, SL_LEAF_BYTES), NULL),
+    CHECK_EQ(
+        sl_shard_header_verify(w.aead, &w.id, of(w.object, SL_SHARD_HEADER_BYTES), &head, NULL),
+        SL_OK);
+    CHECK_EQ(sl_shard_verify_leaf(w.aead, &w.id, &head, 1, of(slice, SL_LEAF_BYTES), NULL),
              SL_E_BROKEN);
-    CHECK_EQ(sl_shard_leaf_check(w.aead, &other, &head, 0, of(slice, SL_LEAF_BYTES), NULL),
+    CHECK_EQ(sl_shard_verify_leaf(w.aead, &other, &head, 0, of(slice, SL_LEAF_BYTES), NULL),
              SL_E_BROKEN);
-    CHECK_EQ(sl_shard_leaf_check(w.aead, &w.id, &head, 0, of(slice, SL_LEAF_BYTES - 1), NULL),
+    CHECK_EQ(sl_shard_verify_leaf(w.aead, &w.id, &head, 0, of(slice, SL_LEAF_BYTES - 1), NULL),
              SL_E_BROKEN);
-    CHECK_EQ(sl_shard_leaf_check(w.aead, &w.id, &head, 0, of(slice, SL_LEAF_BYTES + 1), NULL),
+    CHECK_EQ(sl_shard_verify_leaf(w.aead, &w.id, &head, 0, of(slice, SL_LEAF_BYTES + 1), NULL),
              SL_E_BROKEN);
-    CHECK_EQ(sl_shard_leaf_check(w.aead, &w.id, &head, 0, of(slice, 0), NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_shard_verify_leaf(w.aead, &w.id, &head, 0, of(slice, 0), NULL), SL_E_BROKEN);
     memset(last, 0, SL_LEAF_BYTES); /* the short one, filled up */
-    memcpy(last, w.object + sl_shard_leaf_at(63), sl_shard_leaf_bytes(63));
-    CHECK_EQ(sl_shard_leaf_check(w.aead, &w.id, &head, 63, of(last, SL_LEAF_BYTES), NULL),
+    memcpy(last, w.object + sl_shard_leaf_offset(63), sl_shard_leaf_bytes(63));
+    CHECK_EQ(sl_shard_verify_leaf(w.aead, &w.id, &head, 63, of(last, SL_LEAF_BYTES), NULL),
              SL_E_BROKEN);
-    CHECK_EQ(sl_shard_leaf_check(w.aead, &w.id, &head, 64, of(slice, SL_LEAF_BYTES), &err),
+    CHECK_EQ(sl_shard_verify_leaf(w.aead, &w.id, &head, 64, of(slice, SL_LEAF_BYTES), &err),
              SL_E_USAGE);
     CHECK(strstr(err.text, "pieces 0 to 63, but piece 64") != NULL);
-    CHECK_EQ(sl_shard_leaf_check(w.aead, &w.id, &head, 0, of(slice, SL_LEAF_BYTES), NULL), SL_OK);
+    CHECK_EQ(sl_shard_verify_leaf(w.aead, &w.id, &head, 0, of(slice, SL_LEAF_BYTES), NULL), SL_OK);
 }
 
 /* The example: key 00 01 .. 1f, pack 7, shard 3 of a pack of two slices. */
 static void make_example(void)
 {
     uint8_t key[32], *payload = bytes_or_die(2 * (size_t)SL_SLICE_BYTES);
-    SL_AUTO_FREE(code) *code = NULL;
+    SL_AUTO_FREE(shard_coder) *code = NULL;
     static const uint8_t want = 3;
     struct sl_err err;
 
-    if (sl_crypto_start(sl_os_real(), &err) != SL_OK || sl_aead_new(&w.aead, &err) != SL_OK)
+    if (sl_crypto_init(sl_os_real(), &err) != SL_OK || sl_aead_new(&w.aead, &err) != SL_OK)
         abort();
     for (unsigned i = 0; i < sizeof key; i++)
         key[i] = (uint8_t)i;
@@ -381,14 +386,14 @@ static void make_example(void)
     if (sl_secret_copy(of(key, sizeof key), &w.other_key.bytes, &err) != SL_OK)
         abort();
     w.id = (struct sl_shard_id){ .key = &w.key, .pack = 7, .number = want };
-    w.object = bytes_or_die(SL_FULL_BYTES);
-    w.copy = bytes_or_die(SL_FULL_BYTES + 1);
+    w.object = bytes_or_die(SL_SHARD_BYTES);
+    w.copy = bytes_or_die(SL_SHARD_BYTES + 1);
     fill_example(payload, 2 * (size_t)SL_SLICE_BYTES);
     (void)sha256_hex(of(payload, 2 * (size_t)SL_SLICE_BYTES), w.payload_sum);
-    if (sl_code_new(2, NULL, &want, 1, &code, &err) != SL_OK)
+    if (sl_shard_coder_new(2, NULL, &want, 1, &code, &err) != SL_OK)
         abort();
-    sl_code_run_payload(code, payload, &(uint8_t *){ w.object + SL_SHARD_HEAD_BYTES });
-    sl_shard_head_make(w.aead, &w.id, w.object + SL_SHARD_HEAD_BYTES, w.object);
+    sl_shard_coder_encode_payload(code, payload, &(uint8_t *){ w.object + SL_SHARD_HEADER_BYTES });
+    sl_shard_header_make(w.aead, &w.id, w.object + SL_SHARD_HEADER_BYTES, w.object);
     free(payload);
 }
 
@@ -396,25 +401,26 @@ static void make_example(void)
 static void shards__made_together_are_those_made_apart(void)
 {
     static const uint8_t numbers[] = { 9, 1, 0, 3, 2 }, further[] = { 9, 3 };
-    static uint8_t heads[sizeof numbers][SL_SHARD_HEAD_BYTES], apart[SL_SHARD_HEAD_BYTES];
+    static uint8_t heads[sizeof numbers][SL_SHARD_HEADER_BYTES], apart[SL_SHARD_HEADER_BYTES];
     const size_t slice = SL_SLICE_BYTES;
     uint8_t *all = bytes_or_die(7 * slice); /* the payload, and twice the further ones */
     uint8_t *more[] = { all + 3 * slice, all + 4 * slice };
     uint8_t *again[] = { all + 5 * slice, all + 6 * slice };
-    struct sl_shard_new shards[sizeof numbers];
-    SL_AUTO_FREE(code) *code = NULL;
+    struct sl_shard_output shards[sizeof numbers];
+    SL_AUTO_FREE(shard_coder) *code = NULL;
 
     fill_example(all, 3 * slice);
-    CHECK_EQ(sl_code_new(3, NULL, further, sizeof further, &code, NULL), SL_OK);
+    CHECK_EQ(sl_shard_coder_new(3, NULL, further, sizeof further, &code, NULL), SL_OK);
     for (size_t i = 0; i < sizeof numbers; i++)
-        shards[i] = (struct sl_shard_new){ { &w.key, 7, numbers[i] },
-                                           numbers[i] < 3 ? all + numbers[i] * slice : more[i > 0],
-                                           heads[i] };
-    sl_shards_make(w.aead, code, all, more, shards, sizeof numbers);
-    sl_code_run_payload(code, all, again);
+        shards[i] =
+            (struct sl_shard_output){ { &w.key, 7, numbers[i] },
+                                      numbers[i] < 3 ? all + numbers[i] * slice : more[i > 0],
+                                      heads[i] };
+    sl_shard_encode_and_tag_all(w.aead, code, all, more, shards, sizeof numbers);
+    sl_shard_coder_encode_payload(code, all, again);
     CHECK(memcmp(more[0], again[0], 2 * slice) == 0);
     for (size_t i = 0; i < sizeof numbers; i++) {
-        sl_shard_head_make(w.aead, &shards[i].id, shards[i].slice, apart);
+        sl_shard_header_make(w.aead, &shards[i].id, shards[i].slice, apart);
         CHECK(memcmp(heads[i], apart, sizeof apart) == 0);
     }
     free(all);
@@ -424,26 +430,27 @@ static void shards__made_together_are_those_made_apart(void)
 static void shards__made_again_are_those_that_were_tagged(void)
 {
     static const uint8_t numbers[] = { 9, 1, 0, 3, 2 }, data[] = { 0, 1, 2 };
-    static uint8_t heads[sizeof numbers][SL_SHARD_HEAD_BYTES];
+    static uint8_t heads[sizeof numbers][SL_SHARD_HEADER_BYTES];
     const size_t slice = SL_SLICE_BYTES;
     uint8_t *all = bytes_or_die(4 * slice), *apart = all + 3 * slice;
     const uint8_t *from[] = { all, all + slice, all + 2 * slice };
-    struct sl_shard_new shards[sizeof numbers];
+    struct sl_shard_output shards[sizeof numbers];
     struct sl_err err = { 0 };
 
     fill_example(all, 3 * slice);
     for (size_t i = 0; i < sizeof numbers; i++)
-        shards[i] = (struct sl_shard_new){ { &w.key, 7, numbers[i] }, NULL, heads[i] };
+        shards[i] = (struct sl_shard_output){ { &w.key, 7, numbers[i] }, NULL, heads[i] };
     for (size_t i = 0; i < sizeof numbers; i++) {
-        CHECK_EQ(sl_shards_tag(w.aead, 3, all, shards, sizeof numbers, i, NULL), SL_OK);
-        CHECK_EQ(sl_shard_again(3, all, &shards[i], w.copy, NULL), SL_OK);
-        CHECK_EQ(sl_shard_check(w.aead, &shards[i].id, of(w.copy, SL_FULL_BYTES), NULL, NULL),
+        CHECK_EQ(sl_shard_make_headers_only(w.aead, 3, all, shards, sizeof numbers, i, NULL),
                  SL_OK);
-        CHECK_EQ(sl_code_rebuild(3, data, from, numbers[i], apart, NULL), SL_OK);
-        CHECK(memcmp(w.copy + SL_SHARD_HEAD_BYTES, apart, slice) == 0);
+        CHECK_EQ(sl_shard_recompute(3, all, &shards[i], w.copy, NULL), SL_OK);
+        CHECK_EQ(sl_shard_verify(w.aead, &shards[i].id, of(w.copy, SL_SHARD_BYTES), NULL, NULL),
+                 SL_OK);
+        CHECK_EQ(sl_shard_rebuild_slice(3, data, from, numbers[i], apart, NULL), SL_OK);
+        CHECK(memcmp(w.copy + SL_SHARD_HEADER_BYTES, apart, slice) == 0);
     }
     all[2 * slice - 1] ^= 4;
-    CHECK_EQ(sl_shard_again(3, all, &shards[0], w.copy, &err), SL_E_BROKEN);
+    CHECK_EQ(sl_shard_recompute(3, all, &shards[0], w.copy, &err), SL_E_BROKEN);
     CHECK(strstr(err.text, "memory is failing") != NULL);
     free(all);
 }

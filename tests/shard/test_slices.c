@@ -20,22 +20,22 @@ static struct world world_of(unsigned need, const uint8_t *more, unsigned more_c
     struct world w = { .need = need, .slices = bytes_or_die((need + more_count) * P) };
     uint8_t *to[SL_SHARDS_MAX];
     uint32_t state = need;
-    SL_AUTO_FREE(code) *code = NULL;
+    SL_AUTO_FREE(shard_coder) *code = NULL;
 
     fill_drawn(w.slices, need * P, &state);
     for (unsigned i = 0; i < need + more_count; i++)
         w.numbers[i] = i < need ? (uint8_t)i : more[i - need];
     for (unsigned i = 0; i < more_count; i++)
         to[i] = w.slices + (need + i) * P;
-    CHECK_EQ(sl_code_new(need, NULL, more, more_count, &code, NULL), SL_OK);
-    sl_code_run_payload(code, w.slices, to);
+    CHECK_EQ(sl_shard_coder_new(need, NULL, more, more_count, &code, NULL), SL_OK);
+    sl_shard_coder_encode_payload(code, w.slices, to);
     return w;
 }
 
 /* Look through the world's slices at places[0..need). */
-static struct sl_slices look(const struct world *w, const uint8_t *places)
+static struct sl_shard_slices look(const struct world *w, const uint8_t *places)
 {
-    struct sl_slices s = { .need = 0 };
+    struct sl_shard_slices s = { .need = 0 };
     const uint8_t *from[SL_NEED_MAX];
     uint8_t have[SL_NEED_MAX];
 
@@ -43,23 +43,23 @@ static struct sl_slices look(const struct world *w, const uint8_t *places)
         from[i] = w->slices + places[i] * P;
         have[i] = w->numbers[places[i]];
     }
-    CHECK_EQ(sl_slices_over(w->need, have, from, &s, NULL), SL_OK);
+    CHECK_EQ(sl_shard_slices_init(w->need, have, from, &s, NULL), SL_OK);
     return s;
 }
 
-static void range_agrees(const struct world *w, const struct sl_slices *s, size_t at, size_t len,
-                         uint8_t *scratch)
+static void range_agrees(const struct world *w, const struct sl_shard_slices *s, size_t at,
+                         size_t len, uint8_t *scratch)
 {
     struct sl_view seen = { NULL, 0 };
 
     scratch[len] = 0xa5;
-    CHECK_EQ(sl_slices_view(s, at, len, scratch, &seen, NULL), SL_OK);
+    CHECK_EQ(sl_shard_slices_read_payload(s, at, len, scratch, &seen, NULL), SL_OK);
     CHECK_EQ(seen.len, len);
     CHECK(memcmp(seen.at, w->slices + at, len) == 0);
     CHECK_EQ(scratch[len], 0xa5); /* and not one more */
 }
 
-static void ranges_agree(const struct world *w, const struct sl_slices *s, unsigned rounds,
+static void ranges_agree(const struct world *w, const struct sl_shard_slices *s, unsigned rounds,
                          uint32_t state)
 {
     size_t whole = w->need * P;
@@ -94,7 +94,7 @@ static void slices__three_of_five_read_the_same_whichever_three(void)
             for (uint8_t c = 0; c < 5; c++) {
                 if (a == b || b == c || a == c)
                     continue;
-                struct sl_slices s = look(&w, (const uint8_t[]){ a, b, c });
+                struct sl_shard_slices s = look(&w, (const uint8_t[]){ a, b, c });
                 ranges_agree(&w, &s, 6, seed);
             }
         }
@@ -109,7 +109,7 @@ static void slices__one_of_many_reads(void)
     const uint32_t seed = (uint32_t)check_seed(99);
 
     for (uint8_t a = 0; a < 3; a++) {
-        struct sl_slices s = look(&w, &a);
+        struct sl_shard_slices s = look(&w, &a);
         ranges_agree(&w, &s, 50, seed);
     }
     free(w.slices);
@@ -125,7 +125,7 @@ static void slices__sixteen_read_from_parity_alone_or_mixed(void)
     struct world w = world_of(16, more, 16);
     for (unsigned i = 0; i < 16; i++)
         places[i] = (uint8_t)(16 + i);
-    struct sl_slices s = look(&w, places);
+    struct sl_shard_slices s = look(&w, places);
     ranges_agree(&w, &s, 20, state);
     draw_numbers(places, 16, 32, &state);
     s = look(&w, places);
@@ -137,18 +137,19 @@ static void slices__a_slice_that_is_there_is_not_copied(void)
 {
     static const uint8_t more[] = { 2 };
     struct world w = world_of(2, more, 1);
-    struct sl_slices s = look(&w, (const uint8_t[]){ 2, 1 });
+    struct sl_shard_slices s = look(&w, (const uint8_t[]){ 2, 1 });
     uint8_t *scratch = bytes_or_die(100);
     struct sl_view seen = { NULL, 0 };
 
-    CHECK_EQ(sl_slices_view(&s, P + 5, 100, scratch, &seen, NULL), SL_OK);
+    CHECK_EQ(sl_shard_slices_read_payload(&s, P + 5, 100, scratch, &seen, NULL), SL_OK);
     CHECK(seen.at == w.slices + P + 5);
-    CHECK_EQ(sl_slices_view(&s, 5, 100, scratch, &seen, NULL), SL_OK); /* decoded */
+    CHECK_EQ(sl_shard_slices_read_payload(&s, 5, 100, scratch, &seen, NULL), SL_OK); /* decoded */
     CHECK(seen.at == scratch);
-    CHECK_EQ(sl_slices_view(&s, P - 5, 100, scratch, &seen, NULL), SL_OK); /* in two slices */
+    /* in two slices */
+    CHECK_EQ(sl_shard_slices_read_payload(&s, P - 5, 100, scratch, &seen, NULL), SL_OK);
     CHECK(seen.at == scratch);
     s = look(&w, (const uint8_t[]){ 0, 1 }); /* both are there, and seldom lie side by side */
-    CHECK_EQ(sl_slices_view(&s, P - 5, 100, scratch, &seen, NULL), SL_OK);
+    CHECK_EQ(sl_shard_slices_read_payload(&s, P - 5, 100, scratch, &seen, NULL), SL_OK);
     CHECK(seen.at == scratch);
     free(scratch);
     free(w.slices);
@@ -164,12 +165,13 @@ static void slices__refuses_to_read_past_the_end(void)
         { UINT64_MAX, 1 }, { UINT64_MAX, SIZE_MAX }, { 1, SIZE_MAX },  { UINT64_C(1) << 63, 1 },
     };
     struct world w = world_of(2, NULL, 0);
-    struct sl_slices s = look(&w, (const uint8_t[]){ 0, 1 });
+    struct sl_shard_slices s = look(&w, (const uint8_t[]){ 0, 1 });
 
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
         uint8_t scratch[1] = { 0x5a };
         struct sl_view seen = { scratch, 77 };
-        CHECK_EQ(sl_slices_view(&s, bad[i].at, bad[i].len, scratch, &seen, NULL), SL_E_USAGE);
+        CHECK_EQ(sl_shard_slices_read_payload(&s, bad[i].at, bad[i].len, scratch, &seen, NULL),
+                 SL_E_USAGE);
         CHECK_EQ(scratch[0], 0x5a);
         CHECK_EQ(seen.len, 77);
     }
@@ -179,18 +181,18 @@ static void slices__refuses_to_read_past_the_end(void)
 static void slices__refuses_a_shard_given_twice(void)
 {
     static const uint8_t twice[] = { 7, 0, 7 };
-    struct sl_slices s = { .need = 77 };
+    struct sl_shard_slices s = { .need = 77 };
     const uint8_t *from[SL_NEED_MAX] = { NULL };
     struct sl_err err = { 0 };
 
-    CHECK_EQ(sl_slices_over(3, twice, from, &s, NULL), SL_E_USAGE);
-    CHECK_EQ(sl_slices_over(0, twice, from, &s, &err), SL_E_USAGE);
+    CHECK_EQ(sl_shard_slices_init(3, twice, from, &s, NULL), SL_E_USAGE);
+    CHECK_EQ(sl_shard_slices_init(0, twice, from, &s, &err), SL_E_USAGE);
     CHECK(
         strcmp(
             err.text,
             "the number of shards needed to restore a pack cannot be 0: it must be from 1 to 16") ==
         0);
-    CHECK_EQ(sl_slices_over(SL_NEED_MAX + 1, twice, from, &s, NULL), SL_E_USAGE);
+    CHECK_EQ(sl_shard_slices_init(SL_NEED_MAX + 1, twice, from, &s, NULL), SL_E_USAGE);
     CHECK_EQ(s.need, 77); /* untouched on failure */
 }
 

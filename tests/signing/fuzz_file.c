@@ -10,15 +10,15 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    SL_AUTO_CLEAR(buf) back = sl_buf_upto(SL_VOICE_FILE_MAX);
-    struct sl_voice_file v;
+    SL_AUTO_CLEAR(buf) back = sl_buf_upto(SL_SIGNERS_FILE_MAX);
+    struct sl_signers_file v;
     struct sl_err err;
 
-    if (sl_voice_file_read((struct sl_view){ data, size }, &v, &err) != SL_OK)
+    if (sl_signers_file_read((struct sl_view){ data, size }, &v, &err) != SL_OK)
         return 0;
-    if (sl_voice_file_write(&v, &back, &err) != SL_OK || back.len != size ||
+    if (sl_signers_file_write(&v, &back, &err) != SL_OK || back.len != size ||
         memcmp(back.at, data, size) != 0 || v.need < 1 ||
-        (unsigned)__builtin_popcount(v.has) < v.need)
+        (unsigned)__builtin_popcount(v.present) < v.need)
         abort();
     return 0;
 }

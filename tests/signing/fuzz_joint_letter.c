@@ -14,9 +14,9 @@
 
 static void as_name(struct sl_view in)
 {
-    uint8_t plain[SL_JOINT_PLAIN] = { 0 }, again[SL_JOINT_PLAIN];
+    uint8_t plain[SL_JOINT_PLAIN_BYTES] = { 0 }, again[SL_JOINT_PLAIN_BYTES];
     struct sl_joint_name n;
-    struct sl_traits traits;
+    struct sl_duplicate_traits traits;
 
     if (in.len > 0)
         memcpy(plain, in.at, in.len < sizeof plain ? in.len : sizeof plain);
@@ -24,30 +24,31 @@ static void as_name(struct sl_view in)
         return;
     if (!sl_joint_name_write(&n, again) || memcmp(plain, again, sizeof plain) != 0)
         abort();
-    sl_traits_of(&n, &traits);
+    sl_duplicate_traits_from_name(&n, &traits);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     SL_AUTO_CLEAR(buf) line = sl_buf_upto(256);
     const struct sl_view in = { data, size };
-    struct sl_promise promise;
+    struct sl_joint_promise promise;
     struct sl_joint_list list;
     struct sl_text_class class;
     struct sl_err err;
     static bool started; /* traits are hashes */
 
-    if (!started && sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (!started && sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         abort();
     started = true;
-    if (sl_promise_read(in, &promise) &&
-        (sl_promise_line(in) == 0 || sl_promise_write(&promise, &line, &err) != SL_OK ||
-         line.len > size || memcmp(line.at, data + size - line.len, line.len) != 0))
+    if (sl_joint_promise_read(in, &promise) &&
+        (sl_joint_promise_find_line(in) == 0 ||
+         sl_joint_promise_write(&promise, &line, &err) != SL_OK || line.len > size ||
+         memcmp(line.at, data + size - line.len, line.len) != 0))
         abort();
-    if (sl_joint_list_read(in, &list, &err) == SL_OK && list.names < list.promised)
+    if (sl_joint_list_read(in, &list, &err) == SL_OK && list.name_count < list.promised)
         abort();
-    if (sl_text_classify(in, &class, &err) == SL_OK && class.kind != SL_KIND_JOINT_LETTER &&
-        sl_promise_read(in, &promise))
+    if (sl_classify_text(in, &class, &err) == SL_OK && class.kind != SL_KIND_JOINT_LETTER &&
+        sl_joint_promise_read(in, &promise))
         abort();
     as_name(in);
     return 0;

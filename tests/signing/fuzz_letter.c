@@ -11,32 +11,32 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    SL_AUTO_CLEAR(buf) once = sl_buf_upto(SL_LETTER_ROOM);
-    SL_AUTO_CLEAR(buf) twice = sl_buf_upto(SL_LETTER_ROOM);
-    static const struct sl_voice_file voice = {
-        .need = 1, .count = 1, .has = 2, .keys = { { 9 } }
+    SL_AUTO_CLEAR(buf) once = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
+    SL_AUTO_CLEAR(buf) twice = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
+    static const struct sl_signers_file voice = {
+        .need = 1, .count = 1, .present = 2, .keys = { { 9 } }
     };
     struct sl_view in = { data, size }, signatures[SL_TRUSTEES_MAX] = { in };
     char text[SL_SSH_SIGNATURE_TEXT + 1];
     uint8_t original[SL_SHA256_BYTES];
     struct sl_ssh_signature s, again;
-    struct sl_weighed w;
+    struct sl_verify_result w;
     struct sl_err err;
     bool changed = false;
 
-    if (sl_letter_undo(in, &once, &changed, &err) == SL_OK &&
-        (sl_letter_undo(sl_buf_view(&once), &twice, &changed, &err) != SL_OK || changed))
+    if (sl_letter_normalise(in, &once, &changed, &err) == SL_OK &&
+        (sl_letter_normalise(sl_buf_view(&once), &twice, &changed, &err) != SL_OK || changed))
         abort();
-    (void)sl_letter_judge(in, &err);
-    (void)sl_letter_original(in, original);
+    (void)sl_letter_validate(in, &err);
+    (void)sl_letter_parse_original_hash(in, original);
     twice.len = 0;
-    if (sl_letter_weigh(&voice, in, signatures, &twice, &w, &err) == SL_OK &&
-        sl_weighed_rc(&w) == SL_OK)
+    if (sl_verify_signed_letter(&voice, in, signatures, &twice, &w, &err) == SL_OK &&
+        sl_verify_result_to_rc(&w) == SL_OK)
         abort();
-    if (sl_ssh_signature_read(in, &s)) {
-        sl_ssh_signature_write(&s, text);
-        if (!sl_ssh_signature_read((struct sl_view){ (const uint8_t *)text, SL_SSH_SIGNATURE_TEXT },
-                                   &again) ||
+    if (sl_ssh_signature_parse(in, &s)) {
+        sl_ssh_signature_format(&s, text);
+        if (!sl_ssh_signature_parse(
+                (struct sl_view){ (const uint8_t *)text, SL_SSH_SIGNATURE_TEXT }, &again) ||
             memcmp(&s, &again, sizeof s) != 0)
             abort();
     }

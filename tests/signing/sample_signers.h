@@ -14,7 +14,7 @@
 
 struct speakers {
     struct sl_sign_key keys[SL_TRUSTEES_MAX];
-    struct sl_voice_file voice;
+    struct sl_signers_file voice;
     char signatures[SL_TRUSTEES_MAX][SL_SSH_SIGNATURE_TEXT + 1]; /* of the letter at hand */
     struct sl_view shown[SL_TRUSTEES_MAX];                       /* of these, what is there */
 };
@@ -33,7 +33,7 @@ static inline void speakers_start(void)
 {
     struct sl_err err = { 0 };
 
-    if (sl_crypto_start(sl_os_real(), &err) != SL_OK) {
+    if (sl_crypto_init(sl_os_real(), &err) != SL_OK) {
         printf("Bail out! %s\n", err.text);
         exit(EXIT_FAILURE);
     }
@@ -58,8 +58,8 @@ static inline void speakers_new(struct speakers *s, unsigned need, unsigned coun
     s->voice.count = count;
     for (unsigned i = 1; i <= count; i++) {
         s->keys[i - 1] = speakers_key((uint8_t)(0x40 + i));
-        sl_sign_key_public(&s->keys[i - 1], s->voice.keys[i - 1]);
-        s->voice.has |= 1u << i;
+        sl_sign_get_public_key(&s->keys[i - 1], s->voice.keys[i - 1]);
+        s->voice.present |= 1u << i;
     }
 }
 
@@ -76,7 +76,7 @@ static inline void speakers_sign(struct speakers *s, struct sl_view letter)
 
     for (unsigned i = 0; i < s->voice.count; i++) {
         sl_ssh_sign(&s->keys[i], letter, &one);
-        sl_ssh_signature_write(&one, s->signatures[i]);
+        sl_ssh_signature_format(&one, s->signatures[i]);
     }
 }
 
@@ -87,12 +87,13 @@ static inline void speakers_show(struct speakers *s, uint32_t who)
                                                 : (struct sl_view){ 0 };
 }
 
-static inline struct sl_weighed speakers_weigh(const struct speakers *s, struct sl_view letter)
+static inline struct sl_verify_result speakers_weigh(const struct speakers *s,
+                                                     struct sl_view letter)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_ROOM);
-    struct sl_weighed w = { 0 };
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
+    struct sl_verify_result w = { 0 };
 
-    CHECK_EQ(sl_letter_weigh(&s->voice, letter, s->shown, &text, &w, NULL), SL_OK);
+    CHECK_EQ(sl_verify_signed_letter(&s->voice, letter, s->shown, &text, &w, NULL), SL_OK);
     return w;
 }
 

@@ -37,7 +37,7 @@ static void is_refused(const char *text)
     struct sl_text_class class;
     struct sl_err err = { 0 };
 
-    bool refused = sl_text_classify(view_text(text), &class, &err) != SL_OK && err.text[0] != '\0';
+    bool refused = sl_classify_text(view_text(text), &class, &err) != SL_OK && err.text[0] != '\0';
     check_that(refused, text, __FILE__, __LINE__);
 }
 
@@ -65,10 +65,10 @@ static void special_text__is_known_in_its_exact_spelling(void)
         struct sl_text_class class;
         char text[ROOM];
         (void)snprintf(text, sizeof text, "%s%s\n%s", s->before, s->marker, s->after);
-        sl_rc rc = sl_text_classify(view_text(text), &class, NULL);
+        sl_rc rc = sl_classify_text(view_text(text), &class, NULL);
         CHECK_EQ(rc == SL_OK, s->kind != SL_KIND_MOTION);
         CHECK_EQ(class.kind, s->kind);
-        CHECK(sl_text_caveat(&class, rc) == NULL);
+        CHECK(sl_classify_imitation_warning(&class, rc) == NULL);
     }
 }
 
@@ -160,7 +160,7 @@ static void ordinary_letter__may_be_signed(void)
 
     for (size_t i = 0; i < sizeof letters / sizeof *letters; i++) {
         struct sl_text_class class;
-        bool ordinary = sl_text_classify(view_text(letters[i]), &class, NULL) == SL_OK &&
+        bool ordinary = sl_classify_text(view_text(letters[i]), &class, NULL) == SL_OK &&
                         class.kind == SL_KIND_LETTER;
         check_that(ordinary, letters[i], __FILE__, __LINE__);
     }
@@ -171,11 +171,11 @@ static void lookalike__is_named_by_its_line_and_has_a_caveat_for_readers(void)
     struct sl_text_class class;
     struct sl_err err = { 0 };
 
-    sl_rc rc = sl_text_classify(view_text("\n# names: 2, promised: 2, letter: " HASH "\nA\nB\n"),
+    sl_rc rc = sl_classify_text(view_text("\n# names: 2, promised: 2, letter: " HASH "\nA\nB\n"),
                                 &class, &err);
     CHECK_EQ(rc, SL_E_REFUSED);
     CHECK(strstr(err.text, "line 2 looks like '# names:") != NULL);
-    CHECK(sl_text_caveat(&class, rc) != NULL);
+    CHECK(sl_classify_imitation_warning(&class, rc) != NULL);
 }
 
 static const struct check_case CASES[] = {

@@ -15,39 +15,40 @@ static struct sl_age_identity *locker_key(void)
     uint8_t scalar[SL_AGE_X25519_BYTES];
 
     memset(scalar, 6, sizeof scalar);
-    if (sl_age_identity_from(view_of(scalar, sizeof scalar), &key, NULL) != SL_OK)
+    if (sl_age_identity_from_bytes(view_of(scalar, sizeof scalar), &key, NULL) != SL_OK)
         abort();
     return key;
 }
 
-static struct sl_promise promise_of(unsigned names)
+static struct sl_joint_promise promise_of(unsigned names)
 {
     SL_AUTO_FREE(age_identity) *key = locker_key();
-    struct sl_promise p = { .names = names };
+    struct sl_joint_promise p = { .min_names = names };
 
-    sl_age_identity_recipient(key, &p.to);
+    sl_age_identity_to_recipient(key, &p.recipient);
     return p;
 }
 
 static struct sl_joint_name name_of(const char *name, const char *reach)
 {
-    return (struct sl_joint_name){ .name = view_text(name), .reach = view_text(reach) };
+    return (struct sl_joint_name){ .name = view_text(name), .contact = view_text(reach) };
 }
 
 /* ---- LETTER-1 ---- */
 
 static void promise__is_read_as_it_was_written_for_every_number(void)
 {
-    struct sl_promise p = promise_of(0), back = { 0 };
+    struct sl_joint_promise p = promise_of(0), back = { 0 };
 
-    for (p.names = 0; p.names <= SL_JOINT_MOST + 1; p.names++) {
+    for (p.min_names = 0; p.min_names <= SL_JOINT_PROMISE_MAX + 1; p.min_names++) {
         SL_AUTO_CLEAR(buf) letter = sl_buf_upto(ROOM);
-        bool can = p.names >= 2 && p.names <= 1000;
+        bool can = p.min_names >= 2 && p.min_names <= 1000;
         CHECK_EQ(sl_buf_put(&letter, view_text(SPEAKERS_LETTER), NULL), SL_OK);
-        CHECK_EQ(sl_promise_write(&p, &letter, NULL), can ? SL_OK : SL_E_USAGE);
-        CHECK_EQ(sl_promise_read(sl_buf_view(&letter), &back), can);
-        CHECK(!can || (back.names == p.names && sl_same(&back.to, &p.to, sizeof p.to)));
-        CHECK_EQ(sl_promise_line(sl_buf_view(&letter)), can ? 4 : 0);
+        CHECK_EQ(sl_joint_promise_write(&p, &letter, NULL), can ? SL_OK : SL_E_USAGE);
+        CHECK_EQ(sl_joint_promise_read(sl_buf_view(&letter), &back), can);
+        CHECK(!can || (back.min_names == p.min_names &&
+                       sl_constant_time_equal(&back.recipient, &p.recipient, sizeof p.recipient)));
+        CHECK_EQ(sl_joint_promise_find_line(sl_buf_view(&letter)), can ? 4 : 0);
     }
 }
 
@@ -64,16 +65,16 @@ static void promise__is_the_last_line_in_one_spelling(void)
         { "# printed with 50 names or more: ", "\n\n" },
         { "# printed with 50 names or more: ", "\nP.S.\n" },
     };
-    struct sl_promise p = promise_of(77);
+    struct sl_joint_promise p = promise_of(77);
     char to[SL_AGE_RECIPIENT_TEXT], text[256];
 
-    sl_age_recipient_text(&p.to, to);
+    sl_age_recipient_to_text(&p.recipient, to);
     for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
         (void)snprintf(text, sizeof text, "Dear all.\n%s%s%s", others[i][0], to, others[i][1]);
-        CHECK(!sl_promise_read(view_text(text), &p));
+        CHECK(!sl_joint_promise_read(view_text(text), &p));
     }
-    CHECK(!sl_promise_read((struct sl_view){ 0 }, &p));
-    CHECK_EQ(p.names, 77);
+    CHECK(!sl_joint_promise_read((struct sl_view){ 0 }, &p));
+    CHECK_EQ(p.min_names, 77);
 }
 
 /* ---- LETTER-2, LETTER-5 ---- */
@@ -81,8 +82,8 @@ static void promise__is_the_last_line_in_one_spelling(void)
 static void name__has_one_size_in_three_scripts_at_every_length(void)
 {
     static const char *const letters[] = { "a", "ش", "映" };
-    const struct sl_promise p = promise_of(50);
-    uint8_t plain[SL_JOINT_PLAIN];
+    const struct sl_joint_promise p = promise_of(50);
+    uint8_t plain[SL_JOINT_PLAIN_BYTES];
 
     for (size_t script = 0; script < 3; script++) {
         char name[SL_JOINT_NAME_MAX + 4] = "";
@@ -94,10 +95,11 @@ static void name__has_one_size_in_three_scripts_at_every_length(void)
             CHECK_EQ(sl_joint_name_write(&n, plain), len <= SL_JOINT_NAME_MAX);
             if (len > SL_JOINT_NAME_MAX)
                 continue;
-            CHECK_EQ(sl_age_seal(&p.to, 1, view_of(plain, sizeof plain), &sealed, NULL), SL_OK);
+            CHECK_EQ(sl_age_encrypt(&p.recipient, 1, view_of(plain, sizeof plain), &sealed, NULL),
+                     SL_OK);
             CHECK_EQ(sealed.len, 2248);
             CHECK(sl_joint_name_read(view_of(plain, sizeof plain), &back));
-            CHECK(sl_view_is(back.name, name) && sl_view_is(back.reach, "Signal"));
+            CHECK(sl_view_is(back.name, name) && sl_view_is(back.contact, "Signal"));
         }
     }
 }
@@ -106,30 +108,30 @@ static void name__is_plain_text_that_no_list_misreads(void)
 {
     static const char *const signs[] = { "# names: 9", "Ana\nBo", "Ana\033[2J", " Ana",     "Ana ",
                                          "A\\na",      "A\xffna", "Ana\tBo",    "A\u200fna" };
-    char reach[SL_JOINT_REACH_MAX + 2] = "";
+    char reach[SL_JOINT_CONTACT_MAX + 2] = "";
 
     for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
-        CHECK_EQ(sl_joint_name_fault(view_text(signs[i])), SL_JOINT_SIGN);
-    CHECK_EQ(sl_joint_name_fault(view_of("A\0na", 4)), SL_JOINT_SIGN);
-    CHECK_EQ(sl_joint_name_fault(view_text("")), SL_JOINT_EMPTY);
-    CHECK_EQ(sl_joint_name_fault(view_text("حسن\u200cزاده, editor (O'Neil)")), SL_JOINT_RIGHT);
-    memset(reach, '#', SL_JOINT_REACH_MAX);
-    CHECK_EQ(sl_joint_reach_fault(view_text(reach)), SL_JOINT_RIGHT);
-    reach[SL_JOINT_REACH_MAX] = '#';
-    CHECK_EQ(sl_joint_reach_fault(view_text(reach)), SL_JOINT_LONG);
+        CHECK_EQ(sl_joint_validate_name(view_text(signs[i])), SL_JOINT_BAD_CHARACTER);
+    CHECK_EQ(sl_joint_validate_name(view_of("A\0na", 4)), SL_JOINT_BAD_CHARACTER);
+    CHECK_EQ(sl_joint_validate_name(view_text("")), SL_JOINT_EMPTY);
+    CHECK_EQ(sl_joint_validate_name(view_text("حسن\u200cزاده, editor (O'Neil)")), SL_JOINT_VALID);
+    memset(reach, '#', SL_JOINT_CONTACT_MAX);
+    CHECK_EQ(sl_joint_validate_contact(view_text(reach)), SL_JOINT_VALID);
+    reach[SL_JOINT_CONTACT_MAX] = '#';
+    CHECK_EQ(sl_joint_validate_contact(view_text(reach)), SL_JOINT_TOO_LONG);
 }
 
 static void name__with_anything_behind_it_is_none(void)
 {
     struct sl_joint_name n = name_of("Ana", "Bo knows"), back;
-    uint8_t plain[SL_JOINT_PLAIN + 1] = { 0 };
+    uint8_t plain[SL_JOINT_PLAIN_BYTES + 1] = { 0 };
 
     CHECK(sl_joint_name_write(&n, plain));
-    CHECK(!sl_joint_name_read(view_of(plain, SL_JOINT_PLAIN - 1), &back));
-    CHECK(!sl_joint_name_read(view_of(plain, SL_JOINT_PLAIN + 1), &back));
-    for (size_t at = strlen("Ana\nBo knows\n"); at < SL_JOINT_PLAIN; at++) {
+    CHECK(!sl_joint_name_read(view_of(plain, SL_JOINT_PLAIN_BYTES - 1), &back));
+    CHECK(!sl_joint_name_read(view_of(plain, SL_JOINT_PLAIN_BYTES + 1), &back));
+    for (size_t at = strlen("Ana\nBo knows\n"); at < SL_JOINT_PLAIN_BYTES; at++) {
         plain[at] ^= 0x40;
-        CHECK(!sl_joint_name_read(view_of(plain, SL_JOINT_PLAIN), &back));
+        CHECK(!sl_joint_name_read(view_of(plain, SL_JOINT_PLAIN_BYTES), &back));
         plain[at] ^= 0x40;
     }
 }
@@ -144,8 +146,8 @@ static void list__is_never_written_beneath_the_number(void)
     for (unsigned came = 49; came <= 51; came++)
         for (unsigned struck = 0; struck <= came; struck++) {
             SL_AUTO_CLEAR(buf) text = sl_buf_upto(ROOM);
-            struct sl_joint_list l = { .names = came - struck, .promised = 50 }, back = { 0 };
-            for (unsigned i = 0; i < l.names; i++) {
+            struct sl_joint_list l = { .name_count = came - struck, .promised = 50 }, back = { 0 };
+            for (unsigned i = 0; i < l.name_count; i++) {
                 (void)snprintf(texts[i], sizeof texts[i], "%s %u", i % 2 ? "Ana" : "شب", 99 - i);
                 names[i] = view_text(texts[i]);
             }
@@ -154,7 +156,7 @@ static void list__is_never_written_beneath_the_number(void)
             CHECK_EQ(text.len > 0, enough);
             CHECK_EQ(sl_joint_list_read(sl_buf_view(&text), &back, NULL),
                      enough ? SL_OK : SL_E_MISSING);
-            CHECK_EQ(back.names, enough ? l.names : 0);
+            CHECK_EQ(back.name_count, enough ? l.name_count : 0);
         }
 }
 
@@ -196,7 +198,7 @@ static void list__numbers_two_people_with_one_name(void)
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(ROOM);
     struct sl_view names[] = { view_text("Ana"), view_text("Ana !a"), view_text("Ana"),
                                view_text("ana") };
-    struct sl_joint_list l = { .names = 4, .promised = 4 };
+    struct sl_joint_list l = { .name_count = 4, .promised = 4 };
 
     CHECK_EQ(sl_joint_list_write(&l, names, &text, NULL), SL_OK);
     CHECK_EQ(sl_joint_list_read(sl_buf_view(&text), &l, NULL), SL_OK);
@@ -259,12 +261,12 @@ static void twins__are_found_by_name_number_or_address(void)
     for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
         const struct sl_joint_name one = name_of(pairs[i].one[0], pairs[i].one[1]);
         const struct sl_joint_name other = name_of(pairs[i].other[0], pairs[i].other[1]);
-        struct sl_traits a, b;
-        sl_traits_of(&one, &a);
-        sl_traits_of(&other, &b);
-        if (sl_are_twins(&a, &b) != pairs[i].twins)
+        struct sl_duplicate_traits a, b;
+        sl_duplicate_traits_from_name(&one, &a);
+        sl_duplicate_traits_from_name(&other, &b);
+        if (sl_duplicate_traits_match(&a, &b) != pairs[i].twins)
             printf("# %s (%s), %s\n", pairs[i].one[0], pairs[i].one[1], pairs[i].other[0]);
-        CHECK_EQ(sl_are_twins(&a, &b), pairs[i].twins);
+        CHECK_EQ(sl_duplicate_traits_match(&a, &b), pairs[i].twins);
     }
 }
 
@@ -291,19 +293,19 @@ static bool stands_on_the_page(struct sl_view text)
 static void joint__has_its_worked_example(void) /* FORMAT-5 */
 {
     SL_AUTO_CLEAR(buf) letter = sl_buf_upto(ROOM), list = sl_buf_upto(ROOM);
-    const struct sl_promise p = promise_of(2);
+    const struct sl_joint_promise p = promise_of(2);
     struct sl_joint_name n = name_of("Ana", "ask Bo");
-    struct sl_joint_list l = { .names = 2, .promised = 2 };
+    struct sl_joint_list l = { .name_count = 2, .promised = 2 };
     struct sl_view names[] = { view_text("Cy"), n.name };
-    uint8_t plain[SL_JOINT_PLAIN];
+    uint8_t plain[SL_JOINT_PLAIN_BYTES];
 
     CHECK_EQ(sl_buf_put(&letter, view_text("A letter.\n\n"), NULL), SL_OK);
-    CHECK_EQ(sl_promise_write(&p, &letter, NULL), SL_OK);
+    CHECK_EQ(sl_joint_promise_write(&p, &letter, NULL), SL_OK);
     CHECK(stands_on_the_page(sl_buf_view(&letter)));
-    sl_sha256_of(sl_buf_view(&letter), n.letter);
+    sl_sha256_of(sl_buf_view(&letter), n.letter_hash);
     CHECK(sl_joint_name_write(&n, plain));
     CHECK(stands_on_the_page(view_text((const char *)plain)));
-    memcpy(l.letter, n.letter, sizeof l.letter);
+    memcpy(l.letter_hash, n.letter_hash, sizeof l.letter_hash);
     CHECK_EQ(sl_joint_list_write(&l, names, &list, NULL), SL_OK);
     CHECK(stands_on_the_page(sl_buf_view(&list)));
 }

@@ -8,7 +8,7 @@
 static sl_rc judged(const char *text, const char *says)
 {
     struct sl_err err = { 0 };
-    sl_rc rc = sl_letter_judge(view_text(text), &err);
+    sl_rc rc = sl_letter_validate(view_text(text), &err);
 
     if (says != NULL && strstr(err.text, says) == NULL) {
         printf("# says: %s\n", err.text);
@@ -47,18 +47,18 @@ static void letter__has_a_largest_size(void) /* TEXT-1 */
 
     memset(text, 'x', sizeof text - 1);
     text[SL_LETTER_MAX - 1] = '\n';
-    CHECK_EQ(sl_letter_judge(view_of(text, SL_LETTER_MAX), NULL), SL_OK);
+    CHECK_EQ(sl_letter_validate(view_of(text, SL_LETTER_MAX), NULL), SL_OK);
     text[SL_LETTER_MAX] = '\n';
     CHECK_EQ(judged(text, "at most 49152 bytes"), SL_E_USAGE);
 }
 
 /* ---- mail ---- */
 
-static struct sl_weighed after_mail(const struct speakers *s, const char *text)
+static struct sl_verify_result after_mail(const struct speakers *s, const char *text)
 {
-    struct sl_weighed w = speakers_weigh(s, view_text(text));
+    struct sl_verify_result w = speakers_weigh(s, view_text(text));
 
-    CHECK_EQ(w.as, SL_WEIGHED_MAKERS);
+    CHECK_EQ(w.outcome, SL_VERIFY_FILMMAKERS);
     return w;
 }
 
@@ -70,32 +70,32 @@ static void mail__is_undone_and_that_is_said(void)
     speakers_new(&s, 2, 3);
     speakers_sign(&s, view_text("one\n\ntwo\n"));
     speakers_show(&s, 2u | 8u);
-    CHECK(!after_mail(&s, "one\n\ntwo\n").undone);
-    CHECK(after_mail(&s, "one\r\n\r\ntwo\r\n").undone);
-    CHECK(after_mail(&s, "one\r\r\n\r\r\ntwo\r\r\n").undone);
-    CHECK(after_mail(&s, "\xef\xbb\xbfone\n\ntwo\n").undone);
-    CHECK(after_mail(&s, "\xef\xbb\xbfone\r\n\r\ntwo").undone);
-    CHECK(after_mail(&s, "one\n\ntwo").undone);
-    CHECK(after_mail(&s, "one\r\n\ntwo").undone); /* as long as it was */
-    CHECK(after_mail(&s, "one \r\n \t\r\ntwo \r\n\r\n \r\n").undone);
-    CHECK_EQ(speakers_weigh(&s, view_text("one\n\n two\n")).as, SL_WEIGHED_ALTERED);
-    CHECK_EQ(speakers_weigh(&s, view_text("one\ntwo\n")).as, SL_WEIGHED_ALTERED);
+    CHECK(!after_mail(&s, "one\n\ntwo\n").was_normalised);
+    CHECK(after_mail(&s, "one\r\n\r\ntwo\r\n").was_normalised);
+    CHECK(after_mail(&s, "one\r\r\n\r\r\ntwo\r\r\n").was_normalised);
+    CHECK(after_mail(&s, "\xef\xbb\xbfone\n\ntwo\n").was_normalised);
+    CHECK(after_mail(&s, "\xef\xbb\xbfone\r\n\r\ntwo").was_normalised);
+    CHECK(after_mail(&s, "one\n\ntwo").was_normalised);
+    CHECK(after_mail(&s, "one\r\n\ntwo").was_normalised); /* as long as it was */
+    CHECK(after_mail(&s, "one \r\n \t\r\ntwo \r\n\r\n \r\n").was_normalised);
+    CHECK_EQ(speakers_weigh(&s, view_text("one\n\n two\n")).outcome, SL_VERIFY_ALTERED);
+    CHECK_EQ(speakers_weigh(&s, view_text("one\ntwo\n")).outcome, SL_VERIFY_ALTERED);
     speakers_sign(&s, view_text("one\n2\n")); /* a last line of one letter is a line */
-    CHECK(after_mail(&s, "one \n2 \n \n").undone);
+    CHECK(after_mail(&s, "one \n2 \n \n").was_normalised);
     speakers_sign(&s, view_text("one \n\n")); /* blanks that were signed stay */
-    CHECK(!after_mail(&s, "one \n\n").undone);
+    CHECK(!after_mail(&s, "one \n\n").was_normalised);
     speakers_end(&s);
 }
 
 /* The longest file that is read, without a newline at its end. */
 static void mail__is_undone_in_the_longest_file(void)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_ROOM);
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     static char file[SL_LETTER_FILE_MAX];
     bool changed = false;
 
     memset(file, 'x', sizeof file);
-    CHECK_EQ(sl_letter_undo(view_of(file, sizeof file), &text, &changed, NULL), SL_OK);
+    CHECK_EQ(sl_letter_normalise(view_of(file, sizeof file), &text, &changed, NULL), SL_OK);
     CHECK(changed && text.len == sizeof file + 1);
 }
 
@@ -113,18 +113,18 @@ static void mail__may_change_blanks_of_a_signature(void)
         crlf[used++] = *c;
     }
     s.shown[0] = view_of(crlf, used);
-    CHECK_EQ(speakers_weigh(&s, view_text("one\n")).as, SL_WEIGHED_MAKERS);
+    CHECK_EQ(speakers_weigh(&s, view_text("one\n")).outcome, SL_VERIFY_FILMMAKERS);
     speakers_end(&s);
 }
 
 /* ---- verdicts ---- */
 
-static void sentence_is(const struct sl_weighed *w, sl_rc rc, const char *want)
+static void sentence_is(const struct sl_verify_result *w, sl_rc rc, const char *want)
 {
-    char have[SL_WEIGHED_TEXT];
+    char have[SL_VERIFY_SENTENCE_SIZE];
 
-    sl_weighed_sentence(w, have);
-    CHECK_EQ(sl_weighed_rc(w), rc);
+    sl_verify_describe_result(w, have);
+    CHECK_EQ(sl_verify_result_to_rc(w), rc);
     if (strcmp(have, want) != 0) {
         printf("# says: %s\n", have);
         check_that(0, want, __FILE__, __LINE__);
@@ -135,7 +135,7 @@ static void verdict__has_a_sentence_for_every_case(void)
 {
     struct speakers s, others;
     struct sl_view letter = view_text(SPEAKERS_LETTER);
-    struct sl_weighed w;
+    struct sl_verify_result w;
 
     speakers_new(&s, 3, 5);
     speakers_sign(&s, letter);
@@ -162,7 +162,7 @@ static void verdict__has_a_sentence_for_every_case(void)
     sentence_is(&w, SL_E_REFUSED,
                 "Not signed by the people who gave you this page or signers file. Somebody may be "
                 "pretending to be them. Call them.");
-    s.voice = (struct sl_voice_file){ .own = true, .need = 1, .count = 1, .has = 2 };
+    s.voice = (struct sl_signers_file){ .is_personal = true, .need = 1, .count = 1, .present = 2 };
     memcpy(s.voice.keys[0], others.voice.keys[5], SL_SIGN_PUBLIC_BYTES);
     w = speakers_weigh(&s, letter);
     sentence_is(&w, SL_OK, "Signed by the person to whom this page or signers file belongs.");
@@ -180,23 +180,24 @@ static void verdict__counts_a_key_once_under_its_own_number(void)
     speakers_sign(&s, letter);
     for (size_t i = 0; i < SL_TRUSTEES_MAX; i++)
         s.shown[i] = view_of(s.signatures[0], SL_SSH_SIGNATURE_TEXT);
-    struct sl_weighed w = speakers_weigh(&s, letter);
-    CHECK(w.signers == 1 && w.as == SL_WEIGHED_TOO_FEW && w.by[1] == SL_SIGNED_STRANGE);
+    struct sl_verify_result w = speakers_weigh(&s, letter);
+    CHECK(w.valid_count == 1 && w.outcome == SL_VERIFY_TOO_FEW &&
+          w.status[1] == SL_SIGNATURE_WRONG_KEY);
     speakers_end(&s);
 }
 
 /* A withdrawal has a rule of its own: enough signatures make it no letter. */
 static void verdict__takes_no_text_with_a_meaning_of_its_own_for_a_letter(void)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_ROOM);
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     struct sl_view letter = view_text("# SAFELIGHT WITHDRAWAL 1\n");
-    struct sl_weighed w = { .need = 77 };
+    struct sl_verify_result w = { .need = 77 };
     struct speakers s;
 
     speakers_new(&s, 1, 1);
     speakers_sign(&s, letter);
     speakers_show(&s, 2);
-    CHECK_EQ(sl_letter_weigh(&s.voice, letter, s.shown, &text, &w, NULL), SL_E_USAGE);
+    CHECK_EQ(sl_verify_signed_letter(&s.voice, letter, s.shown, &text, &w, NULL), SL_E_USAGE);
     CHECK_EQ(w.need, 77);
     speakers_end(&s);
 }
@@ -204,17 +205,17 @@ static void verdict__takes_no_text_with_a_meaning_of_its_own_for_a_letter(void)
 /* ---- those who come later ---- */
 
 /* Weigh the VOICE.txt of two others, whose keys begin at `first`; appends it to *file. */
-static struct sl_weighed weigh_next(struct speakers *s, uint8_t first, uint32_t signed_by,
-                                    struct sl_buf *file)
+static struct sl_verify_result weigh_next(struct speakers *s, uint8_t first, uint32_t signed_by,
+                                          struct sl_buf *file)
 {
-    struct sl_voice_file next = { .need = 2, .count = 2, .has = 6 };
+    struct sl_signers_file next = { .need = 2, .count = 2, .present = 6 };
 
     for (unsigned i = 0; i < 2; i++) {
         struct sl_sign_key key = speakers_key((uint8_t)(first + i));
-        sl_sign_key_public(&key, next.keys[i]);
+        sl_sign_get_public_key(&key, next.keys[i]);
         sl_secret_free(key.bytes);
     }
-    CHECK_EQ(sl_voice_file_write(&next, file, NULL), SL_OK);
+    CHECK_EQ(sl_signers_file_write(&next, file, NULL), SL_OK);
     speakers_sign(s, sl_buf_view(file));
     speakers_show(s, signed_by);
     return speakers_weigh(s, sl_buf_view(file));
@@ -222,55 +223,59 @@ static struct sl_weighed weigh_next(struct speakers *s, uint8_t first, uint32_t 
 
 static void voice__that_enough_have_signed_is_the_next_one(void) /* VOICE-15 */
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_VOICE_FILE_MAX), own = sl_buf_upto(SL_VOICE_FILE_MAX);
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_ROOM);
-    char digits[SL_VOICE_DIGITS_TEXT], want[SL_WEIGHED_TEXT];
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_SIGNERS_FILE_MAX),
+                       own = sl_buf_upto(SL_SIGNERS_FILE_MAX);
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
+    char digits[SL_SIGNERS_FINGERPRINT_TEXT], want[SL_VERIFY_SENTENCE_SIZE];
     struct speakers s;
 
     speakers_new(&s, 2, 3);
-    struct sl_weighed w = weigh_next(&s, 0x71, 2u | 8u, &file);
-    sl_voice_digits(sl_buf_view(&file), digits);
+    struct sl_verify_result w = weigh_next(&s, 0x71, 2u | 8u, &file);
+    sl_signers_fingerprint(sl_buf_view(&file), digits);
     (void)snprintf(want, sizeof want,
                    "The film-makers have new signing keys. Call somebody whom you already know, "
                    "compare the fingerprint %s, then keep the new signers file (VOICE.txt).",
                    digits);
-    CHECK_EQ(w.as, SL_WEIGHED_HEIRS);
+    CHECK_EQ(w.outcome, SL_VERIFY_SUCCESSOR);
     sentence_is(&w, SL_E_UNSAFE, want);
     speakers_show(&s, 2u);
-    CHECK_EQ(speakers_weigh(&s, sl_buf_view(&file)).as, SL_WEIGHED_TOO_FEW);
+    CHECK_EQ(speakers_weigh(&s, sl_buf_view(&file)).outcome, SL_VERIFY_TOO_FEW);
 
     /* No voice follows itself. */
-    CHECK_EQ(sl_voice_file_write(&s.voice, &own, NULL), SL_OK);
+    CHECK_EQ(sl_signers_file_write(&s.voice, &own, NULL), SL_OK);
     speakers_sign(&s, sl_buf_view(&own));
     speakers_show(&s, 2u | 8u);
-    CHECK_EQ(sl_letter_weigh(&s.voice, sl_buf_view(&own), s.shown, &text, &w, NULL), SL_E_USAGE);
+    CHECK_EQ(sl_verify_signed_letter(&s.voice, sl_buf_view(&own), s.shown, &text, &w, NULL),
+             SL_E_USAGE);
     speakers_end(&s);
 }
 
 static void voice__beside_a_text_is_told_of_where_the_text_is_strangers(void) /* VOICE-15 */
 {
-    SL_AUTO_CLEAR(buf) one = sl_buf_upto(SL_VOICE_FILE_MAX), two = sl_buf_upto(SL_VOICE_FILE_MAX);
-    const struct sl_weighed strange = { .as = SL_WEIGHED_STRANGERS };
-    struct sl_weighed w = { .as = SL_WEIGHED_MAKERS };
+    SL_AUTO_CLEAR(buf) one = sl_buf_upto(SL_SIGNERS_FILE_MAX),
+                       two = sl_buf_upto(SL_SIGNERS_FILE_MAX);
+    const struct sl_verify_result strange = { .outcome = SL_VERIFY_UNKNOWN_SIGNERS };
+    struct sl_verify_result w = { .outcome = SL_VERIFY_FILMMAKERS };
     struct speakers s;
 
     speakers_new(&s, 2, 3);
-    struct sl_weighed first = weigh_next(&s, 0x71, 2u | 4u, &one);
-    struct sl_weighed second = weigh_next(&s, 0x73, 2u | 4u, &two);
-    sl_weighed_later(&w, &first); /* who knows the text needs no other voice */
-    CHECK_EQ(w.as, SL_WEIGHED_MAKERS);
+    struct sl_verify_result first = weigh_next(&s, 0x71, 2u | 4u, &one);
+    struct sl_verify_result second = weigh_next(&s, 0x73, 2u | 4u, &two);
+    sl_verify_merge_successor(&w, &first); /* who knows the text needs no other voice */
+    CHECK_EQ(w.outcome, SL_VERIFY_FILMMAKERS);
     w = strange;
-    sl_weighed_later(&w, &strange);
-    CHECK_EQ(w.as, SL_WEIGHED_STRANGERS);
-    sl_weighed_later(&w, &first);
-    sl_weighed_later(&w, &first);
-    CHECK(w.as == SL_WEIGHED_HEIRS && strcmp(w.heirs, first.heirs) == 0);
-    sl_weighed_later(&w, &second);
+    sl_verify_merge_successor(&w, &strange);
+    CHECK_EQ(w.outcome, SL_VERIFY_UNKNOWN_SIGNERS);
+    sl_verify_merge_successor(&w, &first);
+    sl_verify_merge_successor(&w, &first);
+    CHECK(w.outcome == SL_VERIFY_SUCCESSOR &&
+          strcmp(w.successor_fingerprint, first.successor_fingerprint) == 0);
+    sl_verify_merge_successor(&w, &second);
     sentence_is(&w, SL_E_REFUSED,
                 "Two different sets of new signing keys were signed, so somebody else has the "
                 "film-makers' old keys. Trust neither set. Call the film-makers.");
-    sl_weighed_later(&w, &first);
-    CHECK_EQ(w.as, SL_WEIGHED_TORN);
+    sl_verify_merge_successor(&w, &first);
+    CHECK_EQ(w.outcome, SL_VERIFY_RIVAL_SUCCESSORS);
     speakers_end(&s);
 }
 
@@ -278,17 +283,18 @@ static void voice__beside_a_text_is_told_of_where_the_text_is_strangers(void) /*
 
 static void translation__names_one_original(void) /* TEXT-6 */
 {
-    char line[SL_ORIGINAL_LINE + 1], text[4 * SL_ORIGINAL_LINE];
+    char line[SL_LETTER_ORIGINAL_LINE_BYTES + 1], text[4 * SL_LETTER_ORIGINAL_LINE_BYTES];
     uint8_t hash[SL_SHA256_BYTES], back[SL_SHA256_BYTES] = { 0 };
 
     memset(hash, 0xc3, sizeof hash);
-    sl_letter_original_write(hash, line);
+    sl_letter_format_original_line(hash, line);
     (void)snprintf(text, sizeof text, "Ein Brief.\n%s", line);
-    CHECK(sl_letter_original(view_text(text), back) && memcmp(back, hash, sizeof hash) == 0);
+    CHECK(sl_letter_parse_original_hash(view_text(text), back) &&
+          memcmp(back, hash, sizeof hash) == 0);
     (void)snprintf(text, sizeof text, "%s%s", line, line);
-    CHECK(!sl_letter_original(view_text(text), back));
-    CHECK(!sl_letter_original(view_text(SPEAKERS_LETTER), back));
-    CHECK(!sl_letter_original(view_text("# original: c3\n"), back));
+    CHECK(!sl_letter_parse_original_hash(view_text(text), back));
+    CHECK(!sl_letter_parse_original_hash(view_text(SPEAKERS_LETTER), back));
+    CHECK(!sl_letter_parse_original_hash(view_text("# original: c3\n"), back));
 }
 
 /* ---- strangers' texts ---- */
@@ -343,21 +349,21 @@ static void hostile__texts_end_in_a_clear_word(void)
     speakers_sign(&s, view_text(SPEAKERS_LETTER));
     const uint32_t first = (uint32_t)(check_seed(1) - 1) * 1000;
     for (uint32_t seed = first; seed - first < 1000; seed++) {
-        SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_ROOM);
+        SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
         struct sl_err err = { 0 };
-        struct sl_voice_file v;
-        char sentence[SL_WEIGHED_TEXT];
+        struct sl_signers_file v;
+        char sentence[SL_VERIFY_SENTENCE_SIZE];
         make_hostile(seed, &text);
         speakers_show(&s, seed % 16 & ~1u);
         s.shown[2] = seed % 3 == 0 ? sl_buf_view(&text) : s.shown[2];
-        struct sl_weighed w = speakers_weigh(&s, sl_buf_view(&text));
-        CHECK(sl_weighed_rc(&w) != SL_OK);
-        sl_weighed_sentence(&w, sentence);
+        struct sl_verify_result w = speakers_weigh(&s, sl_buf_view(&text));
+        CHECK(sl_verify_result_to_rc(&w) != SL_OK);
+        sl_verify_describe_result(&w, sentence);
         CHECK(sentence[0] != '\0' && strstr(sentence, " all") == NULL);
-        sl_rc rc = sl_letter_judge(sl_buf_view(&text), &err);
+        sl_rc rc = sl_letter_validate(sl_buf_view(&text), &err);
         CHECK(rc == SL_OK || (rc == SL_E_USAGE && err.text[0] != '\0'));
         CHECK(strstr(err.text, "signed by") == NULL && strchr(err.text, 0x1b) == NULL);
-        CHECK_EQ(sl_voice_file_read(sl_buf_view(&text), &v, &err), SL_E_BROKEN);
+        CHECK_EQ(sl_signers_file_read(sl_buf_view(&text), &v, &err), SL_E_BROKEN);
     }
     speakers_end(&s);
 }

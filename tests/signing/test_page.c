@@ -16,7 +16,7 @@ static void page__has_the_voice_in_its_middle(void)
 {
     SL_AUTO_CLEAR(buf) out = sl_buf_upto(64);
 
-    CHECK_EQ(sl_voice_page_write(sl_view_of("VOICE"), &out, NULL), SL_OK);
+    CHECK_EQ(sl_browser_page_write_verifier(sl_view_of("VOICE"), &out, NULL), SL_OK);
     CHECK(sl_view_is(sl_buf_view(&out), "<html>VOICE</html>"));
 }
 
@@ -25,7 +25,7 @@ static void page__that_was_not_built_is_missing(void)
     struct sl_view page = { 0 };
     struct sl_err err = { 0 };
 
-    CHECK_EQ(sl_trustee_page_read(&page, &err), SL_E_MISSING);
+    CHECK_EQ(sl_browser_page_get_trustee(&page, &err), SL_E_MISSING);
     CHECK(strcmp(err.text, "this program was built without the browser pages") == 0);
     CHECK(page.at == NULL);
 }

@@ -42,7 +42,7 @@ static struct sl_release *simple(const char *first, const char *second)
 
 static sl_rc write(const struct sl_release *r, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) out = sl_buf_upto(SL_LETTER_ROOM);
+    SL_AUTO_CLEAR(buf) out = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
 
     return sl_release_write(r, &out, err);
 }
@@ -50,7 +50,7 @@ static sl_rc write(const struct sl_release *r, struct sl_err *err)
 /* RELEASE-4: a title in four scripts among them. */
 static void list__is_read_and_written_byte_for_byte(void)
 {
-    SL_AUTO_CLEAR(buf) again = sl_buf_upto(SL_LETTER_ROOM);
+    SL_AUTO_CLEAR(buf) again = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     SL_AUTO_FREE(release) *r = fresh();
 
     CHECK_EQ(sl_release_read(view_text(LIST), r, NULL), SL_OK);
@@ -58,8 +58,8 @@ static void list__is_read_and_written_byte_for_byte(void)
     CHECK(strcmp(r->not_before, "2027-05-14") == 0);
     CHECK(strcmp(r->contacts[0], "films@agency.example") == 0);
     CHECK_EQ(r->file_count, 2);
-    CHECK(sl_release_find(r, "film/night.mp4") == &r->files[1]);
-    CHECK(sl_release_find(r, "film/Night.mp4") == NULL);
+    CHECK(sl_release_find_file(r, "film/night.mp4") == &r->files[1]);
+    CHECK(sl_release_find_file(r, "film/Night.mp4") == NULL);
     CHECK_EQ(sl_release_write(r, &again, NULL), SL_OK);
     CHECK(again.len == strlen(LIST) && memcmp(again.at, LIST, again.len) == 0);
 }
@@ -130,7 +130,7 @@ static void names__are_those_that_every_disk_takes(void)
 /* RELEASE-1, TEXT-1: 400 files, if their names are short. */
 static void list__has_a_largest_size(void)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_ROOM);
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     SL_AUTO_FREE(release) *r = simple("VOICE.txt", "a"), *back = fresh();
     struct sl_err err = { 0 };
 
@@ -194,7 +194,7 @@ static void day__is_one_of_a_calendar(void)
 
 static void each_changed_byte__of_the_list_is_refused(void)
 {
-    SL_AUTO_CLEAR(buf) changed = sl_buf_upto(SL_LETTER_ROOM);
+    SL_AUTO_CLEAR(buf) changed = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     struct speakers s;
 
     speakers_new(&s, 1, 1);
@@ -202,12 +202,13 @@ static void each_changed_byte__of_the_list_is_refused(void)
     speakers_show(&s, ~1u);
     CHECK_EQ(sl_buf_put(&changed, view_text(LIST), NULL), SL_OK);
     for (size_t i = 0; i <= changed.len; i++) {
-        SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_ROOM);
-        struct sl_weighed w = { 0 };
+        SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
+        struct sl_verify_result w = { 0 };
         if (i < changed.len)
             changed.at[i] ^= 1;
-        CHECK_EQ(sl_text_weigh(&s.voice, sl_buf_view(&changed), s.shown, &text, &w, NULL), SL_OK);
-        CHECK_EQ(w.as, i < changed.len ? SL_WEIGHED_ALTERED : SL_WEIGHED_MAKERS);
+        CHECK_EQ(sl_verify_signed_text(&s.voice, sl_buf_view(&changed), s.shown, &text, &w, NULL),
+                 SL_OK);
+        CHECK_EQ(w.outcome, i < changed.len ? SL_VERIFY_ALTERED : SL_VERIFY_FILMMAKERS);
         if (i < changed.len)
             changed.at[i] ^= 1;
     }
@@ -221,15 +222,16 @@ static void verdict__is_that_of_the_table(void)
         sl_rc rc;
         const char *says;
     } rows[] = {
-#define BY(how, n) .list = { .as = SL_WEIGHED_##how, .need = 3, .count = 5, .signers = (n) }
-        { { BY(MAKERS, 3), .files = 6 },
+#define BY(how, n)                                                                                 \
+    .signatures = { .outcome = SL_VERIFY_##how, .need = 3, .count = 5, .valid_count = (n) }
+        { { BY(FILMMAKERS, 3), .files = 6 },
           SL_OK,
           "Signed by the film-makers: 3 of 5 signed. All 6 files are intact." },
-        { { BY(MAKERS, 3), .files = 6, .others = 1, .first_other = "film/extra.txt" },
+        { { BY(FILMMAKERS, 3), .files = 6, .unlisted = 1, .first_unlisted = "film/extra.txt" },
           SL_OK,
           "Signed by the film-makers: 3 of 5 signed. All 6 files are intact. 1 file here is not "
           "part of the release: film/extra.txt" },
-        { { BY(MAKERS, 3), .files = 6, .others = 2, .first_other = "film/extra.txt" },
+        { { BY(FILMMAKERS, 3), .files = 6, .unlisted = 2, .first_unlisted = "film/extra.txt" },
           SL_OK,
           "Signed by the film-makers: 3 of 5 signed. All 6 files are intact. 2 files here are not "
           "part of the release, such as: film/extra.txt" },
@@ -237,7 +239,7 @@ static void verdict__is_that_of_the_table(void)
           SL_E_REFUSED,
           "Not released: it has only 2 of the 3 signatures needed. Do not show the film. Ask your "
           "contact." },
-        { { BY(STRANGERS, 0) },
+        { { BY(UNKNOWN_SIGNERS, 0) },
           SL_E_REFUSED,
           "Not signed by the people who gave you this page or signers file. Somebody may be "
           "pretending to be them. Call them." },
@@ -248,34 +250,34 @@ static void verdict__is_that_of_the_table(void)
         { { BY(ALTERED, 0) },
           SL_E_REFUSED,
           "This text is not the one that they signed: it differs from the signers' original." },
-        { { BY(MAKERS, 3), .files = 6, .altered = 1, .first_altered = "film/night.mp4" },
+        { { BY(FILMMAKERS, 3), .files = 6, .altered = 1, .first_altered = "film/night.mp4" },
           SL_E_BROKEN,
           "film/night.mp4 differs from the signed file: get a new copy" },
-        { { BY(MAKERS, 3), .files = 6, .altered = 2, .first_altered = "film/night.mp4" },
+        { { BY(FILMMAKERS, 3), .files = 6, .altered = 2, .first_altered = "film/night.mp4" },
           SL_E_BROKEN,
           "2 of 6 files differ from the signed files: get new copies" },
-        { { BY(MAKERS, 3), .files = 6, .altered = 1, .missing = 1,
+        { { BY(FILMMAKERS, 3), .files = 6, .altered = 1, .missing = 1,
             .first_altered = "film/night.mp4" },
           SL_E_BROKEN,
           "film/night.mp4 is missing: get a copy of it" },
-        { { BY(MAKERS, 3), .files = 6, .altered = 2, .missing = 2,
+        { { BY(FILMMAKERS, 3), .files = 6, .altered = 2, .missing = 2,
             .first_altered = "film/night.mp4" },
           SL_E_BROKEN,
           "2 of 6 files are missing, such as film/night.mp4: get copies of them" },
-        { { BY(MAKERS, 3), .files = 6, .altered = 3, .missing = 1,
+        { { BY(FILMMAKERS, 3), .files = 6, .altered = 3, .missing = 1,
             .first_altered = "film/night.mp4" },
           SL_E_BROKEN,
           "3 of 6 files are missing or differ from the signed files, such as film/night.mp4: get "
           "new copies" },
-        { { BY(MAKERS, 3), .files = 6, .came_with = { (const uint8_t *)"a", 1 } },
+        { { BY(FILMMAKERS, 3), .files = 6, .enclosed_signers = { (const uint8_t *)"a", 1 } },
           SL_E_UNSAFE,
           "Intact. You know who signed it only if you got this fingerprint from another source: "
           "ca97 8112 ca1b bdca fac2 31b3 9a23 dc4d" },
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        char said[SL_RELEASE_SENTENCE];
-        CHECK_EQ(sl_release_sentence(&rows[i].f, said), rows[i].rc);
+        char said[SL_RELEASE_VERDICT_SIZE];
+        CHECK_EQ(sl_release_verdict_describe(&rows[i].f, said), rows[i].rc);
         CHECK(strcmp(said, rows[i].says) == 0);
     }
 }
@@ -283,17 +285,17 @@ static void verdict__is_that_of_the_table(void)
 /* A stranger chooses the names. */
 static void verdict__ends_where_its_room_does(void)
 {
-    char name[2 * SL_RELEASE_SENTENCE], room[4 * SL_RELEASE_SENTENCE];
+    char name[2 * SL_RELEASE_VERDICT_SIZE], room[4 * SL_RELEASE_VERDICT_SIZE];
 
     memset(name, 'x', sizeof name - 1);
     name[sizeof name - 1] = '\0';
     for (unsigned others = 1; others <= 2; others++) {
-        struct sl_release_facts f = { BY(MAKERS, 3), .files = 6, .others = others,
-                                      .first_other = name };
+        struct sl_release_facts f = { BY(FILMMAKERS, 3), .files = 6, .unlisted = others,
+                                      .first_unlisted = name };
         memset(room, '#', sizeof room);
-        CHECK_EQ(sl_release_sentence(&f, room), SL_OK);
-        CHECK_EQ(strnlen(room, sizeof room), SL_RELEASE_SENTENCE - 1);
-        CHECK_EQ(room[SL_RELEASE_SENTENCE], '#');
+        CHECK_EQ(sl_release_verdict_describe(&f, room), SL_OK);
+        CHECK_EQ(strnlen(room, sizeof room), SL_RELEASE_VERDICT_SIZE - 1);
+        CHECK_EQ(room[SL_RELEASE_VERDICT_SIZE], '#');
     }
 }
 
@@ -332,7 +334,7 @@ static void hostile__lists_are_refused_in_words_of_ours(void)
     unsigned good = 0;
 
     for (uint32_t i = 0; i < 1000; i++) {
-        SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_ROOM);
+        SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
         struct sl_err err = { 0 };
         uint32_t seed = first + i;
         CHECK_EQ(sl_buf_put(&text, view_text("# SAFELIGHT RELEASE 1\n"), NULL), SL_OK);

@@ -31,11 +31,11 @@ static int run(const char *line, struct sl_buf *said)
     return os->run(os->self, argv, said);
 }
 
-static void put_voice(const struct sl_voice_file *v)
+static void put_voice(const struct sl_signers_file *v)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_VOICE_FILE_MAX);
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_SIGNERS_FILE_MAX);
 
-    CHECK_EQ(sl_voice_file_write(v, &file, NULL), SL_OK);
+    CHECK_EQ(sl_signers_file_write(v, &file, NULL), SL_OK);
     put("VOICE.txt", sl_buf_view(&file));
 }
 
@@ -65,7 +65,7 @@ static void put_private_key(const struct sl_sign_key *key)
     uint8_t half[SL_SIGN_PUBLIC_BYTES];
     char line[1024];
 
-    sl_sign_key_public(key, half);
+    sl_sign_get_public_key(key, half);
     put_string(&public, view_text("ssh-ed25519"));
     put_string(&public, view_of(half, sizeof half));
     CHECK_EQ(sl_buf_put(&secret, sl_secret_expose(key->bytes), NULL), SL_OK);
@@ -108,10 +108,10 @@ static void signature__is_that_of_ssh_keygen_byte_for_byte(void)
     CHECK(theirs.len == SL_SSH_SIGNATURE_TEXT &&
           memcmp(theirs.at, s.signatures[0], theirs.len) == 0);
     s.shown[0] = sl_buf_view(&theirs);
-    CHECK_EQ(speakers_weigh(&s, view_text(SPEAKERS_LETTER)).as, SL_WEIGHED_MAKERS);
+    CHECK_EQ(speakers_weigh(&s, view_text(SPEAKERS_LETTER)).outcome, SL_VERIFY_FILMMAKERS);
     theirs.len = 0;
     CHECK_EQ(run("ssh-keygen -Y sign -f key -n file <letter", &theirs), 0);
-    CHECK_EQ(speakers_weigh(&s, view_text(SPEAKERS_LETTER)).as, SL_WEIGHED_DAMAGED);
+    CHECK_EQ(speakers_weigh(&s, view_text(SPEAKERS_LETTER)).outcome, SL_VERIFY_DAMAGED);
     speakers_end(&s);
 }
 
@@ -148,7 +148,7 @@ static void groups__are_judged_as_ssh_keygen_judges_each_signature(void)
     if (run("command -v ssh-keygen", NULL) != 0)
         return check_skip(NO_SSH);
     for (unsigned m = 1; m <= 7; m++) {
-        speakers_new(&s, sl_voice_need(1, m), m);
+        speakers_new(&s, sl_signers_threshold(1, m), m);
         speakers_sign(&s, view_text(SPEAKERS_LETTER));
         if (m > 2) /* one signs something else, one with the key of another */
             memcpy(s.signatures[1], s.signatures[0], sizeof s.signatures[0]);
@@ -157,10 +157,10 @@ static void groups__are_judged_as_ssh_keygen_judges_each_signature(void)
         CHECK_EQ(good, (m > 2 ? ~4u : ~0u) & ((2u << m) - 2u));
         for (uint32_t who = 0; who < 2u << m; who += 2) {
             speakers_show(&s, who);
-            struct sl_weighed w = speakers_weigh(&s, view_text(SPEAKERS_LETTER));
+            struct sl_verify_result w = speakers_weigh(&s, view_text(SPEAKERS_LETTER));
             unsigned count = (unsigned)__builtin_popcount(who & good);
-            CHECK_EQ(w.signers, count);
-            CHECK_EQ(w.as == SL_WEIGHED_MAKERS, count >= s.voice.need);
+            CHECK_EQ(w.valid_count, count);
+            CHECK_EQ(w.outcome == SL_VERIFY_FILMMAKERS, count >= s.voice.need);
         }
         speakers_end(&s);
     }
@@ -168,14 +168,14 @@ static void groups__are_judged_as_ssh_keygen_judges_each_signature(void)
 
 /* ---- every verdict ---- */
 
-static void agrees(const struct speakers *s, struct sl_view letter, enum sl_weighed_as as)
+static void agrees(const struct speakers *s, struct sl_view letter, enum sl_verify_outcome as)
 {
-    struct sl_weighed w = speakers_weigh(s, letter);
+    struct sl_verify_result w = speakers_weigh(s, letter);
     unsigned good = (unsigned)__builtin_popcount(stock_says(s, letter));
 
-    CHECK_EQ(w.as, as);
-    CHECK_EQ(w.signers, good);
-    CHECK_EQ(sl_weighed_rc(&w) == SL_OK, good >= s->voice.need);
+    CHECK_EQ(w.outcome, as);
+    CHECK_EQ(w.valid_count, good);
+    CHECK_EQ(sl_verify_result_to_rc(&w) == SL_OK, good >= s->voice.need);
 }
 
 static void verdicts__are_those_of_ssh_keygen(void)
@@ -190,19 +190,19 @@ static void verdicts__are_those_of_ssh_keygen(void)
     speakers_sign(&s, letter);
     speakers_sign(&strangers, letter);
     speakers_show(&s, 2u | 8u | 32u);
-    agrees(&s, letter, SL_WEIGHED_MAKERS);
-    agrees(&s, other, SL_WEIGHED_ALTERED);
+    agrees(&s, letter, SL_VERIFY_FILMMAKERS);
+    agrees(&s, other, SL_VERIFY_ALTERED);
     speakers_show(&s, 2u | 8u);
-    agrees(&s, letter, SL_WEIGHED_TOO_FEW);
+    agrees(&s, letter, SL_VERIFY_TOO_FEW);
     speakers_show(&s, 0);
     s.shown[0] = s.shown[1] = view_of(s.signatures[0], 200);
-    agrees(&s, letter, SL_WEIGHED_DAMAGED);
+    agrees(&s, letter, SL_VERIFY_DAMAGED);
     s.shown[0] = view_of(strangers.signatures[5], SL_SSH_SIGNATURE_TEXT);
     s.shown[1] = view_of(strangers.signatures[6], SL_SSH_SIGNATURE_TEXT);
-    agrees(&s, letter, SL_WEIGHED_STRANGERS);
-    s.voice = (struct sl_voice_file){ .own = true, .need = 1, .count = 1, .has = 2 };
+    agrees(&s, letter, SL_VERIFY_UNKNOWN_SIGNERS);
+    s.voice = (struct sl_signers_file){ .is_personal = true, .need = 1, .count = 1, .present = 2 };
     memcpy(s.voice.keys[0], strangers.voice.keys[5], SL_SIGN_PUBLIC_BYTES);
-    agrees(&s, letter, SL_WEIGHED_PERSON);
+    agrees(&s, letter, SL_VERIFY_PERSON);
     speakers_end(&strangers);
     speakers_end(&s);
 }
@@ -247,7 +247,7 @@ static void changed_byte__is_refused_by_ssh_keygen_and_here(void)
     s.shown[0] = signature;
     for (size_t i = 0; i < letter.len; i++) {
         changed.at[i] ^= 1;
-        CHECK_EQ(speakers_weigh(&s, sl_buf_view(&changed)).as, SL_WEIGHED_ALTERED);
+        CHECK_EQ(speakers_weigh(&s, sl_buf_view(&changed)).outcome, SL_VERIFY_ALTERED);
         changed.at[i] ^= 1;
     }
     changed.len = 0;
@@ -255,7 +255,7 @@ static void changed_byte__is_refused_by_ssh_keygen_and_here(void)
     s.shown[0] = sl_buf_view(&changed);
     for (size_t i = 0; i < signature.len; i++) {
         changed.at[i] ^= 1;
-        CHECK(speakers_weigh(&s, letter).as != SL_WEIGHED_MAKERS);
+        CHECK(speakers_weigh(&s, letter).outcome != SL_VERIFY_FILMMAKERS);
         changed.at[i] ^= 1;
     }
     if (run("command -v ssh-keygen", NULL) != 0)
@@ -283,13 +283,13 @@ static void changed_byte__is_refused_by_ssh_keygen_and_here(void)
 /* VOICE-5 */
 static void digits__are_those_of_sha256sum(void)
 {
-    SL_AUTO_CLEAR(buf) said = sl_buf_upto(4096), file = sl_buf_upto(SL_VOICE_FILE_MAX);
-    char digits[SL_VOICE_DIGITS_TEXT], bare[33] = "";
+    SL_AUTO_CLEAR(buf) said = sl_buf_upto(4096), file = sl_buf_upto(SL_SIGNERS_FILE_MAX);
+    char digits[SL_SIGNERS_FINGERPRINT_TEXT], bare[33] = "";
     struct speakers s;
 
     speakers_new(&s, 3, 5);
-    CHECK_EQ(sl_voice_file_write(&s.voice, &file, NULL), SL_OK);
-    sl_voice_digits(sl_buf_view(&file), digits);
+    CHECK_EQ(sl_signers_file_write(&s.voice, &file, NULL), SL_OK);
+    sl_signers_fingerprint(sl_buf_view(&file), digits);
     for (const char *c = digits; *c != '\0'; c++)
         if (*c != ' ')
             (void)snprintf(bare + strlen(bare), 2, "%c", *c);

@@ -32,7 +32,7 @@ static void texts__are_read_and_written_byte_for_byte(void)
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
         SL_AUTO_CLEAR(buf) again = sl_buf_upto(SL_LETTER_MAX);
         CHECK_EQ(sl_withdrawal_read(view_text(texts[i]), &w, NULL), SL_OK);
-        CHECK_EQ(w.objection, i == 1);
+        CHECK_EQ(w.is_objection, i == 1);
         CHECK_EQ(sl_withdrawal_write(&w, &again, NULL), SL_OK);
         CHECK(again.len == strlen(texts[i]) && memcmp(again.at, texts[i], again.len) == 0);
     }
@@ -46,7 +46,8 @@ static uint32_t signers_of(struct speakers *s, const char *text, const struct sl
 
     speakers_sign(s, view_text(text));
     speakers_show(s, 2 | 8);
-    CHECK_EQ(sl_withdrawal_weigh(&s->voice, view_text(text), s->shown, about, &by, NULL), SL_OK);
+    CHECK_EQ(sl_withdrawal_find_signers(&s->voice, view_text(text), s->shown, about, &by, NULL),
+             SL_OK);
     return by;
 }
 
@@ -62,7 +63,7 @@ static void withdrawal__of_another_film_is_nobodys(void)
     CHECK_EQ(signers_of(&s, AGAINST, &about), 0);
     (void)snprintf(about.film, sizeof about.film, "Test trailer");
     CHECK_EQ(signers_of(&s, BACK, &about), 0);
-    about.objection = true; /* which names no film */
+    about.is_objection = true; /* which names no film */
     CHECK_EQ(signers_of(&s, AGAINST, &about), 2 | 8);
     about.release[0] ^= 1;
     CHECK_EQ(signers_of(&s, AGAINST, &about), 0);
@@ -71,11 +72,12 @@ static void withdrawal__of_another_film_is_nobodys(void)
 
 /* ---- the rule ---- */
 
-static unsigned least_captured(unsigned need, unsigned count, bool others_object)
+static unsigned min_captured(unsigned need, unsigned count, bool others_object)
 {
     for (unsigned n = 0; n <= count; n++) {
         uint32_t all = (2u << count) - 2u, captured = (2u << n) - 2u;
-        if (sl_withdrawing(need, captured, others_object ? all & ~captured : 0).holds)
+        if (sl_withdrawal_count_signatures(need, captured, others_object ? all & ~captured : 0)
+                .is_valid)
             return n;
     }
     return count + 1;
@@ -89,9 +91,9 @@ static void rule__takes_so_many_captured_keys(void)
     } rows[] = { { 3, 2, 3 }, { 5, 3, 4 }, { 7, 4, 6 } };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        unsigned need = sl_voice_need(1, rows[i].count);
-        CHECK_EQ(least_captured(need, rows[i].count, false), rows[i].sleep);
-        CHECK_EQ(least_captured(need, rows[i].count, true), rows[i].object);
+        unsigned need = sl_signers_threshold(1, rows[i].count);
+        CHECK_EQ(min_captured(need, rows[i].count, false), rows[i].sleep);
+        CHECK_EQ(min_captured(need, rows[i].count, true), rows[i].object);
     }
 }
 
@@ -99,10 +101,10 @@ static void rule__takes_so_many_captured_keys(void)
 static void one_objection__prevents_every_withdrawal_of_fewer_than_five(void)
 {
     for (unsigned count = 2; count <= SL_TRUSTEES_MAX; count++) {
-        unsigned need = sl_voice_need(1, count);
+        unsigned need = sl_signers_threshold(1, count);
         uint32_t others = (2u << count) - 4u; /* all but trustee 1, who objects */
-        CHECK_EQ(sl_withdrawing_never(need, count, 1), count < 5);
-        CHECK_EQ(sl_withdrawing(need, others, 2).holds, count >= 5);
+        CHECK_EQ(sl_withdrawal_is_impossible(need, count, 1), count < 5);
+        CHECK_EQ(sl_withdrawal_count_signatures(need, others, 2).is_valid, count >= 5);
     }
 }
 
@@ -119,30 +121,30 @@ static bool holds(unsigned need, unsigned count, uint32_t by, uint32_t against)
 static void check_one(unsigned need, unsigned count, uint32_t signers, uint32_t by,
                       uint32_t against)
 {
-    char said[SL_RELEASE_SENTENCE];
+    char said[SL_RELEASE_VERDICT_SIZE];
     unsigned have = (unsigned)__builtin_popcount(signers);
-    struct sl_release_facts f = { .list = { .as = have >= need ? SL_WEIGHED_MAKERS
-                                                  : have > 0   ? SL_WEIGHED_TOO_FEW
-                                                               : SL_WEIGHED_STRANGERS,
-                                            .need = need,
-                                            .count = count,
-                                            .signers = have },
+    struct sl_release_facts f = { .signatures = { .outcome = have >= need ? SL_VERIFY_FILMMAKERS
+                                                             : have > 0   ? SL_VERIFY_TOO_FEW
+                                                                        : SL_VERIFY_UNKNOWN_SIGNERS,
+                                                  .need = need,
+                                                  .count = count,
+                                                  .valid_count = have },
                                   .files = 2,
-                                  .asked_back = by != 0,
-                                  .back = sl_withdrawing(need, by, against) };
+                                  .has_withdrawal = by != 0,
+                                  .withdrawal = sl_withdrawal_count_signatures(need, by, against) };
     sl_rc want = have < need                                  ? SL_E_REFUSED
                  : by != 0 && holds(need, count, by, against) ? SL_E_UNSAFE
                                                               : SL_OK;
 
-    if (sl_release_sentence(&f, said) != want)
-        CHECK_EQ(sl_release_sentence(&f, said), want);
+    if (sl_release_verdict_describe(&f, said) != want)
+        CHECK_EQ(sl_release_verdict_describe(&f, said), want);
 }
 
 /* Every group that released it, every group that wants it back, every group that objects. */
 static void rule__holds_for_every_group_of_up_to_seven(void)
 {
     for (unsigned count = 1; count <= 7; count++) {
-        unsigned need = sl_voice_need(1, count);
+        unsigned need = sl_signers_threshold(1, count);
         uint32_t all = (2u << count) - 2u, step = count == 7 ? 2 * CHECK_SPARSE : 2;
         for (uint32_t signers = 0; signers <= all; signers += step)
             for (uint32_t by = 0; by <= all; by += 2)
@@ -157,31 +159,32 @@ static void objection__never_helps_a_withdrawal(void)
     for (uint32_t by = 0; by < 256; by += 2)
         for (uint32_t against = 0; against < 256; against += 2)
             for (unsigned i = 1; i <= 7; i++) {
-                bool more = sl_withdrawing(4, by, against | 1u << i).holds;
-                CHECK(!more || sl_withdrawing(4, by, against).holds);
-                CHECK_EQ(sl_withdrawing(4, by | (against & 1u << i), against).holds,
-                         sl_withdrawing(4, by, against).holds);
+                bool more = sl_withdrawal_count_signatures(4, by, against | 1u << i).is_valid;
+                CHECK(!more || sl_withdrawal_count_signatures(4, by, against).is_valid);
+                CHECK_EQ(
+                    sl_withdrawal_count_signatures(4, by | (against & 1u << i), against).is_valid,
+                    sl_withdrawal_count_signatures(4, by, against).is_valid);
             }
 }
 
 static void sentence__says_what_to_do(void)
 {
     struct sl_release_facts f = {
-        .list = { .as = SL_WEIGHED_MAKERS, .need = 3, .count = 5, .signers = 3 },
+        .signatures = { .outcome = SL_VERIFY_FILMMAKERS, .need = 3, .count = 5, .valid_count = 3 },
         .files = 2,
-        .asked_back = true,
-        .back = sl_withdrawing(3, 2, 0)
+        .has_withdrawal = true,
+        .withdrawal = sl_withdrawal_count_signatures(3, 2, 0)
     };
-    char said[SL_RELEASE_SENTENCE];
+    char said[SL_RELEASE_VERDICT_SIZE];
 
-    CHECK_EQ(sl_release_sentence(&f, said), SL_OK);
+    CHECK_EQ(sl_release_verdict_describe(&f, said), SL_OK);
     CHECK(strstr(said, "Not withdrawn: 1 valid signature, 0 objections, 3 needed.") != NULL);
-    f.back = sl_withdrawing(3, 2 | 4 | 8, 0);
-    CHECK_EQ(sl_release_sentence(&f, said), SL_E_UNSAFE);
+    f.withdrawal = sl_withdrawal_count_signatures(3, 2 | 4 | 8, 0);
+    CHECK_EQ(sl_release_verdict_describe(&f, said), SL_E_UNSAFE);
     CHECK(strstr(said, "3 of 5 signers ask to withdraw the film. Tell every contact today.") !=
           NULL);
-    f.back = sl_withdrawing(3, 2 | 4 | 8, 16);
-    CHECK_EQ(sl_release_sentence(&f, said), SL_OK);
+    f.withdrawal = sl_withdrawal_count_signatures(3, 2 | 4 | 8, 16);
+    CHECK_EQ(sl_release_verdict_describe(&f, said), SL_OK);
     CHECK(strstr(said, "Not withdrawn: 3 valid signatures, 1 objection, 4 needed. Somebody may "
                        "have been forced to sign.") != NULL);
 }

@@ -16,14 +16,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     static bool started;
     SL_AUTO_FREE(secret) *key = NULL;
 
-    if (!started && sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (!started && sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         abort();
     started = true;
-    if (sl_ssh_shorten_own((struct sl_view){ data, size }, &key, NULL) != SL_OK)
+    if (sl_ssh_compact_openssh_key((struct sl_view){ data, size }, &key, NULL) != SL_OK)
         return 0;
     struct sl_view short_form = sl_secret_expose(key);
     if (short_form.len >= size ||
-        (!sl_rsa_is_short(short_form) && memcmp(short_form.at, magic, sizeof magic) != 0))
+        (!sl_rsa_is_compact(short_form) && memcmp(short_form.at, magic, sizeof magic) != 0))
         abort();
     return 0;
 }

@@ -21,9 +21,9 @@ static void names(struct sl_cur body, const uint8_t *data, size_t size)
     struct sftp_name n;
     uint32_t count = 0;
 
-    if (!sftp_names_read(&body, &count))
+    if (!sftp_parse_name_count(&body, &count))
         return;
-    for (uint32_t i = 0; i < count && sftp_name_read(&body, &n); i++) {
+    for (uint32_t i = 0; i < count && sftp_parse_name(&body, &n); i++) {
         if (n.name.len > 0)
             within(n.name, data, size);
     }
@@ -31,25 +31,25 @@ static void names(struct sl_cur body, const uint8_t *data, size_t size)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    struct sftp_answer a;
+    struct sftp_response a;
     struct sftp_status status;
     struct sftp_handle h = { .len = 77 };
     struct sftp_attrs attrs;
     struct sl_view part;
     uint64_t left = 5;
 
-    if (!sftp_answer_read((struct sl_view){ data, size }, &a))
+    if (!sftp_parse_response((struct sl_view){ data, size }, &a))
         return 0;
-    if (sftp_status_read(a.body, &status) && strlen(status.words) >= SFTP_WORDS)
+    if (sftp_parse_status(a.body, &status) && strlen(status.message) >= SFTP_MESSAGE_BYTES)
         abort();
-    if (sftp_handle_read(a.body, &h) ? h.len == 0 || h.len > SFTP_HANDLE_MAX : h.len != 77)
+    if (sftp_parse_handle(a.body, &h) ? h.len == 0 || h.len > SFTP_HANDLE_MAX : h.len != 77)
         abort();
-    if (sftp_data_read(a.body, &part))
+    if (sftp_parse_data(a.body, &part))
         within(part, data, size);
-    (void)sftp_attrs_read(a.body, &attrs);
-    if (!sftp_space_read(a.body, &left) && left != 5)
+    (void)sftp_parse_attrs(a.body, &attrs);
+    if (!sftp_parse_free_space(a.body, &left) && left != 5)
         abort();
     names(a.body, data, size);
-    (void)sftp_offers(a.body, "fsync@openssh.com");
+    (void)sftp_has_extension(a.body, "fsync@openssh.com");
     return 0;
 }

@@ -13,15 +13,15 @@
 
 static void as_path(struct sl_view in)
 {
-    char path[2 * SL_EXPORT_PATH_TEXT] = "";
+    char path[2 * SL_VERIFY_NAME_TEXT] = "";
 
     if (in.len > 0)
         memcpy(path, in.at, in.len < sizeof path ? in.len : sizeof path - 1);
     for (int folder = 0; folder < 2; folder++) {
-        const struct sl_export_name name = sl_export_name_of(path, folder != 0);
-        if (name.kind == SL_EXPORT_UNKNOWN)
+        const struct sl_verify_name name = sl_verify_classify_path(path, folder != 0);
+        if (name.kind == SL_VERIFY_PATH_UNKNOWN)
             continue;
-        if (strlen(path) >= SL_EXPORT_PATH_TEXT || path[0] == '/' || strstr(path, "..") != NULL ||
+        if (strlen(path) >= SL_VERIFY_NAME_TEXT || path[0] == '/' || strstr(path, "..") != NULL ||
             path[strspn(path, "abcdefghijklmnopqrstuvwxyz0123456789./-")] != '\0' ||
             strstr(path, name.item) == NULL)
             abort();
@@ -30,9 +30,9 @@ static void as_path(struct sl_view in)
 
 static void as_proof(struct sl_view bin, const struct sl_view *entry)
 {
-    struct sl_export_proof proof;
+    struct sl_verify_proof proof;
 
-    if (sl_export_proof_read(bin, entry, &proof) &&
+    if (sl_verify_parse_proof(bin, entry, &proof) &&
         (strspn(proof.statement, "0123456789abcdef") != SL_RECORD_ID_TEXT - 1 ||
          (memcmp(proof.hash, proof.line, sizeof proof.line) == 0) != (entry == NULL)))
         abort();
@@ -40,15 +40,16 @@ static void as_proof(struct sl_view bin, const struct sl_view *entry)
 
 static void as_reply(struct sl_view in, const uint8_t hash[SL_SHA256_BYTES])
 {
-    struct sl_stamp_signer signer;
-    struct sl_stamp stamp;
+    struct sl_timestamp_signer signer;
+    struct sl_timestamp stamp;
 
-    if (!sl_stamp_signer_of(in, &signer))
+    if (!sl_timestamp_get_signer(in, &signer))
         return;
     for (const char *at = signer.subject; *at != '\0'; at++)
         if (*at < ' ' || *at > '~')
             abort();
-    if (sl_stamp_claim(in, hash, &stamp, NULL) == SL_OK) /* a reply cannot hold its own hash */
+    /* a reply cannot hold its own hash */
+    if (sl_timestamp_read_claimed_time(in, hash, &stamp, NULL) == SL_OK)
         abort();
 }
 
@@ -58,17 +59,17 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     uint8_t hash[SL_SHA256_BYTES];
     static bool started;
 
-    if (!started && sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (!started && sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         abort();
     started = true;
     sl_sha256_of(in, hash);
     as_path(in);
-    if (sl_export_is_page(in) && sl_export_page_has(in, hash))
+    if (sl_verify_is_valid_page(in) && sl_verify_page_has_hash(in, hash))
         abort();
     as_proof(in, NULL);
-    if (size > SL_EXPORT_ENTRY_BYTES) {
-        const struct sl_view bin = { data, size - SL_EXPORT_ENTRY_BYTES };
-        as_proof(bin, &(struct sl_view){ data + bin.len, SL_EXPORT_ENTRY_BYTES });
+    if (size > SL_VERIFY_ENTRY_BYTES) {
+        const struct sl_view bin = { data, size - SL_VERIFY_ENTRY_BYTES };
+        as_proof(bin, &(struct sl_view){ data + bin.len, SL_VERIFY_ENTRY_BYTES });
     }
     as_reply(in, hash);
     return 0;

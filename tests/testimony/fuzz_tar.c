@@ -50,11 +50,11 @@ static sl_rc end(void *who, struct sl_err *err)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct seen s = { 0 };
-    struct sl_tar t = { .to = { &s, begin, put, end } };
+    struct sl_tar_reader t = { .sink = { &s, begin, put, end } };
     size_t half = size / 2;
 
-    if (sl_tar_put(&t, (struct sl_view){ data, half }, NULL) == SL_OK)
-        (void)sl_tar_put(&t, (struct sl_view){ data + half, size - half }, NULL);
-    (void)sl_tar_finish(&t, NULL);
+    if (sl_tar_reader_put(&t, (struct sl_view){ data, half }, NULL) == SL_OK)
+        (void)sl_tar_reader_put(&t, (struct sl_view){ data + half, size - half }, NULL);
+    (void)sl_tar_reader_finish(&t, NULL);
     return 0;
 }

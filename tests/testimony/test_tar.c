@@ -67,14 +67,14 @@ static void tar__gives_its_files_whatever_the_pieces(void)
 
     for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
         struct seen s = { 0 };
-        struct sl_tar t = { .to = { &s, begin, put, end } };
+        struct sl_tar_reader t = { .sink = { &s, begin, put, end } };
         for (size_t at = 0; at < len; at += steps[i])
-            CHECK_EQ(
-                sl_tar_put(&t,
-                           (struct sl_view){ file + at, len - at < steps[i] ? len - at : steps[i] },
-                           NULL),
-                SL_OK);
-        CHECK_EQ(sl_tar_finish(&t, NULL), SL_OK);
+            CHECK_EQ(sl_tar_reader_put(
+                         &t,
+                         (struct sl_view){ file + at, len - at < steps[i] ? len - at : steps[i] },
+                         NULL),
+                     SL_OK);
+        CHECK_EQ(sl_tar_reader_finish(&t, NULL), SL_OK);
         CHECK(strcmp(s.names, "text.txt:12 2.ogg:0 1.jpg:600 ") == 0);
         CHECK(s.used == 615 && memcmp(s.bytes, "It happened.||yyy", 17) == 0);
     }
@@ -83,26 +83,26 @@ static void tar__gives_its_files_whatever_the_pieces(void)
 static void tar__is_refused_where_it_is_damaged_or_cut_short(void)
 {
     struct seen s = { 0 };
-    struct sl_tar t = { .to = { &s, begin, put, end } };
+    struct sl_tar_reader t = { .sink = { &s, begin, put, end } };
 
     (void)make(file, sizeof file);
-    CHECK_EQ(sl_tar_put(&t, (struct sl_view){ file, 1030 }, NULL), SL_OK);
-    CHECK_EQ(sl_tar_finish(&t, NULL), SL_E_BROKEN);
-    t = (struct sl_tar){ .to = { &s, begin, put, end } };
+    CHECK_EQ(sl_tar_reader_put(&t, (struct sl_view){ file, 1030 }, NULL), SL_OK);
+    CHECK_EQ(sl_tar_reader_finish(&t, NULL), SL_E_BROKEN);
+    t = (struct sl_tar_reader){ .sink = { &s, begin, put, end } };
     file[0] ^= 1;
-    CHECK_EQ(sl_tar_put(&t, (struct sl_view){ file, 1024 }, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_tar_reader_put(&t, (struct sl_view){ file, 1024 }, NULL), SL_E_BROKEN);
 }
 
 static void tar__reads_what_is_handed_over(void)
 {
     const struct sl_tar_entry e = { .path = sl_view_of("1/text.txt"), .mode = 0600, .bytes = 3 };
     struct seen s = { 0 };
-    struct sl_tar t = { .to = { &s, begin, put, end } };
+    struct sl_tar_reader t = { .sink = { &s, begin, put, end } };
     SL_AUTO_CLEAR(buf) head = sl_buf_upto(4 * SL_TAR_BLOCK);
 
-    CHECK_EQ(sl_tar_head(&e, &head, NULL), SL_OK);
-    CHECK_EQ(sl_tar_put(&t, sl_buf_view(&head), NULL), SL_OK);
-    CHECK_EQ(sl_tar_put(&t, (struct sl_view){ (const uint8_t *)"abc", 3 }, NULL), SL_OK);
+    CHECK_EQ(sl_tar_write_headers(&e, &head, NULL), SL_OK);
+    CHECK_EQ(sl_tar_reader_put(&t, sl_buf_view(&head), NULL), SL_OK);
+    CHECK_EQ(sl_tar_reader_put(&t, (struct sl_view){ (const uint8_t *)"abc", 3 }, NULL), SL_OK);
     CHECK(strcmp(s.names, "1/text.txt:3 ") == 0 && memcmp(s.bytes, "abc|", 4) == 0);
 }
 

@@ -20,13 +20,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     SL_AUTO_FREE(secret) *invitation = NULL;
     size_t found = 0;
 
-    if (sl_text_sealed_files((struct sl_view){ data, size }, 212, weigh, &found, NULL) != SL_OK ||
+    if (sl_text_for_each_age_file((struct sl_view){ data, size }, 212, weigh, &found, NULL) !=
+            SL_OK ||
         found > size)
         abort();
     found = 0;
-    if (sl_text_mail_parts((struct sl_view){ data, size }, weigh, &found, NULL) != SL_OK ||
+    if (sl_text_for_each_mail_part((struct sl_view){ data, size }, weigh, &found, NULL) != SL_OK ||
         found > size)
         abort();
-    (void)sl_keeper_invitation_find((struct sl_view){ data, size }, &invitation, NULL);
+    (void)sl_text_find_keeper_invitation((struct sl_view){ data, size }, &invitation, NULL);
     return 0;
 }

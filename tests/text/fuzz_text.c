@@ -30,49 +30,53 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct sl_view in = { data, size };
     static bool started; /* what a key is made of lies in guarded memory */
-    struct sl_typed_word words[24] = { 0 };
+    struct sl_phrase_word words[24] = { 0 };
     struct sl_ssh_signature signatures[2];
     size_t count = 0;
 
-    if (!started && sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+    if (!started && sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         abort();
     started = true;
     if (size > 1u << 16)
         return 0;
-    SL_AUTO_CLEAR(buf) once = sl_buf_upto(SL_TEXT_ROOM(size));
-    SL_AUTO_CLEAR(buf) again = sl_buf_upto(SL_TEXT_ROOM(2 * size));
-    SL_AUTO_CLEAR(buf) bare = sl_buf_upto(SL_TEXT_ROOM(size));
+    SL_AUTO_CLEAR(buf) once = sl_buf_upto(SL_TEXT_OUTPUT_MAX(size));
+    SL_AUTO_CLEAR(buf) again = sl_buf_upto(SL_TEXT_OUTPUT_MAX(2 * size));
+    SL_AUTO_CLEAR(buf) bare = sl_buf_upto(SL_TEXT_OUTPUT_MAX(size));
     SL_AUTO_CLEAR(buf) name = sl_buf_upto(3 * size);
-    (void)sl_typed_words(in, 24, words, &count, NULL);
+    (void)sl_phrase_parse_words(in, 24, words, &count, NULL);
     for (size_t i = 0; i < 24; i++)
-        if (words[i].number > SL_WORD_COUNT || words[i].near_count > SL_TYPED_NEAR_MAX)
+        if (words[i].number > SL_WORD_COUNT ||
+            words[i].suggestion_count > SL_PHRASE_SUGGESTIONS_MAX)
             abort();
     struct sl_phrase_sheet sheet = { 0 };
     for (unsigned line = 0; line < 2 && size <= 512; line++)
-        if (sl_phrase_add(&sheet, in, NULL) == SL_OK && sl_phrase_next(&sheet) > sheet.count + 1)
+        if (sl_phrase_sheet_add_text(&sheet, in, NULL) == SL_OK &&
+            sl_phrase_first_empty_position(&sheet) > sheet.count + 1)
             abort();
-    if (sl_text_name(in, &name, NULL) != SL_OK)
+    if (sl_text_normalise_file_name(in, &name, NULL) != SL_OK)
         abort();
-    if (sl_text_words(in, judge_word, NULL, NULL) != SL_OK)
+    if (sl_text_for_each_word(in, judge_word, NULL, NULL) != SL_OK)
         abort();
-    if (sl_text_letter(in, &bare, NULL) != SL_OK || !sl_utf8_valid(sl_buf_view(&bare)))
+    if (sl_text_strip_mail_formatting(in, &bare, NULL) != SL_OK ||
+        !sl_utf8_is_valid(sl_buf_view(&bare)))
         abort();
     for (size_t i = 0; i < 3; i++) {
-        SL_AUTO_CLEAR(buf) part = sl_buf_upto(SL_TEXT_ROOM(size));
-        (void)sl_text_armored_at(in, i, &part, NULL);
+        SL_AUTO_CLEAR(buf) part = sl_buf_upto(SL_TEXT_OUTPUT_MAX(size));
+        (void)sl_text_extract_nth_age_file(in, i, &part, NULL);
     }
-    if (sl_text_signatures(in, signatures, 2, &count, NULL) != SL_OK || count > 2)
+    if (sl_text_find_signatures(in, signatures, 2, &count, NULL) != SL_OK || count > 2)
         abort();
-    struct sl_text_taken taken;
-    if (sl_text_kept(in, &once, &taken, NULL) == SL_OK &&
-        (sl_text_kept(sl_buf_view(&once), &again, &taken, NULL) != SL_OK || taken.count > 0 ||
-         once.len != again.len || (once.len > 0 && memcmp(once.at, again.at, once.len) != 0)))
+    struct sl_text_removed_chars taken;
+    if (sl_text_normalise_prose(in, &once, &taken, NULL) == SL_OK &&
+        (sl_text_normalise_prose(sl_buf_view(&once), &again, &taken, NULL) != SL_OK ||
+         taken.count > 0 || once.len != again.len ||
+         (once.len > 0 && memcmp(once.at, again.at, once.len) != 0)))
         abort();
     once.len = again.len = 0;
-    if (sl_text_saved(in, &once, NULL) != SL_OK)
+    if (sl_text_normalise_file(in, &once, NULL) != SL_OK)
         return 0;
-    if (sl_text_saved(sl_buf_view(&once), &again, NULL) != SL_OK || once.len != again.len ||
-        (once.len > 0 && memcmp(once.at, again.at, once.len) != 0))
+    if (sl_text_normalise_file(sl_buf_view(&once), &again, NULL) != SL_OK ||
+        once.len != again.len || (once.len > 0 && memcmp(once.at, again.at, once.len) != 0))
         abort();
     return 0;
 }

@@ -21,39 +21,40 @@ static struct sl_view view(const char *s)
 }
 
 /* One word alone. */
-static struct sl_typed_word one(const char *typed)
+static struct sl_phrase_word one(const char *typed)
 {
-    struct sl_typed_word w = { 0 };
+    struct sl_phrase_word w = { 0 };
     size_t count = 0;
 
-    CHECK_EQ(sl_typed_words(view(typed), 1, &w, &count, NULL), SL_OK);
+    CHECK_EQ(sl_phrase_parse_words(view(typed), 1, &w, &count, NULL), SL_OK);
     CHECK_EQ(count, 1);
     return w;
 }
 
 static bool is_anas(const char *typed)
 {
-    struct sl_typed_word words[SL_PAPER_NUMBERS] = { 0 };
-    unsigned numbers[SL_PAPER_NUMBERS];
+    struct sl_phrase_word words[SL_RECOVERY_PHRASE_LENGTH] = { 0 };
+    unsigned numbers[SL_RECOVERY_PHRASE_LENGTH];
     uint8_t key[SL_AGE_X25519_BYTES];
     size_t count = 0;
 
-    if (sl_typed_words(view(typed), SL_PAPER_NUMBERS, words, &count, NULL) != SL_OK ||
-        count != SL_PAPER_NUMBERS)
+    if (sl_phrase_parse_words(view(typed), SL_RECOVERY_PHRASE_LENGTH, words, &count, NULL) !=
+            SL_OK ||
+        count != SL_RECOVERY_PHRASE_LENGTH)
         return false;
-    for (size_t i = 0; i < SL_PAPER_NUMBERS; i++)
+    for (size_t i = 0; i < SL_RECOVERY_PHRASE_LENGTH; i++)
         numbers[i] = words[i].number;
-    return sl_paper_read(numbers, key) && memcmp(key, KEY, sizeof key) == 0;
+    return sl_recovery_phrase_decode(numbers, key) && memcmp(key, KEY, sizeof key) == 0;
 }
 
 /* Digits of another script, from its zero on. */
 static void in_digits(uint32_t zero, const char *before, char *ret, size_t room)
 {
-    unsigned numbers[SL_PAPER_NUMBERS];
+    unsigned numbers[SL_RECOVERY_PHRASE_LENGTH];
     size_t used = 0;
 
-    sl_paper_write(KEY, numbers);
-    for (size_t i = 0; i < SL_PAPER_NUMBERS; i++) {
+    sl_recovery_phrase_encode(KEY, numbers);
+    for (size_t i = 0; i < SL_RECOVERY_PHRASE_LENGTH; i++) {
         char decimal[8];
         (void)snprintf(decimal, sizeof decimal, "%u", numbers[i]);
         used += (size_t)snprintf(ret + used, room - used, "%s", before);
@@ -107,21 +108,22 @@ static void typed__mixes_words_and_numbers(void)
     CHECK_EQ(one("0001").number, 1);
 }
 
-static bool near_are(const struct sl_typed_word *w, const char *const *want)
+static bool near_are(const struct sl_phrase_word *w, const char *const *want)
 {
     unsigned i = 0;
 
-    while (i < w->near_count && want[i] != NULL && strcmp(sl_word(w->near[i] - 1), want[i]) == 0)
+    while (i < w->suggestion_count && want[i] != NULL &&
+           strcmp(sl_bip39_get_word(w->suggestions[i] - 1), want[i]) == 0)
         i++;
-    return w->number == 0 && i == w->near_count && want[i] == NULL;
+    return w->number == 0 && i == w->suggestion_count && want[i] == NULL;
 }
 
 /* WORDS-2 */
-static void typed__names_what_is_one_slip_away(void)
+static void typed__names_what_is_one_edit_away(void)
 {
     static const struct {
-        const char *typed, *near[SL_TYPED_NEAR_MAX + 1];
-    } slips[] = {
+        const char *typed, *near[SL_PHRASE_SUGGESTIONS_MAX + 1];
+    } typos[] = {
         { "aple", { "able", "apple", "maple" } },
         { "wiat", { "wait", "what" } },
         { "abandom", { "abandon" } },
@@ -134,24 +136,24 @@ static void typed__names_what_is_one_slip_away(void)
         { "abcdefghijklmnopqrstuvwxyzabcdefghijklmnopqrstuvwxyz", { NULL } },
     };
 
-    for (size_t i = 0; i < sizeof slips / sizeof *slips; i++) {
-        struct sl_typed_word w = one(slips[i].typed);
-        printf("# %s\n", slips[i].typed);
-        CHECK(near_are(&w, slips[i].near));
-        CHECK(strcmp(w.typed, slips[i].near[0] != NULL ? slips[i].typed : "") == 0);
+    for (size_t i = 0; i < sizeof typos / sizeof *typos; i++) {
+        struct sl_phrase_word w = one(typos[i].typed);
+        printf("# %s\n", typos[i].typed);
+        CHECK(near_are(&w, typos[i].near));
+        CHECK(strcmp(w.typed, typos[i].near[0] != NULL ? typos[i].typed : "") == 0);
     }
 }
 
 static void typed__counts_all_and_keeps_no_more_than_there_is_room(void)
 {
-    struct sl_typed_word w[2] = { 0 };
+    struct sl_phrase_word w[2] = { 0 };
     size_t count = 7;
 
-    CHECK_EQ(sl_typed_words(view("fly fox move"), 2, w, &count, NULL), SL_OK);
+    CHECK_EQ(sl_phrase_parse_words(view("fly fox move"), 2, w, &count, NULL), SL_OK);
     CHECK_EQ(count, 3);
-    CHECK_EQ(sl_typed_words(view(" \n, "), 2, w, &count, NULL), SL_OK);
+    CHECK_EQ(sl_phrase_parse_words(view(" \n, "), 2, w, &count, NULL), SL_OK);
     CHECK_EQ(count, 0);
-    CHECK_EQ(sl_typed_words(view("\xff\xfe"), 2, w, &count, NULL), SL_E_USAGE);
+    CHECK_EQ(sl_phrase_parse_words(view("\xff\xfe"), 2, w, &count, NULL), SL_E_USAGE);
     CHECK(one("?").unknown && one("\xd8\x9f").unknown && one("??").unknown);
     CHECK(!one("fly?").unknown);
 }
@@ -159,12 +161,12 @@ static void typed__counts_all_and_keeps_no_more_than_there_is_room(void)
 static const struct check_case cases[] = {
     CASE(typed__is_read_however_it_comes),
     CASE(typed__mixes_words_and_numbers),
-    CASE(typed__names_what_is_one_slip_away),
+    CASE(typed__names_what_is_one_edit_away),
     CASE(typed__counts_all_and_keeps_no_more_than_there_is_room),
 };
 
 int main(void)
 {
-    CHECK_EQ(sl_crypto_start(sl_os_real(), NULL), SL_OK);
+    CHECK_EQ(sl_crypto_init(sl_os_real(), NULL), SL_OK);
     return check_run(cases, sizeof cases / sizeof *cases);
 }

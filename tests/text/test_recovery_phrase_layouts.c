@@ -6,7 +6,7 @@
 #include "check.h"
 #include "text/phrase_sheet.h"
 
-#define WORDS SL_PAPER_NUMBERS
+#define WORDS SL_RECOVERY_PHRASE_LENGTH
 
 static const unsigned WIDTHS[] = { 2, 3, 4, 6, 8, 12, 1, 24 };
 static uint64_t seed;
@@ -23,7 +23,7 @@ static void random_phrase(unsigned ret[WORDS])
 
     for (size_t i = 0; i < sizeof key; i++)
         key[i] = (uint8_t)below(256);
-    sl_paper_write(key, ret);
+    sl_recovery_phrase_encode(key, ret);
 }
 
 /* Scripts: Latin, Arabic, Persian. */
@@ -46,7 +46,7 @@ static size_t put_entry(char *to, const char *layout, unsigned position, unsigne
     size_t used = 0;
 
     for (const char *part = layout; *part != '\0'; part++) {
-        used += *part == 'W' ? (size_t)snprintf(to + used, 9, "%s", sl_word(number - 1))
+        used += *part == 'W' ? (size_t)snprintf(to + used, 9, "%s", sl_bip39_get_word(number - 1))
                              : put_number(to + used, *part == 'P' ? position : number, below(3));
         to[used++] = " .),\t-"[below(6)];
     }
@@ -78,8 +78,10 @@ static void sheet__is_read_in_every_layout(void)
                 used += put_entry(line + used, layout, at + 1, phrase[at]);
             }
             CHECK(sheet.count < WORDS);
-            CHECK_EQ(sl_phrase_add(&sheet, (struct sl_view){ (uint8_t *)line, used }, NULL), SL_OK);
-            CHECK_EQ(sheet.problem, SL_PHRASE_FINE);
+            CHECK_EQ(
+                sl_phrase_sheet_add_text(&sheet, (struct sl_view){ (uint8_t *)line, used }, NULL),
+                SL_OK);
+            CHECK_EQ(sheet.problem, SL_PHRASE_OK);
         }
         CHECK(sheet.count == WORDS && memcmp(sheet.numbers, phrase, sizeof phrase) == 0);
     }
@@ -99,11 +101,12 @@ static void sheet__names_a_mistake_and_continues_from_it(void)
     struct sl_phrase_sheet sheet = { 0 };
 
     for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
-        CHECK_EQ(sl_phrase_add(&sheet, sl_view_of(steps[i].text), NULL), SL_OK);
+        CHECK_EQ(sl_phrase_sheet_add_text(&sheet, sl_view_of(steps[i].text), NULL), SL_OK);
         CHECK_EQ(sheet.problem, steps[i].problem);
-        CHECK(sheet.problem_position == steps[i].position && sl_phrase_next(&sheet) == 4);
+        CHECK(sheet.problem_position == steps[i].position &&
+              sl_phrase_first_empty_position(&sheet) == 4);
     }
-    CHECK_EQ(sl_phrase_add(&sheet, sl_view_of("zoo 5. ? 2047"), NULL), SL_OK);
+    CHECK_EQ(sl_phrase_sheet_add_text(&sheet, sl_view_of("zoo 5. ? 2047"), NULL), SL_OK);
     CHECK(sheet.count == 5 && sheet.numbers[3] == 2048 && sheet.numbers[4] == 2047);
 }
 
@@ -136,11 +139,11 @@ static void sheet__that_was_read_in_another_direction_is_reordered(void)
             paper[cell(written, width, i)] = phrase[i];
         for (unsigned i = 0; i < WORDS; i++)
             typed[i] = paper[cell(written ^ mistake, width, i)];
-        passed_checksum += sl_paper_read(typed, key) ? 1 : 0;
-        CHECK_EQ(sl_phrase_reorder(typed, is_phrase, phrase),
+        passed_checksum += sl_recovery_phrase_decode(typed, key) ? 1 : 0;
+        CHECK_EQ(sl_phrase_find_reading_order(typed, is_phrase, phrase),
                  mistake == 1 ? SL_PHRASE_REVERSED : SL_PHRASE_COLUMNS);
         CHECK(is_phrase(phrase, typed));
-        CHECK_EQ(sl_phrase_reorder(typed, is_phrase, phrase), SL_PHRASE_NO_ORDER);
+        CHECK_EQ(sl_phrase_find_reading_order(typed, is_phrase, phrase), SL_PHRASE_NO_ORDER);
     }
     CHECK(passed_checksum > 0);
 }
@@ -153,7 +156,7 @@ static const struct check_case cases[] = {
 
 int main(void)
 {
-    CHECK_EQ(sl_crypto_start(sl_os_real(), NULL), SL_OK);
+    CHECK_EQ(sl_crypto_init(sl_os_real(), NULL), SL_OK);
     seed = check_seed(53);
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -23,7 +23,7 @@ static void sign(void)
     CHECK_EQ(sl_secret_copy((struct sl_view){ seed, sizeof seed }, &key.bytes, NULL), SL_OK);
     for (size_t i = 0; i < 2; i++) {
         sl_ssh_sign(&key, (struct sl_view){ seed, i }, &one);
-        sl_ssh_signature_write(&one, signatures[i]);
+        sl_ssh_signature_format(&one, signatures[i]);
     }
     sl_secret_free(key.bytes);
 }
@@ -35,11 +35,11 @@ static size_t found(size_t len, size_t room)
     char text[SL_SSH_SIGNATURE_TEXT + 1];
     size_t count = 9;
 
-    CHECK_EQ(
-        sl_text_signatures((struct sl_view){ (const uint8_t *)file, len }, all, room, &count, NULL),
-        SL_OK);
+    CHECK_EQ(sl_text_find_signatures((struct sl_view){ (const uint8_t *)file, len }, all, room,
+                                     &count, NULL),
+             SL_OK);
     for (size_t i = 0; i < count && i < 2; i++) {
-        sl_ssh_signature_write(&all[i], text);
+        sl_ssh_signature_format(&all[i], text);
         CHECK(strcmp(text, signatures[i]) == 0);
     }
     return count;
@@ -99,7 +99,7 @@ int main(void)
         CASE(signatures__that_were_cut_or_altered_are_none),
     };
 
-    return sl_crypto_start(sl_os_real(), NULL) == SL_OK
+    return sl_crypto_init(sl_os_real(), NULL) == SL_OK
                ? check_run(cases, sizeof cases / sizeof *cases)
                : 1;
 }

@@ -47,10 +47,10 @@ static void saved__says_the_same_in_each_form(void)
     };
 
     for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
-        SL_AUTO_CLEAR(buf) have = sl_buf_upto(SL_TEXT_ROOM(forms[i].len));
+        SL_AUTO_CLEAR(buf) have = sl_buf_upto(SL_TEXT_OUTPUT_MAX(forms[i].len));
         struct sl_view file = { (const uint8_t *)forms[i].bytes, forms[i].len };
         printf("# %s\n", forms[i].why);
-        CHECK_EQ(sl_text_saved(file, &have, NULL), SL_OK);
+        CHECK_EQ(sl_text_normalise_file(file, &have, NULL), SL_OK);
         CHECK(is(&have, WANT));
     }
 }
@@ -77,7 +77,7 @@ static void utf8__is_all_that_changes_of_a_signed_text(void)
     for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
         SL_AUTO_CLEAR(buf) have = sl_buf_upto(64);
         struct sl_view file = { (const uint8_t *)files[i].bytes, files[i].len };
-        CHECK_EQ(sl_text_utf8(file, &have, NULL), SL_OK);
+        CHECK_EQ(sl_text_to_utf8(file, &have, NULL), SL_OK);
         if (i < 3)
             CHECK(is(&have, files[i].want));
         else
@@ -89,16 +89,16 @@ static void saved__keeps_pairs_and_grows_by_half_at_most(void)
 {
     static const uint8_t pair[] = { 0xff, 0xfe, 0x3d, 0xd8, 0x00, 0xde }; /* U+1F600 */
     uint8_t many[2 + 600] = { 0xff, 0xfe };
-    SL_AUTO_CLEAR(buf) one = sl_buf_upto(SL_TEXT_ROOM(sizeof pair));
-    SL_AUTO_CLEAR(buf) all = sl_buf_upto(SL_TEXT_ROOM(sizeof many));
+    SL_AUTO_CLEAR(buf) one = sl_buf_upto(SL_TEXT_OUTPUT_MAX(sizeof pair));
+    SL_AUTO_CLEAR(buf) all = sl_buf_upto(SL_TEXT_OUTPUT_MAX(sizeof many));
 
     for (size_t i = 2; i < sizeof many; i += 2)
         many[i + 1] = 0x30; /* three bytes each */
     for (size_t i = 2; i < sizeof many; i += 2)
         many[i] = 0x42;
-    CHECK_EQ(sl_text_saved((struct sl_view){ pair, sizeof pair }, &one, NULL), SL_OK);
+    CHECK_EQ(sl_text_normalise_file((struct sl_view){ pair, sizeof pair }, &one, NULL), SL_OK);
     CHECK(is(&one, "\xf0\x9f\x98\x80"));
-    CHECK_EQ(sl_text_saved((struct sl_view){ many, sizeof many }, &all, NULL), SL_OK);
+    CHECK_EQ(sl_text_normalise_file((struct sl_view){ many, sizeof many }, &all, NULL), SL_OK);
     CHECK_EQ(all.len, 900);
 }
 
@@ -124,7 +124,7 @@ static void saved__names_the_line_that_is_no_text(void)
         SL_AUTO_CLEAR(buf) have = sl_buf_upto(64);
         struct sl_err err = { 0 };
         struct sl_view file = { (const uint8_t *)bad[i].bytes, bad[i].len };
-        CHECK_EQ(sl_text_saved(file, &have, &err), SL_E_USAGE);
+        CHECK_EQ(sl_text_normalise_file(file, &have, &err), SL_E_USAGE);
         CHECK(strstr(err.text, bad[i].line) != NULL);
     }
 }
@@ -133,7 +133,7 @@ static void saved__keeps_a_comment_in_another_encoding(void)
 {
     SL_AUTO_CLEAR(buf) have = sl_buf_upto(64);
 
-    CHECK_EQ(sl_text_saved(view("# caf\xe9 \r\nage1"), &have, NULL), SL_OK);
+    CHECK_EQ(sl_text_normalise_file(view("# caf\xe9 \r\nage1"), &have, NULL), SL_OK);
     CHECK(is(&have, "# caf\xe9\nage1"));
 }
 
@@ -155,7 +155,7 @@ static void letter__is_bare_whatever_stands_around(void)
 
     for (size_t i = 0; i < sizeof letters / sizeof *letters; i++) {
         SL_AUTO_CLEAR(buf) have = sl_buf_upto(256);
-        CHECK_EQ(sl_text_letter(view(letters[i]), &have, NULL), SL_OK);
+        CHECK_EQ(sl_text_strip_mail_formatting(view(letters[i]), &have, NULL), SL_OK);
         CHECK(is(&have, "DearAna,BEGINXabcd+/ENDX"));
     }
 }
@@ -170,15 +170,16 @@ static void armored__finds_each_of_several(void)
 
     for (size_t i = 0; i < 2; i++) {
         SL_AUTO_CLEAR(buf) have = sl_buf_upto(256);
-        CHECK_EQ(sl_text_armored_at(view(both), i, &have, NULL), SL_OK);
+        CHECK_EQ(sl_text_extract_nth_age_file(view(both), i, &have, NULL), SL_OK);
         CHECK(is(&have, want[i]));
     }
     SL_AUTO_CLEAR(buf) none = sl_buf_upto(256);
-    CHECK_EQ(sl_text_armored_at(view(both), 2, &none, NULL), SL_E_MISSING);
-    CHECK_EQ(sl_text_armored_at(view(SEALED("YQ==") "BEGIN AGE ENCRYPTED FILE"), 1, &none, NULL),
+    CHECK_EQ(sl_text_extract_nth_age_file(view(both), 2, &none, NULL), SL_E_MISSING);
+    CHECK_EQ(sl_text_extract_nth_age_file(view(SEALED("YQ==") "BEGIN AGE ENCRYPTED FILE"), 1, &none,
+                                          NULL),
              SL_E_USAGE);
     CHECK_EQ(none.len, 0);
-    CHECK_EQ(sl_text_armored(view("no armor"), &none, NULL), SL_OK);
+    CHECK_EQ(sl_text_extract_age_file(view("no armor"), &none, NULL), SL_OK);
     CHECK(is(&none, "no armor"));
 }
 
@@ -190,12 +191,12 @@ static struct sl_secret *secret_of(const char *text)
     return made;
 }
 
-static bool spelt(const char *typed, enum sl_spelling spelling, const char *want)
+static bool spelt(const char *typed, enum sl_text_form spelling, const char *want)
 {
     SL_AUTO_FREE(secret) *in = secret_of(typed), *right = secret_of(want), *have = NULL;
 
-    CHECK_EQ(sl_text_passphrase(in, spelling, &have, NULL), SL_OK);
-    return have != NULL && sl_secret_same(have, right);
+    CHECK_EQ(sl_text_normalise_passphrase(in, spelling, &have, NULL), SL_OK);
+    return have != NULL && sl_secret_equal(have, right);
 }
 
 static void passphrase__has_one_spelling(void)
@@ -219,18 +220,18 @@ static void passphrase__has_one_spelling(void)
 
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
         printf("# row %zu\n", i);
-        CHECK(spelt(table[i].typed, SL_SPELLING_ONE, table[i].one));
-        CHECK(spelt(table[i].one, SL_SPELLING_ONE, table[i].one));
-        CHECK(spelt(table[i].typed, SL_SPELLING_TYPED, table[i].typed));
+        CHECK(spelt(table[i].typed, SL_TEXT_FORM_CANONICAL, table[i].one));
+        CHECK(spelt(table[i].one, SL_TEXT_FORM_CANONICAL, table[i].one));
+        CHECK(spelt(table[i].typed, SL_TEXT_FORM_TYPED, table[i].typed));
     }
-    CHECK(spelt("caf\xc3\xa9 ", SL_SPELLING_DECOMPOSED, "cafe\xcc\x81 "));
+    CHECK(spelt("caf\xc3\xa9 ", SL_TEXT_FORM_DECOMPOSED, "cafe\xcc\x81 "));
 }
 
 static void passphrase__is_refused_where_nothing_is_left(void)
 {
     SL_AUTO_FREE(secret) *blank = secret_of(" \xc2\xa0\xef\xbb\xbf"), *have = NULL;
 
-    CHECK_EQ(sl_text_passphrase(blank, SL_SPELLING_ONE, &have, NULL), SL_E_USAGE);
+    CHECK_EQ(sl_text_normalise_passphrase(blank, SL_TEXT_FORM_CANONICAL, &have, NULL), SL_E_USAGE);
     CHECK(have == NULL);
 }
 
@@ -249,7 +250,7 @@ static void name__has_one_spelling(void)
 
     for (size_t i = 0; i < sizeof table / sizeof *table; i++) {
         SL_AUTO_CLEAR(buf) have = sl_buf_upto(64);
-        CHECK_EQ(sl_text_name(view(table[i].name), &have, NULL), SL_OK);
+        CHECK_EQ(sl_text_normalise_file_name(view(table[i].name), &have, NULL), SL_OK);
         CHECK(have.len == strlen(table[i].one) &&
               (have.len == 0 || memcmp(have.at, table[i].one, have.len) == 0));
     }
@@ -284,7 +285,7 @@ static void words__are_those_of_names_whatever_wrote_them(void)
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         SL_AUTO_CLEAR(buf) have = sl_buf_upto(1000);
-        CHECK_EQ(sl_text_words(view(rows[i].text), hear_word, &have, NULL), SL_OK);
+        CHECK_EQ(sl_text_for_each_word(view(rows[i].text), hear_word, &have, NULL), SL_OK);
         CHECK(is(&have, rows[i].words));
     }
 }
@@ -310,19 +311,19 @@ static void kept__is_the_text_without_what_nobody_sees(void)
         KEPT("", "", 0, 0, 0),
 #undef KEPT
     };
-    struct sl_text_taken taken;
+    struct sl_text_removed_chars taken;
     struct sl_err err = { 0 };
 
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        SL_AUTO_CLEAR(buf) have = sl_buf_upto(SL_TEXT_ROOM(cases[i].len) + 4);
+        SL_AUTO_CLEAR(buf) have = sl_buf_upto(SL_TEXT_OUTPUT_MAX(cases[i].len) + 4);
         struct sl_view file = { (const uint8_t *)cases[i].bytes, cases[i].len };
-        CHECK_EQ(sl_text_kept(file, &have, &taken, NULL), SL_OK);
+        CHECK_EQ(sl_text_normalise_prose(file, &have, &taken, NULL), SL_OK);
         CHECK(is(&have, cases[i].want));
         CHECK(taken.count == cases[i].count && taken.line == cases[i].line &&
               taken.first == cases[i].first);
     }
     SL_AUTO_CLEAR(buf) none = sl_buf_upto(100);
-    CHECK_EQ(sl_text_kept(view("one\ncaf\xe9"), &none, &taken, &err), SL_E_USAGE);
+    CHECK_EQ(sl_text_normalise_prose(view("one\ncaf\xe9"), &none, &taken, &err), SL_E_USAGE);
     CHECK(strstr(err.text, "line 2") != NULL);
 }
 
@@ -343,7 +344,7 @@ int main(void)
         CASE(kept__is_the_text_without_what_nobody_sees),
     };
 
-    return sl_crypto_start(sl_os_real(), NULL) == SL_OK
+    return sl_crypto_init(sl_os_real(), NULL) == SL_OK
                ? check_run(cases, sizeof cases / sizeof *cases)
                : 1;
 }

@@ -10,16 +10,16 @@
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct sl_view in = { data, size };
-    struct sl_old_roll r = { .count = 77 };
+    struct sl_legacy_roll r = { .count = 77 };
     int64_t when = -1;
 
-    if (sl_old_roll_read(in, &r, NULL) != SL_OK ? r.count != 77
-                                                : r.count * (1 + SL_ID_BYTES) != size)
+    if (sl_legacy_roll_parse(in, &r, NULL) != SL_OK ? r.count != 77
+                                                    : r.count * (1 + SL_ID_BYTES) != size)
         abort();
     for (size_t i = 0; i < r.count && r.count != 77; i++)
-        if (r.at[i].word == 0 || r.at[i].word >= SL_OLD_WORDS)
+        if (r.keepers[i].status == 0 || r.keepers[i].status >= SL_LEGACY_STATUS_COUNT)
             abort();
-    if (sl_old_time_read(in, &when, NULL) != SL_OK ? when != -1 : size != 8 || when < 0)
+    if (sl_legacy_time_parse(in, &when, NULL) != SL_OK ? when != -1 : size != 8 || when < 0)
         abort();
     return 0;
 }

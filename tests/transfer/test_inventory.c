@@ -7,34 +7,36 @@
 
 #include "home/fixture.h"
 
-#define FEW  (SL_INVENTORY_LEAST + 1)
-#define MANY (5 * SL_INVENTORY_LEAST + 77)
+#define FEW  (SL_INVENTORY_NAMES_MIN + 1)
+#define MANY (5 * SL_INVENTORY_NAMES_MIN + 77)
 
 /* As a keeper might make them up: all begin alike. */
 static struct sl_object numbered(uint32_t number)
 {
-    struct sl_object o = { .kind = SL_OBJECT_FULL };
+    struct sl_object o = { .kind = SL_OBJECT_SHARD };
 
     memset(o.name, 0xa5, sizeof o.name);
     memcpy(o.name + sizeof o.name - sizeof number, &number, sizeof number);
     return o;
 }
 
-static enum sl_stock stock_of(uint32_t number, uint32_t count)
+static enum sl_inventory_presence stock_of(uint32_t number, uint32_t count)
 {
-    return number >= count ? SL_STOCK_NONE : number % 97 == 5 ? SL_STOCK_CUT : SL_STOCK_WHOLE;
+    return number >= count    ? SL_INVENTORY_ABSENT
+           : number % 97 == 5 ? SL_INVENTORY_WRONG_SIZE
+                              : SL_INVENTORY_PRESENT;
 }
 
 static sl_rc list(struct sl_home *at, size_t held, uint32_t count, struct sl_inventory **ret)
 {
-    const struct sl_inventory_room room = { at, vault, held };
+    const struct sl_inventory_args room = { at, vault, held };
 
     SL_TRY(sl_inventory_new(&room, ret, NULL));
     for (uint32_t n = 0; n < count; n++) {
         const struct sl_object o = numbered(n);
-        SL_TRY(sl_inventory_add(*ret, &o, stock_of(n, count) == SL_STOCK_WHOLE, NULL));
+        SL_TRY(sl_inventory_add(*ret, &o, stock_of(n, count) == SL_INVENTORY_PRESENT, NULL));
     }
-    return sl_inventory_complete(*ret, NULL);
+    return sl_inventory_finish(*ret, NULL);
 }
 
 static unsigned wrong_answers(const struct sl_inventory *inv, uint32_t count, uint32_t step)
@@ -43,7 +45,7 @@ static unsigned wrong_answers(const struct sl_inventory *inv, uint32_t count, ui
 
     for (uint32_t n = 0; n < count + 1000; n += step) {
         const struct sl_object o = numbered(n);
-        enum sl_stock stock = SL_STOCK_NONE;
+        enum sl_inventory_presence stock = SL_INVENTORY_ABSENT;
         wrong += sl_inventory_find(inv, &o, &stock, NULL) != SL_OK || stock != stock_of(n, count);
     }
     return wrong;
@@ -52,36 +54,37 @@ static unsigned wrong_answers(const struct sl_inventory *inv, uint32_t count, ui
 static void inventory__finds_what_was_listed_and_nothing_else(void)
 {
     static const uint32_t counts[] = {
-        0, 1, SL_INVENTORY_LEAST, FEW, 2 * SL_INVENTORY_LEAST, MANY
+        0, 1, SL_INVENTORY_NAMES_MIN, FEW, 2 * SL_INVENTORY_NAMES_MIN, MANY
     };
 
     for (size_t i = 0; i < sizeof counts / sizeof *counts; i++) {
         for (unsigned homeless = 0; homeless < 2; homeless++) {
             SL_AUTO_FREE(inventory) *inv = NULL;
-            struct sl_object slip = numbered(0);
-            enum sl_stock stock = SL_STOCK_WHOLE;
+            struct sl_object stored_entry = numbered(0);
+            enum sl_inventory_presence stock = SL_INVENTORY_PRESENT;
             CHECK_EQ(list(homeless ? NULL : home, 0, counts[i], &inv), SL_OK);
             CHECK_EQ(sl_inventory_count(inv), counts[i]);
             CHECK_EQ(wrong_answers(inv, counts[i], 1), 0);
-            slip.kind = SL_OBJECT_SLIP;
-            CHECK_EQ(sl_inventory_find(inv, &slip, &stock, NULL), SL_OK);
-            CHECK_EQ(stock, SL_STOCK_NONE);
+            stored_entry.kind = SL_OBJECT_ENTRY;
+            CHECK_EQ(sl_inventory_find(inv, &stored_entry, &stock, NULL), SL_OK);
+            CHECK_EQ(stock, SL_INVENTORY_ABSENT);
         }
     }
 }
 
 static void inventory__takes_one_name_again_and_again(void)
 {
-    const struct sl_inventory_room room = { .home = home, .vault = vault };
+    const struct sl_inventory_args room = { .home = home, .vault = vault };
     SL_AUTO_FREE(inventory) *inv = NULL;
 
     CHECK_EQ(sl_inventory_new(&room, &inv, NULL), SL_OK);
     for (uint32_t n = 0; n < MANY; n++) {
         const struct sl_object o = numbered(n % 2 == 0 ? 0 : n / 2);
-        CHECK_EQ(sl_inventory_add(inv, &o, stock_of(n % 2 * (n / 2), MANY) == SL_STOCK_WHOLE, NULL),
+        CHECK_EQ(sl_inventory_add(inv, &o, stock_of(n % 2 * (n / 2), MANY) == SL_INVENTORY_PRESENT,
+                                  NULL),
                  SL_OK);
     }
-    CHECK_EQ(sl_inventory_complete(inv, NULL), SL_OK);
+    CHECK_EQ(sl_inventory_finish(inv, NULL), SL_OK);
     CHECK_EQ(wrong_answers(inv, MANY / 2, 1), 0);
 }
 
@@ -103,7 +106,7 @@ static ssize_t look_and_write(void *self, int fd, const struct iovec *from, int 
     return disk.real->pwritev(disk.real->self, fd, from, count, at);
 }
 
-static void inventory__puts_aside_what_is_too_many_and_no_name(void)
+static void inventory__spills_what_is_too_many_and_no_name(void)
 {
     SL_AUTO_FREE(inventory) *fits = NULL, *more = NULL;
     SL_AUTO_FREE(home) *watched = NULL;
@@ -114,7 +117,7 @@ static void inventory__puts_aside_what_is_too_many_and_no_name(void)
     CHECK_EQ(list(watched, MANY, MANY, &fits), SL_OK);
     CHECK_EQ(written, 0);
     CHECK_EQ(list(watched, 0, MANY, &more), SL_OK);
-    CHECK(written >= (uint64_t)(MANY - SL_INVENTORY_LEAST) * SL_NAME_BYTES);
+    CHECK(written >= (uint64_t)(MANY - SL_INVENTORY_NAMES_MIN) * SL_NAME_BYTES);
     CHECK(!name_was_written);
     CHECK_EQ(folder_names(folder_path(dir, "productions/film/state/.")), 0);
 }
@@ -151,13 +154,13 @@ static void inventory__says_when_the_home_gives_nothing_back(void)
     SL_AUTO_FREE(home) *broken = failing(FAULT_BIT(CALL_PREADV), FAULT_ERRNO, 100, EIO);
     SL_AUTO_FREE(inventory) *half = NULL, *inv = NULL;
     const struct sl_object o = numbered(0);
-    enum sl_stock stock = SL_STOCK_NONE;
+    enum sl_inventory_presence stock = SL_INVENTORY_ABSENT;
 
     CHECK_EQ(list(broken, 0, FEW, &half), SL_E_SYSTEM);
     CHECK_EQ(list(broken, 0, FEW, &inv), SL_OK);
     disk.at = atomic_load(&disk.calls) + 1;
     CHECK_EQ(sl_inventory_find(inv, &o, &stock, NULL), SL_E_SYSTEM);
-    CHECK_EQ(stock, SL_STOCK_NONE);
+    CHECK_EQ(stock, SL_INVENTORY_ABSENT);
 }
 
 int main(void)
@@ -165,7 +168,7 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(inventory__finds_what_was_listed_and_nothing_else),
         CASE(inventory__takes_one_name_again_and_again),
-        CASE(inventory__puts_aside_what_is_too_many_and_no_name),
+        CASE(inventory__spills_what_is_too_many_and_no_name),
         CASE(inventory__stays_in_memory_where_the_home_is_full),
         CASE(inventory__says_when_the_home_gives_nothing_back),
     };

@@ -13,8 +13,8 @@ static char dir[FOLDER_TEXT];
 static unsigned slept;
 
 struct one { /* one keeper, and what a lane needs to reach it */
-    struct sl_sending s;
-    struct lane *lane;
+    struct sl_uploader s;
+    struct upload_queue *queue;
     struct sl_vault *vault;
     struct sl_os os;
 };
@@ -25,78 +25,78 @@ static void sleep_not(void *self, unsigned ms)
     slept += ms;
 }
 
-static void lane_new(struct one *a, const char *url)
+static void queue_new(struct one *a, const char *url)
 {
     *a = (struct one){ .os = *sl_os_real() };
     a->os.sleep_ms = sleep_not;
     a->vault = fake_vault(dir, 1, 1);
     (void)snprintf(a->vault->keepers[0].url, sizeof a->vault->keepers[0].url, "%s", url);
     a->vault->keepers[0].labels[0] = '\0';
-    a->vault->access[0] = s3_words("access-key=AKEXAMPLE\nsecret-key=the secret itself\n");
-    a->s.in = (struct sl_sending_in){ .os = &a->os, .vault = a->vault, .lane_count = 1 };
-    CHECK_EQ(sl_gate_new(&a->s.in.gate, NULL), SL_OK);
-    sl_way_begin(&a->s.lanes[0].way, &a->os, a->vault, SL_PATIENCE_WORK);
-    sl_way_begin(&a->s.looks, &a->os, a->vault, SL_PATIENCE_ANSWER);
-    a->lane = &a->s.lanes[0];
-    a->lane->info = &a->vault->keepers[0];
-    a->lane->scratch = (struct sl_pages){ objects_scratch, sizeof objects_scratch };
+    a->vault->credentials[0] = s3_words("access-key=AKEXAMPLE\nsecret-key=the secret itself\n");
+    a->s.args = (struct sl_uploader_args){ .os = &a->os, .vault = a->vault, .queue_count = 1 };
+    CHECK_EQ(sl_mutex_new(&a->s.args.mutex, NULL), SL_OK);
+    sl_connector_init(&a->s.queues[0].connector, &a->os, a->vault, SL_TIMEOUT_TRANSFER);
+    sl_connector_init(&a->s.probe_connector, &a->os, a->vault, SL_TIMEOUT_INTERACTIVE);
+    a->queue = &a->s.queues[0];
+    a->queue->info = &a->vault->keepers[0];
+    a->queue->scratch = (struct sl_aligned_memory){ objects_scratch, sizeof objects_scratch };
 }
 
-static void lane_end(struct one *a)
+static void queue_end(struct one *a)
 {
-    sl_keeper_free(a->lane->keeper);
-    sl_gate_free(a->s.in.gate);
+    sl_keeper_free(a->queue->keeper);
+    sl_mutex_free(a->s.args.mutex);
     sl_vault_free(a->vault);
 }
 
-static void lane__asks_again_where_a_keeper_is_that_took_something(void)
+static void queue__asks_again_where_a_keeper_is_that_took_something(void)
 {
-    struct parcel p = { .name = object_named(SL_OBJECT_SLIP, 7), .count = 1 };
+    struct upload_item p = { .name = object_named(SL_OBJECT_ENTRY, 7), .piece_count = 1 };
     struct sl_err err = { 0 };
     struct one a;
     char url[256];
 
     (void)snprintf(url, sizeof url, "s3://127.0.0.1:%s/good", s3_line(dir, "port"));
-    lane_new(&a, url);
+    queue_new(&a, url);
     /* What was believed of it while it was starting. */
-    a.lane->now.where = (struct sl_keeper_place){ .disk = "net:film", .far = true };
-    p.lane = a.lane;
+    a.queue->status.location = (struct sl_keeper_location){ .disk = "net:film", .is_remote = true };
+    p.queue = a.queue;
     p.pieces[0] = object_bytes(&p.name, 0);
-    CHECK_EQ(sl_parcel_try(&a.s, &p, &err), SL_OK);
+    CHECK_EQ(sl_upload_item_send(&a.s, &p, &err), SL_OK);
     if (err.text[0] != '\0')
         printf("# %s\n", err.text);
-    CHECK(!a.lane->now.where.far && a.lane->now.where.disk[0] == '\0');
-    lane_end(&a);
+    CHECK(!a.queue->status.location.is_remote && a.queue->status.location.disk[0] == '\0');
+    queue_end(&a);
 }
 
 /* Five tries, each with half a minute to connect, held the lane of a host that drops packets. */
-static void lane__looks_once_whether_a_keeper_is_back(void)
+static void queue__looks_once_whether_a_keeper_is_back(void)
 {
-    struct sl_keeper_place where = { 0 };
+    struct sl_keeper_location where = { 0 };
     struct one a;
     char url[256];
 
-    lane_new(&a, "s3://127.0.0.1:1/good"); /* nobody there */
+    queue_new(&a, "s3://127.0.0.1:1/good"); /* nobody there */
     slept = 0;
-    CHECK(!sl_lane_glance(&a.s, a.lane, &where));
+    CHECK(!sl_upload_queue_probe_keeper(&a.s, a.queue, &where));
     CHECK_EQ(slept, 0);
     (void)snprintf(url, sizeof url, "s3://127.0.0.1:%s/good", s3_line(dir, "port"));
     (void)snprintf(a.vault->keepers[0].url, sizeof a.vault->keepers[0].url, "%s", url);
-    CHECK(sl_lane_glance(&a.s, a.lane, &where));
-    CHECK(!where.silent && !where.far);
-    lane_end(&a);
+    CHECK(sl_upload_queue_probe_keeper(&a.s, a.queue, &where));
+    CHECK(!where.no_response && !where.is_remote);
+    queue_end(&a);
 }
 
 int main(void)
 {
     static const struct check_case cases[] = {
-        CASE(lane__asks_again_where_a_keeper_is_that_took_something),
-        CASE(lane__looks_once_whether_a_keeper_is_back),
+        CASE(queue__asks_again_where_a_keeper_is_that_took_something),
+        CASE(queue__looks_once_whether_a_keeper_is_back),
     };
     pid_t store = 0;
 
     folder_new(NULL, dir);
-    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK || !s3_fake_start(dir, &store)) {
+    if (sl_crypto_init(sl_os_real(), NULL) != SL_OK || !s3_fake_start(dir, &store)) {
         printf("Bail out! no store\n");
         return EXIT_FAILURE;
     }

@@ -16,19 +16,19 @@ static uint8_t roll[SL_SHA256_BYTES];
 
 static void another_roll(void)
 {
-    sl_random(roll, sizeof roll);
+    sl_random_bytes(roll, sizeof roll);
 }
 
-static void note(struct sl_proved_roll fresh, bool asked)
+static void note(struct sl_ledger_roll_record fresh, bool asked)
 {
-    sl_proved_roll_note(home, vault, roll, &fresh, asked);
+    sl_ledger_update_roll(home, vault, roll, &fresh, asked);
 }
 
 static bool stands(uint32_t all, uint32_t not_all, uint32_t all_but)
 {
-    struct sl_proved_roll r = sl_proved_roll(home, vault, roll);
+    struct sl_ledger_roll_record r = sl_ledger_get_roll(home, vault, roll);
 
-    return r.all == all && r.not_all == not_all && r.all_but == all_but;
+    return r.verified == all && r.failed == not_all && r.pending == all_but;
 }
 
 static void roll__of_which_nobody_has_said_anything(void)
@@ -40,38 +40,40 @@ static void roll__of_which_nobody_has_said_anything(void)
 static void roll__keeps_the_word_of_those_who_were_not_asked(void)
 {
     another_roll();
-    note((struct sl_proved_roll){ .all = 1, .all_but = 6 }, false);
+    note((struct sl_ledger_roll_record){ .verified = 1, .pending = 6 }, false);
     CHECK(stands(1, 0, 6));
-    note((struct sl_proved_roll){ .all = 2 }, true); /* the third was away */
+    note((struct sl_ledger_roll_record){ .verified = 2 }, true); /* the third was away */
     CHECK(stands(3, 0, 4));
 }
 
 /* As many as there can be; then one of them fails. */
 static void roll__is_proved_by_each_of_32_keepers(void)
 {
-    const struct sl_proved_roll all = { .all = UINT32_MAX }, last = { .not_all = 1u << 31 };
+    const struct sl_ledger_roll_record all = { .verified = UINT32_MAX },
+                                       last = { .failed = 1u << 31 };
     struct sl_vault many = *vault;
 
     another_roll();
     for (; many.keeper_count < SL_KEEPERS_MAX; many.keeper_count++)
-        sl_id_draw(&many.keepers[many.keeper_count].id);
-    sl_proved_roll_note(home, &many, roll, &all, false);
-    CHECK_EQ(sl_proved_roll(home, &many, roll).all, UINT32_MAX);
-    sl_proved_roll_note(home, &many, roll, &last, true);
-    CHECK_EQ(sl_proved_roll(home, &many, roll).all, UINT32_MAX >> 1);
-    CHECK_EQ(sl_proved_roll(home, &many, roll).not_all, 1u << 31);
+        sl_id_generate(&many.keepers[many.keeper_count].id);
+    sl_ledger_update_roll(home, &many, roll, &all, false);
+    CHECK_EQ(sl_ledger_get_roll(home, &many, roll).verified, UINT32_MAX);
+    sl_ledger_update_roll(home, &many, roll, &last, true);
+    CHECK_EQ(sl_ledger_get_roll(home, &many, roll).verified, UINT32_MAX >> 1);
+    CHECK_EQ(sl_ledger_get_roll(home, &many, roll).failed, 1u << 31);
 }
 
 static void roll__believes_only_a_check_after_a_failure(void)
 {
     another_roll();
-    note((struct sl_proved_roll){ .all = 3 }, false);
-    note((struct sl_proved_roll){ .all = 1, .not_all = 2 }, true);
+    note((struct sl_ledger_roll_record){ .verified = 3 }, false);
+    note((struct sl_ledger_roll_record){ .verified = 1, .failed = 2 }, true);
     CHECK(stands(1, 2, 0));
-    note((struct sl_proved_roll){ .all = 2 }, false); /* an offload that did not ask for all */
-    note((struct sl_proved_roll){ .all_but = 2 }, false);
+    /* an offload that did not ask for all */
+    note((struct sl_ledger_roll_record){ .verified = 2 }, false);
+    note((struct sl_ledger_roll_record){ .pending = 2 }, false);
     CHECK(stands(1, 2, 0));
-    note((struct sl_proved_roll){ .all = 2 }, true);
+    note((struct sl_ledger_roll_record){ .verified = 2 }, true);
     CHECK(stands(3, 0, 0));
 }
 
@@ -107,12 +109,12 @@ static void alter_newest(void)
 static void roll__whose_note_is_damaged_is_proved_by_nobody(void)
 {
     another_roll();
-    note((struct sl_proved_roll){ .all = 7 }, false);
-    note((struct sl_proved_roll){ .not_all = 2 }, true);
+    note((struct sl_ledger_roll_record){ .verified = 7 }, false);
+    note((struct sl_ledger_roll_record){ .failed = 2 }, true);
     CHECK(stands(5, 2, 0));
     alter_newest();
     CHECK(stands(0, 7, 0));
-    note((struct sl_proved_roll){ .all = 7 }, true);
+    note((struct sl_ledger_roll_record){ .verified = 7 }, true);
     CHECK(stands(7, 0, 0));
 }
 
@@ -120,53 +122,53 @@ static void doubt__stays(void)
 {
     const struct sl_id *keeper = &vault->keepers[1].id;
 
-    CHECK(!sl_proved_is_doubted(home, vault, keeper));
-    CHECK_EQ(sl_proved_doubt(home, vault, keeper, NULL), SL_OK);
-    CHECK_EQ(sl_proved_doubt(home, vault, keeper, NULL), SL_OK);
-    CHECK(sl_proved_is_doubted(home, vault, keeper));
-    CHECK(!sl_proved_is_doubted(home, vault, &vault->keepers[0].id));
+    CHECK(!sl_ledger_has_unverified_send(home, vault, keeper));
+    CHECK_EQ(sl_ledger_mark_unverified_send(home, vault, keeper, NULL), SL_OK);
+    CHECK_EQ(sl_ledger_mark_unverified_send(home, vault, keeper, NULL), SL_OK);
+    CHECK(sl_ledger_has_unverified_send(home, vault, keeper));
+    CHECK(!sl_ledger_has_unverified_send(home, vault, &vault->keepers[0].id));
 }
 
 /* No check can see that it does not: only the next offload. */
 static void roll__remembers_who_lay_on_the_card(void)
 {
     another_roll();
-    note((struct sl_proved_roll){ .all = 2, .on_card = 1 }, false);
-    CHECK_EQ(sl_proved_roll(home, vault, roll).on_card, 1);
-    note((struct sl_proved_roll){ .all = 3 }, true);
-    CHECK(stands(2, 0, 0) && sl_proved_roll(home, vault, roll).on_card == 1);
-    note((struct sl_proved_roll){ .all = 3 }, false);
-    CHECK(stands(3, 0, 0) && sl_proved_roll(home, vault, roll).on_card == 0);
+    note((struct sl_ledger_roll_record){ .verified = 2, .on_card = 1 }, false);
+    CHECK_EQ(sl_ledger_get_roll(home, vault, roll).on_card, 1);
+    note((struct sl_ledger_roll_record){ .verified = 3 }, true);
+    CHECK(stands(2, 0, 0) && sl_ledger_get_roll(home, vault, roll).on_card == 1);
+    note((struct sl_ledger_roll_record){ .verified = 3 }, false);
+    CHECK(stands(3, 0, 0) && sl_ledger_get_roll(home, vault, roll).on_card == 0);
 }
 
 /* One command looks at the home for hours, and another writes there meanwhile. */
 static void roll__is_what_others_wrote_since(void)
 {
-    const struct sl_proved_roll lacks = { .not_all = 1 };
+    const struct sl_ledger_roll_record lacks = { .failed = 1 };
     struct sl_vault mine = *vault;
     struct sl_ledger *open = NULL; /* shared by all that this command does */
 
     another_roll();
-    note((struct sl_proved_roll){ .all = 3 }, false);
-    CHECK_EQ(sl_fleet_new(&mine.fleet, NULL), SL_OK);
+    note((struct sl_ledger_roll_record){ .verified = 3 }, false);
+    CHECK_EQ(sl_keeper_tracker_new(&mine.timeouts, NULL), SL_OK);
     CHECK_EQ(sl_ledger_open(home, &mine, &open, NULL), SL_OK);
-    CHECK_EQ(sl_proved_roll(home, &mine, roll).all, 3);
-    sl_proved_roll_note(home, vault, roll, &lacks, true);
-    CHECK_EQ(sl_proved_roll_before(home, &mine, roll).all, 3); /* nobody looked */
-    CHECK_EQ(sl_proved_roll(home, &mine, roll).all, 2);
-    CHECK_EQ(sl_proved_roll(home, &mine, roll).not_all, 1);
+    CHECK_EQ(sl_ledger_get_roll(home, &mine, roll).verified, 3);
+    sl_ledger_update_roll(home, vault, roll, &lacks, true);
+    CHECK_EQ(sl_ledger_get_roll_cached(home, &mine, roll).verified, 3); /* nobody looked */
+    CHECK_EQ(sl_ledger_get_roll(home, &mine, roll).verified, 2);
+    CHECK_EQ(sl_ledger_get_roll(home, &mine, roll).failed, 1);
     sl_ledger_free(open);
-    sl_fleet_free(mine.fleet);
+    sl_keeper_tracker_free(mine.timeouts);
 }
 
 static void keeper__that_proved_all_is_remembered_with_the_time(void)
 {
     int64_t before = (int64_t)time(NULL);
 
-    CHECK_EQ(sl_proved_when(home, vault, &vault->keepers[0].id), 0);
-    sl_proved_note(home, vault, &vault->keepers[0].id);
-    CHECK(sl_proved_when(home, vault, &vault->keepers[0].id) >= before);
-    CHECK_EQ(sl_proved_when(home, vault, &vault->keepers[1].id), 0);
+    CHECK_EQ(sl_ledger_keeper_verified_time(home, vault, &vault->keepers[0].id), 0);
+    sl_ledger_mark_keeper_verified(home, vault, &vault->keepers[0].id);
+    CHECK(sl_ledger_keeper_verified_time(home, vault, &vault->keepers[0].id) >= before);
+    CHECK_EQ(sl_ledger_keeper_verified_time(home, vault, &vault->keepers[1].id), 0);
 }
 
 int main(void)

@@ -11,7 +11,7 @@
 #include "transfer/spool.h"
 
 static const uint8_t roll[SL_SHA256_BYTES] = { 1, 2, 3 }, other[SL_SHA256_BYTES] = { 4, 5 };
-static uint8_t slip[SL_SLIP_BYTES];
+static uint8_t slip[SL_STORED_ENTRY_BYTES];
 static struct sl_object sent, took, kept;
 static struct sl_id group, unproved;
 
@@ -38,7 +38,7 @@ static void put(const char *name, const void *bytes, size_t count)
 
 static const char *hex(const struct sl_id *id)
 {
-    static char ring[4][SL_FOLDER_TEXT];
+    static char ring[4][SL_ID_TEXT];
     static unsigned next;
     char *text = ring[next++ % 4];
 
@@ -55,7 +55,7 @@ static void put_receipt(const char word[17], const struct sl_object *name)
     memcpy(info, word, 17);
     memcpy(info + 17, vault->keepers[0].id.bytes, SL_ID_BYTES);
     memcpy(info + 17 + SL_ID_BYTES, name->name, SL_NAME_BYTES);
-    sl_hkdf_sha256(sl_secret_expose(vault->state.bytes), (struct sl_view){ 0 },
+    sl_hkdf_sha256(sl_secret_expose(vault->state_key.bytes), (struct sl_view){ 0 },
                    (struct sl_view){ info, sizeof info }, tag.bytes, sizeof tag.bytes);
     (void)snprintf(file, sizeof file, "sent/%s", hex(&tag));
     put(file, "", 0);
@@ -92,7 +92,7 @@ static void make_old_home(void)
     (void)folder_remove(inside("ledger"));
     (void)folder_remove(inside("spool"));
     CHECK_EQ(sl_spool_open(home, vault, &s, NULL), SL_OK);
-    CHECK_EQ(sl_spool_put_answered(s, &group, &vault->keepers[0].id, &kept, &piece, 1, NULL),
+    CHECK_EQ(sl_spool_put_unverified(s, &group, &vault->keepers[0].id, &kept, &piece, 1, NULL),
              SL_OK);
     sl_spool_free(s);
     (void)folder_remove(inside("ledger"));
@@ -120,24 +120,24 @@ static bool is_there(const char *name)
 static void knows_all_that_it_knew(unsigned still_kept)
 {
     const struct sl_id *keepers[] = { &vault->keepers[0].id, &vault->keepers[1].id };
-    struct sl_proved_roll r = sl_proved_roll(home, vault, roll);
+    struct sl_ledger_roll_record r = sl_ledger_get_roll(home, vault, roll);
     struct sl_spool *s = NULL;
     uint64_t count = 7;
 
-    CHECK(r.all == 1 && r.not_all == 2 && r.all_but == 0 && r.on_card == 4);
-    r = sl_proved_roll(home, vault, other);
-    CHECK(r.all == 0 && r.not_all == 7);
-    CHECK_EQ(sl_proved_when(home, vault, keepers[0]), 0x5f5e1000);
-    CHECK(!sl_proved_is_doubted(home, vault, keepers[0]) &&
-          sl_proved_is_doubted(home, vault, keepers[1]));
+    CHECK(r.verified == 1 && r.failed == 2 && r.pending == 0 && r.on_card == 4);
+    r = sl_ledger_get_roll(home, vault, other);
+    CHECK(r.verified == 0 && r.failed == 7);
+    CHECK_EQ(sl_ledger_keeper_verified_time(home, vault, keepers[0]), 0x5f5e1000);
+    CHECK(!sl_ledger_has_unverified_send(home, vault, keepers[0]) &&
+          sl_ledger_has_unverified_send(home, vault, keepers[1]));
     CHECK_EQ(sl_spool_open(home, vault, &s, NULL), SL_OK);
-    CHECK_EQ(sl_spool_fate(s, keepers[0], &sent), SL_HELD_PROVED);
-    CHECK_EQ(sl_spool_fate(s, keepers[0], &took), SL_HELD_TAKEN);
-    CHECK_EQ(sl_spool_fate(s, keepers[1], &sent), SL_HELD_LACKS);
-    CHECK_EQ(sl_spool_answered(s, keepers[0], &count, NULL), SL_OK);
+    CHECK_EQ(sl_spool_object_state(s, keepers[0], &sent), SL_COPY_VERIFIED);
+    CHECK_EQ(sl_spool_object_state(s, keepers[0], &took), SL_COPY_ACCEPTED);
+    CHECK_EQ(sl_spool_object_state(s, keepers[1], &sent), SL_COPY_MISSING);
+    CHECK_EQ(sl_spool_count_unverified(s, keepers[0], &count, NULL), SL_OK);
     CHECK_EQ(count, still_kept);
-    CHECK_EQ(sl_spool_tidy(s, NULL), SL_OK); /* three have proved it, and two suffice */
-    CHECK_EQ(sl_spool_answered(s, keepers[0], &count, NULL), SL_OK);
+    CHECK_EQ(sl_spool_delete_unneeded(s, NULL), SL_OK); /* three have proved it, and two suffice */
+    CHECK_EQ(sl_spool_count_unverified(s, keepers[0], &count, NULL), SL_OK);
     CHECK_EQ(count, 0);
     sl_spool_free(s);
     CHECK(!is_there("sent") && !is_there("spool/tally"));
@@ -178,7 +178,7 @@ int main(void)
     };
     const char *fast = access("/dev/shm", W_OK) == 0 ? "/dev/shm" : NULL;
 
-    sent.kind = took.kind = kept.kind = SL_OBJECT_SLIP;
+    sent.kind = took.kind = kept.kind = SL_OBJECT_ENTRY;
     sent.name[0] = 1;
     took.name[0] = 2;
     kept.name[0] = 3;

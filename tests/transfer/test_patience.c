@@ -16,24 +16,24 @@
 
 struct scene {
     struct sl_vault vault;
-    struct sl_fleet *fleet;
-    struct sl_way way;
+    struct sl_keeper_tracker *fleet;
+    struct sl_connector way;
     atomic_uint asked[KEEPERS];
     size_t silent; /* this keeper answers when it is broken off */
 };
 
-static void scene_new(struct scene *s, enum sl_patience patience)
+static void scene_new(struct scene *s, enum sl_timeout_policy patience)
 {
     *s = (struct scene){ .vault = { .need = 1, .keeper_count = KEEPERS }, .silent = KEEPERS };
-    CHECK_EQ(sl_fleet_new(&s->fleet, NULL), SL_OK);
-    s->vault.fleet = s->fleet;
-    sl_way_begin(&s->way, sl_os_real(), &s->vault, patience);
+    CHECK_EQ(sl_keeper_tracker_new(&s->fleet, NULL), SL_OK);
+    s->vault.timeouts = s->fleet;
+    sl_connector_init(&s->way, sl_os_real(), &s->vault, patience);
 }
 
 static void scene_end(struct scene *s)
 {
-    sl_way_clear(&s->way);
-    sl_fleet_free(s->fleet);
+    sl_connector_clear(&s->way);
+    sl_keeper_tracker_free(s->fleet);
 }
 
 /* ---- a server that takes connections and says nothing ---- */
@@ -77,33 +77,35 @@ static sl_rc list(void *who, size_t place, unsigned hand, struct sl_err *err)
     SL_AUTO_FREE(keeper) *k = NULL;
 
     (void)hand;
-    SL_TRY(sl_way_reach(&s->way, place, &k, err));
-    return sl_keeper_list(k, SL_OBJECT_SLIP, note_nothing, NULL, NULL, err);
+    SL_TRY(sl_connector_open_keeper(&s->way, place, &k, err));
+    return sl_keeper_list(k, SL_OBJECT_ENTRY, note_nothing, NULL, NULL, err);
 }
 
 static void silent_server__costs_one_patience_in_a_command(void)
 {
     struct scene s;
-    struct sl_answers a;
+    struct sl_connector_results a;
     unsigned port = 0;
     int fd = listen_only(&port);
 
-    scene_new(&s, SL_PATIENCE_ANSWER);
+    scene_new(&s, SL_TIMEOUT_INTERACTIVE);
     (void)snprintf(s.vault.keepers[0].url, sizeof s.vault.keepers[0].url, "dav://127.0.0.1:%u/x",
                    port);
     (void)snprintf(s.vault.keepers[0].labels, sizeof s.vault.keepers[0].labels, "tls=no");
-    s.way.net.silence_ms = 300;
-    const struct sl_asking_all all = {
-        .places = 1, .hands = 1, .at_once = KEEPERS, .ask = list, .who = &s
-    };
+    s.way.net.stall_ms = 300;
+    const struct sl_connector_query all = { .keepers = 1,
+                                            .workers_per_keeper = 1,
+                                            .max_threads = KEEPERS,
+                                            .query_keeper = list,
+                                            .ctx = &s };
     for (unsigned journeys = 0; journeys < 3; journeys++) {
-        sl_way_each(&s.way, &all, &a);
+        sl_connector_query_keepers(&s.way, &all, &a);
         CHECK_EQ(a.rc[0], SL_E_RETRY);
-        CHECK(a.why[0].text[0] != '\0');
+        CHECK(a.cause[0].text[0] != '\0');
     }
     CHECK_EQ(connections(fd), 1);
-    s.way.anew = true; /* who only looks whether it is back does ask */
-    sl_way_each(&s.way, &all, &a);
+    s.way.retry_unreachable = true; /* who only looks whether it is back does ask */
+    sl_connector_query_keepers(&s.way, &all, &a);
     CHECK_EQ(connections(fd), 1);
     (void)close(fd);
     scene_end(&s);
@@ -117,7 +119,7 @@ static sl_rc answer(void *who, size_t place, unsigned hand, struct sl_err *err)
 
     if (hand == 0)
         s->asked[place]++;
-    while (place == s->silent && !s->way.net.stopped(s->way.net.who))
+    while (place == s->silent && !s->way.net.is_cancelled(s->way.net.ctx))
         (void)usleep(1000);
     return place == s->silent ? sl_fail(err, SL_E_CANCELLED, "stopped") : SL_OK;
 }
@@ -125,32 +127,36 @@ static sl_rc answer(void *who, size_t place, unsigned hand, struct sl_err *err)
 static void glance__does_not_wait_for_who_is_much_later(void)
 {
     struct scene s;
-    struct sl_answers a;
+    struct sl_connector_results a;
 
-    scene_new(&s, SL_PATIENCE_GLANCE);
+    scene_new(&s, SL_TIMEOUT_SKIP_SLOW);
     s.silent = 2;
-    const struct sl_asking_all all = {
-        .places = UINT32_MAX, .hands = 2, .at_once = 2 * KEEPERS, .ask = answer, .who = &s
-    };
-    sl_way_each(&s.way, &all, &a);
+    const struct sl_connector_query all = { .keepers = UINT32_MAX,
+                                            .workers_per_keeper = 2,
+                                            .max_threads = 2 * KEEPERS,
+                                            .query_keeper = answer,
+                                            .ctx = &s };
+    sl_connector_query_keepers(&s.way, &all, &a);
     for (size_t i = 0; i < KEEPERS; i++) {
         CHECK_EQ(a.rc[i], i == s.silent ? SL_E_RETRY : SL_OK);
         CHECK_EQ(s.asked[i], 1);
     }
-    CHECK(!s.way.hurry); /* the next who goes this way is not broken off */
+    CHECK(!s.way.cancelled); /* the next who goes this way is not broken off */
     scene_end(&s);
 }
 
 static void each__asks_in_order_and_only_whom_it_should(void)
 {
     struct scene s;
-    struct sl_answers a;
+    struct sl_connector_results a;
 
-    scene_new(&s, SL_PATIENCE_ANSWER);
-    const struct sl_asking_all all = {
-        .places = 1u << 1 | 1u << 3, .hands = 1, .at_once = 1, .ask = answer, .who = &s
-    };
-    sl_way_each(&s.way, &all, &a);
+    scene_new(&s, SL_TIMEOUT_INTERACTIVE);
+    const struct sl_connector_query all = { .keepers = 1u << 1 | 1u << 3,
+                                            .workers_per_keeper = 1,
+                                            .max_threads = 1,
+                                            .query_keeper = answer,
+                                            .ctx = &s };
+    sl_connector_query_keepers(&s.way, &all, &a);
     for (size_t i = 0; i < KEEPERS; i++)
         CHECK_EQ(s.asked[i], i % 2);
     scene_end(&s);

@@ -8,16 +8,16 @@
 
 #include "home/fixture.h"
 
-static uint8_t bytes[SL_FULL_BYTES]; /* of the object put last */
-static bool equal;                   /* what was taken last has them */
+static uint8_t bytes[SL_SHARD_BYTES]; /* of the object put last */
+static bool equal;                    /* what was taken last has them */
 
 static struct sl_object put(struct sl_spool *s, unsigned keeper, enum sl_object_kind kind)
 {
     struct sl_object name = { .kind = kind };
     struct sl_view piece = { bytes, sl_object_bytes(kind) };
 
-    sl_random(name.name, SL_NAME_BYTES);
-    sl_random(bytes, sizeof bytes);
+    sl_random_bytes(name.name, SL_NAME_BYTES);
+    sl_random_bytes(bytes, sizeof bytes);
     CHECK_EQ(sl_spool_put(s, &vault->keepers[keeper].id, &name, &piece, 1, NULL), SL_OK);
     return name;
 }
@@ -26,7 +26,7 @@ static uint64_t waiting(struct sl_spool *s, unsigned keeper)
 {
     uint64_t count = 99;
 
-    CHECK_EQ(sl_spool_count(s, &vault->keepers[keeper].id, &count, NULL), SL_OK);
+    CHECK_EQ(sl_spool_count_waiting(s, &vault->keepers[keeper].id, &count, NULL), SL_OK);
     return count;
 }
 
@@ -34,7 +34,7 @@ static uint64_t waiting(struct sl_spool *s, unsigned keeper)
  * Returns how many were good; *bad counts the others, *last is the last good one's name. */
 static unsigned take_all(struct sl_spool *s, unsigned keeper, unsigned *bad, struct sl_object *last)
 {
-    static uint8_t room[SL_SPOOL_ROOM];
+    static uint8_t room[SL_SPOOL_BUFFER_BYTES];
     const struct sl_id *id = &vault->keepers[keeper].id;
     struct sl_object names[3], after;
     struct sl_view got;
@@ -43,7 +43,7 @@ static unsigned take_all(struct sl_spool *s, unsigned keeper, unsigned *bad, str
 
     *bad = 0;
     for (size_t count = 3, first = 1; count == 3; first = 0) {
-        CHECK_EQ(sl_spool_names(s, id, false, first ? NULL : &after, names, 3, &count, NULL),
+        CHECK_EQ(sl_spool_list_names(s, id, false, first ? NULL : &after, names, 3, &count, NULL),
                  SL_OK);
         for (size_t i = 0; i < count; i++) {
             after = names[i];
@@ -53,7 +53,7 @@ static unsigned take_all(struct sl_spool *s, unsigned keeper, unsigned *bad, str
             }
             CHECK_EQ(got.len, sl_object_bytes(names[i].kind));
             equal = memcmp(got.at, bytes, got.len) == 0;
-            CHECK_EQ(sl_spool_leave(s, SL_HELD_PROVED, &group, id, &names[i], NULL), SL_OK);
+            CHECK_EQ(sl_spool_dequeue(s, SL_COPY_VERIFIED, &group, id, &names[i], NULL), SL_OK);
             *last = names[i];
             good++;
         }
@@ -69,7 +69,7 @@ static void spool__gives_back_what_was_put(void)
 
     CHECK_EQ(sl_spool_open(home, vault, &s, NULL), SL_OK);
     CHECK_EQ(waiting(s, 0), 0);
-    struct sl_object full = put(s, 0, SL_OBJECT_FULL);
+    struct sl_object full = put(s, 0, SL_OBJECT_SHARD);
     CHECK_EQ(waiting(s, 0), 1);
     CHECK_EQ(waiting(s, 1), 0); /* another keeper's */
     CHECK_EQ(take_all(s, 0, &bad, &got), 1);
@@ -85,8 +85,8 @@ static void spool__put_twice_waits_once(void)
     unsigned bad;
 
     CHECK_EQ(sl_spool_open(home, vault, &s, NULL), SL_OK);
-    struct sl_object name = put(s, 0, SL_OBJECT_SLIP);
-    struct sl_view piece = { bytes, SL_SLIP_BYTES };
+    struct sl_object name = put(s, 0, SL_OBJECT_ENTRY);
+    struct sl_view piece = { bytes, SL_STORED_ENTRY_BYTES };
     CHECK_EQ(sl_spool_put(s, &vault->keepers[0].id, &name, &piece, 1, NULL), SL_OK);
     bytes[5] ^= 1;
     CHECK_EQ(sl_spool_put(s, &vault->keepers[0].id, &name, &piece, 1, NULL), SL_E_REFUSED);
@@ -104,7 +104,7 @@ static void spool__names_each_once_however_many(void)
 
     CHECK_EQ(sl_spool_open(home, vault, &s, NULL), SL_OK);
     for (unsigned i = 0; i < 10; i++)
-        (void)put(s, 0, SL_OBJECT_SLIP);
+        (void)put(s, 0, SL_OBJECT_ENTRY);
     CHECK_EQ(waiting(s, 0), 10);
     CHECK_EQ(take_all(s, 0, &bad, &got), 10);
     CHECK_EQ(waiting(s, 0), 0);
@@ -113,7 +113,7 @@ static void spool__names_each_once_however_many(void)
 /* What is said of one that cannot be given back. */
 static const char *why(struct sl_spool *s, unsigned keeper, const struct sl_object *name)
 {
-    static uint8_t room[SL_SPOOL_ROOM];
+    static uint8_t room[SL_SPOOL_BUFFER_BYTES];
     static struct sl_err err;
     struct sl_view got;
     struct sl_id group;
@@ -127,21 +127,21 @@ static const char *why(struct sl_spool *s, unsigned keeper, const struct sl_obje
 static void spool__refuses_what_has_another_size_and_passes_strangers_by(void)
 {
     SL_AUTO_FREE(spool) *s = NULL;
-    char id[SL_FOLDER_TEXT], text[SL_OBJECT_TEXT], path[FOLDER_TEXT * 2];
+    char id[SL_ID_TEXT], text[SL_OBJECT_TEXT], path[FOLDER_TEXT * 2];
     struct sl_object got;
     unsigned bad;
 
     CHECK_EQ(sl_spool_open(home, vault, &s, NULL), SL_OK);
-    struct sl_object name = put(s, 1, SL_OBJECT_SLIP);
+    struct sl_object name = put(s, 1, SL_OBJECT_ENTRY);
     sl_id_text(&vault->keepers[1].id, id);
-    sl_object_text(&name, text);
+    sl_object_name_text(&name, text);
     (void)snprintf(path, sizeof path, "%s/productions/film/spool/%s/s/notes", dir, id);
     CHECK_EQ(folder_write(path, "x", 1), 0);
     (void)snprintf(path, sizeof path, "%s/productions/film/spool/%s/%.4s/notes", dir, id, text);
     CHECK_EQ(folder_write(path, "x", 1), 0);
     CHECK_EQ(waiting(s, 1), 1);
     (void)snprintf(path, sizeof path, "%s/productions/film/spool/%s/%s", dir, id, text);
-    CHECK_EQ(truncate(path, SL_SLIP_BYTES - 1), 0);
+    CHECK_EQ(truncate(path, SL_STORED_ENTRY_BYTES - 1), 0);
     CHECK_EQ(take_all(s, 1, &bad, &got), 0);
     CHECK_EQ(bad, 1);
     CHECK(strstr(why(s, 1, &name), "the wrong size") != NULL);
@@ -151,21 +151,21 @@ static void spool__refuses_what_has_another_size_and_passes_strangers_by(void)
 static void spool__gives_nothing_that_its_disk_altered(void)
 {
     SL_AUTO_FREE(spool) *s = NULL;
-    char id[SL_FOLDER_TEXT], text[SL_OBJECT_TEXT], path[FOLDER_TEXT * 2];
+    char id[SL_ID_TEXT], text[SL_OBJECT_TEXT], path[FOLDER_TEXT * 2];
     struct sl_object got;
     unsigned bad;
 
     CHECK_EQ(sl_spool_open(home, vault, &s, NULL), SL_OK);
     for (unsigned i = 0; i < 3; i++)
-        (void)put(s, 2, SL_OBJECT_SLIP);
-    struct sl_object name = put(s, 2, SL_OBJECT_FULL);
+        (void)put(s, 2, SL_OBJECT_ENTRY);
+    struct sl_object name = put(s, 2, SL_OBJECT_SHARD);
     unsigned others = 3;
     sl_id_text(&vault->keepers[2].id, id);
-    sl_object_text(&name, text);
+    sl_object_name_text(&name, text);
     (void)snprintf(path, sizeof path, "%s/productions/film/spool/%s/%s", dir, id, text);
     int fd = open(path, O_RDWR | O_CLOEXEC);
     CHECK(fd >= 0);
-    for (off_t at = 0; at < (off_t)SL_FULL_BYTES + 32; at += 399499) {
+    for (off_t at = 0; at < (off_t)SL_SHARD_BYTES + 32; at += 399499) {
         uint8_t byte = 0, other = 0;
         CHECK_EQ(pread(fd, &byte, 1, at), 1);
         other = byte ^ 16;
@@ -185,15 +185,15 @@ static void spool__gives_nothing_that_its_disk_altered(void)
 static void spool__gives_nothing_under_anothers_name(void)
 {
     SL_AUTO_FREE(spool) *s = NULL;
-    char id[SL_FOLDER_TEXT], text[SL_OBJECT_TEXT], path[2][FOLDER_TEXT * 2];
+    char id[SL_ID_TEXT], text[SL_OBJECT_TEXT], path[2][FOLDER_TEXT * 2];
     struct sl_object got;
     unsigned bad;
 
     CHECK_EQ(sl_spool_open(home, vault, &s, NULL), SL_OK);
     sl_id_text(&vault->keepers[2].id, id);
     for (unsigned i = 0; i < 2; i++) {
-        struct sl_object name = put(s, 2, SL_OBJECT_SLIP);
-        sl_object_text(&name, text);
+        struct sl_object name = put(s, 2, SL_OBJECT_ENTRY);
+        sl_object_name_text(&name, text);
         (void)snprintf(path[i], sizeof path[i], "%s/productions/film/spool/%s/%s", dir, id, text);
     }
     CHECK_EQ(rename(path[0], path[1]), 0);
@@ -204,7 +204,7 @@ static void spool__gives_nothing_under_anothers_name(void)
 
 static void spool__lets_one_go_and_leaves_the_others(void)
 {
-    static uint8_t slip[SL_SLIP_BYTES], room[SL_SPOOL_ROOM];
+    static uint8_t slip[SL_STORED_ENTRY_BYTES], room[SL_SPOOL_BUFFER_BYTES];
     SL_AUTO_FREE(spool) *s = NULL;
     struct sl_view got;
     struct sl_id group;
@@ -215,26 +215,26 @@ static void spool__lets_one_go_and_leaves_the_others(void)
 
     CHECK_EQ(sl_spool_open(home, vault, &s, NULL), SL_OK);
     for (unsigned i = 0; i < 3; i++) {
-        names[i] = (struct sl_object){ .kind = SL_OBJECT_SLIP };
-        sl_random(names[i].name, SL_NAME_BYTES);
+        names[i] = (struct sl_object){ .kind = SL_OBJECT_ENTRY };
+        sl_random_bytes(names[i].name, SL_NAME_BYTES);
         if (i < 2) /* the third was never put */
             CHECK_EQ(sl_spool_put(s, keeper, &names[i], &piece, 1, NULL), SL_OK);
     }
     CHECK_EQ(sl_spool_get(s, keeper, false, &names[1], room, &got, &group, NULL), SL_OK);
     CHECK(got.len == sizeof slip && memcmp(got.at, slip, sizeof slip) == 0);
-    CHECK(sl_spool_count(s, keeper, &waiting, NULL) == SL_OK && waiting == 2);
-    CHECK_EQ(sl_spool_leave(s, SL_HELD_PROVED, &group, keeper, &names[1], NULL), SL_OK);
-    CHECK(sl_spool_count(s, keeper, &waiting, NULL) == SL_OK && waiting == 1);
+    CHECK(sl_spool_count_waiting(s, keeper, &waiting, NULL) == SL_OK && waiting == 2);
+    CHECK_EQ(sl_spool_dequeue(s, SL_COPY_VERIFIED, &group, keeper, &names[1], NULL), SL_OK);
+    CHECK(sl_spool_count_waiting(s, keeper, &waiting, NULL) == SL_OK && waiting == 1);
     CHECK_EQ(sl_spool_get(s, keeper, false, &names[1], room, &got, &group, NULL), SL_E_MISSING);
     CHECK_EQ(sl_spool_get(s, keeper, false, &names[2], room, &got, &group, NULL), SL_E_MISSING);
     CHECK_EQ(sl_spool_get(s, &vault->keepers[1].id, false, &names[0], room, &got, &group, NULL),
              SL_E_MISSING);
-    CHECK(sl_spool_count(s, keeper, &waiting, NULL) == SL_OK && waiting == 1);
+    CHECK(sl_spool_count_waiting(s, keeper, &waiting, NULL) == SL_OK && waiting == 1);
 }
 
-static enum sl_held fate(struct sl_spool *s, const struct sl_object *o)
+static enum sl_copy_state fate(struct sl_spool *s, const struct sl_object *o)
 {
-    return sl_spool_fate(s, &vault->keepers[0].id, o);
+    return sl_spool_object_state(s, &vault->keepers[0].id, o);
 }
 
 /* While a roll is unfinished: what its keeper took without proving it is not what it proved, also
@@ -242,59 +242,59 @@ static enum sl_held fate(struct sl_spool *s, const struct sl_object *o)
 static void spool__knows_what_became_of_each(void)
 {
     const struct sl_id *keeper = &vault->keepers[0].id, group = { { 0 } };
-    struct sl_view piece = { bytes, SL_SLIP_BYTES };
+    struct sl_view piece = { bytes, SL_STORED_ENTRY_BYTES };
     SL_AUTO_FREE(spool) *s = NULL;
     SL_AUTO_FD states = { sl_os_real(), -1 };
 
-    CHECK_EQ(sl_home_folder(home, vault, "state", &states.fd, NULL), SL_OK);
+    CHECK_EQ(sl_home_open_or_create_folder(home, vault, "state", &states.fd, NULL), SL_OK);
     int fd = openat(states.fd, "0123456789abcdef-0123456789abcdef0123456789abcdef.state",
                     O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
     CHECK(fd >= 0 && close(fd) == 0);
     CHECK_EQ(sl_spool_open(home, vault, &s, NULL), SL_OK);
-    struct sl_object o = put(s, 0, SL_OBJECT_SLIP);
-    CHECK_EQ(fate(s, &o), SL_HELD_WAITS);
-    CHECK_EQ(sl_spool_took(s, &group, keeper, &o, &piece, 1, NULL), SL_OK);
-    CHECK_EQ(fate(s, &o), SL_HELD_TAKEN);
+    struct sl_object o = put(s, 0, SL_OBJECT_ENTRY);
+    CHECK_EQ(fate(s, &o), SL_COPY_SPOOLED);
+    CHECK_EQ(sl_spool_move_to_unverified(s, &group, keeper, &o, &piece, 1, NULL), SL_OK);
+    CHECK_EQ(fate(s, &o), SL_COPY_ACCEPTED);
     /* A run that goes on sends the newest entry again, of which it knows no group. */
     const struct sl_id other = { { 7 } };
     CHECK_EQ(sl_spool_put(s, keeper, &o, &piece, 1, NULL), SL_OK);
-    CHECK_EQ(sl_spool_took(s, &other, keeper, &o, &piece, 1, NULL), SL_OK);
+    CHECK_EQ(sl_spool_move_to_unverified(s, &other, keeper, &o, &piece, 1, NULL), SL_OK);
     CHECK_EQ(waiting(s, 0), 0);
-    CHECK_EQ(sl_spool_leave(s, SL_HELD_PROVED, &group, keeper, &o, NULL), SL_OK);
-    CHECK_EQ(fate(s, &o), SL_HELD_PROVED);
+    CHECK_EQ(sl_spool_dequeue(s, SL_COPY_VERIFIED, &group, keeper, &o, NULL), SL_OK);
+    CHECK_EQ(fate(s, &o), SL_COPY_VERIFIED);
     /* Sent again, and found to be spoilt: what was proved once counts no more. */
     CHECK_EQ(sl_spool_put(s, keeper, &o, &piece, 1, NULL), SL_OK);
-    CHECK_EQ(sl_spool_leave(s, SL_HELD_LACKS, &group, keeper, &o, NULL), SL_OK);
-    CHECK_EQ(fate(s, &o), SL_HELD_LACKS);
-    o = put(s, 0, SL_OBJECT_SLIP);
-    CHECK_EQ(sl_spool_leave(s, SL_HELD_MEMORY, &group, keeper, &o, NULL), SL_OK);
-    CHECK_EQ(fate(s, &o), SL_HELD_MEMORY);
-    o = put(s, 0, SL_OBJECT_SLIP);
-    CHECK_EQ(sl_spool_leave(s, SL_HELD_LACKS, &group, keeper, &o, NULL), SL_OK);
-    CHECK_EQ(fate(s, &o), SL_HELD_LACKS);
+    CHECK_EQ(sl_spool_dequeue(s, SL_COPY_MISSING, &group, keeper, &o, NULL), SL_OK);
+    CHECK_EQ(fate(s, &o), SL_COPY_MISSING);
+    o = put(s, 0, SL_OBJECT_ENTRY);
+    CHECK_EQ(sl_spool_dequeue(s, SL_COPY_CACHED, &group, keeper, &o, NULL), SL_OK);
+    CHECK_EQ(fate(s, &o), SL_COPY_CACHED);
+    o = put(s, 0, SL_OBJECT_ENTRY);
+    CHECK_EQ(sl_spool_dequeue(s, SL_COPY_MISSING, &group, keeper, &o, NULL), SL_OK);
+    CHECK_EQ(fate(s, &o), SL_COPY_MISSING);
 }
 
 /* ---- entries ---- */
 
 #define TOGETHER 3u /* entries of one command, each for keepers 0 and 1 */
 
-static void draw_together(struct sl_spool_slip all[2 * TOGETHER])
+static void draw_together(struct sl_spool_entry all[2 * TOGETHER])
 {
-    static uint8_t slips[2 * TOGETHER][SL_SLIP_BYTES];
+    static uint8_t slips[2 * TOGETHER][SL_STORED_ENTRY_BYTES];
 
-    sl_random(slips, sizeof slips);
+    sl_random_bytes(slips, sizeof slips);
     for (unsigned i = 0; i < 2 * TOGETHER; i++) {
-        all[i] = (struct sl_spool_slip){ .keeper = vault->keepers[i % 2].id,
-                                         .name = { .kind = SL_OBJECT_SLIP },
-                                         .bytes = slips[i] };
-        sl_random(all[i].name.name, SL_NAME_BYTES);
+        all[i] = (struct sl_spool_entry){ .keeper = vault->keepers[i % 2].id,
+                                          .name = { .kind = SL_OBJECT_ENTRY },
+                                          .bytes = slips[i] };
+        sl_random_bytes(all[i].name.name, SL_NAME_BYTES);
     }
 }
 
 /* As a command does, on a disk that is full from the `at`-th call on. */
 static sl_rc say_together(uint64_t at, bool *hit)
 {
-    struct sl_spool_slip all[2 * TOGETHER];
+    struct sl_spool_entry all[2 * TOGETHER];
     static struct os_fault full;
     SL_AUTO_FREE(home) *there = NULL;
     SL_AUTO_FREE(spool) *s = NULL;
@@ -305,9 +305,9 @@ static sl_rc say_together(uint64_t at, bool *hit)
     if (rc == SL_OK)
         rc = sl_spool_open(there, vault, &s, NULL);
     if (rc == SL_OK)
-        rc = sl_spool_put_together(s, all, 2 * TOGETHER, NULL);
+        rc = sl_spool_put_batch(s, all, 2 * TOGETHER, NULL);
     if (rc == SL_OK)
-        (void)sl_spool_lay_out(s, NULL);
+        (void)sl_spool_queue_leftover_batches(s, NULL);
     *hit = os_fault_hit(&full);
     return rc;
 }
@@ -335,21 +335,21 @@ static void entries__wait_for_every_keeper_or_for_none(void)
 }
 
 /* Keeper 0 takes all but the last; keeper 1 is away. */
-static void send_from_hand(struct sl_spool *s, const struct sl_spool_slip *all)
+static void send_from_hand(struct sl_spool *s, const struct sl_spool_entry *all)
 {
-    static uint8_t room[SL_SPOOL_ROOM];
+    static uint8_t room[SL_SPOOL_BUFFER_BYTES];
     SL_AUTO_FREE(spool) *hand = NULL, *other = NULL;
     struct sl_view got = { 0 };
     struct sl_id group;
 
-    CHECK_EQ(sl_spool_put_together(s, all, 2 * TOGETHER, NULL), SL_OK);
-    CHECK_EQ(sl_spool_take(s, NULL), SL_OK);
-    CHECK_EQ(sl_spool_share(s, &hand, NULL), SL_OK);
+    CHECK_EQ(sl_spool_put_batch(s, all, 2 * TOGETHER, NULL), SL_OK);
+    CHECK_EQ(sl_spool_lock_batches(s, NULL), SL_OK);
+    CHECK_EQ(sl_spool_clone_handle(s, &hand, NULL), SL_OK);
     for (unsigned i = 0; i < 2 * (TOGETHER - 1); i += 2) {
         const struct sl_id *id = &all[i].keeper;
         CHECK_EQ(sl_spool_get(hand, id, false, &all[i].name, room, &got, &group, NULL), SL_OK);
-        CHECK(got.len == SL_SLIP_BYTES && memcmp(got.at, all[i].bytes, got.len) == 0);
-        CHECK_EQ(sl_spool_leave(hand, SL_HELD_PROVED, &group, id, &all[i].name, NULL), SL_OK);
+        CHECK(got.len == SL_STORED_ENTRY_BYTES && memcmp(got.at, all[i].bytes, got.len) == 0);
+        CHECK_EQ(sl_spool_dequeue(hand, SL_COPY_VERIFIED, &group, id, &all[i].name, NULL), SL_OK);
         CHECK(!sl_spool_has(s, id, false, &all[i].name));
         CHECK(sl_spool_has(s, &all[i + 1].keeper, false, &all[i + 1].name));
     }
@@ -359,7 +359,7 @@ static void send_from_hand(struct sl_spool *s, const struct sl_spool_slip *all)
 
 static void entries__in_hand_wait_only_for_who_did_not_take_them(void)
 {
-    struct sl_spool_slip all[2 * TOGETHER];
+    struct sl_spool_entry all[2 * TOGETHER];
     SL_AUTO_FREE(spool) *s = NULL;
     struct sl_object last;
     unsigned bad;
@@ -367,17 +367,17 @@ static void entries__in_hand_wait_only_for_who_did_not_take_them(void)
     CHECK_EQ(sl_spool_open(home, vault, &s, NULL), SL_OK);
     draw_together(all);
     send_from_hand(s, all);
-    CHECK_EQ(sl_spool_settle(s, NULL), SL_OK);
+    CHECK_EQ(sl_spool_finish_batches(s, NULL), SL_OK);
     CHECK_EQ(waiting(s, 0), 1);
     CHECK_EQ(waiting(s, 1), TOGETHER);
-    CHECK_EQ(sl_spool_fate(s, &all[0].keeper, &all[0].name), SL_HELD_PROVED);
+    CHECK_EQ(sl_spool_object_state(s, &all[0].keeper, &all[0].name), SL_COPY_VERIFIED);
     CHECK(take_all(s, 0, &bad, &last) == 1 && take_all(s, 1, &bad, &last) == TOGETHER);
 }
 
 /* Nobody knows how far it had come. */
 static void entries__in_hand_of_who_was_killed_are_all_sent_again(void)
 {
-    struct sl_spool_slip all[2 * TOGETHER];
+    struct sl_spool_entry all[2 * TOGETHER];
     SL_AUTO_FREE(spool) *s = NULL, *next = NULL;
     struct sl_object last;
     unsigned bad;

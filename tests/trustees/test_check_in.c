@@ -45,7 +45,9 @@ struct sight { /* enough of a journal for who counts silence */
 
 static const uint8_t maker[SL_SIGN_PUBLIC_BYTES] = { 1 };
 static const uint8_t *authors[] = { maker };
-static const struct sl_wait for_maker = { .days = WAIT, .author_count = 1, .authors = authors };
+static const struct sl_check_in_wait for_maker = { .days = WAIT,
+                                                   .author_count = 1,
+                                                   .authors = authors };
 
 /* One session of the maker more, whose newest entry has that number. */
 static void see_session(struct sight *s, uint64_t number)
@@ -54,10 +56,10 @@ static void see_session(struct sight *s, uint64_t number)
     const struct sl_journal_entry newest = { .number = number };
 
     s->journal.session_count = ++s->journal.entry_count;
-    memcpy(one.explained.author, maker, sizeof maker);
-    memcpy(one.explained.session, &s->journal.session_count, sizeof s->journal.session_count);
-    CHECK(sl_paged_put(&s->told.sessions, &one, sizeof one, NULL) == SL_OK &&
-          sl_paged_put(&s->told.entries, &newest, sizeof newest, NULL) == SL_OK);
+    memcpy(one.brief.author, maker, sizeof maker);
+    memcpy(one.brief.session, &s->journal.session_count, sizeof s->journal.session_count);
+    CHECK(sl_paged_append(&s->told.sessions, &one, sizeof one, NULL) == SL_OK &&
+          sl_paged_append(&s->told.entries, &newest, sizeof newest, NULL) == SL_OK);
 }
 
 /* `wrote`: how many entries there are, five to a session. `away`: so many keepers. */
@@ -65,11 +67,11 @@ static void see(struct sight *s, unsigned wrote, unsigned away)
 {
     s->journal.keeper_count = KEEPERS;
     for (unsigned i = 0; i < KEEPERS; i++)
-        s->journal.keepers[i].away = i < away;
-    s->journal.told = &s->told;
+        s->journal.keepers[i].unreachable = i < away;
+    s->journal.tables = &s->told;
     s->told.sessions.pager = s->told.entries.pager = &s->told.pager;
-    sl_paged_cut(&s->told.sessions, 0);
-    sl_paged_cut(&s->told.entries, 0);
+    sl_paged_truncate(&s->told.sessions, 0);
+    sl_paged_truncate(&s->told.entries, 0);
     s->journal.session_count = s->journal.entry_count = 0;
     for (unsigned i = 0; i < SESSIONS && i * 5 < wrote; i++)
         see_session(s, (wrote - i * 5 < 5 ? wrote - i * 5 : 5) - 1);
@@ -78,12 +80,12 @@ static void see(struct sight *s, unsigned wrote, unsigned away)
 /* ---- one world ---- */
 
 struct trustee {
-    struct sl_silence silence;
+    struct sl_check_in_timer silence;
     int64_t off; /* days that their clock is wrong */
     bool jumped; /* ever: then it may be early by a week a look */
     bool captured, signed_it;
     int heard; /* day on which something new was there for the last time */
-    unsigned most;
+    unsigned max;
 };
 
 struct world {
@@ -99,7 +101,7 @@ static void look(struct world *w, struct trustee *t, int day)
     static struct sight sight;
     unsigned away = draw(&w->seed, 8) == 0 ? KEEPERS - draw(&w->seed, 3) : draw(&w->seed, 2);
     unsigned shown = w->wrote;
-    uint32_t looks = t->silence.looks;
+    uint32_t looks = t->silence.checks;
 
     if (draw(&w->seed, 20) == 0) {
         t->off += draw(&w->seed, 2) == 0 ? YEARS_50 : -YEARS_50;
@@ -108,20 +110,20 @@ static void look(struct world *w, struct trustee *t, int day)
     if (draw(&w->seed, 6) == 0 && shown > 1) /* rolled back */
         shown -= draw(&w->seed, shown);
     see(&sight, shown, away);
-    sl_silence_look(&t->silence, &sight.journal, &for_maker, (20000 + day + t->off) * DAY);
-    if (shown > t->most) {
-        t->most = shown;
+    sl_check_in_timer_update(&t->silence, &sight.journal, &for_maker, (20000 + day + t->off) * DAY);
+    if (shown > t->max) {
+        t->max = shown;
         t->heard = day;
-        CHECK_EQ(sl_silence_days(&t->silence), 0);
+        CHECK_EQ(sl_check_in_days_inactive(&t->silence), 0);
     }
-    unsigned days = sl_silence_days(&t->silence);
-    if (days > 7 * t->silence.looks || (!t->jumped && (int)days > day - t->heard) ||
-        t->silence.looks > looks + 1 || (away * 2 > KEEPERS && t->silence.looks > looks))
+    unsigned days = sl_check_in_days_inactive(&t->silence);
+    if (days > 7 * t->silence.checks || (!t->jumped && (int)days > day - t->heard) ||
+        t->silence.checks > looks + 1 || (away * 2 > KEEPERS && t->silence.checks > looks))
         check_that(false, "counted more than there was", __FILE__, __LINE__); /* VIGIL-2 */
     line.silent_days = days;
     line.early = days < WAIT;
     bool knows = day > w->arrest && draw(&w->seed, 30) == 0; /* of the arrest: --now */
-    if (sl_vigil_judge(&line, knows, NULL) != SL_OK)
+    if (sl_trustee_check_in_refuse_early(&line, knows, NULL) != SL_OK)
         return; /* VIGIL-3 */
     CHECK(knows || days >= WAIT);
     w->early += !knows && day - t->heard < (int)WAIT - 7 ? 1 : 0;
@@ -161,12 +163,14 @@ static void judge_groups(sl_rc verdicts[2u << TRUSTEES])
     speakers_new(&s, NEED, TRUSTEES);
     speakers_sign(&s, view_text(list));
     for (uint32_t who = 0; who < 2u << TRUSTEES; who += 2) {
-        SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_ROOM);
+        SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
         struct sl_release_facts f = { .files = 1 };
-        char said[SL_RELEASE_SENTENCE];
+        char said[SL_RELEASE_VERDICT_SIZE];
         speakers_show(&s, who);
-        CHECK_EQ(sl_text_weigh(&s.voice, view_text(list), s.shown, &text, &f.list, NULL), SL_OK);
-        verdicts[who] = sl_release_sentence(&f, said);
+        CHECK_EQ(
+            sl_verify_signed_text(&s.voice, view_text(list), s.shown, &text, &f.signatures, NULL),
+            SL_OK);
+        verdicts[who] = sl_release_verdict_describe(&f, said);
     }
     speakers_end(&s);
 }
@@ -213,78 +217,78 @@ static void film__goes_out_by_enough_people_and_by_nothing_else(void)
 
 static void silence__is_read_as_it_was_written(void)
 {
-    SL_AUTO_CLEAR(buf) out = sl_buf_upto(SL_SILENCE_BYTES_MAX), again = sl_buf_upto(1u << 16);
-    static struct sl_silence s[2];
+    SL_AUTO_CLEAR(buf) out = sl_buf_upto(SL_CHECK_IN_BYTES_MAX), again = sl_buf_upto(1u << 16);
+    static struct sl_check_in_timer s[2];
     static struct sight sight;
 
     see(&sight, 13, 0);
-    sl_silence_look(s, &sight.journal, &for_maker, 20000 * (int64_t)DAY);
-    sl_silence_look(s, &sight.journal, &for_maker, 20003 * (int64_t)DAY);
-    CHECK_EQ(sl_silence_days(s), 3);
-    CHECK_EQ(sl_silence_write(s, &out, NULL), SL_OK);
-    CHECK_EQ(sl_silence_read(sl_buf_view(&out), &s[1], NULL), SL_OK);
-    CHECK_EQ(sl_silence_write(&s[1], &again, NULL), SL_OK);
+    sl_check_in_timer_update(s, &sight.journal, &for_maker, 20000 * (int64_t)DAY);
+    sl_check_in_timer_update(s, &sight.journal, &for_maker, 20003 * (int64_t)DAY);
+    CHECK_EQ(sl_check_in_days_inactive(s), 3);
+    CHECK_EQ(sl_check_in_timer_write(s, &out, NULL), SL_OK);
+    CHECK_EQ(sl_check_in_timer_read(sl_buf_view(&out), &s[1], NULL), SL_OK);
+    CHECK_EQ(sl_check_in_timer_write(&s[1], &again, NULL), SL_OK);
     CHECK(again.len == out.len && memcmp(again.at, out.at, out.len) == 0);
     for (size_t len = 0; len < out.len; len++)
-        CHECK_EQ(sl_silence_read(view_of(out.at, len), &s[1], NULL), SL_E_BROKEN);
+        CHECK_EQ(sl_check_in_timer_read(view_of(out.at, len), &s[1], NULL), SL_E_BROKEN);
 }
 
 /* Whoever cuts the line for a month has not made anybody silent. */
 static void silence__does_not_grow_while_the_line_is_cut(void)
 {
-    static struct sl_silence s;
+    static struct sl_check_in_timer s;
     static struct sight sight;
 
     for (unsigned day = 0; day <= 30; day++) {
         see(&sight, 13, day > 0 && day < 30 ? 3 : 2); /* of five keepers */
-        sl_silence_look(&s, &sight.journal, &for_maker, (20000 + (int64_t)day) * DAY);
+        sl_check_in_timer_update(&s, &sight.journal, &for_maker, (20000 + (int64_t)day) * DAY);
     }
-    CHECK_EQ(s.looks, 1);
-    CHECK_EQ(sl_silence_days(&s), 1);
+    CHECK_EQ(s.checks, 1);
+    CHECK_EQ(sl_check_in_days_inactive(&s), 1);
 }
 
 /* Who has more sessions than are kept by name is heard all the same. */
 static void silence__ends_with_any_of_many_sessions(void)
 {
-    const size_t count = SL_SILENCE_SESSIONS_MAX + 10;
+    const size_t count = SL_CHECK_IN_SESSIONS_MAX + 10;
     static struct sight sight;
-    static struct sl_silence s;
+    static struct sl_check_in_timer s;
     struct sl_journal *j = &sight.journal;
 
     see(&sight, 0, 0);
     j->keeper_count = 1;
     for (size_t i = 0; i < count; i++)
         see_session(&sight, 0);
-    sl_silence_look(&s, j, &for_maker, DAY);
-    sl_silence_look(&s, j, &for_maker, 5 * (int64_t)DAY);
-    CHECK_EQ(sl_silence_days(&s), 4);
+    sl_check_in_timer_update(&s, j, &for_maker, DAY);
+    sl_check_in_timer_update(&s, j, &for_maker, 5 * (int64_t)DAY);
+    CHECK_EQ(sl_check_in_days_inactive(&s), 4);
     see_session(&sight, 0); /* a new one */
-    sl_silence_look(&s, j, &for_maker, 6 * (int64_t)DAY);
-    CHECK_EQ(sl_silence_days(&s), 0);
-    CHECK_EQ(s.heard, 1);
+    sl_check_in_timer_update(&s, j, &for_maker, 6 * (int64_t)DAY);
+    CHECK_EQ(sl_check_in_days_inactive(&s), 0);
+    CHECK_EQ(s.resets, 1);
 }
 
 /* VIGIL-5: sessions beyond the table are revoked or hidden, as many as the author then writes. */
 static void silence__ends_although_other_sessions_vanish(void)
 {
     static struct sight sight;
-    static struct sl_silence s;
+    static struct sl_check_in_timer s;
     struct sl_journal *j = &sight.journal;
 
     see(&sight, 0, 0);
     j->keeper_count = 1;
-    for (size_t i = 0; i < SL_SILENCE_SESSIONS_MAX + 10; i++)
+    for (size_t i = 0; i < SL_CHECK_IN_SESSIONS_MAX + 10; i++)
         see_session(&sight, 0);
-    sl_silence_look(&s, j, &for_maker, DAY);
-    struct sl_journal_session junk = sl_session_at(j, j->session_count - 1);
+    sl_check_in_timer_update(&s, j, &for_maker, DAY);
+    struct sl_journal_session junk = sl_journal_session_at(j, j->session_count - 1);
     junk.index = j->session_count - 1;
     junk.newest = SIZE_MAX;
-    sl_session_keep(j, &junk);
+    sl_journal_update_session(j, &junk);
     see_session(&sight, 0);
-    sl_silence_look(&s, j, &for_maker, 5 * (int64_t)DAY);
-    CHECK_EQ(sl_silence_days(&s), 0);
-    sl_silence_look(&s, j, &for_maker, 7 * (int64_t)DAY);
-    CHECK_EQ(sl_silence_days(&s), 2);
+    sl_check_in_timer_update(&s, j, &for_maker, 5 * (int64_t)DAY);
+    CHECK_EQ(sl_check_in_days_inactive(&s), 0);
+    sl_check_in_timer_update(&s, j, &for_maker, 7 * (int64_t)DAY);
+    CHECK_EQ(sl_check_in_days_inactive(&s), 2);
 }
 
 static const struct check_case cases[] = {

@@ -15,9 +15,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     const struct sl_view text = { data, size };
     uint64_t from = 0, count = 0;
 
-    if (sl_web_range_read(text, CLIP_BYTES, &from, &count) &&
+    if (sl_web_parse_http_range(text, CLIP_BYTES, &from, &count) &&
         (count == 0 || from >= CLIP_BYTES || count > CLIP_BYTES - from))
         abort();
-    (void)sl_httpd_owner_read(text, 1, 2);
+    (void)sl_httpd_find_uid_in_tcp_table(text, 1, 2);
     return 0;
 }

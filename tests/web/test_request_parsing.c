@@ -18,7 +18,7 @@ static void range__is_read_at_every_edge(void)
 
     for (size_t i = 0; i < sizeof good / sizeof *good; i++) {
         uint64_t from = 7, count = 7;
-        CHECK(sl_web_range_read(sl_view_of(good[i].text), 100, &from, &count));
+        CHECK(sl_web_parse_http_range(sl_view_of(good[i].text), 100, &from, &count));
         CHECK_EQ(from, good[i].from);
         CHECK_EQ(count, good[i].count);
     }
@@ -34,8 +34,8 @@ static void range__refuses_all_else(void)
     uint64_t from = 7, count = 7;
 
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
-        CHECK(!sl_web_range_read(sl_view_of(bad[i]), 100, &from, &count));
-    CHECK(!sl_web_range_read(sl_view_of("bytes=-1"), 0, &from, &count));
+        CHECK(!sl_web_parse_http_range(sl_view_of(bad[i]), 100, &from, &count));
+    CHECK(!sl_web_parse_http_range(sl_view_of("bytes=-1"), 0, &from, &count));
     CHECK(from == 7 && count == 7);
 }
 
@@ -49,18 +49,18 @@ static void owner__is_that_of_the_calling_end_while_it_is_open(void)
         "   2: 0100007F:C001 0100007F:0050 05 00000000:00000000 00:00000000 00000000     0  0 0\n"
         "   3: 0200007F:C002 0100007F:0050 01 00000000:00000000 00:00000000 00000000  1000  0 7\n");
 
-    CHECK_EQ(sl_httpd_owner_read(table, 0xc000, 80), 1001);
-    CHECK(sl_httpd_owner_read(table, 0xc001, 80) == UINT64_MAX);
-    CHECK(sl_httpd_owner_read(table, 0xc002, 80) == UINT64_MAX);
-    CHECK(!sl_httpd_is_own(sl_os_real(), 0, 0));
+    CHECK_EQ(sl_httpd_find_uid_in_tcp_table(table, 0xc000, 80), 1001);
+    CHECK(sl_httpd_find_uid_in_tcp_table(table, 0xc001, 80) == UINT64_MAX);
+    CHECK(sl_httpd_find_uid_in_tcp_table(table, 0xc002, 80) == UINT64_MAX);
+    CHECK(!sl_httpd_is_same_user(sl_os_real(), 0, 0));
 }
 
 static void path__descends_unless_a_part_leads_up(void)
 {
-    CHECK(web_path_descends("camera/A001/..a/b../C0001.MP4"));
-    CHECK(!web_path_descends(".."));
-    CHECK(!web_path_descends("camera/../../serves"));
-    CHECK(!web_path_descends("camera/.."));
+    CHECK(web_path_has_no_dotdot("camera/A001/..a/b../C0001.MP4"));
+    CHECK(!web_path_has_no_dotdot(".."));
+    CHECK(!web_path_has_no_dotdot("camera/../../serves"));
+    CHECK(!web_path_has_no_dotdot("camera/.."));
 }
 
 int main(void)

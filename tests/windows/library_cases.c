@@ -38,13 +38,13 @@ static void free_releases_aligned_memory(void)
 static void a_timed_wait_sleeps(const struct sl_os *os)
 {
     const uint64_t start = os->monotonic_ns(os->self);
-    struct sl_gate *gate = NULL;
+    struct sl_mutex *mutex = NULL;
 
-    assert(sl_gate_new(&gate, NULL) == SL_OK);
-    sl_gate_lock(gate);
-    sl_gate_wait(gate, 100);
-    sl_gate_unlock(gate);
-    sl_gate_free(gate);
+    assert(sl_mutex_new(&mutex, NULL) == SL_OK);
+    sl_mutex_lock(mutex);
+    sl_mutex_wait(mutex, 100);
+    sl_mutex_unlock(mutex);
+    sl_mutex_free(mutex);
     assert(os->monotonic_ns(os->self) - start > 50000000);
 }
 
@@ -53,9 +53,9 @@ static void openssl_keys_are_in_the_locked_pool(void)
 {
     MEMORY_BASIC_INFORMATION region;
 
-    sl_keying_begins();
+    sl_crypto_locked_alloc_begin();
     void *key = OPENSSL_malloc(32);
-    sl_keying_ends(NULL);
+    sl_crypto_locked_alloc_end(NULL);
     assert(VirtualQuery(key, &region, sizeof region) != 0 && region.Type == MEM_IMAGE);
     OPENSSL_free(key);
 }
@@ -80,7 +80,7 @@ static void xml_may_be_in_a_code_page(void)
 
 int wmain(void)
 {
-    assert(sl_crypto_start(sl_os_real(), NULL) == SL_OK);
+    assert(sl_crypto_init(sl_os_real(), NULL) == SL_OK);
     assert(!sodium_runtime_has_avx2() == !__builtin_cpu_supports("avx2"));
     printf_takes_numbered_arguments();
     free_releases_aligned_memory();

@@ -73,10 +73,10 @@ static void reads__are_never_a_proof(void)
     struct sl_os_volume volume;
     char disk[SL_OS_DISK_TEXT] = "?";
 
-    CHECK(os->proves_nothing);
+    CHECK(os->cannot_bypass_cache);
     FAILS(open_at(top, "proof", O_RDONLY | O_DIRECT).fd, EINVAL);
-    FAILS(os->forget(NULL, file.fd, 0, 1), EOPNOTSUPP);
-    CHECK(os->disk(NULL, top, disk) == 0 && disk[0] == '\0'); /* Wine replies with zeros */
+    FAILS(os->drop_cache(NULL, file.fd, 0, 1), EOPNOTSUPP);
+    CHECK(os->disk_names(NULL, top, disk) == 0 && disk[0] == '\0'); /* Wine replies with zeros */
     CHECK_EQ(os->volumes(NULL, top, &volume, 1), -1);
 }
 
@@ -107,8 +107,8 @@ static void syncfs__reports_a_flush_that_failed_at_close(void)
     SL_AUTO_FD file = open_at(top, "unflushed", NEW);
 
     CHECK(os->write(NULL, file.fd, "x", 1) == 1 && os->syncfs(NULL, top) == 0);
-    CHECK(!nt_file(file.fd)->dirty && os->write(NULL, file.fd, "x", 1) == 1);
-    nt_handle_clear(&nt_file(file.fd)->handle);
+    CHECK(!nt_file_from_fd(file.fd)->dirty && os->write(NULL, file.fd, "x", 1) == 1);
+    nt_handle_clear(&nt_file_from_fd(file.fd)->handle);
     sl_fd_clear(&file);
     CHECK_EQ(os->syncfs(NULL, other_disk.fd), 0);
     FAILS(os->syncfs(NULL, top), EBADF);
@@ -239,11 +239,11 @@ static void locks__exclude_others_but_not_readers(void)
 
 static void errors__of_disks_become_what_the_modules_expect(void)
 {
-    FAILS(nt_status((NTSTATUS)0xC0000013), ENODEV); /* no medium */
-    FAILS(nt_status((NTSTATUS)0xC0000098), ENODEV); /* the volume of an open file has gone */
-    FAILS(nt_status((NTSTATUS)0xC000007F), ENOSPC);
-    FAILS(nt_status((NTSTATUS)0xC00000A2), EROFS);
-    FAILS(nt_status((NTSTATUS)0xC000003F), EIO); /* a bad sector */
+    FAILS(nt_check_status((NTSTATUS)0xC0000013), ENODEV); /* no medium */
+    FAILS(nt_check_status((NTSTATUS)0xC0000098), ENODEV); /* the volume of an open file has gone */
+    FAILS(nt_check_status((NTSTATUS)0xC000007F), ENOSPC);
+    FAILS(nt_check_status((NTSTATUS)0xC00000A2), EROFS);
+    FAILS(nt_check_status((NTSTATUS)0xC000003F), EIO); /* a bad sector */
     CHECK((GetErrorMode() & SEM_FAILCRITICALERRORS) != 0);
 }
 
@@ -252,8 +252,8 @@ static bool is_synced(const char *name)
     SL_AUTO_FD dir = new_folder(name);
     struct sl_os_space space = { 0 };
 
-    CHECK(os->space(NULL, dir.fd, &space) == 0 && space.windows && space.all_bytes > 0);
-    return space.synced;
+    CHECK(os->space(NULL, dir.fd, &space) == 0 && space.windows && space.total_bytes > 0);
+    return space.cloud_synced;
 }
 
 static void space__knows_onedrive(void)
@@ -265,14 +265,14 @@ static void space__knows_onedrive(void)
 static void mounts__are_the_drives_without_the_system(void)
 {
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
-    struct sl_mounts_where where;
+    struct sl_mounts_summary where;
     struct stat st = { 0 };
 
     CHECK(sl_mounts_read(os, &mounts, NULL) == SL_OK && os->fstat(NULL, top, &st) == 0);
-    CHECK(sl_mounts_has_source(&mounts, "S:") && !sl_mounts_has_source(&mounts, "C:"));
+    CHECK(sl_mounts_has_device(&mounts, "S:") && !sl_mounts_has_device(&mounts, "C:"));
     CHECK(st.st_blocks > 0); /* Wine, like FAT, gives a folder no size */
-    sl_mounts_where(&mounts, st.st_dev, &where);
-    CHECK(where.count == 1 && where.plugged && strcmp(where.source, "E:") == 0);
+    sl_mounts_summarise_device(&mounts, st.st_dev, &where);
+    CHECK(where.count == 1 && where.in_media_folder && strcmp(where.source, "E:") == 0);
 }
 
 /* These replies follow the documented structures. None was recorded on a real Windows. */
@@ -282,17 +282,18 @@ static void replies__name_disks_and_buses_or_are_unknown(void)
     uint8_t device[40] = { [28] = 7 };
     struct nt_extent extents[NT_EXTENTS_MAX];
 
-    CHECK_EQ(nt_decode_extents(VIEW(two), extents), 2);
+    CHECK_EQ(nt_decode_volume_extents(VIEW(two), extents), 2);
     CHECK(extents[0].offset == two[2] && extents[0].bytes == two[3] && extents[1].disk == 5);
-    CHECK_EQ(nt_decode_extents(VIEW(zeros), extents), 0);
+    CHECK_EQ(nt_decode_volume_extents(VIEW(zeros), extents), 0);
     for (struct sl_view cut = VIEW(two); cut.len-- > 0;)
-        CHECK_EQ(nt_decode_extents(cut, extents), 0);
-    CHECK(nt_decode_drive(VIEW(device)).unplugs); /* USB */
-    CHECK(!nt_decode_drive((struct sl_view){ device, 30 }).physical);
+        CHECK_EQ(nt_decode_volume_extents(cut, extents), 0);
+    CHECK(nt_decode_drive_properties(VIEW(device)).removable); /* USB */
+    CHECK(!nt_decode_drive_properties((struct sl_view){ device, 30 }).physical);
     device[28] = 17; /* NVMe */
-    CHECK(nt_decode_drive(VIEW(device)).physical && !nt_decode_drive(VIEW(device)).unplugs);
+    CHECK(nt_decode_drive_properties(VIEW(device)).physical &&
+          !nt_decode_drive_properties(VIEW(device)).removable);
     device[28] = 15; /* an image file */
-    CHECK(!nt_decode_drive(VIEW(device)).physical);
+    CHECK(!nt_decode_drive_properties(VIEW(device)).physical);
 }
 
 static void replies__list_every_partition_or_are_unknown(void)
@@ -313,14 +314,15 @@ static void replies__list_every_partition_or_are_unknown(void)
     const struct nt_extent mine = { 2, 512, 1024 }, all = { 2, 0, 1024 };
     struct sl_os_volume found[8];
 
-    CHECK_EQ(nt_decode_layout(VIEW(mbr), mine, found, 8), 2);
-    CHECK(found[0].mine && !found[1].mine && !found[1].reserved && found[1].bytes == 777);
-    CHECK_EQ(nt_decode_layout(VIEW(gpt), mine, found, 8), 2);
-    CHECK(found[0].reserved && found[1].mine && strcmp(found[1].name, "disk2p2") == 0);
-    CHECK_EQ(nt_decode_layout(VIEW(whole), all, found, 8), 0);
-    CHECK_EQ(nt_decode_layout(VIEW(mbr), all, found, 8), -1);
+    CHECK_EQ(nt_decode_partition_layout(VIEW(mbr), mine, found, 8), 2);
+    CHECK(found[0].holds_file && !found[1].holds_file && !found[1].reserved &&
+          found[1].bytes == 777);
+    CHECK_EQ(nt_decode_partition_layout(VIEW(gpt), mine, found, 8), 2);
+    CHECK(found[0].reserved && found[1].holds_file && strcmp(found[1].name, "disk2p2") == 0);
+    CHECK_EQ(nt_decode_partition_layout(VIEW(whole), all, found, 8), 0);
+    CHECK_EQ(nt_decode_partition_layout(VIEW(mbr), all, found, 8), -1);
     for (struct sl_view cut = VIEW(mbr); cut.len-- > 0;)
-        CHECK_EQ(nt_decode_layout(cut, mine, found, 8), -1);
+        CHECK_EQ(nt_decode_partition_layout(cut, mine, found, 8), -1);
 }
 
 /* ---- processes ---- */
@@ -329,7 +331,7 @@ static void children__get_their_arguments_unchanged(void)
 {
     SL_AUTO_CLEAR(buf) out = sl_buf_upto(200);
 
-    CHECK_EQ(os->no_dumps(NULL), 0);
+    CHECK_EQ(os->disable_dumps(NULL), 0);
     CHECK_EQ(os->run(NULL,
                      ARGV(SELF, "echo", "", "a b\\", "\\\" x", "%PATH%&*", "فیلم", "E:\\a\" --b"),
                      &out),
@@ -338,33 +340,36 @@ static void children__get_their_arguments_unchanged(void)
     FAILS(os->run(NULL, ARGV("os_contract", "echo"), NULL), ENOENT); /* in the working folder */
     put(top, "script.bat", "exit 0");
     FAILS(os->run(NULL, ARGV("E:\\script.bat"), NULL), ENOEXEC);
-    CHECK_EQ(sl_os_run_shell(os, "exit 3", NULL), 3);
+    CHECK_EQ(sl_os_shell_run(os, "exit 3", NULL), 3);
 }
 
 static void pipes__say_when_they_are_ready_and_lose_nothing(void)
 {
-    const struct sl_os_start how = { .argv = ARGV(SELF, "count"), .in = true, .out = true };
+    const struct sl_os_start_args how = { .argv = ARGV(SELF, "count"),
+                                          .pipe_stdin = true,
+                                          .pipe_stdout = true };
     static const char piece[4096];
     SL_AUTO_CHILD child = { 0 };
     size_t sent = 0, received = 0;
 
     CHECK_EQ(sl_child_start(os, &how, &child), 0);
-    CHECK_EQ(os->ready(NULL, child.is.out, false, 10), 0);
-    while (sent < 10000000 && os->ready(NULL, child.is.in, true, 200) == 1)
-        sent += (size_t)os->write(NULL, child.is.in, piece, sizeof piece);
+    CHECK_EQ(os->wait_ready(NULL, child.process.stdout_fd, false, 10), 0);
+    while (sent < 10000000 && os->wait_ready(NULL, child.process.stdin_fd, true, 200) == 1)
+        sent += (size_t)os->write(NULL, child.process.stdin_fd, piece, sizeof piece);
     CHECK(sent > 0 && sent < 10000000);
-    sl_child_close_in(&child);
+    sl_child_close_stdin(&child);
     FAILS(sl_child_wait(&child, 0), EAGAIN);
-    CHECK_EQ(os->interrupt(NULL, child.is.id), 0);
-    CHECK_EQ(os->ready(NULL, child.is.out, false, SL_OS_FOR_EVER), 1);
-    CHECK(os->read(NULL, child.is.out, &received, sizeof received) > 0 && received == sent);
-    CHECK_EQ(sl_child_wait(&child, SL_OS_FOR_EVER), 0);
-    CHECK_EQ(os->read(NULL, child.is.out, &received, 1), 0);
+    CHECK_EQ(os->interrupt(NULL, child.process.id), 0);
+    CHECK_EQ(os->wait_ready(NULL, child.process.stdout_fd, false, SL_OS_NO_TIMEOUT), 1);
+    CHECK(os->read(NULL, child.process.stdout_fd, &received, sizeof received) > 0 &&
+          received == sent);
+    CHECK_EQ(sl_child_wait(&child, SL_OS_NO_TIMEOUT), 0);
+    CHECK_EQ(os->read(NULL, child.process.stdout_fd, &received, 1), 0);
 }
 
 static void children__inherit_no_file_and_die_with_their_own_children(void)
 {
-    const struct sl_os_start how = { .argv = ARGV(SELF, "parent"), .says = true };
+    const struct sl_os_start_args how = { .argv = ARGV(SELF, "parent"), .pipe_stderr = true };
     SL_AUTO_CHILD child = { 0 };
     char byte = 0;
 
@@ -373,10 +378,11 @@ static void children__inherit_no_file_and_die_with_their_own_children(void)
     CHECK(SetHandleInformation(held, HANDLE_FLAG_INHERIT, HANDLE_FLAG_INHERIT));
     CHECK_EQ(sl_child_start(os, &how, &child), 0);
     CHECK(CloseHandle(held) && holds(top, "private", "text"));
-    CHECK_EQ(os->read(NULL, child.is.said, &byte, 1), 1);
-    CHECK_EQ(os->kill(NULL, child.is.id), 0);
-    CHECK_EQ(sl_child_wait(&child, SL_OS_FOR_EVER), 137);
-    CHECK_EQ(os->read(NULL, child.is.said, &byte, 1), 0); /* the grandchild had this pipe too */
+    CHECK_EQ(os->read(NULL, child.process.stderr_fd, &byte, 1), 1);
+    CHECK_EQ(os->kill(NULL, child.process.id), 0);
+    CHECK_EQ(sl_child_wait(&child, SL_OS_NO_TIMEOUT), 137);
+    /* the grandchild had this pipe too */
+    CHECK_EQ(os->read(NULL, child.process.stderr_fd, &byte, 1), 0);
 }
 
 static int count_input_after_interrupt(void)

@@ -19,7 +19,7 @@ struct tree {
 static void check_string(struct sl_view text, size_t max)
 {
     assert(text.at != NULL && text.len <= max);
-    assert(sl_utf8_valid(text) && memchr(text.at, 0, text.len) == NULL);
+    assert(sl_utf8_is_valid(text) && memchr(text.at, 0, text.len) == NULL);
 }
 
 static sl_rc start(void *who, const char *space, const char *name, unsigned depth,
@@ -52,7 +52,7 @@ static sl_rc end(void *who, const char *, const char *name, unsigned depth, stru
 
 static sl_rc parse(struct sl_xml_document *d, struct sl_view in, struct sl_err *err)
 {
-    SL_TRY(sl_xml_parser_is_encoded(d->parser, in, &d->encoded, err));
+    SL_TRY(sl_xml_parser_needs_decoding(d->parser, in, &d->encoded, err));
     SL_TRY(sl_xml_document_put(d, in, err));
     return sl_xml_document_end(d, err);
 }
@@ -64,16 +64,16 @@ static void run(struct sl_view in, bool project, bool as_reply)
     SL_AUTO_CLEAR(xml_document) d = { .parser = &parser, .bytes_max = SL_XML_BYTES_MAX };
     struct sl_err err = { 0 };
 
-    d.callbacks = (struct sl_xml_ears){ &t, start, end };
+    d.callbacks = (struct sl_xml_callbacks){ &t, start, end };
     d.project = project;
     d.sent = as_reply ? in.len : 0;
-    const sl_rc rc = as_reply ? sl_xml_reply_deliver(&d, in, true, &err) : parse(&d, in, &err);
+    const sl_rc rc = as_reply ? sl_xml_dispatch_reply(&d, in, true, &err) : parse(&d, in, &err);
     if (rc == SL_OK)
         assert(t.roots == 1 && t.depth == 0);
     else if (rc == SL_E_BROKEN)
         assert(err.text[0] != '\0' && strpbrk(err.text, "\n\r\033") == NULL);
     else
-        assert(as_reply && sl_xml_is_program_failure(&err) && parser.failure.rc == rc);
+        assert(as_reply && sl_xml_is_helper_failure(&err) && parser.failure.rc == rc);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

@@ -38,13 +38,13 @@ static sl_rc begins(void *who, const char *space, const char *name, unsigned dep
 static void decoded(struct sl_view in)
 {
     unsigned open = 0;
-    struct sl_xml_ears ears = { &open, begins, follow };
+    struct sl_xml_callbacks ears = { &open, begins, follow };
     SL_AUTO_FREE(xml_reader) *r = NULL;
     size_t first = in.len < 600 ? in.len : 600;
 
-    if (!sl_xml_is_encoded(in) || sl_xml_reader_new(&ears, SL_XML_BYTES_MAX, &r, NULL) != SL_OK)
+    if (!sl_xml_needs_decoding(in) || sl_xml_reader_new(&ears, SL_XML_BYTES_MAX, &r, NULL) != SL_OK)
         return;
-    sl_xml_reader_decode(r);
+    sl_xml_reader_enable_decoding(r);
     if (sl_xml_reader_put(r, (struct sl_view){ in.at, first }, NULL) == SL_OK &&
         sl_xml_reader_put(r, (struct sl_view){ in.at + first, in.len - first }, NULL) == SL_OK &&
         sl_xml_reader_end(r, NULL) == SL_OK && open != 0)

@@ -180,8 +180,8 @@ static void xml__costs_bounded_time_whatever_stands_in_a_tag(void)
 {
     CHECK_EQ(read_attributes(SL_XML_ATTRIBUTES_MAX, ""), SL_OK);
     CHECK_EQ(read_attributes(SL_XML_ATTRIBUTES_MAX + 1, ""), SL_E_BROKEN);
-    CHECK_EQ(read_attributes(SL_XML_SPACES_MAX, "xmlns:"), SL_OK);
-    CHECK_EQ(read_attributes(SL_XML_SPACES_MAX + 1, "xmlns:"), SL_E_BROKEN);
+    CHECK_EQ(read_attributes(SL_XML_NAMESPACES_MAX, "xmlns:"), SL_OK);
+    CHECK_EQ(read_attributes(SL_XML_NAMESPACES_MAX + 1, "xmlns:"), SL_E_BROKEN);
     CHECK(is_refused_before_parsing(SL_XML_TEXT_MAX, ""));
     CHECK(is_refused_before_parsing(SL_XML_TEXT_MAX, "xmlns:"));
     CHECK(is_refused_before_parsing(1000000, ""));

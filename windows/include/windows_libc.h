@@ -48,7 +48,7 @@ time_t timegm(struct tm *date);
 
 void *aligned_alloc(size_t alignment, size_t bytes);
 void qsort_r(void *base, size_t count, size_t size,
-             int (*compare)(const void *, const void *, void *), void *context);
+             int (*compare)(const void *, const void *, void *), void *ctx);
 
 void explicit_bzero(void *at, size_t bytes);
 void *memmem(const void *text, size_t len, const void *wanted, size_t wanted_len);
@@ -56,7 +56,7 @@ void *memrchr(const void *text, int wanted, size_t len);
 char *stpcpy(char *to, const char *from);
 char *strcasestr(const char *text, const char *wanted);
 char *strchrnul(const char *text, int wanted);
-char *strndup(const char *text, size_t most);
+char *strndup(const char *text, size_t max_len);
 char *strsep(char **rest, const char *separators);
 const char *strerrordesc_np(int number);
 

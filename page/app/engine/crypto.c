@@ -14,7 +14,7 @@
 #include "crypto/internal.h"
 
 /* libsodium's portable code needs no initialisation, and randombytes_buf() is our own. */
-sl_rc sl_crypto_start(const struct sl_os *, struct sl_err *)
+sl_rc sl_crypto_init(const struct sl_os *, struct sl_err *)
 {
     return SL_OK;
 }
@@ -30,42 +30,42 @@ uint32_t randombytes_random(void)
 /* ---- HMAC with one key for many messages ---- */
 
 struct sl_mac {
-    crypto_auth_hmacsha256_state keyed;
+    crypto_auth_hmacsha256_state keyed_state;
 };
 
 sl_rc sl_mac_new(struct sl_mac **ret, struct sl_err *err)
 {
-    struct sl_mac *m = calloc(1, sizeof *m);
+    struct sl_mac *mac = calloc(1, sizeof *mac);
 
-    SL_TRY(sl_have(m, err));
-    *ret = m;
+    SL_TRY(sl_check_alloc(mac, err));
+    *ret = mac;
     return SL_OK;
 }
 
-void sl_mac_take(struct sl_mac *m, struct sl_view key)
+void sl_mac_set_key(struct sl_mac *mac, struct sl_view key)
 {
-    (void)crypto_auth_hmacsha256_init(&m->keyed, key.at, key.len);
+    (void)crypto_auth_hmacsha256_init(&mac->keyed_state, key.at, key.len);
 }
 
-void sl_mac_of(struct sl_mac *m, struct sl_view in, uint8_t ret[SL_SHA256_BYTES])
+void sl_mac_compute(struct sl_mac *mac, struct sl_view in, uint8_t ret[SL_SHA256_BYTES])
 {
-    crypto_auth_hmacsha256_state state = m->keyed;
+    crypto_auth_hmacsha256_state state = mac->keyed_state;
 
     (void)crypto_auth_hmacsha256_update(&state, in.at, in.len);
     (void)crypto_auth_hmacsha256_final(&state, ret);
 }
 
-void sl_mac_free(struct sl_mac *m)
+void sl_mac_free(struct sl_mac *mac)
 {
-    if (m != NULL)
-        sl_wipe(m, sizeof *m);
-    free(m);
+    if (mac != NULL)
+        sl_wipe(mac, sizeof *mac);
+    free(mac);
 }
 
 /* ---- hashes by name ---- */
 
 struct sl_digest {
-    enum sl_digest_name name;
+    enum sl_digest_algorithm name;
     union {
         MD5_CTX md5;
         SHA1_CTX sha1;
@@ -74,48 +74,48 @@ struct sl_digest {
     };
 };
 
-sl_rc sl_digest_new(enum sl_digest_name name, struct sl_digest **ret, struct sl_err *err)
+sl_rc sl_digest_new(enum sl_digest_algorithm name, struct sl_digest **ret, struct sl_err *err)
 {
-    struct sl_digest *d = calloc(1, sizeof *d);
+    struct sl_digest *digest = calloc(1, sizeof *digest);
 
-    SL_TRY(sl_have(d, err));
-    d->name = name;
-    sl_digest_restart(d);
-    *ret = d;
+    SL_TRY(sl_check_alloc(digest, err));
+    digest->name = name;
+    sl_digest_restart(digest);
+    *ret = digest;
     return SL_OK;
 }
 
-void sl_digest_free(struct sl_digest *d)
+void sl_digest_free(struct sl_digest *digest)
 {
-    free(d);
+    free(digest);
 }
 
-void sl_digest_restart(struct sl_digest *d)
+void sl_digest_restart(struct sl_digest *digest)
 {
-    switch (d->name) {
-    case SL_DIGEST_MD5: MD5Init(&d->md5); break;
-    case SL_DIGEST_SHA1: SHA1Init(&d->sha1); break;
-    case SL_DIGEST_SHA256: (void)crypto_hash_sha256_init(&d->sha256); break;
-    case SL_DIGEST_SHA512: (void)crypto_hash_sha512_init(&d->sha512); break;
+    switch (digest->name) {
+    case SL_DIGEST_MD5: MD5Init(&digest->md5); break;
+    case SL_DIGEST_SHA1: SHA1Init(&digest->sha1); break;
+    case SL_DIGEST_SHA256: (void)crypto_hash_sha256_init(&digest->sha256); break;
+    case SL_DIGEST_SHA512: (void)crypto_hash_sha512_init(&digest->sha512); break;
     }
 }
 
-void sl_digest_put(struct sl_digest *d, struct sl_view in)
+void sl_digest_update(struct sl_digest *digest, struct sl_view in)
 {
-    switch (d->name) {
-    case SL_DIGEST_MD5: MD5Update(&d->md5, in.at, in.len); break;
-    case SL_DIGEST_SHA1: SHA1Update(&d->sha1, in.at, in.len); break;
-    case SL_DIGEST_SHA256: (void)crypto_hash_sha256_update(&d->sha256, in.at, in.len); break;
-    case SL_DIGEST_SHA512: (void)crypto_hash_sha512_update(&d->sha512, in.at, in.len); break;
+    switch (digest->name) {
+    case SL_DIGEST_MD5: MD5Update(&digest->md5, in.at, in.len); break;
+    case SL_DIGEST_SHA1: SHA1Update(&digest->sha1, in.at, in.len); break;
+    case SL_DIGEST_SHA256: (void)crypto_hash_sha256_update(&digest->sha256, in.at, in.len); break;
+    case SL_DIGEST_SHA512: (void)crypto_hash_sha512_update(&digest->sha512, in.at, in.len); break;
     }
 }
 
-void sl_digest_end(struct sl_digest *d, uint8_t ret[SL_DIGEST_BYTES_MAX])
+void sl_digest_finish(struct sl_digest *digest, uint8_t ret[SL_DIGEST_BYTES_MAX])
 {
-    switch (d->name) {
-    case SL_DIGEST_MD5: MD5Final(ret, &d->md5); break;
-    case SL_DIGEST_SHA1: SHA1Final(ret, &d->sha1); break;
-    case SL_DIGEST_SHA256: (void)crypto_hash_sha256_final(&d->sha256, ret); break;
-    case SL_DIGEST_SHA512: (void)crypto_hash_sha512_final(&d->sha512, ret); break;
+    switch (digest->name) {
+    case SL_DIGEST_MD5: MD5Final(ret, &digest->md5); break;
+    case SL_DIGEST_SHA1: SHA1Final(ret, &digest->sha1); break;
+    case SL_DIGEST_SHA256: (void)crypto_hash_sha256_final(&digest->sha256, ret); break;
+    case SL_DIGEST_SHA512: (void)crypto_hash_sha512_final(&digest->sha512, ret); break;
     }
 }

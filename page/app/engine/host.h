@@ -35,9 +35,9 @@ double page_call(enum page_call call, intptr_t a, intptr_t b, intptr_t c, intptr
                  double number);
 
 /* Milliseconds since 1970, or on the monotonic clock. */
-IMPORT(now) double host_now(int wall);
+IMPORT(now) double host_now(int wall_clock);
 /* Seconds that local time is ahead of UTC at this time. */
 IMPORT(zone_offset) int host_zone_offset(double seconds);
 IMPORT(random) void host_random(void *to, size_t count);
-/* Ends the command at once, and reports `why` as a defect. */
-IMPORT(crash) __attribute__((noreturn)) void host_crash(const char *why);
+/* Ends the command at once, and reports `reason` as a defect. */
+IMPORT(crash) __attribute__((noreturn)) void host_crash(const char *reason);

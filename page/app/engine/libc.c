@@ -20,10 +20,10 @@
 
 int __secs_to_tm(long long seconds, struct tm *ret); /* NOLINT: musl's calendar */
 
-static struct tm *broken_down(time_t seconds, int offset, struct tm *ret)
+static struct tm *seconds_to_tm(time_t seconds, int utc_offset, struct tm *ret)
 {
-    *ret = (struct tm){ .tm_gmtoff = offset, .tm_zone = "" };
-    if (__builtin_add_overflow(seconds, offset, &seconds) || __secs_to_tm(seconds, ret) < 0) {
+    *ret = (struct tm){ .tm_gmtoff = utc_offset, .tm_zone = "" };
+    if (__builtin_add_overflow(seconds, utc_offset, &seconds) || __secs_to_tm(seconds, ret) < 0) {
         errno = EOVERFLOW;
         return NULL;
     }
@@ -32,12 +32,12 @@ static struct tm *broken_down(time_t seconds, int offset, struct tm *ret)
 
 struct tm *gmtime_r(const time_t *seconds, struct tm *ret)
 {
-    return broken_down(*seconds, 0, ret);
+    return seconds_to_tm(*seconds, 0, ret);
 }
 
 struct tm *localtime_r(const time_t *seconds, struct tm *ret)
 {
-    return broken_down(*seconds, host_zone_offset((double)*seconds), ret);
+    return seconds_to_tm(*seconds, host_zone_offset((double)*seconds), ret);
 }
 
 time_t time(time_t *ret)
@@ -51,26 +51,26 @@ time_t time(time_t *ret)
 
 /* ---- qsort_r ---- */
 
-static struct sorting {
+static struct sort_state {
     int (*compare)(const void *, const void *, void *);
-    void *context;
-} sorting;
+    void *ctx;
+} current_sort;
 
 /* A comparison may read a file, and another thread may start its own sort meanwhile. */
-static int compare_in_context(const void *a, const void *b)
+static int compare_with_ctx(const void *a, const void *b)
 {
-    const struct sorting mine = sorting;
-    const int order = mine.compare(a, b, mine.context);
+    const struct sort_state saved = current_sort;
+    const int result = saved.compare(a, b, saved.ctx);
 
-    sorting = mine;
-    return order;
+    current_sort = saved;
+    return result;
 }
 
 void qsort_r(void *base, size_t count, size_t size,
-             int (*compare)(const void *, const void *, void *), void *context)
+             int (*compare)(const void *, const void *, void *), void *ctx)
 {
-    sorting = (struct sorting){ compare, context };
-    qsort(base, count, size, compare_in_context);
+    current_sort = (struct sort_state){ compare, ctx };
+    qsort(base, count, size, compare_with_ctx);
 }
 
 /* ---- a process without a terminal or an environment ---- */

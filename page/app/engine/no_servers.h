@@ -7,4 +7,4 @@
 #include "base/err.h"
 
 /* Fails with `rc`, and says that this build cannot reach servers. */
-sl_rc sl_no_servers(sl_rc rc, struct sl_err *err);
+sl_rc sl_no_servers_fail(sl_rc rc, struct sl_err *err);

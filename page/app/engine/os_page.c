@@ -23,13 +23,13 @@ enum { CREATE = 1, EXCLUSIVE = 2, TRUNCATE = 4, FOLDER = 8, UNNAMED = 16, WRITE 
 enum { BENEATH = 64, ONE_DEVICE = 128 };
 enum { IS_FILE = 1, IS_FOLDER = 2, IS_PIPE = 3 };
 
-static int fail(int why)
+static int fail_with_errno(int error)
 {
-    errno = why;
+    errno = error;
     return -1;
 }
 
-static struct timespec timespec_of(double ms)
+static struct timespec timespec_from_ms(double ms)
 {
     const double seconds = __builtin_floor(ms / 1000);
 
@@ -37,7 +37,7 @@ static struct timespec timespec_of(double ms)
 }
 
 /* A browser has no inode numbers. A hash of the path takes no memory, and is the same each time. */
-static uint64_t inode_of(const char *path)
+static uint64_t inode_from_path(const char *path)
 {
     return XXH3_64bits(path, strlen(path));
 }
@@ -46,7 +46,7 @@ static uint64_t inode_of(const char *path)
 
 static int page_open(void *, int dir, const char *path, int flags, mode_t, uint64_t resolve)
 {
-    const int how =
+    const int page_flags =
         ((flags & O_CREAT) != 0 ? CREATE : 0) | ((flags & O_EXCL) != 0 ? EXCLUSIVE : 0) |
         ((flags & O_TRUNC) != 0 ? TRUNCATE : 0) | ((flags & O_DIRECTORY) != 0 ? FOLDER : 0) |
         ((flags & O_TMPFILE) == O_TMPFILE ? UNNAMED : 0) |
@@ -55,8 +55,8 @@ static int page_open(void *, int dir, const char *path, int flags, mode_t, uint6
         ((resolve & RESOLVE_NO_XDEV) != 0 ? ONE_DEVICE : 0);
 
     if ((flags & (O_DIRECT | O_APPEND)) != 0)
-        return fail(EINVAL);
-    return CALL(CALL_OPEN, dir, path, how);
+        return fail_with_errno(EINVAL);
+    return CALL(CALL_OPEN, dir, path, page_flags);
 }
 
 static int page_close(void *, int fd)
@@ -64,14 +64,14 @@ static int page_close(void *, int fd)
     return CALL(CALL_CLOSE, fd, 0, 0);
 }
 
-static ssize_t page_preadv(void *, int fd, const struct iovec *to, int count, off_t at)
+static ssize_t page_preadv(void *, int fd, const struct iovec *to, int count, off_t offset)
 {
-    return (ssize_t)page_call(CALL_READ, fd, (intptr_t)to, count, 0, (double)at);
+    return (ssize_t)page_call(CALL_READ, fd, (intptr_t)to, count, 0, (double)offset);
 }
 
-static ssize_t page_pwritev(void *, int fd, const struct iovec *from, int count, off_t at)
+static ssize_t page_pwritev(void *, int fd, const struct iovec *from, int count, off_t offset)
 {
-    return (ssize_t)page_call(CALL_WRITE, fd, (intptr_t)from, count, 0, (double)at);
+    return (ssize_t)page_call(CALL_WRITE, fd, (intptr_t)from, count, 0, (double)offset);
 }
 
 static ssize_t page_read(void *self, int fd, void *to, size_t count)
@@ -95,20 +95,20 @@ static int page_fstatat(void *, int dir, const char *path, struct stat *ret)
     struct {
         double kind, bytes, modified_ms, device;
         char path[PATH_BYTES];
-    } is;
+    } info;
 
-    if (CALL(CALL_STAT, dir, path, &is) < 0)
+    if (CALL(CALL_STAT, dir, path, &info) < 0)
         return -1;
-    *ret = (struct stat){ .st_mode = is.kind == IS_FOLDER ? S_IFDIR | 0700
-                                     : is.kind == IS_PIPE ? S_IFIFO | 0600
-                                                          : S_IFREG | 0600,
-                          .st_size = (off_t)is.bytes,
-                          .st_ino = inode_of(is.path),
-                          .st_dev = (dev_t)is.device,
+    *ret = (struct stat){ .st_mode = info.kind == IS_FOLDER ? S_IFDIR | 0700
+                                     : info.kind == IS_PIPE ? S_IFIFO | 0600
+                                                            : S_IFREG | 0600,
+                          .st_size = (off_t)info.bytes,
+                          .st_ino = inode_from_path(info.path),
+                          .st_dev = (dev_t)info.device,
                           .st_nlink = 1,
                           .st_blksize = 4096,
-                          .st_blocks = (blkcnt_t)((is.bytes + 511) / 512) };
-    ret->st_mtim = ret->st_ctim = ret->st_atim = timespec_of(is.modified_ms);
+                          .st_blocks = (blkcnt_t)((info.bytes + 511) / 512) };
+    ret->st_mtim = ret->st_ctim = ret->st_atim = timespec_from_ms(info.modified_ms);
     return 0;
 }
 
@@ -138,50 +138,50 @@ static int page_unlinkat(void *, int dir, const char *path, int flags)
     return CALL(CALL_UNLINK, dir, path, (flags & AT_REMOVEDIR) != 0);
 }
 
-static ssize_t page_list(void *, int fd, struct sl_os_entry *ret, size_t room)
+static ssize_t page_list_folder(void *, int fd, struct sl_os_entry *ret, size_t capacity)
 {
     char path[PATH_BYTES];
     size_t count = 0;
 
-    for (int kind; count < room && (kind = CALL(CALL_LIST, fd, path, 0)) != 0; count++) {
+    for (int kind; count < capacity && (kind = CALL(CALL_LIST, fd, path, 0)) != 0; count++) {
         if (kind < 0)
             return -1;
         const char *slash = strrchr(path, '/');
         if (slash == NULL || strlen(slash + 1) > SL_NAME_READ_MAX)
-            return fail(ENAMETOOLONG);
+            return fail_with_errno(ENAMETOOLONG);
         memcpy(ret[count].name, slash + 1, strlen(slash));
         ret[count].type = kind == IS_FOLDER ? DT_DIR : DT_REG;
-        ret[count].number = inode_of(path);
+        ret[count].inode = inode_from_path(path);
     }
     return (ssize_t)count;
 }
 
-static int page_lock(void *, int fd)
+static int page_lock_file(void *, int fd)
 {
     return CALL(CALL_LOCK, fd, 0, 0);
 }
 
-static int page_space(void *, int fd, struct sl_os_space *ret)
+static int page_describe_file_system(void *, int fd, struct sl_os_space *ret)
 {
     struct {
-        double in_memory, read_only, free_bytes, all_bytes;
-    } is;
+        double in_memory, read_only, free_bytes, total_bytes;
+    } info;
 
-    if (CALL(CALL_SPACE, fd, &is, 0) < 0)
+    if (CALL(CALL_SPACE, fd, &info, 0) < 0)
         return -1;
     *ret = (struct sl_os_space){ .free_bytes =
-                                     is.in_memory != 0 ? (uint64_t)is.free_bytes : UINT64_MAX,
-                                 .all_bytes = (uint64_t)is.all_bytes,
+                                     info.in_memory != 0 ? (uint64_t)info.free_bytes : UINT64_MAX,
+                                 .total_bytes = (uint64_t)info.total_bytes,
                                  .free_files = UINT64_MAX,
-                                 .in_memory = is.in_memory != 0,
-                                 .read_only = is.read_only != 0,
+                                 .in_memory = info.in_memory != 0,
+                                 .read_only = info.read_only != 0,
                                  .in_browser = true };
     return 0;
 }
 
-static int page_ready(void *, int fd, bool to_write, unsigned ms)
+static int page_wait_ready(void *, int fd, bool to_write, unsigned ms)
 {
-    return (int)page_call(CALL_READY, fd, to_write, 0, 0, ms == SL_OS_FOR_EVER ? -1.0 : ms);
+    return (int)page_call(CALL_READY, fd, to_write, 0, 0, ms == SL_OS_NO_TIMEOUT ? -1.0 : ms);
 }
 
 /* ---- what a browser knows nothing of ---- */
@@ -193,25 +193,30 @@ static int page_fchmod(void *, int, mode_t) { return 0; }
 static int page_futimens(void *, int, const struct timespec[2]) { return 0; }
 static void page_write_back(void *, int, off_t, size_t) {}
 
-static int page_linkat(void *, int, const char *, int, const char *) { return fail(EPERM); }
-static int page_forget(void *, int, off_t, size_t) { return fail(ENOSYS); }
-static ssize_t page_volumes(void *, int, struct sl_os_volume *, size_t) { return fail(ENOSYS); }
-static int page_medium(void *, int, struct sl_os_medium *) { return fail(ENOSYS); }
-static size_t page_removable(void *, struct sl_os_removable *, size_t) { return 0; }
+static int page_linkat(void *, int, const char *, int, const char *)
+    { return fail_with_errno(EPERM); }
+static int page_drop_cache(void *, int, off_t, size_t) { return fail_with_errno(ENOSYS); }
+static ssize_t page_list_volumes(void *, int, struct sl_os_volume *, size_t)
+    { return fail_with_errno(ENOSYS); }
+static int page_identify_medium(void *, int, struct sl_os_medium *)
+    { return fail_with_errno(ENOSYS); }
+static size_t page_list_removable(void *, struct sl_os_removable *, size_t) { return 0; }
 static uint64_t page_suspended_ns(void *) { return 0; }
 
 /* There are no other programs, no terminal and no core dumps. */
-static int page_run(void *, const char *const *, struct sl_buf *) { return fail(ENOENT); }
-static int page_start(void *, const struct sl_os_start *, struct sl_os_child *)
-    { return fail(ENOENT); }
-static int page_wait(void *, int, unsigned) { return fail(ECHILD); }
-static int page_kill(void *, int) { return fail(ECHILD); }
-static ssize_t page_ask(void *, const char *, void *, size_t) { return fail(ENXIO); }
-static int page_no_dumps(void *) { return 0; }
+static int page_run_program(void *, const char *const *, struct sl_buf *)
+    { return fail_with_errno(ENOENT); }
+static int page_start_child(void *, const struct sl_os_start_args *, struct sl_os_child *)
+    { return fail_with_errno(ENOENT); }
+static int page_wait_child(void *, int, unsigned) { return fail_with_errno(ECHILD); }
+static int page_kill_child(void *, int) { return fail_with_errno(ECHILD); }
+static ssize_t page_prompt_secret(void *, const char *, void *, size_t)
+    { return fail_with_errno(ENXIO); }
+static int page_disable_dumps(void *) { return 0; }
 
 /* clang-format on */
 
-static int page_disk(void *, int, char ret[SL_OS_DISK_TEXT])
+static int page_disk_names(void *, int, char ret[SL_OS_DISK_TEXT])
 {
     ret[0] = '\0'; /* unknown */
     return 0;
@@ -219,9 +224,9 @@ static int page_disk(void *, int, char ret[SL_OS_DISK_TEXT])
 
 /* ---- time, randomness, the process ---- */
 
-static int page_clock(void *, struct timespec *ret)
+static int page_wall_clock(void *, struct timespec *ret)
 {
-    *ret = timespec_of(host_now(1));
+    *ret = timespec_from_ms(host_now(1));
     return 0;
 }
 
@@ -241,7 +246,7 @@ static int page_random(void *, void *to, size_t count)
     return 0;
 }
 
-static uint64_t page_peak_bytes(void *)
+static uint64_t page_peak_memory(void *)
 {
     return (uint64_t)__builtin_wasm_memory_size(0) << 16;
 }
@@ -272,28 +277,28 @@ const struct sl_os *sl_os_real(void)
         .linkat = page_linkat,
         .renameat = page_renameat,
         .unlinkat = page_unlinkat,
-        .list = page_list,
-        .lock = page_lock,
-        .space = page_space,
-        .forget = page_forget,
-        .disk = page_disk,
-        .volumes = page_volumes,
-        .medium = page_medium,
-        .removable = page_removable,
-        .clock = page_clock,
+        .list = page_list_folder,
+        .lock = page_lock_file,
+        .space = page_describe_file_system,
+        .drop_cache = page_drop_cache,
+        .disk_names = page_disk_names,
+        .volumes = page_list_volumes,
+        .medium = page_identify_medium,
+        .removable = page_list_removable,
+        .clock = page_wall_clock,
         .monotonic_ns = page_monotonic_ns,
         .suspended_ns = page_suspended_ns,
         .sleep_ms = page_sleep_ms,
         .random = page_random,
-        .run = page_run,
-        .start = page_start,
-        .wait = page_wait,
-        .kill = page_kill,
-        .interrupt = page_kill,
-        .ask = page_ask,
-        .ready = page_ready,
-        .no_dumps = page_no_dumps,
-        .peak_bytes = page_peak_bytes,
+        .run = page_run_program,
+        .start = page_start_child,
+        .wait = page_wait_child,
+        .kill = page_kill_child,
+        .interrupt = page_kill_child,
+        .prompt_secret = page_prompt_secret,
+        .wait_ready = page_wait_ready,
+        .disable_dumps = page_disable_dumps,
+        .peak_bytes = page_peak_memory,
         .exit = page_exit,
     };
     return &page;

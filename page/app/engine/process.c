@@ -31,21 +31,21 @@ EXPORT(page_main) int page_main(char *arguments, int count)
 
 /* ---- SIGINT is the only signal that ever arrives ---- */
 
-static void (*volatile on_interrupt)(int);
+static void (*volatile sigint_handler)(int);
 
 void (*signal(int number, void (*handler)(int)))(int)
 {
-    void (*before)(int) = number == SIGINT ? on_interrupt : SIG_DFL;
+    void (*old_handler)(int) = number == SIGINT ? sigint_handler : SIG_DFL;
 
     if (number == SIGINT)
-        on_interrupt = handler;
-    return before;
+        sigint_handler = handler;
+    return old_handler;
 }
 
 int sigaction(int number, const struct sigaction *action, struct sigaction *old)
 {
     if (old != NULL)
-        *old = (struct sigaction){ .sa_handler = number == SIGINT ? on_interrupt : SIG_DFL };
+        *old = (struct sigaction){ .sa_handler = number == SIGINT ? sigint_handler : SIG_DFL };
     if (action != NULL)
         (void)signal(number, action->sa_handler);
     return 0;
@@ -60,7 +60,7 @@ int raise(int)
 /* Runs as a thread of its own. A Stop that comes before the handler is installed waits for it. */
 EXPORT(page_interrupt) void page_interrupt(void)
 {
-    while (on_interrupt == SIG_DFL)
+    while (sigint_handler == SIG_DFL)
         (void)page_call(CALL_SLEEP, 0, 0, 0, 0, 10);
-    on_interrupt(SIGINT);
+    sigint_handler(SIGINT);
 }

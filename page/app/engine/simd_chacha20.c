@@ -9,39 +9,39 @@
 #include <string.h>
 #include <wasm_simd128.h>
 
-#define STEP_BYTES 256u
-#define COUNTER    12 /* the word of the state that counts blocks */
-#define INLINE     static inline __attribute__((always_inline))
+#define STEP_BYTES    256u
+#define COUNTER_INDEX 12 /* the word of the state that counts blocks */
+#define INLINE        static inline __attribute__((always_inline))
 
 /* One word of the state, in each of four blocks. */
-typedef uint32_t lanes __attribute__((vector_size(16), aligned(1), may_alias));
+typedef uint32_t u32x4 __attribute__((vector_size(16), aligned(1), may_alias));
 
-INLINE lanes rotate(lanes v, int bits)
+INLINE u32x4 rotate_left(u32x4 v, int bits)
 {
     if (bits == 16)
-        return (lanes)wasm_i16x8_shuffle((v128_t)v, (v128_t)v, 1, 0, 3, 2, 5, 4, 7, 6);
+        return (u32x4)wasm_i16x8_shuffle((v128_t)v, (v128_t)v, 1, 0, 3, 2, 5, 4, 7, 6);
     return v << bits | v >> (32 - bits);
 }
 
-INLINE void quarter_round(lanes x[16], int a, int b, int c, int d)
+INLINE void quarter_round(u32x4 x[16], int a, int b, int c, int d)
 {
     x[a] += x[b];
-    x[d] = rotate(x[d] ^ x[a], 16);
+    x[d] = rotate_left(x[d] ^ x[a], 16);
     x[c] += x[d];
-    x[b] = rotate(x[b] ^ x[c], 12);
+    x[b] = rotate_left(x[b] ^ x[c], 12);
     x[a] += x[b];
-    x[d] = rotate(x[d] ^ x[a], 8);
+    x[d] = rotate_left(x[d] ^ x[a], 8);
     x[c] += x[d];
-    x[b] = rotate(x[b] ^ x[c], 7);
+    x[b] = rotate_left(x[b] ^ x[c], 7);
 }
 
 /* Transposes four words of four blocks, and adds them to the text. A block is four vectors. */
-INLINE void add_words(const lanes x[4], const lanes *in, lanes *out)
+INLINE void xor_keystream(const u32x4 x[4], const u32x4 *in, u32x4 *out)
 {
-    const lanes low01 = __builtin_shufflevector(x[0], x[1], 0, 4, 1, 5);
-    const lanes low23 = __builtin_shufflevector(x[2], x[3], 0, 4, 1, 5);
-    const lanes high01 = __builtin_shufflevector(x[0], x[1], 2, 6, 3, 7);
-    const lanes high23 = __builtin_shufflevector(x[2], x[3], 2, 6, 3, 7);
+    const u32x4 low01 = __builtin_shufflevector(x[0], x[1], 0, 4, 1, 5);
+    const u32x4 low23 = __builtin_shufflevector(x[2], x[3], 0, 4, 1, 5);
+    const u32x4 high01 = __builtin_shufflevector(x[0], x[1], 2, 6, 3, 7);
+    const u32x4 high23 = __builtin_shufflevector(x[2], x[3], 2, 6, 3, 7);
 
     out[0] = in[0] ^ __builtin_shufflevector(low01, low23, 0, 1, 4, 5);
     out[4] = in[4] ^ __builtin_shufflevector(low01, low23, 2, 3, 6, 7);
@@ -49,14 +49,15 @@ INLINE void add_words(const lanes x[4], const lanes *in, lanes *out)
     out[12] = in[12] ^ __builtin_shufflevector(high01, high23, 2, 3, 6, 7);
 }
 
-INLINE void four_blocks(const uint32_t state[16], uint32_t block, const uint8_t *in, uint8_t *out)
+INLINE void encrypt_four_blocks(const uint32_t state[16], uint32_t block, const uint8_t *in,
+                                uint8_t *out)
 {
-    const lanes counters = (lanes){ 0, 1, 2, 3 } + block;
-    lanes x[16];
+    const u32x4 counters = (u32x4){ 0, 1, 2, 3 } + block;
+    u32x4 x[16];
 
 #pragma unroll
     for (int i = 0; i < 16; i++)
-        x[i] = i == COUNTER ? counters : (lanes){ 0 } + state[i];
+        x[i] = i == COUNTER_INDEX ? counters : (u32x4){ 0 } + state[i];
     for (int round = 0; round < 20; round += 2) {
         quarter_round(x, 0, 4, 8, 12);
         quarter_round(x, 1, 5, 9, 13);
@@ -69,10 +70,10 @@ INLINE void four_blocks(const uint32_t state[16], uint32_t block, const uint8_t 
     }
 #pragma unroll
     for (int i = 0; i < 16; i++)
-        x[i] += i == COUNTER ? counters : (lanes){ 0 } + state[i];
+        x[i] += i == COUNTER_INDEX ? counters : (u32x4){ 0 } + state[i];
 #pragma unroll
     for (size_t i = 0; i < 4; i++)
-        add_words(x + 4 * i, (const lanes *)in + i, (lanes *)out + i);
+        xor_keystream(x + 4 * i, (const u32x4 *)in + i, (u32x4 *)out + i);
 }
 
 /* NOLINTBEGIN: the linker's names */
@@ -91,7 +92,7 @@ int __wrap_crypto_stream_chacha20_ietf_xor_ic(uint8_t *out, const uint8_t *in,
     memcpy(state + 13, nonce, 12);
     /* libsodium refuses a counter that would overflow, so that case is left to it. */
     for (; len >= STEP_BYTES && block <= UINT32_MAX - 4; block += 4) {
-        four_blocks(state, block, in, out);
+        encrypt_four_blocks(state, block, in, out);
         len -= STEP_BYTES;
         in += STEP_BYTES;
         out += STEP_BYTES;

@@ -11,32 +11,32 @@
  * and then with those of its high half. */
 #define TABLE_BYTES 32
 
-static v128_t multiply(const unsigned char *table, v128_t in)
+static v128_t gf_multiply_vector(const unsigned char *table, v128_t in)
 {
-    const v128_t half = wasm_i8x16_splat(15);
+    const v128_t nibble_mask = wasm_i8x16_splat(15);
 
-    return wasm_i8x16_swizzle(wasm_v128_load(table), in & half) ^
-           wasm_i8x16_swizzle(wasm_v128_load(table + 16), wasm_u16x8_shr(in, 4) & half);
+    return wasm_i8x16_swizzle(wasm_v128_load(table), in & nibble_mask) ^
+           wasm_i8x16_swizzle(wasm_v128_load(table + 16), wasm_u16x8_shr(in, 4) & nibble_mask);
 }
 
 static void encode_row(int len, int k, const unsigned char *tables, unsigned char **data,
                        unsigned char *out)
 {
-    int at = 0;
+    int offset = 0;
 
-    for (; at + 16 <= len; at += 16) {
+    for (; offset + 16 <= len; offset += 16) {
         v128_t sum = wasm_i8x16_splat(0);
         for (ptrdiff_t i = 0; i < k; i++)
-            sum ^= multiply(tables + TABLE_BYTES * i, wasm_v128_load(data[i] + at));
-        wasm_v128_store(out + at, sum);
+            sum ^= gf_multiply_vector(tables + TABLE_BYTES * i, wasm_v128_load(data[i] + offset));
+        wasm_v128_store(out + offset, sum);
     }
-    for (; at < len; at++) {
+    for (; offset < len; offset++) {
         unsigned char sum = 0;
         for (ptrdiff_t i = 0; i < k; i++) {
             const unsigned char *table = tables + TABLE_BYTES * i;
-            sum ^= table[data[i][at] & 15] ^ table[16 + (data[i][at] >> 4)];
+            sum ^= table[data[i][offset] & 15] ^ table[16 + (data[i][offset] >> 4)];
         }
-        out[at] = sum;
+        out[offset] = sum;
     }
 }
 

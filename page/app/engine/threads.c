@@ -12,7 +12,7 @@
 #include "host.h"
 
 #define STACK_BYTES ((size_t)2 << 20)
-#define FOR_EVER    (-1.0)
+#define NO_TIMEOUT  (-1.0)
 
 IMPORT(call)
 double host_call(int call, intptr_t a, intptr_t b, intptr_t c, intptr_t d, double number);
@@ -26,16 +26,16 @@ __attribute__((noinline)) double page_call(enum page_call call, intptr_t a, intp
                                            intptr_t d, double number)
 {
     const uintptr_t stack = stackSave();
-    const int before = errno;
-    const double answer = host_call(call, a, b, c, d, number);
+    const int saved_errno = errno;
+    const double result = host_call(call, a, b, c, d, number);
 
     stackRestore(stack);
-    errno = answer < 0 ? (int)-answer : before;
-    return answer < 0 ? -1 : answer;
+    errno = result < 0 ? (int)-result : saved_errno;
+    return result < 0 ? -1 : result;
 }
 
 /* Until host_wake(address), or for `ms`. */
-static void sleep_on(const void *address, double ms)
+static void sleep_until_woken(const void *address, double ms)
 {
     (void)page_call(CALL_SLEEP, (intptr_t)address, 0, 0, 0, ms);
 }
@@ -43,7 +43,7 @@ static void sleep_on(const void *address, double ms)
 /* ---- threads ---- */
 
 struct thread {
-    void *(*work)(void *);
+    void *(*routine)(void *);
     void *argument, *result;
     char *stack;
     volatile bool ended;
@@ -51,12 +51,12 @@ struct thread {
 
 EXPORT(page_thread) void page_thread(struct thread *t)
 {
-    t->result = t->work(t->argument);
+    t->result = t->routine(t->argument);
     t->ended = true;
     host_wake(t);
 }
 
-int pthread_create(pthread_t *ret, const pthread_attr_t *, void *(*work)(void *), void *argument)
+int pthread_create(pthread_t *ret, const pthread_attr_t *, void *(*routine)(void *), void *argument)
 {
     struct thread *t = malloc(sizeof *t);
     char *stack = aligned_alloc(16, STACK_BYTES);
@@ -66,7 +66,7 @@ int pthread_create(pthread_t *ret, const pthread_attr_t *, void *(*work)(void *)
         free(stack);
         return EAGAIN;
     }
-    *t = (struct thread){ .work = work, .argument = argument, .stack = stack };
+    *t = (struct thread){ .routine = routine, .argument = argument, .stack = stack };
     host_spawn(t, stack + STACK_BYTES);
     *ret = (pthread_t)t;
     return 0;
@@ -77,7 +77,7 @@ int pthread_join(pthread_t thread, void **ret)
     struct thread *t = (struct thread *)thread;
 
     while (!t->ended)
-        sleep_on(t, FOR_EVER);
+        sleep_until_woken(t, NO_TIMEOUT);
     if (ret != NULL)
         *ret = t->result;
     free(t->stack);
@@ -92,11 +92,11 @@ int pthread_attr_setstacksize(pthread_attr_t *, size_t bytes)
 
 /* ---- mutexes: a thread may hold one while it is suspended ---- */
 
-enum { FREE, HELD, AWAITED };
+enum { UNLOCKED, LOCKED, CONTENDED };
 
 int pthread_mutex_init(pthread_mutex_t *mutex, const pthread_mutexattr_t *)
 {
-    *(int *)mutex = FREE;
+    *(int *)mutex = UNLOCKED;
     return 0;
 }
 
@@ -104,11 +104,11 @@ int pthread_mutex_lock(pthread_mutex_t *mutex)
 {
     volatile int *state = (int *)mutex;
 
-    while (*state != FREE) {
-        *state = AWAITED;
-        sleep_on(mutex, FOR_EVER);
+    while (*state != UNLOCKED) {
+        *state = CONTENDED;
+        sleep_until_woken(mutex, NO_TIMEOUT);
     }
-    *state = HELD;
+    *state = LOCKED;
     return 0;
 }
 
@@ -116,34 +116,34 @@ int pthread_mutex_unlock(pthread_mutex_t *mutex)
 {
     int *state = (int *)mutex;
 
-    if (*state == AWAITED)
+    if (*state == CONTENDED)
         host_wake(mutex);
-    *state = FREE;
+    *state = UNLOCKED;
     return 0;
 }
 
 /* ---- condition variables: only their addresses are used ---- */
 
-static int wait_for(pthread_cond_t *condition, pthread_mutex_t *mutex, double ms)
+static int wait_on_condition(pthread_cond_t *condition, pthread_mutex_t *mutex, double ms)
 {
     (void)pthread_mutex_unlock(mutex);
-    sleep_on(condition, ms);
+    sleep_until_woken(condition, ms);
     return pthread_mutex_lock(mutex);
 }
 
 int pthread_cond_wait(pthread_cond_t *condition, pthread_mutex_t *mutex)
 {
-    return wait_for(condition, mutex, FOR_EVER);
+    return wait_on_condition(condition, mutex, NO_TIMEOUT);
 }
 
 int pthread_cond_timedwait(pthread_cond_t *condition, pthread_mutex_t *mutex,
-                           const struct timespec *until)
+                           const struct timespec *deadline)
 {
-    const double end = (double)until->tv_sec * 1e3 + (double)until->tv_nsec / 1e6;
-    const double left = end - host_now(0);
+    const double deadline_ms = (double)deadline->tv_sec * 1e3 + (double)deadline->tv_nsec / 1e6;
+    const double remaining_ms = deadline_ms - host_now(0);
 
-    (void)wait_for(condition, mutex, left > 0 ? left : 0);
-    return host_now(0) >= end ? ETIMEDOUT : 0;
+    (void)wait_on_condition(condition, mutex, remaining_ms > 0 ? remaining_ms : 0);
+    return host_now(0) >= deadline_ms ? ETIMEDOUT : 0;
 }
 
 int pthread_cond_broadcast(pthread_cond_t *condition)

@@ -13,17 +13,17 @@
 
 /* ---- commands ---- */
 
-static const char *not_in_a_browser(void)
+static const char *unavailable_help_text(void)
 {
     return "this command does not work in a browser: use the installed program\n";
 }
 
 #define UNAVAILABLE_COMMAND(name)                                                                  \
-    const char *sl_cli_##name##_page(void)                                                         \
+    const char *sl_cmd_##name##_help(void)                                                         \
     {                                                                                              \
-        return not_in_a_browser();                                                                 \
+        return unavailable_help_text();                                                            \
     }                                                                                              \
-    sl_rc sl_cli_##name(struct sl_cli *, struct sl_err *err)                                       \
+    sl_rc sl_cmd_##name(struct sl_cli *, struct sl_err *err)                                       \
     {                                                                                              \
         (void)sl_fail(err, SL_E_REFUSED,                                                           \
                       "'" #name "' does not work in a browser: use the installed program");        \
@@ -39,7 +39,7 @@ UNAVAILABLE_COMMAND(web)
 
 /* ---- keepers on servers: they count as away ---- */
 
-sl_rc sl_no_servers(sl_rc rc, struct sl_err *err)
+sl_rc sl_no_servers_fail(sl_rc rc, struct sl_err *err)
 {
     (void)sl_fail(err, rc, "a page in a browser cannot reach servers");
     return rc == SL_E_REFUSED ? sl_fail_kind(err, rc, "not-in-browser") : rc;
@@ -47,12 +47,12 @@ sl_rc sl_no_servers(sl_rc rc, struct sl_err *err)
 
 /* ---- advice for Debian, which nobody can follow in a browser ---- */
 
-enum sl_cage_trouble sl_cage_try(const struct sl_os *)
+enum sl_media_sandbox_status sl_media_sandbox_check(const struct sl_os *)
 {
-    return SL_CAGE_NO_BWRAP;
+    return SL_MEDIA_SANDBOX_NO_BWRAP;
 }
 
-const char *sl_cage_words(enum sl_cage_trouble)
+const char *sl_media_sandbox_status_text(enum sl_media_sandbox_status)
 {
     return "a page in a browser cannot run FFmpeg";
 }
@@ -60,11 +60,11 @@ const char *sl_cage_words(enum sl_cage_trouble)
 /* No page can ever lock memory, so this is no warning. The threat model says it too. */
 void sl_warn_unlocked(struct sl *sl)
 {
-    static bool told;
+    static bool reported;
 
-    if (!told && !sl_secret_is_locked())
-        sl_tell(sl, SL_SAY_INFO, "a browser cannot lock memory: keys may be swapped to disk");
-    told = told || !sl_secret_is_locked();
+    if (!reported && !sl_secret_memory_is_locked())
+        sl_log(sl, SL_SAY_INFO, "a browser cannot lock memory: keys may be swapped to disk");
+    reported = reported || !sl_secret_memory_is_locked();
 }
 
 /* ---- what meson fills in for the installed program ---- */

@@ -10,62 +10,64 @@
 #include <string.h>
 #include <sys/mman.h>
 
-#define LARGE_PAGE ((size_t)2 << 20) /* of x86-64 and most of arm64 */
+#define HUGE_PAGE_BYTES ((size_t)2 << 20) /* of x86-64 and most of arm64 */
 
 static size_t round_up(size_t bytes, size_t unit)
 {
     return (bytes + unit - 1) / unit * unit;
 }
 
-void *sl_pages_new(size_t bytes)
+void *sl_aligned_alloc(size_t bytes)
 {
-    size_t align = bytes < LARGE_PAGE ? SL_PAGE_BYTES : LARGE_PAGE;
+    size_t align = bytes < HUGE_PAGE_BYTES ? SL_PAGE_BYTES : HUGE_PAGE_BYTES;
 
-    if (bytes > SIZE_MAX - LARGE_PAGE)
+    if (bytes > SIZE_MAX - HUGE_PAGE_BYTES)
         return NULL;
     void *at = aligned_alloc(align, round_up(bytes, align));
-    if (at != NULL && align == LARGE_PAGE) /* a wish: without them it is only slower */
-        (void)madvise(at, (bytes + LARGE_PAGE / 2) / LARGE_PAGE * LARGE_PAGE, MADV_HUGEPAGE);
+    if (at != NULL && align == HUGE_PAGE_BYTES) /* a wish: without them it is only slower */
+        (void)madvise(at, (bytes + HUGE_PAGE_BYTES / 2) / HUGE_PAGE_BYTES * HUGE_PAGE_BYTES,
+                      MADV_HUGEPAGE);
     return at;
 }
 
-void *sl_pages_new_small(size_t bytes)
+void *sl_aligned_alloc_small_pages(size_t bytes)
 {
-    uint8_t *at = sl_pages_new(bytes);
+    uint8_t *at = sl_aligned_alloc(bytes);
 
     if (at != NULL)
         (void)madvise(at, round_up(bytes, SL_PAGE_BYTES), MADV_NOHUGEPAGE);
     return at;
 }
 
-void sl_pages_drop(uint8_t *at, size_t bytes)
+void sl_aligned_release_pages(uint8_t *at, size_t bytes)
 {
-    const size_t before = round_up((uintptr_t)at, SL_PAGE_BYTES) - (uintptr_t)at;
+    const size_t unaligned = round_up((uintptr_t)at, SL_PAGE_BYTES) - (uintptr_t)at;
 
-    if (bytes >= before + SL_PAGE_BYTES)
-        (void)madvise(at + before, (bytes - before) / SL_PAGE_BYTES * SL_PAGE_BYTES, MADV_DONTNEED);
+    if (bytes >= unaligned + SL_PAGE_BYTES)
+        (void)madvise(at + unaligned, (bytes - unaligned) / SL_PAGE_BYTES * SL_PAGE_BYTES,
+                      MADV_DONTNEED);
 }
 
-void sl_pages_forget(uint8_t *at, size_t bytes)
+void sl_aligned_wipe_and_release(uint8_t *at, size_t bytes)
 {
     if (bytes == 0)
         return;
     explicit_bzero(at, bytes); /* the system does not wipe what it gets back */
-    sl_pages_drop(at, bytes);
+    sl_aligned_release_pages(at, bytes);
 }
 
 /* Packs and shards go back to the system when they are freed. Else the heap keeps them, in holes
  * that the next journey cannot use. */
-void sl_pages_thrift(bool little)
+void sl_memory_tune_malloc(bool low_memory)
 {
-    const int large = little ? 128 << 10 : 2 << 20;
+    const int mmap_threshold = low_memory ? 128 << 10 : 2 << 20;
 
     (void)mallopt(M_ARENA_MAX, 2); /* each takes 64 MiB of addresses, which may be limited */
-    (void)mallopt(M_MMAP_THRESHOLD, large);
-    (void)mallopt(M_TRIM_THRESHOLD, 2 * large); /* what glibc would choose with that */
+    (void)mallopt(M_MMAP_THRESHOLD, mmap_threshold);
+    (void)mallopt(M_TRIM_THRESHOLD, 2 * mmap_threshold); /* what glibc would choose with that */
 }
 
-void sl_pages_return(void)
+void sl_memory_trim_heap(void)
 {
     (void)malloc_trim(0);
 }

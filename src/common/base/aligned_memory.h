@@ -13,26 +13,26 @@
 /* alignment of addresses and lengths that satisfies O_DIRECT everywhere */
 #define SL_PAGE_BYTES 4096u
 
-struct sl_pages { /* a borrowed region of aligned memory */
+struct sl_aligned_memory { /* a borrowed region of aligned memory */
     uint8_t *at;
     size_t bytes; /* a multiple of SL_PAGE_BYTES */
 };
 
 /* Allocates `bytes` of memory, aligned to at least SL_PAGE_BYTES, in huge pages if available. The
  * caller passes it to free(). Returns NULL if out of memory. */
-void *sl_pages_new(size_t bytes);
+void *sl_aligned_alloc(size_t bytes);
 
-/* Like sl_pages_new() without huge pages, so that memory is committed and released in units of 4
- * KiB instead of 2 MiB. */
-void *sl_pages_new_small(size_t bytes);
+/* Like sl_aligned_alloc() without huge pages, so that memory is committed and released in units of
+ * 4 KiB instead of 2 MiB. */
+void *sl_aligned_alloc_small_pages(size_t bytes);
 
 /* Releases the physical pages of any heap range that held no secret. Its content may be lost. */
-void sl_pages_drop(uint8_t *at, size_t bytes);
+void sl_aligned_release_pages(uint8_t *at, size_t bytes);
 /* Zeroes any heap range and releases its physical pages until it is used again. */
-void sl_pages_forget(uint8_t *at, size_t bytes);
+void sl_aligned_wipe_and_release(uint8_t *at, size_t bytes);
 
-/* Tunes how malloc returns memory to the system; call it from main(). With `little`, malloc returns
- * as much as possible, at the cost of more system calls. */
-void sl_pages_thrift(bool little);
+/* Tunes how malloc returns memory to the system; call it from main(). With `low_memory`, malloc
+ * returns as much as possible, at the cost of more system calls. */
+void sl_memory_tune_malloc(bool low_memory);
 /* Returns free heap memory to the system after many small frees, so that packs can use it. */
-void sl_pages_return(void);
+void sl_memory_trim_heap(void);

@@ -11,7 +11,7 @@
 
 #include "base/message.h"
 
-struct sl_amount sl_amount_of(uint64_t bytes)
+struct sl_amount sl_amount_format(uint64_t bytes)
 {
     static const char *const unit[] = { "kB", "MB", "GB", "TB", "PB", "EB" };
     struct sl_amount a;
@@ -30,44 +30,44 @@ struct sl_amount sl_amount_of(uint64_t bytes)
 }
 
 /* `first` has its number, in the form that goes with it. */
-static struct sl_count with_entries(const char *first, uint64_t entries)
+static struct sl_amount_count append_entry_count(const char *count_text, uint64_t entries)
 {
-    struct sl_count c;
-    char second[48];
+    struct sl_amount_count c;
+    char entries_text[48];
 
-    (void)snprintf(second, sizeof second, N_("%" PRIu64 " entry", "%" PRIu64 " entries", entries),
-                   entries);
-    if (first[0] != '\0' && entries > 0)
-        (void)snprintf(c.text, sizeof c.text, _("%s and %s"), first, second);
+    (void)snprintf(entries_text, sizeof entries_text,
+                   N_("%" PRIu64 " entry", "%" PRIu64 " entries", entries), entries);
+    if (count_text[0] != '\0' && entries > 0)
+        (void)snprintf(c.text, sizeof c.text, _("%s and %s"), count_text, entries_text);
     else
         (void)snprintf(c.text, sizeof c.text, "%s",
-                       first[0] != '\0' ? first
-                       : entries > 0    ? second
-                                        : _("nothing"));
+                       count_text[0] != '\0' ? count_text
+                       : entries > 0         ? entries_text
+                                             : _("nothing"));
     return c;
 }
 
-struct sl_count sl_shards_of(uint64_t shards, uint64_t entries)
+struct sl_amount_count sl_amount_format_shards(uint64_t shards, uint64_t entries)
 {
-    char first[48] = "";
+    char text[48] = "";
 
     if (shards > 0)
-        (void)snprintf(first, sizeof first, N_("%" PRIu64 " shard", "%" PRIu64 " shards", shards),
+        (void)snprintf(text, sizeof text, N_("%" PRIu64 " shard", "%" PRIu64 " shards", shards),
                        shards);
-    return with_entries(first, entries);
+    return append_entry_count(text, entries);
 }
 
-struct sl_count sl_packs_of(uint64_t packs, uint64_t entries)
+struct sl_amount_count sl_amount_format_packs(uint64_t packs, uint64_t entries)
 {
-    char first[48] = "";
+    char text[48] = "";
 
     if (packs > 0)
-        (void)snprintf(first, sizeof first, N_("%" PRIu64 " pack", "%" PRIu64 " packs", packs),
+        (void)snprintf(text, sizeof text, N_("%" PRIu64 " pack", "%" PRIu64 " packs", packs),
                        packs);
-    return with_entries(first, entries);
+    return append_entry_count(text, entries);
 }
 
-bool sl_utc_of(int64_t seconds, struct sl_utc *ret)
+bool sl_utc_from_unix(int64_t seconds, struct sl_utc *ret)
 {
     time_t when = (time_t)seconds;
     struct tm tm;

@@ -8,33 +8,33 @@
 
 static const char ALPHABET[65] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
-size_t sl_base64_write(struct sl_view in, char *out)
+size_t sl_base64_encode(struct sl_view in, char *out)
 {
     uint32_t bits = 0;
-    unsigned held = 0;
-    size_t made = 0;
+    unsigned bit_count = 0;
+    size_t written = 0;
 
     for (size_t i = 0; i < in.len; i++) {
         bits = (bits & 0xffu) << 8 | in.at[i];
-        for (held += 8; held >= 6; held -= 6)
-            out[made++] = ALPHABET[bits >> (held - 6) & 63u];
+        for (bit_count += 8; bit_count >= 6; bit_count -= 6)
+            out[written++] = ALPHABET[bits >> (bit_count - 6) & 63u];
     }
-    if (held > 0)
-        out[made++] = ALPHABET[bits << (6 - held) & 63u];
-    return made;
+    if (bit_count > 0)
+        out[written++] = ALPHABET[bits << (6 - bit_count) & 63u];
+    return written;
 }
 
-size_t sl_base64_write_padded(struct sl_view in, char *out)
+size_t sl_base64_encode_padded(struct sl_view in, char *out)
 {
-    size_t made = sl_base64_write(in, out);
+    size_t written = sl_base64_encode(in, out);
 
-    while (made % 4 != 0)
-        out[made++] = '=';
-    return made;
+    while (written % 4 != 0)
+        out[written++] = '=';
+    return written;
 }
 
 /* 0..63, or 64 for a character that is none of ours. */
-static uint32_t value_of(uint8_t c)
+static uint32_t decode_character(uint8_t c)
 {
     if (c >= 'A' && c <= 'Z')
         return c - (uint32_t)'A';
@@ -47,37 +47,37 @@ static uint32_t value_of(uint8_t c)
     return c == '/' ? 63 : 64;
 }
 
-bool sl_base64_read(struct sl_view text, uint8_t *out, size_t *ret_bytes)
+bool sl_base64_decode(struct sl_view text, uint8_t *out, size_t *ret_bytes)
 {
     uint32_t bits = 0;
-    unsigned held = 0;
-    size_t made = 0;
+    unsigned bit_count = 0;
+    size_t written = 0;
 
     for (size_t i = 0; i < text.len; i++) {
-        uint32_t value = value_of(text.at[i]);
+        uint32_t value = decode_character(text.at[i]);
         if (value > 63)
             return false;
         bits = (bits & 0xffffu) << 6 | value;
-        held += 6;
-        if (held >= 8) {
-            held -= 8;
-            out[made++] = (uint8_t)(bits >> held);
+        bit_count += 6;
+        if (bit_count >= 8) {
+            bit_count -= 8;
+            out[written++] = (uint8_t)(bits >> bit_count);
         }
     }
     /* Six bits over: a lone character, which holds no byte. Else what is over must be zero. */
-    if (held == 6 || (bits & ((1u << held) - 1u)) != 0)
+    if (bit_count == 6 || (bits & ((1u << bit_count) - 1u)) != 0)
         return false;
-    *ret_bytes = made;
+    *ret_bytes = written;
     return true;
 }
 
-bool sl_base64_read_padded(struct sl_view text, uint8_t *out, size_t room, size_t *ret_bytes)
+bool sl_base64_decode_padded(struct sl_view text, uint8_t *out, size_t capacity, size_t *ret_bytes)
 {
-    struct sl_view bare = text;
+    struct sl_view unpadded = text;
 
     if (text.len % 4 != 0)
         return false;
-    for (int i = 0; i < 2 && bare.len > 0 && bare.at[bare.len - 1] == '='; i++)
-        bare.len--;
-    return bare.len * 3 / 4 <= room && sl_base64_read(bare, out, ret_bytes);
+    for (int i = 0; i < 2 && unpadded.len > 0 && unpadded.at[unpadded.len - 1] == '='; i++)
+        unpadded.len--;
+    return unpadded.len * 3 / 4 <= capacity && sl_base64_decode(unpadded, out, ret_bytes);
 }

@@ -10,8 +10,8 @@
 
 #include "base/message.h"
 
-#define BUF_FIRST_CAP 256u
-#define GROW_FIRST    64u /* things */
+#define BUF_FIRST_CAP   256u
+#define ARRAY_FIRST_CAP 64u /* things */
 
 struct sl_view sl_view_of(const char *text)
 {
@@ -55,8 +55,8 @@ struct sl_view sl_cur_take(struct sl_cur *c, size_t len)
 {
     struct sl_view out = { 0 };
 
-    if (c->spoilt || len > c->left) {
-        c->spoilt = true;
+    if (c->failed || len > c->left) {
+        c->failed = true;
         return out;
     }
     if (len == 0)
@@ -71,7 +71,7 @@ struct sl_cur sl_cur_part(struct sl_cur *c, size_t len)
 {
     struct sl_view in = sl_cur_take(c, len);
 
-    return (struct sl_cur){ .at = in.at, .left = in.len, .spoilt = c->spoilt };
+    return (struct sl_cur){ .at = in.at, .left = in.len, .failed = c->failed };
 }
 
 void sl_cur_copy(struct sl_cur *c, uint8_t *out, size_t len)
@@ -83,7 +83,7 @@ void sl_cur_copy(struct sl_cur *c, uint8_t *out, size_t len)
         memcpy(out, in.at, len);
 }
 
-static uint64_t read_le(struct sl_cur *c, size_t width)
+static uint64_t read_little_endian(struct sl_cur *c, size_t width)
 {
     struct sl_view in = sl_cur_take(c, width);
     uint64_t value = 0;
@@ -95,27 +95,27 @@ static uint64_t read_le(struct sl_cur *c, size_t width)
 
 uint8_t sl_cur_u8(struct sl_cur *c)
 {
-    return (uint8_t)read_le(c, 1);
+    return (uint8_t)read_little_endian(c, 1);
 }
 
 uint16_t sl_cur_u16(struct sl_cur *c)
 {
-    return (uint16_t)read_le(c, 2);
+    return (uint16_t)read_little_endian(c, 2);
 }
 
 uint32_t sl_cur_u32(struct sl_cur *c)
 {
-    return (uint32_t)read_le(c, 4);
+    return (uint32_t)read_little_endian(c, 4);
 }
 
 uint64_t sl_cur_u64(struct sl_cur *c)
 {
-    return read_le(c, 8);
+    return read_little_endian(c, 8);
 }
 
 bool sl_cur_done(const struct sl_cur *c)
 {
-    return !c->spoilt && c->left == 0;
+    return !c->failed && c->left == 0;
 }
 
 struct sl_buf sl_buf_upto(size_t limit)
@@ -125,19 +125,19 @@ struct sl_buf sl_buf_upto(size_t limit)
 
 /* Names, bodies and manifests pass through buffers, and whoever seizes the machine reads freed
  * memory as easily as any other. All of it, because `len` may have been set back. */
-static void wipe(struct sl_buf *b)
+static void wipe_buffer(struct sl_buf *b)
 {
     if (b->at != NULL)
         explicit_bzero(b->at, b->cap);
 }
 
-static sl_rc make_room(struct sl_buf *b, size_t need, struct sl_err *err)
+static sl_rc grow_buffer(struct sl_buf *b, size_t needed, struct sl_err *err)
 {
     size_t cap = b->cap > 0 ? b->cap : BUF_FIRST_CAP;
 
-    while (cap < need) {
+    while (cap < needed) {
         if (__builtin_mul_overflow(cap, 2u, &cap))
-            cap = need;
+            cap = needed;
     }
     if (cap > b->limit)
         cap = b->limit;
@@ -146,7 +146,7 @@ static sl_rc make_room(struct sl_buf *b, size_t need, struct sl_err *err)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), cap);
     if (b->len > 0)
         memcpy(grown, b->at, b->len);
-    wipe(b);
+    wipe_buffer(b);
     free(b->at);
     b->at = grown;
     b->cap = cap;
@@ -155,17 +155,17 @@ static sl_rc make_room(struct sl_buf *b, size_t need, struct sl_err *err)
 
 sl_rc sl_buf_put(struct sl_buf *b, struct sl_view in, struct sl_err *err)
 {
-    size_t need = 0;
+    size_t needed = 0;
 
-    if (__builtin_add_overflow(b->len, in.len, &need) || need > b->limit)
+    if (__builtin_add_overflow(b->len, in.len, &needed) || needed > b->limit)
         return sl_fail(err, SL_E_BROKEN,
                        _("the data is too large for Safelight: it exceeds the limit of %zu bytes"),
                        b->limit);
-    if (need > b->cap)
-        SL_TRY(make_room(b, need, err));
+    if (needed > b->cap)
+        SL_TRY(grow_buffer(b, needed, err));
     if (in.len > 0)
         memcpy(b->at + b->len, in.at, in.len);
-    b->len = need;
+    b->len = needed;
     return SL_OK;
 }
 
@@ -176,23 +176,24 @@ struct sl_view sl_buf_view(const struct sl_buf *b)
 
 void sl_buf_clear(struct sl_buf *b)
 {
-    wipe(b);
+    wipe_buffer(b);
     free(b->at);
     *b = (struct sl_buf){ .limit = b->limit };
 }
 
-sl_rc sl_grow(void **at, size_t count, size_t *room, size_t size, struct sl_err *err)
+sl_rc sl_array_grow(void **array, size_t count, size_t *capacity, size_t size, struct sl_err *err)
 {
-    size_t more = *room > 0 ? *room : GROW_FIRST / 2, bytes = 0;
+    size_t new_capacity = *capacity > 0 ? *capacity : ARRAY_FIRST_CAP / 2, bytes = 0;
 
-    if (*at != NULL && count < *room)
+    if (*array != NULL && count < *capacity)
         return SL_OK;
-    bool fits =
-        !__builtin_mul_overflow(more, 2u, &more) && !__builtin_mul_overflow(more, size, &bytes);
-    void *grown = fits ? realloc(*at, bytes) : NULL;
+    bool fits = !__builtin_mul_overflow(new_capacity, 2u, &new_capacity) &&
+                !__builtin_mul_overflow(new_capacity, size, &bytes);
+    void *grown = fits ? realloc(*array, bytes) : NULL;
     if (grown == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu items"), more);
-    *at = grown;
-    *room = more;
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu items"),
+                       new_capacity);
+    *array = grown;
+    *capacity = new_capacity;
     return SL_OK;
 }

@@ -33,13 +33,13 @@ struct sl_buf {
     size_t len, cap, limit;
 };
 
-/* A read past the end sets `spoilt` permanently, and every later read returns zeros. A decoder can
+/* A read past the end sets `failed` permanently, and every later read returns zeros. A decoder can
  * therefore read its fields one per line and call sl_cur_done() once, before it trusts any of
  * them. */
 struct sl_cur {
     const uint8_t *at;
     size_t left;
-    bool spoilt;
+    bool failed;
 };
 
 struct sl_cur sl_cur_over(struct sl_view in);
@@ -58,6 +58,6 @@ struct sl_view sl_buf_view(const struct sl_buf *b);
 void sl_buf_clear(struct sl_buf *b);
 
 /* Ensures capacity for one more element of `size` bytes in an array of `count` elements. When count
- * == *room, reallocates *at and doubles *room. On failure (SL_E_SYSTEM), *at and *room are
- * unchanged. */
-sl_rc sl_grow(void **at, size_t count, size_t *room, size_t size, struct sl_err *err);
+ * == *capacity, reallocates *array and doubles *capacity. On failure (SL_E_SYSTEM), *array and
+ * *capacity are unchanged. */
+sl_rc sl_array_grow(void **array, size_t count, size_t *capacity, size_t size, struct sl_err *err);

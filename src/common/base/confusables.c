@@ -10,13 +10,13 @@
 
 #include "base/message.h"
 
-struct
-    run { /* letters that follow each other, each as the Latin one that it looks like; '.': none */
+/* letters that follow each other, each as the Latin one that it looks like; '.': none */
+struct lookalike_range {
     uint32_t first;
-    const char *as;
+    const char *latin;
 };
 
-static const struct run RUNS[] = {
+static const struct lookalike_range LOOKALIKES[] = {
     { 0xc0, "aaaaaa.ceeeeiiii.nooooo.ouuuuy..aaaaaa.ceeeeiiii.nooooo.ouuuuy.y"
             "aaaaaaccccccccddddeeeeeeeeeegggggggghhhhiiiiiiiiii..jjkk.llllll."
             ".llnnnnnn...oooooo..rrrrrrsssssssstttt..uuuuuuuuuuuuwwyyyzzzzzz." },
@@ -26,22 +26,22 @@ static const struct run RUNS[] = {
 };
 
 /* Blanks, marks that stand on the letter before them, and what shows nothing at all. */
-static bool shows_nothing(uint32_t p)
+static bool is_space_mark_or_invisible(uint32_t point)
 {
     static const struct {
         uint32_t first, last;
-    } none[] = { { 0x00, 0x20 },     { 0x7f, 0xa0 },     { 0xad, 0xad },     { 0x300, 0x36f },
-                 { 0x61c, 0x61c },   { 0x640, 0x640 },   { 0x64b, 0x65f },   { 0x2000, 0x200f },
-                 { 0x2028, 0x202f }, { 0x205f, 0x206f }, { 0x3000, 0x3000 }, { 0xfe00, 0xfe0f },
-                 { 0xfeff, 0xfeff }, { 0x1680, 0x1680 }, { 0x2800, 0x2800 } };
+    } ranges[] = { { 0x00, 0x20 },     { 0x7f, 0xa0 },     { 0xad, 0xad },     { 0x300, 0x36f },
+                   { 0x61c, 0x61c },   { 0x640, 0x640 },   { 0x64b, 0x65f },   { 0x2000, 0x200f },
+                   { 0x2028, 0x202f }, { 0x205f, 0x206f }, { 0x3000, 0x3000 }, { 0xfe00, 0xfe0f },
+                   { 0xfeff, 0xfeff }, { 0x1680, 0x1680 }, { 0x2800, 0x2800 } };
 
-    for (size_t i = 0; i < sizeof none / sizeof *none; i++)
-        if (p >= none[i].first && p <= none[i].last)
+    for (size_t i = 0; i < sizeof ranges / sizeof *ranges; i++)
+        if (point >= ranges[i].first && point <= ranges[i].last)
             return true;
     return false;
 }
 
-uint32_t sl_persian(uint32_t point)
+uint32_t sl_confusables_to_persian(uint32_t point)
 {
     switch (point) {
     case 0x0643: return 0x06a9; /* kaf */
@@ -51,60 +51,63 @@ uint32_t sl_persian(uint32_t point)
     }
 }
 
-unsigned sl_digit(uint32_t point)
+unsigned sl_confusables_digit_value(uint32_t point)
 {
-    uint32_t persian = sl_persian(point);
+    uint32_t persian = sl_confusables_to_persian(point);
 
     if (persian >= 0x06f0 && persian <= 0x06f9)
         return persian - 0x06f0;
     return point >= '0' && point <= '9' ? point - '0' : 10;
 }
 
-static uint32_t small(uint32_t p)
+static uint32_t to_lowercase(uint32_t point)
 {
-    if ((p >= 'A' && p <= 'Z') || (p >= 0x391 && p <= 0x3a9) || (p >= 0x410 && p <= 0x42f))
-        return p + 32;
-    if (p >= 0x400 && p <= 0x40f)
-        return p + 80;
-    return sl_persian(p);
+    if ((point >= 'A' && point <= 'Z') || (point >= 0x391 && point <= 0x3a9) ||
+        (point >= 0x410 && point <= 0x42f))
+        return point + 32;
+    if (point >= 0x400 && point <= 0x40f)
+        return point + 80;
+    return sl_confusables_to_persian(point);
 }
 
 /* A capital I is an l to the eye, and an i to who reads aloud: all are one. */
-static uint32_t drawn(uint32_t p)
+static uint32_t merge_ascii_lookalikes(uint32_t point)
 {
-    if (p == 'i' || p == '1' || p == '|')
+    if (point == 'i' || point == '1' || point == '|')
         return 'l';
-    return p == '0' ? 'o' : p;
+    return point == '0' ? 'o' : point;
 }
 
-static uint32_t plain(uint32_t p)
+static uint32_t to_skeleton_character(uint32_t point)
 {
-    if (p >= 0xff01 && p <= 0xff5e) /* as wide as a Chinese letter */
-        p -= 0xfee0;
-    p = small(p);
-    for (size_t i = 0; i < sizeof RUNS / sizeof *RUNS; i++) {
-        size_t at = p - RUNS[i].first;
-        if (p >= RUNS[i].first && at < strlen(RUNS[i].as) && RUNS[i].as[at] != '.')
-            return drawn((uint32_t)RUNS[i].as[at]);
+    if (point >= 0xff01 && point <= 0xff5e) /* as wide as a Chinese letter */
+        point -= 0xfee0;
+    point = to_lowercase(point);
+    for (size_t i = 0; i < sizeof LOOKALIKES / sizeof *LOOKALIKES; i++) {
+        size_t at = point - LOOKALIKES[i].first;
+        if (point >= LOOKALIKES[i].first && at < strlen(LOOKALIKES[i].latin) &&
+            LOOKALIKES[i].latin[at] != '.')
+            return merge_ascii_lookalikes((uint32_t)LOOKALIKES[i].latin[at]);
     }
-    return drawn(p);
+    return merge_ascii_lookalikes(point);
 }
 
-void sl_alike(const char *name, char *ret)
+void sl_confusables_skeleton(const char *name, char *ret)
 {
     struct sl_view rest = sl_view_of(name);
 
     while (rest.len > 0) {
         size_t len = 0;
-        uint32_t p = sl_utf8_point(rest, &len), as = len > 0 ? plain(p) : p;
-        bool hidden = len > 0 && shows_nothing(p);
+        uint32_t point = sl_utf8_decode_char(rest, &len),
+                 mapped = len > 0 ? to_skeleton_character(point) : point;
+        bool omitted = len > 0 && is_space_mark_or_invisible(point);
         len = len > 0 ? len : 1; /* a byte that is no UTF-8 stays */
-        if (!hidden && as >= 0x80 && as < 0x800) {
-            *ret++ = (char)(0xc0 | as >> 6);
-            *ret++ = (char)(0x80 | (as & 0x3f));
-        } else if (!hidden && as > 0 && as < 0x80) {
-            *ret++ = (char)as;
-        } else if (!hidden) {
+        if (!omitted && mapped >= 0x80 && mapped < 0x800) {
+            *ret++ = (char)(0xc0 | mapped >> 6);
+            *ret++ = (char)(0x80 | (mapped & 0x3f));
+        } else if (!omitted && mapped > 0 && mapped < 0x80) {
+            *ret++ = (char)mapped;
+        } else if (!omitted) {
             memcpy(ret, rest.at, len);
             ret += len;
         }

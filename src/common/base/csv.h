@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Escapes the content of a quoted CSV cell (RFC 4180). Tables are printed to terminals and opened
- * in spreadsheets, so control and bidi characters are escaped as in sl_plain(). Backslashes are not
- * escaped.
+ * in spreadsheets, so control and bidi characters are escaped as in sl_message_escape().
+ * Backslashes are not escaped.
  */
 #pragma once
 
@@ -16,8 +16,8 @@ enum sl_csv_kind {
 };
 
 /* Appends `text` with its quotes doubled. The caller writes the quotes around the cell. */
-sl_rc sl_csv_put(struct sl_buf *out, struct sl_view text, enum sl_csv_kind kind,
-                 struct sl_err *err);
+sl_rc sl_csv_append_escaped(struct sl_buf *out, struct sl_view text, enum sl_csv_kind kind,
+                            struct sl_err *err);
 
-/* Returns whether sl_csv_put() escapes any character of this name. */
-bool sl_csv_escapes(struct sl_view name);
+/* Returns whether sl_csv_append_escaped() escapes any character of this name. */
+bool sl_csv_needs_escaping(struct sl_view name);

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-static unsigned least(unsigned a, unsigned b)
+static unsigned min_unsigned(unsigned a, unsigned b)
 {
     return a < b ? a : b;
 }
@@ -20,17 +20,17 @@ unsigned sl_edit_distance(const char *typed, const char *name)
     if (len > SL_EDIT_DISTANCE_WORD_MAX || columns > SL_EDIT_DISTANCE_WORD_MAX)
         return (unsigned)(len > columns ? len : columns);
     for (size_t i = 0; i <= len; i++) {
-        unsigned *now = rows[i % 3], *above = rows[(i + 2) % 3], *two_above = rows[(i + 1) % 3];
-        now[0] = (unsigned)i;
+        unsigned *row = rows[i % 3], *above = rows[(i + 2) % 3], *two_above = rows[(i + 1) % 3];
+        row[0] = (unsigned)i;
         for (size_t k = 1; k <= columns; k++) {
             if (i == 0) {
-                now[k] = (unsigned)k;
+                row[k] = (unsigned)k;
                 continue;
             }
-            unsigned changed = typed[i - 1] != name[k - 1] ? 1 : 0;
-            now[k] = least(above[k - 1] + changed, least(above[k], now[k - 1]) + 1);
+            unsigned cost = typed[i - 1] != name[k - 1] ? 1 : 0;
+            row[k] = min_unsigned(above[k - 1] + cost, min_unsigned(above[k], row[k - 1]) + 1);
             if (i > 1 && k > 1 && typed[i - 1] == name[k - 2] && typed[i - 2] == name[k - 1])
-                now[k] = least(now[k], two_above[k - 2] + 1);
+                row[k] = min_unsigned(row[k], two_above[k - 2] + 1);
         }
     }
     return rows[len % 3][columns];

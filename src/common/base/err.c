@@ -13,29 +13,29 @@
 #include "base/utf8.h"
 
 SL_PRINTF(2, 0)
-static void append(struct sl_err *err, const char *fmt, va_list ap)
+static void append_vformat(struct sl_err *err, const char *fmt, va_list ap)
 {
-    size_t used = strlen(err->text), room = sizeof err->text - used;
-    int len = vsnprintf(err->text + used, room, fmt, ap);
+    size_t used = strlen(err->text), available = sizeof err->text - used;
+    int len = vsnprintf(err->text + used, available, fmt, ap);
 
-    if (len < 0 || (size_t)len >= room)
-        err->text[sl_utf8_sentence(err->text).len] = '\0';
+    if (len < 0 || (size_t)len >= available)
+        err->text[sl_utf8_trim_partial_char(err->text).len] = '\0';
 }
 
 SL_PRINTF(2, 3)
-static void add(struct sl_err *err, const char *fmt, ...)
+static void append_format(struct sl_err *err, const char *fmt, ...)
 {
     va_list ap;
 
     va_start(ap, fmt);
-    append(err, fmt, ap);
+    append_vformat(err, fmt, ap);
     va_end(ap);
 }
 
 /* What to do about an errno: look elsewhere, try again, or see to the machine. */
-static sl_rc rc_of(int why)
+static sl_rc errno_to_rc(int errnum)
 {
-    switch (why) {
+    switch (errnum) {
     case ENOENT: return SL_E_MISSING;
     case ENODEV: /* the disk or the share is away, and may come back */
     case ENOTCONN:
@@ -56,7 +56,7 @@ sl_rc sl_fail(struct sl_err *err, sl_rc rc, const char *fmt, ...)
     err->rc = rc;
     err->text[0] = err->kind[0] = '\0';
     va_start(ap, fmt);
-    append(err, fmt, ap);
+    append_vformat(err, fmt, ap);
     va_end(ap);
     return rc;
 }
@@ -68,8 +68,8 @@ sl_rc sl_fail_memory(struct sl_err *err)
 
 sl_rc sl_fail_errno(struct sl_err *err, const char *fmt, ...)
 {
-    const char *why = strerrordesc_np(errno);
-    sl_rc rc = rc_of(errno);
+    const char *description = strerrordesc_np(errno);
+    sl_rc rc = errno_to_rc(errno);
     va_list ap;
 
     if (err == NULL)
@@ -77,9 +77,9 @@ sl_rc sl_fail_errno(struct sl_err *err, const char *fmt, ...)
     err->rc = rc;
     err->text[0] = err->kind[0] = '\0';
     va_start(ap, fmt);
-    append(err, fmt, ap);
+    append_vformat(err, fmt, ap);
     va_end(ap);
-    add(err, ": %s", why != NULL ? why : "?");
+    append_format(err, ": %s", description != NULL ? description : "?");
     return rc;
 }
 
@@ -89,9 +89,9 @@ sl_rc sl_note(struct sl_err *err, sl_rc rc, const char *fmt, ...)
 
     if (err == NULL || rc == SL_OK)
         return rc;
-    add(err, "\n  %s ", _("while"));
+    append_format(err, "\n  %s ", _("while"));
     va_start(ap, fmt);
-    append(err, fmt, ap);
+    append_vformat(err, fmt, ap);
     va_end(ap);
     return rc;
 }

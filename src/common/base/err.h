@@ -21,10 +21,10 @@ sl_rc sl_fail_errno(struct sl_err *err, const char *fmt, ...) SL_PRINTF(2, 3);
 sl_rc sl_note(struct sl_err *err, sl_rc rc, const char *fmt, ...) SL_PRINTF(3, 4);
 /* Fails with SL_E_SYSTEM and "out of memory". */
 sl_rc sl_fail_memory(struct sl_err *err);
-/* Returns SL_OK if an allocation succeeded, and sl_fail_memory() if `given` is NULL. */
-static inline sl_rc sl_have(const void *given, struct sl_err *err)
+/* Returns SL_OK if an allocation succeeded, and sl_fail_memory() if `pointer` is NULL. */
+static inline sl_rc sl_check_alloc(const void *pointer, struct sl_err *err)
 {
-    return given != NULL ? SL_OK : sl_fail_memory(err);
+    return pointer != NULL ? SL_OK : sl_fail_memory(err);
 }
 /* Sets the stable reason code of the failure in *err, which sl_note() preserves. Returns `rc`. */
 sl_rc sl_fail_kind(struct sl_err *err, sl_rc rc, const char *kind);

@@ -13,13 +13,13 @@
 #define LENGTH_BYTES sizeof(uint16_t)
 #define WINDOW_BYTES (8u << 10) /* of each run; the longest item fits */
 
-struct sl_sorted_run {
-    uint64_t at, end; /* what is left of it in the file */
+struct sl_external_sort_run {
+    uint64_t offset, end; /* what is left of it in the file */
     uint8_t *window;
-    size_t from, until; /* in that: its next item begins at `from` */
+    size_t window_pos, window_len; /* in that: its next item begins at `window_pos` */
 };
 
-static struct sl_view item_at(const uint8_t *at)
+static struct sl_view decode_item(const uint8_t *at)
 {
     uint16_t len = 0;
 
@@ -27,124 +27,130 @@ static struct sl_view item_at(const uint8_t *at)
     return (struct sl_view){ at + LENGTH_BYTES, len };
 }
 
-static int compare(struct sl_view a, struct sl_view b)
+static int compare_items(struct sl_view a, struct sl_view b)
 {
-    const int order = memcmp(a.at, b.at, a.len < b.len ? a.len : b.len);
+    const int cmp = memcmp(a.at, b.at, a.len < b.len ? a.len : b.len);
 
-    return order != 0 ? order : (a.len > b.len) - (a.len < b.len);
+    return cmp != 0 ? cmp : (a.len > b.len) - (a.len < b.len);
 }
 
 /* ---- those in memory ---- */
 
-static int by_item(const void *a, const void *b, void *held)
+static int compare_items_at_offsets(const void *a, const void *b, void *buffer)
 {
-    const uint8_t *at = held;
+    const uint8_t *at = buffer;
 
-    return compare(item_at(at + *(const uint32_t *)a), item_at(at + *(const uint32_t *)b));
+    return compare_items(decode_item(at + *(const uint32_t *)a),
+                         decode_item(at + *(const uint32_t *)b));
 }
 
-static sl_rc sort_held(struct sl_sorted *s, struct sl_err *err)
+static sl_rc sort_buffered_items(struct sl_external_sort *s, struct sl_err *err)
 {
     size_t at = 0;
 
-    free(s->order);
-    s->order = calloc(s->held_count + 1, sizeof *s->order);
-    SL_TRY(sl_have(s->order, err));
-    for (size_t i = 0; i < s->held_count; i++) {
-        s->order[i] = (uint32_t)at;
-        at += LENGTH_BYTES + item_at(s->held.at + at).len;
+    free(s->offsets);
+    s->offsets = calloc(s->buffered_count + 1, sizeof *s->offsets);
+    SL_TRY(sl_check_alloc(s->offsets, err));
+    for (size_t i = 0; i < s->buffered_count; i++) {
+        s->offsets[i] = (uint32_t)at;
+        at += LENGTH_BYTES + decode_item(s->buffer.at + at).len;
     }
-    qsort_r(s->order, s->held_count, sizeof *s->order, by_item, s->held.at);
+    qsort_r(s->offsets, s->buffered_count, sizeof *s->offsets, compare_items_at_offsets,
+            s->buffer.at);
     return SL_OK;
 }
 
 /* They become a run. Where that fails they are as they were. */
-static sl_rc put_aside(struct sl_sorted *s)
+static sl_rc spill_sorted_run(struct sl_external_sort *s)
 {
     const uint64_t begin = s->run_count > 0 ? s->runs[s->run_count - 1].end : 0;
     void *runs = s->runs;
 
-    SL_TRY(sl_grow(&runs, s->run_count, &s->run_room, sizeof *s->runs, NULL));
+    SL_TRY(sl_array_grow(&runs, s->run_count, &s->run_capacity, sizeof *s->runs, NULL));
     s->runs = runs;
-    SL_TRY(sort_held(s, NULL));
+    SL_TRY(sort_buffered_items(s, NULL));
     if (s->file == NULL)
-        SL_TRY(s->aside->open(s->aside->who, &s->file, NULL));
-    for (size_t i = 0; i < s->held_count; i++) {
-        const uint8_t *at = s->held.at + s->order[i];
-        SL_TRY(
-            s->aside->put(s->file, (struct sl_view){ at, LENGTH_BYTES + item_at(at).len }, NULL));
+        SL_TRY(s->spill->open(s->spill->ctx, &s->file, NULL));
+    for (size_t i = 0; i < s->buffered_count; i++) {
+        const uint8_t *at = s->buffer.at + s->offsets[i];
+        SL_TRY(s->spill->append(s->file, (struct sl_view){ at, LENGTH_BYTES + decode_item(at).len },
+                                NULL));
     }
-    s->runs[s->run_count++] = (struct sl_sorted_run){ .at = begin, .end = begin + s->held.len };
-    explicit_bzero(s->held.at, s->held.len);
-    s->held.len = s->held_count = 0;
+    s->runs[s->run_count++] =
+        (struct sl_external_sort_run){ .offset = begin, .end = begin + s->buffer.len };
+    explicit_bzero(s->buffer.at, s->buffer.len);
+    s->buffer.len = s->buffered_count = 0;
     return SL_OK;
 }
 
-static size_t run_bytes(const struct sl_aside *a)
+static size_t max_run_bytes(const struct sl_spill *spill)
 {
-    return a->run_bytes > 0 ? a->run_bytes : SL_SORTED_HELD_BYTES;
+    return spill->run_bytes > 0 ? spill->run_bytes : SL_EXTERNAL_SORT_BUFFER_BYTES;
 }
 
-sl_rc sl_sorted_add(struct sl_sorted *s, struct sl_view item, struct sl_err *err)
+sl_rc sl_external_sort_add(struct sl_external_sort *s, struct sl_view item, struct sl_err *err)
 {
     const uint16_t len = (uint16_t)item.len;
 
-    assert(!s->reading && item.len <= SL_SORTED_ITEM_MAX);
-    if (s->held.limit == 0)
-        s->held = sl_buf_upto(UINT32_MAX);
-    if (s->aside != NULL && !s->full && s->held.len + LENGTH_BYTES + len > run_bytes(s->aside))
-        s->full = put_aside(s) != SL_OK;
-    const size_t before = s->held.len;
-    if (sl_buf_put(&s->held, (struct sl_view){ (const uint8_t *)&len, sizeof len }, NULL) !=
+    assert(!s->reading && item.len <= SL_EXTERNAL_SORT_ITEM_MAX);
+    if (s->buffer.limit == 0)
+        s->buffer = sl_buf_upto(UINT32_MAX);
+    if (s->spill != NULL && !s->file_full &&
+        s->buffer.len + LENGTH_BYTES + len > max_run_bytes(s->spill))
+        s->file_full = spill_sorted_run(s) != SL_OK;
+    const size_t old_len = s->buffer.len;
+    if (sl_buf_put(&s->buffer, (struct sl_view){ (const uint8_t *)&len, sizeof len }, NULL) !=
             SL_OK ||
-        sl_buf_put(&s->held, item, NULL) != SL_OK) {
-        s->held.len = before;
+        sl_buf_put(&s->buffer, item, NULL) != SL_OK) {
+        s->buffer.len = old_len;
         return sl_fail_memory(err);
     }
-    s->held_count++;
+    s->buffered_count++;
     s->count++;
     return SL_OK;
 }
 
 /* ---- runs ---- */
 
-static struct sl_view next_of(const struct sl_sorted_run *r)
+static struct sl_view peek_run_item(const struct sl_external_sort_run *r)
 {
-    return item_at(r->window + r->from);
+    return decode_item(r->window + r->window_pos);
 }
 
 /* All of its next item comes into the window, unless it is at its end. */
-static sl_rc fill(const struct sl_sorted *s, struct sl_sorted_run *r, struct sl_err *err)
+static sl_rc refill_run_window(const struct sl_external_sort *s, struct sl_external_sort_run *r,
+                               struct sl_err *err)
 {
-    const size_t left = r->until - r->from;
+    const size_t left = r->window_len - r->window_pos;
 
-    if (r->at == r->end || (left >= LENGTH_BYTES && left - LENGTH_BYTES >= next_of(r).len))
+    if (r->offset == r->end ||
+        (left >= LENGTH_BYTES && left - LENGTH_BYTES >= peek_run_item(r).len))
         return SL_OK;
-    const size_t room = WINDOW_BYTES - left;
-    const size_t more = r->end - r->at < room ? (size_t)(r->end - r->at) : room;
-    memmove(r->window, r->window + r->from, left);
-    SL_TRY(s->aside->read(s->file, r->at, r->window + left, more, err));
-    r->at += more;
-    r->from = 0;
-    r->until = left + more;
+    const size_t available = WINDOW_BYTES - left;
+    const size_t count = r->end - r->offset < available ? (size_t)(r->end - r->offset) : available;
+    memmove(r->window, r->window + r->window_pos, left);
+    SL_TRY(s->spill->read(s->file, r->offset, r->window + left, count, err));
+    r->offset += count;
+    r->window_pos = 0;
+    r->window_len = left + count;
     return SL_OK;
 }
 
-static void sink(struct sl_sorted *s, size_t at)
+static void heap_sift_down(struct sl_external_sort *s, size_t at)
 {
     for (size_t child = 2 * at + 1; child < s->run_count; at = child, child = 2 * at + 1) {
         if (child + 1 < s->run_count &&
-            compare(next_of(&s->runs[child + 1]), next_of(&s->runs[child])) < 0)
+            compare_items(peek_run_item(&s->runs[child + 1]), peek_run_item(&s->runs[child])) < 0)
             child++;
-        if (compare(next_of(&s->runs[at]), next_of(&s->runs[child])) <= 0)
+        if (compare_items(peek_run_item(&s->runs[at]), peek_run_item(&s->runs[child])) <= 0)
             return;
-        const struct sl_sorted_run above = s->runs[at];
+        const struct sl_external_sort_run parent = s->runs[at];
         s->runs[at] = s->runs[child];
-        s->runs[child] = above;
+        s->runs[child] = parent;
     }
 }
 
-static void drop_run(struct sl_sorted *s, size_t at)
+static void remove_run(struct sl_external_sort *s, size_t at)
 {
     if (s->runs[at].window != NULL)
         explicit_bzero(s->runs[at].window, WINDOW_BYTES);
@@ -152,66 +158,67 @@ static void drop_run(struct sl_sorted *s, size_t at)
     s->runs[at] = s->runs[--s->run_count];
 }
 
-static sl_rc begin_reading(struct sl_sorted *s, struct sl_err *err)
+static sl_rc start_merge(struct sl_external_sort *s, struct sl_err *err)
 {
     s->reading = true;
-    SL_TRY(sort_held(s, err));
+    SL_TRY(sort_buffered_items(s, err));
     for (size_t i = 0; i < s->run_count; i++) {
         s->runs[i].window = malloc(WINDOW_BYTES);
-        SL_TRY(sl_have(s->runs[i].window, err));
-        SL_TRY(fill(s, &s->runs[i], err));
+        SL_TRY(sl_check_alloc(s->runs[i].window, err));
+        SL_TRY(refill_run_window(s, &s->runs[i], err));
     }
     for (size_t i = s->run_count / 2; i > 0; i--)
-        sink(s, i - 1);
+        heap_sift_down(s, i - 1);
     return SL_OK;
 }
 
 /* Past the item that was given last. */
-static sl_rc step(struct sl_sorted *s, struct sl_err *err)
+static sl_rc advance_to_next_item(struct sl_external_sort *s, struct sl_err *err)
 {
-    struct sl_sorted_run *first = s->runs;
+    struct sl_external_sort_run *first = s->runs;
 
     if (!s->from_run) {
         s->next++;
         return SL_OK;
     }
-    first->from += LENGTH_BYTES + next_of(first).len;
-    SL_TRY(fill(s, first, err));
-    if (first->from == first->until)
-        drop_run(s, 0);
-    sink(s, 0);
+    first->window_pos += LENGTH_BYTES + peek_run_item(first).len;
+    SL_TRY(refill_run_window(s, first, err));
+    if (first->window_pos == first->window_len)
+        remove_run(s, 0);
+    heap_sift_down(s, 0);
     return SL_OK;
 }
 
-sl_rc sl_sorted_next(struct sl_sorted *s, struct sl_view *ret, struct sl_err *err)
+sl_rc sl_external_sort_next(struct sl_external_sort *s, struct sl_view *ret, struct sl_err *err)
 {
     if (s->count == 0) /* as after a failure */
         return sl_fail(
             err, SL_E_SYSTEM,
             _("cannot read back a temporary file in the key folder: its disk may be failing"));
-    sl_rc rc = s->reading ? step(s, err) : begin_reading(s, err);
+    sl_rc rc = s->reading ? advance_to_next_item(s, err) : start_merge(s, err);
     if (rc != SL_OK) {
-        sl_sorted_clear(s);
+        sl_external_sort_clear(s);
         return rc;
     }
-    const bool held = s->next < s->held_count;
-    assert(held || s->run_count > 0);
-    if (held)
-        *ret = item_at(s->held.at + s->order[s->next]);
-    s->from_run = s->run_count > 0 && (!held || compare(next_of(s->runs), *ret) < 0);
+    const bool has_buffered = s->next < s->buffered_count;
+    assert(has_buffered || s->run_count > 0);
+    if (has_buffered)
+        *ret = decode_item(s->buffer.at + s->offsets[s->next]);
+    s->from_run =
+        s->run_count > 0 && (!has_buffered || compare_items(peek_run_item(s->runs), *ret) < 0);
     if (s->from_run)
-        *ret = next_of(s->runs);
+        *ret = peek_run_item(s->runs);
     return SL_OK;
 }
 
-void sl_sorted_clear(struct sl_sorted *s)
+void sl_external_sort_clear(struct sl_external_sort *s)
 {
     while (s->run_count > 0)
-        drop_run(s, s->run_count - 1);
+        remove_run(s, s->run_count - 1);
     if (s->file != NULL)
-        s->aside->close(s->file);
-    sl_buf_clear(&s->held);
-    free(s->order);
+        s->spill->close(s->file);
+    sl_buf_clear(&s->buffer);
+    free(s->offsets);
     free(s->runs);
-    *s = (struct sl_sorted){ .aside = s->aside };
+    *s = (struct sl_external_sort){ .spill = s->spill };
 }

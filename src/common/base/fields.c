@@ -14,37 +14,38 @@
 #define NAME_MAX_BYTES 32u
 #define VALUE_MAX      200u /* of all that there are */
 
-bool sl_field_begins(struct sl_view text, const char *words)
+bool sl_field_has_prefix(struct sl_view text, const char *prefix)
 {
-    return text.len >= strlen(words) && memcmp(text.at, words, strlen(words)) == 0;
+    return text.len >= strlen(prefix) && memcmp(text.at, prefix, strlen(prefix)) == 0;
 }
 
-bool sl_field_past(struct sl_view *in, const char *words)
+bool sl_field_skip_prefix(struct sl_view *in, const char *prefix)
 {
-    if (!sl_field_begins(*in, words))
+    if (!sl_field_has_prefix(*in, prefix))
         return false;
-    in->at += strlen(words);
-    in->len -= strlen(words);
+    in->at += strlen(prefix);
+    in->len -= strlen(prefix);
     return true;
 }
 
-bool sl_field_same(struct sl_view a, struct sl_view b)
+bool sl_field_equal(struct sl_view a, struct sl_view b)
 {
     return a.len == b.len && (a.len == 0 || memcmp(a.at, b.at, a.len) == 0);
 }
 
 /* TEXT-7: as it stands in a terminal, and without blanks that mail takes off. */
-static sl_rc judge(const char *name, const char *value, size_t most, struct sl_err *err)
+static sl_rc check_field_value(const char *name, const char *value, size_t max_len,
+                               struct sl_err *err)
 {
     struct sl_view v = sl_view_of(value);
-    char shown[SL_PLAIN_BYTES(VALUE_MAX)];
+    char escaped[SL_ESCAPED_BYTES(VALUE_MAX)];
 
-    assert(most <= VALUE_MAX);
-    SL_TRY(sl_utf8_fits(v, most, name, err));
+    assert(max_len <= VALUE_MAX);
+    SL_TRY(sl_utf8_check_length(v, max_len, name, err));
     if (v.len == 0)
         return sl_fail(err, SL_E_USAGE, _("'%s' is empty"), name);
-    (void)sl_plain(v, shown, sizeof shown);
-    if (strcmp(shown, value) == 0 && value[0] != ' ' && value[v.len - 1] != ' ')
+    (void)sl_message_escape(v, escaped, sizeof escaped);
+    if (strcmp(escaped, value) == 0 && value[0] != ' ' && value[v.len - 1] != ' ')
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
                    _("'%s' must be plain text: no line breaks, no '\\', no invisible characters, "
@@ -52,30 +53,31 @@ static sl_rc judge(const char *name, const char *value, size_t most, struct sl_e
                    name);
 }
 
-static sl_rc put(struct sl_buf *out, const char *text, struct sl_err *err)
+static sl_rc append_text(struct sl_buf *out, const char *text, struct sl_err *err)
 {
     return sl_buf_put(out, sl_view_of(text), err);
 }
 
-sl_rc sl_field_write(const char *name, const char *value, size_t most, struct sl_buf *out,
+sl_rc sl_field_write(const char *name, const char *value, size_t max_len, struct sl_buf *out,
                      struct sl_err *err)
 {
-    char begin[NAME_MAX_BYTES];
+    char prefix[NAME_MAX_BYTES];
 
-    SL_TRY(judge(name, value, most, err));
-    (void)snprintf(begin, sizeof begin, "# %s: ", name);
-    SL_TRY(put(out, begin, err));
-    SL_TRY(put(out, value, err));
-    return put(out, "\n", err);
+    SL_TRY(check_field_value(name, value, max_len, err));
+    (void)snprintf(prefix, sizeof prefix, "# %s: ", name);
+    SL_TRY(append_text(out, prefix, err));
+    SL_TRY(append_text(out, value, err));
+    return append_text(out, "\n", err);
 }
 
-bool sl_field_take(struct sl_view *in, const char *name, char *ret, size_t most)
+bool sl_field_parse(struct sl_view *in, const char *name, char *ret, size_t max_len)
 {
     struct sl_view rest = *in, line = sl_view_until(&rest, '\n');
-    char begin[NAME_MAX_BYTES];
+    char prefix[NAME_MAX_BYTES];
 
-    (void)snprintf(begin, sizeof begin, "# %s: ", name);
-    if (!sl_field_past(&line, begin) || line.len > most || memchr(line.at, '\0', line.len) != NULL)
+    (void)snprintf(prefix, sizeof prefix, "# %s: ", name);
+    if (!sl_field_skip_prefix(&line, prefix) || line.len > max_len ||
+        memchr(line.at, '\0', line.len) != NULL)
         return false;
     memcpy(ret, line.at, line.len);
     ret[line.len] = '\0';

@@ -7,17 +7,17 @@
 
 #include "base/bytes.h"
 
-/* Returns whether `text` begins with `words`. */
-bool sl_field_begins(struct sl_view text, const char *words);
-/* Like sl_field_begins(), and on a match advances *in past the prefix. */
-bool sl_field_past(struct sl_view *in, const char *words);
+/* Returns whether `text` begins with `prefix`. */
+bool sl_field_has_prefix(struct sl_view text, const char *prefix);
+/* Like sl_field_has_prefix(), and on a match advances *in past the prefix. */
+bool sl_field_skip_prefix(struct sl_view *in, const char *prefix);
 /* Returns whether two texts are equal, byte for byte. */
-bool sl_field_same(struct sl_view a, struct sl_view b);
-/* Appends one field. Returns SL_E_USAGE unless the value is 1 to `most` bytes of plain text
+bool sl_field_equal(struct sl_view a, struct sl_view b);
+/* Appends one field. Returns SL_E_USAGE unless the value is 1 to `max_len` bytes of plain text
  * (TEXT-7). */
-sl_rc sl_field_write(const char *name, const char *value, size_t most, struct sl_buf *out,
+sl_rc sl_field_write(const char *name, const char *value, size_t max_len, struct sl_buf *out,
                      struct sl_err *err);
 /* If the next line is the field `name`, consumes it and copies its value to `ret`, which must hold
- * `most` bytes and a NUL. Returns false and leaves *in unchanged if the line is another field or is
- * too long. */
-bool sl_field_take(struct sl_view *in, const char *name, char *ret, size_t most);
+ * `max_len` bytes and a NUL. Returns false and leaves *in unchanged if the line is another field or
+ * is too long. */
+bool sl_field_parse(struct sl_view *in, const char *name, char *ret, size_t max_len);

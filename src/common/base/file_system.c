@@ -15,13 +15,13 @@
 #define UDEV_BYTES      16384u
 #define SIGNATURE_BYTES 2048u
 
-static void copy_value(struct sl_view line, const char *key, char *to, size_t size)
+static void copy_value_if_key_matches(struct sl_view line, const char *key, char *to, size_t size)
 {
     if (sl_view_is(sl_view_until(&line, '='), key) && line.len > 0)
         (void)snprintf(to, size, "%.*s", (int)line.len, (const char *)line.at);
 }
 
-static void ask_udev(const struct sl_os *os, dev_t device, struct sl_file_system *ret)
+static void identify_from_udev(const struct sl_os *os, dev_t device, struct sl_file_system *ret)
 {
     uint8_t text[UDEV_BYTES];
     char path[64];
@@ -31,12 +31,13 @@ static void ask_udev(const struct sl_os *os, dev_t device, struct sl_file_system
     ssize_t got = f.fd >= 0 ? sl_os_pread_all(os, f.fd, text, sizeof text, 0) : 0;
     for (struct sl_view rest = { text, got > 0 ? (size_t)got : 0 }; rest.len > 0;) {
         struct sl_view line = sl_view_until(&rest, '\n');
-        copy_value(line, "E:ID_FS_TYPE", ret->type, sizeof ret->type);
-        copy_value(line, "E:ID_FS_LABEL", ret->label, sizeof ret->label);
+        copy_value_if_key_matches(line, "E:ID_FS_TYPE", ret->type, sizeof ret->type);
+        copy_value_if_key_matches(line, "E:ID_FS_LABEL", ret->label, sizeof ret->label);
     }
 }
 
-static void read_signature(const struct sl_os *os, const char *device, struct sl_file_system *ret)
+static void identify_from_signature(const struct sl_os *os, const char *device,
+                                    struct sl_file_system *ret)
 {
     static const struct {
         size_t offset;
@@ -59,7 +60,7 @@ static void read_signature(const struct sl_os *os, const char *device, struct sl
     }
 }
 
-void sl_file_system_on(const struct sl_os *os, const char *device, struct sl_file_system *ret)
+void sl_file_system_identify(const struct sl_os *os, const char *device, struct sl_file_system *ret)
 {
     SL_AUTO_FD f = { os, os->open(os->self, SL_OS_CWD, device, O_PATH, 0, 0) };
     struct stat st;
@@ -67,11 +68,11 @@ void sl_file_system_on(const struct sl_os *os, const char *device, struct sl_fil
     *ret = (struct sl_file_system){ 0 };
     if (f.fd < 0 || os->fstat(os->self, f.fd, &st) != 0)
         return;
-    ret->block = S_ISBLK(st.st_mode);
-    if (ret->block)
-        ask_udev(os, st.st_rdev, ret);
-    if (ret->type[0] == '\0' && (ret->block || S_ISREG(st.st_mode)))
-        read_signature(os, device, ret);
+    ret->on_block_device = S_ISBLK(st.st_mode);
+    if (ret->on_block_device)
+        identify_from_udev(os, st.st_rdev, ret);
+    if (ret->type[0] == '\0' && (ret->on_block_device || S_ISREG(st.st_mode)))
+        identify_from_signature(os, device, ret);
 }
 
 struct sl_disk_warning sl_file_system_warning(const struct sl_os *os,
@@ -79,8 +80,8 @@ struct sl_disk_warning sl_file_system_warning(const struct sl_os *os,
 {
     struct sl_file_system fuse = { 0 };
 
-    if (space->by_program && space->device[0] != '\0')
-        sl_file_system_on(os, space->device, &fuse);
+    if (space->fuse && space->device[0] != '\0')
+        sl_file_system_identify(os, space->device, &fuse);
     if (space->ntfs || strcmp(fuse.type, "ntfs") == 0)
         return (struct sl_disk_warning){
             "ntfs", _("the disk is formatted as NTFS, which can stay broken after it is unplugged "
@@ -100,7 +101,7 @@ struct sl_disk_warning sl_file_system_warning(const struct sl_os *os,
               "  keep exFAT, remove the package exfat-fuse, and plug the disk in again: the kernel "
               "then mounts it")
         };
-    if (fuse.block && fuse.type[0] == '\0')
+    if (fuse.on_block_device && fuse.type[0] == '\0')
         return (struct sl_disk_warning){
             "fuse", _("the disk is mounted through FUSE, probably as NTFS or by exfat-fuse: "
                       "neither is reliable for footage\n"

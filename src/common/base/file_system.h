@@ -8,14 +8,15 @@
 #include "base/os.h"
 
 struct sl_file_system {
-    char type[24];  /* as udev names it: "ntfs", "exfat", "crypto_LUKS"; "": unknown */
-    char label[64]; /* any bytes; "": none, or unknown */
-    bool block;     /* on a block device, not in a file */
+    char type[24];        /* as udev names it: "ntfs", "exfat", "crypto_LUKS"; "": unknown */
+    char label[64];       /* any bytes; "": none, or unknown */
+    bool on_block_device; /* on a block device, not in a file */
 };
 
 /* Queries udev, which any user may do. Without udev, reads the first sectors of `device`, which
  * usually requires root. Never fails: unknown fields are left empty. */
-void sl_file_system_on(const struct sl_os *os, const char *device, struct sl_file_system *ret);
+void sl_file_system_identify(const struct sl_os *os, const char *device,
+                             struct sl_file_system *ret);
 
 struct sl_disk_warning {
     const char *kind; /* stable: "read-only", "ntfs", "exfat-fuse", "fuse"; "": no warning */

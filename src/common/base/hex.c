@@ -6,25 +6,25 @@
 #include "base/hex.h"
 
 /* 0..15: '0' + value, and from ten on as much more as lies between '9' and 'a'. */
-static char digit_of(unsigned value)
+static char encode_nibble(unsigned value)
 {
     return (char)('0' + value + (((9u - value) >> 8) & ('a' - '9' - 1u)));
 }
 
-void sl_hex_write(struct sl_view in, char *ret)
+void sl_hex_encode(struct sl_view in, char *ret)
 {
     for (size_t i = 0; i < in.len; i++) {
-        ret[2 * i] = digit_of(in.at[i] >> 4);
-        ret[2 * i + 1] = digit_of(in.at[i] & 15u);
+        ret[2 * i] = encode_nibble(in.at[i] >> 4);
+        ret[2 * i + 1] = encode_nibble(in.at[i] & 15u);
     }
 }
 
-static bool read_with(int (*digit)(int c), struct sl_view text, uint8_t *ret, size_t count)
+static bool decode_hex(int (*digit_value)(int c), struct sl_view text, uint8_t *ret, size_t count)
 {
     if (text.len % 2 != 0 || text.len / 2 != count)
         return false;
     for (size_t i = 0; i < count; i++) {
-        int high = digit(text.at[2 * i]), low = digit(text.at[2 * i + 1]);
+        int high = digit_value(text.at[2 * i]), low = digit_value(text.at[2 * i + 1]);
 
         if (high < 0 || low < 0)
             return false;
@@ -33,12 +33,12 @@ static bool read_with(int (*digit)(int c), struct sl_view text, uint8_t *ret, si
     return true;
 }
 
-bool sl_hex_read(struct sl_view text, uint8_t *ret, size_t count)
+bool sl_hex_decode(struct sl_view text, uint8_t *ret, size_t count)
 {
-    return read_with(sl_hex_digit, text, ret, count);
+    return decode_hex(sl_hex_digit_value, text, ret, count);
 }
 
-bool sl_hex_read_any(struct sl_view text, uint8_t *ret, size_t count)
+bool sl_hex_decode_any_case(struct sl_view text, uint8_t *ret, size_t count)
 {
-    return read_with(sl_hex_digit_any, text, ret, count);
+    return decode_hex(sl_hex_digit_value_any_case, text, ret, count);
 }

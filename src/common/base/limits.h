@@ -13,16 +13,16 @@
 #define SL_SHARDS_MAX  256u /* shard numbers are 0..255 */
 
 /* Total bytes of a keeper's credentials (keeper/credentials.h), including line ends. */
-#define SL_ACCESS_MAX 3072u
+#define SL_CREDENTIALS_BYTES_MAX 3072u
 
 /* The quorum. */
 #define SL_TRUSTEES_MAX 16u /* m */
 
 /* Stored objects (docs/format/names.md): two sizes only. */
-#define SL_FULL_BYTES       (4u << 20) /* a shard, including its header */
-#define SL_SLIP_BYTES       (64u << 10)
-#define SL_SHARD_HEAD_BYTES 4096u
-#define SL_SLICE_BYTES      (SL_FULL_BYTES - SL_SHARD_HEAD_BYTES) /* P in shard.md */
+#define SL_SHARD_BYTES        (4u << 20) /* a shard, including its header */
+#define SL_STORED_ENTRY_BYTES (64u << 10)
+#define SL_SHARD_HEADER_BYTES 4096u
+#define SL_SLICE_BYTES        (SL_SHARD_BYTES - SL_SHARD_HEADER_BYTES) /* P in shard.md */
 
 /* Limits on the contents of a card. */
 #define SL_PATH_MAX       4096u /* bytes of a path relative to the card, without NUL */
@@ -34,6 +34,6 @@
 #define SL_PART_MS_MAX    60000u
 
 /* Names that users choose: production alias, locker, keeper, roll. */
-#define SL_ALIAS_MAX   64u
+#define SL_ALIAS_MAX      64u
 /* The proxy clips of roll A001 form a separate roll, A001-proxies. */
-#define SL_PROXIES_END "-proxies"
+#define SL_PROXIES_SUFFIX "-proxies"

@@ -13,21 +13,21 @@
 /* LOCPATH is set only meanwhile, because other programs would inherit it. */
 static void load_locale(int category, const char *folder, const char *name)
 {
-    const char *before = getenv("LOCPATH");
-    char *kept = before != NULL ? strdup(before) : NULL;
+    const char *old_path = getenv("LOCPATH");
+    char *saved = old_path != NULL ? strdup(old_path) : NULL;
 
-    if (before != NULL && kept == NULL)
+    if (old_path != NULL && saved == NULL)
         return;
     (void)setenv("LOCPATH", folder, 1);
     (void)setlocale(category, name);
-    if (kept != NULL)
-        (void)setenv("LOCPATH", kept, 1);
+    if (saved != NULL)
+        (void)setenv("LOCPATH", saved, 1);
     else
         (void)unsetenv("LOCPATH");
-    free(kept);
+    free(saved);
 }
 
-bool sl_locale_load_folder(const struct sl_os *os, int category, const char *path)
+bool sl_locale_folder_load(const struct sl_os *os, int category, const char *path)
 {
     SL_AUTO_FD folder = { os, os->open(os->self, SL_OS_CWD, path, O_PATH | O_DIRECTORY, 0, 0) };
     char name[16];

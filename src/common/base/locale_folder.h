@@ -8,4 +8,4 @@
 
 /* The locale gets a name other than "C.UTF-8", so every glibc heeds LANGUAGE under it. Returns
  * false if there is no such folder. Call it before any thread starts. */
-bool sl_locale_load_folder(const struct sl_os *os, int category, const char *path);
+bool sl_locale_folder_load(const struct sl_os *os, int category, const char *path);

@@ -12,9 +12,9 @@
 #include "base/limits.h"
 #include "base/utf8.h"
 
-uint32_t sl_utf8_point(struct sl_view in, size_t *length)
+uint32_t sl_utf8_decode_char(struct sl_view in, size_t *length)
 {
-    static const uint32_t least[] = { 0, 0, 0x80, 0x800, 0x10000 };
+    static const uint32_t min_point[] = { 0, 0, 0x80, 0x800, 0x10000 };
     uint8_t first = in.at[0];
     size_t len = first < 0x80       ? 1
                  : first >> 5 == 6  ? 2
@@ -31,7 +31,7 @@ uint32_t sl_utf8_point(struct sl_view in, size_t *length)
             return 0;
         point = point << 6 | (in.at[i] & 0x3fu);
     }
-    if (point < least[len] || point > 0x10ffff || (point >= 0xd800 && point <= 0xdfff))
+    if (point < min_point[len] || point > 0x10ffff || (point >= 0xd800 && point <= 0xdfff))
         return 0;
     *length = len;
     return point;
@@ -40,11 +40,11 @@ uint32_t sl_utf8_point(struct sl_view in, size_t *length)
 /* Characters that act instead of being seen: controls, bidi marks and overrides, line and
  * paragraph separators, fillers and joiners that show nothing, byte order mark, tags. ZWNJ and
  * ZWJ (U+200C, U+200D) stay: Persian cannot be written without the first. */
-static bool acts(uint32_t p)
+static bool needs_escaping(uint32_t point)
 {
     static const struct {
         uint32_t first, last;
-    } acting[] = {
+    } ranges[] = {
         { 0x00, 0x1f },     { '\\', '\\' },       { 0x7f, 0x9f },       { 0xad, 0xad },
         { 0x34f, 0x34f },   { 0x61c, 0x61c },     { 0x115f, 0x1160 },   { 0x17b4, 0x17b5 },
         { 0x180b, 0x180f }, { 0x200b, 0x200b },   { 0x200e, 0x200f },   { 0x2028, 0x202e },
@@ -52,14 +52,14 @@ static bool acts(uint32_t p)
         { 0xfff9, 0xfffb }, { 0x1bca0, 0x1bca3 }, { 0x1d173, 0x1d17a }, { 0xe0000, 0xe0fff },
     };
 
-    for (size_t i = 0; i < sizeof acting / sizeof *acting; i++) {
-        if (p >= acting[i].first && p <= acting[i].last)
+    for (size_t i = 0; i < sizeof ranges / sizeof *ranges; i++) {
+        if (point >= ranges[i].first && point <= ranges[i].last)
             return true;
     }
     return false;
 }
 
-const char *sl_plain(struct sl_view name, char *out, size_t room)
+const char *sl_message_escape(struct sl_view name, char *out, size_t capacity)
 {
     size_t used = 0;
 
@@ -67,60 +67,60 @@ const char *sl_plain(struct sl_view name, char *out, size_t room)
     while (name.len > 0) {
         char piece[16];
         size_t len = 0;
-        uint32_t point = sl_utf8_point(name, &len);
-        if (len == 0 || (len == 1 && acts(point))) {
+        uint32_t point = sl_utf8_decode_char(name, &len);
+        if (len == 0 || (len == 1 && needs_escaping(point))) {
             (void)snprintf(piece, sizeof piece, "\\x%02x", name.at[0]);
             len = 1;
-        } else if (acts(point)) {
+        } else if (needs_escaping(point)) {
             (void)snprintf(piece, sizeof piece, "\\u{%x}", (unsigned)point);
         } else {
             memcpy(piece, name.at, len);
             piece[len] = '\0';
         }
-        size_t adds = strlen(piece);
-        if (used + adds + 1 > room)
+        size_t piece_len = strlen(piece);
+        if (used + piece_len + 1 > capacity)
             break;
-        memcpy(out + used, piece, adds + 1);
-        used += adds;
+        memcpy(out + used, piece, piece_len + 1);
+        used += piece_len;
         name.at += len;
         name.len -= len;
     }
     return out;
 }
 
-struct sl_typed sl_typed(const char *name)
+struct sl_shell_quoted sl_shell_quoted(const char *name)
 {
-    struct sl_typed t;
+    struct sl_shell_quoted quoted;
 
-    (void)sl_type(name, t.text, sizeof t.text);
-    return t;
+    (void)sl_shell_quote(name, quoted.text, sizeof quoted.text);
+    return quoted;
 }
 
 sl_rc sl_alias_check(struct sl_view name, const char *what, struct sl_err *err)
 {
-    char shown[SL_PLAIN_BYTES(SL_ALIAS_MAX)], whose[96];
+    char escaped[SL_ESCAPED_BYTES(SL_ALIAS_MAX)], subject[96];
 
     if (name.len > SL_ALIAS_MAX) {
-        (void)snprintf(whose, sizeof whose, _("the %s name"), what);
-        return sl_utf8_fits(name, SL_ALIAS_MAX, whose, err);
+        (void)snprintf(subject, sizeof subject, _("the %s name"), what);
+        return sl_utf8_check_length(name, SL_ALIAS_MAX, subject, err);
     }
-    (void)sl_plain(name, shown, sizeof shown);
-    bool odd = name.len == 0 || strlen(shown) != name.len || strpbrk(shown, "/ ~=,") != NULL ||
-               shown[0] == '.' || shown[0] == '-';
-    if (!odd)
+    (void)sl_message_escape(name, escaped, sizeof escaped);
+    bool invalid = name.len == 0 || strlen(escaped) != name.len ||
+                   strpbrk(escaped, "/ ~=,") != NULL || escaped[0] == '.' || escaped[0] == '-';
+    if (!invalid)
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
                    _("'%s' is not a valid %s name: use plain text without spaces, '/', '~', '=' or "
                      "',', and do not start with '.' or '-'"),
-                   shown, what);
+                   escaped, what);
 }
 
-locale_t sl_words_of_source(void)
+locale_t sl_message_pause_translation(void)
 {
     return uselocale(newlocale(LC_ALL_MASK, "C", (locale_t)0)); /* "C" is never allocated */
 }
 
-void sl_words_back(locale_t before)
+void sl_message_resume_translation(locale_t previous)
 {
-    (void)uselocale(before);
+    (void)uselocale(previous);
 }

@@ -13,34 +13,36 @@
 #include <string.h>
 #include <sys/sysmacros.h>
 
-#define LIST_MAX (4u << 20) /* a machine full of containers has thousands */
+#define TABLE_BYTES_MAX (4u << 20) /* a machine full of containers has thousands */
 
-enum word { DEVICE = 3, TOP = 4, FOLDER = 5, OPTIONS = 6 }; /* which of a line it is */
+/* which of a line it is */
+enum mountinfo_field { FIELD_DEVICE = 3, FIELD_ROOT = 4, FIELD_FOLDER = 5, FIELD_OPTIONS = 6 };
 
 struct mount {
     char folder[PATH_MAX];
-    struct sl_view device, top, source; /* "8:17", "/", "/dev/sdb1" */
-    struct sl_view id;                  /* the line up to its folder */
-    bool served, read_only;
+    struct sl_view device, root, source; /* "8:17", "/", "/dev/sdb1" */
+    struct sl_view id;                   /* the line up to its folder */
+    bool remote_or_fuse, read_only;
 };
 
 /* What people's desktops and hands mount disks beneath. */
-static const char *const TOPS[] = { "/media/", "/run/media/", "/mnt" };
+static const char *const MEDIA_FOLDERS[] = { "/media/", "/run/media/", "/mnt" };
 
 /* "fuseblk" is a disk: NTFS, or exFAT on older systems. */
-static const char *const SERVERS[] = { "nfs", "cifs", "smb", "autofs", "fuse.", "ceph", "afs" };
+static const char *const REMOTE_OR_FUSE_TYPES[] = { "nfs",   "cifs", "smb", "autofs",
+                                                    "fuse.", "ceph", "afs" };
 
-static bool is_server(struct sl_view type)
+static bool is_remote_or_fuse_type(struct sl_view type)
 {
-    for (size_t i = 0; i < sizeof SERVERS / sizeof *SERVERS; i++) {
-        size_t len = strlen(SERVERS[i]);
-        if (type.len >= len && memcmp(type.at, SERVERS[i], len) == 0)
+    for (size_t i = 0; i < sizeof REMOTE_OR_FUSE_TYPES / sizeof *REMOTE_OR_FUSE_TYPES; i++) {
+        size_t len = strlen(REMOTE_OR_FUSE_TYPES[i]);
+        if (type.len >= len && memcmp(type.at, REMOTE_OR_FUSE_TYPES[i], len) == 0)
             return true;
     }
     return false;
 }
 
-static bool is_beneath(const char *path, const char *folder)
+static bool is_within_folder(const char *path, const char *folder)
 {
     size_t len = strlen(folder);
 
@@ -48,22 +50,22 @@ static bool is_beneath(const char *path, const char *folder)
            (path[len] == '/' || path[len] == '\0' || folder[len - 1] == '/');
 }
 
-static bool is_octal(const uint8_t *at)
+static bool is_octal_byte(const uint8_t *digits)
 {
-    return at[0] >= '0' && at[0] <= '3' && at[1] >= '0' && at[1] <= '7' && at[2] >= '0' &&
-           at[2] <= '7';
+    return digits[0] >= '0' && digits[0] <= '3' && digits[1] >= '0' && digits[1] <= '7' &&
+           digits[2] >= '0' && digits[2] <= '7';
 }
 
 /* False where it is no path that could be opened. */
-static bool read_folder(struct sl_view word, char ret[PATH_MAX])
+static bool unescape_mount_point(struct sl_view field, char ret[PATH_MAX])
 {
     size_t len = 0;
 
-    for (size_t i = 0; i < word.len; i++) {
-        uint8_t byte = word.at[i];
-        if (byte == '\\' && word.len - i > 3 && is_octal(word.at + i + 1)) {
-            byte = (uint8_t)((word.at[i + 1] - '0') << 6 | (word.at[i + 2] - '0') << 3 |
-                             (word.at[i + 3] - '0'));
+    for (size_t i = 0; i < field.len; i++) {
+        uint8_t byte = field.at[i];
+        if (byte == '\\' && field.len - i > 3 && is_octal_byte(field.at + i + 1)) {
+            byte = (uint8_t)((field.at[i + 1] - '0') << 6 | (field.at[i + 2] - '0') << 3 |
+                             (field.at[i + 3] - '0'));
             i += 3;
         }
         if (byte == '\0' || len + 1 == PATH_MAX)
@@ -75,7 +77,7 @@ static bool read_folder(struct sl_view word, char ret[PATH_MAX])
 }
 
 /* "ro,noatime" */
-static bool has_ro(struct sl_view options)
+static bool has_read_only_option(struct sl_view options)
 {
     bool ro = false;
 
@@ -85,30 +87,31 @@ static bool has_ro(struct sl_view options)
 }
 
 /* What stands behind the "-" of a line: type, device, options of the file system itself. */
-static void read_tail(struct sl_view line, struct mount *ret)
+static void parse_file_system_fields(struct sl_view line, struct mount *ret)
 {
-    ret->served = is_server(sl_view_until(&line, ' '));
+    ret->remote_or_fuse = is_remote_or_fuse_type(sl_view_until(&line, ' '));
     ret->source = sl_view_until(&line, ' ');
-    ret->read_only |= has_ro(line);
+    ret->read_only |= has_read_only_option(line);
 }
 
 /* The next line that has the form above. False: there is none. */
-static bool next_mount(struct sl_view *rest, struct mount *ret)
+static bool parse_next_mount(struct sl_view *rest, struct mount *ret)
 {
     while (rest->len > 0) {
-        struct sl_view line = sl_view_until(rest, '\n'), words[OPTIONS + 1] = { 0 };
+        struct sl_view line = sl_view_until(rest, '\n'), fields[FIELD_OPTIONS + 1] = { 0 };
         for (unsigned i = 1; line.len > 0; i++) {
-            struct sl_view word = sl_view_until(&line, ' ');
-            if (i <= OPTIONS)
-                words[i] = word;
-            if (i <= FOLDER || !sl_view_is(word, "-"))
+            struct sl_view field = sl_view_until(&line, ' ');
+            if (i <= FIELD_OPTIONS)
+                fields[i] = field;
+            if (i <= FIELD_FOLDER || !sl_view_is(field, "-"))
                 continue;
-            ret->device = words[DEVICE];
-            ret->top = words[TOP];
-            ret->id = (struct sl_view){ words[1].at, (size_t)(words[FOLDER].at - words[1].at) };
-            ret->read_only = has_ro(words[OPTIONS]);
-            read_tail(line, ret);
-            if (read_folder(words[FOLDER], ret->folder))
+            ret->device = fields[FIELD_DEVICE];
+            ret->root = fields[FIELD_ROOT];
+            ret->id =
+                (struct sl_view){ fields[1].at, (size_t)(fields[FIELD_FOLDER].at - fields[1].at) };
+            ret->read_only = has_read_only_option(fields[FIELD_OPTIONS]);
+            parse_file_system_fields(line, ret);
+            if (unescape_mount_point(fields[FIELD_FOLDER], ret->folder))
                 return true;
             break;
         }
@@ -118,14 +121,14 @@ static bool next_mount(struct sl_view *rest, struct mount *ret)
 
 sl_rc sl_mounts_read(const struct sl_os *os, struct sl_mounts *ret, struct sl_err *err)
 {
-    SL_AUTO_FD f = { os, os->open(os->self, SL_OS_CWD, SL_MOUNTS_LIST, O_RDONLY, 0, 0) };
-    uint8_t some[4096];
+    SL_AUTO_FD f = { os, os->open(os->self, SL_OS_CWD, SL_MOUNTS_TABLE_PATH, O_RDONLY, 0, 0) };
+    uint8_t chunk[4096];
     ssize_t got = 0;
 
-    *ret = (struct sl_mounts){ sl_buf_upto(LIST_MAX) };
-    while (f.fd >= 0 && (got = os->read(os->self, f.fd, some, sizeof some)) > 0 &&
-           ret->text.len + (size_t)got <= LIST_MAX)
-        SL_TRY(sl_buf_put(&ret->text, (struct sl_view){ some, (size_t)got }, err));
+    *ret = (struct sl_mounts){ sl_buf_upto(TABLE_BYTES_MAX) };
+    while (f.fd >= 0 && (got = os->read(os->self, f.fd, chunk, sizeof chunk)) > 0 &&
+           ret->text.len + (size_t)got <= TABLE_BYTES_MAX)
+        SL_TRY(sl_buf_put(&ret->text, (struct sl_view){ chunk, (size_t)got }, err));
     return SL_OK;
 }
 
@@ -134,81 +137,82 @@ void sl_mounts_clear(struct sl_mounts *m)
     sl_buf_clear(&m->text);
 }
 
-static bool is_plugged(const char *folder)
+static bool is_in_media_folder(const char *folder)
 {
-    bool plugged = false;
+    bool found = false;
 
-    for (size_t i = 0; i < sizeof TOPS / sizeof *TOPS; i++)
-        plugged |= is_beneath(folder, TOPS[i]);
-    return plugged;
+    for (size_t i = 0; i < sizeof MEDIA_FOLDERS / sizeof *MEDIA_FOLDERS; i++)
+        found |= is_within_folder(folder, MEDIA_FOLDERS[i]);
+    return found;
 }
 
-sl_rc sl_mounts_plugged(const struct sl_mounts *m, sl_mounts_each *each, void *who,
-                        struct sl_err *err)
+sl_rc sl_mounts_each_removable(const struct sl_mounts *m, sl_mounts_visit_fn *visit, void *ctx,
+                               struct sl_err *err)
 {
     struct sl_view rest = sl_buf_view(&m->text);
-    struct mount at;
+    struct mount mount;
 
-    while (next_mount(&rest, &at))
-        if (is_plugged(at.folder) && !at.served)
-            SL_TRY(each(who, at.folder, err));
+    while (parse_next_mount(&rest, &mount))
+        if (is_in_media_folder(mount.folder) && !mount.remote_or_fuse)
+            SL_TRY(visit(ctx, mount.folder, err));
     return SL_OK;
 }
 
-sl_rc sl_mounts_plugged_ids(const struct sl_mounts *m, sl_mounts_each_id *each, void *who,
-                            struct sl_err *err)
+sl_rc sl_mounts_each_removable_id(const struct sl_mounts *m, sl_mounts_visit_id_fn *visit,
+                                  void *ctx, struct sl_err *err)
 {
     struct sl_view rest = sl_buf_view(&m->text);
-    struct mount at;
+    struct mount mount;
 
-    while (next_mount(&rest, &at))
-        if (is_plugged(at.folder) && !at.served)
-            SL_TRY(each(who, at.folder, at.id, err));
+    while (parse_next_mount(&rest, &mount))
+        if (is_in_media_folder(mount.folder) && !mount.remote_or_fuse)
+            SL_TRY(visit(ctx, mount.folder, mount.id, err));
     return SL_OK;
 }
 
-bool sl_mounts_has_source(const struct sl_mounts *m, const char *device)
+bool sl_mounts_has_device(const struct sl_mounts *m, const char *device)
 {
     struct sl_view rest = sl_buf_view(&m->text);
-    struct mount at;
+    struct mount mount;
 
-    while (next_mount(&rest, &at))
-        if (sl_view_is(at.source, device))
+    while (parse_next_mount(&rest, &mount))
+        if (sl_view_is(mount.source, device))
             return true;
     return false;
 }
 
-void sl_mounts_where(const struct sl_mounts *m, uint64_t device, struct sl_mounts_where *ret)
+void sl_mounts_summarise_device(const struct sl_mounts *m, uint64_t device,
+                                struct sl_mounts_summary *ret)
 {
     struct sl_view rest = sl_buf_view(&m->text);
-    struct mount at;
+    struct mount mount;
     char number[32];
 
-    *ret = (struct sl_mounts_where){ .plugged = true, .whole = true };
+    *ret = (struct sl_mounts_summary){ .in_media_folder = true, .root_mounted = true };
     (void)snprintf(number, sizeof number, "%u:%u", major(device), minor(device));
-    while (next_mount(&rest, &at)) {
-        if (!sl_view_is(at.device, number))
+    while (parse_next_mount(&rest, &mount)) {
+        if (!sl_view_is(mount.device, number))
             continue;
         ret->count++;
-        ret->plugged &= is_plugged(at.folder);
-        ret->whole &= sl_view_is(at.top, "/");
-        ret->read_only |= at.read_only;
-        (void)snprintf(ret->source, sizeof ret->source, "%.*s", (int)at.source.len,
-                       (const char *)at.source.at);
+        ret->in_media_folder &= is_in_media_folder(mount.folder);
+        ret->root_mounted &= sl_view_is(mount.root, "/");
+        ret->read_only |= mount.read_only;
+        (void)snprintf(ret->source, sizeof ret->source, "%.*s", (int)mount.source.len,
+                       (const char *)mount.source.at);
     }
 }
 
-bool sl_mounts_is_served(const struct sl_mounts *m, const char *path)
+bool sl_mounts_is_remote_or_fuse(const struct sl_mounts *m, const char *path)
 {
     struct sl_view rest = sl_buf_view(&m->text);
-    struct mount at;
-    size_t nearest = 0;
-    bool served = false;
+    struct mount mount;
+    size_t longest_match = 0;
+    bool remote_or_fuse = false;
 
-    while (next_mount(&rest, &at)) /* of two on one folder the later one is seen */
-        if (is_beneath(path, at.folder) && strlen(at.folder) >= nearest) {
-            nearest = strlen(at.folder);
-            served = at.served;
+    while (parse_next_mount(&rest, &mount)) /* of two on one folder the later one is seen */
+        if (is_within_folder(path, mount.folder) && strlen(mount.folder) >= longest_match) {
+            longest_match = strlen(mount.folder);
+            remote_or_fuse = mount.remote_or_fuse;
         }
-    return served;
+    return remote_or_fuse;
 }

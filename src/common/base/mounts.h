@@ -9,7 +9,7 @@
 #include "base/os.h"
 #include "base/own.h"
 
-#define SL_MOUNTS_LIST "/proc/self/mountinfo"
+#define SL_MOUNTS_TABLE_PATH "/proc/self/mountinfo"
 
 struct sl_mounts {
     struct sl_buf text; /* empty if the kernel provides no mount table */
@@ -21,31 +21,33 @@ void sl_mounts_clear(struct sl_mounts *m);
 
 /* Called with the mount point of each plugged-in disk, in the kernel's order. A failure stops the
  * iteration and is returned. */
-typedef sl_rc sl_mounts_each(void *who, const char *folder, struct sl_err *err);
-sl_rc sl_mounts_plugged(const struct sl_mounts *m, sl_mounts_each *each, void *who,
-                        struct sl_err *err);
+typedef sl_rc sl_mounts_visit_fn(void *ctx, const char *folder, struct sl_err *err);
+sl_rc sl_mounts_each_removable(const struct sl_mounts *m, sl_mounts_visit_fn *visit, void *ctx,
+                               struct sl_err *err);
 
-/* Like sl_mounts_each, with an ID that changes when something else is mounted on the same folder.
- * The ID consists of the mount's number, its device, and the mounted folder of that device. */
-typedef sl_rc sl_mounts_each_id(void *who, const char *folder, struct sl_view id,
-                                struct sl_err *err);
-sl_rc sl_mounts_plugged_ids(const struct sl_mounts *m, sl_mounts_each_id *each, void *who,
-                            struct sl_err *err);
+/* Like sl_mounts_visit_fn, with an ID that changes when something else is mounted on the same
+ * folder. The ID consists of the mount's number, its device, and the mounted folder of that
+ * device. */
+typedef sl_rc sl_mounts_visit_id_fn(void *ctx, const char *folder, struct sl_view id,
+                                    struct sl_err *err);
+sl_rc sl_mounts_each_removable_id(const struct sl_mounts *m, sl_mounts_visit_id_fn *visit,
+                                  void *ctx, struct sl_err *err);
 
 /* Is this device ("/dev/sdb1") mounted anywhere? */
-bool sl_mounts_has_source(const struct sl_mounts *m, const char *device);
+bool sl_mounts_has_device(const struct sl_mounts *m, const char *device);
 
 /* The mount points of the file system with a given st_dev, as this process sees them. */
-struct sl_mounts_where {
+struct sl_mounts_summary {
     unsigned count;
     /* The following fields summarise all of the mount points: */
-    bool plugged;    /* each is under /media, /run/media or /mnt */
-    bool whole;      /* each mounts the root of the file system */
-    bool read_only;  /* at least one is read-only */
-    char source[64]; /* device of the last one: "/dev/sdb1" */
+    bool in_media_folder; /* each is under /media, /run/media or /mnt */
+    bool root_mounted;    /* each mounts the root of the file system */
+    bool read_only;       /* at least one is read-only */
+    char source[64];      /* device of the last one: "/dev/sdb1" */
 };
-void sl_mounts_where(const struct sl_mounts *m, uint64_t device, struct sl_mounts_where *ret);
+void sl_mounts_summarise_device(const struct sl_mounts *m, uint64_t device,
+                                struct sl_mounts_summary *ret);
 
 /* Returns whether this absolute path is on a file system served by another machine or by a
  * program. */
-bool sl_mounts_is_served(const struct sl_mounts *m, const char *path);
+bool sl_mounts_is_remote_or_fuse(const struct sl_mounts *m, const char *path);

@@ -10,170 +10,180 @@
 
 #define GROUP_BYTES  4u
 #define NUMBER_BYTES 8u
-#define ITEM_MAX     (GROUP_BYTES + SL_ROSTER_NAME_MAX + 1 + NUMBER_BYTES + SL_ROSTER_NOTE_MAX)
-static_assert(ITEM_MAX <= SL_SORTED_ITEM_MAX, "it can be put aside");
+
+#define ITEM_MAX (GROUP_BYTES + SL_NAME_INDEX_NAME_MAX + 1 + NUMBER_BYTES + SL_NAME_INDEX_VALUE_MAX)
+
+static_assert(ITEM_MAX <= SL_EXTERNAL_SORT_ITEM_MAX, "it can be put aside");
 
 struct row { /* its note stands behind it */
-    uint64_t name_at;
+    uint64_t name_offset;
     uint32_t group;
     uint16_t name_bytes;
-    bool struck;
+    bool deleted;
 };
 
-struct sl_roster sl_roster_new(struct sl_pager *pager, size_t note_bytes)
+struct sl_name_index sl_name_index_new(struct sl_pager *pager, size_t value_bytes)
 {
-    assert(note_bytes <= SL_ROSTER_NOTE_MAX);
-    return (struct sl_roster){ .coming.aside = pager->aside,
-                               .rows.pager = pager,
-                               .names.pager = pager,
-                               .note_bytes = note_bytes };
+    assert(value_bytes <= SL_NAME_INDEX_VALUE_MAX);
+    return (struct sl_name_index){ .pending.spill = pager->spill,
+                                   .rows.pager = pager,
+                                   .names.pager = pager,
+                                   .value_bytes = value_bytes };
 }
 
-void sl_roster_clear(struct sl_roster *r)
+void sl_name_index_clear(struct sl_name_index *index)
 {
-    sl_sorted_clear(&r->coming);
-    sl_paged_clear(&r->rows);
-    sl_paged_clear(&r->names);
-    r->count = 0;
+    sl_external_sort_clear(&index->pending);
+    sl_paged_clear(&index->rows);
+    sl_paged_clear(&index->names);
+    index->count = 0;
 }
 
-sl_rc sl_roster_sound(const struct sl_roster *r, struct sl_err *err)
+sl_rc sl_name_index_status(const struct sl_name_index *index, struct sl_err *err)
 {
-    return sl_pager_sound(r->rows.pager, err);
+    return sl_pager_status(index->rows.pager, err);
 }
 
 /* ---- names come ---- */
 
-static uint8_t *put_number(uint8_t *to, uint64_t number, unsigned bytes)
+static uint8_t *write_big_endian(uint8_t *to, uint64_t number, unsigned bytes)
 {
     while (bytes-- > 0)
         *to++ = (uint8_t)(number >> 8 * bytes);
     return to;
 }
 
-sl_rc sl_roster_add(struct sl_roster *r, uint32_t group, struct sl_view name, const void *note,
-                    struct sl_err *err)
+sl_rc sl_name_index_add(struct sl_name_index *index, uint32_t group, struct sl_view name,
+                        const void *value, struct sl_err *err)
 {
-    uint8_t item[ITEM_MAX], *at = put_number(item, group, GROUP_BYTES);
+    uint8_t item[ITEM_MAX], *at = write_big_endian(item, group, GROUP_BYTES);
 
-    assert(name.len <= SL_ROSTER_NAME_MAX);
+    assert(name.len <= SL_NAME_INDEX_NAME_MAX);
     if (name.len > 0)
         memcpy(at, name.at, name.len);
     at[name.len] = '\0';
-    at = put_number(at + name.len + 1, r->coming.count, NUMBER_BYTES);
-    if (r->note_bytes > 0)
-        memcpy(at, note, r->note_bytes);
-    const size_t len = (size_t)(at - item) + r->note_bytes;
-    sl_rc rc = sl_sorted_add(&r->coming, (struct sl_view){ item, len }, err);
+    at = write_big_endian(at + name.len + 1, index->pending.count, NUMBER_BYTES);
+    if (index->value_bytes > 0)
+        memcpy(at, value, index->value_bytes);
+    const size_t len = (size_t)(at - item) + index->value_bytes;
+    sl_rc rc = sl_external_sort_add(&index->pending, (struct sl_view){ item, len }, err);
     explicit_bzero(item, len);
     return rc;
 }
 
-static sl_rc add_row(struct sl_roster *r, struct sl_view item, struct sl_err *err)
+static sl_rc add_row(struct sl_name_index *index, struct sl_view item, struct sl_err *err)
 {
-    const size_t note_at = item.len - r->note_bytes;
-    struct row row = { .name_at = r->names.len,
-                       .name_bytes = (uint16_t)(note_at - NUMBER_BYTES - 1 - GROUP_BYTES) };
+    const size_t value_offset = item.len - index->value_bytes;
+    struct row row = { .name_offset = index->names.len,
+                       .name_bytes = (uint16_t)(value_offset - NUMBER_BYTES - 1 - GROUP_BYTES) };
 
     for (unsigned i = 0; i < GROUP_BYTES; i++)
         row.group = row.group << 8 | item.at[i];
-    SL_TRY(sl_paged_put(&r->names, item.at + GROUP_BYTES, row.name_bytes, err));
-    SL_TRY(sl_paged_put(&r->rows, &row, sizeof row, err));
-    SL_TRY(sl_paged_put(&r->rows, item.at + note_at, r->note_bytes, err));
-    r->count++;
+    SL_TRY(sl_paged_append(&index->names, item.at + GROUP_BYTES, row.name_bytes, err));
+    SL_TRY(sl_paged_append(&index->rows, &row, sizeof row, err));
+    SL_TRY(sl_paged_append(&index->rows, item.at + value_offset, index->value_bytes, err));
+    index->count++;
     return SL_OK;
 }
 
-sl_rc sl_roster_settle(struct sl_roster *r, struct sl_err *err)
+sl_rc sl_name_index_build(struct sl_name_index *index, struct sl_err *err)
 {
-    assert(r->count == 0);
-    while (r->count < r->coming.count) {
+    assert(index->count == 0);
+    while (index->count < index->pending.count) {
         struct sl_view item;
-        SL_TRY(sl_sorted_next(&r->coming, &item, err));
-        SL_TRY(add_row(r, item, err));
+        SL_TRY(sl_external_sort_next(&index->pending, &item, err));
+        SL_TRY(add_row(index, item, err));
     }
-    sl_sorted_clear(&r->coming);
+    sl_external_sort_clear(&index->pending);
     return SL_OK;
 }
 
 /* ---- and are looked up ---- */
 
-static size_t place_of(const struct sl_roster *r, size_t row)
+static size_t row_offset(const struct sl_name_index *index, size_t row)
 {
-    return row * (sizeof(struct row) + r->note_bytes);
+    return row * (sizeof(struct row) + index->value_bytes);
 }
 
-static struct row row_at(const struct sl_roster *r, size_t row)
+static struct row read_row(const struct sl_name_index *index, size_t row)
 {
     struct row ret;
 
-    sl_paged_read(&r->rows, place_of(r, row), &ret, sizeof ret);
+    sl_paged_read(&index->rows, row_offset(index, row), &ret, sizeof ret);
     return ret;
 }
 
 /* Below 0: the row stands before that name. */
-static int compare(const struct sl_roster *r, size_t at, uint32_t group, struct sl_view name)
+static int compare_row_with_name(const struct sl_name_index *index, size_t at, uint32_t group,
+                                 struct sl_view name)
 {
-    const struct row row = row_at(r, at);
+    const struct row row = read_row(index, at);
 
     if (row.group != group)
         return row.group < group ? -1 : 1;
-    const struct sl_view same = { name.at, row.name_bytes < name.len ? row.name_bytes : name.len };
-    const int order = sl_paged_compare(&r->names, row.name_at, same);
-    return order != 0 ? order : (row.name_bytes > name.len) - (row.name_bytes < name.len);
+    const struct sl_view prefix = { name.at,
+                                    row.name_bytes < name.len ? row.name_bytes : name.len };
+    const int cmp = sl_paged_compare(&index->names, row.name_offset, prefix);
+    return cmp != 0 ? cmp : (row.name_bytes > name.len) - (row.name_bytes < name.len);
 }
 
-size_t sl_roster_seek(const struct sl_roster *r, uint32_t group, struct sl_view name)
+size_t sl_name_index_lower_bound(const struct sl_name_index *index, uint32_t group,
+                                 struct sl_view name)
 {
-    size_t from = 0, until = r->count;
+    size_t low = 0, high = index->count;
 
-    while (from < until) {
-        const size_t middle = from + (until - from) / 2;
-        if (compare(r, middle, group, name) < 0)
-            from = middle + 1;
+    while (low < high) {
+        const size_t middle = low + (high - low) / 2;
+        if (compare_row_with_name(index, middle, group, name) < 0)
+            low = middle + 1;
         else
-            until = middle;
+            high = middle;
     }
-    return from;
+    return low;
 }
 
-bool sl_roster_is(const struct sl_roster *r, size_t row, uint32_t group, struct sl_view name)
+bool sl_name_index_row_matches(const struct sl_name_index *index, size_t row, uint32_t group,
+                               struct sl_view name)
 {
-    return row < r->count && compare(r, row, group, name) == 0;
+    return row < index->count && compare_row_with_name(index, row, group, name) == 0;
 }
 
-bool sl_roster_has(const struct sl_roster *r, uint32_t group, struct sl_view name)
+bool sl_name_index_has(const struct sl_name_index *index, uint32_t group, struct sl_view name)
 {
-    for (size_t row = sl_roster_seek(r, group, name); sl_roster_is(r, row, group, name); row++)
-        if (!row_at(r, row).struck)
+    for (size_t row = sl_name_index_lower_bound(index, group, name);
+         sl_name_index_row_matches(index, row, group, name); row++)
+        if (!read_row(index, row).deleted)
             return true;
     return false;
 }
 
-size_t sl_roster_name(const struct sl_roster *r, size_t row, char ret[SL_ROSTER_NAME_MAX + 1])
+size_t sl_name_index_get_name(const struct sl_name_index *index, size_t row,
+                              char ret[SL_NAME_INDEX_NAME_MAX + 1])
 {
-    const struct row is = row_at(r, row);
+    const struct row stored = read_row(index, row);
 
-    sl_paged_read(&r->names, is.name_at, ret, is.name_bytes);
-    ret[is.name_bytes] = '\0';
-    return is.name_bytes;
+    sl_paged_read(&index->names, stored.name_offset, ret, stored.name_bytes);
+    ret[stored.name_bytes] = '\0';
+    return stored.name_bytes;
 }
 
-bool sl_roster_note(const struct sl_roster *r, size_t row, void *ret)
+bool sl_name_index_get_value(const struct sl_name_index *index, size_t row, void *ret)
 {
-    sl_paged_read(&r->rows, place_of(r, row) + sizeof(struct row), ret, r->note_bytes);
-    return !row_at(r, row).struck;
+    sl_paged_read(&index->rows, row_offset(index, row) + sizeof(struct row), ret,
+                  index->value_bytes);
+    return !read_row(index, row).deleted;
 }
 
-void sl_roster_note_anew(struct sl_roster *r, size_t row, const void *note)
+void sl_name_index_set_value(struct sl_name_index *index, size_t row, const void *value)
 {
-    sl_paged_write(&r->rows, place_of(r, row) + sizeof(struct row), note, r->note_bytes);
+    sl_paged_write(&index->rows, row_offset(index, row) + sizeof(struct row), value,
+                   index->value_bytes);
 }
 
-void sl_roster_strike(struct sl_roster *r, size_t row)
+void sl_name_index_mark_deleted(struct sl_name_index *index, size_t row)
 {
-    struct row is = row_at(r, row);
+    struct row stored = read_row(index, row);
 
-    is.struck = true;
-    sl_paged_write(&r->rows, place_of(r, row), &is, sizeof is);
+    stored.deleted = true;
+    sl_paged_write(&index->rows, row_offset(index, row), &stored, sizeof stored);
 }

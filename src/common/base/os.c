@@ -7,14 +7,14 @@
 
 #include <errno.h>
 
-bool sl_os_forget_whole(const struct sl_os *os, int fd, size_t bytes)
+bool sl_os_drop_file_cache(const struct sl_os *os, int fd, size_t bytes)
 {
-    for (unsigned i = 0; i < SL_OS_FORGET_TRIES; i++) {
+    for (unsigned i = 0; i < SL_OS_DROP_CACHE_TRIES; i++) {
         if (i > 0)
             os->sleep_ms(os->self, 1u << (i - 1));
-        int still = os->forget(os->self, fd, 0, bytes);
-        if (still <= 0)
-            return still == 0;
+        int still_cached = os->drop_cache(os->self, fd, 0, bytes);
+        if (still_cached <= 0)
+            return still_cached == 0;
     }
     return false;
 }
@@ -43,14 +43,14 @@ int sl_os_pwrite_all(const struct sl_os *os, int fd, const void *from, size_t co
         struct iovec piece = { .iov_len = count - done };
         const uint8_t *next = (const uint8_t *)from + done;
         __builtin_memcpy(&piece.iov_base, &next, sizeof next); /* iovec has no const */
-        ssize_t put = os->pwritev(os->self, fd, &piece, 1, at + (off_t)done);
-        if (put < 0)
+        ssize_t written = os->pwritev(os->self, fd, &piece, 1, at + (off_t)done);
+        if (written < 0)
             return -1;
-        if (put == 0) {
+        if (written == 0) {
             errno = EIO;
             return -1;
         }
-        done += (size_t)put;
+        done += (size_t)written;
     }
     return 0;
 }
@@ -60,71 +60,72 @@ int sl_os_write_all(const struct sl_os *os, int fd, const void *from, size_t cou
     size_t done = 0;
 
     while (done < count) {
-        ssize_t put = os->write(os->self, fd, (const uint8_t *)from + done, count - done);
-        if (put < 0)
+        ssize_t written = os->write(os->self, fd, (const uint8_t *)from + done, count - done);
+        if (written < 0)
             return -1;
-        if (put == 0) {
+        if (written == 0) {
             errno = EIO;
             return -1;
         }
-        done += (size_t)put;
+        done += (size_t)written;
     }
     return 0;
 }
 
 void sl_fd_clear(struct sl_fd *f)
 {
-    int kept = errno; /* cleaning up must not change what failed */
+    int saved_errno = errno; /* cleaning up must not change what failed */
 
     if (f->fd >= 0 && f->os != NULL)
         (void)f->os->close(f->os->self, f->fd);
     f->fd = -1;
-    errno = kept;
+    errno = saved_errno;
 }
 
 /* ---- programs beside us ---- */
 
-int sl_child_start(const struct sl_os *os, const struct sl_os_start *how, struct sl_child *ret)
+int sl_child_start(const struct sl_os *os, const struct sl_os_start_args *start_args,
+                   struct sl_child *ret)
 {
-    struct sl_os_child is = { 0 };
+    struct sl_os_child process = { 0 };
 
-    if (os->start(os->self, how, &is) != 0)
+    if (os->start(os->self, start_args, &process) != 0)
         return -1;
-    *ret = (struct sl_child){ os, is };
+    *ret = (struct sl_child){ os, process };
     return 0;
 }
 
 int sl_child_wait(struct sl_child *c, unsigned ms)
 {
-    int status = c->os->wait(c->os->self, c->is.id, ms);
+    int status = c->os->wait(c->os->self, c->process.id, ms);
 
     if (status >= 0)
-        c->is.id = 0;
+        c->process.id = 0;
     return status;
 }
 
-static void close_end(const struct sl_os *os, int *fd)
+static void close_pipe_end(const struct sl_os *os, int *fd)
 {
     if (*fd > 0)
         (void)os->close(os->self, *fd);
     *fd = -1;
 }
 
-void sl_child_close_in(struct sl_child *c)
+void sl_child_close_stdin(struct sl_child *c)
 {
-    close_end(c->os, &c->is.in);
+    close_pipe_end(c->os, &c->process.stdin_fd);
 }
 
 void sl_child_clear(struct sl_child *c)
 {
     if (c->os == NULL)
         return;
-    if (c->is.id > 0) {
-        (void)c->os->kill(c->os->self, c->is.id);
-        (void)c->os->wait(c->os->self, c->is.id, SL_OS_FOR_EVER);
+    if (c->process.id > 0) {
+        (void)c->os->kill(c->os->self, c->process.id);
+        (void)c->os->wait(c->os->self, c->process.id, SL_OS_NO_TIMEOUT);
     }
-    close_end(c->os, &c->is.in);
-    close_end(c->os, &c->is.out);
-    close_end(c->os, &c->is.said);
+    close_pipe_end(c->os, &c->process.stdin_fd);
+    close_pipe_end(c->os, &c->process.stdout_fd);
+    close_pipe_end(c->os, &c->process.stderr_fd);
     *c = (struct sl_child){ 0 };
 }

@@ -31,44 +31,44 @@
 #include "base/os_storage.h"
 #include "base/os_volumes.h"
 
-#define FAT_KIND   0x4d44 /* linux/magic.h: MSDOS_SUPER_MAGIC, EXFAT_SUPER_MAGIC */
-#define EXFAT_KIND 0x2011bab0
-#define BTRFS_KIND 0x9123683e
-#define UDF_KIND   0x15013346
-#define NTFS_KIND  0x5346544e
-#define NTFS3_KIND 0x7366746e
+#define FS_TYPE_FAT   0x4d44 /* linux/magic.h: MSDOS_SUPER_MAGIC, EXFAT_SUPER_MAGIC */
+#define FS_TYPE_EXFAT 0x2011bab0
+#define FS_TYPE_BTRFS 0x9123683e
+#define FS_TYPE_UDF   0x15013346
+#define FS_TYPE_NTFS  0x5346544e
+#define FS_TYPE_NTFS3 0x7366746e
 
-#define OPEN_RACES_MAX 100u
-#define NAMES_BYTES    4096u /* of a folder, read at once */
-#define CACHE_PAGES    4096u /* asked about at once */
+#define OPEN_RACES_MAX      100u
+#define DIRENT_BUFFER_BYTES 4096u /* of a folder, read at once */
+#define MINCORE_PAGES       4096u /* asked about at once */
 
 /* ext4 and others grant O_DIRECT for files that they keep otherwise (encrypted, journalled data)
  * and then read them through the cache all the same. So does btrfs with what it has compressed or
  * put beside the file's name, and says of no file which way it goes. */
-static bool is_really_direct(int fd)
+static bool supports_direct_io(int fd)
 {
     struct statx x = { 0 };
     struct statfs s;
 
-    if (fstatfs(fd, &s) != 0 || s.f_type == BTRFS_KIND)
+    if (fstatfs(fd, &s) != 0 || s.f_type == FS_TYPE_BTRFS)
         return false;
     return statx(fd, "", AT_EMPTY_PATH, STATX_DIOALIGN, &x) != 0 ||
            (x.stx_mask & STATX_DIOALIGN) == 0 || x.stx_dio_offset_align != 0;
 }
 
-static int open_it(int dir, const char *path, int flags, mode_t mode, uint64_t resolve)
+static int open_with_retries(int dir, const char *path, int flags, mode_t mode, uint64_t resolve)
 {
     struct open_how how = { .flags = (uint64_t)(unsigned)flags | O_CLOEXEC, .resolve = resolve };
     long fd = -1;
-    unsigned raced = 0; /* EAGAIN: something was renamed while a bounded path was walked */
+    unsigned races = 0; /* EAGAIN: something was renamed while a bounded path was walked */
 
     if ((flags & (O_CREAT | __O_TMPFILE)) != 0)
         how.mode = mode;
     do {
         fd = syscall(SYS_openat2, dir, path, &how, sizeof how);
     } while (fd < 0 &&
-             (errno == EINTR || (errno == EAGAIN && resolve != 0 && raced++ < OPEN_RACES_MAX)));
-    if (fd >= 0 && (flags & O_DIRECT) != 0 && !is_really_direct((int)fd)) {
+             (errno == EINTR || (errno == EAGAIN && resolve != 0 && races++ < OPEN_RACES_MAX)));
+    if (fd >= 0 && (flags & O_DIRECT) != 0 && !supports_direct_io((int)fd)) {
         (void)close((int)fd);
         errno = EINVAL; /* as where it is refused at once */
         return -1;
@@ -82,19 +82,19 @@ static int open_it(int dir, const char *path, int flags, mode_t mode, uint64_t r
  * what it makes in a person's folder is that person's. Not in a place for everybody (/tmp), where
  * the folder's owner is only its keeper. A file system that knows no owners refuses, and needs
  * none. */
-static void give_to_owner(int fd, int dir, const char *path)
+static void chown_to_folder_owner(int fd, int dir, const char *path)
 {
-    char above[PATH_MAX];
-    struct stat folder, made;
+    char parent[PATH_MAX];
+    struct stat folder, created;
 
-    (void)snprintf(above, sizeof above, "%s", path);
-    for (size_t len = strlen(above); len > 1 && above[len - 1] == '/'; len--)
-        above[len - 1] = '\0';
-    char *slash = strrchr(above, '/');
+    (void)snprintf(parent, sizeof parent, "%s", path);
+    for (size_t len = strlen(parent); len > 1 && parent[len - 1] == '/'; len--)
+        parent[len - 1] = '\0';
+    char *slash = strrchr(parent, '/');
     if (slash != NULL)
-        slash[slash == above ? 1 : 0] = '\0';
-    if (fstatat(dir, slash != NULL ? above : ".", &folder, 0) != 0 || fstat(fd, &made) != 0 ||
-        made.st_uid != 0 || folder.st_uid == 0 || (folder.st_mode & S_ISVTX) != 0)
+        slash[slash == parent ? 1 : 0] = '\0';
+    if (fstatat(dir, slash != NULL ? parent : ".", &folder, 0) != 0 || fstat(fd, &created) != 0 ||
+        created.st_uid != 0 || folder.st_uid == 0 || (folder.st_mode & S_ISVTX) != 0)
         return;
     (void)!fchownat(fd, "", folder.st_uid, folder.st_gid, AT_EMPTY_PATH);
 }
@@ -102,20 +102,20 @@ static void give_to_owner(int fd, int dir, const char *path)
 /* Only what is new is given away: a link to somebody else's file may stand under the name. */
 static int open_as_root(int dir, const char *path, int flags, mode_t mode, uint64_t resolve)
 {
-    int fd = open_it(dir, path, flags | O_EXCL, mode, resolve);
+    int fd = open_with_retries(dir, path, flags | O_EXCL, mode, resolve);
 
     if (fd >= 0)
-        give_to_owner(fd, dir, path);
+        chown_to_folder_owner(fd, dir, path);
     if (fd >= 0 || errno != EEXIST || (flags & O_EXCL) != 0)
         return fd;
-    return open_it(dir, path, flags, mode, resolve);
+    return open_with_retries(dir, path, flags, mode, resolve);
 }
 
 static int real_open(void *, int dir, const char *path, int flags, mode_t mode, uint64_t resolve)
 {
     if ((flags & O_CREAT) != 0 && geteuid() == 0)
         return open_as_root(dir, path, flags, mode, resolve);
-    return open_it(dir, path, flags, mode, resolve);
+    return open_with_retries(dir, path, flags, mode, resolve);
 }
 
 static int real_close(void *, int fd)
@@ -189,7 +189,7 @@ static int real_mkdirat(void *, int dir, const char *path, mode_t mode)
         return -1;
     int fd = geteuid() == 0 ? openat(dir, path, O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC) : -1;
     if (fd >= 0) {
-        give_to_owner(fd, dir, path);
+        chown_to_folder_owner(fd, dir, path);
         (void)close(fd);
     }
     return 0;
@@ -211,41 +211,44 @@ static int real_unlinkat(void *, int dir, const char *path, int flags)
     return unlinkat(dir, path, flags);
 }
 
-/* No more than `room` names if that can be: to give one back makes ext4 hash its folder anew. */
-static ssize_t read_names(int fd, size_t room, char to[NAMES_BYTES])
+/* No more than `capacity` names if that can be: to give one back makes ext4 hash its folder
+ * anew. */
+static ssize_t read_dirents(int fd, size_t capacity, char to[DIRENT_BUFFER_BYTES])
 {
-    const size_t least = 24; /* that a name takes */
-    ssize_t got = getdents64(fd, to, room < NAMES_BYTES / least ? room * least : NAMES_BYTES);
+    const size_t min_bytes = 24; /* that a name takes */
+    ssize_t got = getdents64(fd, to,
+                             capacity < DIRENT_BUFFER_BYTES / min_bytes ? capacity * min_bytes
+                                                                        : DIRENT_BUFFER_BYTES);
 
-    return got < 0 && errno == EINVAL ? getdents64(fd, to, NAMES_BYTES) : got;
+    return got < 0 && errno == EINVAL ? getdents64(fd, to, DIRENT_BUFFER_BYTES) : got;
 }
 
 /* Raw getdents64, a few names at a time, so that an open folder needs no hidden state: the kernel
  * keeps the place in the descriptor, and lseek puts it after the last name handed out. */
-static ssize_t real_list(void *, int fd, struct sl_os_entry *ret, size_t room)
+static ssize_t real_list_folder(void *, int fd, struct sl_os_entry *ret, size_t capacity)
 {
-    struct dirent64 *at = NULL;
-    _Alignas(struct dirent64) char names[NAMES_BYTES];
+    struct dirent64 *entry = NULL;
+    _Alignas(struct dirent64) char names[DIRENT_BUFFER_BYTES];
     size_t count = 0;
 
-    while (count == 0 && room > 0) {
-        ssize_t got = read_names(fd, room, names), i = 0;
+    while (count == 0 && capacity > 0) {
+        ssize_t got = read_dirents(fd, capacity, names), i = 0;
         if (got <= 0)
             return got;
-        for (; i < got && count < room; i += at->d_reclen) {
-            at = (struct dirent64 *)(void *)(names + i);
-            size_t len = strlen(at->d_name);
+        for (; i < got && count < capacity; i += entry->d_reclen) {
+            entry = (struct dirent64 *)(void *)(names + i);
+            size_t len = strlen(entry->d_name);
             if (len > SL_NAME_READ_MAX) {
                 errno = ENAMETOOLONG;
                 return -1;
             }
-            if (strcmp(at->d_name, ".") == 0 || strcmp(at->d_name, "..") == 0)
+            if (strcmp(entry->d_name, ".") == 0 || strcmp(entry->d_name, "..") == 0)
                 continue;
-            ret[count].type = at->d_type;
-            ret[count].number = at->d_ino;
-            memcpy(ret[count++].name, at->d_name, len + 1);
+            ret[count].type = entry->d_type;
+            ret[count].inode = entry->d_ino;
+            memcpy(ret[count++].name, entry->d_name, len + 1);
         }
-        if (i < got && lseek(fd, at->d_off, SEEK_SET) < 0)
+        if (i < got && lseek(fd, entry->d_off, SEEK_SET) < 0)
             return -1;
     }
     return (ssize_t)count;
@@ -259,78 +262,78 @@ static int real_lock(void *, int fd)
 /* What is in use of FAT and exFAT belongs to a file or a folder, but for two things of exFAT that
  * have no name: the bitmap, a bit for each cluster, and its table of letters (sections 7.1 and 7.2
  * of its specification). */
-static void know_clusters(const struct statvfs *v, long kind, struct sl_os_space *ret)
+static void compute_fat_usage(const struct statvfs *v, long fs_type, struct sl_os_space *ret)
 {
     uint64_t bytes = v->f_frsize, used = (uint64_t)(v->f_blocks - v->f_bfree) * bytes;
-    uint64_t bitmap = kind == EXFAT_KIND ? (v->f_blocks + 7) / 8 : 0;
+    uint64_t bitmap = fs_type == FS_TYPE_EXFAT ? (v->f_blocks + 7) / 8 : 0;
 
-    if ((kind != FAT_KIND && kind != EXFAT_KIND) || bytes == 0)
+    if ((fs_type != FS_TYPE_FAT && fs_type != FS_TYPE_EXFAT) || bytes == 0)
         return;
     bitmap = (bitmap + bytes - 1) / bytes * bytes;
     ret->used_bytes = used > bitmap ? used - bitmap : 0;
     ret->cluster_bytes = (uint32_t)bytes;
-    ret->letters = kind == EXFAT_KIND;
+    ret->has_upcase_table = fs_type == FS_TYPE_EXFAT;
 }
 
 /* UDF leaves out names with the mark "hidden" unless it is told not to, ntfs3 where it is told to.
  * UDF's count of files stands on the disk; the kernel adds a file for each free block. */
-static void know_mount(int fd, const struct statfs *s, struct sl_os_space *ret)
+static void read_mount_details(int fd, const struct statfs *s, struct sl_os_space *ret)
 {
-    bool udf = s->f_type == UDF_KIND, ntfs = s->f_type == NTFS3_KIND;
-    struct sl_beneath_plugged plugged;
-    struct sl_beneath_mount m = { .whole = true };
+    bool udf = s->f_type == FS_TYPE_UDF, ntfs = s->f_type == FS_TYPE_NTFS3;
+    struct sl_os_storage_removable disk;
+    struct sl_os_storage_mount m = { .root_mounted = true };
 
-    if (sl_beneath_mount(fd, &m) != 0)
+    if (sl_os_storage_get_mount(fd, &m) != 0)
         return;
     if (udf)
-        ret->names = (uint64_t)s->f_files - (uint64_t)s->f_ffree;
+        ret->file_count = (uint64_t)s->f_files - (uint64_t)s->f_ffree;
     if (udf && strstr(m.options, ",unhide,") == NULL)
-        ret->unhide = "unhide";
+        ret->unhide_option = "unhide";
     if (ntfs && strstr(m.options, ",nohidden,") != NULL)
-        ret->unhide = "hidden";
-    ret->bound = !m.whole && sl_beneath_plugged(fd, &plugged) != 0;
+        ret->unhide_option = "hidden";
+    ret->subfolder_mount = !m.root_mounted && sl_os_storage_find_removable(fd, &disk) != 0;
     memcpy(ret->device, m.device, sizeof ret->device);
 }
 
-static int real_space(void *, int fd, struct sl_os_space *ret)
+static int real_describe_file_system(void *, int fd, struct sl_os_space *ret)
 {
-    struct sl_beneath beneath;
+    struct sl_os_storage storage;
     struct statvfs v;
     struct statfs s;
 
     if (fstatvfs(fd, &v) != 0 || fstatfs(fd, &s) != 0)
         return -1;
-    sl_beneath_file(fd, &beneath);
+    sl_os_storage_describe_file(fd, &storage);
     *ret = (struct sl_os_space){
         .free_bytes = (uint64_t)v.f_bavail * v.f_frsize,
-        .all_bytes = (uint64_t)v.f_blocks * v.f_frsize,
+        .total_bytes = (uint64_t)v.f_blocks * v.f_frsize,
         .free_files = v.f_files > 0 ? v.f_favail : UINT64_MAX,
-        .in_memory = beneath.in_memory,
-        .seems_in_memory = beneath.seems_in_memory,
-        .cached_below = beneath.cached,
-        .by_program = beneath.by_program,
-        .zfs = beneath.zfs,
-        .unplugs = beneath.unplugs,
+        .in_memory = storage.in_memory,
+        .seems_in_memory = storage.seems_in_memory,
+        .has_lower_cache = storage.has_lower_cache,
+        .fuse = storage.fuse,
+        .zfs = storage.zfs,
+        .removable = storage.removable,
         .keeps_atime = (v.f_flag & (ST_NOATIME | ST_RDONLY)) != 0,
-        .ntfs = s.f_type == NTFS3_KIND || s.f_type == NTFS_KIND,
+        .ntfs = s.f_type == FS_TYPE_NTFS3 || s.f_type == FS_TYPE_NTFS,
         .read_only = (v.f_flag & ST_RDONLY) != 0,
     };
-    know_clusters(&v, s.f_type, ret);
-    know_mount(fd, &s, ret);
+    compute_fat_usage(&v, s.f_type, ret);
+    read_mount_details(fd, &s, ret);
     return 0;
 }
 
 /* Does mincore(2) find no page of [at, at + count) in memory? It says "all" to who neither owns
  * the file nor may write it, so only "none" is an answer. */
-static bool none_cached(int fd, off_t at, size_t count)
+static bool is_known_uncached(int fd, off_t at, size_t count)
 {
-    unsigned char pages[CACHE_PAGES];
+    unsigned char pages[MINCORE_PAGES];
     size_t page = (size_t)sysconf(_SC_PAGESIZE), skew = (size_t)at % page;
 
     at -= (off_t)skew;
     count += skew;
     while (count > 0) {
-        size_t len = count < CACHE_PAGES * page ? count : CACHE_PAGES * page;
+        size_t len = count < MINCORE_PAGES * page ? count : MINCORE_PAGES * page;
         void *map = mmap(NULL, len, PROT_READ, MAP_SHARED, fd, at);
         if (map == MAP_FAILED)
             return false;
@@ -350,16 +353,16 @@ static bool none_cached(int fd, off_t at, size_t count)
  * RWF_NOWAIT has one, with a flaw: asking for an absent page starts to read it, and a fast disk
  * may bring it before the call returns. That errs towards "in memory", the safe side; from the
  * last page to the first and without reading ahead it errs least. */
-static int cached(int fd, off_t at, size_t count)
+static int probe_page_cache(int fd, off_t at, size_t count)
 {
     uint8_t probe[1];
-    struct iovec one = { .iov_base = probe, .iov_len = sizeof probe };
+    struct iovec iov = { .iov_base = probe, .iov_len = sizeof probe };
     size_t page = (size_t)sysconf(_SC_PAGESIZE);
 
-    if (none_cached(fd, at, count))
+    if (is_known_uncached(fd, at, count))
         return 0;
     for (size_t left = (count + page - 1) / page; left > 0; left--) {
-        ssize_t got = preadv2(fd, &one, 1, at + (off_t)((left - 1) * page), RWF_NOWAIT);
+        ssize_t got = preadv2(fd, &iov, 1, at + (off_t)((left - 1) * page), RWF_NOWAIT);
         if (got > 0)
             return 1;
         if (got < 0 && errno != EAGAIN)
@@ -368,7 +371,7 @@ static int cached(int fd, off_t at, size_t count)
     return 0;
 }
 
-static int real_forget(void *, int fd, off_t at, size_t count)
+static int real_drop_cache(void *, int fd, off_t at, size_t count)
 {
     int rc = posix_fadvise(fd, at, (off_t)count, POSIX_FADV_DONTNEED);
     if (rc == 0)
@@ -377,53 +380,53 @@ static int real_forget(void *, int fd, off_t at, size_t count)
         errno = rc;
         return -1;
     }
-    rc = cached(fd, at, count);
+    rc = probe_page_cache(fd, at, count);
     if (rc == 0)
-        rc = sl_beneath_forget(fd);
-    int why = errno;
+        rc = sl_os_storage_drop_caches(fd);
+    int saved_errno = errno;
     (void)posix_fadvise(fd, 0, 0, POSIX_FADV_NORMAL);
-    errno = why;
+    errno = saved_errno;
     return rc;
 }
 
-static int real_disk(void *, int fd, char ret[SL_OS_DISK_TEXT])
+static int real_disk_names(void *, int fd, char ret[SL_OS_DISK_TEXT])
 {
-    struct sl_beneath beneath;
+    struct sl_os_storage storage;
     struct stat st;
 
     if (fstat(fd, &st) != 0)
         return -1;
-    sl_beneath_file(fd, &beneath);
-    memcpy(ret, beneath.disks, sizeof beneath.disks);
+    sl_os_storage_describe_file(fd, &storage);
+    memcpy(ret, storage.disks, sizeof storage.disks);
     return 0;
 }
 
-static ssize_t real_volumes(void *, int fd, struct sl_os_volume *ret, size_t room)
+static ssize_t real_list_volumes(void *, int fd, struct sl_os_volume *ret, size_t capacity)
 {
-    struct sl_beneath_plugged plugged;
+    struct sl_os_storage_removable disk;
 
-    return sl_beneath_plugged(fd, &plugged) != 0
-               ? sl_volumes_of(&plugged, "/run/udev/data", ret, room)
+    return sl_os_storage_find_removable(fd, &disk) != 0
+               ? sl_os_volumes_list(&disk, "/run/udev/data", ret, capacity)
                : 0;
 }
 
-static size_t real_removable(void *, struct sl_os_removable *ret, size_t max)
+static size_t real_list_removable(void *, struct sl_os_removable *ret, size_t max)
 {
-    return sl_removable_volumes("/sys", "/run/udev/data", ret, max);
+    return sl_os_volumes_list_removable("/sys", "/run/udev/data", ret, max);
 }
 
-static int real_medium(void *, int fd, struct sl_os_medium *ret)
+static int real_identify_medium(void *, int fd, struct sl_os_medium *ret)
 {
-    struct sl_beneath_plugged plugged;
+    struct sl_os_storage_removable disk;
     struct statfs s;
 
     if (fstatfs(fd, &s) != 0)
         return -1;
-    *ret = (struct sl_os_medium){ .system = s.f_type == FAT_KIND     ? SL_OS_SYSTEM_FAT
-                                            : s.f_type == EXFAT_KIND ? SL_OS_SYSTEM_EXFAT
-                                                                     : SL_OS_SYSTEM_OTHER };
-    if (sl_beneath_plugged(fd, &plugged) != 0)
-        sl_medium_of(&plugged, ret);
+    *ret = (struct sl_os_medium){ .fs_type = s.f_type == FS_TYPE_FAT     ? SL_OS_FS_FAT
+                                             : s.f_type == FS_TYPE_EXFAT ? SL_OS_FS_EXFAT
+                                                                         : SL_OS_FS_OTHER };
+    if (sl_os_storage_find_removable(fd, &disk) != 0)
+        sl_os_volumes_identify_medium(&disk, ret);
     return 0;
 }
 
@@ -448,9 +451,9 @@ static uint64_t real_monotonic_ns(void *)
 /* In this order, a delay between the two readings cannot pass for a suspend. */
 static uint64_t real_suspended_ns(void *)
 {
-    uint64_t all = read_clock_ns(CLOCK_BOOTTIME), awake = read_clock_ns(CLOCK_MONOTONIC);
+    uint64_t since_boot = read_clock_ns(CLOCK_BOOTTIME), awake = read_clock_ns(CLOCK_MONOTONIC);
 
-    return all > awake ? all - awake : 0;
+    return since_boot > awake ? since_boot - awake : 0;
 }
 
 static void real_sleep_ms(void *, unsigned ms)
@@ -474,7 +477,7 @@ static int real_random(void *, void *to, size_t count)
     return 0;
 }
 
-static ssize_t read_secret_line(int tty, uint8_t *to, size_t room)
+static ssize_t read_secret_line(int tty, uint8_t *to, size_t capacity)
 {
     size_t len = 0;
 
@@ -485,7 +488,7 @@ static ssize_t read_secret_line(int tty, uint8_t *to, size_t room)
             return -1;
         if (got == 0 || c == '\n')
             return (ssize_t)len;
-        if (len == room) {
+        if (len == capacity) {
             errno = EMSGSIZE;
             return -1;
         }
@@ -493,30 +496,30 @@ static ssize_t read_secret_line(int tty, uint8_t *to, size_t room)
     }
 }
 
-static ssize_t real_ask(void *, const char *prompt, void *to, size_t room)
+static ssize_t real_prompt_secret(void *, const char *prompt, void *to, size_t capacity)
 {
-    struct termios loud, quiet;
+    struct termios original, no_echo;
     int tty = open("/dev/tty", O_RDWR | O_CLOEXEC | O_NOCTTY);
 
     if (tty < 0)
         return -1;
-    bool asked = tcgetattr(tty, &loud) == 0;
-    quiet = loud;
-    quiet.c_lflag = (quiet.c_lflag & ~(tcflag_t)ECHO) | ECHONL;
-    if (!asked || tcsetattr(tty, TCSAFLUSH, &quiet) != 0) { /* never with echo */
+    bool got_settings = tcgetattr(tty, &original) == 0;
+    no_echo = original;
+    no_echo.c_lflag = (no_echo.c_lflag & ~(tcflag_t)ECHO) | ECHONL;
+    if (!got_settings || tcsetattr(tty, TCSAFLUSH, &no_echo) != 0) { /* never with echo */
         (void)close(tty);
         return -1;
     }
     (void)real_write(NULL, tty, prompt, strlen(prompt));
-    ssize_t len = read_secret_line(tty, to, room);
-    int why = errno;
-    (void)tcsetattr(tty, TCSAFLUSH, &loud);
+    ssize_t len = read_secret_line(tty, to, capacity);
+    int saved_errno = errno;
+    (void)tcsetattr(tty, TCSAFLUSH, &original);
     (void)close(tty);
-    errno = why;
+    errno = saved_errno;
     return len;
 }
 
-static int real_ready(void *, int fd, bool to_write, unsigned ms)
+static int real_wait_ready(void *, int fd, bool to_write, unsigned ms)
 {
     struct pollfd p = { .fd = fd, .events = to_write ? POLLOUT : POLLIN };
 
@@ -526,31 +529,31 @@ static int real_ready(void *, int fd, bool to_write, unsigned ms)
 
 /* The leak checker of sanitized builds is another process that looks into this one. */
 #ifdef __SANITIZE_ADDRESS__
-#define MAY_HIDE 0
+#define MAY_BLOCK_PTRACE 0
 #elif defined(__has_feature)
 #if __has_feature(address_sanitizer)
-#define MAY_HIDE 0
+#define MAY_BLOCK_PTRACE 0
 #endif
 #endif
-#ifndef MAY_HIDE
-#define MAY_HIDE 1
+#ifndef MAY_BLOCK_PTRACE
+#define MAY_BLOCK_PTRACE 1
 #endif
 
-static int real_no_dumps(void *)
+static int real_disable_dumps(void *)
 {
     struct rlimit none = { 0 };
 
     if (setrlimit(RLIMIT_CORE, &none) != 0)
         return -1;
-    return MAY_HIDE ? prctl(PR_SET_DUMPABLE, 0, 0, 0, 0) : 0;
+    return MAY_BLOCK_PTRACE ? prctl(PR_SET_DUMPABLE, 0, 0, 0, 0) : 0;
 }
 
-static uint64_t real_peak_bytes(void *)
+static uint64_t real_peak_memory(void *)
 {
-    struct rusage use = { 0 };
+    struct rusage usage = { 0 };
 
-    (void)getrusage(RUSAGE_SELF, &use);
-    return (uint64_t)use.ru_maxrss * 1024u;
+    (void)getrusage(RUSAGE_SELF, &usage);
+    return (uint64_t)usage.ru_maxrss * 1024u;
 }
 
 __attribute__((noreturn)) static void real_exit(void *, int status)
@@ -579,28 +582,28 @@ const struct sl_os *sl_os_real(void)
         .linkat = real_linkat,
         .renameat = real_renameat,
         .unlinkat = real_unlinkat,
-        .list = real_list,
+        .list = real_list_folder,
         .lock = real_lock,
-        .space = real_space,
-        .forget = real_forget,
-        .disk = real_disk,
-        .volumes = real_volumes,
-        .medium = real_medium,
-        .removable = real_removable,
+        .space = real_describe_file_system,
+        .drop_cache = real_drop_cache,
+        .disk_names = real_disk_names,
+        .volumes = real_list_volumes,
+        .medium = real_identify_medium,
+        .removable = real_list_removable,
         .clock = real_clock,
         .monotonic_ns = real_monotonic_ns,
         .suspended_ns = real_suspended_ns,
         .sleep_ms = real_sleep_ms,
         .random = real_random,
-        .run = sl_programs_run,
-        .start = sl_programs_start,
-        .wait = sl_programs_wait,
-        .kill = sl_programs_kill,
-        .interrupt = sl_programs_interrupt,
-        .ask = real_ask,
-        .ready = real_ready,
-        .no_dumps = real_no_dumps,
-        .peak_bytes = real_peak_bytes,
+        .run = sl_os_programs_run,
+        .start = sl_os_programs_start,
+        .wait = sl_os_programs_wait,
+        .kill = sl_os_programs_kill,
+        .interrupt = sl_os_programs_interrupt,
+        .prompt_secret = real_prompt_secret,
+        .wait_ready = real_wait_ready,
+        .disable_dumps = real_disable_dumps,
+        .peak_bytes = real_peak_memory,
         .exit = real_exit,
     };
     return &real;

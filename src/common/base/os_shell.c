@@ -4,7 +4,7 @@
  */
 #include "base/os_shell.h"
 
-int sl_os_run_shell(const struct sl_os *os, const char *command, struct sl_buf *out)
+int sl_os_shell_run(const struct sl_os *os, const char *command, struct sl_buf *out)
 {
     const char *const argv[] = { "sh", "-c", command, NULL };
 

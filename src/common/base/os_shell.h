@@ -7,4 +7,4 @@
 #include "base/os.h"
 
 /* Runs a command as the user would type it, with sh or cmd.exe. Otherwise like os->run(). */
-int sl_os_run_shell(const struct sl_os *os, const char *command, struct sl_buf *out);
+int sl_os_shell_run(const struct sl_os *os, const char *command, struct sl_buf *out);

@@ -8,47 +8,48 @@
 
 #include "base/os.h"
 
-struct sl_beneath {
+struct sl_os_storage {
     char disks[SL_OS_DISK_TEXT]; /* in the format of os->disk() */
     bool in_memory;              /* some layer is RAM, so nothing survives a power cut */
     bool seems_in_memory;        /* see struct sl_os_space */
-    bool by_program;             /* a program serves the file system (FUSE) */
-    bool cached;                 /* a lower layer reads through its own cache (os.h) */
+    bool fuse;                   /* a program serves the file system (FUSE) */
+    bool has_lower_cache;        /* a lower layer reads through its own cache (os.h) */
     bool zfs;                    /* that layer is ZFS */
-    bool unplugs;                /* one of the disks can be removed while the machine runs */
+    bool removable;              /* one of the disks can be removed while the machine runs */
 };
 
 /* Describes the storage under an open file. Never fails: `disks` is "" if they are unknown. */
-void sl_beneath_file(int fd, struct sl_beneath *ret);
+void sl_os_storage_describe_file(int fd, struct sl_os_storage *ret);
 
 /* Describes the storage under the block device major:minor, using the sysfs tree at `sys` ("/sys",
  * except in tests). */
-void sl_beneath_device(const char *sys, unsigned major_number, unsigned minor_number,
-                       struct sl_beneath *ret);
+void sl_os_storage_describe_device(const char *sys, unsigned major_number, unsigned minor_number,
+                                   struct sl_os_storage *ret);
 
 /* Returns whether this type of file system (statfs's f_type) reads through a cache that Safelight
  * cannot flush, regardless of O_DIRECT. */
-bool sl_beneath_hoards(uint32_t kind);
-#define SL_BENEATH_ZFS UINT32_C(0x2fc12fc1)
+bool sl_os_storage_always_caches(uint32_t fs_type);
+#define SL_FS_TYPE_ZFS UINT32_C(0x2fc12fc1)
 
 /* The removable disk that holds a file: a card, a USB stick or a container file. */
-struct sl_beneath_plugged {
+struct sl_os_storage_removable {
     char disk[512];  /* its folder in /sys, or "" */
     char volume[32]; /* the partition, or the disk itself: "sdb1" */
 };
 /* Returns 1 if the file is on a removable disk, otherwise 0. */
-int sl_beneath_plugged(int fd, struct sl_beneath_plugged *ret);
-void sl_beneath_plugged_device(const char *sys, unsigned major_number, unsigned minor_number,
-                               struct sl_beneath_plugged *ret);
+int sl_os_storage_find_removable(int fd, struct sl_os_storage_removable *ret);
+void sl_os_storage_removable_of_device(const char *sys, unsigned major_number,
+                                       unsigned minor_number, struct sl_os_storage_removable *ret);
 
-/* How the file system that holds a file is mounted. sl_beneath_mount() returns -1 if unknown. */
-struct sl_beneath_mount {
+/* How the file system that holds a file is mounted. sl_os_storage_get_mount() returns -1 if
+ * unknown. */
+struct sl_os_storage_mount {
     char device[64];
     char options[1024]; /* ",rw,unhide," */
-    bool whole;         /* its root is mounted, not a subfolder */
+    bool root_mounted;  /* its root is mounted, not a subfolder */
 };
-int sl_beneath_mount(int fd, struct sl_beneath_mount *ret);
+int sl_os_storage_get_mount(int fd, struct sl_os_storage_mount *ret);
 
 /* Flushes every cache under an open file, except the file's own page cache. Returns 0, or -1 with
  * errno if a cache remains, in which case a read may not come from the disk. */
-int sl_beneath_forget(int fd);
+int sl_os_storage_drop_caches(int fd);

@@ -18,20 +18,20 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
-#define SECTOR        512u /* in which /sys counts, whatever the disk's own are */
-#define MBR_ROWS      446u
-#define MBR_MARK      510u
-#define GPT_KIND      0xeeu
-#define GPT_MARK      "EFI PART"
-#define GPT_ROW_BYTES 128u
-#define GPT_ROWS_MAX  128u
-#define VOLUME_LEAST  (16u << 20) /* smaller partitions hold boot loaders and the like */
+#define SECTOR_BYTES         512u /* in which /sys counts, whatever the disk's own are */
+#define MBR_ENTRIES_OFFSET   446u
+#define MBR_SIGNATURE_OFFSET 510u
+#define MBR_TYPE_GPT         0xeeu
+#define GPT_SIGNATURE        "EFI PART"
+#define GPT_ENTRY_BYTES      128u
+#define GPT_ENTRIES_MAX      128u
+#define VOLUME_BYTES_MIN     (16u << 20) /* smaller partitions hold boot loaders and the like */
 
 /* ---- kinds ---- */
 
-bool sl_volume_kind_is_reserved(const char *kind)
+bool sl_os_volumes_is_reserved_type(const char *type)
 {
-    static const char *const kinds[] = {
+    static const char *const types[] = {
         "0xef",
         "c12a7328-f81f-11d2-ba4b-00a0c93ec93b", /* EFI's own */
         "e3c9e316-0b5c-4db8-817d-f92df00215ae", /* Microsoft's reserved */
@@ -39,23 +39,23 @@ bool sl_volume_kind_is_reserved(const char *kind)
         "21686148-6449-6e6f-744e-656564454649", /* a BIOS's */
     };
 
-    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
-        if (strcasecmp(kind, kinds[i]) == 0)
+    for (size_t i = 0; i < sizeof types / sizeof *types; i++)
+        if (strcasecmp(type, types[i]) == 0)
             return true;
     return false;
 }
 
 /* ---- the table ---- */
 
-static struct sl_cur at_byte(struct sl_view table, uint64_t at)
+static struct sl_cur cursor_at_offset(struct sl_view table, uint64_t offset)
 {
     struct sl_cur c = sl_cur_over(table);
 
-    (void)sl_cur_take(&c, at < table.len ? (size_t)at : table.len);
+    (void)sl_cur_take(&c, offset < table.len ? (size_t)offset : table.len);
     return c;
 }
 
-static void write_guid(struct sl_cur *c, char ret[40])
+static void read_guid_as_text(struct sl_cur *c, char ret[40])
 {
     uint8_t rest[8];
     uint32_t first = sl_cur_u32(c);
@@ -68,56 +68,60 @@ static void write_guid(struct sl_cur *c, char ret[40])
 }
 
 /* Its header stands in the second sector, and names its rows' first. */
-static void look_in_gpt(struct sl_view table, uint32_t sector, uint64_t at, char ret[40])
+static void find_gpt_partition_type(struct sl_view table, uint32_t sector_bytes, uint64_t offset,
+                                    char ret[40])
 {
-    struct sl_cur head = at_byte(table, sector);
+    struct sl_cur header = cursor_at_offset(table, sector_bytes);
 
-    if (!sl_view_is(sl_cur_take(&head, 8), GPT_MARK))
+    if (!sl_view_is(sl_cur_take(&header, 8), GPT_SIGNATURE))
         return;
-    (void)sl_cur_take(&head, 64);
-    uint64_t rows = sl_cur_u64(&head);
-    uint32_t count = sl_cur_u32(&head), bytes = sl_cur_u32(&head);
-    if (head.spoilt || bytes != GPT_ROW_BYTES || rows > SL_TABLE_BYTES / sector)
+    (void)sl_cur_take(&header, 64);
+    uint64_t entries_sector = sl_cur_u64(&header);
+    uint32_t count = sl_cur_u32(&header), bytes = sl_cur_u32(&header);
+    if (header.failed || bytes != GPT_ENTRY_BYTES ||
+        entries_sector > SL_PARTITION_TABLE_BYTES / sector_bytes)
         return;
-    for (uint32_t i = 0; i < count && i < GPT_ROWS_MAX; i++) {
-        struct sl_cur row = at_byte(table, rows * sector + (uint64_t)i * GPT_ROW_BYTES);
-        char kind[40];
-        write_guid(&row, kind);
-        (void)sl_cur_take(&row, 16);
-        uint64_t first = sl_cur_u64(&row);
-        if (row.spoilt)
+    for (uint32_t i = 0; i < count && i < GPT_ENTRIES_MAX; i++) {
+        struct sl_cur entry =
+            cursor_at_offset(table, entries_sector * sector_bytes + (uint64_t)i * GPT_ENTRY_BYTES);
+        char type[40];
+        read_guid_as_text(&entry, type);
+        (void)sl_cur_take(&entry, 16);
+        uint64_t first = sl_cur_u64(&entry);
+        if (entry.failed)
             return;
-        if (first == at / sector && at % sector == 0)
-            memcpy(ret, kind, sizeof kind);
+        if (first == offset / sector_bytes && offset % sector_bytes == 0)
+            memcpy(ret, type, sizeof type);
     }
 }
 
-void sl_volume_kind_in(struct sl_view table, uint64_t at, char ret[40])
+void sl_os_volumes_find_type(struct sl_view table, uint64_t offset, char ret[40])
 {
-    struct sl_cur mark = at_byte(table, MBR_MARK), row = at_byte(table, MBR_ROWS);
+    struct sl_cur signature = cursor_at_offset(table, MBR_SIGNATURE_OFFSET),
+                  entry = cursor_at_offset(table, MBR_ENTRIES_OFFSET);
 
     ret[0] = '\0';
-    if (sl_cur_u16(&mark) != 0xaa55u)
+    if (sl_cur_u16(&signature) != 0xaa55u)
         return;
     for (unsigned i = 0; i < 4; i++) {
-        (void)sl_cur_take(&row, 4);
-        unsigned kind = sl_cur_u8(&row);
-        (void)sl_cur_take(&row, 3);
-        uint64_t first = sl_cur_u32(&row);
-        (void)sl_cur_take(&row, 4);
-        if (kind == GPT_KIND) {
-            look_in_gpt(table, SECTOR, at, ret);
-            look_in_gpt(table, 4096, at, ret);
+        (void)sl_cur_take(&entry, 4);
+        unsigned type = sl_cur_u8(&entry);
+        (void)sl_cur_take(&entry, 3);
+        uint64_t first = sl_cur_u32(&entry);
+        (void)sl_cur_take(&entry, 4);
+        if (type == MBR_TYPE_GPT) {
+            find_gpt_partition_type(table, SECTOR_BYTES, offset, ret);
+            find_gpt_partition_type(table, 4096, offset, ret);
             return;
         }
-        if (kind != 0 && first * SECTOR == at)
-            (void)snprintf(ret, 40, "0x%x", kind);
+        if (type != 0 && first * SECTOR_BYTES == offset)
+            (void)snprintf(ret, 40, "0x%x", type);
     }
 }
 
 /* ---- one partition ---- */
 
-static bool read_text(const char *folder, const char *file, char *to, size_t room)
+static bool read_sysfs_line(const char *folder, const char *file, char *to, size_t capacity)
 {
     char path[PATH_MAX];
 
@@ -125,21 +129,21 @@ static bool read_text(const char *folder, const char *file, char *to, size_t roo
     FILE *f = fopen(path, "re");
     if (f == NULL)
         return false;
-    bool read = fgets(to, (int)room, f) != NULL;
+    bool read = fgets(to, (int)capacity, f) != NULL;
     (void)fclose(f);
     to[read ? strcspn(to, "\n") : 0] = '\0';
     return read;
 }
 
-static uint64_t read_number(const char *folder, const char *file)
+static uint64_t read_sysfs_number(const char *folder, const char *file)
 {
     char text[32];
 
-    return read_text(folder, file, text, sizeof text) ? sl_view_number(sl_view_of(text)) : 0;
+    return read_sysfs_line(folder, file, text, sizeof text) ? sl_view_number(sl_view_of(text)) : 0;
 }
 
 /* False: it does not say. */
-static bool ask_udev(const char *udev, const char *number, char ret[40])
+static bool read_partition_type_from_udev(const char *udev, const char *number, char ret[40])
 {
     static const char key[] = "E:ID_PART_ENTRY_TYPE=";
     char path[PATH_MAX], line[512];
@@ -158,57 +162,59 @@ static bool ask_udev(const char *udev, const char *number, char ret[40])
     return found;
 }
 
-static void ask_table(const char *disk, uint64_t at, char ret[40])
+static void read_partition_type_from_disk(const char *disk, uint64_t offset, char ret[40])
 {
     char path[PATH_MAX];
-    uint8_t *table = calloc(1, SL_TABLE_BYTES);
+    uint8_t *table = calloc(1, SL_PARTITION_TABLE_BYTES);
 
     (void)snprintf(path, sizeof path, "/dev/%s", strrchr(disk, '/') + 1);
     int fd = table != NULL ? open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK) : -1;
-    ssize_t got = fd >= 0 ? pread(fd, table, SL_TABLE_BYTES, 0) : 0;
+    ssize_t got = fd >= 0 ? pread(fd, table, SL_PARTITION_TABLE_BYTES, 0) : 0;
     if (got > 0)
-        sl_volume_kind_in((struct sl_view){ table, (size_t)got }, at, ret);
+        sl_os_volumes_find_type((struct sl_view){ table, (size_t)got }, offset, ret);
     if (fd >= 0)
         (void)close(fd);
     free(table);
 }
 
-static void know(const struct sl_beneath_plugged *of, const char *udev, const char *folder,
-                 struct sl_os_volume *ret)
+static void describe_partition(const struct sl_os_storage_removable *removable, const char *udev,
+                               const char *folder, struct sl_os_volume *ret)
 {
-    char number[32] = "", kind[40] = "";
+    char number[32] = "", type[40] = "";
 
-    ret->bytes = read_number(folder, "size") * SECTOR;
-    ret->mine = strcmp(ret->name, of->volume) == 0;
-    (void)read_text(folder, "dev", number, sizeof number);
-    if (!ask_udev(udev, number, kind))
-        ask_table(of->disk, read_number(folder, "start") * SECTOR, kind);
-    ret->reserved = sl_volume_kind_is_reserved(kind);
+    ret->bytes = read_sysfs_number(folder, "size") * SECTOR_BYTES;
+    ret->holds_file = strcmp(ret->name, removable->volume) == 0;
+    (void)read_sysfs_line(folder, "dev", number, sizeof number);
+    if (!read_partition_type_from_udev(udev, number, type))
+        read_partition_type_from_disk(removable->disk,
+                                      read_sysfs_number(folder, "start") * SECTOR_BYTES, type);
+    ret->reserved = sl_os_volumes_is_reserved_type(type);
 }
 
 /* ---- all of them ---- */
 
-ssize_t sl_volumes_of(const struct sl_beneath_plugged *of, const char *udev,
-                      struct sl_os_volume *ret, size_t room)
+ssize_t sl_os_volumes_list(const struct sl_os_storage_removable *removable, const char *udev,
+                           struct sl_os_volume *ret, size_t capacity)
 {
     char folder[PATH_MAX], text[16];
     struct dirent *d = NULL;
     size_t count = 0;
 
     /* A file system over the whole disk has taken whatever an old table still names. */
-    if (of->disk[0] == '\0' || strcmp(strrchr(of->disk, '/') + 1, of->volume) == 0)
+    if (removable->disk[0] == '\0' ||
+        strcmp(strrchr(removable->disk, '/') + 1, removable->volume) == 0)
         return 0;
-    DIR *dir = opendir(of->disk);
+    DIR *dir = opendir(removable->disk);
     if (dir == NULL)
         return -1;
-    while (count < room && (d = readdir(dir)) != NULL) {
-        (void)snprintf(folder, sizeof folder, "%s/%s", of->disk, d->d_name);
+    while (count < capacity && (d = readdir(dir)) != NULL) {
+        (void)snprintf(folder, sizeof folder, "%s/%s", removable->disk, d->d_name);
         if (d->d_name[0] == '.' || strlen(d->d_name) >= sizeof ret->name ||
-            !read_text(folder, "partition", text, sizeof text))
+            !read_sysfs_line(folder, "partition", text, sizeof text))
             continue;
         ret[count] = (struct sl_os_volume){ 0 };
         (void)snprintf(ret[count].name, sizeof ret->name, "%s", d->d_name);
-        know(of, udev, folder, &ret[count++]);
+        describe_partition(removable, udev, folder, &ret[count++]);
     }
     (void)closedir(dir);
     return (ssize_t)count;
@@ -217,7 +223,7 @@ ssize_t sl_volumes_of(const struct sl_beneath_plugged *of, const char *udev,
 /* ---- those of every removable disk ---- */
 
 /* Does a name in `folder` begin with `prefix`? */
-static bool has_entry(const char *folder, const char *prefix)
+static bool has_entry_with_prefix(const char *folder, const char *prefix)
 {
     struct dirent *d = NULL;
     bool found = false;
@@ -233,22 +239,24 @@ static bool has_entry(const char *folder, const char *prefix)
 static bool describe_removable(const char *sys, const char *udev, const char *name,
                                struct sl_os_removable *ret)
 {
-    char folder[1024], holders[sizeof folder + 16], number[32], kind[40] = "";
-    struct sl_beneath_plugged on;
+    char folder[1024], holders[sizeof folder + 16], number[32], type[40] = "";
+    struct sl_os_storage_removable removable;
 
     (void)snprintf(folder, sizeof folder, "%s/class/block/%s", sys, name);
     (void)snprintf(holders, sizeof holders, "%s/holders", folder);
-    const uint64_t bytes = read_number(folder, "size") * SECTOR;
-    if (bytes < VOLUME_LEAST || !read_text(folder, "dev", number, sizeof number) ||
-        has_entry(holders, "") || has_entry(folder, name)) /* sdb has its partition sdb1 */
+    const uint64_t bytes = read_sysfs_number(folder, "size") * SECTOR_BYTES;
+    /* sdb has its partition sdb1 */
+    if (bytes < VOLUME_BYTES_MIN || !read_sysfs_line(folder, "dev", number, sizeof number) ||
+        has_entry_with_prefix(holders, "") || has_entry_with_prefix(folder, name))
         return false;
     struct sl_view rest = sl_view_of(number);
     const unsigned major_number = (unsigned)sl_view_number(sl_view_until(&rest, ':'));
     const unsigned minor_number = (unsigned)sl_view_number(rest);
-    sl_beneath_plugged_device(sys, major_number, minor_number, &on);
-    if (on.disk[0] == '\0' || (ask_udev(udev, number, kind) && sl_volume_kind_is_reserved(kind)))
+    sl_os_storage_removable_of_device(sys, major_number, minor_number, &removable);
+    if (removable.disk[0] == '\0' ||
+        (read_partition_type_from_udev(udev, number, type) && sl_os_volumes_is_reserved_type(type)))
         return false;
-    const char *disk = strrchr(on.disk, '/') + 1;
+    const char *disk = strrchr(removable.disk, '/') + 1;
     *ret = (struct sl_os_removable){ .number = makedev(major_number, minor_number),
                                      .bytes = bytes,
                                      .loop = strncmp(disk, "loop", 4) == 0 };
@@ -257,14 +265,14 @@ static bool describe_removable(const char *sys, const char *udev, const char *na
     return true;
 }
 
-static int by_device(const void *a, const void *b)
+static int compare_device_names(const void *a, const void *b)
 {
     return strcmp(((const struct sl_os_removable *)a)->device,
                   ((const struct sl_os_removable *)b)->device);
 }
 
-size_t sl_removable_volumes(const char *sys, const char *udev, struct sl_os_removable *ret,
-                            size_t max)
+size_t sl_os_volumes_list_removable(const char *sys, const char *udev, struct sl_os_removable *ret,
+                                    size_t max)
 {
     char folder[PATH_MAX];
     struct dirent *d = NULL;
@@ -278,7 +286,7 @@ size_t sl_removable_volumes(const char *sys, const char *udev, struct sl_os_remo
         if (d->d_name[0] != '.' && describe_removable(sys, udev, d->d_name, &ret[count]))
             count++;
     (void)closedir(dir);
-    qsort(ret, count, sizeof *ret, by_device);
+    qsort(ret, count, sizeof *ret, compare_device_names);
     return count;
 }
 
@@ -286,23 +294,25 @@ size_t sl_removable_volumes(const char *sys, const char *udev, struct sl_os_remo
 
 /* Laptops have disks on the bus of cards: only "SD" is one that comes out. A disk on the USB bus is
  * on a cable, or a card in a reader that may itself be built in. */
-static bool is_made_to_move(const char *disk)
+static bool is_card_or_external_disk(const char *disk)
 {
-    static const char *const plugs[] = { "/usb", "/memstick", "/pcmcia", "/fw" };
+    static const char *const buses[] = { "/usb", "/memstick", "/pcmcia", "/fw" };
     char type[32];
 
     if (strstr(disk, "/mmc") != NULL)
-        return read_text(disk, "device/type", type, sizeof type) && strcmp(type, "SD") == 0;
-    for (size_t i = 0; i < sizeof plugs / sizeof *plugs; i++)
-        if (strstr(disk, plugs[i]) != NULL)
+        return read_sysfs_line(disk, "device/type", type, sizeof type) && strcmp(type, "SD") == 0;
+    for (size_t i = 0; i < sizeof buses / sizeof *buses; i++)
+        if (strstr(disk, buses[i]) != NULL)
             return true;
     return false;
 }
 
-void sl_medium_of(const struct sl_beneath_plugged *of, struct sl_os_medium *ret)
+void sl_os_volumes_identify_medium(const struct sl_os_storage_removable *removable,
+                                   struct sl_os_medium *ret)
 {
-    uint64_t number = of->disk[0] != '\0' ? read_number(of->disk, "diskseq") : 0;
+    uint64_t number =
+        removable->disk[0] != '\0' ? read_sysfs_number(removable->disk, "diskseq") : 0;
 
     ret->number = number != UINT64_MAX ? number : 0;
-    ret->card = of->disk[0] != '\0' && is_made_to_move(of->disk);
+    ret->card = removable->disk[0] != '\0' && is_card_or_external_disk(removable->disk);
 }

@@ -13,169 +13,176 @@
 
 #include "base/message.h"
 
-#define PAGE SL_ASIDE_PAGE_BYTES
+#define PAGE_BYTES SL_SPILL_PAGE_BYTES
 
-struct slot {            /* where a page is */
+struct page_slot {       /* where a page is */
     uint64_t stamp : 62; /* of what lies aside; 0: nothing does, and it began as zeroes */
-    bool used : 1, changed : 1;
+    bool referenced : 1, dirty : 1;
     struct sl_frame *frame; /* NULL: it is not in memory */
 };
 
-#define SLOTS (PAGE / sizeof(struct slot)) /* of an index; as many pages need none */
+/* of an index; as many pages need none */
+#define INDEX_SLOTS (PAGE_BYTES / sizeof(struct page_slot))
 
 struct sl_page {
-    struct slot slot;
-    uint32_t place; /* in the file; the pages of an index lie behind it */
-    uint32_t next;  /* in its chain of unused ones */
+    struct page_slot slot;
+    uint32_t file_position; /* in the file; the pages of an index lie behind it */
+    uint32_t next;          /* in its chain of unused ones */
 };
 
 struct sl_frame {
     struct sl_frame *index; /* that has its slot; NULL: the pager has */
     uint32_t slot;          /* its number there */
     uint32_t number;        /* among the frames */
-    uint32_t pages;         /* of an index: so many of its own are in memory, or about to be */
+    uint32_t loaded_pages;  /* of an index: so many of its own are in memory, or about to be */
     union {
-        uint8_t bytes[PAGE];
-        struct slot slots[SLOTS];
+        uint8_t bytes[PAGE_BYTES];
+        struct page_slot slots[INDEX_SLOTS];
     };
 };
 
-static void begin_turn(const struct sl_pager *p)
+static void lock_pager(const struct sl_pager *p)
 {
-    if (p->turns != NULL)
-        p->turns->begin(p->turns->who);
+    if (p->lock != NULL)
+        p->lock->acquire(p->lock->ctx);
 }
 
-static void end_turn(const struct sl_pager *p)
+static void unlock_pager(const struct sl_pager *p)
 {
-    if (p->turns != NULL)
-        p->turns->end(p->turns->who);
+    if (p->lock != NULL)
+        p->lock->release(p->lock->ctx);
 }
 
-sl_rc sl_pager_sound(const struct sl_pager *p, struct sl_err *err)
+sl_rc sl_pager_status(const struct sl_pager *p, struct sl_err *err)
 {
-    begin_turn(p);
-    const sl_rc rc = p->failed.rc;
-    end_turn(p);
-    return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", p->failed.text);
+    lock_pager(p);
+    const sl_rc rc = p->error.rc;
+    unlock_pager(p);
+    return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", p->error.text);
 }
 
 /* ---- pages go ---- */
 
-static struct slot *slot_of(const struct sl_pager *p, const struct sl_frame *f)
+static struct page_slot *find_frame_slot(const struct sl_pager *p, const struct sl_frame *f)
 {
     return f->index != NULL ? &f->index->slots[f->slot] : &p->pages[f->slot].slot;
 }
 
-static uint32_t place_of(const struct sl_pager *p, const struct sl_frame *f)
+static uint32_t frame_file_position(const struct sl_pager *p, const struct sl_frame *f)
 {
-    return f->index != NULL ? p->pages[f->index->slot].place + 1 + f->slot
-                            : p->pages[f->slot].place;
+    return f->index != NULL ? p->pages[f->index->slot].file_position + 1 + f->slot
+                            : p->pages[f->slot].file_position;
 }
 
-static size_t held_most(const struct sl_pager *p)
+static size_t max_cached_pages(const struct sl_pager *p)
 {
-    return p->held_most > 0 ? p->held_most : SL_PAGER_HELD_BYTES / PAGE;
+    return p->max_cached > 0 ? p->max_cached : SL_PAGER_CACHE_BYTES / PAGE_BYTES;
 }
 
-static void empty_frame(struct sl_pager *p, const struct sl_frame *f)
+static void detach_frame_from_page(struct sl_pager *p, const struct sl_frame *f)
 {
-    struct slot *s = slot_of(p, f);
+    struct page_slot *s = find_frame_slot(p, f);
 
-    *s = (struct slot){ .stamp = s->stamp };
+    *s = (struct page_slot){ .stamp = s->stamp };
     if (f->index != NULL)
-        f->index->pages--;
+        f->index->loaded_pages--;
 }
 
-static void drop_frame(struct sl_pager *p, struct sl_frame *gone)
+static void free_frame(struct sl_pager *p, struct sl_frame *frame)
 {
     struct sl_frame *last = p->frames[--p->frame_count];
 
-    p->frames[gone->number] = last;
-    last->number = gone->number;
-    explicit_bzero(gone, sizeof *gone);
-    free(gone);
+    p->frames[frame->number] = last;
+    last->number = frame->number;
+    explicit_bzero(frame, sizeof *frame);
+    free(frame);
 }
 
 /* False: there is no room for what the frame holds. */
-static bool put_aside(struct sl_pager *p, const struct sl_frame *f)
+static bool spill_frame(struct sl_pager *p, const struct sl_frame *f)
 {
-    struct slot *s = slot_of(p, f);
+    struct page_slot *s = find_frame_slot(p, f);
     uint64_t stamp = 0;
 
-    if (s->changed) {
-        p->full = (p->file == NULL && p->aside->open(p->aside->who, &p->file, NULL) != SL_OK) ||
-                  p->aside->put_page(p->file, place_of(p, f), f->bytes, &stamp, NULL) != SL_OK;
-        if (p->full)
+    if (s->dirty) {
+        p->file_full =
+            (p->file == NULL && p->spill->open(p->spill->ctx, &p->file, NULL) != SL_OK) ||
+            p->spill->write_page(p->file, frame_file_position(p, f), f->bytes, &stamp, NULL) !=
+                SL_OK;
+        if (p->file_full)
             return false;
         s->stamp = stamp & (UINT64_MAX >> 2);
         if (f->index != NULL)
-            slot_of(p, f->index)->changed = true;
+            find_frame_slot(p, f->index)->dirty = true;
     }
-    empty_frame(p, f);
+    detach_frame_from_page(p, f);
     return true;
 }
 
 /* The frame under the hand, emptied. NULL: none can be. */
-static struct sl_frame *make_way(struct sl_pager *p)
+static struct sl_frame *evict_one_page(struct sl_pager *p)
 {
     for (size_t steps = 0; steps <= 2 * p->frame_count; steps++) {
-        p->hand = (p->hand + 1) % p->frame_count;
-        struct sl_frame *f = p->frames[p->hand];
-        struct slot *s = slot_of(p, f);
-        if (!s->used && f->pages == 0)
-            return put_aside(p, f) ? f : NULL;
-        s->used = false;
+        p->clock_position = (p->clock_position + 1) % p->frame_count;
+        struct sl_frame *f = p->frames[p->clock_position];
+        struct page_slot *s = find_frame_slot(p, f);
+        if (!s->referenced && f->loaded_pages == 0)
+            return spill_frame(p, f) ? f : NULL;
+        s->referenced = false;
     }
     return NULL;
 }
 
 /* Not only some: what is left of them would keep the heap's own pages from the system. */
-void sl_pager_shrink(struct sl_pager *p, size_t most)
+void sl_pager_shrink(struct sl_pager *p, size_t max_cached)
 {
-    begin_turn(p);
-    p->held_most = most < held_most(p) ? most : held_most(p);
-    const bool goes = p->aside != NULL && p->failed.rc == SL_OK && p->frame_count > held_most(p);
-    for (unsigned round = 0; goes && round < 2; round++) /* pages, then their indices */
-        for (size_t i = p->frame_count; i > 0 && !p->full; i--)
-            if (p->frames[i - 1]->pages == 0 && put_aside(p, p->frames[i - 1]))
-                drop_frame(p, p->frames[i - 1]);
-    end_turn(p);
+    lock_pager(p);
+    p->max_cached = max_cached < max_cached_pages(p) ? max_cached : max_cached_pages(p);
+    const bool must_spill =
+        p->spill != NULL && p->error.rc == SL_OK && p->frame_count > max_cached_pages(p);
+    for (unsigned round = 0; must_spill && round < 2; round++) /* pages, then their indices */
+        for (size_t i = p->frame_count; i > 0 && !p->file_full; i--)
+            if (p->frames[i - 1]->loaded_pages == 0 && spill_frame(p, p->frames[i - 1]))
+                free_frame(p, p->frames[i - 1]);
+    unlock_pager(p);
 }
 
-size_t sl_pager_memory(const struct sl_pager *p)
+size_t sl_pager_memory_usage(const struct sl_pager *p)
 {
-    begin_turn(p);
-    const size_t frames =
-        p->file != NULL && p->frame_count < held_most(p) ? held_most(p) : p->frame_count;
-    end_turn(p);
+    lock_pager(p);
+    const size_t frames = p->file != NULL && p->frame_count < max_cached_pages(p)
+                              ? max_cached_pages(p)
+                              : p->frame_count;
+    unlock_pager(p);
     return frames * sizeof(struct sl_frame);
 }
 
 void sl_pager_clear(struct sl_pager *p)
 {
     while (p->frame_count > 0)
-        drop_frame(p, p->frames[p->frame_count - 1]);
+        free_frame(p, p->frames[p->frame_count - 1]);
     free(p->frames);
     free(p->pages);
     if (p->file != NULL)
-        p->aside->close(p->file);
-    *p = (struct sl_pager){ .aside = p->aside, .held_most = p->held_most };
+        p->spill->close(p->file);
+    *p = (struct sl_pager){ .spill = p->spill, .max_cached = p->max_cached };
 }
 
 /* ---- pages come ---- */
 
-static sl_rc find_frame(struct sl_pager *p, struct sl_frame **ret, struct sl_err *err)
+static sl_rc acquire_frame(struct sl_pager *p, struct sl_frame **ret, struct sl_err *err)
 {
-    const bool tight = p->aside != NULL && !p->full && p->frame_count >= held_most(p);
-    struct sl_frame *f = tight ? make_way(p) : NULL;
-    void *at = p->frames;
+    const bool at_limit =
+        p->spill != NULL && !p->file_full && p->frame_count >= max_cached_pages(p);
+    struct sl_frame *f = at_limit ? evict_one_page(p) : NULL;
+    void *frames = p->frames;
 
     if (f == NULL) {
-        SL_TRY(sl_grow(&at, p->frame_count, &p->frame_room, sizeof(struct sl_frame *), err));
-        p->frames = at;
+        SL_TRY(sl_array_grow(&frames, p->frame_count, &p->frame_capacity, sizeof(struct sl_frame *),
+                             err));
+        p->frames = frames;
         f = malloc(sizeof *f);
-        SL_TRY(sl_have(f, err));
+        SL_TRY(sl_check_alloc(f, err));
         f->number = (uint32_t)p->frame_count;
         p->frames[p->frame_count++] = f;
     }
@@ -183,209 +190,215 @@ static sl_rc find_frame(struct sl_pager *p, struct sl_frame **ret, struct sl_err
     return SL_OK;
 }
 
-static sl_rc bring(struct sl_pager *p, struct sl_frame *index, uint32_t slot, struct sl_err *err)
+static sl_rc load_page(struct sl_pager *p, struct sl_frame *index, uint32_t slot,
+                       struct sl_err *err)
 {
     struct sl_frame *f = NULL;
 
     if (index != NULL)
-        index->pages++;
-    SL_TRY(find_frame(p, &f, err));
+        index->loaded_pages++;
+    SL_TRY(acquire_frame(p, &f, err));
     f->index = index;
     f->slot = slot;
-    f->pages = 0;
-    struct slot *s = slot_of(p, f);
+    f->loaded_pages = 0;
+    struct page_slot *s = find_frame_slot(p, f);
     s->frame = f;
     sl_rc rc = SL_OK;
     if (s->stamp != 0)
-        rc = p->aside->read_page(p->file, place_of(p, f), s->stamp, f->bytes, err);
+        rc = p->spill->read_page(p->file, frame_file_position(p, f), s->stamp, f->bytes, err);
     if (s->stamp == 0 || rc != SL_OK)
         memset(f->bytes, 0, sizeof f->bytes);
     return rc;
 }
 
 /* Of a page that is in memory now. NULL: the pager is not sound. */
-static struct slot *reach_page(const struct sl_paged *b, size_t page)
+static struct page_slot *get_or_load_page(const struct sl_paged *array, size_t page)
 {
-    struct sl_pager *p = b->pager;
-    const uint32_t number = b->pages[page < SLOTS ? page : SLOTS - 1 + page / SLOTS];
-    struct slot *s = &p->pages[number].slot;
+    struct sl_pager *p = array->pager;
+    const uint32_t number =
+        array->pages[page < INDEX_SLOTS ? page : INDEX_SLOTS - 1 + page / INDEX_SLOTS];
+    struct page_slot *s = &p->pages[number].slot;
 
-    if (s->frame == NULL && bring(p, NULL, number, &p->failed) != SL_OK)
+    if (s->frame == NULL && load_page(p, NULL, number, &p->error) != SL_OK)
         return NULL;
-    if (page < SLOTS)
+    if (page < INDEX_SLOTS)
         return s;
     struct sl_frame *index = s->frame;
     assert(index != NULL);
-    s = &index->slots[page % SLOTS];
-    return s->frame != NULL || bring(p, index, page % SLOTS, &p->failed) == SL_OK ? s : NULL;
+    s = &index->slots[page % INDEX_SLOTS];
+    return s->frame != NULL || load_page(p, index, page % INDEX_SLOTS, &p->error) == SL_OK ? s
+                                                                                           : NULL;
 }
 
 /* The byte at `at`, until the next call, and how many of `count` stand with it. NULL: not sound. */
-static inline uint8_t *reach(const struct sl_paged *b, size_t at, size_t count, bool changes,
-                             size_t *ret)
+static inline uint8_t *map_byte_range(const struct sl_paged *array, size_t at, size_t count,
+                                      bool for_write, size_t *ret_len)
 {
-    if (b->pager->failed.rc != SL_OK)
+    if (array->pager->error.rc != SL_OK)
         return NULL;
-    assert(count <= b->len && at <= b->len - count);
-    struct slot *s = reach_page(b, at / PAGE);
+    assert(count <= array->len && at <= array->len - count);
+    struct page_slot *s = get_or_load_page(array, at / PAGE_BYTES);
     if (s == NULL)
         return NULL;
-    if (!s->used || (changes && !s->changed)) {
-        s->used = true;
-        s->changed |= changes;
+    if (!s->referenced || (for_write && !s->dirty)) {
+        s->referenced = true;
+        s->dirty |= for_write;
     }
-    *ret = count < PAGE - at % PAGE ? count : PAGE - at % PAGE;
-    return s->frame->bytes + at % PAGE;
+    *ret_len = count < PAGE_BYTES - at % PAGE_BYTES ? count : PAGE_BYTES - at % PAGE_BYTES;
+    return s->frame->bytes + at % PAGE_BYTES;
 }
 
 /* ---- whose they are ---- */
 
-static size_t bytes_in(size_t pages)
+static size_t capacity_in_bytes(size_t pages)
 {
-    return (pages <= SLOTS ? pages : (pages - SLOTS + 1) * SLOTS) * PAGE;
+    return (pages <= INDEX_SLOTS ? pages : (pages - INDEX_SLOTS + 1) * INDEX_SLOTS) * PAGE_BYTES;
 }
 
-static sl_rc add_page(struct sl_paged *b, struct sl_err *err)
+static sl_rc add_page(struct sl_paged *array, struct sl_err *err)
 {
-    struct sl_pager *p = b->pager;
-    const bool index = b->count >= SLOTS;
-    void *own = b->pages, *all = p->pages;
+    struct sl_pager *p = array->pager;
+    const bool is_index = array->count >= INDEX_SLOTS;
+    void *array_pages = array->pages, *pager_pages = p->pages;
 
-    SL_TRY(sl_grow(&own, b->count, &b->room, sizeof *b->pages, err));
-    b->pages = own;
-    if (p->unused[index] == 0) {
-        if (p->places > UINT32_MAX - 1 - SLOTS) /* 16 TiB */
+    SL_TRY(sl_array_grow(&array_pages, array->count, &array->capacity, sizeof *array->pages, err));
+    array->pages = array_pages;
+    if (p->free_lists[is_index] == 0) {
+        if (p->file_page_count > UINT32_MAX - 1 - INDEX_SLOTS) /* 16 TiB */
             return sl_fail_memory(err);
-        SL_TRY(sl_grow(&all, p->page_count, &p->page_room, sizeof *p->pages, err));
-        p->pages = all;
-        p->pages[p->page_count++] = (struct sl_page){ .place = p->places };
-        p->places += index ? 1 + (uint32_t)SLOTS : 1;
-        p->unused[index] = (uint32_t)p->page_count;
+        SL_TRY(
+            sl_array_grow(&pager_pages, p->page_count, &p->page_capacity, sizeof *p->pages, err));
+        p->pages = pager_pages;
+        p->pages[p->page_count++] = (struct sl_page){ .file_position = p->file_page_count };
+        p->file_page_count += is_index ? 1 + (uint32_t)INDEX_SLOTS : 1;
+        p->free_lists[is_index] = (uint32_t)p->page_count;
     }
-    b->pages[b->count++] = p->unused[index] - 1;
-    p->unused[index] = p->pages[p->unused[index] - 1].next;
+    array->pages[array->count++] = p->free_lists[is_index] - 1;
+    p->free_lists[is_index] = p->pages[p->free_lists[is_index] - 1].next;
     return SL_OK;
 }
 
-static void give_back(struct sl_pager *p, uint32_t number, bool index)
+static void release_page(struct sl_pager *p, uint32_t number, bool is_index)
 {
     struct sl_page *page = &p->pages[number];
     struct sl_frame *f = page->slot.frame;
 
-    for (size_t i = 0; index && f != NULL && i < SLOTS; i++)
+    for (size_t i = 0; is_index && f != NULL && i < INDEX_SLOTS; i++)
         if (f->slots[i].frame != NULL)
-            drop_frame(p, f->slots[i].frame);
+            free_frame(p, f->slots[i].frame);
     if (f != NULL)
-        drop_frame(p, f);
-    *page = (struct sl_page){ .place = page->place, .next = p->unused[index] };
-    p->unused[index] = number + 1;
+        free_frame(p, f);
+    *page =
+        (struct sl_page){ .file_position = page->file_position, .next = p->free_lists[is_index] };
+    p->free_lists[is_index] = number + 1;
 }
 
-static void keep_pages_for(struct sl_paged *b, size_t len)
+static void release_pages_after(struct sl_paged *array, size_t len)
 {
-    for (; b->count > 0 && bytes_in(b->count - 1) >= len; b->count--)
-        give_back(b->pager, b->pages[b->count - 1], b->count > SLOTS);
+    for (; array->count > 0 && capacity_in_bytes(array->count - 1) >= len; array->count--)
+        release_page(array->pager, array->pages[array->count - 1], array->count > INDEX_SLOTS);
 }
 
-void sl_paged_cut(struct sl_paged *b, size_t len)
+void sl_paged_truncate(struct sl_paged *array, size_t len)
 {
-    begin_turn(b->pager);
-    keep_pages_for(b, len);
-    const size_t end = b->len < bytes_in(b->count) ? b->len : bytes_in(b->count);
-    for (size_t at = len, now = 0; at < end; at += now) { /* what grows again is zero */
-        uint8_t *there = reach(b, at, end - at, true, &now);
-        if (there == NULL)
+    lock_pager(array->pager);
+    release_pages_after(array, len);
+    const size_t end =
+        array->len < capacity_in_bytes(array->count) ? array->len : capacity_in_bytes(array->count);
+    for (size_t at = len, span = 0; at < end; at += span) { /* what grows again is zero */
+        uint8_t *data = map_byte_range(array, at, end - at, true, &span);
+        if (data == NULL)
             break;
-        memset(there, 0, now);
+        memset(data, 0, span);
     }
-    b->len = len;
-    end_turn(b->pager);
+    array->len = len;
+    unlock_pager(array->pager);
 }
 
-void sl_paged_clear(struct sl_paged *b)
+void sl_paged_clear(struct sl_paged *array)
 {
-    if (b->count > 0)
-        sl_paged_cut(b, 0);
-    free(b->pages);
-    *b = (struct sl_paged){ .pager = b->pager };
+    if (array->count > 0)
+        sl_paged_truncate(array, 0);
+    free(array->pages);
+    *array = (struct sl_paged){ .pager = array->pager };
 }
 
 /* ---- bytes ---- */
 
-sl_rc sl_paged_grow(struct sl_paged *b, size_t count, struct sl_err *err)
+sl_rc sl_paged_grow(struct sl_paged *array, size_t count, struct sl_err *err)
 {
-    struct sl_pager *p = b->pager;
+    struct sl_pager *p = array->pager;
 
-    begin_turn(p);
-    while (p->failed.rc == SL_OK && bytes_in(b->count) < b->len + count)
-        (void)add_page(b, &p->failed);
-    const bool sound = p->failed.rc == SL_OK;
-    b->len += sound ? count : 0;
-    end_turn(p);
-    return sound ? SL_OK : sl_pager_sound(p, err);
+    lock_pager(p);
+    while (p->error.rc == SL_OK && capacity_in_bytes(array->count) < array->len + count)
+        (void)add_page(array, &p->error);
+    const bool ok = p->error.rc == SL_OK;
+    array->len += ok ? count : 0;
+    unlock_pager(p);
+    return ok ? SL_OK : sl_pager_status(p, err);
 }
 
-sl_rc sl_paged_put(struct sl_paged *b, const void *from, size_t count, struct sl_err *err)
+sl_rc sl_paged_append(struct sl_paged *array, const void *from, size_t count, struct sl_err *err)
 {
-    SL_TRY(sl_paged_grow(b, count, err));
-    sl_paged_write(b, b->len - count, from, count);
-    return sl_pager_sound(b->pager, err);
+    SL_TRY(sl_paged_grow(array, count, err));
+    sl_paged_write(array, array->len - count, from, count);
+    return sl_pager_status(array->pager, err);
 }
 
 /* Not memcpy(): of that gcc makes `rep movs` where it knows a bound, which is slow for short
  * rows. */
-void sl_paged_read(const struct sl_paged *b, size_t at, void *to, size_t count)
+void sl_paged_read(const struct sl_paged *array, size_t at, void *to, size_t count)
 {
-    begin_turn(b->pager);
-    for (size_t done = 0, now = 0; done < count; done += now) {
-        const uint8_t *there = reach(b, at + done, count - done, false, &now);
-        if (there == NULL) {
+    lock_pager(array->pager);
+    for (size_t done = 0, span = 0; done < count; done += span) {
+        const uint8_t *data = map_byte_range(array, at + done, count - done, false, &span);
+        if (data == NULL) {
             memset(to, 0, count);
             break;
         }
-        memmove((uint8_t *)to + done, there, now);
+        memmove((uint8_t *)to + done, data, span);
     }
-    end_turn(b->pager);
+    unlock_pager(array->pager);
 }
 
-void sl_paged_write(struct sl_paged *b, size_t at, const void *from, size_t count)
+void sl_paged_write(struct sl_paged *array, size_t at, const void *from, size_t count)
 {
-    begin_turn(b->pager);
-    for (size_t done = 0, now = 0; done < count; done += now) {
-        uint8_t *there = reach(b, at + done, count - done, true, &now);
-        if (there == NULL)
+    lock_pager(array->pager);
+    for (size_t done = 0, span = 0; done < count; done += span) {
+        uint8_t *data = map_byte_range(array, at + done, count - done, true, &span);
+        if (data == NULL)
             break;
-        memmove(there, (const uint8_t *)from + done, now);
+        memmove(data, (const uint8_t *)from + done, span);
     }
-    end_turn(b->pager);
+    unlock_pager(array->pager);
 }
 
-int sl_paged_compare(const struct sl_paged *b, size_t at, struct sl_view bytes)
+int sl_paged_compare(const struct sl_paged *array, size_t at, struct sl_view bytes)
 {
-    int order = 0;
+    int cmp = 0;
 
-    begin_turn(b->pager);
-    for (size_t done = 0, now = 0; done < bytes.len && order == 0; done += now) {
-        const uint8_t *there = reach(b, at + done, bytes.len - done, false, &now);
-        order = there != NULL ? memcmp(there, bytes.at + done, now) : 1;
+    lock_pager(array->pager);
+    for (size_t done = 0, span = 0; done < bytes.len && cmp == 0; done += span) {
+        const uint8_t *data = map_byte_range(array, at + done, bytes.len - done, false, &span);
+        cmp = data != NULL ? memcmp(data, bytes.at + done, span) : 1;
     }
-    end_turn(b->pager);
-    return order;
+    unlock_pager(array->pager);
+    return cmp;
 }
 
-sl_rc sl_paged_copy(const struct sl_paged *b, size_t at, size_t count, struct sl_buf *ret,
-                    struct sl_err *err)
+sl_rc sl_paged_copy_to_buf(const struct sl_paged *array, size_t at, size_t count,
+                           struct sl_buf *ret, struct sl_err *err)
 {
     sl_rc rc = SL_OK;
 
     ret->len = 0;
-    begin_turn(b->pager);
-    for (size_t now = 0; rc == SL_OK && ret->len < count;) {
-        const uint8_t *there = reach(b, at + ret->len, count - ret->len, false, &now);
-        if (there == NULL)
+    lock_pager(array->pager);
+    for (size_t span = 0; rc == SL_OK && ret->len < count;) {
+        const uint8_t *data = map_byte_range(array, at + ret->len, count - ret->len, false, &span);
+        if (data == NULL)
             break;
-        rc = sl_buf_put(ret, (struct sl_view){ there, now }, err);
+        rc = sl_buf_put(ret, (struct sl_view){ data, span }, err);
     }
-    end_turn(b->pager);
-    return rc != SL_OK ? rc : sl_pager_sound(b->pager, err);
+    unlock_pager(array->pager);
+    return rc != SL_OK ? rc : sl_pager_status(array->pager, err);
 }

@@ -4,29 +4,29 @@
  */
 #include "base/raid_plan.h"
 
-static unsigned minimum(unsigned a, unsigned b)
+static unsigned min_unsigned(unsigned a, unsigned b)
 {
     return a < b ? a : b;
 }
 
-static unsigned shortfall(unsigned wanted, unsigned present)
+static unsigned count_missing(unsigned wanted, unsigned present)
 {
-    return wanted - minimum(wanted, present);
+    return wanted - min_unsigned(wanted, present);
 }
 
-unsigned sl_proposed_need(unsigned disks)
+unsigned sl_raid_propose_need(unsigned disks)
 {
     return disks < 3 ? 1 : (disks - 1) / 2;
 }
 
 struct sl_raid_advice sl_raid_advise(const struct sl_raid_facts *f)
 {
-    const unsigned missing = shortfall(f->need, f->left);
-    struct sl_raid_advice a = { .move = minimum(missing, f->movable) };
+    const unsigned missing = count_missing(f->need, f->surviving);
+    struct sl_raid_advice a = { .move = min_unsigned(missing, f->movable) };
 
-    a.update = minimum(missing - a.move, shortfall(f->keepers, f->taken + f->left));
+    a.update = min_unsigned(missing - a.move, count_missing(f->keepers, f->seized + f->surviving));
     a.add = missing - a.move - a.update;
     if (a.move > 0)
-        a.add_on_set = shortfall(f->need + 1, f->keepers - a.move);
+        a.add_on_set = count_missing(f->need + 1, f->keepers - a.move);
     return a;
 }

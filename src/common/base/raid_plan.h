@@ -7,14 +7,14 @@
 
 /* Returns the k to propose for this many disks. A verdict needs k + 1 of them on set, and a restore
  * needs k that a raid on the set does not find. With fewer than three disks, no k allows both. */
-unsigned sl_proposed_need(unsigned disks);
+unsigned sl_raid_propose_need(unsigned disks);
 
 struct sl_raid_facts {
-    unsigned need;    /* k */
-    unsigned keepers; /* all that are not marked as lost */
-    unsigned taken;   /* keepers that the raid reaches */
-    unsigned movable; /* those of them that can be carried out of its reach */
-    unsigned left;    /* keepers out of its reach that are known to hold everything */
+    unsigned need;      /* k */
+    unsigned keepers;   /* all that are not marked as lost */
+    unsigned seized;    /* keepers that the raid reaches */
+    unsigned movable;   /* those of them that can be carried out of its reach */
+    unsigned surviving; /* keepers out of its reach that are known to hold everything */
 };
 
 /* After the first three steps together, k complete keepers survive the raid. */

@@ -12,15 +12,17 @@
 #include "base/message.h"
 
 struct sl_reporter {
-    void *who;
-    bool (*stopped)(void *who);                                    /* any thread */
-    void (*say)(void *who, enum sl_level level, const char *text); /* one thread at a time */
-    void (*progress)(void *who, const struct sl_progress *p);      /* one thread at a time */
+    void *ctx;
+    bool (*is_cancelled)(void *ctx);                                  /* any thread */
+    void (*report)(void *ctx, enum sl_level level, const char *text); /* one thread at a time */
+    void (*progress)(void *ctx, const struct sl_progress *p);         /* one thread at a time */
 };
 
 /* Returns SL_E_CANCELLED once a stop has been requested. */
-static inline sl_rc sl_reporter_go_on(const struct sl_reporter *v, struct sl_err *err)
+static inline sl_rc sl_reporter_check_cancelled(const struct sl_reporter *reporter,
+                                                struct sl_err *err)
 {
-    return v->stopped != NULL && v->stopped(v->who) ? sl_fail(err, SL_E_CANCELLED, _("stopped"))
-                                                    : SL_OK;
+    return reporter->is_cancelled != NULL && reporter->is_cancelled(reporter->ctx)
+               ? sl_fail(err, SL_E_CANCELLED, _("stopped"))
+               : SL_OK;
 }

@@ -10,17 +10,17 @@
 
 #include "base/os.h"
 
-struct sl_latch {
-    atomic_flag taken;
+struct sl_spinlock {
+    atomic_flag locked;
 };
 
-static inline void sl_latch_take(const struct sl_os *os, struct sl_latch *l)
+static inline void sl_spinlock_lock(const struct sl_os *os, struct sl_spinlock *lock)
 {
-    while (atomic_flag_test_and_set_explicit(&l->taken, memory_order_acquire))
+    while (atomic_flag_test_and_set_explicit(&lock->locked, memory_order_acquire))
         os->sleep_ms(os->self, 1);
 }
 
-static inline void sl_latch_drop(struct sl_latch *l)
+static inline void sl_spinlock_unlock(struct sl_spinlock *lock)
 {
-    atomic_flag_clear_explicit(&l->taken, memory_order_release);
+    atomic_flag_clear_explicit(&lock->locked, memory_order_release);
 }

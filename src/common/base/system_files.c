@@ -8,7 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
-static const struct sl_systems_folder FOLDERS[] = {
+static const struct sl_system_folder FOLDERS[] = {
     { ".Spotlight-V100", false },
     { ".fseventsd", false },
     { "System Volume Information", false },
@@ -21,16 +21,16 @@ static const struct sl_systems_folder FOLDERS[] = {
 
 static const char *const FILES[] = { ".DS_Store", ".apdisk", "Thumbs.db", "desktop.ini" };
 
-bool sl_systems_file(const char *name)
+bool sl_system_files_match_name(const char *name)
 {
-    bool is = strncmp(name, "._", 2) == 0;
+    bool matches = strncmp(name, "._", 2) == 0;
 
-    for (size_t i = 0; i < sizeof FILES / sizeof *FILES && !is; i++)
-        is = strcasecmp(name, FILES[i]) == 0;
-    return is;
+    for (size_t i = 0; i < sizeof FILES / sizeof *FILES && !matches; i++)
+        matches = strcasecmp(name, FILES[i]) == 0;
+    return matches;
 }
 
-const struct sl_systems_folder *sl_systems_folder(const char *name)
+const struct sl_system_folder *sl_system_files_find_folder(const char *name)
 {
     for (size_t i = 0; i < sizeof FOLDERS / sizeof *FOLDERS; i++)
         if (strcasecmp(name, FOLDERS[i].name) == 0)
@@ -38,14 +38,14 @@ const struct sl_systems_folder *sl_systems_folder(const char *name)
     return NULL;
 }
 
-bool sl_systems_own(const char *path)
+bool sl_system_files_match_path(const char *path)
 {
-    const char *last = strrchr(path, '/');
+    const char *last_slash = strrchr(path, '/');
 
-    for (size_t i = 0; last != NULL && i < sizeof FOLDERS / sizeof *FOLDERS; i++) {
+    for (size_t i = 0; last_slash != NULL && i < sizeof FOLDERS / sizeof *FOLDERS; i++) {
         size_t len = strlen(FOLDERS[i].name);
         if (strncasecmp(path, FOLDERS[i].name, len) == 0 && path[len] == '/')
             return true;
     }
-    return sl_systems_file(last != NULL ? last + 1 : path);
+    return sl_system_files_match_name(last_slash != NULL ? last_slash + 1 : path);
 }

@@ -14,10 +14,10 @@
 #include "base/message.h"
 #include "base/own.h"
 
-#define RUN_BYTES (128u << 10) /* qsort() takes as much again */
-#define WAYS      31u          /* runs that become one; each has its share of that memory */
+#define RUN_BYTES    (128u << 10) /* qsort() takes as much again */
+#define MERGE_FAN_IN 31u          /* runs that become one; each has its share of that memory */
 
-struct any_row {
+struct row_buffer {
     alignas(max_align_t) uint8_t bytes[SL_TABLE_ROW_MAX];
 };
 
@@ -35,7 +35,7 @@ void sl_table_clear(struct sl_table *t)
 
 sl_rc sl_table_add_rows(struct sl_table *t, const void *rows, size_t count, struct sl_err *err)
 {
-    SL_TRY(sl_paged_put(&t->bytes, rows, count * t->row_bytes, err));
+    SL_TRY(sl_paged_append(&t->bytes, rows, count * t->row_bytes, err));
     t->count += count;
     return SL_OK;
 }
@@ -54,17 +54,17 @@ sl_rc sl_table_grow(struct sl_table *t, size_t count, struct sl_err *err)
     return SL_OK;
 }
 
-void sl_table_cut(struct sl_table *t, size_t count)
+void sl_table_truncate(struct sl_table *t, size_t count)
 {
     if (count >= t->count)
         return;
-    sl_paged_cut(&t->bytes, count * t->row_bytes);
+    sl_paged_truncate(&t->bytes, count * t->row_bytes);
     t->count = count;
 }
 
 /* ---- of numbers ---- */
 
-struct sl_table sl_table_of_numbers(struct sl_pager *pager)
+struct sl_table sl_table_new_numbers(struct sl_pager *pager)
 {
     return sl_table_new(pager, sizeof(uint32_t));
 }
@@ -77,7 +77,7 @@ sl_rc sl_table_add_number(struct sl_table *t, size_t number, struct sl_err *err)
     return sl_table_add(t, &row, err);
 }
 
-uint32_t sl_table_number(const struct sl_table *t, size_t row)
+uint32_t sl_table_get_number(const struct sl_table *t, size_t row)
 {
     uint32_t number = 0;
 
@@ -88,153 +88,158 @@ uint32_t sl_table_number(const struct sl_table *t, size_t row)
 
 void sl_table_set_number(struct sl_table *t, size_t row, size_t number)
 {
-    const uint32_t to = (uint32_t)number;
+    const uint32_t value = (uint32_t)number;
 
-    assert(t->row_bytes == sizeof to && to == number);
-    sl_table_set(t, row, &to);
+    assert(t->row_bytes == sizeof value && value == number);
+    sl_table_set(t, row, &value);
 }
 
 /* ---- sorting ---- */
 
-struct run {
+struct sorted_run {
     size_t next, end;  /* its rows that were not read yet */
-    uint8_t *room;     /* for some of them */
+    uint8_t *buffer;   /* for some of them */
     size_t at, filled; /* bytes there */
 };
 
-struct sorting {
-    struct sl_table *t;
-    sl_row_order *order;
-    void *who;
+struct sorter {
+    struct sl_table *table;
+    sl_table_compare_fn *compare;
+    void *ctx;
     uint8_t *memory;
-    size_t some; /* rows that each run has room for, and what comes of them */
-    struct run heap[WAYS];
+    size_t buffer_rows; /* rows that each run has room for, and what comes of them */
+    struct sorted_run heap[MERGE_FAN_IN];
     size_t count;
 };
 
-static size_t least(size_t a, size_t b)
+static size_t min_size(size_t a, size_t b)
 {
     return a < b ? a : b;
 }
 
-static void sort_runs(const struct sorting *s, size_t rows)
+static void sort_initial_runs(const struct sorter *s, size_t run_rows)
 {
-    const size_t bytes = s->t->row_bytes;
+    const size_t bytes = s->table->row_bytes;
 
-    for (size_t from = 0; from < s->t->count; from += rows) {
-        const size_t count = least(rows, s->t->count - from);
-        sl_paged_read(&s->t->bytes, from * bytes, s->memory, count * bytes);
-        qsort_r(s->memory, count, bytes, s->order, s->who);
-        sl_paged_write(&s->t->bytes, from * bytes, s->memory, count * bytes);
+    for (size_t from = 0; from < s->table->count; from += run_rows) {
+        const size_t count = min_size(run_rows, s->table->count - from);
+        sl_paged_read(&s->table->bytes, from * bytes, s->memory, count * bytes);
+        qsort_r(s->memory, count, bytes, s->compare, s->ctx);
+        sl_paged_write(&s->table->bytes, from * bytes, s->memory, count * bytes);
     }
 }
 
 /* False: it is at its end. */
-static bool read_on(const struct sorting *s, struct run *r)
+static bool refill_run_buffer(const struct sorter *s, struct sorted_run *r)
 {
-    const size_t count = least(s->some, r->end - r->next);
+    const size_t count = min_size(s->buffer_rows, r->end - r->next);
 
     r->at = 0;
-    r->filled = count * s->t->row_bytes;
-    sl_paged_read(&s->t->bytes, r->next * s->t->row_bytes, r->room, r->filled);
+    r->filled = count * s->table->row_bytes;
+    sl_paged_read(&s->table->bytes, r->next * s->table->row_bytes, r->buffer, r->filled);
     r->next += count;
     return count > 0;
 }
 
-static bool is_before(const struct sorting *s, const struct run *a, const struct run *b)
+static bool has_smaller_next_row(const struct sorter *s, const struct sorted_run *a,
+                                 const struct sorted_run *b)
 {
-    const int order = s->order(a->room + a->at, b->room + b->at, s->who);
+    const int cmp = s->compare(a->buffer + a->at, b->buffer + b->at, s->ctx);
 
-    return order != 0 ? order < 0 : a->end < b->end;
+    return cmp != 0 ? cmp < 0 : a->end < b->end;
 }
 
-static void sink(struct sorting *s, size_t at)
+static void heap_sift_down(struct sorter *s, size_t at)
 {
-    const struct run r = s->heap[at];
+    const struct sorted_run r = s->heap[at];
 
-    for (size_t below = 2 * at + 1; below < s->count; at = below, below = 2 * at + 1) {
-        below += below + 1 < s->count && is_before(s, &s->heap[below + 1], &s->heap[below]);
-        if (!is_before(s, &s->heap[below], &r))
+    for (size_t child = 2 * at + 1; child < s->count; at = child, child = 2 * at + 1) {
+        child +=
+            child + 1 < s->count && has_smaller_next_row(s, &s->heap[child + 1], &s->heap[child]);
+        if (!has_smaller_next_row(s, &s->heap[child], &r))
             break;
-        s->heap[at] = s->heap[below];
+        s->heap[at] = s->heap[child];
     }
     s->heap[at] = r;
 }
 
 /* The runs of so many rows each from row `from` on, WAYS of them at most. */
-static sl_rc merge(struct sorting *s, size_t from, size_t rows, struct sl_table *to,
-                   struct sl_err *err)
+static sl_rc merge_run_group(struct sorter *s, size_t from, size_t run_rows, struct sl_table *to,
+                             struct sl_err *err)
 {
-    const size_t bytes = s->t->row_bytes;
-    uint8_t *const out = s->memory + WAYS * s->some * bytes;
-    size_t waiting = 0;
+    const size_t bytes = s->table->row_bytes;
+    uint8_t *const out = s->memory + MERGE_FAN_IN * s->buffer_rows * bytes;
+    size_t buffered = 0;
 
-    for (s->count = 0; s->count < WAYS && from < s->t->count; s->count++, from += rows) {
-        s->heap[s->count] = (struct run){ .next = from,
-                                          .end = least(from + rows, s->t->count),
-                                          .room = s->memory + s->count * s->some * bytes };
-        (void)read_on(s, &s->heap[s->count]);
+    for (s->count = 0; s->count < MERGE_FAN_IN && from < s->table->count;
+         s->count++, from += run_rows) {
+        s->heap[s->count] =
+            (struct sorted_run){ .next = from,
+                                 .end = min_size(from + run_rows, s->table->count),
+                                 .buffer = s->memory + s->count * s->buffer_rows * bytes };
+        (void)refill_run_buffer(s, &s->heap[s->count]);
     }
     for (size_t i = s->count / 2; i > 0; i--)
-        sink(s, i - 1);
+        heap_sift_down(s, i - 1);
     while (s->count > 0) {
-        struct run *first = &s->heap[0];
-        memcpy(out + waiting++ * bytes, first->room + first->at, bytes);
+        struct sorted_run *first = &s->heap[0];
+        memcpy(out + buffered++ * bytes, first->buffer + first->at, bytes);
         first->at += bytes;
-        if (first->at == first->filled && !read_on(s, first))
+        if (first->at == first->filled && !refill_run_buffer(s, first))
             *first = s->heap[--s->count];
-        sink(s, 0);
-        if (waiting < s->some && s->count > 0)
+        heap_sift_down(s, 0);
+        if (buffered < s->buffer_rows && s->count > 0)
             continue;
-        SL_TRY(sl_table_add_rows(to, out, waiting, err));
-        waiting = 0;
+        SL_TRY(sl_table_add_rows(to, out, buffered, err));
+        buffered = 0;
     }
     return SL_OK;
 }
 
-static sl_rc merge_runs(struct sorting *s, size_t rows, struct sl_err *err)
+static sl_rc merge_all_runs(struct sorter *s, size_t run_rows, struct sl_err *err)
 {
-    for (; rows < s->t->count; rows *= WAYS) {
-        SL_AUTO_CLEAR(table) merged = sl_table_new(s->t->bytes.pager, s->t->row_bytes);
-        for (size_t from = 0; from < s->t->count; from += rows * WAYS)
-            SL_TRY(merge(s, from, rows, &merged, err));
-        const struct sl_table runs = *s->t;
-        *s->t = merged;
+    for (; run_rows < s->table->count; run_rows *= MERGE_FAN_IN) {
+        SL_AUTO_CLEAR(table) merged = sl_table_new(s->table->bytes.pager, s->table->row_bytes);
+        for (size_t from = 0; from < s->table->count; from += run_rows * MERGE_FAN_IN)
+            SL_TRY(merge_run_group(s, from, run_rows, &merged, err));
+        const struct sl_table runs = *s->table;
+        *s->table = merged;
         merged = runs;
     }
     return SL_OK;
 }
 
-sl_rc sl_table_sort(struct sl_table *t, sl_row_order *order, void *who, struct sl_err *err)
+sl_rc sl_table_sort(struct sl_table *t, sl_table_compare_fn *compare, void *ctx, struct sl_err *err)
 {
     if (t->count < 2)
         return SL_OK;
-    const size_t rows = least(t->count, RUN_BYTES / t->row_bytes);
-    struct sorting s = { .t = t,
-                         .order = order,
-                         .who = who,
-                         .memory = malloc(rows * t->row_bytes),
-                         .some = rows / (WAYS + 1) };
+    const size_t rows = min_size(t->count, RUN_BYTES / t->row_bytes);
+    struct sorter s = { .table = t,
+                        .compare = compare,
+                        .ctx = ctx,
+                        .memory = malloc(rows * t->row_bytes),
+                        .buffer_rows = rows / (MERGE_FAN_IN + 1) };
 
-    SL_TRY(sl_have(s.memory, err));
-    sort_runs(&s, rows);
-    sl_rc rc = merge_runs(&s, rows, err);
+    SL_TRY(sl_check_alloc(s.memory, err));
+    sort_initial_runs(&s, rows);
+    sl_rc rc = merge_all_runs(&s, rows, err);
     explicit_bzero(s.memory, rows * t->row_bytes);
     free(s.memory);
-    return rc != SL_OK ? rc : sl_pager_sound(t->bytes.pager, err);
+    return rc != SL_OK ? rc : sl_pager_status(t->bytes.pager, err);
 }
 
 /* ---- sorted ---- */
 
-size_t sl_table_seek(const struct sl_table *t, const void *key, sl_row_order *order, void *who)
+size_t sl_table_lower_bound(const struct sl_table *t, const void *key, sl_table_compare_fn *compare,
+                            void *ctx)
 {
     size_t from = 0, to = t->count;
-    struct any_row row;
+    struct row_buffer row;
 
     while (from < to) {
         const size_t middle = from + (to - from) / 2;
         sl_table_get(t, middle, &row);
-        if (order(&row, key, who) < 0)
+        if (compare(&row, key, ctx) < 0)
             from = middle + 1;
         else
             to = middle;
@@ -242,33 +247,33 @@ size_t sl_table_seek(const struct sl_table *t, const void *key, sl_row_order *or
     return from;
 }
 
-void sl_table_each_once(struct sl_table *t, sl_row_order *order, void *who)
+void sl_table_remove_duplicates(struct sl_table *t, sl_table_compare_fn *compare, void *ctx)
 {
-    struct any_row rows[2]; /* the one that was kept last and the next, in turns */
+    struct row_buffer rows[2]; /* the one that was kept last and the next, in turns */
     size_t kept = 0;
 
     for (size_t i = 0; i < t->count; i++) {
-        struct any_row *next = &rows[kept % 2];
+        struct row_buffer *next = &rows[kept % 2];
         sl_table_get(t, i, next);
-        if (kept > 0 && order(&rows[(kept - 1) % 2], next, who) == 0)
+        if (kept > 0 && compare(&rows[(kept - 1) % 2], next, ctx) == 0)
             continue;
         if (kept++ < i)
             sl_table_set(t, kept - 1, next);
     }
-    sl_table_cut(t, kept);
+    sl_table_truncate(t, kept);
 }
 
-static int by_number(const void *a, const void *b, void *nobody)
+static int compare_numbers(const void *a, const void *b, void *ctx)
 {
     const uint32_t *x = a, *y = b;
 
-    (void)nobody;
+    (void)ctx;
     return (*x > *y) - (*x < *y);
 }
 
-sl_rc sl_table_settle_numbers(struct sl_table *t, struct sl_err *err)
+sl_rc sl_table_sort_unique_numbers(struct sl_table *t, struct sl_err *err)
 {
-    SL_TRY(sl_table_sort(t, by_number, NULL, err));
-    sl_table_each_once(t, by_number, NULL);
+    SL_TRY(sl_table_sort(t, compare_numbers, NULL, err));
+    sl_table_remove_duplicates(t, compare_numbers, NULL);
     return SL_OK;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * An array of any number of fixed-size rows, stored with paged.h. A row is read as a copy and must
- * be written back after a change. As with paged.h, call sl_pager_sound() before acting on anything
+ * be written back after a change. As with paged.h, call sl_pager_status() before acting on anything
  * read.
  */
 #pragma once
@@ -23,7 +23,7 @@ void sl_table_clear(struct sl_table *t); /* leaves it empty and reusable */
 sl_rc sl_table_add(struct sl_table *t, const void *row, struct sl_err *err);
 sl_rc sl_table_add_rows(struct sl_table *t, const void *rows, size_t count, struct sl_err *err);
 sl_rc sl_table_grow(struct sl_table *t, size_t count, struct sl_err *err);
-void sl_table_cut(struct sl_table *t, size_t count); /* truncates to at most `count` rows */
+void sl_table_truncate(struct sl_table *t, size_t count); /* truncates to at most `count` rows */
 
 static inline void sl_table_get(const struct sl_table *t, size_t row, void *ret)
 {
@@ -36,30 +36,32 @@ static inline void sl_table_get_rows(const struct sl_table *t, size_t first, siz
     sl_paged_read(&t->bytes, first * t->row_bytes, ret, count * t->row_bytes);
 }
 
-static inline void sl_table_set(struct sl_table *t, size_t row, const void *to)
+static inline void sl_table_set(struct sl_table *t, size_t row, const void *value)
 {
-    sl_paged_write(&t->bytes, row * t->row_bytes, to, t->row_bytes);
+    sl_paged_write(&t->bytes, row * t->row_bytes, value, t->row_bytes);
 }
 
 /* ---- tables of numbers ---- */
 
-struct sl_table sl_table_of_numbers(struct sl_pager *pager);
+struct sl_table sl_table_new_numbers(struct sl_pager *pager);
 /* must fit 32 bits */
 sl_rc sl_table_add_number(struct sl_table *t, size_t number, struct sl_err *err);
-uint32_t sl_table_number(const struct sl_table *t, size_t row);
+uint32_t sl_table_get_number(const struct sl_table *t, size_t row);
 void sl_table_set_number(struct sl_table *t, size_t row, size_t number);
 
 /* ---- sorting and searching ---- */
 
-typedef int sl_row_order(const void *a, const void *b, void *who); /* as for qsort_r() */
+typedef int sl_table_compare_fn(const void *a, const void *b, void *ctx); /* as for qsort_r() */
 
 /* Sorts the rows, using at most 256 KiB of memory besides the pager's. Returns SL_E_SYSTEM if out
  * of memory or if the pager has failed; the order of the rows is then undefined. */
-sl_rc sl_table_sort(struct sl_table *t, sl_row_order *order, void *who, struct sl_err *err);
+sl_rc sl_table_sort(struct sl_table *t, sl_table_compare_fn *compare, void *ctx,
+                    struct sl_err *err);
 /* Searches a sorted table. Returns the first row for which order(row, key) >= 0, or `count` if
  * there is none. */
-size_t sl_table_seek(const struct sl_table *t, const void *key, sl_row_order *order, void *who);
+size_t sl_table_lower_bound(const struct sl_table *t, const void *key, sl_table_compare_fn *compare,
+                            void *ctx);
 /* Removes consecutive duplicate rows, keeping the first of each. */
-void sl_table_each_once(struct sl_table *t, sl_row_order *order, void *who);
+void sl_table_remove_duplicates(struct sl_table *t, sl_table_compare_fn *compare, void *ctx);
 /* Sorts a table of numbers and removes duplicates. */
-sl_rc sl_table_settle_numbers(struct sl_table *t, struct sl_err *err);
+sl_rc sl_table_sort_unique_numbers(struct sl_table *t, struct sl_err *err);

@@ -13,9 +13,9 @@
 
 const bool sl_on_windows = false;
 
-bool sl_path_resolve(const struct sl_os *os, const char *path, char *ret, size_t room)
+bool sl_user_path_resolve(const struct sl_os *os, const char *path, char *ret, size_t capacity)
 {
-    SL_AUTO_CLEAR(buf) out = sl_buf_upto(room);
+    SL_AUTO_CLEAR(buf) out = sl_buf_upto(capacity);
     const char *argv[] = { "realpath", "-z", "-m", "--", path, NULL };
 
     if (os->run(os->self, argv, &out) != 0 || out.len < 2 || out.at[out.len - 1] != '\0')
@@ -24,52 +24,52 @@ bool sl_path_resolve(const struct sl_os *os, const char *path, char *ret, size_t
     return true;
 }
 
-const char *sl_path_temporary(void)
+const char *sl_user_path_temp_folder(void)
 {
     return "/var/tmp"; /* not /tmp, which is memory on many machines */
 }
 
-const char *sl_path_from_user(const char *typed)
+const char *sl_user_path_to_internal(const char *typed)
 {
     return typed;
 }
 
-void sl_path_for_user(char *)
+void sl_user_path_for_display(char *)
 {
 }
 
-void sl_path_for_json(char *)
+void sl_user_path_for_json(char *)
 {
 }
 
-void sl_paths_for_user(char *)
+void sl_user_paths_convert_message(char *)
 {
 }
 
 /* What no shell acts on, wherever it stands in a word; and all that is not ASCII. */
-static bool means_itself(char c)
+static bool is_shell_safe_char(char c)
 {
     return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') ||
            (c & 0x80) != 0 || strchr("%+-./:@_", c) != NULL;
 }
 
-const char *sl_type(const char *word, char *out, size_t room)
+const char *sl_shell_quote(const char *arg, char *out, size_t capacity)
 {
     size_t used = 0, len = 0;
 
-    while (word[len] != '\0' && (means_itself(word[len]) || (word[len] == '~' && len > 0)))
+    while (arg[len] != '\0' && (is_shell_safe_char(arg[len]) || (arg[len] == '~' && len > 0)))
         len++;
-    if (len > 0 && word[len] == '\0') {
-        (void)snprintf(out, room, "%s", word);
+    if (len > 0 && arg[len] == '\0') {
+        (void)snprintf(out, capacity, "%s", arg);
         return out;
     }
     out[used++] = '\'';
-    for (; *word != '\0' && used + 6 <= room; word++) {
-        if (*word == '\'') {
+    for (; *arg != '\0' && used + 6 <= capacity; arg++) {
+        if (*arg == '\'') {
             memcpy(out + used, "'\\'", 3);
             used += 3;
         }
-        out[used++] = *word;
+        out[used++] = *arg;
     }
     out[used++] = '\'';
     out[used] = '\0';

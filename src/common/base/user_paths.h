@@ -13,15 +13,15 @@
 extern const bool sl_on_windows;
 
 /* Resolves a relative path, which need not exist. Returns false if that fails or does not fit. */
-bool sl_path_resolve(const struct sl_os *os, const char *path, char *ret, size_t room);
+bool sl_user_path_resolve(const struct sl_os *os, const char *path, char *ret, size_t capacity);
 /* Returns the folder for the temporary files of a command that has no key folder. */
-const char *sl_path_temporary(void);
+const char *sl_user_path_temp_folder(void);
 
 /* Returns the internal form of a typed path, of NAME=PATH or of NAME=PATH,LABELS. The result is
  * `typed` itself, or remains valid until the process ends. */
-const char *sl_path_from_user(const char *typed);
+const char *sl_user_path_to_internal(const char *typed);
 
 /* These rewrite in place: the user's form is never longer. */
-void sl_path_for_user(char *path);
-void sl_path_for_json(char *path);     /* the window's own commands keep the internal form */
-void sl_paths_for_user(char *message); /* every absolute path in a message */
+void sl_user_path_for_display(char *path);
+void sl_user_path_for_json(char *path); /* the window's own commands keep the internal form */
+void sl_user_paths_convert_message(char *message); /* every absolute path in a message */

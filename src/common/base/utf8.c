@@ -8,13 +8,13 @@
 
 #include "base/message.h"
 
-bool sl_utf8_valid(struct sl_view in)
+bool sl_utf8_is_valid(struct sl_view in)
 {
     while (in.len > 0) {
         size_t len = 1;
 
         if (in.at[0] >= 0x80)
-            (void)sl_utf8_point(in, &len);
+            (void)sl_utf8_decode_char(in, &len);
         if (len == 0)
             return false;
         in.at += len;
@@ -23,37 +23,38 @@ bool sl_utf8_valid(struct sl_view in)
     return true;
 }
 
-struct sl_view sl_utf8_sentence(const char *sentence)
+struct sl_view sl_utf8_trim_partial_char(const char *text)
 {
-    size_t len = strlen(sentence), back = 0;
-    const uint8_t *at = (const uint8_t *)sentence;
+    size_t len = strlen(text), trailing = 0;
+    const uint8_t *at = (const uint8_t *)text;
 
     /* Find the last character's first byte; drop what wants more bytes than there are. */
-    while (back < len && back < 4 && at[len - back - 1] >> 6 == 2)
-        back++;
-    if (back < len && back < 4) {
-        uint8_t first = at[len - back - 1];
-        size_t wants = first < 0x80 ? 0 : first < 0xe0 ? 1 : first < 0xf0 ? 2 : 3;
-        if (wants != back)
-            len -= back + 1;
+    while (trailing < len && trailing < 4 && at[len - trailing - 1] >> 6 == 2)
+        trailing++;
+    if (trailing < len && trailing < 4) {
+        uint8_t first = at[len - trailing - 1];
+        size_t expected = first < 0x80 ? 0 : first < 0xe0 ? 1 : first < 0xf0 ? 2 : 3;
+        if (expected != trailing)
+            len -= trailing + 1;
     }
     return (struct sl_view){ at, len };
 }
 
-sl_rc sl_utf8_fits(struct sl_view text, size_t most, const char *what, struct sl_err *err)
+sl_rc sl_utf8_check_length(struct sl_view text, size_t max_bytes, const char *what,
+                           struct sl_err *err)
 {
-    size_t fit = 0, over = 0;
+    size_t fit = 0, excess = 0;
 
     for (size_t at = 0, len = 0; at < text.len; at += len) {
-        (void)sl_utf8_point((struct sl_view){ text.at + at, text.len - at }, &len);
+        (void)sl_utf8_decode_char((struct sl_view){ text.at + at, text.len - at }, &len);
         len = len > 0 ? len : 1; /* no UTF-8, and not for us to judge */
-        fit += at + len <= most ? 1 : 0;
-        over += at + len > most ? 1 : 0;
+        fit += at + len <= max_bytes ? 1 : 0;
+        excess += at + len > max_bytes ? 1 : 0;
     }
-    if (over == 0)
+    if (excess == 0)
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
                    N_("%s is %zu character too long: only the first %zu fit",
-                      "%s is %zu characters too long: only the first %zu fit", over),
-                   what, over, fit);
+                      "%s is %zu characters too long: only the first %zu fit", excess),
+                   what, excess, fit);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * UTF-8 validation (RFC 3629) for JSON, reports and messages, which must contain only UTF-8.
- * sl_utf8_point() in message.h decodes a single character.
+ * sl_utf8_decode_char() in message.h decodes a single character.
  */
 #pragma once
 
@@ -9,13 +9,14 @@
 #include "base/err.h"
 
 /* Returns whether all of `in` is valid UTF-8. Empty input is valid. */
-bool sl_utf8_valid(struct sl_view in);
+bool sl_utf8_is_valid(struct sl_view in);
 
 /* Returns a view of a NUL-terminated string, without any partial character that truncation left at
  * its end. */
-struct sl_view sl_utf8_sentence(const char *sentence);
+struct sl_view sl_utf8_trim_partial_char(const char *text);
 
-/* Returns SL_E_USAGE if user-chosen text is longer than `most` bytes. The message counts the excess
- * in characters, because a letter takes 1 byte in English but 3 in Georgian. `what` names the text:
- * "the name of a roll". */
-sl_rc sl_utf8_fits(struct sl_view text, size_t most, const char *what, struct sl_err *err);
+/* Returns SL_E_USAGE if user-chosen text is longer than `max_bytes` bytes. The message counts the
+ * excess in characters, because a letter takes 1 byte in English but 3 in Georgian. `what` names
+ * the text: "the name of a roll". */
+sl_rc sl_utf8_check_length(struct sl_view text, size_t max_bytes, const char *what,
+                           struct sl_err *err);

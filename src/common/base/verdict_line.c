@@ -15,81 +15,85 @@
 
 static void add_name(struct sl_verdict_line_names *to, const char *name)
 {
-    size_t used = strlen(to->text), room = sizeof to->text - used;
-    char shown[NAME_BYTES];
+    size_t used = strlen(to->text), available = sizeof to->text - used;
+    char escaped[NAME_BYTES];
 
-    (void)sl_plain(sl_view_of(name), shown, sizeof shown);
+    (void)sl_message_escape(sl_view_of(name), escaped, sizeof escaped);
     to->count++;
-    if (to->more > 0 || strlen(shown) + sizeof ", " > room)
-        to->more++; /* whole names only: half of one is another card's */
+    if (to->omitted > 0 || strlen(escaped) + sizeof ", " > available)
+        to->omitted++; /* whole names only: half of one is another card's */
     else
-        (void)snprintf(to->text + used, room, "%s%s", used > 0 ? ", " : "", shown);
+        (void)snprintf(to->text + used, available, "%s%s", used > 0 ? ", " : "", escaped);
 }
 
-void sl_verdict_line_add(struct sl_verdict_line *o, const char *name, bool safe)
+void sl_verdict_line_add_card(struct sl_verdict_line *line, const char *name, bool safe)
 {
-    add_name(&o->all, name);
-    add_name(&o->cards, name);
+    add_name(&line->all, name);
+    add_name(&line->cards, name);
     if (!safe)
-        add_name(&o->unsafe, name);
+        add_name(&line->unsafe, name);
 }
 
-void sl_verdict_line_keep(struct sl_verdict_line *o, const char *name, bool safe)
+void sl_verdict_line_add_folder(struct sl_verdict_line *line, const char *name, bool safe)
 {
-    add_name(&o->all, name);
-    add_name(&o->kept, name);
+    add_name(&line->all, name);
+    add_name(&line->kept, name);
     if (!safe)
-        add_name(&o->unsafe, name);
+        add_name(&line->unsafe, name);
 }
 
-void sl_verdict_line_rests_on(struct sl_verdict_line *o, unsigned said_disks)
+void sl_verdict_line_assume_disks(struct sl_verdict_line *line, unsigned declared_disks)
 {
-    o->said_disks = said_disks > o->said_disks ? said_disks : o->said_disks;
+    line->declared_disks =
+        declared_disks > line->declared_disks ? declared_disks : line->declared_disks;
 }
 
-void sl_verdict_line_conditions(struct sl_verdict_line *o, unsigned said_disks,
-                                const struct sl_unplugged *unplugged)
+void sl_verdict_line_add_conditions(struct sl_verdict_line *line, unsigned declared_disks,
+                                    const struct sl_unplugged *unplugged)
 {
-    sl_verdict_line_rests_on(o, unplugged->card ? unplugged->labelled_disks : said_disks);
-    o->unplugged.card |= unplugged->card;
-    o->unplugged.copied |= unplugged->copied;
-    if (unplugged->disks > o->unplugged.disks)
-        o->unplugged.disks = unplugged->disks;
+    sl_verdict_line_assume_disks(line,
+                                 unplugged->card ? unplugged->labelled_disks : declared_disks);
+    line->unplugged.card |= unplugged->card;
+    line->unplugged.copied |= unplugged->copied;
+    if (unplugged->disks > line->unplugged.disks)
+        line->unplugged.disks = unplugged->disks;
 }
 
-void sl_verdict_line_not_cleared(struct sl_verdict_line *o, const char *name)
+void sl_verdict_line_add_uncleared(struct sl_verdict_line *line, const char *name)
 {
-    add_name(&o->uncleared, name);
+    add_name(&line->uncleared, name);
 }
 
-struct list {
+struct name_list {
     char text[SL_VERDICT_LINE_NAMES + 40];
 };
 
-static struct list list_of(const struct sl_verdict_line_names *names)
+static struct name_list format_name_list(const struct sl_verdict_line_names *names)
 {
-    struct list l;
+    struct name_list l;
 
-    if (names->more == 0)
+    if (names->omitted == 0)
         (void)snprintf(l.text, sizeof l.text, "%s", names->text);
     else
-        (void)snprintf(l.text, sizeof l.text, _("%s and %u more"), names->text, names->more);
+        (void)snprintf(l.text, sizeof l.text, _("%s and %u more"), names->text, names->omitted);
     return l;
 }
 
 /* PAGE-9 */
-static void add_unplugged(const struct sl_verdict_line *o, struct sl_verdict_line_text *ret)
+static void append_unplug_condition(const struct sl_verdict_line *line,
+                                    struct sl_verdict_line_text *ret)
 {
-    const size_t used = strlen(ret->text), room = sizeof ret->text - used;
-    const unsigned disks = o->unplugged.disks;
+    const size_t used = strlen(ret->text), available = sizeof ret->text - used;
+    const unsigned disks = line->unplugged.disks;
 
-    if (o->cards.count == 0)
-        (void)snprintf(ret->text + used, room, "%s", _(", if everything was really unplugged"));
+    if (line->cards.count == 0)
+        (void)snprintf(ret->text + used, available, "%s",
+                       _(", if everything was really unplugged"));
     else if (disks == 0)
-        (void)snprintf(ret->text + used, room, "%s",
+        (void)snprintf(ret->text + used, available, "%s",
                        _(", if you pulled the card, and the card is one drive"));
     else
-        (void)snprintf(ret->text + used, room,
+        (void)snprintf(ret->text + used, available,
                        N_(", if you pulled %u disk and the card, and the card is one drive",
                           ", if you pulled %u disks and the card, and the card is one drive",
                           disks),
@@ -97,56 +101,58 @@ static void add_unplugged(const struct sl_verdict_line *o, struct sl_verdict_lin
 }
 
 /* What it rests on stands behind it: whoever reads only this line may not know who said that. */
-static void say_safe(const struct sl_verdict_line *o, struct sl_verdict_line_text *ret)
+static void write_safe_verdict(const struct sl_verdict_line *line, struct sl_verdict_line_text *ret)
 {
-    struct list cards = list_of(&o->cards), kept = list_of(&o->kept);
+    struct name_list cards = format_name_list(&line->cards), kept = format_name_list(&line->kept);
 
-    if (o->kept.count == 0)
+    if (line->kept.count == 0)
         (void)snprintf(ret->text, sizeof ret->text, _("safe to format: %s"), cards.text);
-    else if (o->cards.count == 0)
+    else if (line->cards.count == 0)
         (void)snprintf(ret->text, sizeof ret->text, _("kept: %s"), kept.text);
     else
         (void)snprintf(ret->text, sizeof ret->text, _("safe to format: %s; kept: %s"), cards.text,
                        kept.text);
-    if (o->unplugged.card)
-        add_unplugged(o, ret);
+    if (line->unplugged.card)
+        append_unplug_condition(line, ret);
     size_t used = strlen(ret->text);
 
-    ret->says =
-        o->said_disks == 0 && !o->unplugged.card ? SL_VERDICT_LINE_SAFE : SL_VERDICT_LINE_SAFE_IF;
-    if (o->said_disks > 0)
-        (void)snprintf(
-            ret->text + used, sizeof ret->text - used,
-            N_(", if %u disk is what you said", ", if %u disks are what you said", o->said_disks),
-            o->said_disks);
-    if (o->uncleared.count == 0)
+    ret->result = line->declared_disks == 0 && !line->unplugged.card ? SL_VERDICT_LINE_SAFE
+                                                                     : SL_VERDICT_LINE_SAFE_IF;
+    if (line->declared_disks > 0)
+        (void)snprintf(ret->text + used, sizeof ret->text - used,
+                       N_(", if %u disk is what you said", ", if %u disks are what you said",
+                          line->declared_disks),
+                       line->declared_disks);
+    if (line->uncleared.count == 0)
         return;
     used = strlen(ret->text);
-    ret->says = SL_VERDICT_LINE_SAFE_IF;
+    ret->result = SL_VERDICT_LINE_SAFE_IF;
     (void)snprintf(ret->text + used, sizeof ret->text - used, _("; not overwritten: %s"),
-                   list_of(&o->uncleared).text);
+                   format_name_list(&line->uncleared).text);
 }
 
-struct sl_verdict_line_text sl_verdict_line_text(const struct sl_verdict_line *o, bool ended_well)
+struct sl_verdict_line_text sl_verdict_line_build_text(const struct sl_verdict_line *line,
+                                                       bool succeeded)
 {
-    struct list all = list_of(&o->all), unsafe = list_of(&o->unsafe);
-    struct sl_verdict_line_text line = { .says = SL_VERDICT_LINE_NOT };
+    struct name_list all = format_name_list(&line->all), unsafe = format_name_list(&line->unsafe);
+    struct sl_verdict_line_text verdict = { .result = SL_VERDICT_LINE_UNSAFE };
 
-    if (o->all.count == 0)
-        (void)snprintf(line.text, sizeof line.text, "%s", _("do not format: no card was checked"));
-    else if (ended_well && o->unsafe.count == 0)
-        say_safe(o, &line);
-    else if (o->unplugged.copied && o->all.count == 1)
-        (void)snprintf(line.text, sizeof line.text, _("copied, not proved: do not format: %s"),
-                       all.text);
-    else if (o->unsafe.count == 0 || o->unsafe.count == o->all.count)
-        (void)snprintf(line.text, sizeof line.text, _("do not format: %s"), all.text);
+    if (line->all.count == 0)
+        (void)snprintf(verdict.text, sizeof verdict.text, "%s",
+                       _("do not format: no card was checked"));
+    else if (succeeded && line->unsafe.count == 0)
+        write_safe_verdict(line, &verdict);
+    else if (line->unplugged.copied && line->all.count == 1)
+        (void)snprintf(verdict.text, sizeof verdict.text,
+                       _("copied, not proved: do not format: %s"), all.text);
+    else if (line->unsafe.count == 0 || line->unsafe.count == line->all.count)
+        (void)snprintf(verdict.text, sizeof verdict.text, _("do not format: %s"), all.text);
     else
-        (void)snprintf(line.text, sizeof line.text,
+        (void)snprintf(verdict.text, sizeof verdict.text,
                        N_("do not format: %s is not safe (cards: %s)",
-                          "do not format: %s are not safe (cards: %s)", o->unsafe.count),
+                          "do not format: %s are not safe (cards: %s)", line->unsafe.count),
                        unsafe.text, all.text);
-    return line;
+    return verdict;
 }
 
 bool sl_verdict_line_is_imitated(const char *text)

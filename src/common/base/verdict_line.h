@@ -14,38 +14,43 @@
 
 struct sl_verdict_line_names {
     char text[SL_VERDICT_LINE_NAMES];
-    unsigned count, more; /* more: how many of them did not fit */
+    unsigned count, omitted; /* more: how many of them did not fit */
 };
 struct sl_verdict_line {                      /* initialise with { 0 } */
     struct sl_verdict_line_names all, unsafe; /* both cards and kept folders */
     struct sl_verdict_line_names cards, kept, uncleared;
-    unsigned said_disks;
+    unsigned declared_disks;
     struct sl_unplugged unplugged;
 };
-enum sl_verdict_line_says { SL_VERDICT_LINE_NOT, SL_VERDICT_LINE_SAFE_IF, SL_VERDICT_LINE_SAFE };
+enum sl_verdict_line_result {
+    SL_VERDICT_LINE_UNSAFE,
+    SL_VERDICT_LINE_SAFE_IF,
+    SL_VERDICT_LINE_SAFE
+};
 struct sl_verdict_line_text {
-    enum sl_verdict_line_says says;
+    enum sl_verdict_line_result result;
     char text[3 * SL_VERDICT_LINE_NAMES];
 };
 
 /* Adds a card under a name that the user knows, such as its roll. */
-void sl_verdict_line_add(struct sl_verdict_line *o, const char *name, bool safe);
+void sl_verdict_line_add_card(struct sl_verdict_line *line, const char *name, bool safe);
 /* Adds a folder that is not a card. The verdict never tells the user to format its disk. */
-void sl_verdict_line_keep(struct sl_verdict_line *o, const char *name, bool safe);
-/* Records that a source is safe only if `said_disks` disks are what the user declared them to be.
- * The verdict states this condition. */
-void sl_verdict_line_rests_on(struct sl_verdict_line *o, unsigned said_disks);
-/* Records all conditions of a source: its verdict's `said_disks`, and what came beside it. */
-void sl_verdict_line_conditions(struct sl_verdict_line *o, unsigned said_disks,
-                                const struct sl_unplugged *unplugged);
+void sl_verdict_line_add_folder(struct sl_verdict_line *line, const char *name, bool safe);
+/* Records that a source is safe only if `declared_disks` disks are what the user declared them to
+ * be. The verdict states this condition. */
+void sl_verdict_line_assume_disks(struct sl_verdict_line *line, unsigned declared_disks);
+/* Records all conditions of a source: its verdict's `declared_disks`, and what came beside it. */
+void sl_verdict_line_add_conditions(struct sl_verdict_line *line, unsigned declared_disks,
+                                    const struct sl_unplugged *unplugged);
 
 /* Records that this card should have been overwritten but was not, so footage can still be
  * recovered from it. */
-void sl_verdict_line_not_cleared(struct sl_verdict_line *o, const char *name);
+void sl_verdict_line_add_uncleared(struct sl_verdict_line *line, const char *name);
 
-/* Returns the verdict. It is "safe" only if `ended_well` is set, at least one source was added, and
+/* Returns the verdict. It is "safe" only if `succeeded` is set, at least one source was added, and
  * all are safe. */
-struct sl_verdict_line_text sl_verdict_line_text(const struct sl_verdict_line *o, bool ended_well);
+struct sl_verdict_line_text sl_verdict_line_build_text(const struct sl_verdict_line *line,
+                                                       bool succeeded);
 
 /* Returns whether `text` contains "safe to format", in English or in the user's language. */
 bool sl_verdict_line_is_imitated(const char *text);

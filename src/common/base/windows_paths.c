@@ -13,22 +13,22 @@
 #include "base/message.h"
 #include "base/utf8.h"
 
-#define SEPARATORS  "/\\"
-#define SHOWN_BYTES 200u
+#define SEPARATORS    "/\\"
+#define ESCAPED_BYTES 200u
 
 /* A name is checked before its folder exists, so sl_os_space.windows cannot be asked. */
 static bool is_windows(const struct sl_os *os)
 {
-    return os->proves_nothing;
+    return os->cannot_bypass_cache;
 }
 
-static bool is_forbidden(uint8_t byte)
+static bool is_forbidden_in_name(uint8_t byte)
 {
     return byte < ' ' || strchr("\"*/:<>?\\|", byte) != NULL;
 }
 
 /* "aux", "AUX.tar.gz" and "aux .wav" all name a device. */
-static bool is_device(struct sl_view name)
+static bool is_reserved_device_name(struct sl_view name)
 {
     static const char *const devices[] = { "con", "prn", "aux", "nul", "conin$", "conout$" };
     const char *text = (const char *)name.at, *dot = memchr(text, '.', name.len);
@@ -41,31 +41,31 @@ static bool is_device(struct sl_view name)
             return true;
     if (len < 4 || (strncasecmp(text, "com", 3) != 0 && strncasecmp(text, "lpt", 3) != 0))
         return false;
-    const uint32_t digit = sl_utf8_point((struct sl_view){ name.at + 3, len - 3 }, &bytes);
+    const uint32_t digit = sl_utf8_decode_char((struct sl_view){ name.at + 3, len - 3 }, &bytes);
     const bool superscript = digit == 0xb9 || digit == 0xb2 || digit == 0xb3;
     return len == 3 + bytes && ((digit >= '0' && digit <= '9') || superscript);
 }
 
-bool sl_windows_allows(struct sl_view name)
+bool sl_windows_is_valid_name(struct sl_view name)
 {
     for (size_t i = 0; i < name.len; i++)
-        if (is_forbidden(name.at[i]))
+        if (is_forbidden_in_name(name.at[i]))
             return false;
     return name.len > 0 && name.at[name.len - 1] != '.' && name.at[name.len - 1] != ' ' &&
-           sl_utf8_valid(name) && !is_device(name);
+           sl_utf8_is_valid(name) && !is_reserved_device_name(name);
 }
 
 sl_rc sl_windows_check_name(const struct sl_os *os, struct sl_view name, struct sl_err *err)
 {
-    char shown[SHOWN_BYTES];
+    char escaped[ESCAPED_BYTES];
 
-    if (!is_windows(os) || sl_windows_allows(name))
+    if (!is_windows(os) || sl_windows_is_valid_name(name))
         return SL_OK;
     (void)sl_fail(err, SL_E_USAGE,
                   _("Windows cannot use '%s' as the name of a file or folder\n"
                     "  choose another name: avoid %s, a dot or space at the end, and device names "
                     "such as AUX"),
-                  sl_plain(name, shown, sizeof shown), "\\ : * ? \" < > |");
+                  sl_message_escape(name, escaped, sizeof escaped), "\\ : * ? \" < > |");
     return sl_fail_kind(err, SL_E_USAGE, "windows-name");
 }
 
@@ -84,7 +84,7 @@ sl_rc sl_windows_check_path(const struct sl_os *os, const char *path, struct sl_
 }
 
 /* Opens the deepest folder of `path` that exists. */
-static int open_nearest(const struct sl_os *os, const char *path)
+static int open_deepest_existing_folder(const struct sl_os *os, const char *path)
 {
     char folder[SL_PATH_MAX + 1];
 
@@ -100,37 +100,38 @@ static int open_nearest(const struct sl_os *os, const char *path)
     return absolute ? -1 : os->open(os->self, SL_OS_CWD, ".", O_PATH | O_DIRECTORY, 0, 0);
 }
 
-sl_rc sl_windows_check_private(const struct sl_os *os, const char *path, struct sl_err *err)
+sl_rc sl_windows_check_private_path(const struct sl_os *os, const char *path, struct sl_err *err)
 {
     struct sl_os_space space = { 0 };
-    char shown[SHOWN_BYTES];
+    char escaped[ESCAPED_BYTES];
 
     if (!is_windows(os) || path == NULL || strcmp(path, "-") == 0)
         return SL_OK;
     SL_TRY(sl_windows_check_path(os, path, err));
-    (void)sl_plain(sl_view_of(path), shown, sizeof shown);
-    SL_AUTO_FD folder = { os, open_nearest(os, path) };
+    (void)sl_message_escape(sl_view_of(path), escaped, sizeof escaped);
+    SL_AUTO_FD folder = { os, open_deepest_existing_folder(os, path) };
     if (folder.fd < 0) /* a missing drive, which the caller reports */
         return SL_OK;
     if (os->space(os->self, folder.fd, &space) != 0)
-        return sl_fail_errno(err, _("cannot examine '%s'"), shown);
-    if (!space.synced)
+        return sl_fail_errno(err, _("cannot examine '%s'"), escaped);
+    if (!space.cloud_synced)
         return SL_OK;
     (void)sl_fail(err, SL_E_REFUSED,
                   _("'%s' is in a folder that OneDrive or another cloud service uploads: keys and "
                     "unencrypted files must not be stored there\n"
                     "  use a folder on a USB disk instead"),
-                  shown);
+                  escaped);
     return sl_fail_kind(err, SL_E_REFUSED, "cloud-folder");
 }
 
-bool sl_windows_escape(const struct sl_os *os, const char *alias, char ret[SL_NAME_MAX + 1])
+bool sl_windows_escape_name(const struct sl_os *os, const char *alias, char ret[SL_NAME_MAX + 1])
 {
     const struct sl_view name = sl_view_of(alias);
     size_t len = 0;
 
     for (size_t i = 0; i < name.len && len + 3 <= SL_NAME_MAX; i++) {
-        if (is_windows(os) && (is_forbidden(name.at[i]) || (i == 0 && is_device(name))))
+        if (is_windows(os) &&
+            (is_forbidden_in_name(name.at[i]) || (i == 0 && is_reserved_device_name(name))))
             len += (size_t)snprintf(ret + len, sizeof "%00", "%%%02X", name.at[i]);
         else
             ret[len++] = alias[i];

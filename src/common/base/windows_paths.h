@@ -9,7 +9,7 @@
 #include "base/os.h"
 
 /* Returns whether Windows can store a file of this name, and Explorer can open it. */
-bool sl_windows_allows(struct sl_view name);
+bool sl_windows_is_valid_name(struct sl_view name);
 
 /* Returns SL_E_USAGE ("windows-name") if a typed name cannot be used for a file or folder. */
 sl_rc sl_windows_check_name(const struct sl_os *os, struct sl_view name, struct sl_err *err);
@@ -17,8 +17,8 @@ sl_rc sl_windows_check_name(const struct sl_os *os, struct sl_view name, struct 
 sl_rc sl_windows_check_path(const struct sl_os *os, const char *path, struct sl_err *err);
 /* For keys and unencrypted output: also returns SL_E_REFUSED ("cloud-folder") if the path is, or
  * would be, in a folder that is uploaded. */
-sl_rc sl_windows_check_private(const struct sl_os *os, const char *path, struct sl_err *err);
+sl_rc sl_windows_check_private_path(const struct sl_os *os, const char *path, struct sl_err *err);
 
 /* Copies the name of a roll or person, for use as the start of a file name. Bytes that Windows
  * refuses become %XX. Returns true if the name was changed. */
-bool sl_windows_escape(const struct sl_os *os, const char *alias, char ret[SL_NAME_MAX + 1]);
+bool sl_windows_escape_name(const struct sl_os *os, const char *alias, char ret[SL_NAME_MAX + 1]);

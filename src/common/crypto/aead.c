@@ -16,23 +16,23 @@ struct sl_aead {
     void *context;
 };
 
-sl_rc sl_aead_new_by(const struct sl_aead_library *library, struct sl_aead **ret,
-                     struct sl_err *err)
+sl_rc sl_aead_new_with_library(const struct sl_aead_library *library, struct sl_aead **ret,
+                               struct sl_err *err)
 {
-    SL_AUTO_FREE(aead) *a = calloc(1, sizeof *a);
-    SL_KEYING;
+    SL_AUTO_FREE(aead) *aead = calloc(1, sizeof *aead);
+    SL_LOCKED_ALLOC_SCOPE;
 
-    if (a != NULL)
-        *a = (struct sl_aead){ library, library->begin() };
-    if (a == NULL || a->context == NULL)
+    if (aead != NULL)
+        *aead = (struct sl_aead){ library, library->create() };
+    if (aead == NULL || aead->context == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a cipher"));
-    *ret = SL_TAKE(a);
+    *ret = SL_TAKE(aead);
     return SL_OK;
 }
 
 sl_rc sl_aead_new(struct sl_aead **ret, struct sl_err *err)
 {
-    return sl_aead_new_by(&sl_aead_openssl, ret, err);
+    return sl_aead_new_with_library(&sl_aead_openssl, ret, err);
 }
 
 /* With AVX2, libgcrypt has the processor's vectors do ChaCha20 while its other registers do
@@ -51,37 +51,40 @@ const struct sl_aead_library *sl_aead_library_for_chunks(void)
 
 sl_rc sl_aead_new_for_chunks(struct sl_aead **ret, struct sl_err *err)
 {
-    return sl_aead_new_by(sl_aead_library_for_chunks(), ret, err);
+    return sl_aead_new_with_library(sl_aead_library_for_chunks(), ret, err);
 }
 
-void sl_aead_key(struct sl_aead *a, const uint8_t key[SL_AEAD_KEY_BYTES])
+void sl_aead_set_key(struct sl_aead *aead, const uint8_t key[SL_AEAD_KEY_BYTES])
 {
-    SL_KEYING;
-    a->library->key(a->context, key);
+    SL_LOCKED_ALLOC_SCOPE;
+    aead->library->set_key(aead->context, key);
 }
 
-void sl_aead_free(struct sl_aead *a)
+void sl_aead_free(struct sl_aead *aead)
 {
-    if (a == NULL)
+    if (aead == NULL)
         return;
-    a->library->end(a->context);
-    free(a);
+    aead->library->destroy(aead->context);
+    free(aead);
 }
 
-void sl_aead_seal(struct sl_aead *a, const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view more,
-                  const uint8_t *in, size_t len, uint8_t *out, uint8_t tag[SL_AEAD_TAG_BYTES])
+void sl_aead_seal(struct sl_aead *aead, const uint8_t nonce[SL_AEAD_NONCE_BYTES],
+                  struct sl_view aad, const uint8_t *in, size_t len, uint8_t *out,
+                  uint8_t tag[SL_AEAD_TAG_BYTES])
 {
-    sl_crypto_must(
-        a->library->seal(a->context, nonce, more, (struct sl_view){ in, len }, out, tag));
+    sl_crypto_abort_unless(
+        aead->library->seal(aead->context, nonce, aad, (struct sl_view){ in, len }, out, tag));
 }
 
-bool sl_aead_open(struct sl_aead *a, const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view more,
-                  const uint8_t *in, size_t len, const uint8_t tag[SL_AEAD_TAG_BYTES], uint8_t *out)
+bool sl_aead_open(struct sl_aead *aead, const uint8_t nonce[SL_AEAD_NONCE_BYTES],
+                  struct sl_view aad, const uint8_t *in, size_t len,
+                  const uint8_t tag[SL_AEAD_TAG_BYTES], uint8_t *out)
 {
-    uint8_t wanted[SL_AEAD_TAG_BYTES];
+    uint8_t expected_tag[SL_AEAD_TAG_BYTES];
 
-    memcpy(wanted, tag, sizeof wanted); /* before `out` may overwrite it */
-    if (a->library->open(a->context, nonce, more, (struct sl_view){ in, len }, out, wanted))
+    memcpy(expected_tag, tag, sizeof expected_tag); /* before `out` may overwrite it */
+    if (aead->library->open(aead->context, nonce, aad, (struct sl_view){ in, len }, out,
+                            expected_tag))
         return true;
     sl_wipe(out, len);
     return false;

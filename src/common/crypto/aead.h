@@ -19,25 +19,26 @@ sl_rc sl_aead_new(struct sl_aead **ret, struct sl_err *err);
 /* Like sl_aead_new(), optimised for many 64 KiB messages without associated data. On some
  * processors a different library is faster for these. */
 sl_rc sl_aead_new_for_chunks(struct sl_aead **ret, struct sl_err *err);
-void sl_aead_key(struct sl_aead *a, const uint8_t key[SL_AEAD_KEY_BYTES]);
-void sl_aead_free(struct sl_aead *a); /* wipes its copy of the key */
+void sl_aead_set_key(struct sl_aead *aead, const uint8_t key[SL_AEAD_KEY_BYTES]);
+void sl_aead_free(struct sl_aead *aead); /* wipes its copy of the key */
 SL_OWNED(aead)
 
 /* Encrypts `len` bytes from `in` to `out`, which may be the same, and writes the 16-byte tag to
  * `tag`. */
-void sl_aead_seal(struct sl_aead *a, const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view more,
-                  const uint8_t *in, size_t len, uint8_t *out, uint8_t tag[SL_AEAD_TAG_BYTES]);
+void sl_aead_seal(struct sl_aead *aead, const uint8_t nonce[SL_AEAD_NONCE_BYTES],
+                  struct sl_view aad, const uint8_t *in, size_t len, uint8_t *out,
+                  uint8_t tag[SL_AEAD_TAG_BYTES]);
 /* Decrypts `len` bytes, not counting the tag. If the tag is wrong, zeroes `out` and returns false.
- * `more` is the associated data and may be empty. */
-bool sl_aead_open(struct sl_aead *a, const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view more,
-                  const uint8_t *in, size_t len, const uint8_t tag[SL_AEAD_TAG_BYTES],
-                  uint8_t *out);
+ * `aad` is the associated data and may be empty. */
+bool sl_aead_open(struct sl_aead *aead, const uint8_t nonce[SL_AEAD_NONCE_BYTES],
+                  struct sl_view aad, const uint8_t *in, size_t len,
+                  const uint8_t tag[SL_AEAD_TAG_BYTES], uint8_t *out);
 
 /* One-shot variants for a short message without associated data. They avoid creating a context,
  * which takes longer than encrypting a thousand bytes. They are thread-safe. */
-void sl_aead_seal_one(const uint8_t key[SL_AEAD_KEY_BYTES],
-                      const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view in, uint8_t *out,
-                      uint8_t tag[SL_AEAD_TAG_BYTES]);
-bool sl_aead_open_one(const uint8_t key[SL_AEAD_KEY_BYTES],
-                      const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view in,
-                      const uint8_t tag[SL_AEAD_TAG_BYTES], uint8_t *out);
+void sl_aead_seal_oneshot(const uint8_t key[SL_AEAD_KEY_BYTES],
+                          const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view in, uint8_t *out,
+                          uint8_t tag[SL_AEAD_TAG_BYTES]);
+bool sl_aead_open_oneshot(const uint8_t key[SL_AEAD_KEY_BYTES],
+                          const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view in,
+                          const uint8_t tag[SL_AEAD_TAG_BYTES], uint8_t *out);

@@ -7,7 +7,7 @@
 #include "crypto/aead_library.h"
 #include "crypto/internal.h"
 
-static void *begin(void)
+static void *create_cipher(void)
 {
     gcry_cipher_hd_t cipher = NULL;
 
@@ -16,37 +16,42 @@ static void *begin(void)
                : NULL;
 }
 
-static void end(void *context)
+static void free_cipher(void *context)
 {
     gcry_cipher_close(context);
 }
 
-static void take_key(void *context, const uint8_t key[SL_AEAD_KEY_BYTES])
+static void set_cipher_key(void *context, const uint8_t key[SL_AEAD_KEY_BYTES])
 {
-    sl_crypto_must(gcry_cipher_setkey(context, key, SL_AEAD_KEY_BYTES) == 0);
+    sl_crypto_abort_unless(gcry_cipher_setkey(context, key, SL_AEAD_KEY_BYTES) == 0);
 }
 
-static void start(gcry_cipher_hd_t cipher, const uint8_t nonce[SL_AEAD_NONCE_BYTES],
-                  struct sl_view more)
+static void set_nonce_and_aad(gcry_cipher_hd_t cipher, const uint8_t nonce[SL_AEAD_NONCE_BYTES],
+                              struct sl_view aad)
 {
-    sl_crypto_must(gcry_cipher_setiv(cipher, nonce, SL_AEAD_NONCE_BYTES) == 0 &&
-                   (more.len == 0 || gcry_cipher_authenticate(cipher, more.at, more.len) == 0));
+    sl_crypto_abort_unless(
+        gcry_cipher_setiv(cipher, nonce, SL_AEAD_NONCE_BYTES) == 0 &&
+        (aad.len == 0 || gcry_cipher_authenticate(cipher, aad.at, aad.len) == 0));
 }
 
-static bool seal(void *context, const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view more,
-                 struct sl_view in, uint8_t *out, uint8_t tag[SL_AEAD_TAG_BYTES])
+static bool seal_message(void *context, const uint8_t nonce[SL_AEAD_NONCE_BYTES],
+                         struct sl_view aad, struct sl_view in, uint8_t *out,
+                         uint8_t tag[SL_AEAD_TAG_BYTES])
 {
-    start(context, nonce, more);
+    set_nonce_and_aad(context, nonce, aad);
     return (in.len == 0 || gcry_cipher_encrypt(context, out, in.len, in.at, in.len) == 0) &&
            gcry_cipher_gettag(context, tag, SL_AEAD_TAG_BYTES) == 0;
 }
 
-static bool unseal(void *context, const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view more,
-                   struct sl_view in, uint8_t *out, uint8_t tag[SL_AEAD_TAG_BYTES])
+static bool open_message(void *context, const uint8_t nonce[SL_AEAD_NONCE_BYTES],
+                         struct sl_view aad, struct sl_view in, uint8_t *out,
+                         uint8_t tag[SL_AEAD_TAG_BYTES])
 {
-    start(context, nonce, more);
-    sl_crypto_must(in.len == 0 || gcry_cipher_decrypt(context, out, in.len, in.at, in.len) == 0);
+    set_nonce_and_aad(context, nonce, aad);
+    sl_crypto_abort_unless(in.len == 0 ||
+                           gcry_cipher_decrypt(context, out, in.len, in.at, in.len) == 0);
     return gcry_cipher_checktag(context, tag, SL_AEAD_TAG_BYTES) == 0;
 }
 
-const struct sl_aead_library sl_aead_gcrypt = { "libgcrypt", begin, end, take_key, seal, unseal };
+const struct sl_aead_library sl_aead_gcrypt = { "libgcrypt",    create_cipher, free_cipher,
+                                                set_cipher_key, seal_message,  open_message };

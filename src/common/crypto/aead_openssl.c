@@ -10,69 +10,74 @@
 
 #define STEP_BYTES 65536u /* OpenSSL counts in int; one chunk is one step */
 
-enum way { WAY_OPEN = 0, WAY_SEAL = 1 };
+enum direction { DIRECTION_DECRYPT = 0, DIRECTION_ENCRYPT = 1 };
 
-static void end(void *context)
+static void free_cipher(void *context)
 {
     EVP_CIPHER_CTX_free(context);
 }
 
-static void *begin(void)
+static void *create_cipher(void)
 {
     EVP_CIPHER_CTX *ctx = EVP_CIPHER_CTX_new();
 
-    if (ctx == NULL || EVP_CipherInit_ex2(ctx, sl_crypto_parts()->chacha20_poly1305, NULL, NULL,
-                                          WAY_SEAL, NULL) == 1)
+    if (ctx == NULL || EVP_CipherInit_ex2(ctx, sl_crypto_get_algorithms()->chacha20_poly1305, NULL,
+                                          NULL, DIRECTION_ENCRYPT, NULL) == 1)
         return ctx;
-    end(ctx);
+    free_cipher(ctx);
     return NULL;
 }
 
-static void take_key(void *context, const uint8_t key[SL_AEAD_KEY_BYTES])
+static void set_cipher_key(void *context, const uint8_t key[SL_AEAD_KEY_BYTES])
 {
-    sl_crypto_must(EVP_CipherInit_ex2(context, NULL, key, NULL, WAY_SEAL, NULL) == 1);
+    sl_crypto_abort_unless(EVP_CipherInit_ex2(context, NULL, key, NULL, DIRECTION_ENCRYPT, NULL) ==
+                           1);
 }
 
 /* `out` is NULL for associated data. */
-static void update(EVP_CIPHER_CTX *ctx, struct sl_view in, uint8_t *out)
+static void update_cipher(EVP_CIPHER_CTX *ctx, struct sl_view in, uint8_t *out)
 {
     for (size_t done = 0; done < in.len;) {
         size_t step = in.len - done < STEP_BYTES ? in.len - done : STEP_BYTES;
-        int made = 0;
+        int written = 0;
 
-        sl_crypto_must(EVP_CipherUpdate(ctx, out != NULL ? out + done : NULL, &made, in.at + done,
-                                        (int)step) == 1 &&
-                       made == (int)step);
+        sl_crypto_abort_unless(EVP_CipherUpdate(ctx, out != NULL ? out + done : NULL, &written,
+                                                in.at + done, (int)step) == 1 &&
+                               written == (int)step);
         done += step;
     }
 }
 
 /* True, unless it opens and the tag that was set is not right. */
-static bool run(EVP_CIPHER_CTX *ctx, struct sl_view more, struct sl_view in, uint8_t *out)
+static bool encrypt_or_decrypt(EVP_CIPHER_CTX *ctx, struct sl_view aad, struct sl_view in,
+                               uint8_t *out)
 {
-    uint8_t none[1];
-    int made = 0;
+    uint8_t unused[1];
+    int written = 0;
 
-    update(ctx, more, NULL);
-    update(ctx, in, out);
-    return EVP_CipherFinal_ex(ctx, none, &made) == 1;
+    update_cipher(ctx, aad, NULL);
+    update_cipher(ctx, in, out);
+    return EVP_CipherFinal_ex(ctx, unused, &written) == 1;
 }
 
-static bool seal(void *context, const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view more,
-                 struct sl_view in, uint8_t *out, uint8_t tag[SL_AEAD_TAG_BYTES])
+static bool seal_message(void *context, const uint8_t nonce[SL_AEAD_NONCE_BYTES],
+                         struct sl_view aad, struct sl_view in, uint8_t *out,
+                         uint8_t tag[SL_AEAD_TAG_BYTES])
 {
-    return EVP_CipherInit_ex2(context, NULL, NULL, nonce, WAY_SEAL, NULL) == 1 &&
-           run(context, more, in, out) &&
+    return EVP_CipherInit_ex2(context, NULL, NULL, nonce, DIRECTION_ENCRYPT, NULL) == 1 &&
+           encrypt_or_decrypt(context, aad, in, out) &&
            EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_AEAD_GET_TAG, SL_AEAD_TAG_BYTES, tag) == 1;
 }
 
-static bool unseal(void *context, const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view more,
-                   struct sl_view in, uint8_t *out, uint8_t tag[SL_AEAD_TAG_BYTES])
+static bool open_message(void *context, const uint8_t nonce[SL_AEAD_NONCE_BYTES],
+                         struct sl_view aad, struct sl_view in, uint8_t *out,
+                         uint8_t tag[SL_AEAD_TAG_BYTES])
 {
-    sl_crypto_must(EVP_CipherInit_ex2(context, NULL, NULL, nonce, WAY_OPEN, NULL) == 1 &&
-                   EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_AEAD_SET_TAG, SL_AEAD_TAG_BYTES, tag) ==
-                       1);
-    return run(context, more, in, out);
+    sl_crypto_abort_unless(
+        EVP_CipherInit_ex2(context, NULL, NULL, nonce, DIRECTION_DECRYPT, NULL) == 1 &&
+        EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_AEAD_SET_TAG, SL_AEAD_TAG_BYTES, tag) == 1);
+    return encrypt_or_decrypt(context, aad, in, out);
 }
 
-const struct sl_aead_library sl_aead_openssl = { "OpenSSL", begin, end, take_key, seal, unseal };
+const struct sl_aead_library sl_aead_openssl = { "OpenSSL",      create_cipher, free_cipher,
+                                                 set_cipher_key, seal_message,  open_message };

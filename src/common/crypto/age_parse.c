@@ -13,18 +13,18 @@
 #define VERSION_PREFIX "age-encryption.org/"
 #define SHOWN_BYTES    32u /* of a foreign version, in a message */
 
-bool sl_age_bytes_read(struct sl_view text, uint8_t *ret, size_t count)
+bool sl_age_decode_base64(struct sl_view text, uint8_t *ret, size_t count)
 {
     uint8_t bytes[SL_AGE_LINE_BYTES + 2u];
-    size_t made = 0;
+    size_t decoded = 0;
 
-    if (text.len != SL_BASE64_COLUMNS(count) || !sl_base64_read(text, bytes, &made))
+    if (text.len != SL_BASE64_LEN(count) || !sl_base64_decode(text, bytes, &decoded))
         return false;
     memcpy(ret, bytes, count);
     return true;
 }
 
-static bool starts(struct sl_view v, const char *text)
+static bool has_prefix(struct sl_view v, const char *text)
 {
     size_t count = strlen(text);
 
@@ -32,10 +32,10 @@ static bool starts(struct sl_view v, const char *text)
 }
 
 /* Every byte of a header is a printable ASCII character, a space or a line feed. */
-static bool all_between(struct sl_view v, uint8_t least, uint8_t most)
+static bool all_bytes_in_range(struct sl_view v, uint8_t min, uint8_t max)
 {
     for (size_t i = 0; i < v.len; i++) {
-        if (v.at[i] < least || v.at[i] > most)
+        if (v.at[i] < min || v.at[i] > max)
             return false;
     }
     return true;
@@ -43,13 +43,13 @@ static bool all_between(struct sl_view v, uint8_t least, uint8_t most)
 
 /* Take one line, without its line feed. SL_E_RETRY when it has no end yet and what there is could
  * be one. */
-static sl_rc take_line(struct sl_cur *c, struct sl_view *ret, struct sl_err *err)
+static sl_rc read_header_line(struct sl_cur *c, struct sl_view *ret, struct sl_err *err)
 {
     const uint8_t *end = c->left > 0 ? memchr(c->at, '\n', c->left) : NULL;
     size_t count = end != NULL ? (size_t)(end - c->at) : c->left;
     struct sl_view line = { .at = c->at, .len = count };
 
-    if (!all_between(line, ' ', '~'))
+    if (!all_bytes_in_range(line, ' ', '~'))
         return sl_fail(
             err, SL_E_BROKEN,
             _("the encrypted file is damaged: its header contains an invalid character"));
@@ -61,21 +61,22 @@ static sl_rc take_line(struct sl_cur *c, struct sl_view *ret, struct sl_err *err
     return SL_OK;
 }
 
-static sl_rc read_version(struct sl_cur *c, struct sl_err *err)
+static sl_rc parse_version_line(struct sl_cur *c, struct sl_err *err)
 {
     const char *prefix = VERSION_PREFIX;
-    size_t known = c->left < strlen(prefix) ? c->left : strlen(prefix);
+    size_t available = c->left < strlen(prefix) ? c->left : strlen(prefix);
     struct sl_view line = { 0 };
-    char shown[SL_PLAIN_BYTES(SHOWN_BYTES)];
+    char escaped[SL_ESCAPED_BYTES(SHOWN_BYTES)];
 
-    if (known > 0 && memcmp(c->at, prefix, known) != 0) /* said before a line end is searched */
+    /* said before a line end is searched */
+    if (available > 0 && memcmp(c->at, prefix, available) != 0)
         return sl_fail(err, SL_E_BROKEN, _("this is not an encrypted file in the age format"));
-    SL_TRY(take_line(c, &line, err));
+    SL_TRY(read_header_line(c, &line, err));
     if (sl_view_is(line, SL_AGE_VERSION_LINE))
         return SL_OK;
     line.at += strlen(prefix);
     line.len -= strlen(prefix);
-    if (line.len == 0 || !all_between(line, '!', '~'))
+    if (line.len == 0 || !all_bytes_in_range(line, '!', '~'))
         return sl_fail(
             err, SL_E_BROKEN,
             _("the encrypted file is damaged: the version line of its header is malformed"));
@@ -83,15 +84,15 @@ static sl_rc read_version(struct sl_cur *c, struct sl_err *err)
     return sl_fail(
         err, SL_E_BROKEN,
         _("the file is encrypted in version '%s' of the age format, but only 'v1' is supported"),
-        sl_plain(line, shown, sizeof shown));
+        sl_message_escape(line, escaped, sizeof escaped));
 }
 
 /* "-> type arg arg": single spaces, no empty argument. */
-static sl_rc read_args(struct sl_view line, struct sl_age_stanza *ret, struct sl_err *err)
+static sl_rc parse_stanza_args(struct sl_view line, struct sl_age_stanza *ret, struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(line);
 
-    if (!starts(line, "-> "))
+    if (!has_prefix(line, "-> "))
         return sl_fail(err, SL_E_BROKEN,
                        _("the encrypted file is damaged: a line of its header should begin with "
                          "'->' and a type"));
@@ -115,106 +116,108 @@ static sl_rc read_args(struct sl_view line, struct sl_age_stanza *ret, struct sl
 }
 
 /* Lines of 64 columns, then one that is shorter, maybe empty. */
-static sl_rc read_body(struct sl_cur *c, struct sl_age_stanza *ret, struct sl_err *err)
+static sl_rc parse_stanza_body(struct sl_cur *c, struct sl_age_stanza *ret, struct sl_err *err)
 {
     struct sl_view line = { 0 };
 
     do {
         uint8_t bytes[SL_AGE_LINE_BYTES + 2u];
-        size_t made = 0;
+        size_t decoded = 0;
 
-        SL_TRY(take_line(c, &line, err));
+        SL_TRY(read_header_line(c, &line, err));
         if (line.len > SL_AGE_LINE_COLUMNS)
             return sl_fail(
                 err, SL_E_BROKEN,
                 _("the encrypted file is damaged: a line of its header is longer than %u columns"),
                 SL_AGE_LINE_COLUMNS);
-        if (!sl_base64_read(line, bytes, &made))
+        if (!sl_base64_decode(line, bytes, &decoded))
             return sl_fail(
                 err, SL_E_BROKEN,
                 _("the encrypted file is damaged: a recipient's data in its header is not base64"));
-        if (ret->body_bytes == 0 && made > 0)
-            memcpy(ret->body, bytes, made);
-        ret->body_bytes += made;
+        if (ret->body_bytes == 0 && decoded > 0)
+            memcpy(ret->body, bytes, decoded);
+        ret->body_bytes += decoded;
     } while (line.len == SL_AGE_LINE_COLUMNS);
     return SL_OK;
 }
 
-sl_rc sl_age_stanza_read(struct sl_cur *c, struct sl_age_stanza *ret, struct sl_err *err)
+sl_rc sl_age_stanza_parse(struct sl_cur *c, struct sl_age_stanza *ret, struct sl_err *err)
 {
-    struct sl_age_stanza s = { 0 };
+    struct sl_age_stanza stanza = { 0 };
     struct sl_view line = { 0 };
 
-    SL_TRY(take_line(c, &line, err));
-    SL_TRY(read_args(line, &s, err));
-    SL_TRY(read_body(c, &s, err));
-    *ret = s;
+    SL_TRY(read_header_line(c, &line, err));
+    SL_TRY(parse_stanza_args(line, &stanza, err));
+    SL_TRY(parse_stanza_body(c, &stanza, err));
+    *ret = stanza;
     return SL_OK;
 }
 
-static sl_rc read_stanza(struct sl_cur *c, struct sl_age_head *head, struct sl_err *err)
+static sl_rc parse_and_check_stanza(struct sl_cur *c, struct sl_age_header *header,
+                                    struct sl_err *err)
 {
-    struct sl_age_stanza s = { 0 };
+    struct sl_age_stanza stanza = { 0 };
 
-    SL_TRY(sl_age_stanza_read(c, &s, err));
-    if (++head->stanza_count > SL_AGE_STANZAS_MAX)
+    SL_TRY(sl_age_stanza_parse(c, &stanza, err));
+    if (++header->stanza_count > SL_AGE_STANZAS_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("the file is encrypted for more than %u recipients, which is too many"),
                        SL_AGE_STANZAS_MAX);
-    if (sl_view_is(s.args[0], "X25519"))
-        SL_TRY(sl_age_x25519_check(&s, err));
-    if (sl_view_is(s.args[0], "scrypt")) {
-        SL_TRY(sl_age_scrypt_check(&s, err));
-        head->scrypt = true;
+    if (sl_view_is(stanza.args[0], "X25519"))
+        SL_TRY(sl_age_x25519_check_stanza(&stanza, err));
+    if (sl_view_is(stanza.args[0], "scrypt")) {
+        SL_TRY(sl_age_scrypt_check_stanza(&stanza, err));
+        header->has_scrypt = true;
     }
-    if (head->scrypt && head->stanza_count > 1)
+    if (header->has_scrypt && header->stanza_count > 1)
         return sl_fail(err, SL_E_BROKEN,
                        _("the encrypted file is invalid: it is encrypted both with a passphrase "
                          "and for another recipient, which the age format does not allow"));
     return SL_OK;
 }
 
-static sl_rc read_end(struct sl_cur *c, struct sl_age_head *head, struct sl_err *err)
+static sl_rc parse_mac_line(struct sl_cur *c, struct sl_age_header *header, struct sl_err *err)
 {
     struct sl_view line = { 0 };
 
-    SL_TRY(take_line(c, &line, err));
-    if (head->stanza_count == 0)
+    SL_TRY(read_header_line(c, &line, err));
+    if (header->stanza_count == 0)
         return sl_fail(
             err, SL_E_BROKEN,
             _("the encrypted file is invalid: its header names no recipient who could decrypt it"));
-    if (!starts(line, "--- ") ||
-        !sl_age_bytes_read((struct sl_view){ line.at + strlen("--- "), line.len - strlen("--- ") },
-                           head->mac, sizeof head->mac))
+    if (!has_prefix(line, "--- ") ||
+        !sl_age_decode_base64(
+            (struct sl_view){ line.at + strlen("--- "), line.len - strlen("--- ") }, header->mac,
+            sizeof header->mac))
         return sl_fail(
             err, SL_E_BROKEN,
             _("the encrypted file is damaged: the last line of its header is malformed"));
     return SL_OK;
 }
 
-sl_rc sl_age_head_read(struct sl_view in, struct sl_age_head *ret, struct sl_err *err)
+sl_rc sl_age_header_parse(struct sl_view in, struct sl_age_header *ret, struct sl_err *err)
 {
-    bool cut = in.len >= SL_AGE_HEADER_MAX;
-    struct sl_cur c = sl_cur_over((struct sl_view){ in.at, cut ? SL_AGE_HEADER_MAX : in.len });
-    struct sl_age_head head = { 0 };
-    sl_rc rc = read_version(&c, err);
+    bool at_limit = in.len >= SL_AGE_HEADER_MAX;
+    struct sl_cur c = sl_cur_over((struct sl_view){ in.at, at_limit ? SL_AGE_HEADER_MAX : in.len });
+    struct sl_age_header header = { 0 };
+    sl_rc rc = parse_version_line(&c, err);
     const uint8_t *first = c.at;
 
     while (rc == SL_OK && (c.left == 0 || c.at[0] != '-' || (c.left > 1 && c.at[1] != '-')))
-        rc = read_stanza(&c, &head, err);
+        rc = parse_and_check_stanza(&c, &header, err);
     if (rc == SL_OK) {
         const uint8_t *end = c.at;
-        rc = read_end(&c, &head, err);
-        head.stanzas = (struct sl_view){ first, (size_t)(end - first) };
-        head.covered = (struct sl_view){ in.at, (size_t)(end - in.at) + strlen("---") };
+        rc = parse_mac_line(&c, &header, err);
+        header.stanzas = (struct sl_view){ first, (size_t)(end - first) };
+        header.mac_input = (struct sl_view){ in.at, (size_t)(end - in.at) + strlen("---") };
     }
-    if (rc == SL_E_RETRY && cut)
+    if (rc == SL_E_RETRY && at_limit)
         return sl_fail(err, SL_E_BROKEN,
                        _("the encrypted file is invalid: its header is longer than %u bytes"),
                        SL_AGE_HEADER_MAX);
     if (rc != SL_OK)
         return rc;
-    head.bytes = (size_t)(c.at - in.at);
-    *ret = head;
+    header.bytes = (size_t)(c.at - in.at);
+    *ret = header;
     return SL_OK;
 }

@@ -26,7 +26,7 @@ sl_rc sl_age_payload_new(const struct sl_age_key *key, const uint8_t nonce[SL_AG
     SL_TRY(sl_aead_new_for_chunks(&p->aead, err));
     sl_hkdf_sha256(sl_secret_expose(key->bytes), (struct sl_view){ nonce, SL_AGE_NONCE_BYTES },
                    (struct sl_view){ info, sizeof info }, payload_key, sizeof payload_key);
-    sl_aead_key(p->aead, payload_key);
+    sl_aead_set_key(p->aead, payload_key);
     sl_wipe(payload_key, sizeof payload_key);
     *ret = SL_TAKE(p);
     return SL_OK;
@@ -41,7 +41,7 @@ void sl_age_payload_free(struct sl_age_payload *p)
 }
 
 /* Eleven bytes of number, big-endian, and whether it is the last. */
-static void chunk_nonce(uint64_t index, bool last, uint8_t ret[SL_AEAD_NONCE_BYTES])
+static void build_chunk_nonce(uint64_t index, bool last, uint8_t ret[SL_AEAD_NONCE_BYTES])
 {
     for (size_t i = 0; i < SL_AEAD_NONCE_BYTES; i++)
         ret[i] = 0;
@@ -50,24 +50,24 @@ static void chunk_nonce(uint64_t index, bool last, uint8_t ret[SL_AEAD_NONCE_BYT
     ret[11] = last;
 }
 
-void sl_age_chunk_seal(struct sl_age_payload *p, uint64_t index, bool last, const uint8_t *in,
-                       size_t len, uint8_t *out)
+void sl_age_chunk_encrypt(struct sl_age_payload *p, uint64_t index, bool last, const uint8_t *in,
+                          size_t len, uint8_t *out)
 {
     uint8_t nonce[SL_AEAD_NONCE_BYTES];
 
     assert(len <= SL_AGE_CHUNK_BYTES && (last || len == SL_AGE_CHUNK_BYTES));
     assert(len > 0 || index == 0);
-    chunk_nonce(index, last, nonce);
+    build_chunk_nonce(index, last, nonce);
     sl_aead_seal(p->aead, nonce, (struct sl_view){ 0 }, in, len, out, out + len);
 }
 
-sl_rc sl_age_chunk_open(struct sl_age_payload *p, uint64_t index, bool last, struct sl_view in,
-                        uint8_t *out, struct sl_err *err)
+sl_rc sl_age_chunk_decrypt(struct sl_age_payload *p, uint64_t index, bool last, struct sl_view in,
+                           uint8_t *out, struct sl_err *err)
 {
     uint8_t nonce[SL_AEAD_NONCE_BYTES];
 
-    if (in.len < SL_AGE_TAG_BYTES || in.len > SL_AGE_SEALED_CHUNK ||
-        (!last && in.len != SL_AGE_SEALED_CHUNK))
+    if (in.len < SL_AGE_TAG_BYTES || in.len > SL_AGE_ENCRYPTED_CHUNK_BYTES ||
+        (!last && in.len != SL_AGE_ENCRYPTED_CHUNK_BYTES))
         return sl_fail(err, SL_E_BROKEN,
                        _("the encrypted data is damaged: piece %llu has an invalid length"),
                        (unsigned long long)index);
@@ -76,7 +76,7 @@ sl_rc sl_age_chunk_open(struct sl_age_payload *p, uint64_t index, bool last, str
         return sl_fail(err, SL_E_BROKEN,
                        _("the encrypted data is invalid: its last piece is empty, which is allowed "
                          "only in an empty file"));
-    chunk_nonce(index, last, nonce);
+    build_chunk_nonce(index, last, nonce);
     if (!sl_aead_open(p->aead, nonce, (struct sl_view){ 0 }, in.at, len, in.at + len, out))
         return sl_fail(err, SL_E_BROKEN,
                        _("the encrypted data is damaged: piece %llu was altered, moved or cut off"),
@@ -84,7 +84,7 @@ sl_rc sl_age_chunk_open(struct sl_age_payload *p, uint64_t index, bool last, str
     return SL_OK;
 }
 
-uint64_t sl_age_payload_bytes(uint64_t plain)
+uint64_t sl_age_payload_size(uint64_t plain)
 {
     uint64_t chunks = plain / SL_AGE_CHUNK_BYTES + (plain % SL_AGE_CHUNK_BYTES != 0);
 
@@ -92,10 +92,10 @@ uint64_t sl_age_payload_bytes(uint64_t plain)
     return plain + (chunks > 0 ? chunks : 1) * SL_AGE_TAG_BYTES;
 }
 
-bool sl_age_plain_bytes(uint64_t payload, uint64_t *ret)
+bool sl_age_plaintext_size(uint64_t payload, uint64_t *ret)
 {
-    uint64_t full = payload / SL_AGE_SEALED_CHUNK;
-    uint64_t rest = payload % SL_AGE_SEALED_CHUNK;
+    uint64_t full = payload / SL_AGE_ENCRYPTED_CHUNK_BYTES;
+    uint64_t rest = payload % SL_AGE_ENCRYPTED_CHUNK_BYTES;
 
     if (rest == 0 && full == 0)
         return false;

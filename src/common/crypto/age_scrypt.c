@@ -12,19 +12,20 @@
 #include "base/message.h"
 #include "crypto/internal.h"
 
-#define LABEL         "age-encryption.org/v1/scrypt"
-#define LABEL_BYTES   (sizeof LABEL - 1)
-#define WORK_TOO_MUCH 1000u /* where counting digits stops */
+#define LABEL             "age-encryption.org/v1/scrypt"
+#define LABEL_BYTES       (sizeof LABEL - 1)
+#define WORK_FACTOR_CLAMP 1000u /* where counting digits stops */
 
 sl_rc sl_scrypt(struct sl_view passphrase, struct sl_view salt, struct sl_scrypt_cost cost,
                 uint8_t *ret, size_t count, struct sl_err *err)
 {
-    static const uint8_t nothing[1];
-    const uint8_t *words = passphrase.len > 0 ? passphrase.at : nothing; /* it wants no NULL */
-    const uint8_t *grain = salt.len > 0 ? salt.at : nothing;
+    static const uint8_t empty[1];
+    /* it wants no NULL */
+    const uint8_t *passphrase_bytes = passphrase.len > 0 ? passphrase.at : empty;
+    const uint8_t *salt_bytes = salt.len > 0 ? salt.at : empty;
 
-    if (crypto_pwhash_scryptsalsa208sha256_ll(words, passphrase.len, grain, salt.len, cost.n,
-                                              cost.r, cost.p, ret, count) == 0)
+    if (crypto_pwhash_scryptsalsa208sha256_ll(passphrase_bytes, passphrase.len, salt_bytes,
+                                              salt.len, cost.n, cost.r, cost.p, ret, count) == 0)
         return SL_OK;
     return SL_FAIL_AS("unlock-memory", err, SL_E_SYSTEM,
                       _("out of memory: processing the passphrase briefly needs %llu MiB\n"
@@ -33,105 +34,107 @@ sl_rc sl_scrypt(struct sl_view passphrase, struct sl_view salt, struct sl_scrypt
 }
 
 static sl_rc derive_wrap_key(struct sl_view passphrase, const uint8_t salt[SL_AGE_SALT_BYTES],
-                             unsigned work, struct sl_aead *a, struct sl_err *err)
+                             unsigned work_factor, struct sl_aead *aead, struct sl_err *err)
 {
-    assert(work <= SL_AGE_WORK_MAX);
-    struct sl_scrypt_cost cost = { .n = UINT64_C(1) << work, .r = 8, .p = 1 };
-    uint8_t labelled[LABEL_BYTES + SL_AGE_SALT_BYTES];
+    assert(work_factor <= SL_AGE_WORK_MAX);
+    struct sl_scrypt_cost cost = { .n = UINT64_C(1) << work_factor, .r = 8, .p = 1 };
+    uint8_t labelled_salt[LABEL_BYTES + SL_AGE_SALT_BYTES];
     uint8_t key[SL_AEAD_KEY_BYTES];
 
-    memcpy(labelled, LABEL, LABEL_BYTES);
-    memcpy(labelled + LABEL_BYTES, salt, SL_AGE_SALT_BYTES);
-    if (!sl_scrypt_cache_find(passphrase, salt, work, key)) {
-        SL_TRY(sl_scrypt(passphrase, (struct sl_view){ labelled, sizeof labelled }, cost, key,
-                         sizeof key, err));
-        sl_scrypt_cache_add(passphrase, salt, work, key);
+    memcpy(labelled_salt, LABEL, LABEL_BYTES);
+    memcpy(labelled_salt + LABEL_BYTES, salt, SL_AGE_SALT_BYTES);
+    if (!sl_scrypt_cache_find(passphrase, salt, work_factor, key)) {
+        SL_TRY(sl_scrypt(passphrase, (struct sl_view){ labelled_salt, sizeof labelled_salt }, cost,
+                         key, sizeof key, err));
+        sl_scrypt_cache_add(passphrase, salt, work_factor, key);
     }
-    sl_aead_key(a, key);
+    sl_aead_set_key(aead, key);
     sl_wipe(key, sizeof key);
     return SL_OK;
 }
 
-sl_rc sl_age_scrypt_wrap(struct sl_aead *a, struct sl_view passphrase, unsigned work,
+sl_rc sl_age_scrypt_wrap(struct sl_aead *aead, struct sl_view passphrase, unsigned work_factor,
                          struct sl_view file_key, struct sl_buf *out, struct sl_err *err)
 {
     uint8_t salt[SL_AGE_SALT_BYTES];
     char number[16];
 
-    sl_random(salt, sizeof salt);
-    SL_TRY(derive_wrap_key(passphrase, salt, work, a, err));
-    (void)snprintf(number, sizeof number, " %u", work);
-    return sl_age_stanza_seal(a, "scrypt", (struct sl_view){ salt, sizeof salt }, number, file_key,
-                              out, err);
+    sl_random_bytes(salt, sizeof salt);
+    SL_TRY(derive_wrap_key(passphrase, salt, work_factor, aead, err));
+    (void)snprintf(number, sizeof number, " %u", work_factor);
+    return sl_age_stanza_wrap_key(aead, "scrypt", (struct sl_view){ salt, sizeof salt }, number,
+                                  file_key, out, err);
 }
 
-/* ^[1-9][0-9]*$, or 0 where it is not that. Any number above WORK_TOO_MUCH reads as that. */
-static unsigned read_work(struct sl_view text)
+/* ^[1-9][0-9]*$, or 0 where it is not that. Any number above WORK_FACTOR_CLAMP reads as that. */
+static unsigned parse_work_factor(struct sl_view text)
 {
-    unsigned work = 0;
+    unsigned work_factor = 0;
 
     for (size_t i = 0; i < text.len; i++) {
         if (text.at[i] < '0' || text.at[i] > '9' || text.at[0] == '0')
             return 0;
-        work = work * 10 + (unsigned)(text.at[i] - '0');
-        work = work < WORK_TOO_MUCH ? work : WORK_TOO_MUCH;
+        work_factor = work_factor * 10 + (unsigned)(text.at[i] - '0');
+        work_factor = work_factor < WORK_FACTOR_CLAMP ? work_factor : WORK_FACTOR_CLAMP;
     }
-    return work;
+    return work_factor;
 }
 
-unsigned sl_age_work_factor(struct sl_view in)
+unsigned sl_age_read_work_factor(struct sl_view in)
 {
-    struct sl_age_head head = { 0 };
-    struct sl_age_stanza s = { 0 };
+    struct sl_age_header parsed = { 0 };
+    struct sl_age_stanza stanza = { 0 };
 
-    if (sl_age_head_read(in, &head, NULL) != SL_OK || !head.scrypt)
+    if (sl_age_header_parse(in, &parsed, NULL) != SL_OK || !parsed.has_scrypt)
         return 0;
-    struct sl_cur c = sl_cur_over(head.stanzas);
-    const unsigned work = sl_age_stanza_read(&c, &s, NULL) == SL_OK ? read_work(s.args[2]) : 0;
-    return work <= SL_AGE_WORK_MAX ? work : 0;
+    struct sl_cur c = sl_cur_over(parsed.stanzas);
+    const unsigned work_factor =
+        sl_age_stanza_parse(&c, &stanza, NULL) == SL_OK ? parse_work_factor(stanza.args[2]) : 0;
+    return work_factor <= SL_AGE_WORK_MAX ? work_factor : 0;
 }
 
-sl_rc sl_age_scrypt_check(const struct sl_age_stanza *s, struct sl_err *err)
+sl_rc sl_age_scrypt_check_stanza(const struct sl_age_stanza *stanza, struct sl_err *err)
 {
     uint8_t salt[SL_AGE_SALT_BYTES];
 
-    if (s->arg_count != 3)
+    if (stanza->arg_count != 3)
         return sl_fail(err, SL_E_BROKEN,
                        _("the encrypted file is damaged: the passphrase line in its header has the "
                          "wrong number of fields (%zu)"),
-                       s->arg_count);
-    if (!sl_age_bytes_read(s->args[1], salt, sizeof salt))
+                       stanza->arg_count);
+    if (!sl_age_decode_base64(stanza->args[1], salt, sizeof salt))
         return sl_fail(err, SL_E_BROKEN,
                        _("the encrypted file is damaged: its header has an invalid salt (the "
                          "random value that is mixed with the passphrase)"));
-    if (read_work(s->args[2]) == 0)
+    if (parse_work_factor(stanza->args[2]) == 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("the encrypted file is damaged: the setting in its header for how slowly "
                          "the passphrase is checked (work factor) is not a plain number"));
-    if (s->body_bytes != SL_AGE_WRAPPED_BYTES)
+    if (stanza->body_bytes != SL_AGE_WRAPPED_BYTES)
         return sl_fail(
             err, SL_E_BROKEN,
             _("the encrypted file is damaged: the key in its header has the wrong length"));
     return SL_OK;
 }
 
-sl_rc sl_age_scrypt_unwrap(struct sl_aead *a, struct sl_view passphrase, unsigned work_max,
-                           const struct sl_age_stanza *s, uint8_t file_key[SL_AGE_FILE_KEY_BYTES],
-                           bool *fits, struct sl_err *err)
+sl_rc sl_age_scrypt_unwrap(struct sl_aead *aead, struct sl_view passphrase,
+                           unsigned max_work_factor, const struct sl_age_stanza *stanza,
+                           uint8_t file_key[SL_AGE_FILE_KEY_BYTES], bool *matched,
+                           struct sl_err *err)
 {
     uint8_t salt[SL_AGE_SALT_BYTES];
-    unsigned work = read_work(s->args[2]);
+    unsigned work_factor = parse_work_factor(stanza->args[2]);
 
-    if (work == 0 || !sl_age_bytes_read(s->args[1], salt, sizeof salt))
+    if (work_factor == 0 || !sl_age_decode_base64(stanza->args[1], salt, sizeof salt))
         return sl_fail(
             err, SL_E_BROKEN,
             _("the encrypted file is damaged: the passphrase line in its header is malformed"));
-    if (work > work_max)
+    if (work_factor > max_work_factor)
         return sl_fail(err, SL_E_BROKEN,
                        _("cannot decrypt the file: checking its passphrase would need too much "
                          "memory (its work factor is above %u)"),
-                       work_max);
-    SL_TRY(derive_wrap_key(passphrase, salt, work, a, err));
-    *fits = sl_age_stanza_open(a, s, file_key);
+                       max_work_factor);
+    SL_TRY(derive_wrap_key(passphrase, salt, work_factor, aead, err));
+    *matched = sl_age_stanza_unwrap_key(aead, stanza, file_key);
     return SL_OK;
 }

@@ -17,64 +17,66 @@
 #define LINE_MAX   (COLUMNS + 1u) /* with a carriage return */
 #define DASHES     "-----"
 
-_Static_assert(sizeof((struct sl_armor_writer){ 0 }.left) == LINE_BYTES, "one line");
+_Static_assert(sizeof((struct sl_armor_writer){ 0 }.pending) == LINE_BYTES, "one line");
 
-enum where { BEFORE, IN_BODY, AT_END_LINE, AFTER };
+enum reader_state { BEFORE_ARMOR, IN_BODY, AT_END_LINE, AFTER_ARMOR };
 
 struct sl_armor_reader {
-    enum where where;
-    unsigned long long line; /* number of the line being read */
-    size_t blank_bytes;      /* white space outside so far */
-    bool indented;           /* the line being read began with white space */
-    size_t count;
-    uint8_t held[LINE_MAX]; /* a line whose end has not come yet */
+    enum reader_state state;
+    unsigned long long line_number; /* number of the line being read */
+    size_t whitespace_bytes;        /* white space outside so far */
+    bool indented;                  /* the line being read began with white space */
+    size_t pending_len;
+    uint8_t pending[LINE_MAX]; /* a line whose end has not come yet */
 };
 
-static bool is_blank(uint8_t c)
+static bool is_whitespace(uint8_t c)
 {
     return c == ' ' || (c >= '\t' && c <= '\r');
 }
 
-static size_t blanks(struct sl_view in)
+static size_t count_leading_whitespace(struct sl_view in)
 {
     size_t count = 0;
 
-    while (count < in.len && is_blank(in.at[count]))
+    while (count < in.len && is_whitespace(in.at[count]))
         count++;
     return count;
 }
 
-bool sl_armor_begins(struct sl_view start)
+bool sl_armor_detect(struct sl_view start)
 {
     struct sl_cur c = sl_cur_over(start);
 
-    (void)sl_cur_take(&c, blanks(start));
+    (void)sl_cur_take(&c, count_leading_whitespace(start));
     struct sl_view dashes = sl_cur_take(&c, strlen(DASHES));
     return dashes.len > 0 && memcmp(dashes.at, DASHES, dashes.len) == 0;
 }
 
-bool sl_armor_undecided(struct sl_view start)
+bool sl_armor_detect_needs_more(struct sl_view start)
 {
-    size_t skip = blanks(start);
+    size_t skip = count_leading_whitespace(start);
     size_t left = start.len - skip;
 
     return left < strlen(DASHES) && (left == 0 || memcmp(start.at + skip, DASHES, left) == 0);
 }
 
-static sl_rc put_line(const uint8_t *bytes, size_t len, struct sl_buf *out, struct sl_err *err)
+static sl_rc append_base64_line(const uint8_t *bytes, size_t len, struct sl_buf *out,
+                                struct sl_err *err)
 {
     char line[COLUMNS + 1u];
-    size_t made = sl_base64_write_padded((struct sl_view){ bytes, len }, line);
+    size_t written = sl_base64_encode_padded((struct sl_view){ bytes, len }, line);
 
-    line[made++] = '\n';
-    return sl_buf_put(out, (struct sl_view){ (const uint8_t *)line, made }, err);
+    line[written++] = '\n';
+    return sl_buf_put(out, (struct sl_view){ (const uint8_t *)line, written }, err);
 }
 
-static sl_rc begin(struct sl_armor_writer *w, struct sl_buf *out, struct sl_err *err)
+static sl_rc write_begin_line_once(struct sl_armor_writer *w, struct sl_buf *out,
+                                   struct sl_err *err)
 {
-    if (w->begun)
+    if (w->started)
         return SL_OK;
-    w->begun = true;
+    w->started = true;
     return sl_buf_put(out, sl_view_of(SL_ARMOR_BEGIN "\n"), err);
 }
 
@@ -83,27 +85,27 @@ sl_rc sl_armor_write(struct sl_armor_writer *w, struct sl_view in, struct sl_buf
 {
     struct sl_cur c = sl_cur_over(in);
 
-    SL_TRY(begin(w, out, err));
+    SL_TRY(write_begin_line_once(w, out, err));
     while (c.left > 0) {
-        size_t room = LINE_BYTES - w->left_count;
-        struct sl_view some = sl_cur_take(&c, c.left < room ? c.left : room);
+        size_t available = LINE_BYTES - w->pending_len;
+        struct sl_view piece = sl_cur_take(&c, c.left < available ? c.left : available);
 
-        memcpy(w->left + w->left_count, some.at, some.len);
-        w->left_count += some.len;
-        if (w->left_count == LINE_BYTES) {
-            SL_TRY(put_line(w->left, LINE_BYTES, out, err));
-            w->left_count = 0;
+        memcpy(w->pending + w->pending_len, piece.at, piece.len);
+        w->pending_len += piece.len;
+        if (w->pending_len == LINE_BYTES) {
+            SL_TRY(append_base64_line(w->pending, LINE_BYTES, out, err));
+            w->pending_len = 0;
         }
     }
     return SL_OK;
 }
 
-sl_rc sl_armor_finish(struct sl_armor_writer *w, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_armor_write_finish(struct sl_armor_writer *w, struct sl_buf *out, struct sl_err *err)
 {
-    SL_TRY(begin(w, out, err));
-    if (w->left_count > 0)
-        SL_TRY(put_line(w->left, w->left_count, out, err));
-    w->left_count = 0;
+    SL_TRY(write_begin_line_once(w, out, err));
+    if (w->pending_len > 0)
+        SL_TRY(append_base64_line(w->pending, w->pending_len, out, err));
+    w->pending_len = 0;
     return sl_buf_put(out, sl_view_of(SL_ARMOR_END "\n"), err);
 }
 
@@ -114,7 +116,7 @@ sl_rc sl_armor_reader_new(struct sl_armor_reader **ret, struct sl_err *err)
     if (r == NULL)
         return sl_fail(err, SL_E_SYSTEM,
                        _("out of memory while reading an encrypted file in text form"));
-    r->line = 1;
+    r->line_number = 1;
     *ret = r;
     return SL_OK;
 }
@@ -124,101 +126,104 @@ void sl_armor_reader_free(struct sl_armor_reader *r)
     free(r);
 }
 
-static sl_rc broken(const struct sl_armor_reader *r, const char *what, struct sl_err *err)
+static sl_rc fail_at_current_line(const struct sl_armor_reader *r, const char *reason,
+                                  struct sl_err *err)
 {
-    return sl_fail(err, SL_E_BROKEN, _("the encrypted text is damaged in line %llu: %s"), r->line,
-                   what);
+    return sl_fail(err, SL_E_BROKEN, _("the encrypted text is damaged in line %llu: %s"),
+                   r->line_number, reason);
 }
 
 /* White space around the armor is counted, so that it ends. */
-static sl_rc skip_blank(struct sl_armor_reader *r, size_t count, struct sl_err *err)
+static sl_rc check_whitespace_limit(struct sl_armor_reader *r, size_t count, struct sl_err *err)
 {
-    r->blank_bytes += count;
-    if (r->blank_bytes > SL_ARMOR_BLANK_MAX)
-        return broken(
+    r->whitespace_bytes += count;
+    if (r->whitespace_bytes > SL_ARMOR_WHITESPACE_MAX)
+        return fail_at_current_line(
             r, _("the text has too much white space before its BEGIN line or after its END line"),
             err);
     return SL_OK;
 }
 
-static sl_rc take_body_line(struct sl_armor_reader *r, struct sl_view line, struct sl_buf *out,
-                            struct sl_err *err)
+static sl_rc decode_body_line(struct sl_armor_reader *r, struct sl_view line, struct sl_buf *out,
+                              struct sl_err *err)
 {
     uint8_t bytes[LINE_BYTES + 2u];
-    size_t made = 0;
+    size_t written = 0;
 
     if (sl_view_is(line, SL_ARMOR_END)) {
-        r->where = AFTER;
-        r->blank_bytes = 0;
+        r->state = AFTER_ARMOR;
+        r->whitespace_bytes = 0;
         return SL_OK;
     }
-    if (r->where == AT_END_LINE)
-        return broken(r, _("the END line of the encrypted text should be here"), err);
+    if (r->state == AT_END_LINE)
+        return fail_at_current_line(r, _("the END line of the encrypted text should be here"), err);
     if (line.len == 0)
-        return broken(r, _("the line is empty"), err);
+        return fail_at_current_line(r, _("the line is empty"), err);
     if (line.len > COLUMNS)
-        return broken(r, _("the line is longer than 64 columns"), err);
-    if (!sl_base64_read_padded(line, bytes, sizeof bytes, &made))
-        return broken(r, _("the line is not valid base64"), err);
-    if (made < LINE_BYTES)
-        r->where = AT_END_LINE;
-    return sl_buf_put(out, (struct sl_view){ bytes, made }, err);
+        return fail_at_current_line(r, _("the line is longer than 64 columns"), err);
+    if (!sl_base64_decode_padded(line, bytes, sizeof bytes, &written))
+        return fail_at_current_line(r, _("the line is not valid base64"), err);
+    if (written < LINE_BYTES)
+        r->state = AT_END_LINE;
+    return sl_buf_put(out, (struct sl_view){ bytes, written }, err);
 }
 
 /* One line, its line feed taken off. */
-static sl_rc take_line(struct sl_armor_reader *r, struct sl_view line, struct sl_buf *out,
-                       struct sl_err *err)
+static sl_rc process_armor_line(struct sl_armor_reader *r, struct sl_view line, struct sl_buf *out,
+                                struct sl_err *err)
 {
     if (line.len > 0 && line.at[line.len - 1] == '\r')
         line.len--;
-    if (r->where != BEFORE)
-        SL_TRY(take_body_line(r, line, out, err));
+    if (r->state != BEFORE_ARMOR)
+        SL_TRY(decode_body_line(r, line, out, err));
     else if (!sl_view_is(line, SL_ARMOR_BEGIN))
-        return broken(r, _("the BEGIN line of the encrypted text should be here"), err);
+        return fail_at_current_line(r, _("the BEGIN line of the encrypted text should be here"),
+                                    err);
     else
-        r->where = IN_BODY;
-    r->line++;
+        r->state = IN_BODY;
+    r->line_number++;
     return SL_OK;
 }
 
 /* Take off what ends within `c`: a whole line, or a piece of one that is kept for later. */
-static sl_rc take_some(struct sl_armor_reader *r, struct sl_cur *c, struct sl_buf *out,
-                       struct sl_err *err)
+static sl_rc consume_until_newline(struct sl_armor_reader *r, struct sl_cur *c, struct sl_buf *out,
+                                   struct sl_err *err)
 {
     const uint8_t *end = memchr(c->at, '\n', c->left);
-    struct sl_view some = sl_cur_take(c, end != NULL ? (size_t)(end - c->at) : c->left);
+    struct sl_view piece = sl_cur_take(c, end != NULL ? (size_t)(end - c->at) : c->left);
 
-    if (r->count + some.len > LINE_MAX)
-        return broken(r, _("the line is longer than 64 columns"), err);
-    if (end != NULL && r->count == 0) { /* the usual way: nothing is copied */
+    if (r->pending_len + piece.len > LINE_MAX)
+        return fail_at_current_line(r, _("the line is longer than 64 columns"), err);
+    if (end != NULL && r->pending_len == 0) { /* the usual way: nothing is copied */
         (void)sl_cur_take(c, 1);
-        return take_line(r, some, out, err);
+        return process_armor_line(r, piece, out, err);
     }
-    if (some.len > 0)
-        memcpy(r->held + r->count, some.at, some.len);
-    r->count += some.len;
+    if (piece.len > 0)
+        memcpy(r->pending + r->pending_len, piece.at, piece.len);
+    r->pending_len += piece.len;
     if (end == NULL)
         return SL_OK;
     (void)sl_cur_take(c, 1);
-    struct sl_view line = { r->held, r->count };
-    r->count = 0;
-    return take_line(r, line, out, err);
+    struct sl_view line = { r->pending, r->pending_len };
+    r->pending_len = 0;
+    return process_armor_line(r, line, out, err);
 }
 
 /* Lines of white space before the begin line; white space in front of it on its own line shifts
  * it, which is not forgiven. */
-static sl_rc skip_before(struct sl_armor_reader *r, struct sl_cur *c, struct sl_err *err)
+static sl_rc skip_leading_empty_lines(struct sl_armor_reader *r, struct sl_cur *c,
+                                      struct sl_err *err)
 {
     struct sl_view rest = { c->at, c->left };
-    struct sl_view skipped = sl_cur_take(c, blanks(rest));
+    struct sl_view skipped = sl_cur_take(c, count_leading_whitespace(rest));
 
-    SL_TRY(skip_blank(r, skipped.len, err));
+    SL_TRY(check_whitespace_limit(r, skipped.len, err));
     for (size_t i = 0; i < skipped.len; i++) {
         r->indented = skipped.at[i] != '\n';
-        r->line += skipped.at[i] == '\n';
+        r->line_number += skipped.at[i] == '\n';
     }
     if (c->left > 0 && r->indented)
-        return broken(
+        return fail_at_current_line(
             r, _("there is white space before the BEGIN line, which must not be indented"), err);
     return SL_OK;
 }
@@ -229,31 +234,32 @@ sl_rc sl_armor_read(struct sl_armor_reader *r, struct sl_view in, struct sl_buf 
     struct sl_cur c = sl_cur_over(in);
 
     while (c.left > 0) {
-        if (r->where == BEFORE && r->count == 0)
-            SL_TRY(skip_before(r, &c, err));
-        if (r->where == AFTER) {
+        if (r->state == BEFORE_ARMOR && r->pending_len == 0)
+            SL_TRY(skip_leading_empty_lines(r, &c, err));
+        if (r->state == AFTER_ARMOR) {
             struct sl_view rest = sl_cur_take(&c, c.left);
-            if (blanks(rest) != rest.len)
-                return broken(
+            if (count_leading_whitespace(rest) != rest.len)
+                return fail_at_current_line(
                     r,
                     _("unexpected text after the END line\n"
                       "  keep only the lines from BEGIN AGE to END AGE, and cut away the rest"),
                     err);
-            SL_TRY(skip_blank(r, rest.len, err));
+            SL_TRY(check_whitespace_limit(r, rest.len, err));
         }
         if (c.left > 0)
-            SL_TRY(take_some(r, &c, out, err));
+            SL_TRY(consume_until_newline(r, &c, out, err));
     }
     return SL_OK;
 }
 
 sl_rc sl_armor_read_finish(struct sl_armor_reader *r, struct sl_err *err)
 {
-    struct sl_view line = { r->held, r->count };
+    struct sl_view line = { r->pending, r->pending_len };
 
     if (line.len > 0 && line.at[line.len - 1] == '\r')
         line.len--;
-    if ((r->where == IN_BODY || r->where == AT_END_LINE) && sl_view_is(line, SL_ARMOR_END))
-        r->where = AFTER; /* it may lack its line feed */
-    return r->where == AFTER ? SL_OK : broken(r, _("the END line is missing"), err);
+    if ((r->state == IN_BODY || r->state == AT_END_LINE) && sl_view_is(line, SL_ARMOR_END))
+        r->state = AFTER_ARMOR; /* it may lack its line feed */
+    return r->state == AFTER_ARMOR ? SL_OK
+                                   : fail_at_current_line(r, _("the END line is missing"), err);
 }

@@ -11,26 +11,27 @@
 #define SL_ARMOR_BEGIN "-----BEGIN AGE ENCRYPTED FILE-----"
 #define SL_ARMOR_END   "-----END AGE ENCRYPTED FILE-----"
 
-/* sl_armor_begins() returns whether a file with this start looks armored: after white space, which
+/* sl_armor_detect() returns whether a file with this start looks armored: after white space, which
  * age also skips, it begins with dashes. The reader validates the line later. At most the first
  * SL_ARMOR_PEEK bytes are needed. */
-#define SL_ARMOR_PEEK      1200u
-#define SL_ARMOR_BLANK_MAX 1024u /* maximum bytes of white space before the armor, and after it */
-bool sl_armor_begins(struct sl_view start);
+#define SL_ARMOR_PEEK           1200u
+/* maximum bytes of white space before the armor, and after it */
+#define SL_ARMOR_WHITESPACE_MAX 1024u
+bool sl_armor_detect(struct sl_view start);
 /* Returns whether `start` is too short to decide: it is only white space, or a prefix of the begin
  * line. */
-bool sl_armor_undecided(struct sl_view start);
+bool sl_armor_detect_needs_more(struct sl_view start);
 
 /* Armor encoder. Appends to *out the begin line, then Base64 lines as bytes arrive, and the end
  * line on finish. Initialise it to zero; it needs no freeing. */
 struct sl_armor_writer {
-    uint8_t left[48];
-    size_t left_count;
-    bool begun;
+    uint8_t pending[48];
+    size_t pending_len;
+    bool started;
 };
 sl_rc sl_armor_write(struct sl_armor_writer *w, struct sl_view in, struct sl_buf *out,
                      struct sl_err *err);
-sl_rc sl_armor_finish(struct sl_armor_writer *w, struct sl_buf *out, struct sl_err *err);
+sl_rc sl_armor_write_finish(struct sl_armor_writer *w, struct sl_buf *out, struct sl_err *err);
 
 /* Armor decoder. Feed it the file in pieces of any size, then finish. Decoded bytes are appended to
  * *out: at most three quarters of the input plus one line. After a failure, *out holds the data

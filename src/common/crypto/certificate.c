@@ -17,13 +17,14 @@
 #include "crypto/internal.h"
 #include "crypto/verification_code.h"
 
-#define SERIAL_BYTES 16u
-#define NAME_BYTES   32u
-#define SECONDS      86400
-#define FIRST        1262304000 /* 2010-01-01: it begins within sixteen years from here, ... */
-#define FIRST_DAYS   5844u
-#define LASTS_DAYS   7305u /* ... and lasts for twenty to sixty */
-#define LASTS_MORE   14610u
+#define SERIAL_BYTES     16u
+#define NAME_BYTES       32u
+#define SECONDS_PER_DAY  86400
+/* 2010-01-01: it begins within sixteen years from here, ... */
+#define EARLIEST_START   1262304000
+#define START_RANGE_DAYS 5844u
+#define VALID_DAYS_MIN   7305u /* ... and lasts for twenty to sixty */
+#define VALID_RANGE_DAYS 14610u
 
 static void free_bio(BIO **b)
 {
@@ -35,86 +36,89 @@ static void free_key(EVP_PKEY **k)
     EVP_PKEY_free(*k);
 }
 
-static void free_x509(X509 **c)
+static void free_x509(X509 **cert)
 {
-    X509_free(*c);
+    X509_free(*cert);
 }
 
 #define AUTO(kind) __attribute__((cleanup(free_##kind)))
 
-static sl_rc refused(struct sl_err *err)
+static sl_rc fail_openssl(struct sl_err *err)
 {
     return sl_fail(err, SL_E_SYSTEM, _("cannot create a certificate: OpenSSL failed"));
 }
 
-static bool set_serial(X509 *c)
+static bool set_random_serial(X509 *cert)
 {
     uint8_t serial[SERIAL_BYTES];
 
-    sl_random(serial, sizeof serial);
+    sl_random_bytes(serial, sizeof serial);
     serial[0] = (uint8_t)((serial[0] & 0x3f) | 0x40); /* positive, and always as long */
     BIGNUM *n = BN_bin2bn(serial, sizeof serial, NULL);
-    bool done = n != NULL && BN_to_ASN1_INTEGER(n, X509_get_serialNumber(c)) != NULL;
+    bool ok = n != NULL && BN_to_ASN1_INTEGER(n, X509_get_serialNumber(cert)) != NULL;
     BN_free(n);
-    return done;
+    return ok;
 }
 
-static uint32_t draw(uint32_t below)
+static uint32_t random_below(uint32_t limit)
 {
     uint32_t number = 0;
 
-    sl_random(&number, sizeof number);
-    return number % below; /* a little uneven, and nothing hangs on it */
+    sl_random_bytes(&number, sizeof number);
+    return number % limit; /* a little uneven, and nothing hangs on it */
 }
 
 /* What somebody might call a machine: whoever scans a network for one name finds one server. */
-static void draw_name(char ret[NAME_BYTES])
+static void generate_host_name(char ret[NAME_BYTES])
 {
-    static const char *const between[] = { "", "-", "." }, *const behind[] = { "", ".local",
-                                                                               ".lan" };
-    const char *a = sl_word(draw(SL_WORD_COUNT)), *b = sl_word(draw(SL_WORD_COUNT));
+    static const char *const separators[] = { "", "-", "." }, *const suffixes[] = { "", ".local",
+                                                                                    ".lan" };
+    const char *a = sl_bip39_get_word(random_below(SL_WORD_COUNT)),
+               *b = sl_bip39_get_word(random_below(SL_WORD_COUNT));
 
-    (void)snprintf(ret, NAME_BYTES, "%s%s%s%s", a, between[draw(3)], b, behind[draw(3)]);
+    (void)snprintf(ret, NAME_BYTES, "%s%s%s%s", a, separators[random_below(3)], b,
+                   suffixes[random_below(3)]);
 }
 
 /* Dates that say nothing: they are drawn, whatever day it is, and far from running out. */
-static bool set_dates(X509 *c)
+static bool set_random_validity(X509 *cert)
 {
-    time_t from = (time_t)FIRST + (time_t)draw(FIRST_DAYS * SECONDS);
-    int days = (int)(LASTS_DAYS + draw(LASTS_MORE));
+    time_t from = (time_t)EARLIEST_START + (time_t)random_below(START_RANGE_DAYS * SECONDS_PER_DAY);
+    int days = (int)(VALID_DAYS_MIN + random_below(VALID_RANGE_DAYS));
 
-    return ASN1_TIME_adj(X509_getm_notBefore(c), from, 0, 0) != NULL &&
-           ASN1_TIME_adj(X509_getm_notAfter(c), from, days, 0) != NULL;
+    return ASN1_TIME_adj(X509_getm_notBefore(cert), from, 0, 0) != NULL &&
+           ASN1_TIME_adj(X509_getm_notAfter(cert), from, days, 0) != NULL;
 }
 
-static bool fill(X509 *c, EVP_PKEY *key)
+static bool fill_and_sign_certificate(X509 *cert, EVP_PKEY *key)
 {
-    X509_NAME *name = X509_get_subject_name(c);
+    X509_NAME *name = X509_get_subject_name(cert);
     char text[NAME_BYTES];
 
-    draw_name(text);
-    return X509_set_version(c, X509_VERSION_3) == 1 && set_serial(c) && set_dates(c) &&
+    generate_host_name(text);
+    return X509_set_version(cert, X509_VERSION_3) == 1 && set_random_serial(cert) &&
+           set_random_validity(cert) &&
            X509_NAME_add_entry_by_txt(name, "CN", MBSTRING_ASC, (const unsigned char *)text, -1, -1,
                                       0) == 1 &&
-           X509_set_issuer_name(c, name) == 1 && X509_set_pubkey(c, key) == 1 &&
-           X509_sign(c, key, EVP_sha256()) > 0;
+           X509_set_issuer_name(cert, name) == 1 && X509_set_pubkey(cert, key) == 1 &&
+           X509_sign(cert, key, EVP_sha256()) > 0;
 }
 
 sl_rc sl_certificate_new(struct sl_secret **ret, struct sl_err *err)
 {
     AUTO(key) EVP_PKEY *key = EVP_EC_gen("P-256");
-    AUTO(x509) X509 *c = X509_new();
+    AUTO(x509) X509 *cert = X509_new();
     AUTO(bio) BIO *out = BIO_new(BIO_s_secmem());
     char *at = NULL;
 
-    (void)sl_crypto_parts(); /* OpenSSL was started without its configuration file */
-    if (key == NULL || c == NULL || out == NULL || !fill(c, key) ||
+    (void)sl_crypto_get_algorithms(); /* OpenSSL was started without its configuration file */
+    if (key == NULL || cert == NULL || out == NULL || !fill_and_sign_certificate(cert, key) ||
         PEM_write_bio_PKCS8PrivateKey(out, key, NULL, NULL, 0, NULL, NULL) != 1 ||
-        PEM_write_bio_X509(out, c) != 1)
-        return refused(err);
+        PEM_write_bio_X509(out, cert) != 1)
+        return fail_openssl(err);
     long len = BIO_get_mem_data(out, &at);
     if (len <= 0 || len > (long)SL_CERTIFICATE_PEM_MAX)
-        return refused(err);
+        return fail_openssl(err);
     sl_rc rc = sl_secret_copy((struct sl_view){ (const uint8_t *)at, (size_t)len }, ret, err);
     sl_wipe(at, (size_t)len);
     return rc;
@@ -123,25 +127,26 @@ sl_rc sl_certificate_new(struct sl_secret **ret, struct sl_err *err)
 sl_rc sl_certificate_fingerprint(struct sl_view pem, uint8_t ret[SL_SHA256_BYTES],
                                  struct sl_err *err)
 {
-    AUTO(bio) BIO *in = NULL;
-    AUTO(bio) BIO *again = NULL;
+    AUTO(bio) BIO *key_in = NULL;
+    AUTO(bio) BIO *cert_in = NULL;
     AUTO(key) EVP_PKEY *key = NULL;
-    AUTO(x509) X509 *c = NULL;
+    AUTO(x509) X509 *cert = NULL;
     unsigned count = 0;
 
     if (pem.len == 0 || pem.len > SL_CERTIFICATE_PEM_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("the keeper server's identity file does not contain a private key with "
                          "its matching certificate"));
-    in = BIO_new_mem_buf(pem.at, (int)pem.len);
-    again = BIO_new_mem_buf(pem.at, (int)pem.len);
-    if (in == NULL || again == NULL)
+    key_in = BIO_new_mem_buf(pem.at, (int)pem.len);
+    cert_in = BIO_new_mem_buf(pem.at, (int)pem.len);
+    if (key_in == NULL || cert_in == NULL)
         return sl_fail_memory(err);
-    char none[] = ""; /* a sealed key is no key of ours: no terminal is asked for it */
-    key = PEM_read_bio_PrivateKey(in, NULL, NULL, none);
-    c = PEM_read_bio_X509(again, NULL, NULL, none);
-    if (key == NULL || c == NULL || X509_check_private_key(c, key) != 1 ||
-        X509_digest(c, sl_crypto_parts()->sha256, ret, &count) != 1 || count != SL_SHA256_BYTES)
+    char empty_passphrase[] = ""; /* a sealed key is no key of ours: no terminal is asked for it */
+    key = PEM_read_bio_PrivateKey(key_in, NULL, NULL, empty_passphrase);
+    cert = PEM_read_bio_X509(cert_in, NULL, NULL, empty_passphrase);
+    if (key == NULL || cert == NULL || X509_check_private_key(cert, key) != 1 ||
+        X509_digest(cert, sl_crypto_get_algorithms()->sha256, ret, &count) != 1 ||
+        count != SL_SHA256_BYTES)
         return sl_fail(err, SL_E_BROKEN,
                        _("the keeper server's identity file does not contain a private key with "
                          "its matching certificate"));

@@ -33,7 +33,7 @@ sl_rc sl_sha256_new(struct sl_sha256 **ret, struct sl_err *err)
         h->copy = EVP_MD_CTX_new();
     }
     if (h == NULL || h->running == NULL || h->copy == NULL ||
-        EVP_DigestInit_ex2(h->running, sl_crypto_parts()->sha256, NULL) != 1)
+        EVP_DigestInit_ex2(h->running, sl_crypto_get_algorithms()->sha256, NULL) != 1)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot start a hash"));
     *ret = SL_TAKE(h);
     return SL_OK;
@@ -41,33 +41,34 @@ sl_rc sl_sha256_new(struct sl_sha256 **ret, struct sl_err *err)
 
 void sl_sha256_restart(struct sl_sha256 *h)
 {
-    sl_crypto_must(EVP_DigestInit_ex2(h->running, sl_crypto_parts()->sha256, NULL) == 1);
+    sl_crypto_abort_unless(
+        EVP_DigestInit_ex2(h->running, sl_crypto_get_algorithms()->sha256, NULL) == 1);
 }
 
 #ifdef __x86_64__
 /* The processor's SHA instructions know only the lowest part of each vector register. Where a
  * library has left something in the upper ones they take a seventh longer on Intel's cores, and a
  * thread that does nothing but hash inherits that for good. */
-__attribute__((target("avx"))) static void clear_upper_vectors(void)
+__attribute__((target("avx"))) static void clear_upper_vector_registers(void)
 {
     __builtin_ia32_vzeroupper();
 }
 #endif
 
-void sl_sha256_put(struct sl_sha256 *h, struct sl_view in)
+void sl_sha256_update(struct sl_sha256 *h, struct sl_view in)
 {
 #ifdef __x86_64__
     if (__builtin_cpu_supports("avx"))
-        clear_upper_vectors();
+        clear_upper_vector_registers();
 #endif
     if (in.len > 0)
-        sl_crypto_must(EVP_DigestUpdate(h->running, in.at, in.len) == 1);
+        sl_crypto_abort_unless(EVP_DigestUpdate(h->running, in.at, in.len) == 1);
 }
 
-void sl_sha256_now(const struct sl_sha256 *h, uint8_t ret[SL_SHA256_BYTES])
+void sl_sha256_get_digest(const struct sl_sha256 *h, uint8_t ret[SL_SHA256_BYTES])
 {
-    sl_crypto_must(EVP_MD_CTX_copy_ex(h->copy, h->running) == 1 &&
-                   EVP_DigestFinal_ex(h->copy, ret, NULL) == 1);
+    sl_crypto_abort_unless(EVP_MD_CTX_copy_ex(h->copy, h->running) == 1 &&
+                           EVP_DigestFinal_ex(h->copy, ret, NULL) == 1);
 }
 
 void sl_sha256_free(struct sl_sha256 *h)
@@ -88,17 +89,18 @@ void sl_sha256_of_pieces(const struct sl_view *in, size_t count, uint8_t ret[SL_
 {
     EVP_MD_CTX *ctx = EVP_MD_CTX_new();
 
-    sl_crypto_must(ctx != NULL && EVP_DigestInit_ex2(ctx, sl_crypto_parts()->sha256, NULL) == 1);
+    sl_crypto_abort_unless(ctx != NULL &&
+                           EVP_DigestInit_ex2(ctx, sl_crypto_get_algorithms()->sha256, NULL) == 1);
     for (size_t i = 0; i < count; i++) {
         if (in[i].len > 0)
-            sl_crypto_must(EVP_DigestUpdate(ctx, in[i].at, in[i].len) == 1);
+            sl_crypto_abort_unless(EVP_DigestUpdate(ctx, in[i].at, in[i].len) == 1);
     }
-    sl_crypto_must(EVP_DigestFinal_ex(ctx, ret, NULL) == 1);
+    sl_crypto_abort_unless(EVP_DigestFinal_ex(ctx, ret, NULL) == 1);
     EVP_MD_CTX_free(ctx);
 }
 
 /* OpenSSL takes a NULL for "not given"; an empty key or salt is something else. */
-static struct sl_view not_null(struct sl_view v)
+static struct sl_view non_null_view(struct sl_view v)
 {
     return v.len > 0 ? v : (struct sl_view){ .at = (const uint8_t *)"" };
 }
@@ -108,26 +110,27 @@ void sl_hmac_sha256(struct sl_view key, struct sl_view in, uint8_t ret[SL_SHA256
     sl_hmac_sha256_of_pieces(key, in, NULL, 0, ret);
 }
 
-void sl_hmac_sha256_of_pieces(struct sl_view key, struct sl_view head, const struct sl_view *pieces,
-                              size_t count, uint8_t ret[SL_SHA256_BYTES])
+void sl_hmac_sha256_of_pieces(struct sl_view key, struct sl_view prefix,
+                              const struct sl_view *pieces, size_t count,
+                              uint8_t ret[SL_SHA256_BYTES])
 {
     char digest[] = "SHA2-256";
-    OSSL_PARAM how[] = { OSSL_PARAM_construct_utf8_string(OSSL_MAC_PARAM_DIGEST, digest, 0),
-                         OSSL_PARAM_construct_end() };
-    struct sl_view k = not_null(key);
-    struct sl_view first = not_null(head);
-    SL_KEYING;
-    EVP_MAC_CTX *ctx = EVP_MAC_CTX_new(sl_crypto_parts()->hmac);
+    OSSL_PARAM params[] = { OSSL_PARAM_construct_utf8_string(OSSL_MAC_PARAM_DIGEST, digest, 0),
+                            OSSL_PARAM_construct_end() };
+    struct sl_view k = non_null_view(key);
+    struct sl_view first = non_null_view(prefix);
+    SL_LOCKED_ALLOC_SCOPE;
+    EVP_MAC_CTX *ctx = EVP_MAC_CTX_new(sl_crypto_get_algorithms()->hmac);
     size_t bytes = 0;
 
-    sl_crypto_must(ctx != NULL && EVP_MAC_init(ctx, k.at, k.len, how) == 1 &&
-                   EVP_MAC_update(ctx, first.at, first.len) == 1);
+    sl_crypto_abort_unless(ctx != NULL && EVP_MAC_init(ctx, k.at, k.len, params) == 1 &&
+                           EVP_MAC_update(ctx, first.at, first.len) == 1);
     for (size_t i = 0; i < count; i++) {
         if (pieces[i].len > 0)
-            sl_crypto_must(EVP_MAC_update(ctx, pieces[i].at, pieces[i].len) == 1);
+            sl_crypto_abort_unless(EVP_MAC_update(ctx, pieces[i].at, pieces[i].len) == 1);
     }
-    sl_crypto_must(EVP_MAC_final(ctx, ret, &bytes, SL_SHA256_BYTES) == 1 &&
-                   bytes == SL_SHA256_BYTES);
+    sl_crypto_abort_unless(EVP_MAC_final(ctx, ret, &bytes, SL_SHA256_BYTES) == 1 &&
+                           bytes == SL_SHA256_BYTES);
     EVP_MAC_CTX_free(ctx);
 }
 
@@ -135,51 +138,51 @@ void sl_hmac_sha256_of_pieces(struct sl_view key, struct sl_view head, const str
  * hashing, and for which all threads queue; libsodium does not use a processor's SHA instructions.
  */
 struct sl_mac {
-    gcry_md_hd_t keyed;
+    gcry_md_hd_t hmac;
 };
 
 sl_rc sl_mac_new(struct sl_mac **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(mac) *m = calloc(1, sizeof *m);
-    SL_KEYING;
+    SL_LOCKED_ALLOC_SCOPE;
 
-    if (m == NULL || gcry_md_open(&m->keyed, GCRY_MD_SHA256, GCRY_MD_FLAG_HMAC) != 0)
+    if (m == NULL || gcry_md_open(&m->hmac, GCRY_MD_SHA256, GCRY_MD_FLAG_HMAC) != 0)
         return sl_fail_memory(err);
     *ret = SL_TAKE(m);
     return SL_OK;
 }
 
-void sl_mac_take(struct sl_mac *m, struct sl_view key)
+void sl_mac_set_key(struct sl_mac *m, struct sl_view key)
 {
-    SL_KEYING;
-    sl_crypto_must(gcry_md_setkey(m->keyed, not_null(key).at, key.len) == 0);
+    SL_LOCKED_ALLOC_SCOPE;
+    sl_crypto_abort_unless(gcry_md_setkey(m->hmac, non_null_view(key).at, key.len) == 0);
 }
 
-void sl_mac_of(struct sl_mac *m, struct sl_view in, uint8_t ret[SL_SHA256_BYTES])
+void sl_mac_compute(struct sl_mac *m, struct sl_view in, uint8_t ret[SL_SHA256_BYTES])
 {
-    gcry_md_write(m->keyed, not_null(in).at, in.len);
-    memcpy(ret, gcry_md_read(m->keyed, GCRY_MD_SHA256), SL_SHA256_BYTES);
-    gcry_md_reset(m->keyed);
+    gcry_md_write(m->hmac, non_null_view(in).at, in.len);
+    memcpy(ret, gcry_md_read(m->hmac, GCRY_MD_SHA256), SL_SHA256_BYTES);
+    gcry_md_reset(m->hmac);
 }
 
 void sl_mac_free(struct sl_mac *m)
 {
     if (m == NULL)
         return;
-    gcry_md_close(m->keyed); /* wipes */
+    gcry_md_close(m->hmac); /* wipes */
     free(m);
 }
 
 /* OSSL_PARAM wants a pointer it could write through, and does not. */
-static OSSL_PARAM octets(const char *name, struct sl_view v)
+static OSSL_PARAM make_octet_string_param(const char *name, struct sl_view v)
 {
-    struct sl_view some = not_null(v);
+    struct sl_view bytes = non_null_view(v);
     union {
-        const uint8_t *given;
-        void *wanted;
-    } at = { .given = some.at };
+        const uint8_t *read_only;
+        void *writable;
+    } at = { .read_only = bytes.at };
 
-    return OSSL_PARAM_construct_octet_string(name, at.wanted, some.len);
+    return OSSL_PARAM_construct_octet_string(name, at.writable, bytes.len);
 }
 
 void sl_hkdf_sha256(struct sl_view key, struct sl_view salt, struct sl_view info, uint8_t *ret,
@@ -187,16 +190,16 @@ void sl_hkdf_sha256(struct sl_view key, struct sl_view salt, struct sl_view info
 {
     assert(count >= 1 && count <= HKDF_BYTES_MAX);
     char digest[] = "SHA2-256";
-    OSSL_PARAM how[] = {
+    OSSL_PARAM params[] = {
         OSSL_PARAM_construct_utf8_string(OSSL_KDF_PARAM_DIGEST, digest, 0),
-        octets(OSSL_KDF_PARAM_KEY, key),
-        octets(OSSL_KDF_PARAM_SALT, salt),
-        octets(OSSL_KDF_PARAM_INFO, info),
+        make_octet_string_param(OSSL_KDF_PARAM_KEY, key),
+        make_octet_string_param(OSSL_KDF_PARAM_SALT, salt),
+        make_octet_string_param(OSSL_KDF_PARAM_INFO, info),
         OSSL_PARAM_construct_end(),
     };
-    SL_KEYING;
-    EVP_KDF_CTX *ctx = EVP_KDF_CTX_new(sl_crypto_parts()->hkdf);
+    SL_LOCKED_ALLOC_SCOPE;
+    EVP_KDF_CTX *ctx = EVP_KDF_CTX_new(sl_crypto_get_algorithms()->hkdf);
 
-    sl_crypto_must(ctx != NULL && EVP_KDF_derive(ctx, ret, count, how) == 1);
+    sl_crypto_abort_unless(ctx != NULL && EVP_KDF_derive(ctx, ret, count, params) == 1);
     EVP_KDF_CTX_free(ctx);
 }

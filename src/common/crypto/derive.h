@@ -11,14 +11,14 @@
 
 #define SL_SHA256_BYTES 32u
 
-/* An incremental SHA-256. sl_sha256_now() finalises a copy, so it returns the digest so far and
- * hashing can continue. sl_sha256_new() returns SL_E_SYSTEM only if out of memory. The caller owns
- * *ret. */
+/* An incremental SHA-256. sl_sha256_get_digest() finalises a copy, so it returns the digest so far
+ * and hashing can continue. sl_sha256_new() returns SL_E_SYSTEM only if out of memory. The caller
+ * owns *ret. */
 struct sl_sha256;
 sl_rc sl_sha256_new(struct sl_sha256 **ret, struct sl_err *err);
 void sl_sha256_restart(struct sl_sha256 *h);
-void sl_sha256_put(struct sl_sha256 *h, struct sl_view in);
-void sl_sha256_now(const struct sl_sha256 *h, uint8_t ret[SL_SHA256_BYTES]);
+void sl_sha256_update(struct sl_sha256 *h, struct sl_view in);
+void sl_sha256_get_digest(const struct sl_sha256 *h, uint8_t ret[SL_SHA256_BYTES]);
 void sl_sha256_free(struct sl_sha256 *h);
 SL_OWNED(sha256)
 
@@ -34,8 +34,8 @@ void sl_hmac_sha256(struct sl_view key, struct sl_view in, uint8_t ret[SL_SHA256
  * *ret. */
 struct sl_mac;
 sl_rc sl_mac_new(struct sl_mac **ret, struct sl_err *err);
-void sl_mac_take(struct sl_mac *m, struct sl_view key);
-void sl_mac_of(struct sl_mac *m, struct sl_view in, uint8_t ret[SL_SHA256_BYTES]);
+void sl_mac_set_key(struct sl_mac *m, struct sl_view key);
+void sl_mac_compute(struct sl_mac *m, struct sl_view in, uint8_t ret[SL_SHA256_BYTES]);
 void sl_mac_free(struct sl_mac *m);
 SL_OWNED(mac)
 
@@ -44,6 +44,7 @@ SL_OWNED(mac)
 void sl_hkdf_sha256(struct sl_view key, struct sl_view salt, struct sl_view info, uint8_t *ret,
                     size_t count);
 
-/* HMAC-SHA-256 under `key` of `head` concatenated with the pieces. */
-void sl_hmac_sha256_of_pieces(struct sl_view key, struct sl_view head, const struct sl_view *pieces,
-                              size_t count, uint8_t ret[SL_SHA256_BYTES]);
+/* HMAC-SHA-256 under `key` of `prefix` concatenated with the pieces. */
+void sl_hmac_sha256_of_pieces(struct sl_view key, struct sl_view prefix,
+                              const struct sl_view *pieces, size_t count,
+                              uint8_t ret[SL_SHA256_BYTES]);

@@ -11,32 +11,32 @@
 #include "base/message.h"
 #include "crypto/internal.h"
 
-static const char *const NAMES[] = { /* as OpenSSL has them */
-                                     [SL_DIGEST_MD5] = "MD5",
-                                     [SL_DIGEST_SHA1] = "SHA1",
-                                     [SL_DIGEST_SHA256] = "SHA2-256",
-                                     [SL_DIGEST_SHA512] = "SHA2-512"
+static const char *const OPENSSL_NAMES[] = { /* as OpenSSL has them */
+                                             [SL_DIGEST_MD5] = "MD5",
+                                             [SL_DIGEST_SHA1] = "SHA1",
+                                             [SL_DIGEST_SHA256] = "SHA2-256",
+                                             [SL_DIGEST_SHA512] = "SHA2-512"
 };
 
 struct sl_digest {
-    EVP_MD *kind;
+    EVP_MD *md;
     EVP_MD_CTX *running;
 };
 
-sl_rc sl_digest_new(enum sl_digest_name name, struct sl_digest **ret, struct sl_err *err)
+sl_rc sl_digest_new(enum sl_digest_algorithm algorithm, struct sl_digest **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(digest) *d = calloc(1, sizeof *d);
 
     if (d == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot start a hash"));
-    d->kind = EVP_MD_fetch(NULL, NAMES[name], NULL);
-    if (d->kind == NULL)
+    d->md = EVP_MD_fetch(NULL, OPENSSL_NAMES[algorithm], NULL);
+    if (d->md == NULL)
         return sl_fail(
             err, SL_E_SYSTEM,
             _("a checksum manifest (MHL) uses %s, which OpenSSL on this machine does not support"),
-            NAMES[name]);
+            OPENSSL_NAMES[algorithm]);
     d->running = EVP_MD_CTX_new();
-    if (d->running == NULL || EVP_DigestInit_ex2(d->running, d->kind, NULL) != 1)
+    if (d->running == NULL || EVP_DigestInit_ex2(d->running, d->md, NULL) != 1)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot start a hash"));
     *ret = SL_TAKE(d);
     return SL_OK;
@@ -47,23 +47,23 @@ void sl_digest_free(struct sl_digest *d)
     if (d == NULL)
         return;
     EVP_MD_CTX_free(d->running);
-    EVP_MD_free(d->kind);
+    EVP_MD_free(d->md);
     free(d);
 }
 
 void sl_digest_restart(struct sl_digest *d)
 {
-    sl_crypto_must(EVP_DigestInit_ex2(d->running, d->kind, NULL) == 1);
+    sl_crypto_abort_unless(EVP_DigestInit_ex2(d->running, d->md, NULL) == 1);
 }
 
-void sl_digest_put(struct sl_digest *d, struct sl_view in)
+void sl_digest_update(struct sl_digest *d, struct sl_view in)
 {
     if (in.len > 0)
-        sl_crypto_must(EVP_DigestUpdate(d->running, in.at, in.len) == 1);
+        sl_crypto_abort_unless(EVP_DigestUpdate(d->running, in.at, in.len) == 1);
 }
 
-void sl_digest_end(struct sl_digest *d, uint8_t ret[SL_DIGEST_BYTES_MAX])
+void sl_digest_finish(struct sl_digest *d, uint8_t ret[SL_DIGEST_BYTES_MAX])
 {
     static_assert(EVP_MAX_MD_SIZE <= SL_DIGEST_BYTES_MAX);
-    sl_crypto_must(EVP_DigestFinal_ex(d->running, ret, NULL) == 1);
+    sl_crypto_abort_unless(EVP_DigestFinal_ex(d->running, ret, NULL) == 1);
 }

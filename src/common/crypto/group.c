@@ -22,79 +22,81 @@ _Static_assert(SL_WIDE_BYTES == crypto_core_ristretto255_HASHBYTES, "hash to a p
 _Static_assert(SL_WIDE_BYTES == crypto_hash_sha512_BYTES, "SHA-512");
 
 /* The identity is encoded as zeroes, and as nothing else. */
-static bool is_identity(const uint8_t p[SL_POINT_BYTES])
+static bool is_identity_point(const uint8_t p[SL_POINT_BYTES])
 {
     return sodium_is_zero(p, SL_POINT_BYTES) == 1;
 }
 
-/* Take `p` over into *ret unless it is the identity; `done` is what libsodium said. */
-static bool keep(int done, const uint8_t p[SL_POINT_BYTES], struct sl_point *ret)
+/* Take `p` over into *ret unless it is the identity; `sodium_rc` is what libsodium said. */
+static bool copy_point_if_valid(int sodium_rc, const uint8_t p[SL_POINT_BYTES],
+                                struct sl_point *ret)
 {
-    if (done != 0 || is_identity(p))
+    if (sodium_rc != 0 || is_identity_point(p))
         return false;
     memcpy(ret->bytes, p, SL_POINT_BYTES);
     return true;
 }
 
-bool sl_point_read(const uint8_t in[SL_POINT_BYTES], struct sl_point *ret)
+bool sl_point_decode(const uint8_t in[SL_POINT_BYTES], struct sl_point *ret)
 {
     /* RFC 9496, 4.3.1. libsodium 1.0.18 ignores the top bit, which would give every point a second
      * encoding, the identity included. */
     if ((in[SL_POINT_BYTES - 1] & 0x80) != 0)
         return false;
-    return keep(crypto_core_ristretto255_is_valid_point(in) == 1 ? 0 : -1, in, ret);
+    return copy_point_if_valid(crypto_core_ristretto255_is_valid_point(in) == 1 ? 0 : -1, in, ret);
 }
 
-bool sl_point_same(const struct sl_point *a, const struct sl_point *b)
+bool sl_point_equal(const struct sl_point *a, const struct sl_point *b)
 {
-    return sl_same(a->bytes, b->bytes, SL_POINT_BYTES);
+    return sl_constant_time_equal(a->bytes, b->bytes, SL_POINT_BYTES);
 }
 
-void sl_point_base(struct sl_point *ret)
+void sl_point_get_generator(struct sl_point *ret)
 {
     static const struct sl_scalar one = { { 1 } };
 
-    sl_crypto_must(sl_point_base_times(&one, ret));
+    sl_crypto_abort_unless(sl_point_mul_base(&one, ret));
 }
 
 bool sl_point_add(const struct sl_point *a, const struct sl_point *b, struct sl_point *ret)
 {
     uint8_t p[SL_POINT_BYTES];
 
-    return keep(crypto_core_ristretto255_add(p, a->bytes, b->bytes), p, ret);
+    return copy_point_if_valid(crypto_core_ristretto255_add(p, a->bytes, b->bytes), p, ret);
 }
 
-static bool multiply(const struct sl_point *p, const uint8_t n[SL_SCALAR_BYTES],
-                     struct sl_point *ret)
+static bool multiply_point(const struct sl_point *p, const uint8_t n[SL_SCALAR_BYTES],
+                           struct sl_point *ret)
 {
     uint8_t product[SL_POINT_BYTES];
-    bool kept = keep(crypto_scalarmult_ristretto255(product, n, p->bytes), product, ret);
+    bool valid =
+        copy_point_if_valid(crypto_scalarmult_ristretto255(product, n, p->bytes), product, ret);
 
     sl_wipe(product, sizeof product);
-    return kept;
+    return valid;
 }
 
-static bool base_times(const uint8_t n[SL_SCALAR_BYTES], struct sl_point *ret)
+static bool multiply_generator(const uint8_t n[SL_SCALAR_BYTES], struct sl_point *ret)
 {
     uint8_t product[SL_POINT_BYTES];
-    bool kept = keep(crypto_scalarmult_ristretto255_base(product, n), product, ret);
+    bool valid = copy_point_if_valid(crypto_scalarmult_ristretto255_base(product, n), product, ret);
 
     sl_wipe(product, sizeof product);
-    return kept;
+    return valid;
 }
 
-bool sl_point_times(const struct sl_point *p, const struct sl_scalar *n, struct sl_point *ret)
+bool sl_point_mul(const struct sl_point *p, const struct sl_scalar *n, struct sl_point *ret)
 {
-    return multiply(p, n->bytes, ret);
+    return multiply_point(p, n->bytes, ret);
 }
 
-bool sl_point_base_times(const struct sl_scalar *n, struct sl_point *ret)
+bool sl_point_mul_base(const struct sl_scalar *n, struct sl_point *ret)
 {
-    return base_times(n->bytes, ret);
+    return multiply_generator(n->bytes, ret);
 }
 
 /* The bytes of a secret scalar. */
-static const uint8_t *bytes_of(const struct sl_secret *n)
+static const uint8_t *expose_scalar_bytes(const struct sl_secret *n)
 {
     struct sl_view bytes = sl_secret_expose(n);
 
@@ -102,68 +104,68 @@ static const uint8_t *bytes_of(const struct sl_secret *n)
     return bytes.at;
 }
 
-bool sl_point_times_secret(const struct sl_point *p, const struct sl_secret *n,
-                           struct sl_point *ret)
+bool sl_point_mul_secret(const struct sl_point *p, const struct sl_secret *n, struct sl_point *ret)
 {
-    return multiply(p, bytes_of(n), ret);
+    return multiply_point(p, expose_scalar_bytes(n), ret);
 }
 
-bool sl_point_base_times_secret(const struct sl_secret *n, struct sl_point *ret)
+bool sl_point_mul_base_secret(const struct sl_secret *n, struct sl_point *ret)
 {
-    return base_times(bytes_of(n), ret);
+    return multiply_generator(expose_scalar_bytes(n), ret);
 }
 
-void sl_sum_add(struct sl_sum *sum, const struct sl_point *p)
+void sl_point_sum_add(struct sl_point_sum *sum, const struct sl_point *p)
 {
-    if (sum->any)
-        sum->any = sl_point_add(&sum->point, p, &sum->point);
+    if (sum->nonzero)
+        sum->nonzero = sl_point_add(&sum->point, p, &sum->point);
     else
-        *sum = (struct sl_sum){ *p, true };
+        *sum = (struct sl_point_sum){ *p, true };
 }
 
-void sl_sum_add_times(struct sl_sum *sum, const struct sl_scalar *n, const struct sl_point *p)
+void sl_point_sum_add_product(struct sl_point_sum *sum, const struct sl_scalar *n,
+                              const struct sl_point *p)
 {
     struct sl_point product;
 
-    if (sl_point_times(p, n, &product))
-        sl_sum_add(sum, &product);
+    if (sl_point_mul(p, n, &product))
+        sl_point_sum_add(sum, &product);
 }
 
-void sl_sum_times(struct sl_sum *sum, const struct sl_scalar *n)
+void sl_point_sum_mul(struct sl_point_sum *sum, const struct sl_scalar *n)
 {
-    if (sum->any)
-        sum->any = sl_point_times(&sum->point, n, &sum->point);
+    if (sum->nonzero)
+        sum->nonzero = sl_point_mul(&sum->point, n, &sum->point);
 }
 
-bool sl_sum_point(const struct sl_sum *sum, struct sl_point *ret)
+bool sl_point_sum_get(const struct sl_point_sum *sum, struct sl_point *ret)
 {
-    if (sum->any)
+    if (sum->nonzero)
         *ret = sum->point;
-    return sum->any;
+    return sum->nonzero;
 }
 
 /* Below the order is what reducing does not change. In constant time: it may be a secret. */
-static bool is_reduced(const uint8_t in[SL_SCALAR_BYTES])
+static bool is_canonical_scalar(const uint8_t in[SL_SCALAR_BYTES])
 {
     uint8_t wide[SL_WIDE_BYTES] = { 0 }, reduced[SL_SCALAR_BYTES];
 
     memcpy(wide, in, SL_SCALAR_BYTES);
     crypto_core_ristretto255_scalar_reduce(reduced, wide);
-    bool same = sl_same(in, reduced, SL_SCALAR_BYTES);
+    bool same = sl_constant_time_equal(in, reduced, SL_SCALAR_BYTES);
     sl_wipe(wide, sizeof wide);
     sl_wipe(reduced, sizeof reduced);
     return same;
 }
 
-bool sl_scalar_read(const uint8_t in[SL_SCALAR_BYTES], struct sl_scalar *ret)
+bool sl_scalar_decode(const uint8_t in[SL_SCALAR_BYTES], struct sl_scalar *ret)
 {
-    if (!is_reduced(in))
+    if (!is_canonical_scalar(in))
         return false;
     memcpy(ret->bytes, in, SL_SCALAR_BYTES);
     return true;
 }
 
-void sl_scalar_number(uint32_t number, struct sl_scalar *ret)
+void sl_scalar_from_u32(uint32_t number, struct sl_scalar *ret)
 {
     *ret = (struct sl_scalar){ 0 };
     for (size_t i = 0; i < sizeof number; i++)
@@ -203,60 +205,60 @@ bool sl_scalar_invert(const struct sl_scalar *a, struct sl_scalar *ret)
 sl_rc sl_scalar_secret_reduce(const uint8_t wide[SL_WIDE_BYTES], struct sl_secret **ret,
                               struct sl_err *err)
 {
-    SL_TRY(sl_secret_blank(SL_SCALAR_BYTES, ret, err));
+    SL_TRY(sl_secret_new_zeroed(SL_SCALAR_BYTES, ret, err));
     crypto_core_ristretto255_scalar_reduce(sl_secret_fill(*ret), wide);
     return SL_OK;
 }
 
-sl_rc sl_scalar_draw(struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_scalar_generate(struct sl_secret **ret, struct sl_err *err)
 {
     uint8_t wide[SL_WIDE_BYTES];
 
     /* Not crypto_core_ristretto255_scalar_random(): it draws again when it gets zero, and a
      * coefficient that cannot be zero is how another sharing leaked (quorum.md). */
-    sl_random(wide, sizeof wide);
+    sl_random_bytes(wide, sizeof wide);
     sl_rc rc = sl_scalar_secret_reduce(wide, ret, err);
     sl_wipe(wide, sizeof wide);
     return rc;
 }
 
-sl_rc sl_scalar_secret_read(struct sl_view in, struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_scalar_secret_decode(struct sl_view in, struct sl_secret **ret, struct sl_err *err)
 {
-    if (in.len != SL_SCALAR_BYTES || !is_reduced(in.at))
+    if (in.len != SL_SCALAR_BYTES || !is_canonical_scalar(in.at))
         return sl_fail(err, SL_E_BROKEN,
                        _("a secret key or a trustee's share is invalid and cannot be used: its "
                          "value is out of range"));
     return sl_secret_copy(in, ret, err);
 }
 
-void sl_scalar_horner(struct sl_secret *sum, const struct sl_scalar *x,
-                      const struct sl_secret *more)
+void sl_scalar_horner_step(struct sl_secret *sum, const struct sl_scalar *x,
+                           const struct sl_secret *coefficient)
 {
     uint8_t *to = sl_secret_fill(sum);
 
-    assert(bytes_of(sum) == to);
+    assert(expose_scalar_bytes(sum) == to);
     crypto_core_ristretto255_scalar_mul(to, to, x->bytes);
-    crypto_core_ristretto255_scalar_add(to, to, bytes_of(more));
+    crypto_core_ristretto255_scalar_add(to, to, expose_scalar_bytes(coefficient));
 }
 
-void sl_scalar_add_times(struct sl_secret *sum, const struct sl_scalar *n,
-                         const struct sl_secret *more)
+void sl_scalar_add_product(struct sl_secret *sum, const struct sl_scalar *n,
+                           const struct sl_secret *factor)
 {
     uint8_t product[SL_SCALAR_BYTES], *to = sl_secret_fill(sum);
 
-    assert(bytes_of(sum) == to);
-    crypto_core_ristretto255_scalar_mul(product, n->bytes, bytes_of(more));
+    assert(expose_scalar_bytes(sum) == to);
+    crypto_core_ristretto255_scalar_mul(product, n->bytes, expose_scalar_bytes(factor));
     crypto_core_ristretto255_scalar_add(to, to, product);
     sl_wipe(product, sizeof product);
 }
 
-void sl_scalar_answer(const struct sl_secret *nonce, const struct sl_scalar *challenge,
-                      const struct sl_secret *key, struct sl_scalar *ret)
+void sl_scalar_proof_response(const struct sl_secret *nonce, const struct sl_scalar *challenge,
+                              const struct sl_secret *key, struct sl_scalar *ret)
 {
     uint8_t product[SL_SCALAR_BYTES];
 
-    crypto_core_ristretto255_scalar_mul(product, challenge->bytes, bytes_of(key));
-    crypto_core_ristretto255_scalar_sub(ret->bytes, bytes_of(nonce), product);
+    crypto_core_ristretto255_scalar_mul(product, challenge->bytes, expose_scalar_bytes(key));
+    crypto_core_ristretto255_scalar_sub(ret->bytes, expose_scalar_bytes(nonce), product);
     sl_wipe(product, sizeof product);
 }
 
@@ -272,12 +274,12 @@ void sl_sha512_of_pieces(const struct sl_view *in, size_t count, uint8_t ret[SL_
 }
 
 /* b_0 of RFC 9380: zeroes, message, length, 0, DST' (the DST and its own length). */
-static void first_block(struct sl_view dst, const struct sl_view *in, size_t count, size_t len,
-                        uint8_t ret[SL_WIDE_BYTES])
+static void hash_first_expansion_block(struct sl_view domain, const struct sl_view *in,
+                                       size_t count, size_t len, uint8_t ret[SL_WIDE_BYTES])
 {
     static const uint8_t zeros[BLOCK_BYTES];
     const uint8_t length[] = { (uint8_t)(len >> 8), (uint8_t)len, 0 };
-    const uint8_t dst_len = (uint8_t)dst.len;
+    const uint8_t domain_len = (uint8_t)domain.len;
     crypto_hash_sha512_state h;
 
     (void)crypto_hash_sha512_init(&h);
@@ -285,25 +287,27 @@ static void first_block(struct sl_view dst, const struct sl_view *in, size_t cou
     for (size_t i = 0; i < count; i++)
         (void)crypto_hash_sha512_update(&h, in[i].at, in[i].len);
     (void)crypto_hash_sha512_update(&h, length, sizeof length);
-    (void)crypto_hash_sha512_update(&h, dst.at, dst.len);
-    (void)crypto_hash_sha512_update(&h, &dst_len, 1);
+    (void)crypto_hash_sha512_update(&h, domain.at, domain.len);
+    (void)crypto_hash_sha512_update(&h, &domain_len, 1);
     (void)crypto_hash_sha512_final(&h, ret);
     sl_wipe(&h, sizeof h);
 }
 
-void sl_expand_sha512(struct sl_view dst, const struct sl_view *in, size_t count, uint8_t *ret,
-                      size_t len)
+void sl_group_expand_message(struct sl_view domain, const struct sl_view *in, size_t count,
+                             uint8_t *ret, size_t len)
 {
     uint8_t first[SL_WIDE_BYTES], mixed[SL_WIDE_BYTES], block[SL_WIDE_BYTES] = { 0 };
-    const uint8_t dst_len = (uint8_t)dst.len;
+    const uint8_t domain_len = (uint8_t)domain.len;
 
-    assert(dst.len <= SL_EXPAND_DST_MAX && len >= 1 && len <= SL_EXPAND_BYTES);
-    first_block(dst, in, count, len, first);
+    assert(domain.len <= SL_EXPAND_DST_MAX && len >= 1 && len <= SL_EXPAND_BYTES);
+    hash_first_expansion_block(domain, in, count, len, first);
     for (size_t at = 0, number = 1; at < len; at += SL_WIDE_BYTES, number++) {
         const uint8_t n = (uint8_t)number;
         for (size_t i = 0; i < sizeof mixed; i++)
             mixed[i] = first[i] ^ block[i]; /* the block before b_1 is zero */
-        struct sl_view pieces[] = { { mixed, sizeof mixed }, { &n, 1 }, dst, { &dst_len, 1 } };
+        struct sl_view pieces[] = {
+            { mixed, sizeof mixed }, { &n, 1 }, domain, { &domain_len, 1 }
+        };
         sl_sha512_of_pieces(pieces, 4, block);
         memcpy(ret + at, block, len - at < sizeof block ? len - at : sizeof block);
     }
@@ -312,21 +316,23 @@ void sl_expand_sha512(struct sl_view dst, const struct sl_view *in, size_t count
     sl_wipe(block, sizeof block);
 }
 
-void sl_point_hash(struct sl_view dst, const struct sl_view *in, size_t count, struct sl_point *ret)
+void sl_group_hash_to_point(struct sl_view domain, const struct sl_view *in, size_t count,
+                            struct sl_point *ret)
 {
     uint8_t wide[SL_WIDE_BYTES], p[SL_POINT_BYTES];
 
-    sl_expand_sha512(dst, in, count, wide, sizeof wide);
+    sl_group_expand_message(domain, in, count, wide, sizeof wide);
     /* The identity comes out with a chance of 2^-252: never. */
-    sl_crypto_must(keep(crypto_core_ristretto255_from_hash(p, wide), p, ret));
+    sl_crypto_abort_unless(
+        copy_point_if_valid(crypto_core_ristretto255_from_hash(p, wide), p, ret));
 }
 
-void sl_scalar_hash(struct sl_view dst, const struct sl_view *in, size_t count,
-                    struct sl_scalar *ret)
+void sl_group_hash_to_scalar(struct sl_view domain, const struct sl_view *in, size_t count,
+                             struct sl_scalar *ret)
 {
     uint8_t wide[SL_WIDE_BYTES];
 
-    sl_expand_sha512(dst, in, count, wide, sizeof wide);
+    sl_group_expand_message(domain, in, count, wide, sizeof wide);
     sl_scalar_reduce(wide, ret);
     sl_wipe(wide, sizeof wide);
 }

@@ -32,6 +32,7 @@ struct sl_wrapped_key sl_keyring_wrap(struct sl_keyring *r,
 void sl_keyring_unwrap(const struct sl_wrapped_key *k, uint8_t ret[SL_WRAPPED_KEY_BYTES]);
 /* Unwraps a key into the secret *ret, allocating it if it is NULL. The caller frees it. Fails only
  * if the allocation fails. */
-sl_rc sl_keyring_secret(const struct sl_wrapped_key *k, struct sl_secret **ret, struct sl_err *err);
-/* Calls sl_mac_take() with the unwrapped key. */
-void sl_mac_take_wrapped(struct sl_mac *m, const struct sl_wrapped_key *k);
+sl_rc sl_keyring_unwrap_to_secret(const struct sl_wrapped_key *k, struct sl_secret **ret,
+                                  struct sl_err *err);
+/* Calls sl_mac_set_key() with the unwrapped key. */
+void sl_keyring_set_mac_key(struct sl_mac *m, const struct sl_wrapped_key *k);

@@ -15,49 +15,49 @@
 #include "base/message.h"
 #include "crypto/internal.h"
 
-static const struct sl_os *source;
-static struct sl_crypto_parts parts;
+static const struct sl_os *random_source;
+static struct sl_crypto_algorithms algorithms;
 
-void sl_crypto_must(bool done)
+void sl_crypto_abort_unless(bool ok)
 {
-    if (!done)
+    if (!ok)
         abort();
 }
 
-static const char *seam_name(void)
+static const char *random_source_name(void)
 {
     return "safelight seam";
 }
 
-static void seam_bytes(void *const to, const size_t count)
+static void get_random_bytes(void *const to, const size_t count)
 {
-    sl_crypto_must(source->random(source->self, to, count) == 0);
+    sl_crypto_abort_unless(random_source->random(random_source->self, to, count) == 0);
 }
 
-static uint32_t seam_number(void)
+static uint32_t get_random_u32(void)
 {
     uint32_t number = 0;
 
-    seam_bytes(&number, sizeof number);
+    get_random_bytes(&number, sizeof number);
     return number;
 }
 
 /* libsodium keeps the pointer. */
-static randombytes_implementation seam = {
-    .implementation_name = seam_name,
-    .random = seam_number,
-    .buf = seam_bytes,
+static randombytes_implementation os_randombytes = {
+    .implementation_name = random_source_name,
+    .random = get_random_u32,
+    .buf = get_random_bytes,
 };
 
 /* A system's FIPS mode would take ChaCha20 away. A program that has this library inside, and began
  * libgcrypt itself, keeps it as it is: then its keys are not in our locked memory. */
-static sl_rc start_gcrypt(struct sl_err *err)
+static sl_rc init_gcrypt(struct sl_err *err)
 {
     if (gcry_control(GCRYCTL_ANY_INITIALIZATION_P) != 0) {
-        sl_secret_not_locked();
+        sl_secret_record_mlock_failure();
     } else {
         (void)gcry_control(GCRYCTL_NO_FIPS_MODE);
-        sl_keying_for_gcrypt();
+        sl_crypto_install_allocators();
     }
     if (gcry_check_version("1.10.0") == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("cannot initialise libgcrypt"));
@@ -65,49 +65,50 @@ static sl_rc start_gcrypt(struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc fetch_parts(struct sl_err *err)
+static sl_rc fetch_openssl_algorithms(struct sl_err *err)
 {
-    if (parts.hkdf != NULL)
+    if (algorithms.hkdf != NULL)
         return SL_OK;
     /* No openssl.cnf: whoever can write one must not choose our algorithms. Its sentences are
      * loaded with its first error, and would fill the memory that is locked for keys. */
     if (OPENSSL_init_crypto(OPENSSL_INIT_NO_LOAD_CONFIG | OPENSSL_INIT_LOAD_CRYPTO_STRINGS, NULL) !=
         1)
         return sl_fail(err, SL_E_SYSTEM, _("cannot initialise OpenSSL"));
-    if (parts.sha256 == NULL)
-        parts.sha256 = EVP_MD_fetch(NULL, "SHA2-256", NULL);
-    if (parts.chacha20_poly1305 == NULL)
-        parts.chacha20_poly1305 = EVP_CIPHER_fetch(NULL, "ChaCha20-Poly1305", NULL);
-    if (parts.hmac == NULL)
-        parts.hmac = EVP_MAC_fetch(NULL, "HMAC", NULL);
-    if (parts.sha256 == NULL || parts.chacha20_poly1305 == NULL || parts.hmac == NULL)
+    if (algorithms.sha256 == NULL)
+        algorithms.sha256 = EVP_MD_fetch(NULL, "SHA2-256", NULL);
+    if (algorithms.chacha20_poly1305 == NULL)
+        algorithms.chacha20_poly1305 = EVP_CIPHER_fetch(NULL, "ChaCha20-Poly1305", NULL);
+    if (algorithms.hmac == NULL)
+        algorithms.hmac = EVP_MAC_fetch(NULL, "HMAC", NULL);
+    if (algorithms.sha256 == NULL || algorithms.chacha20_poly1305 == NULL ||
+        algorithms.hmac == NULL)
         return sl_fail(err, SL_E_SYSTEM,
                        _("this machine's OpenSSL lacks SHA-256, HMAC or ChaCha20-Poly1305, which "
                          "Safelight needs for encryption"));
-    parts.hkdf = EVP_KDF_fetch(NULL, "HKDF", NULL);
-    if (parts.hkdf == NULL)
+    algorithms.hkdf = EVP_KDF_fetch(NULL, "HKDF", NULL);
+    if (algorithms.hkdf == NULL)
         return sl_fail(
             err, SL_E_SYSTEM,
             _("this machine's OpenSSL lacks HKDF, which Safelight needs to derive keys"));
     return SL_OK;
 }
 
-sl_rc sl_crypto_start(const struct sl_os *os, struct sl_err *err)
+sl_rc sl_crypto_init(const struct sl_os *os, struct sl_err *err)
 {
-    bool first = source == NULL;
+    bool first = random_source == NULL;
 
-    source = os;
-    if (first && randombytes_set_implementation(&seam) != 0)
+    random_source = os;
+    if (first && randombytes_set_implementation(&os_randombytes) != 0)
         return sl_fail(err, SL_E_SYSTEM, _("cannot set the source of random bytes for libsodium"));
     if (sodium_init() < 0)
         return sl_fail(err, SL_E_SYSTEM, _("cannot initialise libsodium"));
     if (first)
-        SL_TRY(start_gcrypt(err));
-    return fetch_parts(err);
+        SL_TRY(init_gcrypt(err));
+    return fetch_openssl_algorithms(err);
 }
 
-const struct sl_crypto_parts *sl_crypto_parts(void)
+const struct sl_crypto_algorithms *sl_crypto_get_algorithms(void)
 {
-    assert(parts.hkdf != NULL); /* sl_crypto_start() comes first */
-    return &parts;
+    assert(algorithms.hkdf != NULL); /* sl_crypto_init() comes first */
+    return &algorithms;
 }

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Allocator that keeps the key copies of OpenSSL and libgcrypt in locked memory. Both copy each key
- * into a context in ordinary heap memory, so their allocations during key setup (SL_KEYING) come
- * from a locked pool. Other allocations, such as CA certificates, are not secret and would exceed
- * the system's limit on locked memory.
+ * into a context in ordinary heap memory, so their allocations during key setup
+ * (SL_LOCKED_ALLOC_SCOPE) come from a locked pool. Other allocations, such as CA certificates, are
+ * not secret and would exceed the system's limit on locked memory.
  *
  * OpenSSL accepts custom allocators only before its first use, and libssh uses it before main().
  */
@@ -16,134 +16,139 @@
 
 #include "crypto/internal.h"
 
-#define SMALL_BYTES 1024u /* all that OpenSSL asks for */
-#define SMALL_CELLS 512u
-#define LARGE_BYTES 2048u /* a cipher of libgcrypt */
-#define LARGE_CELLS 256u
-#define PAGE        4096u
+#define SMALL_BYTES  1024u /* all that OpenSSL asks for */
+#define SMALL_BLOCKS 512u
+#define LARGE_BYTES  2048u /* a cipher of libgcrypt */
+#define LARGE_BLOCKS 256u
+#define PAGE_BYTES   4096u
 
-static _Alignas(PAGE) struct {
-    uint8_t small[SMALL_CELLS * SMALL_BYTES], large[LARGE_CELLS * LARGE_BYTES];
-} memory;
-static atomic_bool small_taken[SMALL_CELLS], large_taken[LARGE_CELLS];
-static atomic_int locked; /* 1: yes; -1: the system locks no more */
-static _Thread_local unsigned keying;
+static _Alignas(PAGE_BYTES) struct {
+    uint8_t small_blocks[SMALL_BLOCKS * SMALL_BYTES], large_blocks[LARGE_BLOCKS * LARGE_BYTES];
+} pool_memory;
+static atomic_bool small_in_use[SMALL_BLOCKS], large_in_use[LARGE_BLOCKS];
+static atomic_int mlock_state; /* 1: yes; -1: the system locks no more */
+static _Thread_local unsigned locked_scope_depth;
 
-static struct cells { /* of one size */
-    uint8_t *at;
-    size_t bytes, count;
-    atomic_bool *taken;
+static struct block_pool { /* of one size */
+    uint8_t *base;
+    size_t block_bytes, count;
+    atomic_bool *in_use;
     atomic_size_t next; /* where to look first */
-} sizes[] = { { memory.small, SMALL_BYTES, SMALL_CELLS, small_taken, 0 },
-              { memory.large, LARGE_BYTES, LARGE_CELLS, large_taken, 0 } };
-#define SIZES (sizeof sizes / sizeof *sizes)
+} pools[] = { { pool_memory.small_blocks, SMALL_BYTES, SMALL_BLOCKS, small_in_use, 0 },
+              { pool_memory.large_blocks, LARGE_BYTES, LARGE_BLOCKS, large_in_use, 0 } };
+#define POOL_COUNT (sizeof pools / sizeof *pools)
 
 /* NULL: it is no cell. */
-static struct cells *cells_of(const void *at)
+static struct block_pool *find_owning_pool(const void *pointer)
 {
-    for (struct cells *c = sizes; c < sizes + SIZES; c++)
-        if ((uintptr_t)at - (uintptr_t)c->at < c->count * c->bytes)
-            return c;
+    for (struct block_pool *pool = pools; pool < pools + POOL_COUNT; pool++)
+        if ((uintptr_t)pointer - (uintptr_t)pool->base < pool->count * pool->block_bytes)
+            return pool;
     return NULL;
 }
 
-static void *take_cell(struct cells *c)
+static void *allocate_locked_block(struct block_pool *pool)
 {
-    if (atomic_load(&locked) == 0)
-        atomic_store(&locked, sodium_mlock(&memory, sizeof memory) == 0 ? 1 : -1);
-    if (atomic_load(&locked) < 0)
-        sl_secret_not_locked();
-    for (size_t i = 0, from = atomic_load(&c->next); i < c->count; i++) {
-        const size_t at = (from + i) % c->count;
-        bool no = false;
-        if (!atomic_compare_exchange_strong(&c->taken[at], &no, true))
+    if (atomic_load(&mlock_state) == 0)
+        atomic_store(&mlock_state, sodium_mlock(&pool_memory, sizeof pool_memory) == 0 ? 1 : -1);
+    if (atomic_load(&mlock_state) < 0)
+        sl_secret_record_mlock_failure();
+    for (size_t i = 0, from = atomic_load(&pool->next); i < pool->count; i++) {
+        const size_t index = (from + i) % pool->count;
+        bool expected = false;
+        if (!atomic_compare_exchange_strong(&pool->in_use[index], &expected, true))
             continue;
-        atomic_store(&c->next, at + 1);
-        return c->at + at * c->bytes;
+        atomic_store(&pool->next, index + 1);
+        return pool->base + index * pool->block_bytes;
     }
-    sl_secret_not_locked();
+    sl_secret_record_mlock_failure();
     return NULL;
 }
 
-static void *take(size_t bytes)
+static void *pool_malloc(size_t bytes)
 {
-    void *at = NULL;
+    void *pointer = NULL;
 
-    if (keying > 0 && bytes <= LARGE_BYTES)
-        at = take_cell(&sizes[bytes > SMALL_BYTES ? 1 : 0]);
-    return at != NULL ? at : malloc(bytes);
+    if (locked_scope_depth > 0 && bytes <= LARGE_BYTES)
+        pointer = allocate_locked_block(&pools[bytes > SMALL_BYTES ? 1 : 0]);
+    return pointer != NULL ? pointer : malloc(bytes);
 }
 
-static void give_back(void *at)
+static void pool_free(void *pointer)
 {
-    struct cells *c = cells_of(at);
+    struct block_pool *pool = find_owning_pool(pointer);
 
-    if (c == NULL) {
-        free(at);
+    if (pool == NULL) {
+        free(pointer);
         return;
     }
-    sl_wipe(at, c->bytes);
-    atomic_store(&c->taken[((uintptr_t)at - (uintptr_t)c->at) / c->bytes], false);
+    sl_wipe(pointer, pool->block_bytes);
+    atomic_store(&pool->in_use[((uintptr_t)pointer - (uintptr_t)pool->base) / pool->block_bytes],
+                 false);
 }
 
-static void *take_other(void *at, size_t bytes)
+static void *pool_realloc(void *pointer, size_t bytes)
 {
-    const struct cells *c = cells_of(at);
+    const struct block_pool *pool = find_owning_pool(pointer);
 
-    if (c == NULL)
-        return realloc(at, bytes);
-    if (bytes <= c->bytes)
-        return at;
+    if (pool == NULL)
+        return realloc(pointer, bytes);
+    if (bytes <= pool->block_bytes)
+        return pointer;
     void *larger = malloc(bytes);
     if (larger != NULL) {
-        memcpy(larger, at, c->bytes);
-        give_back(at);
+        memcpy(larger, pointer, pool->block_bytes);
+        pool_free(pointer);
     }
     return larger;
 }
 
 /* ---- as each library calls them ---- */
 
-static void *openssl_take(size_t bytes, const char *, int)
+static void *pool_malloc_for_openssl(size_t bytes, const char *, int)
 {
-    return take(bytes);
+    return pool_malloc(bytes);
 }
 
-static void *openssl_take_other(void *at, size_t bytes, const char *, int)
+static void *pool_realloc_for_openssl(void *pointer, size_t bytes, const char *, int)
 {
-    return take_other(at, bytes);
+    return pool_realloc(pointer, bytes);
 }
 
-static void openssl_give_back(void *at, const char *, int)
+static void pool_free_for_openssl(void *pointer, const char *, int)
 {
-    give_back(at);
+    pool_free(pointer);
 }
 
-static void before_all(void)
+static void install_openssl_allocator(void)
 {
     /* A test says whether it did. */
-    (void)CRYPTO_set_mem_functions(openssl_take, openssl_take_other, openssl_give_back);
+    (void)CRYPTO_set_mem_functions(pool_malloc_for_openssl, pool_realloc_for_openssl,
+                                   pool_free_for_openssl);
 }
-__attribute__((section(".preinit_array"), used)) static void (*first)(void) = before_all;
+__attribute__((section(".preinit_array"),
+               used)) static void (*preinit_hook)(void) = install_openssl_allocator;
 
-static int is_cell(const void *at)
+static int is_in_locked_pool(const void *pointer)
 {
-    return cells_of(at) != NULL;
-}
-
-void sl_keying_for_gcrypt(void)
-{
-    before_all(); /* Windows has no .preinit_array, and nothing has used OpenSSL there yet */
-    gcry_set_allocation_handler(take, take, is_cell, take_other, give_back);
+    return find_owning_pool(pointer) != NULL;
 }
 
-void sl_keying_begins(void)
+void sl_crypto_install_allocators(void)
 {
-    keying++;
+    /* Windows has no .preinit_array, and nothing has used OpenSSL there yet */
+    install_openssl_allocator();
+    gcry_set_allocation_handler(pool_malloc, pool_malloc, is_in_locked_pool, pool_realloc,
+                                pool_free);
 }
 
-void sl_keying_ends(const bool *began)
+void sl_crypto_locked_alloc_begin(void)
 {
-    (void)began;
-    keying--;
+    locked_scope_depth++;
+}
+
+void sl_crypto_locked_alloc_end(const bool *guard)
+{
+    (void)guard;
+    locked_scope_depth--;
 }

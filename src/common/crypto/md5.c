@@ -16,8 +16,8 @@ bool sl_md5_of_pieces(const struct sl_view *in, size_t count, uint8_t ret[SL_MD5
     if (sl_digest_new(SL_DIGEST_MD5, &md5, NULL) != SL_OK)
         return false;
     for (size_t i = 0; i < count; i++)
-        sl_digest_put(md5, in[i]);
-    sl_digest_end(md5, digest);
+        sl_digest_update(md5, in[i]);
+    sl_digest_finish(md5, digest);
     memcpy(ret, digest, SL_MD5_BYTES);
     return true;
 }

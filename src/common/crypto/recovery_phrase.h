@@ -8,10 +8,12 @@
 #include "crypto/age.h"
 #include "crypto/verification_code.h"
 
-#define SL_PAPER_NUMBERS 24u
+#define SL_RECOVERY_PHRASE_LENGTH 24u
 
 /* Encodes a key. The numbers are as secret as the key, and the caller wipes them. */
-void sl_paper_write(const uint8_t key[SL_AGE_X25519_BYTES], unsigned ret[SL_PAPER_NUMBERS]);
+void sl_recovery_phrase_encode(const uint8_t key[SL_AGE_X25519_BYTES],
+                               unsigned ret[SL_RECOVERY_PHRASE_LENGTH]);
 /* Decodes a key. Returns false and leaves *ret unchanged if the numbers are not a valid recovery
  * phrase. */
-bool sl_paper_read(const unsigned numbers[SL_PAPER_NUMBERS], uint8_t ret[SL_AGE_X25519_BYTES]);
+bool sl_recovery_phrase_decode(const unsigned numbers[SL_RECOVERY_PHRASE_LENGTH],
+                               uint8_t ret[SL_AGE_X25519_BYTES]);

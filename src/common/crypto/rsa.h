@@ -7,14 +7,15 @@
 
 #include "crypto/secret.h"
 
-#define SL_RSA_KEPT 3 /* the public exponent and the primes, most significant byte first */
-sl_rc sl_rsa_keep(const struct sl_view numbers[SL_RSA_KEPT], struct sl_secret **ret,
-                  struct sl_err *err);
-/* Converts a PEM private key to the compact form. `words` is its passphrase, or "". Returns
+/* the public exponent and the primes, most significant byte first */
+#define SL_RSA_COMPACT_NUMBERS 3
+sl_rc sl_rsa_compact_from_numbers(const struct sl_view numbers[SL_RSA_COMPACT_NUMBERS],
+                                  struct sl_secret **ret, struct sl_err *err);
+/* Converts a PEM private key to the compact form. `passphrase` is its passphrase, or "". Returns
  * SL_E_USAGE unless it is a two-prime RSA key. The caller owns *ret. */
-sl_rc sl_rsa_shorten(struct sl_view pem, const char *words, struct sl_secret **ret,
-                     struct sl_err *err);
-bool sl_rsa_is_short(struct sl_view key);
+sl_rc sl_rsa_compact_from_pem(struct sl_view pem, const char *passphrase, struct sl_secret **ret,
+                              struct sl_err *err);
+bool sl_rsa_is_compact(struct sl_view key);
 /* Converts the compact form back to NUL-terminated PEM. Returns SL_E_BROKEN if the numbers do not
  * form a key. The caller owns *pem. */
-sl_rc sl_rsa_restore(struct sl_view shortened, struct sl_secret **pem, struct sl_err *err);
+sl_rc sl_rsa_compact_to_pem(struct sl_view compact, struct sl_secret **pem, struct sl_err *err);

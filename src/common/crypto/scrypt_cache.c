@@ -10,10 +10,10 @@
 
 #include "crypto/internal.h"
 
-#define ENTRIES 48u
+#define CACHE_ENTRIES 48u
 
-struct entry {
-    uint8_t work; /* 0: unused */
+struct cache_entry {
+    uint8_t work_factor; /* 0: unused */
     uint8_t salt[SL_AGE_SALT_BYTES];
     uint8_t key[SL_AEAD_KEY_BYTES];
     uint8_t passphrase_mac[crypto_auth_hmacsha256_BYTES]; /* under `key` */
@@ -23,7 +23,7 @@ static atomic_bool enabled;
 /* The newest entry comes first. A thread takes the table out while it uses it. */
 static _Atomic(struct sl_secret *) shared_table;
 
-static void put_back(struct sl_secret *table)
+static void replace_shared_table(struct sl_secret *table)
 {
     sl_secret_free(atomic_exchange(&shared_table, table));
 }
@@ -36,42 +36,43 @@ void sl_scrypt_cache_enable(void)
 void sl_scrypt_cache_wipe(void)
 {
     atomic_store(&enabled, false);
-    put_back(NULL);
+    replace_shared_table(NULL);
 }
 
 bool sl_scrypt_cache_find(struct sl_view passphrase, const uint8_t salt[SL_AGE_SALT_BYTES],
-                          unsigned work, uint8_t ret[SL_AEAD_KEY_BYTES])
+                          unsigned work_factor, uint8_t ret[SL_AEAD_KEY_BYTES])
 {
     struct sl_secret *table = atomic_exchange(&shared_table, NULL);
     bool found = false;
 
     if (table == NULL)
         return false;
-    const struct entry *entries = (const struct entry *)sl_secret_expose(table).at;
-    for (const struct entry *e = entries; e < entries + ENTRIES && !found; e++) {
-        found = e->work == work && memcmp(e->salt, salt, sizeof e->salt) == 0 &&
+    const struct cache_entry *entries = (const struct cache_entry *)sl_secret_expose(table).at;
+    for (const struct cache_entry *e = entries; e < entries + CACHE_ENTRIES && !found; e++) {
+        found = e->work_factor == work_factor && memcmp(e->salt, salt, sizeof e->salt) == 0 &&
                 crypto_auth_hmacsha256_verify(e->passphrase_mac, passphrase.at, passphrase.len,
                                               e->key) == 0;
         if (found)
             memcpy(ret, e->key, sizeof e->key);
     }
-    put_back(table);
+    replace_shared_table(table);
     return found;
 }
 
 void sl_scrypt_cache_add(struct sl_view passphrase, const uint8_t salt[SL_AGE_SALT_BYTES],
-                         unsigned work, const uint8_t key[SL_AEAD_KEY_BYTES])
+                         unsigned work_factor, const uint8_t key[SL_AEAD_KEY_BYTES])
 {
     if (!atomic_load(&enabled))
         return;
     struct sl_secret *table = atomic_exchange(&shared_table, NULL);
-    if (table == NULL && sl_secret_blank(ENTRIES * sizeof(struct entry), &table, NULL) != SL_OK)
+    if (table == NULL &&
+        sl_secret_new_zeroed(CACHE_ENTRIES * sizeof(struct cache_entry), &table, NULL) != SL_OK)
         return;
-    struct entry *newest = (struct entry *)sl_secret_fill(table);
-    memmove(newest + 1, newest, (ENTRIES - 1) * sizeof *newest);
-    newest->work = (uint8_t)work;
+    struct cache_entry *newest = (struct cache_entry *)sl_secret_fill(table);
+    memmove(newest + 1, newest, (CACHE_ENTRIES - 1) * sizeof *newest);
+    newest->work_factor = (uint8_t)work_factor;
     memcpy(newest->salt, salt, sizeof newest->salt);
     memcpy(newest->key, key, sizeof newest->key);
     (void)crypto_auth_hmacsha256(newest->passphrase_mac, passphrase.at, passphrase.len, key);
-    put_back(table);
+    replace_shared_table(table);
 }

@@ -13,59 +13,59 @@
 #include "base/message.h"
 #include "crypto/internal.h"
 
-#define SPARES 4u /* of each length */
+#define CACHED_PER_LENGTH 4u /* of each length */
 
-static atomic_bool unlocked;
+static atomic_bool mlock_failed;
 
 /* Guarded memory costs ten system calls, and every age file that is opened asks for a key and a
  * chunk of it; every roll that is looked into for a key of its session. A
  * few of these stay here once they are freed: wiped, guarded and locked. */
-static const size_t SPARE_LENGTHS[] = { SL_AGE_FILE_KEY_BYTES, SL_AGE_CHUNK_BYTES,
-                                        SL_AEAD_KEY_BYTES };
-#define LENGTHS (sizeof SPARE_LENGTHS / sizeof *SPARE_LENGTHS)
-static _Atomic(struct sl_secret *) all_spares[LENGTHS][SPARES];
+static const size_t CACHED_LENGTHS[] = { SL_AGE_FILE_KEY_BYTES, SL_AGE_CHUNK_BYTES,
+                                         SL_AEAD_KEY_BYTES };
+#define LENGTH_COUNT (sizeof CACHED_LENGTHS / sizeof *CACHED_LENGTHS)
+static _Atomic(struct sl_secret *) allocation_cache[LENGTH_COUNT][CACHED_PER_LENGTH];
 
-static _Atomic(struct sl_secret *) *spares_of(size_t len)
+static _Atomic(struct sl_secret *) *cache_slots_for_length(size_t len)
 {
-    for (size_t i = 0; i < LENGTHS; i++)
-        if (SPARE_LENGTHS[i] == len)
-            return all_spares[i];
+    for (size_t i = 0; i < LENGTH_COUNT; i++)
+        if (CACHED_LENGTHS[i] == len)
+            return allocation_cache[i];
     return NULL;
 }
 
-static struct sl_secret *take_spare(size_t len)
+static struct sl_secret *reuse_cached_allocation(size_t len)
 {
-    _Atomic(struct sl_secret *) *spares = spares_of(len);
+    _Atomic(struct sl_secret *) *slots = cache_slots_for_length(len);
     struct sl_secret *s = NULL;
 
-    for (size_t i = 0; spares != NULL && s == NULL && i < SPARES; i++)
-        s = atomic_exchange(&spares[i], NULL);
+    for (size_t i = 0; slots != NULL && s == NULL && i < CACHED_PER_LENGTH; i++)
+        s = atomic_exchange(&slots[i], NULL);
     return s;
 }
 
-static bool leave_spare(struct sl_secret *s)
+static bool wipe_and_cache_allocation(struct sl_secret *s)
 {
-    _Atomic(struct sl_secret *) *spares = spares_of(s->len);
-    bool left = false;
+    _Atomic(struct sl_secret *) *slots = cache_slots_for_length(s->len);
+    bool cached = false;
 
-    if (spares != NULL)
+    if (slots != NULL)
         sl_wipe(s->at, s->len);
-    for (size_t i = 0; spares != NULL && !left && i < SPARES; i++) {
-        struct sl_secret *none = NULL;
-        left = atomic_compare_exchange_strong(&spares[i], &none, s);
+    for (size_t i = 0; slots != NULL && !cached && i < CACHED_PER_LENGTH; i++) {
+        struct sl_secret *expected = NULL;
+        cached = atomic_compare_exchange_strong(&slots[i], &expected, s);
     }
-    return left;
+    return cached;
 }
 
-void sl_random(void *to, size_t count)
+void sl_random_bytes(void *to, size_t count)
 {
     randombytes_buf(to, count);
 }
 
-sl_rc sl_secret_blank(size_t len, struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_secret_new_zeroed(size_t len, struct sl_secret **ret, struct sl_err *err)
 {
     assert(len >= 1 && len <= SL_SECRET_BYTES_MAX);
-    SL_AUTO_FREE(secret) *s = take_spare(len);
+    SL_AUTO_FREE(secret) *s = reuse_cached_allocation(len);
 
     if (s != NULL) {
         *ret = SL_TAKE(s);
@@ -80,46 +80,46 @@ sl_rc sl_secret_blank(size_t len, struct sl_secret **ret, struct sl_err *err)
                        len);
     /* sodium_malloc() goes on where the system locks nothing, and does not say so. */
     if (sodium_mlock(s->at, len) != 0)
-        atomic_store(&unlocked, true);
+        atomic_store(&mlock_failed, true);
     s->len = len;
     memset(s->at, 0, len); /* libsodium fills with 0xdb */
     *ret = SL_TAKE(s);
     return SL_OK;
 }
 
-sl_rc sl_secret_new(size_t len, struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_secret_new_random(size_t len, struct sl_secret **ret, struct sl_err *err)
 {
-    SL_TRY(sl_secret_blank(len, ret, err));
-    sl_random((*ret)->at, len);
+    SL_TRY(sl_secret_new_zeroed(len, ret, err));
+    sl_random_bytes((*ret)->at, len);
     return SL_OK;
 }
 
 sl_rc sl_secret_copy(struct sl_view from, struct sl_secret **ret, struct sl_err *err)
 {
-    SL_TRY(sl_secret_blank(from.len, ret, err));
+    SL_TRY(sl_secret_new_zeroed(from.len, ret, err));
     memcpy((*ret)->at, from.at, from.len);
     return SL_OK;
 }
 
-void sl_secret_not_locked(void)
+void sl_secret_record_mlock_failure(void)
 {
-    atomic_store(&unlocked, true);
+    atomic_store(&mlock_failed, true);
 }
 
-bool sl_secret_is_locked(void)
+bool sl_secret_memory_is_locked(void)
 {
-    return !atomic_load(&unlocked);
+    return !atomic_load(&mlock_failed);
 }
 
 void sl_secret_free(struct sl_secret *s)
 {
-    if (s == NULL || (s->at != NULL && leave_spare(s)))
+    if (s == NULL || (s->at != NULL && wipe_and_cache_allocation(s)))
         return;
     sodium_free(s->at); /* wipes; NULL is fine */
     free(s);
 }
 
-bool sl_secret_same(const struct sl_secret *a, const struct sl_secret *b)
+bool sl_secret_equal(const struct sl_secret *a, const struct sl_secret *b)
 {
     return a->len == b->len && sodium_memcmp(a->at, b->at, a->len) == 0;
 }
@@ -134,25 +134,25 @@ uint8_t *sl_secret_fill(struct sl_secret *s)
     return s->at;
 }
 
-size_t sl_secret_base64(struct sl_view in, uint8_t *to, size_t room)
+size_t sl_secret_encode_base64(struct sl_view in, uint8_t *to, size_t capacity)
 {
-    (void)sodium_bin2base64((char *)to, room, in.at, in.len, sodium_base64_VARIANT_ORIGINAL);
+    (void)sodium_bin2base64((char *)to, capacity, in.at, in.len, sodium_base64_VARIANT_ORIGINAL);
     return strlen((const char *)to);
 }
 
 sl_rc sl_secret_from_base64(struct sl_view text, struct sl_secret **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *room = NULL;
-    size_t made = 0;
+    SL_AUTO_FREE(secret) *buffer = NULL;
+    size_t decoded = 0;
 
     if (text.len == 0 || text.len / 4 * 3 + 3 > SL_SECRET_BYTES_MAX)
         return sl_fail(err, SL_E_USAGE, _("the key is damaged: its text is not valid base64"));
-    SL_TRY(sl_secret_blank(text.len / 4 * 3 + 3, &room, err));
-    if (sodium_base642bin(room->at, room->len, (const char *)text.at, text.len, NULL, &made, NULL,
-                          sodium_base64_VARIANT_ORIGINAL) != 0 ||
-        made == 0)
+    SL_TRY(sl_secret_new_zeroed(text.len / 4 * 3 + 3, &buffer, err));
+    if (sodium_base642bin(buffer->at, buffer->len, (const char *)text.at, text.len, NULL, &decoded,
+                          NULL, sodium_base64_VARIANT_ORIGINAL) != 0 ||
+        decoded == 0)
         return sl_fail(err, SL_E_USAGE, _("the key is damaged: its text is not valid base64"));
-    return sl_secret_copy((struct sl_view){ room->at, made }, ret, err);
+    return sl_secret_copy((struct sl_view){ buffer->at, decoded }, ret, err);
 }
 
 void sl_wipe(void *at, size_t len)
@@ -171,7 +171,7 @@ void sl_wipe_stack_deep(void)
     sodium_stackzero(SL_STACK_DEEP_BYTES);
 }
 
-bool sl_same(const void *a, const void *b, size_t len)
+bool sl_constant_time_equal(const void *a, const void *b, size_t len)
 {
     return sodium_memcmp(a, b, len) == 0;
 }

@@ -3,7 +3,7 @@
  * Secrets in guarded memory. They are surrounded by guard pages, locked against swapping where
  * possible, and wiped when freed. No function accepts both a secret and ordinary bytes in the same
  * place, and each key purpose has its own type, so passing an encryption key to the signer does not
- * compile. Call sl_crypto_start() once before any other function of the crypto module.
+ * compile. Call sl_crypto_init() once before any other function of the crypto module.
  */
 #pragma once
 
@@ -17,24 +17,24 @@ struct sl_secret;
  * must outlive the last use of this module. It may be called again with another `os` (tests,
  * simulator), but not while another thread generates random bytes. Returns SL_E_SYSTEM if a library
  * fails to initialise. */
-sl_rc sl_crypto_start(const struct sl_os *os, struct sl_err *err);
+sl_rc sl_crypto_init(const struct sl_os *os, struct sl_err *err);
 
 /* Fills `to` with random bytes from the kernel, through the OS abstraction. Aborts the process if
  * that fails, so that no predictable key is ever used. */
-void sl_random(void *to, size_t count);
+void sl_random_bytes(void *to, size_t count);
 
 /* The functions below create a secret of 1..SL_SECRET_BYTES_MAX bytes: random, copied from bytes
  * that the caller then wipes (sl_wipe), or zeroed for filling through sl_secret_fill(). The caller
  * owns *ret. They return SL_E_SYSTEM if out of locked memory. */
 #define SL_SECRET_BYTES_MAX (16u << 20)
-sl_rc sl_secret_new(size_t len, struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_secret_new_random(size_t len, struct sl_secret **ret, struct sl_err *err);
 sl_rc sl_secret_copy(struct sl_view from, struct sl_secret **ret, struct sl_err *err);
-sl_rc sl_secret_blank(size_t len, struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_secret_new_zeroed(size_t len, struct sl_secret **ret, struct sl_err *err);
 void sl_secret_free(struct sl_secret *s);
 /* Returns false once the system has refused to lock a secret's memory (`ulimit -l`), so that it may
  * be swapped out. */
-bool sl_secret_is_locked(void);
-bool sl_secret_same(const struct sl_secret *a, const struct sl_secret *b); /* constant time */
+bool sl_secret_memory_is_locked(void);
+bool sl_secret_equal(const struct sl_secret *a, const struct sl_secret *b); /* constant time */
 struct sl_view sl_secret_expose(const struct sl_secret *s); /* reviewers grep for "expose" */
 uint8_t *sl_secret_fill(struct sl_secret *s); /* for writing the bytes once, just after creation */
 void sl_wipe(void *at, size_t len);           /* not optimised away */
@@ -47,13 +47,13 @@ void sl_wipe_stack(void);
 #define SL_STACK_DEEP_BYTES (128u << 10)
 void sl_wipe_stack_deep(void);
 /* Encodes secret bytes as padded Base64 in constant time (base/base64.h is for public data). `to`
- * must hold SL_BASE64_PADDED(in.len) characters and a NUL. Returns the number of characters. */
-size_t sl_secret_base64(struct sl_view in, uint8_t *to, size_t room);
+ * must hold SL_BASE64_PADDED_LEN(in.len) characters and a NUL. Returns the number of characters. */
+size_t sl_secret_encode_base64(struct sl_view in, uint8_t *to, size_t capacity);
 /* Decodes padded Base64 into a secret. Returns SL_E_USAGE unless `text` is valid and encodes at
  * least one byte. The caller owns *ret. */
 sl_rc sl_secret_from_base64(struct sl_view text, struct sl_secret **ret, struct sl_err *err);
 /* Compares in constant time. */
-bool sl_same(const void *a, const void *b, size_t len);
+bool sl_constant_time_equal(const void *a, const void *b, size_t len);
 SL_OWNED(secret)
 
 struct sl_sign_key { /* Ed25519 seed, 32 bytes */

@@ -19,11 +19,11 @@ _Static_assert(SL_SIGNATURE_BYTES == crypto_sign_BYTES, "signature");
 
 sl_rc sl_sign_key_new(struct sl_sign_key *ret, struct sl_err *err)
 {
-    return sl_secret_new(SL_SIGN_SEED_BYTES, &ret->bytes, err);
+    return sl_secret_new_random(SL_SIGN_SEED_BYTES, &ret->bytes, err);
 }
 
-static void expand(const struct sl_sign_key *key, uint8_t public[SL_SIGN_PUBLIC_BYTES],
-                   uint8_t secret[crypto_sign_SECRETKEYBYTES])
+static void derive_key_pair(const struct sl_sign_key *key, uint8_t public[SL_SIGN_PUBLIC_BYTES],
+                            uint8_t secret[crypto_sign_SECRETKEYBYTES])
 {
     struct sl_view seed = sl_secret_expose(key->bytes);
 
@@ -31,33 +31,34 @@ static void expand(const struct sl_sign_key *key, uint8_t public[SL_SIGN_PUBLIC_
     (void)crypto_sign_seed_keypair(public, secret, seed.at); /* always 0 */
 }
 
-void sl_sign_key_public(const struct sl_sign_key *key, uint8_t ret[SL_SIGN_PUBLIC_BYTES])
+void sl_sign_get_public_key(const struct sl_sign_key *key, uint8_t ret[SL_SIGN_PUBLIC_BYTES])
 {
     uint8_t secret[crypto_sign_SECRETKEYBYTES];
 
-    expand(key, ret, secret);
+    derive_key_pair(key, ret, secret);
     sl_wipe(secret, sizeof secret);
 }
 
-void sl_sign_bytes(const struct sl_sign_key *key, struct sl_view message,
-                   uint8_t ret[SL_SIGNATURE_BYTES])
+void sl_sign_raw(const struct sl_sign_key *key, struct sl_view message,
+                 uint8_t ret[SL_SIGNATURE_BYTES])
 {
     uint8_t public[SL_SIGN_PUBLIC_BYTES];
     uint8_t secret[crypto_sign_SECRETKEYBYTES];
 
-    expand(key, public, secret);
+    derive_key_pair(key, public, secret);
     (void)crypto_sign_detached(ret, NULL, message.at, message.len, secret); /* always 0 */
     sl_wipe(secret, sizeof secret);
 }
 
-bool sl_sign_check_bytes(const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_view message,
-                         const uint8_t signature[SL_SIGNATURE_BYTES])
+bool sl_sign_verify_raw(const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_view message,
+                        const uint8_t signature[SL_SIGNATURE_BYTES])
 {
     return crypto_sign_verify_detached(signature, message.at, message.len, key) == 0;
 }
 
 /* libsodium's own many-part signatures are Ed25519ph, another scheme: so one piece it is. */
-static struct sl_view frame(const char *purpose, struct sl_view message, uint8_t to[FRAMED_MAX])
+static struct sl_view prefix_with_purpose(const char *purpose, struct sl_view message,
+                                          uint8_t to[FRAMED_MAX])
 {
     size_t count = strlen(purpose) + 1;
 
@@ -68,20 +69,20 @@ static struct sl_view frame(const char *purpose, struct sl_view message, uint8_t
     return (struct sl_view){ .at = to, .len = count + message.len };
 }
 
-void sl_sign(const struct sl_sign_key *key, const char *purpose, struct sl_view message,
-             uint8_t ret[SL_SIGNATURE_BYTES])
+void sl_sign_message(const struct sl_sign_key *key, const char *purpose, struct sl_view message,
+                     uint8_t ret[SL_SIGNATURE_BYTES])
 {
     uint8_t framed[FRAMED_MAX];
 
-    sl_sign_bytes(key, frame(purpose, message, framed), ret);
+    sl_sign_raw(key, prefix_with_purpose(purpose, message, framed), ret);
 }
 
-bool sl_sign_check(const uint8_t key[SL_SIGN_PUBLIC_BYTES], const char *purpose,
-                   struct sl_view message, const uint8_t signature[SL_SIGNATURE_BYTES])
+bool sl_sign_verify(const uint8_t key[SL_SIGN_PUBLIC_BYTES], const char *purpose,
+                    struct sl_view message, const uint8_t signature[SL_SIGNATURE_BYTES])
 {
     uint8_t framed[FRAMED_MAX];
 
     if (message.len > SL_SIGN_MESSAGE_MAX)
         return false; /* nothing of ours signs so much */
-    return sl_sign_check_bytes(key, frame(purpose, message, framed), signature);
+    return sl_sign_verify_raw(key, prefix_with_purpose(purpose, message, framed), signature);
 }

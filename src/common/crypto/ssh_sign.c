@@ -12,71 +12,72 @@
 #include "base/base64.h"
 #include "crypto/internal.h"
 
-#define KIND    "\0\0\0\x0bssh-ed25519"
-#define ABOUT   "\0\0\0\x09" SL_SSH_NAMESPACE "\0\0\0\0\0\0\0\x06sha512"
-#define BEGIN   "-----BEGIN SSH SIGNATURE-----\n"
-#define END     "-----END SSH SIGNATURE-----\n"
-#define COLUMNS 70u
+#define KEY_TYPE           "\0\0\0\x0bssh-ed25519"
+#define NAMESPACE_AND_HASH "\0\0\0\x09" SL_SSH_NAMESPACE "\0\0\0\0\0\0\0\x06sha512"
+#define BEGIN              "-----BEGIN SSH SIGNATURE-----\n"
+#define END                "-----END SSH SIGNATURE-----\n"
+#define COLUMNS            70u
 
-static const char KEY_HEAD[] = KIND "\0\0\0\x20";
-static const char BLOB_HEAD[] = "SSHSIG\0\0\0\1\0\0\0\x33" KIND "\0\0\0\x20";
-static const char BLOB_MIDDLE[] = ABOUT "\0\0\0\x53" KIND "\0\0\0\x40";
-static const char SIGNED_HEAD[] = "SSHSIG" ABOUT "\0\0\0\x40";
+static const char KEY_PREFIX[] = KEY_TYPE "\0\0\0\x20";
+static const char BLOB_PREFIX[] = "SSHSIG\0\0\0\1\0\0\0\x33" KEY_TYPE "\0\0\0\x20";
+static const char BLOB_MIDDLE[] = NAMESPACE_AND_HASH "\0\0\0\x53" KEY_TYPE "\0\0\0\x40";
+static const char SIGNED_PREFIX[] = "SSHSIG" NAMESPACE_AND_HASH "\0\0\0\x40";
 
-#define CHARS(text)  (sizeof(text) - 1)
-#define KEY_BYTES    (CHARS(KEY_HEAD) + SL_SIGN_PUBLIC_BYTES)
-#define BLOB_KEY     CHARS(BLOB_HEAD)
-#define BLOB_SIGNED  (BLOB_KEY + SL_SIGN_PUBLIC_BYTES + CHARS(BLOB_MIDDLE))
-#define BLOB_BYTES   (BLOB_SIGNED + SL_SIGNATURE_BYTES)
-#define BLOB_COLUMNS SL_BASE64_PADDED(BLOB_BYTES)
-#define SIGNED_BYTES (CHARS(SIGNED_HEAD) + crypto_hash_sha512_BYTES)
+#define LITERAL_LEN(text) (sizeof(text) - 1)
+#define KEY_BYTES         (LITERAL_LEN(KEY_PREFIX) + SL_SIGN_PUBLIC_BYTES)
+#define KEY_OFFSET        LITERAL_LEN(BLOB_PREFIX)
+#define SIGNATURE_OFFSET  (KEY_OFFSET + SL_SIGN_PUBLIC_BYTES + LITERAL_LEN(BLOB_MIDDLE))
+#define BLOB_BYTES        (SIGNATURE_OFFSET + SL_SIGNATURE_BYTES)
+#define BLOB_BASE64_LEN   SL_BASE64_PADDED_LEN(BLOB_BYTES)
+#define SIGNED_BYTES      (LITERAL_LEN(SIGNED_PREFIX) + crypto_hash_sha512_BYTES)
 
-_Static_assert(SL_SSH_KEY_TEXT == 12 + SL_BASE64_PADDED(KEY_BYTES), "a key's text");
-_Static_assert(SL_SSH_SIGNATURE_TEXT == CHARS(BEGIN) + BLOB_COLUMNS +
-                                            (BLOB_COLUMNS + COLUMNS - 1) / COLUMNS + CHARS(END),
+_Static_assert(SL_SSH_KEY_TEXT == 12 + SL_BASE64_PADDED_LEN(KEY_BYTES), "a key's text");
+_Static_assert(SL_SSH_SIGNATURE_TEXT == LITERAL_LEN(BEGIN) + BLOB_BASE64_LEN +
+                                            (BLOB_BASE64_LEN + COLUMNS - 1) / COLUMNS +
+                                            LITERAL_LEN(END),
                "a signature's text");
 
-static void to_be_signed(struct sl_view text, uint8_t ret[SIGNED_BYTES])
+static void build_data_to_sign(struct sl_view text, uint8_t ret[SIGNED_BYTES])
 {
-    memcpy(ret, SIGNED_HEAD, CHARS(SIGNED_HEAD));
-    (void)crypto_hash_sha512(ret + CHARS(SIGNED_HEAD), text.at, text.len); /* always 0 */
+    memcpy(ret, SIGNED_PREFIX, LITERAL_LEN(SIGNED_PREFIX));
+    (void)crypto_hash_sha512(ret + LITERAL_LEN(SIGNED_PREFIX), text.at, text.len); /* always 0 */
 }
 
 void sl_ssh_sign(const struct sl_sign_key *key, struct sl_view text, struct sl_ssh_signature *ret)
 {
-    uint8_t all[SIGNED_BYTES];
+    uint8_t data[SIGNED_BYTES];
 
-    to_be_signed(text, all);
-    sl_sign_key_public(key, ret->key);
-    sl_sign_bytes(key, (struct sl_view){ all, sizeof all }, ret->bytes);
+    build_data_to_sign(text, data);
+    sl_sign_get_public_key(key, ret->key);
+    sl_sign_raw(key, (struct sl_view){ data, sizeof data }, ret->bytes);
 }
 
-bool sl_ssh_sign_check(const struct sl_ssh_signature *s, struct sl_view text)
+bool sl_ssh_sign_verify(const struct sl_ssh_signature *s, struct sl_view text)
 {
-    uint8_t all[SIGNED_BYTES];
+    uint8_t data[SIGNED_BYTES];
 
-    to_be_signed(text, all);
-    return sl_sign_check_bytes(s->key, (struct sl_view){ all, sizeof all }, s->bytes);
+    build_data_to_sign(text, data);
+    return sl_sign_verify_raw(s->key, (struct sl_view){ data, sizeof data }, s->bytes);
 }
 
-static void blob_of(const struct sl_ssh_signature *s, char ret[BLOB_COLUMNS])
+static void encode_signature_blob(const struct sl_ssh_signature *s, char ret[BLOB_BASE64_LEN])
 {
     uint8_t blob[BLOB_BYTES];
 
-    memcpy(blob, BLOB_HEAD, BLOB_KEY);
-    memcpy(blob + BLOB_KEY, s->key, sizeof s->key);
-    memcpy(blob + BLOB_KEY + sizeof s->key, BLOB_MIDDLE, CHARS(BLOB_MIDDLE));
-    memcpy(blob + BLOB_SIGNED, s->bytes, sizeof s->bytes);
-    (void)sl_base64_write_padded((struct sl_view){ blob, sizeof blob }, ret);
+    memcpy(blob, BLOB_PREFIX, KEY_OFFSET);
+    memcpy(blob + KEY_OFFSET, s->key, sizeof s->key);
+    memcpy(blob + KEY_OFFSET + sizeof s->key, BLOB_MIDDLE, LITERAL_LEN(BLOB_MIDDLE));
+    memcpy(blob + SIGNATURE_OFFSET, s->bytes, sizeof s->bytes);
+    (void)sl_base64_encode_padded((struct sl_view){ blob, sizeof blob }, ret);
 }
 
-void sl_ssh_signature_write(const struct sl_ssh_signature *s, char ret[SL_SSH_SIGNATURE_TEXT + 1])
+void sl_ssh_signature_format(const struct sl_ssh_signature *s, char ret[SL_SSH_SIGNATURE_TEXT + 1])
 {
-    char blob[BLOB_COLUMNS];
-    size_t used = CHARS(BEGIN);
+    char blob[BLOB_BASE64_LEN];
+    size_t used = LITERAL_LEN(BEGIN);
 
-    blob_of(s, blob);
-    memcpy(ret, BEGIN, CHARS(BEGIN));
+    encode_signature_blob(s, blob);
+    memcpy(ret, BEGIN, LITERAL_LEN(BEGIN));
     for (size_t at = 0; at < sizeof blob; at += COLUMNS) {
         size_t count = sizeof blob - at < COLUMNS ? sizeof blob - at : COLUMNS;
         memcpy(ret + used, blob + at, count);
@@ -86,74 +87,79 @@ void sl_ssh_signature_write(const struct sl_ssh_signature *s, char ret[SL_SSH_SI
     memcpy(ret + used, END, sizeof END);
 }
 
-static bool is_blank(uint8_t c)
+static bool is_whitespace(uint8_t c)
 {
     return c == ' ' || c == '\t' || c == '\r' || c == '\n';
 }
 
-/* What is left without blanks; false where that is more than `room`. */
-static bool without_blanks(struct sl_view in, char *ret, size_t room, size_t *count)
+/* What is left without blanks; false where that is more than `capacity`. */
+static bool copy_without_whitespace(struct sl_view in, char *ret, size_t capacity, size_t *count)
 {
     *count = 0;
     for (size_t i = 0; i < in.len; i++) {
-        if (is_blank(in.at[i]))
+        if (is_whitespace(in.at[i]))
             continue;
-        if (*count == room)
+        if (*count == capacity)
             return false;
         ret[(*count)++] = (char)in.at[i];
     }
     return true;
 }
 
-bool sl_ssh_signature_read(struct sl_view file, struct sl_ssh_signature *ret)
+bool sl_ssh_signature_parse(struct sl_view file, struct sl_ssh_signature *ret)
 {
-    char have[SL_SSH_SIGNATURE_TEXT], text[SL_SSH_SIGNATURE_TEXT + 1], want[SL_SSH_SIGNATURE_TEXT];
+    char actual[SL_SSH_SIGNATURE_TEXT], text[SL_SSH_SIGNATURE_TEXT + 1],
+        expected[SL_SSH_SIGNATURE_TEXT];
     uint8_t blob[BLOB_BYTES];
     struct sl_ssh_signature s;
-    size_t count = 0, bytes = 0, wanted = 0, begin = CHARS("-----BEGINSSHSIGNATURE-----");
+    size_t count = 0, bytes = 0, expected_len = 0,
+           begin = LITERAL_LEN("-----BEGINSSHSIGNATURE-----");
 
-    if (!without_blanks(file, have, sizeof have, &count) || count < begin + BLOB_COLUMNS ||
-        !sl_base64_read_padded((struct sl_view){ (const uint8_t *)have + begin, BLOB_COLUMNS },
-                               blob, sizeof blob, &bytes) ||
+    if (!copy_without_whitespace(file, actual, sizeof actual, &count) ||
+        count < begin + BLOB_BASE64_LEN ||
+        !sl_base64_decode_padded(
+            (struct sl_view){ (const uint8_t *)actual + begin, BLOB_BASE64_LEN }, blob, sizeof blob,
+            &bytes) ||
         bytes != sizeof blob)
         return false;
-    memcpy(s.key, blob + BLOB_KEY, sizeof s.key);
-    memcpy(s.bytes, blob + BLOB_SIGNED, sizeof s.bytes);
-    sl_ssh_signature_write(&s, text);
-    (void)without_blanks((struct sl_view){ (const uint8_t *)text, SL_SSH_SIGNATURE_TEXT }, want,
-                         sizeof want, &wanted);
-    if (wanted != count || memcmp(want, have, count) != 0)
+    memcpy(s.key, blob + KEY_OFFSET, sizeof s.key);
+    memcpy(s.bytes, blob + SIGNATURE_OFFSET, sizeof s.bytes);
+    sl_ssh_signature_format(&s, text);
+    (void)copy_without_whitespace((struct sl_view){ (const uint8_t *)text, SL_SSH_SIGNATURE_TEXT },
+                                  expected, sizeof expected, &expected_len);
+    if (expected_len != count || memcmp(expected, actual, count) != 0)
         return false;
     *ret = s;
     return true;
 }
 
-void sl_ssh_key_write(const uint8_t key[SL_SIGN_PUBLIC_BYTES], char ret[SL_SSH_KEY_TEXT + 1])
+void sl_ssh_public_key_format(const uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                              char ret[SL_SSH_KEY_TEXT + 1])
 {
     static const char name[] = "ssh-ed25519 ";
     uint8_t blob[KEY_BYTES];
 
-    memcpy(blob, KEY_HEAD, CHARS(KEY_HEAD));
-    memcpy(blob + CHARS(KEY_HEAD), key, SL_SIGN_PUBLIC_BYTES);
-    memcpy(ret, name, CHARS(name));
-    (void)sl_base64_write_padded((struct sl_view){ blob, sizeof blob }, ret + CHARS(name));
+    memcpy(blob, KEY_PREFIX, LITERAL_LEN(KEY_PREFIX));
+    memcpy(blob + LITERAL_LEN(KEY_PREFIX), key, SL_SIGN_PUBLIC_BYTES);
+    memcpy(ret, name, LITERAL_LEN(name));
+    (void)sl_base64_encode_padded((struct sl_view){ blob, sizeof blob }, ret + LITERAL_LEN(name));
     ret[SL_SSH_KEY_TEXT] = '\0';
 }
 
-bool sl_ssh_key_read(struct sl_view text, uint8_t ret[SL_SIGN_PUBLIC_BYTES])
+bool sl_ssh_public_key_parse(struct sl_view text, uint8_t ret[SL_SIGN_PUBLIC_BYTES])
 {
-    char again[SL_SSH_KEY_TEXT + 1];
+    char canonical[SL_SSH_KEY_TEXT + 1];
     uint8_t blob[KEY_BYTES];
-    size_t bytes = 0, name = SL_SSH_KEY_TEXT - SL_BASE64_PADDED(KEY_BYTES);
+    size_t bytes = 0, name_len = SL_SSH_KEY_TEXT - SL_BASE64_PADDED_LEN(KEY_BYTES);
 
     if (text.len != SL_SSH_KEY_TEXT ||
-        !sl_base64_read_padded((struct sl_view){ text.at + name, text.len - name }, blob,
-                               sizeof blob, &bytes) ||
+        !sl_base64_decode_padded((struct sl_view){ text.at + name_len, text.len - name_len }, blob,
+                                 sizeof blob, &bytes) ||
         bytes != sizeof blob)
         return false;
-    sl_ssh_key_write(blob + CHARS(KEY_HEAD), again);
-    if (memcmp(again, text.at, text.len) != 0)
+    sl_ssh_public_key_format(blob + LITERAL_LEN(KEY_PREFIX), canonical);
+    if (memcmp(canonical, text.at, text.len) != 0)
         return false;
-    memcpy(ret, blob + CHARS(KEY_HEAD), SL_SIGN_PUBLIC_BYTES);
+    memcpy(ret, blob + LITERAL_LEN(KEY_PREFIX), SL_SIGN_PUBLIC_BYTES);
     return true;
 }

@@ -42,7 +42,7 @@ static bool set_nonce(TS_REQ *req, const uint8_t *nonce)
 {
     if (nonce == NULL)
         return true;
-    AUTO(big) BIGNUM *n = BN_bin2bn(nonce, SL_STAMP_NONCE_BYTES, NULL);
+    AUTO(big) BIGNUM *n = BN_bin2bn(nonce, SL_TIMESTAMP_NONCE_BYTES, NULL);
     AUTO(number) ASN1_INTEGER *number = n != NULL ? BN_to_ASN1_INTEGER(n, NULL) : NULL;
     return number != NULL && TS_REQ_set_nonce(req, number) == 1;
 }
@@ -68,13 +68,14 @@ static TS_REQ *make_request(const uint8_t hash[SL_SHA256_BYTES], const uint8_t *
     return NULL;
 }
 
-sl_rc sl_stamp_ask(const uint8_t hash[SL_SHA256_BYTES], const uint8_t nonce[SL_STAMP_NONCE_BYTES],
-                   struct sl_buf *out, struct sl_err *err)
+sl_rc sl_timestamp_build_request(const uint8_t hash[SL_SHA256_BYTES],
+                                 const uint8_t nonce[SL_TIMESTAMP_NONCE_BYTES], struct sl_buf *out,
+                                 struct sl_err *err)
 {
     AUTO(req) TS_REQ *req = make_request(hash, nonce);
     unsigned char *bytes = NULL;
 
-    SL_TRY(sl_have(req, err));
+    SL_TRY(sl_check_alloc(req, err));
     int len = i2d_TS_REQ(req, &bytes);
     if (len <= 0)
         return sl_fail_memory(err);
@@ -85,7 +86,7 @@ sl_rc sl_stamp_ask(const uint8_t hash[SL_SHA256_BYTES], const uint8_t nonce[SL_S
 
 /* ---- judging ---- */
 
-static bool read_time(TS_RESP *resp, time_t *ret)
+static bool read_signing_time(TS_RESP *resp, time_t *ret)
 {
     TS_TST_INFO *info = TS_RESP_get_tst_info(resp);
     const ASN1_GENERALIZEDTIME *at = info != NULL ? TS_TST_INFO_get_time(info) : NULL;
@@ -102,15 +103,15 @@ static TS_RESP *parse_reply(struct sl_view reply, time_t *when)
 {
     const unsigned char *at = reply.at;
     TS_RESP *resp =
-        reply.len <= SL_STAMP_REPLY_MAX ? d2i_TS_RESP(NULL, &at, (long)reply.len) : NULL;
+        reply.len <= SL_TIMESTAMP_REPLY_MAX ? d2i_TS_RESP(NULL, &at, (long)reply.len) : NULL;
 
-    if (resp != NULL && at == reply.at + reply.len && read_time(resp, when))
+    if (resp != NULL && at == reply.at + reply.len && read_signing_time(resp, when))
         return resp;
     TS_RESP_free(resp);
     return NULL;
 }
 
-static bool add_roots(X509_STORE *store, struct sl_view pem)
+static bool add_root_certificates(X509_STORE *store, struct sl_view pem)
 {
     if (pem.len == 0)
         return true;
@@ -129,35 +130,36 @@ static bool add_roots(X509_STORE *store, struct sl_view pem)
 
 /* The authority's certificate has run out by the time somebody looks: what counts is that it held
  * when it signed. */
-static X509_STORE *make_store(struct sl_view roots, time_t at)
+static X509_STORE *create_trust_store(struct sl_view roots, time_t when)
 {
     X509_STORE *store = X509_STORE_new();
 
-    if (store != NULL && X509_STORE_set_default_paths(store) == 1 && add_roots(store, roots)) {
-        X509_VERIFY_PARAM_set_time(X509_STORE_get0_param(store), at);
+    if (store != NULL && X509_STORE_set_default_paths(store) == 1 &&
+        add_root_certificates(store, roots)) {
+        X509_VERIFY_PARAM_set_time(X509_STORE_get0_param(store), when);
         return store;
     }
     X509_STORE_free(store);
     return NULL;
 }
 
-static bool name_signer(TS_RESP *resp, char ret[SL_STAMP_NAME_TEXT])
+static bool get_signer_name(TS_RESP *resp, char ret[SL_TIMESTAMP_NAME_TEXT])
 {
     STACK_OF(X509) *signers = PKCS7_get0_signers(TS_RESP_get_token(resp), NULL, 0);
     X509_NAME *name =
         sk_X509_num(signers) == 1 ? X509_get_subject_name(sk_X509_value(signers, 0)) : NULL;
-    int len = name == NULL
-                  ? -1
-                  : X509_NAME_get_text_by_NID(name, NID_organizationName, ret, SL_STAMP_NAME_TEXT);
+    int len = name == NULL ? -1
+                           : X509_NAME_get_text_by_NID(name, NID_organizationName, ret,
+                                                       SL_TIMESTAMP_NAME_TEXT);
 
     if (name != NULL && len <= 0)
-        len = X509_NAME_get_text_by_NID(name, NID_commonName, ret, SL_STAMP_NAME_TEXT);
+        len = X509_NAME_get_text_by_NID(name, NID_commonName, ret, SL_TIMESTAMP_NAME_TEXT);
     sk_X509_free(signers);
     return len > 0;
 }
 
-static bool verify(TS_RESP *resp, const uint8_t hash[SL_SHA256_BYTES], const uint8_t *nonce,
-                   X509_STORE *store)
+static bool verify_hash_and_signature(TS_RESP *resp, const uint8_t hash[SL_SHA256_BYTES],
+                                      const uint8_t *nonce, X509_STORE *store)
 {
     AUTO(req) TS_REQ *req = make_request(hash, nonce);
     AUTO(verify)
@@ -172,27 +174,28 @@ static bool verify(TS_RESP *resp, const uint8_t hash[SL_SHA256_BYTES], const uin
     return TS_RESP_verify_response(ctx, resp) == 1;
 }
 
-sl_rc sl_stamp_check(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES],
-                     const uint8_t *nonce, struct sl_view roots, struct sl_stamp *ret,
-                     struct sl_err *err)
+sl_rc sl_timestamp_verify_reply(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES],
+                                const uint8_t *nonce, struct sl_view roots,
+                                struct sl_timestamp *ret, struct sl_err *err)
 {
-    struct sl_stamp s = { 0 };
+    struct sl_timestamp s = { 0 };
     time_t when = 0;
 
-    if (reply.len > SL_STAMP_REPLY_MAX)
+    if (reply.len > SL_TIMESTAMP_REPLY_MAX)
         return sl_fail(err, SL_E_BROKEN, _("the reply from the timestamp authority is too long"));
     AUTO(resp) TS_RESP *resp = parse_reply(reply, &when);
     if (resp == NULL) {
         ERR_clear_error();
         return sl_fail(err, SL_E_BROKEN, _("this is not a valid reply from a timestamp authority"));
     }
-    X509_STORE *store = make_store(roots, when);
+    X509_STORE *store = create_trust_store(roots, when);
     if (store == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("the timestamp authority's root certificate is not in PEM format"));
-    bool good = verify(resp, hash, nonce, store) && name_signer(resp, s.signer);
+    bool ok =
+        verify_hash_and_signature(resp, hash, nonce, store) && get_signer_name(resp, s.signer);
     ERR_clear_error();
-    if (!good)
+    if (!ok)
         return sl_fail(err, SL_E_REFUSED,
                        _("the timestamp has no valid signature from a trusted authority: that "
                          "authority's root certificate is missing, or the timestamp is forged"));
@@ -204,7 +207,7 @@ sl_rc sl_stamp_check(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES],
 /* ---- replies that a stranger hands over ---- */
 
 /* The certificate that the only signature names, which `resp` owns; or NULL. */
-static X509 *signing_certificate(TS_RESP *resp)
+static X509 *get_signing_certificate(TS_RESP *resp)
 {
     PKCS7 *token = resp != NULL ? TS_RESP_get_token(resp) : NULL;
     STACK_OF(X509) *signers = token != NULL ? PKCS7_get0_signers(token, NULL, 0) : NULL;
@@ -214,13 +217,13 @@ static X509 *signing_certificate(TS_RESP *resp)
     return signer;
 }
 
-static bool print_name(const X509_NAME *name, char ret[SL_STAMP_SUBJECT_TEXT])
+static bool format_x509_name(const X509_NAME *name, char ret[SL_TIMESTAMP_SUBJECT_TEXT])
 {
     AUTO(bio) BIO *out = BIO_new(BIO_s_mem());
 
     if (out == NULL || X509_NAME_print_ex(out, name, 0, XN_FLAG_RFC2253) < 0)
         return false;
-    const int len = BIO_read(out, ret, SL_STAMP_SUBJECT_TEXT - 1);
+    const int len = BIO_read(out, ret, SL_TIMESTAMP_SUBJECT_TEXT - 1);
     ret[len > 0 ? len : 0] = '\0';
     return true;
 }
@@ -246,24 +249,26 @@ static bool hash_organization(const X509_NAME *name, uint8_t ret[SL_SHA256_BYTES
     return len > 0;
 }
 
-bool sl_stamp_signer_of(struct sl_view reply, struct sl_stamp_signer *ret)
+bool sl_timestamp_get_signer(struct sl_view reply, struct sl_timestamp_signer *ret)
 {
     time_t when = 0;
     AUTO(resp) TS_RESP *resp = parse_reply(reply, &when);
-    const X509 *signer = signing_certificate(resp);
-    char issuer[SL_STAMP_SUBJECT_TEXT];
+    const X509 *signer = get_signing_certificate(resp);
+    char issuer[SL_TIMESTAMP_SUBJECT_TEXT];
 
-    const bool good = signer != NULL && print_name(X509_get_subject_name(signer), ret->subject) &&
-                      print_name(X509_get_issuer_name(signer), issuer) &&
-                      hash_organization(X509_get_subject_name(signer), ret->organization) &&
-                      X509_pubkey_digest(signer, EVP_sha256(), ret->key, NULL) == 1;
-    if (good)
+    const bool ok = signer != NULL &&
+                    format_x509_name(X509_get_subject_name(signer), ret->subject) &&
+                    format_x509_name(X509_get_issuer_name(signer), issuer) &&
+                    hash_organization(X509_get_subject_name(signer), ret->organization) &&
+                    X509_pubkey_digest(signer, EVP_sha256(), ret->key, NULL) == 1;
+    if (ok)
         sl_sha256_of(sl_view_of(issuer), ret->issuer);
     ERR_clear_error();
-    return good;
+    return ok;
 }
 
-bool sl_stamp_same_authority(const struct sl_stamp_signer *a, const struct sl_stamp_signer *b)
+bool sl_timestamp_is_same_authority(const struct sl_timestamp_signer *a,
+                                    const struct sl_timestamp_signer *b)
 {
     return memcmp(a->organization, b->organization, sizeof a->organization) == 0 ||
            memcmp(a->issuer, b->issuer, sizeof a->issuer) == 0 ||
@@ -272,7 +277,7 @@ bool sl_stamp_same_authority(const struct sl_stamp_signer *a, const struct sl_st
 
 /* ---- the two halves ---- */
 
-static bool is_for(TS_RESP *resp, const uint8_t hash[SL_SHA256_BYTES])
+static bool is_reply_for_hash(TS_RESP *resp, const uint8_t hash[SL_SHA256_BYTES])
 {
     AUTO(req) TS_REQ *req = make_request(hash, NULL);
     AUTO(verify) TS_VERIFY_CTX *ctx = req != NULL ? TS_REQ_to_TS_VERIFY_CTX(req, NULL) : NULL;
@@ -280,26 +285,25 @@ static bool is_for(TS_RESP *resp, const uint8_t hash[SL_SHA256_BYTES])
     return ctx != NULL && TS_RESP_verify_response(ctx, resp) == 1;
 }
 
-sl_rc sl_stamp_claim(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES],
-                     struct sl_stamp *ret, struct sl_err *err)
+sl_rc sl_timestamp_read_claimed_time(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES],
+                                     struct sl_timestamp *ret, struct sl_err *err)
 {
-    struct sl_stamp s = { 0 };
+    struct sl_timestamp s = { 0 };
     time_t when = 0;
     AUTO(resp) TS_RESP *resp = parse_reply(reply, &when);
 
-    bool good =
-        resp != NULL && is_for(resp, hash) &&
-        PKCS7_verify(TS_RESP_get_token(resp), NULL, NULL, NULL, NULL, PKCS7_NOVERIFY) == 1 &&
-        name_signer(resp, s.signer);
+    bool ok = resp != NULL && is_reply_for_hash(resp, hash) &&
+              PKCS7_verify(TS_RESP_get_token(resp), NULL, NULL, NULL, NULL, PKCS7_NOVERIFY) == 1 &&
+              get_signer_name(resp, s.signer);
     ERR_clear_error();
-    if (!good)
+    if (!ok)
         return sl_fail(err, SL_E_BROKEN, _("this is not a valid reply from a timestamp authority"));
     s.time = when;
     *ret = s;
     return SL_OK;
 }
 
-static sl_rc put_pem(X509 *certificate, struct sl_buf *out, struct sl_err *err)
+static sl_rc append_certificate_pem(X509 *certificate, struct sl_buf *out, struct sl_err *err)
 {
     AUTO(bio) BIO *pem = BIO_new(BIO_s_mem());
     char *text = NULL;
@@ -311,10 +315,10 @@ static sl_rc put_pem(X509 *certificate, struct sl_buf *out, struct sl_err *err)
 }
 
 /* The root belongs to `ctx`. NULL: there is none. */
-static X509 *find_root(TS_RESP *resp, time_t when, X509_STORE *store, X509_STORE_CTX *ctx)
+static X509 *find_trusted_root(TS_RESP *resp, time_t when, X509_STORE *store, X509_STORE_CTX *ctx)
 {
     PKCS7 *token = TS_RESP_get_token(resp);
-    X509 *signer = signing_certificate(resp);
+    X509 *signer = get_signing_certificate(resp);
 
     if (signer == NULL || X509_STORE_CTX_init(ctx, store, signer, token->d.sign->cert) != 1 ||
         X509_STORE_CTX_set_purpose(ctx, X509_PURPOSE_TIMESTAMP_SIGN) != 1)
@@ -326,8 +330,8 @@ static X509 *find_root(TS_RESP *resp, time_t when, X509_STORE *store, X509_STORE
     return sk_X509_value(chain, sk_X509_num(chain) - 1);
 }
 
-sl_rc sl_stamp_root(struct sl_view reply, struct sl_view roots, bool system, struct sl_buf *out,
-                    struct sl_err *err)
+sl_rc sl_timestamp_export_root(struct sl_view reply, struct sl_view roots, bool use_system_roots,
+                               struct sl_buf *out, struct sl_err *err)
 {
     time_t when = 0;
     AUTO(resp) TS_RESP *resp = parse_reply(reply, &when);
@@ -337,30 +341,30 @@ sl_rc sl_stamp_root(struct sl_view reply, struct sl_view roots, bool system, str
 
     if (store == NULL || ctx == NULL)
         return sl_fail_memory(err);
-    if (resp != NULL && (!system || X509_STORE_set_default_paths(store) == 1) &&
-        add_roots(store, roots))
-        root = find_root(resp, when, store, ctx);
+    if (resp != NULL && (!use_system_roots || X509_STORE_set_default_paths(store) == 1) &&
+        add_root_certificates(store, roots))
+        root = find_trusted_root(resp, when, store, ctx);
     ERR_clear_error();
     if (root == NULL)
         return sl_fail(err, SL_E_REFUSED,
                        _("the timestamp cannot be verified: its signer's certificate is not from a "
                          "trusted authority"));
-    return put_pem(root, out, err);
+    return append_certificate_pem(root, out, err);
 }
 
-sl_rc sl_stamp_roots_copy(struct sl_view pem, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_timestamp_copy_roots(struct sl_view pem, struct sl_buf *out, struct sl_err *err)
 {
     AUTO(bio) BIO *in = pem.len > 0 ? BIO_new_mem_buf(pem.at, (int)pem.len) : NULL;
-    const size_t before = out->len;
+    const size_t old_len = out->len;
 
     while (in != NULL) {
         AUTO(x509) X509 *root = PEM_read_bio_X509(in, NULL, NULL, NULL);
         if (root == NULL)
             break;
-        SL_TRY(put_pem(root, out, err));
+        SL_TRY(append_certificate_pem(root, out, err));
     }
     ERR_clear_error();
-    if (out->len == before)
+    if (out->len == old_len)
         return sl_fail(err, SL_E_USAGE,
                        _("the timestamp authority's root certificate is not in PEM format"));
     return SL_OK;

@@ -14,30 +14,31 @@
 #define WORD_BITS 11u
 
 _Static_assert(1u << WORD_BITS == SL_WORD_COUNT, "bits of a word");
-_Static_assert(SL_WORDS_SPOKEN *(SL_WORD_LETTERS + 1) <= SL_WORDS_BYTES, "room for six words");
+_Static_assert(SL_VERIFICATION_CODE_WORDS *(SL_WORD_LETTERS + 1) <= SL_VERIFICATION_CODE_BYTES,
+               "room for six words");
 
-const char *sl_word(unsigned index)
+const char *sl_bip39_get_word(unsigned index)
 {
     assert(index < SL_WORD_COUNT);
     return sl_word_list[index];
 }
 
-/* Eleven bits of `hash` from bit `from` on, most significant first. */
-static unsigned bits_at(const uint8_t *hash, unsigned from)
+/* Eleven bits of `hash` from bit `first_bit` on, most significant first. */
+static unsigned extract_word_index(const uint8_t *hash, unsigned first_bit)
 {
     unsigned value = 0;
 
-    for (unsigned bit = from; bit < from + WORD_BITS; bit++)
+    for (unsigned bit = first_bit; bit < first_bit + WORD_BITS; bit++)
         value = value << 1 | (hash[bit / 8] >> (7 - bit % 8) & 1u);
     return value;
 }
 
-static void say(const uint8_t *bits, char ret[SL_WORDS_BYTES])
+static void encode_bits_as_words(const uint8_t *bits, char ret[SL_VERIFICATION_CODE_BYTES])
 {
     size_t used = 0;
 
-    for (unsigned i = 0; i < SL_WORDS_SPOKEN; i++) {
-        const char *word = sl_word(bits_at(bits, i * WORD_BITS));
+    for (unsigned i = 0; i < SL_VERIFICATION_CODE_WORDS; i++) {
+        const char *word = sl_bip39_get_word(extract_word_index(bits, i * WORD_BITS));
         size_t letters = strlen(word);
         if (i > 0)
             ret[used++] = ' ';
@@ -47,22 +48,23 @@ static void say(const uint8_t *bits, char ret[SL_WORDS_BYTES])
     ret[used] = '\0';
 }
 
-void sl_words_of(const char *what, struct sl_view bytes, char ret[SL_WORDS_BYTES])
+void sl_verification_code_compute(const char *type, struct sl_view bytes,
+                                  char ret[SL_VERIFICATION_CODE_BYTES])
 {
     uint8_t hash[SL_SHA256_BYTES];
     struct sl_view pieces[] = { { (const uint8_t *)PURPOSE, sizeof PURPOSE },
-                                { (const uint8_t *)what, strlen(what) + 1 },
+                                { (const uint8_t *)type, strlen(type) + 1 },
                                 bytes };
 
     sl_sha256_of_pieces(pieces, 3, hash);
-    say(hash, ret);
+    encode_bits_as_words(hash, ret);
 }
 
-void sl_words_draw(char ret[SL_WORDS_BYTES])
+void sl_bip39_generate_passphrase(char ret[SL_VERIFICATION_CODE_BYTES])
 {
-    uint8_t bits[(SL_WORDS_SPOKEN * WORD_BITS + 7) / 8];
+    uint8_t bits[(SL_VERIFICATION_CODE_WORDS * WORD_BITS + 7) / 8];
 
-    sl_random(bits, sizeof bits);
-    say(bits, ret);
+    sl_random_bytes(bits, sizeof bits);
+    encode_bits_as_words(bits, ret);
     sl_wipe(bits, sizeof bits);
 }

@@ -8,15 +8,16 @@
 
 #include "base/bytes.h"
 
-#define SL_WORD_COUNT   2048u
-#define SL_WORDS_SPOKEN 6u
-#define SL_WORDS_BYTES  64u /* six times 3 to 8 letters, spaces and a NUL */
+#define SL_WORD_COUNT              2048u
+#define SL_VERIFICATION_CODE_WORDS 6u
+#define SL_VERIFICATION_CODE_BYTES 64u /* six times 3 to 8 letters, spaces and a NUL */
 
 /* Returns word number `index` (below SL_WORD_COUNT) in lower case. */
-const char *sl_word(unsigned index);
+const char *sl_bip39_get_word(unsigned index);
 /* Computes a verification code: the first 66 bits, most significant first, of the SHA-256 of
- * "safelight/1 words", a zero byte, `what` ("card", "invitation", "request", "key"), a zero byte
+ * "safelight/1 words", a zero byte, `type` ("card", "invitation", "request", "key"), a zero byte
  * and `bytes`. */
-void sl_words_of(const char *what, struct sl_view bytes, char ret[SL_WORDS_BYTES]);
+void sl_verification_code_compute(const char *type, struct sl_view bytes,
+                                  char ret[SL_VERIFICATION_CODE_BYTES]);
 /* Generates an unguessable passphrase of six random words. The caller wipes *ret. */
-void sl_words_draw(char ret[SL_WORDS_BYTES]);
+void sl_bip39_generate_passphrase(char ret[SL_VERIFICATION_CODE_BYTES]);

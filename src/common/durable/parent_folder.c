@@ -17,36 +17,38 @@
 
 #define FOLDER_FLAGS (O_RDONLY | O_DIRECTORY | O_NOFOLLOW)
 #define NAMES_MAX    300u /* that are looked at in one folder: a fan, and a few beside it */
-#define KNOWN_TRIES  16u
+#define PROBES_MAX   16u
 
-int sl_place_dir(const struct sl_place *p)
+int sl_durable_parent_fd(const struct sl_durable_parent *parent)
 {
-    return p->opened >= 0 ? p->opened : p->shelf->dir;
+    return parent->fd >= 0 ? parent->fd : parent->store->dir;
 }
 
-void sl_place_clear(struct sl_place *p)
+void sl_durable_parent_clear(struct sl_durable_parent *parent)
 {
-    if (p->shelf == NULL)
+    if (parent->store == NULL)
         return;
-    struct sl_fd fd = { p->shelf->os, p->opened };
+    struct sl_fd fd = { parent->store->os, parent->fd };
     sl_fd_clear(&fd);
-    p->opened = -1;
+    parent->fd = -1;
 }
 
-static sl_rc folder_trouble(const struct sl_shelf *s, const char *path, size_t len,
-                            struct sl_err *err)
+static sl_rc fail_unusable_folder(const struct sl_filestore *store, const char *path, size_t len,
+                                  struct sl_err *err)
 {
     if (errno == ELOOP || errno == ENOTDIR)
         return sl_fail(err, SL_E_REFUSED, _("'%.*s' is a link or a file, not a folder"), (int)len,
                        path);
-    return sl_shelf_shut(s, sl_fail_errno(err, _("cannot use folder '%.*s'"), (int)len, path), err);
+    return sl_durable_explain_eacces(
+        store, sl_fail_errno(err, _("cannot use folder '%.*s'"), (int)len, path), err);
 }
 
-sl_rc sl_place_sync(const struct sl_place *p, const char *name, struct sl_err *err)
+sl_rc sl_durable_parent_sync(const struct sl_durable_parent *parent, const char *name,
+                             struct sl_err *err)
 {
-    const struct sl_os *os = p->shelf->os;
+    const struct sl_os *os = parent->store->os;
 
-    if (os->fsync(os->self, sl_place_dir(p)) != 0)
+    if (os->fsync(os->self, sl_durable_parent_fd(parent)) != 0)
         return sl_fail_errno(err,
                              _("cannot flush the folder that holds '%s' to disk, so a power cut "
                                "could lose that file"),
@@ -54,7 +56,7 @@ sl_rc sl_place_sync(const struct sl_place *p, const char *name, struct sl_err *e
     return SL_OK;
 }
 
-static uint32_t hash_of(const char *path, size_t len)
+static uint32_t hash_path(const char *path, size_t len)
 {
     uint32_t hash = 2166136261u; /* FNV-1a */
 
@@ -63,65 +65,68 @@ static uint32_t hash_of(const char *path, size_t len)
     return hash;
 }
 
-static bool is_known(struct sl_shelf *s, const char *path, size_t len)
+static bool is_folder_synced(struct sl_filestore *store, const char *path, size_t len)
 {
-    uint32_t hash = hash_of(path, len);
+    uint32_t hash = hash_path(path, len);
 
-    for (uint32_t i = 0; i < KNOWN_TRIES; i++) {
-        const char *at = __atomic_load_n(&s->known[(hash + i) % SHELF_KNOWN], __ATOMIC_ACQUIRE);
-        if (at != NULL && strlen(at) == len && memcmp(at, path, len) == 0)
+    for (uint32_t i = 0; i < PROBES_MAX; i++) {
+        const char *cached = __atomic_load_n(
+            &store->synced_folders[(hash + i) % FILESTORE_SYNCED_MAX], __ATOMIC_ACQUIRE);
+        if (cached != NULL && strlen(cached) == len && memcmp(cached, path, len) == 0)
             return true;
     }
     return false;
 }
 
 /* Where there is no room for it, or no memory, it is synced again. */
-static void remember(struct sl_shelf *s, const char *path, size_t len)
+static void mark_folder_synced(struct sl_filestore *store, const char *path, size_t len)
 {
-    char *copy = is_known(s, path, len) ? NULL : strndup(path, len);
-    uint32_t hash = hash_of(path, len);
+    char *copy = is_folder_synced(store, path, len) ? NULL : strndup(path, len);
+    uint32_t hash = hash_path(path, len);
 
-    for (uint32_t i = 0; i < KNOWN_TRIES && copy != NULL; i++) {
-        char *none = NULL;
-        if (__atomic_compare_exchange_n(&s->known[(hash + i) % SHELF_KNOWN], &none, copy, false,
-                                        __ATOMIC_RELEASE, __ATOMIC_RELAXED))
+    for (uint32_t i = 0; i < PROBES_MAX && copy != NULL; i++) {
+        char *expected = NULL;
+        if (__atomic_compare_exchange_n(&store->synced_folders[(hash + i) % FILESTORE_SYNCED_MAX],
+                                        &expected, copy, false, __ATOMIC_RELEASE, __ATOMIC_RELAXED))
             copy = NULL;
     }
     free(copy);
 }
 
 /* `name` in the folder path[0..len), which ends with a slash where it is not the shelf's own. */
-static void remember_inner(struct sl_shelf *s, const char *path, size_t len, const char *name)
+static void mark_subfolder_synced(struct sl_filestore *store, const char *path, size_t len,
+                                  const char *name)
 {
-    char inner[SL_PATH_MAX];
-    int all = snprintf(inner, sizeof inner, "%.*s%s", (int)len, path, name);
+    char subfolder[SL_PATH_MAX];
+    int total_len = snprintf(subfolder, sizeof subfolder, "%.*s%s", (int)len, path, name);
 
-    if (all > 0 && (size_t)all < sizeof inner)
-        remember(s, inner, (size_t)all);
+    if (total_len > 0 && (size_t)total_len < sizeof subfolder)
+        mark_folder_synced(store, subfolder, (size_t)total_len);
 }
 
-void sl_place_forget(struct sl_shelf *s)
+void sl_durable_free_folder_cache(struct sl_filestore *store)
 {
-    for (size_t i = 0; i < SHELF_KNOWN; i++)
-        free(s->known[i]);
+    for (size_t i = 0; i < FILESTORE_SYNCED_MAX; i++)
+        free(store->synced_folders[i]);
 }
 
 /* Open the folder `path[0..len)` as it stands. -1 with errno. */
-static int open_folder(const struct sl_shelf *s, int from, const char *path, size_t len)
+static int open_folder(const struct sl_filestore *store, int dir, const char *path, size_t len)
 {
     char text[SL_PATH_MAX];
 
     assert(len < sizeof text);
     memcpy(text, path, len);
     text[len] = '\0';
-    return s->os->open(s->os->self, from, text, FOLDER_FLAGS, 0, SHELF_INSIDE);
+    return store->os->open(store->os->self, dir, text, FOLDER_FLAGS, 0, FILESTORE_RESOLVE_FLAGS);
 }
 
 /* -1, with errno: the folder cannot be read. */
-static ssize_t list_names(const struct sl_place *at, struct sl_os_entry *ret)
+static ssize_t list_folder_entries(const struct sl_durable_parent *parent, struct sl_os_entry *ret)
 {
-    const struct sl_os *os = at->shelf->os;
-    SL_AUTO_FD dir = { os, os->open(os->self, sl_place_dir(at), ".", FOLDER_FLAGS, 0, 0) };
+    const struct sl_os *os = parent->store->os;
+    SL_AUTO_FD dir = { os,
+                       os->open(os->self, sl_durable_parent_fd(parent), ".", FOLDER_FLAGS, 0, 0) };
     size_t count = 0;
     ssize_t got = 0;
 
@@ -135,26 +140,27 @@ static ssize_t list_names(const struct sl_place *at, struct sl_os_entry *ret)
 
 /* The folder `name` stood there: whoever made it may not have come to sync the one above,
  * path[0..len). Every folder that stood there before this sync is durable with it. */
-static sl_rc sync_standing(struct sl_shelf *s, const struct sl_place *at, const char *path,
-                           size_t len, const char *name, struct sl_err *err)
+static sl_rc sync_existing_subfolders(struct sl_filestore *store,
+                                      const struct sl_durable_parent *parent, const char *path,
+                                      size_t len, const char *name, struct sl_err *err)
 {
     struct sl_os_entry *names = calloc(NAMES_MAX, sizeof *names);
-    ssize_t count = names != NULL ? list_names(at, names) : 0;
+    ssize_t count = names != NULL ? list_folder_entries(parent, names) : 0;
 
-    sl_rc rc =
-        count < 0 ? folder_trouble(s, name, strlen(name), err) : sl_place_sync(at, name, err);
+    sl_rc rc = count < 0 ? fail_unusable_folder(store, name, strlen(name), err)
+                         : sl_durable_parent_sync(parent, name, err);
     for (ssize_t i = 0; i < count && rc == SL_OK; i++)
         if (names[i].type == DT_DIR)
-            remember_inner(s, path, len, names[i].name);
+            mark_subfolder_synced(store, path, len, names[i].name);
     free(names);
     return rc;
 }
 
 /* Go from the folder path[0..from) to path[0..to), making it where it is missing. */
-static sl_rc step_in(struct sl_shelf *s, struct sl_place *at, const char *path, size_t from,
-                     size_t to, struct sl_err *err)
+static sl_rc enter_or_create_subfolder(struct sl_filestore *store, struct sl_durable_parent *parent,
+                                       const char *path, size_t from, size_t to, struct sl_err *err)
 {
-    const struct sl_os *os = s->os;
+    const struct sl_os *os = store->os;
     char name[SL_NAME_MAX + 1];
     sl_rc rc = SL_OK;
     int fd = -1;
@@ -162,79 +168,84 @@ static sl_rc step_in(struct sl_shelf *s, struct sl_place *at, const char *path, 
     assert(to > from && to - from <= SL_NAME_MAX);
     memcpy(name, path + from, to - from);
     name[to - from] = '\0';
-    if (is_known(s, path, to)) {
-        fd = open_folder(s, sl_place_dir(at), name, to - from);
+    if (is_folder_synced(store, path, to)) {
+        fd = open_folder(store, sl_durable_parent_fd(parent), name, to - from);
         if (fd < 0 && errno != ENOENT) /* somebody took it away */
-            return folder_trouble(s, name, to - from, err);
+            return fail_unusable_folder(store, name, to - from, err);
     }
     if (fd < 0) {
-        bool stood = os->mkdirat(os->self, sl_place_dir(at), name, 0700) != 0;
-        if (stood && errno != EEXIST)
-            return folder_trouble(s, name, to - from, err);
-        fd = open_folder(s, sl_place_dir(at), name, to - from);
+        bool existed = os->mkdirat(os->self, sl_durable_parent_fd(parent), name, 0700) != 0;
+        if (existed && errno != EEXIST)
+            return fail_unusable_folder(store, name, to - from, err);
+        fd = open_folder(store, sl_durable_parent_fd(parent), name, to - from);
         if (fd < 0)
-            return folder_trouble(s, name, to - from, err);
-        rc = stood ? sync_standing(s, at, path, from, name, err) : sl_place_sync(at, name, err);
+            return fail_unusable_folder(store, name, to - from, err);
+        rc = existed ? sync_existing_subfolders(store, parent, path, from, name, err)
+                     : sl_durable_parent_sync(parent, name, err);
     }
-    sl_place_clear(at);
-    at->opened = fd;
+    sl_durable_parent_clear(parent);
+    parent->fd = fd;
     if (rc == SL_OK)
-        remember(s, path, to);
+        mark_folder_synced(store, path, to);
     return rc;
 }
 
-static sl_rc make_folder(struct sl_shelf *s, struct sl_place *at, const char *path, size_t len,
-                         struct sl_err *err)
+static sl_rc create_folder_path(struct sl_filestore *store, struct sl_durable_parent *parent,
+                                const char *path, size_t len, struct sl_err *err)
 {
     for (size_t from = 0; from < len;) {
         size_t to = from + strcspn(path + from, "/");
-        SL_TRY(step_in(s, at, path, from, to, err));
+        SL_TRY(enter_or_create_subfolder(store, parent, path, from, to, err));
         from = to + 1;
     }
     return SL_OK;
 }
 
-sl_rc sl_place_find(struct sl_shelf *s, const char *path, bool make, struct sl_place *ret,
-                    struct sl_err *err)
+sl_rc sl_durable_parent_open(struct sl_filestore *store, const char *path, bool create,
+                             struct sl_durable_parent *ret, struct sl_err *err)
 {
     const char *slash = strrchr(path, '/');
     size_t len = slash != NULL ? (size_t)(slash - path) : 0;
 
-    *ret = (struct sl_place){ .shelf = s, .opened = -1, .leaf = slash != NULL ? slash + 1 : path };
-    assert(ret->leaf[0] != '\0' && path[0] != '/');
+    *ret = (struct sl_durable_parent){ .store = store,
+                                       .fd = -1,
+                                       .name = slash != NULL ? slash + 1 : path };
+    assert(ret->name[0] != '\0' && path[0] != '/');
     if (len == 0)
         return SL_OK;
-    if (!make || is_known(s, path, len)) {
-        ret->opened = open_folder(s, s->dir, path, len);
-        if (ret->opened >= 0)
+    if (!create || is_folder_synced(store, path, len)) {
+        ret->fd = open_folder(store, store->dir, path, len);
+        if (ret->fd >= 0)
             return SL_OK;
-        if (!make || errno != ENOENT)
-            return folder_trouble(s, path, len, err);
+        if (!create || errno != ENOENT)
+            return fail_unusable_folder(store, path, len, err);
     }
-    return make_folder(s, ret, path, len, err);
+    return create_folder_path(store, ret, path, len, err);
 }
 
-sl_rc sl_shelf_make_folder(struct sl_shelf *s, const char *path, struct sl_err *err)
+sl_rc sl_filestore_make_folder(struct sl_filestore *store, const char *path, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(place) at = { .shelf = s, .opened = -1 };
+    SL_AUTO_CLEAR(durable_parent) parent = { .store = store, .fd = -1 };
 
-    return make_folder(s, &at, path, strlen(path), err);
+    return create_folder_path(store, &parent, path, strlen(path), err);
 }
 
-sl_rc sl_shelf_make_folders(struct sl_shelf *s, const char *path, const char *const *names,
-                            size_t count, struct sl_err *err)
+sl_rc sl_filestore_make_folders(struct sl_filestore *store, const char *path,
+                                const char *const *names, size_t count, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(place) at = { .shelf = s, .opened = -1 };
-    char above[SL_PATH_MAX];
+    SL_AUTO_CLEAR(durable_parent) parent = { .store = store, .fd = -1 };
+    char prefix[SL_PATH_MAX];
 
-    int len = snprintf(above, sizeof above, "%s/", path);
-    assert(count > 0 && len > 0 && (size_t)len < sizeof above);
-    SL_TRY(make_folder(s, &at, path, strlen(path), err));
+    int len = snprintf(prefix, sizeof prefix, "%s/", path);
+    assert(count > 0 && len > 0 && (size_t)len < sizeof prefix);
+    SL_TRY(create_folder_path(store, &parent, path, strlen(path), err));
     for (size_t i = 0; i < count; i++)
-        if (s->os->mkdirat(s->os->self, sl_place_dir(&at), names[i], 0700) != 0 && errno != EEXIST)
-            return folder_trouble(s, names[i], strlen(names[i]), err);
-    SL_TRY(sl_place_sync(&at, names[0], err));
+        if (store->os->mkdirat(store->os->self, sl_durable_parent_fd(&parent), names[i], 0700) !=
+                0 &&
+            errno != EEXIST)
+            return fail_unusable_folder(store, names[i], strlen(names[i]), err);
+    SL_TRY(sl_durable_parent_sync(&parent, names[0], err));
     for (size_t i = 0; i < count; i++)
-        remember_inner(s, above, (size_t)len, names[i]);
+        mark_subfolder_synced(store, prefix, (size_t)len, names[i]);
     return SL_OK;
 }

@@ -12,9 +12,9 @@
 #include "base/message.h"
 #include "durable/internal.h"
 
-#define ENTRIES_ONCE 64u
+#define ENTRIES_PER_READ 64u
 
-uint64_t sl_pieces_bytes(const struct sl_view *pieces, size_t count)
+uint64_t sl_pieces_total_bytes(const struct sl_view *pieces, size_t count)
 {
     uint64_t sum = 0;
 
@@ -23,54 +23,57 @@ uint64_t sl_pieces_bytes(const struct sl_view *pieces, size_t count)
     return sum;
 }
 
-bool sl_pieces_have(const struct sl_view *pieces, size_t count, uint64_t at, struct sl_view bytes)
+bool sl_pieces_match_at(const struct sl_view *pieces, size_t count, uint64_t offset,
+                        struct sl_view bytes)
 {
     for (size_t i = 0; i < count && bytes.len > 0; i++) {
-        if (at >= pieces[i].len) {
-            at -= pieces[i].len;
+        if (offset >= pieces[i].len) {
+            offset -= pieces[i].len;
             continue;
         }
-        size_t len = pieces[i].len - (size_t)at;
+        size_t len = pieces[i].len - (size_t)offset;
         if (len > bytes.len)
             len = bytes.len;
-        if (memcmp(pieces[i].at + at, bytes.at, len) != 0)
+        if (memcmp(pieces[i].at + offset, bytes.at, len) != 0)
             return false;
         bytes.at += len;
         bytes.len -= len;
-        at = 0;
+        offset = 0;
     }
     return bytes.len == 0;
 }
 
-int sl_pieces_stand(const struct sl_os *os, int fd, const struct sl_view *pieces, size_t count,
-                    struct sl_pages room)
+int sl_pieces_match_file(const struct sl_os *os, int fd, const struct sl_view *pieces, size_t count,
+                         struct sl_aligned_memory buffer)
 {
-    uint64_t bytes = sl_pieces_bytes(pieces, count);
+    uint64_t bytes = sl_pieces_total_bytes(pieces, count);
 
-    for (uint64_t at = 0; at < bytes; at += room.bytes) {
-        size_t want = bytes - at < room.bytes ? (size_t)(bytes - at) : room.bytes;
-        ssize_t got = sl_os_pread_all(os, fd, room.at, want, (off_t)at);
+    for (uint64_t offset = 0; offset < bytes; offset += buffer.bytes) {
+        size_t want = bytes - offset < buffer.bytes ? (size_t)(bytes - offset) : buffer.bytes;
+        ssize_t got = sl_os_pread_all(os, fd, buffer.at, want, (off_t)offset);
         if (got < 0)
             return -1;
         if ((size_t)got != want ||
-            !sl_pieces_have(pieces, count, at, (struct sl_view){ room.at, want }))
+            !sl_pieces_match_at(pieces, count, offset, (struct sl_view){ buffer.at, want }))
             return 0;
     }
     return 1;
 }
 
-sl_rc sl_shelf_open(const struct sl_shelf *s, const char *path, int flags, uint64_t *bytes,
-                    int *ret, struct sl_err *err)
+sl_rc sl_filestore_open_file(const struct sl_filestore *store, const char *path, int flags,
+                             uint64_t *bytes, int *ret, struct sl_err *err)
 {
-    const struct sl_os *os = s->os;
+    const struct sl_os *os = store->os;
     struct stat st;
-    int want = O_RDONLY | O_NOFOLLOW | O_NONBLOCK | flags; /* a pipe must not make us wait */
-    SL_AUTO_FD f = { os, os->open(os->self, s->dir, path, want, 0, SHELF_INSIDE) };
+    int open_flags = O_RDONLY | O_NOFOLLOW | O_NONBLOCK | flags; /* a pipe must not make us wait */
+    SL_AUTO_FD f = { os,
+                     os->open(os->self, store->dir, path, open_flags, 0, FILESTORE_RESOLVE_FLAGS) };
 
     if (f.fd < 0 && (errno == ELOOP || errno == ENOTDIR || errno == EXDEV || errno == ENXIO))
         return sl_fail(err, SL_E_REFUSED, _("'%s' is not a regular file"), path);
     if (f.fd < 0)
-        return sl_shelf_shut(s, sl_fail_errno(err, _("cannot open '%s'"), path), err);
+        return sl_durable_explain_eacces(store, sl_fail_errno(err, _("cannot open '%s'"), path),
+                                         err);
     if (os->fstat(os->self, f.fd, &st) != 0)
         return sl_fail_errno(err, _("cannot get information about '%s'"), path);
     if (!S_ISREG(st.st_mode))
@@ -81,17 +84,18 @@ sl_rc sl_shelf_open(const struct sl_shelf *s, const char *path, int flags, uint6
     return SL_OK;
 }
 
-sl_rc sl_shelf_bytes(const struct sl_shelf *s, const char *path, uint64_t *ret, struct sl_err *err)
+sl_rc sl_filestore_file_size(const struct sl_filestore *store, const char *path, uint64_t *ret,
+                             struct sl_err *err)
 {
-    SL_AUTO_FD f = { s->os, -1 };
+    SL_AUTO_FD f = { store->os, -1 };
 
-    return sl_shelf_open(s, path, 0, ret, &f.fd, err);
+    return sl_filestore_open_file(store, path, 0, ret, &f.fd, err);
 }
 
-static sl_rc read_all(const struct sl_shelf *s, int fd, const char *path, uint8_t *to, size_t count,
-                      struct sl_err *err)
+static sl_rc read_exactly(const struct sl_filestore *store, int fd, const char *path, uint8_t *to,
+                          size_t count, struct sl_err *err)
 {
-    ssize_t got = sl_os_pread_all(s->os, fd, to, count, 0);
+    ssize_t got = sl_os_pread_all(store->os, fd, to, count, 0);
 
     if (got < 0)
         return sl_fail_errno(err, _("cannot read '%s'"), path);
@@ -100,50 +104,51 @@ static sl_rc read_all(const struct sl_shelf *s, int fd, const char *path, uint8_
     return SL_OK;
 }
 
-sl_rc sl_shelf_read_into(const struct sl_shelf *s, const char *path, uint8_t *to, size_t count,
-                         struct sl_err *err)
+sl_rc sl_filestore_read_into(const struct sl_filestore *store, const char *path, uint8_t *to,
+                             size_t count, struct sl_err *err)
 {
-    SL_AUTO_FD f = { s->os, -1 };
+    SL_AUTO_FD f = { store->os, -1 };
     uint64_t bytes = 0;
 
-    SL_TRY(sl_shelf_open(s, path, 0, &bytes, &f.fd, err));
+    SL_TRY(sl_filestore_open_file(store, path, 0, &bytes, &f.fd, err));
     if (bytes != count)
         return sl_fail(err, SL_E_BROKEN, _("the file '%s' has the wrong size: %llu bytes, not %zu"),
                        path, (unsigned long long)bytes, count);
-    return read_all(s, f.fd, path, to, count, err);
+    return read_exactly(store, f.fd, path, to, count, err);
 }
 
-sl_rc sl_shelf_read(const struct sl_shelf *s, const char *path, struct sl_buf *ret,
-                    struct sl_err *err)
+sl_rc sl_filestore_read(const struct sl_filestore *store, const char *path, struct sl_buf *ret,
+                        struct sl_err *err)
 {
-    SL_AUTO_FD f = { s->os, -1 };
-    SL_AUTO_CLEAR(buf) all = sl_buf_upto(ret->limit);
+    SL_AUTO_FD f = { store->os, -1 };
+    SL_AUTO_CLEAR(buf) content = sl_buf_upto(ret->limit);
     uint64_t bytes = 0;
 
-    SL_TRY(sl_shelf_open(s, path, 0, &bytes, &f.fd, err));
+    SL_TRY(sl_filestore_open_file(store, path, 0, &bytes, &f.fd, err));
     if (bytes > ret->limit - ret->len)
         return sl_fail(err, SL_E_BROKEN,
                        _("the file '%s' is too large: %llu bytes, more than the limit of %zu"),
                        path, (unsigned long long)bytes, ret->limit - ret->len);
     if (bytes == 0)
         return SL_OK;
-    all.at = malloc((size_t)bytes);
-    if (all.at == NULL)
+    content.at = malloc((size_t)bytes);
+    if (content.at == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
                        (size_t)bytes);
-    all.cap = (size_t)bytes; /* so that clearing the buffer wipes it */
-    SL_TRY(read_all(s, f.fd, path, all.at, (size_t)bytes, err));
-    return sl_buf_put(ret, (struct sl_view){ all.at, (size_t)bytes }, err);
+    content.cap = (size_t)bytes; /* so that clearing the buffer wipes it */
+    SL_TRY(read_exactly(store, f.fd, path, content.at, (size_t)bytes, err));
+    return sl_buf_put(ret, (struct sl_view){ content.at, (size_t)bytes }, err);
 }
 
-sl_rc sl_shelf_list_open(const struct sl_shelf *s, const char *path, int *dir, sl_shelf_each each,
-                         void *who, struct sl_err *err)
+sl_rc sl_filestore_list_with_fd(const struct sl_filestore *store, const char *path, int *dir,
+                                sl_filestore_visit_fn visit, void *ctx, struct sl_err *err)
 {
-    const struct sl_os *os = s->os;
-    struct sl_os_entry entries[ENTRIES_ONCE];
-    const char *at = path[0] != '\0' ? path : ".";
+    const struct sl_os *os = store->os;
+    struct sl_os_entry entries[ENTRIES_PER_READ];
+    const char *folder = path[0] != '\0' ? path : ".";
     int flags = O_RDONLY | O_DIRECTORY | O_NOFOLLOW;
-    SL_AUTO_FD f = { os, os->open(os->self, s->dir, at, flags, 0, SHELF_INSIDE) };
+    SL_AUTO_FD f = { os,
+                     os->open(os->self, store->dir, folder, flags, 0, FILESTORE_RESOLVE_FLAGS) };
     ssize_t got = 0;
 
     if (f.fd < 0 && errno == ENOENT)
@@ -151,21 +156,22 @@ sl_rc sl_shelf_list_open(const struct sl_shelf *s, const char *path, int *dir, s
     if (f.fd < 0 && (errno == ELOOP || errno == ENOTDIR || errno == EXDEV))
         return sl_fail(err, SL_E_REFUSED, _("'%s' is a link or a file, not a folder"), path);
     if (f.fd < 0)
-        return sl_shelf_shut(s, sl_fail_errno(err, _("cannot open folder '%s'"), path), err);
+        return sl_durable_explain_eacces(
+            store, sl_fail_errno(err, _("cannot open folder '%s'"), path), err);
     *dir = f.fd;
-    while ((got = os->list(os->self, f.fd, entries, ENTRIES_ONCE)) > 0) {
+    while ((got = os->list(os->self, f.fd, entries, ENTRIES_PER_READ)) > 0) {
         for (ssize_t i = 0; i < got; i++)
-            SL_TRY(each(who, &entries[i], err));
+            SL_TRY(visit(ctx, &entries[i], err));
     }
     if (got < 0)
         return sl_fail_errno(err, _("cannot list folder '%s'"), path);
     return SL_OK;
 }
 
-sl_rc sl_shelf_list(const struct sl_shelf *s, const char *path, sl_shelf_each each, void *who,
-                    struct sl_err *err)
+sl_rc sl_filestore_list(const struct sl_filestore *store, const char *path,
+                        sl_filestore_visit_fn visit, void *ctx, struct sl_err *err)
 {
     int dir = -1;
 
-    return sl_shelf_list_open(s, path, &dir, each, who, err);
+    return sl_filestore_list_with_fd(store, path, &dir, visit, ctx, err);
 }

@@ -15,42 +15,45 @@
 #include "base/user_paths.h"
 #include "durable/internal.h"
 
-#define PIECES_ONCE   16u
-#define COMPARE_BYTES (64u << 10)
-#define DIRECT_MIN    (1u << 20) /* below it a copy costs less than waiting for the disk */
+#define PIECES_PER_WRITE 16u
+#define COMPARE_BYTES    (64u << 10)
+#define DIRECT_MIN       (1u << 20) /* below it a copy costs less than waiting for the disk */
 
-sl_rc sl_shelf_new(const struct sl_os *os, int dir, struct sl_shelf **ret, struct sl_err *err)
+sl_rc sl_filestore_new(const struct sl_os *os, int dir, struct sl_filestore **ret,
+                       struct sl_err *err)
 {
-    struct sl_shelf *s = calloc(1, sizeof *s);
+    struct sl_filestore *store = calloc(1, sizeof *store);
 
-    if (s == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), sizeof *s);
-    s->os = os;
-    s->dir = dir;
-    s->temp = -1;
-    *ret = s;
+    if (store == NULL)
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
+                       sizeof *store);
+    store->os = os;
+    store->dir = dir;
+    store->temp_dir = -1;
+    *ret = store;
     return SL_OK;
 }
 
-void sl_shelf_free(struct sl_shelf *s)
+void sl_filestore_free(struct sl_filestore *store)
 {
-    if (s == NULL)
+    if (store == NULL)
         return;
-    if (s->temp >= 0)
-        (void)s->os->close(s->os->self, s->temp);
-    (void)s->os->close(s->os->self, s->dir);
-    sl_place_forget(s);
-    free(s->lies_at);
-    free(s);
+    if (store->temp_dir >= 0)
+        (void)store->os->close(store->os->self, store->temp_dir);
+    (void)store->os->close(store->os->self, store->dir);
+    sl_durable_free_folder_cache(store);
+    free(store->display_path);
+    free(store);
 }
 
-void sl_shelf_lies_at(struct sl_shelf *s, const char *path)
+void sl_filestore_set_display_path(struct sl_filestore *store, const char *path)
 {
-    free(s->lies_at);
-    s->lies_at = strdup(path); /* without memory the failure is told as the system words it */
+    free(store->display_path);
+    /* without memory the failure is told as the system words it */
+    store->display_path = strdup(path);
 }
 
-sl_rc sl_shelf_is_shut(struct sl_err *err, const char *path)
+sl_rc sl_filestore_fail_access_denied(struct sl_err *err, const char *path)
 {
     if (sl_on_windows)
         return sl_fail(
@@ -63,28 +66,28 @@ sl_rc sl_shelf_is_shut(struct sl_err *err, const char *path)
                    "sudo chown -R \"$USER\"", path);
 }
 
-sl_rc sl_shelf_shut(const struct sl_shelf *s, sl_rc rc, struct sl_err *err)
+sl_rc sl_durable_explain_eacces(const struct sl_filestore *store, sl_rc rc, struct sl_err *err)
 {
-    const int why = errno;
+    const int saved_errno = errno;
 
-    if (why == EACCES && s->lies_at != NULL)
-        rc = sl_shelf_is_shut(err, s->lies_at);
-    errno = why;
+    if (saved_errno == EACCES && store->display_path != NULL)
+        rc = sl_filestore_fail_access_denied(err, store->display_path);
+    errno = saved_errno;
     return rc;
 }
 
-int sl_shelf_dir(const struct sl_shelf *s)
+int sl_filestore_dir_fd(const struct sl_filestore *store)
 {
-    return s->dir;
+    return store->dir;
 }
 
 /* Point `ret` at the pieces from offset `skip` of piece `first` on; returns how many it used. */
-static int aim(const struct sl_view *pieces, size_t count, size_t first, size_t skip,
-               struct iovec ret[PIECES_ONCE])
+static int build_iovecs(const struct sl_view *pieces, size_t count, size_t first, size_t skip,
+                        struct iovec ret[PIECES_PER_WRITE])
 {
     int used = 0;
 
-    for (size_t i = first; i < count && used < (int)PIECES_ONCE; i++, skip = 0) {
+    for (size_t i = first; i < count && used < (int)PIECES_PER_WRITE; i++, skip = 0) {
         const uint8_t *at = pieces[i].at + skip;
         memcpy(&ret[used].iov_base, &at, sizeof at); /* iovec has no const */
         ret[used++].iov_len = pieces[i].len - skip;
@@ -96,25 +99,26 @@ static int aim(const struct sl_view *pieces, size_t count, size_t first, size_t 
 static int write_pieces(const struct sl_os *os, int fd, const struct sl_view *pieces, size_t count)
 {
     size_t first = 0, skip = 0;
-    off_t at = 0;
+    off_t offset = 0;
 
     for (;;) {
-        struct iovec out[PIECES_ONCE];
+        struct iovec out[PIECES_PER_WRITE];
         while (first < count && skip == pieces[first].len) { /* empty pieces too */
             first++;
             skip = 0;
         }
         if (first == count)
             return 0;
-        ssize_t put = os->pwritev(os->self, fd, out, aim(pieces, count, first, skip, out), at);
-        if (put < 0)
+        ssize_t written =
+            os->pwritev(os->self, fd, out, build_iovecs(pieces, count, first, skip, out), offset);
+        if (written < 0)
             return -1;
-        if (put == 0) {
+        if (written == 0) {
             errno = EIO;
             return -1;
         }
-        at += put;
-        for (size_t left = (size_t)put; left > 0;) {
+        offset += written;
+        for (size_t left = (size_t)written; left > 0;) {
             size_t step = pieces[first].len - skip < left ? pieces[first].len - skip : left;
             skip += step;
             left -= step;
@@ -126,9 +130,10 @@ static int write_pieces(const struct sl_os *os, int fd, const struct sl_view *pi
     }
 }
 
-static bool can_go_direct(const struct sl_shelf *s, const struct sl_view *pieces, size_t count)
+static bool can_use_direct_io(const struct sl_filestore *store, const struct sl_view *pieces,
+                              size_t count)
 {
-    bool aligned = !s->buffered && sl_pieces_bytes(pieces, count) >= DIRECT_MIN;
+    bool aligned = !store->no_direct_io && sl_pieces_total_bytes(pieces, count) >= DIRECT_MIN;
 
     for (size_t i = 0; i < count && aligned; i++)
         aligned = ((uintptr_t)pieces[i].at | pieces[i].len) % SL_PAGE_BYTES == 0;
@@ -138,32 +143,33 @@ static bool can_go_direct(const struct sl_shelf *s, const struct sl_view *pieces
 /* What is large is written past the page cache: nobody reads it from there, and copying it there
  * costs a third of all that an offload does. False where that did not come about: the ordinary way
  * is left, and meets every trouble that is not only this one's. */
-static bool fill_directly(struct sl_shelf *s, const struct sl_view *pieces, size_t count,
-                          struct sl_temp *ret)
+static bool try_direct_write_to_temp(struct sl_filestore *store, const struct sl_view *pieces,
+                                     size_t count, struct sl_durable_temp *ret)
 {
-    SL_AUTO_CLEAR(temp) temp = { .fd = -1 };
+    SL_AUTO_CLEAR(durable_temp) temp = { .fd = -1 };
 
-    if (!can_go_direct(s, pieces, count))
+    if (!can_use_direct_io(store, pieces, count))
         return false;
-    if (sl_temp_new(s, O_DIRECT, &temp, NULL) != SL_OK ||
-        write_pieces(s->os, temp.fd, pieces, count) != 0) {
-        s->buffered = errno == EINVAL;
+    if (sl_durable_temp_new(store, O_DIRECT, &temp, NULL) != SL_OK ||
+        write_pieces(store->os, temp.fd, pieces, count) != 0) {
+        store->no_direct_io = errno == EINVAL;
         return false;
     }
     *ret = temp;
-    temp = (struct sl_temp){ .fd = -1 };
+    temp = (struct sl_durable_temp){ .fd = -1 };
     return true;
 }
 
-static sl_rc fill_temp(struct sl_shelf *s, const char *path, const struct sl_view *pieces,
-                       size_t count, struct sl_temp *ret, struct sl_err *err)
+static sl_rc write_and_sync_temp_file(struct sl_filestore *store, const char *path,
+                                      const struct sl_view *pieces, size_t count,
+                                      struct sl_durable_temp *ret, struct sl_err *err)
 {
-    if (!fill_directly(s, pieces, count, ret)) {
-        SL_TRY(sl_temp_new(s, 0, ret, err));
-        if (write_pieces(s->os, ret->fd, pieces, count) != 0)
+    if (!try_direct_write_to_temp(store, pieces, count, ret)) {
+        SL_TRY(sl_durable_temp_new(store, 0, ret, err));
+        if (write_pieces(store->os, ret->fd, pieces, count) != 0)
             return sl_fail_errno(err, _("cannot write '%s'"), path);
     }
-    if (s->os->fsync(s->os->self, ret->fd) != 0)
+    if (store->os->fsync(store->os->self, ret->fd) != 0)
         return sl_fail_errno(err, _("cannot flush '%s' to disk, so a power cut could lose it"),
                              path);
     return SL_OK;
@@ -171,68 +177,72 @@ static sl_rc fill_temp(struct sl_shelf *s, const char *path, const struct sl_vie
 
 /* Make sure that what stands under `path` has these bytes and is durable. SL_E_MISSING when
  * nothing stands there. It is synced again because whoever wrote it may not have come to that. */
-static sl_rc settle(const struct sl_shelf *s, const struct sl_place *place, const char *path,
-                    const struct sl_view *pieces, size_t count, struct sl_err *err)
+static sl_rc verify_and_sync_existing_file(const struct sl_filestore *store,
+                                           const struct sl_durable_parent *parent, const char *path,
+                                           const struct sl_view *pieces, size_t count,
+                                           struct sl_err *err)
 {
-    SL_AUTO_FD f = { s->os, -1 };
-    uint8_t part[COMPARE_BYTES];
+    SL_AUTO_FD f = { store->os, -1 };
+    uint8_t buffer[COMPARE_BYTES];
     uint64_t bytes = 0;
     int same = 0;
 
-    SL_TRY(sl_shelf_open(s, path, 0, &bytes, &f.fd, err));
-    if (bytes == sl_pieces_bytes(pieces, count))
-        same = sl_pieces_stand(s->os, f.fd, pieces, count, (struct sl_pages){ part, sizeof part });
+    SL_TRY(sl_filestore_open_file(store, path, 0, &bytes, &f.fd, err));
+    if (bytes == sl_pieces_total_bytes(pieces, count))
+        same = sl_pieces_match_file(store->os, f.fd, pieces, count,
+                                    (struct sl_aligned_memory){ buffer, sizeof buffer });
     if (same < 0)
         return sl_fail_errno(err, _("cannot read '%s'"), path);
     if (same == 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("'%s' already exists with different content, and was not overwritten"),
                        path);
-    if (s->os->fsync(s->os->self, f.fd) != 0)
+    if (store->os->fsync(store->os->self, f.fd) != 0)
         return sl_fail_errno(err, _("cannot flush '%s' to disk, so a power cut could lose it"),
                              path);
-    return sl_place_sync(place, place->leaf, err);
+    return sl_durable_parent_sync(parent, parent->name, err);
 }
 
-static bool not_offered(int why)
+static bool is_unsupported_errno(int errnum)
 {
-    return why == EINVAL || why == ENOSYS || why == EOPNOTSUPP;
+    return errnum == EINVAL || errnum == ENOSYS || errnum == EOPNOTSUPP;
 }
 
 /* Give a finished temporary file its name unless something stands there (-1, EEXIST). Network
  * and old FUSE file systems lack the rename that never replaces, FAT and some FUSE lack links. */
-static int name_once(struct sl_temp *t, const struct sl_place *place)
+static int rename_without_overwrite(struct sl_durable_temp *t,
+                                    const struct sl_durable_parent *parent)
 {
-    const struct sl_os *os = t->shelf->os;
-    int from = t->shelf->temp, to = sl_place_dir(place);
+    const struct sl_os *os = t->store->os;
+    int from = t->store->temp_dir, to = sl_durable_parent_fd(parent);
 
-    if (os->renameat(os->self, from, t->name, to, place->leaf, false) == 0) {
+    if (os->renameat(os->self, from, t->name, to, parent->name, false) == 0) {
         t->name[0] = '\0';
         return 0;
     }
-    if (!not_offered(errno))
+    if (!is_unsupported_errno(errno))
         return -1;
-    int rc = os->linkat(os->self, from, t->name, to, place->leaf);
+    int rc = os->linkat(os->self, from, t->name, to, parent->name);
     if (rc != 0 && errno == EPERM)
         errno = EOPNOTSUPP; /* link(2): "the file system does not support hard links" */
     return rc;
 }
 
-sl_rc sl_shelf_put(struct sl_shelf *s, const char *path, const struct sl_view *pieces, size_t count,
-                   struct sl_err *err)
+sl_rc sl_filestore_put(struct sl_filestore *store, const char *path, const struct sl_view *pieces,
+                       size_t count, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(place) place = { 0 };
-    SL_AUTO_CLEAR(temp) temp = { .fd = -1 };
+    SL_AUTO_CLEAR(durable_parent) parent = { 0 };
+    SL_AUTO_CLEAR(durable_temp) temp = { .fd = -1 };
 
-    SL_TRY(sl_place_find(s, path, true, &place, err));
-    sl_rc rc = settle(s, &place, path, pieces, count, err);
+    SL_TRY(sl_durable_parent_open(store, path, true, &parent, err));
+    sl_rc rc = verify_and_sync_existing_file(store, &parent, path, pieces, count, err);
     if (rc != SL_E_MISSING)
         return rc;
-    SL_TRY(fill_temp(s, path, pieces, count, &temp, err));
-    if (name_once(&temp, &place) == 0)
-        return sl_place_sync(&place, place.leaf, err);
+    SL_TRY(write_and_sync_temp_file(store, path, pieces, count, &temp, err));
+    if (rename_without_overwrite(&temp, &parent) == 0)
+        return sl_durable_parent_sync(&parent, parent.name, err);
     if (errno == EEXIST) { /* another writer was faster */
-        rc = settle(s, &place, path, pieces, count, err);
+        rc = verify_and_sync_existing_file(store, &parent, path, pieces, count, err);
         if (rc != SL_E_MISSING)
             return rc;
         return sl_fail(err, SL_E_RETRY,
@@ -240,7 +250,7 @@ sl_rc sl_shelf_put(struct sl_shelf *s, const char *path, const struct sl_view *p
                          "be deleting files there"),
                        path);
     }
-    if (not_offered(errno))
+    if (is_unsupported_errno(errno))
         return sl_fail(
             err, SL_E_SYSTEM,
             sl_on_windows
@@ -255,43 +265,45 @@ sl_rc sl_shelf_put(struct sl_shelf *s, const char *path, const struct sl_view *p
         err, _("cannot give '%s' its final name after writing it as a temporary file"), path);
 }
 
-sl_rc sl_shelf_replace(struct sl_shelf *s, const char *path, const struct sl_view *pieces,
-                       size_t count, struct sl_err *err)
+sl_rc sl_filestore_replace(struct sl_filestore *store, const char *path,
+                           const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(place) place = { 0 };
-    SL_AUTO_CLEAR(temp) temp = { .fd = -1 };
-    const struct sl_os *os = s->os;
+    SL_AUTO_CLEAR(durable_parent) parent = { 0 };
+    SL_AUTO_CLEAR(durable_temp) temp = { .fd = -1 };
+    const struct sl_os *os = store->os;
 
-    SL_TRY(sl_place_find(s, path, true, &place, err));
-    SL_TRY(fill_temp(s, path, pieces, count, &temp, err));
-    if (os->renameat(os->self, s->temp, temp.name, sl_place_dir(&place), place.leaf, true) != 0)
+    SL_TRY(sl_durable_parent_open(store, path, true, &parent, err));
+    SL_TRY(write_and_sync_temp_file(store, path, pieces, count, &temp, err));
+    if (os->renameat(os->self, store->temp_dir, temp.name, sl_durable_parent_fd(&parent),
+                     parent.name, true) != 0)
         return sl_fail_errno(err, _("cannot replace '%s'"), path);
     temp.name[0] = '\0';
-    return sl_place_sync(&place, place.leaf, err);
+    return sl_durable_parent_sync(&parent, parent.name, err);
 }
 
-static sl_rc take_off(struct sl_shelf *s, const char *path, struct sl_place *place,
-                      struct sl_err *err)
+static sl_rc unlink_file(struct sl_filestore *store, const char *path,
+                         struct sl_durable_parent *parent, struct sl_err *err)
 {
-    const struct sl_os *os = s->os;
+    const struct sl_os *os = store->os;
 
-    SL_TRY(sl_place_find(s, path, false, place, err));
-    if (os->unlinkat(os->self, sl_place_dir(place), place->leaf, 0) != 0)
+    SL_TRY(sl_durable_parent_open(store, path, false, parent, err));
+    if (os->unlinkat(os->self, sl_durable_parent_fd(parent), parent->name, 0) != 0)
         return sl_fail_errno(err, _("cannot remove '%s'"), path);
     return SL_OK;
 }
 
-sl_rc sl_shelf_remove(struct sl_shelf *s, const char *path, struct sl_err *err)
+sl_rc sl_filestore_remove(struct sl_filestore *store, const char *path, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(place) place = { 0 };
+    SL_AUTO_CLEAR(durable_parent) parent = { 0 };
 
-    SL_TRY(take_off(s, path, &place, err));
-    return sl_place_sync(&place, place.leaf, err);
+    SL_TRY(unlink_file(store, path, &parent, err));
+    return sl_durable_parent_sync(&parent, parent.name, err);
 }
 
-sl_rc sl_shelf_drop(struct sl_shelf *s, const char *path, struct sl_err *err)
+sl_rc sl_filestore_remove_without_sync(struct sl_filestore *store, const char *path,
+                                       struct sl_err *err)
 {
-    SL_AUTO_CLEAR(place) place = { 0 };
+    SL_AUTO_CLEAR(durable_parent) parent = { 0 };
 
-    return take_off(s, path, &place, err);
+    return unlink_file(store, path, &parent, err);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A durable file store (struct sl_shelf) in one open folder: a keeper's folder on a disk, a home,
- * or a spool. Files are created atomically: written under a temporary name in `t/`, synced,
+ * A durable file store (struct sl_filestore) in one open folder: a keeper's folder on a disk, a
+ * home, or a spool. Files are created atomically: written under a temporary name in `t/`, synced,
  * renamed, and then the folder is synced. A kill or power cut at any moment leaves either the
  * complete file or none, and perhaps a leftover in `t/` that the next writer removes.
  *
@@ -16,24 +16,25 @@
 #include "base/os.h"
 #include "base/own.h"
 
-struct sl_shelf;
+struct sl_filestore;
 
 /* Creates a store for the open folder `dir` (O_RDONLY | O_DIRECTORY). It writes nothing yet, so a
  * handle that only reads works on a read-only disk. On success the store owns `dir`; on failure the
  * caller still does. Returns SL_E_SYSTEM if out of memory. */
-sl_rc sl_shelf_new(const struct sl_os *os, int dir, struct sl_shelf **ret, struct sl_err *err);
-void sl_shelf_free(struct sl_shelf *s);
-SL_OWNED(shelf)
+sl_rc sl_filestore_new(const struct sl_os *os, int dir, struct sl_filestore **ret,
+                       struct sl_err *err);
+void sl_filestore_free(struct sl_filestore *store);
+SL_OWNED(filestore)
 
 /* Sets the folder's path as the user would type it, so that an error caused by another user owning
  * part of it can explain how to fix the ownership. */
-void sl_shelf_lies_at(struct sl_shelf *s, const char *path);
+void sl_filestore_set_display_path(struct sl_filestore *store, const char *path);
 /* Returns that ownership error (SL_E_SYSTEM), for a caller that could not open the folder
  * `path`. */
-sl_rc sl_shelf_is_shut(struct sl_err *err, const char *path);
+sl_rc sl_filestore_fail_access_denied(struct sl_err *err, const char *path);
 
 /* Returns the folder's descriptor, which the store still owns. */
-int sl_shelf_dir(const struct sl_shelf *s);
+int sl_filestore_dir_fd(const struct sl_filestore *store);
 
 /* Stores the concatenated `pieces` at `path`, and never overwrites. Missing folders are created
  * with mode 0700, files with 0600. On SL_OK the file, its name and its folders are durable; this
@@ -41,66 +42,70 @@ int sl_shelf_dir(const struct sl_shelf *s);
  * something else exists there, and leaves it unchanged. After SL_E_SYSTEM (disk full, ...) or
  * SL_E_RETRY (the disk was disconnected), nothing exists under the name, except that the complete
  * file may exist if only the folder's sync failed. */
-sl_rc sl_shelf_put(struct sl_shelf *s, const char *path, const struct sl_view *pieces, size_t count,
-                   struct sl_err *err);
-
-/* Like sl_shelf_put(), but atomically replaces any existing file: a reader, or a restart after a
- * power cut, sees either the old file or the new one. On failure the old file remains, or the new
- * one if only the folder's sync failed. */
-sl_rc sl_shelf_replace(struct sl_shelf *s, const char *path, const struct sl_view *pieces,
+sl_rc sl_filestore_put(struct sl_filestore *store, const char *path, const struct sl_view *pieces,
                        size_t count, struct sl_err *err);
 
+/* Like sl_filestore_put(), but atomically replaces any existing file: a reader, or a restart after
+ * a power cut, sees either the old file or the new one. On failure the old file remains, or the new
+ * one if only the folder's sync failed. */
+sl_rc sl_filestore_replace(struct sl_filestore *store, const char *path,
+                           const struct sl_view *pieces, size_t count, struct sl_err *err);
+
 /* Durably removes the file `path`. Returns SL_E_MISSING if it does not exist. */
-sl_rc sl_shelf_remove(struct sl_shelf *s, const char *path, struct sl_err *err);
+sl_rc sl_filestore_remove(struct sl_filestore *store, const char *path, struct sl_err *err);
 /* Removes a file without a sync. Use it only if the file can harmlessly reappear after a power
  * cut. */
-sl_rc sl_shelf_drop(struct sl_shelf *s, const char *path, struct sl_err *err);
+sl_rc sl_filestore_remove_without_sync(struct sl_filestore *store, const char *path,
+                                       struct sl_err *err);
 
 /* Durably creates the folder `path` and its parents. Thread-safe. */
-sl_rc sl_shelf_make_folder(struct sl_shelf *s, const char *path, struct sl_err *err);
+sl_rc sl_filestore_make_folder(struct sl_filestore *store, const char *path, struct sl_err *err);
 
 /* Durably creates several folders in the folder `path` with a single sync; creating them on demand
  * costs one sync each. After a failure some may exist, which is harmless. */
-sl_rc sl_shelf_make_folders(struct sl_shelf *s, const char *path, const char *const *names,
-                            size_t count, struct sl_err *err);
+sl_rc sl_filestore_make_folders(struct sl_filestore *store, const char *path,
+                                const char *const *names, size_t count, struct sl_err *err);
 
 /* Appends the entire file to `ret`. Returns SL_E_BROKEN if it exceeds the buffer's limit,
  * SL_E_MISSING if it does not exist, and SL_E_REFUSED if it is a link, a folder or a device. `ret`
  * is unchanged on any failure. */
-sl_rc sl_shelf_read(const struct sl_shelf *s, const char *path, struct sl_buf *ret,
-                    struct sl_err *err);
+sl_rc sl_filestore_read(const struct sl_filestore *store, const char *path, struct sl_buf *ret,
+                        struct sl_err *err);
 
-/* Like sl_shelf_read(), into the caller's memory, such as a secret. Returns SL_E_BROKEN unless the
- * file has exactly `count` bytes. After a failure the content of `to` is undefined. */
-sl_rc sl_shelf_read_into(const struct sl_shelf *s, const char *path, uint8_t *to, size_t count,
-                         struct sl_err *err);
+/* Like sl_filestore_read(), into the caller's memory, such as a secret. Returns SL_E_BROKEN unless
+ * the file has exactly `count` bytes. After a failure the content of `to` is undefined. */
+sl_rc sl_filestore_read_into(const struct sl_filestore *store, const char *path, uint8_t *to,
+                             size_t count, struct sl_err *err);
 
-/* Gets the size of the file. Returns SL_E_MISSING and SL_E_REFUSED like sl_shelf_read(). */
-sl_rc sl_shelf_bytes(const struct sl_shelf *s, const char *path, uint64_t *ret, struct sl_err *err);
+/* Gets the size of the file. Returns SL_E_MISSING and SL_E_REFUSED like sl_filestore_read(). */
+sl_rc sl_filestore_file_size(const struct sl_filestore *store, const char *path, uint64_t *ret,
+                             struct sl_err *err);
 
 /* Opens the file with O_RDONLY | `flags` (0 or O_DIRECT). The caller closes *ret. On failure errno
- * is preserved. Returns SL_E_MISSING and SL_E_REFUSED like sl_shelf_read(). */
-sl_rc sl_shelf_open(const struct sl_shelf *s, const char *path, int flags, uint64_t *bytes,
-                    int *ret, struct sl_err *err);
+ * is preserved. Returns SL_E_MISSING and SL_E_REFUSED like sl_filestore_read(). */
+sl_rc sl_filestore_open_file(const struct sl_filestore *store, const char *path, int flags,
+                             uint64_t *bytes, int *ret, struct sl_err *err);
 
-/* sl_shelf_list() calls `each` for every name in the folder `path` ("" for the root), in the file
- * system's order. A missing folder counts as empty. A failure of `each` stops the listing and is
- * returned. */
-typedef sl_rc (*sl_shelf_each)(void *who, const struct sl_os_entry *entry, struct sl_err *err);
-sl_rc sl_shelf_list(const struct sl_shelf *s, const char *path, sl_shelf_each each, void *who,
-                    struct sl_err *err);
-/* Like sl_shelf_list(), for callers that examine every file: *dir is the open folder while `each`
- * runs. Looking up a name from there costs half as much as from the root. */
-sl_rc sl_shelf_list_open(const struct sl_shelf *s, const char *path, int *dir, sl_shelf_each each,
-                         void *who, struct sl_err *err);
+/* sl_filestore_list() calls `visit` for every name in the folder `path` ("" for the root), in the
+ * file system's order. A missing folder counts as empty. A failure of `visit` stops the listing and
+ * is returned. */
+typedef sl_rc (*sl_filestore_visit_fn)(void *ctx, const struct sl_os_entry *entry,
+                                       struct sl_err *err);
+sl_rc sl_filestore_list(const struct sl_filestore *store, const char *path,
+                        sl_filestore_visit_fn visit, void *ctx, struct sl_err *err);
+/* Like sl_filestore_list(), for callers that examine every file: *dir is the open folder while
+ * `visit` runs. Looking up a name from there costs half as much as from the root. */
+sl_rc sl_filestore_list_with_fd(const struct sl_filestore *store, const char *path, int *dir,
+                                sl_filestore_visit_fn visit, void *ctx, struct sl_err *err);
 
-/* Returns whether the concatenated pieces contain exactly `bytes` at offset `at`. */
-bool sl_pieces_have(const struct sl_view *pieces, size_t count, uint64_t at, struct sl_view bytes);
+/* Returns whether the concatenated pieces contain exactly `bytes` at offset `offset`. */
+bool sl_pieces_match_at(const struct sl_view *pieces, size_t count, uint64_t offset,
+                        struct sl_view bytes);
 
-/* Checks whether the open file begins with the concatenated pieces, using `room` as the read
+/* Checks whether the open file begins with the concatenated pieces, using `buffer` as the read
  * buffer. Returns 1 if it does, 0 if it differs or is shorter, and -1 with errno on failure. */
-int sl_pieces_stand(const struct sl_os *os, int fd, const struct sl_view *pieces, size_t count,
-                    struct sl_pages room);
+int sl_pieces_match_file(const struct sl_os *os, int fd, const struct sl_view *pieces, size_t count,
+                         struct sl_aligned_memory buffer);
 
 /* Returns the total length of the pieces. */
-uint64_t sl_pieces_bytes(const struct sl_view *pieces, size_t count);
+uint64_t sl_pieces_total_bytes(const struct sl_view *pieces, size_t count);

@@ -14,157 +14,163 @@
 #include "base/message.h"
 #include "durable/internal.h"
 
-#define TEMP_FOLDER    "t"
-#define TEMP_TRIES     16u
-#define ENTRIES_ONCE   32u
-#define BROWSER_SUFFIX ".crswap"
+#define TEMP_FOLDER      "t"
+#define TEMP_TRIES       16u
+#define ENTRIES_PER_READ 32u
+#define BROWSER_SUFFIX   ".crswap"
 
 static bool is_temp_name(const char *name)
 {
-    return strlen(name) == SHELF_TEMP_TEXT - 1 &&
-           strspn(name, "0123456789abcdef") == SHELF_TEMP_TEXT - 1;
+    return strlen(name) == TEMP_NAME_BYTES - 1 &&
+           strspn(name, "0123456789abcdef") == TEMP_NAME_BYTES - 1;
 }
 
 /* A browser writes NAME by way of NAME.crswap, or NAME.1.crswap, and a closed tab leaves that
  * behind. Sets `ret` to NAME. */
-static bool is_browser_name(const char *name, char ret[SHELF_TEMP_TEXT])
+static bool parse_browser_swap_name(const char *name, char ret[TEMP_NAME_BYTES])
 {
     const size_t len = strlen(name), suffix = strlen(BROWSER_SUFFIX);
 
-    (void)snprintf(ret, SHELF_TEMP_TEXT, "%.*s", (int)SHELF_TEMP_TEXT - 1, name);
-    return is_temp_name(ret) && len > suffix && name[SHELF_TEMP_TEXT - 1] == '.' &&
+    (void)snprintf(ret, TEMP_NAME_BYTES, "%.*s", (int)TEMP_NAME_BYTES - 1, name);
+    return is_temp_name(ret) && len > suffix && name[TEMP_NAME_BYTES - 1] == '.' &&
            strcmp(name + len - suffix, BROWSER_SUFFIX) == 0;
 }
 
 /* Remove `name` if nobody is writing it. What cannot be opened or locked stays: it is only in
  * the way, never wrong. */
-static void remove_if_dead(const struct sl_os *os, int temp, const char *name)
+static void remove_file_if_unlocked(const struct sl_os *os, int temp_dir, const char *name)
 {
     int flags = O_RDWR | O_NOFOLLOW | O_NONBLOCK;
-    SL_AUTO_FD f = { os, os->open(os->self, temp, name, flags, 0, SHELF_INSIDE) };
+    SL_AUTO_FD f = { os, os->open(os->self, temp_dir, name, flags, 0, FILESTORE_RESOLVE_FLAGS) };
 
     if (f.fd >= 0 && os->lock(os->self, f.fd) == 0)
-        (void)os->unlinkat(os->self, temp, name, 0);
+        (void)os->unlinkat(os->self, temp_dir, name, 0);
 }
 
-static void remove_if_orphan(const struct sl_os *os, int temp, const char *name, const char *owner)
+static void remove_orphaned_swap_file(const struct sl_os *os, int temp_dir, const char *name,
+                                      const char *base_name)
 {
     struct stat st;
 
-    remove_if_dead(os, temp, owner);
-    if (os->fstatat(os->self, temp, owner, &st) != 0 && errno == ENOENT)
-        (void)os->unlinkat(os->self, temp, name, 0);
+    remove_file_if_unlocked(os, temp_dir, base_name);
+    if (os->fstatat(os->self, temp_dir, base_name, &st) != 0 && errno == ENOENT)
+        (void)os->unlinkat(os->self, temp_dir, name, 0);
 }
 
-static void empty_temp(const struct sl_os *os, int temp)
+static void remove_abandoned_temp_files(const struct sl_os *os, int temp_dir)
 {
-    struct sl_os_entry entries[ENTRIES_ONCE];
-    char owner[SHELF_TEMP_TEXT];
+    struct sl_os_entry entries[ENTRIES_PER_READ];
+    char base_name[TEMP_NAME_BYTES];
     ssize_t got = 0;
 
-    while ((got = os->list(os->self, temp, entries, ENTRIES_ONCE)) > 0) {
+    while ((got = os->list(os->self, temp_dir, entries, ENTRIES_PER_READ)) > 0) {
         for (ssize_t i = 0; i < got; i++) {
             if (is_temp_name(entries[i].name))
-                remove_if_dead(os, temp, entries[i].name);
-            else if (is_browser_name(entries[i].name, owner))
-                remove_if_orphan(os, temp, entries[i].name, owner);
+                remove_file_if_unlocked(os, temp_dir, entries[i].name);
+            else if (parse_browser_swap_name(entries[i].name, base_name))
+                remove_orphaned_swap_file(os, temp_dir, entries[i].name, base_name);
         }
     }
 }
 
-static sl_rc open_temp_folder(struct sl_shelf *s, struct sl_err *err)
+static sl_rc open_temp_folder(struct sl_filestore *store, struct sl_err *err)
 {
-    const struct sl_os *os = s->os;
+    const struct sl_os *os = store->os;
     int flags = O_RDONLY | O_DIRECTORY | O_NOFOLLOW;
 
-    if (s->temp >= 0)
+    if (store->temp_dir >= 0)
         return SL_OK;
-    if (os->mkdirat(os->self, s->dir, TEMP_FOLDER, 0700) != 0 && errno != EEXIST)
-        return sl_shelf_shut(
-            s, sl_fail_errno(err, _("cannot create folder '%s' for temporary files"), TEMP_FOLDER),
+    if (os->mkdirat(os->self, store->dir, TEMP_FOLDER, 0700) != 0 && errno != EEXIST)
+        return sl_durable_explain_eacces(
+            store,
+            sl_fail_errno(err, _("cannot create folder '%s' for temporary files"), TEMP_FOLDER),
             err);
-    s->temp = os->open(os->self, s->dir, TEMP_FOLDER, flags, 0, SHELF_INSIDE);
-    if (s->temp < 0 && (errno == ELOOP || errno == ENOTDIR))
+    store->temp_dir =
+        os->open(os->self, store->dir, TEMP_FOLDER, flags, 0, FILESTORE_RESOLVE_FLAGS);
+    if (store->temp_dir < 0 && (errno == ELOOP || errno == ENOTDIR))
         return sl_fail(err, SL_E_REFUSED, _("'%s' is a link or a file, not a folder"), TEMP_FOLDER);
-    if (s->temp < 0)
-        return sl_shelf_shut(
-            s, sl_fail_errno(err, _("cannot use folder '%s' for temporary files"), TEMP_FOLDER),
+    if (store->temp_dir < 0)
+        return sl_durable_explain_eacces(
+            store, sl_fail_errno(err, _("cannot use folder '%s' for temporary files"), TEMP_FOLDER),
             err);
-    empty_temp(os, s->temp);
+    remove_abandoned_temp_files(os, store->temp_dir);
     return SL_OK;
 }
 
-static int draw_name(const struct sl_os *os, char ret[SHELF_TEMP_TEXT])
+static int generate_temp_name(const struct sl_os *os, char ret[TEMP_NAME_BYTES])
 {
-    uint8_t bytes[(SHELF_TEMP_TEXT - 1) / 2];
+    uint8_t bytes[(TEMP_NAME_BYTES - 1) / 2];
 
     if (os->random(os->self, bytes, sizeof bytes) != 0)
         return -1;
-    sl_hex_write((struct sl_view){ bytes, sizeof bytes }, ret);
-    ret[SL_HEX_TEXT(sizeof bytes)] = '\0';
+    sl_hex_encode((struct sl_view){ bytes, sizeof bytes }, ret);
+    ret[SL_HEX_LEN(sizeof bytes)] = '\0';
     return 0;
 }
 
 /* Lock the file just made. False when an emptying came between birth and lock: it holds the
  * lock, or the name is gone. A file system without locks gives none to the emptying either. */
-static bool hold(const struct sl_temp *t)
+static bool lock_new_temp_file(const struct sl_durable_temp *t)
 {
-    const struct sl_os *os = t->shelf->os;
+    const struct sl_os *os = t->store->os;
     struct stat st;
 
     if (os->lock(os->self, t->fd) != 0)
         return errno != EWOULDBLOCK;
-    return os->fstatat(os->self, t->shelf->temp, t->name, &st) == 0 || errno != ENOENT;
+    return os->fstatat(os->self, t->store->temp_dir, t->name, &st) == 0 || errno != ENOENT;
 }
 
 /* Open it anew. Where O_DIRECT is refused, that is after the file was made. */
-static int make(const struct sl_shelf *s, const char *name, int flags)
+static int create_temp_file(const struct sl_filestore *store, const char *name, int flags)
 {
-    const struct sl_os *os = s->os;
-    int fd = os->open(os->self, s->temp, name, O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW | flags, 0600,
-                      SHELF_INSIDE);
-    int why = errno;
+    const struct sl_os *os = store->os;
+    int fd =
+        os->open(os->self, store->temp_dir, name, O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW | flags,
+                 0600, FILESTORE_RESOLVE_FLAGS);
+    int saved_errno = errno;
 
     if (fd < 0 && flags != 0)
-        (void)os->unlinkat(os->self, s->temp, name, 0);
-    errno = why;
+        (void)os->unlinkat(os->self, store->temp_dir, name, 0);
+    errno = saved_errno;
     return fd;
 }
 
-sl_rc sl_temp_new(struct sl_shelf *s, int flags, struct sl_temp *ret, struct sl_err *err)
+sl_rc sl_durable_temp_new(struct sl_filestore *store, int flags, struct sl_durable_temp *ret,
+                          struct sl_err *err)
 {
-    const struct sl_os *os = s->os;
+    const struct sl_os *os = store->os;
 
-    SL_TRY(open_temp_folder(s, err));
+    SL_TRY(open_temp_folder(store, err));
     for (unsigned tries = 0; tries < TEMP_TRIES; tries++) {
-        struct sl_temp t = { .shelf = s, .fd = -1 };
-        if (draw_name(os, t.name) != 0)
+        struct sl_durable_temp t = { .store = store, .fd = -1 };
+        if (generate_temp_name(os, t.name) != 0)
             return sl_fail_errno(err, _("cannot get random bytes for a temporary file name"));
-        t.fd = make(s, t.name, flags);
+        t.fd = create_temp_file(store, t.name, flags);
         if (t.fd < 0)
-            return sl_shelf_shut(s, sl_fail_errno(err, _("cannot create a temporary file")), err);
-        if (hold(&t)) {
+            return sl_durable_explain_eacces(
+                store, sl_fail_errno(err, _("cannot create a temporary file")), err);
+        if (lock_new_temp_file(&t)) {
             *ret = t;
             return SL_OK;
         }
-        sl_temp_clear(&t);
+        sl_durable_temp_clear(&t);
     }
     return sl_fail(err, SL_E_RETRY,
                    _("temporary files disappear as soon as they are created: another program may "
                      "be deleting them"));
 }
 
-void sl_temp_clear(struct sl_temp *t)
+void sl_durable_temp_clear(struct sl_durable_temp *t)
 {
-    int kept = errno; /* cleaning up must not change what failed */
+    int saved_errno = errno; /* cleaning up must not change what failed */
 
-    if (t->shelf == NULL)
+    if (t->store == NULL)
         return;
     if (t->name[0] != '\0' && t->fd >= 0)
-        (void)t->shelf->os->unlinkat(t->shelf->os->self, t->shelf->temp, t->name, 0);
+        (void)t->store->os->unlinkat(t->store->os->self, t->store->temp_dir, t->name, 0);
     if (t->fd >= 0)
-        (void)t->shelf->os->close(t->shelf->os->self, t->fd);
+        (void)t->store->os->close(t->store->os->self, t->fd);
     t->fd = -1;
     t->name[0] = '\0';
-    errno = kept;
+    errno = saved_errno;
 }

@@ -11,7 +11,7 @@
 #include "base/message.h"
 #include "httpd/internal.h"
 
-static bool read_port(const char *text, in_port_t *ret)
+static bool parse_port(const char *text, in_port_t *ret)
 {
     uint64_t port = strlen(text) <= 5 ? sl_view_number(sl_view_of(text)) : UINT64_MAX;
 
@@ -19,113 +19,114 @@ static bool read_port(const char *text, in_port_t *ret)
     return port <= UINT16_MAX;
 }
 
-static bool read_address(const char *listen, struct sockaddr_storage *ret)
+static bool parse_ip_and_port(const char *listen, struct sockaddr_storage *ret)
 {
     char host[SL_HTTPD_LISTEN_TEXT];
     const char *colon = strrchr(listen, ':');
     size_t len = colon != NULL ? (size_t)(colon - listen) : 0;
-    struct sockaddr_in four = { .sin_family = AF_INET };
-    struct sockaddr_in6 six = { .sin6_family = AF_INET6 };
+    struct sockaddr_in ipv4 = { .sin_family = AF_INET };
+    struct sockaddr_in6 ipv6 = { .sin6_family = AF_INET6 };
 
     if (len < 2 || len >= sizeof host)
         return false;
-    bool literal6 = listen[0] == '[' && listen[len - 1] == ']';
-    (void)snprintf(host, sizeof host, "%.*s", (int)(literal6 ? len - 2 : len), listen + literal6);
-    if (literal6) {
-        if (!read_port(colon + 1, &six.sin6_port) || inet_pton(AF_INET6, host, &six.sin6_addr) != 1)
+    bool is_ipv6 = listen[0] == '[' && listen[len - 1] == ']';
+    (void)snprintf(host, sizeof host, "%.*s", (int)(is_ipv6 ? len - 2 : len), listen + is_ipv6);
+    if (is_ipv6) {
+        if (!parse_port(colon + 1, &ipv6.sin6_port) ||
+            inet_pton(AF_INET6, host, &ipv6.sin6_addr) != 1)
             return false;
-        memcpy(ret, &six, sizeof six);
+        memcpy(ret, &ipv6, sizeof ipv6);
         return true;
     }
-    if (!read_port(colon + 1, &four.sin_port) || inet_pton(AF_INET, host, &four.sin_addr) != 1)
+    if (!parse_port(colon + 1, &ipv4.sin_port) || inet_pton(AF_INET, host, &ipv4.sin_addr) != 1)
         return false;
-    memcpy(ret, &four, sizeof four);
+    memcpy(ret, &ipv4, sizeof ipv4);
     return true;
 }
 
-sl_rc httpd_address_read(const char *listen, struct sockaddr_storage *ret, struct sl_err *err)
+sl_rc httpd_parse_address(const char *listen, struct sockaddr_storage *ret, struct sl_err *err)
 {
-    struct sockaddr_storage at = { 0 };
+    struct sockaddr_storage address = { 0 };
 
-    if (!read_address(listen, &at))
+    if (!parse_ip_and_port(listen, &address))
         return sl_fail(err, SL_E_USAGE,
                        _("the address to listen on must be an IP address and port: 0.0.0.0:7443 "
                          "for all IPv4 addresses of this machine, [::]:7443 for all addresses"));
-    *ret = at;
+    *ret = address;
     return SL_OK;
 }
 
-sl_rc sl_httpd_listen_check(const char *listen, struct sl_err *err)
+sl_rc sl_httpd_check_listen_address(const char *listen, struct sl_err *err)
 {
-    struct sockaddr_storage at;
+    struct sockaddr_storage address;
 
-    return httpd_address_read(listen, &at, err);
+    return httpd_parse_address(listen, &address, err);
 }
 
-struct httpd_ip httpd_address_ip(const struct sockaddr *at)
+struct httpd_ip httpd_extract_ip(const struct sockaddr *address)
 {
     struct httpd_ip ip = { 0 };
-    struct sockaddr_in four;
-    struct sockaddr_in6 six;
+    struct sockaddr_in ipv4;
+    struct sockaddr_in6 ipv6;
 
-    if (at != NULL && at->sa_family == AF_INET) {
-        memcpy(&four, at, sizeof four);
-        memcpy(ip.bytes + 12, &four.sin_addr, sizeof four.sin_addr);
-    } else if (at != NULL && at->sa_family == AF_INET6) {
-        memcpy(&six, at, sizeof six);
-        memcpy(ip.bytes, &six.sin6_addr, sizeof ip.bytes);
+    if (address != NULL && address->sa_family == AF_INET) {
+        memcpy(&ipv4, address, sizeof ipv4);
+        memcpy(ip.bytes + 12, &ipv4.sin_addr, sizeof ipv4.sin_addr);
+    } else if (address != NULL && address->sa_family == AF_INET6) {
+        memcpy(&ipv6, address, sizeof ipv6);
+        memcpy(ip.bytes, &ipv6.sin6_addr, sizeof ip.bytes);
     }
     return ip;
 }
 
-void httpd_address_text(const struct sockaddr_storage *at, unsigned port,
-                        char ret[SL_HTTPD_LISTEN_TEXT])
+void httpd_format_address(const struct sockaddr_storage *address, unsigned port,
+                          char ret[SL_HTTPD_LISTEN_TEXT])
 {
     char host[INET6_ADDRSTRLEN] = "";
-    struct sockaddr_in four;
-    struct sockaddr_in6 six;
+    struct sockaddr_in ipv4;
+    struct sockaddr_in6 ipv6;
 
-    memcpy(&four, at, sizeof four);
-    memcpy(&six, at, sizeof six);
-    if (at->ss_family == AF_INET6)
-        (void)inet_ntop(AF_INET6, &six.sin6_addr, host, sizeof host);
+    memcpy(&ipv4, address, sizeof ipv4);
+    memcpy(&ipv6, address, sizeof ipv6);
+    if (address->ss_family == AF_INET6)
+        (void)inet_ntop(AF_INET6, &ipv6.sin6_addr, host, sizeof host);
     else
-        (void)inet_ntop(AF_INET, &four.sin_addr, host, sizeof host);
-    (void)snprintf(ret, SL_HTTPD_LISTEN_TEXT, at->ss_family == AF_INET6 ? "[%s]:%u" : "%s:%u", host,
-                   port);
+        (void)inet_ntop(AF_INET, &ipv4.sin_addr, host, sizeof host);
+    (void)snprintf(ret, SL_HTTPD_LISTEN_TEXT, address->ss_family == AF_INET6 ? "[%s]:%u" : "%s:%u",
+                   host, port);
 }
 
-unsigned httpd_address_loop_port(const struct sockaddr *at)
+unsigned httpd_get_loopback_port(const struct sockaddr *address)
 {
-    struct sockaddr_in four;
+    struct sockaddr_in ipv4;
 
-    if (at == NULL || at->sa_family != AF_INET)
+    if (address == NULL || address->sa_family != AF_INET)
         return 0;
-    memcpy(&four, at, sizeof four);
-    return ntohl(four.sin_addr.s_addr) == INADDR_LOOPBACK ? ntohs(four.sin_port) : 0;
+    memcpy(&ipv4, address, sizeof ipv4);
+    return ntohl(ipv4.sin_addr.s_addr) == INADDR_LOOPBACK ? ntohs(ipv4.sin_port) : 0;
 }
 
 /* Whoever calls an address of this machine from this machine shows that same address. */
-bool httpd_address_local(const struct sockaddr *at, const struct sockaddr_storage *own)
+bool httpd_is_local_client(const struct sockaddr *address, const struct sockaddr_storage *own)
 {
-    struct sockaddr_in four, own4;
-    struct sockaddr_in6 six, own6;
+    struct sockaddr_in ipv4, own4;
+    struct sockaddr_in6 ipv6, own6;
 
     memcpy(&own4, own, sizeof own4);
     memcpy(&own6, own, sizeof own6);
 
-    if (at == NULL)
+    if (address == NULL)
         return false;
-    if (at->sa_family == AF_INET) {
-        memcpy(&four, at, sizeof four);
-        return ntohl(four.sin_addr.s_addr) >> 24 == 127 ||
-               (own->ss_family == AF_INET && four.sin_addr.s_addr == own4.sin_addr.s_addr);
+    if (address->sa_family == AF_INET) {
+        memcpy(&ipv4, address, sizeof ipv4);
+        return ntohl(ipv4.sin_addr.s_addr) >> 24 == 127 ||
+               (own->ss_family == AF_INET && ipv4.sin_addr.s_addr == own4.sin_addr.s_addr);
     }
-    if (at->sa_family != AF_INET6)
+    if (address->sa_family != AF_INET6)
         return false;
-    memcpy(&six, at, sizeof six);
-    if (IN6_IS_ADDR_V4MAPPED(&six.sin6_addr))
-        return six.sin6_addr.s6_addr[12] == 127;
-    return IN6_IS_ADDR_LOOPBACK(&six.sin6_addr) ||
-           (own->ss_family == AF_INET6 && IN6_ARE_ADDR_EQUAL(&six.sin6_addr, &own6.sin6_addr));
+    memcpy(&ipv6, address, sizeof ipv6);
+    if (IN6_IS_ADDR_V4MAPPED(&ipv6.sin6_addr))
+        return ipv6.sin6_addr.s6_addr[12] == 127;
+    return IN6_IS_ADDR_LOOPBACK(&ipv6.sin6_addr) ||
+           (own->ss_family == AF_INET6 && IN6_ARE_ADDR_EQUAL(&ipv6.sin6_addr, &own6.sin6_addr));
 }

@@ -9,91 +9,95 @@
 
 #include "httpd/internal.h"
 
-static uint64_t later(const struct httpd_watch *w, unsigned ms)
+static uint64_t deadline_after_ms(const struct httpd_tracker *tracker, unsigned ms)
 {
-    return w->os->monotonic_ns(w->os->self) + (uint64_t)ms * 1000000u;
+    return tracker->os->monotonic_ns(tracker->os->self) + (uint64_t)ms * 1000000u;
 }
 
-static bool same_ip(const struct httpd_slot *a, const struct httpd_slot *b)
+static bool has_same_ip(const struct httpd_slot *a, const struct httpd_slot *b)
 {
-    return memcmp(&a->from, &b->from, sizeof a->from) == 0;
+    return memcmp(&a->client_ip, &b->client_ip, sizeof a->client_ip) == 0;
 }
 
 /* Whose line is given up first: a stranger's before a guest's, then the longest idle one. */
-static bool goes_first(const struct httpd_slot *a, const struct httpd_slot *b)
+static bool should_evict_before(const struct httpd_slot *a, const struct httpd_slot *b)
 {
-    return a->known != b->known ? b->known : a->since_ns < b->since_ns;
+    return a->was_authorised != b->was_authorised ? b->was_authorised : a->since_ns < b->since_ns;
 }
 
-static void make_room(struct httpd_watch *w, const struct httpd_slot *newest)
+static void evict_idle_connection(struct httpd_tracker *tracker, const struct httpd_slot *newest)
 {
-    struct httpd_slot *first = NULL;
-    size_t all = 0, same = 0;
+    struct httpd_slot *victim = NULL;
+    size_t open_count = 0, same_ip_count = 0;
 
-    for (const struct httpd_slot *s = w->slots; s < w->slots + HTTPD_SLOTS; s++) {
-        all += s->used && !s->shut;
-        same += s->used && !s->shut && same_ip(s, newest);
+    for (const struct httpd_slot *slot = tracker->slots; slot < tracker->slots + HTTPD_SLOTS;
+         slot++) {
+        open_count += slot->used && !slot->is_shut_down;
+        same_ip_count += slot->used && !slot->is_shut_down && has_same_ip(slot, newest);
     }
-    bool crowd = same > SL_HTTPD_EACH - SL_HTTPD_SPARE;
-    if (!crowd && all <= SL_HTTPD_CONNECTIONS - SL_HTTPD_SPARE)
+    bool ip_near_limit = same_ip_count > SL_HTTPD_PER_IP_MAX - SL_HTTPD_SPARE;
+    if (!ip_near_limit && open_count <= SL_HTTPD_CONNECTIONS_MAX - SL_HTTPD_SPARE)
         return;
-    for (struct httpd_slot *s = w->slots; s < w->slots + HTTPD_SLOTS; s++)
-        if (s->used && !s->shut && !s->works && s != newest && (!crowd || same_ip(s, newest)) &&
-            (first == NULL || goes_first(s, first)))
-            first = s;
-    if (first == NULL)
+    for (struct httpd_slot *slot = tracker->slots; slot < tracker->slots + HTTPD_SLOTS; slot++)
+        if (slot->used && !slot->is_shut_down && !slot->is_serving && slot != newest &&
+            (!ip_near_limit || has_same_ip(slot, newest)) &&
+            (victim == NULL || should_evict_before(slot, victim)))
+            victim = slot;
+    if (victim == NULL)
         return;
-    first->shut = true;
-    (void)shutdown(first->fd, SHUT_RDWR);
+    victim->is_shut_down = true;
+    (void)shutdown(victim->fd, SHUT_RDWR);
 }
 
-struct httpd_slot *httpd_watch_add(struct httpd_watch *w, int fd, const struct sockaddr *from)
+struct httpd_slot *httpd_track_connection(struct httpd_tracker *tracker, int fd,
+                                          const struct sockaddr *client)
 {
     struct httpd_slot *found = NULL;
 
-    sl_latch_take(w->os, &w->latch);
+    sl_spinlock_lock(tracker->os, &tracker->spinlock);
     for (size_t i = 0; i < HTTPD_SLOTS && found == NULL; i++) {
-        if (!w->slots[i].used)
-            found = &w->slots[i];
+        if (!tracker->slots[i].used)
+            found = &tracker->slots[i];
     }
     if (found != NULL) {
         *found = (struct httpd_slot){ .used = true,
                                       .fd = fd,
-                                      .deadline_ns = later(w, SL_HTTPD_HEAD_MS),
-                                      .since_ns = later(w, 0),
-                                      .from = httpd_address_ip(from) };
-        make_room(w, found);
+                                      .deadline_ns = deadline_after_ms(tracker, SL_HTTPD_HEADER_MS),
+                                      .since_ns = deadline_after_ms(tracker, 0),
+                                      .client_ip = httpd_extract_ip(client) };
+        evict_idle_connection(tracker, found);
     }
-    sl_latch_drop(&w->latch);
+    sl_spinlock_unlock(&tracker->spinlock);
     return found;
 }
 
-void httpd_watch_drop(struct httpd_watch *w, struct httpd_slot *s)
+void httpd_untrack_connection(struct httpd_tracker *tracker, struct httpd_slot *slot)
 {
-    sl_latch_take(w->os, &w->latch);
-    s->used = false;
-    sl_latch_drop(&w->latch);
+    sl_spinlock_lock(tracker->os, &tracker->spinlock);
+    slot->used = false;
+    sl_spinlock_unlock(&tracker->spinlock);
 }
 
-void httpd_watch_until(struct httpd_watch *w, struct httpd_slot *s, unsigned ms, bool works)
+void httpd_set_deadline(struct httpd_tracker *tracker, struct httpd_slot *slot, unsigned ms,
+                        bool is_serving)
 {
-    sl_latch_take(w->os, &w->latch);
-    s->deadline_ns = later(w, ms);
-    s->since_ns = later(w, 0);
-    s->works = works;
-    s->known |= works;
-    sl_latch_drop(&w->latch);
+    sl_spinlock_lock(tracker->os, &tracker->spinlock);
+    slot->deadline_ns = deadline_after_ms(tracker, ms);
+    slot->since_ns = deadline_after_ms(tracker, 0);
+    slot->is_serving = is_serving;
+    slot->was_authorised |= is_serving;
+    sl_spinlock_unlock(&tracker->spinlock);
 }
 
-void httpd_watch_tick(struct httpd_watch *w)
+void httpd_shut_down_expired(struct httpd_tracker *tracker)
 {
-    uint64_t now = w->os->monotonic_ns(w->os->self);
+    uint64_t now = tracker->os->monotonic_ns(tracker->os->self);
 
-    sl_latch_take(w->os, &w->latch);
+    sl_spinlock_lock(tracker->os, &tracker->spinlock);
     for (size_t i = 0; i < HTTPD_SLOTS; i++) {
         /* The descriptor is still this connection's: it is dropped here before it is closed. */
-        if (w->slots[i].used && w->slots[i].deadline_ns <= now)
-            (void)shutdown(w->slots[i].fd, SHUT_RDWR);
+        if (tracker->slots[i].used && tracker->slots[i].deadline_ns <= now)
+            (void)shutdown(tracker->slots[i].fd, SHUT_RDWR);
     }
-    sl_latch_drop(&w->latch);
+    sl_spinlock_unlock(&tracker->spinlock);
 }

@@ -15,67 +15,68 @@
 #define NUMBER_TEXT 24u   /* "-9223372036854775808" */
 #define PIECE_BYTES 3072u /* raw bytes turned into text at a time; a multiple of 3, for base64 */
 
-static void put(struct sl_json_pen *p, const void *at, size_t len)
+static void append_bytes(struct sl_json_writer *writer, const void *at, size_t len)
 {
-    if (p->rc == SL_OK)
-        p->rc = sl_buf_put(p->out, (struct sl_view){ at, len }, p->err);
+    if (writer->rc == SL_OK)
+        writer->rc = sl_buf_put(writer->out, (struct sl_view){ at, len }, writer->err);
 }
 
-static void put_word(struct sl_json_pen *p, const char *word)
+static void append_text(struct sl_json_writer *writer, const char *text)
 {
-    put(p, word, strlen(word));
+    append_bytes(writer, text, strlen(text));
 }
 
-struct sl_json_pen sl_json_to(struct sl_buf *out, struct sl_err *err)
+struct sl_json_writer sl_json_writer_new(struct sl_buf *out, struct sl_err *err)
 {
-    return (struct sl_json_pen){ .out = out, .err = err, .begin = out->len };
+    return (struct sl_json_writer){ .out = out, .err = err, .start_len = out->len };
 }
 
 /* Comma and key of what comes next. */
-static void begin_value(struct sl_json_pen *p, const char *key)
+static void write_comma_and_key(struct sl_json_writer *writer, const char *key)
 {
-    bool in_object = p->depth > 0 && (p->open >> p->depth & 1) != 0;
+    bool in_object = writer->depth > 0 && (writer->object_bits >> writer->depth & 1) != 0;
 
-    assert(in_object == (key != NULL)); /* fields have names, items have none */
-    assert(p->depth > 0 || !p->comma);  /* one value a line */
-    if (p->comma && !in_object && p->between != NULL)
-        p->between(p->who);
-    if (p->comma)
-        put(p, ",", 1);
-    p->comma = true;
+    assert(in_object == (key != NULL));                /* fields have names, items have none */
+    assert(writer->depth > 0 || !writer->needs_comma); /* one value a line */
+    if (writer->needs_comma && !in_object && writer->between_items != NULL)
+        writer->between_items(writer->ctx);
+    if (writer->needs_comma)
+        append_bytes(writer, ",", 1);
+    writer->needs_comma = true;
     if (key == NULL)
         return;
-    put(p, "\"", 1);
-    put_word(p, key);
-    put(p, "\":", 2);
+    append_bytes(writer, "\"", 1);
+    append_text(writer, key);
+    append_bytes(writer, "\":", 2);
 }
 
-static void open_level(struct sl_json_pen *p, const char *key, bool object)
+static void begin_object_or_array(struct sl_json_writer *writer, const char *key, bool is_object)
 {
-    begin_value(p, key);
-    assert(p->depth < SL_JSON_DEPTH_MAX);
-    p->depth++;
-    p->open = (p->open & ~(UINT32_C(1) << p->depth)) | (uint32_t)object << p->depth;
-    p->comma = false;
-    put(p, object ? "{" : "[", 1);
+    write_comma_and_key(writer, key);
+    assert(writer->depth < SL_JSON_DEPTH_MAX);
+    writer->depth++;
+    writer->object_bits = (writer->object_bits & ~(UINT32_C(1) << writer->depth)) |
+                          (uint32_t)is_object << writer->depth;
+    writer->needs_comma = false;
+    append_bytes(writer, is_object ? "{" : "[", 1);
 }
 
-void sl_json_object(struct sl_json_pen *p, const char *key)
+void sl_json_begin_object(struct sl_json_writer *writer, const char *key)
 {
-    open_level(p, key, true);
+    begin_object_or_array(writer, key, true);
 }
 
-void sl_json_array(struct sl_json_pen *p, const char *key)
+void sl_json_begin_array(struct sl_json_writer *writer, const char *key)
 {
-    open_level(p, key, false);
+    begin_object_or_array(writer, key, false);
 }
 
-void sl_json_end(struct sl_json_pen *p)
+void sl_json_end(struct sl_json_writer *writer)
 {
-    assert(p->depth > 0);
-    put(p, (p->open >> p->depth & 1) != 0 ? "}" : "]", 1);
-    p->depth--;
-    p->comma = true;
+    assert(writer->depth > 0);
+    append_bytes(writer, (writer->object_bits >> writer->depth & 1) != 0 ? "}" : "]", 1);
+    writer->depth--;
+    writer->needs_comma = true;
 }
 
 static bool needs_escape(uint8_t c)
@@ -83,7 +84,7 @@ static bool needs_escape(uint8_t c)
     return c < 0x20 || c == '"' || c == '\\' || c == 0x7f;
 }
 
-static void put_escaped(struct sl_json_pen *p, uint8_t c)
+static void append_escape_sequence(struct sl_json_writer *writer, uint8_t c)
 {
     char text[8];
 
@@ -91,105 +92,107 @@ static void put_escaped(struct sl_json_pen *p, uint8_t c)
         (void)snprintf(text, sizeof text, "\\%c", c);
     else
         (void)snprintf(text, sizeof text, "\\u%04x", c);
-    put_word(p, text);
+    append_text(writer, text);
 }
 
-static void put_quoted(struct sl_json_pen *p, struct sl_view text)
+static void append_quoted_string(struct sl_json_writer *writer, struct sl_view text)
 {
-    size_t plain = 0; /* how many characters before i need no escape */
+    size_t unescaped = 0; /* how many characters before i need no escape */
 
-    put(p, "\"", 1);
+    append_bytes(writer, "\"", 1);
     for (size_t i = 0; i < text.len; i++) {
         if (!needs_escape(text.at[i])) {
-            plain++;
+            unescaped++;
             continue;
         }
-        put(p, text.at + i - plain, plain);
-        put_escaped(p, text.at[i]);
-        plain = 0;
+        append_bytes(writer, text.at + i - unescaped, unescaped);
+        append_escape_sequence(writer, text.at[i]);
+        unescaped = 0;
     }
-    if (plain > 0)
-        put(p, text.at + text.len - plain, plain);
-    put(p, "\"", 1);
+    if (unescaped > 0)
+        append_bytes(writer, text.at + text.len - unescaped, unescaped);
+    append_bytes(writer, "\"", 1);
 }
 
-void sl_json_text(struct sl_json_pen *p, const char *key, struct sl_view text)
+void sl_json_put_view(struct sl_json_writer *writer, const char *key, struct sl_view text)
 {
-    begin_value(p, key);
-    bool nul = text.len > 0 && memchr(text.at, 0, text.len) != NULL; /* readers may refuse it */
-    if (p->rc == SL_OK && (nul || !sl_utf8_valid(text)))
-        p->rc = sl_fail(p->err, SL_E_USAGE,
-                        _("cannot write JSON: a string contains a NUL or is not UTF-8"));
-    put_quoted(p, text);
+    write_comma_and_key(writer, key);
+    bool has_nul = text.len > 0 && memchr(text.at, 0, text.len) != NULL; /* readers may refuse it */
+    if (writer->rc == SL_OK && (has_nul || !sl_utf8_is_valid(text)))
+        writer->rc = sl_fail(writer->err, SL_E_USAGE,
+                             _("cannot write JSON: a string contains a NUL or is not UTF-8"));
+    append_quoted_string(writer, text);
 }
 
-void sl_json_word(struct sl_json_pen *p, const char *key, const char *word)
+void sl_json_put_string(struct sl_json_writer *writer, const char *key, const char *text)
 {
-    sl_json_text(p, key, sl_view_of(word));
+    sl_json_put_view(writer, key, sl_view_of(text));
 }
 
-void sl_json_i64(struct sl_json_pen *p, const char *key, int64_t value)
+void sl_json_put_i64(struct sl_json_writer *writer, const char *key, int64_t value)
 {
     char text[NUMBER_TEXT];
 
-    begin_value(p, key);
+    write_comma_and_key(writer, key);
     int len = snprintf(text, sizeof text, "%lld", (long long)value);
-    put(p, text, (size_t)len);
+    append_bytes(writer, text, (size_t)len);
 }
 
-void sl_json_u64(struct sl_json_pen *p, const char *key, uint64_t value)
+void sl_json_put_u64(struct sl_json_writer *writer, const char *key, uint64_t value)
 {
-    if (p->rc == SL_OK && value > INT64_MAX)
-        p->rc = sl_fail(p->err, SL_E_USAGE, _("number %llu is too large for JSON"),
-                        (unsigned long long)value);
-    sl_json_i64(p, key, (int64_t)(value & INT64_MAX));
+    if (writer->rc == SL_OK && value > INT64_MAX)
+        writer->rc = sl_fail(writer->err, SL_E_USAGE, _("number %llu is too large for JSON"),
+                             (unsigned long long)value);
+    sl_json_put_i64(writer, key, (int64_t)(value & INT64_MAX));
 }
 
-void sl_json_bool(struct sl_json_pen *p, const char *key, bool value)
+void sl_json_put_bool(struct sl_json_writer *writer, const char *key, bool value)
 {
-    begin_value(p, key);
-    put_word(p, value ? "true" : "false");
+    write_comma_and_key(writer, key);
+    append_text(writer, value ? "true" : "false");
 }
 
-void sl_json_hex(struct sl_json_pen *p, const char *key, struct sl_view bytes)
+void sl_json_put_hex(struct sl_json_writer *writer, const char *key, struct sl_view bytes)
 {
-    begin_value(p, key);
-    put(p, "\"", 1);
+    write_comma_and_key(writer, key);
+    append_bytes(writer, "\"", 1);
     for (size_t i = 0; i < bytes.len; i += PIECE_BYTES) {
-        char text[SL_HEX_TEXT(PIECE_BYTES)];
+        char text[SL_HEX_LEN(PIECE_BYTES)];
         size_t len = bytes.len - i < PIECE_BYTES ? bytes.len - i : PIECE_BYTES;
-        sl_hex_write((struct sl_view){ bytes.at + i, len }, text);
-        put(p, text, SL_HEX_TEXT(len));
+        sl_hex_encode((struct sl_view){ bytes.at + i, len }, text);
+        append_bytes(writer, text, SL_HEX_LEN(len));
     }
-    put(p, "\"", 1);
+    append_bytes(writer, "\"", 1);
 }
 
-static void put_base64(struct sl_json_pen *p, const char *key, struct sl_view bytes)
+static void write_base64_value(struct sl_json_writer *writer, const char *key, struct sl_view bytes)
 {
-    begin_value(p, key);
-    put(p, "\"", 1);
+    write_comma_and_key(writer, key);
+    append_bytes(writer, "\"", 1);
     for (size_t i = 0; i < bytes.len; i += PIECE_BYTES) {
-        char text[SL_BASE64_PADDED(PIECE_BYTES)];
+        char text[SL_BASE64_PADDED_LEN(PIECE_BYTES)];
         size_t len = bytes.len - i < PIECE_BYTES ? bytes.len - i : PIECE_BYTES;
-        (void)sl_base64_write_padded((struct sl_view){ bytes.at + i, len }, text);
-        put(p, text, SL_BASE64_PADDED(len));
+        (void)sl_base64_encode_padded((struct sl_view){ bytes.at + i, len }, text);
+        append_bytes(writer, text, SL_BASE64_PADDED_LEN(len));
     }
-    put(p, "\"", 1);
+    append_bytes(writer, "\"", 1);
 }
 
-void sl_json_name(struct sl_json_pen *p, const char *key, const char *key64, struct sl_view name)
+void sl_json_put_name(struct sl_json_writer *writer, const char *key, const char *base64_key,
+                      struct sl_view name)
 {
-    if (sl_utf8_valid(name))
-        sl_json_text(p, key, name);
+    if (sl_utf8_is_valid(name))
+        sl_json_put_view(writer, key, name);
     else
-        put_base64(p, key64, name);
+        write_base64_value(writer, base64_key, name);
 }
 
-sl_rc sl_json_finish(struct sl_json_pen *p)
+sl_rc sl_json_finish(struct sl_json_writer *writer)
 {
-    put(p, "\n", 1);
-    assert(p->depth == 0); /* everything opened was ended, whether or not it could be written */
-    if (p->rc != SL_OK)
-        p->out->len = p->begin;
-    return p->rc;
+    append_bytes(writer, "\n", 1);
+    /* everything opened was ended, whether or not it could be written */
+    assert(writer->depth == 0);
+    if (writer->rc != SL_OK)
+        writer->out->len = writer->start_len;
+    return writer->rc;
 }

@@ -9,73 +9,76 @@
 #include "base/message.h"
 #include "net/internal.h"
 
-static int close_stream(void *who, curl_socket_t fd)
+static int on_close_socket(void *ctx, curl_socket_t fd)
 {
-    const struct sl_net *n = who;
+    const struct sl_net *net = ctx;
 
-    return n->handed_over ? 0 : n->os->close(n->os->self, fd);
+    return net->stream_detached ? 0 : net->os->close(net->os->self, fd);
 }
 
-static sl_rc try_once(struct sl_net *n, const char *url, int *fd, struct sl_err *err)
+static sl_rc try_connect_once(struct sl_net *net, const char *url, int *fd, struct sl_err *err)
 {
     CURL *curl = NULL;
-    curl_socket_t got = CURL_SOCKET_BAD;
+    curl_socket_t socket_fd = CURL_SOCKET_BAD;
 
-    curl_easy_cleanup(n->stream);
-    n->stream = NULL;
-    n->handed_over = false;
-    n->woke_ns = sl_net_woke_ns(n->os, n->rules);
-    SL_TRY(sl_net_curl_new(n, &n->stream, err));
-    curl = n->stream;
-    if (!sl_net_trip_begin(n, curl, NULL) || !SET(CURLOPT_URL, url) ||
+    curl_easy_cleanup(net->stream);
+    net->stream = NULL;
+    net->stream_detached = false;
+    net->woke_ns = sl_net_last_wake_ns(net->os, net->settings);
+    SL_TRY(sl_net_curl_new(net, &net->stream, err));
+    curl = net->stream;
+    if (!sl_net_begin_attempt(net, curl, NULL) || !SET(CURLOPT_URL, url) ||
         !SET(CURLOPT_CONNECT_ONLY, 1L) || !SET(CURLOPT_FORBID_REUSE, 0L) || /* or it is closed */
-        !SET(CURLOPT_CLOSESOCKETFUNCTION, close_stream) || !SET(CURLOPT_CLOSESOCKETDATA, n))
+        !SET(CURLOPT_CLOSESOCKETFUNCTION, on_close_socket) || !SET(CURLOPT_CLOSESOCKETDATA, net))
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a connection"));
     CURLcode code = curl_easy_perform(curl);
-    (void)sl_net_watch(n); /* a sleep can end the attempt before libcurl reports progress */
+    /* a sleep can end the attempt before libcurl reports progress */
+    (void)sl_net_check_for_sleep(net);
     if (code == CURLE_OK)
-        code = curl_easy_getinfo(curl, CURLINFO_ACTIVESOCKET, &got);
-    if (code == CURLE_OK && got == CURL_SOCKET_BAD)
+        code = curl_easy_getinfo(curl, CURLINFO_ACTIVESOCKET, &socket_fd);
+    if (code == CURLE_OK && socket_fd == CURL_SOCKET_BAD)
         code = CURLE_COULDNT_CONNECT;
     if (code != CURLE_OK)
-        return sl_net_trouble(n, curl, code, err);
-    *fd = got;
+        return sl_net_fail_from_curl(net, curl, code, err);
+    *fd = socket_fd;
     return SL_OK;
 }
 
-sl_rc sl_net_connect(struct sl_net *n, const char *host, unsigned port, int *fd, struct sl_err *err)
+sl_rc sl_net_connect(struct sl_net *net, const char *host, unsigned port, int *fd,
+                     struct sl_err *err)
 {
     char url[400];
-    struct sl_url u;
+    struct sl_net_url parsed;
 
     int len = snprintf(url, sizeof url,
                        strchr(host, ':') != NULL ? "http://[%s]:%u/" : "http://%s:%u/", host, port);
     if (len < 0 || (size_t)len >= sizeof url || strpbrk(host, "/?#@%") != NULL ||
-        sl_url_read(url, &u, NULL) != SL_OK || u.port != port)
+        sl_net_url_parse(url, &parsed, NULL) != SL_OK || parsed.port != port)
         return sl_fail(err, SL_E_USAGE, _("cannot connect: the host or port is invalid"));
-    (void)snprintf(n->where, sizeof n->where, "%s:%u", host, port);
-    for (unsigned tried = 1;; tried++) {
-        sl_rc rc = try_once(n, url, fd, err);
-        if (rc != SL_E_RETRY || !sl_net_tries_again(n->os, n->rules, tried, 0))
+    (void)snprintf(net->host_port, sizeof net->host_port, "%s:%u", host, port);
+    for (unsigned attempts = 1;; attempts++) {
+        sl_rc rc = try_connect_once(net, url, fd, err);
+        if (rc != SL_E_RETRY || !sl_net_should_retry(net->os, net->settings, attempts, 0))
             return rc;
-        SL_TRY(sl_net_back_off(n->os, n->rules, tried, err));
+        SL_TRY(sl_net_back_off(net->os, net->settings, attempts, err));
     }
 }
 
-sl_rc sl_net_hand_over(struct sl_net *n, int fd, unsigned ms, struct sl_err *err)
+sl_rc sl_net_detach_socket(struct sl_net *net, int fd, unsigned timeout_ms, struct sl_err *err)
 {
-    struct timeval most = { .tv_sec = ms / 1000, .tv_usec = (long)(ms % 1000) * 1000 };
+    struct timeval timeout = { .tv_sec = timeout_ms / 1000,
+                               .tv_usec = (long)(timeout_ms % 1000) * 1000 };
 
-    if (setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &most, sizeof most) != 0 ||
-        setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &most, sizeof most) != 0)
+    if (setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout) != 0 ||
+        setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof timeout) != 0)
         return sl_fail_errno(err, _("cannot set a timeout on the connection"));
-    n->handed_over = true;
+    net->stream_detached = true;
     return SL_OK;
 }
 
-size_t sl_net_peek(int fd, uint8_t *to, size_t room)
+size_t sl_net_peek(int fd, uint8_t *to, size_t capacity)
 {
-    ssize_t got = recv(fd, to, room, MSG_PEEK | MSG_DONTWAIT);
+    ssize_t received = recv(fd, to, capacity, MSG_PEEK | MSG_DONTWAIT);
 
-    return got > 0 ? (size_t)got : 0;
+    return received > 0 ? (size_t)received : 0;
 }

@@ -9,142 +9,150 @@
 
 #include "net/internal.h"
 
-#define MS 1000000ull
+#define NS_PER_MS 1000000ull
 
-static uint64_t now_ns(const struct sl_net_trip *t)
+static uint64_t now_ns(const struct sl_net_attempt *attempt)
 {
-    return t->net->os->monotonic_ns(t->net->os->self);
+    return attempt->net->os->monotonic_ns(attempt->net->os->self);
 }
 
 /* Remember the first reason; libcurl's own words for an end that we asked for say nothing. */
-static void end(struct sl_net_trip *t, enum sl_net_end why)
+static void set_abort_reason(struct sl_net_attempt *attempt, enum sl_net_abort_reason reason)
 {
-    if (t->end == SL_NET_ON)
-        t->end = why;
+    if (attempt->abort_reason == SL_NET_NOT_ABORTED)
+        attempt->abort_reason = reason;
 }
 
 /* What we held back ourselves is nobody's silence. */
-static bool pay(struct sl_net_trip *t, bool up, size_t bytes)
+static bool apply_rate_limit(struct sl_net_attempt *attempt, bool is_upload, size_t bytes)
 {
-    uint64_t held = 0;
-    bool on = sl_net_moved(t->net, up, bytes, &held, NULL) == SL_OK;
+    uint64_t slept_ns = 0;
+    bool keep_going =
+        sl_net_throttle_transfer(attempt->net, is_upload, bytes, &slept_ns, NULL) == SL_OK;
 
-    t->moved_ns += held;
-    t->window_ns += held;
-    t->net->watched_ns += held;
-    if (!on)
-        end(t, SL_NET_STOPPED);
-    return on;
+    attempt->progress_ns += slept_ns;
+    attempt->window_ns += slept_ns;
+    attempt->net->sleep_checked_ns += slept_ns;
+    if (!keep_going)
+        set_abort_reason(attempt, SL_NET_CANCELLED);
+    return keep_going;
 }
 
 /* ---- out ---- */
 
-static size_t give(char *to, size_t size, size_t count, void *who)
+static size_t on_read_request_body(char *to, size_t size, size_t count, void *ctx)
 {
-    struct sl_net_trip *t = who;
-    size_t room = size * count, len = 0, gulp = sl_net_gulp(t->net, true);
+    struct sl_net_attempt *attempt = ctx;
+    size_t capacity = size * count, len = 0, chunk_max = sl_net_max_chunk_bytes(attempt->net, true);
 
-    if (room > gulp)
-        room = gulp;
-    while (len < room && t->piece < t->q->body_count) {
-        const struct sl_view *from = &t->q->body[t->piece];
-        size_t some = from->len - t->at < room - len ? from->len - t->at : room - len;
-        if (some > 0)
-            memcpy(to + len, from->at + t->at, some);
-        len += some;
-        t->at += some;
-        if (t->at == from->len) {
-            t->piece++;
-            t->at = 0;
+    if (capacity > chunk_max)
+        capacity = chunk_max;
+    while (len < capacity && attempt->piece_index < attempt->request->body_count) {
+        const struct sl_view *from = &attempt->request->body[attempt->piece_index];
+        size_t chunk = from->len - attempt->piece_offset < capacity - len
+                           ? from->len - attempt->piece_offset
+                           : capacity - len;
+        if (chunk > 0)
+            memcpy(to + len, from->at + attempt->piece_offset, chunk);
+        len += chunk;
+        attempt->piece_offset += chunk;
+        if (attempt->piece_offset == from->len) {
+            attempt->piece_index++;
+            attempt->piece_offset = 0;
         }
     }
-    return pay(t, true, len) ? len : CURL_READFUNC_ABORT;
+    return apply_rate_limit(attempt, true, len) ? len : CURL_READFUNC_ABORT;
 }
 
-static int rewind_to(void *who, curl_off_t offset, int origin)
+static int on_seek_request_body(void *ctx, curl_off_t offset, int origin)
 {
-    struct sl_net_trip *t = who;
+    struct sl_net_attempt *attempt = ctx;
     uint64_t left = (uint64_t)offset;
 
     if (origin != SEEK_SET || offset < 0)
         return CURL_SEEKFUNC_FAIL;
-    t->at = 0;
-    for (t->piece = 0; t->piece < t->q->body_count; t->piece++) {
-        if (left < t->q->body[t->piece].len) {
-            t->at = (size_t)left;
+    attempt->piece_offset = 0;
+    for (attempt->piece_index = 0; attempt->piece_index < attempt->request->body_count;
+         attempt->piece_index++) {
+        if (left < attempt->request->body[attempt->piece_index].len) {
+            attempt->piece_offset = (size_t)left;
             return CURL_SEEKFUNC_OK;
         }
-        left -= t->q->body[t->piece].len;
+        left -= attempt->request->body[attempt->piece_index].len;
     }
     return left == 0 ? CURL_SEEKFUNC_OK : CURL_SEEKFUNC_FAIL;
 }
 
 /* ---- in: the body ---- */
 
-static bool has_room(const struct sl_net_request *q)
+static bool has_fixed_destination(const struct sl_net_request *request)
 {
-    return q->to != NULL || q->piece != NULL;
+    return request->buffer != NULL || request->on_data != NULL;
 }
 
-static bool is_wanted(const struct sl_net_trip *t)
+static bool is_body_wanted(const struct sl_net_attempt *attempt)
 {
-    return t->got.status >= 200 && t->got.status < 300 && (has_room(t->q) || t->q->grow != NULL);
+    return attempt->response.status >= 200 && attempt->response.status < 300 &&
+           (has_fixed_destination(attempt->request) || attempt->request->append_to != NULL);
 }
 
-static size_t room_left(const struct sl_net_trip *t)
+static size_t body_capacity_left(const struct sl_net_attempt *attempt)
 {
-    if (t->q->grow != NULL)
-        return t->q->grow->limit - t->q->grow->len;
-    return has_room(t->q) ? t->q->room - t->got.bytes : 0;
+    if (attempt->request->append_to != NULL)
+        return attempt->request->append_to->limit - attempt->request->append_to->len;
+    return has_fixed_destination(attempt->request)
+               ? attempt->request->capacity - attempt->response.bytes
+               : 0;
 }
 
-static bool keep(struct sl_net_trip *t, struct sl_view in)
+static bool store_response_bytes(struct sl_net_attempt *attempt, struct sl_view in)
 {
     if (in.len == 0)
         return true;
-    if (t->q->grow != NULL) {
-        if (sl_buf_put(t->q->grow, in, NULL) != SL_OK)
+    if (attempt->request->append_to != NULL) {
+        if (sl_buf_put(attempt->request->append_to, in, NULL) != SL_OK)
             return false;
-    } else if (t->q->to != NULL) {
-        memcpy(t->q->to + t->got.bytes, in.at, in.len);
-    } else if (is_wanted(t)) {
-        t->q->piece(t->q->who, t->got.status, t->got.bytes, in);
+    } else if (attempt->request->buffer != NULL) {
+        memcpy(attempt->request->buffer + attempt->response.bytes, in.at, in.len);
+    } else if (is_body_wanted(attempt)) {
+        attempt->request->on_data(attempt->request->ctx, attempt->response.status,
+                                  attempt->response.bytes, in);
     }
-    t->got.bytes += in.len;
+    attempt->response.bytes += in.len;
     return true;
 }
 
-static size_t take(char *from, size_t size, size_t count, void *who)
+static size_t on_response_body(char *from, size_t size, size_t count, void *ctx)
 {
-    struct sl_net_trip *t = who;
+    struct sl_net_attempt *attempt = ctx;
     struct sl_view in = { (const uint8_t *)from, size * count };
-    size_t all = in.len, room = room_left(t);
+    size_t total = in.len, capacity = body_capacity_left(attempt);
 
-    t->body_bytes += all;
-    if (all > room) {
-        if (is_wanted(t)) {
-            end(t, SL_NET_OVER);
+    attempt->body_bytes += total;
+    if (total > capacity) {
+        if (is_body_wanted(attempt)) {
+            set_abort_reason(attempt, SL_NET_BODY_TOO_LONG);
             return 0;
         }
-        t->dropped += all - room;
-        in.len = room;
+        attempt->dropped += total - capacity;
+        in.len = capacity;
     }
-    if (!keep(t, in)) {
-        end(t, SL_NET_MEMORY);
+    if (!store_response_bytes(attempt, in)) {
+        set_abort_reason(attempt, SL_NET_NO_MEMORY);
         return 0;
     }
-    if (t->dropped > SL_NET_IGNORED_MAX) {
-        bool fine = t->got.status < 200 || t->got.status >= 300;
-        end(t, fine ? SL_NET_ENOUGH : SL_NET_OVER);
+    if (attempt->dropped > SL_NET_IGNORED_MAX) {
+        bool is_error_page = attempt->response.status < 200 || attempt->response.status >= 300;
+        set_abort_reason(attempt, is_error_page ? SL_NET_ERROR_PAGE_CUT : SL_NET_BODY_TOO_LONG);
         return 0;
     }
-    return pay(t, false, all) ? all : 0;
+    return apply_rate_limit(attempt, false, total) ? total : 0;
 }
 
 /* ---- in: headers ---- */
 
 /* The value of a header called `name`, blanks around it taken off. */
-static bool is_header(struct sl_view line, const char *name, struct sl_view *ret)
+static bool match_header(struct sl_view line, const char *name, struct sl_view *ret)
 {
     size_t len = strlen(name);
 
@@ -162,10 +170,10 @@ static bool is_header(struct sl_view line, const char *name, struct sl_view *ret
 }
 
 /* A value that does not fit whole, or could not be shown, is none. */
-static void put(struct sl_view value, char *ret, size_t room)
+static void copy_header_value(struct sl_view value, char *ret, size_t capacity)
 {
     ret[0] = '\0';
-    if (value.len >= room)
+    if (value.len >= capacity)
         return;
     for (size_t i = 0; i < value.len; i++)
         if (value.at[i] < 0x20 || value.at[i] > 0x7e)
@@ -174,192 +182,208 @@ static void put(struct sl_view value, char *ret, size_t room)
     ret[value.len] = '\0';
 }
 
-static void note_header(struct sl_net_answer *a, struct sl_view line)
+static void parse_header_line(struct sl_net_response *response, struct sl_view line)
 {
     const struct {
         const char *name;
         char *at;
-        size_t room;
+        size_t capacity;
     } known[] = {
-        { "ETag", a->etag, sizeof a->etag },
-        { "Location", a->location, sizeof a->location },
-        { "Content-Range", a->range, sizeof a->range },
-        { "Date", a->date, sizeof a->date },
-        { "x-amz-expiration", a->expires, sizeof a->expires },
-        { "x-amz-storage-class", a->storage, sizeof a->storage },
-        { "x-amz-meta-md5", a->sent_md5, sizeof a->sent_md5 },
+        { "ETag", response->etag, sizeof response->etag },
+        { "Location", response->location, sizeof response->location },
+        { "Content-Range", response->range, sizeof response->range },
+        { "Date", response->date, sizeof response->date },
+        { "x-amz-expiration", response->expires, sizeof response->expires },
+        { "x-amz-storage-class", response->storage_class, sizeof response->storage_class },
+        { "x-amz-meta-md5", response->sent_md5, sizeof response->sent_md5 },
     };
     struct sl_view value;
 
     for (size_t i = 0; i < sizeof known / sizeof *known; i++)
-        if (is_header(line, known[i].name, &value) && known[i].at[0] == '\0') {
-            put(value, known[i].at, known[i].room);
+        if (match_header(line, known[i].name, &value) && known[i].at[0] == '\0') {
+            copy_header_value(value, known[i].at, known[i].capacity);
             return;
         }
-    if (is_header(line, "Content-Length", &value))
-        a->length = sl_view_number(value);
+    if (match_header(line, "Content-Length", &value))
+        response->length = sl_view_number(value);
 }
 
 /* "HTTP/1.1 200 OK": what stood before it was an interim answer or one that asked for a login. */
-static void note_status(struct sl_net_trip *t, struct sl_view line)
+static void parse_status_line(struct sl_net_attempt *attempt, struct sl_view line)
 {
-    const uint8_t *blank = memchr(line.at, ' ', line.len);
-    size_t at = blank != NULL ? (size_t)(blank - line.at) + 1 : line.len;
+    const uint8_t *space = memchr(line.at, ' ', line.len);
+    size_t at = space != NULL ? (size_t)(space - line.at) + 1 : line.len;
     unsigned status = 0;
 
     for (size_t i = at; i < line.len && i < at + 3; i++)
         if (line.at[i] >= '0' && line.at[i] <= '9')
             status = status * 10 + (unsigned)(line.at[i] - '0');
-    t->got = (struct sl_net_answer){ .status = status, .length = UINT64_MAX };
-    t->dropped = 0;
-    if (t->q->grow != NULL)
-        t->q->grow->len = t->grow_start;
+    attempt->response = (struct sl_net_response){ .status = status, .length = UINT64_MAX };
+    attempt->dropped = 0;
+    if (attempt->request->append_to != NULL)
+        attempt->request->append_to->len = attempt->append_start;
 }
 
 /* A body that says itself that it is too long is not begun. */
-static bool announces_too_much(struct sl_net_trip *t)
+static bool abort_if_body_too_long(struct sl_net_attempt *attempt)
 {
-    const struct sl_net_answer *a = &t->got;
-    bool bodiless = strcmp(t->q->method, "HEAD") == 0 || a->status < 200 || a->status == 204 ||
-                    a->status == 304;
+    const struct sl_net_response *response = &attempt->response;
+    bool bodiless = strcmp(attempt->request->method, "HEAD") == 0 || response->status < 200 ||
+                    response->status == 204 || response->status == 304;
 
-    if (bodiless || a->length == UINT64_MAX || a->length <= room_left(t))
+    if (bodiless || response->length == UINT64_MAX ||
+        response->length <= body_capacity_left(attempt))
         return false;
-    if (!is_wanted(t) && a->length - room_left(t) <= SL_NET_IGNORED_MAX)
+    if (!is_body_wanted(attempt) &&
+        response->length - body_capacity_left(attempt) <= SL_NET_IGNORED_MAX)
         return false;
-    if (a->status == 401 && t->q->user != NULL)
-        return false; /* the login is yet to be shown; tick() bounds this page */
-    end(t, a->status >= 200 && a->status < 300 ? SL_NET_OVER : SL_NET_ENOUGH);
+    if (response->status == 401 && attempt->request->user != NULL)
+        return false; /* the login is yet to be shown; on_transfer_progress() bounds this page */
+    set_abort_reason(attempt, response->status >= 200 && response->status < 300
+                                  ? SL_NET_BODY_TOO_LONG
+                                  : SL_NET_ERROR_PAGE_CUT);
     return true;
 }
 
-static size_t take_header(char *from, size_t size, size_t count, void *who)
+static size_t on_response_header(char *from, size_t size, size_t count, void *ctx)
 {
-    struct sl_net_trip *t = who;
+    struct sl_net_attempt *attempt = ctx;
     struct sl_view line = { (const uint8_t *)from, size * count };
-    size_t all = line.len;
+    size_t total = line.len;
 
-    t->header_bytes += all;
-    if (t->top_ns == 0)
-        t->top_ns = now_ns(t);
-    if (t->header_bytes > SL_NET_HEADER_MAX) {
-        end(t, SL_NET_TOP);
+    attempt->header_bytes += total;
+    if (attempt->headers_start_ns == 0)
+        attempt->headers_start_ns = now_ns(attempt);
+    if (attempt->header_bytes > SL_NET_HEADER_MAX) {
+        set_abort_reason(attempt, SL_NET_HEADERS_TOO_LONG);
         return 0;
     }
     while (line.len > 0 && (line.at[line.len - 1] == '\n' || line.at[line.len - 1] == '\r'))
         line.len--;
     if (line.len >= 5 && memcmp(line.at, "HTTP/", 5) == 0) {
-        note_status(t, line);
-        return all;
+        parse_status_line(attempt, line);
+        return total;
     }
     if (line.len > 0) {
-        note_header(&t->got, line);
-        return all;
+        parse_header_line(&attempt->response, line);
+        return total;
     }
-    if (t->got.status >= 200)
-        t->top_ns = 0;
-    return announces_too_much(t) ? 0 : all;
+    if (attempt->response.status >= 200)
+        attempt->headers_start_ns = 0;
+    return abort_if_body_too_long(attempt) ? 0 : total;
 }
 
 /* ---- watching ---- */
 
 /* What the other end has; of a system that does not tell, what libcurl has given away. */
-static uint64_t got_through(const struct sl_net_trip *t, uint64_t given)
+static uint64_t count_uploaded_bytes(const struct sl_net_attempt *attempt, uint64_t sent)
 {
-    uint64_t through = given;
+    uint64_t acked = sent;
 
-    if (given > 0)
-        (void)sl_net_got_through(t->net, t->net->socket, &through);
-    return through;
+    if (sent > 0)
+        (void)sl_net_get_acked_bytes(attempt->net, attempt->net->socket, &acked);
+    return acked;
 }
 
 /* Time asleep is not the server's fault, so every limit starts again. */
-static void allow_for_sleep(struct sl_net_trip *t)
+static void restart_timers_after_sleep(struct sl_net_attempt *attempt)
 {
-    uint64_t woke = sl_net_watch(t->net);
+    uint64_t woke_ns = sl_net_check_for_sleep(attempt->net);
 
-    if (woke == t->woke_ns)
+    if (woke_ns == attempt->woke_ns)
         return;
-    t->woke_ns = woke;
-    t->moved_ns = t->window_ns = t->net->watched_ns;
-    t->top_ns = t->top_ns != 0 ? t->moved_ns : 0;
+    attempt->woke_ns = woke_ns;
+    attempt->progress_ns = attempt->window_ns = attempt->net->sleep_checked_ns;
+    attempt->headers_start_ns = attempt->headers_start_ns != 0 ? attempt->progress_ns : 0;
 }
 
-static int tick(void *who, curl_off_t down_all, curl_off_t down, curl_off_t up_all, curl_off_t up)
+static int on_transfer_progress(void *ctx, curl_off_t download_total, curl_off_t downloaded,
+                                curl_off_t upload_total, curl_off_t uploaded)
 {
-    struct sl_net_trip *t = who;
-    uint64_t moved = (uint64_t)down + got_through(t, (uint64_t)up) + t->header_bytes;
-    uint64_t silence = sl_net_silence_ms(t->net) * MS;
+    struct sl_net_attempt *attempt = ctx;
+    uint64_t transferred = (uint64_t)downloaded +
+                           count_uploaded_bytes(attempt, (uint64_t)uploaded) +
+                           attempt->header_bytes;
+    uint64_t stall_ns = sl_net_stall_timeout_ms(attempt->net) * NS_PER_MS;
 
-    (void)down_all;
-    (void)up_all;
-    allow_for_sleep(t);
-    uint64_t now = t->net->watched_ns;
-    if (sl_net_stopped(t->net->rules))
-        end(t, SL_NET_STOPPED);
-    if (moved != t->moved) {
-        t->moved = moved;
-        t->moved_ns = now;
-        sl_net_note_moved(t->net);
-    } else if (now > t->moved_ns && now - t->moved_ns >= silence) {
-        end(t, SL_NET_SILENT);
-    } else if (t->woke_ns != t->net->woke_ns && now >= t->moved_ns + SL_NET_STALE_MS * MS) {
-        end(t, SL_NET_STALE);
+    (void)download_total;
+    (void)upload_total;
+    restart_timers_after_sleep(attempt);
+    uint64_t now = attempt->net->sleep_checked_ns;
+    if (sl_net_is_cancelled(attempt->net->settings))
+        set_abort_reason(attempt, SL_NET_CANCELLED);
+    if (transferred != attempt->transferred) {
+        attempt->transferred = transferred;
+        attempt->progress_ns = now;
+        sl_net_record_progress(attempt->net);
+    } else if (now > attempt->progress_ns && now - attempt->progress_ns >= stall_ns) {
+        set_abort_reason(attempt, SL_NET_STALLED);
+    } else if (attempt->woke_ns != attempt->net->woke_ns &&
+               now >= attempt->progress_ns + SL_NET_STALE_MS * NS_PER_MS) {
+        set_abort_reason(attempt, SL_NET_STALE);
     } else {
-        sl_net_note_quiet(t->net, t->moved_ns);
+        sl_net_report_stall(attempt->net, attempt->progress_ns);
     }
-    sl_net_outlast(t->net, t->net->socket, t->moved_ns);
+    sl_net_tune_tcp_for_outage(attempt->net, attempt->net->socket, attempt->progress_ns);
     /* Both keep their proportion to the silence, which tests make short. */
-    if (now > t->window_ns && now - t->window_ns >= silence / SL_NET_SILENCE_MS * SL_NET_SLOW_MS) {
-        if (moved >= t->window_moved && moved - t->window_moved < SL_NET_SLOW_BYTES)
-            end(t, SL_NET_SLOW);
-        t->window_moved = moved;
-        t->window_ns = now;
+    if (now > attempt->window_ns &&
+        now - attempt->window_ns >= stall_ns / SL_NET_STALL_MS * SL_NET_SLOW_MS) {
+        if (transferred >= attempt->window_bytes &&
+            transferred - attempt->window_bytes < SL_NET_SLOW_BYTES)
+            set_abort_reason(attempt, SL_NET_TOO_SLOW);
+        attempt->window_bytes = transferred;
+        attempt->window_ns = now;
     }
-    if (t->top_ns != 0 && now - t->top_ns >= silence / SL_NET_SILENCE_MS * SL_NET_HEADER_MS)
-        end(t, SL_NET_SLOW_TOP);
-    /* What libcurl reads to its end by itself (the page of a 401) never came past take(). */
-    if (t->q != NULL && (uint64_t)down > t->body_bytes &&
-        (uint64_t)down - t->body_bytes > SL_NET_IGNORED_MAX)
-        end(t, SL_NET_OVER);
-    return t->end != SL_NET_ON;
+    if (attempt->headers_start_ns != 0 &&
+        now - attempt->headers_start_ns >= stall_ns / SL_NET_STALL_MS * SL_NET_HEADER_MS)
+        set_abort_reason(attempt, SL_NET_HEADERS_TOO_SLOW);
+    /* What libcurl reads to its end by itself (the page of a 401) never came past
+     * on_response_body(). */
+    if (attempt->request != NULL && (uint64_t)downloaded > attempt->body_bytes &&
+        (uint64_t)downloaded - attempt->body_bytes > SL_NET_IGNORED_MAX)
+        set_abort_reason(attempt, SL_NET_BODY_TOO_LONG);
+    return attempt->abort_reason != SL_NET_NOT_ABORTED;
 }
 
 /* Before each asking on the wire. libcurl asks again by itself where a connection that it kept
- * turns out dead; that is for `again` to allow. After a 401 it asks with the login: an answer was
- * there. */
-static int before(void *who, char *there, char *here, int port_there, int port_here)
+ * turns out dead; that is for `is_idempotent` to allow. After a 401 it asks with the login: an
+ * answer was there. */
+static int on_before_request(void *ctx, char *remote_ip, char *local_ip, int remote_port,
+                             int local_port)
 {
-    struct sl_net_trip *t = who;
+    struct sl_net_attempt *attempt = ctx;
 
-    (void)there;
-    (void)here;
-    (void)port_there;
-    (void)port_here;
-    if (t->q != NULL && !t->q->again && t->asked && t->got.status == 0) {
-        end(t, SL_NET_TWICE);
+    (void)remote_ip;
+    (void)local_ip;
+    (void)remote_port;
+    (void)local_port;
+    if (attempt->request != NULL && !attempt->request->is_idempotent && attempt->request_sent &&
+        attempt->response.status == 0) {
+        set_abort_reason(attempt, SL_NET_UNSAFE_REPEAT);
         return CURL_PREREQFUNC_ABORT;
     }
-    t->asked = true;
-    sl_net_despite_loss(t->net->socket);
+    attempt->request_sent = true;
+    sl_net_use_bbr_congestion(attempt->net->socket);
     return CURL_PREREQFUNC_OK;
 }
 
-bool sl_net_trip_begin(struct sl_net *n, CURL *curl, const struct sl_net_request *q)
+bool sl_net_begin_attempt(struct sl_net *net, CURL *curl, const struct sl_net_request *request)
 {
-    struct sl_net_trip *t = &n->trip;
+    struct sl_net_attempt *attempt = &net->attempt;
 
-    *t = (struct sl_net_trip){ .net = n, .q = q, .woke_ns = n->woke_ns };
-    sl_net_watch_begin(n);
-    t->moved_ns = t->window_ns = n->watched_ns;
-    t->grow_start = q != NULL && q->grow != NULL ? q->grow->len : 0;
-    n->said[0] = '\0';
-    return SET(CURLOPT_READFUNCTION, give) && SET(CURLOPT_READDATA, t) &&
-           SET(CURLOPT_SEEKFUNCTION, rewind_to) && SET(CURLOPT_SEEKDATA, t) &&
-           SET(CURLOPT_WRITEFUNCTION, take) && SET(CURLOPT_WRITEDATA, t) &&
-           SET(CURLOPT_HEADERFUNCTION, take_header) && SET(CURLOPT_HEADERDATA, t) &&
-           SET(CURLOPT_PREREQFUNCTION, before) && SET(CURLOPT_PREREQDATA, t) &&
-           SET(CURLOPT_XFERINFOFUNCTION, tick) && SET(CURLOPT_XFERINFODATA, t) &&
-           SET(CURLOPT_CONNECTTIMEOUT_MS, (long)sl_net_connect_ms(t->net)) &&
+    *attempt = (struct sl_net_attempt){ .net = net, .request = request, .woke_ns = net->woke_ns };
+    sl_net_reset_sleep_check(net);
+    attempt->progress_ns = attempt->window_ns = net->sleep_checked_ns;
+    attempt->append_start =
+        request != NULL && request->append_to != NULL ? request->append_to->len : 0;
+    net->curl_error[0] = '\0';
+    return SET(CURLOPT_READFUNCTION, on_read_request_body) && SET(CURLOPT_READDATA, attempt) &&
+           SET(CURLOPT_SEEKFUNCTION, on_seek_request_body) && SET(CURLOPT_SEEKDATA, attempt) &&
+           SET(CURLOPT_WRITEFUNCTION, on_response_body) && SET(CURLOPT_WRITEDATA, attempt) &&
+           SET(CURLOPT_HEADERFUNCTION, on_response_header) && SET(CURLOPT_HEADERDATA, attempt) &&
+           SET(CURLOPT_PREREQFUNCTION, on_before_request) && SET(CURLOPT_PREREQDATA, attempt) &&
+           SET(CURLOPT_XFERINFOFUNCTION, on_transfer_progress) &&
+           SET(CURLOPT_XFERINFODATA, attempt) &&
+           SET(CURLOPT_CONNECTTIMEOUT_MS, (long)sl_net_connect_timeout_ms(attempt->net)) &&
            SET(CURLOPT_NOPROGRESS, 0L);
 }

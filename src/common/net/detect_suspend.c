@@ -6,47 +6,48 @@
  */
 #include "net/internal.h"
 
-#define MS           UINT64_C(1000000)
-#define SUSPEND_NS   (500 * MS)  /* less is the jitter of reading two clocks */
-#define CLOCK_GAP_NS (3000 * MS) /* callers run at least once a second */
-#define REPEATS_MAX  8u          /* freezes in a row that each renew the time for retries */
+#define NS_PER_MS      UINT64_C(1000000)
+#define SUSPEND_MIN_NS (500 * NS_PER_MS)  /* less is the jitter of reading two clocks */
+#define CLOCK_GAP_NS   (3000 * NS_PER_MS) /* callers run at least once a second */
+#define REPEATS_MAX    8u /* freezes in a row that each renew the time for retries */
 
-static struct sl_net_sleep *record_of(const struct sl_net_rules *rules)
+static struct sl_net_sleep_record *get_sleep_record(const struct sl_net_settings *settings)
 {
-    return rules != NULL ? rules->sleep : NULL;
+    return settings != NULL ? settings->sleep_record : NULL;
 }
 
-void sl_net_sleep_begin(const struct sl_os *os, struct sl_net_sleep *ret)
+void sl_net_init_sleep_record(const struct sl_os *os, struct sl_net_sleep_record *ret)
 {
-    *ret = (struct sl_net_sleep){ .suspended_ns = os->suspended_ns(os->self) };
+    *ret = (struct sl_net_sleep_record){ .suspended_ns = os->suspended_ns(os->self) };
 }
 
-uint64_t sl_net_woke_ns(const struct sl_os *os, const struct sl_net_rules *rules)
+uint64_t sl_net_last_wake_ns(const struct sl_os *os, const struct sl_net_settings *settings)
 {
-    struct sl_net_sleep *record = record_of(rules);
+    struct sl_net_sleep_record *record = get_sleep_record(settings);
 
     if (record == NULL)
         return 0;
-    uint64_t known = __atomic_load_n(&record->suspended_ns, __ATOMIC_ACQUIRE);
-    uint64_t suspended = os->suspended_ns(os->self);
-    if (suspended > known + SUSPEND_NS) {
+    uint64_t known_ns = __atomic_load_n(&record->suspended_ns, __ATOMIC_ACQUIRE);
+    uint64_t suspended_ns = os->suspended_ns(os->self);
+    if (suspended_ns > known_ns + SUSPEND_MIN_NS) {
         __atomic_store_n(&record->woke_ns, os->monotonic_ns(os->self), __ATOMIC_RELAXED);
         __atomic_store_n(&record->repeats, 0, __ATOMIC_RELAXED);
-        __atomic_store_n(&record->suspended_ns, suspended, __ATOMIC_RELEASE);
+        __atomic_store_n(&record->suspended_ns, suspended_ns, __ATOMIC_RELEASE);
     }
     return __atomic_load_n(&record->woke_ns, __ATOMIC_RELAXED);
 }
 
-void sl_net_note_gap(const struct sl_net_rules *rules, uint64_t from_ns, uint64_t now_ns)
+void sl_net_record_clock_gap(const struct sl_net_settings *settings, uint64_t from_ns,
+                             uint64_t now_ns)
 {
-    struct sl_net_sleep *record = record_of(rules);
+    struct sl_net_sleep_record *record = get_sleep_record(settings);
 
     if (record == NULL || now_ns <= from_ns + CLOCK_GAP_NS)
         return;
-    uint64_t woke = __atomic_load_n(&record->woke_ns, __ATOMIC_RELAXED);
-    if (woke >= now_ns - CLOCK_GAP_NS) /* another waiting thread has reported the same gap */
+    uint64_t woke_ns = __atomic_load_n(&record->woke_ns, __ATOMIC_RELAXED);
+    if (woke_ns >= now_ns - CLOCK_GAP_NS) /* another waiting thread has reported the same gap */
         return;
-    if (woke != 0 && from_ns < woke + SL_NET_WAKE_MS * MS)
+    if (woke_ns != 0 && from_ns < woke_ns + SL_NET_WAKE_MS * NS_PER_MS)
         __atomic_add_fetch(&record->repeats, 1, __ATOMIC_RELAXED);
     else
         __atomic_store_n(&record->repeats, 0, __ATOMIC_RELAXED);
@@ -55,31 +56,32 @@ void sl_net_note_gap(const struct sl_net_rules *rules, uint64_t from_ns, uint64_
 
 /* An overloaded machine freezes again and again. If every freeze renewed the time for retries, a
  * command would wait for ever for a keeper that is gone. */
-bool sl_net_just_woke(const struct sl_os *os, const struct sl_net_rules *rules)
+bool sl_net_has_just_woken(const struct sl_os *os, const struct sl_net_settings *settings)
 {
-    uint64_t woke = sl_net_woke_ns(os, rules);
+    uint64_t woke_ns = sl_net_last_wake_ns(os, settings);
 
-    return woke != 0 && __atomic_load_n(&rules->sleep->repeats, __ATOMIC_RELAXED) < REPEATS_MAX &&
-           os->monotonic_ns(os->self) < woke + SL_NET_WAKE_MS * MS;
+    return woke_ns != 0 &&
+           __atomic_load_n(&settings->sleep_record->repeats, __ATOMIC_RELAXED) < REPEATS_MAX &&
+           os->monotonic_ns(os->self) < woke_ns + SL_NET_WAKE_MS * NS_PER_MS;
 }
 
 /* ---- one connection ---- */
 
-void sl_net_watch_begin(struct sl_net *n)
+void sl_net_reset_sleep_check(struct sl_net *net)
 {
-    n->watched_ns = n->os->monotonic_ns(n->os->self);
+    net->sleep_checked_ns = net->os->monotonic_ns(net->os->self);
 }
 
-uint64_t sl_net_watch(struct sl_net *n)
+uint64_t sl_net_check_for_sleep(struct sl_net *net)
 {
-    uint64_t from = n->watched_ns;
+    uint64_t from_ns = net->sleep_checked_ns;
 
-    sl_net_watch_begin(n);
-    sl_net_note_gap(n->rules, from, n->watched_ns);
-    return sl_net_woke_ns(n->os, n->rules);
+    sl_net_reset_sleep_check(net);
+    sl_net_record_clock_gap(net->settings, from_ns, net->sleep_checked_ns);
+    return sl_net_last_wake_ns(net->os, net->settings);
 }
 
-bool sl_net_is_stale(const struct sl_net *n)
+bool sl_net_is_stale_after_sleep(const struct sl_net *net)
 {
-    return sl_net_woke_ns(n->os, n->rules) != n->woke_ns;
+    return sl_net_last_wake_ns(net->os, net->settings) != net->woke_ns;
 }

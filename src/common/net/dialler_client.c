@@ -10,55 +10,56 @@
 
 #define TICK_MS 250u
 
-/* Returns a descriptor, or -1 with n->trip.dial_error set. The dialler keeps the timeout. */
-static int ask_dialler(struct sl_net *n, enum sl_dial_want want)
+/* Returns a descriptor, or -1 with n->attempt.dial_error set. The dialler keeps the timeout. */
+static int request_socket_from_dialler(struct sl_net *net, enum sl_dial_request_type want)
 {
-    const struct sl_dial_request request = { want, sl_net_connect_ms(n) };
-    const uint64_t began = n->os->monotonic_ns(n->os->self);
-    const int dialler = n->rules->sandbox->dialler;
+    const struct sl_dial_request request = { want, sl_net_connect_timeout_ms(net) };
+    const uint64_t start_ns = net->os->monotonic_ns(net->os->self);
+    const int dialler = net->settings->sandbox->dialler;
     struct sl_dial_answer answer;
     int fd = -1;
 
-    n->trip.dial_error = EPIPE;
-    if (!sl_packet_send(dialler, &request, sizeof request, NULL, 0))
+    net->attempt.dial_error = EPIPE;
+    if (!sl_socket_send_packet(dialler, &request, sizeof request, NULL, 0))
         return -1;
-    while (n->os->ready(n->os->self, dialler, false, TICK_MS) == 0) {
-        (void)sl_net_watch(n);
-        sl_net_note_quiet(n, began);
-        if (sl_net_stopped(n->rules)) /* the main process is gone, so no request will follow */
+    while (net->os->wait_ready(net->os->self, dialler, false, TICK_MS) == 0) {
+        (void)sl_net_check_for_sleep(net);
+        sl_net_report_stall(net, start_ns);
+        /* the main process is gone, so no request will follow */
+        if (sl_net_is_cancelled(net->settings))
             return -1;
     }
-    if (sl_packet_receive(dialler, &answer, sizeof answer, &fd, 1))
-        n->trip.dial_error = answer.error;
+    if (sl_socket_receive_packet(dialler, &answer, sizeof answer, &fd, 1))
+        net->attempt.dial_error = answer.error;
     return fd;
 }
 
-int sl_net_agent(struct sl_net *n)
+int sl_net_connect_ssh_agent(struct sl_net *net)
 {
-    return n->rules->sandbox != NULL ? ask_dialler(n, SL_DIAL_AGENT) : -1;
+    return net->settings->sandbox != NULL ? request_socket_from_dialler(net, SL_DIAL_AGENT) : -1;
 }
 
-static curl_socket_t get_connection(void *context, curlsocktype, struct curl_sockaddr *)
+static curl_socket_t on_open_socket(void *ctx, curlsocktype, struct curl_sockaddr *)
 {
-    struct sl_net *n = context;
+    struct sl_net *net = ctx;
 
-    n->through = 0;
-    n->socket = ask_dialler(n, SL_DIAL_CONNECTION);
-    return n->socket;
+    net->acked_bytes = 0;
+    net->socket = request_socket_from_dialler(net, SL_DIAL_CONNECTION);
+    return net->socket;
 }
 
-static int is_connected(void *, curl_socket_t, curlsocktype)
+static int report_already_connected(void *, curl_socket_t, curlsocktype)
 {
     return CURL_SOCKOPT_ALREADY_CONNECTED;
 }
 
 /* libcurl gets a dummy address, so that it looks up no name. A proxy must get the real name. */
-bool sl_net_use_dialler(struct sl_net *n, CURL *curl)
+bool sl_net_use_dialler(struct sl_net *net, CURL *curl)
 {
     static char any_host[] = "::127.0.0.1:";
     static struct curl_slist dummy = { any_host, NULL };
 
-    return SET(CURLOPT_OPENSOCKETFUNCTION, get_connection) &&
-           SET(CURLOPT_SOCKOPTFUNCTION, is_connected) &&
-           (n->proxied ? SET(CURLOPT_PROXY, "127.0.0.1") : SET(CURLOPT_CONNECT_TO, &dummy));
+    return SET(CURLOPT_OPENSOCKETFUNCTION, on_open_socket) &&
+           SET(CURLOPT_SOCKOPTFUNCTION, report_already_connected) &&
+           (net->proxied ? SET(CURLOPT_PROXY, "127.0.0.1") : SET(CURLOPT_CONNECT_TO, &dummy));
 }

@@ -11,162 +11,169 @@
 #include "net/internal.h"
 #include "sandbox/dialler_protocol.h"
 
-#define X509_NONE      1 /* UNSPECIFIED: what libcurl begins with */
-#define X509_NOT_YET   9 /* numbers of openssl/x509_vfy.h, as CURLINFO_SSL_VERIFYRESULT has them */
-#define X509_EXPIRED   10
-#define X509_SELF      18
-#define X509_SELF_TOP  19
-#define X509_NO_ISSUER 20
-#define X509_NO_FIRST  21
+#define X509_UNSPECIFIED      1 /* UNSPECIFIED: what libcurl begins with */
+/* numbers of openssl/x509_vfy.h, as CURLINFO_SSL_VERIFYRESULT has them */
+#define X509_NOT_YET_VALID    9
+#define X509_EXPIRED          10
+#define X509_SELF_SIGNED      18
+#define X509_SELF_SIGNED_ROOT 19
+#define X509_NO_ISSUER        20
+#define X509_UNVERIFIED_LEAF  21
 
 /* Ended from here: libcurl only knows that it was told to. */
-static sl_rc ended(struct sl_net *n, struct sl_err *err)
+static sl_rc fail_aborted_attempt(struct sl_net *net, struct sl_err *err)
 {
-    unsigned silence_s = (sl_net_silence_ms(n) + 999) / 1000;
+    unsigned stall_s = (sl_net_stall_timeout_ms(net) + 999) / 1000;
 
-    switch (n->trip.end) {
-    case SL_NET_STOPPED:
-        return sl_fail(err, SL_E_CANCELLED, _("stopped while communicating with '%s'"), n->where);
-    case SL_NET_SILENT:
+    switch (net->attempt.abort_reason) {
+    case SL_NET_CANCELLED:
+        return sl_fail(err, SL_E_CANCELLED, _("stopped while communicating with '%s'"),
+                       net->host_port);
+    case SL_NET_STALLED:
         return sl_fail(err, SL_E_RETRY, _("no data was sent to or received from '%s' for %u s"),
-                       n->where, silence_s);
+                       net->host_port, stall_s);
     case SL_NET_STALE:
         return sl_fail(err, SL_E_RETRY,
                        _("the connection to '%s' was lost while this computer was asleep"),
-                       n->where);
-    case SL_NET_SLOW:
+                       net->host_port);
+    case SL_NET_TOO_SLOW:
         return sl_fail(err, SL_E_RETRY,
-                       _("the connection to '%s' is too slow: less than %u KiB in %u s"), n->where,
-                       SL_NET_SLOW_BYTES / 1024, silence_s * 5 / 2);
-    case SL_NET_SLOW_TOP:
+                       _("the connection to '%s' is too slow: less than %u KiB in %u s"),
+                       net->host_port, SL_NET_SLOW_BYTES / 1024, stall_s * 5 / 2);
+    case SL_NET_HEADERS_TOO_SLOW:
         return sl_fail(err, SL_E_RETRY,
-                       _("'%s' did not finish sending its HTTP headers within %u s"), n->where,
-                       silence_s);
-    case SL_NET_TOP:
+                       _("'%s' did not finish sending its HTTP headers within %u s"),
+                       net->host_port, stall_s);
+    case SL_NET_HEADERS_TOO_LONG:
         return sl_fail(err, SL_E_BROKEN, _("'%s' sent more than %u bytes of HTTP headers"),
-                       n->where, SL_NET_HEADER_MAX);
-    case SL_NET_OVER:
+                       net->host_port, SL_NET_HEADER_MAX);
+    case SL_NET_BODY_TOO_LONG:
         return sl_fail(err, SL_E_BROKEN, _("the server '%s' sent more data than was requested"),
-                       n->where);
-    case SL_NET_TWICE:
+                       net->host_port);
+    case SL_NET_UNSAFE_REPEAT:
         return sl_fail(err, SL_E_RETRY,
                        _("'%s' closed the connection, possibly after it received the request"),
-                       n->where);
-    case SL_NET_BESIDE:
+                       net->host_port);
+    case SL_NET_PROXY_BYPASS:
         return sl_fail(
             err, SL_E_REFUSED,
             _("a connection to '%s' was blocked because it would bypass the network proxy"),
-            n->where);
-    case SL_NET_ON:
-    case SL_NET_ENOUGH:
-    case SL_NET_MEMORY: break;
+            net->host_port);
+    case SL_NET_NOT_ABORTED:
+    case SL_NET_ERROR_PAGE_CUT:
+    case SL_NET_NO_MEMORY: break;
     }
     return sl_fail(err, SL_E_SYSTEM, _("out of memory while reading the response from '%s'"),
-                   n->where);
+                   net->host_port);
 }
 
 /* ---- TLS ---- */
 
-static sl_rc distrusted(struct sl_net *n, CURL *curl, struct sl_err *err)
+static sl_rc fail_untrusted_certificate(struct sl_net *net, CURL *curl, struct sl_err *err)
 {
-    long why = 0;
+    long reason = 0;
 
-    (void)curl_easy_getinfo(curl, CURLINFO_SSL_VERIFYRESULT, &why);
-    switch (why) {
+    (void)curl_easy_getinfo(curl, CURLINFO_SSL_VERIFYRESULT, &reason);
+    switch (reason) {
     case X509_EXPIRED:
         return SL_FAIL_AS("bad-cert", err, SL_E_REFUSED, _("the certificate of '%s' has expired"),
-                          n->where);
-    case X509_NOT_YET:
+                          net->host_port);
+    case X509_NOT_YET_VALID:
         return SL_FAIL_AS(
             "bad-cert", err, SL_E_REFUSED,
             _("the certificate of '%s' is not valid yet: is this computer's clock correct?"),
-            n->where);
-    case X509_SELF:
-    case X509_SELF_TOP:
+            net->host_port);
+    case X509_SELF_SIGNED:
+    case X509_SELF_SIGNED_ROOT:
     case X509_NO_ISSUER:
-    case X509_NO_FIRST:
+    case X509_UNVERIFIED_LEAF:
         return SL_FAIL_AS(
             "unknown-cert", err, SL_E_REFUSED,
             _("the certificate of '%s' is from an untrusted certificate authority\n"
               "  if it is the correct certificate, add its authority to the keeper's credentials "
               "(ca=@FILE.pem), or trust only this certificate (PLACE,pin=...)"),
-            n->where);
+            net->host_port);
     case 0: /* the authorities agreed; only the name is left to disagree */
-    case X509_NONE:
+    case X509_UNSPECIFIED:
         return SL_FAIL_AS("bad-cert", err, SL_E_REFUSED,
-                          _("the certificate of '%s' is for a different host name"), n->where);
+                          _("the certificate of '%s' is for a different host name"),
+                          net->host_port);
     default:
         return SL_FAIL_AS("bad-cert", err, SL_E_REFUSED,
-                          _("the certificate of '%s' is not accepted: %s"), n->where, n->said);
+                          _("the certificate of '%s' is not accepted: %s"), net->host_port,
+                          net->curl_error);
     }
 }
 
-static sl_rc no_handshake(struct sl_net *n, CURL *curl, struct sl_err *err)
+static sl_rc fail_tls_handshake(struct sl_net *net, CURL *curl, struct sl_err *err)
 {
-    long system = 0;
+    long os_errno = 0;
 
-    (void)curl_easy_getinfo(curl, CURLINFO_OS_ERRNO, &system);
-    if (system == ECONNRESET || system == EPIPE || strstr(n->said, "SSL_ERROR_SYSCALL") != NULL ||
-        strstr(n->said, "unexpected eof") != NULL)
+    (void)curl_easy_getinfo(curl, CURLINFO_OS_ERRNO, &os_errno);
+    if (os_errno == ECONNRESET || os_errno == EPIPE ||
+        strstr(net->curl_error, "SSL_ERROR_SYSCALL") != NULL ||
+        strstr(net->curl_error, "unexpected eof") != NULL)
         return sl_fail(err, SL_E_RETRY, _("'%s' closed the connection during the TLS handshake"),
-                       n->where);
+                       net->host_port);
     return sl_fail(err, SL_E_REFUSED, _("cannot make a secure (TLS) connection to '%s': %s"),
-                   n->where, n->said);
+                   net->host_port, net->curl_error);
 }
 
-static sl_rc no_authority(struct sl_net *n, struct sl_err *err)
+static sl_rc fail_bad_ca_file(struct sl_net *net, struct sl_err *err)
 {
-    if (n->trust.ca.len > 0)
+    if (net->trust.ca.len > 0)
         return sl_fail(
             err, SL_E_USAGE,
             _("the certificate authority given for '%s' is not a certificate in PEM format"),
-            n->where);
+            net->host_port);
     return sl_fail(err, SL_E_SYSTEM,
                    _("%s is missing, so the certificate of '%s' cannot be verified\n"
                      "  install the package ca-certificates"),
-                   SL_CERTIFICATE_BUNDLES[0], n->where);
+                   SL_CERTIFICATE_BUNDLES[0], net->host_port);
 }
 
 /* ---- reaching ---- */
 
-static sl_rc no_connection(struct sl_net *n, CURL *curl, struct sl_err *err)
+static sl_rc fail_cannot_connect(struct sl_net *net, CURL *curl, struct sl_err *err)
 {
-    long system = n->trip.dial_error;
+    long os_errno = net->attempt.dial_error;
 
-    if (system == 0)
-        (void)curl_easy_getinfo(curl, CURLINFO_OS_ERRNO, &system);
-    if (n->proxied)
+    if (os_errno == 0)
+        (void)curl_easy_getinfo(curl, CURLINFO_OS_ERRNO, &os_errno);
+    if (net->proxied)
         return sl_fail(err, SL_E_RETRY,
                        _("the network proxy is unreachable, so '%s' was not contacted: Safelight "
                          "never bypasses the proxy"),
-                       n->where);
-    if (system == ECONNREFUSED)
-        return sl_fail(err, SL_E_RETRY, _("cannot connect to '%s': connection refused"), n->where);
-    if (system == ENETUNREACH || system == EHOSTUNREACH || system == ENETDOWN)
-        return sl_fail(err, SL_E_RETRY, _("cannot connect to '%s': no network route"), n->where);
-    return sl_fail(err, SL_E_RETRY, _("cannot connect to '%s'"), n->where);
+                       net->host_port);
+    if (os_errno == ECONNREFUSED)
+        return sl_fail(err, SL_E_RETRY, _("cannot connect to '%s': connection refused"),
+                       net->host_port);
+    if (os_errno == ENETUNREACH || os_errno == EHOSTUNREACH || os_errno == ENETDOWN)
+        return sl_fail(err, SL_E_RETRY, _("cannot connect to '%s': no network route"),
+                       net->host_port);
+    return sl_fail(err, SL_E_RETRY, _("cannot connect to '%s'"), net->host_port);
 }
 
-static sl_rc proxy_said_no(struct sl_net *n, CURL *curl, struct sl_err *err)
+static sl_rc fail_proxy_error(struct sl_net *net, CURL *curl, struct sl_err *err)
 {
-    long why = 0;
+    long reason = 0;
 
-    (void)curl_easy_getinfo(curl, CURLINFO_PROXY_ERROR, &why);
-    switch (why) {
+    (void)curl_easy_getinfo(curl, CURLINFO_PROXY_ERROR, &reason);
+    switch (reason) {
     case CURLPX_NO_AUTH:
     case CURLPX_USER_REJECTED:
     case CURLPX_REPLY_NOT_ALLOWED:
         return sl_fail(err, SL_E_REFUSED,
                        _("the network proxy refused the connection: the name or password is wrong, "
                          "or '%s' is not allowed"),
-                       n->where);
+                       net->host_port);
     case CURLPX_REPLY_GENERAL_SERVER_FAILURE:
     case CURLPX_REPLY_NETWORK_UNREACHABLE:
     case CURLPX_REPLY_HOST_UNREACHABLE:
     case CURLPX_REPLY_CONNECTION_REFUSED:
     case CURLPX_REPLY_TTL_EXPIRED:
     case CURLPX_REPLY_UNASSIGNED:
-        return sl_fail(err, SL_E_RETRY, _("the network proxy cannot reach '%s'"), n->where);
+        return sl_fail(err, SL_E_RETRY, _("the network proxy cannot reach '%s'"), net->host_port);
     case CURLPX_CLOSED:
     case CURLPX_RECV_ADDRESS:
     case CURLPX_RECV_AUTH:
@@ -176,31 +183,31 @@ static sl_rc proxy_said_no(struct sl_net *n, CURL *curl, struct sl_err *err)
     case CURLPX_SEND_CONNECT:
     case CURLPX_SEND_REQUEST:
         return sl_fail(err, SL_E_RETRY, _("the network proxy closed the connection to '%s'"),
-                       n->where);
+                       net->host_port);
     default:
         return sl_fail(err, SL_E_REFUSED,
                        _("the server at the network proxy's address is not a SOCKS5 proxy"));
     }
 }
 
-static sl_rc timed_out(struct sl_net *n, struct sl_err *err)
+static sl_rc fail_connect_timeout(struct sl_net *net, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_RETRY, _("cannot connect to '%s': timed out after %u s"), n->where,
-                   (sl_net_connect_ms(n) + 999) / 1000);
+    return sl_fail(err, SL_E_RETRY, _("cannot connect to '%s': timed out after %u s"),
+                   net->host_port, (sl_net_connect_timeout_ms(net) + 999) / 1000);
 }
 
-static CURLcode code_of_dial_error(int error)
+static CURLcode dial_error_to_curl_code(int error)
 {
     return error == SL_DIAL_UNKNOWN_HOST ? CURLE_COULDNT_RESOLVE_HOST
            : error == ETIMEDOUT          ? CURLE_OPERATION_TIMEDOUT
                                          : CURLE_COULDNT_CONNECT;
 }
 
-sl_rc sl_net_trouble(struct sl_net *n, CURL *curl, CURLcode code, struct sl_err *err)
+sl_rc sl_net_fail_from_curl(struct sl_net *net, CURL *curl, CURLcode code, struct sl_err *err)
 {
-    if (n->trip.end != SL_NET_ON)
-        return ended(n, err);
-    if (n->pin.differs && n->trust.has_pin)
+    if (net->attempt.abort_reason != SL_NET_NOT_ABORTED)
+        return fail_aborted_attempt(net, err);
+    if (net->pin.mismatch && net->trust.has_pin)
         return SL_FAIL_AS(
             "wrong-server", err, SL_E_REFUSED,
             _("the certificate of '%s' is not the pinned certificate, which was saved "
@@ -208,18 +215,19 @@ sl_rc sl_net_trouble(struct sl_net *n, CURL *curl, CURLcode code, struct sl_err 
               "  ask the server's operator; only if it was renewed, the administrator "
               "accepts it with the same address:\n"
               "  safelight keeper move NAME PLACE,pin=..."),
-            n->where);
-    switch (n->trip.dial_error != 0 ? code_of_dial_error(n->trip.dial_error) : code) {
+            net->host_port);
+    switch (net->attempt.dial_error != 0 ? dial_error_to_curl_code(net->attempt.dial_error)
+                                         : code) {
     case CURLE_COULDNT_RESOLVE_HOST:
         return sl_fail(
             err, SL_E_RETRY,
             _("cannot look up '%s': the host name is unknown, or no DNS server responds"),
-            n->where);
+            net->host_port);
     case CURLE_COULDNT_RESOLVE_PROXY:
-    case CURLE_COULDNT_CONNECT: return no_connection(n, curl, err);
-    case CURLE_PROXY: return proxy_said_no(n, curl, err);
-    case CURLE_OPERATION_TIMEDOUT: return timed_out(n, err);
-    case CURLE_PEER_FAILED_VERIFICATION: return distrusted(n, curl, err);
+    case CURLE_COULDNT_CONNECT: return fail_cannot_connect(net, curl, err);
+    case CURLE_PROXY: return fail_proxy_error(net, curl, err);
+    case CURLE_OPERATION_TIMEDOUT: return fail_connect_timeout(net, err);
+    case CURLE_PEER_FAILED_VERIFICATION: return fail_untrusted_certificate(net, curl, err);
     case CURLE_SSL_PINNEDPUBKEYNOTMATCH:
         return SL_FAIL_AS(
             "wrong-server", err, SL_E_REFUSED,
@@ -227,28 +235,29 @@ sl_rc sl_net_trouble(struct sl_net *n, CURL *curl, CURLcode code, struct sl_err 
               "  ask the server's operator; only if it was renewed, the administrator "
               "accepts it with the same address:\n"
               "  safelight keeper move NAME PLACE,key-pin=..."),
-            n->where);
-    case CURLE_SSL_CACERT_BADFILE: return no_authority(n, err);
-    case CURLE_SSL_CONNECT_ERROR: return no_handshake(n, curl, err);
+            net->host_port);
+    case CURLE_SSL_CACERT_BADFILE: return fail_bad_ca_file(net, err);
+    case CURLE_SSL_CONNECT_ERROR: return fail_tls_handshake(net, curl, err);
     case CURLE_GOT_NOTHING:
     case CURLE_PARTIAL_FILE:
     case CURLE_SEND_ERROR:
     case CURLE_RECV_ERROR:
         return sl_fail(err, SL_E_RETRY, _("'%s' closed the connection during a transfer"),
-                       n->where);
+                       net->host_port);
     case CURLE_OUT_OF_MEMORY: /* libcurl says so too of one header of more than 100 KiB */
-        if (n->trip.asked)
+        if (net->attempt.request_sent)
             return sl_fail(err, SL_E_BROKEN,
                            _("'%s' sent an HTTP header that is too long, or memory ran out"),
-                           n->where);
+                           net->host_port);
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a request"));
     case CURLE_UNSUPPORTED_PROTOCOL:
     case CURLE_WEIRD_SERVER_REPLY:
     case CURLE_BAD_CONTENT_ENCODING:
     case CURLE_BAD_FUNCTION_ARGUMENT:
-        return sl_fail(err, SL_E_BROKEN, _("the response from '%s' is not valid HTTP"), n->where);
+        return sl_fail(err, SL_E_BROKEN, _("the response from '%s' is not valid HTTP"),
+                       net->host_port);
     default:
-        return sl_fail(err, SL_E_SYSTEM, _("communication with '%s' failed: %s"), n->where,
+        return sl_fail(err, SL_E_SYSTEM, _("communication with '%s' failed: %s"), net->host_port,
                        curl_easy_strerror(code));
     }
 }

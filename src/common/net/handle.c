@@ -16,13 +16,13 @@
 #include "net/internal.h"
 
 /* libcurl counts who started it, under its own lock; it is never ended. */
-sl_rc sl_net_start(struct sl_err *err)
+sl_rc sl_net_init_libraries(struct sl_err *err)
 {
     static bool started;
 
     if (__atomic_load_n(&started, __ATOMIC_ACQUIRE))
         return SL_OK;
-    sl_tls_start();
+    sl_tls_init_without_config();
     if ((curl_version_info(CURLVERSION_NOW)->features & CURL_VERSION_THREADSAFE) == 0 ||
         curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK)
         return sl_fail(err, SL_E_SYSTEM, _("cannot initialise libcurl, or it is not thread-safe"));
@@ -31,49 +31,51 @@ sl_rc sl_net_start(struct sl_err *err)
 }
 
 /* Outside a sandbox, every socket is made here. With a proxy: towards it, or not at all. */
-static curl_socket_t open_socket(void *who, curlsocktype purpose, struct curl_sockaddr *to)
+static curl_socket_t on_open_socket(void *ctx, curlsocktype purpose, struct curl_sockaddr *address)
 {
-    struct sl_net *n = who;
+    struct sl_net *net = ctx;
 
-    if (purpose != CURLSOCKTYPE_IPCXN || (to->family != AF_INET && to->family != AF_INET6))
+    if (purpose != CURLSOCKTYPE_IPCXN ||
+        (address->family != AF_INET && address->family != AF_INET6))
         return CURL_SOCKET_BAD;
-    if (n->proxied &&
-        (to->addrlen != n->proxy_len || memcmp(&to->addr, &n->proxy_at, n->proxy_len) != 0)) {
-        n->trip.end = SL_NET_BESIDE;
+    if (net->proxied && (address->addrlen != net->proxy_len ||
+                         memcmp(&address->addr, &net->proxy_address, net->proxy_len) != 0)) {
+        net->attempt.abort_reason = SL_NET_PROXY_BYPASS;
         return CURL_SOCKET_BAD;
     }
-    n->through = 0;
-    n->socket = socket(to->family, to->socktype | SOCK_CLOEXEC, to->protocol);
-    return n->socket;
+    net->acked_bytes = 0;
+    net->socket = socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
+    return net->socket;
 }
 
-static void note_proxy_address(struct sl_net *n, const struct sl_net_proxy *p)
+static void store_proxy_address(struct sl_net *net, const struct sl_net_proxy *proxy)
 {
-    struct sockaddr_in four = { .sin_family = AF_INET, .sin_port = htons((uint16_t)p->port) };
-    struct sockaddr_in6 six = { .sin6_family = AF_INET6, .sin6_port = htons((uint16_t)p->port) };
+    struct sockaddr_in ipv4 = { .sin_family = AF_INET, .sin_port = htons((uint16_t)proxy->port) };
+    struct sockaddr_in6 ipv6 = { .sin6_family = AF_INET6,
+                                 .sin6_port = htons((uint16_t)proxy->port) };
 
-    n->proxied = true;
-    if (inet_pton(AF_INET, p->host, &four.sin_addr) == 1) {
-        n->proxy_len = sizeof four;
-        memcpy(&n->proxy_at, &four, sizeof four);
+    net->proxied = true;
+    if (inet_pton(AF_INET, proxy->host, &ipv4.sin_addr) == 1) {
+        net->proxy_len = sizeof ipv4;
+        memcpy(&net->proxy_address, &ipv4, sizeof ipv4);
     } else {
-        (void)inet_pton(AF_INET6, p->host, &six.sin6_addr);
-        n->proxy_len = sizeof six;
-        memcpy(&n->proxy_at, &six, sizeof six);
+        (void)inet_pton(AF_INET6, proxy->host, &ipv6.sin6_addr);
+        net->proxy_len = sizeof ipv6;
+        memcpy(&net->proxy_address, &ipv6, sizeof ipv6);
     }
 }
 
-static CURLcode prepare_tls(CURL *curl, void *ssl_ctx, void *who)
+static CURLcode on_new_tls_context(CURL *curl, void *ssl_ctx, void *ctx)
 {
-    struct sl_net *n = who;
+    struct sl_net *net = ctx;
 
     (void)curl;
-    n->pin.differs = false;
-    sl_tls_prepare(ssl_ctx, &n->pin);
+    net->pin.mismatch = false;
+    sl_tls_pin_install(ssl_ctx, &net->pin);
     return CURLE_OK;
 }
 
-const char *sl_net_system_certificates(const struct sl_os *os)
+const char *sl_net_find_system_ca_file(const struct sl_os *os)
 {
     for (size_t i = 0; i < SL_CERTIFICATE_BUNDLE_COUNT; i++) {
         const char *path = SL_CERTIFICATE_BUNDLES[i];
@@ -84,52 +86,53 @@ const char *sl_net_system_certificates(const struct sl_os *os)
     return SL_CERTIFICATE_BUNDLES[0]; /* errors.c reports that it is missing */
 }
 
-static bool set_tls(struct sl_net *n, CURL *curl)
+static bool set_tls_options(struct sl_net *net, CURL *curl)
 {
-    const struct sl_net_trust *t = &n->trust;
-    const struct sl_net_sandbox *sandbox = n->rules->sandbox;
-    const struct sl_view pem = t->ca.len == 0 && sandbox != NULL ? sandbox->roots : t->ca;
+    const struct sl_net_trust *trust = &net->trust;
+    const struct sl_net_sandbox *sandbox = net->settings->sandbox;
+    const struct sl_view pem = trust->ca.len == 0 && sandbox != NULL ? sandbox->roots : trust->ca;
     struct curl_blob ca = { .data = (void *)(uintptr_t)pem.at, .len = pem.len };
-    bool asks = !t->has_pin; /* with a pin the certificate itself is compared, in crypto/ */
+    bool use_ca = !trust->has_pin; /* with a pin the certificate itself is compared, in crypto/ */
 
     return SET(CURLOPT_SSLVERSION, (long)CURL_SSLVERSION_TLSv1_2) &&
-           SET(CURLOPT_SSL_CTX_FUNCTION, prepare_tls) && SET(CURLOPT_SSL_CTX_DATA, n) &&
-           SET(CURLOPT_SSL_VERIFYPEER, asks ? 1L : 0L) &&
-           SET(CURLOPT_SSL_VERIFYHOST, asks ? 2L : 0L) && SET(CURLOPT_CAPATH, NULL) &&
-           SET(CURLOPT_CAINFO, asks && ca.len == 0 ? sl_net_system_certificates(n->os) : NULL) &&
-           (ca.len == 0 || !asks || SET(CURLOPT_CAINFO_BLOB, &ca));
+           SET(CURLOPT_SSL_CTX_FUNCTION, on_new_tls_context) && SET(CURLOPT_SSL_CTX_DATA, net) &&
+           SET(CURLOPT_SSL_VERIFYPEER, use_ca ? 1L : 0L) &&
+           SET(CURLOPT_SSL_VERIFYHOST, use_ca ? 2L : 0L) && SET(CURLOPT_CAPATH, NULL) &&
+           SET(CURLOPT_CAINFO,
+               use_ca && ca.len == 0 ? sl_net_find_system_ca_file(net->os) : NULL) &&
+           (ca.len == 0 || !use_ca || SET(CURLOPT_CAINFO_BLOB, &ca));
 }
 
-static bool set_key_pin(struct sl_net *n, CURL *curl)
+static bool set_pinned_public_key(struct sl_net *net, CURL *curl)
 {
-    struct sl_view pin = { n->trust.key_pin, sizeof n->trust.key_pin };
+    struct sl_view pin = { net->trust.key_pin, sizeof net->trust.key_pin };
     char text[80] = "sha256//";
     size_t len = strlen(text);
 
-    if (!n->trust.has_key_pin)
+    if (!net->trust.has_key_pin)
         return true;
-    len += sl_base64_write_padded(pin, text + len);
+    len += sl_base64_encode_padded(pin, text + len);
     text[len] = '\0';
     return SET(CURLOPT_PINNEDPUBLICKEY, text);
 }
 
-static bool set_proxy(struct sl_net *n, CURL *curl)
+static bool set_proxy_options(struct sl_net *net, CURL *curl)
 {
-    struct sl_net_proxy p = { 0 };
+    struct sl_net_proxy proxy = { 0 };
 
-    if (!n->proxied)
+    if (!net->proxied)
         return SET(CURLOPT_PROXY, ""); /* not the environment's either */
-    bool done = sl_net_proxy_read(n->rules->proxy, &p, NULL) == SL_OK &&
-                SET(CURLOPT_PROXY, p.host) && SET(CURLOPT_PROXYPORT, (long)p.port) &&
-                SET(CURLOPT_PROXYTYPE, (long)CURLPROXY_SOCKS5_HOSTNAME) &&
-                SET(CURLOPT_SOCKS5_AUTH, (long)CURLAUTH_BASIC) &&
-                (p.user[0] == '\0' ||
-                 (SET(CURLOPT_PROXYUSERNAME, p.user) && SET(CURLOPT_PROXYPASSWORD, p.password)));
-    sl_wipe(&p, sizeof p);
-    return done;
+    bool ok = sl_net_parse_proxy(net->settings->proxy, &proxy, NULL) == SL_OK &&
+              SET(CURLOPT_PROXY, proxy.host) && SET(CURLOPT_PROXYPORT, (long)proxy.port) &&
+              SET(CURLOPT_PROXYTYPE, (long)CURLPROXY_SOCKS5_HOSTNAME) &&
+              SET(CURLOPT_SOCKS5_AUTH, (long)CURLAUTH_BASIC) &&
+              (proxy.user[0] == '\0' || (SET(CURLOPT_PROXYUSERNAME, proxy.user) &&
+                                         SET(CURLOPT_PROXYPASSWORD, proxy.password)));
+    sl_wipe(&proxy, sizeof proxy);
+    return ok;
 }
 
-static bool set_all(struct sl_net *n, CURL *curl)
+static bool set_common_options(struct sl_net *net, CURL *curl)
 {
     return SET(CURLOPT_NOSIGNAL, 1L) && SET(CURLOPT_QUICK_EXIT, 1L) &&
            SET(CURLOPT_PROTOCOLS_STR, "http,https") && SET(CURLOPT_FOLLOWLOCATION, 0L) &&
@@ -137,20 +140,22 @@ static bool set_all(struct sl_net *n, CURL *curl)
            SET(CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1) &&
            SET(CURLOPT_HTTP09_ALLOWED, 0L) && SET(CURLOPT_PATH_AS_IS, 1L) &&
            SET(CURLOPT_TCP_NODELAY, 1L) && SET(CURLOPT_TCP_KEEPALIVE, 1L) &&
-           SET(CURLOPT_MAXCONNECTS, 1L) && SET(CURLOPT_FORBID_REUSE, n->rules->brief ? 1L : 0L) &&
-           SET(CURLOPT_BUFFERSIZE, (long)sl_net_gulp(n, false)) &&
-           SET(CURLOPT_UPLOAD_BUFFERSIZE, (long)sl_net_buffer_bytes(n->rules)) &&
-           SET(CURLOPT_NOPROXY, "") && SET(CURLOPT_OPENSOCKETFUNCTION, open_socket) &&
-           SET(CURLOPT_OPENSOCKETDATA, n) && SET(CURLOPT_ERRORBUFFER, n->said) &&
-           set_proxy(n, curl) && set_tls(n, curl) && set_key_pin(n, curl) &&
-           (n->rules->sandbox == NULL || sl_net_use_dialler(n, curl));
+           SET(CURLOPT_MAXCONNECTS, 1L) &&
+           SET(CURLOPT_FORBID_REUSE, net->settings->no_keep_alive ? 1L : 0L) &&
+           SET(CURLOPT_BUFFERSIZE, (long)sl_net_max_chunk_bytes(net, false)) &&
+           SET(CURLOPT_UPLOAD_BUFFERSIZE, (long)sl_net_buffer_bytes(net->settings)) &&
+           SET(CURLOPT_NOPROXY, "") && SET(CURLOPT_OPENSOCKETFUNCTION, on_open_socket) &&
+           SET(CURLOPT_OPENSOCKETDATA, net) && SET(CURLOPT_ERRORBUFFER, net->curl_error) &&
+           set_proxy_options(net, curl) && set_tls_options(net, curl) &&
+           set_pinned_public_key(net, curl) &&
+           (net->settings->sandbox == NULL || sl_net_use_dialler(net, curl));
 }
 
-sl_rc sl_net_curl_new(struct sl_net *n, CURL **ret, struct sl_err *err)
+sl_rc sl_net_curl_new(struct sl_net *net, CURL **ret, struct sl_err *err)
 {
     CURL *curl = curl_easy_init();
 
-    if (curl == NULL || !set_all(n, curl)) {
+    if (curl == NULL || !set_common_options(net, curl)) {
         curl_easy_cleanup(curl);
         return sl_fail(err, SL_E_SYSTEM, _("libcurl lacks a required feature, or memory ran out"));
     }
@@ -158,75 +163,75 @@ sl_rc sl_net_curl_new(struct sl_net *n, CURL **ret, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc judge_rules(struct sl_net *n, struct sl_err *err)
+static sl_rc check_and_apply_settings(struct sl_net *net, struct sl_err *err)
 {
-    const struct sl_net_rules *rules = n->rules;
-    struct sl_net_proxy p = { 0 };
+    const struct sl_net_settings *settings = net->settings;
+    struct sl_net_proxy proxy = { 0 };
 
-    SL_TRY(sl_net_pace_check(rules, err));
-    if (n->trust.ca.len > SL_NET_CA_MAX)
+    SL_TRY(sl_net_check_rate_limit(settings, err));
+    if (net->trust.ca.len > SL_NET_CA_MAX)
         return sl_fail(err, SL_E_USAGE,
                        _("the certificates of a certificate authority must be at most %u bytes"),
                        SL_NET_CA_MAX);
-    if (rules->proxy[0] == '\0')
+    if (settings->proxy[0] == '\0')
         return SL_OK;
-    SL_TRY(sl_net_proxy_read(rules->proxy, &p, err));
-    note_proxy_address(n, &p);
-    sl_wipe(&p, sizeof p);
+    SL_TRY(sl_net_parse_proxy(settings->proxy, &proxy, err));
+    store_proxy_address(net, &proxy);
+    sl_wipe(&proxy, sizeof proxy);
     return SL_OK;
 }
 
-sl_rc sl_net_new(const struct sl_os *os, const struct sl_net_rules *rules,
+sl_rc sl_net_new(const struct sl_os *os, const struct sl_net_settings *settings,
                  const struct sl_net_trust *trust, struct sl_net **ret, struct sl_err *err)
 {
-    SL_TRY(sl_net_start(err));
-    SL_AUTO_FREE(net) *n = calloc(1, sizeof *n);
-    if (n == NULL)
+    SL_TRY(sl_net_init_libraries(err));
+    SL_AUTO_FREE(net) *net = calloc(1, sizeof *net);
+    if (net == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a connection"));
-    n->os = os;
-    n->socket = -1;
-    n->rules = rules != NULL ? rules : &n->none;
-    n->woke_ns = sl_net_woke_ns(os, rules);
+    net->os = os;
+    net->socket = -1;
+    net->settings = settings != NULL ? settings : &net->default_settings;
+    net->woke_ns = sl_net_last_wake_ns(os, settings);
     if (trust != NULL)
-        n->trust = *trust;
-    n->pin.is_set = n->trust.has_pin;
-    memcpy(n->pin.want, n->trust.pin, sizeof n->pin.want);
-    SL_TRY(judge_rules(n, err));
-    SL_TRY(sl_net_curl_new(n, &n->asks, err));
-    *ret = SL_TAKE(n);
+        net->trust = *trust;
+    net->pin.is_set = net->trust.has_pin;
+    memcpy(net->pin.expected, net->trust.pin, sizeof net->pin.expected);
+    SL_TRY(check_and_apply_settings(net, err));
+    SL_TRY(sl_net_curl_new(net, &net->http, err));
+    *ret = SL_TAKE(net);
     return SL_OK;
 }
 
-void sl_net_free(struct sl_net *n)
+void sl_net_free(struct sl_net *net)
 {
-    if (n == NULL)
+    if (net == NULL)
         return;
-    curl_easy_cleanup(n->asks);
-    curl_easy_cleanup(n->stream);
-    free(n);
+    curl_easy_cleanup(net->http);
+    curl_easy_cleanup(net->stream);
+    free(net);
 }
 
-void sl_net_peer_of(const struct sl_net *n, struct sl_net_peer *ret)
+void sl_net_get_peer(const struct sl_net *net, struct sl_net_peer *ret)
 {
     *ret = (struct sl_net_peer){ 0 };
-    if (n->pin.shown)
-        sl_net_key_text(n->pin.key, ret->key);
+    if (net->pin.has_key)
+        sl_net_format_fingerprint(net->pin.key, ret->key);
 }
 
-bool sl_net_certificate(const struct sl_net *n, uint8_t ret[SL_NET_FINGERPRINT])
+bool sl_net_get_certificate_hash(const struct sl_net *net, uint8_t ret[SL_NET_FINGERPRINT])
 {
-    memcpy(ret, n->pin.have, sizeof n->pin.have);
-    return n->pin.hashed;
+    memcpy(ret, net->pin.actual, sizeof net->pin.actual);
+    return net->pin.has_actual;
 }
 
-unsigned sl_net_silence_ms(const struct sl_net *n)
+unsigned sl_net_stall_timeout_ms(const struct sl_net *net)
 {
-    return n->rules->silence_ms != 0 ? n->rules->silence_ms : SL_NET_SILENCE_MS;
+    return net->settings->stall_ms != 0 ? net->settings->stall_ms : SL_NET_STALL_MS;
 }
 
-unsigned sl_net_connect_ms(const struct sl_net *n)
+unsigned sl_net_connect_timeout_ms(const struct sl_net *net)
 {
-    unsigned silence = sl_net_silence_ms(n);
+    unsigned stall_ms = sl_net_stall_timeout_ms(net);
 
-    return silence < SL_NET_CONNECT_MS ? silence : SL_NET_CONNECT_MS;
+    return stall_ms < SL_NET_CONNECT_MS ? stall_ms : SL_NET_CONNECT_MS;
 }

@@ -15,34 +15,35 @@
 #include "base/own.h"
 #include "crypto/secret.h"
 
-#define SL_NET_PROXY_MAX    512u    /* bytes of a network proxy's URL */
-#define SL_NET_URL_MAX      4096u   /* bytes of a request's URL */
-#define SL_NET_HEADER_MAX   65536u  /* total bytes of one response's headers */
-#define SL_NET_SILENCE_MS   120000u /* a transfer that stalls for this long is aborted */
-#define SL_NET_QUIET_MS     10000u  /* a stall is reported after this long */
-#define SL_NET_HEADER_MS    120000u /* from the first to the last byte of a response's headers */
+#define SL_NET_PROXY_MAX       512u    /* bytes of a network proxy's URL */
+#define SL_NET_URL_MAX         4096u   /* bytes of a request's URL */
+#define SL_NET_HEADER_MAX      65536u  /* total bytes of one response's headers */
+#define SL_NET_STALL_MS        120000u /* a transfer that stalls for this long is aborted */
+#define SL_NET_STALL_REPORT_MS 10000u  /* a stall is reported after this long */
+#define SL_NET_HEADER_MS       120000u /* from the first to the last byte of a response's headers */
 /* a transfer is aborted unless it moves SL_NET_SLOW_BYTES in each such period */
-#define SL_NET_SLOW_MS      300000u
-#define SL_NET_SLOW_BYTES   262144u /* 2 Mbit/s with a one-minute outage moves 200 times this */
-#define SL_NET_SILENCES_MAX 2u      /* stalls per request before the server counts as unreachable */
+#define SL_NET_SLOW_MS         300000u
+#define SL_NET_SLOW_BYTES      262144u /* 2 Mbit/s with a one-minute outage moves 200 times this */
+#define SL_NET_STALLS_MAX      2u /* stalls per request before the server counts as unreachable */
 /* bytes of an unwanted body (an error page) before it is cut off */
-#define SL_NET_IGNORED_MAX  65536u
-#define SL_NET_CONNECT_MS   30000u /* to establish a connection, including TLS and network proxy */
-#define SL_NET_TRIES_MAX    5u     /* attempts per request, including the first */
-#define SL_NET_WAKE_MS      60000u /* after a sleep, failed attempts are retried for this long */
+#define SL_NET_IGNORED_MAX     65536u
+/* to establish a connection, including TLS and network proxy */
+#define SL_NET_CONNECT_MS      30000u
+#define SL_NET_TRIES_MAX       5u     /* attempts per request, including the first */
+#define SL_NET_WAKE_MS         60000u /* after a sleep, failed attempts are retried for this long */
 /* a stall this long ends a connection that was open during a sleep */
-#define SL_NET_STALE_MS     5000u
-#define SL_NET_CA_MAX       65536u /* bytes of a private CA's certificates, PEM */
-#define SL_NET_FINGERPRINT  32u    /* SHA-256 */
+#define SL_NET_STALE_MS        5000u
+#define SL_NET_CA_MAX          65536u /* bytes of a private CA's certificates, PEM */
+#define SL_NET_FINGERPRINT     32u    /* SHA-256 */
 
-/* State of the rate limits in sl_net_rules, shared by all threads. Initialise it to zero. */
-struct sl_net_pace {
+/* State of the rate limits in sl_net_settings, shared by all threads. Initialise it to zero. */
+struct sl_net_rate_limiter {
     /* os->monotonic_ns at which the data moved so far is within the limit */
     uint64_t up_ns, down_ns;
 };
 
-/* When this computer last woke up. Shared by all threads; see sl_net_woke_ns(). */
-struct sl_net_sleep {
+/* When this computer last woke up. Shared by all threads; see sl_net_last_wake_ns(). */
+struct sl_net_sleep_record {
     uint64_t woke_ns, suspended_ns; /* atomic */
     unsigned repeats;               /* atomic: freezes in a row, each soon after the one before */
 };
@@ -54,46 +55,49 @@ struct sl_net_sandbox {
 };
 
 /* Network settings, common to all keepers of a production and to all commands. */
-struct sl_net_rules {
-    char proxy[SL_NET_PROXY_MAX + 1];  /* "": none; else socks5h://[name:password@]ADDRESS:PORT */
-    uint64_t up_bytes_s, down_bytes_s; /* 0: no limit; shared by all handles with the same `pace` */
-    struct sl_net_pace *pace;          /* required with a limit; must outlive the handles */
-    struct sl_net_sleep *sleep;        /* NULL: sleep is not detected; must outlive the handles */
-    bool optional;                     /* the request is not worth extra attempts after a sleep */
-    unsigned connections;              /* concurrent connections; 0: the operation decides */
-    bool brief;                        /* close each connection as soon as its task is done */
-    bool low_memory;                   /* use smaller buffers */
-    unsigned tries;                    /* 0: SL_NET_TRIES_MAX; tests use 1 */
-    /* 0: SL_NET_SILENCE_MS. The header and minimum-speed periods scale with it, and the connect
+struct sl_net_settings {
+    char proxy[SL_NET_PROXY_MAX + 1]; /* "": none; else socks5h://[name:password@]ADDRESS:PORT */
+    /* 0: no limit; shared by all handles with the same `rate_limiter` */
+    uint64_t up_bytes_s, down_bytes_s;
+    struct sl_net_rate_limiter *rate_limiter; /* required with a limit; must outlive the handles */
+    /* NULL: sleep is not detected; must outlive the handles */
+    struct sl_net_sleep_record *sleep_record;
+    bool optional;        /* the request is not worth extra attempts after a sleep */
+    unsigned connections; /* concurrent connections; 0: the operation decides */
+    bool no_keep_alive;   /* close each connection as soon as its task is done */
+    bool low_memory;      /* use smaller buffers */
+    unsigned tries;       /* 0: SL_NET_TRIES_MAX; tests use 1 */
+    /* 0: SL_NET_STALL_MS. The header and minimum-speed periods scale with it, and the connect
      * timeout is the smaller of it and SL_NET_CONNECT_MS */
-    unsigned silence_ms;
-    bool (*stopped)(void *who); /* may be NULL; polled while waiting */
-    void *who;
+    unsigned stall_ms;
+    bool (*is_cancelled)(void *ctx); /* may be NULL; polled while waiting */
+    void *ctx;
     /* NULL, or receives os->monotonic_ns when data arrives or is acknowledged; atomic; must outlive
      * the handles */
-    uint64_t *moved_ns;
+    uint64_t *progress_ns;
     /* NULL, or counts bytes that the peer acknowledged; atomic; must outlive the handles */
-    uint64_t *through_bytes;
+    uint64_t *acked_bytes;
     /* Optional stall callback. The waiting thread calls it when nothing has arrived or been
-     * acknowledged for `seconds`, and again every SL_NET_QUIET_MS. `where` is host:port. */
-    void (*quiet)(void *who, const char *where, unsigned seconds);
-    void *quiet_who;
-    /* Both are set in the network process. `pay` replaces `pace`, gets `who`, and behaves like
-     * sl_net_pay(). */
+     * acknowledged for `seconds`, and again every SL_NET_STALL_REPORT_MS. `host_port` is
+     * host:port. */
+    void (*on_stall)(void *ctx, const char *host_port, unsigned seconds);
+    void *stall_ctx;
+    /* Both are set in the network process. `throttle` replaces `rate_limiter`, gets `ctx`, and
+     * behaves like sl_net_wait_for_rate_limit(). */
     const struct sl_net_sandbox *sandbox;
-    bool (*pay)(void *who, bool up, size_t bytes);
+    bool (*throttle)(void *ctx, bool is_upload, size_t bytes);
 };
 
-struct sl_url;
+struct sl_net_url;
 
 /* Validates a network proxy URL from the user; SL_E_USAGE explains what is wrong. Only socks5h is
  * accepted, because other kinds resolve host names locally. The host must be an IP address or
  * "localhost", because resolving a name would bypass the proxy. */
-sl_rc sl_net_proxy_check(const char *proxy, struct sl_err *err);
+sl_rc sl_net_check_proxy_url(const char *proxy, struct sl_err *err);
 /* Likewise, and sets the proxy's host and port in *ret. */
-sl_rc sl_net_proxy_address(const char *proxy, struct sl_url *ret, struct sl_err *err);
+sl_rc sl_net_get_proxy_address(const char *proxy, struct sl_net_url *ret, struct sl_err *err);
 /* Returns SL_E_USAGE for a rate limit that nothing enforces. */
-sl_rc sl_net_pace_check(const struct sl_net_rules *rules, struct sl_err *err);
+sl_rc sl_net_check_rate_limit(const struct sl_net_settings *settings, struct sl_err *err);
 
 /* How the server's TLS certificate is verified. All zeros means the system's certificate
  * authorities. */
@@ -109,20 +113,20 @@ struct sl_net_trust {
 struct sl_net;
 
 /* Initialises the libraries. sl_net_new() does this too, but a sandbox needs it done earlier. */
-sl_rc sl_net_start(struct sl_err *err);
+sl_rc sl_net_init_libraries(struct sl_err *err);
 /* Returns the path of the system's root certificates, which may not exist. */
-const char *sl_net_system_certificates(const struct sl_os *os);
+const char *sl_net_find_system_ca_file(const struct sl_os *os);
 
-/* Creates a handle. `os` and `rules` (may be NULL) must outlive it. Returns SL_E_USAGE for invalid
- * rules. The caller owns *ret. */
-sl_rc sl_net_new(const struct sl_os *os, const struct sl_net_rules *rules,
+/* Creates a handle. `os` and `settings` (may be NULL) must outlive it. Returns SL_E_USAGE for
+ * invalid rules. The caller owns *ret. */
+sl_rc sl_net_new(const struct sl_os *os, const struct sl_net_settings *settings,
                  const struct sl_net_trust *trust, struct sl_net **ret, struct sl_err *err);
-void sl_net_free(struct sl_net *n);
+void sl_net_free(struct sl_net *net);
 SL_OWNED(net)
 
-/* Receives the piece at offset `at` of a 2xx response body. After a retry, a new response begins
- * again at offset 0. */
-typedef void sl_net_piece(void *who, unsigned status, size_t at, struct sl_view bytes);
+/* Receives the piece at offset `offset` of a 2xx response body. After a retry, a new response
+ * begins again at offset 0. */
+typedef void sl_net_data_fn(void *ctx, unsigned status, size_t offset, struct sl_view bytes);
 
 struct sl_net_request {
     const char *method; /* "GET", "PUT", "HEAD", "MKCOL", ... */
@@ -134,71 +138,73 @@ struct sl_net_request {
     size_t body_count;
     /* NULL: none. Uses Digest if offered, otherwise Basic, but Basic only over TLS or loopback */
     const struct sl_secret *user, *password;
-    /* Destination of the response body: up to `room` bytes go to `to` or `piece`, or the body is
-     * appended to `grow` up to its limit. A longer body fails immediately with SL_E_BROKEN, except
-     * that a non-2xx body is truncated. If no destination is set, the body is discarded
-     * (SL_NET_IGNORED_MAX). A HEAD response never has a body. */
-    uint8_t *to;
-    sl_net_piece *piece;
-    void *who;
-    size_t room;
-    struct sl_buf *grow;
-    bool again; /* idempotent: network failures are retried with back-off */
+    /* Destination of the response body: up to `capacity` bytes go to `buffer` or `on_data`, or the
+     * body is appended to `append_to` up to its limit. A longer body fails immediately with
+     * SL_E_BROKEN, except that a non-2xx body is truncated. If no destination is set, the body is
+     * discarded (SL_NET_IGNORED_MAX). A HEAD response never has a body. */
+    uint8_t *buffer;
+    sl_net_data_fn *on_data;
+    void *ctx;
+    size_t capacity;
+    struct sl_buf *append_to;
+    bool is_idempotent; /* idempotent: network failures are retried with back-off */
 };
 
-struct sl_net_answer {
+struct sl_net_response {
     unsigned status; /* 100..599; redirects are not followed, so 3xx is returned */
     size_t bytes;    /* bytes of the body that were kept */
     uint64_t length; /* the server's Content-Length, or UINT64_MAX if absent */
     char etag[128], location[256], range[128]; /* ETag; Location; Content-Range; "" if absent */
     char date[64];                             /* the server's Date */
-    char expires[128], storage[32];            /* x-amz-expiration; x-amz-storage-class */
+    char expires[128], storage_class[32];      /* x-amz-expiration; x-amz-storage-class */
     char sent_md5[8];                          /* x-amz-meta-md5, a value set by the uploader */
 };
 
-/* Sends a request, and retries if `again` is set (also on 429 and 5xx, honouring Retry-After up to
- * a minute). Returns:
+/* Sends a request, and retries if `is_idempotent` is set (also on 429 and 5xx, honouring
+ * Retry-After up to a minute). Returns:
  *   - SL_OK: the server responded, with any status
  *   - SL_E_RETRY: unreachable, stalled or disconnected, after all attempts
  *   - SL_E_REFUSED: rejected by TLS, the pin or the network proxy
  *   - SL_E_BROKEN: the response is too large or is not HTTP
  *   - SL_E_CANCELLED: stopped
  *
- * On failure, *ret is unchanged and the content of `to` or `grow` is undefined. */
-sl_rc sl_net_ask(struct sl_net *n, const struct sl_net_request *q, struct sl_net_answer *ret,
-                 struct sl_err *err);
+ * On failure, *ret is unchanged and the content of `to` or `append_to` is undefined. */
+sl_rc sl_net_send_request(struct sl_net *net, const struct sl_net_request *request,
+                          struct sl_net_response *ret, struct sl_err *err);
 
 /* Returns whether this HTTP status indicates a temporary server problem that is worth a retry. */
-bool sl_net_may_pass(unsigned status);
+bool sl_net_is_retryable_status(unsigned status);
 
 /* Opens a TCP connection to host:port, through the network proxy if one is set, for a protocol that
  * libcurl does not support well (ssh/). *fd is non-blocking and belongs to the handle, which closes
- * it when freed. Returns SL_E_RETRY and SL_E_REFUSED like sl_net_ask(). */
-sl_rc sl_net_connect(struct sl_net *n, const char *host, unsigned port, int *fd,
+ * it when freed. Returns SL_E_RETRY and SL_E_REFUSED like sl_net_send_request(). */
+sl_rc sl_net_connect(struct sl_net *net, const char *host, unsigned port, int *fd,
                      struct sl_err *err);
 
 /* Transfers ownership of the stream to the caller, for a library that closes the descriptor itself
- * and lets it block. Reads and writes then time out after `ms`. On failure, the handle still owns
- * it. */
-sl_rc sl_net_hand_over(struct sl_net *n, int fd, unsigned ms, struct sl_err *err);
+ * and lets it block. Reads and writes then time out after `timeout_ms`. On failure, the handle
+ * still owns it. */
+sl_rc sl_net_detach_socket(struct sl_net *net, int fd, unsigned timeout_ms, struct sl_err *err);
 
 /* Returns a stream to the SSH agent for the login on this connection, or -1. The caller owns it. */
-int sl_net_agent(struct sl_net *n);
+int sl_net_connect_ssh_agent(struct sl_net *net);
 
 /* Copies received, unread bytes from such a stream without consuming them. Never blocks. Returns
  * the count. */
-size_t sl_net_peek(int fd, uint8_t *to, size_t room);
+size_t sl_net_peek(int fd, uint8_t *to, size_t capacity);
 
-/* Rate limiting for such a stream. Transfer at most sl_net_gulp() bytes at a time, then call
- * sl_net_moved(), which sleeps as long as the rate limit requires (not at all without a limit).
- * *held_ns is the time slept, which must not count as a stall. Returns SL_E_CANCELLED if stopped
- * meanwhile. */
-size_t sl_net_gulp(const struct sl_net *n, bool up);
-sl_rc sl_net_moved(const struct sl_net *n, bool up, size_t bytes, uint64_t *held_ns,
-                   struct sl_err *err);
-/* The same without a handle. sl_net_pay() needs a limit, and returns false if stopped. */
-size_t sl_net_gulp_of(const struct sl_net_rules *rules, bool up);
-bool sl_net_pay(const struct sl_os *os, const struct sl_net_rules *rules, bool up, size_t bytes);
+/* Rate limiting for such a stream. Transfer at most sl_net_max_chunk_bytes() bytes at a time, then
+ * call sl_net_throttle_transfer(), which sleeps as long as the rate limit requires (not at all
+ * without a limit). *slept_ns is the time slept, which must not count as a stall. Returns
+ * SL_E_CANCELLED if stopped meanwhile. */
+size_t sl_net_max_chunk_bytes(const struct sl_net *net, bool is_upload);
+sl_rc sl_net_throttle_transfer(const struct sl_net *net, bool is_upload, size_t bytes,
+                               uint64_t *slept_ns, struct sl_err *err);
+/* The same without a handle. sl_net_wait_for_rate_limit() needs a limit, and returns false if
+ * stopped. */
+size_t sl_net_chunk_bytes_for_rate(const struct sl_net_settings *settings, bool is_upload);
+bool sl_net_wait_for_rate_limit(const struct sl_os *os, const struct sl_net_settings *settings,
+                                bool is_upload, size_t bytes);
 
 #define SL_NET_KEY_TEXT 17u /* 16 digits of a fingerprint, with NUL */
 
@@ -206,55 +212,57 @@ bool sl_net_pay(const struct sl_os *os, const struct sl_net_rules *rules, bool u
 struct sl_net_peer {
     char key[SL_NET_KEY_TEXT]; /* fingerprint of its authenticated public key; "" without TLS */
 };
-void sl_net_peer_of(const struct sl_net *n, struct sl_net_peer *ret);
+void sl_net_get_peer(const struct sl_net *net, struct sl_net_peer *ret);
 /* Gets the SHA-256 of the last certificate presented, even a rejected one. False: none. */
-bool sl_net_certificate(const struct sl_net *n, uint8_t ret[SL_NET_FINGERPRINT]);
+bool sl_net_get_certificate_hash(const struct sl_net *net, uint8_t ret[SL_NET_FINGERPRINT]);
 
-void sl_net_key_text(const uint8_t sha256[SL_NET_FINGERPRINT], char ret[SL_NET_KEY_TEXT]);
+void sl_net_format_fingerprint(const uint8_t sha256[SL_NET_FINGERPRINT], char ret[SL_NET_KEY_TEXT]);
 
 /* Returns how long this handle's connections may stall. */
-unsigned sl_net_silence_ms(const struct sl_net *n);
+unsigned sl_net_stall_timeout_ms(const struct sl_net *net);
 /* Gets the number of bytes that the peer of the open stream `fd` has acknowledged. Returns false
  * and leaves *ret unchanged if the system does not report it. */
-bool sl_net_got_through(struct sl_net *n, int fd, uint64_t *ret);
+bool sl_net_get_acked_bytes(struct sl_net *net, int fd, uint64_t *ret);
 /* Keeps the open stream `fd`, which has been idle since `since_ns`, alive through a temporary
  * outage. Call it at least once a second. */
-void sl_net_outlast(const struct sl_net *n, int fd, uint64_t since_ns);
-/* Reports a stall that began at `since_ns` to the `quiet` callback, if it has lasted long
+void sl_net_tune_tcp_for_outage(const struct sl_net *net, int fd, uint64_t since_ns);
+/* Reports a stall that began at `since_ns` to the `on_stall` callback, if it has lasted long
  * enough. */
-void sl_net_note_quiet(struct sl_net *n, uint64_t since_ns);
-/* Returns whether the user cancelled. `rules` may be NULL. */
-bool sl_net_stopped(const struct sl_net_rules *rules);
-/* Returns whether to retry after `tried` failed attempts, of which `silences` timed out. For
- * SL_NET_WAKE_MS after a sleep it always does, unless the rules are `optional`. `rules` may be
+void sl_net_report_stall(struct sl_net *net, uint64_t since_ns);
+/* Returns whether the user cancelled. `settings` may be NULL. */
+bool sl_net_is_cancelled(const struct sl_net_settings *settings);
+/* Returns whether to retry after `attempts` failed attempts, of which `stalls` timed out. For
+ * SL_NET_WAKE_MS after a sleep it always does, unless the rules are `optional`. `settings` may be
  * NULL. */
-bool sl_net_tries_again(const struct sl_os *os, const struct sl_net_rules *rules, unsigned tried,
-                        unsigned silences);
-/* Waits before attempt number `tried` + 1, with exponential back-off of at most a minute and jitter
- * from `os`. Returns SL_E_CANCELLED if stopped meanwhile. */
-sl_rc sl_net_back_off(const struct sl_os *os, const struct sl_net_rules *rules, unsigned tried,
-                      struct sl_err *err);
+bool sl_net_should_retry(const struct sl_os *os, const struct sl_net_settings *settings,
+                         unsigned attempts, unsigned stalls);
+/* Waits before attempt number `attempts` + 1, with exponential back-off of at most a minute and
+ * jitter from `os`. Returns SL_E_CANCELLED if stopped meanwhile. */
+sl_rc sl_net_back_off(const struct sl_os *os, const struct sl_net_settings *settings,
+                      unsigned attempts, struct sl_err *err);
 
-/* ---- sleep: a suspend, or a process that was stopped. `rules` may be NULL. ---- */
+/* ---- sleep: a suspend, or a process that was stopped. `settings` may be NULL. ---- */
 
-void sl_net_sleep_begin(const struct sl_os *os, struct sl_net_sleep *ret);
+void sl_net_init_sleep_record(const struct sl_os *os, struct sl_net_sleep_record *ret);
 /* Returns os->monotonic_ns at which the last sleep was detected, or 0. Stalls are timed only from
  * that moment. */
-uint64_t sl_net_woke_ns(const struct sl_os *os, const struct sl_net_rules *rules);
-bool sl_net_just_woke(const struct sl_os *os, const struct sl_net_rules *rules);
+uint64_t sl_net_last_wake_ns(const struct sl_os *os, const struct sl_net_settings *settings);
+bool sl_net_has_just_woken(const struct sl_os *os, const struct sl_net_settings *settings);
 /* Records a sleep if the gap since `from_ns` is much longer than the second, at most, that the
  * caller meant to wait. */
-void sl_net_note_gap(const struct sl_net_rules *rules, uint64_t from_ns, uint64_t now_ns);
-/* While a handle is in use, call sl_net_watch() at least once a second; it returns
- * sl_net_woke_ns(). Call sl_net_watch_begin() after any longer pause that was intended. */
-void sl_net_watch_begin(struct sl_net *n);
-uint64_t sl_net_watch(struct sl_net *n);
+void sl_net_record_clock_gap(const struct sl_net_settings *settings, uint64_t from_ns,
+                             uint64_t now_ns);
+/* While a handle is in use, call sl_net_check_for_sleep() at least once a second; it returns
+ * sl_net_last_wake_ns(). Call sl_net_reset_sleep_check() after any longer pause that was
+ * intended. */
+void sl_net_reset_sleep_check(struct sl_net *net);
+uint64_t sl_net_check_for_sleep(struct sl_net *net);
 /* Was this handle's connection opened before the last sleep? */
-bool sl_net_is_stale(const struct sl_net *n);
+bool sl_net_is_stale_after_sleep(const struct sl_net *net);
 
 /* ---- addresses ---- */
 
-struct sl_url {                           /* the parts of scheme://[name@]host[:port]/path */
+struct sl_net_url {                       /* the parts of scheme://[name@]host[:port]/path */
     char scheme[8], user[128], host[256]; /* host in lower case, [::1] without brackets */
     unsigned port;                        /* 0: not specified */
     char path[1025];                      /* from the first '/', or ""; percent-decoded */
@@ -262,15 +270,15 @@ struct sl_url {                           /* the parts of scheme://[name@]host[:
 
 /* Parses a keeper's address; SL_E_USAGE explains what is wrong. A password in the address is
  * rejected and never shown, because it belongs in a separate file (--access). */
-sl_rc sl_url_read(const char *text, struct sl_url *ret, struct sl_err *err);
+sl_rc sl_net_url_parse(const char *text, struct sl_net_url *ret, struct sl_err *err);
 /* Returns whether the host is this machine (127.0.0.0/8, ::1, localhost). */
-bool sl_url_is_loopback(const struct sl_url *u);
+bool sl_net_url_is_loopback(const struct sl_net_url *url);
 /* Returns whether this is a private address, as used in a LAN or VPN (RFC 1918, 4193, 6598,
  * link-local). */
-bool sl_net_is_private(const char *address);
-/* Percent-encodes `in` into `ret` (RFC 3986), keeping unreserved characters, and '/' if `slash` is
- * set. Returns false if the result was truncated to fit `room` with its NUL. */
-bool sl_url_escape(struct sl_view in, bool slash, char *ret, size_t room);
+bool sl_net_is_private_address(const char *address);
+/* Percent-encodes `in` into `ret` (RFC 3986), keeping unreserved characters, and '/' if
+ * `keep_slash` is set. Returns false if the result was truncated to fit `capacity` with its NUL. */
+bool sl_net_url_escape(struct sl_view in, bool keep_slash, char *ret, size_t capacity);
 /* Percent-decodes `in` into `ret`. Returns false for an invalid escape, a control character, or a
  * result that does not fit. */
-bool sl_url_unescape(struct sl_view in, char *ret, size_t room);
+bool sl_net_url_unescape(struct sl_view in, char *ret, size_t capacity);

@@ -8,144 +8,154 @@
 #include "base/message.h"
 #include "net/internal.h"
 
-#define SLICE_MS    100u
-#define BURST_NS    250000000ull /* what an idle line may make up for */
-#define FIRST_MS    1000u
-#define LONGEST_MS  60000u
-#define NS_PER_S    1000000000ull
-#define GULPS_PER_S 4u
-#define GULP_MIN    1024u
+#define SLICE_MS        100u
+#define BURST_NS        250000000ull /* what an idle line may make up for */
+#define BACK_OFF_MIN_MS 1000u
+#define BACK_OFF_MAX_MS 60000u
+#define NS_PER_S        1000000000ull
+#define CHUNKS_PER_S    4u
+#define CHUNK_MIN       1024u
 
-bool sl_net_stopped(const struct sl_net_rules *rules)
+bool sl_net_is_cancelled(const struct sl_net_settings *settings)
 {
-    return rules != NULL && rules->stopped != NULL && rules->stopped(rules->who);
+    return settings != NULL && settings->is_cancelled != NULL &&
+           settings->is_cancelled(settings->ctx);
 }
 
-void sl_net_note_moved(const struct sl_net *n)
+void sl_net_record_progress(const struct sl_net *net)
 {
-    if (n->rules->moved_ns != NULL)
-        __atomic_store_n(n->rules->moved_ns, n->os->monotonic_ns(n->os->self), __ATOMIC_RELAXED);
+    if (net->settings->progress_ns != NULL)
+        __atomic_store_n(net->settings->progress_ns, net->os->monotonic_ns(net->os->self),
+                         __ATOMIC_RELAXED);
 }
 
-void sl_net_note_quiet(struct sl_net *n, uint64_t since_ns)
+void sl_net_report_stall(struct sl_net *net, uint64_t since_ns)
 {
-    const struct sl_net_rules *r = n->rules;
-    uint64_t now = n->os->monotonic_ns(n->os->self);
-    uint64_t from = since_ns > n->told_ns ? since_ns : n->told_ns;
+    const struct sl_net_settings *settings = net->settings;
+    uint64_t now = net->os->monotonic_ns(net->os->self);
+    uint64_t from = since_ns > net->stall_reported_ns ? since_ns : net->stall_reported_ns;
 
-    if (r->quiet == NULL || now < from || now - from < SL_NET_QUIET_MS * UINT64_C(1000000))
+    if (settings->on_stall == NULL || now < from ||
+        now - from < SL_NET_STALL_REPORT_MS * UINT64_C(1000000))
         return;
-    n->told_ns = now;
-    r->quiet(r->quiet_who, n->where, (unsigned)((now - since_ns) / NS_PER_S));
+    net->stall_reported_ns = now;
+    settings->on_stall(settings->stall_ctx, net->host_port,
+                       (unsigned)((now - since_ns) / NS_PER_S));
 }
 
-bool sl_net_wait(const struct sl_os *os, const struct sl_net_rules *rules, uint64_t ms)
+bool sl_net_wait_unless_cancelled(const struct sl_os *os, const struct sl_net_settings *settings,
+                                  uint64_t ms)
 {
-    uint64_t last = os->monotonic_ns(os->self), until = last + ms * 1000000u;
+    uint64_t last = os->monotonic_ns(os->self), deadline = last + ms * 1000000u;
 
-    while (!sl_net_stopped(rules)) {
+    while (!sl_net_is_cancelled(settings)) {
         uint64_t now = os->monotonic_ns(os->self);
-        sl_net_note_gap(rules, last, now);
+        sl_net_record_clock_gap(settings, last, now);
         last = now;
-        if (now >= until)
+        if (now >= deadline)
             return true;
-        uint64_t left = (until - now + 999999u) / 1000000u;
-        os->sleep_ms(os->self, left < SLICE_MS ? (unsigned)left : SLICE_MS);
+        uint64_t remaining_ms = (deadline - now + 999999u) / 1000000u;
+        os->sleep_ms(os->self, remaining_ms < SLICE_MS ? (unsigned)remaining_ms : SLICE_MS);
     }
     return false;
 }
 
-sl_rc sl_net_pace_check(const struct sl_net_rules *rules, struct sl_err *err)
+sl_rc sl_net_check_rate_limit(const struct sl_net_settings *settings, struct sl_err *err)
 {
-    if ((rules->up_bytes_s != 0 || rules->down_bytes_s != 0) && rules->pace == NULL &&
-        rules->pay == NULL)
+    if ((settings->up_bytes_s != 0 || settings->down_bytes_s != 0) &&
+        settings->rate_limiter == NULL && settings->throttle == NULL)
         return sl_fail(
             err, SL_E_USAGE,
             _("internal error: a network speed limit was set, but nothing counts the bytes sent"));
     return SL_OK;
 }
 
-size_t sl_net_buffer_bytes(const struct sl_net_rules *rules)
+size_t sl_net_buffer_bytes(const struct sl_net_settings *settings)
 {
-    return rules->low_memory ? SL_NET_BUFFER_LOW : SL_NET_BUFFER_MAX;
+    return settings->low_memory ? SL_NET_BUFFER_LOW : SL_NET_BUFFER_MAX;
 }
 
 /* So few that no wait is long. */
-size_t sl_net_gulp_of(const struct sl_net_rules *rules, bool up)
+size_t sl_net_chunk_bytes_for_rate(const struct sl_net_settings *settings, bool is_upload)
 {
-    uint64_t bytes_s = up ? rules->up_bytes_s : rules->down_bytes_s;
-    uint64_t gulp = bytes_s / GULPS_PER_S;
+    uint64_t bytes_s = is_upload ? settings->up_bytes_s : settings->down_bytes_s;
+    uint64_t chunk = bytes_s / CHUNKS_PER_S;
 
-    if (bytes_s == 0 || gulp > sl_net_buffer_bytes(rules))
-        return sl_net_buffer_bytes(rules);
-    return gulp < GULP_MIN ? GULP_MIN : (size_t)gulp;
+    if (bytes_s == 0 || chunk > sl_net_buffer_bytes(settings))
+        return sl_net_buffer_bytes(settings);
+    return chunk < CHUNK_MIN ? CHUNK_MIN : (size_t)chunk;
 }
 
-size_t sl_net_gulp(const struct sl_net *n, bool up)
+size_t sl_net_max_chunk_bytes(const struct sl_net *net, bool is_upload)
 {
-    return sl_net_gulp_of(n->rules, up);
+    return sl_net_chunk_bytes_for_rate(net->settings, is_upload);
 }
 
-bool sl_net_pay(const struct sl_os *os, const struct sl_net_rules *rules, bool up, size_t bytes)
+bool sl_net_wait_for_rate_limit(const struct sl_os *os, const struct sl_net_settings *settings,
+                                bool is_upload, size_t bytes)
 {
-    uint64_t rate = up ? rules->up_bytes_s : rules->down_bytes_s;
-    uint64_t *paid = up ? &rules->pace->up_ns : &rules->pace->down_ns;
-    uint64_t cost = bytes / rate * NS_PER_S + bytes % rate * NS_PER_S / rate;
-    uint64_t began = os->monotonic_ns(os->self);
-    uint64_t floor = began > BURST_NS ? began - BURST_NS : 0;
-    uint64_t old = __atomic_load_n(paid, __ATOMIC_RELAXED), next;
+    uint64_t rate = is_upload ? settings->up_bytes_s : settings->down_bytes_s;
+    uint64_t *busy_until_ns =
+        is_upload ? &settings->rate_limiter->up_ns : &settings->rate_limiter->down_ns;
+    uint64_t cost_ns = bytes / rate * NS_PER_S + bytes % rate * NS_PER_S / rate;
+    uint64_t start_ns = os->monotonic_ns(os->self);
+    uint64_t earliest_ns = start_ns > BURST_NS ? start_ns - BURST_NS : 0;
+    uint64_t old = __atomic_load_n(busy_until_ns, __ATOMIC_RELAXED), next;
 
     do {
-        next = (old > floor ? old : floor) + cost;
-    } while (
-        !__atomic_compare_exchange_n(paid, &old, next, true, __ATOMIC_RELAXED, __ATOMIC_RELAXED));
-    return next <= began || sl_net_wait(os, rules, (next - began) / 1000000u);
+        next = (old > earliest_ns ? old : earliest_ns) + cost_ns;
+    } while (!__atomic_compare_exchange_n(busy_until_ns, &old, next, true, __ATOMIC_RELAXED,
+                                          __ATOMIC_RELAXED));
+    return next <= start_ns ||
+           sl_net_wait_unless_cancelled(os, settings, (next - start_ns) / 1000000u);
 }
 
-sl_rc sl_net_moved(const struct sl_net *n, bool up, size_t bytes, uint64_t *held_ns,
-                   struct sl_err *err)
+sl_rc sl_net_throttle_transfer(const struct sl_net *net, bool is_upload, size_t bytes,
+                               uint64_t *slept_ns, struct sl_err *err)
 {
-    const struct sl_net_rules *rules = n->rules;
+    const struct sl_net_settings *settings = net->settings;
 
-    *held_ns = 0;
+    *slept_ns = 0;
     if (bytes > 0)
-        sl_net_note_moved(n);
-    if ((up ? rules->up_bytes_s : rules->down_bytes_s) == 0 || bytes == 0)
+        sl_net_record_progress(net);
+    if ((is_upload ? settings->up_bytes_s : settings->down_bytes_s) == 0 || bytes == 0)
         return SL_OK;
-    uint64_t began = n->os->monotonic_ns(n->os->self);
-    bool on = rules->pay != NULL ? rules->pay(rules->who, up, bytes)
-                                 : sl_net_pay(n->os, rules, up, bytes);
-    *held_ns = n->os->monotonic_ns(n->os->self) - began;
-    return on ? SL_OK : sl_fail(err, SL_E_CANCELLED, _("stopped"));
+    uint64_t start_ns = net->os->monotonic_ns(net->os->self);
+    bool keep_going = settings->throttle != NULL
+                          ? settings->throttle(settings->ctx, is_upload, bytes)
+                          : sl_net_wait_for_rate_limit(net->os, settings, is_upload, bytes);
+    *slept_ns = net->os->monotonic_ns(net->os->self) - start_ns;
+    return keep_going ? SL_OK : sl_fail(err, SL_E_CANCELLED, _("stopped"));
 }
 
-bool sl_net_tries_again(const struct sl_os *os, const struct sl_net_rules *rules, unsigned tried,
-                        unsigned silences)
+bool sl_net_should_retry(const struct sl_os *os, const struct sl_net_settings *settings,
+                         unsigned attempts, unsigned stalls)
 {
-    unsigned tries = rules != NULL && rules->tries != 0 ? rules->tries : SL_NET_TRIES_MAX;
+    unsigned tries = settings != NULL && settings->tries != 0 ? settings->tries : SL_NET_TRIES_MAX;
 
-    return (tried < tries && silences < SL_NET_SILENCES_MAX) ||
-           (rules != NULL && !rules->optional && sl_net_just_woke(os, rules));
+    return (attempts < tries && stalls < SL_NET_STALLS_MAX) ||
+           (settings != NULL && !settings->optional && sl_net_has_just_woken(os, settings));
 }
 
-sl_rc sl_net_back_off(const struct sl_os *os, const struct sl_net_rules *rules, unsigned tried,
-                      struct sl_err *err)
+sl_rc sl_net_back_off(const struct sl_os *os, const struct sl_net_settings *settings,
+                      unsigned attempts, struct sl_err *err)
 {
-    uint64_t longest = FIRST_MS, dice = 0;
+    uint64_t delay_ms = BACK_OFF_MIN_MS, jitter = 0;
 
-    if (rules != NULL && sl_net_just_woke(os, rules)) {
-        tried = tried < 2 ? tried : 2; /* the network may be back at any moment */
-        if (rules->moved_ns != NULL)   /* or a minute of failed tries would look like progress */
-            __atomic_store_n(rules->moved_ns, 0, __ATOMIC_RELAXED);
+    if (settings != NULL && sl_net_has_just_woken(os, settings)) {
+        attempts = attempts < 2 ? attempts : 2; /* the network may be back at any moment */
+        /* or a minute of failed tries would look like progress */
+        if (settings->progress_ns != NULL)
+            __atomic_store_n(settings->progress_ns, 0, __ATOMIC_RELAXED);
     }
-    for (unsigned i = 1; i < tried && longest < LONGEST_MS; i++)
-        longest *= 2;
-    if (longest > LONGEST_MS)
-        longest = LONGEST_MS;
-    if (os->random(os->self, &dice, sizeof dice) != 0)
+    for (unsigned i = 1; i < attempts && delay_ms < BACK_OFF_MAX_MS; i++)
+        delay_ms *= 2;
+    if (delay_ms > BACK_OFF_MAX_MS)
+        delay_ms = BACK_OFF_MAX_MS;
+    if (os->random(os->self, &jitter, sizeof jitter) != 0)
         return sl_fail_errno(err, _("cannot get random bytes from the kernel"));
     /* Half of it certain, half of it drawn: many who failed together do not come back together. */
-    if (!sl_net_wait(os, rules, longest / 2 + dice % (longest / 2 + 1)))
+    if (!sl_net_wait_unless_cancelled(os, settings, delay_ms / 2 + jitter % (delay_ms / 2 + 1)))
         return sl_fail(err, SL_E_CANCELLED, _("stopped while waiting to try again"));
     return SL_OK;
 }

@@ -10,171 +10,175 @@
 #include "base/message.h"
 #include "pipeline/threads.h"
 
-struct station { /* in front of a stage */
-    const struct shared *shared;
-    unsigned room;
-    void *items[SL_LINE_WAITING_MAX];
-    unsigned first, queued, feeders; /* feeders: workers of the stage before, still running */
+struct stage_queue { /* in front of a stage */
+    const struct shared_state *shared;
+    unsigned capacity;
+    void *items[SL_PIPELINE_QUEUE_MAX];
+    unsigned first, queued, producers; /* feeders: workers of the stage before, still running */
 };
 
-struct sl_line { /* what a worker sees: its place in the shared state */
-    struct shared *shared;
-    size_t place;
+struct sl_pipeline { /* what a worker sees: its place in the shared state */
+    struct shared_state *shared;
+    size_t stage_index;
     unsigned worker;
 };
 
-struct shared {
-    struct sl_gate *gate;
-    const struct sl_stage *stages;
+struct shared_state {
+    struct sl_mutex *mutex;
+    const struct sl_pipeline_stage *stages;
     size_t count;
-    void *job;
-    struct station stations[SL_LINE_STAGES_MAX];
+    void *ctx;
+    struct stage_queue queues[SL_PIPELINE_STAGES_MAX];
     bool failed, one_thread;
-    bool ended; /* written and read by the first stage's one worker only */
-    struct sl_err first;
+    bool input_ended; /* written and read by the first stage's one worker only */
+    struct sl_err first_error;
 };
 
-static bool takes(const void *station)
+static bool can_push_without_waiting(const void *ctx)
 {
-    const struct station *st = station;
+    const struct stage_queue *queue = ctx;
 
-    return st->queued < st->room || st->shared->failed;
+    return queue->queued < queue->capacity || queue->shared->failed;
 }
 
-static bool gives(const void *station)
+static bool can_pop_without_waiting(const void *ctx)
 {
-    const struct station *st = station;
+    const struct stage_queue *queue = ctx;
 
-    return st->queued > 0 || st->feeders == 0 || st->shared->failed;
+    return queue->queued > 0 || queue->producers == 0 || queue->shared->failed;
 }
 
-sl_rc sl_line_pass(struct sl_line *line, void *item, struct sl_err *err)
+sl_rc sl_pipeline_push(struct sl_pipeline *pipeline, void *item, struct sl_err *err)
 {
-    struct shared *s = line->shared;
-    struct sl_line next = { s, line->place + 1, 0 };
+    struct shared_state *s = pipeline->shared;
+    struct sl_pipeline next = { s, pipeline->stage_index + 1, 0 };
 
-    assert(next.place < s->count);
+    assert(next.stage_index < s->count);
     if (s->one_thread)
-        return s->stages[next.place].work(s->job, item, &next, err);
-    struct station *st = &s->stations[next.place];
-    sl_gate_lock(s->gate);
-    while (!takes(st))
-        sl_gate_await(s->gate, takes, st, 0);
+        return s->stages[next.stage_index].work(s->ctx, item, &next, err);
+    struct stage_queue *queue = &s->queues[next.stage_index];
+    sl_mutex_lock(s->mutex);
+    while (!can_push_without_waiting(queue))
+        sl_mutex_wait_until(s->mutex, can_push_without_waiting, queue, 0);
     bool failed = s->failed;
     if (!failed)
-        st->items[(st->first + st->queued++) % SL_LINE_WAITING_MAX] = item;
-    sl_gate_unlock(s->gate);
+        queue->items[(queue->first + queue->queued++) % SL_PIPELINE_QUEUE_MAX] = item;
+    sl_mutex_unlock(s->mutex);
     return failed ? sl_fail(err, SL_E_CANCELLED, _("stopped")) : SL_OK;
 }
 
 /* The next item for this stage, or NULL when the line is finished or has failed. */
-static void *take(struct shared *s, size_t place)
+static void *pop_next_item(struct shared_state *s, size_t stage_index)
 {
-    struct station *st = &s->stations[place];
+    struct stage_queue *queue = &s->queues[stage_index];
     void *item = NULL;
 
-    sl_gate_lock(s->gate);
-    while (!gives(st))
-        sl_gate_await(s->gate, gives, st, 0);
-    if (st->queued > 0 && !s->failed) {
-        item = st->items[st->first++ % SL_LINE_WAITING_MAX];
-        st->queued--;
+    sl_mutex_lock(s->mutex);
+    while (!can_pop_without_waiting(queue))
+        sl_mutex_wait_until(s->mutex, can_pop_without_waiting, queue, 0);
+    if (queue->queued > 0 && !s->failed) {
+        item = queue->items[queue->first++ % SL_PIPELINE_QUEUE_MAX];
+        queue->queued--;
     }
-    sl_gate_unlock(s->gate);
+    sl_mutex_unlock(s->mutex);
     return item;
 }
 
-static void fail_line(struct shared *s, const struct sl_err *err)
+static void fail_pipeline(struct shared_state *s, const struct sl_err *err)
 {
-    sl_gate_lock(s->gate);
+    sl_mutex_lock(s->mutex);
     if (!s->failed)
-        s->first = *err;
+        s->first_error = *err;
     s->failed = true;
-    sl_gate_unlock(s->gate);
+    sl_mutex_unlock(s->mutex);
 }
 
-bool sl_line_failed(struct sl_line *line)
+bool sl_pipeline_has_failed(struct sl_pipeline *pipeline)
 {
-    struct shared *s = line->shared;
+    struct shared_state *s = pipeline->shared;
 
-    sl_gate_lock(s->gate);
+    sl_mutex_lock(s->mutex);
     bool failed = s->failed;
-    sl_gate_unlock(s->gate);
+    sl_mutex_unlock(s->mutex);
     return failed;
 }
 
-static void work_until_done(struct shared *s, struct sl_line *seat)
+static void process_items_until_done(struct shared_state *s, struct sl_pipeline *handle)
 {
-    const struct sl_stage *stage = &s->stages[seat->place];
+    const struct sl_pipeline_stage *stage = &s->stages[handle->stage_index];
     struct sl_err err = { 0 };
 
     for (;;) {
-        void *item = seat->place > 0 ? take(s, seat->place) : NULL;
-        if (seat->place > 0 ? item == NULL : s->ended || sl_line_failed(seat))
+        void *item = handle->stage_index > 0 ? pop_next_item(s, handle->stage_index) : NULL;
+        if (handle->stage_index > 0 ? item == NULL
+                                    : s->input_ended || sl_pipeline_has_failed(handle))
             return;
-        if (stage->work(s->job, item, seat, &err) != SL_OK) {
-            fail_line(s, &err);
+        if (stage->work(s->ctx, item, handle, &err) != SL_OK) {
+            fail_pipeline(s, &err);
             return;
         }
     }
 }
 
-static void work(void *shared, size_t number)
+static void run_stage_worker(void *shared, size_t thread_index)
 {
-    struct shared *s = shared;
-    struct sl_line seat = { s, 0, (unsigned)number };
+    struct shared_state *s = shared;
+    struct sl_pipeline handle = { s, 0, (unsigned)thread_index };
 
-    while (seat.worker >= s->stages[seat.place].workers)
-        seat.worker -= s->stages[seat.place++].workers;
+    while (handle.worker >= s->stages[handle.stage_index].workers)
+        handle.worker -= s->stages[handle.stage_index++].workers;
     if (!s->one_thread)
-        sl_crew_hand_computes();
-    work_until_done(s, &seat);
-    sl_gate_lock(s->gate);
-    if (seat.place + 1 < s->count)
-        s->stations[seat.place + 1].feeders--;
-    sl_gate_unlock(s->gate);
+        sl_threads_mark_cpu_bound();
+    process_items_until_done(s, &handle);
+    sl_mutex_lock(s->mutex);
+    if (handle.stage_index + 1 < s->count)
+        s->queues[handle.stage_index + 1].producers--;
+    sl_mutex_unlock(s->mutex);
 }
 
-static void leave(void *shared)
+static void cancel_pipeline(void *shared)
 {
-    fail_line(shared, &(struct sl_err){ .rc = SL_E_CANCELLED });
+    fail_pipeline(shared, &(struct sl_err){ .rc = SL_E_CANCELLED });
 }
 
-void sl_line_end(struct sl_line *line)
+void sl_pipeline_end_input(struct sl_pipeline *pipeline)
 {
-    assert(line->place == 0);
-    line->shared->ended = true;
+    assert(pipeline->stage_index == 0);
+    pipeline->shared->input_ended = true;
 }
 
-unsigned sl_line_worker(const struct sl_line *line)
+unsigned sl_pipeline_worker_index(const struct sl_pipeline *pipeline)
 {
-    return line->worker;
+    return pipeline->worker;
 }
 
-sl_rc sl_line_run(const struct sl_stage *stages, size_t count, bool one_thread, void *job,
-                  struct sl_err *err)
+sl_rc sl_pipeline_run(const struct sl_pipeline_stage *stages, size_t count, bool one_thread,
+                      void *ctx, struct sl_err *err)
 {
-    struct shared s = { .stages = stages, .count = count, .job = job, .one_thread = one_thread };
-    struct sl_crew *crew = NULL;
-    struct sl_err why = { 0 };
+    struct shared_state s = {
+        .stages = stages, .count = count, .ctx = ctx, .one_thread = one_thread
+    };
+    struct sl_threads *threads = NULL;
+    struct sl_err cause = { 0 };
     size_t workers = 0;
 
-    assert(count > 0 && count <= SL_LINE_STAGES_MAX && stages[0].workers == 1);
+    assert(count > 0 && count <= SL_PIPELINE_STAGES_MAX && stages[0].workers == 1);
     for (size_t i = 0; i < count; i++) {
-        assert(stages[i].waiting <= SL_LINE_WAITING_MAX);
-        s.stations[i] = (struct station){ .shared = &s,
-                                          .room = stages[i].waiting,
-                                          .feeders = i > 0 ? stages[i - 1].workers : 0 };
+        assert(stages[i].queue_capacity <= SL_PIPELINE_QUEUE_MAX);
+        s.queues[i] = (struct stage_queue){ .shared = &s,
+                                            .capacity = stages[i].queue_capacity,
+                                            .producers = i > 0 ? stages[i - 1].workers : 0 };
         workers += stages[i].workers;
     }
-    SL_TRY(sl_gate_new(&s.gate, err));
+    SL_TRY(sl_mutex_new(&s.mutex, err));
     if (one_thread) /* the first stage's pass() does the work of all that follow */
-        work(&s, 0);
-    else if (sl_crew_start(workers, work, leave, &s, &crew, &why) != SL_OK)
-        s.first = why;
-    sl_crew_join(crew);
-    sl_gate_free(s.gate);
+        run_stage_worker(&s, 0);
+    else if (sl_threads_start(workers, run_stage_worker, cancel_pipeline, &s, &threads, &cause) !=
+             SL_OK)
+        s.first_error = cause;
+    sl_threads_join(threads);
+    sl_mutex_free(s.mutex);
     if (s.failed && err != NULL)
-        *err = s.first;
-    return s.failed ? s.first.rc : SL_OK;
+        *err = s.first_error;
+    return s.failed ? s.first_error.rc : SL_OK;
 }

@@ -18,229 +18,233 @@
 /* The system's 8 MiB for each of thirty threads are not there where addresses are limited. */
 #define STACK_BYTES ((size_t)2 << 20)
 
-struct waiter { /* in sl_gate_await() */
+struct waiter { /* in sl_mutex_wait_until() */
     struct waiter *next;
-    bool (*ready)(const void *who);
-    const void *who;
-    pthread_cond_t call;
-    bool called;
+    bool (*ready)(const void *ctx);
+    const void *ctx;
+    pthread_cond_t wakeup;
+    bool signalled;
 };
 
-struct sl_gate {
+struct sl_mutex {
     pthread_mutex_t lock;
-    pthread_cond_t moved;
+    pthread_cond_t changed;
     struct waiter *waiters; /* who came last stands first: its memory is still in the cache */
 };
 
-static void make_cond(pthread_cond_t *ret)
+static void init_monotonic_cond(pthread_cond_t *ret)
 {
-    pthread_condattr_t how;
+    pthread_condattr_t attributes;
 
-    pthread_condattr_init(&how);
-    pthread_condattr_setclock(&how, CLOCK_MONOTONIC);
-    pthread_cond_init(ret, &how);
-    pthread_condattr_destroy(&how);
+    pthread_condattr_init(&attributes);
+    pthread_condattr_setclock(&attributes, CLOCK_MONOTONIC);
+    pthread_cond_init(ret, &attributes);
+    pthread_condattr_destroy(&attributes);
 }
 
-sl_rc sl_gate_new(struct sl_gate **ret, struct sl_err *err)
+sl_rc sl_mutex_new(struct sl_mutex **ret, struct sl_err *err)
 {
-    struct sl_gate *g = calloc(1, sizeof *g);
+    struct sl_mutex *mutex = calloc(1, sizeof *mutex);
 
-    SL_TRY(sl_have(g, err));
-    pthread_mutex_init(&g->lock, NULL);
-    make_cond(&g->moved);
-    *ret = g;
+    SL_TRY(sl_check_alloc(mutex, err));
+    pthread_mutex_init(&mutex->lock, NULL);
+    init_monotonic_cond(&mutex->changed);
+    *ret = mutex;
     return SL_OK;
 }
 
-void sl_gate_free(struct sl_gate *g)
+void sl_mutex_free(struct sl_mutex *mutex)
 {
-    if (g == NULL)
+    if (mutex == NULL)
         return;
-    pthread_cond_destroy(&g->moved);
-    pthread_mutex_destroy(&g->lock);
-    free(g);
+    pthread_cond_destroy(&mutex->changed);
+    pthread_mutex_destroy(&mutex->lock);
+    free(mutex);
 }
 
 /* Whether it is, or another who waits for the same. */
-static bool is_called(const struct sl_gate *g, const struct waiter *w)
+static bool is_condition_signalled(const struct sl_mutex *mutex, const struct waiter *w)
 {
-    for (const struct waiter *other = g->waiters; other != NULL; other = other->next)
-        if (other->called && other->ready == w->ready && other->who == w->who)
+    for (const struct waiter *other = mutex->waiters; other != NULL; other = other->next)
+        if (other->signalled && other->ready == w->ready && other->ctx == w->ctx)
             return true;
     return false;
 }
 
 /* Before the lock is given up. */
-static void call_waiters(struct sl_gate *g)
+static void wake_ready_waiters(struct sl_mutex *mutex)
 {
-    for (struct waiter *w = g->waiters; w != NULL; w = w->next) {
-        if (!w->ready(w->who) || is_called(g, w))
+    for (struct waiter *w = mutex->waiters; w != NULL; w = w->next) {
+        if (!w->ready(w->ctx) || is_condition_signalled(mutex, w))
             continue;
-        w->called = true;
-        pthread_cond_signal(&w->call);
+        w->signalled = true;
+        pthread_cond_signal(&w->wakeup);
     }
 }
 
-void sl_gate_lock(struct sl_gate *g)
+void sl_mutex_lock(struct sl_mutex *mutex)
 {
-    pthread_mutex_lock(&g->lock);
+    pthread_mutex_lock(&mutex->lock);
 }
 
-void sl_gate_unlock(struct sl_gate *g)
+void sl_mutex_unlock(struct sl_mutex *mutex)
 {
-    call_waiters(g);
-    pthread_mutex_unlock(&g->lock);
+    wake_ready_waiters(mutex);
+    pthread_mutex_unlock(&mutex->lock);
 }
 
-void sl_gate_wake(struct sl_gate *g)
+void sl_mutex_wake_all(struct sl_mutex *mutex)
 {
-    pthread_cond_broadcast(&g->moved);
+    pthread_cond_broadcast(&mutex->changed);
 }
 
-static void sleep_on(struct sl_gate *g, pthread_cond_t *cond, unsigned ms)
+static void wait_on_cond(struct sl_mutex *mutex, pthread_cond_t *cond, unsigned ms)
 {
     const struct sl_os *os = sl_os_real(); /* the kernel's own wait knows no other time */
-    struct timespec until;
+    struct timespec deadline;
 
     if (ms == 0) {
-        pthread_cond_wait(cond, &g->lock);
+        pthread_cond_wait(cond, &mutex->lock);
         return;
     }
     uint64_t ns = os->monotonic_ns(os->self) + ms * UINT64_C(1000000);
-    until.tv_sec = (time_t)(ns / UINT64_C(1000000000));
-    until.tv_nsec = (long)(ns % UINT64_C(1000000000));
-    pthread_cond_timedwait(cond, &g->lock, &until);
+    deadline.tv_sec = (time_t)(ns / UINT64_C(1000000000));
+    deadline.tv_nsec = (long)(ns % UINT64_C(1000000000));
+    pthread_cond_timedwait(cond, &mutex->lock, &deadline);
 }
 
-void sl_gate_wait(struct sl_gate *g, unsigned ms)
+void sl_mutex_wait(struct sl_mutex *mutex, unsigned ms)
 {
-    call_waiters(g);
-    sleep_on(g, &g->moved, ms);
+    wake_ready_waiters(mutex);
+    wait_on_cond(mutex, &mutex->changed, ms);
 }
 
-void sl_gate_await(struct sl_gate *g, bool (*ready)(const void *who), const void *who, unsigned ms)
+void sl_mutex_wait_until(struct sl_mutex *mutex, bool (*ready)(const void *ctx), const void *ctx,
+                         unsigned ms)
 {
-    struct waiter me = { .next = g->waiters, .ready = ready, .who = who }, **at = &g->waiters;
+    struct waiter self = { .next = mutex->waiters, .ready = ready, .ctx = ctx },
+                  **link = &mutex->waiters;
 
-    if (ready(who))
+    if (ready(ctx))
         return;
-    call_waiters(g);
-    make_cond(&me.call);
-    g->waiters = &me;
-    sleep_on(g, &me.call, ms);
-    while (*at != &me)
-        at = &(*at)->next;
-    *at = me.next;
-    pthread_cond_destroy(&me.call);
+    wake_ready_waiters(mutex);
+    init_monotonic_cond(&self.wakeup);
+    mutex->waiters = &self;
+    wait_on_cond(mutex, &self.wakeup, ms);
+    while (*link != &self)
+        link = &(*link)->next;
+    *link = self.next;
+    pthread_cond_destroy(&self.wakeup);
 }
 
 /* ---- the crew ---- */
 
-struct hand {
-    struct sl_crew *crew;
+struct worker {
+    struct sl_threads *threads;
     size_t number;
     pthread_t thread;
 };
 
-struct sl_crew {
-    void (*work)(void *job, size_t number);
-    void *job;
+struct sl_threads {
+    void (*work)(void *ctx, size_t number);
+    void *ctx;
     size_t count;
-    struct hand hands[SL_CREW_MAX];
+    struct worker workers[SL_THREADS_MAX];
 };
 
-static void *hand(void *arg)
+static void *worker_thread_main(void *arg)
 {
-    struct hand *h = arg;
+    struct worker *worker = arg;
 
-    h->crew->work(h->crew->job, h->number);
+    worker->threads->work(worker->threads->ctx, worker->number);
     return NULL;
 }
 
-static bool start(struct hand *h)
+static bool start_worker_thread(struct worker *worker)
 {
-    pthread_attr_t how;
+    pthread_attr_t attributes;
 
-    if (pthread_attr_init(&how) != 0)
+    if (pthread_attr_init(&attributes) != 0)
         return false;
-    bool started = pthread_attr_setstacksize(&how, STACK_BYTES) == 0 &&
-                   pthread_create(&h->thread, &how, hand, h) == 0;
-    (void)pthread_attr_destroy(&how);
+    bool started = pthread_attr_setstacksize(&attributes, STACK_BYTES) == 0 &&
+                   pthread_create(&worker->thread, &attributes, worker_thread_main, worker) == 0;
+    (void)pthread_attr_destroy(&attributes);
     return started;
 }
 
-sl_rc sl_crew_start(size_t count, void (*work)(void *job, size_t number), void (*leave)(void *job),
-                    void *job, struct sl_crew **ret, struct sl_err *err)
+sl_rc sl_threads_start(size_t count, void (*work)(void *ctx, size_t number),
+                       void (*cancel)(void *ctx), void *ctx, struct sl_threads **ret,
+                       struct sl_err *err)
 {
-    struct sl_crew *c = calloc(1, sizeof *c);
+    struct sl_threads *threads = calloc(1, sizeof *threads);
 
-    assert(count > 0 && count <= SL_CREW_MAX);
-    SL_TRY(sl_have(c, err));
-    c->work = work;
-    c->job = job;
-    for (; c->count < count; c->count++) {
-        struct hand *h = &c->hands[c->count];
-        *h = (struct hand){ .crew = c, .number = c->count };
-        if (!start(h))
+    assert(count > 0 && count <= SL_THREADS_MAX);
+    SL_TRY(sl_check_alloc(threads, err));
+    threads->work = work;
+    threads->ctx = ctx;
+    for (; threads->count < count; threads->count++) {
+        struct worker *worker = &threads->workers[threads->count];
+        *worker = (struct worker){ .threads = threads, .number = threads->count };
+        if (!start_worker_thread(worker))
             break;
     }
-    if (c->count < count) {
-        if (leave != NULL)
-            leave(job);
-        sl_crew_join(c);
+    if (threads->count < count) {
+        if (cancel != NULL)
+            cancel(ctx);
+        sl_threads_join(threads);
         return sl_fail(err, SL_E_SYSTEM, _("cannot start %zu threads"), count);
     }
-    *ret = c;
+    *ret = threads;
     return SL_OK;
 }
 
 /* What the user chose for the whole program (chrt) holds. Refused, it is only slower. */
-void sl_crew_hand_computes(void)
+void sl_threads_mark_cpu_bound(void)
 {
-    struct sched_param rank;
+    struct sched_param priority;
     int policy = 0;
 
-    if (pthread_getschedparam(pthread_self(), &policy, &rank) == 0 && policy == SCHED_OTHER)
-        (void)pthread_setschedparam(pthread_self(), SCHED_BATCH, &rank);
+    if (pthread_getschedparam(pthread_self(), &policy, &priority) == 0 && policy == SCHED_OTHER)
+        (void)pthread_setschedparam(pthread_self(), SCHED_BATCH, &priority);
 }
 
-void sl_crew_join(struct sl_crew *c)
+void sl_threads_join(struct sl_threads *threads)
 {
-    if (c == NULL)
+    if (threads == NULL)
         return;
-    while (c->count > 0)
-        pthread_join(c->hands[--c->count].thread, NULL);
-    free(c);
+    while (threads->count > 0)
+        pthread_join(threads->workers[--threads->count].thread, NULL);
+    free(threads);
 }
 
-struct share {
-    void (*each)(void *job, size_t number);
-    void *job;
+struct parallel_loop {
+    void (*work)(void *ctx, size_t number);
+    void *ctx;
     size_t count, next; /* next: atomic */
 };
 
-static void take_turns(void *job, size_t number)
+static void run_loop_iterations(void *ctx, size_t number)
 {
-    struct share *s = job;
+    struct parallel_loop *loop = ctx;
 
     (void)number;
     for (;;) {
-        size_t turn = __atomic_fetch_add(&s->next, 1, __ATOMIC_RELAXED);
-        if (turn >= s->count)
+        size_t iteration = __atomic_fetch_add(&loop->next, 1, __ATOMIC_RELAXED);
+        if (iteration >= loop->count)
             return;
-        s->each(s->job, turn);
+        loop->work(loop->ctx, iteration);
     }
 }
 
-void sl_crew_each(size_t count, size_t hands, void (*each)(void *job, size_t number), void *job)
+void sl_threads_parallel_for(size_t count, size_t workers, void (*work)(void *ctx, size_t number),
+                             void *ctx)
 {
-    struct share s = { each, job, count, 0 };
-    struct sl_crew *crew = NULL;
+    struct parallel_loop loop = { work, ctx, count, 0 };
+    struct sl_threads *threads = NULL;
 
-    hands = hands > count ? count : hands > SL_CREW_MAX ? SL_CREW_MAX : hands;
-    if (hands > 1)
-        (void)sl_crew_start(hands, take_turns, NULL, &s, &crew, NULL);
-    sl_crew_join(crew);
-    take_turns(&s, 0);
+    workers = workers > count ? count : workers > SL_THREADS_MAX ? SL_THREADS_MAX : workers;
+    if (workers > 1)
+        (void)sl_threads_start(workers, run_loop_iterations, NULL, &loop, &threads, NULL);
+    sl_threads_join(threads);
+    run_loop_iterations(&loop, 0);
 }

@@ -20,7 +20,7 @@ bool sl_sandbox_enter(void);
 
 struct sl_landlock_path {
     const char *path; /* a file, or a folder with all that is in it; skipped if it is absent */
-    bool run;         /* it may be executed as well as read */
+    bool executable;  /* it may be executed as well as read */
 };
 
 /* Whether helper programs have to run without Landlock. False on systems that have no helpers. */

@@ -31,16 +31,16 @@ struct sl_dial_target {
 struct sl_dial_report {
     int32_t error;    /* errno of a failed start, or 0 */
     char address[47]; /* numeric; "" in the first report */
-    uint8_t self;     /* 1: the address is one of this machine's */
+    uint8_t is_local; /* 1: the address is one of this machine's */
 };
 
-enum sl_dial_want { SL_DIAL_CONNECTION = 1, SL_DIAL_AGENT };
+enum sl_dial_request_type { SL_DIAL_CONNECTION = 1, SL_DIAL_AGENT };
 
 /* Network process to dialler, one at a time. It is untrusted. The dialler kills a process that
  * sends anything else, closes this socket, or leaves its answers unread. The agent is granted once
  * for each connection, and until the next one is requested. A forbidden request gets EPERM. */
 struct sl_dial_request {
-    uint32_t want;
+    uint32_t type;
     uint32_t timeout_ms; /* to resolve the name and connect; at most SL_DIAL_MS_MAX */
 };
 

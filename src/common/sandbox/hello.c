@@ -9,7 +9,7 @@
 
 #include "base/message.h"
 
-struct sl_hello sl_hello_ours(bool confined)
+struct sl_hello sl_hello_create(bool confined)
 {
     static const char field[] = "\nLanguage: ";
     struct sl_hello hello = { .confined = confined };

@@ -13,16 +13,16 @@
 
 static void select_language(const char *language)
 {
-    struct sl_layout layout;
+    struct sl_program_paths paths;
 
-    sl_layout_find(&layout);
+    sl_program_paths_find(&paths);
     (void)setenv("LANGUAGE", language, 1);
-    (void)sl_locale_load_folder(sl_os_real(), LC_MESSAGES, layout.locale);
-    (void)bindtextdomain(SL_TEXT_DOMAIN, layout.catalogues);
+    (void)sl_locale_folder_load(sl_os_real(), LC_MESSAGES, paths.locale);
+    (void)bindtextdomain(SL_TEXT_DOMAIN, paths.catalogues);
     (void)bind_textdomain_codeset(SL_TEXT_DOMAIN, "UTF-8");
 }
 
-bool sl_hello_answer_confined(void)
+bool sl_hello_enter_sandbox_and_reply(void)
 {
     struct sl_hello theirs;
 
@@ -32,7 +32,7 @@ bool sl_hello_answer_confined(void)
     if (theirs.language[0] != '\0')
         select_language(theirs.language);
     /* This also makes gettext open the catalogue, which it cannot do in the sandbox. */
-    struct sl_hello ours = sl_hello_ours(false);
+    struct sl_hello ours = sl_hello_create(false);
     ours.confined = sl_sandbox_enter();
     return sl_socket_send_all(SL_HELPER_SOCKET,
                               (struct sl_view){ (const uint8_t *)&ours, sizeof ours }) &&

@@ -12,23 +12,23 @@
 
 #include "sandbox/confine.h"
 
-static long abi_version(void)
+static long get_landlock_version(void)
 {
     return syscall(SYS_landlock_create_ruleset, NULL, 0, LANDLOCK_CREATE_RULESET_VERSION);
 }
 
 bool sl_landlock_is_missing(void)
 {
-    return abi_version() < 1;
+    return get_landlock_version() < 1;
 }
 
 /* Version 1 has 13 rights. Version 2 adds REFER, 3 TRUNCATE, and 5 IOCTL_DEV. */
-static uint64_t all_rights(long version)
+static uint64_t all_access_rights_mask(long version)
 {
     return (UINT64_C(1) << (13 + (version >= 2) + (version >= 3) + (version >= 5))) - 1;
 }
 
-static bool allow(int ruleset, const struct sl_landlock_path *path)
+static bool add_allowed_path(int ruleset, const struct sl_landlock_path *path)
 {
     struct landlock_path_beneath_attr rule = { .allowed_access = LANDLOCK_ACCESS_FS_READ_FILE,
                                                .parent_fd = open(path->path, O_PATH | O_CLOEXEC) };
@@ -38,7 +38,7 @@ static bool allow(int ruleset, const struct sl_landlock_path *path)
         return true;
     if (fstat(rule.parent_fd, &st) == 0 && S_ISDIR(st.st_mode))
         rule.allowed_access |= LANDLOCK_ACCESS_FS_READ_DIR;
-    if (path->run)
+    if (path->executable)
         rule.allowed_access |= LANDLOCK_ACCESS_FS_EXECUTE;
     bool added = syscall(SYS_landlock_add_rule, ruleset, LANDLOCK_RULE_PATH_BENEATH, &rule, 0) == 0;
     (void)close(rule.parent_fd);
@@ -47,20 +47,21 @@ static bool allow(int ruleset, const struct sl_landlock_path *path)
 
 bool sl_landlock_restrict(const struct sl_landlock_path *allowed, size_t count)
 {
-    const long version = abi_version();
+    const long version = get_landlock_version();
 
     if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0)
         return false;
     if (version < 1)
         return true;
-    const struct landlock_ruleset_attr handled = { .handled_access_fs = all_rights(version) };
+    const struct landlock_ruleset_attr handled = { .handled_access_fs =
+                                                       all_access_rights_mask(version) };
     const int ruleset = (int)syscall(SYS_landlock_create_ruleset, &handled, sizeof handled, 0);
     if (ruleset < 0)
         return false;
-    bool done = true;
-    for (size_t i = 0; done && i < count; i++)
-        done = allow(ruleset, &allowed[i]);
-    done = done && syscall(SYS_landlock_restrict_self, ruleset, 0) == 0;
+    bool ok = true;
+    for (size_t i = 0; ok && i < count; i++)
+        ok = add_allowed_path(ruleset, &allowed[i]);
+    ok = ok && syscall(SYS_landlock_restrict_self, ruleset, 0) == 0;
     (void)close(ruleset);
-    return done;
+    return ok;
 }

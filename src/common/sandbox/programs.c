@@ -15,18 +15,18 @@
 #include "sandbox/sockets.h"
 
 /* A path that is too long becomes "", which names no file. */
-static void join(const char *folder, const char *name, char ret[SL_PATH_MAX])
+static void join_path(const char *folder, const char *name, char ret[SL_PATH_MAX])
 {
     if ((size_t)snprintf(ret, SL_PATH_MAX, "%s/%s", folder, name) >= SL_PATH_MAX)
         ret[0] = '\0';
 }
 
 /* Sets `ret` only if the path exists. */
-static bool find(const char *folder, const char *name, char ret[SL_PATH_MAX])
+static bool join_path_if_exists(const char *folder, const char *name, char ret[SL_PATH_MAX])
 {
     char path[SL_PATH_MAX];
 
-    join(folder, name, path);
+    join_path(folder, name, path);
     if (access(path, F_OK) != 0)
         return false;
     memcpy(ret, path, sizeof path);
@@ -34,7 +34,7 @@ static bool find(const char *folder, const char *name, char ret[SL_PATH_MAX])
 }
 
 /* Without /proc, this uses the path that was given to exec. `ret` must be all zeros. */
-static bool find_executable(char ret[SL_PATH_MAX])
+static bool find_own_executable(char ret[SL_PATH_MAX])
 {
     if (readlink("/proc/self/exe", ret, SL_PATH_MAX - 1) <= 0) {
         char *path = realpath((const char *)getauxval(AT_EXECFN), NULL);
@@ -44,38 +44,39 @@ static bool find_executable(char ret[SL_PATH_MAX])
     return ret[0] == '/';
 }
 
-void sl_layout_find(struct sl_layout *ret)
+void sl_program_paths_find(struct sl_program_paths *ret)
 {
     char folder[SL_PATH_MAX] = "", unused[SL_PATH_MAX];
 
-    *ret = (struct sl_layout){ .locale = "/usr/lib/locale/C.utf8" };
+    *ret = (struct sl_program_paths){ .locale = "/usr/lib/locale/C.utf8" };
     (void)snprintf(ret->helpers, sizeof ret->helpers, "%s", sl_installed_helpers);
     (void)snprintf(ret->catalogues, sizeof ret->catalogues, "%s", sl_installed_catalogues);
-    if (!find_executable(folder))
+    if (!find_own_executable(folder))
         return;
     *strrchr(folder, '/') = '\0';
     /* AT_BASE is 0 if the dynamic loader was run as a program. */
-    if (getauxval(AT_BASE) == 0 && find(folder, "loader", ret->loader)) {
+    if (getauxval(AT_BASE) == 0 && join_path_if_exists(folder, "loader", ret->loader)) {
         memcpy(ret->helpers, folder, sizeof folder);
-        join(folder, "../po", ret->catalogues);
-        join(folder, "../locale/C.utf8", ret->locale);
-    } else if (find(folder, "safelight-dial", unused) || find(folder, "safelight-net", unused) ||
-               find(folder, "safelight-xml", unused)) {
+        join_path(folder, "../po", ret->catalogues);
+        join_path(folder, "../locale/C.utf8", ret->locale);
+    } else if (join_path_if_exists(folder, "safelight-dial", unused) ||
+               join_path_if_exists(folder, "safelight-net", unused) ||
+               join_path_if_exists(folder, "safelight-xml", unused)) {
         memcpy(ret->helpers, folder, sizeof folder);
-        (void)find(folder, "po", ret->catalogues);
+        (void)join_path_if_exists(folder, "po", ret->catalogues);
     } else {
-        (void)find(folder, "../libexec/safelight", ret->helpers);
+        (void)join_path_if_exists(folder, "../libexec/safelight", ret->helpers);
     }
 }
 
-void sl_helper_command(const char *program, struct sl_helper_command *ret)
+void sl_program_build_command(const char *program, struct sl_program_command *ret)
 {
     const char **argument = ret->argv;
 
-    sl_layout_find(&ret->layout);
-    join(ret->layout.helpers, program, ret->path);
-    if (ret->layout.loader[0] != '\0') {
-        *argument++ = ret->layout.loader;
+    sl_program_paths_find(&ret->paths);
+    join_path(ret->paths.helpers, program, ret->path);
+    if (ret->paths.loader[0] != '\0') {
+        *argument++ = ret->paths.loader;
         *argument++ = "--library-path";
         *argument++ = "$ORIGIN";
     }
@@ -83,57 +84,57 @@ void sl_helper_command(const char *program, struct sl_helper_command *ret)
     *argument = NULL;
 }
 
-sl_rc sl_helper_not_started(const char *program, int why, struct sl_err *err)
+sl_rc sl_program_fail_not_started(const char *program, int errnum, struct sl_err *err)
 {
-    if (why == ENOENT)
+    if (errnum == ENOENT)
         return SL_FAIL_AS("no-helper", err, SL_E_RETRY,
                           _("the program %s, which is part of Safelight, is missing\n"
                             "  install Safelight again"),
                           program);
-    const char *reason = strerrordesc_np(why);
+    const char *reason = strerrordesc_np(errnum);
     return SL_FAIL_AS("no-helper", err, SL_E_RETRY,
                       _("the program %s, which is part of Safelight, cannot be started: %s"),
                       program, reason != NULL ? reason : "?");
 }
 
-sl_rc sl_helper_start(const char *program, int type, struct sl_child *child, struct sl_fd *socket,
-                      struct sl_err *err)
+sl_rc sl_program_start_helper(const char *program, int type, struct sl_child *child,
+                              struct sl_fd *socket, struct sl_err *err)
 {
     SL_AUTO_FD theirs = { .fd = -1 };
-    struct sl_helper_command command;
+    struct sl_program_command command;
 
-    sl_helper_command(program, &command);
+    sl_program_build_command(program, &command);
     if (access(command.path, F_OK) != 0 || !sl_socket_pair(type, socket, &theirs))
-        return sl_helper_not_started(program, errno, err);
-    const struct sl_os_start how = { .argv = command.argv,
-                                     .quiet = true,
-                                     .passes = true,
-                                     .pass = theirs.fd,
-                                     .no_environment = true,
-                                     .own_session = true };
-    return sl_child_start(sl_os_real(), &how, child) == 0
+        return sl_program_fail_not_started(program, errno, err);
+    const struct sl_os_start_args start_args = { .argv = command.argv,
+                                                 .discard_stderr = true,
+                                                 .has_extra_fd = true,
+                                                 .extra_fd = theirs.fd,
+                                                 .no_environment = true,
+                                                 .own_session = true };
+    return sl_child_start(sl_os_real(), &start_args, child) == 0
                ? SL_OK
-               : sl_helper_not_started(program, errno, err);
+               : sl_program_fail_not_started(program, errno, err);
 }
 
-sl_rc sl_helper_exec(const char *program, int argc, char *const *argv, struct sl_err *err)
+sl_rc sl_program_exec_helper(const char *program, int argc, char *const *argv, struct sl_err *err)
 {
-    struct sl_helper_command command;
-    struct sl_err why = { 0 };
+    struct sl_program_command command;
+    struct sl_err cause = { 0 };
 
-    sl_helper_command(program, &command);
+    sl_program_build_command(program, &command);
     const char *const loader[] = {
-        command.layout.loader, "--library-path", "$ORIGIN", "--argv0", argv[0], command.path
+        command.paths.loader, "--library-path", "$ORIGIN", "--argv0", argv[0], command.path
     };
     const size_t count = sizeof loader / sizeof *loader;
-    char **portable = calloc(count + (size_t)argc, sizeof *portable);
-    if (portable == NULL)
+    char **loader_argv = calloc(count + (size_t)argc, sizeof *loader_argv);
+    if (loader_argv == NULL)
         return sl_fail_memory(err);
-    memcpy(portable, loader, sizeof loader);
-    memcpy(portable + count, argv + 1, (size_t)argc * sizeof *argv);
+    memcpy(loader_argv, loader, sizeof loader);
+    memcpy(loader_argv + count, argv + 1, (size_t)argc * sizeof *argv);
     if (access(command.path, F_OK) == 0)
-        (void)execv(command.argv[0], command.layout.loader[0] != '\0' ? portable : argv);
-    (void)sl_helper_not_started(program, errno, &why);
-    free(portable);
-    return SL_FAIL_AS(why.kind, err, SL_E_SYSTEM, "%s", why.text);
+        (void)execv(command.argv[0], command.paths.loader[0] != '\0' ? loader_argv : argv);
+    (void)sl_program_fail_not_started(program, errno, &cause);
+    free(loader_argv);
+    return SL_FAIL_AS(cause.kind, err, SL_E_SYSTEM, "%s", cause.text);
 }

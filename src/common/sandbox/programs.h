@@ -15,7 +15,7 @@
 extern const char sl_build_id[SL_BUILD_ID_BYTES + 1];
 extern const char sl_installed_helpers[], sl_installed_catalogues[];
 
-struct sl_layout { /* absolute paths of this copy of Safelight */
+struct sl_program_paths { /* absolute paths of this copy of Safelight */
     char helpers[SL_PATH_MAX];
     char catalogues[SL_PATH_MAX]; /* the translations */
     char locale[SL_PATH_MAX];     /* glibc's C.utf8 */
@@ -23,23 +23,23 @@ struct sl_layout { /* absolute paths of this copy of Safelight */
      * is in `helpers`, with the libraries. */
     char loader[SL_PATH_MAX];
 };
-void sl_layout_find(struct sl_layout *ret);
+void sl_program_paths_find(struct sl_program_paths *ret);
 
-struct sl_helper_command { /* `argv` points into this struct, so it cannot be copied */
-    struct sl_layout layout;
+struct sl_program_command { /* `argv` points into this struct, so it cannot be copied */
+    struct sl_program_paths paths;
     char path[SL_PATH_MAX];
     const char *argv[5];
 };
-void sl_helper_command(const char *program, struct sl_helper_command *ret);
+void sl_program_build_command(const char *program, struct sl_program_command *ret);
 
 /* Starts `program` without arguments or environment, with /dev/null as descriptors 0 to 2. *socket
  * is our end of its SL_HELPER_SOCKET, of `type` SOCK_STREAM or SOCK_SEQPACKET. The caller clears
  * both results. Fails with SL_E_RETRY. */
-sl_rc sl_helper_start(const char *program, int type, struct sl_child *child, struct sl_fd *socket,
-                      struct sl_err *err);
-/* Reports that `program` did not start because of the errno value `why`. Returns SL_E_RETRY. */
-sl_rc sl_helper_not_started(const char *program, int why, struct sl_err *err);
+sl_rc sl_program_start_helper(const char *program, int type, struct sl_child *child,
+                              struct sl_fd *socket, struct sl_err *err);
+/* Reports that `program` did not start because of the errno value `errnum`. Returns SL_E_RETRY. */
+sl_rc sl_program_fail_not_started(const char *program, int errnum, struct sl_err *err);
 
 /* Replaces this process with `program`, which gets the environment and all of `argv`, including
  * argv[0]. Returns only on failure, with SL_E_SYSTEM. */
-sl_rc sl_helper_exec(const char *program, int argc, char *const *argv, struct sl_err *err);
+sl_rc sl_program_exec_helper(const char *program, int argc, char *const *argv, struct sl_err *err);

@@ -23,16 +23,16 @@
 #define SEND_FLAGS ((uint32_t)(MSG_DONTWAIT | MSG_NOSIGNAL | MSG_MORE))
 
 /* Conditions on an argument. The kernel ignores the upper half of an int. */
-#define IS(index, value)                                                                           \
+#define ARG_EQUALS(index, value)                                                                   \
     {                                                                                              \
         index, SCMP_CMP_MASKED_EQ, UINT32_MAX, value                                               \
     }
-#define LACKS(index, bits)                                                                         \
+#define ARG_BITS_CLEAR(index, bits)                                                                \
     {                                                                                              \
         index, SCMP_CMP_MASKED_EQ, bits, 0                                                         \
     }
 
-static const int ALWAYS[] = {
+static const int ALWAYS_ALLOWED[] = {
     /* descriptors that it has */
     SCMP_SYS(read), SCMP_SYS(write), SCMP_SYS(writev), SCMP_SYS(close), SCMP_SYS(recvfrom),
     SCMP_SYS(recvmsg), SCMP_SYS(poll), SCMP_SYS(ppoll), SCMP_SYS(shutdown), SCMP_SYS(getsockopt),
@@ -52,54 +52,56 @@ static const struct {
     int call;
     unsigned count;
     struct scmp_arg_cmp conditions[2];
-} CONDITIONAL[] = {
-    { SCMP_SYS(mmap), 1, { LACKS(2, PROT_EXEC) } },
-    { SCMP_SYS(mprotect), 1, { LACKS(2, PROT_EXEC) } },
-    { SCMP_SYS(madvise), 1, { IS(2, MADV_DONTNEED) } },
-    { SCMP_SYS(madvise), 1, { IS(2, MADV_DONTDUMP) } },
-    { SCMP_SYS(madvise), 1, { IS(2, MADV_DODUMP) } },
-    { SCMP_SYS(madvise), 1, { IS(2, MADV_HUGEPAGE) } },
-    { SCMP_SYS(madvise), 1, { IS(2, MADV_NOHUGEPAGE) } },
-    { SCMP_SYS(fcntl), 1, { IS(1, F_GETFL) } },
-    { SCMP_SYS(fcntl), 1, { IS(1, F_SETFL) } },
-    { SCMP_SYS(fcntl), 1, { IS(1, F_GETFD) } },
-    { SCMP_SYS(fcntl), 1, { IS(1, F_SETFD) } },
-    { SCMP_SYS(ioctl), 1, { IS(1, FIONREAD) } },
+} CONDITIONALLY_ALLOWED[] = {
+    { SCMP_SYS(mmap), 1, { ARG_BITS_CLEAR(2, PROT_EXEC) } },
+    { SCMP_SYS(mprotect), 1, { ARG_BITS_CLEAR(2, PROT_EXEC) } },
+    { SCMP_SYS(madvise), 1, { ARG_EQUALS(2, MADV_DONTNEED) } },
+    { SCMP_SYS(madvise), 1, { ARG_EQUALS(2, MADV_DONTDUMP) } },
+    { SCMP_SYS(madvise), 1, { ARG_EQUALS(2, MADV_DODUMP) } },
+    { SCMP_SYS(madvise), 1, { ARG_EQUALS(2, MADV_HUGEPAGE) } },
+    { SCMP_SYS(madvise), 1, { ARG_EQUALS(2, MADV_NOHUGEPAGE) } },
+    { SCMP_SYS(fcntl), 1, { ARG_EQUALS(1, F_GETFL) } },
+    { SCMP_SYS(fcntl), 1, { ARG_EQUALS(1, F_SETFL) } },
+    { SCMP_SYS(fcntl), 1, { ARG_EQUALS(1, F_GETFD) } },
+    { SCMP_SYS(fcntl), 1, { ARG_EQUALS(1, F_SETFD) } },
+    { SCMP_SYS(ioctl), 1, { ARG_EQUALS(1, FIONREAD) } },
     /* One thread never waits for another, but pthread_once() wakes any that might. */
-    { SCMP_SYS(futex), 1, { IS(1, FUTEX_WAKE_PRIVATE) } },
+    { SCMP_SYS(futex), 1, { ARG_EQUALS(1, FUTEX_WAKE_PRIVATE) } },
     /* With an address and MSG_FASTOPEN, sendto() would connect. Rarely used flags such as MSG_OOB
      * expose more of the kernel. */
-    { SCMP_SYS(sendto), 2, { LACKS(3, ~SEND_FLAGS), LACKS(4, UINT64_MAX) } },
-    { SCMP_SYS(setsockopt), 2, { IS(1, SOL_SOCKET), IS(2, SO_KEEPALIVE) } },
-    { SCMP_SYS(setsockopt), 2, { IS(1, SOL_SOCKET), IS(2, SO_RCVTIMEO) } },
-    { SCMP_SYS(setsockopt), 2, { IS(1, SOL_SOCKET), IS(2, SO_SNDTIMEO) } },
-    { SCMP_SYS(setsockopt), 2, { IS(1, IPPROTO_TCP), IS(2, TCP_NODELAY) } },
-    { SCMP_SYS(setsockopt), 2, { IS(1, IPPROTO_TCP), IS(2, TCP_KEEPIDLE) } },
-    { SCMP_SYS(setsockopt), 2, { IS(1, IPPROTO_TCP), IS(2, TCP_KEEPINTVL) } },
-    { SCMP_SYS(setsockopt), 2, { IS(1, IPPROTO_TCP), IS(2, TCP_KEEPCNT) } },
-    { SCMP_SYS(setsockopt), 2, { IS(1, IPPROTO_TCP), IS(2, TCP_USER_TIMEOUT) } },
-    { SCMP_SYS(setsockopt), 2, { IS(1, IPPROTO_TCP), IS(2, TCP_RTO_MAX_MS) } },
-    { SCMP_SYS(setsockopt), 2, { IS(1, IPPROTO_TCP), IS(2, TCP_CONGESTION) } },
+    { SCMP_SYS(sendto), 2, { ARG_BITS_CLEAR(3, ~SEND_FLAGS), ARG_BITS_CLEAR(4, UINT64_MAX) } },
+    { SCMP_SYS(setsockopt), 2, { ARG_EQUALS(1, SOL_SOCKET), ARG_EQUALS(2, SO_KEEPALIVE) } },
+    { SCMP_SYS(setsockopt), 2, { ARG_EQUALS(1, SOL_SOCKET), ARG_EQUALS(2, SO_RCVTIMEO) } },
+    { SCMP_SYS(setsockopt), 2, { ARG_EQUALS(1, SOL_SOCKET), ARG_EQUALS(2, SO_SNDTIMEO) } },
+    { SCMP_SYS(setsockopt), 2, { ARG_EQUALS(1, IPPROTO_TCP), ARG_EQUALS(2, TCP_NODELAY) } },
+    { SCMP_SYS(setsockopt), 2, { ARG_EQUALS(1, IPPROTO_TCP), ARG_EQUALS(2, TCP_KEEPIDLE) } },
+    { SCMP_SYS(setsockopt), 2, { ARG_EQUALS(1, IPPROTO_TCP), ARG_EQUALS(2, TCP_KEEPINTVL) } },
+    { SCMP_SYS(setsockopt), 2, { ARG_EQUALS(1, IPPROTO_TCP), ARG_EQUALS(2, TCP_KEEPCNT) } },
+    { SCMP_SYS(setsockopt), 2, { ARG_EQUALS(1, IPPROTO_TCP), ARG_EQUALS(2, TCP_USER_TIMEOUT) } },
+    { SCMP_SYS(setsockopt), 2, { ARG_EQUALS(1, IPPROTO_TCP), ARG_EQUALS(2, TCP_RTO_MAX_MS) } },
+    { SCMP_SYS(setsockopt), 2, { ARG_EQUALS(1, IPPROTO_TCP), ARG_EQUALS(2, TCP_CONGESTION) } },
 };
 
-static bool add_allowed_calls(scmp_filter_ctx filter)
+static bool add_allowed_syscalls(scmp_filter_ctx filter)
 {
-    for (size_t i = 0; i < sizeof ALWAYS / sizeof *ALWAYS; i++)
-        if (seccomp_rule_add(filter, SCMP_ACT_ALLOW, ALWAYS[i], 0) != 0)
+    for (size_t i = 0; i < sizeof ALWAYS_ALLOWED / sizeof *ALWAYS_ALLOWED; i++)
+        if (seccomp_rule_add(filter, SCMP_ACT_ALLOW, ALWAYS_ALLOWED[i], 0) != 0)
             return false;
-    for (size_t i = 0; i < sizeof CONDITIONAL / sizeof *CONDITIONAL; i++)
-        if (seccomp_rule_add_array(filter, SCMP_ACT_ALLOW, CONDITIONAL[i].call,
-                                   CONDITIONAL[i].count, CONDITIONAL[i].conditions) != 0)
+    for (size_t i = 0; i < sizeof CONDITIONALLY_ALLOWED / sizeof *CONDITIONALLY_ALLOWED; i++)
+        if (seccomp_rule_add_array(filter, SCMP_ACT_ALLOW, CONDITIONALLY_ALLOWED[i].call,
+                                   CONDITIONALLY_ALLOWED[i].count,
+                                   CONDITIONALLY_ALLOWED[i].conditions) != 0)
             return false;
     return true;
 }
 
 /* libcurl 7.88 calls connect() on a socket that is connected already, so that call returns 0
  * without being made. It must never be allowed: it can move a socket to another server. */
-static bool load_filter(bool restricts)
+static bool load_seccomp_filter(bool deny_by_default)
 {
-    scmp_filter_ctx filter = seccomp_init(restricts ? SCMP_ACT_ERRNO(EACCES) : SCMP_ACT_ALLOW);
-    bool loaded = filter != NULL && (!restricts || add_allowed_calls(filter)) &&
+    scmp_filter_ctx filter =
+        seccomp_init(deny_by_default ? SCMP_ACT_ERRNO(EACCES) : SCMP_ACT_ALLOW);
+    bool loaded = filter != NULL && (!deny_by_default || add_allowed_syscalls(filter)) &&
                   seccomp_rule_add(filter, SCMP_ACT_ERRNO(0), SCMP_SYS(connect), 0) == 0 &&
                   seccomp_attr_set(filter, SCMP_FLTATR_ACT_BADARCH, SCMP_ACT_KILL_PROCESS) == 0 &&
                   seccomp_attr_set(filter, SCMP_FLTATR_CTL_TSYNC, 1) == 0 &&
@@ -126,7 +128,7 @@ bool sl_sandbox_enter(void)
     const struct sl_os *os = sl_os_real();
 
     if (SL_SANITIZED) /* sanitizers need files, threads and terabytes of address space */
-        return load_filter(false);
-    return os->no_dumps(os->self) == 0 && limit_memory() && sl_landlock_restrict(NULL, 0) &&
-           load_filter(true);
+        return load_seccomp_filter(false);
+    return os->disable_dumps(os->self) == 0 && limit_memory() && sl_landlock_restrict(NULL, 0) &&
+           load_seccomp_filter(true);
 }

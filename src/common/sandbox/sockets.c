@@ -13,7 +13,7 @@
 
 #define WAIT_MS 60000u
 
-union descriptors {
+union control_buffer {
     struct cmsghdr header;
     uint8_t bytes[CMSG_SPACE(SL_PACKET_FDS_MAX * sizeof(int))];
 };
@@ -29,7 +29,7 @@ bool sl_socket_pair(int type, struct sl_fd *ours, struct sl_fd *theirs)
     return true;
 }
 
-static void wait_for(int fd, short event, unsigned ms)
+static void wait_for_socket_event(int fd, short event, unsigned ms)
 {
     struct pollfd p = { .fd = fd, .events = event };
 
@@ -38,7 +38,7 @@ static void wait_for(int fd, short event, unsigned ms)
 
 ssize_t sl_socket_send(int fd, struct sl_view bytes, unsigned ms)
 {
-    wait_for(fd, POLLOUT, ms);
+    wait_for_socket_event(fd, POLLOUT, ms);
     ssize_t sent = send(fd, bytes.at, bytes.len, MSG_DONTWAIT | MSG_NOSIGNAL);
     return sent < 0 && errno == EAGAIN ? 0 : sent;
 }
@@ -50,7 +50,7 @@ ssize_t sl_socket_receive(int fd, uint8_t *to, size_t count, unsigned ms)
 
     if (count == 0) /* recvmsg() would return 0, as it does at the end */
         return 0;
-    wait_for(fd, POLLIN, ms);
+    wait_for_socket_event(fd, POLLIN, ms);
     ssize_t got = recvmsg(fd, &message, MSG_DONTWAIT);
     if (got < 0 && errno == EAGAIN)
         return 0;
@@ -80,10 +80,10 @@ bool sl_socket_receive_all(int fd, uint8_t *to, size_t count)
     return true;
 }
 
-bool sl_packet_send(int fd, const void *packet, size_t size, const int *fds, size_t fd_count)
+bool sl_socket_send_packet(int fd, const void *packet, size_t size, const int *fds, size_t fd_count)
 {
     const int flags = MSG_DONTWAIT | MSG_NOSIGNAL;
-    union descriptors control = { .bytes = { 0 } };
+    union control_buffer control = { .bytes = { 0 } };
     struct iovec data = { (void *)(uintptr_t)packet, size };
 
     assert(fd_count <= SL_PACKET_FDS_MAX);
@@ -100,9 +100,9 @@ bool sl_packet_send(int fd, const void *packet, size_t size, const int *fds, siz
     return sendmsg(fd, &message, flags) == (ssize_t)size;
 }
 
-bool sl_packet_receive(int fd, void *packet, size_t size, int *fds, size_t fd_count)
+bool sl_socket_receive_packet(int fd, void *packet, size_t size, int *fds, size_t fd_count)
 {
-    union descriptors control = { .bytes = { 0 } };
+    union control_buffer control = { .bytes = { 0 } };
     struct iovec data = { packet, size };
     struct msghdr message = { .msg_iov = &data,
                               .msg_iovlen = 1,
@@ -110,16 +110,16 @@ bool sl_packet_receive(int fd, void *packet, size_t size, int *fds, size_t fd_co
                               .msg_controllen = CMSG_LEN(fd_count * sizeof *fds) };
 
     assert(fd_count <= SL_PACKET_FDS_MAX);
-    bool whole = TEMP_FAILURE_RETRY(recvmsg(fd, &message, MSG_CMSG_CLOEXEC)) == (ssize_t)size &&
-                 (message.msg_flags & (MSG_TRUNC | MSG_CTRUNC)) == 0;
+    bool complete = TEMP_FAILURE_RETRY(recvmsg(fd, &message, MSG_CMSG_CLOEXEC)) == (ssize_t)size &&
+                    (message.msg_flags & (MSG_TRUNC | MSG_CTRUNC)) == 0;
     for (size_t i = 0; i < fd_count; i++) {
         int received = -1;
         if (control.header.cmsg_type == SCM_RIGHTS &&
             control.header.cmsg_len >= CMSG_LEN((i + 1) * sizeof received))
             memcpy(&received, control.bytes + CMSG_LEN(i * sizeof received), sizeof received);
-        if (!whole && received >= 0)
+        if (!complete && received >= 0)
             (void)close(received);
-        fds[i] = whole ? received : -1;
+        fds[i] = complete ? received : -1;
     }
-    return whole;
+    return complete;
 }

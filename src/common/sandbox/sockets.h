@@ -23,7 +23,8 @@ bool sl_socket_send_all(int fd, struct sl_view bytes);
 bool sl_socket_receive_all(int fd, uint8_t *to, size_t count);
 
 /* Sends one SOCK_SEQPACKET message with copies of `fd_count` descriptors, without waiting. */
-bool sl_packet_send(int fd, const void *packet, size_t size, const int *fds, size_t fd_count);
+bool sl_socket_send_packet(int fd, const void *packet, size_t size, const int *fds,
+                           size_t fd_count);
 /* Waits for one message of exactly `size` bytes, with at most `fd_count` descriptors. The unused
  * elements of `fds` become -1. Returns false for any other message, and at the end. */
-bool sl_packet_receive(int fd, void *packet, size_t size, int *fds, size_t fd_count);
+bool sl_socket_receive_packet(int fd, void *packet, size_t size, int *fds, size_t fd_count);

@@ -10,14 +10,15 @@
 #include "base/message.h"
 #include "base/verdict_line.h"
 
-bool sl_untrusted_text(struct sl_view text, char *ret, size_t size)
+bool sl_untrusted_text_sanitise(struct sl_view text, char *ret, size_t size)
 {
     size_t used = 0;
 
     ret[0] = '\0';
     for (size_t at = 0, length = 0; at < text.len; at += length) {
         char piece[16];
-        uint32_t point = sl_utf8_point((struct sl_view){ text.at + at, text.len - at }, &length);
+        uint32_t point =
+            sl_utf8_decode_char((struct sl_view){ text.at + at, text.len - at }, &length);
         length = length > 0 ? length : 1;
         if (point == '\n') {
             (void)snprintf(piece, sizeof piece, "\n  ");
@@ -26,7 +27,7 @@ bool sl_untrusted_text(struct sl_view text, char *ret, size_t size)
         } else if (point == '\\') { /* the sender has escaped the names in its message */
             (void)snprintf(piece, sizeof piece, "\\");
         } else {
-            (void)sl_plain((struct sl_view){ text.at + at, length }, piece, sizeof piece);
+            (void)sl_message_escape((struct sl_view){ text.at + at, length }, piece, sizeof piece);
         }
         if (strlen(piece) >= size - used)
             break;

@@ -13,63 +13,65 @@
 #include "crypto/derive.h"
 #include "ssh/internal.h"
 
-#define KEY_TEXT       2800u /* base64 of a public key, with NUL; RSA of 8192 bits has 1400 */
-#define TEXT_ROOM      (KEY_TEXT + 32u)
-#define LINE_MAX_BYTES 4096u /* of known hosts */
-#define SSH_PORT       22u
-#define HOST_ROOM      300u /* "[host]:port" */
-#define PRINT_TEXT     64u  /* "SHA256:" and its base64, with NUL */
-#define SHOWN_MAX      120u /* a key up to here is shown whole, longer ones by their fingerprint */
+#define KEY_TEXT         2800u /* base64 of a public key, with NUL; RSA of 8192 bits has 1400 */
+#define KEY_LINE_BYTES   (KEY_TEXT + 32u)
+#define LINE_MAX_BYTES   4096u /* of known hosts */
+#define SSH_PORT         22u
+#define HOST_NAME_BYTES  300u /* "[host]:port" */
+#define FINGERPRINT_TEXT 64u  /* "SHA256:" and its base64, with NUL */
+/* a key up to here is shown whole, longer ones by their fingerprint */
+#define SHOWN_MAX        120u
 
-static const struct sort {
-    const char *name, *signatures; /* of RSA keys there are several, best first */
-} SORTS[] = {
+static const struct key_type {
+    const char *name, *algorithms; /* of RSA keys there are several, best first */
+} KEY_TYPES[] = {
     { "ssh-ed25519", "ssh-ed25519" },
     { "ecdsa-sha2-nistp256", "ecdsa-sha2-nistp256" },
     { "ecdsa-sha2-nistp384", "ecdsa-sha2-nistp384" },
     { "ecdsa-sha2-nistp521", "ecdsa-sha2-nistp521" },
     { "ssh-rsa", "rsa-sha2-512,rsa-sha2-256,ssh-rsa" },
 };
-#define SORT_COUNT (sizeof SORTS / sizeof *SORTS)
+#define KEY_TYPE_COUNT (sizeof KEY_TYPES / sizeof *KEY_TYPES)
 
-struct key { /* of a server */
-    const struct sort *sort;
+struct host_key { /* of a server */
+    const struct key_type *type;
     char base64[KEY_TEXT];
     uint8_t hash[SL_SHA256_BYTES];
-    char print[PRINT_TEXT]; /* "SHA256:..." as ssh-keygen -l says it */
+    char fingerprint[FINGERPRINT_TEXT]; /* "SHA256:..." as ssh-keygen -l says it */
 };
 
 /* False for a sort that is none of ours. */
-static bool key_read(ssh_key from, struct key *ret)
+static bool import_host_key(ssh_key from, struct host_key *ret)
 {
     uint8_t blob[KEY_TEXT];
     const char *name = ssh_key_type_to_char(ssh_key_type(from));
     char *base64 = NULL;
     size_t len = 0;
 
-    *ret = (struct key){ 0 };
-    for (size_t i = 0; i < SORT_COUNT && name != NULL; i++)
-        if (strcmp(name, SORTS[i].name) == 0)
-            ret->sort = &SORTS[i];
-    if (ret->sort == NULL || ssh_pki_export_pubkey_base64(from, &base64) != SSH_OK)
+    *ret = (struct host_key){ 0 };
+    for (size_t i = 0; i < KEY_TYPE_COUNT && name != NULL; i++)
+        if (strcmp(name, KEY_TYPES[i].name) == 0)
+            ret->type = &KEY_TYPES[i];
+    if (ret->type == NULL || ssh_pki_export_pubkey_base64(from, &base64) != SSH_OK)
         return false;
     struct sl_view text = sl_view_of(base64);
-    bool good = text.len < KEY_TEXT && sl_base64_read_padded(text, blob, sizeof blob, &len);
-    if (good) {
+    bool is_valid = text.len < KEY_TEXT && sl_base64_decode_padded(text, blob, sizeof blob, &len);
+    if (is_valid) {
         memcpy(ret->base64, text.at, text.len);
         sl_sha256_of((struct sl_view){ blob, len }, ret->hash);
-        int at = snprintf(ret->print, PRINT_TEXT, "SHA256:");
-        ret->print[(size_t)at + sl_base64_write((struct sl_view){ ret->hash, sizeof ret->hash },
-                                                ret->print + at)] = '\0';
+        int at = snprintf(ret->fingerprint, FINGERPRINT_TEXT, "SHA256:");
+        ret->fingerprint[(size_t)at +
+                         sl_base64_encode((struct sl_view){ ret->hash, sizeof ret->hash },
+                                          ret->fingerprint + at)] = '\0';
     }
     ssh_string_free_char(base64);
-    return good;
+    return is_valid;
 }
 
 /* ---- known hosts ---- */
 
 /* Without what ends it, and the blanks before it. */
-static struct sl_view next_line(struct sl_view *text)
+static struct sl_view next_trimmed_line(struct sl_view *text)
 {
     struct sl_view line = sl_view_until(text, '\n');
 
@@ -81,12 +83,12 @@ static struct sl_view next_line(struct sl_view *text)
 }
 
 /* As ssh does it: a key for host is none for [host]:2222. */
-static void name_of(const char *host, unsigned port, char ret[HOST_ROOM])
+static void format_known_hosts_name(const char *host, unsigned port, char ret[HOST_NAME_BYTES])
 {
     if (port == SSH_PORT)
-        (void)snprintf(ret, HOST_ROOM, "%s", host);
+        (void)snprintf(ret, HOST_NAME_BYTES, "%s", host);
     else
-        (void)snprintf(ret, HOST_ROOM, "[%s]:%u", host, port);
+        (void)snprintf(ret, HOST_NAME_BYTES, "[%s]:%u", host, port);
     for (char *c = ret; *c != '\0'; c++)
         *c = (char)(*c >= 'A' && *c <= 'Z' ? *c - 'A' + 'a' : *c);
 }
@@ -94,35 +96,35 @@ static void name_of(const char *host, unsigned port, char ret[HOST_ROOM])
 /* The next line that gives `name` a key. Lines with a marker are not for libssh, which would take a
  * revoked key for a good one; nor are those with patterns, of which it knows no exceptions. Lines
  * that it cannot read make nothing known. */
-static bool next_known(struct sl_view *text, const char *name, struct key *ret)
+static bool next_known_host_key(struct sl_view *text, const char *name, struct host_key *ret)
 {
     struct ssh_knownhosts_entry *entry = NULL;
-    char one[LINE_MAX_BYTES + 1];
+    char line_copy[LINE_MAX_BYTES + 1];
 
     while (text->len > 0) {
-        struct sl_view line = next_line(text);
+        struct sl_view line = next_trimmed_line(text);
         if (line.len == 0 || line.len > LINE_MAX_BYTES || line.at[0] == '@' || line.at[0] == '#')
             continue;
         for (size_t i = 0; i < line.len; i++)
-            one[i] = (char)(line.at[i] == '\t' ? ' ' : line.at[i]);
-        one[line.len] = '\0';
-        if (strcspn(one, "*?!") < strcspn(one, " ") ||
-            ssh_known_hosts_parse_line(name, one, &entry) != SSH_OK)
+            line_copy[i] = (char)(line.at[i] == '\t' ? ' ' : line.at[i]);
+        line_copy[line.len] = '\0';
+        if (strcspn(line_copy, "*?!") < strcspn(line_copy, " ") ||
+            ssh_known_hosts_parse_line(name, line_copy, &entry) != SSH_OK)
             continue;
-        bool good = key_read(entry->publickey, ret);
+        bool is_valid = import_host_key(entry->publickey, ret);
         ssh_knownhosts_entry_free(entry);
-        if (good)
+        if (is_valid)
             return true;
     }
     return false;
 }
 
-static bool is_revoked(struct sl_view text, const char *base64)
+static bool is_key_revoked(struct sl_view text, const char *base64)
 {
     static const char marker[] = "@revoked";
 
     while (text.len > 0) {
-        struct sl_view line = next_line(&text);
+        struct sl_view line = next_trimmed_line(&text);
         if (line.len > sizeof marker && memcmp(line.at, marker, sizeof marker - 1) == 0 &&
             memmem(line.at, line.len, base64, strlen(base64)) != NULL)
             return true;
@@ -131,37 +133,38 @@ static bool is_revoked(struct sl_view text, const char *base64)
 }
 
 /* Of each sort the first key of `name` that is not revoked; one without a sort is none. */
-static void known_of(struct sl_view text, const char *name, struct key ret[SORT_COUNT])
+static void find_known_keys(struct sl_view text, const char *name,
+                            struct host_key ret[KEY_TYPE_COUNT])
 {
-    struct sl_view left = text;
-    struct key k;
+    struct sl_view rest = text;
+    struct host_key key;
 
-    while (next_known(&left, name, &k))
-        if (ret[k.sort - SORTS].sort == NULL && !is_revoked(text, k.base64))
-            ret[k.sort - SORTS] = k;
+    while (next_known_host_key(&rest, name, &key))
+        if (ret[key.type - KEY_TYPES].type == NULL && !is_key_revoked(text, key.base64))
+            ret[key.type - KEY_TYPES] = key;
 }
 
-/* "SORT AAAA...", or "SHA256:... SORT" as sl_ssh_known_key() says it. */
-static bool is_pinned_sort(const char *pin, const struct sort *sort)
+/* "SORT AAAA...", or "SHA256:... SORT" as sl_ssh_find_known_host_key() says it. */
+static bool pin_has_key_type(const char *pin, const struct key_type *type)
 {
-    size_t len = strlen(sort->name);
+    size_t len = strlen(type->name);
     const char *at = strncmp(pin, "SHA256:", 7) == 0 ? strchr(pin, ' ') : NULL;
 
     at = at != NULL ? at + 1 : pin;
-    return strncmp(at, sort->name, len) == 0 && (at[len] == ' ' || at[len] == '\0');
+    return strncmp(at, type->name, len) == 0 && (at[len] == ' ' || at[len] == '\0');
 }
 
-sl_rc sl_ssh_known_key(struct sl_view known_hosts, const char *host, unsigned port,
-                       char ret[SL_SSH_PIN_TEXT], struct sl_err *err)
+sl_rc sl_ssh_find_known_host_key(struct sl_view known_hosts, const char *host, unsigned port,
+                                 char ret[SL_SSH_PIN_TEXT], struct sl_err *err)
 {
-    struct key known[SORT_COUNT] = { 0 };
-    char name[HOST_ROOM];
+    struct host_key known[KEY_TYPE_COUNT] = { 0 };
+    char name[HOST_NAME_BYTES];
 
-    name_of(host, port, name);
-    known_of(known_hosts, name, known);
-    for (size_t i = 0; i < SORT_COUNT; i++) {
-        if (known[i].sort != NULL) {
-            (void)snprintf(ret, SL_SSH_PIN_TEXT, "%s %s", known[i].print, SORTS[i].name);
+    format_known_hosts_name(host, port, name);
+    find_known_keys(known_hosts, name, known);
+    for (size_t i = 0; i < KEY_TYPE_COUNT; i++) {
+        if (known[i].type != NULL) {
+            (void)snprintf(ret, SL_SSH_PIN_TEXT, "%s %s", known[i].fingerprint, KEY_TYPES[i].name);
             return SL_OK;
         }
     }
@@ -174,55 +177,57 @@ sl_rc sl_ssh_known_key(struct sl_view known_hosts, const char *host, unsigned po
 /* ---- before the handshake ---- */
 
 /* A server has several keys: ask for one of a sort that is known first, else for Ed25519. */
-sl_rc sl_ssh_prefer_host_key(struct sl_ssh *s, const struct sl_ssh_at *at, struct sl_err *err)
+sl_rc sl_ssh_set_host_key_types(struct sl_ssh *ssh, const struct sl_ssh_args *args,
+                                struct sl_err *err)
 {
-    struct key known[SORT_COUNT] = { 0 };
-    char order[256] = "", name[HOST_ROOM];
+    struct host_key known[KEY_TYPE_COUNT] = { 0 };
+    char algorithms[256] = "", name[HOST_NAME_BYTES];
     size_t len = 0;
 
-    name_of(at->host, at->port, name);
-    if (at->host_key[0] == '\0')
-        known_of(at->known_hosts, name, known);
-    for (int wanted = 1; wanted >= 0; wanted--) {
-        for (size_t i = 0; i < SORT_COUNT; i++) {
-            if ((known[i].sort != NULL || is_pinned_sort(at->host_key, &SORTS[i])) == (wanted == 1))
-                len += (size_t)snprintf(order + len, sizeof order - len, "%s%s", len > 0 ? "," : "",
-                                        SORTS[i].signatures);
+    format_known_hosts_name(args->host, args->port, name);
+    if (args->host_key[0] == '\0')
+        find_known_keys(args->known_hosts, name, known);
+    for (int preferred = 1; preferred >= 0; preferred--) {
+        for (size_t i = 0; i < KEY_TYPE_COUNT; i++) {
+            if ((known[i].type != NULL || pin_has_key_type(args->host_key, &KEY_TYPES[i])) ==
+                (preferred == 1))
+                len += (size_t)snprintf(algorithms + len, sizeof algorithms - len, "%s%s",
+                                        len > 0 ? "," : "", KEY_TYPES[i].algorithms);
         }
     }
-    if (ssh_options_set(s->session, SSH_OPTIONS_HOSTKEYS, order) != 0)
+    if (ssh_options_set(ssh->session, SSH_OPTIONS_HOSTKEYS, algorithms) != 0)
         return sl_fail(err, SL_E_SYSTEM, _("libssh cannot be set up: %s"),
-                       ssh_get_error(s->session));
+                       ssh_get_error(ssh->session));
     return SL_OK;
 }
 
 /* ---- after it ---- */
 
 /* As .pub files begin. */
-static void text_of(const struct key *k, char ret[TEXT_ROOM])
+static void format_public_key(const struct host_key *key, char ret[KEY_LINE_BYTES])
 {
-    (void)snprintf(ret, TEXT_ROOM, "%s %s", k->sort->name, k->base64);
+    (void)snprintf(ret, KEY_LINE_BYTES, "%s %s", key->type->name, key->base64);
 }
 
 /* What is pinned may carry a comment behind the key, as .pub files do. */
-static bool is_pinned(const char *pin, const struct key *k)
+static bool matches_pin(const char *pin, const struct host_key *key)
 {
-    char text[TEXT_ROOM];
+    char text[KEY_LINE_BYTES];
 
-    text_of(k, text);
-    const char *key = strncmp(pin, "SHA256:", 7) == 0 ? k->print : text;
-    size_t len = strlen(key);
+    format_public_key(key, text);
+    const char *expected = strncmp(pin, "SHA256:", 7) == 0 ? key->fingerprint : text;
+    size_t len = strlen(expected);
 
-    return strncmp(pin, key, len) == 0 && (pin[len] == '\0' || pin[len] == ' ');
+    return strncmp(pin, expected, len) == 0 && (pin[len] == '\0' || pin[len] == ' ');
 }
 
-static const char *to_pin(const struct key *k, char text[TEXT_ROOM])
+static const char *format_key_for_pinning(const struct host_key *key, char text[KEY_LINE_BYTES])
 {
-    text_of(k, text);
-    return strlen(text) <= SHOWN_MAX ? text : k->print;
+    format_public_key(key, text);
+    return strlen(text) <= SHOWN_MAX ? text : key->fingerprint;
 }
 
-static sl_rc changed(const struct key *k, struct sl_err *err)
+static sl_rc fail_host_key_changed(const struct host_key *key, struct sl_err *err)
 {
     return SL_FAIL_AS(
         "wrong-server", err, SL_E_REFUSED,
@@ -232,64 +237,66 @@ static sl_rc changed(const struct key *k, struct sl_err *err)
           "  only if they changed it on purpose, the administrator accepts it with the "
           "same address:\n"
           "  safelight keeper move NAME PLACE,host-key=SHA256:..."),
-        k->print);
+        key->fingerprint);
 }
 
-static sl_rc unknown(const struct key *k, struct sl_err *err)
+static sl_rc fail_host_key_unknown(const struct host_key *key, struct sl_err *err)
 {
-    char text[TEXT_ROOM];
+    char text[KEY_LINE_BYTES];
 
     return sl_fail(err, SL_E_REFUSED,
                    _("this server's key is unknown, so nothing was sent\n"
                      "  its fingerprint is %s; confirm it with the server's operator, then add\n"
                      "  host-key=%s\n"
                      "  to the keeper, or known-hosts=@FILE to its credentials"),
-                   k->print, to_pin(k, text));
+                   key->fingerprint, format_key_for_pinning(key, text));
 }
 
-static bool server_key(const struct sl_ssh *s, struct key *ret)
+static bool get_server_key(const struct sl_ssh *ssh, struct host_key *ret)
 {
-    ssh_key shown = NULL;
-    bool good = ssh_get_server_publickey(s->session, &shown) == SSH_OK && key_read(shown, ret);
+    ssh_key server_key = NULL;
+    bool is_valid = ssh_get_server_publickey(ssh->session, &server_key) == SSH_OK &&
+                    import_host_key(server_key, ret);
 
-    ssh_key_free(shown);
-    return good;
+    ssh_key_free(server_key);
+    return is_valid;
 }
 
-sl_rc sl_ssh_fingerprint(const struct sl_ssh_at *at, char ret[SL_SSH_PIN_TEXT], struct sl_err *err)
+sl_rc sl_ssh_fetch_host_fingerprint(const struct sl_ssh_args *args, char ret[SL_SSH_PIN_TEXT],
+                                    struct sl_err *err)
 {
-    SL_AUTO_FREE(ssh) *s = NULL;
-    struct key k;
+    SL_AUTO_FREE(ssh) *ssh = NULL;
+    struct host_key key;
 
-    SL_TRY(sl_ssh_connect(at, &s, err));
-    if (!server_key(s, &k))
-        return sl_ssh_nonsense(s, err);
-    (void)snprintf(ret, SL_SSH_PIN_TEXT, "%s %s", k.print, k.sort->name);
+    SL_TRY(sl_ssh_connect(args, &ssh, err));
+    if (!get_server_key(ssh, &key))
+        return sl_ssh_fail_bad_response(ssh, err);
+    (void)snprintf(ret, SL_SSH_PIN_TEXT, "%s %s", key.fingerprint, key.type->name);
     return SL_OK;
 }
 
-sl_rc sl_ssh_check_host_key(struct sl_ssh *s, const struct sl_ssh_at *at, struct sl_err *err)
+sl_rc sl_ssh_check_host_key(struct sl_ssh *ssh, const struct sl_ssh_args *args, struct sl_err *err)
 {
-    struct sl_view left = at->known_hosts;
-    struct key k, known;
-    char name[HOST_ROOM];
-    bool other = false;
+    struct sl_view rest = args->known_hosts;
+    struct host_key key, known;
+    char name[HOST_NAME_BYTES];
+    bool same_type_known = false;
 
-    if (!server_key(s, &k))
-        return sl_ssh_nonsense(s, err);
-    sl_net_key_text(k.hash, s->key);
-    if (at->host_key[0] != '\0') {
-        if (is_pinned(at->host_key, &k))
+    if (!get_server_key(ssh, &key))
+        return sl_ssh_fail_bad_response(ssh, err);
+    sl_net_format_fingerprint(key.hash, ssh->host_fingerprint);
+    if (args->host_key[0] != '\0') {
+        if (matches_pin(args->host_key, &key))
             return SL_OK;
-        s->lost = true;
-        return changed(&k, err);
+        ssh->lost = true;
+        return fail_host_key_changed(&key, err);
     }
-    name_of(at->host, at->port, name);
-    while (next_known(&left, name, &known)) {
-        if (strcmp(known.base64, k.base64) == 0 && !is_revoked(at->known_hosts, k.base64))
+    format_known_hosts_name(args->host, args->port, name);
+    while (next_known_host_key(&rest, name, &known)) {
+        if (strcmp(known.base64, key.base64) == 0 && !is_key_revoked(args->known_hosts, key.base64))
             return SL_OK;
-        other = other || known.sort == k.sort;
+        same_type_known = same_type_known || known.type == key.type;
     }
-    s->lost = true;
-    return other ? changed(&k, err) : unknown(&k, err);
+    ssh->lost = true;
+    return same_type_known ? fail_host_key_changed(&key, err) : fail_host_key_unknown(&key, err);
 }

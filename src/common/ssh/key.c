@@ -13,69 +13,69 @@
 #include "crypto/secret.h"
 #include "ssh/internal.h"
 
-#define BLOCKS    8u /* of each size; a thread of glibc's keeps seven */
-#define BLOCK_MAX 4096u
+#define BLOCKS_PER_SIZE 8u /* of each size; a thread of glibc's keeps seven */
+#define BLOCK_MAX       4096u
 
 static const char MAGIC[] = "openssh-key-v1"; /* with its NUL */
-static const char FIRST[] = "-----BEGIN OPENSSH PRIVATE KEY-----\n";
-static const char LAST[] = "\n-----END OPENSSH PRIVATE KEY-----\n";
+static const char BEGIN_LINE[] = "-----BEGIN OPENSSH PRIVATE KEY-----\n";
+static const char END_LINE[] = "\n-----END OPENSSH PRIVATE KEY-----\n";
 
-sl_rc sl_ssh_with_nul(struct sl_view words, struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_ssh_copy_secret_with_nul(struct sl_view text, struct sl_secret **ret, struct sl_err *err)
 {
-    SL_TRY(sl_secret_blank(words.len + 1, ret, err));
-    if (words.len > 0)
-        memcpy(sl_secret_fill(*ret), words.at, words.len);
+    SL_TRY(sl_secret_new_zeroed(text.len + 1, ret, err));
+    if (text.len > 0)
+        memcpy(sl_secret_fill(*ret), text.at, text.len);
     return SL_OK;
 }
 
 /* ---- reading ---- */
 
-static sl_rc key_text(struct sl_view key, struct sl_secret **ret, struct sl_err *err)
+static sl_rc expand_key_to_pem(struct sl_view key, struct sl_secret **ret, struct sl_err *err)
 {
-    size_t room = SL_BASE64_PADDED(key.len) + 1;
+    size_t capacity = SL_BASE64_PADDED_LEN(key.len) + 1;
 
-    if (sl_rsa_is_short(key))
-        return sl_rsa_restore(key, ret, err);
+    if (sl_rsa_is_compact(key))
+        return sl_rsa_compact_to_pem(key, ret, err);
     if (key.len < sizeof MAGIC || memcmp(key.at, MAGIC, sizeof MAGIC) != 0)
-        return sl_ssh_with_nul(key, ret, err);
-    SL_TRY(sl_secret_blank(sizeof FIRST - 1 + room + sizeof LAST, ret, err));
+        return sl_ssh_copy_secret_with_nul(key, ret, err);
+    SL_TRY(sl_secret_new_zeroed(sizeof BEGIN_LINE - 1 + capacity + sizeof END_LINE, ret, err));
     uint8_t *at = sl_secret_fill(*ret);
-    memcpy(at, FIRST, sizeof FIRST - 1);
-    at += sizeof FIRST - 1;
-    at += sl_secret_base64(key, at, room);
-    memcpy(at, LAST, sizeof LAST);
+    memcpy(at, BEGIN_LINE, sizeof BEGIN_LINE - 1);
+    at += sizeof BEGIN_LINE - 1;
+    at += sl_secret_encode_base64(key, at, capacity);
+    memcpy(at, END_LINE, sizeof END_LINE);
     return SL_OK;
 }
 
 /* libssh frees pieces of a key as they are. malloc() gives out again what was freed, so blocks of
  * every size are taken and wiped. */
-static void wipe_freed(void)
+static void wipe_freed_heap_blocks(void)
 {
-    void *blocks[BLOCKS];
+    void *blocks[BLOCKS_PER_SIZE];
 
     for (size_t size = 24; size <= BLOCK_MAX; size += 16) {
-        for (size_t i = 0; i < BLOCKS; i++) {
+        for (size_t i = 0; i < BLOCKS_PER_SIZE; i++) {
             blocks[i] = malloc(size);
             if (blocks[i] != NULL)
                 sl_wipe(blocks[i], size);
         }
-        for (size_t i = 0; i < BLOCKS; i++)
+        for (size_t i = 0; i < BLOCKS_PER_SIZE; i++)
             free(blocks[i]);
     }
 }
 
-sl_rc sl_ssh_read_key(struct sl_view key, struct sl_view key_words, ssh_key *ret,
-                      struct sl_err *err)
+sl_rc sl_ssh_parse_private_key(struct sl_view key, struct sl_view passphrase, ssh_key *ret,
+                               struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *words = NULL;
+    SL_AUTO_FREE(secret) *passphrase_copy = NULL;
     SL_AUTO_FREE(secret) *text = NULL;
 
-    SL_TRY(sl_ssh_with_nul(key_words, &words, err));
-    SL_TRY(key_text(key, &text, err));
-    int rc =
-        ssh_pki_import_privkey_base64((const char *)sl_secret_expose(text).at,
-                                      (const char *)sl_secret_expose(words).at, NULL, NULL, ret);
-    wipe_freed();
+    SL_TRY(sl_ssh_copy_secret_with_nul(passphrase, &passphrase_copy, err));
+    SL_TRY(expand_key_to_pem(key, &text, err));
+    int rc = ssh_pki_import_privkey_base64((const char *)sl_secret_expose(text).at,
+                                           (const char *)sl_secret_expose(passphrase_copy).at, NULL,
+                                           NULL, ret);
+    wipe_freed_heap_blocks();
     if (rc != SSH_OK)
         return sl_fail(err, SL_E_USAGE,
                        _("cannot read the private key: check that it is in OpenSSH or PEM format, "
@@ -86,78 +86,82 @@ sl_rc sl_ssh_read_key(struct sl_view key, struct sl_view key_words, ssh_key *ret
 /* ---- in few bytes ---- */
 
 /* What the base64 between the two lines holds. */
-static sl_rc unwrap(struct sl_view file, struct sl_secret **ret, struct sl_err *err)
+static sl_rc decode_key_armor(struct sl_view file, struct sl_secret **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
-    const uint8_t *at = memmem(file.at, file.len, FIRST, sizeof FIRST - 2);
-    const uint8_t *end = memmem(file.at, file.len, LAST + 1, strlen("-----END"));
+    const uint8_t *at = memmem(file.at, file.len, BEGIN_LINE, sizeof BEGIN_LINE - 2);
+    const uint8_t *end = memmem(file.at, file.len, END_LINE + 1, strlen("-----END"));
     size_t len = 0;
 
     if (at == NULL || end == NULL || end < at)
         return sl_fail(err, SL_E_USAGE, _("this is not a key in OpenSSH format"));
-    SL_TRY(sl_secret_blank(file.len, &text, err));
-    for (at += sizeof FIRST - 2; at < end; at++)
+    SL_TRY(sl_secret_new_zeroed(file.len, &text, err));
+    for (at += sizeof BEGIN_LINE - 2; at < end; at++)
         if (*at > ' ')
             sl_secret_fill(text)[len++] = *at;
     return sl_secret_from_base64((struct sl_view){ sl_secret_expose(text).at, len }, ret, err);
 }
 
-static sl_rc by_primes(struct sl_view private, struct sl_secret **ret, struct sl_err *err)
+static sl_rc reduce_key_to_primes(struct sl_view private, struct sl_secret **ret,
+                                  struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(private);
-    struct sl_view kept[SL_RSA_KEPT];
+    struct sl_view numbers[SL_RSA_COMPACT_NUMBERS];
 
     (void)sl_cur_take(&c, 8); /* twice the same, to see whether a passphrase was right */
-    bool rsa = sl_view_is(sftp_bytes(&c), "ssh-rsa");
-    (void)sftp_bytes(&c); /* the modulus */
-    kept[0] = sftp_bytes(&c);
-    (void)sftp_bytes(&c); /* what undoes the exponent, and the second prime by the first */
-    (void)sftp_bytes(&c);
-    kept[1] = sftp_bytes(&c);
-    kept[2] = sftp_bytes(&c);
-    if (!rsa || c.spoilt)
+    bool is_rsa = sl_view_is(sftp_read_string(&c), "ssh-rsa");
+    (void)sftp_read_string(&c); /* the modulus */
+    numbers[0] = sftp_read_string(&c);
+    (void)sftp_read_string(&c); /* what undoes the exponent, and the second prime by the first */
+    (void)sftp_read_string(&c);
+    numbers[1] = sftp_read_string(&c);
+    numbers[2] = sftp_read_string(&c);
+    if (!is_rsa || c.failed)
         return sl_fail(err, SL_E_USAGE,
                        _("this SSH key cannot be used: it is not an RSA key with two primes, the "
                          "usual kind of RSA key"));
-    return sl_rsa_keep(kept, ret, err);
+    return sl_rsa_compact_from_numbers(numbers, ret, err);
 }
 
-sl_rc sl_ssh_shorten_own(struct sl_view file, struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_ssh_compact_openssh_key(struct sl_view file, struct sl_secret **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *whole = NULL;
+    SL_AUTO_FREE(secret) *full_key = NULL;
 
-    SL_TRY(unwrap(file, &whole, err));
-    struct sl_view in = sl_secret_expose(whole);
+    SL_TRY(decode_key_armor(file, &full_key, err));
+    struct sl_view in = sl_secret_expose(full_key);
     struct sl_cur c = sl_cur_over(in);
-    bool good = sl_cur_take(&c, sizeof MAGIC).len > 0 && memcmp(in.at, MAGIC, sizeof MAGIC) == 0;
-    bool sealed = !sl_view_is(sftp_bytes(&c), "none");
-    (void)sftp_bytes(&c); /* how the passphrase becomes a key */
-    (void)sftp_bytes(&c);
+    bool is_valid =
+        sl_cur_take(&c, sizeof MAGIC).len > 0 && memcmp(in.at, MAGIC, sizeof MAGIC) == 0;
+    bool is_encrypted = !sl_view_is(sftp_read_string(&c), "none");
+    (void)sftp_read_string(&c); /* how the passphrase becomes a key */
+    (void)sftp_read_string(&c);
     (void)sl_cur_take(&c, 4); /* one key */
-    size_t head = in.len - c.left;
-    (void)sftp_bytes(&c);
+    size_t header_len = in.len - c.left;
+    (void)sftp_read_string(&c);
     struct sl_view private = { c.at, c.left };
-    struct sl_view inner = sftp_bytes(&c);
-    if (!good || c.spoilt)
+    struct sl_view inner = sftp_read_string(&c);
+    if (!is_valid || c.failed)
         return sl_fail(err, SL_E_USAGE, _("this is not a key in OpenSSH format"));
-    if (!sealed)
-        return by_primes(inner, ret, err);
-    SL_TRY(sl_secret_blank(head + 4 + private.len, ret, err)); /* four zeroes: nothing */
-    memcpy(sl_secret_fill(*ret), in.at, head);
-    memcpy(sl_secret_fill(*ret) + head + 4, private.at, private.len);
+    if (!is_encrypted)
+        return reduce_key_to_primes(inner, ret, err);
+    SL_TRY(sl_secret_new_zeroed(header_len + 4 + private.len, ret, err)); /* four zeroes: nothing */
+    memcpy(sl_secret_fill(*ret), in.at, header_len);
+    memcpy(sl_secret_fill(*ret) + header_len + 4, private.at, private.len);
     return SL_OK;
 }
 
-sl_rc sl_ssh_shorten(struct sl_view key, struct sl_view key_words, struct sl_secret **ret,
-                     struct sl_err *err)
+sl_rc sl_ssh_compact_private_key(struct sl_view key, struct sl_view passphrase,
+                                 struct sl_secret **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *words = NULL;
-    ssh_key whole = NULL;
+    SL_AUTO_FREE(secret) *passphrase_copy = NULL;
+    ssh_key full_key = NULL;
 
-    SL_TRY(sl_ssh_read_key(key, key_words, &whole, err)); /* says what is wrong with it */
-    ssh_key_free(whole);
-    if (memmem(key.at, key.len, FIRST, sizeof FIRST - 2) != NULL)
-        return sl_ssh_shorten_own(key, ret, err);
-    SL_TRY(sl_ssh_with_nul(key_words, &words, err));
-    return sl_rsa_shorten(key, (const char *)sl_secret_expose(words).at, ret, err);
+    /* says what is wrong with it */
+    SL_TRY(sl_ssh_parse_private_key(key, passphrase, &full_key, err));
+    ssh_key_free(full_key);
+    if (memmem(key.at, key.len, BEGIN_LINE, sizeof BEGIN_LINE - 2) != NULL)
+        return sl_ssh_compact_openssh_key(key, ret, err);
+    SL_TRY(sl_ssh_copy_secret_with_nul(passphrase, &passphrase_copy, err));
+    return sl_rsa_compact_from_pem(key, (const char *)sl_secret_expose(passphrase_copy).at, ret,
+                                   err);
 }

@@ -11,161 +11,170 @@
 
 #define NAME_MAX_BYTES 255u
 
-struct kept {
-    size_t folder, name; /* the name's place in `text` */
+struct buffered_entry {
+    size_t folder_index, name_offset; /* the name's place in `names` */
     struct sl_ssh_stat stat;
 };
 
 struct listing {
     const char *const *paths;
     size_t count;
-    struct folder {
+    struct folder_state {
         uint32_t id; /* of the request that is due */
-        bool open, due;
-        struct sftp_handle h;
+        bool is_open, is_pending;
+        struct sftp_handle handle;
     } folders[SL_SSH_FOLDERS_MAX];
-    void *kept; /* struct kept[] */
-    size_t kept_count, kept_room;
-    struct sl_buf text; /* names, each with its NUL */
+    void *entries; /* struct buffered_entry[] */
+    size_t entry_count, entry_capacity;
+    struct sl_buf names; /* names, each with its NUL */
 };
 
 static void listing_free(struct listing **owner)
 {
-    struct listing *l = *owner;
+    struct listing *listing = *owner;
 
-    if (l == NULL)
+    if (listing == NULL)
         return;
-    free(l->kept);
-    sl_buf_clear(&l->text);
-    free(l);
+    free(listing->entries);
+    sl_buf_clear(&listing->names);
+    free(listing);
 }
 #define AUTO_LISTING __attribute__((cleanup(listing_free))) struct listing
 
-static bool is_dots(struct sl_view name)
+static bool is_dot_or_dot_dot(struct sl_view name)
 {
     return (name.len == 1 && name.at[0] == '.') ||
            (name.len == 2 && name.at[0] == '.' && name.at[1] == '.');
 }
 
-static sl_rc keep(struct listing *l, size_t folder, const struct sftp_name *n, struct sl_err *err)
+static sl_rc buffer_dir_entry(struct listing *listing, size_t folder_index,
+                              const struct sftp_name *item, struct sl_err *err)
 {
     static const uint8_t nul[1] = { 0 };
 
-    if (is_dots(n->name))
+    if (is_dot_or_dot_dot(item->name))
         return SL_OK;
-    if (l->kept_count >= SL_SSH_NAMES_MAX)
+    if (listing->entry_count >= SL_SSH_NAMES_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("the folders on the server hold more than %u names of files and folders, "
                          "which is too many for a keeper"),
                        SL_SSH_NAMES_MAX);
-    SL_TRY(sl_grow(&l->kept, l->kept_count, &l->kept_room, sizeof(struct kept), err));
-    struct kept *k = (struct kept *)l->kept + l->kept_count;
-    *k = (struct kept){ folder, l->text.len, sl_ssh_stat_of(&n->attrs) };
-    SL_TRY(sl_buf_put(&l->text, n->name, err));
-    SL_TRY(sl_buf_put(&l->text, (struct sl_view){ nul, sizeof nul }, err));
-    l->kept_count++;
+    SL_TRY(sl_array_grow(&listing->entries, listing->entry_count, &listing->entry_capacity,
+                         sizeof(struct buffered_entry), err));
+    struct buffered_entry *entry = (struct buffered_entry *)listing->entries + listing->entry_count;
+    *entry = (struct buffered_entry){ folder_index, listing->names.len,
+                                      sl_ssh_stat_from_attrs(&item->attrs) };
+    SL_TRY(sl_buf_put(&listing->names, item->name, err));
+    SL_TRY(sl_buf_put(&listing->names, (struct sl_view){ nul, sizeof nul }, err));
+    listing->entry_count++;
     return SL_OK;
 }
 
-static sl_rc keep_names(struct sl_ssh *s, struct listing *l, size_t folder, struct sl_cur body,
-                        struct sl_err *err)
+static sl_rc parse_and_buffer_names(struct sl_ssh *ssh, struct listing *listing,
+                                    size_t folder_index, struct sl_cur body, struct sl_err *err)
 {
-    struct sftp_name n;
+    struct sftp_name item;
     uint32_t count = 0;
 
-    if (!sftp_names_read(&body, &count) || count == 0)
-        return sl_ssh_nonsense(s, err);
+    if (!sftp_parse_name_count(&body, &count) || count == 0)
+        return sl_ssh_fail_bad_response(ssh, err);
     for (uint32_t i = 0; i < count; i++) {
-        if (!sftp_name_read(&body, &n) || n.name.len == 0 || n.name.len > NAME_MAX_BYTES ||
-            memchr(n.name.at, '/', n.name.len) != NULL || memchr(n.name.at, 0, n.name.len) != NULL)
-            return sl_ssh_nonsense(s, err);
-        if (!n.attrs.has_mode)
+        if (!sftp_parse_name(&body, &item) || item.name.len == 0 ||
+            item.name.len > NAME_MAX_BYTES || memchr(item.name.at, '/', item.name.len) != NULL ||
+            memchr(item.name.at, 0, item.name.len) != NULL)
+            return sl_ssh_fail_bad_response(ssh, err);
+        if (!item.attrs.has_mode)
             return sl_fail(err, SL_E_BROKEN,
                            _("this SFTP server cannot be used: it lists names without saying which "
                              "are files and which are folders"));
-        SL_TRY(keep(l, folder, &n, err));
+        SL_TRY(buffer_dir_entry(listing, folder_index, &item, err));
     }
     return SL_OK;
 }
 
-static sl_rc ask_more(struct sl_ssh *s, struct folder *f, struct sl_err *err)
+static sl_rc request_more_names(struct sl_ssh *ssh, struct folder_state *folder, struct sl_err *err)
 {
-    f->id = sl_ssh_about(s, SFTP_READDIR, &f->h);
-    f->due = true;
-    return sl_ssh_send(s, err);
+    folder->id = sl_ssh_start_handle_request(ssh, SFTP_READDIR, &folder->handle);
+    folder->is_pending = true;
+    return sl_ssh_send_request(ssh, err);
 }
 
 /* A closing has no folder waiting for it; its answer is only counted. */
-static sl_rc take_one(struct sl_ssh *s, struct listing *l, struct sl_err *err)
+static sl_rc receive_listing_response(struct sl_ssh *ssh, struct listing *listing,
+                                      struct sl_err *err)
 {
     struct sftp_status status;
-    struct sftp_answer a = { 0 };
+    struct sftp_response response = { 0 };
     size_t i = 0;
 
-    SL_TRY(sl_ssh_next(s, &a, err));
-    while (i < l->count && !(l->folders[i].due && l->folders[i].id == a.id))
+    SL_TRY(sl_ssh_receive_response(ssh, &response, err));
+    while (i < listing->count &&
+           !(listing->folders[i].is_pending && listing->folders[i].id == response.id))
         i++;
-    if (i == l->count)
-        return sl_ssh_status(s, &a, &status, err);
-    struct folder *f = &l->folders[i];
-    f->due = false;
-    if (!f->open && a.type == SFTP_IS_HANDLE) {
-        f->open = sftp_handle_read(a.body, &f->h);
-        return f->open ? ask_more(s, f, err) : sl_ssh_nonsense(s, err);
+    if (i == listing->count)
+        return sl_ssh_expect_status(ssh, &response, &status, err);
+    struct folder_state *folder = &listing->folders[i];
+    folder->is_pending = false;
+    if (!folder->is_open && response.type == SFTP_RESPONSE_HANDLE) {
+        folder->is_open = sftp_parse_handle(response.body, &folder->handle);
+        return folder->is_open ? request_more_names(ssh, folder, err)
+                               : sl_ssh_fail_bad_response(ssh, err);
     }
-    if (f->open && a.type == SFTP_IS_NAME) {
-        SL_TRY(keep_names(s, l, i, a.body, err));
-        return ask_more(s, f, err);
+    if (folder->is_open && response.type == SFTP_RESPONSE_NAME) {
+        SL_TRY(parse_and_buffer_names(ssh, listing, i, response.body, err));
+        return request_more_names(ssh, folder, err);
     }
-    SL_TRY(sl_ssh_status(s, &a, &status, err));
-    if (status.code == (f->open ? SFTP_AT_END : SFTP_NO_SUCH_FILE)) {
-        if (!f->open)
+    SL_TRY(sl_ssh_expect_status(ssh, &response, &status, err));
+    if (status.code == (folder->is_open ? SFTP_EOF : SFTP_NO_SUCH_FILE)) {
+        if (!folder->is_open)
             return SL_OK;
-        (void)sl_ssh_about(s, SFTP_CLOSE, &f->h);
-        return sl_ssh_send(s, err);
+        (void)sl_ssh_start_handle_request(ssh, SFTP_CLOSE, &folder->handle);
+        return sl_ssh_send_request(ssh, err);
     }
-    if (status.code == SFTP_DONE)
-        return sl_ssh_nonsense(s, err);
-    return sl_ssh_verdict(&status, _("listed"), l->paths[i], err);
+    if (status.code == SFTP_OK)
+        return sl_ssh_fail_bad_response(ssh, err);
+    return sl_ssh_status_to_error(&status, _("listed"), listing->paths[i], err);
 }
 
-sl_rc sl_ssh_list(struct sl_ssh *s, const char *const *paths, size_t count, sl_ssh_each each,
-                  void *who, struct sl_err *err)
+sl_rc sl_ssh_list_folders(struct sl_ssh *ssh, const char *const *paths, size_t count,
+                          sl_ssh_dir_entry_fn on_entry, void *ctx, struct sl_err *err)
 {
-    AUTO_LISTING *l = NULL;
+    AUTO_LISTING *listing = NULL;
 
     if (count > SL_SSH_FOLDERS_MAX)
         return sl_fail(err, SL_E_USAGE,
                        _("cannot list more than %u folders at once on an SFTP server"),
                        SL_SSH_FOLDERS_MAX);
-    l = calloc(1, sizeof *l);
-    if (l == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), sizeof *l);
-    l->paths = paths;
-    l->count = count;
-    l->text = sl_buf_upto((size_t)SL_SSH_NAMES_MAX * (NAME_MAX_BYTES + 1));
+    listing = calloc(1, sizeof *listing);
+    if (listing == NULL)
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
+                       sizeof *listing);
+    listing->paths = paths;
+    listing->count = count;
+    listing->names = sl_buf_upto((size_t)SL_SSH_NAMES_MAX * (NAME_MAX_BYTES + 1));
 
     /* All are opened at once, and asked for names until no answer is due. */
-    SL_TRY(sl_ssh_begin(s, err));
+    SL_TRY(sl_ssh_begin_operation(ssh, err));
     for (size_t i = 0; i < count; i++) {
-        l->folders[i].id = sl_ssh_about_path(s, SFTP_OPENDIR, paths[i]);
-        l->folders[i].due = true;
-        SL_TRY(sl_ssh_send(s, err));
+        listing->folders[i].id = sl_ssh_start_path_request(ssh, SFTP_OPENDIR, paths[i]);
+        listing->folders[i].is_pending = true;
+        SL_TRY(sl_ssh_send_request(ssh, err));
     }
-    while (s->unanswered > 0) {
-        sl_rc rc = take_one(s, l, err);
+    while (ssh->unanswered > 0) {
+        sl_rc rc = receive_listing_response(ssh, listing, err);
         if (rc != SL_OK) { /* folders stay open at the server: it closes them with the connection */
-            s->lost = true;
+            ssh->lost = true;
             return rc;
         }
     }
 
-    const struct kept *kept = l->kept;
-    for (size_t i = 0; i < l->kept_count; i++) {
-        struct sl_ssh_name n = { .folder = kept[i].folder,
-                                 .name = (const char *)l->text.at + kept[i].name,
-                                 .stat = kept[i].stat };
-        SL_TRY(each(who, &n, err));
+    const struct buffered_entry *entries = listing->entries;
+    for (size_t i = 0; i < listing->entry_count; i++) {
+        struct sl_ssh_dir_entry item = { .folder_index = entries[i].folder_index,
+                                         .name = (const char *)listing->names.at +
+                                                 entries[i].name_offset,
+                                         .stat = entries[i].stat };
+        SL_TRY(on_entry(ctx, &item, err));
     }
     return SL_OK;
 }

@@ -10,48 +10,50 @@
 #include "base/message.h"
 #include "ssh/internal.h"
 
-#define STEP     1024u  /* bytes that count as a sign of life */
-#define TEXT_MAX 65536u /* bytes that a login prints before SFTP begins */
+#define PROGRESS_MIN_BYTES 1024u  /* bytes that count as a sign of life */
+#define GREETING_MAX       65536u /* bytes that a login prints before SFTP begins */
 
 /* What went or came is paid for, where there is a limit. */
-static sl_rc pay(struct sl_ssh *s, bool up, size_t bytes, struct sl_err *err)
+static sl_rc apply_rate_limit(struct sl_ssh *ssh, bool is_upload, size_t bytes, struct sl_err *err)
 {
-    uint64_t held_ns = 0;
-    sl_rc rc = sl_net_moved(s->dial, up, bytes, &held_ns, err);
+    uint64_t slept_ns = 0;
+    sl_rc rc = sl_net_throttle_transfer(ssh->net, is_upload, bytes, &slept_ns, err);
 
     if (rc != SL_OK)
-        s->lost = true; /* in the middle of a packet */
-    if (held_ns > 0)
-        sl_net_watch_begin(s->dial);
-    s->moved_ns += held_ns;
-    s->until_ns += s->until_ns != 0 ? held_ns : 0;
+        ssh->lost = true; /* in the middle of a packet */
+    if (slept_ns > 0)
+        sl_net_reset_sleep_check(ssh->net);
+    ssh->progress_ns += slept_ns;
+    ssh->open_deadline_ns += ssh->open_deadline_ns != 0 ? slept_ns : 0;
     return rc;
 }
 
 /* Out of libssh too, which would keep as much as the server's window takes. */
-static sl_rc flush(struct sl_ssh *s, struct sl_err *err)
+static sl_rc flush_session(struct sl_ssh *ssh, struct sl_err *err)
 {
     int rc = SSH_AGAIN;
 
-    while ((rc = ssh_blocking_flush(s->session, SL_SSH_TICK_MS)) == SSH_AGAIN)
-        SL_TRY(sl_ssh_wait(s, err));
-    return rc == SSH_OK ? SL_OK : sl_ssh_lose(s, err);
+    while ((rc = ssh_blocking_flush(ssh->session, SL_SSH_TICK_MS)) == SSH_AGAIN)
+        SL_TRY(sl_ssh_wait_for_socket(ssh, err));
+    return rc == SSH_OK ? SL_OK : sl_ssh_fail_connection_lost(ssh, err);
 }
 
-static sl_rc push(struct sl_ssh *s, const uint8_t *from, size_t count, struct sl_err *err)
+static sl_rc write_to_channel(struct sl_ssh *ssh, const uint8_t *from, size_t count,
+                              struct sl_err *err)
 {
-    size_t gulp = sl_net_gulp(s->dial, true);
+    size_t chunk_max = sl_net_max_chunk_bytes(ssh->net, true);
 
     while (count > 0) {
-        int sent = ssh_channel_write(s->channel, from, (uint32_t)(count < gulp ? count : gulp));
+        int sent = ssh_channel_write(ssh->channel, from,
+                                     (uint32_t)(count < chunk_max ? count : chunk_max));
         if (sent < 0)
-            return sl_ssh_lose(s, err);
-        SL_TRY(flush(s, err));
+            return sl_ssh_fail_connection_lost(ssh, err);
+        SL_TRY(flush_session(ssh, err));
         if (sent == 0) /* the server's window is closed */
-            SL_TRY(sl_ssh_wait(s, err));
+            SL_TRY(sl_ssh_wait_for_socket(ssh, err));
         else
-            sl_ssh_moved(s);
-        SL_TRY(pay(s, true, (size_t)sent, err));
+            sl_ssh_record_progress(ssh);
+        SL_TRY(apply_rate_limit(ssh, true, (size_t)sent, err));
         from += sent;
         count -= (size_t)sent;
     }
@@ -60,220 +62,227 @@ static sl_rc push(struct sl_ssh *s, const uint8_t *from, size_t count, struct sl
 
 /* Read what is there. libssh lets 1.28 MB be on their way to us, and as much as it is asked for
  * where that is more: so now and then it is asked for SL_SSH_WINDOW. It gives what it has. */
-static sl_rc fetch(struct sl_ssh *s, struct sl_err *err)
+static sl_rc fill_input_buffer(struct sl_ssh *ssh, struct sl_err *err)
 {
-    bool widen = s->since_wide >= SL_SSH_WINDOW / 8;
-    size_t most = widen ? SL_SSH_WINDOW : sl_net_gulp(s->dial, false);
+    bool extend_window = ssh->bytes_since_window >= SL_SSH_WINDOW / 8;
+    size_t max_len = extend_window ? SL_SSH_WINDOW : sl_net_max_chunk_bytes(ssh->net, false);
 
-    if (s->last > SFTP_ANSWER_MAX) {
-        memmove(s->came, s->came + s->first, s->last - s->first);
-        s->last -= s->first;
-        s->first = 0;
+    if (ssh->input_end > SFTP_RESPONSE_MAX) {
+        memmove(ssh->input, ssh->input + ssh->input_start, ssh->input_end - ssh->input_start);
+        ssh->input_end -= ssh->input_start;
+        ssh->input_start = 0;
     }
-    int got =
-        ssh_channel_read_timeout(s->channel, s->came + s->last, (uint32_t)most, 0, SL_SSH_TICK_MS);
-    if (got == 0 && ssh_channel_is_eof(s->channel) != 0)
-        return sl_ssh_lose(s, err);
+    int got = ssh_channel_read_timeout(ssh->channel, ssh->input + ssh->input_end, (uint32_t)max_len,
+                                       0, SL_SSH_TICK_MS);
+    if (got == 0 && ssh_channel_is_eof(ssh->channel) != 0)
+        return sl_ssh_fail_connection_lost(ssh, err);
     if (got == 0 || got == SSH_AGAIN)
-        return sl_ssh_wait(s, err);
+        return sl_ssh_wait_for_socket(ssh, err);
     if (got < 0)
-        return sl_ssh_lose(s, err);
-    s->last += (size_t)got;
-    s->since_wide = (widen ? 0 : s->since_wide) + (size_t)got;
-    s->step += (size_t)got;
-    if (s->step >= STEP)
-        sl_ssh_moved(s);
-    return pay(s, false, (size_t)got, err);
+        return sl_ssh_fail_connection_lost(ssh, err);
+    ssh->input_end += (size_t)got;
+    ssh->bytes_since_window = (extend_window ? 0 : ssh->bytes_since_window) + (size_t)got;
+    ssh->uncounted_bytes += (size_t)got;
+    if (ssh->uncounted_bytes >= PROGRESS_MIN_BYTES)
+        sl_ssh_record_progress(ssh);
+    return apply_rate_limit(ssh, false, (size_t)got, err);
 }
 
 /* The next `count` bytes of the channel; good until the next call. */
-static sl_rc pull(struct sl_ssh *s, size_t count, const uint8_t **ret, struct sl_err *err)
+static sl_rc read_from_channel(struct sl_ssh *ssh, size_t count, const uint8_t **ret,
+                               struct sl_err *err)
 {
-    assert(count <= SFTP_ANSWER_MAX);
-    while (s->last - s->first < count)
-        SL_TRY(fetch(s, err));
-    *ret = s->came + s->first;
-    s->first += count;
+    assert(count <= SFTP_RESPONSE_MAX);
+    while (ssh->input_end - ssh->input_start < count)
+        SL_TRY(fill_input_buffer(ssh, err));
+    *ret = ssh->input + ssh->input_start;
+    ssh->input_start += count;
     return SL_OK;
 }
 
 /* What follows the length of an answer. */
-static sl_rc receive_rest(struct sl_ssh *s, const uint8_t head[4], struct sftp_answer *ret,
-                          struct sl_err *err)
+static sl_rc receive_packet_body(struct sl_ssh *ssh, const uint8_t header[4],
+                                 struct sftp_response *ret, struct sl_err *err)
 {
-    size_t len = (size_t)head[0] << 24 | (size_t)head[1] << 16 | (size_t)head[2] << 8 | head[3];
+    size_t len =
+        (size_t)header[0] << 24 | (size_t)header[1] << 16 | (size_t)header[2] << 8 | header[3];
     const uint8_t *at = NULL;
 
-    if (len == 0 || len > SFTP_ANSWER_MAX)
-        return sl_ssh_nonsense(s, err);
-    SL_TRY(pull(s, len, &at, err));
-    sl_ssh_moved(s);
-    if (!sftp_answer_read((struct sl_view){ at, len }, ret))
-        return sl_ssh_nonsense(s, err);
+    if (len == 0 || len > SFTP_RESPONSE_MAX)
+        return sl_ssh_fail_bad_response(ssh, err);
+    SL_TRY(read_from_channel(ssh, len, &at, err));
+    sl_ssh_record_progress(ssh);
+    if (!sftp_parse_response((struct sl_view){ at, len }, ret))
+        return sl_ssh_fail_bad_response(ssh, err);
     return SL_OK;
 }
 
 /* The first answer. Some accounts print a greeting when somebody logs in, and it comes before it:
  * text has no byte of zero, and an answer begins with one. */
-static sl_rc receive_first(struct sl_ssh *s, struct sftp_answer *ret, struct sl_err *err)
+static sl_rc receive_first_response(struct sl_ssh *ssh, struct sftp_response *ret,
+                                    struct sl_err *err)
 {
-    char text[160], plain[SL_PLAIN_BYTES(sizeof text)];
+    char text[160], escaped[SL_ESCAPED_BYTES(sizeof text)];
     const uint8_t *at = NULL;
-    uint8_t head[4] = { 0 };
+    uint8_t header[4] = { 0 };
     size_t len = 0;
 
     for (;;) {
-        sl_rc rc = pull(s, 1, &at, err);
-        if (rc == SL_E_RETRY && len > 0 && ssh_channel_is_eof(s->channel) != 0) {
-            struct sl_view said = { (const uint8_t *)text, len < sizeof text ? len : sizeof text };
-            (void)sl_plain(said, plain, sizeof plain);
+        sl_rc rc = read_from_channel(ssh, 1, &at, err);
+        if (rc == SL_E_RETRY && len > 0 && ssh_channel_is_eof(ssh->channel) != 0) {
+            struct sl_view greeting = { (const uint8_t *)text,
+                                        len < sizeof text ? len : sizeof text };
+            (void)sl_message_escape(greeting, escaped, sizeof escaped);
             return sl_fail(
                 err, SL_E_REFUSED,
                 _("the login succeeded, but the server did not start SFTP; its message was: %s"),
-                plain);
+                escaped);
         }
         SL_TRY(rc);
         if (at[0] == 0)
             break;
         if (len < sizeof text)
             text[len] = (char)at[0];
-        if (++len > TEXT_MAX)
-            return sl_ssh_nonsense(s, err);
+        if (++len > GREETING_MAX)
+            return sl_ssh_fail_bad_response(ssh, err);
     }
-    SL_TRY(pull(s, sizeof head - 1, &at, err));
-    memcpy(head + 1, at, sizeof head - 1);
-    return receive_rest(s, head, ret, err);
+    SL_TRY(read_from_channel(ssh, sizeof header - 1, &at, err));
+    memcpy(header + 1, at, sizeof header - 1);
+    return receive_packet_body(ssh, header, ret, err);
 }
 
-sl_rc sl_ssh_send(struct sl_ssh *s, struct sl_err *err)
+sl_rc sl_ssh_send_request(struct sl_ssh *ssh, struct sl_err *err)
 {
-    sftp_end(&s->q);
-    SL_TRY(push(s, s->q.at, s->q.len, err));
-    s->unanswered++;
+    sftp_finish_request(&ssh->request);
+    SL_TRY(write_to_channel(ssh, ssh->request.at, ssh->request.len, err));
+    ssh->unanswered++;
     return SL_OK;
 }
 
-sl_rc sl_ssh_next(struct sl_ssh *s, struct sftp_answer *ret, struct sl_err *err)
+sl_rc sl_ssh_receive_response(struct sl_ssh *ssh, struct sftp_response *ret, struct sl_err *err)
 {
-    const uint8_t *head = NULL;
+    const uint8_t *header = NULL;
 
-    assert(s->unanswered > 0);
-    SL_TRY(pull(s, 4, &head, err));
-    SL_TRY(receive_rest(s, head, ret, err));
-    s->unanswered--;
+    assert(ssh->unanswered > 0);
+    SL_TRY(read_from_channel(ssh, 4, &header, err));
+    SL_TRY(receive_packet_body(ssh, header, ret, err));
+    ssh->unanswered--;
     return SL_OK;
 }
 
-sl_rc sl_ssh_begin(struct sl_ssh *s, struct sl_err *err)
+sl_rc sl_ssh_begin_operation(struct sl_ssh *ssh, struct sl_err *err)
 {
-    struct sftp_answer a = { 0 };
+    struct sftp_response response = { 0 };
 
-    if (s->lost)
+    if (ssh->lost)
         return sl_fail(err, SL_E_RETRY, _("the connection to the SFTP server is no longer open"));
-    sl_net_watch_begin(s->dial);
-    sl_ssh_moved(s); /* nobody was asked anything while it lay idle */
-    while (s->unanswered > 0)
-        SL_TRY(sl_ssh_next(s, &a, err));
-    s->forbade = false;
+    sl_net_reset_sleep_check(ssh->net);
+    sl_ssh_record_progress(ssh); /* nobody was asked anything while it lay idle */
+    while (ssh->unanswered > 0)
+        SL_TRY(sl_ssh_receive_response(ssh, &response, err));
+    ssh->was_denied = false;
     return SL_OK;
 }
 
-uint32_t sl_ssh_about_path(struct sl_ssh *s, enum sftp_type type, const char *path)
+uint32_t sl_ssh_start_path_request(struct sl_ssh *ssh, enum sftp_type type, const char *path)
 {
-    uint32_t id = s->next_id++;
+    uint32_t id = ssh->next_id++;
 
     assert(strlen(path) <= SL_SSH_PATH_MAX);
-    sftp_start(&s->q, type, id);
-    sftp_put_text(&s->q, path);
+    sftp_start_request(&ssh->request, type, id);
+    sftp_put_text(&ssh->request, path);
     return id;
 }
 
-uint32_t sl_ssh_about(struct sl_ssh *s, enum sftp_type type, const struct sftp_handle *h)
+uint32_t sl_ssh_start_handle_request(struct sl_ssh *ssh, enum sftp_type type,
+                                     const struct sftp_handle *handle)
 {
-    uint32_t id = s->next_id++;
+    uint32_t id = ssh->next_id++;
 
-    sftp_start(&s->q, type, id);
-    sftp_put_bytes(&s->q, (struct sl_view){ h->at, h->len });
+    sftp_start_request(&ssh->request, type, id);
+    sftp_put_bytes(&ssh->request, (struct sl_view){ handle->at, handle->len });
     return id;
 }
 
-sl_rc sl_ssh_status(struct sl_ssh *s, const struct sftp_answer *a, struct sftp_status *ret,
-                    struct sl_err *err)
+sl_rc sl_ssh_expect_status(struct sl_ssh *ssh, const struct sftp_response *response,
+                           struct sftp_status *ret, struct sl_err *err)
 {
-    if (a->type != SFTP_IS_STATUS || !sftp_status_read(a->body, ret))
-        return sl_ssh_nonsense(s, err);
-    s->forbade |= ret->code == SFTP_NOT_PERMITTED;
+    if (response->type != SFTP_RESPONSE_STATUS || !sftp_parse_status(response->body, ret))
+        return sl_ssh_fail_bad_response(ssh, err);
+    ssh->was_denied |= ret->code == SFTP_NOT_PERMITTED;
     return SL_OK;
 }
 
-sl_rc sl_ssh_ask(struct sl_ssh *s, enum sftp_type want, struct sftp_answer *ret,
-                 struct sftp_status *status, struct sl_err *err)
+sl_rc sl_ssh_send_and_receive(struct sl_ssh *ssh, enum sftp_type expected,
+                              struct sftp_response *ret, struct sftp_status *status,
+                              struct sl_err *err)
 {
-    uint32_t id = s->next_id - 1;
+    uint32_t id = ssh->next_id - 1;
 
-    SL_TRY(sl_ssh_send(s, err));
-    SL_TRY(sl_ssh_next(s, ret, err));
+    SL_TRY(sl_ssh_send_request(ssh, err));
+    SL_TRY(sl_ssh_receive_response(ssh, ret, err));
     if (ret->id != id)
-        return sl_ssh_nonsense(s, err);
-    *status = (struct sftp_status){ .code = SFTP_DONE };
-    if (ret->type == want && want != SFTP_IS_STATUS)
+        return sl_ssh_fail_bad_response(ssh, err);
+    *status = (struct sftp_status){ .code = SFTP_OK };
+    if (ret->type == expected && expected != SFTP_RESPONSE_STATUS)
         return SL_OK;
-    SL_TRY(sl_ssh_status(s, ret, status, err));
-    if (status->code == SFTP_DONE && want != SFTP_IS_STATUS)
-        return sl_ssh_nonsense(s, err); /* done, and yet not what was asked for */
+    SL_TRY(sl_ssh_expect_status(ssh, ret, status, err));
+    if (status->code == SFTP_OK && expected != SFTP_RESPONSE_STATUS)
+        return sl_ssh_fail_bad_response(ssh, err); /* done, and yet not what was asked for */
     return SL_OK;
 }
 
-sl_rc sl_ssh_verdict(const struct sftp_status *status, const char *what, const char *path,
-                     struct sl_err *err)
+sl_rc sl_ssh_status_to_error(const struct sftp_status *status, const char *operation,
+                             const char *path, struct sl_err *err)
 {
-    char plain[256];
+    char escaped[256];
 
-    (void)sl_plain(sl_view_of(path), plain, sizeof plain);
+    (void)sl_message_escape(sl_view_of(path), escaped, sizeof escaped);
     switch (status->code) {
-    case SFTP_DONE: return SL_OK;
+    case SFTP_OK: return SL_OK;
     case SFTP_NO_SUCH_FILE:
-        return sl_fail(err, SL_E_MISSING, _("'%s' cannot be %s: it does not exist"), plain, what);
+        return sl_fail(err, SL_E_MISSING, _("'%s' cannot be %s: it does not exist"), escaped,
+                       operation);
     case SFTP_NOT_PERMITTED:
         return sl_fail(err, SL_E_SYSTEM,
                        _("'%s' cannot be %s: this account does not have permission on the server"),
-                       plain, what);
+                       escaped, operation);
     default:
         return sl_fail(err, SL_E_SYSTEM,
-                       _("'%s' cannot be %s: the server reported an error (%u, %s)"), plain, what,
-                       (unsigned)status->code,
-                       status->words[0] != '\0' ? status->words : _("no reason given"));
+                       _("'%s' cannot be %s: the server reported an error (%u, %s)"), escaped,
+                       operation, (unsigned)status->code,
+                       status->message[0] != '\0' ? status->message : _("no reason given"));
     }
 }
 
-sl_rc sl_ssh_greet(struct sl_ssh *s, struct sl_err *err)
+sl_rc sl_ssh_negotiate_sftp(struct sl_ssh *ssh, struct sl_err *err)
 {
-    struct sftp_answer a = { 0 };
+    struct sftp_response response = { 0 };
 
-    sftp_start(&s->q, SFTP_INIT, SFTP_VERSION);
-    SL_TRY(sl_ssh_send(s, err));
-    SL_TRY(receive_first(s, &a, err));
-    s->unanswered--;
-    if (a.type != SFTP_IS_VERSION)
-        return sl_ssh_nonsense(s, err);
-    if (a.id != SFTP_VERSION) {
-        s->lost = true;
+    sftp_start_request(&ssh->request, SFTP_INIT, SFTP_VERSION);
+    SL_TRY(sl_ssh_send_request(ssh, err));
+    SL_TRY(receive_first_response(ssh, &response, err));
+    ssh->unanswered--;
+    if (response.type != SFTP_RESPONSE_VERSION)
+        return sl_ssh_fail_bad_response(ssh, err);
+    if (response.id != SFTP_VERSION) {
+        ssh->lost = true;
         return sl_fail(err, SL_E_REFUSED,
                        _("the server uses SFTP version %u, but only version 3 is supported"),
-                       (unsigned)a.id);
+                       (unsigned)response.id);
     }
-    s->syncs = sftp_offers(a.body, "fsync@openssh.com");
-    s->tells_space = sftp_offers(a.body, "statvfs@openssh.com");
+    ssh->has_fsync = sftp_has_extension(response.body, "fsync@openssh.com");
+    ssh->has_statvfs = sftp_has_extension(response.body, "statvfs@openssh.com");
     return SL_OK;
 }
 
-struct sl_ssh_stat sl_ssh_stat_of(const struct sftp_attrs *a)
+struct sl_ssh_stat sl_ssh_stat_from_attrs(const struct sftp_attrs *attrs)
 {
-    struct sl_ssh_stat st = { .sort = SL_SSH_OTHER, .bytes = a->bytes, .mtime = a->mtime };
+    struct sl_ssh_stat st = { .type = SL_SSH_OTHER, .bytes = attrs->bytes, .mtime = attrs->mtime };
 
-    if (a->has_mode && S_ISDIR(a->mode))
-        st.sort = SL_SSH_FOLDER;
-    else if (a->has_mode && S_ISREG(a->mode) && a->has_bytes)
-        st.sort = SL_SSH_FILE;
+    if (attrs->has_mode && S_ISDIR(attrs->mode))
+        st.type = SL_SSH_FOLDER;
+    else if (attrs->has_mode && S_ISREG(attrs->mode) && attrs->has_bytes)
+        st.type = SL_SSH_FILE;
     return st;
 }

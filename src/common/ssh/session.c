@@ -10,10 +10,10 @@
 #include "crypto/secret.h"
 #include "ssh/internal.h"
 
-#define NS_OF_MS  UINT64_C(1000000)
-#define RAW_MAX   (64u << 20)  /* bytes without one answer among them: a flood */
-#define RAW_FIRST (256u << 10) /* the same before there is a session */
-#define CAME_MAX  ((size_t)SFTP_ANSWER_MAX + SL_SSH_WINDOW)
+#define NS_PER_MS           UINT64_C(1000000)
+#define FLOOD_BYTES         (64u << 20)  /* bytes without one answer among them: a flood */
+#define FLOOD_BYTES_OPENING (256u << 10) /* the same before there is a session */
+#define INPUT_BYTES         ((size_t)SFTP_RESPONSE_MAX + SL_SSH_WINDOW)
 
 #define CIPHERS                                                                                    \
     "aes256-gcm@openssh.com,aes128-gcm@openssh.com,chacha20-poly1305@openssh.com,aes256-ctr,"      \
@@ -27,7 +27,7 @@
 static const struct {
     enum ssh_options_e option;
     const char *names;
-} OFFERS[] = {
+} ALGORITHMS[] = {
     { SSH_OPTIONS_KEY_EXCHANGE,
       "mlkem768x25519-sha256,sntrup761x25519-sha512,sntrup761x25519-sha512@openssh.com,"
       "curve25519-sha256,curve25519-sha256@libssh.org,ecdh-sha2-nistp256,ecdh-sha2-nistp384,"
@@ -46,88 +46,90 @@ static const struct {
 
 /* ---- waiting ---- */
 
-void sl_ssh_moved(struct sl_ssh *s)
+void sl_ssh_record_progress(struct sl_ssh *ssh)
 {
-    (void)sl_net_watch(s->dial);
-    s->moved_ns = s->os->monotonic_ns(s->os->self);
-    s->useful = s->counted.in_bytes;
-    s->step = 0;
+    (void)sl_net_check_for_sleep(ssh->net);
+    ssh->progress_ns = ssh->os->monotonic_ns(ssh->os->self);
+    ssh->bytes_at_progress = ssh->traffic.in_bytes;
+    ssh->uncounted_bytes = 0;
 }
 
-static bool opening_is_late(const struct sl_ssh *s)
+static bool is_past_open_deadline(const struct sl_ssh *ssh)
 {
-    return s->until_ns != 0 && s->os->monotonic_ns(s->os->self) > s->until_ns;
+    return ssh->open_deadline_ns != 0 &&
+           ssh->os->monotonic_ns(ssh->os->self) > ssh->open_deadline_ns;
 }
 
-static bool is_flood(const struct sl_ssh *s)
+static bool is_server_flooding(const struct sl_ssh *ssh)
 {
-    return s->counted.in_bytes - s->useful > (s->until_ns != 0 ? RAW_FIRST : RAW_MAX);
+    return ssh->traffic.in_bytes - ssh->bytes_at_progress >
+           (ssh->open_deadline_ns != 0 ? FLOOD_BYTES_OPENING : FLOOD_BYTES);
 }
 
-sl_rc sl_ssh_wait(struct sl_ssh *s, struct sl_err *err)
+sl_rc sl_ssh_wait_for_socket(struct sl_ssh *ssh, struct sl_err *err)
 {
-    bool to_write = (ssh_get_status(s->session) & SSH_WRITE_PENDING) != 0;
-    unsigned silence = sl_net_silence_ms(s->dial);
-    int fd = ssh_get_fd(s->session); /* closed by libssh where it gave up */
-    uint64_t through = s->through, woke = sl_net_watch(s->dial);
+    bool to_write = (ssh_get_status(ssh->session) & SSH_WRITE_PENDING) != 0;
+    unsigned stall_ms = sl_net_stall_timeout_ms(ssh->net);
+    int fd = ssh_get_fd(ssh->session); /* closed by libssh where it gave up */
+    uint64_t acked = ssh->acked_bytes, woke_ns = sl_net_check_for_sleep(ssh->net);
 
-    if (woke > s->moved_ns) /* time asleep is not the server's fault */
-        s->moved_ns = woke;
-    if (sl_net_is_stale(s->dial) && silence > SL_NET_STALE_MS)
-        silence = SL_NET_STALE_MS;
-    if (sl_net_got_through(s->dial, fd, &through) && through > s->through)
-        s->moved_ns = s->os->monotonic_ns(s->os->self);
-    s->through = through;
-    uint64_t quiet_ns = s->os->monotonic_ns(s->os->self) - s->moved_ns;
+    if (woke_ns > ssh->progress_ns) /* time asleep is not the server's fault */
+        ssh->progress_ns = woke_ns;
+    if (sl_net_is_stale_after_sleep(ssh->net) && stall_ms > SL_NET_STALE_MS)
+        stall_ms = SL_NET_STALE_MS;
+    if (sl_net_get_acked_bytes(ssh->net, fd, &acked) && acked > ssh->acked_bytes)
+        ssh->progress_ns = ssh->os->monotonic_ns(ssh->os->self);
+    ssh->acked_bytes = acked;
+    uint64_t stalled_ns = ssh->os->monotonic_ns(ssh->os->self) - ssh->progress_ns;
 
-    if (sl_net_stopped(s->net)) {
-        s->lost = true;
+    if (sl_net_is_cancelled(ssh->settings)) {
+        ssh->lost = true;
         return sl_fail(err, SL_E_CANCELLED, _("stopped"));
     }
-    if (fd < 0 || is_flood(s) || opening_is_late(s))
-        return sl_ssh_lose(s, err);
-    if (quiet_ns > silence * NS_OF_MS) {
-        s->lost = true;
+    if (fd < 0 || is_server_flooding(ssh) || is_past_open_deadline(ssh))
+        return sl_ssh_fail_connection_lost(ssh, err);
+    if (stalled_ns > stall_ms * NS_PER_MS) {
+        ssh->lost = true;
         return sl_fail(err, SL_E_RETRY, _("the server has not responded for %u seconds"),
-                       (silence + 999) / 1000);
+                       (stall_ms + 999) / 1000);
     }
-    sl_net_note_quiet(s->dial, s->moved_ns);
-    sl_net_outlast(s->dial, fd, s->moved_ns);
-    if (s->os->ready(s->os->self, fd, to_write,
-                     SL_SSH_TICK_MS < silence ? SL_SSH_TICK_MS : silence) < 0) {
-        s->lost = true;
+    sl_net_report_stall(ssh->net, ssh->progress_ns);
+    sl_net_tune_tcp_for_outage(ssh->net, fd, ssh->progress_ns);
+    if (ssh->os->wait_ready(ssh->os->self, fd, to_write,
+                            SL_SSH_TICK_MS < stall_ms ? SL_SSH_TICK_MS : stall_ms) < 0) {
+        ssh->lost = true;
         return sl_fail_errno(
             err, _("a system error occurred while waiting for data from the SSH server"));
     }
     return SL_OK;
 }
 
-sl_rc sl_ssh_lose(struct sl_ssh *s, struct sl_err *err)
+sl_rc sl_ssh_fail_connection_lost(struct sl_ssh *ssh, struct sl_err *err)
 {
-    const char *words = ssh_get_error(s->session);
-    char plain[160];
+    const char *message = ssh_get_error(ssh->session);
+    char escaped[160];
 
-    s->lost = true;
-    if (is_flood(s))
+    ssh->lost = true;
+    if (is_server_flooding(ssh))
         return sl_fail(err, SL_E_BROKEN,
                        _("the SSH server keeps sending data that Safelight did not ask for, so the "
                          "connection was given up"));
-    if (opening_is_late(s))
+    if (is_past_open_deadline(ssh))
         return sl_fail(err, SL_E_RETRY,
                        _("the SSH server did not open a session within %u seconds"),
                        SL_SSH_OPEN_MS / 1000);
-    if (s->counted.in_bytes > 0 && ssh_get_serverbanner(s->session) == NULL)
+    if (ssh->traffic.in_bytes > 0 && ssh_get_serverbanner(ssh->session) == NULL)
         return sl_fail(err, SL_E_BROKEN, _("the server at this address is not an SSH server"));
-    if (strncmp(words, "Socket error", 12) == 0 ||
-        (s->channel != NULL && ssh_channel_is_eof(s->channel) != 0))
+    if (strncmp(message, "Socket error", 12) == 0 ||
+        (ssh->channel != NULL && ssh_channel_is_eof(ssh->channel) != 0))
         return sl_fail(err, SL_E_RETRY, _("the connection was cut off"));
-    (void)sl_plain(sl_view_of(words), plain, sizeof plain);
-    return sl_fail(err, SL_E_RETRY, _("the connection failed: %s"), plain);
+    (void)sl_message_escape(sl_view_of(message), escaped, sizeof escaped);
+    return sl_fail(err, SL_E_RETRY, _("the connection failed: %s"), escaped);
 }
 
-sl_rc sl_ssh_nonsense(struct sl_ssh *s, struct sl_err *err)
+sl_rc sl_ssh_fail_bad_response(struct sl_ssh *ssh, struct sl_err *err)
 {
-    s->lost = true;
+    ssh->lost = true;
     return sl_fail(err, SL_E_BROKEN, _("the server sent an invalid response"));
 }
 
@@ -135,169 +137,174 @@ sl_rc sl_ssh_nonsense(struct sl_ssh *s, struct sl_err *err)
 
 /* libssh is told no host: it would look it up in the person's known_hosts, which is host_key.c's to
  * do; and it reads no configuration. */
-static sl_rc start_session(struct sl_ssh *s, const struct sl_ssh_at *at, struct sl_err *err)
+static sl_rc configure_session(struct sl_ssh *ssh, const struct sl_ssh_args *args,
+                               struct sl_err *err)
 {
-    bool no = false;
+    bool disabled = false;
 
-    s->session = ssh_new();
-    if (s->session == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), sizeof *s);
-    bool set = ssh_options_set(s->session, SSH_OPTIONS_PROCESS_CONFIG, &no) == 0 &&
-               ssh_options_set(s->session, SSH_OPTIONS_SSH_DIR, "/dev/null") == 0 &&
-               ssh_options_set(s->session, SSH_OPTIONS_USER, at->user) == 0 &&
-               ssh_options_set(s->session, SSH_OPTIONS_FD, &s->fd) == 0;
-    for (size_t i = 0; set && i < sizeof OFFERS / sizeof *OFFERS; i++)
-        set = ssh_options_set(s->session, OFFERS[i].option, OFFERS[i].names) == 0;
-    if (!set)
+    ssh->session = ssh_new();
+    if (ssh->session == NULL)
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
+                       sizeof *ssh);
+    bool ok = ssh_options_set(ssh->session, SSH_OPTIONS_PROCESS_CONFIG, &disabled) == 0 &&
+              ssh_options_set(ssh->session, SSH_OPTIONS_SSH_DIR, "/dev/null") == 0 &&
+              ssh_options_set(ssh->session, SSH_OPTIONS_USER, args->user) == 0 &&
+              ssh_options_set(ssh->session, SSH_OPTIONS_FD, &ssh->fd) == 0;
+    for (size_t i = 0; ok && i < sizeof ALGORITHMS / sizeof *ALGORITHMS; i++)
+        ok = ssh_options_set(ssh->session, ALGORITHMS[i].option, ALGORITHMS[i].names) == 0;
+    if (!ok)
         return sl_fail(err, SL_E_SYSTEM, _("libssh cannot be set up: %s"),
-                       ssh_get_error(s->session));
-    ssh_set_counters(s->session, &s->counted, NULL);
-    ssh_set_blocking(s->session, 0);
-    return sl_ssh_prefer_host_key(s, at, err);
+                       ssh_get_error(ssh->session));
+    ssh_set_counters(ssh->session, &ssh->traffic, NULL);
+    ssh_set_blocking(ssh->session, 0);
+    return sl_ssh_set_host_key_types(ssh, args, err);
 }
 
 /* Why there is no handshake. Busy servers turn people away in plain text ("Exceeded MaxStartups"),
- * which libssh passes over: `said` is what came first. */
-static sl_rc no_handshake(struct sl_ssh *s, struct sl_view said, struct sl_err *err)
+ * which libssh passes over: `first_bytes` is what came first. */
+static sl_rc fail_handshake(struct sl_ssh *ssh, struct sl_view first_bytes, struct sl_err *err)
 {
-    const char *words = ssh_get_error(s->session), *missing = strstr(words, "no match for method ");
-    char plain[320];
+    const char *message = ssh_get_error(ssh->session),
+               *no_match = strstr(message, "no match for method ");
+    char escaped[320];
 
-    if (missing != NULL) {
-        s->lost = true;
-        (void)sl_plain(sl_view_of(missing), plain, sizeof plain);
+    if (no_match != NULL) {
+        ssh->lost = true;
+        (void)sl_message_escape(sl_view_of(no_match), escaped, sizeof escaped);
         return sl_fail(err, SL_E_REFUSED,
                        _("the server and Safelight have no SSH algorithm in common\n"
                          "  the server must allow one of OpenSSH's default algorithms\n"
                          "  %s"),
-                       plain);
+                       escaped);
     }
-    if (ssh_get_serverbanner(s->session) != NULL || said.len < 5 || is_flood(s) ||
-        memcmp(said.at, "HTTP/", 5) == 0)
-        return sl_ssh_lose(s, err);
-    s->lost = true;
-    (void)sl_plain(said, plain, sizeof plain);
-    return sl_fail(err, SL_E_RETRY, _("the server refused the connection: %s"), plain);
+    if (ssh_get_serverbanner(ssh->session) != NULL || first_bytes.len < 5 ||
+        is_server_flooding(ssh) || memcmp(first_bytes.at, "HTTP/", 5) == 0)
+        return sl_ssh_fail_connection_lost(ssh, err);
+    ssh->lost = true;
+    (void)sl_message_escape(first_bytes, escaped, sizeof escaped);
+    return sl_fail(err, SL_E_RETRY, _("the server refused the connection: %s"), escaped);
 }
 
-static sl_rc shake_hands(struct sl_ssh *s, struct sl_err *err)
+static sl_rc perform_handshake(struct sl_ssh *ssh, struct sl_err *err)
 {
-    uint8_t said[64];
+    uint8_t first_bytes[64];
     size_t len = 0;
-    int rc = ssh_connect(s->session);
+    int rc = ssh_connect(ssh->session);
 
-    s->fd = -1; /* libssh has it */
-    for (; rc == SSH_AGAIN; rc = ssh_connect(s->session)) {
-        SL_TRY(sl_ssh_wait(s, err));
-        if (s->counted.in_bytes == 0)
-            len = sl_net_peek(ssh_get_fd(s->session), said, sizeof said);
+    ssh->fd = -1; /* libssh has it */
+    for (; rc == SSH_AGAIN; rc = ssh_connect(ssh->session)) {
+        SL_TRY(sl_ssh_wait_for_socket(ssh, err));
+        if (ssh->traffic.in_bytes == 0)
+            len = sl_net_peek(ssh_get_fd(ssh->session), first_bytes, sizeof first_bytes);
     }
-    while (len > 0 && said[len - 1] <= ' ')
+    while (len > 0 && first_bytes[len - 1] <= ' ')
         len--;
     if (rc != SSH_OK)
-        return no_handshake(s, (struct sl_view){ said, len }, err);
-    sl_ssh_moved(s);
+        return fail_handshake(ssh, (struct sl_view){ first_bytes, len }, err);
+    sl_ssh_record_progress(ssh);
     return SL_OK;
 }
 
-static sl_rc open_channel(struct sl_ssh *s, struct sl_err *err)
+static sl_rc open_sftp_channel(struct sl_ssh *ssh, struct sl_err *err)
 {
     int rc = SSH_ERROR;
 
-    s->came = malloc(CAME_MAX);
-    s->channel = ssh_channel_new(s->session);
-    if (s->came == NULL || s->channel == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), CAME_MAX);
-    while ((rc = ssh_channel_open_session(s->channel)) == SSH_AGAIN)
-        SL_TRY(sl_ssh_wait(s, err));
+    ssh->input = malloc(INPUT_BYTES);
+    ssh->channel = ssh_channel_new(ssh->session);
+    if (ssh->input == NULL || ssh->channel == NULL)
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
+                       INPUT_BYTES);
+    while ((rc = ssh_channel_open_session(ssh->channel)) == SSH_AGAIN)
+        SL_TRY(sl_ssh_wait_for_socket(ssh, err));
     if (rc != SSH_OK)
-        return sl_ssh_lose(s, err);
-    while ((rc = ssh_channel_request_subsystem(s->channel, "sftp")) == SSH_AGAIN)
-        SL_TRY(sl_ssh_wait(s, err));
-    if (rc != SSH_OK && ssh_get_error_code(s->session) == SSH_REQUEST_DENIED) {
-        s->lost = true;
+        return sl_ssh_fail_connection_lost(ssh, err);
+    while ((rc = ssh_channel_request_subsystem(ssh->channel, "sftp")) == SSH_AGAIN)
+        SL_TRY(sl_ssh_wait_for_socket(ssh, err));
+    if (rc != SSH_OK && ssh_get_error_code(ssh->session) == SSH_REQUEST_DENIED) {
+        ssh->lost = true;
         return sl_fail(err, SL_E_REFUSED,
                        _("the login succeeded, but the server does not offer SFTP"));
     }
     if (rc != SSH_OK)
-        return sl_ssh_lose(s, err);
-    sl_ssh_moved(s);
+        return sl_ssh_fail_connection_lost(ssh, err);
+    sl_ssh_record_progress(ssh);
     return SL_OK;
 }
 
-sl_rc sl_ssh_connect(const struct sl_ssh_at *at, struct sl_ssh **ret, struct sl_err *err)
+sl_rc sl_ssh_connect(const struct sl_ssh_args *args, struct sl_ssh **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(ssh) *s = calloc(1, sizeof *s);
+    SL_AUTO_FREE(ssh) *ssh = calloc(1, sizeof *ssh);
     int fd = -1;
 
-    if (s == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), sizeof *s);
-    s->os = at->os;
-    s->net = at->net;
-    s->fd = -1;
-    s->next_id = 1; /* 0 is nobody's */
-    SL_TRY(sl_net_new(at->os, at->net, NULL, &s->dial, err));
-    SL_TRY(sl_net_connect(s->dial, at->host, at->port, &fd, err));
-    SL_TRY(sl_net_hand_over(s->dial, fd, SL_SSH_TICK_MS, err));
-    s->fd = fd;
-    sl_ssh_moved(s);
-    s->until_ns = s->moved_ns + SL_SSH_OPEN_MS * NS_OF_MS;
-    SL_TRY(start_session(s, at, err));
-    SL_TRY(shake_hands(s, err));
-    *ret = SL_TAKE(s);
+    if (ssh == NULL)
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
+                       sizeof *ssh);
+    ssh->os = args->os;
+    ssh->settings = args->net;
+    ssh->fd = -1;
+    ssh->next_id = 1; /* 0 is nobody's */
+    SL_TRY(sl_net_new(args->os, args->net, NULL, &ssh->net, err));
+    SL_TRY(sl_net_connect(ssh->net, args->host, args->port, &fd, err));
+    SL_TRY(sl_net_detach_socket(ssh->net, fd, SL_SSH_TICK_MS, err));
+    ssh->fd = fd;
+    sl_ssh_record_progress(ssh);
+    ssh->open_deadline_ns = ssh->progress_ns + SL_SSH_OPEN_MS * NS_PER_MS;
+    SL_TRY(configure_session(ssh, args, err));
+    SL_TRY(perform_handshake(ssh, err));
+    *ret = SL_TAKE(ssh);
     return SL_OK;
 }
 
-sl_rc sl_ssh_open(const struct sl_ssh_at *at, struct sl_ssh **ret, struct sl_err *err)
+sl_rc sl_ssh_open(const struct sl_ssh_args *args, struct sl_ssh **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(ssh) *s = NULL;
+    SL_AUTO_FREE(ssh) *ssh = NULL;
 
-    SL_TRY(sl_ssh_connect(at, &s, err));
-    SL_TRY(sl_ssh_check_host_key(s, at, err));
-    SL_TRY(sl_ssh_login(s, at, err));
-    SL_TRY(open_channel(s, err));
-    SL_TRY(sl_ssh_greet(s, err));
-    s->until_ns = 0;
-    *ret = SL_TAKE(s);
+    SL_TRY(sl_ssh_connect(args, &ssh, err));
+    SL_TRY(sl_ssh_check_host_key(ssh, args, err));
+    SL_TRY(sl_ssh_login(ssh, args, err));
+    SL_TRY(open_sftp_channel(ssh, err));
+    SL_TRY(sl_ssh_negotiate_sftp(ssh, err));
+    ssh->open_deadline_ns = 0;
+    *ret = SL_TAKE(ssh);
     return SL_OK;
 }
 
 /* Sends no goodbye, which could have to wait. ssh_free() closes the socket, but in libssh 0.11 only
  * if no ssh_disconnect() or ssh_silent_disconnect() came before. */
-void sl_ssh_free(struct sl_ssh *s)
+void sl_ssh_free(struct sl_ssh *ssh)
 {
-    if (s == NULL)
+    if (ssh == NULL)
         return;
-    ssh_free(s->session);
-    if (s->fd >= 0)
-        (void)s->os->close(s->os->self, s->fd);
-    sl_net_free(s->dial);
-    free(s->came);
-    sl_wipe(s, sizeof *s);
-    free(s);
+    ssh_free(ssh->session);
+    if (ssh->fd >= 0)
+        (void)ssh->os->close(ssh->os->self, ssh->fd);
+    sl_net_free(ssh->net);
+    free(ssh->input);
+    sl_wipe(ssh, sizeof *ssh);
+    free(ssh);
 }
 
-void sl_ssh_peer_of(const struct sl_ssh *s, struct sl_net_peer *ret)
+void sl_ssh_get_peer(const struct sl_ssh *ssh, struct sl_net_peer *ret)
 {
-    memcpy(ret->key, s->key, sizeof ret->key);
+    memcpy(ret->key, ssh->host_fingerprint, sizeof ret->key);
 }
 
-bool sl_ssh_is_lost(const struct sl_ssh *s)
+bool sl_ssh_is_connection_lost(const struct sl_ssh *ssh)
 {
-    return s->lost;
+    return ssh->lost;
 }
 
-bool sl_ssh_is_stale(const struct sl_ssh *s)
+bool sl_ssh_is_stale_after_sleep(const struct sl_ssh *ssh)
 {
-    return sl_net_is_stale(s->dial);
+    return sl_net_is_stale_after_sleep(ssh->net);
 }
 
-bool sl_ssh_forbade(const struct sl_ssh *s)
+bool sl_ssh_was_permission_denied(const struct sl_ssh *ssh)
 {
-    return s->forbade;
+    return ssh->was_denied;
 }
 
-bool sl_ssh_syncs(const struct sl_ssh *s)
+bool sl_ssh_supports_fsync(const struct sl_ssh *ssh)
 {
-    return s->syncs;
+    return ssh->has_fsync;
 }

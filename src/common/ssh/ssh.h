@@ -4,10 +4,11 @@
  * channel). The file protocol is implemented here so that requests can be pipelined: with a 300 ms
  * round trip, listing 256 folders one by one would take five minutes.
  *
- * A handle is for one thread and one connection. Once the connection is lost (sl_ssh_is_lost),
- * every call returns SL_E_RETRY, and the caller must free the handle and open another. No call
- * waits longer than the stall timeout in the rules, and `stopped` is polled at least once a second.
- * Messages contain no secrets, and the caller adds the keeper's name.
+ * A handle is for one thread and one connection. Once the connection is lost
+ * (sl_ssh_is_connection_lost), every call returns SL_E_RETRY, and the caller must free the handle
+ * and open another. No call waits longer than the stall timeout in the rules, and `stopped` is
+ * polled at least once a second. Messages contain no secrets, and the caller adds the keeper's
+ * name.
  *
  * Functions that take a path return:
  *   - SL_E_MISSING: it does not exist
@@ -24,27 +25,27 @@
 #include "base/own.h"
 #include "net/net.h"
 
-#define SL_SSH_PATH_MAX    2048u  /* bytes of a path */
-#define SL_SSH_OPEN_MS     90000u /* from the server's first byte to a working session */
-#define SL_SSH_FOLDERS_MAX 64u    /* folders listed concurrently */
-#define SL_SSH_SYNC_MAX    4u
-#define SL_SSH_NAMES_MAX   1000000u   /* names in one listing; no keeper has more */
-#define SL_SSH_KNOWN_MAX   (1u << 20) /* bytes of a known-hosts file */
-#define SL_SSH_PIN_TEXT    96u        /* "SHA256:... ssh-ed25519", with NUL */
+#define SL_SSH_PATH_MAX        2048u  /* bytes of a path */
+#define SL_SSH_OPEN_MS         90000u /* from the server's first byte to a working session */
+#define SL_SSH_FOLDERS_MAX     64u    /* folders listed concurrently */
+#define SL_SSH_SYNC_MAX        4u
+#define SL_SSH_NAMES_MAX       1000000u   /* names in one listing; no keeper has more */
+#define SL_SSH_KNOWN_HOSTS_MAX (1u << 20) /* bytes of a known-hosts file */
+#define SL_SSH_PIN_TEXT        96u        /* "SHA256:... ssh-ed25519", with NUL */
 
 /* The server and the credentials. All fields are borrowed for the call, except `os` and `net`,
  * which must outlive the handle. */
-struct sl_ssh_at {
+struct sl_ssh_args {
     const struct sl_os *os;
-    const struct sl_net_rules *net; /* NULL: none */
+    const struct sl_net_settings *net; /* NULL: none */
     const char *host, *user;
     unsigned port;
     /* Host key verification: one of these two must identify the server's key. */
     const char *host_key;       /* "ssh-ed25519 AAAA...", "SHA256:..."; "": not pinned */
     struct sl_view known_hosts; /* the text of a known_hosts file; empty: none */
-    /* Client credentials: a private key (as in its file, or from sl_ssh_shorten()) or a password.
-     * With neither, the user's ssh agent is used (sl_net_agent). */
-    struct sl_view key, key_words, password;
+    /* Client credentials: a private key (as in its file, or from sl_ssh_compact_private_key()) or a
+     * password. With neither, the user's ssh agent is used (sl_net_connect_ssh_agent). */
+    struct sl_view key, passphrase, password;
 };
 
 struct sl_ssh;
@@ -55,91 +56,96 @@ struct sl_ssh;
  *   - SL_E_USAGE: the private key cannot be read
  *   - SL_E_BROKEN: the peer is not an SSH server
  *   - SL_E_RETRY: unreachable, stalled or disconnected */
-sl_rc sl_ssh_open(const struct sl_ssh_at *at, struct sl_ssh **ret, struct sl_err *err);
-void sl_ssh_free(struct sl_ssh *s);
+sl_rc sl_ssh_open(const struct sl_ssh_args *args, struct sl_ssh **ret, struct sl_err *err);
+void sl_ssh_free(struct sl_ssh *ssh);
 SL_OWNED(ssh)
 
 /* Gets the unverified fingerprint of the host key, and disconnects without logging in. */
-sl_rc sl_ssh_fingerprint(const struct sl_ssh_at *at, char ret[SL_SSH_PIN_TEXT], struct sl_err *err);
+sl_rc sl_ssh_fetch_host_fingerprint(const struct sl_ssh_args *args, char ret[SL_SSH_PIN_TEXT],
+                                    struct sl_err *err);
 
-/* Converts a long RSA key to a compact form that does not include its passphrase. `words` is the
- * passphrase, or empty. Returns SL_E_USAGE if the key cannot be read or has another type. The
+/* Converts a long RSA key to a compact form that does not include its passphrase. `passphrase` is
+ * the passphrase, or empty. Returns SL_E_USAGE if the key cannot be read or has another type. The
  * caller owns *ret. */
-sl_rc sl_ssh_shorten(struct sl_view key, struct sl_view words, struct sl_secret **ret,
-                     struct sl_err *err);
+sl_rc sl_ssh_compact_private_key(struct sl_view key, struct sl_view passphrase,
+                                 struct sl_secret **ret, struct sl_err *err);
 
 /* Looks up host:port in a known_hosts text (sshd(8), "SSH_KNOWN_HOSTS FILE FORMAT"; hashed names
  * are supported), without connecting. Writes the key's fingerprint and type, ready for pinning. If
  * there are several keys, chooses the type that is requested first from a server. Ignores revoked
  * keys, certificate authorities, and names with * or ?. Returns SL_E_MISSING if no key is found. */
-sl_rc sl_ssh_known_key(struct sl_view known_hosts, const char *host, unsigned port,
-                       char ret[SL_SSH_PIN_TEXT], struct sl_err *err);
+sl_rc sl_ssh_find_known_host_key(struct sl_view known_hosts, const char *host, unsigned port,
+                                 char ret[SL_SSH_PIN_TEXT], struct sl_err *err);
 
 /* describes the connected server */
-void sl_ssh_peer_of(const struct sl_ssh *s, struct sl_net_peer *ret);
-bool sl_ssh_is_lost(const struct sl_ssh *s); /* the handle is unusable; open another */
+void sl_ssh_get_peer(const struct sl_ssh *ssh, struct sl_net_peer *ret);
+bool sl_ssh_is_connection_lost(const struct sl_ssh *ssh); /* the handle is unusable; open another */
 /* Returns whether the computer slept since this session began, so that the connection may be
  * silently dead. */
-bool sl_ssh_is_stale(const struct sl_ssh *s);
-bool sl_ssh_forbade(
-    const struct sl_ssh *s);               /* the last call failed because permission was denied */
-bool sl_ssh_syncs(const struct sl_ssh *s); /* the server can sync (fsync@openssh.com) */
+bool sl_ssh_is_stale_after_sleep(const struct sl_ssh *ssh);
+bool sl_ssh_was_permission_denied(
+    const struct sl_ssh *ssh); /* the last call failed because permission was denied */
+bool sl_ssh_supports_fsync(const struct sl_ssh *ssh); /* the server can sync (fsync@openssh.com) */
 
-enum sl_ssh_sort { SL_SSH_FILE, SL_SSH_FOLDER, SL_SSH_OTHER };
+enum sl_ssh_file_type { SL_SSH_FILE, SL_SSH_FOLDER, SL_SSH_OTHER };
 struct sl_ssh_stat {
-    enum sl_ssh_sort sort; /* links are not followed, and count as OTHER */
+    enum sl_ssh_file_type type; /* links are not followed, and count as OTHER */
     uint64_t bytes;
     uint32_t mtime; /* by the server's clock */
 };
-sl_rc sl_ssh_stat(struct sl_ssh *s, const char *path, struct sl_ssh_stat *ret, struct sl_err *err);
+sl_rc sl_ssh_stat(struct sl_ssh *ssh, const char *path, struct sl_ssh_stat *ret,
+                  struct sl_err *err);
 /* Like sl_ssh_stat(), but follows links. */
-sl_rc sl_ssh_stat_through(struct sl_ssh *s, const char *path, struct sl_ssh_stat *ret,
-                          struct sl_err *err);
+sl_rc sl_ssh_stat_follow_links(struct sl_ssh *ssh, const char *path, struct sl_ssh_stat *ret,
+                               struct sl_err *err);
 
 /* Creates a file from the concatenated pieces, syncs it if the server can, and checks its size
  * against the bytes sent. Returns SL_E_REFUSED if the name exists. After a failure, the partial
  * file is removed if the connection allows it. *mtime (may be NULL) receives the file's time by the
  * server's clock. */
-sl_rc sl_ssh_write_new(struct sl_ssh *s, const char *path, const struct sl_view *pieces,
-                       size_t count, uint32_t *mtime, struct sl_err *err);
+sl_rc sl_ssh_write_new_file(struct sl_ssh *ssh, const char *path, const struct sl_view *pieces,
+                            size_t count, uint32_t *mtime, struct sl_err *err);
 /* Renames a file. Returns SL_E_REFUSED if `to` exists (checked beforehand; OpenSSH also checks
  * atomically), and SL_E_MISSING if `from` or the folder of `to` does not exist. */
-sl_rc sl_ssh_rename(struct sl_ssh *s, const char *from, const char *to, struct sl_err *err);
+sl_rc sl_ssh_rename(struct sl_ssh *ssh, const char *from, const char *to, struct sl_err *err);
 /* Syncs up to SL_SSH_SYNC_MAX folders to make their entries durable, if the server supports it.
  * *synced reports whether all were synced. */
-sl_rc sl_ssh_sync_folders(struct sl_ssh *s, const char *const *paths, size_t count, bool *synced,
+sl_rc sl_ssh_sync_folders(struct sl_ssh *ssh, const char *const *paths, size_t count, bool *synced,
                           struct sl_err *err);
 
 /* Receives the data that is read: each byte once, in any order. `at` is relative to the first byte
  * requested. */
-struct sl_ssh_taker {
-    void (*take)(void *who, size_t at, struct sl_view bytes);
-    void *who;
+struct sl_ssh_sink {
+    void (*on_data)(void *ctx, size_t at, struct sl_view bytes);
+    void *ctx;
 };
-/* Reads exactly `count` bytes at offset `from`, and sets *bytes to the size of the file. If the
- * size differs from `length`, nothing is read and the caller must report it. Returns SL_E_REFUSED
- * if it is not a regular file, and SL_E_BROKEN if it shrank during the read. */
-sl_rc sl_ssh_read(struct sl_ssh *s, const char *path, uint64_t length, uint64_t from, size_t count,
-                  struct sl_ssh_taker to, uint64_t *bytes, struct sl_err *err);
+/* Reads exactly `count` bytes at offset `offset`, and sets *actual_size to the size of the file. If
+ * the size differs from `expected_size`, nothing is read and the caller must report it. Returns
+ * SL_E_REFUSED if it is not a regular file, and SL_E_BROKEN if it shrank during the read. */
+sl_rc sl_ssh_read_range(struct sl_ssh *ssh, const char *path, uint64_t expected_size,
+                        uint64_t offset, size_t count, struct sl_ssh_sink sink,
+                        uint64_t *actual_size, struct sl_err *err);
 
-struct sl_ssh_name { /* one entry of a listing; "." and ".." are omitted */
-    size_t folder;   /* index into `paths` */
+struct sl_ssh_dir_entry { /* one entry of a listing; "." and ".." are omitted */
+    size_t folder_index;  /* index into `paths` */
     const char *name;
     struct sl_ssh_stat stat;
 };
-typedef sl_rc (*sl_ssh_each)(void *who, const struct sl_ssh_name *name, struct sl_err *err);
+typedef sl_rc (*sl_ssh_dir_entry_fn)(void *ctx, const struct sl_ssh_dir_entry *name,
+                                     struct sl_err *err);
 
-/* Lists up to SL_SSH_FOLDERS_MAX folders concurrently. A missing folder counts as empty. `each`
+/* Lists up to SL_SSH_FOLDERS_MAX folders concurrently. A missing folder counts as empty. `on_entry`
  * runs between requests and must not use this handle; its failure ends the listing. */
-sl_rc sl_ssh_list(struct sl_ssh *s, const char *const *paths, size_t count, sl_ssh_each each,
-                  void *who, struct sl_err *err);
+sl_rc sl_ssh_list_folders(struct sl_ssh *ssh, const char *const *paths, size_t count,
+                          sl_ssh_dir_entry_fn on_entry, void *ctx, struct sl_err *err);
 
 /* SL_E_REFUSED: it exists */
-sl_rc sl_ssh_mkdir(struct sl_ssh *s, const char *path, struct sl_err *err);
-sl_rc sl_ssh_remove(struct sl_ssh *s, const char *path, struct sl_err *err);
-sl_rc sl_ssh_rmdir(struct sl_ssh *s, const char *path, struct sl_err *err);
+sl_rc sl_ssh_mkdir(struct sl_ssh *ssh, const char *path, struct sl_err *err);
+sl_rc sl_ssh_remove(struct sl_ssh *ssh, const char *path, struct sl_err *err);
+sl_rc sl_ssh_rmdir(struct sl_ssh *ssh, const char *path, struct sl_err *err);
 /* Gets the absolute path of the folder in which the account starts. */
-sl_rc sl_ssh_home(struct sl_ssh *s, char *ret, size_t room, struct sl_err *err);
+sl_rc sl_ssh_get_login_folder(struct sl_ssh *ssh, char *ret, size_t capacity, struct sl_err *err);
 /* Gets the free bytes on the file system of `path`, or UINT64_MAX if the server cannot report
  * them. */
-sl_rc sl_ssh_space(struct sl_ssh *s, const char *path, uint64_t *free_bytes, struct sl_err *err);
+sl_rc sl_ssh_get_free_space(struct sl_ssh *ssh, const char *path, uint64_t *free_bytes,
+                            struct sl_err *err);

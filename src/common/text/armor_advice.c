@@ -14,7 +14,7 @@
 #include "text/mail_escapes.h"
 #include "text/text.h"
 
-static sl_rc note_found(void *found, struct sl_view file, struct sl_err *err)
+static sl_rc set_found_flag(void *found, struct sl_view file, struct sl_err *err)
 {
     (void)file;
     (void)err;
@@ -26,34 +26,34 @@ static bool contains_age_file(struct sl_view text)
 {
     bool found = false;
 
-    return sl_text_sealed_files(text, 0, note_found, &found, NULL) == SL_OK && found;
+    return sl_text_for_each_age_file(text, 0, set_found_flag, &found, NULL) == SL_OK && found;
 }
 
 static bool is_utf16(struct sl_view text)
 {
-    static const char wide[] = "B\0E\0G\0I\0N\0 \0A\0G\0E"; /* in either byte order */
+    static const char utf16_marker[] = "B\0E\0G\0I\0N\0 \0A\0G\0E"; /* in either byte order */
 
-    return memmem(text.at, text.len, wide, sizeof wide - 1) != NULL;
+    return memmem(text.at, text.len, utf16_marker, sizeof utf16_marker - 1) != NULL;
 }
 
 static bool has_markup(struct sl_view text)
 {
-    static const char *const signs[] = { "encoding: quoted-printable",
-                                         "encoding: base64",
-                                         "<html",
-                                         "<br>",
-                                         "<br/",
-                                         "<br /",
-                                         "</div>",
-                                         "</p>",
-                                         "<pre>",
-                                         "{\\rtf",
-                                         "=3D" };
+    static const char *const markers[] = { "encoding: quoted-printable",
+                                           "encoding: base64",
+                                           "<html",
+                                           "<br>",
+                                           "<br/",
+                                           "<br /",
+                                           "</div>",
+                                           "</p>",
+                                           "<pre>",
+                                           "{\\rtf",
+                                           "=3D" };
 
-    for (size_t i = 0; i < sizeof signs / sizeof *signs; i++) {
-        const size_t len = strlen(signs[i]);
+    for (size_t i = 0; i < sizeof markers / sizeof *markers; i++) {
+        const size_t len = strlen(markers[i]);
         for (size_t at = 0; at + len <= text.len; at++)
-            if (strncasecmp((const char *)text.at + at, signs[i], len) == 0)
+            if (strncasecmp((const char *)text.at + at, markers[i], len) == 0)
                 return true;
     }
     return false;
@@ -66,9 +66,9 @@ static bool has_added_space(struct sl_view body)
         struct sl_view line = sl_view_until(&body, '\n');
         if (line.len > 0 && line.at[line.len - 1] == '\r')
             line.len--;
-        if (sl_field_past(&line, SL_ARMOR_END))
+        if (sl_field_skip_prefix(&line, SL_ARMOR_END))
             return line.len > 0;
-        if (sl_field_begins(line, "-"))
+        if (sl_field_has_prefix(line, "-"))
             return false; /* a truncated END line */
         if (line.len == 0 && !first)
             return true;
@@ -79,13 +79,13 @@ static bool has_added_space(struct sl_view body)
     return false;
 }
 
-static const char *advise_on_lines(struct sl_view text, size_t begin)
+static const char *diagnose_armor_layout(struct sl_view text, size_t begin)
 {
     if (begin > 0 && strchr("> \t|", text.at[begin - 1]) != NULL)
         return _("the encrypted text is quoted or indented\n"
                  "  keep only the lines from BEGIN AGE to END AGE, and cut away the '>' and spaces "
                  "at the start of each line");
-    if (has_added_space(text_from(text, begin + strlen(SL_ARMOR_BEGIN))))
+    if (has_added_space(text_view_from(text, begin + strlen(SL_ARMOR_BEGIN))))
         return _("spaces or line breaks in the encrypted text were changed\n"
                  "  keep only the lines from BEGIN AGE to END AGE, and cut away empty lines and "
                  "spaces around lines; or ask for the file as an attachment");
@@ -98,7 +98,7 @@ static const char *advise_on_lines(struct sl_view text, size_t begin)
 
 const char *sl_text_armor_advice(struct sl_view start)
 {
-    if (start.len == 0 || sl_field_begins(start, "age-encryption.org/"))
+    if (start.len == 0 || sl_field_has_prefix(start, "age-encryption.org/"))
         return NULL;
     if (is_utf16(start))
         return _(
@@ -114,9 +114,9 @@ const char *sl_text_armor_advice(struct sl_view start)
     if (begin == NULL)
         return _("the first line of the encrypted text is missing or changed\n"
                  "  the file must start with -----BEGIN AGE ENCRYPTED FILE-----");
-    if (sl_field_begins(start, "\xef\xbb\xbf"))
+    if (sl_field_has_prefix(start, "\xef\xbb\xbf"))
         return _(
             "the encrypted text was saved with a byte order mark (BOM)\n"
             "  save only the lines from BEGIN AGE to END AGE, in the encoding UTF-8 without BOM");
-    return advise_on_lines(start, (size_t)(begin - start.at));
+    return diagnose_armor_layout(start, (size_t)(begin - start.at));
 }

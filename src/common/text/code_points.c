@@ -8,56 +8,56 @@
 #include "crypto/secret.h"
 #include "text/internal.h"
 
-#define LOOK_BYTES 512u
+#define SAMPLE_BYTES 512u
 
 /* UTF-16 is known by its mark; without one by the zeroes of what is ASCII in it, every other byte
  * for half of the text at least: no other text has them, and no key or certificate in bytes so
  * many. */
-static enum text_how how_saved(struct sl_view file)
+static enum text_encoding detect_encoding(struct sl_view file)
 {
-    size_t zeroes[2] = { 0 }, look = file.len < LOOK_BYTES ? file.len : LOOK_BYTES;
+    size_t zeroes[2] = { 0 }, sample_len = file.len < SAMPLE_BYTES ? file.len : SAMPLE_BYTES;
 
     if (file.len >= 2 && file.at[0] == 0xff && file.at[1] == 0xfe)
-        return TEXT_UTF16_LITTLE;
+        return TEXT_UTF16_LE;
     if (file.len >= 2 && file.at[0] == 0xfe && file.at[1] == 0xff)
-        return TEXT_UTF16_BIG;
+        return TEXT_UTF16_BE;
     if (file.len % 2 != 0)
         return TEXT_UTF8;
-    for (size_t i = 0; i < look; i++)
+    for (size_t i = 0; i < sample_len; i++)
         zeroes[i % 2] += file.at[i] == 0;
     size_t sum = zeroes[0] + zeroes[1];
-    if (sum == 0 || 4 * sum < look || (zeroes[0] > 0 && zeroes[1] > 0))
+    if (sum == 0 || 4 * sum < sample_len || (zeroes[0] > 0 && zeroes[1] > 0))
         return TEXT_UTF8;
-    return zeroes[1] > 0 ? TEXT_UTF16_LITTLE : TEXT_UTF16_BIG;
+    return zeroes[1] > 0 ? TEXT_UTF16_LE : TEXT_UTF16_BE;
 }
 
-struct text_points text_points_over(struct sl_view file)
+struct text_decoder text_start_decoder(struct sl_view file)
 {
-    return (struct text_points){ how_saved(file), sl_cur_over(file) };
+    return (struct text_decoder){ detect_encoding(file), sl_cur_over(file) };
 }
 
-static uint32_t unit(struct text_points *p)
+static uint32_t read_utf16_unit(struct text_decoder *decoder)
 {
-    uint32_t first = sl_cur_u8(&p->in);
+    uint32_t first = sl_cur_u8(&decoder->in);
 
-    if (p->in.left == 0)
+    if (decoder->in.left == 0)
         return 0; /* half of one */
-    uint32_t second = sl_cur_u8(&p->in);
-    return p->how == TEXT_UTF16_LITTLE ? first | second << 8 : first << 8 | second;
+    uint32_t second = sl_cur_u8(&decoder->in);
+    return decoder->encoding == TEXT_UTF16_LE ? first | second << 8 : first << 8 | second;
 }
 
-bool text_points_next(struct text_points *p, uint32_t *ret)
+bool text_next_code_point(struct text_decoder *decoder, uint32_t *ret)
 {
     size_t len = 0;
 
-    if (p->how == TEXT_UTF8) {
-        *ret = sl_utf8_point((struct sl_view){ p->in.at, p->in.left }, &len);
-        (void)sl_cur_take(&p->in, len > 0 ? len : 1);
+    if (decoder->encoding == TEXT_UTF8) {
+        *ret = sl_utf8_decode_char((struct sl_view){ decoder->in.at, decoder->in.left }, &len);
+        (void)sl_cur_take(&decoder->in, len > 0 ? len : 1);
         return len > 0 && *ret != 0;
     }
-    *ret = unit(p);
-    if (*ret >= 0xd800 && *ret < 0xdc00 && p->in.left > 0) { /* the first half of a pair */
-        uint32_t second = unit(p);
+    *ret = read_utf16_unit(decoder);
+    if (*ret >= 0xd800 && *ret < 0xdc00 && decoder->in.left > 0) { /* the first half of a pair */
+        uint32_t second = read_utf16_unit(decoder);
         if (second < 0xdc00 || second > 0xdfff)
             return false;
         *ret = 0x10000 + ((*ret - 0xd800) << 10) + (second - 0xdc00);
@@ -65,7 +65,7 @@ bool text_points_next(struct text_points *p, uint32_t *ret)
     return *ret != 0 && (*ret < 0xd800 || *ret > 0xdfff);
 }
 
-sl_rc text_put(uint32_t point, struct sl_buf *ret, struct sl_err *err)
+sl_rc text_append_utf8(uint32_t point, struct sl_buf *ret, struct sl_err *err)
 {
     uint8_t bytes[4];
     utf8proc_ssize_t len = utf8proc_encode_char((utf8proc_int32_t)point, bytes);

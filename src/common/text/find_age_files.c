@@ -13,62 +13,66 @@
 #include "text/mail_escapes.h"
 #include "text/text.h"
 
-#define MAGIC     "age-encryption.org/v1\n"
-#define BEGIN     "BEGINAGEENCRYPTEDFILE"
-#define END       "ENDAGEENCRYPTEDFILE"
-#define ENCODING  "content-transfer-encoding:"
-#define DEPTH_MAX 3u /* a mail in a mail in a mail */
+#define MAGIC           "age-encryption.org/v1\n"
+#define BEGIN           "BEGINAGEENCRYPTEDFILE"
+#define END             "ENDAGEENCRYPTEDFILE"
+#define ENCODING_HEADER "content-transfer-encoding:"
+#define DEPTH_MAX       3u /* a mail in a mail in a mail */
 
-struct finding {
-    size_t bytes;
-    sl_text_sealed_file *each;
-    void *who;
+struct age_search {
+    size_t expected_len;
+    sl_text_part_fn *visit;
+    void *ctx;
 };
 
 /* HTML, and the strings of JSON; nothing is left but letters of base 64. */
-static size_t undo_markup(struct sl_view in, uint32_t *ret)
+static size_t unescape_and_keep_base64(struct sl_view in, uint32_t *ret)
 {
     size_t len = text_unescape_html(in, ret);
 
-    if (sl_field_begins(in, "\\u") && text_hex_at(in, 2, 4) != UINT32_MAX) {
-        *ret = text_hex_at(in, 2, 4);
+    if (sl_field_has_prefix(in, "\\u") && text_parse_hex_at(in, 2, 4) != UINT32_MAX) {
+        *ret = text_parse_hex_at(in, 2, 4);
         len = 6;
-    } else if (sl_field_begins(in, "\\n") || sl_field_begins(in, "\\r")) {
+    } else if (sl_field_has_prefix(in, "\\n") || sl_field_has_prefix(in, "\\r")) {
         len = 2;
     }
-    *ret = text_is_base64(*ret) ? *ret : TEXT_NOTHING;
+    *ret = text_is_base64_char(*ret) ? *ret : TEXT_NO_BYTE;
     return len;
 }
 
 /* ---- files ---- */
 
-static sl_rc show_letters(const struct finding *f, struct sl_view letters, struct sl_err *err)
+static sl_rc decode_and_report_file(const struct age_search *search, struct sl_view base64,
+                                    struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(letters.len);
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(base64.len);
 
-    SL_TRY(text_decode_base64(letters, &bytes, err));
-    return f->each(f->who, sl_buf_view(&bytes), err);
+    SL_TRY(text_decode_base64(base64, &bytes, err));
+    return search->visit(search->ctx, sl_buf_view(&bytes), err);
 }
 
 /* One begins behind its first line, or where somebody left that out; it ends at its last line, or
  * where the next begins. */
-static sl_rc find_armored(const struct finding *f, struct sl_view bare, struct sl_err *err)
+static sl_rc find_armored_files(const struct age_search *search, struct sl_view stripped,
+                                struct sl_err *err)
 {
     bool inside = false;
     size_t start = 0;
 
-    for (size_t at = 0; at <= bare.len; at++) {
-        uint8_t first = at < bare.len ? bare.at[at] : 0;
-        bool begins = first == 'B' && sl_field_begins(text_from(bare, at), BEGIN);
-        bool ends = first == 'E' && sl_field_begins(text_from(bare, at), END);
-        bool bare_start = first == 'Y' && sl_field_begins(text_from(bare, at), TEXT_AGE_IN_BASE64);
-        if (!begins && !ends && !bare_start && at < bare.len)
+    for (size_t at = 0; at <= stripped.len; at++) {
+        uint8_t first = at < stripped.len ? stripped.at[at] : 0;
+        bool begins = first == 'B' && sl_field_has_prefix(text_view_from(stripped, at), BEGIN);
+        bool ends = first == 'E' && sl_field_has_prefix(text_view_from(stripped, at), END);
+        bool starts_without_begin =
+            first == 'Y' && sl_field_has_prefix(text_view_from(stripped, at), TEXT_AGE_IN_BASE64);
+        if (!begins && !ends && !starts_without_begin && at < stripped.len)
             continue;
         if (inside && at > start)
-            SL_TRY(show_letters(f, (struct sl_view){ bare.at + start, at - start }, err));
+            SL_TRY(decode_and_report_file(
+                search, (struct sl_view){ stripped.at + start, at - start }, err));
         else if (ends) /* of one whose beginning is lost */
-            SL_TRY(f->each(f->who, (struct sl_view){ 0 }, err));
-        inside = begins || bare_start;
+            SL_TRY(search->visit(search->ctx, (struct sl_view){ 0 }, err));
+        inside = begins || starts_without_begin;
         at += begins ? strlen(BEGIN) - 1 : 0;
         start = begins ? at + 1 : at;
     }
@@ -77,78 +81,80 @@ static sl_rc find_armored(const struct finding *f, struct sl_view bare, struct s
 
 /* ---- parts of a mail that travel in base 64: attached files, and words in other scripts ---- */
 
-static sl_rc find(const struct finding *f, struct sl_view file, unsigned depth, struct sl_err *err);
+static sl_rc find_age_files(const struct age_search *search, struct sl_view file, unsigned depth,
+                            struct sl_err *err);
 
-static bool says_base64(struct sl_view line)
+static bool is_base64_encoding_header(struct sl_view line)
 {
-    if (line.len < strlen(ENCODING) ||
-        strncasecmp((const char *)line.at, ENCODING, strlen(ENCODING)) != 0)
+    if (line.len < strlen(ENCODING_HEADER) ||
+        strncasecmp((const char *)line.at, ENCODING_HEADER, strlen(ENCODING_HEADER)) != 0)
         return false;
-    line = text_from(line, strlen(ENCODING));
-    while (sl_field_past(&line, " ")) {
+    line = text_view_from(line, strlen(ENCODING_HEADER));
+    while (sl_field_skip_prefix(&line, " ")) {
     }
     return line.len >= 6 && strncasecmp((const char *)line.at, "base64", 6) == 0;
 }
 
 /* *rest stands in the head of such a part, and goes on behind the part; or behind its head, where
  * the part is none. */
-static sl_rc find_in_part(const struct finding *f, struct sl_view *rest, unsigned depth,
-                          struct sl_err *err)
+static sl_rc search_base64_mail_part(const struct age_search *search, struct sl_view *rest,
+                                     unsigned depth, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) part = sl_buf_upto(rest->len);
 
     for (struct sl_view line; (line = sl_view_until(rest, '\n')).len > 0 && line.at[0] != '\r';) {
     }
-    SL_TRY(text_take_base64_lines(rest, &part, err));
-    return find(f, sl_buf_view(&part), depth + 1, err);
+    SL_TRY(text_decode_base64_lines(rest, &part, err));
+    return find_age_files(search, sl_buf_view(&part), depth + 1, err);
 }
 
-static sl_rc find_in_text(const struct finding *f, struct sl_view file, unsigned depth,
-                          struct sl_err *err)
+static sl_rc search_text_for_age_files(const struct age_search *search, struct sl_view file,
+                                       unsigned depth, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_TEXT_ROOM(file.len));
-    SL_AUTO_CLEAR(buf) words = sl_buf_upto(SL_TEXT_ROOM(file.len));
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_TEXT_OUTPUT_MAX(file.len));
+    SL_AUTO_CLEAR(buf) plain_text = sl_buf_upto(SL_TEXT_OUTPUT_MAX(file.len));
 
-    SL_TRY(sl_text_utf8(file, &text, err));
+    SL_TRY(sl_text_to_utf8(file, &text, err));
     for (struct sl_view rest = sl_buf_view(&text); rest.len > 0;) {
         struct sl_view line = rest;
         (void)sl_view_until(&rest, '\n');
         line.len -= rest.len;
-        SL_TRY(sl_buf_put(&words, line, err));
-        if (depth < DEPTH_MAX && says_base64(line))
-            SL_TRY(find_in_part(f, &rest, depth, err));
+        SL_TRY(sl_buf_put(&plain_text, line, err));
+        if (depth < DEPTH_MAX && is_base64_encoding_header(line))
+            SL_TRY(search_base64_mail_part(search, &rest, depth, err));
     }
-    text_unescape(&words, text_unescape_quoted_printable);
-    text_unescape(&words, undo_markup);
-    return words.len > 0 ? find_armored(f, sl_buf_view(&words), err) : SL_OK;
+    text_unescape_in_place(&plain_text, text_unescape_quoted_printable);
+    text_unescape_in_place(&plain_text, unescape_and_keep_base64);
+    return plain_text.len > 0 ? find_armored_files(search, sl_buf_view(&plain_text), err) : SL_OK;
 }
 
 /* ---- any file ---- */
 
 /* Files without armor may lie one behind the other, and between texts. Where no text follows the
  * expected bytes, it is a longer file. */
-static sl_rc find(const struct finding *f, struct sl_view file, unsigned depth, struct sl_err *err)
+static sl_rc find_age_files(const struct age_search *search, struct sl_view file, unsigned depth,
+                            struct sl_err *err)
 {
     while (file.len > 0) {
         const uint8_t *next = memmem(file.at + 1, file.len - 1, MAGIC, strlen(MAGIC));
         struct sl_view piece = { file.at, next != NULL ? (size_t)(next - file.at) : file.len };
-        file = text_from(file, piece.len);
-        if (sl_field_begins(piece, MAGIC)) {
-            size_t len = piece.len < f->bytes ? piece.len : f->bytes;
-            bool ends = sl_utf8_valid(text_from(piece, len));
-            SL_TRY(f->each(f->who, (struct sl_view){ piece.at, ends ? len : 0 }, err));
-            piece = text_from(piece, len);
+        file = text_view_from(file, piece.len);
+        if (sl_field_has_prefix(piece, MAGIC)) {
+            size_t len = piece.len < search->expected_len ? piece.len : search->expected_len;
+            bool ends = sl_utf8_is_valid(text_view_from(piece, len));
+            SL_TRY(search->visit(search->ctx, (struct sl_view){ piece.at, ends ? len : 0 }, err));
+            piece = text_view_from(piece, len);
         }
         if (piece.len > 0)
-            SL_TRY(find_in_text(f, piece, depth, err));
+            SL_TRY(search_text_for_age_files(search, piece, depth, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_text_sealed_files(struct sl_view file, size_t bytes, sl_text_sealed_file *each, void *who,
-                           struct sl_err *err)
+sl_rc sl_text_for_each_age_file(struct sl_view file, size_t expected_len, sl_text_part_fn *visit,
+                                void *ctx, struct sl_err *err)
 {
-    const struct finding f = { bytes, each, who };
+    const struct age_search search = { expected_len, visit, ctx };
 
-    return find(&f, file, 0, err);
+    return find_age_files(&search, file, 0, err);
 }

@@ -15,39 +15,40 @@
 #define HEX_DIGITS  64u
 #define ADDRESS_MAX 700u
 
-struct finding {
+struct invitation_search {
     struct sl_secret *line;
     bool damaged;
 };
 
-static size_t drop_layout(struct sl_view in, uint32_t *ret)
+static size_t drop_spaces_and_quoting(struct sl_view in, uint32_t *ret)
 {
     const uint8_t c = in.at[0];
 
-    *ret = c <= ' ' || c >= 0x7f || c == '>' || c == '|' ? TEXT_NOTHING : c;
+    *ret = c <= ' ' || c >= 0x7f || c == '>' || c == '|' ? TEXT_NO_BYTE : c;
     return 1;
 }
 
-static bool take_token(struct sl_view *rest, const char *name, struct sl_buf *line)
+static bool copy_hex_token(struct sl_view *rest, const char *name, struct sl_buf *line)
 {
     const struct sl_view token = { rest->at, strlen(name) + HEX_DIGITS };
 
-    if (!sl_field_begins(*rest, name) || rest->len < token.len)
+    if (!sl_field_has_prefix(*rest, name) || rest->len < token.len)
         return false;
     for (size_t i = strlen(name); i < token.len; i++)
         if (!isxdigit(token.at[i]))
             return false;
-    *rest = text_from(*rest, token.len);
+    *rest = text_view_from(*rest, token.len);
     return sl_buf_put(line, sl_view_of(" "), NULL) == SL_OK &&
            sl_buf_put(line, token, NULL) == SL_OK;
 }
 
 /* `rest` begins with the scheme. An address without tokens is only mentioned. */
-static sl_rc rebuild(struct finding *f, struct sl_view rest, struct sl_err *err)
+static sl_rc rebuild_invitation_line(struct invitation_search *search, struct sl_view rest,
+                                     struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) line = sl_buf_upto(ADDRESS_MAX + 5 * HEX_DIGITS);
-    const size_t near = rest.len < ADDRESS_MAX ? rest.len : ADDRESS_MAX;
-    const uint8_t *tokens = memmem(rest.at, near, "write=", strlen("write="));
+    const size_t search_len = rest.len < ADDRESS_MAX ? rest.len : ADDRESS_MAX;
+    const uint8_t *tokens = memmem(rest.at, search_len, "write=", strlen("write="));
 
     if (tokens == NULL)
         return SL_OK;
@@ -55,46 +56,48 @@ static sl_rc rebuild(struct finding *f, struct sl_view rest, struct sl_err *err)
     if (memmem(address.at + 1, address.len - 1, SCHEME, strlen(SCHEME)) != NULL)
         return SL_OK;
     SL_TRY(sl_buf_put(&line, address, err));
-    rest = text_from(rest, address.len);
-    if (!take_token(&rest, "write=", &line) || !take_token(&rest, "read=", &line) ||
-        !take_token(&rest, "audit=", &line) ||
-        (sl_field_begins(rest, "entry=") && !take_token(&rest, "entry=", &line))) {
-        f->damaged = true;
+    rest = text_view_from(rest, address.len);
+    if (!copy_hex_token(&rest, "write=", &line) || !copy_hex_token(&rest, "read=", &line) ||
+        !copy_hex_token(&rest, "audit=", &line) ||
+        (sl_field_has_prefix(rest, "entry=") && !copy_hex_token(&rest, "entry=", &line))) {
+        search->damaged = true;
         return SL_OK;
     }
-    if (f->line == NULL)
-        return sl_secret_copy(sl_buf_view(&line), &f->line, err);
-    const struct sl_view first = sl_secret_expose(f->line);
-    if (first.len == line.len && sl_same(first.at, line.at, line.len))
+    if (search->line == NULL)
+        return sl_secret_copy(sl_buf_view(&line), &search->line, err);
+    const struct sl_view first = sl_secret_expose(search->line);
+    if (first.len == line.len && sl_constant_time_equal(first.at, line.at, line.len))
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
                    _("the file has several keepers' invitations: save each in a file of its own"));
 }
 
-static sl_rc search_part(void *who, struct sl_view part, struct sl_err *err)
+static sl_rc search_part_for_invitation(void *ctx, struct sl_view part, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(part.len);
 
     SL_TRY(sl_buf_put(&text, part, err));
-    text_unescape(&text, drop_layout); /* this also leaves the ASCII of UTF-16 */
+    /* this also leaves the ASCII of UTF-16 */
+    text_unescape_in_place(&text, drop_spaces_and_quoting);
     for (size_t at = 0; at < text.len; at++) {
         const uint8_t *next = memmem(text.at + at, text.len - at, SCHEME, strlen(SCHEME));
         if (next == NULL)
             break;
         at = (size_t)(next - text.at);
-        SL_TRY(rebuild(who, text_from(sl_buf_view(&text), at), err));
+        SL_TRY(rebuild_invitation_line(ctx, text_view_from(sl_buf_view(&text), at), err));
     }
     return SL_OK;
 }
 
-sl_rc sl_keeper_invitation_find(struct sl_view file, struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_text_find_keeper_invitation(struct sl_view file, struct sl_secret **ret,
+                                     struct sl_err *err)
 {
-    struct finding f = { 0 };
-    const sl_rc rc = sl_text_mail_parts(file, search_part, &f, err);
-    SL_AUTO_FREE(secret) *line = f.line;
+    struct invitation_search search = { 0 };
+    const sl_rc rc = sl_text_for_each_mail_part(file, search_part_for_invitation, &search, err);
+    SL_AUTO_FREE(secret) *line = search.line;
 
     SL_TRY(rc);
-    if (line == NULL && f.damaged)
+    if (line == NULL && search.damaged)
         return sl_fail(err, SL_E_USAGE,
                        _("the text was changed in transit: characters are missing or altered\n"
                          "  ask the sender to send it again as an attached file"));

@@ -7,24 +7,24 @@
 #include "base/bytes.h"
 
 /* Iterates over the code points of a file in UTF-8 or UTF-16. */
-enum text_how { TEXT_UTF8, TEXT_UTF16_LITTLE, TEXT_UTF16_BIG };
-struct text_points {
-    enum text_how how;
+enum text_encoding { TEXT_UTF8, TEXT_UTF16_LE, TEXT_UTF16_BE };
+struct text_decoder {
+    enum text_encoding encoding;
     struct sl_cur in;
 };
 
-struct text_points text_points_over(struct sl_view file);
+struct text_decoder text_start_decoder(struct sl_view file);
 /* Reads the next code point; must not be called at the end. Returns false for invalid bytes, and
  * skips at least one of them. */
-bool text_points_next(struct text_points *p, uint32_t *ret);
+bool text_next_code_point(struct text_decoder *decoder, uint32_t *ret);
 
 /* Appends one code point in UTF-8. */
-sl_rc text_put(uint32_t point, struct sl_buf *ret, struct sl_err *err);
+sl_rc text_append_utf8(uint32_t point, struct sl_buf *ret, struct sl_err *err);
 
 /* Returns whether this is an invisible mark that nobody types: a byte order mark, a bidi control or
  * a zero-width word separator. The zero-width joiner and non-joiner shape letters, so they count as
  * text. */
-static inline bool text_is_mark(uint32_t point)
+static inline bool text_is_invisible_mark(uint32_t point)
 {
     return point == 0xfeff || point == 0x061c || point == 0x200b || point == 0x2060 ||
            point == 0x200e || point == 0x200f || (point >= 0x202a && point <= 0x202e) ||
@@ -32,7 +32,7 @@ static inline bool text_is_mark(uint32_t point)
 }
 
 /* Returns whether this is a space of any width, including non-breaking spaces. */
-static inline bool text_is_blank(uint32_t point)
+static inline bool text_is_space(uint32_t point)
 {
     return point == ' ' || point == 0xa0 || point == 0x1680 ||
            (point >= 0x2000 && point <= 0x200a) || point == 0x202f || point == 0x205f ||

@@ -12,104 +12,108 @@
 
 /* Blanks and line ends, quote marks ('>' and '|'), dashes and the long ones that "--" is turned
  * into, a soft line break's '=', joiners. */
-static bool is_added(uint32_t point)
+static bool is_added_by_mail(uint32_t point)
 {
-    return text_is_blank(point) || text_is_mark(point) || (point >= '\t' && point <= '\r') ||
-           point == '>' || point == '|' || point == '-' || point == '=' || point == 0x85 ||
-           (point >= 0x2010 && point <= 0x2015) || point == 0x2028 || point == 0x200c ||
-           point == 0x200d || point == 0xad;
+    return text_is_space(point) || text_is_invisible_mark(point) ||
+           (point >= '\t' && point <= '\r') || point == '>' || point == '|' || point == '-' ||
+           point == '=' || point == 0x85 || (point >= 0x2010 && point <= 0x2015) ||
+           point == 0x2028 || point == 0x200c || point == 0x200d || point == 0xad;
 }
 
 /* A '=' that a mail program wrote as "=3D". */
-static bool is_equals_sign(struct text_points *p)
+static bool is_escaped_equals_sign(struct text_decoder *decoder)
 {
-    return p->how == TEXT_UTF8 && p->in.left >= 3 && memcmp(p->in.at, "=3D", 3) == 0;
+    return decoder->encoding == TEXT_UTF8 && decoder->in.left >= 3 &&
+           memcmp(decoder->in.at, "=3D", 3) == 0;
 }
 
-static sl_rc clean(struct sl_view letter, struct sl_buf *ret, struct sl_err *err)
+static sl_rc strip_mail_formatting(struct sl_view message, struct sl_buf *ret, struct sl_err *err)
 {
-    struct text_points points = text_points_over(letter);
+    struct text_decoder decoder = text_start_decoder(message);
     uint32_t point = 0;
 
-    while (points.in.left > 0) {
-        if (is_equals_sign(&points))
-            (void)sl_cur_take(&points.in, 3);
-        else if (text_points_next(&points, &point) && !is_added(point))
-            SL_TRY(text_put(point, ret, err));
+    while (decoder.in.left > 0) {
+        if (is_escaped_equals_sign(&decoder))
+            (void)sl_cur_take(&decoder.in, 3);
+        else if (text_next_code_point(&decoder, &point) && !is_added_by_mail(point))
+            SL_TRY(text_append_utf8(point, ret, err));
     }
     return SL_OK;
 }
 
-struct cleaning {
-    size_t whole; /* bytes of the file */
-    struct sl_buf *to;
+struct strip_state {
+    size_t file_len; /* bytes of the file */
+    struct sl_buf *out;
 };
 
-static sl_rc clean_part(void *who, struct sl_view part, struct sl_err *err)
+static sl_rc strip_mail_part(void *ctx, struct sl_view part, struct sl_err *err)
 {
-    const struct cleaning *c = who;
+    const struct strip_state *state = ctx;
 
-    return part.len <= SL_TEXT_PART_MAX || part.len == c->whole ? clean(part, c->to, err) : SL_OK;
+    return part.len <= SL_TEXT_PART_MAX || part.len == state->file_len
+               ? strip_mail_formatting(part, state->out, err)
+               : SL_OK;
 }
 
-sl_rc sl_text_letter(struct sl_view letter, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_text_strip_mail_formatting(struct sl_view message, struct sl_buf *ret, struct sl_err *err)
 {
-    struct cleaning c = { letter.len, ret };
+    struct strip_state state = { message.len, ret };
 
-    return sl_text_mail_parts(letter, clean_part, &c, err);
+    return sl_text_for_each_mail_part(message, strip_mail_part, &state, err);
 }
 
-/* The next base 64 between the two lines, taken off *bare; it is empty where no first line is. */
-static sl_rc between(struct sl_view *bare, struct sl_view *body, struct sl_err *err)
+/* The next base 64 between the two lines, taken off *stripped; it is empty where no first line
+ * is. */
+static sl_rc next_armor_body(struct sl_view *stripped, struct sl_view *body, struct sl_err *err)
 {
     static const char BEGIN[] = "BEGINAGEENCRYPTEDFILE", END[] = "ENDAGEENCRYPTEDFILE";
     const uint8_t *from =
-        bare->len > 0 ? memmem(bare->at, bare->len, BEGIN, sizeof BEGIN - 1) : NULL;
+        stripped->len > 0 ? memmem(stripped->at, stripped->len, BEGIN, sizeof BEGIN - 1) : NULL;
 
     *body = (struct sl_view){ 0 };
     if (from == NULL)
         return SL_OK;
     from += sizeof BEGIN - 1;
-    size_t left = bare->len - (size_t)(from - bare->at);
+    size_t left = stripped->len - (size_t)(from - stripped->at);
     const uint8_t *to = left > 0 ? memmem(from, left, END, sizeof END - 1) : NULL;
     if (to == NULL || to == from)
         return sl_fail(err, SL_E_USAGE,
                        _("the text is incomplete: its last line is missing\n"
                          "  copy all of it, from BEGIN to END"));
     *body = (struct sl_view){ from, (size_t)(to - from) };
-    *bare = (struct sl_view){ to, left - body->len };
+    *stripped = (struct sl_view){ to, left - body->len };
     return SL_OK;
 }
 
-sl_rc sl_text_armored_at(struct sl_view letter, size_t index, struct sl_buf *ret,
-                         struct sl_err *err)
+sl_rc sl_text_extract_nth_age_file(struct sl_view message, size_t index, struct sl_buf *ret,
+                                   struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) bare = sl_buf_upto(SL_TEXT_ROOM(letter.len));
+    SL_AUTO_CLEAR(buf) stripped = sl_buf_upto(SL_TEXT_OUTPUT_MAX(message.len));
     struct sl_view body = { 0 };
-    size_t made = 0;
+    size_t decoded_len = 0;
 
-    SL_TRY(sl_text_letter(letter, &bare, err));
-    struct sl_view rest = sl_buf_view(&bare);
+    SL_TRY(sl_text_strip_mail_formatting(message, &stripped, err));
+    struct sl_view rest = sl_buf_view(&stripped);
     for (size_t i = 0; i <= index; i++) {
-        SL_TRY(between(&rest, &body, err));
+        SL_TRY(next_armor_body(&rest, &body, err));
         if (body.len == 0)
             return sl_fail(err, SL_E_MISSING, _("this text does not contain an encrypted file"));
     }
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(body.len + 2);
     SL_TRY(sl_buf_put(&bytes, body, err)); /* base 64 is longer than what it stands for */
-    if (!sl_base64_read(body, bytes.at, &made))
+    if (!sl_base64_decode(body, bytes.at, &decoded_len))
         return sl_fail(err, SL_E_USAGE,
                        _("the text was changed in transit: characters are missing or altered\n"
                          "  ask the sender to send it again as an attached file"));
-    return sl_buf_put(ret, (struct sl_view){ bytes.at, made }, err);
+    return sl_buf_put(ret, (struct sl_view){ bytes.at, decoded_len }, err);
 }
 
-sl_rc sl_text_armored(struct sl_view letter, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_text_extract_age_file(struct sl_view message, struct sl_buf *ret, struct sl_err *err)
 {
-    struct sl_err why = { 0 };
-    sl_rc rc = sl_text_armored_at(letter, 0, ret, &why);
+    struct sl_err cause = { 0 };
+    sl_rc rc = sl_text_extract_nth_age_file(message, 0, ret, &cause);
 
     if (rc == SL_E_MISSING)
-        return sl_buf_put(ret, letter, err);
-    return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", why.text);
+        return sl_buf_put(ret, message, err);
+    return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", cause.text);
 }

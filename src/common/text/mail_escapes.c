@@ -11,19 +11,19 @@
 #include "base/fields.h"
 #include "base/own.h"
 
-#define TAG_MAX    2000u /* bytes */
-#define ENTITY_MAX 10u
+#define TAG_BYTES_MAX 2000u /* bytes */
+#define ENTITY_MAX    10u
 
-bool text_is_base64(uint32_t c)
+bool text_is_base64_char(uint32_t c)
 {
     return c < 0x80 && (isalnum((int)c) || c == '+' || c == '/');
 }
 
-uint32_t text_hex_at(struct sl_view in, size_t at, size_t count)
+uint32_t text_parse_hex_at(struct sl_view in, size_t offset, size_t count)
 {
     uint32_t value = 0;
 
-    for (size_t i = at; i < at + count; i++) {
+    for (size_t i = offset; i < offset + count; i++) {
         if (i >= in.len || !isxdigit(in.at[i]))
             return UINT32_MAX;
         value = value * 16 + (uint32_t)(isdigit(in.at[i]) ? in.at[i] - '0' : (in.at[i] | 32) - 87);
@@ -37,80 +37,80 @@ size_t text_unescape_quoted_printable(struct sl_view in, uint32_t *ret)
     *ret = in.at[0];
     if (*ret != '=')
         return 1;
-    *ret = text_hex_at(in, 1, 2);
+    *ret = text_parse_hex_at(in, 1, 2);
     if (*ret != UINT32_MAX)
         return 3;
-    *ret = TEXT_NOTHING;
-    return sl_field_begins(in, "=\r\n") ? 3 : sl_field_begins(in, "=\n") ? 2 : 1;
+    *ret = TEXT_NO_BYTE;
+    return sl_field_has_prefix(in, "=\r\n") ? 3 : sl_field_has_prefix(in, "=\n") ? 2 : 1;
 }
 
 /* "<br>". A '<' of somebody's own words must not swallow what they pasted behind it. */
-static size_t tag_bytes(struct sl_view in)
+static size_t html_tag_length(struct sl_view in)
 {
     if (in.len < 3 || (!isalpha(in.at[1]) && in.at[1] != '/'))
         return 1;
-    for (size_t i = 1; i < in.len && i < TAG_MAX && in.at[i] != '<'; i++) {
+    for (size_t i = 1; i < in.len && i < TAG_BYTES_MAX && in.at[i] != '<'; i++) {
         if (in.at[i] == '>')
             return i + 1;
-        if (sl_field_begins(text_from(in, i), "BEGIN") ||
-            sl_field_begins(text_from(in, i), TEXT_AGE_IN_BASE64))
+        if (sl_field_has_prefix(text_view_from(in, i), "BEGIN") ||
+            sl_field_has_prefix(text_view_from(in, i), TEXT_AGE_IN_BASE64))
             break;
     }
     return 1;
 }
 
 /* "&#43;", "&#x2F;", "&nbsp;". */
-static size_t undo_entity(struct sl_view in, uint32_t *ret)
+static size_t decode_html_entity(struct sl_view in, uint32_t *ret)
 {
     const uint8_t *end = memchr(in.at, ';', in.len < ENTITY_MAX ? in.len : ENTITY_MAX);
 
     if (end == NULL)
         return 1;
     struct sl_view name = { in.at + 1, (size_t)(end - in.at) - 1 };
-    if (sl_field_past(&name, "#x") || sl_field_past(&name, "#X"))
-        *ret = text_hex_at(name, 0, name.len);
-    else if (sl_field_past(&name, "#"))
+    if (sl_field_skip_prefix(&name, "#x") || sl_field_skip_prefix(&name, "#X"))
+        *ret = text_parse_hex_at(name, 0, name.len);
+    else if (sl_field_skip_prefix(&name, "#"))
         *ret = (uint32_t)sl_view_number(name);
     else
-        *ret = sl_view_is(name, "plus") ? '+' : sl_view_is(name, "sol") ? '/' : TEXT_NOTHING;
+        *ret = sl_view_is(name, "plus") ? '+' : sl_view_is(name, "sol") ? '/' : TEXT_NO_BYTE;
     return (size_t)(end - in.at) + 1;
 }
 
 size_t text_unescape_html(struct sl_view in, uint32_t *ret)
 {
-    *ret = in.at[0] == '<' ? TEXT_NOTHING : in.at[0];
+    *ret = in.at[0] == '<' ? TEXT_NO_BYTE : in.at[0];
     if (in.at[0] != '&')
-        return in.at[0] == '<' ? tag_bytes(in) : 1;
-    const size_t len = undo_entity(in, ret);
-    *ret = *ret < 0x80 ? *ret : TEXT_NOTHING;
+        return in.at[0] == '<' ? html_tag_length(in) : 1;
+    const size_t len = decode_html_entity(in, ret);
+    *ret = *ret < 0x80 ? *ret : TEXT_NO_BYTE;
     return len;
 }
 
 /* In place: no code is shorter than what it stands for. */
-void text_unescape(struct sl_buf *text, text_unescape_one *one)
+void text_unescape_in_place(struct sl_buf *text, text_unescape_fn *unescape)
 {
-    size_t left = 0;
+    size_t out_len = 0;
 
-    for (size_t at = 0; at < text->len;) {
-        uint32_t is = TEXT_NOTHING;
-        at += one(text_from(sl_buf_view(text), at), &is);
-        if (is != TEXT_NOTHING)
-            text->at[left++] = (uint8_t)is;
+    for (size_t offset = 0; offset < text->len;) {
+        uint32_t byte = TEXT_NO_BYTE;
+        offset += unescape(text_view_from(sl_buf_view(text), offset), &byte);
+        if (byte != TEXT_NO_BYTE)
+            text->at[out_len++] = (uint8_t)byte;
     }
-    text->len = left;
+    text->len = out_len;
 }
 
-sl_rc text_decode_base64(struct sl_view letters, struct sl_buf *ret, struct sl_err *err)
+sl_rc text_decode_base64(struct sl_view base64, struct sl_buf *ret, struct sl_err *err)
 {
-    size_t made = 0;
+    size_t decoded_len = 0;
 
-    SL_TRY(sl_buf_put(ret, letters, err)); /* base 64 is longer than what it stands for */
-    ret->len = letters.len >= 8 && sl_base64_read(letters, ret->at, &made) ? made : 0;
+    SL_TRY(sl_buf_put(ret, base64, err)); /* base 64 is longer than what it stands for */
+    ret->len = base64.len >= 8 && sl_base64_decode(base64, ret->at, &decoded_len) ? decoded_len : 0;
     return SL_OK;
 }
 
 /* The next line, without its end and without padding. */
-static struct sl_view next_line(struct sl_view *in)
+static struct sl_view next_line_without_padding(struct sl_view *in)
 {
     struct sl_view line = sl_view_until(in, '\n');
 
@@ -122,21 +122,21 @@ static struct sl_view next_line(struct sl_view *in)
 static bool is_all_base64(struct sl_view line)
 {
     for (size_t i = 0; i < line.len; i++)
-        if (!text_is_base64(line.at[i]))
+        if (!text_is_base64_char(line.at[i]))
             return false;
     return line.len > 0;
 }
 
-sl_rc text_take_base64_lines(struct sl_view *rest, struct sl_buf *ret, struct sl_err *err)
+sl_rc text_decode_base64_lines(struct sl_view *rest, struct sl_buf *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) letters = sl_buf_upto(rest->len);
-    struct sl_view behind = *rest;
+    SL_AUTO_CLEAR(buf) base64 = sl_buf_upto(rest->len);
+    struct sl_view after_lines = *rest;
 
-    for (struct sl_view ahead = behind, line; is_all_base64(line = next_line(&ahead));
-         behind = ahead)
-        SL_TRY(sl_buf_put(&letters, line, err));
-    SL_TRY(text_decode_base64(sl_buf_view(&letters), ret, err));
+    for (struct sl_view ahead = after_lines, line;
+         is_all_base64(line = next_line_without_padding(&ahead)); after_lines = ahead)
+        SL_TRY(sl_buf_put(&base64, line, err));
+    SL_TRY(text_decode_base64(sl_buf_view(&base64), ret, err));
     if (ret->len > 0)
-        *rest = behind;
+        *rest = after_lines;
     return SL_OK;
 }

@@ -13,160 +13,165 @@
 #define BOUNDARIES_MAX 16u /* the newest are remembered */
 #define DEPTH_MAX      3u  /* of mails that are attached in Base64 */
 
-struct splitting {
-    sl_text_sealed_file *each;
-    void *who;
+struct mime_parser {
+    sl_text_part_fn *visit;
+    void *ctx;
     unsigned depth;
     struct sl_view boundaries[BOUNDARIES_MAX];
     size_t boundary_count;
-    bool alternative; /* the parts are versions of one text */
-    bool had_text;    /* and the one before had an armored text */
+    bool is_alternative;     /* the parts are versions of one text */
+    bool previous_had_armor; /* and the one before had an armored text */
 };
 
-struct headers {
+struct mime_headers {
     bool base64, quoted_printable, html, container;
 };
 
-static bool begins(struct sl_view line, const char *text)
+static bool starts_with_nocase(struct sl_view line, const char *text)
 {
     return line.len >= strlen(text) && strncasecmp((const char *)line.at, text, strlen(text)) == 0;
 }
 
 /* Moves *line behind `text`, in either case. */
-static bool skip_past(struct sl_view *line, const char *text)
+static bool skip_past_nocase(struct sl_view *line, const char *text)
 {
     for (size_t at = 0; at < line->len; at++)
-        if (begins(text_from(*line, at), text)) {
-            *line = text_from(*line, at + strlen(text));
+        if (starts_with_nocase(text_view_from(*line, at), text)) {
+            *line = text_view_from(*line, at + strlen(text));
             return true;
         }
     return false;
 }
 
-static bool mentions(struct sl_view line, const char *text)
+static bool contains_nocase(struct sl_view line, const char *text)
 {
-    return skip_past(&line, text);
+    return skip_past_nocase(&line, text);
 }
 
-static bool contains(struct sl_view in, const char *text)
+static bool contains_text(struct sl_view in, const char *text)
 {
     return in.len > 0 && memmem(in.at, in.len, text, strlen(text)) != NULL;
 }
 
 static bool is_mime_header(struct sl_view line)
 {
-    return begins(line, "content-type:") || begins(line, "content-transfer-encoding:");
+    return starts_with_nocase(line, "content-type:") ||
+           starts_with_nocase(line, "content-transfer-encoding:");
 }
 
-static void note_boundary(struct splitting *s, struct sl_view line)
+static void remember_mime_boundary(struct mime_parser *parser, struct sl_view line)
 {
-    if (!skip_past(&line, "boundary="))
+    if (!skip_past_nocase(&line, "boundary="))
         return;
     line = sl_view_until(&line, '\r');
-    const uint8_t end = sl_field_past(&line, "\"") ? '"' : ';';
+    const uint8_t end = sl_field_skip_prefix(&line, "\"") ? '"' : ';';
     const struct sl_view boundary = sl_view_until(&line, end);
     if (boundary.len > 0)
-        s->boundaries[s->boundary_count++ % BOUNDARIES_MAX] = boundary;
+        parser->boundaries[parser->boundary_count++ % BOUNDARIES_MAX] = boundary;
 }
 
-static struct headers read_headers(struct splitting *s, struct sl_view *rest)
+static struct mime_headers parse_mime_headers(struct mime_parser *parser, struct sl_view *rest)
 {
-    struct headers h = { 0 };
-    bool mime = false;
+    struct mime_headers headers = { 0 };
+    bool in_mime_header = false;
 
     for (struct sl_view line; (line = sl_view_until(rest, '\n')).len > 0 && line.at[0] != '\r';) {
         if (line.at[0] != ' ' && line.at[0] != '\t') /* otherwise it continues the last header */
-            mime = is_mime_header(line);
-        if (!mime)
+            in_mime_header = is_mime_header(line);
+        if (!in_mime_header)
             continue;
-        note_boundary(s, line);
+        remember_mime_boundary(parser, line);
         line = sl_view_until(&line, '='); /* a file's name may be anything */
-        h.base64 |= mentions(line, "base64");
-        h.quoted_printable |= mentions(line, "quoted-printable");
-        h.html |= mentions(line, "text/html");
-        h.container |= mentions(line, "multipart/") || mentions(line, "message/");
-        if (mentions(line, "multipart/")) {
-            s->alternative = mentions(line, "/alternative");
-            s->had_text = false;
+        headers.base64 |= contains_nocase(line, "base64");
+        headers.quoted_printable |= contains_nocase(line, "quoted-printable");
+        headers.html |= contains_nocase(line, "text/html");
+        headers.container |=
+            contains_nocase(line, "multipart/") || contains_nocase(line, "message/");
+        if (contains_nocase(line, "multipart/")) {
+            parser->is_alternative = contains_nocase(line, "/alternative");
+            parser->previous_had_armor = false;
         }
     }
-    return h;
+    return headers;
 }
 
-static bool ends_part(const struct splitting *s, struct sl_view line)
+static bool is_end_of_part(const struct mime_parser *parser, struct sl_view line)
 {
     if (is_mime_header(line)) /* of the next mail in a mailbox */
         return true;
-    if (!sl_field_past(&line, "--"))
+    if (!sl_field_skip_prefix(&line, "--"))
         return false;
-    for (size_t i = 0; i < s->boundary_count && i < BOUNDARIES_MAX; i++)
-        if (line.len >= s->boundaries[i].len &&
-            memcmp(line.at, s->boundaries[i].at, s->boundaries[i].len) == 0)
+    for (size_t i = 0; i < parser->boundary_count && i < BOUNDARIES_MAX; i++)
+        if (line.len >= parser->boundaries[i].len &&
+            memcmp(line.at, parser->boundaries[i].at, parser->boundaries[i].len) == 0)
             return true;
     return false;
 }
 
-/* Without `s`, only the next headers end it. */
-static struct sl_view take_body(const struct splitting *s, struct sl_view *rest)
+/* Without `parser`, only the next headers end it. */
+static struct sl_view consume_part_body(const struct mime_parser *parser, struct sl_view *rest)
 {
     const struct sl_view all = *rest;
 
     for (struct sl_view ahead = all; ahead.len > 0; *rest = ahead) {
         const struct sl_view line = sl_view_until(&ahead, '\n');
-        if (s != NULL ? ends_part(s, line) : is_mime_header(line))
+        if (parser != NULL ? is_end_of_part(parser, line) : is_mime_header(line))
             break;
     }
     return (struct sl_view){ all.at, all.len - rest->len };
 }
 
 /* NOLINTBEGIN(misc-no-recursion): DEPTH_MAX limits it */
-static sl_rc split(struct splitting *s, struct sl_view file, struct sl_err *err);
+static sl_rc split_mime_parts(struct mime_parser *parser, struct sl_view file, struct sl_err *err);
 
-static sl_rc read_part(struct splitting *s, struct sl_view *rest, struct sl_err *err)
+static sl_rc decode_and_visit_part(struct mime_parser *parser, struct sl_view *rest,
+                                   struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) part = sl_buf_upto(rest->len);
-    struct splitting inner = { .each = s->each, .who = s->who, .depth = s->depth + 1 };
-    const struct headers h = read_headers(s, rest);
+    struct mime_parser inner = { .visit = parser->visit,
+                                 .ctx = parser->ctx,
+                                 .depth = parser->depth + 1 };
+    const struct mime_headers headers = parse_mime_headers(parser, rest);
 
-    if (h.base64)
-        SL_TRY(text_take_base64_lines(rest, &part, err));
-    else if (!h.container)
-        SL_TRY(sl_buf_put(&part, take_body(s, rest), err));
-    if (h.quoted_printable)
-        text_unescape(&part, text_unescape_quoted_printable);
+    if (headers.base64)
+        SL_TRY(text_decode_base64_lines(rest, &part, err));
+    else if (!headers.container)
+        SL_TRY(sl_buf_put(&part, consume_part_body(parser, rest), err));
+    if (headers.quoted_printable)
+        text_unescape_in_place(&part, text_unescape_quoted_printable);
     /* One of our own pages may come back with a reply, and its script mentions every marker. */
-    if (part.len == 0 || contains(sl_buf_view(&part), "</script>") ||
-        (h.html && s->alternative && s->had_text))
+    if (part.len == 0 || contains_text(sl_buf_view(&part), "</script>") ||
+        (headers.html && parser->is_alternative && parser->previous_had_armor))
         return SL_OK;
-    if (h.html)
-        text_unescape(&part, text_unescape_html);
-    s->had_text = contains(sl_buf_view(&part), "BEGIN ");
-    return inner.depth < DEPTH_MAX ? split(&inner, sl_buf_view(&part), err)
-                                   : s->each(s->who, sl_buf_view(&part), err);
+    if (headers.html)
+        text_unescape_in_place(&part, text_unescape_html);
+    parser->previous_had_armor = contains_text(sl_buf_view(&part), "BEGIN ");
+    return inner.depth < DEPTH_MAX ? split_mime_parts(&inner, sl_buf_view(&part), err)
+                                   : parser->visit(parser->ctx, sl_buf_view(&part), err);
 }
 
-static sl_rc split(struct splitting *s, struct sl_view file, struct sl_err *err)
+static sl_rc split_mime_parts(struct mime_parser *parser, struct sl_view file, struct sl_err *err)
 {
     while (file.len > 0) {
-        const struct sl_view plain = take_body(NULL, &file);
+        const struct sl_view plain = consume_part_body(NULL, &file);
         if (plain.len > 0)
-            SL_TRY(s->each(s->who, plain, err));
+            SL_TRY(parser->visit(parser->ctx, plain, err));
         if (file.len > 0)
-            SL_TRY(read_part(s, &file, err));
+            SL_TRY(decode_and_visit_part(parser, &file, err));
     }
     return SL_OK;
 }
 /* NOLINTEND(misc-no-recursion) */
 
-sl_rc sl_text_mail_parts(struct sl_view file, sl_text_sealed_file *each, void *who,
-                         struct sl_err *err)
+sl_rc sl_text_for_each_mail_part(struct sl_view file, sl_text_part_fn *visit, void *ctx,
+                                 struct sl_err *err)
 {
-    struct splitting s = { .each = each, .who = who };
+    struct mime_parser parser = { .visit = visit, .ctx = ctx };
 
-    return split(&s, file, err);
+    return split_mime_parts(&parser, file, err);
 }
 
-bool sl_text_is_age(struct sl_view file)
+bool sl_text_is_binary_age_file(struct sl_view file)
 {
-    return sl_field_begins(file, "age-encryption.org/");
+    return sl_field_has_prefix(file, "age-encryption.org/");
 }

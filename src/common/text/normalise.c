@@ -7,70 +7,73 @@
 #include "text/internal.h"
 #include "text/text.h"
 
-struct saved {
+struct normaliser {
     struct sl_buf *out;
-    size_t solid;        /* bytes of *out up to the last character that no blank may precede */
-    bool after_return;   /* a LF that follows belongs to the same line end */
+    size_t trimmed_len;  /* bytes of *out up to the last character that no blank may precede */
+    bool after_cr;       /* a LF that follows belongs to the same line end */
     unsigned long lines; /* that have ended */
 };
 
-static sl_rc take(struct saved *s, uint32_t point, struct sl_err *err)
+static sl_rc append_normalised_char(struct normaliser *state, uint32_t point, struct sl_err *err)
 {
-    bool ends = point == '\n' || point == '\r' || point == 0x85 || point == 0x2028;
-    bool second = point == '\n' && s->after_return;
+    bool ends_line = point == '\n' || point == '\r' || point == 0x85 || point == 0x2028;
+    bool is_lf_after_cr = point == '\n' && state->after_cr;
 
-    s->after_return = point == '\r';
-    if (text_is_mark(point) || second)
+    state->after_cr = point == '\r';
+    if (text_is_invisible_mark(point) || is_lf_after_cr)
         return SL_OK;
-    if (ends) {
-        s->out->len = s->solid;
-        s->lines++;
+    if (ends_line) {
+        state->out->len = state->trimmed_len;
+        state->lines++;
     }
-    SL_TRY(text_put(ends ? '\n' : text_is_blank(point) ? ' ' : point, s->out, err));
-    if (ends || !(text_is_blank(point) || point == '\t'))
-        s->solid = s->out->len;
+    SL_TRY(text_append_utf8(ends_line              ? '\n'
+                            : text_is_space(point) ? ' '
+                                                   : point,
+                            state->out, err));
+    if (ends_line || !(text_is_space(point) || point == '\t'))
+        state->trimmed_len = state->out->len;
     return SL_OK;
 }
 
-sl_rc sl_text_saved(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_text_normalise_file(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
 {
-    struct text_points points = text_points_over(file);
-    struct saved s = { .out = ret, .solid = ret->len };
+    struct text_decoder decoder = text_start_decoder(file);
+    struct normaliser state = { .out = ret, .trimmed_len = ret->len };
     uint32_t point = 0;
 
-    while (points.in.left > 0) {
-        struct sl_view byte = { points.in.at, 1 };
-        if (text_points_next(&points, &point)) {
-            SL_TRY(take(&s, point, err));
+    while (decoder.in.left > 0) {
+        struct sl_view byte = { decoder.in.at, 1 };
+        if (text_next_code_point(&decoder, &point)) {
+            SL_TRY(append_normalised_char(&state, point, err));
             continue;
         }
-        if (points.how != TEXT_UTF8 || byte.at[0] == 0)
+        if (decoder.encoding != TEXT_UTF8 || byte.at[0] == 0)
             return sl_fail(err, SL_E_USAGE,
                            _("line %lu is not valid text\n"
                              "  save the file again as UTF-8"),
-                           s.lines + 1);
+                           state.lines + 1);
         SL_TRY(sl_buf_put(ret, byte, err)); /* of another encoding */
-        s.solid = ret->len;
-        s.after_return = false;
+        state.trimmed_len = ret->len;
+        state.after_cr = false;
     }
-    ret->len = s.solid;
+    ret->len = state.trimmed_len;
     sl_wipe(&point, sizeof point);
     return SL_OK;
 }
 
-sl_rc sl_text_utf8(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_text_to_utf8(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
 {
-    struct text_points points = text_points_over(file);
-    size_t before = ret->len;
+    struct text_decoder decoder = text_start_decoder(file);
+    size_t start_len = ret->len;
     uint32_t point = 0;
 
-    while (points.how != TEXT_UTF8 && points.in.left > 0) {
-        if (!text_points_next(&points, &point)) {
-            ret->len = before;
-            points.how = TEXT_UTF8;
-        } else if (point != 0xfeff || ret->len > before) {
-            SL_TRY(text_put(point, ret, err));
+    while (decoder.encoding != TEXT_UTF8 && decoder.in.left > 0) {
+        if (!text_next_code_point(&decoder, &point)) {
+            ret->len = start_len;
+            decoder.encoding = TEXT_UTF8;
+        } else if (point != 0xfeff || ret->len > start_len) {
+            SL_TRY(text_append_utf8(point, ret, err));
         }
     }
-    return points.how == TEXT_UTF8 ? sl_buf_put(ret, file, err) : SL_OK;
+    return decoder.encoding == TEXT_UTF8 ? sl_buf_put(ret, file, err) : SL_OK;
 }

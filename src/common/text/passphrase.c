@@ -13,23 +13,23 @@
 #include "text/text.h"
 
 /* Leaves out marks, and blanks at either end. Returns how many characters are left. */
-static size_t tidy(utf8proc_int32_t *points, size_t count)
+static size_t canonicalise_code_points(utf8proc_int32_t *points, size_t count)
 {
-    size_t left = 0, solid = 0;
+    size_t kept = 0, trimmed_len = 0;
 
     for (size_t i = 0; i < count; i++) {
         uint32_t point = (uint32_t)points[i];
-        bool blank = text_is_blank(point) || point == '\t' || point == '\r';
-        if (text_is_mark(point) || (blank && left == 0))
+        bool is_space = text_is_space(point) || point == '\t' || point == '\r';
+        if (text_is_invisible_mark(point) || (is_space && kept == 0))
             continue;
-        points[left++] = (utf8proc_int32_t)(blank ? ' ' : sl_persian(point));
-        solid = blank ? solid : left;
+        points[kept++] = (utf8proc_int32_t)(is_space ? ' ' : sl_confusables_to_persian(point));
+        trimmed_len = is_space ? trimmed_len : kept;
     }
-    return solid;
+    return trimmed_len;
 }
 
 /* To UTF-8 in the same room: no character takes more than the four bytes it had. */
-static size_t encode(utf8proc_int32_t *points, size_t count)
+static size_t encode_utf8_in_place(utf8proc_int32_t *points, size_t count)
 {
     uint8_t *to = (uint8_t *)points;
     size_t len = 0;
@@ -39,38 +39,39 @@ static size_t encode(utf8proc_int32_t *points, size_t count)
     return len;
 }
 
-sl_rc sl_text_passphrase(const struct sl_secret *typed, enum sl_spelling spelling,
-                         struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_text_normalise_passphrase(const struct sl_secret *typed, enum sl_text_form form,
+                                   struct sl_secret **ret, struct sl_err *err)
 {
     struct sl_view in = sl_secret_expose(typed);
     const utf8proc_option_t composed = UTF8PROC_STABLE | UTF8PROC_COMPOSE;
-    const utf8proc_option_t how = spelling == SL_SPELLING_ONE ? composed : UTF8PROC_DECOMPOSE;
-    SL_AUTO_FREE(secret) *room = NULL;
+    const utf8proc_option_t options =
+        form == SL_TEXT_FORM_CANONICAL ? composed : UTF8PROC_DECOMPOSE;
+    SL_AUTO_FREE(secret) *buffer = NULL;
     SL_AUTO_FREE(secret) *text = NULL;
 
-    if (spelling == SL_SPELLING_TYPED)
+    if (form == SL_TEXT_FORM_TYPED)
         return sl_secret_copy(in, ret, err);
-    if (spelling == SL_SPELLING_ONE && text_points_over(in).how != TEXT_UTF8) {
-        SL_TRY(sl_secret_blank(SL_TEXT_ROOM(in.len), &text, err));
-        struct sl_buf plain = { .at = sl_secret_fill(text),
-                                .cap = SL_TEXT_ROOM(in.len),
-                                .limit = SL_TEXT_ROOM(in.len) };
-        if (sl_text_saved(in, &plain, NULL) == SL_OK && plain.len > 0)
-            in = sl_buf_view(&plain);
+    if (form == SL_TEXT_FORM_CANONICAL && text_start_decoder(in).encoding != TEXT_UTF8) {
+        SL_TRY(sl_secret_new_zeroed(SL_TEXT_OUTPUT_MAX(in.len), &text, err));
+        struct sl_buf utf8 = { .at = sl_secret_fill(text),
+                               .cap = SL_TEXT_OUTPUT_MAX(in.len),
+                               .limit = SL_TEXT_OUTPUT_MAX(in.len) };
+        if (sl_text_normalise_file(in, &utf8, NULL) == SL_OK && utf8.len > 0)
+            in = sl_buf_view(&utf8);
     }
-    utf8proc_ssize_t count = utf8proc_decompose(in.at, (utf8proc_ssize_t)in.len, NULL, 0, how);
+    utf8proc_ssize_t count = utf8proc_decompose(in.at, (utf8proc_ssize_t)in.len, NULL, 0, options);
     if (count <= 0) /* no UTF-8 */
         return sl_secret_copy(in, ret, err);
-    SL_TRY(sl_secret_blank((size_t)count * sizeof(utf8proc_int32_t), &room, err));
-    utf8proc_int32_t *points = (utf8proc_int32_t *)(void *)sl_secret_fill(room);
-    (void)utf8proc_decompose(in.at, (utf8proc_ssize_t)in.len, points, count, how);
-    if (spelling == SL_SPELLING_ONE) {
+    SL_TRY(sl_secret_new_zeroed((size_t)count * sizeof(utf8proc_int32_t), &buffer, err));
+    utf8proc_int32_t *points = (utf8proc_int32_t *)(void *)sl_secret_fill(buffer);
+    (void)utf8proc_decompose(in.at, (utf8proc_ssize_t)in.len, points, count, options);
+    if (form == SL_TEXT_FORM_CANONICAL) {
         count = utf8proc_normalize_utf32(points, count, composed);
         assert(count >= 0);
-        count = (utf8proc_ssize_t)tidy(points, (size_t)count);
+        count = (utf8proc_ssize_t)canonicalise_code_points(points, (size_t)count);
     }
-    size_t len = encode(points, (size_t)count);
+    size_t len = encode_utf8_in_place(points, (size_t)count);
     if (len == 0)
         return sl_fail(err, SL_E_USAGE, _("the passphrase contains only spaces"));
-    return sl_secret_copy((struct sl_view){ sl_secret_expose(room).at, len }, ret, err);
+    return sl_secret_copy((struct sl_view){ sl_secret_expose(buffer).at, len }, ret, err);
 }

@@ -9,55 +9,57 @@
 
 #include "base/message.h"
 
-#define LETTERS_LEAST 4u /* no two words have the same four first letters */
-#define WORD_MOST     32u
+#define PREFIX_LEN_MIN 4u /* no two words have the same four first letters */
+#define WORD_LEN_MAX   32u
 
 /* ---- letters ---- */
 
-static bool begins(const char *word, const char *typed, size_t letters)
+static bool starts_with(const char *word, const char *typed, size_t len)
 {
-    return strncmp(word, typed, letters) == 0;
+    return strncmp(word, typed, len) == 0;
 }
 
 /* A letter more, less or another, or two that changed places. */
-static bool is_one_slip(const char *a, const char *b)
+static bool differs_by_one_typo(const char *a, const char *b)
 {
-    size_t la = strlen(a), lb = strlen(b), same = 0;
+    size_t len_a = strlen(a), len_b = strlen(b), prefix_len = 0;
 
-    while (a[same] != '\0' && a[same] == b[same])
-        same++;
-    while (la > same && lb > same && a[la - 1] == b[lb - 1]) {
-        la--;
-        lb--;
+    while (a[prefix_len] != '\0' && a[prefix_len] == b[prefix_len])
+        prefix_len++;
+    while (len_a > prefix_len && len_b > prefix_len && a[len_a - 1] == b[len_b - 1]) {
+        len_a--;
+        len_b--;
     }
-    la -= same;
-    lb -= same;
-    return (la <= 1 && lb <= 1) ||
-           (la == 2 && lb == 2 && a[same] == b[same + 1] && a[same + 1] == b[same]);
+    len_a -= prefix_len;
+    len_b -= prefix_len;
+    return (len_a <= 1 && len_b <= 1) ||
+           (len_a == 2 && len_b == 2 && a[prefix_len] == b[prefix_len + 1] &&
+            a[prefix_len + 1] == b[prefix_len]);
 }
 
-static void find_near(const char *typed, struct sl_typed_word *w)
+static void suggest_similar_words(const char *typed, struct sl_phrase_word *word)
 {
     size_t len = strlen(typed);
 
-    for (unsigned i = 0; i < SL_WORD_COUNT && w->near_count < SL_TYPED_NEAR_MAX; i++)
-        if (is_one_slip(sl_word(i), typed))
-            w->near[w->near_count++] = i + 1;
-    if (w->near_count > 0 && len < sizeof w->typed)
-        memcpy(w->typed, typed, len + 1);
+    for (unsigned i = 0; i < SL_WORD_COUNT && word->suggestion_count < SL_PHRASE_SUGGESTIONS_MAX;
+         i++)
+        if (differs_by_one_typo(sl_bip39_get_word(i), typed))
+            word->suggestions[word->suggestion_count++] = i + 1;
+    if (word->suggestion_count > 0 && len < sizeof word->typed)
+        memcpy(word->typed, typed, len + 1);
 }
 
 /* WORDS-1: whole, or by letters that no other word begins with. */
-static void read_letters(const char *typed, struct sl_typed_word *w)
+static void find_in_word_list(const char *typed, struct sl_phrase_word *word)
 {
-    size_t letters = strlen(typed);
+    size_t len = strlen(typed);
 
-    for (unsigned i = 0; i < SL_WORD_COUNT && w->number == 0; i++)
-        if (strcmp(sl_word(i), typed) == 0 ||
-            (letters >= LETTERS_LEAST && begins(sl_word(i), typed, letters)))
-            w->number = i + 1;
-    if (w->number == 0)
-        find_near(typed, w); /* WORDS-2 */
+    for (unsigned i = 0; i < SL_WORD_COUNT && word->number == 0; i++)
+        if (strcmp(sl_bip39_get_word(i), typed) == 0 ||
+            (len >= PREFIX_LEN_MIN && starts_with(sl_bip39_get_word(i), typed, len)))
+            word->number = i + 1;
+    if (word->number == 0)
+        suggest_similar_words(typed, word); /* WORDS-2 */
 }
 
 /* ---- digits ---- */
@@ -68,7 +70,7 @@ static bool is_digit(utf8proc_int32_t point)
 }
 
 /* The digits of every script stand in a row, from zero on. */
-static unsigned digit_of(utf8proc_int32_t point)
+static unsigned digit_value(utf8proc_int32_t point)
 {
     unsigned value = 0;
 
@@ -79,83 +81,89 @@ static unsigned digit_of(utf8proc_int32_t point)
 
 /* ---- one word ---- */
 
-struct reading {
-    struct sl_typed_word *words;
-    size_t most, count;
-    char letters[WORD_MOST + 1]; /* of the word that is being read */
+struct phrase_parser {
+    struct sl_phrase_word *words;
+    size_t capacity, count;
+    char letters[WORD_LEN_MAX + 1]; /* of the word that is being read */
     size_t letter_count;
     unsigned digit_count, number;
-    bool strange; /* a sign that no word has */
-    bool unknown; /* a question mark, and nothing else */
+    bool has_invalid_char; /* a sign that no word has */
+    bool unknown;          /* a question mark, and nothing else */
 };
 
-static void end_word(struct reading *r)
+static void finish_word(struct phrase_parser *parser)
 {
-    struct sl_typed_word w = { 0 };
-    bool mixed = r->letter_count > 0 && r->digit_count > 0;
+    struct sl_phrase_word word = { 0 };
+    bool mixed = parser->letter_count > 0 && parser->digit_count > 0;
 
-    if (r->letter_count + r->digit_count == 0 && !r->strange && !r->unknown)
+    if (parser->letter_count + parser->digit_count == 0 && !parser->has_invalid_char &&
+        !parser->unknown)
         return;
-    r->letters[r->letter_count < WORD_MOST ? r->letter_count : WORD_MOST] = '\0';
-    w.unknown = r->unknown && r->letter_count + r->digit_count == 0 && !r->strange;
-    w.digits = !r->strange && !mixed && r->digit_count > 0;
-    if (!r->strange && !mixed && r->letter_count > 0 && r->letter_count <= WORD_MOST)
-        read_letters(r->letters, &w);
-    else if (w.digits && r->number <= SL_WORD_COUNT)
-        w.number = r->number;
-    if (r->count < r->most)
-        r->words[r->count] = w;
-    r->count++;
-    sl_wipe(&w, sizeof w);
-    sl_wipe(r->letters, sizeof r->letters);
-    r->letter_count = r->digit_count = r->number = 0;
-    r->strange = r->unknown = false;
+    parser->letters[parser->letter_count < WORD_LEN_MAX ? parser->letter_count : WORD_LEN_MAX] =
+        '\0';
+    word.unknown = parser->unknown && parser->letter_count + parser->digit_count == 0 &&
+                   !parser->has_invalid_char;
+    word.is_numeric = !parser->has_invalid_char && !mixed && parser->digit_count > 0;
+    if (!parser->has_invalid_char && !mixed && parser->letter_count > 0 &&
+        parser->letter_count <= WORD_LEN_MAX)
+        find_in_word_list(parser->letters, &word);
+    else if (word.is_numeric && parser->number <= SL_WORD_COUNT)
+        word.number = parser->number;
+    if (parser->count < parser->capacity)
+        parser->words[parser->count] = word;
+    parser->count++;
+    sl_wipe(&word, sizeof word);
+    sl_wipe(parser->letters, sizeof parser->letters);
+    parser->letter_count = parser->digit_count = parser->number = 0;
+    parser->has_invalid_char = parser->unknown = false;
 }
 
-static void take_point(struct reading *r, utf8proc_int32_t point)
+static void parse_code_point(struct phrase_parser *parser, utf8proc_int32_t point)
 {
     if (point >= 'a' && point <= 'z') {
-        if (r->letter_count < WORD_MOST)
-            r->letters[r->letter_count] = (char)point;
-        r->letter_count++;
+        if (parser->letter_count < WORD_LEN_MAX)
+            parser->letters[parser->letter_count] = (char)point;
+        parser->letter_count++;
     } else if (is_digit(point)) {
-        r->number = r->number <= SL_WORD_COUNT ? 10 * r->number + digit_of(point) : r->number;
-        r->digit_count++;
+        parser->number = parser->number <= SL_WORD_COUNT ? 10 * parser->number + digit_value(point)
+                                                         : parser->number;
+        parser->digit_count++;
     } else if (point == '?' || point == 0x61f) { /* an Arabic one */
-        r->unknown = true;
+        parser->unknown = true;
     } else if (utf8proc_category(point) <= UTF8PROC_CATEGORY_NO) { /* letters, marks, numbers */
-        r->strange = true;
+        parser->has_invalid_char = true;
     } else { /* blanks, and whatever stands between words */
-        end_word(r);
+        finish_word(parser);
     }
 }
 
-sl_rc sl_typed_words(struct sl_view text, size_t most, struct sl_typed_word *ret, size_t *count,
-                     struct sl_err *err)
+sl_rc sl_phrase_parse_words(struct sl_view text, size_t capacity, struct sl_phrase_word *ret,
+                            size_t *count, struct sl_err *err)
 {
     /* One spelling: small letters without accents, no marks that nobody sees. */
-    const utf8proc_option_t how = UTF8PROC_STABLE | UTF8PROC_COMPAT | UTF8PROC_DECOMPOSE |
-                                  UTF8PROC_CASEFOLD | UTF8PROC_IGNORE | UTF8PROC_STRIPMARK;
-    SL_AUTO_FREE(secret) *room = NULL;
-    struct reading r = { .words = ret, .most = most };
+    const utf8proc_option_t options = UTF8PROC_STABLE | UTF8PROC_COMPAT | UTF8PROC_DECOMPOSE |
+                                      UTF8PROC_CASEFOLD | UTF8PROC_IGNORE | UTF8PROC_STRIPMARK;
+    SL_AUTO_FREE(secret) *buffer = NULL;
+    struct phrase_parser parser = { .words = ret, .capacity = capacity };
 
     *count = 0;
     if (text.len == 0)
         return SL_OK;
-    utf8proc_ssize_t points = utf8proc_decompose(text.at, (utf8proc_ssize_t)text.len, NULL, 0, how);
-    if (points < 0)
+    utf8proc_ssize_t point_count =
+        utf8proc_decompose(text.at, (utf8proc_ssize_t)text.len, NULL, 0, options);
+    if (point_count < 0)
         return sl_fail(
             err, SL_E_USAGE,
             _("cannot read the recovery phrase: the text that you entered is not valid UTF-8"));
-    if (points == 0)
+    if (point_count == 0)
         return SL_OK;
-    SL_TRY(sl_secret_blank((size_t)points * sizeof(utf8proc_int32_t), &room, err));
-    utf8proc_int32_t *at = (utf8proc_int32_t *)(void *)sl_secret_fill(room);
-    (void)utf8proc_decompose(text.at, (utf8proc_ssize_t)text.len, at, points, how);
-    for (utf8proc_ssize_t i = 0; i < points; i++)
-        take_point(&r, at[i]);
-    end_word(&r);
-    *count = r.count;
-    sl_wipe(&r, sizeof r);
+    SL_TRY(sl_secret_new_zeroed((size_t)point_count * sizeof(utf8proc_int32_t), &buffer, err));
+    utf8proc_int32_t *points = (utf8proc_int32_t *)(void *)sl_secret_fill(buffer);
+    (void)utf8proc_decompose(text.at, (utf8proc_ssize_t)text.len, points, point_count, options);
+    for (utf8proc_ssize_t i = 0; i < point_count; i++)
+        parse_code_point(&parser, points[i]);
+    finish_word(&parser);
+    *count = parser.count;
+    sl_wipe(&parser, sizeof parser);
     return SL_OK;
 }

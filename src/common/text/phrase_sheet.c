@@ -14,121 +14,126 @@ static const char *const LAYOUTS[] = { "W", "PW", "WN", "PWN", "WP", "NW", "NWP"
 
 #define SCORE_CERTAIN 5 /* a plain phrase begins like this less than once in a billion */
 
-struct entry {
-    const struct sl_typed_word *position, *word, *number; /* NULL: left out */
+struct sheet_item {
+    const struct sl_phrase_word *position, *word, *number; /* NULL: left out */
     size_t end;
 };
 
-static bool is_position(const struct sl_typed_word *token)
+static bool is_valid_position(const struct sl_phrase_word *token)
 {
-    return token->digits && token->number >= 1 && token->number <= SL_PAPER_NUMBERS;
+    return token->is_numeric && token->number >= 1 && token->number <= SL_RECOVERY_PHRASE_LENGTH;
 }
 
-static struct entry read_entry(const struct sl_phrase_sheet *s, const char *layout, size_t start)
+static struct sheet_item parse_sheet_item(const struct sl_phrase_sheet *sheet, const char *layout,
+                                          size_t start)
 {
-    struct entry e = { .end = start };
+    struct sheet_item item = { .end = start };
 
-    for (const char *part = layout; *part != '\0' && e.end < s->token_count; part++) {
-        const struct sl_typed_word *token = &s->tokens[e.end];
-        const struct sl_typed_word *next = e.end + 1 < s->token_count ? token + 1 : NULL;
-        const struct sl_typed_word *word = e.word != NULL ? e.word : next;
+    for (const char *part = layout; *part != '\0' && item.end < sheet->token_count; part++) {
+        const struct sl_phrase_word *token = &sheet->tokens[item.end];
+        const struct sl_phrase_word *next = item.end + 1 < sheet->token_count ? token + 1 : NULL;
+        const struct sl_phrase_word *word = item.word != NULL ? item.word : next;
         if (*part == 'W')
-            e.word = token;
-        else if (*part == 'P' && word != NULL && is_position(token))
-            e.position = token;
-        else if (*part == 'N' && word != NULL && !word->digits && token->digits &&
-                 (token->number == word->number || !is_position(token) || *layout != 'P'))
-            e.number = token;
+            item.word = token;
+        else if (*part == 'P' && word != NULL && is_valid_position(token))
+            item.position = token;
+        else if (*part == 'N' && word != NULL && !word->is_numeric && token->is_numeric &&
+                 (token->number == word->number || !is_valid_position(token) || *layout != 'P'))
+            item.number = token;
         else
             continue;
-        e.end++;
+        item.end++;
     }
-    return e;
+    return item;
 }
 
-static bool number_agrees(const struct entry *e)
+static bool number_matches_word(const struct sheet_item *item)
 {
-    return e->number != NULL && e->word != NULL && e->word->number == e->number->number;
+    return item->number != NULL && item->word != NULL && item->word->number == item->number->number;
 }
 
 /* A point for each position and number that fits, and one less for each that does not. */
-static int score_layout(const struct sl_phrase_sheet *s, const char *layout)
+static int score_layout(const struct sl_phrase_sheet *sheet, const char *layout)
 {
     uint32_t seen = 0;
     int score = 0;
 
-    for (struct entry e = { 0 }; e.end < s->token_count;) {
-        e = read_entry(s, layout, e.end);
-        uint32_t position = e.position != NULL ? 1u << e.position->number : 0;
+    for (struct sheet_item item = { 0 }; item.end < sheet->token_count;) {
+        item = parse_sheet_item(sheet, layout, item.end);
+        uint32_t position = item.position != NULL ? 1u << item.position->number : 0;
         if (strchr(layout, 'P') != NULL)
             score += (position & ~seen) != 0 ? 1 : -1;
         if (strchr(layout, 'N') != NULL)
-            score += number_agrees(&e) ? 1 : -1;
+            score += number_matches_word(&item) ? 1 : -1;
         seen |= position;
     }
     /* A single small number is a word, unless it is the first position. */
-    return score == 1 && seen > 1u << 1 && s->token_count == 2 ? 0 : score;
+    return score == 1 && seen > 1u << 1 && sheet->token_count == 2 ? 0 : score;
 }
 
-unsigned sl_phrase_next(const struct sl_phrase_sheet *sheet)
+unsigned sl_phrase_first_empty_position(const struct sl_phrase_sheet *sheet)
 {
     unsigned at = 0;
 
-    while (at < SL_PAPER_NUMBERS && sheet->numbers[at] != 0)
+    while (at < SL_RECOVERY_PHRASE_LENGTH && sheet->numbers[at] != 0)
         at++;
     return at + 1;
 }
 
-static enum sl_phrase_problem place_entry(struct sl_phrase_sheet *s, const struct entry *e)
+static enum sl_phrase_problem store_word_at_position(struct sl_phrase_sheet *sheet,
+                                                     const struct sheet_item *item)
 {
-    unsigned position = e->position != NULL ? e->position->number : sl_phrase_next(s);
+    unsigned position =
+        item->position != NULL ? item->position->number : sl_phrase_first_empty_position(sheet);
 
-    if (s->count == SL_PAPER_NUMBERS || e->word == NULL)
+    if (sheet->count == SL_RECOVERY_PHRASE_LENGTH || item->word == NULL)
         return SL_PHRASE_TOO_MANY;
-    const struct sl_typed_word *word = e->word->unknown && e->number != NULL ? e->number : e->word;
-    s->problem_position = position;
-    s->problem_word = *word;
-    if (word->number == 0 && !(word->unknown && s->allow_unknown))
+    const struct sl_phrase_word *word =
+        item->word->unknown && item->number != NULL ? item->number : item->word;
+    sheet->problem_position = position;
+    sheet->problem_word = *word;
+    if (word->number == 0 && !(word->unknown && sheet->allow_unknown))
         return SL_PHRASE_NOT_A_WORD;
-    if (e->number != NULL && e->number->number != word->number)
+    if (item->number != NULL && item->number->number != word->number)
         return SL_PHRASE_NUMBER_DIFFERS;
-    if (s->numbers[position - 1] != 0)
+    if (sheet->numbers[position - 1] != 0)
         return SL_PHRASE_POSITION_TWICE;
-    s->numbers[position - 1] = word->number > 0 ? word->number : 1;
-    s->count++;
-    return SL_PHRASE_FINE;
+    sheet->numbers[position - 1] = word->number > 0 ? word->number : 1;
+    sheet->count++;
+    return SL_PHRASE_OK;
 }
 
-static void clear_words(struct sl_phrase_sheet *s)
+static void clear_words(struct sl_phrase_sheet *sheet)
 {
-    sl_wipe(s->numbers, sizeof s->numbers);
-    s->count = 0;
+    sl_wipe(sheet->numbers, sizeof sheet->numbers);
+    sheet->count = 0;
 }
 
 /* Returns the number of tokens before the first problem. */
-static size_t place_entries(struct sl_phrase_sheet *s, const char *layout)
+static size_t store_words_by_layout(struct sl_phrase_sheet *sheet, const char *layout)
 {
     size_t start = 0;
 
-    clear_words(s);
-    s->problem = SL_PHRASE_FINE;
-    while (start < s->token_count) {
-        struct entry e = read_entry(s, layout, start);
-        s->problem = place_entry(s, &e);
-        if (s->problem != SL_PHRASE_FINE)
+    clear_words(sheet);
+    sheet->problem = SL_PHRASE_OK;
+    while (start < sheet->token_count) {
+        struct sheet_item item = parse_sheet_item(sheet, layout, start);
+        sheet->problem = store_word_at_position(sheet, &item);
+        if (sheet->problem != SL_PHRASE_OK)
             break;
-        start = e.end;
+        start = item.end;
     }
     return start;
 }
 
-sl_rc sl_phrase_add(struct sl_phrase_sheet *sheet, struct sl_view text, struct sl_err *err)
+sl_rc sl_phrase_sheet_add_text(struct sl_phrase_sheet *sheet, struct sl_view text,
+                               struct sl_err *err)
 {
     size_t capacity = SL_PHRASE_TOKENS - sheet->token_count, added = 0;
     const char *layout = LAYOUTS[0];
     int best = 0;
 
-    SL_TRY(sl_typed_words(text, capacity, sheet->tokens + sheet->token_count, &added, err));
+    SL_TRY(sl_phrase_parse_words(text, capacity, sheet->tokens + sheet->token_count, &added, err));
     sheet->token_count += added < capacity ? added : capacity;
     for (size_t i = 1; i < sizeof LAYOUTS / sizeof *LAYOUTS; i++) {
         int score = score_layout(sheet, LAYOUTS[i]);
@@ -137,15 +142,15 @@ sl_rc sl_phrase_add(struct sl_phrase_sheet *sheet, struct sl_view text, struct s
             layout = LAYOUTS[i];
         }
     }
-    size_t good = place_entries(sheet, layout);
+    size_t valid_tokens = store_words_by_layout(sheet, layout);
     if (sheet->problem == SL_PHRASE_TOO_MANY) {
         clear_words(sheet);
         sheet->token_count = 0;
     } else if (sheet->problem == SL_PHRASE_NOT_A_WORD || best >= SCORE_CERTAIN ||
-               sheet->token_count >= SL_PAPER_NUMBERS) {
-        sheet->token_count = good;
+               sheet->token_count >= SL_RECOVERY_PHRASE_LENGTH) {
+        sheet->token_count = valid_tokens;
     } else { /* more text may still change the layout */
-        sheet->problem = SL_PHRASE_FINE;
+        sheet->problem = SL_PHRASE_OK;
     }
     return SL_OK;
 }
@@ -164,9 +169,9 @@ enum direction {
 };
 
 /* Where word `i` of the phrase is among the typed words, if they form rows of `width`. */
-static unsigned typed_index(enum direction direction, unsigned width, unsigned i)
+static unsigned typed_index_of_word(enum direction direction, unsigned width, unsigned i)
 {
-    unsigned height = SL_PAPER_NUMBERS / width, row = i % height, column = i / height;
+    unsigned height = SL_RECOVERY_PHRASE_LENGTH / width, row = i % height, column = i / height;
 
     if (direction == FROM_RIGHT)
         return i / width * width + (width - 1 - i % width);
@@ -176,31 +181,32 @@ static unsigned typed_index(enum direction direction, unsigned width, unsigned i
            (direction == DOWN_FROM_RIGHT ? width - 1 - column : column);
 }
 
-enum sl_phrase_order sl_phrase_reorder(unsigned numbers[SL_PAPER_NUMBERS], sl_phrase_proof *proof,
-                                       void *who)
+enum sl_phrase_order sl_phrase_find_reading_order(unsigned numbers[SL_RECOVERY_PHRASE_LENGTH],
+                                                  sl_phrase_confirm_fn *confirm, void *ctx)
 {
     const size_t widths = sizeof WIDTHS / sizeof *WIDTHS;
     enum sl_phrase_order found = SL_PHRASE_NO_ORDER;
-    unsigned tried[SL_PAPER_NUMBERS];
+    unsigned candidate[SL_RECOVERY_PHRASE_LENGTH];
     uint8_t key[SL_AGE_X25519_BYTES];
 
     for (size_t n = 0; n < DIRECTIONS * widths && found == SL_PHRASE_NO_ORDER; n++) {
         enum direction direction = (enum direction)(n / widths);
-        for (unsigned i = 0; i < SL_PAPER_NUMBERS; i++)
-            tried[i] = numbers[typed_index(direction, WIDTHS[n % widths], i)];
-        if (memcmp(tried, numbers, sizeof tried) == 0 || !sl_paper_read(tried, key) ||
-            (proof != NULL && !proof(who, tried)))
+        for (unsigned i = 0; i < SL_RECOVERY_PHRASE_LENGTH; i++)
+            candidate[i] = numbers[typed_index_of_word(direction, WIDTHS[n % widths], i)];
+        if (memcmp(candidate, numbers, sizeof candidate) == 0 ||
+            !sl_recovery_phrase_decode(candidate, key) ||
+            (confirm != NULL && !confirm(ctx, candidate)))
             continue;
-        memcpy(numbers, tried, sizeof tried);
+        memcpy(numbers, candidate, sizeof candidate);
         found = direction == FROM_RIGHT || direction == MIRRORED_DOWN ? SL_PHRASE_REVERSED
                                                                       : SL_PHRASE_COLUMNS;
     }
-    sl_wipe(tried, sizeof tried);
+    sl_wipe(candidate, sizeof candidate);
     sl_wipe(key, sizeof key);
     return found;
 }
 
-const char *sl_phrase_order_code(enum sl_phrase_order order)
+const char *sl_phrase_order_reason_code(enum sl_phrase_order order)
 {
     if (order == SL_PHRASE_NO_ORDER)
         return "phrase-wrong";

@@ -9,10 +9,10 @@
 #include "crypto/recovery_phrase.h"
 #include "text/phrase_input.h"
 
-#define SL_PHRASE_TOKENS (3 * SL_PAPER_NUMBERS + 1) /* one too many is noticed */
+#define SL_PHRASE_TOKENS (3 * SL_RECOVERY_PHRASE_LENGTH + 1) /* one too many is noticed */
 
 enum sl_phrase_problem {
-    SL_PHRASE_FINE,
+    SL_PHRASE_OK,
     SL_PHRASE_NOT_A_WORD,
     SL_PHRASE_NUMBER_DIFFERS, /* from the word beside it */
     SL_PHRASE_POSITION_TWICE,
@@ -22,30 +22,31 @@ enum sl_phrase_problem {
 /* Starts as zeros. It is as secret as the key. */
 struct sl_phrase_sheet {
     bool allow_unknown; /* "?" is read as word number 1, for the caller to correct */
-    unsigned numbers[SL_PAPER_NUMBERS], count; /* by position; 0: not typed yet */
-    enum sl_phrase_problem problem;            /* the first one */
-    unsigned problem_position;                 /* from 1 */
-    struct sl_typed_word problem_word;
-    struct sl_typed_word tokens[SL_PHRASE_TOKENS];
+    unsigned numbers[SL_RECOVERY_PHRASE_LENGTH], count; /* by position; 0: not typed yet */
+    enum sl_phrase_problem problem;                     /* the first one */
+    unsigned problem_position;                          /* from 1 */
+    struct sl_phrase_word problem_word;
+    struct sl_phrase_word tokens[SL_PHRASE_TOKENS];
     size_t token_count;
 };
 
 /* Adds typed text. After a problem, the words before it remain, and more can be added; after
  * SL_PHRASE_TOO_MANY, none remain. Returns SL_E_USAGE if `text` is not UTF-8. */
-sl_rc sl_phrase_add(struct sl_phrase_sheet *sheet, struct sl_view text, struct sl_err *err);
+sl_rc sl_phrase_sheet_add_text(struct sl_phrase_sheet *sheet, struct sl_view text,
+                               struct sl_err *err);
 
 /* The first position that has no word, from 1. */
-unsigned sl_phrase_next(const struct sl_phrase_sheet *sheet);
+unsigned sl_phrase_first_empty_position(const struct sl_phrase_sheet *sheet);
 
 enum sl_phrase_order { SL_PHRASE_NO_ORDER, SL_PHRASE_COLUMNS, SL_PHRASE_REVERSED };
 
-typedef bool sl_phrase_proof(void *who, const unsigned numbers[SL_PAPER_NUMBERS]);
+typedef bool sl_phrase_confirm_fn(void *ctx, const unsigned numbers[SL_RECOVERY_PHRASE_LENGTH]);
 
 /* Tries the other directions in which a sheet can be read, and rearranges `numbers` into the first
- * that passes the checksum and `proof`. Without a proof (NULL) the result is only a hint: about
+ * that passes the checksum and `confirm`. Without a proof (NULL) the result is only a hint: about
  * one mistyped phrase in nine passes the checksum in some direction. */
-enum sl_phrase_order sl_phrase_reorder(unsigned numbers[SL_PAPER_NUMBERS], sl_phrase_proof *proof,
-                                       void *who);
+enum sl_phrase_order sl_phrase_find_reading_order(unsigned numbers[SL_RECOVERY_PHRASE_LENGTH],
+                                                  sl_phrase_confirm_fn *confirm, void *ctx);
 
 /* The reason code for a refused phrase. */
-const char *sl_phrase_order_code(enum sl_phrase_order order);
+const char *sl_phrase_order_reason_code(enum sl_phrase_order order);

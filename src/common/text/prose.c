@@ -10,72 +10,74 @@
 #include "text/text.h"
 
 /* Joiners shape Persian letters, and these marks order words of two scripts. */
-static bool belongs(uint32_t point)
+static bool is_needed_for_persian(uint32_t point)
 {
     return (point >= 0x200c && point <= 0x200f) || point == 0x061c;
 }
 
-static bool is_unseen(uint32_t point)
+static bool is_unwanted_invisible(uint32_t point)
 {
-    utf8proc_category_t is = utf8proc_category((utf8proc_int32_t)point);
+    utf8proc_category_t category = utf8proc_category((utf8proc_int32_t)point);
 
-    return !belongs(point) && (is == UTF8PROC_CATEGORY_CC || is == UTF8PROC_CATEGORY_CF);
+    return !is_needed_for_persian(point) &&
+           (category == UTF8PROC_CATEGORY_CC || category == UTF8PROC_CATEGORY_CF);
 }
 
-struct keeping {
+struct prose_normaliser {
     struct sl_buf *out;
-    size_t solid, begin; /* *out up to its last character that is seen; where it began */
+    size_t trimmed_len, start_len; /* *out up to its last character that is seen; where it began */
     unsigned long line;
-    bool after_return;
-    struct sl_text_taken *taken;
+    bool after_cr;
+    struct sl_text_removed_chars *removed;
 };
 
-static sl_rc keep(struct keeping *k, uint32_t point, struct sl_err *err)
+static sl_rc append_prose_char(struct prose_normaliser *state, uint32_t point, struct sl_err *err)
 {
-    bool ends =
+    bool ends_line =
         point == '\n' || point == '\r' || point == 0x85 || point == 0x2028 || point == 0x2029;
-    bool second = point == '\n' && k->after_return;
+    bool is_lf_after_cr = point == '\n' && state->after_cr;
 
-    k->after_return = point == '\r';
-    if (second || point == 0xfeff)
+    state->after_cr = point == '\r';
+    if (is_lf_after_cr || point == 0xfeff)
         return SL_OK;
-    if (ends) {
-        while (k->out->len > k->solid && k->out->at[k->out->len - 1] == ' ')
-            k->out->len--;
-        k->line++;
-        return k->solid > k->begin ? text_put('\n', k->out, err) : SL_OK;
+    if (ends_line) {
+        while (state->out->len > state->trimmed_len && state->out->at[state->out->len - 1] == ' ')
+            state->out->len--;
+        state->line++;
+        return state->trimmed_len > state->start_len ? text_append_utf8('\n', state->out, err)
+                                                     : SL_OK;
     }
-    bool blank = text_is_blank(point) || point == '\t';
-    if (!blank && is_unseen(point)) {
-        if (k->taken->count++ == 0) {
-            k->taken->first = point;
-            k->taken->line = k->line;
+    bool is_space = text_is_space(point) || point == '\t';
+    if (!is_space && is_unwanted_invisible(point)) {
+        if (state->removed->count++ == 0) {
+            state->removed->first = point;
+            state->removed->line = state->line;
         }
         return SL_OK;
     }
-    SL_TRY(text_put(blank ? ' ' : point, k->out, err));
-    if (!blank)
-        k->solid = k->out->len;
+    SL_TRY(text_append_utf8(is_space ? ' ' : point, state->out, err));
+    if (!is_space)
+        state->trimmed_len = state->out->len;
     return SL_OK;
 }
 
-sl_rc sl_text_kept(struct sl_view file, struct sl_buf *ret, struct sl_text_taken *taken,
-                   struct sl_err *err)
+sl_rc sl_text_normalise_prose(struct sl_view file, struct sl_buf *ret,
+                              struct sl_text_removed_chars *removed, struct sl_err *err)
 {
-    struct text_points points = text_points_over(file);
-    struct keeping k = { ret, ret->len, ret->len, 1, false, taken };
+    struct text_decoder decoder = text_start_decoder(file);
+    struct prose_normaliser state = { ret, ret->len, ret->len, 1, false, removed };
     uint32_t point = 0;
 
-    *taken = (struct sl_text_taken){ 0 };
-    while (points.in.left > 0) {
-        if (!text_points_next(&points, &point))
+    *removed = (struct sl_text_removed_chars){ 0 };
+    while (decoder.in.left > 0) {
+        if (!text_next_code_point(&decoder, &point))
             return sl_fail(err, SL_E_USAGE,
                            _("line %lu is not valid text\n"
                              "  save the file again as UTF-8"),
-                           k.line);
-        SL_TRY(keep(&k, point, err));
+                           state.line);
+        SL_TRY(append_prose_char(&state, point, err));
     }
-    ret->len = k.solid;
+    ret->len = state.trimmed_len;
     sl_wipe(&point, sizeof point);
     return SL_OK;
 }

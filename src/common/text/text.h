@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Normalises text that people save, send and type. Every small file from a user (keys, credentials,
- * invitations, letters) is read through sl_text_saved(). Passphrases are normalised too, so that
- * the keyboard does not matter. Both operations work entirely in guarded memory and copy the text
- * nowhere else.
+ * invitations, letters) is read through sl_text_normalise_file(). Passphrases are normalised too,
+ * so that the keyboard does not matter. Both operations work entirely in guarded memory and copy
+ * the text nowhere else.
  */
 #pragma once
 
@@ -11,77 +11,78 @@
 #include "crypto/secret.h"
 
 /* Maximum output for a file of `bytes` bytes: UTF-16 can grow by half. */
-#define SL_TEXT_ROOM(bytes) ((size_t)(bytes) + (size_t)(bytes) / 2u)
+#define SL_TEXT_OUTPUT_MAX(bytes) ((size_t)(bytes) + (size_t)(bytes) / 2u)
 
 /* Appends the text of a saved file to *ret in UTF-8. Removes byte order marks, bidi marks and
  * trailing spaces, converts wide and non-breaking spaces to plain ones, and ends lines with LF.
  * UTF-16 is detected by its byte order mark or its zero bytes. Bytes in another encoding are copied
  * unchanged, because they may be in a comment. Input that is not text (a NUL, half a UTF-16
  * character) gives SL_E_USAGE with the line number. A buffer that must not be reallocated (guarded
- * memory) needs SL_TEXT_ROOM() of the file's size. */
-sl_rc sl_text_saved(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
+ * memory) needs SL_TEXT_OUTPUT_MAX() of the file's size. */
+sl_rc sl_text_normalise_file(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
 
-/* sl_text_kept() appends prose that is to be stored as written, in UTF-8. Lines end with LF and no
- * trailing spaces, empty lines at the start and end are dropped, and tabs and wide spaces become
- * plain spaces. Invisible characters and those that reverse the text direction are removed and
- * reported in this struct, except those that Persian needs. Invalid bytes give SL_E_USAGE with the
- * line number. */
-struct sl_text_taken {
+/* sl_text_normalise_prose() appends prose that is to be stored as written, in UTF-8. Lines end with
+ * LF and no trailing spaces, empty lines at the start and end are dropped, and tabs and wide spaces
+ * become plain spaces. Invisible characters and those that reverse the text direction are removed
+ * and reported in this struct, except those that Persian needs. Invalid bytes give SL_E_USAGE with
+ * the line number. */
+struct sl_text_removed_chars {
     unsigned long count, line; /* how many were removed; the line of the first */
     uint32_t first;
 };
-sl_rc sl_text_kept(struct sl_view file, struct sl_buf *ret, struct sl_text_taken *taken,
-                   struct sl_err *err);
+sl_rc sl_text_normalise_prose(struct sl_view file, struct sl_buf *ret,
+                              struct sl_text_removed_chars *removed, struct sl_err *err);
 
 /* Appends the file in UTF-8 with no other change, not even to white space, as signed texts require.
  * Input that is not entirely valid UTF-16 is copied unchanged. */
-sl_rc sl_text_utf8(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
+sl_rc sl_text_to_utf8(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
 
 /* Appends a message without anything that email programs and messengers add: spaces, line ends,
  * quoting marks, bidi marks, dashes and soft line breaks. UTF-16 becomes UTF-8. Bytes in another
  * encoding are skipped, because they can occur only around the wanted text. Of a saved mail,
  * it appends every part of up to SL_TEXT_PART_MAX bytes: larger ones are pictures and the like. */
 #define SL_TEXT_PART_MAX (2u << 20)
-sl_rc sl_text_letter(struct sl_view letter, struct sl_buf *ret, struct sl_err *err);
+sl_rc sl_text_strip_mail_formatting(struct sl_view message, struct sl_buf *ret, struct sl_err *err);
 
 /* Appends the armored age file in a message, without its armor. If there is none, appends the
  * message unchanged, because not every file is armored. Returns SL_E_USAGE if the file is truncated
  * or altered. */
-sl_rc sl_text_armored(struct sl_view letter, struct sl_buf *ret, struct sl_err *err);
-/* Like sl_text_armored(), for file number `index` (from 0) of several. Returns SL_E_MISSING if
- * there is no such file. */
-sl_rc sl_text_armored_at(struct sl_view letter, size_t index, struct sl_buf *ret,
-                         struct sl_err *err);
+sl_rc sl_text_extract_age_file(struct sl_view message, struct sl_buf *ret, struct sl_err *err);
+/* Like sl_text_extract_age_file(), for file number `index` (from 0) of several. Returns
+ * SL_E_MISSING if there is no such file. */
+sl_rc sl_text_extract_nth_age_file(struct sl_view message, size_t index, struct sl_buf *ret,
+                                   struct sl_err *err);
 
-/* sl_text_sealed_files() calls `each` for every age file in `file`. That may be a single age file,
- * or a saved email, mailbox or chat export with many: quoted, in HTML or JSON, or attached. For a
- * truncated or altered one, `each` receives what remains, possibly nothing, and should compare its
- * length with the expected `bytes`. Fails if `each` fails or if out of memory. */
-typedef sl_rc sl_text_sealed_file(void *who, struct sl_view bytes, struct sl_err *err);
-sl_rc sl_text_sealed_files(struct sl_view file, size_t bytes, sl_text_sealed_file *each, void *who,
-                           struct sl_err *err);
+/* sl_text_for_each_age_file() calls `visit` for every age file in `file`. That may be a single age
+ * file, or a saved email, mailbox or chat export with many: quoted, in HTML or JSON, or attached.
+ * For a truncated or altered one, `visit` receives what remains, possibly nothing, and should
+ * compare its length with the expected `bytes`. Fails if `visit` fails or if out of memory. */
+typedef sl_rc sl_text_part_fn(void *ctx, struct sl_view bytes, struct sl_err *err);
+sl_rc sl_text_for_each_age_file(struct sl_view file, size_t expected_len, sl_text_part_fn *visit,
+                                void *ctx, struct sl_err *err);
 
-/* Calls `each` for every body and attachment of a saved mail, decoded, and for the text between
+/* Calls `visit` for every body and attachment of a saved mail, decoded, and for the text between
  * them. Any other file is one part. */
-sl_rc sl_text_mail_parts(struct sl_view file, sl_text_sealed_file *each, void *who,
-                         struct sl_err *err);
+sl_rc sl_text_for_each_mail_part(struct sl_view file, sl_text_part_fn *visit, void *ctx,
+                                 struct sl_err *err);
 /* Returns whether these bytes begin like an age file without armor. */
-bool sl_text_is_age(struct sl_view file);
+bool sl_text_is_binary_age_file(struct sl_view file);
 
 /* Finds the invitation of a `safelight keep` server, as one line. SL_E_MISSING: there
  * is none. SL_E_USAGE: it is damaged. SL_E_REFUSED: there are several. The caller owns *ret. */
-sl_rc sl_keeper_invitation_find(struct sl_view file, struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_text_find_keeper_invitation(struct sl_view file, struct sl_secret **ret,
+                                     struct sl_err *err);
 
-/* sl_text_signatures() extracts up to `room` signatures (crypto/ssh_sign.h), in order, from a file
- * or an email. Truncated or altered ones are skipped. */
+/* sl_text_find_signatures() extracts up to `capacity` signatures (crypto/ssh_sign.h), in order,
+ * from a file or an email. Truncated or altered ones are skipped. */
 struct sl_ssh_signature;
-sl_rc sl_text_signatures(struct sl_view file, struct sl_ssh_signature *ret, size_t room,
-                         size_t *count, struct sl_err *err);
+sl_rc sl_text_find_signatures(struct sl_view file, struct sl_ssh_signature *ret, size_t capacity,
+                              size_t *count, struct sl_err *err);
 
 /* Appends a file name or path in Unicode NFC. A Mac may write accents decomposed, which most
  * systems treat as a different name. A name that is not UTF-8 is copied unchanged. The result has
  * at most three times as many bytes. */
-sl_rc sl_text_name(struct sl_view name, struct sl_buf *ret, struct sl_err *err);
+sl_rc sl_text_normalise_file_name(struct sl_view name, struct sl_buf *ret, struct sl_err *err);
 
 /* Bit flags for all the separators between two words of a text. */
 #define SL_GAP_SPACE 1u   /* a space or punctuation; may occur in file names */
@@ -92,36 +93,41 @@ sl_rc sl_text_name(struct sl_view name, struct sl_buf *ret, struct sl_err *err);
 #define SL_GAP_TAG   32u  /* the next word is part of the markup: <clip name= */
 #define SL_WORD_MAX  255u /* bytes; a longer word is skipped and counts as SL_GAP_END */
 
-/* sl_text_words() calls `each` for every word of any text (an edit list, XML, a letter) in UTF-8 or
- * UTF-16. `word` is normalised for comparison with file names: lower case, NFC, and with URL (%20),
- * XML (&amp;) and JSON escapes decoded. `written` keeps the original letters. `gap` describes the
- * separators before the word. A final call with an empty word marks the end. Fails if `each` fails
- * or if out of memory. */
-typedef sl_rc sl_text_word(void *who, const char *word, const char *written, unsigned gap,
-                           struct sl_err *err);
-sl_rc sl_text_words(struct sl_view file, sl_text_word *each, void *who, struct sl_err *err);
-/* Like sl_text_words() for a name, without detecting the encoding. */
-sl_rc sl_text_name_words(struct sl_view name, sl_text_word *each, void *who, struct sl_err *err);
+/* sl_text_for_each_word() calls `visit` for every word of any text (an edit list, XML, a letter) in
+ * UTF-8 or UTF-16. `word` is normalised for comparison with file names: lower case, NFC, and with
+ * URL (%20), XML (&amp;) and JSON escapes decoded. `written` keeps the original letters. `gap`
+ * describes the separators before the word. A final call with an empty word marks the end. Fails if
+ * `visit` fails or if out of memory. */
+typedef sl_rc sl_text_word_fn(void *ctx, const char *word, const char *written, unsigned gap,
+                              struct sl_err *err);
+sl_rc sl_text_for_each_word(struct sl_view file, sl_text_word_fn *visit, void *ctx,
+                            struct sl_err *err);
+/* Like sl_text_for_each_word() for a name, without detecting the encoding. */
+sl_rc sl_text_for_each_word_in_name(struct sl_view name, sl_text_word_fn *visit, void *ctx,
+                                    struct sl_err *err);
 
-/* sl_text_written() calls `each` for every form in which programs may write a word into files:
- * unchanged, or in lower, upper or title case; with composed or decomposed accents; with Persian or
- * Arabic ye and kaf; in UTF-8, and in UTF-16 of either byte order. Some forms are repeated. Input
- * that is not UTF-8 is passed unchanged. Fails if `each` fails or if out of memory. */
-typedef sl_rc sl_text_way(void *who, struct sl_view bytes, struct sl_err *err);
-sl_rc sl_text_written(struct sl_view word, sl_text_way *each, void *who, struct sl_err *err);
+/* sl_text_for_each_word_variant() calls `visit` for every form in which programs may write a word
+ * into files: unchanged, or in lower, upper or title case; with composed or decomposed accents;
+ * with Persian or Arabic ye and kaf; in UTF-8, and in UTF-16 of either byte order. Some forms are
+ * repeated. Input that is not UTF-8 is passed unchanged. Fails if `visit` fails or if out of
+ * memory. */
+typedef sl_rc sl_text_variant_fn(void *ctx, struct sl_view bytes, struct sl_err *err);
+sl_rc sl_text_for_each_word_variant(struct sl_view word, sl_text_variant_fn *visit, void *ctx,
+                                    struct sl_err *err);
 
 /* The forms that a passphrase may have had when something was encrypted with it. */
-enum sl_spelling {
-    SL_SPELLING_ONE,        /* the canonical form, used for encryption: see sl_text_passphrase() */
-    SL_SPELLING_TYPED,      /* the bytes as typed, for files from release 0.1 */
-    SL_SPELLING_DECOMPOSED, /* as a Mac sends accents: a letter, then its mark */
-    SL_SPELLINGS,
+enum sl_text_form {
+    /* the canonical form, used for encryption: see sl_text_normalise_passphrase() */
+    SL_TEXT_FORM_CANONICAL,
+    SL_TEXT_FORM_TYPED,      /* the bytes as typed, for files from release 0.1 */
+    SL_TEXT_FORM_DECOMPOSED, /* as a Mac sends accents: a letter, then its mark */
+    SL_TEXT_FORM_COUNT,
 };
-#define SL_PASSPHRASE_GROWS 3u /* no form is longer than this multiple of the typed bytes */
+#define SL_PASSPHRASE_GROWTH_MAX 3u /* no form is longer than this multiple of the typed bytes */
 
 /* Converts `typed` to the given form. The canonical form is NFC, with plain spaces and none at
  * either end, no bidi marks, and Persian characters in place of their Arabic look-alikes (ye, kaf,
  * 0 to 9). Input that is not UTF-8 is unchanged in every form. The caller owns *ret. Returns
  * SL_E_USAGE if nothing remains. */
-sl_rc sl_text_passphrase(const struct sl_secret *typed, enum sl_spelling spelling,
-                         struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_text_normalise_passphrase(const struct sl_secret *typed, enum sl_text_form form,
+                                   struct sl_secret **ret, struct sl_err *err);

@@ -12,55 +12,55 @@
 #include "text/internal.h"
 #include "text/text.h"
 
-struct splitting {
-    sl_text_word *each;
-    void *who;
+struct tokeniser {
+    sl_text_word_fn *visit;
+    void *ctx;
     struct sl_view rest;
     char word[SL_WORD_MAX + 1], written[SL_WORD_MAX + 1];
     size_t len;
     bool too_long;
     unsigned gap;  /* before the word */
-    bool tag;      /* within < and > */
+    bool in_tag;   /* within < and > */
     uint8_t quote; /* ... and within these marks; 0: outside of any */
 };
 
 /* ---- one byte after the other, without codes ---- */
 
 /* Those that XML has for what it needs itself. */
-static bool is_named(struct sl_view *rest, uint8_t *ret)
+static bool decode_named_entity(struct sl_view *rest, uint8_t *ret)
 {
     static const struct {
-        const char *code;
-        uint8_t is;
-    } codes[] = {
+        const char *entity;
+        uint8_t character;
+    } entities[] = {
         { "&amp;", '&' }, { "&lt;", '<' }, { "&gt;", '>' }, { "&quot;", '"' }, { "&apos;", '\'' },
     };
 
-    for (size_t i = 0; i < sizeof codes / sizeof *codes; i++) {
-        size_t len = strlen(codes[i].code);
-        if (rest->len < len || memcmp(rest->at, codes[i].code, len) != 0)
+    for (size_t i = 0; i < sizeof entities / sizeof *entities; i++) {
+        size_t len = strlen(entities[i].entity);
+        if (rest->len < len || memcmp(rest->at, entities[i].entity, len) != 0)
             continue;
         *rest = (struct sl_view){ rest->at + len, rest->len - len };
-        *ret = codes[i].is;
+        *ret = entities[i].character;
         return true;
     }
     return false;
 }
 
 /* One "\u00e9" at `offset`; 0 if there is none. */
-static uint32_t json_unit(struct sl_view text, size_t offset)
+static uint32_t parse_json_utf16_unit(struct sl_view text, size_t offset)
 {
     uint8_t unit[2];
 
     if (text.len < offset + 6 || memcmp(text.at + offset, "\\u", 2) != 0 ||
-        !sl_hex_read_any((struct sl_view){ text.at + offset + 2, 4 }, unit, 2))
+        !sl_hex_decode_any_case((struct sl_view){ text.at + offset + 2, 4 }, unit, 2))
         return 0;
     return (uint32_t)unit[0] << 8 | unit[1];
 }
 
-static size_t json_escape(struct sl_view text, uint32_t *ret)
+static size_t decode_json_escape(struct sl_view text, uint32_t *ret)
 {
-    const uint32_t first = json_unit(text, 0), second = json_unit(text, 6);
+    const uint32_t first = parse_json_utf16_unit(text, 0), second = parse_json_utf16_unit(text, 6);
     const bool pair = first >= 0xd800 && first < 0xdc00 && second >= 0xdc00 && second < 0xe000;
 
     *ret = pair ? 0x10000 + ((first - 0xd800) << 10) + (second - 0xdc00) : first;
@@ -68,7 +68,7 @@ static size_t json_escape(struct sl_view text, uint32_t *ret)
 }
 
 /* "&#233;" or "&#xE9;" */
-static size_t xml_escape(struct sl_view text, uint32_t *ret)
+static size_t decode_numeric_entity(struct sl_view text, uint32_t *ret)
 {
     if (text.len < 4 || text.at[1] != '#')
         return 0;
@@ -77,7 +77,7 @@ static size_t xml_escape(struct sl_view text, uint32_t *ret)
     for (size_t i = base == 16 ? 3 : 2; i < text.len && i < sizeof "&#x10FFFF"; i++) {
         const uint8_t pair[2] = { '0', text.at[i] };
         uint8_t digit = 0;
-        if (!sl_hex_read_any((struct sl_view){ pair, 2 }, &digit, 1) || digit >= base)
+        if (!sl_hex_decode_any_case((struct sl_view){ pair, 2 }, &digit, 1) || digit >= base)
             return text.at[i] == ';' ? i + 1 : 0;
         *ret = *ret * base + digit;
     }
@@ -85,7 +85,7 @@ static size_t xml_escape(struct sl_view text, uint32_t *ret)
 }
 
 /* Decodes an escaped character to UTF-8, and returns its length; 0 if there is none. */
-static size_t next_escape(struct sl_view *rest, uint8_t ret[4])
+static size_t decode_unicode_escape(struct sl_view *rest, uint8_t ret[4])
 {
     uint32_t point = 0;
     size_t len = 0;
@@ -94,9 +94,9 @@ static size_t next_escape(struct sl_view *rest, uint8_t ret[4])
         point = '\\';
         len = 2;
     } else if (*rest->at == '\\') {
-        len = json_escape(*rest, &point);
+        len = decode_json_escape(*rest, &point);
     } else if (*rest->at == '&') {
-        len = xml_escape(*rest, &point);
+        len = decode_numeric_entity(*rest, &point);
     }
     if (len == 0 || point < ' ' || !utf8proc_codepoint_valid((utf8proc_int32_t)point))
         return 0;
@@ -105,162 +105,165 @@ static size_t next_escape(struct sl_view *rest, uint8_t ret[4])
 }
 
 /* "%04d" stands for a frame number, not for a control character and a "d". */
-static bool is_frame_pattern(struct sl_view text)
+static bool is_frame_number_format(struct sl_view text)
 {
     return text.len > 3 && text.at[1] == '0' && text.at[2] >= '1' && text.at[2] <= '9' &&
            text.at[3] == 'd';
 }
 
 /* The next one. True: it stood there as a code, and ends no value. */
-static bool next_byte(struct sl_view *rest, uint8_t *ret)
+static bool next_unescaped_byte(struct sl_view *rest, uint8_t *ret)
 {
     const uint8_t *at = rest->at;
 
-    if (*at == '&' && is_named(rest, ret))
+    if (*at == '&' && decode_named_entity(rest, ret))
         return true;
-    bool coded = *at == '%' && rest->len > 2 && !is_frame_pattern(*rest) &&
-                 sl_hex_read_any((struct sl_view){ at + 1, 2 }, ret, 1);
-    size_t len = coded ? 3 : 1;
-    *ret = coded ? *ret : *at;
+    bool was_escaped = *at == '%' && rest->len > 2 && !is_frame_number_format(*rest) &&
+                       sl_hex_decode_any_case((struct sl_view){ at + 1, 2 }, ret, 1);
+    size_t len = was_escaped ? 3 : 1;
+    *ret = was_escaped ? *ret : *at;
     *rest = (struct sl_view){ at + len, rest->len - len };
-    return coded;
+    return was_escaped;
 }
 
 /* ---- words ---- */
 
 /* 0: a word goes on with it. */
-static unsigned gap_of(uint8_t b, bool coded)
+static unsigned classify_separator(uint8_t byte, bool was_escaped)
 {
-    if (b == '/' || b == '\\')
+    if (byte == '/' || byte == '\\')
         return SL_GAP_PATH;
-    if (b == '\n' || b == '\r')
-        return coded ? SL_GAP_SPACE : SL_GAP_LINE | SL_GAP_END;
-    if (b == '"' || b == '<' || b == '>' || b == '\t' || b == 0)
-        return coded ? SL_GAP_SPACE : SL_GAP_END;
-    if (b == ':')
+    if (byte == '\n' || byte == '\r')
+        return was_escaped ? SL_GAP_SPACE : SL_GAP_LINE | SL_GAP_END;
+    if (byte == '"' || byte == '<' || byte == '>' || byte == '\t' || byte == 0)
+        return was_escaped ? SL_GAP_SPACE : SL_GAP_END;
+    if (byte == ':')
         return SL_GAP_COLON;
-    return b <= ' ' || b == 0x7f || strchr("'(),;=?*[]{}|&", b) != NULL ? SL_GAP_SPACE : 0;
+    return byte <= ' ' || byte == 0x7f || strchr("'(),;=?*[]{}|&", byte) != NULL ? SL_GAP_SPACE : 0;
 }
 
-static void follow_tag(struct splitting *s, uint8_t b)
+static void track_xml_tag(struct tokeniser *state, uint8_t byte)
 {
-    if (b == '<') {
-        s->tag = true;
-        s->quote = 0;
-    } else if (s->quote == 0 && b == '>') {
-        s->tag = false;
-    } else if (s->tag && (b == '"' || b == '\'')) {
-        s->quote = s->quote == 0 ? b : s->quote == b ? 0 : s->quote;
+    if (byte == '<') {
+        state->in_tag = true;
+        state->quote = 0;
+    } else if (state->quote == 0 && byte == '>') {
+        state->in_tag = false;
+    } else if (state->in_tag && (byte == '"' || byte == '\'')) {
+        state->quote = state->quote == 0 ? byte : state->quote == byte ? 0 : state->quote;
     }
 }
 
 /* Small letters; what is no UTF-8 keeps its bytes. */
-static sl_rc fold(struct splitting *s, struct sl_err *err)
+static sl_rc case_fold_word(struct tokeniser *state, struct sl_err *err)
 {
     utf8proc_uint8_t *folded = NULL;
-    bool plain = true;
+    bool is_ascii = true;
 
-    for (size_t i = 0; i < s->len; i++) {
-        plain &= (uint8_t)s->word[i] < 0x80;
-        if (s->word[i] >= 'A' && s->word[i] <= 'Z')
-            s->word[i] = (char)(s->word[i] - 'A' + 'a');
+    for (size_t i = 0; i < state->len; i++) {
+        is_ascii &= (uint8_t)state->word[i] < 0x80;
+        if (state->word[i] >= 'A' && state->word[i] <= 'Z')
+            state->word[i] = (char)(state->word[i] - 'A' + 'a');
     }
-    if (plain)
+    if (is_ascii)
         return SL_OK;
     utf8proc_ssize_t len =
-        utf8proc_map((const utf8proc_uint8_t *)s->word, (utf8proc_ssize_t)s->len, &folded,
+        utf8proc_map((const utf8proc_uint8_t *)state->word, (utf8proc_ssize_t)state->len, &folded,
                      UTF8PROC_STABLE | UTF8PROC_COMPOSE | UTF8PROC_CASEFOLD | UTF8PROC_IGNORE);
     if (len == UTF8PROC_ERROR_NOMEM)
         return sl_fail_memory(err);
     if (len >= 0 && (size_t)len <= SL_WORD_MAX) { /* 0: a mark that nobody sees */
-        memcpy(s->word, folded, (size_t)len);
-        s->len = (size_t)len;
+        memcpy(state->word, folded, (size_t)len);
+        state->len = (size_t)len;
     }
     free(folded);
     return SL_OK;
 }
 
-static sl_rc end_word(struct splitting *s, struct sl_err *err)
+static sl_rc finish_word(struct tokeniser *state, struct sl_err *err)
 {
-    if (s->too_long)
-        s->gap |= SL_GAP_END;
-    if (s->len > 0 && !s->too_long) {
-        memcpy(s->written, s->word, s->len);
-        s->written[s->len] = '\0';
-        SL_TRY(fold(s, err));
+    if (state->too_long)
+        state->gap |= SL_GAP_END;
+    if (state->len > 0 && !state->too_long) {
+        memcpy(state->written, state->word, state->len);
+        state->written[state->len] = '\0';
+        SL_TRY(case_fold_word(state, err));
     }
-    if (s->len > 0 && !s->too_long) {
-        s->word[s->len] = '\0';
-        SL_TRY(s->each(s->who, s->word, s->written, s->gap, err));
-        s->gap = 0;
+    if (state->len > 0 && !state->too_long) {
+        state->word[state->len] = '\0';
+        SL_TRY(state->visit(state->ctx, state->word, state->written, state->gap, err));
+        state->gap = 0;
     }
-    s->len = 0;
-    s->too_long = false;
+    state->len = 0;
+    state->too_long = false;
     return SL_OK;
 }
 
 /* Removes a no-break or wide space from the end of the word. Its bytes may have been escaped one
  * by one, so it is known only when the last one has arrived. */
-static bool drop_wide_space(struct splitting *s)
+static bool drop_wide_space(struct tokeniser *state)
 {
-    for (size_t bytes = 2, len = 0; bytes <= 3 && bytes <= s->len; bytes++) {
-        const struct sl_view end = { (const uint8_t *)s->word + s->len - bytes, bytes };
-        if (text_is_blank(sl_utf8_point(end, &len)) && len == bytes) {
-            s->len -= bytes;
+    for (size_t bytes = 2, len = 0; bytes <= 3 && bytes <= state->len; bytes++) {
+        const struct sl_view end = { (const uint8_t *)state->word + state->len - bytes, bytes };
+        if (text_is_space(sl_utf8_decode_char(end, &len)) && len == bytes) {
+            state->len -= bytes;
             return true;
         }
     }
     return false;
 }
 
-static sl_rc take_byte(struct splitting *s, uint8_t b, bool coded, struct sl_err *err)
+static sl_rc tokenise_byte(struct tokeniser *state, uint8_t byte, bool was_escaped,
+                           struct sl_err *err)
 {
-    unsigned gap = gap_of(b, coded);
+    unsigned gap = classify_separator(byte, was_escaped);
 
     if (gap == 0) {
-        if (s->len == 0 && s->tag && s->quote == 0)
-            s->gap |= SL_GAP_TAG;
-        s->too_long |= s->len == SL_WORD_MAX;
-        if (!s->too_long)
-            s->word[s->len++] = (char)b;
-        if (b < 0x80 || !drop_wide_space(s))
+        if (state->len == 0 && state->in_tag && state->quote == 0)
+            state->gap |= SL_GAP_TAG;
+        state->too_long |= state->len == SL_WORD_MAX;
+        if (!state->too_long)
+            state->word[state->len++] = (char)byte;
+        if (byte < 0x80 || !drop_wide_space(state))
             return SL_OK;
         gap = SL_GAP_SPACE;
     }
-    SL_TRY(end_word(s, err));
-    s->gap |= gap;
-    if (!coded)
-        follow_tag(s, b);
+    SL_TRY(finish_word(state, err));
+    state->gap |= gap;
+    if (!was_escaped)
+        track_xml_tag(state, byte);
     return SL_OK;
 }
 
-static sl_rc split(struct splitting *s, struct sl_err *err)
+static sl_rc split_into_words(struct tokeniser *state, struct sl_err *err)
 {
-    s->gap = SL_GAP_LINE | SL_GAP_END;
-    while (s->rest.len > 0) {
+    state->gap = SL_GAP_LINE | SL_GAP_END;
+    while (state->rest.len > 0) {
         uint8_t bytes[4];
-        const size_t escaped = next_escape(&s->rest, bytes);
-        const bool coded = escaped > 0 || next_byte(&s->rest, bytes);
-        for (size_t i = 0; i == 0 || i < escaped; i++)
-            SL_TRY(take_byte(s, bytes[i], coded, err));
+        const size_t escape_len = decode_unicode_escape(&state->rest, bytes);
+        const bool was_escaped = escape_len > 0 || next_unescaped_byte(&state->rest, bytes);
+        for (size_t i = 0; i == 0 || i < escape_len; i++)
+            SL_TRY(tokenise_byte(state, bytes[i], was_escaped, err));
     }
-    SL_TRY(end_word(s, err));
-    return s->each(s->who, "", "", s->gap | SL_GAP_LINE | SL_GAP_END, err);
+    SL_TRY(finish_word(state, err));
+    return state->visit(state->ctx, "", "", state->gap | SL_GAP_LINE | SL_GAP_END, err);
 }
 
-sl_rc sl_text_name_words(struct sl_view name, sl_text_word *each, void *who, struct sl_err *err)
+sl_rc sl_text_for_each_word_in_name(struct sl_view name, sl_text_word_fn *visit, void *ctx,
+                                    struct sl_err *err)
 {
-    struct splitting s = { .each = each, .who = who, .rest = name };
+    struct tokeniser state = { .visit = visit, .ctx = ctx, .rest = name };
 
-    return split(&s, err);
+    return split_into_words(&state, err);
 }
 
-sl_rc sl_text_words(struct sl_view file, sl_text_word *each, void *who, struct sl_err *err)
+sl_rc sl_text_for_each_word(struct sl_view file, sl_text_word_fn *visit, void *ctx,
+                            struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) utf8 = sl_buf_upto(SL_TEXT_ROOM(file.len));
+    SL_AUTO_CLEAR(buf) utf8 = sl_buf_upto(SL_TEXT_OUTPUT_MAX(file.len));
 
-    if (text_points_over(file).how == TEXT_UTF8)
-        return sl_text_name_words(file, each, who, err);
-    SL_TRY(sl_text_utf8(file, &utf8, err));
-    return sl_text_name_words(sl_buf_view(&utf8), each, who, err);
+    if (text_start_decoder(file).encoding == TEXT_UTF8)
+        return sl_text_for_each_word_in_name(file, visit, ctx, err);
+    SL_TRY(sl_text_to_utf8(file, &utf8, err));
+    return sl_text_for_each_word_in_name(sl_buf_view(&utf8), visit, ctx, err);
 }

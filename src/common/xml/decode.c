@@ -14,74 +14,74 @@
 #include "xml/xml.h"
 
 struct sl_xml_decoder {
-    xmlCharEncodingHandlerPtr from;
+    xmlCharEncodingHandlerPtr converter;
     xmlBufferPtr raw, text;
 };
 
 void sl_xml_preload_encoding(const char *name)
 {
-    static xmlCharEncodingHandlerPtr kept;
+    static xmlCharEncodingHandlerPtr converter;
 
-    if (kept == NULL && name[0] != '\0')
-        kept = xmlFindCharEncodingHandler(name);
+    if (converter == NULL && name[0] != '\0')
+        converter = xmlFindCharEncodingHandler(name);
 }
 
-static xmlCharEncoding encoding_shown(struct sl_view head)
+static xmlCharEncoding detect_encoding(struct sl_view header)
 {
-    return head.len < 4 ? XML_CHAR_ENCODING_NONE : xmlDetectCharEncoding(head.at, 4);
+    return header.len < 4 ? XML_CHAR_ENCODING_NONE : xmlDetectCharEncoding(header.at, 4);
 }
 
-static bool is_wide(xmlCharEncoding e)
+static bool is_utf16(xmlCharEncoding e)
 {
     return e == XML_CHAR_ENCODING_UTF16LE || e == XML_CHAR_ENCODING_UTF16BE;
 }
 
 /* A document of this one's declaration and nothing else, read by libxml2. NULL where it has none:
  * nothing else of a stranger's gets there. */
-static xmlDocPtr declaration_of(struct sl_view head)
+static xmlDocPtr parse_declaration(struct sl_view header)
 {
-    static const char begins[] = "<?xml", root[] = "<a/>";
-    char text[SL_XML_HEAD_BYTES + sizeof root];
-    size_t look = head.len < SL_XML_HEAD_BYTES ? head.len : SL_XML_HEAD_BYTES;
+    static const char prefix[] = "<?xml", root[] = "<a/>";
+    char text[SL_XML_HEADER_BYTES + sizeof root];
+    size_t scan_len = header.len < SL_XML_HEADER_BYTES ? header.len : SL_XML_HEADER_BYTES;
     const uint8_t *end = NULL;
 
-    if (look >= sizeof begins && memcmp(head.at, begins, sizeof begins - 1) == 0)
-        end = memmem(head.at, look, "?>", 2);
+    if (scan_len >= sizeof prefix && memcmp(header.at, prefix, sizeof prefix - 1) == 0)
+        end = memmem(header.at, scan_len, "?>", 2);
     if (end == NULL)
         return NULL;
-    size_t len = (size_t)(end - head.at) + 2;
-    memcpy(text, head.at, len);
+    size_t len = (size_t)(end - header.at) + 2;
+    memcpy(text, header.at, len);
     memcpy(text + len, root, sizeof root);
     return xmlReadMemory(text, (int)(len + sizeof root - 1), NULL, NULL,
                          XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
 }
 
-bool sl_xml_is_encoded(struct sl_view head)
+bool sl_xml_needs_decoding(struct sl_view header)
 {
-    if (is_wide(encoding_shown(head)))
+    if (is_utf16(detect_encoding(header)))
         return true;
-    xmlDocPtr doc = declaration_of(head);
-    bool other = doc != NULL && doc->encoding != NULL &&
-                 strcasecmp((const char *)doc->encoding, "utf-8") != 0;
+    xmlDocPtr doc = parse_declaration(header);
+    bool is_other_encoding = doc != NULL && doc->encoding != NULL &&
+                             strcasecmp((const char *)doc->encoding, "utf-8") != 0;
     xmlFreeDoc(doc);
-    return other;
+    return is_other_encoding;
 }
 
-static xmlCharEncodingHandlerPtr handler_of(struct sl_view head)
+static xmlCharEncodingHandlerPtr find_converter(struct sl_view header)
 {
-    xmlCharEncoding shown = encoding_shown(head);
+    xmlCharEncoding detected = detect_encoding(header);
     xmlCharEncodingHandlerPtr ret = NULL;
 
-    if (is_wide(shown))
-        return xmlGetCharEncodingHandler(shown);
-    xmlDocPtr doc = declaration_of(head);
+    if (is_utf16(detected))
+        return xmlGetCharEncodingHandler(detected);
+    xmlDocPtr doc = parse_declaration(header);
     if (doc != NULL && doc->encoding != NULL)
         ret = xmlFindCharEncodingHandler((const char *)doc->encoding);
     xmlFreeDoc(doc);
     return ret;
 }
 
-sl_rc sl_xml_decoder_new(struct sl_view head, struct sl_xml_decoder **ret, struct sl_err *err)
+sl_rc sl_xml_decoder_new(struct sl_view header, struct sl_xml_decoder **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(xml_decoder) *d = calloc(1, sizeof *d);
 
@@ -91,8 +91,8 @@ sl_rc sl_xml_decoder_new(struct sl_view head, struct sl_xml_decoder **ret, struc
     }
     if (d == NULL || d->raw == NULL || d->text == NULL)
         return sl_fail_memory(err);
-    d->from = handler_of(head);
-    if (d->from == NULL)
+    d->converter = find_converter(header);
+    if (d->converter == NULL)
         return sl_fail(err, SL_E_BROKEN,
                        _("the XML is not UTF-8, and does not declare another supported encoding"));
     *ret = SL_TAKE(d);
@@ -105,8 +105,8 @@ void sl_xml_decoder_free(struct sl_xml_decoder *d)
         return;
     xmlBufferFree(d->raw);
     xmlBufferFree(d->text);
-    if (d->from != NULL)
-        (void)xmlCharEncCloseFunc(d->from);
+    if (d->converter != NULL)
+        (void)xmlCharEncCloseFunc(d->converter);
     free(d);
 }
 
@@ -120,13 +120,13 @@ sl_rc sl_xml_decoder_put(struct sl_xml_decoder *d, struct sl_view in, struct sl_
 sl_rc sl_xml_decoder_next(struct sl_xml_decoder *d, struct sl_view *ret, struct sl_err *err)
 {
     xmlBufferEmpty(d->text);
-    if (xmlCharEncInFunc(d->from, d->text, d->raw) < 0)
+    if (xmlCharEncInFunc(d->converter, d->text, d->raw) < 0)
         return sl_fail(err, SL_E_BROKEN, _("the XML is not in the encoding that it declares"));
     *ret = (struct sl_view){ xmlBufferContent(d->text), (size_t)xmlBufferLength(d->text) };
     return SL_OK;
 }
 
-bool sl_xml_decoder_done(const struct sl_xml_decoder *d)
+bool sl_xml_decoder_is_done(const struct sl_xml_decoder *d)
 {
     return xmlBufferLength(d->raw) == 0;
 }

@@ -11,10 +11,10 @@
  * converters from files, which it cannot do in the sandbox. An unknown name has no effect. */
 void sl_xml_preload_encoding(const char *name);
 
-/* A decoder for the document that begins with `head`, which must include its XML declaration. The
+/* A decoder for the document that begins with `header`, which must include its XML declaration. The
  * caller owns *ret. Creation returns SL_E_BROKEN if the encoding is undeclared or unsupported. */
 struct sl_xml_decoder;
-sl_rc sl_xml_decoder_new(struct sl_view head, struct sl_xml_decoder **ret, struct sl_err *err);
+sl_rc sl_xml_decoder_new(struct sl_view header, struct sl_xml_decoder **ret, struct sl_err *err);
 void sl_xml_decoder_free(struct sl_xml_decoder *d);
 SL_OWNED(xml_decoder)
 
@@ -24,4 +24,4 @@ sl_rc sl_xml_decoder_put(struct sl_xml_decoder *d, struct sl_view in, struct sl_
  * the next call. Returns SL_E_BROKEN for bytes that are invalid in the encoding. */
 sl_rc sl_xml_decoder_next(struct sl_xml_decoder *d, struct sl_view *ret, struct sl_err *err);
 /* Returns whether the input ended with a complete character. */
-bool sl_xml_decoder_done(const struct sl_xml_decoder *d);
+bool sl_xml_decoder_is_done(const struct sl_xml_decoder *d);

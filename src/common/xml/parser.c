@@ -23,14 +23,14 @@ sl_rc sl_xml_parser_status(const struct sl_xml_parser *p, struct sl_err *err)
     return p->failure.rc;
 }
 
-bool sl_xml_is_program_failure(const struct sl_err *err)
+bool sl_xml_is_helper_failure(const struct sl_err *err)
 {
     return strcmp(err->kind, "no-helper") == 0 || strcmp(err->kind, "no-sandbox") == 0 ||
            strcmp(err->kind, "helper-failed") == 0;
 }
 
-static sl_rc call(struct sl_xml_parser *p, struct sl_xml_request request, struct sl_view xml,
-                  struct sl_view *reply, struct sl_err *err)
+static sl_rc call_parser(struct sl_xml_parser *p, struct sl_xml_request request, struct sl_view xml,
+                         struct sl_view *reply, struct sl_err *err)
 {
     SL_TRY(sl_xml_parser_status(p, err));
     request.length = (uint32_t)xml.len;
@@ -41,18 +41,18 @@ static sl_rc call(struct sl_xml_parser *p, struct sl_xml_request request, struct
     return sl_xml_parser_status(p, err);
 }
 
-sl_rc sl_xml_parser_is_encoded(struct sl_xml_parser *p, struct sl_view head, bool *ret,
-                               struct sl_err *err)
+sl_rc sl_xml_parser_needs_decoding(struct sl_xml_parser *p, struct sl_view header, bool *ret,
+                                   struct sl_err *err)
 {
     const struct sl_xml_request request = { .operation = SL_XML_DETECT, .first = true };
     struct sl_view reply = { 0 };
 
-    head.len = head.len < SL_XML_HEAD_BYTES ? head.len : SL_XML_HEAD_BYTES;
-    SL_TRY(call(p, request, head, &reply, err));
+    header.len = header.len < SL_XML_HEADER_BYTES ? header.len : SL_XML_HEADER_BYTES;
+    SL_TRY(call_parser(p, request, header, &reply, err));
     if (reply.len == 1 && reply.at[0] <= 1)
         *ret = reply.at[0] == 1;
     else
-        (void)sl_xml_fail_program(&p->failure);
+        (void)sl_xml_fail_helper(&p->failure);
     return sl_xml_parser_status(p, err);
 }
 
@@ -61,8 +61,8 @@ void sl_xml_document_clear(struct sl_xml_document *d)
     sl_buf_clear(&d->names);
 }
 
-static sl_rc parse(struct sl_xml_document *d, uint8_t operation, struct sl_view xml,
-                   struct sl_err *err)
+static sl_rc parse_piece(struct sl_xml_document *d, uint8_t operation, struct sl_view xml,
+                         struct sl_err *err)
 {
     const struct sl_xml_request request = { .bytes_max = d->bytes_max,
                                             .operation = operation,
@@ -72,8 +72,8 @@ static sl_rc parse(struct sl_xml_document *d, uint8_t operation, struct sl_view 
     struct sl_view reply = { 0 };
 
     d->sent += xml.len;
-    SL_TRY(call(d->parser, request, xml, &reply, err));
-    return sl_xml_reply_deliver(d, reply, operation == SL_XML_FINISH, err);
+    SL_TRY(call_parser(d->parser, request, xml, &reply, err));
+    return sl_xml_dispatch_reply(d, reply, operation == SL_XML_FINISH, err);
 }
 
 sl_rc sl_xml_document_put(struct sl_xml_document *d, struct sl_view in, struct sl_err *err)
@@ -83,7 +83,7 @@ sl_rc sl_xml_document_put(struct sl_xml_document *d, struct sl_view in, struct s
         /* libxml2 would search an unfinished tag again with every piece. */
         while (d->project && !d->encoded && step < in.len && step < INT32_MAX && in.at[step] != '<')
             step++;
-        SL_TRY(parse(d, SL_XML_PUT, (struct sl_view){ in.at, step }, err));
+        SL_TRY(parse_piece(d, SL_XML_PUT, (struct sl_view){ in.at, step }, err));
         in.at += step;
         in.len -= step;
     }
@@ -92,5 +92,5 @@ sl_rc sl_xml_document_put(struct sl_xml_document *d, struct sl_view in, struct s
 
 sl_rc sl_xml_document_end(struct sl_xml_document *d, struct sl_err *err)
 {
-    return parse(d, SL_XML_FINISH, sl_view_of(""), err);
+    return parse_piece(d, SL_XML_FINISH, sl_view_of(""), err);
 }

@@ -11,8 +11,8 @@
 /* Parses one document at a time. Use one for each card or cut, so that a hostile file cannot affect
  * another one's result. The program is started at the first document. */
 struct sl_xml_parser {
-    sl_rc (*check_cancel)(void *who, struct sl_err *err); /* called while waiting; may be NULL */
-    void *who;
+    sl_rc (*check_cancel)(void *ctx, struct sl_err *err); /* called while waiting; may be NULL */
+    void *ctx;
     /* The other members start as zeros. */
     struct sl_xml_transport *transport;
     struct sl_err failure;
@@ -22,10 +22,10 @@ void sl_xml_parser_clear(struct sl_xml_parser *p);
  * document, and all later calls fail too. Call this before tolerating a document's error. */
 sl_rc sl_xml_parser_status(const struct sl_xml_parser *p, struct sl_err *err);
 /* Returns whether an error says that the program is missing, unusable or has stopped working. */
-bool sl_xml_is_program_failure(const struct sl_err *err);
-/* See sl_xml_is_encoded(). */
-sl_rc sl_xml_parser_is_encoded(struct sl_xml_parser *p, struct sl_view head, bool *ret,
-                               struct sl_err *err);
+bool sl_xml_is_helper_failure(const struct sl_err *err);
+/* See sl_xml_needs_decoding(). */
+sl_rc sl_xml_parser_needs_decoding(struct sl_xml_parser *p, struct sl_view header, bool *ret,
+                                   struct sl_err *err);
 
 /* Like struct sl_xml_reader, except that only the root's start has its namespace, and that names
  * and attribute values are truncated to SL_XML_TAG_MAX bytes.
@@ -34,16 +34,16 @@ sl_rc sl_xml_parser_is_encoded(struct sl_xml_parser *p, struct sl_view head, boo
  * of xml.h. All strings are UTF-8, without control characters other than white space. */
 struct sl_xml_document {
     struct sl_xml_parser *parser;
-    struct sl_xml_ears callbacks;
+    struct sl_xml_callbacks callbacks;
     uint64_t bytes_max;
-    bool encoded; /* see sl_xml_reader_decode() */
+    bool encoded; /* see sl_xml_reader_enable_decoding() */
     bool project; /* see sl_xml_reader_accept_project() */
     /* The other members start as zeros. */
     uint64_t sent, received; /* bytes of XML, and of events */
     bool has_root;
     unsigned depth;
     struct sl_buf names; /* of the open elements, each with a NUL */
-    size_t name_at[SL_XML_PROJECT_DEPTH_MAX];
+    size_t name_offsets[SL_XML_PROJECT_DEPTH_MAX];
 };
 void sl_xml_document_clear(struct sl_xml_document *d);
 /* These return SL_E_BROKEN for bad XML, or the failure of a callback or of the parser. After a

@@ -41,17 +41,17 @@ enum sl_xml_event {
 /* ---- the side with the keys (replies.c) ---- */
 
 /* Checks each event, and passes it to the callbacks. `last`: it answers SL_XML_FINISH. */
-sl_rc sl_xml_reply_deliver(struct sl_xml_document *d, struct sl_view reply, bool last,
-                           struct sl_err *err);
+sl_rc sl_xml_dispatch_reply(struct sl_xml_document *d, struct sl_view reply, bool last,
+                            struct sl_err *err);
 /* Reports that the program ended, hung or broke the protocol. */
-sl_rc sl_xml_fail_program(struct sl_err *err);
+sl_rc sl_xml_fail_helper(struct sl_err *err);
 
 /* ---- the side with libxml2 (server.c) ---- */
 
 struct sl_xml_server { /* starts as zeros */
     struct sl_xml_reader *reader;
     struct sl_buf reply;
-    size_t complete; /* bytes of `reply` that are whole events */
+    size_t complete_bytes; /* bytes of `reply` that are whole events */
 };
 void sl_xml_server_clear(struct sl_xml_server *s);
 /* Returns the reply, which is valid until the next call. */

@@ -19,26 +19,26 @@
 #include "xml/decode.h"
 
 /* What libxml2 says goes to a person or a log; the excerpt it quotes is not trusted. */
-#define PLAIN_ROOM 256u
+#define ERROR_TEXT_BYTES 256u
 
 struct sl_xml_reader {
     xmlParserCtxtPtr parser;
-    struct sl_xml_ears ears;
-    bool decodes;
-    bool project;    /* see sl_xml_reader_accept_project() */
-    uint8_t closing; /* in a project's tag: '>', or the quotation mark that ends the value */
-    struct sl_xml_decoder *decoder; /* once the first bytes are there, where it decodes */
-    struct sl_err *err;             /* of the call at hand */
-    uint64_t bytes, bytes_max;      /* come so far, and as many as may */
-    size_t since_tag, equals;       /* bytes, and '=' among them, since the last '<' */
-    sl_rc rc;                       /* the first failure; nothing is told after it */
+    struct sl_xml_callbacks callbacks;
+    bool needs_decoding;
+    bool project;         /* see sl_xml_reader_accept_project() */
+    uint8_t closing_char; /* in a project's tag: '>', or the quotation mark that ends the value */
+    struct sl_xml_decoder *decoder;       /* once the first bytes are there, where it decodes */
+    struct sl_err *err;                   /* of the call at hand */
+    uint64_t bytes, bytes_max;            /* come so far, and as many as may */
+    size_t bytes_since_tag, equals_signs; /* bytes, and '=' among them, since the last '<' */
+    sl_rc rc;                             /* the first failure; nothing is told after it */
     unsigned depth;
-    unsigned spaces; /* namespaces declared by the elements that are open */
-    unsigned spaces_of[SL_XML_PROJECT_DEPTH_MAX]; /* ... by each */
-    size_t text_at[SL_XML_PROJECT_DEPTH_MAX];     /* where each one's text begins in `text` */
+    unsigned namespace_count; /* namespaces declared by the elements that are open */
+    unsigned namespaces_at_depth[SL_XML_PROJECT_DEPTH_MAX]; /* ... by each */
+    size_t text_offsets[SL_XML_PROJECT_DEPTH_MAX]; /* where each one's text begins in `text` */
     struct sl_buf text; /* of all open elements; an inner one's goes before the outer's goes on */
     struct sl_xml_attributes attributes;
-    char why[PLAIN_ROOM];
+    char first_error[ERROR_TEXT_BYTES];
 };
 
 /* What libxml2 hands to those who hear of errors: theirs to read only since 2.12. */
@@ -49,24 +49,24 @@ typedef xmlErrorPtr error_ptr;
 #endif
 
 /* What it says while it decodes reaches no parser, and would be printed. */
-static void hush(void *who, error_ptr e)
+static void ignore_error(void *ctx, error_ptr e)
 {
-    (void)who, (void)e;
+    (void)ctx, (void)e;
 }
 
 /* libxml2 is set up before the first thread could ask for it. */
-__attribute__((constructor)) static void set_up(void)
+__attribute__((constructor)) static void init_libxml2(void)
 {
     xmlInitParser();
-    xmlSetStructuredErrorFunc(NULL, hush);
+    xmlSetStructuredErrorFunc(NULL, ignore_error);
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored                                                                     \
     "-Wdeprecated-declarations" /* of 2.12: nothing else hushes threads */
-    xmlThrDefSetStructuredErrorFunc(NULL, hush);
+    xmlThrDefSetStructuredErrorFunc(NULL, ignore_error);
 #pragma GCC diagnostic pop
 }
 
-static void stop(struct sl_xml_reader *r, sl_rc rc)
+static void stop_parsing(struct sl_xml_reader *r, sl_rc rc)
 {
     if (r->rc == SL_OK)
         r->rc = rc;
@@ -74,32 +74,34 @@ static void stop(struct sl_xml_reader *r, sl_rc rc)
 }
 
 /* libxml2 reports a DOCTYPE when it has reached the '[' or '>' after the name and identifiers. */
-static bool declares_nothing(const struct sl_xml_reader *r)
+static bool is_doctype_empty(const struct sl_xml_reader *r)
 {
     const char *next = (const char *)r->parser->input->cur;
 
     return next[0] == '>' || (next[0] == '[' && next[1 + strspn(next + 1, " \t\r\n")] == ']');
 }
 
-static void doctype(void *who, const xmlChar *name, const xmlChar *public_id, const xmlChar *system)
+static void on_doctype(void *ctx, const xmlChar *name, const xmlChar *public_id,
+                       const xmlChar *system_id)
 {
-    struct sl_xml_reader *r = who;
+    struct sl_xml_reader *r = ctx;
 
-    (void)name, (void)public_id, (void)system;
-    if (r->rc == SL_OK && !(r->project && declares_nothing(r)))
-        stop(r, sl_fail(r->err, SL_E_BROKEN,
-                        _("an XML file with a DOCTYPE declaration is not accepted, for security")));
+    (void)name, (void)public_id, (void)system_id;
+    if (r->rc == SL_OK && !(r->project && is_doctype_empty(r)))
+        stop_parsing(
+            r, sl_fail(r->err, SL_E_BROKEN,
+                       _("an XML file with a DOCTYPE declaration is not accepted, for security")));
 }
 
-static const char *words(const xmlChar *text)
+static const char *string_or_empty(const xmlChar *text)
 {
     return text != NULL ? (const char *)text : "";
 }
 
 /* White space between the children of one element is no text of its, however many there are. */
-static void drop_blanks(struct sl_xml_reader *r)
+static void drop_blank_text(struct sl_xml_reader *r)
 {
-    size_t from = r->depth > 0 ? r->text_at[r->depth - 1] : 0;
+    size_t from = r->depth > 0 ? r->text_offsets[r->depth - 1] : 0;
 
     for (size_t i = from; i < r->text.len; i++) {
         if (!sl_xml_is_space(r->text.at[i]))
@@ -108,111 +110,116 @@ static void drop_blanks(struct sl_xml_reader *r)
     r->text.len = from;
 }
 
-static void element_begins(void *who, const xmlChar *name, const xmlChar *prefix,
-                           const xmlChar *space, int space_count, const xmlChar **spaces,
-                           int attribute_count, int defaulted, const xmlChar **attributes)
+static void on_element_start(void *ctx, const xmlChar *name, const xmlChar *prefix,
+                             const xmlChar *namespace_uri, int namespace_count,
+                             const xmlChar **namespaces, int attribute_count, int defaulted,
+                             const xmlChar **attributes)
 {
-    struct sl_xml_reader *r = who;
+    struct sl_xml_reader *r = ctx;
 
-    (void)prefix, (void)spaces, (void)defaulted;
+    (void)prefix, (void)namespaces, (void)defaulted;
     if (r->rc != SL_OK)
         return;
     const unsigned depth_max = r->project ? SL_XML_PROJECT_DEPTH_MAX : SL_XML_DEPTH_MAX;
     if (r->depth >= depth_max) {
-        stop(r, sl_fail(r->err, SL_E_BROKEN, _("the XML is nested more than %u levels deep"),
-                        depth_max));
+        stop_parsing(r, sl_fail(r->err, SL_E_BROKEN,
+                                _("the XML is nested more than %u levels deep"), depth_max));
         return;
     }
-    r->spaces += (unsigned)space_count;
-    if (r->spaces > SL_XML_SPACES_MAX || (unsigned)attribute_count > SL_XML_ATTRIBUTES_MAX) {
-        stop(r, sl_fail(r->err, SL_E_BROKEN,
-                        _("the XML file is too complex: over %u attributes in one element, or over "
-                          "%u namespaces"),
-                        SL_XML_ATTRIBUTES_MAX, SL_XML_SPACES_MAX));
+    r->namespace_count += (unsigned)namespace_count;
+    if (r->namespace_count > SL_XML_NAMESPACES_MAX ||
+        (unsigned)attribute_count > SL_XML_ATTRIBUTES_MAX) {
+        stop_parsing(
+            r, sl_fail(r->err, SL_E_BROKEN,
+                       _("the XML file is too complex: over %u attributes in one element, or over "
+                         "%u namespaces"),
+                       SL_XML_ATTRIBUTES_MAX, SL_XML_NAMESPACES_MAX));
         return;
     }
-    drop_blanks(r);
-    r->spaces_of[r->depth] = (unsigned)space_count;
-    r->text_at[r->depth] = r->text.len;
+    drop_blank_text(r);
+    r->namespaces_at_depth[r->depth] = (unsigned)namespace_count;
+    r->text_offsets[r->depth] = r->text.len;
     r->depth++;
     r->attributes.count = (unsigned)attribute_count;
     for (size_t i = 0; i < r->attributes.count; i++) {
-        const xmlChar **one = attributes + 5 * i; /* name, prefix, namespace, value, its end */
-        r->attributes.at[i].name = sl_view_of(words(one[0]));
-        r->attributes.at[i].value = (struct sl_view){ one[3], (size_t)(one[4] - one[3]) };
+        const xmlChar **fields = attributes + 5 * i; /* name, prefix, namespace, value, its end */
+        r->attributes.at[i].name = sl_view_of(string_or_empty(fields[0]));
+        r->attributes.at[i].value = (struct sl_view){ fields[3], (size_t)(fields[4] - fields[3]) };
     }
-    sl_rc rc =
-        r->ears.begins(r->ears.who, words(space), words(name), r->depth, &r->attributes, r->err);
+    sl_rc rc = r->callbacks.on_start(r->callbacks.ctx, string_or_empty(namespace_uri),
+                                     string_or_empty(name), r->depth, &r->attributes, r->err);
     if (rc != SL_OK)
-        stop(r, rc);
+        stop_parsing(r, rc);
 }
 
-static void element_ends(void *who, const xmlChar *name, const xmlChar *prefix,
-                         const xmlChar *space)
+static void on_element_end(void *ctx, const xmlChar *name, const xmlChar *prefix,
+                           const xmlChar *namespace_uri)
 {
-    struct sl_xml_reader *r = who;
+    struct sl_xml_reader *r = ctx;
 
     (void)prefix;
     if (r->rc != SL_OK)
         return;
     assert(r->depth > 0);
-    size_t from = r->text_at[r->depth - 1];
+    size_t from = r->text_offsets[r->depth - 1];
     struct sl_view text = { (const uint8_t *)"", 0 };
     if (r->text.len > from)
         text = (struct sl_view){ r->text.at + from, r->text.len - from };
-    sl_rc rc = r->ears.ends(r->ears.who, words(space), words(name), r->depth, text, r->err);
+    sl_rc rc = r->callbacks.on_end(r->callbacks.ctx, string_or_empty(namespace_uri),
+                                   string_or_empty(name), r->depth, text, r->err);
     r->text.len = from;
     r->depth--;
-    r->spaces -= r->spaces_of[r->depth];
+    r->namespace_count -= r->namespaces_at_depth[r->depth];
     if (rc != SL_OK)
-        stop(r, rc);
+        stop_parsing(r, rc);
 }
 
-static void text_comes(void *who, const xmlChar *text, int len)
+static void on_text(void *ctx, const xmlChar *text, int len)
 {
-    struct sl_xml_reader *r = who;
+    struct sl_xml_reader *r = ctx;
 
     if (r->rc != SL_OK || r->depth == 0)
         return;
-    size_t have = r->text.len - r->text_at[r->depth - 1];
-    if (r->project && (size_t)len > SL_XML_TEXT_MAX - have)
-        len = (int)(SL_XML_TEXT_MAX - have);
-    if ((size_t)len > SL_XML_TEXT_MAX - have) {
-        stop(r, sl_fail(r->err, SL_E_BROKEN, _("XML has over %u bytes of text in one element"),
-                        SL_XML_TEXT_MAX));
+    size_t text_len = r->text.len - r->text_offsets[r->depth - 1];
+    if (r->project && (size_t)len > SL_XML_TEXT_MAX - text_len)
+        len = (int)(SL_XML_TEXT_MAX - text_len);
+    if ((size_t)len > SL_XML_TEXT_MAX - text_len) {
+        stop_parsing(r,
+                     sl_fail(r->err, SL_E_BROKEN, _("XML has over %u bytes of text in one element"),
+                             SL_XML_TEXT_MAX));
         return;
     }
     sl_rc rc = sl_buf_put(&r->text, (struct sl_view){ text, (size_t)len }, r->err);
     if (rc != SL_OK)
-        stop(r, rc);
+        stop_parsing(r, rc);
 }
 
 /* The first word of what is wrong is the one that counts. */
-static void complaint(void *who, error_ptr e)
+static void on_parse_error(void *ctx, error_ptr e)
 {
-    struct sl_xml_reader *r = who;
+    struct sl_xml_reader *r = ctx;
 
-    if (r->why[0] != '\0' || e->message == NULL || e->level < XML_ERR_ERROR)
+    if (r->first_error[0] != '\0' || e->message == NULL || e->level < XML_ERR_ERROR)
         return;
     struct sl_view text = { (const uint8_t *)e->message, strcspn(e->message, "\n") };
-    char plain[PLAIN_ROOM - 24];
-    (void)snprintf(r->why, sizeof r->why, "%s (line %d)", sl_plain(text, plain, sizeof plain),
-                   e->line);
+    char printable[ERROR_TEXT_BYTES - 24];
+    (void)snprintf(r->first_error, sizeof r->first_error, "%s (line %d)",
+                   sl_message_escape(text, printable, sizeof printable), e->line);
 }
 
 /* Counts only the equals signs of attributes, because keyframes in text have any number of them. */
-static bool project_within_limits(struct sl_xml_reader *r, struct sl_view in)
+static bool check_project_limits(struct sl_xml_reader *r, struct sl_view in)
 {
     for (size_t i = 0; i < in.len; i++) {
         const uint8_t c = in.at[i];
         if (c == '<') {
-            r->closing = '>';
-            r->equals = 0;
-        } else if (c == r->closing) {
-            r->closing = c == '>' ? 0 : '>';
-        } else if (r->closing == '>' && (c == '"' || c == '\'')) {
-            r->closing = c;
-        } else if (r->closing == '>' && c == '=' && ++r->equals > SL_XML_TEXT_MAX) {
+            r->closing_char = '>';
+            r->equals_signs = 0;
+        } else if (c == r->closing_char) {
+            r->closing_char = c == '>' ? 0 : '>';
+        } else if (r->closing_char == '>' && (c == '"' || c == '\'')) {
+            r->closing_char = c;
+        } else if (r->closing_char == '>' && c == '=' && ++r->equals_signs > SL_XML_TEXT_MAX) {
             return false;
         }
     }
@@ -222,52 +229,52 @@ static bool project_within_limits(struct sl_xml_reader *r, struct sl_view in)
 /* libxml2 compares each attribute of an element with all the others. No '<' may stand within a tag,
  * so that the equals signs between two of them bound how many there can be; text with more of
  * them is over SL_XML_TEXT_MAX all the same. NUL stands in no XML, but in every UTF-16 of it. */
-static bool within_limits(struct sl_xml_reader *r, struct sl_view in)
+static bool check_input_limits(struct sl_xml_reader *r, struct sl_view in)
 {
     r->bytes += in.len;
     if (r->bytes > r->bytes_max || memchr(in.at, '\0', in.len) != NULL)
         return false;
     if (r->project)
-        return project_within_limits(r, in);
+        return check_project_limits(r, in);
     for (size_t i = 0; i < in.len; i++) {
-        r->since_tag++;
+        r->bytes_since_tag++;
         if (in.at[i] == '<')
-            r->since_tag = r->equals = 0;
-        else if (in.at[i] == '=' && ++r->equals > SL_XML_TEXT_MAX)
+            r->bytes_since_tag = r->equals_signs = 0;
+        else if (in.at[i] == '=' && ++r->equals_signs > SL_XML_TEXT_MAX)
             return false;
-        if (r->since_tag > SL_XML_TAG_MAX)
+        if (r->bytes_since_tag > SL_XML_TAG_MAX)
             return false;
     }
     return true;
 }
 
-static sl_rc out_of_memory(struct sl_err *err)
+static sl_rc fail_out_of_memory(struct sl_err *err)
 {
     return sl_fail(err, SL_E_SYSTEM, _("out of memory while reading XML"));
 }
 
-sl_rc sl_xml_reader_new(const struct sl_xml_ears *ears, uint64_t bytes_max,
+sl_rc sl_xml_reader_new(const struct sl_xml_callbacks *callbacks, uint64_t bytes_max,
                         struct sl_xml_reader **ret, struct sl_err *err)
 {
     static const xmlSAXHandler SAX = {
         .initialized = XML_SAX2_MAGIC,
-        .internalSubset = doctype,
-        .startElementNs = element_begins,
-        .endElementNs = element_ends,
-        .characters = text_comes,
-        .cdataBlock = text_comes,
-        .serror = complaint,
+        .internalSubset = on_doctype,
+        .startElementNs = on_element_start,
+        .endElementNs = on_element_end,
+        .characters = on_text,
+        .cdataBlock = on_text,
+        .serror = on_parse_error,
     };
     SL_AUTO_FREE(xml_reader) *r = calloc(1, sizeof *r);
 
     if (r == NULL)
-        return out_of_memory(err);
-    r->ears = *ears;
+        return fail_out_of_memory(err);
+    r->callbacks = *callbacks;
     r->bytes_max = bytes_max;
     r->text = sl_buf_upto((size_t)SL_XML_DEPTH_MAX * SL_XML_TEXT_MAX);
     r->parser = xmlCreatePushParserCtxt(NULL, NULL, NULL, 0, NULL);
     if (r->parser == NULL)
-        return out_of_memory(err);
+        return fail_out_of_memory(err);
     *r->parser->sax = SAX;
     r->parser->userData = r;
     (void)xmlCtxtUseOptions(r->parser, XML_PARSE_NONET | XML_PARSE_IGNORE_ENC);
@@ -286,27 +293,28 @@ void sl_xml_reader_free(struct sl_xml_reader *r)
 }
 
 /* Hand libxml2 a piece, and say what it thinks of it. */
-static sl_rc parse(struct sl_xml_reader *r, const char *at, size_t len, bool last,
-                   struct sl_err *err)
+static sl_rc parse_chunk(struct sl_xml_reader *r, const char *at, size_t len, bool last,
+                         struct sl_err *err)
 {
     r->err = err;
-    int bad = xmlParseChunk(r->parser, at, (int)len, last);
+    int status = xmlParseChunk(r->parser, at, (int)len, last);
     if (r->rc != SL_OK)
         return r->rc;
     if (r->parser->errNo == XML_ERR_NO_MEMORY)
-        return r->rc = out_of_memory(err);
-    bool whole = bad == 0 && r->parser->wellFormed != 0 && r->parser->nsWellFormed != 0;
-    if (!whole || (last && r->depth != 0))
+        return r->rc = fail_out_of_memory(err);
+    bool well_formed = status == 0 && r->parser->wellFormed != 0 && r->parser->nsWellFormed != 0;
+    if (!well_formed || (last && r->depth != 0))
         return r->rc = sl_fail(err, SL_E_BROKEN, _("invalid or incomplete XML: %s"),
-                               r->why[0] != '\0' ? r->why : _("the file ends too early"));
+                               r->first_error[0] != '\0' ? r->first_error
+                                                         : _("the file ends too early"));
     return SL_OK;
 }
 
-static sl_rc put_text(struct sl_xml_reader *r, struct sl_view in, struct sl_err *err)
+static sl_rc parse_utf8(struct sl_xml_reader *r, struct sl_view in, struct sl_err *err)
 {
     if (in.len == 0)
         return SL_OK;
-    if (!within_limits(r, in))
+    if (!check_input_limits(r, in))
         return r->rc = sl_fail(err, SL_E_BROKEN,
                                _("the XML is over %llu bytes, is not UTF-8, or has a tag that is "
                                  "too long or has too many attributes"),
@@ -316,14 +324,14 @@ static sl_rc put_text(struct sl_xml_reader *r, struct sl_view in, struct sl_err 
         /* libxml2 would search an unfinished tag again with every piece. */
         while (r->project && step < in.len && step < INT32_MAX && in.at[step] != '<')
             step++;
-        SL_TRY(parse(r, (const char *)in.at, step, false, err));
+        SL_TRY(parse_chunk(r, (const char *)in.at, step, false, err));
         in.at += step;
         in.len -= step;
     }
     return SL_OK;
 }
 
-static sl_rc put_encoded(struct sl_xml_reader *r, struct sl_view in, struct sl_err *err)
+static sl_rc decode_and_parse(struct sl_xml_reader *r, struct sl_view in, struct sl_err *err)
 {
     if (r->decoder == NULL)
         SL_TRY(sl_xml_decoder_new(in, &r->decoder, err));
@@ -333,7 +341,7 @@ static sl_rc put_encoded(struct sl_xml_reader *r, struct sl_view in, struct sl_e
         SL_TRY(sl_xml_decoder_put(r->decoder, (struct sl_view){ in.at, step }, err));
         do {
             SL_TRY(sl_xml_decoder_next(r->decoder, &text, err));
-            SL_TRY(put_text(r, text, err));
+            SL_TRY(parse_utf8(r, text, err));
         } while (text.len > 0);
         in.at += step;
         in.len -= step;
@@ -349,10 +357,10 @@ void sl_xml_reader_accept_project(struct sl_xml_reader *r)
     (void)xmlCtxtUseOptions(r->parser, XML_PARSE_NONET | XML_PARSE_IGNORE_ENC | XML_PARSE_HUGE);
 }
 
-void sl_xml_reader_decode(struct sl_xml_reader *r)
+void sl_xml_reader_enable_decoding(struct sl_xml_reader *r)
 {
     assert(r->bytes == 0);
-    r->decodes = true;
+    r->needs_decoding = true;
 }
 
 sl_rc sl_xml_reader_put(struct sl_xml_reader *r, struct sl_view in, struct sl_err *err)
@@ -360,51 +368,53 @@ sl_rc sl_xml_reader_put(struct sl_xml_reader *r, struct sl_view in, struct sl_er
     assert(r->rc == SL_OK);
     if (in.len == 0)
         return SL_OK;
-    return r->rc = r->decodes ? put_encoded(r, in, err) : put_text(r, in, err);
+    return r->rc = r->needs_decoding ? decode_and_parse(r, in, err) : parse_utf8(r, in, err);
 }
 
 sl_rc sl_xml_reader_end(struct sl_xml_reader *r, struct sl_err *err)
 {
     assert(r->rc == SL_OK);
-    if (r->decoder != NULL && !sl_xml_decoder_done(r->decoder))
+    if (r->decoder != NULL && !sl_xml_decoder_is_done(r->decoder))
         return r->rc = sl_fail(err, SL_E_BROKEN, _("invalid or incomplete XML: %s"),
                                _("the file ends too early"));
     if (r->bytes == 0)
         return sl_fail(err, SL_E_BROKEN, _("expected XML, but the input is empty"));
-    return parse(r, NULL, 0, true, err);
+    return parse_chunk(r, NULL, 0, true, err);
 }
 
 /* ---- small documents, whole ---- */
 
-struct whole {
-    sl_xml_each *each;
-    void *who;
+struct callback_adapter {
+    sl_xml_element_fn *on_element;
+    void *ctx;
 };
 
-static sl_rc whole_begins(void *who, const char *space, const char *name, unsigned depth,
-                          const struct sl_xml_attributes *a, struct sl_err *err)
+static sl_rc forward_element_start(void *ctx, const char *namespace_uri, const char *name,
+                                   unsigned depth, const struct sl_xml_attributes *attrs,
+                                   struct sl_err *err)
 {
-    struct whole *w = who;
+    struct callback_adapter *adapter = ctx;
 
-    (void)a;
-    return w->each(w->who, space, name, depth, (struct sl_view){ NULL, 0 }, err);
+    (void)attrs;
+    return adapter->on_element(adapter->ctx, namespace_uri, name, depth,
+                               (struct sl_view){ NULL, 0 }, err);
 }
 
-static sl_rc whole_ends(void *who, const char *space, const char *name, unsigned depth,
-                        struct sl_view text, struct sl_err *err)
+static sl_rc forward_element_end(void *ctx, const char *namespace_uri, const char *name,
+                                 unsigned depth, struct sl_view text, struct sl_err *err)
 {
-    struct whole *w = who;
+    struct callback_adapter *adapter = ctx;
 
-    return w->each(w->who, space, name, depth, sl_xml_trimmed(text), err);
+    return adapter->on_element(adapter->ctx, namespace_uri, name, depth, sl_xml_trim(text), err);
 }
 
-sl_rc sl_xml_read(struct sl_view in, sl_xml_each *each, void *who, struct sl_err *err)
+sl_rc sl_xml_read(struct sl_view in, sl_xml_element_fn *on_element, void *ctx, struct sl_err *err)
 {
-    struct whole w = { each, who };
-    struct sl_xml_ears ears = { &w, whole_begins, whole_ends };
+    struct callback_adapter adapter = { on_element, ctx };
+    struct sl_xml_callbacks callbacks = { &adapter, forward_element_start, forward_element_end };
     SL_AUTO_FREE(xml_reader) *r = NULL;
 
-    SL_TRY(sl_xml_reader_new(&ears, SL_XML_BYTES_MAX, &r, err));
+    SL_TRY(sl_xml_reader_new(&callbacks, SL_XML_BYTES_MAX, &r, err));
     SL_TRY(sl_xml_reader_put(r, in, err));
     return sl_xml_reader_end(r, err);
 }

@@ -12,7 +12,7 @@
 #define GROWTH_MAX 12u
 #define NAMES_MAX  ((size_t)SL_XML_PROJECT_DEPTH_MAX * (SL_XML_TAG_MAX + 1))
 
-sl_rc sl_xml_fail_program(struct sl_err *err)
+sl_rc sl_xml_fail_helper(struct sl_err *err)
 {
     return SL_FAIL_AS("helper-failed", err, SL_E_SYSTEM,
                       _("the program %s, which reads XML files for Safelight, stopped working\n"
@@ -22,17 +22,17 @@ sl_rc sl_xml_fail_program(struct sl_err *err)
 
 static sl_rc reject_reply(struct sl_xml_document *d, struct sl_err *err)
 {
-    (void)sl_xml_fail_program(&d->parser->failure);
+    (void)sl_xml_fail_helper(&d->parser->failure);
     return sl_xml_parser_status(d->parser, err);
 }
 
-static struct sl_view take_string(struct sl_cur *c, size_t max)
+static struct sl_view read_string(struct sl_cur *c, size_t max)
 {
     const struct sl_view text = sl_cur_take(c, sl_cur_u32(c));
 
-    if (c->spoilt || text.len > max || !sl_xml_string_is_valid(text))
-        c->spoilt = true;
-    return c->spoilt || text.len == 0 ? sl_view_of("") : text;
+    if (c->failed || text.len > max || !sl_xml_string_is_valid(text))
+        c->failed = true;
+    return c->failed || text.len == 0 ? sl_view_of("") : text;
 }
 
 static sl_rc push_name(struct sl_xml_document *d, struct sl_view name, struct sl_err *err)
@@ -41,47 +41,49 @@ static sl_rc push_name(struct sl_xml_document *d, struct sl_view name, struct sl
     return sl_buf_put(&d->names, (struct sl_view){ (const uint8_t *)"", 1 }, err);
 }
 
-static sl_rc start_element(struct sl_xml_document *d, struct sl_cur *c, struct sl_xml_attributes *a,
-                           struct sl_err *err)
+static sl_rc dispatch_element_start(struct sl_xml_document *d, struct sl_cur *c,
+                                    struct sl_xml_attributes *attrs, struct sl_err *err)
 {
-    const bool root = d->depth == 0;
-    const struct sl_view name = take_string(c, SL_XML_TAG_MAX);
-    const struct sl_view space = root ? take_string(c, SL_XML_TAG_MAX) : (struct sl_view){ 0 };
+    const bool is_root = d->depth == 0;
+    const struct sl_view name = read_string(c, SL_XML_TAG_MAX);
+    const struct sl_view namespace_uri =
+        is_root ? read_string(c, SL_XML_TAG_MAX) : (struct sl_view){ 0 };
 
-    a->count = sl_cur_u8(c);
-    if (name.len == 0 || a->count > SL_XML_ATTRIBUTES_MAX || (root && d->has_root) ||
+    attrs->count = sl_cur_u8(c);
+    if (name.len == 0 || attrs->count > SL_XML_ATTRIBUTES_MAX || (is_root && d->has_root) ||
         d->depth >= (d->project ? SL_XML_PROJECT_DEPTH_MAX : SL_XML_DEPTH_MAX))
         return reject_reply(d, err);
-    for (unsigned i = 0; i < a->count; i++) {
-        a->at[i].name = take_string(c, SL_XML_TAG_MAX);
-        a->at[i].value = take_string(c, SL_XML_TAG_MAX);
+    for (unsigned i = 0; i < attrs->count; i++) {
+        attrs->at[i].name = read_string(c, SL_XML_TAG_MAX);
+        attrs->at[i].value = read_string(c, SL_XML_TAG_MAX);
     }
-    if (c->spoilt)
+    if (c->failed)
         return reject_reply(d, err);
-    if (root) {
+    if (is_root) {
         d->has_root = true;
-        d->names = sl_buf_upto(space.len + 1 + NAMES_MAX);
-        SL_TRY(push_name(d, space, err));
+        d->names = sl_buf_upto(namespace_uri.len + 1 + NAMES_MAX);
+        SL_TRY(push_name(d, namespace_uri, err));
     }
-    const size_t at = d->name_at[d->depth++] = d->names.len;
+    const size_t at = d->name_offsets[d->depth++] = d->names.len;
     SL_TRY(push_name(d, name, err));
     const char *names = (const char *)d->names.at;
-    return d->callbacks.begins(d->callbacks.who, root ? names : "", names + at, d->depth, a, err);
+    return d->callbacks.on_start(d->callbacks.ctx, is_root ? names : "", names + at, d->depth,
+                                 attrs, err);
 }
 
-static sl_rc end_element(struct sl_xml_document *d, struct sl_cur *c, struct sl_err *err)
+static sl_rc dispatch_element_end(struct sl_xml_document *d, struct sl_cur *c, struct sl_err *err)
 {
-    const struct sl_view text = take_string(c, SL_XML_TEXT_MAX);
+    const struct sl_view text = read_string(c, SL_XML_TEXT_MAX);
 
-    if (c->spoilt || d->depth == 0)
+    if (c->failed || d->depth == 0)
         return reject_reply(d, err);
-    const char *name = (const char *)d->names.at + d->name_at[d->depth - 1];
-    SL_TRY(d->callbacks.ends(d->callbacks.who, "", name, d->depth, text, err));
-    d->names.len = d->name_at[--d->depth];
+    const char *name = (const char *)d->names.at + d->name_offsets[d->depth - 1];
+    SL_TRY(d->callbacks.on_end(d->callbacks.ctx, "", name, d->depth, text, err));
+    d->names.len = d->name_offsets[--d->depth];
     return SL_OK;
 }
 
-static sl_rc report_invalid(struct sl_xml_document *d, struct sl_cur *c, struct sl_err *err)
+static sl_rc fail_invalid_xml(struct sl_xml_document *d, struct sl_cur *c, struct sl_err *err)
 {
     char shown[sizeof err->text];
     struct sl_view message = sl_cur_take(c, sl_cur_u32(c));
@@ -89,13 +91,14 @@ static sl_rc report_invalid(struct sl_xml_document *d, struct sl_cur *c, struct 
     if (!sl_cur_done(c) || message.len >= sizeof shown)
         return reject_reply(d, err);
     /* An honest message can imitate the verdict too, because it quotes the document. */
-    if (!sl_untrusted_text(sl_view_until(&message, '\n'), shown, sizeof shown) || shown[0] == '\0')
+    if (!sl_untrusted_text_sanitise(sl_view_until(&message, '\n'), shown, sizeof shown) ||
+        shown[0] == '\0')
         return sl_fail(err, SL_E_BROKEN, _("invalid or incomplete XML: %s"), "?");
     return sl_fail(err, SL_E_BROKEN, "%s", shown);
 }
 
-sl_rc sl_xml_reply_deliver(struct sl_xml_document *d, struct sl_view reply, bool last,
-                           struct sl_err *err)
+sl_rc sl_xml_dispatch_reply(struct sl_xml_document *d, struct sl_view reply, bool last,
+                            struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(reply);
     struct sl_xml_attributes attributes;
@@ -105,10 +108,10 @@ sl_rc sl_xml_reply_deliver(struct sl_xml_document *d, struct sl_view reply, bool
     if (d->received > GROWTH_MAX * d->sent + sizeof(struct sl_err))
         return reject_reply(d, err);
     while ((event = sl_cur_u8(&c)) == SL_XML_START || event == SL_XML_END)
-        SL_TRY(event == SL_XML_START ? start_element(d, &c, &attributes, err)
-                                     : end_element(d, &c, err));
+        SL_TRY(event == SL_XML_START ? dispatch_element_start(d, &c, &attributes, err)
+                                     : dispatch_element_end(d, &c, err));
     if (event == SL_XML_RESULT_INVALID)
-        return report_invalid(d, &c, err);
+        return fail_invalid_xml(d, &c, err);
     if (event == SL_XML_RESULT_NO_MEMORY) {
         (void)SL_FAIL_AS("helper-failed", &d->parser->failure, SL_E_SYSTEM,
                          _("out of memory while reading XML"));

@@ -27,7 +27,7 @@ static sl_rc put_string(struct sl_buf *out, struct sl_view text, struct sl_err *
 }
 
 /* Text of exactly `max` bytes may have been truncated within a character already. */
-static struct sl_view truncated(struct sl_view text, size_t max)
+static struct sl_view truncate_utf8(struct sl_view text, size_t max)
 {
     size_t last = max - 1, length = 0;
 
@@ -35,57 +35,59 @@ static struct sl_view truncated(struct sl_view text, size_t max)
         return text;
     while (last > max - 4 && (text.at[last] & 0xc0) == 0x80)
         last--;
-    (void)sl_utf8_point((struct sl_view){ text.at + last, max - last }, &length);
+    (void)sl_utf8_decode_char((struct sl_view){ text.at + last, max - last }, &length);
     return (struct sl_view){ text.at, last + length };
 }
 
 /* libxml2 lets some invalid UTF-8 through. That is the document's fault, not the parser's. */
-static sl_rc put_text(struct sl_buf *out, struct sl_view text, size_t max, struct sl_err *err)
+static sl_rc put_validated_text(struct sl_buf *out, struct sl_view text, size_t max,
+                                struct sl_err *err)
 {
-    text = truncated(text, max);
+    text = truncate_utf8(text, max);
     if (!sl_xml_string_is_valid(text))
         return sl_fail(err, SL_E_BROKEN, _("the XML is not in the encoding that it declares"));
     return put_string(out, text, err);
 }
 
-static sl_rc put_start(void *who, const char *space, const char *name, unsigned depth,
-                       const struct sl_xml_attributes *a, struct sl_err *err)
+static sl_rc encode_element_start(void *ctx, const char *namespace_uri, const char *name,
+                                  unsigned depth, const struct sl_xml_attributes *attrs,
+                                  struct sl_err *err)
 {
-    struct sl_xml_server *s = who;
+    struct sl_xml_server *s = ctx;
 
     SL_TRY(put_byte(&s->reply, SL_XML_START, err));
-    SL_TRY(put_text(&s->reply, sl_view_of(name), SL_XML_TAG_MAX, err));
+    SL_TRY(put_validated_text(&s->reply, sl_view_of(name), SL_XML_TAG_MAX, err));
     if (depth == 1)
-        SL_TRY(put_text(&s->reply, sl_view_of(space), SL_XML_TAG_MAX, err));
-    SL_TRY(put_byte(&s->reply, (uint8_t)a->count, err));
-    for (unsigned i = 0; i < a->count; i++) {
-        SL_TRY(put_text(&s->reply, a->at[i].name, SL_XML_TAG_MAX, err));
-        SL_TRY(put_text(&s->reply, a->at[i].value, SL_XML_TAG_MAX, err));
+        SL_TRY(put_validated_text(&s->reply, sl_view_of(namespace_uri), SL_XML_TAG_MAX, err));
+    SL_TRY(put_byte(&s->reply, (uint8_t)attrs->count, err));
+    for (unsigned i = 0; i < attrs->count; i++) {
+        SL_TRY(put_validated_text(&s->reply, attrs->at[i].name, SL_XML_TAG_MAX, err));
+        SL_TRY(put_validated_text(&s->reply, attrs->at[i].value, SL_XML_TAG_MAX, err));
     }
-    s->complete = s->reply.len;
+    s->complete_bytes = s->reply.len;
     return SL_OK;
 }
 
-static sl_rc put_end(void *who, const char *, const char *, unsigned, struct sl_view text,
-                     struct sl_err *err)
+static sl_rc encode_element_end(void *ctx, const char *, const char *, unsigned,
+                                struct sl_view text, struct sl_err *err)
 {
-    struct sl_xml_server *s = who;
+    struct sl_xml_server *s = ctx;
 
     SL_TRY(put_byte(&s->reply, SL_XML_END, err));
-    SL_TRY(put_text(&s->reply, text, SL_XML_TEXT_MAX, err));
-    s->complete = s->reply.len;
+    SL_TRY(put_validated_text(&s->reply, text, SL_XML_TEXT_MAX, err));
+    s->complete_bytes = s->reply.len;
     return SL_OK;
 }
 
 static sl_rc begin_document(struct sl_xml_server *s, const struct sl_xml_request *request)
 {
-    const struct sl_xml_ears callbacks = { s, put_start, put_end };
+    const struct sl_xml_callbacks callbacks = { s, encode_element_start, encode_element_end };
 
     SL_TRY(sl_xml_reader_new(&callbacks, request->bytes_max, &s->reader, NULL));
     if (request->project)
         sl_xml_reader_accept_project(s->reader);
     if (request->encoded)
-        sl_xml_reader_decode(s->reader);
+        sl_xml_reader_enable_decoding(s->reader);
     return SL_OK;
 }
 
@@ -93,19 +95,19 @@ static sl_rc begin_document(struct sl_xml_server *s, const struct sl_xml_request
 static sl_rc write_reply(struct sl_xml_server *s, const struct sl_xml_request *request,
                          struct sl_view xml)
 {
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
     if (request->operation == SL_XML_DETECT)
-        return put_byte(&s->reply, sl_xml_is_encoded(xml), NULL);
+        return put_byte(&s->reply, sl_xml_needs_decoding(xml), NULL);
     if (request->first)
         SL_TRY(begin_document(s, request));
-    const sl_rc rc = request->operation == SL_XML_PUT ? sl_xml_reader_put(s->reader, xml, &why)
-                                                      : sl_xml_reader_end(s->reader, &why);
+    const sl_rc rc = request->operation == SL_XML_PUT ? sl_xml_reader_put(s->reader, xml, &cause)
+                                                      : sl_xml_reader_end(s->reader, &cause);
     if (rc != SL_E_BROKEN)
         return rc == SL_OK ? put_byte(&s->reply, SL_XML_RESULT_OK, NULL) : rc;
-    s->reply.len = s->complete;
+    s->reply.len = s->complete_bytes;
     SL_TRY(put_byte(&s->reply, SL_XML_RESULT_INVALID, NULL));
-    return put_string(&s->reply, sl_view_of(why.text), NULL);
+    return put_string(&s->reply, sl_view_of(cause.text), NULL);
 }
 
 struct sl_view sl_xml_server_answer(struct sl_xml_server *s, const struct sl_xml_request *request,
@@ -117,7 +119,7 @@ struct sl_view sl_xml_server_answer(struct sl_xml_server *s, const struct sl_xml
         sl_xml_server_clear(s);
         s->reply = sl_buf_upto(SL_XML_REPLY_MAX);
     }
-    s->reply.len = s->complete = 0;
+    s->reply.len = s->complete_bytes = 0;
     return write_reply(s, request, xml) == SL_OK ? sl_buf_view(&s->reply)
                                                  : (struct sl_view){ &no_memory, 1 };
 }

@@ -12,14 +12,14 @@
 #include "sandbox/sockets.h"
 #include "xml/transport.h"
 
-#define POLL_MS   100u
-#define SECOND_NS UINT64_C(1000000000)
-#define CALL_NS   (60 * SECOND_NS) /* a call normally takes a millisecond */
+#define POLL_MS         100u
+#define SECOND_NS       UINT64_C(1000000000)
+#define CALL_TIMEOUT_NS (60 * SECOND_NS) /* a call normally takes a millisecond */
 
 struct sl_xml_transport {
     struct sl_child child;
     struct sl_fd socket;
-    pid_t thread; /* started the program; the kernel kills it when this thread ends */
+    pid_t parent_thread; /* started the program; the kernel kills it when this thread ends */
     struct sl_xml_preload loaded;
     uint8_t *reply;
 };
@@ -36,25 +36,25 @@ static uint64_t now_ns(void)
     return os->monotonic_ns(os->self);
 }
 
-static sl_rc may_wait(struct call *c, struct sl_err *err)
+static sl_rc check_timeout_and_cancel(struct call *c, struct sl_err *err)
 {
-    const uint64_t passed = now_ns() - c->checked_ns;
+    const uint64_t elapsed = now_ns() - c->checked_ns;
 
-    c->checked_ns += passed;
-    c->waited_ns += passed < SECOND_NS ? passed : SECOND_NS; /* longer: this process was paused */
+    c->checked_ns += elapsed;
+    c->waited_ns += elapsed < SECOND_NS ? elapsed : SECOND_NS; /* longer: this process was paused */
     if (c->parser->check_cancel != NULL)
-        SL_TRY(c->parser->check_cancel(c->parser->who, err));
-    return c->waited_ns < CALL_NS ? SL_OK : sl_xml_fail_program(err);
+        SL_TRY(c->parser->check_cancel(c->parser->ctx, err));
+    return c->waited_ns < CALL_TIMEOUT_NS ? SL_OK : sl_xml_fail_helper(err);
 }
 
 static sl_rc send_bytes(struct call *c, const void *from, size_t count, struct sl_err *err)
 {
     for (size_t done = 0; done < count;) {
         const struct sl_view rest = { (const uint8_t *)from + done, count - done };
-        SL_TRY(may_wait(c, err));
+        SL_TRY(check_timeout_and_cancel(c, err));
         const ssize_t sent = sl_socket_send(c->parser->transport->socket.fd, rest, POLL_MS);
         if (sent < 0)
-            return sl_xml_fail_program(err);
+            return sl_xml_fail_helper(err);
         done += (size_t)sent;
     }
     return SL_OK;
@@ -63,11 +63,11 @@ static sl_rc send_bytes(struct call *c, const void *from, size_t count, struct s
 static sl_rc receive_bytes(struct call *c, void *to, size_t count, struct sl_err *err)
 {
     for (size_t done = 0; done < count;) {
-        SL_TRY(may_wait(c, err));
+        SL_TRY(check_timeout_and_cancel(c, err));
         const ssize_t got = sl_socket_receive(c->parser->transport->socket.fd, (uint8_t *)to + done,
                                               count - done, POLL_MS);
         if (got < 0)
-            return sl_xml_fail_program(err);
+            return sl_xml_fail_helper(err);
         done += (size_t)got;
     }
     return SL_OK;
@@ -75,14 +75,14 @@ static sl_rc receive_bytes(struct call *c, void *to, size_t count, struct sl_err
 
 /* Returns the name after "encoding". It only chooses the converter to load; libxml2 reads the
  * declaration itself, in the sandbox. */
-static struct sl_xml_preload likely_encoding(struct sl_view xml)
+static struct sl_xml_preload guess_encoding(struct sl_view xml)
 {
     struct sl_xml_preload ret = { "" };
-    char head[SL_XML_HEAD_BYTES + 1] = "";
+    char header[SL_XML_HEADER_BYTES + 1] = "";
 
     if (xml.len > 0)
-        memcpy(head, xml.at, xml.len < SL_XML_HEAD_BYTES ? xml.len : SL_XML_HEAD_BYTES);
-    const char *name = strstr(head, "encoding");
+        memcpy(header, xml.at, xml.len < SL_XML_HEADER_BYTES ? xml.len : SL_XML_HEADER_BYTES);
+    const char *name = strstr(header, "encoding");
     if (name == NULL)
         return ret;
     name += strlen("encoding");
@@ -95,21 +95,21 @@ static struct sl_xml_preload likely_encoding(struct sl_view xml)
 }
 
 /* Keeps the running program if it can read the document that begins with `xml`. */
-static sl_rc start_program(struct call *c, struct sl_view xml, struct sl_err *err)
+static sl_rc ensure_helper_running(struct call *c, struct sl_view xml, struct sl_err *err)
 {
-    const struct sl_xml_preload needed = likely_encoding(xml);
+    const struct sl_xml_preload needed = guess_encoding(xml);
     struct sl_xml_transport *t = c->parser->transport;
 
-    if (t != NULL && t->thread == gettid() &&
+    if (t != NULL && t->parent_thread == gettid() &&
         (needed.encoding[0] == '\0' || strcmp(needed.encoding, t->loaded.encoding) == 0))
         return SL_OK;
     sl_xml_transport_free(t);
     t = c->parser->transport = malloc(sizeof *t);
     if (t == NULL)
         return sl_fail_memory(err);
-    *t = (struct sl_xml_transport){ .socket.fd = -1, .thread = gettid(), .loaded = needed };
-    struct sl_hello hello = sl_hello_ours(false);
-    SL_TRY(sl_helper_start(SL_XML_PROGRAM, SOCK_STREAM, &t->child, &t->socket, err));
+    *t = (struct sl_xml_transport){ .socket.fd = -1, .parent_thread = gettid(), .loaded = needed };
+    struct sl_hello hello = sl_hello_create(false);
+    SL_TRY(sl_program_start_helper(SL_XML_PROGRAM, SOCK_STREAM, &t->child, &t->socket, err));
     SL_TRY(send_bytes(c, &needed, sizeof needed, err));
     SL_TRY(send_bytes(c, &hello, sizeof hello, err));
     SL_TRY(receive_bytes(c, &hello, sizeof hello, err));
@@ -123,16 +123,16 @@ sl_rc sl_xml_transport_call(struct sl_xml_parser *p, const struct sl_xml_request
     uint32_t length = 0;
 
     if (request->first)
-        SL_TRY(start_program(&c, xml, err));
+        SL_TRY(ensure_helper_running(&c, xml, err));
     SL_TRY(send_bytes(&c, request, sizeof *request, err));
     SL_TRY(send_bytes(&c, xml.at, xml.len, err));
     SL_TRY(receive_bytes(&c, &length, sizeof length, err));
     length = le32toh(length);
     if (length == 0 || length > SL_XML_REPLY_MAX)
-        return sl_xml_fail_program(err);
+        return sl_xml_fail_helper(err);
     free(p->transport->reply);
     p->transport->reply = malloc(length);
-    SL_TRY(sl_have(p->transport->reply, err));
+    SL_TRY(sl_check_alloc(p->transport->reply, err));
     SL_TRY(receive_bytes(&c, p->transport->reply, length, err));
     *reply = (struct sl_view){ p->transport->reply, length };
     return SL_OK;

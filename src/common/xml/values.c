@@ -6,7 +6,7 @@
 
 #include "base/utf8.h"
 
-struct sl_view sl_xml_trimmed(struct sl_view in)
+struct sl_view sl_xml_trim(struct sl_view in)
 {
     while (in.len > 0 && sl_xml_is_space(in.at[in.len - 1]))
         in.len--;
@@ -17,11 +17,12 @@ struct sl_view sl_xml_trimmed(struct sl_view in)
     return in;
 }
 
-bool sl_xml_attribute(const struct sl_xml_attributes *a, const char *name, struct sl_view *ret)
+bool sl_xml_get_attribute(const struct sl_xml_attributes *attrs, const char *name,
+                          struct sl_view *ret)
 {
-    for (unsigned i = 0; i < a->count; i++) {
-        if (sl_view_is(a->at[i].name, name)) {
-            *ret = a->at[i].value;
+    for (unsigned i = 0; i < attrs->count; i++) {
+        if (sl_view_is(attrs->at[i].name, name)) {
+            *ret = attrs->at[i].value;
             return true;
         }
     }
@@ -37,5 +38,5 @@ bool sl_xml_string_is_valid(struct sl_view text)
             return false;
         all_bits |= text.at[i];
     }
-    return all_bits < 0x80 || sl_utf8_valid(text);
+    return all_bits < 0x80 || sl_utf8_is_valid(text);
 }

@@ -17,10 +17,10 @@
 /* ---- names ---- */
 
 /* XML 1.0, section 2.2: what a manifest in XML (ASC MHL) cannot write down. */
-static bool xml_cannot(struct sl_view name)
+static bool is_invalid_in_xml(struct sl_view name)
 {
     for (size_t i = 0, len = 0; i < name.len; i += len) {
-        uint32_t point = sl_utf8_point((struct sl_view){ name.at + i, name.len - i }, &len);
+        uint32_t point = sl_utf8_decode_char((struct sl_view){ name.at + i, name.len - i }, &len);
         if (len == 0 || point == 0xfffe || point == 0xffff ||
             (point < 0x20 && point != '\t' && point != '\n' && point != '\r'))
             return true;
@@ -28,9 +28,9 @@ static bool xml_cannot(struct sl_view name)
     return false;
 }
 
-static bool is_device(struct sl_view name)
+static bool is_windows_device_name(struct sl_view name)
 {
-    static const char *const words[] = { "CON", "PRN", "AUX", "NUL" };
+    static const char *const devices[] = { "CON", "PRN", "AUX", "NUL" };
     const uint8_t *dot = memchr(name.at, '.', name.len);
     size_t stem = dot != NULL ? (size_t)(dot - name.at) : name.len;
     char text[5] = "";
@@ -38,20 +38,20 @@ static bool is_device(struct sl_view name)
     if (stem != 3 && stem != 4)
         return false;
     for (size_t i = 0; i < stem; i++)
-        text[i] = (char)sl_maker_fold(name.at[i]);
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
-        if (strcmp(text, words[i]) == 0)
+        text[i] = (char)sl_camera_fold_case(name.at[i]);
+    for (size_t i = 0; i < sizeof devices / sizeof *devices; i++)
+        if (strcmp(text, devices[i]) == 0)
             return true;
     return stem == 4 && text[3] >= '1' && text[3] <= '9' &&
            (memcmp(text, "COM", 3) == 0 || memcmp(text, "LPT", 3) == 0);
 }
 
 /* Microsoft, "Naming Files, Paths, and Namespaces". */
-static bool windows_cannot(struct sl_view name)
+static bool is_invalid_on_windows(struct sl_view name)
 {
     uint8_t last = name.at[name.len - 1];
 
-    if (last == '.' || last == ' ' || is_device(name))
+    if (last == '.' || last == ' ' || is_windows_device_name(name))
         return true;
     for (size_t i = 0; i < name.len; i++)
         if (name.at[i] < 0x20 || strchr("<>:\"\\|?*", name.at[i]) != NULL)
@@ -59,31 +59,31 @@ static bool windows_cannot(struct sl_view name)
     return false;
 }
 
-static bool grow(struct sl_maker *m)
+static bool grow_name_table(struct sl_camera_scan *scan)
 {
-    size_t room = m->names_room == 0 ? 1024 : 2 * m->names_room;
-    uint64_t *more = calloc(room, sizeof *more);
+    size_t capacity = scan->names_capacity == 0 ? 1024 : 2 * scan->names_capacity;
+    uint64_t *table = calloc(capacity, sizeof *table);
 
-    if (more == NULL)
+    if (table == NULL)
         return false;
-    for (size_t i = 0; i < m->names_room; i++) {
-        size_t at = (size_t)m->names[i] & (room - 1);
-        if (m->names[i] == 0)
+    for (size_t i = 0; i < scan->names_capacity; i++) {
+        size_t at = (size_t)scan->name_hashes[i] & (capacity - 1);
+        if (scan->name_hashes[i] == 0)
             continue;
-        while (more[at] != 0)
-            at = (at + 1) & (room - 1);
-        more[at] = m->names[i];
+        while (table[at] != 0)
+            at = (at + 1) & (capacity - 1);
+        table[at] = scan->name_hashes[i];
     }
-    free(m->names);
-    m->names = more;
-    m->names_room = room;
+    free(scan->name_hashes);
+    scan->name_hashes = table;
+    scan->names_capacity = capacity;
     return true;
 }
 
 /* Whether the capitals of all its letters are known. */
-static bool comparable(const struct sl_maker *m, struct sl_view path)
+static bool can_fold_case(const struct sl_camera_scan *scan, struct sl_view path)
 {
-    for (size_t i = 0; m->letters == (locale_t)0 && i < path.len; i++)
+    for (size_t i = 0; scan->locale == (locale_t)0 && i < path.len; i++)
         if (path.at[i] >= 0x80)
             return false;
     return true;
@@ -91,183 +91,190 @@ static bool comparable(const struct sl_maker *m, struct sl_view path)
 
 /* A path that is another's but for the case of its letters: a file system without case has room
  * for one of them. Half of the table stays empty, so that looking is short. */
-static void compare_case(struct sl_maker *m, struct sl_view path)
+static void count_case_collision(struct sl_camera_scan *scan, struct sl_view path)
 {
-    bool full =
-        2 * m->names_count >= m->names_room && (m->names_count == SL_MAKER_NAMES_MAX || !grow(m));
+    bool full = 2 * scan->names_count >= scan->names_capacity &&
+                (scan->names_count == SL_CAMERA_NAMES_MAX || !grow_name_table(scan));
 
-    if (full || !comparable(m, path)) {
-        m->names_left++;
+    if (full || !can_fold_case(scan, path)) {
+        scan->names_unchecked++;
         return;
     }
-    uint64_t hash = sl_maker_hash(path, m->letters);
+    uint64_t hash = sl_camera_hash_path(path, scan->locale);
     hash += hash == 0; /* 0 is an empty place */
-    size_t at = (size_t)hash & (m->names_room - 1);
-    for (unsigned i = 0; m->names[at] != 0 && m->names[at] != hash; i++) {
+    size_t at = (size_t)hash & (scan->names_capacity - 1);
+    for (unsigned i = 0; scan->name_hashes[at] != 0 && scan->name_hashes[at] != hash; i++) {
         if (i == PROBES_MAX) {
-            m->names_left++;
+            scan->names_unchecked++;
             return;
         }
-        at = (at + 1) & (m->names_room - 1);
+        at = (at + 1) & (scan->names_capacity - 1);
     }
-    m->names_case += m->names[at] == hash;
-    m->names_count += m->names[at] == 0;
-    m->names[at] = hash;
+    scan->case_collisions += scan->name_hashes[at] == hash;
+    scan->names_count += scan->name_hashes[at] == 0;
+    scan->name_hashes[at] = hash;
 }
 
 /* ---- series ---- */
 
-static void set(uint64_t *bits, uint32_t at)
+static void set_bit(uint64_t *bits, uint32_t at)
 {
     bits[at / 64] |= UINT64_C(1) << at % 64;
 }
 
-static struct series *series_of(struct sl_maker *m, size_t row, struct sl_view folder,
-                                const struct sl_maker_found *f)
+static struct series *find_or_add_series(struct sl_camera_scan *scan, size_t row,
+                                         struct sl_view folder, const struct sl_camera_match *match)
 {
-    uint64_t in = sl_makers[row].by_folder ? sl_maker_hash(folder, m->letters) : 0;
+    uint64_t folder_hash =
+        sl_camera_vendors[row].numbers_per_folder ? sl_camera_hash_path(folder, scan->locale) : 0;
 
-    for (size_t i = m->series_count; i > 0; i--) { /* the last is the likeliest */
-        struct series *s = m->series[i - 1];
-        if (s->row == row && s->folder == in && s->letter[0] == f->letter[0] &&
-            s->reel_bytes == f->reel_bytes && memcmp(s->reel, f->reel, f->reel_bytes) == 0)
+    for (size_t i = scan->series_count; i > 0; i--) { /* the last is the likeliest */
+        struct series *s = scan->series[i - 1];
+        if (s->row == row && s->folder_hash == folder_hash && s->letter[0] == match->letter[0] &&
+            s->reel_bytes == match->reel_bytes &&
+            memcmp(s->reel, match->reel, match->reel_bytes) == 0)
             return s;
     }
-    struct series *s = m->series_count < SL_MAKER_SERIES_MAX ? calloc(1, sizeof *s) : NULL;
+    struct series *s = scan->series_count < SL_CAMERA_SERIES_MAX ? calloc(1, sizeof *s) : NULL;
     if (s == NULL) {
-        m->series_left = true;
+        scan->series_overflow = true;
         return NULL;
     }
     s->row = row;
-    s->folder = in;
-    s->reel_bytes = f->reel_bytes;
-    memcpy(s->reel, f->reel, sizeof s->reel);
-    s->letter[0] = f->letter[0];
-    s->digits = f->digits;
-    m->series[m->series_count++] = s;
+    s->folder_hash = folder_hash;
+    s->reel_bytes = match->reel_bytes;
+    memcpy(s->reel, match->reel, sizeof s->reel);
+    s->letter[0] = match->letter[0];
+    s->digits = match->digits;
+    scan->series[scan->series_count++] = s;
     return s;
 }
 
-static void note_empty(struct sl_maker *m, size_t row, const struct sl_maker_found *f)
+static void record_empty_clip(struct sl_camera_scan *scan, size_t row,
+                              const struct sl_camera_match *match)
 {
-    if (m->empty_count < SL_MAKER_LISTED) {
-        m->empty[m->empty_count] = *f;
-        m->empty_row[m->empty_count] = row;
+    if (scan->empty_count < SL_CAMERA_LISTED_MAX) {
+        scan->empty[scan->empty_count] = *match;
+        scan->empty_row[scan->empty_count] = row;
     }
-    m->empty_count++;
+    scan->empty_count++;
 }
 
-static void note_clip(struct sl_maker *m, size_t row, const struct sl_card_item *item,
-                      struct sl_view folder, const struct sl_maker_found *f)
+static void record_clip(struct sl_camera_scan *scan, size_t row, const struct sl_card_item *item,
+                        struct sl_view folder, const struct sl_camera_match *match)
 {
     if (item->type == SL_CARD_FILE && item->stamp.size == 0)
-        note_empty(m, row, f);
-    if (item->stamp.mtime_s > m->newest_s)
-        m->newest_s = item->stamp.mtime_s;
-    struct series *s =
-        f->digits > 0 && f->number < SL_MAKER_NUMBERS ? series_of(m, row, folder, f) : NULL;
+        record_empty_clip(scan, row, match);
+    if (item->stamp.mtime_s > scan->newest_s)
+        scan->newest_s = item->stamp.mtime_s;
+    struct series *s = match->digits > 0 && match->number < SL_CAMERA_NUMBER_LIMIT
+                           ? find_or_add_series(scan, row, folder, match)
+                           : NULL;
     if (s == NULL) {
-        m->plain[row]++;
+        scan->untracked_clips[row]++;
         return;
     }
-    set(s->clip, f->number);
-    set(s->used, f->number);
+    set_bit(s->clip_bits, match->number);
+    set_bit(s->used_bits, match->number);
 }
 
-static bool match_any(const char *const *patterns, size_t count, struct sl_view path, bool folder,
-                      struct sl_maker_found *ret)
+static bool match_any_pattern(const char *const *patterns, size_t count, struct sl_view path,
+                              bool folder, struct sl_camera_match *ret)
 {
     for (size_t i = 0; i < count && patterns[i] != NULL; i++)
-        if (sl_maker_match(patterns[i], path, folder, ret))
+        if (sl_camera_match_pattern(patterns[i], path, folder, ret))
             return true;
     return false;
 }
-#define MATCH(list) match_any(list, sizeof(list) / sizeof *(list), path, folder, &f)
+#define MATCH(list) match_any_pattern(list, sizeof(list) / sizeof *(list), path, folder, &match)
 
 /* Whether the item belongs to this maker; then it is noted. */
-static bool see_as(struct sl_maker *m, size_t row, const struct sl_card_item *item,
-                   struct sl_view path, struct sl_view up)
+static bool record_if_vendor_matches(struct sl_camera_scan *scan, size_t row,
+                                     const struct sl_card_item *item, struct sl_view path,
+                                     struct sl_view parent)
 {
-    const struct sl_maker_row *r = &sl_makers[row];
+    const struct sl_camera_vendor *vendor = &sl_camera_vendors[row];
     bool folder = item->type == SL_CARD_FOLDER;
-    struct sl_maker_found f = { 0 };
+    struct sl_camera_match match = { 0 };
 
-    if (MATCH(r->clip)) {
-        note_clip(m, row, item, up, &f);
+    if (MATCH(vendor->clip)) {
+        record_clip(scan, row, item, parent, &match);
         return true;
     }
     if (folder) {
-        m->marked[row] |= MATCH(r->mark);
+        scan->has_marker[row] |= MATCH(vendor->markers);
         return false; /* a folder may be more than one maker's */
     }
-    bool side = MATCH(r->sidecar);
-    if (!side && !MATCH(r->uses))
+    bool is_sidecar = MATCH(vendor->sidecar);
+    if (!is_sidecar && !MATCH(vendor->other_files))
         return false;
-    m->sides[row] += side && f.digits == 0;
-    struct series *s =
-        f.digits > 0 && f.number < SL_MAKER_NUMBERS ? series_of(m, row, up, &f) : NULL;
+    scan->untracked_sidecars[row] += is_sidecar && match.digits == 0;
+    struct series *s = match.digits > 0 && match.number < SL_CAMERA_NUMBER_LIMIT
+                           ? find_or_add_series(scan, row, parent, &match)
+                           : NULL;
     if (s != NULL)
-        set(side ? s->side : s->used, f.number);
+        set_bit(is_sidecar ? s->sidecar_bits : s->used_bits, match.number);
     return true;
 }
 
-void sl_maker_see(void *maker, const struct sl_card_item *item)
+void sl_camera_scan_item(void *ctx, const struct sl_card_item *item)
 {
-    struct sl_maker *m = maker;
-    struct sl_view path = sl_card_path(item);
-    const uint8_t *cut = memrchr(path.at, '/', path.len);
-    size_t from = cut != NULL ? (size_t)(cut - path.at) + 1 : 0;
+    struct sl_camera_scan *scan = ctx;
+    struct sl_view path = sl_card_item_path(item);
+    const uint8_t *slash = memrchr(path.at, '/', path.len);
+    size_t from = slash != NULL ? (size_t)(slash - path.at) + 1 : 0;
     struct sl_view name = { path.at + from, path.len - from };
 
     if (name.len == 0 || (name.len == 1 && name.at[0] == '.'))
         return;
-    m->names_xml += xml_cannot(name);
-    m->names_windows += windows_cannot(name);
-    compare_case(m, path);
+    scan->bad_xml_names += is_invalid_in_xml(name);
+    scan->bad_windows_names += is_invalid_on_windows(name);
+    count_case_collision(scan, path);
     /* "._C0001.MP4" is what a Mac keeps beside C0001.MP4 on exFAT: no clip. */
-    if (sl_card_skipped(item->type) || (name.len > 1 && memcmp(name.at, "._", 2) == 0))
+    if (sl_card_type_is_skipped(item->type) || (name.len > 1 && memcmp(name.at, "._", 2) == 0))
         return;
     if (item->type == SL_CARD_FILE)
-        sl_parts_see(&m->parts, path);
-    for (size_t row = 0; row < sl_maker_count; row++)
-        if (see_as(m, row, item, path, (struct sl_view){ path.at, from }))
+        sl_clip_parts_add_file(&scan->parts, path);
+    for (size_t row = 0; row < sl_camera_vendor_count; row++)
+        if (record_if_vendor_matches(scan, row, item, path, (struct sl_view){ path.at, from }))
             return;
 }
 
-bool sl_maker_knows(const struct sl_card_item *item)
+bool sl_camera_is_known_name(const struct sl_card_item *item)
 {
-    struct sl_view path = sl_card_path(item);
-    bool folder = item->type == SL_CARD_FOLDER, knows = false;
-    struct sl_maker_found f = { 0 };
+    struct sl_view path = sl_card_item_path(item);
+    bool folder = item->type == SL_CARD_FOLDER, known = false;
+    struct sl_camera_match match = { 0 };
 
-    for (size_t row = 0; row < sl_maker_count && !knows; row++) {
-        const struct sl_maker_row *r = &sl_makers[row];
-        knows = MATCH(r->clip) || MATCH(r->mark) || MATCH(r->uses) || MATCH(r->sidecar);
+    for (size_t row = 0; row < sl_camera_vendor_count && !known; row++) {
+        const struct sl_camera_vendor *vendor = &sl_camera_vendors[row];
+        known = MATCH(vendor->clip) || MATCH(vendor->markers) || MATCH(vendor->other_files) ||
+                MATCH(vendor->sidecar);
     }
-    return knows;
+    return known;
 }
 
-sl_rc sl_maker_new(struct sl_maker **ret, struct sl_err *err)
+sl_rc sl_camera_scan_new(struct sl_camera_scan **ret, struct sl_err *err)
 {
-    struct sl_maker *m = calloc(1, sizeof *m);
+    struct sl_camera_scan *scan = calloc(1, sizeof *scan);
 
-    if (m == NULL)
+    if (scan == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory for listing the card"));
-    m->letters = newlocale(LC_CTYPE_MASK, "C.UTF-8", (locale_t)0);
-    *ret = m;
+    scan->locale = newlocale(LC_CTYPE_MASK, "C.UTF-8", (locale_t)0);
+    *ret = scan;
     return SL_OK;
 }
 
-void sl_maker_free(struct sl_maker *m)
+void sl_camera_scan_free(struct sl_camera_scan *scan)
 {
-    if (m == NULL)
+    if (scan == NULL)
         return;
-    for (size_t i = 0; i < m->series_count; i++)
-        free(m->series[i]);
-    sl_parts_clear(&m->parts);
-    free(m->names);
-    if (m->letters != (locale_t)0)
-        freelocale(m->letters);
-    sl_wipe(m, sizeof *m); /* numbers of the card */
-    free(m);
+    for (size_t i = 0; i < scan->series_count; i++)
+        free(scan->series[i]);
+    sl_clip_parts_clear(&scan->parts);
+    free(scan->name_hashes);
+    if (scan->locale != (locale_t)0)
+        freelocale(scan->locale);
+    sl_wipe(scan, sizeof *scan); /* numbers of the card */
+    free(scan);
 }

@@ -14,41 +14,42 @@
 
 /* Maximum number of reels (or folders, for manufacturers that number by folder) whose clip numbers
  * are tracked. In further ones, each file counts as a clip. */
-#define SL_MAKER_SERIES_MAX   64u
+#define SL_CAMERA_SERIES_MAX   64u
 /* Clip numbers below this limit are tracked. Beyond it, each file counts as a clip. */
-#define SL_MAKER_NUMBERS      10000u
+#define SL_CAMERA_NUMBER_LIMIT 10000u
 /* Maximum number of names checked for case collisions. Each takes at most two slots of 8 bytes. */
-#define SL_MAKER_NAMES_MAX    (1u << 18)
-#define SL_MAKER_LISTED       5u /* clips named in one remark; the rest are counted */
+#define SL_CAMERA_NAMES_MAX    (1u << 18)
+#define SL_CAMERA_LISTED_MAX   5u /* clips named in one remark; the rest are counted */
 /* Maximum number of remarks, and maximum length of each, including the NUL. */
-#define SL_MAKER_REMARKS_MAX  10u
-#define SL_MAKER_REMARK_BYTES 256u
+#define SL_CAMERA_REMARKS_MAX  10u
+#define SL_CAMERA_REMARK_BYTES 256u
 
-struct sl_maker_report {
-    const char *id;  /* stable identifier: "sony-xavc", "mixed", "unknown" */
-    char words[160]; /* display name: "Sony XAVC (M4ROOT)"; translated unless it is a proper name */
-    uint64_t clips;  /* a clip in several files (spanned, tracks, frames) counts once */
+struct sl_camera_report {
+    const char *id; /* stable identifier: "sony-xavc", "mixed", "unknown" */
+    /* display name: "Sony XAVC (M4ROOT)"; translated unless it is a proper name */
+    char display_name[160];
+    uint64_t clips;   /* a clip in several files (spanned, tracks, frames) counts once */
     int64_t newest_s; /* modification time of the newest clip; 0 if there is none */
     /* "A001" if all clips are of one reel whose name begins with a letter; otherwise "" */
     char reel[16];
     unsigned remark_count;
-    char remarks[SL_MAKER_REMARKS_MAX][SL_MAKER_REMARK_BYTES]; /* translated sentences */
+    char remarks[SL_CAMERA_REMARKS_MAX][SL_CAMERA_REMARK_BYTES]; /* translated sentences */
 };
 
 /* The caller owns *ret. Fails only with SL_E_SYSTEM, when memory runs out. Uses at most about 7 MiB
  * for a card of any size. */
-struct sl_maker;
-sl_rc sl_maker_new(struct sl_maker **ret, struct sl_err *err);
-void sl_maker_free(struct sl_maker *m);
-SL_OWNED(maker)
+struct sl_camera_scan;
+sl_rc sl_camera_scan_new(struct sl_camera_scan **ret, struct sl_err *err);
+void sl_camera_scan_free(struct sl_camera_scan *scan);
+SL_OWNED(camera_scan)
 
-/* Observes one item of the walk, in constant time; this is the callback for struct sl_card_seer. It
- * never fails: an item that exceeds a limit or the available memory is omitted from the comparison,
- * and a remark reports that. */
-void sl_maker_see(void *maker, const struct sl_card_item *item);
+/* Observes one item of the walk, in constant time; this is the callback for struct
+ * sl_card_observer. It never fails: an item that exceeds a limit or the available memory is omitted
+ * from the comparison, and a remark reports that. */
+void sl_camera_scan_item(void *ctx, const struct sl_card_item *item);
 
 /* Returns whether the name alone shows that a camera or recorder created this file or folder. */
-bool sl_maker_knows(const struct sl_card_item *item);
+bool sl_camera_is_known_name(const struct sl_card_item *item);
 
 /* Returns the report on the items seen so far. */
-void sl_maker_tell(const struct sl_maker *m, struct sl_maker_report *ret);
+void sl_camera_make_report(const struct sl_camera_scan *scan, struct sl_camera_report *ret);

@@ -17,7 +17,7 @@
 static const struct {
     const char *folder; /* "" is the top of the card */
     const char *names[NAMES_MAX];
-} PLACES[] = {
+} INDEX_LOCATIONS[] = {
     /* Sony */
     { "M4ROOT", { "MEDIAPRO.XML", "MEDIAPRO.BUP", "STATUS.BIN", "CUEUP.XML", "DISCMETA.XML" } },
     { "XDROOT",
@@ -54,7 +54,7 @@ static const struct {
 };
 
 /* Moves the last part of *path to `ret`. Returns false if it is too long for a name. */
-static bool take_last(struct sl_view *path, char ret[SL_NAME_READ_MAX + 1])
+static bool pop_last_component(struct sl_view *path, char ret[SL_NAME_READ_MAX + 1])
 {
     const uint8_t *slash = memrchr(path->at, '/', path->len);
     const size_t start = slash != NULL ? (size_t)(slash - path->at) + 1 : 0;
@@ -72,13 +72,14 @@ bool sl_camera_is_index(struct sl_view path, uint64_t size)
 {
     char name[SL_NAME_READ_MAX + 1], folder[SL_NAME_READ_MAX + 1];
 
-    if (size > INDEX_BYTES_MAX || !take_last(&path, name) || !take_last(&path, folder))
+    if (size > INDEX_BYTES_MAX || !pop_last_component(&path, name) ||
+        !pop_last_component(&path, folder))
         return false;
-    for (size_t i = 0; i < sizeof PLACES / sizeof *PLACES; i++) {
-        if (fnmatch(PLACES[i].folder, folder, FNM_CASEFOLD) != 0)
+    for (size_t i = 0; i < sizeof INDEX_LOCATIONS / sizeof *INDEX_LOCATIONS; i++) {
+        if (fnmatch(INDEX_LOCATIONS[i].folder, folder, FNM_CASEFOLD) != 0)
             continue;
-        for (size_t k = 0; k < NAMES_MAX && PLACES[i].names[k] != NULL; k++)
-            if (fnmatch(PLACES[i].names[k], name, FNM_CASEFOLD) == 0)
+        for (size_t k = 0; k < NAMES_MAX && INDEX_LOCATIONS[i].names[k] != NULL; k++)
+            if (fnmatch(INDEX_LOCATIONS[i].names[k], name, FNM_CASEFOLD) == 0)
                 return true;
     }
     return false;

@@ -9,32 +9,33 @@
 #include "card/camera_patterns.h"
 #include "card/clip_parts.h"
 
-#define SERIES_WORDS ((SL_MAKER_NUMBERS + 63u) / 64u)
+#define SERIES_BITMAP_LEN ((SL_CAMERA_NUMBER_LIMIT + 63u) / 64u)
 
 struct series { /* one reel or folder, with a bit for each clip number */
     size_t row;
-    uint64_t folder;
+    uint64_t folder_hash;
     size_t reel_bytes;
-    char reel[SL_MAKER_REEL_BYTES], letter[2];
+    char reel[SL_CAMERA_REEL_BYTES], letter[2];
     unsigned digits;
-    uint64_t clip[SERIES_WORDS], used[SERIES_WORDS], side[SERIES_WORDS];
+    uint64_t clip_bits[SERIES_BITMAP_LEN], used_bits[SERIES_BITMAP_LEN],
+        sidecar_bits[SERIES_BITMAP_LEN];
 };
 
-struct sl_maker {
-    locale_t letters; /* locale for case folding; 0 if unavailable */
-    bool marked[SL_MAKERS_MAX];
-    uint64_t plain[SL_MAKERS_MAX]; /* clips without a tracked number */
-    uint64_t sides[SL_MAKERS_MAX]; /* sidecars without a tracked number */
-    int64_t newest_s;              /* time of the newest clip */
+struct sl_camera_scan {
+    locale_t locale; /* locale for case folding; 0 if unavailable */
+    bool has_marker[SL_CAMERA_VENDORS_MAX];
+    uint64_t untracked_clips[SL_CAMERA_VENDORS_MAX];    /* clips without a tracked number */
+    uint64_t untracked_sidecars[SL_CAMERA_VENDORS_MAX]; /* sidecars without a tracked number */
+    int64_t newest_s;                                   /* time of the newest clip */
     size_t series_count;
-    struct series *series[SL_MAKER_SERIES_MAX];
-    bool series_left; /* some series did not fit */
-    struct sl_parts parts;
+    struct series *series[SL_CAMERA_SERIES_MAX];
+    bool series_overflow; /* some series did not fit */
+    struct sl_clip_parts parts;
     uint64_t empty_count;
-    struct sl_maker_found empty[SL_MAKER_LISTED];
-    size_t empty_row[SL_MAKER_LISTED];
-    uint64_t names_xml, names_windows, names_case;
-    uint64_t names_left; /* names not checked for case collisions */
-    uint64_t *names;     /* hashes of case-folded paths; open addressing, 0 is an empty slot */
-    size_t names_room, names_count;
+    struct sl_camera_match empty[SL_CAMERA_LISTED_MAX];
+    size_t empty_row[SL_CAMERA_LISTED_MAX];
+    uint64_t bad_xml_names, bad_windows_names, case_collisions;
+    uint64_t names_unchecked; /* names not checked for case collisions */
+    uint64_t *name_hashes;    /* hashes of case-folded paths; open addressing, 0 is an empty slot */
+    size_t names_capacity, names_count;
 };

@@ -17,13 +17,13 @@
 
 #define STAY_INSIDE                                                                                \
     (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_MAGICLINKS | RESOLVE_NO_XDEV)
-#define STEP_BYTES 2048u /* of a path given to the kernel at once; it takes 4095 */
+#define PATH_STEP_BYTES 2048u /* of a path given to the kernel at once; it takes 4095 */
 
-const char *sl_card_shown(struct sl_view path, char out[SL_CARD_SHOWN_BYTES])
+const char *sl_card_display_path(struct sl_view path, char out[SL_CARD_SHOWN_BYTES])
 {
-    char whole[SL_PLAIN_BYTES(SL_PATH_MAX + SL_NAME_READ_MAX)];
-    size_t len = strlen(sl_plain(path, whole, sizeof whole));
-    const char *from = whole;
+    char escaped[SL_ESCAPED_BYTES(SL_PATH_MAX + SL_NAME_READ_MAX)];
+    size_t len = strlen(sl_message_escape(path, escaped, sizeof escaped));
+    const char *from = escaped;
 
     if (len >
         SL_CARD_SHOWN_BYTES - sizeof "...") { /* the end of a path says more than its beginning */
@@ -31,12 +31,12 @@ const char *sl_card_shown(struct sl_view path, char out[SL_CARD_SHOWN_BYTES])
         while ((*from & 0xc0) == 0x80) /* never from the middle of a character */
             from++;
     }
-    (void)snprintf(out, SL_CARD_SHOWN_BYTES, "%s%.*s", from == whole ? "" : "...",
+    (void)snprintf(out, SL_CARD_SHOWN_BYTES, "%s%.*s", from == escaped ? "" : "...",
                    (int)(SL_CARD_SHOWN_BYTES - sizeof "..."), from);
     return out;
 }
 
-sl_rc sl_card_changed(struct sl_view path, const char *how, struct sl_err *err)
+sl_rc sl_card_fail_changed(struct sl_view path, const char *reason, struct sl_err *err)
 {
     char shown[SL_CARD_SHOWN_BYTES];
 
@@ -44,17 +44,17 @@ sl_rc sl_card_changed(struct sl_view path, const char *how, struct sl_err *err)
         err, SL_E_BROKEN,
         _("'%s' changed while the card was being read: %s\n"
           "  do not format the card; offload it again, and let nothing change it meanwhile"),
-        sl_card_shown(path, shown), how);
+        sl_card_display_path(path, shown), reason);
     return sl_fail_kind(err, rc, "card-changed");
 }
 
-sl_rc sl_card_trouble(struct sl_view path, struct sl_err *err)
+sl_rc sl_card_fail_read(struct sl_view path, struct sl_err *err)
 {
-    const int why = errno;
+    const int errnum = errno;
     char shown[SL_CARD_SHOWN_BYTES];
 
-    (void)sl_card_shown(path, shown);
-    switch (why) {
+    (void)sl_card_display_path(path, shown);
+    switch (errnum) {
     case EACCES:
     case EPERM:
         return sl_fail(err, SL_E_SYSTEM,
@@ -71,7 +71,7 @@ sl_rc sl_card_trouble(struct sl_view path, struct sl_err *err)
     case ENOENT:
     case ENOTDIR:
     case ELOOP:
-    case ESTALE: return sl_card_changed(path, _("the file or folder has disappeared"), err);
+    case ESTALE: return sl_card_fail_changed(path, _("the file or folder has disappeared"), err);
     case EXDEV:
         return sl_fail(err, SL_E_SYSTEM,
                        _("cannot read '%s' on the card: another file system is mounted over it\n"
@@ -89,23 +89,23 @@ sl_rc sl_card_trouble(struct sl_view path, struct sl_err *err)
         return sl_fail_kind(err, SL_E_SYSTEM, "card-changed");
     default: break;
     }
-    const char *words = strerrordesc_np(why);
-    if (!sl_card_is_bad(why))
+    const char *description = strerrordesc_np(errnum);
+    if (!sl_card_is_media_errno(errnum))
         return sl_fail(err, SL_E_SYSTEM, _("cannot read '%s' on the card: %s"), shown,
-                       words != NULL ? words : "?");
+                       description != NULL ? description : "?");
     (void)sl_fail(err, SL_E_SYSTEM, /* what a pulled card gives, too */
                   _("cannot read '%s' on the card: %s\n"
                     "  do not format the card; it was removed, or the card, reader or cable is "
                     "faulty: insert it again, or try another reader\n"
                     "  if this persists, offload with --leave-out and this name to save the rest"),
-                  shown, words != NULL ? words : "?");
-    return sl_fail_kind(err, SL_E_SYSTEM, SL_CARD_BAD_PLACE);
+                  shown, description != NULL ? description : "?");
+    return sl_fail_kind(err, SL_E_SYSTEM, SL_CARD_BAD_AREA);
 }
 
 /* Open for reading and leave access times alone. The kernel grants O_NOATIME to the owner only;
  * elsewhere reading goes before, and the person is told. */
-static int open_quietly(struct sl_card *card, int dir, const char *path, int flags,
-                        uint64_t resolve)
+static int open_without_atime(struct sl_card *card, int dir, const char *path, int flags,
+                              uint64_t resolve)
 {
     const struct sl_os *os = card->os;
 
@@ -115,25 +115,25 @@ static int open_quietly(struct sl_card *card, int dir, const char *path, int fla
         return fd;
     fd = os->open(os->self, dir, path, flags, 0, resolve);
     if (fd >= 0 && !card->keeps_atime)
-        atomic_store(&card->atime_may_move, true);
+        atomic_store(&card->atime_may_change, true);
     return fd;
 }
 
 /* Walk down the front of a path too long for one call, until what is left fits. */
-static int step_down(struct sl_card *card, struct sl_view *path, struct sl_fd *dir)
+static int open_long_path_prefix(struct sl_card *card, struct sl_view *path, struct sl_fd *dir)
 {
-    while (path->len > STEP_BYTES) {
-        char front[STEP_BYTES + 1];
-        const uint8_t *cut = memrchr(path->at, '/', STEP_BYTES);
+    while (path->len > PATH_STEP_BYTES) {
+        char prefix[PATH_STEP_BYTES + 1];
+        const uint8_t *slash = memrchr(path->at, '/', PATH_STEP_BYTES);
 
-        if (cut == NULL) {
+        if (slash == NULL) {
             errno = ENAMETOOLONG;
             return -1;
         }
-        size_t len = (size_t)(cut - path->at);
-        memcpy(front, path->at, len);
-        front[len] = '\0';
-        int fd = card->os->open(card->os->self, dir->fd >= 0 ? dir->fd : card->root.fd, front,
+        size_t len = (size_t)(slash - path->at);
+        memcpy(prefix, path->at, len);
+        prefix[len] = '\0';
+        int fd = card->os->open(card->os->self, dir->fd >= 0 ? dir->fd : card->root.fd, prefix,
                                 O_PATH | O_DIRECTORY, 0, STAY_INSIDE);
         if (fd < 0)
             return -1;
@@ -145,58 +145,58 @@ static int step_down(struct sl_card *card, struct sl_view *path, struct sl_fd *d
     return 0;
 }
 
-int sl_card_reach(struct sl_card *card, struct sl_view path, int flags)
+int sl_card_open_path(struct sl_card *card, struct sl_view path, int flags)
 {
     SL_AUTO_FD dir = { .os = card->os, .fd = -1 };
-    char rest[STEP_BYTES + 1];
+    char rest[PATH_STEP_BYTES + 1];
 
     if (path.len > SL_PATH_MAX || memchr(path.at, '\0', path.len) != NULL) {
         errno = ENAMETOOLONG;
         return -1;
     }
-    const struct sl_card_given *given = sl_card_given_at(card, path);
-    if (given != NULL)
-        return open_quietly(card, SL_OS_CWD, given->path, flags, 0);
-    if (step_down(card, &path, &dir) != 0)
+    const struct sl_card_listed_file *listed = sl_card_find_listed_file(card, path);
+    if (listed != NULL)
+        return open_without_atime(card, SL_OS_CWD, listed->path, flags, 0);
+    if (open_long_path_prefix(card, &path, &dir) != 0)
         return -1;
     memcpy(rest, path.at, path.len);
     rest[path.len] = '\0';
-    return open_quietly(card, dir.fd >= 0 ? dir.fd : card->root.fd, rest, flags, STAY_INSIDE);
+    return open_without_atime(card, dir.fd >= 0 ? dir.fd : card->root.fd, rest, flags, STAY_INSIDE);
 }
 
-void sl_card_guest(struct sl_card *card, bool comes)
+void sl_card_track_other_reader(struct sl_card *card, bool starts)
 {
-    if (comes)
-        card->guests++;
+    if (starts)
+        card->other_readers++;
     else
-        card->guests--;
+        card->other_readers--;
 }
 
 struct sl_card_stamp sl_card_stamp_of(const struct sl_card *card, const struct stat *st)
 {
     return (struct sl_card_stamp){
         .size = S_ISREG(st->st_mode) ? (uint64_t)st->st_size : 0,
-        .mtime_s = (int64_t)((uint64_t)st->st_mtim.tv_sec + (uint64_t)card->later_s),
+        .mtime_s = (int64_t)((uint64_t)st->st_mtim.tv_sec + (uint64_t)card->time_shift_s),
         .mtime_ns = (uint32_t)st->st_mtim.tv_nsec,
     };
 }
 
-sl_rc sl_card_still_same(struct sl_card *card, int fd, struct sl_view path,
-                         const struct sl_card_stamp *stamp, struct sl_err *err)
+sl_rc sl_card_check_unchanged(struct sl_card *card, int fd, struct sl_view path,
+                              const struct sl_card_stamp *stamp, struct sl_err *err)
 {
-    struct sl_card_patience p = sl_card_patience(card);
+    struct sl_card_retry retry = sl_card_retry_start(card);
     struct stat st;
 
     while (card->os->fstat(card->os->self, fd, &st) != 0)
-        if (!sl_card_gives_again(card, &p))
-            return sl_card_trouble(path, err);
+        if (!sl_card_wait_to_retry(card, &retry))
+            return sl_card_fail_read(path, err);
     struct sl_card_stamp now = sl_card_stamp_of(card, &st);
     if (!S_ISREG(st.st_mode))
-        return sl_card_changed(path, _("the path is not a file any more"), err);
+        return sl_card_fail_changed(path, _("the path is not a file any more"), err);
     if (now.size != stamp->size)
-        return sl_card_changed(path, _("the file's size is different"), err);
+        return sl_card_fail_changed(path, _("the file's size is different"), err);
     if (now.mtime_s != stamp->mtime_s || now.mtime_ns != stamp->mtime_ns)
-        return sl_card_changed(path, _("the file's modification time is different"), err);
+        return sl_card_fail_changed(path, _("the file's modification time is different"), err);
     return SL_OK;
 }
 
@@ -204,15 +204,15 @@ sl_rc sl_card_open_file(struct sl_card *card, struct sl_view path,
                         const struct sl_card_stamp *stamp, int flags, int *ret, struct sl_err *err)
 {
     /* O_NONBLOCK: a fifo put in the file's place must not hold the offload up for ever. */
-    SL_AUTO_FD file = { .os = card->os, .fd = sl_card_reach(card, path, flags | O_NONBLOCK) };
+    SL_AUTO_FD file = { .os = card->os, .fd = sl_card_open_path(card, path, flags | O_NONBLOCK) };
 
     if (file.fd < 0) {
-        int why = errno; /* the caller may look at it */
-        sl_rc rc = sl_card_trouble(path, err);
-        errno = why;
+        int errnum = errno; /* the caller may look at it */
+        sl_rc rc = sl_card_fail_read(path, err);
+        errno = errnum;
         return rc;
     }
-    sl_rc rc = sl_card_still_same(card, file.fd, path, stamp, err);
+    sl_rc rc = sl_card_check_unchanged(card, file.fd, path, stamp, err);
     errno = 0;
     if (rc != SL_OK)
         return rc;
@@ -227,8 +227,8 @@ static sl_rc open_root(struct sl_card *card, const char *path, struct sl_err *er
     char shown[SL_CARD_SHOWN_BYTES];
     struct sl_os_space space;
 
-    (void)sl_card_shown(name, shown);
-    card->root.fd = open_quietly(card, SL_OS_CWD, path, O_DIRECTORY, 0);
+    (void)sl_card_display_path(name, shown);
+    card->root.fd = open_without_atime(card, SL_OS_CWD, path, O_DIRECTORY, 0);
     if (card->root.fd < 0 && errno == ENOTDIR)
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' is not a folder: give the folder where the card is mounted"), shown);
@@ -241,13 +241,13 @@ static sl_rc open_root(struct sl_card *card, const char *path, struct sl_err *er
         return sl_fail_errno(err, _("cannot open the card '%s'"), shown);
     if (card->os->space(card->os->self, card->root.fd, &space) != 0)
         return sl_fail_errno(err, _("cannot query the file system of the card '%s'"), shown);
-    if (card->os->disk(card->os->self, card->root.fd, card->disk) != 0)
+    if (card->os->disk_names(card->os->self, card->root.fd, card->disk) != 0)
         card->disk[0] = '\0';
     card->in_memory = space.in_memory;
-    card->cached_below = space.cached_below;
+    card->cached_below = space.has_lower_cache;
     card->keeps_atime = space.keeps_atime;
     if (card->keeps_atime) /* the root was opened before this could be known */
-        atomic_store(&card->atime_may_move, false);
+        atomic_store(&card->atime_may_change, false);
     return SL_OK;
 }
 
@@ -259,40 +259,40 @@ sl_rc sl_card_open(const struct sl_os *os, const char *path, struct sl_card **re
     if (card == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory for the card"));
     card->os = os;
-    card->at_once = SL_CARD_AT_ONCE;
+    card->request_bytes = SL_CARD_REQUEST_BYTES;
     card->root = (struct sl_fd){ .os = os, .fd = -1 };
     SL_TRY(open_root(card, path, err));
     *ret = SL_TAKE(card);
     return SL_OK;
 }
 
-void sl_card_read_less(struct sl_card *card)
+void sl_card_use_less_memory(struct sl_card *card)
 {
-    card->at_once = SL_CARD_AT_ONCE_LOW;
+    card->request_bytes = SL_CARD_REQUEST_BYTES_LOW;
 }
 
-void sl_card_put_aside(struct sl_card *card, const struct sl_aside *aside)
+void sl_card_set_spill(struct sl_card *card, const struct sl_spill *spill)
 {
-    card->aside = aside;
+    card->spill = spill;
 }
 
-void sl_card_go_past(struct sl_card *card)
+void sl_card_allow_bad_areas(struct sl_card *card)
 {
-    card->goes_past = true;
+    card->skips_bad_areas = true;
 }
 
-void sl_card_see_as(struct sl_card *card, int64_t later_s, bool without_systems)
+void sl_card_adjust_listing(struct sl_card *card, int64_t time_shift_s, bool without_os_files)
 {
-    card->later_s = later_s;
-    card->passes_systems = without_systems;
+    card->time_shift_s = time_shift_s;
+    card->omits_os_files = without_os_files;
 }
 
 void sl_card_free(struct sl_card *card)
 {
     if (card == NULL)
         return;
-    sl_card_left_clear(card);
-    free(card->good);
+    sl_card_free_exclusions(card);
+    free(card->readable_path);
     sl_fd_clear(&card->root);
     free(card);
 }
@@ -302,9 +302,9 @@ int sl_card_fd(const struct sl_card *card)
     return card->root.fd;
 }
 
-const char *sl_card_remark(const struct sl_card *card)
+const char *sl_card_atime_remark(const struct sl_card *card)
 {
-    if (!atomic_load(&card->atime_may_move))
+    if (!atomic_load(&card->atime_may_change))
         return NULL;
     return _("the last-read dates (access times) of the card's files may change, because the files "
              "belong to another user\n"

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SLOTS          ((size_t)2 * SL_PARTS_CLIPS_MAX)
+#define SLOTS          ((size_t)2 * SL_CLIP_PARTS_CLIPS_MAX)
 #define ANY_START      UINT32_MAX
 #define DAY_SECONDS    86400u
 #define DROP_FRAME_DAY 2589408u /* frames in 24 hours of drop-frame timecode */
@@ -51,18 +51,18 @@ static const struct numbering {
       .any_folder = true },
 };
 
-static const struct numbering *find_numbering(struct sl_view path, struct sl_maker_found *name)
+static const struct numbering *find_numbering(struct sl_view path, struct sl_camera_match *name)
 {
     for (size_t i = 0; i < sizeof NUMBERINGS / sizeof *NUMBERINGS; i++)
         for (const char *const *pattern = NUMBERINGS[i].patterns; *pattern != NULL; pattern++)
-            if (sl_maker_match(*pattern, path, false, name))
+            if (sl_camera_match_pattern(*pattern, path, false, name))
                 return &NUMBERINGS[i];
     return NULL;
 }
 
-bool sl_parts_is_frame(struct sl_view path)
+bool sl_clip_parts_is_frame(struct sl_view path)
 {
-    struct sl_maker_found name;
+    struct sl_camera_match name;
     const struct numbering *numbering = find_numbering(path, &name);
 
     return numbering != NULL && numbering->frames;
@@ -70,7 +70,7 @@ bool sl_parts_is_frame(struct sl_view path)
 
 /* The extension counts, so that the same clip in a second format does not fill a gap. */
 static uint64_t clip_key(const struct numbering *numbering, struct sl_view path,
-                         const struct sl_maker_found *name)
+                         const struct sl_camera_match *name)
 {
     const uint8_t *slash = numbering->any_folder ? NULL : memrchr(path.at, '/', path.len);
     const struct sl_view folder = { path.at, slash != NULL ? (size_t)(slash - path.at) : 0 };
@@ -78,16 +78,18 @@ static uint64_t clip_key(const struct numbering *numbering, struct sl_view path,
 
     (void)snprintf(text, sizeof text, "%d %s %s%u %.3s", (int)(numbering - NUMBERINGS), name->reel,
                    name->letter, (unsigned)name->number, (const char *)path.at + path.len - 3);
-    return sl_maker_hash(folder, (locale_t)0) ^ sl_maker_hash(sl_view_of(text), (locale_t)0);
+    return sl_camera_hash_path(folder, (locale_t)0) ^
+           sl_camera_hash_path(sl_view_of(text), (locale_t)0);
 }
 
 /* NULL: there is no room for another clip. */
-static struct sl_parts_clip *find_or_add(struct sl_parts *parts, const struct sl_parts_clip *clip)
+static struct sl_clip_parts_range *find_or_add_clip(struct sl_clip_parts *parts,
+                                                    const struct sl_clip_parts_range *clip)
 {
     size_t slot = (size_t)(clip->key % SLOTS);
 
     if (parts->clips == NULL)
-        parts->clips = calloc(SL_PARTS_CLIPS_MAX, sizeof *parts->clips);
+        parts->clips = calloc(SL_CLIP_PARTS_CLIPS_MAX, sizeof *parts->clips);
     if (parts->slots == NULL)
         parts->slots = calloc(SLOTS, sizeof *parts->slots);
     if (parts->clips == NULL || parts->slots == NULL)
@@ -95,24 +97,24 @@ static struct sl_parts_clip *find_or_add(struct sl_parts *parts, const struct sl
     for (; parts->slots[slot] != 0; slot = (slot + 1) % SLOTS)
         if (parts->clips[parts->slots[slot] - 1].key == clip->key)
             return &parts->clips[parts->slots[slot] - 1];
-    if (parts->count == SL_PARTS_CLIPS_MAX)
+    if (parts->count == SL_CLIP_PARTS_CLIPS_MAX)
         return NULL;
     parts->clips[parts->count++] = *clip;
     parts->slots[slot] = (uint16_t)parts->count;
     return &parts->clips[parts->count - 1];
 }
 
-void sl_parts_see(struct sl_parts *parts, struct sl_view path)
+void sl_clip_parts_add_file(struct sl_clip_parts *parts, struct sl_view path)
 {
-    struct sl_maker_found name;
+    struct sl_camera_match name;
     const struct numbering *numbering = find_numbering(path, &name);
 
     if (numbering == NULL)
         return;
-    const struct sl_parts_clip empty = { .key = clip_key(numbering, path, &name),
-                                         .name = name,
-                                         .first = numbering->start };
-    struct sl_parts_clip *clip = find_or_add(parts, &empty);
+    const struct sl_clip_parts_range empty = { .key = clip_key(numbering, path, &name),
+                                               .name = name,
+                                               .first = numbering->start };
+    struct sl_clip_parts_range *clip = find_or_add_clip(parts, &empty);
     if (clip == NULL) {
         parts->overflow = true;
         return;
@@ -122,7 +124,7 @@ void sl_parts_see(struct sl_parts *parts, struct sl_view path)
     clip->count++;
 }
 
-bool sl_parts_are_missing(const struct sl_parts_clip *clip)
+bool sl_clip_parts_are_missing(const struct sl_clip_parts_range *clip)
 {
     const uint32_t span = clip->last - clip->first + 1;
     /* Frame numbers that follow the timecode start again at midnight. */
@@ -132,9 +134,9 @@ bool sl_parts_are_missing(const struct sl_parts_clip *clip)
     return clip->count < span && !crosses_midnight;
 }
 
-void sl_parts_clear(struct sl_parts *parts)
+void sl_clip_parts_clear(struct sl_clip_parts *parts)
 {
     free(parts->clips);
     free(parts->slots);
-    *parts = (struct sl_parts){ 0 };
+    *parts = (struct sl_clip_parts){ 0 };
 }

@@ -50,16 +50,16 @@ void sl_content_hash_restart(struct sl_content_hash *h)
     (void)XXH3_128bits_reset(h->xxh);
 }
 
-void sl_content_hash_put(struct sl_content_hash *h, struct sl_view in)
+void sl_content_hash_update(struct sl_content_hash *h, struct sl_view in)
 {
-    sl_sha256_put(h->sha256, in);
-    sl_xxh128_put(h->xxh, in);
+    sl_sha256_update(h->sha256, in);
+    sl_xxh128_update(h->xxh, in);
     sl_wipe_stack();
 }
 
 /* With a frame of its own, as in digests.c. */
-__attribute__((noinline)) static void xxh128_now(const struct sl_content_hash *h,
-                                                 struct sl_content_digest *ret)
+__attribute__((noinline)) static void get_xxh128_digest(const struct sl_content_hash *h,
+                                                        struct sl_content_digest *ret)
 {
     XXH128_canonical_t canonical;
 
@@ -68,9 +68,9 @@ __attribute__((noinline)) static void xxh128_now(const struct sl_content_hash *h
     memcpy(ret->xxh128, canonical.digest, sizeof ret->xxh128);
 }
 
-void sl_content_hash_now(const struct sl_content_hash *h, struct sl_content_digest *ret)
+void sl_content_hash_digest(const struct sl_content_hash *h, struct sl_content_digest *ret)
 {
-    sl_sha256_now(h->sha256, ret->sha256);
-    xxh128_now(h, ret);
+    sl_sha256_get_digest(h->sha256, ret->sha256);
+    get_xxh128_digest(h, ret);
     sl_wipe_stack();
 }

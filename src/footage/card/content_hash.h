@@ -23,7 +23,7 @@ void sl_content_hash_free(struct sl_content_hash *h);
 SL_OWNED(content_hash)
 
 void sl_content_hash_restart(struct sl_content_hash *h);
-void sl_content_hash_put(struct sl_content_hash *h, struct sl_view in);
+void sl_content_hash_update(struct sl_content_hash *h, struct sl_view in);
 /* Returns the digests of the input so far. Hashing can continue afterwards, which is needed to
  * record the SHA-256 at the point where a file is split. */
-void sl_content_hash_now(const struct sl_content_hash *h, struct sl_content_digest *ret);
+void sl_content_hash_digest(const struct sl_content_hash *h, struct sl_content_digest *ret);

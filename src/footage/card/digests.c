@@ -12,7 +12,7 @@
 #include "crypto/secret.h"
 
 struct sl_digest_set {
-    unsigned which;
+    unsigned kinds;
     struct sl_digest *crypto[SL_HASH_COUNT]; /* of those in CRYPTO, made when first asked for */
     XXH3_state_t *xxh128, *xxh3;             /* of their own: they want 64 bytes of alignment */
     XXH64_state_t xxh64;
@@ -20,8 +20,8 @@ struct sl_digest_set {
 };
 
 static const struct {
-    enum sl_trade_hash kind;
-    enum sl_digest_name name;
+    enum sl_digest_kind kind;
+    enum sl_digest_algorithm name;
 } CRYPTO[] = {
     { SL_HASH_C4, SL_DIGEST_SHA512 },
     { SL_HASH_MD5, SL_DIGEST_MD5 },
@@ -30,7 +30,7 @@ static const struct {
 };
 #define CRYPTO_COUNT (sizeof CRYPTO / sizeof CRYPTO[0])
 
-unsigned sl_hash_bytes(enum sl_trade_hash kind)
+unsigned sl_digest_kind_bytes(enum sl_digest_kind kind)
 {
     static const unsigned bytes[SL_HASH_COUNT] = { 64, 16, 20, 16, 8, 8, 4, 32 };
 
@@ -68,88 +68,89 @@ void sl_digest_set_free(struct sl_digest_set *s)
     free(s);
 }
 
-static bool has(const struct sl_digest_set *s, enum sl_trade_hash kind)
+static bool is_enabled(const struct sl_digest_set *s, enum sl_digest_kind kind)
 {
-    return (s->which & SL_HASH_BIT(kind)) != 0;
+    return (s->kinds & SL_HASH_BIT(kind)) != 0;
 }
 
-sl_rc sl_digest_set_start(struct sl_digest_set *s, unsigned which, struct sl_err *err)
+sl_rc sl_digest_set_start(struct sl_digest_set *s, unsigned kinds, struct sl_err *err)
 {
-    s->which = 0;
+    s->kinds = 0;
     for (size_t i = 0; i < CRYPTO_COUNT; i++) {
-        struct sl_digest **one = &s->crypto[CRYPTO[i].kind];
-        if ((which & SL_HASH_BIT(CRYPTO[i].kind)) == 0)
+        struct sl_digest **digest = &s->crypto[CRYPTO[i].kind];
+        if ((kinds & SL_HASH_BIT(CRYPTO[i].kind)) == 0)
             continue;
-        if (*one == NULL)
-            SL_TRY(sl_digest_new(CRYPTO[i].name, one, err));
+        if (*digest == NULL)
+            SL_TRY(sl_digest_new(CRYPTO[i].name, digest, err));
         else
-            sl_digest_restart(*one);
+            sl_digest_restart(*digest);
     }
-    s->which = which & SL_HASH_ALL;
-    if (has(s, SL_HASH_XXH128))
+    s->kinds = kinds & SL_HASH_ALL;
+    if (is_enabled(s, SL_HASH_XXH128))
         (void)XXH3_128bits_reset(s->xxh128);
-    if (has(s, SL_HASH_XXH3))
+    if (is_enabled(s, SL_HASH_XXH3))
         (void)XXH3_64bits_reset(s->xxh3);
-    if (has(s, SL_HASH_XXH64))
+    if (is_enabled(s, SL_HASH_XXH64))
         (void)XXH64_reset(&s->xxh64, 0);
-    if (has(s, SL_HASH_XXH32))
+    if (is_enabled(s, SL_HASH_XXH32))
         (void)XXH32_reset(&s->xxh32, 0);
     return SL_OK;
 }
 
-void sl_digest_set_put(struct sl_digest_set *s, struct sl_view in)
+void sl_digest_set_update(struct sl_digest_set *s, struct sl_view in)
 {
-    if (in.len == 0 || s->which == 0)
+    if (in.len == 0 || s->kinds == 0)
         return;
     for (size_t i = 0; i < CRYPTO_COUNT; i++) {
-        if (has(s, CRYPTO[i].kind))
-            sl_digest_put(s->crypto[CRYPTO[i].kind], in);
+        if (is_enabled(s, CRYPTO[i].kind))
+            sl_digest_update(s->crypto[CRYPTO[i].kind], in);
     }
-    if (has(s, SL_HASH_XXH128))
-        sl_xxh128_put(s->xxh128, in);
-    if (has(s, SL_HASH_XXH3))
+    if (is_enabled(s, SL_HASH_XXH128))
+        sl_xxh128_update(s->xxh128, in);
+    if (is_enabled(s, SL_HASH_XXH3))
         (void)XXH3_64bits_update(s->xxh3, in.at, in.len);
-    if (has(s, SL_HASH_XXH64))
+    if (is_enabled(s, SL_HASH_XXH64))
         (void)XXH64_update(&s->xxh64, in.at, in.len);
-    if (has(s, SL_HASH_XXH32))
+    if (is_enabled(s, SL_HASH_XXH32))
         (void)XXH32_update(&s->xxh32, in.at, in.len);
     sl_wipe_stack();
 }
 
 /* XXH3 puts the last stripe of a clip together on the stack: in a frame of its own, because
  * sl_wipe_stack() reaches what lies beneath its caller's. */
-__attribute__((noinline)) static void put_xxh(const struct sl_digest_set *s, struct sl_digests *ret)
+__attribute__((noinline)) static void finish_xxh_digests(const struct sl_digest_set *s,
+                                                         struct sl_digests *ret)
 {
     XXH128_canonical_t c128;
     XXH64_canonical_t c64;
     XXH32_canonical_t c32;
 
-    if (has(s, SL_HASH_XXH128)) {
+    if (is_enabled(s, SL_HASH_XXH128)) {
         XXH128_canonicalFromHash(&c128, XXH3_128bits_digest(s->xxh128));
         memcpy(ret->at[SL_HASH_XXH128], c128.digest, sizeof c128.digest);
     }
-    if (has(s, SL_HASH_XXH3)) {
+    if (is_enabled(s, SL_HASH_XXH3)) {
         XXH64_canonicalFromHash(&c64, XXH3_64bits_digest(s->xxh3));
         memcpy(ret->at[SL_HASH_XXH3], c64.digest, sizeof c64.digest);
     }
-    if (has(s, SL_HASH_XXH64)) {
+    if (is_enabled(s, SL_HASH_XXH64)) {
         XXH64_canonicalFromHash(&c64, XXH64_digest(&s->xxh64));
         memcpy(ret->at[SL_HASH_XXH64], c64.digest, sizeof c64.digest);
     }
-    if (has(s, SL_HASH_XXH32)) {
+    if (is_enabled(s, SL_HASH_XXH32)) {
         XXH32_canonicalFromHash(&c32, XXH32_digest(&s->xxh32));
         memcpy(ret->at[SL_HASH_XXH32], c32.digest, sizeof c32.digest);
     }
 }
 
-void sl_digest_set_end(struct sl_digest_set *s, struct sl_digests *ret)
+void sl_digest_set_finish(struct sl_digest_set *s, struct sl_digests *ret)
 {
-    ret->have = s->which;
+    ret->present = s->kinds;
     for (size_t i = 0; i < CRYPTO_COUNT; i++) {
-        if (has(s, CRYPTO[i].kind))
-            sl_digest_end(s->crypto[CRYPTO[i].kind], ret->at[CRYPTO[i].kind]);
+        if (is_enabled(s, CRYPTO[i].kind))
+            sl_digest_finish(s->crypto[CRYPTO[i].kind], ret->at[CRYPTO[i].kind]);
     }
-    put_xxh(s, ret);
+    finish_xxh_digests(s, ret);
     sl_wipe_stack();
-    s->which = 0;
+    s->kinds = 0;
 }

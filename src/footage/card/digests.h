@@ -12,7 +12,7 @@
 
 /* In the order in which ASC MHL writes them. XXH32 (classic MHL's <xxhash>) and those after it are
  * read but never written. Some tools put SHA-256 in manifests whose schema does not allow it. */
-enum sl_trade_hash {
+enum sl_digest_kind {
     SL_HASH_C4, /* SHA-512, written in base 58 (mhl/text.h) */
     SL_HASH_MD5,
     SL_HASH_SHA1,
@@ -32,11 +32,12 @@ enum sl_trade_hash {
 /* The digests of one input. XXH digests use seed 0 and the canonical (big-endian) form that xxhsum
  * prints. */
 struct sl_digests {
-    unsigned have; /* SL_HASH_BIT mask of the digests present */
+    unsigned present; /* SL_HASH_BIT mask of the digests present */
     uint8_t at[SL_HASH_COUNT][SL_HASH_BYTES_MAX];
 };
 
-unsigned sl_hash_bytes(enum sl_trade_hash kind); /* digest length: 64, 16, 20, 16, 8, 8, 4, 32 */
+/* digest length: 64, 16, 20, 16, 8, 8, 4, 32 */
+unsigned sl_digest_kind_bytes(enum sl_digest_kind kind);
 
 /* A set of running hashes. The caller owns *ret. Returns SL_E_SYSTEM when memory runs out. */
 struct sl_digest_set;
@@ -44,10 +45,10 @@ sl_rc sl_digest_set_new(struct sl_digest_set **ret, struct sl_err *err);
 void sl_digest_set_free(struct sl_digest_set *s);
 SL_OWNED(digest_set)
 
-/* Restarts with the hashes in `which`; an empty set costs nothing. Returns SL_E_SYSTEM if one is
+/* Restarts with the hashes in `kinds`; an empty set costs nothing. Returns SL_E_SYSTEM if one is
  * unavailable on this machine (MD5 in FIPS mode). */
-sl_rc sl_digest_set_start(struct sl_digest_set *s, unsigned which, struct sl_err *err);
-void sl_digest_set_put(struct sl_digest_set *s, struct sl_view in);
-/* Returns the digests of all input since the start; ret->have equals `which`. The set must be
+sl_rc sl_digest_set_start(struct sl_digest_set *s, unsigned kinds, struct sl_err *err);
+void sl_digest_set_update(struct sl_digest_set *s, struct sl_view in);
+/* Returns the digests of all input since the start; ret->present equals `kinds`. The set must be
  * started again before further use. */
-void sl_digest_set_end(struct sl_digest_set *s, struct sl_digests *ret);
+void sl_digest_set_finish(struct sl_digest_set *s, struct sl_digests *ret);

@@ -11,52 +11,53 @@
 #include "base/message.h"
 #include "card/internal.h"
 
-struct large { /* one of the largest files so far */
+struct large_file { /* one of the largest files so far */
     struct sl_card_stamp stamp;
     size_t path_bytes;
     uint8_t path[SL_PATH_MAX];
 };
 
-struct sl_largest { /* the largest first */
+struct sl_card_largest { /* the largest first */
     size_t count;
-    struct large file[SL_CARD_SAMPLED_FILES];
+    struct large_file file[SL_CARD_SAMPLED_FILES];
 };
 
-sl_rc sl_largest_new(struct sl_largest **ret, struct sl_err *err)
+sl_rc sl_card_largest_new(struct sl_card_largest **ret, struct sl_err *err)
 {
-    struct sl_largest *l = calloc(1, sizeof *l);
+    struct sl_card_largest *largest = calloc(1, sizeof *largest);
 
-    if (l == NULL)
+    if (largest == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory for listing the card"));
-    *ret = l;
+    *ret = largest;
     return SL_OK;
 }
 
-void sl_largest_free(struct sl_largest *l)
+void sl_card_largest_free(struct sl_card_largest *largest)
 {
-    if (l == NULL)
+    if (largest == NULL)
         return;
-    sl_wipe(l, sizeof *l); /* names of the card */
-    free(l);
+    sl_wipe(largest, sizeof *largest); /* names of the card */
+    free(largest);
 }
 
 /* Equal ones stay in the order of the walk: a newcomer goes behind them. */
-void sl_largest_consider(struct sl_largest *l, const struct sl_card_item *item)
+void sl_card_largest_add(struct sl_card_largest *largest, const struct sl_card_item *item)
 {
-    size_t place = l->count;
+    size_t index = largest->count;
 
     if (item->type != SL_CARD_FILE || item->stamp.size == 0)
         return;
-    while (place > 0 && l->file[place - 1].stamp.size < item->stamp.size)
-        place--;
-    if (place == SL_CARD_SAMPLED_FILES)
+    while (index > 0 && largest->file[index - 1].stamp.size < item->stamp.size)
+        index--;
+    if (index == SL_CARD_SAMPLED_FILES)
         return;
-    if (l->count < SL_CARD_SAMPLED_FILES)
-        l->count++;
-    memmove(&l->file[place + 1], &l->file[place], (l->count - place - 1) * sizeof *l->file);
-    l->file[place].stamp = item->stamp;
-    l->file[place].path_bytes = item->path_bytes;
-    memcpy(l->file[place].path, item->path, item->path_bytes);
+    if (largest->count < SL_CARD_SAMPLED_FILES)
+        largest->count++;
+    memmove(&largest->file[index + 1], &largest->file[index],
+            (largest->count - index - 1) * sizeof *largest->file);
+    largest->file[index].stamp = item->stamp;
+    largest->file[index].path_bytes = item->path_bytes;
+    memcpy(largest->file[index].path, item->path, item->path_bytes);
 }
 
 static sl_rc put_le(struct sl_buf *to, uint64_t value, size_t bytes, struct sl_err *err)
@@ -68,18 +69,18 @@ static sl_rc put_le(struct sl_buf *to, uint64_t value, size_t bytes, struct sl_e
     return sl_buf_put(to, (struct sl_view){ le, bytes }, err);
 }
 
-static sl_rc sample(struct sl_card *card, int fd, const struct large *file, uint64_t at,
-                    size_t bytes, struct sl_buf *to, struct sl_err *err)
+static sl_rc append_sample(struct sl_card *card, int fd, const struct large_file *file, uint64_t at,
+                           size_t bytes, struct sl_buf *to, struct sl_err *err)
 {
     struct sl_view path = { file->path, file->path_bytes };
     uint8_t content[SL_CARD_SAMPLES * SL_CARD_SAMPLE_BYTES];
 
     ssize_t got = sl_os_pread_all(card->os, fd, content, bytes, (off_t)at);
     if (got < 0)
-        return sl_card_trouble(path, err);
+        return sl_card_fail_read(path, err);
     if ((size_t)got != bytes)
-        return sl_card_changed(path, _("the file is shorter than expected"), err);
-    sl_card_note_good(card, path, at);
+        return sl_card_fail_changed(path, _("the file is shorter than expected"), err);
+    sl_card_remember_readable(card, path, at);
     SL_TRY(put_le(to, path.len, 4, err));
     SL_TRY(sl_buf_put(to, path, err));
     SL_TRY(put_le(to, at, 8, err));
@@ -89,8 +90,8 @@ static sl_rc sample(struct sl_card *card, int fd, const struct large *file, uint
     return rc;
 }
 
-static sl_rc sample_file(struct sl_card *card, const struct large *file, struct sl_buf *to,
-                         struct sl_err *err)
+static sl_rc append_file_samples(struct sl_card *card, const struct large_file *file,
+                                 struct sl_buf *to, struct sl_err *err)
 {
     struct sl_view path = { file->path, file->path_bytes };
     SL_AUTO_FD fd = { .os = card->os, .fd = -1 };
@@ -98,173 +99,179 @@ static sl_rc sample_file(struct sl_card *card, const struct large *file, struct 
 
     SL_TRY(sl_card_open_file(card, path, &file->stamp, 0, &fd.fd, err));
     if (size <= SL_CARD_SAMPLES * SL_CARD_SAMPLE_BYTES)
-        return sample(card, fd.fd, file, 0, (size_t)size, to, err);
+        return append_sample(card, fd.fd, file, 0, (size_t)size, to, err);
     for (uint64_t i = 0; i < SL_CARD_SAMPLES; i++) {
         uint64_t at = i * (size - SL_CARD_SAMPLE_BYTES) / (SL_CARD_SAMPLES - 1);
-        SL_TRY(sample(card, fd.fd, file, at, SL_CARD_SAMPLE_BYTES, to, err));
+        SL_TRY(append_sample(card, fd.fd, file, at, SL_CARD_SAMPLE_BYTES, to, err));
     }
     return SL_OK;
 }
 
-static sl_rc pass_on(const struct sl_err *why, struct sl_err *err)
+static sl_rc copy_error(const struct sl_err *cause, struct sl_err *err)
 {
     if (err != NULL)
-        *err = *why;
-    return why->rc;
+        *err = *cause;
+    return cause->rc;
 }
 
-sl_rc sl_largest_samples(struct sl_card *card, const struct sl_largest *l, struct sl_buf *ret,
-                         struct sl_err *err)
+sl_rc sl_card_largest_read_samples(struct sl_card *card, const struct sl_card_largest *largest,
+                                   struct sl_buf *ret, struct sl_err *err)
 {
-    struct sl_err why = { 0 };
-    size_t bad = 0;
+    struct sl_err cause = { 0 };
+    size_t unreadable = 0;
 
     *ret = sl_buf_upto(SL_CARD_SAMPLED_FILES * SL_CARD_SAMPLES *
                        (SL_CARD_SAMPLE_BYTES + SL_PATH_MAX + 16u));
-    for (size_t i = 0; i < l->count; i++) {
-        sl_rc rc = sample_file(card, &l->file[i], ret, &why);
-        if (rc != SL_OK && !(card->goes_past && sl_card_is_bad_place(&why)))
-            return pass_on(&why, err);
-        bad += rc != SL_OK ? 1 : 0; /* it goes by what could be read of it */
+    for (size_t i = 0; i < largest->count; i++) {
+        sl_rc rc = append_file_samples(card, &largest->file[i], ret, &cause);
+        if (rc != SL_OK && !(card->skips_bad_areas && sl_card_is_bad_area(&cause)))
+            return copy_error(&cause, err);
+        unreadable += rc != SL_OK ? 1 : 0; /* it goes by what could be read of it */
     }
-    return bad > 0 && (card->good == NULL || sl_card_is_gone(card)) ? pass_on(&why, err) : SL_OK;
+    return unreadable > 0 && (card->readable_path == NULL || sl_card_is_gone(card))
+               ? copy_error(&cause, err)
+               : SL_OK;
 }
 
 /* ---- what tells a card ---- */
 
-#define QUARTER_S 900
+#define QUARTER_HOUR_S 900
 
 /* Drivers, borders and summer time move all times of a FAT card together, by quarters of an hour.
  * So the first file's time counts within its quarter, and the others from there on. Not every
  * driver of exFAT tells fractions of a second. */
-struct knowing {
-    struct sl_largest *largest;
-    struct sl_sha256 *card, *systems;
-    bool has_clock, has_systems;
-    int64_t clock_s;
+struct identity_hasher {
+    struct sl_card_largest *largest;
+    struct sl_sha256 *card, *os_files;
+    bool has_first_mtime, has_os_files;
+    int64_t first_mtime_s;
 };
 
-static uint64_t within_quarter(int64_t time_s)
+static uint64_t mod_quarter_hour(int64_t time_s)
 {
-    return (uint64_t)((time_s % QUARTER_S + QUARTER_S) % QUARTER_S);
+    return (uint64_t)((time_s % QUARTER_HOUR_S + QUARTER_HOUR_S) % QUARTER_HOUR_S);
 }
 
 /* Of folders no time counts: it moves when a system puts something in. */
-static void know(struct knowing *k, const struct sl_card_item *item)
+static void add_item_to_identity(struct identity_hasher *hasher, const struct sl_card_item *item)
 {
-    struct sl_card_item still = { .type = item->type, .stamp.size = item->stamp.size };
-    bool file = item->type == SL_CARD_FILE;
-    struct sl_card_told told;
+    struct sl_card_item normalized = { .type = item->type, .stamp.size = item->stamp.size };
+    bool is_file = item->type == SL_CARD_FILE;
+    struct sl_card_encoded_item encoded;
 
     if (strcmp(item->path, ".") == 0)
         return;
-    still.path_bytes = item->path_bytes;
-    memcpy(still.path, item->path, item->path_bytes + 1);
-    if (file && (item->of_system || !k->has_clock))
-        still.stamp.mtime_s = (int64_t)within_quarter(item->stamp.mtime_s);
-    else if (file)
-        still.stamp.mtime_s = (int64_t)((uint64_t)item->stamp.mtime_s - (uint64_t)k->clock_s);
-    k->has_systems |= item->of_system;
-    sl_sha256_put(item->of_system ? k->systems : k->card,
-                  (struct sl_view){ told.bytes, sl_card_told(&still, 0, &told) });
-    if (item->of_system)
+    normalized.path_bytes = item->path_bytes;
+    memcpy(normalized.path, item->path, item->path_bytes + 1);
+    if (is_file && (item->is_os_file || !hasher->has_first_mtime))
+        normalized.stamp.mtime_s = (int64_t)mod_quarter_hour(item->stamp.mtime_s);
+    else if (is_file)
+        normalized.stamp.mtime_s =
+            (int64_t)((uint64_t)item->stamp.mtime_s - (uint64_t)hasher->first_mtime_s);
+    hasher->has_os_files |= item->is_os_file;
+    sl_sha256_update(
+        item->is_os_file ? hasher->os_files : hasher->card,
+        (struct sl_view){ encoded.bytes, sl_card_encode_item(&normalized, 0, &encoded) });
+    if (item->is_os_file)
         return;
-    if (file && !k->has_clock)
-        k->clock_s = item->stamp.mtime_s;
-    k->has_clock |= file;
-    sl_largest_consider(k->largest, item);
+    if (is_file && !hasher->has_first_mtime)
+        hasher->first_mtime_s = item->stamp.mtime_s;
+    hasher->has_first_mtime |= is_file;
+    sl_card_largest_add(hasher->largest, item);
 }
 
-struct closed { /* what the walk met and may not read */
+struct denied_items { /* what the walk met and may not read */
     uint64_t count;
     char first[SL_CARD_SHOWN_BYTES];
 };
 
 /* All of it at once: nobody wants to mend one after the other. The seer has seen every name. */
-static sl_rc say_closed(const struct closed *c, struct sl_err *err)
+static sl_rc fail_if_any_denied(const struct denied_items *denied, struct sl_err *err)
 {
     char more[40] = "";
 
-    if (c->count == 0)
+    if (denied->count == 0)
         return SL_OK;
-    if (c->count > 1)
-        (void)snprintf(more, sizeof more, _(" and %ju more"), (uintmax_t)(c->count - 1));
+    if (denied->count > 1)
+        (void)snprintf(more, sizeof more, _(" and %ju more"), (uintmax_t)(denied->count - 1));
     return sl_fail(err, SL_E_SYSTEM,
                    _("cannot read '%s'%s on the card: permission denied\n"
                      "  mount the card so that you can read all of it, or run the command as the "
                      "owner of its files\n"
                      "  to save the rest, offload with --leave-out for each of these names"),
-                   c->first, more);
+                   denied->first, more);
 }
 
-static sl_rc walk_all(struct sl_card *card, struct knowing *knowing, struct closed *closed,
-                      const struct sl_card_seer *seer, uint8_t hash[SL_SHA256_BYTES],
-                      struct sl_card_totals *totals, struct sl_err *err)
+static sl_rc walk_card(struct sl_card *card, struct identity_hasher *hasher,
+                       struct denied_items *denied, const struct sl_card_observer *observer,
+                       uint8_t hash[SL_SHA256_BYTES], struct sl_card_totals *totals,
+                       struct sl_err *err)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
     struct sl_card_item item;
     bool more = false;
 
     SL_TRY(sl_card_walk_new(card, &walk, err));
-    walk->gathers_closed = closed != NULL;
+    walk->reports_denied = denied != NULL;
     for (;;) {
-        SL_TRY(sl_card_next(walk, &item, &more, err));
+        SL_TRY(sl_card_walk_next(walk, &item, &more, err));
         if (!more)
             break;
-        if (item.type == SL_CARD_CLOSED && closed != NULL && closed->count++ == 0)
-            (void)sl_card_shown(sl_card_path(&item), closed->first);
-        if (knowing != NULL)
-            know(knowing, &item);
-        if (seer != NULL)
-            seer->see(seer->who, &item);
+        if (item.type == SL_CARD_DENIED && denied != NULL && denied->count++ == 0)
+            (void)sl_card_display_path(sl_card_item_path(&item), denied->first);
+        if (hasher != NULL)
+            add_item_to_identity(hasher, &item);
+        if (observer != NULL)
+            observer->on_item(observer->ctx, &item);
     }
-    sl_card_walk_now(walk, hash, totals);
+    sl_card_walk_get_summary(walk, hash, totals);
     return SL_OK;
 }
 
-sl_rc sl_card_walk_whole(struct sl_card *card, uint8_t hash[SL_SHA256_BYTES],
-                         struct sl_card_totals *totals, struct sl_err *err)
+sl_rc sl_card_hash_listing(struct sl_card *card, uint8_t hash[SL_SHA256_BYTES],
+                           struct sl_card_totals *totals, struct sl_err *err)
 {
-    return walk_all(card, NULL, NULL, NULL, hash, totals, err);
+    return walk_card(card, NULL, NULL, NULL, hash, totals, err);
 }
 
-static sl_rc identify(struct sl_card *card, struct knowing *k, const struct sl_card_seer *seer,
-                      struct sl_card_identity *id, struct sl_err *err)
+static sl_rc compute_identity(struct sl_card *card, struct identity_hasher *hasher,
+                              const struct sl_card_observer *observer, struct sl_card_identity *id,
+                              struct sl_err *err)
 {
     static const uint8_t domain[] = "safelight card 2"; /* its NUL counts */
     SL_AUTO_CLEAR(buf) samples = { 0 };
-    struct closed closed = { 0 };
-    uint8_t known[SL_SHA256_BYTES];
+    struct denied_items denied = { 0 };
+    uint8_t listing_hash[SL_SHA256_BYTES];
 
-    SL_TRY(walk_all(card, k, &closed, seer, id->walk, &id->totals, err));
-    SL_TRY(sl_card_left_met(card, err));
-    SL_TRY(say_closed(&closed, err));
-    SL_TRY(sl_largest_samples(card, k->largest, &samples, err));
-    sl_sha256_now(k->card, known);
+    SL_TRY(walk_card(card, hasher, &denied, observer, id->walk_hash, &id->totals, err));
+    SL_TRY(sl_card_check_exclusions_found(card, err));
+    SL_TRY(fail_if_any_denied(&denied, err));
+    SL_TRY(sl_card_largest_read_samples(card, hasher->largest, &samples, err));
+    sl_sha256_get_digest(hasher->card, listing_hash);
     const struct sl_view pieces[] = { { domain, sizeof domain },
-                                      { known, sizeof known },
+                                      { listing_hash, sizeof listing_hash },
                                       sl_buf_view(&samples) };
     sl_sha256_of_pieces(pieces, 3, id->card);
-    if (k->has_systems)
-        sl_sha256_now(k->systems, id->systems);
-    id->clock_s = k->clock_s;
+    if (hasher->has_os_files)
+        sl_sha256_get_digest(hasher->os_files, id->os_files_hash);
+    id->first_mtime_s = hasher->first_mtime_s;
     return SL_OK;
 }
 
-sl_rc sl_card_identify(struct sl_card *card, const struct sl_card_seer *seer,
+sl_rc sl_card_identify(struct sl_card *card, const struct sl_card_observer *observer,
                        struct sl_card_identity *ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(largest) *largest = NULL;
-    SL_AUTO_FREE(sha256) *what = NULL;
-    SL_AUTO_FREE(sha256) *systems = NULL;
+    SL_AUTO_FREE(card_largest) *largest = NULL;
+    SL_AUTO_FREE(sha256) *listing = NULL;
+    SL_AUTO_FREE(sha256) *os_files = NULL;
     struct sl_card_identity id = { 0 };
 
-    SL_TRY(sl_largest_new(&largest, err));
+    SL_TRY(sl_card_largest_new(&largest, err));
     assert(largest != NULL);
-    SL_TRY(sl_sha256_new(&what, err));
-    SL_TRY(sl_sha256_new(&systems, err));
-    struct knowing k = { .largest = largest, .card = what, .systems = systems };
-    SL_TRY(identify(card, &k, seer, &id, err));
+    SL_TRY(sl_sha256_new(&listing, err));
+    SL_TRY(sl_sha256_new(&os_files, err));
+    struct identity_hasher hasher = { .largest = largest, .card = listing, .os_files = os_files };
+    SL_TRY(compute_identity(card, &hasher, observer, &id, err));
     *ret = id;
     return SL_OK;
 }

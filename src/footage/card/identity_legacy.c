@@ -8,47 +8,49 @@
 
 #include "card/internal.h"
 
-#define QUARTER_S 900
-#define SHIFTS    (SL_CARD_FORMERS_MAX / 2)
+#define QUARTER_HOUR_S 900
+#define SHIFTS         (SL_CARD_LEGACY_IDS_MAX / 2)
 
-struct form { /* with what systems keep there, or without */
-    struct sl_largest *largest;
-    struct sl_sha256 *walks[SHIFTS];
+struct variant { /* with what systems keep there, or without */
+    struct sl_card_largest *largest;
+    struct sl_sha256 *walk_hashes[SHIFTS];
 };
 
-static int64_t shift(size_t i)
+static int64_t time_shift_seconds(size_t i)
 {
-    return ((int64_t)i - (int64_t)(SHIFTS / 2)) * QUARTER_S;
+    return ((int64_t)i - (int64_t)(SHIFTS / 2)) * QUARTER_HOUR_S;
 }
 
-static void form_clear(struct form *f)
+static void variant_clear(struct variant *variant)
 {
-    sl_largest_free(f->largest);
+    sl_card_largest_free(variant->largest);
     for (size_t i = 0; i < SHIFTS; i++)
-        sl_sha256_free(f->walks[i]);
+        sl_sha256_free(variant->walk_hashes[i]);
 }
 
-static sl_rc form_new(struct form *f, struct sl_err *err)
+static sl_rc variant_init(struct variant *variant, struct sl_err *err)
 {
-    SL_TRY(sl_largest_new(&f->largest, err));
+    SL_TRY(sl_card_largest_new(&variant->largest, err));
     for (size_t i = 0; i < SHIFTS; i++)
-        SL_TRY(sl_sha256_new(&f->walks[i], err));
+        SL_TRY(sl_sha256_new(&variant->walk_hashes[i], err));
     return SL_OK;
 }
 
-static void meet(struct form *f, const struct sl_card_item *item)
+static void hash_item_for_all_shifts(struct variant *variant, const struct sl_card_item *item)
 {
-    struct sl_card_told told;
+    struct sl_card_encoded_item encoded;
 
     for (size_t i = 0; i < SHIFTS; i++)
-        sl_sha256_put(f->walks[i],
-                      (struct sl_view){ told.bytes, sl_card_told(item, shift(i), &told) });
-    sl_largest_consider(f->largest, item);
+        sl_sha256_update(
+            variant->walk_hashes[i],
+            (struct sl_view){ encoded.bytes,
+                              sl_card_encode_item(item, time_shift_seconds(i), &encoded) });
+    sl_card_largest_add(variant->largest, item);
 }
 
 /* That release could not pass over what is closed. */
-static sl_rc walk(struct sl_card *card, struct form forms[2], bool *with_systems,
-                  struct sl_err *err)
+static sl_rc hash_both_variants(struct sl_card *card, struct variant variants[2],
+                                bool *has_os_files, struct sl_err *err)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
     struct sl_card_item item;
@@ -56,54 +58,54 @@ static sl_rc walk(struct sl_card *card, struct form forms[2], bool *with_systems
 
     SL_TRY(sl_card_walk_new(card, &walk, err));
     for (;;) {
-        SL_TRY(sl_card_next(walk, &item, &more, err));
+        SL_TRY(sl_card_walk_next(walk, &item, &more, err));
         if (!more)
             return SL_OK;
-        *with_systems |= item.of_system;
-        if (item.type != SL_CARD_SYSTEM)
-            meet(&forms[0], &item);
-        if (!item.of_system)
-            meet(&forms[1], &item);
+        *has_os_files |= item.is_os_file;
+        if (item.type != SL_CARD_OS_DENIED)
+            hash_item_for_all_shifts(&variants[0], &item);
+        if (!item.is_os_file)
+            hash_item_for_all_shifts(&variants[1], &item);
     }
 }
 
-static sl_rc tell(struct sl_card *card, const struct form *f, struct sl_card_former *ret,
-                  struct sl_err *err)
+static sl_rc compute_variant_ids(struct sl_card *card, const struct variant *variant,
+                                 struct sl_card_legacy_id *ret, struct sl_err *err)
 {
     static const uint8_t domain[] = "safelight card 1"; /* its NUL counts */
     SL_AUTO_CLEAR(buf) samples = { 0 };
-    uint8_t walked[SL_SHA256_BYTES];
+    uint8_t walk_hash[SL_SHA256_BYTES];
 
-    SL_TRY(sl_largest_samples(card, f->largest, &samples, err));
+    SL_TRY(sl_card_largest_read_samples(card, variant->largest, &samples, err));
     for (size_t i = 0; i < SHIFTS; i++) {
-        sl_sha256_now(f->walks[i], walked);
+        sl_sha256_get_digest(variant->walk_hashes[i], walk_hash);
         const struct sl_view pieces[] = { { domain, sizeof domain },
-                                          { walked, sizeof walked },
+                                          { walk_hash, sizeof walk_hash },
                                           sl_buf_view(&samples) };
         sl_sha256_of_pieces(pieces, 3, ret[i].card);
-        ret[i].later_s = shift(i);
+        ret[i].time_shift_s = time_shift_seconds(i);
     }
     return SL_OK;
 }
 
-sl_rc sl_card_formers(struct sl_card *card, struct sl_card_former *ret, size_t *count,
-                      struct sl_err *err)
+sl_rc sl_card_compute_legacy_ids(struct sl_card *card, struct sl_card_legacy_id *ret, size_t *count,
+                                 struct sl_err *err)
 {
-    struct form forms[2] = { 0 };
-    bool with_systems = false;
+    struct variant variants[2] = { 0 };
+    bool has_os_files = false;
 
-    memset(ret, 0, SL_CARD_FORMERS_MAX * sizeof *ret);
-    sl_rc rc = form_new(&forms[0], err);
+    memset(ret, 0, SL_CARD_LEGACY_IDS_MAX * sizeof *ret);
+    sl_rc rc = variant_init(&variants[0], err);
     if (rc == SL_OK)
-        rc = form_new(&forms[1], err);
+        rc = variant_init(&variants[1], err);
     if (rc == SL_OK)
-        rc = walk(card, forms, &with_systems, err);
-    for (size_t i = 0; rc == SL_OK && i < (with_systems ? 2u : 1u); i++)
-        rc = tell(card, &forms[i], ret + i * SHIFTS, err);
-    for (size_t i = SHIFTS; i < SL_CARD_FORMERS_MAX; i++)
-        ret[i].without_systems = true;
-    *count = with_systems ? SL_CARD_FORMERS_MAX : SHIFTS;
-    form_clear(&forms[0]);
-    form_clear(&forms[1]);
+        rc = hash_both_variants(card, variants, &has_os_files, err);
+    for (size_t i = 0; rc == SL_OK && i < (has_os_files ? 2u : 1u); i++)
+        rc = compute_variant_ids(card, &variants[i], ret + i * SHIFTS, err);
+    for (size_t i = SHIFTS; i < SL_CARD_LEGACY_IDS_MAX; i++)
+        ret[i].without_os_files = true;
+    *count = has_os_files ? SL_CARD_LEGACY_IDS_MAX : SHIFTS;
+    variant_clear(&variants[0]);
+    variant_clear(&variants[1]);
     return rc;
 }

@@ -15,19 +15,20 @@ struct target {
     uint64_t device, inode, size, mtime_s, mtime_ns;
 };
 
-static struct target target_of(const struct stat *st)
+static struct target target_from_stat(const struct stat *st)
 {
     return (struct target){ (uint64_t)st->st_dev, (uint64_t)st->st_ino, (uint64_t)st->st_size,
                             (uint64_t)st->st_mtim.tv_sec, (uint64_t)st->st_mtim.tv_nsec };
 }
 
-static int compare_targets(const void *a, const void *b, void *who)
+static int compare_targets(const void *a, const void *b, void *ctx)
 {
-    (void)who;
+    (void)ctx;
     return memcmp(a, b, sizeof(struct target));
 }
 
-static sl_rc list_targets(struct sl_card *card, struct sl_table *targets, struct sl_err *err)
+static sl_rc list_possible_link_targets(struct sl_card *card, struct sl_table *targets,
+                                        struct sl_err *err)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
     struct sl_card_item item;
@@ -36,11 +37,11 @@ static sl_rc list_targets(struct sl_card *card, struct sl_table *targets, struct
     sl_rc rc = sl_card_walk_new(card, &walk, err);
 
     while (rc == SL_OK && more) {
-        rc = sl_card_next(walk, &item, &more, err);
-        if (rc != SL_OK || !more || sl_card_skipped(item.type) ||
+        rc = sl_card_walk_next(walk, &item, &more, err);
+        if (rc != SL_OK || !more || sl_card_type_is_skipped(item.type) ||
             card->os->fstatat(card->os->self, card->root.fd, item.path, &st) != 0)
             continue;
-        const struct target target = target_of(&st);
+        const struct target target = target_from_stat(&st);
         rc = sl_table_add(targets, &target, err);
     }
     sl_wipe(&item, sizeof item);
@@ -48,11 +49,11 @@ static sl_rc list_targets(struct sl_card *card, struct sl_table *targets, struct
     return sl_table_sort(targets, compare_targets, NULL, err);
 }
 
-static bool resolve(const struct sl_card *card, const char *link, struct stat *ret)
+static bool stat_link_target(const struct sl_card *card, const char *link, struct stat *ret)
 {
     const struct sl_os *os = card->os;
 
-    if (os->proves_nothing) /* Windows would log in to any server that a link names */
+    if (os->cannot_bypass_cache) /* Windows would log in to any server that a link names */
         return false;
     /* O_PATH opens no device, and waits for no pipe. */
     SL_AUTO_FD end = { os, os->open(os->self, card->root.fd, link, O_PATH, 0, 0) };
@@ -66,19 +67,19 @@ sl_rc sl_card_link_is_internal(struct sl_card *card, const struct sl_card_item *
     struct target found = { 0 };
     struct stat st;
 
-    if (!resolve(card, link->path, &st)) {
+    if (!stat_link_target(card, link->path, &st)) {
         *ret = false;
         return SL_OK;
     }
     if (targets->row_bytes == 0) {
         *targets = sl_table_new(pager, sizeof found);
-        SL_TRY(list_targets(card, targets, err));
+        SL_TRY(list_possible_link_targets(card, targets, err));
     }
-    const struct target wanted = target_of(&st);
-    const size_t row = sl_table_seek(targets, &wanted, compare_targets, NULL);
+    const struct target wanted = target_from_stat(&st);
+    const size_t row = sl_table_lower_bound(targets, &wanted, compare_targets, NULL);
     if (row < targets->count)
         sl_table_get(targets, row, &found);
-    SL_TRY(sl_pager_sound(pager, err));
+    SL_TRY(sl_pager_status(pager, err));
     *ret = row < targets->count && compare_targets(&found, &wanted, NULL) == 0;
     return SL_OK;
 }

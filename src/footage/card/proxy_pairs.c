@@ -13,107 +13,115 @@
 
 #include "card/camera_patterns.h"
 
-#define STARS      3u
-#define USUAL_PATH 128u /* bytes, at most */
+#define STARS_MAX        3u
+#define AVERAGE_PATH_MAX 128u /* bytes, at most */
 
-struct seen_file {
+struct media_file {
     char *path;
     uint64_t bytes;
-    size_t stem; /* of the path, before its ending */
-    bool is_clip, is_sound;
+    size_t stem_len; /* of the path, before its ending */
+    bool is_clip, is_audio;
 };
 
-struct sl_clips_seen {
-    struct seen_file *files;
-    size_t count, room;
-    bool with_sound;
-    size_t most, path_bytes;
-    uint64_t beyond;
-    struct sl_err why; /* the first failure */
+struct sl_proxy_scan {
+    struct media_file *files;
+    size_t count, capacity;
+    bool with_audio;
+    size_t max_files, path_bytes;
+    uint64_t omitted;
+    struct sl_err cause; /* the first failure */
 };
 
-struct caught { /* by the stars of a pattern */
-    struct sl_view at[STARS];
+struct captures { /* by the stars of a pattern */
+    struct sl_view at[STARS_MAX];
     size_t count;
 };
 
 /* ---- the walk ---- */
 
 /* What a camera may have a small copy of; some of them nobody but their maker can decode. */
-static const char *const CLIPS[] = { "MP4", "MOV", "MXF", "MTS",  "M2TS", "M2T", "AVI",
-                                     "M4V", "MKV", "MPG", "INSV", "360",  "R3D", "BRAW",
-                                     "CRM", "NEV", "3GP", "WEBM", "CINE" };
-static const char *const COPIES[] = { "LRV", "LRF" };
-static const char *const SOUNDS[] = { "WAV", "BWF" };
+static const char *const CLIP_EXTENSIONS[] = { "MP4", "MOV", "MXF", "MTS",  "M2TS", "M2T", "AVI",
+                                               "M4V", "MKV", "MPG", "INSV", "360",  "R3D", "BRAW",
+                                               "CRM", "NEV", "3GP", "WEBM", "CINE" };
+static const char *const PROXY_EXTENSIONS[] = { "LRV", "LRF" };
+static const char *const AUDIO_EXTENSIONS[] = { "WAV", "BWF" };
 
-static bool is_one_of(const char *ending, const char *const *all, size_t count)
+static bool is_extension_in(const char *extension, const char *const *all, size_t count)
 {
     for (size_t i = 0; i < count; i++)
-        if (strcasecmp(ending, all[i]) == 0)
+        if (strcasecmp(extension, all[i]) == 0)
             return true;
     return false;
 }
 
-void sl_clips_see(void *seen, const struct sl_card_item *item)
+void sl_proxy_scan_item(void *ctx, const struct sl_card_item *item)
 {
-    struct sl_clips_seen *s = seen;
+    struct sl_proxy_scan *scan = ctx;
     const char *slash = strrchr(item->path, '/'), *name = slash != NULL ? slash + 1 : item->path;
     const char *dot = strrchr(name, '.');
 
-    if (item->type != SL_CARD_FILE || item->of_system || dot == NULL || dot == name ||
-        item->stamp.size == 0 || s->why.rc != SL_OK)
+    if (item->type != SL_CARD_FILE || item->is_os_file || dot == NULL || dot == name ||
+        item->stamp.size == 0 || scan->cause.rc != SL_OK)
         return;
-    bool clip = is_one_of(dot + 1, CLIPS, sizeof CLIPS / sizeof *CLIPS);
-    bool sound = s->with_sound && is_one_of(dot + 1, SOUNDS, sizeof SOUNDS / sizeof *SOUNDS);
-    if (!clip && !sound && !is_one_of(dot + 1, COPIES, sizeof COPIES / sizeof *COPIES))
+    bool clip =
+        is_extension_in(dot + 1, CLIP_EXTENSIONS, sizeof CLIP_EXTENSIONS / sizeof *CLIP_EXTENSIONS);
+    bool audio =
+        scan->with_audio && is_extension_in(dot + 1, AUDIO_EXTENSIONS,
+                                            sizeof AUDIO_EXTENSIONS / sizeof *AUDIO_EXTENSIONS);
+    if (!clip && !audio &&
+        !is_extension_in(dot + 1, PROXY_EXTENSIONS,
+                         sizeof PROXY_EXTENSIONS / sizeof *PROXY_EXTENSIONS))
         return;
-    if (s->with_sound && (s->count >= s->most || s->path_bytes >= s->most * USUAL_PATH)) {
-        s->beyond += clip || sound ? 1 : 0;
+    if (scan->with_audio && (scan->count >= scan->max_files ||
+                             scan->path_bytes >= scan->max_files * AVERAGE_PATH_MAX)) {
+        scan->omitted += clip || audio ? 1 : 0;
         return;
     }
-    s->path_bytes += item->path_bytes;
-    void *at = s->files;
-    if (sl_grow(&at, s->count, &s->room, sizeof *s->files, &s->why) != SL_OK)
+    scan->path_bytes += item->path_bytes;
+    void *at = scan->files;
+    if (sl_array_grow(&at, scan->count, &scan->capacity, sizeof *scan->files, &scan->cause) !=
+        SL_OK)
         return;
-    s->files = at;
-    struct seen_file f = { strdup(item->path), item->stamp.size, (size_t)(dot - item->path), clip,
-                           sound };
-    if (sl_have(f.path, &s->why) == SL_OK)
-        s->files[s->count++] = f;
+    scan->files = at;
+    struct media_file f = { strdup(item->path), item->stamp.size, (size_t)(dot - item->path), clip,
+                            audio };
+    if (sl_check_alloc(f.path, &scan->cause) == SL_OK)
+        scan->files[scan->count++] = f;
 }
 
-sl_rc sl_clips_seen_new(struct sl_clips_seen **ret, struct sl_err *err)
+sl_rc sl_proxy_scan_new(struct sl_proxy_scan **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(clips_seen) *s = calloc(1, sizeof *s);
+    SL_AUTO_FREE(proxy_scan) *scan = calloc(1, sizeof *scan);
 
-    SL_TRY(sl_have(s, err));
-    *ret = SL_TAKE(s);
+    SL_TRY(sl_check_alloc(scan, err));
+    *ret = SL_TAKE(scan);
     return SL_OK;
 }
 
-void sl_clips_with_sound(struct sl_clips_seen *s, size_t most)
+void sl_proxy_scan_include_audio(struct sl_proxy_scan *scan, size_t max_files)
 {
-    s->with_sound = true;
-    s->most = most;
+    scan->with_audio = true;
+    scan->max_files = max_files;
 }
 
-void sl_clips_seen_free(struct sl_clips_seen *s)
+void sl_proxy_scan_free(struct sl_proxy_scan *scan)
 {
-    if (s == NULL)
+    if (scan == NULL)
         return;
-    for (size_t i = 0; i < s->count; i++)
-        free(s->files[i].path);
-    free(s->files);
-    free(s);
+    for (size_t i = 0; i < scan->count; i++)
+        free(scan->files[i].path);
+    free(scan->files);
+    free(scan);
 }
 
 /* ---- patterns ---- */
 
-static bool fits(const char *p, const char *at, struct caught c, struct caught *ret)
+static bool match_proxy_pattern(const char *p, const char *at, struct captures c,
+                                struct captures *ret)
 {
     for (; *p != '\0' && *p != '*'; p++, at++)
         if (*at == '\0' ||
-            (*p == '!' ? *at < '0' || *at > '9' : sl_maker_fold((uint8_t)*at) != (uint8_t)*p))
+            (*p == '!' ? *at < '0' || *at > '9' : sl_camera_fold_case((uint8_t)*at) != (uint8_t)*p))
             return false;
     if (*p == '\0') {
         if (*at == '\0')
@@ -122,7 +130,7 @@ static bool fits(const char *p, const char *at, struct caught c, struct caught *
     }
     c.at[c.count++] = (struct sl_view){ (const uint8_t *)at, 0 };
     for (;; at++, c.at[c.count - 1].len++) {
-        if (fits(p + 1, at, c, ret))
+        if (match_proxy_pattern(p + 1, at, c, ret))
             return true;
         if (*at == '\0' || *at == '/')
             return false;
@@ -130,7 +138,7 @@ static bool fits(const char *p, const char *at, struct caught c, struct caught *
 }
 
 /* Where the last components of the path begin, as many as the pattern has; NULL: it has fewer. */
-static const char *end_for(const char *pattern, const char *path)
+static const char *path_suffix_for_pattern(const char *pattern, const char *path)
 {
     const char *at = path + strlen(path);
     size_t slashes = 0;
@@ -144,21 +152,21 @@ static const char *end_for(const char *pattern, const char *path)
 }
 
 /* What stands before the copy's end, and the clip's with what was caught: its path. */
-static bool write_clip(const char *pattern, struct sl_view before, const struct caught *c,
-                       char ret[SL_PATH_MAX + 1])
+static bool expand_clip_pattern(const char *pattern, struct sl_view prefix,
+                                const struct captures *c, char ret[SL_PATH_MAX + 1])
 {
-    size_t len = before.len, star = 0;
+    size_t len = prefix.len, star = 0;
 
-    memcpy(ret, before.at, before.len);
+    memcpy(ret, prefix.at, prefix.len);
     for (const char *p = pattern; *p != '\0'; p++) {
-        struct sl_view one = { (const uint8_t *)p, 1 };
+        struct sl_view piece = { (const uint8_t *)p, 1 };
         if (*p == '*')
-            one = c->at[star++];
-        if (len + one.len > SL_PATH_MAX)
+            piece = c->at[star++];
+        if (len + piece.len > SL_PATH_MAX)
             return false;
-        if (one.len > 0)
-            memcpy(ret + len, one.at, one.len);
-        len += one.len;
+        if (piece.len > 0)
+            memcpy(ret + len, piece.at, piece.len);
+        len += piece.len;
     }
     ret[len] = '\0';
     return true;
@@ -166,207 +174,217 @@ static bool write_clip(const char *pattern, struct sl_view before, const struct 
 
 /* ---- pairs ---- */
 
-static int by_stem(const void *a, const void *b)
+static int compare_by_stem(const void *a, const void *b)
 {
-    const struct seen_file *x = *(const struct seen_file *const *)a;
-    const struct seen_file *y = *(const struct seen_file *const *)b;
-    int order = strncasecmp(x->path, y->path, x->stem < y->stem ? x->stem : y->stem);
+    const struct media_file *x = *(const struct media_file *const *)a;
+    const struct media_file *y = *(const struct media_file *const *)b;
+    int cmp = strncasecmp(x->path, y->path, x->stem_len < y->stem_len ? x->stem_len : y->stem_len);
 
-    if (order != 0 || x->stem != y->stem)
-        return order != 0 ? order : x->stem < y->stem ? -1 : 1;
+    if (cmp != 0 || x->stem_len != y->stem_len)
+        return cmp != 0 ? cmp : x->stem_len < y->stem_len ? -1 : 1;
     return strcmp(x->path, y->path);
 }
 
 struct pairing {
-    const struct seen_file **sorted; /* by their paths without ending, in any case of letters */
+    const struct media_file **sorted; /* by their paths without ending, in any case of letters */
     size_t count;
-    const struct seen_file **copy; /* of each in that order; NULL: it has none */
+    const struct media_file **proxy; /* of each in that order; NULL: it has none */
 };
 
-/* The clip of that path, `whole` or without its ending; `count`: there is none. */
-static size_t find_clip(const struct pairing *p, const char *path, bool whole,
-                        const struct seen_file *copy)
+/* The clip of that path, `has_extension` or without its ending; `count`: there is none. */
+static size_t find_unpaired_clip(const struct pairing *p, const char *path, bool has_extension,
+                                 const struct media_file *proxy)
 {
-    const char *dot = whole ? strrchr(path, '.') : NULL;
-    size_t stem = dot != NULL ? (size_t)(dot - path) : strlen(path), from = 0, to = p->count;
+    const char *dot = has_extension ? strrchr(path, '.') : NULL;
+    size_t stem_len = dot != NULL ? (size_t)(dot - path) : strlen(path), from = 0, to = p->count;
 
     while (from < to) {
         size_t middle = from + (to - from) / 2;
-        const struct seen_file *m = p->sorted[middle];
-        int order = strncasecmp(m->path, path, m->stem < stem ? m->stem : stem);
-        if (order < 0 || (order == 0 && m->stem < stem))
+        const struct media_file *m = p->sorted[middle];
+        int cmp = strncasecmp(m->path, path, m->stem_len < stem_len ? m->stem_len : stem_len);
+        if (cmp < 0 || (cmp == 0 && m->stem_len < stem_len))
             from = middle + 1;
         else
             to = middle;
     }
     for (; from < p->count; from++) {
-        const struct seen_file *f = p->sorted[from];
-        if (f->stem != stem || strncasecmp(f->path, path, stem) != 0)
+        const struct media_file *f = p->sorted[from];
+        if (f->stem_len != stem_len || strncasecmp(f->path, path, stem_len) != 0)
             break;
-        if (f->is_clip && f != copy && p->copy[from] == NULL &&
-            (dot == NULL || strcasecmp(f->path + stem, dot) == 0))
+        if (f->is_clip && f != proxy && p->proxy[from] == NULL &&
+            (dot == NULL || strcasecmp(f->path + stem_len, dot) == 0))
             return from;
     }
     return p->count;
 }
 
-static bool pair_by(struct pairing *p, const struct sl_maker_copy *rule, const struct seen_file *f)
+static bool pair_proxy_by_rule(struct pairing *p, const struct sl_camera_proxy_rule *rule,
+                               const struct media_file *f)
 {
     char path[SL_PATH_MAX + 1];
-    struct caught c = { 0 };
-    const char *end = end_for(rule->copy, f->path);
+    struct captures c = { 0 };
+    const char *end = path_suffix_for_pattern(rule->proxy, f->path);
 
-    if (end == NULL || !fits(rule->copy, end, (struct caught){ 0 }, &c))
+    if (end == NULL || !match_proxy_pattern(rule->proxy, end, (struct captures){ 0 }, &c))
         return false;
-    struct sl_view before = { (const uint8_t *)f->path, (size_t)(end - f->path) };
-    if (!write_clip(rule->clip, before, &c, path))
+    struct sl_view prefix = { (const uint8_t *)f->path, (size_t)(end - f->path) };
+    if (!expand_clip_pattern(rule->clip, prefix, &c, path))
         return false;
-    size_t found = find_clip(p, path, strchr(rule->clip, '.') != NULL, f);
+    size_t found = find_unpaired_clip(p, path, strchr(rule->clip, '.') != NULL, f);
     if (found < p->count)
-        p->copy[found] = f;
+        p->proxy[found] = f;
     return found < p->count;
 }
 
-static bool pair(struct pairing *p, const struct seen_file *f)
+static bool pair_proxy_with_clip(struct pairing *p, const struct media_file *f)
 {
-    for (size_t row = 0; row < sl_maker_count; row++) {
-        const struct sl_maker_copy *rules = sl_makers[row].copy;
-        for (size_t i = 0; i < sizeof sl_makers->copy / sizeof *rules && rules[i].copy != NULL; i++)
-            if (pair_by(p, &rules[i], f))
+    for (size_t row = 0; row < sl_camera_vendor_count; row++) {
+        const struct sl_camera_proxy_rule *rules = sl_camera_vendors[row].proxy_rules;
+        for (size_t i = 0;
+             i < sizeof sl_camera_vendors->proxy_rules / sizeof *rules && rules[i].proxy != NULL;
+             i++)
+            if (pair_proxy_by_rule(p, &rules[i], f))
                 return true;
     }
     return false;
 }
 
-bool sl_clips_is_proxy(const char *path)
+bool sl_proxy_pairs_is_proxy(const char *path)
 {
-    struct caught unused;
+    struct captures unused;
 
-    for (size_t row = 0; row < sl_maker_count; row++) {
-        const struct sl_maker_copy *rules = sl_makers[row].copy;
-        for (size_t i = 0; i < sizeof sl_makers->copy / sizeof *rules && rules[i].copy != NULL;
+    for (size_t row = 0; row < sl_camera_vendor_count; row++) {
+        const struct sl_camera_proxy_rule *rules = sl_camera_vendors[row].proxy_rules;
+        for (size_t i = 0;
+             i < sizeof sl_camera_vendors->proxy_rules / sizeof *rules && rules[i].proxy != NULL;
              i++) {
-            const char *end = end_for(rules[i].copy, path);
+            const char *end = path_suffix_for_pattern(rules[i].proxy, path);
             /* Nikon's "*.MP4" is a proxy only next to an original with the given extension. */
             if (end != NULL && strchr(rules[i].clip, '.') == NULL &&
-                fits(rules[i].copy, end, (struct caught){ 0 }, &unused))
+                match_proxy_pattern(rules[i].proxy, end, (struct captures){ 0 }, &unused))
                 return true;
         }
     }
     return false;
 }
 
-bool sl_clips_is_sound(const char *path)
+bool sl_proxy_pairs_is_audio(const char *path)
 {
     static const char *const others[] = { "RF64", "W64", "AIF", "AIFF", "FLAC", "MP3",
                                           "M4A",  "AAC", "OGG", "OPUS", "WMA",  "CAF" };
     const char *dot = strrchr(path, '.');
 
-    return dot != NULL && (is_one_of(dot + 1, SOUNDS, sizeof SOUNDS / sizeof *SOUNDS) ||
-                           is_one_of(dot + 1, others, sizeof others / sizeof *others));
+    return dot != NULL && (is_extension_in(dot + 1, AUDIO_EXTENSIONS,
+                                           sizeof AUDIO_EXTENSIONS / sizeof *AUDIO_EXTENSIONS) ||
+                           is_extension_in(dot + 1, others, sizeof others / sizeof *others));
 }
 
 /* ---- what they are called ---- */
 
 /* Kdenlive takes a file for another's small copy by its whole name, others by what stands before
  * its ending. Whatever the camera calls it, inside it is a MOV or MP4. */
-static const char *ending_of(const struct seen_file *clip, const struct seen_file *copy)
+static const char *choose_proxy_extension(const struct media_file *clip,
+                                          const struct media_file *proxy)
 {
-    const char *own = clip->path + clip->stem, *its = copy != NULL ? copy->path + copy->stem : "";
+    const char *clip_ext = clip->path + clip->stem_len,
+               *proxy_ext = proxy != NULL ? proxy->path + proxy->stem_len : "";
 
-    if (strcasecmp(its, ".MXF") == 0)
-        return its;
-    if (strcasecmp(own, ".MP4") == 0 || strcasecmp(own, ".MOV") == 0)
-        return own;
-    return strcasecmp(its, ".MOV") == 0 ? its : ".MP4";
+    if (strcasecmp(proxy_ext, ".MXF") == 0)
+        return proxy_ext;
+    if (strcasecmp(clip_ext, ".MP4") == 0 || strcasecmp(clip_ext, ".MOV") == 0)
+        return clip_ext;
+    return strcasecmp(proxy_ext, ".MOV") == 0 ? proxy_ext : ".MP4";
 }
 
-static char *name_copy(const struct seen_file *clip, const struct seen_file *copy)
+static char *make_proxy_path(const struct media_file *clip, const struct media_file *proxy)
 {
     const char *slash = strrchr(clip->path, '/'), *name = slash != NULL ? slash + 1 : clip->path;
-    size_t above = (size_t)(name - clip->path), room = strlen(clip->path) + 16;
-    char *ret = room <= SL_PATH_MAX ? malloc(room) : NULL;
+    size_t folder_len = (size_t)(name - clip->path), capacity = strlen(clip->path) + 16;
+    char *ret = capacity <= SL_PATH_MAX ? malloc(capacity) : NULL;
 
     if (ret != NULL)
-        (void)snprintf(ret, room, "%.*s" SL_CLIPS_FOLDER "/%.*s%s", (int)above, clip->path,
-                       (int)(clip->stem - above), name, ending_of(clip, copy));
+        (void)snprintf(ret, capacity, "%.*s" SL_PROXY_FOLDER "/%.*s%s", (int)folder_len, clip->path,
+                       (int)(clip->stem_len - folder_len), name,
+                       choose_proxy_extension(clip, proxy));
     return ret;
 }
 
 /* Files of two endings and one name stand together here; the first keeps the name. */
-static void part_names(struct sl_clips *all)
+static void drop_duplicate_proxy_paths(struct sl_proxy_pairs *pairs)
 {
-    for (size_t i = 1, last = 0; i < all->count; i++) {
-        if (all->at[i].as != NULL && all->at[last].as != NULL &&
-            strcasecmp(all->at[i].as, all->at[last].as) == 0) {
-            free(SL_TAKE(all->at[i].as));
+    for (size_t i = 1, last = 0; i < pairs->count; i++) {
+        if (pairs->at[i].roll_path != NULL && pairs->at[last].roll_path != NULL &&
+            strcasecmp(pairs->at[i].roll_path, pairs->at[last].roll_path) == 0) {
+            free(SL_TAKE(pairs->at[i].roll_path));
             continue;
         }
         last = i;
     }
 }
 
-static int by_path(const void *a, const void *b)
+static int compare_by_path(const void *a, const void *b)
 {
-    return strcmp(((const struct sl_clip *)a)->path, ((const struct sl_clip *)b)->path);
+    return strcmp(((const struct sl_proxy_pair *)a)->path, ((const struct sl_proxy_pair *)b)->path);
 }
 
-static sl_rc list(const struct pairing *p, const bool *copies, struct sl_clips *ret,
-                  struct sl_err *err)
+static sl_rc build_pair_list(const struct pairing *p, const bool *is_proxy,
+                             struct sl_proxy_pairs *ret, struct sl_err *err)
 {
     for (size_t i = 0; i < p->count; i++) {
-        const struct seen_file *f = p->sorted[i], *copy = p->copy[i];
-        if ((!f->is_clip && !f->is_sound) || copies[i])
+        const struct media_file *f = p->sorted[i], *proxy = p->proxy[i];
+        if ((!f->is_clip && !f->is_audio) || is_proxy[i])
             continue;
-        struct sl_clip *c = &ret->at[ret->count++];
-        *c = (struct sl_clip){ .path = strdup(f->path),
-                               .bytes = f->bytes,
-                               .copy = copy != NULL ? strdup(copy->path) : NULL,
-                               .copy_bytes = copy != NULL ? copy->bytes : 0,
-                               .as = name_copy(f, copy) };
-        if (c->path == NULL || (copy != NULL && c->copy == NULL))
+        struct sl_proxy_pair *pair = &ret->at[ret->count++];
+        *pair = (struct sl_proxy_pair){ .path = strdup(f->path),
+                                        .bytes = f->bytes,
+                                        .proxy = proxy != NULL ? strdup(proxy->path) : NULL,
+                                        .proxy_bytes = proxy != NULL ? proxy->bytes : 0,
+                                        .roll_path = make_proxy_path(f, proxy) };
+        if (pair->path == NULL || (proxy != NULL && pair->proxy == NULL))
             return sl_fail_memory(err);
     }
-    part_names(ret);
+    drop_duplicate_proxy_paths(ret);
     if (ret->count > 0)
-        qsort(ret->at, ret->count, sizeof *ret->at, by_path);
+        qsort(ret->at, ret->count, sizeof *ret->at, compare_by_path);
     return SL_OK;
 }
 
-sl_rc sl_clips_find(const struct sl_clips_seen *s, struct sl_clips *ret, struct sl_err *err)
+sl_rc sl_proxy_pairs_find(const struct sl_proxy_scan *scan, struct sl_proxy_pairs *ret,
+                          struct sl_err *err)
 {
-    struct pairing p = { .sorted = calloc(s->count + 1, sizeof(void *)),
-                         .count = s->count,
-                         .copy = calloc(s->count + 1, sizeof(void *)) };
-    bool *copies = calloc(s->count + 1, sizeof *copies);
-    sl_rc rc = s->why.rc;
+    struct pairing p = { .sorted = calloc(scan->count + 1, sizeof(void *)),
+                         .count = scan->count,
+                         .proxy = calloc(scan->count + 1, sizeof(void *)) };
+    bool *is_proxy = calloc(scan->count + 1, sizeof *is_proxy);
+    sl_rc rc = scan->cause.rc;
 
-    *ret = (struct sl_clips){ .at = calloc(s->count + 1, sizeof *ret->at), .beyond = s->beyond };
+    *ret = (struct sl_proxy_pairs){ .at = calloc(scan->count + 1, sizeof *ret->at),
+                                    .omitted = scan->omitted };
     if (rc != SL_OK)
-        rc = sl_fail(err, rc, "%s", s->why.text);
-    else if (p.sorted == NULL || p.copy == NULL || copies == NULL || ret->at == NULL)
+        rc = sl_fail(err, rc, "%s", scan->cause.text);
+    else if (p.sorted == NULL || p.proxy == NULL || is_proxy == NULL || ret->at == NULL)
         rc = sl_fail_memory(err);
-    for (size_t i = 0; rc == SL_OK && i < s->count; i++)
-        p.sorted[i] = &s->files[i];
-    if (rc == SL_OK && s->count > 0)
-        qsort(p.sorted, s->count, sizeof(void *), by_stem);
-    for (size_t i = 0; rc == SL_OK && i < s->count; i++)
-        copies[i] = pair(&p, p.sorted[i]);
+    for (size_t i = 0; rc == SL_OK && i < scan->count; i++)
+        p.sorted[i] = &scan->files[i];
+    if (rc == SL_OK && scan->count > 0)
+        qsort(p.sorted, scan->count, sizeof(void *), compare_by_stem);
+    for (size_t i = 0; rc == SL_OK && i < scan->count; i++)
+        is_proxy[i] = pair_proxy_with_clip(&p, p.sorted[i]);
     if (rc == SL_OK)
-        rc = list(&p, copies, ret, err);
+        rc = build_pair_list(&p, is_proxy, ret, err);
     free(p.sorted);
-    free(p.copy);
-    free(copies);
+    free(p.proxy);
+    free(is_proxy);
     return rc;
 }
 
-void sl_clips_clear(struct sl_clips *c)
+void sl_proxy_pairs_clear(struct sl_proxy_pairs *pairs)
 {
-    for (size_t i = 0; i < c->count; i++) {
-        free(c->at[i].path);
-        free(c->at[i].copy);
-        free(c->at[i].as);
+    for (size_t i = 0; i < pairs->count; i++) {
+        free(pairs->at[i].path);
+        free(pairs->at[i].proxy);
+        free(pairs->at[i].roll_path);
     }
-    free(c->at);
-    *c = (struct sl_clips){ 0 };
+    free(pairs->at);
+    *pairs = (struct sl_proxy_pairs){ 0 };
 }

@@ -8,39 +8,40 @@
 #include "base/own.h"
 #include "card/card.h"
 
-#define SL_CLIPS_FOLDER "Proxy" /* subfolder in which editing programs look for proxy clips */
+#define SL_PROXY_FOLDER "Proxy" /* subfolder in which editing programs look for proxy clips */
 
-struct sl_clip {
+struct sl_proxy_pair {
     char *path; /* path on the card */
     uint64_t bytes;
-    char *copy; /* path of its proxy clip on the card; NULL if it has none */
-    uint64_t copy_bytes;
+    char *proxy; /* path of its proxy clip on the card; NULL if it has none */
+    uint64_t proxy_bytes;
     /* The path of its proxy in the proxy roll, such as "CLIP/Proxy/C0001.MP4". NULL if another clip
      * in the folder already takes that name. */
-    char *as;
+    char *roll_path;
 };
 
-struct sl_clips {
-    struct sl_clip *at; /* sorted by path */
+struct sl_proxy_pairs {
+    struct sl_proxy_pair *at; /* sorted by path */
     size_t count;
-    uint64_t beyond; /* clips omitted because of a limit */
+    uint64_t omitted; /* clips omitted because of a limit */
 };
-void sl_clips_clear(struct sl_clips *c);
+void sl_proxy_pairs_clear(struct sl_proxy_pairs *pairs);
 
 /* Whether the path alone shows a camera's proxy clip, or a sound recording. */
-bool sl_clips_is_proxy(const char *path);
-bool sl_clips_is_sound(const char *path);
+bool sl_proxy_pairs_is_proxy(const char *path);
+bool sl_proxy_pairs_is_audio(const char *path);
 
 /* An observer that collects the clips during one walk. The caller owns *ret. */
-struct sl_clips_seen;
-sl_rc sl_clips_seen_new(struct sl_clips_seen **ret, struct sl_err *err);
-void sl_clips_seen_free(struct sl_clips_seen *s);
-SL_OWNED(clips_seen)
-/* Makes audio recordings count as clips too, and keeps only the first `most` files (fewer if their
- * paths are very long). Call this before the walk. */
-void sl_clips_with_sound(struct sl_clips_seen *s, size_t most);
-/* The callback for struct sl_card_seer. It returns no error; sl_clips_find() reports any
+struct sl_proxy_scan;
+sl_rc sl_proxy_scan_new(struct sl_proxy_scan **ret, struct sl_err *err);
+void sl_proxy_scan_free(struct sl_proxy_scan *scan);
+SL_OWNED(proxy_scan)
+/* Makes audio recordings count as clips too, and keeps only the first `max_files` files (fewer if
+ * their paths are very long). Call this before the walk. */
+void sl_proxy_scan_include_audio(struct sl_proxy_scan *scan, size_t max_files);
+/* The callback for struct sl_card_observer. It returns no error; sl_proxy_pairs_find() reports any
  * failure. */
-void sl_clips_see(void *seen, const struct sl_card_item *item);
+void sl_proxy_scan_item(void *ctx, const struct sl_card_item *item);
 /* Returns the clips that were seen. The caller clears *ret. */
-sl_rc sl_clips_find(const struct sl_clips_seen *s, struct sl_clips *ret, struct sl_err *err);
+sl_rc sl_proxy_pairs_find(const struct sl_proxy_scan *scan, struct sl_proxy_pairs *ret,
+                          struct sl_err *err);

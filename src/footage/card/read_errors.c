@@ -11,54 +11,54 @@
 #include "base/aligned_memory.h"
 #include "card/internal.h"
 
-#define PATIENCE_NS UINT64_C(5000000000)
-#define TRIES_MORE  3u
-#define PAUSE_MS    20u /* the first; each is three times the one before */
+#define RETRY_TIMEOUT_NS UINT64_C(5000000000)
+#define RETRIES_MAX      3u
+#define FIRST_PAUSE_MS   20u /* the first; each is three times the one before */
 
-bool sl_card_is_bad(int why)
+bool sl_card_is_media_errno(int errnum)
 {
-    static const int all[] = { EIO,     ENODATA, ETIMEDOUT, EREMOTEIO, EILSEQ,
-                               EUCLEAN, EBADMSG, ENOLINK,   ETIME };
+    static const int codes[] = { EIO,     ENODATA, ETIMEDOUT, EREMOTEIO, EILSEQ,
+                                 EUCLEAN, EBADMSG, ENOLINK,   ETIME };
 
-    for (size_t i = 0; i < sizeof all / sizeof *all; i++)
-        if (all[i] == why)
+    for (size_t i = 0; i < sizeof codes / sizeof *codes; i++)
+        if (codes[i] == errnum)
             return true;
     return false;
 }
 
-bool sl_card_is_bad_place(const struct sl_err *err)
+bool sl_card_is_bad_area(const struct sl_err *err)
 {
-    return err->rc == SL_E_SYSTEM && strcmp(err->kind, SL_CARD_BAD_PLACE) == 0;
+    return err->rc == SL_E_SYSTEM && strcmp(err->kind, SL_CARD_BAD_AREA) == 0;
 }
 
-void sl_card_note_good(struct sl_card *card, struct sl_view path, uint64_t at)
+void sl_card_remember_readable(struct sl_card *card, struct sl_view path, uint64_t at)
 {
-    char *good = card->good == NULL ? calloc(1, path.len + 1) : NULL;
+    char *copy = card->readable_path == NULL ? calloc(1, path.len + 1) : NULL;
 
-    if (good == NULL)
+    if (copy == NULL)
         return;
-    memcpy(good, path.at, path.len);
-    card->good = good;
-    card->good_at = (off_t)(at & ~(uint64_t)(SL_PAGE_BYTES - 1));
+    memcpy(copy, path.at, path.len);
+    card->readable_path = copy;
+    card->readable_offset = (off_t)(at & ~(uint64_t)(SL_PAGE_BYTES - 1));
 }
 
-static bool can_read_again(struct sl_card *card)
+static bool can_reread_good_location(struct sl_card *card)
 {
     const struct sl_os *os = card->os;
-    struct sl_view path = sl_view_of(card->good);
-    SL_AUTO_FD fd = { os, sl_card_reach(card, path, O_DIRECT | O_NONBLOCK) };
-    uint8_t *page = sl_pages_new(SL_PAGE_BYTES);
+    struct sl_view path = sl_view_of(card->readable_path);
+    SL_AUTO_FD fd = { os, sl_card_open_path(card, path, O_DIRECT | O_NONBLOCK) };
+    uint8_t *page = sl_aligned_alloc(SL_PAGE_BYTES);
     struct iovec to = { page, SL_PAGE_BYTES };
 
     if (page == NULL)
         return true; /* that says nothing of the card */
-    ssize_t got = fd.fd >= 0 ? os->preadv(os->self, fd.fd, &to, 1, card->good_at) : -1;
+    ssize_t got = fd.fd >= 0 ? os->preadv(os->self, fd.fd, &to, 1, card->readable_offset) : -1;
     if (got < 0 && errno == EINVAL) { /* not past the cache, which is emptied as far as we may */
         sl_fd_clear(&fd);
-        fd.fd = sl_card_reach(card, path, O_NONBLOCK);
+        fd.fd = sl_card_open_path(card, path, O_NONBLOCK);
         if (fd.fd >= 0)
-            (void)os->forget(os->self, fd.fd, card->good_at, SL_PAGE_BYTES);
-        got = fd.fd >= 0 ? os->preadv(os->self, fd.fd, &to, 1, card->good_at) : -1;
+            (void)os->drop_cache(os->self, fd.fd, card->readable_offset, SL_PAGE_BYTES);
+        got = fd.fd >= 0 ? os->preadv(os->self, fd.fd, &to, 1, card->readable_offset) : -1;
     }
     sl_wipe(page, SL_PAGE_BYTES);
     free(page);
@@ -69,38 +69,41 @@ bool sl_card_is_gone(struct sl_card *card)
 {
     char disk[SL_OS_DISK_TEXT] = "";
 
-    if (card->os->disk(card->os->self, card->root.fd, disk) != 0 || strcmp(disk, card->disk) != 0)
+    if (card->os->disk_names(card->os->self, card->root.fd, disk) != 0 ||
+        strcmp(disk, card->disk) != 0)
         return true;
-    return card->good != NULL && !can_read_again(card);
+    return card->readable_path != NULL && !can_reread_good_location(card);
 }
 
-bool sl_card_passes(struct sl_card *card)
+bool sl_card_can_skip_error(struct sl_card *card)
 {
-    int why = errno;
-    bool passes = card->goes_past && sl_card_is_bad(why) && !sl_card_is_gone(card);
+    int errnum = errno;
+    bool can_skip =
+        card->skips_bad_areas && sl_card_is_media_errno(errnum) && !sl_card_is_gone(card);
 
-    errno = why;
-    return passes;
+    errno = errnum;
+    return can_skip;
 }
 
-struct sl_card_patience sl_card_patience(const struct sl_card *card)
+struct sl_card_retry sl_card_retry_start(const struct sl_card *card)
 {
-    return (struct sl_card_patience){ .began_ns = card->os->monotonic_ns(card->os->self) };
+    return (struct sl_card_retry){ .start_ns = card->os->monotonic_ns(card->os->self) };
 }
 
-bool sl_card_gives_again(struct sl_card *card, struct sl_card_patience *p)
+bool sl_card_wait_to_retry(struct sl_card *card, struct sl_card_retry *retry)
 {
     const struct sl_os *os = card->os;
-    unsigned pause_ms = PAUSE_MS;
-    int why = errno;
-    bool again = card->goes_past && sl_card_is_bad(why) && p->tries < TRIES_MORE &&
-                 os->monotonic_ns(os->self) - p->began_ns < PATIENCE_NS;
+    unsigned pause_ms = FIRST_PAUSE_MS;
+    int errnum = errno;
+    bool again = card->skips_bad_areas && sl_card_is_media_errno(errnum) &&
+                 retry->tries < RETRIES_MAX &&
+                 os->monotonic_ns(os->self) - retry->start_ns < RETRY_TIMEOUT_NS;
 
-    for (unsigned i = 0; i < p->tries; i++)
+    for (unsigned i = 0; i < retry->tries; i++)
         pause_ms *= 3;
-    p->tries++;
+    retry->tries++;
     if (again)
         os->sleep_ms(os->self, pause_ms);
-    errno = why;
+    errno = errnum;
     return again;
 }

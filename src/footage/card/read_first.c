@@ -17,27 +17,28 @@
 #include "base/message.h"
 #include "card/internal.h"
 
-#define PIECES_AT_ONCE 64         /* given to the kernel in one call */
-#define DIRECT_LEAST   (4u << 20) /* shorter files are better off with the kernel's reading ahead */
+#define IOVECS_MAX       64 /* given to the kernel in one call */
+/* shorter files are better off with the kernel's reading ahead */
+#define DIRECT_BYTES_MIN (4u << 20)
 
-struct sl_reading {
+struct sl_first_read {
     struct sl_card *card;
     struct sl_fd file;
     struct sl_card_stamp stamp;
-    uint64_t at;
-    uint8_t *window;      /* card->at_once bytes, aligned; NULL: read through the cache */
-    uint64_t from;        /* where in the file it starts */
-    size_t filled, dirty; /* dirty: bytes of it that hold content of the card */
+    uint64_t offset;
+    uint8_t *window;        /* card->request_bytes bytes, aligned; NULL: read through the cache */
+    uint64_t window_offset; /* where in the file it starts */
+    size_t filled, dirty;   /* dirty: bytes of it that hold content of the card */
     size_t path_bytes;
     uint8_t path[SL_PATH_MAX];
 };
 
-static struct sl_view path_of(const struct sl_reading *r)
+static struct sl_view file_path(const struct sl_first_read *r)
 {
     return (struct sl_view){ r->path, r->path_bytes };
 }
 
-static void drop_window(struct sl_reading *r)
+static void free_window(struct sl_first_read *r)
 {
     if (r->window != NULL)
         sl_wipe(r->window, r->dirty);
@@ -46,26 +47,27 @@ static void drop_window(struct sl_reading *r)
 }
 
 /* Past the cache where that is worth it and can be had. */
-static sl_rc open_file(struct sl_reading *r, struct sl_view path, struct sl_err *err)
+static sl_rc open_file(struct sl_first_read *r, struct sl_view path, struct sl_err *err)
 {
-    if (r->stamp.size >= DIRECT_LEAST && !r->card->in_memory)
-        r->window = sl_pages_new(r->card->at_once);
+    if (r->stamp.size >= DIRECT_BYTES_MIN && !r->card->in_memory)
+        r->window = sl_aligned_alloc(r->card->request_bytes);
     if (r->window != NULL &&
         sl_card_open_file(r->card, path, &r->stamp, O_DIRECT, &r->file.fd, NULL) == SL_OK)
         return SL_OK;
-    drop_window(r);
-    struct sl_card_patience p = sl_card_patience(r->card);
+    free_window(r);
+    struct sl_card_retry retry = sl_card_retry_start(r->card);
     sl_rc rc = SL_OK;
     do
         rc = sl_card_open_file(r->card, path, &r->stamp, 0, &r->file.fd, err);
-    while (rc != SL_OK && sl_card_gives_again(r->card, &p));
+    while (rc != SL_OK && sl_card_wait_to_retry(r->card, &retry));
     return rc;
 }
 
-sl_rc sl_reading_open(struct sl_card *card, struct sl_view path, const struct sl_card_stamp *stamp,
-                      struct sl_reading **ret, struct sl_err *err)
+sl_rc sl_first_read_open(struct sl_card *card, struct sl_view path,
+                         const struct sl_card_stamp *stamp, struct sl_first_read **ret,
+                         struct sl_err *err)
 {
-    SL_AUTO_FREE(reading) *r = calloc(1, sizeof *r);
+    SL_AUTO_FREE(first_read) *r = calloc(1, sizeof *r);
 
     if (r == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory for reading the card"));
@@ -79,122 +81,122 @@ sl_rc sl_reading_open(struct sl_card *card, struct sl_view path, const struct sl
     return SL_OK;
 }
 
-void sl_reading_free(struct sl_reading *r)
+void sl_first_read_free(struct sl_first_read *r)
 {
     if (r == NULL)
         return;
     sl_fd_clear(&r->file);
-    drop_window(r);
+    free_window(r);
     sl_wipe(r->path, sizeof r->path);
     free(r);
 }
 
-/* Of the caller's pieces, those that come after `skip` bytes and hold no more than `most`. */
-static int pieces_after(const struct iovec *to, int count, size_t skip, uint64_t most,
-                        struct iovec out[PIECES_AT_ONCE])
+/* Of the caller's pieces, those that come after `skip` bytes and hold no more than `max_bytes`. */
+static int slice_iovecs(const struct iovec *to, int count, size_t skip, uint64_t max_bytes,
+                        struct iovec out[IOVECS_MAX])
 {
     int used = 0;
 
-    for (int i = 0; i < count && used < PIECES_AT_ONCE && most > 0; i++) {
+    for (int i = 0; i < count && used < IOVECS_MAX && max_bytes > 0; i++) {
         if (skip >= to[i].iov_len) {
             skip -= to[i].iov_len;
             continue;
         }
-        size_t room = to[i].iov_len - skip;
+        size_t capacity = to[i].iov_len - skip;
         out[used].iov_base = (uint8_t *)to[i].iov_base + skip;
-        out[used].iov_len = room < most ? room : (size_t)most;
-        most -= out[used++].iov_len;
+        out[used].iov_len = capacity < max_bytes ? capacity : (size_t)max_bytes;
+        max_bytes -= out[used++].iov_len;
         skip = 0;
     }
     return used;
 }
 
 /* Read the window in which the next byte stands, so that it stands there. As preadv. */
-static ssize_t fill_window(struct sl_reading *r)
+static ssize_t fill_window(struct sl_first_read *r)
 {
     const struct sl_os *os = r->card->os;
     ssize_t n = 0;
 
-    r->from = r->at & ~(uint64_t)(SL_PAGE_BYTES - 1);
+    r->window_offset = r->offset & ~(uint64_t)(SL_PAGE_BYTES - 1);
     r->filled = 0;
     do {
-        struct iovec rest = { r->window + r->filled, r->card->at_once - r->filled };
-        n = os->preadv(os->self, r->file.fd, &rest, 1, (off_t)(r->from + r->filled));
+        struct iovec rest = { r->window + r->filled, r->card->request_bytes - r->filled };
+        n = os->preadv(os->self, r->file.fd, &rest, 1, (off_t)(r->window_offset + r->filled));
         if (n < 0)
             return n;
         r->filled += (size_t)n;
         r->dirty = r->filled > r->dirty ? r->filled : r->dirty;
-    } while (n > 0 && r->from + r->filled <= r->at);
+    } while (n > 0 && r->window_offset + r->filled <= r->offset);
     return n;
 }
 
 /* As preadv from where it stands, out of the window. */
-static ssize_t copy_some(struct sl_reading *r, const struct iovec *to, int count)
+static ssize_t read_from_window(struct sl_first_read *r, const struct iovec *to, int count)
 {
     size_t done = 0;
 
-    if (r->at < r->from || r->at - r->from >= r->filled) {
+    if (r->offset < r->window_offset || r->offset - r->window_offset >= r->filled) {
         ssize_t n = fill_window(r);
         if (n < 0)
             return n;
     }
-    size_t start = (size_t)(r->at - r->from);
+    size_t start = (size_t)(r->offset - r->window_offset);
     for (int i = 0; i < count && start + done < r->filled; i++) {
         size_t left = r->filled - start - done;
-        size_t some = to[i].iov_len < left ? to[i].iov_len : left;
-        memcpy(to[i].iov_base, r->window + start + done, some);
-        done += some;
+        size_t len = to[i].iov_len < left ? to[i].iov_len : left;
+        memcpy(to[i].iov_base, r->window + start + done, len);
+        done += len;
     }
     return (ssize_t)done;
 }
 
-static ssize_t read_some(struct sl_reading *r, const struct iovec *to, int count)
+static ssize_t read_at_offset(struct sl_first_read *r, const struct iovec *to, int count)
 {
     const struct sl_os *os = r->card->os;
 
     if (r->window != NULL) {
-        ssize_t n = copy_some(r, to, count);
+        ssize_t n = read_from_window(r, to, count);
         if (n >= 0 || errno != EINVAL)
             return n;
-        drop_window(r); /* some file systems refuse only here */
+        free_window(r); /* some file systems refuse only here */
         sl_fd_clear(&r->file);
-        if (sl_card_open_file(r->card, path_of(r), &r->stamp, 0, &r->file.fd, NULL) != SL_OK)
+        if (sl_card_open_file(r->card, file_path(r), &r->stamp, 0, &r->file.fd, NULL) != SL_OK)
             return -1;
     }
-    return os->preadv(os->self, r->file.fd, to, count, (off_t)r->at);
+    return os->preadv(os->self, r->file.fd, to, count, (off_t)r->offset);
 }
 
-sl_rc sl_reading_next(struct sl_reading *r, const struct iovec *to, int count, size_t *got,
-                      struct sl_err *err)
+sl_rc sl_first_read_next(struct sl_first_read *r, const struct iovec *to, int count, size_t *got,
+                         struct sl_err *err)
 {
-    struct iovec now[PIECES_AT_ONCE];
+    struct iovec iovecs[IOVECS_MAX];
     size_t done = 0;
     int used = 0;
 
-    while ((used = pieces_after(to, count, done, r->stamp.size - r->at, now)) > 0) {
-        struct sl_card_patience p = sl_card_patience(r->card);
-        ssize_t n = read_some(r, now, used);
-        while (n < 0 && sl_card_gives_again(r->card, &p))
-            n = read_some(r, now, used);
+    while ((used = slice_iovecs(to, count, done, r->stamp.size - r->offset, iovecs)) > 0) {
+        struct sl_card_retry retry = sl_card_retry_start(r->card);
+        ssize_t n = read_at_offset(r, iovecs, used);
+        while (n < 0 && sl_card_wait_to_retry(r->card, &retry))
+            n = read_at_offset(r, iovecs, used);
         if (n < 0)
-            return sl_card_trouble(path_of(r), err);
+            return sl_card_fail_read(file_path(r), err);
         if (n == 0)
-            return sl_card_changed(path_of(r), _("the file is shorter than expected"), err);
-        r->at += (uint64_t)n;
+            return sl_card_fail_changed(file_path(r), _("the file is shorter than expected"), err);
+        r->offset += (uint64_t)n;
         done += (size_t)n;
     }
-    if (r->at == r->stamp.size)
-        SL_TRY(sl_card_still_same(r->card, r->file.fd, path_of(r), &r->stamp, err));
+    if (r->offset == r->stamp.size)
+        SL_TRY(sl_card_check_unchanged(r->card, r->file.fd, file_path(r), &r->stamp, err));
     *got = done;
     return SL_OK;
 }
 
-sl_rc sl_reading_skip(struct sl_reading *r, uint64_t to, struct sl_err *err)
+sl_rc sl_first_read_seek(struct sl_first_read *r, uint64_t to, struct sl_err *err)
 {
     if (to > r->stamp.size)
         return sl_fail(err, SL_E_USAGE,
                        _("cannot continue the offload: a file on the card is shorter than the data "
                          "already sent from it"));
-    r->at = to;
+    r->offset = to;
     return SL_OK;
 }

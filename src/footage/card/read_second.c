@@ -14,50 +14,50 @@
 #include "base/message.h"
 #include "card/internal.h"
 
-#define FOLIO_BYTES (2u << 20) /* the largest piece in which the kernel keeps pages */
-#define GUEST_MS    20u
-#define GUEST_TRIES 250u /* the slowest card has given what a guest asked for by then */
+#define FOLIO_BYTES          (2u << 20) /* the largest piece in which the kernel keeps pages */
+#define OTHER_READER_WAIT_MS 20u
+#define OTHER_READER_TRIES   250u /* the slowest card has given what a guest asked for by then */
 
-struct sl_second {
+struct sl_second_read {
     struct sl_card *card;
     struct sl_fd file;
     bool direct; /* how it is open */
     struct sl_card_stamp stamp;
-    enum sl_past weakest;
-    uint8_t *buffer; /* card->at_once bytes, aligned */
-    uint64_t from;   /* where in the file the buffer starts */
+    enum sl_cache_bypass weakest;
+    uint8_t *buffer;        /* card->request_bytes bytes, aligned */
+    uint64_t buffer_offset; /* where in the file the buffer starts */
     size_t filled;
     size_t dirty; /* bytes of the buffer that hold content of the card, this or an earlier range */
     size_t path_bytes;
     uint8_t path[SL_PATH_MAX];
 };
 
-sl_rc sl_second_new(struct sl_card *card, struct sl_second **ret, struct sl_err *err)
+sl_rc sl_second_read_new(struct sl_card *card, struct sl_second_read **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(second) *s = calloc(1, sizeof *s);
+    SL_AUTO_FREE(second_read) *s = calloc(1, sizeof *s);
 
     if (s == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory for reading the card"));
     s->card = card;
     s->file = (struct sl_fd){ .os = card->os, .fd = -1 };
-    s->buffer = sl_pages_new(card->at_once);
+    s->buffer = sl_aligned_alloc(card->request_bytes);
     if (s->buffer == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory for reading the card"));
     *ret = SL_TAKE(s);
     return SL_OK;
 }
 
-void sl_second_free(struct sl_second *s)
+void sl_second_read_free(struct sl_second_read *s)
 {
     if (s == NULL)
         return;
     if (s->buffer != NULL)
-        sl_second_forget(s);
+        sl_second_read_wipe(s);
     free(s->buffer);
     free(s);
 }
 
-void sl_second_forget(struct sl_second *s)
+void sl_second_read_wipe(struct sl_second_read *s)
 {
     sl_fd_clear(&s->file);
     sl_wipe(s->buffer, s->dirty);
@@ -65,30 +65,30 @@ void sl_second_forget(struct sl_second *s)
     s->filled = s->dirty = s->path_bytes = 0;
 }
 
-enum sl_past sl_second_weakest(const struct sl_second *s)
+enum sl_cache_bypass sl_second_read_weakest_bypass(const struct sl_second_read *s)
 {
     return s->weakest;
 }
 
-static struct sl_view path_of(const struct sl_second *s)
+static struct sl_view file_path(const struct sl_second_read *s)
 {
     return (struct sl_view){ s->path, s->path_bytes };
 }
 
-static bool refuses_direct(int why)
+static bool is_direct_io_refused(int errnum)
 {
-    return why == EINVAL || why == EOPNOTSUPP;
+    return errnum == EINVAL || errnum == EOPNOTSUPP;
 }
 
-static sl_rc open_cached(struct sl_second *s, struct sl_err *err)
+static sl_rc open_cached(struct sl_second_read *s, struct sl_err *err)
 {
     s->direct = false;
     sl_fd_clear(&s->file);
-    return sl_card_open_file(s->card, path_of(s), &s->stamp, 0, &s->file.fd, err);
+    return sl_card_open_file(s->card, file_path(s), &s->stamp, 0, &s->file.fd, err);
 }
 
-static sl_rc open_file(struct sl_second *s, struct sl_view path, const struct sl_card_stamp *stamp,
-                       struct sl_err *err)
+static sl_rc open_file(struct sl_second_read *s, struct sl_view path,
+                       const struct sl_card_stamp *stamp, struct sl_err *err)
 {
     if (path.len > SL_PATH_MAX)
         return sl_fail(err, SL_E_USAGE,
@@ -103,11 +103,11 @@ static sl_rc open_file(struct sl_second *s, struct sl_view path, const struct sl
         return open_cached(s, err);
     s->direct = true;
     sl_rc rc = sl_card_open_file(s->card, path, stamp, O_DIRECT, &s->file.fd, err);
-    return rc != SL_OK && refuses_direct(errno) ? open_cached(s, err) : rc;
+    return rc != SL_OK && is_direct_io_refused(errno) ? open_cached(s, err) : rc;
 }
 
-static bool is_open(const struct sl_second *s, struct sl_view path,
-                    const struct sl_card_stamp *stamp)
+static bool is_same_file_open(const struct sl_second_read *s, struct sl_view path,
+                              const struct sl_card_stamp *stamp)
 {
     return s->file.fd >= 0 && s->path_bytes == path.len && s->stamp.size == stamp->size &&
            s->stamp.mtime_s == stamp->mtime_s && s->stamp.mtime_ns == stamp->mtime_ns &&
@@ -116,59 +116,61 @@ static bool is_open(const struct sl_second *s, struct sl_view path,
 
 /* Drop a range from memory: 0 when all of it is gone, 1 when some stays, else -1. Pages that the
  * kernel keeps in one piece with neighbours outside the range go only together with them. */
-static int forget(struct sl_second *s, uint64_t at, size_t count)
+static int evict_from_cache(struct sl_second_read *s, uint64_t at, size_t count)
 {
     const struct sl_os *os = s->card->os;
-    uint64_t wide = at & ~(uint64_t)(FOLIO_BYTES - 1);
+    uint64_t wide_start = at & ~(uint64_t)(FOLIO_BYTES - 1);
     uint64_t wide_end = (at + count + FOLIO_BYTES - 1) & ~(uint64_t)(FOLIO_BYTES - 1);
 
-    int rc = os->forget(os->self, s->file.fd, (off_t)at, count);
+    int rc = os->drop_cache(os->self, s->file.fd, (off_t)at, count);
     if (rc != 1)
         return rc;
-    (void)os->forget(os->self, s->file.fd, (off_t)wide, (size_t)(wide_end - wide));
-    return os->forget(os->self, s->file.fd, (off_t)at, count);
+    (void)os->drop_cache(os->self, s->file.fd, (off_t)wide_start, (size_t)(wide_end - wide_start));
+    return os->drop_cache(os->self, s->file.fd, (off_t)at, count);
 }
 
 /* What somebody has only just copied onto the card stays until it is written, and what another
  * process has in hand for a moment longer. Where nothing ever goes, that is waited for once. */
-static bool forgotten(struct sl_second *s, uint64_t at, size_t count)
+static bool evict_with_retries(struct sl_second_read *s, uint64_t at, size_t count)
 {
     const struct sl_os *os = s->card->os;
 
-    int stays = forget(s, at, count);
-    if (stays != 1 || s->direct || s->weakest == SL_PAST_CACHE)
-        return stays == 0;
-    for (unsigned i = 0; i < GUEST_TRIES && stays == 1 && s->card->guests > 0; i++) {
-        os->sleep_ms(os->self, GUEST_MS);
-        stays = forget(s, at, count);
+    int still_cached = evict_from_cache(s, at, count);
+    if (still_cached != 1 || s->direct || s->weakest == SL_BYPASS_NONE)
+        return still_cached == 0;
+    for (unsigned i = 0; i < OTHER_READER_TRIES && still_cached == 1 && s->card->other_readers > 0;
+         i++) {
+        os->sleep_ms(os->self, OTHER_READER_WAIT_MS);
+        still_cached = evict_from_cache(s, at, count);
     }
     (void)os->fsync(os->self, s->file.fd);
-    for (unsigned i = 0; i < SL_OS_FORGET_TRIES && stays == 1; i++) {
+    for (unsigned i = 0; i < SL_OS_DROP_CACHE_TRIES && still_cached == 1; i++) {
         os->sleep_ms(os->self, 4u << i);
-        stays = forget(s, at, count);
+        still_cached = evict_from_cache(s, at, count);
     }
-    return stays == 0;
+    return still_cached == 0;
 }
 
 /* Make sure that what is read next comes from the medium, as far as this file lets us. */
-static enum sl_past get_past(struct sl_second *s, size_t count)
+static enum sl_cache_bypass try_to_bypass_cache(struct sl_second_read *s, size_t count)
 {
     if (s->card->in_memory)
-        return SL_PAST_CACHE;
-    bool gone = forgotten(s, s->from, count);
-    return s->direct ? SL_PAST_DIRECT : gone ? SL_PAST_FORGOTTEN : SL_PAST_CACHE;
+        return SL_BYPASS_NONE;
+    bool evicted = evict_with_retries(s, s->buffer_offset, count);
+    return s->direct ? SL_BYPASS_DIRECT : evicted ? SL_BYPASS_EVICTED : SL_BYPASS_NONE;
 }
 
 /* Read into the buffer until `count` bytes stand there or the file ends. -1 with errno. */
-static int fill_once(struct sl_second *s, size_t count)
+static int read_into_buffer(struct sl_second_read *s, size_t count)
 {
     const struct sl_os *os = s->card->os;
 
-    enum sl_past past = get_past(s, count);
+    enum sl_cache_bypass bypass = try_to_bypass_cache(s, count);
     s->filled = 0;
-    while (s->filled < count && s->from + s->filled < s->stamp.size) {
+    while (s->filled < count && s->buffer_offset + s->filled < s->stamp.size) {
         struct iovec rest = { s->buffer + s->filled, count - s->filled };
-        ssize_t got = os->preadv(os->self, s->file.fd, &rest, 1, (off_t)(s->from + s->filled));
+        ssize_t got =
+            os->preadv(os->self, s->file.fd, &rest, 1, (off_t)(s->buffer_offset + s->filled));
         if (got < 0)
             return -1;
         if (got == 0)
@@ -176,54 +178,54 @@ static int fill_once(struct sl_second *s, size_t count)
         s->filled += (size_t)got;
         s->dirty = s->filled > s->dirty ? s->filled : s->dirty;
     }
-    if (past > s->weakest)
-        s->weakest = past;
+    if (bypass > s->weakest)
+        s->weakest = bypass;
     return 0;
 }
 
 /* Fill the buffer with a window that holds `at` and as much of the `len` bytes as fits. */
-static sl_rc fill(struct sl_second *s, uint64_t at, uint64_t len, struct sl_err *err)
+static sl_rc fill_buffer(struct sl_second_read *s, uint64_t at, uint64_t len, struct sl_err *err)
 {
     size_t before = (size_t)(at % SL_PAGE_BYTES);
     uint64_t wanted = (len + before + SL_PAGE_BYTES - 1) & ~(uint64_t)(SL_PAGE_BYTES - 1);
-    size_t count = wanted < s->card->at_once ? (size_t)wanted : s->card->at_once;
+    size_t count = wanted < s->card->request_bytes ? (size_t)wanted : s->card->request_bytes;
 
-    s->from = at - before;
-    struct sl_card_patience p = sl_card_patience(s->card);
+    s->buffer_offset = at - before;
+    struct sl_card_retry retry = sl_card_retry_start(s->card);
     do
-        if (fill_once(s, count) == 0)
+        if (read_into_buffer(s, count) == 0)
             return SL_OK;
-    while (sl_card_gives_again(s->card, &p));
-    if (s->direct && refuses_direct(errno)) { /* some file systems refuse only here */
+    while (sl_card_wait_to_retry(s->card, &retry));
+    if (s->direct && is_direct_io_refused(errno)) { /* some file systems refuse only here */
         s->filled = 0;
         SL_TRY(open_cached(s, err));
-        if (fill_once(s, count) == 0)
+        if (read_into_buffer(s, count) == 0)
             return SL_OK;
     }
     s->filled = 0;
-    return sl_card_trouble(path_of(s), err);
+    return sl_card_fail_read(file_path(s), err);
 }
 
-sl_rc sl_second_read(struct sl_second *s, struct sl_view path, const struct sl_card_stamp *stamp,
-                     uint64_t at, uint64_t len, const uint8_t **piece, size_t *got,
-                     struct sl_err *err)
+sl_rc sl_second_read_range(struct sl_second_read *s, struct sl_view path,
+                           const struct sl_card_stamp *stamp, uint64_t at, uint64_t len,
+                           const uint8_t **piece, size_t *got, struct sl_err *err)
 {
     char shown[SL_CARD_SHOWN_BYTES];
 
     if (len == 0 || at > stamp->size || len > stamp->size - at)
         return sl_fail(err, SL_E_USAGE,
                        _("cannot read the file '%s': the requested part goes beyond its end"),
-                       sl_card_shown(path, shown));
-    if (!is_open(s, path, stamp))
+                       sl_card_display_path(path, shown));
+    if (!is_same_file_open(s, path, stamp))
         SL_TRY(open_file(s, path, stamp, err));
-    if (at < s->from || at - s->from >= s->filled)
-        SL_TRY(fill(s, at, len, err));
-    size_t before = (size_t)(at - s->from);
+    if (at < s->buffer_offset || at - s->buffer_offset >= s->filled)
+        SL_TRY(fill_buffer(s, at, len, err));
+    size_t before = (size_t)(at - s->buffer_offset);
     if (s->filled <= before)
-        return sl_card_changed(path, _("the file is shorter than expected"), err);
+        return sl_card_fail_changed(path, _("the file is shorter than expected"), err);
     size_t ready = s->filled - before < len ? s->filled - before : (size_t)len;
     if (at + ready == stamp->size)
-        SL_TRY(sl_card_still_same(s->card, s->file.fd, path, stamp, err));
+        SL_TRY(sl_card_check_unchanged(s->card, s->file.fd, path, stamp, err));
     *piece = s->buffer + before;
     *got = ready;
     return SL_OK;

@@ -16,15 +16,15 @@
 #include "card/camera_patterns.h"
 #include "card/internal.h"
 
-#define STAY_HERE     (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_XDEV)
+#define STAY_INSIDE   (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_XDEV)
 #define NAMES_AT_ONCE 32u
 
 /* What cameras make at the top of a card (docs/crew/cards.md), in the patterns of
  * camera_patterns.h. People name folders of their own VIDEO or PRIVATE: such a one counts only with
  * what cameras put into it. */
-static const struct top {
-    const char *name, *inside[5];
-} TOPS[] = {
+static const struct camera_folder {
+    const char *name, *children[5];
+} CAMERA_FOLDERS[] = {
     { "DCIM", { NULL } },
     { "XDROOT", { NULL } },
     { "BPAV", { NULL } },
@@ -40,57 +40,59 @@ static const struct top {
     { "CRM", { "REEL_*" } },
 };
 
-static bool is_like(const char *pattern, const char *name)
+static bool name_matches(const char *pattern, const char *name)
 {
-    struct sl_maker_found found;
+    struct sl_camera_match found;
 
-    return sl_maker_match(pattern, sl_view_of(name), false, &found);
+    return sl_camera_match_pattern(pattern, sl_view_of(name), false, &found);
 }
 
 /* ---- the names of a folder ---- */
 
-typedef bool (*see_name)(void *who, const struct sl_os_entry *name);
+typedef bool (*entry_callback)(void *ctx, const struct sl_os_entry *name);
 
-/* 1 as soon as `see` has seen enough, 0 at the end, -1 with errno. */
-static int each_name(const struct sl_os *os, int above, const char *path, see_name see, void *who)
+/* 1 as soon as `callback` has seen enough, 0 at the end, -1 with errno. */
+static int for_each_entry(const struct sl_os *os, int parent, const char *path,
+                          entry_callback callback, void *ctx)
 {
     struct sl_os_entry names[NAMES_AT_ONCE];
     int flags = O_RDONLY | O_DIRECTORY;
-    SL_AUTO_FD in = { os, os->open(os->self, above, path, flags | O_NOATIME, 0, STAY_HERE) };
+    SL_AUTO_FD dir = { os, os->open(os->self, parent, path, flags | O_NOATIME, 0, STAY_INSIDE) };
     ssize_t count = 0;
 
-    if (in.fd < 0 && errno == EPERM) /* another person's */
-        in.fd = os->open(os->self, above, path, flags, 0, STAY_HERE);
-    if (in.fd < 0)
+    if (dir.fd < 0 && errno == EPERM) /* another person's */
+        dir.fd = os->open(os->self, parent, path, flags, 0, STAY_INSIDE);
+    if (dir.fd < 0)
         return -1;
-    while ((count = os->list(os->self, in.fd, names, NAMES_AT_ONCE)) > 0)
+    while ((count = os->list(os->self, dir.fd, names, NAMES_AT_ONCE)) > 0)
         for (ssize_t i = 0; i < count; i++)
-            if (see(who, &names[i]))
+            if (callback(ctx, &names[i]))
                 return 1;
     return (int)count;
 }
 
-static bool is_inside(void *who, const struct sl_os_entry *name)
+static bool is_expected_child(void *ctx, const struct sl_os_entry *entry)
 {
-    const struct top *top = who;
+    const struct camera_folder *folder = ctx;
 
-    for (size_t i = 0; i < sizeof top->inside / sizeof *top->inside && top->inside[i] != NULL; i++)
-        if (is_like(top->inside[i], name->name))
+    for (size_t i = 0;
+         i < sizeof folder->children / sizeof *folder->children && folder->children[i] != NULL; i++)
+        if (name_matches(folder->children[i], entry->name))
             return true;
     return false;
 }
 
 /* A folder of that name that cannot be read for a bad sector counts: the name speaks for it. What
  * is mounted, no folder, or closed to us (FAT and exFAT close nothing) is not the card's. */
-static bool is_top(const struct sl_os *os, int above, const char *name)
+static bool is_camera_folder(const struct sl_os *os, int parent, const char *name)
 {
-    for (size_t i = 0; i < sizeof TOPS / sizeof *TOPS; i++) {
-        struct top top = TOPS[i];
-        if (!is_like(top.name, name))
+    for (size_t i = 0; i < sizeof CAMERA_FOLDERS / sizeof *CAMERA_FOLDERS; i++) {
+        struct camera_folder folder = CAMERA_FOLDERS[i];
+        if (!name_matches(folder.name, name))
             continue;
-        if (top.inside[0] == NULL)
+        if (folder.children[0] == NULL)
             return true;
-        int found = each_name(os, above, name, is_inside, &top);
+        int found = for_each_entry(os, parent, name, is_expected_child, &folder);
         return found > 0 || (found < 0 && errno != EXDEV && errno != ENOTDIR && errno != ELOOP &&
                              errno != ENOENT && errno != EACCES && errno != EPERM);
     }
@@ -101,133 +103,141 @@ static bool is_top(const struct sl_os *os, int above, const char *name)
 
 struct level {
     const struct sl_os *os;
-    int above;
-    struct stat mine;
+    int parent;
+    struct stat folder_stat;
     char name[SL_NAME_READ_MAX + 1]; /* the folder's */
-    bool each, covered;              /* is_mine(): hold every name against it; one is a mount */
-    bool top, highest; /* the folder is a card's top; the one above the file system's */
-    struct sl_card_rest beside, tops; /* another name, and another top */
+    /* find_own_name(): hold every name against it; one is a mount */
+    bool try_all_names, found_mount;
+    /* the folder is a card's top; the one above the file system's */
+    bool is_camera_folder, parent_is_fs_root;
+    struct sl_card_unread sibling, camera_sibling; /* another name, and another top */
 };
 
 /* The number in a listing is the folder's own but for two cases. FUSE may give any (exfat-fuse:
  * 0xffffffff, or another's), so a number alone is not believed, and where none holds each name is
  * opened: beside a folder of FUSE they are of the same program, which answers or the card could not
- * be read either. Where a mount stands it is that of the folder beneath; `covered` tells. FAT draws
- * numbers anew, but not for a folder that is open. */
-static bool is_mine(void *who, const struct sl_os_entry *name)
+ * be read either. Where a mount stands it is that of the folder beneath; `found_mount` tells. FAT
+ * draws numbers anew, but not for a folder that is open. */
+static bool find_own_name(void *ctx, const struct sl_os_entry *entry)
 {
-    struct level *l = who;
+    struct level *level = ctx;
     struct stat st;
 
-    if (!l->each && name->number != l->mine.st_ino)
+    if (!level->try_all_names && entry->inode != level->folder_stat.st_ino)
         return false;
-    SL_AUTO_FD fd = { l->os, l->os->open(l->os->self, l->above, name->name, O_PATH | O_DIRECTORY, 0,
-                                         STAY_HERE) };
-    l->covered |= fd.fd < 0 && errno == EXDEV;
-    if (fd.fd < 0 || l->os->fstat(l->os->self, fd.fd, &st) != 0 || st.st_ino != l->mine.st_ino)
+    SL_AUTO_FD fd = { level->os, level->os->open(level->os->self, level->parent, entry->name,
+                                                 O_PATH | O_DIRECTORY, 0, STAY_INSIDE) };
+    level->found_mount |= fd.fd < 0 && errno == EXDEV;
+    if (fd.fd < 0 || level->os->fstat(level->os->self, fd.fd, &st) != 0 ||
+        st.st_ino != level->folder_stat.st_ino)
         return false;
-    (void)snprintf(l->name, sizeof l->name, "%s", name->name);
+    (void)snprintf(level->name, sizeof level->name, "%s", entry->name);
     return true;
 }
 
-static void name_it(struct sl_card_rest *rest, const char *name)
+static void set_unread_sibling(struct sl_card_unread *unread, const char *name)
 {
-    rest->kind = SL_CARD_NAMED;
-    (void)snprintf(rest->name, sizeof rest->name, "%s", name);
+    unread->kind = SL_UNREAD_SIBLING;
+    (void)snprintf(unread->name, sizeof unread->name, "%s", name);
 }
 
 /* Magazines of RED lie side by side on many a disk, as copies. Together they are one card only at
  * the top of a file system. */
-static bool see_beside(void *who, const struct sl_os_entry *name)
+static bool record_sibling(void *ctx, const struct sl_os_entry *entry)
 {
-    struct level *l = who;
+    struct level *level = ctx;
 
-    if (strcmp(name->name, l->name) == 0)
+    if (strcmp(entry->name, level->name) == 0)
         return false;
-    if (l->beside.kind == SL_CARD_ALONE && name->name[0] != '.')
-        name_it(&l->beside, name->name);
-    if (!l->top || (!l->highest && is_like("*.RDM", name->name)) ||
-        !is_top(l->os, l->above, name->name))
+    if (level->sibling.kind == SL_UNREAD_NONE && entry->name[0] != '.')
+        set_unread_sibling(&level->sibling, entry->name);
+    if (!level->is_camera_folder ||
+        (!level->parent_is_fs_root && name_matches("*.RDM", entry->name)) ||
+        !is_camera_folder(level->os, level->parent, entry->name))
         return false;
-    name_it(&l->tops, name->name);
+    set_unread_sibling(&level->camera_sibling, entry->name);
     return true;
 }
 
-enum way { WAY_UP, WAY_ENDS, WAY_LOST, WAY_CLOSED };
+enum climb_result { CLIMB_OK, CLIMB_AT_TOP, CLIMB_FAILED, CLIMB_DENIED };
 
 /* Opens the parent folder, unless this is the top of the file system. */
-static enum way try_up(const struct sl_os *os, int fd, struct sl_fd *ret)
+static enum climb_result open_parent(const struct sl_os *os, int fd, struct sl_fd *ret)
 {
     SL_AUTO_FD up = { os, -1 };
-    struct stat mine, above;
+    struct stat folder_stat, parent_stat;
 
     if (fd < 0) /* the card's own folder could not be opened once more */
-        return WAY_LOST;
+        return CLIMB_FAILED;
     up.fd = os->open(os->self, fd, "..", O_PATH | O_DIRECTORY, 0, 0);
     if (up.fd < 0)
-        return errno == EACCES ? WAY_CLOSED : WAY_LOST;
-    if (os->fstat(os->self, fd, &mine) != 0 || os->fstat(os->self, up.fd, &above) != 0)
-        return WAY_LOST;
-    if (mine.st_dev != above.st_dev || mine.st_ino == above.st_ino)
-        return WAY_ENDS;
+        return errno == EACCES ? CLIMB_DENIED : CLIMB_FAILED;
+    if (os->fstat(os->self, fd, &folder_stat) != 0 || os->fstat(os->self, up.fd, &parent_stat) != 0)
+        return CLIMB_FAILED;
+    if (folder_stat.st_dev != parent_stat.st_dev || folder_stat.st_ino == parent_stat.st_ino)
+        return CLIMB_AT_TOP;
     *ret = up;
     up.fd = -1;
-    return WAY_UP;
+    return CLIMB_OK;
 }
 
 /* Treats a parent that is closed to us as the top: shared disks have such folders, cards do not. */
-static enum way go_up(const struct sl_os *os, int fd, struct sl_fd *ret)
+static enum climb_result open_parent_if_permitted(const struct sl_os *os, int fd, struct sl_fd *ret)
 {
-    enum way way = try_up(os, fd, ret);
+    enum climb_result result = open_parent(os, fd, ret);
 
-    return way == WAY_CLOSED ? WAY_ENDS : way;
+    return result == CLIMB_DENIED ? CLIMB_AT_TOP : result;
 }
 
 /* Which of the names above is the folder's, and is it a card's top? A folder that we may not list
  * (/home on many a server) is taken for somebody's disk, unless one above it is a card's top. */
-static enum way know_level(struct level *l)
+static enum climb_result scan_parent_folder(struct level *level)
 {
-    SL_AUTO_FD beyond = { l->os, -1 };
+    SL_AUTO_FD grandparent = { level->os, -1 };
 
-    int found = each_name(l->os, l->above, ".", is_mine, l);
+    int found = for_each_entry(level->os, level->parent, ".", find_own_name, level);
     if (found == 0) {
-        l->each = true;
-        found = each_name(l->os, l->above, ".", is_mine, l);
+        level->try_all_names = true;
+        found = for_each_entry(level->os, level->parent, ".", find_own_name, level);
     }
     if (found < 0 && errno == EACCES) {
-        l->beside.kind = SL_CARD_UNSEEN;
-        return WAY_UP;
+        level->sibling.kind = SL_UNREAD_UNKNOWN;
+        return CLIMB_OK;
     }
     if (found <= 0) /* a part of this file system that is mounted a second time ends here */
-        return found == 0 && l->covered ? WAY_ENDS : WAY_LOST;
-    l->top = is_top(l->os, l->above, l->name);
-    l->highest = l->top && go_up(l->os, l->above, &beyond) == WAY_ENDS;
-    return each_name(l->os, l->above, ".", see_beside, l) < 0 ? WAY_LOST : WAY_UP;
+        return found == 0 && level->found_mount ? CLIMB_AT_TOP : CLIMB_FAILED;
+    level->is_camera_folder = is_camera_folder(level->os, level->parent, level->name);
+    level->parent_is_fs_root =
+        level->is_camera_folder &&
+        open_parent_if_permitted(level->os, level->parent, &grandparent) == CLIMB_AT_TOP;
+    return for_each_entry(level->os, level->parent, ".", record_sibling, level) < 0 ? CLIMB_FAILED
+                                                                                    : CLIMB_OK;
 }
 
 /* From DCIM/100CANON up to DCIM something may lie beside it (`below`), and beside DCIM another top.
  * Where no level is a top the folder is no part of a card, but one on somebody's disk. What is
  * found highest is told: the folder that holds it holds the rest as well. */
-static enum way look_beside(const struct sl_os *os, int at, int above, struct sl_card_rest *below,
-                            struct sl_card_rest *ret)
+static enum climb_result find_unread_siblings(const struct sl_os *os, int dir, int parent,
+                                              struct sl_card_unread *below,
+                                              struct sl_card_unread *ret)
 {
-    struct level l = { .os = os, .above = above };
+    struct level level = { .os = os, .parent = parent };
 
-    if (os->fstat(os->self, at, &l.mine) != 0)
-        return WAY_LOST;
-    enum way way = know_level(&l);
-    if (l.top && below->kind != SL_CARD_ALONE)
+    if (os->fstat(os->self, dir, &level.folder_stat) != 0)
+        return CLIMB_FAILED;
+    enum climb_result result = scan_parent_folder(&level);
+    if (level.is_camera_folder && below->kind != SL_UNREAD_NONE)
         *ret = *below;
-    if (l.tops.kind != SL_CARD_ALONE)
-        *ret = l.tops;
-    if (l.beside.kind != SL_CARD_ALONE)
-        *below = l.beside;
-    return way;
+    if (level.camera_sibling.kind != SL_UNREAD_NONE)
+        *ret = level.camera_sibling;
+    if (level.sibling.kind != SL_UNREAD_NONE)
+        *below = level.sibling;
+    return result;
 }
 
 /* ---- the whole way up ---- */
 
-static struct sl_fd open_root(const struct sl_card *card)
+static struct sl_fd reopen_root(const struct sl_card *card)
 {
     const struct sl_os *os = card->os;
 
@@ -235,107 +245,112 @@ static struct sl_fd open_root(const struct sl_card *card)
 }
 
 /* Of these two somebody may have one without anything of a camera's inside. */
-static bool is_of_cards(const char *name)
+static bool is_private_or_clip_name(const char *name)
 {
     return strcmp(name, "PRIVATE") == 0 || strcmp(name, "CLIP") == 0;
 }
 
-bool sl_card_has_inner_name(const struct sl_card *card, const char *name)
+bool sl_card_is_camera_folder_name(const struct sl_card *card, const char *name)
 {
     static const char *const deeper[] = { "*.RDC", "BDMV", "STREAM", "CLPR" };
 
     if (strlen(name) == 8 && strspn(name, "0123456789") == 3 && name[0] != '0') /* 100CANON */
         return true;
     for (size_t i = 0; i < sizeof deeper / sizeof *deeper; i++)
-        if (is_like(deeper[i], name))
+        if (name_matches(deeper[i], name))
             return true;
-    for (size_t i = 0; i < sizeof TOPS / sizeof *TOPS; i++) {
-        struct top top = TOPS[i];
-        if (is_like(top.name, name) &&
-            (top.inside[0] == NULL ||
-             each_name(card->os, card->root.fd, ".", is_inside, &top) != 0))
+    for (size_t i = 0; i < sizeof CAMERA_FOLDERS / sizeof *CAMERA_FOLDERS; i++) {
+        struct camera_folder folder = CAMERA_FOLDERS[i];
+        if (name_matches(folder.name, name) &&
+            (folder.children[0] == NULL ||
+             for_each_entry(card->os, card->root.fd, ".", is_expected_child, &folder) != 0))
             return true;
     }
-    return is_like("PRIVATE", name) || is_like("CLIP", name);
+    return name_matches("PRIVATE", name) || name_matches("CLIP", name);
 }
 
-/* For magazines of RED see see_beside(). */
-static bool is_on_top(const struct level *l)
+/* For magazines of RED see record_sibling(). */
+static bool parent_is_card_root(const struct level *level)
 {
-    return is_of_cards(l->name) || (l->top && (l->highest || !is_like("*.RDM", l->name)));
+    return is_private_or_clip_name(level->name) ||
+           (level->is_camera_folder &&
+            (level->parent_is_fs_root || !name_matches("*.RDM", level->name)));
 }
 
-int sl_card_top(const struct sl_card *card, struct stat *ret)
+int sl_card_stat_top_folder(const struct sl_card *card, struct stat *ret)
 {
     const struct sl_os *os = card->os;
-    SL_AUTO_FD at = open_root(card), up = { os, -1 };
+    SL_AUTO_FD dir = reopen_root(card), up = { os, -1 };
     struct stat top;
 
     if (os->fstat(os->self, card->root.fd, &top) != 0)
         return -1;
-    while (go_up(os, at.fd, &up) == WAY_UP) {
-        struct level l = { .os = os, .above = up.fd };
-        if (os->fstat(os->self, at.fd, &l.mine) != 0 || know_level(&l) != WAY_UP)
+    while (open_parent_if_permitted(os, dir.fd, &up) == CLIMB_OK) {
+        struct level level = { .os = os, .parent = up.fd };
+        if (os->fstat(os->self, dir.fd, &level.folder_stat) != 0 ||
+            scan_parent_folder(&level) != CLIMB_OK)
             break;
-        if (is_on_top(&l) && os->fstat(os->self, up.fd, &top) != 0)
+        if (parent_is_card_root(&level) && os->fstat(os->self, up.fd, &top) != 0)
             return -1;
-        sl_fd_clear(&at);
-        at.fd = up.fd;
+        sl_fd_clear(&dir);
+        dir.fd = up.fd;
         up.fd = -1;
     }
     *ret = top;
     return 0;
 }
 
-struct within {
+struct folder_ctx {
     const struct sl_os *os;
     int folder;
 };
 
-static bool see_top(void *who, const struct sl_os_entry *name)
+static bool entry_indicates_card(void *ctx, const struct sl_os_entry *entry)
 {
-    const struct within *in = who;
+    const struct folder_ctx *scan = ctx;
 
-    return is_of_cards(name->name) ||
-           (!is_like("*.RDM", name->name) && is_top(in->os, in->folder, name->name));
+    return is_private_or_clip_name(entry->name) ||
+           (!name_matches("*.RDM", entry->name) &&
+            is_camera_folder(scan->os, scan->folder, entry->name));
 }
 
-static bool may_hold(const struct sl_os *os, int folder, const char *name)
+static bool may_have_subfolder(const struct sl_os *os, int folder, const char *name)
 {
-    SL_AUTO_FD fd = { os, os->open(os->self, folder, name, O_PATH | O_DIRECTORY, 0, STAY_HERE) };
+    SL_AUTO_FD fd = { os, os->open(os->self, folder, name, O_PATH | O_DIRECTORY, 0, STAY_INSIDE) };
 
     return fd.fd >= 0 || (errno != ENOENT && errno != ENOTDIR && errno != EXDEV && errno != ELOOP);
 }
 
 /* A folder that we may enter but not list (/home on many servers) can still be asked by name. */
-static bool may_be_a_card(const struct sl_os *os, int folder)
+static bool may_be_card_root(const struct sl_os *os, int folder)
 {
-    struct within in = { os, folder };
-    int found = each_name(os, folder, ".", see_top, &in);
+    struct folder_ctx scan = { os, folder };
+    int found = for_each_entry(os, folder, ".", entry_indicates_card, &scan);
 
     if (found >= 0 || (errno != EACCES && errno != EPERM))
         return found != 0;
-    for (size_t i = 0; i < sizeof TOPS / sizeof *TOPS; i++)
-        if (may_hold(os, folder, TOPS[i].name) && is_top(os, folder, TOPS[i].name))
+    for (size_t i = 0; i < sizeof CAMERA_FOLDERS / sizeof *CAMERA_FOLDERS; i++)
+        if (may_have_subfolder(os, folder, CAMERA_FOLDERS[i].name) &&
+            is_camera_folder(os, folder, CAMERA_FOLDERS[i].name))
             return true;
-    return may_hold(os, folder, "PRIVATE") || may_hold(os, folder, "CLIP");
+    return may_have_subfolder(os, folder, "PRIVATE") || may_have_subfolder(os, folder, "CLIP");
 }
 
 /* Only the top of the file system ends the search. The folder was opened by its full path, so a
  * parent that refuses us now is a fault, and may be the card's. */
-bool sl_card_is_around(const struct sl_os *os, int folder)
+bool sl_card_may_contain_folder(const struct sl_os *os, int folder)
 {
-    SL_AUTO_FD at = { os, os->open(os->self, folder, ".", O_PATH | O_DIRECTORY, 0, 0) };
+    SL_AUTO_FD dir = { os, os->open(os->self, folder, ".", O_PATH | O_DIRECTORY, 0, 0) };
     SL_AUTO_FD up = { os, -1 };
 
-    while (at.fd >= 0) {
-        if (may_be_a_card(os, at.fd))
+    while (dir.fd >= 0) {
+        if (may_be_card_root(os, dir.fd))
             return true;
-        enum way way = try_up(os, at.fd, &up);
-        if (way != WAY_UP)
-            return way != WAY_ENDS;
-        sl_fd_clear(&at);
-        at.fd = up.fd;
+        enum climb_result result = open_parent(os, dir.fd, &up);
+        if (result != CLIMB_OK)
+            return result != CLIMB_AT_TOP;
+        sl_fd_clear(&dir);
+        dir.fd = up.fd;
         up.fd = -1;
     }
     return true;
@@ -344,51 +359,52 @@ bool sl_card_is_around(const struct sl_os *os, int folder)
 /* What the file system says of itself against what was walked, `above` folders beneath its top. Its
  * count of files is exact or, on a card that was pulled out while it was written, wrong: then only
  * a mount that hides nothing tells. */
-static void ask_file_system(const struct sl_card *card, const struct sl_card_totals *walked,
-                            unsigned above, struct sl_card_rest *ret)
+static void compare_with_fs_usage(const struct sl_card *card, const struct sl_card_totals *walked,
+                                  unsigned depth, struct sl_card_unread *ret)
 {
     struct sl_os_space space = { 0 };
-    uint64_t names = walked->names + above;
+    uint64_t names = walked->names + depth;
 
     if (card->os->space(card->os->self, card->root.fd, &space) != 0)
         return;
     memcpy(ret->device, space.device, sizeof ret->device);
-    if (space.bound) {
-        ret->kind = SL_CARD_BOUND;
-    } else if (above > 0 && space.names > names) {
-        ret->kind = SL_CARD_OTHERS;
-        ret->names = space.names - names;
-    } else if (space.unhide != NULL && space.names != names) {
-        ret->kind = SL_CARD_HIDES;
-        ret->unhide = space.unhide;
-    } else if (space.used_bytes >= walked->held + SL_CARD_ASTRAY_LEAST) {
-        ret->kind = above > 0 ? SL_CARD_MORE : SL_CARD_ASTRAY;
-        ret->bytes = space.used_bytes - walked->held;
+    if (space.subfolder_mount) {
+        ret->kind = SL_UNREAD_BIND_MOUNT;
+    } else if (depth > 0 && space.file_count > names) {
+        ret->kind = SL_UNREAD_FILES_OUTSIDE;
+        ret->names = space.file_count - names;
+    } else if (space.unhide_option != NULL && space.file_count != names) {
+        ret->kind = SL_UNREAD_HIDDEN_FILES;
+        ret->unhide_option = space.unhide_option;
+    } else if (space.used_bytes >= walked->allocated_bytes + SL_CARD_CLIP_BYTES_MIN) {
+        ret->kind = depth > 0 ? SL_UNREAD_BYTES_OUTSIDE : SL_UNREAD_ORPHAN_BYTES;
+        ret->bytes = space.used_bytes - walked->allocated_bytes;
     }
 }
 
 /* Recorders have no top that could be known by its name: a folder a day, a reel. On FAT and exFAT
  * the bytes in use tell of what lies beside. That may be copies of other cards on somebody's disk:
  * formatting would lose them just the same, and "safe to format" would be as wrong. */
-struct sl_card_rest sl_card_rest(const struct sl_card *card, const struct sl_card_totals *walked)
+struct sl_card_unread sl_card_find_unread_data(const struct sl_card *card,
+                                               const struct sl_card_totals *walked)
 {
-    SL_AUTO_FD at = open_root(card), up = { card->os, -1 };
-    struct sl_card_rest ret = { .kind = SL_CARD_ALONE }, below = { .kind = SL_CARD_ALONE };
-    unsigned above = 0;
-    enum way way = WAY_LOST;
+    SL_AUTO_FD dir = reopen_root(card), up = { card->os, -1 };
+    struct sl_card_unread ret = { .kind = SL_UNREAD_NONE }, below = { .kind = SL_UNREAD_NONE };
+    unsigned depth = 0;
+    enum climb_result result = CLIMB_FAILED;
 
-    while ((way = go_up(card->os, at.fd, &up)) == WAY_UP) {
-        above++;
-        way = look_beside(card->os, at.fd, up.fd, &below, &ret);
-        sl_fd_clear(&at);
-        at.fd = up.fd;
+    while ((result = open_parent_if_permitted(card->os, dir.fd, &up)) == CLIMB_OK) {
+        depth++;
+        result = find_unread_siblings(card->os, dir.fd, up.fd, &below, &ret);
+        sl_fd_clear(&dir);
+        dir.fd = up.fd;
         up.fd = -1;
-        if (way != WAY_UP)
+        if (result != CLIMB_OK)
             break;
     }
-    if (ret.kind == SL_CARD_ALONE && way == WAY_LOST)
-        ret.kind = SL_CARD_UNSEEN;
-    if (ret.kind == SL_CARD_ALONE)
-        ask_file_system(card, walked, above, &ret);
+    if (ret.kind == SL_UNREAD_NONE && result == CLIMB_FAILED)
+        ret.kind = SL_UNREAD_UNKNOWN;
+    if (ret.kind == SL_UNREAD_NONE)
+        compare_with_fs_usage(card, walked, depth, &ret);
     return ret;
 }

@@ -9,25 +9,26 @@
 #include "base/own.h"
 #include "card/card.h"
 
-struct sl_picked_file {
-    const char *as;   /* its virtual path, separated by '/', without "." or ".." */
-    const char *from; /* its path on the real card, or NULL to use `read` */
+struct sl_virtual_file {
+    const char *path;      /* its virtual path, separated by '/', without "." or ".." */
+    const char *real_path; /* its path on the real card, or NULL to use `read` */
     /* Reads from a generated file of `size` bytes. Returns 0, or -1 with errno. May be called from
      * any thread. */
-    int (*read)(const void *who, uint64_t at, void *to, size_t count);
-    const void *who;
+    int (*read)(const void *ctx, uint64_t at, void *to, size_t count);
+    const void *ctx;
     uint64_t size;
 };
 
-struct sl_picked;
+struct sl_virtual_card;
 
 /* Creates a virtual card. `files` and everything that they point to must outlive it. Paths must be
- * unique, and none may be a folder of another. `top` is the real card's folder. Generated files and
- * folders get the time `when_s`. The caller owns *ret. */
-sl_rc sl_picked_new(const struct sl_os *os, const char *top, const struct sl_picked_file *files,
-                    size_t count, int64_t when_s, struct sl_picked **ret, struct sl_err *err);
-void sl_picked_free(struct sl_picked *p);
-SL_OWNED(picked)
+ * unique, and none may be a folder of another. `root` is the real card's folder. Generated files
+ * and folders get the time `mtime_s`. The caller owns *ret. */
+sl_rc sl_virtual_card_new(const struct sl_os *os, const char *root,
+                          const struct sl_virtual_file *files, size_t count, int64_t mtime_s,
+                          struct sl_virtual_card **ret, struct sl_err *err);
+void sl_virtual_card_free(struct sl_virtual_card *card);
+SL_OWNED(virtual_card)
 
 /* Returns the OS abstraction to pass to sl_card_open(), with any path. */
-const struct sl_os *sl_picked_os(const struct sl_picked *p);
+const struct sl_os *sl_virtual_card_os(const struct sl_virtual_card *card);

@@ -12,9 +12,10 @@
 #include "base/bytes.h"
 
 /* XXH3_128bits_update(), using 32-byte vectors (AVX2) if the processor has them. */
-void sl_xxh128_put(XXH3_state_t *state, struct sl_view in);
+void sl_xxh128_update(XXH3_state_t *state, struct sl_view in);
 
-/* The implementations that it chooses between. Call the AVX2 one only if sl_has_avx2() is true. */
-void sl_xxh128_put_plain(XXH3_state_t *state, struct sl_view in);
-void sl_xxh128_put_avx2(XXH3_state_t *state, struct sl_view in);
-bool sl_has_avx2(void);
+/* The implementations that it chooses between. Call the AVX2 one only if sl_xxh128_has_avx2() is
+ * true. */
+void sl_xxh128_update_plain(XXH3_state_t *state, struct sl_view in);
+void sl_xxh128_update_avx2(XXH3_state_t *state, struct sl_view in);
+bool sl_xxh128_has_avx2(void);

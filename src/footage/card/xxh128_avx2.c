@@ -5,7 +5,7 @@
  */
 #include "card/xxh128.h"
 
-void sl_xxh128_put_avx2(XXH3_state_t *state, struct sl_view in)
+void sl_xxh128_update_avx2(XXH3_state_t *state, struct sl_view in)
 {
     if (in.len > 0)
         (void)XXH3_128bits_update(state, in.at, in.len);

@@ -16,14 +16,14 @@ struct media_crop { /* pixels to remove at each edge */
 
 struct media_track_header {
     uint32_t id; /* MP4 only */
-    bool picture, sound;
-    bool off;                         /* disabled, or muted */
+    bool is_video, is_audio;
+    bool disabled;                    /* disabled, or muted */
     bool alpha_layer;                 /* transparency is stored separately from the picture */
     struct media_crop crop;           /* Matroska */
     struct {                          /* MP4's clean aperture; width 0: none */
         double width, height, dx, dy; /* dx, dy: from the picture's centre */
     } aperture;
-    unsigned edits;                  /* entries of MP4's edit list that show something */
+    unsigned edit_count;             /* entries of MP4's edit list that show something */
     uint64_t edit_start_ms, edit_ms; /* of the last such entry; edit_ms 0: to the end */
 };
 
@@ -35,23 +35,23 @@ struct media_headers {
 };
 
 /* Parse the body of a `moov` box into *ret. */
-void media_read_moov(struct sl_view moov, struct media_headers *ret);
+void media_headers_parse_moov(struct sl_view moov, struct media_headers *ret);
 /* Parse the body of a top-level Matroska element into *ret. */
-void media_read_matroska(uint64_t id, struct sl_view body, struct media_headers *ret);
+void media_headers_parse_matroska(uint64_t id, struct sl_view body, struct media_headers *ret);
 /* Find these headers in a file, and parse them. */
-sl_rc media_mp4_headers(const struct sl_os *os, int file, struct media_headers *ret,
-                        struct sl_err *err);
-sl_rc media_matroska_headers(const struct sl_os *os, int file, struct media_headers *ret,
+sl_rc media_headers_read_mp4(const struct sl_os *os, int file, struct media_headers *ret,
                              struct sl_err *err);
+sl_rc media_headers_read_matroska(const struct sl_os *os, int file, struct media_headers *ret,
+                                  struct sl_err *err);
 
 struct media_picture_header {
     unsigned orientation; /* Exif's 1 to 8; 0: none */
-    bool animated, pages;
+    bool animated, has_several_pages;
     bool raw; /* a camera's raw file, whose first picture is a preview */
 };
 
 /* Parse a whole PNG, WebP or TIFF file. The result is all zero for anything else. */
-struct media_picture_header media_read_picture(struct sl_view file);
+struct media_picture_header media_headers_parse_picture(struct sl_view file);
 
 /* Append `bytes` bytes at offset `at` to *ret, or fewer if the file ends first. */
 sl_rc media_read_range(const struct sl_os *os, int file, uint64_t at, uint64_t bytes,

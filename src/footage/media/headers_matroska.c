@@ -34,29 +34,29 @@ static uint64_t read_vint(struct sl_cur *c, bool is_id)
 {
     uint64_t value = sl_cur_u8(c), marker = 0x80;
 
-    c->spoilt |= value == 0;
-    while (!c->spoilt && (value & marker) == 0) {
+    c->failed |= value == 0;
+    while (!c->failed && (value & marker) == 0) {
         value = value << 8 | sl_cur_u8(c);
         marker <<= 7;
     }
     return is_id ? value : value & (marker - 1);
 }
 
-static bool next(struct sl_cur *c, struct element *ret)
+static bool next_element(struct sl_cur *c, struct element *ret)
 {
     ret->id = read_vint(c, true);
     uint64_t size = read_vint(c, false);
     ret->body = sl_cur_take(c, size <= c->left ? (size_t)size : SIZE_MAX);
-    return !c->spoilt;
+    return !c->failed;
 }
 
 /* The value of an unsigned child element. */
-static uint32_t number(struct sl_view parent, uint64_t id, uint32_t otherwise)
+static uint32_t read_child_uint(struct sl_view parent, uint64_t id, uint32_t fallback)
 {
     struct sl_cur c = sl_cur_over(parent);
     struct element e;
 
-    while (next(&c, &e)) {
+    while (next_element(&c, &e)) {
         uint32_t value = 0;
         if (e.id != id || e.body.len == 0)
             continue;
@@ -64,44 +64,45 @@ static uint32_t number(struct sl_view parent, uint64_t id, uint32_t otherwise)
             value = value << 8 | e.body.at[i];
         return value;
     }
-    return otherwise;
+    return fallback;
 }
 
 static struct media_track_header read_track(struct sl_view entry)
 {
-    uint32_t type = number(entry, TRACK_TYPE, 0);
-    struct media_track_header t = { .picture = type == 1,
-                                    .sound = type == 2,
-                                    .off = number(entry, FLAG_ENABLED, 1) == 0 };
+    uint32_t type = read_child_uint(entry, TRACK_TYPE, 0);
+    struct media_track_header t = { .is_video = type == 1,
+                                    .is_audio = type == 2,
+                                    .disabled = read_child_uint(entry, FLAG_ENABLED, 1) == 0 };
     struct sl_cur c = sl_cur_over(entry);
     struct element e;
 
-    while (next(&c, &e)) {
+    while (next_element(&c, &e)) {
         if (e.id != VIDEO)
             continue;
-        t.alpha_layer = number(e.body, ALPHA_MODE, 0) != 0;
-        t.crop =
-            (struct media_crop){ number(e.body, CROP_LEFT, 0), number(e.body, CROP_TOP, 0),
-                                 number(e.body, CROP_RIGHT, 0), number(e.body, CROP_BOTTOM, 0) };
+        t.alpha_layer = read_child_uint(e.body, ALPHA_MODE, 0) != 0;
+        t.crop = (struct media_crop){ read_child_uint(e.body, CROP_LEFT, 0),
+                                      read_child_uint(e.body, CROP_TOP, 0),
+                                      read_child_uint(e.body, CROP_RIGHT, 0),
+                                      read_child_uint(e.body, CROP_BOTTOM, 0) };
     }
     return t;
 }
 
-void media_read_matroska(uint64_t id, struct sl_view body, struct media_headers *ret)
+void media_headers_parse_matroska(uint64_t id, struct sl_view body, struct media_headers *ret)
 {
     struct sl_cur c = sl_cur_over(body);
     struct element e;
 
-    while (next(&c, &e)) {
+    while (next_element(&c, &e)) {
         if (id == TRACKS && e.id == TRACK_ENTRY && ret->count < MEDIA_TRACKS_MAX)
             ret->tracks[ret->count++] = read_track(e.body);
         if (id == CHAPTERS && e.id == EDITION_ENTRY)
-            ret->ordered_chapters |= number(e.body, EDITION_ORDERED, 0) != 0;
+            ret->ordered_chapters |= read_child_uint(e.body, EDITION_ORDERED, 0) != 0;
     }
 }
 
-sl_rc media_matroska_headers(const struct sl_os *os, int file, struct media_headers *ret,
-                             struct sl_err *err)
+sl_rc media_headers_read_matroska(const struct sl_os *os, int file, struct media_headers *ret,
+                                  struct sl_err *err)
 {
     /* Chapters may follow the clusters, so the walk goes on to the end of the file. */
     for (uint64_t at = 0;;) {
@@ -109,13 +110,13 @@ sl_rc media_matroska_headers(const struct sl_os *os, int file, struct media_head
         SL_TRY(media_read_range(os, file, at, 16, &part, err));
         struct sl_cur c = sl_cur_over(sl_buf_view(&part));
         uint64_t id = read_vint(&c, true), size = read_vint(&c, false);
-        if (c.spoilt)
+        if (c.failed)
             return SL_OK;
         at += part.len - c.left;
         if (id == CHAPTERS || (id == TRACKS && ret->count == 0)) {
             part.len = 0;
             SL_TRY(media_read_range(os, file, at, size, &part, err));
-            media_read_matroska(id, sl_buf_view(&part), ret);
+            media_headers_parse_matroska(id, sl_buf_view(&part), ret);
         }
         at += id == SEGMENT ? 0 : size;
     }

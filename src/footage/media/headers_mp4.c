@@ -10,12 +10,12 @@
 #define VISUAL_ENTRY_BYTES 78u /* fixed fields before the boxes of a sample entry */
 
 /* The body of the first such box; empty if there is none. */
-static struct sl_view child(struct sl_view parent, uint32_t type)
+static struct sl_view find_child_box(struct sl_view parent, uint32_t type)
 {
     struct sl_cur c = sl_cur_over(parent);
     struct mp4_box box;
 
-    while (mp4_next(&c, &box))
+    while (mp4_next_box(&c, &box))
         if (box.type == type)
             return box.body;
     return (struct sl_view){ parent.at, 0 };
@@ -27,54 +27,54 @@ static uint16_t read_u16(struct sl_cur *c)
 }
 
 /* A time or duration, whose size depends on the version of its box. */
-static uint64_t read_time(struct sl_cur *c, bool wide)
+static uint64_t read_time(struct sl_cur *c, bool is_64_bit)
 {
-    return wide ? __builtin_bswap64(sl_cur_u64(c)) : mp4_u32(c);
+    return is_64_bit ? __builtin_bswap64(sl_cur_u64(c)) : mp4_read_u32(c);
 }
 
 static double read_fraction(struct sl_cur *c)
 {
-    int32_t numerator = (int32_t)mp4_u32(c);
-    uint32_t denominator = mp4_u32(c);
+    int32_t numerator = (int32_t)mp4_read_u32(c);
+    uint32_t denominator = mp4_read_u32(c);
 
     return denominator > 0 ? (double)numerator / denominator : 0;
 }
 
 /* Ticks a second, from `mvhd` or `mdhd`; never 0. */
-static uint32_t timescale(struct sl_view header)
+static uint32_t read_timescale(struct sl_view header)
 {
     struct sl_cur c = sl_cur_over(header);
 
-    (void)sl_cur_take(&c, mp4_u32(&c) >> 24 == 1 ? 16 : 8);
-    uint32_t scale = mp4_u32(&c);
+    (void)sl_cur_take(&c, mp4_read_u32(&c) >> 24 == 1 ? 16 : 8);
+    uint32_t scale = mp4_read_u32(&c);
     return scale > 0 ? scale : 1;
 }
 
-static void read_tkhd(struct sl_view tkhd, struct media_track_header *t)
+static void read_track_header(struct sl_view tkhd, struct media_track_header *t)
 {
     struct sl_cur c = sl_cur_over(tkhd);
-    uint32_t flags = mp4_u32(&c);
-    bool wide = flags >> 24 == 1;
+    uint32_t flags = mp4_read_u32(&c);
+    bool is_64_bit = flags >> 24 == 1;
 
-    (void)sl_cur_take(&c, wide ? 16 : 8);
-    t->id = mp4_u32(&c);
-    (void)sl_cur_take(&c, wide ? 24 : 20);
+    (void)sl_cur_take(&c, is_64_bit ? 16 : 8);
+    t->id = mp4_read_u32(&c);
+    (void)sl_cur_take(&c, is_64_bit ? 24 : 20);
     uint16_t volume = read_u16(&c);
-    t->off = (flags & 1) == 0 || (t->sound && volume == 0);
+    t->disabled = (flags & 1) == 0 || (t->is_audio && volume == 0);
 }
 
-static void read_edits(struct sl_view elst, uint32_t movie_scale, uint32_t track_scale,
-                       struct media_track_header *t)
+static void read_edit_list(struct sl_view elst, uint32_t movie_scale, uint32_t track_scale,
+                           struct media_track_header *t)
 {
     struct sl_cur c = sl_cur_over(elst);
-    bool wide = mp4_u32(&c) >> 24 == 1;
+    bool is_64_bit = mp4_read_u32(&c) >> 24 == 1;
 
-    for (uint32_t left = mp4_u32(&c); left > 0 && !c.spoilt; left--) {
-        uint64_t duration = read_time(&c, wide), start = read_time(&c, wide);
-        (void)mp4_u32(&c);
-        if (start == (wide ? UINT64_MAX : UINT32_MAX)) /* a pause */
+    for (uint32_t left = mp4_read_u32(&c); left > 0 && !c.failed; left--) {
+        uint64_t duration = read_time(&c, is_64_bit), start = read_time(&c, is_64_bit);
+        (void)mp4_read_u32(&c);
+        if (start == (is_64_bit ? UINT64_MAX : UINT32_MAX)) /* a pause */
             continue;
-        t->edits++;
+        t->edit_count++;
         t->edit_start_ms = start * 1000 / track_scale;
         t->edit_ms = duration * 1000 / movie_scale;
     }
@@ -88,7 +88,7 @@ static bool has_second_layer(struct sl_view hvcc)
     (void)sl_cur_take(&c, 22);
     for (unsigned arrays = sl_cur_u8(&c); arrays > 0; arrays--) {
         (void)sl_cur_u8(&c);
-        for (unsigned units = read_u16(&c); units > 0 && !c.spoilt; units--) {
+        for (unsigned units = read_u16(&c); units > 0 && !c.failed; units--) {
             struct sl_cur unit = sl_cur_part(&c, read_u16(&c));
             if ((read_u16(&unit) >> 3 & 0x3f) != 0)
                 return true;
@@ -103,12 +103,12 @@ static void read_sample_entries(struct sl_view stsd, struct media_track_header *
     struct mp4_box entry;
 
     (void)sl_cur_take(&entries, 8);
-    while (mp4_next(&entries, &entry) && entry.body.len >= VISUAL_ENTRY_BYTES) {
+    while (mp4_next_box(&entries, &entry) && entry.body.len >= VISUAL_ENTRY_BYTES) {
         const struct sl_view boxes = { entry.body.at + VISUAL_ENTRY_BYTES,
                                        entry.body.len - VISUAL_ENTRY_BYTES };
-        struct sl_cur clap = sl_cur_over(child(boxes, BOX('c', 'l', 'a', 'p')));
-        t->alpha_layer |= has_second_layer(child(boxes, BOX('h', 'v', 'c', 'C'))) ||
-                          child(boxes, BOX('a', 'l', 'm', 'o')).len > 0;
+        struct sl_cur clap = sl_cur_over(find_child_box(boxes, BOX('c', 'l', 'a', 'p')));
+        t->alpha_layer |= has_second_layer(find_child_box(boxes, BOX('h', 'v', 'c', 'C'))) ||
+                          find_child_box(boxes, BOX('a', 'l', 'm', 'o')).len > 0;
         if (clap.left == 0)
             continue;
         t->aperture.width = read_fraction(&clap);
@@ -120,53 +120,54 @@ static void read_sample_entries(struct sl_view stsd, struct media_track_header *
 
 static struct media_track_header read_track(struct sl_view trak, uint32_t movie_scale)
 {
-    const struct sl_view mdia = child(trak, BOX('m', 'd', 'i', 'a'));
+    const struct sl_view mdia = find_child_box(trak, BOX('m', 'd', 'i', 'a'));
     const struct sl_view stbl =
-        child(child(mdia, BOX('m', 'i', 'n', 'f')), BOX('s', 't', 'b', 'l'));
-    struct sl_cur hdlr = sl_cur_over(child(mdia, BOX('h', 'd', 'l', 'r')));
+        find_child_box(find_child_box(mdia, BOX('m', 'i', 'n', 'f')), BOX('s', 't', 'b', 'l'));
+    struct sl_cur hdlr = sl_cur_over(find_child_box(mdia, BOX('h', 'd', 'l', 'r')));
 
     (void)sl_cur_take(&hdlr, 8);
-    uint32_t handler = mp4_u32(&hdlr);
-    struct media_track_header t = { .picture = handler == BOX('v', 'i', 'd', 'e'),
-                                    .sound = handler == BOX('s', 'o', 'u', 'n') };
-    read_tkhd(child(trak, BOX('t', 'k', 'h', 'd')), &t);
-    read_edits(child(child(trak, BOX('e', 'd', 't', 's')), BOX('e', 'l', 's', 't')), movie_scale,
-               timescale(child(mdia, BOX('m', 'd', 'h', 'd'))), &t);
-    if (t.picture)
-        read_sample_entries(child(stbl, BOX('s', 't', 's', 'd')), &t);
+    uint32_t handler = mp4_read_u32(&hdlr);
+    struct media_track_header t = { .is_video = handler == BOX('v', 'i', 'd', 'e'),
+                                    .is_audio = handler == BOX('s', 'o', 'u', 'n') };
+    read_track_header(find_child_box(trak, BOX('t', 'k', 'h', 'd')), &t);
+    read_edit_list(
+        find_child_box(find_child_box(trak, BOX('e', 'd', 't', 's')), BOX('e', 'l', 's', 't')),
+        movie_scale, read_timescale(find_child_box(mdia, BOX('m', 'd', 'h', 'd'))), &t);
+    if (t.is_video)
+        read_sample_entries(find_child_box(stbl, BOX('s', 't', 's', 'd')), &t);
     return t;
 }
 
-void media_read_moov(struct sl_view moov, struct media_headers *ret)
+void media_headers_parse_moov(struct sl_view moov, struct media_headers *ret)
 {
-    uint32_t movie_scale = timescale(child(moov, BOX('m', 'v', 'h', 'd')));
+    uint32_t movie_scale = read_timescale(find_child_box(moov, BOX('m', 'v', 'h', 'd')));
     struct sl_cur c = sl_cur_over(moov);
     struct mp4_box box;
 
-    while (mp4_next(&c, &box)) {
+    while (mp4_next_box(&c, &box)) {
         ret->fragmented |= box.type == BOX('m', 'v', 'e', 'x');
         if (box.type == BOX('t', 'r', 'a', 'k') && ret->count < MEDIA_TRACKS_MAX)
             ret->tracks[ret->count++] = read_track(box.body, movie_scale);
     }
 }
 
-sl_rc media_mp4_headers(const struct sl_os *os, int file, struct media_headers *ret,
-                        struct sl_err *err)
+sl_rc media_headers_read_mp4(const struct sl_os *os, int file, struct media_headers *ret,
+                             struct sl_err *err)
 {
     for (uint64_t at = 0;;) {
         SL_AUTO_CLEAR(buf) part = sl_buf_upto(MOOV_MAX);
         SL_TRY(media_read_range(os, file, at, 16, &part, err));
         struct sl_cur c = sl_cur_over(sl_buf_view(&part));
-        uint64_t size = mp4_u32(&c), head = size == 1 ? 16 : 8;
-        uint32_t type = mp4_u32(&c);
+        uint64_t size = mp4_read_u32(&c), header_bytes = size == 1 ? 16 : 8;
+        uint32_t type = mp4_read_u32(&c);
         size = size == 1 ? read_time(&c, true) : size;
         size = size == 0 ? INT64_MAX - at : size; /* to the end of the file */
-        if (c.spoilt || size < head || size > INT64_MAX - at)
+        if (c.failed || size < header_bytes || size > INT64_MAX - at)
             return SL_OK;
         if (type == BOX('m', 'o', 'o', 'v')) {
             part.len = 0;
-            SL_TRY(media_read_range(os, file, at + head, size - head, &part, err));
-            media_read_moov(sl_buf_view(&part), ret);
+            SL_TRY(media_read_range(os, file, at + header_bytes, size - header_bytes, &part, err));
+            media_headers_parse_moov(sl_buf_view(&part), ret);
             return SL_OK;
         }
         at += size;

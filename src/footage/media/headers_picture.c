@@ -19,7 +19,7 @@ enum {
     PHOTOMETRIC_SENSOR = 32803,
 };
 
-static bool has(struct sl_view in, size_t at, const char *bytes, size_t len)
+static bool has_bytes_at(struct sl_view in, size_t at, const char *bytes, size_t len)
 {
     return in.len >= at + len && memcmp(in.at + at, bytes, len) == 0;
 }
@@ -31,22 +31,22 @@ static uint16_t read_u16(struct sl_cur *c, bool big_endian)
 
 static uint32_t read_u32(struct sl_cur *c, bool big_endian)
 {
-    return big_endian ? mp4_u32(c) : sl_cur_u32(c);
+    return big_endian ? mp4_read_u32(c) : sl_cur_u32(c);
 }
 
-struct directory {
+struct tiff_directory {
     unsigned orientation;
     bool preview, sensor_data;
     uint32_t next; /* offset; 0: this is the last */
 };
 
-static struct directory read_directory(struct sl_view tiff, uint32_t at, bool big_endian)
+static struct tiff_directory read_tiff_directory(struct sl_view tiff, uint32_t at, bool big_endian)
 {
     struct sl_cur c = sl_cur_over(tiff);
-    struct directory d = { 0 };
+    struct tiff_directory d = { 0 };
 
     (void)sl_cur_take(&c, at);
-    for (unsigned left = read_u16(&c, big_endian); left > 0 && !c.spoilt; left--) {
+    for (unsigned left = read_u16(&c, big_endian); left > 0 && !c.failed; left--) {
         struct sl_cur field = sl_cur_part(&c, 12);
         uint16_t tag = read_u16(&field, big_endian), type = read_u16(&field, big_endian);
         (void)sl_cur_u32(&field);
@@ -62,75 +62,75 @@ static struct directory read_directory(struct sl_view tiff, uint32_t at, bool bi
     return d;
 }
 
-static struct media_picture_header read_tiff(struct sl_view tiff)
+static struct media_picture_header parse_tiff_header(struct sl_view tiff)
 {
-    bool big_endian = has(tiff, 0, "MM", 2);
+    bool big_endian = has_bytes_at(tiff, 0, "MM", 2);
     struct sl_cur c = sl_cur_over(tiff);
 
     (void)sl_cur_u32(&c);
-    struct directory d = read_directory(tiff, read_u32(&c, big_endian), big_endian);
+    struct tiff_directory d = read_tiff_directory(tiff, read_u32(&c, big_endian), big_endian);
     struct media_picture_header h = {
         .orientation = d.orientation,
-        .raw = d.preview || d.sensor_data || has(tiff, 8, "CR\2", 3), /* Canon's CR2 */
+        .raw = d.preview || d.sensor_data || has_bytes_at(tiff, 8, "CR\2", 3), /* Canon's CR2 */
     };
-    for (unsigned i = 0; d.next != 0 && !h.pages; i++) {
-        d = read_directory(tiff, d.next, big_endian);
-        h.pages = !d.preview || i == DIRECTORIES_MAX;
+    for (unsigned i = 0; d.next != 0 && !h.has_several_pages; i++) {
+        d = read_tiff_directory(tiff, d.next, big_endian);
+        h.has_several_pages = !d.preview || i == DIRECTORIES_MAX;
     }
     return h;
 }
 
 /* Some programs keep the prefix that Exif data has in a JPEG. */
-static unsigned exif_orientation(struct sl_view exif)
+static unsigned read_exif_orientation(struct sl_view exif)
 {
-    if (has(exif, 0, "Exif\0\0", 6))
+    if (has_bytes_at(exif, 0, "Exif\0\0", 6))
         exif = (struct sl_view){ exif.at + 6, exif.len - 6 };
-    return read_tiff(exif).orientation;
+    return parse_tiff_header(exif).orientation;
 }
 
-static struct media_picture_header read_png(struct sl_view png)
+static struct media_picture_header parse_png_header(struct sl_view png)
 {
     struct sl_cur c = sl_cur_over(png);
     struct media_picture_header h = { 0 };
 
     (void)sl_cur_take(&c, 8);
-    while (!c.spoilt) {
-        uint32_t size = mp4_u32(&c), type = mp4_u32(&c);
+    while (!c.failed) {
+        uint32_t size = mp4_read_u32(&c), type = mp4_read_u32(&c);
         struct sl_view body = sl_cur_take(&c, size);
         (void)sl_cur_u32(&c);
-        if (c.spoilt || type == BOX('I', 'E', 'N', 'D'))
+        if (c.failed || type == BOX('I', 'E', 'N', 'D'))
             break;
         h.animated |= type == BOX('a', 'c', 'T', 'L');
         if (type == BOX('e', 'X', 'I', 'f'))
-            h.orientation = exif_orientation(body);
+            h.orientation = read_exif_orientation(body);
     }
     return h;
 }
 
-static struct media_picture_header read_webp(struct sl_view webp)
+static struct media_picture_header parse_webp_header(struct sl_view webp)
 {
     struct sl_cur c = sl_cur_over(webp);
     struct media_picture_header h = { 0 };
 
     (void)sl_cur_take(&c, 12);
-    while (!c.spoilt) {
-        uint32_t type = mp4_u32(&c), size = sl_cur_u32(&c);
+    while (!c.failed) {
+        uint32_t type = mp4_read_u32(&c), size = sl_cur_u32(&c);
         struct sl_view body = sl_cur_take(&c, size);
         h.animated |= type == BOX('A', 'N', 'I', 'M');
-        if (!c.spoilt && type == BOX('E', 'X', 'I', 'F'))
-            h.orientation = exif_orientation(body);
+        if (!c.failed && type == BOX('E', 'X', 'I', 'F'))
+            h.orientation = read_exif_orientation(body);
         (void)sl_cur_take(&c, size % 2);
     }
     return h;
 }
 
-struct media_picture_header media_read_picture(struct sl_view file)
+struct media_picture_header media_headers_parse_picture(struct sl_view file)
 {
-    if (has(file, 0, "\x89PNG", 4))
-        return read_png(file);
-    if (has(file, 0, "RIFF", 4) && has(file, 8, "WEBP", 4))
-        return read_webp(file);
-    if (has(file, 0, "II*\0", 4) || has(file, 0, "MM\0*", 4))
-        return read_tiff(file);
+    if (has_bytes_at(file, 0, "\x89PNG", 4))
+        return parse_png_header(file);
+    if (has_bytes_at(file, 0, "RIFF", 4) && has_bytes_at(file, 8, "WEBP", 4))
+        return parse_webp_header(file);
+    if (has_bytes_at(file, 0, "II*\0", 4) || has_bytes_at(file, 0, "MM\0*", 4))
+        return parse_tiff_header(file);
     return (struct media_picture_header){ 0 };
 }

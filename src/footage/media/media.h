@@ -9,57 +9,58 @@
 #include "base/os.h"
 #include "base/reporter.h"
 
-#define SL_MEDIA_WORD       32u
-#define SL_MEDIA_REEL       128u
-#define SL_MEDIA_SOUNDS_MAX 62u /* with video and timecode, SL_MP4_TRACKS_MAX */
+#define SL_MEDIA_NAME_BYTES       32u
+#define SL_MEDIA_REEL_BYTES       128u
+#define SL_MEDIA_AUDIO_TRACKS_MAX 62u /* with video and timecode, SL_MP4_TRACKS_MAX */
 
-struct sl_media_look {
-    bool film;                 /* it has video that can be decoded here */
-    char codec[SL_MEDIA_WORD]; /* video codec: "h264" */
+struct sl_media_info {
+    bool has_video;                  /* it has video that can be decoded here */
+    char codec[SL_MEDIA_NAME_BYTES]; /* video codec: "h264" */
     uint32_t width, height;
-    uint64_t frames;                  /* 0: the file does not say */
-    bool fields;                      /* interlaced: `frames` may count fields, two to a frame */
-    uint64_t duration_ms;             /* 0: the file does not say */
-    unsigned sounds;                  /* number of sound tracks */
-    char timecode[SL_MEDIA_WORD];     /* "01:02:03:04", with ';' for drop-frame timecode; or "" */
-    bool unknown_film;                /* it has video in an unknown codec */
-    char sound_codec[SL_MEDIA_WORD];  /* of the first track */
-    char sound_begins[SL_MEDIA_WORD]; /* start time by the recorder's clock, "12:40:44"; or "" */
+    uint64_t frames;                    /* 0: the file does not say */
+    bool interlaced;                    /* interlaced: `frames` may count fields, two to a frame */
+    uint64_t duration_ms;               /* 0: the file does not say */
+    unsigned audio_tracks;              /* number of sound tracks */
+    char timecode[SL_MEDIA_NAME_BYTES]; /* "01:02:03:04", with ';' for drop-frame timecode; or "" */
+    bool has_unknown_video;             /* it has video in an unknown codec */
+    char audio_codec[SL_MEDIA_NAME_BYTES]; /* of the first track */
+    /* start time by the recorder's clock, "12:40:44"; or "" */
+    char audio_start[SL_MEDIA_NAME_BYTES];
 
-    uint32_t rate;                         /* frames per second, rounded; 0: unknown */
-    uint8_t channels[SL_MEDIA_SOUNDS_MAX]; /* of each sound track; 0: unknown format */
-    char reel[SL_MEDIA_REEL];              /* not safe to print; or "" */
+    uint32_t frame_rate;                         /* frames per second, rounded; 0: unknown */
+    uint8_t channels[SL_MEDIA_AUDIO_TRACKS_MAX]; /* of each sound track; 0: unknown format */
+    char reel[SL_MEDIA_REEL_BYTES];              /* not safe to print; or "" */
 };
 
 /* Get a clip's properties. `clip` is an open file; O_PATH is enough. SL_E_BROKEN: it cannot be
  * read. A file that does not state its number of frames is read in full, so this returns
- * SL_E_CANCELLED as soon as `voice` asks to stop. */
-sl_rc sl_media_look(const struct sl_os *os, const struct sl_reporter *voice, int clip,
-                    struct sl_media_look *ret, struct sl_err *err);
+ * SL_E_CANCELLED as soon as `reporter` asks to stop. */
+sl_rc sl_media_probe(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
+                     struct sl_media_info *ret, struct sl_err *err);
 
-/* sl_media_read() parses the ffprobe output that sl_media_look() requests. */
-#define SL_MEDIA_TOLD_MAX (64u << 10)
-void sl_media_read(struct sl_view told, struct sl_media_look *ret);
+/* sl_media_parse_probe_output() parses the ffprobe output that sl_media_probe() requests. */
+#define SL_MEDIA_OUTPUT_MAX (64u << 10)
+void sl_media_parse_probe_output(struct sl_view output, struct sl_media_info *ret);
 
 /* The destination of a copy, which receives it piece by piece. `patch` overwrites the first bytes,
  * at most as many as the first piece had. */
 struct sl_media_sink {
-    void *who;
-    sl_rc (*put)(void *who, struct sl_view bytes, struct sl_err *err);
-    void (*patch)(void *who, struct sl_view first_bytes);
+    void *ctx;
+    sl_rc (*put)(void *ctx, struct sl_view bytes, struct sl_err *err);
+    void (*patch)(void *ctx, struct sl_view first_bytes);
 };
 
-struct sl_media_copying { /* progress callback for a copy */
-    void *who;
-    void (*frame)(void *who, uint64_t frames);
+struct sl_media_progress { /* progress callback for a copy */
+    void *ctx;
+    void (*on_frames)(void *ctx, uint64_t frames);
 };
 
 /* Make a proxy of a video clip, as an MP4 that every editing program opens, with the same frames,
  * sound channels, timecode and reel name. SL_E_BROKEN: ffmpeg failed or a frame is missing;
- * discard everything that was written to the sink. Returns SL_E_CANCELLED as soon as `voice`
+ * discard everything that was written to the sink. Returns SL_E_CANCELLED as soon as `reporter`
  * asks to stop. */
-sl_rc sl_media_copy(const struct sl_os *os, const struct sl_reporter *voice, int clip,
-                    const struct sl_media_look *look, const struct sl_media_sink *to,
-                    const struct sl_media_copying *watch, struct sl_err *err);
+sl_rc sl_media_make_proxy(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
+                          const struct sl_media_info *info, const struct sl_media_sink *sink,
+                          const struct sl_media_progress *progress, struct sl_err *err);
 /* Why the proxy of this clip lacks something, as a translated message; or NULL. */
-const char *sl_media_copy_omits(const struct sl_media_look *look);
+const char *sl_media_proxy_omission_text(const struct sl_media_info *info);

@@ -10,9 +10,9 @@
 #include "base/bytes.h"
 #include "base/own.h"
 
-#define SL_MP4_FRONT_MAX   (1u << 20) /* maximum size of the file's or a fragment's index */
-#define SL_MP4_TRACKS_MAX  64u
-#define SL_MP4_SAMPLES_MAX (1u << 25) /* for all tracks together */
+#define SL_MP4_INDEX_BOX_MAX (1u << 20) /* maximum size of the file's or a fragment's index */
+#define SL_MP4_TRACKS_MAX    64u
+#define SL_MP4_SAMPLES_MAX   (1u << 25) /* for all tracks together */
 
 struct sl_mp4;
 sl_rc sl_mp4_new(struct sl_mp4 **ret, struct sl_err *err);
@@ -21,19 +21,19 @@ SL_OWNED(mp4)
 
 /* Parse the next bytes of the file. SL_E_BROKEN: it is not a fragmented MP4 of the expected
  * kind. */
-sl_rc sl_mp4_put(struct sl_mp4 *m, struct sl_view bytes, struct sl_err *err);
+sl_rc sl_mp4_parse_bytes(struct sl_mp4 *m, struct sl_view bytes, struct sl_err *err);
 /* The number of frames so far. */
-uint64_t sl_mp4_frames(const struct sl_mp4 *m);
-/* sl_mp4_front() returns the offset at which the bytes to be patched end, or 0 until that is
- * known. */
-#define SL_MP4_PATCH 8u
-uint64_t sl_mp4_front(const struct sl_mp4 *m);
+uint64_t sl_mp4_frame_count(const struct sl_mp4 *m);
+/* sl_mp4_patch_end_offset() returns the offset at which the bytes to be patched end, or 0 until
+ * that is known. */
+#define SL_MP4_PATCH_BYTES 8u
+uint64_t sl_mp4_patch_end_offset(const struct sl_mp4 *m);
 
 /* Give the timecode track a reel name, which FFmpeg writes only into MOV files. `reel` must remain
- * valid until sl_mp4_end(). */
+ * valid until sl_mp4_write_index(). */
 void sl_mp4_set_reel(struct sl_mp4 *m, struct sl_view reel);
 
 /* Finish the file: append its index to `ret`, and fill `patch` with the bytes to write just before
- * sl_mp4_front(). SL_E_BROKEN: the file is incomplete. */
-sl_rc sl_mp4_end(struct sl_mp4 *m, uint8_t patch[SL_MP4_PATCH], struct sl_buf *ret,
-                 struct sl_err *err);
+ * sl_mp4_patch_end_offset(). SL_E_BROKEN: the file is incomplete. */
+sl_rc sl_mp4_write_index(struct sl_mp4 *m, uint8_t patch[SL_MP4_PATCH_BYTES], struct sl_buf *ret,
+                         struct sl_err *err);

@@ -11,273 +11,280 @@
 #define DEPTH_MAX   8u
 #define TMCD_FIELDS 26u /* bytes of a timecode description before its `name` box */
 
-struct pen { /* after a failure it writes nothing more */
-    struct sl_buf *to;
+struct box_writer { /* after a failure it writes nothing more */
+    struct sl_buf *buf;
     sl_rc rc;
     struct sl_err *err;
 };
 
-static void put(struct pen *p, struct sl_view in)
+static void put_bytes(struct box_writer *out, struct sl_view in)
 {
-    if (p->rc == SL_OK && in.len > 0)
-        p->rc = sl_buf_put(p->to, in, p->err);
+    if (out->rc == SL_OK && in.len > 0)
+        out->rc = sl_buf_put(out->buf, in, out->err);
 }
 
-static void put_u32(struct pen *p, uint32_t value)
+static void put_u32(struct box_writer *out, uint32_t value)
 {
-    const uint32_t high_first = __builtin_bswap32(value);
+    const uint32_t big_endian = __builtin_bswap32(value);
 
-    put(p, (struct sl_view){ (const uint8_t *)&high_first, sizeof high_first });
+    put_bytes(out, (struct sl_view){ (const uint8_t *)&big_endian, sizeof big_endian });
 }
 
 /* Its length is known when it ends. */
-static size_t begin(struct pen *p, uint32_t type)
+static size_t begin_box(struct box_writer *out, uint32_t type)
 {
-    size_t at = p->to->len;
+    size_t at = out->buf->len;
 
-    put_u32(p, 0);
-    put_u32(p, type);
+    put_u32(out, 0);
+    put_u32(out, type);
     return at;
 }
 
-static void end(struct pen *p, size_t at)
+static void end_box(struct box_writer *out, size_t at)
 {
-    uint32_t bytes = __builtin_bswap32((uint32_t)(p->to->len - at));
+    uint32_t bytes = __builtin_bswap32((uint32_t)(out->buf->len - at));
 
-    if (p->rc == SL_OK)
-        memcpy(p->to->at + at, &bytes, sizeof bytes);
+    if (out->rc == SL_OK)
+        memcpy(out->buf->at + at, &bytes, sizeof bytes);
 }
 
-static void change(struct pen *p, size_t at, uint32_t value)
+static void patch_u32(struct box_writer *out, size_t at, uint32_t value)
 {
-    uint32_t high_first = __builtin_bswap32(value);
+    uint32_t big_endian = __builtin_bswap32(value);
 
-    if (p->rc == SL_OK)
-        memcpy(p->to->at + at, &high_first, sizeof high_first);
+    if (out->rc == SL_OK)
+        memcpy(out->buf->at + at, &big_endian, sizeof big_endian);
 }
 
 /* ---- tables ---- */
 
-static void put_runs(struct pen *p, uint32_t type, uint32_t version, const struct mp4_runs *r)
+static void put_run_length_box(struct box_writer *out, uint32_t type, uint32_t version,
+                               const struct mp4_runs *r)
 {
-    size_t box = begin(p, type);
+    size_t box = begin_box(out, type);
 
-    put_u32(p, version << 24);
-    put_u32(p, (uint32_t)r->count);
+    put_u32(out, version << 24);
+    put_u32(out, (uint32_t)r->count);
     for (size_t i = 0; i < r->count; i++) {
-        put_u32(p, r->at[i].count);
-        put_u32(p, r->at[i].value);
+        put_u32(out, r->at[i].count);
+        put_u32(out, r->at[i].value);
     }
-    end(p, box);
+    end_box(out, box);
 }
 
-static void put_list(struct pen *p, uint32_t type, const struct mp4_list *l, bool sizes)
+static void put_list_box(struct box_writer *out, uint32_t type, const struct mp4_list *l,
+                         bool is_size_table)
 {
-    size_t box = begin(p, type);
+    size_t box = begin_box(out, type);
 
-    put_u32(p, 0);
-    if (sizes) /* no size that all have */
-        put_u32(p, 0);
-    put_u32(p, (uint32_t)l->count);
+    put_u32(out, 0);
+    if (is_size_table) /* no size that all have */
+        put_u32(out, 0);
+    put_u32(out, (uint32_t)l->count);
     for (size_t i = 0; i < l->count; i++)
-        put_u32(p, l->at[i]);
-    end(p, box);
+        put_u32(out, l->at[i]);
+    end_box(out, box);
 }
 
 /* Which chunk is the first that has so many samples. */
-static void put_in_chunks(struct pen *p, const struct mp4_runs *r)
+static void put_samples_per_chunk(struct box_writer *out, const struct mp4_runs *r)
 {
-    size_t box = begin(p, BOX('s', 't', 's', 'c'));
+    size_t box = begin_box(out, BOX('s', 't', 's', 'c'));
     uint32_t first = 1;
 
-    put_u32(p, 0);
-    put_u32(p, (uint32_t)r->count);
+    put_u32(out, 0);
+    put_u32(out, (uint32_t)r->count);
     for (size_t i = 0; i < r->count; i++) {
-        put_u32(p, first);
-        put_u32(p, r->at[i].value);
-        put_u32(p, 1);
+        put_u32(out, first);
+        put_u32(out, r->at[i].value);
+        put_u32(out, 1);
         first += r->at[i].count;
     }
-    end(p, box);
+    end_box(out, box);
 }
 
 /* Copy the body of a `stsd` box. If it describes timecode, add the reel name as QuickTime does. */
-static void put_description(struct pen *p, struct sl_view stsd, struct sl_view reel)
+static void put_sample_description(struct box_writer *out, struct sl_view stsd, struct sl_view reel)
 {
     struct sl_cur c = sl_cur_over(stsd);
-    const struct sl_view head = sl_cur_take(&c, 8);
+    const struct sl_view header = sl_cur_take(&c, 8);
     struct mp4_box b;
 
-    if (reel.len == 0 || !mp4_next(&c, &b) || b.type != BOX('t', 'm', 'c', 'd') ||
+    if (reel.len == 0 || !mp4_next_box(&c, &b) || b.type != BOX('t', 'm', 'c', 'd') ||
         b.body.len < TMCD_FIELDS) {
-        put(p, stsd);
+        put_bytes(out, stsd);
         return;
     }
-    put(p, head);
-    size_t entry = begin(p, b.type);
-    put(p, (struct sl_view){ b.body.at, TMCD_FIELDS });
-    size_t name = begin(p, BOX('n', 'a', 'm', 'e'));
-    put_u32(p, (uint32_t)reel.len << 16); /* 16 bits of length, then language 0 */
-    put(p, reel);
-    end(p, name);
-    end(p, entry);
+    put_bytes(out, header);
+    size_t entry = begin_box(out, b.type);
+    put_bytes(out, (struct sl_view){ b.body.at, TMCD_FIELDS });
+    size_t name = begin_box(out, BOX('n', 'a', 'm', 'e'));
+    put_u32(out, (uint32_t)reel.len << 16); /* 16 bits of length, then language 0 */
+    put_bytes(out, reel);
+    end_box(out, name);
+    end_box(out, entry);
 }
 
-static void put_tables(struct pen *p, struct sl_view stbl, const struct mp4_track *t,
-                       struct sl_view reel)
+static void put_sample_tables(struct box_writer *out, struct sl_view stbl,
+                              const struct mp4_track *t, struct sl_view reel)
 {
-    size_t box = begin(p, BOX('s', 't', 'b', 'l'));
+    size_t box = begin_box(out, BOX('s', 't', 'b', 'l'));
     struct sl_cur c = sl_cur_over(stbl);
     struct mp4_box b;
 
-    while (mp4_next(&c, &b)) {
+    while (mp4_next_box(&c, &b)) {
         if (b.type != BOX('s', 't', 's', 'd'))
             continue;
-        size_t kinds = begin(p, b.type);
-        put_description(p, b.body, reel);
-        end(p, kinds);
+        size_t description_box = begin_box(out, b.type);
+        put_sample_description(out, b.body, reel);
+        end_box(out, description_box);
     }
-    put_runs(p, BOX('s', 't', 't', 's'), 0, &t->durations);
-    if (t->shifts)
-        put_runs(p, BOX('c', 't', 't', 's'), 1, &t->offsets);
-    if (t->keys.count < t->sizes.count)
-        put_list(p, BOX('s', 't', 's', 's'), &t->keys, false);
-    put_in_chunks(p, &t->in_chunks);
-    put_list(p, BOX('s', 't', 's', 'z'), &t->sizes, true);
-    put_list(p, BOX('s', 't', 'c', 'o'), &t->chunks, false);
-    end(p, box);
+    put_run_length_box(out, BOX('s', 't', 't', 's'), 0, &t->durations);
+    if (t->has_time_offsets)
+        put_run_length_box(out, BOX('c', 't', 't', 's'), 1, &t->time_offsets);
+    if (t->key_frames.count < t->sizes.count)
+        put_list_box(out, BOX('s', 't', 's', 's'), &t->key_frames, false);
+    put_samples_per_chunk(out, &t->samples_per_chunk);
+    put_list_box(out, BOX('s', 't', 's', 'z'), &t->sizes, true);
+    put_list_box(out, BOX('s', 't', 'c', 'o'), &t->chunk_offsets, false);
+    end_box(out, box);
 }
 
 /* ---- lengths ---- */
 
 /* In the film's ticks; UINT32_MAX where it is longer than such a file can say. */
-static uint32_t length_from(const struct mp4_track *t, uint64_t from, uint32_t scale)
+static uint32_t track_duration_from(const struct mp4_track *t, uint64_t from, uint32_t timescale)
 {
     uint64_t ticks = 0;
 
-    if (__builtin_mul_overflow(t->ticks > from ? t->ticks - from : 0, (uint64_t)scale, &ticks))
+    if (__builtin_mul_overflow(t->ticks > from ? t->ticks - from : 0, (uint64_t)timescale, &ticks))
         return UINT32_MAX;
-    ticks = ticks / t->scale + (ticks % t->scale != 0); /* or an edit would cut the last sample */
+    /* or an edit would cut the last sample */
+    ticks = ticks / t->timescale + (ticks % t->timescale != 0);
     return ticks < UINT32_MAX ? (uint32_t)ticks : UINT32_MAX;
 }
 
-static uint32_t length_of(const struct mp4_track *t, uint32_t scale)
+static uint32_t track_duration(const struct mp4_track *t, uint32_t timescale)
 {
-    return length_from(t, 0, scale);
+    return track_duration_from(t, 0, timescale);
 }
 
-struct writing {
-    struct pen pen;
+struct index_writer {
+    struct box_writer out;
     struct sl_mp4 *mp4;
-    uint32_t scale, longest;
+    uint32_t timescale, max_duration;
 };
 
 /* In fragments a length of 0 is "to the end". `at`: where the box's body was written. */
-static void set_edits(struct writing *w, size_t at, struct sl_view body, const struct mp4_track *t)
+static void patch_edit_durations(struct index_writer *w, size_t at, struct sl_view body,
+                                 const struct mp4_track *t)
 {
     struct sl_cur c = sl_cur_over(body);
-    uint32_t version = mp4_u32(&c), count = mp4_u32(&c);
+    uint32_t version = mp4_read_u32(&c), count = mp4_read_u32(&c);
 
-    for (uint32_t i = 0; version == 0 && i < count && !c.spoilt; i++) {
-        uint32_t own = mp4_u32(&c);
-        uint32_t from = mp4_u32(&c);
+    for (uint32_t i = 0; version == 0 && i < count && !c.failed; i++) {
+        uint32_t duration = mp4_read_u32(&c);
+        uint32_t from = mp4_read_u32(&c);
         (void)sl_cur_take(&c, 4);
-        if (own == 0 && !c.spoilt)
-            change(&w->pen, at + 8 + 12 * (size_t)i, length_from(t, from, w->scale));
+        if (duration == 0 && !c.failed)
+            patch_u32(&w->out, at + 8 + 12 * (size_t)i, track_duration_from(t, from, w->timescale));
     }
 }
 
 /* A head of these kinds has its length there, where its version is 0. */
-static void set_length(struct writing *w, const struct mp4_box *b, size_t at,
-                       const struct mp4_track *t)
+static void patch_header_duration(struct index_writer *w, const struct mp4_box *b, size_t at,
+                                  const struct mp4_track *t)
 {
-    bool film = b->type == BOX('m', 'v', 'h', 'd'), media = b->type == BOX('m', 'd', 'h', 'd');
-    bool track = b->type == BOX('t', 'k', 'h', 'd');
+    bool is_movie = b->type == BOX('m', 'v', 'h', 'd'),
+         is_media = b->type == BOX('m', 'd', 'h', 'd');
+    bool is_track = b->type == BOX('t', 'k', 'h', 'd');
 
-    if (!film && !media && !track)
+    if (!is_movie && !is_media && !is_track)
         return;
-    if (b->body.len < 24 || b->body.at[0] != 0 || (!film && t == NULL)) {
-        w->pen.rc = w->pen.rc == SL_OK ? mp4_broken(w->pen.err) : w->pen.rc;
+    if (b->body.len < 24 || b->body.at[0] != 0 || (!is_movie && t == NULL)) {
+        w->out.rc = w->out.rc == SL_OK ? mp4_fail_invalid(w->out.err) : w->out.rc;
         return;
     }
-    if (film)
-        change(&w->pen, at + 16, w->longest);
-    else if (track)
-        change(&w->pen, at + 20, length_of(t, w->scale));
+    if (is_movie)
+        patch_u32(&w->out, at + 16, w->max_duration);
+    else if (is_track)
+        patch_u32(&w->out, at + 20, track_duration(t, w->timescale));
     else
-        change(&w->pen, at + 16, t->ticks < UINT32_MAX ? (uint32_t)t->ticks : UINT32_MAX);
+        patch_u32(&w->out, at + 16, t->ticks < UINT32_MAX ? (uint32_t)t->ticks : UINT32_MAX);
 }
 
-static bool has_boxes(uint32_t type)
+static bool is_container_box(uint32_t type)
 {
     return type == BOX('t', 'r', 'a', 'k') || type == BOX('m', 'd', 'i', 'a') ||
            type == BOX('m', 'i', 'n', 'f') || type == BOX('e', 'd', 't', 's');
 }
 
-static void write_boxes(struct writing *w, struct sl_view in, const struct mp4_track *t,
+static void write_boxes(struct index_writer *w, struct sl_view in, const struct mp4_track *t,
                         unsigned depth)
 {
     struct sl_cur c = sl_cur_over(in);
     struct mp4_box b;
 
-    while (mp4_next(&c, &b) && w->pen.rc == SL_OK) {
+    while (mp4_next_box(&c, &b) && w->out.rc == SL_OK) {
         if (b.type == BOX('m', 'v', 'e', 'x')) /* there are no fragments any more */
             continue;
         if (b.type == BOX('t', 'r', 'a', 'k'))
-            t = mp4_track_of(w->mp4, mp4_track_id(b.body));
+            t = mp4_find_track(w->mp4, mp4_read_track_id(b.body));
         if (b.type == BOX('s', 't', 'b', 'l') && t != NULL) {
-            put_tables(&w->pen, b.body, t, w->mp4->reel);
+            put_sample_tables(&w->out, b.body, t, w->mp4->reel);
             continue;
         }
-        size_t box = begin(&w->pen, b.type), at = w->pen.to->len;
-        if (has_boxes(b.type) && depth < DEPTH_MAX)
+        size_t box = begin_box(&w->out, b.type), at = w->out.buf->len;
+        if (is_container_box(b.type) && depth < DEPTH_MAX)
             write_boxes(w, b.body, t, depth + 1);
         else
-            put(&w->pen, b.body);
-        set_length(w, &b, at, t);
+            put_bytes(&w->out, b.body);
+        patch_header_duration(w, &b, at, t);
         if (b.type == BOX('e', 'l', 's', 't') && t != NULL)
-            set_edits(w, at, b.body, t);
-        end(&w->pen, box);
+            patch_edit_durations(w, at, b.body, t);
+        end_box(&w->out, box);
     }
 }
 
-static uint32_t scale_of(struct sl_view moov)
+static uint32_t read_movie_timescale(struct sl_view moov)
 {
     struct sl_cur c = sl_cur_over(moov);
     struct mp4_box b;
 
-    while (mp4_next(&c, &b)) {
+    while (mp4_next_box(&c, &b)) {
         struct sl_cur in = sl_cur_over(b.body);
         if (b.type != BOX('m', 'v', 'h', 'd'))
             continue;
         (void)sl_cur_take(&in, 12);
-        return mp4_u32(&in);
+        return mp4_read_u32(&in);
     }
     return 0;
 }
 
-sl_rc sl_mp4_end(struct sl_mp4 *m, uint8_t patch[SL_MP4_PATCH], struct sl_buf *ret,
-                 struct sl_err *err)
+sl_rc sl_mp4_write_index(struct sl_mp4 *m, uint8_t patch[SL_MP4_PATCH_BYTES], struct sl_buf *ret,
+                         struct sl_err *err)
 {
     const struct sl_view moov = sl_buf_view(&m->moov);
-    struct writing w = { .pen = { ret, SL_OK, err }, .mp4 = m, .scale = scale_of(moov) };
-    const uint64_t all = m->at + 8 - m->front; /* from the front's index on */
+    struct index_writer w = { .out = { ret, SL_OK, err },
+                              .mp4 = m,
+                              .timescale = read_movie_timescale(moov) };
+    const uint64_t mdat_bytes = m->position + 8 - m->patch_end; /* from the front's index on */
 
-    if (m->front == 0 || m->left > 0 || m->head_len > 0 || m->samples == 0 || w.scale == 0 ||
-        m->reach > m->at)
-        return mp4_broken(err);
-    if (all > UINT32_MAX)
+    if (m->patch_end == 0 || m->left > 0 || m->header_len > 0 || m->samples == 0 ||
+        w.timescale == 0 || m->samples_end > m->position)
+        return mp4_fail_invalid(err);
+    if (mdat_bytes > UINT32_MAX)
         return sl_fail(err, SL_E_BROKEN, _("the converted copy of this file is larger than 4 GB"));
     for (size_t i = 0; i < m->track_count; i++) {
-        uint32_t length = length_of(&m->tracks[i], w.scale);
-        w.longest = length > w.longest ? length : w.longest;
+        uint32_t duration = track_duration(&m->tracks[i], w.timescale);
+        w.max_duration = duration > w.max_duration ? duration : w.max_duration;
     }
-    size_t box = begin(&w.pen, BOX('m', 'o', 'o', 'v'));
+    size_t box = begin_box(&w.out, BOX('m', 'o', 'o', 'v'));
     write_boxes(&w, moov, NULL, 0);
-    end(&w.pen, box);
-    SL_TRY(w.pen.rc);
-    const uint32_t head[] = { __builtin_bswap32((uint32_t)all),
-                              __builtin_bswap32(BOX('m', 'd', 'a', 't')) };
-    memcpy(patch, head, sizeof head);
+    end_box(&w.out, box);
+    SL_TRY(w.out.rc);
+    const uint32_t header[] = { __builtin_bswap32((uint32_t)mdat_bytes),
+                                __builtin_bswap32(BOX('m', 'd', 'a', 't')) };
+    memcpy(patch, header, sizeof header);
     return SL_OK;
 }

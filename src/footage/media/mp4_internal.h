@@ -16,33 +16,34 @@ struct mp4_run { /* a run of samples or chunks with the same value */
 
 struct mp4_runs {
     struct mp4_run *at;
-    size_t count, room;
+    size_t count, capacity;
 };
 
 struct mp4_list {
     uint32_t *at;
-    size_t count, room;
+    size_t count, capacity;
 };
 
 struct mp4_track {
-    uint32_t id, scale;             /* scale: ticks per second */
+    uint32_t id, timescale;         /* scale: ticks per second */
     uint32_t duration, size, flags; /* defaults for a sample */
-    bool film;
-    uint64_t ticks;                      /* total duration of all samples */
-    struct mp4_runs durations, offsets;  /* offsets: from decoding time to presentation time */
-    struct mp4_list sizes, keys, chunks; /* keys: sample numbers of the key frames, from 1 */
-    struct mp4_runs in_chunks;           /* samples in each chunk */
-    bool shifts;                         /* some offset is not zero */
+    bool is_video;
+    uint64_t ticks;                          /* total duration of all samples */
+    struct mp4_runs durations, time_offsets; /* offsets: from decoding time to presentation time */
+    /* keys: sample numbers of the key frames, from 1 */
+    struct mp4_list sizes, key_frames, chunk_offsets;
+    struct mp4_runs samples_per_chunk; /* samples in each chunk */
+    bool has_time_offsets;             /* some offset is not zero */
 };
 
 struct sl_mp4 {
-    uint64_t at, box_at; /* bytes so far; offset of the current box */
-    uint8_t head[8];
-    size_t head_len;
+    uint64_t position, box_offset; /* bytes so far; offset of the current box */
+    uint8_t header[8];
+    size_t header_len;
     uint64_t left; /* remaining bytes of the current box */
     uint32_t type;
-    struct sl_buf box, moov; /* the current box, if it is needed; the initial `moov` */
-    uint64_t front, reach;   /* reach: offset at which the samples end */
+    struct sl_buf box, moov;         /* the current box, if it is needed; the initial `moov` */
+    uint64_t patch_end, samples_end; /* reach: offset at which the samples end */
     struct sl_view reel;
     size_t track_count, samples;
     struct mp4_track tracks[SL_MP4_TRACKS_MAX];
@@ -54,10 +55,10 @@ struct mp4_box {
 };
 
 /* Read a big-endian number, as MP4 stores them. */
-uint32_t mp4_u32(struct sl_cur *c);
+uint32_t mp4_read_u32(struct sl_cur *c);
 /* Read the next box from the cursor. Returns false at the end, or if the data is malformed. */
-bool mp4_next(struct sl_cur *c, struct mp4_box *ret);
-struct mp4_track *mp4_track_of(struct sl_mp4 *m, uint32_t id);
+bool mp4_next_box(struct sl_cur *c, struct mp4_box *ret);
+struct mp4_track *mp4_find_track(struct sl_mp4 *m, uint32_t id);
 /* The track id in a `trak` box. */
-uint32_t mp4_track_id(struct sl_view trak);
-sl_rc mp4_broken(struct sl_err *err);
+uint32_t mp4_read_track_id(struct sl_view trak);
+sl_rc mp4_fail_invalid(struct sl_err *err);

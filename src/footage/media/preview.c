@@ -15,24 +15,25 @@
 
 /* ---- by its first bytes ---- */
 
-static bool has_at(struct sl_view front, size_t at, const char *mark, size_t len)
+static bool has_bytes_at(struct sl_view header, size_t at, const char *magic, size_t len)
 {
-    return front.len >= at + len && memcmp(front.at + at, mark, len) == 0;
+    return header.len >= at + len && memcmp(header.at + at, magic, len) == 0;
 }
 
 /* Three packets of a transport stream, each with its mark. */
-static bool has_packets(struct sl_view front, size_t first, size_t each)
+static bool is_transport_stream(struct sl_view header, size_t first_offset, size_t packet_bytes)
 {
-    return has_at(front, first, "G", 1) && has_at(front, first + each, "G", 1) &&
-           has_at(front, first + 2 * each, "G", 1);
+    return has_bytes_at(header, first_offset, "G", 1) &&
+           has_bytes_at(header, first_offset + packet_bytes, "G", 1) &&
+           has_bytes_at(header, first_offset + 2 * packet_bytes, "G", 1);
 }
 
-bool sl_media_may_open(struct sl_view front)
+bool sl_preview_is_media_file(struct sl_view header)
 {
     static const struct {
         size_t at;
-        char mark[5];
-    } marks[] = {
+        char magic[5];
+    } signatures[] = {
         { 4, "ftyp" },
         { 4, "moov" },
         { 4, "mdat" },
@@ -46,124 +47,130 @@ bool sl_media_may_open(struct sl_view front)
         { 0, "\x1a\x45\xdf\xa3" }, /* Matroska */
     };
 
-    for (size_t i = 0; i < sizeof marks / sizeof *marks; i++)
-        if (has_at(front, marks[i].at, marks[i].mark, 4))
+    for (size_t i = 0; i < sizeof signatures / sizeof *signatures; i++)
+        if (has_bytes_at(header, signatures[i].at, signatures[i].magic, 4))
             return true;
-    return has_packets(front, 0, 188) || has_packets(front, 4, 192);
+    return is_transport_stream(header, 0, 188) || is_transport_stream(header, 4, 192);
 }
 
 /* ---- what comes out of the cage ---- */
 
-enum marker {
-    FRAME = 0xffc0,
-    HUFFMAN = 0xffc4,
-    BEGIN = 0xffd8,
-    END = 0xffd9,
-    SCAN = 0xffda,
-    QUANTA = 0xffdb,
-    NOTE_FIRST = 0xffe0,
-    NOTE_LAST = 0xffef,
-    COMMENT = 0xfffe,
+enum jpeg_marker {
+    JPEG_FRAME = 0xffc0,
+    JPEG_HUFFMAN = 0xffc4,
+    JPEG_BEGIN = 0xffd8,
+    JPEG_END = 0xffd9,
+    JPEG_SCAN = 0xffda,
+    JPEG_QUANTIZATION = 0xffdb,
+    JPEG_APP_FIRST = 0xffe0,
+    JPEG_APP_LAST = 0xffef,
+    JPEG_COMMENT = 0xfffe,
 };
 
-static unsigned high_first(struct sl_cur *c)
+static unsigned read_be16(struct sl_cur *c)
 {
     unsigned high = sl_cur_u8(c);
 
     return high << 8 | sl_cur_u8(c);
 }
 
-static bool is_small(struct sl_cur frame)
+static bool is_thumbnail_sized(struct sl_cur frame)
 {
     unsigned bits = sl_cur_u8(&frame);
-    unsigned height = high_first(&frame);
-    unsigned width = high_first(&frame);
+    unsigned height = read_be16(&frame);
+    unsigned width = read_be16(&frame);
 
-    return !frame.spoilt && bits == 8 && height > 0 && height <= SL_STILL_HEIGHT && width > 0 &&
-           width <= SL_STILL_WIDTH;
+    return !frame.failed && bits == 8 && height > 0 && height <= SL_THUMBNAIL_HEIGHT && width > 0 &&
+           width <= SL_THUMBNAIL_WIDTH;
 }
 
 /* No marker stands in it but the last. */
-static bool is_one_scan(struct sl_cur c)
+static bool is_single_jpeg_scan(struct sl_cur c)
 {
     while (c.left > 2) {
-        const bool marks = sl_cur_u8(&c) == 0xff;
-        if (marks && sl_cur_u8(&c) != 0)
+        const bool is_marker = sl_cur_u8(&c) == 0xff;
+        if (is_marker && sl_cur_u8(&c) != 0)
             return false;
     }
-    return high_first(&c) == END && sl_cur_done(&c);
+    return read_be16(&c) == JPEG_END && sl_cur_done(&c);
 }
 
-static sl_rc no_picture(struct sl_err *err)
+static sl_rc fail_invalid_thumbnail(struct sl_err *err)
 {
     return sl_fail(err, SL_E_BROKEN, _("ffmpeg did not produce a valid thumbnail of this clip"));
 }
 
-sl_rc sl_still_read(struct sl_view jpeg, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_preview_sanitize_jpeg(struct sl_view jpeg, struct sl_buf *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_STILL_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) sanitized = sl_buf_upto(SL_THUMBNAIL_BYTES_MAX);
     struct sl_cur c = sl_cur_over(jpeg);
-    unsigned frames = 0, marker = high_first(&c);
+    unsigned frames = 0, marker = read_be16(&c);
 
-    if (marker != BEGIN || jpeg.len > SL_STILL_BYTES_MAX)
-        return no_picture(err);
-    SL_TRY(sl_buf_put(&plain, (struct sl_view){ jpeg.at, 2 }, err));
-    while (marker != SCAN) {
+    if (marker != JPEG_BEGIN || jpeg.len > SL_THUMBNAIL_BYTES_MAX)
+        return fail_invalid_thumbnail(err);
+    SL_TRY(sl_buf_put(&sanitized, (struct sl_view){ jpeg.at, 2 }, err));
+    while (marker != JPEG_SCAN) {
         const uint8_t *from = c.at;
-        marker = high_first(&c);
-        size_t len = high_first(&c);
+        marker = read_be16(&c);
+        size_t len = read_be16(&c);
         struct sl_cur body = sl_cur_part(&c, len >= 2 ? len - 2 : SIZE_MAX);
-        if (c.spoilt)
-            return no_picture(err);
-        if (marker == COMMENT || (marker >= NOTE_FIRST && marker <= NOTE_LAST))
+        if (c.failed)
+            return fail_invalid_thumbnail(err);
+        if (marker == JPEG_COMMENT || (marker >= JPEG_APP_FIRST && marker <= JPEG_APP_LAST))
             continue;
-        if (marker == FRAME ? ++frames > 1 || !is_small(body)
-                            : marker != HUFFMAN && marker != QUANTA && marker != SCAN)
-            return no_picture(err);
-        SL_TRY(sl_buf_put(&plain, (struct sl_view){ from, 2 + len }, err));
+        if (marker == JPEG_FRAME
+                ? ++frames > 1 || !is_thumbnail_sized(body)
+                : marker != JPEG_HUFFMAN && marker != JPEG_QUANTIZATION && marker != JPEG_SCAN)
+            return fail_invalid_thumbnail(err);
+        SL_TRY(sl_buf_put(&sanitized, (struct sl_view){ from, 2 + len }, err));
     }
-    if (frames == 0 || !is_one_scan(c))
-        return no_picture(err);
-    SL_TRY(sl_buf_put(&plain, sl_cur_take(&c, c.left), err));
-    return sl_buf_put(ret, sl_buf_view(&plain), err);
+    if (frames == 0 || !is_single_jpeg_scan(c))
+        return fail_invalid_thumbnail(err);
+    SL_TRY(sl_buf_put(&sanitized, sl_cur_take(&c, c.left), err));
+    return sl_buf_put(ret, sl_buf_view(&sanitized), err);
 }
 
 /* ---- asking ---- */
 
 /* The whole picture that stands at `at_ms` or last before it, so that no others are decoded. One
  * thread: each further one holds frames of its own, and the cores are the offload's. */
-static sl_rc still_at(const struct sl_os *os, const struct sl_reporter *voice, int clip,
-                      uint64_t at_ms, struct sl_buf *ret, struct sl_err *err)
+static sl_rc extract_thumbnail_at(const struct sl_os *os, const struct sl_reporter *reporter,
+                                  int clip, uint64_t at_ms, struct sl_buf *ret, struct sl_err *err)
 {
-    char when[32], fit[200];
+    char seek_time[32], scale_filter[200];
     /* clang-format off */
     const char *const args[] = {
-        "-ss", when, "-noaccurate_seek", /* left out at the beginning: not every clip finds it */
-        "-nostdin", "-v", "quiet", "-protocol_whitelist", "file,pipe", SL_MEDIA_FORMATS,
-        "-filter_threads", "1", "-threads", "1", "-i", SL_CAGE_CLIP,
-        "-map", "0:V:0", "-map_metadata", "-1", "-vf", fit, "-fps_mode", "passthrough",
+        /* left out at the beginning: not every clip finds it */
+        "-ss", seek_time, "-noaccurate_seek",
+        "-nostdin", "-v", "quiet", "-protocol_whitelist", "file,pipe", SL_MEDIA_FORMAT_ARGS,
+        "-filter_threads", "1", "-threads", "1", "-i", SL_MEDIA_SANDBOX_CLIP,
+        "-map", "0:V:0", "-map_metadata", "-1", "-vf", scale_filter, "-fps_mode", "passthrough",
         "-frames:v", "1", "-threads", "1", "-c:v", "mjpeg", "-q:v", "6", "-f", "mjpeg", "pipe:1",
         NULL
     };
     /* clang-format on */
-    SL_AUTO_CLEAR(buf) given = sl_buf_upto(SL_STILL_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) output = sl_buf_upto(SL_THUMBNAIL_BYTES_MAX);
 
-    (void)snprintf(when, sizeof when, "%" PRIu64 "ms", at_ms);
-    (void)snprintf(fit, sizeof fit, /* by its shape on a screen: pixels need not be square */
+    (void)snprintf(seek_time, sizeof seek_time, "%" PRIu64 "ms", at_ms);
+    /* by its shape on a screen: pixels need not be square */
+    (void)snprintf(scale_filter, sizeof scale_filter,
                    "scale='clip(%u*dar,2,%u)':'clip(%u/dar,2,%u)':flags=area:"
                    "out_color_matrix=bt601,format=yuvj420p",
-                   SL_STILL_HEIGHT, SL_STILL_WIDTH, SL_STILL_WIDTH, SL_STILL_HEIGHT);
-    SL_TRY(media_ask(os, voice, "ffmpeg", clip, at_ms > 0 ? args : args + 3, &given, err));
-    return sl_still_read(sl_buf_view(&given), ret, err);
+                   SL_THUMBNAIL_HEIGHT, SL_THUMBNAIL_WIDTH, SL_THUMBNAIL_WIDTH,
+                   SL_THUMBNAIL_HEIGHT);
+    SL_TRY(sl_media_run_sandboxed(os, reporter, "ffmpeg", clip, at_ms > 0 ? args : args + 3,
+                                  &output, err));
+    return sl_preview_sanitize_jpeg(sl_buf_view(&output), ret, err);
 }
 
-sl_rc sl_media_still(const struct sl_os *os, const struct sl_reporter *voice, int clip,
-                     const struct sl_media_look *look, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_preview_make_thumbnail(const struct sl_os *os, const struct sl_reporter *reporter,
+                                int clip, const struct sl_media_info *info, struct sl_buf *ret,
+                                struct sl_err *err)
 {
-    const uint64_t middle_ms = look->duration_ms >= 2000 ? look->duration_ms / 2 : 0;
+    const uint64_t middle_ms = info->duration_ms >= 2000 ? info->duration_ms / 2 : 0;
 
-    if (middle_ms > 0 && still_at(os, voice, clip, middle_ms, ret, NULL) == SL_OK)
+    if (middle_ms > 0 && extract_thumbnail_at(os, reporter, clip, middle_ms, ret, NULL) == SL_OK)
         return SL_OK;
-    SL_TRY(sl_reporter_go_on(voice, err));
-    return still_at(os, voice, clip, 0, ret, err);
+    SL_TRY(sl_reporter_check_cancelled(reporter, err));
+    return extract_thumbnail_at(os, reporter, clip, 0, ret, err);
 }

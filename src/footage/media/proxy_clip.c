@@ -12,9 +12,9 @@
 #define TIMECODE_RATE_MAX 255u /* an MP4 timecode track stores its frame rate in one byte */
 #define ARGS_PER_TRACK    6u
 
-static const char *const COMMON[] = {
-    "-nostdin", "-v", "quiet", "-protocol_whitelist", "file,pipe", SL_MEDIA_FORMATS, "-i",
-    SL_CAGE_CLIP, "-map", "0:v:0", "-map_metadata", "-1", "-vf",
+static const char *const COMMON_ARGS[] = {
+    "-nostdin", "-v", "quiet", "-protocol_whitelist", "file,pipe", SL_MEDIA_FORMAT_ARGS, "-i",
+    SL_MEDIA_SANDBOX_CLIP, "-map", "0:v:0", "-map_metadata", "-1", "-vf",
     "scale=-2:'2*trunc(min(540,ih)/2)':flags=bilinear,format=yuv420p", "-fps_mode", "passthrough",
     "-c:v", "libx264", "-preset", "veryfast", "-crf", "28", "-maxrate", "1M", "-bufsize", "2M",
     "-g", "50", "-bf", "0", "-c:a", "aac", "-ar", "48000",
@@ -28,12 +28,12 @@ static const char *const COMMON[] = {
 };
 
 struct command {
-    const char
-        *args[sizeof COMMON / sizeof *COMMON + (size_t)ARGS_PER_TRACK * SL_MEDIA_SOUNDS_MAX + 3];
+    const char *args[sizeof COMMON_ARGS / sizeof *COMMON_ARGS +
+                     (size_t)ARGS_PER_TRACK * SL_MEDIA_AUDIO_TRACKS_MAX + 3];
     size_t count;
-    struct track_text {
+    struct track_args {
         char source[24], filter_option[24], filter[32], rate_option[24];
-    } tracks[SL_MEDIA_SOUNDS_MAX];
+    } tracks[SL_MEDIA_AUDIO_TRACKS_MAX];
     unsigned track_count;
 };
 
@@ -44,10 +44,10 @@ static void add_option(struct command *c, const char *name, const char *value)
 }
 
 /* Channels are picked by number, so the layout that the source declares causes no mixing. */
-static void add_track(struct command *c, unsigned source, unsigned channel, bool stereo)
+static void add_audio_track_args(struct command *c, unsigned source, unsigned channel, bool stereo)
 {
     const unsigned number = c->track_count++;
-    struct track_text *t = &c->tracks[number];
+    struct track_args *t = &c->tracks[number];
 
     (void)snprintf(t->source, sizeof t->source, "0:a:%u", source);
     (void)snprintf(t->filter_option, sizeof t->filter_option, "-filter:a:%u", number);
@@ -60,71 +60,73 @@ static void add_track(struct command *c, unsigned source, unsigned channel, bool
 
 /* AAC takes more than two channels for surround sound: it reorders them, and keeps only the bass of
  * one. Such a track becomes one mono track for each channel. Returns false for too many. */
-static bool add_sound(struct command *c, const struct sl_media_look *look)
+static bool add_all_audio_args(struct command *c, const struct sl_media_info *info)
 {
-    if (look->sounds > SL_MEDIA_SOUNDS_MAX)
+    if (info->audio_tracks > SL_MEDIA_AUDIO_TRACKS_MAX)
         return false;
-    for (unsigned source = 0; source < look->sounds; source++) {
-        const bool stereo = look->channels[source] == 2;
-        const unsigned tracks = stereo ? 1 : look->channels[source];
-        if (c->track_count + tracks > SL_MEDIA_SOUNDS_MAX)
+    for (unsigned source = 0; source < info->audio_tracks; source++) {
+        const bool stereo = info->channels[source] == 2;
+        const unsigned tracks = stereo ? 1 : info->channels[source];
+        if (c->track_count + tracks > SL_MEDIA_AUDIO_TRACKS_MAX)
             return false;
         for (unsigned channel = 0; channel < tracks; channel++)
-            add_track(c, source, channel, stereo);
+            add_audio_track_args(c, source, channel, stereo);
     }
     return true;
 }
 
 /* The reel name is stored in the timecode track. */
-static bool needs_timecode(const struct sl_media_look *look)
+static bool needs_timecode(const struct sl_media_info *info)
 {
-    return look->timecode[0] != '\0' || look->reel[0] != '\0';
+    return info->timecode[0] != '\0' || info->reel[0] != '\0';
 }
 
-static bool timecode_fits(const struct sl_media_look *look)
+static bool can_store_timecode(const struct sl_media_info *info)
 {
-    const bool drop_frame = strchr(look->timecode, ';') != NULL;
+    const bool drop_frame = strchr(info->timecode, ';') != NULL;
 
-    return look->rate <= TIMECODE_RATE_MAX && (!drop_frame || look->rate % 30 == 0);
+    return info->frame_rate <= TIMECODE_RATE_MAX && (!drop_frame || info->frame_rate % 30 == 0);
 }
 
-const char *sl_media_copy_omits(const struct sl_media_look *look)
+const char *sl_media_proxy_omission_text(const struct sl_media_info *info)
 {
-    if (needs_timecode(look) && !timecode_fits(look))
+    if (needs_timecode(info) && !can_store_timecode(info))
         return _("MP4 cannot store its timecode and reel name at this frame rate");
-    for (unsigned i = 0; i < look->sounds && i < SL_MEDIA_SOUNDS_MAX; i++)
-        if (look->channels[i] == 0)
+    for (unsigned i = 0; i < info->audio_tracks && i < SL_MEDIA_AUDIO_TRACKS_MAX; i++)
+        if (info->channels[i] == 0)
             return _("ffmpeg does not support the format of a sound track");
     return NULL;
 }
 
-sl_rc sl_media_copy(const struct sl_os *os, const struct sl_reporter *voice, int clip,
-                    const struct sl_media_look *look, const struct sl_media_sink *to,
-                    const struct sl_media_copying *watch, struct sl_err *err)
+sl_rc sl_media_make_proxy(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
+                          const struct sl_media_info *info, const struct sl_media_sink *sink,
+                          const struct sl_media_progress *progress, struct sl_err *err)
 {
-    struct command c = { .count = sizeof COMMON / sizeof *COMMON };
+    struct command c = { .count = sizeof COMMON_ARGS / sizeof *COMMON_ARGS };
 
-    if (!look->film)
+    if (!info->has_video)
         return sl_fail(err, SL_E_BROKEN,
                        _("ffmpeg finds no video in this file that it can decode"));
-    memcpy(c.args, COMMON, sizeof COMMON);
-    if (!add_sound(&c, look))
+    memcpy(c.args, COMMON_ARGS, sizeof COMMON_ARGS);
+    if (!add_all_audio_args(&c, info))
         return sl_fail(err, SL_E_BROKEN, _("a proxy clip can have at most %u sound tracks"),
-                       SL_MEDIA_SOUNDS_MAX);
-    if (needs_timecode(look) && timecode_fits(look))
-        add_option(&c, "-timecode", look->timecode[0] != '\0' ? look->timecode : "00:00:00:00");
+                       SL_MEDIA_AUDIO_TRACKS_MAX);
+    if (needs_timecode(info) && can_store_timecode(info))
+        add_option(&c, "-timecode", info->timecode[0] != '\0' ? info->timecode : "00:00:00:00");
 
     /* Twice what the rates allow, and something for the shortest. */
-    uint64_t most = look->duration_ms / 1000 * (250000u + c.track_count * 24000u) + (16u << 20);
-    const struct media_making how = { .os = os,
-                                      .voice = voice,
-                                      .clip = clip,
-                                      .args = c.args,
-                                      .look = look,
-                                      .may_be_trimmed = true,
-                                      .reel = sl_view_of(look->reel),
-                                      .most = look->duration_ms > 0 ? most : UINT32_MAX,
-                                      .to = to,
-                                      .watch = watch };
-    return media_make(&how, err);
+    uint64_t max_bytes =
+        info->duration_ms / 1000 * (250000u + c.track_count * 24000u) + (16u << 20);
+    const struct sl_media_convert_args job = { .os = os,
+                                               .reporter = reporter,
+                                               .clip = clip,
+                                               .args = c.args,
+                                               .info = info,
+                                               .may_be_trimmed = true,
+                                               .reel = sl_view_of(info->reel),
+                                               .max_bytes =
+                                                   info->duration_ms > 0 ? max_bytes : UINT32_MAX,
+                                               .sink = sink,
+                                               .progress = progress };
+    return sl_media_convert_to_mp4(&job, err);
 }

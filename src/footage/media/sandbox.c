@@ -10,62 +10,64 @@
 
 #include "base/message.h"
 
-#define MEMORY "--as=6442450944" /* addresses, of which a copy of 8K film uses a half */
-#define FILES  "--nofile=64"
+#define MEMORY_LIMIT     "--as=6442450944" /* addresses, of which a copy of 8K film uses a half */
+#define OPEN_FILES_LIMIT "--nofile=64"
 
 /* `clip` stands behind these. A mount over "/" that takes nothing keeps even memory from filling
  * up. */
-static const char *const WALLS[] = { "bwrap",
-                                     "--unshare-all",
-                                     "--die-with-parent",
-                                     "--new-session",
-                                     "--cap-drop",
-                                     "ALL",
-                                     "--clearenv",
-                                     "--setenv",
-                                     "LC_ALL",
-                                     "C",
-                                     "--ro-bind",
-                                     "/usr",
-                                     "/usr",
-                                     "--symlink",
-                                     "usr/lib",
-                                     "/lib",
-                                     "--symlink",
-                                     "usr/lib64",
-                                     "/lib64",
-                                     "--symlink",
-                                     "usr/bin",
-                                     "/bin",
-                                     "--ro-bind-try",
-                                     "/etc/alternatives",
-                                     "/etc/alternatives" };
-static const char *const CLIP[] = { "--ro-bind", "/proc/self/fd/3", SL_CAGE_CLIP };
-static const char *const SCRATCH[] = { "--size", "1073741824", "--tmpfs", SL_CAGE_SCRATCH };
-static const char *const DOOR[] = { "--remount-ro",  "/",  "--chdir", "/",
-                                    "/usr/bin/nice", "-n", "10",      "/usr/bin/prlimit",
-                                    MEMORY,          FILES };
+static const char *const BWRAP_ARGS[] = { "bwrap",
+                                          "--unshare-all",
+                                          "--die-with-parent",
+                                          "--new-session",
+                                          "--cap-drop",
+                                          "ALL",
+                                          "--clearenv",
+                                          "--setenv",
+                                          "LC_ALL",
+                                          "C",
+                                          "--ro-bind",
+                                          "/usr",
+                                          "/usr",
+                                          "--symlink",
+                                          "usr/lib",
+                                          "/lib",
+                                          "--symlink",
+                                          "usr/lib64",
+                                          "/lib64",
+                                          "--symlink",
+                                          "usr/bin",
+                                          "/bin",
+                                          "--ro-bind-try",
+                                          "/etc/alternatives",
+                                          "/etc/alternatives" };
+static const char *const CLIP_ARGS[] = { "--ro-bind", "/proc/self/fd/3", SL_MEDIA_SANDBOX_CLIP };
+static const char *const SCRATCH_ARGS[] = { "--size", "1073741824", "--tmpfs",
+                                            SL_MEDIA_SANDBOX_SCRATCH };
+static const char *const LIMIT_ARGS[] = {
+    "--remount-ro", "/",  "--chdir",          "/",          "/usr/bin/nice",
+    "-n",           "10", "/usr/bin/prlimit", MEMORY_LIMIT, OPEN_FILES_LIMIT
+};
 
-struct words {
-    const char
-        *at[sizeof WALLS / sizeof *WALLS + sizeof CLIP / sizeof *CLIP +
-            sizeof SCRATCH / sizeof *SCRATCH + sizeof DOOR / sizeof *DOOR + SL_CAGE_ARGS + 5];
+struct arg_list {
+    const char *at[sizeof BWRAP_ARGS / sizeof *BWRAP_ARGS + sizeof CLIP_ARGS / sizeof *CLIP_ARGS +
+                   sizeof SCRATCH_ARGS / sizeof *SCRATCH_ARGS +
+                   sizeof LIMIT_ARGS / sizeof *LIMIT_ARGS + SL_MEDIA_SANDBOX_ARGS_MAX + 5];
     size_t count;
 };
 
-static void add(struct words *w, const char *const *more, size_t count)
+static void append_args(struct arg_list *list, const char *const *more, size_t count)
 {
-    assert(w->count + count < sizeof w->at / sizeof *w->at);
+    assert(list->count + count < sizeof list->at / sizeof *list->at);
     if (count > 0)
-        memcpy(w->at + w->count, more, count * sizeof *more);
-    w->count += count;
+        memcpy(list->at + list->count, more, count * sizeof *more);
+    list->count += count;
 }
 
 /* `script` is NULL, or `program` is the shell that runs it. */
-static int start(const struct sl_os *os, const char *program, const char *script,
-                 const char *const *args, int clip, struct sl_child *ret)
+static int start_in_sandbox(const struct sl_os *os, const char *program, const char *script,
+                            const char *const *args, int clip, struct sl_child *ret)
 {
-    struct words w = { .count = 0 };
+    struct arg_list list = { .count = 0 };
     char path[64];
     const char *const command[] = { path, "-c", script, program };
     size_t count = 0;
@@ -73,33 +75,36 @@ static int start(const struct sl_os *os, const char *program, const char *script
     (void)snprintf(path, sizeof path, "/usr/bin/%s", program);
     while (args != NULL && args[count] != NULL)
         count++;
-    add(&w, WALLS, sizeof WALLS / sizeof *WALLS);
+    append_args(&list, BWRAP_ARGS, sizeof BWRAP_ARGS / sizeof *BWRAP_ARGS);
     if (clip >= 0)
-        add(&w, CLIP, sizeof CLIP / sizeof *CLIP);
+        append_args(&list, CLIP_ARGS, sizeof CLIP_ARGS / sizeof *CLIP_ARGS);
     if (script != NULL)
-        add(&w, SCRATCH, sizeof SCRATCH / sizeof *SCRATCH);
-    add(&w, DOOR, sizeof DOOR / sizeof *DOOR);
-    add(&w, command, script != NULL ? 4 : 1);
-    add(&w, args, count);
-    w.at[w.count] = NULL;
-    const struct sl_os_start how = {
-        .argv = w.at, .out = true, .quiet = true, .passes = clip >= 0, .pass = clip
-    };
-    return sl_child_start(os, &how, ret);
+        append_args(&list, SCRATCH_ARGS, sizeof SCRATCH_ARGS / sizeof *SCRATCH_ARGS);
+    append_args(&list, LIMIT_ARGS, sizeof LIMIT_ARGS / sizeof *LIMIT_ARGS);
+    append_args(&list, command, script != NULL ? 4 : 1);
+    append_args(&list, args, count);
+    list.at[list.count] = NULL;
+    const struct sl_os_start_args options = { .argv = list.at,
+                                              .pipe_stdout = true,
+                                              .discard_stderr = true,
+                                              .has_extra_fd = clip >= 0,
+                                              .extra_fd = clip };
+    return sl_child_start(os, &options, ret);
 }
 
-sl_rc sl_cage_start(const struct sl_os *os, const char *program, const char *const *args, int clip,
-                    struct sl_child *ret, struct sl_err *err)
+sl_rc sl_media_sandbox_start(const struct sl_os *os, const char *program, const char *const *args,
+                             int clip, struct sl_child *ret, struct sl_err *err)
 {
-    return start(os, program, NULL, args, clip, ret) == 0
+    return start_in_sandbox(os, program, NULL, args, clip, ret) == 0
                ? SL_OK
                : sl_fail_errno(err, _("cannot start the program that reads clips"));
 }
 
-sl_rc sl_cage_start_script(const struct sl_os *os, const char *script, const char *const *args,
-                           int clip, struct sl_child *ret, struct sl_err *err)
+sl_rc sl_media_sandbox_start_script(const struct sl_os *os, const char *script,
+                                    const char *const *args, int clip, struct sl_child *ret,
+                                    struct sl_err *err)
 {
-    return start(os, "sh", script, args, clip, ret) == 0
+    return start_in_sandbox(os, "sh", script, args, clip, ret) == 0
                ? SL_OK
                : sl_fail_errno(err, _("cannot start the program that reads clips"));
 }

@@ -10,34 +10,36 @@
 #include "base/os.h"
 
 /* The clip's path inside the sandbox, for use in a program's arguments. */
-#define SL_CAGE_CLIP "/in"
+#define SL_MEDIA_SANDBOX_CLIP "/in"
 
 /* The container formats that cameras use. Playlists, which refer to other files and addresses, are
  * excluded. */
-#define SL_MEDIA_CAMERAS "mov,mxf,mpegts,mpeg,avi,matroska"
-#define SL_MEDIA_FORMATS "-format_whitelist", SL_MEDIA_CAMERAS
+#define SL_MEDIA_CAMERA_FORMATS "mov,mxf,mpegts,mpeg,avi,matroska"
+#define SL_MEDIA_FORMAT_ARGS    "-format_whitelist", SL_MEDIA_CAMERA_FORMATS
 
-enum sl_cage_trouble {
-    SL_CAGE_WORKS,
-    SL_CAGE_NO_BWRAP,  /* bubblewrap is not installed */
-    SL_CAGE_NO_FFMPEG, /* FFmpeg is not installed */
-    SL_CAGE_FORBIDDEN, /* this system, perhaps a container, does not allow sandboxes */
+enum sl_media_sandbox_status {
+    SL_MEDIA_SANDBOX_WORKS,
+    SL_MEDIA_SANDBOX_NO_BWRAP,  /* bubblewrap is not installed */
+    SL_MEDIA_SANDBOX_NO_FFMPEG, /* FFmpeg is not installed */
+    SL_MEDIA_SANDBOX_FORBIDDEN, /* this system, perhaps a container, does not allow sandboxes */
 };
 
 /* Test the sandbox, without a clip. */
-enum sl_cage_trouble sl_cage_try(const struct sl_os *os);
-/* Describe the problem and its remedy. Returns NULL for SL_CAGE_WORKS. */
-const char *sl_cage_words(enum sl_cage_trouble trouble);
+enum sl_media_sandbox_status sl_media_sandbox_check(const struct sl_os *os);
+/* Describe the problem and its remedy. Returns NULL for SL_MEDIA_SANDBOX_WORKS. */
+const char *sl_media_sandbox_status_text(enum sl_media_sandbox_status status);
 
-/* sl_cage_start() starts "ffmpeg" or "ffprobe" in the sandbox with these arguments
- * (NULL-terminated, at most SL_CAGE_ARGS). Its output is read from ret->is.out. `clip` is the
- * file's descriptor; O_PATH is enough. The process dies with the thread that started it. */
-#define SL_CAGE_ARGS 448u
-sl_rc sl_cage_start(const struct sl_os *os, const char *program, const char *const *args, int clip,
-                    struct sl_child *ret, struct sl_err *err);
+/* sl_media_sandbox_start() starts "ffmpeg" or "ffprobe" in the sandbox with these arguments
+ * (NULL-terminated, at most SL_MEDIA_SANDBOX_ARGS_MAX). Its output is read from ret->is.out. `clip`
+ * is the file's descriptor; O_PATH is enough. The process dies with the thread that started it. */
+#define SL_MEDIA_SANDBOX_ARGS_MAX 448u
+sl_rc sl_media_sandbox_start(const struct sl_os *os, const char *program, const char *const *args,
+                             int clip, struct sl_child *ret, struct sl_err *err);
 
 /* The same for a shell script, which must be a constant; `args` become "$@". Its programs can pass
- * files to each other in SL_CAGE_SCRATCH, a folder in memory that vanishes with the sandbox. */
-#define SL_CAGE_SCRATCH "/scratch"
-sl_rc sl_cage_start_script(const struct sl_os *os, const char *script, const char *const *args,
-                           int clip, struct sl_child *ret, struct sl_err *err);
+ * files to each other in SL_MEDIA_SANDBOX_SCRATCH, a folder in memory that vanishes with the
+ * sandbox. */
+#define SL_MEDIA_SANDBOX_SCRATCH "/scratch"
+sl_rc sl_media_sandbox_start_script(const struct sl_os *os, const char *script,
+                                    const char *const *args, int clip, struct sl_child *ret,
+                                    struct sl_err *err);

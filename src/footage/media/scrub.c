@@ -16,188 +16,191 @@
 
 /* NOLINTBEGIN(bugprone-suspicious-missing-comma): ffmpeg's words are long */
 
-#define CHANNELS_MAX 64u
-#define RATE_MAX     20000u       /* kbit/s of a film: enough for 4K */
-#define FILM_BITS    28000000000u /* of a film, sound too: what its index can count */
+#define CHANNELS_MAX   64u
+#define VIDEO_KBPS_MAX 20000u       /* kbit/s of a film: enough for 4K */
+#define FILE_BITS_MAX  28000000000u /* of a film, sound too: what its index can count */
 
-const char *sl_media_ending(enum sl_media_kind kind)
+const char *sl_media_scrub_extension(enum sl_media_kind kind)
 {
     switch (kind) {
     case SL_MEDIA_PHOTO: return "jpg";
     case SL_MEDIA_DRAWING: return "png";
-    case SL_MEDIA_FILM: return "mp4";
-    case SL_MEDIA_SOUND: break;
+    case SL_MEDIA_VIDEO: return "mp4";
+    case SL_MEDIA_AUDIO: break;
     }
     return "m4a";
 }
 
 /* What comes with a picture goes, too: a profile may have a screen's serial number. */
-#define BARE           "sidedata=mode=delete,metadata=mode=delete"
+#define STRIP_FILTERS "sidedata=mode=delete,metadata=mode=delete"
 /* Transparent pixels keep their colour, so they are blended onto black. Nearly transparent ones
  * become black too: nobody sees them, but more contrast would bring them back. */
-#define OPAQUE(format) "format=" format ",lut=a='if(lt(val,16),0,val)',premultiply=inplace=1,"
+#define OPAQUE_FILTERS(format)                                                                     \
+    "format=" format ",lut=a='if(lt(val,16),0,val)',premultiply=inplace=1,"
 
 /* Filters that make a picture upright, by its Exif orientation. */
-static const char *const UPRIGHT[] = { "",
-                                       "",
-                                       "hflip,",
-                                       "hflip,vflip,",
-                                       "vflip,",
-                                       "transpose=cclock_flip,",
-                                       "transpose=clock,",
-                                       "transpose=clock_flip,",
-                                       "transpose=cclock," };
+static const char *const UPRIGHT_FILTERS[] = { "",
+                                               "",
+                                               "hflip,",
+                                               "hflip,vflip,",
+                                               "vflip,",
+                                               "transpose=cclock_flip,",
+                                               "transpose=clock,",
+                                               "transpose=clock_flip,",
+                                               "transpose=cclock," };
 
-static const char *const BEGIN[] = { "-nostdin", "-v", "quiet", "-protocol_whitelist", "file,pipe",
-                                     SCRUB_FORMATS,
-                                     /* Else a codec's crop at the left edge is rounded down. */
-                                     "-flags", "+unaligned" };
+static const char *const COMMON_ARGS[] = {
+    "-nostdin", "-v", "quiet", "-protocol_whitelist", "file,pipe", SCRUB_FORMATS,
+    /* Else a codec's crop at the left edge is rounded down. */
+    "-flags", "+unaligned"
+};
 /* Of a picture that was cut off ffmpeg would make one with a grey rest. */
-static const char *const WHOLE[] = { "-err_detect", "explode" };
-static const char *const NO_METADATA[] = {
+static const char *const STRICT_ARGS[] = { "-err_detect", "explode" };
+static const char *const NO_METADATA_ARGS[] = {
     "-map_metadata", "-1",  "-map_metadata:s", "-1",        "-map_chapters", "-1",
     "-dn",           "-sn", "-fflags",         "+bitexact", "-flags",        "+bitexact"
 };
-static const char *const PHOTO[] = { "-c:v", "mjpeg", "-q:v", "2" };
-static const char *const DRAWING[] = { "-c:v", "png" };
-static const char *const FILM[] = { "-fps_mode", "passthrough",
-                                    "-c:v",      "libx264",
-                                    "-preset",   "veryfast",
-                                    "-crf",      "20",
-                                    "-g",        "50",
-                                    "-bf",       "0",
-                                    "-bsf:v",    "filter_units=remove_types=6",
-                                    "-movflags", "+frag_keyframe" };
+static const char *const PHOTO_ARGS[] = { "-c:v", "mjpeg", "-q:v", "2" };
+static const char *const DRAWING_ARGS[] = { "-c:v", "png" };
+static const char *const VIDEO_ARGS[] = { "-fps_mode", "passthrough",
+                                          "-c:v",      "libx264",
+                                          "-preset",   "veryfast",
+                                          "-crf",      "20",
+                                          "-g",        "50",
+                                          "-bf",       "0",
+                                          "-bsf:v",    "filter_units=remove_types=6",
+                                          "-movflags", "+frag_keyframe" };
 
-struct words {
-    const char *at[SL_CAGE_ARGS];
+struct arg_list {
+    const char *at[SL_MEDIA_SANDBOX_ARGS_MAX];
     size_t count;
-    char picture[16], sound[16], decoder[24], filters[400];
+    char video_map[16], audio_map[16], decoder[24], filters[400];
     char rate[16], buffer[16], mix[CHANNELS_MAX * 4 + 16];
 };
 
-static void add(struct words *w, const char *const *more, size_t count)
+static void append_args(struct arg_list *args, const char *const *more, size_t count)
 {
-    assert(w->count + count < SL_CAGE_ARGS);
-    memcpy(w->at + w->count, more, count * sizeof *more);
-    w->count += count;
+    assert(args->count + count < SL_MEDIA_SANDBOX_ARGS_MAX);
+    memcpy(args->at + args->count, more, count * sizeof *more);
+    args->count += count;
 }
-#define ADD(w, list)      add(w, list, sizeof(list) / sizeof *(list))
-#define ADD_THESE(w, ...) ADD(w, ((const char *const[]){ __VA_ARGS__ }))
+#define APPEND_ARRAY(w, list) append_args(w, list, sizeof(list) / sizeof *(list))
+#define APPEND_ARGS(w, ...)   APPEND_ARRAY(w, ((const char *const[]){ __VA_ARGS__ }))
 
 /* More than two may be a microphone each, and ffmpeg would take one for a loudspeaker and leave it
  * out: all are heard as one. */
-static void add_mix(struct words *w, unsigned channels)
+static void add_mono_mix_args(struct arg_list *args, unsigned channels)
 {
-    const char *const mix[] = { "-af", w->mix };
-    int len = snprintf(w->mix, sizeof w->mix, "pan=mono|c0<c0");
+    const char *const mix[] = { "-af", args->mix };
+    int len = snprintf(args->mix, sizeof args->mix, "pan=mono|c0<c0");
 
     if (channels <= 2)
         return;
     for (unsigned i = 1; i < channels && i < CHANNELS_MAX; i++)
-        len += snprintf(w->mix + len, sizeof w->mix - (size_t)len, "+c%u", i);
-    ADD(w, mix);
+        len += snprintf(args->mix + len, sizeof args->mix - (size_t)len, "+c%u", i);
+    APPEND_ARRAY(args, mix);
 }
 
 /* A long film gets what fits into such a file. */
-static void add_rate(struct words *w, const struct sl_media_look *look)
+static void add_bit_rate_args(struct arg_list *args, const struct sl_media_info *info)
 {
-    const char *const rate[] = { "-maxrate", w->rate, "-bufsize", w->buffer };
-    uint64_t fits = FILM_BITS / (look->duration_ms + 1);
+    const char *const rate[] = { "-maxrate", args->rate, "-bufsize", args->buffer };
+    uint64_t kbps = FILE_BITS_MAX / (info->duration_ms + 1);
 
-    fits = fits > 400 ? fits - 200 : 200; /* the sound has its part */
-    fits = fits < RATE_MAX ? fits : RATE_MAX;
-    (void)snprintf(w->rate, sizeof w->rate, "%uk", (unsigned)fits);
-    (void)snprintf(w->buffer, sizeof w->buffer, "%uk", 2 * (unsigned)fits);
-    ADD(w, rate);
+    kbps = kbps > 400 ? kbps - 200 : 200; /* the sound has its part */
+    kbps = kbps < VIDEO_KBPS_MAX ? kbps : VIDEO_KBPS_MAX;
+    (void)snprintf(args->rate, sizeof args->rate, "%uk", (unsigned)kbps);
+    (void)snprintf(args->buffer, sizeof args->buffer, "%uk", 2 * (unsigned)kbps);
+    APPEND_ARRAY(args, rate);
 }
 
-static sl_rc copy_picture(const struct sl_os *os, const struct sl_reporter *voice, int file,
-                          const struct sl_media_scrub *what, const struct sl_media_sink *to,
-                          struct sl_err *err)
+static sl_rc reencode_picture(const struct sl_os *os, const struct sl_reporter *reporter, int file,
+                              const struct sl_media_scrub_plan *plan,
+                              const struct sl_media_sink *sink, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) copy = sl_buf_upto(SCRUB_PICTURE_MAX);
-    bool heic = what->decoded[0] != '\0', photo = what->kind == SL_MEDIA_PHOTO;
-    struct words w = { .count = 0 };
+    bool heic = plan->decoded_path[0] != '\0', photo = plan->kind == SL_MEDIA_PHOTO;
+    struct arg_list args = { .count = 0 };
 
-    (void)snprintf(w.filters, sizeof w.filters, OPAQUE("gbrap") "format=gbrp,%s" BARE ",%s",
-                   UPRIGHT[what->orientation],
+    (void)snprintf(args.filters, sizeof args.filters,
+                   OPAQUE_FILTERS("gbrap") "format=gbrp,%s" STRIP_FILTERS ",%s",
+                   UPRIGHT_FILTERS[plan->orientation],
                    photo ? "scale=out_range=full,format=yuvj444p" : "format=rgb24");
-    ADD(&w, BEGIN);
-    if (!what->tiff) /* it would fail on every tag that it does not know */
-        ADD(&w, WHOLE);
-    if (!what->jpeg) /* some versions of ffmpeg would turn it a second time */
-        ADD_THESE(&w, "-noautorotate");
-    ADD_THESE(&w, "-i", heic ? what->decoded : SL_CAGE_CLIP);
-    ADD(&w, NO_METADATA);
+    APPEND_ARRAY(&args, COMMON_ARGS);
+    if (!plan->tiff) /* it would fail on every tag that it does not know */
+        APPEND_ARRAY(&args, STRICT_ARGS);
+    if (!plan->jpeg) /* some versions of ffmpeg would turn it a second time */
+        APPEND_ARGS(&args, "-noautorotate");
+    APPEND_ARGS(&args, "-i", heic ? plan->decoded_path : SL_MEDIA_SANDBOX_CLIP);
+    APPEND_ARRAY(&args, NO_METADATA_ARGS);
     if (photo)
-        ADD(&w, PHOTO);
+        APPEND_ARRAY(&args, PHOTO_ARGS);
     else
-        ADD(&w, DRAWING);
-    ADD_THESE(&w, "-map", "0:V:0", "-frames:v", "1", "-vf", w.filters, "-f", "image2pipe",
-              "pipe:1");
-    SL_TRY(heic ? scrub_copy_heic(os, voice, file, w.at, &copy, err)
-                : media_ask(os, voice, "ffmpeg", file, w.at, &copy, err));
+        APPEND_ARRAY(&args, DRAWING_ARGS);
+    APPEND_ARGS(&args, "-map", "0:V:0", "-frames:v", "1", "-vf", args.filters, "-f", "image2pipe",
+                "pipe:1");
+    SL_TRY(heic ? scrub_copy_heic(os, reporter, file, args.at, &copy, err)
+                : sl_media_run_sandboxed(os, reporter, "ffmpeg", file, args.at, &copy, err));
     if (copy.len == 0)
         return sl_fail(err, SL_E_BROKEN, _("ffmpeg cannot read this file"));
-    return to->put(to->who, sl_buf_view(&copy), err);
+    return sink->put(sink->ctx, sl_buf_view(&copy), err);
 }
 
-static void add_film(struct words *w, const struct sl_media_scrub *what)
+static void add_video_args(struct arg_list *args, const struct sl_media_scrub_plan *plan)
 {
-    const struct media_crop *c = &what->crop;
+    const struct media_crop *c = &plan->crop;
 
-    (void)snprintf(w->picture, sizeof w->picture, "0:%u", what->picture_stream);
-    (void)snprintf(w->filters, sizeof w->filters,
-                   "%syadif=deint=interlaced,crop=iw-%u-%u:ih-%u-%u:%u:%u:exact=1," BARE
+    (void)snprintf(args->video_map, sizeof args->video_map, "0:%u", plan->video_stream);
+    (void)snprintf(args->filters, sizeof args->filters,
+                   "%syadif=deint=interlaced,crop=iw-%u-%u:ih-%u-%u:%u:%u:exact=1," STRIP_FILTERS
                    ",scale='2*trunc(iw/2)':'2*trunc(ih/2)',format=yuv420p",
-                   what->alpha ? OPAQUE("yuva444p") : "", c->left, c->right, c->top, c->bottom,
-                   c->left, c->top);
-    ADD_THESE(w, "-map", w->picture, "-vf", w->filters);
-    ADD(w, FILM);
-    add_rate(w, &what->look);
+                   plan->has_alpha ? OPAQUE_FILTERS("yuva444p") : "", c->left, c->right, c->top,
+                   c->bottom, c->left, c->top);
+    APPEND_ARGS(args, "-map", args->video_map, "-vf", args->filters);
+    APPEND_ARRAY(args, VIDEO_ARGS);
+    add_bit_rate_args(args, &plan->info);
 }
 
-static void add_sound(struct words *w, const struct sl_media_scrub *what)
+static void add_audio_args(struct arg_list *args, const struct sl_media_scrub_plan *plan)
 {
-    (void)snprintf(w->sound, sizeof w->sound, "0:%u", what->sound_stream);
-    ADD_THESE(w, "-map", w->sound, "-c:a", "aac");
-    if (what->kind == SL_MEDIA_FILM)
-        ADD_THESE(w, "-b:a", "160k");
+    (void)snprintf(args->audio_map, sizeof args->audio_map, "0:%u", plan->audio_stream);
+    APPEND_ARGS(args, "-map", args->audio_map, "-c:a", "aac");
+    if (plan->kind == SL_MEDIA_VIDEO)
+        APPEND_ARGS(args, "-b:a", "160k");
     else
-        ADD_THESE(w, "-b:a", "192k", "-frag_duration", "10000000");
-    add_mix(w, what->channels);
+        APPEND_ARGS(args, "-b:a", "192k", "-frag_duration", "10000000");
+    add_mono_mix_args(args, plan->channels);
 }
 
-sl_rc sl_media_scrub_copy(const struct sl_os *os, const struct sl_reporter *voice, int file,
-                          const struct sl_media_scrub *what, const struct sl_media_sink *to,
-                          const struct sl_media_copying *watch, struct sl_err *err)
+sl_rc sl_media_scrub_copy(const struct sl_os *os, const struct sl_reporter *reporter, int file,
+                          const struct sl_media_scrub_plan *plan, const struct sl_media_sink *sink,
+                          const struct sl_media_progress *progress, struct sl_err *err)
 {
-    struct words w = { .count = 0 };
-    const struct media_making how = { .os = os,
-                                      .voice = voice,
-                                      .clip = file,
-                                      .args = w.at,
-                                      .look = &what->look,
-                                      .most = UINT32_MAX,
-                                      .to = to,
-                                      .watch = watch };
+    struct arg_list args = { .count = 0 };
+    const struct sl_media_convert_args job = { .os = os,
+                                               .reporter = reporter,
+                                               .clip = file,
+                                               .args = args.at,
+                                               .info = &plan->info,
+                                               .max_bytes = UINT32_MAX,
+                                               .sink = sink,
+                                               .progress = progress };
 
-    if (what->kind == SL_MEDIA_PHOTO || what->kind == SL_MEDIA_DRAWING)
-        return copy_picture(os, voice, file, what, to, err);
-    ADD(&w, BEGIN);
-    if (what->decoder != NULL) {
-        (void)snprintf(w.decoder, sizeof w.decoder, "-c:%u", what->picture_stream);
-        ADD_THESE(&w, w.decoder, what->decoder);
+    if (plan->kind == SL_MEDIA_PHOTO || plan->kind == SL_MEDIA_DRAWING)
+        return reencode_picture(os, reporter, file, plan, sink, err);
+    APPEND_ARRAY(&args, COMMON_ARGS);
+    if (plan->decoder != NULL) {
+        (void)snprintf(args.decoder, sizeof args.decoder, "-c:%u", plan->video_stream);
+        APPEND_ARGS(&args, args.decoder, plan->decoder);
     }
     /* A track of which nothing can be decoded must not become a silent copy. */
-    ADD_THESE(&w, "-i", SL_CAGE_CLIP, "-abort_on", "empty_output_stream");
-    ADD(&w, NO_METADATA);
-    if (what->kind == SL_MEDIA_FILM)
-        add_film(&w, what);
-    if (what->sound)
-        add_sound(&w, what);
-    return media_make(&how, err);
+    APPEND_ARGS(&args, "-i", SL_MEDIA_SANDBOX_CLIP, "-abort_on", "empty_output_stream");
+    APPEND_ARRAY(&args, NO_METADATA_ARGS);
+    if (plan->kind == SL_MEDIA_VIDEO)
+        add_video_args(&args, plan);
+    if (plan->has_audio)
+        add_audio_args(&args, plan);
+    return sl_media_convert_to_mp4(&job, err);
 }
 
 /* NOLINTEND(bugprone-suspicious-missing-comma) */

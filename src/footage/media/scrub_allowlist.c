@@ -9,7 +9,7 @@
 
 #define DEPTH_MAX 12u
 
-static uint16_t u16(struct sl_cur *c)
+static uint16_t read_be16(struct sl_cur *c)
 {
     return __builtin_bswap16(sl_cur_u16(c));
 }
@@ -20,39 +20,39 @@ enum {
     JPEG_BEGIN = 0xffd8,
     JPEG_END = 0xffd9,
     JPEG_SCAN = 0xffda,
-    JPEG_TABLES = 0xffdb,
-    JPEG_CODES = 0xffc4,
+    JPEG_QUANTIZATION = 0xffdb,
+    JPEG_HUFFMAN = 0xffc4,
     JPEG_FRAME = 0xffc0,
-    JPEG_PACE = 0xffdd,
+    JPEG_RESTART_INTERVAL = 0xffdd,
     JPEG_JFIF = 0xffe0,
     JFIF_BYTES = 14, /* without a small picture */
 };
 
 /* The picture itself: up to the next marker that is not part of it. */
-static void pass_scan(struct sl_cur *c)
+static void skip_jpeg_scan_data(struct sl_cur *c)
 {
-    while (!c->spoilt && c->left >= 2 &&
+    while (!c->failed && c->left >= 2 &&
            (c->at[0] != 0xff || c->at[1] == 0 || (c->at[1] & 0xf8) == 0xd0))
         (void)sl_cur_take(c, 1);
 }
 
-bool media_bare_jpeg(struct sl_view in)
+bool scrub_allowlist_accepts_jpeg(struct sl_view in)
 {
     struct sl_cur c = sl_cur_over(in);
 
-    if (u16(&c) != JPEG_BEGIN)
+    if (read_be16(&c) != JPEG_BEGIN)
         return false;
-    while (!c.spoilt) {
-        unsigned marker = u16(&c);
+    while (!c.failed) {
+        unsigned marker = read_be16(&c);
         if (marker == JPEG_END)
             return sl_cur_done(&c);
-        unsigned bytes = u16(&c);
+        unsigned bytes = read_be16(&c);
         struct sl_view body = sl_cur_take(&c, bytes >= 2 ? bytes - 2 : SIZE_MAX);
         if (marker == JPEG_SCAN)
-            pass_scan(&c);
+            skip_jpeg_scan_data(&c);
         else if (marker == JPEG_JFIF ? body.len != JFIF_BYTES
-                                     : marker != JPEG_TABLES && marker != JPEG_CODES &&
-                                           marker != JPEG_FRAME && marker != JPEG_PACE)
+                                     : marker != JPEG_QUANTIZATION && marker != JPEG_HUFFMAN &&
+                                           marker != JPEG_FRAME && marker != JPEG_RESTART_INTERVAL)
             return false;
     }
     return false;
@@ -60,27 +60,27 @@ bool media_bare_jpeg(struct sl_view in)
 
 /* ---- PNG ---- */
 
-bool media_bare_png(struct sl_view in)
+bool scrub_allowlist_accepts_png(struct sl_view in)
 {
-    static const uint32_t known[] = {
+    static const uint32_t allowed_chunks[] = {
         BOX('I', 'H', 'D', 'R'), BOX('I', 'D', 'A', 'T'), BOX('p', 'H', 'Y', 's'),
         BOX('s', 'R', 'G', 'B'), BOX('g', 'A', 'M', 'A'), BOX('c', 'H', 'R', 'M'),
         BOX('c', 'I', 'C', 'P'),
     };
     struct sl_cur c = sl_cur_over(in);
 
-    uint32_t begin = mp4_u32(&c), rest = mp4_u32(&c);
-    if (begin != BOX(0x89, 'P', 'N', 'G') || rest != BOX('\r', '\n', 0x1a, '\n'))
+    uint32_t magic_start = mp4_read_u32(&c), magic_end = mp4_read_u32(&c);
+    if (magic_start != BOX(0x89, 'P', 'N', 'G') || magic_end != BOX('\r', '\n', 0x1a, '\n'))
         return false;
-    while (!c.spoilt) {
-        uint32_t bytes = mp4_u32(&c), type = mp4_u32(&c);
-        bool fits = false;
+    while (!c.failed) {
+        uint32_t bytes = mp4_read_u32(&c), type = mp4_read_u32(&c);
+        bool allowed = false;
         (void)sl_cur_take(&c, (size_t)bytes + 4); /* and its check */
         if (type == BOX('I', 'E', 'N', 'D'))
             return bytes == 0 && sl_cur_done(&c);
-        for (size_t i = 0; i < sizeof known / sizeof *known; i++)
-            fits |= type == known[i];
-        if (!fits)
+        for (size_t i = 0; i < sizeof allowed_chunks / sizeof *allowed_chunks; i++)
+            allowed |= type == allowed_chunks[i];
+        if (!allowed)
             return false;
     }
     return false;
@@ -88,7 +88,7 @@ bool media_bare_png(struct sl_view in)
 
 /* ---- MP4 ---- */
 
-enum holds {
+enum box_content {
     HOLDS_VALUES,
     HOLDS_BOXES, /* behind so many bytes of its own */
     HOLDS_TIMES, /* when it was made and changed */
@@ -97,9 +97,9 @@ enum holds {
 
 static const struct box_kind {
     uint32_t type;
-    enum holds holds;
-    unsigned own;
-} KINDS[] = {
+    enum box_content content;
+    unsigned fixed_bytes;
+} ALLOWED_BOXES[] = {
     { BOX('m', 'o', 'o', 'v'), HOLDS_BOXES, 0 },  { BOX('m', 'v', 'h', 'd'), HOLDS_TIMES, 0 },
     { BOX('t', 'r', 'a', 'k'), HOLDS_BOXES, 0 },  { BOX('t', 'k', 'h', 'd'), HOLDS_TIMES, 0 },
     { BOX('e', 'd', 't', 's'), HOLDS_BOXES, 0 },  { BOX('e', 'l', 's', 't'), HOLDS_VALUES, 0 },
@@ -119,47 +119,47 @@ static const struct box_kind {
     { BOX('m', 'e', 't', 'a'), HOLDS_BOXES, 4 },  { BOX('i', 'l', 's', 't'), HOLDS_NOTHING, 0 },
 };
 
-static const struct box_kind *kind_of(uint32_t type)
+static const struct box_kind *find_allowed_box(uint32_t type)
 {
-    for (size_t i = 0; i < sizeof KINDS / sizeof *KINDS; i++)
-        if (KINDS[i].type == type)
-            return &KINDS[i];
+    for (size_t i = 0; i < sizeof ALLOWED_BOXES / sizeof *ALLOWED_BOXES; i++)
+        if (ALLOWED_BOXES[i].type == type)
+            return &ALLOWED_BOXES[i];
     return NULL;
 }
 
 /* Version 0, and both times are zero. */
-static bool has_no_time(struct sl_view body)
+static bool has_zero_timestamps(struct sl_view body)
 {
     struct sl_cur c = sl_cur_over(body);
     uint8_t version = sl_cur_u8(&c);
 
     (void)sl_cur_take(&c, 3);
-    uint32_t made = mp4_u32(&c), changed = mp4_u32(&c);
-    return !c.spoilt && version == 0 && made == 0 && changed == 0;
+    uint32_t created = mp4_read_u32(&c), modified = mp4_read_u32(&c);
+    return !c.failed && version == 0 && created == 0 && modified == 0;
 }
 
-static bool are_bare(struct sl_view in, unsigned depth)
+static bool has_only_allowed_boxes(struct sl_view in, unsigned depth)
 {
     struct sl_cur c = sl_cur_over(in);
     struct mp4_box b;
 
-    while (mp4_next(&c, &b)) {
-        const struct box_kind *k = kind_of(b.type);
-        if (k == NULL || depth == DEPTH_MAX || (k->holds == HOLDS_NOTHING && b.body.len > 0) ||
-            (k->holds == HOLDS_TIMES && !has_no_time(b.body)))
+    while (mp4_next_box(&c, &b)) {
+        const struct box_kind *k = find_allowed_box(b.type);
+        if (k == NULL || depth == DEPTH_MAX || (k->content == HOLDS_NOTHING && b.body.len > 0) ||
+            (k->content == HOLDS_TIMES && !has_zero_timestamps(b.body)))
             return false;
-        if (k->holds != HOLDS_BOXES)
+        if (k->content != HOLDS_BOXES)
             continue;
-        if (b.body.len < k->own)
+        if (b.body.len < k->fixed_bytes)
             return false;
-        const struct sl_view inner = { b.body.at + k->own, b.body.len - k->own };
-        if (!are_bare(inner, depth + 1))
+        const struct sl_view inner = { b.body.at + k->fixed_bytes, b.body.len - k->fixed_bytes };
+        if (!has_only_allowed_boxes(inner, depth + 1))
             return false;
     }
     return sl_cur_done(&c);
 }
 
-bool media_bare_mp4(struct sl_view in)
+bool scrub_allowlist_accepts_mp4(struct sl_view in)
 {
-    return in.len > 0 && are_bare(in, 0);
+    return in.len > 0 && has_only_allowed_boxes(in, 0);
 }

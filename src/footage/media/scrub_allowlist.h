@@ -8,8 +8,8 @@
 #include "base/bytes.h"
 
 /* Check a whole file. Trailing data is rejected. */
-bool media_bare_jpeg(struct sl_view in);
-bool media_bare_png(struct sl_view in);
+bool scrub_allowlist_accepts_jpeg(struct sl_view in);
+bool scrub_allowlist_accepts_png(struct sl_view in);
 /* Check an MP4's index (the `moov` box with its header): only boxes that a player needs, with no
  * times and no text. */
-bool media_bare_mp4(struct sl_view in);
+bool scrub_allowlist_accepts_mp4(struct sl_view in);

@@ -12,34 +12,34 @@
 
 #define INFO_MAX (1u << 20)
 
-static sl_rc run_script(const struct sl_os *os, const struct sl_reporter *voice, int file,
-                        const char *script, const char *const *args, struct sl_buf *ret,
-                        struct sl_err *err)
+static sl_rc run_sandboxed_script(const struct sl_os *os, const struct sl_reporter *reporter,
+                                  int file, const char *script, const char *const *args,
+                                  struct sl_buf *ret, struct sl_err *err)
 {
     SL_AUTO_CHILD child = { 0 };
 
-    SL_TRY(sl_cage_start_script(os, script, args, file, &child, err));
-    return media_collect(os, voice, &child, ret, err);
+    SL_TRY(sl_media_sandbox_start_script(os, script, args, file, &child, err));
+    return sl_media_collect_output(os, reporter, &child, ret, err);
 }
 
-static sl_rc unreadable(struct sl_err *err)
+static sl_rc fail_unreadable_heic(struct sl_err *err)
 {
     return sl_fail(
         err, SL_E_USAGE,
         _("heif-convert cannot read this HEIC picture. Send it from the phone as a JPEG instead"));
 }
 
-sl_rc scrub_look_at_heic(const struct sl_os *os, const struct sl_reporter *voice, int file,
-                         struct sl_media_scrub *ret, struct sl_err *err)
+sl_rc scrub_plan_heic(const struct sl_os *os, const struct sl_reporter *reporter, int file,
+                      struct sl_media_scrub_plan *ret, struct sl_err *err)
 {
     static const char script[] = "for p in /usr/bin/heif-convert /usr/bin/heif-info; do "
                                  "[ -f $p ] && [ -x $p ] || { echo missing; exit 0; }; done; "
-                                 "exec /usr/bin/heif-info " SL_CAGE_CLIP;
+                                 "exec /usr/bin/heif-info " SL_MEDIA_SANDBOX_CLIP;
     SL_AUTO_CLEAR(buf) info = sl_buf_upto(INFO_MAX);
     unsigned images = 0, primary = 0;
 
-    sl_rc rc = run_script(os, voice, file, script, NULL, &info, err);
-    SL_TRY(rc == SL_E_BROKEN ? unreadable(err) : rc);
+    sl_rc rc = run_sandboxed_script(os, reporter, file, script, NULL, &info, err);
+    SL_TRY(rc == SL_E_BROKEN ? fail_unreadable_heic(err) : rc);
     struct sl_view left = sl_buf_view(&info);
     if (sl_view_is(left, "missing\n"))
         return sl_fail(err, SL_E_USAGE,
@@ -54,24 +54,28 @@ sl_rc scrub_look_at_heic(const struct sl_os *os, const struct sl_reporter *voice
         primary = sl_view_is(line, " primary") ? images : primary;
     }
     if (primary == 0)
-        return unreadable(err);
+        return fail_unreadable_heic(err);
     ret->kind = SL_MEDIA_PHOTO;
     /* heif-convert numbers its files, in the order of heif-info, only if there are several. */
     if (images == 1) {
-        (void)snprintf(ret->decoded, sizeof ret->decoded, SL_CAGE_SCRATCH "/image.png");
+        (void)snprintf(ret->decoded_path, sizeof ret->decoded_path,
+                       SL_MEDIA_SANDBOX_SCRATCH "/image.png");
         return SL_OK;
     }
-    (void)snprintf(ret->decoded, sizeof ret->decoded, SL_CAGE_SCRATCH "/image-%u.png", primary);
-    scrub_note(ret, _("the file contains %u images, and only the primary one is copied"), images);
+    (void)snprintf(ret->decoded_path, sizeof ret->decoded_path,
+                   SL_MEDIA_SANDBOX_SCRATCH "/image-%u.png", primary);
+    scrub_add_note(ret, _("the file contains %u images, and only the primary one is copied"),
+                   images);
     return SL_OK;
 }
 
-sl_rc scrub_copy_heic(const struct sl_os *os, const struct sl_reporter *voice, int file,
+sl_rc scrub_copy_heic(const struct sl_os *os, const struct sl_reporter *reporter, int file,
                       const char *const *args, struct sl_buf *ret, struct sl_err *err)
 {
-    static const char script[] = "/usr/bin/heif-convert " SL_CAGE_CLIP " " SL_CAGE_SCRATCH
-                                 "/image.png >&2 && exec /usr/bin/ffmpeg \"$@\"";
-    sl_rc rc = run_script(os, voice, file, script, args, ret, err);
+    static const char script[] =
+        "/usr/bin/heif-convert " SL_MEDIA_SANDBOX_CLIP " " SL_MEDIA_SANDBOX_SCRATCH
+        "/image.png >&2 && exec /usr/bin/ffmpeg \"$@\"";
+    sl_rc rc = run_sandboxed_script(os, reporter, file, script, args, ret, err);
 
-    return rc == SL_E_BROKEN ? unreadable(err) : rc;
+    return rc == SL_E_BROKEN ? fail_unreadable_heic(err) : rc;
 }

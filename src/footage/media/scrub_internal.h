@@ -17,9 +17,10 @@
 struct scrub_stream {
     unsigned index; /* ffmpeg's stream index */
     uint32_t id;
-    bool picture, sound, cover, is_default;
+    bool is_video, is_audio, is_cover_art, is_default;
     bool cropped_by_ffmpeg; /* from version 7.1 it applies the container's crop itself */
-    char codec[SL_MEDIA_WORD], pixel_format[SL_MEDIA_WORD], language[SL_MEDIA_WORD];
+    char codec[SL_MEDIA_NAME_BYTES], pixel_format[SL_MEDIA_NAME_BYTES],
+        language[SL_MEDIA_NAME_BYTES];
     uint32_t width, height;
     unsigned channels;
     uint32_t seconds;
@@ -28,7 +29,7 @@ struct scrub_stream {
 };
 
 struct scrub_streams {
-    char format[SL_MEDIA_WORD]; /* ffprobe's name of the container */
+    char format[SL_MEDIA_NAME_BYTES]; /* ffprobe's name of the container */
     bool mp4, matroska, fragmented, ordered_chapters;
     size_t count;
     struct scrub_stream at[MEDIA_TRACKS_MAX];
@@ -36,22 +37,22 @@ struct scrub_streams {
 
 /* List the file's streams in *ret, which must start zeroed. SL_E_BROKEN: the file cannot be
  * read. */
-sl_rc scrub_list_streams(const struct sl_os *os, const struct sl_reporter *voice, int file,
+sl_rc scrub_list_streams(const struct sl_os *os, const struct sl_reporter *reporter, int file,
                          struct scrub_streams *ret, struct sl_err *err);
 
-/* The sound or picture track to copy, or NULL for none. `wanted` is as in sl_media_choice. Tracks
- * that are left out get a note in `plan`. SL_E_USAGE: the user has to choose. */
-sl_rc scrub_choose_track(const struct scrub_streams *all, bool sound, unsigned wanted,
-                         const struct scrub_stream **ret, struct sl_media_scrub *plan,
+/* The sound or picture track to copy, or NULL for none. `requested` is as in sl_media_track_choice.
+ * Tracks that are left out get a note in `plan`. SL_E_USAGE: the user has to choose. */
+sl_rc scrub_choose_track(const struct scrub_streams *streams, bool is_audio, unsigned requested,
+                         const struct scrub_stream **ret, struct sl_media_scrub_plan *plan,
                          struct sl_err *err);
 
-__attribute__((format(printf, 2, 3))) void scrub_note(struct sl_media_scrub *plan,
-                                                      const char *format, ...);
+__attribute__((format(printf, 2, 3))) void scrub_add_note(struct sl_media_scrub_plan *plan,
+                                                          const char *format, ...);
 
 /* Both HEIC functions return SL_E_USAGE if heif-convert is not installed or cannot read the
  * file. */
-sl_rc scrub_look_at_heic(const struct sl_os *os, const struct sl_reporter *voice, int file,
-                         struct sl_media_scrub *ret, struct sl_err *err);
+sl_rc scrub_plan_heic(const struct sl_os *os, const struct sl_reporter *reporter, int file,
+                      struct sl_media_scrub_plan *ret, struct sl_err *err);
 /* Decode the file, then run ffmpeg with `args`; its output goes to *ret. */
-sl_rc scrub_copy_heic(const struct sl_os *os, const struct sl_reporter *voice, int file,
+sl_rc scrub_copy_heic(const struct sl_os *os, const struct sl_reporter *reporter, int file,
                       const char *const *args, struct sl_buf *ret, struct sl_err *err);

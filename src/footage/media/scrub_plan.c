@@ -12,14 +12,14 @@
 #include "media/internal.h"
 #include "media/scrub_internal.h"
 
-#define HEAD_BYTES 1024u /* in which a PDF says what it is */
-#define DELAY_MS   500u  /* an edit list may skip this much only because a codec starts late */
+#define HEADER_BYTES   1024u /* in which a PDF says what it is */
+#define CODEC_DELAY_MS 500u  /* an edit list may skip this much only because a codec starts late */
 
-void scrub_note(struct sl_media_scrub *plan, const char *format, ...)
+void scrub_add_note(struct sl_media_scrub_plan *plan, const char *format, ...)
 {
     va_list args;
 
-    if (plan->note_count == SL_MEDIA_NOTES)
+    if (plan->note_count == SL_MEDIA_NOTES_MAX)
         return;
     va_start(args, format);
     (void)vsnprintf(plan->notes[plan->note_count++], sizeof plan->notes[0], format, args);
@@ -28,17 +28,17 @@ void scrub_note(struct sl_media_scrub *plan, const char *format, ...)
 
 /* ---- the type of file ---- */
 
-static bool begins(struct sl_view in, size_t at, const char *with)
+static bool has_text_at(struct sl_view in, size_t at, const char *text)
 {
-    size_t len = strlen(with);
+    size_t len = strlen(text);
 
-    return in.len >= at + len && memcmp(in.at + at, with, len) == 0;
+    return in.len >= at + len && memcmp(in.at + at, text, len) == 0;
 }
 
 /* `brands` has four letters for each. */
-static bool has_brand(struct sl_view in, const char *brands)
+static bool has_ftyp_brand(struct sl_view in, const char *brands)
 {
-    if (!begins(in, 4, "ftyp") || in.len < 12)
+    if (!has_text_at(in, 4, "ftyp") || in.len < 12)
         return false;
     for (; *brands != '\0'; brands += 4)
         if (memcmp(in.at + 8, brands, 4) == 0)
@@ -48,57 +48,58 @@ static bool has_brand(struct sl_view in, const char *brands)
 
 static bool is_heic(struct sl_view in)
 {
-    return has_brand(in, "heicheixhevchevxheimheishevmhevsmif1msf1");
+    return has_ftyp_brand(in, "heicheixhevchevxheimheishevmhevsmif1msf1");
 }
 
-static bool is_office(struct sl_view in)
+static bool is_office_file(struct sl_view in)
 {
-    return begins(in, 0, "PK\3\4") || begins(in, 0, "\xd0\xcf\x11\xe0") || begins(in, 0, "{\\rtf");
+    return has_text_at(in, 0, "PK\3\4") || has_text_at(in, 0, "\xd0\xcf\x11\xe0") ||
+           has_text_at(in, 0, "{\\rtf");
 }
 
 static bool has_picture_header(struct sl_view in)
 {
-    return begins(in, 0, "\x89PNG") || begins(in, 8, "WEBP") || begins(in, 0, "II*") ||
-           (begins(in, 0, "MM") && begins(in, 3, "*"));
+    return has_text_at(in, 0, "\x89PNG") || has_text_at(in, 8, "WEBP") ||
+           has_text_at(in, 0, "II*") || (has_text_at(in, 0, "MM") && has_text_at(in, 3, "*"));
 }
 
-static sl_rc refuse_raw(struct sl_err *err)
+static sl_rc refuse_raw_picture(struct sl_err *err)
 {
     return sl_fail(err, SL_E_USAGE,
                    _("Safelight cannot remove metadata from AVIF and raw pictures. Save the "
                      "picture as a JPEG, and use the JPEG instead"));
 }
 
-static sl_rc refuse_others(struct sl_view head, struct sl_err *err)
+static sl_rc refuse_unsupported_type(struct sl_view header, struct sl_err *err)
 {
-    if (head.len == 0)
+    if (header.len == 0)
         return sl_fail(err, SL_E_USAGE, _("the file is empty"));
-    if (memmem(head.at, head.len, "%PDF-", 5) != NULL)
+    if (memmem(header.at, header.len, "%PDF-", 5) != NULL)
         return sl_fail(
             err, SL_E_USAGE,
             _("a PDF can contain hidden data that Safelight cannot remove. Convert its pages to "
               "pictures, and use those instead: pdftoppm -r 150 -png FILE page"));
-    if (is_office(head))
+    if (is_office_file(header))
         return sl_fail(
             err, SL_E_USAGE,
             _("an office file or archive can contain hidden data. Extract the pictures, or save it "
               "as a PDF and convert its pages to pictures: pdftoppm -r 150 -png FILE page"));
     /* ffmpeg would decode one tile of these, or the preview. */
-    return has_brand(head, "avifaviscrx ") ? refuse_raw(err) : SL_OK;
+    return has_ftyp_brand(header, "avifaviscrx ") ? refuse_raw_picture(err) : SL_OK;
 }
 
 /* ---- a still picture ---- */
 
-static sl_rc read_picture_header(const struct sl_os *os, int file, struct sl_media_scrub *plan,
+static sl_rc read_picture_header(const struct sl_os *os, int file, struct sl_media_scrub_plan *plan,
                                  struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) all = sl_buf_upto(SCRUB_PICTURE_MAX);
+    SL_AUTO_CLEAR(buf) content = sl_buf_upto(SCRUB_PICTURE_MAX);
 
-    SL_TRY(media_read_range(os, file, 0, UINT64_MAX, &all, err));
-    const struct media_picture_header h = media_read_picture(sl_buf_view(&all));
+    SL_TRY(media_read_range(os, file, 0, UINT64_MAX, &content, err));
+    const struct media_picture_header h = media_headers_parse_picture(sl_buf_view(&content));
     if (h.raw)
-        return refuse_raw(err);
-    if (h.pages)
+        return refuse_raw_picture(err);
+    if (h.has_several_pages)
         return sl_fail(err, SL_E_USAGE,
                        _("the file has several pages. Split it (apt install libtiff-tools), and "
                          "remove the metadata from each page instead: tiffsplit FILE page"));
@@ -110,7 +111,7 @@ static sl_rc read_picture_header(const struct sl_os *os, int file, struct sl_med
     return SL_OK;
 }
 
-static bool is_still(const char *format, struct sl_media_scrub *plan)
+static bool detect_still_picture(const char *format, struct sl_media_scrub_plan *plan)
 {
     plan->jpeg = strcmp(format, "jpeg_pipe") == 0;
     plan->tiff = strcmp(format, "tiff_pipe") == 0;
@@ -125,7 +126,7 @@ static bool is_still(const char *format, struct sl_media_scrub *plan)
 
 /* ---- film and sound ---- */
 
-static sl_rc cannot_hide(struct sl_err *err)
+static sl_rc refuse_hidden_content(struct sl_err *err)
 {
     return sl_fail(err, SL_E_USAGE,
                    _("the file has hidden content (cut by an edit list, cropped, or under "
@@ -134,59 +135,60 @@ static sl_rc cannot_hide(struct sl_err *err)
 }
 
 /* FFmpeg applies the edit list of an ordinary MP4 only. */
-static bool has_ignored_edit(const struct scrub_streams *all, const struct scrub_stream *s)
+static bool has_ignored_edit_list(const struct scrub_streams *streams, const struct scrub_stream *s)
 {
-    if (s == NULL || !all->fragmented)
+    if (s == NULL || !streams->fragmented)
         return false;
     const struct media_track_header *h = &s->header;
-    return h->edits > 1 || h->edit_start_ms > DELAY_MS ||
-           (h->edit_ms > 0 && h->edit_ms + DELAY_MS < (uint64_t)s->seconds * 1000);
+    return h->edit_count > 1 || h->edit_start_ms > CODEC_DELAY_MS ||
+           (h->edit_ms > 0 && h->edit_ms + CODEC_DELAY_MS < (uint64_t)s->seconds * 1000);
 }
 
-static uint32_t whole_pixels(double margin)
+static uint32_t round_up_to_pixels(double margin)
 {
     return margin <= 0 ? 0 : margin >= UINT16_MAX ? UINT16_MAX : (uint32_t)(margin + 0.999);
 }
 
-static struct media_crop stored_crop(const struct scrub_stream *s)
+static struct media_crop get_stored_crop(const struct scrub_stream *s)
 {
     const struct media_track_header *h = &s->header;
     double x = (s->width - h->aperture.width) / 2, y = (s->height - h->aperture.height) / 2;
 
     if (h->aperture.width <= 0 || h->aperture.height <= 0)
         return h->crop;
-    return (struct media_crop){ whole_pixels(x + h->aperture.dx), whole_pixels(y + h->aperture.dy),
-                                whole_pixels(x - h->aperture.dx),
-                                whole_pixels(y - h->aperture.dy) };
+    return (struct media_crop){ round_up_to_pixels(x + h->aperture.dx),
+                                round_up_to_pixels(y + h->aperture.dy),
+                                round_up_to_pixels(x - h->aperture.dx),
+                                round_up_to_pixels(y - h->aperture.dy) };
 }
 
 /* FFmpeg turns the picture before any filter sees it, so the crop has to turn with it. */
 static sl_rc plan_crop(const struct scrub_stream *s, struct media_crop *ret, struct sl_err *err)
 {
-    const struct media_crop c = stored_crop(s);
+    const struct media_crop c = get_stored_crop(s);
     const int(*m)[2] = s->matrix;
 
     if (s->cropped_by_ffmpeg || (c.left | c.top | c.right | c.bottom) == 0)
         return SL_OK;
     bool upright = m[0][1] == 0 && m[1][0] == 0, sideways = m[0][0] == 0 && m[1][1] == 0;
     if (upright == sideways)
-        return cannot_hide(err);
-    struct media_crop turned =
+        return refuse_hidden_content(err);
+    struct media_crop rotated =
         upright ? c : (struct media_crop){ c.top, c.left, c.bottom, c.right };
     bool flip_x = m[upright ? 0 : 1][0] < 0, flip_y = m[upright ? 1 : 0][1] < 0;
-    *ret = (struct media_crop){ flip_x ? turned.right : turned.left,
-                                flip_y ? turned.bottom : turned.top,
-                                flip_x ? turned.left : turned.right,
-                                flip_y ? turned.top : turned.bottom };
+    *ret = (struct media_crop){ flip_x ? rotated.right : rotated.left,
+                                flip_y ? rotated.bottom : rotated.top,
+                                flip_x ? rotated.left : rotated.right,
+                                flip_y ? rotated.top : rotated.bottom };
     return SL_OK;
 }
 
-static sl_rc plan_transparency(const struct scrub_stream *s, struct sl_media_scrub *plan,
+static sl_rc plan_transparency(const struct scrub_stream *s, struct sl_media_scrub_plan *plan,
                                struct sl_err *err)
 {
     /* An unknown pixel format counts as one with alpha, which only costs time. */
-    plan->alpha = s->header.alpha_layer || strncmp(s->pixel_format, "yuv", 3) != 0 ||
-                  s->pixel_format[3] == 'a';
+    plan->has_alpha = s->header.alpha_layer || strncmp(s->pixel_format, "yuv", 3) != 0 ||
+                      s->pixel_format[3] == 'a';
     if (!s->header.alpha_layer)
         return SL_OK;
     /* FFmpeg's own decoders drop a separate alpha layer. */
@@ -195,77 +197,79 @@ static sl_rc plan_transparency(const struct scrub_stream *s, struct sl_media_scr
     else if (strcmp(s->codec, "vp9") == 0)
         plan->decoder = "libvpx-vp9";
     else if (strcmp(s->codec, "hevc") == 0 || strncmp(s->pixel_format, "yuv4", 4) == 0)
-        return cannot_hide(err);
+        return refuse_hidden_content(err);
     return SL_OK;
 }
 
-static sl_rc plan_film(const struct sl_os *os, const struct sl_reporter *voice, int file,
-                       const struct scrub_streams *all, const struct scrub_stream *s,
-                       struct sl_media_scrub *plan, struct sl_err *err)
+static sl_rc plan_video(const struct sl_os *os, const struct sl_reporter *reporter, int file,
+                        const struct scrub_streams *streams, const struct scrub_stream *s,
+                        struct sl_media_scrub_plan *plan, struct sl_err *err)
 {
     char stream[16];
 
     (void)snprintf(stream, sizeof stream, "%u", s->index);
-    SL_TRY(media_look_at(os, voice, file, stream, &plan->look, err));
-    if (!plan->look.film)
+    SL_TRY(sl_media_probe_stream(os, reporter, file, stream, &plan->info, err));
+    if (!plan->info.has_video)
         return sl_fail(err, SL_E_BROKEN,
                        _("ffmpeg finds no video in this file that it can decode"));
-    plan->kind = SL_MEDIA_FILM;
-    plan->picture_stream = s->index;
+    plan->kind = SL_MEDIA_VIDEO;
+    plan->video_stream = s->index;
     SL_TRY(plan_crop(s, &plan->crop, err));
     SL_TRY(plan_transparency(s, plan, err));
-    return all->mp4 ? media_count_shown_frames(os, voice, file, stream, &plan->look, err) : SL_OK;
+    return streams->mp4 ? sl_media_count_shown_frames(os, reporter, file, stream, &plan->info, err)
+                        : SL_OK;
 }
 
-static sl_rc plan_tracks(const struct sl_os *os, const struct sl_reporter *voice, int file,
-                         const struct scrub_streams *all, struct sl_media_choice choice,
-                         struct sl_media_scrub *plan, struct sl_err *err)
+static sl_rc plan_tracks(const struct sl_os *os, const struct sl_reporter *reporter, int file,
+                         const struct scrub_streams *streams, struct sl_media_track_choice choice,
+                         struct sl_media_scrub_plan *plan, struct sl_err *err)
 {
-    const struct scrub_stream *picture, *sound;
-    bool cover = false;
+    const struct scrub_stream *video, *audio;
+    bool has_cover_art = false;
 
-    SL_TRY(scrub_choose_track(all, false, choice.picture, &picture, plan, err));
-    SL_TRY(scrub_choose_track(all, true, choice.sound, &sound, plan, err));
-    if (picture == NULL && sound == NULL)
+    SL_TRY(scrub_choose_track(streams, false, choice.picture, &video, plan, err));
+    SL_TRY(scrub_choose_track(streams, true, choice.sound, &audio, plan, err));
+    if (video == NULL && audio == NULL)
         return sl_fail(err, SL_E_BROKEN, _("the file contains no picture or sound"));
-    if (all->ordered_chapters || has_ignored_edit(all, picture) || has_ignored_edit(all, sound))
-        return cannot_hide(err);
-    plan->kind = SL_MEDIA_SOUND;
-    if (picture != NULL)
-        SL_TRY(plan_film(os, voice, file, all, picture, plan, err));
-    if (sound != NULL) {
-        plan->sound = true;
-        plan->sound_stream = sound->index;
-        plan->channels = sound->channels;
+    if (streams->ordered_chapters || has_ignored_edit_list(streams, video) ||
+        has_ignored_edit_list(streams, audio))
+        return refuse_hidden_content(err);
+    plan->kind = SL_MEDIA_AUDIO;
+    if (video != NULL)
+        SL_TRY(plan_video(os, reporter, file, streams, video, plan, err));
+    if (audio != NULL) {
+        plan->has_audio = true;
+        plan->audio_stream = audio->index;
+        plan->channels = audio->channels;
     } else {
-        scrub_note(plan, "%s", _("the copy without metadata has no sound"));
+        scrub_add_note(plan, "%s", _("the copy without metadata has no sound"));
     }
-    for (size_t i = 0; i < all->count; i++)
-        cover |= all->at[i].cover;
-    if (cover)
-        scrub_note(plan, "%s", _("the file's cover picture is not copied"));
+    for (size_t i = 0; i < streams->count; i++)
+        has_cover_art |= streams->at[i].is_cover_art;
+    if (has_cover_art)
+        scrub_add_note(plan, "%s", _("the file's cover picture is not copied"));
     return SL_OK;
 }
 
-sl_rc sl_media_scrub_look(const struct sl_os *os, const struct sl_reporter *voice, int file,
-                          struct sl_media_choice choice, struct sl_media_scrub *ret,
-                          struct sl_err *err)
+sl_rc sl_media_scrub_make_plan(const struct sl_os *os, const struct sl_reporter *reporter, int file,
+                               struct sl_media_track_choice choice, struct sl_media_scrub_plan *ret,
+                               struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) first = sl_buf_upto(HEAD_BYTES);
-    struct sl_media_scrub plan = { 0 };
-    struct scrub_streams all = { 0 };
+    SL_AUTO_CLEAR(buf) header_buf = sl_buf_upto(HEADER_BYTES);
+    struct sl_media_scrub_plan plan = { 0 };
+    struct scrub_streams streams = { 0 };
 
-    SL_TRY(media_read_range(os, file, 0, HEAD_BYTES, &first, err));
-    const struct sl_view head = sl_buf_view(&first);
-    SL_TRY(refuse_others(head, err));
-    if (has_picture_header(head))
+    SL_TRY(media_read_range(os, file, 0, HEADER_BYTES, &header_buf, err));
+    const struct sl_view header = sl_buf_view(&header_buf);
+    SL_TRY(refuse_unsupported_type(header, err));
+    if (has_picture_header(header))
         SL_TRY(read_picture_header(os, file, &plan, err));
-    if (is_heic(head)) {
-        SL_TRY(scrub_look_at_heic(os, voice, file, &plan, err));
+    if (is_heic(header)) {
+        SL_TRY(scrub_plan_heic(os, reporter, file, &plan, err));
     } else {
-        SL_TRY(scrub_list_streams(os, voice, file, &all, err));
-        if (!is_still(all.format, &plan))
-            SL_TRY(plan_tracks(os, voice, file, &all, choice, &plan, err));
+        SL_TRY(scrub_list_streams(os, reporter, file, &streams, err));
+        if (!detect_still_picture(streams.format, &plan))
+            SL_TRY(plan_tracks(os, reporter, file, &streams, choice, &plan, err));
     }
     bool still = plan.kind == SL_MEDIA_PHOTO || plan.kind == SL_MEDIA_DRAWING;
     if (still && choice.picture > 1)

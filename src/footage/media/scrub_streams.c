@@ -12,15 +12,15 @@
 #include "media/scrub_internal.h"
 
 /* These values come from the file and are printed: anything but a plain name is dropped. */
-static void copy_name(struct sl_view from, char ret[SL_MEDIA_WORD])
+static void copy_if_plain_name(struct sl_view from, char ret[SL_MEDIA_NAME_BYTES])
 {
-    (void)snprintf(ret, SL_MEDIA_WORD, "%.*s", (int)from.len, (const char *)from.at);
+    (void)snprintf(ret, SL_MEDIA_NAME_BYTES, "%.*s", (int)from.len, (const char *)from.at);
     if (ret[strspn(ret, "abcdefghijklmnopqrstuvwxyz0123456789_")] != '\0')
         ret[0] = '\0';
 }
 
 /* The whole part of a decimal number; 0 for "N/A". */
-static uint32_t decimal(struct sl_view in)
+static uint32_t parse_decimal(struct sl_view in)
 {
     uint64_t number = sl_view_number(sl_view_until(&in, '.'));
 
@@ -28,7 +28,7 @@ static uint32_t decimal(struct sl_view in)
 }
 
 /* "0x1f"; 0 for "N/A". */
-static uint32_t hexadecimal(struct sl_view in)
+static uint32_t parse_hex(struct sl_view in)
 {
     uint32_t number = 0;
 
@@ -39,50 +39,50 @@ static uint32_t hexadecimal(struct sl_view in)
 }
 
 /* The sign of the next number in a row of the display matrix. */
-static int next_sign(struct sl_view *row)
+static int parse_next_sign(struct sl_view *row)
 {
     struct sl_view number = { row->at, 0 };
 
     while (number.len == 0 && row->len > 0)
         number = sl_view_until(row, ' ');
-    return number.len > 0 && number.at[0] == '-' ? -1 : decimal(number) > 0;
+    return number.len > 0 && number.at[0] == '-' ? -1 : parse_decimal(number) > 0;
 }
 
-static void read_field(struct sl_view name, struct sl_view value, struct scrub_stream *s)
+static void parse_stream_field(struct sl_view name, struct sl_view value, struct scrub_stream *s)
 {
     if (sl_view_is(name, "codec_type"))
-        s->picture = sl_view_is(value, "video"), s->sound = sl_view_is(value, "audio");
+        s->is_video = sl_view_is(value, "video"), s->is_audio = sl_view_is(value, "audio");
     else if (sl_view_is(name, "codec_name"))
-        copy_name(value, s->codec);
+        copy_if_plain_name(value, s->codec);
     else if (sl_view_is(name, "pix_fmt"))
-        copy_name(value, s->pixel_format);
+        copy_if_plain_name(value, s->pixel_format);
     else if (sl_view_is(name, "TAG:language") && !sl_view_is(value, "und"))
-        copy_name(value, s->language);
+        copy_if_plain_name(value, s->language);
     else if (sl_view_is(name, "id"))
-        s->id = hexadecimal(value);
+        s->id = parse_hex(value);
     else if (sl_view_is(name, "width"))
-        s->width = decimal(value);
+        s->width = parse_decimal(value);
     else if (sl_view_is(name, "height"))
-        s->height = decimal(value);
+        s->height = parse_decimal(value);
     else if (sl_view_is(name, "channels"))
-        s->channels = decimal(value);
+        s->channels = parse_decimal(value);
     else if (sl_view_is(name, "duration"))
-        s->seconds = decimal(value);
+        s->seconds = parse_decimal(value);
     else if (sl_view_is(name, "DISPOSITION:default"))
         s->is_default = sl_view_is(value, "1");
     else if (sl_view_is(name, "DISPOSITION:attached_pic"))
-        s->cover = sl_view_is(value, "1");
+        s->is_cover_art = sl_view_is(value, "1");
     else if (sl_view_is(name, "crop_top"))
         s->cropped_by_ffmpeg = true;
     else if (sl_view_is(name, "00000000") || sl_view_is(name, "00000001")) {
         int *row = s->matrix[name.at[7] - '0'];
-        row[0] = next_sign(&value);
-        row[1] = next_sign(&value);
+        row[0] = parse_next_sign(&value);
+        row[1] = parse_next_sign(&value);
     }
 }
 
 /* Streams come first, then the file's format. A transport stream lists each stream twice. */
-static bool read_streams(struct sl_view in, struct scrub_streams *ret)
+static bool parse_stream_list(struct sl_view in, struct scrub_streams *ret)
 {
     struct scrub_stream *s = NULL;
 
@@ -99,49 +99,50 @@ static bool read_streams(struct sl_view in, struct scrub_streams *ret)
                 (struct scrub_stream){ .index = (unsigned)index, .matrix = { { 1, 0 }, { 0, 1 } } };
             ret->count = index < ret->count ? ret->count : (size_t)index + 1;
         } else if (sl_view_is(name, "format_name")) {
-            copy_name(sl_view_until(&line, ','), ret->format);
+            copy_if_plain_name(sl_view_until(&line, ','), ret->format);
         } else if (s != NULL) {
-            read_field(name, line, s);
+            parse_stream_field(name, line, s);
         }
     }
     return true;
 }
 
 /* ffprobe gives the id of an MP4 track. Matroska tracks keep their order. */
-static bool join_headers(const struct media_headers *h, bool by_id, struct scrub_streams *all)
+static bool attach_track_headers(const struct media_headers *h, bool by_id,
+                                 struct scrub_streams *streams)
 {
     size_t next = 0;
 
-    for (size_t i = 0; i < all->count; i++) {
-        struct scrub_stream *s = &all->at[i];
-        if (s->cover || (!s->picture && !s->sound))
+    for (size_t i = 0; i < streams->count; i++) {
+        struct scrub_stream *s = &streams->at[i];
+        if (s->is_cover_art || (!s->is_video && !s->is_audio))
             continue;
         size_t k = by_id ? 0 : next;
-        while (k < h->count &&
-               (by_id ? h->tracks[k].id != s->id : !h->tracks[k].picture && !h->tracks[k].sound))
+        while (k < h->count && (by_id ? h->tracks[k].id != s->id
+                                      : !h->tracks[k].is_video && !h->tracks[k].is_audio))
             k++;
-        if (k == h->count || (!by_id && h->tracks[k].sound != s->sound))
+        if (k == h->count || (!by_id && h->tracks[k].is_audio != s->is_audio))
             return false;
         s->header = h->tracks[k];
         next = k + 1;
     }
     /* A sound track that FFmpeg skips would go missing without a message. */
     for (; !by_id && next < h->count; next++)
-        if (h->tracks[next].sound)
+        if (h->tracks[next].is_audio)
             return false;
-    all->fragmented = h->fragmented;
-    all->ordered_chapters = h->ordered_chapters;
+    streams->fragmented = h->fragmented;
+    streams->ordered_chapters = h->ordered_chapters;
     return true;
 }
 
-static sl_rc unreadable(struct sl_err *err)
+static sl_rc fail_unreadable_file(struct sl_err *err)
 {
     return sl_fail(err, SL_E_BROKEN,
                    _("this is not a picture, video or sound file that Safelight can read "
                      "completely; try saving it as JPEG, PNG, MP4 or WAV"));
 }
 
-sl_rc scrub_list_streams(const struct sl_os *os, const struct sl_reporter *voice, int file,
+sl_rc scrub_list_streams(const struct sl_os *os, const struct sl_reporter *reporter, int file,
                          struct scrub_streams *ret, struct sl_err *err)
 {
     static const char entries[] =
@@ -149,23 +150,30 @@ sl_rc scrub_list_streams(const struct sl_os *os, const struct sl_reporter *voice
         "stream_disposition=default,attached_pic:stream_tags=language:"
         "stream_side_data=displaymatrix,crop_top:format=format_name";
     /* NOLINTBEGIN(bugprone-suspicious-missing-comma): the list of formats is long */
-    static const char *const args[] = { "-v",         "quiet",       "-protocol_whitelist",
-                                        "file",       SCRUB_FORMATS, "-show_entries",
-                                        entries,      "-of",         "default=nw=1",
-                                        SL_CAGE_CLIP, NULL };
+    static const char *const args[] = { "-v",
+                                        "quiet",
+                                        "-protocol_whitelist",
+                                        "file",
+                                        SCRUB_FORMATS,
+                                        "-show_entries",
+                                        entries,
+                                        "-of",
+                                        "default=nw=1",
+                                        SL_MEDIA_SANDBOX_CLIP,
+                                        NULL };
     /* NOLINTEND(bugprone-suspicious-missing-comma) */
-    SL_AUTO_CLEAR(buf) output = sl_buf_upto(SL_MEDIA_TOLD_MAX);
+    SL_AUTO_CLEAR(buf) output = sl_buf_upto(SL_MEDIA_OUTPUT_MAX);
     struct media_headers headers = { 0 };
 
-    sl_rc rc = media_ask(os, voice, "ffprobe", file, args, &output, err);
-    SL_TRY(rc == SL_E_BROKEN ? unreadable(err) : rc);
-    if (!read_streams(sl_buf_view(&output), ret))
-        return unreadable(err);
+    sl_rc rc = sl_media_run_sandboxed(os, reporter, "ffprobe", file, args, &output, err);
+    SL_TRY(rc == SL_E_BROKEN ? fail_unreadable_file(err) : rc);
+    if (!parse_stream_list(sl_buf_view(&output), ret))
+        return fail_unreadable_file(err);
     ret->mp4 = strcmp(ret->format, "mov") == 0;
     ret->matroska = strcmp(ret->format, "matroska") == 0;
     if (!ret->mp4 && !ret->matroska)
         return SL_OK;
-    SL_TRY(ret->mp4 ? media_mp4_headers(os, file, &headers, err)
-                    : media_matroska_headers(os, file, &headers, err));
-    return join_headers(&headers, ret->mp4, ret) ? SL_OK : unreadable(err);
+    SL_TRY(ret->mp4 ? media_headers_read_mp4(os, file, &headers, err)
+                    : media_headers_read_matroska(os, file, &headers, err));
+    return attach_track_headers(&headers, ret->mp4, ret) ? SL_OK : fail_unreadable_file(err);
 }

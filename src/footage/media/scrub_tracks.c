@@ -19,37 +19,37 @@ struct tracks { /* of one kind, numbered from 1 in the order of the file */
 };
 
 /* "1 (aac, 2 ch, eng, switched off), 2 (aac, 2 ch)" */
-static void describe(const struct tracks *t, char ret[LIST_BYTES])
+static void describe_tracks(const struct tracks *t, char ret[LIST_BYTES])
 {
     size_t len = 0;
 
     ret[0] = '\0';
     for (unsigned i = 0; i < t->count; i++) {
         const struct scrub_stream *s = t->at[i];
-        char size[32], one[LIST_BYTES];
-        if (s->sound)
+        char size[32], item[LIST_BYTES];
+        if (s->is_audio)
             (void)snprintf(size, sizeof size, "%u ch", s->channels);
         else
             (void)snprintf(size, sizeof size, "%ux%u", s->width, s->height);
-        (void)snprintf(one, sizeof one, "%s%u (%s, %s%s%s%s%s)", i > 0 ? ", " : "", i + 1, s->codec,
-                       size, s->language[0] != '\0' ? ", " : "", s->language,
-                       s->header.off ? ", " : "", s->header.off ? _("switched off") : "");
-        if (len + strlen(one) + 32 > LIST_BYTES) {
+        (void)snprintf(item, sizeof item, "%s%u (%s, %s%s%s%s%s)", i > 0 ? ", " : "", i + 1,
+                       s->codec, size, s->language[0] != '\0' ? ", " : "", s->language,
+                       s->header.disabled ? ", " : "", s->header.disabled ? _("switched off") : "");
+        if (len + strlen(item) + 32 > LIST_BYTES) {
             (void)snprintf(ret + len, LIST_BYTES - len, ", ... %u", t->count);
             return;
         }
-        len += (size_t)snprintf(ret + len, LIST_BYTES - len, "%s", one);
+        len += (size_t)snprintf(ret + len, LIST_BYTES - len, "%s", item);
     }
 }
 
 /* The number of the track that every player takes; 0 if there is no such track. Only Matroska has a
  * default among enabled tracks: an MP4 player may play them all at once. */
-static unsigned played(const struct tracks *t, bool has_defaults)
+static unsigned find_default_track(const struct tracks *t, bool has_defaults)
 {
     unsigned enabled = 0, defaults = 0, last_enabled = 0, last_default = 0;
 
     for (unsigned i = 0; i < t->count; i++) {
-        if (t->at[i]->header.off)
+        if (t->at[i]->header.disabled)
             continue;
         enabled++, last_enabled = i + 1;
         if (has_defaults && t->at[i]->is_default)
@@ -58,38 +58,39 @@ static unsigned played(const struct tracks *t, bool has_defaults)
     return enabled == 1 ? last_enabled : defaults == 1 ? last_default : 0;
 }
 
-sl_rc scrub_choose_track(const struct scrub_streams *all, bool sound, unsigned wanted,
-                         const struct scrub_stream **ret, struct sl_media_scrub *plan,
+sl_rc scrub_choose_track(const struct scrub_streams *streams, bool is_audio, unsigned requested,
+                         const struct scrub_stream **ret, struct sl_media_scrub_plan *plan,
                          struct sl_err *err)
 {
-    struct tracks t = { .option = sound ? "--sound" : "--picture" };
+    struct tracks t = { .option = is_audio ? "--sound" : "--picture" };
     char list[LIST_BYTES];
 
-    for (size_t i = 0; i < all->count; i++)
-        if (sound ? all->at[i].sound : all->at[i].picture && !all->at[i].cover)
-            t.at[t.count++] = &all->at[i];
+    for (size_t i = 0; i < streams->count; i++)
+        if (is_audio ? streams->at[i].is_audio
+                     : streams->at[i].is_video && !streams->at[i].is_cover_art)
+            t.at[t.count++] = &streams->at[i];
     *ret = NULL;
-    if (wanted == SL_MEDIA_NO_TRACK || (wanted == 0 && t.count == 0))
+    if (requested == SL_MEDIA_NO_TRACK || (requested == 0 && t.count == 0))
         return SL_OK;
-    if (wanted > t.count)
+    if (requested > t.count)
         return sl_fail(err, SL_E_USAGE,
                        _("the file has no track for %s %u; the number of such tracks in it is %u"),
-                       t.option, wanted, t.count);
-    unsigned number = wanted > 0 ? wanted : played(&t, all->matroska);
-    describe(&t, list);
+                       t.option, requested, t.count);
+    unsigned number = requested > 0 ? requested : find_default_track(&t, streams->matroska);
+    describe_tracks(&t, list);
     if (number == 0)
         return sl_fail(err, SL_E_USAGE,
-                       sound
+                       is_audio
                            ? _("it is unclear which sound track to copy. Listen, then choose one: "
                                "safelight scrub --sound NUMBER (or none). The tracks are: %s")
                            : _("it is unclear which picture track to copy. Watch, then choose one: "
                                "safelight scrub --picture NUMBER (or none). The tracks are: %s"),
                        list);
     *ret = t.at[number - 1];
-    if (t.count > 1 || (*ret)->header.off)
-        scrub_note(plan,
-                   sound ? _("only sound track %u is copied; the tracks are: %s")
-                         : _("only picture track %u is copied; the tracks are: %s"),
-                   number, list);
+    if (t.count > 1 || (*ret)->header.disabled)
+        scrub_add_note(plan,
+                       is_audio ? _("only sound track %u is copied; the tracks are: %s")
+                                : _("only picture track %u is copied; the tracks are: %s"),
+                       number, list);
     return SL_OK;
 }

@@ -17,7 +17,7 @@
 
 #define INDEX_MAX ((size_t)1 << 30)
 
-static sl_rc too_much(struct sl_err *err)
+static sl_rc fail_unexpected_data(struct sl_err *err)
 {
     return sl_fail(err, SL_E_BROKEN,
                    _("the file's copy was deleted, because it still contained data other than "
@@ -26,8 +26,8 @@ static sl_rc too_much(struct sl_err *err)
 
 /* ---- its parts ---- */
 
-static sl_rc read_part(const struct sl_os *os, int copy, uint64_t at, uint64_t bytes,
-                       struct sl_buf *ret, struct sl_err *err)
+static sl_rc read_exact_range(const struct sl_os *os, int copy, uint64_t at, uint64_t bytes,
+                              struct sl_buf *ret, struct sl_err *err)
 {
     uint8_t piece[65536];
 
@@ -37,7 +37,7 @@ static sl_rc read_part(const struct sl_os *os, int copy, uint64_t at, uint64_t b
         if (got < 0)
             return sl_fail_errno(err, _("the file's copy cannot be read"));
         if ((size_t)got < want)
-            return too_much(err);
+            return fail_unexpected_data(err);
         SL_TRY(sl_buf_put(ret, (struct sl_view){ piece, want }, err));
         at += want;
         bytes -= want;
@@ -46,43 +46,48 @@ static sl_rc read_part(const struct sl_os *os, int copy, uint64_t at, uint64_t b
 }
 
 /* What it is, film and sound, index: nothing between them and nothing behind. */
-static sl_rc judge_mp4(const struct sl_os *os, int copy, uint64_t bytes, struct sl_err *err)
+static sl_rc verify_mp4_structure(const struct sl_os *os, int copy, uint64_t bytes,
+                                  struct sl_err *err)
 {
-    static const uint32_t order[] = { BOX('f', 't', 'y', 'p'), BOX('m', 'd', 'a', 't'),
-                                      BOX('m', 'o', 'o', 'v') };
+    static const uint32_t expected_boxes[] = { BOX('f', 't', 'y', 'p'), BOX('m', 'd', 'a', 't'),
+                                               BOX('m', 'o', 'o', 'v') };
     SL_AUTO_CLEAR(buf) index = sl_buf_upto(INDEX_MAX);
     uint64_t at = 0;
 
-    for (size_t i = 0; i < sizeof order / sizeof *order; i++) {
-        SL_AUTO_CLEAR(buf) head = sl_buf_upto(8);
+    for (size_t i = 0; i < sizeof expected_boxes / sizeof *expected_boxes; i++) {
+        SL_AUTO_CLEAR(buf) header = sl_buf_upto(8);
         if (bytes - at < 8)
-            return too_much(err);
-        SL_TRY(read_part(os, copy, at, 8, &head, err));
-        struct sl_cur c = sl_cur_over(sl_buf_view(&head));
-        uint32_t size = mp4_u32(&c), type = mp4_u32(&c);
-        if (type != order[i] || size < 8 || size > bytes - at)
-            return too_much(err);
+            return fail_unexpected_data(err);
+        SL_TRY(read_exact_range(os, copy, at, 8, &header, err));
+        struct sl_cur c = sl_cur_over(sl_buf_view(&header));
+        uint32_t size = mp4_read_u32(&c), type = mp4_read_u32(&c);
+        if (type != expected_boxes[i] || size < 8 || size > bytes - at)
+            return fail_unexpected_data(err);
         if (type == BOX('m', 'o', 'o', 'v'))
-            SL_TRY(read_part(os, copy, at, size, &index, err));
+            SL_TRY(read_exact_range(os, copy, at, size, &index, err));
         at += size;
     }
-    return at == bytes && media_bare_mp4(sl_buf_view(&index)) ? SL_OK : too_much(err);
+    return at == bytes && scrub_allowlist_accepts_mp4(sl_buf_view(&index))
+               ? SL_OK
+               : fail_unexpected_data(err);
 }
 
-static sl_rc judge_parts(const struct sl_os *os, int copy, enum sl_media_kind kind,
-                         struct sl_err *err)
+static sl_rc verify_structure(const struct sl_os *os, int copy, enum sl_media_kind kind,
+                              struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) picture = sl_buf_upto(SCRUB_PICTURE_MAX);
     struct stat st;
 
     if (os->fstat(os->self, copy, &st) != 0)
         return sl_fail_errno(err, _("the file's copy cannot be read"));
-    if (kind == SL_MEDIA_FILM || kind == SL_MEDIA_SOUND)
-        return judge_mp4(os, copy, (uint64_t)st.st_size, err);
-    SL_TRY(read_part(os, copy, 0, (uint64_t)st.st_size, &picture, err));
-    const struct sl_view all = sl_buf_view(&picture);
-    return (kind == SL_MEDIA_PHOTO ? media_bare_jpeg(all) : media_bare_png(all)) ? SL_OK
-                                                                                 : too_much(err);
+    if (kind == SL_MEDIA_VIDEO || kind == SL_MEDIA_AUDIO)
+        return verify_mp4_structure(os, copy, (uint64_t)st.st_size, err);
+    SL_TRY(read_exact_range(os, copy, 0, (uint64_t)st.st_size, &picture, err));
+    const struct sl_view content = sl_buf_view(&picture);
+    return (kind == SL_MEDIA_PHOTO ? scrub_allowlist_accepts_jpeg(content)
+                                   : scrub_allowlist_accepts_png(content))
+               ? SL_OK
+               : fail_unexpected_data(err);
 }
 
 /* ---- its tags ---- */
@@ -90,7 +95,7 @@ static sl_rc judge_parts(const struct sl_os *os, int copy, enum sl_media_kind ki
 /* What ffmpeg writes into every such file; NULL: any value of its own. */
 static const struct tag {
     const char *name, *value;
-} TAGS[] = {
+} ALLOWED_TAGS[] = {
     { "codec_type", "video" },
     { "codec_type", "audio" },
     { "TAG:language", "und" },
@@ -103,19 +108,19 @@ static const struct tag {
     { "TAG:compatible_brands", NULL },
 };
 
-static bool is_known(struct sl_view name, struct sl_view value)
+static bool is_allowed_tag(struct sl_view name, struct sl_view value)
 {
-    for (size_t i = 0; i < sizeof TAGS / sizeof *TAGS; i++)
-        if (sl_view_is(name, TAGS[i].name) &&
-            (TAGS[i].value == NULL || sl_view_is(value, TAGS[i].value)))
+    for (size_t i = 0; i < sizeof ALLOWED_TAGS / sizeof *ALLOWED_TAGS; i++)
+        if (sl_view_is(name, ALLOWED_TAGS[i].name) &&
+            (ALLOWED_TAGS[i].value == NULL || sl_view_is(value, ALLOWED_TAGS[i].value)))
             return true;
     return false;
 }
 
-static sl_rc judge_tags(const struct sl_os *os, const struct sl_reporter *voice, int copy,
-                        struct sl_err *err)
+static sl_rc verify_tags(const struct sl_os *os, const struct sl_reporter *reporter, int copy,
+                         struct sl_err *err)
 {
-    static const char *const what[] = {
+    static const char *const args[] = {
         "-v",
         "quiet",
         "-protocol_whitelist",
@@ -125,46 +130,46 @@ static sl_rc judge_tags(const struct sl_os *os, const struct sl_reporter *voice,
         "stream=codec_type:stream_tags:stream_side_data:format_tags:chapter:chapter_tags:program",
         "-of",
         "default=nw=1",
-        SL_CAGE_CLIP,
+        SL_MEDIA_SANDBOX_CLIP,
         NULL
     };
-    SL_AUTO_CLEAR(buf) told = sl_buf_upto(SL_MEDIA_TOLD_MAX);
+    SL_AUTO_CLEAR(buf) output = sl_buf_upto(SL_MEDIA_OUTPUT_MAX);
 
-    SL_TRY(media_ask(os, voice, "ffprobe", copy, what, &told, err));
-    struct sl_view left = sl_buf_view(&told);
+    SL_TRY(sl_media_run_sandboxed(os, reporter, "ffprobe", copy, args, &output, err));
+    struct sl_view left = sl_buf_view(&output);
     while (left.len > 0) {
         struct sl_view line = sl_view_until(&left, '\n'), name = sl_view_until(&line, '=');
-        if (!is_known(name, line))
-            return too_much(err);
+        if (!is_allowed_tag(name, line))
+            return fail_unexpected_data(err);
     }
-    return told.len > 0 ? SL_OK : too_much(err);
+    return output.len > 0 ? SL_OK : fail_unexpected_data(err);
 }
 
 /* Its messages alone, as a film of their own: there are none. */
-static sl_rc judge_messages(const struct sl_os *os, const struct sl_reporter *voice, int copy,
-                            struct sl_err *err)
+static sl_rc verify_no_sei_messages(const struct sl_os *os, const struct sl_reporter *reporter,
+                                    int copy, struct sl_err *err)
 {
-    static const char *const what[] = { "-nostdin",  "-v",
+    static const char *const args[] = { "-nostdin",  "-v",
                                         "quiet",     "-protocol_whitelist",
                                         "file,pipe", SCRUB_FORMATS,
-                                        "-i",        SL_CAGE_CLIP,
+                                        "-i",        SL_MEDIA_SANDBOX_CLIP,
                                         "-map",      "0:v:0",
                                         "-c",        "copy",
                                         "-bsf:v",    "filter_units=pass_types=6",
                                         "-f",        "h264",
                                         "pipe:1",    NULL };
-    SL_AUTO_CLEAR(buf) messages = sl_buf_upto(SL_MEDIA_TOLD_MAX);
+    SL_AUTO_CLEAR(buf) messages = sl_buf_upto(SL_MEDIA_OUTPUT_MAX);
 
-    SL_TRY(media_ask(os, voice, "ffmpeg", copy, what, &messages, err));
-    return messages.len == 0 ? SL_OK : too_much(err);
+    SL_TRY(sl_media_run_sandboxed(os, reporter, "ffmpeg", copy, args, &messages, err));
+    return messages.len == 0 ? SL_OK : fail_unexpected_data(err);
 }
 
-sl_rc sl_media_scrub_judge(const struct sl_os *os, const struct sl_reporter *voice, int copy,
-                           enum sl_media_kind kind, struct sl_err *err)
+sl_rc sl_media_scrub_verify(const struct sl_os *os, const struct sl_reporter *reporter, int copy,
+                            enum sl_media_kind kind, struct sl_err *err)
 {
-    SL_TRY(judge_parts(os, copy, kind, err));
-    SL_TRY(judge_tags(os, voice, copy, err));
-    return kind == SL_MEDIA_FILM ? judge_messages(os, voice, copy, err) : SL_OK;
+    SL_TRY(verify_structure(os, copy, kind, err));
+    SL_TRY(verify_tags(os, reporter, copy, err));
+    return kind == SL_MEDIA_VIDEO ? verify_no_sei_messages(os, reporter, copy, err) : SL_OK;
 }
 
 /* NOLINTEND(bugprone-suspicious-missing-comma) */

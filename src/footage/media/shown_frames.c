@@ -7,19 +7,19 @@
 
 #define FLAGS_MAX (256u << 20) /* a few bytes for each picture */
 
-struct packets {
-    uint64_t all, hidden;
+struct packet_counts {
+    uint64_t total, hidden;
 };
 
-static sl_rc count_packets(const struct sl_os *os, const struct sl_reporter *voice, int file,
-                           const char *stream, bool ignore_edits, struct packets *ret,
+static sl_rc count_packets(const struct sl_os *os, const struct sl_reporter *reporter, int file,
+                           const char *stream, bool ignore_edits, struct packet_counts *ret,
                            struct sl_err *err)
 {
     const char *const args[] = { "-v",
                                  "quiet",
                                  "-protocol_whitelist",
                                  "file",
-                                 SL_MEDIA_FORMATS,
+                                 SL_MEDIA_FORMAT_ARGS,
                                  "-ignore_editlist",
                                  ignore_edits ? "1" : "0",
                                  "-select_streams",
@@ -28,14 +28,14 @@ static sl_rc count_packets(const struct sl_os *os, const struct sl_reporter *voi
                                  "packet=flags",
                                  "-of",
                                  "default=nw=1:nk=1",
-                                 SL_CAGE_CLIP,
+                                 SL_MEDIA_SANDBOX_CLIP,
                                  NULL };
     SL_AUTO_CLEAR(buf) flags = sl_buf_upto(FLAGS_MAX);
 
-    SL_TRY(media_ask(os, voice, "ffprobe", file, args, &flags, err));
-    *ret = (struct packets){ 0 };
+    SL_TRY(sl_media_run_sandboxed(os, reporter, "ffprobe", file, args, &flags, err));
+    *ret = (struct packet_counts){ 0 };
     for (size_t i = 0; i < flags.len; i++) {
-        ret->all += flags.at[i] == '\n';
+        ret->total += flags.at[i] == '\n';
         ret->hidden += flags.at[i] == 'D';
     }
     return SL_OK;
@@ -43,16 +43,17 @@ static sl_rc count_packets(const struct sl_os *os, const struct sl_reporter *voi
 
 /* A phone shortens a film by an edit list, and the frames that it cuts stay in the file. They are
  * not in the copy, and do not count as missing. Frames that a truncated file lacks do. */
-sl_rc media_count_shown_frames(const struct sl_os *os, const struct sl_reporter *voice, int file,
-                               const char *stream, struct sl_media_look *look, struct sl_err *err)
+sl_rc sl_media_count_shown_frames(const struct sl_os *os, const struct sl_reporter *reporter,
+                                  int file, const char *stream, struct sl_media_info *info,
+                                  struct sl_err *err)
 {
-    struct packets edited, stored;
+    struct packet_counts edited, stored;
 
-    SL_TRY(count_packets(os, voice, file, stream, false, &edited, err));
+    SL_TRY(count_packets(os, reporter, file, stream, false, &edited, err));
     stored = edited;
-    if (edited.all != look->frames)
-        SL_TRY(count_packets(os, voice, file, stream, true, &stored, err));
-    if (stored.all >= look->frames)
-        look->frames = edited.all - edited.hidden;
+    if (edited.total != info->frames)
+        SL_TRY(count_packets(os, reporter, file, stream, true, &stored, err));
+    if (stored.total >= info->frames)
+        info->frames = edited.total - edited.hidden;
     return SL_OK;
 }

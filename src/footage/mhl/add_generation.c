@@ -15,67 +15,68 @@
 #include "mhl/save_generation.h"
 #include "mhl/text.h"
 
-struct one {                      /* what is written for one history */
-    struct sl_mhl_history *of;    /* the check's, open as long as the walk is in it */
-    struct sl_mhl_writer *writer; /* NULL: this one is not written */
-    struct sl_mhl_store *store;
+struct generation {                 /* what is written for one history */
+    struct sl_mhl_history *history; /* the check's, open as long as the walk is in it */
+    struct sl_mhl_writer *writer;   /* NULL: this one is not written */
+    struct sl_mhl_saver *saver;
     struct sl_mhl_chain chain;
     int64_t mtime_s; /* of its folder */
 };
 
-struct sl_mhl_extend {
-    struct sl_mhl_extend_how how;
-    struct one *open;
-    size_t count, room;
+struct sl_mhl_generation_adder {
+    struct sl_mhl_generation_adder_args args;
+    struct generation *open;
+    size_t count, capacity;
     uint64_t written;
 };
 
-sl_rc sl_mhl_extend_new(const struct sl_mhl_extend_how *how, struct sl_mhl_extend **ret,
-                        struct sl_err *err)
+sl_rc sl_mhl_generation_adder_new(const struct sl_mhl_generation_adder_args *args,
+                                  struct sl_mhl_generation_adder **ret, struct sl_err *err)
 {
-    struct sl_mhl_extend *e = calloc(1, sizeof *e);
+    struct sl_mhl_generation_adder *adder = calloc(1, sizeof *adder);
 
-    SL_TRY(sl_have(e, err));
-    e->how = *how;
-    *ret = e;
+    SL_TRY(sl_check_alloc(adder, err));
+    adder->args = *args;
+    *ret = adder;
     return SL_OK;
 }
 
-static void clear(struct one *o)
+static void generation_clear(struct generation *gen)
 {
-    sl_mhl_writer_free(o->writer);
-    sl_mhl_store_free(o->store);
-    sl_mhl_chain_clear(&o->chain);
-    o->writer = NULL;
-    o->store = NULL;
+    sl_mhl_writer_free(gen->writer);
+    sl_mhl_saver_free(gen->saver);
+    sl_mhl_chain_clear(&gen->chain);
+    gen->writer = NULL;
+    gen->saver = NULL;
 }
 
-void sl_mhl_extend_free(struct sl_mhl_extend *e)
+void sl_mhl_generation_adder_free(struct sl_mhl_generation_adder *adder)
 {
-    if (e == NULL)
+    if (adder == NULL)
         return;
-    while (e->count > 0)
-        clear(&e->open[--e->count]);
-    free(e->open);
-    free(e);
+    while (adder->count > 0)
+        generation_clear(&adder->open[--adder->count]);
+    free(adder->open);
+    free(adder);
 }
 
-static struct sl_view root_of(const struct one *o)
+static struct sl_view history_root_path(const struct generation *gen)
 {
-    return o->of->root.len > 0 ? sl_buf_view(&o->of->root) : SL_MHL_HERE;
+    return gen->history->root.len > 0 ? sl_buf_view(&gen->history->root) : SL_MHL_PATH_DOT;
 }
 
 /* The history number `index`, and all above it, which could not refer to it, stay as they were. */
-static void drop(struct sl_mhl_extend *e, size_t index, const char *why)
+static void cancel_generation(struct sl_mhl_generation_adder *adder, size_t index,
+                              const char *reason)
 {
     for (size_t i = index + 1; i-- > 0;) {
-        struct one *o = &e->open[i];
-        if (o->writer == NULL && i != index)
+        struct generation *gen = &adder->open[i];
+        if (gen->writer == NULL && i != index)
             continue;
-        clear(o);
-        e->how.not_written(
-            e->how.who, root_of(o),
-            i == index ? why
+        generation_clear(gen);
+        adder->args.on_not_written(
+            adder->args.ctx, history_root_path(gen),
+            i == index ? reason
                        : _("the checksum manifests (MHL) of a subfolder could not be updated"));
     }
 }
@@ -84,170 +85,181 @@ static void drop(struct sl_mhl_extend *e, size_t index, const char *why)
 
 /* The folder's name as the newest manifest has it between number and date: a disk may be mounted
  * under any name. */
-static struct sl_view folder_name(const struct sl_mhl_chain *c)
+static struct sl_view folder_name_from_chain(const struct sl_mhl_chain *c)
 {
-    static const struct sl_view none = { (const uint8_t *)"footage", 7 };
-    const size_t date = sizeof "_2026-11-28_080901Z.mhl" - 1;
+    static const struct sl_view fallback = { (const uint8_t *)"footage", 7 };
+    const size_t suffix_len = sizeof "_2026-11-28_080901Z.mhl" - 1;
 
     if (c->count == 0)
-        return none;
+        return fallback;
     const char *name = c->links[c->count - 1].path;
     const char *from = strchr(name, '_');
-    size_t len = strlen(name), before = from != NULL ? (size_t)(from + 1 - name) : len;
-    if (before + date >= len || name[len - date] != '_' || name[len - 5] != 'Z')
-        return none;
-    return (struct sl_view){ (const uint8_t *)name + before, len - date - before };
+    size_t len = strlen(name), prefix_len = from != NULL ? (size_t)(from + 1 - name) : len;
+    if (prefix_len + suffix_len >= len || name[len - suffix_len] != '_' || name[len - 5] != 'Z')
+        return fallback;
+    return (struct sl_view){ (const uint8_t *)name + prefix_len, len - suffix_len - prefix_len };
 }
 
-static sl_rc begin(struct sl_mhl_extend *e, struct one *o, struct sl_err *err)
+static sl_rc begin_generation(struct sl_mhl_generation_adder *adder, struct generation *gen,
+                              struct sl_err *err)
 {
-    const struct sl_mhl_chain *was = &o->of->chain;
-    SL_AUTO_FD folder = { .os = e->how.os, .fd = -1 };
-    struct sl_mhl_write how = e->how.write;
+    const struct sl_mhl_chain *old_chain = &gen->history->chain;
+    SL_AUTO_FD folder = { .os = adder->args.os, .fd = -1 };
+    struct sl_mhl_writer_args args = adder->args.write;
     char name[SL_NAME_MAX + 1];
 
-    if (!o->of->whole || !o->of->chained)
+    if (!gen->history->intact || !gen->history->has_chain)
         return sl_fail(err, SL_E_BROKEN,
                        _("the folder's earlier checksum manifests (MHL) are damaged"));
-    for (size_t i = 0; i < was->count; i++)
-        SL_TRY(sl_mhl_chain_add(&o->chain, &was->links[i], err));
-    uint32_t number = was->count > 0 ? was->links[was->count - 1].number + 1 : 1;
-    SL_TRY(sl_mhl_manifest_name(number, folder_name(was), how.now_s, name, err));
-    folder.fd = sl_card_reach(e->how.card, root_of(o), O_DIRECTORY);
+    for (size_t i = 0; i < old_chain->count; i++)
+        SL_TRY(sl_mhl_chain_add(&gen->chain, &old_chain->links[i], err));
+    uint32_t number = old_chain->count > 0 ? old_chain->links[old_chain->count - 1].number + 1 : 1;
+    SL_TRY(sl_mhl_make_manifest_name(number, folder_name_from_chain(old_chain), args.now_s, name,
+                                     err));
+    folder.fd = sl_card_open_path(adder->args.card, history_root_path(gen), O_DIRECTORY);
     if (folder.fd < 0)
         return sl_fail_errno(err,
                              _("the folder with the checksum manifests (MHL) cannot be opened"));
-    SL_TRY(sl_mhl_store_new(e->how.os, folder.fd, name, &o->store, err));
-    struct sl_mhl_sink sink = sl_mhl_store_sink(o->store);
-    how.transfer = false;
-    how.ignore = &o->of->ignore;
-    SL_TRY(sl_mhl_writer_new(&how, &sink, &o->writer, err));
-    return sl_mhl_writer_folder(o->writer, SL_MHL_HERE, o->mtime_s, err);
+    SL_TRY(sl_mhl_saver_new(adder->args.os, folder.fd, name, &gen->saver, err));
+    struct sl_mhl_sink sink = sl_mhl_saver_get_sink(gen->saver);
+    args.transfer = false;
+    args.ignore = &gen->history->ignore;
+    SL_TRY(sl_mhl_writer_new(&args, &sink, &gen->writer, err));
+    return sl_mhl_writer_add_folder(gen->writer, SL_MHL_PATH_DOT, gen->mtime_s, err);
 }
 
 /* ---- a history ends ---- */
 
-static sl_rc refer(struct sl_mhl_extend *e, const struct one *o, const struct sl_mhl_roots *roots,
-                   struct sl_err *err)
+static sl_rc add_reference_to_parent(struct sl_mhl_generation_adder *adder,
+                                     const struct generation *gen,
+                                     const struct sl_mhl_folder_hashes *hashes, struct sl_err *err)
 {
-    const struct one *above = e->count > 0 ? &e->open[e->count - 1] : NULL;
-    const struct sl_mhl_link *link = &o->chain.links[o->chain.count - 1];
+    const struct generation *parent = adder->count > 0 ? &adder->open[adder->count - 1] : NULL;
+    const struct sl_mhl_chain_link *link = &gen->chain.links[gen->chain.count - 1];
     SL_AUTO_CLEAR(buf) manifest = sl_buf_upto((size_t)2 * SL_PATH_MAX);
-    struct sl_view rest;
+    struct sl_view relative;
 
-    if (above == NULL || above->writer == NULL ||
-        !sl_mhl_history_has(above->of, sl_buf_view(&o->of->root), &rest))
+    if (parent == NULL || parent->writer == NULL ||
+        !sl_mhl_history_contains(parent->history, sl_buf_view(&gen->history->root), &relative))
         return SL_OK;
-    SL_TRY(sl_buf_put(&manifest, rest, err));
+    SL_TRY(sl_buf_put(&manifest, relative, err));
     SL_TRY(sl_mhl_put_text(&manifest, "/ascmhl/", err));
     SL_TRY(sl_mhl_put_text(&manifest, link->path, err));
-    return sl_mhl_writer_nested(above->writer, rest, o->mtime_s, roots, sl_buf_view(&manifest),
-                                link->c4, err);
+    return sl_mhl_writer_add_nested_history(parent->writer, relative, gen->mtime_s, hashes,
+                                            sl_buf_view(&manifest), link->c4, err);
 }
 
-static void end_deepest(struct sl_mhl_extend *e)
+static void commit_deepest_generation(struct sl_mhl_generation_adder *adder)
 {
-    struct one *o = &e->open[e->count - 1];
-    struct sl_mhl_roots roots;
+    struct generation *gen = &adder->open[adder->count - 1];
+    struct sl_mhl_folder_hashes hashes;
     struct sl_err err = { 0 };
 
-    if (o->writer != NULL && o->of->folders_differ && !e->how.accept_folders)
-        drop(e, e->count - 1,
-             _("the folders differ from their checksum manifest, and writing a new manifest would "
-               "hide the difference\n"
-               "  to write it anyway, use --accept-folders"));
-    if (o->writer != NULL) {
-        sl_rc rc = sl_mhl_writer_end(o->writer, &roots, &err);
+    if (gen->writer != NULL && gen->history->folders_differ && !adder->args.accept_folders)
+        cancel_generation(
+            adder, adder->count - 1,
+            _("the folders differ from their checksum manifest, and writing a new manifest would "
+              "hide the difference\n"
+              "  to write it anyway, use --accept-folders"));
+    if (gen->writer != NULL) {
+        sl_rc rc = sl_mhl_writer_end(gen->writer, &hashes, &err);
         if (rc == SL_OK)
-            rc = sl_mhl_store_commit(o->store, &o->chain, &err);
+            rc = sl_mhl_saver_commit(gen->saver, &gen->chain, &err);
         if (rc != SL_OK)
-            drop(e, e->count - 1, err.text);
+            cancel_generation(adder, adder->count - 1, err.text);
     }
-    e->count--;
-    if (o->writer != NULL) {
-        e->written++;
-        if (refer(e, o, &roots, &err) != SL_OK)
-            drop(e, e->count - 1, err.text);
+    adder->count--;
+    if (gen->writer != NULL) {
+        adder->written++;
+        if (add_reference_to_parent(adder, gen, &hashes, &err) != SL_OK)
+            cancel_generation(adder, adder->count - 1, err.text);
     }
-    clear(o);
+    generation_clear(gen);
 }
 
-sl_rc sl_mhl_extend_come_to(struct sl_mhl_extend *e, struct sl_view path, struct sl_err *err)
+sl_rc sl_mhl_generation_advance_to(struct sl_mhl_generation_adder *adder, struct sl_view path,
+                                   struct sl_err *err)
 {
-    struct sl_view rest;
+    struct sl_view relative;
 
-    if (e->count == 0 || sl_mhl_history_has(e->open[e->count - 1].of, path, &rest))
+    if (adder->count == 0 ||
+        sl_mhl_history_contains(adder->open[adder->count - 1].history, path, &relative))
         return SL_OK;
-    SL_TRY(sl_mhl_check_settle(e->how.check, path, err));
-    while (e->count > 0 && !sl_mhl_history_has(e->open[e->count - 1].of, path, &rest))
-        end_deepest(e);
+    SL_TRY(sl_mhl_check_finish_histories(adder->args.check, path, err));
+    while (adder->count > 0 &&
+           !sl_mhl_history_contains(adder->open[adder->count - 1].history, path, &relative))
+        commit_deepest_generation(adder);
     return SL_OK;
 }
 
-sl_rc sl_mhl_extend_end(struct sl_mhl_extend *e, struct sl_err *err)
+sl_rc sl_mhl_generation_finish_all(struct sl_mhl_generation_adder *adder, struct sl_err *err)
 {
-    SL_TRY(sl_mhl_check_settle(e->how.check, (struct sl_view){ NULL, 0 }, err));
-    while (e->count > 0)
-        end_deepest(e);
+    SL_TRY(sl_mhl_check_finish_histories(adder->args.check, (struct sl_view){ NULL, 0 }, err));
+    while (adder->count > 0)
+        commit_deepest_generation(adder);
     return SL_OK;
 }
 
 /* ---- the walk ---- */
 
-sl_rc sl_mhl_extend_folder(struct sl_mhl_extend *e, const struct sl_card_item *item,
-                           struct sl_err *err)
+sl_rc sl_mhl_generation_add_folder(struct sl_mhl_generation_adder *adder,
+                                   const struct sl_card_item *item, struct sl_err *err)
 {
-    struct sl_view path = sl_card_path(item), rest;
-    struct one fresh = { .of = sl_mhl_history_at(e->how.check, path),
-                         .mtime_s = item->stamp.mtime_s };
-    struct sl_err why = { 0 };
-    void *at = e->open;
+    struct sl_view path = sl_card_item_path(item), relative;
+    struct generation fresh = { .history = sl_mhl_find_open_history(adder->args.check, path),
+                                .mtime_s = item->stamp.mtime_s };
+    struct sl_err cause = { 0 };
+    void *at = adder->open;
 
-    if (fresh.of != NULL && (fresh.of->chained || fresh.of->newest > 0)) {
-        SL_TRY(sl_grow(&at, e->count, &e->room, sizeof *e->open, err));
-        e->open = at;
-        e->open[e->count++] = fresh;
-        if (begin(e, &e->open[e->count - 1], &why) != SL_OK)
-            drop(e, e->count - 1, why.text);
+    if (fresh.history != NULL && (fresh.history->has_chain || fresh.history->generations > 0)) {
+        SL_TRY(sl_array_grow(&at, adder->count, &adder->capacity, sizeof *adder->open, err));
+        adder->open = at;
+        adder->open[adder->count++] = fresh;
+        if (begin_generation(adder, &adder->open[adder->count - 1], &cause) != SL_OK)
+            cancel_generation(adder, adder->count - 1, cause.text);
         return SL_OK;
     }
-    struct one *o = e->count > 0 ? &e->open[e->count - 1] : NULL;
-    if (o == NULL || o->writer == NULL || !sl_mhl_history_has(o->of, path, &rest))
+    struct generation *gen = adder->count > 0 ? &adder->open[adder->count - 1] : NULL;
+    if (gen == NULL || gen->writer == NULL ||
+        !sl_mhl_history_contains(gen->history, path, &relative))
         return SL_OK;
-    if (sl_mhl_writer_folder(o->writer, rest, item->stamp.mtime_s, &why) != SL_OK)
-        drop(e, e->count - 1, why.text);
+    if (sl_mhl_writer_add_folder(gen->writer, relative, item->stamp.mtime_s, &cause) != SL_OK)
+        cancel_generation(adder, adder->count - 1, cause.text);
     return SL_OK;
 }
 
-unsigned sl_mhl_extend_wants(const struct sl_mhl_extend *e, struct sl_view path)
+unsigned sl_mhl_generation_needed_hashes(const struct sl_mhl_generation_adder *adder,
+                                         struct sl_view path)
 {
-    const struct one *o = e->count > 0 ? &e->open[e->count - 1] : NULL;
-    struct sl_view rest;
+    const struct generation *gen = adder->count > 0 ? &adder->open[adder->count - 1] : NULL;
+    struct sl_view relative;
 
-    if (o == NULL || o->writer == NULL || !sl_mhl_history_has(o->of, path, &rest) ||
-        sl_mhl_ignores(&o->of->ignore, rest, false))
+    if (gen == NULL || gen->writer == NULL ||
+        !sl_mhl_history_contains(gen->history, path, &relative) ||
+        sl_mhl_ignore_matches(&gen->history->ignore, relative, false))
         return 0;
-    return e->how.write.hashes;
+    return adder->args.write.hashes;
 }
 
-void sl_mhl_extend_file(struct sl_mhl_extend *e, const struct sl_card_item *item,
-                        const struct sl_digests *d, enum sl_mhl_said said)
+void sl_mhl_generation_add_file(struct sl_mhl_generation_adder *adder,
+                                const struct sl_card_item *item, const struct sl_digests *d,
+                                enum sl_mhl_file_result result)
 {
-    struct sl_mhl_written file = { .size = item->stamp.size,
-                                   .mtime_s = item->stamp.mtime_s,
-                                   .digests = d,
-                                   .action = sl_mhl_action_for(said) };
-    struct sl_err why = { 0 };
+    struct sl_mhl_file_info file = { .size = item->stamp.size,
+                                     .mtime_s = item->stamp.mtime_s,
+                                     .digests = d,
+                                     .action = sl_mhl_action_for_result(result) };
+    struct sl_err cause = { 0 };
 
-    if (sl_mhl_extend_wants(e, sl_card_path(item)) == 0)
+    if (sl_mhl_generation_needed_hashes(adder, sl_card_item_path(item)) == 0)
         return;
-    struct one *o = &e->open[e->count - 1];
-    (void)sl_mhl_history_has(o->of, sl_card_path(item), &file.path);
-    if (sl_mhl_writer_file(o->writer, &file, &why) != SL_OK)
-        drop(e, e->count - 1, why.text);
+    struct generation *gen = &adder->open[adder->count - 1];
+    (void)sl_mhl_history_contains(gen->history, sl_card_item_path(item), &file.path);
+    if (sl_mhl_writer_add_file(gen->writer, &file, &cause) != SL_OK)
+        cancel_generation(adder, adder->count - 1, cause.text);
 }
 
-uint64_t sl_mhl_extend_written(const struct sl_mhl_extend *e)
+uint64_t sl_mhl_generation_written_count(const struct sl_mhl_generation_adder *adder)
 {
-    return e->written;
+    return adder->written;
 }

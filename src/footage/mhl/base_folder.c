@@ -14,188 +14,192 @@
 #include "mhl/paths.h"
 #include "mhl/text.h"
 
-#define PIECE_BYTES  (16u << 10)
-#define SAMPLES_MOST 8u  /* paths that a folder is tried with */
-#define FOLDERS_MOST 64u /* with more beside the list only one that is called like it is tried */
-#define NAMES_ONCE   16u
+#define PIECE_BYTES    (16u << 10)
+#define SAMPLES_MAX    8u  /* paths that a folder is tried with */
+#define FOLDERS_MAX    64u /* with more beside the list only one that is called like it is tried */
+#define NAMES_PER_READ 16u
 
-struct seeking {
-    const struct sl_mhl_reading_of *of;
+struct folder_search {
+    const struct sl_mhl_check_env *env;
     struct sl_view name, root; /* of the list, and of its folder ("" for the card) */
     struct sl_buf samples;     /* paths, each ended by NUL */
-    size_t count;
-    bool at_home; /* something that it names lies in its own folder */
-    size_t folders, fitting;
-    bool called_like_it; /* the folder that was chosen so far is */
+    size_t sample_count;
+    bool in_own_folder; /* something that it names lies in its own folder */
+    size_t folders_seen, matches;
+    bool chosen_by_name; /* the folder that was chosen so far is */
     struct sl_buf *chosen;
 };
 
 /* Whether there is a file at `path`, beneath `folder`, beneath the list's own. */
-static sl_rc is_there(const struct seeking *s, struct sl_view folder, struct sl_view path,
-                      bool *ret, struct sl_err *err)
+static sl_rc check_file_exists(const struct folder_search *s, struct sl_view folder,
+                               struct sl_view path, bool *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) whole = sl_buf_upto((size_t)8 * SL_PATH_MAX);
+    SL_AUTO_CLEAR(buf) full_path = sl_buf_upto((size_t)8 * SL_PATH_MAX);
 
-    SL_TRY(sl_mhl_path_add(&whole, s->root, err));
-    SL_TRY(sl_mhl_path_add(&whole, folder, err));
-    SL_TRY(sl_mhl_path_add(&whole, path, err));
-    SL_AUTO_FD file = { .os = s->of->os,
-                        .fd = sl_card_reach(s->of->card, sl_buf_view(&whole), O_NONBLOCK) };
+    SL_TRY(sl_mhl_path_append(&full_path, s->root, err));
+    SL_TRY(sl_mhl_path_append(&full_path, folder, err));
+    SL_TRY(sl_mhl_path_append(&full_path, path, err));
+    SL_AUTO_FD file = { .os = s->env->os,
+                        .fd =
+                            sl_card_open_path(s->env->card, sl_buf_view(&full_path), O_NONBLOCK) };
     *ret = file.fd >= 0;
     return SL_OK;
 }
 
 /* ---- what the list names ---- */
 
-static sl_rc record(void *who, const struct sl_mhl_record *r, struct sl_err *err)
+static sl_rc on_sample_record(void *ctx, const struct sl_mhl_record *r, struct sl_err *err)
 {
     static const struct sl_view nul = { (const uint8_t *)"", 1 }, here = { NULL, 0 };
-    struct seeking *s = who;
-    SL_AUTO_CLEAR(buf) one = sl_buf_upto(r->path.len * SL_MHL_SPELLING_GROWS);
+    struct folder_search *s = ctx;
+    SL_AUTO_CLEAR(buf) normalized = sl_buf_upto(r->path.len * SL_MHL_PATH_GROWTH_MAX);
 
-    SL_TRY(sl_mhl_path_spell(r->path, &one, err));
-    if (!sl_mhl_path_is_safe(sl_buf_view(&one)))
+    SL_TRY(sl_mhl_path_normalize(r->path, &normalized, err));
+    if (!sl_mhl_path_is_safe(sl_buf_view(&normalized)))
         return SL_OK;
     if (sl_mhl_path_is_safe(r->path))
-        SL_TRY(is_there(s, here, r->path, &s->at_home, err));
-    if (!s->at_home)
-        SL_TRY(is_there(s, here, sl_buf_view(&one), &s->at_home, err));
-    if (s->at_home)
+        SL_TRY(check_file_exists(s, here, r->path, &s->in_own_folder, err));
+    if (!s->in_own_folder)
+        SL_TRY(check_file_exists(s, here, sl_buf_view(&normalized), &s->in_own_folder, err));
+    if (s->in_own_folder)
         return sl_fail(err, SL_E_CANCELLED,
                        _("stopped reading the checksum manifest (MHL): enough records were read"));
     /* Without a hash nothing tells a clip from a proxy of its name in another folder. */
-    if (s->count == SAMPLES_MOST || r->digests.have == 0)
+    if (s->sample_count == SAMPLES_MAX || r->digests.present == 0)
         return SL_OK;
-    s->count++;
-    SL_TRY(sl_buf_put(&s->samples, sl_buf_view(&one), err));
+    s->sample_count++;
+    SL_TRY(sl_buf_put(&s->samples, sl_buf_view(&normalized), err));
     return sl_buf_put(&s->samples, nul, err);
 }
 
 /* Until something lies in the list's own folder. What is wrong with the list is told by who reads
  * it in earnest. */
-static sl_rc look_through(struct seeking *s, int fd, bool encoded, struct sl_err *err)
+static sl_rc sample_manifest_paths(struct folder_search *s, int fd, bool encoded,
+                                   struct sl_err *err)
 {
-    struct sl_mhl_manifest_ears ears = { .who = s, .record = record };
+    struct sl_mhl_manifest_callbacks callbacks = { .ctx = s, .on_record = on_sample_record };
     SL_AUTO_FREE(mhl_manifest) *m = NULL;
     uint8_t piece[PIECE_BYTES];
-    struct sl_err bad = { 0 };
+    struct sl_err parse_err = { 0 };
     ssize_t got = 1;
 
-    SL_TRY(sl_mhl_manifest_new(s->of->xml, &ears, &m, err));
+    SL_TRY(sl_mhl_manifest_new(s->env->xml, &callbacks, &m, err));
     if (encoded)
-        sl_mhl_manifest_decode(m);
+        sl_mhl_manifest_enable_decoding(m);
     for (uint64_t at = 0; got > 0 && at < SL_MHL_MANIFEST_BYTES_MAX; at += (uint64_t)got) {
-        got = sl_os_pread_all(s->of->os, fd, piece, sizeof piece, (off_t)at);
+        got = sl_os_pread_all(s->env->os, fd, piece, sizeof piece, (off_t)at);
         if (got > 0 &&
-            sl_mhl_manifest_put(m, (struct sl_view){ piece, (size_t)got }, &bad) != SL_OK)
+            sl_mhl_manifest_parse(m, (struct sl_view){ piece, (size_t)got }, &parse_err) != SL_OK)
             break;
     }
-    SL_TRY(sl_xml_parser_status(s->of->xml, err));
-    return bad.rc == SL_E_SYSTEM ? sl_fail(err, bad.rc, "%s", bad.text) : SL_OK;
+    SL_TRY(sl_xml_parser_status(s->env->xml, err));
+    return parse_err.rc == SL_E_SYSTEM ? sl_fail(err, parse_err.rc, "%s", parse_err.text) : SL_OK;
 }
 
 /* ---- folders beside it ---- */
 
 /* "A001_2026-11-28.mhl" is called like "A001". */
-static bool is_called_like(struct sl_view list, struct sl_view name)
+static bool is_named_after_folder(struct sl_view manifest, struct sl_view name)
 {
-    return list.len > name.len && memcmp(list.at, name.at, name.len) == 0 &&
-           !isalnum(list.at[name.len]);
+    return manifest.len > name.len && memcmp(manifest.at, name.at, name.len) == 0 &&
+           !isalnum(manifest.at[name.len]);
 }
 
-static sl_rc try_folder(struct seeking *s, struct sl_view name, struct sl_err *err)
+static sl_rc try_as_base_folder(struct folder_search *s, struct sl_view name, struct sl_err *err)
 {
     const char *sample = (const char *)s->samples.at;
-    const bool like = is_called_like(s->name, name);
-    bool fits = false;
+    const bool name_matches = is_named_after_folder(s->name, name);
+    bool found = false;
 
-    if (++s->folders > FOLDERS_MOST && !like)
+    if (++s->folders_seen > FOLDERS_MAX && !name_matches)
         return SL_OK;
-    for (size_t i = 0; i < s->count && !fits; i++, sample += strlen(sample) + 1)
-        SL_TRY(is_there(s, name, sl_view_of(sample), &fits, err));
-    if (!fits)
+    for (size_t i = 0; i < s->sample_count && !found; i++, sample += strlen(sample) + 1)
+        SL_TRY(check_file_exists(s, name, sl_view_of(sample), &found, err));
+    if (!found)
         return SL_OK;
-    s->fitting++;
-    if (s->called_like_it && (!like || name.len < s->chosen->len))
+    s->matches++;
+    if (s->chosen_by_name && (!name_matches || name.len < s->chosen->len))
         return SL_OK;
-    s->called_like_it = like;
+    s->chosen_by_name = name_matches;
     s->chosen->len = 0;
     return sl_buf_put(s->chosen, name, err);
 }
 
-static sl_rc try_folders(struct seeking *s, struct sl_err *err)
+static sl_rc try_sibling_folders(struct folder_search *s, struct sl_err *err)
 {
-    const struct sl_os *os = s->of->os;
-    const struct sl_view folder = s->root.len > 0 ? s->root : SL_MHL_HERE;
-    SL_AUTO_FD in = { .os = os, .fd = sl_card_reach(s->of->card, folder, O_DIRECTORY) };
-    struct sl_os_entry names[NAMES_ONCE];
+    const struct sl_os *os = s->env->os;
+    const struct sl_view folder = s->root.len > 0 ? s->root : SL_MHL_PATH_DOT;
+    SL_AUTO_FD dir = { .os = os, .fd = sl_card_open_path(s->env->card, folder, O_DIRECTORY) };
+    struct sl_os_entry names[NAMES_PER_READ];
     ssize_t count = 0;
 
-    while (in.fd >= 0 && (count = os->list(os->self, in.fd, names, NAMES_ONCE)) > 0) {
+    while (dir.fd >= 0 && (count = os->list(os->self, dir.fd, names, NAMES_PER_READ)) > 0) {
         for (ssize_t i = 0; i < count; i++)
             if (names[i].type == DT_DIR || names[i].type == DT_UNKNOWN)
-                SL_TRY(try_folder(s, sl_view_of(names[i].name), err));
+                SL_TRY(try_as_base_folder(s, sl_view_of(names[i].name), err));
     }
     return SL_OK;
 }
 
 /* The list may have been moved into the folder that it lay beside: its paths begin with the name
  * that this had, whatever it is called here. */
-static sl_rc try_above(struct seeking *s, struct sl_mhl_meant *ret, struct sl_err *err)
+static sl_rc try_stripping_path_prefix(struct folder_search *s, struct sl_mhl_base_folder *ret,
+                                       struct sl_err *err)
 {
     static const struct sl_view here = { NULL, 0 };
     const char *sample = (const char *)s->samples.at;
 
-    for (size_t i = 0; i < s->count && !ret->above; i++, sample += strlen(sample) + 1) {
-        const char *rest = strchr(sample, '/');
-        if (rest == NULL)
+    for (size_t i = 0; i < s->sample_count && !ret->is_path_prefix;
+         i++, sample += strlen(sample) + 1) {
+        const char *slash = strchr(sample, '/');
+        if (slash == NULL)
             continue;
-        SL_TRY(is_there(s, here, sl_view_of(rest + 1), &ret->above, err));
+        SL_TRY(check_file_exists(s, here, sl_view_of(slash + 1), &ret->is_path_prefix, err));
         ret->folder.len = 0;
-        if (ret->above)
+        if (ret->is_path_prefix)
             SL_TRY(sl_buf_put(&ret->folder,
-                              (struct sl_view){ (const uint8_t *)sample, (size_t)(rest - sample) },
+                              (struct sl_view){ (const uint8_t *)sample, (size_t)(slash - sample) },
                               err));
     }
     return SL_OK;
 }
 
-sl_rc sl_mhl_beside(const struct sl_mhl_reading_of *of, struct sl_view list, int fd, bool encoded,
-                    struct sl_mhl_meant *ret, struct sl_err *err)
+sl_rc sl_mhl_find_base_folder(const struct sl_mhl_check_env *env, struct sl_view manifest, int fd,
+                              bool encoded, struct sl_mhl_base_folder *ret, struct sl_err *err)
 {
-    const struct sl_view name = sl_mhl_name_of(list);
-    const size_t above = list.len - name.len;
-    struct seeking s = { .of = of,
-                         .name = name,
-                         .samples = sl_buf_upto((size_t)SAMPLES_MOST * (SL_PATH_MAX + 1)),
-                         .chosen = &ret->folder };
+    const struct sl_view name = sl_mhl_path_basename(manifest);
+    const size_t dir_len = manifest.len - name.len;
+    struct folder_search s = { .env = env,
+                               .name = name,
+                               .samples = sl_buf_upto((size_t)SAMPLES_MAX * (SL_PATH_MAX + 1)),
+                               .chosen = &ret->folder };
 
     ret->folder.len = 0;
-    ret->above = false;
-    s.root = (struct sl_view){ list.at, above > 0 ? above - 1 : 0 };
-    sl_rc rc = look_through(&s, fd, encoded, err);
-    if (rc == SL_OK && !s.at_home && s.count > 0)
-        rc = try_folders(&s, err);
-    if (!s.called_like_it && (s.fitting != 1 || s.folders > FOLDERS_MOST))
+    ret->is_path_prefix = false;
+    s.root = (struct sl_view){ manifest.at, dir_len > 0 ? dir_len - 1 : 0 };
+    sl_rc rc = sample_manifest_paths(&s, fd, encoded, err);
+    if (rc == SL_OK && !s.in_own_folder && s.sample_count > 0)
+        rc = try_sibling_folders(&s, err);
+    if (!s.chosen_by_name && (s.matches != 1 || s.folders_seen > FOLDERS_MAX))
         ret->folder.len = 0;
-    if (rc == SL_OK && !s.at_home && s.fitting == 0)
-        rc = try_above(&s, ret, err);
+    if (rc == SL_OK && !s.in_own_folder && s.matches == 0)
+        rc = try_stripping_path_prefix(&s, ret, err);
     sl_buf_clear(&s.samples);
     return rc;
 }
 
-sl_rc sl_mhl_meant_path(const struct sl_mhl_meant *m, struct sl_view path, struct sl_buf *ret,
-                        struct sl_err *err)
+sl_rc sl_mhl_apply_base_folder(const struct sl_mhl_base_folder *base, struct sl_view path,
+                               struct sl_buf *ret, struct sl_err *err)
 {
-    const struct sl_view folder = sl_buf_view(&m->folder);
+    const struct sl_view folder = sl_buf_view(&base->folder);
 
-    if (!m->above) {
+    if (!base->is_path_prefix) {
         SL_TRY(sl_buf_put(ret, folder, err));
-        return sl_mhl_path_add(ret, path, err);
+        return sl_mhl_path_append(ret, path, err);
     }
-    SL_AUTO_CLEAR(buf) one = sl_buf_upto(path.len * SL_MHL_SPELLING_GROWS);
-    SL_TRY(sl_mhl_path_spell(path, &one, err));
-    if (sl_mhl_is_beneath(sl_buf_view(&one), folder))
-        path = (struct sl_view){ one.at + folder.len + 1, one.len - folder.len - 1 };
+    SL_AUTO_CLEAR(buf) normalized = sl_buf_upto(path.len * SL_MHL_PATH_GROWTH_MAX);
+    SL_TRY(sl_mhl_path_normalize(path, &normalized, err));
+    if (sl_mhl_path_is_inside(sl_buf_view(&normalized), folder))
+        path = (struct sl_view){ normalized.at + folder.len + 1, normalized.len - folder.len - 1 };
     return sl_buf_put(ret, path, err);
 }

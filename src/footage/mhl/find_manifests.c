@@ -12,206 +12,216 @@
 #include "mhl/paths.h"
 
 /* No key: who makes two names meet here is told more, never less. */
-static const uint8_t NO_KEY[SL_SHORT_KEY_BYTES];
+static const uint8_t ZERO_KEY[SL_SIPHASH_KEY_BYTES];
 
-struct sl_mhl_places sl_mhl_places_none(struct sl_pager *pager)
+struct sl_mhl_locations sl_mhl_locations_empty(struct sl_pager *pager)
 {
-    return (struct sl_mhl_places){ .bytes = sl_buf_upto(SL_MHL_PLACES_BYTES_MAX),
-                                   .names = sl_mhl_map_new(pager, NO_KEY),
-                                   .pager = pager };
+    return (struct sl_mhl_locations){ .bytes = sl_buf_upto(SL_MHL_LOCATIONS_BYTES_MAX),
+                                      .names = sl_mhl_hash_table_new(pager, ZERO_KEY),
+                                      .pager = pager };
 }
 
-void sl_mhl_places_clear(struct sl_mhl_places *p)
+void sl_mhl_locations_clear(struct sl_mhl_locations *locations)
 {
-    sl_buf_clear(&p->bytes);
-    free(p->at);
-    sl_mhl_map_clear(&p->names);
-    *p = (struct sl_mhl_places){ 0 };
+    sl_buf_clear(&locations->bytes);
+    free(locations->at);
+    sl_mhl_hash_table_clear(&locations->names);
+    *locations = (struct sl_mhl_locations){ 0 };
 }
 
-static struct sl_view folder_of(struct sl_view path)
+static struct sl_view parent_folder(struct sl_view path)
 {
     const uint8_t *slash = memrchr(path.at, '/', path.len);
 
     return (struct sl_view){ path.at, slash != NULL ? (size_t)(slash - path.at) : 0 };
 }
 
-bool sl_mhl_is_list(struct sl_view path)
+bool sl_mhl_is_manifest_path(struct sl_view path)
 {
-    struct sl_view name = sl_mhl_name_of(path);
+    struct sl_view name = sl_mhl_path_basename(path);
 
     return name.len >= 4 && strncasecmp((const char *)name.at + name.len - 4, ".mhl", 4) == 0 &&
            memcmp(name.at, "._", 2) != 0;
 }
 
-static bool ends_in_ascmhl(struct sl_view folder)
+static bool is_ascmhl_folder(struct sl_view folder)
 {
-    size_t name = sizeof "ascmhl" - 1;
+    size_t name_len = sizeof "ascmhl" - 1;
 
-    return folder.len >= name &&
-           strncasecmp((const char *)folder.at + folder.len - name, "ascmhl", name) == 0 &&
-           (folder.len == name || folder.at[folder.len - name - 1] == '/');
+    return folder.len >= name_len &&
+           strncasecmp((const char *)folder.at + folder.len - name_len, "ascmhl", name_len) == 0 &&
+           (folder.len == name_len || folder.at[folder.len - name_len - 1] == '/');
 }
 
-struct name { /* hashes of a path: in its one spelling (paths.h), and as it is */
-    uint64_t one, exact;
+struct path_hashes { /* hashes of a path: in its one spelling (paths.h), and as it is */
+    uint64_t normalized, exact;
 };
 
-struct spelled {    /* what is known by the hash of one spelling */
-    uint64_t exact; /* of the first path that has it; the walk may have been there twice */
-    bool others;
+struct spelling_group { /* what is known by the hash of one spelling */
+    uint64_t exact;     /* of the first path that has it; the walk may have been there twice */
+    bool has_others;
 };
 
-static sl_rc hashes_of(struct sl_view path, struct name *ret, struct sl_err *err)
+static sl_rc hash_path(struct sl_view path, struct path_hashes *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) one = sl_buf_upto(path.len * SL_MHL_SPELLING_GROWS);
+    SL_AUTO_CLEAR(buf) normalized = sl_buf_upto(path.len * SL_MHL_PATH_GROWTH_MAX);
 
-    ret->one = ret->exact = sl_short_hash(NO_KEY, path);
-    if (sl_mhl_path_is_plain(path))
+    ret->normalized = ret->exact = sl_digest_siphash64(ZERO_KEY, path);
+    if (sl_mhl_path_is_plain_ascii(path))
         return SL_OK;
-    SL_TRY(sl_mhl_path_spell(path, &one, err));
-    ret->one = sl_short_hash(NO_KEY, sl_buf_view(&one));
+    SL_TRY(sl_mhl_path_normalize(path, &normalized, err));
+    ret->normalized = sl_digest_siphash64(ZERO_KEY, sl_buf_view(&normalized));
     return SL_OK;
 }
 
-static struct sl_view key_of(const struct name *name)
+static struct sl_view normalized_path_key(const struct path_hashes *hashes)
 {
-    return (struct sl_view){ (const uint8_t *)&name->one, sizeof name->one };
+    return (struct sl_view){ (const uint8_t *)&hashes->normalized, sizeof hashes->normalized };
 }
 
 /* What is known of its one spelling, once this name is among them. */
-static struct spelled spelled_like(struct sl_mhl_places *p, const struct name *name)
+static struct spelling_group get_spelling_group(struct sl_mhl_locations *locations,
+                                                const struct path_hashes *hashes)
 {
-    struct spelled s = { .exact = name->exact };
+    struct spelling_group s = { .exact = hashes->exact };
 
-    (void)sl_mhl_map_get(&p->names, key_of(name), &s, sizeof s);
-    s.others |= s.exact != name->exact;
+    (void)sl_mhl_hash_table_get(&locations->names, normalized_path_key(hashes), &s, sizeof s);
+    s.has_others |= s.exact != hashes->exact;
     return s;
 }
 
-static sl_rc note_name(struct sl_mhl_places *p, struct sl_view path, struct sl_err *err)
+static sl_rc record_path_spelling(struct sl_mhl_locations *locations, struct sl_view path,
+                                  struct sl_err *err)
 {
-    struct name name;
+    struct path_hashes hashes;
 
-    if (sl_mhl_path_is_plain(path))
+    if (sl_mhl_path_is_plain_ascii(path))
         return SL_OK;
-    SL_TRY(hashes_of(path, &name, err));
-    const struct spelled s = spelled_like(p, &name);
-    return sl_mhl_map_set(&p->names, key_of(&name), &s, sizeof s, NULL, err);
+    SL_TRY(hash_path(path, &hashes, err));
+    const struct spelling_group s = get_spelling_group(locations, &hashes);
+    return sl_mhl_hash_table_set(&locations->names, normalized_path_key(&hashes), &s, sizeof s,
+                                 NULL, err);
 }
 
-sl_rc sl_mhl_places_note(struct sl_mhl_places *p, const struct sl_card_item *item,
-                         struct sl_err *err)
+sl_rc sl_mhl_locations_add_item(struct sl_mhl_locations *locations, const struct sl_card_item *item,
+                                struct sl_err *err)
 {
-    struct sl_view path = sl_card_path(item), above = folder_of(path);
-    bool folder = item->type == SL_CARD_FOLDER;
-    struct sl_mhl_place one = { .path = p->bytes.len, .path_bytes = (uint32_t)path.len };
-    void *at = p->at;
+    struct sl_view path = sl_card_item_path(item), parent = parent_folder(path);
+    bool is_folder = item->type == SL_CARD_FOLDER;
+    struct sl_mhl_location location = { .path = locations->bytes.len,
+                                        .path_bytes = (uint32_t)path.len };
+    void *at = locations->at;
 
-    SL_TRY(note_name(p, path, err));
-    if (!item->mhl || (folder ? !ends_in_ascmhl(path) : !sl_mhl_is_list(path)))
+    SL_TRY(record_path_spelling(locations, path, err));
+    if (!item->is_mhl || (is_folder ? !is_ascmhl_folder(path) : !sl_mhl_is_manifest_path(path)))
         return SL_OK;
-    one.classic = !folder && !ends_in_ascmhl(above);
-    if (!folder && !one.classic)
-        above = folder_of(above);
-    one.root = p->bytes.len; /* the root begins the path */
-    one.root_bytes = (uint32_t)above.len;
-    if (path.len > p->bytes.limit - p->bytes.len)
+    location.standalone = !is_folder && !is_ascmhl_folder(parent);
+    if (!is_folder && !location.standalone)
+        parent = parent_folder(parent);
+    location.root = locations->bytes.len; /* the root begins the path */
+    location.root_bytes = (uint32_t)parent.len;
+    if (path.len > locations->bytes.limit - locations->bytes.len)
         return sl_fail(err, SL_E_USAGE,
                        _("this folder has too many checksum manifests (MHL) to check at once"));
-    SL_TRY(sl_buf_put(&p->bytes, path, err));
-    SL_TRY(sl_grow(&at, p->count, &p->room, sizeof *p->at, err));
-    p->at = at;
-    p->at[p->count++] = one;
-    p->sorted = false;
+    SL_TRY(sl_buf_put(&locations->bytes, path, err));
+    SL_TRY(sl_array_grow(&at, locations->count, &locations->capacity, sizeof *locations->at, err));
+    locations->at = at;
+    locations->at[locations->count++] = location;
+    locations->sorted = false;
     return SL_OK;
 }
 
-sl_rc sl_mhl_places_find(struct sl_card *card, struct sl_mhl_places *ret,
-                         struct sl_card_totals *totals, struct sl_err *err)
+sl_rc sl_mhl_locations_scan_card(struct sl_card *card, struct sl_mhl_locations *ret,
+                                 struct sl_card_totals *totals, struct sl_err *err)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
     struct sl_card_item item;
     bool more = true;
 
     SL_TRY(sl_card_walk_new(card, &walk, err));
-    sl_card_walk_pass_closed(walk);
+    sl_card_walk_skip_denied(walk);
     for (;;) {
-        SL_TRY(sl_card_next(walk, &item, &more, err));
+        SL_TRY(sl_card_walk_next(walk, &item, &more, err));
         if (!more)
             break;
-        SL_TRY(sl_mhl_places_note(ret, &item, err));
+        SL_TRY(sl_mhl_locations_add_item(ret, &item, err));
     }
-    sl_card_walk_now(walk, NULL, totals);
+    sl_card_walk_get_summary(walk, NULL, totals);
     return SL_OK;
 }
 
-static int by_bytes(struct sl_view a, struct sl_view b)
+static int compare_bytes(struct sl_view a, struct sl_view b)
 {
-    size_t least = a.len < b.len ? a.len : b.len;
-    int diff = least > 0 ? memcmp(a.at, b.at, least) : 0;
+    size_t min_len = a.len < b.len ? a.len : b.len;
+    int diff = min_len > 0 ? memcmp(a.at, b.at, min_len) : 0;
 
     return diff != 0 ? diff : (a.len > b.len) - (a.len < b.len);
 }
 
-static struct sl_view root_of(const struct sl_mhl_places *p, const struct sl_mhl_place *one)
+static struct sl_view location_root(const struct sl_mhl_locations *locations,
+                                    const struct sl_mhl_location *location)
 {
-    return (struct sl_view){ p->bytes.at + one->root, one->root_bytes };
+    return (struct sl_view){ locations->bytes.at + location->root, location->root_bytes };
 }
 
-struct sl_view sl_mhl_place_path(const struct sl_mhl_places *p, const struct sl_mhl_place *one)
+struct sl_view sl_mhl_location_path(const struct sl_mhl_locations *locations,
+                                    const struct sl_mhl_location *location)
 {
-    return (struct sl_view){ p->bytes.at + one->path, one->path_bytes };
+    return (struct sl_view){ locations->bytes.at + location->path, location->path_bytes };
 }
 
-static int by_root_and_path(const void *a, const void *b, void *places)
+static int compare_root_then_path(const void *a, const void *b, void *locations)
 {
-    int diff = by_bytes(root_of(places, a), root_of(places, b));
+    int diff = compare_bytes(location_root(locations, a), location_root(locations, b));
 
-    return diff != 0 ? diff : by_bytes(sl_mhl_place_path(places, a), sl_mhl_place_path(places, b));
+    return diff != 0 ? diff
+                     : compare_bytes(sl_mhl_location_path(locations, a),
+                                     sl_mhl_location_path(locations, b));
 }
 
-void sl_mhl_places_sort(struct sl_mhl_places *p)
+void sl_mhl_locations_sort(struct sl_mhl_locations *locations)
 {
-    if (!p->sorted && p->count > 0)
-        qsort_r(p->at, p->count, sizeof *p->at, by_root_and_path, p);
-    p->sorted = true;
+    if (!locations->sorted && locations->count > 0)
+        qsort_r(locations->at, locations->count, sizeof *locations->at, compare_root_then_path,
+                locations);
+    locations->sorted = true;
 }
 
-sl_rc sl_mhl_places_only(struct sl_mhl_places *p, struct sl_view path, bool *ret,
-                         struct sl_err *err)
+sl_rc sl_mhl_is_spelling_unique(struct sl_mhl_locations *locations, struct sl_view path, bool *ret,
+                                struct sl_err *err)
 {
-    struct name name;
+    struct path_hashes hashes;
 
     *ret = memchr(path.at, '\\', path.len) == NULL;
-    if (!*ret || p->names.count == 0)
+    if (!*ret || locations->names.count == 0)
         return SL_OK;
-    SL_TRY(hashes_of(path, &name, err));
-    *ret = !spelled_like(p, &name).others;
-    return sl_pager_sound(p->pager, err);
+    SL_TRY(hash_path(path, &hashes, err));
+    *ret = !get_spelling_group(locations, &hashes).has_others;
+    return sl_pager_status(locations->pager, err);
 }
 
-size_t sl_mhl_places_of(const struct sl_mhl_places *p, struct sl_view root,
-                        const struct sl_mhl_place **ret)
+size_t sl_mhl_locations_in_folder(const struct sl_mhl_locations *locations, struct sl_view root,
+                                  const struct sl_mhl_location **ret)
 {
-    size_t low = 0, high = p->count, count = 0;
+    size_t low = 0, high = locations->count, count = 0;
 
     while (low < high) {
         size_t middle = low + (high - low) / 2;
-        if (by_bytes(root_of(p, &p->at[middle]), root) < 0)
+        if (compare_bytes(location_root(locations, &locations->at[middle]), root) < 0)
             low = middle + 1;
         else
             high = middle;
     }
-    while (low + count < p->count && by_bytes(root_of(p, &p->at[low + count]), root) == 0)
+    while (low + count < locations->count &&
+           compare_bytes(location_root(locations, &locations->at[low + count]), root) == 0)
         count++;
-    *ret = p->at + low;
+    *ret = locations->at + low;
     return count;
 }
 
-const char *sl_mhl_finding_words(enum sl_mhl_finding what)
+const char *sl_mhl_finding_text(enum sl_mhl_finding finding)
 {
-    switch (what) {
+    switch (finding) {
     case SL_MHL_ALTERED: return _("the file differs from the manifest");
     case SL_MHL_MISSING: return _("the file is listed, but missing");
     case SL_MHL_MOVED: return _("the file was moved or renamed");
@@ -230,7 +240,7 @@ const char *sl_mhl_finding_words(enum sl_mhl_finding what)
     case SL_MHL_CHAIN_BROKEN:
         return _("the chain file (index of checksum manifests) cannot be read");
     case SL_MHL_CHAIN_GAP: return _("the index of checksum manifests skips a manifest");
-    case SL_MHL_CHAIN_TWICE: return _("the index of checksum manifests lists a manifest twice");
+    case SL_MHL_CHAIN_DUPLICATE: return _("the index of checksum manifests lists a manifest twice");
     case SL_MHL_CHAIN_SHORT:
         return _("an earlier checksum manifest was removed from the index, or replaced");
     case SL_MHL_MANIFEST_MISSING: return _("the checksum manifest is missing");
@@ -240,14 +250,14 @@ const char *sl_mhl_finding_words(enum sl_mhl_finding what)
         return _("this manifest is not listed in the chain file (index of manifests)");
     case SL_MHL_MANIFEST_BROKEN: return _("the checksum manifest cannot be read");
     case SL_MHL_PATH_UNSAFE: return _("the checksum manifest lists a path outside its folder");
-    case SL_MHL_FINDINGS: break;
+    case SL_MHL_FINDING_COUNT: break;
     }
     return "?";
 }
 
-const char *sl_mhl_finding_name(enum sl_mhl_finding what)
+const char *sl_mhl_finding_name(enum sl_mhl_finding finding)
 {
-    static const char *const names[SL_MHL_FINDINGS] = {
+    static const char *const names[SL_MHL_FINDING_COUNT] = {
         [SL_MHL_ALTERED] = "altered",
         [SL_MHL_MISSING] = "missing",
         [SL_MHL_MOVED] = "moved",
@@ -259,7 +269,7 @@ const char *sl_mhl_finding_name(enum sl_mhl_finding what)
         [SL_MHL_CHAIN_MISSING] = "chain-missing",
         [SL_MHL_CHAIN_BROKEN] = "chain-broken",
         [SL_MHL_CHAIN_GAP] = "chain-gap",
-        [SL_MHL_CHAIN_TWICE] = "chain-twice",
+        [SL_MHL_CHAIN_DUPLICATE] = "chain-twice",
         [SL_MHL_CHAIN_SHORT] = "chain-short",
         [SL_MHL_MANIFEST_MISSING] = "manifest-missing",
         [SL_MHL_MANIFEST_CHANGED] = "manifest-changed",
@@ -268,10 +278,10 @@ const char *sl_mhl_finding_name(enum sl_mhl_finding what)
         [SL_MHL_PATH_UNSAFE] = "path-unsafe",
     };
 
-    return names[what];
+    return names[finding];
 }
 
-bool sl_mhl_finding_is_of_file(enum sl_mhl_finding what)
+bool sl_mhl_finding_is_about_file(enum sl_mhl_finding finding)
 {
-    return what <= SL_MHL_FOLDER_ALTERED;
+    return finding <= SL_MHL_FOLDER_ALTERED;
 }

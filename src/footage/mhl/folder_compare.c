@@ -10,12 +10,13 @@
 #include "mhl/paths.h"
 
 /* The nearest history with generations that `path` stands in; one that begins there is not. */
-static struct sl_mhl_history *history_over(const struct sl_mhl_check *c, struct sl_view path,
-                                           struct sl_view *rest)
+static struct sl_mhl_history *find_enclosing_history(const struct sl_mhl_check *c,
+                                                     struct sl_view path, struct sl_view *relative)
 {
     for (size_t i = c->count; i-- > 0;) {
-        struct sl_mhl_history *h = c->open[i];
-        if (h->newest > 0 && sl_mhl_history_has(h, path, rest) && !sl_mhl_is_here(*rest))
+        struct sl_mhl_history *h = c->histories[i];
+        if (h->generations > 0 && sl_mhl_history_contains(h, path, relative) &&
+            !sl_mhl_path_is_dot(*relative))
             return h;
     }
     return NULL;
@@ -23,201 +24,215 @@ static struct sl_mhl_history *history_over(const struct sl_mhl_check *c, struct 
 
 /* ---- what goes into a folder's hash ---- */
 
-enum part { TAKEN, PASSED_OVER, SPOILS /* the folder's hashes say nothing then */ };
+enum child_role {
+    CHILD_INCLUDED,
+    CHILD_SKIPPED,
+    CHILD_INVALIDATES /* the folder's hashes say nothing then */
+};
 
-static enum part part_of_file(const struct sl_mhl_history *h, const struct sl_mhl_entry *e,
-                              enum sl_mhl_said said)
+static enum child_role file_role_in_folder_hash(const struct sl_mhl_history *h,
+                                                const struct sl_mhl_entry *entry,
+                                                enum sl_mhl_file_result result)
 {
-    if (said == SL_MHL_SAYS_ALTERED || said == SL_MHL_SAYS_REWRITTEN ||
-        said == SL_MHL_SAYS_UNCOMPARED)
-        return SPOILS;
-    if (e == NULL) /* new, or left out; or only a history further up knows it */
-        return said == SL_MHL_SAYS_NEW || said == SL_MHL_SAYS_NOTHING ? PASSED_OVER : SPOILS;
-    if (said == SL_MHL_SAYS_NOTHING && e->have != 0) /* a Mac wrote it anew */
-        return SPOILS;
-    if (e->failed) /* it was another when a folder's hash was made, and is well again */
-        return SPOILS;
-    return e->generation == h->newest ? TAKEN : PASSED_OVER;
+    if (result == SL_MHL_FILE_ALTERED || result == SL_MHL_FILE_REWRITTEN ||
+        result == SL_MHL_FILE_UNCOMPARED)
+        return CHILD_INVALIDATES;
+    if (entry == NULL) /* new, or left out; or only a history further up knows it */
+        return result == SL_MHL_FILE_NEW || result == SL_MHL_FILE_IGNORED ? CHILD_SKIPPED
+                                                                          : CHILD_INVALIDATES;
+    if (result == SL_MHL_FILE_IGNORED && entry->hash_mask != 0) /* a Mac wrote it anew */
+        return CHILD_INVALIDATES;
+    if (entry->failed) /* it was another when a folder's hash was made, and is well again */
+        return CHILD_INVALIDATES;
+    return entry->generation == h->generations ? CHILD_INCLUDED : CHILD_SKIPPED;
 }
 
 /* `name` as the list has it, since it is part of the folder's hash. */
-static sl_rc add(struct sl_mhl_check *c, struct sl_view name, enum part part,
-                 const struct sl_digests *content, const struct sl_digests *structure,
-                 struct sl_err *err)
+static sl_rc add_to_folder_hash(struct sl_mhl_check *c, struct sl_view name, enum child_role role,
+                                const struct sl_digests *content,
+                                const struct sl_digests *structure, struct sl_err *err)
 {
     static const struct sl_digests none;
 
-    if (part == PASSED_OVER || c->folders.count == 0)
+    if (role == CHILD_SKIPPED || c->folders.count == 0)
         return SL_OK;
-    return sl_mhl_folders_child(&c->folders, name, part == TAKEN ? content : &none,
-                                part == TAKEN ? structure : &none, err);
+    return sl_mhl_folders_add_child(&c->folders, name, role == CHILD_INCLUDED ? content : &none,
+                                    role == CHILD_INCLUDED ? structure : &none, err);
 }
 
-sl_rc sl_mhl_folders_file(struct sl_mhl_check *c, struct sl_view path, const struct sl_digests *d,
-                          enum sl_mhl_said said, struct sl_err *err)
+sl_rc sl_mhl_folders_add_file(struct sl_mhl_check *c, struct sl_view path,
+                              const struct sl_digests *d, enum sl_mhl_file_result result,
+                              struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) name = { 0 };
-    struct sl_mhl_entry e;
-    struct sl_view rest;
-    struct sl_mhl_history *h = history_over(c, path, &rest);
+    struct sl_mhl_entry entry;
+    struct sl_view relative;
+    struct sl_mhl_history *h = find_enclosing_history(c, path, &relative);
 
     if (h == NULL)
         return SL_OK;
-    const enum part part = part_of_file(h, sl_mhl_book_find(&h->book, rest, &e), said);
-    SL_TRY(sl_mhl_book_name(&h->book, rest, &name, err));
-    return add(c, sl_buf_view(&name), part, d, d, err);
+    const enum child_role role =
+        file_role_in_folder_hash(h, sl_mhl_index_find(&h->files, relative, &entry), result);
+    SL_TRY(sl_mhl_index_get_listed_name(&h->files, relative, &name, err));
+    return add_to_folder_hash(c, sl_buf_view(&name), role, d, d, err);
 }
 
-static enum part part_of_folder(const struct sl_mhl_check *c, struct sl_view path, size_t children,
-                                bool differs)
+static enum child_role folder_role_in_parent_hash(const struct sl_mhl_check *c, struct sl_view path,
+                                                  size_t children, bool differs)
 {
-    const struct sl_mhl_history *deepest = c->open[c->count - 1];
-    struct sl_view rest;
-    struct sl_mhl_history *h = history_over(c, path, &rest);
+    const struct sl_mhl_history *deepest = c->histories[c->count - 1];
+    struct sl_view relative;
+    struct sl_mhl_history *h = find_enclosing_history(c, path, &relative);
 
-    if (h == NULL ||
-        (sl_mhl_ignores(&h->ignore, rest, true) && !sl_mhl_book_has(&h->contents, rest)))
-        return PASSED_OVER;
-    if (differs || (deepest->alone && deepest->root.len == path.len))
-        return SPOILS;
-    if (children > 0 || sl_mhl_book_has(&h->contents, rest))
-        return TAKEN;
+    if (h == NULL || (sl_mhl_ignore_matches(&h->ignore, relative, true) &&
+                      !sl_mhl_index_has_path(&h->contents, relative)))
+        return CHILD_SKIPPED;
+    if (differs || (deepest->ahead_of_parent && deepest->root.len == path.len))
+        return CHILD_INVALIDATES;
+    if (children > 0 || sl_mhl_index_has_path(&h->contents, relative))
+        return CHILD_INCLUDED;
     /* Empty, or all in it is new: a list that names folders would name it. */
-    return h->contents.count > 1 ? PASSED_OVER : SPOILS;
+    return h->contents.count > 1 ? CHILD_SKIPPED : CHILD_INVALIDATES;
 }
 
 /* ---- folders open and close ---- */
 
 /* Hold a closed folder against every history that names it, as far up as they grew together. */
-static bool differs_from_any(struct sl_mhl_check *c, struct sl_view path,
-                             const struct sl_mhl_roots *now)
+static bool differs_from_any_history(struct sl_mhl_check *c, struct sl_view path,
+                                     const struct sl_mhl_folder_hashes *actual)
 {
     bool differs = false;
 
-    for (size_t i = c->count; i-- > 0 && (i + 1 == c->count || !c->open[i + 1]->alone);) {
-        struct sl_mhl_history *h = c->open[i];
+    for (size_t i = c->count;
+         i-- > 0 && (i + 1 == c->count || !c->histories[i + 1]->ahead_of_parent);) {
+        struct sl_mhl_history *h = c->histories[i];
         struct sl_mhl_entry content, structure;
-        struct sl_view rest;
-        if (!sl_mhl_history_has(h, path, &rest) ||
-            sl_mhl_book_find(&h->contents, rest, &content) == NULL ||
-            sl_mhl_book_find(&h->structures, rest, &structure) == NULL)
+        struct sl_view relative;
+        if (!sl_mhl_history_contains(h, path, &relative) ||
+            sl_mhl_index_find(&h->contents, relative, &content) == NULL ||
+            sl_mhl_index_find(&h->structures, relative, &structure) == NULL)
             continue;
-        struct sl_mhl_compared one =
-            sl_mhl_book_compare(&h->contents, &content, &now->content, NULL);
-        struct sl_mhl_compared two =
-            sl_mhl_book_compare(&h->structures, &structure, &now->structure, NULL);
-        content.failed = one.differs || two.differs;
-        content.agrees = !content.failed && (one.same || two.same);
-        sl_mhl_book_keep(&h->contents, &content);
+        struct sl_mhl_comparison by_content =
+            sl_mhl_index_compare_file(&h->contents, &content, &actual->content, NULL);
+        struct sl_mhl_comparison by_structure =
+            sl_mhl_index_compare_file(&h->structures, &structure, &actual->structure, NULL);
+        content.failed = by_content.differs || by_structure.differs;
+        content.matches = !content.failed && (by_content.same || by_structure.same);
+        sl_mhl_index_store_entry(&h->contents, &content);
         differs = differs || content.failed;
     }
     return differs;
 }
 
-sl_rc sl_mhl_folders_closed(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err)
+sl_rc sl_mhl_folders_add_unreadable(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err)
 {
     static const struct sl_digests none;
-    struct sl_view rest;
-    struct sl_mhl_history *h = history_over(c, path, &rest);
-    bool named = h != NULL && sl_mhl_book_has(&h->contents, rest);
+    struct sl_view relative;
+    struct sl_mhl_history *h = find_enclosing_history(c, path, &relative);
+    bool listed = h != NULL && sl_mhl_index_has_path(&h->contents, relative);
 
-    return add(c, sl_mhl_name_of(path), named ? SPOILS : PASSED_OVER, &none, &none, err);
+    return add_to_folder_hash(c, sl_mhl_path_basename(path),
+                              listed ? CHILD_INVALIDATES : CHILD_SKIPPED, &none, &none, err);
 }
 
-static sl_rc close_deepest(struct sl_mhl_check *c, struct sl_err *err)
+static sl_rc close_deepest_folder(struct sl_mhl_check *c, struct sl_err *err)
 {
     const struct sl_mhl_folder *f = &c->folders.open[c->folders.count - 1];
     struct sl_view path =
-        f->path_bytes > 0 ? (struct sl_view){ c->path.at, f->path_bytes } : SL_MHL_HERE;
+        f->path_bytes > 0 ? (struct sl_view){ c->path.at, f->path_bytes } : SL_MHL_PATH_DOT;
     size_t children = f->children;
-    struct sl_mhl_roots roots;
+    struct sl_mhl_folder_hashes hashes;
 
-    SL_TRY(sl_mhl_folders_close(&c->folders, &roots, err));
+    SL_TRY(sl_mhl_folders_pop_and_hash(&c->folders, &hashes, err));
     if (c->count == 0)
         return SL_OK;
-    bool differs = differs_from_any(c, path, &roots);
-    struct sl_view rest;
-    struct sl_mhl_history *h = history_over(c, path, &rest);
+    bool differs = differs_from_any_history(c, path, &hashes);
+    struct sl_view relative;
+    struct sl_mhl_history *h = find_enclosing_history(c, path, &relative);
     if (h == NULL)
         return SL_OK;
     SL_AUTO_CLEAR(buf) name = { 0 };
-    SL_TRY(sl_mhl_book_name(&h->contents, rest, &name, err));
-    return add(c, sl_buf_view(&name), part_of_folder(c, path, children, differs), &roots.content,
-               &roots.structure, err);
+    SL_TRY(sl_mhl_index_get_listed_name(&h->contents, relative, &name, err));
+    return add_to_folder_hash(c, sl_buf_view(&name),
+                              folder_role_in_parent_hash(c, path, children, differs),
+                              &hashes.content, &hashes.structure, err);
 }
 
-sl_rc sl_mhl_folders_come_to(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err)
+sl_rc sl_mhl_folders_advance_to(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err)
 {
     while (c->folders.count > 0) {
         size_t bytes = c->folders.open[c->folders.count - 1].path_bytes;
-        if (sl_mhl_is_beneath(path, (struct sl_view){ c->path.at, bytes }))
+        if (sl_mhl_path_is_inside(path, (struct sl_view){ c->path.at, bytes }))
             return SL_OK;
-        SL_TRY(close_deepest(c, err));
+        SL_TRY(close_deepest_folder(c, err));
     }
     return SL_OK;
 }
 
 sl_rc sl_mhl_folders_enter(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err)
 {
-    struct sl_view rest;
+    struct sl_view relative;
 
     c->folders.hashes = 0;
     for (size_t i = 0; i < c->count; i++) {
-        struct sl_mhl_history *h = c->open[i];
-        struct sl_mhl_entry e;
-        if (sl_mhl_history_has(h, path, &rest) &&
-            sl_mhl_book_find(&h->contents, rest, &e) != NULL) {
-            e.seen = true;
-            sl_mhl_book_keep(&h->contents, &e);
+        struct sl_mhl_history *h = c->histories[i];
+        struct sl_mhl_entry entry;
+        if (sl_mhl_history_contains(h, path, &relative) &&
+            sl_mhl_index_find(&h->contents, relative, &entry) != NULL) {
+            entry.seen = true;
+            sl_mhl_index_store_entry(&h->contents, &entry);
         }
         c->folders.hashes |= h->folder_hashes;
     }
     c->path.len = 0;
-    if (sl_mhl_is_here(path))
+    if (sl_mhl_path_is_dot(path))
         path.len = 0;
     SL_TRY(sl_buf_put(&c->path, path, err));
-    return sl_mhl_folders_open(&c->folders, path.len, 0, err);
+    return sl_mhl_folders_push(&c->folders, path.len, 0, err);
 }
 
 /* ---- what is told in the end ---- */
 
-void sl_mhl_folders_explain(struct sl_mhl_history *h, struct sl_view path)
+void sl_mhl_folders_mark_explained(struct sl_mhl_history *h, struct sl_view path)
 {
-    struct sl_view rest;
+    struct sl_view relative;
 
-    if (!sl_mhl_history_has(h, path, &rest))
+    if (!sl_mhl_history_contains(h, path, &relative))
         return;
     for (;;) {
-        const uint8_t *slash = memrchr(rest.at, '/', rest.len);
-        rest = slash != NULL ? (struct sl_view){ rest.at, (size_t)(slash - rest.at) } : SL_MHL_HERE;
-        struct sl_mhl_entry e;
-        if (sl_mhl_book_find(&h->contents, rest, &e) != NULL) {
-            e.explained = true;
-            sl_mhl_book_keep(&h->contents, &e);
+        const uint8_t *slash = memrchr(relative.at, '/', relative.len);
+        relative = slash != NULL ? (struct sl_view){ relative.at, (size_t)(slash - relative.at) }
+                                 : SL_MHL_PATH_DOT;
+        struct sl_mhl_entry entry;
+        if (sl_mhl_index_find(&h->contents, relative, &entry) != NULL) {
+            entry.explained = true;
+            sl_mhl_index_store_entry(&h->contents, &entry);
         }
         if (slash == NULL)
             return;
     }
 }
 
-sl_rc sl_mhl_folders_tell(struct sl_mhl_check *c, struct sl_mhl_history *h, struct sl_err *err)
+sl_rc sl_mhl_folders_report_altered(struct sl_mhl_check *c, struct sl_mhl_history *h,
+                                    struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) path = sl_buf_upto((size_t)3 * SL_PATH_MAX);
-    struct sl_mhl_counts *n = &c->teller.counts;
+    struct sl_mhl_counts *counts = &c->findings.counts;
 
     for (uint32_t number = 1; number <= h->contents.count; number++) {
-        const struct sl_mhl_entry e = sl_mhl_book_entry(&h->contents, number);
-        SL_AUTO_CLEAR(buf) rest = { 0 };
-        if (e.gone) /* its spelling */
+        const struct sl_mhl_entry entry = sl_mhl_index_get_entry(&h->contents, number);
+        SL_AUTO_CLEAR(buf) relative = { 0 };
+        if (entry.obsolete) /* its spelling */
             continue;
-        if (!e.failed || e.explained) {
-            n->folders_agreed += e.agrees;
-            n->folders_uncompared += !e.agrees;
+        if (!entry.failed || entry.explained) {
+            counts->folders_matched += entry.matches;
+            counts->folders_uncompared += !entry.matches;
             continue;
         }
-        SL_TRY(sl_mhl_book_path(&h->contents, &e, &rest, err));
-        SL_TRY(sl_mhl_history_path(h, sl_buf_view(&rest), &path, err));
-        SL_TRY(sl_mhl_tell(&c->teller, SL_MHL_FOLDER_ALTERED, sl_buf_view(&path), "", err));
+        SL_TRY(sl_mhl_index_get_path(&h->contents, &entry, &relative, err));
+        SL_TRY(sl_mhl_history_full_path(h, sl_buf_view(&relative), &path, err));
+        SL_TRY(sl_mhl_report_finding(&c->findings, SL_MHL_FOLDER_ALTERED, sl_buf_view(&path), "",
+                                     err));
     }
     return SL_OK;
 }

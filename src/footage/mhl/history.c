@@ -15,68 +15,72 @@
 #include "mhl/text.h"
 #include "xml/xml.h"
 
-#define PIECE_BYTES (256u << 10)
-#define FOLDER      "ascmhl"
-#define CHAIN       FOLDER "/ascmhl_chain.xml"
+#define PIECE_BYTES    (256u << 10)
+#define HISTORY_FOLDER "ascmhl"
+#define CHAIN_PATH     HISTORY_FOLDER "/ascmhl_chain.xml"
 
-struct loading {
-    const struct sl_mhl_reading_of *of;
-    struct sl_mhl_history *h;
-    struct sl_mhl_teller *t;
-    struct sl_view list;   /* the one being read, beneath the card */
-    bool classic;          /* beside the footage */
-    struct sl_view own;    /* of such a list: its folder beneath the history's; else empty */
-    struct sl_buf tidy[2]; /* a path that a list writes untidily, and its previous one */
-    struct sl_mhl_meant meant;
+struct history_loader {
+    const struct sl_mhl_check_env *env;
+    struct sl_mhl_history *history;
+    struct sl_mhl_finding_sink *findings;
+    struct sl_view manifest;     /* the one being read, beneath the card */
+    bool standalone;             /* beside the footage */
+    struct sl_view manifest_dir; /* of such a list: its folder beneath the history's; else empty */
+    struct sl_buf tidy[2];       /* a path that a list writes untidily, and its previous one */
+    struct sl_mhl_base_folder base;
     uint8_t *piece;
 };
 
-sl_rc sl_mhl_tell(struct sl_mhl_teller *t, enum sl_mhl_finding what, struct sl_view path,
-                  const char *detail, struct sl_err *err)
+sl_rc sl_mhl_report_finding(struct sl_mhl_finding_sink *findings, enum sl_mhl_finding finding,
+                            struct sl_view path, const char *detail, struct sl_err *err)
 {
-    SL_TRY(sl_pager_sound(t->pager, err));
-    t->counts.found[what]++;
-    return t->each != NULL ? t->each(t->who, what, path, detail, err) : SL_OK;
+    SL_TRY(sl_pager_status(findings->pager, err));
+    findings->counts.found[finding]++;
+    return findings->on_finding != NULL
+               ? findings->on_finding(findings->ctx, finding, path, detail, err)
+               : SL_OK;
 }
 
 /* A finding about the history's own files: it is not to be extended then. */
-static sl_rc fault(struct loading *l, enum sl_mhl_finding what, struct sl_view path,
-                   const char *detail, struct sl_err *err)
+static sl_rc report_history_defect(struct history_loader *loader, enum sl_mhl_finding finding,
+                                   struct sl_view path, const char *detail, struct sl_err *err)
 {
-    l->h->whole = false;
-    return sl_mhl_tell(l->t, what, path, detail, err);
+    loader->history->intact = false;
+    return sl_mhl_report_finding(loader->findings, finding, path, detail, err);
 }
 
-bool sl_mhl_history_has(const struct sl_mhl_history *h, struct sl_view path, struct sl_view *rest)
+bool sl_mhl_history_contains(const struct sl_mhl_history *h, struct sl_view path,
+                             struct sl_view *relative)
 {
     struct sl_view root = sl_buf_view(&h->root);
 
-    *rest = path;
+    *relative = path;
     if (root.len == 0)
         return true;
-    if (sl_mhl_is_equal(path, root)) {
-        *rest = SL_MHL_HERE;
+    if (sl_mhl_path_equals(path, root)) {
+        *relative = SL_MHL_PATH_DOT;
         return true;
     }
-    if (!sl_mhl_is_beneath(path, root))
+    if (!sl_mhl_path_is_inside(path, root))
         return false;
-    *rest = (struct sl_view){ path.at + root.len + 1, path.len - root.len - 1 };
+    *relative = (struct sl_view){ path.at + root.len + 1, path.len - root.len - 1 };
     return true;
 }
 
-sl_rc sl_mhl_history_path(const struct sl_mhl_history *h, struct sl_view rest, struct sl_buf *ret,
-                          struct sl_err *err)
+sl_rc sl_mhl_history_full_path(const struct sl_mhl_history *h, struct sl_view relative,
+                               struct sl_buf *ret, struct sl_err *err)
 {
     ret->len = 0;
     SL_TRY(sl_buf_put(ret, sl_buf_view(&h->root), err));
-    return h->root.len > 0 && sl_mhl_is_here(rest) ? SL_OK : sl_mhl_path_add(ret, rest, err);
+    return h->root.len > 0 && sl_mhl_path_is_dot(relative) ? SL_OK
+                                                           : sl_mhl_path_append(ret, relative, err);
 }
 
 /* ---- what a manifest tells ---- */
 
 /* Some tools write paths from "/" or "./" on and mean the list's folder. False where one leads out
  * of that all the same. */
-static bool take_path(struct sl_view *path, struct sl_buf *tidy)
+static bool make_path_safe(struct sl_view *path, struct sl_buf *tidy)
 {
     if (sl_mhl_path_is_safe(*path))
         return true;
@@ -86,80 +90,80 @@ static bool take_path(struct sl_view *path, struct sl_buf *tidy)
     return true;
 }
 
-static sl_rc record(void *who, const struct sl_mhl_record *r, struct sl_err *err)
+static sl_rc on_file_record(void *ctx, const struct sl_mhl_record *r, struct sl_err *err)
 {
-    struct loading *l = who;
-    struct sl_mhl_record taken = *r;
-    SL_AUTO_CLEAR(buf) climbed = sl_buf_upto((size_t)SL_XML_TEXT_MAX + SL_PATH_MAX + 1);
+    struct history_loader *loader = ctx;
+    struct sl_mhl_record resolved = *r;
+    SL_AUTO_CLEAR(buf) resolved_path = sl_buf_upto((size_t)SL_XML_TEXT_MAX + SL_PATH_MAX + 1);
 
-    if (l->own.len > 0) {
-        SL_TRY(sl_mhl_climbed_path(l->own, r->path, &climbed, err));
-        taken.path = sl_buf_view(&climbed);
+    if (loader->manifest_dir.len > 0) {
+        SL_TRY(sl_mhl_resolve_parent_path(loader->manifest_dir, r->path, &resolved_path, err));
+        resolved.path = sl_buf_view(&resolved_path);
     }
-    if (!take_path(&taken.path, &l->tidy[0]) ||
-        (r->previous.len > 0 && !take_path(&taken.previous, &l->tidy[1])))
-        return fault(l, SL_MHL_PATH_UNSAFE, l->list, "", err);
-    if (l->meant.folder.len == 0)
-        return sl_mhl_book_learn(&l->h->book, &taken, err);
+    if (!make_path_safe(&resolved.path, &loader->tidy[0]) ||
+        (r->previous.len > 0 && !make_path_safe(&resolved.previous, &loader->tidy[1])))
+        return report_history_defect(loader, SL_MHL_PATH_UNSAFE, loader->manifest, "", err);
+    if (loader->base.folder.len == 0)
+        return sl_mhl_index_add_record(&loader->history->files, &resolved, err);
     SL_AUTO_CLEAR(buf) path = sl_buf_upto((size_t)4 * SL_PATH_MAX);
-    SL_TRY(sl_mhl_meant_path(&l->meant, taken.path, &path, err));
-    taken.path = sl_buf_view(&path);
-    return sl_mhl_book_learn(&l->h->book, &taken, err);
+    SL_TRY(sl_mhl_apply_base_folder(&loader->base, resolved.path, &path, err));
+    resolved.path = sl_buf_view(&path);
+    return sl_mhl_index_add_record(&loader->history->files, &resolved, err);
 }
 
-static sl_rc pattern(void *who, struct sl_view text, struct sl_err *err)
+static sl_rc on_ignore_pattern(void *ctx, struct sl_view text, struct sl_err *err)
 {
-    struct loading *l = who;
+    struct history_loader *loader = ctx;
 
-    return sl_mhl_ignore_add(&l->h->ignore, text, err);
+    return sl_mhl_ignore_add_pattern(&loader->history->ignore, text, err);
 }
 
-static sl_rc reference(void *who, struct sl_view path, const struct sl_digests *d,
-                       struct sl_err *err)
+static sl_rc on_manifest_reference(void *ctx, struct sl_view path, const struct sl_digests *d,
+                                   struct sl_err *err)
 {
-    struct loading *l = who;
+    struct history_loader *loader = ctx;
     struct sl_mhl_record r = { .path = path, .digests = *d };
 
-    if (!take_path(&r.path, &l->tidy[0]) || d->have == 0)
-        return fault(l, SL_MHL_PATH_UNSAFE, l->list, "", err);
-    return sl_mhl_book_learn(&l->h->references, &r, err);
+    if (!make_path_safe(&r.path, &loader->tidy[0]) || d->present == 0)
+        return report_history_defect(loader, SL_MHL_PATH_UNSAFE, loader->manifest, "", err);
+    return sl_mhl_index_add_record(&loader->history->references, &r, err);
 }
 
-static sl_rc folder(void *who, const struct sl_mhl_folder_record *r, struct sl_err *err)
+static sl_rc on_folder_record(void *ctx, const struct sl_mhl_folder_record *r, struct sl_err *err)
 {
-    struct loading *l = who;
-    bool own = sl_mhl_is_here(r->path);
+    struct history_loader *loader = ctx;
+    bool is_root = sl_mhl_path_is_dot(r->path);
     struct sl_view path = r->path, previous = r->previous;
 
-    if (l->classic)
+    if (loader->standalone)
         return SL_OK;
-    if ((!own && !take_path(&path, &l->tidy[0])) ||
-        (previous.len > 0 && !take_path(&previous, &l->tidy[1])))
-        return fault(l, SL_MHL_PATH_UNSAFE, l->list, "", err);
+    if ((!is_root && !make_path_safe(&path, &loader->tidy[0])) ||
+        (previous.len > 0 && !make_path_safe(&previous, &loader->tidy[1])))
+        return report_history_defect(loader, SL_MHL_PATH_UNSAFE, loader->manifest, "", err);
     if (previous.len > 0)
-        SL_TRY(sl_mhl_book_rename_folder(&l->h->renamed, previous, path, err));
+        SL_TRY(sl_mhl_index_rename_folder(&loader->history->folder_renames, previous, path, err));
     struct sl_mhl_record content = { .path = path, .digests = r->content };
     struct sl_mhl_record structure = { .path = path, .digests = r->structure };
-    l->h->folder_hashes |= r->content.have | r->structure.have;
-    SL_TRY(sl_mhl_book_learn(&l->h->contents, &content, err));
-    return sl_mhl_book_learn(&l->h->structures, &structure, err);
+    loader->history->folder_hashes |= r->content.present | r->structure.present;
+    SL_TRY(sl_mhl_index_add_record(&loader->history->contents, &content, err));
+    return sl_mhl_index_add_record(&loader->history->structures, &structure, err);
 }
 
 /* Folders are compared with the newest manifest alone: files may have come since an older one. */
-static void forget_folders(struct loading *l)
+static void clear_folder_hashes(struct history_loader *loader)
 {
-    sl_mhl_book_clear(&l->h->contents);
-    sl_mhl_book_clear(&l->h->structures);
-    l->h->folder_hashes = 0;
+    sl_mhl_index_clear(&loader->history->contents);
+    sl_mhl_index_clear(&loader->history->structures);
+    loader->history->folder_hashes = 0;
 }
 
 /* ---- reading files ---- */
 
 /* Open a file beneath the card; -1 where there is none. */
-static int open_file(struct loading *l, struct sl_view path)
+static int open_regular_file(struct history_loader *loader, struct sl_view path)
 {
-    const struct sl_os *os = l->of->os;
-    int fd = sl_card_reach(l->of->card, path, O_NOFOLLOW | O_NONBLOCK);
+    const struct sl_os *os = loader->env->os;
+    int fd = sl_card_open_path(loader->env->card, path, O_NOFOLLOW | O_NONBLOCK);
     struct stat st;
 
     if (fd < 0 || (os->fstat(os->self, fd, &st) == 0 && S_ISREG(st.st_mode)))
@@ -169,7 +173,7 @@ static int open_file(struct loading *l, struct sl_view path)
 }
 
 /* How many bytes of a piece stand before its last character beyond ASCII, which may be cut. */
-static size_t whole_characters(struct sl_view piece)
+static size_t utf8_safe_prefix_length(struct sl_view piece)
 {
     size_t len = piece.len;
 
@@ -180,49 +184,52 @@ static size_t whole_characters(struct sl_view piece)
 
 /* Whether a list says that it is in another encoding than UTF-8, and is not UTF-8 all the same. All
  * of it is looked at where it says so, since a single name may tell. */
-static sl_rc is_encoded(struct loading *l, int fd, bool *ret, struct sl_err *err)
+static sl_rc manifest_needs_decoding(struct history_loader *loader, int fd, bool *ret,
+                                     struct sl_err *err)
 {
-    ssize_t got = sl_os_pread_all(l->of->os, fd, l->piece, SL_XML_HEAD_BYTES, 0);
-    struct sl_view piece = { l->piece, got > 0 ? (size_t)got : 0 };
+    ssize_t got = sl_os_pread_all(loader->env->os, fd, loader->piece, SL_XML_HEADER_BYTES, 0);
+    struct sl_view piece = { loader->piece, got > 0 ? (size_t)got : 0 };
     bool declared = false;
 
     *ret = false;
     if (got > 0)
-        SL_TRY(sl_xml_parser_is_encoded(l->of->xml, piece, &declared, err));
+        SL_TRY(sl_xml_parser_needs_decoding(loader->env->xml, piece, &declared, err));
     if (got >= 0 && !declared)
         return SL_OK;
     for (uint64_t at = 0; got > 0 && !*ret && at < SL_MHL_MANIFEST_BYTES_MAX; at += piece.len) {
-        got = sl_os_pread_all(l->of->os, fd, l->piece, PIECE_BYTES, (off_t)at);
+        got = sl_os_pread_all(loader->env->os, fd, loader->piece, PIECE_BYTES, (off_t)at);
         piece.len = got > 0 ? (size_t)got : 0;
         if (piece.len == PIECE_BYTES)
-            piece.len = whole_characters(piece);
-        *ret = !sl_mhl_can_carry(piece);
+            piece.len = utf8_safe_prefix_length(piece);
+        *ret = !sl_mhl_is_valid_xml_text(piece);
     }
     return got < 0 ? sl_fail_errno(err, _("cannot read a checksum manifest (MHL) on the card"))
                    : SL_OK;
 }
 
 /* The whole file through the hashes and, while that likes it, the decoder. A decoder's failure is
- * *bad, the card's is returned. Where nobody names the file's hash (`named`) that failure is all
- * there is to learn: it may be gigabytes of something else. */
-static sl_rc pump(struct loading *l, int fd, bool named, struct sl_mhl_manifest *m,
-                  struct sl_err *bad, struct sl_err *err)
+ * *parse_err, the card's is returned. Where nobody names the file's hash (`named`) that failure is
+ * all there is to learn: it may be gigabytes of something else. */
+static sl_rc hash_and_parse_manifest(struct history_loader *loader, int fd, bool needs_hash,
+                                     struct sl_mhl_manifest *m, struct sl_err *parse_err,
+                                     struct sl_err *err)
 {
-    const struct sl_os *os = l->of->os;
+    const struct sl_os *os = loader->env->os;
     uint64_t at = 0;
 
     for (;;) {
-        ssize_t got = sl_os_pread_all(os, fd, l->piece, PIECE_BYTES, (off_t)at);
+        ssize_t got = sl_os_pread_all(os, fd, loader->piece, PIECE_BYTES, (off_t)at);
         if (got < 0)
             return sl_fail_errno(err, _("cannot read a checksum manifest (MHL) on the card"));
         if (got == 0)
-            return bad->rc == SL_OK ? (void)sl_mhl_manifest_end(m, bad), SL_OK : SL_OK;
+            return parse_err->rc == SL_OK ? (void)sl_mhl_manifest_parse_end(m, parse_err),
+                   SL_OK                  : SL_OK;
         at += (uint64_t)got;
-        struct sl_view piece = { l->piece, (size_t)got };
-        sl_digest_set_put(l->of->hashes, piece);
-        if (bad->rc == SL_OK)
-            (void)sl_mhl_manifest_put(m, piece, bad);
-        if (bad->rc != SL_OK && !named)
+        struct sl_view piece = { loader->piece, (size_t)got };
+        sl_digest_set_update(loader->env->hashes, piece);
+        if (parse_err->rc == SL_OK)
+            (void)sl_mhl_manifest_parse(m, piece, parse_err);
+        if (parse_err->rc != SL_OK && !needs_hash)
             return SL_OK;
         if (at > SL_MHL_MANIFEST_BYTES_MAX) /* it grows while it is read */
             return SL_OK;
@@ -230,366 +237,388 @@ static sl_rc pump(struct loading *l, int fd, bool named, struct sl_mhl_manifest 
 }
 
 /* What the i-th history above says of this manifest; NULL: nothing. */
-static struct sl_mhl_entry *said_above(const struct loading *l, size_t i, struct sl_mhl_entry *to)
+static struct sl_mhl_entry *find_parent_reference(const struct history_loader *loader, size_t i,
+                                                  struct sl_mhl_entry *ret)
 {
-    struct sl_mhl_history *above = l->of->above[i];
-    struct sl_view rest;
+    struct sl_mhl_history *parent = loader->env->parents[i];
+    struct sl_view relative;
 
-    return sl_mhl_history_has(above, l->list, &rest)
-               ? sl_mhl_book_find(&above->references, rest, to)
+    return sl_mhl_history_contains(parent, loader->manifest, &relative)
+               ? sl_mhl_index_find(&parent->references, relative, ret)
                : NULL;
 }
 
 /* The hashes (SL_HASH_BIT) that histories above name this manifest by; 0: none names it. */
-static sl_rc named_above(const struct loading *l, unsigned *ret, struct sl_err *err)
+static sl_rc get_parent_hash_kinds(const struct history_loader *loader, unsigned *ret,
+                                   struct sl_err *err)
 {
-    bool only = false;
+    bool is_unique = false;
 
     *ret = 0;
-    SL_TRY(sl_mhl_places_only(l->of->places, l->list, &only, err));
-    for (size_t i = 0; i < l->of->above_count; i++) {
-        struct sl_mhl_history *above = l->of->above[i];
-        struct sl_view rest;
-        if (only && sl_mhl_history_has(above, l->list, &rest))
-            SL_TRY(sl_mhl_book_gather(&above->references, rest, err));
-        struct sl_mhl_entry e;
-        *ret |= said_above(l, i, &e) != NULL ? e.have : 0;
+    SL_TRY(sl_mhl_is_spelling_unique(loader->env->locations, loader->manifest, &is_unique, err));
+    for (size_t i = 0; i < loader->env->parent_count; i++) {
+        struct sl_mhl_history *parent = loader->env->parents[i];
+        struct sl_view relative;
+        if (is_unique && sl_mhl_history_contains(parent, loader->manifest, &relative))
+            SL_TRY(sl_mhl_index_merge_spellings(&parent->references, relative, err));
+        struct sl_mhl_entry entry;
+        *ret |= find_parent_reference(loader, i, &entry) != NULL ? entry.hash_mask : 0;
     }
     return SL_OK;
 }
 
 /* Whether a history above names this manifest by another hash. */
-static bool differs_above(struct loading *l, const struct sl_digests *now)
+static bool differs_from_parent_hash(struct history_loader *loader, const struct sl_digests *actual)
 {
     bool differs = false;
 
-    for (size_t i = 0; i < l->of->above_count; i++) {
-        struct sl_mhl_history *above = l->of->above[i];
-        struct sl_mhl_entry e;
-        if (said_above(l, i, &e) == NULL)
+    for (size_t i = 0; i < loader->env->parent_count; i++) {
+        struct sl_mhl_history *parent = loader->env->parents[i];
+        struct sl_mhl_entry entry;
+        if (find_parent_reference(loader, i, &entry) == NULL)
             continue;
-        e.seen = true;
-        sl_mhl_book_keep(&above->references, &e);
-        differs |= sl_mhl_book_compare(&above->references, &e, now, NULL).differs;
+        entry.seen = true;
+        sl_mhl_index_store_entry(&parent->references, &entry);
+        differs |= sl_mhl_index_compare_file(&parent->references, &entry, actual, NULL).differs;
     }
     return differs;
 }
 
 /* Whether the manifest is the one that the chain names. Its C4 is known then in any case. */
-static bool is_linked(struct sl_mhl_link *link, const struct sl_digests *now)
+static bool verify_chain_link(struct sl_mhl_chain_link *link, const struct sl_digests *actual)
 {
-    const uint8_t *named = link->by == SL_HASH_C4 ? link->c4 : link->other;
+    const uint8_t *expected = link->hash_kind == SL_HASH_C4 ? link->c4 : link->other_digest;
 
-    if (memcmp(named, now->at[link->by], sl_hash_bytes(link->by)) != 0)
+    if (memcmp(expected, actual->at[link->hash_kind], sl_digest_kind_bytes(link->hash_kind)) != 0)
         return false;
-    memcpy(link->c4, now->at[SL_HASH_C4], sizeof link->c4);
-    link->by = SL_HASH_C4;
+    memcpy(link->c4, actual->at[SL_HASH_C4], sizeof link->c4);
+    link->hash_kind = SL_HASH_C4;
     return true;
 }
 
-static sl_rc list_begins(struct loading *l, struct sl_err *err)
+static sl_rc begin_manifest_in_indexes(struct history_loader *loader, struct sl_err *err)
 {
-    const uint32_t generation = l->classic ? 0 : l->h->newest;
-    struct sl_view name = sl_mhl_name_of(l->list);
+    const uint32_t generation = loader->standalone ? 0 : loader->history->generations;
+    struct sl_view name = sl_mhl_path_basename(loader->manifest);
 
-    SL_TRY(sl_mhl_book_list_begins(&l->h->references, name, generation, err));
-    SL_TRY(sl_mhl_book_list_begins(&l->h->renamed, name, generation, err));
-    return sl_mhl_book_list_begins(&l->h->book, name, generation, err);
+    SL_TRY(sl_mhl_index_begin_manifest(&loader->history->references, name, generation, err));
+    SL_TRY(sl_mhl_index_begin_manifest(&loader->history->folder_renames, name, generation, err));
+    return sl_mhl_index_begin_manifest(&loader->history->files, name, generation, err);
 }
 
 /* Where a list lies that belongs to a folder further up; empty for all others. */
-static struct sl_view own_folder(const struct loading *l)
+static struct sl_view manifest_subfolder(const struct history_loader *loader)
 {
-    struct sl_view rest = { 0 };
-    const size_t name = sl_mhl_name_of(l->list).len;
+    struct sl_view relative = { 0 };
+    const size_t name_len = sl_mhl_path_basename(loader->manifest).len;
 
-    if (!l->classic || !sl_mhl_history_has(l->h, l->list, &rest) || rest.len == name)
+    if (!loader->standalone ||
+        !sl_mhl_history_contains(loader->history, loader->manifest, &relative) ||
+        relative.len == name_len)
         return (struct sl_view){ 0 };
-    return (struct sl_view){ rest.at, rest.len - name - 1 };
+    return (struct sl_view){ relative.at, relative.len - name_len - 1 };
 }
 
 /* Read one list. `link` is what the chain says of it, NULL where none does. */
-static sl_rc read_list(struct loading *l, int fd, struct sl_mhl_link *link, struct sl_err *err)
+static sl_rc read_manifest(struct history_loader *loader, int fd, struct sl_mhl_chain_link *link,
+                           struct sl_err *err)
 {
-    struct sl_mhl_manifest_ears ears = { l, record, pattern, reference, folder };
+    struct sl_mhl_manifest_callbacks callbacks = { loader, on_file_record, on_ignore_pattern,
+                                                   on_manifest_reference, on_folder_record };
     SL_AUTO_FREE(mhl_manifest) *m = NULL;
     struct sl_digests digests;
-    struct sl_err bad = { 0 };
-    unsigned named = 0;
+    struct sl_err parse_err = { 0 };
+    unsigned hash_kinds = 0;
     bool encoded = false;
 
-    if (!l->classic) {
-        l->h->newest++;
-        forget_folders(l);
+    if (!loader->standalone) {
+        loader->history->generations++;
+        clear_folder_hashes(loader);
     }
-    (void)list_begins(l, &bad);
-    SL_TRY(named_above(l, &named, err));
-    named |= link != NULL ? SL_HASH_BIT(link->by) : 0;
-    SL_TRY(sl_mhl_manifest_new(l->of->xml, &ears, &m, err));
-    SL_TRY(is_encoded(l, fd, &encoded, err));
+    (void)begin_manifest_in_indexes(loader, &parse_err);
+    SL_TRY(get_parent_hash_kinds(loader, &hash_kinds, err));
+    hash_kinds |= link != NULL ? SL_HASH_BIT(link->hash_kind) : 0;
+    SL_TRY(sl_mhl_manifest_new(loader->env->xml, &callbacks, &m, err));
+    SL_TRY(manifest_needs_decoding(loader, fd, &encoded, err));
     if (encoded)
-        sl_mhl_manifest_decode(m);
-    l->meant.folder.len = 0;
-    l->own = own_folder(l);
-    if (l->classic && l->own.len == 0)
-        SL_TRY(sl_mhl_beside(l->of, l->list, fd, encoded, &l->meant, err));
-    SL_TRY(sl_digest_set_start(l->of->hashes, SL_HASH_BIT(SL_HASH_C4) | named, err));
-    SL_TRY(pump(l, fd, named != 0, m, &bad, err));
-    SL_TRY(sl_xml_parser_status(l->of->xml, err));
-    sl_digest_set_end(l->of->hashes, &digests);
-    bool above = differs_above(l, &digests);
-    if ((link != NULL && !is_linked(link, &digests)) || above)
-        SL_TRY(fault(l, SL_MHL_MANIFEST_CHANGED, l->list, "", err));
-    if (bad.rc == SL_OK)
-        bad.rc = sl_mhl_book_generation_ends(&l->h->book, &bad);
-    if (bad.rc != SL_OK && !l->classic)
-        forget_folders(l);
-    if (bad.rc == SL_E_BROKEN || bad.rc == SL_E_USAGE)
-        return fault(l, SL_MHL_MANIFEST_BROKEN, l->list, bad.text, err);
-    if (bad.rc != SL_OK)
-        return sl_fail(err, bad.rc, "%s", bad.text);
-    l->t->counts.lists += l->classic;
-    l->t->counts.generations += !l->classic;
+        sl_mhl_manifest_enable_decoding(m);
+    loader->base.folder.len = 0;
+    loader->manifest_dir = manifest_subfolder(loader);
+    if (loader->standalone && loader->manifest_dir.len == 0)
+        SL_TRY(sl_mhl_find_base_folder(loader->env, loader->manifest, fd, encoded, &loader->base,
+                                       err));
+    SL_TRY(sl_digest_set_start(loader->env->hashes, SL_HASH_BIT(SL_HASH_C4) | hash_kinds, err));
+    SL_TRY(hash_and_parse_manifest(loader, fd, hash_kinds != 0, m, &parse_err, err));
+    SL_TRY(sl_xml_parser_status(loader->env->xml, err));
+    sl_digest_set_finish(loader->env->hashes, &digests);
+    bool parent_differs = differs_from_parent_hash(loader, &digests);
+    if ((link != NULL && !verify_chain_link(link, &digests)) || parent_differs)
+        SL_TRY(report_history_defect(loader, SL_MHL_MANIFEST_CHANGED, loader->manifest, "", err));
+    if (parse_err.rc == SL_OK)
+        parse_err.rc = sl_mhl_index_apply_file_renames(&loader->history->files, &parse_err);
+    if (parse_err.rc != SL_OK && !loader->standalone)
+        clear_folder_hashes(loader);
+    if (parse_err.rc == SL_E_BROKEN || parse_err.rc == SL_E_USAGE)
+        return report_history_defect(loader, SL_MHL_MANIFEST_BROKEN, loader->manifest,
+                                     parse_err.text, err);
+    if (parse_err.rc != SL_OK)
+        return sl_fail(err, parse_err.rc, "%s", parse_err.text);
+    loader->findings->counts.standalone += loader->standalone;
+    loader->findings->counts.generations += !loader->standalone;
     return SL_OK;
 }
 
-static sl_rc open_and_read(struct loading *l, struct sl_view path, struct sl_mhl_link *link,
-                           struct sl_err *err)
+static sl_rc open_and_read_manifest(struct history_loader *loader, struct sl_view path,
+                                    struct sl_mhl_chain_link *link, struct sl_err *err)
 {
-    SL_AUTO_FD file = { .os = l->of->os, .fd = open_file(l, path) };
+    SL_AUTO_FD file = { .os = loader->env->os, .fd = open_regular_file(loader, path) };
 
-    l->list = path;
+    loader->manifest = path;
     if (file.fd < 0)
-        return fault(l, SL_MHL_MANIFEST_MISSING, path, "", err);
-    return read_list(l, file.fd, link, err);
+        return report_history_defect(loader, SL_MHL_MANIFEST_MISSING, path, "", err);
+    return read_manifest(loader, file.fd, link, err);
 }
 
 /* ---- the chain ---- */
 
 /* What is wrong where number `now` comes after `last`. */
-static void say_gap(uint32_t last, uint32_t now, char *ret, size_t room)
+static void describe_chain_gap(uint32_t last, uint32_t current, char *ret, size_t capacity)
 {
-    if (now == last + 2)
-        (void)snprintf(ret, room, "%u", last + 1);
-    else if (now > last)
-        (void)snprintf(ret, room, _("%u to %u"), last + 1, now - 1);
+    if (current == last + 2)
+        (void)snprintf(ret, capacity, "%u", last + 1);
+    else if (current > last)
+        (void)snprintf(ret, capacity, _("%u to %u"), last + 1, current - 1);
     else
-        (void)snprintf(ret, room, _("manifest %u comes after manifest %u"), now, last);
+        (void)snprintf(ret, capacity, _("manifest %u comes after manifest %u"), current, last);
 }
 
-static sl_rc judge_links(struct loading *l, struct sl_view path, struct sl_err *err)
+static sl_rc check_chain_numbering(struct history_loader *loader, struct sl_view path,
+                                   struct sl_err *err)
 {
-    const struct sl_mhl_chain *c = &l->h->chain;
+    const struct sl_mhl_chain *c = &loader->history->chain;
 
     for (size_t i = 0; i < c->count; i++) {
-        const struct sl_mhl_link *k = &c->links[i];
-        struct sl_mhl_record r = { .path = sl_view_of(k->path) };
+        const struct sl_mhl_chain_link *link = &c->links[i];
+        struct sl_mhl_record r = { .path = sl_view_of(link->path) };
         uint32_t last = i > 0 ? c->links[i - 1].number : 0;
         char text[80];
-        if (sl_mhl_book_has(&l->h->names, r.path) || last == k->number) {
-            (void)snprintf(text, sizeof text, "%u", k->number);
-            SL_TRY(fault(l, SL_MHL_CHAIN_TWICE, path, text, err));
-        } else if (k->number != last + 1) {
-            say_gap(last, k->number, text, sizeof text);
-            SL_TRY(fault(l, SL_MHL_CHAIN_GAP, path, text, err));
+        if (sl_mhl_index_has_path(&loader->history->manifest_names, r.path) ||
+            last == link->number) {
+            (void)snprintf(text, sizeof text, "%u", link->number);
+            SL_TRY(report_history_defect(loader, SL_MHL_CHAIN_DUPLICATE, path, text, err));
+        } else if (link->number != last + 1) {
+            describe_chain_gap(last, link->number, text, sizeof text);
+            SL_TRY(report_history_defect(loader, SL_MHL_CHAIN_GAP, path, text, err));
         }
-        SL_TRY(sl_mhl_book_learn(&l->h->names, &r, err));
+        SL_TRY(sl_mhl_index_add_record(&loader->history->manifest_names, &r, err));
     }
     return SL_OK;
 }
 
-static sl_rc judge_head(struct loading *l, struct sl_view path, struct sl_err *err)
+static sl_rc check_known_chain_head(struct history_loader *loader, struct sl_view path,
+                                    struct sl_err *err)
 {
-    const struct sl_mhl_head *known = &l->of->head;
-    struct sl_mhl_head now;
+    const struct sl_mhl_chain_head *known = &loader->env->head;
+    struct sl_mhl_chain_head current;
 
-    if (known->generations == 0 || l->h->root.len > 0)
+    if (known->generations == 0 || loader->history->root.len > 0)
         return SL_OK;
-    if (sl_mhl_head_of(&l->h->chain, known->generations, &now) &&
-        memcmp(now.sha256, known->sha256, sizeof now.sha256) == 0)
+    if (sl_mhl_chain_compute_head(&loader->history->chain, known->generations, &current) &&
+        memcmp(current.sha256, known->sha256, sizeof current.sha256) == 0)
         return SL_OK;
-    return fault(l, SL_MHL_CHAIN_SHORT, path, "", err);
+    return report_history_defect(loader, SL_MHL_CHAIN_SHORT, path, "", err);
 }
 
-static sl_rc read_chain(struct loading *l, struct sl_view path, struct sl_err *err)
+static sl_rc read_chain_file(struct history_loader *loader, struct sl_view path, struct sl_err *err)
 {
-    SL_AUTO_FD file = { .os = l->of->os, .fd = open_file(l, path) };
+    SL_AUTO_FD file = { .os = loader->env->os, .fd = open_regular_file(loader, path) };
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_MHL_CHAIN_BYTES_MAX);
-    struct sl_err bad = { 0 };
+    struct sl_err parse_err = { 0 };
     ssize_t got = 0;
 
     if (file.fd < 0)
-        return fault(l, SL_MHL_CHAIN_MISSING, path, "", err);
-    while ((got = sl_os_pread_all(l->of->os, file.fd, l->piece, PIECE_BYTES, (off_t)text.len)) >
-           0) {
+        return report_history_defect(loader, SL_MHL_CHAIN_MISSING, path, "", err);
+    while ((got = sl_os_pread_all(loader->env->os, file.fd, loader->piece, PIECE_BYTES,
+                                  (off_t)text.len)) > 0) {
         if ((size_t)got > text.limit - text.len)
-            return fault(l, SL_MHL_CHAIN_BROKEN, path, "", err);
-        SL_TRY(sl_buf_put(&text, (struct sl_view){ l->piece, (size_t)got }, err));
+            return report_history_defect(loader, SL_MHL_CHAIN_BROKEN, path, "", err);
+        SL_TRY(sl_buf_put(&text, (struct sl_view){ loader->piece, (size_t)got }, err));
     }
     if (got < 0)
         return sl_fail_errno(
             err, _("cannot read the index of the checksum manifests (MHL) on the card"));
-    sl_rc rc = sl_mhl_chain_read(l->of->xml, sl_buf_view(&text), &l->h->chain, &bad);
-    SL_TRY(sl_xml_parser_status(l->of->xml, err));
+    sl_rc rc = sl_mhl_chain_read(loader->env->xml, sl_buf_view(&text), &loader->history->chain,
+                                 &parse_err);
+    SL_TRY(sl_xml_parser_status(loader->env->xml, err));
     if (rc == SL_E_BROKEN)
-        return fault(l, SL_MHL_CHAIN_BROKEN, path, bad.text, err);
+        return report_history_defect(loader, SL_MHL_CHAIN_BROKEN, path, parse_err.text, err);
     if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", bad.text);
-    l->h->chained = true;
-    return judge_links(l, path, err);
+        return sl_fail(err, rc, "%s", parse_err.text);
+    loader->history->has_chain = true;
+    return check_chain_numbering(loader, path, err);
 }
 
 /* Manifests whose names have more than ASCII in them: a folder's name is part of its manifests'. */
-static sl_rc note_lying(struct loading *l, const struct sl_mhl_place *places, size_t count,
-                        struct sl_mhl_book *lying, struct sl_err *err)
+static sl_rc index_non_ascii_names(struct history_loader *loader,
+                                   const struct sl_mhl_location *locations, size_t count,
+                                   struct sl_mhl_index *names_on_disk, struct sl_err *err)
 {
     for (size_t i = 0; i < count; i++) {
-        struct sl_mhl_record r = { .path = sl_mhl_name_of(
-                                       sl_mhl_place_path(l->of->places, &places[i])) };
-        if (!places[i].classic && !sl_mhl_path_is_plain(r.path))
-            SL_TRY(sl_mhl_book_learn(lying, &r, err));
+        struct sl_mhl_record r = { .path = sl_mhl_path_basename(sl_mhl_location_path(
+                                       loader->env->locations, &locations[i])) };
+        if (!locations[i].standalone && !sl_mhl_path_is_plain_ascii(r.path))
+            SL_TRY(sl_mhl_index_add_record(names_on_disk, &r, err));
     }
     return SL_OK;
 }
 
-static sl_rc read_chained(struct loading *l, const struct sl_mhl_place *places, size_t count,
-                          struct sl_err *err)
+static sl_rc read_manifests_in_chain(struct history_loader *loader,
+                                     const struct sl_mhl_location *locations, size_t count,
+                                     struct sl_err *err)
 {
-    SL_AUTO_CLEAR(mhl_book) lying = sl_mhl_book_new(l->of->pager, l->of->key);
+    SL_AUTO_CLEAR(mhl_index) names_on_disk = sl_mhl_index_new(loader->env->pager, loader->env->key);
 
-    SL_TRY(note_lying(l, places, count, &lying, err));
-    for (size_t i = 0; i < l->h->chain.count; i++) {
-        struct sl_mhl_link *k = &l->h->chain.links[i];
-        struct sl_view name = sl_view_of(k->path);
+    SL_TRY(index_non_ascii_names(loader, locations, count, &names_on_disk, err));
+    for (size_t i = 0; i < loader->history->chain.count; i++) {
+        struct sl_mhl_chain_link *link = &loader->history->chain.links[i];
+        struct sl_view name = sl_view_of(link->path);
         SL_AUTO_CLEAR(buf) path = sl_buf_upto((size_t)2 * SL_PATH_MAX);
-        SL_AUTO_CLEAR(buf) lies = { 0 };
-        SL_TRY(sl_mhl_book_gather(&lying, name, err));
-        SL_TRY(sl_mhl_book_name(&lying, name, &lies, err));
-        SL_TRY(sl_mhl_history_path(l->h, sl_view_of(FOLDER), &path, err));
-        SL_TRY(sl_mhl_path_add(&path, sl_buf_view(&lies), err));
-        SL_TRY(open_and_read(l, sl_buf_view(&path), k, err));
+        SL_AUTO_CLEAR(buf) name_on_disk = { 0 };
+        SL_TRY(sl_mhl_index_merge_spellings(&names_on_disk, name, err));
+        SL_TRY(sl_mhl_index_get_listed_name(&names_on_disk, name, &name_on_disk, err));
+        SL_TRY(sl_mhl_history_full_path(loader->history, sl_view_of(HISTORY_FOLDER), &path, err));
+        SL_TRY(sl_mhl_path_append(&path, sl_buf_view(&name_on_disk), err));
+        SL_TRY(open_and_read_manifest(loader, sl_buf_view(&path), link, err));
     }
     return SL_OK;
 }
 
 /* Whether the chain names the manifest that lies at `path`. */
-static sl_rc is_chained(struct loading *l, struct sl_view path, bool *ret, struct sl_err *err)
+static sl_rc is_manifest_in_chain(struct history_loader *loader, struct sl_view path, bool *ret,
+                                  struct sl_err *err)
 {
-    struct sl_view name = sl_mhl_name_of(path);
-    bool only = false;
+    struct sl_view name = sl_mhl_path_basename(path);
+    bool is_unique = false;
 
-    SL_TRY(sl_mhl_places_only(l->of->places, path, &only, err));
-    if (only)
-        SL_TRY(sl_mhl_book_gather(&l->h->names, name, err));
-    *ret = sl_mhl_book_has(&l->h->names, name);
+    SL_TRY(sl_mhl_is_spelling_unique(loader->env->locations, path, &is_unique, err));
+    if (is_unique)
+        SL_TRY(sl_mhl_index_merge_spellings(&loader->history->manifest_names, name, err));
+    *ret = sl_mhl_index_has_path(&loader->history->manifest_names, name);
     return SL_OK;
 }
 
 /* Lists that lie there: those beside footage are read; of the others each is in the chain, or told.
  * Where no chain can be read they are all there is to compare with. */
-static sl_rc read_places(struct loading *l, const struct sl_mhl_place *places, size_t count,
-                         struct sl_err *err)
+static sl_rc read_unchained_manifests(struct history_loader *loader,
+                                      const struct sl_mhl_location *locations, size_t count,
+                                      struct sl_err *err)
 {
     for (size_t i = 0; i < count; i++) {
-        struct sl_view path = sl_mhl_place_path(l->of->places, &places[i]);
-        if (!sl_mhl_is_list(path)) /* the folder "ascmhl" itself */
+        struct sl_view path = sl_mhl_location_path(loader->env->locations, &locations[i]);
+        if (!sl_mhl_is_manifest_path(path)) /* the folder "ascmhl" itself */
             continue;
-        l->classic = places[i].classic;
-        bool named = l->classic || !l->h->chained;
-        if (named)
-            SL_TRY(open_and_read(l, path, NULL, err));
+        loader->standalone = locations[i].standalone;
+        bool accepted = loader->standalone || !loader->history->has_chain;
+        if (accepted)
+            SL_TRY(open_and_read_manifest(loader, path, NULL, err));
         else
-            SL_TRY(is_chained(l, path, &named, err));
-        if (!named)
-            SL_TRY(fault(l, SL_MHL_MANIFEST_UNCHAINED, path, "", err));
+            SL_TRY(is_manifest_in_chain(loader, path, &accepted, err));
+        if (!accepted)
+            SL_TRY(report_history_defect(loader, SL_MHL_MANIFEST_UNCHAINED, path, "", err));
     }
     return SL_OK;
 }
 
-static bool has_folder(const struct sl_mhl_place *places, size_t count)
+static bool has_ascmhl_folder(const struct sl_mhl_location *locations, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        if (!places[i].classic)
+        if (!locations[i].standalone)
             return true;
     }
     return false;
 }
 
 /* Whether the nearest history above, if there is one, refers to the newest generation of this. */
-static sl_rc look_above(struct loading *l, struct sl_err *err)
+static sl_rc detect_ahead_of_parent(struct history_loader *loader, struct sl_err *err)
 {
-    const struct sl_mhl_chain *chain = &l->h->chain;
+    const struct sl_mhl_chain *chain = &loader->history->chain;
     SL_AUTO_CLEAR(buf) path = sl_buf_upto((size_t)2 * SL_PATH_MAX);
-    size_t i = l->of->above_count;
-    struct sl_view rest;
+    size_t i = loader->env->parent_count;
+    struct sl_view relative;
 
-    while (i > 0 && l->of->above[i - 1]->newest == 0)
+    while (i > 0 && loader->env->parents[i - 1]->generations == 0)
         i--;
-    if (i == 0 || l->h->newest == 0)
+    if (i == 0 || loader->history->generations == 0)
         return SL_OK;
-    l->h->alone = true;
+    loader->history->ahead_of_parent = true;
     if (chain->count == 0)
         return SL_OK;
-    SL_TRY(sl_mhl_history_path(l->h, sl_view_of(FOLDER), &path, err));
-    SL_TRY(sl_mhl_path_add(&path, sl_view_of(chain->links[chain->count - 1].path), err));
-    struct sl_mhl_history *above = l->of->above[i - 1];
-    if (!sl_mhl_history_has(above, sl_buf_view(&path), &rest))
+    SL_TRY(sl_mhl_history_full_path(loader->history, sl_view_of(HISTORY_FOLDER), &path, err));
+    SL_TRY(sl_mhl_path_append(&path, sl_view_of(chain->links[chain->count - 1].path), err));
+    struct sl_mhl_history *parent = loader->env->parents[i - 1];
+    if (!sl_mhl_history_contains(parent, sl_buf_view(&path), &relative))
         return SL_OK;
-    SL_TRY(sl_mhl_book_gather(&above->references, rest, err)); /* as the chain spells it */
-    l->h->alone = !sl_mhl_book_has(&above->references, rest);
+    /* as the chain spells it */
+    SL_TRY(sl_mhl_index_merge_spellings(&parent->references, relative, err));
+    loader->history->ahead_of_parent = !sl_mhl_index_has_path(&parent->references, relative);
     return SL_OK;
 }
 
-static sl_rc load(struct loading *l, struct sl_err *err)
+static sl_rc load_history(struct history_loader *loader, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) chain = sl_buf_upto((size_t)2 * SL_PATH_MAX);
-    const struct sl_mhl_place *places = NULL;
-    size_t count = sl_mhl_places_of(l->of->places, sl_buf_view(&l->h->root), &places);
-    bool folder = has_folder(places, count);
+    const struct sl_mhl_location *locations = NULL;
+    size_t count = sl_mhl_locations_in_folder(loader->env->locations,
+                                              sl_buf_view(&loader->history->root), &locations);
+    bool has_history = has_ascmhl_folder(locations, count);
 
-    SL_TRY(sl_mhl_history_path(l->h, sl_view_of(CHAIN), &chain, err));
-    if (folder) {
-        l->t->counts.histories++;
-        SL_TRY(read_chain(l, sl_buf_view(&chain), err));
-        SL_TRY(read_chained(l, places, count, err));
+    SL_TRY(sl_mhl_history_full_path(loader->history, sl_view_of(CHAIN_PATH), &chain, err));
+    if (has_history) {
+        loader->findings->counts.histories++;
+        SL_TRY(read_chain_file(loader, sl_buf_view(&chain), err));
+        SL_TRY(read_manifests_in_chain(loader, locations, count, err));
     }
-    SL_TRY(judge_head(l, sl_buf_view(&chain), err));
-    SL_TRY(look_above(l, err));
-    SL_TRY(read_places(l, places, count, err));
-    SL_TRY(sl_mhl_book_follow(&l->h->book, &l->h->renamed, err));
-    return sl_mhl_book_follow(&l->h->references, &l->h->renamed, err);
+    SL_TRY(check_known_chain_head(loader, sl_buf_view(&chain), err));
+    SL_TRY(detect_ahead_of_parent(loader, err));
+    SL_TRY(read_unchained_manifests(loader, locations, count, err));
+    SL_TRY(sl_mhl_index_apply_folder_renames(&loader->history->files,
+                                             &loader->history->folder_renames, err));
+    return sl_mhl_index_apply_folder_renames(&loader->history->references,
+                                             &loader->history->folder_renames, err);
 }
 
-sl_rc sl_mhl_history_read(const struct sl_mhl_reading_of *of, struct sl_view root,
-                          struct sl_mhl_teller *t, struct sl_mhl_history **ret, struct sl_err *err)
+sl_rc sl_mhl_history_read(const struct sl_mhl_check_env *env, struct sl_view root,
+                          struct sl_mhl_finding_sink *findings, struct sl_mhl_history **ret,
+                          struct sl_err *err)
 {
     SL_AUTO_FREE(mhl_history) *h = calloc(1, sizeof *h);
-    struct loading l = { .of = of,
-                         .h = h,
-                         .t = t,
-                         .meant = { .folder = sl_buf_upto(SL_PATH_MAX) },
-                         .tidy = { sl_buf_upto(SL_XML_TEXT_MAX), sl_buf_upto(SL_XML_TEXT_MAX) },
-                         .piece = malloc(PIECE_BYTES) };
-    sl_rc rc = h == NULL || l.piece == NULL ? sl_fail_memory(err) : SL_OK;
+    struct history_loader loader = { .env = env,
+                                     .history = h,
+                                     .findings = findings,
+                                     .base = { .folder = sl_buf_upto(SL_PATH_MAX) },
+                                     .tidy = { sl_buf_upto(SL_XML_TEXT_MAX),
+                                               sl_buf_upto(SL_XML_TEXT_MAX) },
+                                     .piece = malloc(PIECE_BYTES) };
+    sl_rc rc = h == NULL || loader.piece == NULL ? sl_fail_memory(err) : SL_OK;
 
     if (rc == SL_OK) {
-        h->whole = true;
+        h->intact = true;
         h->root = sl_buf_upto(SL_PATH_MAX);
-        h->ignore = sl_mhl_ignore_none();
-        h->book = sl_mhl_book_new(of->pager, of->key);
-        h->names = sl_mhl_book_new(of->pager, of->key);
-        h->references = sl_mhl_book_new(of->pager, of->key);
-        h->renamed = sl_mhl_book_new(of->pager, of->key);
-        h->contents = sl_mhl_book_new(of->pager, of->key);
-        h->structures = sl_mhl_book_new(of->pager, of->key);
+        h->ignore = sl_mhl_ignore_empty();
+        h->files = sl_mhl_index_new(env->pager, env->key);
+        h->manifest_names = sl_mhl_index_new(env->pager, env->key);
+        h->references = sl_mhl_index_new(env->pager, env->key);
+        h->folder_renames = sl_mhl_index_new(env->pager, env->key);
+        h->contents = sl_mhl_index_new(env->pager, env->key);
+        h->structures = sl_mhl_index_new(env->pager, env->key);
         rc = sl_buf_put(&h->root, root, err);
     }
     if (rc == SL_OK)
-        rc = load(&l, err);
-    free(l.piece);
-    sl_buf_clear(&l.tidy[0]);
-    sl_buf_clear(&l.tidy[1]);
-    sl_buf_clear(&l.meant.folder);
+        rc = load_history(&loader, err);
+    free(loader.piece);
+    sl_buf_clear(&loader.tidy[0]);
+    sl_buf_clear(&loader.tidy[1]);
+    sl_buf_clear(&loader.base.folder);
     if (rc != SL_OK)
         return rc;
     *ret = SL_TAKE(h);
@@ -602,12 +631,12 @@ void sl_mhl_history_free(struct sl_mhl_history *h)
         return;
     sl_buf_clear(&h->root);
     sl_mhl_chain_clear(&h->chain);
-    sl_mhl_book_clear(&h->book);
-    sl_mhl_book_clear(&h->names);
-    sl_mhl_book_clear(&h->references);
-    sl_mhl_book_clear(&h->renamed);
-    sl_mhl_book_clear(&h->contents);
-    sl_mhl_book_clear(&h->structures);
+    sl_mhl_index_clear(&h->files);
+    sl_mhl_index_clear(&h->manifest_names);
+    sl_mhl_index_clear(&h->references);
+    sl_mhl_index_clear(&h->folder_renames);
+    sl_mhl_index_clear(&h->contents);
+    sl_mhl_index_clear(&h->structures);
     sl_mhl_ignore_clear(&h->ignore);
     free(h);
 }

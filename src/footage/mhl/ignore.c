@@ -10,92 +10,93 @@
 #include "base/message.h"
 #include "mhl/paths.h"
 
-struct sl_mhl_ignore sl_mhl_ignore_none(void)
+struct sl_mhl_ignore sl_mhl_ignore_empty(void)
 {
     return (struct sl_mhl_ignore){ .text = sl_buf_upto((size_t)SL_MHL_PATTERNS_MAX *
                                                        (SL_MHL_PATTERN_BYTES_MAX + 1)) };
 }
 
-void sl_mhl_ignore_clear(struct sl_mhl_ignore *i)
+void sl_mhl_ignore_clear(struct sl_mhl_ignore *ignore)
 {
-    sl_buf_clear(&i->text);
-    i->count = 0;
+    sl_buf_clear(&ignore->text);
+    ignore->count = 0;
 }
 
-const char *sl_mhl_ignore_at(const struct sl_mhl_ignore *i, size_t index)
+const char *sl_mhl_ignore_get_pattern(const struct sl_mhl_ignore *ignore, size_t index)
 {
-    const char *at = (const char *)i->text.at;
+    const char *at = (const char *)ignore->text.at;
 
-    if (index >= i->count)
+    if (index >= ignore->count)
         return NULL;
     while (index-- > 0)
         at += strlen(at) + 1;
     return at;
 }
 
-sl_rc sl_mhl_ignore_add(struct sl_mhl_ignore *i, struct sl_view pattern, struct sl_err *err)
+sl_rc sl_mhl_ignore_add_pattern(struct sl_mhl_ignore *ignore, struct sl_view pattern,
+                                struct sl_err *err)
 {
-    const char *at = (const char *)i->text.at;
+    const char *at = (const char *)ignore->text.at;
 
-    for (size_t n = 0; n < i->count; n++, at += strlen(at) + 1) {
+    for (size_t n = 0; n < ignore->count; n++, at += strlen(at) + 1) {
         if (strlen(at) == pattern.len && memcmp(at, pattern.at, pattern.len) == 0)
             return SL_OK;
     }
-    if (i->count == SL_MHL_PATTERNS_MAX || pattern.len > SL_MHL_PATTERN_BYTES_MAX ||
+    if (ignore->count == SL_MHL_PATTERNS_MAX || pattern.len > SL_MHL_PATTERN_BYTES_MAX ||
         memchr(pattern.at, '\0', pattern.len) != NULL)
         return sl_fail(err, SL_E_BROKEN,
                        _("the checksum manifest has more than %u patterns of files to ignore, or a "
                          "pattern longer than %u bytes"),
                        SL_MHL_PATTERNS_MAX, SL_MHL_PATTERN_BYTES_MAX);
-    SL_TRY(sl_buf_put(&i->text, pattern, err));
-    SL_TRY(sl_buf_put(&i->text, (struct sl_view){ (const uint8_t *)"", 1 }, err));
-    i->count++;
+    SL_TRY(sl_buf_put(&ignore->text, pattern, err));
+    SL_TRY(sl_buf_put(&ignore->text, (struct sl_view){ (const uint8_t *)"", 1 }, err));
+    ignore->count++;
     return SL_OK;
 }
 
-struct line { /* a pattern taken apart */
+struct ignore_rule { /* a pattern taken apart */
     struct sl_view glob;
-    bool back, folders, tied;
+    bool negated, folders_only, anchored;
 };
 
-static bool take_apart(const char *pattern, struct line *ret)
+static bool parse_ignore_rule(const char *pattern, struct ignore_rule *ret)
 {
     struct sl_view g = sl_view_of(pattern);
-    struct line l = { 0 };
+    struct ignore_rule rule = { 0 };
 
     while (g.len > 0 && g.at[g.len - 1] == ' ' && !(g.len > 1 && g.at[g.len - 2] == '\\'))
         g.len--;
     if (g.len == 0 || g.at[0] == '#')
         return false;
-    l.back = g.at[0] == '!';
-    g.at += l.back;
-    g.len -= l.back;
-    l.folders = g.len > 0 && g.at[g.len - 1] == '/';
-    g.len -= l.folders;
-    l.tied = g.len > 0 && memchr(g.at, '/', g.len) != NULL;
+    rule.negated = g.at[0] == '!';
+    g.at += rule.negated;
+    g.len -= rule.negated;
+    rule.folders_only = g.len > 0 && g.at[g.len - 1] == '/';
+    g.len -= rule.folders_only;
+    rule.anchored = g.len > 0 && memchr(g.at, '/', g.len) != NULL;
     if (g.len > 0 && g.at[0] == '/') {
         g.at++;
         g.len--;
     }
-    l.glob = g;
-    *ret = l;
+    rule.glob = g;
+    *ret = rule;
     return g.len > 0;
 }
 
 /* One element of a pattern: how many bytes it has, and whether it stands for `c`. */
-struct element {
+struct glob_element {
     size_t len;
-    bool star, folders; /* "*"; "**" that may stand for whole folders */
-    bool fits;
+    bool star, spans_folders; /* "*"; "**" that may stand for whole folders */
+    bool matches;
 };
 
-static struct element class_of(const uint8_t *at, size_t len, uint8_t c)
+static struct glob_element match_character_class(const uint8_t *at, size_t len, uint8_t c)
 {
     size_t i = 1;
-    bool not = len > 1 && (at[1] == '!' || at[1] == '^');
-    bool in = false;
+    bool negated = len > 1 && (at[1] == '!' || at[1] == '^');
+    bool in_class = false;
 
-    i += not ;
+    i += negated;
     for (bool first = true; i < len && (first || at[i] != ']'); first = false) {
         i += at[i] == '\\' && i + 1 < len;
         uint8_t low = at[i++], high = low;
@@ -104,14 +105,14 @@ static struct element class_of(const uint8_t *at, size_t len, uint8_t c)
             i += at[i] == '\\' && i + 1 < len;
             high = at[i++];
         }
-        in = in || (c >= low && c <= high);
+        in_class = in_class || (c >= low && c <= high);
     }
     if (i >= len) /* it is never closed: a bracket like any other character */
-        return (struct element){ .len = 1, .fits = c == '[' };
-    return (struct element){ .len = i + 1, .fits = c != '/' && in != not };
+        return (struct glob_element){ .len = 1, .matches = c == '[' };
+    return (struct glob_element){ .len = i + 1, .matches = c != '/' && in_class != negated };
 }
 
-static struct element element_at(struct sl_view glob, size_t at, uint8_t c)
+static struct glob_element match_glob_element(struct sl_view glob, size_t at, uint8_t c)
 {
     const uint8_t *g = glob.at + at;
     size_t left = glob.len - at;
@@ -120,99 +121,105 @@ static struct element element_at(struct sl_view glob, size_t at, uint8_t c)
         size_t stars = 1;
         while (stars < left && g[stars] == '*')
             stars++;
-        bool alone = (at == 0 || g[-1] == '/') && (stars == left || g[stars] == '/');
-        return (struct element){ .len = stars, .star = true, .folders = stars == 2 && alone };
+        bool is_component = (at == 0 || g[-1] == '/') && (stars == left || g[stars] == '/');
+        return (struct glob_element){ .len = stars,
+                                      .star = true,
+                                      .spans_folders = stars == 2 && is_component };
     }
     if (g[0] == '?')
-        return (struct element){ .len = 1, .fits = c != '/' };
+        return (struct glob_element){ .len = 1, .matches = c != '/' };
     if (g[0] == '[')
-        return class_of(g, left, c);
+        return match_character_class(g, left, c);
     if (g[0] == '\\' && left > 1)
-        return (struct element){ .len = 2, .fits = c == g[1] };
-    return (struct element){ .len = 1, .fits = c == g[0] };
+        return (struct glob_element){ .len = 2, .matches = c == g[1] };
+    return (struct glob_element){ .len = 1, .matches = c == g[0] };
 }
 
 /* From every place in the pattern that can be reached so far, go on over stars that stand for
- * nothing; where a name begins (`edge`), two stars and their slash may ("**" + "/b" is "b" too). */
-static void spread(struct sl_view glob, bool *on, bool edge)
+ * nothing; where a name begins (`at_name_start`), two stars and their slash may ("**" + "/b" is "b"
+ * too). */
+static void skip_empty_wildcards(struct sl_view glob, bool *active, bool at_name_start)
 {
     for (size_t i = 0; i < glob.len; i++) {
-        if (!on[i])
+        if (!active[i])
             continue;
-        struct element e = element_at(glob, i, 0);
+        struct glob_element e = match_glob_element(glob, i, 0);
         if (!e.star)
             continue;
-        on[i + e.len] = true;
-        if (edge && e.folders && i + e.len < glob.len)
-            on[i + e.len + 1] = true;
+        active[i + e.len] = true;
+        if (at_name_start && e.spans_folders && i + e.len < glob.len)
+            active[i + e.len + 1] = true;
     }
 }
 
 /* All places of the pattern at once, one step for each byte of the text. */
-static bool matches(struct sl_view glob, struct sl_view text)
+static bool glob_matches(struct sl_view glob, struct sl_view text)
 {
-    bool on[2][SL_MHL_PATTERN_BYTES_MAX + 2] = { { true } };
-    unsigned now = 0;
+    bool active[2][SL_MHL_PATTERN_BYTES_MAX + 2] = { { true } };
+    unsigned current = 0;
 
-    spread(glob, on[now], true);
-    for (size_t t = 0; t < text.len; t++, now ^= 1) {
+    skip_empty_wildcards(glob, active[current], true);
+    for (size_t t = 0; t < text.len; t++, current ^= 1) {
         bool any = false;
-        bool *next = on[now ^ 1];
+        bool *next = active[current ^ 1];
         memset(next, 0, glob.len + 2);
         for (size_t i = 0; i < glob.len; i++) {
-            if (!on[now][i])
+            if (!active[current][i])
                 continue;
-            struct element e = element_at(glob, i, text.at[t]);
-            bool stays = e.star && (e.folders || text.at[t] != '/');
+            struct glob_element e = match_glob_element(glob, i, text.at[t]);
+            bool stays = e.star && (e.spans_folders || text.at[t] != '/');
             next[i] = next[i] || stays;
-            if (!e.star && e.fits)
+            if (!e.star && e.matches)
                 next[i + e.len] = true;
-            any = any || stays || (!e.star && e.fits);
+            any = any || stays || (!e.star && e.matches);
         }
         if (!any)
             return false;
-        spread(glob, next, text.at[t] == '/');
+        skip_empty_wildcards(glob, next, text.at[t] == '/');
     }
-    return on[now][glob.len];
+    return active[current][glob.len];
 }
 
-static bool line_fits(const struct line *l, struct sl_view path, bool folder)
+static bool rule_matches(const struct ignore_rule *rule, struct sl_view path, bool is_folder)
 {
-    if (l->folders && !folder)
+    if (rule->folders_only && !is_folder)
         return false;
-    return matches(l->glob, l->tied ? path : sl_mhl_name_of(path));
+    return glob_matches(rule->glob, rule->anchored ? path : sl_mhl_path_basename(path));
 }
 
-static bool is_always_out(struct sl_view path)
+static bool is_always_ignored(struct sl_view path)
 {
-    struct sl_view name = sl_mhl_name_of(path);
+    struct sl_view name = sl_mhl_path_basename(path);
 
     return (name.len == 9 && memcmp(name.at, ".DS_Store", name.len) == 0) ||
            (name.len == 6 && strncasecmp((const char *)name.at, "ascmhl", name.len) == 0);
 }
 
-static bool one_is_out(const struct sl_mhl_ignore *i, struct sl_view path, bool folder)
+static bool is_path_itself_ignored(const struct sl_mhl_ignore *ignore, struct sl_view path,
+                                   bool is_folder)
 {
-    const char *at = (const char *)i->text.at;
-    bool out = false;
-    struct line l;
+    const char *at = (const char *)ignore->text.at;
+    bool ignored = false;
+    struct ignore_rule rule;
 
-    if (is_always_out(path))
+    if (is_always_ignored(path))
         return true;
-    for (size_t n = 0; n < i->count; n++, at += strlen(at) + 1) {
-        if (take_apart(at, &l) && l.back == out && line_fits(&l, path, folder))
-            out = !l.back;
+    for (size_t n = 0; n < ignore->count; n++, at += strlen(at) + 1) {
+        if (parse_ignore_rule(at, &rule) && rule.negated == ignored &&
+            rule_matches(&rule, path, is_folder))
+            ignored = !rule.negated;
     }
-    return out;
+    return ignored;
 }
 
-bool sl_mhl_ignores(const struct sl_mhl_ignore *i, struct sl_view path, bool folder)
+bool sl_mhl_ignore_matches(const struct sl_mhl_ignore *ignore, struct sl_view path, bool is_folder)
 {
-    if (sl_mhl_is_here(path))
+    if (sl_mhl_path_is_dot(path))
         return false;
     for (size_t at = 1; at < path.len; at++) {
-        if (path.at[at] == '/' && one_is_out(i, (struct sl_view){ path.at, at }, true))
+        if (path.at[at] == '/' &&
+            is_path_itself_ignored(ignore, (struct sl_view){ path.at, at }, true))
             return true;
     }
-    return one_is_out(i, path, folder);
+    return is_path_itself_ignored(ignore, path, is_folder);
 }

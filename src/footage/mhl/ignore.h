@@ -23,16 +23,17 @@ struct sl_mhl_ignore {
     struct sl_buf text; /* each pattern NUL-terminated */
 };
 
-struct sl_mhl_ignore sl_mhl_ignore_none(void);
-void sl_mhl_ignore_clear(struct sl_mhl_ignore *i);
+struct sl_mhl_ignore sl_mhl_ignore_empty(void);
+void sl_mhl_ignore_clear(struct sl_mhl_ignore *ignore);
 
 /* Adds a pattern unless it is already present; a history's patterns are never removed. Returns
  * SL_E_BROKEN if a limit is exceeded or the pattern contains a NUL. */
-sl_rc sl_mhl_ignore_add(struct sl_mhl_ignore *i, struct sl_view pattern, struct sl_err *err);
+sl_rc sl_mhl_ignore_add_pattern(struct sl_mhl_ignore *ignore, struct sl_view pattern,
+                                struct sl_err *err);
 
 /* Returns whether `path` or one of its parent folders is ignored. `path` is relative to the
  * history's folder, which is ".". */
-bool sl_mhl_ignores(const struct sl_mhl_ignore *i, struct sl_view path, bool folder);
+bool sl_mhl_ignore_matches(const struct sl_mhl_ignore *ignore, struct sl_view path, bool is_folder);
 
 /* Returns pattern number `index` as it was added, or NULL past the end. */
-const char *sl_mhl_ignore_at(const struct sl_mhl_ignore *i, size_t index);
+const char *sl_mhl_ignore_get_pattern(const struct sl_mhl_ignore *ignore, size_t index);

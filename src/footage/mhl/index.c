@@ -9,289 +9,301 @@
 #include "mhl/index_internal.h"
 #include "mhl/paths.h"
 
-#define ENTRIES_MOST (1u << 20)
+#define ENTRIES_MAX (1u << 20)
 /* Of paths and digests; a path has its length and its entry's number with it. */
-#define BYTES_MOST   (SL_MHL_BOOK_BYTES_MAX / 2 + 2 * sizeof(uint32_t) * ENTRIES_MOST)
+#define BYTES_MAX   (SL_MHL_INDEX_BYTES_MAX / 2 + 2 * sizeof(uint32_t) * ENTRIES_MAX)
 
-struct sl_mhl_book sl_mhl_book_new(struct sl_pager *pager, const uint8_t key[SL_SHORT_KEY_BYTES])
+struct sl_mhl_index sl_mhl_index_new(struct sl_pager *pager,
+                                     const uint8_t key[SL_SIPHASH_KEY_BYTES])
 {
-    return (struct sl_mhl_book){ .paths = sl_mhl_map_new(pager, key),
-                                 .entries.pager = pager,
-                                 .renames.pager = pager };
+    return (struct sl_mhl_index){ .paths = sl_mhl_hash_table_new(pager, key),
+                                  .entries.pager = pager,
+                                  .renames.pager = pager };
 }
 
-void sl_mhl_book_clear(struct sl_mhl_book *b)
+void sl_mhl_index_clear(struct sl_mhl_index *idx)
 {
-    sl_mhl_map_clear(&b->paths);
-    sl_paged_clear(&b->entries);
-    sl_paged_clear(&b->renames);
-    *b = sl_mhl_book_new(b->entries.pager, b->paths.key);
+    sl_mhl_hash_table_clear(&idx->paths);
+    sl_paged_clear(&idx->entries);
+    sl_paged_clear(&idx->renames);
+    *idx = sl_mhl_index_new(idx->entries.pager, idx->paths.key);
 }
 
 /* ---- texts ---- */
 
-sl_rc sl_mhl_book_too_large(struct sl_err *err)
+sl_rc sl_mhl_index_fail_too_large(struct sl_err *err)
 {
     return sl_fail(err, SL_E_USAGE,
                    _("the checksum manifest lists too many files to compare at once\n"
                      "  the limit is %zu MiB of names and hashes: check its folders one at a time"),
-                   SL_MHL_BOOK_BYTES_MAX >> 20);
+                   SL_MHL_INDEX_BYTES_MAX >> 20);
 }
 
-sl_rc sl_mhl_book_put(struct sl_mhl_book *b, struct sl_view in, uint32_t *at, struct sl_err *err)
+sl_rc sl_mhl_index_append_bytes(struct sl_mhl_index *idx, struct sl_view in, uint32_t *at,
+                                struct sl_err *err)
 {
-    if (b->paths.bytes.len + in.len > BYTES_MOST)
-        return sl_mhl_book_too_large(err);
-    *at = (uint32_t)b->paths.bytes.len;
-    return sl_paged_put(&b->paths.bytes, in.at, in.len, err);
+    if (idx->paths.bytes.len + in.len > BYTES_MAX)
+        return sl_mhl_index_fail_too_large(err);
+    *at = (uint32_t)idx->paths.bytes.len;
+    return sl_paged_append(&idx->paths.bytes, in.at, in.len, err);
 }
 
-sl_rc sl_mhl_book_text(const struct sl_mhl_book *b, uint32_t at, size_t bytes, struct sl_buf *ret,
-                       struct sl_err *err)
+sl_rc sl_mhl_index_read_bytes(const struct sl_mhl_index *idx, uint32_t at, size_t bytes,
+                              struct sl_buf *ret, struct sl_err *err)
 {
     sl_buf_clear(ret);
     *ret = sl_buf_upto(bytes);
-    return sl_paged_copy(&b->paths.bytes, at, bytes, ret, err);
+    return sl_paged_copy_to_buf(&idx->paths.bytes, at, bytes, ret, err);
 }
 
-sl_rc sl_mhl_book_path(const struct sl_mhl_book *b, const struct sl_mhl_entry *e,
-                       struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_mhl_index_get_path(const struct sl_mhl_index *idx, const struct sl_mhl_entry *entry,
+                            struct sl_buf *ret, struct sl_err *err)
 {
-    return sl_mhl_book_text(b, e->path, e->path_bytes, ret, err);
+    return sl_mhl_index_read_bytes(idx, entry->path, entry->path_bytes, ret, err);
 }
 
 /* ---- entries ---- */
 
-struct sl_mhl_entry sl_mhl_book_entry(const struct sl_mhl_book *b, uint32_t number)
+struct sl_mhl_entry sl_mhl_index_get_entry(const struct sl_mhl_index *idx, uint32_t number)
 {
-    struct sl_mhl_entry e;
+    struct sl_mhl_entry entry;
 
-    sl_paged_read(&b->entries, (number - 1) * sizeof e, &e, sizeof e);
-    return e;
+    sl_paged_read(&idx->entries, (number - 1) * sizeof entry, &entry, sizeof entry);
+    return entry;
 }
 
-void sl_mhl_book_keep(struct sl_mhl_book *b, const struct sl_mhl_entry *e)
+void sl_mhl_index_store_entry(struct sl_mhl_index *idx, const struct sl_mhl_entry *entry)
 {
-    sl_paged_write(&b->entries, (e->number - 1) * sizeof *e, e, sizeof *e);
+    sl_paged_write(&idx->entries, (entry->number - 1) * sizeof *entry, entry, sizeof *entry);
 }
 
-static bool find_any(struct sl_mhl_book *b, struct sl_view path, struct sl_mhl_entry *ret)
+static bool find_including_obsolete(struct sl_mhl_index *idx, struct sl_view path,
+                                    struct sl_mhl_entry *ret)
 {
     uint32_t number = 0;
 
-    if (sl_mhl_map_get(&b->paths, path, &number, sizeof number) == 0)
+    if (sl_mhl_hash_table_get(&idx->paths, path, &number, sizeof number) == 0)
         return false;
-    *ret = sl_mhl_book_entry(b, number);
+    *ret = sl_mhl_index_get_entry(idx, number);
     return true;
 }
 
-struct sl_mhl_entry *sl_mhl_book_find(struct sl_mhl_book *b, struct sl_view path,
-                                      struct sl_mhl_entry *to)
+struct sl_mhl_entry *sl_mhl_index_find(struct sl_mhl_index *idx, struct sl_view path,
+                                       struct sl_mhl_entry *ret)
 {
-    return find_any(b, path, to) && !to->gone ? to : NULL;
+    return find_including_obsolete(idx, path, ret) && !ret->obsolete ? ret : NULL;
 }
 
-bool sl_mhl_book_has(struct sl_mhl_book *b, struct sl_view path)
+bool sl_mhl_index_has_path(struct sl_mhl_index *idx, struct sl_view path)
 {
-    struct sl_mhl_entry e;
+    struct sl_mhl_entry entry;
 
-    return sl_mhl_book_find(b, path, &e) != NULL;
+    return sl_mhl_index_find(idx, path, &entry) != NULL;
 }
 
-bool sl_mhl_book_knew(struct sl_mhl_book *b, struct sl_view path)
+bool sl_mhl_index_ever_had_path(struct sl_mhl_index *idx, struct sl_view path)
 {
-    return sl_mhl_map_get(&b->paths, path, NULL, 0) != 0;
+    return sl_mhl_hash_table_get(&idx->paths, path, NULL, 0) != 0;
 }
 
-static sl_rc find_or_put(struct sl_mhl_book *b, struct sl_view path, struct sl_mhl_entry *ret,
-                         struct sl_err *err)
+static sl_rc find_or_append_entry(struct sl_mhl_index *idx, struct sl_view path,
+                                  struct sl_mhl_entry *ret, struct sl_err *err)
 {
-    if (find_any(b, path, ret))
+    if (find_including_obsolete(idx, path, ret))
         return SL_OK;
-    *ret = (struct sl_mhl_entry){ .number = b->count + 1, .path_bytes = (uint16_t)path.len };
-    if (b->count == ENTRIES_MOST || b->paths.bytes.len + path.len > BYTES_MOST)
-        return sl_mhl_book_too_large(err);
-    SL_TRY(sl_mhl_map_set(&b->paths, path, &ret->number, sizeof ret->number, &ret->path, err));
-    SL_TRY(sl_paged_put(&b->entries, ret, sizeof *ret, err));
-    b->count++;
+    *ret = (struct sl_mhl_entry){ .number = idx->count + 1, .path_bytes = (uint16_t)path.len };
+    if (idx->count == ENTRIES_MAX || idx->paths.bytes.len + path.len > BYTES_MAX)
+        return sl_mhl_index_fail_too_large(err);
+    SL_TRY(sl_mhl_hash_table_set(&idx->paths, path, &ret->number, sizeof ret->number, &ret->path,
+                                 err));
+    SL_TRY(sl_paged_append(&idx->entries, ret, sizeof *ret, err));
+    idx->count++;
     return SL_OK;
 }
 
 /* ---- spellings ---- */
 
 /* Spellings of one path that are not the one spelling meet at an entry that is no file's: a NUL and
- * the one spelling are its path, and it is `gone` from the start. `key` gets that path. */
-static sl_rc meeting_path(struct sl_view path, struct sl_buf *key, struct sl_err *err)
+ * the one spelling are its path, and it is `obsolete` from the start. `key` gets that path. */
+static sl_rc make_spelling_group_key(struct sl_view path, struct sl_buf *key, struct sl_err *err)
 {
     static const struct sl_view nul = { (const uint8_t *)"", 1 };
-    SL_AUTO_CLEAR(buf) one = sl_buf_upto(path.len * SL_MHL_SPELLING_GROWS);
+    SL_AUTO_CLEAR(buf) normalized = sl_buf_upto(path.len * SL_MHL_PATH_GROWTH_MAX);
 
-    *key = sl_buf_upto(path.len * SL_MHL_SPELLING_GROWS + 1);
-    if (!sl_mhl_path_is_plain(path)) {
-        SL_TRY(sl_mhl_path_spell(path, &one, err));
-        path = sl_buf_view(&one);
+    *key = sl_buf_upto(path.len * SL_MHL_PATH_GROWTH_MAX + 1);
+    if (!sl_mhl_path_is_plain_ascii(path)) {
+        SL_TRY(sl_mhl_path_normalize(path, &normalized, err));
+        path = sl_buf_view(&normalized);
     }
     SL_TRY(sl_buf_put(key, nul, err));
     return sl_buf_put(key, path, err);
 }
 
 /* A new entry joins the others of its path, unless its spelling is the one. */
-static sl_rc join(struct sl_mhl_book *b, struct sl_mhl_entry *e, struct sl_view path,
-                  struct sl_err *err)
+static sl_rc join_spelling_group(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
+                                 struct sl_view path, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) key = { 0 };
-    struct sl_mhl_entry place, plain;
+    struct sl_mhl_entry group, normalized_entry;
 
-    SL_TRY(meeting_path(path, &key, err));
-    struct sl_view one = { key.at + 1, key.len - 1 };
-    if (sl_mhl_is_equal(one, path))
+    SL_TRY(make_spelling_group_key(path, &key, err));
+    struct sl_view normalized = { key.at + 1, key.len - 1 };
+    if (sl_mhl_path_equals(normalized, path))
         return SL_OK;
-    SL_TRY(find_or_put(b, sl_buf_view(&key), &place, err));
-    if (!place.gone && sl_mhl_book_find(b, one, &plain) != NULL) {
-        place.list = plain.list;
-        place.named = plain.number;
+    SL_TRY(find_or_append_entry(idx, sl_buf_view(&key), &group, err));
+    if (!group.obsolete && sl_mhl_index_find(idx, normalized, &normalized_entry) != NULL) {
+        group.manifest = normalized_entry.manifest;
+        group.listed_spelling = normalized_entry.number;
     }
-    place.gone = true;
-    e->alike = place.alike;
-    place.alike = e->number;
-    sl_mhl_book_keep(b, &place);
-    sl_mhl_book_keep(b, e);
-    b->odd++;
+    group.obsolete = true;
+    entry->next_spelling = group.next_spelling;
+    group.next_spelling = entry->number;
+    sl_mhl_index_store_entry(idx, &group);
+    sl_mhl_index_store_entry(idx, entry);
+    idx->unnormalized_count++;
     return SL_OK;
 }
 
-sl_rc sl_mhl_book_enter(struct sl_mhl_book *b, struct sl_view path, struct sl_mhl_entry *ret,
-                        struct sl_err *err)
+sl_rc sl_mhl_index_find_or_add(struct sl_mhl_index *idx, struct sl_view path,
+                               struct sl_mhl_entry *ret, struct sl_err *err)
 {
-    const uint32_t before = b->count;
+    const uint32_t old_count = idx->count;
 
-    SL_TRY(find_or_put(b, path, ret, err));
-    if (ret->gone)
+    SL_TRY(find_or_append_entry(idx, path, ret, err));
+    if (ret->obsolete)
         *ret = (struct sl_mhl_entry){ .number = ret->number,
                                       .path = ret->path,
                                       .path_bytes = ret->path_bytes,
-                                      .alike = ret->alike };
-    return b->count == before || sl_mhl_path_is_plain(path) ? SL_OK : join(b, ret, path, err);
+                                      .next_spelling = ret->next_spelling };
+    return idx->count == old_count || sl_mhl_path_is_plain_ascii(path)
+               ? SL_OK
+               : join_spelling_group(idx, ret, path, err);
 }
 
-sl_rc sl_mhl_book_named(struct sl_mhl_book *b, const struct sl_mhl_entry *e, struct sl_err *err)
+sl_rc sl_mhl_index_record_spelling(struct sl_mhl_index *idx, const struct sl_mhl_entry *entry,
+                                   struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) path = { 0 };
     SL_AUTO_CLEAR(buf) key = { 0 };
-    struct sl_mhl_entry place;
+    struct sl_mhl_entry group;
 
-    if (b->odd == 0)
+    if (idx->unnormalized_count == 0)
         return SL_OK;
-    SL_TRY(sl_mhl_book_path(b, e, &path, err));
-    SL_TRY(meeting_path(sl_buf_view(&path), &key, err));
-    if (!find_any(b, sl_buf_view(&key), &place))
+    SL_TRY(sl_mhl_index_get_path(idx, entry, &path, err));
+    SL_TRY(make_spelling_group_key(sl_buf_view(&path), &key, err));
+    if (!find_including_obsolete(idx, sl_buf_view(&key), &group))
         return SL_OK;
-    place.apart |= place.named != 0 && place.named != e->number && place.list == b->list;
-    place.list = b->list;
-    place.named = e->number;
-    sl_mhl_book_keep(b, &place);
+    group.distinct_files |= group.listed_spelling != 0 && group.listed_spelling != entry->number &&
+                            group.manifest == idx->manifest;
+    group.manifest = idx->manifest;
+    group.listed_spelling = entry->number;
+    sl_mhl_index_store_entry(idx, &group);
     return SL_OK;
 }
 
 /* ---- records ---- */
 
-sl_rc sl_mhl_book_list_begins(struct sl_mhl_book *b, struct sl_view name, uint32_t generation,
-                              struct sl_err *err)
+sl_rc sl_mhl_index_begin_manifest(struct sl_mhl_index *idx, struct sl_view name,
+                                  uint32_t generation, struct sl_err *err)
 {
     static const struct sl_view nul = { (const uint8_t *)"", 1 };
     uint32_t at = 0, ignored = 0;
 
-    SL_TRY(sl_mhl_book_put(b, nul, &ignored, err)); /* no name stands at 0, which means none */
-    SL_TRY(sl_mhl_book_put(b, name, &at, err));
-    SL_TRY(sl_mhl_book_put(b, nul, &ignored, err));
-    b->list = at;
-    b->generation = generation;
-    sl_paged_clear(&b->renames); /* of a list that broke off */
+    /* no name stands at 0, which means none */
+    SL_TRY(sl_mhl_index_append_bytes(idx, nul, &ignored, err));
+    SL_TRY(sl_mhl_index_append_bytes(idx, name, &at, err));
+    SL_TRY(sl_mhl_index_append_bytes(idx, nul, &ignored, err));
+    idx->manifest = at;
+    idx->generation = generation;
+    sl_paged_clear(&idx->renames); /* of a list that broke off */
     return SL_OK;
 }
 
-sl_rc sl_mhl_book_learn(struct sl_mhl_book *b, const struct sl_mhl_record *r, struct sl_err *err)
+sl_rc sl_mhl_index_add_record(struct sl_mhl_index *idx, const struct sl_mhl_record *r,
+                              struct sl_err *err)
 {
-    struct sl_mhl_entry e;
+    struct sl_mhl_entry entry;
 
     if (r->previous.len > 0)
-        return sl_mhl_book_rename(b, r, err);
-    SL_TRY(sl_mhl_book_enter(b, r->path, &e, err));
-    sl_rc rc = sl_mhl_words_merge(b, &e, r, err);
-    sl_mhl_book_keep(b, &e);
-    return rc == SL_OK ? sl_mhl_book_named(b, &e, err) : rc;
+        return sl_mhl_index_queue_rename(idx, r, err);
+    SL_TRY(sl_mhl_index_find_or_add(idx, r->path, &entry, err));
+    sl_rc rc = sl_mhl_index_merge_record(idx, &entry, r, err);
+    sl_mhl_index_store_entry(idx, &entry);
+    return rc == SL_OK ? sl_mhl_index_record_spelling(idx, &entry, err) : rc;
 }
 
 /* ---- one file, however it is spelled ---- */
 
-static sl_rc inherit(struct sl_mhl_book *b, struct sl_mhl_entry *e, const struct sl_mhl_entry *from,
-                     struct sl_err *err)
+static sl_rc merge_entry_from(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
+                              const struct sl_mhl_entry *from, struct sl_err *err)
 {
-    const bool fresh = e->list == 0 && e->said == 0 && !e->failed && !e->unread;
+    const bool is_new = entry->manifest == 0 && entry->newest_value == 0 && !entry->failed &&
+                        !entry->has_unparsed_hash;
 
-    SL_TRY(sl_mhl_words_take_over(b, e, from, err));
-    if (fresh || from->first < e->first)
-        e->first = from->first;
-    e->seen |= from->seen;
-    if (!fresh && from->generation <= e->generation)
+    SL_TRY(sl_mhl_index_copy_values(idx, entry, from, err));
+    if (is_new || from->first_generation < entry->first_generation)
+        entry->first_generation = from->first_generation;
+    entry->seen |= from->seen;
+    if (!is_new && from->generation <= entry->generation)
         return SL_OK;
-    e->list = from->list;
-    e->hashed = from->hashed;
-    e->generation = from->generation;
-    e->spelled = from->spelled_bytes > 0 ? from->spelled : from->path;
-    e->spelled_bytes = from->spelled_bytes > 0 ? from->spelled_bytes : from->path_bytes;
+    entry->manifest = from->manifest;
+    entry->hash_manifest = from->hash_manifest;
+    entry->generation = from->generation;
+    entry->spelling = from->spelling_bytes > 0 ? from->spelling : from->path;
+    entry->spelling_bytes = from->spelling_bytes > 0 ? from->spelling_bytes : from->path_bytes;
     return SL_OK;
 }
 
 /* The new name is entered before the old one is left, so that a book which is full loses nothing;
  * and once more after that, since a folder may have got its own name back. */
-sl_rc sl_mhl_book_hand_over(struct sl_mhl_book *b, uint32_t number, struct sl_view path,
-                            struct sl_err *err)
+sl_rc sl_mhl_index_move_entry(struct sl_mhl_index *idx, uint32_t number, struct sl_view path,
+                              struct sl_err *err)
 {
-    struct sl_mhl_entry from = sl_mhl_book_entry(b, number), e;
+    struct sl_mhl_entry from = sl_mhl_index_get_entry(idx, number), entry;
 
-    SL_TRY(sl_mhl_book_enter(b, path, &e, err));
-    from.gone = true;
-    sl_mhl_book_keep(b, &from);
-    if (e.number == number)
-        SL_TRY(sl_mhl_book_enter(b, path, &e, err));
-    sl_rc rc = inherit(b, &e, &from, err);
-    sl_mhl_book_keep(b, &e);
+    SL_TRY(sl_mhl_index_find_or_add(idx, path, &entry, err));
+    from.obsolete = true;
+    sl_mhl_index_store_entry(idx, &from);
+    if (entry.number == number)
+        SL_TRY(sl_mhl_index_find_or_add(idx, path, &entry, err));
+    sl_rc rc = merge_entry_from(idx, &entry, &from, err);
+    sl_mhl_index_store_entry(idx, &entry);
     return rc;
 }
 
-sl_rc sl_mhl_book_gather(struct sl_mhl_book *b, struct sl_view path, struct sl_err *err)
+sl_rc sl_mhl_index_merge_spellings(struct sl_mhl_index *idx, struct sl_view path,
+                                   struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) key = { 0 };
-    struct sl_mhl_entry place = { 0 }, e;
+    struct sl_mhl_entry group = { 0 }, entry;
 
-    if (b->count == 0 || (b->odd == 0 && sl_mhl_path_is_plain(path)))
+    if (idx->count == 0 || (idx->unnormalized_count == 0 && sl_mhl_path_is_plain_ascii(path)))
         return SL_OK;
-    SL_TRY(meeting_path(path, &key, err));
-    if (find_any(b, sl_buf_view(&key), &place) && place.apart)
+    SL_TRY(make_spelling_group_key(path, &key, err));
+    if (find_including_obsolete(idx, sl_buf_view(&key), &group) && group.distinct_files)
         return SL_OK;
-    struct sl_view one = { key.at + 1, key.len - 1 };
-    if (!sl_mhl_is_equal(one, path) && sl_mhl_book_find(b, one, &e) != NULL)
-        SL_TRY(sl_mhl_book_hand_over(b, e.number, path, err));
-    for (uint32_t next = place.alike; next != 0; next = e.alike) {
-        e = sl_mhl_book_entry(b, next);
-        if (!e.gone &&
-            (e.path_bytes != path.len || sl_paged_compare(&b->paths.bytes, e.path, path) != 0))
-            SL_TRY(sl_mhl_book_hand_over(b, next, path, err));
+    struct sl_view normalized = { key.at + 1, key.len - 1 };
+    if (!sl_mhl_path_equals(normalized, path) && sl_mhl_index_find(idx, normalized, &entry) != NULL)
+        SL_TRY(sl_mhl_index_move_entry(idx, entry.number, path, err));
+    for (uint32_t next = group.next_spelling; next != 0; next = entry.next_spelling) {
+        entry = sl_mhl_index_get_entry(idx, next);
+        if (!entry.obsolete && (entry.path_bytes != path.len ||
+                                sl_paged_compare(&idx->paths.bytes, entry.path, path) != 0))
+            SL_TRY(sl_mhl_index_move_entry(idx, next, path, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_mhl_book_name(struct sl_mhl_book *b, struct sl_view path, struct sl_buf *ret,
-                       struct sl_err *err)
+sl_rc sl_mhl_index_get_listed_name(struct sl_mhl_index *idx, struct sl_view path,
+                                   struct sl_buf *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) spelled = { 0 };
-    struct sl_view name = sl_mhl_name_of(path);
-    struct sl_mhl_entry e;
+    SL_AUTO_CLEAR(buf) spelling = { 0 };
+    struct sl_view name = sl_mhl_path_basename(path);
+    struct sl_mhl_entry entry;
 
-    if (sl_mhl_book_find(b, path, &e) != NULL && e.spelled_bytes > 0) {
-        SL_TRY(sl_mhl_book_text(b, e.spelled, e.spelled_bytes, &spelled, err));
-        name = sl_mhl_last_part(sl_buf_view(&spelled));
+    if (sl_mhl_index_find(idx, path, &entry) != NULL && entry.spelling_bytes > 0) {
+        SL_TRY(sl_mhl_index_read_bytes(idx, entry.spelling, entry.spelling_bytes, &spelling, err));
+        name = sl_mhl_path_basename_any_slash(sl_buf_view(&spelling));
     }
     sl_buf_clear(ret);
     *ret = sl_buf_upto(name.len);

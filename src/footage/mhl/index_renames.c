@@ -10,153 +10,160 @@
 
 /* ---- files ---- */
 
-struct rename {             /* put together beside the entries until the generation ends */
+struct pending_rename {     /* put together beside the entries until the generation ends */
     struct sl_mhl_entry to; /* as its record has it */
     uint32_t previous, previous_bytes; /* the old name, in the book */
     struct sl_mhl_entry from;          /* what was known under the old name */
 };
 
-sl_rc sl_mhl_book_rename(struct sl_mhl_book *b, const struct sl_mhl_record *r, struct sl_err *err)
+sl_rc sl_mhl_index_queue_rename(struct sl_mhl_index *idx, const struct sl_mhl_record *r,
+                                struct sl_err *err)
 {
-    struct rename one = { .to.path_bytes = (uint16_t)r->path.len,
-                          .previous_bytes = (uint32_t)r->previous.len };
+    struct pending_rename pending = { .to.path_bytes = (uint16_t)r->path.len,
+                                      .previous_bytes = (uint32_t)r->previous.len };
 
-    SL_TRY(sl_mhl_book_put(b, r->path, &one.to.path, err));
-    SL_TRY(sl_mhl_book_put(b, r->previous, &one.previous, err));
-    SL_TRY(sl_mhl_words_merge(b, &one.to, r, err));
-    if (b->renames.len + sizeof one > SL_MHL_BOOK_BYTES_MAX / 4)
-        return sl_mhl_book_too_large(err);
-    return sl_paged_put(&b->renames, &one, sizeof one, err);
+    SL_TRY(sl_mhl_index_append_bytes(idx, r->path, &pending.to.path, err));
+    SL_TRY(sl_mhl_index_append_bytes(idx, r->previous, &pending.previous, err));
+    SL_TRY(sl_mhl_index_merge_record(idx, &pending.to, r, err));
+    if (idx->renames.len + sizeof pending > SL_MHL_INDEX_BYTES_MAX / 4)
+        return sl_mhl_index_fail_too_large(err);
+    return sl_paged_append(&idx->renames, &pending, sizeof pending, err);
 }
 
-static sl_rc leave_old_name(struct sl_mhl_book *b, struct rename *r, struct sl_err *err)
+static sl_rc detach_from_old_path(struct sl_mhl_index *idx, struct pending_rename *r,
+                                  struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) name = { 0 };
     struct sl_mhl_entry old;
 
-    SL_TRY(sl_mhl_book_text(b, r->previous, r->previous_bytes, &name, err));
-    SL_TRY(sl_mhl_book_gather(b, sl_buf_view(&name), err));
-    if (sl_mhl_book_find(b, sl_buf_view(&name), &old) == NULL)
+    SL_TRY(sl_mhl_index_read_bytes(idx, r->previous, r->previous_bytes, &name, err));
+    SL_TRY(sl_mhl_index_merge_spellings(idx, sl_buf_view(&name), err));
+    if (sl_mhl_index_find(idx, sl_buf_view(&name), &old) == NULL)
         return SL_OK;
-    sl_rc rc = sl_mhl_words_leave(b, &old, &r->from, err);
-    sl_mhl_book_keep(b, &old);
+    sl_rc rc = sl_mhl_index_detach_old_values(idx, &old, &r->from, err);
+    sl_mhl_index_store_entry(idx, &old);
     return rc;
 }
 
-static sl_rc bring_along(struct sl_mhl_book *b, struct sl_mhl_entry *e, const struct rename *r,
-                         struct sl_err *err)
+static sl_rc copy_renamed_values(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
+                                 const struct pending_rename *r, struct sl_err *err)
 {
-    SL_TRY(sl_mhl_words_take_over(b, e, &r->from, err));
-    SL_TRY(sl_mhl_words_take_over(b, e, &r->to, err));
-    e->list = r->to.list;
-    e->generation = r->to.generation;
-    e->first = r->from.list != 0 ? r->from.first : r->to.first;
+    SL_TRY(sl_mhl_index_copy_values(idx, entry, &r->from, err));
+    SL_TRY(sl_mhl_index_copy_values(idx, entry, &r->to, err));
+    entry->manifest = r->to.manifest;
+    entry->generation = r->to.generation;
+    entry->first_generation =
+        r->from.manifest != 0 ? r->from.first_generation : r->to.first_generation;
     return SL_OK;
 }
 
-static sl_rc take_new_name(struct sl_mhl_book *b, const struct rename *r, struct sl_err *err)
+static sl_rc attach_to_new_path(struct sl_mhl_index *idx, const struct pending_rename *r,
+                                struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) name = { 0 };
-    struct sl_mhl_entry e;
+    struct sl_mhl_entry entry;
 
-    SL_TRY(sl_mhl_book_path(b, &r->to, &name, err));
-    SL_TRY(sl_mhl_book_enter(b, sl_buf_view(&name), &e, err));
-    sl_rc rc = bring_along(b, &e, r, err);
-    sl_mhl_book_keep(b, &e);
-    return rc == SL_OK ? sl_mhl_book_named(b, &e, err) : rc;
+    SL_TRY(sl_mhl_index_get_path(idx, &r->to, &name, err));
+    SL_TRY(sl_mhl_index_find_or_add(idx, sl_buf_view(&name), &entry, err));
+    sl_rc rc = copy_renamed_values(idx, &entry, r, err);
+    sl_mhl_index_store_entry(idx, &entry);
+    return rc == SL_OK ? sl_mhl_index_record_spelling(idx, &entry, err) : rc;
 }
 
 /* Everybody leaves the old names first, then takes the new ones: a and b may change places. */
-sl_rc sl_mhl_book_generation_ends(struct sl_mhl_book *b, struct sl_err *err)
+sl_rc sl_mhl_index_apply_file_renames(struct sl_mhl_index *idx, struct sl_err *err)
 {
-    struct rename r;
+    struct pending_rename r;
 
-    for (size_t at = 0; at < b->renames.len; at += sizeof r) {
-        sl_paged_read(&b->renames, at, &r, sizeof r);
-        SL_TRY(leave_old_name(b, &r, err));
-        sl_paged_write(&b->renames, at, &r, sizeof r);
+    for (size_t at = 0; at < idx->renames.len; at += sizeof r) {
+        sl_paged_read(&idx->renames, at, &r, sizeof r);
+        SL_TRY(detach_from_old_path(idx, &r, err));
+        sl_paged_write(&idx->renames, at, &r, sizeof r);
     }
-    for (size_t at = 0; at < b->renames.len; at += sizeof r) {
-        sl_paged_read(&b->renames, at, &r, sizeof r);
-        SL_TRY(take_new_name(b, &r, err));
+    for (size_t at = 0; at < idx->renames.len; at += sizeof r) {
+        sl_paged_read(&idx->renames, at, &r, sizeof r);
+        SL_TRY(attach_to_new_path(idx, &r, err));
     }
-    sl_paged_clear(&b->renames);
+    sl_paged_clear(&idx->renames);
     return SL_OK;
 }
 
 /* ---- folders ---- */
 
 /* Hops from name to name, of a path and its folders; who wrote more is not followed. */
-#define HOPS_MOST 64
+#define RENAME_HOPS_MAX 64
 
-sl_rc sl_mhl_book_rename_folder(struct sl_mhl_book *b, struct sl_view path, struct sl_view now,
-                                struct sl_err *err)
+sl_rc sl_mhl_index_rename_folder(struct sl_mhl_index *idx, struct sl_view path,
+                                 struct sl_view new_path, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) from = sl_buf_upto(path.len * SL_MHL_SPELLING_GROWS);
-    SL_AUTO_CLEAR(buf) to = sl_buf_upto(now.len * SL_MHL_SPELLING_GROWS);
-    struct sl_mhl_entry e;
+    SL_AUTO_CLEAR(buf) from = sl_buf_upto(path.len * SL_MHL_PATH_GROWTH_MAX);
+    SL_AUTO_CLEAR(buf) to = sl_buf_upto(new_path.len * SL_MHL_PATH_GROWTH_MAX);
+    struct sl_mhl_entry entry;
 
-    SL_TRY(sl_mhl_path_spell(path, &from, err));
-    SL_TRY(sl_mhl_path_spell(now, &to, err));
-    SL_TRY(sl_mhl_book_enter(b, sl_buf_view(&from), &e, err));
-    SL_TRY(sl_mhl_book_put(b, sl_buf_view(&to), &e.spelled, err));
-    e.spelled_bytes = (uint16_t)to.len;
-    e.generation = b->generation;
-    sl_mhl_book_keep(b, &e);
+    SL_TRY(sl_mhl_path_normalize(path, &from, err));
+    SL_TRY(sl_mhl_path_normalize(new_path, &to, err));
+    SL_TRY(sl_mhl_index_find_or_add(idx, sl_buf_view(&from), &entry, err));
+    SL_TRY(sl_mhl_index_append_bytes(idx, sl_buf_view(&to), &entry.spelling, err));
+    entry.spelling_bytes = (uint16_t)to.len;
+    entry.generation = idx->generation;
+    sl_mhl_index_store_entry(idx, &entry);
     return SL_OK;
 }
 
 /* The deepest folder of `path` that was renamed after `generation`. */
-static bool renamed_since(struct sl_mhl_book *renamed, struct sl_view path, uint32_t generation,
-                          struct sl_mhl_entry *ret)
+static bool find_parent_renamed_since(struct sl_mhl_index *folder_renames, struct sl_view path,
+                                      uint32_t generation, struct sl_mhl_entry *ret)
 {
     while (path.len > 0) {
         const uint8_t *slash = memrchr(path.at, '/', path.len);
         path.len = slash != NULL ? (size_t)(slash - path.at) : 0;
-        if (sl_mhl_book_find(renamed, path, ret) != NULL && ret->generation > generation)
+        if (sl_mhl_index_find(folder_renames, path, ret) != NULL && ret->generation > generation)
             return true;
     }
     return false;
 }
 
 /* Where `path`, in the one spelling and last named in `generation`, lies after all renames. */
-static sl_rc follow_path(struct sl_mhl_book *renamed, uint32_t generation, struct sl_buf *path,
-                         bool *moved, struct sl_err *err)
+static sl_rc apply_renames_to_path(struct sl_mhl_index *folder_renames, uint32_t generation,
+                                   struct sl_buf *path, bool *moved, struct sl_err *err)
 {
-    struct sl_mhl_entry e;
+    struct sl_mhl_entry entry;
 
-    for (unsigned hops = 0; hops < HOPS_MOST; hops++) {
+    for (unsigned hops = 0; hops < RENAME_HOPS_MAX; hops++) {
         SL_AUTO_CLEAR(buf) next = sl_buf_upto(path->limit);
-        if (!renamed_since(renamed, sl_buf_view(path), generation, &e) ||
-            path->len - e.path_bytes + e.spelled_bytes > path->limit)
+        if (!find_parent_renamed_since(folder_renames, sl_buf_view(path), generation, &entry) ||
+            path->len - entry.path_bytes + entry.spelling_bytes > path->limit)
             return SL_OK;
-        SL_TRY(sl_paged_copy(&renamed->paths.bytes, e.spelled, e.spelled_bytes, &next, err));
+        SL_TRY(sl_paged_copy_to_buf(&folder_renames->paths.bytes, entry.spelling,
+                                    entry.spelling_bytes, &next, err));
         SL_TRY(sl_buf_put(
-            &next, (struct sl_view){ path->at + e.path_bytes, path->len - e.path_bytes }, err));
+            &next, (struct sl_view){ path->at + entry.path_bytes, path->len - entry.path_bytes },
+            err));
         path->len = 0;
         SL_TRY(sl_buf_put(path, sl_buf_view(&next), err));
-        generation = e.generation;
+        generation = entry.generation;
         *moved = true;
     }
     return SL_OK;
 }
 
-sl_rc sl_mhl_book_follow(struct sl_mhl_book *b, struct sl_mhl_book *renamed, struct sl_err *err)
+sl_rc sl_mhl_index_apply_folder_renames(struct sl_mhl_index *idx,
+                                        struct sl_mhl_index *folder_renames, struct sl_err *err)
 {
-    const uint32_t count = renamed->count > 0 ? b->count : 0;
+    const uint32_t count = folder_renames->count > 0 ? idx->count : 0;
 
     for (uint32_t number = 1; number <= count; number++) {
-        SL_AUTO_CLEAR(buf) path = sl_buf_upto((size_t)SL_PATH_MAX * SL_MHL_SPELLING_GROWS);
-        SL_AUTO_CLEAR(buf) was = { 0 };
-        const struct sl_mhl_entry e = sl_mhl_book_entry(b, number);
+        SL_AUTO_CLEAR(buf) path = sl_buf_upto((size_t)SL_PATH_MAX * SL_MHL_PATH_GROWTH_MAX);
+        SL_AUTO_CLEAR(buf) old_path = { 0 };
+        const struct sl_mhl_entry entry = sl_mhl_index_get_entry(idx, number);
         bool moved = false;
-        if (e.gone)
+        if (entry.obsolete)
             continue;
-        SL_TRY(sl_mhl_book_path(b, &e, &was, err));
-        SL_TRY(sl_mhl_path_spell(sl_buf_view(&was), &path, err));
-        SL_TRY(follow_path(renamed, e.generation, &path, &moved, err));
+        SL_TRY(sl_mhl_index_get_path(idx, &entry, &old_path, err));
+        SL_TRY(sl_mhl_path_normalize(sl_buf_view(&old_path), &path, err));
+        SL_TRY(apply_renames_to_path(folder_renames, entry.generation, &path, &moved, err));
         if (moved && path.len <= SL_PATH_MAX)
-            SL_TRY(sl_mhl_book_hand_over(b, number, sl_buf_view(&path), err));
+            SL_TRY(sl_mhl_index_move_entry(idx, number, sl_buf_view(&path), err));
     }
     return SL_OK;
 }

@@ -9,104 +9,108 @@
 #include "mhl/index_internal.h"
 #include "mhl/text.h"
 
-/* Kinds of words beside those of hashes; the second is an XXH64, see SL_HASH_EITHER_WAY. */
-#define SIZE       SL_HASH_COUNT
-#define EITHER_WAY (SL_HASH_COUNT + 1)
+/* Kinds of words beside those of hashes; the second is an XXH64, see SL_MHL_XXH64_ANY_ORDER. */
+#define KIND_SIZE            SL_HASH_COUNT
+#define KIND_XXH64_ANY_ORDER (SL_HASH_COUNT + 1)
 
 /* Of one kind: whatever a file is, it is not both. More would cost time and say no more. */
-#define WORDS_MOST 2
+#define VALUES_PER_KIND_MAX 2
 
-struct word { /* in the book its value is no longer than its kind needs */
-    uint32_t next, list, kind;
+struct value_node { /* in the book its value is no longer than its kind needs */
+    uint32_t next, manifest, kind;
     uint8_t value[SL_HASH_BYTES_MAX];
 };
-#define WORD_HEAD offsetof(struct word, value)
+#define NODE_HEADER_BYTES offsetof(struct value_node, value)
 
 /* The kind of hash that a word gives; SL_HASH_COUNT for a size. */
-static enum sl_trade_hash hash_of(uint32_t kind)
+static enum sl_digest_kind kind_to_hash(uint32_t kind)
 {
-    return kind == EITHER_WAY ? SL_HASH_XXH64 : (enum sl_trade_hash)kind;
+    return kind == KIND_XXH64_ANY_ORDER ? SL_HASH_XXH64 : (enum sl_digest_kind)kind;
 }
 
-static unsigned bit_of(uint32_t kind)
+static unsigned kind_to_hash_bit(uint32_t kind)
 {
-    return kind == SIZE ? 0 : SL_HASH_BIT(hash_of(kind));
+    return kind == KIND_SIZE ? 0 : SL_HASH_BIT(kind_to_hash(kind));
 }
 
 static size_t value_bytes(uint32_t kind)
 {
-    return kind == SIZE ? sizeof(uint64_t) : sl_hash_bytes(hash_of(kind));
+    return kind == KIND_SIZE ? sizeof(uint64_t) : sl_digest_kind_bytes(kind_to_hash(kind));
 }
 
-static bool is_same(uint32_t kind, const uint8_t *said, const void *is)
+static bool value_matches(uint32_t kind, const uint8_t *recorded, const void *actual_value)
 {
-    uint8_t turned[8];
+    uint8_t reversed[8];
 
-    if (memcmp(said, is, value_bytes(kind)) == 0)
+    if (memcmp(recorded, actual_value, value_bytes(kind)) == 0)
         return true;
-    if (kind != EITHER_WAY)
+    if (kind != KIND_XXH64_ANY_ORDER)
         return false;
-    sl_hash_turn(said, turned);
-    return memcmp(turned, is, sizeof turned) == 0;
+    sl_mhl_reverse_xxh64(recorded, reversed);
+    return memcmp(reversed, actual_value, sizeof reversed) == 0;
 }
 
-static void word_at(const struct sl_mhl_book *b, uint32_t at, struct word *ret)
+static void read_value_node(const struct sl_mhl_index *idx, uint32_t at, struct value_node *ret)
 {
-    sl_paged_read(&b->paths.bytes, at, ret, WORD_HEAD);
-    sl_paged_read(&b->paths.bytes, at + WORD_HEAD, ret->value, value_bytes(ret->kind));
+    sl_paged_read(&idx->paths.bytes, at, ret, NODE_HEADER_BYTES);
+    sl_paged_read(&idx->paths.bytes, at + NODE_HEADER_BYTES, ret->value, value_bytes(ret->kind));
 }
 
 /* ---- what is asked ---- */
 
-static void name_list(const struct sl_mhl_book *b, uint32_t list, char ret[SL_NAME_MAX + 1])
+static void read_manifest_name(const struct sl_mhl_index *idx, uint32_t manifest,
+                               char ret[SL_NAME_MAX + 1])
 {
-    const size_t left = list != 0 ? b->paths.bytes.len - list : 0;
+    const size_t left = manifest != 0 ? idx->paths.bytes.len - manifest : 0;
 
     memset(ret, 0, SL_NAME_MAX + 1);
-    sl_paged_read(&b->paths.bytes, list, ret, left < SL_NAME_MAX ? left : SL_NAME_MAX);
+    sl_paged_read(&idx->paths.bytes, manifest, ret, left < SL_NAME_MAX ? left : SL_NAME_MAX);
 }
 
-struct sl_mhl_compared sl_mhl_book_compare(const struct sl_mhl_book *b,
-                                           const struct sl_mhl_entry *e,
-                                           const struct sl_digests *now, const uint64_t *size)
+struct sl_mhl_comparison sl_mhl_index_compare_file(const struct sl_mhl_index *idx,
+                                                   const struct sl_mhl_entry *entry,
+                                                   const struct sl_digests *actual,
+                                                   const uint64_t *size)
 {
-    struct sl_mhl_compared ret = { 0 };
-    struct word w;
+    struct sl_mhl_comparison ret = { 0 };
+    struct value_node node;
 
-    for (uint32_t next = e->said; next != 0; next = w.next) {
-        word_at(b, next, &w);
-        const void *is = w.kind == SIZE                      ? (const void *)size
-                         : (now->have & bit_of(w.kind)) != 0 ? now->at[hash_of(w.kind)]
-                                                             : NULL;
-        if (is == NULL)
+    for (uint32_t next = entry->newest_value; next != 0; next = node.next) {
+        read_value_node(idx, next, &node);
+        const void *actual_value = node.kind == KIND_SIZE ? (const void *)size
+                                   : (actual->present & kind_to_hash_bit(node.kind)) != 0
+                                       ? actual->at[kind_to_hash(node.kind)]
+                                       : NULL;
+        if (actual_value == NULL)
             continue;
-        if (is_same(w.kind, w.value, is)) {
-            ret.same |= w.kind != SIZE;
+        if (value_matches(node.kind, node.value, actual_value)) {
+            ret.same |= node.kind != KIND_SIZE;
             continue;
         }
         ret.differs = true; /* what is told in the end is what was said first */
-        ret.kind = hash_of(w.kind);
-        name_list(b, w.list, ret.list);
+        ret.kind = kind_to_hash(node.kind);
+        read_manifest_name(idx, node.manifest, ret.manifest);
     }
     return ret;
 }
 
-uint64_t sl_mhl_book_size(const struct sl_mhl_book *b, const struct sl_mhl_entry *e)
+uint64_t sl_mhl_index_max_file_size(const struct sl_mhl_index *idx,
+                                    const struct sl_mhl_entry *entry)
 {
-    uint64_t most = 0, size = 0;
-    struct word w;
+    uint64_t largest = 0, size = 0;
+    struct value_node node;
 
-    for (uint32_t next = e->said; next != 0; next = w.next) {
-        word_at(b, next, &w);
-        if (w.kind == SIZE)
-            memcpy(&size, w.value, sizeof size);
-        most = size > most ? size : most;
+    for (uint32_t next = entry->newest_value; next != 0; next = node.next) {
+        read_value_node(idx, next, &node);
+        if (node.kind == KIND_SIZE)
+            memcpy(&size, node.value, sizeof size);
+        largest = size > largest ? size : largest;
     }
-    return most;
+    return largest;
 }
 
 /* Those first that an offload has anyway. 0: 32 bits are too few to know a file by. */
-static unsigned rank_of(enum sl_trade_hash kind)
+static unsigned hash_preference(enum sl_digest_kind kind)
 {
     static const unsigned rank[SL_HASH_COUNT] = {
         [SL_HASH_SHA256] = 7, [SL_HASH_XXH128] = 6, [SL_HASH_C4] = 5,    [SL_HASH_SHA1] = 4,
@@ -116,146 +120,151 @@ static unsigned rank_of(enum sl_trade_hash kind)
     return rank[kind];
 }
 
-bool sl_mhl_book_print(const struct sl_mhl_book *b, const struct sl_mhl_entry *e,
-                       struct sl_mhl_print *ret)
+bool sl_mhl_index_get_content_id(const struct sl_mhl_index *idx, const struct sl_mhl_entry *entry,
+                                 struct sl_mhl_content_id *ret)
 {
-    unsigned rank = 0, sizes = 0, met = 0; /* words of a kind: lists may give two */
-    struct word w;
+    unsigned best_rank = 0, sizes = 0, same_kind = 0; /* words of a kind: lists may give two */
+    struct value_node node;
 
-    *ret = (struct sl_mhl_print){ 0 };
-    for (uint32_t next = e->said; next != 0; next = w.next) {
-        word_at(b, next, &w);
-        if (w.kind == SIZE) {
-            memcpy(&ret->size, w.value, sizeof ret->size);
+    *ret = (struct sl_mhl_content_id){ 0 };
+    for (uint32_t next = entry->newest_value; next != 0; next = node.next) {
+        read_value_node(idx, next, &node);
+        if (node.kind == KIND_SIZE) {
+            memcpy(&ret->size, node.value, sizeof ret->size);
             sizes++;
             continue;
         }
-        const unsigned now = rank_of(hash_of(w.kind));
-        met = now > rank ? 1 : met + (now == rank);
-        if (now <= rank)
+        const unsigned node_rank = hash_preference(kind_to_hash(node.kind));
+        same_kind = node_rank > best_rank ? 1 : same_kind + (node_rank == best_rank);
+        if (node_rank <= best_rank)
             continue;
-        rank = now;
-        ret->kind = hash_of(w.kind);
-        ret->either_way = w.kind == EITHER_WAY;
-        memcpy(ret->digest, w.value, value_bytes(w.kind));
+        best_rank = node_rank;
+        ret->kind = kind_to_hash(node.kind);
+        ret->any_byte_order = node.kind == KIND_XXH64_ANY_ORDER;
+        memcpy(ret->digest, node.value, value_bytes(node.kind));
     }
-    return sizes == 1 && rank > 0 && met == 1;
+    return sizes == 1 && best_rank > 0 && same_kind == 1;
 }
 
 /* ---- what is said ---- */
 
-static sl_rc say(struct sl_mhl_book *b, struct sl_mhl_entry *e, uint32_t kind, uint32_t list,
-                 const void *value, struct sl_err *err)
+static sl_rc add_value(struct sl_mhl_index *idx, struct sl_mhl_entry *entry, uint32_t kind,
+                       uint32_t manifest, const void *value, struct sl_err *err)
 {
     const size_t bytes = value_bytes(kind);
-    unsigned met = 0;
-    struct word w;
+    unsigned same_kind = 0;
+    struct value_node node;
 
-    for (uint32_t next = e->said; next != 0; next = w.next) {
-        word_at(b, next, &w);
-        if (w.kind == kind && (++met == WORDS_MOST || memcmp(w.value, value, bytes) == 0))
+    for (uint32_t next = entry->newest_value; next != 0; next = node.next) {
+        read_value_node(idx, next, &node);
+        if (node.kind == kind &&
+            (++same_kind == VALUES_PER_KIND_MAX || memcmp(node.value, value, bytes) == 0))
             return SL_OK;
     }
-    w = (struct word){ .next = e->said, .list = list, .kind = kind };
-    memcpy(w.value, value, bytes);
+    node = (struct value_node){ .next = entry->newest_value, .manifest = manifest, .kind = kind };
+    memcpy(node.value, value, bytes);
     /* A path stands before it, so it is never at 0. */
-    SL_TRY(sl_mhl_book_put(b, (struct sl_view){ (const uint8_t *)&w, WORD_HEAD + bytes }, &e->said,
-                           err));
-    e->have |= bit_of(kind);
-    b->have |= bit_of(kind);
+    SL_TRY(sl_mhl_index_append_bytes(
+        idx, (struct sl_view){ (const uint8_t *)&node, NODE_HEADER_BYTES + bytes },
+        &entry->newest_value, err));
+    entry->hash_mask |= kind_to_hash_bit(kind);
+    idx->hash_mask |= kind_to_hash_bit(kind);
     return SL_OK;
 }
 
-static bool has_failed(const struct sl_mhl_record *r)
+static bool has_failed_digest(const struct sl_mhl_record *r)
 {
     for (int k = 0; k < SL_HASH_COUNT; k++) {
-        if ((r->digests.have & SL_HASH_BIT(k)) != 0 && r->action[k] == SL_MHL_FAILED)
+        if ((r->digests.present & SL_HASH_BIT(k)) != 0 && r->action[k] == SL_MHL_FAILED)
             return true;
     }
     return false;
 }
 
 /* Where one digest failed, all of the record is of bytes that were wrong. */
-sl_rc sl_mhl_words_merge(struct sl_mhl_book *b, struct sl_mhl_entry *e,
-                         const struct sl_mhl_record *r, struct sl_err *err)
+sl_rc sl_mhl_index_merge_record(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
+                                const struct sl_mhl_record *r, struct sl_err *err)
 {
-    bool failed = has_failed(r);
+    bool failed = has_failed_digest(r);
 
     for (int k = 0; k < SL_HASH_COUNT && !failed; k++) {
-        if ((r->digests.have & SL_HASH_BIT(k)) != 0)
-            SL_TRY(say(b, e, k == SL_HASH_XXH64 && r->either_way ? EITHER_WAY : (uint32_t)k,
-                       b->list, r->digests.at[k], err));
+        if ((r->digests.present & SL_HASH_BIT(k)) != 0)
+            SL_TRY(add_value(idx, entry,
+                             k == SL_HASH_XXH64 && r->any_byte_order ? KIND_XXH64_ANY_ORDER
+                                                                     : (uint32_t)k,
+                             idx->manifest, r->digests.at[k], err));
     }
     if (r->has_size && !failed)
-        SL_TRY(say(b, e, SIZE, b->list, &r->size, err));
-    if (e->list == 0 || b->generation < e->first)
-        e->first = b->generation;
-    e->failed |= failed;
-    e->unread |= r->unread != 0;
-    e->exists |= r->exists;
-    e->list = b->list;
-    if (r->digests.have != 0 && !failed)
-        e->hashed = b->list;
-    if (b->generation > e->generation)
-        e->generation = b->generation;
+        SL_TRY(add_value(idx, entry, KIND_SIZE, idx->manifest, &r->size, err));
+    if (entry->manifest == 0 || idx->generation < entry->first_generation)
+        entry->first_generation = idx->generation;
+    entry->failed |= failed;
+    entry->has_unparsed_hash |= r->unparsed_hashes != 0;
+    entry->exists |= r->exists;
+    entry->manifest = idx->manifest;
+    if (r->digests.present != 0 && !failed)
+        entry->hash_manifest = idx->manifest;
+    if (idx->generation > entry->generation)
+        entry->generation = idx->generation;
     return SL_OK;
 }
 
-sl_rc sl_mhl_words_take_over(struct sl_mhl_book *b, struct sl_mhl_entry *e,
-                             const struct sl_mhl_entry *from, struct sl_err *err)
+sl_rc sl_mhl_index_copy_values(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
+                               const struct sl_mhl_entry *from, struct sl_err *err)
 {
-    struct word w;
+    struct value_node node;
 
-    for (uint32_t next = from->said; next != 0; next = w.next) {
-        word_at(b, next, &w);
-        SL_TRY(say(b, e, w.kind, w.list, w.value, err));
+    for (uint32_t next = from->newest_value; next != 0; next = node.next) {
+        read_value_node(idx, next, &node);
+        SL_TRY(add_value(idx, entry, node.kind, node.manifest, node.value, err));
     }
-    e->failed |= from->failed;
-    e->unread |= from->unread;
-    e->exists |= from->exists;
+    entry->failed |= from->failed;
+    entry->has_unparsed_hash |= from->has_unparsed_hash;
+    entry->exists |= from->exists;
     return SL_OK;
 }
 
 /* This list says nothing new of a name that a file has left. With a digest the one that came there
  * is a copy. With a size alone, which two clips may share, nothing but that is known of it. */
-static sl_rc keep_size(struct sl_mhl_book *b, struct sl_mhl_entry *e, struct sl_err *err)
+static sl_rc keep_only_size_if_unhashed(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
+                                        struct sl_err *err)
 {
-    struct word w;
+    struct value_node node;
 
-    if (e->gone || e->hashed == b->list)
+    if (entry->obsolete || entry->hash_manifest == idx->manifest)
         return SL_OK;
-    uint32_t next = e->said;
-    e->said = 0;
-    e->have = 0;
-    e->exists = false;
-    for (; next != 0; next = w.next) {
-        word_at(b, next, &w);
-        if (w.kind == SIZE)
-            SL_TRY(say(b, e, SIZE, b->list, w.value, err));
+    uint32_t next = entry->newest_value;
+    entry->newest_value = 0;
+    entry->hash_mask = 0;
+    entry->exists = false;
+    for (; next != 0; next = node.next) {
+        read_value_node(idx, next, &node);
+        if (node.kind == KIND_SIZE)
+            SL_TRY(add_value(idx, entry, KIND_SIZE, idx->manifest, node.value, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_mhl_words_leave(struct sl_mhl_book *b, struct sl_mhl_entry *e, struct sl_mhl_entry *leaves,
-                         struct sl_err *err)
+sl_rc sl_mhl_index_detach_old_values(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
+                                     struct sl_mhl_entry *detached, struct sl_err *err)
 {
     static const uint32_t none = 0;
-    unsigned have = 0;
+    unsigned hash_mask = 0;
     uint32_t last = 0;
-    struct word w;
+    struct value_node node;
 
-    *leaves = *e;
-    e->gone = e->list != b->list;
-    for (; leaves->said != 0; leaves->said = w.next) {
-        word_at(b, leaves->said, &w);
-        if (w.list != b->list)
+    *detached = *entry;
+    entry->obsolete = entry->manifest != idx->manifest;
+    for (; detached->newest_value != 0; detached->newest_value = node.next) {
+        read_value_node(idx, detached->newest_value, &node);
+        if (node.manifest != idx->manifest)
             break;
-        have |= bit_of(w.kind);
-        last = leaves->said;
+        hash_mask |= kind_to_hash_bit(node.kind);
+        last = detached->newest_value;
     }
     if (last == 0)
-        return keep_size(b, e, err);
-    e->have = have;
-    sl_paged_write(&b->paths.bytes, last + offsetof(struct word, next), &none, sizeof none);
+        return keep_only_size_if_unhashed(idx, entry, err);
+    entry->hash_mask = hash_mask;
+    sl_paged_write(&idx->paths.bytes, last + offsetof(struct value_node, next), &none, sizeof none);
     return SL_OK;
 }

@@ -16,7 +16,7 @@
 #define SL_MHL_MANIFEST_BYTES_MAX (UINT64_C(8) << 30)
 #define SL_MHL_CHAIN_BYTES_MAX    (UINT64_C(64) << 20)
 
-enum sl_mhl_action { SL_MHL_UNSAID, SL_MHL_ORIGINAL, SL_MHL_VERIFIED, SL_MHL_FAILED };
+enum sl_mhl_action { SL_MHL_NO_ACTION, SL_MHL_ORIGINAL, SL_MHL_VERIFIED, SL_MHL_FAILED };
 
 struct sl_mhl_record { /* a file's record; its views are valid only during the callback */
     struct sl_view path, previous; /* previous.len is 0 unless the file was renamed */
@@ -24,10 +24,10 @@ struct sl_mhl_record { /* a file's record; its views are valid only during the c
     uint64_t size;
     bool exists; /* the record requires only that the file exists */
     struct sl_digests digests;
-    bool either_way;                          /* the XXH64 is an SL_HASH_EITHER_WAY */
+    bool any_byte_order;                      /* the XXH64 is an SL_MHL_XXH64_ANY_ORDER */
     enum sl_mhl_action action[SL_HASH_COUNT]; /* for each digest in digests.have */
     /* SL_HASH_BIT mask of malformed digests; bit SL_HASH_COUNT is set for an unknown hash type */
-    unsigned unread;
+    unsigned unparsed_hashes;
 };
 
 /* The two hashes of a folder (see write.h). Its views are valid only during the callback. */
@@ -36,47 +36,49 @@ struct sl_mhl_folder_record {
     struct sl_digests content, structure;
 };
 
-struct sl_mhl_manifest_ears { /* callbacks; all except `record` may be NULL */
-    void *who;
-    sl_rc (*record)(void *who, const struct sl_mhl_record *r, struct sl_err *err);
-    sl_rc (*pattern)(void *who, struct sl_view pattern, struct sl_err *err);
+struct sl_mhl_manifest_callbacks { /* callbacks; all except `on_record` may be NULL */
+    void *ctx;
+    sl_rc (*on_record)(void *ctx, const struct sl_mhl_record *r, struct sl_err *err);
+    sl_rc (*on_pattern)(void *ctx, struct sl_view on_pattern, struct sl_err *err);
     /* Receives a reference to a nested history's manifest, with its well-formed hashes. */
-    sl_rc (*reference)(void *who, struct sl_view path, const struct sl_digests *d,
-                       struct sl_err *err);
-    sl_rc (*folder)(void *who, const struct sl_mhl_folder_record *r, struct sl_err *err);
+    sl_rc (*on_reference)(void *ctx, struct sl_view path, const struct sl_digests *d,
+                          struct sl_err *err);
+    sl_rc (*on_folder)(void *ctx, const struct sl_mhl_folder_record *r, struct sl_err *err);
 };
 
 /* The caller owns *ret. Fails only with SL_E_SYSTEM. */
 struct sl_mhl_manifest;
-sl_rc sl_mhl_manifest_new(struct sl_xml_parser *parser, const struct sl_mhl_manifest_ears *ears,
+sl_rc sl_mhl_manifest_new(struct sl_xml_parser *parser,
+                          const struct sl_mhl_manifest_callbacks *callbacks,
                           struct sl_mhl_manifest **ret, struct sl_err *err);
 void sl_mhl_manifest_free(struct sl_mhl_manifest *m);
 SL_OWNED(mhl_manifest)
-/* Call this before the first bytes of a manifest that is not UTF-8; see sl_xml_reader_decode(). */
-void sl_mhl_manifest_decode(struct sl_mhl_manifest *m);
+/* Call this before the first bytes of a manifest that is not UTF-8; see
+ * sl_xml_reader_enable_decoding(). */
+void sl_mhl_manifest_enable_decoding(struct sl_mhl_manifest *m);
 /* Pass the next bytes, and then the end. These return SL_E_BROKEN if the input is not XML or not a
  * manifest of a known version, or else a callback's failure. After a failure the decoder may only
  * be freed. Records without a path are skipped. A record with two different digests of one type is
  * passed on as two records. */
-sl_rc sl_mhl_manifest_put(struct sl_mhl_manifest *m, struct sl_view in, struct sl_err *err);
-sl_rc sl_mhl_manifest_end(struct sl_mhl_manifest *m, struct sl_err *err);
+sl_rc sl_mhl_manifest_parse(struct sl_mhl_manifest *m, struct sl_view in, struct sl_err *err);
+sl_rc sl_mhl_manifest_parse_end(struct sl_mhl_manifest *m, struct sl_err *err);
 
 /* ---- the chain ---- */
 
 #define SL_MHL_GENERATIONS_MAX 100000u
 
-struct sl_mhl_link {
+struct sl_mhl_chain_link {
     uint32_t number;
     char path[SL_NAME_MAX + 1]; /* a file name in the chain's folder */
     uint8_t c4[64];
-    /* SL_HASH_C4, or the type of the digest in `other` if the chain has no C4 for the manifest and
-     * it has not been read yet */
-    enum sl_trade_hash by;
-    uint8_t other[64];
+    /* SL_HASH_C4, or the type of the digest in `other_digest` if the chain has no C4 for the
+     * manifest and it has not been read yet */
+    enum sl_digest_kind hash_kind;
+    uint8_t other_digest[64];
 };
 struct sl_mhl_chain {
-    struct sl_mhl_link *links; /* in file order */
-    size_t count, room;
+    struct sl_mhl_chain_link *links; /* in file order */
+    size_t count, capacity;
 };
 void sl_mhl_chain_clear(struct sl_mhl_chain *c);
 
@@ -87,15 +89,17 @@ sl_rc sl_mhl_chain_read(struct sl_xml_parser *parser, struct sl_view in, struct 
                         struct sl_err *err);
 /* Appends the chain file's text to `out`. Every link's path must be representable in XML. */
 sl_rc sl_mhl_chain_write(const struct sl_mhl_chain *c, struct sl_buf *out, struct sl_err *err);
-sl_rc sl_mhl_chain_add(struct sl_mhl_chain *c, const struct sl_mhl_link *link, struct sl_err *err);
+sl_rc sl_mhl_chain_add(struct sl_mhl_chain *c, const struct sl_mhl_chain_link *link,
+                       struct sl_err *err);
 
 /* A summary of a history for a signed entry: the number of generations, and SHA-256 over each
  * generation's number (u32), path length (u32), path and 64-byte C4, with integers little-endian.
  * It still matches a chain that was only extended, but not one in which a link was removed or
  * changed. */
-struct sl_mhl_head {
+struct sl_mhl_chain_head {
     uint32_t generations; /* 0: no history */
     uint8_t sha256[32];
 };
 /* Computes the head of the first `generations` links. Returns false if the chain has fewer. */
-bool sl_mhl_head_of(const struct sl_mhl_chain *c, uint32_t generations, struct sl_mhl_head *ret);
+bool sl_mhl_chain_compute_head(const struct sl_mhl_chain *c, uint32_t generations,
+                               struct sl_mhl_chain_head *ret);

@@ -17,272 +17,289 @@
 #include "mhl/text.h"
 
 #define PIECE_BYTES (256u << 10)
-#define FILES_MOST  ((size_t)1 << 20) /* of each kind; what is beyond them is not looked for */
-#define BYTES_MOST  ((size_t)128 << 20)
+#define FILES_MAX   ((size_t)1 << 20) /* of each kind; what is beyond them is not looked for */
+#define BYTES_MAX   ((size_t)128 << 20)
 
-struct met {                          /* a file on the card; kept as far as it is used */
+struct present_file {                 /* a file on the card; kept as far as it is used */
     uint8_t number[sizeof(uint32_t)]; /* by these bytes they stay in the order of the walk */
-    unsigned have;
+    unsigned hash_mask;
     uint64_t size;
     /* Its digests of the kinds in `have`, one behind the other; then its path. */
-    uint8_t more[sizeof((struct sl_digests){ 0 }).at + SL_PATH_MAX];
+    uint8_t data[sizeof((struct sl_digests){ 0 }).at + SL_PATH_MAX];
 };
-static_assert(sizeof(struct met) <= SL_SORTED_ITEM_MAX, "it can be put aside");
+static_assert(sizeof(struct present_file) <= SL_EXTERNAL_SORT_ITEM_MAX, "it can be put aside");
 
-struct lost { /* a file of a list that is not there; its path stands behind it */
-    struct sl_mhl_print print;
+struct missing_file { /* a file of a list that is not there; its path stands behind it */
+    struct sl_mhl_content_id content_id;
     size_t path_bytes;
 };
 
 /* Two kinds of keys are sought, which differ in their length. A size has the SL_HASH_BIT of what a
  * file of that size is to be hashed with; a content has this. */
-struct there {          /* the first path of the walk with the same bytes, among the keys */
-    uint32_t at, bytes; /* 0 bytes: nowhere */
+struct path_ref {           /* the first path of the walk with the same bytes, among the keys */
+    uint32_t offset, bytes; /* 0 bytes: nowhere */
 };
-#define CONTENT_BYTES (sizeof(uint64_t) + 2 + SL_HASH_BYTES_MAX) /* of its key, at most */
+#define CONTENT_KEY_BYTES (sizeof(uint64_t) + 2 + SL_HASH_BYTES_MAX) /* of its key, at most */
 
-struct tried { /* the one at hand */
+struct candidate { /* the one at hand */
     uint64_t size;
     struct sl_view path;
-    struct there kept; /* once something lost was found there */
+    struct path_ref stored_path; /* once something lost was found there */
 };
 
-struct sl_mhl_moved sl_mhl_moved_new(const struct sl_mhl_reading_of *of)
+struct sl_mhl_moved sl_mhl_moved_new(const struct sl_mhl_check_env *env)
 {
-    return (struct sl_mhl_moved){ .met.aside = of->pager->aside,
-                                  .lost.pager = of->pager,
-                                  .sought = sl_mhl_map_new(of->pager, of->key) };
+    return (struct sl_mhl_moved){ .present.spill = env->pager->spill,
+                                  .missing.pager = env->pager,
+                                  .lookup = sl_mhl_hash_table_new(env->pager, env->key) };
 }
 
 void sl_mhl_moved_clear(struct sl_mhl_moved *m)
 {
-    sl_sorted_clear(&m->met);
-    sl_paged_clear(&m->lost);
-    sl_mhl_map_clear(&m->sought);
+    sl_external_sort_clear(&m->present);
+    sl_paged_clear(&m->missing);
+    sl_mhl_hash_table_clear(&m->lookup);
     *m = (struct sl_mhl_moved){ 0 };
 }
 
 /* ---- what is sought ---- */
 
-static struct sl_view size_key(const uint64_t *size)
+static struct sl_view make_size_key(const uint64_t *size)
 {
     return (struct sl_view){ (const uint8_t *)size, sizeof *size };
 }
 
-static unsigned kinds_for(struct sl_mhl_moved *m, uint64_t size)
+static unsigned hashes_needed_for_size(struct sl_mhl_moved *m, uint64_t size)
 {
     unsigned kinds = 0;
 
-    (void)sl_mhl_map_get(&m->sought, size_key(&size), &kinds, sizeof kinds);
+    (void)sl_mhl_hash_table_get(&m->lookup, make_size_key(&size), &kinds, sizeof kinds);
     return kinds;
 }
 
-/* It points into *room. A digest that may stand either way round is known by the smaller one. */
-static struct sl_view content_key(const struct sl_mhl_print *p, uint8_t room[CONTENT_BYTES])
+/* It points into *buffer. A digest that may stand either way round is known by the smaller one. */
+static struct sl_view make_content_key(const struct sl_mhl_content_id *id,
+                                       uint8_t buffer[CONTENT_KEY_BYTES])
 {
-    uint8_t *digest = room + sizeof p->size + 2, turned[8];
+    uint8_t *digest = buffer + sizeof id->size + 2, reversed[8];
 
-    memcpy(room, &p->size, sizeof p->size);
-    digest[-2] = (uint8_t)p->kind;
-    digest[-1] = p->either_way;
-    memcpy(digest, p->digest, sl_hash_bytes(p->kind));
-    if (p->either_way) {
-        sl_hash_turn(digest, turned);
-        if (memcmp(turned, digest, sizeof turned) < 0)
-            memcpy(digest, turned, sizeof turned);
+    memcpy(buffer, &id->size, sizeof id->size);
+    digest[-2] = (uint8_t)id->kind;
+    digest[-1] = id->any_byte_order;
+    memcpy(digest, id->digest, sl_digest_kind_bytes(id->kind));
+    if (id->any_byte_order) {
+        sl_mhl_reverse_xxh64(digest, reversed);
+        if (memcmp(reversed, digest, sizeof reversed) < 0)
+            memcpy(digest, reversed, sizeof reversed);
     }
-    return (struct sl_view){ room, (size_t)(digest - room) + sl_hash_bytes(p->kind) };
+    return (struct sl_view){ buffer, (size_t)(digest - buffer) + sl_digest_kind_bytes(id->kind) };
 }
 
 /* ---- what is there, and what is not ---- */
 
-sl_rc sl_mhl_moved_meet(struct sl_mhl_moved *m, struct sl_view path, uint64_t size,
-                        const struct sl_digests *d, struct sl_err *err)
+sl_rc sl_mhl_moved_add_present(struct sl_mhl_moved *m, struct sl_view path, uint64_t size,
+                               const struct sl_digests *d, struct sl_err *err)
 {
-    struct met one = { .have = d->have, .size = size };
+    struct present_file file = { .hash_mask = d->present, .size = size };
     size_t len = 0;
 
     assert(path.len <= SL_PATH_MAX);
-    if (m->met.count == FILES_MOST || path.len + sizeof d->at > BYTES_MOST - m->met_bytes)
+    if (m->present.count == FILES_MAX || path.len + sizeof d->at > BYTES_MAX - m->present_bytes)
         return SL_OK;
-    for (size_t i = 0; i < sizeof one.number; i++)
-        one.number[i] = (uint8_t)(m->met.count >> 8 * (sizeof one.number - 1 - i));
+    for (size_t i = 0; i < sizeof file.number; i++)
+        file.number[i] = (uint8_t)(m->present.count >> 8 * (sizeof file.number - 1 - i));
     for (int k = 0; k < SL_HASH_COUNT; k++) {
-        const size_t bytes = sl_hash_bytes((enum sl_trade_hash)k);
-        if ((d->have & SL_HASH_BIT(k)) == 0)
+        const size_t bytes = sl_digest_kind_bytes((enum sl_digest_kind)k);
+        if ((d->present & SL_HASH_BIT(k)) == 0)
             continue;
-        memcpy(one.more + len, d->at[k], bytes);
+        memcpy(file.data + len, d->at[k], bytes);
         len += bytes;
     }
-    memcpy(one.more + len, path.at, path.len);
+    memcpy(file.data + len, path.at, path.len);
     len += path.len;
-    m->met_bytes += len;
-    const struct sl_view used = { (const uint8_t *)&one, offsetof(struct met, more) + len };
-    sl_rc rc = sl_sorted_add(&m->met, used, err);
-    sl_wipe(&one, used.len);
+    m->present_bytes += len;
+    const struct sl_view used = { (const uint8_t *)&file,
+                                  offsetof(struct present_file, data) + len };
+    sl_rc rc = sl_external_sort_add(&m->present, used, err);
+    sl_wipe(&file, used.len);
     return rc;
 }
 
-sl_rc sl_mhl_moved_miss(struct sl_mhl_moved *m, struct sl_view path,
-                        const struct sl_mhl_print *print, bool *ret, struct sl_err *err)
+sl_rc sl_mhl_moved_add_missing(struct sl_mhl_moved *m, struct sl_view path,
+                               const struct sl_mhl_content_id *content_id, bool *ret,
+                               struct sl_err *err)
 {
-    static const struct there nowhere;
-    const struct lost one = { *print, path.len };
-    uint8_t key[CONTENT_BYTES];
+    static const struct path_ref not_found;
+    const struct missing_file file = { *content_id, path.len };
+    uint8_t key[CONTENT_KEY_BYTES];
 
-    *ret = m->lost_count < FILES_MOST && path.len <= BYTES_MOST - m->lost_bytes;
+    *ret = m->missing_count < FILES_MAX && path.len <= BYTES_MAX - m->missing_bytes;
     if (!*ret)
         return SL_OK;
-    m->lost_count++;
-    m->lost_bytes += path.len;
-    SL_TRY(sl_paged_put(&m->lost, &one, sizeof one, err));
-    SL_TRY(sl_paged_put(&m->lost, path.at, path.len, err));
-    const unsigned kinds = kinds_for(m, print->size) | SL_HASH_BIT(print->kind);
-    SL_TRY(sl_mhl_map_set(&m->sought, size_key(&print->size), &kinds, sizeof kinds, NULL, err));
-    return sl_mhl_map_set(&m->sought, content_key(print, key), &nowhere, sizeof nowhere, NULL, err);
+    m->missing_count++;
+    m->missing_bytes += path.len;
+    SL_TRY(sl_paged_append(&m->missing, &file, sizeof file, err));
+    SL_TRY(sl_paged_append(&m->missing, path.at, path.len, err));
+    const unsigned kinds =
+        hashes_needed_for_size(m, content_id->size) | SL_HASH_BIT(content_id->kind);
+    SL_TRY(sl_mhl_hash_table_set(&m->lookup, make_size_key(&content_id->size), &kinds, sizeof kinds,
+                                 NULL, err));
+    return sl_mhl_hash_table_set(&m->lookup, make_content_key(content_id, key), &not_found,
+                                 sizeof not_found, NULL, err);
 }
 
 /* ---- by hash ---- */
 
 /* All that are lost with this content lie where `at` does. */
-static sl_rc settle_print(struct sl_mhl_moved *m, const struct sl_mhl_print *print,
-                          struct tried *at, struct sl_err *err)
+static sl_rc match_missing_by_content(struct sl_mhl_moved *m,
+                                      const struct sl_mhl_content_id *content_id,
+                                      struct candidate *file, struct sl_err *err)
 {
-    uint8_t room[CONTENT_BYTES];
-    const struct sl_view key = content_key(print, room);
-    struct there there;
+    uint8_t buffer[CONTENT_KEY_BYTES];
+    const struct sl_view key = make_content_key(content_id, buffer);
+    struct path_ref found_at;
 
-    if (sl_mhl_map_get(&m->sought, key, &there, sizeof there) == 0 || there.bytes > 0)
+    if (sl_mhl_hash_table_get(&m->lookup, key, &found_at, sizeof found_at) == 0 ||
+        found_at.bytes > 0)
         return SL_OK;
-    if (at->kept.bytes == 0) {
-        at->kept = (struct there){ (uint32_t)m->sought.bytes.len, (uint32_t)at->path.len };
-        SL_TRY(sl_paged_put(&m->sought.bytes, at->path.at, at->path.len, err));
+    if (file->stored_path.bytes == 0) {
+        file->stored_path =
+            (struct path_ref){ (uint32_t)m->lookup.bytes.len, (uint32_t)file->path.len };
+        SL_TRY(sl_paged_append(&m->lookup.bytes, file->path.at, file->path.len, err));
     }
-    return sl_mhl_map_set(&m->sought, key, &at->kept, sizeof at->kept, NULL, err);
+    return sl_mhl_hash_table_set(&m->lookup, key, &file->stored_path, sizeof file->stored_path,
+                                 NULL, err);
 }
 
-static sl_rc settle_digests(struct sl_mhl_moved *m, const struct sl_digests *d, struct tried *at,
-                            struct sl_err *err)
+static sl_rc match_missing_by_digests(struct sl_mhl_moved *m, const struct sl_digests *d,
+                                      struct candidate *file, struct sl_err *err)
 {
     for (int k = 0; k < SL_HASH_COUNT; k++) {
-        struct sl_mhl_print print = { .size = at->size, .kind = (enum sl_trade_hash)k };
-        if ((d->have & SL_HASH_BIT(k)) == 0)
+        struct sl_mhl_content_id content_id = { .size = file->size,
+                                                .kind = (enum sl_digest_kind)k };
+        if ((d->present & SL_HASH_BIT(k)) == 0)
             continue;
-        memcpy(print.digest, d->at[k], sizeof print.digest);
-        SL_TRY(settle_print(m, &print, at, err));
-        print.either_way = true;
+        memcpy(content_id.digest, d->at[k], sizeof content_id.digest);
+        SL_TRY(match_missing_by_content(m, &content_id, file, err));
+        content_id.any_byte_order = true;
         if (k == SL_HASH_XXH64)
-            SL_TRY(settle_print(m, &print, at, err));
+            SL_TRY(match_missing_by_content(m, &content_id, file, err));
     }
     return SL_OK;
 }
 
 /* Read a file for the hashes that its size asks for. One that cannot be read, or is another by now,
  * shows nothing. */
-static sl_rc read_again(const struct sl_mhl_reading_of *of, struct sl_view path, uint64_t size,
-                        struct sl_digests *d, unsigned kinds, uint8_t *piece, struct sl_err *err)
+static sl_rc reread_and_hash_file(const struct sl_mhl_check_env *env, struct sl_view path,
+                                  uint64_t size, struct sl_digests *d, unsigned kinds,
+                                  uint8_t *piece, struct sl_err *err)
 {
-    SL_AUTO_FD file = { .os = of->os,
-                        .fd = sl_card_reach(of->card, path, O_NOFOLLOW | O_NONBLOCK) };
+    SL_AUTO_FD file = { .os = env->os,
+                        .fd = sl_card_open_path(env->card, path, O_NOFOLLOW | O_NONBLOCK) };
     struct stat st;
     uint64_t at = 0;
     ssize_t got = 0;
 
-    if (file.fd < 0 || of->os->fstat(of->os->self, file.fd, &st) != 0 || !S_ISREG(st.st_mode) ||
+    if (file.fd < 0 || env->os->fstat(env->os->self, file.fd, &st) != 0 || !S_ISREG(st.st_mode) ||
         (uint64_t)st.st_size != size)
         return SL_OK;
-    SL_TRY(sl_digest_set_start(of->hashes, kinds, err));
+    SL_TRY(sl_digest_set_start(env->hashes, kinds, err));
     while (at <= size &&
-           (got = sl_os_pread_all(of->os, file.fd, piece, PIECE_BYTES, (off_t)at)) > 0) {
-        if (of->again != NULL)
-            SL_TRY(of->again(of->who, path, err));
-        sl_digest_set_put(of->hashes, (struct sl_view){ piece, (size_t)got });
+           (got = sl_os_pread_all(env->os, file.fd, piece, PIECE_BYTES, (off_t)at)) > 0) {
+        if (env->on_reread != NULL)
+            SL_TRY(env->on_reread(env->ctx, path, err));
+        sl_digest_set_update(env->hashes, (struct sl_view){ piece, (size_t)got });
         at += (uint64_t)got;
     }
-    sl_digest_set_end(of->hashes, d);
+    sl_digest_set_finish(env->hashes, d);
     if (got != 0 || at != size)
-        d->have = 0;
+        d->present = 0;
     return SL_OK;
 }
 
-/* `met`: a struct met, as far as it is used. */
-static sl_rc try_file(struct sl_mhl_moved *m, const struct sl_mhl_reading_of *of,
-                      struct sl_view met, uint8_t *piece, struct sl_err *err)
+/* `met`: a struct present_file, as far as it is used. */
+static sl_rc match_present_file(struct sl_mhl_moved *m, const struct sl_mhl_check_env *env,
+                                struct sl_view item, uint8_t *piece, struct sl_err *err)
 {
-    const size_t head = offsetof(struct met, more);
-    struct sl_cur c = sl_cur_over((struct sl_view){ met.at + head, met.len - head });
+    const size_t header_bytes = offsetof(struct present_file, data);
+    struct sl_cur c =
+        sl_cur_over((struct sl_view){ item.at + header_bytes, item.len - header_bytes });
     struct sl_digests d = { 0 };
-    struct tried one = { 0 };
+    struct candidate file = { 0 };
 
-    memcpy(&one.size, met.at + offsetof(struct met, size), sizeof one.size);
-    memcpy(&d.have, met.at + offsetof(struct met, have), sizeof d.have);
-    const unsigned kinds = kinds_for(m, one.size), lacking = kinds & ~d.have;
+    memcpy(&file.size, item.at + offsetof(struct present_file, size), sizeof file.size);
+    memcpy(&d.present, item.at + offsetof(struct present_file, hash_mask), sizeof d.present);
+    const unsigned kinds = hashes_needed_for_size(m, file.size), uncomputed = kinds & ~d.present;
     if (kinds == 0)
         return SL_OK;
     for (int k = 0; k < SL_HASH_COUNT; k++)
-        if ((d.have & SL_HASH_BIT(k)) != 0)
-            sl_cur_copy(&c, d.at[k], sl_hash_bytes((enum sl_trade_hash)k));
-    one.path = sl_cur_take(&c, c.left);
-    d.have &= kinds;
-    SL_TRY(settle_digests(m, &d, &one, err));
-    d.have = 0;
-    if (lacking != 0)
-        SL_TRY(read_again(of, one.path, one.size, &d, lacking, piece, err));
-    return settle_digests(m, &d, &one, err);
+        if ((d.present & SL_HASH_BIT(k)) != 0)
+            sl_cur_copy(&c, d.at[k], sl_digest_kind_bytes((enum sl_digest_kind)k));
+    file.path = sl_cur_take(&c, c.left);
+    d.present &= kinds;
+    SL_TRY(match_missing_by_digests(m, &d, &file, err));
+    d.present = 0;
+    if (uncomputed != 0)
+        SL_TRY(reread_and_hash_file(env, file.path, file.size, &d, uncomputed, piece, err));
+    return match_missing_by_digests(m, &d, &file, err);
 }
 
-static sl_rc try_files(struct sl_mhl_moved *m, const struct sl_mhl_reading_of *of, uint8_t *piece,
-                       struct sl_err *err)
+static sl_rc match_all_present_files(struct sl_mhl_moved *m, const struct sl_mhl_check_env *env,
+                                     uint8_t *piece, struct sl_err *err)
 {
-    for (size_t left = m->met.count; left > 0; left--) {
-        struct sl_view met;
-        SL_TRY(sl_sorted_next(&m->met, &met, err));
-        SL_TRY(try_file(m, of, met, piece, err));
+    for (size_t left = m->present.count; left > 0; left--) {
+        struct sl_view item;
+        SL_TRY(sl_external_sort_next(&m->present, &item, err));
+        SL_TRY(match_present_file(m, env, item, piece, err));
     }
     return SL_OK;
 }
 
 /* ---- what is told ---- */
 
-static sl_rc tell(struct sl_mhl_moved *m, const struct sl_mhl_print *print, struct sl_view path,
-                  struct sl_mhl_teller *t, struct sl_err *err)
+static sl_rc report_moved_or_missing(struct sl_mhl_moved *m,
+                                     const struct sl_mhl_content_id *content_id,
+                                     struct sl_view path, struct sl_mhl_finding_sink *findings,
+                                     struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) other = sl_buf_upto(SL_PATH_MAX);
-    char where[SL_PLAIN_BYTES(160)], text[sizeof where + 100];
-    uint8_t key[CONTENT_BYTES];
-    struct there there = { 0 };
+    SL_AUTO_CLEAR(buf) new_path = sl_buf_upto(SL_PATH_MAX);
+    char printable[SL_ESCAPED_BYTES(160)], text[sizeof printable + 100];
+    uint8_t key[CONTENT_KEY_BYTES];
+    struct path_ref found_at = { 0 };
 
-    (void)sl_mhl_map_get(&m->sought, content_key(print, key), &there, sizeof there);
-    if (there.bytes == 0)
-        return sl_mhl_tell(t, SL_MHL_MISSING, path, "", err);
-    SL_TRY(sl_paged_copy(&m->sought.bytes, there.at, there.bytes, &other, err));
+    (void)sl_mhl_hash_table_get(&m->lookup, make_content_key(content_id, key), &found_at,
+                                sizeof found_at);
+    if (found_at.bytes == 0)
+        return sl_mhl_report_finding(findings, SL_MHL_MISSING, path, "", err);
+    SL_TRY(sl_paged_copy_to_buf(&m->lookup.bytes, found_at.offset, found_at.bytes, &new_path, err));
     (void)snprintf(text, sizeof text, _("a file with the same content is at '%s'"),
-                   sl_plain(sl_buf_view(&other), where, sizeof where));
-    return sl_mhl_tell(t, SL_MHL_MOVED, path, text, err);
+                   sl_message_escape(sl_buf_view(&new_path), printable, sizeof printable));
+    return sl_mhl_report_finding(findings, SL_MHL_MOVED, path, text, err);
 }
 
-static sl_rc tell_all(struct sl_mhl_moved *m, struct sl_mhl_teller *t, struct sl_err *err)
+static sl_rc report_all_missing_files(struct sl_mhl_moved *m, struct sl_mhl_finding_sink *findings,
+                                      struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) path = sl_buf_upto(BYTES_MOST);
-    struct lost one;
+    SL_AUTO_CLEAR(buf) path = sl_buf_upto(BYTES_MAX);
+    struct missing_file file;
 
-    for (size_t at = 0; at < m->lost.len; at += sizeof one + one.path_bytes) {
-        sl_paged_read(&m->lost, at, &one, sizeof one);
-        SL_TRY(sl_paged_copy(&m->lost, at + sizeof one, one.path_bytes, &path, err));
-        SL_TRY(tell(m, &one.print, sl_buf_view(&path), t, err));
+    for (size_t at = 0; at < m->missing.len; at += sizeof file + file.path_bytes) {
+        sl_paged_read(&m->missing, at, &file, sizeof file);
+        SL_TRY(sl_paged_copy_to_buf(&m->missing, at + sizeof file, file.path_bytes, &path, err));
+        SL_TRY(report_moved_or_missing(m, &file.content_id, sl_buf_view(&path), findings, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_mhl_moved_tell(struct sl_mhl_moved *m, const struct sl_mhl_reading_of *of,
-                        struct sl_mhl_teller *t, struct sl_err *err)
+sl_rc sl_mhl_moved_search_and_report(struct sl_mhl_moved *m, const struct sl_mhl_check_env *env,
+                                     struct sl_mhl_finding_sink *findings, struct sl_err *err)
 {
-    if (m->lost_count == 0)
+    if (m->missing_count == 0)
         return SL_OK;
     uint8_t *piece = malloc(PIECE_BYTES);
-    SL_TRY(sl_have(piece, err));
-    sl_rc rc = try_files(m, of, piece, err);
+    SL_TRY(sl_check_alloc(piece, err));
+    sl_rc rc = match_all_present_files(m, env, piece, err);
     sl_wipe(piece, PIECE_BYTES); /* it holds content of the card */
     free(piece);
-    return rc == SL_OK ? tell_all(m, t, err) : rc;
+    return rc == SL_OK ? report_all_missing_files(m, findings, err) : rc;
 }

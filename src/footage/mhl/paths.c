@@ -8,17 +8,17 @@
 
 #include "text/text.h"
 
-bool sl_mhl_is_here(struct sl_view path)
+bool sl_mhl_path_is_dot(struct sl_view path)
 {
     return path.len == 1 && path.at[0] == '.';
 }
 
-bool sl_mhl_is_equal(struct sl_view a, struct sl_view b)
+bool sl_mhl_path_equals(struct sl_view a, struct sl_view b)
 {
     return a.len == b.len && (a.len == 0 || memcmp(a.at, b.at, a.len) == 0);
 }
 
-bool sl_mhl_is_beneath(struct sl_view path, struct sl_view folder)
+bool sl_mhl_path_is_inside(struct sl_view path, struct sl_view folder)
 {
     if (folder.len == 0 || path.len == 0)
         return path.len > 0;
@@ -26,7 +26,7 @@ bool sl_mhl_is_beneath(struct sl_view path, struct sl_view folder)
            memcmp(path.at, folder.at, folder.len) == 0;
 }
 
-struct sl_view sl_mhl_name_of(struct sl_view path)
+struct sl_view sl_mhl_path_basename(struct sl_view path)
 {
     const uint8_t *slash = memrchr(path.at, '/', path.len);
 
@@ -34,7 +34,7 @@ struct sl_view sl_mhl_name_of(struct sl_view path)
                          : (struct sl_view){ slash + 1, (size_t)(path.at + path.len - slash - 1) };
 }
 
-sl_rc sl_mhl_path_add(struct sl_buf *path, struct sl_view more, struct sl_err *err)
+sl_rc sl_mhl_path_append(struct sl_buf *path, struct sl_view more, struct sl_err *err)
 {
     static const struct sl_view slash = { (const uint8_t *)"/", 1 };
 
@@ -43,7 +43,7 @@ sl_rc sl_mhl_path_add(struct sl_buf *path, struct sl_view more, struct sl_err *e
     return sl_buf_put(path, more, err);
 }
 
-bool sl_mhl_path_is_plain(struct sl_view path)
+bool sl_mhl_path_is_plain_ascii(struct sl_view path)
 {
     for (size_t i = 0; i < path.len; i++) {
         if (path.at[i] >= 0x80 || path.at[i] == '\\')
@@ -57,13 +57,13 @@ sl_rc sl_mhl_path_tidy(struct sl_view path, struct sl_buf *ret, struct sl_err *e
     ret->len = 0;
     while (path.len > 0) {
         struct sl_view part = sl_view_until(&path, '/');
-        if (part.len > 0 && !sl_mhl_is_here(part))
-            SL_TRY(sl_mhl_path_add(ret, part, err));
+        if (part.len > 0 && !sl_mhl_path_is_dot(part))
+            SL_TRY(sl_mhl_path_append(ret, part, err));
     }
     return SL_OK;
 }
 
-struct sl_view sl_mhl_last_part(struct sl_view path)
+struct sl_view sl_mhl_path_basename_any_slash(struct sl_view path)
 {
     size_t from = path.len;
 
@@ -72,7 +72,7 @@ struct sl_view sl_mhl_last_part(struct sl_view path)
     return (struct sl_view){ path.at + from, path.len - from };
 }
 
-sl_rc sl_mhl_path_spell(struct sl_view path, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_mhl_path_normalize(struct sl_view path, struct sl_buf *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) slashed = sl_buf_upto(path.len);
     SL_AUTO_CLEAR(buf) tidy = sl_buf_upto(path.len);
@@ -84,5 +84,5 @@ sl_rc sl_mhl_path_spell(struct sl_view path, struct sl_buf *ret, struct sl_err *
     }
     SL_TRY(sl_mhl_path_tidy(sl_buf_view(&slashed), &tidy, err));
     ret->len = 0;
-    return sl_text_name(sl_buf_view(&tidy), ret, err);
+    return sl_text_normalise_file_name(sl_buf_view(&tidy), ret, err);
 }

@@ -18,7 +18,7 @@
 
 static const char BASE58[] = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
 
-const char *sl_hash_name(enum sl_trade_hash kind)
+const char *sl_mhl_hash_name(enum sl_digest_kind kind)
 {
     static const char *const names[SL_HASH_COUNT] = { "c4",   "md5",   "sha1",   "xxh128",
                                                       "xxh3", "xxh64", "xxhash", "sha256" };
@@ -27,27 +27,27 @@ const char *sl_hash_name(enum sl_trade_hash kind)
 }
 
 /* The number, divided by 58 again and again, gives its digits from the last to the first. */
-static void c4_text(const uint8_t digest[C4_BYTES], char ret[SL_C4_TEXT_BYTES + 1])
+static void format_c4_id(const uint8_t digest[C4_BYTES], char ret[SL_MHL_C4_TEXT_BYTES + 1])
 {
-    uint8_t left[C4_BYTES];
+    uint8_t quotient[C4_BYTES];
 
-    memcpy(left, digest, sizeof left);
+    memcpy(quotient, digest, sizeof quotient);
     memcpy(ret, "c4", 2);
     for (size_t digit = C4_DIGITS; digit-- > 0;) {
-        unsigned rest = 0;
+        unsigned carry = 0;
         for (size_t i = 0; i < C4_BYTES; i++) {
-            unsigned now = rest << 8 | left[i];
-            left[i] = (uint8_t)(now / 58);
-            rest = now % 58;
+            unsigned dividend = carry << 8 | quotient[i];
+            quotient[i] = (uint8_t)(dividend / 58);
+            carry = dividend % 58;
         }
-        ret[2 + digit] = BASE58[rest];
+        ret[2 + digit] = BASE58[carry];
     }
-    ret[SL_C4_TEXT_BYTES] = '\0';
+    ret[SL_MHL_C4_TEXT_BYTES] = '\0';
 }
 
-static bool c4_read(struct sl_view text, uint8_t ret[C4_BYTES])
+static bool parse_c4_id(struct sl_view text, uint8_t ret[C4_BYTES])
 {
-    if (text.len != SL_C4_TEXT_BYTES || memcmp(text.at, "c4", 2) != 0)
+    if (text.len != SL_MHL_C4_TEXT_BYTES || memcmp(text.at, "c4", 2) != 0)
         return false;
     memset(ret, 0, C4_BYTES);
     for (size_t digit = 2; digit < text.len; digit++) {
@@ -66,31 +66,32 @@ static bool c4_read(struct sl_view text, uint8_t ret[C4_BYTES])
     return true;
 }
 
-void sl_hash_text(enum sl_trade_hash kind, const uint8_t *digest, char ret[SL_HASH_TEXT_ROOM])
+void sl_mhl_format_digest(enum sl_digest_kind kind, const uint8_t *digest,
+                          char ret[SL_MHL_DIGEST_TEXT_SIZE])
 {
-    static_assert(SL_HASH_TEXT_ROOM > SL_C4_TEXT_BYTES);
+    static_assert(SL_MHL_DIGEST_TEXT_SIZE > SL_MHL_C4_TEXT_BYTES);
     if (kind == SL_HASH_C4) {
-        c4_text(digest, ret);
+        format_c4_id(digest, ret);
         return;
     }
-    sl_hex_write((struct sl_view){ digest, sl_hash_bytes(kind) }, ret);
-    ret[SL_HEX_TEXT(sl_hash_bytes(kind))] = '\0';
+    sl_hex_encode((struct sl_view){ digest, sl_digest_kind_bytes(kind) }, ret);
+    ret[SL_HEX_LEN(sl_digest_kind_bytes(kind))] = '\0';
 }
 
-bool sl_mhl_read_number(struct sl_view text, size_t digits_most, uint64_t *ret)
+bool sl_mhl_parse_number(struct sl_view text, size_t digits_max, uint64_t *ret)
 {
-    uint64_t value = text.len <= digits_most ? sl_view_number(text) : UINT64_MAX;
+    uint64_t value = text.len <= digits_max ? sl_view_number(text) : UINT64_MAX;
 
     if (value != UINT64_MAX)
         *ret = value;
     return value != UINT64_MAX;
 }
 
-static bool decimal_read(struct sl_view text, uint8_t ret[4])
+static bool parse_decimal_digest(struct sl_view text, uint8_t ret[4])
 {
     uint64_t value = 0;
 
-    if (!sl_mhl_read_number(text, 10, &value) || value > UINT32_MAX)
+    if (!sl_mhl_parse_number(text, 10, &value) || value > UINT32_MAX)
         return false;
     for (int i = 0; i < 4; i++)
         ret[i] = (uint8_t)(value >> (24 - 8 * i));
@@ -99,65 +100,65 @@ static bool decimal_read(struct sl_view text, uint8_t ret[4])
 
 /* Some tools print a digest as a number, without the zeroes in front. More of them than these is
  * the digest of another kind, or half of one. */
-#define ZEROES_MOST 7u
+#define OMITTED_ZEROS_MAX 7u
 
-static bool hex_read(struct sl_view text, uint8_t *ret, size_t bytes)
+static bool parse_hex_digest(struct sl_view text, uint8_t *ret, size_t bytes)
 {
-    char whole[2 * SL_HASH_BYTES_MAX];
+    char padded[2 * SL_HASH_BYTES_MAX];
     const size_t digits = 2 * bytes;
 
-    if (text.len > digits || text.len + ZEROES_MOST < digits)
+    if (text.len > digits || text.len + OMITTED_ZEROS_MAX < digits)
         return false;
-    memset(whole, '0', digits - text.len);
-    memcpy(whole + digits - text.len, text.at, text.len);
-    return sl_hex_read_any((struct sl_view){ (const uint8_t *)whole, digits }, ret, bytes);
+    memset(padded, '0', digits - text.len);
+    memcpy(padded + digits - text.len, text.at, text.len);
+    return sl_hex_decode_any_case((struct sl_view){ (const uint8_t *)padded, digits }, ret, bytes);
 }
 
-void sl_hash_turn(const uint8_t *digest, uint8_t ret[8])
+void sl_mhl_reverse_xxh64(const uint8_t *digest, uint8_t ret[8])
 {
     for (size_t i = 0; i < 8; i++)
         ret[i] = digest[7 - i];
 }
 
-bool sl_hash_read(const char *element, struct sl_view text, enum sl_trade_hash *kind, bool *good,
-                  uint8_t ret[SL_HASH_BYTES_MAX])
+bool sl_mhl_parse_digest(const char *element, struct sl_view text, enum sl_digest_kind *kind,
+                         bool *valid, uint8_t ret[SL_HASH_BYTES_MAX])
 {
-    if (strcmp(element, SL_HASH_EITHER_WAY) == 0 || strcmp(element, "xxhash64be") == 0) {
+    if (strcmp(element, SL_MHL_XXH64_ANY_ORDER) == 0 || strcmp(element, "xxhash64be") == 0) {
         *kind = SL_HASH_XXH64;
-        *good = hex_read(text, ret, 8);
+        *valid = parse_hex_digest(text, ret, 8);
         return true;
     }
     for (int k = 0; k < SL_HASH_COUNT; k++) {
-        if (strcmp(element, sl_hash_name((enum sl_trade_hash)k)) != 0)
+        if (strcmp(element, sl_mhl_hash_name((enum sl_digest_kind)k)) != 0)
             continue;
-        *kind = (enum sl_trade_hash)k;
-        *good = k == SL_HASH_C4      ? c4_read(text, ret)
-                : k == SL_HASH_XXH32 ? decimal_read(text, ret)
-                                     : hex_read(text, ret, sl_hash_bytes(*kind));
+        *kind = (enum sl_digest_kind)k;
+        *valid = k == SL_HASH_C4      ? parse_c4_id(text, ret)
+                 : k == SL_HASH_XXH32 ? parse_decimal_digest(text, ret)
+                                      : parse_hex_digest(text, ret, sl_digest_kind_bytes(*kind));
         return true;
     }
     return false;
 }
 
-bool sl_date_text(int64_t seconds, char ret[SL_DATE_TEXT_ROOM])
+bool sl_mhl_format_date(int64_t seconds, char ret[SL_MHL_DATE_TEXT_SIZE])
 {
     struct sl_utc t;
 
-    if (!sl_utc_of(seconds, &t))
+    if (!sl_utc_from_unix(seconds, &t))
         return false;
-    (void)snprintf(ret, SL_DATE_TEXT_ROOM, "%04u-%02u-%02uT%02u:%02u:%02u+00:00", t.year, t.month,
-                   t.day, t.hour, t.minute, t.second);
+    (void)snprintf(ret, SL_MHL_DATE_TEXT_SIZE, "%04u-%02u-%02uT%02u:%02u:%02u+00:00", t.year,
+                   t.month, t.day, t.hour, t.minute, t.second);
     return true;
 }
 
-bool sl_date_name(int64_t seconds, char ret[SL_DATE_TEXT_ROOM])
+bool sl_mhl_format_file_name_date(int64_t seconds, char ret[SL_MHL_DATE_TEXT_SIZE])
 {
     struct sl_utc t;
 
-    if (!sl_utc_of(seconds, &t))
+    if (!sl_utc_from_unix(seconds, &t))
         return false;
-    (void)snprintf(ret, SL_DATE_TEXT_ROOM, "%04u-%02u-%02u_%02u%02u%02uZ", t.year, t.month, t.day,
-                   t.hour, t.minute, t.second);
+    (void)snprintf(ret, SL_MHL_DATE_TEXT_SIZE, "%04u-%02u-%02u_%02u%02u%02uZ", t.year, t.month,
+                   t.day, t.hour, t.minute, t.second);
     return true;
 }
 
@@ -174,11 +175,11 @@ bool sl_mhl_path_is_safe(struct sl_view path)
     return true;
 }
 
-bool sl_mhl_can_carry(struct sl_view text)
+bool sl_mhl_is_valid_xml_text(struct sl_view text)
 {
     while (text.len > 0) {
         size_t len = 0;
-        uint32_t point = sl_utf8_point(text, &len);
+        uint32_t point = sl_utf8_decode_char(text, &len);
         if (len == 0 || point == 0xfffe || point == 0xffff)
             return false;
         if (point < 0x20 && point != '\t' && point != '\n' && point != '\r')
@@ -195,7 +196,7 @@ sl_rc sl_mhl_put_text(struct sl_buf *out, const char *text, struct sl_err *err)
 }
 
 /* A line feed could stand as it is, but some readers fold white space. */
-static const char *escape_of(uint8_t c)
+static const char *xml_escape_for(uint8_t c)
 {
     switch (c) {
     case '&': return "&amp;";
@@ -214,7 +215,7 @@ sl_rc sl_mhl_put_escaped(struct sl_buf *out, struct sl_view text, struct sl_err 
     size_t from = 0;
 
     for (size_t i = 0; i < text.len; i++) {
-        const char *escape = escape_of(text.at[i]);
+        const char *escape = xml_escape_for(text.at[i]);
         if (escape == NULL)
             continue;
         SL_TRY(sl_buf_put(out, (struct sl_view){ text.at + from, i - from }, err));

@@ -16,32 +16,32 @@
 
 #define PIECE_BYTES  (64u << 10)
 #define RECORD_BYTES (256u << 10) /* of one record; a path of 4096 escaped bytes is 25 KiB */
-#define HEAD_BYTES   (4u << 20)   /* patterns and all */
+#define HEADER_BYTES (4u << 20)   /* patterns and all */
 
 struct sl_mhl_writer {
-    struct sl_mhl_write how;
+    struct sl_mhl_writer_args args;
     struct sl_mhl_sink sink;
     struct sl_mhl_folders folders;
-    char now[SL_DATE_TEXT_ROOM];
-    struct sl_buf waiting, references;
-    struct sl_buf path;      /* where the walk is */
-    struct sl_buf left_path; /* a folder that is left out */
-    size_t head_bytes;
-    bool any; /* a record was written: the element <hashes> is open */
-    uint64_t left_out;
+    char now[SL_MHL_DATE_TEXT_SIZE];
+    struct sl_buf pending, references;
+    struct sl_buf path;           /* where the walk is */
+    struct sl_buf omitted_folder; /* a folder that is left out */
+    size_t header_bytes;
+    bool has_records; /* a record was written: the element <hashes> is open */
+    uint64_t omitted_count;
 };
 
-static sl_rc put(struct sl_mhl_writer *w, const char *text, struct sl_err *err)
+static sl_rc put_markup(struct sl_mhl_writer *w, const char *text, struct sl_err *err)
 {
-    return sl_mhl_put_text(&w->waiting, text, err);
+    return sl_mhl_put_text(&w->pending, text, err);
 }
 
-static sl_rc drain(struct sl_mhl_writer *w, size_t most, struct sl_err *err)
+static sl_rc flush_if_over(struct sl_mhl_writer *w, size_t threshold, struct sl_err *err)
 {
-    if (w->waiting.len <= most)
+    if (w->pending.len <= threshold)
         return SL_OK;
-    SL_TRY(w->sink.put(w->sink.who, sl_buf_view(&w->waiting), err));
-    w->waiting.len = 0;
+    SL_TRY(w->sink.put(w->sink.ctx, sl_buf_view(&w->pending), err));
+    w->pending.len = 0;
     return SL_OK;
 }
 
@@ -51,140 +51,145 @@ static sl_rc put_digests(struct sl_mhl_writer *w, const struct sl_digests *d, co
                          const char *action, struct sl_err *err)
 {
     for (int k = 0; k < SL_HASH_XXH32; k++) {
-        char text[SL_HASH_TEXT_ROOM], line[320];
-        const char *name = sl_hash_name((enum sl_trade_hash)k);
-        if ((d->have & SL_HASH_BIT(k)) == 0)
+        char text[SL_MHL_DIGEST_TEXT_SIZE], line[320];
+        const char *name = sl_mhl_hash_name((enum sl_digest_kind)k);
+        if ((d->present & SL_HASH_BIT(k)) == 0)
             continue;
-        sl_hash_text((enum sl_trade_hash)k, d->at[k], text);
+        sl_mhl_format_digest((enum sl_digest_kind)k, d->at[k], text);
         (void)snprintf(line, sizeof line, "%s<%s%s%s%s hashdate=\"%s\">%s</%s>\n", indent, name,
                        action[0] != '\0' ? " action=\"" : "", action, action[0] != '\0' ? "\"" : "",
                        w->now, text, name);
-        SL_TRY(put(w, line, err));
+        SL_TRY(put_markup(w, line, err));
     }
     return SL_OK;
 }
 
-static sl_rc put_both(struct sl_mhl_writer *w, const struct sl_mhl_roots *r, struct sl_err *err)
+static sl_rc put_folder_hashes(struct sl_mhl_writer *w, const struct sl_mhl_folder_hashes *hashes,
+                               struct sl_err *err)
 {
-    SL_TRY(put(w, "      <content>\n", err));
-    SL_TRY(put_digests(w, &r->content, "        ", "", err));
-    SL_TRY(put(w, "      </content>\n      <structure>\n", err));
-    SL_TRY(put_digests(w, &r->structure, "        ", "", err));
-    return put(w, "      </structure>\n", err);
+    SL_TRY(put_markup(w, "      <content>\n", err));
+    SL_TRY(put_digests(w, &hashes->content, "        ", "", err));
+    SL_TRY(put_markup(w, "      </content>\n      <structure>\n", err));
+    SL_TRY(put_digests(w, &hashes->structure, "        ", "", err));
+    return put_markup(w, "      </structure>\n", err);
 }
 
-static sl_rc put_path(struct sl_mhl_writer *w, struct sl_view path, int64_t mtime_s,
-                      struct sl_err *err)
+static sl_rc put_mtime_and_path(struct sl_mhl_writer *w, struct sl_view path, int64_t mtime_s,
+                                struct sl_err *err)
 {
-    char date[SL_DATE_TEXT_ROOM];
+    char date[SL_MHL_DATE_TEXT_SIZE];
 
-    if (sl_date_text(mtime_s, date)) {
-        SL_TRY(put(w, " lastmodificationdate=\"", err));
-        SL_TRY(put(w, date, err));
-        SL_TRY(put(w, "\"", err));
+    if (sl_mhl_format_date(mtime_s, date)) {
+        SL_TRY(put_markup(w, " lastmodificationdate=\"", err));
+        SL_TRY(put_markup(w, date, err));
+        SL_TRY(put_markup(w, "\"", err));
     }
-    SL_TRY(put(w, ">", err));
-    SL_TRY(sl_mhl_put_escaped(&w->waiting, path, err));
-    return put(w, "</path>\n", err);
+    SL_TRY(put_markup(w, ">", err));
+    SL_TRY(sl_mhl_put_escaped(&w->pending, path, err));
+    return put_markup(w, "</path>\n", err);
 }
 
 static sl_rc begin_record(struct sl_mhl_writer *w, struct sl_err *err)
 {
-    if (!w->any)
-        SL_TRY(put(w, "  <hashes>\n", err));
-    w->any = true;
+    if (!w->has_records)
+        SL_TRY(put_markup(w, "  <hashes>\n", err));
+    w->has_records = true;
     return SL_OK;
 }
 
-static sl_rc put_folder(struct sl_mhl_writer *w, struct sl_view path, int64_t mtime_s,
-                        const struct sl_mhl_roots *r, struct sl_err *err)
+static sl_rc put_folder_record(struct sl_mhl_writer *w, struct sl_view path, int64_t mtime_s,
+                               const struct sl_mhl_folder_hashes *hashes, struct sl_err *err)
 {
     SL_TRY(begin_record(w, err));
-    SL_TRY(put(w, "    <directoryhash>\n      <path", err));
-    SL_TRY(put_path(w, path, mtime_s, err));
-    SL_TRY(put_both(w, r, err));
-    SL_TRY(put(w, "    </directoryhash>\n", err));
-    SL_TRY(drain(w, PIECE_BYTES, err));
-    return sl_mhl_folders_child(&w->folders, sl_mhl_name_of(path), &r->content, &r->structure, err);
+    SL_TRY(put_markup(w, "    <directoryhash>\n      <path", err));
+    SL_TRY(put_mtime_and_path(w, path, mtime_s, err));
+    SL_TRY(put_folder_hashes(w, hashes, err));
+    SL_TRY(put_markup(w, "    </directoryhash>\n", err));
+    SL_TRY(flush_if_over(w, PIECE_BYTES, err));
+    return sl_mhl_folders_add_child(&w->folders, sl_mhl_path_basename(path), &hashes->content,
+                                    &hashes->structure, err);
 }
 
 /* ---- the head ---- */
 
-static sl_rc put_word(struct sl_mhl_writer *w, const char *element, const char *word,
-                      struct sl_err *err)
+static sl_rc put_text_element(struct sl_mhl_writer *w, const char *element, const char *text,
+                              struct sl_err *err)
 {
     char tag[64];
 
-    if (word == NULL)
+    if (text == NULL)
         return SL_OK;
     (void)snprintf(tag, sizeof tag, "    <%s>", element);
-    SL_TRY(put(w, tag, err));
-    SL_TRY(sl_mhl_put_escaped(&w->waiting, sl_view_of(word), err));
+    SL_TRY(put_markup(w, tag, err));
+    SL_TRY(sl_mhl_put_escaped(&w->pending, sl_view_of(text), err));
     (void)snprintf(tag, sizeof tag, "</%s>\n", element);
-    return put(w, tag, err);
+    return put_markup(w, tag, err);
 }
 
-static sl_rc put_creator(struct sl_mhl_writer *w, struct sl_err *err)
+static sl_rc put_creator_info(struct sl_mhl_writer *w, struct sl_err *err)
 {
-    const struct sl_mhl_write *h = &w->how;
+    const struct sl_mhl_writer_args *args = &w->args;
 
-    SL_TRY(put(w,
-               "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
-               "<hashlist version=\"2.0\" xmlns=\"urn:ASC:MHL:v2.0\">\n  <creatorinfo>\n",
-               err));
-    SL_TRY(put_word(w, "creationdate", w->now, err));
-    SL_TRY(put_word(w, "hostname", h->hostname != NULL ? h->hostname : SL_MHL_HOSTNAME, err));
-    SL_TRY(put(w, "    <tool version=\"", err));
-    SL_TRY(sl_mhl_put_escaped(&w->waiting, sl_view_of(h->tool_version), err));
-    SL_TRY(put(w, "\">", err));
-    SL_TRY(sl_mhl_put_escaped(&w->waiting, sl_view_of(h->tool), err));
-    SL_TRY(put(w, "</tool>\n", err));
-    SL_TRY(put_word(w, "author", h->author, err));
-    SL_TRY(put_word(w, "location", h->location, err));
-    SL_TRY(put_word(w, "comment", h->comment, err));
-    return put(w, "  </creatorinfo>\n", err);
+    SL_TRY(put_markup(w,
+                      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
+                      "<hashlist version=\"2.0\" xmlns=\"urn:ASC:MHL:v2.0\">\n  <creatorinfo>\n",
+                      err));
+    SL_TRY(put_text_element(w, "creationdate", w->now, err));
+    SL_TRY(put_text_element(w, "hostname",
+                            args->hostname != NULL ? args->hostname : SL_MHL_HOSTNAME, err));
+    SL_TRY(put_markup(w, "    <tool version=\"", err));
+    SL_TRY(sl_mhl_put_escaped(&w->pending, sl_view_of(args->tool_version), err));
+    SL_TRY(put_markup(w, "\">", err));
+    SL_TRY(sl_mhl_put_escaped(&w->pending, sl_view_of(args->tool), err));
+    SL_TRY(put_markup(w, "</tool>\n", err));
+    SL_TRY(put_text_element(w, "author", args->author, err));
+    SL_TRY(put_text_element(w, "location", args->location, err));
+    SL_TRY(put_text_element(w, "comment", args->comment, err));
+    return put_markup(w, "  </creatorinfo>\n", err);
 }
 
-static sl_rc put_patterns(struct sl_mhl_writer *w, struct sl_err *err)
+static sl_rc put_ignore_patterns(struct sl_mhl_writer *w, struct sl_err *err)
 {
-    static const char *const always[] = { ".DS_Store", "ascmhl", "ascmhl/" };
-    const size_t given = w->how.ignore != NULL ? w->how.ignore->count : 0;
+    static const char *const default_patterns[] = { ".DS_Store", "ascmhl", "ascmhl/" };
+    const size_t extra_count = w->args.ignore != NULL ? w->args.ignore->count : 0;
 
-    SL_TRY(put(w, "    <ignore>\n", err));
-    for (size_t i = 0; i < 3 + given; i++) {
-        const char *pattern = i < 3 ? always[i] : sl_mhl_ignore_at(w->how.ignore, i - 3);
-        bool again = false;
+    SL_TRY(put_markup(w, "    <ignore>\n", err));
+    for (size_t i = 0; i < 3 + extra_count; i++) {
+        const char *pattern =
+            i < 3 ? default_patterns[i] : sl_mhl_ignore_get_pattern(w->args.ignore, i - 3);
+        bool is_duplicate = false;
         for (size_t k = 0; i >= 3 && k < 3; k++)
-            again = again || strcmp(pattern, always[k]) == 0;
-        if (again)
+            is_duplicate = is_duplicate || strcmp(pattern, default_patterns[k]) == 0;
+        if (is_duplicate)
             continue;
-        SL_TRY(put(w, "      <pattern>", err));
-        SL_TRY(sl_mhl_put_escaped(&w->waiting, sl_view_of(pattern), err));
-        SL_TRY(put(w, "</pattern>\n", err));
+        SL_TRY(put_markup(w, "      <pattern>", err));
+        SL_TRY(sl_mhl_put_escaped(&w->pending, sl_view_of(pattern), err));
+        SL_TRY(put_markup(w, "</pattern>\n", err));
     }
-    return put(w, "    </ignore>\n", err);
+    return put_markup(w, "    </ignore>\n", err);
 }
 
 /* Its length does not depend on the hashes' values. */
-static sl_rc put_head(struct sl_mhl_writer *w, const struct sl_mhl_roots *roots, struct sl_err *err)
+static sl_rc put_header(struct sl_mhl_writer *w, const struct sl_mhl_folder_hashes *hashes,
+                        struct sl_err *err)
 {
-    SL_TRY(put_creator(w, err));
-    SL_TRY(put(w, "  <processinfo>\n", err));
-    SL_TRY(put_word(w, "process", w->how.transfer ? "transfer" : "in-place", err));
-    SL_TRY(put(w, "    <roothash>\n", err));
-    SL_TRY(put_both(w, roots, err));
-    SL_TRY(put(w, "    </roothash>\n", err));
-    SL_TRY(put_patterns(w, err));
-    return put(w, "  </processinfo>\n", err);
+    SL_TRY(put_creator_info(w, err));
+    SL_TRY(put_markup(w, "  <processinfo>\n", err));
+    SL_TRY(put_text_element(w, "process", w->args.transfer ? "transfer" : "in-place", err));
+    SL_TRY(put_markup(w, "    <roothash>\n", err));
+    SL_TRY(put_folder_hashes(w, hashes, err));
+    SL_TRY(put_markup(w, "    </roothash>\n", err));
+    SL_TRY(put_ignore_patterns(w, err));
+    return put_markup(w, "  </processinfo>\n", err);
 }
 
-static sl_rc words_fit(const struct sl_mhl_write *h, struct sl_err *err)
+static sl_rc validate_creator_info(const struct sl_mhl_writer_args *args, struct sl_err *err)
 {
-    const char *const words[] = { h->tool,   h->tool_version, h->hostname,
-                                  h->author, h->location,     h->comment };
+    const char *const texts[] = { args->tool,   args->tool_version, args->hostname,
+                                  args->author, args->location,     args->comment };
 
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
-        if (words[i] != NULL && !sl_mhl_can_carry(sl_view_of(words[i])))
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+        if (texts[i] != NULL && !sl_mhl_is_valid_xml_text(sl_view_of(texts[i])))
             return sl_fail(
                 err, SL_E_USAGE,
                 _("the author, location, comment or host name cannot be written to a checksum "
@@ -193,29 +198,30 @@ static sl_rc words_fit(const struct sl_mhl_write *h, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_mhl_writer_new(const struct sl_mhl_write *how, const struct sl_mhl_sink *sink,
+sl_rc sl_mhl_writer_new(const struct sl_mhl_writer_args *args, const struct sl_mhl_sink *sink,
                         struct sl_mhl_writer **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(mhl_writer) *w = calloc(1, sizeof *w);
-    struct sl_mhl_roots none = { { how->hashes, { { 0 } } }, { how->hashes, { { 0 } } } };
+    struct sl_mhl_folder_hashes placeholder = { { args->hashes, { { 0 } } },
+                                                { args->hashes, { { 0 } } } };
 
-    assert(how->hashes != 0 && (how->hashes & ~SL_HASH_WRITTEN) == 0);
-    SL_TRY(sl_have(w, err));
-    w->how = *how;
+    assert(args->hashes != 0 && (args->hashes & ~SL_HASH_WRITTEN) == 0);
+    SL_TRY(sl_check_alloc(w, err));
+    w->args = *args;
     w->sink = *sink;
-    w->waiting = sl_buf_upto(HEAD_BYTES);
-    w->references = sl_buf_upto(HEAD_BYTES);
+    w->pending = sl_buf_upto(HEADER_BYTES);
+    w->references = sl_buf_upto(HEADER_BYTES);
     w->path = sl_buf_upto(SL_PATH_MAX);
-    w->left_path = sl_buf_upto(SL_PATH_MAX);
-    w->folders.hashes = how->hashes;
-    w->folders.aside = how->aside;
-    SL_TRY(words_fit(how, err));
-    if (!sl_date_text(how->now_s, w->now))
+    w->omitted_folder = sl_buf_upto(SL_PATH_MAX);
+    w->folders.hashes = args->hashes;
+    w->folders.spill = args->spill;
+    SL_TRY(validate_creator_info(args, err));
+    if (!sl_mhl_format_date(args->now_s, w->now))
         return sl_fail(err, SL_E_USAGE, _("this machine's clock is wrong: set it, then try again"));
     SL_TRY(sl_digest_set_new(&w->folders.set, err));
-    SL_TRY(put_head(w, &none, err));
-    w->head_bytes = w->waiting.len;
-    SL_TRY(drain(w, 0, err));
+    SL_TRY(put_header(w, &placeholder, err));
+    w->header_bytes = w->pending.len;
+    SL_TRY(flush_if_over(w, 0, err));
     *ret = SL_TAKE(w);
     return SL_OK;
 }
@@ -225,112 +231,114 @@ void sl_mhl_writer_free(struct sl_mhl_writer *w)
     if (w == NULL)
         return;
     sl_mhl_folders_clear(&w->folders);
-    sl_buf_clear(&w->waiting);
+    sl_buf_clear(&w->pending);
     sl_buf_clear(&w->references);
     sl_buf_clear(&w->path);
-    sl_buf_clear(&w->left_path);
+    sl_buf_clear(&w->omitted_folder);
     free(w);
 }
 
 /* ---- the walk ---- */
 
-static sl_rc close_deepest(struct sl_mhl_writer *w, struct sl_err *err)
+static sl_rc close_deepest_folder(struct sl_mhl_writer *w, struct sl_err *err)
 {
     struct sl_mhl_folder *f = &w->folders.open[w->folders.count - 1];
     struct sl_view path = { w->path.at, f->path_bytes };
     int64_t mtime_s = f->mtime_s;
-    struct sl_mhl_roots roots;
+    struct sl_mhl_folder_hashes hashes;
 
-    SL_TRY(sl_mhl_folders_close(&w->folders, &roots, err));
-    return put_folder(w, path, mtime_s, &roots, err);
+    SL_TRY(sl_mhl_folders_pop_and_hash(&w->folders, &hashes, err));
+    return put_folder_record(w, path, mtime_s, &hashes, err);
 }
 
 /* Close the folders that `path` is not in; whether it is written at all. */
-static sl_rc come_to(struct sl_mhl_writer *w, struct sl_view path, bool folder, bool *takes,
-                     struct sl_err *err)
+static sl_rc advance_to_path(struct sl_mhl_writer *w, struct sl_view path, bool is_folder,
+                             bool *included, struct sl_err *err)
 {
     assert(w->folders.count > 0);
-    *takes = false;
-    if (w->left_path.len > 0 && sl_mhl_is_beneath(path, sl_buf_view(&w->left_path)))
+    *included = false;
+    if (w->omitted_folder.len > 0 && sl_mhl_path_is_inside(path, sl_buf_view(&w->omitted_folder)))
         return SL_OK;
-    w->left_path.len = 0;
-    if (!sl_mhl_can_carry(path)) {
-        w->left_out++;
-        return folder ? sl_buf_put(&w->left_path, path, err) : SL_OK;
+    w->omitted_folder.len = 0;
+    if (!sl_mhl_is_valid_xml_text(path)) {
+        w->omitted_count++;
+        return is_folder ? sl_buf_put(&w->omitted_folder, path, err) : SL_OK;
     }
     for (;;) {
-        struct sl_view in = { w->path.at, w->folders.open[w->folders.count - 1].path_bytes };
-        if (sl_mhl_is_beneath(path, in))
+        struct sl_view current = { w->path.at, w->folders.open[w->folders.count - 1].path_bytes };
+        if (sl_mhl_path_is_inside(path, current))
             break;
-        SL_TRY(close_deepest(w, err));
+        SL_TRY(close_deepest_folder(w, err));
     }
-    *takes = true;
+    *included = true;
     return SL_OK;
 }
 
-static bool is_ignored(const struct sl_mhl_writer *w, struct sl_view path, bool folder)
+static bool is_ignored(const struct sl_mhl_writer *w, struct sl_view path, bool is_folder)
 {
-    static const struct sl_mhl_ignore nothing;
+    static const struct sl_mhl_ignore no_patterns;
 
-    return sl_mhl_ignores(w->how.ignore != NULL ? w->how.ignore : &nothing, path, folder);
+    return sl_mhl_ignore_matches(w->args.ignore != NULL ? w->args.ignore : &no_patterns, path,
+                                 is_folder);
 }
 
-sl_rc sl_mhl_writer_folder(struct sl_mhl_writer *w, struct sl_view path, int64_t mtime_s,
-                           struct sl_err *err)
+sl_rc sl_mhl_writer_add_folder(struct sl_mhl_writer *w, struct sl_view path, int64_t mtime_s,
+                               struct sl_err *err)
 {
-    bool takes = false;
+    bool included = false;
 
     if (w->folders.count == 0) {
-        assert(sl_mhl_is_here(path));
-        return sl_mhl_folders_open(&w->folders, 0, mtime_s, err);
+        assert(sl_mhl_path_is_dot(path));
+        return sl_mhl_folders_push(&w->folders, 0, mtime_s, err);
     }
     if (is_ignored(w, path, true))
         return SL_OK;
-    SL_TRY(come_to(w, path, true, &takes, err));
-    if (!takes)
+    SL_TRY(advance_to_path(w, path, true, &included, err));
+    if (!included)
         return SL_OK;
     w->path.len = 0;
     SL_TRY(sl_buf_put(&w->path, path, err));
-    return sl_mhl_folders_open(&w->folders, path.len, mtime_s, err);
+    return sl_mhl_folders_push(&w->folders, path.len, mtime_s, err);
 }
 
-sl_rc sl_mhl_writer_file(struct sl_mhl_writer *w, const struct sl_mhl_written *file,
-                         struct sl_err *err)
+sl_rc sl_mhl_writer_add_file(struct sl_mhl_writer *w, const struct sl_mhl_file_info *file,
+                             struct sl_err *err)
 {
     static const char *const actions[] = { "", "original", "verified", "failed" };
     char size[48];
-    bool takes = false;
+    bool included = false;
 
-    assert((w->how.hashes & ~file->digests->have) == 0);
+    assert((w->args.hashes & ~file->digests->present) == 0);
     if (is_ignored(w, file->path, false))
         return SL_OK;
-    SL_TRY(come_to(w, file->path, false, &takes, err));
-    if (!takes)
+    SL_TRY(advance_to_path(w, file->path, false, &included, err));
+    if (!included)
         return SL_OK;
     SL_TRY(begin_record(w, err));
     (void)snprintf(size, sizeof size, " size=\"%llu\"", (unsigned long long)file->size);
-    SL_TRY(put(w, "    <hash>\n      <path", err));
-    SL_TRY(put(w, size, err));
-    SL_TRY(put_path(w, file->path, file->mtime_s, err));
+    SL_TRY(put_markup(w, "    <hash>\n      <path", err));
+    SL_TRY(put_markup(w, size, err));
+    SL_TRY(put_mtime_and_path(w, file->path, file->mtime_s, err));
     SL_TRY(put_digests(w, file->digests, "      ", actions[file->action], err));
-    SL_TRY(put(w, "    </hash>\n", err));
-    SL_TRY(sl_mhl_folders_child(&w->folders, sl_mhl_name_of(file->path), file->digests,
-                                file->digests, err));
-    return drain(w, PIECE_BYTES, err);
+    SL_TRY(put_markup(w, "    </hash>\n", err));
+    SL_TRY(sl_mhl_folders_add_child(&w->folders, sl_mhl_path_basename(file->path), file->digests,
+                                    file->digests, err));
+    return flush_if_over(w, PIECE_BYTES, err);
 }
 
-sl_rc sl_mhl_writer_nested(struct sl_mhl_writer *w, struct sl_view path, int64_t mtime_s,
-                           const struct sl_mhl_roots *roots, struct sl_view manifest,
-                           const uint8_t c4[64], struct sl_err *err)
+sl_rc sl_mhl_writer_add_nested_history(struct sl_mhl_writer *w, struct sl_view path,
+                                       int64_t mtime_s, const struct sl_mhl_folder_hashes *hashes,
+                                       struct sl_view manifest, const uint8_t c4[64],
+                                       struct sl_err *err)
 {
-    char text[SL_HASH_TEXT_ROOM];
-    bool takes = false;
+    char text[SL_MHL_DIGEST_TEXT_SIZE];
+    bool included = false;
 
-    SL_TRY(come_to(w, path, true, &takes, err));
-    if (!takes)
+    SL_TRY(advance_to_path(w, path, true, &included, err));
+    if (!included)
         return SL_OK;
-    SL_TRY(put_folder(w, path, mtime_s, roots, err));
-    sl_hash_text(SL_HASH_C4, c4, text);
+    SL_TRY(put_folder_record(w, path, mtime_s, hashes, err));
+    sl_mhl_format_digest(SL_HASH_C4, c4, text);
     SL_TRY(sl_mhl_put_text(&w->references, "    <hashlistreference>\n      <path>", err));
     SL_TRY(sl_mhl_put_escaped(&w->references, manifest, err));
     SL_TRY(sl_mhl_put_text(&w->references, "</path>\n      <c4>", err));
@@ -338,50 +346,51 @@ sl_rc sl_mhl_writer_nested(struct sl_mhl_writer *w, struct sl_view path, int64_t
     return sl_mhl_put_text(&w->references, "</c4>\n    </hashlistreference>\n", err);
 }
 
-sl_rc sl_mhl_writer_end(struct sl_mhl_writer *w, struct sl_mhl_roots *ret, struct sl_err *err)
+sl_rc sl_mhl_writer_end(struct sl_mhl_writer *w, struct sl_mhl_folder_hashes *ret,
+                        struct sl_err *err)
 {
-    struct sl_mhl_roots roots;
+    struct sl_mhl_folder_hashes hashes;
 
     assert(w->folders.count > 0);
     while (w->folders.count > 1)
-        SL_TRY(close_deepest(w, err));
-    SL_TRY(sl_mhl_folders_close(&w->folders, &roots, err));
-    if (w->any)
-        SL_TRY(put(w, "  </hashes>\n", err));
+        SL_TRY(close_deepest_folder(w, err));
+    SL_TRY(sl_mhl_folders_pop_and_hash(&w->folders, &hashes, err));
+    if (w->has_records)
+        SL_TRY(put_markup(w, "  </hashes>\n", err));
     if (w->references.len > 0) {
-        SL_TRY(put(w, "  <references>\n", err));
-        SL_TRY(drain(w, 0, err));
-        SL_TRY(w->sink.put(w->sink.who, sl_buf_view(&w->references), err));
-        SL_TRY(put(w, "  </references>\n", err));
+        SL_TRY(put_markup(w, "  <references>\n", err));
+        SL_TRY(flush_if_over(w, 0, err));
+        SL_TRY(w->sink.put(w->sink.ctx, sl_buf_view(&w->references), err));
+        SL_TRY(put_markup(w, "  </references>\n", err));
     }
-    SL_TRY(put(w, "</hashlist>\n", err));
-    SL_TRY(drain(w, 0, err));
-    SL_TRY(put_head(w, &roots, err));
-    assert(w->waiting.len == w->head_bytes);
-    SL_TRY(w->sink.patch(w->sink.who, sl_buf_view(&w->waiting), err));
-    w->waiting.len = 0;
-    *ret = roots;
+    SL_TRY(put_markup(w, "</hashlist>\n", err));
+    SL_TRY(flush_if_over(w, 0, err));
+    SL_TRY(put_header(w, &hashes, err));
+    assert(w->pending.len == w->header_bytes);
+    SL_TRY(w->sink.patch(w->sink.ctx, sl_buf_view(&w->pending), err));
+    w->pending.len = 0;
+    *ret = hashes;
     return SL_OK;
 }
 
-uint64_t sl_mhl_writer_left_out(const struct sl_mhl_writer *w)
+uint64_t sl_mhl_writer_omitted_count(const struct sl_mhl_writer *w)
 {
-    return w->left_out;
+    return w->omitted_count;
 }
 
-sl_rc sl_mhl_manifest_name(uint32_t number, struct sl_view folder, int64_t now_s,
-                           char ret[SL_NAME_MAX + 1], struct sl_err *err)
+sl_rc sl_mhl_make_manifest_name(uint32_t number, struct sl_view folder, int64_t now_s,
+                                char ret[SL_NAME_MAX + 1], struct sl_err *err)
 {
-    char date[SL_DATE_TEXT_ROOM];
+    char date[SL_MHL_DATE_TEXT_SIZE];
     char name[2 * SL_NAME_MAX];
 
-    if (!sl_date_name(now_s, date))
+    if (!sl_mhl_format_file_name_date(now_s, date))
         return sl_fail(err, SL_E_USAGE, _("this machine's clock is wrong: set it, then try again"));
     int len = (int)sizeof name;
     if (folder.len <= SL_NAME_MAX)
         len = snprintf(name, sizeof name, "%04u_%.*s_%s.mhl", number, (int)folder.len,
                        (const char *)folder.at, date);
-    if (len > (int)SL_NAME_MAX || !sl_mhl_can_carry(folder) || folder.len == 0 ||
+    if (len > (int)SL_NAME_MAX || !sl_mhl_is_valid_xml_text(folder) || folder.len == 0 ||
         memchr(folder.at, '/', folder.len) != NULL || memchr(folder.at, '\0', folder.len) != NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("this folder's name cannot be used in the name of a checksum manifest "

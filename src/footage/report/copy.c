@@ -10,82 +10,89 @@
 
 #define VERDICT_BYTES (1u << 20) /* more than all its sentences, escaped */
 
-struct sl_report_copy sl_report_copy_of(enum sl_report_kind kind,
-                                        const struct sl_report_verdict *said,
-                                        const struct sl_report_taker *to)
+struct sl_report_copy sl_report_copy_init(enum sl_report_format format,
+                                          const struct sl_report_verdict *verdict_info,
+                                          const struct sl_report_receiver *receiver)
 {
-    return (struct sl_report_copy){
-        .kind = kind, .said = said, .to = to, .head = sl_buf_upto(SL_REPORT_VERDICT_WITHIN)
-    };
+    return (struct sl_report_copy){ .format = format,
+                                    .verdict_info = verdict_info,
+                                    .receiver = receiver,
+                                    .header = sl_buf_upto(SL_REPORT_HEADER_BYTES) };
 }
 
 void sl_report_copy_clear(struct sl_report_copy *c)
 {
-    sl_buf_clear(&c->head);
+    sl_buf_clear(&c->header);
 }
 
-static sl_rc give(const struct sl_report_copy *c, const void *text, size_t len, struct sl_err *err)
+static sl_rc write_to_receiver(const struct sl_report_copy *c, const void *text, size_t len,
+                               struct sl_err *err)
 {
-    return len > 0 ? c->to->put(c->to->who, c->kind, (struct sl_view){ text, len }, err) : SL_OK;
+    return len > 0
+               ? c->receiver->put(c->receiver->ctx, c->format, (struct sl_view){ text, len }, err)
+               : SL_OK;
 }
 
 /* A picture may begin in one piece and end in a later one: what may be the beginning of one is
  * given only once it is seen not to be. */
-static sl_rc pass(struct sl_report_copy *c, struct sl_view text, struct sl_err *err)
+static sl_rc write_filtering_thumbnails(struct sl_report_copy *c, struct sl_view text,
+                                        struct sl_err *err)
 {
-    static const char picture[] = REPORT_PICTURE;
-    const size_t whole = sizeof picture - 1;
-    size_t from = 0, earlier = c->picture; /* of that beginning, what stood in earlier pieces */
+    static const char img_tag[] = REPORT_IMG_TAG;
+    const size_t tag_len = sizeof img_tag - 1;
+    /* of that beginning, what stood in earlier pieces */
+    size_t from = 0, held_back = c->img_tag_matched;
 
-    if (c->kind != SL_REPORT_HTML || c->to->pictures)
-        return give(c, text.at, text.len, err);
+    if (c->format != SL_REPORT_HTML || c->receiver->pictures)
+        return write_to_receiver(c, text.at, text.len, err);
     for (size_t i = 0; i < text.len; i++) {
-        if (c->picture == whole) {
-            c->picture = text.at[i] == '>' ? 0 : whole;
+        if (c->img_tag_matched == tag_len) {
+            c->img_tag_matched = text.at[i] == '>' ? 0 : tag_len;
             from = i + 1;
-            earlier = 0;
-        } else if (text.at[i] != (uint8_t)picture[c->picture]) {
-            SL_TRY(give(c, picture, earlier, err));
-            earlier = 0;
-            c->picture = text.at[i] == '<' ? 1 : 0;
-        } else if (++c->picture == whole) {
-            SL_TRY(give(c, text.at + from, i + 1 - from - (whole - earlier), err));
+            held_back = 0;
+        } else if (text.at[i] != (uint8_t)img_tag[c->img_tag_matched]) {
+            SL_TRY(write_to_receiver(c, img_tag, held_back, err));
+            held_back = 0;
+            c->img_tag_matched = text.at[i] == '<' ? 1 : 0;
+        } else if (++c->img_tag_matched == tag_len) {
+            SL_TRY(write_to_receiver(c, text.at + from, i + 1 - from - (tag_len - held_back), err));
         }
     }
-    if (c->picture == whole || text.len == 0)
+    if (c->img_tag_matched == tag_len || text.len == 0)
         return SL_OK;
-    return give(c, text.at + from, text.len - from - (c->picture - earlier), err);
+    return write_to_receiver(c, text.at + from, text.len - from - (c->img_tag_matched - held_back),
+                             err);
 }
 
-static sl_rc begin(struct sl_report_copy *c, struct sl_err *err)
+static sl_rc write_header_with_verdict(struct sl_report_copy *c, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) piece = sl_buf_upto(VERDICT_BYTES);
-    struct sl_view head = sl_buf_view(&c->head);
+    struct sl_view header = sl_buf_view(&c->header);
     size_t at = 0;
 
-    SL_TRY(sl_report_put_verdict(c->kind, head, c->said, &at, &piece, err));
-    SL_TRY(pass(c, (struct sl_view){ head.at, at }, err));
-    SL_TRY(c->to->put(c->to->who, c->kind, sl_buf_view(&piece), err));
-    c->begun = true;
-    return pass(c, (struct sl_view){ head.at + at, head.len - at }, err);
+    SL_TRY(sl_report_put_verdict(c->format, header, c->verdict_info, &at, &piece, err));
+    SL_TRY(write_filtering_thumbnails(c, (struct sl_view){ header.at, at }, err));
+    SL_TRY(c->receiver->put(c->receiver->ctx, c->format, sl_buf_view(&piece), err));
+    c->verdict_written = true;
+    return write_filtering_thumbnails(c, (struct sl_view){ header.at + at, header.len - at }, err);
 }
 
 sl_rc sl_report_copy_put(struct sl_report_copy *c, struct sl_view text, struct sl_err *err)
 {
-    if (!c->begun) {
-        size_t room = SL_REPORT_VERDICT_WITHIN - c->head.len;
-        struct sl_view first = { text.at, text.len < room ? text.len : room };
-        SL_TRY(sl_buf_put(&c->head, first, err));
+    if (!c->verdict_written) {
+        size_t free_space = SL_REPORT_HEADER_BYTES - c->header.len;
+        struct sl_view first = { text.at, text.len < free_space ? text.len : free_space };
+        SL_TRY(sl_buf_put(&c->header, first, err));
         text = (struct sl_view){ text.at + first.len, text.len - first.len };
-        if (c->head.len == SL_REPORT_VERDICT_WITHIN)
-            SL_TRY(begin(c, err));
+        if (c->header.len == SL_REPORT_HEADER_BYTES)
+            SL_TRY(write_header_with_verdict(c, err));
     }
-    return pass(c, text, err);
+    return write_filtering_thumbnails(c, text, err);
 }
 
 sl_rc sl_report_copy_end(struct sl_report_copy *c, struct sl_err *err)
 {
-    if (!c->begun)
-        SL_TRY(begin(c, err));
-    return c->to->end(c->to->who, c->kind, err);
+    if (!c->verdict_written)
+        SL_TRY(write_header_with_verdict(c, err));
+    return c->receiver->end(c->receiver->ctx, c->format, err);
 }

@@ -17,79 +17,79 @@
 #include "report/internal.h"
 #include "report/stored.h"
 
-#define MARK     REPORT_CSV_MARK
-#define COLUMNS  "name,name64,type,bytes,mtime"
-#define OF_CLIPS ",duration_ms,timecode,codec,width,height,look" /* behind the hashes */
-#define NO_CLIP  ",,,,,,"
-#define LINE     "\r\n"
-#define BENEATH  "./" /* before every path: no formula, no number, no date begins so */
+#define BOM              REPORT_CSV_BOM
+#define COLUMNS          "name,name64,type,bytes,mtime"
+#define CLIP_COLUMNS     ",duration_ms,timecode,codec,width,height,look" /* behind the hashes */
+#define EMPTY_CLIP_CELLS ",,,,,,"
+#define CRLF             "\r\n"
+#define PATH_PREFIX      "./" /* before every path: no formula, no number, no date begins so */
 
-static void put_quoted(struct report_pen *p, const char *before, struct sl_view text,
-                       enum sl_csv_kind kind)
+static void put_quoted_cell(struct report_writer *w, const char *prefix, struct sl_view text,
+                            enum sl_csv_kind kind)
 {
-    report_put(p, "\"");
-    report_put(p, before);
-    if (p->rc == SL_OK)
-        p->rc = sl_csv_put(p->out, text, kind, p->err);
-    report_put(p, "\"");
+    report_put_raw(w, "\"");
+    report_put_raw(w, prefix);
+    if (w->rc == SL_OK)
+        w->rc = sl_csv_append_escaped(w->out, text, kind, w->err);
+    report_put_raw(w, "\"");
 }
 
 /* The table of a set has the roll in a last column. That text is not in the first column, so a ';'
  * in it is escaped. */
-static void end_row(struct report_pen *p, const char *roll)
+static void end_row(struct report_writer *w, const char *roll)
 {
     if (roll != NULL) {
-        report_put(p, strspn(roll, "=+-@ ") > 0 ? ",\" " : ",\"");
-        for (struct sl_view rest = sl_view_of(roll); rest.len > 0 && p->rc == SL_OK;) {
+        report_put_raw(w, strspn(roll, "=+-@ ") > 0 ? ",\" " : ",\"");
+        for (struct sl_view rest = sl_view_of(roll); rest.len > 0 && w->rc == SL_OK;) {
             const struct sl_view piece = sl_view_until(&rest, ';');
-            p->rc = sl_csv_put(p->out, piece, SL_CSV_NAME, p->err);
-            report_put(p, piece.at[piece.len] == ';' ? "\\x3b" : "");
+            w->rc = sl_csv_append_escaped(w->out, piece, SL_CSV_NAME, w->err);
+            report_put_raw(w, piece.at[piece.len] == ';' ? "\\x3b" : "");
         }
-        report_put(p, "\"");
+        report_put_raw(w, "\"");
     }
-    report_put(p, LINE);
+    report_put_raw(w, CRLF);
 }
 
 /* ---- rows that say something of the roll ---- */
 
 struct table {
-    struct report_pen *p;
-    size_t further;   /* columns behind those that every table has */
-    const char *roll; /* for end_row() */
+    struct report_writer *w;
+    size_t extra_columns; /* columns behind those that every table has */
+    const char *roll;     /* for end_row() */
 };
 
-static void put_row(const struct table *t, const char *type, const char *text,
-                    enum sl_csv_kind kind)
+static void put_metadata_row(const struct table *t, const char *type, const char *text,
+                             enum sl_csv_kind kind)
 {
-    struct sl_view said = report_sentence(t->p, text);
-    bool guarded = said.len > 0 && strchr("=+-@\t\r ", said.at[0]) != NULL;
+    struct sl_view value = report_validate_text(t->w, text);
+    bool looks_like_formula = value.len > 0 && strchr("=+-@\t\r ", value.at[0]) != NULL;
 
-    put_quoted(t->p, guarded ? " " : "", said, kind);
-    report_put(t->p, ",,");
-    report_put(t->p, type);
-    report_put(t->p, ",,");
-    for (size_t i = 0; i < t->further; i++)
-        report_put(t->p, ",");
-    end_row(t->p, t->roll);
+    put_quoted_cell(t->w, looks_like_formula ? " " : "", value, kind);
+    report_put_raw(t->w, ",,");
+    report_put_raw(t->w, type);
+    report_put_raw(t->w, ",,");
+    for (size_t i = 0; i < t->extra_columns; i++)
+        report_put_raw(t->w, ",");
+    end_row(t->w, t->roll);
 }
 
-static void put_text(const struct table *t, const char *type, const char *text)
+static void put_text_row(const struct table *t, const char *type, const char *text)
 {
-    put_row(t, type, text, SL_CSV_PROSE);
+    put_metadata_row(t, type, text, SL_CSV_PROSE);
 }
 
-static void put_count(const struct table *t, const char *type, uint64_t count)
+static void put_count_row(const struct table *t, const char *type, uint64_t count)
 {
     char text[24];
 
     (void)snprintf(text, sizeof text, "%" PRIu64, count);
-    put_text(t, type, text);
+    put_text_row(t, type, text);
 }
 
 /* ISO 8601, as precise as the card's file system was. */
-static struct report_when iso_time(int64_t seconds, uint32_t ns)
+static struct report_time_text format_iso_time(int64_t seconds, uint32_t ns)
 {
-    struct report_when when = report_when(seconds);
+    struct report_time_text when = report_format_time(seconds);
     char *gap = strchr(when.text, ' ');
 
     if (gap == NULL)
@@ -103,232 +103,238 @@ static struct report_when iso_time(int64_t seconds, uint32_t ns)
     return when;
 }
 
-static void put_columns(struct report_pen *p, const char *const *hashes, size_t count)
+static void put_column_names(struct report_writer *w, const char *const *hashes, size_t count)
 {
-    report_put(p, MARK COLUMNS);
+    report_put_raw(w, BOM COLUMNS);
     for (size_t i = 0; i < count; i++) {
-        report_put(p, ",");
-        report_put(p, hashes[i]);
+        report_put_raw(w, ",");
+        report_put_raw(w, hashes[i]);
     }
-    report_put(p, OF_CLIPS);
+    report_put_raw(w, CLIP_COLUMNS);
 }
 
-static void put_facts(struct table t, const struct sl_report_facts *f)
+static void put_fact_rows(struct table t, const struct sl_report_facts *f)
 {
-    put_text(&t, "locker", f->locker);
-    put_text(&t, "roll", f->roll);
-    put_text(&t, "begun", iso_time(f->begun_s, 0).text);
-    put_text(&t, "card_type", f->card_type);
-    put_row(&t, "card", f->card, SL_CSV_NAME);
-    put_count(&t, "clips", f->clips);
-    put_count(&t, "files", f->files);
-    put_count(&t, "folders", f->folders);
-    put_count(&t, "bytes", f->bytes);
-    put_count(&t, "need", f->need);
+    put_text_row(&t, "locker", f->locker);
+    put_text_row(&t, "roll", f->roll);
+    put_text_row(&t, "begun", format_iso_time(f->started_s, 0).text);
+    put_text_row(&t, "card_type", f->card_type);
+    put_metadata_row(&t, "card", f->card, SL_CSV_NAME);
+    put_count_row(&t, "clips", f->clips);
+    put_count_row(&t, "files", f->files);
+    put_count_row(&t, "folders", f->folders);
+    put_count_row(&t, "bytes", f->bytes);
+    put_count_row(&t, "need", f->need);
     for (size_t i = 0; i < f->keeper_count; i++)
-        put_text(&t, "keeper", f->keepers[i]);
+        put_text_row(&t, "keeper", f->keepers[i]);
     for (size_t i = 0; i < f->remark_count; i++)
-        put_text(&t, "remark", f->remarks[i]);
+        put_text_row(&t, "remark", f->remarks[i]);
     if (f->host != NULL)
-        put_row(&t, "host", f->host, SL_CSV_NAME);
-    if (f->from != NULL)
-        put_row(&t, "from", f->from, SL_CSV_NAME);
-    put_text(&t, "version", f->version);
+        put_metadata_row(&t, "host", f->host, SL_CSV_NAME);
+    if (f->card_path != NULL)
+        put_metadata_row(&t, "from", f->card_path, SL_CSV_NAME);
+    put_text_row(&t, "version", f->version);
 }
 
-static void put_head(struct report_pen *p, const struct sl_report_facts *f)
+static void put_header(struct report_writer *w, const struct sl_report_facts *f)
 {
-    put_columns(p, f->hashes, f->hash_count);
-    report_put(p, LINE);
-    put_facts((struct table){ p, f->hash_count + sizeof NO_CLIP - 1, NULL }, f);
+    put_column_names(w, f->hashes, f->hash_count);
+    report_put_raw(w, CRLF);
+    put_fact_rows((struct table){ w, f->hash_count + sizeof EMPTY_CLIP_CELLS - 1, NULL }, f);
 }
 
 /* ---- the card ---- */
 
 /* Two cells: `name`, and `name64` if the first does not have the exact bytes. */
-static void put_path(struct report_pen *p, struct sl_view path)
+static void put_path_cells(struct report_writer *w, struct sl_view path)
 {
-    static const size_t before = sizeof BENEATH - 1;
-    uint8_t whole[sizeof BENEATH - 1 + SL_PATH_MAX];
-    char text[SL_BASE64_PADDED(sizeof whole)];
-    const bool valid = sl_utf8_valid(path);
+    static const size_t prefix_len = sizeof PATH_PREFIX - 1;
+    uint8_t prefixed[sizeof PATH_PREFIX - 1 + SL_PATH_MAX];
+    char text[SL_BASE64_PADDED_LEN(sizeof prefixed)];
+    const bool valid = sl_utf8_is_valid(path);
 
     if (valid)
-        put_quoted(p, BENEATH, path, SL_CSV_NAME);
-    report_put(p, valid ? "," : "\"\",");
-    if (valid && !sl_csv_escapes(path))
+        put_quoted_cell(w, PATH_PREFIX, path, SL_CSV_NAME);
+    report_put_raw(w, valid ? "," : "\"\",");
+    if (valid && !sl_csv_needs_escaping(path))
         return;
-    memcpy(whole, BENEATH, before);
-    memcpy(whole + before, path.at, path.len);
-    (void)sl_base64_write_padded((struct sl_view){ whole, before + path.len }, text);
-    report_bytes(p, (struct sl_view){ (const uint8_t *)text, SL_BASE64_PADDED(before + path.len) });
+    memcpy(prefixed, PATH_PREFIX, prefix_len);
+    memcpy(prefixed + prefix_len, path.at, path.len);
+    (void)sl_base64_encode_padded((struct sl_view){ prefixed, prefix_len + path.len }, text);
+    report_put_bytes(
+        w, (struct sl_view){ (const uint8_t *)text, SL_BASE64_PADDED_LEN(prefix_len + path.len) });
 }
 
-static void put_known(struct report_pen *p, uint64_t number)
+static void put_number_or_empty_cell(struct report_writer *w, uint64_t number)
 {
-    report_put(p, ",");
+    report_put_raw(w, ",");
     if (number > 0)
-        report_number(p, number);
+        report_put_number(w, number);
 }
 
 /* The clip's own words stand in no first column: they are cut to what can begin no formula, and
  * end no cell. A ';' in a timecode has two digits behind it. */
-static void put_word(struct report_pen *p, const char *word, const char *letters)
+static void put_restricted_cell(struct report_writer *w, const char *text,
+                                const char *allowed_chars)
 {
-    report_put(p, ",");
-    if (word[0] != '\0')
-        put_quoted(p, "", (struct sl_view){ (const uint8_t *)word, strspn(word, letters) },
-                   SL_CSV_NAME);
+    report_put_raw(w, ",");
+    if (text[0] != '\0')
+        put_quoted_cell(w, "",
+                        (struct sl_view){ (const uint8_t *)text, strspn(text, allowed_chars) },
+                        SL_CSV_NAME);
 }
 
-static void put_clip(struct report_pen *p, const struct sl_report_clip *c)
+static void put_clip_cells(struct report_writer *w, const struct sl_report_clip *c)
 {
-    put_known(p, c->duration_ms);
-    put_word(p, c->timecode, "0123456789:;");
-    put_word(p, c->codec, "abcdefghijklmnopqrstuvwxyz0123456789_");
-    put_known(p, c->width);
-    put_known(p, c->height);
-    report_put(p, ",");
-    report_put(p, c->look);
+    put_number_or_empty_cell(w, c->duration_ms);
+    put_restricted_cell(w, c->timecode, "0123456789:;");
+    put_restricted_cell(w, c->codec, "abcdefghijklmnopqrstuvwxyz0123456789_");
+    put_number_or_empty_cell(w, c->width);
+    put_number_or_empty_cell(w, c->height);
+    report_put_raw(w, ",");
+    report_put_raw(w, c->status);
 }
 
-static void put_item(struct report_pen *p, struct report_place *at, const struct sl_report_item *i)
+static void put_item_row(struct report_writer *w, struct report_state *state,
+                         const struct sl_report_item *item)
 {
-    put_path(p, i->path);
-    report_put(p, i->folder ? ",folder," : ",file,");
-    if (!i->folder)
-        report_number(p, i->size);
-    report_put(p, ",");
-    report_put(p, iso_time(i->mtime_s, i->mtime_ns).text);
-    for (size_t k = 0; k < at->hash_count; k++) {
-        report_put(p, ",");
-        if (!i->folder && i->hashes[k] != NULL)
-            report_put(p, i->hashes[k]);
+    put_path_cells(w, item->path);
+    report_put_raw(w, item->is_folder ? ",folder," : ",file,");
+    if (!item->is_folder)
+        report_put_number(w, item->size);
+    report_put_raw(w, ",");
+    report_put_raw(w, format_iso_time(item->mtime_s, item->mtime_ns).text);
+    for (size_t k = 0; k < state->hash_count; k++) {
+        report_put_raw(w, ",");
+        if (!item->is_folder && item->hashes[k] != NULL)
+            report_put_raw(w, item->hashes[k]);
     }
-    if (i->clip != NULL)
-        put_clip(p, i->clip);
+    if (item->clip != NULL)
+        put_clip_cells(w, item->clip);
     else
-        report_put(p, NO_CLIP);
-    end_row(p, at->roll);
+        report_put_raw(w, EMPTY_CLIP_CELLS);
+    end_row(w, state->roll);
 }
 
-static void put_end(struct report_pen *p, struct report_place *at)
+static void put_empty_footer(struct report_writer *w, struct report_state *state)
 {
-    (void)p;
-    (void)at;
+    (void)w;
+    (void)state;
 }
 
 /* ---- the verdict ---- */
 
 /* Behind the names of the columns. */
-static size_t verdict_at(struct sl_view head)
+static size_t find_verdict_offset(struct sl_view header)
 {
-    const uint8_t *end = memmem(head.at, head.len, LINE, sizeof LINE - 1);
+    const uint8_t *end = memmem(header.at, header.len, CRLF, sizeof CRLF - 1);
 
-    if (end == NULL || head.len < sizeof MARK COLUMNS ||
-        memcmp(head.at, MARK COLUMNS, sizeof MARK COLUMNS - 1) != 0)
+    if (end == NULL || header.len < sizeof BOM COLUMNS ||
+        memcmp(header.at, BOM COLUMNS, sizeof BOM COLUMNS - 1) != 0)
         return 0;
-    return (size_t)(end - head.at) + sizeof LINE - 1;
+    return (size_t)(end - header.at) + sizeof CRLF - 1;
 }
 
-static size_t count_further(struct sl_view head)
+static size_t count_extra_columns(struct sl_view header)
 {
-    const size_t end = verdict_at(head);
+    const size_t end = find_verdict_offset(header);
     size_t count = 0;
 
-    for (size_t i = sizeof MARK COLUMNS - 1; i < end; i++)
-        count += head.at[i] == ',';
+    for (size_t i = sizeof BOM COLUMNS - 1; i < end; i++)
+        count += header.at[i] == ',';
     return count;
 }
 
-static void put_verdict_rows(struct table t, const struct sl_report_verdict *said)
+static void put_verdict_rows(struct table t, const struct sl_report_verdict *verdict_info)
 {
-    const struct sl_verdict *v = said->verdict;
+    const struct sl_verdict *v = verdict_info->verdict;
 
     if (v->number[0] != '\0')
-        put_text(&t, "number", v->number);
-    put_text(&t, "safe", v->safe ? "true" : "false");
-    put_text(&t, "sentence", v->sentence);
+        put_text_row(&t, "number", v->number);
+    put_text_row(&t, "safe", v->safe ? "true" : "false");
+    put_text_row(&t, "sentence", v->sentence);
     for (unsigned i = 0; i < v->reason_count; i++)
-        put_text(&t, "reason", v->reasons[i]);
+        put_text_row(&t, "reason", v->reasons[i]);
     for (unsigned i = 0; i < v->remark_count; i++)
-        if (!report_has_said(said, v->remarks[i]))
-            put_text(&t, "remark", v->remarks[i]);
-    for (size_t i = 0; i < said->proved_count; i++)
-        put_text(&t, "proved", said->proved[i]);
-    put_count(&t, "may_be_lost", v->may_be_lost);
-    put_count(&t, "far", v->far);
+        if (!report_already_has_remark(verdict_info, v->remarks[i]))
+            put_text_row(&t, "remark", v->remarks[i]);
+    for (size_t i = 0; i < verdict_info->verified_count; i++)
+        put_text_row(&t, "proved", verdict_info->verified[i]);
+    put_count_row(&t, "may_be_lost", v->may_be_lost);
+    put_count_row(&t, "far", v->far);
 }
 
-static void put_verdict(struct report_pen *p, struct sl_view head,
-                        const struct sl_report_verdict *said)
+static void put_verdict(struct report_writer *w, struct sl_view header,
+                        const struct sl_report_verdict *verdict_info)
 {
-    put_verdict_rows((struct table){ p, count_further(head), NULL }, said);
+    put_verdict_rows((struct table){ w, count_extra_columns(header), NULL }, verdict_info);
 }
 
-const struct report_form report_csv = {
-    "csv", put_head, put_item, put_end, verdict_at, put_verdict
+const struct report_format_ops report_csv = {
+    "csv", put_header, put_item_row, put_empty_footer, find_verdict_offset, put_verdict
 };
 
 /* ---- a set of rolls ---- */
 
-static struct table set_table(struct report_pen *p, const char *roll)
+static struct table make_set_table(struct report_writer *w, const char *roll)
 {
-    return (struct table){ p, REPORT_HASHES + sizeof NO_CLIP - 1, roll };
+    return (struct table){ w, REPORT_HASHES + sizeof EMPTY_CLIP_CELLS - 1, roll };
 }
 
-static void put_set_head(struct report_pen *p, const struct sl_report_heading *h,
-                         const struct sl_report_totals *totals)
+static void put_set_header(struct report_writer *w, const struct sl_report_set_heading *h,
+                           const struct sl_report_totals *totals)
 {
-    const struct table t = set_table(p, "");
+    const struct table t = make_set_table(w, "");
 
-    put_columns(p, report_hashes, REPORT_HASHES);
-    report_put(p, ",roll" LINE);
-    put_text(&t, "day", h->day);
-    put_text(&t, "time_zone", h->zone);
-    put_text(&t, "selection", h->selection);
-    put_text(&t, "complete", h->complete ? "true" : "false");
+    put_column_names(w, report_hashes, REPORT_HASHES);
+    report_put_raw(w, ",roll" CRLF);
+    put_text_row(&t, "day", h->day);
+    put_text_row(&t, "time_zone", h->zone);
+    put_text_row(&t, "selection", h->selection);
+    put_text_row(&t, "complete", h->complete ? "true" : "false");
     if (h->warning[0] != '\0')
-        put_text(&t, "warning", h->warning);
-    put_count(&t, "total_rolls", totals->rolls);
-    put_count(&t, "total_unread_rolls", totals->unread_rolls);
-    put_count(&t, "total_unsafe_rolls", totals->unsafe_rolls);
-    put_count(&t, "total_proxy_rolls", totals->proxy_rolls);
-    put_count(&t, "total_clips", totals->clips);
-    put_count(&t, "total_files", totals->files);
-    put_count(&t, "total_bytes", totals->bytes);
-    put_count(&t, "total_repeated_files", totals->repeated_files);
-    put_count(&t, "total_repeated_bytes", totals->repeated_bytes);
+        put_text_row(&t, "warning", h->warning);
+    put_count_row(&t, "total_rolls", totals->rolls);
+    put_count_row(&t, "total_unread_rolls", totals->unread_rolls);
+    put_count_row(&t, "total_unsafe_rolls", totals->unsafe_rolls);
+    put_count_row(&t, "total_proxy_rolls", totals->proxy_rolls);
+    put_count_row(&t, "total_clips", totals->clips);
+    put_count_row(&t, "total_files", totals->files);
+    put_count_row(&t, "total_bytes", totals->bytes);
+    put_count_row(&t, "total_repeated_files", totals->repeated_files);
+    put_count_row(&t, "total_repeated_bytes", totals->repeated_bytes);
 }
 
-static void begin_roll(struct report_pen *p, const struct report_section *s)
+static void begin_roll_section(struct report_writer *w, const struct report_section *s)
 {
     const struct sl_report_roll *roll = &s->member->roll;
-    const struct table t = set_table(p, roll->path);
+    const struct table t = make_set_table(w, roll->path);
 
-    put_text(&t, "path", roll->path);
-    put_text(&t, "verdict_line", s->line);
+    put_text_row(&t, "path", roll->path);
+    put_text_row(&t, "verdict_line", s->verdict_line);
     if (roll->stored_s != 0)
-        put_text(&t, "stored", iso_time(roll->stored_s, 0).text);
+        put_text_row(&t, "stored", format_iso_time(roll->stored_s, 0).text);
     if (roll->proxies)
-        put_text(&t, "proxies", "true");
+        put_text_row(&t, "proxies", "true");
     if (roll->problem != NULL) {
-        put_text(&t, "problem", roll->problem);
-        put_text(&t, "why", roll->why);
+        put_text_row(&t, "problem", roll->problem);
+        put_text_row(&t, "why", roll->why);
     }
-    if (s->member->said != NULL)
-        put_verdict_rows(t, s->member->said);
+    if (s->member->verdict_info != NULL)
+        put_verdict_rows(t, s->member->verdict_info);
 }
 
-static void put_roll_facts(struct report_pen *p, const struct report_section *s)
+static void put_roll_facts(struct report_writer *w, const struct report_section *s)
 {
-    put_facts(set_table(p, s->member->roll.path), s->facts);
+    put_fact_rows(make_set_table(w, s->member->roll.path), s->facts);
 }
 
-static void end_roll(struct report_pen *p, struct report_place *at, const struct report_section *)
+static void end_roll_section(struct report_writer *w, struct report_state *state,
+                             const struct report_section *)
 {
-    put_end(p, at);
+    put_empty_footer(w, state);
 }
 
-const struct report_set_form report_set_csv = { &report_csv,    put_set_head, begin_roll,
-                                                put_roll_facts, end_roll,     "" };
+const struct report_set_format_ops report_set_csv = { &report_csv,        put_set_header,
+                                                      begin_roll_section, put_roll_facts,
+                                                      end_roll_section,   "" };

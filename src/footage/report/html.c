@@ -5,7 +5,7 @@
  * requests.
  *
  * Every name is isolated with <bdi>, so that right-to-left text does not reorder its surroundings.
- * Invisible characters appear as escape codes (sl_plain()) in a different colour.
+ * Invisible characters appear as escape codes (sl_message_escape()) in a different colour.
  */
 #include <inttypes.h>
 #include <stdio.h>
@@ -18,300 +18,308 @@
 #include "crypto/derive.h"
 #include "report/internal.h"
 
-#define PLACE "<!--verdict-->\n"
+#define VERDICT_MARKER "<!--verdict-->\n"
 
 /* ---- the head ---- */
 
-void report_html_style(struct report_pen *p, const char *more)
+void report_html_put_style(struct report_writer *w, const char *extra_css)
 {
-    const struct sl_view style[] = { sl_view_of(report_style), sl_view_of(more) };
+    const struct sl_view style[] = { sl_view_of(report_style), sl_view_of(extra_css) };
     uint8_t hash[SL_SHA256_BYTES];
-    char text[SL_BASE64_PADDED(SL_SHA256_BYTES) + 1] = { 0 };
+    char text[SL_BASE64_PADDED_LEN(SL_SHA256_BYTES) + 1] = { 0 };
 
     sl_sha256_of_pieces(style, 2, hash);
-    (void)sl_base64_write_padded((struct sl_view){ hash, sizeof hash }, text);
-    report_put(p, "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; "
-                  "base-uri 'none'; form-action 'none'; img-src data:; style-src 'sha256-");
-    report_put(p, text);
-    report_put(p, "'\">\n<meta name=\"viewport\" content=\"width=device-width\">\n<style>");
-    report_put(p, report_style);
-    report_put(p, more);
-    report_put(p, "</style>\n");
+    (void)sl_base64_encode_padded((struct sl_view){ hash, sizeof hash }, text);
+    report_put_raw(w, "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; "
+                      "base-uri 'none'; form-action 'none'; img-src data:; style-src 'sha256-");
+    report_put_raw(w, text);
+    report_put_raw(w, "'\">\n<meta name=\"viewport\" content=\"width=device-width\">\n<style>");
+    report_put_raw(w, report_style);
+    report_put_raw(w, extra_css);
+    report_put_raw(w, "</style>\n");
 }
 
-static void put_sum(struct report_pen *p, const char *number, const char *what)
+static void put_total(struct report_writer *w, const char *number, const char *label)
 {
-    report_html_between(p, "<li><b><bdi>", number, "</bdi></b> ");
-    report_html_between(p, "", what, "</li>\n");
+    report_html_put_between(w, "<li><b><bdi>", number, "</bdi></b> ");
+    report_html_put_between(w, "", label, "</li>\n");
 }
 
-void report_html_count(struct report_pen *p, uint64_t count, const char *what)
+void report_html_put_count(struct report_writer *w, uint64_t count, const char *label)
 {
     char text[24];
 
     (void)snprintf(text, sizeof text, "%" PRIu64, count);
-    put_sum(p, text, what);
+    put_total(w, text, label);
 }
 
-static void put_sums(struct report_pen *p, const struct sl_report_facts *f)
+static void put_totals(struct report_writer *w, const struct sl_report_facts *f)
 {
-    report_put(p, "<ul class=\"sums\">\n");
+    report_put_raw(w, "<ul class=\"sums\">\n");
     if (f->clips > 0)
-        report_html_count(p, f->clips, N_("clip", "clips", f->clips));
-    report_html_count(p, f->files, N_("file", "files", f->files));
-    report_html_count(p, f->folders, N_("folder", "folders", f->folders));
-    put_sum(p, sl_amount_of(f->bytes).text, _("in all"));
-    report_put(p, "</ul>\n");
+        report_html_put_count(w, f->clips, N_("clip", "clips", f->clips));
+    report_html_put_count(w, f->files, N_("file", "files", f->files));
+    report_html_put_count(w, f->folders, N_("folder", "folders", f->folders));
+    put_total(w, sl_amount_format(f->bytes).text, _("in all"));
+    report_put_raw(w, "</ul>\n");
 }
 
-static void put_row(struct report_pen *p, const char *what, const char *value)
+static void put_labelled_value(struct report_writer *w, const char *label, const char *value)
 {
-    report_html_between(p, "<dt>", what, "</dt>");
-    report_html_between(p, "<dd><bdi>", value, "</bdi></dd>\n");
+    report_html_put_between(w, "<dt>", label, "</dt>");
+    report_html_put_between(w, "<dd><bdi>", value, "</bdi></dd>\n");
 }
 
-static void put_keepers(struct report_pen *p, const char *const *at, size_t count)
+static void put_keeper_names(struct report_writer *w, const char *const *names, size_t count)
 {
     for (size_t i = 0; i < count; i++)
-        report_html_between(p, i > 0 ? ", <bdi>" : "<bdi>", at[i], "</bdi>");
+        report_html_put_between(w, i > 0 ? ", <bdi>" : "<bdi>", names[i], "</bdi>");
 }
 
-static void put_facts(struct report_pen *p, const struct sl_report_facts *f)
+static void put_offload_details(struct report_writer *w, const struct sl_report_facts *f)
 {
     char text[96];
 
-    report_put(p, "<dl>\n");
-    (void)snprintf(text, sizeof text, _("%s UTC"), report_when(f->begun_s).text);
-    put_row(p, _("begun"), text);
+    report_put_raw(w, "<dl>\n");
+    (void)snprintf(text, sizeof text, _("%s UTC"), report_format_time(f->started_s).text);
+    put_labelled_value(w, _("begun"), text);
     (void)snprintf(text, sizeof text, "%" PRIu64 " %s", f->bytes, N_("byte", "bytes", f->bytes));
-    put_row(p, _("size"), text);
-    report_html_between(p, "<dt>", _("sent to"), "</dt><dd>");
-    put_keepers(p, f->keepers, f->keeper_count);
-    report_put(p, "</dd>\n");
+    put_labelled_value(w, _("size"), text);
+    report_html_put_between(w, "<dt>", _("sent to"), "</dt><dd>");
+    put_keeper_names(w, f->keepers, f->keeper_count);
+    report_put_raw(w, "</dd>\n");
     (void)snprintf(text, sizeof text, _("any %u of these %zu"), f->need, f->keeper_count);
-    put_row(p, _("enough to restore"), text);
+    put_labelled_value(w, _("enough to restore"), text);
     if (f->host != NULL)
-        put_row(p, _("machine"), f->host);
-    if (f->from != NULL)
-        put_row(p, _("card was at"), f->from);
+        put_labelled_value(w, _("machine"), f->host);
+    if (f->card_path != NULL)
+        put_labelled_value(w, _("card was at"), f->card_path);
     (void)snprintf(text, sizeof text, "Safelight %s", f->version);
-    put_row(p, _("written by"), text);
-    report_put(p, "</dl>\n");
+    put_labelled_value(w, _("written by"), text);
+    report_put_raw(w, "</dl>\n");
 }
 
-static void put_remarks(struct report_pen *p, const struct sl_report_facts *f)
+static void put_remarks(struct report_writer *w, const struct sl_report_facts *f)
 {
     if (f->remark_count == 0)
         return;
-    report_html_between(p, "<section class=\"said\">\n<h2>", _("Remarks on the card"),
-                        "</h2>\n<ul>\n");
+    report_html_put_between(w, "<section class=\"said\">\n<h2>", _("Remarks on the card"),
+                            "</h2>\n<ul>\n");
     for (size_t i = 0; i < f->remark_count; i++)
-        report_html_between(p, "<li>", f->remarks[i], "</li>\n");
-    report_put(p, "</ul>\n</section>\n");
+        report_html_put_between(w, "<li>", f->remarks[i], "</li>\n");
+    report_put_raw(w, "</ul>\n</section>\n");
 }
 
-void report_html_facts(struct report_pen *p, const struct sl_report_facts *f)
+void report_html_put_facts(struct report_writer *w, const struct sl_report_facts *f)
 {
-    put_sums(p, f);
-    put_facts(p, f);
-    put_remarks(p, f);
+    put_totals(w, f);
+    put_offload_details(w, f);
+    put_remarks(w, f);
 }
 
-static void put_columns(struct report_pen *p, const struct report_place *at)
+static void begin_file_table(struct report_writer *w, const struct report_state *state)
 {
-    report_html_clips_end(p, at);
-    report_html_between(p, "<section>\n<h2>", _("What was on the card"),
-                        "</h2>\n<table>\n<thead><tr>");
-    report_html_between(p, "<th scope=\"col\">", _("name"), "</th>");
-    report_html_between(p, "<th scope=\"col\">", _("size"), "</th>");
-    report_html_between(p, "<th scope=\"col\">", _("last changed, UTC"), "</th></tr></thead>\n");
+    report_html_end_clips(w, state);
+    report_html_put_between(w, "<section>\n<h2>", _("What was on the card"),
+                            "</h2>\n<table>\n<thead><tr>");
+    report_html_put_between(w, "<th scope=\"col\">", _("name"), "</th>");
+    report_html_put_between(w, "<th scope=\"col\">", _("size"), "</th>");
+    report_html_put_between(w, "<th scope=\"col\">", _("last changed, UTC"),
+                            "</th></tr></thead>\n");
 }
 
-static void put_head(struct report_pen *p, const struct sl_report_facts *f)
+static void put_header(struct report_writer *w, const struct sl_report_facts *f)
 {
     /* TRANSLATORS: the code of the language that this page is in */
-    report_html_between(p, "<!DOCTYPE html>\n<html lang=\"", _("en"), "\" dir=\"");
+    report_html_put_between(w, "<!DOCTYPE html>\n<html lang=\"", _("en"), "\" dir=\"");
     /* TRANSLATORS: "rtl" where the language is written from right to left, else "ltr" */
-    report_html_between(p, "", _("ltr"), "\">\n<head>\n<meta charset=\"utf-8\">\n<title>");
-    report_html_between(p, "", f->locker, "/");
-    report_html_between(p, "", f->roll, "</title>\n");
-    report_html_style(p, "");
-    report_html_between(p, "</head>\n<body>\n<main>\n<header>\n<p class=\"kind\">",
-                        _("Offload report"), "</p>\n");
-    report_html_between(p, "<h1><bdi>", f->roll, "</bdi></h1>\n");
-    report_html_between(p, "<p class=\"card\"><bdi>", f->card, "</bdi></p>\n</header>\n" PLACE);
-    report_html_facts(p, f);
+    report_html_put_between(w, "", _("ltr"), "\">\n<head>\n<meta charset=\"utf-8\">\n<title>");
+    report_html_put_between(w, "", f->locker, "/");
+    report_html_put_between(w, "", f->roll, "</title>\n");
+    report_html_put_style(w, "");
+    report_html_put_between(w, "</head>\n<body>\n<main>\n<header>\n<p class=\"kind\">",
+                            _("Offload report"), "</p>\n");
+    report_html_put_between(w, "<h1><bdi>", f->roll, "</bdi></h1>\n");
+    report_html_put_between(w, "<p class=\"card\"><bdi>", f->card,
+                            "</bdi></p>\n</header>\n" VERDICT_MARKER);
+    report_html_put_facts(w, f);
 }
 
 /* ---- the card ---- */
 
-struct sl_view report_folder_of(struct sl_view path)
+struct sl_view report_parent_folder(struct sl_view path)
 {
     const uint8_t *slash = memrchr(path.at, '/', path.len);
 
     return (struct sl_view){ path.at, slash != NULL ? (size_t)(slash - path.at) : 0 };
 }
 
-void report_html_folder(struct report_pen *p, struct report_place *at, struct sl_view path)
+void report_html_put_folder(struct report_writer *w, struct report_state *state,
+                            struct sl_view path)
 {
     if (path.len == 0) {
-        report_html_sentence(p, _("top of the card"));
+        report_html_put_escaped(w, _("top of the card"));
         return;
     }
-    report_put(p, "<bdi dir=\"ltr\">");
+    report_put_raw(w, "<bdi dir=\"ltr\">");
     while (path.len > 0) {
-        report_html_name(p, at, sl_view_until(&path, '/'));
+        report_html_put_name(w, state, sl_view_until(&path, '/'));
         if (path.len > 0)
-            report_put(p, "/<wbr>");
+            report_put_raw(w, "/<wbr>");
     }
-    report_put(p, "</bdi>");
+    report_put_raw(w, "</bdi>");
 }
 
 /* A number with its unit, or a date: in one piece also where all around it runs the other way. */
-static void put_cell(struct report_pen *p, const char *text)
+static void put_table_cell(struct report_writer *w, const char *text)
 {
-    report_put(p, "<td><bdi>");
-    report_put(p, text);
-    report_put(p, "</bdi></td>");
+    report_put_raw(w, "<td><bdi>");
+    report_put_raw(w, text);
+    report_put_raw(w, "</bdi></td>");
 }
 
 /* A folder stands above its files; again, where the walk comes back to it out of another. */
-static void begin_folder(struct report_pen *p, struct report_place *at, struct sl_view path,
-                         const char *time)
+static void put_folder_heading(struct report_writer *w, struct report_state *state,
+                               struct sl_view path, const char *time)
 {
-    report_put(p, at->in_folder ? "</tbody>\n<tbody>\n" : "<tbody>\n");
-    report_put(p, "<tr><th colspan=\"2\" scope=\"rowgroup\">");
-    report_html_folder(p, at, path);
-    report_put(p, "</th>");
-    put_cell(p, time);
-    report_put(p, "</tr>\n");
-    at->in_folder = true;
-    at->folder.len = 0;
-    if (p->rc == SL_OK)
-        p->rc = sl_buf_put(&at->folder, path, p->err);
+    report_put_raw(w, state->in_folder ? "</tbody>\n<tbody>\n" : "<tbody>\n");
+    report_put_raw(w, "<tr><th colspan=\"2\" scope=\"rowgroup\">");
+    report_html_put_folder(w, state, path);
+    report_put_raw(w, "</th>");
+    put_table_cell(w, time);
+    report_put_raw(w, "</tr>\n");
+    state->in_folder = true;
+    state->folder.len = 0;
+    if (w->rc == SL_OK)
+        w->rc = sl_buf_put(&state->folder, path, w->err);
 }
 
-static void put_hashes(struct report_pen *p, const struct report_place *at,
-                       const struct sl_report_item *i)
+static void put_size_and_hashes_row(struct report_writer *w, const struct report_state *state,
+                                    const struct sl_report_item *item)
 {
-    report_put(p, "<tr class=\"sum\"><td colspan=\"3\"><span><bdi>");
-    report_number(p, i->size);
-    report_html_between(p, " ", N_("byte", "bytes", i->size), "</bdi></span>");
-    for (size_t k = 0; k < at->hash_count; k++) {
-        if (i->hashes[k] == NULL)
+    report_put_raw(w, "<tr class=\"sum\"><td colspan=\"3\"><span><bdi>");
+    report_put_number(w, item->size);
+    report_html_put_between(w, " ", N_("byte", "bytes", item->size), "</bdi></span>");
+    for (size_t k = 0; k < state->hash_count; k++) {
+        if (item->hashes[k] == NULL)
             continue;
-        report_put(p, " <span>");
-        report_put(p, at->hashes[k]);
-        report_put(p, " ");
-        report_put(p, i->hashes[k]);
-        report_put(p, "</span>");
+        report_put_raw(w, " <span>");
+        report_put_raw(w, state->hashes[k]);
+        report_put_raw(w, " ");
+        report_put_raw(w, item->hashes[k]);
+        report_put_raw(w, "</span>");
     }
-    report_put(p, "</td></tr>\n");
+    report_put_raw(w, "</td></tr>\n");
 }
 
-static void put_file(struct report_pen *p, struct report_place *at, const struct sl_report_item *i)
+static void put_file_rows(struct report_writer *w, struct report_state *state,
+                          const struct sl_report_item *item)
 {
-    const struct sl_view folder = report_folder_of(i->path);
+    const struct sl_view folder = report_parent_folder(item->path);
     const size_t skip = folder.len > 0 ? folder.len + 1 : 0;
 
-    if (!at->in_folder || folder.len != at->folder.len ||
-        (folder.len > 0 && memcmp(folder.at, at->folder.at, folder.len) != 0))
-        begin_folder(p, at, folder, "");
-    report_put(p, "<tr class=\"file\"><td>");
-    report_html_name(p, at, (struct sl_view){ i->path.at + skip, i->path.len - skip });
-    report_put(p, "</td>");
-    put_cell(p, sl_amount_of(i->size).text);
-    put_cell(p, report_when(i->mtime_s).text);
-    report_put(p, "</tr>\n");
-    put_hashes(p, at, i);
+    if (!state->in_folder || folder.len != state->folder.len ||
+        (folder.len > 0 && memcmp(folder.at, state->folder.at, folder.len) != 0))
+        put_folder_heading(w, state, folder, "");
+    report_put_raw(w, "<tr class=\"file\"><td>");
+    report_html_put_name(w, state, (struct sl_view){ item->path.at + skip, item->path.len - skip });
+    report_put_raw(w, "</td>");
+    put_table_cell(w, sl_amount_format(item->size).text);
+    put_table_cell(w, report_format_time(item->mtime_s).text);
+    report_put_raw(w, "</tr>\n");
+    put_size_and_hashes_row(w, state, item);
 }
 
-static void put_item(struct report_pen *p, struct report_place *at, const struct sl_report_item *i)
+static void put_file_or_folder(struct report_writer *w, struct report_state *state,
+                               const struct sl_report_item *item)
 {
-    if (at->items == 0)
-        put_columns(p, at);
-    if (!i->folder)
-        put_file(p, at, i);
-    else if (i->path.len != 1 || i->path.at[0] != '.') /* the card's own time is its mount's */
-        begin_folder(p, at, i->path, report_when(i->mtime_s).text);
+    if (state->items == 0)
+        begin_file_table(w, state);
+    if (!item->is_folder)
+        put_file_rows(w, state, item);
+    else if (item->path.len != 1 || item->path.at[0] != '.')
+        /* the card's own time is its mount's */
+        put_folder_heading(w, state, item->path, report_format_time(item->mtime_s).text);
 }
 
-void report_html_files_end(struct report_pen *p, struct report_place *at)
+void report_html_end_file_table(struct report_writer *w, struct report_state *state)
 {
-    if (at->items == 0)
-        put_columns(p, at);
-    report_put(p, at->in_folder ? "</tbody>\n" : "");
-    report_put(p, "</table>\n</section>\n<footer>\n");
-    if (at->coded)
-        report_html_between(
-            p, "<p>",
+    if (state->items == 0)
+        begin_file_table(w, state);
+    report_put_raw(w, state->in_folder ? "</tbody>\n" : "");
+    report_put_raw(w, "</table>\n</section>\n<footer>\n");
+    if (state->has_escape_codes)
+        report_html_put_between(
+            w, "<p>",
             _("A code in a name, such as \\x0a, stands for a character that cannot be seen."),
             "</p>\n");
-    report_html_between(p, "<p>",
-                        _("This list says what was read from the card. Only the result of the "
-                          "offload (its verdict) says whether the card may be formatted."),
-                        "</p>\n</footer>\n");
+    report_html_put_between(w, "<p>",
+                            _("This list says what was read from the card. Only the result of the "
+                              "offload (its verdict) says whether the card may be formatted."),
+                            "</p>\n</footer>\n");
 }
 
-static void put_end(struct report_pen *p, struct report_place *at)
+static void put_footer(struct report_writer *w, struct report_state *state)
 {
-    report_html_files_end(p, at);
-    report_put(p, REPORT_HTML_END);
+    report_html_end_file_table(w, state);
+    report_put_raw(w, REPORT_HTML_END);
 }
 
 /* ---- the verdict ---- */
 
-static size_t verdict_at(struct sl_view head)
+static size_t find_verdict_offset(struct sl_view header)
 {
-    const uint8_t *place = memmem(head.at, head.len, PLACE, sizeof PLACE - 1);
+    const uint8_t *marker =
+        memmem(header.at, header.len, VERDICT_MARKER, sizeof VERDICT_MARKER - 1);
 
-    return place != NULL ? (size_t)(place - head.at) + sizeof PLACE - 1 : 0;
+    return marker != NULL ? (size_t)(marker - header.at) + sizeof VERDICT_MARKER - 1 : 0;
 }
 
-static void put_verdict(struct report_pen *p, struct sl_view head,
-                        const struct sl_report_verdict *said)
+static void put_verdict(struct report_writer *w, struct sl_view header,
+                        const struct sl_report_verdict *verdict_info)
 {
-    const struct sl_verdict *v = said->verdict;
-    struct sl_verdict_line card = { 0 };
-    bool any = false;
+    const struct sl_verdict *v = verdict_info->verdict;
+    struct sl_verdict_line line = { 0 };
+    bool has_remarks = false;
 
-    (void)head;
-    (v->kept ? sl_verdict_line_keep : sl_verdict_line_add)(&card, said->roll, v->safe);
-    sl_verdict_line_conditions(&card, v->said_disks, &said->unplugged);
+    (void)header;
+    (v->kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(&line, verdict_info->roll,
+                                                                      v->safe);
+    sl_verdict_line_add_conditions(&line, v->said_disks, &verdict_info->unplugged);
     /* A page from the vault may be in another language than who asks for a copy. */
-    report_put(p, v->safe ? "<section class=\"said verdict safe\" lang=\""
-                          : "<section class=\"said verdict\" lang=\"");
-    report_html_between(p, "", _("en"), "\" dir=\"");
-    report_html_between(p, "", _("ltr"), "\">\n");
-    report_html_between(p, "<h2>", sl_verdict_line_text(&card, true).text, "</h2>\n");
+    report_put_raw(w, v->safe ? "<section class=\"said verdict safe\" lang=\""
+                              : "<section class=\"said verdict\" lang=\"");
+    report_html_put_between(w, "", _("en"), "\" dir=\"");
+    report_html_put_between(w, "", _("ltr"), "\">\n");
+    report_html_put_between(w, "<h2>", sl_verdict_line_build_text(&line, true).text, "</h2>\n");
     if (v->number[0] != '\0') {
-        report_html_between(p, "<p>", _("Roll number"), ": <bdi>");
-        report_html_between(p, "", v->number, "</bdi></p>\n");
+        report_html_put_between(w, "<p>", _("Roll number"), ": <bdi>");
+        report_html_put_between(w, "", v->number, "</bdi></p>\n");
     }
-    report_html_between(p, "<p>", v->margin, "</p>\n");
+    report_html_put_between(w, "<p>", v->margin, "</p>\n");
     if (v->place[0] != '\0')
-        report_html_between(p, "<p>", v->place, "</p>\n");
+        report_html_put_between(w, "<p>", v->place, "</p>\n");
     if (v->reason_count > 0)
-        report_html_between(p, "<h3>", _("Why the card is not safe"), "</h3>\n<ul>\n");
+        report_html_put_between(w, "<h3>", _("Why the card is not safe"), "</h3>\n<ul>\n");
     for (unsigned i = 0; i < v->reason_count; i++)
-        report_html_between(p, "<li>", v->reasons[i], "</li>\n");
-    report_put(p, v->reason_count > 0 ? "</ul>\n" : "");
+        report_html_put_between(w, "<li>", v->reasons[i], "</li>\n");
+    report_put_raw(w, v->reason_count > 0 ? "</ul>\n" : "");
     for (unsigned i = 0; i < v->remark_count; i++) {
-        if (report_has_said(said, v->remarks[i]))
+        if (report_already_has_remark(verdict_info, v->remarks[i]))
             continue;
-        if (!any)
-            report_html_between(p, "<h3>", _("Remarks"), "</h3>\n<ul>\n");
-        report_html_between(p, "<li>", v->remarks[i], "</li>\n");
-        any = true;
+        if (!has_remarks)
+            report_html_put_between(w, "<h3>", _("Remarks"), "</h3>\n<ul>\n");
+        report_html_put_between(w, "<li>", v->remarks[i], "</li>\n");
+        has_remarks = true;
     }
-    report_put(p, any ? "</ul>\n" : "");
-    if (said->proved_count > 0) {
-        report_html_between(p, "<p>", _("Verified at"), ": ");
-        put_keepers(p, said->proved, said->proved_count);
-        report_put(p, "</p>\n");
+    report_put_raw(w, has_remarks ? "</ul>\n" : "");
+    if (verdict_info->verified_count > 0) {
+        report_html_put_between(w, "<p>", _("Verified at"), ": ");
+        put_keeper_names(w, verdict_info->verified, verdict_info->verified_count);
+        report_put_raw(w, "</p>\n");
     }
-    report_put(p, "</section>\n");
+    report_put_raw(w, "</section>\n");
 }
 
-const struct report_form report_html = { "html",  put_head,   put_item,
-                                         put_end, verdict_at, put_verdict };
+const struct report_format_ops report_html = { "html",     put_header,          put_file_or_folder,
+                                               put_footer, find_verdict_offset, put_verdict };

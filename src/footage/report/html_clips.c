@@ -13,86 +13,87 @@
 #include "crypto/secret.h"
 #include "report/internal.h"
 
-#define AT_ONCE 768u /* bytes of a picture: whole groups of three */
+#define BASE64_STEP_BYTES 768u /* bytes of a picture: whole groups of three */
 
-static void put_picture(struct report_pen *p, struct sl_view jpeg)
+static void put_thumbnail(struct report_writer *w, struct sl_view jpeg)
 {
-    char text[SL_BASE64_PADDED(AT_ONCE)];
+    char text[SL_BASE64_PADDED_LEN(BASE64_STEP_BYTES)];
 
-    report_put(p, REPORT_PICTURE " src=\"data:image/jpeg;base64,");
-    for (size_t at = 0; at < jpeg.len; at += AT_ONCE) {
-        const struct sl_view some = { jpeg.at + at,
-                                      jpeg.len - at < AT_ONCE ? jpeg.len - at : AT_ONCE };
-        report_bytes(p,
-                     (struct sl_view){ (const uint8_t *)text, sl_base64_write_padded(some, text) });
+    report_put_raw(w, REPORT_IMG_TAG " src=\"data:image/jpeg;base64,");
+    for (size_t at = 0; at < jpeg.len; at += BASE64_STEP_BYTES) {
+        const struct sl_view piece = { jpeg.at + at, jpeg.len - at < BASE64_STEP_BYTES
+                                                         ? jpeg.len - at
+                                                         : BASE64_STEP_BYTES };
+        report_put_bytes(
+            w, (struct sl_view){ (const uint8_t *)text, sl_base64_encode_padded(piece, text) });
     }
-    report_html_between(p, "\" alt=\"", _("a frame of this clip"), "\">");
+    report_html_put_between(w, "\" alt=\"", _("a frame of this clip"), "\">");
     sl_wipe(text, sizeof text);
 }
 
-static void put_fact(struct report_pen *p, const char *what, const char *value)
+static void put_clip_property(struct report_writer *w, const char *label, const char *value)
 {
     if (value[0] == '\0')
         return;
-    report_html_between(p, "<dt>", what, "</dt>");
-    report_html_between(p, "<dd><bdi dir=\"ltr\">", value, "</bdi></dd>");
+    report_html_put_between(w, "<dt>", label, "</dt>");
+    report_html_put_between(w, "<dd><bdi dir=\"ltr\">", value, "</bdi></dd>");
 }
 
-static void put_facts(struct report_pen *p, const struct sl_report_clip *c)
+static void put_clip_properties(struct report_writer *w, const struct sl_report_clip *c)
 {
-    const uint64_t s = c->duration_ms / 1000;
+    const uint64_t seconds = c->duration_ms / 1000;
     char duration[48] = "", size[32] = "";
 
     if (c->duration_ms > 0)
-        (void)snprintf(duration, sizeof duration, "%" PRIu64 ":%02u:%02u.%02u", s / 3600,
-                       (unsigned)(s / 60 % 60), (unsigned)(s % 60),
+        (void)snprintf(duration, sizeof duration, "%" PRIu64 ":%02u:%02u.%02u", seconds / 3600,
+                       (unsigned)(seconds / 60 % 60), (unsigned)(seconds % 60),
                        (unsigned)(c->duration_ms % 1000 / 10));
     if (c->width > 0)
         (void)snprintf(size, sizeof size, "%" PRIu32 " \xc3\x97 %" PRIu32, c->width, c->height);
     if (duration[0] == '\0' && c->timecode[0] == '\0' && c->codec[0] == '\0')
         return;
-    report_put(p, "<dl>");
-    put_fact(p, _("duration"), duration);
-    put_fact(p, _("timecode"), c->timecode);
-    put_fact(p, _("codec"), c->codec);
-    put_fact(p, _("frame size"), size);
-    report_put(p, "</dl>");
+    report_put_raw(w, "<dl>");
+    put_clip_property(w, _("duration"), duration);
+    put_clip_property(w, _("timecode"), c->timecode);
+    put_clip_property(w, _("codec"), c->codec);
+    put_clip_property(w, _("frame size"), size);
+    report_put_raw(w, "</dl>");
 }
 
-void report_html_clip(struct report_pen *p, struct report_place *at, const struct sl_report_clip *c,
-                      struct sl_view jpeg)
+void report_html_put_clip(struct report_writer *w, struct report_state *state,
+                          const struct sl_report_clip *c, struct sl_view jpeg)
 {
-    const struct sl_view folder = report_folder_of(c->path);
+    const struct sl_view folder = report_parent_folder(c->path);
     const size_t skip = folder.len > 0 ? folder.len + 1 : 0;
 
-    if (at->clips++ == 0)
-        report_html_between(p, "<section>\n<h2>", _("Clips"), "</h2>\n<ul class=\"clips\">\n");
-    report_put(p, "<li>");
+    if (state->clips++ == 0)
+        report_html_put_between(w, "<section>\n<h2>", _("Clips"), "</h2>\n<ul class=\"clips\">\n");
+    report_put_raw(w, "<li>");
     if (jpeg.len > 0)
-        put_picture(p, jpeg);
-    at->pictures |= jpeg.len > 0;
-    report_put(p, "<h3>");
-    report_html_name(p, at, (struct sl_view){ c->path.at + skip, c->path.len - skip });
-    report_put(p, "</h3><p class=\"in\">");
-    report_html_folder(p, at, folder);
-    report_put(p, "</p>");
-    put_facts(p, c);
-    if (c->why != NULL) {
-        report_html_between(p, "<p>", _("No picture"), ": ");
-        report_html_between(p, "", c->why, "</p>");
+        put_thumbnail(w, jpeg);
+    state->has_thumbnails |= jpeg.len > 0;
+    report_put_raw(w, "<h3>");
+    report_html_put_name(w, state, (struct sl_view){ c->path.at + skip, c->path.len - skip });
+    report_put_raw(w, "</h3><p class=\"in\">");
+    report_html_put_folder(w, state, folder);
+    report_put_raw(w, "</p>");
+    put_clip_properties(w, c);
+    if (c->reason != NULL) {
+        report_html_put_between(w, "<p>", _("No picture"), ": ");
+        report_html_put_between(w, "", c->reason, "</p>");
     }
-    report_put(p, "</li>\n");
+    report_put_raw(w, "</li>\n");
 }
 
-void report_html_clips_end(struct report_pen *p, const struct report_place *at)
+void report_html_end_clips(struct report_writer *w, const struct report_state *state)
 {
-    if (at->clips == 0)
+    if (state->clips == 0)
         return;
-    report_put(p, "</ul>\n");
-    if (at->pictures)
-        report_html_between(p, "<p class=\"in\">",
-                            _("The report stored at the keepers has pictures. A local copy has "
-                              "them only if it was made with --report-pictures."),
-                            "</p>\n");
-    report_put(p, "</section>\n");
+    report_put_raw(w, "</ul>\n");
+    if (state->has_thumbnails)
+        report_html_put_between(w, "<p class=\"in\">",
+                                _("The report stored at the keepers has pictures. A local copy has "
+                                  "them only if it was made with --report-pictures."),
+                                "</p>\n");
+    report_put_raw(w, "</section>\n");
 }

@@ -16,132 +16,138 @@ static const char STYLE[] =
     "@media(max-width:36rem){.rolls tr>:nth-child(2),.rolls tr>:nth-child(3){display:none}}"
     "@media print{article{break-before:page;margin:0;border:0}}";
 
-static void put_warnings(struct report_pen *p, const struct sl_report_heading *h,
+static void put_warnings(struct report_writer *w, const struct sl_report_set_heading *h,
                          const struct sl_report_totals *t)
 {
     if (h->complete && t->unsafe_rolls == 0)
         return;
-    report_put(p, "<section class=\"verdict\">\n");
+    report_put_raw(w, "<section class=\"verdict\">\n");
     if (t->unsafe_rolls > 0) {
-        report_put(p, "<h2>Rolls that are not known to be safe: ");
-        report_number(p, t->unsafe_rolls);
-        report_put(p, "</h2>\n");
+        report_put_raw(w, "<h2>Rolls that are not known to be safe: ");
+        report_put_number(w, t->unsafe_rolls);
+        report_put_raw(w, "</h2>\n");
     }
     if (!h->complete)
-        report_put(p, "<h2>This report is incomplete</h2>\n");
+        report_put_raw(w, "<h2>This report is incomplete</h2>\n");
     if (t->unread_rolls > 0) {
-        report_put(p, "<p>Rolls that could not be read: ");
-        report_number(p, t->unread_rolls);
-        report_put(p, ". Their clips and files are not in the totals.</p>\n");
+        report_put_raw(w, "<p>Rolls that could not be read: ");
+        report_put_number(w, t->unread_rolls);
+        report_put_raw(w, ". Their clips and files are not in the totals.</p>\n");
     }
-    report_put(p, "</section>\n");
+    report_put_raw(w, "</section>\n");
 }
 
-static void put_totals(struct report_pen *p, const struct sl_report_totals *t)
+static void put_totals(struct report_writer *w, const struct sl_report_totals *t)
 {
-    report_put(p, "<ul class=\"sums\">\n");
-    report_html_count(p, t->rolls, t->rolls == 1 ? "roll" : "rolls");
-    report_html_count(p, t->clips, t->clips == 1 ? "clip" : "clips");
-    report_html_count(p, t->files, t->files == 1 ? "file" : "files");
-    report_html_between(p, "<li><b>", sl_amount_of(t->bytes).text, "</b> in all</li>\n</ul>\n");
+    report_put_raw(w, "<ul class=\"sums\">\n");
+    report_html_put_count(w, t->rolls, t->rolls == 1 ? "roll" : "rolls");
+    report_html_put_count(w, t->clips, t->clips == 1 ? "clip" : "clips");
+    report_html_put_count(w, t->files, t->files == 1 ? "file" : "files");
+    report_html_put_between(w, "<li><b>", sl_amount_format(t->bytes).text,
+                            "</b> in all</li>\n</ul>\n");
     if (t->repeated_files == 0)
         return;
-    report_put(p,
-               "<p>A card that was offloaded again counts again. Repeated files in these totals: ");
-    report_number(p, t->repeated_files);
-    report_html_between(p, " (", sl_amount_of(t->repeated_bytes).text, ").</p>\n");
+    report_put_raw(
+        w, "<p>A card that was offloaded again counts again. Repeated files in these totals: ");
+    report_put_number(w, t->repeated_files);
+    report_html_put_between(w, " (", sl_amount_format(t->repeated_bytes).text, ").</p>\n");
 }
 
-static void put_head(struct report_pen *p, const struct sl_report_heading *h,
-                     const struct sl_report_totals *t)
+static void put_set_header(struct report_writer *w, const struct sl_report_set_heading *h,
+                           const struct sl_report_totals *t)
 {
     const char *title = h->day[0] != '\0' ? h->day : "Selected rolls";
 
-    report_put(p, "<!DOCTYPE html>\n<html lang=\"en\" dir=\"ltr\">\n<head>\n");
-    report_html_between(p, "<meta charset=\"utf-8\">\n<title>", title, "</title>\n");
-    report_html_style(p, STYLE);
-    report_put(p, "</head>\n<body>\n<main>\n<header>\n<p class=\"kind\">Offload report</p>\n");
-    report_html_between(p, "<h1>", title, "</h1>\n");
+    report_put_raw(w, "<!DOCTYPE html>\n<html lang=\"en\" dir=\"ltr\">\n<head>\n");
+    report_html_put_between(w, "<meta charset=\"utf-8\">\n<title>", title, "</title>\n");
+    report_html_put_style(w, STYLE);
+    report_put_raw(w, "</head>\n<body>\n<main>\n<header>\n<p class=\"kind\">Offload report</p>\n");
+    report_html_put_between(w, "<h1>", title, "</h1>\n");
     if (h->day[0] != '\0')
-        report_html_between(p, "<p class=\"card\">Rolls stored on this day, in time zone ", h->zone,
-                            "</p>\n");
+        report_html_put_between(w, "<p class=\"card\">Rolls stored on this day, in time zone ",
+                                h->zone, "</p>\n");
     if (h->selection[0] != '\0')
-        report_html_between(p, "<p class=\"card\">Only: <bdi>", h->selection, "</bdi></p>\n");
-    report_put(p, "</header>\n");
-    put_warnings(p, h, t);
+        report_html_put_between(w, "<p class=\"card\">Only: <bdi>", h->selection, "</bdi></p>\n");
+    report_put_raw(w, "</header>\n");
+    put_warnings(w, h, t);
     if (h->warning[0] != '\0')
-        report_html_between(p, "<p class=\"no\">Warning: <bdi>", h->warning, "</bdi></p>\n");
-    put_totals(p, t);
-    report_put(p,
-               "<table class=\"rolls\">\n<thead><tr><th scope=\"col\">roll</th>"
-               "<th scope=\"col\">clips</th><th scope=\"col\">files</th>"
-               "<th scope=\"col\">size</th><th scope=\"col\">verdict</th></tr></thead>\n<tbody>\n");
+        report_html_put_between(w, "<p class=\"no\">Warning: <bdi>", h->warning, "</bdi></p>\n");
+    put_totals(w, t);
+    report_put_raw(
+        w, "<table class=\"rolls\">\n<thead><tr><th scope=\"col\">roll</th>"
+           "<th scope=\"col\">clips</th><th scope=\"col\">files</th>"
+           "<th scope=\"col\">size</th><th scope=\"col\">verdict</th></tr></thead>\n<tbody>\n");
 }
 
-static void put_omission(struct report_pen *p, const struct sl_report_roll *roll)
+static void put_omission_note(struct report_writer *w, const struct sl_report_roll *roll)
 {
     if (roll->problem != NULL)
-        report_html_between(p, "<p class=\"no\"><b>Not read:</b> <bdi>", roll->why, "</bdi></p>\n");
+        report_html_put_between(w, "<p class=\"no\"><b>Not read:</b> <bdi>", roll->why,
+                                "</bdi></p>\n");
     else if (roll->proxies)
-        report_put(p, "<p class=\"in\">Proxy clips are not listed or counted.</p>\n");
+        report_put_raw(w, "<p class=\"in\">Proxy clips are not listed or counted.</p>\n");
 }
 
-void report_html_overview_row(struct report_pen *p, const struct report_section *s)
+void report_html_put_overview_row(struct report_writer *w, const struct report_section *s)
 {
     const struct sl_report_roll *roll = &s->member->roll;
 
-    report_put(p, "<tr><td><a href=\"#roll-");
-    report_number(p, s->index + 1);
-    report_html_between(p, "\"><bdi>", roll->path, "</bdi></a>");
-    report_html_between(p, "<p class=\"in\">", s->member->time, "</p></td><td>");
+    report_put_raw(w, "<tr><td><a href=\"#roll-");
+    report_put_number(w, s->index + 1);
+    report_html_put_between(w, "\"><bdi>", roll->path, "</bdi></a>");
+    report_html_put_between(w, "<p class=\"in\">", s->member->time, "</p></td><td>");
     if (s->facts != NULL) {
-        report_number(p, s->clips);
-        report_put(p, "</td><td>");
-        report_number(p, s->facts->files);
-        report_html_between(p, "</td><td><bdi>", sl_amount_of(s->facts->bytes).text, "</bdi>");
+        report_put_number(w, s->clips);
+        report_put_raw(w, "</td><td>");
+        report_put_number(w, s->facts->files);
+        report_html_put_between(w, "</td><td><bdi>", sl_amount_format(s->facts->bytes).text,
+                                "</bdi>");
     } else {
-        report_put(p, "</td><td></td><td>");
+        report_put_raw(w, "</td><td></td><td>");
     }
-    report_put(p, "</td><td><p dir=\"auto\" class=\"");
-    report_put(p, roll->verdict != NULL && roll->verdict->safe ? "yes" : "no");
-    report_html_between(p, "\">", s->line, "</p>");
-    put_omission(p, roll);
-    report_put(p, "</td></tr>\n");
+    report_put_raw(w, "</td><td><p dir=\"auto\" class=\"");
+    report_put_raw(w, roll->verdict != NULL && roll->verdict->safe ? "yes" : "no");
+    report_html_put_between(w, "\">", s->verdict_line, "</p>");
+    put_omission_note(w, roll);
+    report_put_raw(w, "</td></tr>\n");
 }
 
-void report_html_overview_end(struct report_pen *p)
+void report_html_end_overview(struct report_writer *w)
 {
-    report_put(p, "</tbody>\n</table>\n<p class=\"in\">Never format a card because of this report: "
-                  "somebody may have shot on the card since.</p>\n");
+    report_put_raw(
+        w, "</tbody>\n</table>\n<p class=\"in\">Never format a card because of this report: "
+           "somebody may have shot on the card since.</p>\n");
 }
 
-static void begin_roll(struct report_pen *p, const struct report_section *s)
+static void begin_roll_section(struct report_writer *w, const struct report_section *s)
 {
-    report_put(p, "<article id=\"roll-");
-    report_number(p, s->index + 1);
-    report_html_between(p, "\">\n<h2><bdi>", s->member->roll.path, "</bdi></h2>\n");
+    report_put_raw(w, "<article id=\"roll-");
+    report_put_number(w, s->index + 1);
+    report_html_put_between(w, "\">\n<h2><bdi>", s->member->roll.path, "</bdi></h2>\n");
     if (s->facts != NULL)
-        report_html_between(p, "<p class=\"card\">Type of card: <bdi>", s->facts->card,
-                            "</bdi></p>\n");
-    put_omission(p, &s->member->roll);
-    if (s->member->said != NULL)
-        report_html.verdict(p, (struct sl_view){ 0 }, s->member->said);
+        report_html_put_between(w, "<p class=\"card\">Type of card: <bdi>", s->facts->card,
+                                "</bdi></p>\n");
+    put_omission_note(w, &s->member->roll);
+    if (s->member->verdict_info != NULL)
+        report_html.put_verdict(w, (struct sl_view){ 0 }, s->member->verdict_info);
     else
-        report_html_between(p, "<section class=\"verdict\" dir=\"auto\"><h2>", s->line,
-                            "</h2></section>\n");
+        report_html_put_between(w, "<section class=\"verdict\" dir=\"auto\"><h2>", s->verdict_line,
+                                "</h2></section>\n");
 }
 
-static void put_facts(struct report_pen *p, const struct report_section *s)
+static void put_roll_facts(struct report_writer *w, const struct report_section *s)
 {
-    report_html_facts(p, s->facts);
+    report_html_put_facts(w, s->facts);
 }
 
-static void end_roll(struct report_pen *p, struct report_place *at, const struct report_section *s)
+static void end_roll_section(struct report_writer *w, struct report_state *state,
+                             const struct report_section *s)
 {
     if (s->facts != NULL)
-        report_html_files_end(p, at);
-    report_put(p, "</article>\n");
+        report_html_end_file_table(w, state);
+    report_put_raw(w, "</article>\n");
 }
 
-const struct report_set_form report_set_html = { &report_html, put_head, begin_roll,
-                                                 put_facts,    end_roll, REPORT_HTML_END };
+const struct report_set_format_ops report_set_html = { &report_html,       put_set_header,
+                                                       begin_roll_section, put_roll_facts,
+                                                       end_roll_section,   REPORT_HTML_END };

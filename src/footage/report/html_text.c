@@ -9,7 +9,7 @@
 #include "base/message.h"
 #include "report/internal.h"
 
-static const char *escape_of(uint8_t c)
+static const char *html_escape_for(uint8_t c)
 {
     switch (c) {
     case '&': return "&amp;";
@@ -20,72 +20,72 @@ static const char *escape_of(uint8_t c)
     }
 }
 
-/* The length of a code that sl_plain() wrote, "\x0a" or "\u{202e}", at the start of `text`; 0 where
- * there is none. */
-static size_t code_length(struct sl_view text)
+/* The length of a code that sl_message_escape() wrote, "\x0a" or "\u{202e}", at the start of
+ * `text`; 0 where there is none. */
+static size_t escape_code_length(struct sl_view text)
 {
     static const char digits[] = "0123456789abcdef";
-    const bool wide = text.len > 2 && memcmp(text.at, "\\u{", 3) == 0;
-    size_t len = wide ? 3 : 2;
+    const bool is_unicode = text.len > 2 && memcmp(text.at, "\\u{", 3) == 0;
+    size_t len = is_unicode ? 3 : 2;
 
-    if (!wide && (text.len < 4 || memcmp(text.at, "\\x", 2) != 0))
+    if (!is_unicode && (text.len < 4 || memcmp(text.at, "\\x", 2) != 0))
         return 0;
-    while (len < text.len && len < (wide ? 9 : 4) &&
+    while (len < text.len && len < (is_unicode ? 9 : 4) &&
            memchr(digits, text.at[len], sizeof digits - 1) != NULL)
         len++;
-    if (wide)
+    if (is_unicode)
         return len < text.len && text.at[len] == '}' ? len + 1 : 0;
     return len == 4 ? 4 : 0;
 }
 
 /* Text that is plain already. Returns whether there were codes in it. */
-static bool put_plain(struct report_pen *p, struct sl_view text)
+static bool put_html_escaped(struct report_writer *w, struct sl_view text)
 {
-    bool coded = false;
+    bool has_codes = false;
 
     while (text.len > 0) {
-        size_t len = 0, code = code_length(text);
-        const char *escape = escape_of(text.at[0]);
-        if (code > 0) {
-            report_put(p, "<i>");
-            report_bytes(p, (struct sl_view){ text.at, code });
-            report_put(p, "</i>");
+        size_t len = 0, code_len = escape_code_length(text);
+        const char *escape = html_escape_for(text.at[0]);
+        if (code_len > 0) {
+            report_put_raw(w, "<i>");
+            report_put_bytes(w, (struct sl_view){ text.at, code_len });
+            report_put_raw(w, "</i>");
         } else if (escape != NULL) {
-            report_put(p, escape);
+            report_put_raw(w, escape);
         } else {
             do
                 len++;
-            while (len < text.len && text.at[len] != '\\' && escape_of(text.at[len]) == NULL);
-            report_bytes(p, (struct sl_view){ text.at, len });
+            while (len < text.len && text.at[len] != '\\' && html_escape_for(text.at[len]) == NULL);
+            report_put_bytes(w, (struct sl_view){ text.at, len });
         }
-        len += code > 0 ? code : escape != NULL ? 1 : 0;
-        coded = coded || code > 0;
+        len += code_len > 0 ? code_len : escape != NULL ? 1 : 0;
+        has_codes = has_codes || code_len > 0;
         text.at += len;
         text.len -= len;
     }
-    return coded;
+    return has_codes;
 }
 
-void report_html_sentence(struct report_pen *p, const char *sentence)
+void report_html_put_escaped(struct report_writer *w, const char *sentence)
 {
-    (void)put_plain(p, report_sentence(p, sentence));
+    (void)put_html_escaped(w, report_validate_text(w, sentence));
 }
 
 /* One component of a path, of any bytes. */
-void report_html_name(struct report_pen *p, struct report_place *at, struct sl_view name)
+void report_html_put_name(struct report_writer *w, struct report_state *state, struct sl_view name)
 {
-    char plain[SL_PLAIN_BYTES(SL_PATH_MAX)];
+    char printable[SL_ESCAPED_BYTES(SL_PATH_MAX)];
 
-    report_put(p, "<bdi>");
-    if (put_plain(p, sl_view_of(sl_plain(name, plain, sizeof plain))))
-        at->coded = true;
-    report_put(p, "</bdi>");
+    report_put_raw(w, "<bdi>");
+    if (put_html_escaped(w, sl_view_of(sl_message_escape(name, printable, sizeof printable))))
+        state->has_escape_codes = true;
+    report_put_raw(w, "</bdi>");
 }
 
-void report_html_between(struct report_pen *p, const char *before, const char *sentence,
-                         const char *after)
+void report_html_put_between(struct report_writer *w, const char *before, const char *sentence,
+                             const char *after)
 {
-    report_put(p, before);
-    report_html_sentence(p, sentence);
-    report_put(p, after);
+    report_put_raw(w, before);
+    report_html_put_escaped(w, sentence);
+    report_put_raw(w, after);
 }

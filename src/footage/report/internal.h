@@ -9,108 +9,112 @@
 #include "report/set.h"
 
 /* An output writer. After the first failure it writes nothing more, and `rc` holds the error. */
-struct report_pen {
+struct report_writer {
     struct sl_buf *out;
     struct sl_err *err;
     sl_rc rc;
 };
 
-void report_bytes(struct report_pen *p, struct sl_view bytes);
-void report_put(struct report_pen *p, const char *text);
-void report_number(struct report_pen *p, uint64_t number);
+void report_put_bytes(struct report_writer *w, struct sl_view bytes);
+void report_put_raw(struct report_writer *w, const char *text);
+void report_put_number(struct report_writer *w, uint64_t number);
 
 /* A time as "2026-11-28 08:09:01" in UTC, or as a number of seconds if the year does not have four
  * digits. */
-struct report_when {
+struct report_time_text {
     char text[32];
 };
-struct report_when report_when(int64_t seconds);
+struct report_time_text report_format_time(int64_t seconds);
 
 /* Returns a sentence without any truncated character at its end. Fails the writer if it is not
  * UTF-8. */
-struct sl_view report_sentence(struct report_pen *p, const char *text);
+struct sl_view report_validate_text(struct report_writer *w, const char *text);
 
 /* The state that a report keeps between items. */
-struct report_place {
+struct report_state {
     const char *const *hashes;
     size_t hash_count;
     const char *roll;     /* its path in the report of a set; otherwise NULL */
     uint64_t items;       /* items written so far */
     struct sl_buf folder; /* the folder whose files are being listed */
     uint64_t clips;       /* clips written so far */
-    bool pictures;        /* at least one clip has a thumbnail */
+    bool has_thumbnails;  /* at least one clip has a thumbnail */
     bool in_folder;
-    bool coded; /* a name contained invisible characters */
+    bool has_escape_codes; /* a name contained invisible characters */
 };
 
-struct report_form {
-    const char *word;
-    void (*head)(struct report_pen *p, const struct sl_report_facts *f);
-    void (*item)(struct report_pen *p, struct report_place *at, const struct sl_report_item *i);
-    void (*end)(struct report_pen *p, struct report_place *at);
-    /* Returns the offset in `head` at which the verdict is inserted, or 0 if this is not a report
-     * in this format. */
-    size_t (*verdict_at)(struct sl_view head);
-    void (*verdict)(struct report_pen *p, struct sl_view head,
-                    const struct sl_report_verdict *said);
+struct report_format_ops {
+    const char *name;
+    void (*put_header)(struct report_writer *w, const struct sl_report_facts *f);
+    void (*put_item)(struct report_writer *w, struct report_state *state,
+                     const struct sl_report_item *item);
+    void (*put_footer)(struct report_writer *w, struct report_state *state);
+    /* Returns the offset in `put_header` at which the verdict is inserted, or 0 if this is not a
+     * report in this format. */
+    size_t (*find_verdict_offset)(struct sl_view put_header);
+    void (*put_verdict)(struct report_writer *w, struct sl_view put_header,
+                        const struct sl_report_verdict *verdict_info);
 };
 
-extern const struct report_form report_html, report_csv, report_json;
+extern const struct report_format_ops report_html, report_csv, report_json;
 
 /* Returns whether the report itself already contains this remark of the verdict. */
-bool report_has_said(const struct sl_report_verdict *said, const char *remark);
+bool report_already_has_remark(const struct sl_report_verdict *verdict_info, const char *remark);
 
 /* The UTF-8 byte order mark. Without it, Excel reads CSV in the machine's code page. */
-#define REPORT_CSV_MARK "\xef\xbb\xbf"
+#define REPORT_CSV_BOM "\xef\xbb\xbf"
 
 /* Each picture in the page begins with this text and ends at the next '>'. The text occurs nowhere
  * else, because every '<' in a name is escaped. */
-#define REPORT_PICTURE "<img"
-void report_html_clip(struct report_pen *p, struct report_place *at, const struct sl_report_clip *c,
-                      struct sl_view jpeg);
-void report_html_clips_end(struct report_pen *p, const struct report_place *at);
+#define REPORT_IMG_TAG "<img"
+void report_html_put_clip(struct report_writer *w, struct report_state *state,
+                          const struct sl_report_clip *c, struct sl_view jpeg);
+void report_html_end_clips(struct report_writer *w, const struct report_state *state);
 
 /* The style sheet of the page. */
 extern const char report_style[];
 
 /* Write an escaped sentence to the page, either alone or between two pieces of markup. */
-void report_html_sentence(struct report_pen *p, const char *sentence);
-void report_html_between(struct report_pen *p, const char *before, const char *sentence,
-                         const char *after);
+void report_html_put_escaped(struct report_writer *w, const char *sentence);
+void report_html_put_between(struct report_writer *w, const char *before, const char *sentence,
+                             const char *after);
 /* Writes one path component, of any bytes, isolated from the direction of the surrounding text. */
-void report_html_name(struct report_pen *p, struct report_place *at, struct sl_view name);
-/* report_folder_of() returns the folder part of a path, which is empty in the card's root.
- * report_html_folder() writes it to the page. */
-struct sl_view report_folder_of(struct sl_view path);
-void report_html_folder(struct report_pen *p, struct report_place *at, struct sl_view path);
+void report_html_put_name(struct report_writer *w, struct report_state *state, struct sl_view name);
+/* report_parent_folder() returns the folder part of a path, which is empty in the card's root.
+ * report_html_put_folder() writes it to the page. */
+struct sl_view report_parent_folder(struct sl_view path);
+void report_html_put_folder(struct report_writer *w, struct report_state *state,
+                            struct sl_view path);
 
-/* The parts of a roll's page that the page of a set has too. `more` is added to the style sheet. */
+/* The parts of a roll's page that the page of a set has too. `extra_css` is added to the style
+ * sheet. */
 #define REPORT_HTML_END "</main>\n</body>\n</html>\n"
-void report_html_style(struct report_pen *p, const char *more);
-void report_html_count(struct report_pen *p, uint64_t count, const char *what);
-void report_html_facts(struct report_pen *p, const struct sl_report_facts *f);
-void report_html_files_end(struct report_pen *p, struct report_place *at);
+void report_html_put_style(struct report_writer *w, const char *extra_css);
+void report_html_put_count(struct report_writer *w, uint64_t count, const char *label);
+void report_html_put_facts(struct report_writer *w, const struct sl_report_facts *f);
+void report_html_end_file_table(struct report_writer *w, struct report_state *state);
 
 /* ---- a set of rolls ---- */
 
 struct report_section { /* one roll */
-    const struct sl_report_member *member;
+    const struct sl_report_set_member *member;
     const struct sl_report_facts *facts; /* NULL if its files are not listed */
-    const char *line;                    /* its verdict in one line, with the conditions */
+    const char *verdict_line;            /* its verdict in one line, with the conditions */
     uint64_t index, clips;
 };
 
-struct report_set_form {
-    const struct report_form *single; /* writes the items */
-    void (*head)(struct report_pen *p, const struct sl_report_heading *h,
-                 const struct sl_report_totals *t);
-    void (*begin_roll)(struct report_pen *p, const struct report_section *s);
-    void (*facts)(struct report_pen *p, const struct report_section *s);
-    void (*end_roll)(struct report_pen *p, struct report_place *at, const struct report_section *s);
-    const char *ending;
+struct report_set_format_ops {
+    const struct report_format_ops *single; /* writes the items */
+    void (*put_header)(struct report_writer *w, const struct sl_report_set_heading *h,
+                       const struct sl_report_totals *t);
+    void (*begin_roll)(struct report_writer *w, const struct report_section *s);
+    void (*put_facts)(struct report_writer *w, const struct report_section *s);
+    void (*end_roll)(struct report_writer *w, struct report_state *state,
+                     const struct report_section *s);
+    const char *footer;
 };
 
-extern const struct report_set_form report_set_html, report_set_csv, report_set_json;
+extern const struct report_set_format_ops report_set_html, report_set_csv, report_set_json;
 
-void report_html_overview_row(struct report_pen *p, const struct report_section *s);
-void report_html_overview_end(struct report_pen *p);
+void report_html_put_overview_row(struct report_writer *w, const struct report_section *s);
+void report_html_end_overview(struct report_writer *w);

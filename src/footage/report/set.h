@@ -14,13 +14,13 @@
 
 struct sl_report_set;
 
-struct sl_report_member { /* one roll of the set */
+struct sl_report_set_member { /* one roll of the set */
     struct sl_report_roll roll;
-    const char *time;                     /* `roll.stored_s` in local time, or "" */
-    const struct sl_report_verdict *said; /* NULL if it has no verdict */
+    const char *time;                             /* `roll.stored_s` in local time, or "" */
+    const struct sl_report_verdict *verdict_info; /* NULL if it has no verdict */
 };
 
-struct sl_report_heading {
+struct sl_report_set_heading {
     const char *day; /* "2027-01-31", or "" */
     const char *zone;
     const char *selection; /* the user's arguments, or "" */
@@ -29,19 +29,19 @@ struct sl_report_heading {
 };
 
 /* `pager` must outlive the set. The caller owns *ret. */
-sl_rc sl_report_set_new(struct sl_pager *pager, const bool wanted[SL_REPORT_KINDS], bool pictures,
-                        struct sl_report_set **ret, struct sl_err *err);
+sl_rc sl_report_set_new(struct sl_pager *pager, const bool enabled[SL_REPORT_FORMATS],
+                        bool pictures, struct sl_report_set **ret, struct sl_err *err);
 void sl_report_set_free(struct sl_report_set *s);
 SL_OWNED(report_set)
 
 /* Passes a piece of the next roll's stored report. */
-sl_rc sl_report_set_put(struct sl_report_set *s, enum sl_report_kind kind, struct sl_view text,
-                        struct sl_err *err);
+sl_rc sl_report_set_put_stored_text(struct sl_report_set *s, enum sl_report_format format,
+                                    struct sl_view text, struct sl_err *err);
 /* Adds a roll. Its stored report is used unless it has a problem or holds proxy clips. Returns
  * SL_E_BROKEN, and adds nothing, if that report is malformed. */
-sl_rc sl_report_set_add(struct sl_report_set *s, const struct sl_report_member *member,
-                        struct sl_err *err);
+sl_rc sl_report_set_add_roll(struct sl_report_set *s, const struct sl_report_set_member *member,
+                             struct sl_err *err);
 /* Writes the report in each wanted format. Call it once. */
-sl_rc sl_report_set_write(struct sl_report_set *s, const struct sl_report_heading *heading,
-                          const struct sl_report_taker *to, struct sl_report_totals *ret,
+sl_rc sl_report_set_write(struct sl_report_set *s, const struct sl_report_set_heading *heading,
+                          const struct sl_report_receiver *receiver, struct sl_report_totals *ret,
                           struct sl_err *err);

@@ -19,11 +19,11 @@ extern const char *const report_hashes[REPORT_HASHES];
 
 struct report_stored { /* to start, set both pagers and zero the rest */
     struct sl_paged json, html;
-    size_t json_at, html_at;
+    size_t json_offset, html_offset;
     struct sl_report_facts facts;
     struct sl_report_item item;
     /* The storage that `facts`, `item` and a picture point into. */
-    struct sl_json *head, *entry;
+    struct sl_json *header, *entry;
     struct sl_report_clip clip;
     const char *keepers[SL_KEEPERS_MAX], *remarks[REPORT_REMARKS_MAX], *hashes[REPORT_HASHES];
     uint8_t path[SL_PATH_MAX], jpeg[64u << 10], line[256u << 10];
@@ -32,8 +32,9 @@ struct report_stored { /* to start, set both pagers and zero the rest */
 /* Goes to the beginning, and fills in `facts`. */
 sl_rc report_stored_rewind(struct report_stored *s, struct sl_err *err);
 /* Fills in `item`, or sets *end. */
-sl_rc report_stored_next(struct report_stored *s, bool *end, struct sl_err *err);
+sl_rc report_stored_next_item(struct report_stored *s, bool *end, struct sl_err *err);
 /* Returns the picture of `item`. */
-sl_rc report_stored_picture(struct report_stored *s, struct sl_view *ret, struct sl_err *err);
+sl_rc report_stored_read_thumbnail(struct report_stored *s, struct sl_view *ret,
+                                   struct sl_err *err);
 /* Leaves it ready for another report. */
 void report_stored_clear(struct report_stored *s);

@@ -11,19 +11,19 @@
 
 #include "report/report.h"
 
-#define SL_WORKBOOK_WORD "xlsx"
+#define SL_WORKBOOK_EXTENSION "xlsx"
 
 struct sl_workbook;
 
 /* Creates a converter, which writes nothing until the first row is complete. The caller owns
  * *ret. */
-sl_rc sl_workbook_new(const struct sl_report_sink *to, struct sl_workbook **ret,
+sl_rc sl_workbook_new(const struct sl_report_sink *sink, struct sl_workbook **ret,
                       struct sl_err *err);
-void sl_workbook_free(struct sl_workbook *s);
+void sl_workbook_free(struct sl_workbook *wb);
 SL_OWNED(workbook)
 
 /* Pass the CSV in pieces of any size, and then its end. The workbook is well-formed for any input.
  * These return SL_E_BROKEN if there was no row, or else the sink's failure, after which the
  * converter may only be freed. */
-sl_rc sl_workbook_put(struct sl_workbook *s, struct sl_view csv, struct sl_err *err);
-sl_rc sl_workbook_end(struct sl_workbook *s, struct sl_err *err);
+sl_rc sl_workbook_put_csv(struct sl_workbook *wb, struct sl_view csv, struct sl_err *err);
+sl_rc sl_workbook_end(struct sl_workbook *wb, struct sl_err *err);

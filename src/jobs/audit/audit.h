@@ -12,25 +12,29 @@
 #include "home/home.h"
 #include "journal/load.h"
 
-struct sl_care_in {
+struct sl_audit_args {
     const struct sl_os *os;
-    const struct sl_reporter *voice;
+    const struct sl_reporter *reporter;
     struct sl_home *home;
     const struct sl_vault *vault;
     struct sl_journal *journal;
     bool one_thread, low_memory;
-    size_t beside; /* bytes that the caller holds meanwhile, which reduces the memory for packs */
+    /* bytes that the caller holds meanwhile, which reduces the memory for packs */
+    size_t reserved_bytes;
     /* why a locked locker may be impossible to unlock; NULL or "": no known reason */
-    const char *doubt;
+    const char *unlock_problem;
     bool key_in_memory; /* this home has the only key, and is on a RAM disk (SAFE-23) */
     /* Returns the keepers (bit i: keeper i) that are currently inside some card's folder, and
      * reports those that it could not reach to find out. NULL: none. */
-    uint32_t (*in_cards)(const struct sl_os *os, const struct sl_vault *v, uint32_t *unreachable);
-    /* for sl_care_recall: keepers (bit i: keeper i) that do not list all of the roll */
-    uint32_t lacking;
-    char (*again)[SL_ROLL_NAME_TEXT]; /* names of later rolls of the same card that are not safe */
-    size_t again_count;
-    bool quick; /* for sl_care_fill: shards that were verified before are not read */
+    uint32_t (*find_keepers_on_cards)(const struct sl_os *os, const struct sl_vault *v,
+                                      uint32_t *unreachable);
+    /* for sl_audit_check_from_records: keepers (bit i: keeper i) that do not list all of the
+     * roll */
+    uint32_t incomplete_keepers;
+    /* names of later rolls of the same card that are not safe */
+    char (*later_rolls)[SL_ROLL_NAME_TEXT];
+    size_t later_roll_count;
+    bool quick; /* for sl_audit_fill_keeper: shards that were verified before are not read */
 };
 
 /* Verifies one roll at every keeper, and gives a verdict. An untrusted roll is never safe. Writes
@@ -38,37 +42,40 @@ struct sl_care_in {
  *   - SL_OK: safe to format.
  *   - SL_E_UNSAFE: ret->verdict says what is missing.
  *   - SL_E_BROKEN: some data cannot be rebuilt from the reachable keepers. */
-sl_rc sl_care_check(const struct sl_care_in *in, const struct sl_roll *roll, struct sl_checked *ret,
-                    struct sl_err *err);
+sl_rc sl_audit_check_roll(const struct sl_audit_args *args, const struct sl_roll *roll,
+                          struct sl_checked *ret, struct sl_err *err);
 
-/* Like sl_care_check(), but reads no pack. It gives the last verdict, updated with later
+/* Like sl_audit_check_roll(), but reads no pack. It gives the last verdict, updated with later
  * verifications by this home or by the machine that offloaded. Every entry is still verified at
- * every keeper. It never claims more than sl_care_check() would have at the time of those
+ * every keeper. It never claims more than sl_audit_check_roll() would have at the time of those
  * verifications. */
-sl_rc sl_care_recall(const struct sl_care_in *in, const struct sl_roll *roll,
-                     struct sl_checked *ret, struct sl_err *err);
+sl_rc sl_audit_check_from_records(const struct sl_audit_args *args, const struct sl_roll *roll,
+                                  struct sl_checked *ret, struct sl_err *err);
 
-/* Like sl_care_recall(), for many rolls in a row and without contacting any keeper: an entry counts
- * if a keeper lists it. The caller owns *ret; `in` must outlive it. */
-struct sl_glancing;
-sl_rc sl_glancing_new(const struct sl_care_in *in, struct sl_glancing **ret, struct sl_err *err);
-void sl_glancing_free(struct sl_glancing *g);
-SL_OWNED(glancing)
-struct sl_care_glanced {
-    bool passed;         /* not a verdict that its card is safe to format */
-    bool kept;           /* the source was not a card, and nothing is missing */
-    unsigned said_disks; /* see struct sl_verdict */
+/* Like sl_audit_check_from_records(), for many rolls in a row and without contacting any keeper: an
+ * entry counts if a keeper lists it. The caller owns *ret; `args` must outlive it. */
+struct sl_audit_overview;
+sl_rc sl_audit_overview_new(const struct sl_audit_args *args, struct sl_audit_overview **ret,
+                            struct sl_err *err);
+void sl_audit_overview_free(struct sl_audit_overview *overview);
+SL_OWNED(audit_overview)
+struct sl_audit_roll_summary {
+    bool passed;             /* not a verdict that its card is safe to format */
+    bool kept;               /* the source was not a card, and nothing is missing */
+    unsigned declared_disks; /* see struct sl_verdict */
     struct sl_unplugged unplugged;
 };
-/* `lacking`: keepers (bit i: keeper i) that do not list all of the roll. */
-sl_rc sl_care_glance(struct sl_glancing *g, const struct sl_roll *roll, uint32_t lacking,
-                     struct sl_care_glanced *ret, struct sl_err *err);
+/* `incomplete_keepers`: keepers (bit i: keeper i) that do not list all of the roll. */
+sl_rc sl_audit_summarize_roll(struct sl_audit_overview *overview, const struct sl_roll *roll,
+                              uint32_t incomplete_keepers, struct sl_audit_roll_summary *ret,
+                              struct sl_err *err);
 
-/* Gives keeper `place` its shard of every pack that a trusted part names, and a freshly encrypted
- * copy of every entry by a known author. Objects that it already has are not sent again, so a
- * killed run resumes. Adds to *ret. With `dry_run` nothing is sent, and *ret says what would be.
+/* Gives keeper `keeper_index` its shard of every pack that a trusted part names, and a freshly
+ * encrypted copy of every entry by a known author. Objects that it already has are not sent again,
+ * so a killed run resumes. Adds to *ret. With `dry_run` nothing is sent, and *ret says what would
+ * be.
  *   - SL_E_BROKEN: something could not be rebuilt or is disputed; the rest was sent.
  *   - SL_E_UNSAFE: everything was sent, but not all of it was verified.
  *   - Any other error comes from the new keeper. */
-sl_rc sl_care_fill(const struct sl_care_in *in, size_t place, bool dry_run, struct sl_filled *ret,
-                   struct sl_err *err);
+sl_rc sl_audit_fill_keeper(const struct sl_audit_args *args, size_t keeper_index, bool dry_run,
+                           struct sl_filled *ret, struct sl_err *err);

@@ -16,21 +16,21 @@
 
 /* ---- packs ---- */
 
-static void count_pack(struct care *c, const struct look *l)
+static void count_pack_results(struct audit *audit, const struct pack_check *check)
 {
-    c->checked->unbuilt += l->unbuilt ? 1 : 0;
-    c->checked->disputed += l->disputed ? 1 : 0;
-    for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
-        struct sl_check_keeper *k = &c->checked->keepers[i];
-        const struct sl_said *said = &l->got.said[i];
-        if (!said->over)
+    audit->checked->unbuilt += check->too_few_shards ? 1 : 0;
+    audit->checked->disputed += check->disputed ? 1 : 0;
+    for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
+        struct sl_check_keeper *k = &audit->checked->keepers[i];
+        const struct sl_shard_result *result = &check->fetched.results[i];
+        if (!result->finished)
             continue; /* nobody can say; the pack counts */
-        k->proved_shards += said->held == SL_HELD_PROVED ? 1 : 0;
-        k->weak_shards += said->held == SL_HELD_MEMORY ? 1 : 0;
-        k->lied_shards += said->held == SL_HELD_LIES ? 1 : 0;
-        k->away |= said->held == SL_HELD_UNHEARD;
-        if (said->held == SL_HELD_LACKS)
-            *(said->unfilled ? &k->unfilled : &k->lacks_shards) += 1;
+        k->proved_shards += result->state == SL_COPY_VERIFIED ? 1 : 0;
+        k->weak_shards += result->state == SL_COPY_CACHED ? 1 : 0;
+        k->lied_shards += result->state == SL_COPY_ALTERED ? 1 : 0;
+        k->away |= result->state == SL_COPY_UNREACHABLE;
+        if (result->state == SL_COPY_MISSING)
+            *(result->unfilled ? &k->unfilled : &k->lacks_shards) += 1;
     }
 }
 
@@ -39,111 +39,121 @@ static void count_pack(struct care *c, const struct look *l)
 /* What the roll needs: all entries of the sessions that it lies in and of that of its verdict,
  * those with the earlier parts that it refers to, and those that name the authors of all these.
  * Tables of their indices. */
-struct wanted {
+struct needed_entries {
     struct sl_table sessions, entries;
 };
 
-static sl_rc note_author(const struct sl_journal *j, size_t session, struct wanted *w,
-                         struct sl_err *err)
+static sl_rc add_author_entry(const struct sl_journal *j, size_t session,
+                              struct needed_entries *needed, struct sl_err *err)
 {
-    const size_t named = sl_journal_named_by(j, session);
-    const size_t first = sl_journal_entry(j, session, 0);
+    const size_t naming_entry = sl_journal_authorising_entry(j, session);
+    const size_t first = sl_journal_entry_index(j, session, 0);
 
-    if (first < j->entry_count && sl_entry_at(j, first).has_body) /* its bundle names the author */
-        return sl_table_add_number(&w->entries, first, err);
-    return named < j->entry_count ? sl_table_add_number(&w->entries, named, err) : SL_OK;
+    /* its bundle names the author */
+    if (first < j->entry_count && sl_journal_entry_at(j, first).has_body)
+        return sl_table_add_number(&needed->entries, first, err);
+    return naming_entry < j->entry_count ? sl_table_add_number(&needed->entries, naming_entry, err)
+                                         : SL_OK;
 }
 
-static sl_rc note_session(const struct sl_journal *j, size_t session, struct wanted *w,
-                          struct sl_err *err)
+static sl_rc add_session_entries(const struct sl_journal *j, size_t session,
+                                 struct needed_entries *needed, struct sl_err *err)
 {
     struct sl_journal_entry e;
 
-    for (struct sl_session_walk walk = sl_session_walk(j, session); sl_session_next(&walk, &e);)
-        SL_TRY(sl_table_add_number(&w->entries, e.index, err));
-    return note_author(j, session, w, err);
+    for (struct sl_journal_walk walk = sl_journal_walk_session(j, session);
+         sl_journal_walk_next(&walk, &e);)
+        SL_TRY(sl_table_add_number(&needed->entries, e.index, err));
+    return add_author_entry(j, session, needed, err);
 }
 
-static sl_rc note_earlier(void *who, const struct sl_journal *j,
-                          const struct sl_journal_entry *part, struct sl_err *err)
+static sl_rc add_earlier_part(void *ctx, const struct sl_journal *j,
+                              const struct sl_journal_entry *part, struct sl_err *err)
 {
-    struct wanted *w = who;
+    struct needed_entries *needed = ctx;
 
-    SL_TRY(sl_table_add_number(&w->entries, part->index, err));
-    return note_author(j, part->session, w, err);
+    SL_TRY(sl_table_add_number(&needed->entries, part->index, err));
+    return add_author_entry(j, part->session, needed, err);
 }
 
-static sl_rc list_wanted(const struct sl_journal *j, const struct sl_roll *roll, struct wanted *w,
-                         struct sl_err *err)
+static sl_rc list_needed_entries(const struct sl_journal *j, const struct sl_roll *roll,
+                                 struct needed_entries *needed, struct sl_err *err)
 {
     for (size_t i = 0; i < roll->part_count; i++) {
-        const struct sl_journal_entry part = sl_roll_part(j, roll, i);
-        SL_TRY(sl_table_add_number(&w->sessions, part.session, err));
-        SL_TRY(sl_journal_each_earlier(j, &part, note_earlier, w, NULL, err));
+        const struct sl_journal_entry part = sl_journal_roll_part(j, roll, i);
+        SL_TRY(sl_table_add_number(&needed->sessions, part.session, err));
+        SL_TRY(sl_journal_each_referenced_part(j, &part, add_earlier_part, needed, NULL, err));
     }
     if (roll->has_verdict)
-        SL_TRY(sl_table_add_number(&w->sessions, sl_entry_at(j, roll->verdict).session, err));
-    SL_TRY(sl_table_settle_numbers(&w->sessions, err));
-    for (size_t i = 0; i < w->sessions.count; i++)
-        SL_TRY(note_session(j, sl_table_number(&w->sessions, i), w, err));
-    return sl_table_settle_numbers(&w->entries, err);
+        SL_TRY(sl_table_add_number(&needed->sessions, sl_journal_entry_at(j, roll->verdict).session,
+                                   err));
+    SL_TRY(sl_table_sort_unique_numbers(&needed->sessions, err));
+    for (size_t i = 0; i < needed->sessions.count; i++)
+        SL_TRY(add_session_entries(j, sl_table_get_number(&needed->sessions, i), needed, err));
+    return sl_table_sort_unique_numbers(&needed->entries, err);
 }
 
 /* Whether it had a seat when the entry was written. */
-static bool was_given(const struct care *c, const struct sl_journal_entry *e, size_t place)
+static bool was_assigned_to_keeper(const struct audit *audit, const struct sl_journal_entry *e,
+                                   size_t keeper_index)
 {
-    const struct sl_session_brief s = sl_session_at(c->in->journal, e->session).explained;
+    const struct sl_session_summary s =
+        sl_journal_session_at(audit->args->journal, e->session).brief;
     uint8_t number = 0;
-    bool given = false;
+    bool assigned = false;
 
-    (void)sl_shard_of(&s, &c->in->vault->keepers[place], &number, &given);
-    return given;
+    (void)sl_fetch_find_shard_number(&s, &audit->args->vault->keepers[keeper_index], &number,
+                                     &assigned);
+    return assigned;
 }
 
-static void count_slip(struct care *c, size_t i, const struct sl_journal_entry *e, size_t place,
-                       enum sl_held held)
+static void count_entry_result(struct audit *audit, size_t i, const struct sl_journal_entry *e,
+                               size_t keeper_index, enum sl_copy_state state)
 {
-    struct sl_check_keeper *k = &c->checked->keepers[place];
+    struct sl_check_keeper *k = &audit->checked->keepers[keeper_index];
 
-    if (sl_copy_matches(held))
-        sl_table_set_number(&c->there, i, true);
-    switch (held) {
-    case SL_HELD_PROVED: k->proved_slips++; break;
-    case SL_HELD_MEMORY: k->weak_slips++; break;
-    case SL_HELD_LIES: k->lied_slips++; break;
-    case SL_HELD_UNHEARD: k->away = true; break;
-    default: *(was_given(c, e, place) ? &k->lacks_slips : &k->unfilled) += 1; break;
+    if (sl_copy_matches(state))
+        sl_table_set_number(&audit->entry_found, i, true);
+    switch (state) {
+    case SL_COPY_VERIFIED: k->proved_slips++; break;
+    case SL_COPY_CACHED: k->weak_slips++; break;
+    case SL_COPY_ALTERED: k->lied_slips++; break;
+    case SL_COPY_UNREACHABLE: k->away = true; break;
+    default:
+        *(was_assigned_to_keeper(audit, e, keeper_index) ? &k->lacks_slips : &k->unfilled) += 1;
+        break;
     }
 }
 
-static sl_rc check_entries(struct care *c, const struct sl_table *entries, struct sl_err *err)
+static sl_rc check_entries(struct audit *audit, const struct sl_table *entries, struct sl_err *err)
 {
-    c->there = sl_table_of_numbers(c->in->journal->pager);
-    sl_rc rc = sl_table_grow(&c->there, entries->count, err);
-    if (rc == SL_OK && c->glances)
-        sl_care_list_slips(c, entries, count_slip);
+    audit->entry_found = sl_table_new_numbers(audit->args->journal->pager);
+    sl_rc rc = sl_table_grow(&audit->entry_found, entries->count, err);
+    if (rc == SL_OK && audit->uses_listings)
+        sl_audit_report_listed_copies(audit, entries, count_entry_result);
     else if (rc == SL_OK)
-        rc = sl_care_prove_slips(c, entries, count_slip, err);
-    c->checked->entries = entries->count;
+        rc = sl_audit_verify_entry_copies(audit, entries, count_entry_result, err);
+    audit->checked->entries = entries->count;
     for (size_t i = 0; rc == SL_OK && i < entries->count; i++)
-        c->checked->lost += sl_table_number(&c->there, i) != 0 ? 0 : 1;
-    sl_table_clear(&c->there);
+        audit->checked->lost += sl_table_get_number(&audit->entry_found, i) != 0 ? 0 : 1;
+    sl_table_clear(&audit->entry_found);
     return rc;
 }
 
 /* ---- the whole ---- */
 
-static void name_roll(const struct care *c, const struct sl_roll *roll, struct sl_checked *ret)
+static void describe_roll(const struct audit *audit, const struct sl_roll *roll,
+                          struct sl_checked *ret)
 {
-    const struct sl_vault *v = c->in->vault;
+    const struct sl_vault *v = audit->args->vault;
 
-    ret->offloaded = roll->claimed;
+    ret->offloaded = roll->claimed_time;
     ret->files = roll->files;
     ret->bytes = roll->bytes;
     ret->readable = roll->locker >= 0;
-    ret->whole = roll->whole;
+    ret->whole = roll->complete;
     ret->misread = roll->misread;
-    ret->packs = sl_care_wanted(c);
+    ret->packs = sl_audit_pack_count(audit);
     if (ret->readable)
         (void)snprintf(ret->locker, sizeof ret->locker, "%s", v->lockers[roll->locker].alias);
     (void)snprintf(ret->roll, sizeof ret->roll, "%s", roll->name);
@@ -152,83 +162,86 @@ static void name_roll(const struct care *c, const struct sl_roll *roll, struct s
     for (size_t i = 0; i < v->keeper_count; i++) {
         (void)snprintf(ret->keepers[i].alias, sizeof ret->keepers[i].alias, "%s",
                        v->keepers[i].alias);
-        ret->keepers[i].lost = sl_vault_lost(v, i);
+        ret->keepers[i].lost = sl_vault_keeper_is_lost(v, i);
     }
 }
 
 /* All that there is, and each: also where nothing of it could be rebuilt to ask for. */
-static void sum_up(struct care *c, const struct sl_roll *roll, struct sl_checked *ret)
+static void summarize_keepers(struct audit *audit, const struct sl_roll *roll,
+                              struct sl_checked *ret)
 {
-    for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
+    for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
         struct sl_check_keeper *k = &ret->keepers[i];
-        k->far = c->where[i].far;
-        k->away |= c->down[i];
-        k->on_card = (c->on_card >> i & 1) != 0;
-        k->proved =
-            !k->on_card && k->proved_shards == sl_care_wanted(c) && k->proved_slips == ret->entries;
-        if (k->proved && ((c->unplaced & ~roll->proved) >> i & 1) != 0) {
+        k->far = audit->locations[i].is_remote;
+        k->away |= audit->unreachable[i];
+        k->on_card = (audit->on_card >> i & 1) != 0;
+        k->proved = !k->on_card && k->proved_shards == sl_audit_pack_count(audit) &&
+                    k->proved_slips == ret->entries;
+        if (k->proved && ((audit->unlocated & ~roll->verified_keepers) >> i & 1) != 0) {
             k->proved = false; /* it failed before we could rule out that it is on the card */
             k->away = true;
         }
-        (void)snprintf(k->first_trouble, sizeof k->first_trouble, "%s", c->trouble[i]);
-        if (k->proved && !c->recalls)
-            sl_proved_note(c->in->home, c->in->vault, &c->in->vault->keepers[i].id);
+        (void)snprintf(k->first_trouble, sizeof k->first_trouble, "%s", audit->first_error[i]);
+        if (k->proved && !audit->uses_past_results)
+            sl_ledger_mark_keeper_verified(audit->args->home, audit->args->vault,
+                                           &audit->args->vault->keepers[i].id);
     }
 }
 
-/* For later questions: sl_care_recall(). */
-static void note_roll(const struct care *c, const struct sl_roll *roll)
+/* For later questions: sl_audit_check_from_records(). */
+static void record_roll_results(const struct audit *audit, const struct sl_roll *roll)
 {
-    struct sl_proved_roll fresh = { 0 };
+    struct sl_ledger_roll_record update = { 0 };
 
-    for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
-        const struct sl_check_keeper *k = &c->checked->keepers[i];
-        if (k->proved_shards == sl_care_wanted(c))
-            fresh.all |= 1u << i;
-        else if (k->lied_shards + k->lacks_shards + k->unfilled + c->checked->disputed > 0)
-            fresh.not_all |= 1u << i;
+    for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
+        const struct sl_check_keeper *k = &audit->checked->keepers[i];
+        if (k->proved_shards == sl_audit_pack_count(audit))
+            update.verified |= 1u << i;
+        else if (k->lied_shards + k->lacks_shards + k->unfilled + audit->checked->disputed > 0)
+            update.failed |= 1u << i;
     }
     if (roll->part_count > 0)
-        sl_proved_roll_note(c->in->home, c->in->vault, roll->last, &fresh, true);
+        sl_ledger_update_roll(audit->args->home, audit->args->vault, roll->last_part_hash, &update,
+                              true);
 }
 
-sl_rc sl_care_judge_roll(struct care *c, const struct sl_roll *roll, struct sl_checked *ret,
-                         struct sl_err *err)
+sl_rc sl_audit_evaluate_roll(struct audit *audit, const struct sl_roll *roll,
+                             struct sl_checked *ret, struct sl_err *err)
 {
-    struct sl_pager *pager = c->in->journal->pager;
-    struct wanted w = { sl_table_of_numbers(pager), sl_table_of_numbers(pager) };
+    struct sl_pager *pager = audit->args->journal->pager;
+    struct needed_entries needed = { sl_table_new_numbers(pager), sl_table_new_numbers(pager) };
 
     *ret = (struct sl_checked){ 0 };
-    c->checked = ret;
-    c->by_word = false;
-    sl_pack_runs_clear(&c->packs);
-    SL_TRY(sl_journal_packs(c->in->journal, roll, &c->packs, err));
-    name_roll(c, roll, ret);
+    audit->checked = ret;
+    audit->relies_on_offload = false;
+    sl_pack_runs_clear(&audit->packs);
+    SL_TRY(sl_journal_list_roll_packs(audit->args->journal, roll, &audit->packs, err));
+    describe_roll(audit, roll, ret);
     ret->said = roll->has_verdict;
-    ret->unbuilt = c->packs.lost;
+    ret->unbuilt = audit->packs.lost;
 
     /* Its entries, at every keeper. */
-    sl_rc rc = list_wanted(c->in->journal, roll, &w, err);
+    sl_rc rc = list_needed_entries(audit->args->journal, roll, &needed, err);
     if (rc == SL_OK)
-        rc = check_entries(c, &w.entries, err);
-    sl_table_clear(&w.sessions);
-    sl_table_clear(&w.entries);
+        rc = check_entries(audit, &needed.entries, err);
+    sl_table_clear(&needed.sessions);
+    sl_table_clear(&needed.entries);
     SL_TRY(rc);
 
     /* Its packs, asked for now or remembered. */
-    if (c->recalls) {
-        sl_care_recall_packs(c, roll);
+    if (audit->uses_past_results) {
+        sl_audit_count_past_results(audit, roll);
     } else {
-        SL_TRY(sl_care_packs(c, err));
-        note_roll(c, roll);
+        SL_TRY(sl_audit_process_packs(audit, err));
+        record_roll_results(audit, roll);
     }
-    c->on_card = sl_care_on_card(c, roll);
-    sum_up(c, roll, ret);
+    audit->on_card = sl_audit_keepers_on_card(audit, roll);
+    summarize_keepers(audit, roll, ret);
 
     /* The verdict. */
-    sl_care_look_at_spool(c);
-    sl_care_judge(c, roll, ret);
-    if (sl_journal_sound(c->in->journal, err) != SL_OK) {
+    sl_audit_scan_pending_work(audit);
+    sl_audit_decide_verdict(audit, roll, ret);
+    if (sl_journal_status(audit->args->journal, err) != SL_OK) {
         ret->verdict = (struct sl_verdict){ 0 };
         ret->unplugged = (struct sl_unplugged){ 0 };
         return SL_E_SYSTEM;
@@ -241,33 +254,33 @@ sl_rc sl_care_judge_roll(struct care *c, const struct sl_roll *roll, struct sl_c
     return SL_OK;
 }
 
-static sl_rc judge_roll(const struct sl_care_in *in, const struct sl_roll *roll, bool recalls,
-                        struct sl_checked *ret, struct sl_err *err)
+static sl_rc check_roll(const struct sl_audit_args *args, const struct sl_roll *roll,
+                        bool uses_past_results, struct sl_checked *ret, struct sl_err *err)
 {
-    struct care *c = calloc(1, sizeof *c);
+    struct audit *audit = calloc(1, sizeof *audit);
 
-    SL_TRY(sl_have(c, err));
+    SL_TRY(sl_check_alloc(audit, err));
     *ret = (struct sl_checked){ 0 };
-    c->task = "check";
-    c->work = sl_care_prove_pack;
-    c->tell = count_pack;
-    c->recalls = recalls;
-    sl_rc rc = sl_care_begin(c, in, err);
+    audit->task = "check";
+    audit->process_pack = sl_audit_verify_pack;
+    audit->on_pack_done = count_pack_results;
+    audit->uses_past_results = uses_past_results;
+    sl_rc rc = sl_audit_begin(audit, args, err);
     if (rc == SL_OK)
-        rc = sl_care_judge_roll(c, roll, ret, err);
-    sl_care_end(c);
-    free(c);
+        rc = sl_audit_evaluate_roll(audit, roll, ret, err);
+    sl_audit_end(audit);
+    free(audit);
     return rc;
 }
 
-sl_rc sl_care_check(const struct sl_care_in *in, const struct sl_roll *roll, struct sl_checked *ret,
-                    struct sl_err *err)
+sl_rc sl_audit_check_roll(const struct sl_audit_args *args, const struct sl_roll *roll,
+                          struct sl_checked *ret, struct sl_err *err)
 {
-    return judge_roll(in, roll, false, ret, err);
+    return check_roll(args, roll, false, ret, err);
 }
 
-sl_rc sl_care_recall(const struct sl_care_in *in, const struct sl_roll *roll,
-                     struct sl_checked *ret, struct sl_err *err)
+sl_rc sl_audit_check_from_records(const struct sl_audit_args *args, const struct sl_roll *roll,
+                                  struct sl_checked *ret, struct sl_err *err)
 {
-    return judge_roll(in, roll, true, ret, err);
+    return check_roll(args, roll, true, ret, err);
 }

@@ -12,91 +12,105 @@
 #include "pipeline/threads.h"
 #include "transfer/findings.h"
 
-struct slips {
-    struct care *c;
+struct entry_check {
+    struct audit *audit;
     const struct sl_table *entries;
-    slip_told *tell;
+    entry_result_fn *on_result;
 };
 
-enum sl_held sl_care_prove_one(struct care *c, struct hands *h, size_t place,
-                               const struct sl_object *name, struct sl_view bytes,
-                               struct sl_err *why)
+enum sl_copy_state sl_audit_verify_object(struct audit *audit, struct audit_worker *worker,
+                                          size_t keeper_index, const struct sl_object *name,
+                                          struct sl_view bytes, struct sl_err *cause)
 {
-    enum sl_held held = SL_HELD_UNHEARD;
-    sl_rc rc = sl_care_reach(c, h, place, why);
+    enum sl_copy_state state = SL_COPY_UNREACHABLE;
+    sl_rc rc = sl_audit_connect(audit, worker, keeper_index, cause);
 
-    if (c->scratch[place] == NULL)
-        c->scratch[place] = sl_pages_new(SL_SLIP_BYTES);
-    if (rc == SL_OK && c->scratch[place] == NULL)
-        rc = sl_fail(why, SL_E_RETRY, _("out of memory"));
+    if (audit->scratch[keeper_index] == NULL)
+        audit->scratch[keeper_index] = sl_aligned_alloc(SL_STORED_ENTRY_BYTES);
+    if (rc == SL_OK && audit->scratch[keeper_index] == NULL)
+        rc = sl_fail(cause, SL_E_RETRY, _("out of memory"));
     if (rc == SL_OK) {
-        struct sl_pages scratch = { c->scratch[place], SL_SLIP_BYTES };
-        rc = sl_prove_held(h->keepers[place], name, bytes, scratch, &held, why);
-        held = rc == SL_OK ? held : sl_held_of(rc);
+        struct sl_aligned_memory scratch = { audit->scratch[keeper_index], SL_STORED_ENTRY_BYTES };
+        rc = sl_fetch_verify_object(worker->keepers[keeper_index], name, bytes, scratch, &state,
+                                    cause);
+        state = rc == SL_OK ? state : sl_copy_state_from_error(rc);
     }
-    c->down[place] |= held == SL_HELD_UNHEARD;
-    return held;
+    audit->unreachable[keeper_index] |= state == SL_COPY_UNREACHABLE;
+    return state;
 }
 
 /* A copy that the keeper lists but cannot return is damaged too. */
-static void record_damage(const struct sl_journal *j, const struct sl_journal_entry *e,
-                          size_t place, enum sl_held held)
+static void record_entry_damage(const struct sl_journal *j, const struct sl_journal_entry *e,
+                                size_t keeper_index, enum sl_copy_state state)
 {
-    const bool damaged =
-        held == SL_HELD_LIES || (held == SL_HELD_LACKS && (e->held >> place & 1) != 0);
+    const bool damaged = state == SL_COPY_ALTERED ||
+                         (state == SL_COPY_MISSING && (e->held_by >> keeper_index & 1) != 0);
 
-    if (damaged || sl_copy_matches(held))
-        sl_findings_damage(j->findings, SL_FOUND_DAMAGED_ENTRY, place, sl_entry_item(j, e),
-                           damaged);
+    if (damaged || sl_copy_matches(state))
+        sl_findings_set_damaged(j->findings, SL_FOUND_DAMAGED_ENTRY, keeper_index,
+                                sl_survey_entry_item_id(j, e), damaged);
 }
 
-enum sl_held sl_care_prove_copy(struct care *c, const struct sl_journal_entry *e, size_t place,
-                                struct sl_slip_room *room, struct sl_entry_copy *copy)
+enum sl_copy_state sl_audit_verify_entry_copy(struct audit *audit, const struct sl_journal_entry *e,
+                                              size_t keeper_index,
+                                              struct sl_journal_buffers *buffer,
+                                              struct sl_entry_copy *copy)
 {
-    struct sl_err why = { 0 };
-    enum sl_held held = SL_HELD_LACKS;
+    struct sl_err cause = { 0 };
+    enum sl_copy_state state = SL_COPY_MISSING;
 
-    switch (sl_journal_copy_at(c->in->journal, place, e, room, copy, &why)) {
+    switch (sl_entry_copy_fetch(audit->args->journal, keeper_index, e, buffer, copy, &cause)) {
     case SL_OK:
-        held = c->where[place].far
-                   ? SL_HELD_PROVED
-                   : sl_care_prove_one(c, &c->hands[0], place, &copy->name, copy->bytes, &why);
+        state = audit->locations[keeper_index].is_remote
+                    ? SL_COPY_VERIFIED
+                    : sl_audit_verify_object(audit, &audit->workers[0], keeper_index, &copy->name,
+                                             copy->bytes, &cause);
         break;
-    case SL_E_BROKEN: held = SL_HELD_LIES; break;
+    case SL_E_BROKEN: state = SL_COPY_ALTERED; break;
     case SL_E_SYSTEM: /* a want of memory here: nothing was learnt of the keeper */
-    case SL_E_RETRY: held = SL_HELD_UNHEARD; break;
+    case SL_E_RETRY: state = SL_COPY_UNREACHABLE; break;
     default: break;
     }
-    if (!sl_copy_matches(held))
-        sl_first_line(c->trouble[place], sizeof c->trouble[place], why.text);
-    record_damage(c->in->journal, e, place, held);
-    return held;
+    if (!sl_copy_matches(state))
+        sl_keep_first_error_line(audit->first_error[keeper_index],
+                                 sizeof audit->first_error[keeper_index], cause.text);
+    record_entry_damage(audit->args->journal, e, keeper_index, state);
+    return state;
 }
 
-static void ask_keeper(void *job, size_t place)
+static void verify_entries_at_keeper(void *ctx, size_t keeper_index)
 {
-    struct slips *s = job;
-    struct sl_slip_room room = { 0 };
-    const struct sl_journal *j = s->c->in->journal;
+    struct entry_check *check = ctx;
+    struct sl_journal_buffers buffer = { 0 };
+    const struct sl_journal *j = check->audit->args->journal;
 
-    bool ready = sl_slip_room_make(&room, NULL) == SL_OK;
-    for (size_t i = 0; i < s->entries->count && sl_reporter_go_on(s->c->in->voice, NULL) == SL_OK;
+    bool has_buffer = sl_journal_buffers_init(&buffer, NULL) == SL_OK;
+    for (size_t i = 0; i < check->entries->count &&
+                       sl_reporter_check_cancelled(check->audit->args->reporter, NULL) == SL_OK;
          i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, sl_table_number(s->entries, i));
+        const struct sl_journal_entry e =
+            sl_journal_entry_at(j, sl_table_get_number(check->entries, i));
         struct sl_entry_copy copy;
-        s->tell(s->c, i, &e, place,
-                ready ? sl_care_prove_copy(s->c, &e, place, &room, &copy) : SL_HELD_UNHEARD);
+        check->on_result(
+            check->audit, i, &e, keeper_index,
+            has_buffer ? sl_audit_verify_entry_copy(check->audit, &e, keeper_index, &buffer, &copy)
+                       : SL_COPY_UNREACHABLE);
     }
-    sl_slip_room_clear(&room);
+    sl_journal_buffers_clear(&buffer);
 }
 
-sl_rc sl_care_prove_slips(struct care *c, const struct sl_table *entries, slip_told *tell,
-                          struct sl_err *err)
+sl_rc sl_audit_verify_entry_copies(struct audit *audit, const struct sl_table *entries,
+                                   entry_result_fn *on_result, struct sl_err *err)
 {
-    size_t n = c->in->vault->keeper_count, most = c->in->vault->net.connections;
-    struct slips s = { c, entries, tell };
+    size_t n = audit->args->vault->keeper_count,
+           max_connections = audit->args->vault->net.connections;
+    struct entry_check check = { audit, entries, on_result };
 
-    sl_crew_each(n, c->in->one_thread ? 1 : most > 0 && most < n ? most : n, ask_keeper, &s);
-    SL_TRY(sl_journal_sound(c->in->journal, err));
-    return sl_reporter_go_on(c->in->voice, err);
+    sl_threads_parallel_for(n,
+                            audit->args->one_thread                      ? 1
+                            : max_connections > 0 && max_connections < n ? max_connections
+                                                                         : n,
+                            verify_entries_at_keeper, &check);
+    SL_TRY(sl_journal_status(audit->args->journal, err));
+    return sl_reporter_check_cancelled(audit->args->reporter, err);
 }

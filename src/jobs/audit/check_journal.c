@@ -15,22 +15,24 @@
 #include "transfer/findings.h"
 
 /* The check of a roll reads every entry of these sessions. */
-static sl_rc mark_rolls(const struct sl_journal *j, struct sl_table *ret, struct sl_err *err)
+static sl_rc mark_roll_sessions(const struct sl_journal *j, struct sl_table *ret,
+                                struct sl_err *err)
 {
     SL_TRY(sl_table_grow(ret, j->session_count, err));
-    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
-        const struct sl_roll roll = sl_roll_at(j, i);
+    for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
         for (size_t part = 0; part < roll.part_count; part++)
-            sl_table_set_number(ret, sl_roll_part(j, &roll, part).session, 1);
+            sl_table_set_number(ret, sl_journal_roll_part(j, &roll, part).session, 1);
     }
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }
 
-static sl_rc count_entry(struct care *c, void *who, const struct sl_entry_copies *copies,
-                         struct sl_err *err)
+static sl_rc count_entry_copies(struct audit *audit, void *ctx,
+                                const struct sl_entry_copies *copies, struct sl_err *err)
 {
-    struct sl_checked_journal *ret = who;
-    const unsigned left = (unsigned)__builtin_popcount(copies->good | copies->away);
+    struct sl_checked_journal *ret = ctx;
+    const unsigned possible_copies =
+        (unsigned)__builtin_popcount(copies->good | copies->unreachable);
 
     (void)err;
     if (!copies->trusted) /* a stolen key must not be able to make every check fail */
@@ -38,48 +40,50 @@ static sl_rc count_entry(struct care *c, void *who, const struct sl_entry_copies
     ret->entries++;
     if (copies->disputed)
         ret->disputed++;
-    else if (left == 0 && !sl_journal_has_copy(c->in->journal, &copies->entry))
+    else if (possible_copies == 0 && !sl_remembered_has_entry(audit->args->journal, &copies->entry))
         ret->lost++;
-    else if ((copies->damaged | copies->missing) != 0 && left <= c->in->vault->need)
+    else if ((copies->damaged | copies->missing) != 0 &&
+             possible_copies <= audit->args->vault->need)
         ret->weak++;
     for (unsigned i = 0; i < ret->keeper_count; i++) {
-        ret->keepers[i].away |= (copies->away >> i & 1) != 0;
+        ret->keepers[i].away |= (copies->unreachable >> i & 1) != 0;
         ret->keepers[i].lied_slips += copies->damaged >> i & 1;
         ret->keepers[i].lacks_slips += copies->missing >> i & 1;
     }
     return SL_OK;
 }
 
-static sl_rc verify(struct care *c, struct sl_checked_journal *ret, struct sl_err *err)
+static sl_rc verify_non_roll_entries(struct audit *audit, struct sl_checked_journal *ret,
+                                     struct sl_err *err)
 {
-    const struct sl_journal *j = c->in->journal;
-    SL_AUTO_CLEAR(table) of_rolls = sl_table_of_numbers(j->pager);
+    const struct sl_journal *j = audit->args->journal;
+    SL_AUTO_CLEAR(table) roll_sessions = sl_table_new_numbers(j->pager);
     struct sl_entry_round round = { .to = UINT64_MAX,
                                     .budget = UINT64_MAX,
-                                    .skipped = &of_rolls,
-                                    .visited = count_entry,
-                                    .who = ret };
+                                    .skipped = &roll_sessions,
+                                    .on_entry = count_entry_copies,
+                                    .ctx = ret };
     bool all_answered = true;
 
-    SL_TRY(mark_rolls(j, &of_rolls, err));
-    SL_TRY(sl_care_verify_entries(c, &round, err));
+    SL_TRY(mark_roll_sessions(j, &roll_sessions, err));
+    SL_TRY(sl_entry_round_verify(audit, &round, err));
     for (unsigned i = 0; i < ret->keeper_count; i++) {
         struct sl_keeper_report *k = &ret->keepers[i];
-        (void)snprintf(k->alias, sizeof k->alias, "%s", c->in->vault->keepers[i].alias);
-        (void)snprintf(k->first_trouble, sizeof k->first_trouble, "%s", c->trouble[i]);
-        k->lost = sl_vault_lost(c->in->vault, i);
-        k->away |= j->keepers[i].away;
+        (void)snprintf(k->alias, sizeof k->alias, "%s", audit->args->vault->keepers[i].alias);
+        (void)snprintf(k->first_trouble, sizeof k->first_trouble, "%s", audit->first_error[i]);
+        k->lost = sl_vault_keeper_is_lost(audit->args->vault, i);
+        k->away |= j->keepers[i].unreachable;
         all_answered &= k->lost || !k->away;
     }
     /* An entry that this home has never read is known only from the entries that refer to it. */
     if (all_answered && __builtin_add_overflow(ret->lost, j->missing, &ret->lost))
         ret->lost = UINT64_MAX;
-    const uint64_t given_up = sl_findings_given_up_entries(j->findings);
+    const uint64_t given_up = sl_findings_given_up_entry_count(j->findings);
     ret->lost -= given_up < ret->lost ? given_up : ret->lost;
     return SL_OK;
 }
 
-static sl_rc judge(const struct sl_checked_journal *found, struct sl_err *err)
+static sl_rc fail_if_entries_at_risk(const struct sl_checked_journal *found, struct sl_err *err)
 {
     if (found->disputed > 0)
         return sl_fail(err, SL_E_BROKEN,
@@ -114,21 +118,21 @@ static sl_rc judge(const struct sl_checked_journal *found, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_care_check_journal(const struct sl_care_in *in, struct sl_checked_journal *ret,
-                            struct sl_err *err)
+sl_rc sl_audit_check_journal(const struct sl_audit_args *args, struct sl_checked_journal *ret,
+                             struct sl_err *err)
 {
     struct sl_checked_journal found = { .checked = true,
-                                        .keeper_count = (unsigned)in->vault->keeper_count };
-    struct care *c = calloc(1, sizeof *c);
+                                        .keeper_count = (unsigned)args->vault->keeper_count };
+    struct audit *audit = calloc(1, sizeof *audit);
 
-    SL_TRY(sl_have(c, err));
-    c->task = "check";
-    sl_rc rc = sl_care_begin(c, in, err);
+    SL_TRY(sl_check_alloc(audit, err));
+    audit->task = "check";
+    sl_rc rc = sl_audit_begin(audit, args, err);
     if (rc == SL_OK)
-        rc = verify(c, &found, err);
-    sl_care_end(c);
-    free(c);
+        rc = verify_non_roll_entries(audit, &found, err);
+    sl_audit_end(audit);
+    free(audit);
     SL_TRY(rc);
     *ret = found;
-    return judge(ret, err);
+    return fail_if_entries_at_risk(ret, err);
 }

@@ -11,5 +11,5 @@
  *   - SL_OK: no entry is in danger, although some copies may be damaged.
  *   - SL_E_UNSAFE: damage has left an entry with too few good copies.
  *   - SL_E_BROKEN: an entry has no good copy, or the keepers disagree about its body. */
-sl_rc sl_care_check_journal(const struct sl_care_in *in, struct sl_checked_journal *ret,
-                            struct sl_err *err);
+sl_rc sl_audit_check_journal(const struct sl_audit_args *args, struct sl_checked_journal *ret,
+                             struct sl_err *err);

@@ -15,118 +15,121 @@
 #include "journal/decisions.h"
 #include "pipeline/threads.h"
 
-#define BATCH 32u /* entries; a remote keeper reads them in about 15 seconds */
+#define BATCH_ENTRIES 32u /* entries; a remote keeper reads them in about 15 seconds */
 
-struct stop { /* one entry of the round */
+struct round_item { /* one entry of the round */
     uint64_t position;
     size_t entry;
 };
 
 struct batch {
-    struct care *c;
+    struct audit *audit;
     size_t count;
-    struct sl_entry_copies copies[BATCH];
+    struct sl_entry_copies copies[BATCH_ENTRIES];
     struct { /* each thread writes only to its own keeper's member */
-        bool away;
-        enum sl_held held[BATCH];
-        uint8_t body[BATCH][SL_SHA256_BYTES];
+        bool unreachable;
+        enum sl_copy_state state[BATCH_ENTRIES];
+        uint8_t body_hash[BATCH_ENTRIES][SL_SHA256_BYTES];
     } keepers[SL_KEEPERS_MAX];
 };
 
-static int by_position(const void *a, const void *b, void *nobody)
+static int compare_positions(const void *a, const void *b, void *unused)
 {
-    const struct stop *x = a, *y = b;
+    const struct round_item *x = a, *y = b;
 
-    (void)nobody;
+    (void)unused;
     return (x->position > y->position) - (x->position < y->position);
 }
 
 /* Without the locker's key, a withdrawal looks like any other entry about a testimony. */
-bool sl_entry_is_maintained(const struct sl_journal *j, const struct sl_journal_entry *e)
+bool sl_audit_covers_entry(const struct sl_journal *j, const struct sl_journal_entry *e)
 {
-    const struct sl_journal_session s = sl_session_at(j, e->session);
+    const struct sl_journal_session s = sl_journal_session_at(j, e->session);
     uint8_t hash[SL_SHA256_BYTES];
 
     if (s.role != 0)
         return true;
-    if (e->kind != SL_ENTRY_TELLING || !sl_decision_applies(e) || s.outranked)
+    if (e->kind != SL_ENTRY_TESTIMONY || !sl_decision_is_applicable(e) || s.outranked)
         return false;
-    return sl_journal_hash(j, e, hash, NULL) != SL_OK || sl_decision_on(j, e, hash) != SL_REJECTED;
+    return sl_journal_entry_hash(j, e, hash, NULL) != SL_OK ||
+           sl_decision_on_entry(j, e, hash) != SL_REJECTED;
 }
 
-static sl_rc list_stops(const struct sl_journal *j, const struct sl_entry_round *round,
-                        struct sl_table *ret, struct sl_err *err)
+static sl_rc list_round_entries(const struct sl_journal *j, const struct sl_entry_round *round,
+                                struct sl_table *ret, struct sl_err *err)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         uint8_t hash[SL_SHA256_BYTES];
-        struct stop stop = { .entry = i };
-        if (!sl_entry_is_maintained(j, &e) ||
-            (round->skipped != NULL && sl_table_number(round->skipped, e.session) != 0) ||
-            (round->wanted != NULL && !round->wanted(round->who, &e)))
+        struct round_item item = { .entry = i };
+        if (!sl_audit_covers_entry(j, &e) ||
+            (round->skipped != NULL && sl_table_get_number(round->skipped, e.session) != 0) ||
+            (round->filter != NULL && !round->filter(round->ctx, &e)))
             continue;
-        SL_TRY(sl_journal_hash(j, &e, hash, err));
-        memcpy(&stop.position, hash, sizeof stop.position);
-        stop.position = be64toh(stop.position);
-        if (stop.position >= round->from && stop.position <= round->to)
-            SL_TRY(sl_table_add(ret, &stop, err));
+        SL_TRY(sl_journal_entry_hash(j, &e, hash, err));
+        memcpy(&item.position, hash, sizeof item.position);
+        item.position = be64toh(item.position);
+        if (item.position >= round->from && item.position <= round->to)
+            SL_TRY(sl_table_add(ret, &item, err));
     }
-    return sl_table_sort(ret, by_position, NULL, err);
+    return sl_table_sort(ret, compare_positions, NULL, err);
 }
 
-static void read_at_keeper(void *job, size_t place)
+static void read_batch_at_keeper(void *ctx, size_t keeper_index)
 {
-    struct batch *b = job;
-    struct sl_slip_room room = { 0 };
-    bool *away = &b->keepers[place].away;
+    struct batch *b = ctx;
+    struct sl_journal_buffers buffer = { 0 };
+    bool *unreachable = &b->keepers[keeper_index].unreachable;
 
-    *away |= sl_slip_room_make(&room, NULL) != SL_OK;
+    *unreachable |= sl_journal_buffers_init(&buffer, NULL) != SL_OK;
     for (size_t i = 0; i < b->count; i++) {
         struct sl_entry_copy copy = { 0 };
-        const enum sl_held held =
-            *away || sl_reporter_go_on(b->c->in->voice, NULL) != SL_OK
-                ? SL_HELD_UNHEARD
-                : sl_care_prove_copy(b->c, &b->copies[i].entry, place, &room, &copy);
-        *away = held == SL_HELD_UNHEARD;
-        b->keepers[place].held[i] = held;
-        memcpy(b->keepers[place].body[i], copy.body, sizeof copy.body);
+        const enum sl_copy_state state =
+            *unreachable || sl_reporter_check_cancelled(b->audit->args->reporter, NULL) != SL_OK
+                ? SL_COPY_UNREACHABLE
+                : sl_audit_verify_entry_copy(b->audit, &b->copies[i].entry, keeper_index, &buffer,
+                                             &copy);
+        *unreachable = state == SL_COPY_UNREACHABLE;
+        b->keepers[keeper_index].state[i] = state;
+        memcpy(b->keepers[keeper_index].body_hash[i], copy.body_hash, sizeof copy.body_hash);
     }
-    sl_slip_room_clear(&room);
+    sl_journal_buffers_clear(&buffer);
 }
 
-static bool was_given(const struct sl_care_in *in, const struct sl_journal_entry *e, size_t place)
+static bool keeper_should_have_entry(const struct sl_audit_args *args,
+                                     const struct sl_journal_entry *e, size_t keeper_index)
 {
-    const struct sl_session_brief s = sl_session_at(in->journal, e->session).explained;
+    const struct sl_session_summary s = sl_journal_session_at(args->journal, e->session).brief;
     uint8_t number = 0;
-    bool given = false;
+    bool assigned = false;
 
-    (void)sl_shard_of(&s, &in->vault->keepers[place], &number, &given);
-    return given && (e->behind >> place & 1) == 0;
+    (void)sl_fetch_find_shard_number(&s, &args->vault->keepers[keeper_index], &number, &assigned);
+    return assigned && (e->behind >> keeper_index & 1) == 0;
 }
 
-static void compare_copies(struct batch *b, size_t i)
+static void classify_entry_copies(struct batch *b, size_t i)
 {
-    const struct sl_care_in *in = b->c->in;
+    const struct sl_audit_args *args = b->audit->args;
     struct sl_entry_copies *copies = &b->copies[i];
-    const uint8_t *first_body = NULL;
+    const uint8_t *first_hash = NULL;
     uint32_t at_lost_keeper = 0;
 
-    for (size_t place = 0; place < in->vault->keeper_count; place++) {
-        const enum sl_held held = b->keepers[place].held[i];
-        const uint8_t *body = b->keepers[place].body[i];
-        const uint32_t bit = 1u << place;
-        if (sl_vault_lost(in->vault, place)) {
-            at_lost_keeper = sl_copy_matches(held) ? bit : at_lost_keeper;
-        } else if (sl_copy_matches(held)) {
-            first_body = first_body != NULL ? first_body : body;
-            copies->disputed |= memcmp(body, first_body, SL_SHA256_BYTES) != 0;
+    for (size_t keeper_index = 0; keeper_index < args->vault->keeper_count; keeper_index++) {
+        const enum sl_copy_state state = b->keepers[keeper_index].state[i];
+        const uint8_t *body_hash = b->keepers[keeper_index].body_hash[i];
+        const uint32_t bit = 1u << keeper_index;
+        if (sl_vault_keeper_is_lost(args->vault, keeper_index)) {
+            at_lost_keeper = sl_copy_matches(state) ? bit : at_lost_keeper;
+        } else if (sl_copy_matches(state)) {
+            first_hash = first_hash != NULL ? first_hash : body_hash;
+            copies->disputed |= memcmp(body_hash, first_hash, SL_SHA256_BYTES) != 0;
             copies->good |= bit;
-            copies->cached |= held == SL_HELD_MEMORY ? bit : 0;
-        } else if (held == SL_HELD_UNHEARD) {
-            copies->away |= bit;
-        } else if (held == SL_HELD_LIES) {
+            copies->cached |= state == SL_COPY_CACHED ? bit : 0;
+        } else if (state == SL_COPY_UNREACHABLE) {
+            copies->unreachable |= bit;
+        } else if (state == SL_COPY_ALTERED) {
             copies->damaged |= bit;
-        } else if (was_given(in, &copies->entry, place)) {
+        } else if (keeper_should_have_entry(args, &copies->entry, keeper_index)) {
             copies->missing |= bit;
         } else {
             copies->unfilled |= bit;
@@ -134,73 +137,81 @@ static void compare_copies(struct batch *b, size_t i)
     }
     if (copies->good == 0)
         copies->good = at_lost_keeper;
-    copies->entry.held = copies->good;
-    const struct sl_item item = sl_entry_item(in->journal, &copies->entry);
-    if (copies->away != 0) /* an earlier dispute does not end because one side is away */
-        copies->disputed |= sl_findings_entry_disputed(in->journal->findings, item);
-    sl_findings_dispute_entry(in->journal->findings, item, copies->disputed);
+    copies->entry.held_by = copies->good;
+    const struct sl_item_id item = sl_survey_entry_item_id(args->journal, &copies->entry);
+    if (copies->unreachable != 0) /* an earlier dispute does not end because one side is away */
+        copies->disputed |= sl_findings_is_entry_disputed(args->journal->findings, item);
+    sl_findings_set_entry_disputed(args->journal->findings, item, copies->disputed);
 }
 
-/* Takes the next entries from `stops`, as many as the budget allows. */
-static void fill_batch(struct batch *b, const struct sl_table *stops, size_t first, uint64_t budget)
+/* Takes the next entries from `items`, as many as the budget allows. */
+static void select_next_batch(struct batch *b, const struct sl_table *items, size_t first,
+                              uint64_t budget)
 {
-    const uint64_t each = (uint64_t)b->c->in->vault->keeper_count * SL_SLIP_BYTES;
+    const uint64_t bytes_per_entry =
+        (uint64_t)b->audit->args->vault->keeper_count * SL_STORED_ENTRY_BYTES;
 
-    for (b->count = 0;
-         b->count < BATCH && first + b->count < stops->count && b->count * each < budget;
+    for (b->count = 0; b->count < BATCH_ENTRIES && first + b->count < items->count &&
+                       b->count * bytes_per_entry < budget;
          b->count++) {
-        struct stop stop;
-        sl_table_get(stops, first + b->count, &stop);
-        const struct sl_journal_entry e = sl_entry_at(b->c->in->journal, stop.entry);
+        struct round_item item;
+        sl_table_get(items, first + b->count, &item);
+        const struct sl_journal_entry e = sl_journal_entry_at(b->audit->args->journal, item.entry);
         b->copies[b->count] = (struct sl_entry_copies){
             .entry = e,
-            .position = stop.position,
+            .position = item.position,
             .trusted = e.trust == SL_TRUST_YES || e.trust == SL_TRUST_UNKNOWN_KIND,
         };
     }
 }
 
-static sl_rc visit_all(struct batch *b, const struct sl_table *stops, struct sl_entry_round *round,
-                       struct sl_err *err)
+static sl_rc verify_in_batches(struct batch *b, const struct sl_table *items,
+                               struct sl_entry_round *round, struct sl_err *err)
 {
-    const struct sl_care_in *in = b->c->in;
-    const size_t n = in->vault->keeper_count, most = in->vault->net.connections;
+    const struct sl_audit_args *args = b->audit->args;
+    const size_t n = args->vault->keeper_count, max_connections = args->vault->net.connections;
     size_t done = 0;
 
-    while (done < stops->count && round->bytes < round->budget) {
-        fill_batch(b, stops, done, round->budget - round->bytes);
-        sl_crew_each(n, in->one_thread ? 1 : most > 0 && most < n ? most : n, read_at_keeper, b);
-        SL_TRY(sl_reporter_go_on(in->voice, err));
+    while (done < items->count && round->bytes < round->budget) {
+        select_next_batch(b, items, done, round->budget - round->bytes);
+        sl_threads_parallel_for(n,
+                                args->one_thread                             ? 1
+                                : max_connections > 0 && max_connections < n ? max_connections
+                                                                             : n,
+                                read_batch_at_keeper, b);
+        SL_TRY(sl_reporter_check_cancelled(args->reporter, err));
         for (size_t i = 0; i < b->count; i++, done++) {
             const struct sl_entry_copies *copies = &b->copies[i];
-            compare_copies(b, i);
-            SL_TRY(sl_journal_sound(in->journal, err));
-            round->bytes +=
-                (uint64_t)__builtin_popcount(copies->good | copies->damaged) * SL_SLIP_BYTES;
-            SL_TRY(round->visited(b->c, round->who, copies, err));
+            classify_entry_copies(b, i);
+            SL_TRY(sl_journal_status(args->journal, err));
+            round->bytes += (uint64_t)__builtin_popcount(copies->good | copies->damaged) *
+                            SL_STORED_ENTRY_BYTES;
+            SL_TRY(round->on_entry(b->audit, round->ctx, copies, err));
             round->from = copies->position + (copies->position < UINT64_MAX ? 1 : 0);
         }
-        const struct sl_progress p = { .task = b->c->task,
-                                       .done_bytes = (uint64_t)done * SL_SLIP_BYTES,
-                                       .all_bytes = (uint64_t)stops->count * SL_SLIP_BYTES };
-        if (in->voice->progress != NULL)
-            in->voice->progress(in->voice->who, &p);
+        const struct sl_progress p = { .task = b->audit->task,
+                                       .done_bytes = (uint64_t)done * SL_STORED_ENTRY_BYTES,
+                                       .all_bytes =
+                                           (uint64_t)items->count * SL_STORED_ENTRY_BYTES };
+        if (args->reporter->progress != NULL)
+            args->reporter->progress(args->reporter->ctx, &p);
     }
-    round->finished = done == stops->count;
+    round->finished = done == items->count;
     return SL_OK;
 }
 
-sl_rc sl_care_verify_entries(struct care *c, struct sl_entry_round *round, struct sl_err *err)
+sl_rc sl_entry_round_verify(struct audit *audit, struct sl_entry_round *round, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) stops = sl_table_new(c->in->journal->pager, sizeof(struct stop));
+    SL_AUTO_CLEAR(table) items =
+        sl_table_new(audit->args->journal->pager, sizeof(struct round_item));
 
     round->bytes = 0;
     round->finished = false;
-    SL_TRY(list_stops(c->in->journal, round, &stops, err));
+    SL_TRY(list_round_entries(audit->args->journal, round, &items, err));
     struct batch *b = calloc(1, sizeof *b);
-    SL_TRY(sl_have(b, err));
-    b->c = c;
-    const sl_rc rc = visit_all(b, &stops, round, err);
+    SL_TRY(sl_check_alloc(b, err));
+    b->audit = audit;
+    const sl_rc rc = verify_in_batches(b, &items, round, err);
     free(b);
     return rc;
 }

@@ -12,7 +12,8 @@
 /* The copies of one entry. In each set, bit i is keeper i. Only `good` can have a keeper that is
  * marked lost, and only if no other keeper has a good copy. */
 struct sl_entry_copies {
-    /* Its `held` is `good`, so that sl_journal_reseal() reads only a copy just verified. */
+    /* Its `held` is `good`, so that sl_journal_reencrypt_entry() reads only a copy just
+     * verified. */
     struct sl_journal_entry entry;
     uint64_t position; /* in the round: the first eight bytes of its hash */
     uint32_t good;     /* signed and complete */
@@ -20,15 +21,15 @@ struct sl_entry_copies {
     uint32_t damaged;  /* other bytes, under every name of the entry that the keeper lists */
     uint32_t missing;  /* absent or unreadable, although the keeper was given it */
     uint32_t unfilled; /* absent: the keeper was added later, or the author could not write there */
-    uint32_t away;     /* the keeper did not answer */
-    bool disputed;     /* the good copies have different bodies, so none may be copied */
-    bool trusted;      /* false: for example, written after its author's key was revoked */
+    uint32_t unreachable; /* the keeper did not answer */
+    bool disputed;        /* the good copies have different bodies, so none may be copied */
+    bool trusted;         /* false: for example, written after its author's key was revoked */
 };
 
 /* Called for every visited entry, in the caller's thread, while no keeper is being read. It may
  * write to keepers. A failure ends the run. */
-typedef sl_rc sl_entry_visited(struct care *c, void *who, const struct sl_entry_copies *copies,
-                               struct sl_err *err);
+typedef sl_rc sl_entry_round_visit_fn(struct audit *audit, void *ctx,
+                                      const struct sl_entry_copies *copies, struct sl_err *err);
 
 struct sl_entry_round {
     uint64_t from, to; /* the first and last position to visit; 0 and UINT64_MAX: all entries */
@@ -36,9 +37,9 @@ struct sl_entry_round {
     uint64_t budget;
     /* One number for each session, not 0 if its entries are to be left out; or NULL. */
     const struct sl_table *skipped;
-    bool (*wanted)(void *who, const struct sl_journal_entry *e); /* NULL: no further choice */
-    sl_entry_visited *visited;
-    void *who;
+    bool (*filter)(void *ctx, const struct sl_journal_entry *e); /* NULL: no further choice */
+    sl_entry_round_visit_fn *on_entry;
+    void *ctx;
     /* Results, also after a failure. To continue, call again with the `from` that a run leaves. */
     uint64_t bytes; /* read by this run */
     bool finished;  /* every entry up to `to` has been visited */
@@ -46,13 +47,15 @@ struct sl_entry_round {
 
 /* Returns whether the entry is verified and copied: every entry of an authorised or formerly
  * authorised author, and any that may be an unknown key's withdrawal of consent (DEED-32). */
-bool sl_entry_is_maintained(const struct sl_journal *j, const struct sl_journal_entry *e);
+bool sl_audit_covers_entry(const struct sl_journal *j, const struct sl_journal_entry *e);
 
-/* Visits those entries. `c` comes from sl_care_begin(). A keeper that fails to answer is not
+/* Visits those entries. `audit` comes from sl_audit_begin(). A keeper that fails to answer is not
  * asked again in this run. */
-sl_rc sl_care_verify_entries(struct care *c, struct sl_entry_round *round, struct sl_err *err);
+sl_rc sl_entry_round_verify(struct audit *audit, struct sl_entry_round *round, struct sl_err *err);
 
 /* check_entries.c: reads and verifies one keeper's copy, and fills *copy if it is good. Only one
  * thread at a time may call it for a keeper. */
-enum sl_held sl_care_prove_copy(struct care *c, const struct sl_journal_entry *e, size_t place,
-                                struct sl_slip_room *room, struct sl_entry_copy *copy);
+enum sl_copy_state sl_audit_verify_entry_copy(struct audit *audit, const struct sl_journal_entry *e,
+                                              size_t keeper_index,
+                                              struct sl_journal_buffers *buffer,
+                                              struct sl_entry_copy *copy);

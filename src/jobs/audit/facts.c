@@ -8,149 +8,161 @@
 #include "base/message.h"
 #include "home/lost_keepers.h"
 
-static enum sl_held held_by(const struct sl_check_keeper *k)
+static enum sl_copy_state keeper_copy_state(const struct sl_check_keeper *k)
 {
-    return k->proved                              ? SL_HELD_PROVED
-           : k->lied_shards + k->lied_slips > 0   ? SL_HELD_LIES
-           : k->lacks_shards + k->lacks_slips > 0 ? SL_HELD_LACKS
-           : k->away || k->unasked                ? SL_HELD_UNHEARD
-           : k->unfilled > 0                      ? SL_HELD_LACKS
-           : k->weak_shards + k->weak_slips > 0   ? SL_HELD_MEMORY
-                                                  : SL_HELD_UNHEARD;
+    return k->proved                              ? SL_COPY_VERIFIED
+           : k->lied_shards + k->lied_slips > 0   ? SL_COPY_ALTERED
+           : k->lacks_shards + k->lacks_slips > 0 ? SL_COPY_MISSING
+           : k->away || k->unasked                ? SL_COPY_UNREACHABLE
+           : k->unfilled > 0                      ? SL_COPY_MISSING
+           : k->weak_shards + k->weak_slips > 0   ? SL_COPY_CACHED
+                                                  : SL_COPY_UNREACHABLE;
 }
 
-static void tell_keepers(const struct care *c, const struct sl_roll *roll,
-                         const struct sl_checked *checked, struct sl_facts *f)
+static void add_keeper_facts(const struct audit *audit, const struct sl_roll *roll,
+                             const struct sl_checked *checked, struct sl_verdict_facts *f)
 {
-    f->speaker = c->recalls ? SL_SPEAKER_RECALLS : SL_SPEAKER_ASKED;
+    f->collector = audit->uses_past_results ? SL_BASIS_PAST_RESULTS : SL_BASIS_CHECK;
     for (size_t i = 0; i < checked->keeper_count; i++) {
         const struct sl_check_keeper *k = &checked->keepers[i];
         bool lied = k->lied_shards + k->lied_slips > 0;
-        const enum sl_disk_tie tie =
-            (roll->declared_apart >> i & 1) != 0 ? SL_DISK_BY_WORD : SL_DISK_APART;
+        const enum sl_domain_overlap overlap =
+            (roll->declared_apart >> i & 1) != 0 ? SL_DOMAIN_DECLARED_SEPARATE : SL_DOMAIN_SEPARATE;
         if (k->lost)
             continue;
         f->keepers[f->keeper_count++] =
-            (struct sl_standing){ .seat = { &c->in->vault->keepers[i], &c->where[i] },
-                                  .tie = k->on_card ? SL_DISK_ON_CARD : tie,
-                                  .sent = held_by(k),
-                                  .earlier = SL_HELD_PROVED, /* `sent` covers reused packs too */
-                                  .shards = lied ? k->lied_shards : k->lacks_shards,
-                                  .slips = lied ? k->lied_slips : k->lacks_slips,
-                                  .away = k->away };
+            (struct sl_keeper_facts){ .slot = { &audit->args->vault->keepers[i],
+                                                &audit->locations[i] },
+                                      .card_relation = k->on_card ? SL_DOMAIN_ON_CARD : overlap,
+                                      .state = keeper_copy_state(k),
+                                      /* `state` covers reused packs too */
+                                      .reused_state = SL_COPY_VERIFIED,
+                                      .shards = lied ? k->lied_shards : k->lacks_shards,
+                                      .entries = lied ? k->lied_slips : k->lacks_slips,
+                                      .unreachable = k->away };
     }
 }
 
-static unsigned need_of(const struct care *c)
+static unsigned max_shards_needed(const struct audit *audit)
 {
-    const struct sl_journal *j = c->in->journal;
-    unsigned need = c->in->vault->need;
+    const struct sl_journal *j = audit->args->journal;
+    unsigned need = audit->args->vault->need;
 
-    for (size_t i = 0; i < c->packs.at.count; i++) { /* every session could have its own */
-        unsigned own = sl_session_at(j, sl_pack_run_at(&c->packs, i).session).explained.need;
-        need = own > need ? own : need;
+    for (size_t i = 0; i < audit->packs.at.count; i++) { /* every session could have its own */
+        unsigned session_need =
+            sl_journal_session_at(j, sl_pack_run_at(&audit->packs, i).session).brief.need;
+        need = session_need > need ? session_need : need;
     }
     return need;
 }
 
 /* Who has the locker's key needs no trustee. */
-static bool is_open(const struct sl_vault *v, const struct sl_roll *roll)
+static bool has_locker_key(const struct sl_vault *v, const struct sl_roll *roll)
 {
     return roll->locker >= 0 && v->locker_identities[roll->locker] != NULL;
 }
 
 /* BODY-27: earlier versions stored no qualification for proxy clips. */
-static bool may_be_old_proxies(const struct sl_roll *roll)
+static bool may_be_unmarked_proxies(const struct sl_roll *roll)
 {
     return roll->has_verdict && roll->qualified == 0 &&
-           (roll->verdict_flags & SL_VERDICT_NOTHING) == 0;
+           (roll->verdict_flags & SL_VERDICT_NOTHING_SKIPPED) == 0;
 }
 
-static enum sl_source source_of(const struct sl_roll *roll)
+static enum sl_verdict_source roll_source_kind(const struct sl_roll *roll)
 {
     if ((roll->qualified & SL_QUALIFIED_PROXIES) != 0 ||
-        (may_be_old_proxies(roll) && sl_name_is_of_proxies(roll->name)))
+        (may_be_unmarked_proxies(roll) && sl_is_proxy_roll_name(roll->name)))
         return SL_SOURCE_PROXIES;
     return (roll->qualified & SL_QUALIFIED_FOLDER) != 0 ? SL_SOURCE_FOLDER : SL_SOURCE_CARD;
 }
 
 /* Whoever offloaded them says that the card's clips are not among them. */
-static void tell_copies(const struct sl_roll *roll, struct sl_facts *f)
+static void add_proxy_clip_facts(const struct sl_roll *roll, struct sl_verdict_facts *f)
 {
-    sl_facts_take_word(f, roll->verdict_flags | SL_VERDICT_NOTHING);
-    sl_facts_tell(
-        f, SL_WHY_BESIDE,
+    sl_verdict_reasons_from_flags(f, roll->verdict_flags | SL_VERDICT_NOTHING_SKIPPED);
+    sl_verdict_set_reason_text(
+        f, SL_UNSAFE_PARTIAL_CARD,
         _("this roll holds only proxy clips: the card's original clips are in another roll"));
 }
 
-static void tell_qualification(const struct sl_roll *roll, struct sl_facts *f)
+static void add_qualification_facts(const struct sl_roll *roll, struct sl_verdict_facts *f)
 {
     if (roll->qualification_unknown)
-        sl_facts_know(f, SL_WHY_QUALIFICATION);
+        sl_verdict_set_reason(f, SL_UNSAFE_QUALIFICATION);
     if ((roll->qualified & SL_QUALIFIED_DELETED) != 0)
-        sl_facts_tell(f, SL_REMARK,
-                      _("the card's checksum manifest (MHL) lists missing files: the person who "
-                        "offloaded it declared them deleted on purpose (--deleted)"));
-    if (roll->locker < 0 && may_be_old_proxies(roll))
-        sl_facts_tell(f, SL_REMARK_UNSAFE,
-                      _("this roll may hold only low-resolution proxy clips, not the originals, if "
-                        "an earlier version of Safelight stored it: check it with a key folder "
-                        "that can unlock its locker"));
+        sl_verdict_set_reason_text(
+            f, SL_REMARK,
+            _("the card's checksum manifest (MHL) lists missing files: the person who "
+              "offloaded it declared them deleted on purpose (--deleted)"));
+    if (roll->locker < 0 && may_be_unmarked_proxies(roll))
+        sl_verdict_set_reason_text(
+            f, SL_REMARK_IF_UNSAFE,
+            _("this roll may hold only low-resolution proxy clips, not the originals, if "
+              "an earlier version of Safelight stored it: check it with a key folder "
+              "that can unlock its locker"));
 }
 
-static void tell_roll(const struct care *c, const struct sl_roll *roll, struct sl_facts *f)
+static void add_roll_facts(const struct audit *audit, const struct sl_roll *roll,
+                           struct sl_verdict_facts *f)
 {
-    const struct sl_care_in *in = c->in;
+    const struct sl_audit_args *args = audit->args;
 
     if (roll->revoked)
-        sl_facts_know(f, SL_WHY_REVOKED);
+        sl_verdict_set_reason(f, SL_UNSAFE_REVOKED);
     if (roll->misread)
-        sl_facts_tell(f, SL_WHY_CARD_DIFFERS,
-                      _("this roll is misread: the card gave different data when it was read "
-                        "again; unless a later roll of the card is safe, offload the card with "
-                        "another reader"));
+        sl_verdict_set_reason_text(
+            f, SL_UNSAFE_CARD_DIFFERS,
+            _("this roll is misread: the card gave different data when it was read "
+              "again; unless a later roll of the card is safe, offload the card with "
+              "another reader"));
     if (!roll->has_verdict)
-        sl_facts_know(f, SL_WHY_UNSAID);
+        sl_verdict_set_reason(f, SL_UNSAFE_NO_VERDICT);
     else if (f->source == SL_SOURCE_PROXIES)
-        tell_copies(roll, f);
+        add_proxy_clip_facts(roll, f);
     else
-        sl_facts_take_word(f, roll->verdict_flags | (roll->unplugged ? roll->declared_flags : 0));
+        sl_verdict_reasons_from_flags(f, roll->verdict_flags |
+                                             (roll->unplugged ? roll->declared_flags : 0));
     f->was_guided = roll->unplugged;
     f->pulled_disks = roll->pulled_disks;
-    f->went_together = roll->pulled_disks < (unsigned)__builtin_popcount(roll->read_back);
-    if (!roll->has_verdict && roll->locker >= 0 && !roll->whole)
-        sl_facts_know(f, SL_WHY_UNFINISHED);
+    f->unplugged_together = roll->pulled_disks < (unsigned)__builtin_popcount(roll->read_back);
+    if (!roll->has_verdict && roll->locker >= 0 && !roll->complete)
+        sl_verdict_set_reason(f, SL_UNSAFE_UNFINISHED);
     if (roll->part_count == 0)
-        sl_facts_know(f, SL_WHY_EMPTY);
-    if (in->doubt != NULL && in->doubt[0] != '\0' && !is_open(in->vault, roll))
-        sl_facts_tell(f, SL_WHY_LOCKER, "%s", in->doubt);
-    if (in->key_in_memory)
-        sl_facts_know(f, SL_WHY_KEY_IN_MEMORY);
-    for (size_t i = 0; i < in->again_count; i++)
-        sl_facts_tell(f, SL_WHY_AGAIN,
-                      _("the card was offloaded again, and its roll '%s' is not safe yet"),
-                      in->again[i]);
+        sl_verdict_set_reason(f, SL_UNSAFE_EMPTY);
+    if (args->unlock_problem != NULL && args->unlock_problem[0] != '\0' &&
+        !has_locker_key(args->vault, roll))
+        sl_verdict_set_reason_text(f, SL_UNSAFE_LOCKER, "%s", args->unlock_problem);
+    if (args->key_in_memory)
+        sl_verdict_set_reason(f, SL_UNSAFE_KEY_IN_MEMORY);
+    for (size_t i = 0; i < args->later_roll_count; i++)
+        sl_verdict_set_reason_text(
+            f, SL_UNSAFE_LATER_ROLL,
+            _("the card was offloaded again, and its roll '%s' is not safe yet"),
+            args->later_rolls[i]);
 }
 
-void sl_care_judge(const struct care *c, const struct sl_roll *roll, struct sl_checked *ret)
+void sl_audit_decide_verdict(const struct audit *audit, const struct sl_roll *roll,
+                             struct sl_checked *ret)
 {
-    struct sl_facts f = { .source = source_of(roll),
-                          .proves_nothing = c->in->os->proves_nothing,
-                          .need = need_of(c),
-                          .unbuilt_packs = ret->unbuilt,
-                          .lost_entries = ret->lost };
+    struct sl_verdict_facts f = { .source = roll_source_kind(roll),
+                                  .cannot_bypass_cache = audit->args->os->cannot_bypass_cache,
+                                  .need = max_shards_needed(audit),
+                                  .lost_packs = ret->unbuilt,
+                                  .lost_entries = ret->lost };
 
-    tell_keepers(c, roll, ret, &f);
-    tell_roll(c, roll, &f);
+    add_keeper_facts(audit, roll, ret, &f);
+    add_roll_facts(audit, roll, &f);
     if (ret->disputed > 0)
-        sl_facts_know(&f, SL_WHY_DISPUTED);
-    tell_qualification(roll, &f);
-    sl_care_tell_others(c, roll, &f);
-    if (c->by_word)
-        sl_facts_tell(&f, SL_REMARK,
-                      _("some keepers' copies were not verified from here: they count because the "
-                        "machine that offloaded the card reported that it verified them"));
-    ret->unplugged = sl_verdict_judge(&f, &ret->verdict);
-    ret->verdict.packs = sl_care_wanted(c);
+        sl_verdict_set_reason(&f, SL_UNSAFE_DISPUTED);
+    add_qualification_facts(roll, &f);
+    sl_audit_add_other_offload_facts(audit, roll, &f);
+    if (audit->relies_on_offload)
+        sl_verdict_set_reason_text(
+            &f, SL_REMARK,
+            _("some keepers' copies were not verified from here: they count because the "
+              "machine that offloaded the card reported that it verified them"));
+    ret->unplugged = sl_verdict_decide(&f, &ret->verdict);
+    ret->verdict.packs = sl_audit_pack_count(audit);
     ret->verdict.parts = roll->part_count;
 }

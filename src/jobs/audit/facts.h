@@ -10,10 +10,12 @@
 #include "verdict/verdict.h"
 
 /* Fills ret->verdict from the counts in *ret. */
-void sl_care_judge(const struct care *c, const struct sl_roll *roll, struct sl_checked *ret);
+void sl_audit_decide_verdict(const struct audit *audit, const struct sl_roll *roll,
+                             struct sl_checked *ret);
 
 /* other_offloads.c: fills c->waits, on the first call only. */
-void sl_care_look_at_spool(struct care *c);
+void sl_audit_scan_pending_work(struct audit *audit);
 /* other_offloads.c: adds what is known about other offloads of this name. A later one that did not
  * arrive withholds "safe to format". */
-void sl_care_tell_others(const struct care *c, const struct sl_roll *roll, struct sl_facts *f);
+void sl_audit_add_other_offload_facts(const struct audit *audit, const struct sl_roll *roll,
+                                      struct sl_verdict_facts *f);

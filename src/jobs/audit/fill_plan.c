@@ -8,95 +8,105 @@
 #include "transfer/findings.h"
 #include "transfer/inventory.h"
 
-bool sl_fill_is_listed(const struct care *c, const struct sl_pack_at *pack, uint8_t shard,
-                       uint32_t attempt, struct sl_object *name)
+bool sl_fill_plan_is_shard_listed(const struct audit *audit, const struct sl_pack_ref *pack,
+                                  uint8_t shard, uint32_t attempt, struct sl_object *name)
 {
-    enum sl_stock stock = SL_STOCK_NONE;
+    enum sl_inventory_presence presence = SL_INVENTORY_ABSENT;
 
-    sl_object_by_wrapped(&pack->names, SL_OBJECT_FULL, &c->in->vault->keepers[c->fill_place].id,
-                         pack->number, shard, attempt, name);
-    return sl_inventory_find(c->listed, name, &stock, NULL) == SL_OK && stock == SL_STOCK_WHOLE;
+    sl_object_derive_name_wrapped(&pack->name_key, SL_OBJECT_SHARD,
+                                  &audit->args->vault->keepers[audit->fill_index].id, pack->number,
+                                  shard, attempt, name);
+    return sl_inventory_find(audit->inventory, name, &presence, NULL) == SL_OK &&
+           presence == SL_INVENTORY_PRESENT;
 }
 
-static bool seems_intact(const struct care *c, const struct sl_pack_at *pack)
+static bool shard_seems_intact(const struct audit *audit, const struct sl_pack_ref *pack)
 {
-    const uint32_t damaged = sl_findings_keepers(c->in->journal->findings, SL_FOUND_DAMAGED_SHARD,
-                                                 sl_item_of(pack->session.session, pack->number));
+    const uint32_t damaged =
+        sl_findings_affected_keepers(audit->args->journal->findings, SL_FOUND_DAMAGED_SHARD,
+                                     sl_item_id_make(pack->session.session, pack->number));
     struct sl_object name;
     uint8_t shard = 0;
-    bool given = false;
+    bool assigned = false;
 
-    return (damaged >> c->fill_place & 1) == 0 &&
-           sl_shard_of(&pack->session, &c->in->vault->keepers[c->fill_place], &shard, &given) &&
-           sl_fill_is_listed(c, pack, shard, 0, &name);
+    return (damaged >> audit->fill_index & 1) == 0 &&
+           sl_fetch_find_shard_number(&pack->session,
+                                      &audit->args->vault->keepers[audit->fill_index], &shard,
+                                      &assigned) &&
+           sl_fill_plan_is_shard_listed(audit, pack, shard, 0, &name);
 }
 
 /* With two copies of the keeper connected, its list does not show which of them has a shard. */
-static bool may_skip(const struct care *c)
+static bool can_skip_verified_shards(const struct audit *audit)
 {
-    const uint32_t doubtful = c->in->vault->lost | sl_findings_overflowed(c->in->journal->findings);
+    const uint32_t doubtful =
+        audit->args->vault->lost | sl_findings_overflowed_keepers(audit->args->journal->findings);
 
-    return c->in->quick && (doubtful >> c->fill_place & 1) == 0 &&
-           c->hands[0].keepers[c->fill_place]->copy[0] == '\0';
+    return audit->args->quick && (doubtful >> audit->fill_index & 1) == 0 &&
+           audit->workers[0].keepers[audit->fill_index]->duplicate_path[0] == '\0';
 }
 
-static sl_rc find_verified(const struct care *c, struct sl_pack_runs *ret, struct sl_err *err)
+static sl_rc list_verified_packs(const struct audit *audit, struct sl_pack_runs *ret,
+                                 struct sl_err *err)
 {
-    const struct sl_journal *j = c->in->journal;
+    const struct sl_journal *j = audit->args->journal;
 
-    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
-        const struct sl_roll roll = sl_roll_at(j, i);
-        if ((sl_roll_coverage(c->in->home, c->in->vault, &roll).read >> c->fill_place & 1) == 0)
+    for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        if ((sl_roll_coverage_get(audit->args->home, audit->args->vault, &roll).read >>
+                 audit->fill_index &
+             1) == 0)
             continue;
         for (size_t n = 0; n < roll.part_count; n++) {
-            const struct sl_journal_entry part = sl_roll_part(j, &roll, n);
-            SL_TRY(sl_pack_runs_add(ret, j, &part, err));
+            const struct sl_journal_entry part = sl_journal_roll_part(j, &roll, n);
+            SL_TRY(sl_pack_runs_add_part(ret, j, &part, err));
         }
     }
-    return sl_pack_runs_settle(ret, err);
+    return sl_pack_runs_sort_and_merge(ret, err);
 }
 
 /* Call it for packs in ascending order, with the same *cursor. */
-static bool contains(const struct sl_pack_runs *settled, size_t *cursor, struct sl_pack_run pack)
+static bool runs_contain_pack(const struct sl_pack_runs *sorted, size_t *cursor,
+                              struct sl_pack_run pack)
 {
-    for (; *cursor < settled->at.count; ++*cursor) {
-        const struct sl_pack_run r = sl_pack_run_at(settled, *cursor);
+    for (; *cursor < sorted->at.count; ++*cursor) {
+        const struct sl_pack_run r = sl_pack_run_at(sorted, *cursor);
         if (r.session != pack.session ? r.session > pack.session : r.first + r.count > pack.first)
             return r.session == pack.session && r.first <= pack.first;
     }
     return false;
 }
 
-sl_rc sl_fill_plan(struct care *c, uint64_t *skipped, struct sl_err *err)
+sl_rc sl_fill_plan_order_packs(struct audit *audit, uint64_t *skipped, struct sl_err *err)
 {
-    const struct sl_journal *j = c->in->journal;
-    SL_AUTO_CLEAR(pack_runs) all = c->packs;
-    SL_AUTO_CLEAR(pack_runs) verified = sl_pack_runs_none(j);
-    SL_AUTO_CLEAR(pack_runs) later = sl_pack_runs_none(j);
+    const struct sl_journal *j = audit->args->journal;
+    SL_AUTO_CLEAR(pack_runs) all = audit->packs;
+    SL_AUTO_CLEAR(pack_runs) verified = sl_pack_runs_new(j);
+    SL_AUTO_CLEAR(pack_runs) later = sl_pack_runs_new(j);
     size_t cursor = 0;
 
     *skipped = 0;
-    c->packs = sl_pack_runs_none(j);
-    if (may_skip(c))
-        SL_TRY(find_verified(c, &verified, err));
+    audit->packs = sl_pack_runs_new(j);
+    if (can_skip_verified_shards(audit))
+        SL_TRY(list_verified_packs(audit, &verified, err));
     for (size_t i = 0; i < all.at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(&all, i);
-        const struct sl_journal_session session = sl_session_at(j, run.session);
-        SL_TRY(sl_journal_sound(j, err));
-        SL_TRY(sl_reporter_go_on(c->in->voice, err));
+        const struct sl_journal_session session = sl_journal_session_at(j, run.session);
+        SL_TRY(sl_journal_status(j, err));
+        SL_TRY(sl_reporter_check_cancelled(audit->args->reporter, err));
         for (uint64_t n = 0; n < run.count; n++) {
-            const struct sl_pack_run one = { run.session, run.first + n, 1 };
-            const struct sl_pack_at pack = sl_session_pack(&session, one.first);
-            const bool intact = seems_intact(c, &pack);
-            if (intact && contains(&verified, &cursor, one))
+            const struct sl_pack_run single = { run.session, run.first + n, 1 };
+            const struct sl_pack_ref pack = sl_journal_locate_pack(&session, single.first);
+            const bool intact = shard_seems_intact(audit, &pack);
+            if (intact && runs_contain_pack(&verified, &cursor, single))
                 ++*skipped;
             else
-                SL_TRY(sl_pack_runs_append(intact ? &later : &c->packs, one, err));
+                SL_TRY(sl_pack_runs_append(intact ? &later : &audit->packs, single, err));
         }
     }
     for (size_t i = 0; i < later.at.count; i++)
-        SL_TRY(sl_pack_runs_append(&c->packs, sl_pack_run_at(&later, i), err));
-    c->packs.packs = all.packs - *skipped;
-    c->packs.lost = all.lost;
-    return sl_journal_sound(j, err);
+        SL_TRY(sl_pack_runs_append(&audit->packs, sl_pack_run_at(&later, i), err));
+    audit->packs.packs = all.packs - *skipped;
+    audit->packs.lost = all.lost;
+    return sl_journal_status(j, err);
 }

@@ -7,43 +7,45 @@
 #include "audit/health_survey.h"
 #include "transfer/findings.h"
 
-bool sl_roll_is_given_up(const struct sl_journal *j, const struct sl_roll *roll)
+bool sl_given_up_has_roll(const struct sl_journal *j, const struct sl_roll *roll)
 {
-    return roll->part_count > 0 && sl_findings_given_up(j->findings, sl_roll_item(j, roll));
+    return roll->part_count > 0 &&
+           sl_findings_is_given_up(j->findings, sl_survey_roll_item_id(j, roll));
 }
 
-static sl_rc collect(const struct sl_journal *j, bool given_up, struct sl_pack_runs *ret,
-                     struct sl_err *err)
+static sl_rc collect_roll_packs(const struct sl_journal *j, bool given_up, struct sl_pack_runs *ret,
+                                struct sl_err *err)
 {
-    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
-        const struct sl_roll roll = sl_roll_at(j, i);
-        if (sl_roll_is_given_up(j, &roll) != given_up)
+    for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        if (sl_given_up_has_roll(j, &roll) != given_up)
             continue;
         for (size_t n = 0; n < roll.part_count; n++) {
-            const struct sl_journal_entry part = sl_roll_part(j, &roll, n);
-            SL_TRY(sl_pack_runs_add(ret, j, &part, err));
+            const struct sl_journal_entry part = sl_journal_roll_part(j, &roll, n);
+            SL_TRY(sl_pack_runs_add_part(ret, j, &part, err));
         }
     }
-    return sl_pack_runs_settle(ret, err);
+    return sl_pack_runs_sort_and_merge(ret, err);
 }
 
-sl_rc sl_given_up_packs(const struct sl_journal *j, struct sl_pack_runs *ret, struct sl_err *err)
+sl_rc sl_given_up_list_packs(const struct sl_journal *j, struct sl_pack_runs *ret,
+                             struct sl_err *err)
 {
-    SL_AUTO_CLEAR(pack_runs) given_up = sl_pack_runs_none(j), needed = sl_pack_runs_none(j);
+    SL_AUTO_CLEAR(pack_runs) given_up = sl_pack_runs_new(j), needed = sl_pack_runs_new(j);
 
-    *ret = sl_pack_runs_none(j);
-    SL_TRY(collect(j, true, &given_up, err));
+    *ret = sl_pack_runs_new(j);
+    SL_TRY(collect_roll_packs(j, true, &given_up, err));
     if (given_up.packs + given_up.lost == 0)
         return SL_OK;
-    SL_TRY(collect(j, false, &needed, err));
+    SL_TRY(collect_roll_packs(j, false, &needed, err));
     ret->lost = needed.lost == 0 ? given_up.lost : 0;
     for (size_t i = 0; i < given_up.at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(&given_up, i);
         for (uint64_t n = 0; n < run.count; n++) {
-            const struct sl_pack_run one = { run.session, run.first + n, 1 };
-            if (!sl_pack_runs_overlap(&needed, one))
-                SL_TRY(sl_pack_runs_append(ret, one, err));
+            const struct sl_pack_run single = { run.session, run.first + n, 1 };
+            if (!sl_survey_runs_overlap(&needed, single))
+                SL_TRY(sl_pack_runs_append(ret, single, err));
         }
     }
-    return sl_pack_runs_settle(ret, err);
+    return sl_pack_runs_sort_and_merge(ret, err);
 }

@@ -7,8 +7,9 @@
 #include "journal/load.h"
 
 /* Returns whether this key folder has given the trusted roll up. */
-bool sl_roll_is_given_up(const struct sl_journal *j, const struct sl_roll *roll);
+bool sl_given_up_has_roll(const struct sl_journal *j, const struct sl_roll *roll);
 
 /* Finds the packs that belong only to such rolls. ret->lost is not 0 if only such rolls refer to
  * lost parts. The caller clears *ret, even after a failure. */
-sl_rc sl_given_up_packs(const struct sl_journal *j, struct sl_pack_runs *ret, struct sl_err *err);
+sl_rc sl_given_up_list_packs(const struct sl_journal *j, struct sl_pack_runs *ret,
+                             struct sl_err *err);

@@ -10,11 +10,11 @@
 /* ---- one pack or entry ---- */
 
 /* Two keepers with the same shard number hold the same shard, so only the first counts. */
-static uint32_t different(const struct sl_copies *c, uint32_t keepers)
+static uint32_t drop_duplicate_shards(const struct sl_health_copies *c, uint32_t keepers)
 {
     bool seen[UINT8_MAX + 1] = { false };
 
-    for (unsigned i = 0; !c->entry && i < SL_KEEPERS_MAX; i++) {
+    for (unsigned i = 0; !c->is_entry && i < SL_KEEPERS_MAX; i++) {
         if ((keepers >> i & 1) == 0)
             continue;
         keepers &= seen[c->shard[i]] ? ~(1u << i) : UINT32_MAX;
@@ -23,52 +23,54 @@ static uint32_t different(const struct sl_copies *c, uint32_t keepers)
     return keepers;
 }
 
-static unsigned count_copies(const struct sl_copies *c, uint32_t keepers)
+static unsigned count_copies(const struct sl_health_copies *c, uint32_t keepers)
 {
-    return (unsigned)__builtin_popcount(different(c, keepers));
+    return (unsigned)__builtin_popcount(drop_duplicate_shards(c, keepers));
 }
 
-static bool suffice(const struct sl_copies *c, uint32_t keepers)
+static bool has_enough_copies(const struct sl_health_copies *c, uint32_t keepers)
 {
-    return c->spare || count_copies(c, keepers) >= (c->entry ? 1 : c->need);
+    return c->has_other_source || count_copies(c, keepers) >= (c->is_entry ? 1 : c->need);
 }
 
-static int count_disks(const struct sl_health_keepers *k, const struct sl_copies *c,
+static int count_disks(const struct sl_health_keepers *k, const struct sl_health_copies *c,
                        uint32_t keepers)
 {
-    struct sl_disk_seat seats[SL_KEEPERS_MAX];
-    struct sl_disk_counts counts;
+    struct sl_domain_keeper domain_keepers[SL_KEEPERS_MAX];
+    struct sl_domain_counts counts;
     size_t count = 0;
 
-    keepers = different(c, keepers);
+    keepers = drop_duplicate_shards(c, keepers);
     for (unsigned i = 0; i < k->count; i++)
         if ((keepers >> i & 1) != 0)
-            seats[count++] = k->seats[i];
-    return count > 0 ? (int)sl_disk_count(seats, count, &counts) : 0;
+            domain_keepers[count++] = k->domain_keepers[i];
+    return count > 0 ? (int)sl_domain_count_independent(domain_keepers, count, &counts) : 0;
 }
 
 /* A dispute is over for the user once every known forger is marked lost (REPAIR-5). */
-static bool is_disputed(const struct sl_health_keepers *k, const struct sl_copies *c)
+static bool is_disputed(const struct sl_health_keepers *k, const struct sl_health_copies *c)
 {
     return c->disputed && (c->forged == 0 || (c->forged & ~k->lost) != 0);
 }
 
-uint32_t sl_health_distrusted(const struct sl_health_keepers *k, const struct sl_copies *c)
+uint32_t sl_health_distrusted_keepers(const struct sl_health_keepers *k,
+                                      const struct sl_health_copies *c)
 {
     if (c->disputed && c->forged == 0) /* nobody knows which side is true */
         return c->eligible;
     return c->eligible & (c->damaged | c->forged | k->overflowed);
 }
 
-static void advise(struct sl_grade *g, enum sl_health_step step, uint32_t keepers)
+static void set_next_step(struct sl_health_grade *g, enum sl_health_step step, uint32_t keepers)
 {
-    g->next = step;
+    g->next_step = step;
     g->keeper = keepers != 0 ? (unsigned)__builtin_ctz(keepers) : 0;
 }
 
 /* Returns those of `keepers` at which a new copy would be on one more disk than `good`. */
-static uint32_t helpful(const struct sl_health_keepers *k, const struct sl_copies *c, uint32_t good,
-                        uint32_t keepers)
+static uint32_t keepers_adding_a_disk(const struct sl_health_keepers *k,
+                                      const struct sl_health_copies *c, uint32_t good,
+                                      uint32_t keepers)
 {
     const int disks = count_disks(k, c, good);
     uint32_t found = 0;
@@ -81,110 +83,119 @@ static uint32_t helpful(const struct sl_health_keepers *k, const struct sl_copie
 
 /* REPAIR-4: without a spare copy, repair waits until every keeper has answered. It reads no shard
  * at a keeper that is marked lost. */
-static bool repair_would_copy(const struct sl_health_keepers *k, const struct sl_copies *c,
+static bool repair_would_copy(const struct sl_health_keepers *k, const struct sl_health_copies *c,
                               uint32_t readable)
 {
     const uint32_t sources = readable & ~k->lost;
 
-    if ((k->away & ~k->lost) == 0 || c->spare)
-        return suffice(c, c->entry ? readable : sources);
-    return count_copies(c, sources) > (c->entry ? 1 : c->need);
+    if ((k->unreachable & ~k->lost) == 0 || c->has_other_source)
+        return has_enough_copies(c, c->is_entry ? readable : sources);
+    return count_copies(c, sources) > (c->is_entry ? 1 : c->need);
 }
 
 /* REPAIR-11. `readable` and `absent` are the keepers that have, or may have, an undamaged copy. */
-static void advise_weak(const struct sl_health_keepers *k, const struct sl_copies *c,
-                        uint32_t readable, uint32_t absent, struct sl_grade *g)
+static void choose_step_for_weak_grade(const struct sl_health_keepers *k,
+                                       const struct sl_health_copies *c, uint32_t readable,
+                                       uint32_t absent, struct sl_health_grade *g)
 {
-    const uint32_t away = k->away & ~k->lost, present = c->eligible & ~k->away & ~k->lost;
-    const uint32_t good = readable & ~k->lost & ~sl_health_distrusted(k, c);
-    const uint32_t targets = g->restorable ? helpful(k, c, good, present) : present & c->spooled;
-    const uint32_t open = targets & ~k->blocked, fixable = targets & k->blocked & ~k->worn;
+    const uint32_t unreachable = k->unreachable & ~k->lost,
+                   present = c->eligible & ~k->unreachable & ~k->lost;
+    const uint32_t good = readable & ~k->lost & ~sl_health_distrusted_keepers(k, c);
+    const uint32_t targets =
+        g->restorable ? keepers_adding_a_disk(k, c, good, present) : present & c->spooled;
+    const uint32_t writable = targets & ~k->blocked,
+                   fixable = targets & k->blocked & ~k->out_of_names;
     /* Where damage was found, the absent keepers should confirm the other copies first. */
-    const uint32_t fillable = away != 0 ? open & ~c->listed & ~c->damaged : open;
+    const uint32_t fillable = unreachable != 0 ? writable & ~c->listed & ~c->damaged : writable;
 
     g->spooled = (targets & c->spooled) != 0;
-    if ((open & c->spooled) != 0 || (open != 0 && repair_would_copy(k, c, readable))) {
-        advise(g, SL_STEP_REPAIR, 0);
+    if ((writable & c->spooled) != 0 || (writable != 0 && repair_would_copy(k, c, readable))) {
+        set_next_step(g, SL_STEP_REPAIR, 0);
     } else if (fillable != 0) {
-        advise(g, SL_STEP_FILL, fillable);
+        set_next_step(g, SL_STEP_FILL, fillable);
     } else if (fixable != 0) {
-        advise(g, SL_STEP_FIX_KEEPER, fixable);
-    } else if (!suffice(c, readable | absent)) {
-        g->spooled = suffice(c, readable | absent | c->spooled);
-        advise(g, g->spooled ? SL_STEP_SALVAGE : SL_STEP_SEND, 0);
-    } else if (away != 0) {
-        advise(g, SL_STEP_RECONNECT, absent != 0 ? absent : away);
+        set_next_step(g, SL_STEP_FIX_KEEPER, fixable);
+    } else if (!has_enough_copies(c, readable | absent)) {
+        g->spooled = has_enough_copies(c, readable | absent | c->spooled);
+        set_next_step(g, g->spooled ? SL_STEP_SALVAGE : SL_STEP_SEND, 0);
+    } else if (unreachable != 0) {
+        set_next_step(g, SL_STEP_RECONNECT, absent != 0 ? absent : unreachable);
     } else {
-        advise(g, SL_STEP_ADD_KEEPER, 0);
+        set_next_step(g, SL_STEP_ADD_KEEPER, 0);
     }
 }
 
-struct sl_grade sl_health_grade(const struct sl_health_keepers *k, const struct sl_copies *c)
+struct sl_health_grade sl_health_grade_copies(const struct sl_health_keepers *k,
+                                              const struct sl_health_copies *c)
 {
-    const uint32_t sound = c->eligible & ~c->damaged & ~c->forged;
-    const uint32_t readable = sound & c->listed & ~k->away; /* a lost keeper is still read */
-    const uint32_t absent = sound & k->away & ~k->lost;
-    const uint32_t good = readable & ~k->lost & ~sl_health_distrusted(k, c);
-    struct sl_grade g = { .margin = count_disks(k, c, good) - (int)c->need,
-                          .entry = c->entry,
-                          .restorable = suffice(c, readable) };
+    const uint32_t undamaged = c->eligible & ~c->damaged & ~c->forged;
+    /* a lost keeper is still read */
+    const uint32_t readable = undamaged & c->listed & ~k->unreachable;
+    const uint32_t absent = undamaged & k->unreachable & ~k->lost;
+    const uint32_t good = readable & ~k->lost & ~sl_health_distrusted_keepers(k, c);
+    struct sl_health_grade g = { .margin = count_disks(k, c, good) - (int)c->need,
+                                 .is_entry = c->is_entry,
+                                 .restorable = has_enough_copies(c, readable) };
 
     g.verified_margin = (good & c->unverified) == 0
                             ? g.margin
                             : count_disks(k, c, good & ~c->unverified) - (int)c->need;
     if (is_disputed(k, c)) {
         g.level = SL_HEALTH_DISPUTED;
-        g.next = c->forged != 0 ? SL_STEP_MARK_LOST : c->entry ? SL_STEP_NONE : SL_STEP_RESTORE;
+        g.next_step = c->forged != 0 ? SL_STEP_MARK_LOST
+                      : c->is_entry  ? SL_STEP_NONE
+                                     : SL_STEP_RESTORE;
         g.keeper = c->forged != 0 ? (unsigned)__builtin_ctz(c->forged & ~k->lost) : 0;
-    } else if (!suffice(c, readable | absent | c->spooled | (sound & c->unsent & ~k->lost))) {
+    } else if (!has_enough_copies(c, readable | absent | c->spooled |
+                                         (undamaged & c->unsent & ~k->lost))) {
         g.level = SL_HEALTH_DAMAGED;
-        g.next = SL_STEP_SALVAGE;
+        g.next_step = SL_STEP_SALVAGE;
     } else if (g.margin < 1) {
         g.level = SL_HEALTH_WEAK;
-        advise_weak(k, c, readable, absent, &g);
+        choose_step_for_weak_grade(k, c, readable, absent, &g);
     }
     return g;
 }
 
 /* ---- several of them ---- */
 
-static bool is_empty(const struct sl_tally *t)
+static bool is_tally_empty(const struct sl_health_tally *t)
 {
     return t->packs == 0 && t->entries == 0;
 }
 
 /* An entry needs only one copy, so a weak pack is in more danger than a weak entry. */
-static bool is_worse(struct sl_grade a, struct sl_grade b)
+static bool is_grade_worse(struct sl_health_grade a, struct sl_health_grade b)
 {
     if (a.level != b.level)
         return a.level > b.level;
     if (a.restorable != b.restorable)
         return b.restorable;
-    if (a.entry != b.entry)
-        return b.entry;
-    return a.margin != b.margin ? a.margin < b.margin : a.next < b.next;
+    if (a.is_entry != b.is_entry)
+        return b.is_entry;
+    return a.margin != b.margin ? a.margin < b.margin : a.next_step < b.next_step;
 }
 
-void sl_tally_add(struct sl_tally *t, struct sl_grade g, uint64_t count)
+void sl_health_tally_add(struct sl_health_tally *t, struct sl_health_grade g, uint64_t count)
 {
     if (count == 0)
         return;
-    if (is_empty(t))
-        *t = (struct sl_tally){ .worst = g, .least_margin = g.verified_margin };
+    if (is_tally_empty(t))
+        *t = (struct sl_health_tally){ .worst = g, .min_margin = g.verified_margin };
     if (g.level > t->worst.level)
         t->packs = t->entries = 0;
-    if (is_worse(g, t->worst))
+    if (is_grade_worse(g, t->worst))
         t->worst = g;
-    if (g.verified_margin < t->least_margin)
-        t->least_margin = g.verified_margin;
-    uint64_t *sum = g.entry ? &t->entries : &t->packs;
+    if (g.verified_margin < t->min_margin)
+        t->min_margin = g.verified_margin;
+    uint64_t *sum = g.is_entry ? &t->entries : &t->packs;
     if (g.level == t->worst.level && __builtin_add_overflow(*sum, count, sum))
         *sum = UINT64_MAX;
 }
 
-bool sl_tally_worse(const struct sl_tally *a, const struct sl_tally *b)
+bool sl_health_tally_is_worse(const struct sl_health_tally *a, const struct sl_health_tally *b)
 {
-    return !is_empty(a) && (is_empty(b) || is_worse(a->worst, b->worst));
+    return !is_tally_empty(a) && (is_tally_empty(b) || is_grade_worse(a->worst, b->worst));
 }
 
 /* ---- the production ---- */
@@ -195,7 +206,7 @@ static bool is_recent(int64_t time, int64_t now)
     return time > 0 && time <= now + CLOCK_SLACK_SECONDS && time >= now - SL_HEALTH_ROUND_SECONDS;
 }
 
-static unsigned percent_left(const struct sl_round *r, int64_t now)
+static unsigned round_percent_left(const struct sl_verify_round *r, int64_t now)
 {
     if (!is_recent(r->began, now) || r->total == 0)
         return 100;
@@ -203,52 +214,53 @@ static unsigned percent_left(const struct sl_round *r, int64_t now)
 }
 
 /* Returns the keepers without a recent complete round. */
-static uint32_t judge_rounds(const struct sl_health_keepers *k, struct sl_health *ret)
+static uint32_t find_overdue_keepers(const struct sl_health_keepers *k, struct sl_health *ret)
 {
     uint32_t stale = 0;
     unsigned percent = 0;
 
     for (unsigned i = 0; i < k->count; i++) {
-        const struct sl_round *r = &k->rounds[i];
+        const struct sl_verify_round *r = &k->rounds[i];
         if ((k->lost >> i & 1) != 0)
             continue;
         if (ret->keepers++ == 0 || r->verified_since < ret->verified_since)
             ret->verified_since = r->verified_since;
         if (!is_recent(r->verified_since, k->now)) {
             stale |= 1u << i;
-            percent += percent_left(r, k->now);
+            percent += round_percent_left(r, k->now);
         }
     }
     ret->unverified_percent = ret->keepers > 0 ? (percent + ret->keepers - 1) / ret->keepers : 0;
     return stale;
 }
 
-static bool names_keeper(enum sl_health_step step)
+static bool step_names_keeper(enum sl_health_step step)
 {
     return step == SL_STEP_RECONNECT || step == SL_STEP_MARK_LOST || step == SL_STEP_FILL ||
            step == SL_STEP_FIX_KEEPER;
 }
 
-int sl_health_judge(const struct sl_health_keepers *k, const struct sl_tally *worst,
-                    int least_margin, struct sl_health *ret)
+int sl_health_evaluate(const struct sl_health_keepers *k, const struct sl_health_tally *worst,
+                       int min_margin, struct sl_health *ret)
 {
-    const struct sl_grade *g = &worst->worst;
+    const struct sl_health_grade *g = &worst->worst;
 
-    *ret = (struct sl_health){ .may_be_lost = least_margin > 0 ? (unsigned)least_margin : 0,
+    *ret = (struct sl_health){ .may_be_lost = min_margin > 0 ? (unsigned)min_margin : 0,
                                .restorable = true };
-    const uint32_t stale = judge_rounds(k, ret);
+    const uint32_t stale = find_overdue_keepers(k, ret);
     if (g->level != SL_HEALTH_GOOD) {
         ret->level = g->level;
-        ret->next = g->next;
+        ret->next = g->next_step;
         ret->packs = worst->packs;
         ret->entries = worst->entries;
         ret->restorable = g->restorable;
-        return names_keeper(g->next) ? (int)g->keeper : -1;
+        return step_names_keeper(g->next_step) ? (int)g->keeper : -1;
     }
-    if (stale == 0 && least_margin >= 1)
+    if (stale == 0 && min_margin >= 1)
         return -1;
     ret->level = SL_HEALTH_UNKNOWN;
-    ret->next = (stale & ~k->away) != 0 || least_margin < 1 ? SL_STEP_REPAIR : SL_STEP_RECONNECT;
+    ret->next =
+        (stale & ~k->unreachable) != 0 || min_margin < 1 ? SL_STEP_REPAIR : SL_STEP_RECONNECT;
     return ret->next == SL_STEP_RECONNECT ? __builtin_ctz(stale) : -1;
 }
 

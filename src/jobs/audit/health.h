@@ -15,18 +15,18 @@
 
 struct sl_health_keepers {
     unsigned count;
-    uint32_t away, lost;
-    uint32_t overflowed; /* see sl_findings_overflowed() */
-    uint32_t blocked;    /* the last attempt to store something there failed */
-    uint32_t worn;       /* of these: because all names of a file hold damaged copies */
-    struct sl_disk_seat seats[SL_KEEPERS_MAX];
-    struct sl_round rounds[SL_KEEPERS_MAX];
+    uint32_t unreachable, lost;
+    uint32_t overflowed;   /* see sl_findings_overflowed_keepers() */
+    uint32_t blocked;      /* the last attempt to store something there failed */
+    uint32_t out_of_names; /* of these: because all names of a file hold damaged copies */
+    struct sl_domain_keeper domain_keepers[SL_KEEPERS_MAX];
+    struct sl_verify_round rounds[SL_KEEPERS_MAX];
     int64_t now;
 };
 
-struct sl_copies { /* of one pack or entry */
-    bool entry;    /* any one copy is enough to read it */
-    bool spare;    /* a bundle or the key folder has a copy of the entry */
+struct sl_health_copies {  /* of one pack or entry */
+    bool is_entry;         /* any one copy is enough to read it */
+    bool has_other_source; /* a bundle or the key folder has a copy of the entry */
     bool disputed;
     unsigned need;
     uint32_t eligible;             /* keepers that can have a copy */
@@ -39,34 +39,36 @@ struct sl_copies { /* of one pack or entry */
     uint8_t shard[SL_KEEPERS_MAX]; /* of a pack: each eligible keeper's shard number */
 };
 
-struct sl_grade {
+struct sl_health_grade {
     enum sl_health_level level; /* never SL_HEALTH_UNKNOWN */
-    enum sl_health_step next;
+    enum sl_health_step next_step;
     unsigned keeper;     /* if the step is about one keeper */
     int margin;          /* good copies on different disks, minus k */
     int verified_margin; /* the same without unverified copies */
     bool spooled;        /* the step relies on this home's spool */
-    bool entry;
+    bool is_entry;
     bool restorable; /* from the reachable keepers */
 };
 
 /* The grades of several packs and entries. A zeroed tally is empty. */
-struct sl_tally {
-    struct sl_grade worst;
+struct sl_health_tally {
+    struct sl_health_grade worst;
     uint64_t packs, entries; /* at the level of `worst` */
-    int least_margin;        /* of verified copies */
+    int min_margin;          /* of verified copies */
 };
 
-struct sl_grade sl_health_grade(const struct sl_health_keepers *k, const struct sl_copies *c);
+struct sl_health_grade sl_health_grade_copies(const struct sl_health_keepers *k,
+                                              const struct sl_health_copies *c);
 /* Returns the keepers whose copy must not be counted because of what this home has found. */
-uint32_t sl_health_distrusted(const struct sl_health_keepers *k, const struct sl_copies *c);
+uint32_t sl_health_distrusted_keepers(const struct sl_health_keepers *k,
+                                      const struct sl_health_copies *c);
 
-void sl_tally_add(struct sl_tally *t, struct sl_grade g, uint64_t count);
+void sl_health_tally_add(struct sl_health_tally *t, struct sl_health_grade g, uint64_t count);
 /* Returns whether `a` needs attention before `b`. */
-bool sl_tally_worse(const struct sl_tally *a, const struct sl_tally *b);
+bool sl_health_tally_is_worse(const struct sl_health_tally *a, const struct sl_health_tally *b);
 
 /* Fills the level, the next step and the figures of *ret, from the tally of the worst roll and the
  * least margin of the whole production. The caller adds the rolls and the keeper's name. Returns
  * the keeper that the next step is about, or -1. */
-int sl_health_judge(const struct sl_health_keepers *k, const struct sl_tally *worst,
-                    int least_margin, struct sl_health *ret);
+int sl_health_evaluate(const struct sl_health_keepers *k, const struct sl_health_tally *worst,
+                       int min_margin, struct sl_health *ret);

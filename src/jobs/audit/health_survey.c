@@ -14,62 +14,63 @@
 #include "transfer/fetch.h"
 #include "transfer/ledger_verified.h"
 
-struct count { /* of one roll, or of the entries that belong to none */
+struct grade_counter { /* of one roll, or of the entries that belong to none */
     const struct sl_survey *survey;
-    struct sl_tally tally;
+    struct sl_health_tally tally;
     struct sl_roll_health roll;
-    struct sl_table *counted; /* for each session: whether a roll has counted it; may be NULL */
-    struct sl_copies last;    /* neighbours are mostly alike, and comparing disks is slow */
-    struct sl_grade last_grade;
+    struct sl_table *counted;     /* for each session: whether a roll has counted it; may be NULL */
+    struct sl_health_copies last; /* neighbours are mostly alike, and comparing disks is slow */
+    struct sl_health_grade last_grade;
     uint32_t verified;  /* keepers at which somebody has read the whole roll back */
     uint32_t delivered; /* keepers for which no other machine can have any of it left to send */
     uint64_t unreadable, lost; /* entries: see struct sl_survey */
     uint64_t given_up;         /* how many more unreadable entries are left out */
 };
 
-static uint32_t all_keepers(const struct sl_survey *s)
+static uint32_t all_keepers_mask(const struct sl_survey *s)
 {
     return (uint32_t)((UINT64_C(1) << s->keepers.count) - 1);
 }
 
-static bool are_alike(const struct sl_copies *a, const struct sl_copies *b)
+static bool copies_are_equal(const struct sl_health_copies *a, const struct sl_health_copies *b)
 {
-    return a->entry == b->entry && a->disputed == b->disputed && a->need == b->need &&
+    return a->is_entry == b->is_entry && a->disputed == b->disputed && a->need == b->need &&
            a->eligible == b->eligible && a->listed == b->listed && a->damaged == b->damaged &&
-           a->forged == b->forged && a->unsent == b->unsent && a->spare == b->spare &&
-           a->spooled == b->spooled && a->unverified == b->unverified &&
-           memcmp(a->shard, b->shard, sizeof a->shard) == 0;
+           a->forged == b->forged && a->unsent == b->unsent &&
+           a->has_other_source == b->has_other_source && a->spooled == b->spooled &&
+           a->unverified == b->unverified && memcmp(a->shard, b->shard, sizeof a->shard) == 0;
 }
 
-static uint64_t sum_of(uint64_t a, uint64_t b)
+static uint64_t add_saturating(uint64_t a, uint64_t b)
 {
     return a > UINT64_MAX - b ? UINT64_MAX : a + b;
 }
 
 /* Returns how many of these entries still count after `repair --lost-entries`. */
-static uint64_t count_unreadable(struct count *c, uint64_t count)
+static uint64_t count_unreadable_entries(struct grade_counter *c, uint64_t count)
 {
     const uint64_t left_out = count < c->given_up ? count : c->given_up;
 
-    c->unreadable = sum_of(c->unreadable, count);
-    c->lost = sum_of(c->lost, c->last_grade.level == SL_HEALTH_DAMAGED ? count : 0);
+    c->unreadable = add_saturating(c->unreadable, count);
+    c->lost = add_saturating(c->lost, c->last_grade.level == SL_HEALTH_DAMAGED ? count : 0);
     c->given_up -= left_out;
     return count - left_out;
 }
 
-static void add(struct count *c, const struct sl_copies *copies, uint64_t count)
+static void grade_and_count(struct grade_counter *c, const struct sl_health_copies *copies,
+                            uint64_t count)
 {
     const struct sl_health_keepers *k = &c->survey->keepers;
 
-    if (!are_alike(copies, &c->last)) {
+    if (!copies_are_equal(copies, &c->last)) {
         c->last = *copies;
-        c->last_grade = sl_health_grade(k, copies);
+        c->last_grade = sl_health_grade_copies(k, copies);
     }
-    if (copies->entry && !copies->disputed && !c->last_grade.restorable)
-        count = count_unreadable(c, count);
-    sl_tally_add(&c->tally, c->last_grade, count);
-    c->roll.distrusted |= sl_health_distrusted(k, copies);
-    for (unsigned i = 0; !copies->entry && i < k->count; i++) {
+    if (copies->is_entry && !copies->disputed && !c->last_grade.restorable)
+        count = count_unreadable_entries(c, count);
+    sl_health_tally_add(&c->tally, c->last_grade, count);
+    c->roll.distrusted |= sl_health_distrusted_keepers(k, copies);
+    for (unsigned i = 0; !copies->is_entry && i < k->count; i++) {
         if (((copies->damaged | copies->forged) >> i & 1) != 0)
             c->roll.damaged[i] += count;
         else if ((copies->listed >> i & 1) != 0)
@@ -79,13 +80,13 @@ static void add(struct count *c, const struct sl_copies *copies, uint64_t count)
 
 /* ---- packs ---- */
 
-bool sl_pack_runs_overlap(const struct sl_pack_runs *settled, struct sl_pack_run run)
+bool sl_survey_runs_overlap(const struct sl_pack_runs *sorted, struct sl_pack_run run)
 {
-    size_t from = 0, until = settled->at.count;
+    size_t from = 0, until = sorted->at.count;
 
     while (from < until) {
         const size_t middle = from + (until - from) / 2;
-        const struct sl_pack_run r = sl_pack_run_at(settled, middle);
+        const struct sl_pack_run r = sl_pack_run_at(sorted, middle);
         if (r.session != run.session ? r.session < run.session : r.first + r.count <= run.first)
             from = middle + 1;
         else if (r.session != run.session || r.first >= run.first + run.count)
@@ -97,19 +98,21 @@ bool sl_pack_runs_overlap(const struct sl_pack_runs *settled, struct sl_pack_run
 }
 
 /* Returns the keepers, among these, that do not list some pack of the run. */
-static uint32_t lacking(const struct sl_survey *s, uint32_t keepers, struct sl_pack_run run)
+static uint32_t keepers_missing_packs(const struct sl_survey *s, uint32_t keepers,
+                                      struct sl_pack_run run)
 {
     uint32_t found = 0;
 
     for (unsigned i = 0; i < s->keepers.count; i++)
-        if ((keepers >> i & 1) != 0 && sl_pack_runs_overlap(&s->absent[i], run))
+        if ((keepers >> i & 1) != 0 && sl_survey_runs_overlap(&s->absent[i], run))
             found |= 1u << i;
     return found;
 }
 
 /* Returns those of `keepers` whose shard of this pack is in this home's spool. */
-static uint32_t in_spool(const struct sl_survey *s, uint32_t keepers,
-                         const struct sl_copies *copies, struct sl_pack_run pack)
+static uint32_t keepers_with_spooled_shard(const struct sl_survey *s, uint32_t keepers,
+                                           const struct sl_health_copies *copies,
+                                           struct sl_pack_run pack)
 {
     uint32_t found = 0;
 
@@ -118,9 +121,10 @@ static uint32_t in_spool(const struct sl_survey *s, uint32_t keepers,
         struct sl_object name;
         if (((keepers & s->waiting) >> i & 1) == 0)
             continue;
-        const struct sl_wrapped_key names = sl_session_at(s->journal, pack.session).names;
-        sl_object_by_wrapped(&names, SL_OBJECT_FULL, keeper, pack.first, copies->shard[i], 0,
-                             &name);
+        const struct sl_wrapped_key names =
+            sl_journal_session_at(s->journal, pack.session).name_key;
+        sl_object_derive_name_wrapped(&names, SL_OBJECT_SHARD, keeper, pack.first, copies->shard[i],
+                                      0, &name);
         if (sl_spool_has(s->spool, keeper, false, &name) ||
             sl_spool_has(s->spool, keeper, true, &name))
             found |= 1u << i;
@@ -128,225 +132,236 @@ static uint32_t in_spool(const struct sl_survey *s, uint32_t keepers,
     return found;
 }
 
-static void count_run(struct count *c, struct sl_pack_run run)
+static void grade_pack_run(struct grade_counter *c, struct sl_pack_run run)
 {
     const struct sl_survey *s = c->survey;
     struct sl_findings *f = s->journal->findings;
-    const struct sl_session_brief session = sl_session_at(s->journal, run.session).explained;
-    struct sl_item item = sl_item_of(session.session, run.first);
-    struct sl_copies copies = { .need = session.need, .unverified = ~c->verified };
-    uint32_t seated = 0;
+    const struct sl_session_summary session = sl_journal_session_at(s->journal, run.session).brief;
+    struct sl_item_id item = sl_item_id_make(session.session, run.first);
+    struct sl_health_copies copies = { .need = session.need, .unverified = ~c->verified };
+    uint32_t assigned_keepers = 0;
 
     for (unsigned i = 0; i < s->keepers.count; i++) {
-        bool given = false;
-        if (sl_shard_of(&session, &s->journal->vault->keepers[i], &copies.shard[i], &given))
+        bool assigned = false;
+        if (sl_fetch_find_shard_number(&session, &s->journal->vault->keepers[i], &copies.shard[i],
+                                       &assigned))
             copies.eligible |= 1u << i;
-        seated |= given ? 1u << i : 0;
+        assigned_keepers |= assigned ? 1u << i : 0;
     }
-    const uint32_t reachable = copies.eligible & ~s->away, gaps = lacking(s, reachable, run);
-    const bool damage = sl_findings_keepers_in(f, SL_FOUND_DAMAGED_SHARD, item, run.count) != 0;
-    const bool dispute = sl_findings_disputed(f, item, run.count);
+    const uint32_t reachable = copies.eligible & ~s->unreachable,
+                   gaps = keepers_missing_packs(s, reachable, run);
+    const bool damage =
+        sl_findings_keepers_in_range(f, SL_FOUND_DAMAGED_SHARD, item, run.count) != 0;
+    const bool dispute = sl_findings_has_disputed_pack(f, item, run.count);
     copies.listed = reachable;
-    const bool stranded = (s->waiting & s->away & s->keepers.lost & seated & ~c->verified) != 0;
-    if (gaps == 0 && !damage && !dispute && !stranded) {
-        add(c, &copies, run.count);
+    const bool waits_for_lost_keeper =
+        (s->waiting & s->unreachable & s->keepers.lost & assigned_keepers & ~c->verified) != 0;
+    if (gaps == 0 && !damage && !dispute && !waits_for_lost_keeper) {
+        grade_and_count(c, &copies, run.count);
         return;
     }
-    copies.unsent = gaps != 0 ? seated & ~c->delivered : 0;
+    copies.unsent = gaps != 0 ? assigned_keepers & ~c->delivered : 0;
     for (; item.number - run.first < run.count; item.number++) {
-        const struct sl_pack_run one = { run.session, item.number, 1 };
-        copies.listed = reachable & ~lacking(s, gaps, one);
-        copies.spooled = in_spool(s, seated & ~copies.listed, &copies, one);
-        copies.damaged = damage ? sl_findings_keepers(f, SL_FOUND_DAMAGED_SHARD, item) : 0;
-        copies.disputed = dispute && sl_findings_disputed(f, item, 1);
-        copies.forged = sl_findings_keepers(f, SL_FOUND_FORGED_SHARD, item) &
+        const struct sl_pack_run single = { run.session, item.number, 1 };
+        copies.listed = reachable & ~keepers_missing_packs(s, gaps, single);
+        copies.spooled =
+            keepers_with_spooled_shard(s, assigned_keepers & ~copies.listed, &copies, single);
+        copies.damaged = damage ? sl_findings_affected_keepers(f, SL_FOUND_DAMAGED_SHARD, item) : 0;
+        copies.disputed = dispute && sl_findings_has_disputed_pack(f, item, 1);
+        copies.forged = sl_findings_affected_keepers(f, SL_FOUND_FORGED_SHARD, item) &
                         (copies.disputed ? UINT32_MAX : s->keepers.lost);
-        add(c, &copies, 1);
+        grade_and_count(c, &copies, 1);
     }
 }
 
 /* ---- entries ---- */
 
-static struct sl_copies no_copies(const struct sl_survey *s)
+static struct sl_health_copies entry_without_copies(const struct sl_survey *s)
 {
-    return (struct sl_copies){ .entry = true,
-                               .need = s->journal->vault->need,
-                               .eligible = all_keepers(s) };
+    return (struct sl_health_copies){ .is_entry = true,
+                                      .need = s->journal->vault->need,
+                                      .eligible = all_keepers_mask(s) };
 }
 
-static void count_session(struct count *c, size_t index)
+static void grade_session_entries(struct grade_counter *c, size_t index)
 {
     const struct sl_journal *j = c->survey->journal;
-    const struct sl_journal_session session = sl_session_at(j, index);
-    const struct sl_item first = sl_item_of(session.explained.session, 0);
-    const bool damage =
-        sl_findings_keepers_in(j->findings, SL_FOUND_DAMAGED_ENTRY, first, session.entries) != 0;
-    struct sl_copies copies = no_copies(c->survey);
+    const struct sl_journal_session session = sl_journal_session_at(j, index);
+    const struct sl_item_id first = sl_item_id_make(session.brief.session, 0);
+    const bool damage = sl_findings_keepers_in_range(j->findings, SL_FOUND_DAMAGED_ENTRY, first,
+                                                     session.entries) != 0;
+    struct sl_health_copies copies = entry_without_copies(c->survey);
     struct sl_journal_entry e;
 
     if (c->counted != NULL)
         sl_table_set_number(c->counted, index, 1);
-    for (struct sl_session_walk walk = sl_session_walk(j, index); sl_session_next(&walk, &e);) {
-        const struct sl_item item = sl_item_of(first.session, e.number);
+    for (struct sl_journal_walk walk = sl_journal_walk_session(j, index);
+         sl_journal_walk_next(&walk, &e);) {
+        const struct sl_item_id item = sl_item_id_make(first.session, e.number);
         if (session.role == 0 || (e.trust != SL_TRUST_YES && e.trust != SL_TRUST_UNKNOWN_KIND))
             continue;
-        copies.listed = e.held;
-        copies.damaged = e.wrong & ~e.held;
+        copies.listed = e.held_by;
+        copies.damaged = e.altered_by & ~e.held_by;
         if (damage)
-            copies.damaged |= sl_findings_keepers(j->findings, SL_FOUND_DAMAGED_ENTRY, item);
-        copies.spare = (e.held & ~copies.damaged) == 0 && sl_journal_has_copy(j, &e);
-        copies.disputed = sl_findings_entry_disputed(j->findings, item);
-        add(c, &copies, 1);
+            copies.damaged |=
+                sl_findings_affected_keepers(j->findings, SL_FOUND_DAMAGED_ENTRY, item);
+        copies.has_other_source =
+            (e.held_by & ~copies.damaged) == 0 && sl_remembered_has_entry(j, &e);
+        copies.disputed = sl_findings_is_entry_disputed(j->findings, item);
+        grade_and_count(c, &copies, 1);
     }
 }
 
 /* ---- rolls ---- */
 
-struct sl_item sl_entry_item(const struct sl_journal *j, const struct sl_journal_entry *e)
+struct sl_item_id sl_survey_entry_item_id(const struct sl_journal *j,
+                                          const struct sl_journal_entry *e)
 {
-    return sl_item_of(sl_session_at(j, e->session).explained.session, e->number);
+    return sl_item_id_make(sl_journal_session_at(j, e->session).brief.session, e->number);
 }
 
-struct sl_item sl_roll_item(const struct sl_journal *j, const struct sl_roll *roll)
+struct sl_item_id sl_survey_roll_item_id(const struct sl_journal *j, const struct sl_roll *roll)
 {
-    const struct sl_journal_entry e =
-        roll->part_count > 0 ? sl_roll_part(j, roll, 0) : sl_entry_at(j, roll->verdict);
+    const struct sl_journal_entry e = roll->part_count > 0 ? sl_journal_roll_part(j, roll, 0)
+                                                           : sl_journal_entry_at(j, roll->verdict);
 
-    return sl_entry_item(j, &e);
+    return sl_survey_entry_item_id(j, &e);
 }
 
-static void recall_verified(struct count *c, const struct sl_roll *roll)
+static void load_verified_keepers(struct grade_counter *c, const struct sl_roll *roll)
 {
     const struct sl_survey *s = c->survey;
 
-    c->delivered = c->verified = sl_roll_coverage(s->home, s->journal->vault, roll).read;
-    if ((all_keepers(s) & ~c->verified) == 0)
+    c->delivered = c->verified = sl_roll_coverage_get(s->home, s->journal->vault, roll).read;
+    if ((all_keepers_mask(s) & ~c->verified) == 0)
         return;
-    const struct sl_proved_roll here =
-        sl_proved_roll_before(s->home, s->journal->vault, roll->last);
-    c->verified |= here.all;
-    c->delivered |= here.all | here.all_but;
+    const struct sl_ledger_roll_record record =
+        sl_ledger_get_roll_cached(s->home, s->journal->vault, roll->last_part_hash);
+    c->verified |= record.verified;
+    c->delivered |= record.verified | record.pending;
 }
 
-static sl_rc count_roll(struct count *c, const struct sl_roll *roll, struct sl_err *err)
+static sl_rc grade_roll(struct grade_counter *c, const struct sl_roll *roll, struct sl_err *err)
 {
     const struct sl_journal *j = c->survey->journal;
-    const struct sl_copies lost_part = no_copies(c->survey);
+    const struct sl_health_copies lost_part = entry_without_copies(c->survey);
     SL_AUTO_CLEAR(pack_runs) packs = { 0 };
     size_t session = SIZE_MAX;
 
-    SL_TRY(sl_journal_packs(j, roll, &packs, err));
-    c->tally = (struct sl_tally){ 0 };
+    SL_TRY(sl_journal_list_roll_packs(j, roll, &packs, err));
+    c->tally = (struct sl_health_tally){ 0 };
     c->roll = (struct sl_roll_health){ .packs = packs.packs + packs.lost };
-    recall_verified(c, roll);
+    load_verified_keepers(c, roll);
     for (size_t i = 0; i < packs.at.count; i++)
-        count_run(c, sl_pack_run_at(&packs, i));
+        grade_pack_run(c, sl_pack_run_at(&packs, i));
     if (packs.lost > 0)
-        add(c, &lost_part, 1);
+        grade_and_count(c, &lost_part, 1);
     for (size_t i = 0; i < roll->part_count; i++) {
         const size_t before = session;
-        session = sl_roll_part(j, roll, i).session;
+        session = sl_journal_roll_part(j, roll, i).session;
         if (session != before)
-            count_session(c, session);
+            grade_session_entries(c, session);
     }
     c->roll.level = c->tally.worst.level;
-    c->roll.given_up =
-        !c->tally.worst.restorable && sl_findings_given_up(j->findings, sl_roll_item(j, roll));
-    if (c->tally.worst.next == SL_STEP_SEND && session != SIZE_MAX &&
-        sl_session_at(j, session).revoked)
-        c->tally.worst.next = SL_STEP_GIVE_UP;
-    return sl_journal_sound(j, err);
+    c->roll.given_up = !c->tally.worst.restorable &&
+                       sl_findings_is_given_up(j->findings, sl_survey_roll_item_id(j, roll));
+    if (c->tally.worst.next_step == SL_STEP_SEND && session != SIZE_MAX &&
+        sl_journal_session_at(j, session).revoked)
+        c->tally.worst.next_step = SL_STEP_GIVE_UP;
+    return sl_journal_status(j, err);
 }
 
-sl_rc sl_survey_roll(const struct sl_survey *s, const struct sl_roll *roll,
-                     struct sl_roll_health *ret, struct sl_err *err)
+sl_rc sl_survey_roll_health(const struct sl_survey *s, const struct sl_roll *roll,
+                            struct sl_roll_health *ret, struct sl_err *err)
 {
-    struct count c = { .survey = s };
+    struct grade_counter c = { .survey = s };
 
-    SL_TRY(count_roll(&c, roll, err));
+    SL_TRY(grade_roll(&c, roll, err));
     *ret = c.roll;
     return SL_OK;
 }
 
-sl_rc sl_survey_is_hopeless(const struct sl_survey *s, const struct sl_roll *roll, bool *ret,
-                            struct sl_err *err)
+sl_rc sl_survey_can_give_up_roll(const struct sl_survey *s, const struct sl_roll *roll, bool *ret,
+                                 struct sl_err *err)
 {
-    struct count c = { .survey = s };
+    struct grade_counter c = { .survey = s };
 
-    SL_TRY(count_roll(&c, roll, err));
-    const struct sl_grade g = c.tally.worst;
+    SL_TRY(grade_roll(&c, roll, err));
+    const struct sl_health_grade g = c.tally.worst;
     const bool never_arrived = (unsigned)__builtin_popcount(c.delivered) < s->journal->vault->need;
-    *ret = g.next == SL_STEP_SALVAGE || g.next == SL_STEP_SEND || g.next == SL_STEP_GIVE_UP ||
-           (g.next == SL_STEP_RECONNECT && !g.restorable && never_arrived);
+    *ret = g.next_step == SL_STEP_SALVAGE || g.next_step == SL_STEP_SEND ||
+           g.next_step == SL_STEP_GIVE_UP ||
+           (g.next_step == SL_STEP_RECONNECT && !g.restorable && never_arrived);
     return SL_OK;
 }
 
 /* ---- the production ---- */
 
 struct summary {
-    struct sl_tally worst;
+    struct sl_health_tally worst;
     size_t worst_roll; /* SIZE_MAX: the entries that belong to no roll */
-    int least_margin;
-    size_t least_roll; /* the roll that has this margin */
+    int min_margin;
+    size_t min_margin_roll; /* the roll that has this margin */
     uint64_t packs, unverified_packs;
     uint64_t rolls[SL_HEALTH_DISPUTED + 1], given_up;
     uint32_t distrusted;
 };
 
-static void sum_up(struct summary *sum, const struct count *c, size_t roll)
+static void add_to_summary(struct summary *sum, const struct grade_counter *c, size_t roll)
 {
-    if (sl_tally_worse(&c->tally, &sum->worst)) {
+    if (sl_health_tally_is_worse(&c->tally, &sum->worst)) {
         sum->worst = c->tally;
         sum->worst_roll = roll;
     }
-    if ((c->tally.packs | c->tally.entries) != 0 && c->tally.least_margin < sum->least_margin) {
-        sum->least_margin = c->tally.least_margin;
-        sum->least_roll = roll;
+    if ((c->tally.packs | c->tally.entries) != 0 && c->tally.min_margin < sum->min_margin) {
+        sum->min_margin = c->tally.min_margin;
+        sum->min_margin_roll = roll;
     }
     sum->packs += c->roll.packs;
-    sum->unverified_packs += c->tally.least_margin < 1 ? c->roll.packs : 0;
+    sum->unverified_packs += c->tally.min_margin < 1 ? c->roll.packs : 0;
     sum->rolls[c->tally.worst.level] += roll != SIZE_MAX ? 1 : 0;
     sum->distrusted |= c->roll.distrusted;
 }
 
-static sl_rc count_all(struct sl_survey *s, struct summary *sum, struct sl_err *err)
+static sl_rc grade_production(struct sl_survey *s, struct summary *sum, struct sl_err *err)
 {
     const struct sl_journal *j = s->journal;
-    const struct sl_copies missing = no_copies(s);
-    SL_AUTO_CLEAR(table) counted = sl_table_of_numbers(j->pager);
-    struct count c = { .survey = s, .counted = &counted };
+    const struct sl_health_copies missing = entry_without_copies(s);
+    SL_AUTO_CLEAR(table) counted = sl_table_new_numbers(j->pager);
+    struct grade_counter c = { .survey = s, .counted = &counted };
 
     SL_TRY(sl_table_grow(&counted, j->session_count, err));
     sl_table_clear(&s->distrusted);
-    s->distrusted = sl_table_of_numbers(j->pager);
-    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
-        const struct sl_roll roll = sl_roll_at(j, i);
-        SL_TRY(count_roll(&c, &roll, err));
+    s->distrusted = sl_table_new_numbers(j->pager);
+    for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        SL_TRY(grade_roll(&c, &roll, err));
         SL_TRY(sl_table_add_number(&s->distrusted, c.roll.distrusted, err));
         if (c.roll.given_up)
             sum->given_up++;
         else
-            sum_up(sum, &c, i);
+            add_to_summary(sum, &c, i);
     }
-    c = (struct count){ .survey = s, .given_up = sl_findings_given_up_entries(j->findings) };
+    c = (struct grade_counter){ .survey = s,
+                                .given_up = sl_findings_given_up_entry_count(j->findings) };
     for (size_t i = 0; i < j->session_count; i++)
-        if (sl_table_number(&counted, i) == 0)
-            count_session(&c, i);
-    add(&c, &missing, j->missing);
-    sum_up(sum, &c, SIZE_MAX);
+        if (sl_table_get_number(&counted, i) == 0)
+            grade_session_entries(&c, i);
+    grade_and_count(&c, &missing, j->missing);
+    add_to_summary(sum, &c, SIZE_MAX);
     s->unreadable_entries = c.unreadable;
     s->lost_entries = c.lost;
     return SL_OK;
 }
 
-sl_rc sl_spool_keepers(struct sl_spool *spool, const struct sl_vault *v, uint32_t *ret,
-                       struct sl_err *err)
+sl_rc sl_survey_find_spooled_keepers(struct sl_spool *spool, const struct sl_vault *v,
+                                     uint32_t *ret, struct sl_err *err)
 {
     *ret = 0;
     for (size_t i = 0; i < v->keeper_count; i++) {
         uint64_t waiting = 0, accepted = 0;
-        SL_TRY(sl_spool_count(spool, &v->keepers[i].id, &waiting, err));
-        SL_TRY(sl_spool_answered(spool, &v->keepers[i].id, &accepted, err));
+        SL_TRY(sl_spool_count_waiting(spool, &v->keepers[i].id, &waiting, err));
+        SL_TRY(sl_spool_count_unverified(spool, &v->keepers[i].id, &accepted, err));
         *ret |= waiting + accepted > 0 ? 1u << i : 0;
     }
     return SL_OK;
@@ -358,19 +373,21 @@ static void describe_keepers(struct sl_survey *s)
     struct timespec now = { 0 };
 
     (void)j->os->clock(j->os->self, &now);
-    s->keepers = (struct sl_health_keepers){ .count = (unsigned)j->keeper_count,
-                                             .away = s->away,
-                                             .lost = j->vault->lost,
-                                             .overflowed = sl_findings_overflowed(j->findings),
-                                             .now = now.tv_sec };
+    s->keepers =
+        (struct sl_health_keepers){ .count = (unsigned)j->keeper_count,
+                                    .unreachable = s->unreachable,
+                                    .lost = j->vault->lost,
+                                    .overflowed = sl_findings_overflowed_keepers(j->findings),
+                                    .now = now.tv_sec };
     for (size_t i = 0; i < j->keeper_count; i++) {
-        s->keepers.seats[i] = (struct sl_disk_seat){ &j->vault->keepers[i], &s->where[i] };
-        s->keepers.rounds[i] = sl_findings_round(j->findings, i);
-        const enum sl_repair_obstacle obstacle = sl_findings_obstacle(j->findings, i);
+        s->keepers.domain_keepers[i] =
+            (struct sl_domain_keeper){ &j->vault->keepers[i], &s->locations[i] };
+        s->keepers.rounds[i] = sl_findings_get_round(j->findings, i);
+        const enum sl_repair_obstacle obstacle = sl_findings_get_obstacle(j->findings, i);
         s->keepers.blocked |=
-            obstacle != SL_OBSTACLE_NONE || sl_journal_keeper_is_copied(j, i) ? 1u << i : 0;
-        s->keepers.worn |= obstacle == SL_OBSTACLE_NAMES ? 1u << i : 0;
-        if (((s->away & ~j->vault->lost) >> i & 1) != 0)
+            obstacle != SL_OBSTACLE_NONE || sl_journal_keeper_has_second_copy(j, i) ? 1u << i : 0;
+        s->keepers.out_of_names |= obstacle == SL_OBSTACLE_NAMES ? 1u << i : 0;
+        if (((s->unreachable & ~j->vault->lost) >> i & 1) != 0)
             (void)snprintf(s->detail.unreachable[s->detail.unreachable_count++],
                            sizeof *s->detail.unreachable, "%s", j->vault->keepers[i].alias);
     }
@@ -384,12 +401,12 @@ static sl_rc open_spool(struct sl_survey *s, struct sl_err *err)
 
     if (s->spool != NULL || sl_spool_open(s->home, v, &s->spool, NULL) != SL_OK)
         return SL_OK;
-    return sl_spool_keepers(s->spool, v, &s->waiting, err);
+    return sl_survey_find_spooled_keepers(s->spool, v, &s->waiting, err);
 }
 
-static void name_roll(const struct sl_journal *j, size_t index, struct sl_health *ret)
+static void set_roll_name(const struct sl_journal *j, size_t index, struct sl_health *ret)
 {
-    const struct sl_roll roll = sl_roll_at(j, index);
+    const struct sl_roll roll = sl_journal_roll_at(j, index);
 
     (void)snprintf(ret->number, sizeof ret->number, "%s", roll.number);
     if (roll.locker >= 0)
@@ -399,58 +416,59 @@ static void name_roll(const struct sl_journal *j, size_t index, struct sl_health
         (void)snprintf(ret->roll, sizeof ret->roll, "%s", roll.number);
 }
 
-static void name_keeper(struct sl_survey *s, size_t place, struct sl_health *ret)
+static void set_keeper_to_act_on(struct sl_survey *s, size_t keeper_index, struct sl_health *ret)
 {
     const struct sl_vault *v = s->journal->vault;
-    const int64_t proved = sl_proved_when(s->home, v, &v->keepers[place].id);
-    const int64_t reached = s->keepers.rounds[place].reached;
+    const int64_t verified =
+        sl_ledger_keeper_verified_time(s->home, v, &v->keepers[keeper_index].id);
+    const int64_t reached = s->keepers.rounds[keeper_index].reached;
 
-    (void)snprintf(ret->keeper, sizeof ret->keeper, "%s", v->keepers[place].alias);
-    s->detail.obstacle = (int)sl_findings_obstacle(s->journal->findings, place);
-    ret->keeper_reached = proved > reached ? proved : reached;
+    (void)snprintf(ret->keeper, sizeof ret->keeper, "%s", v->keepers[keeper_index].alias);
+    s->detail.obstacle = (int)sl_findings_get_obstacle(s->journal->findings, keeper_index);
+    ret->keeper_reached = verified > reached ? verified : reached;
 }
 
 /* Repair neither verifies nor writes a keeper with two connected copies: choosing comes first. */
-static void advise_choice(struct sl_survey *s, struct sl_health *h)
+static void advise_on_duplicate_keeper(struct sl_survey *s, struct sl_health *h)
 {
     if (h->next != SL_STEP_REPAIR && h->next != SL_STEP_ADD_KEEPER && h->next != SL_STEP_FIX_KEEPER)
         return;
     for (size_t i = 0; i < s->keepers.count; i++) {
-        if ((s->keepers.lost >> i & 1) != 0 || !sl_journal_keeper_is_copied(s->journal, i))
+        if ((s->keepers.lost >> i & 1) != 0 || !sl_journal_keeper_has_second_copy(s->journal, i))
             continue;
-        name_keeper(s, i, h);
+        set_keeper_to_act_on(s, i, h);
         h->next = SL_STEP_FIX_KEEPER;
         s->detail.obstacle = SL_OBSTACLE_NONE;
     }
 }
 
-sl_rc sl_survey_production(struct sl_survey *s, struct sl_health *ret, struct sl_err *err)
+sl_rc sl_survey_production_health(struct sl_survey *s, struct sl_health *ret, struct sl_err *err)
 {
-    struct summary sum = { .worst_roll = SIZE_MAX, .least_margin = (int)SL_KEEPERS_MAX };
+    struct summary sum = { .worst_roll = SIZE_MAX, .min_margin = (int)SL_KEEPERS_MAX };
     struct sl_health h;
 
     s->detail = (struct sl_health_detail){ 0 };
     describe_keepers(s);
     SL_TRY(open_spool(s, err));
-    SL_TRY(count_all(s, &sum, err));
-    int keeper = sl_health_judge(&s->keepers, &sum.worst, sum.least_margin, &h);
+    SL_TRY(grade_production(s, &sum, err));
+    int keeper = sl_health_evaluate(&s->keepers, &sum.worst, sum.min_margin, &h);
     size_t roll = h.level >= SL_HEALTH_WEAK ? sum.worst_roll : SIZE_MAX;
     h.rolls = h.level >= SL_HEALTH_WEAK ? sum.rolls[h.level] : 0;
     if (h.level == SL_HEALTH_UNKNOWN && h.unverified_percent == 0 && sum.packs > 0) {
-        roll = sum.least_roll;
+        roll = sum.min_margin_roll;
         h.unverified_percent = (unsigned)((100 * sum.unverified_packs + sum.packs - 1) / sum.packs);
         h.verified_since = 0;
     }
     s->detail.spooled = sum.worst.worst.spooled;
-    SL_TRY(sl_survey_undecided(s, &h, &roll, &keeper, err));
+    SL_TRY(sl_survey_count_undecided_rolls(s, &h, &roll, &keeper, err));
     if (keeper >= 0)
-        name_keeper(s, (size_t)keeper, &h);
-    advise_choice(s, &h);
+        set_keeper_to_act_on(s, (size_t)keeper, &h);
+    advise_on_duplicate_keeper(s, &h);
     if (roll != SIZE_MAX)
-        name_roll(s->journal, roll, &h);
+        set_roll_name(s->journal, roll, &h);
     h.given_up = sum.given_up;
     h.distrusted = sum.distrusted;
-    SL_TRY(sl_journal_sound(s->journal, err));
+    SL_TRY(sl_journal_status(s->journal, err));
     *ret = h;
     return SL_OK;
 }

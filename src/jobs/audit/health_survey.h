@@ -12,11 +12,11 @@
 #include "transfer/spool.h"
 
 struct sl_survey {
-    /* The caller fills these in, and then calls sl_survey_production(). */
+    /* The caller fills these in, and then calls sl_survey_production_health(). */
     struct sl_home *home;
     const struct sl_journal *journal;
-    uint32_t away; /* bit i: keeper i did not answer */
-    struct sl_keeper_place where[SL_KEEPERS_MAX];
+    uint32_t unreachable; /* bit i: keeper i did not answer */
+    struct sl_keeper_location locations[SL_KEEPERS_MAX];
     /* For each keeper, settled: the packs of trusted rolls whose shard it does not list. */
     struct sl_pack_runs absent[SL_KEEPERS_MAX];
 
@@ -33,27 +33,28 @@ struct sl_survey {
 void sl_survey_clear(struct sl_survey *s);
 
 /* Also fills s->detail. The copies of untrusted rolls and entries play no part. */
-sl_rc sl_survey_production(struct sl_survey *s, struct sl_health *ret, struct sl_err *err);
-/* Describes one trusted roll. Call it after sl_survey_production(). */
-sl_rc sl_survey_roll(const struct sl_survey *s, const struct sl_roll *roll,
-                     struct sl_roll_health *ret, struct sl_err *err);
+sl_rc sl_survey_production_health(struct sl_survey *s, struct sl_health *ret, struct sl_err *err);
+/* Describes one trusted roll. Call it after sl_survey_production_health(). */
+sl_rc sl_survey_roll_health(const struct sl_survey *s, const struct sl_roll *roll,
+                            struct sl_roll_health *ret, struct sl_err *err);
 
 /* Finds out whether the user may give a trusted roll up (REPAIR-12). */
-sl_rc sl_survey_is_hopeless(const struct sl_survey *s, const struct sl_roll *roll, bool *ret,
-                            struct sl_err *err);
+sl_rc sl_survey_can_give_up_roll(const struct sl_survey *s, const struct sl_roll *roll, bool *ret,
+                                 struct sl_err *err);
 
 /* health_undecided.c: counts the undecided rolls. If there are any, and nothing is worse, it lowers
  * *h and sets *roll to the one to decide on. It sets *keeper if that keeper must return first. */
-sl_rc sl_survey_undecided(struct sl_survey *s, struct sl_health *h, size_t *roll, int *keeper,
-                          struct sl_err *err);
+sl_rc sl_survey_count_undecided_rolls(struct sl_survey *s, struct sl_health *h, size_t *roll,
+                                      int *keeper, struct sl_err *err);
 
 /* Finds the keepers for which the spool has anything. */
-sl_rc sl_spool_keepers(struct sl_spool *spool, const struct sl_vault *v, uint32_t *ret,
-                       struct sl_err *err);
+sl_rc sl_survey_find_spooled_keepers(struct sl_spool *spool, const struct sl_vault *v,
+                                     uint32_t *ret, struct sl_err *err);
 
-/* Returns whether any pack of `run` is in `settled`. */
-bool sl_pack_runs_overlap(const struct sl_pack_runs *settled, struct sl_pack_run run);
+/* Returns whether any pack of `run` is in `sorted`. */
+bool sl_survey_runs_overlap(const struct sl_pack_runs *sorted, struct sl_pack_run run);
 
-struct sl_item sl_entry_item(const struct sl_journal *j, const struct sl_journal_entry *e);
-/* Returns the roll's first entry, by which sl_findings_give_up() knows the roll. */
-struct sl_item sl_roll_item(const struct sl_journal *j, const struct sl_roll *roll);
+struct sl_item_id sl_survey_entry_item_id(const struct sl_journal *j,
+                                          const struct sl_journal_entry *e);
+/* Returns the roll's first entry, by which sl_findings_set_given_up() knows the roll. */
+struct sl_item_id sl_survey_roll_item_id(const struct sl_journal *j, const struct sl_roll *roll);

@@ -11,39 +11,40 @@
 #include "format/control_bodies.h"
 #include "journal/decisions.h"
 
-static sl_rc can_be_trusted(const struct sl_journal *j, const struct sl_journal_entry *last,
-                            bool *ret, struct sl_err *err)
+static sl_rc can_roll_be_trusted(const struct sl_journal *j,
+                                 const struct sl_journal_entry *last_part, bool *ret,
+                                 struct sl_err *err)
 {
-    struct sl_revoked_deed *sessions = calloc(1, sizeof *sessions); /* some 56 KiB */
+    struct sl_revocation_body *sessions = calloc(1, sizeof *sessions); /* some 56 KiB */
 
-    SL_TRY(sl_have(sessions, err));
-    *ret = sl_journal_believable(j, last, sessions, NULL) == SL_OK;
+    SL_TRY(sl_check_alloc(sessions, err));
+    *ret = sl_journal_list_sessions_to_trust(j, last_part, sessions, NULL) == SL_OK;
     free(sessions);
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }
 
-sl_rc sl_survey_undecided(struct sl_survey *s, struct sl_health *h, size_t *roll, int *keeper,
-                          struct sl_err *err)
+sl_rc sl_survey_count_undecided_rolls(struct sl_survey *s, struct sl_health *h, size_t *roll,
+                                      int *keeper, struct sl_err *err)
 {
-    const uint32_t away = s->keepers.away & ~s->keepers.lost;
+    const uint32_t unreachable = s->keepers.unreachable & ~s->keepers.lost;
     struct sl_roll_decision decision;
     size_t first = 0;
 
-    SL_TRY(sl_undecided_rolls(s->journal, &s->detail.undecided, &first, err));
+    SL_TRY(sl_decision_count_undecided_rolls(s->journal, &s->detail.undecided, &first, err));
     if (s->detail.undecided == 0 || h->level >= SL_HEALTH_WEAK)
         return SL_OK;
-    const struct sl_roll undecided = sl_roll_at(s->journal, first);
+    const struct sl_roll undecided = sl_journal_roll_at(s->journal, first);
     SL_TRY(sl_decision_on_roll(s->journal, &undecided, &decision, err));
     h->restorable = false;
     if (undecided.part_count > 0)
-        SL_TRY(can_be_trusted(s->journal, &decision.part, &h->restorable, err));
-    const bool waits = !h->restorable && away != 0;
+        SL_TRY(can_roll_be_trusted(s->journal, &decision.part, &h->restorable, err));
+    const bool needs_reconnect = !h->restorable && unreachable != 0;
     h->level = SL_HEALTH_WEAK;
-    h->next = waits ? SL_STEP_RECONNECT : SL_STEP_DECIDE;
+    h->next = needs_reconnect ? SL_STEP_RECONNECT : SL_STEP_DECIDE;
     h->may_be_lost = 0;
     h->rolls = s->detail.undecided;
     memcpy(s->detail.entry, decision.id, sizeof s->detail.entry);
     *roll = first;
-    *keeper = waits ? __builtin_ctz(away) : -1;
+    *keeper = needs_reconnect ? __builtin_ctz(unreachable) : -1;
     return SL_OK;
 }

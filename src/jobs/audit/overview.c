@@ -9,75 +9,81 @@
 #include "audit/internal.h"
 #include "base/message.h"
 
-static enum sl_held held_at(const struct sl_journal *j, const struct sl_journal_entry *e,
-                            size_t place)
+static enum sl_copy_state copy_state_from_listing(const struct sl_journal *j,
+                                                  const struct sl_journal_entry *e,
+                                                  size_t keeper_index)
 {
-    return j->keepers[place].away         ? SL_HELD_UNHEARD
-           : (e->wrong >> place & 1) != 0 ? SL_HELD_LIES
-           : (e->held >> place & 1) != 0  ? SL_HELD_PROVED
-                                          : SL_HELD_LACKS;
+    return j->keepers[keeper_index].unreachable       ? SL_COPY_UNREACHABLE
+           : (e->altered_by >> keeper_index & 1) != 0 ? SL_COPY_ALTERED
+           : (e->held_by >> keeper_index & 1) != 0    ? SL_COPY_VERIFIED
+                                                      : SL_COPY_MISSING;
 }
 
-void sl_care_list_slips(struct care *c, const struct sl_table *entries, slip_told *tell)
+void sl_audit_report_listed_copies(struct audit *audit, const struct sl_table *entries,
+                                   entry_result_fn *on_result)
 {
-    const struct sl_journal *j = c->in->journal;
+    const struct sl_journal *j = audit->args->journal;
 
     for (size_t i = 0; i < entries->count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, sl_table_number(entries, i));
-        for (size_t place = 0; place < c->in->vault->keeper_count; place++)
-            tell(c, i, &e, place, held_at(j, &e, place));
+        const struct sl_journal_entry e = sl_journal_entry_at(j, sl_table_get_number(entries, i));
+        for (size_t keeper_index = 0; keeper_index < audit->args->vault->keeper_count;
+             keeper_index++)
+            on_result(audit, i, &e, keeper_index, copy_state_from_listing(j, &e, keeper_index));
     }
 }
 
-static void know_keepers(struct care *c)
+static void load_keeper_locations(struct audit *audit)
 {
-    const struct sl_journal *j = c->in->journal;
+    const struct sl_journal *j = audit->args->journal;
 
     for (size_t i = 0; i < j->keeper_count; i++) {
-        c->down[i] = j->keepers[i].away || j->keepers[i].handle == NULL;
-        if (!c->down[i])
-            sl_keeper_place_of(j->keepers[i].handle, &c->where[i]);
+        audit->unreachable[i] = j->keepers[i].unreachable || j->keepers[i].handle == NULL;
+        if (!audit->unreachable[i])
+            sl_keeper_get_location(j->keepers[i].handle, &audit->locations[i]);
     }
 }
 
-struct sl_glancing {
-    struct care care;
-    struct sl_care_in knows;
-    struct sl_checked one;
+struct sl_audit_overview {
+    struct audit audit;
+    struct sl_audit_args args;
+    struct sl_checked checked;
 };
 
-sl_rc sl_glancing_new(const struct sl_care_in *in, struct sl_glancing **ret, struct sl_err *err)
+sl_rc sl_audit_overview_new(const struct sl_audit_args *args, struct sl_audit_overview **ret,
+                            struct sl_err *err)
 {
-    struct sl_glancing *g = calloc(1, sizeof *g);
+    struct sl_audit_overview *overview = calloc(1, sizeof *overview);
 
-    SL_TRY(sl_have(g, err));
-    g->knows = *in;
-    g->care.in = &g->knows;
-    g->care.recalls = g->care.glances = true;
-    know_keepers(&g->care);
-    *ret = g;
+    SL_TRY(sl_check_alloc(overview, err));
+    overview->args = *args;
+    overview->audit.args = &overview->args;
+    overview->audit.uses_past_results = overview->audit.uses_listings = true;
+    load_keeper_locations(&overview->audit);
+    *ret = overview;
     return SL_OK;
 }
 
-void sl_glancing_free(struct sl_glancing *g)
+void sl_audit_overview_free(struct sl_audit_overview *overview)
 {
-    if (g != NULL)
-        sl_pack_runs_clear(&g->care.packs);
-    free(g);
+    if (overview != NULL)
+        sl_pack_runs_clear(&overview->audit.packs);
+    free(overview);
 }
 
-sl_rc sl_care_glance(struct sl_glancing *g, const struct sl_roll *roll, uint32_t lacking,
-                     struct sl_care_glanced *ret, struct sl_err *err)
+sl_rc sl_audit_summarize_roll(struct sl_audit_overview *overview, const struct sl_roll *roll,
+                              uint32_t incomplete_keepers, struct sl_audit_roll_summary *ret,
+                              struct sl_err *err)
 {
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    g->knows.lacking = lacking;
-    const sl_rc rc = sl_care_judge_roll(&g->care, roll, &g->one, &why);
-    *ret = (struct sl_care_glanced){ .passed = rc == SL_OK };
-    ret->kept = ret->passed && g->one.verdict.kept;
-    ret->said_disks = ret->passed ? g->one.verdict.said_disks : 0;
+    overview->args.incomplete_keepers = incomplete_keepers;
+    const sl_rc rc = sl_audit_evaluate_roll(&overview->audit, roll, &overview->checked, &cause);
+    *ret = (struct sl_audit_roll_summary){ .passed = rc == SL_OK };
+    ret->kept = ret->passed && overview->checked.verdict.kept;
+    ret->declared_disks = ret->passed ? overview->checked.verdict.said_disks : 0;
     if (ret->passed)
-        ret->unplugged = g->one.unplugged;
-    return rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN ? SL_OK
-                                                                 : sl_fail(err, rc, "%s", why.text);
+        ret->unplugged = overview->checked.unplugged;
+    return rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN
+               ? SL_OK
+               : sl_fail(err, rc, "%s", cause.text);
 }

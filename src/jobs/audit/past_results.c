@@ -10,82 +10,89 @@
 
 /* Of those that lacked only what waited here: who has proved it since, for nothing leaves the spool
  * otherwise. */
-static uint32_t caught_up(const struct care *c, uint32_t all_but)
+static uint32_t keepers_verified_since(const struct audit *audit, uint32_t pending)
 {
     SL_AUTO_FREE(spool) *spool = NULL;
-    const struct sl_vault *v = c->in->vault;
-    uint32_t since = 0;
+    const struct sl_vault *v = audit->args->vault;
+    uint32_t verified = 0;
 
-    if (all_but == 0 || sl_spool_open(c->in->home, v, &spool, NULL) != SL_OK)
+    if (pending == 0 || sl_spool_open(audit->args->home, v, &spool, NULL) != SL_OK)
         return 0;
     for (size_t i = 0; i < v->keeper_count; i++) {
         const struct sl_id *keeper = &v->keepers[i].id;
-        uint64_t waiting = 0, answered = 0;
-        if ((all_but >> i & 1) != 0 && sl_spool_count(spool, keeper, &waiting, NULL) == SL_OK &&
-            waiting == 0 && sl_spool_answered(spool, keeper, &answered, NULL) == SL_OK &&
-            answered == 0 && !sl_proved_is_doubted(c->in->home, v, keeper))
-            since |= 1u << i;
+        uint64_t waiting = 0, unverified = 0;
+        if ((pending >> i & 1) != 0 &&
+            sl_spool_count_waiting(spool, keeper, &waiting, NULL) == SL_OK && waiting == 0 &&
+            sl_spool_count_unverified(spool, keeper, &unverified, NULL) == SL_OK &&
+            unverified == 0 && !sl_ledger_has_unverified_send(audit->args->home, v, keeper))
+            verified |= 1u << i;
     }
-    return since;
+    return verified;
 }
 
-static struct sl_proved_roll known_here(struct care *c, const struct sl_roll *roll)
+static struct sl_ledger_roll_record local_roll_record(struct audit *audit,
+                                                      const struct sl_roll *roll)
 {
     if (roll->part_count == 0)
-        return (struct sl_proved_roll){ 0 };
-    if (!c->glances)
-        return sl_proved_roll(c->in->home, c->in->vault, roll->last);
-    if (c->known_of != roll->index + 1)
-        c->known = sl_proved_roll_before(c->in->home, c->in->vault, roll->last);
-    c->known_of = roll->index + 1;
-    return c->known;
+        return (struct sl_ledger_roll_record){ 0 };
+    if (!audit->uses_listings)
+        return sl_ledger_get_roll(audit->args->home, audit->args->vault, roll->last_part_hash);
+    if (audit->cached_roll != roll->index + 1)
+        audit->cached_record =
+            sl_ledger_get_roll_cached(audit->args->home, audit->args->vault, roll->last_part_hash);
+    audit->cached_roll = roll->index + 1;
+    return audit->cached_record;
 }
 
-uint32_t sl_care_on_card(struct care *c, const struct sl_roll *roll)
+uint32_t sl_audit_keepers_on_card(struct audit *audit, const struct sl_roll *roll)
 {
-    bool looks = c->in->in_cards != NULL && (!c->recalls || !c->cards_looked);
+    bool should_search = audit->args->find_keepers_on_cards != NULL &&
+                         (!audit->uses_past_results || !audit->cards_searched);
 
-    if (looks)
-        c->in_cards = c->in->in_cards(c->in->os, c->in->vault, &c->unplaced);
-    c->cards_looked = true;
-    return known_here(c, roll).on_card | roll->on_card |
-           (c->in_cards & ~(roll->proved | roll->read_back));
+    if (should_search)
+        audit->in_card_folders = audit->args->find_keepers_on_cards(
+            audit->args->os, audit->args->vault, &audit->unlocated);
+    audit->cards_searched = true;
+    return local_roll_record(audit, roll).on_card | roll->on_card |
+           (audit->in_card_folders & ~(roll->verified_keepers | roll->read_back));
 }
 
 /* Returns the keepers with a shard of these packs that was found damaged or forged, or all of them
  * if a pack is disputed and the forger is not known. */
-static uint32_t found_damaged(const struct sl_journal *j, const struct sl_pack_runs *packs)
+static uint32_t keepers_with_damage(const struct sl_journal *j, const struct sl_pack_runs *packs)
 {
     struct sl_findings *f = j->findings;
-    uint32_t keepers = sl_findings_overflowed(f);
+    uint32_t keepers = sl_findings_overflowed_keepers(f);
 
     for (size_t i = 0; i < packs->at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(packs, i);
-        struct sl_item pack =
-            sl_item_of(sl_session_at(j, run.session).explained.session, run.first);
-        keepers |= sl_findings_keepers_in(f, SL_FOUND_DAMAGED_SHARD, pack, run.count);
-        if (!sl_findings_disputed(f, pack, run.count))
+        struct sl_item_id pack =
+            sl_item_id_make(sl_journal_session_at(j, run.session).brief.session, run.first);
+        keepers |= sl_findings_keepers_in_range(f, SL_FOUND_DAMAGED_SHARD, pack, run.count);
+        if (!sl_findings_has_disputed_pack(f, pack, run.count))
             continue;
         for (; pack.number - run.first < run.count; pack.number++) {
-            const uint32_t forgers = sl_findings_keepers(f, SL_FOUND_FORGED_SHARD, pack);
-            keepers |= forgers == 0 && sl_findings_disputed(f, pack, 1) ? UINT32_MAX : forgers;
+            const uint32_t forgers = sl_findings_affected_keepers(f, SL_FOUND_FORGED_SHARD, pack);
+            keepers |=
+                forgers == 0 && sl_findings_has_disputed_pack(f, pack, 1) ? UINT32_MAX : forgers;
         }
     }
     return keepers;
 }
 
-void sl_care_recall_packs(struct care *c, const struct sl_roll *roll)
+void sl_audit_count_past_results(struct audit *audit, const struct sl_roll *roll)
 {
-    struct sl_proved_roll here = known_here(c, roll);
-    const uint32_t there = roll->proved | roll->read_back;
-    const uint32_t doubted = c->in->lacking | found_damaged(c->in->journal, &c->packs);
+    struct sl_ledger_roll_record local = local_roll_record(audit, roll);
+    const uint32_t by_offload = roll->verified_keepers | roll->read_back;
+    const uint32_t doubted =
+        audit->args->incomplete_keepers | keepers_with_damage(audit->args->journal, &audit->packs);
 
-    here.all |= caught_up(c, here.all_but);
-    for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
-        struct sl_check_keeper *k = &c->checked->keepers[i];
-        bool proved = ((here.all | (there & ~here.not_all)) & ~doubted) >> i & 1;
-        k->proved_shards = proved ? sl_care_wanted(c) : 0;
-        k->unasked = !proved;
+    local.verified |= keepers_verified_since(audit, local.pending);
+    for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
+        struct sl_check_keeper *k = &audit->checked->keepers[i];
+        bool verified = ((local.verified | (by_offload & ~local.failed)) & ~doubted) >> i & 1;
+        k->proved_shards = verified ? sl_audit_pack_count(audit) : 0;
+        k->unasked = !verified;
     }
-    c->by_word = (there & ~here.all & ~here.not_all) != 0;
+    audit->relies_on_offload = (by_offload & ~local.verified & ~local.failed) != 0;
 }

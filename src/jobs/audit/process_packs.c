@@ -14,195 +14,217 @@
 
 /* ---- keepers ---- */
 
-sl_rc sl_care_reach(struct care *c, struct hands *h, size_t place, struct sl_err *err)
+sl_rc sl_audit_connect(struct audit *audit, struct audit_worker *worker, size_t keeper_index,
+                       struct sl_err *err)
 {
-    if (c->down[place])
+    if (audit->unreachable[keeper_index])
         return sl_fail(err, SL_E_RETRY, "%s",
-                       c->trouble[place][0] != '\0' ? c->trouble[place]
-                                                    : _("the keeper is unreachable"));
-    if (h->keepers[place] != NULL)
+                       audit->first_error[keeper_index][0] != '\0'
+                           ? audit->first_error[keeper_index]
+                           : _("the keeper is unreachable"));
+    if (worker->keepers[keeper_index] != NULL)
         return SL_OK;
-    return sl_hands_take(c->ready, place, &h->keepers[place], err);
+    return sl_handle_pool_acquire(audit->pool, keeper_index, &worker->keepers[keeper_index], err);
 }
 
-static sl_rc look_at_keeper(void *who, size_t place, unsigned hand, struct sl_err *err)
+static sl_rc locate_keeper(void *ctx, size_t keeper_index, unsigned worker_index,
+                           struct sl_err *err)
 {
-    struct care *c = who;
+    struct audit *audit = ctx;
 
-    (void)hand;
-    SL_TRY(sl_care_reach(c, &c->hands[0], place, err));
-    sl_keeper_place_of(c->hands[0].keepers[place], &c->where[place]);
-    if (c->where[place].far) /* the gathering needs no connection of its own then */
-        sl_hands_give(c->ready, place, SL_TAKE(c->hands[0].keepers[place]));
+    (void)worker_index;
+    SL_TRY(sl_audit_connect(audit, &audit->workers[0], keeper_index, err));
+    sl_keeper_get_location(audit->workers[0].keepers[keeper_index],
+                           &audit->locations[keeper_index]);
+    /* the gathering needs no connection of its own then */
+    if (audit->locations[keeper_index].is_remote)
+        sl_handle_pool_release(audit->pool, keeper_index,
+                               SL_TAKE(audit->workers[0].keepers[keeper_index]));
     return SL_OK;
 }
 
-static void look_at_keepers(struct care *c)
+static void locate_all_keepers(struct audit *audit)
 {
-    const struct sl_asking_all all = { .places = UINT32_MAX,
-                                       .hands = 1,
-                                       .at_once = c->in->one_thread ? 1 : SL_KEEPERS_MAX,
-                                       .ask = look_at_keeper,
-                                       .who = c };
-    struct sl_answers answers;
+    const struct sl_connector_query query = { .keepers = UINT32_MAX,
+                                              .workers_per_keeper = 1,
+                                              .max_threads =
+                                                  audit->args->one_thread ? 1 : SL_KEEPERS_MAX,
+                                              .query_keeper = locate_keeper,
+                                              .ctx = audit };
+    struct sl_connector_results results;
 
-    sl_way_each(&c->ready->way, &all, &answers);
-    for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
-        c->down[i] = answers.rc[i] != SL_OK;
-        if (c->down[i])
-            sl_first_line(c->trouble[i], sizeof c->trouble[i], answers.why[i].text);
+    sl_connector_query_keepers(&audit->pool->connector, &query, &results);
+    for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
+        audit->unreachable[i] = results.rc[i] != SL_OK;
+        if (audit->unreachable[i])
+            sl_keep_first_error_line(audit->first_error[i], sizeof audit->first_error[i],
+                                     results.cause[i].text);
     }
 }
 
 /* A pack at a time holds k shards that were read, and as many as are made of them to be proved side
  * by side; what the budget leaves is for shards that nobody waits for any more, and for proofs. */
-static void share_memory(struct care *c)
+static void divide_memory_budget(struct audit *audit)
 {
-    size_t budget = c->in->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
-    size_t taken = sl_hands_memory(c->in->vault, SL_GATHER_HANDS) + c->in->beside +
-                   c->in->vault->keeper_count * THREADS_BYTES;
-    size_t all =
-        sl_journal_leaves(c->in->journal, budget > taken ? budget - taken : 0) / SL_FULL_BYTES;
-    size_t n = c->in->vault->keeper_count,
-           k = c->in->journal->need_most > 0 ? c->in->journal->need_most : 1;
-    size_t most = c->in->vault->net.connections;
+    size_t budget = audit->args->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
+    size_t reserved = sl_handle_pool_estimate_memory(audit->args->vault, SL_FETCH_WORKERS) +
+                      audit->args->reserved_bytes +
+                      audit->args->vault->keeper_count * THREADS_BYTES;
+    size_t buffers = sl_journal_remaining_memory(audit->args->journal,
+                                                 budget > reserved ? budget - reserved : 0) /
+                     SL_SHARD_BYTES;
+    size_t n = audit->args->vault->keeper_count,
+           k = audit->args->journal->max_need > 0 ? audit->args->journal->max_need : 1;
+    size_t max_connections = audit->args->vault->net.connections;
 
-    c->made = n <= k ? 1 : n - k;
-    if (k + c->made >= all)
-        c->made = all > k + 2 ? all - k - 1 : 1;
-    c->workers = all > n + k + c->made ? (all - n) / (k + c->made) : 1; /* a proof by each */
-    if (c->workers > CARE_WORKERS_MAX)
-        c->workers = CARE_WORKERS_MAX;
-    if (c->in->one_thread || (most > 0 && most < c->workers))
-        c->workers = 1;
-    size_t held = c->workers * (k + c->made), spare = all > held ? all - held : 1;
-    c->rooms = c->workers * k + (spare < SL_GATHER_HANDS * n ? spare : SL_GATHER_HANDS * n);
+    audit->buffers_per_worker = n <= k ? 1 : n - k;
+    if (k + audit->buffers_per_worker >= buffers)
+        audit->buffers_per_worker = buffers > k + 2 ? buffers - k - 1 : 1;
+    /* a proof by each */
+    audit->worker_count = buffers > n + k + audit->buffers_per_worker
+                              ? (buffers - n) / (k + audit->buffers_per_worker)
+                              : 1;
+    if (audit->worker_count > AUDIT_WORKERS_MAX)
+        audit->worker_count = AUDIT_WORKERS_MAX;
+    if (audit->args->one_thread || (max_connections > 0 && max_connections < audit->worker_count))
+        audit->worker_count = 1;
+    size_t in_use = audit->worker_count * (k + audit->buffers_per_worker),
+           spare = buffers > in_use ? buffers - in_use : 1;
+    audit->fetch_buffer_count =
+        audit->worker_count * k + (spare < SL_FETCH_WORKERS * n ? spare : SL_FETCH_WORKERS * n);
 }
 
-static sl_rc make_hands(const struct care *c, struct hands *h, struct sl_err *err)
+static sl_rc init_worker(const struct audit *audit, struct audit_worker *worker, struct sl_err *err)
 {
-    h->other = sl_pages_new(c->made * SL_FULL_BYTES + SL_KEEPER_SCRATCH); /* for what is put */
-    if (h->other == NULL)
+    /* for what is put */
+    worker->shard_buffer =
+        sl_aligned_alloc(audit->buffers_per_worker * SL_SHARD_BYTES + SL_KEEPER_SCRATCH_BYTES);
+    if (worker->shard_buffer == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory while transferring shards"));
-    return sl_aead_new(&h->tags, err);
+    return sl_aead_new(&worker->aead, err);
 }
 
-static void clear_hands(struct hands *h)
+static void clear_worker(struct audit_worker *worker)
 {
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
-        sl_keeper_free(h->keepers[i]);
-    sl_aead_free(h->tags);
-    sl_secret_free(h->tag_key.bytes);
-    sl_secret_free(h->name_key.bytes);
-    free(h->other);
+        sl_keeper_free(worker->keepers[i]);
+    sl_aead_free(worker->aead);
+    sl_secret_free(worker->tag_key.bytes);
+    sl_secret_free(worker->name_key.bytes);
+    free(worker->shard_buffer);
 }
 
-sl_rc sl_care_begin(struct care *c, const struct sl_care_in *in, struct sl_err *err)
+sl_rc sl_audit_begin(struct audit *audit, const struct sl_audit_args *args, struct sl_err *err)
 {
-    c->in = in;
-    if (!c->recalls)
-        sl_journal_make_way(in->journal);
-    share_memory(c);
-    SL_TRY(make_hands(c, &c->hands[0], err));
-    SL_TRY(sl_hands_new(in->os, in->vault, SL_PATIENCE_ANSWER, &c->ready, err));
-    c->ready->way.voice = in->voice;
-    look_at_keepers(c);
-    sl_way_wait(&c->ready->way, SL_PATIENCE_WORK);
+    audit->args = args;
+    if (!audit->uses_past_results)
+        sl_journal_shrink_memory(args->journal);
+    divide_memory_budget(audit);
+    SL_TRY(init_worker(audit, &audit->workers[0], err));
+    SL_TRY(sl_handle_pool_new(args->os, args->vault, SL_TIMEOUT_INTERACTIVE, &audit->pool, err));
+    audit->pool->connector.reporter = args->reporter;
+    locate_all_keepers(audit);
+    sl_connector_set_timeout(&audit->pool->connector, SL_TIMEOUT_TRANSFER);
     return SL_OK;
 }
 
-void sl_care_end(struct care *c)
+void sl_audit_end(struct audit *audit)
 {
-    if (c->in != NULL)
-        sl_findings_save_or_warn(c->in->journal->findings);
-    sl_gather_free(c->gather);
-    sl_gate_free(c->turn);
+    if (audit->args != NULL)
+        sl_findings_save_or_warn(audit->args->journal->findings);
+    sl_fetcher_free(audit->fetcher);
+    sl_mutex_free(audit->mutex);
 
-    sl_pack_runs_clear(&c->packs);
+    sl_pack_runs_clear(&audit->packs);
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
-        free(c->scratch[i]);
-    for (size_t i = 0; i < CARE_WORKERS_MAX; i++)
-        clear_hands(&c->hands[i]);
-    sl_hands_free(c->ready);
+        free(audit->scratch[i]);
+    for (size_t i = 0; i < AUDIT_WORKERS_MAX; i++)
+        clear_worker(&audit->workers[i]);
+    sl_handle_pool_free(audit->pool);
 }
 
 /* ---- proving ---- */
 
-sl_rc sl_care_gather(struct care *c, struct look *l, struct sl_err *err)
+sl_rc sl_audit_fetch_shards(struct audit *audit, struct pack_check *check, struct sl_err *err)
 {
-    SL_TRY(sl_gather_pack(c->gather, &l->pack, &l->got, err));
-    l->unbuilt = l->got.count < l->pack.session.need;
+    SL_TRY(sl_fetcher_get_shards(audit->fetcher, &check->pack, &check->fetched, err));
+    check->too_few_shards = check->fetched.count < check->pack.session.need;
     return SL_OK;
 }
 
-sl_rc sl_care_rebuild(struct hands *h, const struct look *l, uint8_t number, uint8_t *to,
-                      struct sl_err *err)
+sl_rc sl_audit_rebuild_shard(struct audit_worker *worker, const struct pack_check *check,
+                             uint8_t number, uint8_t *to, struct sl_err *err)
 {
-    struct sl_shard_id id = { &h->tag_key, l->pack.number, number };
+    struct sl_shard_id id = { &worker->tag_key, check->pack.number, number };
     const uint8_t *from[SL_NEED_MAX];
 
-    for (unsigned i = 0; i < l->pack.session.need; i++)
-        from[i] = l->got.object[i] + SL_SHARD_HEAD_BYTES;
-    SL_TRY(sl_code_rebuild(l->pack.session.need, l->got.number, from, number,
-                           to + SL_SHARD_HEAD_BYTES, err));
-    sl_shard_head_make(h->tags, &id, to + SL_SHARD_HEAD_BYTES, to);
+    for (unsigned i = 0; i < check->pack.session.need; i++)
+        from[i] = check->fetched.object[i] + SL_SHARD_HEADER_BYTES;
+    SL_TRY(sl_shard_rebuild_slice(check->pack.session.need, check->fetched.number, from, number,
+                                  to + SL_SHARD_HEADER_BYTES, err));
+    sl_shard_header_make(worker->aead, &id, to + SL_SHARD_HEADER_BYTES, to);
     return SL_OK;
 }
 
 /* A shard that arrived after k others has valid tags, but the pack was not computed from it. */
-static bool needs_comparing(const struct look *l, size_t place)
+static bool shard_needs_comparing(const struct pack_check *check, size_t keeper_index)
 {
-    for (unsigned i = 0; i < l->got.count; i++)
-        if (l->got.place[i] == place)
+    for (unsigned i = 0; i < check->fetched.count; i++)
+        if (check->fetched.keeper_index[i] == keeper_index)
             return false;
-    return sl_said_right(&l->got.said[place]);
+    return sl_shard_result_is_valid(&check->fetched.results[keeper_index]);
 }
 
 /* What was read of far keepers was read past every cache that we know; one at hand may have given
  * it from memory, and proves it like those that nobody had to ask. */
-static sl_rc compare_shards(struct care *c, struct hands *h, struct look *l, struct sl_err *err)
+static sl_rc fetch_and_compare_shards(struct audit *audit, struct audit_worker *worker,
+                                      struct pack_check *check, struct sl_err *err)
 {
     const uint8_t *bytes[SL_KEEPERS_MAX] = { NULL };
-    struct sl_said *said = l->got.said;
-    size_t made = 0;
+    struct sl_shard_result *results = check->fetched.results;
+    size_t rebuilt = 0;
 
-    SL_TRY(sl_care_gather(c, l, err));
-    for (unsigned i = 0; i < l->got.count; i++)
-        if (said[l->got.place[i]].held != SL_HELD_PROVED)
-            bytes[l->got.place[i]] = l->got.object[i];
-    for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
+    SL_TRY(sl_audit_fetch_shards(audit, check, err));
+    for (unsigned i = 0; i < check->fetched.count; i++)
+        if (results[check->fetched.keeper_index[i]].state != SL_COPY_VERIFIED)
+            bytes[check->fetched.keeper_index[i]] = check->fetched.object[i];
+    for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
         uint8_t number = 0;
-        bool given = false;
-        if (said[i].over ? !needs_comparing(l, i) : (l->pack.skip >> i & 1) != 0)
+        bool assigned = false;
+        if (results[i].finished ? !shard_needs_comparing(check, i)
+                                : (check->pack.skip >> i & 1) != 0)
             continue;
-        if (!sl_shard_of(&l->pack.session, &c->in->vault->keepers[i], &number, &given)) {
-            said[i] = (struct sl_said){ .over = true, .held = SL_HELD_LACKS, .unfilled = true };
+        if (!sl_fetch_find_shard_number(&check->pack.session, &audit->args->vault->keepers[i],
+                                        &number, &assigned)) {
+            results[i] = (struct sl_shard_result){ .finished = true,
+                                                   .state = SL_COPY_MISSING,
+                                                   .unfilled = true };
             continue;
         }
-        if (l->unbuilt) /* nobody can say */
+        if (check->too_few_shards) /* nobody can say */
             continue;
-        if (made == c->made) {
-            SL_TRY(sl_gather_prove(c->gather, &l->pack, bytes, said, err));
+        if (rebuilt == audit->buffers_per_worker) {
+            SL_TRY(sl_fetcher_verify_shards(audit->fetcher, &check->pack, bytes, results, err));
             memset(bytes, 0, sizeof bytes);
-            made = 0;
+            rebuilt = 0;
         }
-        uint8_t *to = h->other + made++ * SL_FULL_BYTES;
-        SL_TRY(sl_care_rebuild(h, l, number, to, err));
+        uint8_t *to = worker->shard_buffer + rebuilt++ * SL_SHARD_BYTES;
+        SL_TRY(sl_audit_rebuild_shard(worker, check, number, to, err));
         bytes[i] = to;
     }
-    SL_TRY(sl_gather_prove(c->gather, &l->pack, bytes, said, err));
-    l->disputed = false;
-    for (size_t i = 0; i < c->in->vault->keeper_count; i++)
-        l->disputed |= said[i].contradicts;
+    SL_TRY(sl_fetcher_verify_shards(audit->fetcher, &check->pack, bytes, results, err));
+    check->disputed = false;
+    for (size_t i = 0; i < audit->args->vault->keeper_count; i++)
+        check->disputed |= results[i].contradicts;
     return SL_OK;
 }
 
-bool sl_care_all_answered(const struct care *c, const struct look *l)
+bool sl_audit_all_keepers_answered(const struct audit *audit, const struct pack_check *check)
 {
-    for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
-        const struct sl_said *said = &l->got.said[i];
-        if (((l->pack.skip | c->in->vault->lost) >> i & 1) == 0 &&
-            (!said->over || said->held == SL_HELD_UNHEARD))
+    for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
+        const struct sl_shard_result *result = &check->fetched.results[i];
+        if (((check->pack.skip | audit->args->vault->lost) >> i & 1) == 0 &&
+            (!result->finished || result->state == SL_COPY_UNREACHABLE))
             return false;
     }
     return true;
@@ -210,55 +232,62 @@ bool sl_care_all_answered(const struct care *c, const struct look *l)
 
 /* An earlier dispute does not end merely because one side is away or has rotted. If just k shards
  * agree, the forger must be out: known and not among them, or else marked lost. */
-static bool is_settled(const struct care *c, const struct look *l, struct sl_item pack)
+static bool is_dispute_settled(const struct audit *audit, const struct pack_check *check,
+                               struct sl_item_id pack)
 {
-    const uint32_t lost = c->in->vault->lost;
+    const uint32_t lost = audit->args->vault->lost;
     const uint32_t forgers =
-        sl_findings_keepers(c->in->journal->findings, SL_FOUND_FORGED_SHARD, pack);
+        sl_findings_affected_keepers(audit->args->journal->findings, SL_FOUND_FORGED_SHARD, pack);
     uint32_t agreeing = 0;
 
-    if (l->unbuilt || !sl_care_all_answered(c, l))
+    if (check->too_few_shards || !sl_audit_all_keepers_answered(audit, check))
         return false;
-    for (size_t i = 0; i < c->in->vault->keeper_count; i++)
-        agreeing |= sl_said_right(&l->got.said[i]) ? 1u << i : 0;
-    return sl_care_agreeing(c, l) > l->pack.session.need ||
+    for (size_t i = 0; i < audit->args->vault->keeper_count; i++)
+        agreeing |= sl_shard_result_is_valid(&check->fetched.results[i]) ? 1u << i : 0;
+    return sl_audit_count_agreeing_shards(audit, check) > check->pack.session.need ||
            (forgers != 0 ? (forgers & agreeing) == 0 : lost != 0 && (lost & agreeing) == 0);
 }
 
-sl_rc sl_care_prove_pack(struct care *c, struct hands *h, struct look *l, struct sl_err *err)
+sl_rc sl_audit_verify_pack(struct audit *audit, struct audit_worker *worker,
+                           struct pack_check *check, struct sl_err *err)
 {
-    const struct sl_item pack = sl_item_of(l->pack.session.session, l->pack.number);
-    struct sl_findings *findings = c->in->journal->findings;
-    const bool was_disputed = sl_findings_disputed(findings, pack, 1);
-    const uint32_t lost = c->in->vault->lost;
+    const struct sl_item_id pack = sl_item_id_make(check->pack.session.session, check->pack.number);
+    struct sl_findings *findings = audit->args->journal->findings;
+    const bool was_disputed = sl_findings_has_disputed_pack(findings, pack, 1);
+    const uint32_t lost = audit->args->vault->lost;
 
     /* A lost keeper's forgery outlives its dispute, and one day no spare shard contradicts it. */
-    l->pack.skip |=
-        was_disputed ? lost : lost & sl_findings_keepers(findings, SL_FOUND_FORGED_SHARD, pack);
-    SL_TRY(compare_shards(c, h, l, err));
-    if (l->disputed && (lost & ~l->pack.skip) != 0) { /* `keeper lost` ends a dispute (REPAIR-5) */
-        l->pack.skip |= lost;
-        sl_gather_done(c->gather, &l->got);
-        SL_TRY(compare_shards(c, h, l, err));
+    check->pack.skip |=
+        was_disputed ? lost
+                     : lost & sl_findings_affected_keepers(findings, SL_FOUND_FORGED_SHARD, pack);
+    SL_TRY(fetch_and_compare_shards(audit, worker, check, err));
+    /* `keeper lost` ends a dispute (REPAIR-5) */
+    if (check->disputed && (lost & ~check->pack.skip) != 0) {
+        check->pack.skip |= lost;
+        sl_fetcher_release_shards(audit->fetcher, &check->fetched);
+        SL_TRY(fetch_and_compare_shards(audit, worker, check, err));
     }
-    l->disputed |= was_disputed && !is_settled(c, l, pack);
-    sl_findings_dispute(findings, pack, l->disputed);
-    for (size_t i = 0; l->disputed && i < c->in->vault->keeper_count; i++)
-        if (l->got.said[i].contradicts || sl_said_right(&l->got.said[i]))
-            l->got.said[i] = (struct sl_said){ .asked = true, .held = SL_HELD_UNHEARD };
+    check->disputed |= was_disputed && !is_dispute_settled(audit, check, pack);
+    sl_findings_set_pack_disputed(findings, pack, check->disputed);
+    for (size_t i = 0; check->disputed && i < audit->args->vault->keeper_count; i++)
+        if (check->fetched.results[i].contradicts ||
+            sl_shard_result_is_valid(&check->fetched.results[i]))
+            check->fetched.results[i] =
+                (struct sl_shard_result){ .asked = true, .state = SL_COPY_UNREACHABLE };
     return SL_OK;
 }
 
-unsigned sl_care_agreeing(const struct care *c, const struct look *l)
+unsigned sl_audit_count_agreeing_shards(const struct audit *audit, const struct pack_check *check)
 {
     bool seen[UINT8_MAX + 1] = { false };
     unsigned count = 0;
 
-    for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
+    for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
         uint8_t number = 0;
-        bool given = false;
-        if (!sl_said_right(&l->got.said[i]) ||
-            !sl_shard_of(&l->pack.session, &c->in->vault->keepers[i], &number, &given))
+        bool assigned = false;
+        if (!sl_shard_result_is_valid(&check->fetched.results[i]) ||
+            !sl_fetch_find_shard_number(&check->pack.session, &audit->args->vault->keepers[i],
+                                        &number, &assigned))
             continue;
         count += seen[number] ? 0 : 1;
         seen[number] = true;
@@ -268,117 +297,125 @@ unsigned sl_care_agreeing(const struct care *c, const struct look *l)
 
 /* ---- all of them ---- */
 
-sl_rc sl_care_trusted_packs(struct care *c, struct sl_err *err)
+sl_rc sl_audit_list_trusted_packs(struct audit *audit, struct sl_err *err)
 {
-    const struct sl_journal *j = c->in->journal;
+    const struct sl_journal *j = audit->args->journal;
 
-    c->packs = sl_pack_runs_none(j);
+    audit->packs = sl_pack_runs_new(j);
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         if (e.kind == SL_ENTRY_PART && e.trust == SL_TRUST_YES)
-            SL_TRY(sl_pack_runs_add(&c->packs, j, &e, err));
+            SL_TRY(sl_pack_runs_add_part(&audit->packs, j, &e, err));
     }
-    return sl_pack_runs_settle(&c->packs, err);
+    return sl_pack_runs_sort_and_merge(&audit->packs, err);
 }
 
-static sl_rc next_pack(struct care *c, struct look *l, bool *end, struct sl_err *err)
+static sl_rc claim_next_pack(struct audit *audit, struct pack_check *check, bool *end,
+                             struct sl_err *err)
 {
-    *end = c->next_run == c->packs.at.count;
+    *end = audit->next_run == audit->packs.at.count;
     if (*end)
         return SL_OK;
-    const struct sl_pack_run r = sl_pack_run_at(&c->packs, c->next_run);
-    const struct sl_journal_session s = sl_session_at(c->in->journal, r.session);
-    SL_TRY(sl_journal_sound(c->in->journal, err));
-    *l = (struct look){ .session = r.session, .pack = sl_session_pack(&s, r.first + c->next_pack) };
-    if (++c->next_pack == r.count) {
-        c->next_run++;
-        c->next_pack = 0;
+    const struct sl_pack_run r = sl_pack_run_at(&audit->packs, audit->next_run);
+    const struct sl_journal_session s = sl_journal_session_at(audit->args->journal, r.session);
+    SL_TRY(sl_journal_status(audit->args->journal, err));
+    *check = (struct pack_check){ .session = r.session,
+                                  .pack = sl_journal_locate_pack(&s, r.first + audit->next_pack) };
+    if (++audit->next_pack == r.count) {
+        audit->next_run++;
+        audit->next_pack = 0;
     }
-    return sl_reporter_go_on(c->in->voice, err);
+    return sl_reporter_check_cancelled(audit->args->reporter, err);
 }
 
 /* A missing shard is not recorded: the keeper's list shows that. */
-static void record_damage(const struct care *c, const struct look *l)
+static void record_shard_damage(const struct audit *audit, const struct pack_check *check)
 {
-    const struct sl_item pack = sl_item_of(l->pack.session.session, l->pack.number);
+    const struct sl_item_id pack = sl_item_id_make(check->pack.session.session, check->pack.number);
 
-    for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
-        const struct sl_said *said = &l->got.said[i];
-        if (sl_said_right(said) || (said->over && (said->held == SL_HELD_LIES || said->unread)))
-            sl_findings_damage(c->in->journal->findings, SL_FOUND_DAMAGED_SHARD, i, pack,
-                               !sl_said_right(said));
+    for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
+        const struct sl_shard_result *result = &check->fetched.results[i];
+        if (sl_shard_result_is_valid(result) ||
+            (result->finished && (result->state == SL_COPY_ALTERED || result->unreadable)))
+            sl_findings_set_damaged(audit->args->journal->findings, SL_FOUND_DAMAGED_SHARD, i, pack,
+                                    !sl_shard_result_is_valid(result));
     }
 }
 
-static void tell(struct care *c, const struct look *l)
+static void report_pack_done(struct audit *audit, const struct pack_check *check)
 {
-    struct sl_progress p = { .task = c->task,
-                             .done_bytes = ++c->done * SL_FULL_BYTES,
-                             .all_bytes = (c->all > 0 ? c->all : c->packs.packs) * SL_FULL_BYTES };
+    struct sl_progress p = { .task = audit->task,
+                             .done_bytes = ++audit->packs_done * SL_SHARD_BYTES,
+                             .all_bytes = (audit->packs_total > 0 ? audit->packs_total
+                                                                  : audit->packs.packs) *
+                                          SL_SHARD_BYTES };
 
-    for (size_t i = 0; i < c->in->vault->keeper_count; i++)
-        sl_first_line(c->trouble[i], sizeof c->trouble[i], l->got.said[i].trouble);
-    record_damage(c, l);
-    if (c->in->voice->progress != NULL)
-        c->in->voice->progress(c->in->voice->who, &p);
-    if (c->tell != NULL)
-        c->tell(c, l);
+    for (size_t i = 0; i < audit->args->vault->keeper_count; i++)
+        sl_keep_first_error_line(audit->first_error[i], sizeof audit->first_error[i],
+                                 check->fetched.results[i].first_error);
+    record_shard_damage(audit, check);
+    if (audit->args->reporter->progress != NULL)
+        audit->args->reporter->progress(audit->args->reporter->ctx, &p);
+    if (audit->on_pack_done != NULL)
+        audit->on_pack_done(audit, check);
 }
 
 /* One worker: the next pack is taken, and what came of it told, by one at a time. */
-static void look_at_packs(void *job, size_t worker)
+static void run_pack_worker(void *ctx, size_t worker_index)
 {
-    struct care *c = job;
-    struct hands *h = &c->hands[worker];
-    struct look *l = &h->look;
+    struct audit *audit = ctx;
+    struct audit_worker *worker = &audit->workers[worker_index];
+    struct pack_check *check = &worker->check;
     bool end = false;
 
-    sl_gate_lock(c->turn);
-    while (c->rc == SL_OK && (c->rc = next_pack(c, l, &end, &c->why)) == SL_OK && !end) {
-        struct sl_err why = { 0 };
-        sl_gate_unlock(c->turn);
-        sl_rc rc = sl_keyring_secret(&l->pack.tags, &h->tag_key.bytes, &why);
+    sl_mutex_lock(audit->mutex);
+    while (audit->rc == SL_OK &&
+           (audit->rc = claim_next_pack(audit, check, &end, &audit->cause)) == SL_OK && !end) {
+        struct sl_err cause = { 0 };
+        sl_mutex_unlock(audit->mutex);
+        sl_rc rc =
+            sl_keyring_unwrap_to_secret(&check->pack.tag_key, &worker->tag_key.bytes, &cause);
         if (rc == SL_OK)
-            rc = c->work(c, h, l, &why);
-        sl_gather_done(c->gather, &l->got);
-        sl_gate_lock(c->turn);
+            rc = audit->process_pack(audit, worker, check, &cause);
+        sl_fetcher_release_shards(audit->fetcher, &check->fetched);
+        sl_mutex_lock(audit->mutex);
         if (rc == SL_OK) {
-            tell(c, l);
-        } else if (c->rc == SL_OK) {
-            c->rc = rc;
-            c->why = why;
+            report_pack_done(audit, check);
+        } else if (audit->rc == SL_OK) {
+            audit->rc = rc;
+            audit->cause = cause;
         }
     }
-    sl_gate_unlock(c->turn);
+    sl_mutex_unlock(audit->mutex);
 }
 
-static sl_rc start_gathering(struct care *c, struct sl_err *err)
+static sl_rc start_fetcher(struct audit *audit, struct sl_err *err)
 {
-    struct sl_gather_in in = { .hands = c->ready,
-                               .voice = c->in->voice,
-                               .rooms = c->rooms,
-                               .never = c->filled != NULL ? 1u << c->fill_place : 0,
-                               .one_thread = c->in->one_thread,
-                               .uncached = c->uncached };
+    struct sl_fetcher_args args = { .pool = audit->pool,
+                                    .reporter = audit->args->reporter,
+                                    .buffer_count = audit->fetch_buffer_count,
+                                    .excluded = audit->filled != NULL ? 1u << audit->fill_index : 0,
+                                    .one_thread = audit->args->one_thread,
+                                    .uncached = audit->uncached };
 
-    for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
-        in.away |= c->down[i] ? 1u << i : 0;
-        in.last |= c->where[i].far ? 1u << i : 0;
+    for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
+        args.unreachable |= audit->unreachable[i] ? 1u << i : 0;
+        args.ask_last |= audit->locations[i].is_remote ? 1u << i : 0;
     }
-    for (size_t i = 1; i < c->workers; i++)
-        SL_TRY(make_hands(c, &c->hands[i], err));
-    SL_TRY(sl_gate_new(&c->turn, err));
-    return sl_gather_new(&in, &c->gather, err);
+    for (size_t i = 1; i < audit->worker_count; i++)
+        SL_TRY(init_worker(audit, &audit->workers[i], err));
+    SL_TRY(sl_mutex_new(&audit->mutex, err));
+    return sl_fetcher_new(&args, &audit->fetcher, err);
 }
 
-sl_rc sl_care_packs(struct care *c, struct sl_err *err)
+sl_rc sl_audit_process_packs(struct audit *audit, struct sl_err *err)
 {
-    if (c->gather == NULL)
-        SL_TRY(start_gathering(c, err));
-    c->next_run = 0;
-    c->next_pack = 0;
+    if (audit->fetcher == NULL)
+        SL_TRY(start_fetcher(audit, err));
+    audit->next_run = 0;
+    audit->next_pack = 0;
 
-    sl_crew_each(c->workers, c->workers, look_at_packs, c);
+    sl_threads_parallel_for(audit->worker_count, audit->worker_count, run_pack_worker, audit);
 
-    return c->rc == SL_OK ? SL_OK : sl_fail(err, c->rc, "%s", c->why.text);
+    return audit->rc == SL_OK ? SL_OK : sl_fail(err, audit->rc, "%s", audit->cause.text);
 }

@@ -12,25 +12,26 @@
 #include "home/lost_keepers.h"
 #include "journal/second_copy.h"
 
-static void meet_keepers(struct repair *r)
+static void classify_keepers(struct repair *r)
 {
-    const struct sl_care_in *in = r->care.in;
+    const struct sl_audit_args *args = r->audit.args;
 
-    r->ret->keeper_count = (unsigned)in->vault->keeper_count;
-    for (size_t i = 0; i < in->vault->keeper_count; i++) {
-        const struct sl_journal_keeper *from = &in->journal->keepers[i];
+    r->ret->keeper_count = (unsigned)args->vault->keeper_count;
+    for (size_t i = 0; i < args->vault->keeper_count; i++) {
+        const struct sl_journal_keeper *from = &args->journal->keepers[i];
         struct sl_repaired_keeper *k = &r->ret->keepers[i];
-        (void)snprintf(k->alias, sizeof k->alias, "%s", in->vault->keepers[i].alias);
-        k->lost = sl_vault_lost(in->vault, i);
+        (void)snprintf(k->alias, sizeof k->alias, "%s", args->vault->keepers[i].alias);
+        k->lost = sl_vault_keeper_is_lost(args->vault, i);
         if (k->lost)
             continue;
-        r->wanted |= 1u << i;
-        if (from->away || from->handle == NULL || r->care.down[i]) {
-            r->away |= 1u << i;
-            sl_first_line(r->care.trouble[i], sizeof r->care.trouble[i], from->trouble);
-        } else if (sl_journal_keeper_is_copied(in->journal, i)) {
+        r->active |= 1u << i;
+        if (from->unreachable || from->handle == NULL || r->audit.unreachable[i]) {
+            r->unreachable |= 1u << i;
+            sl_keep_first_error_line(r->audit.first_error[i], sizeof r->audit.first_error[i],
+                                     from->first_error);
+        } else if (sl_journal_keeper_has_second_copy(args->journal, i)) {
             r->blocked |= 1u << i;
-        } else if (from->handle->reads_only) {
+        } else if (from->handle->read_only) {
             r->blocked |= 1u << i;
             k->obstacle = SL_OBSTACLE_CREDENTIALS;
         }
@@ -38,67 +39,72 @@ static void meet_keepers(struct repair *r)
 }
 
 /* A dry run reads nothing, so it estimates how far the budget would go. */
-static void plan_verifying(struct repair *r)
+static void estimate_verification(struct repair *r)
 {
-    const uint64_t keepers = (uint64_t)__builtin_popcount(sl_repair_reachable(r));
-    const bool from_start = sl_rounds_in(r, PHASE_ENTRIES) != 0;
+    const uint64_t keepers = (uint64_t)__builtin_popcount(sl_repair_reachable_mask(r));
+    const bool from_start = sl_repair_keepers_in_phase(r, PHASE_ENTRIES) != 0;
     const uint64_t entries = from_start ? r->entries : 0;
     uint64_t packs = from_start ? r->map.rows.count : 0;
     struct sl_repaired *ret = r->ret;
 
     for (size_t i = 0; i < ret->keeper_count; i++)
-        if (sl_has_keeper(sl_rounds_in(r, PHASE_PACKS), i) && r->cursors[i].left > packs)
+        if (sl_keeper_in_set(sl_repair_keepers_in_phase(r, PHASE_PACKS), i) &&
+            r->cursors[i].left > packs)
             packs = r->cursors[i].left;
     for (; ret->verified_entries < entries && ret->read_bytes < r->budget; ret->verified_entries++)
-        ret->read_bytes += keepers * SL_SLIP_BYTES;
+        ret->read_bytes += keepers * SL_STORED_ENTRY_BYTES;
     for (; ret->verified_packs < packs && ret->read_bytes < r->budget; ret->verified_packs++)
-        ret->read_bytes += keepers * SL_FULL_BYTES;
+        ret->read_bytes += keepers * SL_SHARD_BYTES;
     ret->finished = ret->verified_entries == entries && ret->verified_packs == packs;
 }
 
-static sl_rc find_proved(const struct repair *r, const struct sl_roll *roll, uint32_t *keepers,
-                         struct sl_err *err)
+static sl_rc filter_verified_keepers(const struct repair *r, const struct sl_roll *roll,
+                                     uint32_t *keepers, struct sl_err *err)
 {
-    const struct sl_journal *j = r->care.in->journal;
+    const struct sl_journal *j = r->audit.args->journal;
     struct sl_pack_runs packs = { 0 };
 
-    const sl_rc rc = sl_journal_packs(j, roll, &packs, err);
+    const sl_rc rc = sl_journal_list_roll_packs(j, roll, &packs, err);
     if (packs.lost > 0 || packs.packs == 0)
         *keepers = 0;
     for (size_t i = 0; rc == SL_OK && *keepers != 0 && i < packs.at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(&packs, i);
-        const struct sl_journal_session s = sl_session_at(j, run.session);
-        const size_t first = sl_pack_map_find(&r->map, sl_item_of(s.explained.session, run.first));
+        const struct sl_journal_session s = sl_journal_session_at(j, run.session);
+        const size_t first =
+            sl_repair_map_find_row(&r->map, sl_item_id_make(s.brief.session, run.first));
         for (size_t row = first; row < first + run.count && *keepers != 0; row++)
-            *keepers &= row < r->map.rows.count ? sl_pack_map_row(&r->map, row).proved : 0;
+            *keepers &= row < r->map.rows.count ? sl_repair_map_row(&r->map, row).verified : 0;
     }
     sl_pack_runs_clear(&packs);
-    return rc == SL_OK ? sl_journal_sound(j, err) : rc;
+    return rc == SL_OK ? sl_journal_status(j, err) : rc;
 }
 
 /* Without this, `status` would hold a failed check against a keeper after it was repaired. */
-static sl_rc note_proved_rolls(const struct repair *r, struct sl_err *err)
+static sl_rc record_verified_rolls(const struct repair *r, struct sl_err *err)
 {
-    const struct sl_care_in *in = r->care.in;
+    const struct sl_audit_args *args = r->audit.args;
 
-    for (size_t i = 0; i < sl_journal_believed_rolls(in->journal); i++) {
-        const struct sl_roll roll = sl_roll_at(in->journal, i);
-        const struct sl_proved_roll known = sl_proved_roll_before(in->home, in->vault, roll.last);
-        struct sl_proved_roll fresh = { .all = r->wanted &
-                                               ~(known.all | (roll.proved & ~known.not_all)) };
-        if (fresh.all != 0)
-            SL_TRY(find_proved(r, &roll, &fresh.all, err));
-        if (fresh.all != 0)
-            sl_proved_roll_note(in->home, in->vault, roll.last, &fresh, true);
+    for (size_t i = 0; i < sl_journal_trusted_roll_count(args->journal); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(args->journal, i);
+        const struct sl_ledger_roll_record known =
+            sl_ledger_get_roll_cached(args->home, args->vault, roll.last_part_hash);
+        struct sl_ledger_roll_record update = {
+            .verified = r->active & ~(known.verified | (roll.verified_keepers & ~known.failed))
+        };
+        if (update.verified != 0)
+            SL_TRY(filter_verified_keepers(r, &roll, &update.verified, err));
+        if (update.verified != 0)
+            sl_ledger_update_roll(args->home, args->vault, roll.last_part_hash, &update, true);
     }
     return SL_OK;
 }
 
 /* For the date of each keeper's last verification in `status`. */
-static void note_proved_keepers(const struct repair *r)
+static void record_verified_keepers(const struct repair *r)
 {
-    const struct sl_care_in *in = r->care.in;
-    const uint32_t complete = sl_repair_writable(r) & ~(r->in_round | r->cached | r->names_used);
+    const struct sl_audit_args *args = r->audit.args;
+    const uint32_t complete =
+        sl_repair_writable_mask(r) & ~(r->in_round | r->cached | r->out_of_names);
     const struct sl_repaired *ret = r->ret;
 
     if (r->dry_run || ret->unbuilt_packs + ret->waiting_packs + ret->disputed_packs +
@@ -106,82 +112,83 @@ static void note_proved_keepers(const struct repair *r)
                           0)
         return;
     for (size_t i = 0; i < ret->keeper_count; i++)
-        if (sl_has_keeper(complete, i))
-            sl_proved_note(in->home, in->vault, &in->vault->keepers[i].id);
+        if (sl_keeper_in_set(complete, i))
+            sl_ledger_mark_keeper_verified(args->home, args->vault, &args->vault->keepers[i].id);
 }
 
-static void sum_up(const struct repair *r)
+static void summarize_repair(const struct repair *r)
 {
     struct sl_repaired *ret = r->ret;
 
-    ret->revoked_rolls = r->care.in->journal->revoked_count;
+    ret->revoked_rolls = r->audit.args->journal->revoked_count;
     ret->unbuilt_packs = r->map.lost;
     for (size_t i = 0; i < r->map.rows.count; i++) {
-        const enum pack_state state = sl_pack_map_row(&r->map, i).state;
-        ret->unbuilt_packs += state == PACK_UNBUILT ? 1 : 0;
-        ret->waiting_packs += state == PACK_WAITING ? 1 : 0;
+        const enum pack_state state = sl_repair_map_row(&r->map, i).state;
+        ret->unbuilt_packs += state == PACK_TOO_FEW_SHARDS ? 1 : 0;
+        ret->waiting_packs += state == PACK_UNCONFIRMED ? 1 : 0;
         ret->disputed_packs += state == PACK_DISPUTED ? 1 : 0;
     }
     for (size_t i = 0; i < ret->keeper_count; i++) {
         struct sl_repaired_keeper *k = &ret->keepers[i];
         const uint64_t faults =
             k->missing_shards + k->damaged_shards + k->missing_entries + k->damaged_entries;
-        const bool copied = sl_journal_keeper_is_copied(r->care.in->journal, i);
-        k->away = sl_has_keeper(r->away & r->wanted, i) && !copied;
-        k->cached = sl_has_keeper(r->cached, i) && !copied;
+        const bool copied = sl_journal_keeper_has_second_copy(r->audit.args->journal, i);
+        k->away = sl_keeper_in_set(r->unreachable & r->active, i) && !copied;
+        k->cached = sl_keeper_in_set(r->cached, i) && !copied;
         k->reached = r->cursors[i].round.reached;
         if (k->away)
-            sl_first_line(k->trouble, sizeof k->trouble, r->care.trouble[i]);
-        if (sl_has_keeper(r->names_used, i))
+            sl_keep_first_error_line(k->trouble, sizeof k->trouble, r->audit.first_error[i]);
+        if (sl_keeper_in_set(r->out_of_names, i))
             k->obstacle = SL_OBSTACLE_NAMES;
         if (faults == 0)
             k->obstacle = SL_OBSTACLE_NONE;
-        ret->written_bytes += k->rebuilt_shards * SL_FULL_BYTES + k->copied_entries * SL_SLIP_BYTES;
+        ret->written_bytes +=
+            k->rebuilt_shards * SL_SHARD_BYTES + k->copied_entries * SL_STORED_ENTRY_BYTES;
     }
 }
 
-static sl_rc run(struct repair *r, struct sl_err *err)
+static sl_rc repair_and_verify(struct repair *r, struct sl_err *err)
 {
-    meet_keepers(r);
-    SL_TRY(sl_repair_survey(r, err));
-    sl_rounds_resume(r);
+    classify_keepers(r);
+    SL_TRY(sl_repair_build_pack_map(r, err));
+    sl_repair_resume_rounds(r);
 
-    r->care.task = "rebuild";
+    r->audit.task = "rebuild";
     SL_TRY(sl_repair_copy_entries(r, err));
     SL_TRY(sl_repair_rebuild_packs(r, err));
 
-    r->care.task = "verify";
+    r->audit.task = "verify";
     if (r->dry_run) {
-        plan_verifying(r);
+        estimate_verification(r);
     } else {
         SL_TRY(sl_repair_verify_entries(r, err));
         const sl_rc rc = sl_repair_verify_packs(r, err);
-        SL_TRY(sl_repair_note_coverage(r, err)); /* also after a stop */
+        SL_TRY(sl_repair_record_coverage(r, err)); /* also after a stop */
         SL_TRY(rc);
-        SL_TRY(note_proved_rolls(r, err));
-        r->ret->finished = (r->in_round & sl_repair_reachable(r)) == 0;
+        SL_TRY(record_verified_rolls(r, err));
+        r->ret->finished = (r->in_round & sl_repair_reachable_mask(r)) == 0;
     }
-    sum_up(r);
-    note_proved_keepers(r);
-    return sl_journal_sound(r->care.in->journal, err);
+    summarize_repair(r);
+    record_verified_keepers(r);
+    return sl_journal_status(r->audit.args->journal, err);
 }
 
-sl_rc sl_care_repair(const struct sl_care_in *in, const struct sl_repair *job,
-                     struct sl_repaired *ret, struct sl_err *err)
+sl_rc sl_audit_repair(const struct sl_audit_args *args, const struct sl_repair *request,
+                      struct sl_repaired *ret, struct sl_err *err)
 {
     struct repair *r = calloc(1, sizeof *r);
 
-    SL_TRY(sl_have(r, err));
+    SL_TRY(sl_check_alloc(r, err));
     r->ret = ret;
-    r->findings = in->journal->findings;
-    r->dry_run = job->dry_run;
-    r->budget = job->limited ? job->budget : UINT64_MAX;
-    r->care.uncached = true;
-    sl_rc rc = sl_care_begin(&r->care, in, err);
+    r->findings = args->journal->findings;
+    r->dry_run = request->dry_run;
+    r->budget = request->limited ? request->budget : UINT64_MAX;
+    r->audit.uncached = true;
+    sl_rc rc = sl_audit_begin(&r->audit, args, err);
     if (rc == SL_OK)
-        rc = run(r, err);
-    sl_rounds_save(r); /* also after a stop */
-    sl_care_end(&r->care);
+        rc = repair_and_verify(r, err);
+    sl_repair_save_progress(r); /* also after a stop */
+    sl_audit_end(&r->audit);
     sl_table_clear(&r->map.spans);
     sl_table_clear(&r->map.rows);
     sl_table_clear(&r->entry_read);

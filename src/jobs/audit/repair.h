@@ -8,5 +8,5 @@
 
 /* Fills *ret, except for its health. Damage, disputes and keepers that are unreachable or full are
  * results, not failures. */
-sl_rc sl_care_repair(const struct sl_care_in *in, const struct sl_repair *job,
-                     struct sl_repaired *ret, struct sl_err *err);
+sl_rc sl_audit_repair(const struct sl_audit_args *args, const struct sl_repair *request,
+                      struct sl_repaired *ret, struct sl_err *err);

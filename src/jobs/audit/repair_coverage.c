@@ -6,83 +6,85 @@
 #include "audit/repair_run.h"
 #include "audit/roll_coverage.h"
 
-struct roll_rows {     /* what the map says about one roll */
+struct roll_summary {  /* what the map says about one roll */
     uint32_t complete; /* keepers that have all of its shards, or cannot be given the rest */
-    uint32_t heard;    /* keepers that answered for each of its packs in this run */
+    uint32_t answered; /* keepers that answered for each of its packs in this run */
     uint64_t unread_bytes;
 };
 
-static size_t first_row(const struct repair *r, struct sl_pack_run run)
+static size_t first_map_row(const struct repair *r, struct sl_pack_run run)
 {
-    const struct sl_journal_session s = sl_session_at(r->care.in->journal, run.session);
+    const struct sl_journal_session s = sl_journal_session_at(r->audit.args->journal, run.session);
 
-    return sl_pack_map_find(&r->map, sl_item_of(s.explained.session, run.first));
+    return sl_repair_map_find_row(&r->map, sl_item_id_make(s.brief.session, run.first));
 }
 
 /* If `queue` is not NULL, the packs that this run has not read are appended to it. */
-static sl_rc scan_roll(const struct repair *r, const struct sl_roll *roll, struct roll_rows *ret,
-                       struct sl_pack_runs *queue, struct sl_err *err)
+static sl_rc summarize_roll_packs(const struct repair *r, const struct sl_roll *roll,
+                                  struct roll_summary *ret, struct sl_pack_runs *queue,
+                                  struct sl_err *err)
 {
     SL_AUTO_CLEAR(pack_runs) packs = { 0 };
     uint32_t has_some = 0;
 
-    *ret = (struct roll_rows){ .complete = r->wanted, .heard = r->wanted };
-    SL_TRY(sl_journal_packs(r->care.in->journal, roll, &packs, err));
+    *ret = (struct roll_summary){ .complete = r->active, .answered = r->active };
+    SL_TRY(sl_journal_list_roll_packs(r->audit.args->journal, roll, &packs, err));
     for (size_t i = 0; i < packs.at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(&packs, i);
-        const size_t first = first_row(r, run);
+        const size_t first = first_map_row(r, run);
         for (size_t at = first; at < first + run.count && at < r->map.rows.count; at++) {
-            const struct pack_row row = sl_pack_map_row(&r->map, at);
+            const struct pack_row row = sl_repair_map_row(&r->map, at);
             ret->complete &= row.listed;
-            ret->heard &= row.heard;
+            ret->answered &= row.answered;
             has_some |= row.listed;
             if (row.read)
                 continue;
-            ret->unread_bytes += (uint64_t)__builtin_popcount(row.listed) * SL_FULL_BYTES;
+            ret->unread_bytes += (uint64_t)__builtin_popcount(row.listed) * SL_SHARD_BYTES;
             if (queue != NULL)
-                SL_TRY(sl_pack_map_queue(&r->map, at, queue, err));
+                SL_TRY(sl_repair_map_queue_pack(&r->map, at, queue, err));
         }
     }
-    ret->complete |= has_some & (r->blocked | r->names_used);
-    return sl_journal_sound(r->care.in->journal, err);
+    ret->complete |= has_some & (r->blocked | r->out_of_names);
+    return sl_journal_status(r->audit.args->journal, err);
 }
 
 sl_rc sl_repair_queue_unverified(struct repair *r, struct sl_err *err)
 {
-    const struct sl_care_in *in = r->care.in;
+    const struct sl_audit_args *args = r->audit.args;
 
-    r->care.packs = sl_pack_runs_none(in->journal);
-    for (size_t i = 0; i < sl_journal_believed_rolls(in->journal) && r->budget > 0; i++) {
-        const struct sl_roll roll = sl_roll_at(in->journal, i);
-        const struct sl_roll_coverage known = sl_roll_coverage(in->home, in->vault, &roll);
-        const uint32_t open =
-            sl_repair_reachable(r) & ~(known.read | known.in_round | r->began_packs);
-        struct roll_rows rows = { 0 };
-        if (open != 0)
-            SL_TRY(scan_roll(r, &roll, &rows, NULL, err));
-        if ((open & rows.complete) == 0 || rows.unread_bytes > r->budget)
+    r->audit.packs = sl_pack_runs_new(args->journal);
+    for (size_t i = 0; i < sl_journal_trusted_roll_count(args->journal) && r->budget > 0; i++) {
+        const struct sl_roll roll = sl_journal_roll_at(args->journal, i);
+        const struct sl_roll_coverage known = sl_roll_coverage_get(args->home, args->vault, &roll);
+        const uint32_t unverified =
+            sl_repair_reachable_mask(r) & ~(known.read | known.in_round | r->began_packs);
+        struct roll_summary summary = { 0 };
+        if (unverified != 0)
+            SL_TRY(summarize_roll_packs(r, &roll, &summary, NULL, err));
+        if ((unverified & summary.complete) == 0 || summary.unread_bytes > r->budget)
             continue;
-        r->budget -= rows.unread_bytes;
-        SL_TRY(scan_roll(r, &roll, &rows, &r->care.packs, err));
+        r->budget -= summary.unread_bytes;
+        SL_TRY(summarize_roll_packs(r, &roll, &summary, &r->audit.packs, err));
     }
-    return sl_pack_runs_settle(&r->care.packs, err); /* rolls can share packs */
+    return sl_pack_runs_sort_and_merge(&r->audit.packs, err); /* rolls can share packs */
 }
 
-sl_rc sl_repair_note_coverage(const struct repair *r, struct sl_err *err)
+sl_rc sl_repair_record_coverage(const struct repair *r, struct sl_err *err)
 {
-    const struct sl_care_in *in = r->care.in;
+    const struct sl_audit_args *args = r->audit.args;
 
-    for (size_t i = 0; i < sl_journal_believed_rolls(in->journal); i++) {
-        const struct sl_roll roll = sl_roll_at(in->journal, i);
-        const struct sl_roll_coverage known = sl_roll_coverage(in->home, in->vault, &roll);
-        struct roll_rows rows;
-        if ((sl_repair_reachable(r) & ~known.read) == 0)
+    for (size_t i = 0; i < sl_journal_trusted_roll_count(args->journal); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(args->journal, i);
+        const struct sl_roll_coverage known = sl_roll_coverage_get(args->home, args->vault, &roll);
+        struct roll_summary summary;
+        if ((sl_repair_reachable_mask(r) & ~known.read) == 0)
             continue;
-        SL_TRY(scan_roll(r, &roll, &rows, NULL, err));
-        const uint32_t by_round = known.in_round & sl_repair_reachable(r) & ~r->in_round;
-        const struct sl_roll_coverage more = { .read = rows.complete & (rows.heard | by_round),
-                                               .in_round = rows.complete & r->began_packs };
-        sl_roll_coverage_add(in->home, in->vault, &roll, more);
+        SL_TRY(summarize_roll_packs(r, &roll, &summary, NULL, err));
+        const uint32_t by_round = known.in_round & sl_repair_reachable_mask(r) & ~r->in_round;
+        const struct sl_roll_coverage added = { .read = summary.complete &
+                                                        (summary.answered | by_round),
+                                                .in_round = summary.complete & r->began_packs };
+        sl_roll_coverage_add(args->home, args->vault, &roll, added);
     }
     return SL_OK;
 }

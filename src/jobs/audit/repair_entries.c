@@ -9,42 +9,43 @@
 #include "audit/repair_run.h"
 #include "journal/remembered.h"
 
-struct sweep {
+struct entry_scan {
     struct repair *r;
     struct sl_entry_round round;
     uint32_t writable; /* when the sweep began */
     uint64_t done;     /* entries of the round */
 };
 
-static sl_rc replace_copies(struct repair *r, const struct sl_entry_copies *copies, uint32_t faulty,
-                            struct sl_err *err)
+static sl_rc replace_faulty_copies(struct repair *r, const struct sl_entry_copies *copies,
+                                   uint32_t faulty, struct sl_err *err)
 {
-    struct sl_journal *j = r->care.in->journal;
+    struct sl_journal *j = r->audit.args->journal;
     const struct sl_journal_entry *e = &copies->entry;
-    const struct sl_wrapped_key names = sl_session_at(j, e->session).names;
-    struct hands *h = &r->care.hands[0];
+    const struct sl_wrapped_key name_key = sl_journal_session_at(j, e->session).name_key;
+    struct audit_worker *worker = &r->audit.workers[0];
 
     for (size_t i = 0; i < j->keeper_count; i++) {
         /* The author's own copy may still be in a spool. It has other bytes, and only one name. */
-        const uint32_t attempt = sl_has_keeper(copies->unfilled, i) ? 0 : 1;
-        const struct repair_object o = { &names, SL_OBJECT_SLIP, .number = e->number,
+        const uint32_t attempt = sl_keeper_in_set(copies->unfilled, i) ? 0 : 1;
+        const struct repair_object o = { &name_key, SL_OBJECT_ENTRY, .number = e->number,
                                          .first_attempt = attempt, .untrusted = !copies->trusted };
-        enum sl_held held = SL_HELD_LACKS;
-        if (!sl_has_keeper(faulty & sl_repair_writable(r), i))
+        enum sl_copy_state state = SL_COPY_MISSING;
+        if (!sl_keeper_in_set(faulty & sl_repair_writable_mask(r), i))
             continue;
-        const sl_rc rc = sl_journal_reseal(j, e, h->other, err);
+        const sl_rc rc = sl_journal_reencrypt_entry(j, e, worker->shard_buffer, err);
         if (rc == SL_E_BROKEN) { /* the source has gone since it was verified */
             r->ret->waiting_entries += copies->trusted ? 1 : 0;
             return SL_OK;
         }
         SL_TRY(rc);
-        SL_TRY(sl_journal_sound(j, err));
-        SL_TRY(sl_repair_store(r, h, i, &o, &held, err));
-        if (!sl_copy_matches(held))
+        SL_TRY(sl_journal_status(j, err));
+        SL_TRY(sl_repair_store_object(r, worker, i, &o, &state, err));
+        if (!sl_copy_matches(state))
             continue;
         r->ret->keepers[i].copied_entries++;
-        sl_findings_damage(r->findings, SL_FOUND_DAMAGED_ENTRY, i, sl_entry_item(j, e), false);
-        sl_journal_note_copy(j, e->index, i);
+        sl_findings_set_damaged(r->findings, SL_FOUND_DAMAGED_ENTRY, i,
+                                sl_survey_entry_item_id(j, e), false);
+        sl_entry_copy_mark_stored(j, e->index, i);
     }
     return SL_OK;
 }
@@ -53,143 +54,148 @@ static sl_rc repair_entry(struct repair *r, const struct sl_entry_copies *copies
                           struct sl_err *err)
 {
     const uint32_t faulty = copies->damaged | copies->missing | copies->unfilled;
-    const uint32_t counted = sl_table_number(&r->entry_needed, copies->entry.index);
+    const uint32_t counted = sl_table_get_number(&r->entry_needed, copies->entry.index);
     const uint64_t trusted = copies->trusted ? 1 : 0; /* a stolen key must not spoil every run */
 
     sl_table_set_number(&r->entry_read, copies->entry.index, 1);
-    r->away |= copies->away;
+    r->unreachable |= copies->unreachable;
     r->cached |= copies->cached;
     r->ret->verified_entries++;
     for (size_t i = 0; i < r->ret->keeper_count; i++)
         r->ret->keepers[i].damaged_entries += (faulty & ~counted) >> i & 1;
     if (copies->disputed)
         r->ret->disputed_entries += trusted;
-    else if (copies->good == 0 && !sl_journal_has_copy(r->care.in->journal, &copies->entry))
+    else if (copies->good == 0 && !sl_remembered_has_entry(r->audit.args->journal, &copies->entry))
         r->ret->lost_entries += trusted;
-    else if (faulty != 0 && __builtin_popcount(copies->good) == 1 && copies->away != 0)
+    else if (faulty != 0 && __builtin_popcount(copies->good) == 1 && copies->unreachable != 0)
         r->ret->waiting_entries += trusted;
     else
-        return replace_copies(r, copies, faulty, err);
+        return replace_faulty_copies(r, copies, faulty, err);
     return SL_OK;
 }
 
-static sl_rc run_sweep(struct sweep *s, struct sl_err *err)
+static sl_rc run_entry_scan(struct entry_scan *s, struct sl_err *err)
 {
-    s->round.who = s;
+    s->round.ctx = s;
     s->round.to = UINT64_MAX;
-    const sl_rc rc = sl_care_verify_entries(&s->r->care, &s->round, err);
+    const sl_rc rc = sl_entry_round_verify(&s->r->audit, &s->round, err);
     s->r->ret->read_bytes += s->round.bytes;
     return rc;
 }
 
-static bool is_unread(void *who, const struct sl_journal_entry *e)
+static bool is_entry_unread(void *ctx, const struct sl_journal_entry *e)
 {
-    return sl_table_number(&((struct sweep *)who)->r->entry_read, e->index) == 0;
+    return sl_table_get_number(&((struct entry_scan *)ctx)->r->entry_read, e->index) == 0;
 }
 
 /* ---- what is known to be missing ---- */
 
-static bool needs_copying(void *who, const struct sl_journal_entry *e)
+static bool needs_copying(void *ctx, const struct sl_journal_entry *e)
 {
-    const struct sweep *s = who;
+    const struct entry_scan *s = ctx;
 
     /* A dispute is examined again in every run, because `keeper lost` may have ended it. */
-    return is_unread(who, e) &&
-           ((sl_table_number(&s->r->entry_needed, e->index) & s->writable) != 0 ||
-            sl_findings_entry_disputed(s->r->findings, sl_entry_item(s->r->care.in->journal, e)));
+    return is_entry_unread(ctx, e) &&
+           ((sl_table_get_number(&s->r->entry_needed, e->index) & s->writable) != 0 ||
+            sl_findings_is_entry_disputed(s->r->findings,
+                                          sl_survey_entry_item_id(s->r->audit.args->journal, e)));
 }
 
-static sl_rc copy_entry(struct care *c, void *who, const struct sl_entry_copies *copies,
-                        struct sl_err *err)
+static sl_rc on_entry_to_copy(struct audit *audit, void *ctx, const struct sl_entry_copies *copies,
+                              struct sl_err *err)
 {
-    struct sweep *s = who;
+    struct entry_scan *s = ctx;
 
-    (void)c;
+    (void)audit;
     SL_TRY(repair_entry(s->r, copies, err));
-    if (sl_repair_writable(s->r) != s->writable) /* choose the entries again, without that keeper */
+    /* choose the entries again, without that keeper */
+    if (sl_repair_writable_mask(s->r) != s->writable)
         s->round.budget = 0;
-    sl_rounds_save_often(s->r);
+    sl_repair_save_progress_if_due(s->r);
     return SL_OK;
 }
 
-static void count_needed(struct repair *r, const struct sl_journal_entry *e)
+static void count_missing_copies(struct repair *r, const struct sl_journal_entry *e)
 {
-    const uint32_t damaged = sl_findings_keepers(r->findings, SL_FOUND_DAMAGED_ENTRY,
-                                                 sl_entry_item(r->care.in->journal, e));
-    const uint32_t needed = sl_repair_reachable(r) & (~e->held | damaged);
+    const uint32_t damaged = sl_findings_affected_keepers(
+        r->findings, SL_FOUND_DAMAGED_ENTRY, sl_survey_entry_item_id(r->audit.args->journal, e));
+    const uint32_t needed = sl_repair_reachable_mask(r) & (~e->held_by | damaged);
 
     sl_table_set_number(&r->entry_needed, e->index, needed);
     r->entries++;
     for (size_t i = 0; i < r->ret->keeper_count; i++) {
         struct sl_repaired_keeper *k = &r->ret->keepers[i];
-        if (!sl_has_keeper(needed, i))
+        if (!sl_keeper_in_set(needed, i))
             continue;
-        *(sl_has_keeper(e->held | e->wrong, i) ? &k->damaged_entries : &k->missing_entries) += 1;
-        if (r->dry_run && ((e->held & ~needed) != 0 || sl_journal_has_copy(r->care.in->journal, e)))
-            k->copied_entries += sl_repair_writable(r) >> i & 1;
+        *(sl_keeper_in_set(e->held_by | e->altered_by, i) ? &k->damaged_entries
+                                                          : &k->missing_entries) += 1;
+        if (r->dry_run &&
+            ((e->held_by & ~needed) != 0 || sl_remembered_has_entry(r->audit.args->journal, e)))
+            k->copied_entries += sl_repair_writable_mask(r) >> i & 1;
     }
 }
 
 sl_rc sl_repair_copy_entries(struct repair *r, struct sl_err *err)
 {
-    const struct sl_journal *j = r->care.in->journal;
-    struct sweep s = { .r = r, .round = { .wanted = needs_copying, .visited = copy_entry } };
+    const struct sl_journal *j = r->audit.args->journal;
+    struct entry_scan s = { .r = r,
+                            .round = { .filter = needs_copying, .on_entry = on_entry_to_copy } };
 
-    r->entry_read = sl_table_of_numbers(j->pager);
-    r->entry_needed = sl_table_of_numbers(j->pager);
+    r->entry_read = sl_table_new_numbers(j->pager);
+    r->entry_needed = sl_table_new_numbers(j->pager);
     SL_TRY(sl_table_grow(&r->entry_needed, j->entry_count, err));
     SL_TRY(sl_table_grow(&r->entry_read, j->entry_count, err));
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        if (sl_entry_is_maintained(j, &e))
-            count_needed(r, &e);
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        if (sl_audit_covers_entry(j, &e))
+            count_missing_copies(r, &e);
     }
     while (!r->dry_run && !s.round.finished) {
-        s.writable = sl_repair_writable(r);
+        s.writable = sl_repair_writable_mask(r);
         s.round.budget = UINT64_MAX;
-        SL_TRY(run_sweep(&s, err));
+        SL_TRY(run_entry_scan(&s, err));
     }
     return SL_OK;
 }
 
 /* ---- the rounds ---- */
 
-static sl_rc verify_entry(struct care *c, void *who, const struct sl_entry_copies *copies,
-                          struct sl_err *err)
+static sl_rc on_entry_in_round(struct audit *audit, void *ctx, const struct sl_entry_copies *copies,
+                               struct sl_err *err)
 {
-    struct sweep *s = who;
+    struct entry_scan *s = ctx;
 
-    (void)c;
+    (void)audit;
     SL_TRY(repair_entry(s->r, copies, err));
-    sl_rounds_pass_entries(s->r, copies->position + (copies->position < UINT64_MAX ? 1 : 0),
-                           ++s->done);
-    sl_rounds_save_often(s->r);
+    sl_repair_advance_entry_cursors(
+        s->r, copies->position + (copies->position < UINT64_MAX ? 1 : 0), ++s->done);
+    sl_repair_save_progress_if_due(s->r);
     return SL_OK;
 }
 
 sl_rc sl_repair_verify_entries(struct repair *r, struct sl_err *err)
 {
-    const uint32_t keepers = sl_rounds_in(r, PHASE_ENTRIES);
-    struct sweep s = {
+    const uint32_t keepers = sl_repair_keepers_in_phase(r, PHASE_ENTRIES);
+    struct entry_scan s = {
         .r = r,
         .round = { .from = UINT64_MAX,
                    .budget = r->budget,
-                   .wanted = is_unread,
-                   .visited = verify_entry },
+                   .filter = is_entry_unread,
+                   .on_entry = on_entry_in_round },
     };
 
     if (keepers == 0 || r->budget == 0)
         return SL_OK;
     for (size_t i = 0; i < r->ret->keeper_count; i++) {
-        const struct sl_round *round = &r->cursors[i].round;
-        if (sl_has_keeper(keepers, i) && round->next.number <= s.round.from) {
+        const struct sl_verify_round *round = &r->cursors[i].round;
+        if (sl_keeper_in_set(keepers, i) && round->next.number <= s.round.from) {
             s.round.from = round->next.number;
             s.done = round->done;
         }
     }
-    SL_TRY(run_sweep(&s, err));
+    SL_TRY(run_entry_scan(&s, err));
     r->budget -= s.round.bytes < r->budget ? s.round.bytes : r->budget;
     if (s.round.finished)
-        sl_rounds_begin_packs(r);
+        sl_repair_begin_pack_phase(r);
     return SL_OK;
 }

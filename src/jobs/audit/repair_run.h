@@ -9,21 +9,21 @@
 #include "transfer/findings.h"
 
 enum pack_state {
-    PACK_FINE,
-    PACK_UNBUILT,  /* the reachable keepers have fewer than k good shards */
-    PACK_WAITING,  /* a shard is needed, but the others cannot be confirmed (REPAIR-4) */
-    PACK_DISPUTED, /* shards with valid tags contradict each other */
+    PACK_OK,
+    PACK_TOO_FEW_SHARDS, /* the reachable keepers have fewer than k good shards */
+    PACK_UNCONFIRMED,    /* a shard is needed, but the others cannot be confirmed (REPAIR-4) */
+    PACK_DISPUTED,       /* shards with valid tags contradict each other */
 };
 
 struct pack_row {
-    uint32_t listed; /* keepers that list a shard of the right length */
-    uint32_t needed; /* keepers whose shard is missing, or was found damaged earlier */
-    uint32_t heard;  /* keepers that answered when this run read the pack */
-    uint32_t proved; /* keepers whose shard this run has verified or rebuilt */
-    uint8_t good;    /* number of listed shards that are not known to be damaged */
-    uint8_t need;    /* k */
-    uint8_t state;   /* enum pack_state; predicted from the listings until the pack is read */
-    bool read;       /* by this run */
+    uint32_t listed;   /* keepers that list a shard of the right length */
+    uint32_t needed;   /* keepers whose shard is missing, or was found damaged earlier */
+    uint32_t answered; /* keepers that answered when this run read the pack */
+    uint32_t verified; /* keepers whose shard this run has verified or rebuilt */
+    uint8_t good;      /* number of listed shards that are not known to be damaged */
+    uint8_t need;      /* k */
+    uint8_t state;     /* enum pack_state; predicted from the listings until the pack is read */
+    bool read;         /* by this run */
 };
 
 /* All packs of trusted rolls, by session key and number. That order is the same in every load of
@@ -36,67 +36,67 @@ struct pack_map {
 
 enum round_phase { PHASE_ENTRIES, PHASE_PACKS }; /* stored: see docs/format/findings.md */
 
-struct cursor { /* one keeper's place in its round */
-    struct sl_round round;
+struct round_cursor { /* one keeper's place in its round */
+    struct sl_verify_round round;
     size_t next, left; /* in PHASE_PACKS: the next row of the map, and how many rows remain */
 };
 
 struct repair {
-    struct care care; /* first, so that callbacks can find the rest */
+    struct audit audit; /* first, so that callbacks can find the rest */
     struct sl_repaired *ret;
     struct sl_findings *findings;
     bool dry_run;
     uint64_t budget; /* bytes that verifying may still read */
-    uint32_t wanted; /* keepers that are not marked lost */
+    uint32_t active; /* keepers that are not marked lost */
     /* Atomic: keepers that did not answer, and keepers that store nothing more in this run. */
-    uint32_t away, blocked;
-    uint32_t names_used, cached; /* atomic: see struct sl_repaired_keeper */
+    uint32_t unreachable, blocked;
+    uint32_t out_of_names, cached; /* atomic: see struct sl_repaired_keeper */
     struct pack_map map;
     struct sl_table entry_read;   /* for each entry: whether this run has read its copies */
     struct sl_table entry_needed; /* for each entry: keepers known beforehand to need a copy */
     uint64_t entries;             /* by known authors */
-    struct cursor cursors[SL_KEEPERS_MAX];
+    struct round_cursor cursors[SL_KEEPERS_MAX];
     uint32_t in_round;    /* keepers whose round is not complete */
     uint32_t began_packs; /* keepers whose round reached its first pack in this run */
     uint64_t saved_ns;
 };
 
-static inline bool sl_has_keeper(uint32_t set, size_t place)
+static inline bool sl_keeper_in_set(uint32_t set, size_t keeper_index)
 {
-    return (set >> place & 1) != 0;
+    return (set >> keeper_index & 1) != 0;
 }
 
-static inline uint32_t sl_repair_reachable(const struct repair *r)
+static inline uint32_t sl_repair_reachable_mask(const struct repair *r)
 {
-    return r->wanted & ~__atomic_load_n(&r->away, __ATOMIC_RELAXED);
+    return r->active & ~__atomic_load_n(&r->unreachable, __ATOMIC_RELAXED);
 }
 
-static inline uint32_t sl_repair_writable(const struct repair *r)
+static inline uint32_t sl_repair_writable_mask(const struct repair *r)
 {
-    return sl_repair_reachable(r) & ~__atomic_load_n(&r->blocked, __ATOMIC_RELAXED);
+    return sl_repair_reachable_mask(r) & ~__atomic_load_n(&r->blocked, __ATOMIC_RELAXED);
 }
 
-static inline void sl_repair_count(uint64_t *counter, uint64_t more)
+static inline void sl_repair_atomic_add(uint64_t *counter, uint64_t amount)
 {
-    __atomic_fetch_add(counter, more, __ATOMIC_RELAXED);
+    __atomic_fetch_add(counter, amount, __ATOMIC_RELAXED);
 }
 
 /* ---- repair_map.c ---- */
 
 /* Lists the shards of every reachable keeper, once, and fills r->map. */
-sl_rc sl_repair_survey(struct repair *r, struct sl_err *err);
+sl_rc sl_repair_build_pack_map(struct repair *r, struct sl_err *err);
 /* Returns the row of the first pack that does not sort before `pack`, or 0 if there is none. */
-size_t sl_pack_map_find(const struct pack_map *m, struct sl_item pack);
-struct sl_item sl_pack_map_item(const struct pack_map *m, size_t row);
-struct pack_row sl_pack_map_row(const struct pack_map *m, size_t row);
+size_t sl_repair_map_find_row(const struct pack_map *m, struct sl_item_id pack);
+struct sl_item_id sl_repair_map_pack_id(const struct pack_map *m, size_t row);
+struct pack_row sl_repair_map_row(const struct pack_map *m, size_t row);
 /* Appends a pack to `queue`. Packs are processed in this order. */
-sl_rc sl_pack_map_queue(const struct pack_map *m, size_t row, struct sl_pack_runs *queue,
-                        struct sl_err *err);
+sl_rc sl_repair_map_queue_pack(const struct pack_map *m, size_t row, struct sl_pack_runs *queue,
+                               struct sl_err *err);
 
 /* ---- repair_store.c ---- */
 
 struct repair_object { /* its bytes are in the worker's buffer `other` */
-    const struct sl_wrapped_key *names;
+    const struct sl_wrapped_key *name_key;
     enum sl_object_kind kind;
     uint64_t number;
     uint8_t shard;
@@ -104,9 +104,10 @@ struct repair_object { /* its bytes are in the worker's buffer `other` */
     bool untrusted; /* its author may have occupied its names, which is no fault of the keeper */
 };
 /* Stores an object under a free name, and verifies it. If the keeper is at fault, the reason is
- * recorded in `r`, and *ret is worse than SL_HELD_MEMORY. Fails only if it is cancelled. */
-sl_rc sl_repair_store(struct repair *r, struct hands *h, size_t place,
-                      const struct repair_object *o, enum sl_held *ret, struct sl_err *err);
+ * recorded in `r`, and *ret is worse than SL_COPY_CACHED. Fails only if it is cancelled. */
+sl_rc sl_repair_store_object(struct repair *r, struct audit_worker *worker, size_t keeper_index,
+                             const struct repair_object *o, enum sl_copy_state *ret,
+                             struct sl_err *err);
 
 /* ---- repair_entries.c and repair_packs.c ---- */
 
@@ -119,24 +120,25 @@ sl_rc sl_repair_verify_packs(struct repair *r, struct sl_err *err);
 
 /* ---- repair_coverage.c ---- */
 
-/* Fills r->care.packs with the unverified rolls that no current round covers, as far as whole rolls
- * fit into the budget. */
+/* Fills r->audit.packs with the unverified rolls that no current round covers, as far as whole
+ * rolls fit into the budget. */
 sl_rc sl_repair_queue_unverified(struct repair *r, struct sl_err *err);
-sl_rc sl_repair_note_coverage(const struct repair *r, struct sl_err *err);
+sl_rc sl_repair_record_coverage(const struct repair *r, struct sl_err *err);
 
 /* ---- repair_rounds.c ---- */
 
 /* Loads the cursors, and begins a round at each reachable keeper that is not in one. */
-void sl_rounds_resume(struct repair *r);
+void sl_repair_resume_rounds(struct repair *r);
 /* Returns the reachable keepers whose round is in this phase. */
-uint32_t sl_rounds_in(const struct repair *r, enum round_phase phase);
+uint32_t sl_repair_keepers_in_phase(const struct repair *r, enum round_phase phase);
 /* Records that all entries before `position` were read at the keepers that are still reachable. */
-void sl_rounds_pass_entries(struct repair *r, uint64_t position, uint64_t done);
-void sl_rounds_begin_packs(struct repair *r);
+void sl_repair_advance_entry_cursors(struct repair *r, uint64_t position, uint64_t done);
+void sl_repair_begin_pack_phase(struct repair *r);
 /* Moves each cursor past the packs that this run has read at its keeper. */
-void sl_rounds_pass_packs(struct repair *r);
+void sl_repair_advance_pack_cursors(struct repair *r);
 /* Returns the one of `keepers` whose cursor the run should follow. The set must not be empty. */
-size_t sl_rounds_leader(const struct repair *r, uint32_t keepers);
-/* Stores the cursors and the findings. sl_rounds_save_often() does so every half minute. */
-void sl_rounds_save(struct repair *r);
-void sl_rounds_save_often(struct repair *r);
+size_t sl_repair_keeper_furthest_behind(const struct repair *r, uint32_t keepers);
+/* Stores the cursors and the findings. sl_repair_save_progress_if_due() does so every half
+ * minute. */
+void sl_repair_save_progress(struct repair *r);
+void sl_repair_save_progress_if_due(struct repair *r);

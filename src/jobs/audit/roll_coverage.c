@@ -7,37 +7,39 @@
 
 #include "transfer/ledger_verified.h"
 
-static void ledger_name(const struct sl_roll *roll, uint8_t ret[SL_SHA256_BYTES])
+static void derive_ledger_name(const struct sl_roll *roll, uint8_t ret[SL_SHA256_BYTES])
 {
     const struct sl_view pieces[] = { sl_view_of("safelight/1 roll coverage"),
-                                      { roll->last, sizeof roll->last } };
+                                      { roll->last_part_hash, sizeof roll->last_part_hash } };
 
     sl_sha256_of_pieces(pieces, 2, ret);
 }
 
-struct sl_roll_coverage sl_roll_coverage(struct sl_home *home, const struct sl_vault *v,
-                                         const struct sl_roll *roll)
+struct sl_roll_coverage sl_roll_coverage_get(struct sl_home *home, const struct sl_vault *v,
+                                             const struct sl_roll *roll)
 {
-    const uint32_t on_set = roll->proved | roll->read_back;
+    const uint32_t by_offload = roll->verified_keepers | roll->read_back;
     uint8_t name[SL_SHA256_BYTES];
 
-    if ((size_t)__builtin_popcount(on_set) == v->keeper_count)
-        return (struct sl_roll_coverage){ .read = on_set };
-    ledger_name(roll, name);
-    const struct sl_proved_roll here = sl_proved_roll_before(home, v, name);
-    return (struct sl_roll_coverage){ .read = on_set | here.all, .in_round = here.all_but };
+    if ((size_t)__builtin_popcount(by_offload) == v->keeper_count)
+        return (struct sl_roll_coverage){ .read = by_offload };
+    derive_ledger_name(roll, name);
+    const struct sl_ledger_roll_record record = sl_ledger_get_roll_cached(home, v, name);
+    return (struct sl_roll_coverage){ .read = by_offload | record.verified,
+                                      .in_round = record.pending };
 }
 
 void sl_roll_coverage_add(struct sl_home *home, const struct sl_vault *v,
-                          const struct sl_roll *roll, struct sl_roll_coverage more)
+                          const struct sl_roll *roll, struct sl_roll_coverage added)
 {
-    const struct sl_roll_coverage old = sl_roll_coverage(home, v, roll);
-    const struct sl_proved_roll fresh = { .all = more.read & ~old.read,
-                                          .all_but = more.in_round &
-                                                     ~(more.read | old.read | old.in_round) };
+    const struct sl_roll_coverage old = sl_roll_coverage_get(home, v, roll);
+    const struct sl_ledger_roll_record update = {
+        .verified = added.read & ~old.read,
+        .pending = added.in_round & ~(added.read | old.read | old.in_round)
+    };
     uint8_t name[SL_SHA256_BYTES];
 
-    ledger_name(roll, name);
-    if ((fresh.all | fresh.all_but) != 0)
-        sl_proved_roll_note(home, v, name, &fresh, true);
+    derive_ledger_name(roll, name);
+    if ((update.verified | update.pending) != 0)
+        sl_ledger_update_roll(home, v, name, &update, true);
 }

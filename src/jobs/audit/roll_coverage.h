@@ -13,8 +13,8 @@ struct sl_roll_coverage {
     uint32_t in_round; /* the keeper's current round will have read it when it is complete */
 };
 
-struct sl_roll_coverage sl_roll_coverage(struct sl_home *home, const struct sl_vault *v,
-                                         const struct sl_roll *roll);
+struct sl_roll_coverage sl_roll_coverage_get(struct sl_home *home, const struct sl_vault *v,
+                                             const struct sl_roll *roll);
 /* Adds to the record. After an error the roll merely stays unverified. */
 void sl_roll_coverage_add(struct sl_home *home, const struct sl_vault *v,
-                          const struct sl_roll *roll, struct sl_roll_coverage more);
+                          const struct sl_roll *roll, struct sl_roll_coverage added);

@@ -9,79 +9,83 @@
 #include "audit/internal.h"
 #include "base/message.h"
 
-struct sl_prover {
-    struct care care;
-    uint32_t entry;       /* who has proved the one at hand; atomic */
-    sl_prover_each *each; /* of the packs at hand */
-    void *who;
+struct sl_verifier {
+    struct audit audit;
+    uint32_t verified_keepers;    /* who has proved the one at hand; atomic */
+    sl_verifier_pack_fn *on_pack; /* of the packs at hand */
+    void *ctx;
 };
 
-sl_rc sl_prover_new(const struct sl_care_in *in, const char *task, uint64_t all,
-                    struct sl_prover **ret, struct sl_err *err)
+sl_rc sl_verifier_new(const struct sl_audit_args *args, const char *task, uint64_t packs_total,
+                      struct sl_verifier **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(prover) *p = calloc(1, sizeof *p);
+    SL_AUTO_FREE(verifier) *verifier = calloc(1, sizeof *verifier);
 
-    SL_TRY(sl_have(p, err));
-    p->care.in = in;
-    p->care.task = task;
-    p->care.all = all;
-    SL_TRY(sl_care_begin(&p->care, in, err));
-    *ret = SL_TAKE(p);
+    SL_TRY(sl_check_alloc(verifier, err));
+    verifier->audit.args = args;
+    verifier->audit.task = task;
+    verifier->audit.packs_total = packs_total;
+    SL_TRY(sl_audit_begin(&verifier->audit, args, err));
+    *ret = SL_TAKE(verifier);
     return SL_OK;
 }
 
-void sl_prover_free(struct sl_prover *p)
+void sl_verifier_free(struct sl_verifier *verifier)
 {
-    if (p == NULL)
+    if (verifier == NULL)
         return;
-    sl_care_end(&p->care);
-    free(p);
+    sl_audit_end(&verifier->audit);
+    free(verifier);
 }
 
-static void note_slip(struct care *c, size_t i, const struct sl_journal_entry *e, size_t place,
-                      enum sl_held held)
+static void on_entry_result(struct audit *audit, size_t i, const struct sl_journal_entry *e,
+                            size_t keeper_index, enum sl_copy_state state)
 {
-    struct sl_prover *p = (struct sl_prover *)c; /* its first member */
+    struct sl_verifier *verifier = (struct sl_verifier *)audit; /* its first member */
 
     (void)i;
     (void)e;
-    if (held == SL_HELD_PROVED)
-        (void)__atomic_or_fetch(&p->entry, 1u << place, __ATOMIC_RELAXED);
+    if (state == SL_COPY_VERIFIED)
+        (void)__atomic_or_fetch(&verifier->verified_keepers, 1u << keeper_index, __ATOMIC_RELAXED);
 }
 
-uint32_t sl_prover_entry(struct sl_prover *p, const struct sl_journal_entry *e)
+uint32_t sl_verifier_check_entry(struct sl_verifier *verifier, const struct sl_journal_entry *e)
 {
-    SL_AUTO_CLEAR(table) one = sl_table_of_numbers(p->care.in->journal->pager);
+    SL_AUTO_CLEAR(table) entries = sl_table_new_numbers(verifier->audit.args->journal->pager);
 
-    p->entry = 0;
-    if (sl_table_add_number(&one, e->index, NULL) != SL_OK)
+    verifier->verified_keepers = 0;
+    if (sl_table_add_number(&entries, e->index, NULL) != SL_OK)
         return 0;
-    return sl_care_prove_slips(&p->care, &one, note_slip, NULL) == SL_OK ? p->entry : 0;
+    return sl_audit_verify_entry_copies(&verifier->audit, &entries, on_entry_result, NULL) == SL_OK
+               ? verifier->verified_keepers
+               : 0;
 }
 
-static sl_rc look_at(struct care *c, struct hands *h, struct look *l, struct sl_err *err)
+static sl_rc verify_and_report_pack(struct audit *audit, struct audit_worker *worker,
+                                    struct pack_check *check, struct sl_err *err)
 {
-    struct sl_prover *p = (struct sl_prover *)c; /* its first member */
-    const uint8_t *from[SL_NEED_MAX];
-    struct sl_proved_pack pack = { .session = l->session,
-                                   .pack = l->pack.number,
-                                   .need = l->pack.session.need,
-                                   .number = l->got.number,
-                                   .from = from };
+    struct sl_verifier *verifier = (struct sl_verifier *)audit; /* its first member */
+    const uint8_t *slices[SL_NEED_MAX];
+    struct sl_verified_pack pack = { .session = check->session,
+                                     .pack = check->pack.number,
+                                     .need = check->pack.session.need,
+                                     .shard_numbers = check->fetched.number,
+                                     .slices = slices };
 
-    SL_TRY(sl_care_prove_pack(c, h, l, err));
-    if (l->unbuilt)
+    SL_TRY(sl_audit_verify_pack(audit, worker, check, err));
+    if (check->too_few_shards)
         return SL_OK;
     for (unsigned i = 0; i < pack.need; i++)
-        from[i] = l->got.object[i] + SL_SHARD_HEAD_BYTES;
-    for (size_t i = 0; i < c->in->vault->keeper_count; i++)
-        if (l->got.said[i].over && l->got.said[i].held == SL_HELD_PROVED)
-            pack.proved |= 1u << i;
-    return p->each(p->who, &pack, err);
+        slices[i] = check->fetched.object[i] + SL_SHARD_HEADER_BYTES;
+    for (size_t i = 0; i < audit->args->vault->keeper_count; i++)
+        if (check->fetched.results[i].finished &&
+            check->fetched.results[i].state == SL_COPY_VERIFIED)
+            pack.verified |= 1u << i;
+    return verifier->on_pack(verifier->ctx, &pack, err);
 }
 
-static sl_rc list_packs(size_t session, const uint64_t *packs, size_t count,
-                        struct sl_pack_runs *ret, struct sl_err *err)
+static sl_rc make_pack_runs(size_t session, const uint64_t *packs, size_t count,
+                            struct sl_pack_runs *ret, struct sl_err *err)
 {
 
     for (size_t i = 0; i < count; i++)
@@ -90,27 +94,29 @@ static sl_rc list_packs(size_t session, const uint64_t *packs, size_t count,
     return SL_OK;
 }
 
-sl_rc sl_prover_packs(struct sl_prover *p, size_t session, const uint64_t *packs, size_t count,
-                      sl_prover_each *each, void *who, struct sl_err *err)
+sl_rc sl_verifier_check_packs(struct sl_verifier *verifier, size_t session, const uint64_t *packs,
+                              size_t count, sl_verifier_pack_fn *on_pack, void *ctx,
+                              struct sl_err *err)
 {
-    sl_pack_runs_clear(&p->care.packs);
-    p->care.packs = sl_pack_runs_none(p->care.in->journal);
-    SL_TRY(list_packs(session, packs, count, &p->care.packs, err));
-    p->care.work = look_at;
-    p->each = each;
-    p->who = who;
-    return sl_care_packs(&p->care, err);
+    sl_pack_runs_clear(&verifier->audit.packs);
+    verifier->audit.packs = sl_pack_runs_new(verifier->audit.args->journal);
+    SL_TRY(make_pack_runs(session, packs, count, &verifier->audit.packs, err));
+    verifier->audit.process_pack = verify_and_report_pack;
+    verifier->on_pack = on_pack;
+    verifier->ctx = ctx;
+    return sl_audit_process_packs(&verifier->audit, err);
 }
 
-unsigned sl_prover_disks(const struct sl_prover *p, uint32_t keepers)
+unsigned sl_verifier_count_disks(const struct sl_verifier *verifier, uint32_t keepers)
 {
-    const struct care *c = &p->care;
-    struct sl_disk_seat seats[SL_KEEPERS_MAX];
-    struct sl_disk_counts counts;
+    const struct audit *audit = &verifier->audit;
+    struct sl_domain_keeper domain_keepers[SL_KEEPERS_MAX];
+    struct sl_domain_counts counts;
     unsigned count = 0;
 
-    for (size_t i = 0; i < c->in->vault->keeper_count; i++)
+    for (size_t i = 0; i < audit->args->vault->keeper_count; i++)
         if ((keepers >> i & 1) != 0)
-            seats[count++] = (struct sl_disk_seat){ &c->in->vault->keepers[i], &c->where[i] };
-    return sl_disk_count(seats, count, &counts);
+            domain_keepers[count++] =
+                (struct sl_domain_keeper){ &audit->args->vault->keepers[i], &audit->locations[i] };
+    return sl_domain_count_independent(domain_keepers, count, &counts);
 }

@@ -9,34 +9,35 @@
 #include "audit/audit.h"
 #include "shard/shard.h"
 
-struct sl_prover;
+struct sl_verifier;
 
 /* One pack, just verified: k shards with valid tags, and the keepers whose shards match them. */
-struct sl_proved_pack {
+struct sl_verified_pack {
     size_t session; /* index in the journal */
     uint64_t pack;
     unsigned need;
-    const uint8_t *number;      /* of each of the `need` shards */
-    const uint8_t *const *from; /* their slices, without headers */
-    uint32_t proved;            /* bit i: keeper i's shard was verified, bypassing every cache */
+    const uint8_t *shard_numbers; /* of each of the `need` shards */
+    const uint8_t *const *slices; /* their slices, without headers */
+    uint32_t verified;            /* bit i: keeper i's shard was verified, bypassing every cache */
 };
 /* Called once per pack, from several threads at once. The pointers are valid only during the call.
  * It is not called for a pack that cannot be rebuilt. */
-typedef sl_rc sl_prover_each(void *who, const struct sl_proved_pack *p, struct sl_err *err);
+typedef sl_rc sl_verifier_pack_fn(void *ctx, const struct sl_verified_pack *p, struct sl_err *err);
 
-/* Connects to every keeper once. `all` is the total number of packs to verify, for the progress
- * display of `task`. The caller owns *ret; `in` must outlive it. */
-sl_rc sl_prover_new(const struct sl_care_in *in, const char *task, uint64_t all,
-                    struct sl_prover **ret, struct sl_err *err);
-void sl_prover_free(struct sl_prover *p);
-SL_OWNED(prover)
+/* Connects to every keeper once. `packs_total` is the total number of packs to verify, for the
+ * progress display of `task`. The caller owns *ret; `args` must outlive it. */
+sl_rc sl_verifier_new(const struct sl_audit_args *args, const char *task, uint64_t packs_total,
+                      struct sl_verifier **ret, struct sl_err *err);
+void sl_verifier_free(struct sl_verifier *verifier);
+SL_OWNED(verifier)
 
 /* Returns the keepers whose copy of this entry is verified, bypassing every cache. */
-uint32_t sl_prover_entry(struct sl_prover *p, const struct sl_journal_entry *e);
+uint32_t sl_verifier_check_entry(struct sl_verifier *verifier, const struct sl_journal_entry *e);
 /* Verifies these packs of one session, several at a time. `packs` must be in ascending order. Fails
  * only on a local error. */
-sl_rc sl_prover_packs(struct sl_prover *p, size_t session, const uint64_t *packs, size_t count,
-                      sl_prover_each *each, void *who, struct sl_err *err);
+sl_rc sl_verifier_check_packs(struct sl_verifier *verifier, size_t session, const uint64_t *packs,
+                              size_t count, sl_verifier_pack_fn *on_pack, void *ctx,
+                              struct sl_err *err);
 
 /* Returns the number of different disks that these keepers are on. */
-unsigned sl_prover_disks(const struct sl_prover *p, uint32_t keepers);
+unsigned sl_verifier_count_disks(const struct sl_verifier *verifier, uint32_t keepers);

@@ -18,12 +18,12 @@
 #include "format/session.h"
 #include "json/json.h"
 
-#define ID_LEAST    6u
-#define SHOWN_MAX   (512u << 10) /* bytes of a shown entry */
-#define SHOWN_WORD  "safelight_entry"
-#define SHOWN_FIRST 1
+#define ID_DIGITS_MIN      6u
+#define EXPORT_BYTES_MAX   (512u << 10) /* bytes of a shown entry */
+#define EXPORT_VERSION_KEY "safelight_entry"
+#define EXPORT_VERSION     1
 
-static const enum sl_entry_belief BELIEFS[] = {
+static const enum sl_entry_belief PUBLIC_TRUST[] = {
     [SL_TRUST_UNKNOWN] = SL_BELIEF_UNKNOWN_AUTHOR,
     [SL_TRUST_YES] = SL_BELIEF_YES,
     [SL_TRUST_UNKNOWN_AUTHOR] = SL_BELIEF_UNKNOWN_AUTHOR,
@@ -34,133 +34,149 @@ static const enum sl_entry_belief BELIEFS[] = {
     [SL_TRUST_UNKNOWN_KIND] = SL_BELIEF_UNKNOWN_KIND,
 };
 
-static const char *const KINDS[SL_ENTRY_KIND_LAST + 1] = {
-    [SL_ENTRY_FOUNDING] = "founding", [SL_ENTRY_OPENED] = "opened",
-    [SL_ENTRY_CLOSED] = "closed",     [SL_ENTRY_PART] = "part",
-    [SL_ENTRY_AUTHOR] = "author",     [SL_ENTRY_LOCKER] = "locker",
-    [SL_ENTRY_KEEPER] = "keeper",     [SL_ENTRY_CHECKPOINT] = "checkpoint",
-    [SL_ENTRY_GRANT] = "grant",       [SL_ENTRY_REQUEST] = "request",
-    [SL_ENTRY_ANSWER] = "answer",     [SL_ENTRY_ACCEPTED] = "accepted",
-    [SL_ENTRY_REVOKED] = "revoked",   [SL_ENTRY_VERDICT] = "verdict",
-    [SL_ENTRY_VOICE] = "voice",       [SL_ENTRY_TEXT] = "text",
-    [SL_ENTRY_SAID] = "said",         [SL_ENTRY_ALIVE] = "alive",
-    [SL_ENTRY_BELIEVED] = "believed", [SL_ENTRY_RIGHT] = "right",
-    [SL_ENTRY_MOVED] = "moved",       [SL_ENTRY_DEALT] = "dealt",
-    [SL_ENTRY_WAY_BACK] = "way-back", [SL_ENTRY_YES] = "yes",
-    [SL_ENTRY_ORDER] = "order",       [SL_ENTRY_TELLING] = "telling",
-    [SL_ENTRY_DATED] = "dated",       [SL_ENTRY_QUALIFICATION] = "qualification",
-    [SL_ENTRY_BUNDLE] = "bundle",     [SL_ENTRY_MISREAD] = "misread",
-    [SL_ENTRY_DECISION] = "decision", [SL_ENTRY_LOCKER_NAME] = "locker-name",
+static const char *const KIND_NAMES[SL_ENTRY_KIND_LAST + 1] = {
+    [SL_ENTRY_SETUP] = "founding",
+    [SL_ENTRY_OPENED] = "opened",
+    [SL_ENTRY_CLOSED] = "closed",
+    [SL_ENTRY_PART] = "part",
+    [SL_ENTRY_AUTHOR] = "author",
+    [SL_ENTRY_LOCKER] = "locker",
+    [SL_ENTRY_KEEPER] = "keeper",
+    [SL_ENTRY_CHECKPOINT] = "checkpoint",
+    [SL_ENTRY_GRANT] = "grant",
+    [SL_ENTRY_REQUEST] = "request",
+    [SL_ENTRY_ANSWER] = "answer",
+    [SL_ENTRY_ACCEPTED] = "accepted",
+    [SL_ENTRY_REVOKED] = "revoked",
+    [SL_ENTRY_VERDICT] = "verdict",
+    [SL_ENTRY_SIGNING_KEY] = "voice",
+    [SL_ENTRY_TEXT] = "text",
+    [SL_ENTRY_SIGNATURE] = "said",
+    [SL_ENTRY_CHECK_IN] = "alive",
+    [SL_ENTRY_TRUSTED] = "believed",
+    [SL_ENTRY_TOKEN] = "right",
+    [SL_ENTRY_MOVED] = "moved",
+    [SL_ENTRY_RESHARE] = "dealt",
+    [SL_ENTRY_RECOVERY_RECORD] = "way-back",
+    [SL_ENTRY_VOTE] = "yes",
+    [SL_ENTRY_MOTION] = "order",
+    [SL_ENTRY_TESTIMONY] = "telling",
+    [SL_ENTRY_TIMESTAMP] = "dated",
+    [SL_ENTRY_QUALIFICATION] = "qualification",
+    [SL_ENTRY_BUNDLE] = "bundle",
+    [SL_ENTRY_MISREAD] = "misread",
+    [SL_ENTRY_DECISION] = "decision",
+    [SL_ENTRY_LOCKER_NAME] = "locker-name",
 };
 
-static const char *kind_word(uint32_t kind)
+static const char *entry_kind_name(uint32_t kind)
 {
-    return sl_entry_kind_known(kind) ? KINDS[kind] : "unknown";
+    return sl_entry_kind_is_known(kind) ? KIND_NAMES[kind] : "unknown";
 }
 
-static void to_hex(const uint8_t *bytes, size_t len, char *ret)
+static void format_hex(const uint8_t *bytes, size_t len, char *ret)
 {
-    sl_hex_write((struct sl_view){ bytes, len }, ret);
-    ret[SL_HEX_TEXT(len)] = '\0';
+    sl_hex_encode((struct sl_view){ bytes, len }, ret);
+    ret[SL_HEX_LEN(len)] = '\0';
 }
 
 /* ---- entry list ---- */
 
-struct place { /* of an entry in the listing: oldest first, a session's in their order */
-    int64_t claimed;
+struct sort_key { /* of an entry in the listing: oldest first, a session's in their order */
+    int64_t claimed_time;
     uint8_t session[SL_SESSION_BYTES];
     uint64_t number;
     size_t entry;
 };
 
-static int by_place(const void *a, const void *b, void *nobody)
+static int compare_sort_keys(const void *a, const void *b, void *unused)
 {
-    const struct place *x = a, *y = b;
+    const struct sort_key *x = a, *y = b;
     int session = memcmp(x->session, y->session, SL_SESSION_BYTES);
 
-    (void)nobody;
-    if (x->claimed != y->claimed)
-        return x->claimed < y->claimed ? -1 : 1;
+    (void)unused;
+    if (x->claimed_time != y->claimed_time)
+        return x->claimed_time < y->claimed_time ? -1 : 1;
     if (session != 0)
         return session;
     return x->number < y->number ? -1 : x->number > y->number;
 }
 
-static sl_rc id_of(const struct sl_journal *j, const struct sl_journal_entry *e,
-                   char ret[SL_ENTRY_ID_TEXT], struct sl_err *err)
+static sl_rc format_entry_id(const struct sl_journal *j, const struct sl_journal_entry *e,
+                             char ret[SL_ENTRY_ID_TEXT], struct sl_err *err)
 {
     uint8_t hash[SL_SHA256_BYTES];
 
-    SL_TRY(sl_journal_hash(j, e, hash, err));
-    to_hex(hash, sizeof hash, ret);
+    SL_TRY(sl_journal_entry_hash(j, e, hash, err));
+    format_hex(hash, sizeof hash, ret);
     return SL_OK;
 }
 
-static sl_rc tell_entry(const struct sl_journal *j, size_t entry, sl_entry_each *each, void *who,
-                        struct sl_err *err)
+static sl_rc report_entry(const struct sl_journal *j, size_t entry, sl_entry_each *callback,
+                          void *ctx, struct sl_err *err)
 {
-    const struct sl_journal_entry e = sl_entry_at(j, entry);
-    const struct sl_journal_session s = sl_session_at(j, e.session);
+    const struct sl_journal_entry e = sl_journal_entry_at(j, entry);
+    const struct sl_journal_session s = sl_journal_session_at(j, e.session);
     struct sl_entry_line line = { .kind = e.kind,
-                                  .kind_word = kind_word(e.kind),
+                                  .kind_word = entry_kind_name(e.kind),
                                   .author = s.author,
                                   .number = e.number,
-                                  .claimed = e.claimed,
-                                  .keepers = (unsigned)__builtin_popcount(e.held),
-                                  .belief = BELIEFS[e.trust] };
+                                  .claimed = e.claimed_time,
+                                  .keepers = (unsigned)__builtin_popcount(e.held_by),
+                                  .belief = PUBLIC_TRUST[e.trust] };
 
-    SL_TRY(id_of(j, &e, line.id, err));
-    memcpy(line.session, s.explained.session, sizeof line.session);
-    return each(who, &line, err);
+    SL_TRY(format_entry_id(j, &e, line.id, err));
+    memcpy(line.session, s.brief.session, sizeof line.session);
+    return callback(ctx, &line, err);
 }
 
-static sl_rc list_in_order(const struct sl_journal *j, sl_entry_each *each, void *who,
-                           struct sl_err *err)
+static sl_rc list_entries_by_time(const struct sl_journal *j, sl_entry_each *callback, void *ctx,
+                                  struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) order = sl_table_new(j->pager, sizeof(struct place));
-    struct place p;
+    SL_AUTO_CLEAR(table) keys = sl_table_new(j->pager, sizeof(struct sort_key));
+    struct sort_key key;
 
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        p = (struct place){ .claimed = e.claimed, .number = e.number, .entry = i };
-        memcpy(p.session, sl_session_at(j, e.session).explained.session, sizeof p.session);
-        SL_TRY(sl_table_add(&order, &p, err));
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        key = (struct sort_key){ .claimed_time = e.claimed_time, .number = e.number, .entry = i };
+        memcpy(key.session, sl_journal_session_at(j, e.session).brief.session, sizeof key.session);
+        SL_TRY(sl_table_add(&keys, &key, err));
     }
-    SL_TRY(sl_table_sort(&order, by_place, NULL, err));
-    for (size_t i = 0; i < order.count; i++) {
-        sl_table_get(&order, i, &p);
-        SL_TRY(tell_entry(j, p.entry, each, who, err));
+    SL_TRY(sl_table_sort(&keys, compare_sort_keys, NULL, err));
+    for (size_t i = 0; i < keys.count; i++) {
+        sl_table_get(&keys, i, &key);
+        SL_TRY(report_entry(j, key.entry, callback, ctx, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_entry_list(struct sl *sl, const struct sl_home_at *at, sl_entry_each *each, void *who,
+sl_rc sl_entry_list(struct sl *sl, const struct sl_home_at *at, sl_entry_each *callback, void *ctx,
                     struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
 
-    SL_TRY(sl_vault_open(sl, at, &open, err));
-    SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
-    return list_in_order(j, each, who, err);
+    SL_TRY(sl_production_open(sl, at, &prod, err));
+    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    return list_entries_by_time(j, callback, ctx, err);
 }
 
 /* ---- entry show ---- */
 
-static sl_rc find_entry(const struct sl_journal *j, const char *id, struct sl_journal_entry *ret,
-                        struct sl_err *err)
+static sl_rc find_entry_by_id_prefix(const struct sl_journal *j, const char *id,
+                                     struct sl_journal_entry *ret, struct sl_err *err)
 {
     size_t len = strlen(id), found = 0;
 
-    if (len < ID_LEAST || strspn(id, "0123456789abcdef") != len)
+    if (len < ID_DIGITS_MIN || strspn(id, "0123456789abcdef") != len)
         return sl_fail(err, SL_E_USAGE,
                        _("give at least the first %u digits of the journal entry's id, as "
                          "`safelight entry list` shows it"),
-                       ID_LEAST);
+                       ID_DIGITS_MIN);
     for (size_t i = 0; i < j->entry_count; i++) {
         char text[SL_ENTRY_ID_TEXT];
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        SL_TRY(id_of(j, &e, text, err));
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        SL_TRY(format_entry_id(j, &e, text, err));
         if (strncmp(text, id, len) != 0)
             continue;
         *ret = e;
@@ -179,74 +195,79 @@ static sl_rc find_entry(const struct sl_journal *j, const char *id, struct sl_jo
                      found, id);
 }
 
-static void put_base64(struct sl_json_pen *p, const char *key, struct sl_view bytes, char *room)
+static void write_base64_field(struct sl_json_writer *json, const char *key, struct sl_view bytes,
+                               char *base64_buffer)
 {
-    size_t len = SL_BASE64_PADDED(bytes.len);
+    size_t len = SL_BASE64_PADDED_LEN(bytes.len);
 
-    (void)sl_base64_write_padded(bytes, room);
-    sl_json_text(p, key, (struct sl_view){ (const uint8_t *)room, len });
+    (void)sl_base64_encode_padded(bytes, base64_buffer);
+    sl_json_put_view(json, key, (struct sl_view){ (const uint8_t *)base64_buffer, len });
 }
 
 /* Salt and body as far as this home opens it; *body stays empty where it does not. */
-static sl_rc open_body(const struct sl_vault *v, struct sl_view sealed, struct sl_buf *body,
-                       struct sl_err *err)
+static sl_rc decrypt_body(const struct sl_vault *v, struct sl_view encrypted, struct sl_buf *body,
+                          struct sl_err *err)
 {
-    struct sl_age_identity *with[SL_VAULT_OPENERS_MAX];
-    size_t count = sl_vault_openers(v, with);
+    struct sl_age_identity *identities[SL_VAULT_IDENTITIES_MAX];
+    size_t count = sl_vault_list_identities(v, identities);
 
-    if (sealed.len == 0 || count == 0)
+    if (encrypted.len == 0 || count == 0)
         return SL_OK;
-    sl_rc rc = sl_age_open(sealed, with, count, body, err);
+    sl_rc rc = sl_age_decrypt(encrypted, identities, count, body, err);
     return rc == SL_E_REFUSED ? SL_OK : rc; /* not for this person */
 }
 
 /* The certificate, and what it is over in the place of the session's keys. */
-static void put_proof(struct sl_json_pen *p, const struct sl_slip *slip,
-                      const struct sl_session *session, char *room)
+static void write_authorship_proof(struct sl_json_writer *json,
+                                   const struct sl_stored_entry *stored,
+                                   const struct sl_session *session, char *base64_buffer)
 {
-    uint8_t block[SL_SHA256_BYTES];
+    uint8_t block_hash[SL_SHA256_BYTES];
 
-    sl_session_block_hash(session, block);
-    put_base64(p, "record", (struct sl_view){ slip->record_bytes, SL_ENTRY_RECORD_BYTES }, room);
-    put_base64(p, "signature", (struct sl_view){ slip->signature, SL_SIGNATURE_BYTES }, room);
-    sl_json_hex(p, "author", (struct sl_view){ session->author, sizeof session->author });
-    sl_json_hex(p, "session_block", (struct sl_view){ block, sizeof block });
-    put_base64(p, "certificate", (struct sl_view){ session->certificate, SL_SIGNATURE_BYTES },
-               room);
+    sl_session_block_hash(session, block_hash);
+    write_base64_field(json, "record",
+                       (struct sl_view){ stored->record_bytes, SL_ENTRY_RECORD_BYTES },
+                       base64_buffer);
+    write_base64_field(json, "signature", (struct sl_view){ stored->signature, SL_SIGNATURE_BYTES },
+                       base64_buffer);
+    sl_json_put_hex(json, "author", (struct sl_view){ session->author, sizeof session->author });
+    sl_json_put_hex(json, "session_block", (struct sl_view){ block_hash, sizeof block_hash });
+    write_base64_field(json, "certificate",
+                       (struct sl_view){ session->certificate, SL_SIGNATURE_BYTES }, base64_buffer);
 }
 
-static sl_rc write_shown(struct sl *sl, const struct sl_vault *v, const struct sl_entry_show *job,
-                         const struct sl_slip *slip, const struct sl_session *session, char *room,
-                         struct sl_err *err)
+static sl_rc export_entry(struct sl *sl, const struct sl_vault *v, const struct sl_entry_show *job,
+                          const struct sl_stored_entry *stored, const struct sl_session *session,
+                          char *base64_buffer, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *space = NULL;
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SHOWN_MAX);
-    struct sl_json_pen p = sl_json_to(&text, err);
+    SL_AUTO_FREE(secret) *storage = NULL;
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(EXPORT_BYTES_MAX);
+    struct sl_json_writer json = sl_json_writer_new(&text, err);
 
-    SL_TRY(sl_secret_blank(SL_SLIP_BYTES, &space, err));
-    struct sl_buf body = sl_buf_fixed(sl_secret_fill(space), SL_SLIP_BYTES);
+    SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &storage, err));
+    struct sl_buf body = sl_buf_fixed(sl_secret_fill(storage), SL_STORED_ENTRY_BYTES);
     if (!job->bare)
-        SL_TRY(open_body(v, slip->body, &body, err));
-    sl_json_object(&p, NULL);
-    sl_json_i64(&p, SHOWN_WORD, SHOWN_FIRST);
-    put_proof(&p, slip, session, room);
+        SL_TRY(decrypt_body(v, stored->body, &body, err));
+    sl_json_begin_object(&json, NULL);
+    sl_json_put_i64(&json, EXPORT_VERSION_KEY, EXPORT_VERSION);
+    write_authorship_proof(&json, stored, session, base64_buffer);
     if (body.len > 0)
-        put_base64(&p, "body", sl_buf_view(&body), room);
-    if (job->care && !job->bare && slip->care_body.len > 0)
-        put_base64(&p, "care_body", slip->care_body, room);
-    sl_json_end(&p);
-    SL_TRY(sl_json_finish(&p));
+        write_base64_field(&json, "body", sl_buf_view(&body), base64_buffer);
+    if (job->care && !job->bare && stored->journal_body.len > 0)
+        write_base64_field(&json, "care_body", stored->journal_body, base64_buffer);
+    sl_json_end(&json);
+    SL_TRY(sl_json_finish(&json));
     return sl_file_write(sl, job->out != NULL ? job->out : "-", sl_buf_view(&text), err);
 }
 
 sl_rc sl_entry_show_one(struct sl *sl, const struct sl_entry_show *job, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
-    SL_AUTO_FREE(secret) *space = NULL;
-    SL_AUTO_FREE(secret) *room = NULL;
+    SL_AUTO_FREE(secret) *storage = NULL;
+    SL_AUTO_FREE(secret) *base64_buffer = NULL;
     struct sl_journal_entry e = { 0 };
-    struct sl_slip slip;
+    struct sl_stored_entry stored;
     struct sl_entry_record record;
     struct sl_session session;
 
@@ -255,36 +276,38 @@ sl_rc sl_entry_show_one(struct sl *sl, const struct sl_entry_show *job, struct s
                        _("missing entry id; to list the entries: safelight entry list"));
     if (job->out != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
-    SL_TRY(sl_vault_open(sl, &job->at, &open, err));
-    SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
-    SL_TRY(find_entry(j, job->id, &e, err));
-    SL_TRY(sl_secret_blank(SL_SLIP_BYTES, &space, err));
-    SL_TRY(sl_secret_blank(SL_BASE64_PADDED((size_t)SL_SLIP_BYTES), &room, err));
-    struct sl_buf plain = sl_buf_fixed(sl_secret_fill(space), SL_SLIP_BYTES);
-    sl_rc rc = sl_journal_whole(j, &e, &plain, &slip, &record, &session, err);
+    SL_TRY(sl_production_open(sl, &job->at, &prod, err));
+    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(find_entry_by_id_prefix(j, job->id, &e, err));
+    SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &storage, err));
+    SL_TRY(sl_secret_new_zeroed(SL_BASE64_PADDED_LEN((size_t)SL_STORED_ENTRY_BYTES), &base64_buffer,
+                                err));
+    struct sl_buf plain = sl_buf_fixed(sl_secret_fill(storage), SL_STORED_ENTRY_BYTES);
+    sl_rc rc = sl_journal_fetch_full_entry(j, &e, &plain, &stored, &record, &session, err);
     if (rc == SL_OK)
-        rc = write_shown(sl, open.vault, job, &slip, &session, (char *)sl_secret_fill(room), err);
+        rc = export_entry(sl, prod.vault, job, &stored, &session,
+                          (char *)sl_secret_fill(base64_buffer), err);
     sl_wipe(&session, sizeof session);
     return rc;
 }
 
 /* ---- entry verify ---- */
 
-struct sl_shown_entry {
+struct sl_exported_entry {
     uint8_t record[SL_ENTRY_RECORD_BYTES], signature[SL_SIGNATURE_BYTES];
-    uint8_t block[SL_SHA256_BYTES], certificate[SL_SIGNATURE_BYTES];
+    uint8_t block_hash[SL_SHA256_BYTES], certificate[SL_SIGNATURE_BYTES];
     uint8_t author[SL_SIGN_PUBLIC_BYTES];
-    struct sl_buf body, care; /* salted; empty where not disclosed */
+    struct sl_buf body, journal_body; /* salted; empty where not disclosed */
 };
 
-static void sl_shown_entry_clear(struct sl_shown_entry *s)
+static void sl_exported_entry_clear(struct sl_exported_entry *exported)
 {
-    sl_buf_clear(&s->body);
-    sl_buf_clear(&s->care);
+    sl_buf_clear(&exported->body);
+    sl_buf_clear(&exported->journal_body);
 }
 
-static sl_rc get_bytes(const struct sl_json *o, const char *key, uint8_t *ret, size_t len,
-                       struct sl_err *err)
+static sl_rc read_base64_field(const struct sl_json *o, const char *key, uint8_t *ret, size_t len,
+                               struct sl_err *err)
 {
     size_t got = 0;
 
@@ -296,109 +319,120 @@ static sl_rc get_bytes(const struct sl_json *o, const char *key, uint8_t *ret, s
                                 key, got, len);
 }
 
-static sl_rc get_body(const struct sl_json *o, const char *key, struct sl_buf *ret,
-                      struct sl_err *err)
+static sl_rc read_salted_body_field(const struct sl_json *o, const char *key, struct sl_buf *ret,
+                                    struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *space = NULL;
+    SL_AUTO_FREE(secret) *storage = NULL;
     size_t got = 0;
 
-    *ret = sl_buf_upto(SL_SLIP_BYTES);
-    if (!sl_json_has(o, key))
+    *ret = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    if (!sl_json_has_field(o, key))
         return SL_OK;
-    SL_TRY(sl_secret_blank(SL_SLIP_BYTES, &space, err));
-    SL_TRY(sl_json_get_base64(o, key, sl_secret_fill(space), SL_SLIP_BYTES, &got, err));
+    SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &storage, err));
+    SL_TRY(sl_json_get_base64(o, key, sl_secret_fill(storage), SL_STORED_ENTRY_BYTES, &got, err));
     if (got < SL_SALT_BYTES)
         return sl_fail(err, SL_E_BROKEN,
                        _("the file with the journal entry is damaged: field '%s' is too short"),
                        key);
-    return sl_buf_put(ret, (struct sl_view){ sl_secret_expose(space).at, got }, err);
+    return sl_buf_put(ret, (struct sl_view){ sl_secret_expose(storage).at, got }, err);
 }
 
-static sl_rc read_shown(struct sl_view text, struct sl_shown_entry *s, struct sl_err *err)
+static sl_rc parse_exported_entry(struct sl_view text, struct sl_exported_entry *exported,
+                                  struct sl_err *err)
 {
     SL_AUTO_FREE(json) *o = NULL;
     int64_t version = 0;
 
-    SL_TRY(sl_json_read(text, &o, err));
-    SL_TRY(sl_json_get_int(o, SHOWN_WORD, 0, INT64_MAX, &version, err));
-    if (version != SHOWN_FIRST)
+    SL_TRY(sl_json_parse(text, &o, err));
+    SL_TRY(sl_json_get_int(o, EXPORT_VERSION_KEY, 0, INT64_MAX, &version, err));
+    if (version != EXPORT_VERSION)
         return sl_fail(err, SL_E_BROKEN,
                        _("the file with the journal entry has format version %jd, but this program "
                          "reads version %d"),
-                       (intmax_t)version, SHOWN_FIRST);
-    SL_TRY(get_bytes(o, "record", s->record, sizeof s->record, err));
-    SL_TRY(get_bytes(o, "signature", s->signature, sizeof s->signature, err));
-    SL_TRY(get_bytes(o, "certificate", s->certificate, sizeof s->certificate, err));
-    SL_TRY(sl_json_get_hex(o, "session_block", s->block, sizeof s->block, err));
-    SL_TRY(sl_json_get_hex(o, "author", s->author, sizeof s->author, err));
-    SL_TRY(get_body(o, "body", &s->body, err));
-    return get_body(o, "care_body", &s->care, err);
+                       (intmax_t)version, EXPORT_VERSION);
+    SL_TRY(read_base64_field(o, "record", exported->record, sizeof exported->record, err));
+    SL_TRY(read_base64_field(o, "signature", exported->signature, sizeof exported->signature, err));
+    SL_TRY(read_base64_field(o, "certificate", exported->certificate, sizeof exported->certificate,
+                             err));
+    SL_TRY(sl_json_get_hex(o, "session_block", exported->block_hash, sizeof exported->block_hash,
+                           err));
+    SL_TRY(sl_json_get_hex(o, "author", exported->author, sizeof exported->author, err));
+    SL_TRY(read_salted_body_field(o, "body", &exported->body, err));
+    return read_salted_body_field(o, "care_body", &exported->journal_body, err);
 }
 
 /* A body's hash stands in the record; a disclosed body has that hash. */
-static sl_rc check_body(const struct sl_buf *salted, const uint8_t hash[SL_SHA256_BYTES],
-                        const char *what, struct sl_err *err)
+static sl_rc check_body_hash(const struct sl_buf *salted, const uint8_t hash[SL_SHA256_BYTES],
+                             const char *description, struct sl_err *err)
 {
-    uint8_t is[SL_SHA256_BYTES];
+    uint8_t actual[SL_SHA256_BYTES];
 
     if (salted->len == 0)
         return SL_OK;
-    sl_sha256_of(sl_buf_view(salted), is);
-    if (sl_same(is, hash, sizeof is))
+    sl_sha256_of(sl_buf_view(salted), actual);
+    if (sl_constant_time_equal(actual, hash, sizeof actual))
         return SL_OK;
     return sl_fail(
         err, SL_E_REFUSED,
         _("the journal entry in this file was altered: its %s is not the one that was signed"),
-        what);
+        description);
 }
 
-static sl_rc check_shown(const struct sl_shown_entry *s, struct sl_entry_record *r,
-                         struct sl_err *err)
+static sl_rc verify_exported_entry(const struct sl_exported_entry *exported,
+                                   struct sl_entry_record *r, struct sl_err *err)
 {
-    SL_TRY(sl_entry_record_read((struct sl_view){ s->record, sizeof s->record }, r, err));
-    if (!sl_entry_record_signed(s->record, s->signature))
+    SL_TRY(sl_entry_record_read((struct sl_view){ exported->record, sizeof exported->record }, r,
+                                err));
+    if (!sl_entry_record_verify(exported->record, exported->signature))
         return sl_fail(err, SL_E_REFUSED,
                        _("this journal entry was altered or forged: its signature is wrong"));
-    if (!sl_session_certified_by(r->production, r->session, s->author, s->block, s->certificate))
+    if (!sl_session_is_certified_by(r->production, r->session, exported->author,
+                                    exported->block_hash, exported->certificate))
         return sl_fail(err, SL_E_REFUSED,
                        _("this journal entry is not authentic: it is signed with a key that its "
                          "stated author did not certify"));
-    SL_TRY(check_body(&s->body, r->body, _("content"), err));
-    return check_body(&s->care, r->care_body, _("content for all members"), err);
+    SL_TRY(check_body_hash(&exported->body, r->body, _("content"), err));
+    return check_body_hash(&exported->journal_body, r->journal_body, _("content for all members"),
+                           err);
 }
 
-static void tell_verified(const struct sl_shown_entry *s, const struct sl_entry_record *r,
-                          struct sl_entry_verified *ret)
+static void describe_verified_entry(const struct sl_exported_entry *exported,
+                                    const struct sl_entry_record *r, struct sl_entry_verified *ret)
 {
     uint8_t hash[SL_SHA256_BYTES];
 
-    sl_entry_record_hash(s->record, s->signature, hash);
-    to_hex(hash, sizeof hash, ret->id);
-    to_hex(r->production, sizeof r->production, ret->production);
-    to_hex(s->author, sizeof s->author, ret->author);
-    to_hex(r->session, sizeof r->session, ret->session);
-    sl_words_of("key", (struct sl_view){ s->author, sizeof s->author }, ret->author_words);
+    sl_entry_record_hash(exported->record, exported->signature, hash);
+    format_hex(hash, sizeof hash, ret->id);
+    format_hex(r->production, sizeof r->production, ret->production);
+    format_hex(exported->author, sizeof exported->author, ret->author);
+    format_hex(r->session, sizeof r->session, ret->session);
+    sl_verification_code_compute(
+        "key", (struct sl_view){ exported->author, sizeof exported->author }, ret->author_words);
     ret->number = r->number;
     ret->kind = r->kind;
-    ret->kind_word = kind_word(r->kind);
-    ret->claimed = r->claimed;
-    ret->has_body = !sl_all_zero((struct sl_view){ r->body, sizeof r->body });
-    ret->has_care = !sl_all_zero((struct sl_view){ r->care_body, sizeof r->care_body });
-    ret->shows_body = s->body.len > 0;
-    ret->shows_care = s->care.len > 0;
-    ret->body_bytes = s->body.len > 0 ? s->body.len - SL_SALT_BYTES : 0;
-    ret->care_bytes = s->care.len > 0 ? s->care.len - SL_SALT_BYTES : 0;
+    ret->kind_word = entry_kind_name(r->kind);
+    ret->claimed = r->claimed_time;
+    ret->has_body = !sl_view_is_all_zero((struct sl_view){ r->body, sizeof r->body });
+    ret->has_care =
+        !sl_view_is_all_zero((struct sl_view){ r->journal_body, sizeof r->journal_body });
+    ret->shows_body = exported->body.len > 0;
+    ret->shows_care = exported->journal_body.len > 0;
+    ret->body_bytes = exported->body.len > 0 ? exported->body.len - SL_SALT_BYTES : 0;
+    ret->care_bytes =
+        exported->journal_body.len > 0 ? exported->journal_body.len - SL_SALT_BYTES : 0;
 }
 
-static sl_rc check_card(struct sl *sl, const char *card, const struct sl_shown_entry *s,
-                        struct sl_entry_verified *ret, struct sl_err *err)
+static sl_rc check_author_is_contact(struct sl *sl, const char *contact_path,
+                                     const struct sl_exported_entry *exported,
+                                     struct sl_entry_verified *ret, struct sl_err *err)
 {
-    struct sl_card_file file;
+    struct sl_contact_file file;
 
-    if (card == NULL)
+    if (contact_path == NULL)
         return SL_OK;
-    SL_TRY(sl_card_file_read(sl, card, &file, err));
-    ret->author_matches = sl_same(file.card.sign, s->author, sizeof s->author);
+    SL_TRY(sl_file_read_contact(sl, contact_path, &file, err));
+    ret->author_matches =
+        sl_constant_time_equal(file.contact.sign_key, exported->author, sizeof exported->author);
     if (ret->author_matches)
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
@@ -406,11 +440,11 @@ static sl_rc check_card(struct sl *sl, const char *card, const struct sl_shown_e
                      "contact file"));
 }
 
-sl_rc sl_entry_verify(struct sl *sl, const char *path, const char *card, const char *body_out,
-                      struct sl_entry_verified *ret, struct sl_err *err)
+sl_rc sl_entry_verify(struct sl *sl, const char *path, const char *contact_path,
+                      const char *body_out, struct sl_entry_verified *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SHOWN_MAX);
-    SL_AUTO_CLEAR(shown_entry) s = { 0 };
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(EXPORT_BYTES_MAX);
+    SL_AUTO_CLEAR(exported_entry) exported = { 0 };
     struct sl_entry_record r;
 
     *ret = (struct sl_entry_verified){ .kind_word = "unknown" };
@@ -419,20 +453,20 @@ sl_rc sl_entry_verify(struct sl *sl, const char *path, const char *card, const c
                        _("missing argument: the file with the journal entry to verify, written by "
                          "`safelight entry show`"));
     SL_TRY(sl_file_read(sl, path, _("file with a journal entry"), &text, err));
-    sl_rc rc = read_shown(sl_buf_view(&text), &s, err);
+    sl_rc rc = parse_exported_entry(sl_buf_view(&text), &exported, err);
     if (rc == SL_OK)
-        rc = check_shown(&s, &r, err);
-    SL_TRY(sl_note(err, rc, _("checking '%s'"), sl_show(path).text));
-    tell_verified(&s, &r, ret);
-    SL_TRY(check_card(sl, card, &s, ret, err));
+        rc = verify_exported_entry(&exported, &r, err);
+    SL_TRY(sl_note(err, rc, _("checking '%s'"), sl_printable(path).text));
+    describe_verified_entry(&exported, &r, ret);
+    SL_TRY(check_author_is_contact(sl, contact_path, &exported, ret, err));
     if (body_out == NULL)
         return SL_OK;
-    const struct sl_buf *salted = s.body.len > 0 ? &s.body : &s.care;
+    const struct sl_buf *salted = exported.body.len > 0 ? &exported.body : &exported.journal_body;
     if (salted->len == 0)
         return sl_fail(err, SL_E_MISSING,
                        _("this file has a journal entry's signature without its content, so there "
                          "is nothing to save"));
-    SL_TRY(sl_windows_check_private(sl_os_of(sl), body_out, err));
+    SL_TRY(sl_windows_check_private_path(sl_context_os(sl), body_out, err));
     return sl_file_write(
         sl, body_out, (struct sl_view){ salted->at + SL_SALT_BYTES, salted->len - SL_SALT_BYTES },
         err);

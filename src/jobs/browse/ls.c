@@ -17,44 +17,44 @@
 #include "select/proxies.h"
 #include "select/restore_setup.h"
 
-struct listing_job {
-    const struct sl_vault_open *open;
+struct listing_state {
+    const struct sl_production *prod;
     const struct sl_roll *roll;
-    struct sl_view rest;
+    struct sl_view path_in_roll;
     struct sl_misread misread; /* of `roll` */
     bool recursive;
     bool proxies; /* the journal has only small copies, under the names of their originals */
-    sl_list_each *each;
-    void *who;
+    sl_list_each *callback;
+    void *ctx;
 };
 
 /* "camera/A001" */
-static int name_roll(const struct listing_job *job, const struct sl_roll *roll, char *ret,
-                     size_t room)
+static int format_roll_path(const struct listing_state *job, const struct sl_roll *roll, char *ret,
+                            size_t capacity)
 {
-    char copies[SL_ALIAS_MAX + 32];
+    char proxy_name[SL_ALIAS_MAX + 32];
 
-    sl_proxies_of(roll->name, copies);
-    return snprintf(ret, room, "%s/%s", job->open->vault->lockers[roll->locker].alias,
-                    job->proxies ? copies : roll->name);
+    sl_proxies_roll_name_for(roll->name, proxy_name);
+    return snprintf(ret, capacity, "%s/%s", job->prod->vault->lockers[roll->locker].alias,
+                    job->proxies ? proxy_name : roll->name);
 }
 
-static sl_rc show_line(void *who, const struct sl_manifest_line *l, struct sl_err *err)
+static sl_rc list_manifest_line(void *ctx, const struct sl_manifest_line *l, struct sl_err *err)
 {
-    struct listing_job *job = who;
+    struct listing_state *job = ctx;
     char path[SL_PATH_MAX + 2 * SL_ALIAS_MAX + 32];
-    struct sl_view in = { l->path, l->path_bytes };
-    size_t above = job->rest.len; /* the folder that is shown, or this file itself */
-    size_t skip = above == 0 ? 0 : in.len > above ? above + 1 : in.len;
+    struct sl_view relative = { l->path, l->path_bytes };
+    size_t prefix_len = job->path_in_roll.len; /* the folder that is shown, or this file itself */
+    size_t skip = prefix_len == 0 ? 0 : relative.len > prefix_len ? prefix_len + 1 : relative.len;
 
-    if ((in.len == 1 && in.at[0] == '.') ||
-        (l->type == SL_MANIFEST_FOLDER && in.len == job->rest.len))
+    if ((relative.len == 1 && relative.at[0] == '.') ||
+        (l->type == SL_MANIFEST_FOLDER && relative.len == job->path_in_roll.len))
         return SL_OK;
-    if (!job->recursive && memchr(in.at + skip, '/', in.len - skip) != NULL)
+    if (!job->recursive && memchr(relative.at + skip, '/', relative.len - skip) != NULL)
         return SL_OK;
-    int len = name_roll(job, job->roll, path, sizeof path);
-    len +=
-        snprintf(path + len, sizeof path - (size_t)len, "/%.*s", (int)in.len, (const char *)in.at);
+    int len = format_roll_path(job, job->roll, path, sizeof path);
+    len += snprintf(path + len, sizeof path - (size_t)len, "/%.*s", (int)relative.len,
+                    (const char *)relative.at);
     struct sl_list_line line = {
         .what = l->type == SL_MANIFEST_FILE ? SL_LISTED_FILE : SL_LISTED_FOLDER,
         .path = path,
@@ -65,256 +65,264 @@ static sl_rc show_line(void *who, const struct sl_manifest_line *l, struct sl_er
         .mode = l->mode,
         .whole = true,
         .readable = true,
-        .made = l->made,
-        .misread = job->misread.is,
+        .made = l->generated_kind,
+        .misread = job->misread.is_misread,
     };
     memcpy(line.sha256, l->sha256, sizeof line.sha256);
-    return job->each(job->who, &line, err);
+    return job->callback(job->ctx, &line, err);
 }
 
-static sl_rc show_files(struct sl *sl, struct listing_job *job, struct sl_journal *j,
-                        struct sl_err *err)
+static sl_rc list_roll_files(struct sl *sl, struct listing_state *job, struct sl_journal *j,
+                             struct sl_err *err)
 {
-    struct sl_restore_in in = sl_restore_of(sl, job->open, j, job->roll);
+    struct sl_restore_args args = sl_restore_setup_args(sl, job->prod, j, job->roll);
 
-    in.path = job->rest;
-    return sl_restore_walk(&in, show_line, job, err);
+    args.path = job->path_in_roll;
+    return sl_restore_list_files(&args, list_manifest_line, job, err);
 }
 
-static sl_rc show_roll(struct sl *sl, struct listing_job *job, struct sl_journal *j,
+static sl_rc list_roll(struct sl *sl, struct listing_state *job, struct sl_journal *j,
                        const struct sl_roll *roll, struct sl_err *err)
 {
     char path[2 * SL_ALIAS_MAX + 48];
-    int len = name_roll(job, roll, path, sizeof path);
+    int len = format_roll_path(job, roll, path, sizeof path);
     struct sl_list_line line = { .what = SL_LISTED_ROLL,
                                  .path = path,
                                  .path_bytes = (size_t)len,
                                  .bytes = roll->bytes,
                                  .files = roll->files,
-                                 .whole = roll->whole,
+                                 .whole = roll->complete,
                                  .readable = true,
                                  .author = roll->author,
-                                 .claimed = roll->claimed,
+                                 .claimed = roll->claimed_time,
                                  .revoked = roll->revoked,
                                  .number = roll->number };
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    SL_TRY(sl_misread_assess(sl, job->open, j, roll, &job->misread, err));
-    line.misread = job->misread.is;
+    SL_TRY(sl_misread_assess(sl, job->prod, j, roll, &job->misread, err));
+    line.misread = job->misread.is_misread;
     line.good_roll = job->misread.good_path;
-    SL_TRY(job->each(job->who, &line, err));
+    SL_TRY(job->callback(job->ctx, &line, err));
     if (!job->recursive)
         return SL_OK;
     job->roll = roll;
-    job->rest = (struct sl_view){ 0 };
+    job->path_in_roll = (struct sl_view){ 0 };
     if (!roll->revoked)
-        return show_files(sl, job, j, err);
-    sl_rc rc = show_files(sl, job, j, &why); /* no thief's roll hides what stands behind it */
+        return list_roll_files(sl, job, j, err);
+    /* no thief's roll hides what stands behind it */
+    sl_rc rc = list_roll_files(sl, job, j, &cause);
     if (rc != SL_E_BROKEN && rc != SL_E_MISSING && rc != SL_OK)
-        return sl_fail(err, rc, "%s", why.text);
+        return sl_fail(err, rc, "%s", cause.text);
     if (rc != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
+        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
     return SL_OK;
 }
 
-static sl_rc show_locker(struct sl *sl, struct listing_job *job, struct sl_journal *j, int locker,
-                         bool itself, struct sl_err *err)
+static sl_rc list_locker(struct sl *sl, struct listing_state *job, struct sl_journal *j, int locker,
+                         bool include_locker, struct sl_err *err)
 {
-    const struct sl_vault *v = job->open->vault;
+    const struct sl_vault *v = job->prod->vault;
     struct sl_list_line line = { .what = SL_LISTED_LOCKER,
                                  .path = v->lockers[locker].alias,
                                  .path_bytes = strlen(v->lockers[locker].alias),
                                  .readable = v->locker_identities[locker] != NULL,
                                  .whole = true };
 
-    if (itself)
-        SL_TRY(job->each(job->who, &line, err));
-    for (size_t i = 0; i < sl_journal_all_rolls(j); i++) {
-        const struct sl_roll roll = sl_roll_at(j, i);
+    if (include_locker)
+        SL_TRY(job->callback(job->ctx, &line, err));
+    for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
         if (roll.locker == locker)
-            SL_TRY(show_roll(sl, job, j, &roll, err));
+            SL_TRY(list_roll(sl, job, j, &roll, err));
     }
     return SL_OK;
 }
 
 /* ---- what was named otherwise ---- */
 
-struct named_job {
-    struct listing_job listing;
+struct name_search {
+    struct listing_state listing;
     struct sl *sl;
     struct sl_journal *journal;
-    size_t assessed; /* index of the roll that listing.misread describes, plus 1 */
-    bool folders;    /* and no files */
+    size_t assessed_roll; /* index of the roll that listing.misread describes, plus 1 */
+    bool wants_folders;   /* and no files */
     size_t count;
 };
 
-static sl_rc show_found(void *who, const struct sl_found *found, struct sl_err *err)
+static sl_rc on_name_match(void *ctx, const struct sl_find_match *match, struct sl_err *err)
 {
-    struct named_job *job = who;
+    struct name_search *search = ctx;
 
-    if (found->line == NULL || (found->fit == SL_FIT_FOLDER) != job->folders)
+    if (match->line == NULL || (match->match_kind == SL_FIND_FOLDER) != search->wants_folders)
         return SL_OK;
-    job->count++;
-    job->listing.roll = found->roll;
-    if (job->assessed != found->roll->index + 1)
-        SL_TRY(sl_misread_assess(job->sl, job->listing.open, job->journal, found->roll,
-                                 &job->listing.misread, err));
-    job->assessed = found->roll->index + 1;
-    return show_line(&job->listing, found->line, err);
+    search->count++;
+    search->listing.roll = match->roll;
+    if (search->assessed_roll != match->roll->index + 1)
+        SL_TRY(sl_misread_assess(search->sl, search->listing.prod, search->journal, match->roll,
+                                 &search->listing.misread, err));
+    search->assessed_roll = match->roll->index + 1;
+    return list_manifest_line(&search->listing, match->line, err);
 }
 
 /* "camera/A00?" */
-static sl_rc show_rolls(struct sl *sl, struct listing_job *job, struct sl_journal *j,
-                        const char *word, bool bare, size_t *count, struct sl_err *err)
+static sl_rc list_matching_rolls(struct sl *sl, struct listing_state *job, struct sl_journal *j,
+                                 const char *query, bool without_locker, size_t *count,
+                                 struct sl_err *err)
 {
     for (size_t i = 0; i < j->roll_count; i++) {
-        const struct sl_roll roll = sl_roll_at(j, i);
-        if (!sl_find_means(job->open->vault, &roll, word, bare))
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        if (!sl_find_pattern_matches_roll(job->prod->vault, &roll, query, without_locker))
             continue;
         ++*count;
-        SL_TRY(show_roll(sl, job, j, &roll, err));
+        SL_TRY(list_roll(sl, job, j, &roll, err));
     }
     return SL_OK;
 }
 
 /* Nothing lies at that path: whoever knows only the name of a clip is shown where it is. What is
  * found is what `restore` brings. */
-static sl_rc show_named(struct sl *sl, struct listing_job *job, struct sl_journal *j,
-                        const struct sl_roll *roll, const char *word, const struct sl_err *why,
-                        struct sl_err *err)
+static sl_rc list_by_name(struct sl *sl, struct listing_state *job, struct sl_journal *j,
+                          const struct sl_roll *roll, const char *query, const struct sl_err *cause,
+                          struct sl_err *err)
 {
-    const struct sl_sought sought = { .word = word, .roll = roll };
-    struct named_job found = { .listing = { .open = job->open,
-                                            .recursive = true,
-                                            .proxies = job->proxies,
-                                            .each = job->each,
-                                            .who = job->who },
-                               .sl = sl,
-                               .journal = j };
+    const struct sl_find_term request = { .text = query, .roll = roll };
+    struct name_search search = { .listing = { .prod = job->prod,
+                                               .recursive = true,
+                                               .proxies = job->proxies,
+                                               .callback = job->callback,
+                                               .ctx = job->ctx },
+                                  .sl = sl,
+                                  .journal = j };
 
     if (roll == NULL)
-        SL_TRY(show_rolls(sl, job, j, word, false, &found.count, err));
-    for (int i = 0; i < 2 && found.count == 0; i++) {
-        found.folders = i == 1;
-        SL_TRY(sl_find_named(sl, job->open, j, &sought, 1, show_found, &found, err));
+        SL_TRY(list_matching_rolls(sl, job, j, query, false, &search.count, err));
+    for (int i = 0; i < 2 && search.count == 0; i++) {
+        search.wants_folders = i == 1;
+        SL_TRY(sl_find_files_by_name(sl, job->prod, j, &request, 1, on_name_match, &search, err));
     }
-    if (roll == NULL && found.count == 0)
-        SL_TRY(show_rolls(sl, job, j, word, true, &found.count, err));
-    return found.count > 0 ? SL_OK : sl_find_instead(sl, job->open, j, roll, word, why, err);
+    if (roll == NULL && search.count == 0)
+        SL_TRY(list_matching_rolls(sl, job, j, query, true, &search.count, err));
+    return search.count > 0
+               ? SL_OK
+               : sl_find_fail_with_suggestions(sl, job->prod, j, roll, query, cause, err);
 }
 
 /* ---- one word after the other ---- */
 
-static sl_rc show_all(struct sl *sl, struct listing_job *job, struct sl_journal *j,
-                      struct sl_err *err)
+static sl_rc list_all_lockers(struct sl *sl, struct listing_state *job, struct sl_journal *j,
+                              struct sl_err *err)
 {
-    for (size_t i = 0; i < job->open->vault->locker_count; i++)
-        SL_TRY(show_locker(sl, job, j, (int)i, true, err));
-    for (size_t i = 0; i < j->later.count; i++) {
-        const struct sl_journal_later *l = &j->later.at[i];
+    for (size_t i = 0; i < job->prod->vault->locker_count; i++)
+        SL_TRY(list_locker(sl, job, j, (int)i, true, err));
+    for (size_t i = 0; i < j->later_lockers.count; i++) {
+        const struct sl_journal_later_locker *l = &j->later_lockers.at[i];
         const struct sl_list_line locked = { .what = SL_LISTED_LOCKER,
-                                             .path = l->shown,
-                                             .path_bytes = strlen(l->shown),
+                                             .path = l->local_name,
+                                             .path_bytes = strlen(l->local_name),
                                              .whole = true };
-        if (sl_vault_locker_of(job->open->vault, &l->said.id, 0) < 0)
-            SL_TRY(job->each(job->who, &locked, err));
+        if (sl_vault_find_locker_by_id(job->prod->vault, &l->announced.id, 0) < 0)
+            SL_TRY(job->callback(job->ctx, &locked, err));
     }
-    if (sl_vault_shut_parts(j) > 0)
-        sl_tell(sl, SL_SAY_INFO,
-                _("some files are not listed, because this key folder lacks the keys to their "
-                  "lockers (parts of rolls left out: %ju)"),
-                (uintmax_t)sl_vault_shut_parts(j));
+    if (sl_production_count_locked_parts(j) > 0)
+        sl_log(sl, SL_SAY_INFO,
+               _("some files are not listed, because this key folder lacks the keys to their "
+                 "lockers (parts of rolls left out: %ju)"),
+               (uintmax_t)sl_production_count_locked_parts(j));
     return SL_OK;
 }
 
-static sl_rc show_word(struct sl *sl, struct listing_job *job, struct sl_journal *j,
-                       const char *what, struct sl_err *err)
+static sl_rc list_path_or_name(struct sl *sl, struct listing_state *job, struct sl_journal *j,
+                               const char *query, struct sl_err *err)
 {
-    struct sl_vault_path path;
-    struct sl_err why = { 0 };
+    struct sl_production_path path;
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_vault_path_read(job->open, j, what, &path, &why);
+    sl_rc rc = sl_production_resolve_path(job->prod, j, query, &path, &cause);
     if (rc == SL_E_MISSING)
-        return show_named(sl, job, j, NULL, what, &why, err);
+        return list_by_name(sl, job, j, NULL, query, &cause, err);
     if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", why.text);
+        return sl_fail(err, rc, "%s", cause.text);
     if (path.locker < 0)
-        return show_all(sl, job, j, err);
-    sl_revoked_warn(sl, path.roll);
+        return list_all_lockers(sl, job, j, err);
+    sl_revoked_roll_warn(sl, path.roll);
     if (path.roll == NULL)
-        return show_locker(sl, job, j, path.locker, false, err);
-    SL_TRY(sl_misread_assess(sl, job->open, j, path.roll, &job->misread, err));
-    if (job->misread.is)
+        return list_locker(sl, job, j, path.locker, false, err);
+    SL_TRY(sl_misread_assess(sl, job->prod, j, path.roll, &job->misread, err));
+    if (job->misread.is_misread)
         sl_misread_warn(sl, path.roll, &job->misread);
     job->roll = path.roll;
-    job->rest = path.rest;
-    rc = show_files(sl, job, j, &why);
-    if (rc == SL_E_MISSING && path.rest.len > 0)
-        return show_named(sl, job, j, path.roll, (const char *)path.rest.at, &why, err);
-    return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", why.text);
+    job->path_in_roll = path.subpath;
+    rc = list_roll_files(sl, job, j, &cause);
+    if (rc == SL_E_MISSING && path.subpath.len > 0)
+        return list_by_name(sl, job, j, path.roll, (const char *)path.subpath.at, &cause, err);
+    return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", cause.text);
 }
 
-static sl_rc show_copies(struct sl *sl, struct listing_job *job, struct sl_journal *j,
-                         const char *what, struct sl_err *err)
+static sl_rc list_proxy_clips(struct sl *sl, struct listing_state *job, struct sl_journal *j,
+                              const char *query, struct sl_err *err)
 {
-    char *word = sl_proxies_word(what != NULL ? what : "");
+    char *proxy_query = sl_proxies_strip_roll_suffix(query != NULL ? query : "");
 
-    SL_TRY(sl_have(word, err));
-    sl_rc rc = show_word(sl, job, j, word, err);
-    free(word);
+    SL_TRY(sl_check_alloc(proxy_query, err));
+    sl_rc rc = list_path_or_name(sl, job, j, proxy_query, err);
+    free(proxy_query);
     return rc;
 }
 
-static sl_rc list(struct sl *sl, const struct sl_home_at *at, const char *const *what, size_t count,
-                  const struct listing_job *how, struct sl_err *err)
+static sl_rc list_queries(struct sl *sl, const struct sl_home_at *at, const char *const *queries,
+                          size_t count, const struct listing_state *options, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_err missing = { 0 };
 
-    SL_TRY(sl_vault_open(sl, at, &open, err));
-    SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
-    if (how->proxies)
-        SL_TRY(sl_proxies_only(j, err));
+    SL_TRY(sl_production_open(sl, at, &prod, err));
+    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    if (options->proxies)
+        SL_TRY(sl_proxies_hide_other_rolls(j, err));
     for (size_t i = 0; i < count; i++) {
-        struct listing_job job = *how;
-        struct sl_err why = { 0 };
-        job.open = &open;
-        sl_rc rc = (how->proxies ? show_copies : show_word)(sl, &job, j, what[i], &why);
-        sl_later_tell_replacements(sl, j, what[i], false);
-        SL_TRY(sl_journal_sound(j, err));
+        struct listing_state job = *options;
+        struct sl_err cause = { 0 };
+        job.prod = &prod;
+        sl_rc rc = (options->proxies ? list_proxy_clips : list_path_or_name)(sl, &job, j,
+                                                                             queries[i], &cause);
+        sl_later_lockers_warn_replaced(sl, j, queries[i], false);
+        SL_TRY(sl_journal_status(j, err));
         if (rc != SL_OK && rc != SL_E_MISSING)
-            return sl_fail(err, rc, "%s", why.text);
+            return sl_fail(err, rc, "%s", cause.text);
         if (rc == SL_OK)
             continue;
         if (missing.rc != SL_OK) /* the last one is the error */
-            sl_tell(sl, SL_SAY_WARNING, "%s", missing.text);
-        missing = why;
+            sl_log(sl, SL_SAY_WARNING, "%s", missing.text);
+        missing = cause;
     }
     return missing.rc == SL_OK ? SL_OK : sl_fail(err, missing.rc, "%s", missing.text);
 }
 
-sl_rc sl_list_all(struct sl *sl, const struct sl_home_at *at, const char *const *what, size_t count,
-                  bool recursive, sl_list_each *each, void *who, struct sl_err *err)
+sl_rc sl_list_all(struct sl *sl, const struct sl_home_at *at, const char *const *queries,
+                  size_t count, bool recursive, sl_list_each *callback, void *ctx,
+                  struct sl_err *err)
 {
-    const struct listing_job how = { .recursive = recursive, .each = each, .who = who };
+    const struct listing_state options = { .recursive = recursive,
+                                           .callback = callback,
+                                           .ctx = ctx };
 
-    return list(sl, at, what, count, &how, err);
+    return list_queries(sl, at, queries, count, &options, err);
 }
 
-sl_rc sl_list_proxies(struct sl *sl, const struct sl_home_at *at, const char *const *what,
-                      size_t count, bool recursive, sl_list_each *each, void *who,
+sl_rc sl_list_proxies(struct sl *sl, const struct sl_home_at *at, const char *const *query,
+                      size_t count, bool recursive, sl_list_each *callback, void *ctx,
                       struct sl_err *err)
 {
-    const struct listing_job how = {
-        .recursive = recursive, .proxies = true, .each = each, .who = who
+    const struct listing_state options = {
+        .recursive = recursive, .proxies = true, .callback = callback, .ctx = ctx
     };
 
-    return list(sl, at, what, count, &how, err);
+    return list_queries(sl, at, query, count, &options, err);
 }
 
-sl_rc sl_list(struct sl *sl, const struct sl_home_at *at, const char *what, bool recursive,
-              sl_list_each *each, void *who, struct sl_err *err)
+sl_rc sl_list(struct sl *sl, const struct sl_home_at *at, const char *query, bool recursive,
+              sl_list_each *callback, void *ctx, struct sl_err *err)
 {
-    return sl_list_all(sl, at, &what, 1, recursive, each, who, err);
+    return sl_list_all(sl, at, &query, 1, recursive, callback, ctx, err);
 }

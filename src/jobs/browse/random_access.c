@@ -11,102 +11,105 @@
 #include "restore/reader.h"
 #include "select/misread.h"
 
-#define PAUSE_NS UINT64_C(10000000000) /* between two messages of what could not be read */
+/* between two messages of what could not be read */
+#define WARNING_INTERVAL_NS UINT64_C(10000000000)
 
 struct sl_look {
     struct sl *sl;
-    struct sl_vault_open open;
+    struct sl_production prod;
     struct sl_journal *journal;
-    struct sl_scratch_place scratch;
-    struct sl_looking *looking;
-    uint64_t told_ns; /* atomic */
+    struct sl_scratch_spill scratch;
+    struct sl_reader *reader;
+    uint64_t last_warning_ns; /* atomic */
 };
 
-static sl_rc begin(struct sl *sl, const struct sl_look_job *job, struct sl_look *l,
-                   struct sl_err *err)
+static sl_rc open_reader(struct sl *sl, const struct sl_look_job *job, struct sl_look *handle,
+                         struct sl_err *err)
 {
-    SL_TRY(sl_vault_open(sl, &job->at, &l->open, err));
-    SL_TRY(sl_vault_journal(sl, &l->open, false, &l->journal, err));
-    SL_TRY(sl_misread_withhold_all(sl, &l->open, l->journal, err));
-    const struct sl_looking_in in = { .os = sl_os_of(sl),
-                                      .voice = &l->open.voice,
-                                      .vault = l->open.vault,
-                                      .journal = l->journal,
-                                      .aside = sl_scratch_aside(&l->scratch, l->open.home,
-                                                                l->open.vault),
-                                      .cache_bytes = job->cache_bytes,
-                                      .low_memory = job->at.low_memory };
-    return sl_looking_new(&in, &l->looking, err);
+    SL_TRY(sl_production_open(sl, &job->at, &handle->prod, err));
+    SL_TRY(sl_production_load_journal(sl, &handle->prod, false, &handle->journal, err));
+    SL_TRY(sl_misread_withhold_all(sl, &handle->prod, handle->journal, err));
+    const struct sl_reader_args args = {
+        .os = sl_context_os(sl),
+        .reporter = &handle->prod.reporter,
+        .vault = handle->prod.vault,
+        .journal = handle->journal,
+        .spill = sl_scratch_spill_in_home(&handle->scratch, handle->prod.home, handle->prod.vault),
+        .cache_bytes = job->cache_bytes,
+        .low_memory = job->at.low_memory
+    };
+    return sl_reader_new(&args, &handle->reader, err);
 }
 
 sl_rc sl_look_open(struct sl *sl, const struct sl_look_job *job, struct sl_look **ret,
                    struct sl_err *err)
 {
-    struct sl_look *l = calloc(1, sizeof *l);
+    struct sl_look *handle = calloc(1, sizeof *handle);
 
-    SL_TRY(sl_have(l, err));
-    l->sl = sl;
-    sl_rc rc = begin(sl, job, l, err);
+    SL_TRY(sl_check_alloc(handle, err));
+    handle->sl = sl;
+    sl_rc rc = open_reader(sl, job, handle, err);
     if (rc != SL_OK)
-        sl_look_close(l);
+        sl_look_close(handle);
     else
-        *ret = l;
+        *ret = handle;
     return rc;
 }
 
-void sl_look_close(struct sl_look *l)
+void sl_look_close(struct sl_look *handle)
 {
-    if (l == NULL)
+    if (handle == NULL)
         return;
-    sl_looking_free(l->looking);
-    sl_journal_free(l->journal);
-    sl_vault_open_clear(&l->open);
-    free(l);
+    sl_reader_free(handle->reader);
+    sl_journal_free(handle->journal);
+    sl_production_clear(&handle->prod);
+    free(handle);
 }
 
-sl_rc sl_look_at(struct sl_look *l, uint64_t id, struct sl_look_thing *ret, struct sl_err *err)
+sl_rc sl_look_at(struct sl_look *handle, uint64_t id, struct sl_look_thing *ret, struct sl_err *err)
 {
-    return sl_looking_at(l->looking, id, ret, err);
+    return sl_reader_stat(handle->reader, id, ret, err);
 }
 
-sl_rc sl_look_find(struct sl_look *l, uint64_t folder, const char *name, struct sl_look_thing *ret,
-                   struct sl_err *err)
+sl_rc sl_look_find(struct sl_look *handle, uint64_t folder, const char *name,
+                   struct sl_look_thing *ret, struct sl_err *err)
 {
-    return sl_looking_find(l->looking, folder, sl_view_of(name), ret, err);
+    return sl_reader_lookup_name(handle->reader, folder, sl_view_of(name), ret, err);
 }
 
-sl_rc sl_look_names(struct sl_look *l, uint64_t folder, uint64_t from, sl_look_each *each,
-                    void *who, struct sl_err *err)
+sl_rc sl_look_names(struct sl_look *handle, uint64_t folder, uint64_t from, sl_look_each *callback,
+                    void *ctx, struct sl_err *err)
 {
-    return sl_looking_names(l->looking, folder, from, each, who, err);
+    return sl_reader_list_folder(handle->reader, folder, from, callback, ctx, err);
 }
 
 /* Whoever plays a clip hears "Input/output error" and no more. */
-static void tell_lost(struct sl_look *l, uint64_t file, const struct sl_err *why)
+static void warn_of_read_failure(struct sl_look *handle, uint64_t file, const struct sl_err *cause)
 {
-    const struct sl_os *os = sl_os_of(l->sl);
+    const struct sl_os *os = sl_context_os(handle->sl);
     uint64_t now = os->monotonic_ns(os->self);
-    uint64_t before = __atomic_load_n(&l->told_ns, __ATOMIC_RELAXED);
-    struct sl_look_thing thing;
+    uint64_t previous_ns = __atomic_load_n(&handle->last_warning_ns, __ATOMIC_RELAXED);
+    struct sl_look_thing info;
 
-    if (why->rc == SL_E_CANCELLED || (before != 0 && now - before < PAUSE_NS) ||
-        !__atomic_compare_exchange_n(&l->told_ns, &before, now, false, __ATOMIC_RELAXED,
-                                     __ATOMIC_RELAXED) ||
-        sl_looking_at(l->looking, file, &thing, NULL) != SL_OK)
+    if (cause->rc == SL_E_CANCELLED ||
+        (previous_ns != 0 && now - previous_ns < WARNING_INTERVAL_NS) ||
+        !__atomic_compare_exchange_n(&handle->last_warning_ns, &previous_ns, now, false,
+                                     __ATOMIC_RELAXED, __ATOMIC_RELAXED) ||
+        sl_reader_stat(handle->reader, file, &info, NULL) != SL_OK)
         return;
-    sl_tell(l->sl, SL_SAY_WARNING, _("a part of '%s' cannot be read now: %s"),
-            sl_show(thing.name).text, why->text);
+    sl_log(handle->sl, SL_SAY_WARNING, _("a part of '%s' cannot be read now: %s"),
+           sl_printable(info.name).text, cause->text);
 }
 
-sl_rc sl_look_read(struct sl_look *l, uint64_t file, struct sl_look_pace *pace, uint64_t from,
-                   size_t count, void *to, size_t *got, struct sl_err *err)
+sl_rc sl_look_read(struct sl_look *handle, uint64_t file, struct sl_look_pace *read_ahead,
+                   uint64_t from, size_t count, void *to, size_t *got, struct sl_err *err)
 {
-    struct sl_err why = { 0 };
-    sl_rc rc = sl_looking_read(l->looking, file, pace, from, count, to, got, &why);
+    struct sl_err cause = { 0 };
+    sl_rc rc = sl_reader_read_file(handle->reader, file, read_ahead, from, count, to, got, &cause);
 
     if (rc == SL_OK)
         return SL_OK;
     if (rc == SL_E_BROKEN || rc == SL_E_RETRY)
-        tell_lost(l, file, &why);
-    return sl_fail(err, rc, "%s", why.text);
+        warn_of_read_failure(handle, file, &cause);
+    return sl_fail(err, rc, "%s", cause.text);
 }

@@ -9,42 +9,46 @@
 #include "clear/clear.h"
 
 /* What readers and cards write in a minute: the best and the plain ones. */
-#define FAST_MINUTE UINT64_C(5400000000)
-#define SLOW_MINUTE UINT64_C(1800000000)
+#define FAST_BYTES_PER_MINUTE UINT64_C(5400000000)
+#define SLOW_BYTES_PER_MINUTE UINT64_C(1800000000)
 
-static unsigned minutes(uint64_t bytes, uint64_t each)
+static unsigned estimate_minutes(uint64_t bytes, uint64_t bytes_per_minute)
 {
-    uint64_t all = (bytes + each / 2) / each;
+    uint64_t rounded = (bytes + bytes_per_minute / 2) / bytes_per_minute;
 
-    return all == 0 ? 1 : all < UINT32_MAX ? (unsigned)all : UINT32_MAX;
+    return rounded == 0 ? 1 : rounded < UINT32_MAX ? (unsigned)rounded : UINT32_MAX;
 }
 
-sl_rc sl_clear_put(const struct sl_clear_in *in, const struct sl_clear_seen *seen, bool offered,
-                   sl_clear_ask *ask, void *who, bool *yes, struct sl_err *err)
+sl_rc sl_clear_ask_user(const struct sl_clear_args *args, const struct sl_clear_snapshot *snapshot,
+                        bool offered, sl_clear_ask *ask, void *ctx, bool *confirmed,
+                        struct sl_err *err)
 {
-    const struct sl_clear_about about = { .card = in->card,
-                                          .roll = in->roll,
-                                          .maker = seen->maker.words,
-                                          .clips = seen->maker.clips,
-                                          .bytes = seen->bytes,
-                                          .least_min = minutes(seen->bytes, FAST_MINUTE),
-                                          .most_min = minutes(seen->bytes, SLOW_MINUTE),
-                                          .offered = offered };
+    const struct sl_clear_about about = {
+        .card = args->card,
+        .roll = args->roll,
+        .maker = snapshot->vendor.display_name,
+        .clips = snapshot->vendor.clips,
+        .bytes = snapshot->bytes,
+        .least_min = estimate_minutes(snapshot->bytes, FAST_BYTES_PER_MINUTE),
+        .most_min = estimate_minutes(snapshot->bytes, SLOW_BYTES_PER_MINUTE),
+        .offered = offered
+    };
 
-    *yes = ask == NULL;
-    return ask == NULL ? SL_OK : ask(who, &about, yes, err);
+    *confirmed = ask == NULL;
+    return ask == NULL ? SL_OK : ask(ctx, &about, confirmed, err);
 }
 
-void sl_clear_refuse(struct sl_cleared *to, enum sl_clear_no no)
+void sl_clear_record_refusal(struct sl_cleared *to, enum sl_clear_refusal refusal)
 {
     to->end = SL_CLEARED_REFUSED;
-    (void)snprintf(to->kind, sizeof to->kind, "%s", sl_clear_word(no));
-    (void)snprintf(to->text, sizeof to->text, "%s", sl_clear_words(no));
+    (void)snprintf(to->kind, sizeof to->kind, "%s", sl_clear_refusal_code(refusal));
+    (void)snprintf(to->text, sizeof to->text, "%s", sl_clear_refusal_message(refusal));
 }
 
-void sl_clear_failed(struct sl_cleared *to, bool begun, const struct sl_err *why)
+void sl_clear_record_failure(struct sl_cleared *to, bool modified, const struct sl_err *cause)
 {
-    to->end = begun ? SL_CLEARED_HALF : SL_CLEARED_REFUSED;
-    (void)snprintf(to->kind, sizeof to->kind, "%s", why->kind[0] != '\0' ? why->kind : "failed");
-    (void)snprintf(to->text, sizeof to->text, "%s", why->text);
+    to->end = modified ? SL_CLEARED_HALF : SL_CLEARED_REFUSED;
+    (void)snprintf(to->kind, sizeof to->kind, "%s",
+                   cause->kind[0] != '\0' ? cause->kind : "failed");
+    (void)snprintf(to->text, sizeof to->text, "%s", cause->text);
 }

@@ -11,68 +11,69 @@
 #include "base/message.h"
 #include "clear/internal.h"
 
-sl_rc sl_clear_broke(struct sl_err *err)
+sl_rc sl_clear_fail_io(struct sl_err *err)
 {
-    const char *why = strerrordesc_np(errno);
+    const char *reason = strerrordesc_np(errno);
 
     return sl_fail(err, SL_E_SYSTEM,
                    _("cannot write to the card: %s\n"
                      "  run the same command again; if it fails every time, the card is worn out "
                      "and cannot be overwritten: destroy it"),
-                   why != NULL ? why : "?");
+                   reason != NULL ? reason : "?");
 }
 
-sl_rc sl_clear_changed(struct sl_err *err)
+sl_rc sl_clear_fail_card_changed(struct sl_err *err)
 {
-    return sl_fail_kind(err, sl_fail(err, SL_E_BROKEN, "%s", sl_clear_words(SL_CLEAR_CHANGED)),
+    return sl_fail_kind(err,
+                        sl_fail(err, SL_E_BROKEN, "%s", sl_clear_refusal_message(SL_CLEAR_CHANGED)),
                         "card-changed");
 }
 
-sl_rc sl_clear_still_there(const struct clearing *c, struct sl_err *err)
+sl_rc sl_clear_check_same_card(const struct clear_state *c, struct sl_err *err)
 {
     struct sl_os_medium now;
 
-    SL_TRY(sl_reporter_go_on(c->in->voice, err));
-    return c->os->medium(c->os->self, c->top, &now) == 0 && now.number == c->judged->medium
+    SL_TRY(sl_reporter_check_cancelled(c->args->reporter, err));
+    return c->os->medium(c->os->self, c->root_fd, &now) == 0 && now.number == c->approved->medium
                ? SL_OK
-               : sl_clear_changed(err);
+               : sl_clear_fail_card_changed(err);
 }
 
-sl_rc sl_clear_remove(struct clearing *c, const char *path, int flags, struct sl_err *err)
+sl_rc sl_clear_remove(struct clear_state *c, const char *path, int flags, struct sl_err *err)
 {
-    SL_TRY(sl_clear_still_there(c, err));
-    if (c->os->unlinkat(c->os->self, c->top, path, flags) == 0)
+    SL_TRY(sl_clear_check_same_card(c, err));
+    if (c->os->unlinkat(c->os->self, c->root_fd, path, flags) == 0)
         return SL_OK;
-    return errno == ENOTEMPTY ? sl_clear_changed(err) : sl_clear_broke(err);
+    return errno == ENOTEMPTY ? sl_clear_fail_card_changed(err) : sl_clear_fail_io(err);
 }
 
-sl_rc sl_clear_settle(struct clearing *c, struct sl_err *err)
+sl_rc sl_clear_sync(struct clear_state *c, struct sl_err *err)
 {
-    SL_TRY(sl_clear_still_there(c, err)); /* what waits in memory was meant for that one */
-    if (c->os->syncfs(c->os->self, c->top) != 0)
-        return sl_clear_broke(err);
-    c->unsettled = 0;
+    SL_TRY(sl_clear_check_same_card(c, err)); /* what waits in memory was meant for that one */
+    if (c->os->syncfs(c->os->self, c->root_fd) != 0)
+        return sl_clear_fail_io(err);
+    c->unsynced_bytes = 0;
     return SL_OK;
 }
 
 /* The desktop's service, which mounted the card: who sits at the machine may do this without a
  * password. What it says of a failure goes to the terminal as it is. */
-static bool ask_desktop(const struct clearing *c, const char *deed)
+static bool run_udisksctl(const struct clear_state *c, const char *command)
 {
     const char *const argv[] = {
-        "udisksctl", deed, "--block-device", c->judged->device, "--no-user-interaction", NULL
+        "udisksctl", command, "--block-device", c->approved->device, "--no-user-interaction", NULL
     };
 
     return c->os->run(c->os->self, argv, NULL) == 0;
 }
 
 /* Where it is mounted now shows by what lies there: whoever calls this looks. */
-sl_rc sl_clear_mount_again(struct clearing *c, struct sl_err *err)
+sl_rc sl_clear_remount(struct clear_state *c, struct sl_err *err)
 {
     if (c->card != NULL)
-        SL_TRY(sl_clear_still_there(c, err));
+        SL_TRY(sl_clear_check_same_card(c, err));
     sl_card_free(SL_TAKE(c->card));
-    if (!ask_desktop(c, "unmount")) {
+    if (!run_udisksctl(c, "unmount")) {
         (void)sl_fail(err, SL_E_RETRY,
                       _("cannot unmount the card: a program still has a file on it open, or the "
                         "card was not mounted by the desktop (udisks)\n"
@@ -80,11 +81,11 @@ sl_rc sl_clear_mount_again(struct clearing *c, struct sl_err *err)
                         "terminal, and run the same command again"));
         return sl_fail_kind(err, SL_E_RETRY, "in-use");
     }
-    if (!ask_desktop(c, "mount") || sl_card_open(c->os, c->in->card, &c->card, NULL) != SL_OK)
+    if (!run_udisksctl(c, "mount") || sl_card_open(c->os, c->args->card, &c->card, NULL) != SL_OK)
         return sl_fail(
             err, SL_E_RETRY,
             _("the card was unmounted, but could not be mounted at the same place again\n"
               "  remove the card, insert it again, and run the same command"));
-    c->top = sl_card_fd(c->card);
-    return sl_clear_still_there(c, err);
+    c->root_fd = sl_card_fd(c->card);
+    return sl_clear_check_same_card(c, err);
 }

@@ -12,88 +12,90 @@
 #include "base/message.h"
 #include "clear/internal.h"
 
-#define SETTLE_BYTES (UINT64_C(64) << 20) /* so that a stop takes no minute */
-#define SECTOR       512u
+#define SYNC_BYTES   (UINT64_C(64) << 20) /* so that a stop takes no minute */
+#define SECTOR_BYTES 512u
 /* Of one file: below the 4 GiB of FAT, and whole clusters of any size. */
 #define FILLER_BYTES ((UINT64_C(4) << 30) - (UINT64_C(64) << 20))
 
 /* ---- free space ---- */
 
-static void show(const struct clearing *c)
+static void report_progress(const struct clear_state *c)
 {
-    uint64_t all = c->judged->bytes;
+    uint64_t total = c->approved->bytes;
     struct sl_progress p = { .task = "clear",
-                             .done_bytes = c->done < all ? c->done : all,
-                             .all_bytes = all };
+                             .done_bytes = c->written_bytes < total ? c->written_bytes : total,
+                             .all_bytes = total };
 
-    if (c->in->voice->progress != NULL)
-        c->in->voice->progress(c->in->voice->who, &p);
+    if (c->args->reporter->progress != NULL)
+        c->args->reporter->progress(c->args->reporter->ctx, &p);
 }
 
 /* A new file of ours, or one that is there already. *full: there is no place for its name. */
-static sl_rc open_filler(struct clearing *c, const char *name, int *ret, bool *full,
-                         struct sl_err *err)
+static sl_rc open_filler_file(struct clear_state *c, const char *name, int *ret, bool *full,
+                              struct sl_err *err)
 {
-    SL_TRY(sl_clear_still_there(c, err));
-    *ret = c->os->open(c->os->self, c->top, name, O_CREAT | O_WRONLY, 0600, CLEAR_INSIDE);
+    SL_TRY(sl_clear_check_same_card(c, err));
+    *ret =
+        c->os->open(c->os->self, c->root_fd, name, O_CREAT | O_WRONLY, 0600, CLEAR_RESOLVE_FLAGS);
     *full = *ret < 0 && errno == ENOSPC;
-    return *ret >= 0 || *full ? SL_OK : sl_clear_broke(err);
+    return *ret >= 0 || *full ? SL_OK : sl_clear_fail_io(err);
 }
 
 /* What has no room is tried in smaller pieces, down to a sector: then every cluster is written to
  * its end. */
-static sl_rc write_zeros(struct clearing *c, int fd, bool *full, struct sl_err *err)
+static sl_rc write_zeros(struct clear_state *c, int fd, bool *full, struct sl_err *err)
 {
     const struct sl_os *os = c->os;
-    size_t most = CLEAR_PIECE;
+    size_t chunk_bytes = CLEAR_WRITE_BYTES;
 
     for (uint64_t at = 0; at < FILLER_BYTES && !*full;) {
-        struct iovec piece = { c->zeros, FILLER_BYTES - at < most ? FILLER_BYTES - at : most };
-        SL_TRY(sl_clear_still_there(c, err));
-        ssize_t put = os->pwritev(os->self, fd, &piece, 1, (off_t)at);
-        if (put < 0 && errno == ENOSPC) {
-            most /= 2;
-            *full = most < SECTOR;
+        struct iovec piece = { c->zeros,
+                               FILLER_BYTES - at < chunk_bytes ? FILLER_BYTES - at : chunk_bytes };
+        SL_TRY(sl_clear_check_same_card(c, err));
+        ssize_t written = os->pwritev(os->self, fd, &piece, 1, (off_t)at);
+        if (written < 0 && errno == ENOSPC) {
+            chunk_bytes /= 2;
+            *full = chunk_bytes < SECTOR_BYTES;
             continue;
         }
-        if (put <= 0)
-            return sl_clear_broke(err);
-        at += (uint64_t)put;
-        c->done += (uint64_t)put;
-        c->unsettled += (uint64_t)put;
+        if (written <= 0)
+            return sl_clear_fail_io(err);
+        at += (uint64_t)written;
+        c->written_bytes += (uint64_t)written;
+        c->unsynced_bytes += (uint64_t)written;
         /* The first piece at once: so the folder knows where the file lies, should the rest of it
          * be cut off. */
-        if (c->unsettled >= SETTLE_BYTES || at == (uint64_t)put)
-            SL_TRY(sl_clear_settle(c, err));
-        show(c);
+        if (c->unsynced_bytes >= SYNC_BYTES || at == (uint64_t)written)
+            SL_TRY(sl_clear_sync(c, err));
+        report_progress(c);
     }
     return SL_OK;
 }
 
-static sl_rc fill_space(struct clearing *c, uint32_t *count, struct sl_err *err)
+static sl_rc fill_free_space(struct clear_state *c, uint32_t *count, struct sl_err *err)
 {
-    char name[SL_FILLER_NAME];
+    char name[SL_FILLER_NAME_BYTES];
     struct sl_os_space space;
 
     for (bool full = false; !full;) {
         SL_AUTO_FD fd = { c->os, -1 };
         if (*count == SL_FILLERS_MAX)
             return sl_fail(err, SL_E_USAGE, _("the card is too large for Safelight to overwrite"));
-        sl_filler_name(*count, name);
-        SL_TRY(open_filler(c, name, &fd.fd, &full, err));
+        sl_card_filler_name(*count, name);
+        SL_TRY(open_filler_file(c, name, &fd.fd, &full, err));
         if (full)
             break;
         ++*count;
         SL_TRY(write_zeros(c, fd.fd, &full, err));
     }
-    SL_TRY(sl_clear_settle(c, err));
-    if (c->os->space(c->os->self, c->top, &space) != 0)
-        return sl_clear_broke(err);
+    SL_TRY(sl_clear_sync(c, err));
+    if (c->os->space(c->os->self, c->root_fd, &space) != 0)
+        return sl_clear_fail_io(err);
     return space.free_bytes == 0 ? SL_OK
                                  : sl_fail(err, SL_E_SYSTEM,
                                            _("%s of the card cannot be overwritten, so old footage "
                                              "may still be recoverable from that part"),
-                                           sl_amount_of(space.free_bytes).text);
+                                           sl_amount_format(space.free_bytes).text);
 }
 
 /* ---- names ---- */
@@ -101,61 +103,62 @@ static sl_rc fill_space(struct clearing *c, uint32_t *count, struct sl_err *err)
 /* The mark was put between the names of clips and folders, and may keep a gap beside it that is too
  * narrow for a name. So it moves to where the free places begin, and number 1 stands for it
  * meanwhile. */
-static sl_rc move_mark(struct clearing *c, struct sl_err *err)
+static sl_rc move_marker_file(struct clear_state *c, struct sl_err *err)
 {
-    static const uint32_t order[] = { SL_FILLER_MARK + 1, SL_FILLER_MARK };
-    char name[SL_FILLER_NAME];
+    static const uint32_t numbers[] = { SL_FILLER_MARKER + 1, SL_FILLER_MARKER };
+    char name[SL_FILLER_NAME_BYTES];
     bool full = false;
 
     for (size_t i = 0; i < 2; i++) {
         SL_AUTO_FD fd = { c->os, -1 };
         if (i == 1) {
-            sl_filler_name(SL_FILLER_MARK, name);
+            sl_card_filler_name(SL_FILLER_MARKER, name);
             SL_TRY(sl_clear_remove(c, name, 0, err));
         }
-        sl_filler_name(order[i], name);
-        SL_TRY(open_filler(c, name, &fd.fd, &full, err));
+        sl_card_filler_name(numbers[i], name);
+        SL_TRY(open_filler_file(c, name, &fd.fd, &full, err));
         if (full)
-            return sl_clear_broke(err);
-        SL_TRY(sl_clear_settle(c, err));
+            return sl_clear_fail_io(err);
+        SL_TRY(sl_clear_sync(c, err));
     }
     return SL_OK;
 }
 
 /* On exFAT a name takes three places or more, so one or two may stay at the end of the folder. The
- * first name is `more` places longer: in one of three rounds none stays. */
-static sl_rc fill_places(struct clearing *c, unsigned more, struct sl_err *err)
+ * first name is `extra_slots` places longer: in one of three rounds none stays. */
+static sl_rc overwrite_directory_slots(struct clear_state *c, unsigned extra_slots,
+                                       struct sl_err *err)
 {
-    char name[SL_FILLER_PLACE];
-    uint32_t made = 0;
+    char name[SL_FILLER_SLOT_NAME_BYTES];
+    uint32_t created = 0;
 
-    for (bool full = false; !full; made += full ? 0 : 1) {
+    for (bool full = false; !full; created += full ? 0 : 1) {
         SL_AUTO_FD fd = { c->os, -1 };
-        sl_filler_place(made, made == 0 ? more : 0, name);
-        SL_TRY(open_filler(c, name, &fd.fd, &full, err));
+        sl_card_slot_filler_name(created, created == 0 ? extra_slots : 0, name);
+        SL_TRY(open_filler_file(c, name, &fd.fd, &full, err));
     }
-    SL_TRY(sl_clear_settle(c, err));
-    while (made-- > 0) {
-        sl_filler_place(made, made == 0 ? more : 0, name);
+    SL_TRY(sl_clear_sync(c, err));
+    while (created-- > 0) {
+        sl_card_slot_filler_name(created, created == 0 ? extra_slots : 0, name);
         SL_TRY(sl_clear_remove(c, name, 0, err));
     }
-    return sl_clear_settle(c, err);
+    return sl_clear_sync(c, err);
 }
 
-sl_rc sl_clear_fill(struct clearing *c, struct sl_err *err)
+sl_rc sl_clear_overwrite_free_space(struct clear_state *c, struct sl_err *err)
 {
-    uint32_t count = SL_FILLER_MARK + 1;
-    char name[SL_FILLER_NAME];
+    uint32_t count = SL_FILLER_MARKER + 1;
+    char name[SL_FILLER_NAME_BYTES];
 
-    SL_TRY(move_mark(c, err));
-    SL_TRY(fill_space(c, &count, err));
-    for (unsigned more = 0; more <= SL_FILLER_MORE; more++)
-        SL_TRY(fill_places(c, more, err));
-    while (count-- > SL_FILLER_MARK) {
-        if (count == SL_FILLER_MARK) /* CLEAR-11: it outlives all others */
-            SL_TRY(sl_clear_settle(c, err));
-        sl_filler_name(count, name);
+    SL_TRY(move_marker_file(c, err));
+    SL_TRY(fill_free_space(c, &count, err));
+    for (unsigned extra_slots = 0; extra_slots <= SL_FILLER_EXTRA_SLOTS_MAX; extra_slots++)
+        SL_TRY(overwrite_directory_slots(c, extra_slots, err));
+    while (count-- > SL_FILLER_MARKER) {
+        if (count == SL_FILLER_MARKER) /* CLEAR-11: it outlives all others */
+            SL_TRY(sl_clear_sync(c, err));
+        sl_card_filler_name(count, name);
         SL_TRY(sl_clear_remove(c, name, 0, err));
     }
-    return sl_clear_settle(c, err);
+    return sl_clear_sync(c, err);
 }

@@ -10,19 +10,19 @@
 
 /* Reports the added keepers that this vault does not know yet, and saves them in the home. Folders
  * are also appended to the open vault; servers are deferred to the next command. Keepers that are
- * left out or cannot be saved are reported too. `patience` applies to loading the rolls, if a
+ * left out or cannot be saved are reported too. `policy` applies to loading the rolls, if a
  * conflict needs them and `j` has none. */
-sl_rc sl_added_keepers_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                            enum sl_patience patience, struct sl_err *err);
+sl_rc sl_added_keepers_adopt(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                             enum sl_timeout_policy policy, struct sl_err *err);
 
 /* Whether this command has deferred the keeper. */
-bool sl_added_keeper_is_deferred(const struct sl_vault_open *o, const struct sl_id *id);
+bool sl_added_keepers_is_deferred(const struct sl_production *prod, const struct sl_id *id);
 
 /* Gives a keeper a name that is derived from its id. */
-void sl_keeper_name_by_id(struct sl_keeper_info *k);
+void sl_added_keepers_name_from_id(struct sl_keeper_info *k);
 
 /* Frees a slot in a full vault by dropping a keeper that DEED-24 allows to be dropped. If there is
  * none, the vault stays full. The home is not saved. Keeper indices change, and `j` is not
  * updated. */
-sl_rc sl_added_keepers_make_room(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
+sl_rc sl_added_keepers_free_slot(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                                  struct sl_err *err);

@@ -13,86 +13,95 @@
 #include "keeper/credentials.h"
 #include "transfer/handle_pool.h"
 
-#define DEED_ROOM ((size_t)128) /* bytes of one right as it is said */
+#define RIGHT_BODY_MAX ((size_t)128) /* bytes of one right as it is said */
 
 /* Of a kind that has such a right, and not known here. */
-static bool wants(const struct sl_vault *v, size_t place)
+static bool needs_append_token(const struct sl_vault *v, size_t keeper_index)
 {
     const struct sl_keeper_kind *kind = NULL;
-    struct sl_view word;
+    struct sl_view credential;
 
-    return sl_keeper_kind_of(v->keepers[place].url, &kind, NULL) == SL_OK && kind->entry != NULL &&
-           !sl_access_word(v->access[place], SL_ACCESS_ENTRY, "entry", &word);
+    return sl_keeper_kind_of(v->keepers[keeper_index].url, &kind, NULL) == SL_OK &&
+           kind->enable_entry_token != NULL &&
+           !sl_credentials_get(v->credentials[keeper_index], SL_ACCESS_ENTRY, "entry", &credential);
 }
 
-static sl_rc add_word(struct sl_vault *v, size_t place, struct sl_view token, struct sl_err *err)
+static sl_rc add_append_token(struct sl_vault *v, size_t keeper_index, struct sl_view token,
+                              struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *words = NULL;
+    SL_AUTO_FREE(secret) *credentials = NULL;
 
-    SL_TRY(sl_access_with_entry(v->access[place], token, &words, err));
-    sl_secret_free(v->access[place]);
-    v->access[place] = SL_TAKE(words);
+    SL_TRY(sl_credentials_with_entry_token(v->credentials[keeper_index], token, &credentials, err));
+    sl_secret_free(v->credentials[keeper_index]);
+    v->credentials[keeper_index] = SL_TAKE(credentials);
     return SL_OK;
 }
 
 /* False: none is known. The caller wipes it. */
-static bool token_of(const struct sl_vault *v, size_t place, uint8_t ret[SL_KEEP_TOKEN_BYTES])
+static bool get_append_token(const struct sl_vault *v, size_t keeper_index,
+                             uint8_t ret[SL_KEEP_TOKEN_BYTES])
 {
-    struct sl_view word;
+    struct sl_view credential;
 
-    return sl_access_word(v->access[place], SL_ACCESS_ENTRY, "entry", &word) &&
-           sl_keep_token_read(word, ret);
+    return sl_credentials_get(v->credentials[keeper_index], SL_ACCESS_ENTRY, "entry",
+                              &credential) &&
+           sl_keep_token_read(credential, ret);
 }
 
-bool sl_right_ask(struct sl_vault *v, size_t place, struct sl_keeper *k)
+bool sl_append_rights_request(struct sl_vault *v, size_t keeper_index, struct sl_keeper *k)
 {
     SL_AUTO_FREE(secret) *token = NULL;
 
-    return wants(v, place) && !k->reads_only && sl_keeper_entry_right(k, &token, NULL) == SL_OK &&
-           add_word(v, place, sl_secret_expose(token), NULL) == SL_OK;
+    return needs_append_token(v, keeper_index) && !k->read_only &&
+           sl_keeper_enable_entry_token(k, &token, NULL) == SL_OK &&
+           add_append_token(v, keeper_index, sl_secret_expose(token), NULL) == SL_OK;
 }
 
 /* ---- from the journal ---- */
 
-static sl_rc take_one(struct sl_vault *v, struct sl_journal *j, const struct sl_journal_entry *e,
-                      bool *taken, struct sl_err *err)
+static sl_rc adopt_token_from_entry(struct sl_vault *v, struct sl_journal *j,
+                                    const struct sl_journal_entry *e, bool *changed,
+                                    struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *room = NULL;
-    struct sl_right_deed right;
+    SL_AUTO_FREE(secret) *buffer = NULL;
+    struct sl_entry_token_body right;
 
-    SL_TRY(sl_secret_blank(SL_SLIP_BYTES, &room, err));
-    struct sl_buf body = sl_buf_fixed(sl_secret_fill(room), SL_SLIP_BYTES);
-    SL_TRY(sl_journal_care(j, e, &body, err));
-    SL_TRY(sl_right_deed_read(sl_buf_view(&body), &right, err));
+    SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &buffer, err));
+    struct sl_buf body = sl_buf_fixed(sl_secret_fill(buffer), SL_STORED_ENTRY_BYTES);
+    SL_TRY(sl_journal_read_journal_body(j, e, &body, err));
+    SL_TRY(sl_entry_token_body_read(sl_buf_view(&body), &right, err));
     for (size_t i = 0; i < v->keeper_count; i++) {
-        if (!sl_id_same(&v->keepers[i].id, &right.keeper) || !wants(v, i)) /* DEED-19 */
+        /* DEED-19 */
+        if (!sl_id_equal(&v->keepers[i].id, &right.keeper) || !needs_append_token(v, i))
             continue;
-        SL_TRY(add_word(v, i, right.token, err));
-        *taken = true;
+        SL_TRY(add_append_token(v, i, right.token, err));
+        *changed = true;
     }
     return SL_OK;
 }
 
-static bool any_wanted(const struct sl_vault *v)
+static bool any_keeper_needs_token(const struct sl_vault *v)
 {
     bool any = false;
 
     for (size_t i = 0; i < v->keeper_count; i++)
-        any |= wants(v, i);
+        any |= needs_append_token(v, i);
     return any;
 }
 
 /* The words that `from` has and `to` lacks. */
-static sl_rc add_missing(const struct sl_vault *from, struct sl_vault *to, struct sl_err *err)
+static sl_rc copy_missing_tokens(const struct sl_vault *from, struct sl_vault *to,
+                                 struct sl_err *err)
 {
     for (size_t i = 0; i < to->keeper_count; i++) {
         uint8_t token[SL_KEEP_TOKEN_BYTES];
         size_t at = 0;
-        while (at < from->keeper_count && !sl_id_same(&from->keepers[at].id, &to->keepers[i].id))
+        while (at < from->keeper_count && !sl_id_equal(&from->keepers[at].id, &to->keepers[i].id))
             at++;
-        if (at == from->keeper_count || !wants(to, i) || !token_of(from, at, token))
+        if (at == from->keeper_count || !needs_append_token(to, i) ||
+            !get_append_token(from, at, token))
             continue;
-        sl_rc rc = add_word(to, i, (struct sl_view){ token, sizeof token }, err);
+        sl_rc rc = add_append_token(to, i, (struct sl_view){ token, sizeof token }, err);
         sl_wipe(token, sizeof token);
         SL_TRY(rc);
     }
@@ -100,87 +109,91 @@ static sl_rc add_missing(const struct sl_vault *from, struct sl_vault *to, struc
 }
 
 /* Other commands have changed the home since this one read it: only the words are added to it. */
-static void keep(struct sl *sl, struct sl_vault_open *o)
+static void save_tokens_in_home(struct sl *sl, struct sl_production *prod)
 {
-    SL_AUTO_FREE(vault) *now = NULL;
-    struct sl_err why = { 0 };
+    SL_AUTO_FREE(vault) *saved = NULL;
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_home_load_with(o->home, o->vault->alias, o->words, &now, &why);
+    sl_rc rc =
+        sl_home_load_vault_with(prod->home, prod->vault->alias, prod->passphrase, &saved, &cause);
     if (rc == SL_OK)
-        rc = add_missing(o->vault, now, &why);
+        rc = copy_missing_tokens(prod->vault, saved, &cause);
     if (rc == SL_OK)
-        rc = sl_home_save(o->home, now, o->words, &why);
+        rc = sl_home_save_vault(prod->home, saved, prod->passphrase, &cause);
     if (rc != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("a keeper gave this key folder an access token for writing to its journal, but "
-                  "the token cannot be saved: %s"),
-                why.text);
+        sl_log(sl, SL_SAY_WARNING,
+               _("a keeper gave this key folder an access token for writing to its journal, but "
+                 "the token cannot be saved: %s"),
+               cause.text);
 }
 
-sl_rc sl_rights_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, bool *taken,
-                     struct sl_err *err)
+sl_rc sl_append_rights_adopt(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                             bool *changed, struct sl_err *err)
 {
     bool any = false;
 
-    for (size_t i = 0; i < j->words.count && any_wanted(o->vault); i++) {
-        const struct sl_journal_entry *e = &j->words.at[i];
-        struct sl_err why = { 0 };
-        if (e->kind != SL_ENTRY_RIGHT || e->trust != SL_TRUST_YES)
+    for (size_t i = 0; i < j->control.count && any_keeper_needs_token(prod->vault); i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
+        struct sl_err cause = { 0 };
+        if (e->kind != SL_ENTRY_TOKEN || e->trust != SL_TRUST_YES)
             continue;
-        sl_rc rc = take_one(o->vault, j, e, &any, &why);
+        sl_rc rc = adopt_token_from_entry(prod->vault, j, e, &any, &cause);
         if (rc == SL_E_SYSTEM)
-            return sl_fail(err, rc, "%s", why.text);
+            return sl_fail(err, rc, "%s", cause.text);
         if (rc != SL_OK)
-            sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
+            sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
     }
     if (any)
-        keep(sl, o);
-    *taken |= any;
+        save_tokens_in_home(sl, prod);
+    *changed |= any;
     return SL_OK;
 }
 
 /* ---- the maker's ---- */
 
-static sl_rc say(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, uint32_t places,
-                 struct sl_err *err)
+static sl_rc publish_right_entries(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                   uint32_t keeper_mask, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *room = NULL;
-    struct sl_saying says[SL_KEEPERS_MAX];
+    SL_AUTO_FREE(secret) *buffer = NULL;
+    struct sl_entry_content entries[SL_KEEPERS_MAX];
     size_t count = 0;
 
-    SL_TRY(sl_secret_blank(SL_KEEPERS_MAX * DEED_ROOM, &room, err));
-    for (size_t i = 0; i < o->vault->keeper_count; i++) {
-        struct sl_buf body = sl_buf_fixed(sl_secret_fill(room) + count * DEED_ROOM, DEED_ROOM);
+    SL_TRY(sl_secret_new_zeroed(SL_KEEPERS_MAX * RIGHT_BODY_MAX, &buffer, err));
+    for (size_t i = 0; i < prod->vault->keeper_count; i++) {
+        struct sl_buf body =
+            sl_buf_fixed(sl_secret_fill(buffer) + count * RIGHT_BODY_MAX, RIGHT_BODY_MAX);
         uint8_t token[SL_KEEP_TOKEN_BYTES];
-        struct sl_right_deed right = { o->vault->keepers[i].id, { token, sizeof token } };
-        if ((places >> i & 1) == 0 || !token_of(o->vault, i, token))
+        struct sl_entry_token_body right = { prod->vault->keepers[i].id, { token, sizeof token } };
+        if ((keeper_mask >> i & 1) == 0 || !get_append_token(prod->vault, i, token))
             continue;
-        sl_rc rc = sl_right_deed_write(&right, &body, err);
+        sl_rc rc = sl_entry_token_body_write(&right, &body, err);
         sl_wipe(token, sizeof token);
         SL_TRY(rc);
-        says[count++] = (struct sl_saying){ .kind = SL_ENTRY_RIGHT, .care = sl_buf_view(&body) };
+        entries[count++] =
+            (struct sl_entry_content){ .kind = SL_ENTRY_TOKEN, .journal_body = sl_buf_view(&body) };
     }
-    return sl_scribe_once(sl, o, j, says, count, err);
+    return sl_entries_publish(sl, prod, j, entries, count, err);
 }
 
-void sl_rights_give(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j)
+void sl_append_rights_publish(struct sl *sl, struct sl_production *prod, struct sl_journal *j)
 {
-    struct sl_err why = { 0 };
-    uint32_t places = 0;
+    struct sl_err cause = { 0 };
+    uint32_t keeper_mask = 0;
 
-    if (o->vault->role != SL_ROLE_MAKER)
+    if (prod->vault->role != SL_ROLE_ADMIN)
         return;
-    sl_way_wait(&j->hands->way, SL_PATIENCE_ANSWER);
-    for (size_t i = 0; i < o->vault->keeper_count; i++)
-        if (j->keepers[i].handle != NULL && sl_right_ask(o->vault, i, j->keepers[i].handle))
-            places |= 1u << i;
-    sl_way_wait(&j->hands->way, SL_PATIENCE_WORK);
-    if (places == 0)
+    sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_INTERACTIVE);
+    for (size_t i = 0; i < prod->vault->keeper_count; i++)
+        if (j->keepers[i].handle != NULL &&
+            sl_append_rights_request(prod->vault, i, j->keepers[i].handle))
+            keeper_mask |= 1u << i;
+    sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
+    if (keeper_mask == 0)
         return;
     /* Said first: after a kill in between it is said once more. */
-    sl_rc rc = say(sl, o, j, places, &why);
+    sl_rc rc = publish_right_entries(sl, prod, j, keeper_mask, &cause);
     if (rc == SL_OK || rc == SL_E_RETRY)
-        keep(sl, o);
+        save_tokens_in_home(sl, prod);
     else
-        sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
+        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
 }

@@ -8,17 +8,17 @@
 
 #include "context/production.h"
 
-/* Asks keeper `place`, connected as `k`, to enable that right, and adds the token to the vault.
- * Returns true if the token was newly added. A keeper whose kind or version does not support it
- * gives none, and is asked again next time. */
-bool sl_right_ask(struct sl_vault *v, size_t place, struct sl_keeper *k);
+/* Asks keeper `keeper_index`, connected as `k`, to enable that right, and adds the token to the
+ * vault. Returns true if the token was newly added. A keeper whose kind or version does not support
+ * it gives none, and is asked again next time. */
+bool sl_append_rights_request(struct sl_vault *v, size_t keeper_index, struct sl_keeper *k);
 
-/* Adds the tokens from RIGHT entries to the vault and saves them in the home. Sets *taken if there
- * were any; this affects only handles opened afterwards. Returns SL_E_SYSTEM when memory runs
+/* Adds the tokens from RIGHT entries to the vault and saves them in the home. Sets *changed if
+ * there were any; this affects only handles opened afterwards. Returns SL_E_SYSTEM when memory runs
  * out. */
-sl_rc sl_rights_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, bool *taken,
-                     struct sl_err *err);
+sl_rc sl_append_rights_adopt(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                             bool *changed, struct sl_err *err);
 
 /* In the administrator's home, asks the reachable keepers for the rights that are not known yet,
  * and writes RIGHT entries. Failures are reported, and the next command tries again. */
-void sl_rights_give(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j);
+void sl_append_rights_publish(struct sl *sl, struct sl_production *prod, struct sl_journal *j);

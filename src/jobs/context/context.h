@@ -12,18 +12,18 @@
 #include "base/os.h"
 
 /* Returns the OS abstraction that this library context uses. */
-const struct sl_os *sl_os_of(const struct sl *sl);
+const struct sl_os *sl_context_os(const struct sl *sl);
 
 /* Returns SL_E_CANCELLED once sl_stop() has been called, and SL_OK before that. */
-sl_rc sl_go_on(const struct sl *sl, struct sl_err *err);
+sl_rc sl_check_cancelled(const struct sl *sl, struct sl_err *err);
 
 /* Passes one message to the calling program. The format must be translated with _(), and names in
  * the message must already be escaped. */
-void sl_tell(const struct sl *sl, enum sl_level level, const char *fmt, ...) SL_PRINTF(3, 4);
-void sl_tell_progress(const struct sl *sl, const struct sl_progress *p);
+void sl_log(const struct sl *sl, enum sl_level level, const char *fmt, ...) SL_PRINTF(3, 4);
+void sl_log_progress(const struct sl *sl, const struct sl_progress *p);
 
 /* A path or name prepared for a message: escaped, and truncated if very long. */
-struct sl_shown {
+struct sl_printable_name {
     char text[300];
 };
-struct sl_shown sl_show(const char *name);
+struct sl_printable_name sl_printable(const char *name);

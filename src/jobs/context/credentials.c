@@ -18,7 +18,7 @@
 #include "text/text.h"
 
 #define KNOWN_HOSTS_MAX (1u << 20)
-#define LITERAL         "literal:"
+#define LITERAL_PREFIX  "literal:"
 
 /* ---- from a person ---- */
 
@@ -32,7 +32,8 @@ static bool has_password(const char *proxy)
     return at != NULL && at > host && memchr(host, ':', (size_t)(at - host)) != NULL;
 }
 
-sl_rc sl_access_proxy(struct sl *sl, const char *given, struct sl_vault *v, struct sl_err *err)
+sl_rc sl_credentials_set_proxy(struct sl *sl, const char *given, struct sl_vault *v,
+                               struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *file = NULL;
     struct sl_view line;
@@ -40,7 +41,7 @@ sl_rc sl_access_proxy(struct sl *sl, const char *given, struct sl_vault *v, stru
     if (given == NULL)
         return SL_OK;
     if (given[0] == '@') {
-        SL_TRY(sl_file_secret(sl, given + 1, SL_NET_PROXY_MAX + 2, &file, err));
+        SL_TRY(sl_file_read_secret(sl, given + 1, SL_NET_PROXY_MAX + 2, &file, err));
         line = sl_secret_expose(file);
         while (line.len > 0 && (line.at[line.len - 1] == '\n' || line.at[line.len - 1] == '\r'))
             line.len--;
@@ -57,57 +58,57 @@ sl_rc sl_access_proxy(struct sl *sl, const char *given, struct sl_vault *v, stru
                        SL_NET_PROXY_MAX);
     memcpy(v->net.proxy, line.at, line.len);
     v->net.proxy[line.len] = '\0';
-    sl_rc rc = sl_net_proxy_check(v->net.proxy, err);
+    sl_rc rc = sl_net_check_proxy_url(v->net.proxy, err);
     if (rc != SL_OK)
         sl_wipe(v->net.proxy, sizeof v->net.proxy);
     return rc;
 }
 
-sl_rc sl_access_received(struct sl *sl, const char *path, struct sl_secret **ret,
-                         struct sl_err *err)
+sl_rc sl_credentials_load_invitation(struct sl *sl, const char *path, struct sl_secret **ret,
+                                     struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_POST_INPUT_MAX);
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX);
 
     SL_TRY(sl_file_read(sl, path, _("file of this kind"), &file, err));
     if (file.len == 0)
-        return sl_fail(err, SL_E_USAGE, _("'%s' is empty"), sl_show(path).text);
-    sl_rc rc = sl_keeper_invitation_find(sl_buf_view(&file), ret, err);
-    if (rc == SL_E_MISSING && file.len <= SL_ACCESS_GIVEN_MAX)
+        return sl_fail(err, SL_E_USAGE, _("'%s' is empty"), sl_printable(path).text);
+    sl_rc rc = sl_text_find_keeper_invitation(sl_buf_view(&file), ret, err);
+    if (rc == SL_E_MISSING && file.len <= SL_CREDENTIALS_INPUT_MAX)
         rc = sl_secret_copy(sl_buf_view(&file), ret, err);
     sl_wipe(file.at, file.len);
     return rc;
 }
 
-sl_rc sl_access_take(struct sl *sl, struct sl_vault *v, size_t place, const char *file, char *url,
-                     size_t room, struct sl_err *err)
+sl_rc sl_credentials_load_file(struct sl *sl, struct sl_vault *v, size_t keeper_index,
+                               const char *file, char *url, size_t capacity, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *given = NULL;
-    SL_AUTO_FREE(secret) *words = NULL;
+    SL_AUTO_FREE(secret) *credentials = NULL;
     char address[SL_KEEPER_URL_MAX + SL_KEEPER_LABELS_MAX + 2] = "";
-    const char *alias = v->keepers[place].alias;
+    const char *alias = v->keepers[keeper_index].alias;
 
-    if (v->access[place] != NULL)
+    if (v->credentials[keeper_index] != NULL)
         return sl_fail(err, SL_E_USAGE, _("credentials for keeper '%s' were given twice"), alias);
-    const struct sl_memory_file *lent = sl_memory_file(sl, file);
-    if (lent != NULL && lent->parsed_credentials)
-        return sl_secret_copy(lent->bytes, &v->access[place], err);
-    const bool literal = strncmp(file, LITERAL, strlen(LITERAL)) == 0;
-    const char *path = file + (literal ? strlen(LITERAL) : 0);
-    sl_rc rc = literal && strncmp(v->keepers[place].url, "keep://", 7) == 0
-                   ? sl_access_received(sl, path, &given, err)
-                   : sl_file_secret(sl, path, SL_ACCESS_GIVEN_MAX, &given, err);
+    const struct sl_memory_file *memory_file = sl_memory_files_find(sl, file);
+    if (memory_file != NULL && memory_file->parsed_credentials)
+        return sl_secret_copy(memory_file->bytes, &v->credentials[keeper_index], err);
+    const bool literal = strncmp(file, LITERAL_PREFIX, strlen(LITERAL_PREFIX)) == 0;
+    const char *path = file + (literal ? strlen(LITERAL_PREFIX) : 0);
+    sl_rc rc = literal && strncmp(v->keepers[keeper_index].url, "keep://", 7) == 0
+                   ? sl_credentials_load_invitation(sl, path, &given, err)
+                   : sl_file_read_secret(sl, path, SL_CREDENTIALS_INPUT_MAX, &given, err);
     if (rc == SL_OK)
-        rc = sl_access_read(literal ? NULL : sl_os_of(sl), sl_secret_expose(given), address,
-                            sizeof address, &words, err);
+        rc = sl_credentials_parse(literal ? NULL : sl_context_os(sl), sl_secret_expose(given),
+                                  address, sizeof address, &credentials, err);
     if (rc == SL_E_BROKEN) /* a person's file: to be written anew */
         rc = SL_E_USAGE;
-    if (rc == SL_OK && url != NULL && (address[0] == '\0' || strlen(address) >= room))
+    if (rc == SL_OK && url != NULL && (address[0] == '\0' || strlen(address) >= capacity))
         rc = sl_fail(err, SL_E_USAGE,
                      _("the first line does not begin with a keeper's address\n"
                        "  write the address at the start of the credentials file"));
     /* A keep:// invitation begins with its address, which is harmless if nothing changes. */
     if (rc == SL_OK && url == NULL && address[0] != '\0' &&
-        strcmp(address, v->keepers[place].url) != 0)
+        strcmp(address, v->keepers[keeper_index].url) != 0)
         rc = sl_fail(err, SL_E_USAGE,
                      _("the file contains an address as well as credentials\n"
                        "  give the file as the keeper's location: --keeper %s=@FILE"),
@@ -115,18 +116,18 @@ sl_rc sl_access_take(struct sl *sl, struct sl_vault *v, size_t place, const char
     SL_TRY(sl_note(err, rc, _("reading the credentials of keeper '%s'"), alias));
     if (url != NULL)
         memcpy(url, address, strlen(address) + 1);
-    v->access[place] = SL_TAKE(words);
+    v->credentials[keeper_index] = SL_TAKE(credentials);
     return SL_OK;
 }
 
-sl_rc sl_access_pin(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v, size_t place,
-                    struct sl_err *err)
+sl_rc sl_credentials_pin_host_key(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v,
+                                  size_t keeper_index, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(KNOWN_HOSTS_MAX);
-    struct sl_keeper_info *k = &v->keepers[place];
+    struct sl_keeper_info *k = &v->keepers[keeper_index];
     char pin[SL_KEEPER_LABELS_MAX];
 
-    if (!sl_keeper_wants_pin(k))
+    if (!sl_keeper_needs_host_key(k))
         return SL_OK;
     if (at->known_hosts != NULL) {
         sl_rc rc = sl_file_read(sl, at->known_hosts, _("list of known servers"), &text, err);
@@ -135,18 +136,18 @@ sl_rc sl_access_pin(struct sl *sl, const struct sl_home_at *at, struct sl_vault 
         else
             SL_TRY(rc);
     }
-    SL_TRY(sl_keeper_pin(k, v->access[place], sl_buf_view(&text), err));
-    sl_keeper_label(k->labels, "host-key", pin, sizeof pin);
-    sl_tell(sl, SL_SAY_INFO,
-            _("keeper '%s': only this server key will be accepted from now on: %s"), k->alias, pin);
+    SL_TRY(sl_keeper_pin_host_key(k, v->credentials[keeper_index], sl_buf_view(&text), err));
+    sl_keeper_get_label(k->labels, "host-key", pin, sizeof pin);
+    sl_log(sl, SL_SAY_INFO, _("keeper '%s': only this server key will be accepted from now on: %s"),
+           k->alias, pin);
     return SL_OK;
 }
 
-sl_rc sl_access_apart(struct sl *sl, const struct sl_home_at *at, const struct sl_keeper_info *k,
-                      struct sl_err *err)
+sl_rc sl_credentials_check_outside_home(struct sl *sl, const struct sl_home_at *at,
+                                        const struct sl_keeper_info *k, struct sl_err *err)
 {
-    if (at->home == NULL || sl_keeper_is_dialled(k->url) ||
-        !sl_folder_within(sl_os_of(sl), k->url, at->home))
+    if (at->home == NULL || sl_keeper_is_server_url(k->url) ||
+        !sl_file_is_within_folder(sl_context_os(sl), k->url, at->home))
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
                    _("keeper '%s' is inside the key folder: anyone who takes one has both\n"
@@ -154,50 +155,52 @@ sl_rc sl_access_apart(struct sl *sl, const struct sl_home_at *at, const struct s
                    k->alias);
 }
 
-void sl_access_warn_of_disk(struct sl *sl, const struct sl_keeper_info *k)
+void sl_credentials_warn_file_system(struct sl *sl, const struct sl_keeper_info *k)
 {
-    const struct sl_os *os = sl_os_of(sl);
+    const struct sl_os *os = sl_context_os(sl);
     struct sl_os_space space = { 0 };
 
-    if (sl_keeper_is_dialled(k->url))
+    if (sl_keeper_is_server_url(k->url))
         return;
     SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, k->url, O_RDONLY | O_DIRECTORY, 0, 0) };
     if (dir.fd < 0 || os->space(os->self, dir.fd, &space) != 0)
         return; /* the caller reports that when it opens the keeper */
     const struct sl_disk_warning warning = sl_file_system_warning(os, &space);
     if (warning.kind[0] != '\0')
-        sl_tell(sl, SL_SAY_WARNING, _("keeper '%s': %s"), k->alias, warning.text);
+        sl_log(sl, SL_SAY_WARNING, _("keeper '%s': %s"), k->alias, warning.text);
 }
 
 /* ---- to others ---- */
 
-sl_rc sl_access_hand_on(const struct sl_vault *from, struct sl_vault *to, struct sl_err *err)
+sl_rc sl_credentials_copy_write_only(const struct sl_vault *from, struct sl_vault *to,
+                                     struct sl_err *err)
 {
     bool narrower = false;
 
     memcpy(to->net.proxy, from->net.proxy, sizeof to->net.proxy);
-    sl_keeper_labels_on_set(to->keepers, to->keeper_count);
+    sl_keeper_anonymise_labels(to->keepers, to->keeper_count);
     for (size_t i = 0, k = 0; i < from->keeper_count && k < to->keeper_count; i++) {
-        if (!sl_id_same(&from->keepers[i].id, &to->keepers[k].id))
+        if (!sl_id_equal(&from->keepers[i].id, &to->keepers[k].id))
             continue;
-        if (from->access[i] != NULL)
-            SL_TRY(
-                sl_access_narrow(from->access[i], SL_ACCESS_WRITE, &to->access[k], &narrower, err));
+        if (from->credentials[i] != NULL)
+            SL_TRY(sl_credentials_for_role(from->credentials[i], SL_ACCESS_WRITE,
+                                           &to->credentials[k], &narrower, err));
         k++;
     }
     return SL_OK;
 }
 
-void sl_access_warn(struct sl *sl, const struct sl_vault *v)
+void sl_credentials_warn_if_shared(struct sl *sl, const struct sl_vault *v)
 {
     for (size_t i = 0; i < v->keeper_count; i++) {
-        SL_AUTO_FREE(secret) *kit = NULL;
+        SL_AUTO_FREE(secret) *write_only = NULL;
         bool narrower = true;
-        if (v->access[i] == NULL ||
-            sl_access_narrow(v->access[i], SL_ACCESS_WRITE, &kit, &narrower, NULL) != SL_OK ||
+        if (v->credentials[i] == NULL ||
+            sl_credentials_for_role(v->credentials[i], SL_ACCESS_WRITE, &write_only, &narrower,
+                                    NULL) != SL_OK ||
             narrower)
             continue;
-        sl_tell(
+        sl_log(
             sl, SL_SAY_WARNING,
             _("everyone uses the same credentials for keeper '%s': anyone who takes a machine on "
               "set can read, and perhaps delete, the data there\n"
@@ -208,12 +211,13 @@ void sl_access_warn(struct sl *sl, const struct sl_vault *v)
 
 /* ---- from the journal ---- */
 
-bool sl_access_is_readers(struct sl_view words)
+bool sl_credentials_are_reader_only(struct sl_view credentials)
 {
     SL_AUTO_FREE(secret) *all = NULL;
-    SL_AUTO_FREE(secret) *theirs = NULL;
+    SL_AUTO_FREE(secret) *reader_part = NULL;
 
-    return sl_access_check(words, NULL) == SL_OK && sl_secret_copy(words, &all, NULL) == SL_OK &&
-           sl_access_for_reader(all, &theirs, NULL) == SL_OK && theirs != NULL &&
-           sl_secret_same(all, theirs);
+    return sl_credentials_validate(credentials, NULL) == SL_OK &&
+           sl_secret_copy(credentials, &all, NULL) == SL_OK &&
+           sl_credentials_for_reader(all, &reader_part, NULL) == SL_OK && reader_part != NULL &&
+           sl_secret_equal(all, reader_part);
 }

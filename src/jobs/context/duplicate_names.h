@@ -9,13 +9,14 @@
 #include "journal/duplicate_names.h"
 
 /* Prints the warning in capitals, with the date on which each key was added. */
-void sl_namesakes_tell(struct sl *sl, const struct sl_journal *j);
-/* Finds the one key that matches `name`, as in sl_journal_called(). Returns SL_E_MISSING if there
- * is none. Returns SL_E_USAGE if there are several, and lists each with its date. */
-sl_rc sl_namesakes_choose(const struct sl_journal *j, const char *name, enum sl_role role,
-                          uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err);
+void sl_duplicate_names_warn(struct sl *sl, const struct sl_journal *j);
+/* Finds the one key that matches `name`, as in sl_journal_find_authors_by_name(). Returns
+ * SL_E_MISSING if there is none. Returns SL_E_USAGE if there are several, and lists each with its
+ * date. */
+sl_rc sl_duplicate_names_resolve(const struct sl_journal *j, const char *name, enum sl_role role,
+                                 uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err);
 /* Returns that SL_E_USAGE error for these keys. */
-sl_rc sl_namesakes_refuse(const char *name, const struct sl_namesake *all, size_t count,
-                          struct sl_err *err);
+sl_rc sl_duplicate_names_fail(const char *name, const struct sl_journal_author *all, size_t count,
+                              struct sl_err *err);
 /* Counts the keys that share a name with another key. */
-sl_rc sl_namesakes_count(const struct sl_journal *j, unsigned *ret, struct sl_err *err);
+sl_rc sl_duplicate_names_count(const struct sl_journal *j, unsigned *ret, struct sl_err *err);

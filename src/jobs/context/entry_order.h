@@ -8,18 +8,18 @@
 
 #include "journal/load.h"
 
-struct sl_moment { /* when an entry was written */
-    int64_t claimed;
-    struct sl_head heads[SL_HEADS_MAX];
+struct sl_entry_order { /* when an entry was written */
+    int64_t claimed_time;
+    struct sl_session_head heads[SL_HEADS_MAX];
     size_t head_count; /* 0: it has none, or cannot be fetched; only the time is known */
 };
 
 /* Fetches the entry's heads. It fails only for a local error or a cancellation. */
-sl_rc sl_moment_read(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_moment *ret,
-                     struct sl_err *err);
+sl_rc sl_entry_order_read(struct sl_journal *j, const struct sl_journal_entry *e,
+                          struct sl_entry_order *ret, struct sl_err *err);
 /* Returns whether the heads include entry `number` of that session. */
-bool sl_moment_saw(const struct sl_journal *j, const struct sl_moment *m, size_t session,
-                   uint64_t number);
+bool sl_entry_order_has_seen(const struct sl_journal *j, const struct sl_entry_order *order,
+                             size_t session, uint64_t number);
 /* Does the same for an entry, but compares the times if the heads are missing or cut off. */
-bool sl_moment_knew(const struct sl_journal *j, const struct sl_moment *m,
-                    const struct sl_journal_entry *e);
+bool sl_entry_order_is_after(const struct sl_journal *j, const struct sl_entry_order *order,
+                             const struct sl_journal_entry *e);

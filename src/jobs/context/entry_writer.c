@@ -17,427 +17,452 @@
 #include "transfer/put.h"
 #include "transfer/timeouts.h"
 
-#define TOGETHER_MAX 256u /* slips in memory: 16 MiB; of more, only whole entries go together */
+#define COMMIT_BATCH_MAX 256u /* slips in memory: 16 MiB; of more, only whole entries go together */
 
-struct said { /* one entry, as each keeper of the session gets it */
+struct queued_entry { /* one entry, as each keeper of the session gets it */
     struct sl_object names[SL_KEEPERS_MAX];
     struct sl_id group;
-    uint8_t *slips;  /* until they are durable; then NULL */
-    uint32_t absent; /* keepers for which a forwarded entry has no copy */
+    uint8_t *stored_entries; /* until they are durable; then NULL */
+    uint32_t absent;         /* keepers for which a forwarded entry has no copy */
 };
 
-struct sl_scribe {
+struct sl_entry_writer {
     struct sl *sl;
     struct sl_home *home;         /* borrowed */
     const struct sl_vault *vault; /* borrowed */
-    struct sl_way way;
+    struct sl_connector connector;
     struct sl_spool *spool;
-    struct sl_writing *writing;
-    struct said *said;
-    size_t count, room;
-    size_t kept;      /* entries that are durable */
+    struct sl_session_writer *session_writer;
+    struct queued_entry *entries;
+    size_t count, capacity;
+    size_t committed; /* entries that are durable */
     uint32_t refused; /* seats where this person may not write: others carry it on */
     struct sl_err refusal;
     bool by_mail;                /* no keeper is reachable, and the entries go into a reply file */
     struct sl_entry_set written; /* remembered once a keeper has them */
     struct sl_buf bundle;        /* of a testimony or a recovery record */
-    struct sl_view pieces;       /* of that bundle, still to be written */
+    struct sl_view bundle_rest;  /* of that bundle, still to be written */
 };
 
-void sl_scribe_free(struct sl_scribe *b)
+void sl_entry_writer_free(struct sl_entry_writer *writer)
 {
-    if (b == NULL)
+    if (writer == NULL)
         return;
-    sl_spool_free(b->spool);
-    sl_writing_free(b->writing);
-    for (size_t i = b->kept; i < b->count; i++)
-        free(b->said[i].slips);
-    free(b->said);
-    sl_entry_set_clear(&b->written);
-    sl_buf_clear(&b->bundle);
-    free(b);
+    sl_spool_free(writer->spool);
+    sl_session_writer_free(writer->session_writer);
+    for (size_t i = writer->committed; i < writer->count; i++)
+        free(writer->entries[i].stored_entries);
+    free(writer->entries);
+    sl_entry_set_clear(&writer->written);
+    sl_buf_clear(&writer->bundle);
+    free(writer);
 }
 
-void sl_scribe_session(const struct sl_scribe *b, uint8_t ret[SL_SIGN_PUBLIC_BYTES])
+void sl_entry_writer_session_key(const struct sl_entry_writer *writer,
+                                 uint8_t ret[SL_SIGN_PUBLIC_BYTES])
 {
-    memcpy(ret, b->writing->session.session, SL_SIGN_PUBLIC_BYTES);
+    memcpy(ret, writer->session_writer->session.session, SL_SIGN_PUBLIC_BYTES);
 }
 
-const struct sl_entry_set *sl_scribe_written(const struct sl_scribe *b)
+const struct sl_entry_set *sl_entry_writer_get_written(const struct sl_entry_writer *writer)
 {
-    return &b->written;
+    return &writer->written;
 }
 
 /* For every member, and without a body besides. */
-static sl_rc say_care(struct sl_scribe *b, uint32_t kind, const struct sl_buf *care,
-                      struct sl_err *err)
+static sl_rc add_journal_body_entry(struct sl_entry_writer *writer, uint32_t kind,
+                                    const struct sl_buf *body, struct sl_err *err)
 {
-    const struct sl_saying says = { .kind = kind, .care = sl_buf_view(care) };
+    const struct sl_entry_content content = { .kind = kind, .journal_body = sl_buf_view(body) };
 
-    return sl_scribe_say(b, &says, err);
+    return sl_entry_writer_add(writer, &content, err);
 }
 
-static sl_rc say_opened(struct sl_scribe *b, enum sl_role role, struct sl_err *err)
+static sl_rc add_opened_entry(struct sl_entry_writer *writer, enum sl_role role, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
-    struct sl_opened opened = { .role = role };
+    struct sl_session_start_body opened = { .role = role };
 
-    SL_TRY(sl_opened_write(&opened, &body, err));
-    return say_care(b, SL_ENTRY_OPENED, &body, err);
+    SL_TRY(sl_session_start_body_write(&opened, &body, err));
+    return add_journal_body_entry(writer, SL_ENTRY_OPENED, &body, err);
 }
 
 /* BUNDLE-4 */
-static sl_rc open_with_bundle(struct sl_scribe *b, struct sl_err *err)
+static sl_rc add_opened_entry_with_bundle(struct sl_entry_writer *writer, struct sl_err *err)
 {
-    const struct sl_vault *v = b->vault;
-    const struct sl_reporter voice = sl_vault_reporter(b->sl);
-    const struct sl_bundle_in from = { b->home, v, &voice, .lockers = v->lockers,
-                                       .locker_count = v->locker_count };
+    const struct sl_vault *v = writer->vault;
+    const struct sl_reporter reporter = sl_production_reporter(writer->sl);
+    const struct sl_bundle_args bundle_args = { writer->home, v, &reporter, .lockers = v->lockers,
+                                                .locker_count = v->locker_count };
 
-    b->bundle = sl_buf_upto(SL_BUNDLE_BYTES_MAX);
-    SL_TRY(sl_bundle_own(&from, &b->bundle, err));
-    b->pieces = sl_buf_view(&b->bundle);
-    return say_opened(b, v->role, err);
+    writer->bundle = sl_buf_upto(SL_BUNDLE_BYTES_MAX);
+    SL_TRY(sl_bundle_write_own(&bundle_args, &writer->bundle, err));
+    writer->bundle_rest = sl_buf_view(&writer->bundle);
+    return add_opened_entry(writer, v->role, err);
 }
 
-static sl_rc open_scribe(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
-                         const struct sl_journal *j, const struct sl_name_key *names,
-                         struct sl_scribe **ret, struct sl_err *err)
+static sl_rc create_entry_writer(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
+                                 const struct sl_journal *j, const struct sl_name_key *name_key,
+                                 struct sl_entry_writer **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(scribe) *b = calloc(1, sizeof *b);
-    struct sl_head heads[SL_HEADS_MAX];
+    SL_AUTO_FREE(entry_writer) *writer = calloc(1, sizeof *writer);
+    struct sl_session_head heads[SL_HEADS_MAX];
     size_t count = 0;
 
-    SL_TRY(sl_have(b, err));
-    if (j != NULL && v->role == SL_ROLE_MAKER && sl_vault_is_revoked(v, j))
+    SL_TRY(sl_check_alloc(writer, err));
+    if (j != NULL && v->role == SL_ROLE_ADMIN && sl_production_is_own_key_revoked(v, j))
         return sl_fail(err, SL_E_REFUSED,
                        _("the trustees have appointed a new administrator, who revoked this key "
                          "folder's key: nobody would trust its entries"));
-    b->sl = sl;
-    b->home = home;
-    b->vault = v;
-    b->by_mail = j != NULL && sl_journal_is_mail(j);
-    SL_TRY(sl_spool_open(home, v, &b->spool, err));
-    SL_TRY(sl_writing_new_named(sl_os_of(sl), v, names, &b->writing, err));
+    writer->sl = sl;
+    writer->home = home;
+    writer->vault = v;
+    writer->by_mail = j != NULL && sl_journal_is_from_mail(j);
+    SL_TRY(sl_spool_open(home, v, &writer->spool, err));
+    SL_TRY(sl_session_writer_new_with_key(sl_context_os(sl), v, name_key, &writer->session_writer,
+                                          err));
     if (j != NULL) {
-        SL_TRY(sl_journal_heads(j, heads, &count, err));
-        SL_TRY(sl_writing_saw(b->writing, heads, count, err));
+        SL_TRY(sl_journal_list_heads(j, heads, &count, err));
+        SL_TRY(sl_session_writer_set_heads(writer->session_writer, heads, count, err));
     }
-    *ret = SL_TAKE(b);
+    *ret = SL_TAKE(writer);
     return SL_OK;
 }
 
-sl_rc sl_scribe_open(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
-                     const struct sl_journal *j, bool founding, struct sl_scribe **ret,
-                     struct sl_err *err)
+sl_rc sl_entry_writer_open(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
+                           const struct sl_journal *j, bool is_setup, struct sl_entry_writer **ret,
+                           struct sl_err *err)
 {
-    SL_AUTO_FREE(scribe) *b = NULL;
+    SL_AUTO_FREE(entry_writer) *writer = NULL;
 
-    SL_TRY(open_scribe(sl, home, v, j, NULL, &b, err));
-    if (!founding)
-        SL_TRY(say_opened(b, v->role, err));
-    *ret = SL_TAKE(b);
+    SL_TRY(create_entry_writer(sl, home, v, j, NULL, &writer, err));
+    if (!is_setup)
+        SL_TRY(add_opened_entry(writer, v->role, err));
+    *ret = SL_TAKE(writer);
     return SL_OK;
 }
 
-sl_rc sl_scribe_open_named(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
-                           const struct sl_journal *j, const struct sl_name_key *names,
-                           struct sl_scribe **ret, struct sl_err *err)
+sl_rc sl_entry_writer_open_name_key(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
+                                    const struct sl_journal *j, const struct sl_name_key *name_key,
+                                    struct sl_entry_writer **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(scribe) *b = NULL;
+    SL_AUTO_FREE(entry_writer) *writer = NULL;
 
-    SL_TRY(open_scribe(sl, home, v, j, names, &b, err));
-    SL_TRY(open_with_bundle(b, err));
-    *ret = SL_TAKE(b);
+    SL_TRY(create_entry_writer(sl, home, v, j, name_key, &writer, err));
+    SL_TRY(add_opened_entry_with_bundle(writer, err));
+    *ret = SL_TAKE(writer);
     return SL_OK;
 }
 
-sl_rc sl_scribe_open_by_day(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
-                            const struct sl_journal *j, struct sl_scribe **ret, struct sl_err *err)
+sl_rc sl_entry_writer_open_date_only(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
+                                     const struct sl_journal *j, struct sl_entry_writer **ret,
+                                     struct sl_err *err)
 {
-    SL_AUTO_FREE(scribe) *b = NULL;
+    SL_AUTO_FREE(entry_writer) *writer = NULL;
 
-    SL_TRY(open_scribe(sl, home, v, j, NULL, &b, err));
-    b->writing->by_day = true;
-    SL_TRY(open_with_bundle(b, err));
-    *ret = SL_TAKE(b);
+    SL_TRY(create_entry_writer(sl, home, v, j, NULL, &writer, err));
+    writer->session_writer->round_to_day = true;
+    SL_TRY(add_opened_entry_with_bundle(writer, err));
+    *ret = SL_TAKE(writer);
     return SL_OK;
 }
 
 /* All that was said since the last time, in one step. */
-static sl_rc keep_together(struct sl_scribe *b, struct sl_err *err)
+static sl_rc commit_to_spool(struct sl_entry_writer *writer, struct sl_err *err)
 {
-    size_t keepers = b->vault->keeper_count, count = 0;
-    struct sl_spool_slip *slips = calloc((b->count - b->kept) * keepers + 1, sizeof *slips);
+    size_t keepers = writer->vault->keeper_count, count = 0;
+    struct sl_spool_entry *entries =
+        calloc((writer->count - writer->committed) * keepers + 1, sizeof *entries);
 
-    SL_TRY(sl_have(slips, err));
-    for (size_t i = b->kept; i < b->count; i++)
+    SL_TRY(sl_check_alloc(entries, err));
+    for (size_t i = writer->committed; i < writer->count; i++)
         for (size_t k = 0; k < keepers; k++)
-            if (!sl_vault_lost(b->vault, k) && (b->said[i].absent >> k & 1) == 0)
-                slips[count++] = (struct sl_spool_slip){ b->vault->keepers[k].id, b->said[i].group,
-                                                         b->said[i].names[k],
-                                                         b->said[i].slips + k * SL_SLIP_BYTES };
-    sl_rc rc = sl_spool_put_together(b->spool, slips, count, err);
-    free(slips);
-    for (; rc == SL_OK && b->kept < b->count; b->kept++)
-        free(SL_TAKE(b->said[b->kept].slips));
+            if (!sl_vault_keeper_is_lost(writer->vault, k) &&
+                (writer->entries[i].absent >> k & 1) == 0)
+                entries[count++] =
+                    (struct sl_spool_entry){ writer->vault->keepers[k].id, writer->entries[i].group,
+                                             writer->entries[i].names[k],
+                                             writer->entries[i].stored_entries +
+                                                 k * SL_STORED_ENTRY_BYTES };
+    sl_rc rc = sl_spool_put_batch(writer->spool, entries, count, err);
+    free(entries);
+    for (; rc == SL_OK && writer->committed < writer->count; writer->committed++)
+        free(SL_TAKE(writer->entries[writer->committed].stored_entries));
     return rc;
 }
 
-sl_rc sl_scribe_forward(struct sl_scribe *b, struct sl_entry_out *entry, uint32_t absent,
-                        struct sl_err *err)
+sl_rc sl_entry_writer_forward(struct sl_entry_writer *writer, struct sl_encrypted_entry *entry,
+                              uint32_t absent, struct sl_err *err)
 {
-    void *at = b->said;
+    void *at = writer->entries;
 
-    SL_TRY(sl_grow(&at, b->count, &b->room, sizeof *b->said, err));
-    b->said = at;
-    struct said *s = &b->said[b->count++];
-    memcpy(s->names, entry->names, sizeof s->names);
-    sl_id_draw(&s->group);
-    s->slips = SL_TAKE(entry->slips);
-    s->absent = absent;
-    return (b->count - b->kept) * entry->count < TOGETHER_MAX ? SL_OK : keep_together(b, err);
+    SL_TRY(sl_array_grow(&at, writer->count, &writer->capacity, sizeof *writer->entries, err));
+    writer->entries = at;
+    struct queued_entry *queued = &writer->entries[writer->count++];
+    memcpy(queued->names, entry->names, sizeof queued->names);
+    sl_id_generate(&queued->group);
+    queued->stored_entries = SL_TAKE(entry->copies);
+    queued->absent = absent;
+    return (writer->count - writer->committed) * entry->count < COMMIT_BATCH_MAX
+               ? SL_OK
+               : commit_to_spool(writer, err);
 }
 
-sl_rc sl_scribe_commit(struct sl_scribe *b, struct sl_err *err)
+sl_rc sl_entry_writer_commit(struct sl_entry_writer *writer, struct sl_err *err)
 {
-    return b->kept < b->count ? keep_together(b, err) : SL_OK;
+    return writer->committed < writer->count ? commit_to_spool(writer, err) : SL_OK;
 }
 
-static sl_rc keep(struct sl_scribe *b, const struct sl_entry_in *in, struct sl_err *err)
+static sl_rc encode_and_queue_entry(struct sl_entry_writer *writer,
+                                    const struct sl_entry_args *args, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(entry_out) out = { 0 };
+    SL_AUTO_CLEAR(encrypted_entry) out = { 0 };
 
-    SL_TRY(sl_writing_entry(b->writing, in, &out, err));
-    if (b->vault->care_identity != NULL)
-        SL_TRY(sl_remember_collect(b->vault, out.slips, &b->written, err));
-    return sl_scribe_forward(b, &out, 0, err);
+    SL_TRY(sl_session_writer_make_entry(writer->session_writer, args, &out, err));
+    if (writer->vault->journal_identity != NULL)
+        SL_TRY(sl_remembered_collect_entry(writer->vault, out.copies, &writer->written, err));
+    return sl_entry_writer_forward(writer, &out, 0, err);
 }
 
-sl_rc sl_scribe_say_salted(struct sl_scribe *b, uint32_t kind, struct sl_view salted,
-                           const uint8_t hash[SL_SHA256_BYTES], struct sl_err *err)
+sl_rc sl_entry_writer_add_salted(struct sl_entry_writer *writer, uint32_t kind,
+                                 struct sl_view salted, const uint8_t hash[SL_SHA256_BYTES],
+                                 struct sl_err *err)
 {
-    struct sl_entry_in in = { .kind = kind, .care_body = salted };
+    struct sl_entry_args args = { .kind = kind, .journal_body = salted };
 
-    memcpy(in.care_hash, hash, sizeof in.care_hash);
-    return keep(b, &in, err);
+    memcpy(args.journal_body_hash, hash, sizeof args.journal_body_hash);
+    return encode_and_queue_entry(writer, &args, err);
 }
 
-sl_rc sl_scribe_say(struct sl_scribe *b, const struct sl_saying *s, struct sl_err *err)
+sl_rc sl_entry_writer_add(struct sl_entry_writer *writer, const struct sl_entry_content *content,
+                          struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(SL_SLIP_BYTES), salted = sl_buf_upto(SL_SLIP_BYTES);
-    struct sl_entry_in in = { .kind = s->kind, .file_key = s->file_key };
+    SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(SL_STORED_ENTRY_BYTES),
+                       salted = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct sl_entry_args args = { .kind = content->kind, .file_key = content->file_key };
 
-    if (s->kind == SL_ENTRY_OPENED)
-        (void)sl_bundle_attach(&b->pieces, &in);
-    if (s->body.len > 0) {
-        SL_TRY(sl_body_seal(s->body, s->to, s->to_count, &sealed, in.body_hash, err));
-        in.sealed_body = sl_buf_view(&sealed);
+    if (content->kind == SL_ENTRY_OPENED)
+        (void)sl_bundle_attach_next_piece(&writer->bundle_rest, &args);
+    if (content->body.len > 0) {
+        SL_TRY(sl_stored_entry_encrypt_body(content->body, content->recipients,
+                                            content->recipient_count, &encrypted, args.body_hash,
+                                            err));
+        args.encrypted_body = sl_buf_view(&encrypted);
     }
-    if (s->care.len > 0) {
-        SL_TRY(sl_care_body_write(s->care, &salted, in.care_hash, err));
-        if (s->care_salt != NULL) {
-            memcpy(salted.at, s->care_salt, SL_SALT_BYTES);
-            sl_sha256_of(sl_buf_view(&salted), in.care_hash);
+    if (content->journal_body.len > 0) {
+        SL_TRY(
+            sl_stored_entry_salt_body(content->journal_body, &salted, args.journal_body_hash, err));
+        if (content->journal_body_salt != NULL) {
+            memcpy(salted.at, content->journal_body_salt, SL_SALT_BYTES);
+            sl_sha256_of(sl_buf_view(&salted), args.journal_body_hash);
         }
-        in.care_body = sl_buf_view(&salted);
+        args.journal_body = sl_buf_view(&salted);
     }
-    return keep(b, &in, err);
+    return encode_and_queue_entry(writer, &args, err);
 }
 
-sl_rc sl_scribe_say_author(struct sl_scribe *b, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
-                           enum sl_role role, const char *alias, struct sl_err *err)
+sl_rc sl_entry_writer_add_author(struct sl_entry_writer *writer,
+                                 const uint8_t key[SL_SIGN_PUBLIC_BYTES], enum sl_role role,
+                                 const char *alias, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
-    struct sl_author author = { .role = role };
+    struct sl_author_body author = { .role = role };
 
     memcpy(author.key, key, sizeof author.key);
     (void)snprintf(author.alias, sizeof author.alias, "%s", alias);
-    SL_TRY(sl_author_write(&author, &body, err));
-    return say_care(b, SL_ENTRY_AUTHOR, &body, err);
+    SL_TRY(sl_author_body_write(&author, &body, err));
+    return add_journal_body_entry(writer, SL_ENTRY_AUTHOR, &body, err);
 }
 
-sl_rc sl_scribe_close(struct sl_scribe *b, struct sl_err *err)
+sl_rc sl_entry_writer_close(struct sl_entry_writer *writer, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
-    struct sl_closed closed = { 0 };
+    struct sl_session_end_body closed = { 0 };
 
-    for (struct sl_entry_in in = { .kind = SL_ENTRY_BUNDLE }; sl_bundle_attach(&b->pieces, &in);)
-        SL_TRY(keep(b, &in, err));
-    SL_TRY(sl_closed_write(&closed, &body, err));
-    SL_TRY(say_care(b, SL_ENTRY_CLOSED, &body, err));
-    return keep_together(b, err);
+    for (struct sl_entry_args args = { .kind = SL_ENTRY_BUNDLE };
+         sl_bundle_attach_next_piece(&writer->bundle_rest, &args);)
+        SL_TRY(encode_and_queue_entry(writer, &args, err));
+    SL_TRY(sl_session_end_body_write(&closed, &body, err));
+    SL_TRY(add_journal_body_entry(writer, SL_ENTRY_CLOSED, &body, err));
+    return commit_to_spool(writer, err);
 }
 
-static sl_rc expect_all(const struct sl_scribe *b, size_t seat, struct sl_keeper *k,
-                        struct sl_err *err)
+static sl_rc announce_uploads_to_keeper(const struct sl_entry_writer *writer, size_t slot,
+                                        struct sl_keeper *k, struct sl_err *err)
 {
-    struct sl_object *names = calloc(b->count + 1, sizeof *names);
+    struct sl_object *names = calloc(writer->count + 1, sizeof *names);
 
-    SL_TRY(sl_have(names, err));
-    for (size_t i = 0; i < b->count; i++)
-        names[i] = b->said[i].names[seat];
-    sl_rc rc = sl_keeper_expect(k, names, b->count, err);
+    SL_TRY(sl_check_alloc(names, err));
+    for (size_t i = 0; i < writer->count; i++)
+        names[i] = writer->entries[i].names[slot];
+    sl_rc rc = sl_keeper_prepare_puts(k, names, writer->count, err);
     free(names);
     return rc;
 }
 
 /* Seat i of a session is keeper i of the vault. Each has a spool's handle and memory of its own. */
-static sl_rc send_to(void *who, size_t seat, unsigned hand, struct sl_err *err)
+static sl_rc send_entries_to_keeper(void *ctx, size_t slot, unsigned worker, struct sl_err *err)
 {
-    struct sl_scribe *b = who;
+    struct sl_entry_writer *writer = ctx;
     SL_AUTO_FREE(keeper) *k = NULL;
     SL_AUTO_FREE(spool) *spool = NULL;
-    struct sl_push_room *room = sl_push_room_new();
-    enum sl_held held;
+    struct sl_put_buffer *buffer = sl_put_buffer_new();
+    enum sl_copy_state copy_state;
 
-    (void)hand;
-    if (room == NULL)
+    (void)worker;
+    if (buffer == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
-                       sizeof *room);
-    sl_rc rc = sl_way_reach(&b->way, seat, &k, err);
+                       sizeof *buffer);
+    sl_rc rc = sl_connector_open_keeper(&writer->connector, slot, &k, err);
     if (rc == SL_OK)
-        rc = sl_spool_share(b->spool, &spool, err);
+        rc = sl_spool_clone_handle(writer->spool, &spool, err);
     if (rc == SL_OK) {
-        k->says = true;
-        rc = expect_all(b, seat, k, err);
+        k->may_use_entry_token = true;
+        rc = announce_uploads_to_keeper(writer, slot, k, err);
     }
-    for (size_t i = 0; i < b->count && rc == SL_OK; i++)
-        rc = sl_push(spool, k, &b->vault->keepers[seat].id, &b->said[i].names[seat], room, &held,
-                     err);
-    free(room);
+    for (size_t i = 0; i < writer->count && rc == SL_OK; i++)
+        rc = sl_put_from_spool(spool, k, &writer->vault->keepers[slot].id,
+                               &writer->entries[i].names[slot], buffer, &copy_state, err);
+    free(buffer);
     return rc;
 }
 
-void sl_scribe_tell_away(const struct sl *sl, const struct sl_vault *v, size_t place,
-                         const struct sl_err *why)
+void sl_entry_writer_warn_unreachable(const struct sl *sl, const struct sl_vault *v,
+                                      size_t keeper_index, const struct sl_err *cause)
 {
-    sl_tell(sl, SL_SAY_WARNING,
-            _("keeper '%s': %s\n"
-              "  its data is waiting in the spool; send it later with: safelight send"),
-            v->keepers[place].alias, why->text);
+    sl_log(sl, SL_SAY_WARNING,
+           _("keeper '%s': %s\n"
+             "  its data is waiting in the spool; send it later with: safelight send"),
+           v->keepers[keeper_index].alias, cause->text);
 }
 
 /* All side by side; folders at hand in their order, for none of them keeps anybody waiting. Returns
  * whether one keeper took everything. */
-static bool send_all(struct sl_scribe *b)
+static bool send_to_all_keepers(struct sl_entry_writer *writer)
 {
-    bool waits = false, stored = false;
-    struct sl_asking_all all = { .hands = 1, .at_once = 1, .ask = send_to, .who = b };
-    struct sl_answers answers;
+    bool any_spooled = false, stored = false;
+    struct sl_connector_query fan_out = { .workers_per_keeper = 1,
+                                          .max_threads = 1,
+                                          .query_keeper = send_entries_to_keeper,
+                                          .ctx = writer };
+    struct sl_connector_results results;
 
-    for (size_t i = 0; i < b->vault->keeper_count; i++) {
-        if (sl_vault_lost(b->vault, i))
+    for (size_t i = 0; i < writer->vault->keeper_count; i++) {
+        if (sl_vault_keeper_is_lost(writer->vault, i))
             continue;
-        all.places |= 1u << i;
-        if (sl_keeper_is_dialled(b->vault->keepers[i].url))
-            all.at_once = SL_KEEPERS_MAX;
+        fan_out.keepers |= 1u << i;
+        if (sl_keeper_is_server_url(writer->vault->keepers[i].url))
+            fan_out.max_threads = SL_KEEPERS_MAX;
     }
-    sl_way_each(&b->way, &all, &answers);
-    for (size_t i = 0; i < b->vault->keeper_count; i++) {
-        sl_rc rc = answers.rc[i];
-        stored |= rc == SL_OK && !sl_vault_lost(b->vault, i);
-        if (rc == SL_OK || rc == SL_E_CANCELLED || sl_vault_lost(b->vault, i))
+    sl_connector_query_keepers(&writer->connector, &fan_out, &results);
+    for (size_t i = 0; i < writer->vault->keeper_count; i++) {
+        sl_rc rc = results.rc[i];
+        stored |= rc == SL_OK && !sl_vault_keeper_is_lost(writer->vault, i);
+        if (rc == SL_OK || rc == SL_E_CANCELLED || sl_vault_keeper_is_lost(writer->vault, i))
             continue;
-        if (rc != SL_E_RETRY && b->vault->role != SL_ROLE_MAKER) {
-            b->refused |= 1u << i;
-            b->refusal = answers.why[i];
+        if (rc != SL_E_RETRY && writer->vault->role != SL_ROLE_ADMIN) {
+            writer->refused |= 1u << i;
+            writer->refusal = results.cause[i];
             continue;
         }
-        sl_scribe_tell_away(b->sl, b->vault, i, &answers.why[i]);
-        waits = true;
+        sl_entry_writer_warn_unreachable(writer->sl, writer->vault, i, &results.cause[i]);
+        any_spooled = true;
     }
-    if (waits)
-        sl_spool_warn_memory(b->home, b->vault, b->way.voice);
+    if (any_spooled)
+        sl_spool_warn_if_in_memory(writer->home, writer->vault, writer->connector.reporter);
     return stored;
 }
 
-sl_rc sl_scribe_send(struct sl_scribe *b, struct sl_err *err)
+sl_rc sl_entry_writer_send(struct sl_entry_writer *writer, struct sl_err *err)
 {
-    struct sl_reporter voice = sl_vault_reporter(b->sl);
+    struct sl_reporter reporter = sl_production_reporter(writer->sl);
 
-    SL_TRY(sl_spool_take(b->spool, err));
-    sl_way_begin(&b->way, sl_os_of(b->sl), b->vault, SL_PATIENCE_ANSWER);
-    b->way.voice = &voice;
-    if (!b->by_mail && send_all(b))
-        sl_remember_own(b->home, b->vault, &b->written, &voice);
-    sl_way_clear(&b->way);
-    struct sl_err why = { 0 };
-    if (sl_spool_settle(b->spool, &why) != SL_OK) /* it waits as it lies */
-        sl_tell(b->sl, SL_SAY_WARNING, "%s", why.text);
-    SL_TRY(sl_go_on(b->sl, err));
-    if (sl_spool_tidy(b->spool, &why) != SL_OK)
-        sl_tell(b->sl, SL_SAY_WARNING, "%s", why.text);
+    SL_TRY(sl_spool_lock_batches(writer->spool, err));
+    sl_connector_init(&writer->connector, sl_context_os(writer->sl), writer->vault,
+                      SL_TIMEOUT_INTERACTIVE);
+    writer->connector.reporter = &reporter;
+    if (!writer->by_mail && send_to_all_keepers(writer))
+        sl_remembered_save_own_entries(writer->home, writer->vault, &writer->written, &reporter);
+    sl_connector_clear(&writer->connector);
+    struct sl_err cause = { 0 };
+    if (sl_spool_finish_batches(writer->spool, &cause) != SL_OK) /* it waits as it lies */
+        sl_log(writer->sl, SL_SAY_WARNING, "%s", cause.text);
+    SL_TRY(sl_check_cancelled(writer->sl, err));
+    if (sl_spool_delete_unneeded(writer->spool, &cause) != SL_OK)
+        sl_log(writer->sl, SL_SAY_WARNING, "%s", cause.text);
     return SL_OK;
 }
 
 /* Whether one keeper has it; then it waits no longer for those that refuse it. */
-static bool has_arrived(struct sl_scribe *b, const struct said *s)
+static bool settle_if_delivered(struct sl_entry_writer *writer, const struct queued_entry *queued)
 {
-    const struct sl_keeper_info *keepers = b->vault->keepers;
-    const struct sl_id none = { { 0 } };
-    size_t waits = 0, count = b->vault->keeper_count;
+    const struct sl_keeper_info *keepers = writer->vault->keepers;
+    const struct sl_id no_group = { { 0 } };
+    size_t undelivered = 0, count = writer->vault->keeper_count;
 
     for (size_t i = 0; i < count; i++)
-        waits += sl_vault_lost(b->vault, i) || (s->absent >> i & 1) != 0 ||
-                 sl_spool_has(b->spool, &keepers[i].id, false, &s->names[i]);
-    for (size_t i = 0; i < count && waits < count; i++)
-        if ((b->refused >> i & 1) != 0) /* else the next command does */
-            (void)sl_spool_leave(b->spool, SL_HELD_LACKS, &none, &keepers[i].id, &s->names[i],
-                                 NULL);
-    return waits < count;
+        undelivered += sl_vault_keeper_is_lost(writer->vault, i) ||
+                       (queued->absent >> i & 1) != 0 ||
+                       sl_spool_has(writer->spool, &keepers[i].id, false, &queued->names[i]);
+    for (size_t i = 0; i < count && undelivered < count; i++)
+        if ((writer->refused >> i & 1) != 0) /* else the next command does */
+            (void)sl_spool_dequeue(writer->spool, SL_COPY_MISSING, &no_group, &keepers[i].id,
+                                   &queued->names[i], NULL);
+    return undelivered < count;
 }
 
-sl_rc sl_scribe_waits(const char *why, struct sl_err *err)
+sl_rc sl_entry_writer_fail_unsent(const char *reason, struct sl_err *err)
 {
     return sl_fail(err, SL_E_RETRY,
                    _("this has not reached any keeper yet%s%.*s\n"
                      "  the journal entry is saved here, and the next command will send it; or "
                      "run: safelight send"),
-                   why[0] != '\0' ? ": " : "", (int)strcspn(why, "\n"), why);
+                   reason[0] != '\0' ? ": " : "", (int)strcspn(reason, "\n"), reason);
 }
 
-sl_rc sl_scribe_arrived(struct sl_scribe *b, struct sl_err *err)
+sl_rc sl_entry_writer_check_delivered(struct sl_entry_writer *writer, struct sl_err *err)
 {
-    if (b->by_mail) {
+    if (writer->by_mail) {
         (void)sl_fail(err, SL_E_RETRY,
                       _("this is saved in your key folder, but nobody else has it yet\n"
                         "  when you have finished, write a reply file and send it back: safelight "
                         "mail reply --out FILE"));
         return sl_fail_kind(err, SL_E_RETRY, "mail-reply-due");
     }
-    for (size_t i = 0; i < b->count; i++) {
-        if (has_arrived(b, &b->said[i]))
+    for (size_t i = 0; i < writer->count; i++) {
+        if (settle_if_delivered(writer, &writer->entries[i]))
             continue;
-        return sl_scribe_waits(b->refusal.text, err);
+        return sl_entry_writer_fail_unsent(writer->refusal.text, err);
     }
     return SL_OK;
 }
 
-sl_rc sl_scribe_once(struct sl *sl, struct sl_vault_open *o, const struct sl_journal *j,
-                     const struct sl_saying *says, size_t count, struct sl_err *err)
+sl_rc sl_entries_publish(struct sl *sl, struct sl_production *prod, const struct sl_journal *j,
+                         const struct sl_entry_content *entries, size_t count, struct sl_err *err)
 {
-    SL_AUTO_FREE(scribe) *b = NULL;
+    SL_AUTO_FREE(entry_writer) *writer = NULL;
 
-    SL_TRY(sl_scribe_open(sl, o->home, o->vault, j, false, &b, err));
+    SL_TRY(sl_entry_writer_open(sl, prod->home, prod->vault, j, false, &writer, err));
     for (size_t i = 0; i < count; i++)
-        SL_TRY(sl_scribe_say(b, &says[i], err));
-    SL_TRY(sl_scribe_close(b, err));
-    SL_TRY(sl_scribe_send(b, err));
-    return sl_scribe_arrived(b, err);
+        SL_TRY(sl_entry_writer_add(writer, &entries[i], err));
+    SL_TRY(sl_entry_writer_close(writer, err));
+    SL_TRY(sl_entry_writer_send(writer, err));
+    return sl_entry_writer_check_delivered(writer, err);
 }
 
-sl_rc sl_scribe_announce(struct sl *sl, struct sl_vault_open *o, const struct sl_journal *j,
-                         struct sl_vault *machine, const char *alias, struct sl_err *err)
+sl_rc sl_entry_writer_authorise_kit(struct sl *sl, struct sl_production *prod,
+                                    const struct sl_journal *j, struct sl_vault *machine,
+                                    const char *alias, struct sl_err *err)
 {
-    SL_AUTO_FREE(scribe) *b = NULL;
+    SL_AUTO_FREE(entry_writer) *writer = NULL;
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
 
-    sl_sign_key_public(&machine->sign, key);
-    SL_TRY(sl_scribe_open(sl, o->home, o->vault, j, false, &b, err));
-    SL_TRY(sl_scribe_say_author(b, key, SL_ROLE_CAPTURE, alias, err));
-    SL_TRY(sl_scribe_close(b, err));
-    SL_TRY(sl_scribe_send(b, err));
-    const struct sl_bundle_in from = { o->home, o->vault, &o->voice, .unsent = &b->written };
-    return sl_bundle_give(&from, machine, err);
+    sl_sign_get_public_key(&machine->sign_key, key);
+    SL_TRY(sl_entry_writer_open(sl, prod->home, prod->vault, j, false, &writer, err));
+    SL_TRY(sl_entry_writer_add_author(writer, key, SL_ROLE_CAPTURE, alias, err));
+    SL_TRY(sl_entry_writer_close(writer, err));
+    SL_TRY(sl_entry_writer_send(writer, err));
+    const struct sl_bundle_args bundle_args = { prod->home, prod->vault, &prod->reporter,
+                                                .unsent = &writer->written };
+    return sl_bundle_make_for_machine(&bundle_args, machine, err);
 }

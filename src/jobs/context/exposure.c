@@ -8,74 +8,80 @@
 #include "context/entry_order.h"
 #include "journal/roles.h"
 
-static const struct sl_journal_entry *next_trusted(const struct sl_journal *j, uint32_t kind,
-                                                   const struct sl_journal_entry *e)
+static const struct sl_journal_entry *next_trusted_entry(const struct sl_journal *j, uint32_t kind,
+                                                         const struct sl_journal_entry *e)
 {
-    for (size_t i = e != NULL ? (size_t)(e - j->words.at) + 1 : 0; i < j->words.count; i++)
-        if (j->words.at[i].kind == kind && j->words.at[i].trust == SL_TRUST_YES)
-            return &j->words.at[i];
+    for (size_t i = e != NULL ? (size_t)(e - j->control.at) + 1 : 0; i < j->control.count; i++)
+        if (j->control.at[i].kind == kind && j->control.at[i].trust == SL_TRUST_YES)
+            return &j->control.at[i];
     return NULL;
 }
 
 /* ---- who can read a locker ---- */
 
 /* Whoever granted a locker had its key, although the journal may not show how they got it. */
-static bool concerns(const struct sl_journal_entry *e, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+static bool implies_locker_access(const struct sl_journal_entry *e,
+                                  const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
     if (e->malformed || (e->kind != SL_ENTRY_GRANT && e->kind != SL_ENTRY_REQUEST))
         return false;
-    return sl_same(e->says->by.key, key, SL_SIGN_PUBLIC_BYTES) ||
-           (e->kind == SL_ENTRY_GRANT && sl_same(e->says->to, key, SL_SIGN_PUBLIC_BYTES));
+    return sl_constant_time_equal(e->fields->author.key, key, SL_SIGN_PUBLIC_BYTES) ||
+           (e->kind == SL_ENTRY_GRANT &&
+            sl_constant_time_equal(e->fields->subject_key, key, SL_SIGN_PUBLIC_BYTES));
 }
 
 static bool was_answered(const struct sl_journal *j, const struct sl_journal_entry *request)
 {
     const struct sl_journal_entry *e = NULL;
 
-    while ((e = next_trusted(j, SL_ENTRY_ANSWER, e)) != NULL)
-        if (sl_same(e->says->request, request->says->request, SL_SHA256_BYTES))
+    while ((e = next_trusted_entry(j, SL_ENTRY_ANSWER, e)) != NULL)
+        if (sl_constant_time_equal(e->fields->subject_hash, request->fields->subject_hash,
+                                   SL_SHA256_BYTES))
             return true;
     return false;
 }
 
 /* A revoked key can go on writing. If its entries counted, a thief could have every new locker
  * replaced by requesting it. */
-enum sl_access_trace sl_access_trace(const struct sl_journal *j, const struct sl_id *locker,
-                                     const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+enum sl_exposure_evidence sl_exposure_find_access(const struct sl_journal *j,
+                                                  const struct sl_id *locker,
+                                                  const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
-    enum sl_access_trace trace = SL_TRACE_NONE;
+    enum sl_exposure_evidence evidence = SL_EXPOSURE_NONE;
 
-    for (size_t i = 0; i < j->words.count; i++) {
-        const struct sl_journal_entry *e = &j->words.at[i];
-        if (!concerns(e, key) || !sl_id_same(&e->says->locker, locker))
+    for (size_t i = 0; i < j->control.count; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
+        if (!implies_locker_access(e, key) || !sl_id_equal(&e->fields->locker, locker))
             continue;
         if (e->trust == SL_TRUST_YES || (e->kind == SL_ENTRY_REQUEST && was_answered(j, e)))
-            return SL_TRACE_TRUSTED;
-        trace = SL_TRACE_UNTRUSTED;
+            return SL_EXPOSURE_TRUSTED;
+        evidence = SL_EXPOSURE_UNTRUSTED;
     }
-    return trace;
+    return evidence;
 }
 
-const struct sl_journal_entry *sl_next_revoked_person(const struct sl_journal *j,
-                                                      const struct sl_journal_entry *e)
+const struct sl_journal_entry *sl_exposure_next_revoked_person(const struct sl_journal *j,
+                                                               const struct sl_journal_entry *e)
 {
     char alias[SL_ALIAS_MAX + 1];
 
-    while ((e = next_trusted(j, SL_ENTRY_REVOKED, e)) != NULL) {
-        const enum sl_role role = sl_journal_role_of(j, e->says->to, alias);
-        if ((role == SL_ROLE_MEMBER || role == SL_ROLE_MAKER) && sl_journal_revoked(j, e->says->to))
+    while ((e = next_trusted_entry(j, SL_ENTRY_REVOKED, e)) != NULL) {
+        const enum sl_role role = sl_journal_role_of(j, e->fields->subject_key, alias);
+        if ((role == SL_ROLE_MEMBER || role == SL_ROLE_ADMIN) &&
+            sl_journal_is_key_revoked(j, e->fields->subject_key))
             break;
     }
     return e;
 }
 
-const uint8_t *sl_revoked_reader(const struct sl_journal *j, const struct sl_id *locker)
+const uint8_t *sl_exposure_find_revoked_reader(const struct sl_journal *j,
+                                               const struct sl_id *locker)
 {
     const struct sl_journal_entry *e = NULL;
 
-    while ((e = sl_next_revoked_person(j, e)) != NULL)
-        if (sl_access_trace(j, locker, e->says->to) == SL_TRACE_TRUSTED)
-            return e->says->to;
+    while ((e = sl_exposure_next_revoked_person(j, e)) != NULL)
+        if (sl_exposure_find_access(j, locker, e->fields->subject_key) == SL_EXPOSURE_TRUSTED)
+            return e->fields->subject_key;
     return NULL;
 }
 
@@ -86,35 +92,36 @@ static sl_rc knew_of_revocation(struct sl_journal *j, const struct sl_journal_en
                                 struct sl_err *err)
 {
     const struct sl_journal_entry *e = NULL;
-    struct sl_moment created, revoked;
+    struct sl_entry_order created, revoked;
 
     *ret = false;
-    SL_TRY(sl_moment_read(j, announcement, &created, err));
-    while (!*ret && (e = next_trusted(j, SL_ENTRY_REVOKED, e)) != NULL) {
-        if (!sl_same(e->says->to, key, SL_SIGN_PUBLIC_BYTES) || !sl_moment_knew(j, &created, e))
+    SL_TRY(sl_entry_order_read(j, announcement, &created, err));
+    while (!*ret && (e = next_trusted_entry(j, SL_ENTRY_REVOKED, e)) != NULL) {
+        if (!sl_constant_time_equal(e->fields->subject_key, key, SL_SIGN_PUBLIC_BYTES) ||
+            !sl_entry_order_is_after(j, &created, e))
             continue;
-        *ret = sl_moment_saw(j, &created, e->session, e->number);
+        *ret = sl_entry_order_has_seen(j, &created, e->session, e->number);
         if (*ret)
             break;
         /* Only the times say so, and the creator's clock may have been ahead. */
-        SL_TRY(sl_moment_read(j, e, &revoked, err));
-        *ret = !sl_moment_saw(j, &revoked, announcement->session, announcement->number);
+        SL_TRY(sl_entry_order_read(j, e, &revoked, err));
+        *ret = !sl_entry_order_has_seen(j, &revoked, announcement->session, announcement->number);
     }
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }
 
 /* A locker can be announced several times, and exists from the first. */
-sl_rc sl_locker_is_after_revocation(struct sl_journal *j, const struct sl_id *locker,
-                                    const uint8_t key[SL_SIGN_PUBLIC_BYTES], bool *ret,
-                                    struct sl_err *err)
+sl_rc sl_exposure_is_after_revocation(struct sl_journal *j, const struct sl_id *locker,
+                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES], bool *ret,
+                                      struct sl_err *err)
 {
     const struct sl_journal_entry *e = NULL;
 
     *ret = false;
-    if (sl_journal_later(j, locker) == NULL)
+    if (sl_journal_later_locker_by_id(j, locker) == NULL)
         return SL_OK;
-    while ((e = next_trusted(j, SL_ENTRY_LOCKER_NAME, e)) != NULL) {
-        if (!sl_id_same(&e->says->locker, locker))
+    while ((e = next_trusted_entry(j, SL_ENTRY_LOCKER_NAME, e)) != NULL) {
+        if (!sl_id_equal(&e->fields->locker, locker))
             continue;
         SL_TRY(knew_of_revocation(j, e, key, ret, err));
         if (!*ret)
@@ -124,52 +131,52 @@ sl_rc sl_locker_is_after_revocation(struct sl_journal *j, const struct sl_id *lo
 }
 
 /* Sets *ret if `a` was created after some revocation, and `b` was not. */
-static sl_rc answers_more(struct sl_journal *j, const struct sl_id *a, const struct sl_id *b,
-                          bool *ret, struct sl_err *err)
+static sl_rc covers_more_revocations(struct sl_journal *j, const struct sl_id *a,
+                                     const struct sl_id *b, bool *ret, struct sl_err *err)
 {
     const struct sl_journal_entry *e = NULL;
 
     *ret = false;
-    while (!*ret && (e = sl_next_revoked_person(j, e)) != NULL) {
-        bool answered = false;
-        SL_TRY(sl_locker_is_after_revocation(j, b, e->says->to, &answered, err));
-        if (!answered)
-            SL_TRY(sl_locker_is_after_revocation(j, a, e->says->to, ret, err));
+    while (!*ret && (e = sl_exposure_next_revoked_person(j, e)) != NULL) {
+        bool covered = false;
+        SL_TRY(sl_exposure_is_after_revocation(j, b, e->fields->subject_key, &covered, err));
+        if (!covered)
+            SL_TRY(sl_exposure_is_after_revocation(j, a, e->fields->subject_key, ret, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_locker_successor(struct sl_journal *j, const struct sl_id *locker,
-                          const struct sl_journal_later **ret, struct sl_err *err)
+sl_rc sl_exposure_find_replacement(struct sl_journal *j, const struct sl_id *locker,
+                                   const struct sl_journal_later_locker **ret, struct sl_err *err)
 {
-    const struct sl_journal_later *own = sl_journal_later(j, locker);
+    const struct sl_journal_later_locker *own = sl_journal_later_locker_by_id(j, locker);
 
-    *ret = sl_journal_replacement(j, locker);
-    for (size_t i = 0; own != NULL && *ret == NULL && i < j->later.count; i++) {
-        const struct sl_journal_later *other = &j->later.at[i];
+    *ret = sl_journal_replacement_locker(j, locker);
+    for (size_t i = 0; own != NULL && *ret == NULL && i < j->later_lockers.count; i++) {
+        const struct sl_journal_later_locker *other = &j->later_lockers.at[i];
         bool newer = false;
-        if (other != own && other->depth == own->depth && sl_id_same(&other->family, &own->family))
-            SL_TRY(answers_more(j, &other->said.id, locker, &newer, err));
+        if (other != own && other->depth == own->depth && sl_id_equal(&other->family, &own->family))
+            SL_TRY(covers_more_revocations(j, &other->announced.id, locker, &newer, err));
         if (newer)
             *ret = other;
     }
     return SL_OK;
 }
 
-sl_rc sl_seized_reader(struct sl_journal *j, const struct sl_id *locker, const uint8_t **ret,
-                       struct sl_err *err)
+sl_rc sl_exposure_find_seized_reader(struct sl_journal *j, const struct sl_id *locker,
+                                     const uint8_t **ret, struct sl_err *err)
 {
     const struct sl_journal_entry *e = NULL;
     bool seized = false;
 
-    while (!seized && (e = sl_next_revoked_person(j, e)) != NULL) {
-        if (sl_access_trace(j, locker, e->says->to) != SL_TRACE_TRUSTED)
+    while (!seized && (e = sl_exposure_next_revoked_person(j, e)) != NULL) {
+        if (sl_exposure_find_access(j, locker, e->fields->subject_key) != SL_EXPOSURE_TRUSTED)
             continue;
-        for (size_t i = 0; i < j->later.count && !seized; i++)
-            if (j->later.at[i].depth > 0)
-                SL_TRY(sl_locker_is_after_revocation(j, &j->later.at[i].said.id, e->says->to,
-                                                     &seized, err));
+        for (size_t i = 0; i < j->later_lockers.count && !seized; i++)
+            if (j->later_lockers.at[i].depth > 0)
+                SL_TRY(sl_exposure_is_after_revocation(j, &j->later_lockers.at[i].announced.id,
+                                                       e->fields->subject_key, &seized, err));
     }
-    *ret = e != NULL ? e->says->to : NULL;
+    *ret = e != NULL ? e->fields->subject_key : NULL;
     return SL_OK;
 }

@@ -7,31 +7,33 @@
 
 #include "journal/later_lockers.h"
 
-enum sl_access_trace { /* what the journal says about one key's access to one locker */
-                       SL_TRACE_NONE,
-                       SL_TRACE_UNTRUSTED, /* only an untrusted grant or request */
-                       SL_TRACE_TRUSTED,
+enum sl_exposure_evidence { /* what the journal says about one key's access to one locker */
+                            SL_EXPOSURE_NONE,
+                            SL_EXPOSURE_UNTRUSTED, /* only an untrusted grant or request */
+                            SL_EXPOSURE_TRUSTED,
 };
-enum sl_access_trace sl_access_trace(const struct sl_journal *j, const struct sl_id *locker,
-                                     const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
+enum sl_exposure_evidence sl_exposure_find_access(const struct sl_journal *j,
+                                                  const struct sl_id *locker,
+                                                  const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 
 /* Returns the next trusted revocation of a person after `e` (the first if `e` is NULL), or NULL.
  * The revoked key is in says->to. */
-const struct sl_journal_entry *sl_next_revoked_person(const struct sl_journal *j,
-                                                      const struct sl_journal_entry *e);
+const struct sl_journal_entry *sl_exposure_next_revoked_person(const struct sl_journal *j,
+                                                               const struct sl_journal_entry *e);
 /* Returns a revoked key that has a trusted trace of access to the locker, or NULL. */
-const uint8_t *sl_revoked_reader(const struct sl_journal *j, const struct sl_id *locker);
+const uint8_t *sl_exposure_find_revoked_reader(const struct sl_journal *j,
+                                               const struct sl_id *locker);
 
 /* Sets *ret if the locker's creator knew that the key was revoked. The key cannot have got such a
  * locker while it was valid. */
-sl_rc sl_locker_is_after_revocation(struct sl_journal *j, const struct sl_id *locker,
-                                    const uint8_t key[SL_SIGN_PUBLIC_BYTES], bool *ret,
-                                    struct sl_err *err);
+sl_rc sl_exposure_is_after_revocation(struct sl_journal *j, const struct sl_id *locker,
+                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES], bool *ret,
+                                      struct sl_err *err);
 /* Finds the locker that takes the place of this one, or NULL: its newest replacement, or another
  * replacement at the same depth that answers a seizure which this one does not. */
-sl_rc sl_locker_successor(struct sl_journal *j, const struct sl_id *locker,
-                          const struct sl_journal_later **ret, struct sl_err *err);
+sl_rc sl_exposure_find_replacement(struct sl_journal *j, const struct sl_id *locker,
+                                   const struct sl_journal_later_locker **ret, struct sl_err *err);
 /* Finds a revoked reader of the locker after whose revocation some locker was replaced, or NULL.
  * Such a key counts as stolen. Another revoked key may only have left the production. */
-sl_rc sl_seized_reader(struct sl_journal *j, const struct sl_id *locker, const uint8_t **ret,
-                       struct sl_err *err);
+sl_rc sl_exposure_find_seized_reader(struct sl_journal *j, const struct sl_id *locker,
+                                     const uint8_t **ret, struct sl_err *err);

@@ -19,128 +19,131 @@
 #include "format/field_writer.h"
 #include "text/text.h"
 
-#define PIECE        4096u
-#define SEALED_MORE  ((size_t)4096) /* header, nonce and tags of a sealed file, more than enough */
-#define KEY_FILE_MAX (2u << 20)
+#define READ_CHUNK_BYTES 4096u
+/* header, nonce and tags of a sealed file, more than enough */
+#define AGE_OVERHEAD_MAX ((size_t)4096)
+#define KEY_FILE_MAX     (2u << 20)
 
 /* ---- reading ---- */
 
 sl_rc sl_file_read(struct sl *sl, const char *path, const char *what, struct sl_buf *ret,
                    struct sl_err *err)
 {
-    SL_AUTO_CLEAR(in) in = { .fd = -1 };
-    uint8_t piece[PIECE];
+    SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
+    uint8_t chunk[READ_CHUNK_BYTES];
     size_t got = 1;
     sl_rc rc = SL_OK;
 
-    SL_TRY(sl_in_open(sl, path, &in, err));
+    SL_TRY(sl_stream_in_open(sl, path, &in, err));
     while (rc == SL_OK && got > 0) {
-        rc = sl_in_read(sl, &in, piece, sizeof piece, &got, err);
+        rc = sl_stream_in_read(sl, &in, chunk, sizeof chunk, &got, err);
         if (rc == SL_OK && got > ret->limit - ret->len)
             rc =
                 sl_fail(err, SL_E_BROKEN, _("'%s' is too large: %zu bytes is the limit for any %s"),
-                        in.shown.text, ret->limit, what);
+                        in.display_name.text, ret->limit, what);
         else if (rc == SL_OK)
-            rc = sl_buf_put(ret, (struct sl_view){ piece, got }, err);
+            rc = sl_buf_put(ret, (struct sl_view){ chunk, got }, err);
     }
-    sl_wipe(piece, sizeof piece);
+    sl_wipe(chunk, sizeof chunk);
     return rc;
 }
 
-sl_rc sl_file_secret(struct sl *sl, const char *path, size_t most, struct sl_secret **ret,
-                     struct sl_err *err)
+sl_rc sl_file_read_secret(struct sl *sl, const char *path, size_t max, struct sl_secret **ret,
+                          struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *room = NULL;
+    SL_AUTO_FREE(secret) *buffer = NULL;
 
-    SL_TRY(sl_secret_blank(most, &room, err));
-    struct sl_buf whole = sl_buf_fixed(sl_secret_fill(room), most);
-    SL_TRY(sl_file_read(sl, path, _("file of this kind"), &whole, err));
-    if (whole.len == 0)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' is empty"), sl_show(path).text);
-    return sl_secret_copy(sl_buf_view(&whole), ret, err);
+    SL_TRY(sl_secret_new_zeroed(max, &buffer, err));
+    struct sl_buf content = sl_buf_fixed(sl_secret_fill(buffer), max);
+    SL_TRY(sl_file_read(sl, path, _("file of this kind"), &content, err));
+    if (content.len == 0)
+        return sl_fail(err, SL_E_BROKEN, _("'%s' is empty"), sl_printable(path).text);
+    return sl_secret_copy(sl_buf_view(&content), ret, err);
 }
 
 /* ---- writing ---- */
 
 /* Files of people are never written over: there is no --force for them to speak of. */
-static sl_rc plan_new(struct sl *sl, const char *path, struct sl_out *out, struct sl_err *err)
+static sl_rc plan_new_file(struct sl *sl, const char *path, struct sl_stream_out *out,
+                           struct sl_err *err)
 {
-    sl_rc rc = sl_out_plan(sl, path, false, out, err);
+    sl_rc rc = sl_stream_out_prepare(sl, path, false, out, err);
 
     if (rc == SL_E_USAGE && out->exists)
         return sl_fail(err, rc,
                        _("'%s' already exists and will not be overwritten\n"
                          "  choose another file name"),
-                       out->shown.text);
+                       out->display_name.text);
     return rc;
 }
 
 sl_rc sl_file_must_be_new(struct sl *sl, const char *path, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(out) out = { .fd = -1 };
+    SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
 
-    SL_TRY(plan_new(sl, path, &out, err));
-    if (!out.named)
+    SL_TRY(plan_new_file(sl, path, &out, err));
+    if (!out.uses_part_file)
         return SL_OK;
-    SL_AUTO_FD folder = { out.os, sl_folder_above(out.os, path) };
+    SL_AUTO_FD folder = { out.os, sl_stream_open_parent_dir(out.os, path) };
     return folder.fd >= 0 ? SL_OK
                           : sl_fail_errno(err, _("cannot write '%s': its folder cannot be opened"),
-                                          sl_show(path).text);
+                                          sl_printable(path).text);
 }
 
-static sl_rc write_new(struct sl *sl, const char *path, bool private, struct sl_view bytes,
-                       struct sl_err *err)
+static sl_rc write_new_file(struct sl *sl, const char *path, bool private, struct sl_view bytes,
+                            struct sl_err *err)
 {
-    SL_AUTO_CLEAR(out) out = { .fd = -1 };
+    SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
 
-    SL_TRY(plan_new(sl, path, &out, err));
+    SL_TRY(plan_new_file(sl, path, &out, err));
     out.private = private;
-    SL_TRY(sl_out_begin(sl, &out, err));
-    SL_TRY(sl_out_write(sl, &out, bytes, err));
-    return sl_out_finish(&out, err);
+    SL_TRY(sl_stream_out_open(sl, &out, err));
+    SL_TRY(sl_stream_out_write(sl, &out, bytes, err));
+    return sl_stream_out_finish(&out, err);
 }
 
 sl_rc sl_file_write(struct sl *sl, const char *path, struct sl_view bytes, struct sl_err *err)
 {
-    return write_new(sl, path, false, bytes, err);
+    return write_new_file(sl, path, false, bytes, err);
 }
 
 sl_rc sl_file_write_private(struct sl *sl, const char *path, struct sl_view bytes,
                             struct sl_err *err)
 {
-    return write_new(sl, path, true, bytes, err);
+    return write_new_file(sl, path, true, bytes, err);
 }
 
 /* ---- texts ---- */
 
-sl_rc sl_file_post(struct sl *sl, const char *path, enum sl_post_kind kind, struct sl_buf *ret,
-                   struct sl_err *err)
+sl_rc sl_file_read_armored(struct sl *sl, const char *path, enum sl_armor_text_kind kind,
+                           struct sl_buf *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_POST_INPUT_MAX);
+    SL_AUTO_CLEAR(buf) message = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX);
 
-    SL_TRY(sl_file_read(sl, path, _("text of this kind"), &letter, err));
-    return sl_file_post_at(path, sl_buf_view(&letter), kind, 0, ret, err);
+    SL_TRY(sl_file_read(sl, path, _("text of this kind"), &message, err));
+    return sl_file_decode_armored_at(path, sl_buf_view(&message), kind, 0, ret, err);
 }
 
-sl_rc sl_file_post_at(const char *path, struct sl_view letter, enum sl_post_kind kind, size_t index,
-                      struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_file_decode_armored_at(const char *path, struct sl_view message,
+                                enum sl_armor_text_kind kind, size_t index, struct sl_buf *ret,
+                                struct sl_err *err)
 {
-    sl_rc rc = sl_post_read(kind, letter, index, ret, err);
+    sl_rc rc = sl_armor_text_read(kind, message, index, ret, err);
 
     if (rc == SL_OK || (rc == SL_E_MISSING && index > 0))
         return rc;
     /* A text that people copy about: to be had anew, and no sign of failing storage. */
     if (rc == SL_E_BROKEN || rc == SL_E_MISSING)
         rc = SL_E_USAGE;
-    return sl_note(err, rc, _("reading '%s'"), sl_show(path).text);
+    return sl_note(err, rc, _("reading '%s'"), sl_printable(path).text);
 }
 
-sl_rc sl_file_post_write(struct sl *sl, const char *path, enum sl_post_kind kind,
-                         struct sl_view bytes, struct sl_err *err)
+sl_rc sl_file_write_armored(struct sl *sl, const char *path, enum sl_armor_text_kind kind,
+                            struct sl_view bytes, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_POST_TEXT_MAX);
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ARMOR_TEXT_MAX);
 
-    SL_TRY(sl_post_write(kind, bytes, &text, err));
+    SL_TRY(sl_armor_text_write(kind, bytes, &text, err));
     return sl_file_write(sl, path, sl_buf_view(&text), err);
 }
 
@@ -151,7 +154,7 @@ sl_rc sl_file_post_write(struct sl *sl, const char *path, enum sl_post_kind kind
 static struct sl_view alias_of_path(const char *path)
 {
     static const char *const prefixes[] = { "safelight-card", "safelight-contact" };
-    static const char *const mail[] = { ".eml", ".emlx", ".mbox" };
+    static const char *const mail_extensions[] = { ".eml", ".emlx", ".mbox" };
     const char *slash = strrchr(path, '/'), *name = slash != NULL ? slash + 1 : path;
     const char *dot = strrchr(name, '.');
     const size_t len = dot != NULL && dot != name ? (size_t)(dot - name) : strlen(name);
@@ -160,8 +163,8 @@ static struct sl_view alias_of_path(const char *path)
 
     for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
         usable = usable && strncasecmp(name, prefixes[i], strlen(prefixes[i])) != 0;
-    for (size_t i = 0; i < sizeof mail / sizeof *mail; i++)
-        usable = usable && strcasecmp(name + len, mail[i]) != 0;
+    for (size_t i = 0; i < sizeof mail_extensions / sizeof *mail_extensions; i++)
+        usable = usable && strcasecmp(name + len, mail_extensions[i]) != 0;
     return usable ? stem : sl_view_of("");
 }
 
@@ -183,12 +186,12 @@ static sl_rc check_alias(struct sl_view alias, const char *path, struct sl_err *
 {
     return sl_note(err, sl_alias_check(alias, _("person"), err),
                    _("choosing a name for the person in '%s' (give one as ALIAS=FILE)"),
-                   sl_show(path).text);
+                   sl_printable(path).text);
 }
 
 /* Splits "ana=cards/a.card" or "cards/ana.card". The text before the first '=' is the alias if it
  * has no '/'. The alias stays empty if it has to come from the file's content. */
-static sl_rc split_spec(const char *spec, struct sl_card_file *ret, struct sl_err *err)
+static sl_rc split_alias_and_path(const char *spec, struct sl_contact_file *ret, struct sl_err *err)
 {
     const char *equals = strchr(spec, '='), *slash = strchr(spec, '/');
     const bool given = equals != NULL && equals != spec && (slash == NULL || equals < slash);
@@ -209,146 +212,149 @@ static sl_rc split_spec(const char *spec, struct sl_card_file *ret, struct sl_er
     return SL_OK;
 }
 
-sl_rc sl_card_file_read(struct sl *sl, const char *spec, struct sl_card_file *ret,
-                        struct sl_err *err)
+sl_rc sl_file_read_contact(struct sl *sl, const char *spec, struct sl_contact_file *ret,
+                           struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_CARD_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_CONTACT_BYTES_MAX);
 
-    *ret = (struct sl_card_file){ 0 };
-    SL_TRY(split_spec(spec, ret, err));
-    SL_TRY(sl_file_post(sl, ret->path, SL_POST_CARD, &bytes, err));
-    sl_rc rc = sl_card_read(sl_buf_view(&bytes), &ret->card, err);
+    *ret = (struct sl_contact_file){ 0 };
+    SL_TRY(split_alias_and_path(spec, ret, err));
+    SL_TRY(sl_file_read_armored(sl, ret->path, SL_ARMOR_TEXT_CONTACT, &bytes, err));
+    sl_rc rc = sl_contact_file_parse(sl_buf_view(&bytes), &ret->contact, err);
     if (rc != SL_OK)
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading the contact file '%s'"),
-                       sl_show(ret->path).text);
-    sl_words_of("card", sl_buf_view(&bytes), ret->words);
+                       sl_printable(ret->path).text);
+    sl_verification_code_compute("card", sl_buf_view(&bytes), ret->code);
     if (ret->alias[0] == '\0')
-        alias_of_name(ret->card.name, ret->alias);
+        alias_of_name(ret->contact.name, ret->alias);
     return check_alias(sl_view_of(ret->alias), ret->path, err);
 }
 
-sl_rc sl_card_file_beside(struct sl *sl, const struct sl_card_file *c, const char *folder,
-                          const char *ending, char *ret, size_t room, struct sl_err *err)
+sl_rc sl_file_path_from_contact(struct sl *sl, const struct sl_contact_file *c, const char *folder,
+                                const char *extension, char *ret, size_t capacity,
+                                struct sl_err *err)
 {
     const char *slash = strrchr(c->path, '/');
     const char *base = slash != NULL ? slash + 1 : c->path;
     char alias[SL_NAME_MAX + 1];
 
-    (void)sl_windows_escape(sl->os, c->alias, alias); /* the caller shows the path */
+    (void)sl_windows_escape_name(sl->os, c->alias, alias); /* the caller shows the path */
     const char *name = c->ignore_file_name ? alias : base;
-    size_t stem = strlen(name), cut = strlen(".card");
+    size_t stem = strlen(name), suffix_len = strlen(".card");
     int len = 0;
 
-    if (stem > cut && strcmp(name + stem - cut, ".card") == 0)
-        stem -= cut;
+    if (stem > suffix_len && strcmp(name + stem - suffix_len, ".card") == 0)
+        stem -= suffix_len;
     if (folder != NULL)
-        len = snprintf(ret, room, "%s/%.*s%s", folder, (int)stem, name, ending);
+        len = snprintf(ret, capacity, "%s/%.*s%s", folder, (int)stem, name, extension);
     else
-        len = snprintf(ret, room, "%.*s%.*s%s", (int)(base - c->path), c->path, (int)stem, name,
-                       ending);
-    if (len < 0 || (size_t)len >= room)
+        len = snprintf(ret, capacity, "%.*s%.*s%s", (int)(base - c->path), c->path, (int)stem, name,
+                       extension);
+    if (len < 0 || (size_t)len >= capacity)
         return sl_fail(err, SL_E_USAGE, _("the path of an invitation is too long"));
     return SL_OK;
 }
 
 /* ---- sealed files ---- */
 
-sl_rc sl_file_sealed(struct sl_view secret, const struct sl_age_recipient *to, struct sl_buf *ret,
-                     struct sl_err *err)
+sl_rc sl_file_encrypt_armored(struct sl_view secret, const struct sl_age_recipient *to,
+                              struct sl_buf *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(secret.len + secret.len / 1024 + SEALED_MORE);
+    SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(secret.len + secret.len / 1024 + AGE_OVERHEAD_MAX);
     struct sl_armor_writer armor = { 0 };
 
-    *ret = sl_buf_upto(2 * secret.len + 4 * SEALED_MORE);
-    SL_TRY(sl_age_seal(to, 1, secret, &sealed, err));
-    SL_TRY(sl_armor_write(&armor, sl_buf_view(&sealed), ret, err));
-    return sl_armor_finish(&armor, ret, err);
+    *ret = sl_buf_upto(2 * secret.len + 4 * AGE_OVERHEAD_MAX);
+    SL_TRY(sl_age_encrypt(to, 1, secret, &encrypted, err));
+    SL_TRY(sl_armor_write(&armor, sl_buf_view(&encrypted), ret, err));
+    return sl_armor_write_finish(&armor, ret, err);
 }
 
 /* Of several sealed files in one the first that opens. */
-static sl_rc open_any(struct sl_view letter, struct sl_age_identity *with, struct sl_secret **ret,
-                      struct sl_err *err)
+static sl_rc decrypt_first_matching(struct sl_view message, struct sl_age_identity *identity,
+                                    struct sl_secret **ret, struct sl_err *err)
 {
-    struct sl_age_identity *const identities[] = { with };
+    struct sl_age_identity *const identities[] = { identity };
     sl_rc rc = SL_E_REFUSED;
 
     for (size_t i = 0; rc == SL_E_REFUSED; i++) {
-        SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(SL_TEXT_ROOM(letter.len));
+        SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(SL_TEXT_OUTPUT_MAX(message.len));
         if (i == 0)
-            SL_TRY(sl_text_armored(letter, &sealed, err));
-        else if (sl_text_armored_at(letter, i, &sealed, NULL) != SL_OK)
+            SL_TRY(sl_text_extract_age_file(message, &encrypted, err));
+        else if (sl_text_extract_nth_age_file(message, i, &encrypted, NULL) != SL_OK)
             return rc;
-        rc = sl_age_open_secret(sl_buf_view(&sealed), identities, 1, ret, err);
+        rc = sl_age_decrypt_to_secret(sl_buf_view(&encrypted), identities, 1, ret, err);
     }
     return rc;
 }
 
-sl_rc sl_file_sealed_read(struct sl *sl, const char *path, struct sl_age_identity *with,
-                          size_t most, struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_file_read_encrypted(struct sl *sl, const char *path, struct sl_age_identity *identity,
+                             size_t max, struct sl_secret **ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_POST_INPUT_MAX); /* it may be in a saved mail */
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX); /* it may be in a saved mail */
 
     SL_TRY(sl_file_read(sl, path, _("file of this kind"), &file, err));
     if (file.len == 0)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' is empty"), sl_show(path).text);
-    SL_TRY(open_any(sl_buf_view(&file), with, ret, err));
-    if (sl_secret_expose(*ret).len > most)
-        return sl_fail(err, SL_E_BROKEN, _("the content of '%s' is too large"), sl_show(path).text);
+        return sl_fail(err, SL_E_BROKEN, _("'%s' is empty"), sl_printable(path).text);
+    SL_TRY(decrypt_first_matching(sl_buf_view(&file), identity, ret, err));
+    if (sl_secret_expose(*ret).len > max)
+        return sl_fail(err, SL_E_BROKEN, _("the content of '%s' is too large"),
+                       sl_printable(path).text);
     return SL_OK;
 }
 
-bool sl_file_key(struct sl *sl, const char *path, struct sl_buf *ret)
+bool sl_file_read_protected_key(struct sl *sl, const char *path, struct sl_buf *ret)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(KEY_FILE_MAX);
     size_t header = 0;
-    bool wants = false;
+    bool needs_passphrase = false;
 
-    *ret = sl_buf_upto(SL_TEXT_ROOM(KEY_FILE_MAX));
+    *ret = sl_buf_upto(SL_TEXT_OUTPUT_MAX(KEY_FILE_MAX));
     if (strcmp(path, "-") != 0 && sl_file_read(sl, path, "", &file, NULL) == SL_OK &&
-        sl_text_armored_at(sl_buf_view(&file), 0, ret, NULL) == SL_OK &&
+        sl_text_extract_nth_age_file(sl_buf_view(&file), 0, ret, NULL) == SL_OK &&
         sl_age_header_length(sl_buf_view(ret), &header, NULL) == SL_OK &&
-        sl_age_header_wants_passphrase((struct sl_view){ ret->at, header }, &wants, NULL) ==
-            SL_OK &&
-        wants)
+        sl_age_header_needs_passphrase((struct sl_view){ ret->at, header }, &needs_passphrase,
+                                       NULL) == SL_OK &&
+        needs_passphrase)
         return true;
     sl_buf_clear(ret);
     return false;
 }
 
-bool sl_folder_within(const struct sl_os *os, const char *folder, const char *outer)
+bool sl_file_is_within_folder(const struct sl_os *os, const char *folder, const char *outer)
 {
     const int flags = O_PATH | O_DIRECTORY;
     SL_AUTO_FD top = { os, os->open(os->self, SL_OS_CWD, outer, flags, 0, 0) };
     SL_AUTO_FD at = { os, os->open(os->self, SL_OS_CWD, folder, flags, 0, 0) };
-    struct stat want, here, below = { 0 };
+    struct stat outer_stat, current, child = { 0 };
 
-    if (top.fd < 0 || os->fstat(os->self, top.fd, &want) != 0)
+    if (top.fd < 0 || os->fstat(os->self, top.fd, &outer_stat) != 0)
         return false;
-    while (at.fd >= 0 && os->fstat(os->self, at.fd, &here) == 0) {
-        if (here.st_dev == want.st_dev && here.st_ino == want.st_ino)
+    while (at.fd >= 0 && os->fstat(os->self, at.fd, &current) == 0) {
+        if (current.st_dev == outer_stat.st_dev && current.st_ino == outer_stat.st_ino)
             return true;
-        if (here.st_dev == below.st_dev && here.st_ino == below.st_ino) /* above "/" is "/" */
+        if (current.st_dev == child.st_dev && current.st_ino == child.st_ino) /* above "/" is "/" */
             return false;
-        below = here;
-        int above = os->open(os->self, at.fd, "..", flags, 0, 0);
+        child = current;
+        int parent = os->open(os->self, at.fd, "..", flags, 0, 0);
         (void)os->close(os->self, at.fd);
-        at.fd = above;
+        at.fd = parent;
     }
     return false;
 }
 
-sl_rc sl_file_absolute(struct sl *sl, const char *path, char *ret, size_t room, struct sl_err *err)
+sl_rc sl_file_absolute_path(struct sl *sl, const char *path, char *ret, size_t capacity,
+                            struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(sl);
+    const struct sl_os *os = sl_context_os(sl);
 
-    if (path[0] == '/' && strlen(path) < room) {
-        (void)snprintf(ret, room, "%s", path);
+    if (path[0] == '/' && strlen(path) < capacity) {
+        (void)snprintf(ret, capacity, "%s", path);
         return SL_OK;
     }
-    if (path[0] == '/' || !sl_path_resolve(os, path, ret, room))
+    if (path[0] == '/' || !sl_user_path_resolve(os, path, ret, capacity))
         return sl_fail(err, SL_E_USAGE,
                        _("cannot determine the full path of '%s'\n"
                          "  give the folder as a path that begins with /"),
-                       sl_show(path).text);
+                       sl_printable(path).text);
     return SL_OK;
 }

@@ -17,9 +17,9 @@
  * kind of file in the error if it is too large ("message"). */
 sl_rc sl_file_read(struct sl *sl, const char *path, const char *what, struct sl_buf *ret,
                    struct sl_err *err);
-/* Reads a file of 1 to `most` bytes into guarded memory. The caller owns *ret. */
-sl_rc sl_file_secret(struct sl *sl, const char *path, size_t most, struct sl_secret **ret,
-                     struct sl_err *err);
+/* Reads a file of 1 to `max` bytes into guarded memory. The caller owns *ret. */
+sl_rc sl_file_read_secret(struct sl *sl, const char *path, size_t max, struct sl_secret **ret,
+                          struct sl_err *err);
 /* Durably writes a new file ("-": standard output). Returns SL_E_USAGE if the file exists. */
 sl_rc sl_file_write(struct sl *sl, const char *path, struct sl_view bytes, struct sl_err *err);
 /* Does the same for a file that only its owner may read (mode 0600). */
@@ -30,49 +30,52 @@ sl_rc sl_file_write_private(struct sl *sl, const char *path, struct sl_view byte
 sl_rc sl_file_must_be_new(struct sl *sl, const char *path, struct sl_err *err);
 
 /* Reads the first armoured text of this kind from a message in a file, and ignores any others. */
-sl_rc sl_file_post(struct sl *sl, const char *path, enum sl_post_kind kind, struct sl_buf *ret,
-                   struct sl_err *err);
+sl_rc sl_file_read_armored(struct sl *sl, const char *path, enum sl_armor_text_kind kind,
+                           struct sl_buf *ret, struct sl_err *err);
 /* Decodes text number `index` from a message that was already read. Returns SL_E_MISSING after the
  * last one. If there is no text at all, or it is damaged, the result is SL_E_USAGE, because the
  * user must obtain it again. */
-sl_rc sl_file_post_at(const char *path, struct sl_view letter, enum sl_post_kind kind, size_t index,
-                      struct sl_buf *ret, struct sl_err *err);
+sl_rc sl_file_decode_armored_at(const char *path, struct sl_view message,
+                                enum sl_armor_text_kind kind, size_t index, struct sl_buf *ret,
+                                struct sl_err *err);
 /* Writes one armoured text to a new file. */
-sl_rc sl_file_post_write(struct sl *sl, const char *path, enum sl_post_kind kind,
-                         struct sl_view bytes, struct sl_err *err);
+sl_rc sl_file_write_armored(struct sl *sl, const char *path, enum sl_armor_text_kind kind,
+                            struct sl_view bytes, struct sl_err *err);
 
 /* A contact file, as the user specifies it: "[ALIAS=]FILE". */
-struct sl_card_file {
+struct sl_contact_file {
     char alias[SL_ALIAS_MAX + 1]; /* as given, or the file's name, or the name in the file */
     bool ignore_file_name; /* it says nothing about the person, so the alias names the invitation */
     char path[SL_PATH_MAX + 1];
-    struct sl_person_card card;
-    char words[SL_WORDS_TEXT];
+    struct sl_contact_info contact;
+    char code[SL_WORDS_TEXT];
 };
-sl_rc sl_card_file_read(struct sl *sl, const char *spec, struct sl_card_file *ret,
-                        struct sl_err *err);
+sl_rc sl_file_read_contact(struct sl *sl, const char *spec, struct sl_contact_file *ret,
+                           struct sl_err *err);
 /* Builds `path` with another extension, so that "x/ana.card" becomes "x/ana.invite". If `folder` is
  * given, the result is in that folder. */
-sl_rc sl_card_file_beside(struct sl *sl, const struct sl_card_file *c, const char *folder,
-                          const char *ending, char *ret, size_t room, struct sl_err *err);
+sl_rc sl_file_path_from_contact(struct sl *sl, const struct sl_contact_file *c, const char *folder,
+                                const char *extension, char *ret, size_t capacity,
+                                struct sl_err *err);
 
 /* Encrypts a secret to one recipient, as an armoured age file. This function initialises *ret, and
  * the caller clears it. */
-sl_rc sl_file_sealed(struct sl_view secret, const struct sl_age_recipient *to, struct sl_buf *ret,
-                     struct sl_err *err);
-/* Decrypts an age file, armoured or not, with `with`. If the file contains several, it uses the
+sl_rc sl_file_encrypt_armored(struct sl_view secret, const struct sl_age_recipient *to,
+                              struct sl_buf *ret, struct sl_err *err);
+/* Decrypts an age file, armoured or not, with `identity`. If the file contains several, it uses the
  * first that can be decrypted. */
-sl_rc sl_file_sealed_read(struct sl *sl, const char *path, struct sl_age_identity *with,
-                          size_t most, struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_file_read_encrypted(struct sl *sl, const char *path, struct sl_age_identity *identity,
+                             size_t max, struct sl_secret **ret, struct sl_err *err);
 /* Returns whether a file begins with a passphrase-encrypted identity, as the key file of a web page
  * does (docs/format/people.md). If so, *ret is that identity, still encrypted. The caller clears
  * *ret. */
-bool sl_file_key(struct sl *sl, const char *path, struct sl_buf *ret);
+bool sl_file_read_protected_key(struct sl *sl, const char *path, struct sl_buf *ret);
 
 /* Makes `path` absolute, because a relative path would change its meaning in another working
  * folder. Returns SL_E_USAGE if it cannot be resolved or is too long. */
-sl_rc sl_file_absolute(struct sl *sl, const char *path, char *ret, size_t room, struct sl_err *err);
+sl_rc sl_file_absolute_path(struct sl *sl, const char *path, char *ret, size_t capacity,
+                            struct sl_err *err);
 
 /* Returns whether `folder` is `outer` or is inside it, comparing inodes instead of paths. Returns
  * false if either does not exist. */
-bool sl_folder_within(const struct sl_os *os, const char *folder, const char *outer);
+bool sl_file_is_within_folder(const struct sl_os *os, const char *folder, const char *outer);

@@ -10,64 +10,66 @@
 #include "context/named_folder.h"
 #include "journal/remembered.h"
 
-sl_rc sl_keepers_follow(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                        enum sl_patience patience, bool *changed, struct sl_err *err)
+sl_rc sl_keepers_follow_changes(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                enum sl_timeout_policy policy, bool *changed, struct sl_err *err)
 {
-    const size_t before = o->vault->keeper_count;
+    const size_t old_count = prod->vault->keeper_count;
 
-    SL_TRY(sl_added_keepers_take(sl, o, j, patience, err));
-    *changed = o->vault->keeper_count > before;
+    SL_TRY(sl_added_keepers_adopt(sl, prod, j, policy, err));
+    *changed = prod->vault->keeper_count > old_count;
     if (!*changed) /* otherwise the new keepers may know of a later move */
-        sl_moved_take(sl, o, j, patience != SL_PATIENCE_GLANCE, changed);
+        sl_moved_keepers_try_addresses(sl, prod, j, policy != SL_TIMEOUT_SKIP_SLOW, changed);
     return SL_OK;
 }
 
-sl_rc sl_keepers_search(struct sl *sl, struct sl_vault_open *o, enum sl_patience patience,
-                        bool *found, struct sl_err *err)
+sl_rc sl_keepers_search_new_locations(struct sl *sl, struct sl_production *prod,
+                                      enum sl_timeout_policy policy, bool *found,
+                                      struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *remembered = NULL;
-    const size_t before = o->vault->keeper_count;
-    struct sl_err why = { 0 };
+    const size_t old_count = prod->vault->keeper_count;
+    struct sl_err cause = { 0 };
 
     *found = false;
-    if (sl_journal_load_remembered(o->home, o->vault, &remembered, &why) == SL_OK)
-        sl_moved_take(sl, o, remembered, patience != SL_PATIENCE_GLANCE, found);
+    if (sl_remembered_load_journal(prod->home, prod->vault, &remembered, &cause) == SL_OK)
+        sl_moved_keepers_try_addresses(sl, prod, remembered, policy != SL_TIMEOUT_SKIP_SLOW, found);
     else
-        sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
-    if (*found || patience == SL_PATIENCE_GLANCE)
+        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+    if (*found || policy == SL_TIMEOUT_SKIP_SLOW)
         return SL_OK;
-    SL_TRY(sl_named_folder_search(sl, o, err));
-    *found = o->vault->keeper_count > before;
+    SL_TRY(sl_named_folder_search_disks(sl, prod, err));
+    *found = prod->vault->keeper_count > old_count;
     return SL_OK;
 }
 
-sl_rc sl_keepers_update(struct sl *sl, struct sl_vault_open *o, enum sl_patience patience,
-                        struct sl_err *err)
+sl_rc sl_keepers_update_from_journal(struct sl *sl, struct sl_production *prod,
+                                     enum sl_timeout_policy policy, struct sl_err *err)
 {
-    for (bool changed = o->vault->care_identity != NULL; changed;) {
+    for (bool changed = prod->vault->journal_identity != NULL; changed;) {
         SL_AUTO_FREE(journal) *j = NULL;
-        struct sl_err why = { 0 };
-        const sl_rc rc = sl_journal_load_people(o->home, o->vault, patience, &o->voice, &j, &why);
+        struct sl_err cause = { 0 };
+        const sl_rc rc = sl_journal_load_control_entries(prod->home, prod->vault, policy,
+                                                         &prod->reporter, &j, &cause);
         if (rc != SL_OK)
-            return rc == SL_E_RETRY ? SL_OK : sl_fail(err, rc, "%s", why.text);
-        SL_TRY(sl_keepers_follow(sl, o, j, patience, &changed, err));
+            return rc == SL_E_RETRY ? SL_OK : sl_fail(err, rc, "%s", cause.text);
+        SL_TRY(sl_keepers_follow_changes(sl, prod, j, policy, &changed, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_keepers_find(struct sl *sl, struct sl_vault_open *o, const char *name, size_t *ret,
-                      struct sl_err *err)
+sl_rc sl_keepers_find_by_name(struct sl *sl, struct sl_production *prod, const char *name,
+                              size_t *ret, struct sl_err *err)
 {
-    if (sl_vault_find_keeper(o->vault, name, ret, NULL) == SL_OK)
+    if (sl_production_find_keeper(prod->vault, name, ret, NULL) == SL_OK)
         return SL_OK;
-    SL_TRY(sl_keepers_update(sl, o, SL_PATIENCE_ANSWER, err));
-    SL_TRY(sl_keepers_must_be_complete(o, err));
-    return sl_vault_find_keeper(o->vault, name, ret, err);
+    SL_TRY(sl_keepers_update_from_journal(sl, prod, SL_TIMEOUT_INTERACTIVE, err));
+    SL_TRY(sl_keepers_check_none_deferred(prod, err));
+    return sl_production_find_keeper(prod->vault, name, ret, err);
 }
 
-sl_rc sl_keepers_must_be_complete(const struct sl_vault_open *o, struct sl_err *err)
+sl_rc sl_keepers_check_none_deferred(const struct sl_production *prod, struct sl_err *err)
 {
-    if (!o->met_keepers && !o->met_move)
+    if (!prod->has_deferred_keepers && !prod->has_deferred_move)
         return SL_OK;
     return sl_fail(
         err, SL_E_RETRY,
@@ -76,20 +78,20 @@ sl_rc sl_keepers_must_be_complete(const struct sl_vault_open *o, struct sl_err *
           "  check their addresses above; if you expected them, run this command again"));
 }
 
-size_t sl_keepers_index(const struct sl_vault *v, const struct sl_id *id)
+size_t sl_keepers_index_of(const struct sl_vault *v, const struct sl_id *id)
 {
     size_t i = 0;
 
-    while (i < v->keeper_count && !sl_id_same(&v->keepers[i].id, id))
+    while (i < v->keeper_count && !sl_id_equal(&v->keepers[i].id, id))
         i++;
     return i;
 }
 
-void sl_keepers_try_again(struct sl *sl, const struct sl_vault *v, size_t place)
+void sl_keepers_reset_unreachable(struct sl *sl, const struct sl_vault *v, size_t keeper_index)
 {
-    struct sl_way way;
+    struct sl_connector connector;
 
-    sl_way_begin(&way, sl_os_of(sl), v, SL_PATIENCE_ANSWER);
-    sl_way_heard(&way, place, SL_OK, NULL);
-    sl_way_clear(&way);
+    sl_connector_init(&connector, sl_context_os(sl), v, SL_TIMEOUT_INTERACTIVE);
+    sl_connector_record_result(&connector, keeper_index, SL_OK, NULL);
+    sl_connector_clear(&connector);
 }

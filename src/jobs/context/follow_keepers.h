@@ -11,29 +11,31 @@
 /* Applies the KEEPER and MOVED entries of `j`. Keepers are only appended, so indices remain valid.
  * If *changed is true, free `j`, load the journal again and repeat: a new keeper may name
  * others. */
-sl_rc sl_keepers_follow(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                        enum sl_patience patience, bool *changed, struct sl_err *err);
+sl_rc sl_keepers_follow_changes(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                enum sl_timeout_policy policy, bool *changed, struct sl_err *err);
 
 /* Does this for a command that needs nothing else from the journal. It succeeds without a change
  * if the home cannot read the journal, or no keeper is reachable. */
-sl_rc sl_keepers_update(struct sl *sl, struct sl_vault_open *o, enum sl_patience patience,
-                        struct sl_err *err);
+sl_rc sl_keepers_update_from_journal(struct sl *sl, struct sl_production *prod,
+                                     enum sl_timeout_policy policy, struct sl_err *err);
 
 /* For a home that reaches none of its keepers: tries the moves that it remembers, and looks for
  * keepers that it has never heard of. If *found is true, load the journal again. */
-sl_rc sl_keepers_search(struct sl *sl, struct sl_vault_open *o, enum sl_patience patience,
-                        bool *found, struct sl_err *err);
+sl_rc sl_keepers_search_new_locations(struct sl *sl, struct sl_production *prod,
+                                      enum sl_timeout_policy policy, bool *found,
+                                      struct sl_err *err);
 
-/* Works like sl_vault_find_keeper(), but looks for an unknown name in the journal too. */
-sl_rc sl_keepers_find(struct sl *sl, struct sl_vault_open *o, const char *name, size_t *ret,
-                      struct sl_err *err);
+/* Works like sl_production_find_keeper(), but looks for an unknown name in the journal too. */
+sl_rc sl_keepers_find_by_name(struct sl *sl, struct sl_production *prod, const char *name,
+                              size_t *ret, struct sl_err *err);
 
 /* Returns SL_E_RETRY if the journal has named a keeper that the vault gets only in the next
  * command. Call it before the vault's keepers are copied into a kit, an invitation or a home. */
-sl_rc sl_keepers_must_be_complete(const struct sl_vault_open *o, struct sl_err *err);
+sl_rc sl_keepers_check_none_deferred(const struct sl_production *prod, struct sl_err *err);
 
 /* Returns the index of the keeper with this id, or v->keeper_count. */
-size_t sl_keepers_index(const struct sl_vault *v, const struct sl_id *id);
+size_t sl_keepers_index_of(const struct sl_vault *v, const struct sl_id *id);
 
-/* Forgets that keeper `place` was unreachable in this command, after its address has changed. */
-void sl_keepers_try_again(struct sl *sl, const struct sl_vault *v, size_t place);
+/* Forgets that keeper `keeper_index` was unreachable in this command, after its address has
+ * changed. */
+void sl_keepers_reset_unreachable(struct sl *sl, const struct sl_vault *v, size_t keeper_index);

@@ -14,73 +14,75 @@
 #include "transfer/handle_pool.h"
 #include "transfer/put.h"
 
-#define NAMES_ONCE   64u
-#define CARRIED_ONCE 256u /* slips in one command: the next goes on */
+#define NAMES_PER_BATCH        64u
+#define COPIES_PER_COMMAND_MAX 256u /* slips in one command: the next goes on */
 
-struct onward {
+struct forwarder {
     const struct sl_vault *vault;
     struct sl_journal *journal;
     struct sl_spool *spool;
-    struct sl_push_room *room;
+    struct sl_put_buffer *buffer;
     size_t sent;
-    bool rolls; /* some are unfinished here, and count on what waits */
+    bool has_unfinished_rolls; /* some are unfinished here, and count on what waits */
 };
 
 /* ---- what waits here ---- */
 
 /* Put, then proved, as when it was said. Somebody else may have carried it there meanwhile. */
-static sl_rc send_one(struct onward *w, size_t place, const struct sl_object *name,
-                      struct sl_err *err)
+static sl_rc send_spooled_entry(struct forwarder *fwd, size_t keeper_index,
+                                const struct sl_object *name, struct sl_err *err)
 {
-    const struct sl_id *keeper = &w->vault->keepers[place].id;
-    struct sl_keeper *k = w->journal->keepers[place].handle;
-    const struct sl_id none = { { 0 } };
-    enum sl_held held;
-    bool there = false;
+    const struct sl_id *keeper = &fwd->vault->keepers[keeper_index].id;
+    struct sl_keeper *k = fwd->journal->keepers[keeper_index].handle;
+    const struct sl_id no_group = { { 0 } };
+    enum sl_copy_state copy_state;
+    bool present = false;
 
-    sl_rc rc = sl_push(w->spool, k, keeper, name, w->room, &held, err);
-    if (rc == SL_E_REFUSED && held == SL_HELD_WAITS && !w->rolls &&
-        w->vault->role != SL_ROLE_MAKER && sl_keeper_holds(k, name, &there, NULL) == SL_OK && there)
-        return sl_spool_leave(w->spool, SL_HELD_TAKEN, &none, keeper, name, err);
-    w->sent += rc == SL_OK && held != SL_HELD_WAITS ? 1 : 0;
+    sl_rc rc = sl_put_from_spool(fwd->spool, k, keeper, name, fwd->buffer, &copy_state, err);
+    if (rc == SL_E_REFUSED && copy_state == SL_COPY_SPOOLED && !fwd->has_unfinished_rolls &&
+        fwd->vault->role != SL_ROLE_ADMIN &&
+        sl_keeper_has_object(k, name, &present, NULL) == SL_OK && present)
+        return sl_spool_dequeue(fwd->spool, SL_COPY_ACCEPTED, &no_group, keeper, name, err);
+    fwd->sent += rc == SL_OK && copy_state != SL_COPY_SPOOLED ? 1 : 0;
     return rc;
 }
 
 /* An entry of this home that another keeper holds: whoever may write carries it on. What does not
  * go now does with the next command. */
-static void let_go(struct onward *w, size_t place)
+static void unspool_entries_held_elsewhere(struct forwarder *fwd, size_t keeper_index)
 {
-    const struct sl_id *keeper = &w->vault->keepers[place].id;
-    const struct sl_id none = { { 0 } };
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    const struct sl_id *keeper = &fwd->vault->keepers[keeper_index].id;
+    const struct sl_id no_group = { { 0 } };
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
-    sl_sign_key_public(&w->vault->sign, mine);
-    for (size_t i = 0; i < w->journal->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(w->journal, i);
-        const struct sl_journal_session s = sl_session_at(w->journal, e.session);
+    sl_sign_get_public_key(&fwd->vault->sign_key, own_key);
+    for (size_t i = 0; i < fwd->journal->entry_count; i++) {
+        const struct sl_journal_entry e = sl_journal_entry_at(fwd->journal, i);
+        const struct sl_journal_session s = sl_journal_session_at(fwd->journal, e.session);
         struct sl_object name;
-        if (!s.said || e.held == 0 || memcmp(s.explained.author, mine, sizeof mine) != 0)
+        if (!s.needs_replication || e.held_by == 0 ||
+            memcmp(s.brief.author, own_key, sizeof own_key) != 0)
             continue;
-        sl_object_by_wrapped(&s.names, SL_OBJECT_SLIP, keeper, e.number, 0, 0, &name);
-        if (sl_spool_has(w->spool, keeper, false, &name))
-            (void)sl_spool_leave(w->spool, SL_HELD_LACKS, &none, keeper, &name, NULL);
+        sl_object_derive_name_wrapped(&s.name_key, SL_OBJECT_ENTRY, keeper, e.number, 0, 0, &name);
+        if (sl_spool_has(fwd->spool, keeper, false, &name))
+            (void)sl_spool_dequeue(fwd->spool, SL_COPY_MISSING, &no_group, keeper, &name, NULL);
     }
 }
 
 /* Where shards wait, entries of a roll do too: these go together, with `send`. */
-static sl_rc send_to(struct onward *w, size_t place, struct sl_err *err)
+static sl_rc send_spooled_to_keeper(struct forwarder *fwd, size_t keeper_index, struct sl_err *err)
 {
-    const struct sl_id *keeper = &w->vault->keepers[place].id;
-    struct sl_object names[NAMES_ONCE], last;
-    size_t count = NAMES_ONCE;
+    const struct sl_id *keeper = &fwd->vault->keepers[keeper_index].id;
+    struct sl_object names[NAMES_PER_BATCH], last;
+    size_t count = NAMES_PER_BATCH;
 
-    for (bool first = true; count == NAMES_ONCE; first = false) {
-        SL_TRY(sl_spool_names(w->spool, keeper, false, first ? NULL : &last, names, NAMES_ONCE,
-                              &count, err));
-        if (count > 0 && names[0].kind != SL_OBJECT_SLIP)
+    for (bool first = true; count == NAMES_PER_BATCH; first = false) {
+        SL_TRY(sl_spool_list_names(fwd->spool, keeper, false, first ? NULL : &last, names,
+                                   NAMES_PER_BATCH, &count, err));
+        if (count > 0 && names[0].kind != SL_OBJECT_ENTRY)
             return SL_OK;
         for (size_t i = 0; i < count; i++)
-            SL_TRY(send_one(w, place, &names[i], err));
+            SL_TRY(send_spooled_entry(fwd, keeper_index, &names[i], err));
         if (count > 0)
             last = names[count - 1];
     }
@@ -88,109 +90,113 @@ static sl_rc send_to(struct onward *w, size_t place, struct sl_err *err)
 }
 
 /* It answered a moment ago, and nothing gets through to it: said at once, as a silence is long. */
-static void heard(struct sl *sl, const struct onward *w, size_t place, uint64_t ns,
-                  const struct sl_err *why)
+static void warn_if_stalled(struct sl *sl, const struct forwarder *fwd, size_t keeper_index,
+                            uint64_t elapsed_ns, const struct sl_err *cause)
 {
-    if (!sl_way_is_silence(&w->journal->hands->way, ns))
+    if (!sl_connector_counts_as_timeout(&fwd->journal->handle_pool->connector, elapsed_ns))
         return;
-    sl_quiet_note(sl, place);
-    sl_scribe_tell_away(sl, w->vault, place, why);
+    sl_production_mark_stalled(sl, keeper_index);
+    sl_entry_writer_warn_unreachable(sl, fwd->vault, keeper_index, cause);
 }
 
-static void send_all(struct sl *sl, struct onward *w)
+static void send_spooled_to_all(struct sl *sl, struct forwarder *fwd)
 {
-    const struct sl_os *os = sl_os_of(sl);
+    const struct sl_os *os = sl_context_os(sl);
 
-    for (size_t i = 0; i < w->vault->keeper_count && sl_go_on(sl, NULL) == SL_OK; i++) {
-        struct sl_err why = { 0 };
-        uint64_t from = os->monotonic_ns(os->self);
-        struct sl_keeper *k = w->journal->keepers[i].handle;
+    for (size_t i = 0; i < fwd->vault->keeper_count && sl_check_cancelled(sl, NULL) == SL_OK; i++) {
+        struct sl_err cause = { 0 };
+        uint64_t start_ns = os->monotonic_ns(os->self);
+        struct sl_keeper *k = fwd->journal->keepers[i].handle;
         if (k == NULL)
             continue;
-        k->says = true;
-        sl_rc rc = send_to(w, i, &why); /* what stays here is counted by status, and told by send */
-        k->says = false;
+        k->may_use_entry_token = true;
+        /* what stays here is counted by status, and told by send */
+        sl_rc rc = send_spooled_to_keeper(fwd, i, &cause);
+        k->may_use_entry_token = false;
         if (rc == SL_E_RETRY)
-            heard(sl, w, i, os->monotonic_ns(os->self) - from, &why);
+            warn_if_stalled(sl, fwd, i, os->monotonic_ns(os->self) - start_ns, &cause);
         else if (rc != SL_OK)
-            let_go(w, i);
+            unspool_entries_held_elsewhere(fwd, i);
     }
 }
 
-static bool anything_waits(const struct sl_vault *v, struct sl_spool *spool)
+static bool has_spooled_objects(const struct sl_vault *v, struct sl_spool *spool)
 {
-    struct sl_object one;
-    size_t all = 0;
+    struct sl_object first;
+    size_t count = 0;
 
-    for (size_t i = 0; i < v->keeper_count && all == 0; i++)
-        if (sl_spool_names(spool, &v->keepers[i].id, false, NULL, &one, 1, &all, NULL) != SL_OK)
-            all = 0;
-    return all > 0;
+    for (size_t i = 0; i < v->keeper_count && count == 0; i++)
+        if (sl_spool_list_names(spool, &v->keepers[i].id, false, NULL, &first, 1, &count, NULL) !=
+            SL_OK)
+            count = 0;
+    return count > 0;
 }
 
-bool sl_onward_send(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j)
+bool sl_forward_spooled_entries(struct sl *sl, struct sl_production *prod, struct sl_journal *j)
 {
     SL_AUTO_FREE(spool) *spool = NULL;
-    struct onward w = { .vault = o->vault, .journal = j };
-    struct sl_err why = { 0 };
+    struct forwarder fwd = { .vault = prod->vault, .journal = j };
+    struct sl_err cause = { 0 };
     unsigned unfinished = 0;
 
-    if (sl_spool_open(o->home, o->vault, &spool, NULL) != SL_OK)
+    if (sl_spool_open(prod->home, prod->vault, &spool, NULL) != SL_OK)
         return false;
-    if (sl_spool_lay_out(spool, &why) != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("journal entries that were written on this machine earlier cannot be sent to the "
-                  "keepers yet: %s"),
-                why.text);
-    if (!anything_waits(o->vault, spool))
+    if (sl_spool_queue_leftover_batches(spool, &cause) != SL_OK)
+        sl_log(sl, SL_SAY_WARNING,
+               _("journal entries that were written on this machine earlier cannot be sent to the "
+                 "keepers yet: %s"),
+               cause.text);
+    if (!has_spooled_objects(prod->vault, spool))
         return false;
-    w.spool = spool;
-    w.rolls = sl_state_count(o->home, o->vault, &unfinished, NULL) != SL_OK || unfinished > 0;
-    w.room = sl_push_room_new();
-    if (w.room == NULL)
+    fwd.spool = spool;
+    fwd.has_unfinished_rolls =
+        sl_state_count(prod->home, prod->vault, &unfinished, NULL) != SL_OK || unfinished > 0;
+    fwd.buffer = sl_put_buffer_new();
+    if (fwd.buffer == NULL)
         return false;
-    sl_way_wait(&j->hands->way, SL_PATIENCE_ANSWER);
-    send_all(sl, &w);
-    sl_way_wait(&j->hands->way, SL_PATIENCE_WORK);
-    free(w.room);
-    o->sent += w.sent;
-    return w.sent > 0;
+    sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_INTERACTIVE);
+    send_spooled_to_all(sl, &fwd);
+    sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
+    free(fwd.buffer);
+    prod->sent += fwd.sent;
+    return fwd.sent > 0;
 }
 
 /* ---- what others wait for ---- */
 
-static void carry_all(struct sl *sl, struct sl_journal *j)
+static void copy_missing_entries(struct sl *sl, struct sl_journal *j)
 {
-    size_t carried = 0;
+    size_t copied = 0;
 
-    for (size_t place = 0; place < j->keeper_count; place++) {
-        const struct sl_journal_keeper *k = &j->keepers[place];
-        bool may = k->handle != NULL && !k->handle->reads_only && !sl_quiet_lately(sl, place);
-        for (size_t i = 0; i < j->entry_count && may && k->behind > 0; i++) {
-            struct sl_journal_entry e = sl_entry_at(j, i);
-            if ((e.behind >> place & 1) == 0)
+    for (size_t keeper_index = 0; keeper_index < j->keeper_count; keeper_index++) {
+        const struct sl_journal_keeper *k = &j->keepers[keeper_index];
+        bool can_write = k->handle != NULL && !k->handle->read_only &&
+                         !sl_production_stalled_recently(sl, keeper_index);
+        for (size_t i = 0; i < j->entry_count && can_write && k->behind > 0; i++) {
+            struct sl_journal_entry e = sl_journal_entry_at(j, i);
+            if ((e.behind >> keeper_index & 1) == 0)
                 continue;
-            if (carried++ == CARRIED_ONCE || sl_go_on(sl, NULL) != SL_OK)
+            if (copied++ == COPIES_PER_COMMAND_MAX || sl_check_cancelled(sl, NULL) != SL_OK)
                 return;
             /* A keeper that takes nothing of us is asked once: another home may. */
-            may = sl_journal_carry(j, place, &e, NULL) == SL_OK;
+            can_write = sl_journal_replicate_entry(j, keeper_index, &e, NULL) == SL_OK;
         }
     }
 }
 
-void sl_onward_carry(struct sl *sl, struct sl_journal *j)
+void sl_forward_to_lagging_keepers(struct sl *sl, struct sl_journal *j)
 {
-    sl_way_wait(&j->hands->way, SL_PATIENCE_ANSWER);
-    carry_all(sl, j);
-    sl_way_wait(&j->hands->way, SL_PATIENCE_WORK);
+    sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_INTERACTIVE);
+    copy_missing_entries(sl, j);
+    sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
 }
 
 /* ---- what reached nobody ---- */
 
-sl_rc sl_onward_by_hand(sl_rc rc, const char *how, struct sl_err *err)
+sl_rc sl_forward_add_offline_advice(sl_rc rc, const char *advice, struct sl_err *err)
 {
     if (rc != SL_E_RETRY || err == NULL || strcmp(err->kind, "mail-reply-due") == 0)
         return rc;
-    struct sl_err was = *err;
-    return sl_fail(err, rc, _("%s\n  %s"), was.text, how);
+    struct sl_err original = *err;
+    return sl_fail(err, rc, _("%s\n  %s"), original.text, advice);
 }

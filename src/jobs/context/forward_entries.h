@@ -10,11 +10,11 @@
 
 /* Sends the waiting entries to the reachable keepers. Returns true if any were sent (counted in
  * o->sent); the journal must then be loaded again. Nothing is requested twice. */
-bool sl_onward_send(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j);
+bool sl_forward_spooled_entries(struct sl *sl, struct sl_production *prod, struct sl_journal *j);
 
 /* Copies entries to keepers that are behind, where this home may write. */
-void sl_onward_carry(struct sl *sl, struct sl_journal *j);
+void sl_forward_to_lagging_keepers(struct sl *sl, struct sl_journal *j);
 
-/* If `rc` is SL_E_RETRY, meaning that an entry reached no keeper, appends the sentence `how`, which
- * explains how to deliver it as a file. Returns `rc`. */
-sl_rc sl_onward_by_hand(sl_rc rc, const char *how, struct sl_err *err);
+/* If `rc` is SL_E_RETRY, meaning that an entry reached no keeper, appends the sentence `advice`,
+ * which explains how to deliver it as a file. Returns `rc`. */
+sl_rc sl_forward_add_offline_advice(sl_rc rc, const char *advice, struct sl_err *err);

@@ -22,51 +22,53 @@ void sl_keeper_claims_free(struct sl_keeper_claims *c)
 
 /* ---- the entries ---- */
 
-sl_rc sl_keeper_entry_read(struct sl_journal *j, const struct sl_journal_entry *e,
-                           struct sl_secret **room, struct sl_keeper_deed *ret, struct sl_err *err)
+sl_rc sl_keeper_claims_read_entry(struct sl_journal *j, const struct sl_journal_entry *e,
+                                  struct sl_secret **buffer, struct sl_keeper_body *ret,
+                                  struct sl_err *err)
 {
-    SL_TRY(sl_secret_blank(SL_SLIP_BYTES, room, err));
-    struct sl_buf body = sl_buf_fixed(sl_secret_fill(*room), SL_SLIP_BYTES);
-    SL_TRY(sl_journal_care(j, e, &body, err));
-    return sl_keeper_deed_read(sl_buf_view(&body), ret, err);
+    SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, buffer, err));
+    struct sl_buf body = sl_buf_fixed(sl_secret_fill(*buffer), SL_STORED_ENTRY_BYTES);
+    SL_TRY(sl_journal_read_journal_body(j, e, &body, err));
+    return sl_keeper_body_read(sl_buf_view(&body), ret, err);
 }
 
 /* An entry backs the vault's keeper with the same id, shard number and address. */
-static bool backs_own(struct sl_keeper_claims *c, const struct sl_keeper_claim *said)
+static bool credit_matching_own_keeper(struct sl_keeper_claims *c,
+                                       const struct sl_keeper_claim *claim)
 {
     for (size_t i = 0; i < c->own_count; i++) {
         struct sl_keeper_claim *own = &c->own[i];
-        if (!sl_id_same(&own->info.id, &said->info.id) || own->info.shard != said->info.shard ||
-            strcmp(own->info.url, said->info.url) != 0)
+        if (!sl_id_equal(&own->info.id, &claim->info.id) || own->info.shard != claim->info.shard ||
+            strcmp(own->info.url, claim->info.url) != 0)
             continue;
-        if (!own->as_added || said->backing > own->backing)
-            own->backing = said->backing;
-        own->as_added = true;
+        if (!own->matches_entry || claim->backing > own->backing)
+            own->backing = claim->backing;
+        own->matches_entry = true;
         return true;
     }
     return false;
 }
 
-static sl_rc read_claim(struct sl_journal *j, const struct sl_journal_entry *e,
-                        struct sl_keeper_claims *c, struct sl_err *err)
+static sl_rc add_claim_from_entry(struct sl_journal *j, const struct sl_journal_entry *e,
+                                  struct sl_keeper_claims *c, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *room = NULL;
-    struct sl_keeper_deed deed;
+    SL_AUTO_FREE(secret) *buffer = NULL;
+    struct sl_keeper_body body;
     void *at = c->added;
 
-    SL_TRY(sl_keeper_entry_read(j, e, &room, &deed, err));
-    const struct sl_keeper_claim said = {
-        .info = deed.keeper,
+    SL_TRY(sl_keeper_claims_read_entry(j, e, &buffer, &body, err));
+    const struct sl_keeper_claim claim = {
+        .info = body.keeper,
         .entry = e,
-        .backing = e->trust != SL_TRUST_YES ? SL_BACKED_BY_NOBODY
-                   : e->says->by.revoked    ? SL_BACKED_BY_FORMER
-                                            : SL_BACKED_BY_CURRENT,
+        .backing = e->trust != SL_TRUST_YES    ? SL_BACKED_BY_NOBODY
+                   : e->fields->author.revoked ? SL_BACKED_BY_FORMER
+                                               : SL_BACKED_BY_CURRENT,
     };
-    if (backs_own(c, &said) || said.backing == SL_BACKED_BY_NOBODY)
+    if (credit_matching_own_keeper(c, &claim) || claim.backing == SL_BACKED_BY_NOBODY)
         return SL_OK;
-    SL_TRY(sl_grow(&at, c->added_count, &c->added_room, sizeof said, err));
+    SL_TRY(sl_array_grow(&at, c->added_count, &c->added_capacity, sizeof claim, err));
     c->added = at;
-    c->added[c->added_count++] = said;
+    c->added[c->added_count++] = claim;
     return SL_OK;
 }
 
@@ -75,22 +77,23 @@ sl_rc sl_keeper_claims_read(struct sl *sl, struct sl_journal *j, struct sl_keepe
 {
     SL_AUTO_FREE(keeper_claims) *c = calloc(1, sizeof *c);
 
-    SL_TRY(sl_have(c, err));
+    SL_TRY(sl_check_alloc(c, err));
     c->own_count = j->vault->keeper_count;
     for (size_t i = 0; i < c->own_count; i++)
         c->own[i] = (struct sl_keeper_claim){
             .info = j->vault->keepers[i],
             .backing = SL_BACKED_BY_FORMER,
-            .has_entries = !j->keepers[i].away && sl_journal_listed(j, i) > 0,
+            .has_entries = !j->keepers[i].unreachable && sl_journal_count_listed_entries(j, i) > 0,
         };
-    for (size_t i = 0; i < j->words.count; i++) {
-        const struct sl_journal_entry *e = &j->words.at[i];
+    for (size_t i = 0; i < j->control.count; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
         const bool trusted = e->trust == SL_TRUST_YES;
-        const bool cancelled = e->trust == SL_TRUST_REVOKED && e->says->by.role == SL_ROLE_MAKER;
-        struct sl_err why = { 0 };
+        const bool cancelled =
+            e->trust == SL_TRUST_REVOKED && e->fields->author.role == SL_ROLE_ADMIN;
+        struct sl_err cause = { 0 };
         if (e->kind == SL_ENTRY_KEEPER && (trusted || cancelled) &&
-            read_claim(j, e, c, &why) != SL_OK && trusted)
-            sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
+            add_claim_from_entry(j, e, c, &cause) != SL_OK && trusted)
+            sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
     }
     *ret = SL_TAKE(c);
     return SL_OK;
@@ -99,58 +102,62 @@ sl_rc sl_keeper_claims_read(struct sl *sl, struct sl_journal *j, struct sl_keepe
 /* ---- the evidence ---- */
 
 /* If no keeper gives the founding, any keeper of the vault may be one of its keepers. */
-static sl_rc mark_founding(struct sl_journal *j, struct sl_keeper_claims *c, struct sl_err *err)
+static sl_rc mark_setup_keepers(struct sl_journal *j, struct sl_keeper_claims *c,
+                                struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-    struct sl_founding *f = malloc(sizeof *f); /* some 60 KiB */
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct sl_setup_entry *setup = malloc(sizeof *setup); /* some 60 KiB */
     bool known = false;
 
-    SL_TRY(sl_have(f, err));
-    for (size_t i = 0; i < j->words.count && !known; i++)
-        known = j->words.at[i].founds &&
-                sl_journal_care(j, &j->words.at[i], &care, NULL) == SL_OK &&
-                sl_founding_read(sl_buf_view(&care), f, NULL) == SL_OK;
+    SL_TRY(sl_check_alloc(setup, err));
+    for (size_t i = 0; i < j->control.count && !known; i++)
+        known = j->control.at[i].is_setup &&
+                sl_journal_read_journal_body(j, &j->control.at[i], &body, NULL) == SL_OK &&
+                sl_setup_entry_read(sl_buf_view(&body), setup, NULL) == SL_OK;
     for (size_t i = 0; i < c->own_count; i++) {
-        bool founded = !known;
-        for (size_t k = 0; known && k < f->keeper_count; k++)
-            founded |= sl_id_same(&f->keepers[k].id, &c->own[i].info.id);
-        if (founded)
-            c->own[i].backing = SL_BACKED_BY_FOUNDING;
+        bool from_setup = !known;
+        for (size_t k = 0; known && k < setup->keeper_count; k++)
+            from_setup |= sl_id_equal(&setup->keepers[k].id, &c->own[i].info.id);
+        if (from_setup)
+            c->own[i].backing = SL_BACKED_BY_SETUP;
     }
-    free(f);
+    free(setup);
     return SL_OK;
 }
 
-static sl_rc find_use(const struct sl_journal *j, struct sl_keeper_claims *c, struct sl_err *err)
+static sl_rc find_keeper_usage(const struct sl_journal *j, struct sl_keeper_claims *c,
+                               struct sl_err *err)
 {
     const size_t count = c->own_count + c->added_count;
-    struct sl_keeper_use **asked = calloc(count + 1, sizeof(void *));
+    struct sl_keeper_use **uses = calloc(count + 1, sizeof(void *));
 
-    SL_TRY(sl_have(asked, err));
+    SL_TRY(sl_check_alloc(uses, err));
     for (size_t i = 0; i < count; i++) {
-        struct sl_keeper_claim *one = i < c->own_count ? &c->own[i] : &c->added[i - c->own_count];
-        one->use.seat = (struct sl_seat){ one->info.id, one->info.shard };
-        asked[i] = &one->use;
+        struct sl_keeper_claim *claim = i < c->own_count ? &c->own[i] : &c->added[i - c->own_count];
+        claim->use.slot = (struct sl_keeper_slot){ claim->info.id, claim->info.shard };
+        uses[i] = &claim->use;
     }
-    sl_rc rc = sl_journal_keeper_use(j, asked, count, err);
-    free(asked);
+    sl_rc rc = sl_keeper_use_find_evidence(j, uses, count, err);
+    free(uses);
     return rc;
 }
 
 /* No entry records that a keeper was filled, and a forged entry can copy a true keeper's id. A look
  * at a folder settles both. Servers are not asked: a person must see an address before this home
  * connects to it. */
-static sl_rc look_at_folders(struct sl *sl, struct sl_keeper_claims *c, struct sl_err *err)
+static sl_rc probe_folders_for_entries(struct sl *sl, struct sl_keeper_claims *c,
+                                       struct sl_err *err)
 {
-    SL_AUTO_FREE(vault) *one = NULL;
+    SL_AUTO_FREE(vault) *probe_vault = NULL;
 
-    SL_TRY(sl_vault_new(&one, err));
-    one->keeper_count = 1;
+    SL_TRY(sl_vault_new(&probe_vault, err));
+    probe_vault->keeper_count = 1;
     for (size_t i = 0; i < c->added_count; i++) {
         struct sl_keeper_claim *k = &c->added[i];
-        one->keepers[0] = k->info;
-        k->has_entries = !sl_address_is_server(k->info.url) &&
-                         sl_moved_answers(sl, one, 0, &k->info.id, NULL) == SL_OK;
+        probe_vault->keepers[0] = k->info;
+        k->has_entries =
+            !sl_moved_keeper_url_is_server(k->info.url) &&
+            sl_moved_keeper_probe_address(sl, probe_vault, 0, &k->info.id, NULL) == SL_OK;
     }
     return SL_OK;
 }
@@ -158,40 +165,41 @@ static sl_rc look_at_folders(struct sl *sl, struct sl_keeper_claims *c, struct s
 /* DEED-23 */
 int sl_keeper_claims_compare(const struct sl_keeper_claim *a, const struct sl_keeper_claim *b)
 {
-    const int order[] = {
+    const int criteria[] = {
         (b->backing != SL_BACKED_BY_NOBODY) - (a->backing != SL_BACKED_BY_NOBODY),
-        b->use.proved_footage - a->use.proved_footage,
+        b->use.has_verified_footage - a->use.has_verified_footage,
         (int)b->backing - (int)a->backing,
         b->has_entries - a->has_entries,
         b->use.used_by_trustee - a->use.used_by_trustee,
         b->use.used - a->use.used,
     };
 
-    for (size_t i = 0; i < sizeof order / sizeof *order; i++)
-        if (order[i] != 0)
-            return order[i];
+    for (size_t i = 0; i < sizeof criteria / sizeof *criteria; i++)
+        if (criteria[i] != 0)
+            return criteria[i];
     return a->entry != NULL && b->entry != NULL
-               ? memcmp(a->entry->says->hash, b->entry->says->hash, SL_SHA256_BYTES)
+               ? memcmp(a->entry->fields->hash, b->entry->fields->hash, SL_SHA256_BYTES)
                : memcmp(a->info.id.bytes, b->info.id.bytes, SL_ID_BYTES);
 }
 
-static int by_strength(const void *a, const void *b)
+static int compare_claim_strength(const void *a, const void *b)
 {
     return sl_keeper_claims_compare(a, b);
 }
 
-sl_rc sl_keeper_claims_rank(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                            enum sl_patience patience, struct sl_keeper_claims *c,
+sl_rc sl_keeper_claims_rank(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                            enum sl_timeout_policy policy, struct sl_keeper_claims *c,
                             struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *with_rolls = NULL;
 
-    if (j->people)
-        SL_TRY(sl_journal_load_at(o->home, o->vault, false, patience, &o->voice, &with_rolls, err));
-    SL_TRY(find_use(j->people ? with_rolls : j, c, err));
-    SL_TRY(mark_founding(j, c, err));
-    SL_TRY(look_at_folders(sl, c, err));
+    if (j->control_only)
+        SL_TRY(sl_journal_load_with_home(prod->home, prod->vault, false, policy, &prod->reporter,
+                                         &with_rolls, err));
+    SL_TRY(find_keeper_usage(j->control_only ? with_rolls : j, c, err));
+    SL_TRY(mark_setup_keepers(j, c, err));
+    SL_TRY(probe_folders_for_entries(sl, c, err));
     if (c->added_count > 0)
-        qsort(c->added, c->added_count, sizeof *c->added, by_strength);
+        qsort(c->added, c->added_count, sizeof *c->added, compare_claim_strength);
     return SL_OK;
 }

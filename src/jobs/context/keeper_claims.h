@@ -13,7 +13,7 @@ enum sl_keeper_backing {
     SL_BACKED_BY_NOBODY, /* the next administrator cancelled its entry */
     SL_BACKED_BY_FORMER, /* a former administrator; or no entry is known */
     SL_BACKED_BY_CURRENT,
-    SL_BACKED_BY_FOUNDING,
+    SL_BACKED_BY_SETUP,
 };
 
 struct sl_keeper_claim {
@@ -21,14 +21,15 @@ struct sl_keeper_claim {
     const struct sl_journal_entry *entry; /* NULL: one of the vault's own keepers */
     enum sl_keeper_backing backing;
     struct sl_keeper_use use;
-    bool as_added;    /* for the vault's own: an entry has the same id, shard number and address */
+    /* for the vault's own: an entry has the same id, shard number and address */
+    bool matches_entry;
     bool has_entries; /* it is reachable, and lists entries of this production */
 };
 
 struct sl_keeper_claims {
     struct sl_keeper_claim own[SL_KEEPERS_MAX]; /* in the vault's order */
     struct sl_keeper_claim *added; /* trusted entries that match no keeper of the vault */
-    size_t own_count, added_count, added_room;
+    size_t own_count, added_count, added_capacity;
 };
 
 /* Reads the KEEPER entries. The caller frees *ret. */
@@ -39,13 +40,15 @@ SL_OWNED(keeper_claims)
 
 /* Collects the evidence that is needed only in a conflict, and sorts `added` with the strongest
  * first. */
-sl_rc sl_keeper_claims_rank(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                            enum sl_patience patience, struct sl_keeper_claims *c,
+sl_rc sl_keeper_claims_rank(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                            enum sl_timeout_policy policy, struct sl_keeper_claims *c,
                             struct sl_err *err);
 /* Returns a negative value if `a` is the stronger claim. */
 int sl_keeper_claims_compare(const struct sl_keeper_claim *a, const struct sl_keeper_claim *b);
 
-/* Reads the body of a KEEPER entry. The views in *ret point into *room, which the caller frees. */
-struct sl_keeper_deed;
-sl_rc sl_keeper_entry_read(struct sl_journal *j, const struct sl_journal_entry *e,
-                           struct sl_secret **room, struct sl_keeper_deed *ret, struct sl_err *err);
+/* Reads the body of a KEEPER entry. The views in *ret point into *buffer, which the caller
+ * frees. */
+struct sl_keeper_body;
+sl_rc sl_keeper_claims_read_entry(struct sl_journal *j, const struct sl_journal_entry *e,
+                                  struct sl_secret **buffer, struct sl_keeper_body *ret,
+                                  struct sl_err *err);

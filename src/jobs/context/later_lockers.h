@@ -11,56 +11,60 @@
 /* ---- reading (later_lockers.c) ---- */
 
 /* Notes which of the later lockers that this home writes to have reached enough keepers. */
-void sl_later_update(struct sl_vault_open *o, struct sl_journal *j);
-/* Does the same, after adding the later lockers that were granted to this person. Sets *taken if
+void sl_later_lockers_refresh(struct sl_production *prod, struct sl_journal *j);
+/* Does the same, after adding the later lockers that were granted to this person. Sets *changed if
  * more can be read: the journal must then be loaded again. */
-sl_rc sl_later_take_granted(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                            bool *taken, struct sl_err *err);
-/* Finds a locker by name like sl_vault_find_locker(), and adds it to the vault if only the home's
- * records or the journal have it. `j` may be NULL. With `ask`, the home keeps it in its table from
- * now on, with its encrypted key, so that answers can be used without a keeper. */
-sl_rc sl_later_take_named(struct sl_vault_open *o, struct sl_journal *j, const char *name, bool ask,
-                          int *ret, struct sl_err *err);
+sl_rc sl_later_lockers_add_granted(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                   bool *changed, struct sl_err *err);
+/* Finds a locker by name like sl_production_find_locker(), and adds it to the vault if only the
+ * home's records or the journal have it. `j` may be NULL. With `for_request`, the home keeps it in
+ * its table from now on, with its encrypted key, so that answers can be used without a keeper. */
+sl_rc sl_later_lockers_add_by_name(struct sl_production *prod, struct sl_journal *j,
+                                   const char *name, bool for_request, int *ret,
+                                   struct sl_err *err);
 /* Returns SL_E_REFUSED, with advice, if `name` is a later locker that is not in the vault, and
  * SL_E_USAGE if several have that name. Otherwise it returns SL_OK. `j` may be NULL. */
-sl_rc sl_later_refuse_locked(const struct sl_vault *v, const struct sl_journal *j, const char *name,
-                             struct sl_err *err);
-/* If `word` is a whole locker that was replaced, names each replacement and its number of rolls
+sl_rc sl_later_lockers_fail_if_locked(const struct sl_vault *v, const struct sl_journal *j,
+                                      const char *name, struct sl_err *err);
+/* If `path` is a whole locker that was replaced, names each replacement and its number of rolls
  * (LOCKER-10). For a pattern, or if the command has `included` them anyway, it names only the
  * replacements that this home cannot read. */
-void sl_later_tell_replacements(struct sl *sl, const struct sl_journal *j, const char *word,
-                                bool included);
+void sl_later_lockers_warn_replaced(struct sl *sl, const struct sl_journal *j, const char *path,
+                                    bool included);
 
 /* Decrypts the key in a GRANT entry for this person. The caller owns *ret. */
-sl_rc sl_grant_identity(struct sl_journal *j, const struct sl_journal_entry *e,
-                        struct sl_age_identity **ret, struct sl_err *err);
+sl_rc sl_later_lockers_decrypt_grant(struct sl_journal *j, const struct sl_journal_entry *e,
+                                     struct sl_age_identity **ret, struct sl_err *err);
 
 /* ---- writing (locker_target.c) ---- */
 
 /* Returns whether this home may ever encrypt footage to locker number `locker` (LOCKER-6). */
-bool sl_later_may_write(const struct sl_vault *v, int locker);
+bool sl_later_locker_is_writable(const struct sl_vault *v, int locker);
 /* Returns the deepest locker that this home may write to and that replaces one of this family at
  * `depth` or deeper, or -1. With `ready`, only one that has reached enough keepers. */
-int sl_later_newest(const struct sl_vault *v, const struct sl_id *family, uint32_t depth,
-                    bool ready);
+int sl_later_lockers_newest_writable(const struct sl_vault *v, const struct sl_id *family,
+                                     uint32_t depth, bool ready);
 
-struct sl_later_proof {
-    uint32_t holders; /* bit i: keeper i counts in `proved` */
-    unsigned proved;  /* keepers that have the locker's entries */
-    unsigned missing; /* keepers that lack them or did not answer, and are not marked lost */
-    bool unsent;      /* one of the latter is reachable */
+struct sl_later_locker_copies {
+    uint32_t holders;  /* bit i: keeper i counts in `verified` */
+    unsigned verified; /* keepers that have the locker's entries */
+    unsigned missing;  /* keepers that lack them or did not answer, and are not marked lost */
+    bool unsent;       /* one of the latter is reachable */
 };
 /* Counts the copies of a later locker's entries, and marks it ready for good once there are enough
  * (LOCKER-5). */
-sl_rc sl_later_prove(struct sl_vault_open *o, struct sl_journal *j, int locker,
-                     struct sl_later_proof *ret, struct sl_err *err);
+sl_rc sl_later_locker_verify_copies(struct sl_production *prod, struct sl_journal *j, int locker,
+                                    struct sl_later_locker_copies *ret, struct sl_err *err);
 /* For a command that does not send the spool first: copies the entries of this key folder's waiting
  * lockers to the reachable keepers, and proves them. After a failure, a locker goes on waiting. */
-void sl_later_complete_own(struct sl_vault_open *o, struct sl_journal *j);
-/* Returns SL_E_RETRY, with the reason code "locker-unproved" and advice. `j` may be NULL. `then`
- * has the arguments of the command that finishes the work; NULL means `locker new`. */
-sl_rc sl_later_unproved(struct sl_vault_open *o, struct sl_journal *j, int locker, const char *then,
-                        struct sl_err *err);
+void sl_later_lockers_replicate_own(struct sl_production *prod, struct sl_journal *j);
+/* Returns SL_E_RETRY, with the reason code "locker-unproved" and advice. `j` may be NULL.
+ * `next_command` has the arguments of the command that finishes the work; NULL means `locker
+ * new`. */
+sl_rc sl_later_locker_fail_not_ready(struct sl_production *prod, struct sl_journal *j, int locker,
+                                     const char *next_command, struct sl_err *err);
 /* Moves *locker on to its successor at the same depth, if this home may write to that one
- * (sl_locker_successor()). With `ready`, the successor must have reached enough keepers. */
-sl_rc sl_later_prefer_successor(struct sl_journal *j, bool ready, int *locker, struct sl_err *err);
+ * (sl_exposure_find_replacement()). With `ready`, the successor must have reached enough
+ * keepers. */
+sl_rc sl_later_locker_prefer_successor(struct sl_journal *j, bool ready, int *locker,
+                                       struct sl_err *err);

@@ -19,29 +19,32 @@
 
 struct sl {
     const struct sl_os *os;
-    struct sl_talk talk;
-    atomic_bool stop;     /* set by sl_stop(), never cleared; lock-free, so a signal may set it */
-    atomic_flag *talking; /* serialises messages from several threads */
+    struct sl_talk callbacks;
+    atomic_bool stop; /* set by sl_stop(), never cleared; lock-free, so a signal may set it */
+    atomic_flag *callback_lock; /* serialises messages from several threads */
     struct {
-        _Atomic uint64_t since_ns, told_ns;
-    } quiet[SL_KEEPERS_MAX + 1]; /* stalled keepers: stall_warning.c */
-    bool swap_told;              /* warn only once per run */
-    bool unlocked_told;
+        _Atomic uint64_t since_ns, warned_ns;
+    } stalls[SL_KEEPERS_MAX + 1]; /* stalled keepers: stall_warning.c */
+    bool warned_of_swap;          /* warn only once per run */
+    bool warned_of_memory_lock;
     bool warned_of_work_factor;
-    bool share_told;            /* sl_words_warn_trustee() */
-    struct sl_unheard *unheard; /* held from an offload until sl_offload_done(); may be NULL */
-    bool keeps_words;           /* sl_keep_passphrase() */
-    struct sl_secret *words;    /* the last passphrase that unlocked a home, or NULL */
-    struct sl_held_files held;
-    struct sl_net_sleep sleep; /* not in the vault, which is copied while threads write this */
+    bool warned_of_share; /* sl_recovery_phrase_warn_trustee() */
+    /* held from an offload until sl_offload_done(); may be NULL */
+    struct sl_offload_cleanup *offload_cleanup;
+    bool caches_passphrase;       /* sl_keep_passphrase() */
+    struct sl_secret *passphrase; /* the last passphrase that unlocked a home, or NULL */
+    struct sl_deferred_removal held_files;
+    /* not in the vault, which is copied while threads write this */
+    struct sl_net_sleep_record sleep;
     bool watches_sleep;
     const struct sl_memory_file *memory_files; /* see memory_files.h; or NULL */
 };
 
 /* Remembers a passphrase (NULL: none) for the next home, if sl_keep_passphrase() was called. */
-void sl_words_keep(struct sl *sl, const struct sl_secret *words);
+void sl_library_cache_passphrase(struct sl *sl, const struct sl_secret *passphrase);
 
 /* Works like sl_start() with a custom OS abstraction, for tests and the simulator. `os` must
- * outlive the process's last use of the crypto module. Both callbacks in `talk` may be NULL. */
-sl_rc sl_start_on(const struct sl_os *os, const struct sl_talk *talk, struct sl **ret,
-                  struct sl_err *err);
+ * outlive the process's last use of the crypto module. Both callbacks in `callbacks` may be
+ * NULL. */
+sl_rc sl_library_start_with_os(const struct sl_os *os, const struct sl_talk *callbacks,
+                               struct sl **ret, struct sl_err *err);

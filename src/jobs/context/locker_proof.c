@@ -14,88 +14,92 @@
 #include "journal/later_lockers.h"
 
 /* The note lists the keepers' ids. Without it, they are only asked again. */
-static uint32_t read_note(const struct sl_vault_open *o, const char *name)
+static uint32_t load_verified_keepers(const struct sl_production *prod, const char *name)
 {
-    SL_AUTO_FREE(secret) *note = NULL;
+    SL_AUTO_FREE(secret) *record = NULL;
     uint32_t keepers = 0;
 
-    if (sl_drawer_get(o->home, o->vault, SL_DRAWER_ASKED, name, &note, NULL) != SL_OK)
+    if (sl_secret_file_load(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name, &record, NULL) !=
+        SL_OK)
         return 0;
-    const struct sl_view ids = sl_secret_expose(note);
+    const struct sl_view ids = sl_secret_expose(record);
     for (size_t at = 0; at + SL_ID_BYTES <= ids.len; at += SL_ID_BYTES)
-        for (size_t i = 0; i < o->vault->keeper_count; i++)
-            if (memcmp(ids.at + at, o->vault->keepers[i].id.bytes, SL_ID_BYTES) == 0)
+        for (size_t i = 0; i < prod->vault->keeper_count; i++)
+            if (memcmp(ids.at + at, prod->vault->keepers[i].id.bytes, SL_ID_BYTES) == 0)
                 keepers |= 1u << i;
     return keepers;
 }
 
-static sl_rc write_note(const struct sl_vault_open *o, const char *name, uint32_t keepers,
-                        struct sl_err *err)
+static sl_rc save_verified_keepers(const struct sl_production *prod, const char *name,
+                                   uint32_t keepers, struct sl_err *err)
 {
     struct sl_id ids[SL_KEEPERS_MAX];
     size_t count = 0;
 
-    for (size_t i = 0; i < o->vault->keeper_count; i++)
+    for (size_t i = 0; i < prod->vault->keeper_count; i++)
         if ((keepers >> i & 1) != 0)
-            ids[count++] = o->vault->keepers[i].id;
+            ids[count++] = prod->vault->keepers[i].id;
     if (count == 0)
-        return sl_drawer_forget(o->home, o->vault, SL_DRAWER_ASKED, name, err);
-    return sl_drawer_put(o->home, o->vault, SL_DRAWER_ASKED, name,
-                         (struct sl_view){ (const uint8_t *)ids, count * sizeof *ids }, err);
+        return sl_secret_file_delete(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name, err);
+    return sl_secret_file_store(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name,
+                                (struct sl_view){ (const uint8_t *)ids, count * sizeof *ids }, err);
 }
 
-static struct sl_later_proof count_copies(const struct sl_journal *j, uint32_t copies)
+static struct sl_later_locker_copies count_locker_copies(const struct sl_journal *j,
+                                                         uint32_t holders)
 {
-    struct sl_later_proof proof = { .holders = copies,
-                                    .proved = (unsigned)__builtin_popcount(copies) };
+    struct sl_later_locker_copies copies = { .holders = holders,
+                                             .verified = (unsigned)__builtin_popcount(holders) };
 
     for (size_t i = 0; i < j->keeper_count; i++) {
-        const bool lacks = !sl_vault_lost(j->vault, i) && (copies >> i & 1) == 0;
-        proof.missing += lacks ? 1 : 0;
-        proof.unsent |= lacks && !j->keepers[i].away;
+        const bool missing = !sl_vault_keeper_is_lost(j->vault, i) && (holders >> i & 1) == 0;
+        copies.missing += missing ? 1 : 0;
+        copies.unsent |= missing && !j->keepers[i].unreachable;
     }
-    return proof;
+    return copies;
 }
 
-static sl_rc prove(struct sl_vault_open *o, struct sl_journal *j, int locker, bool spread,
-                   struct sl_later_proof *ret, struct sl_err *err)
+static sl_rc verify_locker_copies(struct sl_production *prod, struct sl_journal *j, int locker,
+                                  bool replicate, struct sl_later_locker_copies *ret,
+                                  struct sl_err *err)
 {
-    struct sl_later_locker *l = &o->vault->later[locker];
-    char id[SL_FOLDER_TEXT], name[SL_DRAWER_NAME_MAX + 1];
+    struct sl_later_locker *l = &prod->vault->later[locker];
+    char id[SL_ID_TEXT], name[SL_SECRET_FILE_NAME_MAX + 1];
     uint32_t copies = 0;
 
-    SL_TRY(sl_journal_later_copies(j, &l->said.id, !l->ready, &copies, err));
-    if (!l->ready && spread)
-        SL_TRY(sl_journal_later_spread(j, &l->said.id, &copies, err));
-    sl_id_text(&l->said.id, id);
+    SL_TRY(sl_journal_later_locker_keepers(j, &l->announced.id, !l->ready, &copies, err));
+    if (!l->ready && replicate)
+        SL_TRY(sl_journal_replicate_later_locker(j, &l->announced.id, &copies, err));
+    sl_id_text(&l->announced.id, id);
     (void)snprintf(name, sizeof name, "e-%s", id);
-    const uint32_t noted = read_note(o, name);
+    const uint32_t saved = load_verified_keepers(prod, name);
     for (size_t i = 0; i < j->keeper_count; i++)
-        if (j->keepers[i].away && !sl_vault_lost(o->vault, i))
-            copies |= noted & (1u << i);
-    *ret = count_copies(j, copies);
+        if (j->keepers[i].unreachable && !sl_vault_keeper_is_lost(prod->vault, i))
+            copies |= saved & (1u << i);
+    *ret = count_locker_copies(j, copies);
     if (l->ready)
         return SL_OK;
-    if (ret->proved <= o->vault->need)
-        return copies != noted ? write_note(o, name, copies, err) : SL_OK;
+    if (ret->verified <= prod->vault->need)
+        return copies != saved ? save_verified_keepers(prod, name, copies, err) : SL_OK;
     l->ready = true;
-    const sl_rc rc = sl_later_save(o->home, o->vault, locker, err);
+    const sl_rc rc = sl_later_locker_save(prod->home, prod->vault, locker, err);
     l->ready = rc == SL_OK; /* the next command must make the same choice */
     return rc;
 }
 
 /* The creator's spool has the entries for the other keepers. Any other key folder copies them. */
-sl_rc sl_later_prove(struct sl_vault_open *o, struct sl_journal *j, int locker,
-                     struct sl_later_proof *ret, struct sl_err *err)
+sl_rc sl_later_locker_verify_copies(struct sl_production *prod, struct sl_journal *j, int locker,
+                                    struct sl_later_locker_copies *ret, struct sl_err *err)
 {
-    return prove(o, j, locker, !o->vault->later[locker].own, ret, err);
+    return verify_locker_copies(prod, j, locker, !prod->vault->later[locker].created_here, ret,
+                                err);
 }
 
-void sl_later_complete_own(struct sl_vault_open *o, struct sl_journal *j)
+void sl_later_lockers_replicate_own(struct sl_production *prod, struct sl_journal *j)
 {
-    struct sl_later_proof proof;
+    struct sl_later_locker_copies copies;
 
-    for (int i = 0; i < (int)o->vault->locker_count; i++)
-        if (o->vault->later[i].own && !o->vault->later[i].ready)
-            (void)prove(o, j, i, true, &proof, NULL);
+    for (int i = 0; i < (int)prod->vault->locker_count; i++)
+        if (prod->vault->later[i].created_here && !prod->vault->later[i].ready)
+            (void)verify_locker_copies(prod, j, i, true, &copies, NULL);
 }

@@ -15,33 +15,34 @@
 #include "home/setup_hold.h"
 #include "journal/later_lockers.h"
 
-bool sl_later_may_write(const struct sl_vault *v, int locker)
+bool sl_later_locker_is_writable(const struct sl_vault *v, int locker)
 {
     const struct sl_later_locker *l = &v->later[locker];
 
-    return !l->is || l->own || (sl_vault_holds_lockers(v) && v->locker_identities[locker] != NULL);
+    return !l->is_later || l->created_here ||
+           (sl_vault_holds_locker_keys(v) && v->locker_identities[locker] != NULL);
 }
 
 /* Two homes of an administrator without trustees must choose alike. */
-static bool is_newer(const struct sl_later_locker *a, const struct sl_later_locker *b)
+static bool is_newer_replacement(const struct sl_later_locker *a, const struct sl_later_locker *b)
 {
     if (a->depth != b->depth)
         return a->depth > b->depth;
-    if (a->claimed != b->claimed)
-        return a->claimed > b->claimed;
-    return memcmp(&a->said.id, &b->said.id, sizeof a->said.id) < 0;
+    if (a->claimed_time != b->claimed_time)
+        return a->claimed_time > b->claimed_time;
+    return memcmp(&a->announced.id, &b->announced.id, sizeof a->announced.id) < 0;
 }
 
-int sl_later_newest(const struct sl_vault *v, const struct sl_id *family, uint32_t depth,
-                    bool ready)
+int sl_later_lockers_newest_writable(const struct sl_vault *v, const struct sl_id *family,
+                                     uint32_t depth, bool ready)
 {
     int newest = -1;
 
     for (int i = 0; i < (int)v->locker_count; i++) {
         const struct sl_later_locker *l = &v->later[i];
-        if (l->is && sl_id_same(&l->family, family) && l->depth > depth &&
-            sl_later_may_write(v, i) && (l->ready || !ready) &&
-            (newest < 0 || is_newer(l, &v->later[newest])))
+        if (l->is_later && sl_id_equal(&l->chain_root, family) && l->depth > depth &&
+            sl_later_locker_is_writable(v, i) && (l->ready || !ready) &&
+            (newest < 0 || is_newer_replacement(l, &v->later[newest])))
             newest = i;
     }
     return newest;
@@ -49,29 +50,30 @@ int sl_later_newest(const struct sl_vault *v, const struct sl_id *family, uint32
 
 /* ---- LOCKER-5 ---- */
 
-sl_rc sl_later_unproved(struct sl_vault_open *o, struct sl_journal *j, int locker, const char *then,
-                        struct sl_err *err)
+sl_rc sl_later_locker_fail_not_ready(struct sl_production *prod, struct sl_journal *j, int locker,
+                                     const char *next_command, struct sl_err *err)
 {
-    const struct sl_vault *v = o->vault;
+    const struct sl_vault *v = prod->vault;
     const char *name = v->lockers[locker].alias;
     const uint32_t remaining = (uint32_t)((UINT64_C(1) << v->keeper_count) - 1) & ~v->lost;
     const int needed = (int)v->need + 1, to_add = needed - __builtin_popcount(remaining);
-    char usual[sizeof "locker new " + sizeof sl_typed(name).text];
-    struct sl_later_proof proof = { 0 };
+    char default_command[sizeof "locker new " + sizeof sl_shell_quoted(name).text];
+    struct sl_later_locker_copies copies = { 0 };
 
-    (void)snprintf(usual, sizeof usual, "locker new %s", sl_typed(name).text);
-    if (then == NULL)
-        then = usual;
+    (void)snprintf(default_command, sizeof default_command, "locker new %s",
+                   sl_shell_quoted(name).text);
+    if (next_command == NULL)
+        next_command = default_command;
     if (j != NULL)
-        SL_TRY(sl_later_prove(o, j, locker, &proof, err));
-    const int to_connect = needed - (int)proof.proved;
+        SL_TRY(sl_later_locker_verify_copies(prod, j, locker, &copies, err));
+    const int to_connect = needed - (int)copies.verified;
     if (to_add > 0)
         (void)sl_fail(err, SL_E_RETRY,
                       _("locker '%s' cannot be used yet: %d keepers must have its encrypted key, "
                         "and too few are left\n"
                         "  add %d more: safelight keeper add NAME=PLACE\n"
                         "  then, with all keepers connected, run: safelight %s"),
-                      name, needed, to_add, then);
+                      name, needed, to_add, next_command);
     else
         (void)sl_fail(err, SL_E_RETRY,
                       _("locker '%s' cannot be used yet: too few keepers have its encrypted key\n"
@@ -79,191 +81,200 @@ sl_rc sl_later_unproved(struct sl_vault_open *o, struct sl_journal *j, int locke
                         "  or add as many new ones: safelight keeper add NAME=PLACE\n"
                         "  then run: safelight %s"),
                       name, to_connect > 0 ? to_connect : 1,
-                      sl_keeper_names_of(v, remaining & ~proof.holders).text, then);
+                      sl_production_list_keeper_names(v, remaining & ~copies.holders).text,
+                      next_command);
     return sl_fail_kind(err, SL_E_RETRY, "locker-unproved");
 }
 
 /* ---- choosing ---- */
 
-static sl_rc not_writable(const char *name, struct sl_err *err)
+static sl_rc fail_not_writable(const char *name, struct sl_err *err)
 {
     (void)sl_fail(err, SL_E_REFUSED,
                   _("only the key folder that created locker '%s' can write to it\n"
                     "  use a kit that was made there; or the administrator replaces it:\n"
                     "  safelight locker new --instead-of %s"),
-                  name, sl_typed(name).text);
+                  name, sl_shell_quoted(name).text);
     return sl_fail_kind(err, SL_E_REFUSED, "not-writable");
 }
 
 /* Returns the first locker of its family that this home has and can write to, in place of which
- * sl_locker_target() takes the newest. */
-static bool stands_for_family(const struct sl_vault *v, int locker)
+ * sl_recipient_choose_locker() takes the newest. */
+static bool is_first_writable_in_family(const struct sl_vault *v, int locker)
 {
-    if (!v->later[locker].is)
-        return sl_vault_locker(v, v->lockers[locker].alias) == locker;
+    if (!v->later[locker].is_later)
+        return sl_vault_find_locker(v, v->lockers[locker].alias) == locker;
     for (int i = 0; i < locker; i++)
-        if (sl_id_same(sl_later_family(v, i), sl_later_family(v, locker)) &&
-            sl_later_may_write(v, i))
+        if (sl_id_equal(sl_later_locker_chain_root(v, i), sl_later_locker_chain_root(v, locker)) &&
+            sl_later_locker_is_writable(v, i))
             return false;
-    return sl_later_may_write(v, locker);
+    return sl_later_locker_is_writable(v, locker);
 }
 
-const char *sl_locker_only(const struct sl_vault *v)
+const char *sl_recipient_only_locker_name(const struct sl_vault *v)
 {
     for (int i = 1; i < (int)v->locker_count; i++)
-        if (stands_for_family(v, i))
+        if (is_first_writable_in_family(v, i))
             return NULL;
     return v->lockers[0].alias;
 }
 
-static bool is_waiting(const struct sl_vault *v, int locker)
+static bool is_waiting_for_copies(const struct sl_vault *v, int locker)
 {
-    return v->later[locker].is && !v->later[locker].ready;
+    return v->later[locker].is_later && !v->later[locker].ready;
 }
 
-sl_rc sl_later_prefer_successor(struct sl_journal *j, bool ready, int *locker, struct sl_err *err)
+sl_rc sl_later_locker_prefer_successor(struct sl_journal *j, bool ready, int *locker,
+                                       struct sl_err *err)
 {
-    const struct sl_journal_later *successor = NULL;
+    const struct sl_journal_later_locker *successor = NULL;
 
     if (j == NULL)
         return SL_OK;
     const struct sl_vault *v = j->vault;
-    SL_TRY(sl_locker_successor(j, &v->lockers[*locker].id, &successor, err));
-    const int next = successor != NULL ? sl_vault_locker_of(v, &successor->said.id, 0) : -1;
-    if (next >= 0 && sl_later_may_write(v, next) && !(ready && is_waiting(v, next)) &&
-        sl_id_same(sl_later_family(v, next), sl_later_family(v, *locker)))
+    SL_TRY(sl_exposure_find_replacement(j, &v->lockers[*locker].id, &successor, err));
+    const int next =
+        successor != NULL ? sl_vault_find_locker_by_id(v, &successor->announced.id, 0) : -1;
+    if (next >= 0 && sl_later_locker_is_writable(v, next) &&
+        !(ready && is_waiting_for_copies(v, next)) &&
+        sl_id_equal(sl_later_locker_chain_root(v, next), sl_later_locker_chain_root(v, *locker)))
         *locker = next;
     return SL_OK;
 }
 
 /* *ret may be a locker that is not ready, unless `ready` is set and there is an alternative. */
-static sl_rc follow(const struct sl_production_state *s, int locker, bool ready, int *ret,
-                    struct sl_err *err)
+static sl_rc follow_replacements(const struct sl_production_state *s, int locker, bool ready,
+                                 int *ret, struct sl_err *err)
 {
-    const struct sl_vault *v = s->open->vault;
-    const int newest =
-        sl_later_newest(v, sl_later_family(v, locker), v->later[locker].depth, ready);
+    const struct sl_vault *v = s->prod->vault;
+    const int newest = sl_later_lockers_newest_writable(v, sl_later_locker_chain_root(v, locker),
+                                                        v->later[locker].depth, ready);
 
     *ret = newest >= 0 ? newest : locker;
-    return sl_later_prefer_successor(s->known, ready, ret, err);
+    return sl_later_locker_prefer_successor(s->known, ready, ret, err);
 }
 
-static sl_rc follow_name(const struct sl_production_state *s, const char *name, bool ready,
-                         int *ret, struct sl_err *err)
+static sl_rc follow_replacements_by_name(const struct sl_production_state *s, const char *name,
+                                         bool ready, int *ret, struct sl_err *err)
 {
-    const struct sl_vault *v = s->open->vault;
-    const struct sl_journal_later *l = name != NULL ? sl_journal_later_named(s->known, name) : NULL;
-    int named = name != NULL ? sl_vault_locker(v, name) : -1;
+    const struct sl_vault *v = s->prod->vault;
+    const struct sl_journal_later_locker *l =
+        name != NULL ? sl_journal_later_locker_by_name(s->known, name) : NULL;
+    int named = name != NULL ? sl_vault_find_locker(v, name) : -1;
 
-    SL_TRY(sl_hold_check(s->open->home, v, err));
+    SL_TRY(sl_setup_hold_check(s->prod->home, v, err));
     if (named < 0 && l != NULL) {
-        *ret = sl_later_newest(v, &l->family, l->depth, ready);
-        return *ret >= 0 ? SL_OK : not_writable(l->shown, err);
+        *ret = sl_later_lockers_newest_writable(v, &l->family, l->depth, ready);
+        return *ret >= 0 ? SL_OK : fail_not_writable(l->local_name, err);
     }
-    SL_TRY(sl_vault_find_locker(v, name, &named, err));
-    SL_TRY(follow(s, named, ready, ret, err));
-    return sl_later_may_write(v, *ret) ? SL_OK : not_writable(name, err);
+    SL_TRY(sl_production_find_locker(v, name, &named, err));
+    SL_TRY(follow_replacements(s, named, ready, ret, err));
+    return sl_later_locker_is_writable(v, *ret) ? SL_OK : fail_not_writable(name, err);
 }
 
-static sl_rc check_usable(struct sl *sl, const struct sl_production_state *s, int locker,
-                          struct sl_err *err)
+static sl_rc check_locker_usable(struct sl *sl, const struct sl_production_state *s, int locker,
+                                 struct sl_err *err)
 {
-    const struct sl_vault *v = s->open->vault;
+    const struct sl_vault *v = s->prod->vault;
 
-    if (is_waiting(v, locker) && sl_later_may_write(v, locker))
-        return sl_later_unproved(s->open, s->known, locker, NULL, err);
-    return sl_locker_check_current(sl, s, locker, err);
+    if (is_waiting_for_copies(v, locker) && sl_later_locker_is_writable(v, locker))
+        return sl_later_locker_fail_not_ready(s->prod, s->known, locker, NULL, err);
+    return sl_recipient_check_not_exposed(sl, s, locker, err);
 }
 
-static void tell_if_replaced(struct sl *sl, const struct sl_vault *v, const char *name, int target)
+static void report_if_replaced(struct sl *sl, const struct sl_vault *v, const char *name,
+                               int target)
 {
-    if (sl_vault_locker(v, name) != target)
-        sl_tell(sl, SL_SAY_INFO, _("locker '%s' was replaced: writing to '%s'"), name,
-                v->lockers[target].alias);
+    if (sl_vault_find_locker(v, name) != target)
+        sl_log(sl, SL_SAY_INFO, _("locker '%s' was replaced: writing to '%s'"), name,
+               v->lockers[target].alias);
 }
 
-sl_rc sl_locker_target(struct sl *sl, const struct sl_production_state *s, const char *name,
-                       int *ret, struct sl_err *err)
+sl_rc sl_recipient_choose_locker(struct sl *sl, const struct sl_production_state *s,
+                                 const char *name, int *ret, struct sl_err *err)
 {
-    SL_TRY(follow_name(s, name, false, ret, err));
-    SL_TRY(check_usable(sl, s, *ret, err));
-    tell_if_replaced(sl, s->open->vault, name, *ret);
+    SL_TRY(follow_replacements_by_name(s, name, false, ret, err));
+    SL_TRY(check_locker_usable(sl, s, *ret, err));
+    report_if_replaced(sl, s->prod->vault, name, *ret);
     return SL_OK;
 }
 
-sl_rc sl_locker_target_after(struct sl *sl, const struct sl_production_state *s, int locker,
-                             int *ret, struct sl_err *err)
+sl_rc sl_recipient_follow_replacement(struct sl *sl, const struct sl_production_state *s,
+                                      int locker, int *ret, struct sl_err *err)
 {
-    const struct sl_vault *v = s->open->vault;
+    const struct sl_vault *v = s->prod->vault;
 
-    SL_TRY(follow(s, locker, false, ret, err));
-    SL_TRY(check_usable(sl, s, *ret, err));
+    SL_TRY(follow_replacements(s, locker, false, ret, err));
+    SL_TRY(check_locker_usable(sl, s, *ret, err));
     if (*ret != locker)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("this testimony came from an old page, and is encrypted anew to locker '%s'\n"
-                  "  the old key still decrypts the file that was sent: delete it, and give the "
-                  "witness a new page"),
-                v->lockers[*ret].alias);
+        sl_log(sl, SL_SAY_WARNING,
+               _("this testimony came from an old page, and is encrypted anew to locker '%s'\n"
+                 "  the old key still decrypts the file that was sent: delete it, and give the "
+                 "witness a new page"),
+               v->lockers[*ret].alias);
     return SL_OK;
 }
 
-sl_rc sl_locker_target_or_old(struct sl *sl, const struct sl_production_state *s, const char *name,
-                              int *ret, struct sl_err *warning, struct sl_err *err)
+sl_rc sl_recipient_locker_for_card(struct sl *sl, const struct sl_production_state *s,
+                                   const char *name, int *ret, struct sl_err *warning,
+                                   struct sl_err *err)
 {
-    const struct sl_vault *v = s->open->vault;
-    struct sl_err why = { 0 };
+    const struct sl_vault *v = s->prod->vault;
+    struct sl_err cause = { 0 };
     int newest = -1;
 
     *warning = (struct sl_err){ 0 };
-    SL_TRY(follow_name(s, name, false, &newest, err));
+    SL_TRY(follow_replacements_by_name(s, name, false, &newest, err));
     *ret = newest;
-    if (!is_waiting(v, newest)) {
-        tell_if_replaced(sl, v, name, newest);
-        return sl_locker_warning(s, newest, warning, err);
+    if (!is_waiting_for_copies(v, newest)) {
+        report_if_replaced(sl, v, name, newest);
+        return sl_recipient_exposure_warning(s, newest, warning, err);
     }
-    if (follow_name(s, name, true, ret, NULL) != SL_OK || is_waiting(v, *ret))
-        return sl_later_unproved(s->open, s->known, newest, NULL, err);
-    (void)sl_later_unproved(s->open, s->known, newest, NULL, &why);
+    if (follow_replacements_by_name(s, name, true, ret, NULL) != SL_OK ||
+        is_waiting_for_copies(v, *ret))
+        return sl_later_locker_fail_not_ready(s->prod, s->known, newest, NULL, err);
+    (void)sl_later_locker_fail_not_ready(s->prod, s->known, newest, NULL, &cause);
     (void)sl_fail(warning, SL_E_RETRY,
                   _("the replacement locker is not ready, so Safelight is still writing to '%s', "
                     "whose key may be stolen: %s"),
-                  v->lockers[*ret].alias, why.text);
+                  v->lockers[*ret].alias, cause.text);
     return SL_OK;
 }
 
-static sl_rc add_target(struct sl *sl, const struct sl_production_state *s, const char *name,
-                        struct sl_kit_lockers *to, struct sl_err *err)
+static sl_rc add_kit_locker(struct sl *sl, const struct sl_production_state *s, const char *name,
+                            struct sl_kit_lockers *to, struct sl_err *err)
 {
-    const struct sl_vault *v = s->open->vault;
+    const struct sl_vault *v = s->prod->vault;
     int locker = -1;
 
-    SL_TRY(follow_name(s, name, false, &locker, err));
+    SL_TRY(follow_replacements_by_name(s, name, false, &locker, err));
     const char *target = v->lockers[locker].alias;
     for (size_t i = 0; i < to->count; i++)
         if (to->names[i] == target)
             return sl_fail(err, SL_E_USAGE, _("locker '%s' is named twice"), name);
-    SL_TRY(check_usable(sl, s, locker, err));
+    SL_TRY(check_locker_usable(sl, s, locker, err));
     if (v->later[locker].depth > 0)
-        sl_tell(sl, SL_SAY_INFO,
-                _("locker '%s' was replaced: this kit writes to '%s', but the people who use the "
-                  "kit still type the old name: --to %s"),
-                v->later[locker].first, target, sl_typed(v->later[locker].first).text);
+        sl_log(sl, SL_SAY_INFO,
+               _("locker '%s' was replaced: this kit writes to '%s', but the people who use the "
+                 "kit still type the old name: --to %s"),
+               v->later[locker].root_name, target,
+               sl_shell_quoted(v->later[locker].root_name).text);
     to->names[to->count++] = target;
     return SL_OK;
 }
 
-sl_rc sl_locker_targets(struct sl *sl, const struct sl_production_state *s,
-                        const char *const *names, size_t count, struct sl_kit_lockers *ret,
-                        struct sl_err *err)
+sl_rc sl_recipient_lockers_for_kit(struct sl *sl, const struct sl_production_state *s,
+                                   const char *const *names, size_t count,
+                                   struct sl_kit_lockers *ret, struct sl_err *err)
 {
-    const struct sl_vault *v = s->open->vault;
+    const struct sl_vault *v = s->prod->vault;
 
     ret->count = 0;
     for (size_t i = 0; i < count; i++)
-        SL_TRY(add_target(sl, s, names[i], ret, err));
+        SL_TRY(add_kit_locker(sl, s, names[i], ret, err));
     for (int i = 0; count == 0 && i < (int)v->locker_count; i++)
-        if (stands_for_family(v, i))
-            SL_TRY(add_target(sl, s, v->lockers[i].alias, ret, err));
-    sl_production_warn_silent(sl, s);
+        if (is_first_writable_in_family(v, i))
+            SL_TRY(add_kit_locker(sl, s, v->lockers[i].alias, ret, err));
+    sl_production_warn_unreachable(sl, s);
     return SL_OK;
 }

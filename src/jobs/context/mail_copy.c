@@ -21,40 +21,42 @@
 
 /* ---- files ---- */
 
-static sl_rc damaged(const char *path, struct sl_err *err)
+static sl_rc fail_damaged_file(const char *path, struct sl_err *err)
 {
     (void)sl_fail(err, SL_E_USAGE,
                   _("'%s' is not a journal file or a reply file, or it was damaged on the way\n"
                     "  ask for it to be sent again, as an attachment"),
-                  sl_show(path).text);
+                  sl_printable(path).text);
     return sl_fail_kind(err, SL_E_USAGE, "mail-damaged");
 }
 
-static sl_rc foreign(const char *path, const struct sl_vault *v, struct sl_err *err)
+static sl_rc fail_other_production(const char *path, const struct sl_vault *v, struct sl_err *err)
 {
     (void)sl_fail(err, SL_E_REFUSED,
                   _("'%s' is not a mail file of production '%s': it is encrypted to another key\n"
                     "  check that you chose the right file and the right production"),
-                  sl_show(path).text, v->alias);
+                  sl_printable(path).text, v->alias);
     return sl_fail_kind(err, SL_E_REFUSED, "mail-foreign");
 }
 
-static sl_rc other_kind(const char *path, enum sl_mail_kind is, struct sl_err *err)
+static sl_rc fail_wrong_mail_kind(const char *path, enum sl_mail_kind actual, struct sl_err *err)
 {
     (void)sl_fail(err, SL_E_USAGE,
-                  is == SL_MAIL_REPLY ? _("'%s' is a reply file\n"
-                                          "  carry it to the keepers with: safelight mail carry")
-                                      : _("'%s' is a journal file, not a reply\n"
-                                          "  open it with: safelight mail open"),
-                  sl_show(path).text);
-    return sl_fail_kind(err, SL_E_USAGE, is == SL_MAIL_REPLY ? "mail-is-reply" : "mail-is-journal");
+                  actual == SL_MAIL_REPLY
+                      ? _("'%s' is a reply file\n"
+                          "  carry it to the keepers with: safelight mail carry")
+                      : _("'%s' is a journal file, not a reply\n"
+                          "  open it with: safelight mail open"),
+                  sl_printable(path).text);
+    return sl_fail_kind(err, SL_E_USAGE,
+                        actual == SL_MAIL_REPLY ? "mail-is-reply" : "mail-is-journal");
 }
 
-static sl_rc keep_attachment(void *who, struct sl_view part, struct sl_err *err)
+static sl_rc save_if_age_attachment(void *ctx, struct sl_view part, struct sl_err *err)
 {
-    struct sl_buf *found = who;
+    struct sl_buf *found = ctx;
 
-    if (!sl_text_is_age(part))
+    if (!sl_text_is_binary_age_file(part))
         return SL_OK;
     if (found->len > 0)
         return sl_fail(err, SL_E_USAGE,
@@ -63,13 +65,13 @@ static sl_rc keep_attachment(void *who, struct sl_view part, struct sl_err *err)
 }
 
 /* Replaces a saved mail by its encrypted attachment, or by nothing. */
-static sl_rc unwrap(struct sl_buf *file, struct sl_err *err)
+static sl_rc extract_encrypted_attachment(struct sl_buf *file, struct sl_err *err)
 {
-    if (sl_text_is_age(sl_buf_view(file)))
+    if (sl_text_is_binary_age_file(sl_buf_view(file)))
         return SL_OK;
     SL_AUTO_CLEAR(buf) mail = *file;
     *file = sl_buf_upto(mail.len);
-    return sl_text_mail_parts(sl_buf_view(&mail), keep_attachment, file, err);
+    return sl_text_for_each_mail_part(sl_buf_view(&mail), save_if_age_attachment, file, err);
 }
 
 sl_rc sl_mail_file_read(struct sl *sl, const char *path, const struct sl_vault *v,
@@ -80,20 +82,20 @@ sl_rc sl_mail_file_read(struct sl *sl, const char *path, const struct sl_vault *
 
     sl_rc rc = sl_file_read(sl, path, _("file of this kind"), &file, err);
     if (rc != SL_OK)
-        return rc == SL_E_BROKEN ? damaged(path, err) : rc;
-    SL_TRY(unwrap(&file, err));
-    rc = sl_age_open(sl_buf_view(&file), &v->care_identity, 1, &packed, err); /* MAIL-1 */
+        return rc == SL_E_BROKEN ? fail_damaged_file(path, err) : rc;
+    SL_TRY(extract_encrypted_attachment(&file, err));
+    rc = sl_age_decrypt(sl_buf_view(&file), &v->journal_identity, 1, &packed, err); /* MAIL-1 */
     if (rc == SL_E_REFUSED)
-        return foreign(path, v, err);
+        return fail_other_production(path, v, err);
     if (rc != SL_OK)
-        return rc == SL_E_SYSTEM ? rc : damaged(path, err);
-    rc = sl_mail_unpack(sl_buf_view(&packed), &m, err);
+        return rc == SL_E_SYSTEM ? rc : fail_damaged_file(path, err);
+    rc = sl_mail_verify_and_parse(sl_buf_view(&packed), &m, err);
     if (rc != SL_OK) /* the decoder's own text may name a version that is too new */
-        return sl_note(err, rc, _("reading '%s'"), sl_show(path).text);
-    if (memcmp(m.head.production, v->production, sizeof v->production) != 0)
-        return foreign(path, v, err);
-    if (m.head.kind != kind)
-        return other_kind(path, m.head.kind, err);
+        return sl_note(err, rc, _("reading '%s'"), sl_printable(path).text);
+    if (memcmp(m.header.production, v->production, sizeof v->production) != 0)
+        return fail_other_production(path, v, err);
+    if (m.header.kind != kind)
+        return fail_wrong_mail_kind(path, m.header.kind, err);
     *ret = m;
     m = (struct sl_mail){ 0 };
     return SL_OK;
@@ -105,8 +107,8 @@ sl_rc sl_mail_file_write(struct sl *sl, const char *path, const struct sl_vault 
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(FILE_MAX), packed = sl_buf_upto(SL_MAIL_PACKED_MAX);
 
-    SL_TRY(sl_mail_pack(content, &v->sign, &packed, digest, err));
-    SL_TRY(sl_age_seal(&v->care, 1, sl_buf_view(&packed), &file, err));
+    SL_TRY(sl_mail_compress_and_sign(content, &v->sign_key, &packed, digest, err));
+    SL_TRY(sl_age_encrypt(&v->journal_recipient, 1, sl_buf_view(&packed), &file, err));
     SL_TRY(sl_file_write(sl, path, sl_buf_view(&file), err));
     *bytes = file.len;
     return SL_OK;
@@ -125,32 +127,33 @@ sl_rc sl_mail_check_sender(const struct sl_journal *j, const struct sl_mail *fil
                         "  call the person who should have sent it"));
         return sl_fail_kind(err, SL_E_REFUSED, "mail-stranger");
     }
-    if (!sl_journal_revoked(j, file->sender))
+    if (!sl_journal_is_key_revoked(j, file->sender))
         return SL_OK;
     (void)sl_fail(err, SL_E_REFUSED,
                   _("this file was made with the key of '%s', which is revoked: nothing was saved\n"
                     "  somebody else may have that key: warn the others"),
-                  sl_show(alias).text);
+                  sl_printable(alias).text);
     return sl_fail_kind(err, SL_E_REFUSED, "mail-revoked");
 }
 
 /* ---- the home's copy ---- */
 
-static sl_rc read_copy(const struct sl_seen_folder *f, struct sl_mail *ret, struct sl_err *err)
+static sl_rc read_saved_journal_copy(const struct sl_seen_folder *f, struct sl_mail *ret,
+                                     struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) packed = sl_buf_upto(SL_MAIL_PACKED_MAX);
     SL_AUTO_CLEAR(mail) copy = { 0 };
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
-    sl_sign_key_public(&f->vault->sign, mine);
-    sl_rc rc = sl_seen_folder_read(f, COPY_NAME, &packed, err);
+    sl_sign_get_public_key(&f->vault->sign_key, own_key);
+    sl_rc rc = sl_seen_folder_read_file(f, COPY_NAME, &packed, err);
     if (rc == SL_E_MISSING)
         return SL_OK;
     if (rc == SL_OK)
-        rc = sl_mail_unpack(sl_buf_view(&packed), &copy, err);
+        rc = sl_mail_verify_and_parse(sl_buf_view(&packed), &copy, err);
     if (rc == SL_E_SYSTEM || rc == SL_E_RETRY)
         return rc;
-    if (rc != SL_OK || !sl_same(copy.sender, mine, sizeof mine)) {
+    if (rc != SL_OK || !sl_constant_time_equal(copy.sender, own_key, sizeof own_key)) {
         (void)sl_fail(err, SL_E_BROKEN,
                       _("the copy of the journal in this key folder is damaged\n"
                         "  delete it with `safelight mail forget`, and open a new journal file"));
@@ -161,113 +164,114 @@ static sl_rc read_copy(const struct sl_seen_folder *f, struct sl_mail *ret, stru
     return SL_OK;
 }
 
-sl_rc sl_mail_copy_read(const struct sl_vault_open *o, struct sl_mail *ret, struct sl_err *err)
+sl_rc sl_mail_copy_read(const struct sl_production *prod, struct sl_mail *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(seen_folder) f = { 0 };
 
-    sl_rc rc = sl_seen_folder_open(&f, o->home, o->vault, false, err);
+    sl_rc rc = sl_seen_folder_open(&f, prod->home, prod->vault, false, err);
     if (rc != SL_OK)
         return rc == SL_E_MISSING ? SL_OK : rc;
-    return read_copy(&f, ret, err);
+    return read_saved_journal_copy(&f, ret, err);
 }
 
 /* MAIL-7: entries are only ever added, so an old or selective file takes nothing away. */
-sl_rc sl_mail_copy_add(const struct sl_vault_open *o, const struct sl_mail *file, uint64_t missing,
-                       struct sl_err *err)
+sl_rc sl_mail_copy_add(const struct sl_production *prod, const struct sl_mail *file,
+                       uint64_t missing, struct sl_err *err)
 {
     SL_AUTO_CLEAR(seen_folder) f = { 0 };
-    SL_AUTO_CLEAR(mail) old = { 0 }, both = { 0 };
+    SL_AUTO_CLEAR(mail) old = { 0 }, merged = { 0 };
     SL_AUTO_CLEAR(buf) packed = sl_buf_upto(SL_MAIL_PACKED_MAX);
     struct sl_mail new = *file; /* borrows the entries */
     uint8_t digest[SL_SHA256_BYTES];
 
-    new.head.missing = missing;
-    SL_TRY(sl_seen_folder_open(&f, o->home, o->vault, true, err));
+    new.header.missing = missing;
+    SL_TRY(sl_seen_folder_open(&f, prod->home, prod->vault, true, err));
     SL_TRY(sl_seen_folder_lock(&f, err));
-    SL_TRY(read_copy(&f, &old, err));
-    SL_TRY(sl_mail_merge(&new, &old, &both, NULL, err));
-    SL_TRY(sl_mail_pack(sl_buf_view(&both.content), &o->vault->sign, &packed, digest, err));
-    return sl_seen_folder_replace(&f, COPY_NAME, sl_buf_view(&packed), err);
+    SL_TRY(read_saved_journal_copy(&f, &old, err));
+    SL_TRY(sl_mail_merge(&new, &old, &merged, NULL, err));
+    SL_TRY(sl_mail_compress_and_sign(sl_buf_view(&merged.content), &prod->vault->sign_key, &packed,
+                                     digest, err));
+    return sl_seen_folder_replace_file(&f, COPY_NAME, sl_buf_view(&packed), err);
 }
 
-sl_rc sl_mail_copy_forget(const struct sl_vault_open *o, struct sl_err *err)
+sl_rc sl_mail_copy_delete(const struct sl_production *prod, struct sl_err *err)
 {
     SL_AUTO_CLEAR(seen_folder) f = { 0 };
 
-    SL_TRY(sl_seen_folder_open(&f, o->home, o->vault, false, err));
+    SL_TRY(sl_seen_folder_open(&f, prod->home, prod->vault, false, err));
     SL_TRY(sl_seen_folder_lock(&f, err));
-    return sl_shelf_remove(f.shelf, COPY_NAME, err);
+    return sl_filestore_remove(f.store, COPY_NAME, err);
 }
 
 /* ---- the journal ---- */
 
-sl_rc sl_mail_journal(const struct sl_vault_open *o, const struct sl_mail *entries,
-                      struct sl_journal **ret, struct sl_err *err)
+sl_rc sl_mail_load_journal(const struct sl_production *prod, const struct sl_mail *entries,
+                           struct sl_journal **ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(mail) own = { 0 }, all = { 0 };
 
-    SL_TRY(sl_mail_outbox(o, 0, &own, NULL, err));
+    SL_TRY(sl_mail_collect_outbox(prod, 0, &own, NULL, err));
     SL_TRY(sl_mail_merge(&own, entries, &all, NULL, err));
-    return sl_journal_load_mail(sl_home_os(o->home), o->home, o->vault, &all, ret, err);
+    return sl_journal_load_mail(sl_home_os(prod->home), prod->home, prod->vault, &all, ret, err);
 }
 
-sl_rc sl_mail_journal_with(const struct sl_vault_open *o, const struct sl_mail *file,
-                           char sender[SL_ALIAS_MAX + 1], size_t *added, struct sl_journal **ret,
-                           struct sl_err *err)
+sl_rc sl_mail_load_journal_with_file(const struct sl_production *prod, const struct sl_mail *file,
+                                     char sender[SL_ALIAS_MAX + 1], size_t *added,
+                                     struct sl_journal **ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(mail) copy = { 0 }, both = { 0 };
+    SL_AUTO_CLEAR(mail) copy = { 0 }, merged = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
 
-    SL_TRY(sl_mail_copy_read(o, &copy, err));
-    SL_TRY(sl_mail_merge(file, &copy, &both, added, err));
-    SL_TRY(sl_mail_journal(o, &both, &j, err));
+    SL_TRY(sl_mail_copy_read(prod, &copy, err));
+    SL_TRY(sl_mail_merge(file, &copy, &merged, added, err));
+    SL_TRY(sl_mail_load_journal(prod, &merged, &j, err));
     SL_TRY(sl_mail_check_sender(j, file, sender, err));
     *ret = SL_TAKE(j);
     return SL_OK;
 }
 
-static void tell_age(struct sl *sl, const struct sl_journal *j)
+static void report_journal_date(struct sl *sl, const struct sl_journal *j)
 {
-    const struct sl_os *os = sl_os_of(sl);
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    const struct sl_os *os = sl_context_os(sl);
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
     struct timespec now = { 0 };
     struct sl_utc day = { 0 };
 
     (void)os->clock(os->self, &now);
-    sl_sign_key_public(&j->vault->sign, mine);
-    (void)sl_utc_of(sl_journal_newest(j, mine, now.tv_sec), &day);
-    sl_tell(sl, SL_SAY_INFO,
-            _("no keeper is reachable, so the journal that came by mail is used: its newest entry "
-              "is from %04u-%02u-%02u\n"
-              "  a key may have been revoked, or a motion passed, since then: ask before you "
-              "approve"),
-            day.year, day.month, day.day);
+    sl_sign_get_public_key(&j->vault->sign_key, own_key);
+    (void)sl_utc_from_unix(sl_journal_newest_entry_time(j, own_key, now.tv_sec), &day);
+    sl_log(sl, SL_SAY_INFO,
+           _("no keeper is reachable, so the journal that came by mail is used: its newest entry "
+             "is from %04u-%02u-%02u\n"
+             "  a key may have been revoked, or a motion passed, since then: ask before you "
+             "approve"),
+           day.year, day.month, day.day);
 }
 
-sl_rc sl_mail_fall_back(struct sl *sl, const struct sl_vault_open *o, struct sl_journal **ret,
-                        struct sl_err *err)
+sl_rc sl_mail_fall_back_to_copy(struct sl *sl, const struct sl_production *prod,
+                                struct sl_journal **ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(mail) copy = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_mail_copy_read(o, &copy, &why);
-    if (rc == SL_OK && copy.head.kind == 0)
+    sl_rc rc = sl_mail_copy_read(prod, &copy, &cause);
+    if (rc == SL_OK && copy.header.kind == 0)
         return sl_fail_kind(err, SL_E_RETRY, "no-keeper");
     if (rc == SL_OK)
-        rc = sl_mail_journal(o, &copy, &j, &why);
+        rc = sl_mail_load_journal(prod, &copy, &j, &cause);
     if (rc != SL_OK) {
-        (void)sl_fail(err, rc, "%s", why.text);
-        return sl_fail_kind(err, rc, why.kind);
+        (void)sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_kind(err, rc, cause.kind);
     }
-    if (j->missing > copy.head.missing) { /* MAIL-8 */
+    if (j->missing > copy.header.missing) { /* MAIL-8 */
         (void)sl_fail(err, SL_E_RETRY,
                       _("no keeper is reachable, and the journal that came by mail is out of date: "
                         "this key folder has seen newer entries\n"
                         "  connect a keeper, or ask for a new journal file: safelight mail open"));
         return sl_fail_kind(err, SL_E_RETRY, "mail-outdated");
     }
-    tell_age(sl, j);
+    report_journal_date(sl, j);
     *ret = SL_TAKE(j);
     return SL_OK;
 }

@@ -9,10 +9,11 @@
 #include "context/production.h"
 #include "format/mail_file.h"
 
-/* Works like sl_vault_journal(), but uses the home's copy if no keeper is reachable. The copy has
- * no rolls, so this is only for commands about people, requests and motions (production.c). */
-sl_rc sl_vault_journal_or_mail(struct sl *sl, struct sl_vault_open *o, struct sl_journal **ret,
-                               struct sl_err *err);
+/* Works like sl_production_load_journal(), but uses the home's copy if no keeper is reachable. The
+ * copy has no rolls, so this is only for commands about people, requests and motions
+ * (production.c). */
+sl_rc sl_production_load_journal_or_mail(struct sl *sl, struct sl_production *prod,
+                                         struct sl_journal **ret, struct sl_err *err);
 
 /* ---- mail_copy.c ---- */
 
@@ -29,30 +30,31 @@ sl_rc sl_mail_check_sender(const struct sl_journal *j, const struct sl_mail *fil
                            char alias[SL_ALIAS_MAX + 1], struct sl_err *err);
 
 /* Reads the home's copy. If there is none, *ret stays empty and its kind is 0. */
-sl_rc sl_mail_copy_read(const struct sl_vault_open *o, struct sl_mail *ret, struct sl_err *err);
+sl_rc sl_mail_copy_read(const struct sl_production *prod, struct sl_mail *ret, struct sl_err *err);
 /* Adds a file's entries to the home's copy. `missing` is the number of missing entries that the
  * user has accepted. */
-sl_rc sl_mail_copy_add(const struct sl_vault_open *o, const struct sl_mail *file, uint64_t missing,
-                       struct sl_err *err);
+sl_rc sl_mail_copy_add(const struct sl_production *prod, const struct sl_mail *file,
+                       uint64_t missing, struct sl_err *err);
 /* Deletes the copy. Returns SL_E_MISSING if there is none. */
-sl_rc sl_mail_copy_forget(const struct sl_vault_open *o, struct sl_err *err);
+sl_rc sl_mail_copy_delete(const struct sl_production *prod, struct sl_err *err);
 
 /* Loads a journal from these entries and the home's own waiting ones. The caller owns *ret. */
-sl_rc sl_mail_journal(const struct sl_vault_open *o, const struct sl_mail *entries,
-                      struct sl_journal **ret, struct sl_err *err);
+sl_rc sl_mail_load_journal(const struct sl_production *prod, const struct sl_mail *entries,
+                           struct sl_journal **ret, struct sl_err *err);
 /* Loads a journal from a journal file together with all that this home knows, so that the file
  * cannot hide a revocation that an earlier one showed. Then checks the file's sender. */
-sl_rc sl_mail_journal_with(const struct sl_vault_open *o, const struct sl_mail *file,
-                           char sender[SL_ALIAS_MAX + 1], size_t *added, struct sl_journal **ret,
-                           struct sl_err *err);
+sl_rc sl_mail_load_journal_with_file(const struct sl_production *prod, const struct sl_mail *file,
+                                     char sender[SL_ALIAS_MAX + 1], size_t *added,
+                                     struct sl_journal **ret, struct sl_err *err);
 /* Loads the journal from the home's copy, after the keepers failed with the error in *err. That
  * error is returned if there is no copy. */
-sl_rc sl_mail_fall_back(struct sl *sl, const struct sl_vault_open *o, struct sl_journal **ret,
-                        struct sl_err *err);
+sl_rc sl_mail_fall_back_to_copy(struct sl *sl, const struct sl_production *prod,
+                                struct sl_journal **ret, struct sl_err *err);
 
 /* ---- mail_outbox.c ---- */
 
 /* Collects this person's entries that wait in the spool, as a reply. Entries of rolls are not
- * included, because they must go with their shards; `rolls` (may be NULL) is set if any wait. */
-sl_rc sl_mail_outbox(const struct sl_vault_open *o, int64_t now, struct sl_mail *ret, bool *rolls,
-                     struct sl_err *err);
+ * included, because they must go with their shards; `has_rolls` (may be NULL) is set if any
+ * wait. */
+sl_rc sl_mail_collect_outbox(const struct sl_production *prod, int64_t now, struct sl_mail *ret,
+                             bool *has_rolls, struct sl_err *err);

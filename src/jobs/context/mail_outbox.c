@@ -11,152 +11,160 @@
 #include "context/mail_copy.h"
 #include "transfer/spool.h"
 
-#define NAMES_ONCE 64u
+#define NAMES_PER_BATCH 64u
 
-struct waiting {
+struct outbox_entry {
     struct sl_buf plain; /* `slip` points into it; empty for an entry of a roll */
-    struct sl_slip slip;
+    struct sl_stored_entry stored_entry;
     struct sl_entry_record record;
     uint8_t hash[SL_SHA256_BYTES];
     struct sl_buf copies;
-    bool mine;
+    bool is_own;
 };
 
 struct sl_outbox {
     const struct sl_vault *vault;
     struct sl_spool *spool;
-    uint8_t *object; /* SL_SPOOL_ROOM */
-    struct waiting *at;
-    size_t count, room;
+    uint8_t *object; /* SL_SPOOL_BUFFER_BYTES */
+    struct outbox_entry *at;
+    size_t count, capacity;
 };
 
-static void sl_outbox_clear(struct sl_outbox *b)
+static void sl_outbox_clear(struct sl_outbox *outbox)
 {
-    for (size_t i = 0; i < b->count; i++) {
-        sl_buf_clear(&b->at[i].plain);
-        sl_buf_clear(&b->at[i].copies);
+    for (size_t i = 0; i < outbox->count; i++) {
+        sl_buf_clear(&outbox->at[i].plain);
+        sl_buf_clear(&outbox->at[i].copies);
     }
-    free(b->at);
-    free(b->object);
-    sl_spool_free(b->spool);
+    free(outbox->at);
+    free(outbox->object);
+    sl_spool_free(outbox->spool);
 }
 
 /* Takes *plain, unless the entry is known or belongs to a roll. */
-static sl_rc find_or_add(struct sl_outbox *b, struct sl_buf *plain, const struct sl_slip *slip,
-                         size_t *ret, struct sl_err *err)
+static sl_rc find_or_add_entry(struct sl_outbox *outbox, struct sl_buf *plain,
+                               const struct sl_stored_entry *stored_entry, size_t *ret,
+                               struct sl_err *err)
 {
-    struct waiting new = { .slip = *slip,
-                           .copies = sl_buf_upto((size_t)SL_KEEPERS_MAX * SL_MAIL_COPY_BYTES) };
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    struct outbox_entry new = { .stored_entry = *stored_entry,
+                                .copies =
+                                    sl_buf_upto((size_t)SL_KEEPERS_MAX * SL_MAIL_COPY_BYTES) };
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
     struct sl_session session;
-    void *at = b->at;
+    void *at = outbox->at;
 
-    sl_entry_record_hash(slip->record_bytes, slip->signature, new.hash);
-    for (*ret = 0; *ret < b->count; ++*ret)
-        if (memcmp(b->at[*ret].hash, new.hash, sizeof new.hash) == 0)
+    sl_entry_record_hash(stored_entry->record_bytes, stored_entry->signature, new.hash);
+    for (*ret = 0; *ret < outbox->count; ++*ret)
+        if (memcmp(outbox->at[*ret].hash, new.hash, sizeof new.hash) == 0)
             return SL_OK;
-    SL_TRY(sl_slip_judge(slip, &new.record, &session, err));
-    sl_sign_key_public(&b->vault->sign, mine);
-    new.mine = sl_same(session.author, mine, sizeof mine);
+    SL_TRY(sl_stored_entry_verify(stored_entry, &new.record, &session, err));
+    sl_sign_get_public_key(&outbox->vault->sign_key, own_key);
+    new.is_own = sl_constant_time_equal(session.author, own_key, sizeof own_key);
     sl_wipe(&session, sizeof session);
-    SL_TRY(sl_grow(&at, b->count, &b->room, sizeof new, err));
-    if (!sl_mail_is_of_roll(new.record.kind)) {
+    SL_TRY(sl_array_grow(&at, outbox->count, &outbox->capacity, sizeof new, err));
+    if (!sl_mail_is_offload_entry_kind(new.record.kind)) {
         new.plain = *plain;
         *plain = sl_buf_upto(0);
     }
-    b->at = at;
-    b->at[b->count++] = new;
+    outbox->at = at;
+    outbox->at[outbox->count++] = new;
     return SL_OK;
 }
 
-static sl_rc take_object(struct sl_outbox *b, const struct sl_id *keeper,
-                         const struct sl_object *name, struct sl_err *err)
+static sl_rc add_spooled_entry(struct sl_outbox *outbox, const struct sl_id *keeper,
+                               const struct sl_object *name, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     struct sl_view bytes;
-    struct sl_slip slip;
+    struct sl_stored_entry stored_entry;
     struct sl_id group;
     size_t index = 0;
 
-    sl_rc rc = sl_spool_get(b->spool, keeper, false, name, b->object, &bytes, &group, err);
+    sl_rc rc =
+        sl_spool_get(outbox->spool, keeper, false, name, outbox->object, &bytes, &group, err);
     if (rc != SL_OK)
         return rc == SL_E_MISSING ? SL_OK : rc; /* another command has just sent it */
-    SL_TRY(sl_slip_open(bytes, &b->vault->care_identity, 1, &plain, &slip, err));
-    SL_TRY(find_or_add(b, &plain, &slip, &index, err));
-    struct sl_buf *copies = &b->at[index].copies;
+    SL_TRY(sl_stored_entry_decrypt(bytes, &outbox->vault->journal_identity, 1, &plain,
+                                   &stored_entry, err));
+    SL_TRY(find_or_add_entry(outbox, &plain, &stored_entry, &index, err));
+    struct sl_buf *copies = &outbox->at[index].copies;
     SL_TRY(sl_buf_put(copies, (struct sl_view){ keeper->bytes, SL_ID_BYTES }, err));
-    return sl_buf_put(copies, (struct sl_view){ bytes.at, SL_MAIL_FRONT_BYTES }, err);
+    return sl_buf_put(copies, (struct sl_view){ bytes.at, SL_MAIL_ENTRY_PREFIX_BYTES }, err);
 }
 
-static sl_rc take_queue(struct sl_outbox *b, const struct sl_id *keeper, struct sl_err *err)
+static sl_rc add_entries_spooled_for(struct sl_outbox *outbox, const struct sl_id *keeper,
+                                     struct sl_err *err)
 {
-    struct sl_object names[NAMES_ONCE], last;
-    size_t count = NAMES_ONCE;
+    struct sl_object names[NAMES_PER_BATCH], last;
+    size_t count = NAMES_PER_BATCH;
 
-    for (bool first = true; count == NAMES_ONCE; first = false) {
-        SL_TRY(sl_spool_names(b->spool, keeper, false, first ? NULL : &last, names, NAMES_ONCE,
-                              &count, err));
+    for (bool first = true; count == NAMES_PER_BATCH; first = false) {
+        SL_TRY(sl_spool_list_names(outbox->spool, keeper, false, first ? NULL : &last, names,
+                                   NAMES_PER_BATCH, &count, err));
         for (size_t i = 0; i < count; i++)
-            if (names[i].kind == SL_OBJECT_SLIP)
-                SL_TRY(take_object(b, keeper, &names[i], err));
+            if (names[i].kind == SL_OBJECT_ENTRY)
+                SL_TRY(add_spooled_entry(outbox, keeper, &names[i], err));
         if (count > 0)
             last = names[count - 1];
     }
     return SL_OK;
 }
 
-static int by_place(const void *a, const void *b)
+static int compare_session_and_number(const void *a, const void *b)
 {
-    const struct sl_entry_record *x = &((const struct waiting *)a)->record;
-    const struct sl_entry_record *y = &((const struct waiting *)b)->record;
-    const int order = memcmp(x->session, y->session, sizeof x->session);
+    const struct sl_entry_record *x = &((const struct outbox_entry *)a)->record;
+    const struct sl_entry_record *y = &((const struct outbox_entry *)b)->record;
+    const int cmp = memcmp(x->session, y->session, sizeof x->session);
 
-    return order != 0 ? order : (x->number > y->number) - (x->number < y->number);
+    return cmp != 0 ? cmp : (x->number > y->number) - (x->number < y->number);
 }
 
 /* Adds the session whose entries begin at *next, and moves *next past them. */
-static sl_rc add_session(const struct sl_outbox *b, size_t *next, struct sl_mail_writer *w,
-                         bool *rolls, struct sl_err *err)
+static sl_rc add_session_to_reply(const struct sl_outbox *outbox, size_t *next,
+                                  struct sl_mail_writer *w, bool *has_rolls, struct sl_err *err)
 {
-    const struct waiting *first = &b->at[*next], *end = first;
-    bool says = false, of_roll = false;
+    const struct outbox_entry *first = &outbox->at[*next], *end = first;
+    bool has_content = false, of_roll = false;
 
-    for (; end < b->at + b->count &&
+    for (; end < outbox->at + outbox->count &&
            memcmp(end->record.session, first->record.session, SL_SESSION_BYTES) == 0;
          end++) {
-        of_roll |= sl_mail_is_of_roll(end->record.kind);
-        says |= end->record.kind != SL_ENTRY_OPENED && end->record.kind != SL_ENTRY_CLOSED;
+        of_roll |= sl_mail_is_offload_entry_kind(end->record.kind);
+        has_content |= end->record.kind != SL_ENTRY_OPENED && end->record.kind != SL_ENTRY_CLOSED;
     }
-    *next = (size_t)(end - b->at);
-    *rolls |= of_roll;
-    for (const struct waiting *one = first; one < end && says && !of_roll && first->mine; one++) {
-        const struct sl_mail_entry e = { .slip = one->slip, .copies = sl_buf_view(&one->copies) };
-        SL_TRY(sl_mail_add(w, &e, err));
+    *next = (size_t)(end - outbox->at);
+    *has_rolls |= of_roll;
+    for (const struct outbox_entry *entry = first;
+         entry < end && has_content && !of_roll && first->is_own; entry++) {
+        const struct sl_mail_entry e = { .stored = entry->stored_entry,
+                                         .copies = sl_buf_view(&entry->copies) };
+        SL_TRY(sl_mail_writer_add(w, &e, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_mail_outbox(const struct sl_vault_open *o, int64_t now, struct sl_mail *ret, bool *rolls,
-                     struct sl_err *err)
+sl_rc sl_mail_collect_outbox(const struct sl_production *prod, int64_t now, struct sl_mail *ret,
+                             bool *has_rolls, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(outbox) b = { .vault = o->vault, .object = calloc(1, SL_SPOOL_ROOM) };
+    SL_AUTO_CLEAR(outbox) outbox = { .vault = prod->vault,
+                                     .object = calloc(1, SL_SPOOL_BUFFER_BYTES) };
     SL_AUTO_CLEAR(mail_writer) w = { 0 };
-    struct sl_mail_head head = { .kind = SL_MAIL_REPLY, .made = now };
+    struct sl_mail_header header = { .kind = SL_MAIL_REPLY, .created_at = now };
     bool any_roll = false;
 
-    SL_TRY(sl_have(b.object, err));
-    SL_TRY(sl_spool_open(o->home, o->vault, &b.spool, err));
-    SL_TRY(sl_spool_lay_out(b.spool, err));
-    for (size_t i = 0; i < o->vault->keeper_count; i++)
-        SL_TRY(take_queue(&b, &o->vault->keepers[i].id, err));
-    if (b.count > 0)
-        qsort(b.at, b.count, sizeof *b.at, by_place);
-    memcpy(head.production, o->vault->production, sizeof head.production);
-    SL_TRY(sl_mail_begin(&w, &head, err));
-    for (size_t next = 0; next < b.count;)
-        SL_TRY(add_session(&b, &next, &w, &any_roll, err));
-    SL_TRY(sl_mail_read(&w.content, ret, err));
-    if (rolls != NULL)
-        *rolls = any_roll;
+    SL_TRY(sl_check_alloc(outbox.object, err));
+    SL_TRY(sl_spool_open(prod->home, prod->vault, &outbox.spool, err));
+    SL_TRY(sl_spool_queue_leftover_batches(outbox.spool, err));
+    for (size_t i = 0; i < prod->vault->keeper_count; i++)
+        SL_TRY(add_entries_spooled_for(&outbox, &prod->vault->keepers[i].id, err));
+    if (outbox.count > 0)
+        qsort(outbox.at, outbox.count, sizeof *outbox.at, compare_session_and_number);
+    memcpy(header.production, prod->vault->production, sizeof header.production);
+    SL_TRY(sl_mail_writer_begin(&w, &header, err));
+    for (size_t next = 0; next < outbox.count;)
+        SL_TRY(add_session_to_reply(&outbox, &next, &w, &any_roll, err));
+    SL_TRY(sl_mail_parse_content(&w.content, ret, err));
+    if (has_rolls != NULL)
+        *has_rolls = any_roll;
     return SL_OK;
 }

@@ -9,19 +9,19 @@
 
 #include "context/library_state.h"
 
-struct sl_memory_files sl_memory_files_lend(struct sl *sl, const struct sl_memory_file *files)
+struct sl_memory_files sl_memory_files_register(struct sl *sl, const struct sl_memory_file *files)
 {
     assert(sl->memory_files == NULL);
     sl->memory_files = files;
     return (struct sl_memory_files){ sl };
 }
 
-void sl_memory_files_clear(struct sl_memory_files *lent)
+void sl_memory_files_clear(struct sl_memory_files *registration)
 {
-    lent->sl->memory_files = NULL;
+    registration->sl->memory_files = NULL;
 }
 
-const struct sl_memory_file *sl_memory_file(const struct sl *sl, const char *path)
+const struct sl_memory_file *sl_memory_files_find(const struct sl *sl, const char *path)
 {
     for (const struct sl_memory_file *f = sl->memory_files; f != NULL && f->path != NULL; f++)
         if (path != NULL && strcmp(f->path, path) == 0)

@@ -10,13 +10,12 @@
 
 void sl_warn_unlocked(struct sl *sl)
 {
-    if (sl->unlocked_told || sl_secret_is_locked())
+    if (sl->warned_of_memory_lock || sl_secret_memory_is_locked())
         return;
-    sl->unlocked_told = true;
-    sl_tell(sl, SL_SAY_WARNING,
-            sl_on_windows
-                ? _("Windows refused to lock memory: keys may reach its page file\n"
-                    "  turn on BitLocker or device encryption")
-                : _("the limit on locked memory was reached: keys may be swapped to disk\n"
-                    "  raise the limit (ulimit -l), or turn off swap (swapoff -a)"));
+    sl->warned_of_memory_lock = true;
+    sl_log(sl, SL_SAY_WARNING,
+           sl_on_windows ? _("Windows refused to lock memory: keys may reach its page file\n"
+                             "  turn on BitLocker or device encryption")
+                         : _("the limit on locked memory was reached: keys may be swapped to disk\n"
+                             "  raise the limit (ulimit -l), or turn off swap (swapoff -a)"));
 }

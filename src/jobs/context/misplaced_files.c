@@ -7,42 +7,44 @@
 #include "base/message.h"
 #include "keeper/other_copies.h"
 
-static void tell(struct sl *sl, const char *alias, const struct sl_misplaced_files *found)
+static void warn_of_misplaced_files(struct sl *sl, const char *alias,
+                                    const struct sl_misplaced_files *found)
 {
     if (found->readable.count > 0)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("keeper '%s' has renamed or moved files (%ju), such as '%s'\n"
-                  "  Safelight reads them there: do not delete them as duplicates"),
-                alias, (uintmax_t)found->readable.count, found->readable.example);
+        sl_log(sl, SL_SAY_WARNING,
+               _("keeper '%s' has renamed or moved files (%ju), such as '%s'\n"
+                 "  Safelight reads them there: do not delete them as duplicates"),
+               alias, (uintmax_t)found->readable.count, found->readable.example);
     if (found->placeholders.count > 0)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("keeper '%s' has placeholders or partial downloads instead of stored files "
-                  "(%ju), such as '%s'\n"
-                  "  the data may still be in the cloud: make the sync program download the whole "
-                  "folder\n"
-                  "  give any complete file its original name again, then run: safelight repair"),
-                alias, (uintmax_t)found->placeholders.count, found->placeholders.example);
+        sl_log(sl, SL_SAY_WARNING,
+               _("keeper '%s' has placeholders or partial downloads instead of stored files "
+                 "(%ju), such as '%s'\n"
+                 "  the data may still be in the cloud: make the sync program download the whole "
+                 "folder\n"
+                 "  give any complete file its original name again, then run: safelight repair"),
+               alias, (uintmax_t)found->placeholders.count, found->placeholders.example);
     if (found->unsearched.count > 0)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("keeper '%s' has too many unexpected files and folders to search, such as '%s'\n"
-                  "  move any stored files in them back to their original folders"),
-                alias, found->unsearched.example);
+        sl_log(sl, SL_SAY_WARNING,
+               _("keeper '%s' has too many unexpected files and folders to search, such as '%s'\n"
+                 "  move any stored files in them back to their original folders"),
+               alias, found->unsearched.example);
 }
 
-void sl_misplaced_tell(struct sl *sl, const struct sl_journal *j)
+void sl_misplaced_files_warn(struct sl *sl, const struct sl_journal *j)
 {
-    for (size_t i = 0; i < j->keeper_count && sl_go_on(sl, NULL) == SL_OK; i++) {
+    for (size_t i = 0; i < j->keeper_count && sl_check_cancelled(sl, NULL) == SL_OK; i++) {
         SL_AUTO_FREE(keeper) *k = NULL;
         struct sl_misplaced_files found;
-        if (j->keepers[i].away || sl_keeper_is_dialled(j->keepers[i].info->url) ||
-            sl_vault_reach(j->os, j->vault, i, false, &k, NULL) != SL_OK)
+        if (j->keepers[i].unreachable || sl_keeper_is_server_url(j->keepers[i].info->url) ||
+            sl_vault_open_keeper(j->os, j->vault, i, false, &k, NULL) != SL_OK)
             continue;
-        if (k->copy[0] != '\0')
-            sl_tell(sl, SL_SAY_WARNING,
-                    _("'%s' and '%s' are copies of the same keeper, so neither can be repaired\n"
-                      "  name the one to keep: safelight keeper choose %s FOLDER"),
-                    k->plain, k->copy, sl_typed(j->keepers[i].info->alias).text);
+        if (k->duplicate_path[0] != '\0')
+            sl_log(sl, SL_SAY_WARNING,
+                   _("'%s' and '%s' are copies of the same keeper, so neither can be repaired\n"
+                     "  name the one to keep: safelight keeper choose %s FOLDER"),
+                   k->display_name, k->duplicate_path,
+                   sl_shell_quoted(j->keepers[i].info->alias).text);
         sl_keeper_find_misplaced(k, &found);
-        tell(sl, j->keepers[i].info->alias, &found);
+        warn_of_misplaced_files(sl, j->keepers[i].info->alias, &found);
     }
 }

@@ -7,4 +7,4 @@
 #include "context/production.h"
 
 /* Searches the folder keepers that `j` reached. Call it wherever data may be reported as lost. */
-void sl_misplaced_tell(struct sl *sl, const struct sl_journal *j);
+void sl_misplaced_files_warn(struct sl *sl, const struct sl_journal *j);

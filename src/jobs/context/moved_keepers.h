@@ -11,41 +11,45 @@
 
 /* Returns the administrator's latest MOVED entry for this keeper and stores its content in *to, or
  * returns NULL if there is none. */
-const struct sl_journal_entry *sl_moved_last(struct sl_journal *j, const struct sl_id *keeper,
-                                             struct sl_keeper_info *to);
+const struct sl_journal_entry *sl_moved_keeper_latest_entry(struct sl_journal *j,
+                                                            const struct sl_id *keeper,
+                                                            struct sl_keeper_info *to);
 
-/* Like sl_moved_last(), but returns false also for a server that the user has not been shown. */
-bool sl_moved_usable(const struct sl_vault_open *o, struct sl_journal *j,
-                     const struct sl_id *keeper, struct sl_keeper_info *to);
+/* Like sl_moved_keeper_latest_entry(), but returns false also for a server that the user has not
+ * been shown. */
+bool sl_moved_keeper_usable_address(const struct sl_production *prod, struct sl_journal *j,
+                                    const struct sl_id *keeper, struct sl_keeper_info *to);
 
-/* Checks that the folder `whose` (a keeper's id) exists at the address of keeper `place` and
- * contains entries. A disk is not searched for at other paths. Returns SL_E_MISSING if the folder
- * is absent or empty. */
-sl_rc sl_moved_answers(struct sl *sl, const struct sl_vault *v, size_t place,
-                       const struct sl_id *whose, struct sl_err *err);
+/* Checks that the folder `folder_id` (a keeper's id) exists at the address of keeper `keeper_index`
+ * and contains entries. A disk is not searched for at other paths. Returns SL_E_MISSING if the
+ * folder is absent or empty. */
+sl_rc sl_moved_keeper_probe_address(struct sl *sl, const struct sl_vault *v, size_t keeper_index,
+                                    const struct sl_id *folder_id, struct sl_err *err);
 
-/* Whether keeper `place` lists an entry, wherever its disk is mounted. */
-bool sl_keeper_answers(struct sl *sl, const struct sl_vault *v, size_t place);
+/* Whether keeper `keeper_index` lists an entry, wherever its disk is mounted. */
+bool sl_moved_keeper_is_reachable(struct sl *sl, const struct sl_vault *v, size_t keeper_index);
 
-/* Returns SL_E_USAGE if another keeper is also at the address of keeper `place`. They would count
- * as two, but be lost together. */
-sl_rc sl_moved_apart(struct sl *sl, const struct sl_vault *v, size_t place, struct sl_err *err);
+/* Returns SL_E_USAGE if another keeper is also at the address of keeper `keeper_index`. They would
+ * count as two, but be lost together. */
+sl_rc sl_moved_keeper_check_distinct(struct sl *sl, const struct sl_vault *v, size_t keeper_index,
+                                     struct sl_err *err);
 
-/* Saves only the address and labels of keeper `place` in the home, because other commands may have
- * changed the home since it was read. */
-sl_rc sl_moved_keep(struct sl_vault_open *o, size_t place, struct sl_err *err);
+/* Saves only the address and labels of keeper `keeper_index` in the home, because other commands
+ * may have changed the home since it was read. */
+sl_rc sl_moved_keeper_save_address(struct sl_production *prod, size_t keeper_index,
+                                   struct sl_err *err);
 
 /* Tries the new address of each moved keeper that is unreachable at its old one, or reports the
- * move. A server is tried only if an earlier command reported it, and is ignored without `servers`.
- * If the keeper answers there, the address is adopted and saved in the home, and *taken is set;
- * this affects only handles opened afterwards. */
-void sl_moved_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, bool servers,
-                   bool *taken);
+ * move. A server is tried only if an earlier command reported it, and is ignored without
+ * `include_servers`. If the keeper answers there, the address is adopted and saved in the home, and
+ * *changed is set; this affects only handles opened afterwards. */
+void sl_moved_keepers_try_addresses(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                    bool include_servers, bool *changed);
 
 /* A kit cannot follow a move later. So before one is made, this gives each unreachable folder
  * keeper its latest recorded path. Do not save the vault afterwards (DEED-22). `j` may be NULL. */
-void sl_moved_assume(struct sl_vault *v, struct sl_journal *j);
+void sl_moved_keepers_assume_paths(struct sl_vault *v, struct sl_journal *j);
 
 /* Returns whether opening this address may contact a host that it names (DEED-26). On Windows, the
  * folder "//host/share" does. The result is the same on every system, because kits travel. */
-bool sl_address_is_server(const char *url);
+bool sl_moved_keeper_url_is_server(const char *url);

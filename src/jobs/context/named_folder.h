@@ -11,37 +11,39 @@ struct sl_named_folder {
     char root[SL_KEEPER_URL_MAX + 1]; /* the absolute path that contains the keepers' folders */
     struct sl_id ids[SL_KEEPERS_MAX]; /* of this production's keepers in it */
     size_t count;
-    size_t others;         /* keepers' folders that are empty, forged, or of another production */
-    struct sl_err trouble; /* why one of those could not be read, or zero */
+    size_t others; /* keepers' folders that are empty, forged, or of another production */
+    struct sl_err read_error; /* why one of those could not be read, or zero */
 };
 
 /* Examines `path`, which is one keeper's folder or contains such folders. */
-sl_rc sl_named_folder_read(struct sl *sl, const struct sl_vault *v, const char *path,
-                           struct sl_named_folder *ret, struct sl_err *err);
+sl_rc sl_named_folder_find_keepers(struct sl *sl, const struct sl_vault *v, const char *path,
+                                   struct sl_named_folder *ret, struct sl_err *err);
 
-/* Makes the home use keeper `id` in `root`, and saves that. Without `insist`, a keeper that answers
+/* Makes the home use keeper `id` in `root`, and saves that. Without `force`, a keeper that answers
  * at its known address keeps it. An unknown keeper is taken from the journal, with any others that
  * the journal names. SL_E_MISSING: no trusted entry adds it. SL_E_RETRY: it is a new server. */
-sl_rc sl_named_folder_use(struct sl *sl, struct sl_vault_open *o, const char *root,
-                          const struct sl_id *id, bool insist, struct sl_err *err);
-/* Does this for each keeper in the folder, without `insist`. Unusable ones get a warning. */
-sl_rc sl_named_folder_use_all(struct sl *sl, struct sl_vault_open *o,
+sl_rc sl_named_folder_use_keeper(struct sl *sl, struct sl_production *prod, const char *root,
+                                 const struct sl_id *id, bool force, struct sl_err *err);
+/* Does this for each keeper in the folder, without `force`. Unusable ones get a warning. */
+sl_rc sl_named_folder_use_all(struct sl *sl, struct sl_production *prod,
                               const struct sl_named_folder *f, struct sl_err *err);
 
 /* For a home that reaches none of its keepers: looks for keepers that it has never heard of, at the
  * paths of its own and on the connected disks, and uses them. */
-sl_rc sl_named_folder_search(struct sl *sl, struct sl_vault_open *o, struct sl_err *err);
+sl_rc sl_named_folder_search_disks(struct sl *sl, struct sl_production *prod, struct sl_err *err);
 
 /* Lends a slot of the vault to keeper `id` in `root`, so that a journal can be loaded from there.
  * Do not save the vault, or write to its keepers, before the slot is returned. */
-struct sl_lent_slot {
-    size_t place, keeper_count;
-    struct sl_keeper_info was;
+struct sl_named_folder_slot {
+    size_t keeper_index, keeper_count;
+    struct sl_keeper_info previous;
 };
-void sl_slot_lend(struct sl *sl, struct sl_vault *v, const char *root, const struct sl_id *id,
-                  struct sl_lent_slot *ret);
-void sl_slot_return(struct sl *sl, struct sl_vault *v, const struct sl_lent_slot *slot);
+void sl_named_folder_borrow_slot(struct sl *sl, struct sl_vault *v, const char *root,
+                                 const struct sl_id *id, struct sl_named_folder_slot *ret);
+void sl_named_folder_restore_slot(struct sl *sl, struct sl_vault *v,
+                                  const struct sl_named_folder_slot *slot);
 
-/* Call it before another folder becomes keeper `place`. The health is then not good until `repair`
- * has read that folder. */
-sl_rc sl_keeper_forget_rounds(struct sl_vault_open *o, size_t place, struct sl_err *err);
+/* Call it before another folder becomes keeper `keeper_index`. The health is then not good until
+ * `repair` has read that folder. */
+sl_rc sl_named_folder_reset_repair_round(struct sl_production *prod, size_t keeper_index,
+                                         struct sl_err *err);

@@ -30,169 +30,175 @@
 #include "journal/roles.h"
 #include "journal/rollback_check.h"
 
-#define PATH_ROOM 4096u
+#define PATH_SIZE 4096u
 
 /* ---- home and voice ---- */
 
-sl_rc sl_vault_home_path(const struct sl_home_at *at, char *ret, size_t room, struct sl_err *err)
+sl_rc sl_production_home_path(const struct sl_home_at *at, char *ret, size_t capacity,
+                              struct sl_err *err)
 {
     if (at->home == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("no key folder (home) was given: use --home DIR or set SAFELIGHT_HOME"));
-    int len = snprintf(ret, room, "%s", at->home);
-    if (len < 0 || (size_t)len >= room)
+    int len = snprintf(ret, capacity, "%s", at->home);
+    if (len < 0 || (size_t)len >= capacity)
         return sl_fail(err, SL_E_USAGE, _("the path of the key folder is too long"));
     return SL_OK;
 }
 
-static bool stopped(void *who)
+static bool is_cancelled(void *ctx)
 {
-    return sl_go_on(who, NULL) != SL_OK;
+    return sl_check_cancelled(ctx, NULL) != SL_OK;
 }
 
-static void say(void *who, enum sl_level level, const char *text)
+static void forward_message(void *ctx, enum sl_level level, const char *text)
 {
-    sl_tell(who, level, "%s", text);
+    sl_log(ctx, level, "%s", text);
 }
 
-static void progress(void *who, const struct sl_progress *p)
+static void forward_progress(void *ctx, const struct sl_progress *p)
 {
-    sl_tell_progress(who, p);
+    sl_log_progress(ctx, p);
 }
 
-struct sl_reporter sl_vault_reporter(struct sl *sl)
+struct sl_reporter sl_production_reporter(struct sl *sl)
 {
-    return (struct sl_reporter){ sl, stopped, say, progress };
+    return (struct sl_reporter){ sl, is_cancelled, forward_message, forward_progress };
 }
 
-void sl_vault_net(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v)
+void sl_production_set_net_options(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v)
 {
     v->net.up_bytes_s = at->up_bytes_s;
     v->net.down_bytes_s = at->down_bytes_s;
-    v->net.pace = &v->pace;
-    v->net.sleep = &sl->sleep;
+    v->net.rate_limiter = &v->pace;
+    v->net.sleep_record = &sl->sleep;
     if (!sl->watches_sleep)
-        sl_net_sleep_begin(sl_os_of(sl), &sl->sleep);
+        sl_net_init_sleep_record(sl_context_os(sl), &sl->sleep);
     sl->watches_sleep = true;
     v->net.connections = at->connections;
     v->net.low_memory = at->low_memory;
-    v->net.stopped = stopped;
-    v->net.who = sl;
-    v->net.quiet = sl_vault_quiet;
-    v->net.quiet_who = v;
+    v->net.is_cancelled = is_cancelled;
+    v->net.ctx = sl;
+    v->net.on_stall = sl_production_warn_stalled;
+    v->net.stall_ctx = v;
 }
 
 /* ---- opening ---- */
 
-static sl_rc open_kit(struct sl *sl, const struct sl_home_at *at, struct sl_vault_open *ret,
+static sl_rc open_kit(struct sl *sl, const struct sl_home_at *at, struct sl_production *ret,
                       struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *file = NULL;
 
-    SL_TRY(sl_file_secret(sl, at->kit, SL_KIT_FILE_MAX, &file, err));
-    sl_rc rc =
-        sl_kit_read(sl_os_of(sl), sl_secret_expose(file), &at->from, &ret->words, &ret->vault, err);
+    SL_TRY(sl_file_read_secret(sl, at->kit, SL_KIT_FILE_MAX, &file, err));
+    sl_rc rc = sl_home_parse_kit(sl_context_os(sl), sl_secret_expose(file), &at->from,
+                                 &ret->passphrase, &ret->vault, err);
     if (rc == SL_E_BROKEN) /* a file that people copy about: to be had anew */
         rc = SL_E_USAGE;
-    return rc == SL_OK ? SL_OK : sl_note(err, rc, _("reading '%s'"), sl_show(at->kit).text);
+    return rc == SL_OK ? SL_OK : sl_note(err, rc, _("reading '%s'"), sl_printable(at->kit).text);
 }
 
 /* Take up the lockers that were opened or granted here. One that is damaged stays shut, and is
  * said; it can be asked for, or granted, again. */
-static void open_drawer(struct sl *sl, struct sl_vault_open *o)
+static void load_saved_locker_keys(struct sl *sl, struct sl_production *prod)
 {
-    struct sl_vault *v = o->vault;
-    struct sl_err why = { 0 };
+    struct sl_vault *v = prod->vault;
+    struct sl_err cause = { 0 };
 
-    if (sl_opened_tidy(o->home, v, o->words, &why) != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("cannot remove locker keys from this key folder's production file, where an "
-                  "earlier version of Safelight stored them: %s"),
-                why.text);
-    if (sl_later_load_all(o->home, v, &why) != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("this key folder's record of a locker cannot be used, so new footage may go to "
-                  "an older locker that it replaced: %s"),
-                why.text);
-    (void)sl_noted_tidy(o->home, v, NULL); /* a home that cannot be written is read as it is */
+    if (sl_locker_keys_migrate_legacy(prod->home, v, prod->passphrase, &cause) != SL_OK)
+        sl_log(sl, SL_SAY_WARNING,
+               _("cannot remove locker keys from this key folder's production file, where an "
+                 "earlier version of Safelight stored them: %s"),
+               cause.text);
+    if (sl_later_locker_load_all(prod->home, v, &cause) != SL_OK)
+        sl_log(sl, SL_SAY_WARNING,
+               _("this key folder's record of a locker cannot be used, so new footage may go to "
+                 "an older locker that it replaced: %s"),
+               cause.text);
+    /* a home that cannot be written is read as it is */
+    (void)sl_request_notes_migrate_legacy(prod->home, v, NULL);
     for (size_t i = 0; i < v->locker_count && v->person != NULL; i++) {
         if (v->locker_identities[i] != NULL)
             continue;
-        sl_rc rc = sl_opened_load(o->home, v, (int)i, &v->locker_identities[i], &why);
+        sl_rc rc = sl_locker_keys_load(prod->home, v, (int)i, &v->locker_identities[i], &cause);
         if (rc != SL_OK && rc != SL_E_MISSING)
-            sl_tell(sl, SL_SAY_WARNING,
-                    _("the saved key of locker '%s' in this key folder is damaged: %s"),
-                    v->lockers[i].alias, why.text);
+            sl_log(sl, SL_SAY_WARNING,
+                   _("the saved key of locker '%s' in this key folder is damaged: %s"),
+                   v->lockers[i].alias, cause.text);
     }
 }
 
-sl_rc sl_vault_keep_locker(struct sl_vault_open *o, int locker,
-                           const struct sl_age_identity *identity, struct sl_err *err)
+sl_rc sl_production_save_locker_key(struct sl_production *prod, int locker,
+                                    const struct sl_age_identity *identity, struct sl_err *err)
 {
-    SL_TRY(sl_opened_keep(o->home, o->vault, locker, identity, err));
-    if (o->vault->locker_identities[locker] != NULL)
+    SL_TRY(sl_locker_keys_store(prod->home, prod->vault, locker, identity, err));
+    if (prod->vault->locker_identities[locker] != NULL)
         return SL_OK;
-    return sl_opened_load(o->home, o->vault, locker, &o->vault->locker_identities[locker], err);
+    return sl_locker_keys_load(prod->home, prod->vault, locker,
+                               &prod->vault->locker_identities[locker], err);
 }
 
 static void warn_of_swap(struct sl *sl)
 {
-    if (sl->swap_told || !sl_swap_in_the_clear(sl_os_of(sl)))
+    if (sl->warned_of_swap || !sl_swap_may_be_unencrypted(sl_context_os(sl)))
         return;
-    sl->swap_told = true;
-    sl_tell(sl, SL_SAY_WARNING,
-            _("this machine uses unencrypted swap: data that you work on may be left on its disk\n"
-              "  turn off swap (swapoff -a), or encrypt it"));
+    sl->warned_of_swap = true;
+    sl_log(sl, SL_SAY_WARNING,
+           _("this machine uses unencrypted swap: data that you work on may be left on its disk\n"
+             "  turn off swap (swapoff -a), or encrypt it"));
 }
 
 /* With words that opened another production of this home, or those that are asked for. */
-static sl_rc open_known(const struct sl_home_at *at, const struct sl_secret *words,
-                        struct sl_vault_open *ret, struct sl_err *err)
+static sl_rc load_vault_from_home(const struct sl_home_at *at, const struct sl_secret *passphrase,
+                                  struct sl_production *ret, struct sl_err *err)
 {
-    if (words != NULL && at->production != NULL &&
-        sl_home_load_with(ret->home, at->production, words, &ret->vault, NULL) == SL_OK)
-        return sl_secret_copy(sl_secret_expose(words), &ret->words, err);
-    return sl_home_load(ret->home, at->production, &at->from, &ret->words, &ret->vault, err);
+    if (passphrase != NULL && at->production != NULL &&
+        sl_home_load_vault_with(ret->home, at->production, passphrase, &ret->vault, NULL) == SL_OK)
+        return sl_secret_copy(sl_secret_expose(passphrase), &ret->passphrase, err);
+    return sl_home_load_vault(ret->home, at->production, &at->from, &ret->passphrase, &ret->vault,
+                              err);
 }
 
-sl_rc sl_vault_open(struct sl *sl, const struct sl_home_at *at, struct sl_vault_open *ret,
-                    struct sl_err *err)
+sl_rc sl_production_open(struct sl *sl, const struct sl_home_at *at, struct sl_production *ret,
+                         struct sl_err *err)
 {
-    return sl_vault_open_with(sl, at, NULL, ret, err);
+    return sl_production_open_with_passphrase(sl, at, NULL, ret, err);
 }
 
-sl_rc sl_vault_open_with(struct sl *sl, const struct sl_home_at *at, const struct sl_secret *words,
-                         struct sl_vault_open *ret, struct sl_err *err)
+sl_rc sl_production_open_with_passphrase(struct sl *sl, const struct sl_home_at *at,
+                                         const struct sl_secret *passphrase,
+                                         struct sl_production *ret, struct sl_err *err)
 {
-    char path[PATH_ROOM];
+    char path[PATH_SIZE];
 
-    *ret = (struct sl_vault_open){ .voice = sl_vault_reporter(sl) };
+    *ret = (struct sl_production){ .reporter = sl_production_reporter(sl) };
     warn_of_swap(sl);
-    SL_TRY(sl_vault_home_path(at, path, sizeof path, err));
+    SL_TRY(sl_production_home_path(at, path, sizeof path, err));
     if (at->kit != NULL && at->production != NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("use either --kit or --production: a kit belongs to one production"));
-    ret->kit = at->kit != NULL;
-    SL_TRY(sl_home_open(sl_os_of(sl), path, ret->kit, &ret->home, err));
+    ret->is_kit = at->kit != NULL;
+    SL_TRY(sl_home_open(sl_context_os(sl), path, ret->is_kit, &ret->home, err));
     if (at->low_memory)
-        sl_home_journal_held(ret->home, SL_JOURNAL_HELD_LOW);
+        sl_home_set_journal_memory(ret->home, SL_JOURNAL_MEMORY_LOW);
     SL_TRY(at->kit != NULL ? open_kit(sl, at, ret, err)
-                           : open_known(at, words != NULL ? words : sl->words, ret, err));
-    if (!ret->kit)
-        sl_words_keep(sl, ret->words);
-    SL_TRY(sl_fleet_new(&ret->fleet, err));
-    ret->vault->fleet = ret->fleet;
+                           : load_vault_from_home(
+                                 at, passphrase != NULL ? passphrase : sl->passphrase, ret, err));
+    if (!ret->is_kit)
+        sl_library_cache_passphrase(sl, ret->passphrase);
+    SL_TRY(sl_keeper_tracker_new(&ret->reachability, err));
+    ret->vault->timeouts = ret->reachability;
     sl_warn_unlocked(sl);
     ret->low_memory = at->low_memory;
-    sl_vault_net(sl, at, ret->vault);
-    sl_lost_load(ret->home, ret->vault);
-    open_drawer(sl, ret);
+    sl_production_set_net_options(sl, at, ret->vault);
+    sl_lost_keepers_load(ret->home, ret->vault);
+    load_saved_locker_keys(sl, ret);
     return SL_OK;
 }
 
-sl_rc sl_vault_is_maker(const struct sl_vault *v, struct sl_err *err)
+sl_rc sl_production_require_admin(const struct sl_vault *v, struct sl_err *err)
 {
-    if (v->role == SL_ROLE_MAKER)
+    if (v->role == SL_ROLE_ADMIN)
         return SL_OK;
     if (v->quorum_bytes == 0)
         return sl_fail(
@@ -212,28 +218,29 @@ sl_rc sl_vault_is_maker(const struct sl_vault *v, struct sl_err *err)
 }
 
 /* A member's home learns from the journal that the trustees have appointed it administrator. */
-static sl_rc look_for_appointment(struct sl *sl, struct sl_vault_open *o, struct sl_err *err)
+static sl_rc adopt_admin_role_if_appointed(struct sl *sl, struct sl_production *prod,
+                                           struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    if (o->vault->role != SL_ROLE_MEMBER || o->vault->quorum_bytes == 0)
+    if (prod->vault->role != SL_ROLE_MEMBER || prod->vault->quorum_bytes == 0)
         return SL_OK;
-    sl_rc rc = sl_vault_journal(sl, o, false, &j, &why);
+    sl_rc rc = sl_production_load_journal(sl, prod, false, &j, &cause);
     if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
-        return sl_fail(err, rc, "%s", why.text);
+        return sl_fail(err, rc, "%s", cause.text);
     if (rc != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
+        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
     return SL_OK;
 }
 
-sl_rc sl_vault_open_as(struct sl *sl, const struct sl_home_at *at, enum sl_role role,
-                       struct sl_vault_open *ret, struct sl_err *err)
+sl_rc sl_production_open_as(struct sl *sl, const struct sl_home_at *at, enum sl_role role,
+                            struct sl_production *ret, struct sl_err *err)
 {
-    SL_TRY(sl_vault_open(sl, at, ret, err));
-    if (role == SL_ROLE_MAKER) {
-        SL_TRY(look_for_appointment(sl, ret, err));
-        SL_TRY(sl_vault_is_maker(ret->vault, err));
+    SL_TRY(sl_production_open(sl, at, ret, err));
+    if (role == SL_ROLE_ADMIN) {
+        SL_TRY(adopt_admin_role_if_appointed(sl, ret, err));
+        SL_TRY(sl_production_require_admin(ret->vault, err));
     }
     if (role == SL_ROLE_TRUSTEE && ret->vault->role != role)
         return sl_fail(err, SL_E_REFUSED, _("only a trustee can do this"));
@@ -246,60 +253,60 @@ sl_rc sl_vault_open_as(struct sl *sl, const struct sl_home_at *at, enum sl_role 
     return SL_OK;
 }
 
-void sl_vault_open_clear(struct sl_vault_open *o)
+void sl_production_clear(struct sl_production *prod)
 {
-    sl_journal_free(o->journal);
-    sl_secret_free(o->words);
-    sl_vault_free(o->vault);
-    sl_fleet_free(o->fleet);
-    sl_home_free(o->home);
-    *o = (struct sl_vault_open){ 0 };
+    sl_journal_free(prod->journal);
+    sl_secret_free(prod->passphrase);
+    sl_vault_free(prod->vault);
+    sl_keeper_tracker_free(prod->reachability);
+    sl_home_free(prod->home);
+    *prod = (struct sl_production){ 0 };
 }
 
 /* ---- the journal ---- */
 
 /* A grant's key, as far as it is one for this person. */
-static sl_rc take_grant(struct sl_vault_open *o, struct sl_journal *j,
-                        const struct sl_journal_entry *e, struct sl_err *err)
+static sl_rc accept_grant(struct sl_production *prod, struct sl_journal *j,
+                          const struct sl_journal_entry *e, struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *identity = NULL;
 
-    SL_TRY(sl_grant_identity(j, e, &identity, err));
-    return sl_vault_keep_locker(o, e->locker, identity, err);
+    SL_TRY(sl_later_lockers_decrypt_grant(j, e, &identity, err));
+    return sl_production_save_locker_key(prod, e->locker, identity, err);
 }
 
 /* *taken: lockers that this person could not read a moment ago. */
-static sl_rc take_grants(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, bool *taken,
-                         struct sl_err *err)
+static sl_rc accept_new_grants(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                               bool *changed, struct sl_err *err)
 {
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
-    sl_sign_key_public(&o->vault->sign, mine);
-    for (size_t i = 0; i < j->words.count && o->vault->person != NULL; i++) {
-        const struct sl_journal_entry *e = &j->words.at[i];
-        struct sl_err why = { 0 };
+    sl_sign_get_public_key(&prod->vault->sign_key, own_key);
+    for (size_t i = 0; i < j->control.count && prod->vault->person != NULL; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
+        struct sl_err cause = { 0 };
         if (e->kind != SL_ENTRY_GRANT || e->trust != SL_TRUST_YES || e->locker < 0 ||
-            o->vault->locker_identities[e->locker] != NULL ||
-            !sl_same(e->says->to, mine, sizeof mine) ||
-            sl_opened_is_closed(o->home, o->vault, e->locker))
+            prod->vault->locker_identities[e->locker] != NULL ||
+            !sl_constant_time_equal(e->fields->subject_key, own_key, sizeof own_key) ||
+            sl_locker_keys_has_lock_mark(prod->home, prod->vault, e->locker))
             continue;
-        sl_rc rc = take_grant(o, j, e, &why);
+        sl_rc rc = accept_grant(prod, j, e, &cause);
         if (rc == SL_E_SYSTEM)
-            return sl_fail(err, rc, "%s", why.text);
+            return sl_fail(err, rc, "%s", cause.text);
         if (rc != SL_OK)
-            sl_tell(sl, SL_SAY_WARNING, _("a grant of locker '%s' cannot be used: %s"),
-                    o->vault->lockers[e->locker].alias, why.text);
-        *taken |= rc == SL_OK;
+            sl_log(sl, SL_SAY_WARNING, _("a grant of locker '%s' cannot be used: %s"),
+                   prod->vault->lockers[e->locker].alias, cause.text);
+        *changed |= rc == SL_OK;
     }
     return SL_OK;
 }
 
-static void tell_unstored(struct sl *sl, const struct sl_journal *j)
+static void warn_of_unstored_entries(struct sl *sl, const struct sl_journal *j)
 {
-    const uint64_t count = sl_journal_unstored(j);
+    const uint64_t count = sl_remembered_count_unstored(j);
 
     if (count > 0)
-        sl_tell(
+        sl_log(
             sl, SL_SAY_WARNING,
             N_("%ju journal entry is known to exist, but no reachable keeper returns it: %s",
                "%ju journal entries are known to exist, but no reachable keeper returns them: %s",
@@ -310,197 +317,204 @@ static void tell_unstored(struct sl *sl, const struct sl_journal *j)
 }
 
 /* Whatever a verb is about: what keepers hide, and who forges, is said to whoever looks. */
-static void tell_oddities(struct sl *sl, const struct sl_journal *j)
+static void warn_of_journal_anomalies(struct sl *sl, const struct sl_journal *j)
 {
-    if (j->unbelieved > 0)
-        sl_tell(sl, SL_SAY_WARNING,
-                N_("%ju journal entry is untrusted and ignored: its author is not authorised to "
-                   "write it",
-                   "%ju journal entries are untrusted and ignored: their authors are not "
-                   "authorised to write them",
-                   j->unbelieved),
-                (uintmax_t)j->unbelieved);
+    if (j->untrusted > 0)
+        sl_log(sl, SL_SAY_WARNING,
+               N_("%ju journal entry is untrusted and ignored: its author is not authorised to "
+                  "write it",
+                  "%ju journal entries are untrusted and ignored: their authors are not "
+                  "authorised to write them",
+                  j->untrusted),
+               (uintmax_t)j->untrusted);
     if (j->convicted > 0)
-        sl_tell(sl, SL_SAY_WARNING,
-                N_("the journal entries of %ju run of Safelight are untrusted: it signed two "
-                   "different entries with the same number",
-                   "the journal entries of %ju runs of Safelight are untrusted: each signed two "
-                   "different entries with the same number",
-                   j->convicted),
-                (uintmax_t)j->convicted);
-    if (j->over_sessions > 0)
-        sl_tell(sl, SL_SAY_WARNING,
-                N_("the journal has too many entries: those of %ju run of Safelight are ignored, "
-                   "because they exceed the limit per author; the main source is %s",
-                   "the journal has too many entries: those of %ju runs of Safelight are ignored, "
-                   "because they exceed the limit per author; the main source is %s",
-                   j->over_sessions),
-                (uintmax_t)j->over_sessions, j->over_text);
-    if (j->heads_over > 0)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("the journal is too large to check that the keepers return every entry: if a "
-                  "keeper hides entries, this may go unnoticed"));
+        sl_log(sl, SL_SAY_WARNING,
+               N_("the journal entries of %ju run of Safelight are untrusted: it signed two "
+                  "different entries with the same number",
+                  "the journal entries of %ju runs of Safelight are untrusted: each signed two "
+                  "different entries with the same number",
+                  j->convicted),
+               (uintmax_t)j->convicted);
+    if (j->dropped_sessions > 0)
+        sl_log(sl, SL_SAY_WARNING,
+               N_("the journal has too many entries: those of %ju run of Safelight are ignored, "
+                  "because they exceed the limit per author; the main source is %s",
+                  "the journal has too many entries: those of %ju runs of Safelight are ignored, "
+                  "because they exceed the limit per author; the main source is %s",
+                  j->dropped_sessions),
+               (uintmax_t)j->dropped_sessions, j->flood_author);
+    if (j->heads_skipped > 0)
+        sl_log(sl, SL_SAY_WARNING,
+               _("the journal is too large to check that the keepers return every entry: if a "
+                 "keeper hides entries, this may go unnoticed"));
     if (j->missing > 0)
-        sl_tell(
+        sl_log(
             sl, SL_SAY_WARNING,
             N_("%ju journal entry is known to exist, but no reachable keeper returns it: %s",
                "%ju journal entries are known to exist, but no reachable keeper returns them: %s",
                j->missing),
             (uintmax_t)j->missing, j->missing_text);
-    tell_unstored(sl, j);
+    warn_of_unstored_entries(sl, j);
     if (j->disagreements > 0)
-        sl_tell(sl, SL_SAY_WARNING,
-                N_("in %ju case, two authors saw different versions of a journal entry: %s",
-                   "in %ju cases, two authors saw different versions of a journal entry: %s",
-                   j->disagreements),
-                (uintmax_t)j->disagreements, j->disagreement_text);
+        sl_log(sl, SL_SAY_WARNING,
+               N_("in %ju case, two authors saw different versions of a journal entry: %s",
+                  "in %ju cases, two authors saw different versions of a journal entry: %s",
+                  j->disagreements),
+               (uintmax_t)j->disagreements, j->disagreement_text);
     if (j->unknown_kinds > 0)
-        sl_tell(sl, SL_SAY_INFO,
-                N_("%ju journal entry is of a kind that this version of Safelight does not know",
-                   "%ju journal entries are of kinds that this version of Safelight does not know",
-                   j->unknown_kinds),
-                (uintmax_t)j->unknown_kinds);
+        sl_log(sl, SL_SAY_INFO,
+               N_("%ju journal entry is of a kind that this version of Safelight does not know",
+                  "%ju journal entries are of kinds that this version of Safelight does not know",
+                  j->unknown_kinds),
+               (uintmax_t)j->unknown_kinds);
 }
 
-struct loading {
+struct load_options {
     bool thorough;
-    bool or_mail; /* if no keeper is reachable, use the home's copy (mail_copy.h) */
-    enum sl_patience patience;
+    bool mail_fallback; /* if no keeper is reachable, use the home's copy (mail_copy.h) */
+    enum sl_timeout_policy policy;
 };
 
-static sl_rc ask_keepers(struct sl_vault_open *o, struct loading how, struct sl_journal **ret,
-                         struct sl_err *err)
+static sl_rc load_journal_from_keepers(struct sl_production *prod, struct load_options options,
+                                       struct sl_journal **ret, struct sl_err *err)
 {
-    return o->people && !how.thorough
-               ? sl_journal_load_people(o->home, o->vault, how.patience, &o->voice, ret, err)
-               : sl_journal_load_at(o->home, o->vault, how.thorough, how.patience, &o->voice, ret,
-                                    err);
+    return prod->control_only && !options.thorough
+               ? sl_journal_load_control_entries(prod->home, prod->vault, options.policy,
+                                                 &prod->reporter, ret, err)
+               : sl_journal_load_with_home(prod->home, prod->vault, options.thorough,
+                                           options.policy, &prod->reporter, ret, err);
 }
 
-static sl_rc load_journal(struct sl *sl, struct sl_vault_open *o, struct loading how,
-                          struct sl_journal **ret, struct sl_err *err)
+static sl_rc load_journal_with_fallbacks(struct sl *sl, struct sl_production *prod,
+                                         struct load_options options, struct sl_journal **ret,
+                                         struct sl_err *err)
 {
     bool found = false;
 
-    const sl_rc rc = ask_keepers(o, how, ret, err);
+    const sl_rc rc = load_journal_from_keepers(prod, options, ret, err);
     if (rc != SL_E_RETRY)
         return rc;
-    SL_TRY(sl_keepers_search(sl, o, how.patience, &found, err));
+    SL_TRY(sl_keepers_search_new_locations(sl, prod, options.policy, &found, err));
     if (found)
-        return ask_keepers(o, how, ret, err);
-    if (how.or_mail)
-        return sl_mail_fall_back(sl, o, ret, err);
-    if (err == NULL || how.patience == SL_PATIENCE_GLANCE)
+        return load_journal_from_keepers(prod, options, ret, err);
+    if (options.mail_fallback)
+        return sl_mail_fall_back_to_copy(sl, prod, ret, err);
+    if (err == NULL || options.policy == SL_TIMEOUT_SKIP_SLOW)
         return rc;
-    const struct sl_err why = *err;
-    return SL_FAIL_AS(why.kind, err, rc,
+    const struct sl_err cause = *err;
+    return SL_FAIL_AS(cause.kind, err, rc,
                       _("%s\n"
                         "  if a keeper is in another folder: safelight keeper choose NAME FOLDER"),
-                      why.text);
+                      cause.text);
 }
 
-static sl_rc load_and_apply(struct sl *sl, struct sl_vault_open *o, struct loading how,
-                            struct sl_journal **ret, struct sl_err *err)
+static sl_rc load_and_apply_journal(struct sl *sl, struct sl_production *prod,
+                                    struct load_options options, struct sl_journal **ret,
+                                    struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
-    const enum sl_patience patience = how.patience;
-    bool taken = false;
+    const enum sl_timeout_policy policy = options.policy;
+    bool gained_access = false;
 
     for (bool changed = true; changed;) {
         sl_journal_free(SL_TAKE(j));
-        SL_TRY(load_journal(sl, o, how, &j, err));
-        SL_TRY(sl_keepers_follow(sl, o, j, patience, &changed, err));
+        SL_TRY(load_journal_with_fallbacks(sl, prod, options, &j, err));
+        SL_TRY(sl_keepers_follow_changes(sl, prod, j, policy, &changed, err));
     }
-    sl_namesakes_tell(sl, j);
-    SL_TRY(take_grants(sl, o, j, &taken, err));
-    SL_TRY(sl_later_take_granted(sl, o, j, &taken, err));
-    SL_TRY(sl_rights_take(sl, o, j, &taken, err));
-    sl_office_take(sl, o, j);
-    if (taken) { /* parts closed a moment ago can be read now; or keepers take what we say */
+    sl_duplicate_names_warn(sl, j);
+    SL_TRY(accept_new_grants(sl, prod, j, &gained_access, err));
+    SL_TRY(sl_later_lockers_add_granted(sl, prod, j, &gained_access, err));
+    SL_TRY(sl_append_rights_adopt(sl, prod, j, &gained_access, err));
+    sl_role_changes_apply(sl, prod, j);
+    /* parts closed a moment ago can be read now; or keepers take what we say */
+    if (gained_access) {
         sl_journal_free(SL_TAKE(j));
-        SL_TRY(load_journal(sl, o, how, &j, err));
+        SL_TRY(load_journal_with_fallbacks(sl, prod, options, &j, err));
     }
-    if (patience != SL_PATIENCE_GLANCE && sl_onward_send(sl, o, j)) {
+    if (policy != SL_TIMEOUT_SKIP_SLOW && sl_forward_spooled_entries(sl, prod, j)) {
         sl_journal_free(SL_TAKE(j));
-        SL_TRY(load_journal(sl, o, how, &j, err));
-        sl_later_update(o, j);
+        SL_TRY(load_journal_with_fallbacks(sl, prod, options, &j, err));
+        sl_later_lockers_refresh(prod, j);
     }
-    SL_TRY(sl_journal_recall(j, o->home, &o->voice, err));
-    tell_oddities(sl, j);
-    SL_TRY(sl_journal_sound(j, err));
+    SL_TRY(sl_rollback_check_and_record(j, prod->home, &prod->reporter, err));
+    warn_of_journal_anomalies(sl, j);
+    SL_TRY(sl_journal_status(j, err));
     *ret = SL_TAKE(j);
     return SL_OK;
 }
 
-sl_rc sl_vault_journal_within(struct sl *sl, struct sl_vault_open *o, bool thorough,
-                              enum sl_patience patience, struct sl_journal **ret,
-                              struct sl_err *err)
+sl_rc sl_production_load_journal_within(struct sl *sl, struct sl_production *prod, bool thorough,
+                                        enum sl_timeout_policy policy, struct sl_journal **ret,
+                                        struct sl_err *err)
 {
-    return load_and_apply(sl, o, (struct loading){ thorough, false, patience }, ret, err);
+    return load_and_apply_journal(sl, prod, (struct load_options){ thorough, false, policy }, ret,
+                                  err);
 }
 
-static sl_rc load_and_forward(struct sl *sl, struct sl_vault_open *o, struct loading how,
-                              struct sl_journal **ret, struct sl_err *err)
+static sl_rc load_and_forward_entries(struct sl *sl, struct sl_production *prod,
+                                      struct load_options options, struct sl_journal **ret,
+                                      struct sl_err *err)
 {
-    SL_TRY(load_and_apply(sl, o, how, ret, err));
-    sl_rights_give(sl, o, *ret);
-    sl_onward_carry(sl, *ret);
+    SL_TRY(load_and_apply_journal(sl, prod, options, ret, err));
+    sl_append_rights_publish(sl, prod, *ret);
+    sl_forward_to_lagging_keepers(sl, *ret);
     return SL_OK;
 }
 
-sl_rc sl_vault_journal(struct sl *sl, struct sl_vault_open *o, bool thorough,
-                       struct sl_journal **ret, struct sl_err *err)
+sl_rc sl_production_load_journal(struct sl *sl, struct sl_production *prod, bool thorough,
+                                 struct sl_journal **ret, struct sl_err *err)
 {
-    const struct loading how = { .thorough = thorough, .patience = SL_PATIENCE_ANSWER };
+    const struct load_options options = { .thorough = thorough, .policy = SL_TIMEOUT_INTERACTIVE };
 
-    return load_and_forward(sl, o, how, ret, err);
+    return load_and_forward_entries(sl, prod, options, ret, err);
 }
 
-sl_rc sl_vault_journal_or_mail(struct sl *sl, struct sl_vault_open *o, struct sl_journal **ret,
-                               struct sl_err *err)
+sl_rc sl_production_load_journal_or_mail(struct sl *sl, struct sl_production *prod,
+                                         struct sl_journal **ret, struct sl_err *err)
 {
-    const struct loading how = { .or_mail = true, .patience = SL_PATIENCE_ANSWER };
+    const struct load_options options = { .mail_fallback = true, .policy = SL_TIMEOUT_INTERACTIVE };
 
-    return load_and_forward(sl, o, how, ret, err);
+    return load_and_forward_entries(sl, prod, options, ret, err);
 }
 
-bool sl_vault_is_revoked(const struct sl_vault *v, const struct sl_journal *j)
+bool sl_production_is_own_key_revoked(const struct sl_vault *v, const struct sl_journal *j)
 {
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
-    sl_sign_key_public(&v->sign, mine);
-    return sl_journal_revoked(j, mine);
+    sl_sign_get_public_key(&v->sign_key, own_key);
+    return sl_journal_is_key_revoked(j, own_key);
 }
 
-sl_rc sl_vault_find_locker(const struct sl_vault *v, const char *name, int *ret, struct sl_err *err)
+sl_rc sl_production_find_locker(const struct sl_vault *v, const char *name, int *ret,
+                                struct sl_err *err)
 {
-    *ret = name != NULL ? sl_vault_locker(v, name) : -1;
+    *ret = name != NULL ? sl_vault_find_locker(v, name) : -1;
     if (*ret >= 0)
         return SL_OK;
-    char all[400] = "";
+    char names[400] = "";
     for (size_t i = 0; i < v->locker_count; i++) {
-        size_t used = strlen(all);
-        (void)snprintf(all + used, sizeof all - used, " %s", v->lockers[i].alias);
+        size_t used = strlen(names);
+        (void)snprintf(names + used, sizeof names - used, " %s", v->lockers[i].alias);
     }
     if (name == NULL)
-        return sl_fail(err, SL_E_MISSING, _("no locker was given; the lockers are:%s"), all);
+        return sl_fail(err, SL_E_MISSING, _("no locker was given; the lockers are:%s"), names);
     return sl_fail(err, SL_E_MISSING, _("there is no locker '%s' here; the lockers are:%s"),
-                   sl_show(name).text, all);
+                   sl_printable(name).text, names);
 }
 
-sl_rc sl_vault_find_keeper(const struct sl_vault *v, const char *name, size_t *ret,
-                           struct sl_err *err)
+sl_rc sl_production_find_keeper(const struct sl_vault *v, const char *name, size_t *ret,
+                                struct sl_err *err)
 {
-    char all[400] = "";
+    char names[400] = "";
 
     for (size_t i = 0; i < v->keeper_count; i++) {
-        size_t used = strlen(all);
+        size_t used = strlen(names);
         if (strcmp(name, v->keepers[i].alias) == 0) {
             *ret = i;
             return SL_OK;
         }
-        (void)snprintf(all + used, sizeof all - used, " %s", v->keepers[i].alias);
+        (void)snprintf(names + used, sizeof names - used, " %s", v->keepers[i].alias);
     }
     return sl_fail(err, SL_E_MISSING, _("this key folder has no keeper '%s'; the keepers are:%s"),
-                   sl_show(name).text, all);
+                   sl_printable(name).text, names);
 }

@@ -11,103 +11,111 @@
 #include "journal/load.h"
 #include "transfer/timeouts.h"
 
-#define SL_VAULT_DOUBT 256u /* size of a warning about a locker (context/quorum.h), with NUL */
+/* size of a warning about a locker (context/quorum.h), with NUL */
+#define SL_LOCKER_WARNING_SIZE 256u
 
-struct sl_vault_open { /* an unlocked production in its home */
+struct sl_production { /* an unlocked production in its home */
     struct sl_home *home;
     struct sl_vault *vault;
-    struct sl_fleet *fleet;  /* tracks which keepers were unreachable */
-    struct sl_secret *words; /* the passphrase; NULL if there is none */
-    struct sl_reporter voice;
-    bool low_memory;  /* the user's setting; applies when encrypting under the passphrase again */
-    bool kit;         /* opened from a kit, not from a production in the home */
-    bool people;      /* load only control entries: sl_journal_load_people() */
-    uint64_t sent;    /* waiting entries that were sent while loading the journal */
-    bool met_keepers; /* the home has just saved keepers that `vault` does not have */
-    bool met_move;    /* an unreachable keeper's new server was shown; the next command tries it */
-    uint32_t tried;   /* bit i: this command has reported or tried keeper i's new address */
-    char doubt[SL_VAULT_DOUBT]; /* warning about the locker that an offload writes to */
+    struct sl_keeper_tracker *reachability; /* tracks which keepers were unreachable */
+    struct sl_secret *passphrase;           /* the passphrase; NULL if there is none */
+    struct sl_reporter reporter;
+    bool low_memory;   /* the user's setting; applies when encrypting under the passphrase again */
+    bool is_kit;       /* opened from a kit, not from a production in the home */
+    bool control_only; /* load only control entries: sl_journal_load_control_entries() */
+    uint64_t sent;     /* waiting entries that were sent while loading the journal */
+    bool has_deferred_keepers; /* the home has just saved keepers that `vault` does not have */
+    /* an unreachable keeper's new server was shown; the next command tries it */
+    bool has_deferred_move;
+    uint32_t moves_tried; /* bit i: this command has reported or tried keeper i's new address */
+    /* warning about the locker that an offload writes to */
+    char locker_warning[SL_LOCKER_WARNING_SIZE];
     struct sl_journal *journal; /* as loaded for that offload; reused for its first card */
     /* For added_keepers.c, which reports each fact once in a command: the keepers that
-     * `met_keepers` refers to, and the number of keepers that were left out. */
+     * `has_deferred_keepers` refers to, and the number of keepers that were left out. */
     struct sl_id deferred[SL_KEEPERS_MAX];
-    size_t deferred_count, left_out;
+    size_t deferred_count, omitted_count;
 };
 
 /* Opens the home and the production (or kit) named by `at`, with every locker that was unlocked or
  * granted here. The caller clears *ret, even after a failure. */
-sl_rc sl_vault_open(struct sl *sl, const struct sl_home_at *at, struct sl_vault_open *ret,
-                    struct sl_err *err);
-void sl_vault_open_clear(struct sl_vault_open *o);
-/* Does the same, but first tries `words` (NULL: none), the passphrase of another production in this
- * home, so that the user is not asked again. */
-sl_rc sl_vault_open_with(struct sl *sl, const struct sl_home_at *at, const struct sl_secret *words,
-                         struct sl_vault_open *ret, struct sl_err *err);
-/* Works like sl_vault_open(), but returns SL_E_REFUSED unless the home belongs to a person, who can
- * request, grant or invite, with this role. A `role` of 0 accepts any. */
-sl_rc sl_vault_open_as(struct sl *sl, const struct sl_home_at *at, enum sl_role role,
-                       struct sl_vault_open *ret, struct sl_err *err);
+sl_rc sl_production_open(struct sl *sl, const struct sl_home_at *at, struct sl_production *ret,
+                         struct sl_err *err);
+void sl_production_clear(struct sl_production *prod);
+/* Does the same, but first tries `passphrase` (NULL: none), the passphrase of another production in
+ * this home, so that the user is not asked again. */
+sl_rc sl_production_open_with_passphrase(struct sl *sl, const struct sl_home_at *at,
+                                         const struct sl_secret *passphrase,
+                                         struct sl_production *ret, struct sl_err *err);
+/* Works like sl_production_open(), but returns SL_E_REFUSED unless the home belongs to a person,
+ * who can request, grant or invite, with this role. A `role` of 0 accepts any. */
+sl_rc sl_production_open_as(struct sl *sl, const struct sl_home_at *at, enum sl_role role,
+                            struct sl_production *ret, struct sl_err *err);
 /* Returns SL_E_REFUSED, with advice on the alternatives, unless this is the administrator's
  * home. */
-sl_rc sl_vault_is_maker(const struct sl_vault *v, struct sl_err *err);
+sl_rc sl_production_require_admin(const struct sl_vault *v, struct sl_err *err);
 
 /* Loads the journal of an open production. It first follows added and moved keepers, which may
  * append to the vault's (follow_keepers.h). It adopts new grants to this person, and compares
  * the journal with the entries that this home saw before. The caller owns *ret. */
-sl_rc sl_vault_journal(struct sl *sl, struct sl_vault_open *o, bool thorough,
-                       struct sl_journal **ret, struct sl_err *err);
-/* Does the same, waiting for keepers only as long as `patience` allows. */
-sl_rc sl_vault_journal_within(struct sl *sl, struct sl_vault_open *o, bool thorough,
-                              enum sl_patience patience, struct sl_journal **ret,
-                              struct sl_err *err);
+sl_rc sl_production_load_journal(struct sl *sl, struct sl_production *prod, bool thorough,
+                                 struct sl_journal **ret, struct sl_err *err);
+/* Does the same, waiting for keepers only as long as `policy` allows. */
+sl_rc sl_production_load_journal_within(struct sl *sl, struct sl_production *prod, bool thorough,
+                                        enum sl_timeout_policy policy, struct sl_journal **ret,
+                                        struct sl_err *err);
 /* Returns whether the administrator has revoked this home's key. */
-bool sl_vault_is_revoked(const struct sl_vault *v, const struct sl_journal *j);
+bool sl_production_is_own_key_revoked(const struct sl_vault *v, const struct sl_journal *j);
 
 /* Finds a locker's index by name. Returns SL_E_MISSING with a list of the existing lockers
  * otherwise. */
-sl_rc sl_vault_find_locker(const struct sl_vault *v, const char *name, int *ret,
-                           struct sl_err *err);
+sl_rc sl_production_find_locker(const struct sl_vault *v, const char *name, int *ret,
+                                struct sl_err *err);
 /* Does the same for a keeper. */
-sl_rc sl_vault_find_keeper(const struct sl_vault *v, const char *name, size_t *ret,
-                           struct sl_err *err);
+sl_rc sl_production_find_keeper(const struct sl_vault *v, const char *name, size_t *ret,
+                                struct sl_err *err);
 /* Saves a locker's identity for this person on this machine. It must be the identity of that
  * locker. A locker that was locked here stays locked. */
-sl_rc sl_vault_keep_locker(struct sl_vault_open *o, int locker,
-                           const struct sl_age_identity *identity, struct sl_err *err);
+sl_rc sl_production_save_locker_key(struct sl_production *prod, int locker,
+                                    const struct sl_age_identity *identity, struct sl_err *err);
 
 /* Copies the home's path. Returns SL_E_USAGE if none is given; finding a default is the calling
  * program's job. */
-sl_rc sl_vault_home_path(const struct sl_home_at *at, char *ret, size_t room, struct sl_err *err);
+sl_rc sl_production_home_path(const struct sl_home_at *at, char *ret, size_t capacity,
+                              struct sl_err *err);
 /* Sets the vault's network options for this run: the user's limits, and cancellation of waits by
  * Ctrl-C. The vault's network proxy is unchanged. `sl` must outlive the vault. */
-void sl_vault_net(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v);
-struct sl_reporter sl_vault_reporter(struct sl *sl);
-/* Warns that a keeper has stalled. It is the `quiet` callback of sl_net_rules, and `who` is the
+void sl_production_set_net_options(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v);
+struct sl_reporter sl_production_reporter(struct sl *sl);
+/* Warns that a keeper has stalled. It is the `quiet` callback of sl_net_settings, and `ctx` is the
  * vault. */
-void sl_vault_quiet(void *who, const char *where, unsigned seconds);
-/* Record that other code has reported keeper `place` as stalled, and return whether it was reported
- * recently. */
-void sl_quiet_note(struct sl *sl, size_t place);
-bool sl_quiet_lately(const struct sl *sl, size_t place);
+void sl_production_warn_stalled(void *ctx, const char *host, unsigned seconds);
+/* Record that other code has reported keeper `keeper_index` as stalled, and return whether it was
+ * reported recently. */
+void sl_production_mark_stalled(struct sl *sl, size_t keeper_index);
+bool sl_production_stalled_recently(const struct sl *sl, size_t keeper_index);
 
 /* The components of a path such as "camera/A001/CLIP", each of which may be empty. Reading one
  * returns SL_E_MISSING if the locker or roll does not exist. */
-struct sl_vault_path {          /* must not be moved, because `roll` points into it */
+struct sl_production_path {     /* must not be moved, because `roll` points into it */
     int locker;                 /* -1: none was named */
-    const struct sl_roll *roll; /* NULL if none was named; otherwise points to `is` */
-    struct sl_roll is;
-    struct sl_view rest;
+    const struct sl_roll *roll; /* NULL if none was named; otherwise points to `roll_storage` */
+    struct sl_roll roll_storage;
+    struct sl_view subpath;
 };
-sl_rc sl_vault_path_read(const struct sl_vault_open *o, const struct sl_journal *j,
-                         const char *what, struct sl_vault_path *ret, struct sl_err *err);
-/* Loads the journal and resolves `what`, for a command that depends on its content. The parts are
- * read again from the keepers (sl_journal_anew()); if a keeper returns altered data, the whole
- * journal is loaded thoroughly. The caller owns *j, even after a failure. */
-sl_rc sl_vault_find(struct sl *sl, struct sl_vault_open *o, const char *what, struct sl_journal **j,
-                    struct sl_vault_path *ret, struct sl_err *err);
+sl_rc sl_production_resolve_path(const struct sl_production *prod, const struct sl_journal *j,
+                                 const char *path, struct sl_production_path *ret,
+                                 struct sl_err *err);
+/* Loads the journal and resolves `path`, for a command that depends on its content. The parts are
+ * read again from the keepers (sl_journal_reverify_parts()); if a keeper returns altered data, the
+ * whole journal is loaded thoroughly. The caller owns *j, even after a failure. */
+sl_rc sl_production_load_and_resolve(struct sl *sl, struct sl_production *prod, const char *path,
+                                     struct sl_journal **j, struct sl_production_path *ret,
+                                     struct sl_err *err);
 /* Returns SL_E_REFUSED, with advice, if this home does not have the locker's key. */
-sl_rc sl_vault_must_read(const struct sl_vault_open *o, int locker, struct sl_err *err);
+sl_rc sl_production_require_unlocked(const struct sl_production *prod, int locker,
+                                     struct sl_err *err);
 /* Returns that error for the locker with this name. */
-sl_rc sl_vault_locked(const struct sl_vault *v, const char *alias, struct sl_err *err);
+sl_rc sl_production_fail_locked(const struct sl_vault *v, const char *alias, struct sl_err *err);
 /* Counts the parts of rolls in lockers that are locked here. */
-uint64_t sl_vault_shut_parts(const struct sl_journal *j);
+uint64_t sl_production_count_locked_parts(const struct sl_journal *j);

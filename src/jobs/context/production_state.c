@@ -15,40 +15,41 @@
 
 /* ---- looking for changes ---- */
 
-static void say_nothing(void *, enum sl_level, const char *)
+static void discard_message(void *, enum sl_level, const char *)
 {
 }
 
 /* Marks the servers as unreachable in the vault's fleet, and returns whether there are any. */
-static bool skip_servers(const struct sl_os *os, const struct sl_vault *v)
+static bool mark_servers_unreachable(const struct sl_os *os, const struct sl_vault *v)
 {
-    struct sl_way way;
+    struct sl_connector connector;
     bool any = false;
 
-    sl_way_begin(&way, os, v, SL_PATIENCE_GLANCE);
+    sl_connector_init(&connector, os, v, SL_TIMEOUT_SKIP_SLOW);
     for (size_t i = 0; i < v->keeper_count; i++) {
-        if (!sl_keeper_is_dialled(v->keepers[i].url))
+        if (!sl_keeper_is_server_url(v->keepers[i].url))
             continue;
-        sl_way_heard(&way, i, SL_E_RETRY, NULL);
+        sl_connector_record_result(&connector, i, SL_E_RETRY, NULL);
         any = true;
     }
-    sl_way_clear(&way);
+    sl_connector_clear(&connector);
     return any;
 }
 
-static bool has_waiting_locker(const struct sl_vault *v)
+static bool has_locker_awaiting_copies(const struct sl_vault *v)
 {
     for (int i = 0; i < (int)v->locker_count; i++)
-        if (v->later[i].is && !v->later[i].ready && sl_later_may_write(v, i))
+        if (v->later[i].is_later && !v->later[i].ready && sl_later_locker_is_writable(v, i))
             return true;
     return false;
 }
 
 static bool has_new_locker(const struct sl_journal *j)
 {
-    for (size_t i = 0; i < j->later.count; i++) {
-        const int place = sl_vault_locker_of(j->vault, &j->later.at[i].said.id, 0);
-        if (place < 0 || !sl_later_may_write(j->vault, place))
+    for (size_t i = 0; i < j->later_lockers.count; i++) {
+        const int locker =
+            sl_vault_find_locker_by_id(j->vault, &j->later_lockers.at[i].announced.id, 0);
+        if (locker < 0 || !sl_later_locker_is_writable(j->vault, locker))
             return true;
     }
     return false;
@@ -56,102 +57,109 @@ static bool has_new_locker(const struct sl_journal *j)
 
 static bool has_keeper_change(const struct sl_journal *j)
 {
-    for (size_t i = 0; i < j->words.count; i++)
-        if (j->words.at[i].kind == SL_ENTRY_KEEPER || j->words.at[i].kind == SL_ENTRY_MOVED)
+    for (size_t i = 0; i < j->control.count; i++)
+        if (j->control.at[i].kind == SL_ENTRY_KEEPER || j->control.at[i].kind == SL_ENTRY_MOVED)
             return true;
     return false;
 }
 
 /* Loads the control entries without a message. *ret stays NULL if they have a change to apply. */
-static sl_rc load_if_unchanged(struct sl *sl, struct sl_vault_open *o, bool local,
-                               struct sl_journal **ret, struct sl_err *err)
+static sl_rc load_journal_if_no_changes(struct sl *sl, struct sl_production *prod, bool local_only,
+                                        struct sl_journal **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(fleet) *without_servers = NULL;
+    SL_AUTO_FREE(keeper_tracker) *without_servers = NULL;
     SL_AUTO_FREE(journal) *j = NULL;
-    const struct sl_reporter quiet = { o->voice.who, o->voice.stopped, say_nothing, NULL };
+    const struct sl_reporter quiet = { prod->reporter.ctx, prod->reporter.is_cancelled,
+                                       discard_message, NULL };
     bool skipped = false;
 
-    if (local) {
-        SL_TRY(sl_fleet_new(&without_servers, err));
-        o->vault->fleet = without_servers;
-        skipped = skip_servers(sl_os_of(sl), o->vault);
+    if (local_only) {
+        SL_TRY(sl_keeper_tracker_new(&without_servers, err));
+        prod->vault->timeouts = without_servers;
+        skipped = mark_servers_unreachable(sl_context_os(sl), prod->vault);
     }
-    const sl_rc rc = sl_journal_load_people(o->home, o->vault, SL_PATIENCE_GLANCE, &quiet, &j, err);
-    o->vault->fleet = o->fleet;
+    const sl_rc rc = sl_journal_load_control_entries(prod->home, prod->vault, SL_TIMEOUT_SKIP_SLOW,
+                                                     &quiet, &j, err);
+    prod->vault->timeouts = prod->reachability;
     if (rc == SL_OK && !has_new_locker(j) && (skipped || !has_keeper_change(j)))
         *ret = SL_TAKE(j);
     /* If nobody answered, the keepers may have moved. No server is waited for twice. */
     return rc == SL_E_RETRY && !skipped ? SL_OK : rc;
 }
 
-static sl_rc load_changes(struct sl *sl, struct sl_vault_open *o, bool local,
-                          struct sl_journal **ret, struct sl_err *err)
+static sl_rc load_and_apply_changes(struct sl *sl, struct sl_production *prod, bool local_only,
+                                    struct sl_journal **ret, struct sl_err *err)
 {
-    const bool people = o->people;
+    const bool was_control_only = prod->control_only;
 
-    if (!has_waiting_locker(o->vault))
-        SL_TRY(load_if_unchanged(sl, o, local, ret, err));
+    if (!has_locker_awaiting_copies(prod->vault))
+        SL_TRY(load_journal_if_no_changes(sl, prod, local_only, ret, err));
     if (*ret != NULL)
         return SL_OK;
-    o->people = true;
-    const sl_rc rc = sl_vault_journal_within(sl, o, false, SL_PATIENCE_GLANCE, ret, err);
-    o->people = people;
+    prod->control_only = true;
+    const sl_rc rc =
+        sl_production_load_journal_within(sl, prod, false, SL_TIMEOUT_SKIP_SLOW, ret, err);
+    prod->control_only = was_control_only;
     return rc;
 }
 
 /* ---- the state ---- */
 
-static sl_rc load(struct sl *sl, struct sl_vault_open *o, enum sl_reading how,
-                  struct sl_journal **ret, struct sl_err *err)
+static sl_rc load_journal_in_mode(struct sl *sl, struct sl_production *prod,
+                                  enum sl_production_read_mode mode, struct sl_journal **ret,
+                                  struct sl_err *err)
 {
-    switch (how) {
-    case SL_READ_OR_MAIL: return sl_vault_journal_or_mail(sl, o, ret, err);
-    case SL_READ_GLANCE: return sl_vault_journal_within(sl, o, false, SL_PATIENCE_GLANCE, ret, err);
+    switch (mode) {
+    case SL_READ_OR_MAIL: return sl_production_load_journal_or_mail(sl, prod, ret, err);
+    case SL_READ_QUICK:
+        return sl_production_load_journal_within(sl, prod, false, SL_TIMEOUT_SKIP_SLOW, ret, err);
     case SL_READ_CHANGES:
-    case SL_READ_LOCAL_CHANGES: return load_changes(sl, o, how == SL_READ_LOCAL_CHANGES, ret, err);
-    default: return sl_vault_journal(sl, o, how == SL_READ_THOROUGH, ret, err);
+    case SL_READ_LOCAL_CHANGES:
+        return load_and_apply_changes(sl, prod, mode == SL_READ_LOCAL_CHANGES, ret, err);
+    default: return sl_production_load_journal(sl, prod, mode == SL_READ_THOROUGH, ret, err);
     }
 }
 
-struct sl_production_state sl_production_state_of(struct sl_vault_open *o, struct sl_journal *j)
+struct sl_production_state sl_production_state_of(struct sl_production *prod, struct sl_journal *j)
 {
-    struct sl_production_state s = { .open = o, .known = j };
+    struct sl_production_state s = { .prod = prod, .known = j };
     bool lied = false;
 
-    for (size_t i = 0; i < o->vault->keeper_count; i++) {
-        if (j == NULL || i >= j->keeper_count || j->keepers[i].away)
-            s.silent |= 1u << i;
+    for (size_t i = 0; i < prod->vault->keeper_count; i++) {
+        if (j == NULL || i >= j->keeper_count || j->keepers[i].unreachable)
+            s.unreachable |= 1u << i;
         else
             lied |= j->keepers[i].lied > 0;
     }
-    s.complete = j != NULL && s.silent == 0 && !lied && j->missing == 0 &&
-                 sl_journal_unstored(j) == 0 && !o->met_keepers;
+    s.complete = j != NULL && s.unreachable == 0 && !lied && j->missing == 0 &&
+                 sl_remembered_count_unstored(j) == 0 && !prod->has_deferred_keepers;
     return s;
 }
 
-sl_rc sl_production_read(struct sl *sl, struct sl_vault_open *o, enum sl_reading how,
-                         struct sl_production_state *ret, struct sl_err *err)
+sl_rc sl_production_state_read(struct sl *sl, struct sl_production *prod,
+                               enum sl_production_read_mode mode, struct sl_production_state *ret,
+                               struct sl_err *err)
 {
-    const bool required = how == SL_READ_KEEPERS || how == SL_READ_THOROUGH;
+    const bool required = mode == SL_READ_KEEPERS || mode == SL_READ_THOROUGH;
     struct sl_journal *j = NULL;
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    *ret = (struct sl_production_state){ .open = o };
-    if (o->vault->care_identity == NULL && !required)
+    *ret = (struct sl_production_state){ .prod = prod };
+    if (prod->vault->journal_identity == NULL && !required)
         return SL_OK;
-    const sl_rc rc = load(sl, o, how, &j, &why);
-    *ret = sl_production_state_of(o, j);
+    const sl_rc rc = load_journal_in_mode(sl, prod, mode, &j, &cause);
+    *ret = sl_production_state_of(prod, j);
     ret->journal = j;
     if (rc == SL_OK && !required)
-        sl_later_complete_own(o, j);
+        sl_later_lockers_replicate_own(prod, j);
     if (rc == SL_OK)
         return SL_OK;
-    ret->unread = why;
+    ret->load_error = cause;
     if (!required && rc != SL_E_CANCELLED)
-        SL_TRY(sl_journal_load_remembered(o->home, o->vault, &ret->remembered, err));
+        SL_TRY(sl_remembered_load_journal(prod->home, prod->vault, &ret->remembered, err));
     ret->known = ret->remembered;
     if (required || rc != SL_E_RETRY)
-        return sl_fail_kind(err, sl_fail(err, rc, "%s", why.text), why.kind);
+        return sl_fail_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
     return SL_OK;
 }
 
@@ -164,7 +172,7 @@ void sl_production_state_clear(struct sl_production_state *s)
 
 /* ---- silent keepers ---- */
 
-struct sl_keeper_names sl_keeper_names_of(const struct sl_vault *v, uint32_t keepers)
+struct sl_keeper_names sl_production_list_keeper_names(const struct sl_vault *v, uint32_t keepers)
 {
     struct sl_keeper_names names = { "" };
     size_t used = 0;
@@ -183,14 +191,14 @@ struct sl_keeper_names sl_keeper_names_of(const struct sl_vault *v, uint32_t kee
 }
 
 /* `seized` succeeds once k + 1 keepers have the new lockers. */
-void sl_production_warn_silent(struct sl *sl, const struct sl_production_state *s)
+void sl_production_warn_unreachable(struct sl *sl, const struct sl_production_state *s)
 {
-    const struct sl_vault *v = s->open->vault;
-    const uint32_t silent = s->silent & ~v->lost;
+    const struct sl_vault *v = s->prod->vault;
+    const uint32_t unreachable = s->unreachable & ~v->lost;
 
-    if ((unsigned)__builtin_popcount(silent) > v->need)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("this key folder may not know of a recent seizure, because these keepers did "
-                  "not answer: %s"),
-                sl_keeper_names_of(v, silent).text);
+    if ((unsigned)__builtin_popcount(unreachable) > v->need)
+        sl_log(sl, SL_SAY_WARNING,
+               _("this key folder may not know of a recent seizure, because these keepers did "
+                 "not answer: %s"),
+               sl_production_list_keeper_names(v, unreachable).text);
 }

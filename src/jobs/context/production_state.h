@@ -8,43 +8,44 @@
 
 #include "context/production.h"
 
-enum sl_reading {
+enum sl_production_read_mode {
     SL_READ_KEEPERS,  /* fails if no keeper answers */
     SL_READ_THOROUGH, /* the same, and compares every copy */
     /* The others go on with the remembered entries if no keeper answers. */
     SL_READ_IF_REACHABLE,
     SL_READ_OR_MAIL, /* first tries the journal that came by mail */
-    SL_READ_GLANCE,  /* does not wait for a slow keeper */
+    SL_READ_QUICK,   /* does not wait for a slow keeper */
     /* Like a glance, but reads no rolls, and prints nothing unless there is a change to apply. */
     SL_READ_CHANGES,
     SL_READ_LOCAL_CHANGES, /* the same, but contacts no server unless a folder shows a change */
 };
 
 struct sl_production_state {
-    struct sl_vault_open *open;
+    struct sl_production *prod;
     /* Owned; a caller may take it. NULL for a write-only key, or if no keeper answered. */
     struct sl_journal *journal;
     struct sl_journal *remembered; /* owned; only if `journal` could not be loaded */
     struct sl_journal *known;      /* whichever of the two exists, or NULL */
-    uint32_t silent;               /* bit i: keeper i did not answer; it may be marked lost */
+    uint32_t unreachable;          /* bit i: keeper i did not answer; it may be marked lost */
     bool complete;                 /* no keeper is silent, and no entry is known to be missing */
-    struct sl_err unread;          /* why `journal` could not be loaded */
+    struct sl_err load_error;      /* why `journal` could not be loaded */
 };
 
-/* Reads the state, and applies new grants, lockers and keepers to `o`, which must outlive it. The
- * caller clears *ret, even after a failure. */
-sl_rc sl_production_read(struct sl *sl, struct sl_vault_open *o, enum sl_reading how,
-                         struct sl_production_state *ret, struct sl_err *err);
+/* Reads the state, and applies new grants, lockers and keepers to `prod`, which must outlive it.
+ * The caller clears *ret, even after a failure. */
+sl_rc sl_production_state_read(struct sl *sl, struct sl_production *prod,
+                               enum sl_production_read_mode mode, struct sl_production_state *ret,
+                               struct sl_err *err);
 void sl_production_state_clear(struct sl_production_state *s);
-/* Returns the state for a command that has called sl_vault_journal() to select rolls or testimony.
- * It borrows the journal, and needs no clearing. */
-struct sl_production_state sl_production_state_of(struct sl_vault_open *o, struct sl_journal *j);
+/* Returns the state for a command that has called sl_production_load_journal() to select rolls or
+ * testimony. It borrows the journal, and needs no clearing. */
+struct sl_production_state sl_production_state_of(struct sl_production *prod, struct sl_journal *j);
 
 /* Warns if so many keepers are silent that a whole seizure could be recorded only there. */
-void sl_production_warn_silent(struct sl *sl, const struct sl_production_state *s);
+void sl_production_warn_unreachable(struct sl *sl, const struct sl_production_state *s);
 
 struct sl_keeper_names {
     char text[140];
 };
 /* Lists the keepers in the mask as 'a', 'b'. A list that is too long ends with dots. */
-struct sl_keeper_names sl_keeper_names_of(const struct sl_vault *v, uint32_t keepers);
+struct sl_keeper_names sl_production_list_keeper_names(const struct sl_vault *v, uint32_t keepers);

@@ -17,7 +17,7 @@
 #include "journal/roles.h"
 #include "quorum/answer.h"
 
-sl_rc sl_vault_first_quorum(const struct sl_vault *v, struct sl_quorum *ret, struct sl_err *err)
+sl_rc sl_quorum_load_initial(const struct sl_vault *v, struct sl_quorum *ret, struct sl_err *err)
 {
     if (v->quorum_bytes == 0)
         return sl_fail(
@@ -26,120 +26,126 @@ sl_rc sl_vault_first_quorum(const struct sl_vault *v, struct sl_quorum *ret, str
     return sl_quorum_read((struct sl_view){ v->quorum, v->quorum_bytes }, v->production, ret, err);
 }
 
-sl_rc sl_vault_quorum(const struct sl_vault *v, struct sl_quorum *ret, struct sl_err *err)
+sl_rc sl_quorum_load_current(const struct sl_vault *v, struct sl_quorum *ret, struct sl_err *err)
 {
-    const struct sl_vault_heirs *h = &v->heirs;
+    const struct sl_vault_successors *successors = &v->successors;
 
-    if (h->quorum_bytes == 0)
-        return sl_vault_first_quorum(v, ret, err);
-    return sl_quorum_read((struct sl_view){ h->quorum, h->quorum_bytes }, v->production, ret, err);
+    if (successors->quorum_bytes == 0)
+        return sl_quorum_load_initial(v, ret, err);
+    return sl_quorum_read((struct sl_view){ successors->quorum, successors->quorum_bytes },
+                          v->production, ret, err);
 }
 
-unsigned sl_vault_trustee(const struct sl_vault *v)
+unsigned sl_quorum_own_trustee_number(const struct sl_vault *v)
 {
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
     struct sl_quorum q;
 
-    if (v->role != SL_ROLE_TRUSTEE || sl_vault_quorum(v, &q, NULL) != SL_OK)
+    if (v->role != SL_ROLE_TRUSTEE || sl_quorum_load_current(v, &q, NULL) != SL_OK)
         return 0;
-    sl_sign_key_public(&v->sign, mine);
-    return sl_quorum_number(&q, mine);
+    sl_sign_get_public_key(&v->sign_key, own_key);
+    return sl_quorum_trustee_number(&q, own_key);
 }
 
 /* ---- sealed lockers ---- */
 
-static bool is_it(const struct sl_sealed_locker *l, const struct sl_id *id, uint32_t epoch)
+static bool has_id_and_epoch(const struct sl_locker_key *l, const struct sl_id *id, uint32_t epoch)
 {
-    return sl_id_same(&l->locker, id) && l->epoch == epoch;
+    return sl_id_equal(&l->locker, id) && l->epoch == epoch;
 }
 
 /* An administrator can write any id into a LOCKER entry. So a later locker or a statement, whose
  * id nobody can choose, comes first; then the founding's own entry; then the smaller hash. */
-static sl_rc from_journal(struct sl_journal *j, const struct sl_id *locker, uint32_t epoch,
-                          struct sl_sealed_locker *ret, struct sl_err *err)
+static sl_rc find_locker_key_in_journal(struct sl_journal *j, const struct sl_id *locker,
+                                        uint32_t epoch, struct sl_locker_key *ret,
+                                        struct sl_err *err)
 {
-    const struct sl_journal_later *later = epoch == 0 ? sl_journal_later(j, locker) : NULL;
+    const struct sl_journal_later_locker *later =
+        epoch == 0 ? sl_journal_later_locker_by_id(j, locker) : NULL;
     const struct sl_journal_entry *best = NULL;
 
     if (later != NULL)
-        return sl_journal_later_key(j, later, ret, err);
-    if (sl_texts_find(j, locker, ret) && is_it(ret, locker, epoch))
+        return sl_journal_later_locker_key(j, later, ret, err);
+    if (sl_testimony_key_find(j, locker, ret) && has_id_and_epoch(ret, locker, epoch))
         return SL_OK;
-    for (const struct sl_journal_entry *e = j->words.at; e < j->words.at + j->words.count; e++) {
-        SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
-        struct sl_locker_deed deed;
-        struct sl_sealed_locker one;
+    for (const struct sl_journal_entry *e = j->control.at; e < j->control.at + j->control.count;
+         e++) {
+        SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+        struct sl_locker_body locker_body;
+        struct sl_locker_key candidate;
         if (e->kind != SL_ENTRY_LOCKER || e->trust != SL_TRUST_YES)
             continue;
-        SL_TRY(sl_journal_care(j, e, &body, err));
-        if (sl_locker_deed_read(sl_buf_view(&body), &deed, NULL) != SL_OK ||
-            deed.purpose != SL_LOCKER_REAL || sl_locker_read(deed.sealed, &one, NULL) != SL_OK ||
-            !is_it(&one, locker, epoch))
+        SL_TRY(sl_journal_read_journal_body(j, e, &body, err));
+        if (sl_locker_body_read(sl_buf_view(&body), &locker_body, NULL) != SL_OK ||
+            locker_body.purpose != SL_LOCKER_REAL ||
+            sl_locker_key_read(locker_body.encrypted_key, &candidate, NULL) != SL_OK ||
+            !has_id_and_epoch(&candidate, locker, epoch))
             continue;
-        if (sl_journal_is_founding(j, e->session)) {
-            *ret = one;
+        if (sl_journal_is_setup_session(j, e->session)) {
+            *ret = candidate;
             return SL_OK;
         }
         if (sl_entry_wins_tie(e, best)) {
             best = e;
-            *ret = one;
+            *ret = candidate;
         }
     }
     if (best != NULL)
         return SL_OK;
-    SL_TRY(sl_journal_sound(j, err));
+    SL_TRY(sl_journal_status(j, err));
     return sl_fail(err, SL_E_MISSING,
                    _("the trustees cannot unlock the requested locker: its encrypted key is "
                      "neither in this key folder nor in the journal"));
 }
 
-sl_rc sl_vault_sealed(const struct sl_vault *v, struct sl_journal *j, const struct sl_id *locker,
-                      uint32_t epoch, struct sl_sealed_locker *ret, struct sl_err *err)
+sl_rc sl_quorum_find_locker_key(const struct sl_vault *v, struct sl_journal *j,
+                                const struct sl_id *locker, uint32_t epoch,
+                                struct sl_locker_key *ret, struct sl_err *err)
 {
     for (size_t i = 0; i < v->locker_count; i++)
-        if (v->sealed[i].len > 0 && sl_id_same(&v->lockers[i].id, locker) &&
+        if (v->encrypted_keys[i].len > 0 && sl_id_equal(&v->lockers[i].id, locker) &&
             v->lockers[i].epoch == epoch)
-            return sl_locker_read(sl_buf_view(&v->sealed[i]), ret, err);
+            return sl_locker_key_read(sl_buf_view(&v->encrypted_keys[i]), ret, err);
     if (v->test_locker.len > 0 &&
-        sl_locker_read(sl_buf_view(&v->test_locker), ret, NULL) == SL_OK &&
-        is_it(ret, locker, epoch))
+        sl_locker_key_read(sl_buf_view(&v->test_locker), ret, NULL) == SL_OK &&
+        has_id_and_epoch(ret, locker, epoch))
         return SL_OK;
     if (j != NULL)
-        return from_journal(j, locker, epoch, ret, err);
+        return find_locker_key_in_journal(j, locker, epoch, ret, err);
     return sl_fail(err, SL_E_MISSING, _("this key folder does not know the requested locker"));
 }
 
 /* ---- acceptances ---- */
 
-struct test { /* the test locker and the one request that every acceptance answers */
+struct acceptance_test { /* the test locker and the one request that every acceptance answers */
     struct sl_quorum quorum;
-    struct sl_sealed_locker locker;
+    struct sl_locker_key locker;
     struct sl_request request;
 };
 
 /* An id is a name; C is what is answered, and the recipient what is opened. */
-static bool is_one(const struct sl_sealed_locker *a, const struct sl_sealed_locker *b)
+static bool is_same_locker(const struct sl_locker_key *a, const struct sl_locker_key *b)
 {
-    return sl_id_same(&a->locker, &b->locker) || strcmp(a->recipient, b->recipient) == 0 ||
-           sl_same(a->c.bytes, b->c.bytes, sizeof a->c.bytes);
+    return sl_id_equal(&a->locker, &b->locker) || strcmp(a->recipient, b->recipient) == 0 ||
+           sl_constant_time_equal(a->c.bytes, b->c.bytes, sizeof a->c.bytes);
 }
 
-sl_rc sl_vault_test(const struct sl_vault *v, struct sl_sealed_locker *locker,
-                    struct sl_request *request, struct sl_err *err)
+sl_rc sl_quorum_load_test_locker(const struct sl_vault *v, struct sl_locker_key *locker,
+                                 struct sl_request *request, struct sl_err *err)
 {
-    struct sl_sealed_locker real;
+    struct sl_locker_key real;
 
-    SL_TRY(sl_locker_read(sl_buf_view(&v->test_locker), locker, err));
+    SL_TRY(sl_locker_key_read(sl_buf_view(&v->test_locker), locker, err));
     SL_TRY(sl_request_read(sl_buf_view(&v->test_request), request, err));
-    if (!sl_same(request->requester, v->maker, sizeof v->maker))
+    if (!sl_constant_time_equal(request->requester, v->admin, sizeof v->admin))
         return sl_fail(err, SL_E_REFUSED,
                        _("the trustees' shares cannot be tested: the request to unlock the "
                          "trustees' test locker is not from the administrator"));
     for (size_t i = 0; i < v->locker_count; i++) {
-        if (v->later[i].is) /* created after the test locker */
+        if (v->later[i].is_later) /* created after the test locker */
             continue;
-        SL_TRY(sl_locker_read(sl_buf_view(&v->sealed[i]), &real, err));
-        if (is_one(locker, &real))
+        SL_TRY(sl_locker_key_read(sl_buf_view(&v->encrypted_keys[i]), &real, err));
+        if (is_same_locker(locker, &real))
             return sl_fail(
                 err, SL_E_REFUSED,
                 _("the trustees' test locker is really locker '%s': nobody should answer the test "
@@ -149,116 +155,121 @@ sl_rc sl_vault_test(const struct sl_vault *v, struct sl_sealed_locker *locker,
     return SL_OK;
 }
 
-static sl_rc read_test(const struct sl_vault *v, struct test *t, struct sl_err *err)
+static sl_rc load_acceptance_test(const struct sl_vault *v, struct acceptance_test *t,
+                                  struct sl_err *err)
 {
-    SL_TRY(sl_vault_first_quorum(v, &t->quorum, err));
-    SL_TRY(sl_vault_test(v, &t->locker, &t->request, err));
-    return sl_request_check(&t->quorum, &t->locker, &t->request, err);
+    SL_TRY(sl_quorum_load_initial(v, &t->quorum, err));
+    SL_TRY(sl_quorum_load_test_locker(v, &t->locker, &t->request, err));
+    return sl_request_check_matches_locker(&t->quorum, &t->locker, &t->request, err);
 }
 
-sl_rc sl_vault_acceptance(const struct sl_vault *v, struct sl_view answer, unsigned *number,
-                          struct sl_err *err)
+sl_rc sl_quorum_verify_acceptance(const struct sl_vault *v, struct sl_view answer, unsigned *number,
+                                  struct sl_err *err)
 {
-    struct test t;
+    struct acceptance_test t;
     struct sl_answer a;
 
-    SL_TRY(read_test(v, &t, err));
-    struct sl_asked asked = { &t.quorum, &t.locker, &t.request };
+    SL_TRY(load_acceptance_test(v, &t, err));
+    struct sl_answer_args args = { &t.quorum, &t.locker, &t.request };
     SL_TRY(sl_answer_read(answer, &a, err));
-    SL_TRY(sl_answer_fits(&asked, &a, err));
-    if (a.says != SL_ANSWER_SAYS_YES)
+    SL_TRY(sl_answer_check_matches_request(&args, &a, err));
+    if (a.decision != SL_ANSWER_APPROVAL)
         return sl_fail(err, SL_E_REFUSED, _("this trustee's answer is a refusal, not an approval"));
-    SL_TRY(sl_answer_true(&asked, &a, err));
+    SL_TRY(sl_answer_verify_proof(&args, &a, err));
     *number = a.number;
     return SL_OK;
 }
 
-static void count_one(struct sl_gathering *g, const struct test *t, struct sl_view body)
+static void count_acceptance(struct sl_combiner *combiner, const struct acceptance_test *t,
+                             struct sl_view body)
 {
-    struct sl_accepted_deed deed;
+    struct sl_acceptance_body acceptance;
     struct sl_answer a;
 
-    if (sl_accepted_deed_read(body, &deed, NULL) == SL_OK &&
-        sl_answer_read(deed.answer, &a, NULL) == SL_OK)
-        (void)sl_gathering_add(g, &t->request, &a, NULL); /* it remembers who lied */
+    if (sl_acceptance_body_read(body, &acceptance, NULL) == SL_OK &&
+        sl_answer_read(acceptance.answer, &a, NULL) == SL_OK)
+        (void)sl_combiner_add_answer(combiner, &t->request, &a, NULL); /* it remembers who lied */
 }
 
 /* New trustees have no test locker: each yes to their block was made with its share. */
-static sl_rc heirs_accepted(const struct sl_vault *v, const struct sl_journal *j,
-                            struct sl_acceptances *ret, struct sl_err *err)
+static sl_rc count_successor_acceptances(const struct sl_vault *v, const struct sl_journal *j,
+                                         struct sl_acceptances *ret, struct sl_err *err)
 {
-    const struct sl_orders *all = sl_journal_orders(j);
+    const struct sl_quorum_chain *motions = sl_journal_quorum_chain(j);
 
-    SL_TRY(sl_vault_quorum(v, &ret->quorum, err));
-    for (size_t i = 0; i < all->quorum_count; i++)
-        if (sl_quorum_same(&all->quorums[i].is, &ret->quorum))
-            ret->accepted = all->quorums[i].accepted;
+    SL_TRY(sl_quorum_load_current(v, &ret->quorum, err));
+    for (size_t i = 0; i < motions->quorum_count; i++)
+        if (sl_quorum_equal(&motions->quorums[i].block, &ret->quorum))
+            ret->accepted = motions->quorums[i].accepted;
     ret->count = (unsigned)__builtin_popcount(ret->accepted);
-    ret->opened = ret->count >= ret->quorum.need;
+    ret->unlocked = ret->count >= ret->quorum.need;
     return SL_OK;
 }
 
-sl_rc sl_vault_acceptances(const struct sl_vault *v, struct sl_journal *j,
-                           struct sl_acceptances *ret, struct sl_err *err)
+sl_rc sl_quorum_collect_acceptances(const struct sl_vault *v, struct sl_journal *j,
+                                    struct sl_acceptances *ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(age_identity) *opened = NULL;
-    struct sl_gathering g;
-    struct test t;
-    sl_rc unread = SL_OK; /* no reason to fail where the others suffice */
+    SL_AUTO_FREE(age_identity) *identity = NULL;
+    struct sl_combiner combiner;
+    struct acceptance_test t;
+    sl_rc fetch_rc = SL_OK; /* no reason to fail where the others suffice */
 
     *ret = (struct sl_acceptances){ 0 };
-    if (v->heirs.quorum_bytes > 0)
-        return heirs_accepted(v, j, ret, err);
-    SL_TRY(read_test(v, &t, err));
+    if (v->successors.quorum_bytes > 0)
+        return count_successor_acceptances(v, j, ret, err);
+    SL_TRY(load_acceptance_test(v, &t, err));
     ret->quorum = t.quorum;
-    SL_TRY(sl_gathering_begin(&t.quorum, &t.locker, &g, err));
-    for (size_t i = 0; i < j->words.count; i++) {
-        SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
-        const struct sl_journal_entry *e = &j->words.at[i];
+    SL_TRY(sl_combiner_init(&t.quorum, &t.locker, &combiner, err));
+    for (size_t i = 0; i < j->control.count; i++) {
+        SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+        const struct sl_journal_entry *e = &j->control.at[i];
         if (e->kind != SL_ENTRY_ACCEPTED || e->trust != SL_TRUST_YES)
             continue;
-        sl_rc rc = sl_journal_care(j, e, &body, unread == SL_OK ? err : NULL);
+        sl_rc rc = sl_journal_read_journal_body(j, e, &body, fetch_rc == SL_OK ? err : NULL);
         if (rc == SL_OK)
-            count_one(&g, &t, sl_buf_view(&body));
-        else if (unread == SL_OK)
-            unread = rc;
+            count_acceptance(&combiner, &t, sl_buf_view(&body));
+        else if (fetch_rc == SL_OK)
+            fetch_rc = rc;
     }
-    ret->accepted = g.yes;
-    ret->lied = g.false_by & ~g.yes;
-    ret->count = (unsigned)__builtin_popcount(g.yes);
-    ret->opened = sl_gathering_missing(&g) == 0 && sl_gathering_open(&g, &opened, NULL) == SL_OK;
-    return ret->opened ? SL_OK : unread;
+    ret->accepted = combiner.approved;
+    ret->lied = combiner.cheaters & ~combiner.approved;
+    ret->count = (unsigned)__builtin_popcount(combiner.approved);
+    ret->unlocked = sl_combiner_approvals_needed(&combiner) == 0 &&
+                    sl_combiner_decrypt_locker_key(&combiner, &identity, NULL) == SL_OK;
+    return ret->unlocked ? SL_OK : fetch_rc;
 }
 
-void sl_vault_doubt(const struct sl_vault *v, struct sl_journal *j, char ret[SL_VAULT_DOUBT])
+void sl_quorum_acceptance_warning(const struct sl_vault *v, struct sl_journal *j,
+                                  char ret[SL_LOCKER_WARNING_SIZE])
 {
-    struct sl_acceptances have = { 0 };
+    struct sl_acceptances acceptances = { 0 };
 
     ret[0] = '\0';
     if (v->quorum_bytes == 0)
         return;
-    sl_rc rc = sl_vault_acceptances(v, j, &have, NULL);
-    if (rc == SL_OK && have.opened)
+    sl_rc rc = sl_quorum_collect_acceptances(v, j, &acceptances, NULL);
+    if (rc == SL_OK && acceptances.unlocked)
         return;
     if (rc != SL_OK)
-        (void)snprintf(ret, SL_VAULT_DOUBT, "%s",
+        (void)snprintf(ret, SL_LOCKER_WARNING_SIZE, "%s",
                        _("cannot check whether enough trustees can unlock the locker: a keeper "
                          "does not return their answers"));
     else
         (void)snprintf(
-            ret, SL_VAULT_DOUBT,
+            ret, SL_LOCKER_WARNING_SIZE,
             _("only %u of the %u trustees needed have shown that they can unlock the locker, so it "
               "may never be readable; wait until they run: safelight trustee accept"),
-            have.count, have.quorum.need);
+            acceptances.count, acceptances.quorum.need);
 }
 
-sl_rc sl_vault_share(const struct sl_vault_open *o, struct sl_share *ret, struct sl_err *err)
+sl_rc sl_quorum_load_own_share(const struct sl_production *prod, struct sl_share *ret,
+                               struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *bytes = NULL;
 
-    if (o->vault->heirs.quorum_bytes > 0 && sl_vault_trustee(o->vault) == 0)
+    if (prod->vault->successors.quorum_bytes > 0 && sl_quorum_own_trustee_number(prod->vault) == 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("this production has new trustees, and you no longer have a share"));
-    SL_TRY(sl_home_share_load(o->home, o->vault, o->words, &bytes, err));
-    return sl_share_read(sl_secret_expose(bytes), ret, err);
+    SL_TRY(sl_home_share_load(prod->home, prod->vault, prod->passphrase, &bytes, err));
+    return sl_quorum_share_read(sl_secret_expose(bytes), ret, err);
 }

@@ -7,8 +7,8 @@
 #include "context/recipients.h"
 #include "journal/roles.h"
 
-static void describe_reader(const struct sl_journal *j, const char *locker, const uint8_t *key,
-                            struct sl_err *ret)
+static void describe_revoked_reader(const struct sl_journal *j, const char *locker,
+                                    const uint8_t *key, struct sl_err *ret)
 {
     char alias[SL_ALIAS_MAX + 1] = "";
 
@@ -16,18 +16,18 @@ static void describe_reader(const struct sl_journal *j, const char *locker, cons
     (void)sl_fail(ret, SL_E_REFUSED,
                   _("the revoked key of '%s' can read locker '%s', including new footage\n"
                     "  the administrator replaces the locker with: safelight seized %s"),
-                  sl_show(alias).text, locker, sl_typed(alias).text);
+                  sl_printable(alias).text, locker, sl_shell_quoted(alias).text);
 }
 
-static sl_rc refuse_replaced(const struct sl_vault *v, const char *old, const char *successor,
-                             struct sl_err *err)
+static sl_rc fail_locker_replaced(const struct sl_vault *v, const char *old, const char *successor,
+                                  struct sl_err *err)
 {
-    if (v->role == SL_ROLE_MAKER)
+    if (v->role == SL_ROLE_ADMIN)
         (void)sl_fail(err, SL_E_REFUSED,
                       _("the key of locker '%s' may be stolen, and this key folder cannot write to "
                         "its replacement '%s'\n"
                         "  first run: safelight locker new --instead-of %s"),
-                      old, successor, sl_typed(old).text);
+                      old, successor, sl_shell_quoted(old).text);
     else
         (void)sl_fail(err, SL_E_REFUSED,
                       _("the key of locker '%s' may be stolen, and this key folder cannot write to "
@@ -38,73 +38,73 @@ static sl_rc refuse_replaced(const struct sl_vault *v, const char *old, const ch
     return sl_fail_kind(err, SL_E_REFUSED, "locker-replaced");
 }
 
-sl_rc sl_locker_warning(const struct sl_production_state *s, int locker, struct sl_err *ret,
-                        struct sl_err *err)
+sl_rc sl_recipient_exposure_warning(const struct sl_production_state *s, int locker,
+                                    struct sl_err *ret, struct sl_err *err)
 {
-    const struct sl_locker_info *l = &s->open->vault->lockers[locker];
-    const struct sl_journal_later *successor = NULL;
+    const struct sl_locker_info *l = &s->prod->vault->lockers[locker];
+    const struct sl_journal_later_locker *successor = NULL;
 
     if (s->known == NULL)
         return SL_OK;
-    SL_TRY(sl_locker_successor(s->known, &l->id, &successor, err));
-    const uint8_t *reader = sl_revoked_reader(s->known, &l->id);
-    if (successor != NULL && s->open->vault->role == SL_ROLE_MAKER)
+    SL_TRY(sl_exposure_find_replacement(s->known, &l->id, &successor, err));
+    const uint8_t *reader = sl_exposure_find_revoked_reader(s->known, &l->id);
+    if (successor != NULL && s->prod->vault->role == SL_ROLE_ADMIN)
         (void)sl_fail(
             ret, SL_E_REFUSED,
             _("locker '%s' was replaced by '%s', but this computer still writes to the old one\n"
               "  the old key may be stolen; before the next card, run: safelight locker new "
               "--instead-of %s"),
-            l->alias, successor->shown, sl_typed(l->alias).text);
+            l->alias, successor->local_name, sl_shell_quoted(l->alias).text);
     else if (successor != NULL)
         (void)sl_fail(
             ret, SL_E_REFUSED,
             _("locker '%s' was replaced by '%s', but this computer still writes to the old one\n"
               "  the old key may be stolen; go on, and ask the administrator for a new kit"),
-            l->alias, successor->shown);
+            l->alias, successor->local_name);
     else if (reader != NULL)
-        describe_reader(s->known, l->alias, reader, ret);
+        describe_revoked_reader(s->known, l->alias, reader, ret);
     return SL_OK;
 }
 
-sl_rc sl_locker_check_current(struct sl *sl, const struct sl_production_state *s, int locker,
-                              struct sl_err *err)
+sl_rc sl_recipient_check_not_exposed(struct sl *sl, const struct sl_production_state *s, int locker,
+                                     struct sl_err *err)
 {
-    const struct sl_locker_info *l = &s->open->vault->lockers[locker];
-    const struct sl_journal_later *successor = NULL;
+    const struct sl_locker_info *l = &s->prod->vault->lockers[locker];
+    const struct sl_journal_later_locker *successor = NULL;
     const uint8_t *reader = NULL;
     struct sl_err warning = { 0 };
 
     if (s->known == NULL)
         return SL_OK;
-    SL_TRY(sl_locker_successor(s->known, &l->id, &successor, err));
+    SL_TRY(sl_exposure_find_replacement(s->known, &l->id, &successor, err));
     if (successor != NULL)
-        return refuse_replaced(s->open->vault, l->alias, successor->shown, err);
-    SL_TRY(sl_seized_reader(s->known, &l->id, &reader, err));
+        return fail_locker_replaced(s->prod->vault, l->alias, successor->local_name, err);
+    SL_TRY(sl_exposure_find_seized_reader(s->known, &l->id, &reader, err));
     if (reader != NULL) {
-        describe_reader(s->known, l->alias, reader, err);
+        describe_revoked_reader(s->known, l->alias, reader, err);
         return sl_fail_kind(err, SL_E_REFUSED, "locker-exposed");
     }
-    reader = sl_revoked_reader(s->known, &l->id);
+    reader = sl_exposure_find_revoked_reader(s->known, &l->id);
     if (reader != NULL) {
-        describe_reader(s->known, l->alias, reader, &warning);
-        sl_tell(sl, SL_SAY_WARNING, "%s", warning.text);
+        describe_revoked_reader(s->known, l->alias, reader, &warning);
+        sl_log(sl, SL_SAY_WARNING, "%s", warning.text);
     }
-    return sl_journal_sound(s->known, err);
+    return sl_journal_status(s->known, err);
 }
 
-sl_rc sl_recipient_check(struct sl *sl, const struct sl_production_state *s,
-                         const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err)
+sl_rc sl_recipient_check_not_revoked(struct sl *sl, const struct sl_production_state *s,
+                                     const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err)
 {
     char alias[SL_ALIAS_MAX + 1] = "";
 
-    if (s->known == NULL || !sl_journal_revoked(s->known, key)) {
-        sl_production_warn_silent(sl, s);
-        return s->known != NULL ? sl_journal_sound(s->known, err) : SL_OK;
+    if (s->known == NULL || !sl_journal_is_key_revoked(s->known, key)) {
+        sl_production_warn_unreachable(sl, s);
+        return s->known != NULL ? sl_journal_status(s->known, err) : SL_OK;
     }
     (void)sl_journal_role_of(s->known, key, alias);
     (void)sl_fail(err, SL_E_REFUSED,
                   _("the key in this contact file was revoked, so nothing is encrypted to '%s'\n"
                     "  ask the person for a new contact file, made with a new key"),
-                  sl_show(alias).text);
+                  sl_printable(alias).text);
     return sl_fail_kind(err, SL_E_REFUSED, "contact-revoked");
 }

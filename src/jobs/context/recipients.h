@@ -12,38 +12,41 @@
 
 /* Returns the name of the only locker that this home writes to, not counting replacements, or NULL
  * if there are several. */
-const char *sl_locker_only(const struct sl_vault *v);
+const char *sl_recipient_only_locker_name(const struct sl_vault *v);
 
 /* Finds the locker that `name` stands for: its newest replacement that this home may write to, or
- * else itself (LOCKER-9). It refuses an exposed locker, as sl_locker_check_current() does. */
-sl_rc sl_locker_target(struct sl *sl, const struct sl_production_state *s, const char *name,
-                       int *ret, struct sl_err *err);
+ * else itself (LOCKER-9). It refuses an exposed locker, as sl_recipient_check_not_exposed()
+ * does. */
+sl_rc sl_recipient_choose_locker(struct sl *sl, const struct sl_production_state *s,
+                                 const char *name, int *ret, struct sl_err *err);
 /* Does the same for data that arrived encrypted to locker number `locker`. */
-sl_rc sl_locker_target_after(struct sl *sl, const struct sl_production_state *s, int locker,
-                             int *ret, struct sl_err *err);
+sl_rc sl_recipient_follow_replacement(struct sl *sl, const struct sl_production_state *s,
+                                      int locker, int *ret, struct sl_err *err);
 /* Does the same for a card, but accepts an exposed locker if there is no other: a copy that a thief
  * can read is better than no copy (LOCKER-11). *warning then has a text for the user. */
-sl_rc sl_locker_target_or_old(struct sl *sl, const struct sl_production_state *s, const char *name,
-                              int *ret, struct sl_err *warning, struct sl_err *err);
+sl_rc sl_recipient_locker_for_card(struct sl *sl, const struct sl_production_state *s,
+                                   const char *name, int *ret, struct sl_err *warning,
+                                   struct sl_err *err);
 
 struct sl_kit_lockers {
     const char *names[SL_LOCKERS_MAX]; /* borrowed from the vault */
     size_t count;
 };
-/* Works like sl_locker_target() for the lockers of a new kit; without names, for all of them. */
-sl_rc sl_locker_targets(struct sl *sl, const struct sl_production_state *s,
-                        const char *const *names, size_t count, struct sl_kit_lockers *ret,
-                        struct sl_err *err);
+/* Works like sl_recipient_choose_locker() for the lockers of a new kit; without names, for all of
+ * them. */
+sl_rc sl_recipient_lockers_for_kit(struct sl *sl, const struct sl_production_state *s,
+                                   const char *const *names, size_t count,
+                                   struct sl_kit_lockers *ret, struct sl_err *err);
 
 /* ---- checks (recipient_checks.c) ---- */
 
 /* Returns SL_E_REFUSED, with advice, if the locker was replaced ("locker-replaced") or a seized key
  * can read it ("locker-exposed"). It only warns of any other revoked reader. */
-sl_rc sl_locker_check_current(struct sl *sl, const struct sl_production_state *s, int locker,
-                              struct sl_err *err);
+sl_rc sl_recipient_check_not_exposed(struct sl *sl, const struct sl_production_state *s, int locker,
+                                     struct sl_err *err);
 /* Writes a warning to *ret if the locker was replaced, or a revoked key can read it. */
-sl_rc sl_locker_warning(const struct sl_production_state *s, int locker, struct sl_err *ret,
-                        struct sl_err *err);
+sl_rc sl_recipient_exposure_warning(const struct sl_production_state *s, int locker,
+                                    struct sl_err *ret, struct sl_err *err);
 /* Returns SL_E_REFUSED, with advice, if a person's key is revoked ("contact-revoked"). */
-sl_rc sl_recipient_check(struct sl *sl, const struct sl_production_state *s,
-                         const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err);
+sl_rc sl_recipient_check_not_revoked(struct sl *sl, const struct sl_production_state *s,
+                                     const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err);

@@ -12,33 +12,33 @@
 #include "context/production.h"
 #include "net/net.h"
 
-#define NS_PER_S UINT64_C(1000000000)
-#define AGAIN_NS (60 * NS_PER_S) /* between two words on one keeper */
+#define NS_PER_S            UINT64_C(1000000000)
+#define WARNING_INTERVAL_NS (60 * NS_PER_S) /* between two words on one keeper */
 
 /* A bucket may stand before the host in its address. */
-static bool is_at(const char *url, const struct sl_url *there)
+static bool url_matches_endpoint(const char *url, const struct sl_net_url *endpoint)
 {
-    struct sl_url u;
+    struct sl_net_url u;
 
-    if (sl_url_read(url, &u, NULL) != SL_OK || (u.port != 0 && u.port != there->port))
+    if (sl_net_url_parse(url, &u, NULL) != SL_OK || (u.port != 0 && u.port != endpoint->port))
         return false;
-    size_t own = strlen(u.host), len = strlen(there->host);
-    return len >= own && strcmp(there->host + len - own, u.host) == 0 &&
-           (len == own || there->host[len - own - 1] == '.');
+    size_t host_len = strlen(u.host), len = strlen(endpoint->host);
+    return len >= host_len && strcmp(endpoint->host + len - host_len, u.host) == 0 &&
+           (len == host_len || endpoint->host[len - host_len - 1] == '.');
 }
 
 /* Which keeper that is; keeper_count: none, or one of several. */
-static size_t find(const struct sl_vault *v, const char *where)
+static size_t find_keeper_by_host(const struct sl_vault *v, const char *host)
 {
     char url[400];
-    struct sl_url there;
+    struct sl_net_url endpoint;
     size_t found = v->keeper_count;
 
-    (void)snprintf(url, sizeof url, "http://%s/", where);
-    if (sl_url_read(url, &there, NULL) != SL_OK)
+    (void)snprintf(url, sizeof url, "http://%s/", host);
+    if (sl_net_url_parse(url, &endpoint, NULL) != SL_OK)
         return found;
     for (size_t i = 0; i < v->keeper_count; i++) {
-        if (!is_at(v->keepers[i].url, &there))
+        if (!url_matches_endpoint(v->keepers[i].url, &endpoint))
             continue;
         if (found != v->keeper_count)
             return v->keeper_count;
@@ -49,45 +49,47 @@ static size_t find(const struct sl_vault *v, const char *where)
 
 /* Several threads may wait for one keeper: the first that comes speaks. Each try begins anew, and
  * the person has waited since the first: so many seconds; 0: it was said a moment ago. */
-static unsigned due_after(struct sl *sl, size_t place, unsigned seconds)
+static unsigned claim_stall_warning(struct sl *sl, size_t keeper_index, unsigned seconds)
 {
     uint64_t now = sl->os->monotonic_ns(sl->os->self);
-    uint64_t last = atomic_load(&sl->quiet[place].told_ns);
+    uint64_t last = atomic_load(&sl->stalls[keeper_index].warned_ns);
 
-    if ((last != 0 && now - last < AGAIN_NS) ||
-        !atomic_compare_exchange_strong(&sl->quiet[place].told_ns, &last, now))
+    if ((last != 0 && now - last < WARNING_INTERVAL_NS) ||
+        !atomic_compare_exchange_strong(&sl->stalls[keeper_index].warned_ns, &last, now))
         return 0;
-    if (last == 0 || now - last > 3 * AGAIN_NS) /* another time */
-        atomic_store(&sl->quiet[place].since_ns, now - seconds * NS_PER_S);
-    return (unsigned)((now - atomic_load(&sl->quiet[place].since_ns)) / NS_PER_S);
+    if (last == 0 || now - last > 3 * WARNING_INTERVAL_NS) /* another time */
+        atomic_store(&sl->stalls[keeper_index].since_ns, now - seconds * NS_PER_S);
+    return (unsigned)((now - atomic_load(&sl->stalls[keeper_index].since_ns)) / NS_PER_S);
 }
 
-void sl_quiet_note(struct sl *sl, size_t place)
+void sl_production_mark_stalled(struct sl *sl, size_t keeper_index)
 {
     uint64_t now = sl->os->monotonic_ns(sl->os->self);
 
-    atomic_store(&sl->quiet[place].since_ns, now);
-    atomic_store(&sl->quiet[place].told_ns, now);
+    atomic_store(&sl->stalls[keeper_index].since_ns, now);
+    atomic_store(&sl->stalls[keeper_index].warned_ns, now);
 }
 
-bool sl_quiet_lately(const struct sl *sl, size_t place)
+bool sl_production_stalled_recently(const struct sl *sl, size_t keeper_index)
 {
-    uint64_t last = atomic_load(&sl->quiet[place].told_ns);
+    uint64_t last = atomic_load(&sl->stalls[keeper_index].warned_ns);
 
-    return last != 0 && sl->os->monotonic_ns(sl->os->self) - last < AGAIN_NS;
+    return last != 0 && sl->os->monotonic_ns(sl->os->self) - last < WARNING_INTERVAL_NS;
 }
 
-void sl_vault_quiet(void *who, const char *where, unsigned seconds)
+void sl_production_warn_stalled(void *ctx, const char *host, unsigned seconds)
 {
-    const struct sl_vault *v = who;
-    struct sl *sl = v->net.who;
-    size_t place = find(v, where);
-    unsigned waited = due_after(sl, place, seconds);
+    const struct sl_vault *v = ctx;
+    struct sl *sl = v->net.ctx;
+    size_t keeper_index = find_keeper_by_host(v, host);
+    unsigned waited = claim_stall_warning(sl, keeper_index, seconds);
 
     if (waited == 0)
         return;
-    sl_tell(sl, SL_SAY_WARNING,
-            _("keeper '%s': no data has been transferred for %u s; still trying\n"
-              "  some networks allow small requests but block large ones"),
-            sl_show(place < v->keeper_count ? v->keepers[place].alias : where).text, waited);
+    sl_log(
+        sl, SL_SAY_WARNING,
+        _("keeper '%s': no data has been transferred for %u s; still trying\n"
+          "  some networks allow small requests but block large ones"),
+        sl_printable(keeper_index < v->keeper_count ? v->keepers[keeper_index].alias : host).text,
+        waited);
 }

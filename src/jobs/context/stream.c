@@ -14,15 +14,15 @@
 #include "base/message.h"
 #include "base/windows_paths.h"
 
-#define WAIT_MS    200u  /* how late an interruption is noticed at a silent pipe */
-#define PIPE_PIECE 4096u /* POSIX: a pipe that is ready takes so many bytes without waiting */
+#define POLL_INTERVAL_MS 200u  /* how late an interruption is noticed at a silent pipe */
+#define PIPE_CHUNK_BYTES 4096u /* POSIX: a pipe that is ready takes so many bytes without waiting */
 
-bool sl_is_std(const char *path)
+bool sl_stream_is_stdio_path(const char *path)
 {
     return path == NULL || strcmp(path, "-") == 0;
 }
 
-int sl_folder_above(const struct sl_os *os, const char *path)
+int sl_stream_open_parent_dir(const struct sl_os *os, const char *path)
 {
     const char *slash = strrchr(path, '/');
     char folder[SL_PATH_MAX + 1] = ".";
@@ -34,72 +34,75 @@ int sl_folder_above(const struct sl_os *os, const char *path)
 
 /* ---- in ---- */
 
-sl_rc sl_in_open(const struct sl *sl, const char *path, struct sl_in *ret, struct sl_err *err)
+sl_rc sl_stream_in_open(const struct sl *sl, const char *path, struct sl_stream_in *ret,
+                        struct sl_err *err)
 {
-    SL_AUTO_CLEAR(in) in = { .os = sl->os, .fd = 0 };
-    const struct sl_memory_file *lent = sl_memory_file(sl, path);
+    SL_AUTO_CLEAR(stream_in) in = { .os = sl->os, .fd = 0 };
+    const struct sl_memory_file *memory_file = sl_memory_files_find(sl, path);
     struct stat st;
 
-    if (lent != NULL) {
-        *ret = (struct sl_in){ .os = sl->os,
-                               .fd = -1,
-                               .memory = lent->bytes,
-                               .bytes = lent->bytes.len,
-                               .shown = sl_show(path) };
+    if (memory_file != NULL) {
+        *ret = (struct sl_stream_in){ .os = sl->os,
+                                      .fd = -1,
+                                      .memory = memory_file->bytes,
+                                      .bytes = memory_file->bytes.len,
+                                      .display_name = sl_printable(path) };
         return SL_OK;
     }
-    if (sl_is_std(path)) {
-        (void)snprintf(in.shown.text, sizeof in.shown.text, "%s", _("standard input"));
+    if (sl_stream_is_stdio_path(path)) {
+        (void)snprintf(in.display_name.text, sizeof in.display_name.text, "%s",
+                       _("standard input"));
     } else {
-        in.shown = sl_show(path);
+        in.display_name = sl_printable(path);
         in.fd = in.os->open(in.os->self, SL_OS_CWD, path, O_RDONLY | O_NOCTTY, 0, 0);
-        in.ours = true;
+        in.owns_fd = true;
     }
     if (in.fd < 0)
-        return sl_fail_errno(err, _("cannot open '%s'"), in.shown.text);
+        return sl_fail_errno(err, _("cannot open '%s'"), in.display_name.text);
     if (in.os->fstat(in.os->self, in.fd, &st) != 0)
-        return sl_fail_errno(err, _("cannot examine '%s'"), in.shown.text);
+        return sl_fail_errno(err, _("cannot examine '%s'"), in.display_name.text);
     if (S_ISDIR(st.st_mode))
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' is a folder, not a file\n"
                          "  pack it into one file first, for example with tar"),
-                       in.shown.text);
-    in.waits = !S_ISREG(st.st_mode);
+                       in.display_name.text);
+    in.may_block = !S_ISREG(st.st_mode);
     in.bytes = S_ISREG(st.st_mode) ? (uint64_t)st.st_size : 0;
     in.dev = st.st_dev;
     in.ino = st.st_ino;
     *ret = in;
-    in.ours = false;
+    in.owns_fd = false;
     return SL_OK;
 }
 
-sl_rc sl_in_read(const struct sl *sl, struct sl_in *in, void *to, size_t room, size_t *got,
-                 struct sl_err *err)
+sl_rc sl_stream_in_read(const struct sl *sl, struct sl_stream_in *in, void *to, size_t capacity,
+                        size_t *got, struct sl_err *err)
 {
     int ready = 0;
 
     if (in->memory.at != NULL) {
-        *got = room < in->memory.len ? room : in->memory.len;
+        *got = capacity < in->memory.len ? capacity : in->memory.len;
         memcpy(to, in->memory.at, *got);
         in->memory = (struct sl_view){ in->memory.at + *got, in->memory.len - *got };
         return SL_OK;
     }
     do {
-        SL_TRY(sl_go_on(sl, err));
-        ready = in->waits ? in->os->ready(in->os->self, in->fd, false, WAIT_MS) : 1;
+        SL_TRY(sl_check_cancelled(sl, err));
+        ready =
+            in->may_block ? in->os->wait_ready(in->os->self, in->fd, false, POLL_INTERVAL_MS) : 1;
     } while (ready == 0);
-    ssize_t count = ready < 0 ? -1 : in->os->read(in->os->self, in->fd, to, room);
+    ssize_t count = ready < 0 ? -1 : in->os->read(in->os->self, in->fd, to, capacity);
     if (count < 0)
-        return sl_fail_errno(err, _("cannot read '%s'"), in->shown.text);
+        return sl_fail_errno(err, _("cannot read '%s'"), in->display_name.text);
     *got = (size_t)count;
     return SL_OK;
 }
 
-void sl_in_clear(struct sl_in *in)
+void sl_stream_in_clear(struct sl_stream_in *in)
 {
-    if (in->ours && in->fd >= 0)
+    if (in->owns_fd && in->fd >= 0)
         (void)in->os->close(in->os->self, in->fd);
-    in->ours = false;
+    in->owns_fd = false;
     in->fd = -1;
 }
 
@@ -107,156 +110,164 @@ void sl_in_clear(struct sl_in *in)
 
 /* What stands at the path now: SL_OK with *found false where nothing does. Links are followed, so
  * that /dev/stdout and the like are what they lead to. */
-static sl_rc look(const struct sl_os *os, const struct sl_out *out, bool *found, struct stat *st,
-                  struct sl_err *err)
+static sl_rc stat_output_path(const struct sl_os *os, const struct sl_stream_out *out, bool *found,
+                              struct stat *st, struct sl_err *err)
 {
     SL_AUTO_FD fd = { .os = os, .fd = os->open(os->self, SL_OS_CWD, out->path, O_PATH, 0, 0) };
 
     *found = fd.fd >= 0;
     if (fd.fd < 0)
-        return errno == ENOENT ? SL_OK
-                               : sl_fail_errno(err, _("cannot examine '%s'"), out->shown.text);
+        return errno == ENOENT
+                   ? SL_OK
+                   : sl_fail_errno(err, _("cannot examine '%s'"), out->display_name.text);
     if (os->fstat(os->self, fd.fd, st) != 0)
-        return sl_fail_errno(err, _("cannot examine '%s'"), out->shown.text);
+        return sl_fail_errno(err, _("cannot examine '%s'"), out->display_name.text);
     return SL_OK;
 }
 
-static sl_rc judge_existing(const struct sl_out *out, const struct stat *st, struct sl_err *err)
+static sl_rc check_may_overwrite(const struct sl_stream_out *out, const struct stat *st,
+                                 struct sl_err *err)
 {
     if (S_ISDIR(st->st_mode))
-        return sl_fail(err, SL_E_USAGE, _("'%s' is a folder: give a file name"), out->shown.text);
+        return sl_fail(err, SL_E_USAGE, _("'%s' is a folder: give a file name"),
+                       out->display_name.text);
     if (!out->force)
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' already exists and will not be overwritten\n"
                          "  choose another name, or move that file away"),
-                       out->shown.text);
+                       out->display_name.text);
     return SL_OK;
 }
 
-sl_rc sl_out_apart(const struct sl_out *out, const struct sl_in *in, struct sl_err *err)
+sl_rc sl_stream_out_check_not_input(const struct sl_stream_out *out, const struct sl_stream_in *in,
+                                    struct sl_err *err)
 {
     if (out->exists && out->dev == in->dev && out->ino == in->ino)
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' cannot be both the input and the output\n"
                          "  choose another output file with -o"),
-                       out->shown.text);
+                       out->display_name.text);
     return SL_OK;
 }
 
-sl_rc sl_out_plan(const struct sl *sl, const char *path, bool force, struct sl_out *ret,
-                  struct sl_err *err)
+sl_rc sl_stream_out_prepare(const struct sl *sl, const char *path, bool force,
+                            struct sl_stream_out *ret, struct sl_err *err)
 {
     struct stat st;
     bool found = false;
 
-    *ret = (struct sl_out){ .os = sl->os, .fd = -1, .force = force };
-    if (sl_is_std(path)) {
+    *ret = (struct sl_stream_out){ .os = sl->os, .fd = -1, .force = force };
+    if (sl_stream_is_stdio_path(path)) {
         ret->fd = 1;
-        (void)snprintf(ret->shown.text, sizeof ret->shown.text, "%s", _("standard output"));
+        (void)snprintf(ret->display_name.text, sizeof ret->display_name.text, "%s",
+                       _("standard output"));
         return SL_OK;
     }
-    ret->shown = sl_show(path);
+    ret->display_name = sl_printable(path);
     if (path[0] == '\0' || strlen(path) > SL_PATH_MAX)
         return sl_fail(err, SL_E_USAGE, _("the output path must be 1 to %u bytes long"),
                        SL_PATH_MAX);
     SL_TRY(sl_windows_check_path(sl->os, path, err));
     (void)snprintf(ret->path, sizeof ret->path, "%s", path);
-    (void)snprintf(ret->part, sizeof ret->part, "%s.part", path);
-    SL_TRY(look(sl->os, ret, &found, &st, err));
-    ret->named = !found || S_ISREG(st.st_mode) || S_ISDIR(st.st_mode) || S_ISBLK(st.st_mode);
+    (void)snprintf(ret->part_path, sizeof ret->part_path, "%s.part", path);
+    SL_TRY(stat_output_path(sl->os, ret, &found, &st, err));
+    ret->uses_part_file =
+        !found || S_ISREG(st.st_mode) || S_ISDIR(st.st_mode) || S_ISBLK(st.st_mode);
     if (found && S_ISREG(st.st_mode)) {
         ret->exists = true;
         ret->dev = st.st_dev;
         ret->ino = st.st_ino;
     }
-    if (found && ret->named)
-        SL_TRY(judge_existing(ret, &st, err));
+    if (found && ret->uses_part_file)
+        SL_TRY(check_may_overwrite(ret, &st, err));
     if (found && S_ISBLK(st.st_mode)) /* said --force: onto the disk itself */
-        ret->named = false;
+        ret->uses_part_file = false;
     return SL_OK;
 }
 
 /* False where the run that held the lock before us has renamed what we opened. */
-static bool still_named(const struct sl_out *out, const struct stat *st)
+static bool is_still_part_file(const struct sl_stream_out *out, const struct stat *st)
 {
-    struct stat now;
+    struct stat current;
 
-    return out->os->fstatat(out->os->self, SL_OS_CWD, out->part, &now) == 0 &&
-           now.st_dev == st->st_dev && now.st_ino == st->st_ino;
+    return out->os->fstatat(out->os->self, SL_OS_CWD, out->part_path, &current) == 0 &&
+           current.st_dev == st->st_dev && current.st_ino == st->st_ino;
 }
 
 /* Open the part. Not O_EXCL: a killed run leaves one behind, and the lock tells whether anyone
  * still writes it. */
-static sl_rc begin_part(const struct sl *sl, struct sl_out *out, struct sl_err *err)
+static sl_rc open_and_lock_part_file(const struct sl *sl, struct sl_stream_out *out,
+                                     struct sl_err *err)
 {
     const struct sl_os *os = out->os;
     struct stat st;
 
-    out->fd = os->open(os->self, SL_OS_CWD, out->part, O_WRONLY | O_CREAT | O_NOFOLLOW | O_NONBLOCK,
-                       out->private ? 0600 : 0666, 0);
+    out->fd = os->open(os->self, SL_OS_CWD, out->part_path,
+                       O_WRONLY | O_CREAT | O_NOFOLLOW | O_NONBLOCK, out->private ? 0600 : 0666, 0);
     if (out->fd < 0)
-        return sl_fail_errno(err, _("cannot write '%s.part'"), out->shown.text);
-    out->ours = true;
-    out->keep = true; /* not ours to remove before it is locked */
+        return sl_fail_errno(err, _("cannot write '%s.part'"), out->display_name.text);
+    out->owns_fd = true;
+    out->keep_part_file = true; /* not ours to remove before it is locked */
     if (os->fstat(os->self, out->fd, &st) != 0 || !S_ISREG(st.st_mode))
         return sl_fail(err, SL_E_USAGE,
                        _("the temporary file '%s.part' already exists and is not a regular file\n"
                          "  move it away, or choose another output file"),
-                       out->shown.text);
-    if (os->lock(os->self, out->fd) != 0 || !still_named(out, &st))
+                       out->display_name.text);
+    if (os->lock(os->self, out->fd) != 0 || !is_still_part_file(out, &st))
         return sl_fail(err, SL_E_RETRY,
                        _("another command is writing '%s.part'\n"
                          "  wait until that command ends, or choose another output file"),
-                       out->shown.text);
+                       out->display_name.text);
     if (st.st_size > 0)
-        sl_tell(sl, SL_SAY_INFO,
-                _("replacing the unfinished output '%s.part', left by an earlier run"),
-                out->shown.text);
+        sl_log(sl, SL_SAY_INFO,
+               _("replacing the unfinished output '%s.part', left by an earlier run"),
+               out->display_name.text);
     if (os->ftruncate(os->self, out->fd, 0) != 0)
         return sl_fail_errno(err, _("cannot empty the temporary output file '%s.part'"),
-                             out->shown.text);
-    out->keep = false;
+                             out->display_name.text);
+    out->keep_part_file = false;
     return SL_OK;
 }
 
-sl_rc sl_out_begin(const struct sl *sl, struct sl_out *out, struct sl_err *err)
+sl_rc sl_stream_out_open(const struct sl *sl, struct sl_stream_out *out, struct sl_err *err)
 {
     if (out->fd >= 0)
         return SL_OK;
-    if (out->named)
-        return begin_part(sl, out, err);
+    if (out->uses_part_file)
+        return open_and_lock_part_file(sl, out, err);
     out->fd = out->os->open(out->os->self, SL_OS_CWD, out->path, O_WRONLY | O_NOCTTY, 0, 0);
     if (out->fd < 0)
-        return sl_fail_errno(err, _("cannot write '%s'"), out->shown.text);
-    out->ours = true;
+        return sl_fail_errno(err, _("cannot write '%s'"), out->display_name.text);
+    out->owns_fd = true;
     return SL_OK;
 }
 
-sl_rc sl_out_write(const struct sl *sl, struct sl_out *out, struct sl_view in, struct sl_err *err)
+sl_rc sl_stream_out_write(const struct sl *sl, struct sl_stream_out *out, struct sl_view in,
+                          struct sl_err *err)
 {
     const struct sl_os *os = out->os;
 
     while (in.len > 0) {
-        size_t piece = in.len;
-        SL_TRY(sl_go_on(sl, err));
-        if (!out->named) { /* a pipe whose reader sleeps must not keep us from stopping */
-            if (os->ready(os->self, out->fd, true, WAIT_MS) == 0)
+        size_t chunk = in.len;
+        SL_TRY(sl_check_cancelled(sl, err));
+        if (!out->uses_part_file) { /* a pipe whose reader sleeps must not keep us from stopping */
+            if (os->wait_ready(os->self, out->fd, true, POLL_INTERVAL_MS) == 0)
                 continue;
-            piece = piece < PIPE_PIECE ? piece : PIPE_PIECE;
+            chunk = chunk < PIPE_CHUNK_BYTES ? chunk : PIPE_CHUNK_BYTES;
         }
-        if (sl_os_write_all(os, out->fd, in.at, piece) != 0)
-            return sl_fail_errno(err, _("cannot write '%s'"), out->shown.text);
-        in.at += piece;
-        in.len -= piece;
+        if (sl_os_write_all(os, out->fd, in.at, chunk) != 0)
+            return sl_fail_errno(err, _("cannot write '%s'"), out->display_name.text);
+        in.at += chunk;
+        in.len -= chunk;
     }
     return SL_OK;
 }
 
 /* After this the name itself outlives a power cut. File systems that cannot sync a folder say
  * EINVAL, and there is nothing better to be had. */
-static sl_rc sync_folder(const struct sl_out *out, struct sl_err *err)
+static sl_rc sync_parent_folder(const struct sl_stream_out *out, struct sl_err *err)
 {
-    SL_AUTO_FD fd = { out->os, sl_folder_above(out->os, out->path) };
+    SL_AUTO_FD fd = { out->os, sl_stream_open_parent_dir(out->os, out->path) };
 
     if (fd.fd < 0 && errno == EACCES) /* a folder that may be written and not read */
         return SL_OK;
@@ -264,16 +275,16 @@ static sl_rc sync_folder(const struct sl_out *out, struct sl_err *err)
         return sl_fail_errno(err,
                              _("cannot flush the file name '%s' to disk, so the file could "
                                "disappear if the power fails"),
-                             out->shown.text);
+                             out->display_name.text);
     return SL_OK;
 }
 
-static int give_name(const struct sl_out *out)
+static int rename_to_final_path(const struct sl_stream_out *out)
 {
     const struct sl_os *os = out->os;
     struct stat st;
 
-    int rc = os->renameat(os->self, SL_OS_CWD, out->part, SL_OS_CWD, out->path, out->force);
+    int rc = os->renameat(os->self, SL_OS_CWD, out->part_path, SL_OS_CWD, out->path, out->force);
     if (rc == 0 || out->force || errno != EINVAL)
         return rc;
     /* A file system without RENAME_NOREPLACE (NFS and the like): look, then rename. */
@@ -281,32 +292,33 @@ static int give_name(const struct sl_out *out)
         errno = EEXIST;
         return -1;
     }
-    return os->renameat(os->self, SL_OS_CWD, out->part, SL_OS_CWD, out->path, true);
+    return os->renameat(os->self, SL_OS_CWD, out->part_path, SL_OS_CWD, out->path, true);
 }
 
-sl_rc sl_out_finish(struct sl_out *out, struct sl_err *err)
+sl_rc sl_stream_out_finish(struct sl_stream_out *out, struct sl_err *err)
 {
-    if (!out->named)
+    if (!out->uses_part_file)
         return SL_OK;
     if (out->os->fsync(out->os->self, out->fd) != 0)
-        return sl_fail_errno(err, _("cannot write '%s'"), out->shown.text);
-    if (give_name(out) != 0) {
-        out->keep = true; /* it is whole, whatever hinders its name */
+        return sl_fail_errno(err, _("cannot write '%s'"), out->display_name.text);
+    if (rename_to_final_path(out) != 0) {
+        out->keep_part_file = true; /* it is whole, whatever hinders its name */
         return sl_fail_errno(
             err, _("the complete output is in '%s.part', but that file cannot be renamed"),
-            out->shown.text);
+            out->display_name.text);
     }
-    out->keep = true;
-    return sync_folder(out, err);
+    out->keep_part_file = true;
+    return sync_parent_folder(out, err);
 }
 
-void sl_out_clear(struct sl_out *out)
+void sl_stream_out_clear(struct sl_stream_out *out)
 {
-    if (!out->ours || out->fd < 0)
+    if (!out->owns_fd || out->fd < 0)
         return;
-    if (out->named && !out->keep) /* before the lock goes, so that nobody else's is removed */
-        (void)out->os->unlinkat(out->os->self, SL_OS_CWD, out->part, 0);
+    /* before the lock goes, so that nobody else's is removed */
+    if (out->uses_part_file && !out->keep_part_file)
+        (void)out->os->unlinkat(out->os->self, SL_OS_CWD, out->part_path, 0);
     (void)out->os->close(out->os->self, out->fd);
     out->fd = -1;
-    out->ours = false;
+    out->owns_fd = false;
 }

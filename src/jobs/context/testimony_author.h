@@ -11,13 +11,13 @@
 
 /* Returns whether the testimony in this entry names a key other than the entry's author
  * (TELL-16). */
-bool sl_statement_is_copy(struct sl_journal *j, const struct sl_journal_entry *e);
+bool sl_testimony_author_differs(struct sl_journal *j, const struct sl_journal_entry *e);
 
-struct sl_statement_found {
+struct sl_testimony_author_result {
     struct sl_locker_text text; /* its name is the author's name in the journal, signed or not */
-    unsigned authors;           /* number of known keys, trusted or not, that claim its session */
+    unsigned author_count;      /* number of known keys, trusted or not, that claim its session */
     bool trusted; /* one claim is trusted and is not a copy; otherwise `text` is empty */
 };
-/* Looks for the testimony with this id. If there is none, ret->authors is 0. */
-sl_rc sl_statement_find(struct sl_journal *j, const struct sl_id *id,
-                        struct sl_statement_found *ret, struct sl_err *err);
+/* Looks for the testimony with this id. If there is none, ret->author_count is 0. */
+sl_rc sl_testimony_author_find(struct sl_journal *j, const struct sl_id *id,
+                               struct sl_testimony_author_result *ret, struct sl_err *err);

@@ -15,43 +15,44 @@
 #include "format/testimony.h"
 #include "home/locker_keys.h"
 
-#define PREFIX     "text-"
-#define NAME_BYTES 4u /* of the id, in a short name */
+#define NAME_PREFIX         "text-"
+#define SHORT_NAME_ID_BYTES 4u /* of the id, in a short name */
 
-sl_rc sl_texts_key(struct sl_journal *j, const struct sl_journal_entry *e,
-                   struct sl_sealed_locker *ret, struct sl_err *err)
+sl_rc sl_testimony_key_from_entry(struct sl_journal *j, const struct sl_journal_entry *e,
+                                  struct sl_locker_key *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
 
-    SL_TRY(sl_journal_care(j, e, &care, err));
-    return care.len > 0
-               ? sl_locker_read(sl_buf_view(&care), ret, err)
+    SL_TRY(sl_journal_read_journal_body(j, e, &body, err));
+    return body.len > 0
+               ? sl_locker_key_read(sl_buf_view(&body), ret, err)
                : sl_fail(
                      err, SL_E_MISSING,
                      _("the trustees cannot unlock this testimony: it was not encrypted for them"));
 }
 
-bool sl_texts_is_statement(struct sl_journal *j, size_t index, struct sl_sealed_locker *key)
+bool sl_testimony_key_read_if_trusted(struct sl_journal *j, size_t index, struct sl_locker_key *key)
 {
-    const struct sl_journal_entry e = sl_entry_at(j, index);
+    const struct sl_journal_entry e = sl_journal_entry_at(j, index);
 
-    return e.kind == SL_ENTRY_TELLING && e.trust == SL_TRUST_YES && !e.unread &&
-           sl_texts_key(j, &e, key, NULL) == SL_OK;
+    return e.kind == SL_ENTRY_TESTIMONY && e.trust == SL_TRUST_YES && !e.unread &&
+           sl_testimony_key_from_entry(j, &e, key, NULL) == SL_OK;
 }
 
 /* An id belongs to one session (TELL-3); of several keys there, the first counts. */
-bool sl_texts_find(struct sl_journal *j, const struct sl_id *id, struct sl_sealed_locker *ret)
+bool sl_testimony_key_find(struct sl_journal *j, const struct sl_id *id, struct sl_locker_key *ret)
 {
-    struct sl_sealed_locker key;
+    struct sl_locker_key key;
     struct sl_journal_entry e;
-    struct sl_id its;
+    struct sl_id key_id;
 
     for (size_t i = 0; i < j->session_count; i++) {
-        sl_telling_key_id(sl_session_at(j, i).explained.session, &its);
-        if (!sl_id_same(&its, id))
+        sl_testimony_key_id(sl_journal_session_at(j, i).brief.session, &key_id);
+        if (!sl_id_equal(&key_id, id))
             continue;
-        for (struct sl_session_walk w = sl_session_walk(j, i); sl_session_next(&w, &e);) {
-            if (!sl_texts_is_statement(j, e.index, &key))
+        for (struct sl_journal_walk w = sl_journal_walk_session(j, i);
+             sl_journal_walk_next(&w, &e);) {
+            if (!sl_testimony_key_read_if_trusted(j, e.index, &key))
                 continue;
             *ret = key;
             return true;
@@ -62,74 +63,78 @@ bool sl_texts_find(struct sl_journal *j, const struct sl_id *id, struct sl_seale
 
 /* ---- names ---- */
 
-static int by_id(const void *a, const void *b)
+static int compare_ids(const void *a, const void *b)
 {
     return memcmp(a, b, sizeof(struct sl_id));
 }
 
-void sl_text_ids_clear(struct sl_text_ids *ids)
+void sl_testimony_key_ids_clear(struct sl_testimony_key_ids *ids)
 {
     free(ids->at);
-    *ids = (struct sl_text_ids){ 0 };
+    *ids = (struct sl_testimony_key_ids){ 0 };
 }
 
-sl_rc sl_text_ids_read(struct sl_journal *j, struct sl_text_ids *ret, struct sl_err *err)
+sl_rc sl_testimony_key_ids_read(struct sl_journal *j, struct sl_testimony_key_ids *ret,
+                                struct sl_err *err)
 {
     size_t count = 0;
 
     for (size_t i = 0; i < j->entry_count; i++) {
-        struct sl_sealed_locker key;
+        struct sl_locker_key key;
         void *at = ret->at;
-        if (!sl_texts_is_statement(j, i, &key))
+        if (!sl_testimony_key_read_if_trusted(j, i, &key))
             continue;
-        SL_TRY(sl_grow(&at, ret->count, &ret->room, sizeof *ret->at, err));
+        SL_TRY(sl_array_grow(&at, ret->count, &ret->capacity, sizeof *ret->at, err));
         ret->at = at;
         ret->at[ret->count++] = key.locker;
     }
     if (ret->count > 0)
-        qsort(ret->at, ret->count, sizeof *ret->at, by_id);
+        qsort(ret->at, ret->count, sizeof *ret->at, compare_ids);
     for (size_t i = 0; i < ret->count; i++)
-        if (count == 0 || !sl_id_same(&ret->at[count - 1], &ret->at[i]))
+        if (count == 0 || !sl_id_equal(&ret->at[count - 1], &ret->at[i]))
             ret->at[count++] = ret->at[i];
     ret->count = count;
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }
 
-static void write_name(const struct sl_id *id, size_t bytes, char ret[SL_TEXT_NAME])
+static void format_statement_name(const struct sl_id *id, size_t bytes,
+                                  char ret[SL_TESTIMONY_KEY_NAME_SIZE])
 {
-    char hex[SL_HEX_TEXT(SL_ID_BYTES) + 1] = "";
+    char hex[SL_HEX_LEN(SL_ID_BYTES) + 1] = "";
 
-    sl_hex_write((struct sl_view){ id->bytes, bytes }, hex);
-    (void)snprintf(ret, SL_TEXT_NAME, PREFIX "%.32s", hex);
+    sl_hex_encode((struct sl_view){ id->bytes, bytes }, hex);
+    (void)snprintf(ret, SL_TESTIMONY_KEY_NAME_SIZE, NAME_PREFIX "%.32s", hex);
 }
 
-void sl_texts_whole_name(const struct sl_id *id, char ret[SL_TEXT_NAME])
+void sl_testimony_key_full_name(const struct sl_id *id, char ret[SL_TESTIMONY_KEY_NAME_SIZE])
 {
-    write_name(id, SL_ID_BYTES, ret);
+    format_statement_name(id, SL_ID_BYTES, ret);
 }
 
-void sl_texts_name(const struct sl_text_ids *all, const struct sl_id *id, char ret[SL_TEXT_NAME])
+void sl_testimony_key_short_name(const struct sl_testimony_key_ids *ids, const struct sl_id *id,
+                                 char ret[SL_TESTIMONY_KEY_NAME_SIZE])
 {
-    size_t alike = 0;
+    size_t same_prefix = 0;
 
-    for (size_t i = 0; i < all->count; i++)
-        alike += memcmp(all->at[i].bytes, id->bytes, NAME_BYTES) == 0 ? 1 : 0;
-    write_name(id, alike > 1 ? SL_ID_BYTES : NAME_BYTES, ret);
+    for (size_t i = 0; i < ids->count; i++)
+        same_prefix += memcmp(ids->at[i].bytes, id->bytes, SHORT_NAME_ID_BYTES) == 0 ? 1 : 0;
+    format_statement_name(id, same_prefix > 1 ? SL_ID_BYTES : SHORT_NAME_ID_BYTES, ret);
 }
 
 /* TELL-12: a writer can try session keys until eight digits are those of another's statement. */
-static sl_rc find_named(const struct sl_text_ids *all, const char *name, struct sl_id *ret,
-                        struct sl_err *err)
+static sl_rc find_id_by_name(const struct sl_testimony_key_ids *ids, const char *name,
+                             struct sl_id *ret, struct sl_err *err)
 {
     const size_t len = strlen(name);
     size_t count = 0;
 
-    for (size_t i = 0; i < all->count && len >= strlen(PREFIX) + SL_HEX_TEXT(NAME_BYTES); i++) {
-        char whole[SL_TEXT_NAME];
-        write_name(&all->at[i], SL_ID_BYTES, whole);
-        if (strncmp(whole, name, len) != 0)
+    for (size_t i = 0;
+         i < ids->count && len >= strlen(NAME_PREFIX) + SL_HEX_LEN(SHORT_NAME_ID_BYTES); i++) {
+        char full_name[SL_TESTIMONY_KEY_NAME_SIZE];
+        format_statement_name(&ids->at[i], SL_ID_BYTES, full_name);
+        if (strncmp(full_name, name, len) != 0)
             continue;
-        *ret = all->at[i];
+        *ret = ids->at[i];
         count++;
     }
     if (count == 1)
@@ -142,84 +147,84 @@ static sl_rc find_named(const struct sl_text_ids *all, const char *name, struct 
     return sl_fail(err, SL_E_MISSING,
                    _("the trustees have no testimony called '%s' to unlock\n"
                      "  see: safelight testimony list"),
-                   sl_show(name).text);
+                   sl_printable(name).text);
 }
 
 /* ---- among the lockers ---- */
 
 /* What was asked for it before the vault knew it. */
-static sl_rc know_requests(struct sl_journal *j, const struct sl_locker_info *l, int locker,
-                           struct sl_err *err)
+static sl_rc link_requests_to_locker(struct sl_journal *j, const struct sl_locker_info *l,
+                                     int locker, struct sl_err *err)
 {
-    for (size_t i = 0; i < j->words.count; i++) {
-        SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-        struct sl_journal_entry *e = &j->words.at[i];
-        struct sl_request_care about;
+    for (size_t i = 0; i < j->control.count; i++) {
+        SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+        struct sl_journal_entry *e = &j->control.at[i];
+        struct sl_request_journal_body request;
         if (e->kind != SL_ENTRY_REQUEST || e->locker >= 0 || e->unread || e->malformed)
             continue;
-        SL_TRY(sl_journal_care(j, e, &care, err));
-        if (sl_request_care_read(sl_buf_view(&care), &about, NULL) == SL_OK &&
-            sl_id_same(&about.locker, &l->id) && about.epoch == l->epoch)
+        SL_TRY(sl_journal_read_journal_body(j, e, &body, err));
+        if (sl_request_journal_body_read(sl_buf_view(&body), &request, NULL) == SL_OK &&
+            sl_id_equal(&request.locker, &l->id) && request.epoch == l->epoch)
             e->locker = (int16_t)locker;
     }
     return SL_OK;
 }
 
-static sl_rc add(struct sl_vault_open *o, const struct sl_sealed_locker *key, const char *name,
-                 struct sl_err *err)
+static sl_rc add_statement_as_locker(struct sl_production *prod, const struct sl_locker_key *key,
+                                     const char *name, struct sl_err *err)
 {
-    struct sl_vault *v = o->vault;
-    int at = (int)v->locker_count;
+    struct sl_vault *v = prod->vault;
+    int locker = (int)v->locker_count;
 
     if (v->locker_count == SL_LOCKERS_MAX)
         return sl_fail(err, SL_E_USAGE,
                        _("cannot use more than %u lockers and testimonies at once"),
                        SL_LOCKERS_MAX);
-    struct sl_locker_info *l = &v->lockers[at];
+    struct sl_locker_info *l = &v->lockers[locker];
     *l = (struct sl_locker_info){ .id = key->locker, .epoch = key->epoch };
     (void)snprintf(l->alias, sizeof l->alias, "%s", name);
-    SL_TRY(sl_age_recipient_read(sl_view_of(key->recipient), &l->recipient, err));
-    v->locker_identities[at] = NULL;
-    (void)sl_opened_load(o->home, v, at, &v->locker_identities[at], NULL);
+    SL_TRY(sl_age_recipient_parse(sl_view_of(key->recipient), &l->recipient, err));
+    v->locker_identities[locker] = NULL;
+    (void)sl_locker_keys_load(prod->home, v, locker, &v->locker_identities[locker], NULL);
     v->locker_count++;
     return SL_OK;
 }
 
 /* A statement that was not opened here takes no place, and its key is not even parsed: whatever
  * anybody writes, the record can still be read and sorted. */
-static sl_rc take_opened(struct sl_vault_open *o, struct sl_journal *j,
-                         const struct sl_text_ids *all, struct sl_err *err)
+static sl_rc add_unlocked_statements(struct sl_production *prod, struct sl_journal *j,
+                                     const struct sl_testimony_key_ids *ids, struct sl_err *err)
 {
-    for (size_t i = 0; i < all->count; i++) {
-        struct sl_sealed_locker key;
-        char name[SL_TEXT_NAME];
-        if (sl_vault_locker_of(o->vault, &all->at[i], 0) >= 0 ||
-            !sl_opened_has_key(o->home, o->vault, &all->at[i], 0) ||
-            !sl_texts_find(j, &all->at[i], &key))
+    for (size_t i = 0; i < ids->count; i++) {
+        struct sl_locker_key key;
+        char name[SL_TESTIMONY_KEY_NAME_SIZE];
+        if (sl_vault_find_locker_by_id(prod->vault, &ids->at[i], 0) >= 0 ||
+            !sl_locker_keys_has_key(prod->home, prod->vault, &ids->at[i], 0) ||
+            !sl_testimony_key_find(j, &ids->at[i], &key))
             continue;
-        sl_texts_name(all, &key.locker, name);
-        SL_TRY(add(o, &key, name, err));
+        sl_testimony_key_short_name(ids, &key.locker, name);
+        SL_TRY(add_statement_as_locker(prod, &key, name, err));
     }
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }
 
-sl_rc sl_texts_take(struct sl_vault_open *o, struct sl_journal *j, const char *name,
-                    struct sl_err *err)
+sl_rc sl_testimony_keys_add_as_lockers(struct sl_production *prod, struct sl_journal *j,
+                                       const char *name, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(text_ids) all = { 0 };
-    struct sl_sealed_locker key;
+    SL_AUTO_CLEAR(testimony_key_ids) ids = { 0 };
+    struct sl_locker_key key;
     struct sl_id id;
 
-    SL_TRY(sl_text_ids_read(j, &all, err));
+    SL_TRY(sl_testimony_key_ids_read(j, &ids, err));
     if (name == NULL)
-        return take_opened(o, j, &all, err);
-    SL_TRY(find_named(&all, name, &id, err));
-    if (!sl_texts_find(j, &id, &key))
+        return add_unlocked_statements(prod, j, &ids, err);
+    SL_TRY(find_id_by_name(&ids, name, &id, err));
+    if (!sl_testimony_key_find(j, &id, &key))
         return sl_fail(err, SL_E_RETRY,
                        _("no reachable keeper returns '%s', the testimony that you named\n"
                          "  try again when more keepers are reachable"),
                        name);
-    SL_TRY(add(o, &key, name, err));
-    const int place = (int)o->vault->locker_count - 1;
-    return know_requests(j, &o->vault->lockers[place], place, err);
+    SL_TRY(add_statement_as_locker(prod, &key, name, err));
+    const int locker = (int)prod->vault->locker_count - 1;
+    return link_requests_to_locker(j, &prod->vault->lockers[locker], locker, err);
 }

@@ -10,31 +10,34 @@
 #include "context/production.h"
 #include "quorum/locker_key.h"
 
-#define SL_TEXT_NAME 38u /* "text-", the 32 digits of an id and NUL */
+#define SL_TESTIMONY_KEY_NAME_SIZE 38u /* "text-", the 32 digits of an id and NUL */
 
-struct sl_text_ids { /* ids of all trusted testimonies; sorted, without duplicates */
+struct sl_testimony_key_ids { /* ids of all trusted testimonies; sorted, without duplicates */
     struct sl_id *at;
-    size_t count, room;
+    size_t count, capacity;
 };
 /* Reads the ids from the journal. The caller clears *ret, even after a failure. */
-sl_rc sl_text_ids_read(struct sl_journal *j, struct sl_text_ids *ret, struct sl_err *err);
-void sl_text_ids_clear(struct sl_text_ids *ids);
+sl_rc sl_testimony_key_ids_read(struct sl_journal *j, struct sl_testimony_key_ids *ret,
+                                struct sl_err *err);
+void sl_testimony_key_ids_clear(struct sl_testimony_key_ids *ids);
 
 /* Writes the name by which users request a testimony. It has eight digits of the id, or all of them
  * if another testimony shares those eight. */
-void sl_texts_name(const struct sl_text_ids *all, const struct sl_id *id, char ret[SL_TEXT_NAME]);
-void sl_texts_whole_name(const struct sl_id *id, char ret[SL_TEXT_NAME]);
+void sl_testimony_key_short_name(const struct sl_testimony_key_ids *ids, const struct sl_id *id,
+                                 char ret[SL_TESTIMONY_KEY_NAME_SIZE]);
+void sl_testimony_key_full_name(const struct sl_id *id, char ret[SL_TESTIMONY_KEY_NAME_SIZE]);
 /* Returns whether entry `index` is a trusted testimony for the trustees. If so, *key is its
  * encrypted key. */
-bool sl_texts_is_statement(struct sl_journal *j, size_t index, struct sl_sealed_locker *key);
+bool sl_testimony_key_read_if_trusted(struct sl_journal *j, size_t index,
+                                      struct sl_locker_key *key);
 /* Reads the encrypted key of a testimony in the journal. Returns SL_E_MISSING if it has none. */
-sl_rc sl_texts_key(struct sl_journal *j, const struct sl_journal_entry *e,
-                   struct sl_sealed_locker *ret, struct sl_err *err);
+sl_rc sl_testimony_key_from_entry(struct sl_journal *j, const struct sl_journal_entry *e,
+                                  struct sl_locker_key *ret, struct sl_err *err);
 /* Does the same by id. Returns false if no testimony has that id. */
-bool sl_texts_find(struct sl_journal *j, const struct sl_id *id, struct sl_sealed_locker *ret);
+bool sl_testimony_key_find(struct sl_journal *j, const struct sl_id *id, struct sl_locker_key *ret);
 
 /* Adds the named testimony to the vault's lockers or, if `name` is NULL, all testimonies unlocked
  * in this home. Returns SL_E_MISSING if none has that name, and SL_E_USAGE if several match
  * (TELL-12). */
-sl_rc sl_texts_take(struct sl_vault_open *o, struct sl_journal *j, const char *name,
-                    struct sl_err *err);
+sl_rc sl_testimony_keys_add_as_lockers(struct sl_production *prod, struct sl_journal *j,
+                                       const char *name, struct sl_err *err);

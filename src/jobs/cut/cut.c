@@ -13,7 +13,7 @@
 
 #define SAMPLE_BYTES 4096u /* enough to recognise a binary file */
 
-static sl_rc advise_export(sl_rc rc, struct sl_err *err)
+static sl_rc append_export_advice(sl_rc rc, struct sl_err *err)
 {
     if (err == NULL)
         return rc;
@@ -25,23 +25,23 @@ static sl_rc advise_export(sl_rc rc, struct sl_err *err)
     return rc;
 }
 
-sl_rc cut_fail_truncated(const struct cut_parser *p, struct sl_err *err)
+sl_rc sl_cut_fail_truncated(const struct cut_parser *p, struct sl_err *err)
 {
-    return advise_export(SL_FAIL_AS("cut-truncated", err, SL_E_MISSING,
-                                    _("the cut '%s' is incomplete: the file ends too early"),
-                                    p->shown),
-                         err);
+    return append_export_advice(SL_FAIL_AS("cut-truncated", err, SL_E_MISSING,
+                                           _("the cut '%s' is incomplete: the file ends too early"),
+                                           p->display_name),
+                                err);
 }
 
-sl_rc cut_fail_too_deep(const struct cut_parser *p, struct sl_err *err)
+sl_rc sl_cut_fail_too_deep(const struct cut_parser *p, struct sl_err *err)
 {
-    return advise_export(SL_FAIL_AS("cut-too-deep", err, SL_E_MISSING,
-                                    _("the cut '%s' is nested more than %u levels deep"), p->shown,
-                                    SL_XML_PROJECT_DEPTH_MAX),
-                         err);
+    return append_export_advice(SL_FAIL_AS("cut-too-deep", err, SL_E_MISSING,
+                                           _("the cut '%s' is nested more than %u levels deep"),
+                                           p->display_name, SL_XML_PROJECT_DEPTH_MAX),
+                                err);
 }
 
-static size_t count_controls(struct sl_view text)
+static size_t count_control_chars(struct sl_view text)
 {
     size_t count = 0;
 
@@ -66,70 +66,74 @@ static bool is_binary(struct sl_view text)
     const struct sl_view sample = { text.at, text.len < SAMPLE_BYTES ? text.len : SAMPLE_BYTES };
 
     for (size_t i = 0; i < sizeof SIGNATURES / sizeof *SIGNATURES; i++) {
-        if (cut_starts_with(text, SIGNATURES[i]))
+        if (sl_cut_starts_with(text, SIGNATURES[i]))
             return true;
     }
-    return count_controls(sample) > 1 + sample.len / 50;
+    return count_control_chars(sample) > 1 + sample.len / 50;
 }
 
-static bool has_utf16_mark(struct sl_view text)
+static bool has_utf16_bom(struct sl_view text)
 {
-    return cut_starts_with(text, "\xff\xfe") || cut_starts_with(text, "\xfe\xff");
+    return sl_cut_starts_with(text, "\xff\xfe") || sl_cut_starts_with(text, "\xfe\xff");
 }
 
 /* Removes a byte order mark, white space, and the end-of-file character of DOS. */
-static struct sl_view without_padding(struct sl_view text)
+static struct sl_view strip_padding(struct sl_view text)
 {
-    text = sl_xml_trimmed(cut_after(text, cut_starts_with(text, "\xef\xbb\xbf") ? 3 : 0));
+    text = sl_xml_trim(sl_cut_skip_bytes(text, sl_cut_starts_with(text, "\xef\xbb\xbf") ? 3 : 0));
     while (text.len > 0 && text.at[text.len - 1] == 0x1a)
         text.len--;
-    return sl_xml_trimmed(text);
+    return sl_xml_trim(text);
 }
 
-static sl_rc parse_text(struct cut_parser *p, struct sl_view text, struct sl_err *err)
+static sl_rc detect_format_and_parse(struct cut_parser *p, struct sl_view text, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) repaired = sl_buf_upto(3 * text.len);
-    const bool utf8 = sl_utf8_valid(text);
+    const bool utf8 = sl_utf8_is_valid(text);
     bool encoded = false;
 
     /* An EDL in an old encoding does not need the XML parser. */
     if (!utf8 && memchr(text.at, '<', text.len < 4 ? text.len : 4) != NULL)
-        SL_TRY(sl_xml_parser_is_encoded(p->xml, text, &encoded, err));
+        SL_TRY(sl_xml_parser_needs_decoding(p->xml, text, &encoded, err));
     if (encoded)
-        return cut_parse_xml(p, text, true, err);
-    if (!utf8 || count_controls(text) > 0 || text.at[text.len - 1] == 0) {
-        SL_TRY(cut_put_utf8(&repaired, text, err));
-        text = sl_xml_trimmed(sl_buf_view(&repaired));
+        return sl_cut_parse_xml(p, text, true, err);
+    if (!utf8 || count_control_chars(text) > 0 || text.at[text.len - 1] == 0) {
+        SL_TRY(sl_cut_append_as_utf8(&repaired, text, err));
+        text = sl_xml_trim(sl_buf_view(&repaired));
     }
-    if (cut_starts_with(text, "<"))
-        return cut_parse_xml(p, text, false, err);
-    if (cut_starts_with(text, "{") || cut_starts_with(text, "["))
-        return cut_parse_otio(p, text, err);
-    return cut_parse_edl(p, text, err);
+    if (sl_cut_starts_with(text, "<"))
+        return sl_cut_parse_xml(p, text, false, err);
+    if (sl_cut_starts_with(text, "{") || sl_cut_starts_with(text, "["))
+        return sl_cut_parse_otio(p, text, err);
+    return sl_cut_parse_edl(p, text, err);
 }
 
-sl_rc sl_cut_parse(struct sl_xml_parser *xml, struct sl_view file, const char *shown,
-                   sl_cut_each *each, void *who, const char **format, struct sl_err *err)
+sl_rc sl_cut_parse(struct sl_xml_parser *xml, struct sl_view file, const char *display_name,
+                   sl_cut_media_fn *callback, void *ctx, const char **format, struct sl_err *err)
 {
-    struct cut_parser p = { .xml = xml, .shown = shown, .each = each, .who = who };
-    SL_AUTO_CLEAR(buf) converted = sl_buf_upto(SL_TEXT_ROOM(file.len));
+    struct cut_parser p = {
+        .xml = xml, .display_name = display_name, .callback = callback, .ctx = ctx
+    };
+    SL_AUTO_CLEAR(buf) converted = sl_buf_upto(SL_TEXT_OUTPUT_MAX(file.len));
 
-    if (has_utf16_mark(file) && file.len % 2 != 0)
-        return cut_fail_truncated(&p, err);
-    if (has_utf16_mark(file) || (file.len > 0 && memchr(file.at, 0, file.len) != NULL)) {
-        SL_TRY(sl_text_utf8(file, &converted, err));
+    if (has_utf16_bom(file) && file.len % 2 != 0)
+        return sl_cut_fail_truncated(&p, err);
+    if (has_utf16_bom(file) || (file.len > 0 && memchr(file.at, 0, file.len) != NULL)) {
+        SL_TRY(sl_text_to_utf8(file, &converted, err));
         file = sl_buf_view(&converted);
     }
-    file = without_padding(file);
+    file = strip_padding(file);
     if (file.len == 0)
-        return advise_export(
-            SL_FAIL_AS("cut-empty", err, SL_E_MISSING, _("the cut '%s' is empty"), shown), err);
-    if (is_binary(file))
-        return advise_export(
-            SL_FAIL_AS("cut-binary", err, SL_E_MISSING,
-                       _("cannot read the cut '%s': it is a binary or compressed file"), shown),
+        return append_export_advice(
+            SL_FAIL_AS("cut-empty", err, SL_E_MISSING, _("the cut '%s' is empty"), display_name),
             err);
-    SL_TRY(parse_text(&p, file, err));
+    if (is_binary(file))
+        return append_export_advice(
+            SL_FAIL_AS("cut-binary", err, SL_E_MISSING,
+                       _("cannot read the cut '%s': it is a binary or compressed file"),
+                       display_name),
+            err);
+    SL_TRY(detect_format_and_parse(&p, file, err));
     *format = p.format;
     return SL_OK;
 }

@@ -20,11 +20,12 @@ struct sl_cut_media {
     const char *name; /* the clip's name in the editing program */
     const char *reel; /* never a placeholder such as AX */
 };
-typedef sl_rc sl_cut_each(void *who, const struct sl_cut_media *media, struct sl_err *err);
+typedef sl_rc sl_cut_media_fn(void *ctx, const struct sl_cut_media *media, struct sl_err *err);
 
 /* Sets *format to "edl", "fcp7", "fcpxml", "otio" or "mlt". For other text, including a complete
- * file with a syntax error, it sets NULL and never calls `each`: such text can only be scanned.
+ * file with a syntax error, it sets NULL and never calls `callback`: such text can only be scanned.
  * Returns SL_E_MISSING with the reason code "cut-empty", "cut-truncated", "cut-too-deep" or
- * "cut-binary", or the failure of `xml` or `each`. `shown` names the file in messages. */
-sl_rc sl_cut_parse(struct sl_xml_parser *xml, struct sl_view file, const char *shown,
-                   sl_cut_each *each, void *who, const char **format, struct sl_err *err);
+ * "cut-binary", or the failure of `xml` or `callback`. `display_name` names the file in
+ * messages. */
+sl_rc sl_cut_parse(struct sl_xml_parser *xml, struct sl_view file, const char *display_name,
+                   sl_cut_media_fn *callback, void *ctx, const char **format, struct sl_err *err);

@@ -19,7 +19,7 @@ struct event_line {
     uint64_t number; /* UINT64_MAX if the line does not start with one */
     struct sl_view reel;
     size_t timecodes;
-    bool valid, complete, sound, transition;
+    bool valid, complete, is_audio, transition;
 };
 
 enum side { FROM, TO };
@@ -35,46 +35,47 @@ struct event {
     size_t file_count;
 };
 
-static struct sl_view next_part(struct sl_view *rest, uint8_t stop, uint8_t other_stop)
+static struct sl_view next_token(struct sl_view *rest, uint8_t delimiter, uint8_t other_delimiter)
 {
     struct sl_view part = { rest->at, 0 };
 
-    while (part.len < rest->len && part.at[part.len] != stop && part.at[part.len] != other_stop)
+    while (part.len < rest->len && part.at[part.len] != delimiter &&
+           part.at[part.len] != other_delimiter)
         part.len++;
-    *rest = sl_xml_trimmed(cut_after(*rest, part.len));
-    return sl_xml_trimmed(part);
+    *rest = sl_xml_trim(sl_cut_skip_bytes(*rest, part.len));
+    return sl_xml_trim(part);
 }
 
 static bool is_timecode(struct sl_view field)
 {
     size_t groups = 0;
 
-    for (size_t digits = cut_leading_digits(field); digits > 0;
-         digits = cut_leading_digits(field)) {
+    for (size_t digits = sl_cut_leading_digits(field); digits > 0;
+         digits = sl_cut_leading_digits(field)) {
         if (++groups == 4)
             return digits >= 2;
-        field = cut_after(field, digits + 1);
+        field = sl_cut_skip_bytes(field, digits + 1);
     }
     return false;
 }
 
 static bool is_edit_type(struct sl_view field)
 {
-    return cut_is_one_of(field, "c|d|k|kb|ko|w|fi|fo") ||
-           ((cut_starts_with(field, "w") || cut_starts_with(field, "d")) &&
-            cut_leading_digits(cut_after(field, 1)) == field.len - 1);
+    return sl_cut_is_one_of(field, "c|d|k|kb|ko|w|fi|fo") ||
+           ((sl_cut_starts_with(field, "w") || sl_cut_starts_with(field, "d")) &&
+            sl_cut_leading_digits(sl_cut_skip_bytes(field, 1)) == field.len - 1);
 }
 
 /* Reads from the right, because a long reel name may contain spaces. */
-static struct event_line read_event_line(struct sl_view text)
+static struct event_line parse_event_line(struct sl_view text)
 {
-    struct sl_view fields[FIELDS_MAX] = { next_part(&text, ' ', '\t') };
+    struct sl_view fields[FIELDS_MAX] = { next_token(&text, ' ', '\t') };
     struct event_line line = { .number = sl_view_number(fields[0]) };
     size_t count = 1, type = 0;
 
     for (; line.number != UINT64_MAX && text.len > 0 && count < FIELDS_MAX && line.timecodes < 4;
          count++) {
-        fields[count] = next_part(&text, ' ', '\t');
+        fields[count] = next_token(&text, ' ', '\t');
         line.timecodes = is_timecode(fields[count]) ? line.timecodes + 1 : 0;
         if (is_edit_type(fields[count]))
             type = count;
@@ -82,50 +83,50 @@ static struct event_line read_event_line(struct sl_view text)
     if (type < 2)
         return line;
     const struct sl_view track = fields[type - 1];
-    const bool video = cut_is_one_of(track, "v|b") || cut_contains(track, "V");
-    line.sound = !video && (cut_starts_with(track, "a") || cut_is_one_of(track, "none"));
-    line.transition = !cut_is_one_of(fields[type], "c");
+    const bool video = sl_cut_is_one_of(track, "v|b") || sl_cut_contains(track, "V");
+    line.is_audio = !video && (sl_cut_starts_with(track, "a") || sl_cut_is_one_of(track, "none"));
+    line.transition = !sl_cut_is_one_of(fields[type], "c");
     /* Some lists count frames instead of timecodes. */
     line.complete = line.timecodes == 4 ||
                     (count - type > 4 && sl_view_number(fields[count - 2]) != UINT64_MAX);
-    line.reel = sl_xml_trimmed((struct sl_view){ fields[1].at, (size_t)(track.at - fields[1].at) });
-    line.valid = (line.complete || video || line.sound) && (type > 2 || track.len <= 4);
+    line.reel = sl_xml_trim((struct sl_view){ fields[1].at, (size_t)(track.at - fields[1].at) });
+    line.valid = (line.complete || video || line.is_audio) && (type > 2 || track.len <= 4);
     return line;
 }
 
-static bool is_same(struct sl_view a, struct sl_view b)
+static bool views_equal(struct sl_view a, struct sl_view b)
 {
     return a.len == b.len && (a.len == 0 || memcmp(a.at, b.at, a.len) == 0);
 }
 
-static bool file_mentions(struct sl_view file, struct sl_view name)
+static bool path_contains_stem(struct sl_view file, struct sl_view name)
 {
     const struct sl_view stem = name.len > 0 ? sl_view_until(&name, '.') : name;
 
     return stem.len > 2 && memmem(file.at, file.len, stem.at, stem.len) != NULL;
 }
 
-static enum side side_of_only_file(const struct event *e)
+static enum side guess_side_of_source_file(const struct event *e)
 {
     const struct cut_reference *from = &e->sides[FROM], *to = &e->sides[TO];
 
-    if (cut_is_generator_reel(from->reel) || file_mentions(e->files[0], to->name))
+    if (sl_cut_is_generator_reel(from->reel) || path_contains_stem(e->files[0], to->name))
         return e->lines == 2 || to->name.len > 0 ? TO : FROM;
-    if (cut_is_generator_reel(to->reel) || file_mentions(e->files[0], from->name))
+    if (sl_cut_is_generator_reel(to->reel) || path_contains_stem(e->files[0], from->name))
         return FROM;
-    if (file_mentions(e->files[0], to->reel))
+    if (path_contains_stem(e->files[0], to->reel))
         return TO;
-    return file_mentions(e->files[0], from->reel) ? FROM : e->named_last;
+    return path_contains_stem(e->files[0], from->reel) ? FROM : e->named_last;
 }
 
-static sl_rc finish_event(const struct cut_parser *p, struct event *e, struct sl_err *err)
+static sl_rc report_and_reset_event(const struct cut_parser *p, struct event *e, struct sl_err *err)
 {
     struct cut_reference *from = &e->sides[FROM], *to = &e->sides[TO];
 
     /* In a fade from black, some programs give the only clip as FROM. */
-    if (e->lines == 2 && cut_is_generator_reel(from->reel) && to->name.len == 0) {
+    if (e->lines == 2 && sl_cut_is_generator_reel(from->reel) && to->name.len == 0) {
         to->name = from->name;
-        to->path = cut_first_of(to->path, from->path);
+        to->path = sl_cut_first_nonempty(to->path, from->path);
         from->name.len = from->path.len = 0;
     }
     /* A transition on one line has the reel of the incoming clip. */
@@ -134,20 +135,21 @@ static sl_rc finish_event(const struct cut_parser *p, struct event *e, struct sl
         from->reel.len = 0;
     }
     for (size_t i = 0; i < e->file_count; i++) {
-        struct cut_reference *side = &e->sides[e->file_count == 1 ? side_of_only_file(e) : i];
-        side->path = cut_first_of(side->path, e->files[i]);
+        struct cut_reference *side =
+            &e->sides[e->file_count == 1 ? guess_side_of_source_file(e) : i];
+        side->path = sl_cut_first_nonempty(side->path, e->files[i]);
     }
     /* An outgoing clip without a name continues the previous event. */
     if (e->transition && e->lines == 2 && from->name.len + from->path.len == 0 &&
-        is_same(from->reel, e->previous_reel))
+        views_equal(from->reel, e->previous_reel))
         from->reel.len = 0;
     for (const struct cut_reference *side = from; side <= to; side++) {
-        if (!cut_is_generator_reel(side->reel) ||
-            cut_has_media_extension(cut_first_of(side->path, side->name)))
-            SL_TRY(cut_report(p, *side, err));
+        if (!sl_cut_is_generator_reel(side->reel) ||
+            sl_cut_has_media_extension(sl_cut_first_nonempty(side->path, side->name)))
+            SL_TRY(sl_cut_report_media(p, *side, err));
     }
-    *e = (struct event){ .previous_reel = cut_first_of(to->reel, from->reel),
-                         .sides = { { .sound = to->sound }, { .sound = to->sound } } };
+    *e = (struct event){ .previous_reel = sl_cut_first_nonempty(to->reel, from->reel),
+                         .sides = { { .is_audio = to->is_audio }, { .is_audio = to->is_audio } } };
     return SL_OK;
 }
 
@@ -158,61 +160,62 @@ static sl_rc add_event_line(const struct cut_parser *p, struct event *e,
     const bool continues = e->lines == 1 && e->number == line->number && from->name.len == 0 &&
                            from->path.len == 0 && e->file_count == 0;
 
-    if (continues && !line->transition && is_same(from->reel, line->reel)) {
-        from->sound &= line->sound; /* another track of the same clip */
+    if (continues && !line->transition && views_equal(from->reel, line->reel)) {
+        from->is_audio &= line->is_audio; /* another track of the same clip */
         return SL_OK;
     }
     if (!continues)
-        SL_TRY(finish_event(p, e, err));
+        SL_TRY(report_and_reset_event(p, e, err));
     struct cut_reference *side = &e->sides[continues ? TO : FROM];
     e->number = line->number;
     e->lines++;
     e->transition = line->transition;
     side->reel = line->reel;
-    side->sound = e->sides[TO].sound = line->sound;
+    side->is_audio = e->sides[TO].is_audio = line->is_audio;
     return SL_OK;
 }
 
 /* "FINAL CUT PRO REEL: A001_LONG_NAME REPLACED BY: A001LONG" */
-static void restore_long_reel(struct event *e, struct sl_view value)
+static void restore_full_reel_name(struct event *e, struct sl_view value)
 {
     static const char BETWEEN[] = " REPLACED BY:";
     const uint8_t *at = memmem(value.at, value.len, BETWEEN, strlen(BETWEEN));
 
     for (size_t i = 0; i < e->lines && at != NULL; i++) {
         const size_t len = (size_t)(at - value.at);
-        if (is_same(e->sides[i].reel, sl_xml_trimmed(cut_after(value, len + strlen(BETWEEN)))))
+        if (views_equal(e->sides[i].reel,
+                        sl_xml_trim(sl_cut_skip_bytes(value, len + strlen(BETWEEN)))))
             e->sides[i].reel = (struct sl_view){ value.at, len };
     }
 }
 
-static sl_rc add_comment(const struct cut_parser *p, struct event *e, struct sl_view text,
-                         struct sl_err *err)
+static sl_rc parse_event_comment(const struct cut_parser *p, struct event *e, struct sl_view text,
+                                 struct sl_err *err)
 {
-    text = cut_after(text, cut_starts_with(text, "*") ? 1 : 0);
-    const struct sl_view label = sl_xml_trimmed(sl_view_until(&text, ':')),
-                         value = sl_xml_trimmed(text);
-    const bool name = cut_is_one_of(label, "from clip name|clip name|to clip name|key clip name");
+    text = sl_cut_skip_bytes(text, sl_cut_starts_with(text, "*") ? 1 : 0);
+    const struct sl_view label = sl_xml_trim(sl_view_until(&text, ':')), value = sl_xml_trim(text);
+    const bool is_name =
+        sl_cut_is_one_of(label, "from clip name|clip name|to clip name|key clip name");
 
-    if (value.len == 0 || cut_is_one_of(value, "(null)"))
+    if (value.len == 0 || sl_cut_is_one_of(value, "(null)"))
         return SL_OK;
-    if (cut_is_one_of(label, "final cut pro reel")) {
-        restore_long_reel(e, value);
-    } else if (cut_is_one_of(label, "source file|source file name|source path|file")) {
+    if (sl_cut_is_one_of(label, "final cut pro reel")) {
+        restore_full_reel_name(e, value);
+    } else if (sl_cut_is_one_of(label, "source file|source file name|source path|file")) {
         if (e->file_count == 2)
-            SL_TRY(finish_event(p, e, err));
+            SL_TRY(report_and_reset_event(p, e, err));
         e->files[e->file_count++] = value;
-    } else if (name ||
-               cut_is_one_of(
+    } else if (is_name ||
+               sl_cut_is_one_of(
                    label,
                    "from clip|from file|otio reference from|to clip|to file|otio reference to")) {
-        struct sl_view *from = name ? &e->sides[FROM].name : &e->sides[FROM].path;
-        struct sl_view *to = name ? &e->sides[TO].name : &e->sides[TO].path;
-        const bool second = cut_starts_with(label, "to ") || (e->lines == 2 && from->len > 0) ||
-                            cut_is_one_of(label, "key clip name|otio reference to");
+        struct sl_view *from = is_name ? &e->sides[FROM].name : &e->sides[FROM].path;
+        struct sl_view *to = is_name ? &e->sides[TO].name : &e->sides[TO].path;
+        const bool second = sl_cut_starts_with(label, "to ") || (e->lines == 2 && from->len > 0) ||
+                            sl_cut_is_one_of(label, "key clip name|otio reference to");
         struct sl_view *slot = second ? to : from;
         if (slot->len > 0) /* more clips than lines: lose none */
-            SL_TRY(finish_event(p, e, err));
+            SL_TRY(report_and_reset_event(p, e, err));
         *slot = value;
         if (e->file_count == 0)
             e->named_last = second ? TO : FROM;
@@ -221,37 +224,37 @@ static sl_rc add_comment(const struct cut_parser *p, struct event *e, struct sl_
 }
 
 /* Sets p->format if the text has events, and every one of them can be read. */
-static sl_rc recognise(struct cut_parser *p, struct sl_view text, struct sl_err *err)
+static sl_rc detect_edl(struct cut_parser *p, struct sl_view text, struct sl_err *err)
 {
-    const bool header = cut_starts_with(text, "title:") || cut_starts_with(text, "fcm:");
+    const bool header = sl_cut_starts_with(text, "title:") || sl_cut_starts_with(text, "fcm:");
     bool complete = false, unreadable = false;
     struct event_line line = { .number = UINT64_MAX };
 
     while (text.len > 0) {
-        line = read_event_line(next_part(&text, '\n', '\r'));
+        line = parse_event_line(next_token(&text, '\n', '\r'));
         complete |= line.valid && line.complete;
         unreadable |= !line.valid && line.timecodes == 4;
     }
     if (line.number != UINT64_MAX && !line.complete && line.timecodes < 4 &&
         (complete || (header && line.valid)))
-        return cut_fail_truncated(p, err);
+        return sl_cut_fail_truncated(p, err);
     if (complete && !unreadable)
         p->format = "edl";
     return SL_OK;
 }
 
-sl_rc cut_parse_edl(struct cut_parser *p, struct sl_view text, struct sl_err *err)
+sl_rc sl_cut_parse_edl(struct cut_parser *p, struct sl_view text, struct sl_err *err)
 {
     struct event event = { 0 };
 
-    SL_TRY(recognise(p, text, err));
+    SL_TRY(detect_edl(p, text, err));
     if (p->format == NULL)
         return SL_OK;
     while (text.len > 0) {
-        const struct sl_view raw = next_part(&text, '\n', '\r');
-        const struct event_line line = read_event_line(raw);
+        const struct sl_view raw = next_token(&text, '\n', '\r');
+        const struct event_line line = parse_event_line(raw);
         SL_TRY(line.valid ? add_event_line(p, &event, &line, err)
-                          : add_comment(p, &event, raw, err));
+                          : parse_event_comment(p, &event, raw, err));
     }
-    return finish_event(p, &event, err);
+    return report_and_reset_event(p, &event, err);
 }

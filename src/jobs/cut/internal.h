@@ -10,48 +10,48 @@
 
 struct cut_parser {
     struct sl_xml_parser *xml;
-    const char *shown;
-    sl_cut_each *each;
-    void *who;
+    const char *display_name;
+    sl_cut_media_fn *callback;
+    void *ctx;
     const char *format; /* set by the parser that recognises the file */
 };
 
 /* Media as the file writes it. Any view may be empty. */
 struct cut_reference {
     struct sl_view path, name, reel;
-    bool is_url; /* the path has percent escapes even without "file:" */
-    bool sound;  /* decides the kind if the extension does not */
+    bool is_url;   /* the path has percent escapes even without "file:" */
+    bool is_audio; /* decides the kind if the extension does not */
 };
 
 /* ---- cut.c ---- */
 
-sl_rc cut_fail_truncated(const struct cut_parser *p, struct sl_err *err);
-sl_rc cut_fail_too_deep(const struct cut_parser *p, struct sl_err *err);
+sl_rc sl_cut_fail_truncated(const struct cut_parser *p, struct sl_err *err);
+sl_rc sl_cut_fail_too_deep(const struct cut_parser *p, struct sl_err *err);
 
 /* ---- strings.c; comparisons ignore ASCII case ---- */
 
-struct sl_view cut_after(struct sl_view text, size_t count);
-bool cut_starts_with(struct sl_view text, const char *prefix);
+struct sl_view sl_cut_skip_bytes(struct sl_view text, size_t count);
+bool sl_cut_starts_with(struct sl_view text, const char *prefix);
 /* `list` has '|' between its items. */
-bool cut_is_one_of(struct sl_view text, const char *list);
+bool sl_cut_is_one_of(struct sl_view text, const char *list);
 /* This one respects case. */
-bool cut_contains(struct sl_view text, const char *part);
-size_t cut_leading_digits(struct sl_view text);
-struct sl_view cut_first_of(struct sl_view preferred, struct sl_view other);
+bool sl_cut_contains(struct sl_view text, const char *part);
+size_t sl_cut_leading_digits(struct sl_view text);
+struct sl_view sl_cut_first_nonempty(struct sl_view preferred, struct sl_view other);
 /* Appends UTF-8 that is at most 3 times as long. Other bytes are read as Windows-1252, and control
  * characters that XML forbids become spaces. */
-sl_rc cut_put_utf8(struct sl_buf *out, struct sl_view text, struct sl_err *err);
+sl_rc sl_cut_append_as_utf8(struct sl_buf *out, struct sl_view text, struct sl_err *err);
 
 /* ---- media.c ---- */
 
-bool cut_has_media_extension(struct sl_view name);
-bool cut_is_generator_reel(struct sl_view reel);
+bool sl_cut_has_media_extension(struct sl_view name);
+bool sl_cut_is_generator_reel(struct sl_view reel);
 /* Decodes the reference and passes it to the caller, unless it is a generator or empty. */
-sl_rc cut_report(const struct cut_parser *p, struct cut_reference ref, struct sl_err *err);
+sl_rc sl_cut_report_media(const struct cut_parser *p, struct cut_reference ref, struct sl_err *err);
 
 /* ---- the formats; each leaves p->format unchanged for a text that it does not recognise ---- */
 
-sl_rc cut_parse_edl(struct cut_parser *p, struct sl_view text, struct sl_err *err);
-sl_rc cut_parse_otio(struct cut_parser *p, struct sl_view text, struct sl_err *err);
+sl_rc sl_cut_parse_edl(struct cut_parser *p, struct sl_view text, struct sl_err *err);
+sl_rc sl_cut_parse_otio(struct cut_parser *p, struct sl_view text, struct sl_err *err);
 /* `encoded`: the text is still in the encoding that it declares. */
-sl_rc cut_parse_xml(struct cut_parser *p, struct sl_view text, bool encoded, struct sl_err *err);
+sl_rc sl_cut_parse_xml(struct cut_parser *p, struct sl_view text, bool encoded, struct sl_err *err);

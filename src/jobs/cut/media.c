@@ -9,93 +9,98 @@
 #include "cut/internal.h"
 #include "xml/xml.h"
 
-static const char SOUNDS[] = "wav|wave|bwf|w64|rf64|aif|aiff|aifc|mp3|mp2|m4a|aac|ac3|flac|ogg|oga|"
-                             "opus|caf|wma|amr|mka";
-static const char STILLS[] = "jpg|jpeg|png|tif|tiff|gif|bmp|tga|psd|psb|ai|eps|pdf|svg|webp|heic|"
-                             "heif|avif|jxl|pct|pict|cr2|cr3|nef|arw|raf|rw2|orf";
+static const char AUDIO_EXTENSIONS[] =
+    "wav|wave|bwf|w64|rf64|aif|aiff|aifc|mp3|mp2|m4a|aac|ac3|flac|ogg|oga|"
+    "opus|caf|wma|amr|mka";
+static const char STILL_EXTENSIONS[] =
+    "jpg|jpeg|png|tif|tiff|gif|bmp|tga|psd|psb|ai|eps|pdf|svg|webp|heic|"
+    "heif|avif|jxl|pct|pict|cr2|cr3|nef|arw|raf|rw2|orf";
 /* A cut often names a sequence of raw frames by its first one. MXF is not here, because it may hold
  * only sound. */
-static const char VIDEOS[] =
+static const char VIDEO_EXTENSIONS[] =
     "mov|mp4|m4v|mts|m2ts|m2t|avi|mkv|webm|mpg|mpeg|3gp|dv|wmv|r3d|braw|crm|"
     "nev|insv|lrv|lrf|ari|arx|dng|dpx|exr";
-static const char GENERATORS[] =
+static const char GENERATOR_NAMES[] =
     "bl|blk|black|black video|slug|bars|color bars|colour bars|bars and tone|hd bars and tone|"
     "smpte color bar|ebu color bar|color matte|colour matte|solid color|transparent video|"
     "adjustment layer|adjustment clip|graphic|title|basic title|text|text+|fusion title|"
     "fusion composition|universal counting leader|vidéo noire|calque d'effets|cache couleur";
 
-static struct sl_view after_last(struct sl_view text, uint8_t separator)
+static struct sl_view text_after_last(struct sl_view text, uint8_t separator)
 {
     const uint8_t *at = text.len > 0 ? memrchr(text.at, separator, text.len) : NULL;
 
-    return cut_after(text, at != NULL ? (size_t)(at - text.at) + 1 : text.len);
+    return sl_cut_skip_bytes(text, at != NULL ? (size_t)(at - text.at) + 1 : text.len);
 }
 
-bool cut_has_media_extension(struct sl_view name)
+bool sl_cut_has_media_extension(struct sl_view name)
 {
-    const struct sl_view extension = after_last(name, '.');
+    const struct sl_view extension = text_after_last(name, '.');
 
-    return cut_is_one_of(extension, VIDEOS) || cut_is_one_of(extension, "mxf") ||
-           cut_is_one_of(extension, SOUNDS) || cut_is_one_of(extension, STILLS);
+    return sl_cut_is_one_of(extension, VIDEO_EXTENSIONS) || sl_cut_is_one_of(extension, "mxf") ||
+           sl_cut_is_one_of(extension, AUDIO_EXTENSIONS) ||
+           sl_cut_is_one_of(extension, STILL_EXTENSIONS);
 }
 
-bool cut_is_generator_reel(struct sl_view reel)
+bool sl_cut_is_generator_reel(struct sl_view reel)
 {
-    return cut_is_one_of(reel, "bl|blk|black|gen|bars|smptebars|slug|tone");
+    return sl_cut_is_one_of(reel, "bl|blk|black|gen|bars|smptebars|slug|tone");
 }
 
 /* Editing programs number their generators: "Title 02". */
 static bool is_generator_name(struct sl_view name)
 {
-    struct sl_view number = after_last(name, ' ');
+    struct sl_view number = text_after_last(name, ' ');
 
-    if (number.len > 0 && cut_leading_digits(number) == number.len)
+    if (number.len > 0 && sl_cut_leading_digits(number) == number.len)
         name.len -= number.len + 1;
-    return cut_is_one_of(name, GENERATORS);
+    return sl_cut_is_one_of(name, GENERATOR_NAMES);
 }
 
 /* "a.[0001-0100].png", "a%04d.png", "a####.png", and MLT's ".all.png" */
-static bool is_sequence(struct sl_view name)
+static bool is_image_sequence(struct sl_view name)
 {
-    const struct sl_view range = after_last(name, '['), width = after_last(name, '%');
-    const size_t first = cut_leading_digits(range);
+    const struct sl_view range = text_after_last(name, '['), width = text_after_last(name, '%');
+    const size_t first = sl_cut_leading_digits(range);
 
-    return (first > 0 && cut_starts_with(cut_after(range, first), "-")) ||
-           cut_starts_with(cut_after(width, cut_leading_digits(width)), "d") ||
-           cut_contains(name, "##") || cut_starts_with(name, ".all.");
+    return (first > 0 && sl_cut_starts_with(sl_cut_skip_bytes(range, first), "-")) ||
+           sl_cut_starts_with(sl_cut_skip_bytes(width, sl_cut_leading_digits(width)), "d") ||
+           sl_cut_contains(name, "##") || sl_cut_starts_with(name, ".all.");
 }
 
-static enum sl_cut_kind kind_of(const struct sl_cut_media *media, bool sound)
+static enum sl_cut_kind guess_media_kind(const struct sl_cut_media *media, bool is_audio)
 {
     const char *const clues[] = { media->path, media->name, media->reel };
 
     for (size_t i = 0; i < sizeof clues / sizeof *clues; i++) {
-        const struct sl_view clue = sl_view_of(clues[i]), extension = after_last(clue, '.');
-        if (cut_is_one_of(extension, VIDEOS))
+        const struct sl_view clue = sl_view_of(clues[i]), extension = text_after_last(clue, '.');
+        if (sl_cut_is_one_of(extension, VIDEO_EXTENSIONS))
             return SL_CUT_VIDEO;
-        if (cut_is_one_of(extension, SOUNDS))
+        if (sl_cut_is_one_of(extension, AUDIO_EXTENSIONS))
             return SL_CUT_SOUND;
-        if (cut_is_one_of(extension, STILLS))
-            return is_sequence(cut_first_of(after_last(clue, '/'), clue)) ? SL_CUT_VIDEO
-                                                                          : SL_CUT_STILL;
+        if (sl_cut_is_one_of(extension, STILL_EXTENSIONS))
+            return is_image_sequence(sl_cut_first_nonempty(text_after_last(clue, '/'), clue))
+                       ? SL_CUT_VIDEO
+                       : SL_CUT_STILL;
     }
-    return sound ? SL_CUT_SOUND : SL_CUT_VIDEO;
+    return is_audio ? SL_CUT_SOUND : SL_CUT_VIDEO;
 }
 
 static struct sl_view decode_path(struct sl_view path, bool is_url, uint8_t out[CUT_VALUE_MAX])
 {
     size_t len = 0;
 
-    is_url |= cut_starts_with(path, "file:") || cut_contains(path, "://");
-    if (cut_starts_with(path, "file://localhost/"))
-        path = cut_after(path, strlen("file://localhost"));
-    else if (cut_starts_with(path, "file:"))
-        path = cut_after(path, strlen(cut_starts_with(path, "file:///") ? "file://" : "file:"));
+    is_url |= sl_cut_starts_with(path, "file:") || sl_cut_contains(path, "://");
+    if (sl_cut_starts_with(path, "file://localhost/"))
+        path = sl_cut_skip_bytes(path, strlen("file://localhost"));
+    else if (sl_cut_starts_with(path, "file:"))
+        path = sl_cut_skip_bytes(
+            path, strlen(sl_cut_starts_with(path, "file:///") ? "file://" : "file:"));
     for (size_t i = 0; i < path.len && len < CUT_VALUE_MAX; i++) {
         uint8_t c = path.at[i], escaped = 0;
         /* "%04d" is a frame number, not a control character. */
         if (is_url && c == '%' && i + 2 < path.len &&
-            sl_hex_read_any((struct sl_view){ path.at + i + 1, 2 }, &escaped, 1) &&
+            sl_hex_decode_any_case((struct sl_view){ path.at + i + 1, 2 }, &escaped, 1) &&
             escaped >= ' ') {
             c = escaped;
             i += 2;
@@ -103,18 +108,18 @@ static struct sl_view decode_path(struct sl_view path, bool is_url, uint8_t out[
         out[len++] = c == '\\' ? '/' : c;
     }
     const bool drive = len > 2 && out[0] == '/' && out[2] == ':';
-    return cut_after((struct sl_view){ out, len }, drive ? 1 : 0);
+    return sl_cut_skip_bytes((struct sl_view){ out, len }, drive ? 1 : 0);
 }
 
-sl_rc cut_report(const struct cut_parser *p, struct cut_reference ref, struct sl_err *err)
+sl_rc sl_cut_report_media(const struct cut_parser *p, struct cut_reference ref, struct sl_err *err)
 {
     uint8_t decoded[CUT_VALUE_MAX];
     SL_AUTO_CLEAR(buf) strings = sl_buf_upto((size_t)3 * (3 * CUT_VALUE_MAX + 1));
     size_t start[3];
 
-    if (cut_is_generator_reel(ref.reel) || cut_is_one_of(ref.reel, "ax|aux|unknown|(null)"))
+    if (sl_cut_is_generator_reel(ref.reel) || sl_cut_is_one_of(ref.reel, "ax|aux|unknown|(null)"))
         ref.reel.len = 0;
-    const struct sl_view label = cut_first_of(ref.path, ref.name);
+    const struct sl_view label = sl_cut_first_nonempty(ref.path, ref.name);
     if (ref.reel.len == 0 && (label.len == 0 || is_generator_name(label)))
         return SL_OK;
     struct sl_view values[] = { decode_path(ref.path, ref.is_url, decoded), ref.name, ref.reel };
@@ -122,13 +127,13 @@ sl_rc cut_report(const struct cut_parser *p, struct cut_reference ref, struct sl
         start[i] = strings.len;
         if (values[i].len > CUT_VALUE_MAX)
             values[i].len = CUT_VALUE_MAX;
-        SL_TRY(cut_put_utf8(&strings, sl_xml_trimmed(values[i]), err));
+        SL_TRY(sl_cut_append_as_utf8(&strings, sl_xml_trim(values[i]), err));
         SL_TRY(sl_buf_put(&strings, (struct sl_view){ (const uint8_t *)"", 1 }, err));
     }
     const char *text = (const char *)strings.at;
     struct sl_cut_media media = { .path = text + start[0],
                                   .name = text + start[1],
                                   .reel = text + start[2] };
-    media.kind = kind_of(&media, ref.sound);
-    return p->each(p->who, &media, err);
+    media.kind = guess_media_kind(&media, ref.is_audio);
+    return p->callback(p->ctx, &media, err);
 }

@@ -19,9 +19,10 @@ struct originals {
     size_t count, capacity;
 };
 
-static struct sl_view property(const struct cut_tree *t, uint32_t e, const char *name)
+static struct sl_view get_property(const struct cut_tree *t, uint32_t e, const char *name)
 {
-    return cut_first_of(cut_text(t, cut_child_with(t, e, "name", name)), cut_attribute(t, e, name));
+    return sl_cut_first_nonempty(sl_cut_xml_text(t, sl_cut_xml_child_with(t, e, "name", name)),
+                                 sl_cut_xml_attribute(t, e, name));
 }
 
 static int compare_originals(const void *a, const void *b)
@@ -29,81 +30,83 @@ static int compare_originals(const void *a, const void *b)
     return strcmp(((const struct original *)a)->id, ((const struct original *)b)->id);
 }
 
-static struct original own_original(const struct cut_tree *t, uint32_t e)
+static struct original read_original_property(const struct cut_tree *t, uint32_t e)
 {
-    const bool no_proxy = sl_view_is(property(t, e, "kdenlive:proxy"), "-");
+    const bool no_proxy = sl_view_is(get_property(t, e, "kdenlive:proxy"), "-");
 
-    return (struct original){ (const char *)property(t, e, "kdenlive:id").at,
-                              no_proxy ? sl_view_of("") : property(t, e, "kdenlive:originalurl") };
+    return (struct original){ (const char *)get_property(t, e, "kdenlive:id").at,
+                              no_proxy ? sl_view_of("")
+                                       : get_property(t, e, "kdenlive:originalurl") };
 }
 
-static sl_rc index_originals(const struct cut_tree *t, struct originals *all, struct sl_err *err)
+static sl_rc index_original_paths(const struct cut_tree *t, struct originals *all,
+                                  struct sl_err *err)
 {
     for (uint32_t e = CUT_ROOT; e < t->count; e++) {
-        const struct original one = own_original(t, e);
-        if (one.id[0] == '\0' || one.path.len == 0)
+        const struct original entry = read_original_property(t, e);
+        if (entry.id[0] == '\0' || entry.path.len == 0)
             continue;
-        SL_TRY(sl_grow((void **)&all->at, all->count, &all->capacity, sizeof one, err));
-        all->at[all->count++] = one;
+        SL_TRY(sl_array_grow((void **)&all->at, all->count, &all->capacity, sizeof entry, err));
+        all->at[all->count++] = entry;
     }
     if (all->count > 0)
         qsort(all->at, all->count, sizeof *all->at, compare_originals);
     return SL_OK;
 }
 
-static struct sl_view kdenlive_original(const struct cut_tree *t, const struct originals *all,
-                                        uint32_t e)
+static struct sl_view find_kdenlive_original(const struct cut_tree *t, const struct originals *all,
+                                             uint32_t e)
 {
-    const struct original own = own_original(t, e), *found = NULL;
+    const struct original own = read_original_property(t, e), *found = NULL;
 
     if (own.path.len == 0 && all->count > 0)
         found = bsearch(&own, all->at, all->count, sizeof own, compare_originals);
     return found != NULL ? found->path : own.path;
 }
 
-static bool is_generator(struct sl_view service)
+static bool is_generator_service(struct sl_view service)
 {
-    return cut_starts_with(service, "frei0r.") ||
-           cut_is_one_of(service,
-                         "color|colour|kdenlivetitle|qtext|pango|noise|tone|count|blipflash|"
-                         "blank|glaxnimate|qml|webvfx|tractor");
+    return sl_cut_starts_with(service, "frei0r.") ||
+           sl_cut_is_one_of(service,
+                            "color|colour|kdenlivetitle|qtext|pango|noise|tone|count|blipflash|"
+                            "blank|glaxnimate|qml|webvfx|tractor");
 }
 
 /* The file that the producer plays, without a speed ("2.0:a.mov") or options ("a.png?begin=1"). */
-static struct sl_view plain_resource(struct sl_view resource, struct sl_view service)
+static struct sl_view resource_file_path(struct sl_view resource, struct sl_view service)
 {
     struct sl_view rest = resource;
     const struct sl_view prefix = sl_view_until(&rest, ':');
-    const bool speed = cut_leading_digits(prefix) > 0 || cut_starts_with(prefix, "-");
+    const bool speed = sl_cut_leading_digits(prefix) > 0 || sl_cut_starts_with(prefix, "-");
 
-    if (rest.len > 0 && is_generator(prefix))
+    if (rest.len > 0 && is_generator_service(prefix))
         return sl_view_of("");
-    if (rest.len > 0 &&
-        ((speed && cut_is_one_of(service, "timewarp")) || cut_is_one_of(prefix, "avformat|plain")))
+    if (rest.len > 0 && ((speed && sl_cut_is_one_of(service, "timewarp")) ||
+                         sl_cut_is_one_of(prefix, "avformat|plain")))
         resource = rest;
     rest = resource;
     const struct sl_view file = sl_view_until(&rest, '?');
-    return cut_has_media_extension(file) ? file : resource;
+    return sl_cut_has_media_extension(file) ? file : resource;
 }
 
 static sl_rc report_producer(const struct cut_parser *p, const struct cut_tree *t,
                              const struct originals *originals, uint32_t e, struct sl_err *err)
 {
-    const struct sl_view service = property(t, e, "mlt_service"),
-                         root = cut_attribute(t, CUT_ROOT, "root");
-    struct sl_view path = property(t, e, "shotcut:resource"); /* the original of a proxy clip */
+    const struct sl_view service = get_property(t, e, "mlt_service"),
+                         root = sl_cut_xml_attribute(t, CUT_ROOT, "root");
+    struct sl_view path = get_property(t, e, "shotcut:resource"); /* the original of a proxy clip */
     char joined[2 * CUT_VALUE_MAX + 2];
 
-    path = cut_first_of(path, kdenlive_original(t, originals, e));
-    path = cut_first_of(path, property(t, e, "warp_resource"));
-    path = plain_resource(cut_first_of(path, property(t, e, "resource")), service);
+    path = sl_cut_first_nonempty(path, find_kdenlive_original(t, originals, e));
+    path = sl_cut_first_nonempty(path, get_property(t, e, "warp_resource"));
+    path = resource_file_path(sl_cut_first_nonempty(path, get_property(t, e, "resource")), service);
     /* A generator with a media file is the placeholder for a clip that was offline. */
-    if (path.len == 0 ||
-        (!cut_has_media_extension(path) &&
-         (is_generator(service) || strchr("<#", path.at[0]) != NULL || sl_view_is(path, "black"))))
+    if (path.len == 0 || (!sl_cut_has_media_extension(path) &&
+                          (is_generator_service(service) || strchr("<#", path.at[0]) != NULL ||
+                           sl_view_is(path, "black"))))
         return SL_OK;
-    if (root.len > 0 && strchr("/\\", path.at[0]) == NULL && !cut_contains(path, ":/") &&
-        !cut_contains(path, ":\\")) {
+    if (root.len > 0 && strchr("/\\", path.at[0]) == NULL && !sl_cut_contains(path, ":/") &&
+        !sl_cut_contains(path, ":\\")) {
         (void)snprintf(joined, sizeof joined, "%.*s%s%.*s", (int)root.len, (const char *)root.at,
                        root.at[root.len - 1] == '/' ? "" : "/", (int)path.len,
                        (const char *)path.at);
@@ -111,56 +114,56 @@ static sl_rc report_producer(const struct cut_parser *p, const struct cut_tree *
     }
     const struct cut_reference ref = {
         .path = path,
-        .name =
-            cut_first_of(property(t, e, "kdenlive:clipname"), property(t, e, "shotcut:caption")),
-        .sound = sl_view_is(property(t, e, "video_index"), "-1"),
+        .name = sl_cut_first_nonempty(get_property(t, e, "kdenlive:clipname"),
+                                      get_property(t, e, "shotcut:caption")),
+        .is_audio = sl_view_is(get_property(t, e, "video_index"), "-1"),
     };
-    return cut_report(p, ref, err);
+    return sl_cut_report_media(p, ref, err);
 }
 
-static bool is_bin(const struct cut_tree *t, uint32_t e)
+static bool is_project_bin(const struct cut_tree *t, uint32_t e)
 {
-    return cut_is_one_of(cut_attribute(t, e, "id"), "main_bin|main bin");
+    return sl_cut_is_one_of(sl_cut_xml_attribute(t, e, "id"), "main_bin|main bin");
 }
 
 /* An id may be defined more than once. All its definitions share the mark of this element. */
 static uint32_t find_producer(const struct cut_tree *t, struct sl_view id)
 {
-    const uint32_t chain = cut_find_id(t, "chain", id);
+    const uint32_t chain = sl_cut_xml_find_id(t, "chain", id);
 
-    return chain != 0 ? chain : cut_find_id(t, "producer", id);
+    return chain != 0 ? chain : sl_cut_xml_find_id(t, "producer", id);
 }
 
-static sl_rc report_used(const struct cut_parser *p, struct cut_tree *t,
-                         const struct originals *originals, struct sl_err *err)
+static sl_rc report_used_producers(const struct cut_parser *p, struct cut_tree *t,
+                                   const struct originals *originals, struct sl_err *err)
 {
-    bool timeline = false;
+    bool has_timeline = false;
 
     for (uint32_t e = CUT_ROOT; e < t->count; e++) {
-        if (!cut_element_is(t, e, "entry|track") || is_bin(t, t->elements[e].parent))
+        if (!sl_cut_xml_has_name(t, e, "entry|track") || is_project_bin(t, t->elements[e].parent))
             continue;
-        timeline = true;
-        (void)cut_visit(t, find_producer(t, cut_attribute(t, e, "producer")));
+        has_timeline = true;
+        (void)sl_cut_xml_mark_visited(t, find_producer(t, sl_cut_xml_attribute(t, e, "producer")));
     }
     for (uint32_t e = CUT_ROOT; e < t->count; e++) {
-        if (!cut_element_is(t, e, "producer|chain"))
+        if (!sl_cut_xml_has_name(t, e, "producer|chain"))
             continue;
         const uint32_t parent = t->elements[e].parent,
-                       marked = find_producer(t, cut_attribute(t, e, "id"));
-        const bool in_track = parent != CUT_ROOT && !is_bin(t, parent);
-        if (!timeline || in_track || (marked != 0 && t->elements[marked].visited))
+                       marked = find_producer(t, sl_cut_xml_attribute(t, e, "id"));
+        const bool in_track = parent != CUT_ROOT && !is_project_bin(t, parent);
+        if (!has_timeline || in_track || (marked != 0 && t->elements[marked].visited))
             SL_TRY(report_producer(p, t, originals, e, err));
     }
     return SL_OK;
 }
 
-static sl_rc report_mlt(const struct cut_parser *p, struct cut_tree *t, struct sl_err *err)
+static sl_rc report_mlt_media(const struct cut_parser *p, struct cut_tree *t, struct sl_err *err)
 {
     struct originals originals = { 0 };
-    sl_rc rc = index_originals(t, &originals, err);
+    sl_rc rc = index_original_paths(t, &originals, err);
 
     if (rc == SL_OK)
-        rc = report_used(p, t, &originals, err);
+        rc = report_used_producers(p, t, &originals, err);
     free(originals.at);
     return rc;
 }
@@ -173,5 +176,5 @@ const struct cut_xml_format cut_mlt = {
     .root = "mlt",
     .ignored = "filter|transition|link|blank|kdenlivedoc",
     .attributes = ATTRIBUTES,
-    .report = report_mlt,
+    .report = report_mlt_media,
 };

@@ -7,20 +7,20 @@
 #include "base/message.h"
 #include "cut/internal.h"
 
-struct sl_view cut_after(struct sl_view text, size_t count)
+struct sl_view sl_cut_skip_bytes(struct sl_view text, size_t count)
 {
     return count < text.len ? (struct sl_view){ text.at + count, text.len - count }
                             : sl_view_of("");
 }
 
-bool cut_starts_with(struct sl_view text, const char *prefix)
+bool sl_cut_starts_with(struct sl_view text, const char *prefix)
 {
     size_t len = strlen(prefix);
 
     return text.len >= len && strncasecmp((const char *)text.at, prefix, len) == 0;
 }
 
-bool cut_is_one_of(struct sl_view text, const char *list)
+bool sl_cut_is_one_of(struct sl_view text, const char *list)
 {
     for (struct sl_view rest = sl_view_of(list); rest.len > 0 && text.len > 0;) {
         struct sl_view item = sl_view_until(&rest, '|');
@@ -31,12 +31,12 @@ bool cut_is_one_of(struct sl_view text, const char *list)
     return false;
 }
 
-bool cut_contains(struct sl_view text, const char *part)
+bool sl_cut_contains(struct sl_view text, const char *part)
 {
     return text.len > 0 && memmem(text.at, text.len, part, strlen(part)) != NULL;
 }
 
-size_t cut_leading_digits(struct sl_view text)
+size_t sl_cut_leading_digits(struct sl_view text)
 {
     size_t count = 0;
 
@@ -45,12 +45,12 @@ size_t cut_leading_digits(struct sl_view text)
     return count;
 }
 
-struct sl_view cut_first_of(struct sl_view preferred, struct sl_view other)
+struct sl_view sl_cut_first_nonempty(struct sl_view preferred, struct sl_view other)
 {
     return preferred.len > 0 ? preferred : other;
 }
 
-static sl_rc put_windows_1252(struct sl_buf *out, uint8_t byte, struct sl_err *err)
+static sl_rc append_cp1252_as_utf8(struct sl_buf *out, uint8_t byte, struct sl_err *err)
 {
     /* From 0xa0 on, a byte is its own code point. */
     static const char *const FROM_0X80[32] = { "€", "?", "‚", "ƒ", "„", "…", "†", "‡",
@@ -64,18 +64,18 @@ static sl_rc put_windows_1252(struct sl_buf *out, uint8_t byte, struct sl_err *e
     return sl_buf_put(out, (struct sl_view){ pair, sizeof pair }, err);
 }
 
-sl_rc cut_put_utf8(struct sl_buf *out, struct sl_view text, struct sl_err *err)
+sl_rc sl_cut_append_as_utf8(struct sl_buf *out, struct sl_view text, struct sl_err *err)
 {
     while (text.len > 0) {
         size_t len = 0;
-        uint32_t point = sl_utf8_point(text, &len);
+        uint32_t point = sl_utf8_decode_char(text, &len);
         if (len == 0)
-            SL_TRY(put_windows_1252(out, text.at[0], err));
+            SL_TRY(append_cp1252_as_utf8(out, text.at[0], err));
         else if (point < ' ' && point != '\t' && point != '\n' && point != '\r')
             SL_TRY(sl_buf_put(out, sl_view_of(" "), err));
         else
             SL_TRY(sl_buf_put(out, (struct sl_view){ text.at, len }, err));
-        text = cut_after(text, len > 0 ? len : 1);
+        text = sl_cut_skip_bytes(text, len > 0 ? len : 1);
     }
     return SL_OK;
 }

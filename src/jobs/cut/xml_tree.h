@@ -34,15 +34,15 @@ struct cut_xml_format {
 extern const struct cut_xml_format cut_fcp7, cut_fcpxml, cut_mlt;
 
 /* `names` has '|' between alternatives. */
-bool cut_element_is(const struct cut_tree *t, uint32_t e, const char *names);
-uint32_t cut_child(const struct cut_tree *t, uint32_t e, const char *names);
+bool sl_cut_xml_has_name(const struct cut_tree *t, uint32_t e, const char *names);
+uint32_t sl_cut_xml_child(const struct cut_tree *t, uint32_t e, const char *names);
 /* The first child whose attribute has this value. */
-uint32_t cut_child_with(const struct cut_tree *t, uint32_t e, const char *attribute,
-                        const char *value);
-struct sl_view cut_text(const struct cut_tree *t, uint32_t e);
-struct sl_view cut_attribute(const struct cut_tree *t, uint32_t e, const char *name);
-/* Finds an element by its name and an id that cut_text() or cut_attribute() returned.
+uint32_t sl_cut_xml_child_with(const struct cut_tree *t, uint32_t e, const char *attribute,
+                               const char *value);
+struct sl_view sl_cut_xml_text(const struct cut_tree *t, uint32_t e);
+struct sl_view sl_cut_xml_attribute(const struct cut_tree *t, uint32_t e, const char *name);
+/* Finds an element by its name and an id that sl_cut_xml_text() or sl_cut_xml_attribute() returned.
  * The one with the most content is the definition. */
-uint32_t cut_find_id(const struct cut_tree *t, const char *name, struct sl_view id);
+uint32_t sl_cut_xml_find_id(const struct cut_tree *t, const char *name, struct sl_view id);
 /* Returns true only the first time, and never for element 0. */
-bool cut_visit(struct cut_tree *t, uint32_t e);
+bool sl_cut_xml_mark_visited(struct cut_tree *t, uint32_t e);

@@ -19,61 +19,61 @@
 #include "context/context.h"
 #include "format/object_name.h"
 
-#define SEEN_MAX            64u
-#define NAMES_AT_ONCE       64u
+#define DISKS_MAX             64u
+#define DIR_BATCH_SIZE        64u
 /* A card has its first clip long before; somebody's disk may have millions of names. */
-#define ITEMS_BEFORE_A_CLIP UINT64_C(20000)
+#define CLIP_SEARCH_ITEMS_MAX UINT64_C(20000)
 
-struct listing {
+struct disk_list {
     struct sl *sl;
-    sl_plugged_each *each;
-    void *who;
+    sl_plugged_each *callback;
+    void *ctx;
     struct {
         dev_t device;
-        ino_t number;
-    } seen[SEEN_MAX]; /* one disk may be mounted twice */
+        ino_t inode;
+    } seen[DISKS_MAX]; /* one disk may be mounted twice */
     unsigned seen_count;
-    char rolls[SEEN_MAX][SL_PLUGGED_ROLL]; /* that were proposed */
+    char proposed_rolls[DISKS_MAX][SL_PLUGGED_ROLL]; /* that were proposed */
     unsigned roll_count;
 };
 
-static bool is_new(struct listing *l, int fd)
+static bool remember_disk_if_new(struct disk_list *list, int fd)
 {
-    const struct sl_os *os = sl_os_of(l->sl);
+    const struct sl_os *os = sl_context_os(list->sl);
     struct stat st;
 
     if (os->fstat(os->self, fd, &st) != 0)
         return true;
-    for (unsigned i = 0; i < l->seen_count; i++)
-        if (l->seen[i].device == st.st_dev && l->seen[i].number == st.st_ino)
+    for (unsigned i = 0; i < list->seen_count; i++)
+        if (list->seen[i].device == st.st_dev && list->seen[i].inode == st.st_ino)
             return false;
-    if (l->seen_count < SEEN_MAX) {
-        l->seen[l->seen_count].device = st.st_dev;
-        l->seen[l->seen_count++].number = st.st_ino;
+    if (list->seen_count < DISKS_MAX) {
+        list->seen[list->seen_count].device = st.st_dev;
+        list->seen[list->seen_count++].inode = st.st_ino;
     }
     return true;
 }
 
 /* ---- whose keepers ---- */
 
-/* Folders of keepers in this one, and, where `deeper`, in the folders that lie there. */
-static unsigned count_keepers(const struct sl_os *os, struct sl_card *card, const char *path,
-                              bool deeper)
+/* Folders of keepers in this one, and, where `search_subfolders`, in the folders that lie there. */
+static unsigned count_keeper_folders(const struct sl_os *os, struct sl_card *card, const char *path,
+                                     bool search_subfolders)
 {
-    struct sl_os_entry names[NAMES_AT_ONCE];
-    struct sl_view at = sl_view_of(path);
-    SL_AUTO_FD dir = { os, sl_card_reach(card, at, O_DIRECTORY) };
+    struct sl_os_entry names[DIR_BATCH_SIZE];
+    struct sl_view path_view = sl_view_of(path);
+    SL_AUTO_FD dir = { os, sl_card_open_path(card, path_view, O_DIRECTORY) };
     unsigned count = 0;
     ssize_t got = 0;
 
-    while (dir.fd >= 0 && (got = os->list(os->self, dir.fd, names, NAMES_AT_ONCE)) > 0) {
+    while (dir.fd >= 0 && (got = os->list(os->self, dir.fd, names, DIR_BATCH_SIZE)) > 0) {
         for (ssize_t i = 0; i < got; i++) {
             struct sl_view name = sl_view_of(names[i].name);
             struct sl_id id;
-            if (sl_id_read(name, &id, NULL) == SL_OK)
+            if (sl_id_parse(name, &id, NULL) == SL_OK)
                 count++;
-            else if (deeper && (names[i].type == DT_DIR || names[i].type == DT_UNKNOWN))
-                count += count_keepers(os, card, names[i].name, false);
+            else if (search_subfolders && (names[i].type == DT_DIR || names[i].type == DT_UNKNOWN))
+                count += count_keeper_folders(os, card, names[i].name, false);
         }
     }
     return count;
@@ -81,146 +81,148 @@ static unsigned count_keepers(const struct sl_os *os, struct sl_card *card, cons
 
 /* ---- whose card ---- */
 
-struct look {
-    struct sl_maker *maker;
-    struct sl_maker_report report;
+struct card_scan {
+    struct sl_camera_scan *camera_scan;
+    struct sl_camera_report report;
     struct sl_card_totals totals;
     int64_t newest_s; /* of files, but a system's own */
 };
 
-static sl_rc walk(struct sl *sl, struct sl_card *card, struct look *l, struct sl_err *err)
+static sl_rc scan_file_names(struct sl *sl, struct sl_card *card, struct card_scan *scan,
+                             struct sl_err *err)
 {
-    SL_AUTO_FREE(card_walk) *names = NULL;
+    SL_AUTO_FREE(card_walk) *walk = NULL;
     struct sl_card_item item;
     uint64_t items = 0;
     bool more = false;
 
-    SL_TRY(sl_card_walk_new(card, &names, err));
-    sl_card_walk_pass_closed(names);
-    SL_TRY(sl_card_next(names, &item, &more, err));
+    SL_TRY(sl_card_walk_new(card, &walk, err));
+    sl_card_walk_skip_denied(walk);
+    SL_TRY(sl_card_walk_next(walk, &item, &more, err));
     while (more) {
-        sl_maker_see(l->maker, &item);
-        if (item.type == SL_CARD_FILE && !item.of_system && !item.mhl &&
-            item.stamp.mtime_s > l->newest_s)
-            l->newest_s = item.stamp.mtime_s;
-        if (++items == ITEMS_BEFORE_A_CLIP) {
-            sl_maker_tell(l->maker, &l->report);
-            sl_card_walk_now(names, NULL, &l->totals);
-            if (l->report.clips == 0)
+        sl_camera_scan_item(scan->camera_scan, &item);
+        if (item.type == SL_CARD_FILE && !item.is_os_file && !item.is_mhl &&
+            item.stamp.mtime_s > scan->newest_s)
+            scan->newest_s = item.stamp.mtime_s;
+        if (++items == CLIP_SEARCH_ITEMS_MAX) {
+            sl_camera_make_report(scan->camera_scan, &scan->report);
+            sl_card_walk_get_summary(walk, NULL, &scan->totals);
+            if (scan->report.clips == 0)
                 return SL_OK;
         }
-        SL_TRY(sl_go_on(sl, err));
-        SL_TRY(sl_card_next(names, &item, &more, err));
+        SL_TRY(sl_check_cancelled(sl, err));
+        SL_TRY(sl_card_walk_next(walk, &item, &more, err));
     }
-    sl_maker_tell(l->maker, &l->report);
-    sl_card_walk_now(names, NULL, &l->totals);
+    sl_camera_make_report(scan->camera_scan, &scan->report);
+    sl_card_walk_get_summary(walk, NULL, &scan->totals);
     return SL_OK;
 }
 
 /* The card's own time, so that the same card gets the same name tomorrow. */
-static void name_roll(const struct look *l, char ret[SL_PLUGGED_ROLL])
+static void propose_roll_name(const struct card_scan *scan, char ret[SL_PLUGGED_ROLL])
 {
-    time_t t = (time_t)(l->report.clips > 0 ? l->report.newest_s : l->newest_s);
+    time_t t = (time_t)(scan->report.clips > 0 ? scan->report.newest_s : scan->newest_s);
     struct tm tm;
 
-    if (l->report.reel[0] != '\0')
-        (void)snprintf(ret, SL_PLUGGED_ROLL, "%s", l->report.reel);
-    else if (l->totals.files > 0 && localtime_r(&t, &tm) != NULL)
+    if (scan->report.reel[0] != '\0')
+        (void)snprintf(ret, SL_PLUGGED_ROLL, "%s", scan->report.reel);
+    else if (scan->totals.files > 0 && localtime_r(&t, &tm) != NULL)
         (void)strftime(ret, SL_PLUGGED_ROLL, "%Y-%m-%d-%H%M", &tm);
 }
 
-static bool is_proposed(const struct listing *l, const char *roll)
+static bool is_roll_name_proposed(const struct disk_list *list, const char *roll)
 {
     unsigned i = 0;
 
-    while (i < l->roll_count && strcmp(l->rolls[i], roll) != 0)
+    while (i < list->roll_count && strcmp(list->proposed_rolls[i], roll) != 0)
         i++;
-    return i < l->roll_count;
+    return i < list->roll_count;
 }
 
 /* Two cameras may have begun with one reel, or ended in one minute. */
-static void number_roll(struct listing *l, char roll[SL_PLUGGED_ROLL])
+static void make_roll_name_unique(struct disk_list *list, char roll[SL_PLUGGED_ROLL])
 {
-    char alike[SL_PLUGGED_ROLL];
+    char base_name[SL_PLUGGED_ROLL];
 
-    memcpy(alike, roll, sizeof alike);
-    for (unsigned number = 2; is_proposed(l, roll); number++)
-        (void)snprintf(roll, SL_PLUGGED_ROLL, "%.*s-%u", (int)sizeof alike - 12, alike, number);
-    if (roll[0] != '\0' && l->roll_count < SEEN_MAX)
-        memcpy(l->rolls[l->roll_count++], roll, SL_PLUGGED_ROLL);
+    memcpy(base_name, roll, sizeof base_name);
+    for (unsigned suffix = 2; is_roll_name_proposed(list, roll); suffix++)
+        (void)snprintf(roll, SL_PLUGGED_ROLL, "%.*s-%u", (int)sizeof base_name - 12, base_name,
+                       suffix);
+    if (roll[0] != '\0' && list->roll_count < DISKS_MAX)
+        memcpy(list->proposed_rolls[list->roll_count++], roll, SL_PLUGGED_ROLL);
 }
 
-static sl_rc look_at(struct sl *sl, struct sl_card *card, struct sl_plugged *ret,
-                     struct sl_err *err)
+static sl_rc identify_card(struct sl *sl, struct sl_card *card, struct sl_plugged *ret,
+                           struct sl_err *err)
 {
-    SL_AUTO_FREE(maker) *maker = NULL;
-    struct look l = { .newest_s = 0 };
+    SL_AUTO_FREE(camera_scan) *camera_scan = NULL;
+    struct card_scan scan = { .newest_s = 0 };
 
-    SL_TRY(sl_maker_new(&maker, err));
-    l.maker = maker;
-    SL_TRY(walk(sl, card, &l, err));
-    ret->card = strcmp(l.report.id, "unknown") != 0;
-    ret->half_cleared = l.totals.fillers > 0;
+    SL_TRY(sl_camera_scan_new(&camera_scan, err));
+    scan.camera_scan = camera_scan;
+    SL_TRY(scan_file_names(sl, card, &scan, err));
+    ret->card = strcmp(scan.report.id, "unknown") != 0;
+    ret->half_cleared = scan.totals.fillers > 0;
     if (!ret->card)
         return SL_OK;
-    (void)snprintf(ret->card_type, sizeof ret->card_type, "%s", l.report.id);
-    (void)snprintf(ret->maker, sizeof ret->maker, "%s", l.report.words);
-    ret->clips = l.report.clips;
-    ret->files = l.totals.files;
-    ret->bytes = l.totals.bytes;
-    name_roll(&l, ret->roll);
+    (void)snprintf(ret->card_type, sizeof ret->card_type, "%s", scan.report.id);
+    (void)snprintf(ret->maker, sizeof ret->maker, "%s", scan.report.display_name);
+    ret->clips = scan.report.clips;
+    ret->files = scan.totals.files;
+    ret->bytes = scan.totals.bytes;
+    propose_roll_name(&scan, ret->roll);
     return SL_OK;
 }
 
-static sl_rc show_one(void *who, const char *folder, struct sl_err *err)
+static sl_rc report_mounted_disk(void *ctx, const char *folder, struct sl_err *err)
 {
-    struct listing *l = who;
-    const struct sl_os *os = sl_os_of(l->sl);
+    struct disk_list *list = ctx;
+    const struct sl_os *os = sl_context_os(list->sl);
     SL_AUTO_FREE(card) *card = NULL;
-    struct sl_plugged one = { .folder = folder, .warning_kind = "", .warning = "" };
+    struct sl_plugged disk = { .folder = folder, .warning_kind = "", .warning = "" };
     struct sl_os_space space = { 0 };
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_card_open(os, folder, &card, &why);
+    sl_rc rc = sl_card_open(os, folder, &card, &cause);
     if (rc == SL_E_MISSING) /* something else is mounted over it, or it was pulled out */
         return SL_OK;
     if (rc == SL_OK) {
-        int top = sl_card_fd(card);
-        if (!is_new(l, top) || os->space(os->self, top, &space) != 0)
+        int root_fd = sl_card_fd(card);
+        if (!remember_disk_if_new(list, root_fd) || os->space(os->self, root_fd, &space) != 0)
             return SL_OK;
-        one.free_bytes = space.all_bytes > 0 ? space.free_bytes : 0; /* both 0: unknown */
-        one.all_bytes = space.all_bytes;
-        (void)os->disk(os->self, top, one.disk);
-        one.keepers = count_keepers(os, card, ".", true);
-        rc = one.keepers > 0 ? SL_OK : look_at(l->sl, card, &one, &why);
-        SL_TRY(sl_go_on(l->sl, err));
-        if (rc == SL_OK && space.in_memory && !one.card)
+        disk.free_bytes = space.total_bytes > 0 ? space.free_bytes : 0; /* both 0: unknown */
+        disk.all_bytes = space.total_bytes;
+        (void)os->disk_names(os->self, root_fd, disk.disk);
+        disk.keepers = count_keeper_folders(os, card, ".", true);
+        rc = disk.keepers > 0 ? SL_OK : identify_card(list->sl, card, &disk, &cause);
+        SL_TRY(sl_check_cancelled(list->sl, err));
+        if (rc == SL_OK && space.in_memory && !disk.card)
             return SL_OK;
     }
     if (rc != SL_OK)
-        (void)snprintf(one.trouble, sizeof one.trouble, "%s", why.text);
-    if (rc == SL_OK && !one.card) {
+        (void)snprintf(disk.trouble, sizeof disk.trouble, "%s", cause.text);
+    if (rc == SL_OK && !disk.card) {
         const struct sl_disk_warning warning = sl_file_system_warning(os, &space);
-        one.warning_kind = warning.kind;
-        one.warning = warning.text;
+        disk.warning_kind = warning.kind;
+        disk.warning = warning.text;
     }
-    number_roll(l, one.roll);
-    return l->each(l->who, &one, err);
+    make_roll_name_unique(list, disk.roll);
+    return list->callback(list->ctx, &disk, err);
 }
 
-sl_rc sl_plugged_folders(struct sl *sl, sl_plugged_folder *each, void *who, struct sl_err *err)
+sl_rc sl_plugged_folders(struct sl *sl, sl_plugged_folder *callback, void *ctx, struct sl_err *err)
 {
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
 
-    SL_TRY(sl_mounts_read(sl_os_of(sl), &mounts, err));
-    return sl_mounts_plugged(&mounts, each, who, err);
+    SL_TRY(sl_mounts_read(sl_context_os(sl), &mounts, err));
+    return sl_mounts_each_removable(&mounts, callback, ctx, err);
 }
 
-sl_rc sl_plugged_list(struct sl *sl, sl_plugged_each *each, void *who, struct sl_err *err)
+sl_rc sl_plugged_list(struct sl *sl, sl_plugged_each *callback, void *ctx, struct sl_err *err)
 {
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
-    struct listing l = { .sl = sl, .each = each, .who = who };
+    struct disk_list list = { .sl = sl, .callback = callback, .ctx = ctx };
 
-    SL_TRY(sl_mounts_read(sl_os_of(sl), &mounts, err));
-    return sl_mounts_plugged(&mounts, show_one, &l, err);
+    SL_TRY(sl_mounts_read(sl_context_os(sl), &mounts, err));
+    return sl_mounts_each_removable(&mounts, report_mounted_disk, &list, err);
 }

@@ -15,7 +15,7 @@
 
 /* ---- plugged in, but not mounted ---- */
 
-static bool is_one_of(const char *type, const char *const *types)
+static bool is_type_in_list(const char *type, const char *const *types)
 {
     while (*types != NULL && strcmp(type, *types) != 0)
         types++;
@@ -23,57 +23,61 @@ static bool is_one_of(const char *type, const char *const *types)
 }
 
 /* Only root can read whether an NTFS volume is dirty, so the reason names the likely cause. */
-static void give_reason(struct sl_unmounted *u)
+static void explain_why_unmounted(struct sl_unmounted *disk)
 {
     static const char *const encrypted[] = { "crypto_LUKS", "BitLocker", NULL };
 
-    if (strcmp(u->file_system, "ntfs") == 0) {
-        u->reason_kind = "ntfs";
-        u->reason =
+    if (strcmp(disk->file_system, "ntfs") == 0) {
+        disk->reason_kind = "ntfs";
+        disk->reason =
             _("the disk is formatted as NTFS, which Linux may refuse if the disk was unplugged "
               "during a write or left hibernated by Windows\n"
               "  open it in the file manager; if that fails, repair it on Windows (chkdsk /f)");
-    } else if (is_one_of(u->file_system, encrypted)) {
-        u->reason_kind = "encrypted";
-        u->reason = _("the disk is encrypted and locked\n"
-                      "  unlock it in the file manager");
+    } else if (is_type_in_list(disk->file_system, encrypted)) {
+        disk->reason_kind = "encrypted";
+        disk->reason = _("the disk is encrypted and locked\n"
+                         "  unlock it in the file manager");
     } else {
-        u->reason_kind = "other";
-        u->reason = _("the disk was ejected or never opened, or this system cannot read it\n"
-                      "  open it in the file manager");
+        disk->reason_kind = "other";
+        disk->reason = _("the disk was ejected or never opened, or this system cannot read it\n"
+                         "  open it in the file manager");
     }
 }
 
-static bool is_mounted(const struct sl_mounts *mounts, const struct sl_os_removable *r)
+static bool is_mounted(const struct sl_mounts *mounts, const struct sl_os_removable *removable)
 {
-    struct sl_mounts_where where;
+    struct sl_mounts_summary mount_points;
 
-    sl_mounts_where(mounts, r->number, &where);
-    return where.count > 0 || sl_mounts_has_source(mounts, r->device) ||
-           sl_mounts_has_source(mounts, r->disk);
+    sl_mounts_summarise_device(mounts, removable->number, &mount_points);
+    return mount_points.count > 0 || sl_mounts_has_device(mounts, removable->device) ||
+           sl_mounts_has_device(mounts, removable->disk);
 }
 
-sl_rc sl_plugged_unmounted(struct sl *sl, sl_unmounted_each *each, void *who, struct sl_err *err)
+sl_rc sl_plugged_unmounted(struct sl *sl, sl_unmounted_each *callback, void *ctx,
+                           struct sl_err *err)
 {
     /* These are in use without ever appearing in the mount table. */
-    static const char *const members[] = { "swap", "zfs_member", "LVM2_member", NULL };
+    static const char *const never_mounted[] = { "swap", "zfs_member", "LVM2_member", NULL };
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
-    struct sl_os_removable all[SL_OS_VOLUMES_MAX];
-    const size_t count = sl_os_of(sl)->removable(sl_os_of(sl)->self, all, SL_OS_VOLUMES_MAX);
+    struct sl_os_removable devices[SL_OS_VOLUMES_MAX];
+    const size_t count =
+        sl_context_os(sl)->removable(sl_context_os(sl)->self, devices, SL_OS_VOLUMES_MAX);
 
-    SL_TRY(sl_mounts_read(sl_os_of(sl), &mounts, err));
-    for (const struct sl_os_removable *r = all; r < all + count; r++) {
+    SL_TRY(sl_mounts_read(sl_context_os(sl), &mounts, err));
+    for (const struct sl_os_removable *removable = devices; removable < devices + count;
+         removable++) {
         struct sl_file_system fs;
-        if (is_mounted(&mounts, r))
+        if (is_mounted(&mounts, removable))
             continue;
-        sl_file_system_on(sl_os_of(sl), r->device, &fs);
-        if (is_one_of(fs.type, members) || (r->loop && fs.type[0] == '\0'))
+        sl_file_system_identify(sl_context_os(sl), removable->device, &fs);
+        if (is_type_in_list(fs.type, never_mounted) || (removable->loop && fs.type[0] == '\0'))
             continue;
-        struct sl_unmounted one = {
-            .device = r->device, .label = fs.label, .file_system = fs.type, .bytes = r->bytes
-        };
-        give_reason(&one);
-        SL_TRY(each(who, &one, err));
+        struct sl_unmounted disk = { .device = removable->device,
+                                     .label = fs.label,
+                                     .file_system = fs.type,
+                                     .bytes = removable->bytes };
+        explain_why_unmounted(&disk);
+        SL_TRY(callback(ctx, &disk, err));
     }
     return SL_OK;
 }
@@ -82,6 +86,6 @@ sl_rc sl_plugged_unmounted(struct sl *sl, sl_unmounted_each *each, void *who, st
 
 sl_rc sl_plugged_test(struct sl *sl, const char *folder, struct sl_err *err)
 {
-    return sl_note(err, sl_keeper_dir_write_test(sl_os_of(sl), folder, err),
-                   _("testing whether '%s' can store footage"), sl_show(folder).text);
+    return sl_note(err, sl_keeper_dir_write_test(sl_context_os(sl), folder, err),
+                   _("testing whether '%s' can store footage"), sl_printable(folder).text);
 }

@@ -16,32 +16,32 @@
 #include "home/passphrase.h"
 #include "text/text.h"
 
-#define FIRST_ROOM   4096u
-#define PLUGIN_SHOWN 64u
+#define READ_BUFFER_BYTES 4096u
+#define PLUGIN_NAME_BYTES 64u
 
-static const char BEGIN[] = SL_ARMOR_BEGIN;
+static const char ARMOR_BEGIN[] = SL_ARMOR_BEGIN;
 
-void sl_recipients_clear(struct sl_recipients *r)
+void sl_age_keys_recipients_clear(struct sl_age_keys_recipients *recipients)
 {
-    free(r->list);
-    *r = (struct sl_recipients){ 0 };
+    free(recipients->list);
+    *recipients = (struct sl_age_keys_recipients){ 0 };
 }
 
-void sl_identities_clear(struct sl_identities *i)
+void sl_age_keys_identities_clear(struct sl_age_keys_identities *ids)
 {
-    for (size_t n = 0; n < i->count; n++)
-        sl_age_identity_free(i->list[n]);
-    free(i->list);
-    *i = (struct sl_identities){ 0 };
+    for (size_t n = 0; n < ids->count; n++)
+        sl_age_identity_free(ids->list[n]);
+    free(ids->list);
+    *ids = (struct sl_age_keys_identities){ 0 };
 }
 
 /* ---- lines ---- */
 
-static bool starts(struct sl_view text, const char *with)
+static bool starts_with(struct sl_view text, const char *prefix)
 {
-    size_t len = strlen(with);
+    size_t len = strlen(prefix);
 
-    return text.len >= len && memcmp(text.at, with, len) == 0;
+    return text.len >= len && memcmp(text.at, prefix, len) == 0;
 }
 
 /* Cut the next line off `rest`, without blanks before it. False at the end. */
@@ -57,162 +57,168 @@ static bool next_line(struct sl_view *rest, struct sl_view *line)
     return true;
 }
 
-static bool is_comment(struct sl_view line)
+static bool is_empty_or_comment(struct sl_view line)
 {
     return line.len == 0 || line.at[0] == '#';
 }
 
-static bool is_ssh(struct sl_view text)
+static bool is_ssh_key(struct sl_view text)
 {
-    return starts(text, "ssh-") || starts(text, "ecdsa-sha2-") || starts(text, "sk-");
+    return starts_with(text, "ssh-") || starts_with(text, "ecdsa-sha2-") ||
+           starts_with(text, "sk-");
 }
 
 /* "age1NAME1...": a Bech32 text of a plugin. Native recipients have one '1' only. */
-static size_t plugin_name(struct sl_view text, char ret[PLUGIN_SHOWN])
+static size_t parse_plugin_name(struct sl_view text, char ret[PLUGIN_NAME_BYTES])
 {
-    if (!starts(text, "age1"))
+    if (!starts_with(text, "age1"))
         return 0;
-    const uint8_t *from = text.at + 4;
-    const uint8_t *one = text.len > 4 ? memchr(from, '1', text.len - 4) : NULL;
-    size_t len = one == NULL ? 0 : (size_t)(one - from);
-    (void)sl_plain((struct sl_view){ from, len }, ret, PLUGIN_SHOWN);
+    const uint8_t *name = text.at + 4;
+    const uint8_t *separator = text.len > 4 ? memchr(name, '1', text.len - 4) : NULL;
+    size_t len = separator == NULL ? 0 : (size_t)(separator - name);
+    (void)sl_message_escape((struct sl_view){ name, len }, ret, PLUGIN_NAME_BYTES);
     return len;
 }
 
 /* ---- recipients ---- */
 
-static sl_rc add_recipient(struct sl_recipients *r, struct sl_view text, struct sl_err *err)
+static sl_rc add_recipient(struct sl_age_keys_recipients *recipients, struct sl_view text,
+                           struct sl_err *err)
 {
-    char plugin[PLUGIN_SHOWN];
+    char plugin[PLUGIN_NAME_BYTES];
 
-    if (is_ssh(text))
+    if (is_ssh_key(text))
         return sl_fail(err, SL_E_USAGE,
                        _("SSH keys are not supported as recipients\n"
                          "  ask the recipient for an age key (age1...), made with age-keygen"));
-    if (plugin_name(text, plugin) > 0 && strcmp(plugin, "pq") == 0)
+    if (parse_plugin_name(text, plugin) > 0 && strcmp(plugin, "pq") == 0)
         return sl_fail(err, SL_E_USAGE,
                        _("post-quantum keys (age1pq1...) are not supported\n"
                          "  ask the recipient for a key made with age-keygen without -pq"));
-    if (plugin_name(text, plugin) > 0)
+    if (parse_plugin_name(text, plugin) > 0)
         return sl_fail(err, SL_E_USAGE,
                        _("a recipient needs the plugin '%s', and plugins are not supported\n"
                          "  ask the recipient for an age key (age1...), made with age-keygen"),
                        plugin);
-    if (r->count == SL_AGE_STANZAS_MAX)
+    if (recipients->count == SL_AGE_STANZAS_MAX)
         return sl_fail(err, SL_E_USAGE,
                        _("too many recipients: a file can be encrypted for at most %u public keys"),
                        SL_AGE_STANZAS_MAX);
-    SL_TRY(sl_age_recipient_read(text, &r->list[r->count], err));
-    r->count++;
+    SL_TRY(sl_age_recipient_parse(text, &recipients->list[recipients->count], err));
+    recipients->count++;
     return SL_OK;
 }
 
 /* A whole file of recipients; they are public. */
-static sl_rc read_public(const struct sl *sl, struct sl_in *in, struct sl_buf *text,
-                         struct sl_err *err)
+static sl_rc read_recipients_file(const struct sl *sl, struct sl_stream_in *in, struct sl_buf *text,
+                                  struct sl_err *err)
 {
-    uint8_t piece[FIRST_ROOM];
+    uint8_t chunk[READ_BUFFER_BYTES];
 
     for (;;) {
         size_t got = 0;
-        SL_TRY(sl_in_read(sl, in, piece, sizeof piece, &got, err));
+        SL_TRY(sl_stream_in_read(sl, in, chunk, sizeof chunk, &got, err));
         if (got == 0)
             return SL_OK;
-        if (sl_buf_put(text, (struct sl_view){ piece, got }, err) != SL_OK)
+        if (sl_buf_put(text, (struct sl_view){ chunk, got }, err) != SL_OK)
             return sl_fail(
                 err, SL_E_USAGE,
                 _("'%s' is over %u bytes: too large for a list of the public keys to encrypt for"),
-                in->shown.text, SL_KEY_FILE_BYTES_MAX);
+                in->display_name.text, SL_KEY_FILE_BYTES_MAX);
     }
 }
 
-static sl_rc add_recipients_of(const struct sl *sl, const char *path, const struct sl_out *out,
-                               struct sl_recipients *r, struct sl_err *err)
+static sl_rc add_recipients_from_file(const struct sl *sl, const char *path,
+                                      const struct sl_stream_out *out,
+                                      struct sl_age_keys_recipients *recipients, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_KEY_FILE_BYTES_MAX);
-    SL_AUTO_CLEAR(in) in = { .fd = -1 };
+    SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
     struct sl_view line = { 0 };
-    size_t before = r->count, number = 0;
+    size_t old_count = recipients->count, line_number = 0;
 
-    SL_TRY(sl_in_open(sl, path, &in, err));
-    SL_TRY(sl_out_apart(out, &in, err));
-    SL_TRY(read_public(sl, &in, &text, err));
-    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_TEXT_ROOM(SL_KEY_FILE_BYTES_MAX));
-    SL_TRY(sl_note(err, sl_text_saved(sl_buf_view(&text), &plain, err), _("reading '%s'"),
-                   in.shown.text));
+    SL_TRY(sl_stream_in_open(sl, path, &in, err));
+    SL_TRY(sl_stream_out_check_not_input(out, &in, err));
+    SL_TRY(read_recipients_file(sl, &in, &text, err));
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_TEXT_OUTPUT_MAX(SL_KEY_FILE_BYTES_MAX));
+    SL_TRY(sl_note(err, sl_text_normalise_file(sl_buf_view(&text), &plain, err), _("reading '%s'"),
+                   in.display_name.text));
     struct sl_view rest = sl_buf_view(&plain);
     while (next_line(&rest, &line)) {
-        number++;
-        sl_rc rc = is_comment(line) ? SL_OK : add_recipient(r, line, err);
-        SL_TRY(sl_note(err, rc, _("reading line %zu of '%s'"), number, in.shown.text));
+        line_number++;
+        sl_rc rc = is_empty_or_comment(line) ? SL_OK : add_recipient(recipients, line, err);
+        SL_TRY(sl_note(err, rc, _("reading line %zu of '%s'"), line_number, in.display_name.text));
     }
-    if (r->count == before)
+    if (recipients->count == old_count)
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' contains no recipient (a public key that begins with age1)"),
-                       in.shown.text);
+                       in.display_name.text);
     return SL_OK;
 }
 
-sl_rc sl_recipients_read(const struct sl *sl, const struct sl_seal *job, const struct sl_out *out,
-                         struct sl_recipients *ret, struct sl_err *err)
+sl_rc sl_age_keys_read_recipients(const struct sl *sl, const struct sl_seal *job,
+                                  const struct sl_stream_out *out,
+                                  struct sl_age_keys_recipients *ret, struct sl_err *err)
 {
-    *ret = (struct sl_recipients){ .list = calloc(SL_AGE_STANZAS_MAX, sizeof *ret->list) };
-    SL_TRY(sl_have(ret->list, err));
+    *ret = (struct sl_age_keys_recipients){ .list = calloc(SL_AGE_STANZAS_MAX, sizeof *ret->list) };
+    SL_TRY(sl_check_alloc(ret->list, err));
     for (size_t i = 0; i < job->recipient_count; i++) {
         const char *text = job->recipients[i];
         SL_TRY(add_recipient(ret, sl_view_of(text), err));
     }
     for (size_t i = 0; i < job->recipient_file_count; i++)
-        SL_TRY(add_recipients_of(sl, job->recipient_files[i], out, ret, err));
+        SL_TRY(add_recipients_from_file(sl, job->recipient_files[i], out, ret, err));
     return SL_OK;
 }
 
 /* ---- identities ---- */
 
 /* Read a whole file into guarded memory: *text of *len bytes, which the caller frees. */
-static sl_rc read_secret(const struct sl *sl, struct sl_in *in, struct sl_secret **text,
-                         size_t *len, struct sl_err *err)
+static sl_rc read_secret_file(const struct sl *sl, struct sl_stream_in *in, struct sl_secret **text,
+                              size_t *len, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *now = NULL;
-    size_t room = FIRST_ROOM, used = 0, got = 0;
+    SL_AUTO_FREE(secret) *buffer = NULL;
+    size_t capacity = READ_BUFFER_BYTES, used = 0, got = 0;
 
-    SL_TRY(sl_secret_blank(room, &now, err));
+    SL_TRY(sl_secret_new_zeroed(capacity, &buffer, err));
     do {
-        if (used == room) {
+        if (used == capacity) {
             SL_AUTO_FREE(secret) *larger = NULL;
-            if (room * 2 > SL_KEY_FILE_BYTES_MAX)
+            if (capacity * 2 > SL_KEY_FILE_BYTES_MAX)
                 return sl_fail(err, SL_E_USAGE, _("'%s' is too large to be a file of private keys"),
-                               in->shown.text);
-            SL_TRY(sl_secret_blank(room * 2, &larger, err));
-            memcpy(sl_secret_fill(larger), sl_secret_expose(now).at, used);
-            sl_secret_free(now);
-            now = SL_TAKE(larger);
-            room *= 2;
+                               in->display_name.text);
+            SL_TRY(sl_secret_new_zeroed(capacity * 2, &larger, err));
+            memcpy(sl_secret_fill(larger), sl_secret_expose(buffer).at, used);
+            sl_secret_free(buffer);
+            buffer = SL_TAKE(larger);
+            capacity *= 2;
         }
-        SL_TRY(sl_in_read(sl, in, sl_secret_fill(now) + used, room - used, &got, err));
+        SL_TRY(
+            sl_stream_in_read(sl, in, sl_secret_fill(buffer) + used, capacity - used, &got, err));
         used += got;
     } while (got > 0);
-    *text = SL_TAKE(now);
+    *text = SL_TAKE(buffer);
     *len = used;
     return SL_OK;
 }
 
-static sl_rc add_identity(struct sl_identities *ids, struct sl_view line, struct sl_err *err)
+static sl_rc add_identity(struct sl_age_keys_identities *ids, struct sl_view line,
+                          struct sl_err *err)
 {
-    if (starts(line, "AGE-PLUGIN-"))
+    if (starts_with(line, "AGE-PLUGIN-"))
         return sl_fail(err, SL_E_USAGE,
                        _("this private key needs a plugin of the program age, and Safelight "
                          "supports no plugins\n"
                          "  decrypt the file with the program age and that plugin"));
-    if (starts(line, "AGE-SECRET-KEY-PQ-"))
+    if (starts_with(line, "AGE-SECRET-KEY-PQ-"))
         return sl_fail(err, SL_E_USAGE,
                        _("post-quantum private keys (for age1pq1...) are not supported\n"
                          "  decrypt the file with the program age"));
-    if (starts(line, "age1"))
+    if (starts_with(line, "age1"))
         return sl_fail(err, SL_E_USAGE,
                        _("this is a public key, which cannot decrypt: give the private key "
                          "(AGE-SECRET-KEY-1...)"));
-    if (starts(line, "-----BEGIN") || is_ssh(line))
+    if (starts_with(line, "-----BEGIN") || is_ssh_key(line))
         return sl_fail(err, SL_E_USAGE,
                        _("Safelight cannot decrypt with an SSH key\n"
                          "  use an age private key (AGE-SECRET-KEY-1...)"));
@@ -221,114 +227,122 @@ static sl_rc add_identity(struct sl_identities *ids, struct sl_view line, struct
                        _("more than %u private keys were given\n"
                          "  give only those that you need"),
                        SL_AGE_STANZAS_MAX);
-    SL_TRY(sl_age_identity_read(line, &ids->list[ids->count], err));
+    SL_TRY(sl_age_identity_parse(line, &ids->list[ids->count], err));
     ids->count++;
     return SL_OK;
 }
 
 /* What a file of identities says, in guarded memory: *ret is a piece of *room. */
-static sl_rc read_saved(struct sl_view file, const char *whence, struct sl_secret **room,
-                        struct sl_view *ret, struct sl_err *err)
+static sl_rc normalize_secret_text(struct sl_view file, const char *file_name,
+                                   struct sl_secret **buffer, struct sl_view *ret,
+                                   struct sl_err *err)
 {
-    SL_TRY(sl_secret_blank(SL_TEXT_ROOM(file.len) + 1, room, err));
-    struct sl_buf text = sl_buf_fixed(sl_secret_fill(*room), SL_TEXT_ROOM(file.len));
-    SL_TRY(sl_note(err, sl_text_saved(file, &text, err), _("reading '%s'"), whence));
+    SL_TRY(sl_secret_new_zeroed(SL_TEXT_OUTPUT_MAX(file.len) + 1, buffer, err));
+    struct sl_buf text = sl_buf_fixed(sl_secret_fill(*buffer), SL_TEXT_OUTPUT_MAX(file.len));
+    SL_TRY(sl_note(err, sl_text_normalise_file(file, &text, err), _("reading '%s'"), file_name));
     *ret = sl_buf_view(&text);
     return SL_OK;
 }
 
-static sl_rc add_lines(struct sl_identities *ids, struct sl_view text, const char *whence,
-                       struct sl_err *err)
+static sl_rc add_identities_from_text(struct sl_age_keys_identities *ids, struct sl_view text,
+                                      const char *file_name, struct sl_err *err)
 {
     struct sl_view line = { 0 };
-    size_t before = ids->count, number = 0;
+    size_t old_count = ids->count, line_number = 0;
 
     while (next_line(&text, &line)) {
-        number++;
-        sl_rc rc = is_comment(line) ? SL_OK : add_identity(ids, line, err);
-        SL_TRY(sl_note(err, rc, _("reading line %zu of '%s'"), number, whence));
+        line_number++;
+        sl_rc rc = is_empty_or_comment(line) ? SL_OK : add_identity(ids, line, err);
+        SL_TRY(sl_note(err, rc, _("reading line %zu of '%s'"), line_number, file_name));
     }
-    if (ids->count == before)
+    if (ids->count == old_count)
         return sl_fail(err, SL_E_USAGE, _("there is no private key (AGE-SECRET-KEY-1...) in '%s'"),
-                       whence);
+                       file_name);
     return SL_OK;
 }
 
-struct sealed { /* an identity file, and where its text goes */
+struct decrypt_context { /* an identity file, and where its text goes */
     struct sl_view file;
     struct sl_secret **text;
 };
 
-static sl_rc opens(void *who, const struct sl_secret *words, struct sl_err *err)
+static sl_rc try_passphrase(void *ctx, const struct sl_secret *passphrase, struct sl_err *err)
 {
-    const struct sealed *s = who;
+    const struct decrypt_context *decrypt = ctx;
 
-    return sl_age_open_passphrase(s->file, sl_secret_expose(words), SL_AGE_WORK_MAX, s->text, err);
+    return sl_age_decrypt_with_passphrase(decrypt->file, sl_secret_expose(passphrase),
+                                          SL_AGE_WORK_MAX, decrypt->text, err);
 }
 
-static sl_rc add_sealed(const struct sl *sl, const struct sl_unseal *job, struct sl_view file,
-                        const char *whence, struct sl_identities *ids, struct sl_err *err)
+static sl_rc add_encrypted_identities(const struct sl *sl, const struct sl_unseal *job,
+                                      struct sl_view file, const char *file_name,
+                                      struct sl_age_keys_identities *ids, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) bare = sl_buf_upto(SL_KEY_FILE_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) binary = sl_buf_upto(SL_KEY_FILE_BYTES_MAX);
     SL_AUTO_FREE(secret) *passphrase = NULL;
     SL_AUTO_FREE(secret) *text = NULL;
     SL_AUTO_FREE(secret) *plain = NULL;
     char prompt[400];
-    size_t header = 0;
-    bool wants = false;
+    size_t header_len = 0;
+    bool has_passphrase = false;
 
-    SL_TRY(sl_text_armored(file, &bare, err));
-    file = sl_buf_view(&bare);
-    sl_rc rc = sl_age_header_length(file, &header, err);
+    SL_TRY(sl_text_extract_age_file(file, &binary, err));
+    file = sl_buf_view(&binary);
+    sl_rc rc = sl_age_header_length(file, &header_len, err);
     if (rc == SL_E_RETRY)
         return sl_fail(err, SL_E_BROKEN,
                        _("the encrypted file is incomplete: it ends within its header\n"
                          "  use another copy of it"));
     SL_TRY(rc);
-    SL_TRY(sl_age_header_wants_passphrase((struct sl_view){ file.at, header }, &wants, err));
-    if (!wants)
+    SL_TRY(sl_age_header_needs_passphrase((struct sl_view){ file.at, header_len }, &has_passphrase,
+                                          err));
+    if (!has_passphrase)
         return sl_fail(err, SL_E_USAGE,
                        _("this file of private keys is itself encrypted to a public key, not with "
                          "a passphrase\n"
                          "  decrypt it first: safelight decrypt"));
-    (void)snprintf(prompt, sizeof prompt, _("passphrase of the private key file '%s'"), whence);
-    struct sealed s = { file, &text };
-    SL_TRY(sl_passphrase_open(sl_os_of(sl), &job->from, prompt, opens, &s, &passphrase, err));
-    SL_TRY(read_saved(sl_secret_expose(text), whence, &plain, &file, err));
-    return add_lines(ids, file, whence, err);
+    (void)snprintf(prompt, sizeof prompt, _("passphrase of the private key file '%s'"), file_name);
+    struct decrypt_context decrypt = { file, &text };
+    SL_TRY(sl_passphrase_read_and_check(sl_context_os(sl), &job->from, prompt, try_passphrase,
+                                        &decrypt, &passphrase, err));
+    SL_TRY(normalize_secret_text(sl_secret_expose(text), file_name, &plain, &file, err));
+    return add_identities_from_text(ids, file, file_name, err);
 }
 
-static sl_rc add_identities_of(const struct sl *sl, const struct sl_unseal *job, const char *path,
-                               const struct sl_out *out, struct sl_identities *ids,
-                               struct sl_err *err)
+static sl_rc add_identities_from_file(const struct sl *sl, const struct sl_unseal *job,
+                                      const char *path, const struct sl_stream_out *out,
+                                      struct sl_age_keys_identities *ids, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(in) in = { .fd = -1 };
+    SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
     SL_AUTO_FREE(secret) *text = NULL;
     SL_AUTO_FREE(secret) *plain = NULL;
     size_t len = 0;
 
-    SL_TRY(sl_in_open(sl, path, &in, err));
-    SL_TRY(sl_out_apart(out, &in, err));
-    SL_TRY(read_secret(sl, &in, &text, &len, err));
+    SL_TRY(sl_stream_in_open(sl, path, &in, err));
+    SL_TRY(sl_stream_out_check_not_input(out, &in, err));
+    SL_TRY(read_secret_file(sl, &in, &text, &len, err));
     struct sl_view file = { .at = sl_secret_expose(text).at, .len = len };
-    bool sealed = starts(file, "age-encryption.org/");
-    if (!sealed) {
-        SL_TRY(read_saved(file, in.shown.text, &plain, &file, err));
-        sealed = file.len > 0 && memmem(file.at, file.len, BEGIN, sizeof BEGIN - 1) != NULL;
+    bool encrypted = starts_with(file, "age-encryption.org/");
+    if (!encrypted) {
+        SL_TRY(normalize_secret_text(file, in.display_name.text, &plain, &file, err));
+        encrypted =
+            file.len > 0 && memmem(file.at, file.len, ARMOR_BEGIN, sizeof ARMOR_BEGIN - 1) != NULL;
     }
-    if (!sealed)
-        return add_lines(ids, file, in.shown.text, err);
-    sl_rc rc = add_sealed(sl, job, file, in.shown.text, ids, err);
-    return rc == SL_OK ? rc
-                       : sl_note(err, rc, _("decrypting the private key file '%s'"), in.shown.text);
+    if (!encrypted)
+        return add_identities_from_text(ids, file, in.display_name.text, err);
+    sl_rc rc = add_encrypted_identities(sl, job, file, in.display_name.text, ids, err);
+    return rc == SL_OK
+               ? rc
+               : sl_note(err, rc, _("decrypting the private key file '%s'"), in.display_name.text);
 }
 
-sl_rc sl_identities_read(const struct sl *sl, const struct sl_unseal *job, const struct sl_out *out,
-                         struct sl_identities *ret, struct sl_err *err)
+sl_rc sl_age_keys_read_identities(const struct sl *sl, const struct sl_unseal *job,
+                                  const struct sl_stream_out *out,
+                                  struct sl_age_keys_identities *ret, struct sl_err *err)
 {
-    *ret = (struct sl_identities){ .list = calloc(SL_AGE_STANZAS_MAX, sizeof(void *)) };
-    SL_TRY(sl_have(ret->list, err));
+    *ret = (struct sl_age_keys_identities){ .list = calloc(SL_AGE_STANZAS_MAX, sizeof(void *)) };
+    SL_TRY(sl_check_alloc(ret->list, err));
     for (size_t i = 0; i < job->identity_file_count; i++)
-        SL_TRY(add_identities_of(sl, job, job->identity_files[i], out, ret, err));
+        SL_TRY(add_identities_from_file(sl, job, job->identity_files[i], out, ret, err));
     return SL_OK;
 }

@@ -13,62 +13,63 @@
 #include "restore/restore.h"
 #include "select/restore_setup.h"
 
-struct looking {
-    struct sl_mhl_head *ret;
-    bool card; /* a line of the card itself was seen: what was made stands behind it */
+struct head_search {
+    struct sl_mhl_chain_head *head;
+    bool saw_card_file; /* a line of the card itself was seen: what was made stands behind it */
 };
 
-static sl_rc look(void *who, const struct sl_manifest_line *line, struct sl_err *err)
+static sl_rc on_manifest_line(void *ctx, const struct sl_manifest_line *line, struct sl_err *err)
 {
-    struct looking *l = who;
+    struct head_search *search = ctx;
 
     (void)err;
-    l->card |= line->made[0] == '\0';
-    if (line->head.generations > 0) {
-        l->ret->generations = line->head.generations;
-        memcpy(l->ret->sha256, line->head.sha256, sizeof l->ret->sha256);
+    search->saw_card_file |= line->generated_kind[0] == '\0';
+    if (line->chain.generations > 0) {
+        search->head->generations = line->chain.generations;
+        memcpy(search->head->sha256, line->chain.sha256, sizeof search->head->sha256);
     }
     return SL_OK;
 }
 
 /* From the last part backwards: the chain is in the last or, where a part's end came between, few
  * before it. */
-static sl_rc search(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                    const struct sl_roll *roll, struct sl_mhl_head *ret, struct sl_err *err)
+static sl_rc find_mhl_chain_head(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                 const struct sl_roll *roll, struct sl_mhl_chain_head *ret,
+                                 struct sl_err *err)
 {
-    struct sl_roll one = *roll;
-    struct sl_restore_in in = sl_restore_of(sl, o, j, &one);
-    struct looking l = { .ret = ret };
+    struct sl_roll single_part = *roll;
+    struct sl_restore_args args = sl_restore_setup_args(sl, prod, j, &single_part);
+    struct head_search search = { .head = ret };
 
-    one.part_count = 1;
-    for (size_t i = roll->part_count; i-- > 0 && !l.card && ret->generations == 0;) {
-        one.first_part = roll->first_part + i;
-        sl_rc rc = sl_restore_walk(&in, look, &l, err);
+    single_part.part_count = 1;
+    for (size_t i = roll->part_count; i-- > 0 && !search.saw_card_file && ret->generations == 0;) {
+        single_part.first_part = roll->first_part + i;
+        sl_rc rc = sl_restore_list_files(&args, on_manifest_line, &search, err);
         if (rc != SL_OK && rc != SL_E_MISSING) /* a part may hold no file's end */
             return rc;
     }
     return SL_OK;
 }
 
-sl_rc sl_vault_mhl_head(struct sl *sl, const struct sl_home_at *at, const char *what,
-                        struct sl_mhl_head *ret, struct sl_err *err)
+sl_rc sl_mhl_roll_get_chain_head(struct sl *sl, const struct sl_home_at *at, const char *roll_path,
+                                 struct sl_mhl_chain_head *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_vault_path path;
+    struct sl_production_path path;
 
-    *ret = (struct sl_mhl_head){ 0 };
-    SL_TRY(sl_vault_open(sl, at, &open, err));
-    SL_TRY(sl_vault_find(sl, &open, what, &j, &path, err));
-    if (path.roll == NULL || path.rest.len > 0)
+    *ret = (struct sl_mhl_chain_head){ 0 };
+    SL_TRY(sl_production_open(sl, at, &prod, err));
+    SL_TRY(sl_production_load_and_resolve(sl, &prod, roll_path, &j, &path, err));
+    if (path.roll == NULL || path.subpath.len > 0)
         return sl_fail(err, SL_E_USAGE, _("--roll needs a locker and a roll, such as camera/A001"));
-    SL_TRY(sl_vault_must_read(&open, path.locker, err));
-    sl_revoked_warn(sl, path.roll);
-    SL_TRY(search(sl, &open, j, path.roll, ret, err));
+    SL_TRY(sl_production_require_unlocked(&prod, path.locker, err));
+    sl_revoked_roll_warn(sl, path.roll);
+    SL_TRY(find_mhl_chain_head(sl, &prod, j, path.roll, ret, err));
     if (ret->generations == 0)
         return sl_fail(err, SL_E_MISSING,
                        _("roll '%s' has no checksum manifests (ASC MHL) written by Safelight: "
                          "those on its card were damaged, or the roll is incomplete"),
-                       sl_show(what).text);
+                       sl_printable(roll_path).text);
     return SL_OK;
 }

@@ -7,7 +7,7 @@
 #include "context/production.h"
 #include "mhl/manifest.h"
 
-/* Get the head of the MHL chain that was stored with the roll `what` ("camera/A001"). SL_E_MISSING:
- * there is none. */
-sl_rc sl_vault_mhl_head(struct sl *sl, const struct sl_home_at *at, const char *what,
-                        struct sl_mhl_head *ret, struct sl_err *err);
+/* Get the head of the MHL chain that was stored with the roll `roll_path` ("camera/A001").
+ * SL_E_MISSING: there is none. */
+sl_rc sl_mhl_roll_get_chain_head(struct sl *sl, const struct sl_home_at *at, const char *roll_path,
+                                 struct sl_mhl_chain_head *ret, struct sl_err *err);

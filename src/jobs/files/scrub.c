@@ -15,124 +15,127 @@
 #include "media/scrub.h"
 
 /* Every copy has it, and so has the folder: 2000-01-01, which FAT can write, too. */
-#define DATE 946684800
+#define FIXED_DATE_S 946684800
 
 _Static_assert(sizeof((struct sl_scrubbed_file){ 0 }.notes) ==
-                   sizeof((struct sl_media_scrub){ 0 }.notes),
+                   sizeof((struct sl_media_scrub_plan){ 0 }.notes),
                "notes are copied whole");
 
-struct scrubbing {
+struct scrubber {
     struct sl *sl;
     const struct sl_scrub *job;
-    struct sl_scrubbed *ret;
-    struct sl_reporter voice;
+    struct sl_scrubbed *result;
+    struct sl_reporter reporter;
     struct sl_progress progress;
     uint64_t done_bytes, file_bytes; /* of files before this one; of this one */
     uint64_t frames;                 /* that it has */
-    struct sl_out out;               /* its copy */
+    struct sl_stream_out out;        /* its copy */
     uint64_t out_bytes;
-    bool made_folder;
+    bool created_folder;
 };
 
 /* ---- how far it is ---- */
 
-static bool is_stopped(void *who)
+static bool is_cancelled(void *ctx)
 {
-    const struct scrubbing *s = who;
+    const struct scrubber *s = ctx;
 
-    return sl_go_on(s->sl, NULL) != SL_OK;
+    return sl_check_cancelled(s->sl, NULL) != SL_OK;
 }
 
-static void show_progress(struct scrubbing *s, uint64_t part)
+static void report_progress(struct scrubber *s, uint64_t file_done_bytes)
 {
-    s->progress.done_bytes = s->done_bytes + part;
-    sl_tell_progress(s->sl, &s->progress);
+    s->progress.done_bytes = s->done_bytes + file_done_bytes;
+    sl_log_progress(s->sl, &s->progress);
 }
 
-static void see_frame(void *who, uint64_t frames)
+static void on_frames_copied(void *ctx, uint64_t frames)
 {
-    struct scrubbing *s = who;
-    double part = s->frames > 0 ? (double)frames / (double)s->frames : 0;
+    struct scrubber *s = ctx;
+    double fraction = s->frames > 0 ? (double)frames / (double)s->frames : 0;
 
-    show_progress(s, (uint64_t)((part < 1 ? part : 1) * (double)s->file_bytes));
+    report_progress(s, (uint64_t)((fraction < 1 ? fraction : 1) * (double)s->file_bytes));
 }
 
 /* ---- one copy ---- */
 
-static sl_rc put(void *who, struct sl_view bytes, struct sl_err *err)
+static sl_rc write_output(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
-    struct scrubbing *s = who;
+    struct scrubber *s = ctx;
 
     s->out_bytes += bytes.len;
-    return sl_out_write(s->sl, &s->out, bytes, err);
+    return sl_stream_out_write(s->sl, &s->out, bytes, err);
 }
 
-struct front { /* the first bytes once more, whose failure is told when the copy ends */
-    struct scrubbing *s;
-    int trouble; /* errno */
+struct output_sink { /* the first bytes once more, whose failure is told when the copy ends */
+    struct scrubber *scrubber;
+    int patch_errno; /* errno */
 };
 
-static sl_rc put_front(void *who, struct sl_view bytes, struct sl_err *err)
+static sl_rc on_sink_write(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
-    return put(((struct front *)who)->s, bytes, err);
+    return write_output(((struct output_sink *)ctx)->scrubber, bytes, err);
 }
 
-static void patch(void *who, struct sl_view first)
+static void rewrite_file_header(void *ctx, struct sl_view header)
 {
-    struct front *f = who;
-    const struct sl_os *os = f->s->out.os;
+    struct output_sink *sink = ctx;
+    const struct sl_os *os = sink->scrubber->out.os;
 
-    if (sl_os_pwrite_all(os, f->s->out.fd, first.at, first.len, 0) != 0)
-        f->trouble = errno;
+    if (sl_os_pwrite_all(os, sink->scrubber->out.fd, header.at, header.len, 0) != 0)
+        sink->patch_errno = errno;
 }
 
 /* It has no name yet: read again what was written, from the disk's side. */
-static sl_rc judge(struct scrubbing *s, const struct sl_media_scrub *what, struct sl_err *err)
+static sl_rc verify_no_metadata(struct scrubber *s, const struct sl_media_scrub_plan *plan,
+                                struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(s->sl);
-    SL_AUTO_FD copy = { os,
-                        os->open(os->self, SL_OS_CWD, s->out.part, O_RDONLY | O_NOFOLLOW, 0, 0) };
+    const struct sl_os *os = sl_context_os(s->sl);
+    SL_AUTO_FD copy = { os, os->open(os->self, SL_OS_CWD, s->out.part_path, O_RDONLY | O_NOFOLLOW,
+                                     0, 0) };
 
     if (copy.fd < 0)
         return sl_fail_errno(err, _("the file's copy cannot be read"));
-    return sl_media_scrub_judge(os, &s->voice, copy.fd, what->kind, err);
+    return sl_media_scrub_verify(os, &s->reporter, copy.fd, plan->kind, err);
 }
 
 /* Its name could not be given, or perhaps does not last: the next copy has the same number. */
-static sl_rc take_back(struct scrubbing *s, sl_rc rc, struct sl_err *err)
+static sl_rc remove_failed_copy(struct scrubber *s, sl_rc rc, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(s->sl);
+    const struct sl_os *os = sl_context_os(s->sl);
 
-    if (os->unlinkat(os->self, SL_OS_CWD, s->out.part, 0) != 0 && errno == ENOENT)
+    if (os->unlinkat(os->self, SL_OS_CWD, s->out.part_path, 0) != 0 && errno == ENOENT)
         (void)os->unlinkat(os->self, SL_OS_CWD, s->out.path, 0);
-    return sl_fail(err, rc, _("the file's copy cannot be renamed to '%s'"), s->out.shown.text);
+    return sl_fail(err, rc, _("the file's copy cannot be renamed to '%s'"),
+                   s->out.display_name.text);
 }
 
-static sl_rc write_copy(struct scrubbing *s, int file, const struct sl_media_scrub *what,
-                        struct sl_err *err)
+static sl_rc write_scrubbed_copy(struct scrubber *s, int file,
+                                 const struct sl_media_scrub_plan *plan, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(s->sl);
-    const struct timespec dates[2] = { { .tv_sec = DATE }, { .tv_sec = DATE } };
-    const struct sl_media_copying watch = { s, see_frame };
-    struct front front = { .s = s };
-    const struct sl_media_sink to = { &front, put_front, patch };
+    const struct sl_os *os = sl_context_os(s->sl);
+    const struct timespec dates[2] = { { .tv_sec = FIXED_DATE_S }, { .tv_sec = FIXED_DATE_S } };
+    const struct sl_media_progress observer = { s, on_frames_copied };
+    struct output_sink sink = { .scrubber = s };
+    const struct sl_media_sink media_sink = { &sink, on_sink_write, rewrite_file_header };
 
-    SL_TRY(sl_out_begin(s->sl, &s->out, err));
-    SL_TRY(sl_media_scrub_copy(os, &s->voice, file, what, &to, &watch, err));
-    if (front.trouble != 0) {
-        errno = front.trouble;
-        return sl_fail_errno(err, _("cannot write '%s'"), s->out.shown.text);
+    SL_TRY(sl_stream_out_open(s->sl, &s->out, err));
+    SL_TRY(sl_media_scrub_copy(os, &s->reporter, file, plan, &media_sink, &observer, err));
+    if (sink.patch_errno != 0) {
+        errno = sink.patch_errno;
+        return sl_fail_errno(err, _("cannot write '%s'"), s->out.display_name.text);
     }
-    SL_TRY(judge(s, what, err));
+    SL_TRY(verify_no_metadata(s, plan, err));
     if (os->futimens(os->self, s->out.fd, dates) != 0)
-        return sl_fail_errno(err, _("cannot set the date of '%s'"), s->out.shown.text);
-    sl_rc rc = sl_out_finish(&s->out, err);
-    return rc != SL_OK && s->out.keep ? take_back(s, rc, err) : rc;
+        return sl_fail_errno(err, _("cannot set the date of '%s'"), s->out.display_name.text);
+    sl_rc rc = sl_stream_out_finish(&s->out, err);
+    return rc != SL_OK && s->out.keep_part_file ? remove_failed_copy(s, rc, err) : rc;
 }
 
-static sl_rc open_file(struct scrubbing *s, const char *path, struct sl_fd *ret, struct sl_err *err)
+static sl_rc open_source_file(struct scrubber *s, const char *path, struct sl_fd *ret,
+                              struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(s->sl);
+    const struct sl_os *os = sl_context_os(s->sl);
     struct stat st;
 
     ret->fd = os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_NOCTTY | O_NONBLOCK, 0, 0);
@@ -146,47 +149,48 @@ static sl_rc open_file(struct scrubbing *s, const char *path, struct sl_fd *ret,
     return SL_OK;
 }
 
-static const char *kind_word(enum sl_media_kind kind)
+static const char *media_kind_name(enum sl_media_kind kind)
 {
-    return kind == SL_MEDIA_FILM ? "film" : kind == SL_MEDIA_SOUND ? "sound" : "picture";
+    return kind == SL_MEDIA_VIDEO ? "film" : kind == SL_MEDIA_AUDIO ? "sound" : "picture";
 }
 
-static sl_rc copy_one(struct scrubbing *s, struct sl_scrubbed_file *one, struct sl_err *err)
+static sl_rc scrub_file(struct scrubber *s, struct sl_scrubbed_file *result, struct sl_err *err)
 {
-    SL_AUTO_FD file = { sl_os_of(s->sl), -1 };
-    char path[SL_PATH_MAX + 1], name[sizeof one->name];
-    const struct sl_media_choice choice = { s->job->picture_track, s->job->sound_track };
-    struct sl_media_scrub what;
+    SL_AUTO_FD file = { sl_context_os(s->sl), -1 };
+    char path[SL_PATH_MAX + 1], name[sizeof result->name];
+    const struct sl_media_track_choice choice = { s->job->picture_track, s->job->sound_track };
+    struct sl_media_scrub_plan plan;
 
-    SL_TRY(open_file(s, one->file, &file, err));
-    SL_TRY(sl_media_scrub_look(file.os, &s->voice, file.fd, choice, &what, err));
-    (void)snprintf(name, sizeof name, "%zu.%s", s->ret->made + 1, sl_media_ending(what.kind));
+    SL_TRY(open_source_file(s, result->file, &file, err));
+    SL_TRY(sl_media_scrub_make_plan(file.os, &s->reporter, file.fd, choice, &plan, err));
+    (void)snprintf(name, sizeof name, "%zu.%s", s->result->made + 1,
+                   sl_media_scrub_extension(plan.kind));
     if ((size_t)snprintf(path, sizeof path, "%s/%s", s->job->out, name) >= sizeof path)
         return sl_fail(err, SL_E_USAGE, _("the name of the folder is too long"));
-    s->frames = what.look.frames;
+    s->frames = plan.info.frames;
     s->out_bytes = 0;
     if (!s->job->dry_run) {
-        SL_TRY(sl_out_plan(s->sl, path, false, &s->out, err));
+        SL_TRY(sl_stream_out_prepare(s->sl, path, false, &s->out, err));
         s->out.private = true;
-        sl_rc rc = write_copy(s, file.fd, &what, err);
-        sl_out_clear(&s->out);
+        sl_rc rc = write_scrubbed_copy(s, file.fd, &plan, err);
+        sl_stream_out_clear(&s->out);
         SL_TRY(rc);
     }
-    one->kind = kind_word(what.kind);
-    one->bytes = s->out_bytes;
-    one->frames = what.kind == SL_MEDIA_FILM ? what.look.frames : 0;
-    one->sound = what.sound;
-    memcpy(one->notes, what.notes, sizeof one->notes);
-    memcpy(one->name, name, sizeof name);
+    result->kind = media_kind_name(plan.kind);
+    result->bytes = s->out_bytes;
+    result->frames = plan.kind == SL_MEDIA_VIDEO ? plan.info.frames : 0;
+    result->sound = plan.has_audio;
+    memcpy(result->notes, plan.notes, sizeof result->notes);
+    memcpy(result->name, name, sizeof name);
     return SL_OK;
 }
 
 /* ---- all of them ---- */
 
 /* Nobody then takes an old file for a copy, or sends one along. */
-static sl_rc see_empty(struct scrubbing *s, struct sl_err *err)
+static sl_rc require_empty_output_folder(struct scrubber *s, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(s->sl);
+    const struct sl_os *os = sl_context_os(s->sl);
     SL_AUTO_FD dir = { os,
                        os->open(os->self, SL_OS_CWD, s->job->out, O_RDONLY | O_DIRECTORY, 0, 0) };
     struct sl_os_entry first;
@@ -196,32 +200,33 @@ static sl_rc see_empty(struct scrubbing *s, struct sl_err *err)
     ssize_t count = dir.fd < 0 ? -1 : os->list(os->self, dir.fd, &first, 1);
     if (count < 0)
         return sl_fail_errno(err, _("cannot use '%s' as the folder for the copies"),
-                             sl_show(s->job->out).text);
+                             sl_printable(s->job->out).text);
     if (count > 0)
         return sl_fail(
             err, SL_E_USAGE,
             _("'%s' is not empty\n"
               "  choose a new folder, so that no other files get mixed up with the copies"),
-            sl_show(s->job->out).text);
+            sl_printable(s->job->out).text);
     return SL_OK;
 }
 
-static sl_rc begin(struct scrubbing *s, struct sl_err *err)
+static sl_rc prepare_scrub(struct scrubber *s, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(s->sl);
+    const struct sl_os *os = sl_context_os(s->sl);
     struct stat st;
 
     if (s->job->out == NULL || s->job->out[0] == '\0')
         return sl_fail(err, SL_E_USAGE,
                        _("give a new folder for the copies without metadata: --out DIR"));
-    const char *trouble = sl_cage_words(sl_cage_try(os));
-    if (trouble != NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("cannot make copies on this machine: %s"), trouble);
+    const char *problem = sl_media_sandbox_status_text(sl_media_sandbox_check(os));
+    if (problem != NULL)
+        return sl_fail(err, SL_E_SYSTEM, _("cannot make copies on this machine: %s"), problem);
     if (!s->job->dry_run && os->mkdirat(os->self, SL_OS_CWD, s->job->out, 0700) == 0)
-        s->made_folder = true;
+        s->created_folder = true;
     else if (!s->job->dry_run && errno != EEXIST)
-        return sl_fail_errno(err, _("cannot create the folder '%s'"), sl_show(s->job->out).text);
-    SL_TRY(see_empty(s, err));
+        return sl_fail_errno(err, _("cannot create the folder '%s'"),
+                             sl_printable(s->job->out).text);
+    SL_TRY(require_empty_output_folder(s, err));
     s->progress = (struct sl_progress){ .task = "scrub", .all_files = s->job->file_count };
     for (size_t i = 0; i < s->job->file_count; i++)
         if (os->fstatat(os->self, SL_OS_CWD, s->job->files[i], &st) == 0 && S_ISREG(st.st_mode))
@@ -230,14 +235,14 @@ static sl_rc begin(struct scrubbing *s, struct sl_err *err)
 }
 
 /* The folder tells no time either; and there is none where there is no copy. */
-static void end(const struct scrubbing *s)
+static void finish_output_folder(const struct scrubber *s)
 {
-    const struct sl_os *os = sl_os_of(s->sl);
-    const struct timespec dates[2] = { { .tv_sec = DATE }, { .tv_sec = DATE } };
+    const struct sl_os *os = sl_context_os(s->sl);
+    const struct timespec dates[2] = { { .tv_sec = FIXED_DATE_S }, { .tv_sec = FIXED_DATE_S } };
 
-    if (s->made_folder && s->ret->made == 0)
+    if (s->created_folder && s->result->made == 0)
         (void)os->unlinkat(os->self, SL_OS_CWD, s->job->out, AT_REMOVEDIR);
-    if (s->ret->made == 0 || s->job->dry_run)
+    if (s->result->made == 0 || s->job->dry_run)
         return;
     SL_AUTO_FD dir = { os,
                        os->open(os->self, SL_OS_CWD, s->job->out, O_RDONLY | O_DIRECTORY, 0, 0) };
@@ -245,45 +250,47 @@ static void end(const struct scrubbing *s)
         (void)os->futimens(os->self, dir.fd, dates);
 }
 
-static sl_rc copy_all(struct scrubbing *s, sl_scrub_each *each, void *who, struct sl_err *err)
+static sl_rc scrub_all_files(struct scrubber *s, sl_scrub_each *callback, void *ctx,
+                             struct sl_err *err)
 {
-    sl_rc first = SL_OK;
+    sl_rc first_failure = SL_OK;
 
     for (size_t i = 0; i < s->job->file_count; i++) {
-        struct sl_scrubbed_file one = { .file = s->job->files[i], .kind = "" };
-        struct sl_err why = { 0 };
-        s->progress.name = one.file;
+        struct sl_scrubbed_file result = { .file = s->job->files[i], .kind = "" };
+        struct sl_err cause = { 0 };
+        s->progress.name = result.file;
         s->file_bytes = 0;
-        show_progress(s, 0);
-        sl_rc rc = copy_one(s, &one, &why);
+        report_progress(s, 0);
+        sl_rc rc = scrub_file(s, &result, &cause);
         if (rc == SL_E_CANCELLED)
-            return sl_fail(err, rc, _("stopped; finished copies: %zu of %zu"), s->ret->made,
+            return sl_fail(err, rc, _("stopped; finished copies: %zu of %zu"), s->result->made,
                            s->job->file_count);
         if (rc != SL_OK)
-            memcpy(one.why_not, why.text, sizeof one.why_not);
-        s->ret->made += rc == SL_OK;
-        s->ret->left_out += rc != SL_OK;
-        first = first == SL_OK ? rc : first;
+            memcpy(result.why_not, cause.text, sizeof result.why_not);
+        s->result->made += rc == SL_OK;
+        s->result->left_out += rc != SL_OK;
+        first_failure = first_failure == SL_OK ? rc : first_failure;
         s->done_bytes += s->file_bytes;
         s->progress.done_files++;
-        show_progress(s, 0);
-        SL_TRY(each(who, &one, err));
+        report_progress(s, 0);
+        SL_TRY(callback(ctx, &result, err));
     }
-    return first == SL_OK ? SL_OK
-                          : sl_fail(err, first, _("files that could not be copied: %zu of %zu"),
-                                    s->ret->left_out, s->job->file_count);
+    return first_failure == SL_OK
+               ? SL_OK
+               : sl_fail(err, first_failure, _("files that could not be copied: %zu of %zu"),
+                         s->result->left_out, s->job->file_count);
 }
 
-sl_rc sl_scrub_files(struct sl *sl, const struct sl_scrub *job, sl_scrub_each *each, void *who,
+sl_rc sl_scrub_files(struct sl *sl, const struct sl_scrub *job, sl_scrub_each *callback, void *ctx,
                      struct sl_scrubbed *ret, struct sl_err *err)
 {
-    struct scrubbing s = { .sl = sl, .job = job, .ret = ret, .out = { .fd = -1 } };
+    struct scrubber s = { .sl = sl, .job = job, .result = ret, .out = { .fd = -1 } };
 
-    s.voice = (struct sl_reporter){ .who = &s, .stopped = is_stopped };
+    s.reporter = (struct sl_reporter){ .ctx = &s, .is_cancelled = is_cancelled };
     *ret = (struct sl_scrubbed){ 0 };
-    sl_rc rc = begin(&s, err);
+    sl_rc rc = prepare_scrub(&s, err);
     if (rc == SL_OK)
-        rc = copy_all(&s, each, who, err);
-    end(&s);
+        rc = scrub_all_files(&s, callback, ctx, err);
+    finish_output_folder(&s);
     return rc;
 }

@@ -17,160 +17,169 @@
 #include "select/restore_warnings.h"
 #include "select/used_in.h"
 
-#define PIECE_BYTES ((size_t)128 << 10)
+#define CHUNK_BYTES ((size_t)128 << 10)
 
-void sl_giving_clear(struct sl_giving *h)
+void sl_hand_over_output_clear(struct sl_hand_over_output *output)
 {
-    sl_age_writer_free(h->writer);
-    sl_buf_clear(&h->sealed);
+    sl_age_writer_free(output->writer);
+    sl_buf_clear(&output->ciphertext);
 }
 
-static void tell(const struct sl_giving *h)
+static void report_progress(const struct sl_hand_over_output *output)
 {
     struct sl_progress p = { .task = "hand-over",
-                             .done_bytes = h->done,
-                             .all_bytes = h->all,
-                             .done_files = h->ret->restored.files,
-                             .all_files = h->ret->files };
+                             .done_bytes = output->done_bytes,
+                             .all_bytes = output->total_bytes,
+                             .done_files = output->ret->restored.files,
+                             .all_files = output->ret->files };
 
-    sl_tell_progress(h->sl, &p);
+    sl_log_progress(output->sl, &p);
 }
 
-static sl_rc write_sealed(struct sl_giving *h, struct sl_err *err)
+static sl_rc flush_ciphertext(struct sl_hand_over_output *output, struct sl_err *err)
 {
-    SL_TRY(sl_out_write(h->sl, h->out, sl_buf_view(&h->sealed), err));
-    h->sealed.len = 0;
+    SL_TRY(sl_stream_out_write(output->sl, output->file, sl_buf_view(&output->ciphertext), err));
+    output->ciphertext.len = 0;
     return SL_OK;
 }
 
 /* ---- one sealed file ---- */
 
-sl_rc sl_giving_seal(struct sl_giving *h, struct sl_err *err)
+sl_rc sl_hand_over_output_make_header(struct sl_hand_over_output *output, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) header = sl_buf_upto(SL_AGE_HEADER_MAX);
-    const char *text = h->ret->to.recipient;
-    struct sl_age_recipient to;
+    const char *text = output->ret->to.recipient;
+    struct sl_age_recipient recipient;
     struct sl_age_key key = { 0 };
 
-    SL_TRY(sl_age_recipient_read(sl_view_of(text), &to, err));
-    SL_TRY(sl_age_header_seal(&to, 1, &header, &key, err));
-    h->header_bytes = header.len;
-    sl_age_writer_free(SL_TAKE(h->writer));
-    sl_rc rc = sl_age_writer_new(sl_buf_view(&header), &key, false, &h->writer, err);
+    SL_TRY(sl_age_recipient_parse(sl_view_of(text), &recipient, err));
+    SL_TRY(sl_age_header_create(&recipient, 1, &header, &key, err));
+    output->header_bytes = header.len;
+    sl_age_writer_free(SL_TAKE(output->writer));
+    sl_rc rc = sl_age_writer_new(sl_buf_view(&header), &key, false, &output->writer, err);
     sl_secret_free(key.bytes);
     return rc;
 }
 
-uint64_t sl_giving_bytes(const struct sl_giving *h, uint64_t plain)
+uint64_t sl_hand_over_output_size(const struct sl_hand_over_output *output, uint64_t plain_bytes)
 {
-    return h->header_bytes + SL_AGE_NONCE_BYTES + sl_age_payload_bytes(plain);
+    return output->header_bytes + SL_AGE_NONCE_BYTES + sl_age_payload_size(plain_bytes);
 }
 
-sl_rc sl_giving_begin(struct sl_giving *h, uint64_t bytes, struct sl_err *err)
+sl_rc sl_hand_over_output_open(struct sl_hand_over_output *output, uint64_t needed_bytes,
+                               struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(h->sl);
+    const struct sl_os *os = sl_context_os(output->sl);
     struct sl_os_space space;
 
-    SL_TRY(sl_out_begin(h->sl, h->out, err));
-    if (!h->out->named || os->space(os->self, h->out->fd, &space) != 0 || bytes <= space.free_bytes)
+    SL_TRY(sl_stream_out_open(output->sl, output->file, err));
+    if (!output->file->uses_part_file || os->space(os->self, output->file->fd, &space) != 0 ||
+        needed_bytes <= space.free_bytes)
         return SL_OK;
     return sl_fail(err, SL_E_SYSTEM,
                    _("only %s is free at '%s', but the encrypted clip needs %s\n"
                      "  free some space, or choose a file on another disk"),
-                   sl_amount_of(space.free_bytes).text, h->out->shown.text,
-                   sl_amount_of(bytes).text);
+                   sl_amount_format(space.free_bytes).text, output->file->display_name.text,
+                   sl_amount_format(needed_bytes).text);
 }
 
-sl_rc sl_giving_put(struct sl_giving *h, struct sl_view bytes, struct sl_err *err)
+sl_rc sl_hand_over_output_write(struct sl_hand_over_output *output, struct sl_view bytes,
+                                struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(bytes);
 
     while (c.left > 0) {
-        struct sl_view piece = sl_cur_take(&c, c.left < PIECE_BYTES ? c.left : PIECE_BYTES);
-        SL_TRY(sl_age_writer_put(h->writer, piece, &h->sealed, err));
-        SL_TRY(write_sealed(h, err));
-        h->done += piece.len;
+        struct sl_view chunk = sl_cur_take(&c, c.left < CHUNK_BYTES ? c.left : CHUNK_BYTES);
+        SL_TRY(sl_age_writer_push(output->writer, chunk, &output->ciphertext, err));
+        SL_TRY(flush_ciphertext(output, err));
+        output->done_bytes += chunk.len;
     }
-    tell(h);
+    report_progress(output);
     return SL_OK;
 }
 
-sl_rc sl_giving_end(struct sl_giving *h, struct sl_err *err)
+sl_rc sl_hand_over_output_finish(struct sl_hand_over_output *output, struct sl_err *err)
 {
-    SL_TRY(sl_age_writer_finish(h->writer, &h->sealed, err));
-    SL_TRY(write_sealed(h, err));
-    tell(h);
+    SL_TRY(sl_age_writer_finish(output->writer, &output->ciphertext, err));
+    SL_TRY(flush_ciphertext(output, err));
+    report_progress(output);
     return SL_OK;
 }
 
 /* ---- one clip: what the restore calls ---- */
 
-static sl_rc begin(void *who, uint64_t bytes, struct sl_err *err)
+static sl_rc on_clip_begin(void *ctx, uint64_t bytes, struct sl_err *err)
 {
-    struct sl_giving *h = who;
+    struct sl_hand_over_output *output = ctx;
 
-    h->ret->files = 1;
-    h->ret->bytes = h->all = bytes;
-    h->ret->sealed_bytes = sl_giving_bytes(h, bytes);
-    h->ret->page_opens = bytes <= SL_PAGE_CLIP_MAX;
-    return h->job->dry_run ? SL_OK : sl_giving_begin(h, h->ret->sealed_bytes, err);
+    output->ret->files = 1;
+    output->ret->bytes = output->total_bytes = bytes;
+    output->ret->sealed_bytes = sl_hand_over_output_size(output, bytes);
+    output->ret->page_opens = bytes <= SL_PAGE_CLIP_MAX;
+    return output->job->dry_run ? SL_OK
+                                : sl_hand_over_output_open(output, output->ret->sealed_bytes, err);
 }
 
-static sl_rc put(void *who, struct sl_view bytes, struct sl_err *err)
+static sl_rc on_clip_data(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
-    return sl_giving_put(who, bytes, err);
+    return sl_hand_over_output_write(ctx, bytes, err);
 }
 
 /* SL_E_USAGE: it is a folder, and nothing was begun. */
-static sl_rc hand_over_clip(struct sl_giving *h, const struct sl_restore_in *in, struct sl_err *err)
+static sl_rc encrypt_single_clip(struct sl_hand_over_output *output,
+                                 const struct sl_restore_args *args, struct sl_err *err)
 {
-    const struct sl_restore_taker taker = { .who = h, .begin = begin, .put = put };
+    const struct sl_restore_sink sink = { .ctx = output,
+                                          .begin = on_clip_begin,
+                                          .put = on_clip_data };
 
-    SL_TRY(sl_restore_one(in, &taker, &h->ret->restored, err));
-    if (h->job->dry_run)
+    SL_TRY(sl_restore_stream_file(args, &sink, &output->ret->restored, err));
+    if (output->job->dry_run)
         return SL_OK;
-    SL_TRY(sl_giving_end(h, err));
-    return sl_out_finish(h->out, err);
+    SL_TRY(sl_hand_over_output_finish(output, err));
+    return sl_stream_out_finish(output->file, err);
 }
 
 /* ---- to whom, and what ---- */
 
 /* A whole locker is more likely a slip than something to give away. */
-static sl_rc refuse_lockers(const struct sl_vault_open *o, const struct sl_restore *what,
-                            const struct sl_journal *j, struct sl_err *err)
+static sl_rc refuse_locker_arguments(const struct sl_production *prod,
+                                     const struct sl_restore *restore_job,
+                                     const struct sl_journal *j, struct sl_err *err)
 {
-    for (size_t i = 0; i < what->word_count; i++) {
-        const char *word = what->words[i];
-        struct sl_vault_path path;
-        if (sl_vault_path_read(o, j, word, &path, NULL) == SL_OK && path.roll == NULL)
+    for (size_t i = 0; i < restore_job->word_count; i++) {
+        const char *arg = restore_job->words[i];
+        struct sl_production_path path;
+        if (sl_production_resolve_path(prod, j, arg, &path, NULL) == SL_OK && path.roll == NULL)
             return sl_fail(err, SL_E_USAGE,
                            _("'%s' is a locker, which can hold more than one roll: name the rolls "
                              "or clips to hand over\n"
                              "  to list the rolls: safelight ls %s"),
-                           sl_show(word).text, sl_typed(word).text);
+                           sl_printable(arg).text, sl_shell_quoted(arg).text);
     }
     return SL_OK;
 }
 
-/* Fails with *why, and adds how to list the roll that `word` names, if any. */
-static sl_rc fail_with_advice(const struct sl_vault_open *o, const struct sl_journal *j,
-                              const char *word, const struct sl_err *why, struct sl_err *err)
+/* Fails with *cause, and adds how to list the roll that `arg` names, if any. */
+static sl_rc fail_with_ls_hint(const struct sl_production *prod, const struct sl_journal *j,
+                               const char *arg, const struct sl_err *cause, struct sl_err *err)
 {
-    struct sl_vault_path path;
+    struct sl_production_path path;
 
-    if (sl_vault_path_read(o, j, word, &path, NULL) != SL_OK || path.roll == NULL)
-        return sl_fail(err, why->rc, "%s", why->text);
-    return sl_fail(err, why->rc,
+    if (sl_production_resolve_path(prod, j, arg, &path, NULL) != SL_OK || path.roll == NULL)
+        return sl_fail(err, cause->rc, "%s", cause->text);
+    return sl_fail(err, cause->rc,
                    _("%s\n"
                      "  to list the roll's files: safelight ls -r %s/%s"),
-                   why->text, sl_typed(o->vault->lockers[path.locker].alias).text,
-                   sl_typed(path.roll->name).text);
+                   cause->text, sl_shell_quoted(prod->vault->lockers[path.locker].alias).text,
+                   sl_shell_quoted(path.roll->name).text);
 }
 
-static sl_rc select_files(struct sl *sl, struct sl_vault_open *o, const struct sl_hand_over *job,
-                          struct sl_wanted *w, struct sl_cut_report *report, struct sl_err *err)
+static sl_rc select_files(struct sl *sl, struct sl_production *prod, const struct sl_hand_over *job,
+                          struct sl_selection *selection, struct sl_cut_report *report,
+                          struct sl_err *err)
 {
-    const struct sl_restore what = {
+    const struct sl_restore restore_job = {
         .at = job->at,
         .words = job->words != NULL ? job->words : &job->what,
         .word_count = job->words != NULL  ? job->word_count
@@ -180,63 +189,68 @@ static sl_rc select_files(struct sl *sl, struct sl_vault_open *o, const struct s
         .used_in_count = job->used_in_count,
         .revoked = job->revoked,
     };
-    struct sl_err why = { 0 };
-    const sl_rc rc = sl_wanted_find(sl, o, &what, w, &why);
+    struct sl_err cause = { 0 };
+    const sl_rc rc = sl_selection_resolve_args(sl, prod, &restore_job, selection, &cause);
 
-    sl_restore_tell_replacements(sl, &what, w->journal);
-    if (w->journal != NULL && job->used_in_count == 0 && rc != SL_E_REFUSED)
-        SL_TRY(refuse_lockers(o, &what, w->journal, err));
-    if (w->journal != NULL && rc == SL_E_MISSING && what.word_count == 1)
-        return fail_with_advice(o, w->journal, what.words[0], &why, err);
+    sl_restore_warn_of_new_lockers(sl, &restore_job, selection->journal);
+    if (selection->journal != NULL && job->used_in_count == 0 && rc != SL_E_REFUSED)
+        SL_TRY(refuse_locker_arguments(prod, &restore_job, selection->journal, err));
+    if (selection->journal != NULL && rc == SL_E_MISSING && restore_job.word_count == 1)
+        return fail_with_ls_hint(prod, selection->journal, restore_job.words[0], &cause, err);
     if (rc != SL_OK)
-        return SL_FAIL_AS(why.kind, err, rc, "%s", why.text);
-    SL_TRY(sl_wanted_settle(sl, o, w, err));
+        return SL_FAIL_AS(cause.kind, err, rc, "%s", cause.text);
+    SL_TRY(sl_selection_finish(sl, prod, selection, err));
     if (job->used_in_count == 0)
         return SL_OK;
-    SL_TRY(sl_used_in(sl, o, &what, w, report, err));
-    return sl_wanted_settle(sl, o, w, err);
+    SL_TRY(sl_used_in_filter_selection(sl, prod, &restore_job, selection, report, err));
+    return sl_selection_finish(sl, prod, selection, err);
 }
 
 /* One file goes as it is. The clips of a cut keep their names, so they are always an archive. */
-static sl_rc encrypt_selection(struct sl_giving *h, const struct sl_vault_open *o,
-                               const struct sl_wanted *w, struct sl_err *err)
+static sl_rc encrypt_selection(struct sl_hand_over_output *output, const struct sl_production *prod,
+                               const struct sl_selection *selection, struct sl_err *err)
 {
-    struct sl_wanted_one one;
-    struct sl_err why = { 0 };
+    struct sl_selection_item roll_restore;
+    struct sl_err cause = { 0 };
 
-    for (size_t i = 0; i < w->rolls.count; i++) {
-        const struct sl_roll roll = sl_wanted_roll(w, i);
+    for (size_t i = 0; i < selection->rolls.count; i++) {
+        const struct sl_roll roll = sl_selection_journal_roll(selection, i);
         if (roll.withheld)
-            return sl_misread_refuse(h->sl, o, w->journal, &roll, err);
+            return sl_misread_refuse(output->sl, prod, selection->journal, &roll, err);
     }
-    if (w->rolls.count > 1 || sl_wanted_at(w, 0).count != 1 || h->job->used_in_count > 0)
-        return sl_hand_over_archive(h, o, w, err);
-    SL_TRY(sl_wanted_one(h->sl, o, w, 0, &one, err));
-    one.in.dry_run = h->job->dry_run;
-    one.in.one_thread = h->job->one_thread;
-    const sl_rc rc = hand_over_clip(h, &one.in, &why);
+    if (selection->rolls.count > 1 || sl_selection_roll_at(selection, 0).count != 1 ||
+        output->job->used_in_count > 0)
+        return sl_hand_over_write_archives(output, prod, selection, err);
+    SL_TRY(sl_selection_get_restore_args(output->sl, prod, selection, 0, &roll_restore, err));
+    roll_restore.args.dry_run = output->job->dry_run;
+    roll_restore.args.one_thread = output->job->one_thread;
+    const sl_rc rc = encrypt_single_clip(output, &roll_restore.args, &cause);
     if (rc != SL_E_USAGE)
-        return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", why.text);
-    h->ret->restored = (struct sl_restored){ 0 };
-    return sl_hand_over_archive(h, o, w, err);
+        return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", cause.text);
+    output->ret->restored = (struct sl_restored){ 0 };
+    return sl_hand_over_write_archives(output, prod, selection, err);
 }
 
-static sl_rc hand_over(struct sl *sl, const struct sl_hand_over *job, struct sl_handed_over *ret,
-                       struct sl_cut_report *report, struct sl_err *err)
+static sl_rc run_hand_over(struct sl *sl, const struct sl_hand_over *job,
+                           struct sl_handed_over *ret, struct sl_cut_report *report,
+                           struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
-    SL_AUTO_CLEAR(out) out = { .fd = -1 };
-    SL_AUTO_CLEAR(giving) h = { .sl = sl,
-                                .job = job,
-                                .out = &out,
-                                .sealed = sl_buf_upto(PIECE_BYTES + SL_AGE_STREAM_SLACK),
-                                .ret = ret };
-    const struct sl_os *os = sl_os_of(sl);
-    uint64_t start = os->monotonic_ns(os->self);
-    const char *first = job->words == NULL ? job->what : job->word_count > 0 ? job->words[0] : NULL;
+    SL_AUTO_CLEAR(production) prod = { 0 };
+    SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
+    SL_AUTO_CLEAR(hand_over_output) output = { .sl = sl,
+                                               .job = job,
+                                               .file = &out,
+                                               .ciphertext =
+                                                   sl_buf_upto(CHUNK_BYTES + SL_AGE_STREAM_SLACK),
+                                               .ret = ret };
+    const struct sl_os *os = sl_context_os(sl);
+    uint64_t start_ns = os->monotonic_ns(os->self);
+    const char *first_arg = job->words == NULL    ? job->what
+                            : job->word_count > 0 ? job->words[0]
+                                                  : NULL;
 
     *ret = (struct sl_handed_over){ 0 };
-    if (first != NULL ? first[0] == '\0' : job->used_in_count == 0)
+    if (first_arg != NULL ? first_arg[0] == '\0' : job->used_in_count == 0)
         return sl_fail(err, SL_E_USAGE, _("missing argument: the clip, such as camera/A001/CLIP"));
     if (job->to == NULL)
         return sl_fail(err, SL_E_USAGE, _("give the recipient's contact file: --to CONTACT"));
@@ -245,33 +259,34 @@ static sl_rc hand_over(struct sl *sl, const struct sl_hand_over *job, struct sl_
     SL_TRY(sl_file_must_be_new(sl, job->out, err));
 
     /* To whom. The header is sealed first: a card that nobody can seal to costs no restore. */
-    struct sl_person_card card = { 0 };
+    struct sl_contact_info contact = { 0 };
     struct sl_contact_shown shown;
-    sl_rc rc = sl_contact_read(sl, job->to, &card, &shown, err);
+    sl_rc rc = sl_contact_read(sl, job->to, &contact, &shown, err);
     ret->to = shown.person;
     if (rc != SL_OK) /* a damaged card is to be had anew */
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc,
                        _("reading the recipient's contact file"));
-    SL_TRY(sl_giving_seal(&h, err));
-    SL_TRY(sl_out_plan(sl, job->out, false, &out, err));
+    SL_TRY(sl_hand_over_output_make_header(&output, err));
+    SL_TRY(sl_stream_out_prepare(sl, job->out, false, &out, err));
 
     /* What. */
-    SL_TRY(sl_vault_open(sl, &job->at, &open, err));
-    struct sl_scratch_place scratch;
-    SL_AUTO_CLEAR(pager) pager = { .aside = sl_scratch_aside(&scratch, open.home, open.vault),
-                                   .held_most = open.low_memory ? SL_PAGER_HELD_LOW : 0 };
-    SL_AUTO_CLEAR(wanted) wanted = sl_wanted_none(&pager);
-    SL_TRY(select_files(sl, &open, job, &wanted, report, err));
-    if (wanted.rolls.count == 0) /* no clip of the cut is stored */
+    SL_TRY(sl_production_open(sl, &job->at, &prod, err));
+    struct sl_scratch_spill scratch;
+    SL_AUTO_CLEAR(pager) pager = { .spill =
+                                       sl_scratch_spill_in_home(&scratch, prod.home, prod.vault),
+                                   .max_cached = prod.low_memory ? SL_PAGER_LOW_MEMORY_PAGES : 0 };
+    SL_AUTO_CLEAR(selection) selection = sl_selection_empty(&pager);
+    SL_TRY(select_files(sl, &prod, job, &selection, report, err));
+    if (selection.rolls.count == 0) /* no clip of the cut is stored */
         return SL_OK;
-    const struct sl_production_state state = sl_production_state_of(&open, wanted.journal);
-    SL_TRY(sl_recipient_check(sl, &state, card.sign, err));
+    const struct sl_production_state state = sl_production_state_of(&prod, selection.journal);
+    SL_TRY(sl_recipient_check_not_revoked(sl, &state, contact.sign_key, err));
 
     /* From the keepers, through memory, into the encrypted file. */
-    rc = encrypt_selection(&h, &open, &wanted, err);
+    rc = encrypt_selection(&output, &prod, &selection, err);
     ret->written = rc == SL_OK;
-    sl_restored_tell(sl, &ret->restored);
-    ret->restored.elapsed_ms = (os->monotonic_ns(os->self) - start) / 1000000u;
+    sl_restore_warn_of_all_faults(sl, &ret->restored);
+    ret->restored.elapsed_ms = (os->monotonic_ns(os->self) - start_ns) / 1000000u;
     return rc;
 }
 
@@ -279,7 +294,7 @@ sl_rc sl_hand_over_cut(struct sl *sl, const struct sl_hand_over *job, struct sl_
                        struct sl_cut_report *report, struct sl_err *err)
 {
     *report = (struct sl_cut_report){ 0 };
-    SL_TRY(sl_used_in_outcome(report, hand_over(sl, job, ret, report, err), err));
+    SL_TRY(sl_used_in_outcome(report, run_hand_over(sl, job, ret, report, err), err));
     return ret->written ? SL_OK
                         : sl_fail(err, SL_E_MISSING,
                                   _("nothing was encrypted: the cut uses no stored file"));

@@ -15,382 +15,407 @@
 #include "restore/restore.h"
 #include "select/proxies.h"
 
-#define HEAD_BYTES_MAX 16384u
+#define TAR_HEADER_BYTES_MAX 16384u
 
-struct item { /* of the list; its path stands in the names */
-    size_t path_at, path_bytes;
-    bool folder;
+struct tar_item { /* of the list; its path stands in the names */
+    size_t path_offset, path_bytes;
+    bool is_folder;
     uint32_t mode, mtime_ns;
     int64_t mtime_s;
     uint64_t bytes;
     size_t volume, roll; /* `roll` is its place in the selection */
 };
 
-struct folder {
-    struct sl_giving *h;
-    const struct sl_vault_open *open;
-    const struct sl_wanted *wanted;
+struct archive {
+    struct sl_hand_over_output *output;
+    const struct sl_production *prod;
+    const struct sl_selection *selection;
     size_t roll; /* the current one, which the next members describe */
-    struct sl_wanted_one one;
-    char top[SL_ALIAS_MAX + 1 + SL_ROLL_NAME_TEXT]; /* the roll's folder in the tar */
-    bool whole, copies;                             /* all of the roll; it has small copies */
-    struct sl_buf path, head;                       /* of the item at hand */
-    struct sl_paged items, names;
-    struct sl_roster files; /* see group_of() */
-    size_t count;
-    uint64_t most;                         /* bytes that a tar may have */
-    uint64_t volumes[SL_HANDED_FILES_MAX]; /* bytes of each */
+    struct sl_selection_item roll_restore;
+    char roll_dir[SL_ALIAS_MAX + 1 + SL_ROLL_NAME_TEXT]; /* the roll's folder in the tar */
+    bool all_selected, is_proxy_roll;                    /* all of the roll; it has small copies */
+    struct sl_buf path, header;                          /* of the item at hand */
+    struct sl_paged items, paths;
+    struct sl_name_index files; /* see path_group_number() */
+    size_t item_count;
+    uint64_t tar_bytes_max;                     /* bytes that a tar may have */
+    uint64_t volume_bytes[SL_HANDED_FILES_MAX]; /* bytes of each */
     struct {
         size_t first, end;
-    } rolls[SL_HANDED_FILES_MAX];      /* that have files in each */
-    size_t volume_count, folders_from; /* no tar before this one has a folder */
+    } volume_rolls[SL_HANDED_FILES_MAX];      /* that have files in each */
+    size_t volume_count, first_folder_volume; /* no tar before this one has a folder */
 };
 
-static void sl_folder_clear(struct folder *f)
+static void archive_clear(struct archive *archive)
 {
-    sl_buf_clear(&f->path);
-    sl_buf_clear(&f->head);
-    sl_paged_clear(&f->items);
-    sl_paged_clear(&f->names);
-    sl_roster_clear(&f->files);
+    sl_buf_clear(&archive->path);
+    sl_buf_clear(&archive->header);
+    sl_paged_clear(&archive->items);
+    sl_paged_clear(&archive->paths);
+    sl_name_index_clear(&archive->files);
 }
-#define AUTO_FOLDER __attribute__((cleanup(sl_folder_clear))) struct folder
+#define AUTO_ARCHIVE __attribute__((cleanup(archive_clear))) struct archive
 
 /* ---- what there is ---- */
 
-static sl_rc enter_roll(struct folder *f, size_t roll, struct sl_err *err)
+static sl_rc set_current_roll(struct archive *archive, size_t roll, struct sl_err *err)
 {
-    if (f->roll == roll)
+    if (archive->roll == roll)
         return SL_OK;
-    SL_TRY(sl_wanted_one(f->h->sl, f->open, f->wanted, roll, &f->one, err));
-    f->one.in.one_thread = f->h->job->one_thread;
-    f->roll = roll;
-    f->whole = sl_wanted_at(f->wanted, roll).whole;
-    f->copies = sl_proxies_are(f->one.roll.name);
+    SL_TRY(sl_selection_get_restore_args(archive->output->sl, archive->prod, archive->selection,
+                                         roll, &archive->roll_restore, err));
+    archive->roll_restore.args.one_thread = archive->output->job->one_thread;
+    archive->roll = roll;
+    archive->all_selected = sl_selection_roll_at(archive->selection, roll).all_files;
+    archive->is_proxy_roll = sl_proxies_is_proxy_roll(archive->roll_restore.roll.name);
     /* Two rolls never share a folder: unpacking would overwrite a file with its namesake. */
-    if (f->wanted->rolls.count == 1)
-        sl_proxies_original(f->one.roll.name, f->top);
+    if (archive->selection->rolls.count == 1)
+        sl_proxies_original_roll_name(archive->roll_restore.roll.name, archive->roll_dir);
     else
-        memcpy(f->top, f->one.under, sizeof f->top);
+        memcpy(archive->roll_dir, archive->roll_restore.subfolder, sizeof archive->roll_dir);
     return SL_OK;
 }
 
-static sl_rc add(void *who, const struct sl_manifest_line *l, struct sl_err *err)
+static sl_rc add_manifest_item(void *ctx, const struct sl_manifest_line *line, struct sl_err *err)
 {
-    struct folder *f = who;
-    struct item i = { .path_at = f->names.len,
-                      .roll = f->roll,
-                      .path_bytes = l->path_bytes,
-                      .folder = l->type == SL_MANIFEST_FOLDER,
-                      .mode = l->mode,
-                      .mtime_ns = l->mtime_ns,
-                      .mtime_s = l->mtime_s,
-                      .bytes = l->size };
+    struct archive *archive = ctx;
+    struct tar_item item = { .path_offset = archive->paths.len,
+                             .roll = archive->roll,
+                             .path_bytes = line->path_bytes,
+                             .is_folder = line->type == SL_MANIFEST_FOLDER,
+                             .mode = line->mode,
+                             .mtime_ns = line->mtime_ns,
+                             .mtime_s = line->mtime_s,
+                             .bytes = line->size };
 
-    if (l->made[0] != '\0' &&
-        (f->copies || (f->whole && strcmp(l->made, SL_MANIFEST_REPORT) == 0))) /* as a restore */
+    /* as a restore */
+    if (line->generated_kind[0] != '\0' &&
+        (archive->is_proxy_roll ||
+         (archive->all_selected && strcmp(line->generated_kind, SL_MANIFEST_REPORT) == 0)))
         return SL_OK;
-    f->count++;
-    SL_TRY(sl_paged_put(&f->names, l->path, l->path_bytes, err));
-    return sl_paged_put(&f->items, &i, sizeof i, err);
+    archive->item_count++;
+    SL_TRY(sl_paged_append(&archive->paths, line->path, line->path_bytes, err));
+    return sl_paged_append(&archive->items, &item, sizeof item, err);
 }
 
-static sl_rc ignore_line(void *who, const struct sl_manifest_line *l, struct sl_err *err)
+static sl_rc ignore_manifest_line(void *ctx, const struct sl_manifest_line *line,
+                                  struct sl_err *err)
 {
-    (void)who;
-    (void)l;
+    (void)ctx;
+    (void)line;
     (void)err;
     return SL_OK;
 }
 
 /* An incomplete roll accepts any path, and a listing fails only if all are absent. */
-static sl_rc require_each_path(const struct folder *f, struct sl_err *err)
+static sl_rc check_selected_paths_exist(const struct archive *archive, struct sl_err *err)
 {
-    const struct sl_roster *paths = &f->wanted->paths;
-    struct sl_restore_in in = f->one.in;
-    const size_t end = sl_roster_seek(paths, in.path_group + 1, sl_view_of(""));
-    char path[SL_ROSTER_NAME_MAX + 1];
-    struct sl_wanted_path is;
+    const struct sl_name_index *paths = &archive->selection->paths;
+    struct sl_restore_args args = archive->roll_restore.args;
+    const size_t end = sl_name_index_lower_bound(paths, args.path_group + 1, sl_view_of(""));
+    char path[SL_NAME_INDEX_NAME_MAX + 1];
+    struct sl_selection_path selected;
 
-    in.paths = NULL;
-    for (size_t row = sl_roster_seek(paths, in.path_group, sl_view_of("")); row < end; row++) {
-        if (!sl_roster_note(paths, row, &is) || is.file)
+    args.paths = NULL;
+    for (size_t row = sl_name_index_lower_bound(paths, args.path_group, sl_view_of("")); row < end;
+         row++) {
+        if (!sl_name_index_get_value(paths, row, &selected) || selected.is_file)
             continue;
-        in.path = (struct sl_view){ (const uint8_t *)path, sl_roster_name(paths, row, path) };
-        SL_TRY(sl_restore_walk(&in, ignore_line, NULL, err));
+        args.path =
+            (struct sl_view){ (const uint8_t *)path, sl_name_index_get_name(paths, row, path) };
+        SL_TRY(sl_restore_list_files(&args, ignore_manifest_line, NULL, err));
     }
-    return sl_roster_sound(paths, err);
+    return sl_name_index_status(paths, err);
 }
 
-static sl_rc list_rolls(struct folder *f, struct sl_err *err)
+static sl_rc collect_tar_items(struct archive *archive, struct sl_err *err)
 {
-    for (size_t roll = 0; roll < f->wanted->rolls.count; roll++) {
-        SL_TRY(enter_roll(f, roll, err));
-        if (!f->one.roll.whole && f->one.in.paths != NULL)
-            SL_TRY(require_each_path(f, err));
-        SL_TRY(sl_restore_walk(&f->one.in, add, f, err));
+    for (size_t roll = 0; roll < archive->selection->rolls.count; roll++) {
+        SL_TRY(set_current_roll(archive, roll, err));
+        if (!archive->roll_restore.roll.complete && archive->roll_restore.args.paths != NULL)
+            SL_TRY(check_selected_paths_exist(archive, err));
+        SL_TRY(sl_restore_list_files(&archive->roll_restore.args, add_manifest_item, archive, err));
     }
     return SL_OK;
 }
 
 /* Also enters the item's roll, and copies its path to f->path. */
-static sl_rc take_item(struct folder *f, size_t number, struct item *ret, struct sl_err *err)
-{
-    sl_paged_read(&f->items, number * sizeof *ret, ret, sizeof *ret);
-    SL_TRY(enter_roll(f, ret->roll, err));
-    return sl_paged_copy(&f->names, ret->path_at, ret->path_bytes, &f->path, err);
-}
-
-/* Its header, into f->head. A folder that its card made unwritable would take no file of the next
- * tar. */
-static sl_rc make_head(struct folder *f, struct sl_view in, const struct item *i,
+static sl_rc load_item(struct archive *archive, size_t index, struct tar_item *ret,
                        struct sl_err *err)
 {
-    char path[SL_PATH_MAX + sizeof f->top + 2];
-    bool top = in.len == 1 && in.at[0] == '.';
-    int len = snprintf(path, sizeof path, "%s%s%.*s", f->top, top ? "" : "/", top ? 0 : (int)in.len,
-                       (const char *)in.at);
-    const struct sl_tar_entry e = { .path = { (const uint8_t *)path, (size_t)len },
-                                    .folder = i->folder,
-                                    .mode = i->mode | (i->folder ? 0700u : 0400u),
-                                    .mtime_s = i->mtime_s,
-                                    .mtime_ns = i->mtime_ns,
-                                    .bytes = i->bytes };
+    sl_paged_read(&archive->items, index * sizeof *ret, ret, sizeof *ret);
+    SL_TRY(set_current_roll(archive, ret->roll, err));
+    return sl_paged_copy_to_buf(&archive->paths, ret->path_offset, ret->path_bytes, &archive->path,
+                                err);
+}
 
-    f->head.len = 0;
-    return sl_tar_head(&e, &f->head, err);
+/* Its header, into f->header. A folder that its card made unwritable would take no file of the next
+ * tar. */
+static sl_rc build_tar_header(struct archive *archive, struct sl_view item_path,
+                              const struct tar_item *item, struct sl_err *err)
+{
+    char path[SL_PATH_MAX + sizeof archive->roll_dir + 2];
+    bool is_root = item_path.len == 1 && item_path.at[0] == '.';
+    int len = snprintf(path, sizeof path, "%s%s%.*s", archive->roll_dir, is_root ? "" : "/",
+                       is_root ? 0 : (int)item_path.len, (const char *)item_path.at);
+    const struct sl_tar_entry e = { .path = { (const uint8_t *)path, (size_t)len },
+                                    .is_folder = item->is_folder,
+                                    .mode = item->mode | (item->is_folder ? 0700u : 0400u),
+                                    .mtime_s = item->mtime_s,
+                                    .mtime_ns = item->mtime_ns,
+                                    .bytes = item->bytes };
+
+    archive->header.len = 0;
+    return sl_tar_write_headers(&e, &archive->header, err);
 }
 
 /* ---- which tar it goes into ---- */
 
-static sl_rc too_large(const struct folder *f, const struct item *i, struct sl_err *err)
+static sl_rc fail_item_too_large(const struct archive *archive, const struct tar_item *item,
+                                 struct sl_err *err)
 {
     char name[300];
 
     return sl_fail(err, SL_E_USAGE,
                    _("'%s' is %s, but the browser page can decrypt at most %s\n"
                      "  if the recipient has the program age, write a single file: --out - >FILE"),
-                   sl_plain(sl_buf_view(&f->path), name, sizeof name), sl_amount_of(i->bytes).text,
-                   sl_amount_of(f->most).text);
+                   sl_message_escape(sl_buf_view(&archive->path), name, sizeof name),
+                   sl_amount_format(item->bytes).text,
+                   sl_amount_format(archive->tar_bytes_max).text);
 }
 
 /* The files of one roll in one tar. Neither number ever decreases, so the sum is unique. */
-static uint32_t group_of(size_t volume, size_t roll)
+static uint32_t path_group_number(size_t volume, size_t roll)
 {
     return (uint32_t)(volume + roll);
 }
 
-static sl_rc share(struct folder *f, struct item *i, struct sl_err *err)
+static sl_rc assign_item_to_volume(struct archive *archive, struct tar_item *item,
+                                   struct sl_err *err)
 {
-    SL_TRY(make_head(f, sl_buf_view(&f->path), i, err));
-    uint64_t bytes = f->head.len + (i->folder ? 0 : i->bytes + sl_tar_padding(i->bytes));
-    if (bytes > f->most - SL_TAR_END_BYTES)
-        return too_large(f, i, err);
-    if (f->volumes[f->volume_count - 1] > f->most - bytes) {
-        if (f->volume_count == SL_HANDED_FILES_MAX)
+    SL_TRY(build_tar_header(archive, sl_buf_view(&archive->path), item, err));
+    uint64_t bytes =
+        archive->header.len + (item->is_folder ? 0 : item->bytes + sl_tar_padding(item->bytes));
+    if (bytes > archive->tar_bytes_max - SL_TAR_END_BYTES)
+        return fail_item_too_large(archive, item, err);
+    if (archive->volume_bytes[archive->volume_count - 1] > archive->tar_bytes_max - bytes) {
+        if (archive->volume_count == SL_HANDED_FILES_MAX)
             return sl_fail(err, SL_E_USAGE,
                            _("the encrypted clips would need more than %u files, which is too "
                              "many: hand over one folder at a time"),
                            SL_HANDED_FILES_MAX);
-        f->volumes[f->volume_count++] = SL_TAR_END_BYTES;
+        archive->volume_bytes[archive->volume_count++] = SL_TAR_END_BYTES;
     }
-    i->volume = f->volume_count - 1;
-    f->volumes[i->volume] += bytes;
-    if (i->folder)
+    item->volume = archive->volume_count - 1;
+    archive->volume_bytes[item->volume] += bytes;
+    if (item->is_folder)
         return SL_OK;
-    f->h->ret->files++;
-    f->h->ret->bytes += i->bytes;
-    if (f->rolls[i->volume].end == 0)
-        f->rolls[i->volume].first = i->roll;
-    f->rolls[i->volume].end = i->roll + 1;
-    return sl_roster_add(&f->files, group_of(i->volume, i->roll), sl_buf_view(&f->path), NULL, err);
+    archive->output->ret->files++;
+    archive->output->ret->bytes += item->bytes;
+    if (archive->volume_rolls[item->volume].end == 0)
+        archive->volume_rolls[item->volume].first = item->roll;
+    archive->volume_rolls[item->volume].end = item->roll + 1;
+    return sl_name_index_add(&archive->files, path_group_number(item->volume, item->roll),
+                             sl_buf_view(&archive->path), NULL, err);
 }
 
 /* Folders stand behind all files, the inner ones first: what is written into one would change its
  * date again. */
-static sl_rc share_out(struct folder *f, struct sl_err *err)
+static sl_rc split_into_volumes(struct archive *archive, struct sl_err *err)
 {
-    struct item i;
+    struct tar_item item;
 
-    f->volumes[0] = SL_TAR_END_BYTES;
-    f->volume_count = 1;
-    for (size_t n = 0; n < f->count; n++) {
-        SL_TRY(take_item(f, n, &i, err));
-        if (!i.folder)
-            SL_TRY(share(f, &i, err));
+    archive->volume_bytes[0] = SL_TAR_END_BYTES;
+    archive->volume_count = 1;
+    for (size_t n = 0; n < archive->item_count; n++) {
+        SL_TRY(load_item(archive, n, &item, err));
+        if (!item.is_folder)
+            SL_TRY(assign_item_to_volume(archive, &item, err));
     }
-    f->folders_from = f->volume_count - 1;
-    for (size_t n = f->count; n-- > 0;) {
-        SL_TRY(take_item(f, n, &i, err));
-        if (!i.folder)
+    archive->first_folder_volume = archive->volume_count - 1;
+    for (size_t n = archive->item_count; n-- > 0;) {
+        SL_TRY(load_item(archive, n, &item, err));
+        if (!item.is_folder)
             continue;
-        SL_TRY(share(f, &i, err));
-        sl_paged_write(&f->items, n * sizeof i, &i, sizeof i);
+        SL_TRY(assign_item_to_volume(archive, &item, err));
+        sl_paged_write(&archive->items, n * sizeof item, &item, sizeof item);
     }
-    return sl_roster_settle(&f->files, err);
+    return sl_name_index_build(&archive->files, err);
 }
 
 /* ---- one tar ---- */
 
-static sl_rc put_head(struct folder *f, struct sl_view path, const struct item *i,
-                      struct sl_err *err)
+static sl_rc write_tar_header(struct archive *archive, struct sl_view path,
+                              const struct tar_item *item, struct sl_err *err)
 {
-    SL_TRY(make_head(f, path, i, err));
-    return sl_giving_put(f->h, sl_buf_view(&f->head), err);
+    SL_TRY(build_tar_header(archive, path, item, err));
+    return sl_hand_over_output_write(archive->output, sl_buf_view(&archive->header), err);
 }
 
-struct taking {
-    struct folder *f;
-    uint64_t left; /* of the file at hand */
+struct file_sink {
+    struct archive *archive;
+    uint64_t bytes_left; /* of the file at hand */
     size_t padding;
 };
 
-static sl_rc put_zeroes(struct folder *f, size_t count, struct sl_err *err)
+static sl_rc write_zeros(struct archive *archive, size_t count, struct sl_err *err)
 {
     static const uint8_t zeroes[SL_TAR_END_BYTES];
 
-    return count == 0 ? SL_OK : sl_giving_put(f->h, (struct sl_view){ zeroes, count }, err);
+    return count == 0
+               ? SL_OK
+               : sl_hand_over_output_write(archive->output, (struct sl_view){ zeroes, count }, err);
 }
 
-static sl_rc take_file(void *who, const struct sl_restore_file *file, struct sl_err *err)
+static sl_rc on_file_begin(void *ctx, const struct sl_restore_file *file, struct sl_err *err)
 {
-    struct taking *t = who;
-    struct folder *f = t->f;
-    const struct item i = { .mode = file->mode,
-                            .mtime_ns = file->mtime_ns,
-                            .mtime_s = file->mtime_s,
-                            .bytes = file->bytes };
+    struct file_sink *state = ctx;
+    struct archive *archive = state->archive;
+    const struct tar_item item = { .mode = file->mode,
+                                   .mtime_ns = file->mtime_ns,
+                                   .mtime_s = file->mtime_s,
+                                   .bytes = file->bytes };
 
-    t->left = file->bytes;
-    t->padding = sl_tar_padding(file->bytes);
-    return put_head(f, file->path, &i, err);
+    state->bytes_left = file->bytes;
+    state->padding = sl_tar_padding(file->bytes);
+    return write_tar_header(archive, file->path, &item, err);
 }
 
-static sl_rc take_bytes(void *who, struct sl_view bytes, struct sl_err *err)
+static sl_rc on_file_data(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
-    struct taking *t = who;
+    struct file_sink *state = ctx;
 
-    SL_TRY(sl_giving_put(t->f->h, bytes, err));
-    t->left -= bytes.len;
-    return t->left == 0 ? put_zeroes(t->f, t->padding, err) : SL_OK;
+    SL_TRY(sl_hand_over_output_write(state->archive->output, bytes, err));
+    state->bytes_left -= bytes.len;
+    return state->bytes_left == 0 ? write_zeros(state->archive, state->padding, err) : SL_OK;
 }
 
-static sl_rc write_files(struct folder *f, size_t volume, struct sl_err *err)
+static sl_rc write_volume_files(struct archive *archive, size_t volume, struct sl_err *err)
 {
-    struct taking t = { .f = f };
-    const struct sl_restore_taker taker = { .who = &t, .file = take_file, .put = take_bytes };
+    struct file_sink state = { .archive = archive };
+    const struct sl_restore_sink sink = { .ctx = &state,
+                                          .file = on_file_begin,
+                                          .put = on_file_data };
 
-    for (size_t roll = f->rolls[volume].first; roll < f->rolls[volume].end; roll++) {
-        SL_TRY(enter_roll(f, roll, err));
-        struct sl_restore_in in = f->one.in;
-        in.under = NULL;
-        in.paths = &f->files;
-        in.path_group = group_of(volume, roll);
-        in.path_count = sl_roster_seek(&f->files, in.path_group + 1, sl_view_of("")) -
-                        sl_roster_seek(&f->files, in.path_group, sl_view_of(""));
-        SL_TRY(sl_roster_sound(&f->files, err));
-        if (in.path_count > 0)
-            SL_TRY(sl_restore_several(&in, &taker, &f->h->ret->restored, err));
+    for (size_t roll = archive->volume_rolls[volume].first;
+         roll < archive->volume_rolls[volume].end; roll++) {
+        SL_TRY(set_current_roll(archive, roll, err));
+        struct sl_restore_args args = archive->roll_restore.args;
+        args.subfolder = NULL;
+        args.paths = &archive->files;
+        args.path_group = path_group_number(volume, roll);
+        args.path_count =
+            sl_name_index_lower_bound(&archive->files, args.path_group + 1, sl_view_of("")) -
+            sl_name_index_lower_bound(&archive->files, args.path_group, sl_view_of(""));
+        SL_TRY(sl_name_index_status(&archive->files, err));
+        if (args.path_count > 0)
+            SL_TRY(sl_restore_stream_files(&args, &sink, &archive->output->ret->restored, err));
     }
     return SL_OK;
 }
 
-static sl_rc write_tar(struct folder *f, size_t volume, uint64_t sealed, struct sl_err *err)
+static sl_rc write_tar_volume(struct archive *archive, size_t volume, uint64_t needed_bytes,
+                              struct sl_err *err)
 {
-    SL_TRY(sl_giving_begin(f->h, sealed, err));
-    SL_TRY(write_files(f, volume, err));
-    for (size_t n = volume >= f->folders_from ? f->count : 0; n-- > 0;) {
-        struct item i;
-        SL_TRY(take_item(f, n, &i, err));
-        if (i.folder && i.volume == volume)
-            SL_TRY(put_head(f, sl_buf_view(&f->path), &i, err));
+    SL_TRY(sl_hand_over_output_open(archive->output, needed_bytes, err));
+    SL_TRY(write_volume_files(archive, volume, err));
+    for (size_t n = volume >= archive->first_folder_volume ? archive->item_count : 0; n-- > 0;) {
+        struct tar_item item;
+        SL_TRY(load_item(archive, n, &item, err));
+        if (item.is_folder && item.volume == volume)
+            SL_TRY(write_tar_header(archive, sl_buf_view(&archive->path), &item, err));
     }
-    SL_TRY(put_zeroes(f, SL_TAR_END_BYTES, err));
-    return sl_giving_end(f->h, err);
+    SL_TRY(write_zeros(archive, SL_TAR_END_BYTES, err));
+    return sl_hand_over_output_finish(archive->output, err);
 }
 
 /* ---- all of them ---- */
 
-void sl_handed_name(const char *out, unsigned number, char *ret, size_t room)
+void sl_handed_name(const char *out, unsigned number, char *ret, size_t capacity)
 {
     const char *slash = strrchr(out, '/'), *name = slash != NULL ? slash + 1 : out;
     const char *dot = strrchr(name, '.');
-    int before = dot != NULL && dot > name ? (int)(dot - out) : (int)strlen(out);
+    int stem_len = dot != NULL && dot > name ? (int)(dot - out) : (int)strlen(out);
 
     if (number == 0)
-        (void)snprintf(ret, room, "%s", out);
+        (void)snprintf(ret, capacity, "%s", out);
     else
-        (void)snprintf(ret, room, "%.*s-%u%s", before, out, number + 1, out + before);
+        (void)snprintf(ret, capacity, "%.*s-%u%s", stem_len, out, number + 1, out + stem_len);
 }
 
-static sl_rc write_all(struct folder *f, struct sl_out *outs, struct sl_err *err)
+static sl_rc write_all_volumes(struct archive *archive, struct sl_stream_out *outs,
+                               struct sl_err *err)
 {
-    struct sl_giving *h = f->h;
-    uint64_t left = h->ret->sealed_bytes; /* what was written by then is gone from the disk */
+    struct sl_hand_over_output *output = archive->output;
+    /* what was written by then is gone from the disk */
+    uint64_t bytes_left = output->ret->sealed_bytes;
 
-    for (size_t i = 0; i < f->volume_count; i++) {
-        uint64_t sealed = sl_giving_bytes(h, f->volumes[i]);
-        h->out = i == 0 ? h->out : &outs[i - 1];
+    for (size_t i = 0; i < archive->volume_count; i++) {
+        uint64_t encrypted_bytes = sl_hand_over_output_size(output, archive->volume_bytes[i]);
+        output->file = i == 0 ? output->file : &outs[i - 1];
         if (i > 0)
-            SL_TRY(sl_giving_seal(h, err));
-        SL_TRY(write_tar(f, i, left, err));
-        left -= sealed;
+            SL_TRY(sl_hand_over_output_make_header(output, err));
+        SL_TRY(write_tar_volume(archive, i, bytes_left, err));
+        bytes_left -= encrypted_bytes;
     }
     return SL_OK;
 }
 
 /* The first of them is the caller's. */
-static sl_rc write_volumes(struct folder *f, struct sl_err *err)
+static sl_rc create_volume_files(struct archive *archive, struct sl_err *err)
 {
-    struct sl_giving *h = f->h;
-    struct sl_out *first = h->out, *outs = calloc(f->volume_count + 1, sizeof *outs);
+    struct sl_hand_over_output *output = archive->output;
+    struct sl_stream_out *first = output->file,
+                         *outs = calloc(archive->volume_count + 1, sizeof *outs);
     size_t planned = 0;
     sl_rc rc = SL_OK;
 
-    SL_TRY(sl_have(outs, err));
-    for (size_t i = 1; rc == SL_OK && i < f->volume_count; i++) {
+    SL_TRY(sl_check_alloc(outs, err));
+    for (size_t i = 1; rc == SL_OK && i < archive->volume_count; i++) {
         char name[SL_PATH_MAX + 1];
-        sl_handed_name(h->job->out, (unsigned)i, name, sizeof name);
+        sl_handed_name(output->job->out, (unsigned)i, name, sizeof name);
         outs[i - 1].fd = -1;
-        rc = sl_out_plan(h->sl, name, false, &outs[planned++], err);
+        rc = sl_stream_out_prepare(output->sl, name, false, &outs[planned++], err);
     }
     if (rc == SL_OK)
-        rc = write_all(f, outs, err);
-    h->out = first;
+        rc = write_all_volumes(archive, outs, err);
+    output->file = first;
     if (rc == SL_OK)
-        rc = sl_out_finish(first, err);
+        rc = sl_stream_out_finish(first, err);
     for (size_t i = 0; i < planned; i++) {
         if (rc == SL_OK)
-            rc = sl_out_finish(&outs[i], err);
-        sl_out_clear(&outs[i]);
+            rc = sl_stream_out_finish(&outs[i], err);
+        sl_stream_out_clear(&outs[i]);
     }
     free(outs);
     return rc;
 }
 
-sl_rc sl_hand_over_archive(struct sl_giving *h, const struct sl_vault_open *o,
-                           const struct sl_wanted *w, struct sl_err *err)
+sl_rc sl_hand_over_write_archives(struct sl_hand_over_output *output,
+                                  const struct sl_production *prod,
+                                  const struct sl_selection *selection, struct sl_err *err)
 {
-    AUTO_FOLDER f = { .h = h,
-                      .open = o,
-                      .wanted = w,
-                      .roll = SIZE_MAX,
-                      .path = sl_buf_upto(SL_PATH_MAX),
-                      .head = sl_buf_upto(HEAD_BYTES_MAX),
-                      .items.pager = w->pager,
-                      .names.pager = w->pager,
-                      .files = sl_roster_new(w->pager, 0) };
-    const uint64_t most = h->job->most > 0 ? h->job->most : SL_PAGE_CLIP_MAX;
-    struct sl_handed_over *ret = h->ret;
+    AUTO_ARCHIVE archive = { .output = output,
+                             .prod = prod,
+                             .selection = selection,
+                             .roll = SIZE_MAX,
+                             .path = sl_buf_upto(SL_PATH_MAX),
+                             .header = sl_buf_upto(TAR_HEADER_BYTES_MAX),
+                             .items.pager = selection->pager,
+                             .paths.pager = selection->pager,
+                             .files = sl_name_index_new(selection->pager, 0) };
+    const uint64_t tar_bytes_max = output->job->most > 0 ? output->job->most : SL_PAGE_CLIP_MAX;
+    struct sl_handed_over *ret = output->ret;
 
-    SL_TRY(list_rolls(&f, err));
-    f.most = sl_is_std(h->job->out) ? UINT64_MAX : most; /* to a pipe all goes as one */
-    SL_TRY(share_out(&f, err));
-    ret->tars = (unsigned)f.volume_count;
-    ret->page_opens = f.volumes[0] <= SL_PAGE_CLIP_MAX;
-    for (size_t i = 0; i < f.volume_count; i++) {
-        h->all += f.volumes[i];
-        ret->sealed_bytes += sl_giving_bytes(h, f.volumes[i]);
+    SL_TRY(collect_tar_items(&archive, err));
+    /* to a pipe all goes as one */
+    archive.tar_bytes_max = sl_stream_is_stdio_path(output->job->out) ? UINT64_MAX : tar_bytes_max;
+    SL_TRY(split_into_volumes(&archive, err));
+    ret->tars = (unsigned)archive.volume_count;
+    ret->page_opens = archive.volume_bytes[0] <= SL_PAGE_CLIP_MAX;
+    for (size_t i = 0; i < archive.volume_count; i++) {
+        output->total_bytes += archive.volume_bytes[i];
+        ret->sealed_bytes += sl_hand_over_output_size(output, archive.volume_bytes[i]);
     }
-    return h->job->dry_run ? SL_OK : write_volumes(&f, err);
+    return output->job->dry_run ? SL_OK : create_volume_files(&archive, err);
 }

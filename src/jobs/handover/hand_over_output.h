@@ -12,28 +12,31 @@
 #include "crypto/age_stream.h"
 #include "select/selection.h"
 
-struct sl_giving {
+struct sl_hand_over_output {
     struct sl *sl;
     const struct sl_hand_over *job;
-    struct sl_out *out; /* the current output file; borrowed */
+    struct sl_stream_out *file; /* the current output file; borrowed */
     struct sl_age_writer *writer;
-    struct sl_buf sealed; /* ciphertext waiting to be written */
+    struct sl_buf ciphertext; /* ciphertext waiting to be written */
     size_t header_bytes;
     struct sl_handed_over *ret;
-    uint64_t done, all;
+    uint64_t done_bytes, total_bytes;
 };
-void sl_giving_clear(struct sl_giving *h);
+void sl_hand_over_output_clear(struct sl_hand_over_output *output);
 
 /* Prepare the next output file's age header, encrypted to the recipient. */
-sl_rc sl_giving_seal(struct sl_giving *h, struct sl_err *err);
-/* The size of the encrypted file for `plain` bytes of input. */
-uint64_t sl_giving_bytes(const struct sl_giving *h, uint64_t plain);
-/* Open *h->out. SL_E_SYSTEM: its disk has less than `bytes` free. */
-sl_rc sl_giving_begin(struct sl_giving *h, uint64_t bytes, struct sl_err *err);
-sl_rc sl_giving_put(struct sl_giving *h, struct sl_view bytes, struct sl_err *err);
-/* Finish the encryption. The file has no name until sl_out_finish(). */
-sl_rc sl_giving_end(struct sl_giving *h, struct sl_err *err);
+sl_rc sl_hand_over_output_make_header(struct sl_hand_over_output *output, struct sl_err *err);
+/* The size of the encrypted file for `plain_bytes` bytes of input. */
+uint64_t sl_hand_over_output_size(const struct sl_hand_over_output *output, uint64_t plain_bytes);
+/* Open *output->file. SL_E_SYSTEM: its disk has less than `needed_bytes` free. */
+sl_rc sl_hand_over_output_open(struct sl_hand_over_output *output, uint64_t needed_bytes,
+                               struct sl_err *err);
+sl_rc sl_hand_over_output_write(struct sl_hand_over_output *output, struct sl_view bytes,
+                                struct sl_err *err);
+/* Finish the encryption. The file has no name until sl_stream_out_finish(). */
+sl_rc sl_hand_over_output_finish(struct sl_hand_over_output *output, struct sl_err *err);
 
 /* Encrypt a settled selection as tar archives, with a folder for each roll. */
-sl_rc sl_hand_over_archive(struct sl_giving *h, const struct sl_vault_open *o,
-                           const struct sl_wanted *w, struct sl_err *err);
+sl_rc sl_hand_over_write_archives(struct sl_hand_over_output *output,
+                                  const struct sl_production *prod,
+                                  const struct sl_selection *selection, struct sl_err *err);

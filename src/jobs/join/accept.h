@@ -10,5 +10,7 @@
 
 /* `me` is borrowed, and must be the person of the home in job->at. Returns SL_E_REFUSED if the
  * invitation is for somebody else. */
-sl_rc sl_accept_own(struct sl *sl, const struct sl_accept *job, const struct sl_person_here *me,
-                    const struct sl_found_back *found, struct sl_accepted *ret, struct sl_err *err);
+sl_rc sl_accept_recovery_record(struct sl *sl, const struct sl_accept *job,
+                                const struct sl_identity *me,
+                                const struct sl_recovery_record *record, struct sl_accepted *ret,
+                                struct sl_err *err);

@@ -14,138 +14,147 @@
 #include "join/accept.h"
 #include "members/recovery_phrase.h"
 
-#define FOUND_MAX 64u /* productions of one person, in one place */
+#define RECORDS_MAX 64u /* productions of one person, in one place */
 
-struct coming { /* somebody who has their words */
+struct recovery { /* somebody who has their words */
     struct sl *sl;
     const struct sl_back *job;
     struct sl_home *home;
-    struct sl_person_here me;
+    struct sl_identity me;
     char name[SL_PERSON_NAME_MAX + 1]; /* on the card */
-    struct sl_found_back *found;
-    size_t found_count;
+    struct sl_recovery_record *records;
+    size_t record_count;
 };
 
-static void coming_clear(struct coming *c)
+static void recovery_clear(struct recovery *recovery)
 {
-    for (size_t i = 0; i < c->found_count; i++)
-        sl_secret_free(c->found[i].plain);
-    free(c->found);
-    sl_person_here_clear(&c->me);
-    sl_home_free(c->home);
+    for (size_t i = 0; i < recovery->record_count; i++)
+        sl_secret_free(recovery->records[i].plain);
+    free(recovery->records);
+    sl_identity_clear(&recovery->me);
+    sl_home_free(recovery->home);
 }
-#define AUTO_COMING __attribute__((cleanup(coming_clear))) struct coming
+#define AUTO_RECOVERY __attribute__((cleanup(recovery_clear))) struct recovery
 
 /* ---- the home ---- */
 
 /* One home is one person: nobody's is written over. */
-static sl_rc is_own_home(struct coming *c, struct sl_err *err)
+static sl_rc check_home_is_own(struct recovery *recovery, struct sl_err *err)
 {
-    SL_AUTO_FREE(age_identity) *here = NULL;
-    uint8_t theirs[SL_SIGN_PUBLIC_BYTES], mine[SL_SIGN_PUBLIC_BYTES];
+    SL_AUTO_FREE(age_identity) *owner = NULL;
+    uint8_t owner_key[SL_SIGN_PUBLIC_BYTES], own_key[SL_SIGN_PUBLIC_BYTES];
 
-    SL_TRY(sl_home_person(c->home, &c->job->at.from, &c->me.words, &here, err));
-    SL_TRY(sl_person_sign_public(here, theirs, err));
-    SL_TRY(sl_person_sign_public(c->me.person, mine, err));
-    if (sl_same(theirs, mine, sizeof mine)) /* WORDS-4 */
+    SL_TRY(sl_home_identity_load(recovery->home, &recovery->job->at.from, &recovery->me.passphrase,
+                                 &owner, err));
+    SL_TRY(sl_contact_derive_sign_public(owner, owner_key, err));
+    SL_TRY(sl_contact_derive_sign_public(recovery->me.person, own_key, err));
+    if (sl_constant_time_equal(owner_key, own_key, sizeof own_key)) /* WORDS-4 */
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
                    _("this key folder belongs to another person: nothing was changed\n"
                      "  name a new key folder: --home FOLDER"));
 }
 
-static sl_rc keep_person(struct coming *c, struct sl_err *err)
+static sl_rc save_identity(struct recovery *recovery, struct sl_err *err)
 {
-    const struct sl_home_at *at = &c->job->at;
+    const struct sl_home_at *at = &recovery->job->at;
 
-    SL_TRY(sl_people_home(c->sl, at, true, &c->home, err));
-    if (sl_home_has_person(c->home))
-        return is_own_home(c, err);
-    SL_TRY(sl_people_passphrase(c->sl, &at->from, at->no_passphrase, _("your new passphrase"),
-                                &c->me.words, err));
-    SL_TRY(sl_home_person_store(c->home, c->name, c->me.person, c->me.words, at->low_memory, err));
-    sl_warn_home_work_factor(c->sl, c->me.words, c->home);
+    SL_TRY(sl_identity_open_home(recovery->sl, at, true, &recovery->home, err));
+    if (sl_home_has_identity(recovery->home))
+        return check_home_is_own(recovery, err);
+    SL_TRY(sl_identity_ask_passphrase(recovery->sl, &at->from, at->no_passphrase,
+                                      _("your new passphrase"), &recovery->me.passphrase, err));
+    SL_TRY(sl_home_identity_store(recovery->home, recovery->name, recovery->me.person,
+                                  recovery->me.passphrase, at->low_memory, err));
+    sl_identity_warn_weak_home_kdf(recovery->sl, recovery->me.passphrase, recovery->home);
     return SL_OK;
 }
 
 /* ---- the card ---- */
 
-static sl_rc find_name(struct coming *c, struct sl_err *err)
+static sl_rc choose_contact_name(struct recovery *recovery, struct sl_err *err)
 {
-    const char *from = c->job->name;
-    struct sl_person_shown card = { 0 };
-    char beside[SL_PATH_MAX + 1];
+    const char *name = recovery->job->name;
+    struct sl_person_shown contact = { 0 };
+    char file_stem[SL_PATH_MAX + 1];
 
-    if (from == NULL && c->job->words.card != NULL) {
-        SL_TRY(sl_card_look(c->sl, c->job->words.card, &card, err));
-        from = card.name;
+    if (name == NULL && recovery->job->words.card != NULL) {
+        SL_TRY(sl_card_look(recovery->sl, recovery->job->words.card, &contact, err));
+        name = contact.name;
     }
-    if (from == NULL && c->job->out == NULL)
-        from = "me"; /* a comment in the home, and no more */
-    if (from == NULL) {
-        const char *slash = strrchr(c->job->out, '/');
-        (void)snprintf(beside, sizeof beside, "%s", slash != NULL ? slash + 1 : c->job->out);
-        char *end = strrchr(beside, '.');
-        if (end != NULL && end != beside)
+    if (name == NULL && recovery->job->out == NULL)
+        name = "me"; /* a comment in the home, and no more */
+    if (name == NULL) {
+        const char *slash = strrchr(recovery->job->out, '/');
+        (void)snprintf(file_stem, sizeof file_stem, "%s",
+                       slash != NULL ? slash + 1 : recovery->job->out);
+        char *end = strrchr(file_stem, '.');
+        if (end != NULL && end != file_stem)
             *end = '\0';
-        from = beside;
+        name = file_stem;
     }
-    return sl_people_name(from, c->name, err);
+    return sl_identity_check_name(name, recovery->name, err);
 }
 
-static sl_rc write_card(struct coming *c, struct sl_person_shown *ret, struct sl_err *err)
+static sl_rc write_contact_file(struct recovery *recovery, struct sl_person_shown *ret,
+                                struct sl_err *err)
 {
-    const struct sl_person_new job = { .at = c->job->at, .name = c->name, .out = c->job->out };
+    const struct sl_person_new job = { .at = recovery->job->at,
+                                       .name = recovery->name,
+                                       .out = recovery->job->out };
 
-    return sl_people_card(c->sl, &job, c->me.person, ret, err);
+    return sl_identity_write_contact(recovery->sl, &job, recovery->me.person, ret, err);
 }
 
 /* ---- the films ---- */
 
 /* Several keepers in one place each have a record of the same production: the newest counts. */
-static sl_rc take_found(void *who, struct sl_found_back *found, struct sl_err *err)
+static sl_rc keep_newest_record(void *ctx, struct sl_recovery_record *record, struct sl_err *err)
 {
-    struct coming *c = who;
+    struct recovery *recovery = ctx;
     size_t i = 0;
 
-    while (i < c->found_count &&
-           memcmp(c->found[i].production, found->production, sizeof found->production) != 0)
+    while (i < recovery->record_count && memcmp(recovery->records[i].production, record->production,
+                                                sizeof record->production) != 0)
         i++;
-    if (i < c->found_count && c->found[i].number >= found->number)
+    if (i < recovery->record_count && recovery->records[i].number >= record->number)
         return SL_OK;
-    if (i == FOUND_MAX)
+    if (i == RECORDS_MAX)
         return sl_fail(err, SL_E_REFUSED,
                        _("that keeper's folder has more than %u records for restoring people's "
                          "keys from their recovery phrases, too many to search"),
-                       FOUND_MAX);
-    sl_secret_free(c->found[i].plain);
-    c->found[i] = *found;
-    c->found[i].plain = SL_TAKE(found->plain);
-    c->found_count += i == c->found_count ? 1 : 0;
+                       RECORDS_MAX);
+    sl_secret_free(recovery->records[i].plain);
+    recovery->records[i] = *record;
+    recovery->records[i].plain = SL_TAKE(record->plain);
+    recovery->record_count += i == recovery->record_count ? 1 : 0;
     return SL_OK;
 }
 
-static sl_rc find_films(struct coming *c, struct sl_err *err)
+static sl_rc find_recovery_records(struct recovery *recovery, struct sl_err *err)
 {
-    if (c->job->keeper == NULL)
+    if (recovery->job->keeper == NULL)
         return SL_OK;
-    c->found = calloc(FOUND_MAX, sizeof *c->found);
-    SL_TRY(sl_have(c->found, err));
-    return sl_way_back_find(c->sl, c->job->keeper, c->me.person, take_found, c, err);
+    recovery->records = calloc(RECORDS_MAX, sizeof *recovery->records);
+    SL_TRY(sl_check_alloc(recovery->records, err));
+    return sl_recovery_record_find(recovery->sl, recovery->job->keeper, recovery->me.person,
+                                   keep_newest_record, recovery, err);
 }
 
 /* A name that was said is the first one's. */
-static sl_rc take_up_films(struct coming *c, struct sl_back_come *ret, struct sl_err *err)
+static sl_rc rejoin_productions(struct recovery *recovery, struct sl_back_come *ret,
+                                struct sl_err *err)
 {
-    struct sl_accept job = { .at = c->job->at, .proxy = c->job->proxy };
+    struct sl_accept job = { .at = recovery->job->at, .proxy = recovery->job->proxy };
 
-    for (size_t i = 0; i < c->found_count; i++) {
-        struct sl_accepted film;
-        SL_TRY(sl_accept_own(c->sl, &job, &c->me, &c->found[i], &film, err));
+    for (size_t i = 0; i < recovery->record_count; i++) {
+        struct sl_accepted accepted;
+        SL_TRY(sl_accept_recovery_record(recovery->sl, &job, &recovery->me, &recovery->records[i],
+                                         &accepted, err));
         job.at.production = NULL;
         ret->films++;
-        if (c->job->film != NULL)
-            SL_TRY(c->job->film(c->job->who, &film, err));
+        if (recovery->job->film != NULL)
+            SL_TRY(recovery->job->film(recovery->job->who, &accepted, err));
     }
     return SL_OK;
 }
@@ -153,7 +162,7 @@ static sl_rc take_up_films(struct coming *c, struct sl_back_come *ret, struct sl
 sl_rc sl_person_back(struct sl *sl, const struct sl_back *job, struct sl_back_come *ret,
                      struct sl_err *err)
 {
-    AUTO_COMING c = { .sl = sl, .job = job };
+    AUTO_RECOVERY recovery = { .sl = sl, .job = job };
 
     *ret = (struct sl_back_come){ 0 };
     if (job->out == NULL && job->keeper == NULL)
@@ -163,12 +172,12 @@ sl_rc sl_person_back(struct sl *sl, const struct sl_back *job, struct sl_back_co
               "  or, if you have none, where to write your contact file: --out CONTACT"));
     if (job->out != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
-    SL_TRY(find_name(&c, err));
+    SL_TRY(choose_contact_name(&recovery, err));
 
     /* Nothing is kept before all of it was found right. */
-    SL_TRY(sl_words_person(sl, &job->words, job->keeper, &c.me.person, err));
-    SL_TRY(find_films(&c, err));
-    SL_TRY(keep_person(&c, err));
-    SL_TRY(take_up_films(&c, ret, err));
-    return job->out != NULL ? write_card(&c, &ret->card, err) : SL_OK;
+    SL_TRY(sl_recovery_phrase_ask_identity(sl, &job->words, job->keeper, &recovery.me.person, err));
+    SL_TRY(find_recovery_records(&recovery, err));
+    SL_TRY(save_identity(&recovery, err));
+    SL_TRY(rejoin_productions(&recovery, ret, err));
+    return job->out != NULL ? write_contact_file(&recovery, &ret->card, err) : SL_OK;
 }

@@ -16,109 +16,118 @@
 /* ---- taking them ---- */
 
 /* The right to add entries is given by the keeper, and not by whoever wrote the file. */
-static sl_rc keep_right(const struct sl_secret *was, struct sl_vault *v, size_t place,
-                        struct sl_err *err)
+static sl_rc preserve_entry_token(const struct sl_secret *old_credentials, struct sl_vault *v,
+                                  size_t keeper_index, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *words = NULL;
+    SL_AUTO_FREE(secret) *credentials = NULL;
     uint8_t token[SL_KEEP_TOKEN_BYTES];
-    struct sl_view word;
+    struct sl_view token_text;
 
-    if (sl_access_word(v->access[place], SL_ACCESS_ENTRY, "entry", &word) ||
-        !sl_access_word(was, SL_ACCESS_ENTRY, "entry", &word) || !sl_keep_token_read(word, token))
+    if (sl_credentials_get(v->credentials[keeper_index], SL_ACCESS_ENTRY, "entry", &token_text) ||
+        !sl_credentials_get(old_credentials, SL_ACCESS_ENTRY, "entry", &token_text) ||
+        !sl_keep_token_read(token_text, token))
         return SL_OK;
-    sl_rc rc = sl_access_with_entry(v->access[place], (struct sl_view){ token, sizeof token },
-                                    &words, err);
+    sl_rc rc = sl_credentials_with_entry_token(
+        v->credentials[keeper_index], (struct sl_view){ token, sizeof token }, &credentials, err);
     sl_wipe(token, sizeof token);
     SL_TRY(rc);
-    sl_secret_free(v->access[place]);
-    v->access[place] = SL_TAKE(words);
+    sl_secret_free(v->credentials[keeper_index]);
+    v->credentials[keeper_index] = SL_TAKE(credentials);
     return SL_OK;
 }
 
-sl_rc sl_keeper_words_take(struct sl *sl, struct sl_vault *v, size_t place, const char *file,
-                           char *url, size_t room, unsigned *whose, struct sl_err *err)
+sl_rc sl_keepers_credentials_read(struct sl *sl, struct sl_vault *v, size_t keeper_index,
+                                  const char *file, char *url, size_t capacity, unsigned *affected,
+                                  struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *was = SL_TAKE(v->access[place]);
+    SL_AUTO_FREE(secret) *old_credentials = SL_TAKE(v->credentials[keeper_index]);
 
-    SL_TRY(sl_access_take(sl, v, place, file, url, room, err));
-    SL_TRY(keep_right(was, v, place, err));
-    return sl_words_concern(was, v->access[place], whose, err);
+    SL_TRY(sl_credentials_load_file(sl, v, keeper_index, file, url, capacity, err));
+    SL_TRY(preserve_entry_token(old_credentials, v, keeper_index, err));
+    return sl_stale_credentials_find_roles(old_credentials, v->credentials[keeper_index], affected,
+                                           err);
 }
 
 /* ---- trying them ---- */
 
-static sl_rc find_one(void *who, const struct sl_object *name, uint64_t bytes, struct sl_err *err)
+static sl_rc stop_at_first_object(void *ctx, const struct sl_object *name, uint64_t bytes,
+                                  struct sl_err *err)
 {
     (void)name;
     (void)bytes;
-    *(bool *)who = true;
+    *(bool *)ctx = true;
     return sl_fail(
         err, SL_E_CANCELLED,
         _("stopped listing the keeper's journal: one entry is enough to test the access to it"));
 }
 
 /* A machine that only writes may not list, and whoever only reads may not write. */
-static sl_rc ask(const struct sl_vault *v, struct sl_keeper *k, struct sl_err *err)
+static sl_rc test_access_for_role(const struct sl_vault *v, struct sl_keeper *k, struct sl_err *err)
 {
     bool any = false;
 
     if (v->role != SL_ROLE_CAPTURE) {
-        sl_rc rc = sl_keeper_list(k, SL_OBJECT_SLIP, find_one, &any, NULL, err);
+        sl_rc rc = sl_keeper_list(k, SL_OBJECT_ENTRY, stop_at_first_object, &any, NULL, err);
         if (rc != SL_OK && !any)
             return rc;
     }
-    return v->role == SL_ROLE_CAPTURE || v->role == SL_ROLE_MAKER ? sl_keeper_must_take(k, err)
-                                                                  : SL_OK;
+    return v->role == SL_ROLE_CAPTURE || v->role == SL_ROLE_ADMIN
+               ? sl_keeper_check_accepts_shard(k, err)
+               : SL_OK;
 }
 
-sl_rc sl_keeper_words_try(struct sl *sl, const struct sl_vault *v, size_t place, struct sl_err *err)
+sl_rc sl_keepers_credentials_test(struct sl *sl, const struct sl_vault *v, size_t keeper_index,
+                                  struct sl_err *err)
 {
-    const char *alias = v->keepers[place].alias;
+    const char *alias = v->keepers[keeper_index].alias;
     SL_AUTO_FREE(keeper) *k = NULL;
-    struct sl_err why = { 0 };
-    struct sl_way way;
+    struct sl_err cause = { 0 };
+    struct sl_connector connector;
 
-    sl_way_begin(&way, sl_os_of(sl), v, SL_PATIENCE_ANSWER);
-    way.anew = true; /* whatever was heard of it when it was shown the old ones */
-    sl_rc rc = sl_way_reach(&way, place, &k, &why);
+    sl_connector_init(&connector, sl_context_os(sl), v, SL_TIMEOUT_INTERACTIVE);
+    /* whatever was heard of it when it was shown the old ones */
+    connector.retry_unreachable = true;
+    sl_rc rc = sl_connector_open_keeper(&connector, keeper_index, &k, &cause);
     if (rc == SL_OK)
-        rc = ask(v, k, &why);
+        rc = test_access_for_role(v, k, &cause);
     if (rc == SL_E_SYSTEM && k != NULL) { /* it is full, or has a limit: that is about no word */
-        sl_tell(sl, SL_SAY_WARNING,
-                _("keeper '%s' accepts the credentials, but cannot store footage: %s"), alias,
-                why.text);
+        sl_log(sl, SL_SAY_WARNING,
+               _("keeper '%s' accepts the credentials, but cannot store footage: %s"), alias,
+               cause.text);
         rc = SL_OK;
     }
     if (rc == SL_OK)
-        sl_way_heard(&way, place, SL_OK, NULL);
+        sl_connector_record_result(&connector, keeper_index, SL_OK, NULL);
     sl_keeper_free(SL_TAKE(k)); /* it borrows from the way */
-    sl_way_clear(&way);
+    sl_connector_clear(&connector);
     return rc == SL_OK
                ? SL_OK
                : sl_fail(err, rc,
                          _("testing keeper '%s' with the new credentials: %s\n"
                            "  nothing was changed: this key folder still has the old credentials"),
-                         alias, why.text);
+                         alias, cause.text);
 }
 
 /* ---- keeping them ---- */
 
 /* Other commands have changed the home since this one read it: only the words are set there. */
-sl_rc sl_keeper_words_keep(struct sl *sl, const struct sl_vault_open *o, size_t place,
-                           unsigned whose, struct sl_err *err)
+sl_rc sl_keepers_credentials_save(struct sl *sl, const struct sl_production *prod,
+                                  size_t keeper_index, unsigned affected, struct sl_err *err)
 {
-    const struct sl_secret *words = o->vault->access[place];
-    SL_AUTO_FREE(vault) *now = NULL;
+    const struct sl_secret *credentials = prod->vault->credentials[keeper_index];
+    SL_AUTO_FREE(vault) *current = NULL;
 
-    SL_TRY(sl_home_load_with(o->home, o->vault->alias, o->words, &now, err));
-    for (size_t i = 0; i < now->keeper_count; i++) {
-        if (!sl_id_same(&now->keepers[i].id, &o->vault->keepers[place].id))
+    SL_TRY(
+        sl_home_load_vault_with(prod->home, prod->vault->alias, prod->passphrase, &current, err));
+    for (size_t i = 0; i < current->keeper_count; i++) {
+        if (!sl_id_equal(&current->keepers[i].id, &prod->vault->keepers[keeper_index].id))
             continue;
-        sl_secret_free(SL_TAKE(now->access[i]));
-        if (words != NULL)
-            SL_TRY(sl_secret_copy(sl_secret_expose(words), &now->access[i], err));
+        sl_secret_free(SL_TAKE(current->credentials[i]));
+        if (credentials != NULL)
+            SL_TRY(sl_secret_copy(sl_secret_expose(credentials), &current->credentials[i], err));
     }
-    if (o->vault->role == SL_ROLE_MAKER && whose != 0) /* first: a kill may not forget who is due */
-        SL_TRY(sl_words_changed(sl, o, place, whose, err));
-    return sl_home_save(o->home, now, o->words, err);
+    /* first: a kill may not forget who is due */
+    if (prod->vault->role == SL_ROLE_ADMIN && affected != 0)
+        SL_TRY(sl_stale_credentials_note_change(sl, prod, keeper_index, affected, err));
+    return sl_home_save_vault(prod->home, current, prod->passphrase, err);
 }

@@ -6,15 +6,17 @@
 
 #include "context/production.h"
 
-/* Change the credentials of keeper `place` in three steps.
- *   - sl_keeper_words_take() reads them from `file` into the production's settings. If `url` (a
- *     buffer of `room` bytes) is not NULL, the file starts with the keeper's address, which is
- *     stored there. *whose says whom the change affects (members/stale_credentials.h).
- *   - sl_keeper_words_try() checks that the keeper accepts them.
- *   - sl_keeper_words_keep() saves them, in this home only. */
-sl_rc sl_keeper_words_take(struct sl *sl, struct sl_vault *v, size_t place, const char *file,
-                           char *url, size_t room, unsigned *whose, struct sl_err *err);
-sl_rc sl_keeper_words_try(struct sl *sl, const struct sl_vault *v, size_t place,
-                          struct sl_err *err);
-sl_rc sl_keeper_words_keep(struct sl *sl, const struct sl_vault_open *o, size_t place,
-                           unsigned whose, struct sl_err *err);
+/* Change the credentials of keeper `keeper_index` in three steps.
+ *   - sl_keepers_credentials_read() reads them from `file` into the production's settings. If `url`
+ *     (a
+ *     buffer of `capacity` bytes) is not NULL, the file starts with the keeper's address, which is
+ *     stored there. *affected says whom the change affects (members/stale_credentials.h).
+ *   - sl_keepers_credentials_test() checks that the keeper accepts them.
+ *   - sl_keepers_credentials_save() saves them, in this home only. */
+sl_rc sl_keepers_credentials_read(struct sl *sl, struct sl_vault *v, size_t keeper_index,
+                                  const char *file, char *url, size_t capacity, unsigned *affected,
+                                  struct sl_err *err);
+sl_rc sl_keepers_credentials_test(struct sl *sl, const struct sl_vault *v, size_t keeper_index,
+                                  struct sl_err *err);
+sl_rc sl_keepers_credentials_save(struct sl *sl, const struct sl_production *prod,
+                                  size_t keeper_index, unsigned affected, struct sl_err *err);

@@ -12,9 +12,10 @@
 #include "home/lost_keepers.h"
 #include "transfer/ledger_verified.h"
 
-static sl_rc count_one(void *who, const struct sl_object *name, uint64_t bytes, struct sl_err *err)
+static sl_rc count_object(void *ctx, const struct sl_object *name, uint64_t bytes,
+                          struct sl_err *err)
 {
-    uint64_t *count = who;
+    uint64_t *count = ctx;
 
     (void)name;
     (void)bytes;
@@ -23,13 +24,13 @@ static sl_rc count_one(void *who, const struct sl_object *name, uint64_t bytes, 
     return SL_OK;
 }
 
-void sl_keepers_copy_first_line(char *ret, size_t room, const char *text)
+void sl_keepers_copy_first_line(char *ret, size_t capacity, const char *text)
 {
-    (void)snprintf(ret, room, "%.*s", (int)strcspn(text, "\n"), text);
+    (void)snprintf(ret, capacity, "%.*s", (int)strcspn(text, "\n"), text);
 }
 
 /* The word before "://"; a path is a folder. */
-static void kind_word(const char *url, char ret[16])
+static void keeper_kind_from_url(const char *url, char ret[16])
 {
     const char *end = strstr(url, "://");
 
@@ -39,108 +40,115 @@ static void kind_word(const char *url, char ret[16])
         (void)snprintf(ret, 16, "%.*s", (int)(end - url), url);
 }
 
-void sl_keepers_place(struct sl_keeper *k, struct sl_keeper_line *l, struct sl_keeper_place *ret)
+void sl_keepers_describe_location(struct sl_keeper *k, struct sl_keeper_line *line,
+                                  struct sl_keeper_location *ret)
 {
-    sl_keeper_place_of(k, ret);
-    l->far = ret->far;
-    memcpy(l->disk, ret->disk, sizeof l->disk);
-    if (sl_keeper_note(k, l->note, NULL) != SL_OK)
-        l->note[0] = '\0';
+    sl_keeper_get_location(k, ret);
+    line->far = ret->is_remote;
+    memcpy(line->disk, ret->disk, sizeof line->disk);
+    if (sl_keeper_get_status_note(k, line->note, NULL) != SL_OK)
+        line->note[0] = '\0';
 }
 
-static void ask(const struct sl_os *os, struct sl_keeper *k, struct sl_keeper_line *l)
+static void count_shards_and_entries(const struct sl_os *os, struct sl_keeper *k,
+                                     struct sl_keeper_line *line)
 {
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
     struct timespec now = { 0 };
 
-    sl_rc rc = sl_keeper_list(k, SL_OBJECT_FULL, count_one, &l->shards, NULL, &why);
+    sl_rc rc = sl_keeper_list(k, SL_OBJECT_SHARD, count_object, &line->shards, NULL, &cause);
     if (rc == SL_OK)
-        rc = sl_keeper_list(k, SL_OBJECT_SLIP, count_one, &l->slips, NULL, &why);
-    l->listed = rc == SL_OK;
-    if (l->listed && os->clock(os->self, &now) == 0)
-        l->counted = now.tv_sec;
+        rc = sl_keeper_list(k, SL_OBJECT_ENTRY, count_object, &line->slips, NULL, &cause);
+    line->listed = rc == SL_OK;
+    if (line->listed && os->clock(os->self, &now) == 0)
+        line->counted = now.tv_sec;
     if (rc != SL_OK) /* a credential that only writes may not list: that is no trouble */
-        sl_keepers_copy_first_line(l->trouble, sizeof l->trouble, why.text);
-    l->away = rc == SL_E_RETRY;
+        sl_keepers_copy_first_line(line->trouble, sizeof line->trouble, cause.text);
+    line->away = rc == SL_E_RETRY;
 }
 
-void sl_keepers_describe(const struct sl_vault_open *o, size_t place, struct sl_keeper_line *ret)
+void sl_keepers_describe(const struct sl_production *prod, size_t keeper_index,
+                         struct sl_keeper_line *ret)
 {
-    const struct sl_keeper_info *info = &o->vault->keepers[place];
+    const struct sl_keeper_info *info = &prod->vault->keepers[keeper_index];
 
-    *ret = (struct sl_keeper_line){ .shard = info->shard, .lost = sl_vault_lost(o->vault, place) };
+    *ret = (struct sl_keeper_line){ .shard = info->shard,
+                                    .lost = sl_vault_keeper_is_lost(prod->vault, keeper_index) };
     (void)snprintf(ret->alias, sizeof ret->alias, "%s", info->alias);
     (void)snprintf(ret->place, sizeof ret->place, "%s", info->url);
-    kind_word(info->url, ret->kind);
-    sl_keeper_label(info->labels, "device", ret->device, sizeof ret->device);
-    sl_keeper_label(info->labels, "operator", ret->operator_, sizeof ret->operator_);
-    sl_keeper_label(info->labels, "country", ret->country, sizeof ret->country);
-    (void)sl_keeper_account_empties(info->url, &ret->account_empties, NULL);
-    ret->proved = sl_proved_when(o->home, o->vault, &info->id);
+    keeper_kind_from_url(info->url, ret->kind);
+    sl_keeper_get_label(info->labels, "device", ret->device, sizeof ret->device);
+    sl_keeper_get_label(info->labels, "operator", ret->operator_, sizeof ret->operator_);
+    sl_keeper_get_label(info->labels, "country", ret->country, sizeof ret->country);
+    (void)sl_keeper_account_can_erase(info->url, &ret->account_empties, NULL);
+    ret->proved = sl_ledger_keeper_verified_time(prod->home, prod->vault, &info->id);
 }
 
-struct looking {
-    struct sl_way way;
-    bool lists;
+struct inspection {
+    struct sl_connector connector;
+    bool with_counts;
     struct sl_keeper_line *lines;
-    struct sl_keeper_place *where;
+    struct sl_keeper_location *locations;
 };
 
-static sl_rc look(void *who, size_t place, unsigned hand, struct sl_err *err)
+static sl_rc inspect_keeper(void *ctx, size_t keeper_index, unsigned worker, struct sl_err *err)
 {
-    struct looking *l = who;
-    struct sl_keeper_line *line = &l->lines[place];
+    struct inspection *inspection = ctx;
+    struct sl_keeper_line *line = &inspection->lines[keeper_index];
     SL_AUTO_FREE(keeper) *k = NULL;
 
-    (void)hand;
-    SL_TRY(sl_way_reach(&l->way, place, &k, err));
-    sl_keepers_place(k, line, &l->where[place]);
-    if (l->lists)
-        ask(l->way.os, k, line);
+    (void)worker;
+    SL_TRY(sl_connector_open_keeper(&inspection->connector, keeper_index, &k, err));
+    sl_keepers_describe_location(k, line, &inspection->locations[keeper_index]);
+    if (inspection->with_counts)
+        count_shards_and_entries(inspection->connector.os, k, line);
     return line->away ? sl_fail(err, SL_E_RETRY, "%s", line->trouble) : SL_OK;
 }
 
-void sl_keepers_look(struct sl *sl, const struct sl_vault_open *o, bool lists,
-                     struct sl_keeper_line ret[SL_KEEPERS_MAX],
-                     struct sl_keeper_place where[SL_KEEPERS_MAX])
+void sl_keepers_inspect_all(struct sl *sl, const struct sl_production *prod, bool with_counts,
+                            struct sl_keeper_line ret[SL_KEEPERS_MAX],
+                            struct sl_keeper_location locations[SL_KEEPERS_MAX])
 {
-    struct looking l = { .lists = lists, .lines = ret, .where = where };
-    const struct sl_asking_all all = { .places = UINT32_MAX,
-                                       .hands = 1,
-                                       .at_once = o->vault->net.connections > 0
-                                                      ? o->vault->net.connections
-                                                      : SL_KEEPERS_MAX,
-                                       .ask = look,
-                                       .who = &l };
-    struct sl_answers answers;
+    struct inspection inspection = { .with_counts = with_counts,
+                                     .lines = ret,
+                                     .locations = locations };
+    const struct sl_connector_query query = { .keepers = UINT32_MAX,
+                                              .workers_per_keeper = 1,
+                                              .max_threads = prod->vault->net.connections > 0
+                                                                 ? prod->vault->net.connections
+                                                                 : SL_KEEPERS_MAX,
+                                              .query_keeper = inspect_keeper,
+                                              .ctx = &inspection };
+    struct sl_connector_results results;
 
-    for (size_t i = 0; i < o->vault->keeper_count; i++)
-        sl_keepers_describe(o, i, &ret[i]);
-    memset(where, 0, SL_KEEPERS_MAX * sizeof *where);
-    sl_way_begin(&l.way, sl_os_of(sl), o->vault, SL_PATIENCE_ANSWER);
-    sl_way_each(&l.way, &all, &answers);
-    sl_way_clear(&l.way);
-    for (size_t i = 0; i < o->vault->keeper_count; i++) {
-        if (answers.rc[i] == SL_OK)
+    for (size_t i = 0; i < prod->vault->keeper_count; i++)
+        sl_keepers_describe(prod, i, &ret[i]);
+    memset(locations, 0, SL_KEEPERS_MAX * sizeof *locations);
+    sl_connector_init(&inspection.connector, sl_context_os(sl), prod->vault,
+                      SL_TIMEOUT_INTERACTIVE);
+    sl_connector_query_keepers(&inspection.connector, &query, &results);
+    sl_connector_clear(&inspection.connector);
+    for (size_t i = 0; i < prod->vault->keeper_count; i++) {
+        if (results.rc[i] == SL_OK)
             continue;
         ret[i].away = true;
-        sl_keepers_copy_first_line(ret[i].trouble, sizeof ret[i].trouble, answers.why[i].text);
+        sl_keepers_copy_first_line(ret[i].trouble, sizeof ret[i].trouble, results.cause[i].text);
     }
 }
 
 sl_rc sl_keeper_list_all(struct sl *sl, const struct sl_home_at *at, sl_keeper_each_line *each,
-                         void *who, struct sl_err *err)
+                         void *ctx, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
 
-    SL_TRY(sl_vault_open(sl, at, &open, err));
-    struct sl_keeper_place where[SL_KEEPERS_MAX];
+    SL_TRY(sl_production_open(sl, at, &prod, err));
+    struct sl_keeper_location locations[SL_KEEPERS_MAX];
     struct sl_keeper_line *lines = calloc(SL_KEEPERS_MAX, sizeof *lines);
-    SL_TRY(sl_have(lines, err));
-    sl_keepers_look(sl, &open, true, lines, where);
-    sl_rc rc = sl_go_on(sl, err);
-    for (size_t i = 0; rc == SL_OK && i < open.vault->keeper_count; i++)
-        rc = each(who, &lines[i], err);
+    SL_TRY(sl_check_alloc(lines, err));
+    sl_keepers_inspect_all(sl, &prod, true, lines, locations);
+    sl_rc rc = sl_check_cancelled(sl, err);
+    for (size_t i = 0; rc == SL_OK && i < prod.vault->keeper_count; i++)
+        rc = each(ctx, &lines[i], err);
     free(lines);
     return rc;
 }

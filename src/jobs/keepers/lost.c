@@ -7,39 +7,39 @@
 #include "home/lost_keepers.h"
 
 /* Somebody may have typed the name of another; or it is in strange hands, and is meant. */
-static void tell_if_there(struct sl *sl, const struct sl_vault *v, size_t place)
+static void warn_if_still_reachable(struct sl *sl, const struct sl_vault *v, size_t keeper_index)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
-    const char *alias = v->keepers[place].alias;
-    struct sl_way way;
+    const char *alias = v->keepers[keeper_index].alias;
+    struct sl_connector connector;
 
-    sl_way_begin(&way, sl_os_of(sl), v, SL_PATIENCE_ANSWER);
-    if (sl_way_reach(&way, place, &k, NULL) == SL_OK)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("keeper '%s' is marked as lost, but it still answers: is it the right keeper?\n"
-                  "  if not, undo this with: safelight keeper fill %s"),
-                alias, sl_typed(alias).text);
+    sl_connector_init(&connector, sl_context_os(sl), v, SL_TIMEOUT_INTERACTIVE);
+    if (sl_connector_open_keeper(&connector, keeper_index, &k, NULL) == SL_OK)
+        sl_log(sl, SL_SAY_WARNING,
+               _("keeper '%s' is marked as lost, but it still answers: is it the right keeper?\n"
+                 "  if not, undo this with: safelight keeper fill %s"),
+               alias, sl_shell_quoted(alias).text);
     sl_keeper_free(SL_TAKE(k)); /* it borrows from the way */
-    sl_way_clear(&way);
+    sl_connector_clear(&connector);
 }
 
 sl_rc sl_keeper_lost_one(struct sl *sl, const struct sl_home_at *at, const char *alias,
                          struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
-    unsigned left = 0;
-    size_t place = 0;
+    SL_AUTO_CLEAR(production) prod = { 0 };
+    unsigned remaining = 0;
+    size_t keeper_index = 0;
 
-    SL_TRY(sl_vault_open_as(sl, at, 0, &open, err));
-    SL_TRY(sl_keepers_find(sl, &open, alias, &place, err));
-    for (size_t i = 0; i < open.vault->keeper_count; i++)
-        left += i != place && !sl_vault_lost(open.vault, i);
-    if (left == 0)
+    SL_TRY(sl_production_open_as(sl, at, 0, &prod, err));
+    SL_TRY(sl_keepers_find_by_name(sl, &prod, alias, &keeper_index, err));
+    for (size_t i = 0; i < prod.vault->keeper_count; i++)
+        remaining += i != keeper_index && !sl_vault_keeper_is_lost(prod.vault, i);
+    if (remaining == 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("'%s' is the only remaining keeper\n"
                          "  add another first: safelight keeper add NAME=PLACE"),
-                       open.vault->keepers[place].alias);
-    SL_TRY(sl_lost_mark(open.home, open.vault, place, true, err));
-    tell_if_there(sl, open.vault, place);
+                       prod.vault->keepers[keeper_index].alias);
+    SL_TRY(sl_lost_keepers_mark(prod.home, prod.vault, keeper_index, true, err));
+    warn_if_still_reachable(sl, prod.vault, keeper_index);
     return SL_OK;
 }

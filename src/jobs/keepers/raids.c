@@ -10,72 +10,76 @@
 
 #include "keeper/failure_domains.h"
 
-struct raids {
-    struct sl_status_raid *at;
+struct raid_list {
+    struct sl_status_raid *items;
     unsigned *count;
 };
 
-/* `with`: who is lost together with this keeper, whatever the name; 0: nobody is known to be. */
-static void add_raid(struct raids *r, const char *what, const char *name, unsigned place,
-                     uint32_t with)
+/* `lost_together`: who is lost together with this keeper, whatever the name; 0: nobody is known to
+ * be. */
+static void add_keeper_to_raid(struct raid_list *r, const char *category, const char *name,
+                               unsigned keeper_index, uint32_t lost_together)
 {
     if (name[0] == '\0')
         return;
     for (unsigned i = 0; i < *r->count; i++) {
-        unsigned first = (unsigned)__builtin_ctz(r->at[i].keepers);
-        if (strcmp(r->at[i].what, what) == 0 &&
-            (strcmp(r->at[i].name, name) == 0 || (with >> first & 1) != 0)) {
-            r->at[i].keepers |= 1u << place;
+        unsigned first = (unsigned)__builtin_ctz(r->items[i].keepers);
+        if (strcmp(r->items[i].what, category) == 0 &&
+            (strcmp(r->items[i].name, name) == 0 || (lost_together >> first & 1) != 0)) {
+            r->items[i].keepers |= 1u << keeper_index;
             return;
         }
     }
     if (*r->count == SL_RAIDS_MAX)
         return;
-    struct sl_status_raid *new = &r->at[(*r->count)++];
-    *new = (struct sl_status_raid){ .keepers = 1u << place };
-    (void)snprintf(new->what, sizeof new->what, "%s", what);
-    (void)snprintf(new->name, sizeof new->name, "%s", name);
+    struct sl_status_raid *raid = &r->items[(*r->count)++];
+    *raid = (struct sl_status_raid){ .keepers = 1u << keeper_index };
+    (void)snprintf(raid->what, sizeof raid->what, "%s", category);
+    (void)snprintf(raid->name, sizeof raid->name, "%s", name);
 }
 
 /* What this machine could empty, whoever holds it: what lies here, and accounts that it can log in
  * to with more than adding. */
-static bool machine_empties(const struct sl_vault *v, size_t place, const struct sl_keeper_line *l)
+static bool can_machine_erase_keeper(const struct sl_vault *v, size_t keeper_index,
+                                     const struct sl_keeper_line *line)
 {
-    return (!l->far && !l->away) || strcmp(l->kind, "folder") == 0 ||
-           (l->account_empties && v->access[place] != NULL);
+    return (!line->far && !line->away) || strcmp(line->kind, "folder") == 0 ||
+           (line->account_empties && v->credentials[keeper_index] != NULL);
 }
 
 /* By the rule of the verdict (keeper/failure_domains.h). */
-static void find_losses(const struct sl_vault *v, const struct sl_keeper_place *where,
-                        uint32_t ret[SL_KEEPERS_MAX])
+static void find_failure_domains(const struct sl_vault *v,
+                                 const struct sl_keeper_location *locations,
+                                 uint32_t ret[SL_KEEPERS_MAX])
 {
-    struct sl_disk_seat seats[SL_KEEPERS_MAX] = { 0 };
+    struct sl_domain_keeper slots[SL_KEEPERS_MAX] = { 0 };
 
     for (size_t i = 0; i < v->keeper_count; i++)
-        seats[i] = (struct sl_disk_seat){ &v->keepers[i], &where[i] };
-    sl_disk_losses(seats, v->keeper_count, ret);
+        slots[i] = (struct sl_domain_keeper){ &v->keepers[i], &locations[i] };
+    sl_domain_find_shared(slots, v->keeper_count, ret);
 }
 
-void sl_keepers_raids(const struct sl_vault *v, const struct sl_keeper_line *lines,
-                      const struct sl_keeper_place *where, struct sl_status_raid ret[SL_RAIDS_MAX],
-                      unsigned *count)
+void sl_keepers_list_raids(const struct sl_vault *v, const struct sl_keeper_line *lines,
+                           const struct sl_keeper_location *locations,
+                           struct sl_status_raid ret[SL_RAIDS_MAX], unsigned *count)
 {
-    struct raids r = { ret, count };
+    struct raid_list r = { ret, count };
     unsigned n = (unsigned)v->keeper_count;
-    uint32_t with[SL_KEEPERS_MAX];
+    uint32_t lost_together[SL_KEEPERS_MAX];
 
     *count = 0;
-    find_losses(v, where, with);
+    find_failure_domains(v, locations, lost_together);
     for (unsigned i = 0; i < n; i++)
-        if (!lines[i].lost && machine_empties(v, i, &lines[i]))
-            add_raid(&r, "machine", "-", i, 0);
+        if (!lines[i].lost && can_machine_erase_keeper(v, i, &lines[i]))
+            add_keeper_to_raid(&r, "machine", "-", i, 0);
     for (unsigned i = 0; i < n; i++) {
-        bool word = lines[i].device[0] != '\0';
+        bool has_device_label = lines[i].device[0] != '\0';
         if (lines[i].lost)
             continue;
-        add_raid(&r, "device", word ? lines[i].device : lines[i].disk, i, with[i]);
-        add_raid(&r, "operator", lines[i].operator_, i, 0);
-        add_raid(&r, "country", lines[i].country, i, 0);
+        add_keeper_to_raid(&r, "device", has_device_label ? lines[i].device : lines[i].disk, i,
+                           lost_together[i]);
+        add_keeper_to_raid(&r, "operator", lines[i].operator_, i, 0);
+        add_keeper_to_raid(&r, "country", lines[i].country, i, 0);
     }
     for (unsigned i = 0; i < *count; i++)
         ret[i].taken = (unsigned)__builtin_popcount(ret[i].keepers);
@@ -83,36 +87,37 @@ void sl_keepers_raids(const struct sl_vault *v, const struct sl_keeper_line *lin
 
 /* Of the roll that has the fewest. One that has too few already would hide what a raid means for
  * the others: it counts only where all are like that. */
-static unsigned left_without(const struct sl_status *s, const struct sl_table *sets, uint32_t gone)
+static unsigned count_survivors(const struct sl_status *status, const struct sl_table *sets,
+                                uint32_t lost_mask)
 {
-    unsigned least = SL_KEEPERS_MAX, least_of_all = SL_KEEPERS_MAX;
+    unsigned min_restorable = SL_KEEPERS_MAX, min_of_all = SL_KEEPERS_MAX;
 
     if (sets->count == 0)
-        return (unsigned)__builtin_popcount(s->here & ~gone);
+        return (unsigned)__builtin_popcount(status->here & ~lost_mask);
     for (size_t i = 0; i < sets->count; i++) {
-        uint32_t full = sl_table_number(sets, i) & s->here;
-        unsigned left = (unsigned)__builtin_popcount(full & ~gone);
-        if (left < least_of_all)
-            least_of_all = left;
-        if ((unsigned)__builtin_popcount(full) >= s->need && left < least)
-            least = left;
+        uint32_t holders = sl_table_get_number(sets, i) & status->here;
+        unsigned left = (unsigned)__builtin_popcount(holders & ~lost_mask);
+        if (left < min_of_all)
+            min_of_all = left;
+        if ((unsigned)__builtin_popcount(holders) >= status->need && left < min_restorable)
+            min_restorable = left;
     }
-    return least < SL_KEEPERS_MAX ? least : least_of_all;
+    return min_restorable < SL_KEEPERS_MAX ? min_restorable : min_of_all;
 }
 
-void sl_keepers_left(struct sl_status *s, const struct sl_table *sets)
+void sl_keepers_count_survivors(struct sl_status *status, const struct sl_table *sets)
 {
-    s->here = 0;
-    for (unsigned i = 0; i < s->keeper_count; i++)
-        if (!s->keepers[i].away && !s->lines[i].lost &&
-            s->keepers[i].lied_shards + s->keepers[i].lied_slips == 0)
-            s->here |= 1u << i;
-    s->have_all = s->here;
+    status->here = 0;
+    for (unsigned i = 0; i < status->keeper_count; i++)
+        if (!status->keepers[i].away && !status->lines[i].lost &&
+            status->keepers[i].lied_shards + status->keepers[i].lied_slips == 0)
+            status->here |= 1u << i;
+    status->have_all = status->here;
     for (size_t i = 0; i < sets->count; i++)
-        s->have_all &= sl_table_number(sets, i);
-    s->left = left_without(s, sets, 0);
-    for (unsigned i = 0; i < s->raid_count; i++) {
-        s->raids[i].left = left_without(s, sets, s->raids[i].keepers);
-        s->raids[i].suffice = s->raids[i].left >= s->need;
+        status->have_all &= sl_table_get_number(sets, i);
+    status->left = count_survivors(status, sets, 0);
+    for (unsigned i = 0; i < status->raid_count; i++) {
+        status->raids[i].left = count_survivors(status, sets, status->raids[i].keepers);
+        status->raids[i].suffice = status->raids[i].left >= status->need;
     }
 }

@@ -12,199 +12,210 @@
 #include "home/lost_keepers.h"
 #include "keepers/list.h"
 
-#define SAMPLES    5u     /* small requests, of which the median counts */
-#define FULL_TIMED 4u     /* whole shards read for the rate */
-#define TEST_MS    10000u /* without a byte either way: who asks what is wrong is told by then */
+#define LATENCY_SAMPLES 5u /* small requests, of which the median counts */
+#define TIMED_SHARDS    4u /* whole shards read for the rate */
+/* without a byte either way: who asks what is wrong is told by then */
+#define TEST_TIMEOUT_MS 10000u
 
-struct known { /* objects that are there, to be read in a test */
-    struct sl_object at[FULL_TIMED];
+struct object_sample { /* objects that are there, to be read in a test */
+    struct sl_object names[TIMED_SHARDS];
     size_t count;
 };
 
-static sl_rc note_some(void *who, const struct sl_object *name, uint64_t bytes, struct sl_err *err)
+static sl_rc add_to_sample(void *ctx, const struct sl_object *name, uint64_t bytes,
+                           struct sl_err *err)
 {
-    struct known *k = who;
+    struct object_sample *sample = ctx;
 
     (void)bytes;
     (void)err;
-    if (k->count < FULL_TIMED)
-        k->at[k->count++] = *name;
+    if (sample->count < TIMED_SHARDS)
+        sample->names[sample->count++] = *name;
     return SL_OK;
 }
 
-static int by_size(const void *a, const void *b)
+static int compare_u64(const void *a, const void *b)
 {
     uint64_t x = *(const uint64_t *)a, y = *(const uint64_t *)b;
 
     return x < y ? -1 : x > y ? 1 : 0;
 }
 
-static uint64_t rate_of(uint64_t bytes, uint64_t ns)
+static uint64_t bytes_per_second(uint64_t bytes, uint64_t ns)
 {
     return ns > 0 ? (uint64_t)((double)bytes * 1e9 / (double)ns) : 0;
 }
 
 /* The median of a few small requests. */
-static void time_small(const struct sl_os *os, struct sl_keeper *k, const struct known *slips,
-                       uint8_t *to, struct sl_keeper_tested *ret)
+static void measure_latency(const struct sl_os *os, struct sl_keeper *k,
+                            const struct object_sample *entries, uint8_t *buffer,
+                            struct sl_keeper_tested *ret)
 {
-    uint64_t ns[SAMPLES];
+    uint64_t ns[LATENCY_SAMPLES];
 
-    for (unsigned i = 0; i < SAMPLES; i++) {
-        uint64_t from = os->monotonic_ns(os->self);
-        if (slips->count == 0 ||
-            sl_keeper_get(k, &slips->at[i % slips->count], 0, 4096, to, NULL) != SL_OK)
+    for (unsigned i = 0; i < LATENCY_SAMPLES; i++) {
+        uint64_t start_ns = os->monotonic_ns(os->self);
+        if (entries->count == 0 ||
+            sl_keeper_get(k, &entries->names[i % entries->count], 0, 4096, buffer, NULL) != SL_OK)
             return;
-        ns[i] = os->monotonic_ns(os->self) - from;
+        ns[i] = os->monotonic_ns(os->self) - start_ns;
     }
-    qsort(ns, SAMPLES, sizeof *ns, by_size);
-    ret->latency_us = ns[SAMPLES / 2] / 1000u;
+    qsort(ns, LATENCY_SAMPLES, sizeof *ns, compare_u64);
+    ret->latency_us = ns[LATENCY_SAMPLES / 2] / 1000u;
     ret->timed = true;
 }
 
-static void time_whole(const struct sl_os *os, struct sl_keeper *k, const struct known *full,
-                       uint8_t *to, struct sl_keeper_tested *ret)
+static void measure_read_speed(const struct sl_os *os, struct sl_keeper *k,
+                               const struct object_sample *shards, uint8_t *buffer,
+                               struct sl_keeper_tested *ret)
 {
-    uint64_t bytes = 0, from = os->monotonic_ns(os->self);
+    uint64_t bytes = 0, start_ns = os->monotonic_ns(os->self);
 
-    for (size_t i = 0; i < full->count; i++)
-        if (sl_keeper_get(k, &full->at[i], 0, SL_FULL_BYTES, to, NULL) == SL_OK)
-            bytes += SL_FULL_BYTES;
-    ret->read_bytes_s = rate_of(bytes, os->monotonic_ns(os->self) - from);
+    for (size_t i = 0; i < shards->count; i++)
+        if (sl_keeper_get(k, &shards->names[i], 0, SL_SHARD_BYTES, buffer, NULL) == SL_OK)
+            bytes += SL_SHARD_BYTES;
+    ret->read_bytes_s = bytes_per_second(bytes, os->monotonic_ns(os->self) - start_ns);
 }
 
 /* Whoever may not write measures with what is there. False where no whole shard is taken: a few
  * bytes say nothing of that. */
-static bool time_both(const struct sl_os *os, struct sl_keeper *k, const struct known *full,
-                      uint8_t *to, struct sl_keeper_tested *ret)
+static bool measure_write_and_read_speed(const struct sl_os *os, struct sl_keeper *k,
+                                         const struct object_sample *shards, uint8_t *buffer,
+                                         struct sl_keeper_tested *ret)
 {
-    struct sl_keeper_pace pace = { 0 };
-    struct sl_err why = { 0 };
+    struct sl_keeper_speed speed = { 0 };
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_keeper_pace(k, &pace, &why);
+    sl_rc rc = sl_keeper_measure_speed(k, &speed, &cause);
     if (rc != SL_OK)
-        sl_keepers_copy_first_line(ret->trouble, sizeof ret->trouble, why.text);
-    ret->write_bytes_s = rate_of(SL_FULL_BYTES, pace.write_ns);
-    ret->read_bytes_s = rate_of(SL_FULL_BYTES, pace.read_ns);
-    ret->left = pace.left;
+        sl_keepers_copy_first_line(ret->trouble, sizeof ret->trouble, cause.text);
+    ret->write_bytes_s = bytes_per_second(SL_SHARD_BYTES, speed.write_ns);
+    ret->read_bytes_s = bytes_per_second(SL_SHARD_BYTES, speed.read_ns);
+    ret->left = speed.probe_remains;
     if (ret->read_bytes_s == 0)
-        time_whole(os, k, full, to, ret);
+        measure_read_speed(os, k, shards, buffer, ret);
     return rc != SL_E_SYSTEM && rc != SL_E_RETRY; /* full, or swallowed on the way */
 }
 
 /* As the verdict of an offload has it, with an entry that lies there: a disk may read and write,
  * and never show that anything left memory. */
-static bool proves(struct sl_keeper *k, const struct sl_object *slip, uint8_t *room)
+static bool can_verify_stored_entry(struct sl_keeper *k, const struct sl_object *entry,
+                                    uint8_t *buffer)
 {
-    struct sl_pages scratch = { sl_pages_new(SL_KEEPER_SCRATCH), SL_KEEPER_SCRATCH };
-    struct sl_view bytes = { room, SL_SLIP_BYTES };
+    struct sl_aligned_memory scratch = { sl_aligned_alloc(SL_KEEPER_SCRATCH_BYTES),
+                                         SL_KEEPER_SCRATCH_BYTES };
+    struct sl_view bytes = { buffer, SL_STORED_ENTRY_BYTES };
     enum sl_proof proof = SL_PROOF_NONE;
 
-    sl_rc rc =
-        scratch.at == NULL ? SL_E_SYSTEM : sl_keeper_get(k, slip, 0, SL_SLIP_BYTES, room, NULL);
+    sl_rc rc = scratch.at == NULL ? SL_E_SYSTEM
+                                  : sl_keeper_get(k, entry, 0, SL_STORED_ENTRY_BYTES, buffer, NULL);
     if (rc == SL_OK)
-        rc = sl_keeper_prove(k, slip, &bytes, 1, scratch, &proof, NULL);
+        rc = sl_keeper_verify(k, entry, &bytes, 1, scratch, &proof, NULL);
     free(scratch.at);
-    return rc == SL_OK && sl_proof_counts(proof);
+    return rc == SL_OK && sl_proof_is_sufficient(proof);
 }
 
-static sl_rc test_one(const struct sl_os *os, struct sl_keeper *k, struct sl_keeper_tested *ret,
-                      struct sl_err *err)
+static sl_rc test_keeper(const struct sl_os *os, struct sl_keeper *k, struct sl_keeper_tested *ret,
+                         struct sl_err *err)
 {
-    struct known slips = { 0 }, full = { 0 };
-    struct sl_keeper_powers p = { 0 };
-    uint8_t *to = malloc(SL_FULL_BYTES);
-    struct sl_err why = { 0 };
+    struct object_sample entries = { 0 }, shards = { 0 };
+    struct sl_keeper_permissions permissions = { 0 };
+    uint8_t *buffer = malloc(SL_SHARD_BYTES);
+    struct sl_err cause = { 0 };
 
-    SL_TRY(sl_have(to, err));
-    (void)sl_keeper_list(k, SL_OBJECT_SLIP, note_some, &slips, NULL, NULL);
-    (void)sl_keeper_list(k, SL_OBJECT_FULL, note_some, &full, NULL, NULL);
-    time_small(os, k, &slips, to, ret);
-    bool takes = time_both(os, k, &full, to, ret);
-    sl_rc rc = sl_keeper_try(k, &p, &why);
-    if (p.prove == SL_CAN_YES && slips.count > 0 && !proves(k, &slips.at[0], to))
-        p.prove = SL_CAN_NO;
-    free(to);
+    SL_TRY(sl_check_alloc(buffer, err));
+    (void)sl_keeper_list(k, SL_OBJECT_ENTRY, add_to_sample, &entries, NULL, NULL);
+    (void)sl_keeper_list(k, SL_OBJECT_SHARD, add_to_sample, &shards, NULL, NULL);
+    measure_latency(os, k, &entries, buffer, ret);
+    bool accepts_shards = measure_write_and_read_speed(os, k, &shards, buffer, ret);
+    sl_rc rc = sl_keeper_test_permissions(k, &permissions, &cause);
+    if (permissions.verify == SL_PERMISSION_YES && entries.count > 0 &&
+        !can_verify_stored_entry(k, &entries.names[0], buffer))
+        permissions.verify = SL_PERMISSION_NO;
+    free(buffer);
     if (rc != SL_OK)
-        sl_keepers_copy_first_line(ret->trouble, sizeof ret->trouble, why.text);
-    if (!takes && p.write == SL_CAN_YES)
-        p.write = SL_CAN_NO;
-    const enum sl_can from[6] = { p.write, p.read, p.list, p.prove, p.overwrite, p.remove };
-    enum sl_power *const into[6] = { &ret->write, &ret->read,      &ret->list,
-                                     &ret->prove, &ret->overwrite, &ret->remove };
+        sl_keepers_copy_first_line(ret->trouble, sizeof ret->trouble, cause.text);
+    if (!accepts_shards && permissions.write == SL_PERMISSION_YES)
+        permissions.write = SL_PERMISSION_NO;
+    const enum sl_keeper_permission results[6] = { permissions.write,     permissions.read,
+                                                   permissions.list,      permissions.verify,
+                                                   permissions.overwrite, permissions.remove };
+    enum sl_power *const fields[6] = { &ret->write, &ret->read,      &ret->list,
+                                       &ret->prove, &ret->overwrite, &ret->remove };
     for (unsigned i = 0; i < 6; i++)
-        *into[i] = from[i] == SL_CAN_YES  ? SL_POWER_YES
-                   : from[i] == SL_CAN_NO ? SL_POWER_NO
-                                          : SL_POWER_UNKNOWN;
+        *fields[i] = results[i] == SL_PERMISSION_YES  ? SL_POWER_YES
+                     : results[i] == SL_PERMISSION_NO ? SL_POWER_NO
+                                                      : SL_POWER_UNKNOWN;
     ret->empties = ret->overwrite == SL_POWER_YES || ret->remove == SL_POWER_YES;
-    if (sl_keeper_note(k, ret->note, NULL) != SL_OK)
+    if (sl_keeper_get_status_note(k, ret->note, NULL) != SL_OK)
         ret->note[0] = '\0';
     return SL_OK;
 }
 
 /* Its line shows what is wrong; what to do about that follows in the message. */
-static void tell_what_helps(struct sl *sl, const struct sl_keeper_info *k, const char *why)
+static void warn_access_refused(struct sl *sl, const struct sl_keeper_info *k, const char *reason)
 {
-    const char *more = strchr(why, '\n');
+    const char *advice = strchr(reason, '\n');
 
-    if (sl_keeper_is_dialled(k->url))
-        sl_tell(sl, SL_SAY_WARNING,
-                _("keeper '%s' refuses access%s%s\n"
-                  "  if its password or key was changed: safelight keeper move %s --access FILE"),
-                k->alias, more != NULL ? ":" : "", more != NULL ? more : "",
-                sl_typed(k->alias).text);
-    else if (more != NULL)
-        sl_tell(sl, SL_SAY_WARNING, _("keeper '%s' refuses access:%s"), k->alias, more);
+    if (sl_keeper_is_server_url(k->url))
+        sl_log(sl, SL_SAY_WARNING,
+               _("keeper '%s' refuses access%s%s\n"
+                 "  if its password or key was changed: safelight keeper move %s --access FILE"),
+               k->alias, advice != NULL ? ":" : "", advice != NULL ? advice : "",
+               sl_shell_quoted(k->alias).text);
+    else if (advice != NULL)
+        sl_log(sl, SL_SAY_WARNING, _("keeper '%s' refuses access:%s"), k->alias, advice);
 }
 
-static sl_rc reach_and_test(struct sl *sl, const struct sl_way *way, size_t place,
-                            struct sl_keeper_tested *t, struct sl_err *err)
+static sl_rc connect_and_test(struct sl *sl, const struct sl_connector *connector,
+                              size_t keeper_index, struct sl_keeper_tested *result,
+                              struct sl_err *err)
 {
-    const struct sl_keeper_info *info = &way->vault->keepers[place];
+    const struct sl_keeper_info *info = &connector->vault->keepers[keeper_index];
     SL_AUTO_FREE(keeper) *k = NULL;
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    *t = (struct sl_keeper_tested){ 0 };
-    (void)snprintf(t->alias, sizeof t->alias, "%s", info->alias);
-    (void)sl_keeper_account_empties(info->url, &t->account_empties, NULL);
-    sl_rc rc = sl_way_reach(way, place, &k, &why);
-    t->away = rc != SL_OK;
-    if (!t->away)
-        return test_one(way->os, k, t, err);
-    sl_keepers_copy_first_line(t->trouble, sizeof t->trouble, why.text);
+    *result = (struct sl_keeper_tested){ 0 };
+    (void)snprintf(result->alias, sizeof result->alias, "%s", info->alias);
+    (void)sl_keeper_account_can_erase(info->url, &result->account_empties, NULL);
+    sl_rc rc = sl_connector_open_keeper(connector, keeper_index, &k, &cause);
+    result->away = rc != SL_OK;
+    if (!result->away)
+        return test_keeper(connector->os, k, result, err);
+    sl_keepers_copy_first_line(result->trouble, sizeof result->trouble, cause.text);
     if (rc == SL_E_REFUSED)
-        tell_what_helps(sl, info, why.text);
+        warn_access_refused(sl, info, cause.text);
     return SL_OK;
 }
 
 sl_rc sl_keeper_test_all(struct sl *sl, const struct sl_home_at *at, const char *alias,
-                         sl_keeper_each_tested *each, void *who, struct sl_err *err)
+                         sl_keeper_each_tested *each, void *ctx, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
-    struct sl_way way;
-    bool away = false;
-    size_t only = 0;
+    SL_AUTO_CLEAR(production) prod = { 0 };
+    struct sl_connector connector;
+    bool any_unreachable = false;
+    size_t selected = 0;
 
-    SL_TRY(sl_vault_open(sl, at, &open, err));
+    SL_TRY(sl_production_open(sl, at, &prod, err));
     if (alias != NULL)
-        SL_TRY(sl_keepers_find(sl, &open, alias, &only, err));
-    sl_way_begin(&way, sl_os_of(sl), open.vault, SL_PATIENCE_ANSWER);
-    way.anew = true;
-    if (way.net.silence_ms > TEST_MS)
-        way.net.silence_ms = TEST_MS;
+        SL_TRY(sl_keepers_find_by_name(sl, &prod, alias, &selected, err));
+    sl_connector_init(&connector, sl_context_os(sl), prod.vault, SL_TIMEOUT_INTERACTIVE);
+    connector.retry_unreachable = true;
+    if (connector.net.stall_ms > TEST_TIMEOUT_MS)
+        connector.net.stall_ms = TEST_TIMEOUT_MS;
     sl_rc rc = SL_OK;
-    for (size_t i = 0; rc == SL_OK && i < open.vault->keeper_count; i++) {
-        struct sl_keeper_tested t;
-        if (alias != NULL && i != only)
+    for (size_t i = 0; rc == SL_OK && i < prod.vault->keeper_count; i++) {
+        struct sl_keeper_tested result;
+        if (alias != NULL && i != selected)
             continue;
-        rc = sl_go_on(sl, err);
+        rc = sl_check_cancelled(sl, err);
         if (rc == SL_OK)
-            rc = reach_and_test(sl, &way, i, &t, err);
+            rc = connect_and_test(sl, &connector, i, &result, err);
         if (rc == SL_OK)
-            rc = each(who, &t, err);
-        away |= rc == SL_OK && t.away && !sl_vault_lost(open.vault, i);
+            rc = each(ctx, &result, err);
+        any_unreachable |= rc == SL_OK && result.away && !sl_vault_keeper_is_lost(prod.vault, i);
     }
-    sl_way_clear(&way);
+    sl_connector_clear(&connector);
     SL_TRY(rc);
-    return away ? sl_fail(err, SL_E_RETRY, _("a keeper is unreachable")) : SL_OK;
+    return any_unreachable ? sl_fail(err, SL_E_RETRY, _("a keeper is unreachable")) : SL_OK;
 }

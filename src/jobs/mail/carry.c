@@ -16,27 +16,27 @@
 
 #define NEW_ENTRIES_MAX 1024u /* each takes 64 KiB at every keeper */
 
-struct sl_carrying {
-    struct sl_vault_open open;
+struct sl_mail_carrier {
+    struct sl_production prod;
     struct sl_mail reply;
     struct sl_journal *journal;
-    struct sl_scribe *scribe;
+    struct sl_entry_writer *writer;
     struct sl_session session; /* of the entry that was verified last */
     struct sl_entry_record record;
     bool *is_new; /* for each entry */
 };
 
-static void sl_carrying_clear(struct sl_carrying *c)
+static void sl_mail_carrier_clear(struct sl_mail_carrier *carrier)
 {
-    free(c->is_new);
-    sl_wipe(&c->session, sizeof c->session);
-    sl_scribe_free(c->scribe);
-    sl_journal_free(c->journal);
-    sl_mail_clear(&c->reply);
-    sl_vault_open_clear(&c->open);
+    free(carrier->is_new);
+    sl_wipe(&carrier->session, sizeof carrier->session);
+    sl_entry_writer_free(carrier->writer);
+    sl_journal_free(carrier->journal);
+    sl_mail_clear(&carrier->reply);
+    sl_production_clear(&carrier->prod);
 }
 
-static sl_rc invalid(struct sl_err *err)
+static sl_rc fail_invalid_reply(struct sl_err *err)
 {
     (void)sl_fail(err, SL_E_REFUSED,
                   _("this reply file contains an entry that Safelight would not put in one: "
@@ -45,123 +45,136 @@ static sl_rc invalid(struct sl_err *err)
     return sl_fail_kind(err, SL_E_REFUSED, "mail-invalid");
 }
 
-static sl_rc verify(struct sl_carrying *c, size_t index, struct sl_err *err)
+static sl_rc verify_reply_entry(struct sl_mail_carrier *carrier, size_t index, struct sl_err *err)
 {
-    const struct sl_mail_entry *e = &c->reply.entries[index];
+    const struct sl_mail_entry *e = &carrier->reply.entries[index];
 
-    return sl_mail_judge(&c->reply, e, index > 0 ? e - 1 : NULL, &c->record, &c->session, err);
+    return sl_mail_verify_entry(&carrier->reply, e, index > 0 ? e - 1 : NULL, &carrier->record,
+                                &carrier->session, err);
 }
 
 /* Whether no keeper has the entry. Another one with its number would make the session untrusted. */
-static sl_rc is_new(const struct sl_carrying *c, const struct sl_mail_entry *e, bool *ret,
-                    struct sl_err *err)
+static sl_rc is_entry_new(const struct sl_mail_carrier *carrier, const struct sl_mail_entry *e,
+                          bool *ret, struct sl_err *err)
 {
-    const struct sl_journal *j = c->journal;
+    const struct sl_journal *j = carrier->journal;
     uint8_t hash[SL_SHA256_BYTES];
 
     *ret = true;
     for (size_t i = 0; i < j->session_count; i++) {
-        const struct sl_journal_session s = sl_session_at(j, i);
-        if (memcmp(s.block, e->block, sizeof s.block) != 0)
+        const struct sl_journal_session s = sl_journal_session_at(j, i);
+        if (memcmp(s.block_hash, e->block, sizeof s.block_hash) != 0)
             continue;
-        const size_t known = sl_journal_entry(j, i, c->record.number);
-        if (known == j->entry_count)
+        const size_t index = sl_journal_entry_index(j, i, carrier->record.number);
+        if (index == j->entry_count)
             break;
-        const struct sl_journal_entry there = sl_entry_at(j, known);
-        SL_TRY(sl_journal_hash(j, &there, hash, err));
+        const struct sl_journal_entry stored = sl_journal_entry_at(j, index);
+        SL_TRY(sl_journal_entry_hash(j, &stored, hash, err));
         *ret = false;
-        return memcmp(hash, e->hash, sizeof hash) == 0 ? SL_OK : invalid(err);
+        return memcmp(hash, e->hash, sizeof hash) == 0 ? SL_OK : fail_invalid_reply(err);
     }
     return SL_OK;
 }
 
 /* MAIL-10. Everything is checked before anything is stored. */
-static sl_rc check_all(struct sl_carrying *c, uint64_t *added, struct sl_err *err)
+static sl_rc check_reply_entries(struct sl_mail_carrier *carrier, uint64_t *added,
+                                 struct sl_err *err)
 {
-    c->is_new = calloc(c->reply.count + 1, sizeof *c->is_new);
-    SL_TRY(sl_have(c->is_new, err));
-    for (size_t i = 0; i < c->reply.count; i++) {
-        const struct sl_entry_record before = c->record;
-        SL_TRY(verify(c, i, err));
-        const int order = memcmp(before.session, c->record.session, sizeof before.session);
-        if ((i > 0 && (order > 0 || (order == 0 && before.number >= c->record.number))) ||
-            !sl_same(c->session.author, c->reply.sender, sizeof c->reply.sender) ||
-            sl_mail_is_of_roll(c->record.kind))
-            return invalid(err);
-        SL_TRY(is_new(c, &c->reply.entries[i], &c->is_new[i], err));
-        *added += c->is_new[i] ? 1 : 0;
+    carrier->is_new = calloc(carrier->reply.count + 1, sizeof *carrier->is_new);
+    SL_TRY(sl_check_alloc(carrier->is_new, err));
+    for (size_t i = 0; i < carrier->reply.count; i++) {
+        const struct sl_entry_record previous = carrier->record;
+        SL_TRY(verify_reply_entry(carrier, i, err));
+        const int cmp = memcmp(previous.session, carrier->record.session, sizeof previous.session);
+        if ((i > 0 && (cmp > 0 || (cmp == 0 && previous.number >= carrier->record.number))) ||
+            !sl_constant_time_equal(carrier->session.author, carrier->reply.sender,
+                                    sizeof carrier->reply.sender) ||
+            sl_mail_is_offload_entry_kind(carrier->record.kind))
+            return fail_invalid_reply(err);
+        SL_TRY(is_entry_new(carrier, &carrier->reply.entries[i], &carrier->is_new[i], err));
+        *added += carrier->is_new[i] ? 1 : 0;
     }
-    return *added > NEW_ENTRIES_MAX ? invalid(err) : sl_journal_sound(c->journal, err);
+    return *added > NEW_ENTRIES_MAX ? fail_invalid_reply(err)
+                                    : sl_journal_status(carrier->journal, err);
 }
 
-static sl_rc rebuild(const struct sl_carrying *c, const struct sl_mail_entry *e,
-                     const struct sl_name_key *names, struct sl_entry_out *out, uint32_t *absent,
-                     struct sl_err *err)
+static sl_rc rebuild_stored_entries(const struct sl_mail_carrier *carrier,
+                                    const struct sl_mail_entry *e,
+                                    const struct sl_name_key *name_key,
+                                    struct sl_encrypted_entry *out, uint32_t *absent_keepers,
+                                    struct sl_err *err)
 {
-    const struct sl_vault *v = c->open.vault;
+    const struct sl_vault *v = carrier->prod.vault;
 
     out->count = v->keeper_count;
-    out->slips = calloc(out->count, SL_SLIP_BYTES);
-    SL_TRY(sl_have(out->slips, err));
+    out->copies = calloc(out->count, SL_STORED_ENTRY_BYTES);
+    SL_TRY(sl_check_alloc(out->copies, err));
     for (size_t i = 0; i < out->count; i++) {
         const struct sl_id *keeper = &v->keepers[i].id;
-        sl_object_of(names, SL_OBJECT_SLIP, keeper, c->record.number, 0, 0, &out->names[i]);
-        sl_rc rc = sl_mail_stored(e, keeper, v->care_identity, out->slips + i * SL_SLIP_BYTES, err);
+        sl_object_derive_name(name_key, SL_OBJECT_ENTRY, keeper, carrier->record.number, 0, 0,
+                              &out->names[i]);
+        sl_rc rc = sl_mail_rebuild_stored_entry(e, keeper, v->journal_identity,
+                                                out->copies + i * SL_STORED_ENTRY_BYTES, err);
         if (rc == SL_E_MISSING) /* a keeper that the author does not know yet */
-            *absent |= 1u << i;
+            *absent_keepers |= 1u << i;
         else
             SL_TRY(rc);
     }
     return SL_OK;
 }
 
-static sl_rc forward(struct sl_carrying *c, size_t index, struct sl_err *err)
+static sl_rc forward_entry(struct sl_mail_carrier *carrier, size_t index, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(entry_out) out = { 0 };
-    struct sl_name_key names = { 0 };
-    uint32_t absent = 0;
+    SL_AUTO_CLEAR(encrypted_entry) out = { 0 };
+    struct sl_name_key name_key = { 0 };
+    uint32_t absent_keepers = 0;
 
-    SL_TRY(verify(c, index, err));
-    SL_TRY(sl_secret_copy((struct sl_view){ c->session.name_key, sizeof c->session.name_key },
-                          &names.bytes, err));
-    sl_rc rc = rebuild(c, &c->reply.entries[index], &names, &out, &absent, err);
-    sl_secret_free(names.bytes);
+    SL_TRY(verify_reply_entry(carrier, index, err));
+    SL_TRY(sl_secret_copy(
+        (struct sl_view){ carrier->session.name_key, sizeof carrier->session.name_key },
+        &name_key.bytes, err));
+    sl_rc rc = rebuild_stored_entries(carrier, &carrier->reply.entries[index], &name_key, &out,
+                                      &absent_keepers, err);
+    sl_secret_free(name_key.bytes);
     SL_TRY(rc);
-    if ((size_t)__builtin_popcount(absent) == out.count)
+    if ((size_t)__builtin_popcount(absent_keepers) == out.count)
         return sl_fail(err, SL_E_REFUSED,
                        _("this reply file was made for other keepers than this key folder has\n"
                          "  give it to somebody who has the production's earlier keepers"));
-    return sl_scribe_forward(c->scribe, &out, absent, err);
+    return sl_entry_writer_forward(carrier->writer, &out, absent_keepers, err);
 }
 
-static sl_rc store(struct sl *sl, struct sl_carrying *c, struct sl_err *err)
+static sl_rc store_new_entries(struct sl *sl, struct sl_mail_carrier *carrier, struct sl_err *err)
 {
-    SL_TRY(sl_scribe_open(sl, c->open.home, c->open.vault, NULL, true, &c->scribe, err));
-    for (size_t i = 0; i < c->reply.count; i++)
-        if (c->is_new[i])
-            SL_TRY(forward(c, i, err));
-    SL_TRY(sl_scribe_commit(c->scribe, err));
-    SL_TRY(sl_scribe_send(c->scribe, err));
-    return sl_scribe_arrived(c->scribe, err);
+    SL_TRY(sl_entry_writer_open(sl, carrier->prod.home, carrier->prod.vault, NULL, true,
+                                &carrier->writer, err));
+    for (size_t i = 0; i < carrier->reply.count; i++)
+        if (carrier->is_new[i])
+            SL_TRY(forward_entry(carrier, i, err));
+    SL_TRY(sl_entry_writer_commit(carrier->writer, err));
+    SL_TRY(sl_entry_writer_send(carrier->writer, err));
+    return sl_entry_writer_check_delivered(carrier->writer, err);
 }
 
 sl_rc sl_mail_carry(struct sl *sl, const struct sl_home_at *at, const char *in,
                     struct sl_mail_report *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(carrying) c = { 0 };
-    struct sl_mail_report carried = { 0 };
+    SL_AUTO_CLEAR(mail_carrier) carrier = { 0 };
+    struct sl_mail_report report = { 0 };
 
-    SL_TRY(sl_vault_open_as(sl, at, 0, &c.open, err));
-    SL_TRY(sl_mail_file_read(sl, in, c.open.vault, SL_MAIL_REPLY, &c.reply, err));
-    c.open.people = true;
-    SL_TRY(sl_vault_journal(sl, &c.open, false, &c.journal, err));
-    SL_TRY(sl_mail_check_sender(c.journal, &c.reply, carried.sender, err));
-    SL_TRY(check_all(&c, &carried.added, err));
-    if (carried.added > 0)
-        SL_TRY(store(sl, &c, err));
-    sl_words_of("mail", (struct sl_view){ c.reply.digest, sizeof c.reply.digest }, carried.words);
-    carried.made = c.reply.head.made;
-    carried.entries = c.reply.count;
-    *ret = carried;
+    SL_TRY(sl_production_open_as(sl, at, 0, &carrier.prod, err));
+    SL_TRY(sl_mail_file_read(sl, in, carrier.prod.vault, SL_MAIL_REPLY, &carrier.reply, err));
+    carrier.prod.control_only = true;
+    SL_TRY(sl_production_load_journal(sl, &carrier.prod, false, &carrier.journal, err));
+    SL_TRY(sl_mail_check_sender(carrier.journal, &carrier.reply, report.sender, err));
+    SL_TRY(check_reply_entries(&carrier, &report.added, err));
+    if (report.added > 0)
+        SL_TRY(store_new_entries(sl, &carrier, err));
+    sl_verification_code_compute(
+        "mail", (struct sl_view){ carrier.reply.digest, sizeof carrier.reply.digest },
+        report.words);
+    report.made = carrier.reply.header.created_at;
+    report.entries = carrier.reply.count;
+    *ret = report;
     return SL_OK;
 }

@@ -15,58 +15,62 @@ static sl_rc find_possible_reader(struct sl_journal *j, const struct sl_id *lock
                                   const uint8_t **ret, struct sl_err *err)
 {
     const struct sl_journal_entry *e = NULL;
-    bool after = j->vault->quorum_bytes > 0;
+    bool created_later = j->vault->quorum_bytes > 0;
 
-    while (after && (e = sl_next_revoked_person(j, e)) != NULL)
-        SL_TRY(sl_locker_is_after_revocation(j, locker, e->says->to, &after, err));
-    *ret = e != NULL ? e->says->to : NULL;
+    while (created_later && (e = sl_exposure_next_revoked_person(j, e)) != NULL)
+        SL_TRY(sl_exposure_is_after_revocation(j, locker, e->fields->subject_key, &created_later,
+                                               err));
+    *ret = e != NULL ? e->fields->subject_key : NULL;
     return SL_OK;
 }
 
 /* A replacement that waits for keepers takes no footage yet. */
-static bool is_usable(const struct sl_vault *v, const struct sl_journal_later *replacement)
+static bool is_replacement_usable(const struct sl_vault *v,
+                                  const struct sl_journal_later_locker *replacement)
 {
-    const struct sl_later_locker *known = sl_later_remembered(v, &replacement->said.id);
+    const struct sl_later_locker *known = sl_later_locker_find_saved(v, &replacement->announced.id);
 
-    return known == NULL || !known->own || known->ready;
+    return known == NULL || !known->created_here || known->ready;
 }
 
-static sl_rc add_if_exposed(struct sl_journal *j, const struct sl_id *id, struct sl_exposure *all,
-                            struct sl_err *err)
+static sl_rc add_locker_if_exposed(struct sl_journal *j, const struct sl_id *id,
+                                   struct sl_exposure *exposure, struct sl_err *err)
 {
-    const struct sl_journal_later *successor = NULL;
-    const uint8_t *reader = sl_revoked_reader(j, id);
-    struct sl_locker_exposure new = { .certain = reader != NULL };
-    void *at = all->lockers;
+    const struct sl_journal_later_locker *successor = NULL;
+    const uint8_t *reader = sl_exposure_find_revoked_reader(j, id);
+    struct sl_locker_exposure exposed = { .certain = reader != NULL };
+    void *items = exposure->lockers;
 
-    SL_TRY(sl_locker_successor(j, id, &successor, err));
-    if (successor != NULL && is_usable(j->vault, successor))
+    SL_TRY(sl_exposure_find_replacement(j, id, &successor, err));
+    if (successor != NULL && is_replacement_usable(j->vault, successor))
         return SL_OK;
     if (reader == NULL)
         SL_TRY(find_possible_reader(j, id, &reader, err));
     if (reader == NULL)
         return SL_OK;
-    (void)snprintf(new.locker, sizeof new.locker, "%s", sl_journal_locker_name(j, id));
-    (void)sl_journal_role_of(j, reader, new.reader);
-    SL_TRY(sl_grow(&at, all->locker_count, &all->locker_room, sizeof new, err));
-    all->lockers = at;
-    all->lockers[all->locker_count++] = new;
-    return sl_old_kits_add(j, new.locker, NULL, &all->writers, err);
+    (void)snprintf(exposed.locker, sizeof exposed.locker, "%s", sl_journal_locker_name(j, id));
+    (void)sl_journal_role_of(j, reader, exposed.reader);
+    SL_TRY(
+        sl_array_grow(&items, exposure->locker_count, &exposure->locker_room, sizeof exposed, err));
+    exposure->lockers = items;
+    exposure->lockers[exposure->locker_count++] = exposed;
+    return sl_old_kits_add(j, exposed.locker, NULL, &exposure->writers, err);
 }
 
-sl_rc sl_exposure_find(struct sl_journal *j, struct sl_exposure *ret, struct sl_err *err)
+sl_rc sl_members_find_exposed_lockers(struct sl_journal *j, struct sl_exposure *ret,
+                                      struct sl_err *err)
 {
     const struct sl_vault *v = j->vault;
 
-    if (sl_next_revoked_person(j, NULL) == NULL)
+    if (sl_exposure_next_revoked_person(j, NULL) == NULL)
         return SL_OK;
     for (size_t i = 0; i < v->locker_count; i++)
-        if (!v->later[i].is)
-            SL_TRY(add_if_exposed(j, &v->lockers[i].id, ret, err));
-    for (size_t i = 0; i < j->later.count; i++)
-        if (j->later.at[i].trusted)
-            SL_TRY(add_if_exposed(j, &j->later.at[i].said.id, ret, err));
-    return sl_journal_sound(j, err);
+        if (!v->later[i].is_later)
+            SL_TRY(add_locker_if_exposed(j, &v->lockers[i].id, ret, err));
+    for (size_t i = 0; i < j->later_lockers.count; i++)
+        if (j->later_lockers.at[i].trusted)
+            SL_TRY(add_locker_if_exposed(j, &j->later_lockers.at[i].announced.id, ret, err));
+    return sl_journal_status(j, err);
 }
 
 void sl_exposure_clear(struct sl_exposure *exposure)

@@ -24,123 +24,128 @@
 #include "members/home_copies.h"
 #include "members/identity.h"
 
-static sl_rc fill_on_set(struct sl *sl, const struct sl_home_make *job, struct sl_vault_open *from,
-                         struct sl_vault *to, struct sl_err *err)
+static sl_rc build_on_set_vault(struct sl *sl, const struct sl_home_make *job,
+                                struct sl_production *from, struct sl_vault *to, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production_state) state = { 0 };
     struct sl_kit_lockers lockers;
 
-    SL_TRY(sl_production_read(sl, from, SL_READ_GLANCE, &state, err));
+    SL_TRY(sl_production_state_read(sl, from, SL_READ_QUICK, &state, err));
     from->journal = SL_TAKE(state.journal);
-    SL_TRY(sl_locker_targets(sl, &state, job->lockers, job->locker_count, &lockers, err));
-    sl_moved_assume(from->vault, from->journal);
     SL_TRY(
-        sl_people_on_set(from->vault, from->vault->alias, lockers.names, lockers.count, to, err));
-    sl_chosen_paths_replace_on_set(sl, from, from->journal, to);
-    SL_TRY(sl_secret_new(SL_SESSION_KEY_BYTES, &to->state.bytes, err));
-    return sl_sign_key_new(&to->sign, err);
+        sl_recipient_lockers_for_kit(sl, &state, job->lockers, job->locker_count, &lockers, err));
+    sl_moved_keepers_assume_paths(from->vault, from->journal);
+    SL_TRY(sl_members_build_capture_vault(from->vault, from->vault->alias, lockers.names,
+                                          lockers.count, to, err));
+    sl_chosen_paths_replace_in_kit(sl, from, from->journal, to);
+    SL_TRY(sl_secret_new_random(SL_SESSION_KEY_BYTES, &to->state_key.bytes, err));
+    return sl_sign_key_new(&to->sign_key, err);
 }
 
 /* Lockers that were opened, granted or closed here are so there, and can be closed there. */
-static sl_rc copy_opened(struct sl_vault_open *from, struct sl_home *home, struct sl_err *err)
+static sl_rc copy_locker_states(struct sl_production *from, struct sl_home *home,
+                                struct sl_err *err)
 {
     struct sl_vault *v = from->vault;
 
     for (int i = 0; i < (int)v->locker_count; i++) {
-        if (v->later[i].is)
-            SL_TRY(sl_later_save(home, v, i, err));
-        else if (sl_vault_holds_lockers(v)) /* its key is in the vault file */
+        if (v->later[i].is_later)
+            SL_TRY(sl_later_locker_save(home, v, i, err));
+        else if (sl_vault_holds_locker_keys(v)) /* its key is in the vault file */
             continue;
         if (v->locker_identities[i] != NULL)
-            SL_TRY(sl_opened_keep(home, v, i, v->locker_identities[i], err));
-        else if (sl_opened_is_closed(from->home, v, i))
-            SL_TRY(sl_opened_close(home, v, i, err));
+            SL_TRY(sl_locker_keys_store(home, v, i, v->locker_identities[i], err));
+        else if (sl_locker_keys_has_lock_mark(from->home, v, i))
+            SL_TRY(sl_locker_keys_lock(home, v, i, err));
     }
-    return sl_remember_in_copy(from->home, home, v, &from->voice, err);
+    return sl_remembered_copy_to_home(from->home, home, v, &from->reporter, err);
 }
 
 sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(vault) *to = NULL;
     SL_AUTO_FREE(home) *home = NULL;
     SL_AUTO_FREE(secret) *passphrase = NULL;
-    enum sl_hold hold = SL_HOLD_NONE;
+    enum sl_setup_hold hold = SL_SETUP_HOLD_NONE;
     bool on_set = job->kind == SL_HOME_ON_SET;
     const char *alias = job->alias != NULL ? job->alias : on_set ? "on-set" : "abroad";
 
     if (job->out == NULL || job->out[0] == '\0')
         return sl_fail(err, SL_E_USAGE, _("specify where to create the new key folder: --out DIR"));
     SL_TRY(sl_alias_check(sl_view_of(alias), _("key folder"), err));
-    SL_TRY(sl_vault_open(sl, &job->at, &open, err));
-    SL_TRY(sl_hold_get(open.home, open.vault->alias, &hold, err));
-    if (hold == SL_HOLD_UNCONFIRMED) /* nothing would ever lift the copy's hold */
-        return sl_hold_check(open.home, open.vault, err);
+    SL_TRY(sl_production_open(sl, &job->at, &prod, err));
+    SL_TRY(sl_setup_hold_get(prod.home, prod.vault->alias, &hold, err));
+    if (hold == SL_SETUP_HOLD_UNCONFIRMED) /* nothing would ever lift the copy's hold */
+        return sl_setup_hold_check(prod.home, prod.vault, err);
     if (on_set)
-        SL_TRY(sl_vault_is_maker(open.vault, err));
-    if (on_set && open.vault->quorum_bytes > 0)
+        SL_TRY(sl_production_require_admin(prod.vault, err));
+    if (on_set && prod.vault->quorum_bytes > 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("this production has trustees, so a machine on set needs a kit instead of "
                          "a key folder\n"
                          "  make one with: safelight kit LOCKER... --out FILE"));
-    if (open.vault->role == SL_ROLE_TRUSTEE)
+    if (prod.vault->role == SL_ROLE_TRUSTEE)
         return sl_fail(err, SL_E_REFUSED,
                        _("a trustee's key folder cannot be copied, because it holds a share"));
     if (on_set) {
         SL_TRY(sl_vault_new(&to, err));
-        SL_TRY(fill_on_set(sl, job, &open, to, err));
-        sl_access_warn(sl, to);
+        SL_TRY(build_on_set_vault(sl, job, &prod, to, err));
+        sl_credentials_warn_if_shared(sl, to);
     } else {
-        SL_TRY(sl_keepers_update(sl, &open, SL_PATIENCE_GLANCE, err));
-        SL_TRY(sl_copies_draw(open.vault, &to, err));
+        SL_TRY(sl_keepers_update_from_journal(sl, &prod, SL_TIMEOUT_SKIP_SLOW, err));
+        SL_TRY(sl_copies_clone_vault(prod.vault, &to, err));
     }
-    SL_TRY(sl_keepers_must_be_complete(&open, err));
-    SL_TRY(sl_home_open(sl_os_of(sl), job->out, true, &home, err));
-    SL_TRY(sl_home_must_be_new(home, err));
-    SL_TRY(sl_people_new_passphrase(sl, &job->new_from, job->new_no_passphrase,
-                                    _("passphrase for the new key folder"), &passphrase, err));
+    SL_TRY(sl_keepers_check_none_deferred(&prod, err));
+    SL_TRY(sl_home_open(sl_context_os(sl), job->out, true, &home, err));
+    SL_TRY(sl_home_check_empty(home, err));
+    SL_TRY(sl_identity_ask_new_passphrase(sl, &job->new_from, job->new_no_passphrase,
+                                          _("passphrase for the new key folder"), &passphrase,
+                                          err));
     if (on_set) /* first: a home that writes and was never named would be believed by nobody */
-        SL_TRY(sl_scribe_announce(sl, &open, open.journal, to, alias, err));
+        SL_TRY(sl_entry_writer_authorise_kit(sl, &prod, prod.journal, to, alias, err));
     else
-        SL_TRY(copy_opened(&open, home, err));
+        SL_TRY(copy_locker_states(&prod, home, err));
     if (!on_set)
-        SL_TRY(sl_copies_tell(home, to, sl_copies_key_in_memory(open.home, open.vault), err));
+        SL_TRY(sl_copies_write_initial_notes(
+            home, to, sl_copies_is_only_key_in_ram(prod.home, prod.vault), err));
     if (!on_set && passphrase != NULL) {
-        unsigned work = 0;
-        SL_TRY(sl_home_work_factor(open.home, job->at.low_memory, &work, err));
-        sl_home_inherit_work_factor(home, work);
+        unsigned work_factor = 0;
+        SL_TRY(sl_home_choose_work_factor(prod.home, job->at.low_memory, &work_factor, err));
+        sl_home_inherit_work_factor(home, work_factor);
     }
-    SL_TRY(sl_hold_set(home, to->alias, hold, err));
-    SL_TRY(sl_home_store(home, to, passphrase, job->at.low_memory, err));
-    sl_warn_home_work_factor(sl, passphrase, home);
-    if (!on_set && sl_copies_counts(sl, home, to)) /* else it goes on saying it is the only one */
-        (void)sl_copies_note(open.home, open.vault, true, NULL);
-    sl_copies_warn(sl, open.home, open.vault);
+    SL_TRY(sl_setup_hold_set(home, to->alias, hold, err));
+    SL_TRY(sl_home_store_new_vault(home, to, passphrase, job->at.low_memory, err));
+    sl_identity_warn_weak_home_kdf(sl, passphrase, home);
+    /* else it goes on saying it is the only one */
+    if (!on_set && sl_copies_check_on_disk(sl, home, to))
+        (void)sl_copies_record(prod.home, prod.vault, true, NULL);
+    sl_copies_warn_if_key_in_ram(sl, prod.home, prod.vault);
     return SL_OK;
 }
 
 /* ---- forgetting ---- */
 
-struct forgetting {
+struct cache_deletion {
     struct sl_home *home;
-    const char *only; /* NULL: all */
-    struct sl_home_forgotten *done;
+    const char *only_alias; /* NULL: all */
+    struct sl_home_forgotten *totals;
 };
 
-static sl_rc forget_one(void *who, const char *alias, struct sl_err *err)
+static sl_rc delete_journal_cache(void *ctx, const char *alias, struct sl_err *err)
 {
-    struct forgetting *f = who;
-    struct sl_forgotten gone = { 0 };
+    struct cache_deletion *deletion = ctx;
+    struct sl_cache_deleted deleted = { 0 };
     SL_AUTO_FREE(vault) *v = NULL;
 
-    if (f->only != NULL && strcmp(f->only, alias) != 0)
+    if (deletion->only_alias != NULL && strcmp(deletion->only_alias, alias) != 0)
         return SL_OK;
     SL_TRY(sl_vault_new(&v, err));
     (void)snprintf(v->alias, sizeof v->alias, "%s", alias);
-    sl_rc rc = sl_memory_forget(f->home, v, &gone, err);
-    f->done->productions++;
-    f->done->files += gone.files;
-    f->done->bytes += gone.bytes;
+    sl_rc rc = sl_cache_delete_all(deletion->home, v, &deleted, err);
+    deletion->totals->productions++;
+    deletion->totals->files += deleted.files;
+    deletion->totals->bytes += deleted.bytes;
     return rc;
 }
 
@@ -154,11 +159,11 @@ sl_rc sl_home_forget(struct sl *sl, const struct sl_home_at *at, struct sl_home_
         return sl_fail(err, SL_E_USAGE,
                        _("a kit keeps no copy of the journal, so there is nothing to delete\n"
                          "  to use this command on a key folder, leave out --kit"));
-    SL_TRY(sl_people_home(sl, at, false, &home, err));
-    struct forgetting f = { home, at->production, ret };
-    SL_TRY(sl_home_productions(home, forget_one, &f, err));
+    SL_TRY(sl_identity_open_home(sl, at, false, &home, err));
+    struct cache_deletion deletion = { home, at->production, ret };
+    SL_TRY(sl_home_list_productions(home, delete_journal_cache, &deletion, err));
     if (at->production != NULL && ret->productions == 0)
         return sl_fail(err, SL_E_MISSING, _("this key folder has no production '%s'"),
-                       sl_show(at->production).text);
+                       sl_printable(at->production).text);
     return SL_OK;
 }

@@ -19,101 +19,107 @@
 #include "home/work_factor.h"
 #include "members/contact.h"
 
-/* On the terminal alone: what is said otherwise may end up in a log. `why`: what was wrong with the
- * one before; NULL: none was typed. */
-static void offer(const char *why, const char *prompt, char ret[SL_PASSPHRASE_PROMPT])
+/* On the terminal alone: what is said otherwise may end up in a log. `weakness`: what was wrong
+ * with the one before; NULL: none was typed. */
+static void format_passphrase_prompt(const char *weakness, const char *prompt,
+                                     char ret[SL_PASSPHRASE_PROMPT_SIZE])
 {
-    char words[SL_WORDS_BYTES];
+    char suggestion[SL_VERIFICATION_CODE_BYTES];
 
-    sl_words_draw(words);
-    (void)snprintf(ret, SL_PASSPHRASE_PROMPT,
+    sl_bip39_generate_passphrase(suggestion);
+    (void)snprintf(ret, SL_PASSPHRASE_PROMPT_SIZE,
                    _("%s%s%syou can use these six random words, which nobody can guess:\n"
                      "    %s\n"
                      "%s"),
-                   why != NULL ? _("a thief could guess that passphrase: ") : "",
-                   why != NULL ? why : "", why != NULL ? "\n  " : "", words, prompt);
-    sl_wipe(words, sizeof words);
+                   weakness != NULL ? _("a thief could guess that passphrase: ") : "",
+                   weakness != NULL ? weakness : "", weakness != NULL ? "\n  " : "", suggestion,
+                   prompt);
+    sl_wipe(suggestion, sizeof suggestion);
 }
 
 /* `hint`: what helps where nothing can be asked; NULL: the sentence of the home says it. */
-static sl_rc ask(const struct sl *sl, const char *prompt, const char *hint, struct sl_secret **ret,
-                 struct sl_err *err)
+static sl_rc prompt_for_strong_passphrase(const struct sl *sl, const char *prompt, const char *hint,
+                                          struct sl_secret **ret, struct sl_err *err)
 {
     static const struct sl_passphrase_from terminal = { .fd = -1 };
-    char shown[SL_PASSPHRASE_PROMPT];
-    const char *why = NULL;
+    char full_prompt[SL_PASSPHRASE_PROMPT_SIZE];
+    const char *weakness = NULL;
 
-    offer(NULL, prompt, shown);
+    format_passphrase_prompt(NULL, prompt, full_prompt);
     for (unsigned i = 0; i < SL_PASSPHRASE_TRIES; i++) {
         SL_AUTO_FREE(secret) *typed = NULL;
-        sl_rc rc = sl_passphrase_read(sl_os_of(sl), &terminal, shown, true, &typed, err);
-        sl_wipe(shown, sizeof shown);
+        sl_rc rc = sl_passphrase_read(sl_context_os(sl), &terminal, full_prompt, true, &typed, err);
+        sl_wipe(full_prompt, sizeof full_prompt);
         if (rc != SL_OK)
             return rc == SL_E_USAGE && hint != NULL ? sl_note(err, rc, "%s", hint) : rc;
-        why = sl_passphrase_weakness(sl_secret_expose(typed));
-        if (why == NULL) {
+        weakness = sl_passphrase_weakness(sl_secret_expose(typed));
+        if (weakness == NULL) {
             *ret = SL_TAKE(typed);
             return SL_OK;
         }
-        offer(why, prompt, shown);
+        format_passphrase_prompt(weakness, prompt, full_prompt);
     }
-    sl_wipe(shown, sizeof shown);
-    return sl_fail(err, SL_E_USAGE, _("this passphrase is too weak: %s"), why);
+    sl_wipe(full_prompt, sizeof full_prompt);
+    return sl_fail(err, SL_E_USAGE, _("this passphrase is too weak: %s"), weakness);
 }
 
-static sl_rc choose(const struct sl *sl, const struct sl_passphrase_from *from, const char *prompt,
-                    const char *hint, struct sl_secret **ret, struct sl_err *err)
+static sl_rc read_new_passphrase(const struct sl *sl, const struct sl_passphrase_from *from,
+                                 const char *prompt, const char *hint, struct sl_secret **ret,
+                                 struct sl_err *err)
 {
-    if (!sl_passphrase_named(from))
-        return ask(sl, prompt, hint, ret, err);
-    SL_TRY(sl_passphrase_read(sl_os_of(sl), from, prompt, true, ret, err));
-    const char *why = sl_passphrase_weakness(sl_secret_expose(*ret));
-    if (why != NULL)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("the new passphrase is weak, and a thief could guess it: %s\n"
-                  "  six random words are better; Safelight suggests some if you type the "
-                  "passphrase at a terminal"),
-                why);
+    if (!sl_passphrase_is_noninteractive(from))
+        return prompt_for_strong_passphrase(sl, prompt, hint, ret, err);
+    SL_TRY(sl_passphrase_read(sl_context_os(sl), from, prompt, true, ret, err));
+    const char *weakness = sl_passphrase_weakness(sl_secret_expose(*ret));
+    if (weakness != NULL)
+        sl_log(sl, SL_SAY_WARNING,
+               _("the new passphrase is weak, and a thief could guess it: %s\n"
+                 "  six random words are better; Safelight suggests some if you type the "
+                 "passphrase at a terminal"),
+               weakness);
     return SL_OK;
 }
 
-sl_rc sl_people_passphrase(const struct sl *sl, const struct sl_passphrase_from *from, bool none,
-                           const char *prompt, struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_identity_ask_passphrase(const struct sl *sl, const struct sl_passphrase_from *from,
+                                 bool no_passphrase, const char *prompt, struct sl_secret **ret,
+                                 struct sl_err *err)
 {
-    return none ? SL_OK : choose(sl, from, prompt, NULL, ret, err);
+    return no_passphrase ? SL_OK : read_new_passphrase(sl, from, prompt, NULL, ret, err);
 }
 
-sl_rc sl_people_new_passphrase(struct sl *sl, const struct sl_passphrase_from *from, bool none,
-                               const char *prompt, struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_identity_ask_new_passphrase(struct sl *sl, const struct sl_passphrase_from *from,
+                                     bool no_passphrase, const char *prompt, struct sl_secret **ret,
+                                     struct sl_err *err)
 {
     const char *hint = _("asking for the new passphrase: without a terminal, use "
                          "--new-passphrase-file or a similar option, or --new-no-passphrase");
 
-    return none ? SL_OK : choose(sl, from, prompt, hint, ret, err);
+    return no_passphrase ? SL_OK : read_new_passphrase(sl, from, prompt, hint, ret, err);
 }
 
-void sl_warn_work_factor(struct sl *sl, const struct sl_secret *passphrase, unsigned work)
+void sl_identity_warn_weak_kdf(struct sl *sl, const struct sl_secret *passphrase,
+                               unsigned work_factor)
 {
-    if (passphrase == NULL || work > SL_WORK_LOW_MEMORY || sl->warned_of_work_factor)
+    if (passphrase == NULL || work_factor > SL_WORK_FACTOR_LOW_MEMORY || sl->warned_of_work_factor)
         return;
     sl->warned_of_work_factor = true;
-    sl_tell(sl, SL_SAY_WARNING,
-            _("with --low-memory, a thief can guess this passphrase 8 times faster than usual\n"
-              "  use six random words, or change the passphrase later without --low-memory"));
+    sl_log(sl, SL_SAY_WARNING,
+           _("with --low-memory, a thief can guess this passphrase 8 times faster than usual\n"
+             "  use six random words, or change the passphrase later without --low-memory"));
 }
 
-void sl_warn_home_work_factor(struct sl *sl, const struct sl_secret *passphrase,
-                              struct sl_home *home)
+void sl_identity_warn_weak_home_kdf(struct sl *sl, const struct sl_secret *passphrase,
+                                    struct sl_home *home)
 {
-    unsigned work = 0;
+    unsigned work_factor = 0;
 
-    if (passphrase != NULL && sl_home_work_factor(home, true, &work, NULL) == SL_OK)
-        sl_warn_work_factor(sl, passphrase, work);
+    if (passphrase != NULL && sl_home_choose_work_factor(home, true, &work_factor, NULL) == SL_OK)
+        sl_identity_warn_weak_kdf(sl, passphrase, work_factor);
 }
 
-int64_t sl_people_now(const struct sl *sl)
+int64_t sl_members_unix_time(const struct sl *sl)
 {
-    const struct sl_os *os = sl_os_of(sl);
+    const struct sl_os *os = sl_context_os(sl);
     struct timespec now = { 0 };
 
     return os->clock(os->self, &now) == 0 ? now.tv_sec : 0;
@@ -121,121 +127,123 @@ int64_t sl_people_now(const struct sl *sl)
 
 /* ---- six words ---- */
 
-static unsigned place_of(const char *word, size_t letters)
+static unsigned find_in_word_list(const char *word, size_t len)
 {
-    unsigned place = 0;
+    unsigned index = 0;
 
-    while (place < SL_WORD_COUNT &&
-           (strlen(sl_word(place)) != letters || memcmp(sl_word(place), word, letters) != 0))
-        place++;
-    return place;
+    while (index < SL_WORD_COUNT && (strlen(sl_bip39_get_word(index)) != len ||
+                                     memcmp(sl_bip39_get_word(index), word, len) != 0))
+        index++;
+    return index;
 }
 
-void sl_words_numbers(const char *words, char ret[SL_WORDS_TEXT])
+void sl_words_numbers(const char *code, char ret[SL_WORDS_TEXT])
 {
     size_t used = 0;
 
     ret[0] = '\0';
-    for (unsigned i = 0; i < SL_WORDS_SPOKEN; i++) {
-        size_t letters = strcspn(words, " ");
-        unsigned place = place_of(words, letters);
-        if (place == SL_WORD_COUNT) {
+    for (unsigned i = 0; i < SL_VERIFICATION_CODE_WORDS; i++) {
+        size_t len = strcspn(code, " ");
+        unsigned index = find_in_word_list(code, len);
+        if (index == SL_WORD_COUNT) {
             ret[0] = '\0';
             return;
         }
         used +=
-            (size_t)snprintf(ret + used, SL_WORDS_TEXT - used, "%s%u", i > 0 ? " " : "", place + 1);
-        words += letters + (words[letters] == ' ' ? 1 : 0);
+            (size_t)snprintf(ret + used, SL_WORDS_TEXT - used, "%s%u", i > 0 ? " " : "", index + 1);
+        code += len + (code[len] == ' ' ? 1 : 0);
     }
 }
 
 /* ---- who somebody is ---- */
 
-sl_rc sl_people_home(const struct sl *sl, const struct sl_home_at *at, bool create,
-                     struct sl_home **ret, struct sl_err *err)
+sl_rc sl_identity_open_home(const struct sl *sl, const struct sl_home_at *at, bool create,
+                            struct sl_home **ret, struct sl_err *err)
 {
     char path[SL_PATH_MAX];
 
-    SL_TRY(sl_vault_home_path(at, path, sizeof path, err));
-    return sl_home_open(sl_os_of(sl), path, create, ret, err);
+    SL_TRY(sl_production_home_path(at, path, sizeof path, err));
+    return sl_home_open(sl_context_os(sl), path, create, ret, err);
 }
 
-sl_rc sl_people_name(const char *name, char ret[SL_PERSON_NAME_MAX + 1], struct sl_err *err)
+sl_rc sl_identity_check_name(const char *name, char ret[SL_PERSON_NAME_MAX + 1], struct sl_err *err)
 {
-    SL_AUTO_FREE(age_identity) *nobody = NULL;
-    SL_AUTO_CLEAR(buf) card = sl_buf_upto(SL_CARD_BYTES_MAX);
+    SL_AUTO_FREE(age_identity) *dummy_identity = NULL;
+    SL_AUTO_CLEAR(buf) encoded = sl_buf_upto(SL_CONTACT_BYTES_MAX);
 
     if (name == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("a contact file needs a name: give the person's name with --name NAME"));
-    SL_TRY(sl_age_identity_new(&nobody, err));
-    SL_TRY(sl_card_write(name, nobody, &card, err));
+    SL_TRY(sl_age_identity_new(&dummy_identity, err));
+    SL_TRY(sl_contact_file_create(name, dummy_identity, &encoded, err));
     (void)snprintf(ret, SL_PERSON_NAME_MAX + 1, "%s", name);
     return SL_OK;
 }
 
-sl_rc sl_people_identity(struct sl *sl, struct sl_home *home, const struct sl_home_at *at,
-                         const char *name, struct sl_person_here *ret, struct sl_err *err)
+sl_rc sl_identity_load_or_create(struct sl *sl, struct sl_home *home, const struct sl_home_at *at,
+                                 const char *name, struct sl_identity *ret, struct sl_err *err)
 {
-    char fits[SL_PERSON_NAME_MAX + 1];
+    char checked_name[SL_PERSON_NAME_MAX + 1];
 
-    *ret = (struct sl_person_here){ 0 };
-    if (sl_home_has_person(home)) {
-        ret->found = true;
-        if (sl->words != NULL && sl_home_person_with(home, sl->words, &ret->person, NULL) == SL_OK)
-            return sl_secret_copy(sl_secret_expose(sl->words), &ret->words, err);
-        SL_TRY(sl_home_person(home, &at->from, &ret->words, &ret->person, err));
-        sl_words_keep(sl, ret->words);
+    *ret = (struct sl_identity){ 0 };
+    if (sl_home_has_identity(home)) {
+        ret->existed = true;
+        if (sl->passphrase != NULL &&
+            sl_home_identity_load_with(home, sl->passphrase, &ret->person, NULL) == SL_OK)
+            return sl_secret_copy(sl_secret_expose(sl->passphrase), &ret->passphrase, err);
+        SL_TRY(sl_home_identity_load(home, &at->from, &ret->passphrase, &ret->person, err));
+        sl_library_cache_passphrase(sl, ret->passphrase);
         return SL_OK;
     }
-    SL_TRY(sl_people_name(name, fits, err));
-    SL_TRY(sl_people_passphrase(sl, &at->from, at->no_passphrase, _("your new passphrase"),
-                                &ret->words, err));
-    sl_words_keep(sl, ret->words);
+    SL_TRY(sl_identity_check_name(name, checked_name, err));
+    SL_TRY(sl_identity_ask_passphrase(sl, &at->from, at->no_passphrase, _("your new passphrase"),
+                                      &ret->passphrase, err));
+    sl_library_cache_passphrase(sl, ret->passphrase);
     SL_TRY(sl_age_identity_new(&ret->person, err));
-    SL_TRY(sl_home_person_store(home, name, ret->person, ret->words, at->low_memory, err));
-    sl_warn_home_work_factor(sl, ret->words, home);
+    SL_TRY(sl_home_identity_store(home, name, ret->person, ret->passphrase, at->low_memory, err));
+    sl_identity_warn_weak_home_kdf(sl, ret->passphrase, home);
     return SL_OK;
 }
 
-void sl_person_here_clear(struct sl_person_here *p)
+void sl_identity_clear(struct sl_identity *p)
 {
-    sl_secret_free(p->words);
+    sl_secret_free(p->passphrase);
     sl_age_identity_free(p->person);
-    *p = (struct sl_person_here){ 0 };
+    *p = (struct sl_identity){ 0 };
 }
 
-static void show_card(const struct sl_person_card *card, struct sl_view bytes,
-                      struct sl_contact_shown *ret)
+static void describe_contact(const struct sl_contact_info *contact, struct sl_view bytes,
+                             struct sl_contact_shown *ret)
 {
-    (void)snprintf(ret->person.name, sizeof ret->person.name, "%s", card->name);
-    sl_words_of("card", bytes, ret->person.words);
-    sl_age_recipient_text(&card->recipient, ret->person.recipient);
-    sl_words_of("key", (struct sl_view){ card->sign, sizeof card->sign }, ret->key_words);
+    (void)snprintf(ret->person.name, sizeof ret->person.name, "%s", contact->name);
+    sl_verification_code_compute("card", bytes, ret->person.words);
+    sl_age_recipient_to_text(&contact->recipient, ret->person.recipient);
+    sl_verification_code_compute(
+        "key", (struct sl_view){ contact->sign_key, sizeof contact->sign_key }, ret->key_words);
 }
 
-static sl_rc write_card(struct sl *sl, const struct sl_person_new *job,
-                        const struct sl_age_identity *person, struct sl_contact_shown *ret,
-                        struct sl_err *err)
+static sl_rc write_contact_file(struct sl *sl, const struct sl_person_new *job,
+                                const struct sl_age_identity *person, struct sl_contact_shown *ret,
+                                struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_CARD_BYTES_MAX);
-    struct sl_person_card card;
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_CONTACT_BYTES_MAX);
+    struct sl_contact_info contact;
 
-    SL_TRY(sl_card_write(job->name, person, &bytes, err));
-    SL_TRY(sl_card_read(sl_buf_view(&bytes), &card, err));
-    SL_TRY(sl_file_post_write(sl, job->out, SL_POST_CARD, sl_buf_view(&bytes), err));
-    show_card(&card, sl_buf_view(&bytes), ret);
+    SL_TRY(sl_contact_file_create(job->name, person, &bytes, err));
+    SL_TRY(sl_contact_file_parse(sl_buf_view(&bytes), &contact, err));
+    SL_TRY(sl_file_write_armored(sl, job->out, SL_ARMOR_TEXT_CONTACT, sl_buf_view(&bytes), err));
+    describe_contact(&contact, sl_buf_view(&bytes), ret);
     return SL_OK;
 }
 
-sl_rc sl_people_card(struct sl *sl, const struct sl_person_new *job,
-                     const struct sl_age_identity *person, struct sl_person_shown *ret,
-                     struct sl_err *err)
+sl_rc sl_identity_write_contact(struct sl *sl, const struct sl_person_new *job,
+                                const struct sl_age_identity *person, struct sl_person_shown *ret,
+                                struct sl_err *err)
 {
-    struct sl_contact_shown shown = { .person.found = ret->found };
+    struct sl_contact_shown result = { .person.found = ret->found };
 
-    SL_TRY(write_card(sl, job, person, &shown, err));
-    *ret = shown.person;
+    SL_TRY(write_contact_file(sl, job, person, &result, err));
+    *ret = result.person;
     return SL_OK;
 }
 
@@ -243,58 +251,58 @@ sl_rc sl_contact_make(struct sl *sl, const struct sl_person_new *job, struct sl_
                       struct sl_err *err)
 {
     SL_AUTO_FREE(home) *home = NULL;
-    SL_AUTO_CLEAR(person_here) me = { 0 };
-    char fits[SL_PERSON_NAME_MAX + 1];
+    SL_AUTO_CLEAR(identity) me = { 0 };
+    char checked_name[SL_PERSON_NAME_MAX + 1];
 
     *ret = (struct sl_contact_shown){ 0 };
     if (job->out == NULL)
         return sl_fail(err, SL_E_USAGE, _("specify where to write the contact file: --out FILE"));
-    SL_TRY(sl_people_name(job->name, fits, err));
+    SL_TRY(sl_identity_check_name(job->name, checked_name, err));
     SL_TRY(sl_file_must_be_new(sl, job->out, err));
-    SL_TRY(sl_people_home(sl, &job->at, true, &home, err));
-    SL_TRY(sl_people_identity(sl, home, &job->at, job->name, &me, err));
-    ret->person.found = me.found;
-    return write_card(sl, job, me.person, ret, err);
+    SL_TRY(sl_identity_open_home(sl, &job->at, true, &home, err));
+    SL_TRY(sl_identity_load_or_create(sl, home, &job->at, job->name, &me, err));
+    ret->person.found = me.existed;
+    return write_contact_file(sl, job, me.person, ret, err);
 }
 
 sl_rc sl_person_make(struct sl *sl, const struct sl_person_new *job, struct sl_person_shown *ret,
                      struct sl_err *err)
 {
-    struct sl_contact_shown shown;
+    struct sl_contact_shown result;
 
-    const sl_rc rc = sl_contact_make(sl, job, &shown, err);
-    *ret = shown.person;
+    const sl_rc rc = sl_contact_make(sl, job, &result, err);
+    *ret = result.person;
     return rc;
 }
 
-sl_rc sl_contact_read(struct sl *sl, const char *path, struct sl_person_card *card,
+sl_rc sl_contact_read(struct sl *sl, const char *path, struct sl_contact_info *contact,
                       struct sl_contact_shown *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_CARD_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_CONTACT_BYTES_MAX);
 
     *ret = (struct sl_contact_shown){ 0 };
-    SL_TRY(sl_file_post(sl, path, SL_POST_CARD, &bytes, err));
-    sl_rc rc = sl_card_read(sl_buf_view(&bytes), card, err);
+    SL_TRY(sl_file_read_armored(sl, path, SL_ARMOR_TEXT_CONTACT, &bytes, err));
+    sl_rc rc = sl_contact_file_parse(sl_buf_view(&bytes), contact, err);
     if (rc != SL_OK)
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading the contact file '%s'"),
-                       sl_show(path).text);
-    show_card(card, sl_buf_view(&bytes), ret);
+                       sl_printable(path).text);
+    describe_contact(contact, sl_buf_view(&bytes), ret);
     return SL_OK;
 }
 
 sl_rc sl_contact_look(struct sl *sl, const char *path, struct sl_contact_shown *ret,
                       struct sl_err *err)
 {
-    struct sl_person_card card;
+    struct sl_contact_info contact;
 
-    return sl_contact_read(sl, path, &card, ret, err);
+    return sl_contact_read(sl, path, &contact, ret, err);
 }
 
 sl_rc sl_card_look(struct sl *sl, const char *path, struct sl_person_shown *ret, struct sl_err *err)
 {
-    struct sl_contact_shown shown;
+    struct sl_contact_shown result;
 
-    const sl_rc rc = sl_contact_look(sl, path, &shown, err);
-    *ret = shown.person;
+    const sl_rc rc = sl_contact_look(sl, path, &result, err);
+    *ret = result.person;
     return rc;
 }

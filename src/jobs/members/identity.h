@@ -11,55 +11,60 @@
 #include "format/contact.h"
 #include "home/home.h"
 
-struct sl_person_here {      /* the owner of a home, with the key decrypted */
-    bool found;              /* the identity already existed */
-    struct sl_secret *words; /* the home's passphrase; NULL if it has none */
+struct sl_identity {              /* the owner of a home, with the key decrypted */
+    bool existed;                 /* the identity already existed */
+    struct sl_secret *passphrase; /* the home's passphrase; NULL if it has none */
     struct sl_age_identity *person;
 };
-void sl_person_here_clear(struct sl_person_here *p);
+void sl_identity_clear(struct sl_identity *p);
 
 /* Returns the seconds since 1970 by this machine's clock, or 0 if there is no clock. */
-int64_t sl_people_now(const struct sl *sl);
+int64_t sl_members_unix_time(const struct sl *sl);
 
 /* Opens the home that `at` names, as sl_home_open() does. */
-sl_rc sl_people_home(const struct sl *sl, const struct sl_home_at *at, bool create,
-                     struct sl_home **ret, struct sl_err *err);
+sl_rc sl_identity_open_home(const struct sl *sl, const struct sl_home_at *at, bool create,
+                            struct sl_home **ret, struct sl_err *err);
 
 /* Loads the identity of a home, or creates one if there is none. The caller clears *ret, also after
  * a failure. */
-sl_rc sl_people_identity(struct sl *sl, struct sl_home *home, const struct sl_home_at *at,
-                         const char *name, struct sl_person_here *ret, struct sl_err *err);
+sl_rc sl_identity_load_or_create(struct sl *sl, struct sl_home *home, const struct sl_home_at *at,
+                                 const char *name, struct sl_identity *ret, struct sl_err *err);
 
 /* Checks that a name is valid for a contact file, and copies it. Call this before a home is created
  * for the name. */
-sl_rc sl_people_name(const char *name, char ret[SL_PERSON_NAME_MAX + 1], struct sl_err *err);
+sl_rc sl_identity_check_name(const char *name, char ret[SL_PERSON_NAME_MAX + 1],
+                             struct sl_err *err);
 /* Writes this person's contact file to job->out, and describes it in *ret. */
-sl_rc sl_people_card(struct sl *sl, const struct sl_person_new *job,
-                     const struct sl_age_identity *person, struct sl_person_shown *ret,
-                     struct sl_err *err);
+sl_rc sl_identity_write_contact(struct sl *sl, const struct sl_person_new *job,
+                                const struct sl_age_identity *person, struct sl_person_shown *ret,
+                                struct sl_err *err);
 
-/* Reads a new passphrase, twice at a terminal. Does nothing with `none`. At a terminal, a very weak
- * passphrase is refused, and six random words are suggested. From a file or a command it is
- * accepted with a warning, because nobody is there to type another. */
-sl_rc sl_people_passphrase(const struct sl *sl, const struct sl_passphrase_from *from, bool none,
-                           const char *prompt, struct sl_secret **ret, struct sl_err *err);
+/* Reads a new passphrase, twice at a terminal. Does nothing with `no_passphrase`. At a terminal, a
+ * very weak passphrase is refused, and six random words are suggested. From a file or a command it
+ * is accepted with a warning, because nobody is there to type another. */
+sl_rc sl_identity_ask_passphrase(const struct sl *sl, const struct sl_passphrase_from *from,
+                                 bool no_passphrase, const char *prompt, struct sl_secret **ret,
+                                 struct sl_err *err);
 /* Does the same for a person who already has a passphrase. Errors name the options for the new
  * one. */
-sl_rc sl_people_new_passphrase(struct sl *sl, const struct sl_passphrase_from *from, bool none,
-                               const char *prompt, struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_identity_ask_new_passphrase(struct sl *sl, const struct sl_passphrase_from *from,
+                                     bool no_passphrase, const char *prompt, struct sl_secret **ret,
+                                     struct sl_err *err);
 
 /* Warn, once per run, if --low-memory made a passphrase (NULL: none) cheaper to guess: that of a
  * file with this work factor, or that of a home to which a file was just written. */
-void sl_warn_work_factor(struct sl *sl, const struct sl_secret *passphrase, unsigned work);
-void sl_warn_home_work_factor(struct sl *sl, const struct sl_secret *passphrase,
-                              struct sl_home *home);
+void sl_identity_warn_weak_kdf(struct sl *sl, const struct sl_secret *passphrase,
+                               unsigned work_factor);
+void sl_identity_warn_weak_home_kdf(struct sl *sl, const struct sl_secret *passphrase,
+                                    struct sl_home *home);
 
-/* Works like sl_kit_make_one(). With `every`, it also accepts a job without lockers, which means
- * all lockers, and chooses another name if the one taken from the file name is in use. */
-sl_rc sl_people_make_kit(struct sl *sl, const struct sl_kit_make *job, bool every,
-                         struct sl_kit_made *ret, struct sl_err *err);
+/* Works like sl_kit_make_one(). With `use_defaults`, it also accepts a job without lockers, which
+ * means all lockers, and chooses another name if the one taken from the file name is in use. */
+sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use_defaults,
+                          struct sl_kit_made *ret, struct sl_err *err);
 
 /* Fills an empty vault for a write-only machine with these lockers. The caller adds the machine's
  * own keys. Defined in kit.c. */
-sl_rc sl_people_on_set(const struct sl_vault *from, const char *alias, const char *const *lockers,
-                       size_t count, struct sl_vault *to, struct sl_err *err);
+sl_rc sl_members_build_capture_vault(const struct sl_vault *bundle_args, const char *alias,
+                                     const char *const *lockers, size_t count, struct sl_vault *to,
+                                     struct sl_err *err);

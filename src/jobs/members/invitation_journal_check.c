@@ -19,189 +19,203 @@
 #include "members/trusted_entries.h"
 #include "quorum/locker_key.h"
 
-struct vouching {
+struct journal_check {
     struct sl *sl;
-    const struct sl_invitation *in;
-    const struct sl_founding *founding;
-    struct sl_vault *v;
-    struct sl_vouched *ret;
-    uint32_t answered; /* bit i: keeper i of the founding */
-    bool taken_back;   /* who wrote it */
+    const struct sl_invitation *invitation;
+    const struct sl_setup_entry *setup;
+    struct sl_vault *vault;
+    struct sl_invitation_evidence *evidence;
+    uint32_t answered;    /* bit i: keeper i of the founding */
+    bool inviter_revoked; /* who wrote it */
 };
 
 /* ---- what one journal says ---- */
 
 /* DEED-11: no maker takes a trustee's key back, or another maker's, though one may say so. */
-static bool is_taken_back(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
-                          enum sl_role role)
+static bool is_key_revoked(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                           enum sl_role role)
 {
-    if (role == SL_ROLE_MAKER)
-        return sl_journal_has_ended(j, key);
-    return role != SL_ROLE_TRUSTEE && sl_journal_revoked(j, key);
+    if (role == SL_ROLE_ADMIN)
+        return sl_journal_is_former_admin(j, key);
+    return role != SL_ROLE_TRUSTEE && sl_journal_is_key_revoked(j, key);
 }
 
-bool sl_inviter_is_revoked(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+bool sl_invitation_is_author_revoked(const struct sl_journal *j,
+                                     const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
     char alias[SL_ALIAS_MAX + 1];
 
-    return is_taken_back(j, key, sl_journal_role_of(j, key, alias));
+    return is_key_revoked(j, key, sl_journal_role_of(j, key, alias));
 }
 
-static void look_at_people(struct vouching *w, const struct sl_journal *j)
+static void check_inviter_and_invitee(struct journal_check *check, const struct sl_journal *j)
 {
     char alias[SL_ALIAS_MAX + 1];
-    enum sl_role to = sl_journal_role_of(j, w->in->to, alias);
-    enum sl_role by = sl_journal_role_of(j, w->in->by, alias);
+    enum sl_role invitee_role = sl_journal_role_of(j, check->invitation->invitee, alias);
+    enum sl_role inviter_role = sl_journal_role_of(j, check->invitation->signer, alias);
 
-    w->ret->named |= to != 0 && to != SL_ROLE_CAPTURE && sl_invited_as(to) == w->in->as;
-    w->ret->named |= to == SL_ROLE_MAKER && w->in->as == SL_INVITED_MEMBER; /* appointed since */
-    w->ret->revoked |= is_taken_back(j, w->in->to, to);
-    w->ret->believed |= by != 0 && by != SL_ROLE_CAPTURE;
-    w->taken_back |= is_taken_back(j, w->in->by, by);
+    check->evidence->in_journal |= invitee_role != 0 && invitee_role != SL_ROLE_CAPTURE &&
+                                   sl_invite_kind_for_role(invitee_role) == check->invitation->role;
+    /* appointed since */
+    check->evidence->in_journal |=
+        invitee_role == SL_ROLE_ADMIN && check->invitation->role == SL_INVITED_MEMBER;
+    check->evidence->revoked |= is_key_revoked(j, check->invitation->invitee, invitee_role);
+    check->evidence->inviter_trusted |= inviter_role != 0 && inviter_role != SL_ROLE_CAPTURE;
+    check->inviter_revoked |= is_key_revoked(j, check->invitation->signer, inviter_role);
 }
 
-static void note_later(struct vouching *w, const struct sl_journal *j)
+static void note_new_trustees(struct journal_check *check, const struct sl_journal *j)
 {
-    const struct sl_journal_quorum *q = sl_journal_trustees(j);
+    const struct sl_journal_quorum *q = sl_journal_current_quorum(j);
 
-    if (q == NULL || q->by == NULL)
+    if (q == NULL || q->motion == NULL)
         return;
-    memcpy(w->ret->later, q->aliases, sizeof w->ret->later);
-    w->ret->later_count = q->is.count;
+    memcpy(check->evidence->new_trustees, q->aliases, sizeof check->evidence->new_trustees);
+    check->evidence->new_trustee_count = q->block.count;
 }
 
-static void note_answers(struct vouching *w, const struct sl_journal *j)
+static void note_reachable_keepers(struct journal_check *check, const struct sl_journal *j)
 {
-    for (size_t i = 0; i < w->founding->keeper_count; i++)
+    for (size_t i = 0; i < check->setup->keeper_count; i++)
         for (size_t k = 0; k < j->keeper_count; k++)
-            if (!j->keepers[k].away &&
-                sl_id_same(&j->keepers[k].info->id, &w->founding->keepers[i].id))
-                w->answered |= 1u << i;
+            if (!j->keepers[k].unreachable &&
+                sl_id_equal(&j->keepers[k].info->id, &check->setup->keepers[i].id))
+                check->answered |= 1u << i;
 }
 
 /* BACK-5: a locker as it is sealed to the trustees, from the maker's own entry. */
-static sl_rc fill_sealed(struct vouching *w, struct sl_journal *j, struct sl_err *err)
+static sl_rc fetch_omitted_locker_keys(struct journal_check *check, struct sl_journal *j,
+                                       struct sl_err *err)
 {
-    struct sl_vault *v = w->v;
+    struct sl_vault *v = check->vault;
 
-    if (v->quorum_bytes == 0 || w->in->sealed_count > 0)
+    if (v->quorum_bytes == 0 || check->invitation->encrypted_key_count > 0)
         return SL_OK;
-    for (const struct sl_journal_entry *e = sl_believed(j, SL_ENTRY_LOCKER, NULL); e != NULL;
-         e = sl_believed(j, SL_ENTRY_LOCKER, e)) {
-        SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-        struct sl_locker_deed deed;
-        struct sl_sealed_locker locker;
-        SL_TRY(sl_journal_care(j, e, &care, err));
-        if (sl_locker_deed_read(sl_buf_view(&care), &deed, NULL) != SL_OK ||
-            deed.purpose != SL_LOCKER_REAL || sl_locker_read(deed.sealed, &locker, NULL) != SL_OK)
+    for (const struct sl_journal_entry *e = sl_trusted_next_entry(j, SL_ENTRY_LOCKER, NULL);
+         e != NULL; e = sl_trusted_next_entry(j, SL_ENTRY_LOCKER, e)) {
+        SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+        struct sl_locker_body fields;
+        struct sl_locker_key locker;
+        SL_TRY(sl_journal_read_journal_body(j, e, &body, err));
+        if (sl_locker_body_read(sl_buf_view(&body), &fields, NULL) != SL_OK ||
+            fields.purpose != SL_LOCKER_REAL ||
+            sl_locker_key_read(fields.encrypted_key, &locker, NULL) != SL_OK)
             continue;
-        int place = sl_vault_locker_of(v, &locker.locker, locker.epoch);
-        if (place < 0 || v->sealed[place].len > 0 || !sl_journal_is_founding(j, e->session))
+        int locker_index = sl_vault_find_locker_by_id(v, &locker.locker, locker.epoch);
+        if (locker_index < 0 || v->encrypted_keys[locker_index].len > 0 ||
+            !sl_journal_is_setup_session(j, e->session))
             continue;
-        v->sealed[place] = sl_buf_upto(SL_CARRIED_MAX);
-        SL_TRY(sl_buf_put(&v->sealed[place], deed.sealed, err));
+        v->encrypted_keys[locker_index] = sl_buf_upto(SL_EMBEDDED_BYTES_MAX);
+        SL_TRY(sl_buf_put(&v->encrypted_keys[locker_index], fields.encrypted_key, err));
     }
     return SL_OK;
 }
 
-static sl_rc ask(struct vouching *w, struct sl_err *err)
+static sl_rc load_and_check_journal(struct journal_check *check, struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_reporter voice = sl_vault_reporter(w->sl);
+    struct sl_reporter reporter = sl_production_reporter(check->sl);
 
-    SL_TRY(sl_journal_load_first(sl_os_of(w->sl), w->v, &voice, &j, err));
-    look_at_people(w, j);
-    note_later(w, j);
-    note_answers(w, j);
-    return fill_sealed(w, j, err);
+    SL_TRY(sl_journal_load_for_invitee(sl_context_os(check->sl), check->vault, &reporter, &j, err));
+    check_inviter_and_invitee(check, j);
+    note_new_trustees(check, j);
+    note_reachable_keepers(check, j);
+    return fetch_omitted_locker_keys(check, j, err);
 }
 
 /* ---- the founding's keepers, where it had them ---- */
 
-struct keepers { /* of a vault, put aside */
-    struct sl_keeper_info at[SL_KEEPERS_MAX];
-    struct sl_secret *access[SL_KEEPERS_MAX];
+struct saved_keepers { /* of a vault, put aside */
+    struct sl_keeper_info keepers[SL_KEEPERS_MAX];
+    struct sl_secret *credentials[SL_KEEPERS_MAX];
     size_t count;
 };
 
-static size_t place_of(const struct keepers *k, const struct sl_id *keeper)
+static size_t find_keeper_index(const struct saved_keepers *saved, const struct sl_id *keeper)
 {
     size_t i = 0;
 
-    while (i < k->count && !sl_id_same(&k->at[i].id, keeper))
+    while (i < saved->count && !sl_id_equal(&saved->keepers[i].id, keeper))
         i++;
     return i;
 }
 
 /* Only those that the invitation leaves out, or has elsewhere; each is shown what it would be. */
-static void put_founding(struct sl_vault *v, const struct sl_founding *f, const struct keepers *had)
+static void switch_to_original_keepers(struct sl_vault *v, const struct sl_setup_entry *setup,
+                                       const struct saved_keepers *saved)
 {
     size_t count = 0;
 
-    for (size_t i = 0; i < f->keeper_count; i++) {
-        size_t place = place_of(had, &f->keepers[i].id);
-        bool known = place < had->count;
-        if (known && strcmp(had->at[place].url, f->keepers[i].url) == 0)
+    for (size_t i = 0; i < setup->keeper_count; i++) {
+        size_t keeper_index = find_keeper_index(saved, &setup->keepers[i].id);
+        bool known = keeper_index < saved->count;
+        if (known && strcmp(saved->keepers[keeper_index].url, setup->keepers[i].url) == 0)
             continue;
-        v->access[count] = known ? had->access[place] : NULL;
-        v->keepers[count++] = f->keepers[i];
+        v->credentials[count] = known ? saved->credentials[keeper_index] : NULL;
+        v->keepers[count++] = setup->keepers[i];
     }
     v->keeper_count = count;
 }
 
-static sl_rc ask_founding(struct vouching *w, struct sl_err *err)
+static sl_rc query_original_keepers(struct journal_check *check, struct sl_err *err)
 {
-    struct sl_vault *v = w->v;
-    struct keepers *had = calloc(1, sizeof *had);
-    struct sl_fleet *fleet = v->fleet;
+    struct sl_vault *v = check->vault;
+    struct saved_keepers *saved = calloc(1, sizeof *saved);
+    struct sl_keeper_tracker *reachability = v->timeouts;
     sl_rc rc = SL_OK;
 
-    SL_TRY(sl_have(had, err));
-    memcpy(had->at, v->keepers, sizeof had->at);
-    memcpy(had->access, v->access, sizeof had->access);
-    had->count = v->keeper_count;
-    v->fleet = NULL; /* it knows keepers by their places */
-    put_founding(v, w->founding, had);
+    SL_TRY(sl_check_alloc(saved, err));
+    memcpy(saved->keepers, v->keepers, sizeof saved->keepers);
+    memcpy(saved->credentials, v->credentials, sizeof saved->credentials);
+    saved->count = v->keeper_count;
+    v->timeouts = NULL; /* it knows keepers by their places */
+    switch_to_original_keepers(v, check->setup, saved);
     if (v->keeper_count > 0)
-        rc = ask(w, err);
-    memcpy(v->keepers, had->at, sizeof had->at);
-    memcpy(v->access, had->access, sizeof had->access);
-    v->keeper_count = had->count;
-    v->fleet = fleet;
-    free(had);
+        rc = load_and_check_journal(check, err);
+    memcpy(v->keepers, saved->keepers, sizeof saved->keepers);
+    memcpy(v->credentials, saved->credentials, sizeof saved->credentials);
+    v->keeper_count = saved->count;
+    v->timeouts = reachability;
+    free(saved);
     return rc;
 }
 
 /* ---- both ---- */
 
-sl_rc sl_vouched_look(struct sl *sl, const struct sl_invitation *in,
-                      const struct sl_founding *founding, struct sl_vault *v,
-                      struct sl_vouched *ret, struct sl_err *err)
+sl_rc sl_invitation_query_keepers(struct sl *sl, const struct sl_invitation *invitation,
+                                  const struct sl_setup_entry *setup, struct sl_vault *v,
+                                  struct sl_invitation_evidence *ret, struct sl_err *err)
 {
-    struct vouching w = { .sl = sl, .in = in, .founding = founding, .v = v, .ret = ret };
-    struct sl_err why = { 0 };
+    struct journal_check check = {
+        .sl = sl, .invitation = invitation, .setup = setup, .vault = v, .evidence = ret
+    };
+    struct sl_err cause = { 0 };
 
-    *ret = (struct sl_vouched){ .keepers = (unsigned)founding->keeper_count };
-    sl_rc now = ask(&w, err);
-    if (now != SL_OK && now != SL_E_RETRY)
-        return now;
-    sl_rc then = ask_founding(&w, &why);
-    if (then != SL_OK && then != SL_E_RETRY)
-        return sl_fail(err, then, "%s", why.text);
-    ret->answered = (unsigned)__builtin_popcount(w.answered);
-    ret->believed &= !w.taken_back;
-    return now == SL_OK || w.answered != 0 ? SL_OK : now;
+    *ret = (struct sl_invitation_evidence){ .keepers = (unsigned)setup->keeper_count };
+    sl_rc current_rc = load_and_check_journal(&check, err);
+    if (current_rc != SL_OK && current_rc != SL_E_RETRY)
+        return current_rc;
+    sl_rc original_rc = query_original_keepers(&check, &cause);
+    if (original_rc != SL_OK && original_rc != SL_E_RETRY)
+        return sl_fail(err, original_rc, "%s", cause.text);
+    ret->answered = (unsigned)__builtin_popcount(check.answered);
+    ret->inviter_trusted &= !check.inviter_revoked;
+    return current_rc == SL_OK || check.answered != 0 ? SL_OK : current_rc;
 }
 
-sl_rc sl_vouched_by_mail(struct sl *sl, const struct sl_invitation *in,
-                         const struct sl_founding *founding, struct sl_vault *v,
-                         const struct sl_mail *file, struct sl_vouched *ret, struct sl_err *err)
+sl_rc sl_invitation_query_mail(struct sl *sl, const struct sl_invitation *invitation,
+                               const struct sl_setup_entry *setup, struct sl_vault *v,
+                               const struct sl_mail *file, struct sl_invitation_evidence *ret,
+                               struct sl_err *err)
 {
-    struct vouching w = { .sl = sl, .in = in, .founding = founding, .v = v, .ret = ret };
+    struct journal_check check = {
+        .sl = sl, .invitation = invitation, .setup = setup, .vault = v, .evidence = ret
+    };
     SL_AUTO_CLEAR(mail) entries = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
 
-    if (!sl_same(file->sender, in->by, sizeof in->by)) { /* MAIL-11 */
+    /* MAIL-11 */
+    if (!sl_constant_time_equal(file->sender, invitation->signer, sizeof invitation->signer)) {
         (void)sl_fail(err, SL_E_REFUSED,
                       _("the invitation and the journal file were made by different people: "
                         "nothing was saved\n"
@@ -209,36 +223,37 @@ sl_rc sl_vouched_by_mail(struct sl *sl, const struct sl_invitation *in,
         return sl_fail_kind(err, SL_E_REFUSED, "mail-inviter");
     }
     SL_TRY(sl_mail_merge(file, &(struct sl_mail){ 0 }, &entries, NULL, err));
-    SL_TRY(sl_journal_load_mail(sl_os_of(sl), NULL, v, &entries, &j, err));
-    *ret =
-        (struct sl_vouched){ .keepers = (unsigned)founding->keeper_count, .missing = j->missing };
-    look_at_people(&w, j);
-    note_later(&w, j);
-    ret->believed &= !w.taken_back;
-    return fill_sealed(&w, j, err);
+    SL_TRY(sl_journal_load_mail(sl_context_os(sl), NULL, v, &entries, &j, err));
+    *ret = (struct sl_invitation_evidence){ .keepers = (unsigned)setup->keeper_count,
+                                            .missing = j->missing };
+    check_inviter_and_invitee(&check, j);
+    note_new_trustees(&check, j);
+    ret->inviter_trusted &= !check.inviter_revoked;
+    return fetch_omitted_locker_keys(&check, j, err);
 }
 
-static sl_rc judge_reader(const struct sl_vouched *vouched, struct sl_err *err)
+static sl_rc check_invitee(const struct sl_invitation_evidence *evidence, struct sl_err *err)
 {
-    if (vouched->revoked)
+    if (evidence->revoked)
         return sl_fail(
             err, SL_E_REFUSED,
             _("the administrator of this production revoked your key: nothing was saved\n"
               "  make a new key on a clean machine (safelight person new), and ask the "
               "administrator for an invitation"));
-    if (vouched->named)
+    if (evidence->in_journal)
         return SL_OK;
     return sl_fail(
         err, SL_E_REFUSED,
         _("your key is not in the journal of this production, so nothing shows that you were "
           "invited: nothing was saved (%u of the production's %u original keepers answered)"),
-        vouched->answered, vouched->keepers);
+        evidence->answered, evidence->keepers);
 }
 
-sl_rc sl_vouched_judge(const struct sl_vouched *vouched, struct sl_err *err)
+sl_rc sl_invitation_check_forwarded(const struct sl_invitation_evidence *evidence,
+                                    struct sl_err *err)
 {
-    SL_TRY(judge_reader(vouched, err));
-    if (!vouched->believed)
+    SL_TRY(check_invitee(evidence, err));
+    if (!evidence->inviter_trusted)
         return sl_fail(err, SL_E_REFUSED,
                        _("the author of this invitation is not, or is no longer, part of this "
                          "production: nothing was saved\n"
@@ -247,24 +262,26 @@ sl_rc sl_vouched_judge(const struct sl_vouched *vouched, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_vouched_judge_makers(struct sl *sl, const struct sl_invitation *in,
-                              const struct sl_vouched *vouched, struct sl_err *err)
+sl_rc sl_invitation_check_from_admin(struct sl *sl, const struct sl_invitation *invitation,
+                                     const struct sl_invitation_evidence *evidence,
+                                     struct sl_err *err)
 {
-    bool hidden = !vouched->named && !vouched->revoked && vouched->answered < vouched->keepers;
+    bool may_be_unseen =
+        !evidence->in_journal && !evidence->revoked && evidence->answered < evidence->keepers;
 
-    sl_tell(sl, SL_SAY_INFO, _("%u of the production's %u original keepers answered"),
-            vouched->answered, vouched->keepers);
-    if (!hidden)
-        SL_TRY(judge_reader(vouched, err));
-    if (vouched->believed)
+    sl_log(sl, SL_SAY_INFO, _("%u of the production's %u original keepers answered"),
+           evidence->answered, evidence->keepers);
+    if (!may_be_unseen)
+        SL_TRY(check_invitee(evidence, err));
+    if (evidence->inviter_trusted)
         return SL_OK;
-    if (in->share.len == 0)
+    if (invitation->share.len == 0)
         return sl_fail(
             err, SL_E_REFUSED,
             _("the author of this invitation is no longer the administrator: nothing was saved\n"
               "  anybody in the production can write you a new one: safelight invite CONTACT"));
-    sl_tell(sl, SL_SAY_WARNING,
-            _("the author of this invitation is no longer the administrator, but the share in it "
-              "is valid"));
+    sl_log(sl, SL_SAY_WARNING,
+           _("the author of this invitation is no longer the administrator, but the share in it "
+             "is valid"));
     return SL_OK;
 }

@@ -13,125 +13,129 @@
 #include "journal/remembered.h"
 #include "members/invitation_journal_check.h"
 
-static sl_rc set_keeper(struct sl *sl, struct sl_vault *v, size_t place,
-                        const struct sl_keeper_info *info, const struct sl_secret *access,
+static sl_rc set_keeper(struct sl *sl, struct sl_vault *v, size_t keeper_index,
+                        const struct sl_keeper_info *info, const struct sl_secret *credentials,
                         struct sl_err *err)
 {
-    v->keepers[place] = *info;
-    sl_keepers_try_again(sl, v, place);
-    sl_secret_free(SL_TAKE(v->access[place]));
-    return access != NULL ? sl_secret_copy(sl_secret_expose(access), &v->access[place], err)
-                          : SL_OK;
+    v->keepers[keeper_index] = *info;
+    sl_keepers_reset_unreachable(sl, v, keeper_index);
+    sl_secret_free(SL_TAKE(v->credentials[keeper_index]));
+    return credentials != NULL
+               ? sl_secret_copy(sl_secret_expose(credentials), &v->credentials[keeper_index], err)
+               : SL_OK;
 }
 
-sl_rc sl_keepers_copy(struct sl *sl, const struct sl_vault *from, struct sl_vault *to,
-                      struct sl_err *err)
+sl_rc sl_invitation_keepers_copy(struct sl *sl, const struct sl_vault *from, struct sl_vault *to,
+                                 struct sl_err *err)
 {
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
-        SL_TRY(set_keeper(sl, to, i, &from->keepers[i], from->access[i], err));
+        SL_TRY(set_keeper(sl, to, i, &from->keepers[i], from->credentials[i], err));
     to->keeper_count = from->keeper_count;
     to->lost = from->lost;
     return SL_OK;
 }
 
 /* DEED-15. A keeper whose name is taken gets another. */
-static bool fits(struct sl *sl, const struct sl_vault *v, struct sl_keeper_info *k)
+static bool can_add_keeper(struct sl *sl, const struct sl_vault *v, struct sl_keeper_info *k)
 {
     bool ret = v->keeper_count < SL_KEEPERS_MAX;
-    size_t namesake = 0;
+    size_t same_name_index = 0;
 
-    if (sl_vault_find_keeper(v, k->alias, &namesake, NULL) == SL_OK)
-        sl_keeper_name_by_id(k);
+    if (sl_production_find_keeper(v, k->alias, &same_name_index, NULL) == SL_OK)
+        sl_added_keepers_name_from_id(k);
     for (size_t i = 0; i < v->keeper_count; i++)
         ret &= v->keepers[i].shard != k->shard && strcmp(v->keepers[i].alias, k->alias) != 0;
     if (!ret)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("keeper '%s' is not used: %s\n"
-                  "  another keeper has the same id, name or shard number, or "
-                  "there are already %u keepers"),
-                k->alias, sl_show(k->url).text, SL_KEEPERS_MAX);
+        sl_log(sl, SL_SAY_WARNING,
+               _("keeper '%s' is not used: %s\n"
+                 "  another keeper has the same id, name or shard number, or "
+                 "there are already %u keepers"),
+               k->alias, sl_printable(k->url).text, SL_KEEPERS_MAX);
     return ret;
 }
 
-static bool works_better(struct sl *sl, const struct sl_vault *invited, size_t i,
-                         const struct sl_vault *v, size_t place, enum sl_inviter_check check)
+static bool should_replace_address(struct sl *sl, const struct sl_vault *invited, size_t i,
+                                   const struct sl_vault *v, size_t keeper_index,
+                                   enum sl_inviter_check check)
 {
-    const struct sl_secret *theirs = invited->access[i], *ours = v->access[place];
+    const struct sl_secret *theirs = invited->credentials[i], *ours = v->credentials[keeper_index];
 
     if (check == SL_INVITER_UNCHECKED || check == SL_INVITER_BY_MAIL)
         return false;
-    if (v->role == SL_ROLE_MAKER && ours != NULL && check != SL_INVITER_SELF)
+    if (v->role == SL_ROLE_ADMIN && ours != NULL && check != SL_INVITER_SELF)
         return false; /* other people's invitations have no write credentials */
-    if (strcmp(invited->keepers[i].url, v->keepers[place].url) == 0 &&
-        strcmp(invited->keepers[i].labels, v->keepers[place].labels) == 0 &&
-        (theirs == NULL || (ours != NULL && sl_secret_same(theirs, ours))))
+    if (strcmp(invited->keepers[i].url, v->keepers[keeper_index].url) == 0 &&
+        strcmp(invited->keepers[i].labels, v->keepers[keeper_index].labels) == 0 &&
+        (theirs == NULL || (ours != NULL && sl_secret_equal(theirs, ours))))
         return false;
-    return sl_keeper_answers(sl, invited, i) && !sl_keeper_answers(sl, v, place);
+    return sl_moved_keeper_is_reachable(sl, invited, i) &&
+           !sl_moved_keeper_is_reachable(sl, v, keeper_index);
 }
 
 /* Changes only the open vault. Bit i of *changed: its keeper i is from the invitation. */
-static sl_rc merge(struct sl *sl, struct sl_vault *v, const struct sl_vault *invited,
-                   enum sl_inviter_check check, uint32_t *changed, struct sl_err *err)
+static sl_rc merge_keepers(struct sl *sl, struct sl_vault *v, const struct sl_vault *invited,
+                           enum sl_inviter_check check, uint32_t *changed, struct sl_err *err)
 {
     for (size_t i = 0; i < invited->keeper_count; i++) {
         struct sl_keeper_info k = invited->keepers[i];
-        const size_t place = sl_keepers_index(v, &k.id);
-        if (place < v->keeper_count) {
-            if (!works_better(sl, invited, i, v, place, check))
+        const size_t keeper_index = sl_keepers_index_of(v, &k.id);
+        if (keeper_index < v->keeper_count) {
+            if (!should_replace_address(sl, invited, i, v, keeper_index, check))
                 continue;
-            memcpy(k.alias, v->keepers[place].alias, sizeof k.alias);
-            k.shard = v->keepers[place].shard;
+            memcpy(k.alias, v->keepers[keeper_index].alias, sizeof k.alias);
+            k.shard = v->keepers[keeper_index].shard;
         } else if (check == SL_INVITER_UNCHECKED) {
-            sl_tell(sl, SL_SAY_WARNING,
-                    _("keeper '%s' of this invitation was not added: the journal was not read\n"
-                      "  to add it, accept the invitation without --out"),
-                    k.alias);
+            sl_log(sl, SL_SAY_WARNING,
+                   _("keeper '%s' of this invitation was not added: the journal was not read\n"
+                     "  to add it, accept the invitation without --out"),
+                   k.alias);
             continue;
-        } else if (fits(sl, v, &k)) {
+        } else if (can_add_keeper(sl, v, &k)) {
             v->keeper_count++;
         } else {
             continue;
         }
-        SL_TRY(set_keeper(sl, v, place, &k, invited->access[i], err));
-        *changed |= 1u << place;
+        SL_TRY(set_keeper(sl, v, keeper_index, &k, invited->credentials[i], err));
+        *changed |= 1u << keeper_index;
     }
     return SL_OK;
 }
 
 /* The inviter chose the invitation's keepers, so the home's own keepers and records count too. */
-static sl_rc check_inviter(struct sl_vault_open *o, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
-                           struct sl_err *err)
+static sl_rc check_inviter_not_revoked(struct sl_production *prod,
+                                       const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
 
-    sl_rc rc = sl_journal_load_people(o->home, o->vault, SL_PATIENCE_ANSWER, &o->voice, &j, err);
+    sl_rc rc = sl_journal_load_control_entries(prod->home, prod->vault, SL_TIMEOUT_INTERACTIVE,
+                                               &prod->reporter, &j, err);
     if (rc == SL_E_RETRY)
-        rc = sl_journal_load_remembered(o->home, o->vault, &j, err);
+        rc = sl_remembered_load_journal(prod->home, prod->vault, &j, err);
     SL_TRY(sl_note(err, rc, _("checking the invitation before its keepers are added")));
-    if (!sl_inviter_is_revoked(j, key))
-        return sl_journal_sound(j, err);
+    if (!sl_invitation_is_author_revoked(j, key))
+        return sl_journal_status(j, err);
     return sl_fail(err, SL_E_REFUSED,
                    _("the key that wrote this invitation is revoked: its keepers were not added\n"
                      "  warn the others in the production, and ask one of them for an invitation"));
 }
 
-sl_rc sl_invitation_keepers_add(struct sl *sl, struct sl_vault_open *here,
+sl_rc sl_invitation_keepers_add(struct sl *sl, struct sl_production *existing,
                                 const struct sl_vault *invited,
                                 const uint8_t inviter[SL_SIGN_PUBLIC_BYTES],
                                 enum sl_inviter_check check, struct sl_err *err)
 {
-    struct sl_vault *v = here->vault;
+    struct sl_vault *v = existing->vault;
     uint32_t changed = 0;
 
-    SL_TRY(merge(sl, v, invited, check, &changed, err));
+    SL_TRY(merge_keepers(sl, v, invited, check, &changed, err));
     if (changed == 0)
         return SL_OK;
     if (check == SL_INVITER_AT_KEEPERS)
-        SL_TRY(check_inviter(here, inviter, err));
-    SL_TRY(sl_home_save(here->home, v, here->words, err));
+        SL_TRY(check_inviter_not_revoked(existing, inviter, err));
+    SL_TRY(sl_home_save_vault(existing->home, v, existing->passphrase, err));
     for (size_t i = 0; i < v->keeper_count; i++)
         if ((changed >> i & 1) != 0)
-            sl_tell(sl, SL_SAY_INFO, _("keeper '%s' was taken from the invitation: %s"),
-                    v->keepers[i].alias, sl_show(v->keepers[i].url).text);
+            sl_log(sl, SL_SAY_INFO, _("keeper '%s' was taken from the invitation: %s"),
+                   v->keepers[i].alias, sl_printable(v->keepers[i].url).text);
     return SL_OK;
 }

@@ -15,12 +15,13 @@ enum sl_inviter_check {
 
 /* Adds the keepers of `invited`, the vault that was built from the invitation, and saves the home.
  * An address and its credentials are replaced only if they fail and the invitation's work. After a
- * failure nothing is saved, and `here` must not be used. SL_E_REFUSED: the inviter is revoked. */
-sl_rc sl_invitation_keepers_add(struct sl *sl, struct sl_vault_open *here,
+ * failure nothing is saved, and `existing` must not be used. SL_E_REFUSED: the inviter is
+ * revoked. */
+sl_rc sl_invitation_keepers_add(struct sl *sl, struct sl_production *existing,
                                 const struct sl_vault *invited,
                                 const uint8_t inviter[SL_SIGN_PUBLIC_BYTES],
                                 enum sl_inviter_check check, struct sl_err *err);
 
 /* Replaces all keepers of `to`, and their credentials, with those of `from`. */
-sl_rc sl_keepers_copy(struct sl *sl, const struct sl_vault *from, struct sl_vault *to,
-                      struct sl_err *err);
+sl_rc sl_invitation_keepers_copy(struct sl *sl, const struct sl_vault *from, struct sl_vault *to,
+                                 struct sl_err *err);

@@ -30,224 +30,236 @@
 
 /* ---- one invitation ---- */
 
-struct secrets { /* texts of identities and words for keepers, as an invitation points to them */
-    struct sl_secret *care, *lockers[SL_LOCKERS_MAX], *access[SL_KEEPERS_MAX];
+/* texts of identities and words for keepers, as an invitation points to them */
+struct secret_texts {
+    struct sl_secret *journal_key, *lockers[SL_LOCKERS_MAX], *credentials[SL_KEEPERS_MAX];
 };
 
-static void secrets_clear(struct secrets *s)
+static void secret_texts_clear(struct secret_texts *s)
 {
-    sl_secret_free(s->care);
+    sl_secret_free(s->journal_key);
     for (size_t i = 0; i < SL_LOCKERS_MAX; i++)
         sl_secret_free(s->lockers[i]);
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
-        sl_secret_free(s->access[i]);
+        sl_secret_free(s->credentials[i]);
 }
 
-static struct sl_view bare(const struct sl_secret *text)
+static struct sl_view identity_text_view(const struct sl_secret *text)
 {
     return (struct sl_view){ sl_secret_expose(text).at, SL_AGE_IDENTITY_TEXT - 1 };
 }
 
-static sl_rc fill_invitation(const struct sl_inviting *in, struct secrets *texts,
-                             struct sl_invitation *i, struct sl_err *err)
+static sl_rc fill_invitation(const struct sl_invite_args *args, struct secret_texts *texts,
+                             struct sl_invitation *invitation, struct sl_err *err)
 {
-    const struct sl_vault *v = in->vault;
+    const struct sl_vault *v = args->vault;
 
-    i->as = in->as != 0 ? in->as : in->share != NULL ? SL_INVITED_TRUSTEE : SL_INVITED_MEMBER;
-    i->handed_on = in->handed_on;
-    memcpy(i->to, in->to->card.sign, sizeof i->to);
-    i->founding = in->founding;
-    i->bundle = in->bundle;
-    SL_TRY(sl_age_identity_text(v->care_identity, &texts->care, err));
-    i->care_identity = bare(texts->care);
-    if (in->share != NULL)
-        i->share = sl_secret_expose(in->share);
-    i->test_locker = sl_buf_view(&v->test_locker);
-    i->test_request = sl_buf_view(&v->test_request);
-    for (size_t n = 0; n < v->locker_count && v->quorum_bytes > 0 && !in->short_of_room; n++)
-        if (!v->later[n].is) /* LOCKER-8: only the journal has these, and their grants */
-            i->sealed[i->sealed_count++] = sl_buf_view(&v->sealed[n]);
-    for (size_t n = 0; n < in->grant_count; n++) {
-        const struct sl_locker_info *l = &v->lockers[in->grants[n]];
-        if (v->later[in->grants[n]].is)
+    invitation->role = args->role != 0       ? args->role
+                       : args->share != NULL ? SL_INVITED_TRUSTEE
+                                             : SL_INVITED_MEMBER;
+    invitation->forwarded = args->forwarded;
+    memcpy(invitation->invitee, args->to->contact.sign_key, sizeof invitation->invitee);
+    invitation->setup_body = args->setup_body;
+    invitation->bundle = args->bundle;
+    SL_TRY(sl_age_identity_to_text(v->journal_identity, &texts->journal_key, err));
+    invitation->journal_identity = identity_text_view(texts->journal_key);
+    if (args->share != NULL)
+        invitation->share = sl_secret_expose(args->share);
+    invitation->test_locker = sl_buf_view(&v->test_locker);
+    invitation->test_request = sl_buf_view(&v->test_request);
+    for (size_t n = 0; n < v->locker_count && v->quorum_bytes > 0 && !args->omit_locker_keys; n++)
+        if (!v->later[n].is_later) /* LOCKER-8: only the journal has these, and their grants */
+            invitation->encrypted_keys[invitation->encrypted_key_count++] =
+                sl_buf_view(&v->encrypted_keys[n]);
+    for (size_t n = 0; n < args->grant_count; n++) {
+        const struct sl_locker_info *l = &v->lockers[args->grants[n]];
+        if (v->later[args->grants[n]].is_later)
             continue;
-        struct sl_invited_grant *g = &i->grants[i->grant_count++];
-        SL_TRY(sl_age_identity_text(v->locker_identities[in->grants[n]], &texts->lockers[n], err));
-        *g = (struct sl_invited_grant){ l->id, l->epoch, bare(texts->lockers[n]) };
+        struct sl_invitation_grant *g = &invitation->grants[invitation->grant_count++];
+        SL_TRY(sl_age_identity_to_text(v->locker_identities[args->grants[n]], &texts->lockers[n],
+                                       err));
+        *g = (struct sl_invitation_grant){ l->id, l->epoch, identity_text_view(texts->lockers[n]) };
     }
 
     /* Every keeper, those that were added since the founding too, with the words of a reader; one's
      * own are those of this home. */
     for (size_t n = 0; n < v->keeper_count; n++) {
-        struct sl_invited_keeper *k = &i->keepers[i->keeper_count++];
-        k->info = in->keepers != NULL ? in->keepers[n] : v->keepers[n];
-        if (in->own && v->access[n] != NULL)
-            SL_TRY(sl_secret_copy(sl_secret_expose(v->access[n]), &texts->access[n], err));
+        struct sl_invitation_keeper *k = &invitation->keepers[invitation->keeper_count++];
+        k->info = args->keepers != NULL ? args->keepers[n] : v->keepers[n];
+        if (args->to_self && v->credentials[n] != NULL)
+            SL_TRY(
+                sl_secret_copy(sl_secret_expose(v->credentials[n]), &texts->credentials[n], err));
         else
-            SL_TRY(sl_access_for_reader(v->access[n], &texts->access[n], err));
-        if (texts->access[n] != NULL)
-            k->access = sl_secret_expose(texts->access[n]);
+            SL_TRY(sl_credentials_for_reader(v->credentials[n], &texts->credentials[n], err));
+        if (texts->credentials[n] != NULL)
+            k->credentials = sl_secret_expose(texts->credentials[n]);
     }
     return SL_OK;
 }
 
-sl_rc sl_invitation_plain(const struct sl_inviting *in, struct sl_buf *plain, struct sl_err *err)
+sl_rc sl_invite_encode(const struct sl_invite_args *args, struct sl_buf *plain, struct sl_err *err)
 {
-    struct sl_invitation *i = calloc(1, sizeof *i);
-    struct secrets texts = { 0 };
+    struct sl_invitation *invitation = calloc(1, sizeof *invitation);
+    struct secret_texts texts = { 0 };
 
-    SL_TRY(sl_have(i, err));
-    sl_rc rc = fill_invitation(in, &texts, i, err);
+    SL_TRY(sl_check_alloc(invitation, err));
+    sl_rc rc = fill_invitation(args, &texts, invitation, err);
     if (rc == SL_OK)
-        rc = sl_invitation_write(i, &in->vault->sign, plain, err);
-    secrets_clear(&texts);
-    free(i);
+        rc = sl_invitation_write(invitation, &args->vault->sign_key, plain, err);
+    secret_texts_clear(&texts);
+    free(invitation);
     return rc;
 }
 
-static sl_rc write_out(struct sl *sl, const struct sl_inviting *in, char words[SL_WORDS_TEXT],
-                       struct sl_err *err)
+static sl_rc write_encrypted_invitation(struct sl *sl, const struct sl_invite_args *args,
+                                        char code[SL_WORDS_TEXT], struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *room = NULL;
+    SL_AUTO_FREE(secret) *buffer = NULL;
     SL_AUTO_CLEAR(buf) file = { 0 };
 
-    SL_TRY(sl_secret_blank(SL_INVITATION_MAX, &room, err));
-    struct sl_buf plain = sl_buf_fixed(sl_secret_fill(room), SL_INVITATION_MAX);
-    SL_TRY(sl_invitation_plain(in, &plain, err));
-    sl_words_of("invitation", sl_buf_view(&plain), words);
-    SL_TRY(sl_file_sealed(sl_buf_view(&plain), &in->to->card.recipient, &file, err));
-    SL_TRY(sl_begun_paper(in->begun, sl_buf_view(&file), words, in->to->card.sign, err));
-    return sl_file_write(sl, in->out, sl_buf_view(&file), err);
+    SL_TRY(sl_secret_new_zeroed(SL_INVITATION_MAX, &buffer, err));
+    struct sl_buf plain = sl_buf_fixed(sl_secret_fill(buffer), SL_INVITATION_MAX);
+    SL_TRY(sl_invite_encode(args, &plain, err));
+    sl_verification_code_compute("invitation", sl_buf_view(&plain), code);
+    SL_TRY(sl_file_encrypt_armored(sl_buf_view(&plain), &args->to->contact.recipient, &file, err));
+    SL_TRY(sl_resume_note_output(args->resume, sl_buf_view(&file), code, args->to->contact.sign_key,
+                                 err));
+    return sl_file_write(sl, args->out, sl_buf_view(&file), err);
 }
 
-sl_rc sl_invitation_make(struct sl *sl, const struct sl_inviting *in, char words[SL_WORDS_TEXT],
-                         struct sl_err *err)
+sl_rc sl_invite_write_file(struct sl *sl, const struct sl_invite_args *args,
+                           char code[SL_WORDS_TEXT], struct sl_err *err)
 {
-    sl_rc rc = write_out(sl, in, words, err);
+    sl_rc rc = write_encrypted_invitation(sl, args, code, err);
 
     return rc == SL_OK ? SL_OK
-                       : sl_note(err, rc, _("writing the invitation for '%s'"), in->to->alias);
+                       : sl_note(err, rc, _("writing the invitation for '%s'"), args->to->alias);
 }
 
 /* ---- entries ---- */
 
-sl_rc sl_invited_say_grant(struct sl_scribe *b, const struct sl_vault *v, int locker,
-                           const struct sl_card_file *to, struct sl_err *err)
+sl_rc sl_invite_write_grant_entry(struct sl_entry_writer *writer, const struct sl_vault *v,
+                                  int locker, const struct sl_contact_file *to, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
-    SL_AUTO_FREE(secret) *room = NULL;
-    SL_AUTO_CLEAR(buf) care = sl_buf_upto(4096);
+    SL_AUTO_FREE(secret) *buffer = NULL;
+    SL_AUTO_CLEAR(buf) journal_body = sl_buf_upto(4096);
     const struct sl_locker_info *l = &v->lockers[locker];
-    struct sl_grant_care about = { .locker = l->id, .epoch = l->epoch };
+    struct sl_grant_journal_body metadata = { .locker = l->id, .epoch = l->epoch };
     struct sl_grant_body grant = { .locker = l->id, .epoch = l->epoch };
-    struct sl_saying says = { .kind = SL_ENTRY_GRANT, .to = &to->card.recipient, .to_count = 1 };
+    struct sl_entry_content content = { .kind = SL_ENTRY_GRANT,
+                                        .recipients = &to->contact.recipient,
+                                        .recipient_count = 1 };
 
-    memcpy(about.to, to->card.sign, sizeof about.to);
-    SL_TRY(sl_grant_care_write(&about, &care, err));
-    SL_TRY(sl_age_identity_text(v->locker_identities[locker], &text, err));
-    grant.identity = bare(text);
-    SL_TRY(sl_secret_blank(4096, &room, err));
-    struct sl_buf body = sl_buf_fixed(sl_secret_fill(room), 4096);
+    memcpy(metadata.grantee, to->contact.sign_key, sizeof metadata.grantee);
+    SL_TRY(sl_grant_journal_body_write(&metadata, &journal_body, err));
+    SL_TRY(sl_age_identity_to_text(v->locker_identities[locker], &text, err));
+    grant.identity = identity_text_view(text);
+    SL_TRY(sl_secret_new_zeroed(4096, &buffer, err));
+    struct sl_buf body = sl_buf_fixed(sl_secret_fill(buffer), 4096);
     SL_TRY(sl_grant_body_write(&grant, &body, err));
-    says.body = sl_buf_view(&body);
-    says.care = sl_buf_view(&care);
-    return sl_scribe_say(b, &says, err);
+    content.body = sl_buf_view(&body);
+    content.journal_body = sl_buf_view(&journal_body);
+    return sl_entry_writer_add(writer, &content, err);
 }
 
 /* ---- invite ---- */
 
 static bool is_own_key(const struct sl_vault *v, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
-    sl_sign_key_public(&v->sign, mine);
-    return sl_same(key, mine, sizeof mine);
+    sl_sign_get_public_key(&v->sign_key, own_key);
+    return sl_constant_time_equal(key, own_key, sizeof own_key);
 }
 
-/* sl_journal_alias_taken() knows only those whom the founding or an administrator named. */
-static sl_rc is_taken(const struct sl_journal *j, const char *alias, bool *ret, struct sl_err *err)
+/* sl_journal_is_alias_taken() knows only those whom the founding or an administrator named. */
+static sl_rc is_alias_taken(const struct sl_journal *j, const char *alias, bool *ret,
+                            struct sl_err *err)
 {
-    char looks[SL_ALIAS_MAX + 1];
-    struct sl_namesake *all = NULL;
+    char skeleton[SL_ALIAS_MAX + 1];
+    struct sl_journal_author *all = NULL;
     size_t count = 0;
 
-    SL_TRY(sl_journal_everybody(j, &all, &count, err));
-    sl_journal_looks(alias, SL_ROLE_MEMBER, looks);
-    *ret = sl_journal_alias_taken(j, alias, SL_ROLE_MEMBER);
+    SL_TRY(sl_journal_list_authors(j, &all, &count, err));
+    sl_journal_normalise_alias(alias, SL_ROLE_MEMBER, skeleton);
+    *ret = sl_journal_is_alias_taken(j, alias, SL_ROLE_MEMBER);
     for (size_t i = 0; i < count; i++)
-        *ret |= strcmp(all[i].looks, looks) == 0;
+        *ret |= strcmp(all[i].normalised, skeleton) == 0;
     free(all);
     return SL_OK;
 }
 
 /* A key keeps the name that it was given first; a name stands for one key. */
-static sl_rc check_alias(const struct sl_journal *j, const struct sl_vault *v,
-                         const struct sl_card_file *c, bool *known, struct sl_err *err)
+static sl_rc check_invitee_alias_and_key(const struct sl_journal *j, const struct sl_vault *v,
+                                         const struct sl_contact_file *contact, bool *is_member,
+                                         struct sl_err *err)
 {
-    char have[SL_ALIAS_MAX + 1];
+    char known_alias[SL_ALIAS_MAX + 1];
     size_t count = 0;
     const struct sl_trustee_info *trustees = sl_vault_trustees(v, &count);
 
     for (size_t i = 0; i < count; i++)
-        if (strcmp(trustees[i].alias, c->alias) == 0)
-            return sl_fail(err, SL_E_REFUSED, _("'%s' is already the name of a trustee"), c->alias);
-    if (is_own_key(v, c->card.sign))
+        if (strcmp(trustees[i].alias, contact->alias) == 0)
+            return sl_fail(err, SL_E_REFUSED, _("'%s' is already the name of a trustee"),
+                           contact->alias);
+    if (is_own_key(v, contact->contact.sign_key))
         return sl_fail(err, SL_E_REFUSED,
                        _("this is the administrator's own contact file\n"
                          "  give the contact file of the person whom you want to invite"));
-    enum sl_role role = sl_journal_role_of(j, c->card.sign, have);
-    *known = role == SL_ROLE_MEMBER;
+    enum sl_role role = sl_journal_role_of(j, contact->contact.sign_key, known_alias);
+    *is_member = role == SL_ROLE_MEMBER;
     if (role == SL_ROLE_TRUSTEE)
         return sl_fail(err, SL_E_REFUSED,
                        _("this contact file has the key of trustee '%s', and a trustee's key "
                          "cannot read footage\n"
                          "  ask for a contact file from another key folder"),
-                       have);
-    if (*known && sl_journal_revoked(j, c->card.sign))
+                       known_alias);
+    if (*is_member && sl_journal_is_key_revoked(j, contact->contact.sign_key))
         return sl_fail(err, SL_E_REFUSED,
                        _("the key in this contact file was revoked\n"
                          "  ask the person for a new contact file, made with a new key"));
-    if (*known && strcmp(have, c->alias) != 0)
+    if (*is_member && strcmp(known_alias, contact->alias) != 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("the key in this contact file is already invited, as '%s'\n"
                          "  a key can have only one name; invite it again with: %s=%s"),
-                       have, have, sl_show(c->path).text);
+                       known_alias, known_alias, sl_printable(contact->path).text);
     bool taken = false;
-    SL_TRY(is_taken(j, c->alias, &taken, err));
-    if (!*known && taken)
+    SL_TRY(is_alias_taken(j, contact->alias, &taken, err));
+    if (!*is_member && taken)
         return sl_fail(err, SL_E_REFUSED,
                        _("somebody else is called '%s', or has a very similar name\n"
                          "  choose another name: ALIAS=%s"),
-                       c->alias, sl_show(c->path).text);
+                       contact->alias, sl_printable(contact->path).text);
     return SL_OK;
 }
 
-static sl_rc find_grants(const struct sl_journal *j, const struct sl_invite *job, int *places,
-                         struct sl_err *err)
+static sl_rc find_lockers_to_grant(const struct sl_journal *j, const struct sl_invite *job,
+                                   int *indexes, struct sl_err *err)
 {
     const struct sl_vault *v = j->vault;
 
     for (size_t i = 0; i < job->grant_count; i++) {
         if (job->grants[i] != NULL)
-            SL_TRY(sl_later_refuse_locked(v, j, job->grants[i], err));
-        SL_TRY(sl_vault_find_locker(v, job->grants[i], &places[i], err));
-        if (v->locker_identities[places[i]] == NULL)
+            SL_TRY(sl_later_lockers_fail_if_locked(v, j, job->grants[i], err));
+        SL_TRY(sl_production_find_locker(v, job->grants[i], &indexes[i], err));
+        if (v->locker_identities[indexes[i]] == NULL)
             return sl_fail(err, SL_E_REFUSED,
                            _("locker '%s' is locked on this machine, so it cannot be granted\n"
                              "  ask the trustees first: safelight unlock %s --reason ..."),
-                           job->grants[i], sl_typed(job->grants[i]).text);
+                           job->grants[i], sl_shell_quoted(job->grants[i]).text);
         for (size_t k = 0; k < i; k++)
-            if (places[k] == places[i])
+            if (indexes[k] == indexes[i])
                 return sl_fail(err, SL_E_USAGE, _("locker '%s' is named twice"), job->grants[i]);
     }
     return SL_OK;
 }
 
-sl_rc sl_invited_founding(struct sl_journal *j, struct sl_buf *plain, struct sl_view *ret,
-                          struct sl_err *err)
+sl_rc sl_invite_read_setup_body(struct sl_journal *j, struct sl_buf *plain, struct sl_view *ret,
+                                struct sl_err *err)
 {
-    const struct sl_journal_entry *e = sl_believed(j, SL_ENTRY_FOUNDING, NULL);
-    struct sl_slip slip;
+    const struct sl_journal_entry *e = sl_trusted_next_entry(j, SL_ENTRY_SETUP, NULL);
+    struct sl_stored_entry stored;
     struct sl_entry_record record;
     struct sl_session session;
 
@@ -255,214 +267,226 @@ sl_rc sl_invited_founding(struct sl_journal *j, struct sl_buf *plain, struct sl_
         return sl_fail(
             err, SL_E_MISSING,
             _("no keeper returned the journal's first entry, which describes the production"));
-    sl_rc rc = sl_journal_whole(j, e, plain, &slip, &record, &session, err);
+    sl_rc rc = sl_journal_fetch_full_entry(j, e, plain, &stored, &record, &session, err);
     sl_wipe(&session, sizeof session);
     SL_TRY(rc);
-    *ret = slip.care_body;
+    *ret = stored.journal_body;
     return SL_OK;
 }
 
 /* Nothing is sent yet. */
-static sl_rc say_grants(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                        const struct sl_card_file *card, bool known, const int *grants,
-                        size_t count, struct sl_scribe **ret, struct sl_err *err)
+static sl_rc write_member_and_grants(struct sl *sl, struct sl_production *prod,
+                                     struct sl_journal *j, const struct sl_contact_file *contact,
+                                     bool is_member, const int *grants, size_t count,
+                                     struct sl_entry_writer **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(scribe) *b = NULL;
+    SL_AUTO_FREE(entry_writer) *writer = NULL;
 
-    SL_TRY(sl_scribe_open(sl, o->home, o->vault, j, false, &b, err));
-    if (!known)
-        SL_TRY(sl_scribe_say_author(b, card->card.sign, SL_ROLE_MEMBER, card->alias, err));
+    SL_TRY(sl_entry_writer_open(sl, prod->home, prod->vault, j, false, &writer, err));
+    if (!is_member)
+        SL_TRY(sl_entry_writer_add_author(writer, contact->contact.sign_key, SL_ROLE_MEMBER,
+                                          contact->alias, err));
     for (size_t i = 0; i < count; i++)
-        SL_TRY(sl_invited_say_grant(b, o->vault, grants[i], card, err));
-    SL_TRY(sl_scribe_close(b, err));
-    *ret = SL_TAKE(b);
+        SL_TRY(sl_invite_write_grant_entry(writer, prod->vault, grants[i], contact, err));
+    SL_TRY(sl_entry_writer_close(writer, err));
+    *ret = SL_TAKE(writer);
     return SL_OK;
 }
 
-struct inviting { /* one person, later than the founding */
+struct invite_run { /* one person, later than the founding */
     struct sl *sl;
     const struct sl_invite *job;
     struct sl_invited *ret;
-    struct sl_vault_open open;
+    struct sl_production prod;
     struct sl_journal *journal;
-    struct sl_begun begun;
-    struct sl_card_file card;
+    struct sl_resume resume;
+    struct sl_contact_file contact;
     int grants[SL_LOCKERS_MAX];
-    bool known;              /* as a member */
-    enum sl_invited_as back; /* they take part already, and get what all have: as what; or 0 */
+    bool is_member; /* as a member */
+    /* they take part already, and get what all have: as what; or 0 */
+    enum sl_invitation_role rejoin_role;
 };
 
-static void inviting_clear(struct inviting *i)
+static void invite_run_clear(struct invite_run *run)
 {
-    sl_begun_clear(&i->begun);
-    sl_journal_free(i->journal);
-    sl_vault_open_clear(&i->open);
+    sl_resume_clear(&run->resume);
+    sl_journal_free(run->journal);
+    sl_production_clear(&run->prod);
 }
-#define AUTO_INVITING __attribute__((cleanup(inviting_clear))) struct inviting
+#define AUTO_INVITE_RUN __attribute__((cleanup(invite_run_clear))) struct invite_run
 
 /* Whether the journal has all that this command says. */
-static bool is_said(const struct inviting *i)
+static bool is_invitation_in_journal(const struct invite_run *run)
 {
-    bool said = i->known;
+    bool recorded = run->is_member;
 
-    for (size_t n = 0; n < i->job->grant_count; n++)
-        said = said && sl_believed_grant(i->journal, i->grants[n], i->card.card.sign);
-    return said;
+    for (size_t n = 0; n < run->job->grant_count; n++)
+        recorded = recorded && sl_trusted_has_grant(run->journal, run->grants[n],
+                                                    run->contact.contact.sign_key);
+    return recorded;
 }
 
 /* An invitation has its name once its entries are said: they went out with the journal, above. */
-static sl_rc go_on(struct inviting *i, struct sl_err *err)
+static sl_rc finish_interrupted_invite(struct invite_run *run, struct sl_err *err)
 {
-    for (size_t n = 0; n < i->job->grant_count; n++)
-        SL_TRY(sl_vault_find_locker(i->open.vault, i->job->grants[n], &i->grants[n], err));
-    return is_said(i) ? sl_begun_end(&i->begun, err) : sl_scribe_waits("", err);
+    for (size_t n = 0; n < run->job->grant_count; n++)
+        SL_TRY(
+            sl_production_find_locker(run->prod.vault, run->job->grants[n], &run->grants[n], err));
+    return is_invitation_in_journal(run) ? sl_resume_mark_finished(&run->resume, err)
+                                         : sl_entry_writer_fail_unsent("", err);
 }
 
 /* The keepers that a member offloads to may never have heard of that member. `b` may be NULL. */
-static sl_rc make_with_bundle(struct inviting *i, struct sl_inviting in, const struct sl_scribe *b,
-                              struct sl_err *err)
+static sl_rc write_invitation_with_bundle(struct invite_run *run, struct sl_invite_args args,
+                                          const struct sl_entry_writer *writer, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) content = sl_buf_upto(SL_BUNDLE_CONTENT_MAX);
-    const struct sl_bundle_in from = { .home = i->open.home,
-                                       .vault = i->open.vault,
-                                       .voice = &i->open.voice,
-                                       .unsent = b != NULL ? sl_scribe_written(b) : NULL };
+    const struct sl_bundle_args bundle_args = { .home = run->prod.home,
+                                                .vault = run->prod.vault,
+                                                .reporter = &run->prod.reporter,
+                                                .unsent = writer != NULL
+                                                              ? sl_entry_writer_get_written(writer)
+                                                              : NULL };
 
-    if (in.as != SL_INVITED_TRUSTEE)
-        SL_TRY(sl_bundle_content(&from, i->card.card.sign, &content, err));
-    in.bundle = sl_buf_view(&content);
-    struct sl_keeper_info *keepers = malloc(sizeof in.vault->keepers);
-    SL_TRY(sl_have(keepers, err));
-    memcpy(keepers, in.vault->keepers, sizeof in.vault->keepers);
-    sl_chosen_paths_replace(i->sl, &i->open, i->journal, keepers, in.vault->keeper_count);
-    in.keepers = keepers;
-    const sl_rc rc = sl_invitation_make(i->sl, &in, i->ret->words, err);
+    if (args.role != SL_INVITED_TRUSTEE)
+        SL_TRY(sl_bundle_write_content(&bundle_args, run->contact.contact.sign_key, &content, err));
+    args.bundle = sl_buf_view(&content);
+    struct sl_keeper_info *keepers = malloc(sizeof args.vault->keepers);
+    SL_TRY(sl_check_alloc(keepers, err));
+    memcpy(keepers, args.vault->keepers, sizeof args.vault->keepers);
+    sl_chosen_paths_replace(run->sl, &run->prod, run->journal, keepers, args.vault->keeper_count);
+    args.keepers = keepers;
+    const sl_rc rc = sl_invite_write_file(run->sl, &args, run->ret->words, err);
     free(keepers);
     return rc;
 }
 
-static sl_rc invite(struct inviting *i, struct sl_err *err)
+static sl_rc invite_member(struct invite_run *run, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SLIP_BYTES);
-    SL_AUTO_FREE(scribe) *b = NULL;
-    struct sl_inviting in = { .begun = &i->begun,
-                              .vault = i->open.vault,
-                              .to = &i->card,
-                              .grants = i->grants,
-                              .grant_count = i->job->grant_count,
-                              .out = i->ret->out };
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    SL_AUTO_FREE(entry_writer) *writer = NULL;
+    struct sl_invite_args args = { .resume = &run->resume,
+                                   .vault = run->prod.vault,
+                                   .to = &run->contact,
+                                   .grants = run->grants,
+                                   .grant_count = run->job->grant_count,
+                                   .out = run->ret->out };
 
     /* PEOPLE-17: version 1 is signed by the founder. For an administrator whom the trustees
      * appointed, only the journal can vouch. */
-    in.handed_on = !is_own_key(in.vault, in.vault->maker);
-    SL_TRY(find_grants(i->journal, i->job, i->grants, err));
-    SL_TRY(sl_invited_founding(i->journal, &plain, &in.founding, err));
-    SL_TRY(sl_begun_start(&i->begun, (struct sl_view){ 0 }, err));
-    if (!i->begun.again || !is_said(i))
-        SL_TRY(say_grants(i->sl, &i->open, i->journal, &i->card, i->known, i->grants,
-                          in.grant_count, &b, err));
-    SL_TRY(make_with_bundle(i, in, b, err));
-    if (b != NULL) {
-        SL_TRY(sl_scribe_send(b, err));
-        SL_TRY(sl_scribe_arrived(b, err));
+    args.forwarded = !is_own_key(args.vault, args.vault->admin);
+    SL_TRY(find_lockers_to_grant(run->journal, run->job, run->grants, err));
+    SL_TRY(sl_invite_read_setup_body(run->journal, &plain, &args.setup_body, err));
+    SL_TRY(sl_resume_mark_started(&run->resume, (struct sl_view){ 0 }, err));
+    if (!run->resume.interrupted || !is_invitation_in_journal(run))
+        SL_TRY(write_member_and_grants(run->sl, &run->prod, run->journal, &run->contact,
+                                       run->is_member, run->grants, args.grant_count, &writer,
+                                       err));
+    SL_TRY(write_invitation_with_bundle(run, args, writer, err));
+    if (writer != NULL) {
+        SL_TRY(sl_entry_writer_send(writer, err));
+        SL_TRY(sl_entry_writer_check_delivered(writer, err));
     }
-    return sl_begun_end(&i->begun, err);
+    return sl_resume_mark_finished(&run->resume, err);
 }
 
 /* ---- back to a film that one is a person of ---- */
 
 /* BACK-1: a key that the journal names as a person's, and nobody took back. The maker invites
  * members as ever, so that every version reads it. */
-static sl_rc find_back(struct inviting *i, struct sl_err *err)
+static sl_rc find_rejoin_role(struct invite_run *run, struct sl_err *err)
 {
-    const struct sl_vault *v = i->open.vault;
-    char have[SL_ALIAS_MAX + 1];
-    enum sl_role role = sl_journal_role_of(i->journal, i->card.card.sign, have);
-    bool maker = v->role == SL_ROLE_MAKER, person = role != 0 && role != SL_ROLE_CAPTURE;
-    bool other_maker = role == SL_ROLE_MAKER && !is_own_key(v, i->card.card.sign);
+    const struct sl_vault *v = run->prod.vault;
+    char known_alias[SL_ALIAS_MAX + 1];
+    enum sl_role role =
+        sl_journal_role_of(run->journal, run->contact.contact.sign_key, known_alias);
+    bool is_admin = v->role == SL_ROLE_ADMIN, is_participant = role != 0 && role != SL_ROLE_CAPTURE;
+    bool is_other_admin = role == SL_ROLE_ADMIN && !is_own_key(v, run->contact.contact.sign_key);
 
-    if (maker && !other_maker && (role != SL_ROLE_TRUSTEE || i->job->grant_count > 0))
+    if (is_admin && !is_other_admin && (role != SL_ROLE_TRUSTEE || run->job->grant_count > 0))
         return SL_OK;
-    if (!person) { /* nobody but the maker lets somebody in */
-        sl_rc rc = sl_vault_is_maker(v, err);
+    if (!is_participant) { /* nobody but the maker lets somebody in */
+        sl_rc rc = sl_production_require_admin(v, err);
         return sl_note(err, rc, _("inviting somebody who is not yet part of this production"));
     }
-    if (i->job->grant_count > 0)
+    if (run->job->grant_count > 0)
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' is already part of this production, so this invitation only "
                          "restores their membership and cannot grant lockers\n"
                          "  grant a locker separately: safelight locker grant"),
-                       have);
-    if (sl_vault_is_revoked(v, i->journal))
+                       known_alias);
+    if (sl_production_is_own_key_revoked(v, run->journal))
         return sl_fail(err, SL_E_REFUSED,
                        _("the administrator revoked the key of this key folder, so nothing that it "
                          "writes is trusted"));
-    if (sl_journal_revoked(i->journal, i->card.card.sign))
+    if (sl_journal_is_key_revoked(run->journal, run->contact.contact.sign_key))
         return sl_fail(err, SL_E_REFUSED,
                        _("the administrator revoked the key in this contact file: '%s' needs a new "
                          "key, made on a clean machine (safelight person new), and an invitation "
                          "from the administrator"),
-                       have);
-    i->back = sl_invited_as(role);
-    (void)snprintf(i->card.alias, sizeof i->card.alias, "%s", have);
+                       known_alias);
+    run->rejoin_role = sl_invite_kind_for_role(role);
+    (void)snprintf(run->contact.alias, sizeof run->contact.alias, "%s", known_alias);
     return SL_OK;
 }
 
 /* What all have: the keepers, and the key that reads the journal. */
-static sl_rc hand_on(struct inviting *i, struct sl_err *err)
+static sl_rc reinvite_participant(struct invite_run *run, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SLIP_BYTES);
-    struct sl_inviting in = { .begun = &i->begun,
-                              .vault = i->open.vault,
-                              .to = &i->card,
-                              .out = i->ret->out,
-                              .as = i->back,
-                              .handed_on = true };
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct sl_invite_args args = { .resume = &run->resume,
+                                   .vault = run->prod.vault,
+                                   .to = &run->contact,
+                                   .out = run->ret->out,
+                                   .role = run->rejoin_role,
+                                   .forwarded = true };
 
-    SL_TRY(sl_invited_founding(i->journal, &plain, &in.founding, err));
-    SL_TRY(sl_begun_start(&i->begun, (struct sl_view){ 0 }, err));
-    SL_TRY(make_with_bundle(i, in, NULL, err));
-    return sl_begun_end(&i->begun, err);
+    SL_TRY(sl_invite_read_setup_body(run->journal, &plain, &args.setup_body, err));
+    SL_TRY(sl_resume_mark_started(&run->resume, (struct sl_view){ 0 }, err));
+    SL_TRY(write_invitation_with_bundle(run, args, NULL, err));
+    return sl_resume_mark_finished(&run->resume, err);
 }
 
 /* To oneself: all that this home has. */
-static sl_rc invite_me(struct inviting *i, struct sl_err *err)
+static sl_rc invite_self(struct invite_run *run, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     SL_AUTO_FREE(secret) *share = NULL;
-    struct sl_own_invitation own;
-    struct sl_view founding = { 0 };
+    struct sl_recovery_invitation own;
+    struct sl_view setup_body = { 0 };
 
-    SL_TRY(sl_invited_founding(i->journal, &plain, &founding, err));
-    SL_TRY(sl_own_invitation(&i->open, founding, &own, err));
-    if (i->open.vault->role == SL_ROLE_TRUSTEE)
-        SL_TRY(sl_home_share_load(i->open.home, i->open.vault, i->open.words, &share, err));
-    own.in.share = share;
-    own.in.begun = &i->begun;
-    own.in.out = i->ret->out;
-    i->card = own.me;
-    SL_TRY(sl_begun_start(&i->begun, (struct sl_view){ 0 }, err));
-    SL_TRY(sl_invitation_make(i->sl, &own.in, i->ret->words, err));
-    return sl_begun_end(&i->begun, err);
+    SL_TRY(sl_invite_read_setup_body(run->journal, &plain, &setup_body, err));
+    SL_TRY(sl_recovery_invitation_init(&run->prod, setup_body, &own, err));
+    if (run->prod.vault->role == SL_ROLE_TRUSTEE)
+        SL_TRY(
+            sl_home_share_load(run->prod.home, run->prod.vault, run->prod.passphrase, &share, err));
+    own.args.share = share;
+    own.args.resume = &run->resume;
+    own.args.out = run->ret->out;
+    run->contact = own.me;
+    SL_TRY(sl_resume_mark_started(&run->resume, (struct sl_view){ 0 }, err));
+    SL_TRY(sl_invite_write_file(run->sl, &own.args, run->ret->words, err));
+    return sl_resume_mark_finished(&run->resume, err);
 }
 
-static void tell_words(struct inviting *i)
+static void report_verification_codes(struct invite_run *run)
 {
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
-    sl_sign_key_public(&i->open.vault->sign, mine);
-    sl_words_of("key", (struct sl_view){ mine, sizeof mine }, i->ret->maker_words);
-    (void)snprintf(i->ret->alias, sizeof i->ret->alias, "%s", i->card.alias);
-    memcpy(i->ret->card_words, i->card.words, sizeof i->ret->card_words);
-    i->ret->handed_on = i->back != 0;
+    sl_sign_get_public_key(&run->prod.vault->sign_key, own_key);
+    sl_verification_code_compute("key", (struct sl_view){ own_key, sizeof own_key },
+                                 run->ret->maker_words);
+    (void)snprintf(run->ret->alias, sizeof run->ret->alias, "%s", run->contact.alias);
+    memcpy(run->ret->card_words, run->contact.code, sizeof run->ret->card_words);
+    run->ret->handed_on = run->rejoin_role != 0;
 }
 
 sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_invited *ret,
                        struct sl_err *err)
 {
-    AUTO_INVITING i = { .sl = sl, .job = job, .ret = ret, .begun = { .sl = sl } };
+    AUTO_INVITE_RUN run = { .sl = sl, .job = job, .ret = ret, .resume = { .sl = sl } };
     SL_AUTO_CLEAR(production_state) state = { 0 };
-    struct sl_begun *b = &i.begun;
+    struct sl_resume *resume = &run.resume;
     bool written = false;
 
     *ret = (struct sl_invited){ 0 };
@@ -476,43 +500,46 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
                        _("an invitation to yourself (--me) needs --out FILE and takes no lockers: "
                          "it always includes the lockers of this key folder"));
     if (!job->me)
-        SL_TRY(sl_card_file_read(sl, job->card, &i.card, err));
+        SL_TRY(sl_file_read_contact(sl, job->card, &run.contact, err));
     if (job->out != NULL)
         (void)snprintf(ret->out, sizeof ret->out, "%s", job->out);
     else
-        SL_TRY(sl_card_file_beside(sl, &i.card, NULL, ".invite", ret->out, sizeof ret->out, err));
-    SL_TRY(sl_begun_place(b, ret->out, err));
-    SL_TRY(sl_vault_open_as(sl, &job->at, 0, &i.open, err));
+        SL_TRY(sl_file_path_from_contact(sl, &run.contact, NULL, ".invite", ret->out,
+                                         sizeof ret->out, err));
+    SL_TRY(sl_resume_check_output_path(resume, ret->out, err));
+    SL_TRY(sl_production_open_as(sl, &job->at, 0, &run.prod, err));
 
     /* Did this begin before? Every invitation to this person under this name with these lockers is
      * one command. */
-    b->home = i.open.home;
-    b->vault = i.open.vault;
-    sl_begun_says_text(b, "invite");
-    sl_begun_says(b, (struct sl_view){ i.card.card.sign, sizeof i.card.card.sign });
-    sl_begun_says_text(b, i.card.alias);
+    resume->home = run.prod.home;
+    resume->vault = run.prod.vault;
+    sl_resume_hash_text_arg(resume, "invite");
+    sl_resume_hash_arg(resume, (struct sl_view){ run.contact.contact.sign_key,
+                                                 sizeof run.contact.contact.sign_key });
+    sl_resume_hash_text_arg(resume, run.contact.alias);
     for (size_t n = 0; n < job->grant_count; n++)
-        sl_begun_says_text(b, job->grants[n]);
-    SL_TRY(sl_begun_look(b, err));
-    SL_TRY(sl_begun_found(b, ret->out, &written, ret->words, err));
+        sl_resume_hash_text_arg(resume, job->grants[n]);
+    SL_TRY(sl_resume_load_note(resume, err));
+    SL_TRY(sl_resume_check_existing_output(resume, ret->out, &written, ret->words, err));
 
     /* Who is invited, as both sides compare it. */
-    SL_TRY(sl_production_read(sl, &i.open, SL_READ_KEEPERS, &state, err));
-    i.journal = SL_TAKE(state.journal);
-    SL_TRY(sl_keepers_must_be_complete(&i.open, err));
+    SL_TRY(sl_production_state_read(sl, &run.prod, SL_READ_KEEPERS, &state, err));
+    run.journal = SL_TAKE(state.journal);
+    SL_TRY(sl_keepers_check_none_deferred(&run.prod, err));
     if (job->me) {
-        sl_rc rc = written ? sl_begun_end(b, err) : invite_me(&i, err);
-        tell_words(&i);
+        sl_rc rc = written ? sl_resume_mark_finished(resume, err) : invite_self(&run, err);
+        report_verification_codes(&run);
         return rc;
     }
-    SL_TRY(find_back(&i, err));
-    if (i.back == 0)
-        SL_TRY(check_alias(i.journal, i.open.vault, &i.card, &i.known, err));
-    SL_TRY(sl_recipient_check(sl, &state, i.card.card.sign, err));
-    tell_words(&i);
-    if (i.back != 0)
-        return written ? sl_begun_end(b, err) : hand_on(&i, err);
-    return written ? go_on(&i, err) : invite(&i, err);
+    SL_TRY(find_rejoin_role(&run, err));
+    if (run.rejoin_role == 0)
+        SL_TRY(check_invitee_alias_and_key(run.journal, run.prod.vault, &run.contact,
+                                           &run.is_member, err));
+    SL_TRY(sl_recipient_check_not_revoked(sl, &state, run.contact.contact.sign_key, err));
+    report_verification_codes(&run);
+    if (run.rejoin_role != 0)
+        return written ? sl_resume_mark_finished(resume, err) : reinvite_participant(&run, err);
+    return written ? finish_interrupted_invite(&run, err) : invite_member(&run, err);
 }
 
 /* ---- grant ---- */
@@ -520,34 +547,35 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
 sl_rc sl_grant_locker(struct sl *sl, const struct sl_grant *job, struct sl_granted *ret,
                       struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_CLEAR(production_state) state = { 0 };
-    SL_AUTO_FREE(scribe) *b = NULL;
+    SL_AUTO_FREE(entry_writer) *writer = NULL;
     struct sl_invite lockers = { .grants = &job->locker, .grant_count = 1 };
-    struct sl_card_file card;
-    char have[SL_ALIAS_MAX + 1];
+    struct sl_contact_file contact;
+    char known_alias[SL_ALIAS_MAX + 1];
     int locker = -1;
 
     *ret = (struct sl_granted){ 0 };
-    SL_TRY(sl_card_file_read(sl, job->card, &card, err));
-    SL_TRY(sl_vault_open_as(sl, &job->at, 0, &open, err));
-    if (open.vault->role == SL_ROLE_TRUSTEE)
+    SL_TRY(sl_file_read_contact(sl, job->card, &contact, err));
+    SL_TRY(sl_production_open_as(sl, &job->at, 0, &prod, err));
+    if (prod.vault->role == SL_ROLE_TRUSTEE)
         return sl_fail(err, SL_E_REFUSED,
                        _("a trustee cannot grant lockers, only approve or refuse requests"));
-    SL_TRY(sl_production_read(sl, &open, SL_READ_KEEPERS, &state, err));
+    SL_TRY(sl_production_state_read(sl, &prod, SL_READ_KEEPERS, &state, err));
     struct sl_journal *j = state.journal;
-    SL_TRY(find_grants(j, &lockers, &locker, err));
-    enum sl_role role = sl_journal_role_of(j, card.card.sign, have);
-    if (role != SL_ROLE_MEMBER && role != SL_ROLE_MAKER)
+    SL_TRY(find_lockers_to_grant(j, &lockers, &locker, err));
+    enum sl_role role = sl_journal_role_of(j, contact.contact.sign_key, known_alias);
+    if (role != SL_ROLE_MEMBER && role != SL_ROLE_ADMIN)
         return sl_fail(err, SL_E_REFUSED,
                        _("the key in this contact file has not been invited\n"
                          "  the administrator can invite it: safelight invite %s --grant %s"),
-                       sl_typed(sl_show(card.path).text).text, sl_typed(job->locker).text);
-    SL_TRY(sl_recipient_check(sl, &state, card.card.sign, err));
-    (void)snprintf(card.alias, sizeof card.alias, "%s", have);
-    (void)snprintf(ret->alias, sizeof ret->alias, "%s", have);
-    memcpy(ret->words, card.words, sizeof ret->words);
-    SL_TRY(say_grants(sl, &open, j, &card, true, &locker, 1, &b, err));
-    SL_TRY(sl_scribe_send(b, err));
-    return sl_scribe_arrived(b, err);
+                       sl_shell_quoted(sl_printable(contact.path).text).text,
+                       sl_shell_quoted(job->locker).text);
+    SL_TRY(sl_recipient_check_not_revoked(sl, &state, contact.contact.sign_key, err));
+    (void)snprintf(contact.alias, sizeof contact.alias, "%s", known_alias);
+    (void)snprintf(ret->alias, sizeof ret->alias, "%s", known_alias);
+    memcpy(ret->words, contact.code, sizeof ret->words);
+    SL_TRY(write_member_and_grants(sl, &prod, j, &contact, true, &locker, 1, &writer, err));
+    SL_TRY(sl_entry_writer_send(writer, err));
+    return sl_entry_writer_check_delivered(writer, err);
 }

@@ -28,14 +28,15 @@
 #include "members/resume.h"
 #include "members/revoke.h"
 
-#define KIT_ALIAS    "kit" /* inside a kit: it knows no name of a film */
-#define MACHINES_MAX 1000u /* that have a kit of one name, with a number behind it */
+#define KIT_ALIAS       "kit" /* inside a kit: it knows no name of a film */
+#define NAME_SUFFIX_MAX 1000u /* that have a kit of one name, with a number behind it */
 #define KEYS_BYTES                                                                                 \
     ((size_t)2 * SL_SESSION_KEY_BYTES) /* its state key and the seed of its signing key */
 
 /* ---- making one ---- */
 
-static sl_rc name_kit(const struct sl_kit_make *job, char ret[SL_ALIAS_MAX + 1], struct sl_err *err)
+static sl_rc choose_kit_alias(const struct sl_kit_make *job, char ret[SL_ALIAS_MAX + 1],
+                              struct sl_err *err)
 {
     const char *slash = strrchr(job->out, '/');
     const char *name = job->alias != NULL ? job->alias : slash != NULL ? slash + 1 : job->out;
@@ -49,31 +50,33 @@ static sl_rc name_kit(const struct sl_kit_make *job, char ret[SL_ALIAS_MAX + 1],
 }
 
 /* The kit's own: the two that an earlier run drew, where it came to nothing. */
-static sl_rc fill_keys(const struct sl_secret *drawn, struct sl_vault *to, struct sl_err *err)
+static sl_rc restore_or_generate_keys(const struct sl_secret *saved_keys, struct sl_vault *to,
+                                      struct sl_err *err)
 {
-    struct sl_view keys = drawn != NULL ? sl_secret_expose(drawn) : (struct sl_view){ 0 };
+    struct sl_view keys = saved_keys != NULL ? sl_secret_expose(saved_keys) : (struct sl_view){ 0 };
 
     if (keys.len != KEYS_BYTES) {
-        SL_TRY(sl_secret_new(SL_SESSION_KEY_BYTES, &to->state.bytes, err));
-        return sl_sign_key_new(&to->sign, err);
+        SL_TRY(sl_secret_new_random(SL_SESSION_KEY_BYTES, &to->state_key.bytes, err));
+        return sl_sign_key_new(&to->sign_key, err);
     }
     struct sl_view sign = { keys.at + SL_SESSION_KEY_BYTES, keys.len - SL_SESSION_KEY_BYTES };
     keys.len = SL_SESSION_KEY_BYTES;
-    SL_TRY(sl_secret_copy(keys, &to->state.bytes, err));
-    return sl_secret_copy(sign, &to->sign.bytes, err);
+    SL_TRY(sl_secret_copy(keys, &to->state_key.bytes, err));
+    return sl_secret_copy(sign, &to->sign_key.bytes, err);
 }
 
-sl_rc sl_people_on_set(const struct sl_vault *from, const char *alias, const char *const *lockers,
-                       size_t count, struct sl_vault *to, struct sl_err *err)
+sl_rc sl_members_build_capture_vault(const struct sl_vault *bundle_args, const char *alias,
+                                     const char *const *lockers, size_t count, struct sl_vault *to,
+                                     struct sl_err *err)
 {
     (void)snprintf(to->alias, sizeof to->alias, "%s", alias);
-    memcpy(to->production, from->production, sizeof to->production);
+    memcpy(to->production, bundle_args->production, sizeof to->production);
     to->role = SL_ROLE_CAPTURE;
-    to->need = from->need;
-    to->care = from->care;
-    for (size_t i = 0; i < from->keeper_count; i++)
-        if (!sl_vault_lost(from, i))
-            to->keepers[to->keeper_count++] = from->keepers[i];
+    to->need = bundle_args->need;
+    to->journal_recipient = bundle_args->journal_recipient;
+    for (size_t i = 0; i < bundle_args->keeper_count; i++)
+        if (!sl_vault_keeper_is_lost(bundle_args, i))
+            to->keepers[to->keeper_count++] = bundle_args->keepers[i];
     if (to->keeper_count <= to->need)
         return sl_fail(err, SL_E_REFUSED,
                        _("too few keepers for a kit: %zu remain, but restoring needs %u, so at "
@@ -81,47 +84,50 @@ sl_rc sl_people_on_set(const struct sl_vault *from, const char *alias, const cha
                          "  add one first: safelight keeper add NAME=PLACE"),
                        to->keeper_count, to->need, to->need + 1u);
     for (size_t i = 0; i < count; i++) {
-        int at = -1;
-        SL_TRY(sl_vault_find_locker(from, lockers[i], &at, err));
-        struct sl_locker_info l = from->lockers[at];
-        if (from->later[at].is) /* LOCKER-9: the crew goes on typing the first locker's name */
-            memcpy(l.alias, from->later[at].first, sizeof l.alias);
-        if (sl_vault_locker(to, l.alias) >= 0)
+        int index = -1;
+        SL_TRY(sl_production_find_locker(bundle_args, lockers[i], &index, err));
+        struct sl_locker_info l = bundle_args->lockers[index];
+        /* LOCKER-9: the crew goes on typing the first locker's name */
+        if (bundle_args->later[index].is_later)
+            memcpy(l.alias, bundle_args->later[index].root_name, sizeof l.alias);
+        if (sl_vault_find_locker(to, l.alias) >= 0)
             return sl_fail(err, SL_E_USAGE, _("locker '%s' is named twice"), l.alias);
         to->lockers[to->locker_count++] = l;
     }
-    return sl_access_hand_on(from, to, err);
+    return sl_credentials_copy_write_only(bundle_args, to, err);
 }
 
 /* Footage must not be sealed to a key that nobody can ever put together. */
-static sl_rc accepted(struct sl *sl, const struct sl_vault_open *o, struct sl_journal *j,
-                      const struct sl_kit_make *job, struct sl_kit_made *ret, struct sl_err *err)
+static sl_rc check_trustees_accepted(struct sl *sl, const struct sl_production *prod,
+                                     struct sl_journal *j, const struct sl_kit_make *job,
+                                     struct sl_kit_made *ret, struct sl_err *err)
 {
-    struct sl_acceptances have;
+    struct sl_acceptances acceptances;
 
-    if (o->vault->quorum_bytes == 0)
+    if (prod->vault->quorum_bytes == 0)
         return SL_OK;
-    SL_TRY(sl_vault_acceptances(o->vault, j, &have, err));
-    ret->accepted = have.count;
-    ret->need = have.quorum.need;
-    ret->opened = have.opened;
-    if (have.opened)
+    SL_TRY(sl_quorum_collect_acceptances(prod->vault, j, &acceptances, err));
+    ret->accepted = acceptances.count;
+    ret->need = acceptances.quorum.need;
+    ret->opened = acceptances.unlocked;
+    if (acceptances.unlocked)
         return SL_OK;
-    if (o->vault->heirs.quorum_bytes > 0) /* all had accepted when the others handed over */
+    if (prod->vault->successors.quorum_bytes > 0) /* all had accepted when the others handed over */
         return job->before_acceptance
                    ? SL_OK
                    : sl_fail(err, SL_E_REFUSED,
                              _("the keepers show that only %u new trustees have accepted, but %u "
                                "are needed to unlock a locker: try again when more keepers answer\n"
                                "  to make the kit anyway, add --before-acceptance"),
-                             have.count, have.quorum.need);
-    if (have.count >= have.quorum.need) /* nothing to wait for: with or without the flag */
+                             acceptances.count, acceptances.quorum.need);
+    /* nothing to wait for: with or without the flag */
+    if (acceptances.count >= acceptances.quorum.need)
         return sl_fail(
             err, SL_E_REFUSED,
             _("%u trustees have accepted (%u needed), but the test locker does not unlock: the "
               "shares were made incorrectly, and nobody could ever decrypt what a kit encrypts\n"
               "  create the production again, on another machine: safelight init"),
-            have.count, have.quorum.need);
+            acceptances.count, acceptances.quorum.need);
     if (!job->before_acceptance)
         return sl_fail(
             err, SL_E_REFUSED,
@@ -129,196 +135,199 @@ static sl_rc accepted(struct sl *sl, const struct sl_vault_open *o, struct sl_jo
               "never be possible to decrypt what this kit encrypts\n"
               "  wait until they run: safelight trustee accept; status shows who is missing\n"
               "  to accept this risk and make the kit anyway, add --before-acceptance"),
-            have.count, have.quorum.need);
-    sl_tell(sl, SL_SAY_WARNING,
-            _("only %u of the %u trustees needed have tested their shares: if a share is wrong or "
-              "lost, nobody will ever decrypt what this kit encrypts"),
-            have.count, have.quorum.need);
+            acceptances.count, acceptances.quorum.need);
+    sl_log(sl, SL_SAY_WARNING,
+           _("only %u of the %u trustees needed have tested their shares: if a share is wrong or "
+             "lost, nobody will ever decrypt what this kit encrypts"),
+           acceptances.count, acceptances.quorum.need);
     return SL_OK;
 }
 
-struct making {
+struct kit_run {
     struct sl *sl;
     const struct sl_kit_make *job;
     struct sl_kit_made *ret;
-    struct sl_vault_open open;
+    struct sl_production prod;
     struct sl_journal *journal;
-    struct sl_begun begun;
+    struct sl_resume resume;
     struct sl_vault *kit;
     struct sl_kit_lockers lockers;
 };
 
-static void making_clear(struct making *m)
+static void kit_run_clear(struct kit_run *run)
 {
-    sl_begun_clear(&m->begun);
-    sl_vault_free(m->kit);
-    sl_journal_free(m->journal);
-    sl_vault_open_clear(&m->open);
+    sl_resume_clear(&run->resume);
+    sl_vault_free(run->kit);
+    sl_journal_free(run->journal);
+    sl_production_clear(&run->prod);
 }
-#define AUTO_MAKING __attribute__((cleanup(making_clear))) struct making
+#define AUTO_KIT_RUN __attribute__((cleanup(kit_run_clear))) struct kit_run
 
 /* Every kit of this name for these lockers is one command, wherever it is written. */
-static sl_rc look_back(struct making *m, struct sl_err *err)
+static sl_rc load_resume_note(struct kit_run *run, struct sl_err *err)
 {
-    struct sl_begun *b = &m->begun;
+    struct sl_resume *resume = &run->resume;
 
-    b->home = m->open.home;
-    b->vault = m->open.vault;
-    sl_begun_says_text(b, "kit");
-    sl_begun_says_text(b, m->ret->alias);
-    for (size_t i = 0; i < m->lockers.count; i++)
-        sl_begun_says_text(b, m->lockers.names[i]);
-    return sl_begun_look(b, err);
+    resume->home = run->prod.home;
+    resume->vault = run->prod.vault;
+    sl_resume_hash_text_arg(resume, "kit");
+    sl_resume_hash_text_arg(resume, run->ret->alias);
+    for (size_t i = 0; i < run->lockers.count; i++)
+        sl_resume_hash_text_arg(resume, run->lockers.names[i]);
+    return sl_resume_load_note(resume, err);
 }
 
 /* Nobody chose the name of a kit for this machine: others may have one of the same production. One
  * that an earlier run named and did not write is this one. */
-static sl_rc name_anew(struct making *m, struct sl_err *err)
+static sl_rc pick_unused_kit_alias(struct kit_run *run, struct sl_err *err)
 {
-    char first[SL_ALIAS_MAX + 1];
+    char base_name[SL_ALIAS_MAX + 1];
 
-    (void)snprintf(first, sizeof first, "%s", m->ret->alias);
+    (void)snprintf(base_name, sizeof base_name, "%s", run->ret->alias);
     for (unsigned i = 2;
-         sl_journal_alias_taken(m->journal, m->ret->alias, SL_ROLE_CAPTURE) && i < MACHINES_MAX;
+         sl_journal_is_alias_taken(run->journal, run->ret->alias, SL_ROLE_CAPTURE) &&
+         i < NAME_SUFFIX_MAX;
          i++) {
-        SL_TRY(look_back(m, err));
-        bool begun = m->begun.again;
-        sl_begun_clear(&m->begun);
-        memset(m->begun.mark, 0, sizeof m->begun.mark);
-        m->begun.again = m->begun.ended = false;
-        if (begun)
+        SL_TRY(load_resume_note(run, err));
+        bool interrupted = run->resume.interrupted;
+        sl_resume_clear(&run->resume);
+        memset(run->resume.args_hash, 0, sizeof run->resume.args_hash);
+        run->resume.interrupted = run->resume.finished = false;
+        if (interrupted)
             return SL_OK;
-        (void)snprintf(m->ret->alias, sizeof m->ret->alias, "%.*s-%u", (int)SL_ALIAS_MAX - 5, first,
-                       i);
+        (void)snprintf(run->ret->alias, sizeof run->ret->alias, "%.*s-%u", (int)SL_ALIAS_MAX - 5,
+                       base_name, i);
     }
     return SL_OK;
 }
 
 /* First: a kit that writes and was never named would be believed by nobody. Its keys are kept here
  * until it is written, so that its name stands for a kit that somebody has. */
-static sl_rc name_it(struct making *m, struct sl_err *err)
+static sl_rc register_kit_in_journal(struct kit_run *run, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *keys = NULL;
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
-    char have[SL_ALIAS_MAX + 1];
+    char known_alias[SL_ALIAS_MAX + 1];
 
-    sl_sign_key_public(&m->kit->sign, key);
-    if (sl_journal_role_of(m->journal, key, have) == SL_ROLE_CAPTURE) {
-        const struct sl_bundle_in from = { .home = m->open.home,
-                                           .vault = m->open.vault,
-                                           .voice = &m->open.voice };
-        return sl_bundle_give(&from, m->kit, err);
+    sl_sign_get_public_key(&run->kit->sign_key, key);
+    if (sl_journal_role_of(run->journal, key, known_alias) == SL_ROLE_CAPTURE) {
+        const struct sl_bundle_args bundle_args = { .home = run->prod.home,
+                                                    .vault = run->prod.vault,
+                                                    .reporter = &run->prod.reporter };
+        return sl_bundle_make_for_machine(&bundle_args, run->kit, err);
     }
-    SL_TRY(sl_secret_blank(KEYS_BYTES, &keys, err));
+    SL_TRY(sl_secret_new_zeroed(KEYS_BYTES, &keys, err));
     uint8_t *at = sl_secret_fill(keys);
-    memcpy(at, sl_secret_expose(m->kit->state.bytes).at, SL_SESSION_KEY_BYTES);
-    memcpy(at + SL_SESSION_KEY_BYTES, sl_secret_expose(m->kit->sign.bytes).at,
+    memcpy(at, sl_secret_expose(run->kit->state_key.bytes).at, SL_SESSION_KEY_BYTES);
+    memcpy(at + SL_SESSION_KEY_BYTES, sl_secret_expose(run->kit->sign_key.bytes).at,
            SL_SESSION_KEY_BYTES);
-    SL_TRY(sl_begun_start(&m->begun, sl_secret_expose(keys), err));
-    return sl_scribe_announce(m->sl, &m->open, m->journal, m->kit, m->ret->alias, err);
+    SL_TRY(sl_resume_mark_started(&run->resume, sl_secret_expose(keys), err));
+    return sl_entry_writer_authorise_kit(run->sl, &run->prod, run->journal, run->kit,
+                                         run->ret->alias, err);
 }
 
 /* Whether the name is free, or this kit's own. */
-static sl_rc check_name(const struct making *m, struct sl_err *err)
+static sl_rc check_kit_alias_free(const struct kit_run *run, struct sl_err *err)
 {
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
-    char have[SL_ALIAS_MAX + 1];
+    char known_alias[SL_ALIAS_MAX + 1];
 
-    sl_sign_key_public(&m->kit->sign, key);
-    bool named = sl_journal_role_of(m->journal, key, have) == SL_ROLE_CAPTURE &&
-                 !sl_journal_revoked(m->journal, key);
-    if (named || !sl_journal_alias_taken(m->journal, m->ret->alias, SL_ROLE_CAPTURE))
+    sl_sign_get_public_key(&run->kit->sign_key, key);
+    bool registered = sl_journal_role_of(run->journal, key, known_alias) == SL_ROLE_CAPTURE &&
+                      !sl_journal_is_key_revoked(run->journal, key);
+    if (registered || !sl_journal_is_alias_taken(run->journal, run->ret->alias, SL_ROLE_CAPTURE))
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
                    _("the name '%s' is already in use\n"
                      "  choose another with --name NAME"),
-                   m->ret->alias);
+                   run->ret->alias);
 }
 
-static sl_rc write_it(struct making *m, struct sl_err *err)
+static sl_rc register_and_write_kit(struct kit_run *run, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *words = NULL;
+    SL_AUTO_FREE(secret) *passphrase = NULL;
     SL_AUTO_FREE(secret) *file = NULL;
-    const struct sl_kit_make *job = m->job;
+    const struct sl_kit_make *job = run->job;
 
-    SL_TRY(sl_people_new_passphrase(m->sl, &job->new_from, job->new_no_passphrase,
-                                    _("passphrase of the new kit"), &words, err));
-    const unsigned work = sl_work_factor(job->at.low_memory, 0);
-    SL_TRY(name_it(m, err));
-    SL_TRY(sl_kit_write(m->kit, words, work, &file, err));
-    sl_warn_work_factor(m->sl, words, work);
-    SL_TRY(sl_begun_paper(&m->begun, sl_secret_expose(file), "", NULL, err));
-    return sl_file_write_private(m->sl, job->out, sl_secret_expose(file), err);
+    SL_TRY(sl_identity_ask_new_passphrase(run->sl, &job->new_from, job->new_no_passphrase,
+                                          _("passphrase of the new kit"), &passphrase, err));
+    const unsigned work_factor = sl_work_factor_choose(job->at.low_memory, 0);
+    SL_TRY(register_kit_in_journal(run, err));
+    SL_TRY(sl_home_encode_vault_file(run->kit, passphrase, work_factor, &file, err));
+    sl_identity_warn_weak_kdf(run->sl, passphrase, work_factor);
+    SL_TRY(sl_resume_note_output(&run->resume, sl_secret_expose(file), "", NULL, err));
+    return sl_file_write_private(run->sl, job->out, sl_secret_expose(file), err);
 }
 
-static sl_rc choose_lockers(struct making *m, struct sl_err *err)
+static sl_rc choose_lockers(struct kit_run *run, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production_state) state = { 0 };
 
-    SL_TRY(sl_production_read(m->sl, &m->open, SL_READ_KEEPERS, &state, err));
-    m->journal = SL_TAKE(state.journal);
-    return sl_locker_targets(m->sl, &state, m->job->lockers, m->job->locker_count, &m->lockers,
-                             err);
+    SL_TRY(sl_production_state_read(run->sl, &run->prod, SL_READ_KEEPERS, &state, err));
+    run->journal = SL_TAKE(state.journal);
+    return sl_recipient_lockers_for_kit(run->sl, &state, run->job->lockers, run->job->locker_count,
+                                        &run->lockers, err);
 }
 
-sl_rc sl_people_make_kit(struct sl *sl, const struct sl_kit_make *job, bool every,
-                         struct sl_kit_made *ret, struct sl_err *err)
+sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use_defaults,
+                          struct sl_kit_made *ret, struct sl_err *err)
 {
-    AUTO_MAKING m = { .sl = sl, .job = job, .ret = ret, .begun = { .sl = sl } };
-    struct sl_begun *b = &m.begun;
-    char none[SL_WORDS_TEXT];
+    AUTO_KIT_RUN run = { .sl = sl, .job = job, .ret = ret, .resume = { .sl = sl } };
+    struct sl_resume *resume = &run.resume;
+    char unused_code[SL_WORDS_TEXT];
     bool written = false;
 
     *ret = (struct sl_kit_made){ 0 };
-    if (job->out == NULL || (job->locker_count == 0 && !every))
+    if (job->out == NULL || (job->locker_count == 0 && !use_defaults))
         return sl_fail(
             err, SL_E_USAGE,
             _("name the lockers that the kit may write to, and the file to save the kit in"));
-    SL_TRY(name_kit(job, ret->alias, err));
-    SL_TRY(sl_begun_place(b, job->out, err));
-    SL_TRY(sl_vault_open_as(sl, &job->at, SL_ROLE_MAKER, &m.open, err));
-    ret->only_key = sl_copies_key(m.open.home, m.open.vault);
-    sl_copies_warn(sl, m.open.home, m.open.vault);
-    SL_TRY(choose_lockers(&m, err));
-    if (every)
-        SL_TRY(name_anew(&m, err));
+    SL_TRY(choose_kit_alias(job, ret->alias, err));
+    SL_TRY(sl_resume_check_output_path(resume, job->out, err));
+    SL_TRY(sl_production_open_as(sl, &job->at, SL_ROLE_ADMIN, &run.prod, err));
+    ret->only_key = sl_copies_only_key_status(run.prod.home, run.prod.vault);
+    sl_copies_warn_if_key_in_ram(sl, run.prod.home, run.prod.vault);
+    SL_TRY(choose_lockers(&run, err));
+    if (use_defaults)
+        SL_TRY(pick_unused_kit_alias(&run, err));
 
     /* Did this begin before? */
-    SL_TRY(look_back(&m, err));
-    SL_TRY(sl_begun_found(b, job->out, &written, none, err));
+    SL_TRY(load_resume_note(&run, err));
+    SL_TRY(sl_resume_check_existing_output(resume, job->out, &written, unused_code, err));
 
     /* What it holds: its lockers, and keys of its own. */
-    SL_TRY(sl_keepers_must_be_complete(&m.open, err));
-    sl_moved_assume(m.open.vault, m.journal);
-    SL_TRY(sl_vault_new(&m.kit, err));
-    SL_TRY(sl_people_on_set(m.open.vault, KIT_ALIAS, m.lockers.names, m.lockers.count, m.kit, err));
-    sl_chosen_paths_replace_on_set(sl, &m.open, m.journal, m.kit);
-    SL_TRY(fill_keys(b->keys, m.kit, err));
-    sl_access_warn(sl, m.kit);
+    SL_TRY(sl_keepers_check_none_deferred(&run.prod, err));
+    sl_moved_keepers_assume_paths(run.prod.vault, run.journal);
+    SL_TRY(sl_vault_new(&run.kit, err));
+    SL_TRY(sl_members_build_capture_vault(run.prod.vault, KIT_ALIAS, run.lockers.names,
+                                          run.lockers.count, run.kit, err));
+    sl_chosen_paths_replace_in_kit(sl, &run.prod, run.journal, run.kit);
+    SL_TRY(restore_or_generate_keys(resume->keys, run.kit, err));
+    sl_credentials_warn_if_shared(sl, run.kit);
 
     /* Whether it may be made, and then its file. */
-    SL_TRY(check_name(&m, err));
-    SL_TRY(accepted(sl, &m.open, m.journal, job, ret, err));
+    SL_TRY(check_kit_alias_free(&run, err));
+    SL_TRY(check_trustees_accepted(sl, &run.prod, run.journal, job, ret, err));
     if (!written)
-        SL_TRY(write_it(&m, err));
-    return sl_begun_end(b, err);
+        SL_TRY(register_and_write_kit(&run, err));
+    return sl_resume_mark_finished(resume, err);
 }
 
 sl_rc sl_kit_make_one(struct sl *sl, const struct sl_kit_make *job, struct sl_kit_made *ret,
                       struct sl_err *err)
 {
-    return sl_people_make_kit(sl, job, false, ret, err);
+    return sl_members_make_kit(sl, job, false, ret, err);
 }
 
 /* ---- taking one back ---- */
 
-struct revoking {
-    struct sl_revoked_deed *deed;
-    struct sl_scribe *scribe;
-    const struct sl_revoke_most *most; /* or NULL */
+struct revocation {
+    struct sl_revocation_body *body;
+    struct sl_entry_writer *writer;
+    const struct sl_revoke_limits *limits; /* or NULL */
 };
 
-static int by_session(const void *a, const void *b)
+static int compare_session_keys(const void *a, const void *b)
 {
     const struct sl_revoked_session *x = a, *y = b;
 
@@ -326,110 +335,114 @@ static int by_session(const void *a, const void *b)
 }
 
 /* DEED-9. Two sessions of one author have the same key if a thief certified it anew (SESSION-8). */
-static void sort_each_once(struct sl_revoked_deed *d)
+static void sort_and_dedupe_sessions(struct sl_revocation_body *body)
 {
     size_t kept = 0;
 
-    qsort(d->sessions, d->count, sizeof d->sessions[0], by_session);
-    for (size_t i = 0; i < d->count; i++)
-        if (kept == 0 || by_session(&d->sessions[kept - 1], &d->sessions[i]) != 0)
-            d->sessions[kept++] = d->sessions[i];
-        else if (d->sessions[i].entries > d->sessions[kept - 1].entries)
-            d->sessions[kept - 1] = d->sessions[i];
-    d->count = kept;
+    qsort(body->sessions, body->count, sizeof body->sessions[0], compare_session_keys);
+    for (size_t i = 0; i < body->count; i++)
+        if (kept == 0 || compare_session_keys(&body->sessions[kept - 1], &body->sessions[i]) != 0)
+            body->sessions[kept++] = body->sessions[i];
+        else if (body->sessions[i].entries > body->sessions[kept - 1].entries)
+            body->sessions[kept - 1] = body->sessions[i];
+    body->count = kept;
 }
 
-static sl_rc say_revoked(struct revoking *r, struct sl_err *err)
+static sl_rc write_revoked_entry(struct revocation *r, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
-    struct sl_saying says = { .kind = SL_ENTRY_REVOKED };
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct sl_entry_content content = { .kind = SL_ENTRY_REVOKED };
 
-    sort_each_once(r->deed);
-    SL_TRY(sl_revoked_deed_write(r->deed, &body, err));
-    says.care = sl_buf_view(&body);
-    r->deed->count = 0;
-    return sl_scribe_say(r->scribe, &says, err);
+    sort_and_dedupe_sessions(r->body);
+    SL_TRY(sl_revocation_body_write(r->body, &body, err));
+    content.journal_body = sl_buf_view(&body);
+    r->body->count = 0;
+    return sl_entry_writer_add(r->writer, &content, err);
 }
 
 /* What is known of the session: believed up to its newest entry without a gap before it. */
-static sl_rc note_session(struct revoking *r, const struct sl_journal *j, size_t session,
-                          struct sl_kit_revoked *ret, struct sl_err *err)
+static sl_rc add_trusted_session(struct revocation *r, const struct sl_journal *j, size_t session,
+                                 struct sl_kit_revoked *ret, struct sl_err *err)
 {
-    uint64_t believed = sl_journal_unbroken(j, session);
+    uint64_t trusted_count = sl_journal_entries_before_gap(j, session);
 
-    for (size_t i = 0; r->most != NULL && i < r->most->count; i++)
-        if (r->most->at[i].session == session && believed > r->most->at[i].entries)
-            believed = r->most->at[i].entries;
-    if (believed == 0)
+    for (size_t i = 0; r->limits != NULL && i < r->limits->count; i++)
+        if (r->limits->at[i].session == session && trusted_count > r->limits->at[i].entries)
+            trusted_count = r->limits->at[i].entries;
+    if (trusted_count == 0)
         return SL_OK;
-    struct sl_revoked_session *s = &r->deed->sessions[r->deed->count++];
-    memcpy(s->session, sl_session_at(j, session).explained.session, sizeof s->session);
-    s->entries = believed;
-    struct sl_journal_entry e = sl_entry_at(j, sl_journal_entry(j, session, believed - 1));
-    SL_TRY(sl_journal_hash(j, &e, s->hash, err));
+    struct sl_revoked_session *s = &r->body->sessions[r->body->count++];
+    memcpy(s->session, sl_journal_session_at(j, session).brief.session, sizeof s->session);
+    s->entries = trusted_count;
+    struct sl_journal_entry e =
+        sl_journal_entry_at(j, sl_journal_entry_index(j, session, trusted_count - 1));
+    SL_TRY(sl_journal_entry_hash(j, &e, s->hash, err));
     ret->sessions++;
-    for (struct sl_session_walk w = sl_session_walk(j, session); sl_session_next(&w, &e);)
-        ret->parts += e.kind == SL_ENTRY_PART && e.number < believed ? 1 : 0;
-    return r->deed->count == SL_REVOKED_SESSIONS_MAX ? say_revoked(r, err) : SL_OK;
+    for (struct sl_journal_walk w = sl_journal_walk_session(j, session);
+         sl_journal_walk_next(&w, &e);)
+        ret->parts += e.kind == SL_ENTRY_PART && e.number < trusted_count ? 1 : 0;
+    return r->body->count == SL_REVOKED_SESSIONS_MAX ? write_revoked_entry(r, err) : SL_OK;
 }
 
-static sl_rc revoke(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                    const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct revoking *r,
-                    struct sl_kit_revoked *ret, struct sl_err *err)
+static sl_rc publish_revocation(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct revocation *r,
+                                struct sl_kit_revoked *ret, struct sl_err *err)
 {
-    memcpy(r->deed->key, key, sizeof r->deed->key);
-    SL_TRY(sl_scribe_open(sl, o->home, o->vault, j, false, &r->scribe, err));
+    memcpy(r->body->key, key, sizeof r->body->key);
+    SL_TRY(sl_entry_writer_open(sl, prod->home, prod->vault, j, false, &r->writer, err));
     for (size_t i = 0; i < j->session_count; i++)
-        if (sl_same(sl_session_at(j, i).explained.author, key, SL_SIGN_PUBLIC_BYTES) &&
-            sl_session_at(j, i).believed)
-            SL_TRY(note_session(r, j, i, ret, err));
-    SL_TRY(sl_journal_sound(j, err)); /* a session that is left out here is believed no more */
-    if (r->deed->count > 0 || ret->sessions == 0)
-        SL_TRY(say_revoked(r, err));
-    SL_TRY(sl_scribe_close(r->scribe, err));
-    SL_TRY(sl_scribe_send(r->scribe, err));
-    return sl_scribe_arrived(r->scribe, err);
+        if (sl_constant_time_equal(sl_journal_session_at(j, i).brief.author, key,
+                                   SL_SIGN_PUBLIC_BYTES) &&
+            sl_journal_session_at(j, i).trusted)
+            SL_TRY(add_trusted_session(r, j, i, ret, err));
+    SL_TRY(sl_journal_status(j, err)); /* a session that is left out here is believed no more */
+    if (r->body->count > 0 || ret->sessions == 0)
+        SL_TRY(write_revoked_entry(r, err));
+    SL_TRY(sl_entry_writer_close(r->writer, err));
+    SL_TRY(sl_entry_writer_send(r->writer, err));
+    return sl_entry_writer_check_delivered(r->writer, err);
 }
 
 /* To believe everything afterwards would believe whoever took the key, too. */
-static void warn_of_away(struct sl *sl, const struct sl_journal *j, const char *name)
+static void warn_of_unreachable_keepers(struct sl *sl, const struct sl_journal *j, const char *name)
 {
     for (size_t i = 0; i < j->keeper_count; i++)
-        if (j->keepers[i].away && !sl_vault_lost(j->vault, i))
-            sl_tell(sl, SL_SAY_WARNING,
-                    _("keeper '%s' is unreachable: anything from '%s' that only this keeper has "
-                      "will be untrusted\n"
-                      "  when it is back, safelight status shows how to trust a single roll"),
-                    j->keepers[i].info->alias, name);
+        if (j->keepers[i].unreachable && !sl_vault_keeper_is_lost(j->vault, i))
+            sl_log(sl, SL_SAY_WARNING,
+                   _("keeper '%s' is unreachable: anything from '%s' that only this keeper has "
+                     "will be untrusted\n"
+                     "  when it is back, safelight status shows how to trust a single roll"),
+                   j->keepers[i].info->alias, name);
 }
 
-sl_rc sl_take_back_key(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                       const uint8_t key[SL_SIGN_PUBLIC_BYTES], const struct sl_revoke_most *most,
-                       struct sl_kit_revoked *ret, struct sl_err *err)
+sl_rc sl_revoke_key(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                    const uint8_t key[SL_SIGN_PUBLIC_BYTES], const struct sl_revoke_limits *limits,
+                    struct sl_kit_revoked *ret, struct sl_err *err)
 {
-    struct revoking r = { .deed = calloc(1, sizeof *r.deed), .most = most };
+    struct revocation r = { .body = calloc(1, sizeof *r.body), .limits = limits };
 
-    SL_TRY(sl_have(r.deed, err));
-    sl_rc rc = revoke(sl, o, j, key, &r, ret, err);
-    free(r.deed);
-    sl_scribe_free(r.scribe);
+    SL_TRY(sl_check_alloc(r.body, err));
+    sl_rc rc = publish_revocation(sl, prod, j, key, &r, ret, err);
+    free(r.body);
+    sl_entry_writer_free(r.writer);
     return rc;
 }
 
-sl_rc sl_take_back(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, enum sl_role role,
-                   const char *name, bool again, uint8_t key[SL_SIGN_PUBLIC_BYTES],
-                   struct sl_kit_revoked *ret, struct sl_err *err)
+sl_rc sl_revoke_by_name(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                        enum sl_role role, const char *name, bool again,
+                        uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_kit_revoked *ret,
+                        struct sl_err *err)
 {
     char alias[SL_ALIAS_MAX + 1];
 
-    SL_TRY(sl_namesakes_choose(j, name, role, key, err));
-    if (sl_journal_role_of(j, key, alias) == SL_ROLE_MAKER) /* a member whom trustees appointed */
+    SL_TRY(sl_duplicate_names_resolve(j, name, role, key, err));
+    if (sl_journal_role_of(j, key, alias) == SL_ROLE_ADMIN) /* a member whom trustees appointed */
         return sl_fail(err, SL_E_REFUSED,
                        _("'%s' was appointed administrator, and only the trustees can replace an "
                          "administrator\n"
                          "  see: safelight help motion"),
                        alias);
-    bool revoked = sl_journal_revoked(j, key);
+    bool revoked = sl_journal_is_key_revoked(j, key);
     if (revoked && !again)
         return sl_fail(err, SL_E_REFUSED,
                        _("'%s' is already revoked\n"
@@ -441,19 +454,19 @@ sl_rc sl_take_back(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
                        _("'%s' is not revoked yet, and --again is only for a revoked key: run this "
                          "without --again"),
                        name);
-    warn_of_away(sl, j, name);
-    return sl_take_back_key(sl, o, j, key, NULL, ret, err);
+    warn_of_unreachable_keepers(sl, j, name);
+    return sl_revoke_key(sl, prod, j, key, NULL, ret, err);
 }
 
 sl_rc sl_kit_revoke_one(struct sl *sl, const struct sl_home_at *at, const char *alias, bool again,
                         struct sl_kit_revoked *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
 
     *ret = (struct sl_kit_revoked){ 0 };
-    SL_TRY(sl_vault_open_as(sl, at, SL_ROLE_MAKER, &open, err));
-    SL_TRY(sl_vault_journal(sl, &open, true, &j, err));
-    return sl_take_back(sl, &open, j, SL_ROLE_CAPTURE, alias, again, key, ret, err);
+    SL_TRY(sl_production_open_as(sl, at, SL_ROLE_ADMIN, &prod, err));
+    SL_TRY(sl_production_load_journal(sl, &prod, true, &j, err));
+    return sl_revoke_by_name(sl, &prod, j, SL_ROLE_CAPTURE, alias, again, key, ret, err);
 }

@@ -13,7 +13,8 @@
 #include "members/trusted_entries.h"
 
 /* Whose keys stand in the founding: DEED-11. */
-static sl_rc not_of_the_founding(const struct sl_vault *v, const char *name, struct sl_err *err)
+static sl_rc refuse_admin_or_first_trustee(const struct sl_vault *v, const char *name,
+                                           struct sl_err *err)
 {
     if (strcmp(name, _("maker")) == 0)
         return sl_fail(err, SL_E_REFUSED, _("the administrator's key cannot be revoked"));
@@ -28,56 +29,56 @@ static sl_rc not_of_the_founding(const struct sl_vault *v, const char *name, str
     return SL_OK;
 }
 
-static sl_rc not_a_later_trustee(const struct sl_vault *v, const struct sl_journal *j,
-                                 const char *name, struct sl_err *err)
+static sl_rc refuse_later_trustee(const struct sl_vault *v, const struct sl_journal *j,
+                                  const char *name, struct sl_err *err)
 {
-    struct sl_namesake member;
+    struct sl_journal_author member;
 
-    for (size_t i = 0; i < v->heirs.count; i++)
-        if (strcmp(v->heirs.trustees[i].alias, name) == 0 &&
-            sl_journal_called(j, name, SL_ROLE_MEMBER, &member, 1) == 0)
+    for (size_t i = 0; i < v->successors.count; i++)
+        if (strcmp(v->successors.trustees[i].alias, name) == 0 &&
+            sl_journal_find_authors_by_name(j, name, SL_ROLE_MEMBER, &member, 1) == 0)
             return sl_fail(err, SL_E_REFUSED,
                            _("'%s' is a trustee, and only the trustees can replace one\n"
                              "  see: safelight help motion"),
-                           v->heirs.trustees[i].alias);
+                           v->successors.trustees[i].alias);
     return SL_OK;
 }
 
 /* What was granted to that key, and what it asked for: answers that went by hand stand nowhere, so
  * whatever was asked for may be open. */
-static sl_rc list_lockers(struct sl *sl, const struct sl_journal *j,
-                          const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_member_revoked *ret,
-                          struct sl_err *err)
+static sl_rc list_accessible_lockers(struct sl *sl, const struct sl_journal *j,
+                                     const uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                                     struct sl_member_revoked *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(access_list) all = { 0 };
+    SL_AUTO_CLEAR(locker_access_list) all = { 0 };
 
-    SL_TRY(sl_believed_access(j, key, &all, err));
+    SL_TRY(sl_trusted_list_locker_access(j, key, &all, err));
     for (size_t i = 0; i < all.count && i < SL_LOCKERS_MAX; i++)
         (void)snprintf(ret->lockers[ret->locker_count++], sizeof ret->lockers[0], "%s",
                        all.at[i].name);
     if (all.count > SL_LOCKERS_MAX)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("only %u of this person's %zu lockers are listed, because the list is full: the "
-                  "person had access to the others too"),
-                SL_LOCKERS_MAX, all.count);
+        sl_log(sl, SL_SAY_WARNING,
+               _("only %u of this person's %zu lockers are listed, because the list is full: the "
+                 "person had access to the others too"),
+               SL_LOCKERS_MAX, all.count);
     return SL_OK;
 }
 
 sl_rc sl_member_revoke(struct sl *sl, const struct sl_home_at *at, const char *name, bool again,
                        struct sl_member_revoked *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
-    struct sl_kit_revoked wrote = { 0 };
+    struct sl_kit_revoked result = { 0 };
 
     *ret = (struct sl_member_revoked){ 0 };
-    SL_TRY(sl_vault_open_as(sl, at, SL_ROLE_MAKER, &open, err));
-    SL_TRY(not_of_the_founding(open.vault, name, err));
-    SL_TRY(sl_vault_journal(sl, &open, true, &j, err));
-    SL_TRY(not_a_later_trustee(open.vault, j, name, err));
-    SL_TRY(sl_take_back(sl, &open, j, SL_ROLE_MEMBER, name, again, key, &wrote, err));
-    ret->sessions = wrote.sessions;
-    ret->parts = wrote.parts;
-    return list_lockers(sl, j, key, ret, err);
+    SL_TRY(sl_production_open_as(sl, at, SL_ROLE_ADMIN, &prod, err));
+    SL_TRY(refuse_admin_or_first_trustee(prod.vault, name, err));
+    SL_TRY(sl_production_load_journal(sl, &prod, true, &j, err));
+    SL_TRY(refuse_later_trustee(prod.vault, j, name, err));
+    SL_TRY(sl_revoke_by_name(sl, &prod, j, SL_ROLE_MEMBER, name, again, key, &result, err));
+    ret->sessions = result.sessions;
+    ret->parts = result.parts;
+    return list_accessible_lockers(sl, j, key, ret, err);
 }

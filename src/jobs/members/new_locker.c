@@ -24,228 +24,238 @@
 #include "members/trusted_entries.h"
 #include "quorum/later_locker.h"
 
-#define NUMBER_ROOM 11u /* "-" and the digits of a replacement's number */
+#define SUFFIX_BYTES 11u /* "-" and the digits of a replacement's number */
 
 /* ---- names and families ---- */
 
 /* Describes any locker as a later one is described. Returns false if it is unknown. */
-static bool describe(const struct sl_journal *j, const struct sl_id *id,
-                     struct sl_later_locker *ret)
+static bool describe_locker(const struct sl_journal *j, const struct sl_id *id,
+                            struct sl_later_locker *ret)
 {
-    const struct sl_later_locker *known = sl_later_remembered(j->vault, id);
-    const struct sl_journal_later *l = sl_journal_later(j, id);
+    const struct sl_later_locker *known = sl_later_locker_find_saved(j->vault, id);
+    const struct sl_journal_later_locker *l = sl_journal_later_locker_by_id(j, id);
 
     if (known != NULL) {
         *ret = *known;
         return true;
     }
-    *ret = (struct sl_later_locker){ .said.id = *id,
-                                     .family = l != NULL ? l->family : *id,
+    *ret = (struct sl_later_locker){ .announced.id = *id,
+                                     .chain_root = l != NULL ? l->family : *id,
                                      .depth = l != NULL ? l->depth : 0 };
-    const struct sl_journal_later *first = sl_journal_later(j, &ret->family);
-    const char *name = first != NULL ? first->said.name : sl_journal_locker_name(j, &ret->family);
-    (void)snprintf(ret->first, sizeof ret->first, "%s", name != NULL ? name : "");
+    const struct sl_journal_later_locker *first =
+        sl_journal_later_locker_by_id(j, &ret->chain_root);
+    const char *name =
+        first != NULL ? first->announced.name : sl_journal_locker_name(j, &ret->chain_root);
+    (void)snprintf(ret->root_name, sizeof ret->root_name, "%s", name != NULL ? name : "");
     return name != NULL;
 }
 
-sl_rc sl_locker_replacement(struct sl_journal *j, const struct sl_id *old, int *ret,
-                            struct sl_err *err)
+sl_rc sl_new_locker_find_replacement(struct sl_journal *j, const struct sl_id *old, int *ret,
+                                     struct sl_err *err)
 {
-    const struct sl_journal_later *successor = NULL;
-    struct sl_later_locker was;
-    int newest =
-        describe(j, old, &was) ? sl_later_newest(j->vault, &was.family, was.depth, false) : -1;
+    const struct sl_journal_later_locker *successor = NULL;
+    struct sl_later_locker old_locker;
+    int newest = describe_locker(j, old, &old_locker)
+                     ? sl_later_lockers_newest_writable(j->vault, &old_locker.chain_root,
+                                                        old_locker.depth, false)
+                     : -1;
 
     *ret = -1;
     if (newest < 0)
         return SL_OK;
-    SL_TRY(sl_later_prefer_successor(j, false, &newest, err));
+    SL_TRY(sl_later_locker_prefer_successor(j, false, &newest, err));
     const struct sl_id *id = &j->vault->lockers[newest].id;
-    SL_TRY(sl_locker_successor(j, id, &successor, err));
-    if (successor == NULL && sl_revoked_reader(j, id) == NULL)
+    SL_TRY(sl_exposure_find_replacement(j, id, &successor, err));
+    if (successor == NULL && sl_exposure_find_revoked_reader(j, id) == NULL)
         *ret = newest;
     return SL_OK;
 }
 
-static bool is_taken(const struct sl_journal *j, const char *name)
+static bool is_locker_name_taken(const struct sl_journal *j, const char *name)
 {
     const struct sl_vault *v = j->vault;
 
-    for (size_t i = 0; i < j->later.count; i++)
-        if (strcmp(j->later.at[i].said.name, name) == 0)
+    for (size_t i = 0; i < j->later_lockers.count; i++)
+        if (strcmp(j->later_lockers.at[i].announced.name, name) == 0)
             return true;
     for (size_t i = 0; i < v->remembered_count; i++)
-        if (strcmp(v->remembered[i].said.name, name) == 0)
+        if (strcmp(v->remembered[i].announced.name, name) == 0)
             return true;
-    return sl_vault_locker(v, name) >= 0;
+    return sl_vault_find_locker(v, name) >= 0;
 }
 
 /* camera-2, camera-3 */
-static void number_name(const struct sl_journal *j, struct sl_later_locker *l)
+static void name_replacement(const struct sl_journal *j, struct sl_later_locker *l)
 {
-    size_t len = strnlen(l->first, SL_ALIAS_MAX - NUMBER_ROOM);
+    size_t len = strnlen(l->root_name, SL_ALIAS_MAX - SUFFIX_BYTES);
     uint32_t number = l->depth;
 
-    while (((uint8_t)l->first[len] & 0xc0) == 0x80)
+    while (((uint8_t)l->root_name[len] & 0xc0) == 0x80)
         len--;
     do
-        (void)snprintf(l->said.name, sizeof l->said.name, "%.*s-%u", (int)len, l->first, ++number);
-    while (is_taken(j, l->said.name));
+        (void)snprintf(l->announced.name, sizeof l->announced.name, "%.*s-%u", (int)len,
+                       l->root_name, ++number);
+    while (is_locker_name_taken(j, l->announced.name));
 }
 
-static sl_rc refuse_name(const char *name, struct sl_err *err)
+static sl_rc fail_name_taken(const char *name, struct sl_err *err)
 {
     (void)sl_fail(err, SL_E_REFUSED,
                   _("there is already a locker called '%s'\n"
                     "  choose another name, or replace that locker:\n"
                     "  safelight locker new --instead-of %s"),
-                  name, sl_typed(name).text);
+                  name, sl_shell_quoted(name).text);
     return sl_fail_kind(err, SL_E_REFUSED, "name-taken");
 }
 
 /* ---- the key ---- */
 
 /* LOCKER-2. The quorum comes from the journal, as those who open the locker will read it. */
-static sl_rc encrypt_to_trustees(const struct sl_vault *v, struct sl_journal *j,
-                                 struct sl_locker_name *said, struct sl_buf *sealed,
-                                 struct sl_err *err)
+static sl_rc generate_key_for_trustees(const struct sl_vault *v, struct sl_journal *j,
+                                       struct sl_locker_name *fields, struct sl_buf *encrypted_key,
+                                       struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
-    const struct sl_journal_entry *setup = sl_believed(j, SL_ENTRY_FOUNDING, NULL);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    const struct sl_journal_entry *setup_entry = sl_trusted_next_entry(j, SL_ENTRY_SETUP, NULL);
     struct sl_quorum in_force, at_setup;
-    struct sl_sealed_locker key;
-    struct sl_founding founding;
+    struct sl_locker_key key;
+    struct sl_setup_entry setup;
 
-    if (setup == NULL)
+    if (setup_entry == NULL)
         return sl_fail(
             err, SL_E_MISSING,
             _("no keeper returned the journal's first entry, which describes the production"));
-    SL_TRY(sl_journal_care(j, setup, &body, err));
-    SL_TRY(sl_founding_read(sl_buf_view(&body), &founding, err));
-    SL_TRY(sl_quorum_read((struct sl_view){ founding.quorum, founding.quorum_bytes }, v->production,
+    SL_TRY(sl_journal_read_journal_body(j, setup_entry, &body, err));
+    SL_TRY(sl_setup_entry_read(sl_buf_view(&body), &setup, err));
+    SL_TRY(sl_quorum_read((struct sl_view){ setup.quorum, setup.quorum_bytes }, v->production,
                           &at_setup, err));
-    SL_TRY(sl_vault_quorum(v, &in_force, err));
-    SL_TRY(sl_later_locker_make(&in_force, &at_setup, said->name, &key, err));
-    said->id = key.locker;
-    SL_TRY(sl_age_recipient_read(sl_view_of(key.recipient), &said->recipient, err));
-    return sl_locker_write(&key, sealed, err);
+    SL_TRY(sl_quorum_load_current(v, &in_force, err));
+    SL_TRY(sl_later_locker_generate_key(&in_force, &at_setup, fields->name, &key, err));
+    fields->id = key.locker;
+    SL_TRY(sl_age_recipient_parse(sl_view_of(key.recipient), &fields->recipient, err));
+    return sl_locker_key_write(&key, encrypted_key, err);
 }
 
 /* LOCKER-4 */
-static sl_rc generate_for_home(const struct sl_vault *v, struct sl_locker_name *said,
-                               struct sl_age_identity **ret, struct sl_err *err)
+static sl_rc generate_key_for_home(const struct sl_vault *v, struct sl_locker_name *fields,
+                                   struct sl_age_identity **ret, struct sl_err *err)
 {
     char recipient[SL_AGE_RECIPIENT_TEXT];
 
     SL_TRY(sl_age_identity_new(ret, err));
-    sl_age_identity_recipient(*ret, &said->recipient);
-    sl_age_recipient_text(&said->recipient, recipient);
-    sl_later_locker_id_of(v->production, NULL, recipient, said->name, &said->id);
+    sl_age_identity_to_recipient(*ret, &fields->recipient);
+    sl_age_recipient_to_text(&fields->recipient, recipient);
+    sl_later_locker_derive_id(v->production, NULL, recipient, fields->name, &fields->id);
     return SL_OK;
 }
 
 /* `l` has its name and what it replaces. Saving the record is the step that creates the locker. */
-static sl_rc create(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                    struct sl_later_locker l, int *ret, struct sl_err *err)
+static sl_rc create_locker(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                           struct sl_later_locker l, int *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(SL_CARRIED_MAX);
+    SL_AUTO_CLEAR(buf) encrypted_key = sl_buf_upto(SL_EMBEDDED_BYTES_MAX);
     SL_AUTO_FREE(age_identity) *identity = NULL;
-    struct sl_vault *v = o->vault;
+    struct sl_vault *v = prod->vault;
 
-    if (sl_vault_is_revoked(v, j))
+    if (sl_production_is_own_key_revoked(v, j))
         return sl_fail(err, SL_E_REFUSED,
                        _("the trustees have appointed a new administrator, who revoked this key "
                          "folder's key: nobody would trust its entries"));
-    SL_TRY(v->quorum_bytes > 0 ? encrypt_to_trustees(v, j, &l.said, &sealed, err)
-                               : generate_for_home(v, &l.said, &identity, err));
-    l.is = l.own = true;
-    l.claimed = sl_people_now(sl);
-    memcpy(l.shown, l.said.name, sizeof l.shown);
+    SL_TRY(v->quorum_bytes > 0 ? generate_key_for_trustees(v, j, &l.announced, &encrypted_key, err)
+                               : generate_key_for_home(v, &l.announced, &identity, err));
+    l.is_later = l.created_here = true;
+    l.claimed_time = sl_members_unix_time(sl);
+    memcpy(l.local_name, l.announced.name, sizeof l.local_name);
     if (l.depth == 0) {
-        l.family = l.said.id;
-        memcpy(l.first, l.said.name, sizeof l.first);
+        l.chain_root = l.announced.id;
+        memcpy(l.root_name, l.announced.name, sizeof l.root_name);
     }
-    SL_TRY(sl_later_append(v, &l, sl_buf_view(&sealed), ret, err));
+    SL_TRY(sl_later_locker_append(v, &l, sl_buf_view(&encrypted_key), ret, err));
     if (identity != NULL)
-        SL_TRY(sl_vault_keep_locker(o, *ret, identity, err));
-    return sl_later_save(o->home, v, *ret, err);
+        SL_TRY(sl_production_save_locker_key(prod, *ret, identity, err));
+    return sl_later_locker_save(prod->home, v, *ret, err);
 }
 
 /* ---- the entries (LOCKER-3) ---- */
 
-static sl_rc say_key(struct sl_scribe *b, const struct sl_vault *v, int locker, struct sl_err *err)
+static sl_rc write_locker_key_entry(struct sl_entry_writer *writer, const struct sl_vault *v,
+                                    int locker, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
-    const struct sl_locker_deed deed = { .purpose = SL_LOCKER_REAL,
-                                         .sealed = sl_buf_view(&v->sealed[locker]) };
-    struct sl_card_file me = { 0 };
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    const struct sl_locker_body fields = { .purpose = SL_LOCKER_REAL,
+                                           .encrypted_key =
+                                               sl_buf_view(&v->encrypted_keys[locker]) };
+    struct sl_contact_file me = { 0 };
 
     if (v->quorum_bytes > 0) {
-        SL_TRY(sl_locker_deed_write(&deed, &body, err));
-        const struct sl_saying says = { .kind = SL_ENTRY_LOCKER, .care = sl_buf_view(&body) };
-        return sl_scribe_say(b, &says, err);
+        SL_TRY(sl_locker_body_write(&fields, &body, err));
+        const struct sl_entry_content content = { .kind = SL_ENTRY_LOCKER,
+                                                  .journal_body = sl_buf_view(&body) };
+        return sl_entry_writer_add(writer, &content, err);
     }
     if (v->locker_identities[locker] == NULL)
-        return sl_vault_locked(v, v->lockers[locker].alias, err);
-    sl_sign_key_public(&v->sign, me.card.sign);
-    sl_age_identity_recipient(v->person, &me.card.recipient);
-    return sl_invited_say_grant(b, v, locker, &me, err);
+        return sl_production_fail_locked(v, v->lockers[locker].alias, err);
+    sl_sign_get_public_key(&v->sign_key, me.contact.sign_key);
+    sl_age_identity_to_recipient(v->person, &me.contact.recipient);
+    return sl_invite_write_grant_entry(writer, v, locker, &me, err);
 }
 
-static sl_rc announce(struct sl *sl, struct sl_vault_open *o, const struct sl_journal *j,
-                      int locker, struct sl_err *err)
+static sl_rc publish_locker(struct sl *sl, struct sl_production *prod, const struct sl_journal *j,
+                            int locker, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_LOCKER_NAME_BYTES_MAX);
-    SL_AUTO_FREE(scribe) *b = NULL;
+    SL_AUTO_FREE(entry_writer) *writer = NULL;
 
-    SL_TRY(sl_locker_name_write(&o->vault->later[locker].said, &body, err));
-    const struct sl_saying name = { .kind = SL_ENTRY_LOCKER_NAME, .care = sl_buf_view(&body) };
-    SL_TRY(sl_scribe_open(sl, o->home, o->vault, j, false, &b, err));
-    SL_TRY(say_key(b, o->vault, locker, err));
-    SL_TRY(sl_scribe_say(b, &name, err));
-    SL_TRY(sl_scribe_close(b, err));
-    return sl_scribe_send(b, err);
+    SL_TRY(sl_locker_name_write(&prod->vault->later[locker].announced, &body, err));
+    const struct sl_entry_content name = { .kind = SL_ENTRY_LOCKER_NAME,
+                                           .journal_body = sl_buf_view(&body) };
+    SL_TRY(sl_entry_writer_open(sl, prod->home, prod->vault, j, false, &writer, err));
+    SL_TRY(write_locker_key_entry(writer, prod->vault, locker, err));
+    SL_TRY(sl_entry_writer_add(writer, &name, err));
+    SL_TRY(sl_entry_writer_close(writer, err));
+    return sl_entry_writer_send(writer, err);
 }
 
-static sl_rc complete(struct sl *sl, struct sl_vault_open *o, struct sl_journal **j, int locker,
-                      struct sl_locker_made *ret, struct sl_err *err)
+static sl_rc publish_and_verify_locker(struct sl *sl, struct sl_production *prod,
+                                       struct sl_journal **j, int locker,
+                                       struct sl_locker_made *ret, struct sl_err *err)
 {
-    const struct sl_later_locker *l = &o->vault->later[locker];
-    struct sl_later_proof proof;
+    const struct sl_later_locker *l = &prod->vault->later[locker];
+    struct sl_later_locker_copies copies;
 
-    SL_TRY(sl_later_prove(o, *j, locker, &proof, err));
+    SL_TRY(sl_later_locker_verify_copies(prod, *j, locker, &copies, err));
     /* Loading the journal has sent whatever an earlier run left in the spool. If a reachable keeper
      * still lacks the entries, they are written again: readers count a repeated locker once. */
-    if (!l->ready && proof.unsent) {
+    if (!l->ready && copies.unsent) {
         SL_AUTO_FREE(journal) *newer = NULL;
-        SL_TRY(announce(sl, o, *j, locker, err));
-        SL_TRY(sl_vault_journal(sl, o, false, &newer, err));
+        SL_TRY(publish_locker(sl, prod, *j, locker, err));
+        SL_TRY(sl_production_load_journal(sl, prod, false, &newer, err));
         sl_journal_free(*j);
         *j = SL_TAKE(newer);
-        SL_TRY(sl_later_prove(o, *j, locker, &proof, err));
+        SL_TRY(sl_later_locker_verify_copies(prod, *j, locker, &copies, err));
     }
-    const char *replaced = sl_journal_locker_name(*j, &l->said.replaces);
-    (void)snprintf(ret->name, sizeof ret->name, "%s", l->shown);
+    const char *replaced = sl_journal_locker_name(*j, &l->announced.replaces);
+    (void)snprintf(ret->name, sizeof ret->name, "%s", l->local_name);
     (void)snprintf(ret->instead_of, sizeof ret->instead_of, "%s", replaced != NULL ? replaced : "");
-    (void)snprintf(ret->first, sizeof ret->first, "%s", l->first);
-    ret->trustees = o->vault->quorum_bytes > 0;
+    (void)snprintf(ret->first, sizeof ret->first, "%s", l->root_name);
+    ret->trustees = prod->vault->quorum_bytes > 0;
     ret->ready = l->ready;
-    ret->proved = proof.proved;
-    ret->missing = proof.missing;
-    ret->keepers = proof.proved + proof.missing;
-    if (l->ready && sl_os_of(sl)->proves_nothing)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("Windows may have read the locker's encrypted key from its cache: eject each "
-                  "keeper's disk before you unplug it"));
-    return l->ready ? SL_OK : sl_later_unproved(o, *j, locker, NULL, err);
+    ret->proved = copies.verified;
+    ret->missing = copies.missing;
+    ret->keepers = copies.verified + copies.missing;
+    if (l->ready && sl_context_os(sl)->cannot_bypass_cache)
+        sl_log(sl, SL_SAY_WARNING,
+               _("Windows may have read the locker's encrypted key from its cache: eject each "
+                 "keeper's disk before you unplug it"));
+    return l->ready ? SL_OK : sl_later_locker_fail_not_ready(prod, *j, locker, NULL, err);
 }
 
 /* ---- the two commands ---- */
 
-sl_rc sl_locker_work_alone(struct sl *sl, const struct sl_home_at *at, struct sl_fd *ret,
-                           struct sl_err *err)
+sl_rc sl_new_locker_lock_home(struct sl *sl, const struct sl_home_at *at, struct sl_fd *ret,
+                              struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(sl);
+    const struct sl_os *os = sl_context_os(sl);
 
     if (at->home == NULL)
         return SL_OK;
@@ -258,48 +268,51 @@ sl_rc sl_locker_work_alone(struct sl *sl, const struct sl_home_at *at, struct sl
     return SL_OK;
 }
 
-sl_rc sl_locker_replace(struct sl *sl, struct sl_vault_open *o, struct sl_journal **j,
-                        const struct sl_id *old, struct sl_locker_made *ret, struct sl_err *err)
+sl_rc sl_new_locker_replace(struct sl *sl, struct sl_production *prod, struct sl_journal **j,
+                            const struct sl_id *old, struct sl_locker_made *ret, struct sl_err *err)
 {
-    struct sl_later_locker was;
+    struct sl_later_locker old_locker;
     int locker = -1;
 
-    SL_TRY(sl_locker_replacement(*j, old, &locker, err));
+    SL_TRY(sl_new_locker_find_replacement(*j, old, &locker, err));
     *ret = (struct sl_locker_made){ .again = locker >= 0 };
     if (ret->again)
-        return complete(sl, o, j, locker, ret, err);
-    if (!describe(*j, old, &was))
+        return publish_and_verify_locker(sl, prod, j, locker, ret, err);
+    if (!describe_locker(*j, old, &old_locker))
         return sl_fail(err, SL_E_MISSING, _("this key folder does not know the requested locker"));
-    const int exposed = sl_later_newest(o->vault, &was.family, was.depth, false);
+    const int exposed = sl_later_lockers_newest_writable(prod->vault, &old_locker.chain_root,
+                                                         old_locker.depth, false);
     if (exposed >= 0)
-        was = o->vault->later[exposed];
-    struct sl_later_locker new = { .said.replaces = was.said.id,
-                                   .family = was.family,
-                                   .depth = was.depth + 1 };
+        old_locker = prod->vault->later[exposed];
+    struct sl_later_locker new_locker = { .announced.replaces = old_locker.announced.id,
+                                          .chain_root = old_locker.chain_root,
+                                          .depth = old_locker.depth + 1 };
     /* If another home is further ahead, the new locker goes beside its newest. Behind it, the new
      * one would count as replaced; ahead of it, two homes would replace each other's in turn. */
-    const struct sl_journal_later *ahead = sl_journal_replacement(*j, &was.family);
-    if (ahead != NULL && ahead->depth > new.depth) {
-        new.said.replaces = ahead->said.replaces;
-        new.depth = ahead->depth;
+    const struct sl_journal_later_locker *ahead =
+        sl_journal_replacement_locker(*j, &old_locker.chain_root);
+    if (ahead != NULL && ahead->depth > new_locker.depth) {
+        new_locker.announced.replaces = ahead->announced.replaces;
+        new_locker.depth = ahead->depth;
     }
-    memcpy(new.first, was.first, sizeof new.first);
-    number_name(*j, &new);
-    SL_TRY(create(sl, o, *j, new, &locker, err));
-    return complete(sl, o, j, locker, ret, err);
+    memcpy(new_locker.root_name, old_locker.root_name, sizeof new_locker.root_name);
+    name_replacement(*j, &new_locker);
+    SL_TRY(create_locker(sl, prod, *j, new_locker, &locker, err));
+    return publish_and_verify_locker(sl, prod, j, locker, ret, err);
 }
 
-static sl_rc replace_named(struct sl *sl, struct sl_vault_open *o, struct sl_journal **j,
-                           const char *name, struct sl_locker_made *ret, struct sl_err *err)
+static sl_rc replace_locker_by_name(struct sl *sl, struct sl_production *prod,
+                                    struct sl_journal **j, const char *name,
+                                    struct sl_locker_made *ret, struct sl_err *err)
 {
     int old = -1;
 
-    SL_TRY(sl_later_take_named(o, *j, name, false, &old, err));
-    const struct sl_id id = o->vault->lockers[old].id;
-    return sl_locker_replace(sl, o, j, &id, ret, err);
+    SL_TRY(sl_later_lockers_add_by_name(prod, *j, name, false, &old, err));
+    const struct sl_id id = prod->vault->lockers[old].id;
+    return sl_new_locker_replace(sl, prod, j, &id, ret, err);
 }
 
-static sl_rc check_job(const struct sl_locker_new *job, struct sl_err *err)
+static sl_rc check_arguments(const struct sl_locker_new *job, struct sl_err *err)
 {
     if ((job->name == NULL) == (job->instead_of == NULL))
         return sl_fail(err, SL_E_USAGE,
@@ -317,28 +330,28 @@ static sl_rc check_job(const struct sl_locker_new *job, struct sl_err *err)
 sl_rc sl_new_locker(struct sl *sl, const struct sl_locker_new *job, struct sl_locker_made *ret,
                     struct sl_err *err)
 {
-    SL_AUTO_FD alone = { sl_os_of(sl), -1 };
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_FD lock = { sl_context_os(sl), -1 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_later_locker new = { 0 };
+    struct sl_later_locker new_locker = { 0 };
 
     *ret = (struct sl_locker_made){ 0 };
-    SL_TRY(check_job(job, err));
-    SL_TRY(sl_locker_work_alone(sl, &job->at, &alone, err));
-    SL_TRY(sl_vault_open_as(sl, &job->at, SL_ROLE_MAKER, &open, err));
-    SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
+    SL_TRY(check_arguments(job, err));
+    SL_TRY(sl_new_locker_lock_home(sl, &job->at, &lock, err));
+    SL_TRY(sl_production_open_as(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
+    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     if (job->instead_of != NULL)
-        return replace_named(sl, &open, &j, job->instead_of, ret, err);
+        return replace_locker_by_name(sl, &prod, &j, job->instead_of, ret, err);
 
-    int locker = sl_vault_locker(open.vault, job->name);
-    ret->again =
-        locker >= 0 && open.vault->later[locker].is && sl_later_may_write(open.vault, locker);
+    int locker = sl_vault_find_locker(prod.vault, job->name);
+    ret->again = locker >= 0 && prod.vault->later[locker].is_later &&
+                 sl_later_locker_is_writable(prod.vault, locker);
     if (ret->again)
-        return complete(sl, &open, &j, locker, ret, err);
+        return publish_and_verify_locker(sl, &prod, &j, locker, ret, err);
     SL_TRY(sl_alias_check(sl_view_of(job->name), _("locker"), err));
-    if (is_taken(j, job->name))
-        return refuse_name(job->name, err);
-    (void)snprintf(new.said.name, sizeof new.said.name, "%s", job->name);
-    SL_TRY(create(sl, &open, j, new, &locker, err));
-    return complete(sl, &open, &j, locker, ret, err);
+    if (is_locker_name_taken(j, job->name))
+        return fail_name_taken(job->name, err);
+    (void)snprintf(new_locker.announced.name, sizeof new_locker.announced.name, "%s", job->name);
+    SL_TRY(create_locker(sl, &prod, j, new_locker, &locker, err));
+    return publish_and_verify_locker(sl, &prod, &j, locker, ret, err);
 }

@@ -9,17 +9,18 @@
 /* Lets one command at a time create lockers in a home: two would each create one with the same
  * name. Call it before opening the production, and keep *ret open until the end. SL_E_RETRY:
  * another command is at work. A home that cannot be opened is left for the caller to report. */
-sl_rc sl_locker_work_alone(struct sl *sl, const struct sl_home_at *at, struct sl_fd *ret,
-                           struct sl_err *err);
+sl_rc sl_new_locker_lock_home(struct sl *sl, const struct sl_home_at *at, struct sl_fd *ret,
+                              struct sl_err *err);
 
-/* Creates a replacement of the locker `old`, unless sl_locker_replacement() has one, which is then
- * only completed. `o` is the administrator's home. *j is loaded again, so pointers into it become
- * invalid. SL_E_RETRY with the reason code "locker-unproved": too few keepers have the new locker
- * yet (LOCKER-5), and *ret is filled. */
-sl_rc sl_locker_replace(struct sl *sl, struct sl_vault_open *o, struct sl_journal **j,
-                        const struct sl_id *old, struct sl_locker_made *ret, struct sl_err *err);
+/* Creates a replacement of the locker `old`, unless sl_new_locker_find_replacement() has one, which
+ * is then only completed. `prod` is the administrator's home. *j is loaded again, so pointers into
+ * it become invalid. SL_E_RETRY with the reason code "locker-unproved": too few keepers have the
+ * new locker yet (LOCKER-5), and *ret is filled. */
+sl_rc sl_new_locker_replace(struct sl *sl, struct sl_production *prod, struct sl_journal **j,
+                            const struct sl_id *old, struct sl_locker_made *ret,
+                            struct sl_err *err);
 
 /* Finds the index in the vault of this home's newest replacement of `old`. It is -1 if there is
  * none, if a revoked key can read it, or if another home has replaced it. */
-sl_rc sl_locker_replacement(struct sl_journal *j, const struct sl_id *old, int *ret,
-                            struct sl_err *err);
+sl_rc sl_new_locker_find_replacement(struct sl_journal *j, const struct sl_id *old, int *ret,
+                                     struct sl_err *err);

@@ -17,33 +17,36 @@
 /* ---- before or after the replacement ---- */
 
 /* In doubt, a kit is old. */
-static bool is_old_kit(const struct sl_journal *j, const struct sl_namesake *n,
-                       const struct sl_moment *m)
+static bool is_old_kit(const struct sl_journal *j, const struct sl_journal_author *author,
+                       const struct sl_entry_order *replaced_at)
 {
-    if (n->role != SL_ROLE_CAPTURE || n->revoked)
+    if (author->role != SL_ROLE_CAPTURE || author->revoked)
         return false;
-    return n->named < m->claimed || (n->named == m->claimed && m->head_count == 0) ||
-           sl_moment_saw(j, m, n->session, 0);
+    return author->added_time < replaced_at->claimed_time ||
+           (author->added_time == replaced_at->claimed_time && replaced_at->head_count == 0) ||
+           sl_entry_order_has_seen(j, replaced_at, author->session, 0);
 }
 
 /* A later kit is old too, if the key folder that made it had not seen the replacement. */
-static sl_rc missed_replacement(struct sl_journal *j, const struct sl_namesake *n,
-                                const struct sl_journal_later *l, bool *ret, struct sl_err *err)
+static sl_rc kit_missed_replacement(struct sl_journal *j, const struct sl_journal_author *author,
+                                    const struct sl_journal_later_locker *replacement, bool *ret,
+                                    struct sl_err *err)
 {
     const struct sl_journal_entry *e = NULL;
-    struct sl_moment made;
+    struct sl_entry_order kit_created;
 
     *ret = false;
-    if (n->role != SL_ROLE_CAPTURE || n->revoked)
+    if (author->role != SL_ROLE_CAPTURE || author->revoked)
         return SL_OK;
     do
-        e = sl_believed(j, SL_ENTRY_AUTHOR, e);
-    while (e != NULL && e->session != n->session);
+        e = sl_trusted_next_entry(j, SL_ENTRY_AUTHOR, e);
+    while (e != NULL && e->session != author->session);
     if (e == NULL)
         return SL_OK;
-    SL_TRY(sl_moment_read(j, e, &made, err));
-    for (e = NULL; (e = sl_believed(j, SL_ENTRY_LOCKER_NAME, e)) != NULL;)
-        if (sl_id_same(&e->says->locker, &l->said.id) && sl_moment_knew(j, &made, e))
+    SL_TRY(sl_entry_order_read(j, e, &kit_created, err));
+    for (e = NULL; (e = sl_trusted_next_entry(j, SL_ENTRY_LOCKER_NAME, e)) != NULL;)
+        if (sl_id_equal(&e->fields->locker, &replacement->announced.id) &&
+            sl_entry_order_is_after(j, &kit_created, e))
             return SL_OK;
     *ret = true;
     return SL_OK;
@@ -51,7 +54,7 @@ static sl_rc missed_replacement(struct sl_journal *j, const struct sl_namesake *
 
 /* ---- kits ---- */
 
-static bool has_kit(const struct sl_old_key_use *use, const char *alias)
+static bool is_kit_listed(const struct sl_old_key_use *use, const char *alias)
 {
     for (size_t i = 0; i < use->kit_count; i++)
         if (strcmp(use->kits[i].alias, alias) == 0)
@@ -65,21 +68,21 @@ static bool is_name_free(const struct sl_journal *j, const struct sl_old_key_use
     for (size_t i = 0; i < use->kit_count; i++)
         if (strcmp(use->kits[i].new_alias, name) == 0)
             return false;
-    return !sl_journal_alias_taken(j, name, SL_ROLE_CAPTURE);
+    return !sl_journal_is_alias_taken(j, name, SL_ROLE_CAPTURE);
 }
 
 /* A kit's name is never used twice: "cam-a" is followed by "cam-a-2", and that by "cam-a-3". */
-static void suggest_name(const struct sl_journal *j, const struct sl_old_key_use *use,
-                         const char *alias, char ret[SL_ALIAS_MAX + 1])
+static void suggest_new_kit_name(const struct sl_journal *j, const struct sl_old_key_use *use,
+                                 const char *alias, char ret[SL_ALIAS_MAX + 1])
 {
     char stem[SL_ALIAS_MAX + 1 - sizeof "-4294967295"];
 
     (void)snprintf(stem, sizeof stem, "%.*s", (int)sizeof stem - 1, alias);
-    stem[sl_utf8_sentence(stem).len] = '\0';
+    stem[sl_utf8_trim_partial_char(stem).len] = '\0';
     char *dash = strrchr(stem, '-');
     if (dash != NULL && dash[1] != '\0' && dash[1 + strspn(dash + 1, "0123456789")] == '\0') {
         *dash = '\0';
-        if (!sl_journal_alias_taken(j, stem, SL_ROLE_CAPTURE))
+        if (!sl_journal_is_alias_taken(j, stem, SL_ROLE_CAPTURE))
             *dash = '-'; /* "cam-1" is a camera's number */
     }
     unsigned number = 2;
@@ -88,70 +91,72 @@ static void suggest_name(const struct sl_journal *j, const struct sl_old_key_use
     while (!is_name_free(j, use, ret));
 }
 
-static sl_rc add_kit(const struct sl_journal *j, struct sl_old_kit kit, struct sl_old_key_use *use,
-                     struct sl_err *err)
+static sl_rc append_old_kit(const struct sl_journal *j, struct sl_old_kit kit,
+                            struct sl_old_key_use *use, struct sl_err *err)
 {
-    void *at = use->kits;
+    void *items = use->kits;
 
-    suggest_name(j, use, kit.alias, kit.new_alias);
-    SL_TRY(sl_grow(&at, use->kit_count, &use->kit_room, sizeof kit, err));
-    use->kits = at;
+    suggest_new_kit_name(j, use, kit.alias, kit.new_alias);
+    SL_TRY(sl_array_grow(&items, use->kit_count, &use->kit_room, sizeof kit, err));
+    use->kits = items;
     use->kits[use->kit_count++] = kit;
     return SL_OK;
 }
 
-static sl_rc add_kits(struct sl_journal *j, const char *replaced,
-                      const struct sl_journal_later *replacement, const struct sl_moment *m,
-                      struct sl_old_key_use *use, struct sl_err *err)
+static sl_rc collect_old_kits(struct sl_journal *j, const char *replaced,
+                              const struct sl_journal_later_locker *replacement,
+                              const struct sl_entry_order *replaced_at, struct sl_old_key_use *use,
+                              struct sl_err *err)
 {
-    struct sl_namesake *all = NULL;
+    struct sl_journal_author *all = NULL;
     struct sl_old_kit kit = { 0 };
     size_t count = 0;
     sl_rc rc = SL_OK;
 
     (void)snprintf(kit.locker, sizeof kit.locker, "%s", replaced);
     (void)snprintf(kit.replacement, sizeof kit.replacement, "%s",
-                   replacement != NULL ? replacement->shown : "");
-    SL_TRY(sl_journal_everybody(j, &all, &count, err));
+                   replacement != NULL ? replacement->local_name : "");
+    SL_TRY(sl_journal_list_authors(j, &all, &count, err));
     for (size_t i = 0; i < count && rc == SL_OK; i++) {
         (void)snprintf(kit.alias, sizeof kit.alias, "%s", all[i].alias);
-        if (has_kit(use, kit.alias))
+        if (is_kit_listed(use, kit.alias))
             continue;
-        bool old = is_old_kit(j, &all[i], m);
+        bool old = is_old_kit(j, &all[i], replaced_at);
         if (!old && replacement != NULL)
-            rc = missed_replacement(j, &all[i], replacement, &old, err);
+            rc = kit_missed_replacement(j, &all[i], replacement, &old, err);
         if (old && rc == SL_OK)
-            rc = add_kit(j, kit, use, err);
+            rc = append_old_kit(j, kit, use, err);
     }
     free(all);
-    return sl_journal_unless_lost(j, rc, err);
+    return sl_journal_error_or(j, rc, err);
 }
 
 sl_rc sl_old_kits_add(struct sl_journal *j, const char *replaced,
-                      const struct sl_journal_later *replacement, struct sl_old_key_use *use,
+                      const struct sl_journal_later_locker *replacement, struct sl_old_key_use *use,
                       struct sl_err *err)
 {
-    struct sl_moment m = { .claimed = INT64_MAX };
+    struct sl_entry_order replaced_at = { .claimed_time = INT64_MAX };
 
     if (replacement != NULL)
-        SL_TRY(sl_moment_read(j, replacement->entry, &m, err));
-    return add_kits(j, replaced, replacement, &m, use, err);
+        SL_TRY(sl_entry_order_read(j, replacement->entry, &replaced_at, err));
+    return collect_old_kits(j, replaced, replacement, &replaced_at, use, err);
 }
 
 /* ---- rolls ---- */
 
 /* Returns whether the roll's author is a kit that was made before that moment. */
-static bool is_by_old_kit(const struct sl_journal *j, size_t session, const struct sl_moment *m)
+static bool is_by_old_kit(const struct sl_journal *j, size_t session,
+                          const struct sl_entry_order *replaced_at)
 {
-    const size_t naming = sl_journal_named_by(j, session);
+    const size_t author_entry = sl_journal_authorising_entry(j, session);
 
-    if (naming == j->entry_count)
+    if (author_entry == j->entry_count)
         return false;
-    const struct sl_journal_entry e = sl_entry_at(j, naming);
-    const struct sl_namesake author = { .role = sl_session_at(j, session).role,
-                                        .named = e.claimed,
-                                        .session = e.session };
-    return is_old_kit(j, &author, m);
+    const struct sl_journal_entry e = sl_journal_entry_at(j, author_entry);
+    const struct sl_journal_author author = { .role = sl_journal_session_at(j, session).role,
+                                              .added_time = e.claimed_time,
+                                              .session = e.session };
+    return is_old_kit(j, &author, replaced_at);
 }
 
 static bool is_by_listed_kit(const struct sl_roll *r, const char *locker,
@@ -163,7 +168,7 @@ static bool is_by_listed_kit(const struct sl_roll *r, const char *locker,
     return false;
 }
 
-static bool is_listed(const struct sl_old_key_use *use, size_t count, size_t roll)
+static bool is_roll_listed(const struct sl_old_key_use *use, size_t count, size_t roll)
 {
     for (size_t i = 0; i < count; i++)
         if (use->rolls[i].index == roll)
@@ -171,65 +176,73 @@ static bool is_listed(const struct sl_old_key_use *use, size_t count, size_t rol
     return false;
 }
 
-static sl_rc add_rolls(const struct sl_journal *j, const struct sl_id *replaced, const char *name,
-                       const struct sl_moment *m, struct sl_old_key_use *use, struct sl_err *err)
+static sl_rc collect_exposed_rolls(const struct sl_journal *j, const struct sl_id *replaced,
+                                   const char *name, const struct sl_entry_order *replaced_at,
+                                   struct sl_old_key_use *use, struct sl_err *err)
 {
-    const int locker = sl_vault_locker_of(j->vault, replaced, 0);
+    const int locker = sl_vault_find_locker_by_id(j->vault, replaced, 0);
     /* If this home can read the replaced locker, an unreadable roll is in another one. */
     const bool readable = locker >= 0 && j->vault->locker_identities[locker] != NULL;
     const size_t earlier = use->roll_count;
 
-    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
-        const struct sl_roll r = sl_roll_at(j, i);
+    for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
+        const struct sl_roll r = sl_journal_roll_at(j, i);
         if (r.part_count == 0 || r.locker != (readable ? locker : -1))
             continue;
-        const struct sl_journal_entry last = sl_roll_part(j, &r, r.part_count - 1);
-        if (last.claimed < m->claimed || sl_moment_saw(j, m, last.session, last.number) ||
-            (!readable && !is_by_old_kit(j, last.session, m) && !is_by_listed_kit(&r, name, use)) ||
-            is_listed(use, earlier, i))
+        const struct sl_journal_entry last = sl_journal_roll_part(j, &r, r.part_count - 1);
+        if (last.claimed_time < replaced_at->claimed_time ||
+            sl_entry_order_has_seen(j, replaced_at, last.session, last.number) ||
+            (!readable && !is_by_old_kit(j, last.session, replaced_at) &&
+             !is_by_listed_kit(&r, name, use)) ||
+            is_roll_listed(use, earlier, i))
             continue;
         struct sl_exposed_roll roll = { .index = i, .certain = readable };
-        void *at = use->rolls;
+        void *items = use->rolls;
         (void)snprintf(roll.locker, sizeof roll.locker, "%s", name);
-        SL_TRY(sl_grow(&at, use->roll_count, &use->roll_room, sizeof roll, err));
-        use->rolls = at;
+        SL_TRY(sl_array_grow(&items, use->roll_count, &use->roll_room, sizeof roll, err));
+        use->rolls = items;
         use->rolls[use->roll_count++] = roll;
     }
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }
 
-static sl_rc add_uses(struct sl_journal *j, const struct sl_journal_later *l,
-                      struct sl_old_key_use *use, struct sl_err *err)
+static sl_rc collect_old_key_uses(struct sl_journal *j,
+                                  const struct sl_journal_later_locker *replacement,
+                                  struct sl_old_key_use *use, struct sl_err *err)
 {
-    const char *replaced = l->depth > 0 ? sl_journal_locker_name(j, &l->said.replaces) : NULL;
-    struct sl_moment m;
+    const char *replaced =
+        replacement->depth > 0 ? sl_journal_locker_name(j, &replacement->announced.replaces) : NULL;
+    struct sl_entry_order replaced_at;
 
-    if (!l->trusted || replaced == NULL)
+    if (!replacement->trusted || replaced == NULL)
         return SL_OK;
-    SL_TRY(sl_moment_read(j, l->entry, &m, err));
-    SL_TRY(add_kits(j, replaced, l, &m, use, err));
-    return add_rolls(j, &l->said.replaces, replaced, &m, use, err);
+    SL_TRY(sl_entry_order_read(j, replacement->entry, &replaced_at, err));
+    SL_TRY(collect_old_kits(j, replaced, replacement, &replaced_at, use, err));
+    return collect_exposed_rolls(j, &replacement->announced.replaces, replaced, &replaced_at, use,
+                                 err);
 }
 
-static const struct sl_journal_later *next_by_name(const struct sl_journal *j,
-                                                   const struct sl_journal_later *after)
+static const struct sl_journal_later_locker *
+next_locker_by_name(const struct sl_journal *j, const struct sl_journal_later_locker *after)
 {
-    const struct sl_journal_later *next = NULL;
+    const struct sl_journal_later_locker *next = NULL;
 
-    for (size_t i = 0; i < j->later.count; i++) {
-        const struct sl_journal_later *l = &j->later.at[i];
-        if ((after == NULL || strcmp(l->shown, after->shown) > 0) &&
-            (next == NULL || strcmp(l->shown, next->shown) < 0))
-            next = l;
+    for (size_t i = 0; i < j->later_lockers.count; i++) {
+        const struct sl_journal_later_locker *replacement = &j->later_lockers.at[i];
+        if ((after == NULL || strcmp(replacement->local_name, after->local_name) > 0) &&
+            (next == NULL || strcmp(replacement->local_name, next->local_name) < 0))
+            next = replacement;
     }
     return next;
 }
 
 /* A kit is listed with the first replacement that it lacks. The order of the ids is random. */
-sl_rc sl_old_key_use_find(struct sl_journal *j, struct sl_old_key_use *use, struct sl_err *err)
+sl_rc sl_old_kits_find_with_rolls(struct sl_journal *j, struct sl_old_key_use *use,
+                                  struct sl_err *err)
 {
-    for (const struct sl_journal_later *l = NULL; (l = next_by_name(j, l)) != NULL;)
-        SL_TRY(add_uses(j, l, use, err));
+    for (const struct sl_journal_later_locker *replacement = NULL;
+         (replacement = next_locker_by_name(j, replacement)) != NULL;)
+        SL_TRY(collect_old_key_uses(j, replacement, use, err));
     return SL_OK;
 }
 

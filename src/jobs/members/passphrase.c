@@ -11,38 +11,40 @@
 #include "members/identity.h"
 
 /* A kit is replaced in one step: the part gets its name when it is whole. */
-static sl_rc replace(struct sl *sl, const char *path, struct sl_view bytes, struct sl_err *err)
+static sl_rc replace_file_atomically(struct sl *sl, const char *path, struct sl_view bytes,
+                                     struct sl_err *err)
 {
-    SL_AUTO_CLEAR(out) out = { .fd = -1 };
+    SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
 
-    SL_TRY(sl_out_plan(sl, path, true, &out, err));
+    SL_TRY(sl_stream_out_prepare(sl, path, true, &out, err));
     out.private = true;
-    SL_TRY(sl_out_begin(sl, &out, err));
-    SL_TRY(sl_out_write(sl, &out, bytes, err));
-    return sl_out_finish(&out, err);
+    SL_TRY(sl_stream_out_open(sl, &out, err));
+    SL_TRY(sl_stream_out_write(sl, &out, bytes, err));
+    return sl_stream_out_finish(&out, err);
 }
 
-static sl_rc change_kit(struct sl *sl, const struct sl_passphrase_new *job,
-                        struct sl_passphrase_changed *ret, struct sl_err *err)
+static sl_rc change_kit_passphrase(struct sl *sl, const struct sl_passphrase_new *job,
+                                   struct sl_passphrase_changed *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *file = NULL;
-    SL_AUTO_FREE(secret) *words = NULL;
-    SL_AUTO_FREE(secret) *resealed = NULL;
+    SL_AUTO_FREE(secret) *passphrase = NULL;
+    SL_AUTO_FREE(secret) *new_file = NULL;
     SL_AUTO_FREE(vault) *kit = NULL;
 
-    SL_TRY(sl_file_secret(sl, job->at.kit, SL_KIT_FILE_MAX, &file, err));
-    sl_rc rc = sl_kit_read(sl_os_of(sl), sl_secret_expose(file), &job->at.from, NULL, &kit, err);
+    SL_TRY(sl_file_read_secret(sl, job->at.kit, SL_KIT_FILE_MAX, &file, err));
+    sl_rc rc = sl_home_parse_kit(sl_context_os(sl), sl_secret_expose(file), &job->at.from, NULL,
+                                 &kit, err);
     if (rc != SL_OK)
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading '%s'"),
-                       sl_show(job->at.kit).text);
-    SL_TRY(sl_people_new_passphrase(sl, &job->new_from, job->new_no_passphrase,
-                                    _("new passphrase of the kit"), &words, err));
-    const unsigned work =
-        sl_work_factor(job->at.low_memory, sl_age_work_factor(sl_secret_expose(file)));
-    SL_TRY(sl_kit_write(kit, words, work, &resealed, err));
-    sl_warn_work_factor(sl, words, work);
+                       sl_printable(job->at.kit).text);
+    SL_TRY(sl_identity_ask_new_passphrase(sl, &job->new_from, job->new_no_passphrase,
+                                          _("new passphrase of the kit"), &passphrase, err));
+    const unsigned work_factor =
+        sl_work_factor_choose(job->at.low_memory, sl_age_read_work_factor(sl_secret_expose(file)));
+    SL_TRY(sl_home_encode_vault_file(kit, passphrase, work_factor, &new_file, err));
+    sl_identity_warn_weak_kdf(sl, passphrase, work_factor);
     ret->files = 1;
-    return replace(sl, job->at.kit, sl_secret_expose(resealed), err);
+    return replace_file_atomically(sl, job->at.kit, sl_secret_expose(new_file), err);
 }
 
 sl_rc sl_passphrase_change(struct sl *sl, const struct sl_passphrase_new *job,
@@ -51,19 +53,19 @@ sl_rc sl_passphrase_change(struct sl *sl, const struct sl_passphrase_new *job,
     SL_AUTO_FREE(home) *home = NULL;
     SL_AUTO_FREE(secret) *old = NULL;
     SL_AUTO_FREE(secret) *new = NULL;
-    bool sealed = false;
+    bool has_passphrase = false;
 
     *ret = (struct sl_passphrase_changed){ 0 };
     if (job->at.kit != NULL)
-        return change_kit(sl, job, ret, err);
-    SL_TRY(sl_people_home(sl, &job->at, false, &home, err));
-    SL_TRY(sl_home_is_sealed(home, &sealed, err));
-    if (sealed)
-        SL_TRY(sl_home_words(home, &job->at.from, &old, err));
-    SL_TRY(sl_people_new_passphrase(sl, &job->new_from, job->new_no_passphrase,
-                                    _("your new passphrase"), &new, err));
-    struct sl_words_change change = { old, new, job->at.low_memory };
-    SL_TRY(sl_home_reseal(home, &change, &ret->files, err));
-    sl_warn_home_work_factor(sl, new, home);
+        return change_kit_passphrase(sl, job, ret, err);
+    SL_TRY(sl_identity_open_home(sl, &job->at, false, &home, err));
+    SL_TRY(sl_home_has_passphrase(home, &has_passphrase, err));
+    if (has_passphrase)
+        SL_TRY(sl_home_ask_passphrase(home, &job->at.from, &old, err));
+    SL_TRY(sl_identity_ask_new_passphrase(sl, &job->new_from, job->new_no_passphrase,
+                                          _("your new passphrase"), &new, err));
+    struct sl_home_passphrase_change change = { old, new, job->at.low_memory };
+    SL_TRY(sl_home_reencrypt(home, &change, &ret->files, err));
+    sl_identity_warn_weak_home_kdf(sl, new, home);
     return SL_OK;
 }

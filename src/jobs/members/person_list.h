@@ -7,7 +7,7 @@
 
 #include "journal/load.h"
 
-/* Calls `each` for every kit that does not know keeper `place`, or still has its address from
- * before it moved. Revoked kits are skipped. `each` may be NULL. */
-sl_rc sl_kits_past(struct sl_journal *j, size_t place, sl_person_each *each, void *who,
-                   struct sl_err *err);
+/* Calls `each` for every kit that does not know keeper `keeper_index`, or still has its address
+ * from before it moved. Revoked kits are skipped. `each` may be NULL. */
+sl_rc sl_person_list_outdated_kits(struct sl_journal *j, size_t keeper_index, sl_person_each *each,
+                                   void *ctx, struct sl_err *err);

@@ -8,31 +8,34 @@
 #include "context/moved_keepers.h"
 #include "context/named_folder.h"
 
-sl_rc sl_recovered_look(struct sl *sl, const struct sl_found_back *found,
-                        const struct sl_invitation *in, const struct sl_founding *founding,
-                        struct sl_vault *v, struct sl_vouched *ret, struct sl_err *err)
+sl_rc sl_recovered_keepers_query(struct sl *sl, const struct sl_recovery_record *record,
+                                 const struct sl_invitation *invitation,
+                                 const struct sl_setup_entry *setup, struct sl_vault *v,
+                                 struct sl_invitation_evidence *ret, struct sl_err *err)
 {
-    const size_t place = sl_keepers_index(v, &found->keeper);
-    struct sl_lent_slot slot;
+    const size_t keeper_index = sl_keepers_index_of(v, &record->keeper);
+    struct sl_named_folder_slot slot;
 
-    if (place < v->keeper_count && sl_keeper_answers(sl, v, place))
-        return sl_vouched_look(sl, in, founding, v, ret, err);
-    sl_slot_lend(sl, v, found->root, &found->keeper, &slot);
-    const sl_rc rc = sl_vouched_look(sl, in, founding, v, ret, err);
-    sl_slot_return(sl, v, &slot);
+    if (keeper_index < v->keeper_count && sl_moved_keeper_is_reachable(sl, v, keeper_index))
+        return sl_invitation_query_keepers(sl, invitation, setup, v, ret, err);
+    sl_named_folder_borrow_slot(sl, v, record->root, &record->keeper, &slot);
+    const sl_rc rc = sl_invitation_query_keepers(sl, invitation, setup, v, ret, err);
+    sl_named_folder_restore_slot(sl, v, &slot);
     return rc;
 }
 
-sl_rc sl_recovered_catch_up(struct sl *sl, struct sl_vault_open *o,
-                            const struct sl_found_back *found, struct sl_err *err)
+sl_rc sl_recovered_keepers_update(struct sl *sl, struct sl_production *prod,
+                                  const struct sl_recovery_record *record, struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_named_folder folder;
 
-    SL_TRY(sl_named_folder_read(sl, o->vault, found->root, &folder, err));
-    SL_TRY(sl_named_folder_use_all(sl, o, &folder, err));
-    o->people = true;
-    const sl_rc rc = sl_vault_journal_within(sl, o, false, SL_PATIENCE_ANSWER, &j, err);
-    o->people = false;
-    return rc == SL_E_RETRY && o->met_keepers ? SL_OK : rc; /* only new servers are left */
+    SL_TRY(sl_named_folder_find_keepers(sl, prod->vault, record->root, &folder, err));
+    SL_TRY(sl_named_folder_use_all(sl, prod, &folder, err));
+    prod->control_only = true;
+    const sl_rc rc =
+        sl_production_load_journal_within(sl, prod, false, SL_TIMEOUT_INTERACTIVE, &j, err);
+    prod->control_only = false;
+    /* only new servers are left */
+    return rc == SL_E_RETRY && prod->has_deferred_keepers ? SL_OK : rc;
 }

@@ -8,12 +8,14 @@
 #include "members/invitation_journal_check.h"
 #include "members/recovery_record.h"
 
-/* Works like sl_vouched_look(), and also reads the folder in which the record was found. */
-sl_rc sl_recovered_look(struct sl *sl, const struct sl_found_back *found,
-                        const struct sl_invitation *in, const struct sl_founding *founding,
-                        struct sl_vault *v, struct sl_vouched *ret, struct sl_err *err);
+/* Works like sl_invitation_query_keepers(), and also reads the folder in which the record was
+ * found. */
+sl_rc sl_recovered_keepers_query(struct sl *sl, const struct sl_recovery_record *record,
+                                 const struct sl_invitation *invitation,
+                                 const struct sl_setup_entry *setup, struct sl_vault *v,
+                                 struct sl_invitation_evidence *ret, struct sl_err *err);
 
 /* Makes the stored home use the keepers in that place, and loads the journal, so that the home
  * learns of all later keepers, lockers and revocations. */
-sl_rc sl_recovered_catch_up(struct sl *sl, struct sl_vault_open *o,
-                            const struct sl_found_back *found, struct sl_err *err);
+sl_rc sl_recovered_keepers_update(struct sl *sl, struct sl_production *prod,
+                                  const struct sl_recovery_record *record, struct sl_err *err);

@@ -13,9 +13,10 @@
  * reveals are corrected and reported, and so is a wrong order that a recovery record in `keeper`
  * (may be NULL) reveals. Returns SL_E_REFUSED if the phrase is not a valid key, or not the key in
  * the contact file. The caller frees *ret. */
-sl_rc sl_words_person(struct sl *sl, const struct sl_words_from *from, const char *keeper,
-                      struct sl_age_identity **ret, struct sl_err *err);
+sl_rc sl_recovery_phrase_ask_identity(struct sl *sl, const struct sl_words_from *from,
+                                      const char *keeper, struct sl_age_identity **ret,
+                                      struct sl_err *err);
 
 /* Warns, once per run, that the recovery phrase of a trustee appointed by a vote is equivalent to
  * their share: the pieces sent to them remain at the keepers, encrypted to that key (BACK-5). */
-void sl_words_warn_trustee(struct sl *sl);
+void sl_recovery_phrase_warn_trustee(struct sl *sl);

@@ -13,24 +13,25 @@
 #include "members/invite.h"
 
 /* An invitation to the owner of a home, with everything that the home has except its share. */
-struct sl_own_invitation {
-    struct sl_card_file me;
+struct sl_recovery_invitation {
+    struct sl_contact_file me;
     int grants[SL_LOCKERS_MAX]; /* used if the home itself holds the lockers' keys */
-    struct sl_inviting in;      /* points into this struct */
+    struct sl_invite_args args; /* points into this struct */
 };
-sl_rc sl_own_invitation(const struct sl_vault_open *o, struct sl_view founding,
-                        struct sl_own_invitation *ret, struct sl_err *err);
+sl_rc sl_recovery_invitation_init(const struct sl_production *prod, struct sl_view setup_body,
+                                  struct sl_recovery_invitation *ret, struct sl_err *err);
 
-struct sl_found_back {       /* found in one keeper's folder; the receiver frees `plain` */
+struct sl_recovery_record {  /* found in one keeper's folder; the receiver frees `plain` */
     struct sl_secret *plain; /* an invitation */
     uint8_t production[SL_PRODUCTION_BYTES];
     unsigned number; /* a later record has a higher one */
     struct sl_id keeper;
     char root[SL_KEEPER_URL_MAX + 1]; /* the location of that folder */
 };
-typedef sl_rc sl_found_back_each(void *who, struct sl_found_back *found, struct sl_err *err);
-/* Searches `place` for recovery records of `me`. `place` is one keeper's folder, which is named by
+typedef sl_rc sl_recovery_record_callback(void *ctx, struct sl_recovery_record *record,
+                                          struct sl_err *err);
+/* Searches `path` for recovery records of `me`. `path` is one keeper's folder, which is named by
  * its id, or the parent of such folders. Calls `each` with the newest record in each folder.
  * Returns SL_E_MISSING if there is none. */
-sl_rc sl_way_back_find(struct sl *sl, const char *place, struct sl_age_identity *me,
-                       sl_found_back_each *each, void *who, struct sl_err *err);
+sl_rc sl_recovery_record_find(struct sl *sl, const char *path, struct sl_age_identity *me,
+                              sl_recovery_record_callback *each, void *ctx, struct sl_err *err);

@@ -15,213 +15,222 @@
 
 #define NAMES_AT_ONCE 16u
 
-struct looking {
+struct record_search {
     struct sl *sl;
     struct sl_age_identity *me;
-    uint8_t sign[SL_SIGN_PUBLIC_BYTES]; /* by which this person signs */
-    struct sl_found_back found;
-    struct sl_way_back_keys keys[SL_WAYS_BACK_MAX];
-    uint8_t *slip;
-    struct sl_secret *opened;
-    struct sl_err trouble; /* with the last that lay there, and was none */
-    unsigned folders, count;
-    sl_found_back_each *each;
-    void *who;
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES]; /* by which this person signs */
+    struct sl_recovery_record record;
+    struct sl_recovery_keys keys[SL_RECOVERY_RECORDS_MAX];
+    uint8_t *ciphertext;
+    struct sl_secret *plaintext;
+    struct sl_err last_error; /* with the last that lay there, and was none */
+    unsigned folder_count, record_count;
+    sl_recovery_record_callback *each;
+    void *ctx;
 };
 
-static void looking_clear(struct looking *l)
+static void record_search_clear(struct record_search *search)
 {
-    for (size_t i = 0; i < SL_WAYS_BACK_MAX; i++)
-        sl_way_back_keys_clear(&l->keys[i]);
-    sl_secret_free(l->found.plain);
-    sl_secret_free(l->opened);
-    free(l->slip);
+    for (size_t i = 0; i < SL_RECOVERY_RECORDS_MAX; i++)
+        sl_recovery_keys_clear(&search->keys[i]);
+    sl_secret_free(search->record.plain);
+    sl_secret_free(search->plaintext);
+    free(search->ciphertext);
 }
 
 /* ---- one slip ---- */
 
 /* BACK-6: everybody who reads the journal learns the file key, and could put another one there. */
-static sl_rc judge(struct looking *l, const struct sl_way_back_keys *keys,
-                   const struct sl_slip *slip, struct sl_buf *body, struct sl_err *err)
+static sl_rc verify_record(struct record_search *search, const struct sl_recovery_keys *keys,
+                           const struct sl_stored_entry *stored, struct sl_buf *body,
+                           struct sl_err *err)
 {
-    struct sl_age_identity *const me[] = { l->me };
-    struct sl_invitation in;
-    struct sl_founding *founding = NULL;
+    struct sl_age_identity *const me[] = { search->me };
+    struct sl_invitation invitation;
+    struct sl_setup_entry *setup = NULL;
     struct sl_session session = { 0 };
     struct sl_entry_record record;
     uint8_t production[SL_PRODUCTION_BYTES];
 
-    sl_rc rc = sl_slip_judge(slip, &record, &session, err);
-    bool mine = rc == SL_OK && memcmp(session.author, l->sign, sizeof l->sign) == 0 &&
-                sl_same(session.name_key, sl_secret_expose(keys->names.bytes).at,
-                        sizeof session.name_key) &&
-                record.kind == SL_ENTRY_WAY_BACK && record.number == SL_WAY_BACK_NUMBER;
+    sl_rc rc = sl_stored_entry_verify(stored, &record, &session, err);
+    bool is_own =
+        rc == SL_OK && memcmp(session.author, search->own_key, sizeof search->own_key) == 0 &&
+        sl_constant_time_equal(session.name_key, sl_secret_expose(keys->name_key.bytes).at,
+                               sizeof session.name_key) &&
+        record.kind == SL_ENTRY_RECOVERY_RECORD && record.number == SL_RECOVERY_ENTRY_NUMBER;
     sl_wipe(&session, sizeof session);
     SL_TRY(rc);
-    if (!mine)
+    if (!is_own)
         return sl_fail(err, SL_E_REFUSED,
                        _("the record for recovering keys at this keeper was made by somebody else, "
                          "so it cannot restore your key folder"));
-    SL_TRY(sl_slip_body(slip, &record, me, 1, body, err));
-    founding = malloc(sizeof *founding); /* some 60 KiB */
-    SL_TRY(sl_have(founding, err));
-    rc = sl_invitation_read(sl_buf_view(body), &in, founding, err);
-    free(founding);
+    SL_TRY(sl_stored_entry_decrypt_body(stored, &record, me, 1, body, err));
+    setup = malloc(sizeof *setup); /* some 60 KiB */
+    SL_TRY(sl_check_alloc(setup, err));
+    rc = sl_invitation_read(sl_buf_view(body), &invitation, setup, err);
+    free(setup);
     SL_TRY(rc);
-    sl_production_of(in.founding, production);
-    if (!in.handed_on || memcmp(in.by, l->sign, sizeof l->sign) != 0 ||
-        memcmp(in.to, l->sign, sizeof l->sign) != 0 ||
+    sl_setup_production_id(invitation.setup_body, production);
+    if (!invitation.forwarded ||
+        memcmp(invitation.signer, search->own_key, sizeof search->own_key) != 0 ||
+        memcmp(invitation.invitee, search->own_key, sizeof search->own_key) != 0 ||
         memcmp(production, record.production, sizeof production) != 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("the record for recovering keys at this keeper was made by somebody else, "
                          "so it cannot restore your key folder"));
-    memcpy(l->found.production, production, sizeof production);
-    l->found.number = (unsigned)(keys - l->keys);
+    memcpy(search->record.production, production, sizeof production);
+    search->record.number = (unsigned)(keys - search->keys);
     return SL_OK;
 }
 
-static sl_rc open_slip(struct looking *l, const struct sl_way_back_keys *keys, struct sl_err *err)
+static sl_rc decrypt_and_verify_record(struct record_search *search,
+                                       const struct sl_recovery_keys *keys, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *room = NULL;
-    struct sl_buf plain = sl_buf_fixed(sl_secret_fill(l->opened), SL_SLIP_BYTES);
-    struct sl_slip slip;
+    SL_AUTO_FREE(secret) *buffer = NULL;
+    struct sl_buf plain = sl_buf_fixed(sl_secret_fill(search->plaintext), SL_STORED_ENTRY_BYTES);
+    struct sl_stored_entry stored;
 
-    SL_TRY(sl_slip_open_with((struct sl_view){ l->slip, SL_SLIP_BYTES }, &keys->slip, &plain, &slip,
-                             err));
-    SL_TRY(sl_secret_blank(SL_SLIP_BYTES, &room, err));
-    struct sl_buf body = sl_buf_fixed(sl_secret_fill(room), SL_SLIP_BYTES);
-    SL_TRY(judge(l, keys, &slip, &body, err));
-    return sl_secret_copy(sl_buf_view(&body), &l->found.plain, err);
+    SL_TRY(sl_stored_entry_decrypt_with_key(
+        (struct sl_view){ search->ciphertext, SL_STORED_ENTRY_BYTES }, &keys->file_key, &plain,
+        &stored, err));
+    SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &buffer, err));
+    struct sl_buf body = sl_buf_fixed(sl_secret_fill(buffer), SL_STORED_ENTRY_BYTES);
+    SL_TRY(verify_record(search, keys, &stored, &body, err));
+    return sl_secret_copy(sl_buf_view(&body), &search->record.plain, err);
 }
 
 /* ---- one folder ---- */
 
 /* The newest first. What is none of this person's is passed over, and remembered for the end. */
-static sl_rc look_at_keeper(struct looking *l, struct sl_keeper *k, struct sl_err *err)
+static sl_rc find_newest_record(struct record_search *search, struct sl_keeper *k,
+                                struct sl_err *err)
 {
-    for (unsigned i = 0; i < SL_WAYS_BACK_MAX * SL_ATTEMPTS_MAX; i++) {
-        const struct sl_way_back_keys *keys = &l->keys[SL_WAYS_BACK_MAX - 1 - i / SL_ATTEMPTS_MAX];
+    for (unsigned i = 0; i < SL_RECOVERY_RECORDS_MAX * SL_ATTEMPTS_MAX; i++) {
+        const struct sl_recovery_keys *keys =
+            &search->keys[SL_RECOVERY_RECORDS_MAX - 1 - i / SL_ATTEMPTS_MAX];
         struct sl_object name;
-        struct sl_err why = { 0 };
-        sl_object_of(&keys->names, SL_OBJECT_SLIP, &l->found.keeper, SL_WAY_BACK_NUMBER, 0,
-                     i % SL_ATTEMPTS_MAX, &name);
-        sl_rc rc = sl_keeper_get(k, &name, 0, SL_SLIP_BYTES, l->slip, &why);
+        struct sl_err cause = { 0 };
+        sl_object_derive_name(&keys->name_key, SL_OBJECT_ENTRY, &search->record.keeper,
+                              SL_RECOVERY_ENTRY_NUMBER, 0, i % SL_ATTEMPTS_MAX, &name);
+        sl_rc rc = sl_keeper_get(k, &name, 0, SL_STORED_ENTRY_BYTES, search->ciphertext, &cause);
         if (rc == SL_E_MISSING)
             continue;
         if (rc == SL_OK)
-            rc = open_slip(l, keys, &why);
+            rc = decrypt_and_verify_record(search, keys, &cause);
         if (rc == SL_OK) {
-            l->count++;
-            return l->each(l->who, &l->found, err);
+            search->record_count++;
+            return search->each(search->ctx, &search->record, err);
         }
-        l->trouble = why;
+        search->last_error = cause;
     }
     return SL_OK;
 }
 
-static sl_rc look_in_folder(struct looking *l, const char *root, const struct sl_id *id,
-                            struct sl_err *err)
+static sl_rc search_keeper_folder(struct record_search *search, const char *root,
+                                  const struct sl_id *id, struct sl_err *err)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
-    const struct sl_keeper_at at = {
-        .os = sl_os_of(l->sl), .url = l->found.root, .labels = "", .folder = id
+    const struct sl_keeper_config keeper_args = {
+        .os = sl_context_os(search->sl), .url = search->record.root, .labels = "", .folder = id
     };
 
-    l->folders++;
-    l->found.keeper = *id;
-    (void)snprintf(l->found.root, sizeof l->found.root, "%s", root);
-    if (sl_keeper_open(&at, &k, &l->trouble) != SL_OK)
+    search->folder_count++;
+    search->record.keeper = *id;
+    (void)snprintf(search->record.root, sizeof search->record.root, "%s", root);
+    if (sl_keeper_open(&keeper_args, &k, &search->last_error) != SL_OK)
         return SL_OK; /* told where nothing else is found */
-    sl_rc rc = look_at_keeper(l, k, err);
-    sl_secret_free(SL_TAKE(l->found.plain));
+    sl_rc rc = find_newest_record(search, k, err);
+    sl_secret_free(SL_TAKE(search->record.plain));
     return rc;
 }
 
 /* ---- the place ---- */
 
-static bool is_keepers(const char *name, struct sl_id *ret)
+static bool parse_keeper_folder_name(const char *name, struct sl_id *ret)
 {
-    return strlen(name) == SL_FOLDER_TEXT - 1 && sl_id_read(sl_view_of(name), ret, NULL) == SL_OK;
+    return strlen(name) == SL_ID_TEXT - 1 && sl_id_parse(sl_view_of(name), ret, NULL) == SL_OK;
 }
 
-static sl_rc look_at_names(struct looking *l, const char *root, const struct sl_os_entry *names,
-                           size_t count, struct sl_err *err)
+static sl_rc search_dir_entries(struct record_search *search, const char *root,
+                                const struct sl_os_entry *names, size_t count, struct sl_err *err)
 {
     struct sl_id id;
 
     for (size_t i = 0; i < count; i++)
-        if (is_keepers(names[i].name, &id))
-            SL_TRY(look_in_folder(l, root, &id, err));
+        if (parse_keeper_folder_name(names[i].name, &id))
+            SL_TRY(search_keeper_folder(search, root, &id, err));
     return SL_OK;
 }
 
 /* Every keeper's folder in `root`: two productions may have one disk. */
-static sl_rc look_beneath(struct looking *l, const char *root, struct sl_err *err)
+static sl_rc search_subfolders(struct record_search *search, const char *root, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(l->sl);
+    const struct sl_os *os = sl_context_os(search->sl);
     SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, root, O_RDONLY | O_DIRECTORY, 0, 0) };
     ssize_t count = 0;
 
     if (dir.fd < 0)
-        return sl_fail_errno(err, _("cannot read '%s'"), sl_show(root).text);
+        return sl_fail_errno(err, _("cannot read '%s'"), sl_printable(root).text);
     struct sl_os_entry *names = calloc(NAMES_AT_ONCE, sizeof *names);
-    SL_TRY(sl_have(names, err));
+    SL_TRY(sl_check_alloc(names, err));
     sl_rc rc = SL_OK;
     while (rc == SL_OK && (count = os->list(os->self, dir.fd, names, NAMES_AT_ONCE)) > 0)
-        rc = look_at_names(l, root, names, (size_t)count, err);
+        rc = search_dir_entries(search, root, names, (size_t)count, err);
     free(names);
     SL_TRY(rc);
     return count < 0 ? sl_fail_errno(err, _("the contents of folder '%s' cannot be listed"),
-                                     sl_show(root).text)
+                                     sl_printable(root).text)
                      : SL_OK;
 }
 
 /* The folder of one keeper, or what such folders lie in. */
-static sl_rc look_at_place(struct looking *l, const char *place, struct sl_err *err)
+static sl_rc search_path(struct record_search *search, const char *path, struct sl_err *err)
 {
     char root[SL_KEEPER_URL_MAX + 1];
     struct sl_id id;
 
-    if (strstr(place, "://") != NULL)
+    if (strstr(path, "://") != NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("recovery records can be read only from a local folder, not from '%s'\n"
                          "  copy the keeper's folder from that server, and name the copy"),
-                       sl_show(place).text);
-    SL_TRY(sl_file_absolute(l->sl, place, root, sizeof root, err));
+                       sl_printable(path).text);
+    SL_TRY(sl_file_absolute_path(search->sl, path, root, sizeof root, err));
     for (size_t len = strlen(root); len > 1 && root[len - 1] == '/'; len--)
         root[len - 1] = '\0';
     char *slash = strrchr(root, '/');
-    if (slash == NULL || !is_keepers(slash + 1, &id))
-        return look_beneath(l, root, err);
+    if (slash == NULL || !parse_keeper_folder_name(slash + 1, &id))
+        return search_subfolders(search, root, err);
     *slash = '\0';
-    return look_in_folder(l, slash == root ? "/" : root, &id, err);
+    return search_keeper_folder(search, slash == root ? "/" : root, &id, err);
 }
 
-sl_rc sl_way_back_find(struct sl *sl, const char *place, struct sl_age_identity *me,
-                       sl_found_back_each *each, void *who, struct sl_err *err)
+sl_rc sl_recovery_record_find(struct sl *sl, const char *path, struct sl_age_identity *me,
+                              sl_recovery_record_callback *each, void *ctx, struct sl_err *err)
 {
-    __attribute__((cleanup(
-        looking_clear))) struct looking l = { .sl = sl, .me = me, .each = each, .who = who };
+    __attribute__((cleanup(record_search_clear))) struct record_search search = {
+        .sl = sl, .me = me, .each = each, .ctx = ctx
+    };
 
-    SL_TRY(sl_person_sign_public(me, l.sign, err));
-    for (unsigned n = 0; n < SL_WAYS_BACK_MAX; n++)
-        SL_TRY(sl_way_back_keys(me, (uint8_t)n, &l.keys[n], err));
-    l.slip = malloc(SL_SLIP_BYTES);
-    SL_TRY(sl_have(l.slip, err));
-    SL_TRY(sl_secret_blank(SL_SLIP_BYTES, &l.opened, err));
-    SL_TRY(look_at_place(&l, place, err));
-    if (l.count > 0)
+    SL_TRY(sl_contact_derive_sign_public(me, search.own_key, err));
+    for (unsigned n = 0; n < SL_RECOVERY_RECORDS_MAX; n++)
+        SL_TRY(sl_recovery_keys_derive(me, (uint8_t)n, &search.keys[n], err));
+    search.ciphertext = malloc(SL_STORED_ENTRY_BYTES);
+    SL_TRY(sl_check_alloc(search.ciphertext, err));
+    SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &search.plaintext, err));
+    SL_TRY(search_path(&search, path, err));
+    if (search.record_count > 0)
         return SL_OK;
-    if (l.folders == 0)
+    if (search.folder_count == 0)
         return sl_fail(err, SL_E_MISSING,
                        _("there is no keeper's folder in '%s': such a folder has a name of 32 "
                          "letters and digits"),
-                       sl_show(place).text);
+                       sl_printable(path).text);
     return sl_fail(
         err, SL_E_MISSING,
         _("no recovery record of yours was found in '%s'%s%s\n"
           "  this may be another person's recovery phrase, or you never stored a record there\n"
           "  you can also recover through your contact file: safelight person restore --out "
           "CONTACT"),
-        sl_show(place).text, l.trouble.text[0] != '\0' ? ": " : "", l.trouble.text);
+        sl_printable(path).text, search.last_error.text[0] != '\0' ? ": " : "",
+        search.last_error.text);
 }

@@ -20,82 +20,85 @@
 #include "crypto/secret.h"
 #include "home/home.h"
 
-struct sl_begun { /* one command */
+struct sl_resume { /* one command */
     struct sl *sl;
     /* borrowed, like `vault`, which gives the alias and the person to encrypt to */
     struct sl_home *home;
     const struct sl_vault *vault;
-    uint8_t mark[SL_SHA256_BYTES]; /* hash of all the arguments */
-    bool again;                    /* the same command started here and did not finish */
-    bool ended;                    /* the same command finished */
-    struct sl_secret *keys;        /* keys saved with the note, or NULL */
-    struct sl_err taken;           /* why the output file cannot be created as a new file */
+    uint8_t args_hash[SL_SHA256_BYTES]; /* hash of all the arguments */
+    bool interrupted;                   /* the same command started here and did not finish */
+    bool finished;                      /* the same command finished */
+    struct sl_secret *keys;             /* keys saved with the note, or NULL */
+    struct sl_err output_error;         /* why the output file cannot be created as a new file */
 };
-void sl_begun_clear(struct sl_begun *b);
+void sl_resume_clear(struct sl_resume *resume);
 
 /* Adds one argument to the command's hash. The order must be the same in every run. */
-void sl_begun_says(struct sl_begun *b, struct sl_view word);
-void sl_begun_says_text(struct sl_begun *b, const char *word);
-/* Reads the note about this command and sets `again`, `ended` and `keys`. Returns SL_E_SYSTEM if
- * the note cannot be read. */
-sl_rc sl_begun_look(struct sl_begun *b, struct sl_err *err);
+void sl_resume_hash_arg(struct sl_resume *resume, struct sl_view arg);
+void sl_resume_hash_text_arg(struct sl_resume *resume, const char *arg);
+/* Reads the note about this command and sets `interrupted`, `finished` and `keys`. Returns
+ * SL_E_SYSTEM if the note cannot be read. */
+sl_rc sl_resume_load_note(struct sl_resume *resume, struct sl_err *err);
 
 /* Notes that the command has started, with the `keys` (may be empty) that it needs to resume. */
-sl_rc sl_begun_start(struct sl_begun *b, struct sl_view keys, struct sl_err *err);
+sl_rc sl_resume_mark_started(struct sl_resume *resume, struct sl_view keys, struct sl_err *err);
 /* Notes that the command has finished, and removes its saved keys. */
-sl_rc sl_begun_end(struct sl_begun *b, struct sl_err *err);
+sl_rc sl_resume_mark_finished(struct sl_resume *resume, struct sl_err *err);
 
 /* Checks the output path before the home is opened. An existing file is not yet an error, because
  * an earlier run may have written it. */
-sl_rc sl_begun_place(struct sl_begun *b, const char *path, struct sl_err *err);
-/* Call this after the home is opened. Sets *written, and the verification code in `words`, if an
+sl_rc sl_resume_check_output_path(struct sl_resume *resume, const char *path, struct sl_err *err);
+/* Call this after the home is opened. Sets *written, and the verification code in `code`, if an
  * earlier run wrote the file but did not finish. Any other existing file causes SL_E_USAGE and is
  * left alone. If a finished run of the same command wrote it, its verification code is printed
  * again. */
-sl_rc sl_begun_found(const struct sl_begun *b, const char *path, bool *written,
-                     char words[SL_WORDS_TEXT], struct sl_err *err);
+sl_rc sl_resume_check_existing_output(const struct sl_resume *resume, const char *path,
+                                      bool *written, char code[SL_WORDS_TEXT], struct sl_err *err);
 
 /* Notes that a file is about to be written, with its verification code ("" if none). For an
- * invitation, `whom` is the invited person's key. For a kit it is NULL. */
-sl_rc sl_begun_paper(const struct sl_begun *b, struct sl_view file, const char *words,
-                     const uint8_t *whom, struct sl_err *err);
+ * invitation, `invitee` is the invited person's key. For a kit it is NULL. */
+sl_rc sl_resume_note_output(const struct sl_resume *resume, struct sl_view file, const char *code,
+                            const uint8_t *invitee, struct sl_err *err);
 /* Returns true, and the verification code, if this command wrote the file at `path`. */
-bool sl_begun_wrote(const struct sl_begun *b, const char *path, char words[SL_WORDS_TEXT]);
+bool sl_resume_wrote_file(const struct sl_resume *resume, const char *path,
+                          char code[SL_WORDS_TEXT]);
 
 /* Finds the verification code of a file that any command in this home wrote for others. */
-sl_rc sl_begun_code_of(const struct sl_begun *b, const char *path, char ret[SL_WORDS_TEXT],
-                       struct sl_err *err);
+sl_rc sl_resume_code_of_file(const struct sl_resume *resume, const char *path,
+                             char ret[SL_WORDS_TEXT], struct sl_err *err);
 
 /* Prints that the file was written earlier, with its verification code. */
-void sl_begun_tell(const struct sl_begun *b, const char *path, const char *words);
+void sl_resume_report_written(const struct sl_resume *resume, const char *path, const char *code);
 /* Removes the file if any command in this home wrote it for others. This cleans up after a failed
  * setup. Any other file is left alone. */
-sl_rc sl_begun_drop_paper(const struct sl_begun *b, const char *path, struct sl_err *err);
+sl_rc sl_resume_remove_leftover(const struct sl_resume *resume, const char *path,
+                                struct sl_err *err);
 
 /* The keepers from index `first` on are about to be added. If an earlier command was about to
  * create a folder with the same address and credentials, the keeper gets that folder's id again. */
-sl_rc sl_begun_folders(struct sl_home *home, struct sl_vault *v, size_t first, struct sl_err *err);
+sl_rc sl_resume_reuse_keeper_ids(struct sl_home *home, struct sl_vault *v, size_t first,
+                                 struct sl_err *err);
 /* Notes that the folders of these keepers are about to be created. */
-sl_rc sl_begun_make_folders(struct sl_home *home, const struct sl_vault *v, size_t first,
-                            struct sl_err *err);
+sl_rc sl_resume_note_keeper_ids(struct sl_home *home, const struct sl_vault *v, size_t first,
+                                struct sl_err *err);
 
 /* The verification code of the last invitation that this home wrote for each person. People may
  * call weeks later to compare it. */
-struct sl_begun_invited {
+struct sl_resume_codes {
     struct {
-        uint8_t whom[SL_SIGN_PUBLIC_BYTES];
+        uint8_t invitee[SL_SIGN_PUBLIC_BYTES];
         uint64_t written_ns;
-        char words[SL_WORDS_TEXT];
+        char code[SL_WORDS_TEXT];
     } * at;
-    size_t count, room;
+    size_t count, capacity;
 };
-sl_rc sl_begun_invited(struct sl_home *home, const struct sl_vault *v, struct sl_begun_invited *ret,
-                       struct sl_err *err);
-void sl_begun_invited_clear(struct sl_begun_invited *all);
+sl_rc sl_resume_load_invitation_codes(struct sl_home *home, const struct sl_vault *v,
+                                      struct sl_resume_codes *ret, struct sl_err *err);
+void sl_resume_codes_clear(struct sl_resume_codes *codes);
 /* Returns "" if this home wrote no invitation for that key, or if an earlier version wrote it. */
-const char *sl_begun_words_for(const struct sl_begun_invited *all,
-                               const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
+const char *sl_resume_code_for_invitee(const struct sl_resume_codes *codes,
+                                       const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 
 /* Returns true if any command for the production `alias` was started in this home. Decrypts
  * nothing. */
-bool sl_begun_any(struct sl_home *home, const char *alias);
+bool sl_resume_has_any_note(struct sl_home *home, const char *alias);

@@ -11,17 +11,18 @@
  * `key`. Everything written so far remains trusted. Returns SL_E_MISSING if nobody in that role has
  * the name, SL_E_USAGE if several do, and SL_E_REFUSED if the key is already revoked and `again` is
  * false. Defined in kit.c. */
-sl_rc sl_take_back(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, enum sl_role role,
-                   const char *name, bool again, uint8_t key[SL_SIGN_PUBLIC_BYTES],
-                   struct sl_kit_revoked *ret, struct sl_err *err);
-struct sl_revoke_most { /* the most entries that remain trusted, by session index */
-    struct sl_revoke_until {
+sl_rc sl_revoke_by_name(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                        enum sl_role role, const char *name, bool again,
+                        uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_kit_revoked *ret,
+                        struct sl_err *err);
+struct sl_revoke_limits { /* the most entries that remain trusted, by session index */
+    struct sl_revoke_limit {
         size_t session;
         uint64_t entries;
     } * at;
     size_t count;
 };
-/* Does the same for a known key. If `most` is NULL, everything written so far remains trusted. */
-sl_rc sl_take_back_key(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                       const uint8_t key[SL_SIGN_PUBLIC_BYTES], const struct sl_revoke_most *most,
-                       struct sl_kit_revoked *ret, struct sl_err *err);
+/* Does the same for a known key. If `limits` is NULL, everything written so far remains trusted. */
+sl_rc sl_revoke_key(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                    const uint8_t key[SL_SIGN_PUBLIC_BYTES], const struct sl_revoke_limits *limits,
+                    struct sl_kit_revoked *ret, struct sl_err *err);

@@ -9,15 +9,16 @@
 
 /* Returns SL_E_MISSING, with a message that says why an ordinary restore skips this roll and which
  * commands to use. */
-sl_rc sl_revoked_refuse(const struct sl_journal *j, const struct sl_roll *roll, struct sl_err *err);
+sl_rc sl_revoked_roll_refuse(const struct sl_journal *j, const struct sl_roll *roll,
+                             struct sl_err *err);
 /* Prints a warning if a roll that is being used was written with a revoked key. Does nothing for
  * other rolls. */
-void sl_revoked_warn(struct sl *sl, const struct sl_roll *roll);
+void sl_revoked_roll_warn(struct sl *sl, const struct sl_roll *roll);
 /* Prints a warning if the locker has such rolls. */
-void sl_revoked_left_out(struct sl *sl, const struct sl_journal *j, int locker);
+void sl_revoked_rolls_warn_skipped(struct sl *sl, const struct sl_journal *j, int locker);
 /* Fills in a roll's fields for `status`, except what the keepers hold of it (status/holdings.c). */
-void sl_status_roll_fill(struct sl_status_roll *to, const struct sl_journal *j,
-                         const struct sl_roll *r);
+void sl_members_describe_roll(struct sl_status_roll *ret, const struct sl_journal *j,
+                              const struct sl_roll *roll);
 /* Does the same for a roll written with a revoked key. */
-void sl_revoked_fill(struct sl_revoked_roll *to, const struct sl_journal *j,
-                     const struct sl_roll *r);
+void sl_revoked_roll_describe(struct sl_revoked_roll *ret, const struct sl_journal *j,
+                              const struct sl_roll *roll);

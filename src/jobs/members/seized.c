@@ -21,8 +21,8 @@
 struct seizure {
     struct sl *sl;
     const struct sl_seized *job;
-    struct sl_seized_done *done;
-    struct sl_vault_open open;
+    struct sl_seized_done *result;
+    struct sl_production prod;
     struct sl_journal *journal;
     struct sl_exposed_lockers exposed; /* in the order of done->lockers */
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
@@ -32,42 +32,42 @@ static void seizure_clear(struct seizure *s)
 {
     sl_exposed_lockers_clear(&s->exposed);
     sl_journal_free(s->journal);
-    sl_vault_open_clear(&s->open);
+    sl_production_clear(&s->prod);
 }
 #define AUTO_SEIZURE __attribute__((cleanup(seizure_clear))) struct seizure
 
-void sl_seized_done_clear(struct sl_seized_done *done)
+void sl_seized_done_clear(struct sl_seized_done *result)
 {
-    free(done->lockers);
-    sl_old_key_use_clear(&done->old);
-    *done = (struct sl_seized_done){ 0 };
+    free(result->lockers);
+    sl_old_key_use_clear(&result->old);
+    *result = (struct sl_seized_done){ 0 };
 }
 
-static bool could_read(enum sl_seized_role role)
+static bool role_can_read_footage(enum sl_seized_role role)
 {
     return role == SL_SEIZED_MEMBER || role == SL_SEIZED_FORMER_MAKER;
 }
 
-static sl_rc list_lockers(struct seizure *s, const struct sl_production_state *state,
-                          struct sl_err *err)
+static sl_rc list_exposed_lockers(struct seizure *s, const struct sl_production_state *state,
+                                  struct sl_err *err)
 {
-    struct sl_seized_done *d = s->done;
+    struct sl_seized_done *result = s->result;
 
-    if (!could_read(d->role) && s->job->locker_count + s->job->only_count > 0)
+    if (!role_can_read_footage(result->role) && s->job->locker_count + s->job->only_count > 0)
         return sl_fail(
             err, SL_E_USAGE,
             _("'%s' holds no locker's key, so no locker needs replacing: run this "
               "without --locker and --only\n"
               "  to replace a locker anyway: safelight locker new --instead-of %s"),
-            sl_show(d->alias).text,
-            sl_typed(s->job->only_count > 0 ? s->job->only[0] : s->job->lockers[0]).text);
-    if (could_read(d->role))
-        SL_TRY(sl_exposed_lockers_find(state, s->key, s->job, &s->exposed, err));
-    d->lockers = calloc(s->exposed.count + 1, sizeof *d->lockers);
-    SL_TRY(sl_have(d->lockers, err));
+            sl_printable(result->alias).text,
+            sl_shell_quoted(s->job->only_count > 0 ? s->job->only[0] : s->job->lockers[0]).text);
+    if (role_can_read_footage(result->role))
+        SL_TRY(sl_seized_find_exposed_lockers(state, s->key, s->job, &s->exposed, err));
+    result->lockers = calloc(s->exposed.count + 1, sizeof *result->lockers);
+    SL_TRY(sl_check_alloc(result->lockers, err));
     for (size_t i = 0; i < s->exposed.count; i++) {
         const struct sl_exposed_locker *e = &s->exposed.at[i];
-        struct sl_seized_locker *l = &d->lockers[d->locker_count++];
+        struct sl_seized_locker *l = &result->lockers[result->locker_count++];
         (void)snprintf(l->name, sizeof l->name, "%s", sl_journal_locker_name(s->journal, &e->id));
         l->state = e->state;
         l->certain = e->certain;
@@ -75,45 +75,48 @@ static sl_rc list_lockers(struct seizure *s, const struct sl_production_state *s
     return SL_OK;
 }
 
-static void list_keepers(const struct sl_production_state *state, struct sl_seized_done *d)
+static void list_servers_and_unreachable(const struct sl_production_state *state,
+                                         struct sl_seized_done *result)
 {
-    const struct sl_vault *v = state->open->vault;
+    const struct sl_vault *v = state->prod->vault;
 
     for (size_t i = 0; i < v->keeper_count; i++) {
         const char *alias = v->keepers[i].alias;
-        if (sl_vault_lost(v, i))
+        if (sl_vault_keeper_is_lost(v, i))
             continue;
-        if (sl_keeper_is_dialled(v->keepers[i].url))
-            (void)snprintf(d->keepers[d->keeper_count++], sizeof d->keepers[0], "%s", alias);
-        if ((state->silent >> i & 1) != 0)
-            (void)snprintf(d->silent[d->silent_count++], sizeof d->silent[0], "%s", alias);
+        if (sl_keeper_is_server_url(v->keepers[i].url))
+            (void)snprintf(result->keepers[result->keeper_count++], sizeof result->keepers[0], "%s",
+                           alias);
+        if ((state->unreachable >> i & 1) != 0)
+            (void)snprintf(result->silent[result->silent_count++], sizeof result->silent[0], "%s",
+                           alias);
     }
 }
 
 static sl_rc revoke_key(struct seizure *s, struct sl_err *err)
 {
-    struct sl_seized_done *d = s->done;
-    struct sl_kit_revoked wrote = { 0 };
+    struct sl_seized_done *result = s->result;
+    struct sl_kit_revoked revoked = { 0 };
 
-    if (d->revoked || d->role == SL_SEIZED_FORMER_TRUSTEE || s->job->dry_run)
+    if (result->revoked || result->role == SL_SEIZED_FORMER_TRUSTEE || s->job->dry_run)
         return SL_OK;
-    SL_TRY(sl_take_back(s->sl, &s->open, s->journal,
-                        d->role == SL_SEIZED_KIT ? SL_ROLE_CAPTURE : SL_ROLE_MEMBER, s->job->name,
-                        false, s->key, &wrote, err));
-    d->revoked = true;
+    SL_TRY(sl_revoke_by_name(s->sl, &s->prod, s->journal,
+                             result->role == SL_SEIZED_KIT ? SL_ROLE_CAPTURE : SL_ROLE_MEMBER,
+                             s->job->name, false, s->key, &revoked, err));
+    result->revoked = true;
     if (s->exposed.count == 0)
         return SL_OK;
     sl_journal_free(SL_TAKE(s->journal)); /* the next steps must see the revocation */
-    return sl_vault_journal(s->sl, &s->open, false, &s->journal, err);
+    return sl_production_load_journal(s->sl, &s->prod, false, &s->journal, err);
 }
 
 /* One replacement serves every exposed locker of a chain. */
-static void note_replacement(struct seizure *s, const struct sl_id *family,
+static void note_replacement(struct seizure *s, const struct sl_id *chain,
                              const struct sl_locker_made *made)
 {
     for (size_t i = 0; i < s->exposed.count; i++) {
-        struct sl_seized_locker *l = &s->done->lockers[i];
-        if (l->state != SL_SEIZED_PLANNED || !sl_id_same(&s->exposed.at[i].family, family))
+        struct sl_seized_locker *l = &s->result->lockers[i];
+        if (l->state != SL_SEIZED_PLANNED || !sl_id_equal(&s->exposed.at[i].chain, chain))
             continue;
         (void)snprintf(l->replacement, sizeof l->replacement, "%s", made->name);
         (void)snprintf(l->kit_name, sizeof l->kit_name, "%s", made->first);
@@ -123,48 +126,48 @@ static void note_replacement(struct seizure *s, const struct sl_id *family,
 }
 
 /* Describes the replacement that a real run would keep, if there is one. */
-static sl_rc look_for_replacement(const struct seizure *s, const struct sl_id *old,
-                                  struct sl_locker_made *ret, struct sl_err *err)
+static sl_rc find_existing_replacement(const struct seizure *s, const struct sl_id *old,
+                                       struct sl_locker_made *ret, struct sl_err *err)
 {
-    int place = -1;
+    int locker_index = -1;
 
-    SL_TRY(sl_locker_replacement(s->journal, old, &place, err));
-    if (place < 0)
+    SL_TRY(sl_new_locker_find_replacement(s->journal, old, &locker_index, err));
+    if (locker_index < 0)
         return SL_OK;
-    const struct sl_later_locker *l = &s->open.vault->later[place];
+    const struct sl_later_locker *l = &s->prod.vault->later[locker_index];
     *ret = (struct sl_locker_made){ .again = true, .ready = l->ready };
-    (void)snprintf(ret->name, sizeof ret->name, "%s", l->shown);
-    (void)snprintf(ret->first, sizeof ret->first, "%s", l->first);
+    (void)snprintf(ret->name, sizeof ret->name, "%s", l->local_name);
+    (void)snprintf(ret->first, sizeof ret->first, "%s", l->root_name);
     return SL_OK;
 }
 
-static sl_rc replace_one(struct seizure *s, size_t index, struct sl_err *err)
+static sl_rc replace_locker(struct seizure *s, size_t index, struct sl_err *err)
 {
     const struct sl_exposed_locker *e = &s->exposed.at[index];
-    const char *name = s->done->lockers[index].name;
+    const char *name = s->result->lockers[index].name;
     struct sl_locker_made made = { 0 };
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
     sl_rc rc = SL_OK;
 
     if (s->job->dry_run)
-        rc = look_for_replacement(s, &e->id, &made, &why);
+        rc = find_existing_replacement(s, &e->id, &made, &cause);
     else
-        rc = sl_locker_replace(s->sl, &s->open, &s->journal, &e->id, &made, &why);
+        rc = sl_new_locker_replace(s->sl, &s->prod, &s->journal, &e->id, &made, &cause);
     if (rc != SL_OK && (rc != SL_E_RETRY || made.name[0] == '\0'))
-        return sl_fail_kind(err, sl_fail(err, rc, "%s", why.text), why.kind);
+        return sl_fail_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
     if (made.name[0] != '\0')
-        note_replacement(s, &e->family, &made);
-    SL_TRY(sl_old_kits_add(s->journal, name, sl_journal_later_named(s->journal, made.name),
-                           &s->done->old, err));
+        note_replacement(s, &e->chain, &made);
+    SL_TRY(sl_old_kits_add(s->journal, name, sl_journal_later_locker_by_name(s->journal, made.name),
+                           &s->result->old, err));
     return SL_OK;
 }
 
 /* The newest locker of a chain stands for it, because the replacement must be newer still. */
-static bool is_newest_planned(const struct seizure *s, size_t index)
+static bool is_newest_planned_in_chain(const struct seizure *s, size_t index)
 {
     for (size_t i = index + 1; i < s->exposed.count; i++)
         if (s->exposed.at[i].state == SL_SEIZED_PLANNED &&
-            sl_id_same(&s->exposed.at[i].family, &s->exposed.at[index].family))
+            sl_id_equal(&s->exposed.at[i].chain, &s->exposed.at[index].chain))
             return false;
     return s->exposed.at[index].state == SL_SEIZED_PLANNED;
 }
@@ -172,37 +175,38 @@ static bool is_newest_planned(const struct seizure *s, size_t index)
 static sl_rc replace_lockers(struct seizure *s, bool certain, struct sl_err *err)
 {
     for (size_t i = 0; i < s->exposed.count; i++)
-        if (s->exposed.at[i].certain == certain && is_newest_planned(s, i))
-            SL_TRY(replace_one(s, i, err));
+        if (s->exposed.at[i].certain == certain && is_newest_planned_in_chain(s, i))
+            SL_TRY(replace_locker(s, i, err));
     return SL_OK;
 }
 
 /* Writes the arguments that repeat this job. Returns false if they do not fit. */
-static bool write_arguments(const struct sl_seized *job, char *ret, size_t size)
+static bool format_retry_command(const struct sl_seized *job, char *ret, size_t size)
 {
-    size_t used = (size_t)snprintf(ret, size, "seized %s", sl_typed(job->name).text);
+    size_t used = (size_t)snprintf(ret, size, "seized %s", sl_shell_quoted(job->name).text);
 
     for (size_t i = 0; i < job->only_count && used < size; i++)
-        used +=
-            (size_t)snprintf(ret + used, size - used, " --only %s", sl_typed(job->only[i]).text);
+        used += (size_t)snprintf(ret + used, size - used, " --only %s",
+                                 sl_shell_quoted(job->only[i]).text);
     for (size_t i = 0; i < job->locker_count && used < size; i++)
         used += (size_t)snprintf(ret + used, size - used, " --locker %s",
-                                 sl_typed(job->lockers[i]).text);
+                                 sl_shell_quoted(job->lockers[i]).text);
     return used < size;
 }
 
 /* A replacement that waits for keepers does not delay the others, so it is reported last. */
-static sl_rc fail_if_waiting(struct seizure *s, struct sl_err *err)
+static sl_rc fail_if_replacement_pending(struct seizure *s, struct sl_err *err)
 {
-    const struct sl_vault *v = s->open.vault;
-    char again[120]; /* it must fit into the message */
-    const bool fits = write_arguments(s->job, again, sizeof again);
+    const struct sl_vault *v = s->prod.vault;
+    char retry_command[120]; /* it must fit into the message */
+    const bool fits = format_retry_command(s->job, retry_command, sizeof retry_command);
 
-    for (size_t i = 0; i < s->done->locker_count && !s->job->dry_run; i++) {
-        const struct sl_seized_locker *l = &s->done->lockers[i];
+    for (size_t i = 0; i < s->result->locker_count && !s->job->dry_run; i++) {
+        const struct sl_seized_locker *l = &s->result->lockers[i];
         if (l->state == SL_SEIZED_WAITING)
-            return sl_later_unproved(&s->open, s->journal, sl_vault_locker(v, l->replacement),
-                                     fits ? again : NULL, err);
+            return sl_later_locker_fail_not_ready(&s->prod, s->journal,
+                                                  sl_vault_find_locker(v, l->replacement),
+                                                  fits ? retry_command : NULL, err);
     }
     return SL_OK;
 }
@@ -210,29 +214,29 @@ static sl_rc fail_if_waiting(struct seizure *s, struct sl_err *err)
 sl_rc sl_seized_respond(struct sl *sl, const struct sl_seized *job, struct sl_seized_done *ret,
                         struct sl_err *err)
 {
-    SL_AUTO_FD alone = { sl_os_of(sl), -1 };
-    AUTO_SEIZURE s = { .sl = sl, .job = job, .done = ret };
+    SL_AUTO_FD lock = { sl_context_os(sl), -1 };
+    AUTO_SEIZURE s = { .sl = sl, .job = job, .result = ret };
     SL_AUTO_CLEAR(production_state) state = { 0 };
 
     *ret = (struct sl_seized_done){ 0 };
     if (job->name == NULL)
         return sl_fail(err, SL_E_USAGE, _("name the person or kit whose key was seized"));
     if (!job->dry_run)
-        SL_TRY(sl_locker_work_alone(sl, &job->at, &alone, err));
+        SL_TRY(sl_new_locker_lock_home(sl, &job->at, &lock, err));
     /* Any member is told what to do about a trustee or the administrator. */
-    SL_TRY(sl_vault_open_as(sl, &job->at, 0, &s.open, err));
-    SL_TRY(sl_production_read(sl, &s.open, SL_READ_THOROUGH, &state, err));
+    SL_TRY(sl_production_open_as(sl, &job->at, 0, &s.prod, err));
+    SL_TRY(sl_production_state_read(sl, &s.prod, SL_READ_THOROUGH, &state, err));
     s.journal = SL_TAKE(state.journal);
-    ret->trustees = s.open.vault->quorum_bytes > 0;
+    ret->trustees = s.prod.vault->quorum_bytes > 0;
     SL_TRY(sl_seized_find_key(s.journal, job->name, s.key, ret, err));
-    SL_TRY(sl_seized_check_role(ret, err));
-    SL_TRY(sl_vault_is_maker(s.open.vault, err));
-    SL_TRY(list_lockers(&s, &state, err));
-    list_keepers(&state, ret);
+    SL_TRY(sl_seized_check_revocable(ret, err));
+    SL_TRY(sl_production_require_admin(s.prod.vault, err));
+    SL_TRY(list_exposed_lockers(&s, &state, err));
+    list_servers_and_unreachable(&state, ret);
 
     SL_TRY(revoke_key(&s, err));
     /* The table of lockers can fill up, so those that the key certainly reads come first. */
     SL_TRY(replace_lockers(&s, true, err));
     SL_TRY(replace_lockers(&s, false, err));
-    return fail_if_waiting(&s, err);
+    return fail_if_replacement_pending(&s, err);
 }

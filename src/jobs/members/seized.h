@@ -15,23 +15,24 @@ sl_rc sl_seized_find_key(const struct sl_journal *j, const char *name,
                          uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_seized_done *ret,
                          struct sl_err *err);
 /* Returns SL_E_REFUSED, with advice, for a key that the administrator cannot revoke. */
-sl_rc sl_seized_check_role(const struct sl_seized_done *done, struct sl_err *err);
+sl_rc sl_seized_check_revocable(const struct sl_seized_done *done, struct sl_err *err);
 
 struct sl_exposed_locker {
     struct sl_id id;
-    struct sl_id family;        /* the first locker in its chain of replacements */
+    struct sl_id chain;         /* the first locker in its chain of replacements */
     unsigned depth;             /* its place in that chain */
     enum sl_seized_state state; /* planned, doubtful or left out */
     bool certain;
 };
 struct sl_exposed_lockers {
     struct sl_exposed_locker *at;
-    size_t count, room;
+    size_t count, capacity;
 };
 void sl_exposed_lockers_clear(struct sl_exposed_lockers *list);
 
 /* Lists the lockers that the key may be able to read, and those that the job names, each once,
  * oldest first. The caller clears *ret, even after a failure. */
-sl_rc sl_exposed_lockers_find(const struct sl_production_state *s,
-                              const uint8_t key[SL_SIGN_PUBLIC_BYTES], const struct sl_seized *job,
-                              struct sl_exposed_lockers *ret, struct sl_err *err);
+sl_rc sl_seized_find_exposed_lockers(const struct sl_production_state *state,
+                                     const uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                                     const struct sl_seized *job, struct sl_exposed_lockers *ret,
+                                     struct sl_err *err);

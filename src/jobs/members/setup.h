@@ -13,60 +13,62 @@
 #include "members/resume.h"
 #include "quorum/quorum.h"
 
-struct granted { /* a person who is granted lockers at setup */
-    struct sl_card_file card;
+struct grantee { /* a person who is granted lockers at setup */
+    struct sl_contact_file contact;
     int lockers[SL_LOCKERS_MAX];
     size_t count;
 };
 
-struct founding {
+struct setup_run {
     struct sl *sl;
     const struct sl_init *job;
     struct sl_vault *vault;
-    struct sl_card_file *trustees; /* job->trustee_count elements */
-    struct granted *granted;
-    size_t granted_count;
+    struct sl_contact_file *trustees; /* job->trustee_count elements */
+    struct grantee *grantees;
+    size_t grantee_count;
     struct sl_quorum quorum;
     struct sl_share shares[SL_TRUSTEES_MAX];
-    struct sl_buf salted; /* salted body of the setup entry, for the journal key */
+    struct sl_buf salted_body; /* salted body of the setup entry, for the journal key */
     uint8_t salted_hash[SL_SHA256_BYTES];
-    struct sl_begun begun; /* this command */
-    bool before;           /* a setup with this name was started in the home before */
+    struct sl_resume resume; /* this command */
+    bool started_before;     /* a setup with this name was started in the home before */
 };
-void sl_founding_clear(struct founding *f); /* wipes the shares */
+void sl_setup_run_clear(struct setup_run *run); /* wipes the shares */
 
 /* Reads the contact files and validates the quorum t, the number of trustees m, and the people
  * named. Returns SL_E_USAGE, or SL_E_REFUSED if a key appears twice. */
-sl_rc sl_founding_people(struct founding *f, struct sl_err *err);
+sl_rc sl_setup_read_contacts(struct setup_run *run, struct sl_err *err);
 /* Generates the secret, splits it into shares, and stores the quorum's public block in the vault.
  * Does nothing without trustees. */
-sl_rc sl_founding_deal(struct founding *f, struct sl_err *err);
+sl_rc sl_setup_generate_shares(struct setup_run *run, struct sl_err *err);
 /* Encrypts every locker's key to the quorum, and also a test locker, with the administrator's
  * request for it. The production's id must be set. */
-sl_rc sl_founding_seal(struct founding *f, struct sl_err *err);
+sl_rc sl_setup_encrypt_locker_keys(struct setup_run *run, struct sl_err *err);
 /* Writes every invitation. Invitations from a failed setup are removed first, because they cannot
  * unlock anything. */
-sl_rc sl_founding_invite(struct founding *f, struct sl_init_done *done, struct sl_err *err);
+sl_rc sl_setup_write_invitations(struct setup_run *run, struct sl_init_done *result,
+                                 struct sl_err *err);
 
 /* Allocates the results for all invitations, and fills in what they share: the verification code of
  * the administrator's key. */
-sl_rc sl_founding_papers(const struct founding *f, const struct sl_vault *v,
-                         struct sl_init_done *done, struct sl_err *err);
+sl_rc sl_setup_alloc_results(const struct setup_run *run, const struct sl_vault *v,
+                             struct sl_init_done *result, struct sl_err *err);
 
 /* Makes one test write to each keeper, of the kind that a roll makes. Prints a warning for each
  * keeper that rejects it. */
-void sl_founding_try_out(struct sl *sl, struct sl_vault *v);
+void sl_setup_test_keepers(struct sl *sl, struct sl_vault *v);
 
 /* ---- setup_resume.c ---- */
 
 /* Hashes this command's arguments, so that a repeated run is recognised. The contact files must
  * have been read. */
-void sl_founding_says(struct founding *f);
+void sl_setup_hash_args(struct setup_run *run);
 /* Returns SL_E_REFUSED, with the message that this home already has a production of that name. */
-sl_rc sl_founding_is_known(const struct founding *f, struct sl_err *err);
+sl_rc sl_setup_fail_name_taken(const struct setup_run *run, struct sl_err *err);
 /* Does the same, unless the same command created the production and did not finish. In that case it
  * finishes: pending entries are sent, and the invitations are shown. */
-sl_rc sl_founding_again(struct founding *f, struct sl_init_done *done, struct sl_err *err);
+sl_rc sl_setup_resume(struct setup_run *run, struct sl_init_done *result, struct sl_err *err);
 /* Discards the spooled entries that a failed setup left for the folders that this setup reuses.
  * Call it before this setup spools its first entry. */
-sl_rc sl_founding_forget(const struct founding *f, struct sl_home *home, struct sl_err *err);
+sl_rc sl_setup_discard_old_spool(const struct setup_run *run, struct sl_home *home,
+                                 struct sl_err *err);

@@ -15,19 +15,20 @@
 #include "members/trusted_entries.h"
 #include "signing/letter.h"
 
-#define NEWEST UINT64_MAX /* above the epoch of every quorum */
+#define ANY_EPOCH UINT64_MAX /* above the epoch of every quorum */
 
 /* ---- whose ---- */
 
-static const struct sl_journal_quorum *past_quorum(const struct sl_journal *j, uint64_t below)
+static const struct sl_journal_quorum *find_past_quorum(const struct sl_journal *j,
+                                                        uint64_t below_epoch)
 {
-    const struct sl_orders *all = j != NULL ? sl_journal_orders(j) : NULL;
+    const struct sl_quorum_chain *all = j != NULL ? sl_journal_quorum_chain(j) : NULL;
     const struct sl_journal_quorum *found = NULL;
 
     for (size_t i = 0; all != NULL && i < all->quorum_count; i++) {
         const struct sl_journal_quorum *q = &all->quorums[i];
-        if ((all->now.quorums_ever >> i & 1) != 0 && q->by != NULL && q->is.epoch < below &&
-            (found == NULL || q->is.epoch > found->is.epoch))
+        if ((all->current.quorums_ever >> i & 1) != 0 && q->motion != NULL &&
+            q->block.epoch < below_epoch && (found == NULL || q->block.epoch > found->block.epoch))
             found = q;
     }
     return found;
@@ -35,153 +36,163 @@ static const struct sl_journal_quorum *past_quorum(const struct sl_journal *j, u
 
 /* The newest trustees below that epoch who are or were in force, as far as home and journal know.
  */
-static sl_rc find_quorum(const struct sl_vault *v, const struct sl_journal *j, uint64_t below,
-                         struct sl_makers *ret, struct sl_err *err)
+static sl_rc find_newest_quorum(const struct sl_vault *v, const struct sl_journal *j,
+                                uint64_t below_epoch, struct sl_signers_state *ret,
+                                struct sl_err *err)
 {
-    const struct sl_vault_heirs *h = &v->heirs;
+    const struct sl_vault_successors *successors = &v->successors;
 
-    *ret = (struct sl_makers){ .file = sl_buf_upto(SL_VOICE_FILE_MAX) };
-    SL_TRY(sl_vault_quorum(v, &ret->quorum, err));
-    if (h->quorum_bytes > 0 && ret->quorum.epoch < below) {
-        memcpy(ret->trustees, h->trustees, sizeof ret->trustees);
+    *ret = (struct sl_signers_state){ .file = sl_buf_upto(SL_SIGNERS_FILE_MAX) };
+    SL_TRY(sl_quorum_load_current(v, &ret->quorum, err));
+    if (successors->quorum_bytes > 0 && ret->quorum.epoch < below_epoch) {
+        memcpy(ret->trustees, successors->trustees, sizeof ret->trustees);
         return SL_OK;
     }
-    const struct sl_journal_quorum *q = h->quorum_bytes > 0 ? past_quorum(j, below) : NULL;
+    const struct sl_journal_quorum *q =
+        successors->quorum_bytes > 0 ? find_past_quorum(j, below_epoch) : NULL;
     if (q == NULL) {
         memcpy(ret->trustees, v->trustees, sizeof ret->trustees);
-        return sl_vault_first_quorum(v, &ret->quorum, err);
+        return sl_quorum_load_initial(v, &ret->quorum, err);
     }
-    ret->quorum = q->is;
-    for (size_t i = 0; i < q->is.count; i++) {
+    ret->quorum = q->block;
+    for (size_t i = 0; i < q->block.count; i++) {
         memcpy(ret->trustees[i].alias, q->aliases[i], sizeof ret->trustees[i].alias);
-        ret->trustees[i].recipient = q->by->is.trustees[i].card.recipient;
+        ret->trustees[i].recipient = q->motion->parsed.trustees[i].contact.recipient;
     }
     return SL_OK;
 }
 
 /* ---- a voice in the journal ---- */
 
-static sl_rc read_voice(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_buf *care,
-                        struct sl_text_care *text, struct sl_voice_file *ret, struct sl_err *err)
+static sl_rc read_signers_entry(struct sl_journal *j, const struct sl_journal_entry *e,
+                                struct sl_buf *body, struct sl_text_journal_body *text,
+                                struct sl_signers_file *ret, struct sl_err *err)
 {
-    SL_TRY(sl_journal_care(j, e, care, err));
-    SL_TRY(sl_text_care_read(sl_buf_view(care), text, err));
-    return sl_voice_file_read(text->voice, ret, err);
+    SL_TRY(sl_journal_read_journal_body(j, e, body, err));
+    SL_TRY(sl_text_journal_body_read(sl_buf_view(body), text, err));
+    return sl_signers_file_read(text->signers_file, ret, err);
 }
 
 /* Whether it is a voice of others than these: each quorum has its own, and none is strange. */
-static bool is_of_others(const struct sl_vault *v, struct sl_journal *j, const struct sl_makers *m,
-                         const struct sl_voice_file *voice)
+static bool belongs_to_other_quorum(const struct sl_vault *v, struct sl_journal *j,
+                                    const struct sl_signers_state *state,
+                                    const struct sl_signers_file *signers_file)
 {
-    uint64_t below = v->heirs.quorum_bytes > 0 ? NEWEST : 0;
-    bool others = false;
+    uint64_t below_epoch = v->successors.quorum_bytes > 0 ? ANY_EPOCH : 0;
+    bool found = false;
 
-    while (below > 0 && !others) {
-        struct sl_makers one = { 0 };
-        sl_rc rc = find_quorum(v, j, below, &one, NULL);
-        below = rc == SL_OK ? one.quorum.epoch : 0;
-        others = rc == SL_OK && one.quorum.epoch != m->quorum.epoch &&
-                 sl_makers_judge(&one, j, voice, NULL) == SL_OK;
-        sl_makers_clear(&one);
+    while (below_epoch > 0 && !found) {
+        struct sl_signers_state candidate = { 0 };
+        sl_rc rc = find_newest_quorum(v, j, below_epoch, &candidate, NULL);
+        below_epoch = rc == SL_OK ? candidate.quorum.epoch : 0;
+        found = rc == SL_OK && candidate.quorum.epoch != state->quorum.epoch &&
+                sl_signers_validate_file(&candidate, j, signers_file, NULL) == SL_OK;
+        sl_signers_state_clear(&candidate);
     }
-    return others;
+    return found;
 }
 
 /* VOICE-12: the maker's word, or that of enough of its own keys: a maker may be arrested before
  * there is a voice. VOICE-14: no maker speaks for trustees who came later. */
-static bool is_meant(struct sl_journal *j, const struct sl_journal_entry *e,
-                     const struct sl_makers *m, const struct sl_voice_file *voice,
-                     struct sl_view file)
+static bool is_signers_file_authorised(struct sl_journal *j, const struct sl_journal_entry *e,
+                                       const struct sl_signers_state *state,
+                                       const struct sl_signers_file *signers_file,
+                                       struct sl_view file)
 {
-    struct sl_signers s;
+    struct sl_signers_tally signatures;
 
-    if (m->quorum.epoch == 0 && e->says->by.role == SL_ROLE_MAKER)
+    if (state->quorum.epoch == 0 && e->fields->author.role == SL_ROLE_ADMIN)
         return true;
-    return sl_makers_signers(j, &m->quorum, voice, file, &s, NULL) == SL_OK &&
-           (unsigned)__builtin_popcount(s.yes) >= voice->need;
+    return sl_signers_collect_signatures(j, &state->quorum, signers_file, file, &signatures,
+                                         NULL) == SL_OK &&
+           (unsigned)__builtin_popcount(signatures.signed_mask) >= signers_file->need;
 }
 
 /* A voice that the journal shows, where it holds; else *ret stays empty. */
-static sl_rc look_at(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                     const struct sl_journal_entry *e, struct sl_makers *m, struct sl_buf *ret,
-                     struct sl_err *err)
+static sl_rc read_trusted_signers_file(struct sl *sl, struct sl_production *prod,
+                                       struct sl_journal *j, const struct sl_journal_entry *e,
+                                       struct sl_signers_state *state, struct sl_buf *ret,
+                                       struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-    struct sl_text_care text;
-    struct sl_voice_file voice;
-    struct sl_err why = { 0 };
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct sl_text_journal_body text;
+    struct sl_signers_file signers_file;
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = read_voice(j, e, &care, &text, &voice, &why);
+    sl_rc rc = read_signers_entry(j, e, &body, &text, &signers_file, &cause);
     if (rc == SL_OK) {
-        rc = sl_makers_judge(m, j, &voice, &why);
-        if (rc != SL_OK && is_of_others(o->vault, j, m, &voice))
+        rc = sl_signers_validate_file(state, j, &signers_file, &cause);
+        if (rc != SL_OK && belongs_to_other_quorum(prod->vault, j, state, &signers_file))
             return SL_OK;
     }
-    if (rc == SL_OK && sl_makers_is_announced(m, o->vault, j) &&
-        sl_makers_leaves_me_out(m, o->vault, &voice)) {
-        m->without_me = voice;
-        rc = sl_fail(&why, SL_E_REFUSED,
+    if (rc == SL_OK && sl_signers_is_own_key_announced(state, prod->vault, j) &&
+        sl_signers_omits_own_key(state, prod->vault, &signers_file)) {
+        state->without_me = signers_file;
+        rc = sl_fail(&cause, SL_E_REFUSED,
                      _("the signers file does not include your signing key, although you announced "
                        "it in the journal, so your signatures would not count\n"
                        "  call the administrator, make sure that you recognise them, and ask who "
                        "wrote the file"));
     }
     if (rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", why.text);
+        return sl_fail(err, rc, "%s", cause.text);
     if (rc != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING, _("a signers file in the journal is ignored: %s"), why.text);
-    else if (is_meant(j, e, m, &voice, text.voice))
-        return sl_buf_put(ret, text.voice, err);
+        sl_log(sl, SL_SAY_WARNING, _("a signers file in the journal is ignored: %s"), cause.text);
+    else if (is_signers_file_authorised(j, e, state, &signers_file, text.signers_file))
+        return sl_buf_put(ret, text.signers_file, err);
     return SL_OK;
 }
 
 /* VOICE-4: the only one is kept. Of several nobody can tell here which was first: they have the
  * dates that their authors gave them, and a maker's home may be in strange hands. */
-static sl_rc find_voice(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                        struct sl_makers *m, struct sl_err *err)
+static sl_rc adopt_signers_from_journal(struct sl *sl, struct sl_production *prod,
+                                        struct sl_journal *j, struct sl_signers_state *state,
+                                        struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) first = sl_buf_upto(SL_VOICE_FILE_MAX);
+    SL_AUTO_CLEAR(buf) first = sl_buf_upto(SL_SIGNERS_FILE_MAX);
     const struct sl_journal_entry *e = NULL;
 
-    while (m->met.count == 0 && (e = sl_believed(j, SL_ENTRY_TEXT, e)) != NULL) {
-        SL_AUTO_CLEAR(buf) next = sl_buf_upto(SL_VOICE_FILE_MAX);
-        if (e->says->is_voice)
-            SL_TRY(look_at(sl, o, j, e, m, &next, err));
+    while (state->ambiguous.count == 0 &&
+           (e = sl_trusted_next_entry(j, SL_ENTRY_TEXT, e)) != NULL) {
+        SL_AUTO_CLEAR(buf) next = sl_buf_upto(SL_SIGNERS_FILE_MAX);
+        if (e->fields->is_signers_file)
+            SL_TRY(read_trusted_signers_file(sl, prod, j, e, state, &next, err));
         if (next.len > 0 && first.len == 0)
             SL_TRY(sl_buf_put(&first, sl_buf_view(&next), err));
-        if (next.len > 0 && !sl_field_same(sl_buf_view(&first), sl_buf_view(&next)))
-            SL_TRY(sl_voice_file_read(sl_buf_view(&first), &m->met, err));
+        if (next.len > 0 && !sl_field_equal(sl_buf_view(&first), sl_buf_view(&next)))
+            SL_TRY(sl_signers_file_read(sl_buf_view(&first), &state->ambiguous, err));
     }
-    if (m->met.count == 0)
-        return first.len > 0 ? sl_makers_keep(m, o, sl_buf_view(&first), err) : SL_OK;
-    sl_tell(sl, SL_SAY_WARNING,
-            _("the journal has several signers files, and this key folder cannot tell which one is "
-              "genuine, so it trusts none\n"
-              "  get the right signers file (VOICE.txt), compare its fingerprint aloud with "
-              "another trustee, then import it:\n"
-              "  safelight signers --in VOICE.txt"));
+    if (state->ambiguous.count == 0)
+        return first.len > 0 ? sl_signers_save_file(state, prod, sl_buf_view(&first), err) : SL_OK;
+    sl_log(sl, SL_SAY_WARNING,
+           _("the journal has several signers files, and this key folder cannot tell which one is "
+             "genuine, so it trusts none\n"
+             "  get the right signers file (VOICE.txt), compare its fingerprint aloud with "
+             "another trustee, then import it:\n"
+             "  safelight signers --in VOICE.txt"));
     return SL_OK;
 }
 
 /* VOICE-4: the first stays. */
-static void tell_others(struct sl *sl, const struct sl_vault *v, struct sl_journal *j,
-                        const struct sl_makers *m)
+static void warn_of_other_signers_files(struct sl *sl, const struct sl_vault *v,
+                                        struct sl_journal *j, const struct sl_signers_state *state)
 {
     const struct sl_journal_entry *e = NULL;
-    uint8_t known[SL_SHA256_BYTES];
+    uint8_t known_hash[SL_SHA256_BYTES];
 
-    sl_sha256_of(sl_buf_view(&m->file), known);
-    while ((e = sl_believed(j, SL_ENTRY_TEXT, e)) != NULL) {
-        SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-        struct sl_text_care text;
-        struct sl_voice_file voice;
-        if (!e->says->is_voice || e->says->by.role != SL_ROLE_MAKER ||
-            sl_same(e->says->request, known, sizeof known))
+    sl_sha256_of(sl_buf_view(&state->file), known_hash);
+    while ((e = sl_trusted_next_entry(j, SL_ENTRY_TEXT, e)) != NULL) {
+        SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+        struct sl_text_journal_body text;
+        struct sl_signers_file signers_file;
+        if (!e->fields->is_signers_file || e->fields->author.role != SL_ROLE_ADMIN ||
+            sl_constant_time_equal(e->fields->subject_hash, known_hash, sizeof known_hash))
             continue;
-        if (v->heirs.quorum_bytes > 0 && read_voice(j, e, &care, &text, &voice, NULL) == SL_OK &&
-            is_of_others(v, j, m, &voice))
+        if (v->successors.quorum_bytes > 0 &&
+            read_signers_entry(j, e, &body, &text, &signers_file, NULL) == SL_OK &&
+            belongs_to_other_quorum(v, j, state, &signers_file))
             continue;
-        sl_tell(
+        sl_log(
             sl, SL_SAY_WARNING,
             _("the journal has a signers file that differs from the first one that this key folder "
               "saw: it is ignored\n"
@@ -192,109 +203,110 @@ static void tell_others(struct sl *sl, const struct sl_vault *v, struct sl_journ
 
 /* ---- of one quorum ---- */
 
-static sl_rc recall(struct sl *sl, const struct sl_vault_open *o, struct sl_makers *m,
-                    struct sl_err *err)
+static sl_rc load_saved_signers_file(struct sl *sl, const struct sl_production *prod,
+                                     struct sl_signers_state *state, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *kept = NULL;
-    struct sl_err why = { 0 };
+    SL_AUTO_FREE(secret) *saved = NULL;
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_kept_voice_get(o->home, o->vault, m->quorum.epoch, &kept, &why);
+    sl_rc rc = sl_signers_files_load(prod->home, prod->vault, state->quorum.epoch, &saved, &cause);
     if (rc == SL_E_MISSING)
         return SL_OK;
     if (rc == SL_OK)
-        rc = sl_voice_file_read(sl_secret_expose(kept), &m->voice, &why);
+        rc = sl_signers_file_read(sl_secret_expose(saved), &state->parsed, &cause);
     if (rc == SL_OK)
-        return sl_buf_put(&m->file, sl_secret_expose(kept), err);
+        return sl_buf_put(&state->file, sl_secret_expose(saved), err);
     if (rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", why.text);
-    sl_tell(sl, SL_SAY_WARNING, _("the signers file stored in this key folder is damaged: %s"),
-            why.text);
+        return sl_fail(err, rc, "%s", cause.text);
+    sl_log(sl, SL_SAY_WARNING, _("the signers file stored in this key folder is damaged: %s"),
+           cause.text);
     return SL_OK;
 }
 
-static sl_rc load(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, uint64_t below,
-                  struct sl_makers *ret, struct sl_err *err)
+static sl_rc load_signers_state(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                uint64_t below_epoch, struct sl_signers_state *ret,
+                                struct sl_err *err)
 {
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
-    SL_TRY(find_quorum(o->vault, j, below, ret, err));
-    sl_sign_key_public(&o->vault->sign, mine);
-    ret->number = sl_quorum_number(&ret->quorum, mine);
-    SL_TRY(recall(sl, o, ret, err));
+    SL_TRY(find_newest_quorum(prod->vault, j, below_epoch, ret, err));
+    sl_sign_get_public_key(&prod->vault->sign_key, own_key);
+    ret->own_number = sl_quorum_trustee_number(&ret->quorum, own_key);
+    SL_TRY(load_saved_signers_file(sl, prod, ret, err));
     if (j == NULL)
         return SL_OK;
-    if (ret->voice.count == 0)
-        SL_TRY(find_voice(sl, o, j, ret, err));
-    if (ret->voice.count > 0)
-        tell_others(sl, o->vault, j, ret);
+    if (ret->parsed.count == 0)
+        SL_TRY(adopt_signers_from_journal(sl, prod, j, ret, err));
+    if (ret->parsed.count > 0)
+        warn_of_other_signers_files(sl, prod->vault, j, ret);
     return SL_OK;
 }
 
-static bool speaks(const struct sl_makers *m)
+static bool has_any_signers_file(const struct sl_signers_state *state)
 {
-    return m->voice.count > 0 || m->met.count > 0;
+    return state->parsed.count > 0 || state->ambiguous.count > 0;
 }
 
 /* ---- the one that is meant ---- */
 
-sl_rc sl_makers_today(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                      struct sl_makers *ret, struct sl_err *err)
+sl_rc sl_signers_load_current(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                              struct sl_signers_state *ret, struct sl_err *err)
 {
-    *ret = (struct sl_makers){ 0 };
-    if (o->vault->quorum_bytes == 0)
+    *ret = (struct sl_signers_state){ 0 };
+    if (prod->vault->quorum_bytes == 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("this production has no trustees, so only this machine could sign for it: "
                          "signing for the film-makers needs trustees"));
-    return load(sl, o, j, NEWEST, ret, err);
+    return load_signers_state(sl, prod, j, ANY_EPOCH, ret, err);
 }
 
-sl_rc sl_makers_before(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, uint32_t epoch,
-                       struct sl_makers *ret, struct sl_err *err)
+sl_rc sl_signers_load_before(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                             uint32_t epoch, struct sl_signers_state *ret, struct sl_err *err)
 {
-    *ret = (struct sl_makers){ 0 };
+    *ret = (struct sl_signers_state){ 0 };
     while (epoch > 0) {
-        SL_TRY(load(sl, o, j, epoch, ret, err));
-        if (speaks(ret))
+        SL_TRY(load_signers_state(sl, prod, j, epoch, ret, err));
+        if (has_any_signers_file(ret))
             return SL_OK;
         epoch = ret->quorum.epoch;
-        sl_makers_clear(ret);
+        sl_signers_state_clear(ret);
     }
     return SL_OK;
 }
 
-sl_rc sl_makers_load(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                     struct sl_makers *ret, struct sl_err *err)
+sl_rc sl_signers_load(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                      struct sl_signers_state *ret, struct sl_err *err)
 {
-    struct sl_makers before;
+    struct sl_signers_state previous;
 
-    SL_TRY(sl_makers_today(sl, o, j, ret, err));
-    if (speaks(ret))
+    SL_TRY(sl_signers_load_current(sl, prod, j, ret, err));
+    if (has_any_signers_file(ret))
         return SL_OK;
-    sl_rc rc = sl_makers_before(sl, o, j, ret->quorum.epoch, &before, err);
-    if (rc != SL_OK || !speaks(&before)) {
-        sl_makers_clear(&before);
+    sl_rc rc = sl_signers_load_before(sl, prod, j, ret->quorum.epoch, &previous, err);
+    if (rc != SL_OK || !has_any_signers_file(&previous)) {
+        sl_signers_state_clear(&previous);
         return rc;
     }
-    sl_makers_clear(ret);
-    *ret = before;
+    sl_signers_state_clear(ret);
+    *ret = previous;
     return SL_OK;
 }
 
-sl_rc sl_makers_mine(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                     struct sl_makers *ret, struct sl_err *err)
+sl_rc sl_signers_load_own_quorum(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                 struct sl_signers_state *ret, struct sl_err *err)
 {
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
-    uint64_t below = o->vault->heirs.quorum_bytes > 0 ? NEWEST : 0;
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
+    uint64_t below_epoch = prod->vault->successors.quorum_bytes > 0 ? ANY_EPOCH : 0;
 
-    sl_sign_key_public(&o->vault->sign, mine);
-    while (below > 0) {
-        SL_TRY(find_quorum(o->vault, j, below, ret, err));
-        bool there = sl_quorum_number(&ret->quorum, mine) > 0;
+    sl_sign_get_public_key(&prod->vault->sign_key, own_key);
+    while (below_epoch > 0) {
+        SL_TRY(find_newest_quorum(prod->vault, j, below_epoch, ret, err));
+        bool is_in_quorum = sl_quorum_trustee_number(&ret->quorum, own_key) > 0;
         uint64_t epoch = ret->quorum.epoch;
-        sl_makers_clear(ret);
-        if (there)
-            return load(sl, o, j, epoch + 1, ret, err);
-        below = epoch;
+        sl_signers_state_clear(ret);
+        if (is_in_quorum)
+            return load_signers_state(sl, prod, j, epoch + 1, ret, err);
+        below_epoch = epoch;
     }
-    return sl_makers_load(sl, o, j, ret, err);
+    return sl_signers_load(sl, prod, j, ret, err);
 }

@@ -18,135 +18,145 @@
 #include "members/home_copies.h"
 #include "members/identity.h"
 
-#define NOTE_NAME  (SL_FOLDER_TEXT + 2u) /* "w-" and the keeper's id */
+#define NOTE_NAME  (SL_ID_TEXT + 2u) /* "w-" and the keeper's id */
 #define NOTE_BYTES 16u
 
-struct changed { /* seconds since 1970; 0: never */
+struct change_times { /* seconds since 1970; 0: never */
     int64_t for_writers, for_readers;
 };
 
 /* ---- whom it concerns ---- */
 
-static bool is_same(const struct sl_secret *a, const struct sl_secret *b)
+static bool are_secrets_equal(const struct sl_secret *a, const struct sl_secret *b)
 {
-    return a == NULL || b == NULL ? a == b : sl_secret_same(a, b);
+    return a == NULL || b == NULL ? a == b : sl_secret_equal(a, b);
 }
 
-static sl_rc narrow_two(const struct sl_secret *words, struct sl_secret **writer,
-                        struct sl_secret **reader, struct sl_err *err)
+static sl_rc split_credentials_by_role(const struct sl_secret *credentials,
+                                       struct sl_secret **writer, struct sl_secret **reader,
+                                       struct sl_err *err)
 {
     bool narrower = false;
 
-    if (words == NULL)
+    if (credentials == NULL)
         return SL_OK;
-    SL_TRY(sl_access_narrow(words, SL_ACCESS_WRITE, writer, &narrower, err));
-    return sl_access_for_reader(words, reader, err);
+    SL_TRY(sl_credentials_for_role(credentials, SL_ACCESS_WRITE, writer, &narrower, err));
+    return sl_credentials_for_reader(credentials, reader, err);
 }
 
-sl_rc sl_words_concern(const struct sl_secret *was, const struct sl_secret *is, unsigned *ret,
-                       struct sl_err *err)
+sl_rc sl_stale_credentials_find_roles(const struct sl_secret *before, const struct sl_secret *after,
+                                      unsigned *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *old_writer = NULL;
     SL_AUTO_FREE(secret) *old_reader = NULL;
     SL_AUTO_FREE(secret) *writer = NULL;
     SL_AUTO_FREE(secret) *reader = NULL;
 
-    SL_TRY(narrow_two(was, &old_writer, &old_reader, err));
-    SL_TRY(narrow_two(is, &writer, &reader, err));
-    *ret = (is_same(old_writer, writer) ? 0 : SL_WORDS_OF_WRITERS) |
-           (is_same(old_reader, reader) ? 0 : SL_WORDS_OF_READERS);
+    SL_TRY(split_credentials_by_role(before, &old_writer, &old_reader, err));
+    SL_TRY(split_credentials_by_role(after, &writer, &reader, err));
+    *ret = (are_secrets_equal(old_writer, writer) ? 0 : SL_STALE_FOR_WRITERS) |
+           (are_secrets_equal(old_reader, reader) ? 0 : SL_STALE_FOR_READERS);
     return SL_OK;
 }
 
 /* ---- the note ---- */
 
-static void name_of(const struct sl_vault *v, size_t place, char ret[NOTE_NAME])
+static void make_note_name(const struct sl_vault *v, size_t keeper_index, char ret[NOTE_NAME])
 {
-    char id[SL_FOLDER_TEXT];
+    char id[SL_ID_TEXT];
 
-    sl_id_text(&v->keepers[place].id, id);
+    sl_id_text(&v->keepers[keeper_index].id, id);
     (void)snprintf(ret, NOTE_NAME, "w-%s", id);
 }
 
-static void read_note(const struct sl_vault_open *o, size_t place, struct changed *ret)
+static void read_change_times(const struct sl_production *prod, size_t keeper_index,
+                              struct change_times *ret)
 {
     SL_AUTO_FREE(secret) *note = NULL;
     char name[NOTE_NAME];
 
-    *ret = (struct changed){ 0 };
-    name_of(o->vault, place, name);
-    if (sl_drawer_get(o->home, o->vault, SL_DRAWER_ASKED, name, &note, NULL) != SL_OK)
+    *ret = (struct change_times){ 0 };
+    make_note_name(prod->vault, keeper_index, name);
+    if (sl_secret_file_load(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name, &note, NULL) !=
+        SL_OK)
         return;
-    struct sl_view two = sl_secret_expose(note);
-    uint64_t days[2];
-    if (two.len != sizeof days)
+    struct sl_view bytes = sl_secret_expose(note);
+    uint64_t times[2];
+    if (bytes.len != sizeof times)
         return;
-    memcpy(days, two.at, sizeof days);
-    *ret = (struct changed){ (int64_t)le64toh(days[0]), (int64_t)le64toh(days[1]) };
+    memcpy(times, bytes.at, sizeof times);
+    *ret = (struct change_times){ (int64_t)le64toh(times[0]), (int64_t)le64toh(times[1]) };
 }
 
-sl_rc sl_words_changed(struct sl *sl, const struct sl_vault_open *o, size_t place, unsigned whose,
-                       struct sl_err *err)
+sl_rc sl_stale_credentials_note_change(struct sl *sl, const struct sl_production *prod,
+                                       size_t keeper_index, unsigned affected, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) note = sl_buf_upto(NOTE_BYTES);
-    int64_t now = sl_people_now(sl);
-    struct changed c;
+    int64_t now = sl_members_unix_time(sl);
+    struct change_times changed;
     char name[NOTE_NAME];
 
-    read_note(o, place, &c);
-    if ((whose & SL_WORDS_OF_WRITERS) != 0)
-        c.for_writers = now;
-    if ((whose & SL_WORDS_OF_READERS) != 0)
-        c.for_readers = now;
-    struct sl_pen p = sl_pen_to(&note, err);
-    sl_pen_u64(&p, (uint64_t)c.for_writers);
-    sl_pen_u64(&p, (uint64_t)c.for_readers);
-    SL_TRY(sl_pen_done(&p));
-    name_of(o->vault, place, name);
-    return sl_drawer_put(o->home, o->vault, SL_DRAWER_ASKED, name, sl_buf_view(&note), err);
+    read_change_times(prod, keeper_index, &changed);
+    if ((affected & SL_STALE_FOR_WRITERS) != 0)
+        changed.for_writers = now;
+    if ((affected & SL_STALE_FOR_READERS) != 0)
+        changed.for_readers = now;
+    struct sl_writer writer = sl_writer_to(&note, err);
+    sl_writer_u64(&writer, (uint64_t)changed.for_writers);
+    sl_writer_u64(&writer, (uint64_t)changed.for_readers);
+    SL_TRY(sl_writer_finish(&writer));
+    make_note_name(prod->vault, keeper_index, name);
+    return sl_secret_file_store(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name,
+                                sl_buf_view(&note), err);
 }
 
 /* ---- who is left ---- */
 
-static bool is_due(const struct sl_namesake *n, const struct changed *c)
+static bool has_stale_credentials(const struct sl_journal_author *author,
+                                  const struct change_times *changed)
 {
-    int64_t since = n->role == SL_ROLE_CAPTURE ? c->for_writers : c->for_readers;
+    int64_t since = author->role == SL_ROLE_CAPTURE ? changed->for_writers : changed->for_readers;
 
-    return n->role != SL_ROLE_MAKER && !n->revoked && since != 0 && n->named <= since;
+    return author->role != SL_ROLE_ADMIN && !author->revoked && since != 0 &&
+           author->added_time <= since;
 }
 
-static sl_rc show_due(const struct sl_namesake *all, size_t count, const struct changed *c,
-                      sl_person_each *each, void *who, struct sl_err *err)
+static sl_rc report_stale_users(const struct sl_journal_author *people, size_t count,
+                                const struct change_times *changed, sl_person_each *each, void *ctx,
+                                struct sl_err *err)
 {
     for (size_t i = 0; i < count; i++) {
-        struct sl_person_line line = { .role = all[i].role == SL_ROLE_CAPTURE   ? SL_PERSON_KIT
-                                               : all[i].role == SL_ROLE_TRUSTEE ? SL_PERSON_TRUSTEE
-                                                                                : SL_PERSON_MEMBER,
-                                       .named = all[i].named };
-        if (!is_due(&all[i], c))
+        struct sl_person_line line = { .role = people[i].role == SL_ROLE_CAPTURE ? SL_PERSON_KIT
+                                               : people[i].role == SL_ROLE_TRUSTEE
+                                                   ? SL_PERSON_TRUSTEE
+                                                   : SL_PERSON_MEMBER,
+                                       .named = people[i].added_time };
+        if (!has_stale_credentials(&people[i], changed))
             continue;
-        (void)snprintf(line.alias, sizeof line.alias, "%s", all[i].alias);
-        sl_hex_write((struct sl_view){ all[i].key, sizeof all[i].key }, line.key);
-        SL_TRY(each(who, &line, err));
+        (void)snprintf(line.alias, sizeof line.alias, "%s", people[i].alias);
+        sl_hex_encode((struct sl_view){ people[i].key, sizeof people[i].key }, line.key);
+        SL_TRY(each(ctx, &line, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_words_due(const struct sl_vault_open *o, const struct sl_journal *j, size_t place,
-                   sl_person_each *each, void *who, struct sl_err *err)
+sl_rc sl_stale_credentials_list_users(const struct sl_production *prod, const struct sl_journal *j,
+                                      size_t keeper_index, sl_person_each *each, void *ctx,
+                                      struct sl_err *err)
 {
     struct sl_person_line copy = { .role = SL_PERSON_MAKER };
-    struct sl_namesake *all = NULL;
-    struct changed c;
+    struct sl_journal_author *people = NULL;
+    struct change_times changed;
     size_t count = 0;
 
     if (each == NULL)
         return SL_OK;
-    read_note(o, place, &c);
-    if ((c.for_writers != 0 || c.for_readers != 0) && sl_copies_made(o->home, o->vault))
-        SL_TRY(each(who, &copy, err));
-    SL_TRY(sl_journal_everybody(j, &all, &count, err));
-    sl_rc rc = show_due(all, count, &c, each, who, err);
-    free(all);
+    read_change_times(prod, keeper_index, &changed);
+    if ((changed.for_writers != 0 || changed.for_readers != 0) &&
+        sl_copies_was_home_copied(prod->home, prod->vault))
+        SL_TRY(each(ctx, &copy, err));
+    SL_TRY(sl_journal_list_authors(j, &people, &count, err));
+    sl_rc rc = report_stale_users(people, count, &changed, each, ctx, err);
+    free(people);
     return rc;
 }

@@ -8,19 +8,22 @@
 
 #include "context/production.h"
 
-enum { SL_WORDS_OF_WRITERS = 1u, SL_WORDS_OF_READERS = 2u };
+enum { SL_STALE_FOR_WRITERS = 1u, SL_STALE_FOR_READERS = 2u };
 
-/* Sets *ret to those affected (writers, readers) when a keeper's credentials change from `was` to
- * `is`. Either may be NULL. */
-sl_rc sl_words_concern(const struct sl_secret *was, const struct sl_secret *is, unsigned *ret,
-                       struct sl_err *err);
+/* Sets *ret to those affected (writers, readers) when a keeper's credentials change from `before`
+ * to `after`. Either may be NULL. */
+sl_rc sl_stale_credentials_find_roles(const struct sl_secret *before, const struct sl_secret *after,
+                                      unsigned *ret, struct sl_err *err);
 
-/* Notes that the credentials of keeper `place` have just changed for the groups in `whose`. */
-sl_rc sl_words_changed(struct sl *sl, const struct sl_vault_open *o, size_t place, unsigned whose,
-                       struct sl_err *err);
+/* Notes that the credentials of keeper `keeper_index` have just changed for the groups in
+ * `affected`. */
+sl_rc sl_stale_credentials_note_change(struct sl *sl, const struct sl_production *prod,
+                                       size_t keeper_index, unsigned affected, struct sl_err *err);
 
 /* Calls `each` for every home and kit that is not revoked and was added before the credentials of
- * keeper `place` last changed for its role. Copies of this home are reported as one line, with the
- * administrator's role. The alias, key, role and date added are filled in. `each` may be NULL. */
-sl_rc sl_words_due(const struct sl_vault_open *o, const struct sl_journal *j, size_t place,
-                   sl_person_each *each, void *who, struct sl_err *err);
+ * keeper `keeper_index` last changed for its role. Copies of this home are reported as one line,
+ * with the administrator's role. The alias, key, role and date added are filled in. `each` may be
+ * NULL. */
+sl_rc sl_stale_credentials_list_users(const struct sl_production *prod, const struct sl_journal *j,
+                                      size_t keeper_index, sl_person_each *each, void *ctx,
+                                      struct sl_err *err);

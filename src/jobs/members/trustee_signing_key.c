@@ -13,135 +13,144 @@
 #include "members/trusted_entries.h"
 
 /* Number and epoch stand there. */
-static sl_rc fill_deed(const struct sl_vault *v, struct sl_voice_deed *ret, struct sl_err *err)
+static sl_rc sign_announcement(const struct sl_vault *v, struct sl_signing_key_body *ret,
+                               struct sl_err *err)
 {
     struct sl_sign_key key = { 0 };
 
-    SL_TRY(sl_makers_own_key(v, &key, err));
-    sl_sign_key_public(&key, ret->key);
+    SL_TRY(sl_signers_get_own_key(v, &key, err));
+    sl_sign_get_public_key(&key, ret->key);
     sl_secret_free(key.bytes);
-    sl_voice_deed_sign(ret, v->production, &v->sign);
+    sl_signing_key_body_sign(ret, v->production, &v->sign_key);
     return SL_OK;
 }
 
 /* Of a trustee whom the film began with: SL_E_REFUSED for others. */
-static sl_rc make_deed(const struct sl_vault *v, struct sl_voice_deed *ret, struct sl_err *err)
+static sl_rc make_original_announcement(const struct sl_vault *v, struct sl_signing_key_body *ret,
+                                        struct sl_err *err)
 {
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
     struct sl_quorum q;
 
-    SL_TRY(sl_vault_first_quorum(v, &q, err));
-    sl_sign_key_public(&v->sign, mine);
-    *ret =
-        (struct sl_voice_deed){ .epoch = q.epoch, .number = (uint8_t)sl_quorum_number(&q, mine) };
+    SL_TRY(sl_quorum_load_initial(v, &q, err));
+    sl_sign_get_public_key(&v->sign_key, own_key);
+    *ret = (struct sl_signing_key_body){ .epoch = q.epoch,
+                                         .number = (uint8_t)sl_quorum_trustee_number(&q, own_key) };
     if (ret->number == 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("you do not need to send your public signing key as a file: you became a "
                          "trustee by a vote, so the key is sent through the journal"));
-    return fill_deed(v, ret, err);
+    return sign_announcement(v, ret, err);
 }
 
 /* Of one whom an order names; SL_E_REFUSED while none does that holds. */
-static sl_rc make_later_deed(const struct sl_vault *v, const struct sl_journal *j,
-                             struct sl_voice_deed *ret, struct sl_err *err)
+static sl_rc make_successor_announcement(const struct sl_vault *v, const struct sl_journal *j,
+                                         struct sl_signing_key_body *ret, struct sl_err *err)
 {
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
-    sl_sign_key_public(&v->sign, mine);
-    *ret = (struct sl_voice_deed){ 0 };
+    sl_sign_get_public_key(&v->sign_key, own_key);
+    *ret = (struct sl_signing_key_body){ 0 };
     if (j != NULL)
-        ret->number = (uint8_t)sl_journal_number_of(j, mine, &ret->epoch);
-    return ret->number > 0 ? fill_deed(v, ret, err) : SL_E_REFUSED;
+        ret->number = (uint8_t)sl_journal_trustee_number(j, own_key, &ret->epoch);
+    return ret->number > 0 ? sign_announcement(v, ret, err) : SL_E_REFUSED;
 }
 
-static bool is_known(const struct sl_vault *v, const struct sl_journal *j,
-                     const struct sl_voice_deed *d)
+static bool is_original_key_announced(const struct sl_vault *v, const struct sl_journal *j,
+                                      const struct sl_signing_key_body *announcement)
 {
     struct sl_quorum q;
 
-    return sl_vault_first_quorum(v, &q, NULL) == SL_OK &&
-           sl_makers_has_announced(j, &q, d->number, d->key);
+    return sl_quorum_load_initial(v, &q, NULL) == SL_OK &&
+           sl_signers_has_announced(j, &q, announcement->number, announcement->key);
 }
 
-static bool have_said(const struct sl_vault *v, const struct sl_journal *j,
-                      const struct sl_voice_deed *d)
+static bool is_own_key_announced(const struct sl_vault *v, const struct sl_journal *j,
+                                 const struct sl_signing_key_body *announcement)
 {
     const struct sl_journal_entry *e = NULL;
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
-    if (d->epoch == 0) /* a maker may have passed it on */
-        return is_known(v, j, d);
-    sl_sign_key_public(&v->sign, mine);
-    while ((e = sl_believed(j, SL_ENTRY_VOICE, e)) != NULL)
-        if (sl_believed_by(e, mine) && sl_same(e->says->to, d->key, sizeof d->key))
+    if (announcement->epoch == 0) /* a maker may have passed it on */
+        return is_original_key_announced(v, j, announcement);
+    sl_sign_get_public_key(&v->sign_key, own_key);
+    while ((e = sl_trusted_next_entry(j, SL_ENTRY_SIGNING_KEY, e)) != NULL)
+        if (sl_trusted_is_written_by(e, own_key) &&
+            sl_constant_time_equal(e->fields->subject_key, announcement->key,
+                                   sizeof announcement->key))
             return true;
     return false;
 }
 
-sl_rc sl_announce_with(struct sl *sl, struct sl_vault_open *o, const struct sl_journal *j,
-                       const struct sl_saying *what, struct sl_err *err)
+sl_rc sl_signers_publish_and_announce(struct sl *sl, struct sl_production *prod,
+                                      const struct sl_journal *j,
+                                      const struct sl_entry_content *entry, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_ANNOUNCEMENT_BYTES);
-    struct sl_saying says[2] = { *what, { .kind = SL_ENTRY_VOICE } };
-    struct sl_voice_deed d;
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_ANNOUNCEMENT_BYTES);
+    struct sl_entry_content entries[2] = { *entry, { .kind = SL_ENTRY_SIGNING_KEY } };
+    struct sl_signing_key_body announcement;
 
-    if (o->vault->role != SL_ROLE_TRUSTEE)
-        return sl_scribe_once(sl, o, j, says, 1, err);
-    sl_rc rc = make_deed(o->vault, &d, err);
+    if (prod->vault->role != SL_ROLE_TRUSTEE)
+        return sl_entries_publish(sl, prod, j, entries, 1, err);
+    sl_rc rc = make_original_announcement(prod->vault, &announcement, err);
     if (rc == SL_E_REFUSED)
-        rc = make_later_deed(o->vault, j, &d, err);
+        rc = make_successor_announcement(prod->vault, j, &announcement, err);
     if (rc == SL_E_REFUSED)
-        return sl_scribe_once(sl, o, j, says, 1, err);
+        return sl_entries_publish(sl, prod, j, entries, 1, err);
     SL_TRY(rc);
-    if (have_said(o->vault, j, &d))
-        return sl_scribe_once(sl, o, j, says, 1, err);
-    SL_TRY(sl_voice_deed_write(&d, &care, err));
-    says[1].care = sl_buf_view(&care);
-    return sl_scribe_once(sl, o, j, says, 2, err);
+    if (is_own_key_announced(prod->vault, j, &announcement))
+        return sl_entries_publish(sl, prod, j, entries, 1, err);
+    SL_TRY(sl_signing_key_body_write(&announcement, &body, err));
+    entries[1].journal_body = sl_buf_view(&body);
+    return sl_entries_publish(sl, prod, j, entries, 2, err);
 }
 
-sl_rc sl_text_for_maker(const struct sl_vault *v, struct sl_view bytes, unsigned readers,
-                        struct sl_buf *out, struct sl_err *err)
+sl_rc sl_signers_encrypt_for_admin(const struct sl_vault *v, struct sl_view bytes, unsigned readers,
+                                   struct sl_buf *out, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(4096);
+    SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(4096);
     struct sl_age_recipient to[2];
     size_t count = 0;
     struct sl_request request;
 
     SL_TRY(sl_request_read(sl_buf_view(&v->test_request), &request, err));
-    if ((readers & SL_FOR_FOUNDER) != 0)
-        SL_TRY(sl_age_recipient_read(sl_view_of(request.recipient), &to[count++], err));
+    if ((readers & SL_FOR_FIRST_ADMIN) != 0)
+        SL_TRY(sl_age_recipient_parse(sl_view_of(request.recipient), &to[count++], err));
     if ((readers & SL_FOR_JOURNAL_KEY) != 0)
-        to[count++] = v->care;
-    SL_TRY(sl_age_seal(to, count, bytes, &sealed, err));
-    return sl_post_write(SL_POST_ANSWER, sl_buf_view(&sealed), out, err);
+        to[count++] = v->journal_recipient;
+    SL_TRY(sl_age_encrypt(to, count, bytes, &encrypted, err));
+    return sl_armor_text_write(SL_ARMOR_TEXT_ANSWER, sl_buf_view(&encrypted), out, err);
 }
 
-sl_rc sl_announce_text(const struct sl_vault *v, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_signers_write_announcement(const struct sl_vault *v, struct sl_buf *out,
+                                    struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_ANNOUNCEMENT_BYTES);
-    struct sl_voice_deed d;
+    struct sl_signing_key_body announcement;
 
-    SL_TRY(make_deed(v, &d, err));
-    SL_TRY(sl_voice_deed_write(&d, &body, err));
-    return sl_text_for_maker(v, sl_buf_view(&body), SL_FOR_FOUNDER | SL_FOR_JOURNAL_KEY, out, err);
+    SL_TRY(make_original_announcement(v, &announcement, err));
+    SL_TRY(sl_signing_key_body_write(&announcement, &body, err));
+    return sl_signers_encrypt_for_admin(v, sl_buf_view(&body),
+                                        SL_FOR_FIRST_ADMIN | SL_FOR_JOURNAL_KEY, out, err);
 }
 
-sl_rc sl_announced(const struct sl_vault *v, const struct sl_journal *j, struct sl_view body,
-                   unsigned *number, bool *known, struct sl_err *err)
+sl_rc sl_signers_verify_announcement(const struct sl_vault *v, const struct sl_journal *j,
+                                     struct sl_view body, unsigned *number, bool *known,
+                                     struct sl_err *err)
 {
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
-    struct sl_voice_deed d;
+    struct sl_signing_key_body announcement;
 
-    if (sl_voice_deed_read(body, &d, NULL) != SL_OK)
+    if (sl_signing_key_body_read(body, &announcement, NULL) != SL_OK)
         return sl_fail(err, SL_E_MISSING,
                        _("this file does not contain a trustee's public signing key"));
-    if (sl_founding_trustee_key(v->quorum, v->quorum_bytes, d.number, key, NULL) != SL_OK ||
-        !sl_voice_deed_signed(&d, v->production, key)) /* VOICE-9 */
+    if (sl_setup_entry_trustee_key(v->quorum, v->quorum_bytes, announcement.number, key, NULL) !=
+            SL_OK ||
+        !sl_signing_key_body_verify(&announcement, v->production, key)) /* VOICE-9 */
         return sl_fail(err, SL_E_REFUSED,
                        _("a trustee's public signing key is rejected: that trustee did not sign "
                          "it, or it is for another production"));
-    *number = d.number;
-    *known = is_known(v, j, &d);
+    *number = announcement.number;
+    *known = is_original_key_announced(v, j, &announcement);
     return SL_OK;
 }

@@ -15,34 +15,34 @@
 #include "base/message.h"
 #include "offload/internal.h"
 
-#define MADE_PIECE (64u << 10)
+#define GENERATED_PIECE_BYTES (64u << 10)
 
-struct comparing {
-    struct flight *flight;
-    struct sl_slices slices;
-    const uint8_t *want; /* bytes that the content must equal, from `from` on */
-    uint64_t from;
+struct comparison {
+    struct pack_buffer *buffer;
+    struct sl_shard_slices slices;
+    const uint8_t *expected; /* bytes that the content must equal, from `from` on */
+    uint64_t expected_offset;
     bool differs;
     uint64_t differs_at;
 };
 
-static sl_rc fetch(void *who, uint64_t at, size_t len, uint8_t *scratch, struct sl_view *ret,
-                   struct sl_err *err)
+static sl_rc decode_ciphertext(void *ctx, uint64_t at, size_t len, uint8_t *scratch,
+                               struct sl_view *ret, struct sl_err *err)
 {
-    struct comparing *c = who;
+    struct comparison *c = ctx;
 
-    return sl_slices_view(&c->slices, at, len, scratch, ret, err);
+    return sl_shard_slices_read_payload(&c->slices, at, len, scratch, ret, err);
 }
 
-static sl_rc compare(void *who, uint64_t offset, struct sl_view plain, struct sl_err *err)
+static sl_rc compare_plaintext(void *ctx, uint64_t offset, struct sl_view plain, struct sl_err *err)
 {
-    struct comparing *c = who;
-    const uint8_t *want = c->want + (offset - c->from);
+    struct comparison *c = ctx;
+    const uint8_t *expected = c->expected + (offset - c->expected_offset);
 
     (void)err;
-    if (!c->differs && memcmp(want, plain.at, plain.len) != 0) {
+    if (!c->differs && memcmp(expected, plain.at, plain.len) != 0) {
         size_t i = 0;
-        while (want[i] == plain.at[i])
+        while (expected[i] == plain.at[i])
             i++;
         c->differs = true;
         c->differs_at = offset + i;
@@ -53,78 +53,83 @@ static sl_rc compare(void *who, uint64_t offset, struct sl_view plain, struct sl
 /* Which k seats: a window that moves on by one with every pack, so that over any n packs each
  * shard was decoded from, and each was left out. Where further slices are not kept, sealing has
  * decoded them so, and found the payload: that is what is opened here. */
-static sl_rc choose(const struct offload *o, const struct flight *f, struct sl_slices *ret,
-                    struct sl_err *err)
+static sl_rc choose_shards_to_decode(const struct offload *o, const struct pack_buffer *buffer,
+                                     struct sl_shard_slices *ret, struct sl_err *err)
 {
-    unsigned need = f->pack->need;
+    unsigned need = buffer->pack->need;
     const uint8_t *from[SL_NEED_MAX];
-    uint8_t have[SL_NEED_MAX];
+    uint8_t shard_numbers[SL_NEED_MAX];
 
     assert(need <= SL_NEED_MAX);
     for (unsigned i = 0; i < need; i++) {
-        size_t seat = (f->pack->head.number + i) % o->seat_count;
-        have[i] = o->lean ? (uint8_t)i : o->session->session.seats[seat].shard;
-        from[i] = o->lean ? f->pack->payload + (size_t)i * SL_SLICE_BYTES : f->slices[seat];
+        size_t slot = (buffer->pack->header.number + i) % o->slot_count;
+        shard_numbers[i] = o->lazy_parity ? (uint8_t)i : o->session->session.slots[slot].shard;
+        from[i] = o->lazy_parity ? buffer->pack->payload + (size_t)i * SL_SLICE_BYTES
+                                 : buffer->slices[slot];
     }
-    return sl_slices_over(need, have, from, ret, err);
+    return sl_shard_slices_init(need, shard_numbers, from, ret, err);
 }
 
-static sl_rc say_differs(const struct stretch *s, const struct flight *f, uint64_t at,
-                         struct sl_err *err)
+static sl_rc fail_reads_differ(const struct pack_range *range, const struct pack_buffer *buffer,
+                               uint64_t at, struct sl_err *err)
 {
     char shown[300];
-    struct sl_view path = { f->stretches.paths.at + s->path_at, s->path_bytes };
+    struct sl_view path = { buffer->ranges.paths.at + range->path_at, range->path_bytes };
 
     (void)sl_fail(err, SL_E_BROKEN,
                   _("two reads of '%s' differ at byte %" PRIu64
                     ": the card, the card reader or this computer's memory is faulty\n"
                     "  do not format the card; try another reader or computer"),
-                  sl_plain(path, shown, sizeof shown), s->file_offset + at - s->offset);
+                  sl_message_escape(path, shown, sizeof shown),
+                  range->file_offset + at - range->offset);
     return sl_fail_kind(err, SL_E_BROKEN, "card-read");
 }
 
 /* Of a file that cannot be read (again) what the first reading gave is kept, and the verdict says
  * so. */
-static sl_rc compare_stretch(struct offload *o, struct sl_second *second,
-                             struct sl_pack_opener *opener, struct comparing *c,
-                             const struct stretch *s, struct sl_err *err)
+static sl_rc compare_range_with_card(struct offload *o, struct sl_second_read *second,
+                                     struct sl_pack_decryptor *decryptor, struct comparison *c,
+                                     const struct pack_range *range, struct sl_err *err)
 {
-    struct sl_view path = { c->flight->stretches.paths.at + s->path_at, s->path_bytes };
+    struct sl_view path = { c->buffer->ranges.paths.at + range->path_at, range->path_bytes };
     uint64_t done = 0;
 
-    while (done < s->bytes && !sl_bad_is(o, path)) {
-        struct sl_err why = { 0 };
+    while (done < range->bytes && !sl_unreadable_has_path(o, path)) {
+        struct sl_err cause = { 0 };
         size_t got = 0;
-        if (sl_second_read(second, path, &s->stamp, s->file_offset + done, s->bytes - done,
-                           &c->want, &got, &why) != SL_OK)
-            return sl_bad_second(o, path, &why, err);
-        c->from = s->offset + done;
-        SL_TRY(sl_pack_read(opener, c->from, got, compare, c, err));
+        if (sl_second_read_range(second, path, &range->stamp, range->file_offset + done,
+                                 range->bytes - done, &c->expected, &got, &cause) != SL_OK)
+            return sl_unreadable_on_reread_error(o, path, &cause, err);
+        c->expected_offset = range->offset + done;
+        SL_TRY(
+            sl_pack_decrypt_range(decryptor, c->expected_offset, got, compare_plaintext, c, err));
         if (c->differs)
-            return say_differs(s, c->flight, c->differs_at, err);
+            return fail_reads_differ(range, c->buffer, c->differs_at, err);
         done += got;
     }
     return SL_OK;
 }
 
 /* The second reading of a text of ours. */
-static sl_rc compare_made(struct sl_pack_opener *opener, struct comparing *c,
-                          const struct stretch *s, struct sl_err *err)
+static sl_rc compare_generated_range(struct sl_pack_decryptor *decryptor, struct comparison *c,
+                                     const struct pack_range *range, struct sl_err *err)
 {
-    uint8_t piece[MADE_PIECE];
+    uint8_t piece[GENERATED_PIECE_BYTES];
     sl_rc rc = SL_OK;
 
-    for (uint64_t done = 0; rc == SL_OK && !c->differs && done < s->bytes;) {
-        size_t now = s->bytes - done < sizeof piece ? (size_t)(s->bytes - done) : sizeof piece;
-        rc = sl_scratch_read(s->made->text, s->file_offset + done, piece, now, err);
-        c->want = piece;
-        c->from = s->offset + done;
+    for (uint64_t done = 0; rc == SL_OK && !c->differs && done < range->bytes;) {
+        size_t len =
+            range->bytes - done < sizeof piece ? (size_t)(range->bytes - done) : sizeof piece;
+        rc = sl_scratch_read(range->generated->content, range->file_offset + done, piece, len, err);
+        c->expected = piece;
+        c->expected_offset = range->offset + done;
         if (rc == SL_OK)
-            rc = sl_pack_read(opener, c->from, now, compare, c, err);
-        done += now;
+            rc = sl_pack_decrypt_range(decryptor, c->expected_offset, len, compare_plaintext, c,
+                                       err);
+        done += len;
     }
     sl_wipe(piece, sizeof piece);
-    c->want = NULL;
+    c->expected = NULL;
     if (rc == SL_OK && c->differs)
         return sl_fail(err, SL_E_BROKEN,
                        _("a checksum manifest or report of the roll differs when it is read back: "
@@ -132,58 +137,60 @@ static sl_rc compare_made(struct sl_pack_opener *opener, struct comparing *c,
     return rc;
 }
 
-static sl_rc compare_manifest(struct sl_pack_opener *opener, struct comparing *c,
-                              const struct stretch *s, struct sl_err *err)
+static sl_rc compare_manifest(struct sl_pack_decryptor *decryptor, struct comparison *c,
+                              const struct pack_range *range, struct sl_err *err)
 {
-    c->want = c->flight->plan->manifest.at;
-    c->from = s->offset;
-    SL_TRY(sl_pack_read(opener, s->offset, s->bytes, compare, c, err));
+    c->expected = c->buffer->part->manifest.at;
+    c->expected_offset = range->offset;
+    SL_TRY(
+        sl_pack_decrypt_range(decryptor, range->offset, range->bytes, compare_plaintext, c, err));
     return c->differs ? sl_fail(err, SL_E_BROKEN,
                                 _("the roll's manifest differs when it is read back: this "
                                   "computer's memory is faulty"))
                       : SL_OK;
 }
 
-static sl_rc check(struct offload *o, struct flight *f, struct sl_second *second,
-                   struct sl_err *err)
+static sl_rc verify_pack(struct offload *o, struct pack_buffer *buffer,
+                         struct sl_second_read *second, struct sl_err *err)
 {
-    SL_AUTO_FREE(pack_opener) *opener = NULL;
-    struct comparing c = { .flight = f };
+    SL_AUTO_FREE(pack_decryptor) *decryptor = NULL;
+    struct comparison c = { .buffer = buffer };
 
-    SL_TRY(choose(o, f, &c.slices, err));
-    SL_TRY(sl_pack_opener_new(f->pack->need, &f->pack->key, f->pack->nonce, &f->pack->head, fetch,
-                              &c, &opener, err));
-    for (size_t i = 0; i < f->stretches.count; i++) {
-        const struct stretch *s = &f->stretches.at[i];
-        if (s->made != NULL && s->made->rescue != NULL)
+    SL_TRY(choose_shards_to_decode(o, buffer, &c.slices, err));
+    SL_TRY(sl_pack_decryptor_new(buffer->pack->need, &buffer->pack->key, buffer->pack->nonce,
+                                 &buffer->pack->header, decode_ciphertext, &c, &decryptor, err));
+    for (size_t i = 0; i < buffer->ranges.count; i++) {
+        const struct pack_range *range = &buffer->ranges.at[i];
+        if (range->generated != NULL && range->generated->rescue != NULL)
             continue; /* a dying card is not asked a third time */
-        if (s->made != NULL)
-            SL_TRY(compare_made(opener, &c, s, err));
-        else if (s->path_bytes > 0)
-            SL_TRY(compare_stretch(o, second, opener, &c, s, err));
+        if (range->generated != NULL)
+            SL_TRY(compare_generated_range(decryptor, &c, range, err));
+        else if (range->path_bytes > 0)
+            SL_TRY(compare_range_with_card(o, second, decryptor, &c, range, err));
         else
-            SL_TRY(compare_manifest(opener, &c, s, err));
+            SL_TRY(compare_manifest(decryptor, &c, range, err));
     }
-    return sl_pack_read_rest(opener, f->content, err);
+    return sl_pack_verify_padding(decryptor, buffer->content_bytes, err);
 }
 
-sl_rc sl_offload_check(void *job, void *item, struct sl_line *line, struct sl_err *err)
+sl_rc sl_offload_check_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                             struct sl_err *err)
 {
-    struct offload *o = job;
-    struct flight *f = item;
-    struct sl_second **second = &o->seconds[sl_line_worker(line)];
+    struct offload *o = ctx;
+    struct pack_buffer *buffer = item;
+    struct sl_second_read **second = &o->second_reads[sl_pipeline_worker_index(pipeline)];
 
-    SL_TRY(sl_reporter_go_on(o->in->voice, err));
-    if (!f->bare) {
+    SL_TRY(sl_reporter_check_cancelled(o->args->reporter, err));
+    if (!buffer->is_empty) {
         if (*second == NULL)
-            SL_TRY(sl_second_new(o->card, second, err));
-        sl_rc rc = check(o, f, *second, err);
+            SL_TRY(sl_second_read_new(o->card, second, err));
+        sl_rc rc = verify_pack(o, buffer, *second, err);
         if (rc != SL_OK)
             return sl_note(err, rc, _("checking pack %" PRIu64 " before sending it"),
-                           f->pack->head.number);
-        sl_pack_forget(f->pack);
-        sl_second_forget(*second);
+                           buffer->pack->header.number);
+        sl_pack_wipe_key(buffer->pack);
+        sl_second_read_wipe(*second);
         sl_wipe_stack_deep(); /* this thread waits for the next pack now */
     }
-    return sl_line_pass(line, f, err);
+    return sl_pipeline_push(pipeline, buffer, err);
 }

@@ -10,148 +10,161 @@
 #include "base/message.h"
 #include "offload/internal.h"
 
-static struct sl_clear_in clear_in(const struct offload *o)
+static struct sl_clear_args make_clear_args(const struct offload *o)
 {
-    return (struct sl_clear_in){
-        .os = o->os, .voice = o->in->voice, .card = o->in->card, .roll = o->in->roll
+    return (struct sl_clear_args){
+        .os = o->os, .reporter = o->args->reporter, .card = o->args->card, .roll = o->args->roll
     };
 }
 
 /* By the number of the medium and by the walk: label and serial number do not tell two cards of one
  * maker apart. */
-void sl_clearing_begin(struct offload *o)
+void sl_offload_prepare_clearing(struct offload *o)
 {
     struct sl_os_medium medium = { 0 };
 
-    if ((o->in->clears == NULL && o->in->clear_ask == NULL) ||
+    if ((o->args->clear_request == NULL && o->args->clear_ask == NULL) ||
         o->os->medium(o->os->self, sl_card_fd(o->card), &medium) != 0)
         return;
-    o->first.medium = medium.number;
-    memcpy(o->first.walk, o->identity.walk, sizeof o->first.walk);
+    o->initial_card.medium = medium.number;
+    memcpy(o->initial_card.listing_hash, o->identity.walk_hash,
+           sizeof o->initial_card.listing_hash);
 }
 
 /* CLEAR-3: what keepers proved, some of it hours ago, they are to have still. All of the roll now
  * counts as given by an earlier run. What they say is the verdict from then on. */
-static sl_rc ask_keepers_again(struct offload *o, struct sl_verdict *v, struct sl_err *err)
+static sl_rc recheck_keepers_and_verdict(struct offload *o, struct sl_verdict *v,
+                                         struct sl_err *err)
 {
-    o->parts_before = o->state.all_parts;
-    o->asked = 0;
-    if (o->state.referred_bytes > 0)
-        o->unproved_again = UINT32_MAX;
-    SL_TRY(sl_holds_ask(o, err));
-    SL_TRY(sl_refer_again(o, err));
-    sl_offload_count(o);
-    sl_offload_judge(o, v);
+    o->parts_before = o->state.total_parts;
+    o->answered_slots = 0;
+    if (o->state.reused_bytes > 0)
+        o->not_reverified = UINT32_MAX;
+    SL_TRY(sl_offload_recheck_keepers(o, err));
+    SL_TRY(sl_offload_reverify_reused(o, err));
+    sl_offload_update_keeper_states(o);
+    sl_offload_make_verdict(o, v);
     return SL_OK;
 }
 
 /* What is known of the film, and whether it is the card that was read. */
-static struct sl_clear_facts facts_of(const struct offload *o, const struct sl_clear_seen *now,
-                                      const struct sl_verdict *said, const struct sl_verdict *again)
+static struct sl_clear_facts collect_clearing_facts(const struct offload *o,
+                                                    const struct sl_clear_snapshot *card_now,
+                                                    const struct sl_verdict *first_verdict,
+                                                    const struct sl_verdict *new_verdict)
 {
-    const struct sl_clear_wish *wish = o->in->clears;
-    struct sl_clear_facts f = now->facts;
+    const struct sl_clear_consent *request = o->args->clear_request;
+    struct sl_clear_facts f = card_now->facts;
 
-    f.said = said;
-    f.again = again;
-    f.deleted = o->in->deleted_count > 0;
-    f.same =
-        sl_clear_is_same(&o->first, now) && (wish == NULL || sl_clear_is_same(&wish->seen, now));
-    f.yes = true;
+    f.verdict = first_verdict;
+    f.recheck = new_verdict;
+    f.deleted = o->args->deleted_count > 0;
+    f.same_card = sl_clear_is_same_card(&o->initial_card, card_now) &&
+                  (request == NULL || sl_clear_is_same_card(&request->snapshot, card_now));
+    f.confirmed = true;
     return f;
 }
 
-struct deed {
-    struct sl_verdict said; /* at first; some 25 KiB */
-    struct sl_clear_seen now;
-    bool begun;
+struct clear_attempt {
+    struct sl_verdict first_verdict; /* at first; some 25 KiB */
+    struct sl_clear_snapshot card_now;
+    bool started;
 };
 
 /* Nobody said a word of it before: whoever can have it is asked. An answer that does not come is no
  * yes, and takes nothing from the verdict. */
-static enum sl_clear_no offer(const struct offload *o, const struct sl_verdict *v, struct deed *d)
+static enum sl_clear_refusal offer_to_clear_card(const struct offload *o,
+                                                 const struct sl_verdict *v,
+                                                 struct clear_attempt *attempt)
 {
-    const struct sl_clear_in in = clear_in(o);
-    bool yes = false;
+    const struct sl_clear_args args = make_clear_args(o);
+    bool confirmed = false;
 
-    if (o->first.medium == 0 || sl_clear_look(&in, &d->now, NULL) != SL_OK)
-        return SL_CLEAR_UNASKED;
-    const struct sl_clear_facts f = facts_of(o, &d->now, v, v);
-    enum sl_clear_no no = sl_clear_judge(&f);
-    if (no != SL_CLEAR_MAY)
-        return no == SL_CLEAR_CHANGED ? no : SL_CLEAR_UNASKED;
-    return sl_clear_put(&in, &d->now, true, o->in->clear_ask, o->in->clear_who, &yes, NULL) ==
-                       SL_OK &&
-                   yes
-               ? SL_CLEAR_MAY
-               : SL_CLEAR_UNASKED;
+    if (o->initial_card.medium == 0 ||
+        sl_clear_inspect_card(&args, &attempt->card_now, NULL) != SL_OK)
+        return SL_CLEAR_UNCONFIRMED;
+    const struct sl_clear_facts f = collect_clearing_facts(o, &attempt->card_now, v, v);
+    enum sl_clear_refusal refusal = sl_clear_check_all_conditions(&f);
+    if (refusal != SL_CLEAR_ALLOWED)
+        return refusal == SL_CLEAR_CHANGED ? refusal : SL_CLEAR_UNCONFIRMED;
+    return sl_clear_ask_user(&args, &attempt->card_now, true, o->args->clear_ask,
+                             o->args->clear_ctx, &confirmed, NULL) == SL_OK &&
+                   confirmed
+               ? SL_CLEAR_ALLOWED
+               : SL_CLEAR_UNCONFIRMED;
 }
 
 /* The last look comes after the keepers, for they may take hours to answer. */
-static sl_rc clear(struct offload *o, struct sl_verdict *v, struct deed *d, enum sl_clear_no *no,
-                   struct sl_err *err)
+static sl_rc recheck_and_clear_card(struct offload *o, struct sl_verdict *v,
+                                    struct clear_attempt *attempt, enum sl_clear_refusal *refusal,
+                                    struct sl_err *err)
 {
-    const struct sl_clear_in in = clear_in(o);
+    const struct sl_clear_args args = make_clear_args(o);
 
-    d->said = *v;
-    SL_TRY(ask_keepers_again(o, v, err));
-    SL_TRY(sl_clear_look(&in, &d->now, err));
-    const struct sl_clear_facts f = facts_of(o, &d->now, &d->said, v);
-    *no = sl_clear_judge(&f);
-    if (*no != SL_CLEAR_MAY)
+    attempt->first_verdict = *v;
+    SL_TRY(recheck_keepers_and_verdict(o, v, err));
+    SL_TRY(sl_clear_inspect_card(&args, &attempt->card_now, err));
+    const struct sl_clear_facts f =
+        collect_clearing_facts(o, &attempt->card_now, &attempt->first_verdict, v);
+    *refusal = sl_clear_check_all_conditions(&f);
+    if (*refusal != SL_CLEAR_ALLOWED)
         return SL_OK;
-    o->in->voice->say(o->in->voice->who, SL_SAY_INFO,
-                      _("the footage is safe, and the card is being overwritten with zeros: leave "
-                        "it in the reader"));
+    o->args->reporter->report(
+        o->args->reporter->ctx, SL_SAY_INFO,
+        _("the footage is safe, and the card is being overwritten with zeros: leave "
+          "it in the reader"));
     /* A cleared card cannot open its state, and a kill must not leave the roll "unfinished". */
-    (void)sl_state_retire(o->place, NULL);
+    (void)sl_state_retire(o->state_file, NULL);
     sl_offload_close_card(o);
-    return sl_clear_run(&in, &d->now, &d->begun, err);
+    return sl_clear_erase_card(&args, &attempt->card_now, &attempt->started, err);
 }
 
 /* What was seen on the way counts for "safe to format" as well. */
-static void take_back(bool half, bool changed, struct sl_verdict *v)
+static void withdraw_verdict_if_needed(bool half_cleared, bool changed, struct sl_verdict *v)
 {
-    if (half)
-        sl_verdict_take_back(v, "half-cleared", _("only partly overwritten"),
-                             _("footage can still be recovered from this card, because overwriting "
-                               "it did not finish: run the same offload with --clear again"));
+    if (half_cleared)
+        sl_verdict_withdraw(v, "half-cleared", _("only partly overwritten"),
+                            _("footage can still be recovered from this card, because overwriting "
+                              "it did not finish: run the same offload with --clear again"));
     else if (changed)
-        sl_verdict_take_back(v, "card-changed", _("the card changed"),
-                             sl_clear_words(SL_CLEAR_CHANGED));
+        sl_verdict_withdraw(v, "card-changed", _("the card changed"),
+                            sl_clear_refusal_message(SL_CLEAR_CHANGED));
 }
 
 /* As long as nothing was written a refusal is no failure of the offload. */
-sl_rc sl_clearing_end(struct offload *o, struct sl_verdict *v, struct sl_err *err)
+sl_rc sl_offload_clear_card_if_wanted(struct offload *o, struct sl_verdict *v, struct sl_err *err)
 {
-    const struct sl_clear_wish *wish = o->in->clears;
-    struct sl_err why = { 0 };
+    const struct sl_clear_consent *request = o->args->clear_request;
+    struct sl_err cause = { 0 };
     sl_rc rc = SL_OK;
 
-    if (wish != NULL && !v->safe)
-        sl_clear_refuse(&v->cleared, wish->no != SL_CLEAR_MAY ? wish->no : SL_CLEAR_UNSAFE);
-    if (!v->safe || (wish == NULL && o->in->clear_ask == NULL))
+    if (request != NULL && !v->safe)
+        sl_clear_record_refusal(
+            &v->cleared, request->refusal != SL_CLEAR_ALLOWED ? request->refusal : SL_CLEAR_UNSAFE);
+    if (!v->safe || (request == NULL && o->args->clear_ask == NULL))
         return SL_OK;
-    struct deed *d = calloc(1, sizeof *d);
-    if (d == NULL) {
-        (void)sl_fail_memory(&why);
-        sl_clear_failed(&v->cleared, false, &why);
+    struct clear_attempt *attempt = calloc(1, sizeof *attempt);
+    if (attempt == NULL) {
+        (void)sl_fail_memory(&cause);
+        sl_clear_record_failure(&v->cleared, false, &cause);
         return SL_OK;
     }
-    enum sl_clear_no no = wish != NULL ? wish->no : offer(o, v, d);
-    bool wanted = wish != NULL || no == SL_CLEAR_MAY;
-    if (no == SL_CLEAR_MAY)
-        rc = clear(o, v, d, &no, &why);
+    enum sl_clear_refusal refusal =
+        request != NULL ? request->refusal : offer_to_clear_card(o, v, attempt);
+    bool wanted = request != NULL || refusal == SL_CLEAR_ALLOWED;
+    if (refusal == SL_CLEAR_ALLOWED)
+        rc = recheck_and_clear_card(o, v, attempt, &refusal, &cause);
     if (rc != SL_OK)
-        sl_clear_failed(&v->cleared, d->begun, &why);
-    else if (no == SL_CLEAR_MAY)
+        sl_clear_record_failure(&v->cleared, attempt->started, &cause);
+    else if (refusal == SL_CLEAR_ALLOWED)
         v->cleared.end = SL_CLEARED_ALL;
     else if (wanted)
-        sl_clear_refuse(&v->cleared, no);
-    bool half = v->cleared.end == SL_CLEARED_HALF;
-    bool changed = no == SL_CLEAR_CHANGED && !sl_clear_is_same(&o->first, &d->now);
-    take_back(half, changed || strcmp(why.kind, "card-changed") == 0, v);
-    o->stopped |= half && rc == SL_E_CANCELLED;
-    free(d);
-    return half ? sl_fail_kind(err, sl_fail(err, rc, "%s", why.text), why.kind) : SL_OK;
+        sl_clear_record_refusal(&v->cleared, refusal);
+    bool half_cleared = v->cleared.end == SL_CLEARED_HALF;
+    bool changed =
+        refusal == SL_CLEAR_CHANGED && !sl_clear_is_same_card(&o->initial_card, &attempt->card_now);
+    withdraw_verdict_if_needed(half_cleared, changed || strcmp(cause.kind, "card-changed") == 0, v);
+    o->stopped |= half_cleared && rc == SL_E_CANCELLED;
+    free(attempt);
+    return half_cleared ? sl_fail_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind) : SL_OK;
 }

@@ -13,9 +13,9 @@
 
 /* Neither the keeper nor the spool takes what the keeper should hold: this run stops. What was
  * written stays, and the same offload goes on once there is room. With the gate held. */
-static sl_rc no_place(const struct offload *o, unsigned seat, struct sl_err *err)
+static sl_rc fail_cannot_store(const struct offload *o, unsigned slot, struct sl_err *err)
 {
-    const char *alias = o->seats[seat].info->alias;
+    const char *alias = o->slots[slot].info->alias;
 
     return sl_fail(
         err, SL_E_SYSTEM,
@@ -24,41 +24,42 @@ static sl_rc no_place(const struct offload *o, unsigned seat, struct sl_err *err
           "keeper out with --without %s\n"
           "  the spool: %s\n"
           "  the keeper: %s"),
-        alias, alias, sl_sending_spool_trouble(o->sending),
-        sl_sending_lane(o->sending, seat)->trouble);
+        alias, alias, sl_uploader_spool_error(o->uploader),
+        sl_uploader_queue_status(o->uploader, slot)->first_error);
 }
 
 /* Its slips go through the lanes like shards. They are in the state until the next one is saved,
  * and that waits until each is at its keeper or in the spool. */
-sl_rc sl_offload_send_entry(struct offload *o, struct sl_entry_out *entry, struct sl_err *err)
+sl_rc sl_offload_send_entry(struct offload *o, struct sl_encrypted_entry *entry, struct sl_err *err)
 {
-    struct sl_load l = { .kind = SL_OBJECT_SLIP,
-                         .number = entry->number,
-                         .names = &o->session->names,
-                         .memory = entry->slips };
+    struct sl_upload_request upload = { .kind = SL_OBJECT_ENTRY,
+                                        .number = entry->number,
+                                        .name_key = &o->session->name_key,
+                                        .memory = entry->copies };
 
-    for (size_t i = 0; i < o->seat_count; i++)
-        l.to[i].pieces[0] = (struct sl_view){ entry->slips + i * SL_SLIP_BYTES, SL_SLIP_BYTES };
-    SL_TRY(sl_sending_give(o->sending, &l, err));
-    entry->slips = NULL;
+    for (size_t i = 0; i < o->slot_count; i++)
+        upload.objects[i].pieces[0] =
+            (struct sl_view){ entry->copies + i * SL_STORED_ENTRY_BYTES, SL_STORED_ENTRY_BYTES };
+    SL_TRY(sl_uploader_submit(o->uploader, &upload, err));
+    entry->copies = NULL;
     return SL_OK;
 }
 
-sl_rc sl_account_settle(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_flush_entries(struct offload *o, struct sl_err *err)
 {
-    sl_rc rc = sl_sending_settle(o->sending, err);
+    sl_rc rc = sl_uploader_wait_for_entries(o->uploader, err);
 
-    sl_gate_lock(o->gate);
-    for (unsigned i = 0; i < o->seat_count && rc == SL_OK; i++)
-        if (sl_sending_lane(o->sending, i)->given == SL_HELD_LACKS)
-            rc = no_place(o, i, err);
-    sl_gate_unlock(o->gate);
+    sl_mutex_lock(o->mutex);
+    for (unsigned i = 0; i < o->slot_count && rc == SL_OK; i++)
+        if (sl_uploader_queue_status(o->uploader, i)->worst_result == SL_COPY_MISSING)
+            rc = fail_cannot_store(o, i, err);
+    sl_mutex_unlock(o->mutex);
     return rc;
 }
 
 /* ---- receipts ---- */
 
-static void free_plan(struct part_plan *p)
+static void free_pending_part(struct pending_part *p)
 {
     for (size_t i = 0; i <= SL_PART_PACKS_MAX; i++)
         sl_buf_clear(&p->packs[i].header);
@@ -66,18 +67,19 @@ static void free_plan(struct part_plan *p)
     free(p);
 }
 
-static sl_rc all_kept(const struct offload *o, const struct part_plan *p, struct sl_err *err)
+static sl_rc check_part_is_stored(const struct offload *o, const struct pending_part *p,
+                                  struct sl_err *err)
 {
-    for (unsigned i = 0; i < o->seat_count; i++)
-        if ((p->kept >> i & 1) == 0)
-            return no_place(o, i, err);
+    for (unsigned i = 0; i < o->slot_count; i++)
+        if ((p->stored_slots >> i & 1) == 0)
+            return fail_cannot_store(o, i, err);
     return SL_OK;
 }
 
 /* Plans come here with their first pack; packs of different parts may overtake each other. */
-void sl_account_line_up(struct offload *o, struct part_plan *p)
+void sl_offload_add_pending_part(struct offload *o, struct pending_part *p)
 {
-    struct part_plan **at = &o->plans;
+    struct pending_part **at = &o->pending_parts;
 
     while (*at != NULL && (*at)->number < p->number)
         at = &(*at)->next;
@@ -89,156 +91,161 @@ void sl_account_line_up(struct offload *o, struct part_plan *p)
 
 /* ---- what the lanes tell ---- */
 
-void sl_account_told(void *who, const struct sl_load *l, size_t seat, const struct sl_object *name,
-                     enum sl_held held)
+void sl_offload_on_upload_result(void *ctx, const struct sl_upload_request *upload, size_t slot,
+                                 const struct sl_object *name, enum sl_copy_state state)
 {
-    struct offload *o = who;
-    struct part_plan *p = l->of;
-    struct sl_err why = { 0 };
+    struct offload *o = ctx;
+    struct pending_part *p = upload->user_data;
+    struct sl_err cause = { 0 };
 
-    if (held == SL_HELD_WAITS && sl_account_owe(o, &o->seats[seat].info->id, name, &why) != SL_OK)
-        sl_sending_fail(o->sending, &why);
+    if (state == SL_COPY_SPOOLED &&
+        sl_offload_record_spooled(o, &o->slots[slot].info->id, name, &cause) != SL_OK)
+        sl_uploader_set_error(o->uploader, &cause);
     /* Entries pass through the spool for a moment whenever a run is resumed. */
-    o->spool_grows |= held == SL_HELD_WAITS &&
-                      (p != NULL || sl_sending_lane(o->sending, seat)->state == SL_LANE_AWAY);
+    o->spool_grows |=
+        state == SL_COPY_SPOOLED &&
+        (p != NULL || sl_uploader_queue_status(o->uploader, slot)->state == SL_UPLOAD_UNREACHABLE);
     if (p == NULL) /* a slip */
         return;
-    p->kept &= held == SL_HELD_LACKS ? ~(1u << seat) : UINT32_MAX;
-    p->proved &= held != SL_HELD_PROVED ? ~(1u << seat) : UINT32_MAX;
-    p->receipts_left--;
+    p->stored_slots &= state == SL_COPY_MISSING ? ~(1u << slot) : UINT32_MAX;
+    p->verified_slots &= state != SL_COPY_VERIFIED ? ~(1u << slot) : UINT32_MAX;
+    p->shards_pending--;
 }
 
-void sl_account_land(struct offload *o, struct flight *f)
+void sl_offload_release_buffer(struct offload *o, struct pack_buffer *buffer)
 {
-    if (!f->bare) {
+    if (!buffer->is_empty) {
         o->packs++;
-        sl_show_has_left(o, f);
+        sl_offload_count_pack_sent(o, buffer);
     }
-    sl_flight_forget(f);
-    o->idle[o->idle_count++] = f;
+    sl_offload_wipe_pack_ranges(buffer);
+    o->free_buffers[o->free_count++] = buffer;
 }
 
-void sl_account_freed(void *who, const struct sl_load *l)
+void sl_offload_on_upload_released(void *ctx, const struct sl_upload_request *upload)
 {
-    if (l->kind == SL_OBJECT_SLIP)
-        free(l->memory);
+    if (upload->kind == SL_OBJECT_ENTRY)
+        free(upload->memory);
     else
-        sl_account_land(who, l->memory);
+        sl_offload_release_buffer(ctx, upload->memory);
 }
 
 /* ---- the clerk ---- */
 
 static bool part_is_ready(const struct offload *o)
 {
-    const struct part_plan *p = o->plans;
+    const struct pending_part *p = o->pending_parts;
 
     return p != NULL && p->number == o->state.next_part && p->closed &&
-           p->posted == p->pack_count && p->receipts_left == 0;
+           p->packs_queued == p->pack_count && p->shards_pending == 0;
 }
 
-static bool is_due(const struct offload *o)
+static bool part_writer_has_work(const struct offload *o)
 {
-    return part_is_ready(o) || sl_sending_has_news(o->sending) || sl_show_is_due(o);
+    return part_is_ready(o) || sl_uploader_has_warnings(o->uploader) ||
+           sl_offload_is_progress_due(o);
 }
 
 /* One part, if one is ready; what there is to say in any case. */
-static sl_rc look_through(struct offload *o, struct sl_err *err)
+static sl_rc report_and_write_ready_part(struct offload *o, struct sl_err *err)
 {
-    struct part_plan *p = NULL;
+    struct pending_part *p = NULL;
     sl_rc rc = SL_OK;
 
-    sl_sending_say(o->sending);
-    sl_offload_warn_of_spool(o);
-    sl_gate_lock(o->gate);
-    bool show = sl_show_is_due(o);
+    sl_uploader_report_warnings(o->uploader);
+    sl_offload_warn_if_spool_in_ram(o);
+    sl_mutex_lock(o->mutex);
+    bool progress_due = sl_offload_is_progress_due(o);
     if (part_is_ready(o)) {
-        p = o->plans;
-        o->plans = p->next;
-        rc = all_kept(o, p, err);
+        p = o->pending_parts;
+        o->pending_parts = p->next;
+        rc = check_part_is_stored(o, p, err);
     }
-    sl_gate_unlock(o->gate);
-    if (show)
-        sl_offload_show(o);
+    sl_mutex_unlock(o->mutex);
+    if (progress_due)
+        sl_offload_report_progress(o);
     if (p == NULL)
         return SL_OK;
     if (rc == SL_OK)
-        rc = sl_offload_write_part(o, p, err);
-    free_plan(p);
+        rc = sl_offload_write_part_entry(o, p, err);
+    free_pending_part(p);
     return rc;
 }
 
-static void keep_accounts(void *job, size_t number)
+static void part_writer_thread(void *ctx, size_t number)
 {
-    struct offload *o = job;
+    struct offload *o = ctx;
     struct sl_err err = { 0 };
     sl_rc rc = SL_OK;
 
     (void)number;
-    sl_gate_lock(o->gate);
-    while (rc == SL_OK && !o->was_read) {
-        if (!is_due(o)) {
-            sl_gate_wait(o->gate, SL_SHOW_MS);
+    sl_mutex_lock(o->mutex);
+    while (rc == SL_OK && !o->part_writer_quit) {
+        if (!part_writer_has_work(o)) {
+            sl_mutex_wait(o->mutex, SL_PROGRESS_INTERVAL_MS);
             continue;
         }
-        sl_gate_unlock(o->gate);
-        rc = look_through(o, &err);
+        sl_mutex_unlock(o->mutex);
+        rc = report_and_write_ready_part(o, &err);
         sl_wipe_stack_deep(); /* of names that were shown: this thread mostly waits */
-        sl_gate_lock(o->gate);
+        sl_mutex_lock(o->mutex);
     }
     if (rc != SL_OK)
-        sl_sending_fail(o->sending, &err);
-    sl_gate_unlock(o->gate);
+        sl_uploader_set_error(o->uploader, &err);
+    sl_mutex_unlock(o->mutex);
 }
 
-static void dismiss(void *job)
+static void signal_part_writer_quit(void *ctx)
 {
-    struct offload *o = job;
+    struct offload *o = ctx;
 
-    sl_gate_lock(o->gate);
-    o->was_read = true;
-    sl_gate_wake(o->gate);
-    sl_gate_unlock(o->gate);
+    sl_mutex_lock(o->mutex);
+    o->part_writer_quit = true;
+    sl_mutex_wake_all(o->mutex);
+    sl_mutex_unlock(o->mutex);
 }
 
-sl_rc sl_account_begin(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_start_part_writer(struct offload *o, struct sl_err *err)
 {
-    return o->in->one_thread ? SL_OK : sl_crew_start(1, keep_accounts, dismiss, o, &o->clerk, err);
+    return o->args->one_thread ? SL_OK
+                               : sl_threads_start(1, part_writer_thread, signal_part_writer_quit, o,
+                                                  &o->part_writer, err);
 }
 
-void sl_account_end(struct offload *o)
+void sl_offload_stop_part_writer(struct offload *o)
 {
-    if (o->clerk == NULL)
+    if (o->part_writer == NULL)
         return;
-    dismiss(o);
-    sl_crew_join(SL_TAKE(o->clerk));
+    signal_part_writer_quit(o);
+    sl_threads_join(SL_TAKE(o->part_writer));
 }
 
-sl_rc sl_account_finish(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_flush_parts(struct offload *o, struct sl_err *err)
 {
     sl_rc rc = SL_OK;
 
-    while (o->in->one_thread && rc == SL_OK && is_due(o))
-        rc = look_through(o, err);
-    if (o->in->one_thread)
+    while (o->args->one_thread && rc == SL_OK && part_writer_has_work(o))
+        rc = report_and_write_ready_part(o, err);
+    if (o->args->one_thread)
         return rc;
-    sl_gate_lock(o->gate);
-    while (rc == SL_OK && o->plans != NULL)
-        rc = sl_sending_wait(o->sending, SL_WANTED_END, err);
-    sl_gate_unlock(o->gate);
+    sl_mutex_lock(o->mutex);
+    while (rc == SL_OK && o->pending_parts != NULL)
+        rc = sl_uploader_wait(o->uploader, SL_WAIT_FOR_END, err);
+    sl_mutex_unlock(o->mutex);
     return rc;
 }
 
-void sl_offload_drop_plans(struct offload *o)
+void sl_offload_free_pending_parts(struct offload *o)
 {
-    for (size_t i = 0; i < o->flight_count; i++)
-        if (o->flights[i].plan != NULL)
-            sl_account_line_up(o, o->flights[i].plan);
-    if (o->reader.plan != NULL)
-        sl_account_line_up(o, o->reader.plan);
-    o->reader.plan = NULL;
-    while (o->plans != NULL) {
-        struct part_plan *p = o->plans;
-        o->plans = p->next;
-        free_plan(p);
+    for (size_t i = 0; i < o->buffer_count; i++)
+        if (o->buffers[i].part != NULL)
+            sl_offload_add_pending_part(o, o->buffers[i].part);
+    if (o->reader.part != NULL)
+        sl_offload_add_pending_part(o, o->reader.part);
+    o->reader.part = NULL;
+    while (o->pending_parts != NULL) {
+        struct pending_part *p = o->pending_parts;
+        o->pending_parts = p->next;
+        free_pending_part(p);
     }
 }

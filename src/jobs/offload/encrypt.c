@@ -10,62 +10,66 @@
  */
 #include "offload/internal.h"
 
-static void lay_slices(const struct offload *o, struct flight *f)
+static void assign_slices_to_slots(const struct offload *o, struct pack_buffer *buffer)
 {
-    size_t more = 0;
+    size_t parity_index = 0;
 
-    for (size_t i = 0; i < o->seat_count; i++) {
-        uint8_t shard = o->session->session.seats[i].shard;
-        if (shard < f->pack->need)
-            f->slices[i] = f->pack->payload + (size_t)shard * SL_SLICE_BYTES;
+    for (size_t i = 0; i < o->slot_count; i++) {
+        uint8_t shard = o->session->session.slots[i].shard;
+        if (shard < buffer->pack->need)
+            buffer->slices[i] = buffer->pack->payload + (size_t)shard * SL_SLICE_BYTES;
         else
-            f->slices[i] = o->lean ? NULL : f->more + SL_SLICE_BYTES * more++;
+            buffer->slices[i] =
+                o->lazy_parity ? NULL : buffer->parity + SL_SLICE_BYTES * parity_index++;
     }
 }
 
-static struct sl_shard_new shard_of(const struct offload *o, const struct flight *f, size_t seat)
+static struct sl_shard_output describe_shard(const struct offload *o,
+                                             const struct pack_buffer *buffer, size_t slot)
 {
-    return (struct sl_shard_new){ { &o->session->tags, f->pack->head.number,
-                                    o->session->session.seats[seat].shard },
-                                  f->slices[seat],
-                                  f->heads + seat * SL_SHARD_HEAD_BYTES };
+    return (struct sl_shard_output){ { &o->session->tag_key, buffer->pack->header.number,
+                                       o->session->session.slots[slot].shard },
+                                     buffer->slices[slot],
+                                     buffer->shard_headers + slot * SL_SHARD_HEADER_BYTES };
 }
 
-sl_rc sl_offload_make(void *who, const struct sl_load *l, size_t seat, uint8_t *to,
-                      struct sl_err *err)
+sl_rc sl_offload_recompute_shard(void *ctx, const struct sl_upload_request *upload, size_t slot,
+                                 uint8_t *to, struct sl_err *err)
 {
-    const struct flight *f = l->memory;
-    const struct sl_shard_new shard = shard_of(who, f, seat);
+    const struct pack_buffer *buffer = upload->memory;
+    const struct sl_shard_output shard = describe_shard(ctx, buffer, slot);
 
-    SL_TRY(sl_shard_again(f->pack->need, f->pack->payload, &shard, to, err));
-    return sl_checksum_note(who, seat, SL_OBJECT_FULL, l->number,
-                            &(struct sl_view){ to, SL_FULL_BYTES }, 1, err);
+    SL_TRY(sl_shard_recompute(buffer->pack->need, buffer->pack->payload, &shard, to, err));
+    return sl_unplug_record_checksum(ctx, slot, SL_OBJECT_SHARD, upload->number,
+                                     &(struct sl_view){ to, SL_SHARD_BYTES }, 1, err);
 }
 
-sl_rc sl_offload_seal(void *job, void *item, struct sl_line *line, struct sl_err *err)
+sl_rc sl_offload_encrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                               struct sl_err *err)
 {
-    struct offload *o = job;
-    struct flight *f = item;
-    struct sl_aead **tags = &o->seals[sl_line_worker(line)];
-    struct sl_shard_new shards[SL_KEEPERS_MAX];
-    uint8_t *more[SL_KEEPERS_MAX];
+    struct offload *o = ctx;
+    struct pack_buffer *buffer = item;
+    struct sl_aead **cipher = &o->tag_ciphers[sl_pipeline_worker_index(pipeline)];
+    struct sl_shard_output shards[SL_KEEPERS_MAX];
+    uint8_t *parity[SL_KEEPERS_MAX];
 
-    if (f->bare)
-        return sl_line_pass(line, f, err);
-    sl_hashing_wait(o, f->hashed);
-    if (*tags == NULL)
-        SL_TRY(sl_aead_new(tags, err));
-    SL_TRY(sl_pack_seal(f->pack, &o->in->vault->lockers[o->in->locker].recipient, err));
-    for (size_t i = 0; i < o->more_count; i++)
-        more[i] = f->more + SL_SLICE_BYTES * i;
-    lay_slices(o, f);
-    sl_show_was_read(o, f);
-    for (size_t i = 0; i < o->seat_count; i++)
-        shards[i] = shard_of(o, f, i);
-    if (o->lean) /* the same window of seats as in check.c */
-        SL_TRY(sl_shards_tag(*tags, f->pack->need, f->pack->payload, shards, o->seat_count,
-                             f->pack->head.number, err));
+    if (buffer->is_empty)
+        return sl_pipeline_push(pipeline, buffer, err);
+    sl_hashing_wait(o, buffer->pieces_to_hash);
+    if (*cipher == NULL)
+        SL_TRY(sl_aead_new(cipher, err));
+    SL_TRY(sl_pack_encrypt(buffer->pack, &o->args->vault->lockers[o->args->locker].recipient, err));
+    for (size_t i = 0; i < o->parity_count; i++)
+        parity[i] = buffer->parity + SL_SLICE_BYTES * i;
+    assign_slices_to_slots(o, buffer);
+    sl_offload_count_pack_read(o, buffer);
+    for (size_t i = 0; i < o->slot_count; i++)
+        shards[i] = describe_shard(o, buffer, i);
+    if (o->lazy_parity) /* the same window of seats as in check.c */
+        SL_TRY(sl_shard_make_headers_only(*cipher, buffer->pack->need, buffer->pack->payload,
+                                          shards, o->slot_count, buffer->pack->header.number, err));
     else
-        sl_shards_make(*tags, o->code, f->pack->payload, more, shards, o->seat_count);
-    return sl_line_pass(line, f, err);
+        sl_shard_encode_and_tag_all(*cipher, o->erasure_code, buffer->pack->payload, parity, shards,
+                                    o->slot_count);
+    return sl_pipeline_push(pipeline, buffer, err);
 }

@@ -13,86 +13,86 @@
 
 #include "offload/internal.h"
 
-static void hash(struct offload *o, const struct iovec *slots, size_t bytes)
+static void hash_file_data(struct offload *o, const struct iovec *slots, size_t bytes)
 {
     for (size_t done = 0, i = 0; done < bytes; i++) {
         size_t len = slots[i].iov_len < bytes - done ? slots[i].iov_len : bytes - done;
         struct sl_view piece = { slots[i].iov_base, len };
-        sl_content_hash_put(o->reader.hash, piece);
-        sl_lists_bytes(o, piece);
+        sl_content_hash_update(o->reader.hash, piece);
+        sl_offload_mhl_hash_bytes(o, piece);
         done += len;
     }
 }
 
-static bool needs_hand(const void *hashing)
+static bool has_work_or_must_quit(const void *ctx)
 {
-    const struct hashing *h = hashing;
+    const struct hash_worker *h = ctx;
 
     return h->done < h->posted || h->quit;
 }
 
-static bool has_room(const void *hashing)
+static bool has_queue_space(const void *ctx)
 {
-    const struct hashing *h = hashing;
+    const struct hash_worker *h = ctx;
 
     return h->posted - h->done < HASHING_PIECES;
 }
 
-struct until {
-    const struct hashing *h;
+struct wait_target {
+    const struct hash_worker *h;
     uint64_t count;
 };
 
-static bool is_hashed(const void *until)
+static bool is_target_hashed(const void *ctx)
 {
-    const struct until *u = until;
+    const struct wait_target *target = ctx;
 
-    return u->h->done == u->h->posted || u->h->done >= u->count;
+    return target->h->done == target->h->posted || target->h->done >= target->count;
 }
 
-static void work(void *job, size_t number)
+static void hash_worker_thread(void *ctx, size_t number)
 {
-    struct offload *o = job;
-    struct hashing *h = &o->hashing;
+    struct offload *o = ctx;
+    struct hash_worker *h = &o->hashing;
 
     (void)number;
-    sl_crew_hand_computes();
-    sl_gate_lock(h->gate);
+    sl_threads_mark_cpu_bound();
+    sl_mutex_lock(h->mutex);
     for (;;) {
-        while (!needs_hand(h))
-            sl_gate_await(h->gate, needs_hand, h, 0);
+        while (!has_work_or_must_quit(h))
+            sl_mutex_wait_until(h->mutex, has_work_or_must_quit, h, 0);
         if (h->done == h->posted)
             break;
         size_t at = h->done % HASHING_PIECES;
-        sl_gate_unlock(h->gate);
-        hash(o, h->pieces[at].slots, h->pieces[at].bytes);
-        sl_gate_lock(h->gate);
+        sl_mutex_unlock(h->mutex);
+        hash_file_data(o, h->pieces[at].slots, h->pieces[at].bytes);
+        sl_mutex_lock(h->mutex);
         h->done++;
     }
-    sl_gate_unlock(h->gate);
+    sl_mutex_unlock(h->mutex);
 }
 
-static void leave(void *job)
+static void signal_worker_quit(void *ctx)
 {
-    struct offload *o = job;
+    struct offload *o = ctx;
 
-    sl_gate_lock(o->hashing.gate);
+    sl_mutex_lock(o->hashing.mutex);
     o->hashing.quit = true;
-    sl_gate_unlock(o->hashing.gate);
+    sl_mutex_unlock(o->hashing.mutex);
 }
 
-static sl_rc hand_over(struct offload *o, const struct iovec *slots, size_t bytes,
-                       struct sl_err *err)
+static sl_rc queue_for_hashing(struct offload *o, const struct iovec *slots, size_t bytes,
+                               struct sl_err *err)
 {
-    struct hashing *h = &o->hashing;
+    struct hash_worker *h = &o->hashing;
 
-    if (h->gate == NULL)
-        SL_TRY(sl_gate_new(&h->gate, err));
-    if (h->crew == NULL)
-        SL_TRY(sl_crew_start(1, work, leave, o, &h->crew, err));
-    sl_gate_lock(h->gate);
-    while (!has_room(h))
-        sl_gate_await(h->gate, has_room, h, 0);
+    if (h->mutex == NULL)
+        SL_TRY(sl_mutex_new(&h->mutex, err));
+    if (h->thread == NULL)
+        SL_TRY(sl_threads_start(1, hash_worker_thread, signal_worker_quit, o, &h->thread, err));
+    sl_mutex_lock(h->mutex);
+    while (!has_queue_space(h))
+        sl_mutex_wait_until(h->mutex, has_queue_space, h, 0);
     size_t at = h->posted % HASHING_PIECES, count = 0;
     for (size_t left = bytes; left > 0; count++) {
         h->pieces[at].slots[count] = slots[count];
@@ -100,39 +100,40 @@ static sl_rc hand_over(struct offload *o, const struct iovec *slots, size_t byte
     }
     h->pieces[at].bytes = bytes;
     h->posted++;
-    sl_gate_unlock(h->gate);
+    sl_mutex_unlock(h->mutex);
     return SL_OK;
 }
 
-sl_rc sl_hashing_put(struct offload *o, const struct iovec *slots, size_t bytes, struct sl_err *err)
+sl_rc sl_hashing_submit(struct offload *o, const struct iovec *slots, size_t bytes,
+                        struct sl_err *err)
 {
-    if (bytes >= HASHING_LEAST && !o->in->one_thread)
-        return hand_over(o, slots, bytes, err);
+    if (bytes >= HASHING_BYTES_MIN && !o->args->one_thread)
+        return queue_for_hashing(o, slots, bytes, err);
     sl_hashing_wait(o, UINT64_MAX);
-    hash(o, slots, bytes);
+    hash_file_data(o, slots, bytes);
     return SL_OK;
 }
 
 void sl_hashing_wait(struct offload *o, uint64_t count)
 {
-    struct hashing *h = &o->hashing;
-    const struct until until = { h, count };
+    struct hash_worker *h = &o->hashing;
+    const struct wait_target target = { h, count };
 
-    if (h->gate == NULL)
+    if (h->mutex == NULL)
         return;
-    sl_gate_lock(h->gate);
-    while (!is_hashed(&until))
-        sl_gate_await(h->gate, is_hashed, &until, 0);
-    sl_gate_unlock(h->gate);
+    sl_mutex_lock(h->mutex);
+    while (!is_target_hashed(&target))
+        sl_mutex_wait_until(h->mutex, is_target_hashed, &target, 0);
+    sl_mutex_unlock(h->mutex);
 }
 
-void sl_hashing_end(struct offload *o)
+void sl_hashing_stop_worker(struct offload *o)
 {
-    struct hashing *h = &o->hashing;
+    struct hash_worker *h = &o->hashing;
 
-    if (h->crew != NULL)
-        leave(o);
-    sl_crew_join(h->crew);
-    sl_gate_free(h->gate);
-    *h = (struct hashing){ 0 };
+    if (h->thread != NULL)
+        signal_worker_quit(o);
+    sl_threads_join(h->thread);
+    sl_mutex_free(h->mutex);
+    *h = (struct hash_worker){ 0 };
 }

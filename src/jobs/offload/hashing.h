@@ -12,25 +12,25 @@
 
 struct offload;
 
-#define HASHING_PIECES 8u           /* maximum number of queued pieces */
-#define HASHING_LEAST  (256u << 10) /* shorter pieces are not queued */
+#define HASHING_PIECES    8u           /* maximum number of queued pieces */
+#define HASHING_BYTES_MIN (256u << 10) /* shorter pieces are not queued */
 
-struct hashing {
-    struct sl_gate *gate; /* NULL until the first piece is queued */
-    struct sl_crew *crew;
+struct hash_worker {
+    struct sl_mutex *mutex; /* NULL until the first piece is queued */
+    struct sl_threads *thread;
     bool quit;
-    uint64_t posted, done; /* piece counts, guarded by `gate`; only the reader posts */
+    uint64_t posted, done; /* piece counts, guarded by `mutex`; only the reader posts */
     struct {
-        struct iovec slots[SL_PACK_SLOTS_MAX];
+        struct iovec slots[SL_PACK_IOVECS_MAX];
         size_t bytes; /* length, starting at the first slot */
     } pieces[HASHING_PIECES];
 };
 
 /* Hashes `bytes` bytes of the current file, which fill `slots` in order. The memory must not change
  * until sl_hashing_wait(). Returns SL_E_SYSTEM if the thread cannot be started. */
-sl_rc sl_hashing_put(struct offload *o, const struct iovec *slots, size_t bytes,
-                     struct sl_err *err);
+sl_rc sl_hashing_submit(struct offload *o, const struct iovec *slots, size_t bytes,
+                        struct sl_err *err);
 /* Waits until the first `count` pieces are hashed. The reader passes UINT64_MAX to wait for all. */
 void sl_hashing_wait(struct offload *o, uint64_t count);
 /* Waits for all pieces and stops the worker thread. */
-void sl_hashing_end(struct offload *o);
+void sl_hashing_stop_worker(struct offload *o);

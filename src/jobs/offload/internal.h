@@ -43,33 +43,33 @@
 #include "transfer/upload.h"
 #include "verdict/verdict.h"
 
-#define FLIGHTS_MAX   3u /* one being read, one encrypted or checked, one sent */
-#define SEAL_WORKERS  2u
-#define CHECK_WORKERS 2u
-#define SKIPPED_SHOWN 8u
-#define READ_AT_ONCE  (1u << 20)
+#define PACK_BUFFERS_MAX 3u /* one being read, one encrypted or checked, one sent */
+#define ENCRYPT_WORKERS  2u
+#define CHECK_WORKERS    2u
+#define SKIPPED_SHOWN    8u
+#define READ_PIECE_BYTES (1u << 20)
 
 /* A contiguous range of a file, or of the manifest (empty path), inside a pack. */
-struct stretch {
+struct pack_range {
     size_t path_at, path_bytes; /* position in the flight's `paths` */
     struct sl_card_stamp stamp;
-    const struct made *made;             /* a generated file; NULL for a file of the card */
-    uint64_t file_offset, offset, bytes; /* `offset` is within the pack's content */
+    const struct generated_file *generated; /* a generated file; NULL for a file of the card */
+    uint64_t file_offset, offset, bytes;    /* `offset` is within the pack's content */
 };
 
-struct stretches {
-    struct stretch *at;
-    size_t count, room;
+struct pack_ranges {
+    struct pack_range *at;
+    size_t count, capacity;
     struct sl_buf paths;
 };
 
-struct part_plan { /* one part of the roll, from its first pack until its entry is written */
-    struct part_plan *next;
+struct pending_part { /* one part of the roll, from its first pack until its entry is written */
+    struct pending_part *next;
     uint64_t number;
     bool closed; /* the closing flight was posted, so pack_count is final */
     bool last;
-    size_t pack_count, posted;
-    unsigned receipts_left; /* queued shards whose result is not known yet */
+    size_t pack_count, packs_queued;
+    unsigned shards_pending; /* queued shards whose result is not known yet */
     uint64_t first_pack;
     struct {
         struct sl_buf header;
@@ -77,379 +77,406 @@ struct part_plan { /* one part of the roll, from its first pack until its entry 
     } packs[SL_PART_PACKS_MAX + 1];
     struct sl_buf manifest; /* zstd-compressed */
     bool manifest_in_pack;
-    uint64_t manifest_offset, manifest_raw;
+    uint64_t manifest_offset, manifest_raw_bytes;
     uint8_t manifest_hash[SL_SHA256_BYTES];
     uint64_t items, offset; /* walk position after this part, for resuming */
     uint8_t digest[SL_SHA256_BYTES];
-    uint64_t files, bytes;                   /* totals of the roll so far */
-    uint64_t referred_files, referred_bytes; /* of these, reused from packs of earlier rolls */
-    struct sl_part_care listed; /* the reused packs; other fields are filled at the end */
-    size_t entries_bytes;       /* manifest bytes taken by the hashes of their parts */
-    uint32_t kept;              /* seats for which the whole part is stored or spooled */
-    uint32_t proved;            /* seats at which the whole part is verified */
+    uint64_t files, bytes;               /* totals of the roll so far */
+    uint64_t reused_files, reused_bytes; /* of these, reused from packs of earlier rolls */
+    /* the reused packs; other fields are filled at the end */
+    struct sl_part_journal_body journal_body;
+    size_t entry_hash_bytes; /* manifest bytes taken by the hashes of their parts */
+    uint32_t stored_slots;   /* seats for which the whole part is stored or spooled */
+    uint32_t verified_slots; /* seats at which the whole part is verified */
 };
 
-struct flight {
+struct pack_buffer {
     struct sl_pack *pack;
-    uint8_t *more;  /* parity slices, SL_SLICE_BYTES each */
-    uint8_t *heads; /* one shard header per seat */
+    uint8_t *parity;        /* parity slices, SL_SLICE_BYTES each */
+    uint8_t *shard_headers; /* one shard header per seat */
     /* The slice for seat i, pointing into the payload or `more`. NULL if it is computed on demand
-     * (see `lean`). */
+     * (see `lazy_parity`). */
     const uint8_t *slices[SL_KEEPERS_MAX];
-    bool bare;   /* carries no pack, and only closes its part */
-    bool closes; /* the last flight of its part */
-    struct part_plan *plan;
-    size_t in_plan;   /* index among the part's packs */
-    uint64_t content; /* bytes of content in use */
-    struct stretches stretches;
-    uint64_t hashed; /* pieces that must be hashed before its memory is modified (hashing.h) */
+    bool is_empty;    /* carries no pack, and only closes its part */
+    bool closes_part; /* the last flight of its part */
+    struct pending_part *part;
+    size_t index_in_part;   /* index among the part's packs */
+    uint64_t content_bytes; /* bytes of content in use */
+    struct pack_ranges ranges;
+    /* pieces that must be hashed before its memory is modified (hashing.h) */
+    uint64_t pieces_to_hash;
 };
 
-struct known { /* one keeper's status for this roll */
+struct keeper_slot { /* one keeper's status for this roll */
     const struct sl_keeper_info *info;
-    struct sl_lane lane;  /* latest snapshot of its upload queue */
-    enum sl_held held;    /* worst status of the objects that it should hold, except spooled ones */
-    enum sl_held earlier; /* the same for objects reused from earlier rolls (reuse.c) */
+    struct sl_upload_status queue; /* latest snapshot of its upload queue */
+    /* worst status of the objects that it should hold, except spooled ones */
+    enum sl_copy_state copy_state;
+    enum sl_copy_state reused_state; /* the same for objects reused from earlier rolls (reuse.c) */
 };
 
 struct reader { /* state of the first stage: its position on the card */
     struct sl_card_walk *walk;
     struct sl_card_item *item;
-    struct sl_reading *reading;
+    struct sl_first_read *first_read;
     struct sl_content_hash *hash;
     struct sl_sha256 *digest;
     struct sl_manifest_writer *manifest;
     struct sl_manifest_line *line;
-    uint64_t done; /* bytes read of the current file */
+    uint64_t file_offset; /* bytes read of the current file */
     uint64_t items, files, folders, bytes;
-    struct part_plan *plan;
-    struct flight *flight;
-    uint64_t part_began_ns, next_pack, next_part;
-    /* card_read: the card is done; walked: the generated files too */
-    bool in_file, card_read, walked;
-    bool compares; /* the roll is already complete: only compare the card with it */
+    struct pending_part *part;
+    struct pack_buffer *buffer;
+    uint64_t part_start_ns, next_pack, next_part;
+    /* card_done: the card is done; walked: the generated files too */
+    bool in_file, card_done, all_done;
+    bool compare_only; /* the roll is already complete: only compare the card with it */
     /* digest of everything read, set after the card's last item */
     uint8_t card_digest[SL_SHA256_BYTES];
-    struct made_files made;
-    const struct made *at_made; /* the current item if it is generated; otherwise NULL */
-    size_t manifest_room, raw_max;
+    struct generated_files generated;
+    /* the current item if it is generated; otherwise NULL */
+    const struct generated_file *generated_item;
+    size_t manifest_capacity, manifest_raw_max;
     /* For reuse.c: the current file's match in earlier rolls, or NULL; the current extent and its
      * offset in the file; and the index of the next matched file. */
-    const struct sl_earlier_file *earlier;
-    size_t extent, next_earlier;
-    uint64_t extent_from, referred_files, referred_bytes;
+    const struct sl_reuse_file *reused_file;
+    size_t extent, next_reused;
+    uint64_t extent_from, reused_files, reused_bytes;
 };
 
-struct owed { /* an object in the spool, in the layout of home/state.h */
+struct spooled_object { /* an object in the spool, in the layout of home/state.h */
     struct sl_id keeper;
     uint8_t kind, name[SL_NAME_BYTES];
 };
-_Static_assert(sizeof(struct owed) == SL_OWED_BYTES, "nothing stands in between");
+_Static_assert(sizeof(struct spooled_object) == SL_LEGACY_SPOOL_ITEM_BYTES,
+               "nothing stands in between");
 
 struct offload {
-    const struct sl_offload_in *in;
+    const struct sl_offload_args *args;
     const struct sl_os *os;
     struct sl_card *card;
-    struct sl_scratch_place scratch;
+    struct sl_scratch_spill scratch;
     /* spill space in `scratch` for large folders; NULL in a dry run */
-    const struct sl_aside *aside;
-    struct sl_disk_card lies; /* the card's location */
+    const struct sl_spill *spill;
+    struct sl_domain_card card_location; /* the card's location */
     struct sl_card_identity identity;
-    uint64_t short_lines;         /* manifest bytes needed for the card's folders and small files */
-    struct sl_maker_report maker; /* the detected camera type */
-    struct sl_clear_seen first;   /* the card when it was read; only `medium` and `walk` are set */
-    struct sl_earlier *earlier;   /* its files found in earlier rolls; NULL if not searched */
-    struct bad_things bad;
+    uint64_t short_line_bytes; /* manifest bytes needed for the card's folders and small files */
+    struct sl_camera_report camera; /* the detected camera type */
+    /* the card when it was read; only `medium` and `walk` are set */
+    struct sl_clear_snapshot initial_card;
+    struct sl_reuse *reuse; /* its files found in earlier rolls; NULL if not searched */
+    struct unreadable_list unreadable;
     struct rescue rescue;
-    struct lists lists;
+    struct offload_mhl mhl;
     struct reports reports;
     struct unplug *unplug;          /* NULL unless this is a guided offload */
     struct sl_misread_mark misread; /* valid if `misread_pending`: its entry is not written yet */
     bool misread_pending;
-    struct sl_writing *session;
-    struct sl_state_place *place;
+    struct sl_session_writer *session;
+    struct sl_state_slot *state_file;
     struct sl_roll_state state;
-    uint32_t asked; /* seats that answered about the data of earlier runs (resume_keepers.c) */
-    struct sl_buf checksums; /* for read_back.c, not yet in the ledger; guarded by `gate` */
-    struct sl_buf owed; /* objects that this roll spooled (SL_OWED_BYTES each); guarded by `gate` */
-    size_t owed_saved;  /* bytes of `owed` that are recorded in the ledger */
+    /* seats that answered about the data of earlier runs (resume_keepers.c) */
+    uint32_t answered_slots;
+    struct sl_buf checksums; /* for read_back.c, not yet in the ledger; guarded by `mutex` */
+    /* objects that this roll spooled (SL_LEGACY_SPOOL_ITEM_BYTES each); guarded by `mutex` */
+    struct sl_buf spooled;
+    size_t spooled_saved; /* bytes of `owed` that are recorded in the ledger */
     struct sl_ledger *ledger;
-    struct sl_code *code;
-    size_t more_count;
-    bool lean; /* flights hold no parity slices; each is recomputed when it is sent (memory.c) */
-    size_t seat_count;
-    struct known seats[SL_KEEPERS_MAX];
-    struct flight flights[FLIGHTS_MAX];
-    size_t flight_count;
-    struct flight *idle[FLIGHTS_MAX];
-    size_t idle_count;
-    struct sl_gate *gate; /* mutex for all state shared between stages and upload queues */
+    struct sl_shard_coder *erasure_code;
+    size_t parity_count;
+    /* flights hold no parity slices; each is recomputed when it is sent (memory.c) */
+    bool lazy_parity;
+    size_t slot_count;
+    struct keeper_slot slots[SL_KEEPERS_MAX];
+    struct pack_buffer buffers[PACK_BUFFERS_MAX];
+    size_t buffer_count;
+    struct pack_buffer *free_buffers[PACK_BUFFERS_MAX];
+    size_t free_count;
+    struct sl_mutex *mutex; /* mutex for all state shared between stages and upload queues */
     struct sl_spool *spool;
-    struct sl_sending *sending;
+    struct sl_uploader *uploader;
     /* thread that writes parts as entries while the card is read (delivery.c) */
-    struct sl_crew *clerk;
+    struct sl_threads *part_writer;
     struct reader reader;
-    struct hashing hashing;
-    struct part_plan *plans; /* parts not yet written, in order; guarded by `gate` */
+    struct hash_worker hashing;
+    struct pending_part *pending_parts; /* parts not yet written, in order; guarded by `mutex` */
     /* the roll is complete: this session only records that, and holds no content */
-    bool only_words;
-    bool homeless; /* the home became unavailable, so its spool cannot be counted */
-    /* spooled a shard, or anything for an unreachable keeper; guarded by `gate` */
+    bool verdict_only;
+    bool home_unavailable; /* the home became unavailable, so its spool cannot be counted */
+    /* spooled a shard, or anything for an unreachable keeper; guarded by `mutex` */
     bool spool_grows;
-    bool spool_examined; /* whether it is in RAM was checked (once, when it first grows) */
-    bool stopped;        /* the user stopped the run after the whole card was read */
-    bool was_read;       /* all parts are written as entries, so `clerk` may exit */
-    struct sl_aead *seals[SEAL_WORKERS];
-    struct sl_second *seconds[CHECK_WORKERS + 1]; /* the extra one is for resuming */
+    bool spool_examined;   /* whether it is in RAM was checked (once, when it first grows) */
+    bool stopped;          /* the user stopped the run after the whole card was read */
+    bool part_writer_quit; /* all parts are written as entries, so `part_writer` may exit */
+    struct sl_aead *tag_ciphers[ENCRYPT_WORKERS];
+    struct sl_second_read *second_reads[CHECK_WORKERS + 1]; /* the extra one is for resuming */
     uint64_t start_ns, resumed_bytes, packs, parts;
-    uint64_t kept_bytes;   /* bytes of the card in parts that are written as entries */
+    uint64_t saved_bytes;  /* bytes of the card in parts that are written as entries */
     uint64_t parts_before; /* parts written by the earlier runs that this run continues */
-    uint32_t taken;        /* keepers (by place) that accepted spooled data without verification */
+    /* keepers (by place) that accepted spooled data without verification */
+    uint32_t spooled_unverified;
     /* keepers (by place) not verified again for the packs that earlier runs reused */
-    uint32_t unproved_again;
-    /* Progress counters (progress.c), guarded by `gate`: */
+    uint32_t not_reverified;
+    /* Progress counters (progress.c), guarded by `mutex`: */
     uint64_t read_bytes, checked_bytes, done_bytes, done_files, shown_bytes, shown_ns;
     /* the last encrypted flight, while it is in the pipeline; or NULL */
-    const struct flight *newest;
+    const struct pack_buffer *newest_buffer;
     uint64_t skipped;
     char skipped_shown[SKIPPED_SHOWN][200];
-    uint64_t of_system; /* operating system files that we have no permission to read */
-    char of_system_shown[150];
+    uint64_t os_files_denied; /* operating system files that we have no permission to read */
+    char os_files_shown[150];
     uint64_t links; /* symbolic links whose targets are in the roll */
     char first_link[80];
     struct sl_table link_targets; /* for sl_card_link_is_internal() */
-    bool seen_as_begun;           /* sl_card_see_as() is in effect */
-    bool systems_came;            /* operating system files differ from those in the roll */
+    bool listing_adjusted;        /* sl_card_adjust_listing() is in effect */
+    bool os_files_changed;        /* operating system files differ from those in the roll */
     /* another roll name under which this card was started here, or "" */
     char other_name[SL_ALIAS_MAX + 1];
 };
 
 /* keeper_precheck.c: checks the keepers before the card is read. A keeper without enough free space
  * is treated as unreachable. */
-sl_rc sl_looks_at_keepers(struct offload *o, bool goes_on, struct sl_err *err);
+sl_rc sl_offload_precheck_keepers(struct offload *o, bool resuming, struct sl_err *err);
 /* estimated bytes that each keeper will receive */
-uint64_t sl_looks_bytes_each(const struct offload *o);
+uint64_t sl_offload_bytes_per_keeper(const struct offload *o);
 
 /* proxies_chain.c: a roll of proxy clips */
 /* Starts the roll, or continues it after earlier runs. */
-void sl_copies_begin(struct offload *o);
+void sl_offload_continue_proxy_roll(struct offload *o);
 /* Adds the files of the earlier runs to the roll's totals. */
-void sl_copies_count_earlier(struct offload *o);
-bool sl_copies_grow(const struct offload *o); /* true if this run does not end its roll */
+void sl_offload_count_earlier_proxies(struct offload *o);
+/* true if this run does not end its roll */
+bool sl_offload_more_proxies_follow(const struct offload *o);
 /* Returns whether an earlier run already recorded the current folder. */
-bool sl_copies_know_folder(const struct offload *o);
+bool sl_offload_has_proxy_folder(const struct offload *o);
 /* Call this when everything is at the keepers or in the spool. Gives the spooled objects priority
  * over the rest of the spool, and passes the chain and the state to the caller. */
-void sl_copies_end(struct offload *o);
+void sl_offload_finish_proxy_run(struct offload *o);
 
 /* clearing.c */
 /* Records which card this is, in case it is cleared at the end. */
-void sl_clearing_begin(struct offload *o);
+void sl_offload_prepare_clearing(struct offload *o);
 /* Call this after the verdict. Clears the card if that is requested and permitted. Fails if
  * clearing started but did not finish; *v is then not safe. */
-sl_rc sl_clearing_end(struct offload *o, struct sl_verdict *v, struct sl_err *err);
+sl_rc sl_offload_clear_card_if_wanted(struct offload *o, struct sl_verdict *v, struct sl_err *err);
 
 /* read.c */
-sl_rc sl_offload_read(void *job, void *item, struct sl_line *line, struct sl_err *err);
-sl_rc sl_reader_begin(struct offload *o, struct sl_err *err);
-void sl_reader_clear(struct offload *o);
+sl_rc sl_offload_read_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                            struct sl_err *err);
+sl_rc sl_offload_reader_init(struct offload *o, struct sl_err *err);
+void sl_offload_reader_clear(struct offload *o);
 /* Starts the manifest line for a part that begins in the middle of a file. */
-void sl_reader_go_on(struct offload *o);
+void sl_offload_continue_split_file(struct offload *o);
 /* Advances to the next item: first those of the card, then the generated files. */
-sl_rc sl_reader_next(struct offload *o, bool *more, struct sl_err *err);
+sl_rc sl_offload_next_item(struct offload *o, bool *more, struct sl_err *err);
 /* Counts the finished item. Generated files are counted only in `items`. */
-void sl_reader_count(struct reader *r);
-/* sl_reader_digest_item() adds the reader's finished item to the digest of everything read.
- * sl_reader_digest_now() returns that digest for a part that ends at offset `cut` of a file. */
-void sl_reader_digest_item(const struct offload *o, const uint8_t sha256[SL_SHA256_BYTES]);
-void sl_digest_card_item(struct sl_sha256 *digest, const struct sl_card_item *item, bool steady,
-                         const uint8_t sha256[SL_SHA256_BYTES]);
-void sl_reader_digest_now(const struct sl_sha256 *digest, uint64_t cut,
-                          const uint8_t so_far[SL_SHA256_BYTES], uint8_t ret[SL_SHA256_BYTES]);
+void sl_offload_count_item(struct reader *r);
+/* sl_offload_digest_current_item() adds the reader's finished item to the digest of everything
+ * read. sl_offload_get_resume_digest() returns that digest for a part that ends at offset
+ * `split_offset` of a file. */
+void sl_offload_digest_current_item(const struct offload *o, const uint8_t sha256[SL_SHA256_BYTES]);
+void sl_offload_digest_card_item(struct sl_sha256 *digest, const struct sl_card_item *item,
+                                 bool stable_digest, const uint8_t sha256[SL_SHA256_BYTES]);
+void sl_offload_get_resume_digest(const struct sl_sha256 *digest, uint64_t split_offset,
+                                  const uint8_t partial[SL_SHA256_BYTES],
+                                  uint8_t ret[SL_SHA256_BYTES]);
 /* Closes everything that is open on the card, so that it can be unmounted. */
 void sl_offload_close_card(struct offload *o);
 /* Skips the current item: reports it, records it, and exempts it from the MHL check. */
-sl_rc sl_reader_skip(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_skip_item(struct offload *o, struct sl_err *err);
 
 /* reuse.c */
-bool sl_refer_may(const struct offload *o);
-sl_rc sl_refer_find(struct offload *o, struct sl_err *err);
+bool sl_offload_can_reuse(const struct offload *o);
+sl_rc sl_offload_find_reusable_files(struct offload *o, struct sl_err *err);
 /* Verifies again the packs that an unfinished roll reuses. It is also called at the end, for
  * keepers that were unreachable before, and because the roll's newest entry may not have arrived
  * yet. */
-sl_rc sl_refer_again(struct offload *o, struct sl_err *err);
-size_t sl_refer_memory(const struct offload *o); /* memory used by the search results */
+sl_rc sl_offload_reverify_reused(struct offload *o, struct sl_err *err);
+/* memory used by the search results */
+size_t sl_offload_reuse_memory_bytes(const struct offload *o);
 /* Looks up whether an earlier roll holds the current file. Call this when the reader starts or
  * resumes a file. */
-void sl_refer_file(struct offload *o);
+void sl_offload_look_up_reused_file(struct offload *o);
 /* Reads the next piece of a reused file. Sets *full if the manifest line or the part cannot take
  * another reference; the caller must then end the part. */
-sl_rc sl_refer_piece(struct offload *o, bool *full, struct sl_err *err);
+sl_rc sl_offload_read_reused_piece(struct offload *o, bool *full, struct sl_err *err);
 /* Call this at the end of a file. Returns SL_E_BROKEN if a reused file differs from the match that
  * was found. Does nothing for other files. */
-sl_rc sl_refer_ends(struct offload *o, const struct sl_content_digest *d, struct sl_err *err);
+sl_rc sl_offload_finish_reused_file(struct offload *o, const struct sl_content_digest *d,
+                                    struct sl_err *err);
 
 /* read.c: returns whether the current part should end. It should if it holds or reuses something
  * and has reached its limit, or if its manifest fills a stored entry while no pack is open that
  * could take the manifest. */
-bool sl_part_is_over(const struct offload *o);
+bool sl_offload_should_end_part(const struct offload *o);
 
 /* part.c: parts and their manifests, on the reader's side */
-size_t sl_part_manifest_room(const struct reader *r); /* space in the current part's stored entry */
-sl_rc sl_part_begin(struct offload *o, struct sl_err *err);
-sl_rc sl_part_end(struct offload *o, struct sl_line *line, bool last, struct sl_err *err);
-sl_rc sl_part_flight(struct offload *o, struct sl_line *line, struct sl_err *err);
-sl_rc sl_part_pass(struct offload *o, struct sl_line *line, struct sl_err *err);
-/* Records a range of the flight's pack. `what` gives its position; `path` is empty for the
+/* space in the current part's stored entry */
+size_t sl_offload_manifest_capacity(const struct reader *r);
+sl_rc sl_offload_begin_part(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_end_part(struct offload *o, struct sl_pipeline *pipeline, bool last,
+                          struct sl_err *err);
+sl_rc sl_offload_begin_pack(struct offload *o, struct sl_pipeline *pipeline, struct sl_err *err);
+sl_rc sl_offload_submit_pack(struct offload *o, struct sl_pipeline *pipeline, struct sl_err *err);
+/* Records a range of the flight's pack. `range` gives its position; `path` is empty for the
  * manifest. */
-sl_rc sl_flight_note(struct flight *f, struct sl_view path, const struct stretch *what,
-                     struct sl_err *err);
+sl_rc sl_offload_add_pack_range(struct pack_buffer *buffer, struct sl_view path,
+                                const struct pack_range *range, struct sl_err *err);
 /* Wipes the card's file names from a finished flight. */
-void sl_flight_forget(struct flight *f);
+void sl_offload_wipe_pack_ranges(struct pack_buffer *buffer);
 
 /* Waits for a free flight. Returns SL_E_CANCELLED if the pipeline or the upload queues fail
  * meanwhile. */
-sl_rc sl_flight_borrow(struct offload *o, struct sl_line *line, struct flight **ret,
-                       struct sl_err *err);
+sl_rc sl_offload_acquire_buffer(struct offload *o, struct sl_pipeline *pipeline,
+                                struct pack_buffer **ret, struct sl_err *err);
 
 /* encrypt.c, check.c, send.c */
-sl_rc sl_offload_seal(void *job, void *item, struct sl_line *line, struct sl_err *err);
-/* Recomputes one shard for an upload queue in `lean` mode (transfer/upload.h). */
-sl_rc sl_offload_make(void *who, const struct sl_load *l, size_t seat, uint8_t *to,
-                      struct sl_err *err);
-sl_rc sl_offload_check(void *job, void *item, struct sl_line *line, struct sl_err *err);
-sl_rc sl_offload_hand(void *job, void *item, struct sl_line *line, struct sl_err *err);
+sl_rc sl_offload_encrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                               struct sl_err *err);
+/* Recomputes one shard for an upload queue in `lazy_parity` mode (transfer/upload.h). */
+sl_rc sl_offload_recompute_shard(void *ctx, const struct sl_upload_request *upload, size_t slot,
+                                 uint8_t *to, struct sl_err *err);
+sl_rc sl_offload_check_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                             struct sl_err *err);
+sl_rc sl_offload_send_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                            struct sl_err *err);
 
 /* delivery.c */
-/* Callbacks of the upload queues (transfer/upload.h), called with `gate` locked. */
-void sl_account_told(void *who, const struct sl_load *l, size_t seat, const struct sl_object *name,
-                     enum sl_held held);
-void sl_account_freed(void *who, const struct sl_load *l);
-void sl_account_land(struct offload *o, struct flight *f); /* makes the flight free again */
+/* Callbacks of the upload queues (transfer/upload.h), called with `mutex` locked. */
+void sl_offload_on_upload_result(void *ctx, const struct sl_upload_request *upload, size_t slot,
+                                 const struct sl_object *name, enum sl_copy_state state);
+void sl_offload_on_upload_released(void *ctx, const struct sl_upload_request *upload);
+/* makes the flight free again */
+void sl_offload_release_buffer(struct offload *o, struct pack_buffer *buffer);
 /* Starts the thread that writes parts as entries while the pipeline runs. With one_thread,
- * sl_account_finish() writes them instead. */
-sl_rc sl_account_begin(struct offload *o, struct sl_err *err);
-void sl_account_end(struct offload *o);
-/* Queues a part to wait for the delivery of its shards. `gate` must be locked. */
-void sl_account_line_up(struct offload *o, struct part_plan *p);
+ * sl_offload_flush_parts() writes them instead. */
+sl_rc sl_offload_start_part_writer(struct offload *o, struct sl_err *err);
+void sl_offload_stop_part_writer(struct offload *o);
+/* Queues a part to wait for the delivery of its shards. `mutex` must be locked. */
+void sl_offload_add_pending_part(struct offload *o, struct pending_part *p);
 /* Waits until every stored entry is at its keeper or in the spool. Fails if one could be stored in
  * neither. */
-sl_rc sl_account_settle(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_flush_entries(struct offload *o, struct sl_err *err);
 /* Waits until every closed part is written as an entry. */
-sl_rc sl_account_finish(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_flush_parts(struct offload *o, struct sl_err *err);
 /* Passes the stored copies of an entry to the upload queues, which take ownership of them. */
-sl_rc sl_offload_send_entry(struct offload *o, struct sl_entry_out *entry, struct sl_err *err);
+sl_rc sl_offload_send_entry(struct offload *o, struct sl_encrypted_entry *entry,
+                            struct sl_err *err);
 /* Frees every part that was not written as an entry. Call this after the pipeline has stopped. */
-void sl_offload_drop_plans(struct offload *o);
+void sl_offload_free_pending_parts(struct offload *o);
 
 /* spooled_objects.c */
-/* Records an object that went into the spool. `gate` must be locked, unless the upload queues have
+/* Records an object that went into the spool. `mutex` must be locked, unless the upload queues have
  * not started. */
-sl_rc sl_account_owe(struct offload *o, const struct sl_id *keeper, const struct sl_object *name,
-                     struct sl_err *err);
-sl_rc sl_account_save_owed(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_record_spooled(struct offload *o, const struct sl_id *keeper,
+                                const struct sl_object *name, struct sl_err *err);
+sl_rc sl_offload_save_spooled_list(struct offload *o, struct sl_err *err);
 /* Finds in the ledger the objects that earlier runs spooled, by deriving their names again. */
-sl_rc sl_account_recall(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_load_spooled_list(struct offload *o, struct sl_err *err);
 /* Marks a keeper as not holding the whole roll if one of its spooled objects is neither in the
  * spool nor known to have been delivered. */
-void sl_account_miss(struct offload *o);
+void sl_offload_detect_spool_losses(struct offload *o);
 /* Warns if the spool is on a RAM disk, the first time that data has to wait there. */
-void sl_offload_warn_of_spool(struct offload *o);
+void sl_offload_warn_if_spool_in_ram(struct offload *o);
 
 /* progress.c */
-void sl_offload_show(struct offload *o);
+void sl_offload_report_progress(struct offload *o);
 /* Returns whether progress should be reported, because it changed or the interval has passed.
- * `gate` must be locked. */
-bool sl_show_is_due(const struct offload *o);
+ * `mutex` must be locked. */
+bool sl_offload_is_progress_due(const struct offload *o);
 /* These update the progress counters when a pack has been read, when the upload queues release its
- * memory (`gate` must be locked), and when the parts of an earlier run are resumed. */
-void sl_show_was_read(struct offload *o, struct flight *f);
-void sl_show_has_left(struct offload *o, const struct flight *f);
-void sl_show_goes_on(struct offload *o);
-/* Counts bytes read from a reused file. `file` is true at the end of the file. */
-void sl_show_referred(struct offload *o, uint64_t bytes, bool file);
+ * memory (`mutex` must be locked), and when the parts of an earlier run are resumed. */
+void sl_offload_count_pack_read(struct offload *o, struct pack_buffer *buffer);
+void sl_offload_count_pack_sent(struct offload *o, const struct pack_buffer *buffer);
+void sl_offload_count_resumed_bytes(struct offload *o);
+/* Counts bytes read from a reused file. `file_done` is true at the end of the file. */
+void sl_offload_count_reused_bytes(struct offload *o, uint64_t bytes, bool file_done);
 /* Reports that the user stopped the offload: what is saved, what must be read again, and how to
  * continue. Returns SL_E_CANCELLED. */
-sl_rc sl_offload_stopped(const struct offload *o, struct sl_err *err);
+sl_rc sl_offload_fail_cancelled(const struct offload *o, struct sl_err *err);
 
 /* write_entries.c */
 /* Writes a delivered part as an entry, and advances the resume state past it. */
-sl_rc sl_offload_write_part(struct offload *o, struct part_plan *p, struct sl_err *err);
+sl_rc sl_offload_write_part_entry(struct offload *o, struct pending_part *p, struct sl_err *err);
 /* Writes this machine's findings about the roll as a verdict entry. Call this after confirming that
  * the card is unchanged. */
-void sl_offload_say_verdict(struct offload *o);
+void sl_offload_write_verdict_entry(struct offload *o);
 /* Writes the pending mark of a misread roll, if there is one. */
-sl_rc sl_offload_write_misread(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_write_misread_entry(struct offload *o, struct sl_err *err);
 /* Write the entries that begin and end a session. */
-sl_rc sl_offload_open_session(struct offload *o, bool goes_on, struct sl_err *err);
+sl_rc sl_offload_open_session(struct offload *o, bool resuming, struct sl_err *err);
 void sl_offload_close_session(struct offload *o);
 
 /* resume_keepers.c: checks whether the keepers still hold what earlier runs sent. Asks every
  * reachable keeper that has not answered yet. A keeper that lacks anything is removed from
  * state.kept. */
-sl_rc sl_holds_ask(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_recheck_keepers(struct offload *o, struct sl_err *err);
 /* Returns whether it is still unknown if this keeper has the data of earlier runs. */
-bool sl_holds_silent(const struct offload *o, size_t seat);
+bool sl_offload_is_recheck_pending(const struct offload *o, size_t slot);
 
 /* resume_find.c: the state that an earlier run saved for this card and roll, even if the card has
  * been in another computer since */
-struct left {
+struct saved_run {
     enum sl_state_found found;
-    struct sl_buf *bytes; /* memory of `slips` */
-    struct sl_waiting_slip slips[SL_KEEPERS_MAX];
-    size_t slip_count;
-    struct sl_card_former former; /* used with a state saved by release 0.1 */
+    struct sl_buf *bytes; /* memory of `entries` */
+    struct sl_state_pending_entry entries[SL_KEEPERS_MAX];
+    size_t entry_count;
+    struct sl_card_legacy_id legacy_id; /* used with a state saved by release 0.1 */
 };
-sl_rc sl_begun_find(struct offload *o, struct left *ret, struct sl_err *err);
-/* Presents the card as it was when the roll was started. Sets *fits if the roll can be resumed. */
-sl_rc sl_begun_see(struct offload *o, const struct left *left, bool *fits, struct sl_err *err);
+sl_rc sl_offload_find_saved_run(struct offload *o, struct saved_run *ret, struct sl_err *err);
+/* Presents the card as it was when the roll was started. Sets *can_resume if the roll can be
+ * resumed. */
+sl_rc sl_offload_adjust_card_listing(struct offload *o, const struct saved_run *saved,
+                                     bool *can_resume, struct sl_err *err);
 /* Presents the card as it is, for a new roll. */
-sl_rc sl_begun_forget(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_reset_card_listing(struct offload *o, struct sl_err *err);
 
 /* misread.c */
 /* Prepares the mark for the roll in the state. */
-void sl_misread_found(struct offload *o);
+void sl_offload_mark_misread(struct offload *o);
 /* Call this when the card's digest differs from that of an earlier run. Prepares the mark, unless
  * the difference has another explanation. */
-void sl_misread_found_on_resume(struct offload *o);
+void sl_offload_maybe_mark_misread(struct offload *o);
 /* Remembers if the card had unreadable areas. Call this before the state of a part is saved. */
-sl_rc sl_misread_note_gaps(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_record_if_unreadable(struct offload *o, struct sl_err *err);
 
 /* resume.c */
 sl_rc sl_offload_resume(struct offload *o, bool *found, struct sl_err *err);
 
 /* offload.c: updates the count of spooled objects and the status of each keeper. */
-void sl_offload_count(struct offload *o);
+void sl_offload_update_keeper_states(struct offload *o);
 
 /* facts.c */
-struct sl_unplugged sl_offload_judge(const struct offload *o, struct sl_verdict *v);
+struct sl_unplugged sl_offload_make_verdict(const struct offload *o, struct sl_verdict *v);
 /* Gives the verdict for a dry run, in which each keeper would receive `bytes_each` bytes. */
-void sl_offload_judge_nothing(const struct offload *o, uint64_t bytes_each, struct sl_verdict *v);
+void sl_offload_make_dry_run_verdict(const struct offload *o, uint64_t bytes_each,
+                                     struct sl_verdict *v);
 /* Adds what is known about the card. It must still be open. */
-void sl_offload_card_facts(const struct offload *o, struct sl_facts *f);
+void sl_offload_add_card_facts(const struct offload *o, struct sl_verdict_facts *f);
 /* Returns the SL_VERDICT_... flags that hold whatever the user declared. */
-uint32_t sl_offload_conditions(const struct offload *o);
+uint32_t sl_offload_verdict_flags(const struct offload *o);
 /* Fills in the qualifications of the verdict that a later check must know. Returns false if there
  * are none, so that no entry is needed (BODY-28). */
-bool sl_offload_qualification(const struct offload *o, struct sl_qualification *ret);
+bool sl_offload_get_qualification(const struct offload *o, struct sl_qualification *ret);
 /* Returns the seats whose copies are fully verified so far, and which other machines may count as
  * safe copies once the card is formatted. */
-uint32_t sl_offload_proved(const struct offload *o);
+uint32_t sl_offload_verified_slots(const struct offload *o);
 /* Returns whether too few keepers have verified copies at present for "safe to format". */
-bool sl_offload_has_too_few(const struct offload *o);
-struct sl_proved_roll sl_offload_proofs(const struct offload *o); /* recorded for later queries */
+bool sl_offload_has_too_few_copies(const struct offload *o);
+/* recorded for later queries */
+struct sl_ledger_roll_record sl_offload_verified_keepers(const struct offload *o);
 /* Sets the kind of the error *err to "disk-full" if the home's disk has no space for another
  * object. */
-void sl_offload_see_room(const struct offload *o, struct sl_err *err);
+void sl_offload_detect_disk_full(const struct offload *o, struct sl_err *err);
 
-/* memory.c: sl_offload_weigh() accounts for one item of the first walk. After earlier rolls have
- * been searched, the other functions give the number of shard buffers for the upload queues and the
- * number of flights. */
-void sl_offload_weigh(struct offload *o, const struct sl_card_item *item);
-bool sl_offload_is_lean(const struct offload *o); /* depends only on the keepers */
-size_t sl_offload_rooms(const struct offload *o);
-size_t sl_offload_flights(const struct offload *o);
+/* memory.c: sl_offload_estimate_item_memory() accounts for one item of the first walk. After
+ * earlier rolls have been searched, the other functions give the number of shard buffers for the
+ * upload queues and the number of flights. */
+void sl_offload_estimate_item_memory(struct offload *o, const struct sl_card_item *item);
+bool sl_offload_uses_lazy_parity(const struct offload *o); /* depends only on the keepers */
+size_t sl_offload_shard_buffer_count(const struct offload *o);
+size_t sl_offload_pack_buffer_count(const struct offload *o);
 /* uncompressed size at which a part ends */
-size_t sl_offload_manifest_bytes(const struct offload *o);
+size_t sl_offload_max_manifest_bytes(const struct offload *o);
 /* warns if the --low-memory limit cannot be met */
-void sl_offload_tell_memory(const struct offload *o);
+void sl_offload_warn_of_memory_use(const struct offload *o);

@@ -12,24 +12,25 @@
 
 /* Of 128 MiB, and of 64. The rest is there for any card: libraries, and buffers for the second
  * reading and for proofs. */
-#define MEMORY_BYTES      (88u << 20)
-#define MEMORY_LOW_BYTES  (34u << 20)
+#define MEMORY_BYTES          (88u << 20)
+#define MEMORY_LOW_BYTES      (34u << 20)
 /* With --low-memory, of what keepers take at least: above the first it is tight, the second is all
  * that leaves the card its share. */
-#define KEEPERS_TIGHT     (30u << 20)
-#define KEEPERS_MOST      (39u << 20)
+#define UPLOAD_BYTES_TIGHT    (30u << 20)
+#define UPLOAD_BYTES_MAX      (39u << 20)
 /* Up to so much of that, a flight has all its shards; with --low-memory: */
-#define KEEPERS_WHOLE     (64u << 20)
-#define KEEPERS_WHOLE_LOW (36u << 20)
-#define LANE_BYTES        (512u << 10) /* its thread, and what it reads back */
+#define LAZY_PARITY_ABOVE     (64u << 20)
+#define LAZY_PARITY_ABOVE_LOW (36u << 20)
+#define UPLOAD_QUEUE_BYTES    (512u << 10) /* its thread, and what it reads back */
 
-#define NAME_BYTES   128u /* of any file, with its hashes, while its folder is under way */
-#define FOLDER_BYTES (UINT64_C(7) * SL_SORTED_HELD_BYTES) /* at most: the rest is put aside */
-#define SMALL_BYTES  (1u << 20) /* of longer files a part has too few to count */
-#define LINE_BYTES   256u       /* of a manifest, without its path */
-#define LINE_TIMES   4u         /* as much goes to packing the lines, and to the flights' notes */
+#define NAME_BYTES         128u /* of any file, with its hashes, while its folder is under way */
+/* at most: the rest is put aside */
+#define FOLDER_BYTES       (UINT64_C(7) * SL_EXTERNAL_SORT_BUFFER_BYTES)
+#define SMALL_FILE_BYTES   (1u << 20) /* of longer files a part has too few to count */
+#define LINE_BYTES         256u       /* of a manifest, without its path */
+#define LINE_MEMORY_FACTOR 4u /* as much goes to packing the lines, and to the flights' notes */
 
-static size_t least(uint64_t a, uint64_t b)
+static size_t min_size(uint64_t a, uint64_t b)
 {
     return (size_t)(a < b ? a : b);
 }
@@ -37,99 +38,109 @@ static size_t least(uint64_t a, uint64_t b)
 /* ---- the keepers ---- */
 
 /* One flight, and what it takes for its shards to leave. */
-static size_t memory_with(const struct offload *o, size_t shards)
+static size_t upload_memory_for_shards(const struct offload *o, size_t shards)
 {
-    return (shards + 1) * SL_FULL_BYTES + o->seat_count * LANE_BYTES +
-           sl_hands_memory(o->in->vault, 1);
+    return (shards + 1) * SL_SHARD_BYTES + o->slot_count * UPLOAD_QUEUE_BYTES +
+           sl_handle_pool_estimate_memory(o->args->vault, 1);
 }
 
 /* To make a shard twice is more work, and lanes wait for rooms: so only where it has to
  * be. The spool gets a room of its own then. */
-bool sl_offload_is_lean(const struct offload *o)
+bool sl_offload_uses_lazy_parity(const struct offload *o)
 {
-    return o->in->vault->need + 1u < o->seat_count &&
-           memory_with(o, o->seat_count) > (o->in->low_memory ? KEEPERS_WHOLE_LOW : KEEPERS_WHOLE);
+    return o->args->vault->need + 1u < o->slot_count &&
+           upload_memory_for_shards(o, o->slot_count) >
+               (o->args->low_memory ? LAZY_PARITY_ABOVE_LOW : LAZY_PARITY_ABOVE);
 }
 
-static size_t flight_bytes(const struct offload *o)
+static size_t pack_buffer_bytes(const struct offload *o)
 {
-    const size_t need = o->in->vault->need;
+    const size_t need = o->args->vault->need;
 
-    return (sl_offload_is_lean(o) || o->seat_count < need ? need : o->seat_count) * SL_FULL_BYTES;
+    return (sl_offload_uses_lazy_parity(o) || o->slot_count < need ? need : o->slot_count) *
+           SL_SHARD_BYTES;
 }
 
-static size_t memory_of_keepers(const struct offload *o)
+static size_t min_upload_memory(const struct offload *o)
 {
-    return memory_with(o, flight_bytes(o) / SL_FULL_BYTES + (sl_offload_is_lean(o) ? 1 : 0));
+    return upload_memory_for_shards(o, pack_buffer_bytes(o) / SL_SHARD_BYTES +
+                                           (sl_offload_uses_lazy_parity(o) ? 1 : 0));
 }
 
-void sl_offload_tell_memory(const struct offload *o)
+void sl_offload_warn_of_memory_use(const struct offload *o)
 {
-    if (o->in->low_memory && memory_of_keepers(o) > KEEPERS_MOST)
-        sl_hands_tell_memory(o->in->vault, o->in->voice);
+    if (o->args->low_memory && min_upload_memory(o) > UPLOAD_BYTES_MAX)
+        sl_handle_pool_warn_low_memory(o->args->vault, o->args->reporter);
 }
 
 /* ---- the card ---- */
 
 /* 4 MiB are some 16,000 files. */
-size_t sl_offload_manifest_bytes(const struct offload *o)
+size_t sl_offload_max_manifest_bytes(const struct offload *o)
 {
-    if (!o->in->low_memory)
+    if (!o->args->low_memory)
         return 4u << 20;
-    return memory_of_keepers(o) > KEEPERS_TIGHT ? 512u << 10 : 2u << 20;
+    return min_upload_memory(o) > UPLOAD_BYTES_TIGHT ? 512u << 10 : 2u << 20;
 }
 
-void sl_offload_weigh(struct offload *o, const struct sl_card_item *item)
+void sl_offload_estimate_item_memory(struct offload *o, const struct sl_card_item *item)
 {
-    if (item->type != SL_CARD_FILE || item->stamp.size < SMALL_BYTES)
-        o->short_lines += LINE_BYTES + sl_card_path(item).len;
+    if (item->type != SL_CARD_FILE || item->stamp.size < SMALL_FILE_BYTES)
+        o->short_line_bytes += LINE_BYTES + sl_card_item_path(item).len;
 }
 
-static size_t memory_of_card(const struct offload *o)
+static size_t card_metadata_memory(const struct offload *o)
 {
-    const size_t at_once = o->in->low_memory ? SL_CARD_AT_ONCE_LOW : SL_CARD_AT_ONCE;
+    const size_t request_bytes =
+        o->args->low_memory ? SL_CARD_REQUEST_BYTES_LOW : SL_CARD_REQUEST_BYTES;
 
-    return least(o->identity.totals.files * NAME_BYTES, FOLDER_BYTES) +
-           least(o->short_lines, sl_offload_manifest_bytes(o)) * LINE_TIMES +
-           least(o->lists.bytes, SL_PAGER_HELD_BYTES) + sl_glances_memory(o->reports.glances) +
-           sl_refer_memory(o) + (o->seconds[CHECK_WORKERS] != NULL ? at_once : 0);
+    return min_size(o->identity.totals.files * NAME_BYTES, FOLDER_BYTES) +
+           min_size(o->short_line_bytes, sl_offload_max_manifest_bytes(o)) * LINE_MEMORY_FACTOR +
+           min_size(o->mhl.bytes, SL_PAGER_CACHE_BYTES) +
+           sl_thumbnails_memory_bytes(o->reports.thumbnails) + sl_offload_reuse_memory_bytes(o) +
+           (o->second_reads[CHECK_WORKERS] != NULL ? request_bytes : 0);
 }
 
 /* ---- what is left ---- */
 
-static size_t budget_of(const struct offload *o)
+static size_t buffer_memory_budget(const struct offload *o)
 {
-    size_t all = o->in->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
-    size_t others = memory_of_card(o) + sl_hands_memory(o->in->vault, 1);
+    size_t total = o->args->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
+    size_t others = card_metadata_memory(o) + sl_handle_pool_estimate_memory(o->args->vault, 1);
 
-    if (sl_offload_is_lean(o)) /* the spool's room; and more lanes than these figures are of */
-        others += SL_FULL_BYTES + o->seat_count * LANE_BYTES;
+    /* the spool's room; and more lanes than these figures are of */
+    if (sl_offload_uses_lazy_parity(o))
+        others += SL_SHARD_BYTES + o->slot_count * UPLOAD_QUEUE_BYTES;
 
-    return all > others ? all - others : 0;
+    return total > others ? total - others : 0;
 }
 
 /* Room for a shard of its own for every lane, where that leaves a flight; one in any case. */
-size_t sl_offload_rooms(const struct offload *o)
+size_t sl_offload_shard_buffer_count(const struct offload *o)
 {
-    size_t budget = budget_of(o), one = flight_bytes(o);
+    size_t budget = buffer_memory_budget(o), pack_bytes = pack_buffer_bytes(o);
 
-    if (sl_offload_is_lean(o) && budget >= FLIGHTS_MAX * (one + SL_SPOOL_ROOM))
-        one *= FLIGHTS_MAX; /* its lanes are too many for a room each: flights come first */
-    size_t count = budget > one ? (budget - one) / SL_SPOOL_ROOM : 0;
+    /* its lanes are too many for a room each: flights come first */
+    if (sl_offload_uses_lazy_parity(o) &&
+        budget >= PACK_BUFFERS_MAX * (pack_bytes + SL_SPOOL_BUFFER_BYTES))
+        pack_bytes *= PACK_BUFFERS_MAX;
+    size_t count = budget > pack_bytes ? (budget - pack_bytes) / SL_SPOOL_BUFFER_BYTES : 0;
 
-    if (o->in->one_thread)
+    if (o->args->one_thread)
         return 1;
     count = count < 1 ? 1 : count;
-    return count < o->seat_count ? count : o->seat_count;
+    return count < o->slot_count ? count : o->slot_count;
 }
 
 /* What is left beside the rooms; but one flight there is. One thread never has more than one in
  * hand. */
-size_t sl_offload_flights(const struct offload *o)
+size_t sl_offload_pack_buffer_count(const struct offload *o)
 {
-    size_t budget = budget_of(o), one = flight_bytes(o);
-    size_t rooms = sl_offload_rooms(o) * SL_SPOOL_ROOM;
-    size_t count = budget > rooms ? (budget - rooms) / one : 0;
+    size_t budget = buffer_memory_budget(o), pack_bytes = pack_buffer_bytes(o);
+    size_t shard_bytes = sl_offload_shard_buffer_count(o) * SL_SPOOL_BUFFER_BYTES;
+    size_t count = budget > shard_bytes ? (budget - shard_bytes) / pack_bytes : 0;
 
-    return count < 1 || o->in->one_thread ? 1 : count > FLIGHTS_MAX ? FLIGHTS_MAX : count;
+    return count < 1 || o->args->one_thread ? 1
+           : count > PACK_BUFFERS_MAX       ? PACK_BUFFERS_MAX
+                                            : count;
 }

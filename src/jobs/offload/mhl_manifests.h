@@ -15,76 +15,78 @@
 #include "offload/generated_files.h"
 #include "verdict/verdict.h"
 
-#define SL_LISTS_SHOWN 5u /* findings reported in full; the rest are counted */
+#define SL_OFFLOAD_MHL_SHOWN 5u /* findings reported in full; the rest are counted */
 
-struct lists {
+struct offload_mhl {
     struct sl_pager pager;
     /* Collected by the walk before the card is read. */
-    struct sl_mhl_places places;
-    struct sl_err seeing; /* the error, if collecting `places` failed */
-    uint64_t bytes;       /* total size of the manifests on the card */
-    int64_t newest_s;     /* modification time of the newest manifest */
-    bool has_new_clips;   /* a camera's file is in no manifest */
+    struct sl_mhl_locations locations;
+    struct sl_err scan_error; /* the error, if collecting `locations` failed */
+    uint64_t bytes;           /* total size of the manifests on the card */
+    int64_t newest_s;         /* modification time of the newest manifest */
+    bool has_new_clips;       /* a camera's file is in no manifest */
     /* altered index files that are older than the newest manifest, and the first messages */
     uint64_t older_indexes;
-    char older_shown[SL_LISTS_SHOWN][400];
-    bool has_history;    /* the card's root has an ascmhl folder */
-    bool in_the_way;     /* the card's root has a file named ascmhl */
-    char chain_path[24]; /* "ascmhl/ascmhl_chain.xml" as spelled on the card; "" if absent */
+    char older_shown[SL_OFFLOAD_MHL_SHOWN][400];
+    bool has_history;       /* the card's root has an ascmhl folder */
+    bool folder_name_taken; /* the card's root has a file named ascmhl */
+    char chain_path[24];    /* "ascmhl/ascmhl_chain.xml" as spelled on the card; "" if absent */
     /* State of the current read. */
     struct sl_mhl_check *check;   /* NULL if the card has no manifests */
     struct sl_err parser_failure; /* why the check ended early, if it did */
     struct sl_digest_set *hashes;
-    unsigned running;        /* SL_HASH_BIT mask of the extra hashes for the current file */
-    struct sl_digests ended; /* digests of the last file read */
+    unsigned extra_hashes;          /* SL_HASH_BIT mask of the extra hashes for the current file */
+    struct sl_digests last_digests; /* digests of the last file read */
     struct sl_mhl_counts counts;
-    const struct offload *of;    /* the owning offload */
-    uint64_t deleted, rewritten; /* harmless findings, reported as remarks */
-    uint64_t differing;          /* findings that prevent "safe to format" */
-    char shown[SL_LISTS_SHOWN][230];
+    const struct offload *offload; /* the owning offload */
+    uint64_t deleted, rewritten;   /* harmless findings, reported as remarks */
+    uint64_t differing;            /* findings that prevent "safe to format" */
+    char shown[SL_OFFLOAD_MHL_SHOWN][230];
     /* The generation that this offload writes. */
     bool writes;
     struct sl_mhl_writer *writer; /* NULL if none is written */
-    struct made *manifest, *chain;
+    struct generated_file *manifest, *chain;
     bool extends; /* it extends the card's history, whose chain file is replaced */
-    uint8_t chain_was[SL_SHA256_BYTES];
+    uint8_t old_chain_hash[SL_SHA256_BYTES];
 };
 
 /* Call this for each item of the walk that precedes the read. */
-void sl_lists_see(struct offload *o, const struct sl_card_item *item);
+void sl_offload_mhl_scan_item(struct offload *o, const struct sl_card_item *item);
 /* Call this when reading starts at the card's first item, also when a roll is resumed. If `writes`
  * is set, a new generation is written. */
-sl_rc sl_lists_begin(struct offload *o, bool writes, struct sl_err *err);
-/* Call sl_lists_folder() for a folder. For a file, call sl_lists_file(), then sl_lists_bytes() for
- * each piece, then sl_lists_file_ends(). Generated items are ignored. */
-sl_rc sl_lists_folder(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_mhl_begin(struct offload *o, bool writes, struct sl_err *err);
+/* Call sl_offload_mhl_add_folder() for a folder. For a file, call sl_offload_mhl_begin_file(), then
+ * sl_offload_mhl_hash_bytes() for each piece, then sl_offload_mhl_end_file(). Generated items are
+ * ignored. */
+sl_rc sl_offload_mhl_add_folder(struct offload *o, struct sl_err *err);
 /* Call this when the current item is skipped, so that an operating system file is not reported as
  * missing from a manifest. */
-sl_rc sl_lists_closed(struct offload *o, struct sl_err *err);
-sl_rc sl_lists_file(struct offload *o, struct sl_err *err);
-void sl_lists_bytes(struct offload *o, struct sl_view bytes);
-sl_rc sl_lists_file_ends(struct offload *o, const struct sl_content_digest *d, struct sl_err *err);
+sl_rc sl_offload_mhl_skip_item(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_mhl_begin_file(struct offload *o, struct sl_err *err);
+void sl_offload_mhl_hash_bytes(struct offload *o, struct sl_view bytes);
+sl_rc sl_offload_mhl_end_file(struct offload *o, const struct sl_content_digest *d,
+                              struct sl_err *err);
 /* Returns whether the current item is the card's chain file, which our extended chain replaces. */
-bool sl_lists_replace(const struct offload *o);
+bool sl_offload_mhl_replaces_item(const struct offload *o);
 /* Returns whether the XML parser failed before a generation was begun. The card's chain file is
  * then not replaced, so such a run cannot share a roll with a normal one: the resume digests of its
  * parts have their first bit inverted. */
-bool sl_lists_generation_skipped(const struct offload *o);
+bool sl_offload_mhl_write_was_skipped(const struct offload *o);
 /* Call this at the end of the walk. Reports missing files and completes the new generation. */
-sl_rc sl_lists_end(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_mhl_finish(struct offload *o, struct sl_err *err);
 /* Discards the state of the read, and keeps the results of the first walk. */
-void sl_lists_stop(struct offload *o);
+void sl_offload_mhl_reset(struct offload *o);
 
-/* Checks that the paths that the user declared as deleted (sl_offload_in) are really absent. */
-sl_rc sl_excused_check(const struct offload *o, struct sl_err *err);
-/* sl_excused_deleted() returns whether the user declared a missing file as deleted.
- * sl_excused_rewritten() returns whether the camera itself changed the altered index files
- * (SAFE-31). That is known only when the whole card has been read. */
-bool sl_excused_deleted(const struct offload *o, struct sl_view path);
-bool sl_excused_rewritten(const struct offload *o);
+/* Checks that the paths that the user declared as deleted (sl_offload_args) are really absent. */
+sl_rc sl_offload_mhl_validate_deleted(const struct offload *o, struct sl_err *err);
+/* sl_offload_mhl_is_declared_deleted() returns whether the user declared a missing file as deleted.
+ * sl_offload_mhl_indexes_rewritten() returns whether the camera itself changed the altered index
+ * files (SAFE-31). That is known only when the whole card has been read. */
+bool sl_offload_mhl_is_declared_deleted(const struct offload *o, struct sl_view path);
+bool sl_offload_mhl_indexes_rewritten(const struct offload *o);
 /* Returns whether an interrupted clearing explains this finding. */
-bool sl_excused_cleared(const struct offload *o, enum sl_mhl_finding what);
+bool sl_offload_mhl_is_due_to_clearing(const struct offload *o, enum sl_mhl_finding finding);
 
 /* Report the results of the check: as facts for the verdict, and as counts. */
-void sl_lists_tell(const struct offload *o, struct sl_facts *f);
-struct sl_verdict_mhl sl_lists_numbers(const struct offload *o);
+void sl_offload_mhl_add_facts(const struct offload *o, struct sl_verdict_facts *f);
+struct sl_verdict_mhl sl_offload_mhl_get_counts(const struct offload *o);

@@ -8,38 +8,41 @@
 
 static const struct sl_id NO_KEEPER;
 
-void sl_misread_found(struct offload *o)
+void sl_offload_mark_misread(struct offload *o)
 {
     o->misread.roll = o->state.roll;
     memcpy(o->misread.last_part, o->state.last_part, sizeof o->misread.last_part);
-    o->misread_pending = o->state.all_parts > 0;
+    o->misread_pending = o->state.total_parts > 0;
 }
 
-sl_rc sl_misread_note_gaps(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_record_if_unreadable(struct offload *o, struct sl_err *err)
 {
-    const struct sl_fact gaps = { SL_HELD_TAKEN, &NO_KEEPER, SL_THING_OBJECT, o->state.roll.bytes };
+    const struct sl_ledger_fact gaps = { SL_COPY_ACCEPTED, &NO_KEEPER, SL_SUBJECT_OBJECT,
+                                         o->state.roll.bytes };
 
-    if (!sl_bad_any(o))
+    if (!sl_unreadable_has_any(o))
         return SL_OK;
-    SL_TRY(sl_ledger_note(o->ledger, &gaps, 1, err));
-    return sl_ledger_stands(o->ledger, &o->state.noted_to, err);
+    SL_TRY(sl_ledger_record(o->ledger, &gaps, 1, err));
+    return sl_ledger_refresh(o->ledger, &o->state.ledger_to, err);
 }
 
-static bool had_gaps(const struct offload *o)
+static bool had_unreadable_areas(const struct offload *o)
 {
-    enum sl_held held = SL_HELD_UNHEARD;
+    enum sl_copy_state state = SL_COPY_UNREACHABLE;
 
-    return sl_ledger_find(o->ledger, SL_AMONG(SL_HELD_TAKEN), &NO_KEEPER, SL_THING_OBJECT,
-                          o->state.roll.bytes, &held, NULL) &&
-           held == SL_HELD_TAKEN;
+    return sl_ledger_find_state(o->ledger, SL_STATE_BIT(SL_COPY_ACCEPTED), &NO_KEEPER,
+                                SL_SUBJECT_OBJECT, o->state.roll.bytes, &state, NULL) &&
+           state == SL_COPY_ACCEPTED;
 }
 
 /* The digest also changes if only one of the runs could read a file, or if it covers generated
  * files, which depend on the options. */
-void sl_misread_found_on_resume(struct offload *o)
+void sl_offload_maybe_mark_misread(struct offload *o)
 {
-    const bool generated = o->in->copies != NULL || (!o->state.whole && o->reader.card_read);
+    const bool generated =
+        o->args->proxy_run != NULL || (!o->state.complete && o->reader.card_done);
 
-    if (!generated && o->in->given == NULL && !sl_bad_any(o) && !had_gaps(o))
-        sl_misread_found(o);
+    if (!generated && o->args->listed_files == NULL && !sl_unreadable_has_any(o) &&
+        !had_unreadable_areas(o))
+        sl_offload_mark_misread(o);
 }

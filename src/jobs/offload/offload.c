@@ -28,231 +28,240 @@
 #include "mhl/index.h"
 #include "offload/internal.h"
 
-static const struct sl_stage STAGES[] = {
+static const struct sl_pipeline_stage STAGES[] = {
     /* work              workers        waiting */
-    { sl_offload_read, 1, 0 },
-    { sl_offload_seal, SEAL_WORKERS, FLIGHTS_MAX },
-    { sl_offload_check, CHECK_WORKERS, FLIGHTS_MAX },
-    { sl_offload_hand, 1, FLIGHTS_MAX },
+    { sl_offload_read_stage, 1, 0 },
+    { sl_offload_encrypt_stage, ENCRYPT_WORKERS, PACK_BUFFERS_MAX },
+    { sl_offload_check_stage, CHECK_WORKERS, PACK_BUFFERS_MAX },
+    { sl_offload_send_stage, 1, PACK_BUFFERS_MAX },
 };
 
 /* ---- what a run needs ---- */
 
-static sl_rc take_seats(struct offload *o, struct sl_err *err)
+static sl_rc assign_keeper_slots(struct offload *o, struct sl_err *err)
 {
-    const struct sl_offload_in *in = o->in;
+    const struct sl_offload_args *args = o->args;
 
-    for (unsigned i = 0; i < in->vault->keeper_count; i++) {
-        if ((in->without >> i & 1) != 0)
+    for (unsigned i = 0; i < args->vault->keeper_count; i++) {
+        if ((args->without >> i & 1) != 0)
             continue;
-        o->seats[o->seat_count++] =
-            (struct known){ .info = &in->vault->keepers[i],
-                            .lane.place = i,
-                            .earlier = SL_HELD_PROVED /* nothing is reused yet */ };
+        o->slots[o->slot_count++] =
+            (struct keeper_slot){ .info = &args->vault->keepers[i],
+                                  .queue.keeper_index = i,
+                                  .reused_state = SL_COPY_VERIFIED /* nothing is reused yet */ };
     }
-    if (o->seat_count <= in->vault->need)
+    if (o->slot_count <= args->vault->need)
         return sl_fail(err, SL_E_USAGE,
                        _("too few keepers remain: %zu; this production needs any %u to restore, so "
                          "an offload needs at least %u"),
-                       o->seat_count, in->vault->need, in->vault->need + 1u);
+                       o->slot_count, args->vault->need, args->vault->need + 1u);
     return SL_OK;
 }
 
 /* A session whose seats are the keepers of this run. */
-static sl_rc draw_session(struct offload *o, struct sl_err *err)
+static sl_rc create_session(struct offload *o, struct sl_err *err)
 {
-    struct sl_vault *some = calloc(1, sizeof *some);
+    struct sl_vault *subset = calloc(1, sizeof *subset);
 
-    SL_TRY(sl_have(some, err));
-    *some = *o->in->vault; /* borrowed keys and all; only the list of keepers differs */
-    some->keeper_count = o->seat_count;
-    for (size_t i = 0; i < o->seat_count; i++)
-        some->keepers[i] = *o->seats[i].info;
-    sl_rc rc = sl_writing_new(o->os, some, &o->session, err);
+    SL_TRY(sl_check_alloc(subset, err));
+    *subset = *o->args->vault; /* borrowed keys and all; only the list of keepers differs */
+    subset->keeper_count = o->slot_count;
+    for (size_t i = 0; i < o->slot_count; i++)
+        subset->keepers[i] = *o->slots[i].info;
+    sl_rc rc = sl_session_writer_new(o->os, subset, &o->session, err);
     if (rc == SL_OK)
-        o->session->by_day = o->in->by_day;
-    free(some);
+        o->session->round_to_day = o->args->date_only;
+    free(subset);
     return rc;
 }
 
-static sl_rc make_code(struct offload *o, struct sl_err *err)
+static sl_rc create_erasure_code(struct offload *o, struct sl_err *err)
 {
-    uint8_t more[SL_KEEPERS_MAX];
+    uint8_t parity_shards[SL_KEEPERS_MAX];
 
-    o->lean = sl_offload_is_lean(o);
-    for (size_t i = 0; i < o->seat_count && !o->lean; i++)
-        if (o->seats[i].info->shard >= o->in->vault->need)
-            more[o->more_count++] = o->seats[i].info->shard;
-    return sl_code_new(o->in->vault->need, NULL, more, o->more_count, &o->code, err);
+    o->lazy_parity = sl_offload_uses_lazy_parity(o);
+    for (size_t i = 0; i < o->slot_count && !o->lazy_parity; i++)
+        if (o->slots[i].info->shard >= o->args->vault->need)
+            parity_shards[o->parity_count++] = o->slots[i].info->shard;
+    return sl_shard_coder_new(o->args->vault->need, NULL, parity_shards, o->parity_count,
+                              &o->erasure_code, err);
 }
 
-static sl_rc make_flight(struct offload *o, struct flight *f, struct sl_err *err)
+static sl_rc alloc_pack_buffer(struct offload *o, struct pack_buffer *buffer, struct sl_err *err)
 {
-    SL_TRY(sl_pack_new(o->in->vault->need, &f->pack, err));
-    f->heads = sl_pages_new(o->seat_count * SL_SHARD_HEAD_BYTES);
-    f->more = sl_pages_new(o->more_count * (size_t)SL_SLICE_BYTES); /* more than k seats: some */
-    f->stretches.paths = sl_buf_upto(SIZE_MAX / 2);
-    if (f->heads == NULL || f->more == NULL)
+    SL_TRY(sl_pack_new(o->args->vault->need, &buffer->pack, err));
+    buffer->shard_headers = sl_aligned_alloc(o->slot_count * SL_SHARD_HEADER_BYTES);
+    /* more than k seats: some */
+    buffer->parity = sl_aligned_alloc(o->parity_count * (size_t)SL_SLICE_BYTES);
+    buffer->ranges.paths = sl_buf_upto(SIZE_MAX / 2);
+    if (buffer->shard_headers == NULL || buffer->parity == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory for pack buffers"));
     return SL_OK;
 }
 
-static sl_rc make_flights(struct offload *o, struct sl_err *err)
+static sl_rc alloc_pack_buffers(struct offload *o, struct sl_err *err)
 {
-    o->flight_count = sl_offload_flights(o);
-    for (size_t i = 0; i < o->flight_count; i++) {
-        SL_TRY(make_flight(o, &o->flights[i], err));
-        o->idle[o->idle_count++] = &o->flights[i];
+    o->buffer_count = sl_offload_pack_buffer_count(o);
+    for (size_t i = 0; i < o->buffer_count; i++) {
+        SL_TRY(alloc_pack_buffer(o, &o->buffers[i], err));
+        o->free_buffers[o->free_count++] = &o->buffers[i];
     }
     return SL_OK;
 }
 
 /* How much of a slip a part's manifest may take, with the largest number of packs. */
-static sl_rc measure_room(struct offload *o, struct sl_err *err)
+static sl_rc compute_manifest_capacity(struct offload *o, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) header = sl_buf_upto(SL_AGE_HEADER_MAX);
     struct sl_age_key key = { 0 };
 
-    SL_TRY(
-        sl_age_header_seal(&o->in->vault->lockers[o->in->locker].recipient, 1, &header, &key, err));
+    SL_TRY(sl_age_header_create(&o->args->vault->lockers[o->args->locker].recipient, 1, &header,
+                                &key, err));
     sl_secret_free(key.bytes);
-    size_t room = sl_writing_room(o->session);
+    size_t capacity = sl_session_writer_body_capacity(o->session);
     size_t fixed = 1024u + header.len + (SL_PART_PACKS_MAX + 1u) * (header.len + 64u);
-    o->reader.manifest_room = room > fixed ? room - fixed : 0;
+    o->reader.manifest_capacity = capacity > fixed ? capacity - fixed : 0;
     return SL_OK;
 }
 
 /* ---- the run ---- */
 
 /* The worst of what this run gave it, and of what is known of earlier ones. */
-static enum sl_held held_by(const struct offload *o, size_t seat)
+static enum sl_copy_state keeper_copy_state(const struct offload *o, size_t slot)
 {
-    const struct sl_lane *l = &o->seats[seat].lane;
-    uint32_t place = 1u << l->place;
-    enum sl_held held = l->unproved ? sl_held_worse(l->given, SL_HELD_TAKEN) : l->given;
+    const struct sl_upload_status *queue = &o->slots[slot].queue;
+    uint32_t keeper_bit = 1u << queue->keeper_index;
+    enum sl_copy_state state = queue->has_unverified
+                                   ? sl_copy_worse_state(queue->worst_result, SL_COPY_ACCEPTED)
+                                   : queue->worst_result;
 
-    if ((o->state.weak & place) != 0)
-        held = sl_held_worse(held, SL_HELD_MEMORY);
-    if (((o->state.took | o->taken) & place) != 0)
-        held = sl_held_worse(held, SL_HELD_TAKEN);
-    if (sl_holds_silent(o, seat))
-        held = sl_held_worse(held, SL_HELD_UNHEARD);
-    return (o->state.kept & place) == 0 ? sl_held_worse(held, SL_HELD_LACKS) : held;
+    if ((o->state.read_from_cache & keeper_bit) != 0)
+        state = sl_copy_worse_state(state, SL_COPY_CACHED);
+    if (((o->state.accepted_unverified | o->spooled_unverified) & keeper_bit) != 0)
+        state = sl_copy_worse_state(state, SL_COPY_ACCEPTED);
+    if (sl_offload_is_recheck_pending(o, slot))
+        state = sl_copy_worse_state(state, SL_COPY_UNREACHABLE);
+    return (o->state.held_or_spooled & keeper_bit) == 0
+               ? sl_copy_worse_state(state, SL_COPY_MISSING)
+               : state;
 }
 
 /* A spool that is gone looks like an empty one: so the state is looked for after it. */
-void sl_offload_count(struct offload *o)
+void sl_offload_update_keeper_states(struct offload *o)
 {
-    sl_sending_count(o->sending);
-    o->homeless |= !sl_state_stands(o->place);
-    sl_account_miss(o);
-    for (size_t i = 0; i < o->seat_count; i++) {
-        struct known *k = &o->seats[i];
-        sl_gate_lock(o->gate);
-        k->lane = *sl_sending_lane(o->sending, i);
-        sl_gate_unlock(o->gate);
-        k->held = held_by(o, i);
-        k->earlier = ((o->state.unproved | o->unproved_again) >> k->lane.place & 1) != 0
-                         ? SL_HELD_UNHEARD
-                         : SL_HELD_PROVED;
+    sl_uploader_count_spooled(o->uploader);
+    o->home_unavailable |= !sl_state_is_unchanged_on_disk(o->state_file);
+    sl_offload_detect_spool_losses(o);
+    for (size_t i = 0; i < o->slot_count; i++) {
+        struct keeper_slot *k = &o->slots[i];
+        sl_mutex_lock(o->mutex);
+        k->queue = *sl_uploader_queue_status(o->uploader, i);
+        sl_mutex_unlock(o->mutex);
+        k->copy_state = keeper_copy_state(o, i);
+        k->reused_state =
+            ((o->state.reused_unverified | o->not_reverified) >> k->queue.keeper_index & 1) != 0
+                ? SL_COPY_UNREACHABLE
+                : SL_COPY_VERIFIED;
     }
 }
 
-static bool needs_more(void *who)
+static bool needs_more_copies(void *ctx)
 {
-    struct offload *o = who;
+    struct offload *o = ctx;
 
-    sl_offload_count(o);
-    return (o->unplug == NULL || !o->unplug->finished) && sl_offload_has_too_few(o);
+    sl_offload_update_keeper_states(o);
+    return (o->unplug == NULL || !o->unplug->finished) && sl_offload_has_too_few_copies(o);
 }
 
-static sl_rc start_lanes(struct offload *o, struct sl_err *err)
+static sl_rc start_upload_queues(struct offload *o, struct sl_err *err)
 {
-    struct sl_sending_in in = { .os = o->os,
-                                .voice = o->in->voice,
-                                .home = o->in->home,
-                                .vault = o->in->vault,
-                                .gate = o->gate,
-                                .cards = o->in->card_count > 0 ? o->in->cards : &o->lies,
-                                .card_count = o->in->card_count > 0 ? o->in->card_count : 1,
-                                .lane_count = o->seat_count,
-                                .begun_s = o->state.begun_s,
-                                .rooms = sl_offload_rooms(o),
-                                .packs = sl_offload_flights(o),
-                                .one_thread = o->in->one_thread,
-                                .low_memory = o->in->low_memory,
-                                .who = o,
-                                .told = sl_account_told,
-                                .freed = sl_account_freed,
-                                .make = sl_offload_is_lean(o) ? sl_offload_make : NULL,
-                                .needs_more = needs_more };
+    struct sl_uploader_args args = {
+        .os = o->os,
+        .reporter = o->args->reporter,
+        .home = o->args->home,
+        .vault = o->args->vault,
+        .mutex = o->mutex,
+        .cards = o->args->card_count > 0 ? o->args->cards : &o->card_location,
+        .card_count = o->args->card_count > 0 ? o->args->card_count : 1,
+        .queue_count = o->slot_count,
+        .roll_start_s = o->state.started_s,
+        .buffer_count = sl_offload_shard_buffer_count(o),
+        .max_packs = sl_offload_pack_buffer_count(o),
+        .one_thread = o->args->one_thread,
+        .low_memory = o->args->low_memory,
+        .ctx = o,
+        .on_result = sl_offload_on_upload_result,
+        .on_memory_released = sl_offload_on_upload_released,
+        .generate_shard = sl_offload_uses_lazy_parity(o) ? sl_offload_recompute_shard : NULL,
+        .needs_more_keepers = needs_more_copies
+    };
 
-    for (size_t i = 0; i < o->seat_count; i++)
-        in.lanes[i] = o->seats[i].lane;
+    for (size_t i = 0; i < o->slot_count; i++)
+        args.queues[i] = o->slots[i].queue;
     if (o->spool == NULL)
-        SL_TRY(sl_spool_open(in.home, in.vault, &o->spool, err));
-    return sl_sending_new(&in, &o->sending, err);
+        SL_TRY(sl_spool_open(args.home, args.vault, &o->spool, err));
+    return sl_uploader_new(&args, &o->uploader, err);
 }
 
-static sl_rc run_line(struct offload *o, bool goes_on, struct sl_err *err)
+static sl_rc run_pipeline(struct offload *o, bool resuming, struct sl_err *err)
 {
-    SL_TRY(sl_offload_open_session(o, goes_on, err));
-    SL_TRY(sl_offload_write_misread(o, err));
-    SL_TRY(sl_part_begin(o, err));
+    SL_TRY(sl_offload_open_session(o, resuming, err));
+    SL_TRY(sl_offload_write_misread_entry(o, err));
+    SL_TRY(sl_offload_begin_part(o, err));
     if (o->reader.in_file)
-        sl_reader_go_on(o);
-    SL_TRY(sl_account_begin(o, err));
+        sl_offload_continue_split_file(o);
+    SL_TRY(sl_offload_start_part_writer(o, err));
     sl_wipe_stack_deep(); /* of the walk through the card */
-    sl_rc rc = sl_line_run(STAGES, sizeof STAGES / sizeof *STAGES, o->in->one_thread, o, err);
+    sl_rc rc = sl_pipeline_run(STAGES, sizeof STAGES / sizeof *STAGES, o->args->one_thread, o, err);
     if (rc == SL_OK)
-        rc = sl_account_finish(o, err);
+        rc = sl_offload_flush_parts(o, err);
     if (rc != SL_OK)
-        sl_sending_stop(o->sending); /* a part may be becoming an entry at this moment */
-    sl_account_end(o);
+        sl_uploader_stop(o->uploader); /* a part may be becoming an entry at this moment */
+    sl_offload_stop_part_writer(o);
     return rc;
 }
 
 /* The card is read. Keepers that still move are given what waits for them. Those that do not are
  * tried again only if the verdict needs them. The user can stop this at any time. */
-static sl_rc push_on(struct offload *o, bool say, struct sl_err *err)
+static sl_rc finish_uploads(struct offload *o, bool should_warn, struct sl_err *err)
 {
-    struct sl_err why = { 0 };
-    sl_rc rc = sl_sending_finish(o->sending, &why);
+    struct sl_err cause = { 0 };
+    sl_rc rc = sl_uploader_finish(o->uploader, &cause);
 
     if (rc != SL_OK && rc != SL_E_CANCELLED)
-        return sl_fail(err, rc, "%s", why.text);
-    o->stopped |= rc != SL_OK && say;
-    if (rc != SL_OK && say)
-        o->in->voice->say(o->in->voice->who, SL_SAY_WARNING,
-                          o->in->kit
-                              ? _("stopped before all data reached every keeper: the rest waits in "
-                                  "the spool; to send it, run 'safelight send --kit FILE'")
-                              : _("stopped before all data reached every keeper: the rest waits in "
-                                  "the spool; to send it, run 'safelight send'"));
+        return sl_fail(err, rc, "%s", cause.text);
+    o->stopped |= rc != SL_OK && should_warn;
+    if (rc != SL_OK && should_warn)
+        o->args->reporter->report(
+            o->args->reporter->ctx, SL_SAY_WARNING,
+            o->args->kit ? _("stopped before all data reached every keeper: the rest waits in "
+                             "the spool; to send it, run 'safelight send --kit FILE'")
+                         : _("stopped before all data reached every keeper: the rest waits in "
+                             "the spool; to send it, run 'safelight send'"));
     return SL_OK;
 }
 
 /* SAFE-29 */
-static bool only_windows_changed_it(struct offload *o)
+static bool only_windows_files_changed(struct offload *o)
 {
     struct sl_card_identity now;
-    const bool same = o->os->proves_nothing &&
+    const bool same = o->os->cannot_bypass_cache &&
                       sl_card_identify(o->card, NULL, &now, NULL) == SL_OK &&
                       memcmp(now.card, o->identity.card, sizeof now.card) == 0;
 
     sl_wipe(&now, sizeof now);
-    o->systems_came |= same;
+    o->os_files_changed |= same;
     return same;
 }
 
-static sl_rc card_unchanged(struct offload *o, struct sl_err *err)
+static sl_rc check_card_unchanged(struct offload *o, struct sl_err *err)
 {
     uint8_t hash[SL_SHA256_BYTES];
 
-    if (sl_bad_any(o)) /* it need not give the same twice, and is not called safe */
+    if (sl_unreadable_has_any(o)) /* it need not give the same twice, and is not called safe */
         return SL_OK;
-    SL_TRY(sl_card_walk_whole(o->card, hash, NULL, err));
-    if (memcmp(hash, o->identity.walk, sizeof hash) == 0 || only_windows_changed_it(o))
+    SL_TRY(sl_card_hash_listing(o->card, hash, NULL, err));
+    if (memcmp(hash, o->identity.walk_hash, sizeof hash) == 0 || only_windows_files_changed(o))
         return SL_OK;
     (void)sl_fail(err, SL_E_BROKEN,
                   _("the card changed during the offload\n"
@@ -264,332 +273,338 @@ static sl_rc card_unchanged(struct offload *o, struct sl_err *err)
 /* The upload queues hold the disks open, so they are closed while the user unplugs. */
 static sl_rc unplug_and_read_back(struct offload *o, struct sl_err *err)
 {
-    sl_sending_free(SL_TAKE(o->sending));
-    SL_TRY(sl_unplug_steps(o, err));
-    SL_TRY(sl_looks_at_keepers(o, true, err));
-    SL_TRY(start_lanes(o, err));
-    if (o->unplug->other_data && o->unplug->card != CARD_SAME)
-        sl_misread_found(o);
-    return sl_offload_write_misread(o, err);
+    sl_uploader_free(SL_TAKE(o->uploader));
+    SL_TRY(sl_unplug_run_steps(o, err));
+    SL_TRY(sl_offload_precheck_keepers(o, true, err));
+    SL_TRY(start_upload_queues(o, err));
+    if (o->unplug->content_differs && o->unplug->card != CARD_SAME)
+        sl_offload_mark_misread(o);
+    return sl_offload_write_misread_entry(o, err);
 }
 
 /* What this machine can say of the roll, once keepers were given all that they took; then the
  * session's end goes to them as well. */
 static sl_rc end_session(struct offload *o, struct sl_err *err)
 {
-    sl_rc same = card_unchanged(o, err);
+    sl_rc unchanged_rc = check_card_unchanged(o, err);
 
-    if (same == SL_OK && o->in->copies == NULL) {
-        SL_TRY(push_on(o, true, err));
-        SL_TRY(sl_holds_ask(o, err));
-        SL_TRY(sl_refer_again(o, err));
-        same = card_unchanged(o, err); /* that may have taken hours */
+    if (unchanged_rc == SL_OK && o->args->proxy_run == NULL) {
+        SL_TRY(finish_uploads(o, true, err));
+        SL_TRY(sl_offload_recheck_keepers(o, err));
+        SL_TRY(sl_offload_reverify_reused(o, err));
+        unchanged_rc = check_card_unchanged(o, err); /* that may have taken hours */
     }
-    sl_offload_count(o);
-    if (same == SL_OK && o->unplug != NULL)
+    sl_offload_update_keeper_states(o);
+    if (unchanged_rc == SL_OK && o->unplug != NULL)
         SL_TRY(unplug_and_read_back(o, err));
-    if (same == SL_OK)
-        sl_offload_say_verdict(o);
+    if (unchanged_rc == SL_OK)
+        sl_offload_write_verdict_entry(o);
     sl_offload_close_session(o);
-    sl_rc settled =
-        sl_account_settle(o, same == SL_OK ? err : NULL); /* every keeper gets its end */
-    SL_TRY(same);
-    SL_TRY(settled);
-    if (o->in->copies == NULL)
-        SL_TRY(push_on(o, false, err));
-    sl_sending_stop(o->sending);
-    (void)sl_spool_tidy(o->spool, NULL); /* what stays is only clutter */
-    sl_offload_count(o);
-    sl_offload_show(o); /* how it ended, for whoever reads only the last line */
+    /* every keeper gets its end */
+    sl_rc flush_rc = sl_offload_flush_entries(o, unchanged_rc == SL_OK ? err : NULL);
+    SL_TRY(unchanged_rc);
+    SL_TRY(flush_rc);
+    if (o->args->proxy_run == NULL)
+        SL_TRY(finish_uploads(o, false, err));
+    sl_uploader_stop(o->uploader);
+    (void)sl_spool_delete_unneeded(o->spool, NULL); /* what stays is only clutter */
+    sl_offload_update_keeper_states(o);
+    sl_offload_report_progress(o); /* how it ended, for whoever reads only the last line */
     if (o->unplug != NULL) {
-        sl_sending_free(SL_TAKE(o->sending));
-        sl_unplug_eject(o);
+        sl_uploader_free(SL_TAKE(o->uploader));
+        sl_unplug_prompt_to_eject(o);
     }
     return SL_OK;
 }
 
-static void fill_numbers(const struct offload *o, struct sl_verdict *v)
+static void fill_verdict_totals(const struct offload *o, struct sl_verdict *v)
 {
     static const uint8_t unknown[SL_SESSION_BYTES];
 
     if (memcmp(o->state.first_session, unknown, sizeof unknown) != 0)
-        sl_roll_number(o->state.first_session, v->number);
+        sl_session_roll_number(o->state.first_session, v->number);
     v->files = o->identity.totals.files;
     v->folders = o->identity.totals.folders;
     v->bytes = o->identity.totals.bytes;
-    v->clips = o->maker.clips;
-    v->mhl = sl_lists_numbers(o);
-    (void)snprintf(v->card_type, sizeof v->card_type, "%s", o->maker.id);
-    v->packs = o->state.all_packs;
-    v->parts = o->state.all_parts;
+    v->clips = o->camera.clips;
+    v->mhl = sl_offload_mhl_get_counts(o);
+    (void)snprintf(v->card_type, sizeof v->card_type, "%s", o->camera.id);
+    v->packs = o->state.total_packs;
+    v->parts = o->state.total_parts;
     v->resumed_bytes = o->resumed_bytes;
-    v->referred_files = o->state.referred_files;
-    v->referred_bytes = o->state.referred_bytes;
+    v->referred_files = o->state.reused_files;
+    v->referred_bytes = o->state.reused_bytes;
     v->elapsed_ms = (o->os->monotonic_ns(o->os->self) - o->start_ns) / 1000000u;
 }
 
 /* For status: who proved all that this run asked of it, as the verdict counts. A machine that may
  * only write keeps no trace of when it sent what. */
-static void note_proofs(const struct offload *o)
+static void record_verified_keepers(const struct offload *o)
 {
-    const struct sl_vault *v = o->in->vault;
+    const struct sl_vault *v = o->args->vault;
 
-    if (v->care_identity == NULL)
+    if (v->journal_identity == NULL)
         return;
-    const struct sl_proved_roll roll = sl_offload_proofs(o);
+    const struct sl_ledger_roll_record roll = sl_offload_verified_keepers(o);
     for (size_t i = 0; i < v->keeper_count; i++)
-        if ((roll.all >> i & 1) != 0)
-            sl_proved_note(o->in->home, v, &v->keepers[i].id);
-    sl_proved_roll_note(o->in->home, v, o->state.last_part, &roll, false);
+        if ((roll.verified >> i & 1) != 0)
+            sl_ledger_mark_keeper_verified(o->args->home, v, &v->keepers[i].id);
+    sl_ledger_update_roll(o->args->home, v, o->state.last_part, &roll, false);
 }
 
 /* A state that stays only makes the next run look at this card again. */
-static void forget_state(struct offload *o)
+static void delete_resume_state(struct offload *o)
 {
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
     char text[600];
 
-    if (sl_state_drop(o->place, &why) == SL_OK) {
-        (void)sl_spool_tidy(o->spool, NULL);
+    if (sl_state_delete(o->state_file, &cause) == SL_OK) {
+        (void)sl_spool_delete_unneeded(o->spool, NULL);
         return;
     }
     (void)snprintf(text, sizeof text, _("the key folder still lists this roll as unfinished: %s"),
-                   why.text);
-    o->in->voice->say(o->in->voice->who, SL_SAY_WARNING, text);
+                   cause.text);
+    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
 }
 
-struct seeing { /* whoever looks on while the card is walked */
+struct card_scan { /* whoever looks on while the card is walked */
     struct offload *o;
-    struct sl_maker *maker;
+    struct sl_camera_scan *camera_scan;
 };
 
-static void say_closed(const struct offload *o, const struct sl_card_item *item)
+static void warn_permission_denied(const struct offload *o, const struct sl_card_item *item)
 {
     char shown[300], text[360];
 
     (void)snprintf(text, sizeof text, _("cannot read '%s' on the card: permission denied"),
-                   sl_plain(sl_card_path(item), shown, sizeof shown));
-    o->in->voice->say(o->in->voice->who, SL_SAY_WARNING, text);
+                   sl_message_escape(sl_card_item_path(item), shown, sizeof shown));
+    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
 }
 
-static void see(void *who, const struct sl_card_item *item)
+static void on_card_item(void *ctx, const struct sl_card_item *item)
 {
-    struct seeing *s = who;
+    struct card_scan *s = ctx;
 
-    if (item->type == SL_CARD_CLOSED)
-        say_closed(s->o, item);
-    sl_maker_see(s->maker, item);
-    sl_lists_see(s->o, item);
-    sl_reports_see(s->o, item);
-    sl_offload_weigh(s->o, item);
+    if (item->type == SL_CARD_DENIED)
+        warn_permission_denied(s->o, item);
+    sl_camera_scan_item(s->camera_scan, item);
+    sl_offload_mhl_scan_item(s->o, item);
+    sl_reports_scan_item(s->o, item);
+    sl_offload_estimate_item_memory(s->o, item);
 }
 
-static sl_rc find_place(const struct sl_os *os, const struct sl_card *card,
-                        struct sl_disk_card *ret, struct sl_err *err)
+static sl_rc locate_card(const struct sl_os *os, const struct sl_card *card,
+                         struct sl_domain_card *ret, struct sl_err *err)
 {
     struct sl_os_space space = { 0 };
     int fd = sl_card_fd(card);
     struct stat top; /* of all of it, where a folder of the card was named */
 
-    if (os->disk(os->self, fd, ret->disk) != 0 || os->space(os->self, fd, &space) != 0 ||
-        sl_card_top(card, &top) != 0)
+    if (os->disk_names(os->self, fd, ret->disk) != 0 || os->space(os->self, fd, &space) != 0 ||
+        sl_card_stat_top_folder(card, &top) != 0)
         return sl_fail_errno(err,
                              _("cannot identify the card's device (is the card still inserted?)"));
-    ret->unplugs = space.unplugs;
+    ret->removable = space.removable;
     ret->top = (struct sl_folder_id){ top.st_dev, top.st_ino };
     return SL_OK;
 }
 
-bool sl_offload_place(const struct sl_os *os, const char *path, struct sl_disk_card *ret)
+bool sl_offload_locate_card(const struct sl_os *os, const char *path, struct sl_domain_card *ret)
 {
     SL_AUTO_FREE(card) *card = NULL;
 
-    *ret = (struct sl_disk_card){ 0 };
-    return sl_card_open(os, path, &card, NULL) == SL_OK && find_place(os, card, ret, NULL) == SL_OK;
+    *ret = (struct sl_domain_card){ 0 };
+    return sl_card_open(os, path, &card, NULL) == SL_OK &&
+           locate_card(os, card, ret, NULL) == SL_OK;
 }
 
 /* Identity, whose card it is and where lists of hashes lie, from one walk; said once. */
-static sl_rc know_card(struct offload *o, struct sl_err *err)
+static sl_rc scan_and_identify_card(struct offload *o, struct sl_err *err)
 {
-    SL_AUTO_FREE(maker) *maker = NULL;
+    SL_AUTO_FREE(camera_scan) *camera_scan = NULL;
     const struct sl_card_totals *t = &o->identity.totals;
     char text[300];
 
-    SL_TRY(find_place(o->os, o->card, &o->lies, err));
-    SL_TRY(sl_maker_new(&maker, err));
+    SL_TRY(locate_card(o->os, o->card, &o->card_location, err));
+    SL_TRY(sl_camera_scan_new(&camera_scan, err));
     SL_TRY(sl_reports_prepare(o, err));
-    struct seeing seeing = { o, maker };
-    SL_TRY(sl_card_identify(o->card, &(struct sl_card_seer){ see, &seeing }, &o->identity, err));
+    struct card_scan card_scan = { o, camera_scan };
+    SL_TRY(sl_card_identify(o->card, &(struct sl_card_observer){ on_card_item, &card_scan },
+                            &o->identity, err));
     if (t->files == 0 && t->fillers > 0)
         return sl_fail(err, SL_E_MISSING,
                        _("the card has no clips left, but footage can still be recovered from it, "
                          "because overwriting it was interrupted\n"
                          "  to finish, run: safelight offload CARD --clear"));
     if (t->files == 0 &&
-        o->in->copies ==
+        o->args->proxy_run ==
             NULL) /* a reader that sleeps, a card pulled out: an empty folder stands there */
         return sl_fail(err, SL_E_MISSING,
                        _("the folder has no files: is the card in the reader, and mounted there?"));
-    sl_maker_tell(maker, &o->maker);
-    sl_reports_know(o, maker);
+    sl_camera_make_report(camera_scan, &o->camera);
+    sl_reports_set_camera(o, camera_scan);
     (void)snprintf(text, sizeof text, _("card: %s; clips %" PRIu64 ", files %" PRIu64 ", %s"),
-                   o->maker.words, o->maker.clips, t->files, sl_amount_of(t->bytes).text);
-    o->in->voice->say(o->in->voice->who, SL_SAY_INFO, text);
+                   o->camera.display_name, o->camera.clips, t->files,
+                   sl_amount_format(t->bytes).text);
+    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_INFO, text);
     return SL_OK;
 }
 
-static sl_rc journey(struct offload *o, struct sl_verdict *v, struct sl_err *err)
+static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err *err)
 {
-    bool found = false;
+    bool resuming = false;
 
-    SL_TRY(know_card(o, err));
-    if (o->in->unplug != NULL) {
+    SL_TRY(scan_and_identify_card(o, err));
+    if (o->args->unplug != NULL) {
         SL_TRY(sl_unplug_new(o, err));
-        SL_TRY(sl_unplug_begin(o, err));
+        SL_TRY(sl_unplug_confirm_start(o, err));
     }
-    sl_clearing_begin(o);
-    SL_TRY(sl_reader_begin(o, err));
-    SL_TRY(sl_offload_resume(o, &found, err));
-    SL_TRY(sl_refer_find(o, err));
-    sl_show_goes_on(o);
-    SL_TRY(sl_looks_at_keepers(o, found, err));
-    SL_TRY(sl_unplug_want_keepers(o, err));
-    sl_unplug_warn_of_home(o);
-    sl_offload_tell_memory(o);
-    SL_TRY(start_lanes(o, err));
-    SL_TRY(draw_session(o, err));
-    if (!o->state.whole) {
-        SL_TRY(make_code(o, err));
-        SL_TRY(make_flights(o, err));
-        SL_TRY(measure_room(o, err));
+    sl_offload_prepare_clearing(o);
+    SL_TRY(sl_offload_reader_init(o, err));
+    SL_TRY(sl_offload_resume(o, &resuming, err));
+    SL_TRY(sl_offload_find_reusable_files(o, err));
+    sl_offload_count_resumed_bytes(o);
+    SL_TRY(sl_offload_precheck_keepers(o, resuming, err));
+    SL_TRY(sl_unplug_require_keepers(o, err));
+    sl_unplug_warn_of_home_disk(o);
+    sl_offload_warn_of_memory_use(o);
+    SL_TRY(start_upload_queues(o, err));
+    SL_TRY(create_session(o, err));
+    if (!o->state.complete) {
+        SL_TRY(create_erasure_code(o, err));
+        SL_TRY(alloc_pack_buffers(o, err));
+        SL_TRY(compute_manifest_capacity(o, err));
         o->reader.next_part = o->state.next_part;
-        SL_TRY(run_line(o, found, err));
+        SL_TRY(run_pipeline(o, resuming, err));
     } else { /* only what this machine knows of it is still to be said */
-        o->only_words = true;
+        o->verdict_only = true;
         SL_TRY(sl_offload_open_session(o, true, err));
     }
-    SL_TRY(sl_account_settle(o, err));
+    SL_TRY(sl_offload_flush_entries(o, err));
     SL_TRY(end_session(o, err));
-    if (o->in->copies != NULL) {
-        sl_copies_end(o);
+    if (o->args->proxy_run != NULL) {
+        sl_offload_finish_proxy_run(o);
         return SL_OK;
     }
-    note_proofs(o);
-    fill_numbers(o, v);
-    const struct sl_unplugged unplugged = sl_offload_judge(o, v);
-    if (o->in->unplugged != NULL)
-        *o->in->unplugged = unplugged;
-    sl_rc cleared = sl_clearing_end(o, v, err);
-    sl_reports_give(o, v, &unplugged);
-    if (!v->safe && o->in->together != NULL && o->in->together->safe)
-        *o->in->left = SL_TAKE(o->place);
-    if (!v->safe && cleared == SL_OK)
+    record_verified_keepers(o);
+    fill_verdict_totals(o, v);
+    const struct sl_unplugged unplugged = sl_offload_make_verdict(o, v);
+    if (o->args->unplugged != NULL)
+        *o->args->unplugged = unplugged;
+    sl_rc clear_rc = sl_offload_clear_card_if_wanted(o, v, err);
+    sl_reports_write_local_copy(o, v, &unplugged);
+    if (!v->safe && o->args->combined_verdict != NULL && o->args->combined_verdict->safe)
+        *o->args->partition_state = SL_TAKE(o->state_file);
+    if (!v->safe && clear_rc == SL_OK)
         return sl_fail(err, o->stopped ? SL_E_CANCELLED : SL_E_UNSAFE, "%s", v->sentence);
-    if (o->in->kept != NULL)
-        *o->in->kept = SL_TAKE(o->place);
+    if (o->args->finished_state != NULL)
+        *o->args->finished_state = SL_TAKE(o->state_file);
     else
-        forget_state(o);
-    return cleared;
+        delete_resume_state(o);
+    return clear_rc;
 }
 
-static void clear(struct offload *o)
+static void free_offload(struct offload *o)
 {
-    sl_sending_free(o->sending);
-    sl_glances_free(o->reports.glances);
-    sl_offload_drop_plans(o);
-    sl_reader_clear(o);
-    sl_mhl_places_clear(&o->lists.places);
-    sl_pager_clear(&o->lists.pager);
+    sl_uploader_free(o->uploader);
+    sl_thumbnails_free(o->reports.thumbnails);
+    sl_offload_free_pending_parts(o);
+    sl_offload_reader_clear(o);
+    sl_mhl_locations_clear(&o->mhl.locations);
+    sl_pager_clear(&o->mhl.pager);
     sl_secret_free(o->state.sessions);
-    for (size_t i = 0; i < o->flight_count; i++) {
-        sl_pack_free(o->flights[i].pack);
-        free(o->flights[i].heads);
-        free(o->flights[i].more);
-        free(o->flights[i].stretches.at);
-        sl_buf_clear(&o->flights[i].stretches.paths);
+    for (size_t i = 0; i < o->buffer_count; i++) {
+        sl_pack_free(o->buffers[i].pack);
+        free(o->buffers[i].shard_headers);
+        free(o->buffers[i].parity);
+        free(o->buffers[i].ranges.at);
+        sl_buf_clear(&o->buffers[i].ranges.paths);
     }
-    for (size_t i = 0; i < SEAL_WORKERS; i++)
-        sl_aead_free(o->seals[i]);
+    for (size_t i = 0; i < ENCRYPT_WORKERS; i++)
+        sl_aead_free(o->tag_ciphers[i]);
     for (size_t i = 0; i <= CHECK_WORKERS; i++)
-        sl_second_free(o->seconds[i]);
-    sl_code_free(o->code);
-    sl_writing_free(o->session);
+        sl_second_read_free(o->second_reads[i]);
+    sl_shard_coder_free(o->erasure_code);
+    sl_session_writer_free(o->session);
     sl_spool_free(o->spool);
-    sl_gate_free(o->gate);
-    sl_buf_clear(&o->owed);
+    sl_mutex_free(o->mutex);
+    sl_buf_clear(&o->spooled);
     sl_buf_clear(&o->checksums);
     sl_ledger_free(o->ledger);
-    sl_state_place_free(o->place);
-    sl_earlier_free(o->earlier);
+    sl_state_slot_free(o->state_file);
+    sl_reuse_free(o->reuse);
     sl_card_free(o->card);
     sl_unplug_free(o->unplug);
     sl_wipe(o, sizeof *o); /* the card's identity, names that were left out */
     free(o);
 }
 
-static sl_rc only_look(struct offload *o, struct sl_verdict *v, struct sl_err *err)
+static sl_rc do_dry_run(struct offload *o, struct sl_verdict *v, struct sl_err *err)
 {
-    SL_TRY(know_card(o, err));
-    SL_TRY(sl_looks_at_keepers(o, false, err));
-    sl_offload_tell_memory(o);
-    fill_numbers(o, v);
-    sl_offload_judge_nothing(o, sl_looks_bytes_each(o), v);
+    SL_TRY(scan_and_identify_card(o, err));
+    SL_TRY(sl_offload_precheck_keepers(o, false, err));
+    sl_offload_warn_of_memory_use(o);
+    fill_verdict_totals(o, v);
+    sl_offload_make_dry_run_verdict(o, sl_offload_bytes_per_keeper(o), v);
     return SL_OK;
 }
 
-static sl_rc run(const struct sl_offload_in *in, struct sl_verdict *verdict, struct sl_err *err)
+static sl_rc set_up_and_run_offload(const struct sl_offload_args *args, struct sl_verdict *verdict,
+                                    struct sl_err *err)
 {
     struct offload *o = calloc(1, sizeof *o);
 
-    SL_TRY(sl_have(o, err));
-    o->in = in;
-    o->os = in->os;
-    o->lists.places = sl_mhl_places_none(&o->lists.pager);
-    o->owed = sl_buf_upto(SIZE_MAX / 2);
+    SL_TRY(sl_check_alloc(o, err));
+    o->args = args;
+    o->os = args->os;
+    o->mhl.locations = sl_mhl_locations_empty(&o->mhl.pager);
+    o->spooled = sl_buf_upto(SIZE_MAX / 2);
     o->checksums = sl_buf_upto(SIZE_MAX / 2);
-    o->start_ns = in->os->monotonic_ns(in->os->self);
-    sl_rc rc = take_seats(o, err);
+    o->start_ns = args->os->monotonic_ns(args->os->self);
+    sl_rc rc = assign_keeper_slots(o, err);
     if (rc == SL_OK)
-        rc = sl_gate_new(&o->gate, err);
-    if (rc == SL_OK && !in->dry_run)
-        rc = sl_ledger_open(in->home, in->vault, &o->ledger, err);
+        rc = sl_mutex_new(&o->mutex, err);
+    if (rc == SL_OK && !args->dry_run)
+        rc = sl_ledger_open(args->home, args->vault, &o->ledger, err);
     if (rc == SL_OK)
-        rc = sl_card_open(in->copies != NULL ? in->copies->card_os : in->os, in->card, &o->card,
-                          err);
-    o->aside = sl_scratch_aside(&o->scratch, in->dry_run ? NULL : in->home, in->vault);
-    o->lists.pager.aside = o->aside;
-    o->lists.pager.held_most = in->low_memory ? SL_PAGER_HELD_LOW : 0;
+        rc = sl_card_open(args->proxy_run != NULL ? args->proxy_run->card_os : args->os, args->card,
+                          &o->card, err);
+    o->spill =
+        sl_scratch_spill_in_home(&o->scratch, args->dry_run ? NULL : args->home, args->vault);
+    o->mhl.pager.spill = o->spill;
+    o->mhl.pager.max_cached = args->low_memory ? SL_PAGER_LOW_MEMORY_PAGES : 0;
     if (rc == SL_OK)
-        sl_card_put_aside(o->card, o->aside);
+        sl_card_set_spill(o->card, o->spill);
     if (rc == SL_OK)
-        sl_card_give(o->card, in->given, in->given_count);
+        sl_card_set_file_list(o->card, args->listed_files, args->listed_count);
     if (rc == SL_OK)
-        rc = sl_card_leave_out(o->card, in->leave_out, in->leave_out_count, err);
+        rc = sl_card_exclude_paths(o->card, args->leave_out, args->leave_out_count, err);
     if (rc == SL_OK)
-        rc = sl_excused_check(o, err);
+        rc = sl_offload_mhl_validate_deleted(o, err);
     if (rc == SL_OK)
-        sl_card_go_past(o->card);
-    if (rc == SL_OK && in->low_memory)
-        sl_card_read_less(o->card);
+        sl_card_allow_bad_areas(o->card);
+    if (rc == SL_OK && args->low_memory)
+        sl_card_use_less_memory(o->card);
     if (rc == SL_OK)
-        rc = in->dry_run ? only_look(o, verdict, err) : journey(o, verdict, err);
-    if (rc == SL_E_CANCELLED && !in->dry_run && !o->stopped)
-        rc = sl_offload_stopped(o, err);
+        rc = args->dry_run ? do_dry_run(o, verdict, err) : offload_card(o, verdict, err);
+    if (rc == SL_E_CANCELLED && !args->dry_run && !o->stopped)
+        rc = sl_offload_fail_cancelled(o, err);
     if (rc == SL_E_SYSTEM)
-        sl_offload_see_room(o, err);
-    clear(o);
+        sl_offload_detect_disk_full(o, err);
+    free_offload(o);
     return rc;
 }
 
-sl_rc sl_offload_run(const struct sl_offload_in *in, struct sl_verdict *verdict, struct sl_err *err)
+sl_rc sl_offload_run(const struct sl_offload_args *args, struct sl_verdict *verdict,
+                     struct sl_err *err)
 {
     *verdict = (struct sl_verdict){ 0 };
-    if ((in->unplug == NULL && !in->os->proves_nothing) || in->dry_run)
-        return run(in, verdict, err);
-    struct sl_offload_in guided = *in;
+    if ((args->unplug == NULL && !args->os->cannot_bypass_cache) || args->dry_run)
+        return set_up_and_run_offload(args, verdict, err);
+    struct sl_offload_args guided = *args;
     guided.send_all = true; /* PAGE-6: the packs of earlier rolls have no recorded checksums */
     guided.clear_ask = NULL;
-    if (in->unplug != NULL) /* otherwise a later run is guided (SAFE-26) */
-        SL_TRY(sl_unplug_connect(&guided, err));
-    return run(&guided, verdict, err);
+    if (args->unplug != NULL) /* otherwise a later run is guided (SAFE-26) */
+        SL_TRY(sl_unplug_wait_for_keepers(&guided, err));
+    return set_up_and_run_offload(&guided, verdict, err);
 }

@@ -12,13 +12,13 @@
 #include "keeper/failure_domains.h"
 #include "report/report.h"
 
-struct sl_card_given;
-struct sl_clear_wish;
-struct sl_state_place;
+struct sl_card_listed_file;
+struct sl_clear_consent;
+struct sl_state_slot;
 
 /* Another partition of the same disk that is offloaded in the same run. Partitions are formatted
  * together, so they are safe only if all of them are. */
-struct sl_offload_mate {
+struct sl_offload_partition {
     char volume[32]; /* name from os->volumes() */
     const char *roll;
     bool done; /* already offloaded, and safe except for the other partitions */
@@ -26,95 +26,100 @@ struct sl_offload_mate {
 
 /* Progress of a roll that grows over several runs, each with a different card. It is zeroed before
  * the first run, and contains no keys. */
-struct sl_roll_chain {
+struct sl_offload_roll_chain {
     struct sl_id roll;
     uint64_t next_part, packs, parts;
     uint8_t last_part[SL_SHA256_BYTES];
     uint64_t files, bytes;
-    uint32_t kept, weak, unproved, took; /* as in struct sl_roll_state */
-    int64_t begun_s;
+    /* as in struct sl_roll_state */
+    uint32_t held_or_spooled, read_from_cache, unverified, accepted_unverified;
+    int64_t start_s;
 };
 
 /* Settings for a run that stores proxy clips from a virtual card (card/virtual.h). Nobody formats
  * such a card, so there is no verdict, checksum manifest or report, and the run does not wait for
  * slow keepers. */
-struct sl_offload_copies {
+struct sl_offload_proxy_run {
     const struct sl_os *card_os;
-    struct sl_roll_chain *chain; /* continued and updated */
-    bool grows;                  /* more runs follow, so this one does not end the roll */
-    const char *const *before;   /* paths written by earlier runs, whose folders are recorded */
-    size_t before_count;
-    struct sl_state_place **state; /* receives the run's state; drop it once `chain` is saved */
+    struct sl_offload_roll_chain *chain; /* continued and updated */
+    bool more_follow;                    /* more runs follow, so this one does not end the roll */
+    const char *const *stored_paths; /* paths written by earlier runs, whose folders are recorded */
+    size_t stored_count;
+    struct sl_state_slot **state; /* receives the run's state; drop it once `chain` is saved */
 };
 
-struct sl_offload_in {
+struct sl_offload_args {
     const struct sl_os *os;
-    const struct sl_reporter *voice;
+    const struct sl_reporter *reporter;
     struct sl_home *home;
     const struct sl_vault *vault;
     /* A recently loaded journal, or NULL. The first function that needs a journal takes ownership
      * of it. */
     struct sl_journal **journal;
     const char *card; /* path of the folder */
-    /* If set, these files are offloaded instead of the folder's content (sl_card_give()). */
-    const struct sl_card_given *given;
-    size_t given_count;
-    bool by_day; /* entries record only the day, not the time (TELL-5) */
-    bool own;    /* in the user's home directory: a card only if a camera wrote it */
+    /* If set, these files are offloaded instead of the folder's content
+     * (sl_card_set_file_list()). */
+    const struct sl_card_listed_file *listed_files;
+    size_t listed_count;
+    bool date_only;   /* entries record only the day, not the time (TELL-5) */
+    bool in_user_dir; /* in the user's home directory: a card only if a camera wrote it */
     /* All cards that the same verdict line covers, including this one. Anything stored on any of
      * them will be formatted too. If empty, only this card is considered. */
-    const struct sl_disk_card *cards;
+    const struct sl_domain_card *cards;
     size_t card_count;
     int locker;       /* index in the production's lockers */
     const char *roll; /* checked by sl_alias_check() */
     struct sl_mhl_wish mhl;
-    struct sl_report_wish report; /* the caller handles `dir`; `taker` receives its content */
+    /* the caller handles `dir`; `report_output` receives its content */
+    struct sl_report_wish report;
     /* receives a copy of the report with the verdict; may be NULL */
-    const struct sl_report_taker *taker;
-    const char
-        *doubt; /* why the locker may be impossible to unlock; NULL or "" if no problem is known */
-    bool exposed;                 /* the locker was replaced, or a revoked key can read it */
+    const struct sl_report_receiver *report_output;
+    /* why the locker may be impossible to unlock; NULL or "" if no problem is known */
+    const char *locker_problem;
+    bool locker_exposed;          /* the locker was replaced, or a revoked key can read it */
     bool key_in_memory;           /* this home holds the only key, and is in memory (SAFE-23) */
     uint32_t without;             /* bit i: the user excluded keeper i of the production */
     const char *const *leave_out; /* paths on the card that the user excluded (card/card.h) */
     size_t leave_out_count;
     const char *const *deleted; /* paths in the card's MHL that the user declared as deleted */
     size_t deleted_count;
-    const struct sl_offload_mate *mates;
-    size_t mate_count;
-    /* Used if there are `mates`: receives the verdict that applies once all partitions are safe.
-     * The resume state is then passed to the caller in `left` instead of being deleted. */
-    struct sl_verdict *together;
-    struct sl_state_place **left;
+    const struct sl_offload_partition *partitions;
+    size_t partition_count;
+    /* Used if there are `partitions`: receives the verdict that applies once all partitions are
+     * safe. The resume state is then passed to the caller in `partition_state` instead of being
+     * deleted. */
+    struct sl_verdict *combined_verdict;
+    struct sl_state_slot **partition_state;
     /* The user's request to clear the card once its footage is safe. If NULL, clearing may be
      * offered instead. */
-    const struct sl_clear_wish *clears;
+    const struct sl_clear_consent *clear_request;
     sl_clear_ask *clear_ask; /* NULL: do not offer clearing */
-    void *clear_who;
+    void *clear_ctx;
     sl_unplug_ask *unplug; /* makes this a guided offload (offload/unplug.h); or NULL */
-    void *unplug_who;
-    struct sl_unplugged *unplugged;         /* receives what belongs to the verdict; may be NULL */
-    const struct sl_offload_copies *copies; /* NULL for an ordinary card */
-    bool kit;                               /* `vault` comes from a kit, which `send` also needs */
-    bool send_all;                          /* also send files that earlier rolls hold */
+    void *unplug_ctx;
+    struct sl_unplugged *unplugged; /* receives what belongs to the verdict; may be NULL */
+    const struct sl_offload_proxy_run *proxy_run; /* NULL for an ordinary card */
+    bool kit;      /* `vault` comes from a kit, which `send` also needs */
+    bool send_all; /* also send files that earlier rolls hold */
     bool dry_run, one_thread, low_memory;
     unsigned workers; /* 0: the default, tuned for two cores */
     /* If NULL, the local state of a safe roll is deleted at once. Otherwise it is returned here,
      * and the caller drops it after the user has received the verdict. */
-    struct sl_state_place **kept;
+    struct sl_state_slot **finished_state;
 };
 
 /* Offloads the card. Returns SL_OK if it is safe to format, or SL_E_UNSAFE if the run finished but
  * the card is not safe, with the reasons in *verdict. Any other result means that the error *err
  * stopped the run; the data already written remains, and running again resumes. The card is written
  * to only if the user wants it cleared; verdict->cleared holds the outcome. */
-sl_rc sl_offload_run(const struct sl_offload_in *in, struct sl_verdict *verdict,
+sl_rc sl_offload_run(const struct sl_offload_args *args, struct sl_verdict *verdict,
                      struct sl_err *err);
 
 /* Finds a card's location. Returns false if that fails; the card's offload will report the
  * reason. */
-bool sl_offload_place(const struct sl_os *os, const char *path, struct sl_disk_card *ret);
+bool sl_offload_locate_card(const struct sl_os *os, const char *path, struct sl_domain_card *ret);
 /* If an offload of in->card was started here under another name and not under in->roll, returns
  * that name in `ret`. Otherwise returns "", also if the card cannot be read; its offload will
  * report the reason. */
-void sl_offload_begun_as(const struct sl_offload_in *in, char ret[SL_ALIAS_MAX + 1]);
+void sl_offload_find_other_roll_name(const struct sl_offload_args *args,
+                                     char ret[SL_ALIAS_MAX + 1]);

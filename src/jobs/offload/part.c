@@ -10,158 +10,161 @@
 #include "base/message.h"
 #include "offload/internal.h"
 
-sl_rc sl_part_begin(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_begin_part(struct offload *o, struct sl_err *err)
 {
     struct reader *r = &o->reader;
-    struct part_plan *p = calloc(1, sizeof *p);
+    struct pending_part *p = calloc(1, sizeof *p);
 
-    SL_TRY(sl_have(p, err));
+    SL_TRY(sl_check_alloc(p, err));
     p->number = r->next_part++;
     p->first_pack = r->next_pack;
     p->manifest = sl_buf_upto(SL_MANIFEST_RAW_MAX);
     for (size_t i = 0; i <= SL_PART_PACKS_MAX; i++)
         p->packs[i].header = sl_buf_upto(SL_PART_PACK_HEADER_MAX);
-    p->kept = UINT32_MAX;
-    p->proved = sl_seats_all(o->seat_count);
-    r->plan = p;
-    r->part_began_ns = o->os->monotonic_ns(o->os->self);
+    p->stored_slots = UINT32_MAX;
+    p->verified_slots = sl_session_slot_mask(o->slot_count);
+    r->part = p;
+    r->part_start_ns = o->os->monotonic_ns(o->os->self);
     return SL_OK;
 }
 
 /* A flight for the part at hand: an empty pack with the next number. */
-sl_rc sl_part_flight(struct offload *o, struct sl_line *line, struct sl_err *err)
+sl_rc sl_offload_begin_pack(struct offload *o, struct sl_pipeline *pipeline, struct sl_err *err)
 {
     struct reader *r = &o->reader;
-    const struct sl_locker_info *locker = &o->in->vault->lockers[o->in->locker];
-    struct sl_pack_head head = { .locker = locker->id, .epoch = locker->epoch };
-    struct flight *f = NULL;
+    const struct sl_locker_info *locker = &o->args->vault->lockers[o->args->locker];
+    struct sl_pack_header header = { .locker = locker->id, .epoch = locker->epoch };
+    struct pack_buffer *buffer = NULL;
 
-    SL_TRY(sl_flight_borrow(o, line, &f, err));
-    r->flight = f;
-    memcpy(head.production, o->session->session.production, sizeof head.production);
-    memcpy(head.session, o->session->session.session, sizeof head.session);
-    head.number = r->next_pack++;
-    f->bare = f->closes = false;
-    f->plan = r->plan;
-    f->in_plan = r->plan->pack_count++;
-    sl_flight_forget(f);
-    sl_pack_begin(f->pack, &head);
+    SL_TRY(sl_offload_acquire_buffer(o, pipeline, &buffer, err));
+    r->buffer = buffer;
+    memcpy(header.production, o->session->session.production, sizeof header.production);
+    memcpy(header.session, o->session->session.session, sizeof header.session);
+    header.number = r->next_pack++;
+    buffer->is_empty = buffer->closes_part = false;
+    buffer->part = r->part;
+    buffer->index_in_part = r->part->pack_count++;
+    sl_offload_wipe_pack_ranges(buffer);
+    sl_pack_begin(buffer->pack, &header);
     return SL_OK;
 }
 
-void sl_flight_forget(struct flight *f)
+void sl_offload_wipe_pack_ranges(struct pack_buffer *buffer)
 {
-    if (f->stretches.paths.len > 0)
-        sl_wipe(f->stretches.paths.at, f->stretches.paths.len);
-    f->stretches.paths.len = 0;
-    f->stretches.count = 0;
+    if (buffer->ranges.paths.len > 0)
+        sl_wipe(buffer->ranges.paths.at, buffer->ranges.paths.len);
+    buffer->ranges.paths.len = 0;
+    buffer->ranges.count = 0;
 }
 
-sl_rc sl_flight_note(struct flight *f, struct sl_view path, const struct stretch *what,
-                     struct sl_err *err)
+sl_rc sl_offload_add_pack_range(struct pack_buffer *buffer, struct sl_view path,
+                                const struct pack_range *range, struct sl_err *err)
 {
-    struct stretches *s = &f->stretches;
-    struct stretch *last = s->count > 0 ? &s->at[s->count - 1] : NULL;
+    struct pack_ranges *ranges = &buffer->ranges;
+    struct pack_range *last = ranges->count > 0 ? &ranges->at[ranges->count - 1] : NULL;
 
     if (last != NULL && last->path_bytes == path.len && path.len > 0 &&
-        last->offset + last->bytes == what->offset && last->made == what->made &&
-        last->file_offset + last->bytes == what->file_offset &&
-        memcmp(s->paths.at + last->path_at, path.at, path.len) == 0) {
-        last->bytes += what->bytes;
+        last->offset + last->bytes == range->offset && last->generated == range->generated &&
+        last->file_offset + last->bytes == range->file_offset &&
+        memcmp(ranges->paths.at + last->path_at, path.at, path.len) == 0) {
+        last->bytes += range->bytes;
         return SL_OK;
     }
-    void *at = s->at;
-    SL_TRY(sl_grow(&at, s->count, &s->room, sizeof *s->at, err));
-    s->at = at;
-    s->at[s->count] = *what;
-    s->at[s->count].path_at = s->paths.len;
-    s->at[s->count].path_bytes = path.len;
-    SL_TRY(sl_buf_put(&s->paths, path, err));
-    s->count++;
+    void *at = ranges->at;
+    SL_TRY(sl_array_grow(&at, ranges->count, &ranges->capacity, sizeof *ranges->at, err));
+    ranges->at = at;
+    ranges->at[ranges->count] = *range;
+    ranges->at[ranges->count].path_at = ranges->paths.len;
+    ranges->at[ranges->count].path_bytes = path.len;
+    SL_TRY(sl_buf_put(&ranges->paths, path, err));
+    ranges->count++;
     return SL_OK;
 }
 
-sl_rc sl_part_pass(struct offload *o, struct sl_line *line, struct sl_err *err)
+sl_rc sl_offload_submit_pack(struct offload *o, struct sl_pipeline *pipeline, struct sl_err *err)
 {
-    struct flight *f = o->reader.flight;
+    struct pack_buffer *buffer = o->reader.buffer;
 
-    o->reader.flight = NULL;
-    f->content = f->bare ? 0 : sl_pack_content(f->pack);
-    f->hashed = o->hashing.posted;
-    return sl_line_pass(line, f, err);
+    o->reader.buffer = NULL;
+    buffer->content_bytes = buffer->is_empty ? 0 : sl_pack_used_bytes(buffer->pack);
+    buffer->pieces_to_hash = o->hashing.posted;
+    return sl_pipeline_push(pipeline, buffer, err);
 }
 
-size_t sl_part_manifest_room(const struct reader *r)
+size_t sl_offload_manifest_capacity(const struct reader *r)
 {
-    size_t listed = r->plan->listed.earlier_count * SL_PART_EARLIER_BYTES;
+    size_t reference_bytes = r->part->journal_body.earlier_count * SL_PART_EARLIER_BYTES;
 
-    return r->manifest_room > listed ? r->manifest_room - listed : 0;
+    return r->manifest_capacity > reference_bytes ? r->manifest_capacity - reference_bytes : 0;
 }
 
 /* The manifest, where it does not fit the slip: at the end of the part's last pack, or in one pack
  * more. */
-static sl_rc stow_manifest(struct offload *o, struct sl_line *line, struct sl_err *err)
+static sl_rc put_large_manifest_in_pack(struct offload *o, struct sl_pipeline *pipeline,
+                                        struct sl_err *err)
 {
     struct reader *r = &o->reader;
-    struct part_plan *p = r->plan;
-    struct sl_view packed = sl_buf_view(&p->manifest);
+    struct pending_part *p = r->part;
+    struct sl_view compressed = sl_buf_view(&p->manifest);
 
-    if (packed.len <= sl_part_manifest_room(r))
+    if (compressed.len <= sl_offload_manifest_capacity(r))
         return SL_OK;
-    if (r->flight != NULL && sl_pack_room(r->flight->pack) < packed.len)
-        SL_TRY(sl_part_pass(o, line, err));
-    if (r->flight == NULL)
-        SL_TRY(sl_part_flight(o, line, err));
-    struct sl_pack *pack = r->flight->pack;
+    if (r->buffer != NULL && sl_pack_free_bytes(r->buffer->pack) < compressed.len)
+        SL_TRY(sl_offload_submit_pack(o, pipeline, err));
+    if (r->buffer == NULL)
+        SL_TRY(sl_offload_begin_pack(o, pipeline, err));
+    struct sl_pack *pack = r->buffer->pack;
     p->manifest_in_pack = true;
-    p->manifest_offset = sl_pack_content(pack);
-    struct stretch here = { .offset = p->manifest_offset, .bytes = packed.len };
-    SL_TRY(sl_flight_note(r->flight, (struct sl_view){ 0 }, &here, err));
-    sl_pack_append(pack, packed);
+    p->manifest_offset = sl_pack_used_bytes(pack);
+    struct pack_range range = { .offset = p->manifest_offset, .bytes = compressed.len };
+    SL_TRY(sl_offload_add_pack_range(r->buffer, (struct sl_view){ 0 }, &range, err));
+    sl_pack_append(pack, compressed);
     return SL_OK;
 }
 
-static sl_rc bare_flight(struct offload *o, struct sl_line *line, struct sl_err *err)
+static sl_rc acquire_empty_buffer(struct offload *o, struct sl_pipeline *pipeline,
+                                  struct sl_err *err)
 {
-    struct flight *f = NULL;
+    struct pack_buffer *buffer = NULL;
 
-    SL_TRY(sl_flight_borrow(o, line, &f, err));
-    o->reader.flight = f;
-    f->bare = true;
-    f->closes = false;
-    f->plan = o->reader.plan;
-    sl_flight_forget(f);
+    SL_TRY(sl_offload_acquire_buffer(o, pipeline, &buffer, err));
+    o->reader.buffer = buffer;
+    buffer->is_empty = true;
+    buffer->closes_part = false;
+    buffer->part = o->reader.part;
+    sl_offload_wipe_pack_ranges(buffer);
     return SL_OK;
 }
 
-sl_rc sl_part_end(struct offload *o, struct sl_line *line, bool last, struct sl_err *err)
+sl_rc sl_offload_end_part(struct offload *o, struct sl_pipeline *pipeline, bool last,
+                          struct sl_err *err)
 {
     struct reader *r = &o->reader;
-    struct part_plan *p = r->plan;
+    struct pending_part *p = r->part;
 
     p->last = last;
     p->items = r->items;
-    p->offset = r->in_file ? r->done : 0;
+    p->offset = r->in_file ? r->file_offset : 0;
     p->files = r->files;
     p->bytes = r->bytes;
-    p->referred_files = r->referred_files;
-    p->referred_bytes = r->referred_bytes;
-    struct sl_content_digest so_far = { 0 };
+    p->reused_files = r->reused_files;
+    p->reused_bytes = r->reused_bytes;
+    struct sl_content_digest partial = { 0 };
     if (r->in_file)
-        sl_content_hash_now(r->hash, &so_far);
+        sl_content_hash_digest(r->hash, &partial);
     if (last) { /* who goes on with a whole roll makes nothing anew */
         memcpy(p->digest, r->card_digest, sizeof p->digest);
     } else {
-        sl_reader_digest_now(r->digest, p->offset, so_far.sha256, p->digest);
-        p->digest[0] ^= sl_lists_generation_skipped(o);
+        sl_offload_get_resume_digest(r->digest, p->offset, partial.sha256, p->digest);
+        p->digest[0] ^= sl_offload_mhl_write_was_skipped(o);
     }
-    p->manifest_raw = sl_manifest_raw_bytes(r->manifest);
-    SL_TRY(sl_manifest_finish(r->manifest, &p->manifest, err));
+    p->manifest_raw_bytes = sl_manifest_uncompressed_bytes(r->manifest);
+    SL_TRY(sl_manifest_compress(r->manifest, &p->manifest, err));
     sl_sha256_of(sl_buf_view(&p->manifest), p->manifest_hash);
-    SL_TRY(stow_manifest(o, line, err));
-    if (r->flight == NULL)
-        SL_TRY(bare_flight(o, line, err));
-    r->flight->closes = true;
-    r->plan = NULL;
-    return sl_part_pass(o, line, err);
+    SL_TRY(put_large_manifest_in_pack(o, pipeline, err));
+    if (r->buffer == NULL)
+        SL_TRY(acquire_empty_buffer(o, pipeline, err));
+    r->buffer->closes_part = true;
+    r->part = NULL;
+    return sl_offload_submit_pack(o, pipeline, err);
 }

@@ -19,14 +19,15 @@
 
 /* ---- what is remembered ---- */
 
-#define NOTE_VERSION 1u
+#define PROGRESS_VERSION 1u
 
-struct note { /* on this machine only; a hash of each finished clip's path and length follows */
+/* on this machine only; a hash of each finished clip's path and length follows */
+struct saved_progress {
     uint32_t version, ended;
-    struct sl_roll_chain chain;
+    struct sl_offload_roll_chain chain;
 };
 
-static uint64_t hash_of(const struct sl_clip *c)
+static uint64_t hash_clip_path_and_size(const struct sl_proxy_pair *c)
 {
     const struct sl_view both[] = { sl_view_of(c->path),
                                     { (const uint8_t *)&c->bytes, sizeof c->bytes } };
@@ -38,339 +39,362 @@ static uint64_t hash_of(const struct sl_clip *c)
     return ret;
 }
 
-static sl_rc save_note(struct sl_small *s, struct sl_err *err)
+static sl_rc write_progress_file(struct sl_proxy_roll *proxies, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_GROWN_BYTES_MAX);
-    struct note note;
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_PROXY_STATE_BYTES_MAX);
+    struct saved_progress progress;
 
-    memset(&note, 0, sizeof note); /* what stands between its fields, too */
-    note.version = NOTE_VERSION;
-    note.ended = s->ended;
-    note.chain = s->chain;
-    SL_TRY(sl_buf_put(&text, (struct sl_view){ (const uint8_t *)&note, sizeof note }, err));
-    for (size_t i = 0; i < s->clips.count; i++) {
-        const uint64_t hash = hash_of(&s->clips.at[i]);
-        if (s->done[i])
+    memset(&progress, 0, sizeof progress); /* what stands between its fields, too */
+    progress.version = PROGRESS_VERSION;
+    progress.ended = proxies->ended;
+    progress.chain = proxies->chain;
+    SL_TRY(sl_buf_put(&text, (struct sl_view){ (const uint8_t *)&progress, sizeof progress }, err));
+    for (size_t i = 0; i < proxies->clips.count; i++) {
+        const uint64_t hash = hash_clip_path_and_size(&proxies->clips.at[i]);
+        if (proxies->is_stored[i])
             SL_TRY(sl_buf_put(&text, (struct sl_view){ (const uint8_t *)&hash, sizeof hash }, err));
     }
-    return sl_grown_put(s->in.home, s->in.vault, s->identity,
-                        &s->in.vault->lockers[s->in.locker].id, s->roll, sl_buf_view(&text), err);
+    return sl_proxy_state_save(proxies->args.home, proxies->args.vault, proxies->identity,
+                               &proxies->args.vault->lockers[proxies->args.locker].id,
+                               proxies->roll, sl_buf_view(&text), err);
 }
 
-static void tidy_spool(const struct sl_small *s)
+static void tidy_spool(const struct sl_proxy_roll *proxies)
 {
     SL_AUTO_FREE(spool) *spool = NULL;
 
-    if (sl_spool_open(s->in.home, s->in.vault, &spool, NULL) == SL_OK)
-        (void)sl_spool_tidy(spool, NULL); /* what stays is only clutter */
+    if (sl_spool_open(proxies->args.home, proxies->args.vault, &spool, NULL) == SL_OK)
+        (void)sl_spool_delete_unneeded(spool, NULL); /* what stays is only clutter */
 }
 
 /* In this order, a run that is killed finds the note or the state, and sends nothing twice. */
-sl_rc sl_small_note(struct sl_small *s, struct sl_err *err)
+sl_rc sl_proxy_roll_save_progress(struct sl_proxy_roll *proxies, struct sl_err *err)
 {
-    SL_AUTO_FREE(state_place) *state = SL_TAKE(s->state);
+    SL_AUTO_FREE(state_slot) *state = SL_TAKE(proxies->state);
 
-    SL_TRY(save_note(s, err));
+    SL_TRY(write_progress_file(proxies, err));
     if (state != NULL)
-        SL_TRY(sl_state_drop(state, err));
-    tidy_spool(s);
+        SL_TRY(sl_state_delete(state, err));
+    tidy_spool(proxies);
     return SL_OK;
 }
 
-static void recall(struct sl_small *s)
+static void load_progress_file(struct sl_proxy_roll *proxies)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_GROWN_BYTES_MAX);
-    struct note note;
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_PROXY_STATE_BYTES_MAX);
+    struct saved_progress progress;
 
-    if (sl_grown_get(s->in.home, s->in.vault, s->identity, &s->in.vault->lockers[s->in.locker].id,
-                     s->roll, &text, NULL) != SL_OK ||
-        text.len < sizeof note)
+    if (sl_proxy_state_load(proxies->args.home, proxies->args.vault, proxies->identity,
+                            &proxies->args.vault->lockers[proxies->args.locker].id, proxies->roll,
+                            &text, NULL) != SL_OK ||
+        text.len < sizeof progress)
         return;
-    memcpy(&note, text.at, sizeof note);
-    if (note.version != NOTE_VERSION)
+    memcpy(&progress, text.at, sizeof progress);
+    if (progress.version != PROGRESS_VERSION)
         return;
-    s->chain = note.chain;
-    s->ended = note.ended != 0;
-    for (size_t i = 0, at = sizeof note; i < s->clips.count; i++) { /* they stand in this order */
-        const uint64_t hash = hash_of(&s->clips.at[i]);
-        s->done[i] = at + sizeof hash <= text.len && memcmp(text.at + at, &hash, sizeof hash) == 0;
-        at += s->done[i] ? sizeof hash : 0;
-        if (s->done[i] && !s->ended && s->clips.at[i].as != NULL)
-            s->before[s->before_count++] = s->clips.at[i].as;
+    proxies->chain = progress.chain;
+    proxies->ended = progress.ended != 0;
+    /* they stand in this order */
+    for (size_t i = 0, at = sizeof progress; i < proxies->clips.count; i++) {
+        const uint64_t hash = hash_clip_path_and_size(&proxies->clips.at[i]);
+        proxies->is_stored[i] =
+            at + sizeof hash <= text.len && memcmp(text.at + at, &hash, sizeof hash) == 0;
+        at += proxies->is_stored[i] ? sizeof hash : 0;
+        if (proxies->is_stored[i] && !proxies->ended && proxies->clips.at[i].roll_path != NULL)
+            proxies->stored_paths[proxies->stored_count++] = proxies->clips.at[i].roll_path;
     }
 }
 
 /* ---- the card ---- */
 
 /* Out of this machine's reach, by its address: nobody is called for it. */
-static bool is_far(const struct sl_vault *v, const struct sl_keeper_info *k)
+static bool is_remote_keeper(const struct sl_vault *v, const struct sl_keeper_info *k)
 {
     const struct sl_keeper_kind *kind = NULL;
-    struct sl_url url;
+    struct sl_net_url url;
 
     return sl_keeper_kind_of(k->url, &kind, NULL) == SL_OK && strcmp(kind->scheme, "dir") != 0 &&
-           sl_url_read(k->url, &url, NULL) == SL_OK &&
-           (!sl_url_is_loopback(&url) || v->net.proxy[0] != '\0');
+           sl_net_url_parse(k->url, &url, NULL) == SL_OK &&
+           (!sl_net_url_is_loopback(&url) || v->net.proxy[0] != '\0');
 }
 
-static bool has_far(const struct sl_offload_in *in)
+static bool has_remote_keeper(const struct sl_offload_args *args)
 {
-    for (size_t i = 0; i < in->vault->keeper_count; i++)
-        if ((in->without >> i & 1) == 0 && is_far(in->vault, &in->vault->keepers[i]))
+    for (size_t i = 0; i < args->vault->keeper_count; i++)
+        if ((args->without >> i & 1) == 0 &&
+            is_remote_keeper(args->vault, &args->vault->keepers[i]))
             return true;
     return false;
 }
 
-static sl_rc see_card(struct sl_small *s, const struct sl_offload_in *in, struct sl_err *err)
+static sl_rc scan_card_for_clips(struct sl_proxy_roll *proxies, const struct sl_offload_args *args,
+                                 struct sl_err *err)
 {
-    SL_AUTO_FREE(clips_seen) *seen = NULL;
+    SL_AUTO_FREE(proxy_scan) *scan = NULL;
     struct sl_card_identity identity;
 
-    SL_TRY(sl_clips_seen_new(&seen, err));
-    SL_TRY(sl_card_open(in->os, in->card, &s->card, err));
-    SL_TRY(sl_card_leave_out(s->card, in->leave_out, in->leave_out_count, err));
-    sl_card_go_past(s->card);
-    SL_TRY(sl_card_identify(s->card, &(struct sl_card_seer){ sl_clips_see, seen }, &identity, err));
-    memcpy(s->identity, identity.card, sizeof s->identity);
-    SL_TRY(sl_clips_find(seen, &s->clips, err));
-    s->done = calloc(s->clips.count + 1, sizeof *s->done);
-    s->before = calloc(s->clips.count + 1, sizeof *s->before);
-    return s->done != NULL && s->before != NULL ? SL_OK : sl_fail_memory(err);
+    SL_TRY(sl_proxy_scan_new(&scan, err));
+    SL_TRY(sl_card_open(args->os, args->card, &proxies->card, err));
+    SL_TRY(sl_card_exclude_paths(proxies->card, args->leave_out, args->leave_out_count, err));
+    sl_card_allow_bad_areas(proxies->card);
+    SL_TRY(sl_card_identify(proxies->card, &(struct sl_card_observer){ sl_proxy_scan_item, scan },
+                            &identity, err));
+    memcpy(proxies->identity, identity.card, sizeof proxies->identity);
+    SL_TRY(sl_proxy_pairs_find(scan, &proxies->clips, err));
+    proxies->is_stored = calloc(proxies->clips.count + 1, sizeof *proxies->is_stored);
+    proxies->stored_paths = calloc(proxies->clips.count + 1, sizeof *proxies->stored_paths);
+    return proxies->is_stored != NULL && proxies->stored_paths != NULL ? SL_OK
+                                                                       : sl_fail_memory(err);
 }
 
-static void count(struct sl_small *s)
+static void count_proxies(struct sl_proxy_roll *proxies)
 {
-    for (size_t i = 0; i < s->clips.count; i++) {
-        const struct sl_clip *c = &s->clips.at[i];
-        s->by_camera += c->copy != NULL && c->as != NULL ? 1 : 0;
-        s->missing += c->copy == NULL && !s->done[i] ? 1 : 0;
+    for (size_t i = 0; i < proxies->clips.count; i++) {
+        const struct sl_proxy_pair *c = &proxies->clips.at[i];
+        proxies->camera_proxies += c->proxy != NULL && c->roll_path != NULL ? 1 : 0;
+        proxies->missing += c->proxy == NULL && !proxies->is_stored[i] ? 1 : 0;
     }
 }
 
-static void say(const struct sl_small *s, enum sl_level level, const char *text)
+static void report_message(const struct sl_proxy_roll *proxies, enum sl_level level,
+                           const char *text)
 {
-    s->voice->say(s->voice->who, level, text);
+    proxies->reporter->report(proxies->reporter->ctx, level, text);
 }
 
-static void tell(const struct sl_small *s)
+static void report_proxy_counts(const struct sl_proxy_roll *proxies)
 {
     char text[200];
 
-    if (s->by_camera > 0 && s->chain.next_part == 0) {
+    if (proxies->camera_proxies > 0 && proxies->chain.next_part == 0) {
         (void)snprintf(text, sizeof text,
                        _("proxy clips: the camera wrote %zu for %zu clips; they are sent first"),
-                       s->by_camera, s->clips.count);
-        say(s, SL_SAY_INFO, text);
+                       proxies->camera_proxies, proxies->clips.count);
+        report_message(proxies, SL_SAY_INFO, text);
     }
-    if (s->makes && s->missing > 0) {
+    if (proxies->generate && proxies->missing > 0) {
         (void)snprintf(
             text, sizeof text,
             _("missing proxy clips: %zu; they will be generated after the card has been read"),
-            s->missing);
-        say(s, SL_SAY_INFO, text);
+            proxies->missing);
+        report_message(proxies, SL_SAY_INFO, text);
     }
 }
 
 /* ---- the voice of its runs ---- */
 
-static bool quiet_stopped(void *who)
+static bool is_stop_requested(void *ctx)
 {
-    const struct sl_small *s = who;
+    const struct sl_proxy_roll *proxies = ctx;
 
-    return !s->finishes && s->voice->stopped != NULL && s->voice->stopped(s->voice->who);
+    return !proxies->ignore_stop && proxies->reporter->is_cancelled != NULL &&
+           proxies->reporter->is_cancelled(proxies->reporter->ctx);
 }
 
-static void quiet_say(void *who, enum sl_level level, const char *text)
+static void discard_message(void *ctx, enum sl_level level, const char *text)
 {
-    (void)who;
+    (void)ctx;
     (void)level;
     (void)text;
 }
 
-static void quiet_progress(void *who, const struct sl_progress *p)
+static void forward_progress(void *ctx, const struct sl_progress *p)
 {
-    const struct sl_small *s = who;
+    const struct sl_proxy_roll *proxies = ctx;
 
-    if (s->voice->progress != NULL && !s->finishes)
-        s->voice->progress(s->voice->who, p);
+    if (proxies->reporter->progress != NULL && !proxies->ignore_stop)
+        proxies->reporter->progress(proxies->reporter->ctx, p);
 }
 
 /* ---- from the outside ---- */
 
-static sl_rc name_roll(struct sl_small *s, const struct sl_offload_in *in, struct sl_err *err)
+static sl_rc make_proxy_roll_name(struct sl_proxy_roll *proxies, const struct sl_offload_args *args,
+                                  struct sl_err *err)
 {
-    int len = snprintf(s->roll, sizeof s->roll, "%s" SL_PROXIES_END, in->roll);
+    int len = snprintf(proxies->roll, sizeof proxies->roll, "%s" SL_PROXIES_SUFFIX, args->roll);
 
-    return len > 0 && (size_t)len < sizeof s->roll
+    return len > 0 && (size_t)len < sizeof proxies->roll
                ? SL_OK
                : sl_fail(err, SL_E_USAGE,
                          _("the roll name '%s' is too long for proxy clips: they are stored in a "
                            "roll whose name adds '%s' to it, and the limit is %u bytes"),
-                         in->roll, SL_PROXIES_END, SL_ALIAS_MAX);
+                         args->roll, SL_PROXIES_SUFFIX, SL_ALIAS_MAX);
 }
 
 /* All but what a roll of small copies has no part in. */
-static void take_over(struct sl_small *s, const struct sl_offload_in *in)
+static void derive_proxy_offload_args(struct sl_proxy_roll *proxies,
+                                      const struct sl_offload_args *args)
 {
-    s->in = *in;
-    s->voice = in->voice;
-    s->quiet = (struct sl_reporter){ s, quiet_stopped, quiet_say, quiet_progress };
-    s->held_as = in->roll;
-    s->in.voice = &s->quiet;
-    s->in.roll = s->roll;
-    s->in.own = false;
-    s->in.mhl = (struct sl_mhl_wish){ 0 };
-    s->in.report = (struct sl_report_wish){ 0 };
-    s->in.taker = NULL;
-    s->in.doubt = NULL;
-    s->in.send_all = true; /* to look for what earlier rolls have of them takes longer */
-    s->in.leave_out = s->in.deleted = NULL;
-    s->in.leave_out_count = s->in.deleted_count = 0;
-    s->in.mates = NULL;
-    s->in.mate_count = 0;
-    s->in.together = NULL;
-    s->in.left = s->in.kept = NULL;
-    s->in.clears = NULL;
-    s->in.clear_ask = NULL;
+    proxies->args = *args;
+    proxies->reporter = args->reporter;
+    proxies->quiet =
+        (struct sl_reporter){ proxies, is_stop_requested, discard_message, forward_progress };
+    proxies->card_roll = args->roll;
+    proxies->args.reporter = &proxies->quiet;
+    proxies->args.roll = proxies->roll;
+    proxies->args.in_user_dir = false;
+    proxies->args.mhl = (struct sl_mhl_wish){ 0 };
+    proxies->args.report = (struct sl_report_wish){ 0 };
+    proxies->args.report_output = NULL;
+    proxies->args.locker_problem = NULL;
+    proxies->args.send_all = true; /* to look for what earlier rolls have of them takes longer */
+    proxies->args.leave_out = proxies->args.deleted = NULL;
+    proxies->args.leave_out_count = proxies->args.deleted_count = 0;
+    proxies->args.partitions = NULL;
+    proxies->args.partition_count = 0;
+    proxies->args.combined_verdict = NULL;
+    proxies->args.partition_state = proxies->args.finished_state = NULL;
+    proxies->args.clear_request = NULL;
+    proxies->args.clear_ask = NULL;
 }
 
-sl_rc sl_small_new(const struct sl_offload_in *in, bool makes, struct sl_small **ret,
-                   struct sl_err *err)
+sl_rc sl_proxy_roll_new(const struct sl_offload_args *args, bool generate,
+                        struct sl_proxy_roll **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(small) *s = NULL;
-    struct sl_err why = { 0 };
+    SL_AUTO_FREE(proxy_roll) *proxies = NULL;
+    struct sl_err cause = { 0 };
 
     *ret = NULL;
-    if (!makes && (in->own || !has_far(in))) /* a person's own folder has their own order */
+    /* a person's own folder has their own order */
+    if (!generate && (args->in_user_dir || !has_remote_keeper(args)))
         return SL_OK;
-    s = calloc(1, sizeof *s);
-    SL_TRY(sl_have(s, err));
-    s->makes = makes;
-    sl_rc named = name_roll(s, in, &why);
-    if (named != SL_OK && makes)
-        return sl_fail(err, named, "%s", why.text);
-    take_over(s, in);
-    if (see_card(s, in, NULL) != SL_OK) /* its offload says why, or that it can be read now */
+    proxies = calloc(1, sizeof *proxies);
+    SL_TRY(sl_check_alloc(proxies, err));
+    proxies->generate = generate;
+    sl_rc name_rc = make_proxy_roll_name(proxies, args, &cause);
+    if (name_rc != SL_OK && generate)
+        return sl_fail(err, name_rc, "%s", cause.text);
+    derive_proxy_offload_args(proxies, args);
+    /* its offload says why, or that it can be read now */
+    if (scan_card_for_clips(proxies, args, NULL) != SL_OK)
         return SL_OK;
-    if (named == SL_OK && !in->dry_run)
-        recall(s);
-    count(s);
-    bool grows = s->chain.next_part > 0 && !s->ended; /* since a run that was killed */
-    if (s->by_camera == 0 && !grows && (!makes || s->clips.count == 0))
+    if (name_rc == SL_OK && !args->dry_run)
+        load_progress_file(proxies);
+    count_proxies(proxies);
+    /* since a run that was killed */
+    bool unfinished = proxies->chain.next_part > 0 && !proxies->ended;
+    if (proxies->camera_proxies == 0 && !unfinished && (!generate || proxies->clips.count == 0))
         return SL_OK;
-    if (named != SL_OK) {
-        say(s, SL_SAY_WARNING, why.text);
+    if (name_rc != SL_OK) {
+        report_message(proxies, SL_SAY_WARNING, cause.text);
         return SL_OK;
     }
-    tell(s);
-    sl_card_free(SL_TAKE(s->card)); /* whoever clears the card unmounts it */
-    if (!in->dry_run)
-        *ret = SL_TAKE(s);
+    report_proxy_counts(proxies);
+    sl_card_free(SL_TAKE(proxies->card)); /* whoever clears the card unmounts it */
+    if (!args->dry_run)
+        *ret = SL_TAKE(proxies);
     return SL_OK;
 }
 
-void sl_small_free(struct sl_small *s)
+void sl_proxy_roll_free(struct sl_proxy_roll *proxies)
 {
-    if (s == NULL)
+    if (proxies == NULL)
         return;
-    sl_state_place_free(s->state);
-    sl_clips_clear(&s->clips);
-    free(s->done);
-    free(s->before);
-    sl_card_free(s->card);
-    sl_wipe(s, sizeof *s);
-    free(s);
+    sl_state_slot_free(proxies->state);
+    sl_proxy_pairs_clear(&proxies->clips);
+    free(proxies->is_stored);
+    free(proxies->stored_paths);
+    sl_card_free(proxies->card);
+    sl_wipe(proxies, sizeof *proxies);
+    free(proxies);
 }
 
-sl_rc sl_small_write(struct sl_small *s, const struct sl_picked_file *files, size_t count,
-                     bool grows, struct sl_err *err)
+sl_rc sl_proxy_roll_write_files(struct sl_proxy_roll *proxies, const struct sl_virtual_file *files,
+                                size_t count, bool more_follow, struct sl_err *err)
 {
-    SL_AUTO_FREE(picked) *card = NULL;
+    SL_AUTO_FREE(virtual_card) *card = NULL;
     struct timespec now = { 0 };
 
-    if (s->ended) { /* after a run that somebody stopped: the rest is another roll */
-        s->chain = (struct sl_roll_chain){ 0 };
-        s->ended = false;
-        s->before_count = 0;
+    if (proxies->ended) { /* after a run that somebody stopped: the rest is another roll */
+        proxies->chain = (struct sl_offload_roll_chain){ 0 };
+        proxies->ended = false;
+        proxies->stored_count = 0;
     }
-    (void)s->in.os->clock(s->in.os->self, &now);
+    (void)proxies->args.os->clock(proxies->args.os->self, &now);
     /* The card may have been taken out: what was made needs it no more. */
-    bool needs_card = count > 0 && files[0].from != NULL;
-    SL_TRY(sl_picked_new(s->in.os, needs_card ? s->in.card : "/", files, count, now.tv_sec, &card,
-                         err));
-    struct sl_offload_copies copies = { sl_picked_os(card), &s->chain,       grows,
-                                        s->before,          s->before_count, &s->state };
+    bool needs_card = count > 0 && files[0].real_path != NULL;
+    SL_TRY(sl_virtual_card_new(proxies->args.os, needs_card ? proxies->args.card : "/", files,
+                               count, now.tv_sec, &card, err));
+    struct sl_offload_proxy_run run = {
+        sl_virtual_card_os(card), &proxies->chain,       more_follow,
+        proxies->stored_paths,    proxies->stored_count, &proxies->state
+    };
     struct sl_verdict *unused = calloc(1, sizeof *unused);
-    SL_TRY(sl_have(unused, err));
-    s->in.copies = &copies;
-    sl_rc rc = sl_offload_run(&s->in, unused, err);
-    s->in.copies = NULL;
+    SL_TRY(sl_check_alloc(unused, err));
+    proxies->args.proxy_run = &run;
+    sl_rc rc = sl_offload_run(&proxies->args, unused, err);
+    proxies->args.proxy_run = NULL;
     free(unused);
     SL_TRY(rc);
-    s->ended = !grows;
+    proxies->ended = !more_follow;
     for (size_t i = 0; i < count; i++)
-        s->before[s->before_count++] = files[i].as;
+        proxies->stored_paths[proxies->stored_count++] = files[i].path;
     return SL_OK;
 }
 
-static sl_rc write_first(struct sl_small *s, struct sl_err *err)
+static sl_rc store_camera_proxies(struct sl_proxy_roll *proxies, struct sl_err *err)
 {
-    struct sl_picked_file *files = calloc(s->by_camera, sizeof *files);
-    size_t many = 0;
+    struct sl_virtual_file *files = calloc(proxies->camera_proxies, sizeof *files);
+    size_t count = 0;
 
-    SL_TRY(sl_have(files, err));
-    for (size_t i = 0; i < s->clips.count; i++) {
-        const struct sl_clip *c = &s->clips.at[i];
-        if (c->copy != NULL && c->as != NULL)
-            files[many++] = (struct sl_picked_file){ .as = c->as, .from = c->copy };
+    SL_TRY(sl_check_alloc(files, err));
+    for (size_t i = 0; i < proxies->clips.count; i++) {
+        const struct sl_proxy_pair *c = &proxies->clips.at[i];
+        if (c->proxy != NULL && c->roll_path != NULL)
+            files[count++] =
+                (struct sl_virtual_file){ .path = c->roll_path, .real_path = c->proxy };
     }
-    sl_rc rc = sl_small_write(s, files, many, s->makes && s->missing > 0, err);
+    sl_rc rc = sl_proxy_roll_write_files(proxies, files, count,
+                                         proxies->generate && proxies->missing > 0, err);
     free(files);
     SL_TRY(rc);
-    for (size_t i = 0; i < s->clips.count; i++)
-        s->done[i] |= s->clips.at[i].copy != NULL;
-    sl_journal_free(SL_TAKE(*s->in.journal)); /* the next one knows of them, and so will the card */
-    return sl_small_note(s, err);
+    for (size_t i = 0; i < proxies->clips.count; i++)
+        proxies->is_stored[i] |= proxies->clips.at[i].proxy != NULL;
+    /* the next one knows of them, and so will the card */
+    sl_journal_free(SL_TAKE(*proxies->args.journal));
+    return sl_proxy_roll_save_progress(proxies, err);
 }
 
-void sl_small_first(struct sl_small *s)
+void sl_proxy_roll_send_existing(struct sl_proxy_roll *proxies)
 {
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
     char text[600];
 
     /* An earlier run may have written them, and was killed, or its card is not safe yet. */
-    if (s->by_camera == 0 || s->chain.next_part > 0)
+    if (proxies->camera_proxies == 0 || proxies->chain.next_part > 0)
         return;
-    sl_rc rc = write_first(s, &why);
+    sl_rc rc = store_camera_proxies(proxies, &cause);
     if (rc == SL_OK || rc == SL_E_CANCELLED)
         return;
-    (void)snprintf(text, sizeof text, _("the proxy clips could not be sent first: %s"), why.text);
-    say(s, SL_SAY_WARNING, text);
+    (void)snprintf(text, sizeof text, _("the proxy clips could not be sent first: %s"), cause.text);
+    report_message(proxies, SL_SAY_WARNING, text);
 }
 
-void sl_small_end(struct sl_small *s, bool held)
+void sl_proxy_roll_finish(struct sl_proxy_roll *proxies, bool card_is_safe)
 {
     unsigned dropped = 0;
-    bool all = true;
+    bool all_stored = true;
 
-    for (size_t i = 0; i < s->clips.count; i++)
-        all &= s->done[i] || !s->makes;
-    s->finishes = true;
-    if (held && s->chain.next_part > 0 && !s->ended &&
-        sl_small_write(s, NULL, 0, false, NULL) == SL_OK)
-        (void)sl_small_note(s, NULL);
-    if (held) /* of a run that was killed while it wrote copies: nobody can go on with it */
-        (void)sl_state_forget(s->in.home, s->in.vault, s->roll, false, &dropped, NULL);
-    s->complete = held && all;
+    for (size_t i = 0; i < proxies->clips.count; i++)
+        all_stored &= proxies->is_stored[i] || !proxies->generate;
+    proxies->ignore_stop = true;
+    if (card_is_safe && proxies->chain.next_part > 0 && !proxies->ended &&
+        sl_proxy_roll_write_files(proxies, NULL, 0, false, NULL) == SL_OK)
+        (void)sl_proxy_roll_save_progress(proxies, NULL);
+    if (card_is_safe) /* of a run that was killed while it wrote copies: nobody can go on with it */
+        (void)sl_state_delete_by_roll_name(proxies->args.home, proxies->args.vault, proxies->roll,
+                                           false, &dropped, NULL);
+    proxies->complete = card_is_safe && all_stored;
 }
 
-void sl_small_forget(struct sl_small *s, bool retire)
+void sl_proxy_roll_drop_progress(struct sl_proxy_roll *proxies, bool retire)
 {
-    const struct sl_id *locker = &s->in.vault->lockers[s->in.locker].id;
+    const struct sl_id *locker = &proxies->args.vault->lockers[proxies->args.locker].id;
 
-    if (!s->complete)
+    if (!proxies->complete)
         return;
-    if (!retire ||
-        sl_grown_retire(s->in.home, s->in.vault, s->identity, locker, s->roll, NULL) != SL_OK)
-        (void)sl_grown_drop(s->in.home, s->in.vault, s->identity, locker, s->roll, NULL);
+    if (!retire || sl_proxy_state_retire(proxies->args.home, proxies->args.vault, proxies->identity,
+                                         locker, proxies->roll, NULL) != SL_OK)
+        (void)sl_proxy_state_delete(proxies->args.home, proxies->args.vault, proxies->identity,
+                                    locker, proxies->roll, NULL);
 }

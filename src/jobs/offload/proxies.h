@@ -9,31 +9,31 @@
 
 #include "offload/offload.h"
 
-struct sl_small;
+struct sl_proxy_roll;
 
 /* Finds the proxy clips on in->card. Sets *ret to NULL if there is nothing to do: none are to be
  * generated, and the card has none or no keeper is remote. Problems with the card are left to its
  * offload to report. Returns SL_E_USAGE if proxies are to be generated and the roll's name is too
- * long for the suffix. `in` and everything that it points to must outlive *ret, which the caller
+ * long for the suffix. `args` and everything that it points to must outlive *ret, which the caller
  * owns. */
-sl_rc sl_small_new(const struct sl_offload_in *in, bool makes, struct sl_small **ret,
-                   struct sl_err *err);
-void sl_small_free(struct sl_small *s);
-SL_OWNED(small)
+sl_rc sl_proxy_roll_new(const struct sl_offload_args *args, bool generate,
+                        struct sl_proxy_roll **ret, struct sl_err *err);
+void sl_proxy_roll_free(struct sl_proxy_roll *proxies);
+SL_OWNED(proxy_roll)
 
 /* Sends the proxies that the camera wrote. A failure causes a warning and does not stop the card's
  * offload. */
-void sl_small_first(struct sl_small *s);
+void sl_proxy_roll_send_existing(struct sl_proxy_roll *proxies);
 
 /* Call this after the card's offload has reached a verdict. Generates the missing proxies until the
  * user stops it, stores those that are finished, and names the clips that are left without one. */
-void sl_small_make(struct sl_small *s);
+void sl_proxy_roll_generate_missing(struct sl_proxy_roll *proxies);
 
-/* Call this when the card's offload is over. If `held` (the card's roll is safe), it also ends the
- * roll of proxy clips. */
-void sl_small_end(struct sl_small *s, bool held);
+/* Call this when the card's offload is over. If `card_is_safe` (the card's roll is safe), it also
+ * ends the roll of proxy clips. */
+void sl_proxy_roll_finish(struct sl_proxy_roll *proxies, bool card_is_safe);
 
 /* Call this after the verdict was delivered. If the card's roll is safe and every clip has its
  * proxy, removes the record of which ones were sent, or with `retire` retires it as
  * sl_state_retire() does. */
-void sl_small_forget(struct sl_small *s, bool retire);
+void sl_proxy_roll_drop_progress(struct sl_proxy_roll *proxies, bool retire);

@@ -13,9 +13,10 @@
 #define YEAR_1980_S INT64_C(315532800)
 #define YEAR_2024_S INT64_C(1704067200)
 
-void sl_copies_begin(struct offload *o)
+void sl_offload_continue_proxy_roll(struct offload *o)
 {
-    const struct sl_roll_chain *c = o->in->copies != NULL ? o->in->copies->chain : NULL;
+    const struct sl_offload_roll_chain *c =
+        o->args->proxy_run != NULL ? o->args->proxy_run->chain : NULL;
     struct sl_roll_state *s = &o->state;
 
     if (c == NULL || c->next_part == 0)
@@ -23,73 +24,74 @@ void sl_copies_begin(struct offload *o)
     s->roll = c->roll;
     s->next_part = c->next_part;
     memcpy(s->last_part, c->last_part, sizeof s->last_part);
-    s->all_packs = c->packs;
-    s->all_parts = c->parts;
-    s->kept = c->kept;
-    s->weak = c->weak;
-    s->unproved = c->unproved;
-    s->took = c->took;
-    s->begun_s = c->begun_s;
-    sl_copies_count_earlier(o);
+    s->total_packs = c->packs;
+    s->total_parts = c->parts;
+    s->held_or_spooled = c->held_or_spooled;
+    s->read_from_cache = c->read_from_cache;
+    s->reused_unverified = c->unverified;
+    s->accepted_unverified = c->accepted_unverified;
+    s->started_s = c->start_s;
+    sl_offload_count_earlier_proxies(o);
 }
 
-void sl_copies_count_earlier(struct offload *o)
+void sl_offload_count_earlier_proxies(struct offload *o)
 {
-    if (o->in->copies == NULL)
+    if (o->args->proxy_run == NULL)
         return;
-    o->reader.files = o->in->copies->chain->files;
-    o->reader.bytes = o->in->copies->chain->bytes;
+    o->reader.files = o->args->proxy_run->chain->files;
+    o->reader.bytes = o->args->proxy_run->chain->bytes;
 }
 
-bool sl_copies_grow(const struct offload *o)
+bool sl_offload_more_proxies_follow(const struct offload *o)
 {
-    return o->in->copies != NULL && o->in->copies->grows;
+    return o->args->proxy_run != NULL && o->args->proxy_run->more_follow;
 }
 
-bool sl_copies_know_folder(const struct offload *o)
+bool sl_offload_has_proxy_folder(const struct offload *o)
 {
-    const struct sl_offload_copies *c = o->in->copies;
+    const struct sl_offload_proxy_run *run = o->args->proxy_run;
     const struct sl_card_item *item = o->reader.item;
     bool known = false;
 
-    for (size_t i = 0; c != NULL && i < c->before_count && !known; i++)
+    for (size_t i = 0; run != NULL && i < run->stored_count && !known; i++)
         known = strcmp(item->path, ".") == 0 ||
-                (strncmp(c->before[i], item->path, item->path_bytes) == 0 &&
-                 c->before[i][item->path_bytes] == '/');
+                (strncmp(run->stored_paths[i], item->path, item->path_bytes) == 0 &&
+                 run->stored_paths[i][item->path_bytes] == '/');
     return known;
 }
 
-static void note_chain(const struct offload *o, struct sl_roll_chain *ret)
+static void copy_state_to_chain(const struct offload *o, struct sl_offload_roll_chain *ret)
 {
     const struct sl_roll_state *s = &o->state;
 
-    *ret = (struct sl_roll_chain){ .roll = s->roll,
-                                   .next_part = s->next_part,
-                                   .packs = s->all_packs,
-                                   .parts = s->all_parts,
-                                   .files = o->reader.files,
-                                   .bytes = o->reader.bytes,
-                                   .kept = s->kept,
-                                   .weak = s->weak,
-                                   .unproved = s->unproved,
-                                   .took = s->took,
-                                   .begun_s = s->begun_s };
+    *ret = (struct sl_offload_roll_chain){ .roll = s->roll,
+                                           .next_part = s->next_part,
+                                           .packs = s->total_packs,
+                                           .parts = s->total_parts,
+                                           .files = o->reader.files,
+                                           .bytes = o->reader.bytes,
+                                           .held_or_spooled = s->held_or_spooled,
+                                           .read_from_cache = s->read_from_cache,
+                                           .unverified = s->reused_unverified,
+                                           .accepted_unverified = s->accepted_unverified,
+                                           .start_s = s->started_s };
     memcpy(ret->last_part, s->last_part, sizeof ret->last_part);
 }
 
-void sl_copies_end(struct offload *o)
+void sl_offload_finish_proxy_run(struct offload *o)
 {
-    const struct owed *owed = (const struct owed *)o->owed.at;
+    const struct spooled_object *spooled = (const struct spooled_object *)o->spooled.at;
     struct timespec now = { 0 };
 
     (void)o->os->clock(o->os->self, &now);
-    int64_t since = now.tv_sec > YEAR_2024_S ? (now.tv_sec - YEAR_2024_S) / 60 : 0;
-    for (size_t i = 0; i < o->owed.len / sizeof *owed; i++) {
-        struct sl_object name = { .kind = (enum sl_object_kind)owed[i].kind };
-        memcpy(name.name, owed[i].name, sizeof name.name);
+    int64_t minutes = now.tv_sec > YEAR_2024_S ? (now.tv_sec - YEAR_2024_S) / 60 : 0;
+    for (size_t i = 0; i < o->spooled.len / sizeof *spooled; i++) {
+        struct sl_object name = { .kind = (enum sl_object_kind)spooled[i].kind };
+        memcpy(name.name, spooled[i].name, sizeof name.name);
         /* Without its date it comes later, and that is all. */
-        (void)sl_spool_date(o->spool, &owed[i].keeper, &name, YEAR_1980_S + since, NULL);
+        (void)sl_spool_set_queue_time(o->spool, &spooled[i].keeper, &name, YEAR_1980_S + minutes,
+                                      NULL);
     }
-    note_chain(o, o->in->copies->chain);
-    *o->in->copies->state = SL_TAKE(o->place);
+    copy_state_to_chain(o, o->args->proxy_run->chain);
+    *o->args->proxy_run->state = SL_TAKE(o->state_file);
 }

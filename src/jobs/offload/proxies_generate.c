@@ -17,258 +17,263 @@
 #include "media/sandbox.h"
 #include "offload/proxies_internal.h"
 
-#define TOGETHER_MAX   32u          /* copies that go into the vault at once, ... */
-#define TOGETHER_BYTES (256u << 20) /* ... and so much of them in the home */
-#define NAMED          5u
+#define BATCH_FILES_MAX 32u          /* copies that go into the vault at once, ... */
+#define BATCH_BYTES_MAX (256u << 20) /* ... and so much of them in the home */
+#define FAILURES_SHOWN  5u
 
-struct making {
-    struct sl_small *small;
+struct generator {
+    struct sl_proxy_roll *proxies;
     struct { /* finished, and not in the vault yet */
         struct sl_scratch *text;
         size_t clip;
-    } ready[TOGETHER_MAX];
-    size_t ready_count;
-    uint64_t ready_bytes, since_ns; /* since when something is */
-    uint64_t done_bytes, all_bytes; /* of the clips */
-    size_t made, failed;
-    const struct sl_clip *at;
+    } batch[BATCH_FILES_MAX];
+    size_t batch_count;
+    uint64_t batch_bytes, batch_start_ns; /* since when something is */
+    uint64_t done_bytes, all_bytes;       /* of the clips */
+    size_t generated, failed;
+    const struct sl_proxy_pair *current;
     uint64_t frames; /* of the clip at hand */
 };
 
 /* ---- what there is to say ---- */
 
-static void show(const struct making *m, uint64_t of_clip)
+static void report_progress(const struct generator *gen, uint64_t clip_done_bytes)
 {
-    const struct sl_reporter *v = m->small->voice;
+    const struct sl_reporter *reporter = gen->proxies->reporter;
     struct sl_progress p = { .task = "proxies",
-                             .done_bytes = m->done_bytes + of_clip,
-                             .all_bytes = m->all_bytes,
-                             .done_files = m->made + m->failed,
-                             .all_files = m->small->missing,
-                             .name = m->at != NULL ? m->at->path : NULL };
+                             .done_bytes = gen->done_bytes + clip_done_bytes,
+                             .all_bytes = gen->all_bytes,
+                             .done_files = gen->generated + gen->failed,
+                             .all_files = gen->proxies->missing,
+                             .name = gen->current != NULL ? gen->current->path : NULL };
 
-    if (v->progress != NULL)
-        v->progress(v->who, &p);
+    if (reporter->progress != NULL)
+        reporter->progress(reporter->ctx, &p);
 }
 
-static void frame(void *who, uint64_t frames)
+static void on_frames_encoded(void *ctx, uint64_t frames)
 {
-    const struct making *m = who;
-    double share = m->frames > frames ? (double)frames / (double)m->frames : 1.0;
+    const struct generator *gen = ctx;
+    double fraction = gen->frames > frames ? (double)frames / (double)gen->frames : 1.0;
 
-    show(m, m->frames > 0 ? (uint64_t)(share * (double)m->at->bytes) : 0);
+    report_progress(gen, gen->frames > 0 ? (uint64_t)(fraction * (double)gen->current->bytes) : 0);
 }
 
-static void say(const struct making *m, enum sl_level level, const char *text)
+static void report_message(const struct generator *gen, enum sl_level level, const char *text)
 {
-    const struct sl_reporter *v = m->small->voice;
+    const struct sl_reporter *reporter = gen->proxies->reporter;
 
-    v->say(v->who, level, text);
+    reporter->report(reporter->ctx, level, text);
 }
 
-static void say_taken_out(const struct making *m)
+static void warn_card_removed(const struct generator *gen)
 {
-    say(m, SL_SAY_WARNING,
+    report_message(
+        gen, SL_SAY_WARNING,
         _("the card was removed while proxy clips were being generated: the finished ones are "
           "kept"));
 }
 
 /* Of many the first; how many it is in all comes at the end. */
-static void name_failed(struct making *m, const struct sl_clip *c, const char *why)
+static void report_failed_clip(struct generator *gen, const struct sl_proxy_pair *c,
+                               const char *reason)
 {
     char shown[300], text[600];
 
-    if (++m->failed > NAMED)
+    if (++gen->failed > FAILURES_SHOWN)
         return;
     (void)snprintf(text, sizeof text, _("no proxy clip for '%s': %s"),
-                   sl_plain(sl_view_of(c->path), shown, sizeof shown), why);
-    say(m, SL_SAY_WARNING, text);
+                   sl_message_escape(sl_view_of(c->path), shown, sizeof shown), reason);
+    report_message(gen, SL_SAY_WARNING, text);
 }
 
-static void warn_if_incomplete(const struct making *m, const struct sl_media_look *look)
+static void warn_if_incomplete(const struct generator *gen, const struct sl_media_info *info)
 {
-    const char *why = sl_media_copy_omits(look);
+    const char *reason = sl_media_proxy_omission_text(info);
     char shown[300], text[700];
 
-    if (why == NULL)
+    if (reason == NULL)
         return;
     (void)snprintf(text, sizeof text, _("the proxy clip for '%s' is incomplete: %s"),
-                   sl_plain(sl_view_of(m->at->path), shown, sizeof shown), why);
-    say(m, SL_SAY_WARNING, text);
+                   sl_message_escape(sl_view_of(gen->current->path), shown, sizeof shown), reason);
+    report_message(gen, SL_SAY_WARNING, text);
 }
 
 /* ---- into the vault ---- */
 
-static int read_text(const void *who, uint64_t at, void *to, size_t count)
+static int read_scratch_file(const void *ctx, uint64_t at, void *to, size_t count)
 {
-    if (sl_scratch_read(who, at, to, count, NULL) == SL_OK)
+    if (sl_scratch_read(ctx, at, to, count, NULL) == SL_OK)
         return 0;
     errno = EIO;
     return -1;
 }
 
-static void drop_ready(struct making *m)
+static void discard_batch(struct generator *gen)
 {
-    for (size_t i = 0; i < m->ready_count; i++)
-        sl_scratch_free(m->ready[i].text);
-    m->ready_count = 0;
-    m->ready_bytes = 0;
+    for (size_t i = 0; i < gen->batch_count; i++)
+        sl_scratch_free(gen->batch[i].text);
+    gen->batch_count = 0;
+    gen->batch_bytes = 0;
 }
 
 /* What was finished is worth more than the seconds that it takes to keep it: nobody stops this. */
-static sl_rc keep_ready(struct making *m, bool more, struct sl_err *err)
+static sl_rc store_batch(struct generator *gen, bool more_follow, struct sl_err *err)
 {
-    struct sl_small *s = m->small;
-    struct sl_picked_file files[TOGETHER_MAX];
+    struct sl_proxy_roll *proxies = gen->proxies;
+    struct sl_virtual_file files[BATCH_FILES_MAX];
 
-    if (m->ready_count == 0 && (more || s->ended || s->chain.next_part == 0))
+    if (gen->batch_count == 0 && (more_follow || proxies->ended || proxies->chain.next_part == 0))
         return SL_OK;
-    for (size_t i = 0; i < m->ready_count; i++)
-        files[i] = (struct sl_picked_file){ .as = s->clips.at[m->ready[i].clip].as,
-                                            .read = read_text,
-                                            .who = m->ready[i].text,
-                                            .size = sl_scratch_bytes(m->ready[i].text) };
-    s->finishes = true;
-    sl_rc rc = sl_small_write(s, files, m->ready_count, more, err);
-    s->finishes = false;
-    for (size_t i = 0; rc == SL_OK && i < m->ready_count; i++)
-        s->done[m->ready[i].clip] = true;
+    for (size_t i = 0; i < gen->batch_count; i++)
+        files[i] =
+            (struct sl_virtual_file){ .path = proxies->clips.at[gen->batch[i].clip].roll_path,
+                                      .read = read_scratch_file,
+                                      .ctx = gen->batch[i].text,
+                                      .size = sl_scratch_bytes(gen->batch[i].text) };
+    proxies->ignore_stop = true;
+    sl_rc rc = sl_proxy_roll_write_files(proxies, files, gen->batch_count, more_follow, err);
+    proxies->ignore_stop = false;
+    for (size_t i = 0; rc == SL_OK && i < gen->batch_count; i++)
+        proxies->is_stored[gen->batch[i].clip] = true;
     if (rc == SL_OK)
-        rc = sl_small_note(s, err);
-    drop_ready(m);
+        rc = sl_proxy_roll_save_progress(proxies, err);
+    discard_batch(gen);
     return rc;
 }
 
-static bool is_time(const struct making *m)
+static bool is_batch_due(const struct generator *gen)
 {
-    const struct sl_os *os = m->small->in.os;
+    const struct sl_os *os = gen->proxies->args.os;
 
-    return m->ready_count > 0 &&
-           (m->ready_count == TOGETHER_MAX || m->ready_bytes >= TOGETHER_BYTES ||
-            os->monotonic_ns(os->self) - m->since_ns >= SL_PART_MS_MAX * UINT64_C(1000000));
+    return gen->batch_count > 0 &&
+           (gen->batch_count == BATCH_FILES_MAX || gen->batch_bytes >= BATCH_BYTES_MAX ||
+            os->monotonic_ns(os->self) - gen->batch_start_ns >= SL_PART_MS_MAX * UINT64_C(1000000));
 }
 
 /* ---- one clip ---- */
 
-static sl_rc put(void *who, struct sl_view bytes, struct sl_err *err)
+static sl_rc append_to_scratch(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
-    return sl_scratch_put(who, bytes, err);
+    return sl_scratch_append(ctx, bytes, err);
 }
 
-static void patch(void *who, struct sl_view first_bytes)
+static void patch_scratch_start(void *ctx, struct sl_view first_bytes)
 {
-    sl_scratch_patch(who, first_bytes);
+    sl_scratch_overwrite_start(ctx, first_bytes);
 }
 
-static sl_rc copy_clip(struct making *m, size_t which, struct sl_err *err)
+static sl_rc generate_proxy(struct generator *gen, size_t clip_index, struct sl_err *err)
 {
-    struct sl_small *s = m->small;
-    const struct sl_os *os = s->in.os;
-    const struct sl_clip *c = &s->clips.at[which];
-    SL_AUTO_FREE(scratch) *text = NULL;
-    SL_AUTO_FD clip = { os, sl_card_reach(s->card, sl_view_of(c->path), O_NONBLOCK) };
-    struct sl_media_look look;
+    struct sl_proxy_roll *proxies = gen->proxies;
+    const struct sl_os *os = proxies->args.os;
+    const struct sl_proxy_pair *c = &proxies->clips.at[clip_index];
+    SL_AUTO_FREE(scratch) *content = NULL;
+    SL_AUTO_FD clip = { os, sl_card_open_path(proxies->card, sl_view_of(c->path), O_NONBLOCK) };
+    struct sl_media_info info;
 
     if (clip.fd < 0)
         return sl_fail_errno(err, _("the clip cannot be opened"));
-    if (c->as == NULL)
+    if (c->roll_path == NULL)
         return sl_fail(err, SL_E_BROKEN,
                        _("another clip in the same folder would get the same proxy name"));
-    SL_TRY(sl_media_look(os, s->voice, clip.fd, &look, err));
-    SL_TRY(sl_scratch_new(s->in.home, s->in.vault, &text, err));
-    m->frames = look.frames;
-    const struct sl_media_sink sink = { text, put, patch };
-    const struct sl_media_copying watch = { m, frame };
-    SL_TRY(sl_media_copy(os, s->voice, clip.fd, &look, &sink, &watch, err));
-    warn_if_incomplete(m, &look);
-    if (m->ready_count == 0)
-        m->since_ns = os->monotonic_ns(os->self);
-    m->ready_bytes += sl_scratch_bytes(text);
-    m->ready[m->ready_count].clip = which;
-    m->ready[m->ready_count++].text = SL_TAKE(text);
-    m->made++;
+    SL_TRY(sl_media_probe(os, proxies->reporter, clip.fd, &info, err));
+    SL_TRY(sl_scratch_new(proxies->args.home, proxies->args.vault, &content, err));
+    gen->frames = info.frames;
+    const struct sl_media_sink sink = { content, append_to_scratch, patch_scratch_start };
+    const struct sl_media_progress progress = { gen, on_frames_encoded };
+    SL_TRY(sl_media_make_proxy(os, proxies->reporter, clip.fd, &info, &sink, &progress, err));
+    warn_if_incomplete(gen, &info);
+    if (gen->batch_count == 0)
+        gen->batch_start_ns = os->monotonic_ns(os->self);
+    gen->batch_bytes += sl_scratch_bytes(content);
+    gen->batch[gen->batch_count].clip = clip_index;
+    gen->batch[gen->batch_count++].text = SL_TAKE(content);
+    gen->generated++;
     return SL_OK;
 }
 
 /* ---- all of them ---- */
 
 /* Ends early where somebody says stop, or the card is pulled out. */
-static sl_rc make_all(struct making *m, struct sl_err *err)
+static sl_rc generate_all_proxies(struct generator *gen, struct sl_err *err)
 {
-    struct sl_small *s = m->small;
+    struct sl_proxy_roll *proxies = gen->proxies;
 
-    for (size_t i = 0; i < s->clips.count; i++) {
-        struct sl_err why = { 0 };
-        if (s->done[i] || s->clips.at[i].copy != NULL)
+    for (size_t i = 0; i < proxies->clips.count; i++) {
+        struct sl_err cause = { 0 };
+        if (proxies->is_stored[i] || proxies->clips.at[i].proxy != NULL)
             continue;
-        m->at = &s->clips.at[i];
-        show(m, 0);
-        sl_rc rc = copy_clip(m, i, &why);
+        gen->current = &proxies->clips.at[i];
+        report_progress(gen, 0);
+        sl_rc rc = generate_proxy(gen, i, &cause);
         if (rc == SL_E_CANCELLED)
             return SL_OK;
-        if (rc != SL_OK && sl_card_is_gone(s->card)) {
-            say_taken_out(m);
+        if (rc != SL_OK && sl_card_is_gone(proxies->card)) {
+            warn_card_removed(gen);
             return SL_OK;
         }
         if (rc != SL_OK)
-            name_failed(m, m->at, why.text);
-        m->done_bytes += m->at->bytes;
-        if (is_time(m))
-            SL_TRY(keep_ready(m, true, err));
+            report_failed_clip(gen, gen->current, cause.text);
+        gen->done_bytes += gen->current->bytes;
+        if (is_batch_due(gen))
+            SL_TRY(store_batch(gen, true, err));
     }
     return SL_OK;
 }
 
-static void sum_up(const struct making *m)
+static void report_summary(const struct generator *gen)
 {
-    const size_t all = m->small->missing;
+    const size_t total = gen->proxies->missing;
     char text[200];
 
-    if (m->made == all)
-        (void)snprintf(text, sizeof text, _("proxy clips generated: %zu"), m->made);
+    if (gen->generated == total)
+        (void)snprintf(text, sizeof text, _("proxy clips generated: %zu"), gen->generated);
     else
         (void)snprintf(text, sizeof text,
-                       _("proxy clips generated: %zu of %zu; clips without one: %zu"), m->made, all,
-                       all - m->made);
-    say(m, m->made == all ? SL_SAY_INFO : SL_SAY_WARNING, text);
+                       _("proxy clips generated: %zu of %zu; clips without one: %zu"),
+                       gen->generated, total, total - gen->generated);
+    report_message(gen, gen->generated == total ? SL_SAY_INFO : SL_SAY_WARNING, text);
 }
 
-void sl_small_make(struct sl_small *s)
+void sl_proxy_roll_generate_missing(struct sl_proxy_roll *proxies)
 {
-    struct making m = { .small = s };
-    struct sl_err why = { 0 };
+    struct generator gen = { .proxies = proxies };
+    struct sl_err cause = { 0 };
     char text[600];
 
-    if (!s->makes || s->missing == 0 || sl_reporter_go_on(s->voice, NULL) != SL_OK)
+    if (!proxies->generate || proxies->missing == 0 ||
+        sl_reporter_check_cancelled(proxies->reporter, NULL) != SL_OK)
         return;
-    if (sl_card_open(s->in.os, s->in.card, &s->card, NULL) != SL_OK) {
-        say_taken_out(&m);
+    if (sl_card_open(proxies->args.os, proxies->args.card, &proxies->card, NULL) != SL_OK) {
+        warn_card_removed(&gen);
         return;
     }
-    const char *trouble = sl_cage_words(sl_cage_try(s->in.os));
-    for (size_t i = 0; i < s->clips.count; i++) {
-        const struct sl_clip *c = &s->clips.at[i];
-        if (s->done[i] || c->copy != NULL)
+    const char *sandbox_problem =
+        sl_media_sandbox_status_text(sl_media_sandbox_check(proxies->args.os));
+    for (size_t i = 0; i < proxies->clips.count; i++) {
+        const struct sl_proxy_pair *c = &proxies->clips.at[i];
+        if (proxies->is_stored[i] || c->proxy != NULL)
             continue;
-        m.all_bytes += c->bytes;
-        if (trouble != NULL)
-            name_failed(&m, c, trouble);
+        gen.all_bytes += c->bytes;
+        if (sandbox_problem != NULL)
+            report_failed_clip(&gen, c, sandbox_problem);
     }
-    if (trouble == NULL) {
+    if (sandbox_problem == NULL) {
         (void)snprintf(text, sizeof text,
                        _("%s has been read. Proxy clips to generate: %zu. Leave the card in the "
                          "reader, or press Ctrl-C"),
-                       s->held_as, s->missing);
-        say(&m, SL_SAY_INFO, text);
+                       proxies->card_roll, proxies->missing);
+        report_message(&gen, SL_SAY_INFO, text);
     }
-    sl_rc rc = trouble != NULL ? SL_OK : make_all(&m, &why);
+    sl_rc rc = sandbox_problem != NULL ? SL_OK : generate_all_proxies(&gen, &cause);
     if (rc == SL_OK)
-        rc = keep_ready(&m, false, &why);
-    drop_ready(&m);
-    sl_card_free(SL_TAKE(s->card));
+        rc = store_batch(&gen, false, &cause);
+    discard_batch(&gen);
+    sl_card_free(SL_TAKE(proxies->card));
     if (rc != SL_OK) {
-        (void)snprintf(text, sizeof text, _("the proxy clips could not be stored: %s"), why.text);
-        say(&m, SL_SAY_WARNING, text);
+        (void)snprintf(text, sizeof text, _("the proxy clips could not be stored: %s"), cause.text);
+        report_message(&gen, SL_SAY_WARNING, text);
     }
-    sum_up(&m);
+    report_summary(&gen);
 }

@@ -20,260 +20,267 @@ struct checksum {
     struct sl_id keeper, id;
 };
 
-struct wanted { /* one object at one keeper */
+struct object_ref { /* one object at one keeper */
     const struct sl_name_key *names;
     const struct sl_keeper_info *keeper;
     enum sl_object_kind kind;
     uint64_t number;
 };
 
-static struct sl_object name_of(const struct wanted *w, uint32_t attempt)
+static struct sl_object derive_object_name(const struct object_ref *object, uint32_t attempt)
 {
     struct sl_object name;
 
-    sl_object_of(w->names, w->kind, &w->keeper->id, w->number,
-                 w->kind == SL_OBJECT_FULL ? w->keeper->shard : 0, attempt, &name);
+    sl_object_derive_name(object->names, object->kind, &object->keeper->id, object->number,
+                          object->kind == SL_OBJECT_SHARD ? object->keeper->shard : 0, attempt,
+                          &name);
     return name;
 }
 
 /* The id covers the first attempt's name, because the object may be stored under any of them. */
-static sl_rc checksum_of(const struct wanted *w, const struct sl_view *pieces, size_t count,
-                         struct checksum *ret, struct sl_err *err)
+static sl_rc compute_object_checksum(const struct object_ref *object, const struct sl_view *pieces,
+                                     size_t count, struct checksum *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(digest_set) *set = NULL;
-    const struct sl_object name = name_of(w, 0);
+    const struct sl_object name = derive_object_name(object, 0);
     uint8_t id[SL_SHA256_BYTES];
     struct sl_digests d;
 
     SL_TRY(sl_digest_set_new(&set, err));
     SL_TRY(sl_digest_set_start(set, SL_HASH_BIT(SL_HASH_XXH128), err));
     for (size_t i = 0; i < count; i++)
-        sl_digest_set_put(set, pieces[i]);
-    sl_digest_set_end(set, &d);
+        sl_digest_set_update(set, pieces[i]);
+    sl_digest_set_finish(set, &d);
     const struct sl_view both[] = { { name.name, sizeof name.name },
                                     { d.at[SL_HASH_XXH128], SL_CONTENT_XXH128_BYTES } };
     sl_sha256_of_pieces(both, 2, id);
-    ret->keeper = w->keeper->id;
+    ret->keeper = object->keeper->id;
     memcpy(ret->id.bytes, id, sizeof ret->id.bytes);
     return SL_OK;
 }
 
 /* Marks a session whose objects all have checksums. It belongs to no keeper. */
-static struct checksum session_mark(const struct sl_name_key *names)
+static struct checksum make_session_marker(const struct sl_name_key *names)
 {
     struct checksum mark = { 0 };
     struct sl_object name;
 
-    sl_object_of(names, SL_OBJECT_SLIP, &mark.keeper, 0, 0, 0, &name);
+    sl_object_derive_name(names, SL_OBJECT_ENTRY, &mark.keeper, 0, 0, 0, &name);
     memcpy(mark.id.bytes, name.name, sizeof mark.id.bytes);
     return mark;
 }
 
 /* ---- recording ---- */
 
-static sl_rc add(struct offload *o, const struct checksum *c, struct sl_err *err)
+static sl_rc queue_checksum(struct offload *o, const struct checksum *c, struct sl_err *err)
 {
-    sl_gate_lock(o->gate);
+    sl_mutex_lock(o->mutex);
     const sl_rc rc =
         sl_buf_put(&o->checksums, (struct sl_view){ (const uint8_t *)c, sizeof *c }, err);
-    sl_gate_unlock(o->gate);
+    sl_mutex_unlock(o->mutex);
     return rc;
 }
 
-sl_rc sl_checksum_note(struct offload *o, size_t seat, enum sl_object_kind kind, uint64_t number,
-                       const struct sl_view *pieces, size_t count, struct sl_err *err)
+sl_rc sl_unplug_record_checksum(struct offload *o, size_t slot, enum sl_object_kind kind,
+                                uint64_t number, const struct sl_view *pieces, size_t count,
+                                struct sl_err *err)
 {
     struct checksum c;
 
     if (!sl_unplug_applies(o))
         return SL_OK;
-    const struct wanted w = { &o->session->names, o->seats[seat].info, kind, number };
-    SL_TRY(checksum_of(&w, pieces, count, &c, err));
-    return add(o, &c, err);
+    const struct object_ref object = { &o->session->name_key, o->slots[slot].info, kind, number };
+    SL_TRY(compute_object_checksum(&object, pieces, count, &c, err));
+    return queue_checksum(o, &c, err);
 }
 
-sl_rc sl_checksum_note_session(struct offload *o, struct sl_err *err)
+sl_rc sl_unplug_mark_session_checksummed(struct offload *o, struct sl_err *err)
 {
     if (!sl_unplug_applies(o))
         return SL_OK;
-    const struct checksum mark = session_mark(&o->session->names);
-    return add(o, &mark, err);
+    const struct checksum mark = make_session_marker(&o->session->name_key);
+    return queue_checksum(o, &mark, err);
 }
 
-sl_rc sl_checksums_save(struct offload *o, struct sl_err *err)
+sl_rc sl_unplug_save_checksums(struct offload *o, struct sl_err *err)
 {
     if (!sl_unplug_applies(o))
         return SL_OK;
-    sl_gate_lock(o->gate);
-    SL_AUTO_CLEAR(buf) fresh = o->checksums;
+    sl_mutex_lock(o->mutex);
+    SL_AUTO_CLEAR(buf) unsaved = o->checksums;
     o->checksums = sl_buf_upto(SIZE_MAX / 2);
-    sl_gate_unlock(o->gate);
+    sl_mutex_unlock(o->mutex);
 
-    const struct checksum *all = (const struct checksum *)fresh.at;
-    const size_t count = fresh.len / sizeof *all;
+    const struct checksum *all = (const struct checksum *)unsaved.at;
+    const size_t count = unsaved.len / sizeof *all;
     if (count == 0)
         return SL_OK;
-    struct sl_fact *facts = calloc(count, sizeof *facts);
-    SL_TRY(sl_have(facts, err));
+    struct sl_ledger_fact *facts = calloc(count, sizeof *facts);
+    SL_TRY(sl_check_alloc(facts, err));
     for (size_t i = 0; i < count; i++)
-        facts[i] =
-            (struct sl_fact){ SL_HELD_TAKEN, &all[i].keeper, SL_THING_OBJECT, all[i].id.bytes };
-    const sl_rc rc = sl_ledger_note(o->ledger, facts, count, err);
+        facts[i] = (struct sl_ledger_fact){ SL_COPY_ACCEPTED, &all[i].keeper, SL_SUBJECT_OBJECT,
+                                            all[i].id.bytes };
+    const sl_rc rc = sl_ledger_record(o->ledger, facts, count, err);
     free(facts);
     SL_TRY(rc);
-    return sl_ledger_stands(o->ledger, &o->state.noted_to, err);
+    return sl_ledger_refresh(o->ledger, &o->state.ledger_to, err);
 }
 
-static bool is_recorded(const struct offload *o, const struct checksum *c)
+static bool is_checksum_recorded(const struct offload *o, const struct checksum *c)
 {
-    enum sl_held held = SL_HELD_UNHEARD;
+    enum sl_copy_state state = SL_COPY_UNREACHABLE;
 
-    return sl_ledger_find(o->ledger, SL_AMONG(SL_HELD_TAKEN), &c->keeper, SL_THING_OBJECT,
-                          c->id.bytes, &held, NULL) &&
-           held == SL_HELD_TAKEN;
+    return sl_ledger_find_state(o->ledger, SL_STATE_BIT(SL_COPY_ACCEPTED), &c->keeper,
+                                SL_SUBJECT_OBJECT, c->id.bytes, &state, NULL) &&
+           state == SL_COPY_ACCEPTED;
 }
 
-bool sl_checksums_are_missing(const struct offload *o)
+bool sl_unplug_are_checksums_missing(const struct offload *o)
 {
-    bool missing = o->unplug != NULL && o->state.referred_bytes > 0;
+    bool missing = o->unplug != NULL && o->state.reused_bytes > 0;
 
-    for (size_t i = 0; o->unplug != NULL && i < sl_state_sessions(&o->state) && !missing; i++) {
+    for (size_t i = 0; o->unplug != NULL && i < sl_state_session_count(&o->state) && !missing;
+         i++) {
         struct sl_name_key names = { NULL };
         uint64_t packs = 0, entries = 0;
-        if (sl_state_session(&o->state, i, &names, &packs, &entries, NULL) != SL_OK)
+        if (sl_state_get_session(&o->state, i, &names, &packs, &entries, NULL) != SL_OK)
             return true;
-        const struct checksum mark = session_mark(&names);
+        const struct checksum mark = make_session_marker(&names);
         sl_secret_free(names.bytes);
-        missing = entries > 0 && !is_recorded(o, &mark);
+        missing = entries > 0 && !is_checksum_recorded(o, &mark);
     }
     return missing;
 }
 
 /* ---- reading back ---- */
 
-void sl_read_back_progress(struct offload *o, uint64_t bytes)
+void sl_unplug_report_progress(struct offload *o, uint64_t bytes)
 {
     struct unplug *u = o->unplug;
 
-    sl_gate_lock(o->gate); /* also because only one thread at a time may report */
+    sl_mutex_lock(o->mutex); /* also because only one thread at a time may report */
     u->done_bytes += bytes;
     const struct sl_progress p = { .task = "read-back",
-                                   .roll = o->in->roll,
+                                   .roll = o->args->roll,
                                    .done_bytes =
                                        u->done_bytes < u->all_bytes ? u->done_bytes : u->all_bytes,
                                    .all_bytes = u->all_bytes };
-    if (o->in->voice->progress != NULL)
-        o->in->voice->progress(o->in->voice->who, &p);
-    sl_gate_unlock(o->gate);
+    if (o->args->reporter->progress != NULL)
+        o->args->reporter->progress(o->args->reporter->ctx, &p);
+    sl_mutex_unlock(o->mutex);
 }
 
-struct reading {
+struct keeper_reader {
     struct offload *o;
-    size_t seat;
+    size_t slot;
     struct sl_keeper *keeper;
     uint8_t *buffer;
 };
 
-static bool reopen(struct reading *r)
+static bool reopen_keeper(struct keeper_reader *r)
 {
     const struct offload *o = r->o;
 
     sl_keeper_free(SL_TAKE(r->keeper));
-    return sl_vault_reach(o->os, o->in->vault, o->seats[r->seat].lane.place, false, &r->keeper,
-                          NULL) == SL_OK &&
-           r->keeper->copy[0] == '\0';
+    return sl_vault_open_keeper(o->os, o->args->vault, o->slots[r->slot].queue.keeper_index, false,
+                                &r->keeper, NULL) == SL_OK &&
+           r->keeper->duplicate_path[0] == '\0';
 }
 
-static enum sl_held read_once(const struct reading *r, const struct wanted *w)
+static enum sl_copy_state verify_object_once(const struct keeper_reader *r,
+                                             const struct object_ref *object)
 {
-    const struct sl_view bytes = { r->buffer, sl_object_bytes(w->kind) };
-    enum sl_held held = SL_HELD_LACKS;
+    const struct sl_view bytes = { r->buffer, sl_object_bytes(object->kind) };
+    enum sl_copy_state state = SL_COPY_MISSING;
 
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
-        const struct sl_object name = name_of(w, attempt);
+        const struct sl_object name = derive_object_name(object, attempt);
         enum sl_proof ignored = SL_PROOF_NONE;
         struct checksum c;
         if (sl_keeper_get_uncached(r->keeper, &name, r->buffer, &ignored, NULL) != SL_OK)
             continue;
-        if (checksum_of(w, &bytes, 1, &c, NULL) != SL_OK)
-            return SL_HELD_UNHEARD;
-        if (is_recorded(r->o, &c))
-            return SL_HELD_PROVED;
-        held = SL_HELD_LIES;
+        if (compute_object_checksum(object, &bytes, 1, &c, NULL) != SL_OK)
+            return SL_COPY_UNREACHABLE;
+        if (is_checksum_recorded(r->o, &c))
+            return SL_COPY_VERIFIED;
+        state = SL_COPY_ALTERED;
     }
-    return held;
+    return state;
 }
 
 /* An object is not called missing merely because its disk was unplugged. */
-static enum sl_held read_object(struct reading *r, const struct wanted *w)
+static enum sl_copy_state verify_object(struct keeper_reader *r, const struct object_ref *object)
 {
-    if (sl_reporter_go_on(r->o->in->voice, NULL) != SL_OK)
-        return SL_HELD_UNHEARD;
-    enum sl_held held = read_once(r, w);
-    if (held == SL_HELD_LACKS)
-        held = reopen(r) ? read_once(r, w) : SL_HELD_UNHEARD;
-    sl_read_back_progress(r->o, sl_object_bytes(w->kind));
-    return held;
+    if (sl_reporter_check_cancelled(r->o->args->reporter, NULL) != SL_OK)
+        return SL_COPY_UNREACHABLE;
+    enum sl_copy_state state = verify_object_once(r, object);
+    if (state == SL_COPY_MISSING)
+        state = reopen_keeper(r) ? verify_object_once(r, object) : SL_COPY_UNREACHABLE;
+    sl_unplug_report_progress(r->o, sl_object_bytes(object->kind));
+    return state;
 }
 
 /* The packs of the session's finished parts, and its entries up to the last of these parts. */
-static enum sl_held read_session(struct reading *r, size_t session)
+static enum sl_copy_state verify_session_objects(struct keeper_reader *r, size_t session)
 {
     struct sl_name_key names = { NULL };
-    struct wanted w = { .names = &names, .keeper = r->o->seats[r->seat].info };
-    enum sl_held held = SL_HELD_PROVED;
+    struct object_ref object = { .names = &names, .keeper = r->o->slots[r->slot].info };
+    enum sl_copy_state state = SL_COPY_VERIFIED;
     uint64_t packs = 0, entries = 0;
 
-    if (sl_state_session(&r->o->state, session, &names, &packs, &entries, NULL) != SL_OK)
-        return SL_HELD_UNHEARD;
-    w.kind = SL_OBJECT_SLIP;
-    for (w.number = 0; w.number < entries && held == SL_HELD_PROVED; w.number++)
-        held = read_object(r, &w);
-    w.kind = SL_OBJECT_FULL;
-    for (w.number = 0; w.number < packs && held == SL_HELD_PROVED; w.number++)
-        held = read_object(r, &w);
+    if (sl_state_get_session(&r->o->state, session, &names, &packs, &entries, NULL) != SL_OK)
+        return SL_COPY_UNREACHABLE;
+    object.kind = SL_OBJECT_ENTRY;
+    for (object.number = 0; object.number < entries && state == SL_COPY_VERIFIED; object.number++)
+        state = verify_object(r, &object);
+    object.kind = SL_OBJECT_SHARD;
+    for (object.number = 0; object.number < packs && state == SL_COPY_VERIFIED; object.number++)
+        state = verify_object(r, &object);
     sl_secret_free(names.bytes);
-    return held;
+    return state;
 }
 
-static enum sl_held read_keeper(struct offload *o, size_t seat)
+static enum sl_copy_state verify_roll_at_keeper(struct offload *o, size_t slot)
 {
-    struct reading r = { .o = o, .seat = seat, .buffer = sl_pages_new(SL_FULL_BYTES) };
-    enum sl_held held = r.buffer != NULL && reopen(&r) ? SL_HELD_PROVED : SL_HELD_UNHEARD;
+    struct keeper_reader r = { .o = o, .slot = slot, .buffer = sl_aligned_alloc(SL_SHARD_BYTES) };
+    enum sl_copy_state state =
+        r.buffer != NULL && reopen_keeper(&r) ? SL_COPY_VERIFIED : SL_COPY_UNREACHABLE;
 
-    for (size_t i = 0; i < sl_state_sessions(&o->state) && held == SL_HELD_PROVED; i++)
-        held = read_session(&r, i);
+    for (size_t i = 0; i < sl_state_session_count(&o->state) && state == SL_COPY_VERIFIED; i++)
+        state = verify_session_objects(&r, i);
     sl_keeper_free(r.keeper);
     free(r.buffer);
-    return held;
+    return state;
 }
 
-struct round {
+struct read_back_job {
     struct offload *o;
-    uint32_t seats;
+    uint32_t slots;
 };
 
 /* Task 0 is the card, which takes longest. */
-static void read_one(void *job, size_t task)
+static void read_back_card_or_keeper(void *ctx, size_t task)
 {
-    const struct round *r = job;
-    struct unplug *u = r->o->unplug;
+    const struct read_back_job *job = ctx;
+    struct unplug *u = job->o->unplug;
 
     if (task == 0 && u->card == CARD_PULLED)
-        sl_read_back_card(r->o);
-    else if (task > 0 && (r->seats >> (task - 1) & 1) != 0)
-        u->seats[task - 1].read = read_keeper(r->o, task - 1);
+        sl_unplug_read_back_card(job->o);
+    else if (task > 0 && (job->slots >> (task - 1) & 1) != 0)
+        u->slots[task - 1].read_back = verify_roll_at_keeper(job->o, task - 1);
 }
 
-void sl_read_back(struct offload *o, uint32_t seats)
+void sl_unplug_read_back(struct offload *o, uint32_t slots)
 {
     struct unplug *u = o->unplug;
-    const uint64_t each = o->state.all_packs * SL_FULL_BYTES + o->state.all_parts * SL_SLIP_BYTES;
-    const size_t readers = o->in->one_thread ? 1 : o->in->low_memory ? READERS_LOW : READERS;
+    const uint64_t bytes_each =
+        o->state.total_packs * SL_SHARD_BYTES + o->state.total_parts * SL_STORED_ENTRY_BYTES;
+    const size_t readers = o->args->one_thread ? 1 : o->args->low_memory ? READERS_LOW : READERS;
 
     u->done_bytes = 0;
-    u->all_bytes = each * (unsigned)__builtin_popcount(seats) +
+    u->all_bytes = bytes_each * (unsigned)__builtin_popcount(slots) +
                    (u->card == CARD_PULLED ? o->identity.totals.bytes : 0);
-    sl_read_back_progress(o, 0);
-    sl_crew_each(o->seat_count + 1, readers, read_one, &(struct round){ o, seats });
+    sl_unplug_report_progress(o, 0);
+    sl_threads_parallel_for(o->slot_count + 1, readers, read_back_card_or_keeper,
+                            &(struct read_back_job){ o, slots });
 }

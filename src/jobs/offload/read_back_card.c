@@ -17,14 +17,14 @@
 /* ---- out and in ---- */
 
 /* Only a file with content shows that the card is in: a browser keeps the listing in memory. */
-static void choose_file(struct offload *o, struct sl_card_item *item)
+static void choose_presence_test_file(struct offload *o, struct sl_card_item *item)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
     bool more = sl_card_walk_new(o->card, &walk, NULL) == SL_OK;
 
     memcpy(o->unplug->card_file, ".", sizeof ".");
-    while (more && sl_card_next(walk, item, &more, NULL) == SL_OK && more)
-        if (item->type == SL_CARD_FILE && item->stamp.size > 0 && !item->of_system) {
+    while (more && sl_card_walk_next(walk, item, &more, NULL) == SL_OK && more)
+        if (item->type == SL_CARD_FILE && item->stamp.size > 0 && !item->is_os_file) {
             memcpy(o->unplug->card_file, item->path, item->path_bytes + 1);
             return;
         }
@@ -32,21 +32,21 @@ static void choose_file(struct offload *o, struct sl_card_item *item)
 
 void sl_unplug_release_card(struct offload *o)
 {
-    choose_file(o, o->reader.item);
+    choose_presence_test_file(o, o->reader.item);
     sl_wipe(o->reader.item, sizeof *o->reader.item);
     sl_offload_close_card(o);
 }
 
-static bool is_missing_at(const struct offload *o, const char *path)
+static bool is_card_missing_at(const struct offload *o, const char *path)
 {
     const struct sl_os *os = o->os;
     const struct unplug *u = o->unplug;
-    SL_AUTO_FD top = { os, os->open(os->self, SL_OS_CWD, path, O_PATH | O_DIRECTORY, 0, 0) };
+    SL_AUTO_FD root = { os, os->open(os->self, SL_OS_CWD, path, O_PATH | O_DIRECTORY, 0, 0) };
     SL_AUTO_FD file = { os, -1 };
     uint8_t byte = 0;
 
-    if (top.fd >= 0)
-        file.fd = os->open(os->self, top.fd, u->card_file, O_RDONLY | O_NONBLOCK, 0, 0);
+    if (root.fd >= 0)
+        file.fd = os->open(os->self, root.fd, u->card_file, O_RDONLY | O_NONBLOCK, 0, 0);
     if (file.fd >= 0 && sl_os_pread_all(os, file.fd, &byte, 1, 0) >= 0)
         return false;
     return errno == ENOENT || errno == ENODEV; /* a card that merely fails is still in */
@@ -54,27 +54,28 @@ static bool is_missing_at(const struct offload *o, const char *path)
 
 bool sl_unplug_card_is_gone(const struct offload *o)
 {
-    return is_missing_at(o, o->unplug->card_path);
+    return is_card_missing_at(o, o->unplug->card_path);
 }
 
 /* Opens the card as the offload did. SL_E_BROKEN: its listing or its samples are different. */
-static sl_rc open_same(const struct offload *o, const char *path, struct sl_card **ret,
-                       struct sl_err *err)
+static sl_rc open_card_if_same(const struct offload *o, const char *path, struct sl_card **ret,
+                               struct sl_err *err)
 {
     SL_AUTO_FREE(card) *card = NULL;
     struct sl_card_identity now;
 
     SL_TRY(sl_card_open(o->os, path, &card, err));
-    sl_card_put_aside(card, o->aside);
-    if (o->in->low_memory)
-        sl_card_read_less(card);
+    sl_card_set_spill(card, o->spill);
+    if (o->args->low_memory)
+        sl_card_use_less_memory(card);
     SL_TRY(sl_card_identify(card, NULL, &now, err));
     const bool same = memcmp(now.card, o->identity.card, sizeof now.card) == 0;
     if (!same && strcmp(path, o->unplug->card_path) == 0 &&
-        memcmp(now.walk, o->identity.walk, sizeof now.walk) == 0)
-        o->unplug->other_data = true;
+        memcmp(now.walk_hash, o->identity.walk_hash, sizeof now.walk_hash) == 0)
+        o->unplug->content_differs = true;
     /* FAT has no time zone, so all times may have shifted since the roll was started. */
-    sl_card_see_as(card, (int64_t)((uint64_t)o->state.clock_s - (uint64_t)now.clock_s), false);
+    sl_card_adjust_listing(
+        card, (int64_t)((uint64_t)o->state.clock_s - (uint64_t)now.first_mtime_s), false);
     sl_wipe(&now, sizeof now);
     if (!same)
         return sl_fail(err, SL_E_BROKEN,
@@ -88,7 +89,7 @@ bool sl_unplug_card_is_back(const struct offload *o)
 {
     SL_AUTO_FREE(card) *card = NULL;
 
-    return open_same(o, o->unplug->card_path, &card, NULL) == SL_OK;
+    return open_card_if_same(o, o->unplug->card_path, &card, NULL) == SL_OK;
 }
 
 struct search {
@@ -96,14 +97,14 @@ struct search {
     char found[SL_PATH_MAX + 1];
 };
 
-static sl_rc look_on_drive(void *who, const char *top, struct sl_err *err)
+static sl_rc search_drive_for_card(void *ctx, const char *root, struct sl_err *err)
 {
     SL_AUTO_FREE(card) *card = NULL;
-    struct search *s = who;
+    struct search *s = ctx;
 
     (void)err;
-    if (!is_missing_at(s->o, top) && open_same(s->o, top, &card, NULL) == SL_OK)
-        (void)snprintf(s->found, sizeof s->found, "%s", top);
+    if (!is_card_missing_at(s->o, root) && open_card_if_same(s->o, root, &card, NULL) == SL_OK)
+        (void)snprintf(s->found, sizeof s->found, "%s", root);
     return SL_OK;
 }
 
@@ -113,7 +114,8 @@ bool sl_unplug_find_card(const struct offload *o, char ret[SL_PATH_MAX + 1])
     struct search s = { .o = o };
 
     if (sl_mounts_read(o->os, &mounts, NULL) != SL_OK ||
-        sl_mounts_plugged(&mounts, look_on_drive, &s, NULL) != SL_OK || s.found[0] == '\0')
+        sl_mounts_each_removable(&mounts, search_drive_for_card, &s, NULL) != SL_OK ||
+        s.found[0] == '\0')
         return false;
     memcpy(ret, s.found, sizeof s.found);
     return true;
@@ -121,8 +123,9 @@ bool sl_unplug_find_card(const struct offload *o, char ret[SL_PATH_MAX + 1])
 
 /* ---- reading it again ---- */
 
-static sl_rc hash_file(struct offload *o, struct sl_second *second, const struct sl_card_item *item,
-                       uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
+static sl_rc hash_file(struct offload *o, struct sl_second_read *second,
+                       const struct sl_card_item *item, uint8_t ret[SL_SHA256_BYTES],
+                       struct sl_err *err)
 {
     SL_AUTO_FREE(sha256) *hash = NULL;
     size_t got = 0;
@@ -130,42 +133,43 @@ static sl_rc hash_file(struct offload *o, struct sl_second *second, const struct
     SL_TRY(sl_sha256_new(&hash, err));
     for (uint64_t at = 0; at < item->stamp.size; at += got) {
         const uint8_t *piece = NULL;
-        SL_TRY(sl_reporter_go_on(o->in->voice, err));
-        SL_TRY(sl_second_read(second, sl_card_path(item), &item->stamp, at, item->stamp.size - at,
-                              &piece, &got, err));
-        sl_sha256_put(hash, (struct sl_view){ piece, got });
-        sl_read_back_progress(o, got);
+        SL_TRY(sl_reporter_check_cancelled(o->args->reporter, err));
+        SL_TRY(sl_second_read_range(second, sl_card_item_path(item), &item->stamp, at,
+                                    item->stamp.size - at, &piece, &got, err));
+        sl_sha256_update(hash, (struct sl_view){ piece, got });
+        sl_unplug_report_progress(o, got);
     }
-    sl_sha256_now(hash, ret);
+    sl_sha256_get_digest(hash, ret);
     return SL_OK;
 }
 
-static sl_rc compare_card(struct offload *o, struct sl_card_item *item, struct sl_err *err)
+static sl_rc compare_card_with_roll(struct offload *o, struct sl_card_item *item,
+                                    struct sl_err *err)
 {
     static const uint8_t none[SL_SHA256_BYTES];
     SL_AUTO_FREE(card) *card = NULL;
     SL_AUTO_FREE(card_walk) *walk = NULL;
-    SL_AUTO_FREE(second) *second = NULL;
+    SL_AUTO_FREE(second_read) *second = NULL;
     SL_AUTO_FREE(sha256) *digest = NULL;
-    uint8_t all[SL_SHA256_BYTES];
+    uint8_t card_digest[SL_SHA256_BYTES];
 
-    SL_TRY(open_same(o, o->unplug->card_path, &card, err));
+    SL_TRY(open_card_if_same(o, o->unplug->card_path, &card, err));
     SL_TRY(sl_card_walk_new(card, &walk, err));
-    SL_TRY(sl_second_new(card, &second, err));
+    SL_TRY(sl_second_read_new(card, &second, err));
     SL_TRY(sl_sha256_new(&digest, err));
     for (;;) {
         uint8_t content[SL_SHA256_BYTES] = { 0 };
         bool more = false;
-        SL_TRY(sl_card_next(walk, item, &more, err));
+        SL_TRY(sl_card_walk_next(walk, item, &more, err));
         if (!more)
             break;
-        if (item->type == SL_CARD_FILE && !item->of_system)
+        if (item->type == SL_CARD_FILE && !item->is_os_file)
             SL_TRY(hash_file(o, second, item, content, err));
-        sl_digest_card_item(digest, item, o->state.steady, content);
+        sl_offload_digest_card_item(digest, item, o->state.stable_digest, content);
     }
-    sl_reader_digest_now(digest, 0, none, all);
-    o->unplug->other_data = memcmp(all, o->state.digest, sizeof all) != 0;
-    if (!o->unplug->other_data)
+    sl_offload_get_resume_digest(digest, 0, none, card_digest);
+    o->unplug->content_differs = memcmp(card_digest, o->state.digest, sizeof card_digest) != 0;
+    if (!o->unplug->content_differs)
         return SL_OK;
     return sl_fail(err, SL_E_BROKEN,
                    _("the card gave different data when it was read again: it is another card, or "
@@ -173,10 +177,10 @@ static sl_rc compare_card(struct offload *o, struct sl_card_item *item, struct s
                      "offload again"));
 }
 
-void sl_read_back_card(struct offload *o)
+void sl_unplug_read_back_card(struct offload *o)
 {
     struct unplug *u = o->unplug;
-    const sl_rc rc = compare_card(o, o->reader.item, &u->card_error);
+    const sl_rc rc = compare_card_with_roll(o, o->reader.item, &u->card_error);
 
     sl_wipe(o->reader.item, sizeof *o->reader.item);
     sl_wipe_stack_deep();

@@ -19,41 +19,43 @@
 
 struct reports {
     /* Collected by the walk before the card is read. */
-    struct sl_maker_report card; /* the detected camera type, untranslated */
-    uint64_t taken;              /* bit i: the card already uses the i-th candidate folder name */
-    struct sl_glances *glances;  /* clip metadata and thumbnails; NULL if this report has none */
+    struct sl_camera_report camera; /* the detected camera type, untranslated */
+    uint64_t names_taken; /* bit i: the card already uses the i-th candidate folder name */
+    /* clip metadata and thumbnails; NULL if this report has none */
+    struct sl_thumbnails *thumbnails;
     /* State of the current read. */
     /* items held back until the clips are processed; NULL if not needed */
-    struct sl_scratch *later;
+    struct sl_scratch *deferred_items;
     struct sl_report *report; /* NULL if no report is written */
-    struct made *texts[SL_REPORT_KINDS];
+    struct generated_file *files[SL_REPORT_FORMATS];
 };
 
 /* Call these for the walk that precedes the read. */
 sl_rc sl_reports_prepare(struct offload *o, struct sl_err *err);
-void sl_reports_see(struct offload *o, const struct sl_card_item *item);
-void sl_reports_know(struct offload *o, const struct sl_maker *maker);
+void sl_reports_scan_item(struct offload *o, const struct sl_card_item *item);
+void sl_reports_set_camera(struct offload *o, const struct sl_camera_scan *camera_scan);
 /* Call this when reading starts at the card's first item. For a roll that is already complete, the
  * report is generated again only if a local copy is wanted. */
 sl_rc sl_reports_begin(struct offload *o, struct sl_err *err);
 /* Adds the reader's finished item: a folder (`d` is NULL), or a file that was read completely and
  * already passed to mhl_manifests.h. Generated items are ignored. */
-sl_rc sl_reports_item(struct offload *o, const struct sl_content_digest *d, struct sl_err *err);
+sl_rc sl_reports_add_item(struct offload *o, const struct sl_content_digest *d, struct sl_err *err);
 /* Call this at the end of the walk. */
-sl_rc sl_reports_end(struct offload *o, struct sl_err *err);
-void sl_reports_stop(struct offload *o);
+sl_rc sl_reports_finish(struct offload *o, struct sl_err *err);
+void sl_reports_reset(struct offload *o);
 
 /* Tells the user which clips have no thumbnail, then writes the local copy with this verdict if one
  * was requested. A failure only causes a warning. */
-void sl_reports_give(const struct offload *o, const struct sl_verdict *v,
-                     const struct sl_unplugged *unplugged);
+void sl_reports_write_local_copy(const struct offload *o, const struct sl_verdict *v,
+                                 const struct sl_unplugged *unplugged);
 /* Adds a remark to the verdict if the roll has no report. */
-void sl_reports_tell(const struct offload *o, struct sl_facts *f);
+void sl_reports_remark_if_missing(const struct offload *o, struct sl_verdict_facts *record);
 
-/* reports_clips.c: call these after sl_glances_end() */
-struct sl_report_clip sl_reports_clip(const struct offload *o, const struct sl_glance *c);
-sl_rc sl_reports_show_clips(struct offload *o, struct sl_err *err);
+/* reports_clips.c: call these after sl_thumbnails_finish() */
+struct sl_report_clip sl_reports_describe_clip(const struct offload *o,
+                                               const struct sl_thumbnail *thumb);
+sl_rc sl_reports_add_thumbnails(struct offload *o, struct sl_err *err);
 /* Returns whether some clips were omitted from the report's clip list, and writes a sentence about
  * that to `ret`. */
-bool sl_reports_beyond(const struct offload *o, char ret[SL_REASON_TEXT]);
-void sl_reports_say_clips(const struct offload *o);
+bool sl_reports_describe_omitted(const struct offload *o, char ret[SL_REASON_TEXT]);
+void sl_reports_warn_no_thumbnails(const struct offload *o);

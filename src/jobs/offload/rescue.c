@@ -4,8 +4,8 @@
  * that fails is halved, down to one page, and unreadable pages become zeros. Every good byte keeps
  * its offset, so that players and repair tools can use the file. A list records the missing ranges.
  *
- * A failing card may take half a minute for each read. After LOST_FINE_NS spent on failed reads,
- * windows are not halved; after LOST_ALL_NS, nothing more is tried. After entirely unreadable
+ * A failing card may take half a minute for each read. After STOP_HALVING_NS spent on failed reads,
+ * windows are not halved; after GIVE_UP_NS, nothing more is tried. After entirely unreadable
  * windows, increasingly long ranges are skipped.
  */
 #include <fcntl.h>
@@ -19,30 +19,31 @@
 #include "base/message.h"
 #include "offload/internal.h"
 
-#define MINUTE_NS    (UINT64_C(60) * 1000000000u)
-#define LOST_FINE_NS (5 * MINUTE_NS)
-#define LOST_ALL_NS  (15 * MINUTE_NS)
-#define WINDOW_TRIES 40u /* in vain */
-#define FARTHEST     20u /* windows are passed over by powers of two */
-#define GAPS_LISTED  10000u
-#define WORD         SL_MANIFEST_PARTLY
+#define MINUTE_NS           (UINT64_C(60) * 1000000000u)
+#define STOP_HALVING_NS     (5 * MINUTE_NS)
+#define GIVE_UP_NS          (15 * MINUTE_NS)
+#define WINDOW_FAILURES_MAX 40u /* in vain */
+#define SKIP_SHIFT_MAX      20u /* windows are passed over by powers of two */
+#define GAPS_LISTED         10000u
+#define PARTLY              SL_MANIFEST_PARTLY_READ
 
 /* ---- the list ---- */
 
-static sl_rc put_text(struct rescue *r, const char *text, struct sl_err *err)
+static sl_rc append_to_gap_list(struct rescue *r, const char *text, struct sl_err *err)
 {
-    return sl_scratch_put(r->list.text, sl_view_of(text), err);
+    return sl_scratch_append(r->gap_list.content, sl_view_of(text), err);
 }
 
-static sl_rc put_path(struct rescue *r, const char *before, struct sl_view path, struct sl_err *err)
+static sl_rc append_path_to_gap_list(struct rescue *r, const char *prefix, struct sl_view path,
+                                     struct sl_err *err)
 {
-    SL_TRY(put_text(r, before, err));
-    SL_TRY(sl_scratch_put(r->list.text, path, err));
-    return put_text(r, "\n", err);
+    SL_TRY(append_to_gap_list(r, prefix, err));
+    SL_TRY(sl_scratch_append(r->gap_list.content, path, err));
+    return append_to_gap_list(r, "\n", err);
 }
 
 /* A gap is over when a byte behind it was there, or the file is at its end. */
-static sl_rc end_gap(struct rescue *r, struct sl_err *err)
+static sl_rc flush_gap_to_list(struct rescue *r, struct sl_err *err)
 {
     char row[80];
 
@@ -51,13 +52,13 @@ static sl_rc end_gap(struct rescue *r, struct sl_err *err)
     (void)snprintf(row, sizeof row, "    %" PRIu64 " - %" PRIu64 "\n", r->gap_from, r->gap_until);
     r->missing += r->gap_until - r->gap_from;
     r->gap_from = r->gap_until;
-    return r->gaps++ < GAPS_LISTED ? put_text(r, row, err) : SL_OK;
+    return r->gaps++ < GAPS_LISTED ? append_to_gap_list(r, row, err) : SL_OK;
 }
 
-static sl_rc note_gap(struct rescue *r, uint64_t from, uint64_t bytes, struct sl_err *err)
+static sl_rc record_gap(struct rescue *r, uint64_t from, uint64_t bytes, struct sl_err *err)
 {
     if (r->gap_until != from) {
-        SL_TRY(end_gap(r, err));
+        SL_TRY(flush_gap_to_list(r, err));
         r->gap_from = from;
     }
     r->gap_until = from + bytes;
@@ -67,99 +68,102 @@ static sl_rc note_gap(struct rescue *r, uint64_t from, uint64_t bytes, struct sl
 /* ---- one window ---- */
 
 /* *there: all of these bytes are. */
-static sl_rc try_range(struct rescue *r, uint64_t at, size_t bytes, bool *there, struct sl_err *err)
+static sl_rc try_read_range(struct rescue *r, uint64_t at, size_t bytes, bool *readable,
+                            struct sl_err *err)
 {
-    struct offload *o = r->of;
-    struct sl_err why = { 0 };
-    uint64_t began = o->os->monotonic_ns(o->os->self);
+    struct offload *o = r->offload;
+    struct sl_err cause = { 0 };
+    uint64_t start_ns = o->os->monotonic_ns(o->os->self);
 
-    SL_TRY(sl_reporter_go_on(o->in->voice, err));
-    *there = false;
+    SL_TRY(sl_reporter_check_cancelled(o->args->reporter, err));
+    *readable = false;
     for (size_t done = 0; done < bytes;) {
         const uint8_t *piece = NULL;
         size_t got = 0;
-        sl_rc rc = sl_second_read(o->seconds[CHECK_WORKERS], sl_view_of(r->path), &r->thing.stamp,
-                                  at + done, bytes - done, &piece, &got, &why);
-        if (rc != SL_OK && !sl_card_is_bad_place(&why))
-            return sl_fail(err, rc, "%s", why.text);
+        sl_rc rc =
+            sl_second_read_range(o->second_reads[CHECK_WORKERS], sl_view_of(r->path),
+                                 &r->item.stamp, at + done, bytes - done, &piece, &got, &cause);
+        if (rc != SL_OK && !sl_card_is_bad_area(&cause))
+            return sl_fail(err, rc, "%s", cause.text);
         if (rc != SL_OK) {
             r->failed++;
-            r->lost_ns += o->os->monotonic_ns(o->os->self) - began;
+            r->lost_ns += o->os->monotonic_ns(o->os->self) - start_ns;
             memset(r->window + (at - r->window_at), 0, bytes);
             return SL_OK;
         }
         memcpy(r->window + (at - r->window_at) + done, piece, got);
         done += got;
     }
-    *there = r->gave = true;
+    *readable = r->got_data = true;
     return SL_OK;
 }
 
 static bool is_worth_halving(const struct rescue *r, size_t bytes)
 {
-    return bytes > SL_PAGE_BYTES && r->failed < WINDOW_TRIES && r->lost_ns < LOST_FINE_NS;
+    return bytes > SL_PAGE_BYTES && r->failed < WINDOW_FAILURES_MAX && r->lost_ns < STOP_HALVING_NS;
 }
 
-static sl_rc read_range(struct rescue *r, uint64_t at, size_t bytes, struct sl_err *err)
+static sl_rc read_range_by_halving(struct rescue *r, uint64_t at, size_t bytes, struct sl_err *err)
 {
-    bool there = false;
+    bool readable = false;
 
-    if (r->failed < WINDOW_TRIES)
-        SL_TRY(try_range(r, at, bytes, &there, err));
-    if (there)
+    if (r->failed < WINDOW_FAILURES_MAX)
+        SL_TRY(try_read_range(r, at, bytes, &readable, err));
+    if (readable)
         return SL_OK;
     if (!is_worth_halving(r, bytes))
-        return note_gap(r, at, bytes, err);
+        return record_gap(r, at, bytes, err);
     size_t half = (bytes / 2 + SL_PAGE_BYTES - 1) & ~(size_t)(SL_PAGE_BYTES - 1);
     half = half < bytes ? half : SL_PAGE_BYTES;
-    SL_TRY(read_range(r, at, half, err));
-    return read_range(r, at + half, bytes - half, err);
+    SL_TRY(read_range_by_halving(r, at, half, err));
+    return read_range_by_halving(r, at + half, bytes - half, err);
 }
 
 static sl_rc fill_window(struct rescue *r, uint64_t at, struct sl_err *err)
 {
-    uint64_t left = r->thing.stamp.size - at;
-    size_t bytes = left < SL_BAD_WINDOW ? (size_t)left : SL_BAD_WINDOW;
+    uint64_t left = r->item.stamp.size - at;
+    size_t bytes = left < SL_RESCUE_WINDOW_BYTES ? (size_t)left : SL_RESCUE_WINDOW_BYTES;
 
-    memset(r->window, 0, SL_BAD_WINDOW);
+    memset(r->window, 0, SL_RESCUE_WINDOW_BYTES);
     r->window_at = at;
     r->failed = 0;
-    r->gave = false;
-    if (at < r->pass_to || r->lost_ns >= LOST_ALL_NS)
-        return note_gap(r, at, bytes, err);
-    SL_TRY(read_range(r, at, bytes, err));
-    if (r->gave) {
-        r->in_row = 0;
+    r->got_data = false;
+    if (at < r->skip_to || r->lost_ns >= GIVE_UP_NS)
+        return record_gap(r, at, bytes, err);
+    SL_TRY(read_range_by_halving(r, at, bytes, err));
+    if (r->got_data) {
+        r->bad_windows = 0;
         return SL_OK;
     }
-    if (sl_card_is_gone(r->of->card))
+    if (sl_card_is_gone(r->offload->card))
         return sl_fail(
             err, SL_E_SYSTEM,
             _("the card was disconnected while its unreadable areas were being retried\n"
               "  do not format the card; insert it again and run the same offload to continue"));
-    r->pass_to = at + ((uint64_t)SL_BAD_WINDOW << r->in_row);
-    r->in_row += r->in_row < FARTHEST ? 1 : 0;
+    r->skip_to = at + ((uint64_t)SL_RESCUE_WINDOW_BYTES << r->bad_windows);
+    r->bad_windows += r->bad_windows < SKIP_SHIFT_MAX ? 1 : 0;
     return SL_OK;
 }
 
-sl_rc sl_rescue_read(struct rescue *r, uint64_t at, const struct iovec *to, int count, size_t *got,
-                     struct sl_err *err)
+sl_rc sl_unreadable_rescue_read(struct rescue *r, uint64_t at, const struct iovec *to, int count,
+                                size_t *got, struct sl_err *err)
 {
-    uint64_t size = r->thing.stamp.size;
+    uint64_t size = r->item.stamp.size;
     size_t done = 0;
 
     for (int i = 0; i < count; i++)
-        for (size_t in = 0; in < to[i].iov_len && at < size;) {
-            uint64_t window = at & ~(uint64_t)(SL_BAD_WINDOW - 1);
+        for (size_t filled = 0; filled < to[i].iov_len && at < size;) {
+            uint64_t window = at & ~(uint64_t)(SL_RESCUE_WINDOW_BYTES - 1);
             if (window != r->window_at)
                 SL_TRY(fill_window(r, window, err));
-            uint64_t end = window + SL_BAD_WINDOW < size ? window + SL_BAD_WINDOW : size;
-            size_t some = to[i].iov_len - in;
-            some = some < end - at ? some : (size_t)(end - at);
-            memcpy((uint8_t *)to[i].iov_base + in, r->window + (at - window), some);
-            in += some;
-            at += some;
-            done += some;
+            uint64_t end =
+                window + SL_RESCUE_WINDOW_BYTES < size ? window + SL_RESCUE_WINDOW_BYTES : size;
+            size_t len = to[i].iov_len - filled;
+            len = len < end - at ? len : (size_t)(end - at);
+            memcpy((uint8_t *)to[i].iov_base + filled, r->window + (at - window), len);
+            filled += len;
+            at += len;
+            done += len;
         }
     *got = done;
     return SL_OK;
@@ -168,194 +172,197 @@ sl_rc sl_rescue_read(struct rescue *r, uint64_t at, const struct iovec *to, int 
 /* ---- one file after the other ---- */
 
 /* "MVI_0001.partly.MP4"; "MVI_0001.partly2.MP4" where the card has one of that name. */
-static bool name_it(struct offload *o, const char *path, char ret[SL_PATH_MAX + 1])
+static bool make_recovered_file_name(struct offload *o, const char *path, char ret[SL_PATH_MAX + 1])
 {
     const char *slash = strrchr(path, '/'), *name = slash != NULL ? slash + 1 : path;
     const char *dot = strrchr(name, '.');
-    size_t front = dot != NULL && dot > name ? (size_t)(dot - path) : strlen(path);
+    size_t stem_len = dot != NULL && dot > name ? (size_t)(dot - path) : strlen(path);
 
     for (unsigned i = 1; i < 100; i++) {
         char number[8] = "";
         if (i > 1)
             (void)snprintf(number, sizeof number, "%u", i);
-        int len = snprintf(ret, SL_PATH_MAX + 1, "%.*s." WORD "%s%s", (int)front, path, number,
-                           path + front);
+        int len = snprintf(ret, SL_PATH_MAX + 1, "%.*s." PARTLY "%s%s", (int)stem_len, path, number,
+                           path + stem_len);
         if (len < 0 || (unsigned)len > SL_PATH_MAX)
             return false;
-        SL_AUTO_FD there = { o->os, sl_card_reach(o->card, sl_view_of(ret), O_PATH) };
-        if (there.fd < 0)
+        SL_AUTO_FD existing = { o->os, sl_card_open_path(o->card, sl_view_of(ret), O_PATH) };
+        if (existing.fd < 0)
             return true;
     }
     return false;
 }
 
-static void become_item(struct offload *o, const struct made *m, const char *path,
-                        const struct sl_card_stamp *stamp, uint32_t mode)
+static void set_reader_item(struct offload *o, const struct generated_file *file, const char *path,
+                            const struct sl_card_stamp *stamp, uint32_t mode)
 {
     struct sl_card_item *item = o->reader.item;
 
-    o->reader.at_made = m;
+    o->reader.generated_item = file;
     item->type = SL_CARD_FILE;
     item->stamp = *stamp;
     item->mode = mode;
-    item->of_system = item->cut_short = false;
+    item->is_os_file = item->listing_failed = false;
     item->path_bytes = strlen(path);
     memcpy(item->path, path, item->path_bytes + 1);
 }
 
 /* Is anything of it there? Its beginning, middle and end are tried; else the roll would get nothing
  * but zeros. */
-static sl_rc gives_anything(struct rescue *r, bool *ret, struct sl_err *err)
+static sl_rc probe_for_readable_data(struct rescue *r, bool *ret, struct sl_err *err)
 {
-    uint64_t size = r->thing.stamp.size, last = size > 0 ? (size - 1) / SL_BAD_WINDOW : 0;
+    uint64_t size = r->item.stamp.size, last = size > 0 ? (size - 1) / SL_RESCUE_WINDOW_BYTES : 0;
     const uint64_t tried[] = { 0, last / 2, last };
 
     *ret = false;
     for (size_t i = 0; i < sizeof tried / sizeof *tried && size > 0 && !*ret; i++) {
-        uint64_t at = tried[i] * SL_BAD_WINDOW;
-        if (r->lost_ns >= LOST_ALL_NS)
+        uint64_t at = tried[i] * SL_RESCUE_WINDOW_BYTES;
+        if (r->lost_ns >= GIVE_UP_NS)
             break;
         r->window_at = at;
         r->failed = 0;
-        r->gave = false;
-        for (unsigned k = 0; k < 3 && !r->gave; k++) {
-            uint64_t left = size - at, from = (uint64_t)k * (SL_BAD_WINDOW / 4);
-            bool there = false;
+        r->got_data = false;
+        for (unsigned k = 0; k < 3 && !r->got_data; k++) {
+            uint64_t left = size - at, from = (uint64_t)k * (SL_RESCUE_WINDOW_BYTES / 4);
+            bool readable = false;
             if (from < left)
-                SL_TRY(
-                    try_range(r, at + from,
-                              left - from < SL_PAGE_BYTES ? (size_t)(left - from) : SL_PAGE_BYTES,
-                              &there, err));
+                SL_TRY(try_read_range(r, at + from,
+                                      left - from < SL_PAGE_BYTES ? (size_t)(left - from)
+                                                                  : SL_PAGE_BYTES,
+                                      &readable, err));
         }
-        *ret = r->gave;
+        *ret = r->got_data;
     }
     r->window_at = UINT64_MAX;
     return SL_OK;
 }
 
-static sl_rc begin_list(struct offload *o, struct sl_err *err)
+static sl_rc begin_rescue(struct offload *o, struct sl_err *err)
 {
     struct rescue *r = &o->rescue;
     char text[300];
 
-    r->begun = true;
-    r->of = o;
+    r->started = true;
+    r->offload = o;
     r->window_at = UINT64_MAX;
-    r->clip = (struct made){ .word = WORD, .rescue = r };
-    r->list = (struct made){ .word = WORD };
-    r->window = malloc(SL_BAD_WINDOW);
-    SL_TRY(sl_have(r->window, err));
-    if (o->seconds[CHECK_WORKERS] == NULL)
-        SL_TRY(sl_second_new(o->card, &o->seconds[CHECK_WORKERS], err));
-    SL_TRY(sl_scratch_new(o->in->home, o->in->vault, &r->list.text, err));
+    r->clip = (struct generated_file){ .kind = PARTLY, .rescue = r };
+    r->gap_list = (struct generated_file){ .kind = PARTLY };
+    r->window = malloc(SL_RESCUE_WINDOW_BYTES);
+    SL_TRY(sl_check_alloc(r->window, err));
+    if (o->second_reads[CHECK_WORKERS] == NULL)
+        SL_TRY(sl_second_read_new(o->card, &o->second_reads[CHECK_WORKERS], err));
+    SL_TRY(sl_scratch_new(o->args->home, o->args->vault, &r->gap_list.content, err));
     (void)snprintf(text, sizeof text,
                    _("retrying the unreadable areas of the card (files: %zu); this stops after %u "
                      "minutes of failed reads, or when you press Ctrl-C"),
-                   sl_bad_count(o), (unsigned)(LOST_ALL_NS / MINUTE_NS));
-    o->in->voice->say(o->in->voice->who, SL_SAY_INFO, text);
-    return put_text(r,
-                    "What the card did not give when it was offloaded.\n"
-                    "Where a file was kept in part, its missing bytes are zeros: from - up to.\n\n",
-                    err);
+                   sl_unreadable_count(o), (unsigned)(GIVE_UP_NS / MINUTE_NS));
+    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_INFO, text);
+    return append_to_gap_list(
+        r,
+        "What the card did not give when it was offloaded.\n"
+        "Where a file was kept in part, its missing bytes are zeros: from - up to.\n\n",
+        err);
 }
 
-static sl_rc end_clip(struct offload *o, struct sl_err *err)
+static sl_rc finish_recovered_file(struct offload *o, struct sl_err *err)
 {
     struct rescue *r = &o->rescue;
     char text[400], shown[200];
 
-    if (r->kept[0] == '\0')
+    if (r->roll_path[0] == '\0')
         return SL_OK;
-    SL_TRY(end_gap(r, err));
+    SL_TRY(flush_gap_to_list(r, err));
     if (r->gaps > GAPS_LISTED)
-        SL_TRY(put_text(r, "    and more\n", err));
-    (void)snprintf(
-        text, sizeof text, _("'%s' is stored, but %s of it could not be read (gaps: %" PRIu64 ")"),
-        sl_plain(sl_view_of(r->kept), shown, sizeof shown), sl_amount_of(r->missing).text, r->gaps);
-    r->kept[0] = '\0';
+        SL_TRY(append_to_gap_list(r, "    and more\n", err));
+    (void)snprintf(text, sizeof text,
+                   _("'%s' is stored, but %s of it could not be read (gaps: %" PRIu64 ")"),
+                   sl_message_escape(sl_view_of(r->roll_path), shown, sizeof shown),
+                   sl_amount_format(r->missing).text, r->gaps);
+    r->roll_path[0] = '\0';
     if (r->missing == 0) {
-        sl_bad_late(o, r->next - 1);
-        return put_text(r, "    nothing is missing\n\n", err);
+        sl_unreadable_mark_recovered(o, r->next - 1);
+        return append_to_gap_list(r, "    nothing is missing\n\n", err);
     }
-    o->in->voice->say(o->in->voice->who, SL_SAY_INFO, text);
-    return put_text(r, "\n", err);
+    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_INFO, text);
+    return append_to_gap_list(r, "\n", err);
 }
 
-/* *is: there is something of it, and it is the reader's item now. */
-static sl_rc begin_clip(struct offload *o, bool *is, struct sl_err *err)
+/* *recoverable: there is something of it, and it is the reader's item now. */
+static sl_rc begin_next_recovery(struct offload *o, bool *recoverable, struct sl_err *err)
 {
     struct rescue *r = &o->rescue;
     char path[SL_PATH_MAX + 1];
 
-    sl_gate_lock(o->gate);
-    r->thing = o->bad.at[r->next++];
-    memcpy(r->path, o->bad.paths.at + r->thing.path_at, r->thing.path_bytes);
-    sl_gate_unlock(o->gate);
-    r->path[r->thing.path_bytes] = '\0';
-    *is = false;
-    if (r->thing.how == SL_BAD_SECOND)
+    sl_mutex_lock(o->mutex);
+    r->item = o->unreadable.at[r->next++];
+    memcpy(r->path, o->unreadable.paths.at + r->item.path_at, r->item.path_bytes);
+    sl_mutex_unlock(o->mutex);
+    r->path[r->item.path_bytes] = '\0';
+    *recoverable = false;
+    if (r->item.kind == SL_UNREADABLE_SECOND_READ)
         return SL_OK;
-    SL_TRY(put_path(r, "", sl_view_of(r->path), err));
-    if (r->thing.how == SL_BAD_FILE)
-        SL_TRY(gives_anything(r, is, err));
-    *is = *is && name_it(o, r->path, path);
-    if (!*is)
-        return put_text(r,
-                        r->thing.how == SL_BAD_FOLDER ? "  not all names in this folder\n\n"
-                                                      : "  nothing of it\n\n",
-                        err);
-    r->pass_to = r->in_row = 0;
+    SL_TRY(append_path_to_gap_list(r, "", sl_view_of(r->path), err));
+    if (r->item.kind == SL_UNREADABLE_FILE)
+        SL_TRY(probe_for_readable_data(r, recoverable, err));
+    *recoverable = *recoverable && make_recovered_file_name(o, r->path, path);
+    if (!*recoverable)
+        return append_to_gap_list(r,
+                                  r->item.kind == SL_UNREADABLE_FOLDER
+                                      ? "  not all names in this folder\n\n"
+                                      : "  nothing of it\n\n",
+                                  err);
+    r->skip_to = r->bad_windows = 0;
     r->gap_from = r->gap_until = r->missing = r->gaps = 0;
-    (void)snprintf(r->kept, sizeof r->kept, "%s", path);
-    become_item(o, &r->clip, path, &r->thing.stamp, r->thing.mode);
-    return put_path(r, "  kept as ", sl_view_of(path), err);
+    (void)snprintf(r->roll_path, sizeof r->roll_path, "%s", path);
+    set_reader_item(o, &r->clip, path, &r->item.stamp, r->item.mode);
+    return append_path_to_gap_list(r, "  kept as ", sl_view_of(path), err);
 }
 
-static sl_rc end_list(struct offload *o, struct sl_err *err)
+static sl_rc finish_gap_list(struct offload *o, struct sl_err *err)
 {
     struct rescue *r = &o->rescue;
-    char path[SL_NAME_MAX + 1] = WORD ".txt";
-    struct sl_card_stamp stamp = { .mtime_s = o->state.begun_s };
+    char path[SL_NAME_MAX + 1] = PARTLY ".txt";
+    struct sl_card_stamp stamp = { .mtime_s = o->state.started_s };
 
     r->ended = true;
-    if (o->bad.more > 0)
-        SL_TRY(put_text(r, "and more, which had no room here\n", err));
+    if (o->unreadable.omitted > 0)
+        SL_TRY(append_to_gap_list(r, "and more, which had no room here\n", err));
     for (unsigned i = 2; i < 100; i++) {
-        SL_AUTO_FD there = { o->os, sl_card_reach(o->card, sl_view_of(path), O_PATH) };
-        if (there.fd < 0)
+        SL_AUTO_FD existing = { o->os, sl_card_open_path(o->card, sl_view_of(path), O_PATH) };
+        if (existing.fd < 0)
             break;
-        (void)snprintf(path, sizeof path, WORD "%u.txt", i);
+        (void)snprintf(path, sizeof path, PARTLY "%u.txt", i);
     }
-    stamp.size = sl_scratch_bytes(r->list.text);
-    become_item(o, &r->list, path, &stamp, 0644);
+    stamp.size = sl_scratch_bytes(r->gap_list.content);
+    set_reader_item(o, &r->gap_list, path, &stamp, 0644);
     return SL_OK;
 }
 
-sl_rc sl_rescue_next(struct offload *o, bool *more, struct sl_err *err)
+sl_rc sl_unreadable_rescue_next(struct offload *o, bool *more, struct sl_err *err)
 {
     struct rescue *r = &o->rescue;
 
     *more = false;
-    if (!sl_bad_any(o) || r->ended)
+    if (!sl_unreadable_has_any(o) || r->ended)
         return SL_OK;
-    if (!r->begun)
-        SL_TRY(begin_list(o, err));
-    SL_TRY(end_clip(o, err));
-    while (!*more && r->next < sl_bad_count(o))
-        SL_TRY(begin_clip(o, more, err));
+    if (!r->started)
+        SL_TRY(begin_rescue(o, err));
+    SL_TRY(finish_recovered_file(o, err));
+    while (!*more && r->next < sl_unreadable_count(o))
+        SL_TRY(begin_next_recovery(o, more, err));
     if (*more)
         return SL_OK;
     *more = true;
-    return end_list(o, err);
+    return finish_gap_list(o, err);
 }
 
-void sl_rescue_clear(struct offload *o)
+void sl_unreadable_rescue_clear(struct offload *o)
 {
     struct rescue *r = &o->rescue;
 
-    sl_scratch_free(r->list.text);
+    sl_scratch_free(r->gap_list.content);
     if (r->window != NULL)
-        sl_wipe(r->window, SL_BAD_WINDOW);
+        sl_wipe(r->window, SL_RESCUE_WINDOW_BYTES);
     free(r->window);
     sl_wipe(r, sizeof *r);
 }

@@ -12,120 +12,130 @@
 #include "base/message.h"
 #include "offload/internal.h"
 
-static sl_rc open_place(struct offload *o, const uint8_t card[SL_SHA256_BYTES], struct left *ret,
-                        struct sl_err *err)
+static sl_rc open_resume_state(struct offload *o, const uint8_t card[SL_SHA256_BYTES],
+                               struct saved_run *ret, struct sl_err *err)
 {
-    const struct sl_vault *v = o->in->vault;
+    const struct sl_vault *v = o->args->vault;
 
-    return sl_state_open(o->in->home, v, card, &v->lockers[o->in->locker].id, o->in->roll,
-                         &o->place, &ret->found, &o->state, ret->bytes, ret->slips,
-                         &ret->slip_count, err);
+    return sl_state_open_slot(o->args->home, v, card, &v->lockers[o->args->locker].id,
+                              o->args->roll, &o->state_file, &ret->found, &o->state, ret->bytes,
+                              ret->entries, &ret->entry_count, err);
 }
 
 /* Is one of these the card of a state? Then that state's place takes the free one's. */
-static sl_rc try_formers(struct offload *o, const struct sl_card_former *formers, size_t count,
-                         struct left *ret, struct sl_err *err)
+static sl_rc try_legacy_ids(struct offload *o, const struct sl_card_legacy_id *ids, size_t count,
+                            struct saved_run *ret, struct sl_err *err)
 {
-    const struct sl_id *locker = &o->in->vault->lockers[o->in->locker].id;
+    const struct sl_id *locker = &o->args->vault->lockers[o->args->locker].id;
     size_t i = 0;
 
-    while (i < count && !sl_state_is_there(o->place, formers[i].card, locker, o->in->roll))
+    while (i < count &&
+           !sl_state_exists_for_card(o->state_file, ids[i].card, locker, o->args->roll))
         i++;
     if (i == count)
         return SL_OK;
-    sl_state_place_free(SL_TAKE(o->place));
+    sl_state_slot_free(SL_TAKE(o->state_file));
     sl_buf_clear(ret->bytes);
-    ret->former = formers[i];
-    return open_place(o, formers[i].card, ret, err);
+    ret->legacy_id = ids[i];
+    return open_resume_state(o, ids[i].card, ret, err);
 }
 
 /* The walk for it is made only where this roll's name has a state that the card does not open. */
-static sl_rc find_former(struct offload *o, struct left *ret, struct sl_err *err)
+static sl_rc find_legacy_state(struct offload *o, struct saved_run *ret, struct sl_err *err)
 {
     unsigned others = 0;
     size_t count = 0;
 
-    SL_TRY(sl_state_strangers(o->in->home, o->in->vault, o->in->roll, NULL, NULL, &others, err));
+    SL_TRY(sl_state_count_unknown_rolls(o->args->home, o->args->vault, o->args->roll, NULL, NULL,
+                                        &others, err));
     if (others == 0)
         return SL_OK;
-    struct sl_card_former *formers = calloc(SL_CARD_FORMERS_MAX, sizeof *formers);
-    SL_TRY(sl_have(formers, err));
-    sl_rc rc = sl_card_formers(o->card, formers, &count, err);
+    struct sl_card_legacy_id *ids = calloc(SL_CARD_LEGACY_IDS_MAX, sizeof *ids);
+    SL_TRY(sl_check_alloc(ids, err));
+    sl_rc rc = sl_card_compute_legacy_ids(o->card, ids, &count, err);
     if (rc == SL_OK)
-        rc = try_formers(o, formers, count, ret, err);
-    sl_wipe(formers, SL_CARD_FORMERS_MAX * sizeof *formers);
-    free(formers);
+        rc = try_legacy_ids(o, ids, count, ret, err);
+    sl_wipe(ids, SL_CARD_LEGACY_IDS_MAX * sizeof *ids);
+    free(ids);
     return rc;
 }
 
 /* Two names for one card: one of them is another's, or the card is sent twice. */
-static sl_rc find_other_name(struct offload *o, struct sl_err *err)
+static sl_rc warn_of_other_roll_name(struct offload *o, struct sl_err *err)
 {
     char text[300];
 
-    SL_TRY(sl_state_other_name(o->in->home, o->in->vault, o->identity.card, o->in->roll,
-                               o->other_name, err));
+    SL_TRY(sl_state_find_other_roll_name(o->args->home, o->args->vault, o->identity.card,
+                                         o->args->roll, o->other_name, err));
     if (o->other_name[0] == '\0')
         return SL_OK;
     (void)snprintf(text, sizeof text,
                    _("an offload of this card was already started here as '%s', and is not safe "
                      "yet: to continue it, use --roll %s"),
                    o->other_name, o->other_name);
-    o->in->voice->say(o->in->voice->who, SL_SAY_WARNING, text);
+    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
     return SL_OK;
 }
 
-void sl_offload_begun_as(const struct sl_offload_in *in, char ret[SL_ALIAS_MAX + 1])
+void sl_offload_find_other_roll_name(const struct sl_offload_args *args, char ret[SL_ALIAS_MAX + 1])
 {
     SL_AUTO_FREE(card) *card = NULL;
     struct sl_card_identity identity;
     unsigned states = 0;
 
     ret[0] = '\0';
-    if (sl_state_count(in->home, in->vault, &states, NULL) == SL_OK && states > 0 &&
-        sl_card_open(in->os, in->card, &card, NULL) == SL_OK &&
-        sl_card_leave_out(card, in->leave_out, in->leave_out_count, NULL) == SL_OK &&
+    if (sl_state_count(args->home, args->vault, &states, NULL) == SL_OK && states > 0 &&
+        sl_card_open(args->os, args->card, &card, NULL) == SL_OK &&
+        sl_card_exclude_paths(card, args->leave_out, args->leave_out_count, NULL) == SL_OK &&
         sl_card_identify(card, NULL, &identity, NULL) == SL_OK)
-        (void)sl_state_other_name(in->home, in->vault, identity.card, in->roll, ret, NULL);
+        (void)sl_state_find_other_roll_name(args->home, args->vault, identity.card, args->roll, ret,
+                                            NULL);
     sl_wipe(&identity, sizeof identity);
 }
 
-sl_rc sl_begun_find(struct offload *o, struct left *ret, struct sl_err *err)
+sl_rc sl_offload_find_saved_run(struct offload *o, struct saved_run *ret, struct sl_err *err)
 {
-    SL_TRY(open_place(o, o->identity.card, ret, err));
+    SL_TRY(open_resume_state(o, o->identity.card, ret, err));
     if (ret->found == SL_STATE_NONE)
-        SL_TRY(find_former(o, ret, err));
-    return ret->found == SL_STATE_NONE ? find_other_name(o, err) : SL_OK;
+        SL_TRY(find_legacy_state(o, ret, err));
+    return ret->found == SL_STATE_NONE ? warn_of_other_roll_name(o, err) : SL_OK;
 }
 
-static sl_rc see_as(struct offload *o, int64_t later_s, bool without_systems, struct sl_err *err)
+static sl_rc adjust_listing_and_rehash(struct offload *o, int64_t time_shift_s,
+                                       bool without_os_files, struct sl_err *err)
 {
-    sl_card_see_as(o->card, later_s, without_systems);
-    o->seen_as_begun = later_s != 0 || without_systems;
-    return sl_card_walk_whole(o->card, o->identity.walk, &o->identity.totals, err);
+    sl_card_adjust_listing(o->card, time_shift_s, without_os_files);
+    o->listing_adjusted = time_shift_s != 0 || without_os_files;
+    return sl_card_hash_listing(o->card, o->identity.walk_hash, &o->identity.totals, err);
 }
 
-sl_rc sl_begun_see(struct offload *o, const struct left *left, bool *fits, struct sl_err *err)
+sl_rc sl_offload_adjust_card_listing(struct offload *o, const struct saved_run *saved,
+                                     bool *can_resume, struct sl_err *err)
 {
     static const uint8_t none[SL_SHA256_BYTES];
     const struct sl_roll_state *s = &o->state;
-    int64_t later_s = left->former.later_s;
-    bool without = left->former.without_systems;
+    int64_t time_shift_s = saved->legacy_id.time_shift_s;
+    bool omit_os_files = saved->legacy_id.without_os_files;
 
-    *fits = true;
-    if (s->steady) {
-        bool had_none = memcmp(s->systems, none, sizeof none) == 0;
-        later_s = (int64_t)((uint64_t)s->clock_s - (uint64_t)o->identity.clock_s);
-        o->systems_came = memcmp(s->systems, o->identity.systems, sizeof s->systems) != 0;
-        without = o->systems_came && !s->whole; /* of a whole roll nothing is read to be kept */
-        *fits = !without || had_none;           /* else parts may hold some of them as they were */
+    *can_resume = true;
+    if (s->stable_digest) {
+        bool had_none = memcmp(s->system_files_hash, none, sizeof none) == 0;
+        time_shift_s = (int64_t)((uint64_t)s->clock_s - (uint64_t)o->identity.first_mtime_s);
+        o->os_files_changed = memcmp(s->system_files_hash, o->identity.os_files_hash,
+                                     sizeof s->system_files_hash) != 0;
+        /* of a whole roll nothing is read to be kept */
+        omit_os_files = o->os_files_changed && !s->complete;
+        /* else parts may hold some of them as they were */
+        *can_resume = !omit_os_files || had_none;
     }
-    o->systems_came |= without;
-    return *fits && (later_s != 0 || without) ? see_as(o, later_s, without, err) : SL_OK;
+    o->os_files_changed |= omit_os_files;
+    return *can_resume && (time_shift_s != 0 || omit_os_files)
+               ? adjust_listing_and_rehash(o, time_shift_s, omit_os_files, err)
+               : SL_OK;
 }
 
-sl_rc sl_begun_forget(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_reset_card_listing(struct offload *o, struct sl_err *err)
 {
-    o->systems_came = false;
-    return o->seen_as_begun ? see_as(o, 0, false, err) : SL_OK;
+    o->os_files_changed = false;
+    return o->listing_adjusted ? adjust_listing_and_rehash(o, 0, false, err) : SL_OK;
 }

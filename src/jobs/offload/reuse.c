@@ -15,140 +15,143 @@
 /* ---- before the card is read ---- */
 
 /* Only who can read the locker may look into its packs, and only care can have them proved. */
-bool sl_refer_may(const struct offload *o)
+bool sl_offload_can_reuse(const struct offload *o)
 {
-    const struct sl_vault *v = o->in->vault;
+    const struct sl_vault *v = o->args->vault;
 
-    return !o->in->send_all && !o->state.whole && v->care_identity != NULL &&
-           v->locker_identities[o->in->locker] != NULL;
+    return !o->args->send_all && !o->state.complete && v->journal_identity != NULL &&
+           v->locker_identities[o->args->locker] != NULL;
 }
 
 /* A line that is dead holds up no card: reuse/ has little patience. */
-static struct sl_earlier_in earlier_in(const struct offload *o)
+static struct sl_reuse_args make_reuse_args(const struct offload *o)
 {
-    return (struct sl_earlier_in){ .os = o->os,
-                                   .voice = o->in->voice,
-                                   .home = o->in->home,
-                                   .vault = o->in->vault,
+    return (struct sl_reuse_args){ .os = o->os,
+                                   .reporter = o->args->reporter,
+                                   .home = o->args->home,
+                                   .vault = o->args->vault,
                                    .card = o->card,
-                                   .locker = o->in->locker,
-                                   .name = o->in->roll,
+                                   .locker = o->args->locker,
+                                   .name = o->args->roll,
                                    .roll = o->state.roll,
-                                   .journal = o->in->journal,
+                                   .journal = o->args->journal,
                                    .first_item = o->state.items,
-                                   .unproved =
-                                       o->state.unproved | o->unproved_again | o->in->without,
-                                   .one_thread = o->in->one_thread,
-                                   .low_memory = o->in->low_memory };
+                                   .unverified = o->state.reused_unverified | o->not_reverified |
+                                                 o->args->without,
+                                   .one_thread = o->args->one_thread,
+                                   .low_memory = o->args->low_memory };
 }
 
 /* Who does not prove now what this roll refers to does not count. */
-static sl_rc again(struct offload *o, struct sl_err *err)
+static sl_rc reverify_reused_packs(struct offload *o, struct sl_err *err)
 {
-    const struct sl_earlier_in in = earlier_in(o);
-    struct sl_err why = { 0 };
-    uint32_t proved = 0;
+    const struct sl_reuse_args args = make_reuse_args(o);
+    struct sl_err cause = { 0 };
+    uint32_t verified = 0;
     char text[600];
 
-    sl_rc rc = sl_earlier_again(&in, &o->state.roll, o->state.all_parts, &proved, &why);
-    o->unproved_again = ~proved;
-    o->state.unproved &= ~proved; /* who was away when it was referred to may be back */
+    sl_rc rc =
+        sl_reuse_reverify_roll(&args, &o->state.roll, o->state.total_parts, &verified, &cause);
+    o->not_reverified = ~verified;
+    o->state.reused_unverified &= ~verified; /* who was away when it was referred to may be back */
     if (rc == SL_E_CANCELLED)
-        return sl_fail(err, rc, "%s", why.text);
+        return sl_fail(err, rc, "%s", cause.text);
     (void)snprintf(text, sizeof text,
                    _("cannot verify the files of this card that are stored in earlier rolls: %s"),
-                   why.text);
+                   cause.text);
     if (rc != SL_OK)
-        o->in->voice->say(o->in->voice->who, SL_SAY_WARNING, text);
+        o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
     return SL_OK;
 }
 
-sl_rc sl_refer_again(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_reverify_reused(struct offload *o, struct sl_err *err)
 {
-    uint32_t seats = 0;
+    uint32_t keepers = 0;
 
-    for (size_t i = 0; i < o->seat_count; i++)
-        seats |= 1u << o->seats[i].lane.place;
-    if (o->parts_before == 0 || o->state.referred_bytes == 0 || (o->unproved_again & seats) == 0)
+    for (size_t i = 0; i < o->slot_count; i++)
+        keepers |= 1u << o->slots[i].queue.keeper_index;
+    if (o->parts_before == 0 || o->state.reused_bytes == 0 || (o->not_reverified & keepers) == 0)
         return SL_OK;
-    return again(o, err);
+    return reverify_reused_packs(o, err);
 }
 
-static sl_rc find_all(struct offload *o, struct sl_err *err)
+static sl_rc reverify_and_search_rolls(struct offload *o, struct sl_err *err)
 {
-    o->reader.referred_files = o->state.referred_files;
-    o->reader.referred_bytes = o->state.referred_bytes;
-    o->unproved_again = UINT32_MAX; /* nobody was asked yet */
-    SL_TRY(sl_refer_again(o, err));
-    if (o->parts_before == 0 || o->state.referred_bytes == 0)
-        o->unproved_again = 0;
-    if (!sl_refer_may(o))
+    o->reader.reused_files = o->state.reused_files;
+    o->reader.reused_bytes = o->state.reused_bytes;
+    o->not_reverified = UINT32_MAX; /* nobody was asked yet */
+    SL_TRY(sl_offload_reverify_reused(o, err));
+    if (o->parts_before == 0 || o->state.reused_bytes == 0)
+        o->not_reverified = 0;
+    if (!sl_offload_can_reuse(o))
         return SL_OK;
-    const struct sl_earlier_in in = earlier_in(o);
-    SL_TRY(sl_earlier_find(&in, &o->earlier, err));
-    if (o->earlier->file_count > 0 && o->seconds[CHECK_WORKERS] == NULL)
-        SL_TRY(sl_second_new(o->card, &o->seconds[CHECK_WORKERS], err));
+    const struct sl_reuse_args args = make_reuse_args(o);
+    SL_TRY(sl_reuse_find_files(&args, &o->reuse, err));
+    if (o->reuse->file_count > 0 && o->second_reads[CHECK_WORKERS] == NULL)
+        SL_TRY(sl_second_read_new(o->card, &o->second_reads[CHECK_WORKERS], err));
     if (o->reader.in_file)
-        sl_refer_file(o);
+        sl_offload_look_up_reused_file(o);
     return SL_OK;
 }
 
-sl_rc sl_refer_find(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_find_reusable_files(struct offload *o, struct sl_err *err)
 {
-    sl_rc rc = find_all(o, err);
+    sl_rc rc = reverify_and_search_rolls(o, err);
 
-    if (o->in->journal != NULL) /* packs need the memory */
-        sl_journal_free(SL_TAKE(*o->in->journal));
+    if (o->args->journal != NULL) /* packs need the memory */
+        sl_journal_free(SL_TAKE(*o->args->journal));
     return rc;
 }
 
-size_t sl_refer_memory(const struct offload *o)
+size_t sl_offload_reuse_memory_bytes(const struct offload *o)
 {
-    const struct sl_earlier *e = o->earlier;
+    const struct sl_reuse *reuse = o->reuse;
     size_t extents = 0;
 
-    for (size_t i = 0; e != NULL && i < e->file_count; i++)
-        extents += e->files[i].count;
-    return e == NULL ? 0 : e->file_count * sizeof *e->files + extents * sizeof *e->extents;
+    for (size_t i = 0; reuse != NULL && i < reuse->file_count; i++)
+        extents += reuse->files[i].count;
+    return reuse == NULL
+               ? 0
+               : reuse->file_count * sizeof *reuse->files + extents * sizeof *reuse->extents;
 }
 
 /* ---- one file ---- */
 
-void sl_refer_file(struct offload *o)
+void sl_offload_look_up_reused_file(struct offload *o)
 {
     struct reader *r = &o->reader;
-    const struct sl_earlier *e = o->earlier;
+    const struct sl_reuse *reuse = o->reuse;
 
-    r->earlier = NULL;
-    if (e == NULL || r->at_made != NULL)
+    r->reused_file = NULL;
+    if (reuse == NULL || r->generated_item != NULL)
         return;
-    while (r->next_earlier < e->file_count && e->files[r->next_earlier].item < r->items)
-        r->next_earlier++;
-    if (r->next_earlier == e->file_count)
+    while (r->next_reused < reuse->file_count && reuse->files[r->next_reused].item < r->items)
+        r->next_reused++;
+    if (r->next_reused == reuse->file_count)
         return;
-    const struct sl_earlier_file *f = &e->files[r->next_earlier];
+    const struct sl_reuse_file *f = &reuse->files[r->next_reused];
     const struct sl_card_stamp *s = &r->item->stamp;
     if (f->item != r->items || f->stamp.size != s->size || f->stamp.mtime_s != s->mtime_s ||
         f->stamp.mtime_ns != s->mtime_ns)
         return;
-    r->earlier = f;
+    r->reused_file = f;
     r->extent = 0;
     r->extent_from = 0;
 }
 
 /* The extent in which the file goes on, which begins at r->extent_from. */
-static const struct sl_earlier_extent *extent_at_hand(struct offload *o)
+static const struct sl_reuse_extent *seek_current_extent(struct offload *o)
 {
     struct reader *r = &o->reader;
-    const struct sl_earlier_extent *x = &o->earlier->extents[r->earlier->first];
+    const struct sl_reuse_extent *x = &o->reuse->extents[r->reused_file->first];
 
-    while (r->extent_from + x[r->extent].bytes <= r->done)
+    while (r->extent_from + x[r->extent].bytes <= r->file_offset)
         r->extent_from += x[r->extent++].bytes;
     return &x[r->extent];
 }
 
 /* It goes on where the line's last extent ends. */
-static bool goes_on(const struct sl_manifest_line *l, const struct sl_extent *x)
+static bool continues_last_extent(const struct sl_manifest_line *l, const struct sl_extent *x)
 {
     const struct sl_extent *last = l->extent_count > 0 ? &l->extents[l->extent_count - 1] : NULL;
 
@@ -158,64 +161,66 @@ static bool goes_on(const struct sl_manifest_line *l, const struct sl_extent *x)
 
 /* Note where the next bytes lie; false where line or part have no room for it, or the part has
  * lasted long enough. */
-static bool extend(struct offload *o, const struct sl_extent *x)
+static bool try_add_reused_extent(struct offload *o, const struct sl_extent *x)
 {
     struct reader *r = &o->reader;
     struct sl_manifest_line *l = r->line;
 
-    if (goes_on(l, x)) {
+    if (continues_last_extent(l, x)) {
         l->extents[l->extent_count - 1].bytes += x->bytes;
         return true;
     }
-    if (l->extent_count == SL_MANIFEST_EXTENTS_MAX || sl_part_is_over(o) ||
-        !sl_part_care_refer(&r->plan->listed, x->entry, x->pack))
+    if (l->extent_count == SL_MANIFEST_EXTENTS_MAX || sl_offload_should_end_part(o) ||
+        !sl_part_add_reused_pack(&r->part->journal_body, x->entry, x->pack))
         return false;
     l->extents[l->extent_count++] = *x;
     return true;
 }
 
-sl_rc sl_refer_piece(struct offload *o, bool *full, struct sl_err *err)
+sl_rc sl_offload_read_reused_piece(struct offload *o, bool *full, struct sl_err *err)
 {
     struct reader *r = &o->reader;
-    const struct sl_earlier_extent *at = extent_at_hand(o);
-    uint64_t inside = r->done - r->extent_from;
-    struct sl_extent x = { .pack = at->pack, .offset = at->offset + inside };
+    const struct sl_reuse_extent *source = seek_current_extent(o);
+    uint64_t offset_in_extent = r->file_offset - r->extent_from;
+    struct sl_extent x = { .pack = source->pack, .offset = source->offset + offset_in_extent };
     const uint8_t *piece = NULL;
     size_t got = 0;
 
-    memcpy(x.entry, o->earlier->parts[at->part], sizeof x.entry);
-    *full = !extend(o, &x);
+    memcpy(x.entry, o->reuse->parts[source->part], sizeof x.entry);
+    *full = !try_add_reused_extent(o, &x);
     if (*full)
         return SL_OK;
-    SL_TRY(sl_second_read(o->seconds[CHECK_WORKERS], sl_card_path(r->item), &r->item->stamp,
-                          r->done, at->bytes - inside, &piece, &got, err));
-    sl_content_hash_put(r->hash, (struct sl_view){ piece, got });
-    sl_lists_bytes(o, (struct sl_view){ piece, got });
+    SL_TRY(sl_second_read_range(o->second_reads[CHECK_WORKERS], sl_card_item_path(r->item),
+                                &r->item->stamp, r->file_offset, source->bytes - offset_in_extent,
+                                &piece, &got, err));
+    sl_content_hash_update(r->hash, (struct sl_view){ piece, got });
+    sl_offload_mhl_hash_bytes(o, (struct sl_view){ piece, got });
     r->line->extents[r->line->extent_count - 1].bytes += got;
-    r->done += got;
-    r->referred_bytes += got;
-    sl_show_referred(o, got, false);
+    r->file_offset += got;
+    r->reused_bytes += got;
+    sl_offload_count_reused_bytes(o, got, false);
     return SL_OK;
 }
 
-sl_rc sl_refer_ends(struct offload *o, const struct sl_content_digest *d, struct sl_err *err)
+sl_rc sl_offload_finish_reused_file(struct offload *o, const struct sl_content_digest *d,
+                                    struct sl_err *err)
 {
     struct reader *r = &o->reader;
     char shown[300];
 
-    if (r->earlier == NULL)
+    if (r->reused_file == NULL)
         return SL_OK;
-    if (memcmp(d->sha256, r->earlier->sha256, sizeof d->sha256) != 0) {
+    if (memcmp(d->sha256, r->reused_file->sha256, sizeof d->sha256) != 0) {
         (void)sl_fail(err, SL_E_BROKEN,
                       _("two reads of '%s' differ: the card, the card reader or this computer's "
                         "memory is faulty\n"
                         "  do not format the card; try another reader or computer"),
-                      sl_plain(sl_card_path(r->item), shown, sizeof shown));
+                      sl_message_escape(sl_card_item_path(r->item), shown, sizeof shown));
         return sl_fail_kind(err, SL_E_BROKEN, "card-read");
     }
-    sl_second_forget(o->seconds[CHECK_WORKERS]);
-    r->earlier = NULL;
-    r->referred_files++;
-    sl_show_referred(o, 0, true);
+    sl_second_read_wipe(o->second_reads[CHECK_WORKERS]);
+    r->reused_file = NULL;
+    r->reused_files++;
+    sl_offload_count_reused_bytes(o, 0, true);
     return SL_OK;
 }

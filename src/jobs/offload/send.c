@@ -9,82 +9,88 @@
 #include "offload/internal.h"
 
 /* Everything that the entry says of a pack is fixed when it leaves. */
-static sl_rc describe_pack(struct part_plan *p, const struct flight *f, struct sl_err *err)
+static sl_rc save_pack_header_in_part(struct pending_part *p, const struct pack_buffer *buffer,
+                                      struct sl_err *err)
 {
-    SL_TRY(sl_buf_put(&p->packs[f->in_plan].header, sl_buf_view(&f->pack->header), err));
-    memcpy(p->packs[f->in_plan].nonce, f->pack->nonce, sizeof f->pack->nonce);
+    SL_TRY(sl_buf_put(&p->packs[buffer->index_in_part].header,
+                      sl_buf_view(&buffer->pack->age_header), err));
+    memcpy(p->packs[buffer->index_in_part].nonce, buffer->pack->nonce, sizeof buffer->pack->nonce);
     return SL_OK;
 }
 
 /* Its part waits for as many receipts as there are keepers. */
-static void line_up(struct offload *o, struct flight *f, struct part_plan *p)
+static void register_pack_with_part(struct offload *o, struct pack_buffer *buffer,
+                                    struct pending_part *p)
 {
-    sl_gate_lock(o->gate);
-    sl_account_line_up(o, p);
-    f->plan = NULL;
-    p->closed |= f->closes;
-    if (!f->bare) {
-        o->checked_bytes += f->content;
-        p->posted++;
-        p->receipts_left += (unsigned)o->seat_count;
+    sl_mutex_lock(o->mutex);
+    sl_offload_add_pending_part(o, p);
+    buffer->part = NULL;
+    p->closed |= buffer->closes_part;
+    if (!buffer->is_empty) {
+        o->checked_bytes += buffer->content_bytes;
+        p->packs_queued++;
+        p->shards_pending += (unsigned)o->slot_count;
     } else {
-        sl_account_land(o, f);
+        sl_offload_release_buffer(o, buffer);
     }
-    sl_gate_wake(o->gate);
-    sl_gate_unlock(o->gate);
+    sl_mutex_wake_all(o->mutex);
+    sl_mutex_unlock(o->mutex);
 }
 
-static sl_rc give(struct offload *o, struct flight *f, struct part_plan *p, struct sl_err *err)
+static sl_rc queue_pack_shards(struct offload *o, struct pack_buffer *buffer,
+                               struct pending_part *p, struct sl_err *err)
 {
-    struct sl_load l = { .kind = SL_OBJECT_FULL,
-                         .number = f->pack->head.number,
-                         .names = &o->session->names,
-                         .memory = f,
-                         .of = p };
+    struct sl_upload_request upload = { .kind = SL_OBJECT_SHARD,
+                                        .number = buffer->pack->header.number,
+                                        .name_key = &o->session->name_key,
+                                        .memory = buffer,
+                                        .user_data = p };
 
-    for (size_t i = 0; i < o->seat_count; i++) {
-        l.to[i].shard = o->session->session.seats[i].shard;
-        if (f->slices[i] == NULL)
+    for (size_t i = 0; i < o->slot_count; i++) {
+        upload.objects[i].shard = o->session->session.slots[i].shard;
+        if (buffer->slices[i] == NULL)
             continue;
-        l.to[i].pieces[0] =
-            (struct sl_view){ f->heads + i * SL_SHARD_HEAD_BYTES, SL_SHARD_HEAD_BYTES };
-        l.to[i].pieces[1] = (struct sl_view){ f->slices[i], SL_SLICE_BYTES };
-        SL_TRY(sl_checksum_note(o, i, SL_OBJECT_FULL, l.number, l.to[i].pieces, 2, err));
+        upload.objects[i].pieces[0] =
+            (struct sl_view){ buffer->shard_headers + i * SL_SHARD_HEADER_BYTES,
+                              SL_SHARD_HEADER_BYTES };
+        upload.objects[i].pieces[1] = (struct sl_view){ buffer->slices[i], SL_SLICE_BYTES };
+        SL_TRY(sl_unplug_record_checksum(o, i, SL_OBJECT_SHARD, upload.number,
+                                         upload.objects[i].pieces, 2, err));
     }
-    return sl_sending_give(o->sending, &l, err);
+    return sl_uploader_submit(o->uploader, &upload, err);
 }
 
-sl_rc sl_offload_hand(void *job, void *item, struct sl_line *line, struct sl_err *err)
+sl_rc sl_offload_send_stage(void *ctx, void *item, struct sl_pipeline *pipeline, struct sl_err *err)
 {
-    struct offload *o = job;
-    struct flight *f = item;
-    struct part_plan *p = f->plan;
-    bool bare = f->bare;
+    struct offload *o = ctx;
+    struct pack_buffer *buffer = item;
+    struct pending_part *p = buffer->part;
+    bool is_empty = buffer->is_empty;
 
-    (void)line;
-    SL_TRY(sl_reporter_go_on(o->in->voice, err));
-    SL_TRY(sl_unplug_want_keepers(o, err));
-    if (!bare)
-        SL_TRY(describe_pack(p, f, err));
-    line_up(o, f, p);
-    if (!bare)
-        SL_TRY(give(o, f, p, err));
-    return o->in->one_thread ? sl_account_finish(o, err) : SL_OK;
+    (void)pipeline;
+    SL_TRY(sl_reporter_check_cancelled(o->args->reporter, err));
+    SL_TRY(sl_unplug_require_keepers(o, err));
+    if (!is_empty)
+        SL_TRY(save_pack_header_in_part(p, buffer, err));
+    register_pack_with_part(o, buffer, p);
+    if (!is_empty)
+        SL_TRY(queue_pack_shards(o, buffer, p, err));
+    return o->args->one_thread ? sl_offload_flush_parts(o, err) : SL_OK;
 }
 
-sl_rc sl_flight_borrow(struct offload *o, struct sl_line *line, struct flight **ret,
-                       struct sl_err *err)
+sl_rc sl_offload_acquire_buffer(struct offload *o, struct sl_pipeline *pipeline,
+                                struct pack_buffer **ret, struct sl_err *err)
 {
     sl_rc rc = SL_OK;
 
-    sl_gate_lock(o->gate);
-    while (o->idle_count == 0 && rc == SL_OK) {
-        rc = sl_sending_wait(o->sending, SL_WANTED_ROOM, err);
-        if (rc == SL_OK && sl_line_failed(line))
+    sl_mutex_lock(o->mutex);
+    while (o->free_count == 0 && rc == SL_OK) {
+        rc = sl_uploader_wait(o->uploader, SL_WAIT_FOR_MEMORY, err);
+        if (rc == SL_OK && sl_pipeline_has_failed(pipeline))
             rc = sl_fail(err, SL_E_CANCELLED, _("stopped"));
     }
     if (rc == SL_OK)
-        *ret = o->idle[--o->idle_count];
-    sl_gate_unlock(o->gate);
+        *ret = o->free_buffers[--o->free_count];
+    sl_mutex_unlock(o->mutex);
     return rc;
 }

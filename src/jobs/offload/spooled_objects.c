@@ -9,147 +9,151 @@
 #include "base/message.h"
 #include "offload/internal.h"
 
-sl_rc sl_account_owe(struct offload *o, const struct sl_id *keeper, const struct sl_object *name,
-                     struct sl_err *err)
+sl_rc sl_offload_record_spooled(struct offload *o, const struct sl_id *keeper,
+                                const struct sl_object *name, struct sl_err *err)
 {
-    struct owed one = { .keeper = *keeper, .kind = (uint8_t)name->kind };
+    struct spooled_object object = { .keeper = *keeper, .kind = (uint8_t)name->kind };
 
-    memcpy(one.name, name->name, sizeof one.name);
-    return sl_buf_put(&o->owed, (struct sl_view){ (const uint8_t *)&one, sizeof one }, err);
+    memcpy(object.name, name->name, sizeof object.name);
+    return sl_buf_put(&o->spooled, (struct sl_view){ (const uint8_t *)&object, sizeof object },
+                      err);
 }
 
-static sl_rc note_waiting(struct offload *o, struct sl_view list, struct sl_err *err)
+static sl_rc write_spooled_to_ledger(struct offload *o, struct sl_view list, struct sl_err *err)
 {
-    const struct owed *owed = (const struct owed *)list.at;
-    size_t count = list.len / sizeof *owed;
-    struct sl_fact *facts = calloc(count, sizeof *facts);
+    const struct spooled_object *spooled = (const struct spooled_object *)list.at;
+    size_t count = list.len / sizeof *spooled;
+    struct sl_ledger_fact *facts = calloc(count, sizeof *facts);
 
-    SL_TRY(sl_have(facts, err));
+    SL_TRY(sl_check_alloc(facts, err));
     for (size_t i = 0; i < count; i++)
-        facts[i] =
-            (struct sl_fact){ SL_HELD_WAITS, &owed[i].keeper, SL_THING_OBJECT, owed[i].name };
-    sl_rc rc = sl_ledger_note(o->ledger, facts, count, err);
+        facts[i] = (struct sl_ledger_fact){ SL_COPY_SPOOLED, &spooled[i].keeper, SL_SUBJECT_OBJECT,
+                                            spooled[i].name };
+    sl_rc rc = sl_ledger_record(o->ledger, facts, count, err);
     free(facts);
     return rc;
 }
 
 /* Lanes go on meanwhile: what is written down is a copy. */
-sl_rc sl_account_save_owed(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_save_spooled_list(struct offload *o, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) now = sl_buf_upto(SIZE_MAX / 2);
+    SL_AUTO_CLEAR(buf) copy = sl_buf_upto(SIZE_MAX / 2);
 
-    sl_gate_lock(o->gate);
-    struct sl_view fresh = { o->owed.at, o->owed.len - o->owed_saved };
-    if (fresh.len > 0)
-        fresh.at += o->owed_saved;
-    sl_rc rc = sl_buf_put(&now, fresh, err);
-    sl_gate_unlock(o->gate);
+    sl_mutex_lock(o->mutex);
+    struct sl_view unsaved = { o->spooled.at, o->spooled.len - o->spooled_saved };
+    if (unsaved.len > 0)
+        unsaved.at += o->spooled_saved;
+    sl_rc rc = sl_buf_put(&copy, unsaved, err);
+    sl_mutex_unlock(o->mutex);
     SL_TRY(rc);
-    if (now.len == 0)
+    if (copy.len == 0)
         return SL_OK;
-    SL_TRY(note_waiting(o, sl_buf_view(&now), err));
-    o->owed_saved += now.len;
-    o->state.owed = 0;
-    return sl_ledger_stands(o->ledger, &o->state.noted_to, err);
+    SL_TRY(write_spooled_to_ledger(o, sl_buf_view(&copy), err));
+    o->spooled_saved += copy.len;
+    o->state.legacy_spool_count = 0;
+    return sl_ledger_refresh(o->ledger, &o->state.ledger_to, err);
 }
 
 /* Of what one run gave its keepers, all that went into the spool first. */
-static sl_rc recall_kind(struct offload *o, const struct sl_name_key *names,
-                         enum sl_object_kind kind, uint64_t count, struct sl_err *err)
+static sl_rc load_spooled_of_kind(struct offload *o, const struct sl_name_key *names,
+                                  enum sl_object_kind kind, uint64_t count, struct sl_err *err)
 {
-    for (size_t i = 0; i < o->seat_count; i++) {
-        const struct sl_keeper_info *info = o->seats[i].info;
-        uint8_t shard = kind == SL_OBJECT_FULL ? info->shard : 0;
-        for (uint64_t each = 0; each < count * SL_ATTEMPTS_MAX; each++) {
-            enum sl_held held;
+    for (size_t i = 0; i < o->slot_count; i++) {
+        const struct sl_keeper_info *info = o->slots[i].info;
+        uint8_t shard = kind == SL_OBJECT_SHARD ? info->shard : 0;
+        for (uint64_t n = 0; n < count * SL_ATTEMPTS_MAX; n++) {
+            enum sl_copy_state state;
             struct sl_object name;
-            sl_object_of(names, kind, &info->id, each / SL_ATTEMPTS_MAX, shard,
-                         (uint32_t)(each % SL_ATTEMPTS_MAX), &name);
-            if (sl_ledger_find(o->ledger, SL_AMONG(SL_HELD_WAITS), &info->id, SL_THING_OBJECT,
-                               name.name, &held, NULL) &&
-                held == SL_HELD_WAITS)
-                SL_TRY(sl_account_owe(o, &info->id, &name, err));
+            sl_object_derive_name(names, kind, &info->id, n / SL_ATTEMPTS_MAX, shard,
+                                  (uint32_t)(n % SL_ATTEMPTS_MAX), &name);
+            if (sl_ledger_find_state(o->ledger, SL_STATE_BIT(SL_COPY_SPOOLED), &info->id,
+                                     SL_SUBJECT_OBJECT, name.name, &state, NULL) &&
+                state == SL_COPY_SPOOLED)
+                SL_TRY(sl_offload_record_spooled(o, &info->id, &name, err));
         }
     }
     return SL_OK;
 }
 
 /* Names are made again from the sessions' keys: no list of them lies in this home. */
-static sl_rc recall_all(struct offload *o, struct sl_err *err)
+static sl_rc load_spooled_of_all_sessions(struct offload *o, struct sl_err *err)
 {
-    size_t sessions = sl_state_sessions(&o->state);
+    size_t sessions = sl_state_session_count(&o->state);
 
     for (size_t i = 0; i < sessions; i++) {
         struct sl_name_key names = { NULL };
         uint64_t packs = 0, entries = 0;
-        SL_TRY(sl_state_session(&o->state, i, &names, &packs, &entries, err));
+        SL_TRY(sl_state_get_session(&o->state, i, &names, &packs, &entries, err));
         entries = i + 1 == sessions ? o->state.entries : entries;
-        sl_rc rc = recall_kind(o, &names, SL_OBJECT_FULL, packs, err);
+        sl_rc rc = load_spooled_of_kind(o, &names, SL_OBJECT_SHARD, packs, err);
         if (rc == SL_OK)
-            rc = recall_kind(o, &names, SL_OBJECT_SLIP, entries, err);
+            rc = load_spooled_of_kind(o, &names, SL_OBJECT_ENTRY, entries, err);
         sl_secret_free(names.bytes);
         SL_TRY(rc);
     }
     return SL_OK;
 }
 
-sl_rc sl_account_recall(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_load_spooled_list(struct offload *o, struct sl_err *err)
 {
-    const struct sl_ledger_mark mark = { o->state.noted_from, o->state.noted_to };
+    const struct sl_ledger_range range = { o->state.ledger_from, o->state.ledger_to };
 
-    if (o->state.owed > 0) { /* of release 0.1: it becomes rows with the next state */
-        SL_TRY(sl_ledger_stands(o->ledger, &o->state.noted_from, err));
-        o->state.noted_to = o->state.noted_from;
-        return sl_state_load_owed(o->place, o->state.owed, &o->owed, err);
+    if (o->state.legacy_spool_count > 0) { /* of release 0.1: it becomes rows with the next state */
+        SL_TRY(sl_ledger_refresh(o->ledger, &o->state.ledger_from, err));
+        o->state.ledger_to = o->state.ledger_from;
+        return sl_state_load_legacy_spool_list(o->state_file, o->state.legacy_spool_count,
+                                               &o->spooled, err);
     }
-    if (!sl_ledger_has_all(o->ledger, &mark))
+    if (!sl_ledger_has_all_rows(o->ledger, &range))
         return sl_fail(err, SL_E_BROKEN,
                        _("the key folder's record of which data was waiting in the spool is lost"));
-    if (mark.from != mark.to)
-        SL_TRY(recall_all(o, err));
-    o->owed_saved = o->owed.len;
+    if (range.from != range.to)
+        SL_TRY(load_spooled_of_all_sessions(o, err));
+    o->spooled_saved = o->spooled.len;
     return SL_OK;
 }
 
-static void judge_owed(struct offload *o, const struct owed *one)
+static void apply_spooled_object_state(struct offload *o, const struct spooled_object *object)
 {
-    struct sl_object name = { .kind = (enum sl_object_kind)one->kind };
+    struct sl_object name = { .kind = (enum sl_object_kind)object->kind };
 
-    memcpy(name.name, one->name, sizeof name.name);
-    for (size_t i = 0; i < o->seat_count; i++) {
-        const struct known *s = &o->seats[i];
-        uint32_t place = 1u << s->lane.place;
-        if (!sl_id_same(&s->info->id, &one->keeper) || (o->state.kept & place) == 0)
+    memcpy(name.name, object->name, sizeof name.name);
+    for (size_t i = 0; i < o->slot_count; i++) {
+        const struct keeper_slot *s = &o->slots[i];
+        uint32_t keeper_bit = 1u << s->queue.keeper_index;
+        if (!sl_id_equal(&s->info->id, &object->keeper) ||
+            (o->state.held_or_spooled & keeper_bit) == 0)
             continue;
-        enum sl_held held = sl_spool_fate(o->spool, &s->info->id, &name);
-        if (held == SL_HELD_LACKS)
-            o->state.kept &= ~place;
-        if (held == SL_HELD_MEMORY)
-            o->state.weak |= place;
-        if (held == SL_HELD_TAKEN)
-            o->taken |= place;
+        enum sl_copy_state state = sl_spool_object_state(o->spool, &s->info->id, &name);
+        if (state == SL_COPY_MISSING)
+            o->state.held_or_spooled &= ~keeper_bit;
+        if (state == SL_COPY_CACHED)
+            o->state.read_from_cache |= keeper_bit;
+        if (state == SL_COPY_ACCEPTED)
+            o->spooled_unverified |= keeper_bit;
     }
 }
 
-void sl_account_miss(struct offload *o)
+void sl_offload_detect_spool_losses(struct offload *o)
 {
     uint32_t number = 0;
 
-    if (sl_ledger_stands(o->ledger, &number, NULL) != SL_OK)
-        o->homeless = true;
-    sl_gate_lock(o->gate);
-    o->taken = 0;
-    for (size_t i = 0; i < o->owed.len / sizeof(struct owed) && !o->homeless; i++)
-        judge_owed(o, (const struct owed *)o->owed.at + i);
-    sl_gate_unlock(o->gate);
+    if (sl_ledger_refresh(o->ledger, &number, NULL) != SL_OK)
+        o->home_unavailable = true;
+    sl_mutex_lock(o->mutex);
+    o->spooled_unverified = 0;
+    for (size_t i = 0; i < o->spooled.len / sizeof(struct spooled_object) && !o->home_unavailable;
+         i++)
+        apply_spooled_object_state(o, (const struct spooled_object *)o->spooled.at + i);
+    sl_mutex_unlock(o->mutex);
 }
 
-void sl_offload_warn_of_spool(struct offload *o)
+void sl_offload_warn_if_spool_in_ram(struct offload *o)
 {
-    sl_gate_lock(o->gate);
+    sl_mutex_lock(o->mutex);
     const bool first_use = o->spool_grows && !o->spool_examined;
     o->spool_examined |= first_use;
-    sl_gate_unlock(o->gate);
+    sl_mutex_unlock(o->mutex);
     if (first_use)
-        sl_spool_warn_memory(o->in->home, o->in->vault, o->in->voice);
+        sl_spool_warn_if_in_memory(o->args->home, o->args->vault, o->args->reporter);
 }

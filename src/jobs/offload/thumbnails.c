@@ -15,274 +15,287 @@
 #include "home/scratch.h"
 #include "pipeline/threads.h"
 
-#define CLIPS_MAX      10000u
-#define PICTURES_BYTES (32u << 20) /* some 4,000: a page that a browser still opens */
-#define SECOND_NS      UINT64_C(1000000000)
-#define CLIP_NS        (60 * SECOND_NS) /* for one clip, on a machine that is busy */
-#define WAIT_NS        (4 * SECOND_NS)  /* once the card is read; or, if that is more, ... */
-#define WAIT_SHARE     50u              /* ... this part of the time that its reading took */
+#define CLIPS_MAX       10000u
+#define PICTURES_BYTES  (32u << 20) /* some 4,000: a page that a browser still opens */
+#define SECOND_NS       UINT64_C(1000000000)
+#define CLIP_TIMEOUT_NS (60 * SECOND_NS) /* for one clip, on a machine that is busy */
+#define WAIT_NS         (4 * SECOND_NS)  /* once the card is read; or, if that is more, ... */
+#define WAIT_DIVISOR    50u              /* ... this part of the time that its reading took */
 
-struct sl_glances {
-    const struct sl_offload_in *in;
+struct sl_thumbnails {
+    const struct sl_offload_args *args;
     struct sl_card *card;
-    struct sl_clips_seen *seen; /* until it begins */
-    struct sl_clips clips;
-    struct sl_glance *all;         /* each belongs to the hand that took it */
-    uint64_t began_ns, most_bytes; /* of all pictures */
-    bool spares;                   /* the card */
-    struct sl_crew *hand;
-    struct sl_gate *gate;
+    struct sl_proxy_scan *scan; /* until it begins */
+    struct sl_proxy_pairs clips;
+    struct sl_thumbnail *results;         /* each belongs to the hand that took it */
+    uint64_t start_ns, max_picture_bytes; /* of all pictures */
+    bool card_failing;                    /* the card */
+    struct sl_threads *worker;
+    struct sl_mutex *mutex;
     /* The gate's: */
     size_t next;
-    uint64_t until_ns;
-    enum sl_cage_trouble cage;
-    bool cage_tried;
+    uint64_t deadline_ns;
+    enum sl_media_sandbox_status sandbox;
+    bool sandbox_tried;
     struct sl_scratch *pictures;
     bool full;
 };
 
-struct turn { /* of one clip */
-    struct sl_glances *g;
-    uint64_t until_ns;
+struct clip_timer { /* of one clip */
+    struct sl_thumbnails *thumbs;
+    uint64_t deadline_ns;
 };
 
-static uint64_t now_ns(const struct sl_glances *g)
+static uint64_t now_ns(const struct sl_thumbnails *thumbs)
 {
-    return g->in->os->monotonic_ns(g->in->os->self);
+    return thumbs->args->os->monotonic_ns(thumbs->args->os->self);
 }
 
-static void end_at(struct sl_glances *g, uint64_t ns)
+static void shorten_deadline(struct sl_thumbnails *thumbs, uint64_t ns)
 {
-    sl_gate_lock(g->gate);
-    g->until_ns = ns < g->until_ns ? ns : g->until_ns;
-    sl_gate_unlock(g->gate);
+    sl_mutex_lock(thumbs->mutex);
+    thumbs->deadline_ns = ns < thumbs->deadline_ns ? ns : thumbs->deadline_ns;
+    sl_mutex_unlock(thumbs->mutex);
 }
 
-static bool is_over(struct sl_glances *g)
+static bool should_stop(struct sl_thumbnails *thumbs)
 {
-    sl_gate_lock(g->gate);
-    uint64_t until_ns = g->until_ns;
-    sl_gate_unlock(g->gate);
-    return (until_ns != UINT64_MAX && now_ns(g) >= until_ns) ||
-           sl_reporter_go_on(g->in->voice, NULL) != SL_OK;
+    sl_mutex_lock(thumbs->mutex);
+    uint64_t deadline_ns = thumbs->deadline_ns;
+    sl_mutex_unlock(thumbs->mutex);
+    return (deadline_ns != UINT64_MAX && now_ns(thumbs) >= deadline_ns) ||
+           sl_reporter_check_cancelled(thumbs->args->reporter, NULL) != SL_OK;
 }
 
-static bool turn_is_over(void *who)
+static bool should_stop_clip(void *ctx)
 {
-    const struct turn *t = who;
+    const struct clip_timer *t = ctx;
 
-    return is_over(t->g) || now_ns(t->g) >= t->until_ns;
+    return should_stop(t->thumbs) || now_ns(t->thumbs) >= t->deadline_ns;
 }
 
 /* ---- one clip ---- */
 
 /* The cage is tried only once a clip has failed: where all is well that would be two programs for
  * nothing. */
-static bool has_no_cage(struct sl_glances *g, bool tries)
+static bool is_sandbox_unavailable(struct sl_thumbnails *thumbs, bool may_test)
 {
-    sl_gate_lock(g->gate);
-    enum sl_cage_trouble cage = g->cage;
-    tries &= !g->cage_tried;
-    sl_gate_unlock(g->gate);
-    if (tries) {
-        cage = sl_cage_try(g->in->os);
-        sl_gate_lock(g->gate);
-        g->cage = cage;
-        g->cage_tried = true;
-        sl_gate_unlock(g->gate);
+    sl_mutex_lock(thumbs->mutex);
+    enum sl_media_sandbox_status sandbox = thumbs->sandbox;
+    may_test &= !thumbs->sandbox_tried;
+    sl_mutex_unlock(thumbs->mutex);
+    if (may_test) {
+        sandbox = sl_media_sandbox_check(thumbs->args->os);
+        sl_mutex_lock(thumbs->mutex);
+        thumbs->sandbox = sandbox;
+        thumbs->sandbox_tried = true;
+        sl_mutex_unlock(thumbs->mutex);
     }
-    return cage != SL_CAGE_WORKS;
+    return sandbox != SL_MEDIA_SANDBOX_WORKS;
 }
 
 /* Scratch that failed once may lack a piece: it takes no more, and what it has stays right. */
-static enum sl_glance_end keep_picture(struct sl_glances *g, struct sl_glance *c,
-                                       struct sl_view jpeg)
+static enum sl_thumbnail_result save_thumbnail(struct sl_thumbnails *thumbs,
+                                               struct sl_thumbnail *thumb, struct sl_view jpeg)
 {
-    sl_gate_lock(g->gate);
-    c->picture_at = sl_scratch_bytes(g->pictures);
-    g->full = g->full || c->picture_at + jpeg.len > g->most_bytes ||
-              sl_scratch_put(g->pictures, jpeg, NULL) != SL_OK;
-    c->picture_bytes = g->full ? 0 : jpeg.len;
-    sl_gate_unlock(g->gate);
-    return c->picture_bytes > 0 ? SL_GLANCE_PICTURE : SL_GLANCE_NO_ROOM;
+    sl_mutex_lock(thumbs->mutex);
+    thumb->picture_at = sl_scratch_bytes(thumbs->pictures);
+    thumbs->full = thumbs->full || thumb->picture_at + jpeg.len > thumbs->max_picture_bytes ||
+                   sl_scratch_append(thumbs->pictures, jpeg, NULL) != SL_OK;
+    thumb->picture_bytes = thumbs->full ? 0 : jpeg.len;
+    sl_mutex_unlock(thumbs->mutex);
+    return thumb->picture_bytes > 0 ? SL_THUMBNAIL_OK : SL_THUMBNAIL_NO_SPACE;
 }
 
-static enum sl_glance_end look_into(struct sl_glances *g, struct sl_glance *c, int clip)
+static enum sl_thumbnail_result extract_thumbnail(struct sl_thumbnails *thumbs,
+                                                  struct sl_thumbnail *thumb, int clip)
 {
-    struct turn turn = { g, now_ns(g) + CLIP_NS };
-    const struct sl_reporter voice = { .who = &turn, .stopped = turn_is_over };
-    SL_AUTO_CLEAR(buf) jpeg = sl_buf_upto(SL_STILL_BYTES_MAX);
+    struct clip_timer timer = { thumbs, now_ns(thumbs) + CLIP_TIMEOUT_NS };
+    const struct sl_reporter reporter = { .ctx = &timer, .is_cancelled = should_stop_clip };
+    SL_AUTO_CLEAR(buf) jpeg = sl_buf_upto(SL_THUMBNAIL_BYTES_MAX);
 
-    sl_rc rc = sl_media_glance(g->in->os, &voice, clip, &c->look, NULL);
-    if (rc == SL_OK && !c->look.film)
-        return c->look.sounds > 0 && !c->look.unknown_film ? SL_GLANCE_SOUND : SL_GLANCE_NO_PICTURE;
+    sl_rc rc = sl_preview_probe(thumbs->args->os, &reporter, clip, &thumb->info, NULL);
+    if (rc == SL_OK && !thumb->info.has_video)
+        return thumb->info.audio_tracks > 0 && !thumb->info.has_unknown_video
+                   ? SL_THUMBNAIL_AUDIO_ONLY
+                   : SL_THUMBNAIL_NO_PICTURE;
     if (rc == SL_OK)
-        rc = sl_media_still(g->in->os, &voice, clip, &c->look, &jpeg, NULL);
+        rc =
+            sl_preview_make_thumbnail(thumbs->args->os, &reporter, clip, &thumb->info, &jpeg, NULL);
     if (rc == SL_OK)
-        return keep_picture(g, c, sl_buf_view(&jpeg));
+        return save_thumbnail(thumbs, thumb, sl_buf_view(&jpeg));
     if (rc == SL_E_CANCELLED)
-        return now_ns(g) >= turn.until_ns ? SL_GLANCE_HANGS : SL_GLANCE_LATE;
-    if (has_no_cage(g, true))
-        return SL_GLANCE_NO_CAGE;
-    return c->look.film ? SL_GLANCE_NO_PICTURE : SL_GLANCE_BROKEN;
+        return now_ns(thumbs) >= timer.deadline_ns ? SL_THUMBNAIL_TIMED_OUT : SL_THUMBNAIL_LATE;
+    if (is_sandbox_unavailable(thumbs, true))
+        return SL_THUMBNAIL_NO_SANDBOX;
+    return thumb->info.has_video ? SL_THUMBNAIL_NO_PICTURE : SL_THUMBNAIL_BROKEN;
 }
 
-static enum sl_glance_end glance_at(struct sl_glances *g, struct sl_glance *c)
+static enum sl_thumbnail_result open_and_process_clip(struct sl_thumbnails *thumbs,
+                                                      struct sl_thumbnail *thumb)
 {
-    const struct sl_os *os = g->in->os;
-    SL_AUTO_FD clip = { os, sl_card_reach(g->card, sl_view_of(c->path), O_NONBLOCK) };
-    uint8_t front[SL_MEDIA_FRONT_BYTES];
+    const struct sl_os *os = thumbs->args->os;
+    SL_AUTO_FD clip = { os, sl_card_open_path(thumbs->card, sl_view_of(thumb->path), O_NONBLOCK) };
+    uint8_t header[SL_PREVIEW_HEADER_BYTES];
 
-    ssize_t got = clip.fd < 0 ? -1 : sl_os_pread_all(os, clip.fd, front, sizeof front, 0);
-    bool worth = got > 0 && sl_media_may_open((struct sl_view){ front, (size_t)got });
-    sl_wipe(front, sizeof front);
-    if (!worth)
-        return got < 0 ? SL_GLANCE_UNREAD : SL_GLANCE_FOREIGN;
-    if (has_no_cage(g, false))
-        return SL_GLANCE_NO_CAGE;
-    sl_card_guest(g->card, true);
-    enum sl_glance_end end = look_into(g, c, clip.fd);
-    sl_card_guest(g->card, false);
-    return end;
+    ssize_t got = clip.fd < 0 ? -1 : sl_os_pread_all(os, clip.fd, header, sizeof header, 0);
+    bool known_format =
+        got > 0 && sl_preview_is_media_file((struct sl_view){ header, (size_t)got });
+    sl_wipe(header, sizeof header);
+    if (!known_format)
+        return got < 0 ? SL_THUMBNAIL_UNREADABLE : SL_THUMBNAIL_UNKNOWN_FORMAT;
+    if (is_sandbox_unavailable(thumbs, false))
+        return SL_THUMBNAIL_NO_SANDBOX;
+    sl_card_track_other_reader(thumbs->card, true);
+    enum sl_thumbnail_result result = extract_thumbnail(thumbs, thumb, clip.fd);
+    sl_card_track_other_reader(thumbs->card, false);
+    return result;
 }
 
 /* ---- all of them ---- */
 
-static void work(void *job, size_t)
+static void process_clips(void *ctx, size_t)
 {
-    struct sl_glances *g = job;
+    struct sl_thumbnails *thumbs = ctx;
 
-    while (!is_over(g)) {
-        sl_gate_lock(g->gate);
-        struct sl_glance *c = g->next < g->clips.count ? &g->all[g->next++] : NULL;
-        sl_gate_unlock(g->gate);
-        if (c == NULL)
+    while (!should_stop(thumbs)) {
+        sl_mutex_lock(thumbs->mutex);
+        struct sl_thumbnail *thumb =
+            thumbs->next < thumbs->clips.count ? &thumbs->results[thumbs->next++] : NULL;
+        sl_mutex_unlock(thumbs->mutex);
+        if (thumb == NULL)
             break;
-        c->end = glance_at(g, c);
+        thumb->result = open_and_process_clip(thumbs, thumb);
     }
     sl_wipe_stack_deep(); /* of names and pictures */
 }
 
-sl_rc sl_glances_new(const struct sl_offload_in *in, struct sl_card *card, struct sl_glances **ret,
-                     struct sl_err *err)
+sl_rc sl_thumbnails_new(const struct sl_offload_args *args, struct sl_card *card,
+                        struct sl_thumbnails **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(glances) *g = calloc(1, sizeof *g);
+    SL_AUTO_FREE(thumbnails) *thumbs = calloc(1, sizeof *thumbs);
 
-    SL_TRY(sl_have(g, err));
-    *g = (struct sl_glances){ .in = in, .card = card, .until_ns = UINT64_MAX };
-    SL_TRY(sl_gate_new(&g->gate, err));
-    SL_TRY(sl_clips_seen_new(&g->seen, err));
+    SL_TRY(sl_check_alloc(thumbs, err));
+    *thumbs = (struct sl_thumbnails){ .args = args, .card = card, .deadline_ns = UINT64_MAX };
+    SL_TRY(sl_mutex_new(&thumbs->mutex, err));
+    SL_TRY(sl_proxy_scan_new(&thumbs->scan, err));
     /* FFmpeg alone takes more than --low-memory promises. */
-    sl_clips_with_sound(g->seen, in->low_memory && !in->report.all_clips ? 0 : CLIPS_MAX);
-    *ret = SL_TAKE(g);
+    sl_proxy_scan_include_audio(thumbs->scan,
+                                args->low_memory && !args->report.all_clips ? 0 : CLIPS_MAX);
+    *ret = SL_TAKE(thumbs);
     return SL_OK;
 }
 
-void sl_glances_free(struct sl_glances *g)
+void sl_thumbnails_free(struct sl_thumbnails *thumbs)
 {
-    if (g == NULL)
+    if (thumbs == NULL)
         return;
-    if (g->hand != NULL)
-        end_at(g, 0);
-    sl_crew_join(g->hand);
-    sl_scratch_free(g->pictures);
-    free(g->all);
-    sl_clips_clear(&g->clips);
-    sl_clips_seen_free(g->seen);
-    sl_gate_free(g->gate);
-    free(g);
+    if (thumbs->worker != NULL)
+        shorten_deadline(thumbs, 0);
+    sl_threads_join(thumbs->worker);
+    sl_scratch_free(thumbs->pictures);
+    free(thumbs->results);
+    sl_proxy_pairs_clear(&thumbs->clips);
+    sl_proxy_scan_free(thumbs->scan);
+    sl_mutex_free(thumbs->mutex);
+    free(thumbs);
 }
 
-void sl_glances_see(struct sl_glances *g, const struct sl_card_item *item)
+void sl_thumbnails_scan_item(struct sl_thumbnails *thumbs, const struct sl_card_item *item)
 {
-    sl_clips_see(g->seen, item);
+    sl_proxy_scan_item(thumbs->scan, item);
 }
 
 /* A home that is nearly full has room for no more than stays in memory, here and in the report:
  * what it has left is the roll's. */
-static uint64_t room_for_pictures(const struct sl_glances *g)
+static uint64_t thumbnail_space_limit(const struct sl_thumbnails *thumbs)
 {
-    const struct sl_os *os = g->in->os;
+    const struct sl_os *os = thumbs->args->os;
     SL_AUTO_FD dir = { os, -1 };
     struct sl_os_space space = { 0 };
 
-    if (sl_home_folder(g->in->home, g->in->vault, "state", &dir.fd, NULL) == SL_OK)
+    if (sl_home_open_or_create_folder(thumbs->args->home, thumbs->args->vault, "state", &dir.fd,
+                                      NULL) == SL_OK)
         (void)os->space(os->self, dir.fd, &space);
     return space.free_bytes >= UINT64_C(8) * PICTURES_BYTES ? PICTURES_BYTES
-                                                            : SL_SCRATCH_HELD_BYTES / 2;
+                                                            : SL_SCRATCH_IN_MEMORY_BYTES / 2;
 }
 
-static sl_rc list_clips(struct sl_glances *g, struct sl_err *err)
+static sl_rc list_clips(struct sl_thumbnails *thumbs, struct sl_err *err)
 {
-    SL_AUTO_FREE(clips_seen) *seen = SL_TAKE(g->seen);
+    SL_AUTO_FREE(proxy_scan) *scan = SL_TAKE(thumbs->scan);
 
-    SL_TRY(sl_clips_find(seen, &g->clips, err));
-    g->all = calloc(g->clips.count + 1, sizeof *g->all);
-    SL_TRY(sl_have(g->all, err));
-    for (size_t i = 0; i < g->clips.count; i++)
-        g->all[i].path = g->clips.at[i].path;
-    g->most_bytes = g->clips.count > 0 ? room_for_pictures(g) : 0;
-    return sl_scratch_new(g->in->home, g->in->vault, &g->pictures, err);
+    SL_TRY(sl_proxy_pairs_find(scan, &thumbs->clips, err));
+    thumbs->results = calloc(thumbs->clips.count + 1, sizeof *thumbs->results);
+    SL_TRY(sl_check_alloc(thumbs->results, err));
+    for (size_t i = 0; i < thumbs->clips.count; i++)
+        thumbs->results[i].path = thumbs->clips.at[i].path;
+    thumbs->max_picture_bytes = thumbs->clips.count > 0 ? thumbnail_space_limit(thumbs) : 0;
+    return sl_scratch_new(thumbs->args->home, thumbs->args->vault, &thumbs->pictures, err);
 }
 
-sl_rc sl_glances_begin(struct sl_glances *g, bool *any, struct sl_err *err)
+sl_rc sl_thumbnails_start(struct sl_thumbnails *thumbs, bool *has_clips, struct sl_err *err)
 {
-    if (g->seen != NULL) {
-        SL_TRY(list_clips(g, err));
-        g->began_ns = now_ns(g);
-        if (g->clips.count > 0 && !g->in->one_thread) /* without a hand all is done at the end */
-            (void)sl_crew_start(1, work, NULL, g, &g->hand, NULL);
+    if (thumbs->scan != NULL) {
+        SL_TRY(list_clips(thumbs, err));
+        thumbs->start_ns = now_ns(thumbs);
+        /* without a hand all is done at the end */
+        if (thumbs->clips.count > 0 && !thumbs->args->one_thread)
+            (void)sl_threads_start(1, process_clips, NULL, thumbs, &thumbs->worker, NULL);
     }
-    *any = g->clips.count > 0 || g->clips.beyond > 0;
+    *has_clips = thumbs->clips.count > 0 || thumbs->clips.omitted > 0;
     return SL_OK;
 }
 
-size_t sl_glances_memory(const struct sl_glances *g)
+size_t sl_thumbnails_memory_bytes(const struct sl_thumbnails *thumbs)
 {
     size_t bytes = 0;
 
-    for (size_t i = 0; g != NULL && i < g->clips.count; i++)
-        bytes += sizeof *g->all + sizeof *g->clips.at + 2 * strlen(g->clips.at[i].path);
+    for (size_t i = 0; thumbs != NULL && i < thumbs->clips.count; i++)
+        bytes += sizeof *thumbs->results + sizeof *thumbs->clips.at +
+                 2 * strlen(thumbs->clips.at[i].path);
     return bytes;
 }
 
-void sl_glances_spare_card(struct sl_glances *g)
+void sl_thumbnails_stop_reading_card(struct sl_thumbnails *thumbs)
 {
-    g->spares = true;
-    end_at(g, 0);
+    thumbs->card_failing = true;
+    shorten_deadline(thumbs, 0);
 }
 
-void sl_glances_end(struct sl_glances *g)
+void sl_thumbnails_finish(struct sl_thumbnails *thumbs)
 {
-    const uint64_t now = now_ns(g), share = (now - g->began_ns) / WAIT_SHARE;
+    const uint64_t now = now_ns(thumbs), fraction_ns = (now - thumbs->start_ns) / WAIT_DIVISOR;
 
-    if (!g->in->report.all_clips)
-        end_at(g, now + (share > WAIT_NS ? share : WAIT_NS));
-    work(g, 1);
-    sl_crew_join(SL_TAKE(g->hand));
-    end_at(g, 0);
-    for (size_t i = 0; g->spares && i < g->clips.count; i++)
-        if (g->all[i].end == SL_GLANCE_LATE)
-            g->all[i].end = SL_GLANCE_UNREAD;
+    if (!thumbs->args->report.all_clips)
+        shorten_deadline(thumbs, now + (fraction_ns > WAIT_NS ? fraction_ns : WAIT_NS));
+    process_clips(thumbs, 1);
+    sl_threads_join(SL_TAKE(thumbs->worker));
+    shorten_deadline(thumbs, 0);
+    for (size_t i = 0; thumbs->card_failing && i < thumbs->clips.count; i++)
+        if (thumbs->results[i].result == SL_THUMBNAIL_LATE)
+            thumbs->results[i].result = SL_THUMBNAIL_UNREADABLE;
 }
 
-struct sl_glanced sl_glances_all(const struct sl_glances *g)
+struct sl_thumbnail_list sl_thumbnails_get_list(const struct sl_thumbnails *thumbs)
 {
-    return (struct sl_glanced){ g->all, g->clips.count, g->clips.beyond, g->cage };
+    return (struct sl_thumbnail_list){ thumbs->results, thumbs->clips.count, thumbs->clips.omitted,
+                                       thumbs->sandbox };
 }
 
-static int by_path(const void *path, const void *glance)
+static int compare_by_path(const void *path, const void *thumb)
 {
-    return strcmp(path, ((const struct sl_glance *)glance)->path);
+    return strcmp(path, ((const struct sl_thumbnail *)thumb)->path);
 }
 
-const struct sl_glance *sl_glances_find(const struct sl_glances *g, const char *path)
+const struct sl_thumbnail *sl_thumbnails_find(const struct sl_thumbnails *thumbs, const char *path)
 {
-    return bsearch(path, g->all, g->clips.count, sizeof *g->all, by_path);
+    return bsearch(path, thumbs->results, thumbs->clips.count, sizeof *thumbs->results,
+                   compare_by_path);
 }
 
-sl_rc sl_glances_picture(const struct sl_glances *g, const struct sl_glance *of,
-                         uint8_t ret[SL_STILL_BYTES_MAX], struct sl_err *err)
+sl_rc sl_thumbnails_read_jpeg(const struct sl_thumbnails *thumbs, const struct sl_thumbnail *thumb,
+                              uint8_t ret[SL_THUMBNAIL_BYTES_MAX], struct sl_err *err)
 {
-    return sl_scratch_read(g->pictures, of->picture_at, ret, of->picture_bytes, err);
+    return sl_scratch_read(thumbs->pictures, thumb->picture_at, ret, thumb->picture_bytes, err);
 }

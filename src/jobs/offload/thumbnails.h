@@ -14,60 +14,60 @@
 #include "media/sandbox.h"
 #include "offload/offload.h"
 
-enum sl_glance_end {
-    SL_GLANCE_LATE, /* the card was fully read before this clip was processed */
-    SL_GLANCE_PICTURE,
-    SL_GLANCE_SOUND,      /* audio only */
-    SL_GLANCE_NO_PICTURE, /* metadata was read, but no picture could be decoded */
-    SL_GLANCE_NO_ROOM,    /* no space for another thumbnail */
-    SL_GLANCE_FOREIGN,    /* unknown format, by its first bytes; no program was started */
-    SL_GLANCE_BROKEN,
-    SL_GLANCE_HANGS,
-    SL_GLANCE_UNREAD, /* it cannot be read from the card */
-    SL_GLANCE_NO_CAGE,
-    SL_GLANCE_ENDS
+enum sl_thumbnail_result {
+    SL_THUMBNAIL_LATE, /* the card was fully read before this clip was processed */
+    SL_THUMBNAIL_OK,
+    SL_THUMBNAIL_AUDIO_ONLY,     /* audio only */
+    SL_THUMBNAIL_NO_PICTURE,     /* metadata was read, but no picture could be decoded */
+    SL_THUMBNAIL_NO_SPACE,       /* no space for another thumbnail */
+    SL_THUMBNAIL_UNKNOWN_FORMAT, /* unknown format, by its first bytes; no program was started */
+    SL_THUMBNAIL_BROKEN,
+    SL_THUMBNAIL_TIMED_OUT,
+    SL_THUMBNAIL_UNREADABLE, /* it cannot be read from the card */
+    SL_THUMBNAIL_NO_SANDBOX,
+    SL_THUMBNAIL_RESULT_COUNT
 };
 
-struct sl_glance {
+struct sl_thumbnail {
     const char *path; /* path on the card */
-    enum sl_glance_end end;
-    struct sl_media_look look; /* zeroed if nothing is known */
+    enum sl_thumbnail_result result;
+    struct sl_media_info info; /* zeroed if nothing is known */
     uint64_t picture_at;
     size_t picture_bytes;
 };
 
-struct sl_glanced {
-    const struct sl_glance *at; /* sorted by path */
+struct sl_thumbnail_list {
+    const struct sl_thumbnail *at; /* sorted by path */
     size_t count;
-    uint64_t beyond; /* clips omitted because of the memory limit */
-    enum sl_cage_trouble cage;
+    uint64_t omitted; /* clips omitted because of the memory limit */
+    enum sl_media_sandbox_status sandbox;
 };
 
-struct sl_glances;
+struct sl_thumbnails;
 
-/* `in` and `card` must outlive *ret, which the caller owns. */
-sl_rc sl_glances_new(const struct sl_offload_in *in, struct sl_card *card, struct sl_glances **ret,
-                     struct sl_err *err);
-void sl_glances_free(struct sl_glances *g); /* also stops running work */
-SL_OWNED(glances)
+/* `args` and `card` must outlive *ret, which the caller owns. */
+sl_rc sl_thumbnails_new(const struct sl_offload_args *args, struct sl_card *card,
+                        struct sl_thumbnails **ret, struct sl_err *err);
+void sl_thumbnails_free(struct sl_thumbnails *thumbs); /* also stops running work */
+SL_OWNED(thumbnails)
 
 /* Call this for each item of the walk that precedes the read. */
-void sl_glances_see(struct sl_glances *g, const struct sl_card_item *item);
-/* Call this after the walk. Starts the work unless it has already started. Sets *any if the card
- * has clips. */
-sl_rc sl_glances_begin(struct sl_glances *g, bool *any, struct sl_err *err);
-/* Returns the approximate memory use, in bytes, once the work has started. `g` may be NULL. */
-size_t sl_glances_memory(const struct sl_glances *g);
+void sl_thumbnails_scan_item(struct sl_thumbnails *thumbs, const struct sl_card_item *item);
+/* Call this after the walk. Starts the work unless it has already started. Sets *has_clips if the
+ * card has clips. */
+sl_rc sl_thumbnails_start(struct sl_thumbnails *thumbs, bool *has_clips, struct sl_err *err);
+/* Returns the approximate memory use, in bytes, once the work has started. `thumbs` may be NULL. */
+size_t sl_thumbnails_memory_bytes(const struct sl_thumbnails *thumbs);
 /* Stops all further reads from the card. Call this when the card has unreadable areas. */
-void sl_glances_spare_card(struct sl_glances *g);
+void sl_thumbnails_stop_reading_card(struct sl_thumbnails *thumbs);
 /* Call this when the card has been read. The calling thread helps with the remaining clips for a
  * short time, or until all are done if the user asked for that. Afterwards no program is running
  * and the results do not change. */
-void sl_glances_end(struct sl_glances *g);
+void sl_thumbnails_finish(struct sl_thumbnails *thumbs);
 
-/* The following functions may be called only after sl_glances_end(). */
-struct sl_glanced sl_glances_all(const struct sl_glances *g);
+/* The following functions may be called only after sl_thumbnails_finish(). */
+struct sl_thumbnail_list sl_thumbnails_get_list(const struct sl_thumbnails *thumbs);
 /* NULL if not found */
-const struct sl_glance *sl_glances_find(const struct sl_glances *g, const char *path);
-sl_rc sl_glances_picture(const struct sl_glances *g, const struct sl_glance *of,
-                         uint8_t ret[SL_STILL_BYTES_MAX], struct sl_err *err);
+const struct sl_thumbnail *sl_thumbnails_find(const struct sl_thumbnails *thumbs, const char *path);
+sl_rc sl_thumbnails_read_jpeg(const struct sl_thumbnails *thumbs, const struct sl_thumbnail *thumb,
+                              uint8_t ret[SL_THUMBNAIL_BYTES_MAX], struct sl_err *err);

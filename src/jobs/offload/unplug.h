@@ -19,26 +19,27 @@ struct offload;
 
 enum card_progress { CARD_NOT_PULLED, CARD_PULLED, CARD_SAME, CARD_DIFFERS };
 
-struct unplug_seat {
+struct unplug_slot {
     /* Its location during the copying. Afterwards, disks may have each other's device names. */
-    struct sl_keeper_place where;
-    enum sl_disk_tie tie;
-    enum sl_pull pull;
+    struct sl_keeper_location location;
+    enum sl_domain_overlap overlap;
+    enum sl_pull_state pull;
     uint32_t went_with; /* the seats that disappeared together with it */
-    enum sl_held read;  /* result of the read-back; SL_HELD_UNHEARD until there is one */
+    /* result of the read-back; SL_COPY_UNREACHABLE until there is one */
+    enum sl_copy_state read_back;
 };
 
 struct unplug {
-    struct unplug_seat seats[SL_KEEPERS_MAX];
-    struct sl_facts card_facts; /* collected before the card is pulled */
+    struct unplug_slot slots[SL_KEEPERS_MAX];
+    struct sl_verdict_facts card_facts; /* collected before the card is pulled */
     enum card_progress card;
     struct sl_err card_error; /* why it is CARD_DIFFERS */
     char card_path[SL_PATH_MAX + 1];
     char card_file[SL_PATH_MAX + 1]; /* a file that can be read only while the card is in */
     uint64_t done_bytes, all_bytes;  /* progress of the read-back; guarded by the offload's mutex */
-    bool folder;                     /* the user said that the source is not a card */
+    bool is_folder;                  /* the user said that the source is not a card */
     bool seeks_card;                 /* it is looked for under other drive letters (SAFE-28) */
-    bool other_data; /* the card returned with the same listing, but with different content */
+    bool content_differs; /* the card returned with the same listing, but with different content */
     bool gave_up;
     bool finished; /* no more keepers can come to count */
     bool not_ejected;
@@ -50,44 +51,45 @@ struct unplug {
 bool sl_unplug_applies(const struct offload *o);
 /* Waits until every keeper is connected, or adds the missing ones to in->without. A missing keeper
  * would fill the spool with its share of the card. */
-sl_rc sl_unplug_connect(struct sl_offload_in *in, struct sl_err *err);
+sl_rc sl_unplug_wait_for_keepers(struct sl_offload_args *args, struct sl_err *err);
 sl_rc sl_unplug_new(struct offload *o, struct sl_err *err);
 void sl_unplug_free(struct unplug *u);
-/* Shows one step, about the keepers in `seats`. */
-struct sl_unplug_answer sl_unplug_show(const struct offload *o, enum sl_unplug_step step,
-                                       uint32_t seats, bool again);
+/* Shows one step, about the keepers in `slots`. */
+struct sl_unplug_answer sl_unplug_prompt_step(const struct offload *o, enum sl_unplug_step step,
+                                              uint32_t slots, bool again);
 /* Asks what the program cannot know about the card (PAGE-8), and whether to start. */
-sl_rc sl_unplug_begin(struct offload *o, struct sl_err *err);
+sl_rc sl_unplug_confirm_start(struct offload *o, struct sl_err *err);
 /* On Windows, warns of each keeper whose disk cannot be ejected because it holds the home. */
-void sl_unplug_warn_of_home(const struct offload *o);
+void sl_unplug_warn_of_home_disk(const struct offload *o);
 /* Fails if a keeper of a guided offload has disappeared or is full. Does nothing otherwise. */
-sl_rc sl_unplug_want_keepers(struct offload *o, struct sl_err *err);
+sl_rc sl_unplug_require_keepers(struct offload *o, struct sl_err *err);
 /* Replace the usual facts about the card, and about one keeper, with what the steps showed. */
-void sl_unplug_tell_card(const struct unplug *u, struct sl_facts *f);
-void sl_unplug_tell_keeper(const struct unplug *u, size_t seat, struct sl_standing *ret);
+void sl_unplug_add_card_facts(const struct unplug *u, struct sl_verdict_facts *f);
+void sl_unplug_set_keeper_facts(const struct unplug *u, size_t slot, struct sl_keeper_facts *ret);
 
 /* ---- unplug_steps.c. The upload queues must be closed, because they keep the disks busy. ---- */
 
 /* Guides the user through all steps, and reads everything back. Closes the card. Fails only if the
  * run is cancelled: a step that is skipped is merely missing from the facts. */
-sl_rc sl_unplug_steps(struct offload *o, struct sl_err *err);
+sl_rc sl_unplug_run_steps(struct offload *o, struct sl_err *err);
 /* Asks the user to eject the disks after the last entry (PAGE-10). */
-void sl_unplug_eject(struct offload *o);
+void sl_unplug_prompt_to_eject(struct offload *o);
 
 /* ---- read_back.c. The first four do nothing unless sl_unplug_applies(). ---- */
 
 /* Records the checksum of an object for a seat. Thread-safe; the mutex must not be held. */
-sl_rc sl_checksum_note(struct offload *o, size_t seat, enum sl_object_kind kind, uint64_t number,
-                       const struct sl_view *pieces, size_t count, struct sl_err *err);
+sl_rc sl_unplug_record_checksum(struct offload *o, size_t slot, enum sl_object_kind kind,
+                                uint64_t number, const struct sl_view *pieces, size_t count,
+                                struct sl_err *err);
 /* Records that all objects of this run's session have checksums. */
-sl_rc sl_checksum_note_session(struct offload *o, struct sl_err *err);
+sl_rc sl_unplug_mark_session_checksummed(struct offload *o, struct sl_err *err);
 /* Makes the recorded checksums durable. Call this before saving a state that relies on them. */
-sl_rc sl_checksums_save(struct offload *o, struct sl_err *err);
+sl_rc sl_unplug_save_checksums(struct offload *o, struct sl_err *err);
 /* Returns true if an earlier run of this roll sent data without recording checksums. */
-bool sl_checksums_are_missing(const struct offload *o);
-/* Reads the card if it is CARD_PULLED, and the whole roll at each of `seats`, in parallel. */
-void sl_read_back(struct offload *o, uint32_t seats);
-void sl_read_back_progress(struct offload *o, uint64_t bytes);
+bool sl_unplug_are_checksums_missing(const struct offload *o);
+/* Reads the card if it is CARD_PULLED, and the whole roll at each of `slots`, in parallel. */
+void sl_unplug_read_back(struct offload *o, uint32_t slots);
+void sl_unplug_report_progress(struct offload *o, uint64_t bytes);
 
 /* ---- read_back_card.c ---- */
 
@@ -99,4 +101,4 @@ bool sl_unplug_card_is_back(const struct offload *o);
 /* Looks for the card on every connected drive. If it is found, `ret` gets its path. */
 bool sl_unplug_find_card(const struct offload *o, char ret[SL_PATH_MAX + 1]);
 /* Reads the whole card, and sets `card` unless it is pulled again or the run is cancelled. */
-void sl_read_back_card(struct offload *o);
+void sl_unplug_read_back_card(struct offload *o);

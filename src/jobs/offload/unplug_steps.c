@@ -10,111 +10,113 @@
 #include "base/message.h"
 #include "offload/internal.h"
 
-#define LOOK_MS   250u
+#define POLL_MS   250u
 #define GONE_MS   3000u /* PAGE-4 */
 #define RETURN_MS 5000u /* a desktop has mounted a disk by then */
 
 /* ---- looking ---- */
 
-static sl_rc open_seat(const struct offload *o, size_t seat, struct sl_keeper **ret)
+static sl_rc open_keeper(const struct offload *o, size_t slot, struct sl_keeper **ret)
 {
-    return sl_vault_reach(o->os, o->in->vault, o->seats[seat].lane.place, false, ret, NULL);
+    return sl_vault_open_keeper(o->os, o->args->vault, o->slots[slot].queue.keeper_index, false,
+                                ret, NULL);
 }
 
 /* With two copies of a keeper's folder connected, nobody knows which one was unplugged. */
-static uint32_t connected(const struct offload *o, uint32_t among)
+static uint32_t connected_slots(const struct offload *o, uint32_t among)
 {
-    uint32_t seats = 0;
+    uint32_t slots = 0;
 
-    for (size_t i = 0; i < o->seat_count; i++) {
+    for (size_t i = 0; i < o->slot_count; i++) {
         SL_AUTO_FREE(keeper) *k = NULL;
-        if ((among >> i & 1) != 0 && open_seat(o, i, &k) == SL_OK && k->copy[0] == '\0')
-            seats |= 1u << i;
+        if ((among >> i & 1) != 0 && open_keeper(o, i, &k) == SL_OK && k->duplicate_path[0] == '\0')
+            slots |= 1u << i;
     }
-    return seats;
+    return slots;
 }
 
 /* A keeper that gives any other error is neither connected nor gone. */
-static uint32_t not_found(const struct offload *o, uint32_t among)
+static uint32_t absent_slots(const struct offload *o, uint32_t among)
 {
-    uint32_t seats = 0;
+    uint32_t slots = 0;
 
-    for (size_t i = 0; i < o->seat_count; i++) {
+    for (size_t i = 0; i < o->slot_count; i++) {
         SL_AUTO_FREE(keeper) *k = NULL;
-        const sl_rc rc = (among >> i & 1) != 0 ? open_seat(o, i, &k) : SL_OK;
-        seats |= rc == SL_E_RETRY || rc == SL_E_MISSING ? 1u << i : 0;
+        const sl_rc rc = (among >> i & 1) != 0 ? open_keeper(o, i, &k) : SL_OK;
+        slots |= rc == SL_E_RETRY || rc == SL_E_MISSING ? 1u << i : 0;
     }
-    return seats;
+    return slots;
 }
 
-struct gone {
-    uint32_t seats;
+struct device_set {
+    uint32_t slots;
     bool card;
 };
 
 /* Returns the part of `watched` that is missing now, and stays missing for GONE_MS. */
-static struct gone watch(const struct offload *o, struct gone watched)
+static struct device_set confirm_devices_absent(const struct offload *o, struct device_set watched)
 {
-    for (unsigned ms = 0;; ms += LOOK_MS) {
-        watched.seats = not_found(o, watched.seats);
+    for (unsigned ms = 0;; ms += POLL_MS) {
+        watched.slots = absent_slots(o, watched.slots);
         watched.card = watched.card && sl_unplug_card_is_gone(o);
-        if (ms >= GONE_MS || (watched.seats == 0 && !watched.card))
+        if (ms >= GONE_MS || (watched.slots == 0 && !watched.card))
             return watched;
-        o->os->sleep_ms(o->os->self, LOOK_MS);
+        o->os->sleep_ms(o->os->self, POLL_MS);
     }
 }
 
 /* ---- recording ---- */
 
-static void set_pull(struct unplug *u, uint32_t seats, enum sl_pull pull)
+static void set_pull_state(struct unplug *u, uint32_t slots, enum sl_pull_state pull)
 {
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
-        if ((seats >> i & 1) != 0)
-            u->seats[i].pull = pull;
+        if ((slots >> i & 1) != 0)
+            u->slots[i].pull = pull;
 }
 
 /* The seats in this state that can still come to count. */
-static uint32_t seats_in(const struct offload *o, enum sl_pull pull)
+static uint32_t usable_slots_in_state(const struct offload *o, enum sl_pull_state pull)
 {
-    uint32_t seats = 0;
+    uint32_t slots = 0;
 
-    for (size_t i = 0; i < o->seat_count; i++) {
-        const struct unplug_seat *s = &o->unplug->seats[i];
-        const struct known *k = &o->seats[i];
-        if (s->pull == pull && s->tie != SL_DISK_ON_CARD && k->lane.waiting == 0 &&
-            !sl_copy_lost(k->held))
-            seats |= 1u << i;
+    for (size_t i = 0; i < o->slot_count; i++) {
+        const struct unplug_slot *s = &o->unplug->slots[i];
+        const struct keeper_slot *k = &o->slots[i];
+        if (s->pull == pull && s->overlap != SL_DOMAIN_ON_CARD && k->queue.waiting == 0 &&
+            !sl_copy_is_lost(k->copy_state))
+            slots |= 1u << i;
     }
-    return seats;
+    return slots;
 }
 
-static uint32_t candidates(const struct offload *o)
+static uint32_t slots_expected_connected(const struct offload *o)
 {
-    return seats_in(o, SL_PULL_NONE) | seats_in(o, SL_PULL_BACK);
+    return usable_slots_in_state(o, SL_PULL_NONE) | usable_slots_in_state(o, SL_PULL_RETURNED);
 }
 
 /* PAGE-5: a folder can still be listed from memory after its disk has gone. Only a keeper that
  * stores a new file now is known to be on another disk than the one in the user's hand. */
-static void probe(struct offload *o, uint32_t seats)
+static void test_keepers_writable(struct offload *o, uint32_t slots)
 {
-    for (size_t i = 0; i < o->seat_count; i++) {
+    for (size_t i = 0; i < o->slot_count; i++) {
         SL_AUTO_FREE(keeper) *k = NULL;
-        if ((seats >> i & 1) != 0 &&
-            (open_seat(o, i, &k) != SL_OK || sl_keeper_dir_probe(k, NULL) != SL_OK))
-            o->unplug->seats[i].pull = SL_PULL_UNRESPONSIVE;
+        if ((slots >> i & 1) != 0 &&
+            (open_keeper(o, i, &k) != SL_OK || sl_keeper_dir_test_round_trip(k, NULL) != SL_OK))
+            o->unplug->slots[i].pull = SL_PULL_UNRESPONSIVE;
     }
 }
 
 /* ---- the steps ---- */
 
 /* Returns true if the user says that the step is done. */
-static bool ask(struct offload *o, enum sl_unplug_step step, uint32_t seats, bool again)
+static bool ask_user_to_do_step(struct offload *o, enum sl_unplug_step step, uint32_t slots,
+                                bool again)
 {
     struct unplug *u = o->unplug;
 
     if (u->gave_up)
         return false;
-    const struct sl_unplug_answer answer = sl_unplug_show(o, step, seats, again);
+    const struct sl_unplug_answer answer = sl_unplug_prompt_step(o, step, slots, again);
     u->gave_up = answer.reply == SL_UNPLUG_STOP;
     if (step == SL_UNPLUG_RETURN_CARD && answer.card[0] != '\0')
         (void)snprintf(u->card_path, sizeof u->card_path, "%s", answer.card);
@@ -122,71 +124,75 @@ static bool ask(struct offload *o, enum sl_unplug_step step, uint32_t seats, boo
 }
 
 /* Those that the user does not bring back are marked as gone. */
-static void want_back(struct offload *o, uint32_t seats)
+static void ask_to_reconnect_disks(struct offload *o, uint32_t slots)
 {
-    for (bool again = false; seats != 0 && ask(o, SL_UNPLUG_RETURN_DISK, seats, again);
-         again = true)
-        for (unsigned ms = 0; (seats &= ~connected(o, seats)) != 0 && ms < RETURN_MS; ms += LOOK_MS)
-            o->os->sleep_ms(o->os->self, LOOK_MS);
-    set_pull(o->unplug, seats, SL_PULL_GONE);
+    for (bool again = false;
+         slots != 0 && ask_user_to_do_step(o, SL_UNPLUG_RETURN_DISK, slots, again); again = true)
+        for (unsigned ms = 0; (slots &= ~connected_slots(o, slots)) != 0 && ms < RETURN_MS;
+             ms += POLL_MS)
+            o->os->sleep_ms(o->os->self, POLL_MS);
+    set_pull_state(o->unplug, slots, SL_PULL_GONE);
 }
 
 /* A keeper that is missing before a step would seem to go with whatever is pulled in it. */
-static void want_all_connected(struct offload *o)
+static void ask_to_connect_missing(struct offload *o)
 {
-    const uint32_t seats = candidates(o);
+    const uint32_t slots = slots_expected_connected(o);
 
-    want_back(o, seats & ~connected(o, seats));
+    ask_to_reconnect_disks(o, slots & ~connected_slots(o, slots));
 }
 
-static void pull_card(struct offload *o)
+static void guide_card_removal(struct offload *o)
 {
     struct unplug *u = o->unplug;
 
     for (bool again = false; u->card == CARD_NOT_PULLED; again = true) {
-        want_all_connected(o);
-        const uint32_t before = candidates(o);
-        if (!ask(o, SL_UNPLUG_PULL_CARD, 0, again))
+        ask_to_connect_missing(o);
+        const uint32_t before = slots_expected_connected(o);
+        if (!ask_user_to_do_step(o, SL_UNPLUG_PULL_CARD, 0, again))
             return;
-        const struct gone gone = watch(o, (struct gone){ before, true });
+        const struct device_set gone =
+            confirm_devices_absent(o, (struct device_set){ before, true });
         if (!gone.card)
             continue;
         u->card = CARD_PULLED;
         char copy[SL_PATH_MAX + 1]; /* a copy of the card must not be read in its place */
-        u->seeks_card = o->os->proves_nothing && !sl_unplug_find_card(o, copy);
-        for (size_t i = 0; i < o->seat_count; i++)
-            if ((gone.seats >> i & 1) != 0)
-                u->seats[i].tie = SL_DISK_ON_CARD;
-        probe(o, before & ~gone.seats);
+        u->seeks_card = o->os->cannot_bypass_cache && !sl_unplug_find_card(o, copy);
+        for (size_t i = 0; i < o->slot_count; i++)
+            if ((gone.slots >> i & 1) != 0)
+                u->slots[i].overlap = SL_DOMAIN_ON_CARD;
+        test_keepers_writable(o, before & ~gone.slots);
     }
 }
 
-static void pull_disks(struct offload *o)
+static void guide_disk_removals(struct offload *o)
 {
     struct unplug *u = o->unplug;
 
     for (bool again = false;;) {
-        want_all_connected(o);
-        const uint32_t before = candidates(o), left = seats_in(o, SL_PULL_NONE);
-        if (left == 0 || !ask(o, SL_UNPLUG_PULL_DISK, left, again))
+        ask_to_connect_missing(o);
+        const uint32_t before = slots_expected_connected(o),
+                       remaining = usable_slots_in_state(o, SL_PULL_NONE);
+        if (remaining == 0 || !ask_user_to_do_step(o, SL_UNPLUG_PULL_DISK, remaining, again))
             return;
-        const uint32_t gone = watch(o, (struct gone){ before, false }).seats;
-        again = (gone & left) == 0;
+        const uint32_t gone = confirm_devices_absent(o, (struct device_set){ before, false }).slots;
+        again = (gone & remaining) == 0;
         if (gone == 0)
             continue;
-        for (size_t i = 0; i < o->seat_count; i++)
-            u->seats[i].went_with |= (gone >> i & 1) != 0 ? gone : 0;
-        probe(o, before & ~gone);
-        set_pull(u, gone, SL_PULL_BACK);
-        want_back(o, gone);
+        for (size_t i = 0; i < o->slot_count; i++)
+            u->slots[i].went_with |= (gone >> i & 1) != 0 ? gone : 0;
+        test_keepers_writable(o, before & ~gone);
+        set_pull_state(u, gone, SL_PULL_RETURNED);
+        ask_to_reconnect_disks(o, gone);
     }
 }
 
-static bool want_card_back(struct offload *o)
+static bool ask_to_reinsert_card(struct offload *o)
 {
-    for (bool again = false; ask(o, SL_UNPLUG_RETURN_CARD, 0, again); again = true) {
-        for (unsigned ms = 0; ms < RETURN_MS && sl_unplug_card_is_gone(o); ms += LOOK_MS)
-            o->os->sleep_ms(o->os->self, LOOK_MS);
+    for (bool again = false; ask_user_to_do_step(o, SL_UNPLUG_RETURN_CARD, 0, again);
+         again = true) {
+        for (unsigned ms = 0; ms < RETURN_MS && sl_unplug_card_is_gone(o); ms += POLL_MS)
+            o->os->sleep_ms(o->os->self, POLL_MS);
         if (sl_unplug_card_is_back(o) ||
             (o->unplug->seeks_card && sl_unplug_find_card(o, o->unplug->card_path)))
             return true;
@@ -194,71 +200,75 @@ static bool want_card_back(struct offload *o)
     return false;
 }
 
-static uint32_t unread(const struct offload *o)
+static uint32_t slots_not_read_back(const struct offload *o)
 {
-    uint32_t seats = seats_in(o, SL_PULL_BACK);
+    uint32_t slots = usable_slots_in_state(o, SL_PULL_RETURNED);
 
-    for (size_t i = 0; i < o->seat_count; i++)
-        seats &= o->unplug->seats[i].read != SL_HELD_UNHEARD ? ~(1u << i) : UINT32_MAX;
-    return seats;
+    for (size_t i = 0; i < o->slot_count; i++)
+        slots &= o->unplug->slots[i].read_back != SL_COPY_UNREACHABLE ? ~(1u << i) : UINT32_MAX;
+    return slots;
 }
 
 /* A cable that slips during the reading costs only that disk's reading. */
-static void read_all(struct offload *o)
+static void read_back_card_and_disks(struct offload *o)
 {
     struct unplug *u = o->unplug;
 
     for (bool more = true; more;) {
-        if (u->card == CARD_PULLED && !want_card_back(o))
+        if (u->card == CARD_PULLED && !ask_to_reinsert_card(o))
             return;
-        want_back(o, unread(o) & ~connected(o, unread(o)));
+        ask_to_reconnect_disks(o, slots_not_read_back(o) &
+                                      ~connected_slots(o, slots_not_read_back(o)));
         if (!u->gave_up)
-            sl_read_back(o, unread(o));
+            sl_unplug_read_back(o, slots_not_read_back(o));
         /* SAFE-4: the disks may have taken hours longer than the card. */
         if (u->card == CARD_SAME && !sl_unplug_card_is_back(o))
             u->card = CARD_PULLED;
-        more = !u->gave_up && (u->card == CARD_PULLED ||
-                               (u->card == CARD_SAME && unread(o) != connected(o, unread(o))));
+        more =
+            !u->gave_up && (u->card == CARD_PULLED ||
+                            (u->card == CARD_SAME &&
+                             slots_not_read_back(o) != connected_slots(o, slots_not_read_back(o))));
     }
 }
 
-static void note_places(struct offload *o)
+static void save_keeper_locations(struct offload *o)
 {
-    for (size_t i = 0; i < o->seat_count; i++) {
-        struct unplug_seat *s = &o->unplug->seats[i];
-        s->where = o->seats[i].lane.where;
-        s->tie = sl_disk_tie_of(&(struct sl_disk_seat){ o->seats[i].info, &s->where }, &o->lies);
+    for (size_t i = 0; i < o->slot_count; i++) {
+        struct unplug_slot *s = &o->unplug->slots[i];
+        s->location = o->slots[i].queue.location;
+        s->overlap = sl_domain_overlap_with_card(
+            &(struct sl_domain_keeper){ o->slots[i].info, &s->location }, &o->card_location);
     }
 }
 
-sl_rc sl_unplug_steps(struct offload *o, struct sl_err *err)
+sl_rc sl_unplug_run_steps(struct offload *o, struct sl_err *err)
 {
     struct unplug *u = o->unplug;
 
-    note_places(o);
-    sl_offload_card_facts(o, &u->card_facts);
+    save_keeper_locations(o);
+    sl_offload_add_card_facts(o, &u->card_facts);
     sl_unplug_release_card(o);
-    if (u->card_facts.known == 0)
-        pull_card(o);
+    if (u->card_facts.reasons == 0)
+        guide_card_removal(o);
     if (u->card == CARD_PULLED) {
-        pull_disks(o);
-        read_all(o);
+        guide_disk_removals(o);
+        read_back_card_and_disks(o);
     }
-    for (size_t i = 0; i < o->seat_count; i++) /* the next run then sends the card again */
-        if (sl_copy_lost(u->seats[i].read))
-            o->state.kept &= ~(1u << o->seats[i].lane.place);
+    for (size_t i = 0; i < o->slot_count; i++) /* the next run then sends the card again */
+        if (sl_copy_is_lost(u->slots[i].read_back))
+            o->state.held_or_spooled &= ~(1u << o->slots[i].queue.keeper_index);
     u->finished = true;
-    return sl_reporter_go_on(o->in->voice, err);
+    return sl_reporter_check_cancelled(o->args->reporter, err);
 }
 
-void sl_unplug_eject(struct offload *o)
+void sl_unplug_prompt_to_eject(struct offload *o)
 {
-    uint32_t seats = 0;
+    uint32_t slots = 0;
 
-    for (size_t i = 0; i < o->seat_count; i++) /* the others may be built in */
-        seats |= o->unplug->seats[i].went_with != 0 ? 1u << i : 0;
-    for (bool again = false; (seats = connected(o, seats)) != 0; again = true)
-        if (sl_unplug_show(o, SL_UNPLUG_EJECT, seats, again).reply != SL_UNPLUG_YES)
+    for (size_t i = 0; i < o->slot_count; i++) /* the others may be built in */
+        slots |= o->unplug->slots[i].went_with != 0 ? 1u << i : 0;
+    for (bool again = false; (slots = connected_slots(o, slots)) != 0; again = true)
+        if (sl_unplug_prompt_step(o, SL_UNPLUG_EJECT, slots, again).reply != SL_UNPLUG_YES)
             break;
-    o->unplug->not_ejected = seats != 0;
+    o->unplug->not_ejected = slots != 0;
 }

@@ -13,77 +13,81 @@
 #include "base/message.h"
 #include "offload/internal.h"
 
-#define PATHS_MOST (8u << 20)
-#define TOLD_MOST  16u
+#define PATH_BYTES_MAX (8u << 20)
+#define REPORTED_MAX   16u
 
-static sl_rc pass_on(const struct sl_err *why, struct sl_err *err)
+static sl_rc copy_error(const struct sl_err *cause, struct sl_err *err)
 {
     if (err != NULL)
-        *err = *why;
-    return why->rc;
+        *err = *cause;
+    return cause->rc;
 }
 
-static struct sl_view path_of(const struct bad_things *all, const struct bad_thing *b)
+static struct sl_view item_path(const struct unreadable_list *list,
+                                const struct unreadable_item *item)
 {
-    return (struct sl_view){ all->paths.at + b->path_at, b->path_bytes };
+    return (struct sl_view){ list->paths.at + item->path_at, item->path_bytes };
 }
 
-static struct bad_thing *find(const struct bad_things *all, struct sl_view path)
+static struct unreadable_item *find_item_by_path(const struct unreadable_list *list,
+                                                 struct sl_view path)
 {
-    for (size_t i = 0; i < all->count; i++)
-        if (all->at[i].path_bytes == path.len &&
-            memcmp(path_of(all, &all->at[i]).at, path.at, path.len) == 0)
-            return &all->at[i];
+    for (size_t i = 0; i < list->count; i++)
+        if (list->at[i].path_bytes == path.len &&
+            memcmp(item_path(list, &list->at[i]).at, path.at, path.len) == 0)
+            return &list->at[i];
     return NULL;
 }
 
-/* With the gate held. *fresh: it was not known. */
-static sl_rc note(struct bad_things *all, struct sl_view path, const struct bad_thing *what,
-                  bool *fresh, struct sl_err *err)
+/* With the gate held. *is_new: it was not known. */
+static sl_rc add_or_update_item(struct unreadable_list *list, struct sl_view path,
+                                const struct unreadable_item *record, bool *is_new,
+                                struct sl_err *err)
 {
-    struct bad_thing *known = find(all, path);
-    void *at = all->at;
+    struct unreadable_item *existing = find_item_by_path(list, path);
+    void *at = list->at;
 
-    *fresh = known == NULL;
-    if (known != NULL) {
-        known->how = what->how < known->how ? what->how : known->how;
+    *is_new = existing == NULL;
+    if (existing != NULL) {
+        existing->kind = record->kind < existing->kind ? record->kind : existing->kind;
         return SL_OK;
     }
-    if (all->paths.limit == 0)
-        all->paths = sl_buf_upto(PATHS_MOST);
-    if (all->count == SL_BAD_MOST || all->paths.len + path.len > PATHS_MOST) {
-        all->more++;
+    if (list->paths.limit == 0)
+        list->paths = sl_buf_upto(PATH_BYTES_MAX);
+    if (list->count == SL_UNREADABLE_ITEMS_MAX || list->paths.len + path.len > PATH_BYTES_MAX) {
+        list->omitted++;
         return SL_OK;
     }
-    SL_TRY(sl_grow(&at, all->count, &all->room, sizeof *all->at, err));
-    all->at = at;
-    all->at[all->count] = *what;
-    all->at[all->count].path_at = all->paths.len;
-    all->at[all->count].path_bytes = path.len;
-    SL_TRY(sl_buf_put(&all->paths, path, err));
-    all->count++;
+    SL_TRY(sl_array_grow(&at, list->count, &list->capacity, sizeof *list->at, err));
+    list->at = at;
+    list->at[list->count] = *record;
+    list->at[list->count].path_at = list->paths.len;
+    list->at[list->count].path_bytes = path.len;
+    SL_TRY(sl_buf_put(&list->paths, path, err));
+    list->count++;
     return SL_OK;
 }
 
-static void write_words(enum sl_bad how, struct sl_view path, char to[SL_REASON_TEXT])
+static void describe_unreadable_item(enum sl_unreadable_kind kind, struct sl_view path,
+                                     char to[SL_REASON_TEXT])
 {
     char shown[200];
 
-    (void)sl_plain(path, shown, sizeof shown);
-    if (how == SL_BAD_FILE)
+    (void)sl_message_escape(path, shown, sizeof shown);
+    if (kind == SL_UNREADABLE_FILE)
         (void)snprintf(to, SL_REASON_TEXT,
                        _("'%s' cannot be read completely: the readable data is stored with "
                          "\".partly\" in its name"),
                        shown);
-    else if (how == SL_BAD_LATE)
+    else if (kind == SL_UNREADABLE_AT_FIRST)
         (void)snprintf(to, SL_REASON_TEXT,
                        _("'%s' could be read completely only on a retry: it is stored with "
                          "\".partly\" in its name"),
                        shown);
-    else if (how == SL_BAD_NOTHING)
+    else if (kind == SL_UNREADABLE_ENTRY)
         (void)snprintf(to, SL_REASON_TEXT, _("'%s' was left out: it cannot be read from the card"),
                        shown);
-    else if (how == SL_BAD_FOLDER)
+    else if (kind == SL_UNREADABLE_FOLDER)
         (void)snprintf(
             to, SL_REASON_TEXT,
             _("folder '%s' cannot be listed completely: the rest of its content was left out"),
@@ -95,127 +99,136 @@ static void write_words(enum sl_bad how, struct sl_view path, char to[SL_REASON_
             shown);
 }
 
-static sl_rc meet(struct offload *o, struct sl_view path, const struct bad_thing *what,
-                  struct sl_err *err)
+static sl_rc record_and_warn(struct offload *o, struct sl_view path,
+                             const struct unreadable_item *record, struct sl_err *err)
 {
     char text[SL_REASON_TEXT];
-    bool fresh = false;
+    bool is_new = false;
 
-    sl_gate_lock(o->gate);
-    sl_rc rc = note(&o->bad, path, what, &fresh, err);
-    sl_gate_unlock(o->gate);
-    write_words(what->how, path, text);
-    if (fresh)
-        o->in->voice->say(o->in->voice->who, SL_SAY_WARNING, text);
+    sl_mutex_lock(o->mutex);
+    sl_rc rc = add_or_update_item(&o->unreadable, path, record, &is_new, err);
+    sl_mutex_unlock(o->mutex);
+    describe_unreadable_item(record->kind, path, text);
+    if (is_new)
+        o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
     return rc;
 }
 
-sl_rc sl_bad_item(struct offload *o, enum sl_bad how, struct sl_err *err)
+sl_rc sl_unreadable_add_current_item(struct offload *o, enum sl_unreadable_kind kind,
+                                     struct sl_err *err)
 {
     const struct sl_card_item *item = o->reader.item;
-    const struct bad_thing what = { .how = how, .stamp = item->stamp, .mode = item->mode };
+    const struct unreadable_item record = { .kind = kind,
+                                            .stamp = item->stamp,
+                                            .mode = item->mode };
 
-    return meet(o, sl_card_path(item), &what, err);
+    return record_and_warn(o, sl_card_item_path(item), &record, err);
 }
 
-void sl_bad_late(struct offload *o, size_t number)
+void sl_unreadable_mark_recovered(struct offload *o, size_t number)
 {
     char text[SL_REASON_TEXT];
 
-    sl_gate_lock(o->gate);
-    struct bad_thing *b = &o->bad.at[number];
-    b->how = SL_BAD_LATE;
-    write_words(b->how, path_of(&o->bad, b), text);
-    sl_gate_unlock(o->gate);
-    o->in->voice->say(o->in->voice->who, SL_SAY_INFO, text);
+    sl_mutex_lock(o->mutex);
+    struct unreadable_item *item = &o->unreadable.at[number];
+    item->kind = SL_UNREADABLE_AT_FIRST;
+    describe_unreadable_item(item->kind, item_path(&o->unreadable, item), text);
+    sl_mutex_unlock(o->mutex);
+    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_INFO, text);
 }
 
-static bool may_pass(struct offload *o, const struct sl_err *why)
+static bool is_skippable_error(struct offload *o, const struct sl_err *cause)
 {
-    return sl_card_is_bad_place(why) && !sl_card_is_gone(o->card);
+    return sl_card_is_bad_area(cause) && !sl_card_is_gone(o->card);
 }
 
 /* Nothing of it gets a line in this part's manifest: what packs hold of it already belongs to no
  * file, and check.c compares it with nothing. */
-sl_rc sl_bad_file(struct offload *o, const struct sl_err *why, struct sl_err *err)
+sl_rc sl_unreadable_skip_file_or_fail(struct offload *o, const struct sl_err *cause,
+                                      struct sl_err *err)
 {
     static const uint8_t none[SL_SHA256_BYTES];
     struct reader *r = &o->reader;
 
-    if (r->at_made != NULL || r->item->type != SL_CARD_FILE || !may_pass(o, why))
-        return pass_on(why, err);
-    SL_TRY(sl_bad_item(o, SL_BAD_FILE, err));
+    if (r->generated_item != NULL || r->item->type != SL_CARD_FILE || !is_skippable_error(o, cause))
+        return copy_error(cause, err);
+    SL_TRY(sl_unreadable_add_current_item(o, SL_UNREADABLE_FILE, err));
     sl_hashing_wait(o, UINT64_MAX);
-    r->referred_bytes -= r->earlier != NULL ? r->done : 0;
-    r->earlier = NULL;
-    sl_reading_free(SL_TAKE(r->reading));
+    r->reused_bytes -= r->reused_file != NULL ? r->file_offset : 0;
+    r->reused_file = NULL;
+    sl_first_read_free(SL_TAKE(r->first_read));
     r->in_file = false;
-    r->item->type = SL_CARD_UNREAD;
-    SL_TRY(sl_lists_closed(o, err));
-    sl_reader_digest_item(o, none);
-    sl_reader_count(r);
+    r->item->type = SL_CARD_UNREADABLE;
+    SL_TRY(sl_offload_mhl_skip_item(o, err));
+    sl_offload_digest_current_item(o, none);
+    sl_offload_count_item(r);
     return SL_OK;
 }
 
-sl_rc sl_bad_second(struct offload *o, struct sl_view path, const struct sl_err *why,
-                    struct sl_err *err)
+sl_rc sl_unreadable_on_reread_error(struct offload *o, struct sl_view path,
+                                    const struct sl_err *cause, struct sl_err *err)
 {
-    const struct bad_thing what = { .how = SL_BAD_SECOND };
+    const struct unreadable_item record = { .kind = SL_UNREADABLE_SECOND_READ };
 
-    return may_pass(o, why) ? meet(o, path, &what, err) : pass_on(why, err);
+    return is_skippable_error(o, cause) ? record_and_warn(o, path, &record, err)
+                                        : copy_error(cause, err);
 }
 
-bool sl_bad_is(struct offload *o, struct sl_view path)
+bool sl_unreadable_has_path(struct offload *o, struct sl_view path)
 {
-    sl_gate_lock(o->gate);
-    bool is = find(&o->bad, path) != NULL;
-    sl_gate_unlock(o->gate);
-    return is;
+    sl_mutex_lock(o->mutex);
+    bool found = find_item_by_path(&o->unreadable, path) != NULL;
+    sl_mutex_unlock(o->mutex);
+    return found;
 }
 
-size_t sl_bad_count(const struct offload *o)
+size_t sl_unreadable_count(const struct offload *o)
 {
-    sl_gate_lock(o->gate);
-    size_t count = o->bad.count;
-    sl_gate_unlock(o->gate);
+    sl_mutex_lock(o->mutex);
+    size_t count = o->unreadable.count;
+    sl_mutex_unlock(o->mutex);
     return count;
 }
 
-bool sl_bad_any(const struct offload *o)
+bool sl_unreadable_has_any(const struct offload *o)
 {
-    return sl_bad_count(o) > 0;
+    return sl_unreadable_count(o) > 0;
 }
 
-void sl_bad_tell(const struct offload *o, struct sl_facts *f)
+void sl_unreadable_add_facts(const struct offload *o, struct sl_verdict_facts *f)
 {
-    const struct bad_things *all = &o->bad;
+    const struct unreadable_list *list = &o->unreadable;
     char text[SL_REASON_TEXT];
-    uint64_t more = all->more;
+    uint64_t omitted = list->omitted;
 
-    for (size_t i = 0; i < all->count; i++) {
-        bool second = all->at[i].how == SL_BAD_SECOND;
-        write_words(all->at[i].how, path_of(all, &all->at[i]), text);
-        if (i < TOLD_MOST)
-            sl_facts_tell(f, second ? SL_WHY_UNREAD : SL_WHY_LEFT_OUT, "%s", text);
+    for (size_t i = 0; i < list->count; i++) {
+        bool in_second_read = list->at[i].kind == SL_UNREADABLE_SECOND_READ;
+        describe_unreadable_item(list->at[i].kind, item_path(list, &list->at[i]), text);
+        if (i < REPORTED_MAX)
+            sl_verdict_set_reason_text(
+                f, in_second_read ? SL_UNSAFE_READ_UNCONFIRMED : SL_UNSAFE_LEFT_OUT, "%s", text);
         else
-            sl_facts_know(f, second ? SL_WHY_UNREAD : SL_WHY_LEFT_OUT);
-        more += i < TOLD_MOST ? 0 : 1;
+            sl_verdict_set_reason(f,
+                                  in_second_read ? SL_UNSAFE_READ_UNCONFIRMED : SL_UNSAFE_LEFT_OUT);
+        omitted += i < REPORTED_MAX ? 0 : 1;
     }
-    if (more > 0)
-        sl_facts_tell(f, SL_WHY_LEFT_OUT,
-                      _("%" PRIu64 " more items could not be read completely: they are listed in "
-                        "partly.txt in the roll"),
-                      more);
-    if (sl_bad_any(o))
-        sl_facts_tell(f, SL_REMARK_UNSAFE,
-                      _("another card reader may be able to read the card: try one, and run the "
-                        "same offload again"));
+    if (omitted > 0)
+        sl_verdict_set_reason_text(f, SL_UNSAFE_LEFT_OUT,
+                                   _("%" PRIu64
+                                     " more items could not be read completely: they are listed in "
+                                     "partly.txt in the roll"),
+                                   omitted);
+    if (sl_unreadable_has_any(o))
+        sl_verdict_set_reason_text(
+            f, SL_REMARK_IF_UNSAFE,
+            _("another card reader may be able to read the card: try one, and run the "
+              "same offload again"));
 }
 
-void sl_bad_clear(struct offload *o)
+void sl_unreadable_clear(struct offload *o)
 {
-    sl_rescue_clear(o);
-    free(o->bad.at);
-    sl_buf_clear(&o->bad.paths);
-    o->bad = (struct bad_things){ 0 };
+    sl_unreadable_rescue_clear(o);
+    free(o->unreadable.at);
+    sl_buf_clear(&o->unreadable.paths);
+    o->unreadable = (struct unreadable_list){ 0 };
 }

@@ -9,74 +9,76 @@
 #include "card/card.h"
 #include "offload/generated_files.h"
 
-#define SL_BAD_MOST   4096u /* items recorded by name; further ones are only counted */
-#define SL_BAD_WINDOW (1u << 20)
+#define SL_UNREADABLE_ITEMS_MAX 4096u /* items recorded by name; further ones are only counted */
+#define SL_RESCUE_WINDOW_BYTES  (1u << 20)
 
-struct sl_facts;
+struct sl_verdict_facts;
 
-enum sl_bad {
-    SL_BAD_FILE,    /* a file that cannot be read to its end */
-    SL_BAD_NOTHING, /* an item whose type cannot even be read */
-    SL_BAD_FOLDER,  /* a folder that can be listed only in part */
-    SL_BAD_LATE,    /* failed at first, but was read completely on a retry */
-    SL_BAD_SECOND,  /* the first read succeeded and the second failed */
+enum sl_unreadable_kind {
+    SL_UNREADABLE_FILE,        /* a file that cannot be read to its end */
+    SL_UNREADABLE_ENTRY,       /* an item whose type cannot even be read */
+    SL_UNREADABLE_FOLDER,      /* a folder that can be listed only in part */
+    SL_UNREADABLE_AT_FIRST,    /* failed at first, but was read completely on a retry */
+    SL_UNREADABLE_SECOND_READ, /* the first read succeeded and the second failed */
 };
 
-struct bad_thing {
-    enum sl_bad how;
+struct unreadable_item {
+    enum sl_unreadable_kind kind;
     size_t path_at, path_bytes; /* position in `paths` */
     struct sl_card_stamp stamp;
     uint32_t mode;
 };
 
-struct bad_things { /* guarded by the offload's mutex: the check stage also adds to it */
-    struct bad_thing *at;
-    size_t count, room;
-    uint64_t more; /* items that did not fit */
+struct unreadable_list { /* guarded by the offload's mutex: the check stage also adds to it */
+    struct unreadable_item *at;
+    size_t count, capacity;
+    uint64_t omitted; /* items that did not fit */
     struct sl_buf paths;
 };
 
 struct rescue { /* used by the reader only: recovers files one at a time, front to back */
-    struct offload *of;
-    size_t next;       /* index of the next bad item */
-    struct made clip;  /* the recovered data of the current file; has no `text` */
-    struct made list;  /* the list of missing ranges; stored last */
-    bool begun, ended; /* whether the list was started and finished */
-    struct bad_thing thing;
-    char path[SL_PATH_MAX + 1]; /* path on the card */
-    char kept[SL_PATH_MAX + 1]; /* path in the roll; "" if no file is being recovered */
-    uint8_t *window;            /* SL_BAD_WINDOW bytes, zero where unreadable */
-    uint64_t window_at;         /* file offset of `window`; UINT64_MAX if it is empty */
-    uint64_t pass_to;           /* skip up to this offset without trying */
-    unsigned in_row;            /* consecutive windows that were entirely unreadable */
-    unsigned failed;            /* failed reads in the current window */
-    bool gave;                  /* some of the current window was readable */
-    uint64_t lost_ns;           /* total time spent on failed reads */
+    struct offload *offload;
+    size_t next;                    /* index of the next bad item */
+    struct generated_file clip;     /* the recovered data of the current file; has no `text` */
+    struct generated_file gap_list; /* the list of missing ranges; stored last */
+    bool started, ended;            /* whether the list was started and finished */
+    struct unreadable_item item;
+    char path[SL_PATH_MAX + 1];      /* path on the card */
+    char roll_path[SL_PATH_MAX + 1]; /* path in the roll; "" if no file is being recovered */
+    uint8_t *window;                 /* SL_RESCUE_WINDOW_BYTES bytes, zero where unreadable */
+    uint64_t window_at;              /* file offset of `window`; UINT64_MAX if it is empty */
+    uint64_t skip_to;                /* skip up to this offset without trying */
+    unsigned bad_windows;            /* consecutive windows that were entirely unreadable */
+    unsigned failed;                 /* failed reads in the current window */
+    bool got_data;                   /* some of the current window was readable */
+    uint64_t lost_ns;                /* total time spent on failed reads */
     uint64_t gap_from, gap_until, missing, gaps;
     uint64_t seen_until; /* gaps before this offset are in the list */
 };
 
 /* Records that the reader's current item is wholly or partly unreadable. */
-sl_rc sl_bad_item(struct offload *o, enum sl_bad how, struct sl_err *err);
+sl_rc sl_unreadable_add_current_item(struct offload *o, enum sl_unreadable_kind kind,
+                                     struct sl_err *err);
 /* Records that bad item `number` was read completely on a retry. */
-void sl_bad_late(struct offload *o, size_t number);
-/* Handles the failure *why to read the current file. Returns SL_OK if the file is skipped and the
+void sl_unreadable_mark_recovered(struct offload *o, size_t number);
+/* Handles the failure *cause to read the current file. Returns SL_OK if the file is skipped and the
  * reader can continue; otherwise returns that failure, in *err. */
-sl_rc sl_bad_file(struct offload *o, const struct sl_err *why, struct sl_err *err);
-/* Like sl_bad_file(), for a failed second read of `path`. */
-sl_rc sl_bad_second(struct offload *o, struct sl_view path, const struct sl_err *why,
-                    struct sl_err *err);
+sl_rc sl_unreadable_skip_file_or_fail(struct offload *o, const struct sl_err *cause,
+                                      struct sl_err *err);
+/* Like sl_unreadable_skip_file_or_fail(), for a failed second read of `path`. */
+sl_rc sl_unreadable_on_reread_error(struct offload *o, struct sl_view path,
+                                    const struct sl_err *cause, struct sl_err *err);
 /* Returns whether the first or second read of this file is known to have failed. */
-bool sl_bad_is(struct offload *o, struct sl_view path);
-size_t sl_bad_count(const struct offload *o); /* items recorded by name */
-bool sl_bad_any(const struct offload *o);
-void sl_bad_tell(const struct offload *o, struct sl_facts *f);
-void sl_bad_clear(struct offload *o);
+bool sl_unreadable_has_path(struct offload *o, struct sl_view path);
+size_t sl_unreadable_count(const struct offload *o); /* items recorded by name */
+bool sl_unreadable_has_any(const struct offload *o);
+void sl_unreadable_add_facts(const struct offload *o, struct sl_verdict_facts *f);
+void sl_unreadable_clear(struct offload *o);
 
 /* Makes the recoverable data of the next bad file the reader's current item. The last item is the
  * list of missing ranges; after it, *more is false. */
-sl_rc sl_rescue_next(struct offload *o, bool *more, struct sl_err *err);
-/* Like sl_made_read(), for `clip`. */
-sl_rc sl_rescue_read(struct rescue *r, uint64_t at, const struct iovec *to, int count, size_t *got,
-                     struct sl_err *err);
-void sl_rescue_clear(struct offload *o);
+sl_rc sl_unreadable_rescue_next(struct offload *o, bool *more, struct sl_err *err);
+/* Like sl_generated_file_read(), for `clip`. */
+sl_rc sl_unreadable_rescue_read(struct rescue *r, uint64_t at, const struct iovec *to, int count,
+                                size_t *got, struct sl_err *err);
+void sl_unreadable_rescue_clear(struct offload *o);

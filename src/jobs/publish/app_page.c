@@ -23,7 +23,7 @@ sl_rc sl_app_page_write(struct sl *sl, const char *out, struct sl_app_page *ret,
                          "  install the Debian package, or run page/build and build the program "
                          "again"));
     SL_TRY(sl_file_write(sl, out, page, err));
-    sl_voice_digits(page, ret->digits);
-    sl_letter_hash(page, ret->sha256);
+    sl_signers_fingerprint(page, ret->digits);
+    sl_letter_sha256_hex(page, ret->sha256);
     return SL_OK;
 }

@@ -17,26 +17,27 @@
 struct sl_joint_signer {
     struct sl_joint_line line;
     uint8_t id[SL_SIGNER_ID_BYTES];
-    enum sl_joint_answer noted; /* as stored in the home */
-    bool named;                 /* given on this run's command line */
-    struct sl_traits traits;
+    enum sl_joint_answer saved_answer; /* as stored in the home */
+    bool given_as_argument;            /* given on this run's command line */
+    struct sl_duplicate_traits traits;
     struct sl_buf text; /* name and contact details, each followed by NUL */
 };
 struct sl_joint_signers { /* sorted by name */
-    const struct sl_vault_open *open;
-    uint8_t letter[SL_SHA256_BYTES];
+    const struct sl_production *prod;
+    uint8_t letter_hash[SL_SHA256_BYTES];
     struct sl_joint_signer *at;
     size_t count;
 };
-/* Decrypts the names in `pile` with that locker's key, and sets `strange` and `repeated` in *named.
- * Warns about each name that cannot be decrypted. *ret borrows `o`. The caller clears *ret, also
- * after a failure. */
-sl_rc sl_joint_signers_open(struct sl *sl, const struct sl_vault_open *o, int locker,
-                            const struct sl_pile_letter *letter, const struct sl_pile *pile,
-                            struct sl_joint_signers *ret, struct sl_joint_named *named,
-                            struct sl_err *err);
-void sl_joint_signers_clear(struct sl_joint_signers *s);
+/* Decrypts the names in `collected` with that locker's key, and sets `strange` and `repeated` in
+ * *result. Warns about each name that cannot be decrypted. *ret borrows `prod`. The caller clears
+ * *ret, also after a failure. */
+sl_rc sl_joint_signers_decrypt(struct sl *sl, const struct sl_production *prod, int locker,
+                               const struct sl_joint_letter_file *letter,
+                               const struct sl_joint_collection *collected,
+                               struct sl_joint_signers *ret, struct sl_joint_named *result,
+                               struct sl_err *err);
+void sl_joint_signers_clear(struct sl_joint_signers *signers);
 
 /* Stores the answers that differ from those in the home. Answers of people whose files are not
  * currently in the folder are kept. */
-sl_rc sl_joint_answers_keep(const struct sl_joint_signers *s, struct sl_err *err);
+sl_rc sl_joint_answers_save(const struct sl_joint_signers *signers, struct sl_err *err);

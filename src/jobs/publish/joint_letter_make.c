@@ -24,22 +24,22 @@
 
 #define PAGE_FILE "letter.html"
 
-struct sl_making {
+struct sl_letter_builder {
     const struct sl_joint_make *job;
-    struct sl_speaker speaker;
-    struct sl_buf letter, voice, voice_page;
+    struct sl_sign_collector collector;
+    struct sl_buf letter, signers_file, verify_page;
 };
 
-static void sl_making_clear(struct sl_making *m)
+static void sl_letter_builder_clear(struct sl_letter_builder *builder)
 {
-    sl_speaker_clear(&m->speaker);
-    sl_buf_clear(&m->letter);
-    sl_buf_clear(&m->voice);
-    sl_buf_clear(&m->voice_page);
+    sl_sign_collector_clear(&builder->collector);
+    sl_buf_clear(&builder->letter);
+    sl_buf_clear(&builder->signers_file);
+    sl_buf_clear(&builder->verify_page);
 }
 
-static sl_rc path_of(const char *folder, const char *name, char ret[SL_PATH_MAX + 1],
-                     struct sl_err *err)
+static sl_rc join_path(const char *folder, const char *name, char ret[SL_PATH_MAX + 1],
+                       struct sl_err *err)
 {
     int len = snprintf(ret, SL_PATH_MAX + 1, "%s/%s", folder, name);
 
@@ -50,103 +50,105 @@ static sl_rc path_of(const char *folder, const char *name, char ret[SL_PATH_MAX 
 
 /* ---- the letter ---- */
 
-static sl_rc read_text(struct sl *sl, struct sl_making *m, struct sl_err *err)
+static sl_rc read_letter_text(struct sl *sl, struct sl_letter_builder *builder, struct sl_err *err)
 {
-    const char *path = m->job->text;
-    bool undone = false;
+    const char *path = builder->job->text;
+    bool normalized = false;
 
-    SL_TRY(sl_letter_file(sl, path, &m->letter, &undone, err));
-    sl_rc rc = sl_letter_may(sl_buf_view(&m->letter), err);
-    unsigned line = sl_promise_line(sl_buf_view(&m->letter));
+    SL_TRY(sl_letter_read_normalized(sl, path, &builder->letter, &normalized, err));
+    sl_rc rc = sl_letter_check_signable(sl_buf_view(&builder->letter), err);
+    unsigned line = sl_joint_promise_find_line(sl_buf_view(&builder->letter));
     if (line > 0) /* LETTER-1: whose key it would name, nobody can see */
         rc = sl_fail(err, SL_E_USAGE,
                      _("line %u of the joint letter already states a minimum number of signers and "
                        "a key for encrypting their names\n"
                        "  remove it: this command adds that line, with the key of your locker"),
                      line);
-    return sl_note(err, rc, _("reading '%s'"), sl_show(path).text);
+    return sl_note(err, rc, _("reading '%s'"), sl_printable(path).text);
 }
 
-static sl_rc judge_locker(const struct sl_vault *v, struct sl_err *err)
+static sl_rc check_locker_is_suitable(const struct sl_vault *v, struct sl_err *err)
 {
-    SL_TRY(sl_joint_production(v, err));
+    SL_TRY(sl_joint_check_production(v, err));
     if (v->locker_identities[0] == NULL)
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
                    _("locker '%s' is unlocked on this machine, so you could read every name before "
                      "enough people have signed the joint letter\n"
                      "  create a new production for a new letter"),
-                   sl_show(v->lockers[0].alias).text);
+                   sl_printable(v->lockers[0].alias).text);
 }
 
-static sl_rc must_be_first(struct sl *sl, const char *path, struct sl_view letter,
-                           struct sl_err *err)
+static sl_rc refuse_different_letter(struct sl *sl, const char *path, struct sl_view letter,
+                                     struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(sl);
+    const struct sl_os *os = sl_context_os(sl);
     struct stat st;
 
-    if (os->fstatat(os->self, SL_OS_CWD, path, &st) != 0 || sl_letter_lies(sl, path, letter))
+    if (os->fstatat(os->self, SL_OS_CWD, path, &st) != 0 || sl_letter_file_equals(sl, path, letter))
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
                    _("'%s' has a different text or minimum number of signers, and people may "
                      "already have signed that joint letter\n"
                      "  use the same text and options as before, or choose another folder"),
-                   sl_show(path).text);
+                   sl_printable(path).text);
 }
 
 /* All that can be wrong with it is known before a voice is made, or anybody asked. */
-static sl_rc compose(struct sl *sl, struct sl_making *m, struct sl_joint_made *ret,
-                     struct sl_err *err)
+static sl_rc compose_letter(struct sl *sl, struct sl_letter_builder *builder,
+                            struct sl_joint_made *ret, struct sl_err *err)
 {
-    struct sl_promise promise = { .names = m->job->names };
+    struct sl_joint_promise promise = { .min_names = builder->job->names };
 
-    SL_TRY(read_text(sl, m, err));
-    SL_TRY(sl_vault_open_as(sl, &m->job->at, 0, &m->speaker.open, err));
-    const struct sl_vault *v = m->speaker.open.vault;
-    SL_TRY(judge_locker(v, err));
+    SL_TRY(read_letter_text(sl, builder, err));
+    SL_TRY(sl_production_open_as(sl, &builder->job->at, 0, &builder->collector.prod, err));
+    const struct sl_vault *v = builder->collector.prod.vault;
+    SL_TRY(check_locker_is_suitable(v, err));
     (void)snprintf(ret->locker, sizeof ret->locker, "%s", v->lockers[0].alias);
-    promise.to = v->lockers[0].recipient;
-    SL_TRY(sl_buf_put(&m->letter, sl_view_of("\n"), err));
-    SL_TRY(sl_promise_write(&promise, &m->letter, err));
-    SL_TRY(sl_letter_may(sl_buf_view(&m->letter), err));
-    sl_letter_hash(sl_buf_view(&m->letter), ret->letter.sha256);
-    SL_TRY(path_of(m->job->out, SL_JOINT_LETTER_FILE, ret->letter.text, err));
-    return must_be_first(sl, ret->letter.text, sl_buf_view(&m->letter), err);
+    promise.recipient = v->lockers[0].recipient;
+    SL_TRY(sl_buf_put(&builder->letter, sl_view_of("\n"), err));
+    SL_TRY(sl_joint_promise_write(&promise, &builder->letter, err));
+    SL_TRY(sl_letter_check_signable(sl_buf_view(&builder->letter), err));
+    sl_letter_sha256_hex(sl_buf_view(&builder->letter), ret->letter.sha256);
+    SL_TRY(join_path(builder->job->out, SL_JOINT_LETTER_FILE, ret->letter.text, err));
+    return refuse_different_letter(sl, ret->letter.text, sl_buf_view(&builder->letter), err);
 }
 
 /* ---- the folder ---- */
 
-static sl_rc lay(struct sl *sl, const char *folder, const char *name, const struct sl_buf *file,
-                 struct sl_err *err)
+static sl_rc write_file_in_folder(struct sl *sl, const char *folder, const char *name,
+                                  const struct sl_buf *file, struct sl_err *err)
 {
     char path[SL_PATH_MAX + 1];
-    bool known = false;
+    bool existed = false;
 
-    SL_TRY(path_of(folder, name, path, err));
-    return file->len > 0 ? sl_letter_keep(sl, path, sl_buf_view(file), &known, err) : SL_OK;
+    SL_TRY(join_path(folder, name, path, err));
+    return file->len > 0 ? sl_letter_write_if_missing(sl, path, sl_buf_view(file), &existed, err)
+                         : SL_OK;
 }
 
-static sl_rc lay_letter(struct sl *sl, const struct sl_making *m, struct sl_err *err)
+static sl_rc write_letter_files(struct sl *sl, const struct sl_letter_builder *builder,
+                                struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(sl);
-    const char *out = m->job->out;
+    const struct sl_os *os = sl_context_os(sl);
+    const char *out = builder->job->out;
 
     if (os->mkdirat(os->self, SL_OS_CWD, out, 0777) != 0 && errno != EEXIST)
-        return sl_fail_errno(err, _("cannot create the folder '%s'"), sl_show(out).text);
-    SL_TRY(lay(sl, out, "VOICE.txt", &m->voice, err));
-    SL_TRY(lay(sl, out, "voice.html", &m->voice_page, err));
-    return lay(sl, out, SL_JOINT_LETTER_FILE, &m->letter, err);
+        return sl_fail_errno(err, _("cannot create the folder '%s'"), sl_printable(out).text);
+    SL_TRY(write_file_in_folder(sl, out, "VOICE.txt", &builder->signers_file, err));
+    SL_TRY(write_file_in_folder(sl, out, "voice.html", &builder->verify_page, err));
+    return write_file_in_folder(sl, out, SL_JOINT_LETTER_FILE, &builder->letter, err);
 }
 
 /* ---- the page ---- */
 
 /* In base 64: a letter may say "</script>". */
-static sl_rc put_line(struct sl_buf *out, struct sl_view file, struct sl_err *err)
+static sl_rc append_base64_line(struct sl_buf *out, struct sl_view file, struct sl_err *err)
 {
-    char *text = malloc(SL_BASE64_PADDED(file.len) + 1);
+    char *text = malloc(SL_BASE64_PADDED_LEN(file.len) + 1);
 
-    SL_TRY(sl_have(text, err));
-    size_t len = sl_base64_write_padded(file, text);
+    SL_TRY(sl_check_alloc(text, err));
+    size_t len = sl_base64_encode_padded(file, text);
     text[len++] = '\n';
     sl_rc rc = sl_buf_put(out, (struct sl_view){ (const uint8_t *)text, len }, err);
     free(text);
@@ -154,84 +156,90 @@ static sl_rc put_line(struct sl_buf *out, struct sl_view file, struct sl_err *er
 }
 
 /* LETTER-10: the voice, the letter, and a line for each signature. */
-static sl_rc new_page(struct sl *sl, const struct sl_making *m, const char *path,
-                      struct sl_buf *page, struct sl_err *err)
+static sl_rc build_letter_page(struct sl *sl, const struct sl_letter_builder *builder,
+                               const char *path, struct sl_buf *page, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) lines = sl_buf_upto(SL_HANDED_BYTES_MAX);
-    SL_AUTO_CLEAR(beside) signatures = { 0 };
-    const struct sl_voice_file *v = &m->speaker.makers.voice;
+    SL_AUTO_CLEAR(buf) lines = sl_buf_upto(SL_ISSUED_PAGE_BYTES_MAX);
+    SL_AUTO_CLEAR(signature_files) signatures = { 0 };
+    const struct sl_signers_file *signers = &builder->collector.signers_state.parsed;
 
-    SL_TRY(sl_beside_find(sl, path, sl_buf_view(&m->letter), v, &signatures, err));
-    SL_TRY(put_line(&lines, sl_buf_view(&m->voice), err));
-    SL_TRY(put_line(&lines, sl_buf_view(&m->letter), err));
-    for (unsigned i = 0; i < v->count; i++)
-        SL_TRY(put_line(&lines, signatures.view[i], err));
-    return sl_letter_page_write(sl_buf_view(&lines), page, err);
+    SL_TRY(sl_signature_files_find(sl, path, sl_buf_view(&builder->letter), signers, &signatures,
+                                   err));
+    SL_TRY(append_base64_line(&lines, sl_buf_view(&builder->signers_file), err));
+    SL_TRY(append_base64_line(&lines, sl_buf_view(&builder->letter), err));
+    for (unsigned i = 0; i < signers->count; i++)
+        SL_TRY(append_base64_line(&lines, signatures.view[i], err));
+    return sl_browser_page_write_joint_letter(sl_buf_view(&lines), page, err);
 }
 
 /* People compare its digits: the page that went out stays, whoever signs later. */
-static sl_rc lay_page(struct sl *sl, const struct sl_making *m, struct sl_joint_made *ret,
-                      struct sl_err *err)
+static sl_rc write_letter_page(struct sl *sl, const struct sl_letter_builder *builder,
+                               struct sl_joint_made *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_HANDED_BYTES_MAX);
-    const struct sl_vault_open *o = &m->speaker.open;
-    struct sl_view letter = sl_buf_view(&m->letter);
+    SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_ISSUED_PAGE_BYTES_MAX);
+    const struct sl_production *prod = &builder->collector.prod;
+    struct sl_view letter = sl_buf_view(&builder->letter);
 
-    if (sl_handed_find(o->home, o->vault->person, letter, &page, NULL) != SL_OK) {
+    if (sl_issued_page_load(prod->home, prod->vault->person, letter, &page, NULL) != SL_OK) {
         page.len = 0;
-        SL_TRY(new_page(sl, m, ret->letter.text, &page, err));
-        SL_TRY(sl_handed_keep(o->home, o->vault->person, letter, sl_buf_view(&page), err));
+        SL_TRY(build_letter_page(sl, builder, ret->letter.text, &page, err));
+        SL_TRY(
+            sl_issued_page_store(prod->home, prod->vault->person, letter, sl_buf_view(&page), err));
     }
-    SL_TRY(lay(sl, m->job->out, PAGE_FILE, &page, err));
-    sl_voice_digits(sl_buf_view(&page), ret->page_digits);
-    sl_letter_hash(sl_buf_view(&page), ret->page_sha256);
-    return path_of(m->job->out, PAGE_FILE, ret->page, err);
+    SL_TRY(write_file_in_folder(sl, builder->job->out, PAGE_FILE, &page, err));
+    sl_signers_fingerprint(sl_buf_view(&page), ret->page_digits);
+    sl_letter_sha256_hex(sl_buf_view(&page), ret->page_sha256);
+    return join_path(builder->job->out, PAGE_FILE, ret->page, err);
 }
 
 /* ---- the journey ---- */
 
 /* The names can go only to the production's first locker. */
-static sl_rc refuse_exposed(struct sl_speaker *s, struct sl_err *err)
+static sl_rc refuse_exposed_locker(struct sl_sign_collector *collector, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(production_state) state = sl_production_state_of(&s->open, s->journal);
+    SL_AUTO_CLEAR(production_state) state =
+        sl_production_state_of(&collector->prod, collector->journal);
     struct sl_err exposed = { 0 };
 
-    if (s->journal == NULL)
-        SL_TRY(sl_production_read(s->sl, &s->open, SL_READ_GLANCE, &state, err));
-    SL_TRY(sl_locker_warning(&state, 0, &exposed, err));
+    if (collector->journal == NULL)
+        SL_TRY(
+            sl_production_state_read(collector->sl, &collector->prod, SL_READ_QUICK, &state, err));
+    SL_TRY(sl_recipient_exposure_warning(&state, 0, &exposed, err));
     if (exposed.rc == SL_OK)
         return SL_OK;
     (void)sl_fail(err, SL_E_REFUSED,
                   _("the key of locker '%s' may be stolen, so a thief could read the names\n"
                     "  create a new production for a new letter"),
-                  s->open.vault->lockers[0].alias);
+                  collector->prod.vault->lockers[0].alias);
     return sl_fail_kind(err, SL_E_REFUSED, "locker-exposed");
 }
 
 /* Nobody is to seal a name to a key that cannot be put together. */
-static void doubt_locker(struct sl *sl, const struct sl_speaker *s)
+static void warn_if_unlock_may_fail(struct sl *sl, const struct sl_sign_collector *collector)
 {
-    char doubt[SL_VAULT_DOUBT] = "";
+    char reason[SL_LOCKER_WARNING_SIZE] = "";
 
-    if (s->journal != NULL)
-        sl_vault_doubt(s->open.vault, s->journal, doubt);
-    if (doubt[0] != '\0')
-        sl_tell(
-            sl, SL_SAY_WARNING,
-            _("it may never be possible to decrypt the names of the joint letter's signers: %s"),
-            doubt);
+    if (collector->journal != NULL)
+        sl_quorum_acceptance_warning(collector->prod.vault, collector->journal, reason);
+    if (reason[0] != '\0')
+        sl_log(sl, SL_SAY_WARNING,
+               _("it may never be possible to decrypt the names of the joint letter's signers: %s"),
+               reason);
 }
 
 sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,
                            struct sl_joint_made *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(making) m = { .job = job,
-                                .speaker.sl = sl,
-                                .letter = sl_buf_upto(SL_LETTER_ROOM),
-                                .voice = sl_buf_upto(SL_VOICE_FILE_MAX),
-                                .voice_page = sl_buf_upto(SL_HANDED_BYTES_MAX) };
-    const struct sl_voice_get voice = { .at = job->at, .out = job->out, .dry_run = job->dry_run };
-    struct sl_voice_got got = { 0 };
+    SL_AUTO_CLEAR(letter_builder) builder = { .job = job,
+                                              .collector.sl = sl,
+                                              .letter = sl_buf_upto(SL_LETTER_BUFFER_SIZE),
+                                              .signers_file = sl_buf_upto(SL_SIGNERS_FILE_MAX),
+                                              .verify_page =
+                                                  sl_buf_upto(SL_ISSUED_PAGE_BYTES_MAX) };
+    const struct sl_voice_get signers_job = { .at = job->at,
+                                              .out = job->out,
+                                              .dry_run = job->dry_run };
+    struct sl_voice_got signers_result = { 0 };
 
     *ret = (struct sl_joint_made){ 0 };
     if (job->text == NULL)
@@ -240,20 +248,21 @@ sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,
         return sl_fail(
             err, SL_E_USAGE,
             _("specify where to write the letter and the page on which people sign it: --out DIR"));
-    SL_TRY(compose(sl, &m, ret, err));
+    SL_TRY(compose_letter(sl, &builder, ret, err));
 
     /* A production that was founded for this letter has no voice yet. */
-    SL_TRY(sl_makers_voice(&m.speaker, &voice, &m.voice, &m.voice_page, &got, err));
-    sl_voice_digits(sl_buf_view(&m.voice), ret->voice_digits);
-    SL_TRY(refuse_exposed(&m.speaker, err));
-    doubt_locker(sl, &m.speaker);
+    SL_TRY(sl_sign_get_signers_file(&builder.collector, &signers_job, &builder.signers_file,
+                                    &builder.verify_page, &signers_result, err));
+    sl_signers_fingerprint(sl_buf_view(&builder.signers_file), ret->voice_digits);
+    SL_TRY(refuse_exposed_locker(&builder.collector, err));
+    warn_if_unlock_may_fail(sl, &builder.collector);
     if (!job->dry_run)
-        SL_TRY(lay_letter(sl, &m, err));
+        SL_TRY(write_letter_files(sl, &builder, err));
 
-    const struct sl_speech what = { .about = { .purpose = SL_TEXT_LETTER,
-                                               .text = sl_buf_view(&m.letter) },
-                                    .path = ret->letter.text,
-                                    .dry_run = job->dry_run };
-    SL_TRY(sl_speaker_ask(&m.speaker, &what, &ret->letter, err));
-    return job->dry_run ? SL_OK : lay_page(sl, &m, ret, err);
+    const struct sl_sign_text_args args = { .body = { .purpose = SL_TEXT_LETTER,
+                                                      .text = sl_buf_view(&builder.letter) },
+                                            .path = ret->letter.text,
+                                            .dry_run = job->dry_run };
+    SL_TRY(sl_sign_require_signatures(&builder.collector, &args, &ret->letter, err));
+    return job->dry_run ? SL_OK : write_letter_page(sl, &builder, ret, err);
 }

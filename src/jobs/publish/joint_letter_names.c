@@ -12,43 +12,46 @@
 #include "publish/joint_letter_trustee.h"
 #include "publish/letter_files.h"
 
-#define ID_LEAST 4u
+#define ID_PREFIX_MIN 4u
 
 /* ---- who is like whom ---- */
 
-static unsigned weight_of(enum sl_joint_answer answer)
+static unsigned answer_priority(enum sl_joint_answer answer)
 {
     return answer == SL_JOINT_KEPT ? 3 : answer == SL_JOINT_STRUCK ? 1 : 2;
 }
 
 /* LETTER-8: one who is kept is named before any other, for then two may be one too many. */
-static void find_twin(const struct sl_joint_signers *s, struct sl_joint_signer *one)
+static void find_similar_signer(const struct sl_joint_signers *signers,
+                                struct sl_joint_signer *signer)
 {
-    const struct sl_joint_line *like = NULL;
+    const struct sl_joint_line *similar = NULL;
 
-    for (const struct sl_joint_signer *other = s->at; other < s->at + s->count; other++)
-        if (other != one && sl_are_twins(&one->traits, &other->traits) &&
-            (like == NULL || weight_of(other->line.answer) > weight_of(like->answer)))
-            like = &other->line;
-    one->line.like = like;
-    one->line.twice =
-        one->line.answer == SL_JOINT_KEPT && like != NULL && like->answer == SL_JOINT_KEPT;
+    for (const struct sl_joint_signer *other = signers->at; other < signers->at + signers->count;
+         other++)
+        if (other != signer && sl_duplicate_traits_match(&signer->traits, &other->traits) &&
+            (similar == NULL ||
+             answer_priority(other->line.answer) > answer_priority(similar->answer)))
+            similar = &other->line;
+    signer->line.like = similar;
+    signer->line.twice =
+        signer->line.answer == SL_JOINT_KEPT && similar != NULL && similar->answer == SL_JOINT_KEPT;
 }
 
-static unsigned remaining(const struct sl_joint_signers *s)
+static unsigned count_remaining_signers(const struct sl_joint_signers *signers)
 {
     unsigned count = 0;
 
-    for (size_t i = 0; i < s->count; i++)
-        count += s->at[i].line.answer != SL_JOINT_STRUCK ? 1 : 0;
+    for (size_t i = 0; i < signers->count; i++)
+        count += signers->at[i].line.answer != SL_JOINT_STRUCK ? 1 : 0;
     return count;
 }
 
-static void tally(const struct sl_joint_signers *s, struct sl_joint_named *ret)
+static void count_answers(const struct sl_joint_signers *signers, struct sl_joint_named *ret)
 {
-    for (size_t i = 0; i < s->count; i++) {
-        const struct sl_joint_line *line = &s->at[i].line;
-        find_twin(s, &s->at[i]);
+    for (size_t i = 0; i < signers->count; i++) {
+        const struct sl_joint_line *line = &signers->at[i].line;
+        find_similar_signer(signers, &signers->at[i]);
         ++*(line->answer == SL_JOINT_WAITS    ? &ret->waiting
             : line->answer == SL_JOINT_STRUCK ? &ret->struck
             : line->twice                     ? &ret->twice
@@ -59,19 +62,19 @@ static void tally(const struct sl_joint_signers *s, struct sl_joint_named *ret)
 
 /* ---- answers that were named ---- */
 
-static sl_rc find_one(const struct sl_joint_signers *s, const char *id, size_t *ret,
-                      struct sl_err *err)
+static sl_rc find_signer_by_id_prefix(const struct sl_joint_signers *signers, const char *id,
+                                      size_t *ret, struct sl_err *err)
 {
     size_t len = strlen(id), count = 0;
 
     /* What was typed is not repeated: it may be a name. */
-    if (len < ID_LEAST || strspn(id, "0123456789abcdef") != len)
+    if (len < ID_PREFIX_MIN || strspn(id, "0123456789abcdef") != len)
         return sl_fail(err, SL_E_USAGE,
                        _("select a signer's name by the first %u or more characters of its id, as "
                          "--list shows it"),
-                       ID_LEAST);
-    for (size_t i = 0; i < s->count; i++)
-        if (strncmp(s->at[i].line.id, id, len) == 0 && count++ == 0)
+                       ID_PREFIX_MIN);
+    for (size_t i = 0; i < signers->count; i++)
+        if (strncmp(signers->at[i].line.id, id, len) == 0 && count++ == 0)
             *ret = i;
     if (count == 1)
         return SL_OK;
@@ -85,67 +88,71 @@ static sl_rc find_one(const struct sl_joint_signers *s, const char *id, size_t *
                    id);
 }
 
-static sl_rc take_ids(const struct sl_joint_signers *s, const struct sl_joint_ids *ids,
-                      enum sl_joint_answer answer, struct sl_err *err)
+static sl_rc set_answer_for_ids(const struct sl_joint_signers *signers,
+                                const struct sl_joint_ids *ids, enum sl_joint_answer answer,
+                                struct sl_err *err)
 {
     for (size_t i = 0; i < ids->count; i++) {
-        size_t at = 0;
-        SL_TRY(find_one(s, ids->at[i], &at, err));
-        struct sl_joint_signer *one = &s->at[at];
-        if (one->named && (one->line.answer == SL_JOINT_STRUCK) != (answer == SL_JOINT_STRUCK))
+        size_t index = 0;
+        SL_TRY(find_signer_by_id_prefix(signers, ids->at[i], &index, err));
+        struct sl_joint_signer *signer = &signers->at[index];
+        if (signer->given_as_argument &&
+            (signer->line.answer == SL_JOINT_STRUCK) != (answer == SL_JOINT_STRUCK))
             return sl_fail(err, SL_E_USAGE,
                            _("the signer with id %s cannot be both kept on the joint letter and "
                              "removed from it: nothing was recorded\n"
                              "  give each id to only one option"),
-                           one->line.id);
-        one->named = true;
-        one->line.answer = answer;
+                           signer->line.id);
+        signer->given_as_argument = true;
+        signer->line.answer = answer;
     }
     return SL_OK;
 }
 
-static sl_rc take_answers(const struct sl_joint_signers *s, const struct sl_joint_names *job,
-                          struct sl_err *err)
+static sl_rc apply_answer_options(const struct sl_joint_signers *signers,
+                                  const struct sl_joint_names *job, struct sl_err *err)
 {
-    SL_TRY(take_ids(s, &job->keep, SL_JOINT_KEPT, err));
-    SL_TRY(take_ids(s, &job->another, SL_JOINT_ANOTHER, err));
-    SL_TRY(take_ids(s, &job->strike, SL_JOINT_STRUCK, err));
-    for (size_t i = 0; job->strike_rest && i < s->count; i++)
-        if (s->at[i].line.answer == SL_JOINT_WAITS)
-            s->at[i].line.answer = SL_JOINT_STRUCK;
-    return sl_joint_answers_keep(s, err);
+    SL_TRY(set_answer_for_ids(signers, &job->keep, SL_JOINT_KEPT, err));
+    SL_TRY(set_answer_for_ids(signers, &job->another, SL_JOINT_ANOTHER, err));
+    SL_TRY(set_answer_for_ids(signers, &job->strike, SL_JOINT_STRUCK, err));
+    for (size_t i = 0; job->strike_rest && i < signers->count; i++)
+        if (signers->at[i].line.answer == SL_JOINT_WAITS)
+            signers->at[i].line.answer = SL_JOINT_STRUCK;
+    return sl_joint_answers_save(signers, err);
 }
 
 /* ---- answers that are asked for ---- */
 
 /* First those who wait, then those who are kept twice by then. Nobody is troubled for a letter that
  * cannot be printed any more. */
-static sl_rc ask_all(const struct sl_joint_signers *s, const struct sl_joint_names *job,
-                     unsigned promised, struct sl_err *err)
+static sl_rc prompt_for_answers(const struct sl_joint_signers *signers,
+                                const struct sl_joint_names *job, unsigned promised,
+                                struct sl_err *err)
 {
-    for (size_t turn = 0; turn < 2 * s->count && remaining(s) >= promised; turn++) {
-        bool first = turn < s->count;
-        struct sl_joint_signer *one = &s->at[first ? turn : turn - s->count];
-        enum sl_joint_answer answer = one->line.answer;
-        find_twin(s, one);
-        if (first ? answer != SL_JOINT_WAITS : !one->line.twice)
+    for (size_t step = 0; step < 2 * signers->count && count_remaining_signers(signers) >= promised;
+         step++) {
+        bool first_pass = step < signers->count;
+        struct sl_joint_signer *signer = &signers->at[first_pass ? step : step - signers->count];
+        enum sl_joint_answer answer = signer->line.answer;
+        find_similar_signer(signers, signer);
+        if (first_pass ? answer != SL_JOINT_WAITS : !signer->line.twice)
             continue;
-        SL_TRY(job->ask(job->who, &one->line, &answer, err));
+        SL_TRY(job->ask(job->who, &signer->line, &answer, err));
         if ((unsigned)answer > SL_JOINT_STRUCK)
             return sl_fail(err, SL_E_USAGE,
                            _("invalid answer: a signer's name can only be kept on the joint "
                              "letter, removed, or left undecided"));
-        one->line.answer = answer;
-        SL_TRY(sl_joint_answers_keep(s, err));
+        signer->line.answer = answer;
+        SL_TRY(sl_joint_answers_save(signers, err));
     }
     return SL_OK;
 }
 
 /* ---- the list ---- */
 
-static sl_rc must_be_settled(const struct sl_joint_named *n, struct sl_err *err)
+static sl_rc require_all_decided(const struct sl_joint_named *counts, struct sl_err *err)
 {
-    if (n->waiting > 0) /* LETTER-3 */
+    if (counts->waiting > 0) /* LETTER-3 */
         return sl_fail(err, SL_E_RETRY,
                        N_("the joint letter's list of signers is not written yet: %u person must "
                           "still be asked to confirm\n"
@@ -155,94 +162,98 @@ static sl_rc must_be_settled(const struct sl_joint_named *n, struct sl_err *err)
                           "still be asked to confirm\n"
                           "  see who with --list; then keep a name with --keep ID, or remove names "
                           "with --strike ID or --strike-rest",
-                          n->waiting),
-                       n->waiting);
-    if (n->twice > 0) /* LETTER-8 */
+                          counts->waiting),
+                       counts->waiting);
+    if (counts->twice > 0) /* LETTER-8 */
         return sl_fail(err, SL_E_RETRY,
                        _("the joint letter's list of signers is not written yet: %u of the kept "
                          "names may be duplicates\n"
                          "  see which with --list; then remove a name with --strike ID, or use "
                          "--another ID if they are different people"),
-                       n->twice);
+                       counts->twice);
     return SL_OK;
 }
 
-static sl_rc write_list(struct sl *sl, const struct sl_joint_signers *s, unsigned promised,
-                        const char *out, struct sl_err *err)
+static sl_rc write_name_list(struct sl *sl, const struct sl_joint_signers *signers,
+                             unsigned promised, const char *out, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto((s->count + 1) * (SL_JOINT_NAME_MAX + sizeof " (10000)"));
+    SL_AUTO_CLEAR(buf) text =
+        sl_buf_upto((signers->count + 1) * (SL_JOINT_NAME_MAX + sizeof " (10000)"));
     struct sl_joint_list list = { .promised = promised };
-    struct sl_view *names = calloc(s->count + 1, sizeof *names);
-    bool known = false;
+    struct sl_view *names = calloc(signers->count + 1, sizeof *names);
+    bool existed = false;
 
-    SL_TRY(sl_have(names, err));
-    memcpy(list.letter, s->letter, sizeof list.letter);
-    for (const struct sl_joint_signer *one = s->at; one < s->at + s->count; one++)
-        if (one->line.answer == SL_JOINT_KEPT || one->line.answer == SL_JOINT_ANOTHER)
-            names[list.names++] = sl_view_of(one->line.name);
+    SL_TRY(sl_check_alloc(names, err));
+    memcpy(list.letter_hash, signers->letter_hash, sizeof list.letter_hash);
+    for (const struct sl_joint_signer *signer = signers->at; signer < signers->at + signers->count;
+         signer++)
+        if (signer->line.answer == SL_JOINT_KEPT || signer->line.answer == SL_JOINT_ANOTHER)
+            names[list.name_count++] = sl_view_of(signer->line.name);
     sl_rc rc = sl_joint_list_write(&list, names, &text, err);
     free(names);
     SL_TRY(rc);
-    SL_TRY(strcmp(out, "-") == 0 ? sl_file_write(sl, out, sl_buf_view(&text), err)
-                                 : sl_letter_keep(sl, out, sl_buf_view(&text), &known, err));
+    SL_TRY(strcmp(out, "-") == 0
+               ? sl_file_write(sl, out, sl_buf_view(&text), err)
+               : sl_letter_write_if_missing(sl, out, sl_buf_view(&text), &existed, err));
     if (text.len > SL_LETTER_MAX)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("the joint letter's list of signers is longer than the %u bytes that trustees "
-                  "can sign\n"
-                  "  ask them to sign its checksum instead: the line that sha256sum prints for the "
-                  "list"),
-                SL_LETTER_MAX);
+        sl_log(sl, SL_SAY_WARNING,
+               _("the joint letter's list of signers is longer than the %u bytes that trustees "
+                 "can sign\n"
+                 "  ask them to sign its checksum instead: the line that sha256sum prints for the "
+                 "list"),
+               SL_LETTER_MAX);
     return SL_OK;
 }
 
 /* ---- the journey ---- */
 
-static sl_rc find_locker(const struct sl_vault_open *o, const struct sl_pile_letter *letter,
-                         int *ret, struct sl_err *err)
+static sl_rc find_letter_locker(const struct sl_production *prod,
+                                const struct sl_joint_letter_file *letter, int *ret,
+                                struct sl_err *err)
 {
-    *ret = sl_joint_locker(o->vault, &letter->promise.to);
+    *ret = sl_joint_find_locker(prod->vault, &letter->promise.recipient);
     if (*ret < 0)
         return sl_fail(
             err, SL_E_REFUSED,
             _("the key in the last line of '%s' does not belong to a locker of this production\n"
               "  it is somebody else's letter, or you need another production: --production"),
-            sl_show(letter->path).text);
-    return sl_vault_must_read(o, *ret, err);
+            sl_printable(letter->path).text);
+    return sl_production_require_unlocked(prod, *ret, err);
 }
 
 sl_rc sl_open_joint_names(struct sl *sl, const struct sl_joint_names *job,
                           struct sl_joint_named *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
-    SL_AUTO_CLEAR(pile) pile = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
+    SL_AUTO_CLEAR(joint_collection) collected = { 0 };
     SL_AUTO_CLEAR(joint_signers) signers = { 0 };
-    struct sl_pile_letter letter;
+    struct sl_joint_letter_file letter;
     int locker = -1;
 
     /* No signature is looked at: each name says under which letter it may stand, and with that
      * under which number. */
     *ret = (struct sl_joint_named){ 0 };
-    SL_TRY(sl_pile_letter(sl, job->folder, job->letter, &letter, err));
-    SL_TRY(sl_pile_count(sl, job->folder, &letter, &pile, &ret->counted, err));
-    const unsigned promised = letter.promise.names;
-    SL_TRY(sl_vault_open_as(sl, &job->at, 0, &open, err));
-    SL_TRY(find_locker(&open, &letter, &locker, err));
-    SL_TRY(sl_joint_signers_open(sl, &open, locker, &letter, &pile, &signers, ret, err));
+    SL_TRY(sl_joint_letter_file_read(sl, job->folder, job->letter, &letter, err));
+    SL_TRY(sl_joint_count_for_letter(sl, job->folder, &letter, &collected, &ret->counted, err));
+    const unsigned promised = letter.promise.min_names;
+    SL_TRY(sl_production_open_as(sl, &job->at, 0, &prod, err));
+    SL_TRY(find_letter_locker(&prod, &letter, &locker, err));
+    SL_TRY(sl_joint_signers_decrypt(sl, &prod, locker, &letter, &collected, &signers, ret, err));
 
     /* Each is asked once more, by people. */
-    SL_TRY(take_answers(&signers, job, err));
+    SL_TRY(apply_answer_options(&signers, job, err));
     if (job->ask != NULL)
-        SL_TRY(ask_all(&signers, job, promised, err));
-    tally(&signers, ret);
+        SL_TRY(prompt_for_answers(&signers, job, promised, err));
+    count_answers(&signers, ret);
     for (size_t i = 0; job->each != NULL && i < signers.count; i++)
         SL_TRY(job->each(job->who, &signers.at[i].line, err));
 
     /* All, or nobody. */
-    SL_TRY(sl_joint_enough(remaining(&signers), promised, err));
+    SL_TRY(sl_joint_check_enough_names(count_remaining_signers(&signers), promised, err));
     if (job->out == NULL)
         return SL_OK;
-    SL_TRY(must_be_settled(ret, err));
-    SL_TRY(write_list(sl, &signers, promised, job->out, err));
+    SL_TRY(require_all_decided(ret, err));
+    SL_TRY(write_name_list(sl, &signers, promised, job->out, err));
     ret->written = true;
     return SL_OK;
 }

@@ -11,32 +11,34 @@
 #include "signing/joint_letter.h"
 
 /* Returns the index of the locker with this public key, or -1. */
-int sl_joint_locker(const struct sl_vault *v, const struct sl_age_recipient *to);
+int sl_joint_find_locker(const struct sl_vault *v, const struct sl_age_recipient *recipient);
 /* Returns SL_E_REFUSED if the production is not suitable for a joint letter. */
-sl_rc sl_joint_production(const struct sl_vault *v, struct sl_err *err);
+sl_rc sl_joint_check_production(const struct sl_vault *v, struct sl_err *err);
 
 /* Checks whether a trustee of this production may sign a joint letter with that last line. No I/O:
  * safelight.html also calls this. */
-sl_rc sl_joint_letter_check(const struct sl_vault *v, const struct sl_promise *p,
+sl_rc sl_joint_letter_check(const struct sl_vault *v, const struct sl_joint_promise *promise,
                             struct sl_err *err);
 /* Does the same for a list of names, given the last line of the signed letter that the list refers
  * to. */
 sl_rc sl_joint_list_check(const struct sl_vault *v, const struct sl_joint_list *list,
-                          const struct sl_promise *p, struct sl_err *err);
+                          const struct sl_joint_promise *promise, struct sl_err *err);
 /* Does the same in a home, and looks up the letter itself: this trustee must have signed it, or the
- * journal must have enough signatures by `m`. `j` may be NULL. */
-sl_rc sl_joint_list_check_here(const struct sl_vault_open *o, struct sl_journal *j,
-                               const struct sl_makers *m, const struct sl_joint_list *list,
-                               struct sl_err *err);
+ * journal must have enough signatures by `signers_state`. `j` may be NULL. */
+sl_rc sl_joint_list_check_in_home(const struct sl_production *prod, struct sl_journal *j,
+                                  const struct sl_signers_state *signers_state,
+                                  const struct sl_joint_list *list, struct sl_err *err);
 /* Stores the letter's promise in the home. Call it before this trustee signs the joint letter with
  * that hash. */
-sl_rc sl_joint_note(const struct sl_vault_open *o, const uint8_t letter[SL_SHA256_BYTES],
-                    const struct sl_promise *p, struct sl_err *err);
+sl_rc sl_joint_save_promise(const struct sl_production *prod,
+                            const uint8_t letter_hash[SL_SHA256_BYTES],
+                            const struct sl_joint_promise *promise, struct sl_err *err);
 
-/* Returns `not_yet`, with a message, if there are fewer encrypted names than were promised. */
-sl_rc sl_joint_may_open(unsigned sealed, unsigned promised, sl_rc not_yet, struct sl_err *err);
+/* Returns `too_few_rc`, with a message, if there are fewer encrypted names than were promised. */
+sl_rc sl_joint_check_name_count(unsigned collected, unsigned promised, sl_rc too_few_rc,
+                                struct sl_err *err);
 /* Call this before approving a request for that locker (-1 if this home does not have it). Returns
  * SL_E_REFUSED if a letter was signed for the locker and `folder` (may be NULL) has fewer names
  * than the letter promises. `j` may be NULL. */
-sl_rc sl_joint_before_yes(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, int locker,
-                          const char *folder, struct sl_err *err);
+sl_rc sl_joint_check_before_unlock(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                   int locker, const char *folder, struct sl_err *err);

@@ -18,274 +18,293 @@
 #include "signing/release.h"
 #include "signing/release_verdict.h"
 
-_Static_assert(sizeof((struct sl_release_checked *)0)->sentence == SL_RELEASE_SENTENCE, "verdict");
+_Static_assert(sizeof((struct sl_release_checked *)0)->sentence == SL_RELEASE_VERDICT_SIZE,
+               "verdict");
 _Static_assert(SL_RELEASE_TEXT == SL_RELEASE_VALUE_MAX + 1, "a title");
 
-#define LIST SL_PACKAGE_LIST
+#define LIST_FILE SL_RELEASE_LIST_FILE
 
-struct arrival {
+struct release_verifier {
     const struct sl_release_check *job;
     struct sl_release_checked *ret;
-    struct sl_package package;
-    struct sl_voice_file voice;
+    struct sl_release_folder folder;
+    struct sl_signers_file signers;
     struct sl_release *list;
     struct sl_release_facts facts;
-    struct sl_shown altered, other; /* the first of each */
-    struct sl_elsewhere elsewhere;
+    struct sl_printable_name first_altered, first_unlisted; /* the first of each */
+    struct sl_release_renamed renamed;
 };
 
 /* ---- which folder ---- */
 
-static bool is_list(const char *path)
+static bool is_release_list_path(const char *path)
 {
-    size_t len = strlen(path), name = strlen(LIST);
+    size_t len = strlen(path), name_len = strlen(LIST_FILE);
 
-    return len >= name && strcmp(path + len - name, LIST) == 0 &&
-           (len == name || path[len - name - 1] == '/');
+    return len >= name_len && strcmp(path + len - name_len, LIST_FILE) == 0 &&
+           (len == name_len || path[len - name_len - 1] == '/');
 }
 
 bool sl_is_release(const struct sl *sl, const char *path)
 {
-    const struct sl_os *os = sl_os_of(sl);
+    const struct sl_os *os = sl_context_os(sl);
     SL_AUTO_FD folder = { os, os->open(os->self, SL_OS_CWD, path, O_PATH | O_DIRECTORY, 0, 0) };
 
-    return is_list(path) || folder.fd >= 0; /* a link to a folder is one, too */
+    return is_release_list_path(path) || folder.fd >= 0; /* a link to a folder is one, too */
 }
 
-static sl_rc open_folder(struct sl *sl, const char *path, struct sl_package *ret,
-                         struct sl_err *err)
+static sl_rc open_release_folder(struct sl *sl, const char *path, struct sl_release_folder *ret,
+                                 struct sl_err *err)
 {
     char folder[SL_PATH_MAX + 1] = ".";
     size_t len = strlen(path);
 
-    if (!is_list(path))
-        return sl_package_open(sl, path, "release check", ret, err);
-    if (len > strlen(LIST) && len <= SL_PATH_MAX)
-        (void)snprintf(folder, sizeof folder, "%.*s", (int)(len - strlen(LIST)), path);
-    return sl_package_open(sl, folder, "release check", ret, err);
+    if (!is_release_list_path(path))
+        return sl_release_folder_open(sl, path, "release check", ret, err);
+    if (len > strlen(LIST_FILE) && len <= SL_PATH_MAX)
+        (void)snprintf(folder, sizeof folder, "%.*s", (int)(len - strlen(LIST_FILE)), path);
+    return sl_release_folder_open(sl, folder, "release check", ret, err);
 }
 
 /* ---- who signed the list ---- */
 
-struct origin { /* of a voice that was named */
-    struct stat voice;
-    bool inside;
+struct inode_search { /* of a voice that was named */
+    struct stat target;
+    bool found;
 };
 
-static sl_rc is_this_one(void *who, const char *path, const struct stat *st, struct sl_err *err)
+static sl_rc match_inode(void *ctx, const char *path, const struct stat *st, struct sl_err *err)
 {
-    struct origin *o = who;
+    struct inode_search *search = ctx;
 
     (void)path;
     (void)err;
-    o->inside |= st->st_dev == o->voice.st_dev && st->st_ino == o->voice.st_ino;
+    search->found |= st->st_dev == search->target.st_dev && st->st_ino == search->target.st_ino;
     return SL_OK;
 }
 
 /* A voice that lies in the film's folder came with the film: who forges one brings both, and a
  * sheet has people name it. */
-static sl_rc judge_origin(struct arrival *a, struct sl_err *err)
+static sl_rc detect_bundled_signers_file(struct release_verifier *verifier, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(a->package.sl);
-    struct origin o = { 0 };
+    const struct sl_os *os = sl_context_os(verifier->folder.sl);
+    struct inode_search search = { 0 };
 
-    if (a->job->voice == NULL)
+    if (verifier->job->voice == NULL)
         return SL_OK;
-    SL_AUTO_FD voice = { os, os->open(os->self, SL_OS_CWD, a->job->voice, O_PATH, 0, 0) };
-    if (voice.fd < 0 || os->fstat(os->self, voice.fd, &o.voice) != 0)
+    SL_AUTO_FD signers_file = { os,
+                                os->open(os->self, SL_OS_CWD, verifier->job->voice, O_PATH, 0, 0) };
+    if (signers_file.fd < 0 || os->fstat(os->self, signers_file.fd, &search.target) != 0)
         return sl_fail_errno(err, _("'%s' disappeared just after it was read"),
-                             sl_show(a->job->voice).text);
-    SL_TRY(sl_package_walk(&a->package, is_this_one, &o, err));
-    a->ret->filed = !o.inside;
+                             sl_printable(verifier->job->voice).text);
+    SL_TRY(sl_release_folder_walk(&verifier->folder, match_inode, &search, err));
+    verifier->ret->filed = !search.found;
     return SL_OK;
 }
 
-static sl_rc weigh(struct arrival *a, struct sl_beside *beside, struct sl_buf *text,
-                   struct sl_buf *voice, struct sl_err *err)
+static sl_rc verify_list_signatures(struct release_verifier *verifier,
+                                    struct sl_signature_files *signatures, struct sl_buf *text,
+                                    struct sl_buf *signers_text, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX);
-    struct sl *sl = a->package.sl;
+    struct sl *sl = verifier->folder.sl;
     char path[SL_PATH_MAX + 1];
-    struct sl_voice_file *v = &a->voice;
+    struct sl_signers_file *signers = &verifier->signers;
 
-    SL_TRY(sl_package_at(&a->package, LIST, path, err));
-    if (!sl_package_has(&a->package, LIST))
+    SL_TRY(sl_release_folder_path(&verifier->folder, LIST_FILE, path, err));
+    if (!sl_release_folder_has_file(&verifier->folder, LIST_FILE))
         return sl_fail(
             err, SL_E_USAGE,
             _("'%s' is not a released film: it has no signed list of files, RELEASE.txt\n"
               "  to check a letter, name its text file"),
-            sl_show(a->package.path).text);
-    SL_TRY(sl_letter_read(sl, path, &file, err));
-    a->package.listed = true;
-    SL_TRY(sl_beside_voice(sl, path, a->job->voice, voice, v, err));
-    SL_TRY(sl_beside_find(sl, path, sl_buf_view(&file), v, beside, err));
-    sl_voice_digits(sl_buf_view(voice), a->ret->digits);
-    SL_TRY(judge_origin(a, err));
-    if (!a->ret->filed)
-        a->facts.came_with = sl_buf_view(voice);
-    SL_TRY(sl_text_weigh(v, sl_buf_view(&file), beside->view, text, &a->facts.list, err));
-    return a->ret->filed ? sl_later_voice_look(sl, path, v, &a->facts.list, err) : SL_OK;
+            sl_printable(verifier->folder.path).text);
+    SL_TRY(sl_letter_read_as_utf8(sl, path, &file, err));
+    verifier->folder.list_was_read = true;
+    SL_TRY(sl_signature_files_load_signers(sl, path, verifier->job->voice, signers_text, signers,
+                                           err));
+    SL_TRY(sl_signature_files_find(sl, path, sl_buf_view(&file), signers, signatures, err));
+    sl_signers_fingerprint(sl_buf_view(signers_text), verifier->ret->digits);
+    SL_TRY(detect_bundled_signers_file(verifier, err));
+    if (!verifier->ret->filed)
+        verifier->facts.enclosed_signers = sl_buf_view(signers_text);
+    SL_TRY(sl_verify_signed_text(signers, sl_buf_view(&file), signatures->view, text,
+                                 &verifier->facts.signatures, err));
+    return verifier->ret->filed
+               ? sl_signers_successor_find(sl, path, signers, &verifier->facts.signatures, err)
+               : SL_OK;
 }
 
 /* ---- its files ---- */
 
-static void tell(const struct arrival *a, const char *path, const char *is)
+static void report_file_status(const struct release_verifier *verifier, const char *path,
+                               const char *status)
 {
-    if (a->job->file != NULL)
-        a->job->file(a->job->who, path, is);
+    if (verifier->job->file != NULL)
+        verifier->job->file(verifier->job->who, path, status);
 }
 
 /* Nobody has to fetch again what is there. */
-static sl_rc look_elsewhere(struct arrival *a, const struct sl_release_file *f, bool *ret,
-                            struct sl_err *err)
+static sl_rc find_renamed_file(struct release_verifier *verifier, const struct sl_release_file *f,
+                               bool *ret, struct sl_err *err)
 {
-    const char *there = NULL;
+    const char *new_path = NULL;
 
-    SL_TRY(sl_elsewhere_find(&a->elsewhere, &a->package, a->list, f->sha256, &there, err));
-    *ret = there != NULL;
-    if (*ret && a->job->renamed != NULL)
-        a->job->renamed(a->job->who, f->path, there);
+    SL_TRY(sl_release_renamed_find(&verifier->renamed, &verifier->folder, verifier->list, f->sha256,
+                                   &new_path, err));
+    *ret = new_path != NULL;
+    if (*ret && verifier->job->renamed != NULL)
+        verifier->job->renamed(verifier->job->who, f->path, new_path);
     return SL_OK;
 }
 
-static sl_rc check_file(struct arrival *a, const struct sl_release_file *f, struct sl_err *err)
+static sl_rc verify_listed_file(struct release_verifier *verifier, const struct sl_release_file *f,
+                                struct sl_err *err)
 {
-    uint8_t have[SL_SHA256_BYTES];
-    struct sl_err why = { 0 };
+    uint8_t actual[SL_SHA256_BYTES];
+    struct sl_err cause = { 0 };
     bool renamed = false;
 
-    sl_rc rc = sl_package_hash(&a->package, f->path, NULL, have, &why);
-    if (rc == SL_OK && sl_same(have, f->sha256, sizeof have))
+    sl_rc rc = sl_release_folder_hash_file(&verifier->folder, f->path, NULL, actual, &cause);
+    if (rc == SL_OK && sl_constant_time_equal(actual, f->sha256, sizeof actual))
         return SL_OK;
     if (rc != SL_OK && rc != SL_E_MISSING) /* no word on the film: it was not read */
-        return sl_fail(err, rc, "%s", why.text);
+        return sl_fail(err, rc, "%s", cause.text);
     if (rc == SL_E_MISSING)
-        SL_TRY(look_elsewhere(a, f, &renamed, err));
+        SL_TRY(find_renamed_file(verifier, f, &renamed, err));
     if (renamed)
         return SL_OK;
-    if (a->facts.altered++ == 0)
-        a->altered = sl_show(f->path);
-    a->facts.missing += rc == SL_E_MISSING;
-    tell(a, f->path, rc == SL_OK ? "altered" : "missing");
+    if (verifier->facts.altered++ == 0)
+        verifier->first_altered = sl_printable(f->path);
+    verifier->facts.missing += rc == SL_E_MISSING;
+    report_file_status(verifier, f->path, rc == SL_OK ? "altered" : "missing");
     return SL_OK;
 }
 
-static sl_rc look_for_others(void *who, const char *path, const struct stat *st, struct sl_err *err)
+static sl_rc report_if_unlisted(void *ctx, const char *path, const struct stat *st,
+                                struct sl_err *err)
 {
-    struct arrival *a = who;
-    char whole[SL_PATH_MAX + 1];
+    struct release_verifier *verifier = ctx;
+    char full_path[SL_PATH_MAX + 1];
 
     (void)err;
-    if (sl_release_passes_over(path) || sl_release_find(a->list, path) != NULL)
+    if (sl_release_is_ignored_path(path) || sl_release_find_file(verifier->list, path) != NULL)
         return SL_OK;
-    if (sl_elsewhere_is_theirs(&a->elsewhere, path))
+    if (sl_release_renamed_has_path(&verifier->renamed, path))
         return SL_OK;
-    if (S_ISREG(st->st_mode) && sl_package_at(&a->package, path, whole, NULL) == SL_OK &&
-        sl_beside_is_signature(a->package.sl, whole, &a->voice))
+    if (S_ISREG(st->st_mode) &&
+        sl_release_folder_path(&verifier->folder, path, full_path, NULL) == SL_OK &&
+        sl_signature_file_is_by_signer(verifier->folder.sl, full_path, &verifier->signers))
         return SL_OK; /* by whatever name it arrived */
-    if (a->facts.others++ == 0)
-        a->other = sl_show(path);
-    tell(a, path, "other");
+    if (verifier->facts.unlisted++ == 0)
+        verifier->first_unlisted = sl_printable(path);
+    report_file_status(verifier, path, "other");
     return SL_OK;
 }
 
-static sl_rc check_files(struct arrival *a, struct sl_err *err)
+static sl_rc verify_release_files(struct release_verifier *verifier, struct sl_err *err)
 {
-    struct sl_progress *p = &a->package.progress;
+    struct sl_progress *progress = &verifier->folder.progress;
 
-    a->facts.files = p->all_files = a->list->file_count;
-    for (size_t i = 0; i < a->list->file_count; i++)
-        p->all_bytes += sl_package_bytes(&a->package, a->list->files[i].path);
-    for (size_t i = 0; i < a->list->file_count; i++)
-        SL_TRY(check_file(a, &a->list->files[i], err));
-    return sl_package_walk(&a->package, look_for_others, a, err);
+    verifier->facts.files = progress->all_files = verifier->list->file_count;
+    for (size_t i = 0; i < verifier->list->file_count; i++)
+        progress->all_bytes +=
+            sl_release_folder_file_size(&verifier->folder, verifier->list->files[i].path);
+    for (size_t i = 0; i < verifier->list->file_count; i++)
+        SL_TRY(verify_listed_file(verifier, &verifier->list->files[i], err));
+    return sl_release_folder_walk(&verifier->folder, report_if_unlisted, verifier, err);
 }
 
 /* ---- who wants it back ---- */
 
-static sl_rc look_against(struct arrival *a, struct sl_view list, struct sl_err *err)
+static sl_rc check_for_withdrawal(struct release_verifier *verifier, struct sl_view list,
+                                  struct sl_err *err)
 {
     uint8_t hash[SL_SHA256_BYTES];
-    struct sl_against against;
+    struct sl_release_withdrawal_votes votes;
 
     sl_sha256_of(list, hash);
-    SL_TRY(sl_against_look(&a->package, &a->voice, hash, a->list->film, &against, err));
-    a->facts.asked_back = against.asked;
-    a->facts.back = sl_withdrawing(a->voice.need, against.withdrawal, against.objection);
+    SL_TRY(sl_release_withdrawal_find_votes(&verifier->folder, &verifier->signers, hash,
+                                            verifier->list->film, &votes, err));
+    verifier->facts.has_withdrawal = votes.requested;
+    verifier->facts.withdrawal =
+        sl_withdrawal_count_signatures(verifier->signers.need, votes.withdrawal, votes.objection);
     return SL_OK;
 }
 
 /* ---- the verdict ---- */
 
 /* TEXT-4: of a voice that came along nobody knows whose it is. */
-static void show_list(const struct arrival *a)
+static void copy_film_details(const struct release_verifier *verifier)
 {
-    struct sl_release_checked *ret = a->ret;
+    struct sl_release_checked *ret = verifier->ret;
 
     if (!ret->filed)
         return;
-    (void)snprintf(ret->film, sizeof ret->film, "%s", a->list->film);
-    (void)snprintf(ret->cut, sizeof ret->cut, "%s", a->list->cut);
-    (void)snprintf(ret->not_before, sizeof ret->not_before, "%s", a->list->not_before);
-    for (size_t i = 0; i < a->list->contact_count; i++)
-        (void)snprintf(ret->contacts[i], sizeof ret->contacts[i], "%s", a->list->contacts[i]);
+    (void)snprintf(ret->film, sizeof ret->film, "%s", verifier->list->film);
+    (void)snprintf(ret->cut, sizeof ret->cut, "%s", verifier->list->cut);
+    (void)snprintf(ret->not_before, sizeof ret->not_before, "%s", verifier->list->not_before);
+    for (size_t i = 0; i < verifier->list->contact_count; i++)
+        (void)snprintf(ret->contacts[i], sizeof ret->contacts[i], "%s",
+                       verifier->list->contacts[i]);
 }
 
-static sl_rc conclude(struct arrival *a, struct sl_err *err)
+static sl_rc fill_check_result(struct release_verifier *verifier, struct sl_err *err)
 {
-    struct sl_release_checked *ret = a->ret;
-    struct sl_release_facts *f = &a->facts;
+    struct sl_release_checked *ret = verifier->ret;
+    struct sl_release_facts *facts = &verifier->facts;
 
-    f->first_altered = a->altered.text;
-    f->first_other = a->other.text;
-    ret->undone = f->list.undone;
-    ret->need = f->list.need;
-    ret->keys = f->list.count;
-    ret->signers = f->list.signers;
-    if (f->list.as == SL_WEIGHED_HEIRS)
-        (void)snprintf(ret->next_digits, sizeof ret->next_digits, "%s", f->list.heirs);
-    ret->files = f->files;
-    ret->altered = f->altered;
-    ret->missing = f->missing;
-    ret->others = f->others;
-    ret->asked_back = f->asked_back;
-    ret->withdrawn = f->asked_back && f->back.holds;
-    ret->counted = f->back.count;
-    ret->objections = f->back.objections;
-    ret->needed = f->back.need;
-    sl_rc rc = sl_release_sentence(f, ret->sentence);
+    facts->first_altered = verifier->first_altered.text;
+    facts->first_unlisted = verifier->first_unlisted.text;
+    ret->undone = facts->signatures.was_normalised;
+    ret->need = facts->signatures.need;
+    ret->keys = facts->signatures.count;
+    ret->signers = facts->signatures.valid_count;
+    if (facts->signatures.outcome == SL_VERIFY_SUCCESSOR)
+        (void)snprintf(ret->next_digits, sizeof ret->next_digits, "%s",
+                       facts->signatures.successor_fingerprint);
+    ret->files = facts->files;
+    ret->altered = facts->altered;
+    ret->missing = facts->missing;
+    ret->others = facts->unlisted;
+    ret->asked_back = facts->has_withdrawal;
+    ret->withdrawn = facts->has_withdrawal && facts->withdrawal.is_valid;
+    ret->counted = facts->withdrawal.count;
+    ret->objections = facts->withdrawal.objections;
+    ret->needed = facts->withdrawal.need;
+    sl_rc rc = sl_release_verdict_describe(facts, ret->sentence);
     return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", ret->sentence);
 }
 
-static sl_rc check(struct arrival *a, struct sl_beside *beside, struct sl_err *err)
+static sl_rc verify_release(struct release_verifier *verifier,
+                            struct sl_signature_files *signatures, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_ROOM);
-    SL_AUTO_CLEAR(buf) voice = sl_buf_upto(SL_LETTER_ROOM);
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
+    SL_AUTO_CLEAR(buf) signers_text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
 
-    SL_TRY(weigh(a, beside, &text, &voice, err));
-    if (a->facts.list.as == SL_WEIGHED_MAKERS) {
-        SL_TRY(sl_release_new(&a->list, err));
-        SL_TRY(sl_release_read(sl_buf_view(&text), a->list, err));
-        SL_TRY(check_files(a, err));
-        SL_TRY(look_against(a, sl_buf_view(&text), err));
-        show_list(a);
+    SL_TRY(verify_list_signatures(verifier, signatures, &text, &signers_text, err));
+    if (verifier->facts.signatures.outcome == SL_VERIFY_FILMMAKERS) {
+        SL_TRY(sl_release_new(&verifier->list, err));
+        SL_TRY(sl_release_read(sl_buf_view(&text), verifier->list, err));
+        SL_TRY(verify_release_files(verifier, err));
+        SL_TRY(check_for_withdrawal(verifier, sl_buf_view(&text), err));
+        copy_film_details(verifier);
     }
-    return conclude(a, err);
+    return fill_check_result(verifier, err);
 }
 
 sl_rc sl_check_release(struct sl *sl, const struct sl_release_check *job,
                        struct sl_release_checked *ret, struct sl_err *err)
 {
-    struct arrival a = { .job = job, .ret = ret };
-    struct sl_beside beside = { 0 };
+    struct release_verifier verifier = { .job = job, .ret = ret };
+    struct sl_signature_files signatures = { 0 };
 
     *ret = (struct sl_release_checked){ .filed = job->voice != NULL };
-    sl_rc rc = open_folder(sl, job->folder, &a.package, err);
+    sl_rc rc = open_release_folder(sl, job->folder, &verifier.folder, err);
     if (rc == SL_OK)
-        rc = check(&a, &beside, err);
-    sl_beside_clear(&beside);
-    sl_elsewhere_clear(&a.elsewhere);
-    sl_release_free(a.list);
-    sl_package_clear(&a.package);
+        rc = verify_release(&verifier, &signatures, err);
+    sl_signature_files_clear(&signatures);
+    sl_release_renamed_clear(&verifier.renamed);
+    sl_release_free(verifier.list);
+    sl_release_folder_clear(&verifier.folder);
     return rc;
 }

@@ -11,5 +11,5 @@
  * a message, if the folder has exactly the listed files. The files that release_extras.h adds for
  * this VOICE.txt may be missing. With SL_E_REFUSED, `err` names the file that differs. Returns
  * SL_E_USAGE if the text is not a release. */
-sl_rc sl_watched_judge(struct sl *sl, const char *folder, struct sl_view list, struct sl_view voice,
-                       struct sl_err *err);
+sl_rc sl_release_compare_with_folder(struct sl *sl, const char *folder, struct sl_view list,
+                                     struct sl_view signers_text, struct sl_err *err);

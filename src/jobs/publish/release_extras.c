@@ -28,31 +28,34 @@ static const char read_me[] =
     "\n"
     "A letter, a call or a video takes no film back. VOICE.txt says what does.\n";
 
-struct sl_view sl_release_read_me(void)
+struct sl_view sl_release_read_me_text(void)
 {
     return (struct sl_view){ (const uint8_t *)read_me, sizeof read_me - 1 };
 }
 
-static bool is(const struct sl_release_file *f, const char *name, struct sl_view text)
+static bool has_name_and_content(const struct sl_release_file *f, const char *name,
+                                 struct sl_view text)
 {
     uint8_t hash[SL_SHA256_BYTES];
 
     sl_sha256_of(text, hash);
-    return strcmp(f->path, name) == 0 && sl_same(hash, f->sha256, sizeof hash);
+    return strcmp(f->path, name) == 0 && sl_constant_time_equal(hash, f->sha256, sizeof hash);
 }
 
-bool sl_release_laid(const struct sl_release_file *f, struct sl_view voice)
+bool sl_release_is_extra_file(const struct sl_release_file *f, struct sl_view signers_text)
 {
-    SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_HANDED_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_ISSUED_PAGE_BYTES_MAX);
 
-    return is(f, "READ-ME.txt", sl_release_read_me()) || is(f, "VOICE.txt", voice) ||
-           (sl_voice_page_write(voice, &page, NULL) == SL_OK &&
-            is(f, "voice.html", sl_buf_view(&page)));
+    return has_name_and_content(f, "READ-ME.txt", sl_release_read_me_text()) ||
+           has_name_and_content(f, "VOICE.txt", signers_text) ||
+           (sl_browser_page_write_verifier(signers_text, &page, NULL) == SL_OK &&
+            has_name_and_content(f, "voice.html", sl_buf_view(&page)));
 }
 
-bool sl_release_is_unknown_page(const struct sl_release_file *f, struct sl_view voice)
+bool sl_release_is_uncheckable_page(const struct sl_release_file *f, struct sl_view signers_text)
 {
-    SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_HANDED_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_ISSUED_PAGE_BYTES_MAX);
 
-    return strcmp(f->path, "voice.html") == 0 && sl_voice_page_write(voice, &page, NULL) != SL_OK;
+    return strcmp(f->path, "voice.html") == 0 &&
+           sl_browser_page_write_verifier(signers_text, &page, NULL) != SL_OK;
 }

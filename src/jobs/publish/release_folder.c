@@ -14,51 +14,52 @@
 
 #include "base/message.h"
 
-#define INSIDE     (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_MAGICLINKS)
-#define PIECE      ((size_t)1 << 20)
-#define CARRY      ((size_t)SL_TELL_MOST) /* of the piece before: a word may lie across two */
-#define DEPTH_MAX  64u
-#define DAY        86400
-#define PROBE      ((size_t)4096)
-#define NAMES_ONCE 64u
+#define RESOLVE_INSIDE  (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_MAGICLINKS)
+#define CHUNK_BYTES     ((size_t)1 << 20)
+/* of the piece before: a word may lie across two */
+#define OVERLAP_BYTES   ((size_t)SL_NAME_SEARCH_LEN_MAX)
+#define DEPTH_MAX       64u
+#define SECONDS_PER_DAY 86400
+#define PROBE_BYTES     ((size_t)4096)
+#define DIR_BATCH_SIZE  64u
 
 /* ---- the folder ---- */
 
-sl_rc sl_package_open(struct sl *sl, const char *path, const char *task, struct sl_package *ret,
-                      struct sl_err *err)
+sl_rc sl_release_folder_open(struct sl *sl, const char *path, const char *task,
+                             struct sl_release_folder *ret, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(sl);
+    const struct sl_os *os = sl_context_os(sl);
 
-    *ret = (struct sl_package){ .sl = sl, .fd = -1, .progress = { .task = task } };
+    *ret = (struct sl_release_folder){ .sl = sl, .fd = -1, .progress = { .task = task } };
     int len = snprintf(ret->path, sizeof ret->path, "%s", path);
     if (len <= 0 || (size_t)len >= sizeof ret->path)
         return sl_fail(err, SL_E_USAGE,
                        _("name the folder that contains the finished film's files"));
     ret->fd = os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_DIRECTORY, 0, 0);
     if (ret->fd < 0 && errno == ENOTDIR)
-        return sl_fail(err, SL_E_USAGE, _("'%s' is not a folder"), sl_show(path).text);
+        return sl_fail(err, SL_E_USAGE, _("'%s' is not a folder"), sl_printable(path).text);
     if (ret->fd < 0)
-        return sl_fail_errno(err, _("cannot open '%s'"), sl_show(path).text);
-    ret->room = malloc(CARRY + PIECE);
-    SL_TRY(sl_have(ret->room, err));
+        return sl_fail_errno(err, _("cannot open '%s'"), sl_printable(path).text);
+    ret->buffer = malloc(OVERLAP_BYTES + CHUNK_BYTES);
+    SL_TRY(sl_check_alloc(ret->buffer, err));
     return sl_sha256_new(&ret->hash, err);
 }
 
-void sl_package_clear(struct sl_package *p)
+void sl_release_folder_clear(struct sl_release_folder *folder)
 {
-    const struct sl_os *os = p->sl != NULL ? sl_os_of(p->sl) : NULL;
+    const struct sl_os *os = folder->sl != NULL ? sl_context_os(folder->sl) : NULL;
 
-    if (os != NULL && p->fd >= 0)
-        (void)os->close(os->self, p->fd);
-    sl_sha256_free(p->hash);
-    free(p->room);
-    *p = (struct sl_package){ .fd = -1 };
+    if (os != NULL && folder->fd >= 0)
+        (void)os->close(os->self, folder->fd);
+    sl_sha256_free(folder->hash);
+    free(folder->buffer);
+    *folder = (struct sl_release_folder){ .fd = -1 };
 }
 
-sl_rc sl_package_at(const struct sl_package *p, const char *name, char ret[SL_PATH_MAX + 1],
-                    struct sl_err *err)
+sl_rc sl_release_folder_path(const struct sl_release_folder *folder, const char *name,
+                             char ret[SL_PATH_MAX + 1], struct sl_err *err)
 {
-    int len = snprintf(ret, SL_PATH_MAX + 1, "%s/%s", p->path, name);
+    int len = snprintf(ret, SL_PATH_MAX + 1, "%s/%s", folder->path, name);
 
     return len > 0 && (size_t)len <= SL_PATH_MAX
                ? SL_OK
@@ -70,98 +71,101 @@ sl_rc sl_package_at(const struct sl_package *p, const char *name, char ret[SL_PA
 /* Whether the disk still answers: of one that was pulled, some systems find no file instead of an
  * error (FAT passes over what it cannot read). Memory would answer for it, hence O_DIRECT; where
  * the file system has none, it counts as there. */
-static bool answers(const struct sl_package *p)
+static bool is_disk_connected(const struct sl_release_folder *folder)
 {
-    const struct sl_os *os = sl_os_of(p->sl);
-    SL_AUTO_FD file = { os, os->open(os->self, p->fd, SL_PACKAGE_LIST, O_RDONLY | O_DIRECT, 0,
-                                     INSIDE) };
+    const struct sl_os *os = sl_context_os(folder->sl);
+    SL_AUTO_FD file = { os, os->open(os->self, folder->fd, SL_RELEASE_LIST_FILE,
+                                     O_RDONLY | O_DIRECT, 0, RESOLVE_INSIDE) };
 
     if (file.fd < 0)
-        return errno == EINVAL || (errno == ENOENT && !p->listed);
-    void *piece = aligned_alloc(PROBE, PROBE);
-    ssize_t got = piece != NULL ? sl_os_pread_all(os, file.fd, piece, PROBE, 0) : 0;
-    free(piece);
+        return errno == EINVAL || (errno == ENOENT && !folder->list_was_read);
+    void *block = aligned_alloc(PROBE_BYTES, PROBE_BYTES);
+    ssize_t got = block != NULL ? sl_os_pread_all(os, file.fd, block, PROBE_BYTES, 0) : 0;
+    free(block);
     return got >= 0 || errno == EINVAL;
 }
 
 /* What was listed, and does not open: it is gone, or the whole disk is. */
-static sl_rc unread(const struct sl_package *p, const char *path, struct sl_err *err)
+static sl_rc fail_unreadable(const struct sl_release_folder *folder, const char *path,
+                             struct sl_err *err)
 {
-    int why = errno;
+    int saved_errno = errno;
 
-    if (!answers(p))
+    if (!is_disk_connected(folder))
         return sl_fail(err, SL_E_RETRY,
                        _("'%s' disappeared while it was being read: is its disk connected?"),
-                       sl_show(p->path).text);
-    errno = why;
-    return sl_fail_errno(err, _("cannot read '%s'"), sl_show(path).text);
+                       sl_printable(folder->path).text);
+    errno = saved_errno;
+    return sl_fail_errno(err, _("cannot read '%s'"), sl_printable(path).text);
 }
 
 /* ---- what lies in it ---- */
 
-static bool find_file(const struct sl_package *p, const char *path, struct stat *ret)
+static bool stat_regular_file(const struct sl_release_folder *folder, const char *path,
+                              struct stat *ret)
 {
-    const struct sl_os *os = sl_os_of(p->sl);
+    const struct sl_os *os = sl_context_os(folder->sl);
 
-    return os->fstatat(os->self, p->fd, path, ret) == 0 && S_ISREG(ret->st_mode);
+    return os->fstatat(os->self, folder->fd, path, ret) == 0 && S_ISREG(ret->st_mode);
 }
 
-bool sl_package_has(const struct sl_package *p, const char *name)
-{
-    struct stat st;
-
-    return find_file(p, name, &st);
-}
-
-uint64_t sl_package_bytes(const struct sl_package *p, const char *path)
+bool sl_release_folder_has_file(const struct sl_release_folder *folder, const char *name)
 {
     struct stat st;
 
-    return find_file(p, path, &st) ? (uint64_t)st.st_size : 0;
+    return stat_regular_file(folder, name, &st);
 }
 
-struct walk {
-    struct sl_package *p;
-    sl_package_each *each;
-    void *who;
+uint64_t sl_release_folder_file_size(const struct sl_release_folder *folder, const char *path)
+{
+    struct stat st;
+
+    return stat_regular_file(folder, path, &st) ? (uint64_t)st.st_size : 0;
+}
+
+struct folder_walk {
+    struct sl_release_folder *folder;
+    sl_release_folder_each *each;
+    void *ctx;
     char path[SL_PATH_MAX + 1];
     unsigned depth;
 };
 
-static sl_rc walk_folder(struct walk *w, const struct stat *st, struct sl_err *err);
+static sl_rc walk_folder(struct folder_walk *w, const struct stat *st, struct sl_err *err);
 
-static sl_rc walk_one(struct walk *w, int dir, const char *name, struct sl_err *err)
+static sl_rc visit_dir_entry(struct folder_walk *w, int dir, const char *name, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(w->p->sl);
-    size_t before = strlen(w->path);
+    const struct sl_os *os = sl_context_os(w->folder->sl);
+    size_t parent_len = strlen(w->path);
     struct stat st;
 
-    int len =
-        snprintf(w->path + before, sizeof w->path - before, "%s%s", before > 0 ? "/" : "", name);
-    if (len < 0 || (size_t)len >= sizeof w->path - before)
-        return sl_fail(err, SL_E_USAGE, _("'%s' has a path that is too long"), sl_show(name).text);
+    int len = snprintf(w->path + parent_len, sizeof w->path - parent_len, "%s%s",
+                       parent_len > 0 ? "/" : "", name);
+    if (len < 0 || (size_t)len >= sizeof w->path - parent_len)
+        return sl_fail(err, SL_E_USAGE, _("'%s' has a path that is too long"),
+                       sl_printable(name).text);
     if (os->fstatat(os->self, dir, name, &st) != 0)
-        return unread(w->p, w->path, err);
-    sl_rc rc = S_ISDIR(st.st_mode) ? walk_folder(w, &st, err) : w->each(w->who, w->path, &st, err);
-    w->path[before] = '\0';
+        return fail_unreadable(w->folder, w->path, err);
+    sl_rc rc = S_ISDIR(st.st_mode) ? walk_folder(w, &st, err) : w->each(w->ctx, w->path, &st, err);
+    w->path[parent_len] = '\0';
     return rc;
 }
 
-static sl_rc walk_names(struct walk *w, int dir, struct sl_err *err)
+static sl_rc visit_dir_entries(struct folder_walk *w, int dir, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(w->p->sl);
-    struct sl_os_entry *names = calloc(NAMES_ONCE, sizeof *names);
-    sl_rc rc = sl_have(names, err);
+    const struct sl_os *os = sl_context_os(w->folder->sl);
+    struct sl_os_entry *names = calloc(DIR_BATCH_SIZE, sizeof *names);
+    sl_rc rc = sl_check_alloc(names, err);
     ssize_t got = 1;
 
     while (rc == SL_OK && got > 0) {
-        got = os->list(os->self, dir, names, NAMES_ONCE);
+        got = os->list(os->self, dir, names, DIR_BATCH_SIZE);
         if (got < 0)
-            rc = sl_fail_errno(err, _("folder '%s' cannot be read"), sl_show(w->path).text);
+            rc = sl_fail_errno(err, _("folder '%s' cannot be read"), sl_printable(w->path).text);
         for (ssize_t i = 0; i < got && rc == SL_OK; i++) {
-            rc = sl_go_on(w->p->sl, err);
+            rc = sl_check_cancelled(w->folder->sl, err);
             if (rc == SL_OK)
-                rc = walk_one(w, dir, names[i].name, err);
+                rc = visit_dir_entry(w, dir, names[i].name, err);
         }
     }
     free(names);
@@ -169,130 +173,138 @@ static sl_rc walk_names(struct walk *w, int dir, struct sl_err *err)
 }
 
 /* One that we may not read, such as lost+found, is shown as one thing. `st`: NULL at the top. */
-static sl_rc walk_folder(struct walk *w, const struct stat *st, struct sl_err *err)
+static sl_rc walk_folder(struct folder_walk *w, const struct stat *st, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(w->p->sl);
+    const struct sl_os *os = sl_context_os(w->folder->sl);
     const char *path = w->path[0] != '\0' ? w->path : ".";
 
     if (w->depth == DEPTH_MAX)
         return sl_fail(err, SL_E_USAGE, _("'%s' is nested more than %u folders deep"),
-                       sl_show(path).text, DEPTH_MAX);
-    SL_AUTO_FD dir = { os, os->open(os->self, w->p->fd, path, O_RDONLY | O_DIRECTORY, 0, INSIDE) };
+                       sl_printable(path).text, DEPTH_MAX);
+    SL_AUTO_FD dir = { os, os->open(os->self, w->folder->fd, path, O_RDONLY | O_DIRECTORY, 0,
+                                    RESOLVE_INSIDE) };
     if (dir.fd < 0 && errno == EACCES && st != NULL)
-        return w->each(w->who, path, st, err);
+        return w->each(w->ctx, path, st, err);
     if (dir.fd < 0)
-        return unread(w->p, path, err);
+        return fail_unreadable(w->folder, path, err);
     w->depth++;
-    sl_rc rc = walk_names(w, dir.fd, err);
+    sl_rc rc = visit_dir_entries(w, dir.fd, err);
     w->depth--;
     return rc;
 }
 
-sl_rc sl_package_walk(struct sl_package *p, sl_package_each *each, void *who, struct sl_err *err)
+sl_rc sl_release_folder_walk(struct sl_release_folder *folder, sl_release_folder_each *each,
+                             void *ctx, struct sl_err *err)
 {
-    struct walk w = { .p = p, .each = each, .who = who };
+    struct folder_walk w = { .folder = folder, .each = each, .ctx = ctx };
 
     return walk_folder(&w, NULL, err);
 }
 
 /* ---- one file ---- */
 
-static sl_rc missing(const struct sl_package *p, const char *path, struct sl_err *err)
+static sl_rc fail_open_error(const struct sl_release_folder *folder, const char *path,
+                             struct sl_err *err)
 {
-    bool none = errno == ENOENT || errno == ENOTDIR || errno == ELOOP || errno == ENXIO;
+    bool is_absent = errno == ENOENT || errno == ENOTDIR || errno == ELOOP || errno == ENXIO;
 
-    sl_rc rc = unread(p, path, err);
-    return none && rc != SL_E_RETRY
-               ? sl_fail(err, SL_E_MISSING, _("there is no file '%s'"), sl_show(path).text)
+    sl_rc rc = fail_unreadable(folder, path, err);
+    return is_absent && rc != SL_E_RETRY
+               ? sl_fail(err, SL_E_MISSING, _("there is no file '%s'"), sl_printable(path).text)
                : rc;
 }
 
 /* O_NONBLOCK: a pipe of that name would wait for ever. */
-static sl_rc open_file(const struct sl_package *p, const char *path, int *fd, struct stat *st,
-                       struct sl_err *err)
+static sl_rc open_regular_file(const struct sl_release_folder *folder, const char *path, int *fd,
+                               struct stat *st, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(p->sl);
+    const struct sl_os *os = sl_context_os(folder->sl);
 
-    *fd = os->open(os->self, p->fd, path, O_RDONLY | O_NOCTTY | O_NONBLOCK, 0, INSIDE);
+    *fd = os->open(os->self, folder->fd, path, O_RDONLY | O_NOCTTY | O_NONBLOCK, 0, RESOLVE_INSIDE);
     if (*fd < 0)
-        return missing(p, path, err);
+        return fail_open_error(folder, path, err);
     if (os->fstat(os->self, *fd, st) != 0)
-        return sl_fail_errno(err, _("cannot read '%s'"), sl_show(path).text);
+        return sl_fail_errno(err, _("cannot read '%s'"), sl_printable(path).text);
     return S_ISREG(st->st_mode)
                ? SL_OK
-               : sl_fail(err, SL_E_MISSING, _("there is no file '%s'"), sl_show(path).text);
+               : sl_fail(err, SL_E_MISSING, _("there is no file '%s'"), sl_printable(path).text);
 }
 
-static void look(struct sl_package_search *s, struct sl_view in, uint64_t from)
+static void search_chunk_for_names(struct sl_release_folder_search *search, struct sl_view chunk,
+                                   uint64_t chunk_offset)
 {
-    size_t at = 0;
+    size_t offset = 0;
 
-    if (s == NULL || s->found != NULL)
+    if (search == NULL || search->found != NULL)
         return;
-    s->found = sl_tells_find(s->tells, in, &at);
-    s->at = from + at;
+    search->found = sl_name_search_find(search->private_names, chunk, &offset);
+    search->offset = chunk_offset + offset;
 }
 
-static sl_rc read_all(struct sl_package *p, int fd, const char *path,
-                      struct sl_package_search *search, uint64_t *bytes, struct sl_err *err)
+static sl_rc hash_and_search_file(struct sl_release_folder *folder, int fd, const char *path,
+                                  struct sl_release_folder_search *search, uint64_t *bytes,
+                                  struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(p->sl);
-    size_t carried = 0;
+    const struct sl_os *os = sl_context_os(folder->sl);
+    size_t overlap = 0;
 
     for (*bytes = 0;;) {
-        SL_TRY(sl_go_on(p->sl, err));
-        ssize_t got = sl_os_pread_all(os, fd, p->room + carried, PIECE, (off_t)*bytes);
+        SL_TRY(sl_check_cancelled(folder->sl, err));
+        ssize_t got = sl_os_pread_all(os, fd, folder->buffer + overlap, CHUNK_BYTES, (off_t)*bytes);
         if (got < 0)
-            return sl_fail_errno(err, _("'%s' cannot be read to its end"), sl_show(path).text);
+            return sl_fail_errno(err, _("'%s' cannot be read to its end"), sl_printable(path).text);
         if (got == 0)
             return SL_OK;
-        size_t have = carried + (size_t)got;
-        sl_sha256_put(p->hash, (struct sl_view){ p->room + carried, (size_t)got });
-        look(search, (struct sl_view){ p->room, have }, *bytes - carried);
+        size_t buffered = overlap + (size_t)got;
+        sl_sha256_update(folder->hash, (struct sl_view){ folder->buffer + overlap, (size_t)got });
+        search_chunk_for_names(search, (struct sl_view){ folder->buffer, buffered },
+                               *bytes - overlap);
         *bytes += (uint64_t)got;
-        p->progress.done_bytes += (uint64_t)got;
-        sl_tell_progress(p->sl, &p->progress);
-        carried = search == NULL ? 0 : have < CARRY ? have : CARRY;
-        memmove(p->room, p->room + have - carried, carried);
+        folder->progress.done_bytes += (uint64_t)got;
+        sl_log_progress(folder->sl, &folder->progress);
+        overlap = search == NULL ? 0 : buffered < OVERLAP_BYTES ? buffered : OVERLAP_BYTES;
+        memmove(folder->buffer, folder->buffer + buffered - overlap, overlap);
     }
 }
 
-static bool same_time(const struct timespec *a, const struct timespec *b)
+static bool is_same_time(const struct timespec *a, const struct timespec *b)
 {
     return a->tv_sec == b->tv_sec && a->tv_nsec == b->tv_nsec;
 }
 
-static sl_rc hash_open(struct sl_package *p, int fd, const char *path, const struct stat *before,
-                       struct sl_package_search *search, struct sl_err *err)
+static sl_rc hash_file_if_unchanged(struct sl_release_folder *folder, int fd, const char *path,
+                                    const struct stat *before,
+                                    struct sl_release_folder_search *search, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(p->sl);
+    const struct sl_os *os = sl_context_os(folder->sl);
     struct stat after;
     uint64_t bytes = 0;
 
-    sl_sha256_restart(p->hash);
-    SL_TRY(read_all(p, fd, path, search, &bytes, err));
+    sl_sha256_restart(folder->hash);
+    SL_TRY(hash_and_search_file(folder, fd, path, search, &bytes, err));
     if (os->fstat(os->self, fd, &after) != 0)
-        return sl_fail_errno(err, _("cannot read '%s'"), sl_show(path).text);
+        return sl_fail_errno(err, _("cannot read '%s'"), sl_printable(path).text);
     if (bytes == (uint64_t)before->st_size && after.st_size == before->st_size &&
-        same_time(&after.st_mtim, &before->st_mtim))
+        is_same_time(&after.st_mtim, &before->st_mtim))
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
                    _("'%s' changed while it was being read: wait until it is completely written"),
-                   sl_show(path).text);
+                   sl_printable(path).text);
 }
 
-sl_rc sl_package_hash(struct sl_package *p, const char *path, struct sl_package_search *search,
-                      uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
+sl_rc sl_release_folder_hash_file(struct sl_release_folder *folder, const char *path,
+                                  struct sl_release_folder_search *search,
+                                  uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
 {
-    SL_AUTO_FD file = { sl_os_of(p->sl), -1 };
+    SL_AUTO_FD file = { sl_context_os(folder->sl), -1 };
     struct stat st;
 
-    p->progress.name = path;
-    SL_TRY(open_file(p, path, &file.fd, &st, err));
-    SL_TRY(hash_open(p, file.fd, path, &st, search, err));
-    sl_sha256_now(p->hash, ret);
-    p->progress.done_files++;
-    sl_tell_progress(p->sl, &p->progress);
+    folder->progress.name = path;
+    SL_TRY(open_regular_file(folder, path, &file.fd, &st, err));
+    SL_TRY(hash_file_if_unchanged(folder, file.fd, path, &st, search, err));
+    sl_sha256_get_digest(folder->hash, ret);
+    folder->progress.done_files++;
+    sl_log_progress(folder->sl, &folder->progress);
     return SL_OK;
 }
 
@@ -300,28 +312,32 @@ sl_rc sl_package_hash(struct sl_package *p, const char *path, struct sl_package_
 
 static bool is_midnight(const struct timespec *t)
 {
-    return t->tv_sec % DAY == 0 && t->tv_nsec == 0;
+    return t->tv_sec % SECONDS_PER_DAY == 0 && t->tv_nsec == 0;
 }
 
-bool sl_package_is_dated(const struct sl_package *p, const char *path)
+bool sl_release_folder_mtime_is_rounded(const struct sl_release_folder *folder, const char *path)
 {
     struct stat st;
 
-    return find_file(p, path, &st) && is_midnight(&st.st_mtim);
+    return stat_regular_file(folder, path, &st) && is_midnight(&st.st_mtim);
 }
 
-sl_rc sl_package_date(struct sl_package *p, const char *path, struct sl_err *err)
+sl_rc sl_release_folder_round_mtime(struct sl_release_folder *folder, const char *path,
+                                    struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(p->sl);
+    const struct sl_os *os = sl_context_os(folder->sl);
     SL_AUTO_FD file = { os, -1 };
     struct stat st;
 
-    SL_TRY(open_file(p, path, &file.fd, &st, err));
+    SL_TRY(open_regular_file(folder, path, &file.fd, &st, err));
     if (is_midnight(&st.st_mtim))
         return SL_OK;
-    int64_t day = st.st_mtim.tv_sec / DAY - (st.st_mtim.tv_sec % DAY < 0 ? 1 : 0);
-    const struct timespec midnight = { .tv_sec = day * DAY }, times[] = { midnight, midnight };
+    int64_t day =
+        st.st_mtim.tv_sec / SECONDS_PER_DAY - (st.st_mtim.tv_sec % SECONDS_PER_DAY < 0 ? 1 : 0);
+    const struct timespec midnight = { .tv_sec = day * SECONDS_PER_DAY },
+                          times[] = { midnight, midnight };
     if (os->futimens(os->self, file.fd, times) != 0)
-        return sl_fail_errno(err, _("the timestamp of '%s' cannot be changed"), sl_show(path).text);
+        return sl_fail_errno(err, _("the timestamp of '%s' cannot be changed"),
+                             sl_printable(path).text);
     return SL_OK;
 }

@@ -10,50 +10,53 @@
 #include "crypto/derive.h"
 #include "publish/release_name_search.h"
 
-#define SL_PACKAGE_LIST "RELEASE.txt"
+#define SL_RELEASE_LIST_FILE "RELEASE.txt"
 
-struct sl_package {
+struct sl_release_folder {
     struct sl *sl;
     int fd;
-    bool listed; /* the list was read, so if it vanishes the disk is gone */
+    bool list_was_read; /* the list was read, so if it vanishes the disk is gone */
     char path[SL_PATH_MAX + 1];
     struct sl_progress progress;
     struct sl_sha256 *hash;
-    uint8_t *room; /* read buffer */
+    uint8_t *buffer; /* read buffer */
 };
 /* Opens the folder. Returns SL_E_USAGE if it is not a folder. The caller clears *ret, also after a
  * failure. */
-sl_rc sl_package_open(struct sl *sl, const char *path, const char *task, struct sl_package *ret,
-                      struct sl_err *err);
-void sl_package_clear(struct sl_package *p);
+sl_rc sl_release_folder_open(struct sl *sl, const char *path, const char *task,
+                             struct sl_release_folder *ret, struct sl_err *err);
+void sl_release_folder_clear(struct sl_release_folder *folder);
 /* Builds the path of `name` in the folder. */
-sl_rc sl_package_at(const struct sl_package *p, const char *name, char ret[SL_PATH_MAX + 1],
-                    struct sl_err *err);
+sl_rc sl_release_folder_path(const struct sl_release_folder *folder, const char *name,
+                             char ret[SL_PATH_MAX + 1], struct sl_err *err);
 
 /* These return whether the folder has a regular file of that name (not a link or a pipe), and its
  * size (0 if there is none). */
-bool sl_package_has(const struct sl_package *p, const char *name);
-uint64_t sl_package_bytes(const struct sl_package *p, const char *path);
+bool sl_release_folder_has_file(const struct sl_release_folder *folder, const char *name);
+uint64_t sl_release_folder_file_size(const struct sl_release_folder *folder, const char *path);
 
 /* Calls `each` for everything in the tree except folders. The path is relative to the top folder,
  * and may contain any bytes. */
-typedef sl_rc sl_package_each(void *who, const char *path, const struct stat *st,
-                              struct sl_err *err);
-sl_rc sl_package_walk(struct sl_package *p, sl_package_each *each, void *who, struct sl_err *err);
+typedef sl_rc sl_release_folder_each(void *ctx, const char *path, const struct stat *st,
+                                     struct sl_err *err);
+sl_rc sl_release_folder_walk(struct sl_release_folder *folder, sl_release_folder_each *each,
+                             void *ctx, struct sl_err *err);
 
 /* The names to search for while a file is read, and the first match. */
-struct sl_package_search {
-    const struct sl_tells *tells;
-    const struct sl_tell *found; /* NULL if nothing was found */
-    uint64_t at;                 /* byte offset in the file */
+struct sl_release_folder_search {
+    const struct sl_name_search *private_names;
+    const struct sl_name_search_term *found; /* NULL if nothing was found */
+    uint64_t offset;                         /* byte offset in the file */
 };
 /* Hashes one file. Returns SL_E_MISSING if there is no regular file of that name (for example, it
  * is a folder or a link), SL_E_REFUSED if the file changed meanwhile, and SL_E_RETRY if the disk
  * was disconnected. `search` may be NULL. */
-sl_rc sl_package_hash(struct sl_package *p, const char *path, struct sl_package_search *search,
-                      uint8_t ret[SL_SHA256_BYTES], struct sl_err *err);
+sl_rc sl_release_folder_hash_file(struct sl_release_folder *folder, const char *path,
+                                  struct sl_release_folder_search *search,
+                                  uint8_t ret[SL_SHA256_BYTES], struct sl_err *err);
 
 /* RELEASE-2: a file's timestamp must reveal only the day. These check that, and round the timestamp
  * down to midnight. */
-bool sl_package_is_dated(const struct sl_package *p, const char *path);
-sl_rc sl_package_date(struct sl_package *p, const char *path, struct sl_err *err);
+bool sl_release_folder_mtime_is_rounded(const struct sl_release_folder *folder, const char *path);
+sl_rc sl_release_folder_round_mtime(struct sl_release_folder *folder, const char *path,
+                                    struct sl_err *err);

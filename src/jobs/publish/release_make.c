@@ -21,102 +21,111 @@
 #include "signing/release.h"
 
 /* ---- names that nobody abroad should find in a film ---- */
-#define HOST_FILE "/proc/sys/kernel/hostname"
-#define HOST_MAX  256u
+#define HOSTNAME_FILE      "/proc/sys/kernel/hostname"
+#define HOSTNAME_BYTES_MAX 256u
 
 /* Where that cannot be read there is no such name to be found either. */
-static sl_rc add_host(struct sl *sl, struct sl_tells *t, struct sl_err *err)
+static sl_rc add_hostname_to_search(struct sl *sl, struct sl_name_search *search,
+                                    struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) name = sl_buf_upto(HOST_MAX);
-    const struct sl_view end = { (const uint8_t *)"", 1 };
+    SL_AUTO_CLEAR(buf) name = sl_buf_upto(HOSTNAME_BYTES_MAX);
+    const struct sl_view nul = { (const uint8_t *)"", 1 };
 
-    if (sl_file_read(sl, HOST_FILE, "", &name, NULL) != SL_OK)
+    if (sl_file_read(sl, HOSTNAME_FILE, "", &name, NULL) != SL_OK)
         return SL_OK;
     while (name.len > 0 && name.at[name.len - 1] <= ' ')
         name.len--;
-    if (sl_buf_put(&name, end, NULL) != SL_OK || strcmp((const char *)name.at, "localhost") == 0)
+    if (sl_buf_put(&name, nul, NULL) != SL_OK || strcmp((const char *)name.at, "localhost") == 0)
         return SL_OK;
-    return sl_tells_add(t, _("the name of this machine"), (const char *)name.at, err);
+    return sl_name_search_add(search, _("the name of this machine"), (const char *)name.at, err);
 }
 
-static sl_rc add_people(struct sl_journal *j, struct sl_tells *t, struct sl_err *err)
+static sl_rc add_aliases_to_search(struct sl_journal *j, struct sl_name_search *search,
+                                   struct sl_err *err)
 {
-    struct sl_namesake *all = NULL;
+    struct sl_journal_author *people = NULL;
     size_t count = 0;
 
     if (j == NULL)
         return SL_OK;
-    sl_rc rc = sl_journal_everybody(j, &all, &count, err);
+    sl_rc rc = sl_journal_list_authors(j, &people, &count, err);
     for (size_t i = 0; i < count && rc == SL_OK; i++)
-        rc = sl_tells_add(t, _("the name of a person"), all[i].alias, err);
-    free(all);
+        rc = sl_name_search_add(search, _("the name of a person"), people[i].alias, err);
+    free(people);
     return rc;
 }
 
 /* RELEASE-2: lockers are left out, which are called "camera". */
-static sl_rc add_private_words(const struct sl_speaker *s, const struct sl_release_make *job,
-                               struct sl_tells *ret, struct sl_err *err)
+static sl_rc collect_private_names(const struct sl_sign_collector *collector,
+                                   const struct sl_release_make *job, struct sl_name_search *ret,
+                                   struct sl_err *err)
 {
-    const struct sl_vault *v = s->open.vault;
+    const struct sl_vault *v = collector->prod.vault;
 
     for (size_t i = 0; i < job->private_count; i++)
-        SL_TRY(sl_tells_add(ret, _("a name used on this machine"), job->private_words[i], err));
-    SL_TRY(add_host(s->sl, ret, err));
-    SL_TRY(sl_tells_add(ret, _("the production's name in this key folder"), v->alias, err));
+        SL_TRY(
+            sl_name_search_add(ret, _("a name used on this machine"), job->private_words[i], err));
+    SL_TRY(add_hostname_to_search(collector->sl, ret, err));
+    SL_TRY(sl_name_search_add(ret, _("the production's name in this key folder"), v->alias, err));
     for (size_t i = 0; i < v->trustee_count; i++)
-        SL_TRY(sl_tells_add(ret, _("the name of a trustee"), v->trustees[i].alias, err));
-    for (size_t i = 0; i < v->heirs.count; i++)
-        SL_TRY(sl_tells_add(ret, _("the name of a trustee"), v->heirs.trustees[i].alias, err));
+        SL_TRY(sl_name_search_add(ret, _("the name of a trustee"), v->trustees[i].alias, err));
+    for (size_t i = 0; i < v->successors.count; i++)
+        SL_TRY(sl_name_search_add(ret, _("the name of a trustee"), v->successors.trustees[i].alias,
+                                  err));
     for (size_t i = 0; i < v->keeper_count; i++)
-        SL_TRY(sl_tells_add(ret, _("the name of a keeper"), v->keepers[i].alias, err));
-    return add_people(s->journal, ret, err);
+        SL_TRY(sl_name_search_add(ret, _("the name of a keeper"), v->keepers[i].alias, err));
+    return add_aliases_to_search(collector->journal, ret, err);
 }
 
-struct making {
+struct release_builder {
     const struct sl_release_make *job;
     struct sl_release_made *ret;
-    struct sl_package package;
-    struct sl_speaker speaker;
+    struct sl_release_folder folder;
+    struct sl_sign_collector collector;
     struct sl_release *list;
-    struct sl_tells tells;
+    struct sl_name_search private_names;
     struct sl_buf text;
-    const char *ours[3]; /* names of files that are the same for everybody who releases a film */
-    unsigned our_count;
-    bool past;    /* it is signed by those who spoke for the makers before today's trustees */
-    bool undated; /* said once */
+    /* names of files that are the same for everybody who releases a film */
+    const char *extra_files[3];
+    unsigned extra_count;
+    /* it is signed by those who spoke for the makers before today's trustees */
+    bool by_former_trustees;
+    bool warned_about_mtime; /* said once */
 };
 
-#define ANEW _("To start the release again, remove RELEASE.txt.")
+#define RESTART_HINT _("To start the release again, remove RELEASE.txt.")
 
 /* ---- what lies there ---- */
 
 /* What a killed run left of a text about the release: whoever writes that text takes it up. */
-static bool is_left(const char *path)
+static bool is_leftover_part_file(const char *path)
 {
-    char whole[SL_RELEASE_PATH_MAX + 1];
-    size_t len = strlen(path), cut = strlen(".part");
+    char final_name[SL_RELEASE_PATH_MAX + 1];
+    size_t len = strlen(path), suffix_len = strlen(".part");
 
-    if (len <= cut || len - cut >= sizeof whole || strcmp(path + len - cut, ".part") != 0)
+    if (len <= suffix_len || len - suffix_len >= sizeof final_name ||
+        strcmp(path + len - suffix_len, ".part") != 0)
         return false;
-    memcpy(whole, path, len - cut);
-    whole[len - cut] = '\0';
-    return sl_release_is_about(whole);
+    memcpy(final_name, path, len - suffix_len);
+    final_name[len - suffix_len] = '\0';
+    return sl_release_is_metadata_path(final_name);
 }
 
 /* RELEASE-1 */
-static sl_rc add_file(void *who, const char *path, const struct stat *st, struct sl_err *err)
+static sl_rc add_file_to_list(void *ctx, const char *path, const struct stat *st,
+                              struct sl_err *err)
 {
-    struct making *m = who;
-    struct sl_release *r = m->list;
+    struct release_builder *builder = ctx;
+    struct sl_release *r = builder->list;
 
-    if (sl_release_is_about(path) || is_left(path))
+    if (sl_release_is_metadata_path(path) || is_leftover_part_file(path))
         return SL_OK;
     if (!S_ISREG(st->st_mode))
         return sl_fail(err, SL_E_USAGE,
                        S_ISLNK(st->st_mode)
                            ? _("'%s' is a link: replace it with the file itself, or remove it")
                            : _("'%s' is not a regular file: remove it"),
-                       sl_show(path).text);
+                       sl_printable(path).text);
     SL_TRY(sl_release_path_check(sl_view_of(path), err));
     if (r->file_count == SL_RELEASE_FILES_MAX)
         return sl_fail(err, SL_E_USAGE,
@@ -124,12 +133,12 @@ static sl_rc add_file(void *who, const char *path, const struct stat *st, struct
                          "files into one archive"),
                        SL_RELEASE_FILES_MAX);
     (void)snprintf(r->files[r->file_count++].path, sizeof r->files->path, "%s", path);
-    m->package.progress.all_bytes += (uint64_t)st->st_size;
-    m->package.progress.all_files++;
+    builder->folder.progress.all_bytes += (uint64_t)st->st_size;
+    builder->folder.progress.all_files++;
     return SL_OK;
 }
 
-static int by_path(const void *a, const void *b)
+static int compare_files_by_path(const void *a, const void *b)
 {
     return strcmp(((const struct sl_release_file *)a)->path,
                   ((const struct sl_release_file *)b)->path);
@@ -137,7 +146,8 @@ static int by_path(const void *a, const void *b)
 
 /* ---- what is said of it ---- */
 
-static sl_rc fill(struct sl_release *r, const struct sl_release_make *job, struct sl_err *err)
+static sl_rc set_film_details(struct sl_release *r, const struct sl_release_make *job,
+                              struct sl_err *err)
 {
     if (job->film == NULL || job->cut == NULL) {
         (void)sl_fail(
@@ -149,11 +159,11 @@ static sl_rc fill(struct sl_release *r, const struct sl_release_make *job, struc
         return sl_fail(err, SL_E_USAGE, _("a release can name at most %u contacts"),
                        SL_RELEASE_CONTACTS_MAX);
     /* One byte too many stays too many: whoever writes the text says so. */
-    const char *const words[] = { job->film, job->cut, job->not_before };
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
-        if (words[i] != NULL)
-            SL_TRY(sl_utf8_fits(sl_view_of(words[i]), SL_RELEASE_VALUE_MAX,
-                                _("the title, cut or date of the film"), err));
+    const char *const values[] = { job->film, job->cut, job->not_before };
+    for (size_t i = 0; i < sizeof values / sizeof *values; i++)
+        if (values[i] != NULL)
+            SL_TRY(sl_utf8_check_length(sl_view_of(values[i]), SL_RELEASE_VALUE_MAX,
+                                        _("the title, cut or date of the film"), err));
     (void)snprintf(r->film, sizeof r->film, "%s", job->film);
     (void)snprintf(r->cut, sizeof r->cut, "%s", job->cut);
     if (job->not_before != NULL && strlen(job->not_before) != sizeof r->not_before - 1)
@@ -161,8 +171,8 @@ static sl_rc fill(struct sl_release *r, const struct sl_release_make *job, struc
     (void)snprintf(r->not_before, sizeof r->not_before, "%s",
                    job->not_before != NULL ? job->not_before : "");
     for (size_t i = 0; i < job->contact_count; i++) {
-        SL_TRY(
-            sl_utf8_fits(sl_view_of(job->contacts[i]), SL_RELEASE_VALUE_MAX, _("a contact"), err));
+        SL_TRY(sl_utf8_check_length(sl_view_of(job->contacts[i]), SL_RELEASE_VALUE_MAX,
+                                    _("a contact"), err));
         (void)snprintf(r->contacts[i], sizeof r->contacts[i], "%s", job->contacts[i]);
     }
     r->contact_count = job->contact_count;
@@ -170,34 +180,37 @@ static sl_rc fill(struct sl_release *r, const struct sl_release_make *job, struc
 }
 
 /* SL_E_USAGE: something else has that name. */
-static sl_rc put_text(struct making *m, const char *name, struct sl_view text, struct sl_err *err)
+static sl_rc write_extra_file(struct release_builder *builder, const char *name,
+                              struct sl_view text, struct sl_err *err)
 {
     char path[SL_PATH_MAX + 1];
 
-    SL_TRY(sl_package_at(&m->package, name, path, err));
-    if (!sl_letter_lies(m->package.sl, path, text))
-        SL_TRY(m->job->dry_run ? sl_file_must_be_new(m->package.sl, path, err)
-                               : sl_file_write(m->package.sl, path, text, err));
-    m->ours[m->our_count++] = name;
+    SL_TRY(sl_release_folder_path(&builder->folder, name, path, err));
+    if (!sl_letter_file_equals(builder->folder.sl, path, text))
+        SL_TRY(builder->job->dry_run ? sl_file_must_be_new(builder->folder.sl, path, err)
+                                     : sl_file_write(builder->folder.sl, path, text, err));
+    builder->extra_files[builder->extra_count++] = name;
     return SL_OK;
 }
 
 /* The one that festivals have, where this home gave it to them. */
-static sl_rc put_page(struct making *m, struct sl_err *err)
+static sl_rc write_verification_page(struct release_builder *builder, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_HANDED_BYTES_MAX);
-    const struct sl_vault_open *o = &m->speaker.open;
-    const struct sl_voice_get job = { .out = m->package.path, .dry_run = m->job->dry_run };
+    SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_ISSUED_PAGE_BYTES_MAX);
+    const struct sl_production *prod = &builder->collector.prod;
+    const struct sl_voice_get job = { .out = builder->folder.path,
+                                      .dry_run = builder->job->dry_run };
 
-    SL_TRY(sl_voice_page(m->package.sl, &job, o->home, o->vault->person,
-                         sl_buf_view(&m->speaker.makers.file), &page, err));
+    SL_TRY(sl_sign_get_verification_page(builder->folder.sl, &job, prod->home, prod->vault->person,
+                                         sl_buf_view(&builder->collector.signers_state.file), &page,
+                                         err));
     if (page.len == 0) {
-        sl_tell(m->package.sl, SL_SAY_INFO,
-                _("this program was built without the verification page (voice.html), so the "
-                  "release does not include it"));
+        sl_log(builder->folder.sl, SL_SAY_INFO,
+               _("this program was built without the verification page (voice.html), so the "
+                 "release does not include it"));
         return SL_OK;
     }
-    sl_rc rc = put_text(m, "voice.html", sl_buf_view(&page), err);
+    sl_rc rc = write_extra_file(builder, "voice.html", sl_buf_view(&page), err);
     return rc != SL_E_USAGE
                ? rc
                : sl_fail(err, rc,
@@ -205,232 +218,250 @@ static sl_rc put_page(struct making *m, struct sl_err *err)
                            "signatures: remove it, so that Safelight can write your page there"));
 }
 
-static sl_rc is_their_voice(void *who, const struct sl_makers *m, bool *ret, struct sl_err *err)
+static sl_rc matches_folder_signers_file(void *ctx, const struct sl_signers_state *signers_state,
+                                         bool *ret, struct sl_err *err)
 {
-    const struct making *making = who;
+    const struct release_builder *builder = ctx;
     char path[SL_PATH_MAX + 1];
 
-    SL_TRY(sl_package_at(&making->package, "VOICE.txt", path, err));
-    *ret = sl_letter_lies(making->package.sl, path, sl_buf_view(&m->file));
+    SL_TRY(sl_release_folder_path(&builder->folder, "VOICE.txt", path, err));
+    *ret = sl_letter_file_equals(builder->folder.sl, path, sl_buf_view(&signers_state->file));
     return SL_OK;
 }
 
 /* VOICE-15: who has the voice of trustees before these follows it by their signatures. */
-static sl_rc put_signatures(struct making *m, struct sl_err *err)
+static sl_rc write_handover_signatures(struct release_builder *builder, struct sl_err *err)
 {
-    struct sl_signed_before before;
+    struct sl_sign_handover_count handover;
     char path[SL_PATH_MAX + 1];
 
-    SL_TRY(sl_package_at(&m->package, "VOICE.txt", path, err));
-    SL_TRY(sl_speaker_hand_on(&m->speaker, path, m->job->dry_run, &before, err));
-    if (before.signers < before.need)
-        sl_tell(m->package.sl, SL_SAY_WARNING,
-                _("only %u of the %u previous trustees needed have signed the new signers file: "
-                  "people who have the old one cannot verify this film yet"),
-                before.signers, before.need);
+    SL_TRY(sl_release_folder_path(&builder->folder, "VOICE.txt", path, err));
+    SL_TRY(
+        sl_sign_collect_handover(&builder->collector, path, builder->job->dry_run, &handover, err));
+    if (handover.signers < handover.need)
+        sl_log(builder->folder.sl, SL_SAY_WARNING,
+               _("only %u of the %u previous trustees needed have signed the new signers file: "
+                 "people who have the old one cannot verify this film yet"),
+               handover.signers, handover.need);
     return SL_OK;
 }
 
 /* A list that was begun before others spoke for the makers is that of those who spoke then. */
-static sl_rc find_speakers(struct making *m, struct sl_err *err)
+static sl_rc select_signing_trustees(struct release_builder *builder, struct sl_err *err)
 {
-    uint32_t today = m->speaker.makers.quorum.epoch;
+    uint32_t current_epoch = builder->collector.signers_state.quorum.epoch;
 
-    if (today == 0)
+    if (current_epoch == 0)
         return SL_OK;
-    if (m->package.listed)
-        SL_TRY(sl_speaker_as(&m->speaker, is_their_voice, m, err));
-    m->past = m->speaker.makers.quorum.epoch < today;
-    return m->past ? SL_OK : put_signatures(m, err);
+    if (builder->folder.list_was_read)
+        SL_TRY(sl_sign_select_signers_file(&builder->collector, matches_folder_signers_file,
+                                           builder, err));
+    builder->by_former_trustees = builder->collector.signers_state.quorum.epoch < current_epoch;
+    return builder->by_former_trustees ? SL_OK : write_handover_signatures(builder, err);
 }
 
 /* For strangers: who was given a voice before uses that one. */
-static sl_rc put_texts(struct making *m, struct sl_err *err)
+static sl_rc write_extra_files(struct release_builder *builder, struct sl_err *err)
 {
-    sl_rc rc = put_text(m, "VOICE.txt", sl_buf_view(&m->speaker.makers.file), err);
+    sl_rc rc = write_extra_file(builder, "VOICE.txt",
+                                sl_buf_view(&builder->collector.signers_state.file), err);
     if (rc == SL_E_USAGE)
         return sl_fail(err, rc, _("'VOICE.txt' is not the film-makers' signers file: remove it"));
     SL_TRY(rc);
-    SL_TRY(put_page(m, err));
-    rc = put_text(m, "READ-ME.txt", sl_release_read_me(), err);
+    SL_TRY(write_verification_page(builder, err));
+    rc = write_extra_file(builder, "READ-ME.txt", sl_release_read_me_text(), err);
     return rc == SL_E_USAGE ? SL_OK : rc; /* the makers' own */
 }
 
 /* ---- reading it, once ---- */
 
 /* RELEASE-2 */
-static sl_rc judge_found(const struct making *m, const char *path,
-                         const struct sl_package_search *s, struct sl_err *err)
+static sl_rc report_private_name_match(const struct release_builder *builder, const char *path,
+                                       const struct sl_release_folder_search *search,
+                                       struct sl_err *err)
 {
-    if (s->found == NULL)
+    if (search->found == NULL)
         return SL_OK;
-    if (!m->job->although)
+    if (!builder->job->although)
         return sl_fail(err, SL_E_REFUSED,
                        _("'%s' contains '%s' at byte %llu: %s\n"
                          "  publishing the file would reveal this name: create the file again "
                          "without it, or add --although to continue anyway"),
-                       path, sl_show(s->found->word).text, (unsigned long long)s->at,
-                       s->found->what);
-    sl_tell(m->package.sl, SL_SAY_WARNING,
-            _("'%s' contains '%s' at byte %llu: %s; publishing the file reveals this name"), path,
-            sl_show(s->found->word).text, (unsigned long long)s->at, s->found->what);
+                       path, sl_printable(search->found->name).text,
+                       (unsigned long long)search->offset, search->found->description);
+    sl_log(builder->folder.sl, SL_SAY_WARNING,
+           _("'%s' contains '%s' at byte %llu: %s; publishing the file reveals this name"), path,
+           sl_printable(search->found->name).text, (unsigned long long)search->offset,
+           search->found->description);
     return SL_OK;
 }
 
 /* RELEASE-2: what a file is called goes out with it. */
-static sl_rc judge_name(const struct making *m, const char *path, struct sl_err *err)
+static sl_rc check_path_for_private_names(const struct release_builder *builder, const char *path,
+                                          struct sl_err *err)
 {
-    size_t at = 0;
-    const struct sl_tell *found = sl_tells_find(&m->tells, sl_view_of(path), &at);
+    size_t offset = 0;
+    const struct sl_name_search_term *found =
+        sl_name_search_find(&builder->private_names, sl_view_of(path), &offset);
 
     if (found == NULL)
         return SL_OK;
-    if (!m->job->although)
+    if (!builder->job->although)
         return sl_fail(err, SL_E_REFUSED,
                        _("the file name '%s' contains '%s': %s\n"
                          "  publishing the file would reveal this name: rename the file, or add "
                          "--although to continue anyway"),
-                       path, sl_show(found->word).text, found->what);
-    sl_tell(m->package.sl, SL_SAY_WARNING,
-            _("the file name '%s' contains '%s': %s; publishing the file reveals this name"), path,
-            sl_show(found->word).text, found->what);
+                       path, sl_printable(found->name).text, found->description);
+    sl_log(builder->folder.sl, SL_SAY_WARNING,
+           _("the file name '%s' contains '%s': %s; publishing the file reveals this name"), path,
+           sl_printable(found->name).text, found->description);
     return SL_OK;
 }
 
 /* RELEASE-2. A disk may keep no such time, or leave it to its owner to set. */
-static void date(struct making *m, const char *path)
+static void round_mtime_or_warn(struct release_builder *builder, const char *path)
 {
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    if (m->job->dry_run || sl_package_date(&m->package, path, &why) == SL_OK || m->undated)
+    if (builder->job->dry_run ||
+        sl_release_folder_round_mtime(&builder->folder, path, &cause) == SL_OK ||
+        builder->warned_about_mtime)
         return;
-    m->undated = true;
-    sl_tell(m->package.sl, SL_SAY_WARNING,
-            _("%s\n"
-              "  anyone who gets the folder can see when its files were made"),
-            why.text);
+    builder->warned_about_mtime = true;
+    sl_log(builder->folder.sl, SL_SAY_WARNING,
+           _("%s\n"
+             "  anyone who gets the folder can see when its files were made"),
+           cause.text);
 }
 
-static bool is_ours(const struct making *m, const char *path)
+static bool is_extra_file(const struct release_builder *builder, const char *path)
 {
-    for (unsigned i = 0; i < m->our_count; i++)
-        if (strcmp(m->ours[i], path) == 0)
+    for (unsigned i = 0; i < builder->extra_count; i++)
+        if (strcmp(builder->extra_files[i], path) == 0)
             return true;
     return false;
 }
 
-static sl_rc read_files(struct making *m, struct sl_err *err)
+static sl_rc hash_and_search_files(struct release_builder *builder, struct sl_err *err)
 {
-    for (size_t i = 0; i < m->list->file_count; i++) {
-        struct sl_release_file *f = &m->list->files[i];
-        struct sl_package_search search = { .tells = &m->tells };
-        if (!is_ours(m, f->path))
-            SL_TRY(judge_name(m, f->path, err));
-        SL_TRY(sl_package_hash(&m->package, f->path, is_ours(m, f->path) ? NULL : &search,
-                               f->sha256, err));
-        SL_TRY(judge_found(m, f->path, &search, err));
-        date(m, f->path);
+    for (size_t i = 0; i < builder->list->file_count; i++) {
+        struct sl_release_file *f = &builder->list->files[i];
+        struct sl_release_folder_search search = { .private_names = &builder->private_names };
+        if (!is_extra_file(builder, f->path))
+            SL_TRY(check_path_for_private_names(builder, f->path, err));
+        SL_TRY(sl_release_folder_hash_file(&builder->folder, f->path,
+                                           is_extra_file(builder, f->path) ? NULL : &search,
+                                           f->sha256, err));
+        SL_TRY(report_private_name_match(builder, f->path, &search, err));
+        round_mtime_or_warn(builder, f->path);
     }
-    sl_tell(m->package.sl, SL_SAY_INFO,
-            _("the files were searched only for the names of people, keepers, this production and "
-              "this machine: they may still contain locations and serial numbers"));
+    sl_log(builder->folder.sl, SL_SAY_INFO,
+           _("the files were searched only for the names of people, keepers, this production and "
+             "this machine: they may still contain locations and serial numbers"));
     return SL_OK;
 }
 
 /* ---- the first run ---- */
 
-static sl_rc put_list(struct making *m, struct sl_err *err)
+static sl_rc write_release_list(struct release_builder *builder, struct sl_err *err)
 {
     char path[SL_PATH_MAX + 1];
 
-    SL_TRY(sl_package_at(&m->package, SL_PACKAGE_LIST, path, err));
-    SL_TRY(sl_file_write(m->package.sl, path, sl_buf_view(&m->text), err));
-    m->ret->written = true;
+    SL_TRY(sl_release_folder_path(&builder->folder, SL_RELEASE_LIST_FILE, path, err));
+    SL_TRY(sl_file_write(builder->folder.sl, path, sl_buf_view(&builder->text), err));
+    builder->ret->written = true;
     return SL_OK;
 }
 
-static sl_rc begin(struct making *m, struct sl_err *err)
+static sl_rc start_new_release(struct release_builder *builder, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) tried = sl_buf_upto(SL_LETTER_ROOM);
+    SL_AUTO_CLEAR(buf) trial_text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
 
-    SL_TRY(fill(m->list, m->job, err));
-    SL_TRY(put_texts(m, err));
-    SL_TRY(sl_package_walk(&m->package, add_file, m, err));
-    qsort(m->list->files, m->list->file_count, sizeof *m->list->files, by_path);
-    SL_TRY(sl_release_write(m->list, &tried, err)); /* before hours of reading */
-    SL_TRY(add_private_words(&m->speaker, m->job, &m->tells, err));
-    SL_TRY(read_files(m, err));
-    SL_TRY(sl_release_write(m->list, &m->text, err));
-    return m->job->dry_run || m->job->if_silent > 0 ? SL_OK : put_list(m, err);
+    SL_TRY(set_film_details(builder->list, builder->job, err));
+    SL_TRY(write_extra_files(builder, err));
+    SL_TRY(sl_release_folder_walk(&builder->folder, add_file_to_list, builder, err));
+    qsort(builder->list->files, builder->list->file_count, sizeof *builder->list->files,
+          compare_files_by_path);
+    SL_TRY(sl_release_write(builder->list, &trial_text, err)); /* before hours of reading */
+    SL_TRY(collect_private_names(&builder->collector, builder->job, &builder->private_names, err));
+    SL_TRY(hash_and_search_files(builder, err));
+    SL_TRY(sl_release_write(builder->list, &builder->text, err));
+    return builder->job->dry_run || builder->job->if_silent > 0 ? SL_OK
+                                                                : write_release_list(builder, err);
 }
 
 /* ---- the same command again ---- */
 
-static bool says_else(const char *now, const char *then)
+static bool option_differs(const char *given, const char *stored)
 {
-    return now != NULL && strcmp(now, then) != 0;
+    return given != NULL && strcmp(given, stored) != 0;
 }
 
-static sl_rc take_up(struct making *m, struct sl_err *err)
+static sl_rc resume_release(struct release_builder *builder, struct sl_err *err)
 {
-    const struct sl_release_make *job = m->job;
-    const struct sl_release *r = m->list;
+    const struct sl_release_make *job = builder->job;
+    const struct sl_release *r = builder->list;
     char path[SL_PATH_MAX + 1];
 
-    SL_TRY(sl_package_at(&m->package, SL_PACKAGE_LIST, path, err));
-    SL_TRY(sl_letter_read(m->package.sl, path, &m->text, err));
-    sl_rc rc = sl_release_read(sl_buf_view(&m->text), m->list, err);
+    SL_TRY(sl_release_folder_path(&builder->folder, SL_RELEASE_LIST_FILE, path, err));
+    SL_TRY(sl_letter_read_as_utf8(builder->folder.sl, path, &builder->text, err));
+    sl_rc rc = sl_release_read(sl_buf_view(&builder->text), builder->list, err);
     if (rc != SL_OK)
         return sl_note(err, rc, _("reading RELEASE.txt; to start again, remove that file"));
-    bool other = says_else(job->film, r->film) || says_else(job->cut, r->cut) ||
-                 says_else(job->not_before, r->not_before) ||
-                 (job->contact_count > 0 && job->contact_count != r->contact_count);
-    for (size_t i = 0; i < job->contact_count && !other; i++)
-        other = says_else(job->contacts[i], r->contacts[i]);
-    if (other)
+    bool differs = option_differs(job->film, r->film) || option_differs(job->cut, r->cut) ||
+                   option_differs(job->not_before, r->not_before) ||
+                   (job->contact_count > 0 && job->contact_count != r->contact_count);
+    for (size_t i = 0; i < job->contact_count && !differs; i++)
+        differs = option_differs(job->contacts[i], r->contacts[i]);
+    if (differs)
         return sl_fail(err, SL_E_USAGE,
                        _("RELEASE.txt already has another title, date or other detail of the film "
                          "than this command gives. %s"),
-                       ANEW);
-    m->package.listed = true;
+                       RESTART_HINT);
+    builder->folder.list_was_read = true;
     return SL_OK;
 }
 
-static sl_rc find_new(void *who, const char *path, const struct stat *st, struct sl_err *err)
+static sl_rc refuse_unlisted_file(void *ctx, const char *path, const struct stat *st,
+                                  struct sl_err *err)
 {
-    const struct making *m = who;
+    const struct release_builder *builder = ctx;
 
     (void)st;
-    if (sl_release_is_about(path) || is_left(path) || sl_release_find(m->list, path) != NULL)
+    if (sl_release_is_metadata_path(path) || is_leftover_part_file(path) ||
+        sl_release_find_file(builder->list, path) != NULL)
         return SL_OK;
     return sl_fail(
         err, SL_E_REFUSED,
         _("'%s' was added after RELEASE.txt was written, and would not be signed: remove it. %s"),
-        sl_show(path).text, ANEW);
+        sl_printable(path).text, RESTART_HINT);
 }
 
 /* Before enough have signed only what was written to since: its time says so. */
-static sl_rc read_again(struct making *m, bool all, struct sl_err *err)
+static sl_rc verify_files_unchanged(struct release_builder *builder, bool hash_all,
+                                    struct sl_err *err)
 {
-    struct sl_progress *p = &m->package.progress;
-    uint8_t have[SL_SHA256_BYTES];
+    struct sl_progress *progress = &builder->folder.progress;
+    uint8_t actual[SL_SHA256_BYTES];
 
-    SL_TRY(sl_package_walk(&m->package, find_new, m, err));
-    for (size_t i = 0; i < m->list->file_count; i++)
-        p->all_bytes += all ? sl_package_bytes(&m->package, m->list->files[i].path) : 0;
-    p->all_files = all ? m->list->file_count : 0;
-    for (size_t i = 0; i < m->list->file_count; i++) {
-        const struct sl_release_file *f = &m->list->files[i];
-        if (!all && sl_package_is_dated(&m->package, f->path))
+    SL_TRY(sl_release_folder_walk(&builder->folder, refuse_unlisted_file, builder, err));
+    for (size_t i = 0; i < builder->list->file_count; i++)
+        progress->all_bytes +=
+            hash_all ? sl_release_folder_file_size(&builder->folder, builder->list->files[i].path)
+                     : 0;
+    progress->all_files = hash_all ? builder->list->file_count : 0;
+    for (size_t i = 0; i < builder->list->file_count; i++) {
+        const struct sl_release_file *f = &builder->list->files[i];
+        if (!hash_all && sl_release_folder_mtime_is_rounded(&builder->folder, f->path))
             continue;
-        sl_rc rc = sl_package_hash(&m->package, f->path, NULL, have, err);
+        sl_rc rc = sl_release_folder_hash_file(&builder->folder, f->path, NULL, actual, err);
         if (rc != SL_OK && rc != SL_E_MISSING)
             return rc;
-        if (rc != SL_OK || !sl_same(have, f->sha256, sizeof have))
+        if (rc != SL_OK || !sl_constant_time_equal(actual, f->sha256, sizeof actual))
             return sl_fail(err, SL_E_REFUSED,
                            rc == SL_OK ? _("%s changed after RELEASE.txt was written. %s")
                                        : _("%s disappeared after RELEASE.txt was written. %s"),
-                           f->path, ANEW);
+                           f->path, RESTART_HINT);
     }
     return SL_OK;
 }
@@ -439,113 +470,117 @@ static sl_rc read_again(struct making *m, bool all, struct sl_err *err)
 
 /* Who was asked once is not asked otherwise, whoever asks: entries stay. The same files and words
  * make the same list, so another one needs other words. */
-static sl_rc judge_wait(const struct making *m, struct sl_err *err)
+static sl_rc check_waiting_period_allowed(const struct release_builder *builder, struct sl_err *err)
 {
-    const struct sl_speaker *s = &m->speaker;
-    bool mine = false;
+    const struct sl_sign_collector *collector = &builder->collector;
+    bool requested_by_me = false;
 
-    if (m->job->if_silent == 0)
+    if (builder->job->if_silent == 0)
         return SL_OK;
-    if (s->journal != NULL &&
-        sl_text_is_asked(s->open.vault, s->journal, sl_buf_view(&m->text), &mine))
+    if (collector->journal != NULL &&
+        sl_sign_text_is_requested(collector->prod.vault, collector->journal,
+                                  sl_buf_view(&builder->text), &requested_by_me))
         return sl_fail(err, SL_E_USAGE,
                        _("the trustees have already been asked to sign this release, and its "
                          "waiting time cannot be changed\n"
                          "  to collect their signatures, run this without --if-silent\n"
                          "  to start again, remove RELEASE.txt and give this version of the film "
                          "another name: --cut"));
-    if (m->package.listed)
+    if (builder->folder.list_was_read)
         return sl_fail(
             err, SL_E_USAGE,
             _("this release cannot be made to wait for missed check-ins (--if-silent): its "
               "RELEASE.txt already exists, and anyone can ask the trustees to sign it at once. %s"),
-            ANEW);
+            RESTART_HINT);
     return SL_OK;
 }
 
-static sl_rc ask(struct making *m, struct sl_err *err)
+static sl_rc request_release_signatures(struct release_builder *builder, struct sl_err *err)
 {
-    struct sl_said_letter *said = &m->ret->list;
-    struct sl_speech what = { .about = { .purpose = SL_TEXT_RELEASE,
-                                         .wait_days = (uint16_t)m->job->if_silent,
-                                         .text = sl_buf_view(&m->text) },
-                              .path = said->text,
-                              .dry_run = m->job->dry_run };
+    struct sl_said_letter *result = &builder->ret->list;
+    struct sl_sign_text_args args = { .body = { .purpose = SL_TEXT_RELEASE,
+                                                .wait_days = (uint16_t)builder->job->if_silent,
+                                                .text = sl_buf_view(&builder->text) },
+                                      .path = result->text,
+                                      .dry_run = builder->job->dry_run };
 
-    SL_TRY(sl_package_at(&m->package, SL_PACKAGE_LIST, said->text, err));
-    sl_letter_hash(what.about.text, said->sha256);
-    SL_TRY(judge_wait(m, err));
-    sl_rc rc = sl_speaker_ask(&m->speaker, &what, said, err); /* 0 is for what can go out */
-    if (rc == SL_E_RETRY && m->past)                          /* VOICE-14 */
+    SL_TRY(sl_release_folder_path(&builder->folder, SL_RELEASE_LIST_FILE, result->text, err));
+    sl_letter_sha256_hex(args.body.text, result->sha256);
+    SL_TRY(check_waiting_period_allowed(builder, err));
+    /* 0 is for what can go out */
+    sl_rc rc = sl_sign_require_signatures(&builder->collector, &args, result, err);
+    if (rc == SL_E_RETRY && builder->by_former_trustees) /* VOICE-14 */
         return sl_fail(err, SL_E_REFUSED,
                        _("new trustees sign for the film-makers now, and only %u of the %u "
                          "previous trustees needed had signed this release\n"
                          "  to ask the new ones, remove RELEASE.txt, the signers file (VOICE.txt), "
                          "their .sig files and voice.html"),
-                       said->signers, said->need);
+                       result->signers, result->need);
     /* Whoever finds a list asks for it at once: one that waits lies there once keepers know. */
-    if (m->job->if_silent > 0 && !m->job->dry_run && (said->asked || rc == SL_OK))
-        SL_TRY(put_list(m, err));
+    if (builder->job->if_silent > 0 && !builder->job->dry_run && (result->asked || rc == SL_OK))
+        SL_TRY(write_release_list(builder, err));
     return rc;
 }
 
 /* RELEASE-2: when the list was written, and each signature collected, is nobody's business. */
-static void date_texts(struct making *m)
+static void round_signature_mtimes(struct release_builder *builder)
 {
-    static const char *const texts[] = { "RELEASE", "VOICE" };
+    static const char *const stems[] = { "RELEASE", "VOICE" };
     char name[32];
 
-    date(m, SL_PACKAGE_LIST);
+    round_mtime_or_warn(builder, SL_RELEASE_LIST_FILE);
     for (unsigned i = 0; i < 2 * SL_TRUSTEES_MAX; i++) {
-        (void)snprintf(name, sizeof name, "%s.%u.sig", texts[i % 2], i / 2 + 1);
-        if (sl_package_has(&m->package, name))
-            date(m, name);
+        (void)snprintf(name, sizeof name, "%s.%u.sig", stems[i % 2], i / 2 + 1);
+        if (sl_release_folder_has_file(&builder->folder, name))
+            round_mtime_or_warn(builder, name);
     }
 }
 
-static sl_rc run(struct making *m, struct sl_err *err)
+static sl_rc make_release(struct release_builder *builder, struct sl_err *err)
 {
-    bool again = sl_package_has(&m->package, SL_PACKAGE_LIST);
+    bool resuming = sl_release_folder_has_file(&builder->folder, SL_RELEASE_LIST_FILE);
 
-    if (m->job->if_silent > UINT16_MAX)
+    if (builder->job->if_silent > UINT16_MAX)
         return sl_fail(err, SL_E_USAGE,
                        _("%u days without a check-in is too long a wait: give a smaller number to "
                          "--if-silent"),
-                       m->job->if_silent);
-    if (m->job->if_silent > 0 && m->speaker.journal == NULL && !m->job->dry_run)
+                       builder->job->if_silent);
+    if (builder->job->if_silent > 0 && builder->collector.journal == NULL && !builder->job->dry_run)
         return sl_fail(err, SL_E_RETRY,
                        _("no keeper answers, so the trustees cannot be sent your request to sign "
                          "the release if your check-ins stop: nothing was written"));
-    SL_TRY(sl_release_new(&m->list, err));
-    SL_TRY(again ? take_up(m, err) : begin(m, err));
-    m->ret->files = m->list->file_count;
-    if (again)
-        SL_TRY(read_again(m, false, err));
-    SL_TRY(find_speakers(m, err));
-    SL_TRY(ask(m, err));
-    if (again)
-        SL_TRY(read_again(m, true, err));
-    date_texts(m);
+    SL_TRY(sl_release_new(&builder->list, err));
+    SL_TRY(resuming ? resume_release(builder, err) : start_new_release(builder, err));
+    builder->ret->files = builder->list->file_count;
+    if (resuming)
+        SL_TRY(verify_files_unchanged(builder, false, err));
+    SL_TRY(select_signing_trustees(builder, err));
+    SL_TRY(request_release_signatures(builder, err));
+    if (resuming)
+        SL_TRY(verify_files_unchanged(builder, true, err));
+    round_signature_mtimes(builder);
     return SL_OK;
 }
 
 sl_rc sl_make_release(struct sl *sl, const struct sl_release_make *job, struct sl_release_made *ret,
                       struct sl_err *err)
 {
-    struct making m = { .job = job, .ret = ret, .text = sl_buf_upto(SL_LETTER_ROOM) };
+    struct release_builder builder = { .job = job,
+                                       .ret = ret,
+                                       .text = sl_buf_upto(SL_LETTER_BUFFER_SIZE) };
 
     *ret = (struct sl_release_made){ 0 };
-    sl_tells_begin(&m.tells);
-    sl_rc rc = sl_package_open(sl, job->folder, "release make", &m.package, err);
+    sl_name_search_init(&builder.private_names);
+    sl_rc rc = sl_release_folder_open(sl, job->folder, "release make", &builder.folder, err);
     if (rc == SL_OK)
-        rc = sl_speaker_open(sl, &job->at, &m.speaker, err);
+        rc = sl_sign_collector_open(sl, &job->at, &builder.collector, err);
     if (rc == SL_OK)
-        rc = run(&m, err);
-    ret->bytes = m.package.progress.done_bytes;
-    sl_buf_clear(&m.text);
-    sl_tells_clear(&m.tells);
-    sl_release_free(m.list);
-    sl_speaker_clear(&m.speaker);
-    sl_package_clear(&m.package);
+        rc = make_release(&builder, err);
+    ret->bytes = builder.folder.progress.done_bytes;
+    sl_buf_clear(&builder.text);
+    sl_name_search_clear(&builder.private_names);
+    sl_release_free(builder.list);
+    sl_sign_collector_clear(&builder.collector);
+    sl_release_folder_clear(&builder.folder);
     return rc;
 }

@@ -11,94 +11,102 @@
 
 #include "text/text.h"
 
-#define WINDOW SL_TELL_LEAST
+#define WINDOW_BYTES SL_NAME_SEARCH_LEN_MIN
 
-void sl_tells_begin(struct sl_tells *t)
+void sl_name_search_init(struct sl_name_search *search)
 {
-    *t = (struct sl_tells){ 0 };
-    memset(t->skip, WINDOW - 1, sizeof t->skip);
+    *search = (struct sl_name_search){ 0 };
+    memset(search->skip, WINDOW_BYTES - 1, sizeof search->skip);
 }
 
-void sl_tells_clear(struct sl_tells *t)
+void sl_name_search_clear(struct sl_name_search *search)
 {
-    free(t->at);
-    free(t->ways);
-    free(t->first);
-    sl_tells_begin(t);
+    free(search->terms);
+    free(search->patterns);
+    free(search->buckets);
+    sl_name_search_init(search);
 }
 
-static size_t pair(const uint8_t *at)
+static size_t byte_pair_index(const uint8_t *at)
 {
     return (size_t)at[0] << 8 | at[1];
 }
 
-/* The way that `in` begins with; NULL: none. */
-static const struct sl_tell_way *begins(const struct sl_tells *t, struct sl_view in)
+/* The way that `data` begins with; NULL: none. */
+static const struct sl_name_search_pattern *
+match_pattern_at_start(const struct sl_name_search *search, struct sl_view data)
 {
-    const struct sl_tell_way *w = NULL;
+    const struct sl_name_search_pattern *pattern = NULL;
 
-    for (uint32_t next = t->first[pair(in.at + WINDOW - 2)]; next != 0; next = w->next) {
-        w = &t->ways[next - 1];
-        if (w->len <= in.len && memcmp(in.at, w->bytes, w->len) == 0)
-            return w;
+    for (uint32_t next = search->buckets[byte_pair_index(data.at + WINDOW_BYTES - 2)]; next != 0;
+         next = pattern->next) {
+        pattern = &search->patterns[next - 1];
+        if (pattern->len <= data.len && memcmp(data.at, pattern->bytes, pattern->len) == 0)
+            return pattern;
     }
     return NULL;
 }
 
 /* The newest word is written like this, too. */
-static sl_rc add_way(void *who, struct sl_view bytes, struct sl_err *err)
+static sl_rc add_pattern(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
-    struct sl_tells *t = who;
-    void *at = t->ways;
+    struct sl_name_search *search = ctx;
+    void *array = search->patterns;
 
-    if (bytes.len > SL_TELL_MOST)
-        bytes.len = SL_TELL_MOST;
-    if (bytes.len < WINDOW || begins(t, bytes) != NULL)
+    if (bytes.len > SL_NAME_SEARCH_LEN_MAX)
+        bytes.len = SL_NAME_SEARCH_LEN_MAX;
+    if (bytes.len < WINDOW_BYTES || match_pattern_at_start(search, bytes) != NULL)
         return SL_OK;
-    SL_TRY(sl_grow(&at, t->way_count, &t->way_room, sizeof *t->ways, err));
-    t->ways = at;
-    uint32_t *first = &t->first[pair(bytes.at + WINDOW - 2)];
-    struct sl_tell_way *w = &t->ways[t->way_count++];
-    *w = (struct sl_tell_way){ .word = (uint32_t)t->count - 1,
-                               .next = *first,
-                               .len = (uint8_t)bytes.len };
-    memcpy(w->bytes, bytes.at, bytes.len);
-    *first = (uint32_t)t->way_count;
-    for (uint8_t i = 0; i + 2u <= WINDOW; i++) {
-        uint8_t *skip = &t->skip[pair(bytes.at + i)];
-        uint8_t left = (uint8_t)(WINDOW - 2u - i);
-        *skip = left < *skip ? left : *skip;
+    SL_TRY(sl_array_grow(&array, search->pattern_count, &search->pattern_capacity,
+                         sizeof *search->patterns, err));
+    search->patterns = array;
+    uint32_t *bucket = &search->buckets[byte_pair_index(bytes.at + WINDOW_BYTES - 2)];
+    struct sl_name_search_pattern *pattern = &search->patterns[search->pattern_count++];
+    *pattern = (struct sl_name_search_pattern){ .term_index = (uint32_t)search->count - 1,
+                                                .next = *bucket,
+                                                .len = (uint8_t)bytes.len };
+    memcpy(pattern->bytes, bytes.at, bytes.len);
+    *bucket = (uint32_t)search->pattern_count;
+    for (uint8_t i = 0; i + 2u <= WINDOW_BYTES; i++) {
+        uint8_t *skip = &search->skip[byte_pair_index(bytes.at + i)];
+        uint8_t distance = (uint8_t)(WINDOW_BYTES - 2u - i);
+        *skip = distance < *skip ? distance : *skip;
     }
     return SL_OK;
 }
 
-sl_rc sl_tells_add(struct sl_tells *t, const char *what, const char *word, struct sl_err *err)
+sl_rc sl_name_search_add(struct sl_name_search *search, const char *description, const char *name,
+                         struct sl_err *err)
 {
-    if (word == NULL || strlen(word) < SL_TELL_LEAST)
+    if (name == NULL || strlen(name) < SL_NAME_SEARCH_LEN_MIN)
         return SL_OK;
-    for (size_t i = 0; i < t->count; i++)
-        if (strncmp(t->at[i].word, word, SL_TELL_MOST) == 0)
+    for (size_t i = 0; i < search->count; i++)
+        if (strncmp(search->terms[i].name, name, SL_NAME_SEARCH_LEN_MAX) == 0)
             return SL_OK;
-    const size_t pairs = sizeof t->skip;
-    if (t->first == NULL)
-        t->first = calloc(pairs, sizeof *t->first);
-    SL_TRY(sl_have(t->first, err));
-    SL_TRY(sl_grow((void **)&t->at, t->count, &t->room, sizeof *t->at, err));
-    struct sl_tell *one = &t->at[t->count++];
-    one->what = what;
-    (void)snprintf(one->word, sizeof one->word, "%s", word);
-    return sl_text_written(sl_view_of(one->word), add_way, t, err);
+    const size_t pairs = sizeof search->skip;
+    if (search->buckets == NULL)
+        search->buckets = calloc(pairs, sizeof *search->buckets);
+    SL_TRY(sl_check_alloc(search->buckets, err));
+    SL_TRY(sl_array_grow((void **)&search->terms, search->count, &search->capacity,
+                         sizeof *search->terms, err));
+    struct sl_name_search_term *term = &search->terms[search->count++];
+    term->description = description;
+    (void)snprintf(term->name, sizeof term->name, "%s", name);
+    return sl_text_for_each_word_variant(sl_view_of(term->name), add_pattern, search, err);
 }
 
-const struct sl_tell *sl_tells_find(const struct sl_tells *t, struct sl_view in, size_t *at)
+const struct sl_name_search_term *sl_name_search_find(const struct sl_name_search *search,
+                                                      struct sl_view data, size_t *offset)
 {
-    for (size_t i = 0; t->count > 0 && i + WINDOW <= in.len;) {
-        uint8_t skip = t->skip[pair(in.at + i + WINDOW - 2)];
-        const struct sl_tell_way *found =
-            skip > 0 ? NULL : begins(t, (struct sl_view){ in.at + i, in.len - i });
+    for (size_t i = 0; search->count > 0 && i + WINDOW_BYTES <= data.len;) {
+        uint8_t skip = search->skip[byte_pair_index(data.at + i + WINDOW_BYTES - 2)];
+        const struct sl_name_search_pattern *found =
+            skip > 0
+                ? NULL
+                : match_pattern_at_start(search, (struct sl_view){ data.at + i, data.len - i });
         if (found != NULL) {
-            *at = i;
-            return &t->at[found->word];
+            *offset = i;
+            return &search->terms[found->term_index];
         }
         i += skip > 0 ? skip : 1;
     }

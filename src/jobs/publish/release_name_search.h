@@ -8,31 +8,33 @@
 
 #include "base/bytes.h"
 
-#define SL_TELL_LEAST 6u   /* bytes; shorter names occur in every film by chance */
-#define SL_TELL_MOST  255u /* longer names are truncated */
+#define SL_NAME_SEARCH_LEN_MIN 6u   /* bytes; shorter names occur in every film by chance */
+#define SL_NAME_SEARCH_LEN_MAX 255u /* longer names are truncated */
 
-struct sl_tell {
-    const char *what; /* description of the name, such as "a person" */
-    char word[SL_TELL_MOST + 1];
+struct sl_name_search_term {
+    const char *description; /* description of the name, such as "a person" */
+    char name[SL_NAME_SEARCH_LEN_MAX + 1];
 };
-struct sl_tell_way {     /* one encoding of a name */
-    uint32_t word, next; /* next: index + 1 of the next with the same byte pair; 0 if none */
-    uint8_t len, bytes[SL_TELL_MOST];
+struct sl_name_search_pattern { /* one encoding of a name */
+    uint32_t term_index, next;  /* next: index + 1 of the next with the same byte pair; 0 if none */
+    uint8_t len, bytes[SL_NAME_SEARCH_LEN_MAX];
 };
-struct sl_tells {
-    struct sl_tell *at;
-    size_t count, room;
-    struct sl_tell_way *ways;
-    size_t way_count, way_room;
-    uint32_t *first;        /* index + 1 into `ways`, by a window's last two bytes */
+struct sl_name_search {
+    struct sl_name_search_term *terms;
+    size_t count, capacity;
+    struct sl_name_search_pattern *patterns;
+    size_t pattern_count, pattern_capacity;
+    uint32_t *buckets;      /* index + 1 into `patterns`, by a window's last two bytes */
     uint8_t skip[1u << 16]; /* how far the window may advance, by byte pair */
 };
 
-void sl_tells_begin(struct sl_tells *t);
-void sl_tells_clear(struct sl_tells *t);
-/* Adds a name to search for. A name that is too short or already present is ignored. `what` is not
- * copied. */
-sl_rc sl_tells_add(struct sl_tells *t, const char *what, const char *word, struct sl_err *err);
-/* Returns the first name that occurs in `in` and sets *at to its offset, or returns NULL if none
- * occurs. */
-const struct sl_tell *sl_tells_find(const struct sl_tells *t, struct sl_view in, size_t *at);
+void sl_name_search_init(struct sl_name_search *search);
+void sl_name_search_clear(struct sl_name_search *search);
+/* Adds a name to search for. A name that is too short or already present is ignored. `description`
+ * is not copied. */
+sl_rc sl_name_search_add(struct sl_name_search *search, const char *description, const char *name,
+                         struct sl_err *err);
+/* Returns the first name that occurs in `data` and sets *offset to its offset, or returns NULL if
+ * none occurs. */
+const struct sl_name_search_term *sl_name_search_find(const struct sl_name_search *search,
+                                                      struct sl_view data, size_t *offset);

@@ -7,71 +7,73 @@
 #include <stdlib.h>
 #include <string.h>
 
-struct sl_stray { /* a file that the list does not name */
+struct sl_unlisted_file { /* a file that the list does not name */
     uint8_t sha256[SL_SHA256_BYTES];
     char *path;
-    bool theirs;
+    bool matches_listed;
 };
 
-void sl_elsewhere_clear(struct sl_elsewhere *e)
+void sl_release_renamed_clear(struct sl_release_renamed *renamed)
 {
-    for (size_t i = 0; i < e->count; i++)
-        free(e->strays[i].path);
-    free(e->strays);
-    *e = (struct sl_elsewhere){ 0 };
+    for (size_t i = 0; i < renamed->count; i++)
+        free(renamed->unlisted[i].path);
+    free(renamed->unlisted);
+    *renamed = (struct sl_release_renamed){ 0 };
 }
 
-struct looking {
-    struct sl_elsewhere *e;
-    struct sl_package *package;
+struct unlisted_scan {
+    struct sl_release_renamed *renamed;
+    struct sl_release_folder *folder;
     const struct sl_release *list;
 };
 
-static sl_rc read_stray(void *who, const char *path, const struct stat *st, struct sl_err *err)
+static sl_rc hash_unlisted_file(void *ctx, const char *path, const struct stat *st,
+                                struct sl_err *err)
 {
-    struct looking *l = who;
-    struct sl_stray one = { 0 };
-    void *at = l->e->strays;
+    struct unlisted_scan *scan = ctx;
+    struct sl_unlisted_file file = { 0 };
+    void *array = scan->renamed->unlisted;
 
-    if (!S_ISREG(st->st_mode) || sl_release_passes_over(path) ||
-        sl_release_find(l->list, path) != NULL)
+    if (!S_ISREG(st->st_mode) || sl_release_is_ignored_path(path) ||
+        sl_release_find_file(scan->list, path) != NULL)
         return SL_OK;
-    l->package->progress.all_bytes += (uint64_t)st->st_size;
-    sl_rc rc = sl_package_hash(l->package, path, NULL, one.sha256, err);
+    scan->folder->progress.all_bytes += (uint64_t)st->st_size;
+    sl_rc rc = sl_release_folder_hash_file(scan->folder, path, NULL, file.sha256, err);
     if (rc == SL_E_MISSING ||
         rc == SL_E_REFUSED) /* gone, or being written: it stands for nothing */
         return SL_OK;
     SL_TRY(rc);
-    SL_TRY(sl_grow(&at, l->e->count, &l->e->room, sizeof one, err));
-    l->e->strays = at;
-    one.path = strdup(path);
-    SL_TRY(sl_have(one.path, err));
-    l->e->strays[l->e->count++] = one;
+    SL_TRY(sl_array_grow(&array, scan->renamed->count, &scan->renamed->capacity, sizeof file, err));
+    scan->renamed->unlisted = array;
+    file.path = strdup(path);
+    SL_TRY(sl_check_alloc(file.path, err));
+    scan->renamed->unlisted[scan->renamed->count++] = file;
     return SL_OK;
 }
 
-sl_rc sl_elsewhere_find(struct sl_elsewhere *e, struct sl_package *p, const struct sl_release *list,
-                        const uint8_t sha256[SL_SHA256_BYTES], const char **ret, struct sl_err *err)
+sl_rc sl_release_renamed_find(struct sl_release_renamed *renamed, struct sl_release_folder *folder,
+                              const struct sl_release *list, const uint8_t sha256[SL_SHA256_BYTES],
+                              const char **ret, struct sl_err *err)
 {
-    struct looking l = { e, p, list };
+    struct unlisted_scan scan = { renamed, folder, list };
 
     *ret = NULL;
-    if (!e->looked)
-        SL_TRY(sl_package_walk(p, read_stray, &l, err));
-    e->looked = true;
-    for (size_t i = 0; i < e->count && *ret == NULL; i++) {
-        if (!sl_same(e->strays[i].sha256, sha256, SL_SHA256_BYTES))
+    if (!renamed->scanned)
+        SL_TRY(sl_release_folder_walk(folder, hash_unlisted_file, &scan, err));
+    renamed->scanned = true;
+    for (size_t i = 0; i < renamed->count && *ret == NULL; i++) {
+        if (!sl_constant_time_equal(renamed->unlisted[i].sha256, sha256, SL_SHA256_BYTES))
             continue;
-        e->strays[i].theirs = true;
-        *ret = e->strays[i].path;
+        renamed->unlisted[i].matches_listed = true;
+        *ret = renamed->unlisted[i].path;
     }
     return SL_OK;
 }
 
-bool sl_elsewhere_is_theirs(const struct sl_elsewhere *e, const char *path)
+bool sl_release_renamed_has_path(const struct sl_release_renamed *renamed, const char *path)
 {
-    for (size_t i = 0; i < e->count; i++)
-        if (e->strays[i].theirs && strcmp(e->strays[i].path, path) == 0)
+    for (size_t i = 0; i < renamed->count; i++)
+        if (renamed->unlisted[i].matches_listed && strcmp(renamed->unlisted[i].path, path) == 0)
             return true;
     return false;
 }

@@ -9,17 +9,17 @@
 #include "publish/release_folder.h"
 #include "signing/release.h"
 
-struct sl_elsewhere { /* starts zeroed */
-    struct sl_stray *strays;
-    size_t count, room;
-    bool looked;
+struct sl_release_renamed { /* starts zeroed */
+    struct sl_unlisted_file *unlisted;
+    size_t count, capacity;
+    bool scanned;
 };
-void sl_elsewhere_clear(struct sl_elsewhere *e);
+void sl_release_renamed_clear(struct sl_release_renamed *renamed);
 
 /* Sets *ret to the path of an unlisted file with this hash, or to NULL if there is none. *ret is
- * borrowed. Fails as sl_package_hash() does. */
-sl_rc sl_elsewhere_find(struct sl_elsewhere *e, struct sl_package *p, const struct sl_release *list,
-                        const uint8_t sha256[SL_SHA256_BYTES], const char **ret,
-                        struct sl_err *err);
+ * borrowed. Fails as sl_release_folder_hash_file() does. */
+sl_rc sl_release_renamed_find(struct sl_release_renamed *renamed, struct sl_release_folder *folder,
+                              const struct sl_release *list, const uint8_t sha256[SL_SHA256_BYTES],
+                              const char **ret, struct sl_err *err);
 /* Returns true if this file was recognised as a renamed file of the release. */
-bool sl_elsewhere_is_theirs(const struct sl_elsewhere *e, const char *path);
+bool sl_release_renamed_has_path(const struct sl_release_renamed *renamed, const char *path);

@@ -14,138 +14,149 @@
 #include "publish/sign_text.h"
 #include "signing/withdrawal.h"
 
-void sl_speaker_clear(struct sl_speaker *s)
+void sl_sign_collector_clear(struct sl_sign_collector *collector)
 {
-    sl_makers_clear(&s->makers);
-    sl_journal_free(s->journal);
-    sl_vault_open_clear(&s->open);
+    sl_signers_state_clear(&collector->signers_state);
+    sl_journal_free(collector->journal);
+    sl_production_clear(&collector->prod);
 }
 
 /* ---- asking ---- */
 
-bool sl_text_is_asked(const struct sl_vault *v, const struct sl_journal *j, struct sl_view text,
-                      bool *mine)
+bool sl_sign_text_is_requested(const struct sl_vault *v, const struct sl_journal *j,
+                               struct sl_view text, bool *by_me)
 {
     uint8_t hash[SL_SHA256_BYTES];
 
     sl_sha256_of(text, hash);
-    *mine = sl_believed_mine(j, v, SL_ENTRY_TEXT, hash);
-    return sl_believed_about(j, SL_ENTRY_TEXT, hash, NULL) != NULL;
+    *by_me = sl_trusted_has_own_entry(j, v, SL_ENTRY_TEXT, hash);
+    return sl_trusted_next_entry_about(j, SL_ENTRY_TEXT, hash, NULL) != NULL;
 }
 
-sl_rc sl_text_ask(struct sl *sl, struct sl_vault_open *o, const struct sl_journal *j,
-                  const struct sl_text_body *about, const struct sl_makers *m, struct sl_err *err)
+sl_rc sl_sign_text_send_request(struct sl *sl, struct sl_production *prod,
+                                const struct sl_journal *j, const struct sl_text_body *request,
+                                const struct sl_signers_state *signers_state, struct sl_err *err)
 {
-    const struct sl_trustee_info *trustees = m != NULL ? m->trustees : NULL;
-    size_t count = m != NULL ? m->quorum.count : 0;
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES), care = sl_buf_upto(SL_SLIP_BYTES);
-    struct sl_text_care told = { 0 };
-    struct sl_age_recipient to[SL_TRUSTEES_MAX];
-    struct sl_saying says = { .kind = SL_ENTRY_TEXT, .to = to };
+    const struct sl_trustee_info *trustees = signers_state != NULL ? signers_state->trustees : NULL;
+    size_t count = signers_state != NULL ? signers_state->quorum.count : 0;
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES),
+                       journal_body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct sl_text_journal_body fields = { 0 };
+    struct sl_age_recipient recipients[SL_TRUSTEES_MAX];
+    struct sl_entry_content content = { .kind = SL_ENTRY_TEXT, .recipients = recipients };
 
-    if (j != NULL && sl_vault_is_revoked(o->vault, j))
+    if (j != NULL && sl_production_is_own_key_revoked(prod->vault, j))
         return sl_fail(err, SL_E_REFUSED,
                        _("the administrator revoked the key of this key folder, so no trustee "
                          "would see the text that you want them to sign"));
-    if (about->purpose == SL_TEXT_VOICE)
-        told.voice = about->text;
-    sl_sha256_of(about->text, told.text);
-    SL_TRY(sl_text_body_write(about, &body, err));
-    SL_TRY(sl_text_care_write(&told, &care, err));
-    says.body = sl_buf_view(&body);
-    says.care = sl_buf_view(&care);
+    if (request->purpose == SL_TEXT_SIGNERS)
+        fields.signers_file = request->text;
+    sl_sha256_of(request->text, fields.text_hash);
+    SL_TRY(sl_text_body_write(request, &body, err));
+    SL_TRY(sl_text_journal_body_write(&fields, &journal_body, err));
+    content.body = sl_buf_view(&body);
+    content.journal_body = sl_buf_view(&journal_body);
     if (trustees == NULL)
-        trustees = sl_vault_trustees(o->vault, &count);
+        trustees = sl_vault_trustees(prod->vault, &count);
     for (size_t i = 0; i < count; i++)
-        to[says.to_count++] = trustees[i].recipient;
-    return sl_announce_with(sl, o, j, &says, err);
+        recipients[content.recipient_count++] = trustees[i].recipient;
+    return sl_signers_publish_and_announce(sl, prod, j, &content, err);
 }
 
 /* ---- collecting ---- */
 
 /* A file beside the text that came by hand counts as one from the journal does. */
-static sl_rc look_beside(struct sl_speaker *s, struct sl_view text, unsigned number,
-                         const char *path, struct sl_signers *signers, bool *there,
-                         struct sl_err *err)
+static sl_rc check_signature_file(struct sl_sign_collector *collector, struct sl_view text,
+                                  unsigned number, const char *path,
+                                  struct sl_signers_tally *signatures, bool *exists,
+                                  struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(4096);
-    const struct sl_voice_file *v = &s->makers.voice;
-    struct sl_ssh_signature one;
-    struct sl_err why = { 0 };
+    const struct sl_signers_file *signers_file = &collector->signers_state.parsed;
+    struct sl_ssh_signature signature;
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_file_read(s->sl, path, _("signature"), &file, &why);
-    *there = rc != SL_E_MISSING;
+    sl_rc rc = sl_file_read(collector->sl, path, _("signature"), &file, &cause);
+    *exists = rc != SL_E_MISSING;
     if (rc == SL_E_MISSING)
         return SL_OK;
     if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
-        return sl_fail(err, rc, "%s", why.text);
-    if (rc == SL_OK && sl_ssh_signature_read(sl_buf_view(&file), &one) &&
-        (v->has >> number & 1) != 0 && sl_same(one.key, v->keys[number - 1], sizeof one.key) &&
-        sl_ssh_sign_check(&one, text)) {
-        signers->yes |= 1u << number;
-        signers->no &= ~(1u << number);
+        return sl_fail(err, rc, "%s", cause.text);
+    if (rc == SL_OK && sl_ssh_signature_parse(sl_buf_view(&file), &signature) &&
+        (signers_file->present >> number & 1) != 0 &&
+        sl_constant_time_equal(signature.key, signers_file->keys[number - 1],
+                               sizeof signature.key) &&
+        sl_ssh_sign_verify(&signature, text)) {
+        signatures->signed_mask |= 1u << number;
+        signatures->refused_mask &= ~(1u << number);
         return SL_OK;
     }
-    sl_tell(s->sl, SL_SAY_WARNING,
-            _("'%s' is not a signature of this text by trustee '%s': it is left unchanged, and "
-              "does not count"),
-            sl_show(path).text, s->makers.trustees[number - 1].alias);
-    signers->yes &= ~(1u << number);
+    sl_log(collector->sl, SL_SAY_WARNING,
+           _("'%s' is not a signature of this text by trustee '%s': it is left unchanged, and "
+             "does not count"),
+           sl_printable(path).text, collector->signers_state.trustees[number - 1].alias);
+    signatures->signed_mask &= ~(1u << number);
     return SL_OK;
 }
 
-static sl_rc collect(struct sl_speaker *s, const struct sl_speech *what, struct sl_signers *signers,
-                     struct sl_err *err)
+static sl_rc collect_signatures(struct sl_sign_collector *collector,
+                                const struct sl_sign_text_args *args,
+                                struct sl_signers_tally *signatures, struct sl_err *err)
 {
     char path[SL_PATH_MAX + 1];
 
-    if (s->journal != NULL)
-        SL_TRY(sl_makers_signers(s->journal, &s->makers.quorum, &s->makers.voice, what->about.text,
-                                 signers, err));
-    for (unsigned i = 1; i <= s->makers.quorum.count; i++) {
-        bool there = false;
-        SL_TRY(sl_letter_signature_path(what->path, i, path, err));
-        SL_TRY(look_beside(s, what->about.text, i, path, signers, &there, err));
-        if (there || (signers->yes >> i & 1) == 0 || what->dry_run)
+    if (collector->journal != NULL)
+        SL_TRY(sl_signers_collect_signatures(collector->journal, &collector->signers_state.quorum,
+                                             &collector->signers_state.parsed, args->body.text,
+                                             signatures, err));
+    for (unsigned i = 1; i <= collector->signers_state.quorum.count; i++) {
+        bool exists = false;
+        SL_TRY(sl_letter_signature_path(args->path, i, path, err));
+        SL_TRY(check_signature_file(collector, args->body.text, i, path, signatures, &exists, err));
+        if (exists || (signatures->signed_mask >> i & 1) == 0 || args->dry_run)
             continue;
-        SL_TRY(sl_letter_sign(s->sl, path, &signers->by[i - 1], &there, err));
+        SL_TRY(sl_letter_write_signature(collector->sl, path, &signatures->signatures[i - 1],
+                                         &exists, err));
     }
     return SL_OK;
 }
 
-static void tell(const struct sl_speaker *s, const struct sl_speech *what,
-                 const struct sl_signers *signers, struct sl_said_letter *ret)
+static void fill_signature_result(const struct sl_sign_collector *collector,
+                                  const struct sl_sign_text_args *args,
+                                  const struct sl_signers_tally *signatures,
+                                  struct sl_said_letter *ret)
 {
-    const struct sl_withdrawing count =
-        sl_withdrawing(s->makers.voice.need, signers->yes, what->against);
+    const struct sl_withdrawal_tally tally = sl_withdrawal_count_signatures(
+        collector->signers_state.parsed.need, signatures->signed_mask, args->objectors);
 
-    ret->need = count.need;
-    ret->trustees = s->makers.quorum.count;
-    ret->signers = count.count;
+    ret->need = tally.need;
+    ret->trustees = collector->signers_state.quorum.count;
+    ret->signers = tally.count;
     for (unsigned i = 1; i <= ret->trustees; i++) {
-        struct sl_signer *one = &ret->by[i - 1];
-        (void)snprintf(one->alias, sizeof one->alias, "%s", s->makers.trustees[i - 1].alias);
-        one->yes = (signers->yes >> i & 1) != 0;
-        one->no = (signers->no >> i & 1) != 0;
+        struct sl_signer *signer = &ret->by[i - 1];
+        (void)snprintf(signer->alias, sizeof signer->alias, "%s",
+                       collector->signers_state.trustees[i - 1].alias);
+        signer->yes = (signatures->signed_mask >> i & 1) != 0;
+        signer->no = (signatures->refused_mask >> i & 1) != 0;
     }
 }
 
-sl_rc sl_speaker_open(struct sl *sl, const struct sl_home_at *at, struct sl_speaker *ret,
-                      struct sl_err *err)
+sl_rc sl_sign_collector_open(struct sl *sl, const struct sl_home_at *at,
+                             struct sl_sign_collector *ret, struct sl_err *err)
 {
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    *ret = (struct sl_speaker){ .sl = sl };
-    SL_TRY(sl_vault_open_as(sl, at, 0, &ret->open, err));
-    sl_rc rc = sl_vault_journal(sl, &ret->open, false, &ret->journal, &why);
+    *ret = (struct sl_sign_collector){ .sl = sl };
+    SL_TRY(sl_production_open_as(sl, at, 0, &ret->prod, err));
+    sl_rc rc = sl_production_load_journal(sl, &ret->prod, false, &ret->journal, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", why.text);
+        return sl_fail(err, rc, "%s", cause.text);
     if (rc != SL_OK) /* signatures may have come by hand */
-        sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
-    SL_TRY(sl_makers_load(sl, &ret->open, ret->journal, &ret->makers, err));
-    if (ret->makers.voice.count > 0)
+        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+    SL_TRY(sl_signers_load(sl, &ret->prod, ret->journal, &ret->signers_state, err));
+    if (ret->signers_state.parsed.count > 0)
         return SL_OK;
-    if (ret->makers.met.count > 0)
+    if (ret->signers_state.ambiguous.count > 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("there are several signers files in the journal, and Safelight cannot "
                          "tell which is genuine: get the right one as a file, and import it: "
@@ -156,21 +167,24 @@ sl_rc sl_speaker_open(struct sl *sl, const struct sl_home_at *at, struct sl_spea
           "  the administrator creates it once: safelight signers --out DIR"));
 }
 
-sl_rc sl_speaker_say(struct sl_speaker *s, const struct sl_speech *what, struct sl_said_letter *ret,
-                     struct sl_err *err)
+sl_rc sl_sign_collect_or_request(struct sl_sign_collector *collector,
+                                 const struct sl_sign_text_args *args, struct sl_said_letter *ret,
+                                 struct sl_err *err)
 {
-    struct sl_signers signers = { 0 };
+    struct sl_signers_tally signatures = { 0 };
 
-    SL_TRY(collect(s, what, &signers, err));
-    tell(s, what, &signers, ret);
+    SL_TRY(collect_signatures(collector, args, &signatures, err));
+    fill_signature_result(collector, args, &signatures, ret);
     if (ret->signers >= ret->need)
         return SL_OK;
-    if (s->journal != NULL) {
-        bool mine = false;
-        bool asked = sl_text_is_asked(s->open.vault, s->journal, what->about.text, &mine);
-        if (!mine && !what->dry_run)
-            SL_TRY(sl_text_ask(s->sl, &s->open, s->journal, &what->about, &s->makers, err));
-        ret->asked = !asked;
+    if (collector->journal != NULL) {
+        bool by_me = false;
+        bool requested = sl_sign_text_is_requested(collector->prod.vault, collector->journal,
+                                                   args->body.text, &by_me);
+        if (!by_me && !args->dry_run)
+            SL_TRY(sl_sign_text_send_request(collector->sl, &collector->prod, collector->journal,
+                                             &args->body, &collector->signers_state, err));
+        ret->asked = !requested;
         if (ret->asked)
             return SL_OK;
     }
@@ -181,20 +195,21 @@ sl_rc sl_speaker_say(struct sl_speaker *s, const struct sl_speech *what, struct 
         ret->signers, ret->need);
 }
 
-sl_rc sl_speaker_ask(struct sl_speaker *s, const struct sl_speech *what, struct sl_said_letter *ret,
-                     struct sl_err *err)
+sl_rc sl_sign_require_signatures(struct sl_sign_collector *collector,
+                                 const struct sl_sign_text_args *args, struct sl_said_letter *ret,
+                                 struct sl_err *err)
 {
-    sl_rc rc = sl_speaker_say(s, what, ret, err);
+    sl_rc rc = sl_sign_collect_or_request(collector, args, ret, err);
 
-    if (rc != SL_OK || ret->signers >= ret->need || what->dry_run)
+    if (rc != SL_OK || ret->signers >= ret->need || args->dry_run)
         return rc;
-    if (what->about.wait_days > 0)
+    if (args->body.wait_days > 0)
         return sl_fail(err, SL_E_RETRY,
                        _("the trustees have the text, and are asked to sign it after %u days "
                          "without a check-in from you\n"
                          "  offload the finished film, so that others can restore and publish it "
                          "without you: safelight offload"),
-                       what->about.wait_days);
+                       args->body.wait_days);
     return sl_fail(err, SL_E_RETRY,
                    _("the trustees have been asked to sign the text: %u of %u are needed\n"
                      "  run this again when they have signed"),
@@ -203,66 +218,71 @@ sl_rc sl_speaker_ask(struct sl_speaker *s, const struct sl_speech *what, struct 
 
 /* ---- the voice before ---- */
 
-sl_rc sl_speaker_as(struct sl_speaker *s, sl_is_theirs *is_theirs, void *who, struct sl_err *err)
+sl_rc sl_sign_select_signers_file(struct sl_sign_collector *collector,
+                                  sl_sign_signers_filter *filter, void *ctx, struct sl_err *err)
 {
-    uint32_t epoch = s->makers.quorum.epoch;
-    bool theirs = false;
+    uint32_t epoch = collector->signers_state.quorum.epoch;
+    bool matches = false;
 
     if (epoch > 0)
-        SL_TRY(is_theirs(who, &s->makers, &theirs, err));
-    while (epoch > 0 && !theirs) {
-        struct sl_makers before;
-        sl_rc rc = sl_makers_before(s->sl, &s->open, s->journal, epoch, &before, err);
-        if (rc == SL_OK && before.voice.count > 0)
-            rc = is_theirs(who, &before, &theirs, err);
-        epoch = before.quorum.epoch;
-        struct sl_makers other = theirs ? s->makers : before;
-        if (theirs)
-            s->makers = before;
-        sl_makers_clear(&other);
+        SL_TRY(filter(ctx, &collector->signers_state, &matches, err));
+    while (epoch > 0 && !matches) {
+        struct sl_signers_state previous;
+        sl_rc rc = sl_signers_load_before(collector->sl, &collector->prod, collector->journal,
+                                          epoch, &previous, err);
+        if (rc == SL_OK && previous.parsed.count > 0)
+            rc = filter(ctx, &previous, &matches, err);
+        epoch = previous.quorum.epoch;
+        struct sl_signers_state unused = matches ? collector->signers_state : previous;
+        if (matches)
+            collector->signers_state = previous;
+        sl_signers_state_clear(&unused);
         SL_TRY(rc);
     }
     return SL_OK;
 }
 
-sl_rc sl_speaker_hand_on(struct sl_speaker *s, const char *path, bool dry_run,
-                         struct sl_signed_before *ret, struct sl_err *err)
+sl_rc sl_sign_collect_handover(struct sl_sign_collector *collector, const char *path, bool dry_run,
+                               struct sl_sign_handover_count *ret, struct sl_err *err)
 {
-    struct sl_speaker before = { .sl = s->sl, .open = s->open, .journal = s->journal };
-    const struct sl_speech what = { .about.text = sl_buf_view(&s->makers.file),
-                                    .path = path,
-                                    .dry_run = dry_run };
-    struct sl_signers signers = { 0 };
+    struct sl_sign_collector previous = { .sl = collector->sl,
+                                          .prod = collector->prod,
+                                          .journal = collector->journal };
+    const struct sl_sign_text_args args = {
+        .body.text = sl_buf_view(&collector->signers_state.file), .path = path, .dry_run = dry_run
+    };
+    struct sl_signers_tally signatures = { 0 };
 
-    *ret = (struct sl_signed_before){ 0 };
-    sl_rc rc = sl_makers_before(s->sl, &before.open, s->journal, s->makers.quorum.epoch,
-                                &before.makers, err);
-    if (rc == SL_OK && before.makers.voice.count > 0) {
-        rc = collect(&before, &what, &signers, err);
-        ret->need = before.makers.voice.need;
-        ret->signers = (unsigned)__builtin_popcount(signers.yes);
+    *ret = (struct sl_sign_handover_count){ 0 };
+    sl_rc rc =
+        sl_signers_load_before(collector->sl, &previous.prod, collector->journal,
+                               collector->signers_state.quorum.epoch, &previous.signers_state, err);
+    if (rc == SL_OK && previous.signers_state.parsed.count > 0) {
+        rc = collect_signatures(&previous, &args, &signatures, err);
+        ret->need = previous.signers_state.parsed.need;
+        ret->signers = (unsigned)__builtin_popcount(signatures.signed_mask);
     }
-    sl_makers_clear(&before.makers); /* the rest is borrowed */
+    sl_signers_state_clear(&previous.signers_state); /* the rest is borrowed */
     return rc;
 }
 
 /* ---- say ---- */
 
-sl_rc sl_makers_say(struct sl *sl, const struct sl_say *job, struct sl_said_letter *ret,
-                    struct sl_err *err)
+sl_rc sl_sign_letter_as_filmmakers(struct sl *sl, const struct sl_say *job,
+                                   struct sl_said_letter *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_LETTER_ROOM);
-    SL_AUTO_CLEAR(speaker) s = { 0 };
-    bool there = false;
+    SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
+    SL_AUTO_CLEAR(sign_collector) collector = { 0 };
+    bool exists = false;
 
-    SL_TRY(sl_letter_take(sl, job, &letter, ret->text, err));
-    sl_letter_hash(sl_buf_view(&letter), ret->sha256);
-    SL_TRY(sl_speaker_open(sl, &job->at, &s, err));
-    const struct sl_speech what = { .about = { .purpose = SL_TEXT_LETTER,
-                                               .text = sl_buf_view(&letter) },
-                                    .path = ret->text,
-                                    .dry_run = job->dry_run };
+    SL_TRY(sl_letter_read_for_signing(sl, job, &letter, ret->text, err));
+    sl_letter_sha256_hex(sl_buf_view(&letter), ret->sha256);
+    SL_TRY(sl_sign_collector_open(sl, &job->at, &collector, err));
+    const struct sl_sign_text_args args = { .body = { .purpose = SL_TEXT_LETTER,
+                                                      .text = sl_buf_view(&letter) },
+                                            .path = ret->text,
+                                            .dry_run = job->dry_run };
     if (job->out != NULL && !job->dry_run)
-        SL_TRY(sl_letter_keep(sl, job->out, sl_buf_view(&letter), &there, err));
-    return sl_speaker_say(&s, &what, ret, err);
+        SL_TRY(sl_letter_write_if_missing(sl, job->out, sl_buf_view(&letter), &exists, err));
+    return sl_sign_collect_or_request(&collector, &args, ret, err);
 }

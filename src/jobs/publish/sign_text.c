@@ -21,66 +21,71 @@
 
 /* ---- one person's own word, who speaks for no film ---- */
 /* Who this home's person is, and their key: VOICE-7. The caller owns all three. */
-static sl_rc own_key(struct sl *sl, const struct sl_home_at *at, struct sl_home **home,
-                     struct sl_person_here *me, struct sl_sign_key *ret, struct sl_err *err)
+static sl_rc load_personal_signing_key(struct sl *sl, const struct sl_home_at *at,
+                                       struct sl_home **home, struct sl_identity *me,
+                                       struct sl_sign_key *ret, struct sl_err *err)
 {
-    SL_TRY(sl_people_home(sl, at, false, home, err));
-    SL_TRY(sl_home_person(*home, &at->from, &me->words, &me->person, err));
-    return sl_voice_key(me->person, (struct sl_view){ 0 }, ret, err);
+    SL_TRY(sl_identity_open_home(sl, at, false, home, err));
+    SL_TRY(sl_home_identity_load(*home, &at->from, &me->passphrase, &me->person, err));
+    return sl_signers_derive_signing_key(me->person, (struct sl_view){ 0 }, ret, err);
 }
 
 /* ---- say --mine ---- */
 
 /* Sign a letter at once. */
-static sl_rc say_mine(struct sl *sl, const struct sl_say *job, struct sl_said_letter *ret,
-                      struct sl_err *err)
+static sl_rc sign_with_personal_key(struct sl *sl, const struct sl_say *job,
+                                    struct sl_said_letter *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_LETTER_ROOM);
+    SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     SL_AUTO_FREE(home) *home = NULL;
-    SL_AUTO_CLEAR(person_here) me = { 0 };
+    SL_AUTO_CLEAR(identity) me = { 0 };
     struct sl_sign_key key = { 0 };
-    struct sl_ssh_signature s;
+    struct sl_ssh_signature signature;
 
-    SL_TRY(sl_letter_take(sl, job, &letter, ret->text, err));
-    sl_letter_hash(sl_buf_view(&letter), ret->sha256);
-    SL_TRY(own_key(sl, &job->at, &home, &me, &key, err));
-    sl_ssh_sign(&key, sl_buf_view(&letter), &s);
+    SL_TRY(sl_letter_read_for_signing(sl, job, &letter, ret->text, err));
+    sl_letter_sha256_hex(sl_buf_view(&letter), ret->sha256);
+    SL_TRY(load_personal_signing_key(sl, &job->at, &home, &me, &key, err));
+    sl_ssh_sign(&key, sl_buf_view(&letter), &signature);
     sl_secret_free(key.bytes);
     SL_TRY(sl_letter_signature_path(ret->text, 1, ret->signature, err));
     if (job->dry_run)
         return SL_OK;
     if (job->out != NULL)
-        SL_TRY(sl_letter_keep(sl, job->out, sl_buf_view(&letter), &ret->known, err));
-    return sl_letter_sign(sl, ret->signature, &s, &ret->known, err);
+        SL_TRY(sl_letter_write_if_missing(sl, job->out, sl_buf_view(&letter), &ret->known, err));
+    return sl_letter_write_signature(sl, ret->signature, &signature, &ret->known, err);
 }
 
 /* ---- voice --mine ---- */
 
-/* Append this person's VOICE.txt, and the page for it as sl_voice_page() does. */
-static sl_rc voice_mine(struct sl *sl, const struct sl_voice_get *job, struct sl_buf *ret,
-                        struct sl_buf *page, struct sl_err *err)
+/* Append this person's VOICE.txt, and the page for it as sl_sign_get_verification_page() does. */
+static sl_rc build_personal_signers_file(struct sl *sl, const struct sl_voice_get *job,
+                                         struct sl_buf *ret, struct sl_buf *page,
+                                         struct sl_err *err)
 {
     SL_AUTO_FREE(home) *home = NULL;
-    SL_AUTO_CLEAR(person_here) me = { 0 };
-    struct sl_voice_file v = { .own = true, .need = 1, .count = 1, .has = 1u << 1 };
+    SL_AUTO_CLEAR(identity) me = { 0 };
+    struct sl_signers_file signers = {
+        .is_personal = true, .need = 1, .count = 1, .present = 1u << 1
+    };
     struct sl_sign_key key = { 0 };
 
-    SL_TRY(own_key(sl, &job->at, &home, &me, &key, err));
-    sl_sign_key_public(&key, v.keys[0]);
+    SL_TRY(load_personal_signing_key(sl, &job->at, &home, &me, &key, err));
+    sl_sign_get_public_key(&key, signers.keys[0]);
     sl_secret_free(key.bytes);
-    SL_TRY(sl_voice_file_write(&v, ret, err));
-    return sl_voice_page(sl, job, home, me.person, sl_buf_view(ret), page, err);
+    SL_TRY(sl_signers_file_write(&signers, ret, err));
+    return sl_sign_get_verification_page(sl, job, home, me.person, sl_buf_view(ret), page, err);
 }
 
 sl_rc sl_say_letter(struct sl *sl, const struct sl_say *job, struct sl_said_letter *ret,
                     struct sl_err *err)
 {
     *ret = (struct sl_said_letter){ 0 };
-    return job->mine ? say_mine(sl, job, ret, err) : sl_makers_say(sl, job, ret, err);
+    return job->mine ? sign_with_personal_key(sl, job, ret, err)
+                     : sl_sign_letter_as_filmmakers(sl, job, ret, err);
 }
 
-static sl_rc judge_words(const struct sl_voice_get *job, struct sl_voice_got *ret,
-                         struct sl_err *err)
+static sl_rc check_signers_args(const struct sl_voice_get *job, struct sl_voice_got *ret,
+                                struct sl_err *err)
 {
     if (job->mine && (job->in != NULL || job->without_count > 0))
         return sl_fail(err, SL_E_USAGE,
@@ -96,86 +101,90 @@ static sl_rc judge_words(const struct sl_voice_get *job, struct sl_voice_got *re
     return SL_OK;
 }
 
-static void tell_digits(struct sl_view file, char digits[SL_DIGITS_TEXT], char sha256[65])
+static void compute_fingerprint_and_hash(struct sl_view file, char fingerprint[SL_DIGITS_TEXT],
+                                         char sha256[65])
 {
-    sl_voice_digits(file, digits); /* VOICE-6 */
-    sl_letter_hash(file, sha256);
+    sl_signers_fingerprint(file, fingerprint); /* VOICE-6 */
+    sl_letter_sha256_hex(file, sha256);
 }
 
-sl_rc sl_voice_page(struct sl *sl, const struct sl_voice_get *job, struct sl_home *home,
-                    struct sl_age_identity *person, struct sl_view voice, struct sl_buf *page,
-                    struct sl_err *err)
+sl_rc sl_sign_get_verification_page(struct sl *sl, const struct sl_voice_get *job,
+                                    struct sl_home *home, struct sl_age_identity *person,
+                                    struct sl_view signers_text, struct sl_buf *page,
+                                    struct sl_err *err)
 {
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
     if (job->out == NULL)
         return SL_OK;
-    sl_rc rc = sl_handed_find(home, person, voice, page, &why);
+    sl_rc rc = sl_issued_page_load(home, person, signers_text, page, &cause);
     if (rc == SL_OK)
         return SL_OK;
     if (rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", why.text);
+        return sl_fail(err, rc, "%s", cause.text);
     if (rc != SL_E_MISSING)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("your saved page for verifying signatures (voice.html) is damaged, so a new page "
-                  "is written; compare its fingerprint again with the people who use the page to "
-                  "verify your signatures: %s"),
-                why.text);
-    rc = sl_voice_page_write(voice, page, &why);
+        sl_log(sl, SL_SAY_WARNING,
+               _("your saved page for verifying signatures (voice.html) is damaged, so a new page "
+                 "is written; compare its fingerprint again with the people who use the page to "
+                 "verify your signatures: %s"),
+               cause.text);
+    rc = sl_browser_page_write_verifier(signers_text, page, &cause);
     if (rc == SL_E_MISSING) /* the command says so */
         return SL_OK;
     if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", why.text);
-    return job->dry_run ? SL_OK : sl_handed_keep(home, person, voice, sl_buf_view(page), err);
+        return sl_fail(err, rc, "%s", cause.text);
+    return job->dry_run ? SL_OK
+                        : sl_issued_page_store(home, person, signers_text, sl_buf_view(page), err);
 }
 
 /* VOICE-15: whoever has the voice before finds out by these signatures that it is theirs. */
-static sl_rc hand_on(struct sl_speaker *s, struct sl_voice_got *ret, struct sl_err *err)
+static sl_rc require_handover_signatures(struct sl_sign_collector *collector,
+                                         struct sl_voice_got *ret, struct sl_err *err)
 {
-    struct sl_signed_before before;
+    struct sl_sign_handover_count handover;
 
-    SL_TRY(sl_speaker_hand_on(s, ret->path, false, &before, err));
-    ret->before_need = before.need;
-    ret->before_signers = before.signers;
-    if (before.signers >= before.need)
+    SL_TRY(sl_sign_collect_handover(collector, ret->path, false, &handover, err));
+    ret->before_need = handover.need;
+    ret->before_signers = handover.signers;
+    if (handover.signers >= handover.need)
         return SL_OK;
     return sl_fail(err, SL_E_RETRY,
                    _("only %u of the %u previous trustees needed have signed the new signers file: "
                      "people who have the old one cannot verify the new one yet\n"
                      "  each previous trustee signs the new file with: safelight approve %.*s; "
                      "then run this again"),
-                   before.signers, before.need, SL_REQUEST_ID_SHOW, ret->sha256);
+                   handover.signers, handover.need, SL_REQUEST_ID_SHOW, ret->sha256);
 }
 
 sl_rc sl_voice_fetch(struct sl *sl, const struct sl_voice_get *job, struct sl_voice_got *ret,
                      struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_VOICE_FILE_MAX);
-    SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_HANDED_BYTES_MAX);
-    SL_AUTO_CLEAR(speaker) speaker = { .sl = sl };
-    const struct sl_os *os = sl_os_of(sl);
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_SIGNERS_FILE_MAX);
+    SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_ISSUED_PAGE_BYTES_MAX);
+    SL_AUTO_CLEAR(sign_collector) collector = { .sl = sl };
+    const struct sl_os *os = sl_context_os(sl);
     char path[SL_PATH_MAX + 16];
-    bool known = false;
+    bool existed = false;
 
     *ret = (struct sl_voice_got){ 0 };
-    SL_TRY(judge_words(job, ret, err));
-    sl_rc rc = job->mine ? voice_mine(sl, job, &file, &page, err)
-                         : sl_makers_voice(&speaker, job, &file, &page, ret, err);
+    SL_TRY(check_signers_args(job, ret, err));
+    sl_rc rc = job->mine ? build_personal_signers_file(sl, job, &file, &page, err)
+                         : sl_sign_get_signers_file(&collector, job, &file, &page, ret, err);
     if (file.len > 0)
-        tell_digits(sl_buf_view(&file), ret->digits, ret->sha256);
+        compute_fingerprint_and_hash(sl_buf_view(&file), ret->digits, ret->sha256);
     if (rc != SL_OK || job->out == NULL)
         return rc;
     ret->page = page.len > 0;
     if (ret->page)
-        tell_digits(sl_buf_view(&page), ret->page_digits, ret->page_sha256);
+        compute_fingerprint_and_hash(sl_buf_view(&page), ret->page_digits, ret->page_sha256);
     if (job->dry_run)
         return SL_OK;
 
     if (os->mkdirat(os->self, SL_OS_CWD, job->out, 0777) != 0 && errno != EEXIST)
-        return sl_fail_errno(err, _("cannot create the folder '%s'"), sl_show(job->out).text);
-    SL_TRY(sl_letter_keep(sl, ret->path, sl_buf_view(&file), &ret->known, err));
+        return sl_fail_errno(err, _("cannot create the folder '%s'"), sl_printable(job->out).text);
+    SL_TRY(sl_letter_write_if_missing(sl, ret->path, sl_buf_view(&file), &ret->known, err));
     (void)snprintf(path, sizeof path, "%s/voice.html", job->out);
     if (ret->page)
-        SL_TRY(sl_letter_keep(sl, path, sl_buf_view(&page), &known, err));
-    return job->mine ? SL_OK : hand_on(&speaker, ret, err);
+        SL_TRY(sl_letter_write_if_missing(sl, path, sl_buf_view(&page), &existed, err));
+    return job->mine ? SL_OK : require_handover_signatures(&collector, ret, err);
 }

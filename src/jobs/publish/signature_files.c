@@ -19,50 +19,52 @@
 
 #define SIGNATURE_FILE_MAX 4096u
 #define MAIL_FILE_MAX      65536u /* that may have one in it */
-#define NAMES_ONCE         32u
+#define DIR_BATCH_SIZE     32u
 
 /* ---- the voice ---- */
 
-sl_rc sl_beside_voice(struct sl *sl, const char *text, const char *named, struct sl_buf *file,
-                      struct sl_voice_file *ret, struct sl_err *err)
+sl_rc sl_signature_files_load_signers(struct sl *sl, const char *text_path,
+                                      const char *signers_path, struct sl_buf *file,
+                                      struct sl_signers_file *ret, struct sl_err *err)
 {
-    const char *slash = strrchr(text, '/');
-    int folder = slash == NULL ? 0 : (int)(slash - text) + 1;
-    char beside[SL_PATH_MAX + 16];
-    struct sl_err why = { 0 };
+    const char *slash = strrchr(text_path, '/');
+    int folder_len = slash == NULL ? 0 : (int)(slash - text_path) + 1;
+    char default_path[SL_PATH_MAX + 16];
+    struct sl_err cause = { 0 };
 
-    (void)snprintf(beside, sizeof beside, "%.*sVOICE.txt", folder, text);
-    const char *path = named != NULL ? named : beside;
-    sl_rc rc = sl_letter_voice(sl, path, file, &why);
-    if (rc == SL_E_MISSING && named == NULL)
+    (void)snprintf(default_path, sizeof default_path, "%.*sVOICE.txt", folder_len, text_path);
+    const char *path = signers_path != NULL ? signers_path : default_path;
+    sl_rc rc = sl_letter_read_signers_file(sl, path, file, &cause);
+    if (rc == SL_E_MISSING && signers_path == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("name the signers file to check against: --voice FILE, the VOICE.txt that "
                          "you were given earlier"));
     if (rc == SL_OK)
-        rc = sl_voice_file_read(sl_buf_view(file), ret, &why);
+        rc = sl_signers_file_read(sl_buf_view(file), ret, &cause);
     if (rc == SL_OK)
         return SL_OK;
     if (rc == SL_E_BROKEN) /* a file that people copy about: to be had anew */
         rc = SL_E_USAGE;
-    (void)sl_fail(err, rc, "%s", why.text);
-    return sl_note(err, rc, _("reading the signers file '%s'"), sl_show(path).text);
+    (void)sl_fail(err, rc, "%s", cause.text);
+    return sl_note(err, rc, _("reading the signers file '%s'"), sl_printable(path).text);
 }
 
 /* ---- one signature ---- */
 
-void sl_beside_clear(struct sl_beside *b)
+void sl_signature_files_clear(struct sl_signature_files *signatures)
 {
     for (size_t i = 0; i < SL_TRUSTEES_MAX; i++)
-        sl_buf_clear(&b->file[i]);
+        sl_buf_clear(&signatures->file[i]);
 }
 
 /* As it was meant, whatever saved it: what is no text stays as it came, and is no signature. */
-static sl_rc read_one(struct sl *sl, const char *path, struct sl_buf *ret, struct sl_err *err)
+static sl_rc read_signature_file(struct sl *sl, const char *path, struct sl_buf *ret,
+                                 struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SIGNATURE_FILE_MAX);
 
     SL_TRY(sl_file_read(sl, path, _("signature"), &file, err));
-    if (sl_text_saved(sl_buf_view(&file), ret, NULL) == SL_OK)
+    if (sl_text_normalise_file(sl_buf_view(&file), ret, NULL) == SL_OK)
         return SL_OK;
     ret->len = 0;
     return sl_buf_put(ret, sl_buf_view(&file), err);
@@ -70,59 +72,60 @@ static sl_rc read_one(struct sl *sl, const char *path, struct sl_buf *ret, struc
 
 /* ---- by name ---- */
 
-static sl_rc find_by_name(struct sl *sl, const char *text, struct sl_beside *ret,
-                          struct sl_err *err)
+static sl_rc find_signatures_by_name(struct sl *sl, const char *text_path,
+                                     struct sl_signature_files *ret, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(sl);
+    const struct sl_os *os = sl_context_os(sl);
     char path[SL_PATH_MAX + 1];
-    static const uint8_t nothing[] = { '?' }; /* an empty file is a damaged signature */
+    static const uint8_t placeholder[] = { '?' }; /* an empty file is a damaged signature */
     struct stat st;
 
     for (unsigned i = 1; i <= SL_TRUSTEES_MAX; i++) {
         struct sl_buf *file = &ret->file[i - 1];
-        struct sl_err why = { 0 };
-        *file = sl_buf_upto(SL_TEXT_ROOM(SIGNATURE_FILE_MAX));
-        SL_TRY(sl_letter_signature_path(text, i, path, err));
+        struct sl_err cause = { 0 };
+        *file = sl_buf_upto(SL_TEXT_OUTPUT_MAX(SIGNATURE_FILE_MAX));
+        SL_TRY(sl_letter_signature_path(text_path, i, path, err));
         /* So is a folder, a link, and a pipe, which would wait for ever. */
-        bool odd = os->fstatat(os->self, SL_OS_CWD, path, &st) == 0 && !S_ISREG(st.st_mode);
-        sl_rc rc = odd ? SL_E_BROKEN : read_one(sl, path, file, &why);
+        bool not_regular = os->fstatat(os->self, SL_OS_CWD, path, &st) == 0 && !S_ISREG(st.st_mode);
+        sl_rc rc = not_regular ? SL_E_BROKEN : read_signature_file(sl, path, file, &cause);
         if (rc == SL_E_MISSING)
             continue;
         if (rc != SL_OK && rc != SL_E_BROKEN)
-            return sl_fail(err, rc, "%s", why.text);
+            return sl_fail(err, rc, "%s", cause.text);
         file->len = rc == SL_OK ? file->len : 0; /* a beginning is no signature */
         ret->count++;
         ret->view[i - 1] =
-            file->len > 0 ? sl_buf_view(file) : (struct sl_view){ nothing, sizeof nothing };
+            file->len > 0 ? sl_buf_view(file) : (struct sl_view){ placeholder, sizeof placeholder };
     }
     return SL_OK;
 }
 
 /* ---- by content ---- */
 
-struct search {
+struct signature_search {
     struct sl *sl;
-    struct sl_found found;
+    struct sl_signature_search found;
 };
 
-static sl_rc try_file(void *who, const char *path, struct sl_err *err)
+static sl_rc scan_file_for_signatures(void *ctx, const char *path, struct sl_err *err)
 {
-    struct search *s = who;
+    struct signature_search *s = ctx;
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(MAIL_FILE_MAX);
-    struct sl_ssh_signature all[SL_TRUSTEES_MAX];
+    struct sl_ssh_signature signatures[SL_TRUSTEES_MAX];
     size_t count = 0;
 
     if (sl_file_read(s->sl, path, _("signature"), &file, NULL) != SL_OK) /* not ours, or gone */
         return SL_OK;
-    SL_TRY(sl_text_signatures(sl_buf_view(&file), all, SL_TRUSTEES_MAX, &count, err));
+    SL_TRY(sl_text_find_signatures(sl_buf_view(&file), signatures, SL_TRUSTEES_MAX, &count, err));
     for (size_t i = 0; i < count; i++)
-        SL_TRY(sl_found_try(&s->found, &all[i], err));
+        SL_TRY(sl_signature_search_add_if_valid(&s->found, &signatures[i], err));
     return SL_OK;
 }
 
 /* ---- the folder ---- */
 
-static bool is_small(const struct sl_os *os, int dir, const char *name, size_t bytes_max)
+static bool is_small_regular_file(const struct sl_os *os, int dir, const char *name,
+                                  size_t bytes_max)
 {
     struct stat st;
 
@@ -131,41 +134,43 @@ static bool is_small(const struct sl_os *os, int dir, const char *name, size_t b
 }
 
 /* A folder that cannot be listed holds what its names say, and nothing more. */
-sl_rc sl_beside_each(struct sl *sl, const char *text, size_t bytes_max, sl_beside_file *each,
-                     void *who, struct sl_err *err)
+sl_rc sl_signature_files_scan_folder(struct sl *sl, const char *text_path, size_t bytes_max,
+                                     sl_signature_files_visitor *each, void *ctx,
+                                     struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(sl);
-    const char *slash = strrchr(text, '/');
+    const struct sl_os *os = sl_context_os(sl);
+    const char *slash = strrchr(text_path, '/');
     char path[SL_PATH_MAX + 1];
     char folder[SL_PATH_MAX + 1];
-    struct sl_os_entry names[NAMES_ONCE];
+    struct sl_os_entry names[DIR_BATCH_SIZE];
     ssize_t got = 1;
 
-    (void)snprintf(folder, sizeof folder, "%.*s", slash == NULL ? 0 : (int)(slash - text) + 1,
-                   text);
+    (void)snprintf(folder, sizeof folder, "%.*s", slash == NULL ? 0 : (int)(slash - text_path) + 1,
+                   text_path);
     SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, slash == NULL ? "." : folder,
                                     O_RDONLY | O_DIRECTORY, 0, 0) };
-    while (dir.fd >= 0 && (got = os->list(os->self, dir.fd, names, NAMES_ONCE)) > 0)
+    while (dir.fd >= 0 && (got = os->list(os->self, dir.fd, names, DIR_BATCH_SIZE)) > 0)
         for (ssize_t i = 0; i < got; i++) {
-            SL_TRY(sl_go_on(sl, err));
+            SL_TRY(sl_check_cancelled(sl, err));
             int len = snprintf(path, sizeof path, "%s%s", folder, names[i].name);
             if (len > 0 && (size_t)len < sizeof path &&
-                is_small(os, dir.fd, names[i].name, bytes_max))
-                SL_TRY(each(who, path, err));
+                is_small_regular_file(os, dir.fd, names[i].name, bytes_max))
+                SL_TRY(each(ctx, path, err));
         }
     return SL_OK;
 }
 
 /* What was found goes to its number, and whoever asked keeps it. */
-static sl_rc keep_found(const struct sl_found *f, struct sl_beside *ret, struct sl_err *err)
+static sl_rc copy_found_signatures(const struct sl_signature_search *f,
+                                   struct sl_signature_files *ret, struct sl_err *err)
 {
-    ret->others = f->others;
+    ret->for_other_texts = f->for_other_texts;
     for (size_t i = 0; i < SL_TRUSTEES_MAX; i++) {
-        if ((f->unnamed >> (i + 1) & 1) == 0)
+        if ((f->found_by_content >> (i + 1) & 1) == 0)
             continue;
         ret->count += ret->view[i].len == 0 ? 1 : 0;
         ret->file[i].len = 0;
-        SL_TRY(sl_buf_put(&ret->file[i], f->view[i], err));
+        SL_TRY(sl_buf_put(&ret->file[i], f->signatures[i], err));
         ret->view[i] = sl_buf_view(&ret->file[i]);
     }
     return SL_OK;
@@ -173,24 +178,28 @@ static sl_rc keep_found(const struct sl_found *f, struct sl_beside *ret, struct 
 
 /* ---- both ---- */
 
-sl_rc sl_beside_find(struct sl *sl, const char *path, struct sl_view text,
-                     const struct sl_voice_file *v, struct sl_beside *ret, struct sl_err *err)
+sl_rc sl_signature_files_find(struct sl *sl, const char *path, struct sl_view text,
+                              const struct sl_signers_file *signers, struct sl_signature_files *ret,
+                              struct sl_err *err)
 {
-    struct search s = { .sl = sl };
+    struct signature_search s = { .sl = sl };
 
-    SL_TRY(find_by_name(sl, path, ret, err));
-    SL_TRY(sl_found_begin(&s.found, v, text, ret->view, err));
-    if (sl_found_all(&s.found))
+    SL_TRY(find_signatures_by_name(sl, path, ret, err));
+    SL_TRY(sl_signature_search_init(&s.found, signers, text, ret->view, err));
+    if (sl_signature_search_is_complete(&s.found))
         return SL_OK;
-    SL_TRY(sl_beside_each(sl, path, MAIL_FILE_MAX, try_file, &s, err));
-    return keep_found(&s.found, ret, err);
+    SL_TRY(
+        sl_signature_files_scan_folder(sl, path, MAIL_FILE_MAX, scan_file_for_signatures, &s, err));
+    return copy_found_signatures(&s.found, ret, err);
 }
 
-bool sl_beside_is_signature(struct sl *sl, const char *path, const struct sl_voice_file *v)
+bool sl_signature_file_is_by_signer(struct sl *sl, const char *path,
+                                    const struct sl_signers_file *signers)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_TEXT_ROOM(SIGNATURE_FILE_MAX));
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_TEXT_OUTPUT_MAX(SIGNATURE_FILE_MAX));
     struct sl_ssh_signature s;
 
-    return read_one(sl, path, &file, NULL) == SL_OK &&
-           sl_ssh_signature_read(sl_buf_view(&file), &s) && sl_voice_number(v, &s) != 0;
+    return read_signature_file(sl, path, &file, NULL) == SL_OK &&
+           sl_ssh_signature_parse(sl_buf_view(&file), &s) &&
+           sl_signature_signer_number(signers, &s) != 0;
 }

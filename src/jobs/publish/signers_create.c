@@ -17,50 +17,55 @@
 
 /* ---- making it ---- */
 
-static sl_rc find_trustee(const struct sl_makers *m, const char *name, unsigned *ret,
-                          struct sl_err *err)
+static sl_rc find_trustee_number(const struct sl_signers_state *signers_state, const char *name,
+                                 unsigned *ret, struct sl_err *err)
 {
-    for (unsigned i = 1; i <= m->quorum.count; i++)
-        if (strcmp(m->trustees[i - 1].alias, name) == 0) {
+    for (unsigned i = 1; i <= signers_state->quorum.count; i++)
+        if (strcmp(signers_state->trustees[i - 1].alias, name) == 0) {
             *ret = i;
             return SL_OK;
         }
-    return sl_fail(err, SL_E_MISSING, _("there is no trustee '%s'"), sl_show(name).text);
+    return sl_fail(err, SL_E_MISSING, _("there is no trustee '%s'"), sl_printable(name).text);
 }
 
-static void name_trustees(const struct sl_makers *m, uint32_t set, char *ret, size_t room)
+static void format_trustee_names(const struct sl_signers_state *signers_state, uint32_t set,
+                                 char *ret, size_t capacity)
 {
     ret[0] = '\0';
-    for (unsigned i = 1; i <= m->quorum.count; i++) {
+    for (unsigned i = 1; i <= signers_state->quorum.count; i++) {
         size_t used = strlen(ret);
         if ((set >> i & 1) != 0)
-            (void)snprintf(ret + used, room - used, " %s", m->trustees[i - 1].alias);
+            (void)snprintf(ret + used, capacity - used, " %s",
+                           signers_state->trustees[i - 1].alias);
     }
 }
 
 /* VOICE-3, VOICE-18: who is left out is left out for good, so the maker says whom. */
-static sl_rc choose_keys(const struct sl_makers *m, const struct sl_vault *v,
-                         const struct sl_journal *j, const struct sl_voice_get *job,
-                         struct sl_voice_file *voice, struct sl_err *err)
+static sl_rc choose_signing_keys(const struct sl_signers_state *signers_state,
+                                 const struct sl_vault *v, const struct sl_journal *j,
+                                 const struct sl_voice_get *job, struct sl_signers_file *signers,
+                                 struct sl_err *err)
 {
-    uint32_t without = 0;
+    uint32_t omitted = 0;
     char names[300];
 
-    sl_makers_announced(m, j, voice);
-    const uint32_t certain = voice->has & ~sl_makers_key_conflicts(m, v, j, voice);
+    sl_signers_get_announced_keys(signers_state, j, signers);
+    const uint32_t undisputed =
+        signers->present & ~sl_signers_find_key_conflicts(signers_state, v, j, signers);
     for (size_t i = 0; i < job->without_count; i++) {
         unsigned number = 0;
-        SL_TRY(find_trustee(m, job->without[i], &number, err));
-        if ((certain >> number & 1) != 0)
+        SL_TRY(find_trustee_number(signers_state, job->without[i], &number, err));
+        if ((undisputed >> number & 1) != 0)
             return sl_fail(
                 err, SL_E_USAGE,
                 _("trustee '%s' has announced a signing key, and so cannot be left out of the "
                   "signers file: --without is only for a trustee whose key is missing or in doubt"),
-                m->trustees[number - 1].alias);
-        without |= 1u << number;
+                signers_state->trustees[number - 1].alias);
+        omitted |= 1u << number;
     }
-    voice->has &= ~without;
-    name_trustees(m, sl_makers_key_conflicts(m, v, j, voice), names, sizeof names);
+    signers->present &= ~omitted;
+    format_trustee_names(signers_state, sl_signers_find_key_conflicts(signers_state, v, j, signers),
+                         names, sizeof names);
     if (names[0] != '\0')
         return sl_fail(
             err, SL_E_REFUSED,
@@ -70,7 +75,7 @@ static sl_rc choose_keys(const struct sl_makers *m, const struct sl_vault *v,
               "  a trustee who runs this command gets their own key into the signers file\n"
               "  to leave a trustee out permanently: --without NAME"),
             names);
-    name_trustees(m, ~(voice->has | without), names, sizeof names);
+    format_trustee_names(signers_state, ~(signers->present | omitted), names, sizeof names);
     if (names[0] == '\0')
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
@@ -82,124 +87,137 @@ static sl_rc choose_keys(const struct sl_makers *m, const struct sl_vault *v,
                    names);
 }
 
-static sl_rc make(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                  const struct sl_voice_get *job, struct sl_makers *m, struct sl_voice_got *ret,
-                  struct sl_err *err)
+static sl_rc create_signers_file(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                 const struct sl_voice_get *job,
+                                 struct sl_signers_state *signers_state, struct sl_voice_got *ret,
+                                 struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_VOICE_FILE_MAX);
-    struct sl_voice_file voice;
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_SIGNERS_FILE_MAX);
+    struct sl_signers_file signers;
 
-    SL_TRY(choose_keys(m, o->vault, j, job, &voice, err));
-    SL_TRY(sl_voice_file_write(&voice, &file, err));
-    bool first = m->quorum.epoch == 0, mine = false;
-    bool makers = first && o->vault->role == SL_ROLE_MAKER; /* VOICE-12, VOICE-14 */
-    ret->made = !sl_text_is_asked(o->vault, j, sl_buf_view(&file), &mine);
+    SL_TRY(choose_signing_keys(signers_state, prod->vault, j, job, &signers, err));
+    SL_TRY(sl_signers_file_write(&signers, &file, err));
+    bool is_first_quorum = signers_state->quorum.epoch == 0, requested_by_me = false;
+    /* VOICE-12, VOICE-14 */
+    bool valid_at_once = is_first_quorum && prod->vault->role == SL_ROLE_ADMIN;
+    ret->made = !sl_sign_text_is_requested(prod->vault, j, sl_buf_view(&file), &requested_by_me);
     sl_rc rc = SL_OK;
-    if (!mine && !job->dry_run)
-        rc = sl_text_ask(
-            sl, o, j,
-            &(struct sl_text_body){ .purpose = SL_TEXT_VOICE, .text = sl_buf_view(&file) }, NULL,
+    if (!requested_by_me && !job->dry_run)
+        rc = sl_sign_text_send_request(
+            sl, prod, j,
+            &(struct sl_text_body){ .purpose = SL_TEXT_SIGNERS, .text = sl_buf_view(&file) }, NULL,
             err);
     if (rc != SL_OK && rc != SL_E_RETRY) /* what waits here was asked */
         return rc;
-    if (makers && !job->dry_run) {
-        SL_TRY(sl_makers_keep(m, o, sl_buf_view(&file), err));
+    if (valid_at_once && !job->dry_run) {
+        SL_TRY(sl_signers_save_file(signers_state, prod, sl_buf_view(&file), err));
         return rc;
     }
-    m->voice = voice;
-    SL_TRY(sl_buf_put(&m->file, sl_buf_view(&file), err));
-    if (rc != SL_OK || makers || job->dry_run)
+    signers_state->parsed = signers;
+    SL_TRY(sl_buf_put(&signers_state->file, sl_buf_view(&file), err));
+    if (rc != SL_OK || valid_at_once || job->dry_run)
         return rc;
     return sl_fail(
         err, SL_E_RETRY,
-        first ? _("the administrator has not created a signers file, so this one becomes valid "
-                  "when %u of the trustees in it have signed it\n"
-                  "  the trustees see it in: safelight requests; then run this again")
-              : _("the new trustees' signers file becomes valid when %u of them have signed it\n"
-                  "  they see it in: safelight requests; then run this again"),
-        voice.need);
+        is_first_quorum
+            ? _("the administrator has not created a signers file, so this one becomes valid "
+                "when %u of the trustees in it have signed it\n"
+                "  the trustees see it in: safelight requests; then run this again")
+            : _("the new trustees' signers file becomes valid when %u of them have signed it\n"
+                "  they see it in: safelight requests; then run this again"),
+        signers.need);
 }
 
 /* ---- taking it by hand ---- */
 
-static sl_rc take(struct sl *sl, struct sl_vault_open *o, const struct sl_journal *j,
-                  const struct sl_voice_get *job, struct sl_makers *m, struct sl_voice_got *ret,
-                  struct sl_err *err)
+static sl_rc import_signers_file(struct sl *sl, struct sl_production *prod,
+                                 const struct sl_journal *j, const struct sl_voice_get *job,
+                                 struct sl_signers_state *signers_state, struct sl_voice_got *ret,
+                                 struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_ROOM);
-    char digits[SL_VOICE_DIGITS_TEXT];
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
+    char fingerprint[SL_SIGNERS_FINGERPRINT_TEXT];
     struct sl_sign_key key = { 0 };
-    struct sl_voice_file voice;
+    struct sl_signers_file signers;
 
-    SL_TRY(sl_letter_voice(sl, job->in, &file, err));
-    sl_rc rc = sl_voice_file_read(sl_buf_view(&file), &voice, err);
+    SL_TRY(sl_letter_read_signers_file(sl, job->in, &file, err));
+    sl_rc rc = sl_signers_file_read(sl_buf_view(&file), &signers, err);
     if (rc != SL_OK)
-        return sl_note(err, SL_E_USAGE, _("reading '%s'"), sl_show(job->in).text);
-    SL_TRY(sl_makers_judge(m, j, &voice, err));
-    if (m->number > 0) {
-        SL_TRY(sl_makers_key(m, o->vault, &voice, &key, err));
+        return sl_note(err, SL_E_USAGE, _("reading '%s'"), sl_printable(job->in).text);
+    SL_TRY(sl_signers_validate_file(signers_state, j, &signers, err));
+    if (signers_state->own_number > 0) {
+        SL_TRY(sl_signers_get_own_listed_key(signers_state, prod->vault, &signers, &key, err));
         sl_secret_free(key.bytes);
     }
-    ret->known = sl_field_same(sl_buf_view(&m->file), sl_buf_view(&file));
+    ret->known = sl_field_equal(sl_buf_view(&signers_state->file), sl_buf_view(&file));
     if (ret->known)
         return SL_OK;
-    if (m->voice.count > 0 && !sl_makers_leaves_me_out(m, o->vault, &m->voice)) /* VOICE-4 */
+    /* VOICE-4 */
+    if (signers_state->parsed.count > 0 &&
+        !sl_signers_omits_own_key(signers_state, prod->vault, &signers_state->parsed))
         return sl_fail(err, SL_E_REFUSED,
                        _("this signers file was not imported: this key folder already has a "
                          "different signers file, and keeps the first one"));
-    sl_voice_digits(sl_buf_view(&file), digits);
+    sl_signers_fingerprint(sl_buf_view(&file), fingerprint);
     if (job->confirm != NULL)
-        SL_TRY(job->confirm(job->who, digits, err));
+        SL_TRY(job->confirm(job->who, fingerprint, err));
     if (!job->dry_run)
-        return sl_makers_keep(m, o, sl_buf_view(&file), err);
-    m->voice = voice;
-    return sl_buf_put(&m->file, sl_buf_view(&file), err);
+        return sl_signers_save_file(signers_state, prod, sl_buf_view(&file), err);
+    signers_state->parsed = signers;
+    return sl_buf_put(&signers_state->file, sl_buf_view(&file), err);
 }
 
-static sl_rc run(struct sl_speaker *s, const struct sl_voice_get *job, struct sl_voice_got *ret,
-                 struct sl_err *err)
+static sl_rc ensure_signers_file(struct sl_sign_collector *collector,
+                                 const struct sl_voice_get *job, struct sl_voice_got *ret,
+                                 struct sl_err *err)
 {
-    struct sl_makers *m = &s->makers;
+    struct sl_signers_state *signers_state = &collector->signers_state;
     sl_rc rc = SL_OK;
 
-    SL_TRY(sl_makers_today(s->sl, &s->open, s->journal, m, err));
+    SL_TRY(sl_signers_load_current(collector->sl, &collector->prod, collector->journal,
+                                   signers_state, err));
     if (job->in != NULL)
-        rc = take(s->sl, &s->open, s->journal, job, m, ret, err);
-    else if (m->voice.count == 0 && s->journal == NULL)
+        rc = import_signers_file(collector->sl, &collector->prod, collector->journal, job,
+                                 signers_state, ret, err);
+    else if (signers_state->parsed.count == 0 && collector->journal == NULL)
         rc =
             sl_fail(err, SL_E_RETRY,
                     _("this key folder does not have the signers file yet, and no keeper answers"));
-    else if (m->met.count > 0)
+    else if (signers_state->ambiguous.count > 0)
         rc = sl_fail(err, SL_E_REFUSED,
                      _("there are several signers files in the journal, and Safelight cannot tell "
                        "which is genuine: get the right one as a file, and import it: safelight "
                        "signers --in VOICE.txt"));
-    else if (m->voice.count == 0)
-        rc = make(s->sl, &s->open, s->journal, job, m, ret, err);
-    ret->need = m->voice.need;
-    ret->trustees = m->voice.count;
-    ret->keys = (unsigned)__builtin_popcount(m->voice.has);
+    else if (signers_state->parsed.count == 0)
+        rc = create_signers_file(collector->sl, &collector->prod, collector->journal, job,
+                                 signers_state, ret, err);
+    ret->need = signers_state->parsed.need;
+    ret->trustees = signers_state->parsed.count;
+    ret->keys = (unsigned)__builtin_popcount(signers_state->parsed.present);
     return rc;
 }
 
-sl_rc sl_makers_voice(struct sl_speaker *s, const struct sl_voice_get *job, struct sl_buf *file,
-                      struct sl_buf *page, struct sl_voice_got *ret, struct sl_err *err)
+sl_rc sl_sign_get_signers_file(struct sl_sign_collector *collector, const struct sl_voice_get *job,
+                               struct sl_buf *file, struct sl_buf *page, struct sl_voice_got *ret,
+                               struct sl_err *err)
 {
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    if (s->open.vault == NULL)
-        SL_TRY(sl_vault_open_as(s->sl, &job->at, 0, &s->open, err));
-    sl_rc rc = sl_vault_journal(s->sl, &s->open, false, &s->journal, &why);
+    if (collector->prod.vault == NULL)
+        SL_TRY(sl_production_open_as(collector->sl, &job->at, 0, &collector->prod, err));
+    sl_rc rc = sl_production_load_journal(collector->sl, &collector->prod, false,
+                                          &collector->journal, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", why.text);
+        return sl_fail(err, rc, "%s", cause.text);
     if (rc != SL_OK)
-        sl_tell(s->sl, SL_SAY_WARNING, "%s", why.text);
-    rc = run(s, job, ret, err);
-    struct sl_view voice = sl_buf_view(&s->makers.file);
+        sl_log(collector->sl, SL_SAY_WARNING, "%s", cause.text);
+    rc = ensure_signers_file(collector, job, ret, err);
+    struct sl_view signers_text = sl_buf_view(&collector->signers_state.file);
     if (rc == SL_OK)
-        rc = sl_voice_page(s->sl, job, s->open.home, s->open.vault->person, voice, page, err);
-    sl_rc put = sl_buf_put(file, voice, rc == SL_OK ? err : NULL);
-    return rc == SL_OK ? put : rc;
+        rc = sl_sign_get_verification_page(collector->sl, job, collector->prod.home,
+                                           collector->prod.vault->person, signers_text, page, err);
+    sl_rc put_rc = sl_buf_put(file, signers_text, rc == SL_OK ? err : NULL);
+    return rc == SL_OK ? put_rc : rc;
 }
 
 /* ---- trustee voice ---- */
@@ -207,13 +225,13 @@ sl_rc sl_makers_voice(struct sl_speaker *s, const struct sl_voice_get *job, stru
 sl_rc sl_voice_announce(struct sl *sl, const struct sl_home_at *at, const char *out,
                         struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_POST_TEXT_MAX);
+    SL_AUTO_CLEAR(production) prod = { 0 };
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ARMOR_TEXT_MAX);
 
     if (out == NULL)
         return sl_fail(err, SL_E_USAGE, _("specify the file to write: --out FILE"));
     SL_TRY(sl_file_must_be_new(sl, out, err));
-    SL_TRY(sl_vault_open_as(sl, at, SL_ROLE_TRUSTEE, &open, err));
-    SL_TRY(sl_announce_text(open.vault, &text, err));
+    SL_TRY(sl_production_open_as(sl, at, SL_ROLE_TRUSTEE, &prod, err));
+    SL_TRY(sl_signers_write_announcement(prod.vault, &text, err));
     return sl_file_write(sl, out, sl_buf_view(&text), err);
 }

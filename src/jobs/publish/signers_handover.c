@@ -11,77 +11,83 @@
 
 /* ---- which there are ---- */
 
-static sl_rc load_today(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                        struct sl_voices *v, struct sl_err *err)
+static sl_rc load_current_signers_file(struct sl *sl, struct sl_production *prod,
+                                       struct sl_journal *j, struct sl_signers_handover *handover,
+                                       struct sl_err *err)
 {
-    struct sl_makers before;
+    struct sl_signers_state previous;
 
-    SL_TRY(sl_makers_today(sl, o, j, &v->today, err));
-    if (v->today.quorum.epoch == v->mine.quorum.epoch) {
-        sl_makers_clear(&v->today);
+    SL_TRY(sl_signers_load_current(sl, prod, j, &handover->current, err));
+    if (handover->current.quorum.epoch == handover->own.quorum.epoch) {
+        sl_signers_state_clear(&handover->current);
         return SL_OK;
     }
-    sl_rc rc = sl_makers_before(sl, o, j, v->today.quorum.epoch, &before, err);
-    v->next = before.quorum.count > 0 && before.quorum.epoch == v->mine.quorum.epoch;
-    sl_makers_clear(&before);
+    sl_rc rc = sl_signers_load_before(sl, prod, j, handover->current.quorum.epoch, &previous, err);
+    handover->is_direct_successor =
+        previous.quorum.count > 0 && previous.quorum.epoch == handover->own.quorum.epoch;
+    sl_signers_state_clear(&previous);
     return rc;
 }
 
-sl_rc sl_voices_load(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                     struct sl_voices *ret, struct sl_err *err)
+sl_rc sl_signers_handover_load(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                               struct sl_signers_handover *ret, struct sl_err *err)
 {
-    *ret = (struct sl_voices){ 0 };
-    SL_TRY(sl_makers_mine(sl, o, j, &ret->mine, err));
-    return o->vault->heirs.quorum_bytes > 0 ? load_today(sl, o, j, ret, err) : SL_OK;
+    *ret = (struct sl_signers_handover){ 0 };
+    SL_TRY(sl_signers_load_own_quorum(sl, prod, j, &ret->own, err));
+    return prod->vault->successors.quorum_bytes > 0
+               ? load_current_signers_file(sl, prod, j, ret, err)
+               : SL_OK;
 }
 
-void sl_voices_clear(struct sl_voices *v)
+void sl_signers_handover_clear(struct sl_signers_handover *handover)
 {
-    sl_makers_clear(&v->mine);
-    sl_makers_clear(&v->today);
+    sl_signers_state_clear(&handover->own);
+    sl_signers_state_clear(&handover->current);
 }
 
 /* ---- one after the other ---- */
 
 /* What was signed here; NULL: nothing was. */
-static sl_rc signed_before(const struct sl_vault_open *o, struct sl_secret **ret,
-                           struct sl_err *err)
+static sl_rc load_signed_successor(const struct sl_production *prod, struct sl_secret **ret,
+                                   struct sl_err *err)
 {
-    sl_rc rc = sl_kept_voice_get(o->home, o->vault, SL_KEPT_VOICE_NEXT, ret, err);
+    sl_rc rc = sl_signers_files_load(prod->home, prod->vault, SL_SIGNERS_FILES_NEXT, ret, err);
 
     return rc == SL_E_MISSING ? SL_OK : rc;
 }
 
-sl_rc sl_next_voice_judge(const struct sl_vault_open *o, const struct sl_voices *v,
-                          struct sl_view file, struct sl_err *err)
+sl_rc sl_signers_handover_check(const struct sl_production *prod,
+                                const struct sl_signers_handover *handover,
+                                struct sl_view successor, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *before = NULL;
+    SL_AUTO_FREE(secret) *already_signed = NULL;
 
-    if (v->today.voice.count == 0)
+    if (handover->current.parsed.count == 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("the new trustees have no valid signers file yet: enough of them must "
                          "sign it first"));
-    if (!sl_field_same(file, sl_buf_view(&v->today.file)))
+    if (!sl_field_equal(successor, sl_buf_view(&handover->current.file)))
         return sl_fail(err, SL_E_REFUSED, _("this is not the signers file of the new trustees"));
-    if (!v->next)
+    if (!handover->is_direct_successor)
         return sl_fail(
             err, SL_E_REFUSED,
             _("you were replaced as a trustee, and the trustees have changed again since then: the "
               "trustees who replaced you must sign the next signers file, not you"));
-    SL_TRY(signed_before(o, &before, err));
-    if (before == NULL || sl_field_same(sl_secret_expose(before), file))
+    SL_TRY(load_signed_successor(prod, &already_signed, err));
+    if (already_signed == NULL || sl_field_equal(sl_secret_expose(already_signed), successor))
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
                    _("you have already signed a different signers file for the trustees who "
                      "replace you, and cannot sign a second one"));
 }
 
-sl_rc sl_next_voice_note(const struct sl_vault_open *o, struct sl_view file, struct sl_err *err)
+sl_rc sl_signers_handover_record(const struct sl_production *prod, struct sl_view successor,
+                                 struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *before = NULL;
+    SL_AUTO_FREE(secret) *already_signed = NULL;
 
-    SL_TRY(signed_before(o, &before, err));
-    if (before != NULL)
+    SL_TRY(load_signed_successor(prod, &already_signed, err));
+    if (already_signed != NULL)
         return SL_OK;
-    return sl_kept_voice_put(o->home, o->vault, SL_KEPT_VOICE_NEXT, file, err);
+    return sl_signers_files_store(prod->home, prod->vault, SL_SIGNERS_FILES_NEXT, successor, err);
 }

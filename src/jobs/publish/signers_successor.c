@@ -8,40 +8,46 @@
 #include "publish/letter_files.h"
 #include "publish/signature_files.h"
 
-struct looking {
+struct successor_search {
     struct sl *sl;
-    const struct sl_voice_file *filed;
-    struct sl_weighed *w;
+    const struct sl_signers_file *trusted;
+    struct sl_verify_result *result;
 };
 
 /* What is no voice, or cannot be read, says nothing of whose the text is. */
-static sl_rc look_at(void *who, const char *path, struct sl_err *err)
+static sl_rc check_successor_candidate(void *ctx, const char *path, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_ROOM), text = sl_buf_upto(SL_LETTER_ROOM);
-    const struct looking *l = who;
-    struct sl_beside beside = { 0 };
-    struct sl_voice_file voice;
-    struct sl_weighed one = { 0 };
-    bool undone = false;
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_BUFFER_SIZE),
+                       text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
+    const struct successor_search *search = ctx;
+    struct sl_signature_files signatures = { 0 };
+    struct sl_signers_file candidate;
+    struct sl_verify_result candidate_result = { 0 };
+    bool normalized = false;
 
-    if (sl_letter_file(l->sl, path, &file, &undone, NULL) != SL_OK ||
-        sl_voice_file_read(sl_buf_view(&file), &voice, NULL) != SL_OK)
+    if (sl_letter_read_normalized(search->sl, path, &file, &normalized, NULL) != SL_OK ||
+        sl_signers_file_read(sl_buf_view(&file), &candidate, NULL) != SL_OK)
         return SL_OK;
-    sl_rc rc = sl_beside_find(l->sl, path, sl_buf_view(&file), l->filed, &beside, err);
+    sl_rc rc = sl_signature_files_find(search->sl, path, sl_buf_view(&file), search->trusted,
+                                       &signatures, err);
     if (rc == SL_OK)
-        rc = sl_text_weigh(l->filed, sl_buf_view(&file), beside.view, &text, &one, err);
-    sl_beside_clear(&beside);
+        rc = sl_verify_signed_text(search->trusted, sl_buf_view(&file), signatures.view, &text,
+                                   &candidate_result, err);
+    sl_signature_files_clear(&signatures);
     if (rc == SL_OK)
-        sl_weighed_later(l->w, &one);
+        sl_verify_merge_successor(search->result, &candidate_result);
     return rc;
 }
 
-sl_rc sl_later_voice_look(struct sl *sl, const char *text, const struct sl_voice_file *filed,
-                          struct sl_weighed *w, struct sl_err *err)
+sl_rc sl_signers_successor_find(struct sl *sl, const char *text_path,
+                                const struct sl_signers_file *trusted,
+                                struct sl_verify_result *result, struct sl_err *err)
 {
-    struct looking l = { sl, filed, w };
+    struct successor_search search = { sl, trusted, result };
 
-    if (w->as != SL_WEIGHED_STRANGERS && w->as != SL_WEIGHED_HEIRS)
+    if (result->outcome != SL_VERIFY_UNKNOWN_SIGNERS && result->outcome != SL_VERIFY_SUCCESSOR)
         return SL_OK;
-    return sl_beside_each(sl, text, (size_t)2 * SL_VOICE_FILE_MAX, look_at, &l, err); /* UTF-16 */
+    /* UTF-16 */
+    return sl_signature_files_scan_folder(sl, text_path, (size_t)2 * SL_SIGNERS_FILE_MAX,
+                                          check_successor_candidate, &search, err);
 }

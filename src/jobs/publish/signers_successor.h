@@ -9,8 +9,9 @@
 #include "context/library_state.h"
 #include "signing/verify.h"
 
-/* Searches the folder of `text` for a successor to the signers file `filed`, and updates *w, the
- * result of verifying the text against `filed`. A result that needs no other signers file is left
- * unchanged. */
-sl_rc sl_later_voice_look(struct sl *sl, const char *text, const struct sl_voice_file *filed,
-                          struct sl_weighed *w, struct sl_err *err);
+/* Searches the folder of `text_path` for a successor to the signers file `trusted`, and updates
+ * *result, the result of verifying the text against `trusted`. A result that needs no other signers
+ * file is left unchanged. */
+sl_rc sl_signers_successor_find(struct sl *sl, const char *text_path,
+                                const struct sl_signers_file *trusted,
+                                struct sl_verify_result *result, struct sl_err *err);

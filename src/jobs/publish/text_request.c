@@ -11,17 +11,17 @@
 #include "publish/letter_files.h"
 #include "trustees/trustee_history.h"
 
-void sl_text_request_clear(struct asked *a)
+void sl_text_request_clear(struct sl_text_request *request)
 {
-    sl_buf_clear(&a->body);
-    sl_wait_clear(&a->wait);
+    sl_buf_clear(&request->body);
+    sl_check_in_wait_clear(&request->wait);
 }
 
 /* What the text itself says: an entry's word on it could make one release seem a letter. */
 uint16_t sl_text_request_purpose(const struct sl_text_class *class)
 {
     switch (class->kind) {
-    case SL_KIND_SIGNERS: return SL_TEXT_VOICE;
+    case SL_KIND_SIGNERS: return SL_TEXT_SIGNERS;
     case SL_KIND_RELEASE: return SL_TEXT_RELEASE;
     case SL_KIND_WITHDRAWAL: return SL_TEXT_WITHDRAWAL;
     default: return SL_TEXT_LETTER;
@@ -29,114 +29,124 @@ uint16_t sl_text_request_purpose(const struct sl_text_class *class)
 }
 
 /* Ended by NUL, for who shows it. */
-static sl_rc read_body(struct asked *a, struct sl_err *err)
+static sl_rc parse_request_body(struct sl_text_request *request, struct sl_err *err)
 {
-    size_t len = a->body.len;
+    size_t len = request->body.len;
 
-    SL_TRY(sl_buf_put(&a->body, (struct sl_view){ (const uint8_t *)"", 1 }, err));
-    SL_TRY(sl_text_body_read((struct sl_view){ a->body.at, len }, &a->text, err));
-    sl_said_text(a->text.text, &a->note);
-    a->refusal.rc = sl_text_may_sign(a->text.text, &a->class, &a->refusal);
+    SL_TRY(sl_buf_put(&request->body, (struct sl_view){ (const uint8_t *)"", 1 }, err));
+    SL_TRY(sl_text_body_read((struct sl_view){ request->body.at, len }, &request->text, err));
+    sl_history_key_for_text(request->text.text, &request->history_key);
+    request->refusal.rc =
+        sl_letter_classify_for_signing(request->text.text, &request->class, &request->refusal);
     return SL_OK;
 }
 
 /* Whether keepers give the entry as its author signed it: that nobody can read it is their doing.
  * */
-static bool is_given(struct sl_journal *j, const struct sl_journal_entry *e)
+static bool can_fetch_entry(struct sl_journal *j, const struct sl_journal_entry *e)
 {
-    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-    struct sl_slip slip;
+    SL_AUTO_CLEAR(buf) journal_body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct sl_stored_entry stored_entry;
     struct sl_entry_record record;
     struct sl_session session;
 
-    return sl_journal_whole(j, e, &care, &slip, &record, &session, NULL) == SL_OK;
+    return sl_journal_fetch_full_entry(j, e, &journal_body, &stored_entry, &record, &session,
+                                       NULL) == SL_OK;
 }
 
 /* A voice is asked of those whose it is. Others who have to sign it read it where all can. */
-static sl_rc read_voice(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_buf *body,
-                        struct sl_err *err)
+static sl_rc read_signers_file_from_entry(struct sl_journal *j, const struct sl_journal_entry *e,
+                                          struct sl_buf *body, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-    struct sl_text_care told;
+    SL_AUTO_CLEAR(buf) journal_body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct sl_text_journal_body fields;
 
-    SL_TRY(sl_journal_care(j, e, &care, err));
-    SL_TRY(sl_text_care_read(sl_buf_view(&care), &told, err));
-    const struct sl_text_body text = { .purpose = SL_TEXT_VOICE, .text = told.voice };
+    SL_TRY(sl_journal_read_journal_body(j, e, &journal_body, err));
+    SL_TRY(sl_text_journal_body_read(sl_buf_view(&journal_body), &fields, err));
+    const struct sl_text_body text = { .purpose = SL_TEXT_SIGNERS, .text = fields.signers_file };
     return sl_text_body_write(&text, body, err);
 }
 
-static sl_rc from_entry(struct sl_journal *j, const struct sl_journal_entry *e, struct asked *a,
-                        struct sl_err *err)
+static sl_rc read_request_from_entry(struct sl_journal *j, const struct sl_journal_entry *e,
+                                     struct sl_text_request *request, struct sl_err *err)
 {
-    sl_buf_clear(&a->body);
-    a->body = sl_buf_upto(SL_SLIP_BYTES);
-    sl_rc rc = sl_journal_body(j, e, &a->body, err);
-    if (rc == SL_E_REFUSED && e->says->is_voice)
-        rc = read_voice(j, e, &a->body, err);
-    a->unread |= rc == SL_E_BROKEN && !is_given(j, e);
+    sl_buf_clear(&request->body);
+    request->body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    sl_rc rc = sl_journal_decrypt_body(j, e, &request->body, err);
+    if (rc == SL_E_REFUSED && e->fields->is_signers_file)
+        rc = read_signers_file_from_entry(j, e, &request->body, err);
+    request->has_unread_entry |= rc == SL_E_BROKEN && !can_fetch_entry(j, e);
     SL_TRY(rc);
-    SL_TRY(read_body(a, err));
-    if (!sl_same(a->note.hash, e->says->request, sizeof e->says->request)) /* VOICE-10 */
+    SL_TRY(parse_request_body(request, err));
+    /* VOICE-10 */
+    if (!sl_constant_time_equal(request->history_key.hash, e->fields->subject_hash,
+                                sizeof e->fields->subject_hash))
         return sl_fail(err, SL_E_REFUSED,
                        _("the text that you are asked to sign was altered: it does not match the "
                          "checksum in its request"));
-    if (a->text.purpose <= SL_TEXT_LETTER && a->text.purpose != sl_text_request_purpose(&a->class))
+    if (request->text.purpose <= SL_TEXT_LETTER &&
+        request->text.purpose != sl_text_request_purpose(&request->class))
         return sl_fail(err, SL_E_REFUSED,
                        _("the request to sign is misleading: it describes the text as another kind "
                          "of text than it is, such as a film's release as a letter"));
     return SL_OK;
 }
 
-struct waits { /* what those who ask for one text want it to wait for: VOICE-13 */
-    struct sl_wait counts, weak;
-    const uint8_t *first; /* who asked */
-    bool others;          /* besides that one */
+struct waiting_periods { /* what those who ask for one text want it to wait for: VOICE-13 */
+    struct sl_check_in_wait binding, non_binding;
+    const uint8_t *requester; /* who asked */
+    bool several_requesters;  /* besides that one */
 };
 
-static void waits_clear(struct waits *w)
+static void waiting_periods_clear(struct waiting_periods *periods)
 {
-    sl_wait_clear(&w->counts);
-    sl_wait_clear(&w->weak);
+    sl_check_in_wait_clear(&periods->binding);
+    sl_check_in_wait_clear(&periods->non_binding);
 }
 
 /* A trustee, and a key that was taken back, hold up nothing that somebody else asks for. */
-static bool is_weak(const struct sl_journal_entry *e)
+static bool is_by_trustee_or_revoked(const struct sl_journal_entry *e)
 {
-    return e->says->by.role == SL_ROLE_TRUSTEE || e->says->by.revoked;
+    return e->fields->author.role == SL_ROLE_TRUSTEE || e->fields->author.revoked;
 }
 
-static sl_rc add_wait(struct waits *w, const struct sl_journal_entry *e, unsigned days,
-                      struct sl_err *err)
+static sl_rc add_waiting_period(struct waiting_periods *periods, const struct sl_journal_entry *e,
+                                unsigned days, struct sl_err *err)
 {
-    const uint8_t *author = e->says->by.key;
+    const uint8_t *author = e->fields->author.key;
 
-    w->others |= w->first != NULL && !sl_same(w->first, author, SL_SIGN_PUBLIC_BYTES);
-    w->first = author;
-    return sl_wait_add(is_weak(e) ? &w->weak : &w->counts, author, days, err);
+    periods->several_requesters |=
+        periods->requester != NULL &&
+        !sl_constant_time_equal(periods->requester, author, SL_SIGN_PUBLIC_BYTES);
+    periods->requester = author;
+    return sl_check_in_wait_add_author(
+        is_by_trustee_or_revoked(e) ? &periods->non_binding : &periods->binding, author, days, err);
 }
 
 /* One that keepers damaged may hold a wait, and is feared as if it did: not that of the weak, where
  * somebody else asks, too. */
-static bool may_wait(struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
-                     const struct waits *w)
+static bool unread_entry_may_delay(struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
+                                   const struct waiting_periods *periods)
 {
     const struct sl_journal_entry *e = NULL;
 
-    while ((e = sl_believed_about(j, SL_ENTRY_TEXT, hash, e)) != NULL)
-        if ((!is_weak(e) ||
-             (!w->others && sl_same(w->first, e->says->by.key, SL_SIGN_PUBLIC_BYTES))) &&
-            !is_given(j, e))
+    while ((e = sl_trusted_next_entry_about(j, SL_ENTRY_TEXT, hash, e)) != NULL)
+        if ((!is_by_trustee_or_revoked(e) ||
+             (!periods->several_requesters &&
+              sl_constant_time_equal(periods->requester, e->fields->author.key,
+                                     SL_SIGN_PUBLIC_BYTES))) &&
+            !can_fetch_entry(j, e))
             return true;
     return false;
 }
 
-static bool is_shown_before(const struct sl_journal_entry *e, unsigned days,
-                            const struct sl_journal_entry *best, unsigned best_days)
+static bool is_preferred_entry(const struct sl_journal_entry *e, unsigned days,
+                               const struct sl_journal_entry *best, unsigned best_days)
 {
     if (best == NULL)
         return true;
-    if (is_weak(e) != is_weak(best))
-        return is_weak(best);
+    if (is_by_trustee_or_revoked(e) != is_by_trustee_or_revoked(best))
+        return is_by_trustee_or_revoked(best);
     return days != best_days ? days > best_days : sl_entry_wins_tie(e, best);
 }
 
@@ -144,67 +154,73 @@ static bool is_shown_before(const struct sl_journal_entry *e, unsigned days,
  * several the one is shown whose wait counts, and the longest of these: asking once more shortens
  * nobody's silence. */
 sl_rc sl_text_request_from_journal(struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
-                                   struct asked *a, struct sl_err *err)
+                                   struct sl_text_request *request, struct sl_err *err)
 {
     const struct sl_journal_entry *best = NULL, *last = NULL, *e = NULL;
-    __attribute__((cleanup(waits_clear))) struct waits w = { 0 };
+    __attribute__((cleanup(waiting_periods_clear))) struct waiting_periods periods = { 0 };
     sl_rc rc = SL_E_MISSING;
     unsigned days = 0;
 
-    while (rc != SL_E_SYSTEM && (e = sl_believed_about(j, SL_ENTRY_TEXT, hash, e)) != NULL) {
-        rc = from_entry(j, e, a, err);
+    while (rc != SL_E_SYSTEM &&
+           (e = sl_trusted_next_entry_about(j, SL_ENTRY_TEXT, hash, e)) != NULL) {
+        rc = read_request_from_entry(j, e, request, err);
         last = e;
         if (rc != SL_OK)
             continue;
-        SL_TRY(add_wait(&w, e, a->text.wait_days, err));
-        if (!is_shown_before(e, a->text.wait_days, best, days))
+        SL_TRY(add_waiting_period(&periods, e, request->text.wait_days, err));
+        if (!is_preferred_entry(e, request->text.wait_days, best, days))
             continue;
         best = e;
-        days = a->text.wait_days;
+        days = request->text.wait_days;
     }
     if (rc == SL_E_SYSTEM || best == NULL)
         return rc;
-    a->entry = best;
-    a->idle = w.others ? w.weak.days : 0;
-    struct sl_wait *wait = w.others || w.counts.days > 0 ? &w.counts : &w.weak;
-    a->wait = *wait;
-    *wait = (struct sl_wait){ 0 };
-    a->unread = a->unread && may_wait(j, hash, &w);
-    return rc == SL_OK && best == last ? SL_OK : from_entry(j, best, a, err);
+    request->entry = best;
+    request->ignored_wait_days = periods.several_requesters ? periods.non_binding.days : 0;
+    struct sl_check_in_wait *wait = periods.several_requesters || periods.binding.days > 0
+                                        ? &periods.binding
+                                        : &periods.non_binding;
+    request->wait = *wait;
+    *wait = (struct sl_check_in_wait){ 0 };
+    request->has_unread_entry =
+        request->has_unread_entry && unread_entry_may_delay(j, hash, &periods);
+    return rc == SL_OK && best == last ? SL_OK : read_request_from_entry(j, best, request, err);
 }
 
-static sl_rc from_file(struct sl *sl, const char *path, struct asked *a, struct sl_err *err)
+static sl_rc read_request_from_file(struct sl *sl, const char *path,
+                                    struct sl_text_request *request, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_LETTER_ROOM);
-    struct sl_text_body t = { .purpose = SL_TEXT_LETTER };
-    bool undone = false;
+    SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
+    struct sl_text_body body = { .purpose = SL_TEXT_LETTER };
+    bool normalized = false;
 
-    a->body = sl_buf_upto(SL_LETTER_ROOM + 32u);
-    SL_TRY(sl_letter_file(sl, path, &letter, &undone, err));
-    if (undone)
-        sl_tell(sl, SL_SAY_INFO,
-                _("a mail program had changed the text's line endings; they have been restored"));
-    t.text = sl_buf_view(&letter);
-    SL_TRY(sl_text_body_write(&t, &a->body, err));
-    SL_TRY(read_body(a, err));
-    a->text.purpose = sl_text_request_purpose(&a->class); /* a file states none */
+    request->body = sl_buf_upto(SL_LETTER_BUFFER_SIZE + 32u);
+    SL_TRY(sl_letter_read_normalized(sl, path, &letter, &normalized, err));
+    if (normalized)
+        sl_log(sl, SL_SAY_INFO,
+               _("a mail program had changed the text's line endings; they have been restored"));
+    body.text = sl_buf_view(&letter);
+    SL_TRY(sl_text_body_write(&body, &request->body, err));
+    SL_TRY(parse_request_body(request, err));
+    request->text.purpose = sl_text_request_purpose(&request->class); /* a file states none */
     return SL_OK;
 }
 
 /* One that came by hand waits as the journal says, where it was asked for there, too. */
 sl_rc sl_text_request_from_file(struct sl *sl, struct sl_journal *j, const char *path,
-                                struct asked *a, struct sl_err *err)
+                                struct sl_text_request *request, struct sl_err *err)
 {
-    struct asked there = { 0 };
+    struct sl_text_request in_journal = { 0 };
 
-    SL_TRY(from_file(sl, path, a, err));
-    sl_rc rc =
-        j != NULL ? sl_text_request_from_journal(j, a->note.hash, &there, NULL) : SL_E_MISSING;
-    if (rc == SL_OK && there.wait.days > 0)
-        a->entry = there.entry;
-    a->wait = there.wait;
-    a->idle = there.idle;
-    a->unread = there.unread;
-    sl_buf_clear(&there.body);
+    SL_TRY(read_request_from_file(sl, path, request, err));
+    sl_rc rc = j != NULL
+                   ? sl_text_request_from_journal(j, request->history_key.hash, &in_journal, NULL)
+                   : SL_E_MISSING;
+    if (rc == SL_OK && in_journal.wait.days > 0)
+        request->entry = in_journal.entry;
+    request->wait = in_journal.wait;
+    request->ignored_wait_days = in_journal.ignored_wait_days;
+    request->has_unread_entry = in_journal.has_unread_entry;
+    sl_buf_clear(&in_journal.body);
     return rc == SL_E_SYSTEM ? sl_fail(err, rc, _("out of memory")) : SL_OK;
 }

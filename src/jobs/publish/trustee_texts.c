@@ -27,22 +27,24 @@
 /* ---- judging ---- */
 
 /* Whether the text is what its purpose says: nobody signs another. */
-static sl_rc judge_text(const struct sl_vault_open *o, struct sl_journal *j, const struct asked *a,
-                        struct sl_err *err)
+static sl_rc check_text_content(const struct sl_production *prod, struct sl_journal *j,
+                                const struct sl_text_request *request, struct sl_err *err)
 {
-    const struct sl_withdrawal *withdrawal = &a->class.withdrawal;
+    const struct sl_withdrawal *withdrawal = &request->class.withdrawal;
 
-    if (a->text.purpose != sl_text_request_purpose(&a->class))
+    if (request->text.purpose != sl_text_request_purpose(&request->class))
         return sl_fail(err, SL_E_REFUSED,
                        _("this version of Safelight cannot sign this kind of text"));
-    if (a->refusal.rc != SL_OK)
-        return sl_fail(err, a->refusal.rc, "%s", a->refusal.text);
-    switch (a->class.kind) {
-    case SL_KIND_JOINT_LETTER: return sl_joint_letter_check(o->vault, &a->class.promise, err);
+    if (request->refusal.rc != SL_OK)
+        return sl_fail(err, request->refusal.rc, "%s", request->refusal.text);
+    switch (request->class.kind) {
+    case SL_KIND_JOINT_LETTER:
+        return sl_joint_letter_check(prod->vault, &request->class.promise, err);
     case SL_KIND_NAME_LIST:
-        return sl_joint_list_check_here(o, j, &a->voices->mine, &a->class.list, err);
+        return sl_joint_list_check_in_home(prod, j, &request->handover->own, &request->class.list,
+                                           err);
     case SL_KIND_WITHDRAWAL:
-        if (withdrawal->objection || !sl_has_objected(o, withdrawal))
+        if (withdrawal->is_objection || !sl_release_has_own_objection(prod, withdrawal))
             return SL_OK;
         return sl_fail(err, SL_E_REFUSED, /* WITHDRAW-1 */
                        _("you once signed an objection to withdrawing this film; it applies to "
@@ -52,29 +54,35 @@ static sl_rc judge_text(const struct sl_vault_open *o, struct sl_journal *j, con
 }
 
 /* Which voice it is signed in. */
-static sl_rc judge_voice(const struct sl_vault_open *o, struct asked *a, struct sl_err *err)
+static sl_rc select_signers_file(const struct sl_production *prod, struct sl_text_request *request,
+                                 struct sl_err *err)
 {
-    const struct sl_makers *m = &a->voices->mine, *today = &a->voices->today;
-    bool is_voice = a->text.purpose == SL_TEXT_VOICE, others = today->quorum.count > 0;
+    const struct sl_signers_state *signers_state = &request->handover->own,
+                                  *current = &request->handover->current;
+    bool is_signers_file = request->text.purpose == SL_TEXT_SIGNERS,
+         was_replaced = current->quorum.count > 0;
 
-    a->hands_on = is_voice && others;
-    if (a->hands_on)
-        SL_TRY(sl_next_voice_judge(o, a->voices, a->text.text, err));
-    if (others && today->voice.count > 0 && /* VOICE-14; WITHDRAW-2 */
-        (a->text.purpose == SL_TEXT_LETTER || a->text.purpose == SL_TEXT_RELEASE))
+    request->is_successor_file = is_signers_file && was_replaced;
+    if (request->is_successor_file)
+        SL_TRY(sl_signers_handover_check(prod, request->handover, request->text.text, err));
+    if (was_replaced && current->parsed.count > 0 && /* VOICE-14; WITHDRAW-2 */
+        (request->text.purpose == SL_TEXT_LETTER || request->text.purpose == SL_TEXT_RELEASE))
         return sl_fail(
             err, SL_E_REFUSED,
             _("new trustees sign for the film-makers now, so your signature would not count"));
-    if (is_voice && !others) {
-        SL_TRY(sl_voice_file_read(a->text.text, &a->voice, err));
-        return m->voice.count == 0 || sl_field_same(a->text.text, sl_buf_view(&m->file))
+    if (is_signers_file && !was_replaced) {
+        SL_TRY(sl_signers_file_read(request->text.text, &request->signers, err));
+        return signers_state->parsed.count == 0 ||
+                       sl_field_equal(request->text.text, sl_buf_view(&signers_state->file))
                    ? SL_OK
                    : sl_fail(err, SL_E_REFUSED,
                              _("the film-makers already have a signers file, and it cannot be "
                                "replaced"));
     }
-    a->voice = m->voice.count > 0 ? m->voice : m->met.count > 0 ? m->met : m->without_me;
-    if (a->voice.count > 0)
+    request->signers = signers_state->parsed.count > 0      ? signers_state->parsed
+                       : signers_state->ambiguous.count > 0 ? signers_state->ambiguous
+                                                            : signers_state->without_me;
+    if (request->signers.count > 0)
         return SL_OK;
     return sl_fail(
         err, SL_E_USAGE,
@@ -83,42 +91,42 @@ static sl_rc judge_voice(const struct sl_vault_open *o, struct asked *a, struct 
 }
 
 /* Whether this home can sign it, and in which voice. SL_E_REFUSED or SL_E_USAGE say why not. */
-static sl_rc judge(const struct sl_vault_open *o, struct sl_journal *j, struct asked *a,
-                   struct sl_err *err)
+static sl_rc check_can_sign(const struct sl_production *prod, struct sl_journal *j,
+                            struct sl_text_request *request, struct sl_err *err)
 {
-    const struct sl_makers *m = &a->voices->mine;
+    const struct sl_signers_state *signers_state = &request->handover->own;
     struct sl_sign_key key = { 0 };
 
-    SL_TRY(judge_text(o, j, a, err));
-    SL_TRY(judge_voice(o, a, err));
-    SL_TRY(sl_makers_judge(m, j, &a->voice, err)); /* VOICE-4 */
-    SL_TRY(sl_makers_key(m, o->vault, &a->voice, &key, err));
+    SL_TRY(check_text_content(prod, j, request, err));
+    SL_TRY(select_signers_file(prod, request, err));
+    SL_TRY(sl_signers_validate_file(signers_state, j, &request->signers, err)); /* VOICE-4 */
+    SL_TRY(sl_signers_get_own_listed_key(signers_state, prod->vault, &request->signers, &key, err));
     sl_secret_free(key.bytes);
     return SL_OK;
 }
 
 /* ---- showing ---- */
 
-static void note_shown(struct sl *sl, const struct sl_vault_open *o, const struct asked *a,
-                       struct sl_text_line *line)
+static void record_text_shown(struct sl *sl, const struct sl_production *prod,
+                              const struct sl_text_request *request, struct sl_text_line *line)
 {
-    enum sl_said said = SL_SAID_NOTHING;
-    struct sl_err why = { 0 };
+    enum sl_history_answer earlier = SL_HISTORY_UNANSWERED;
+    struct sl_err cause = { 0 };
 
-    if (sl_said_show(o, &a->note, &said, &why) != SL_OK)
-        sl_tell(
+    if (sl_history_record_shown(prod, &request->history_key, &earlier, &cause) != SL_OK)
+        sl_log(
             sl, SL_SAY_WARNING,
             _("cannot record in the key folder that you have seen this request to sign a text: %s"),
-            why.text);
-    line->said_yes = said == SL_SAID_YES;
-    line->said_no = said == SL_SAID_NO;
-    line->answered = said != SL_SAID_NOTHING;
+            cause.text);
+    line->said_yes = earlier == SL_HISTORY_APPROVED;
+    line->said_no = earlier == SL_HISTORY_REFUSED;
+    line->answered = earlier != SL_HISTORY_UNANSWERED;
 }
 
-static const char *word_of(uint16_t purpose)
+static const char *purpose_name(uint16_t purpose)
 {
     switch (purpose) {
-    case SL_TEXT_VOICE: return "voice";
+    case SL_TEXT_SIGNERS: return "voice";
     case SL_TEXT_RELEASE: return "release";
     case SL_TEXT_WITHDRAWAL: return "withdrawal";
     case SL_TEXT_LETTER: return "letter";
@@ -126,135 +134,152 @@ static const char *word_of(uint16_t purpose)
     }
 }
 
-static void show_who(const struct sl_askers *askers, const struct sl_journal_entry *e,
-                     struct sl_text_line *line)
+static void describe_requester(const struct sl_requesters *requesters,
+                               const struct sl_journal_entry *e, struct sl_text_line *line)
 {
 
-    struct sl_asker asks;
+    struct sl_requester requester;
 
-    (void)snprintf(line->who, sizeof line->who, "%s", e->says->by.alias);
-    line->claimed = e->claimed;
-    sl_asker_of(askers, e->says->by.key, &asks);
-    line->revoked = asks.revoked;
-    line->namesakes = asks.namesakes;
-    line->named = asks.named;
+    (void)snprintf(line->who, sizeof line->who, "%s", e->fields->author.alias);
+    line->claimed = e->claimed_time;
+    sl_requester_look_up(requesters, e->fields->author.key, &requester);
+    line->revoked = requester.revoked;
+    line->namesakes = requester.lookalike_count;
+    line->named = requester.named_at;
 }
 
-static sl_rc show(struct sl *sl, const struct sl_vault_open *o, const struct sl_askers *askers,
-                  struct asked *a, struct sl_text_line *line, struct sl_err *err)
+static sl_rc describe_text_request(struct sl *sl, const struct sl_production *prod,
+                                   const struct sl_requesters *requesters,
+                                   struct sl_text_request *request, struct sl_text_line *line,
+                                   struct sl_err *err)
 {
-    struct sl_journal *j = askers->journal;
-    const struct sl_quorum *q = &a->voices->mine.quorum;
-    struct sl_err why = { 0 };
+    struct sl_journal *j = requesters->journal;
+    const struct sl_quorum *q = &request->handover->own.quorum;
+    struct sl_err cause = { 0 };
 
-    *line = (struct sl_text_line){ .need = sl_voice_need(q->need, q->count), .trustees = q->count };
-    sl_request_text(&a->note, line->id);
-    line->purpose = word_of(a->text.purpose);
-    if (a->entry != NULL)
-        show_who(askers, a->entry, line);
-    SL_TRY(a->wait.days > 0 ? sl_vigil_look(sl, o, j, a->note.hash, &a->wait, line, err)
-                            : sl_vigil_recall(sl, o, a->note.hash, line, err));
-    if (a->wait.days == 0 && line->wait_days <= a->idle) { /* known here from before others asked */
+    *line = (struct sl_text_line){ .need = sl_signers_threshold(q->need, q->count),
+                                   .trustees = q->count };
+    sl_history_request_hash_hex(&request->history_key, line->id);
+    line->purpose = purpose_name(request->text.purpose);
+    if (request->entry != NULL)
+        describe_requester(requesters, request->entry, line);
+    SL_TRY(request->wait.days > 0
+               ? sl_trustee_check_in_update_days(sl, prod, j, request->history_key.hash,
+                                                 &request->wait, line, err)
+               : sl_trustee_check_in_saved_days(sl, prod, request->history_key.hash, line, err));
+    /* known here from before others asked */
+    if (request->wait.days == 0 && line->wait_days <= request->ignored_wait_days) {
         line->wait_days = 0;
         line->early = false;
     }
-    line->early |= a->unread;
-    sl_rc rc = judge(o, j, a, &why);
+    line->early |= request->has_unread_entry;
+    sl_rc rc = check_can_sign(prod, j, request, &cause);
     if (rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", why.text);
-    (void)snprintf(line->why_not, sizeof line->why_not, "%s", why.text);
-    line->hands_on = a->hands_on;
+        return sl_fail(err, rc, "%s", cause.text);
+    (void)snprintf(line->why_not, sizeof line->why_not, "%s", cause.text);
+    line->hands_on = request->is_successor_file;
     if (rc == SL_OK)
-        line->text = (const char *)a->text.text.at;
-    note_shown(sl, o, a, line);
-    line->answered |= sl_believed_mine(j, o->vault, SL_ENTRY_SAID, a->note.hash);
+        line->text = (const char *)request->text.text.at;
+    record_text_shown(sl, prod, request, line);
+    line->answered |=
+        sl_trusted_has_own_entry(j, prod->vault, SL_ENTRY_SIGNATURE, request->history_key.hash);
     return SL_OK;
 }
 
 /* Nobody has to sign a voice that holds, but those before, whose word it follows. */
-static bool is_due(const struct sl_vault_open *o, const struct sl_journal *j,
-                   const struct sl_voices *v, const struct sl_journal_entry *e)
+static bool needs_signature(const struct sl_production *prod, const struct sl_journal *j,
+                            const struct sl_signers_handover *handover,
+                            const struct sl_journal_entry *e)
 {
-    const struct sl_makers *m = v->today.quorum.count > 0 ? &v->today : &v->mine;
+    const struct sl_signers_state *signers_state =
+        handover->current.quorum.count > 0 ? &handover->current : &handover->own;
     uint8_t hash[SL_SHA256_BYTES];
 
-    if (!e->says->is_voice)
+    if (!e->fields->is_signers_file)
         return true;
-    if (m->met.count > 0 || (m->voice.count > 0 && !v->next))
+    if (signers_state->ambiguous.count > 0 ||
+        (signers_state->parsed.count > 0 && !handover->is_direct_successor))
         return false;
-    if (m->voice.count == 0)
-        return v->today.quorum.count == 0;
-    sl_sha256_of(sl_buf_view(&m->file), hash);
-    return sl_same(hash, e->says->request, sizeof hash) &&
-           !sl_believed_mine(j, o->vault, SL_ENTRY_SAID, hash);
+    if (signers_state->parsed.count == 0)
+        return handover->current.quorum.count == 0;
+    sl_sha256_of(sl_buf_view(&signers_state->file), hash);
+    return sl_constant_time_equal(hash, e->fields->subject_hash, sizeof hash) &&
+           !sl_trusted_has_own_entry(j, prod->vault, SL_ENTRY_SIGNATURE, hash);
 }
 
 /* What others are asked, before this home's trustee or after, is sealed to them; and where trustees
  * follow each other, a voice is that of some of them. */
-static bool is_for_others(const struct sl_vault *v, struct sl_journal *j,
-                          const struct sl_journal_entry *e, const struct asked *a)
+static bool is_for_other_trustees(const struct sl_vault *v, struct sl_journal *j,
+                                  const struct sl_journal_entry *e,
+                                  const struct sl_text_request *request)
 {
-    const struct sl_makers *now =
-        a->voices->today.quorum.count > 0 ? &a->voices->today : &a->voices->mine;
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
-    struct sl_voice_file voice;
+    const struct sl_signers_state *current = request->handover->current.quorum.count > 0
+                                                 ? &request->handover->current
+                                                 : &request->handover->own;
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct sl_signers_file signers;
 
-    if (v->heirs.quorum_bytes == 0)
+    if (v->successors.quorum_bytes == 0)
         return false;
-    if (!e->says->is_voice)
-        return sl_journal_body(j, e, &body, NULL) == SL_E_REFUSED;
-    return sl_voice_file_read(a->text.text, &voice, NULL) != SL_OK ||
-           sl_makers_judge(now, j, &voice, NULL) != SL_OK;
+    if (!e->fields->is_signers_file)
+        return sl_journal_decrypt_body(j, e, &body, NULL) == SL_E_REFUSED;
+    return sl_signers_file_read(request->text.text, &signers, NULL) != SL_OK ||
+           sl_signers_validate_file(current, j, &signers, NULL) != SL_OK;
 }
 
-static sl_rc list_one(struct sl *sl, struct sl_vault_open *o, const struct sl_askers *askers,
-                      const struct sl_asked_row *row, struct asked *a, sl_text_each *each,
-                      void *who, struct sl_err *err)
+static sl_rc list_text_request(struct sl *sl, struct sl_production *prod,
+                               const struct sl_requesters *requesters,
+                               const struct sl_requester_entry *row,
+                               struct sl_text_request *request, sl_text_each *each, void *ctx,
+                               struct sl_err *err)
 {
     struct sl_text_line line;
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_text_request_from_journal(askers->journal, row->entry->says->request, a, &why);
+    sl_rc rc = sl_text_request_from_journal(requesters->journal, row->entry->fields->subject_hash,
+                                            request, &cause);
     if (rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", why.text);
-    if ((rc != SL_OK || row->entry->says->is_voice) &&
-        is_for_others(o->vault, askers->journal, row->entry, a))
+        return sl_fail(err, rc, "%s", cause.text);
+    if ((rc != SL_OK || row->entry->fields->is_signers_file) &&
+        is_for_other_trustees(prod->vault, requesters->journal, row->entry, request))
         return SL_OK;
     if (rc != SL_OK) { /* somebody's doing: said, and passed over */
-        sl_tell(sl, SL_SAY_WARNING, _("a text that you are asked to sign cannot be shown: %s"),
-                why.text);
+        sl_log(sl, SL_SAY_WARNING, _("a text that you are asked to sign cannot be shown: %s"),
+               cause.text);
         return SL_OK;
     }
-    SL_TRY(show(sl, o, askers, a, &line, err));
+    SL_TRY(describe_text_request(sl, prod, requesters, request, &line, err));
     line.sent = row->sent;
-    return each(who, &line, err);
+    return each(ctx, &line, err);
 }
 
-sl_rc sl_text_list(struct sl *sl, struct sl_vault_open *o, const struct sl_askers *askers, bool all,
-                   sl_text_each *each, void *who, struct sl_err *err)
+sl_rc sl_trustee_texts_list(struct sl *sl, struct sl_production *prod,
+                            const struct sl_requesters *requesters, bool all, sl_text_each *each,
+                            void *ctx, struct sl_err *err)
 {
-    struct sl_asked_row *rows = NULL;
-    struct sl_voices v;
+    struct sl_requester_entry *rows = NULL;
+    struct sl_signers_handover handover;
     size_t count = 0;
 
-    sl_rc rc = sl_voices_load(sl, o, askers->journal, &v, err);
+    sl_rc rc = sl_signers_handover_load(sl, prod, requesters->journal, &handover, err);
     if (rc == SL_OK)
-        rc = sl_asked_rows(askers->journal, SL_ENTRY_TEXT, all, &rows, &count, err);
+        rc =
+            sl_requesters_list_entries(requesters->journal, SL_ENTRY_TEXT, all, &rows, &count, err);
     for (size_t i = 0; i < count && rc == SL_OK; i++) {
-        struct asked a = { .voices = &v };
-        if (!is_due(o, askers->journal, &v, rows[i].entry))
+        struct sl_text_request request = { .handover = &handover };
+        if (!needs_signature(prod, requesters->journal, &handover, rows[i].entry))
             continue;
-        rc = list_one(sl, o, askers, &rows[i], &a, each, who, err);
-        sl_text_request_clear(&a);
+        rc = list_text_request(sl, prod, requesters, &rows[i], &request, each, ctx, err);
+        sl_text_request_clear(&request);
     }
     free(rows);
-    sl_voices_clear(&v);
+    sl_signers_handover_clear(&handover);
     return rc;
 }
 
 /* ---- answering ---- */
 
-bool sl_text_by_hand(const struct sl_answer_job *job)
+bool sl_trustee_texts_is_offline_job(const struct sl_answer_job *job)
 {
     size_t len = job->out != NULL ? strlen(job->out) : 0;
 
@@ -262,95 +287,100 @@ bool sl_text_by_hand(const struct sl_answer_job *job)
 }
 
 /* `release check` and ssh-keygen know a signature by its number. */
-static sl_rc judge_name(const char *out, unsigned number, struct sl_err *err)
+static sl_rc check_signature_file_name(const char *out, unsigned number, struct sl_err *err)
 {
-    char want[16];
-    int len = snprintf(want, sizeof want, ".%u.sig", number);
-    size_t has = strlen(out);
+    char suffix[16];
+    int len = snprintf(suffix, sizeof suffix, ".%u.sig", number);
+    size_t out_len = strlen(out);
 
-    if (has > (size_t)len && strcmp(out + has - (size_t)len, want) == 0)
+    if (out_len > (size_t)len && strcmp(out + out_len - (size_t)len, suffix) == 0)
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
                    _("you are trustee number %u, so the name of the signature file (--out) must be "
                      "the name of the text file with '%s' instead of '.txt'"),
-                   number, want);
+                   number, suffix);
 }
 
 /* A no is a signature, too, by a key that is forgotten at once: drawn bytes would be none, and tell
  * a no from a yes to who lacks the text. */
-static sl_rc sign(const struct sl_vault *v, const struct asked *a, bool yes,
-                  struct sl_ssh_signature *ret, struct sl_err *err)
+static sl_rc make_answer_signature(const struct sl_vault *v, const struct sl_text_request *request,
+                                   bool approve, struct sl_ssh_signature *ret, struct sl_err *err)
 {
     struct sl_sign_key key = { 0 };
 
-    SL_TRY(yes ? sl_makers_key(&a->voices->mine, v, &a->voice, &key, err)
-               : sl_sign_key_new(&key, err));
-    sl_ssh_sign(&key, a->text.text, ret);
+    SL_TRY(approve ? sl_signers_get_own_listed_key(&request->handover->own, v, &request->signers,
+                                                   &key, err)
+                   : sl_sign_key_new(&key, err));
+    sl_ssh_sign(&key, request->text.text, ret);
     sl_secret_free(key.bytes);
     return SL_OK;
 }
 
-static sl_rc give_journal(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                          const struct asked *a, const struct sl_ssh_signature *s,
-                          struct sl_err *err)
+static sl_rc publish_signature(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                               const struct sl_text_request *request,
+                               const struct sl_ssh_signature *signature, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) care = sl_buf_upto(4096);
-    struct sl_said_deed said = { .number = (uint8_t)a->voices->mine.number };
-    struct sl_saying says = { .kind = SL_ENTRY_SAID };
+    SL_AUTO_CLEAR(buf) journal_body = sl_buf_upto(4096);
+    struct sl_signature_body fields = { .number = (uint8_t)request->handover->own.own_number };
+    struct sl_entry_content content = { .kind = SL_ENTRY_SIGNATURE };
 
-    memcpy(said.text, a->note.hash, sizeof said.text);
-    memcpy(said.signature, s->bytes, sizeof said.signature);
-    sl_random(said.mark, sizeof said.mark);
-    SL_TRY(sl_said_deed_write(&said, &care, err));
-    says.care = sl_buf_view(&care);
-    return sl_announce_with(sl, o, j, &says, err);
+    memcpy(fields.text_hash, request->history_key.hash, sizeof fields.text_hash);
+    memcpy(fields.signature, signature->bytes, sizeof fields.signature);
+    sl_random_bytes(fields.duress_field, sizeof fields.duress_field);
+    SL_TRY(sl_signature_body_write(&fields, &journal_body, err));
+    content.journal_body = sl_buf_view(&journal_body);
+    return sl_signers_publish_and_announce(sl, prod, j, &content, err);
 }
 
-static sl_rc by_hand(sl_rc rc, const struct asked *a, struct sl_err *err)
+static sl_rc add_offline_hint(sl_rc rc, const struct sl_text_request *request, struct sl_err *err)
 {
-    char id[SL_REQUEST_ID_TEXT], how[160];
+    char id[SL_REQUEST_ID_TEXT], hint[160];
 
-    sl_request_text(&a->note, id);
-    (void)snprintf(how, sizeof how,
+    sl_history_request_hash_hex(&request->history_key, id);
+    (void)snprintf(hint, sizeof hint,
                    _("or offline: safelight approve %.*s --out TEXT.%u.sig, and send that file to "
                      "the requester"),
-                   SL_REQUEST_ID_SHOW, id, a->voices->mine.number);
-    return sl_onward_by_hand(rc, how, err);
+                   SL_REQUEST_ID_SHOW, id, request->handover->own.own_number);
+    return sl_forward_add_offline_advice(rc, hint, err);
 }
 
-static sl_rc answer(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, struct asked *a,
-                    const struct sl_answer_job *job, struct sl_answered *ret, struct sl_err *err)
+static sl_rc sign_or_refuse_text(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                 struct sl_text_request *request, const struct sl_answer_job *job,
+                                 struct sl_answered *ret, struct sl_err *err)
 {
-    struct sl_ssh_signature s;
-    bool known = false;
+    struct sl_ssh_signature signature;
+    bool existed = false;
 
     if (!job->yes && job->out != NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("a refusal cannot be written to a file (--out): to refuse to sign a text "
                          "that came as a file, do nothing"));
     if (job->out != NULL)
-        SL_TRY(judge_name(job->out, a->voices->mine.number, err));
-    SL_TRY(sign(o->vault, a, job->yes, &s, err));
-    if (job->yes && a->class.kind == SL_KIND_JOINT_LETTER)
-        SL_TRY(sl_joint_note(o, a->note.hash, &a->class.promise, err));
-    if (a->hands_on && job->yes)
-        SL_TRY(sl_next_voice_note(o, a->text.text, err));
-    sl_rc rc = job->out != NULL ? sl_letter_sign(sl, job->out, &s, &known, err)
-                                : give_journal(sl, o, j, a, &s, err);
+        SL_TRY(check_signature_file_name(job->out, request->handover->own.own_number, err));
+    SL_TRY(make_answer_signature(prod->vault, request, job->yes, &signature, err));
+    if (job->yes && request->class.kind == SL_KIND_JOINT_LETTER)
+        SL_TRY(
+            sl_joint_save_promise(prod, request->history_key.hash, &request->class.promise, err));
+    if (request->is_successor_file && job->yes)
+        SL_TRY(sl_signers_handover_record(prod, request->text.text, err));
+    sl_rc rc = job->out != NULL ? sl_letter_write_signature(sl, job->out, &signature, &existed, err)
+                                : publish_signature(sl, prod, j, request, &signature, err);
     if (job->yes && job->out == NULL)
-        rc = by_hand(rc, a, err);
+        rc = add_offline_hint(rc, request, err);
     if (rc != SL_OK && rc != SL_E_RETRY) /* what waits here was said */
         return rc;
     ret->line.answered = true;
     ret->line.said_yes = job->yes;
     ret->line.said_no = !job->yes;
-    SL_TRY(sl_said_note(o, &a->note, job->yes ? SL_SAID_YES : SL_SAID_NO, err));
+    SL_TRY(sl_history_record_answer(prod, &request->history_key,
+                                    job->yes ? SL_HISTORY_APPROVED : SL_HISTORY_REFUSED, err));
     return rc;
 }
 
 /* One from before the maker took that key back may be the waiting letter of somebody who was
  * arrested, or the first word of whoever has that home now. */
-static sl_rc judge_asker(const struct sl_text_line *line, bool vouch, struct sl_err *err)
+static sl_rc check_requester_not_revoked(const struct sl_text_line *line, bool vouch,
+                                         struct sl_err *err)
 {
     if (!line->revoked || vouch)
         return SL_OK;
@@ -361,46 +391,49 @@ static sl_rc judge_asker(const struct sl_text_line *line, bool vouch, struct sl_
         line->who);
 }
 
-static sl_rc confirm(struct sl *sl, struct sl_vault_open *o, const struct sl_askers *askers,
-                     struct asked *a, const struct sl_answer_job *job, struct sl_err *err)
+static sl_rc check_and_confirm_text(struct sl *sl, struct sl_production *prod,
+                                    const struct sl_requesters *requesters,
+                                    struct sl_text_request *request,
+                                    const struct sl_answer_job *job, struct sl_err *err)
 {
     struct sl_text_line line;
 
     if (job->yes)
-        SL_TRY(judge(o, askers->journal, a, err));
-    SL_TRY(show(sl, o, askers, a, &line, err));
+        SL_TRY(check_can_sign(prod, requesters->journal, request, err));
+    SL_TRY(describe_text_request(sl, prod, requesters, request, &line, err));
     if (job->yes) {
-        SL_TRY(judge_asker(&line, job->vouch, err));
-        SL_TRY(sl_vigil_judge(&line, job->now, err));
+        SL_TRY(check_requester_not_revoked(&line, job->vouch, err));
+        SL_TRY(sl_trustee_check_in_refuse_early(&line, job->now, err));
     }
     if (job->yes && job->watched != NULL)
-        SL_TRY(sl_watched_judge(sl, job->watched, a->text.text, sl_buf_view(&a->voices->mine.file),
-                                err));
+        SL_TRY(sl_release_compare_with_folder(sl, job->watched, request->text.text,
+                                              sl_buf_view(&request->handover->own.file), err));
     if (line.said_yes && !job->yes)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("you have already signed this text, and a signature cannot be revoked"));
+        sl_log(sl, SL_SAY_WARNING,
+               _("you have already signed this text, and a signature cannot be revoked"));
     return job->yes && job->confirm_text != NULL ? job->confirm_text(job->who, &line, err) : SL_OK;
 }
 
-sl_rc sl_text_answer(struct sl *sl, struct sl_vault_open *o, const struct sl_askers *askers,
-                     const struct sl_journal_entry *e, const struct sl_answer_job *job,
-                     struct sl_answered *ret, struct sl_err *err)
+sl_rc sl_trustee_texts_answer(struct sl *sl, struct sl_production *prod,
+                              const struct sl_requesters *requesters,
+                              const struct sl_journal_entry *e, const struct sl_answer_job *job,
+                              struct sl_answered *ret, struct sl_err *err)
 {
-    struct sl_journal *j = askers->journal;
-    struct sl_voices v;
-    struct asked a = { .voices = &v };
+    struct sl_journal *j = requesters->journal;
+    struct sl_signers_handover handover;
+    struct sl_text_request request = { .handover = &handover };
 
-    sl_rc rc = sl_voices_load(sl, o, j, &v, err);
+    sl_rc rc = sl_signers_handover_load(sl, prod, j, &handover, err);
     if (rc == SL_OK)
-        rc = e != NULL ? sl_text_request_from_journal(j, e->says->request, &a, err)
-                       : sl_text_request_from_file(sl, j, job->in, &a, err);
+        rc = e != NULL ? sl_text_request_from_journal(j, e->fields->subject_hash, &request, err)
+                       : sl_text_request_from_file(sl, j, job->in, &request, err);
     if (rc == SL_OK)
-        rc = confirm(sl, o, askers, &a, job, err);
+        rc = check_and_confirm_text(sl, prod, requesters, &request, job, err);
     if (rc == SL_OK)
-        rc = answer(sl, o, j, &a, job, ret, err);
+        rc = sign_or_refuse_text(sl, prod, j, &request, job, ret, err);
     ret->text = true;
-    sl_request_text(&a.note, ret->line.id);
-    sl_voices_clear(&v);
-    sl_text_request_clear(&a);
+    sl_history_request_hash_hex(&request.history_key, ret->line.id);
+    sl_signers_handover_clear(&handover);
+    sl_text_request_clear(&request);
     return rc;
 }

@@ -25,112 +25,115 @@
 #include "status/roll_lookup.h"
 #include "status/same_card.h"
 
-#define WORKBOOK SL_REPORT_KINDS /* a copy has one kind more, which is made of the CSV */
-#define KINDS    (SL_REPORT_KINDS + 1u)
+#define KIND_WORKBOOK SL_REPORT_FORMATS /* a copy has one kind more, which is made of the CSV */
+#define OUTPUT_KINDS  (SL_REPORT_FORMATS + 1u)
 
-struct files {
+struct report_files {
     struct sl *sl;
-    struct sl_out out[KINDS];
-    bool wanted[KINDS];
+    struct sl_stream_out out[OUTPUT_KINDS];
+    bool wanted[OUTPUT_KINDS];
     struct sl_workbook *workbook;
-    unsigned ended;
+    unsigned finished_count;
 };
 
-static const char *word_of(unsigned kind)
+static const char *file_extension(unsigned kind)
 {
-    return kind == WORKBOOK ? SL_WORKBOOK_WORD : sl_report_word(kind);
+    return kind == KIND_WORKBOOK ? SL_WORKBOOK_EXTENSION : sl_report_format_name(kind);
 }
 
-static void files_clear(struct files *f)
+static void report_files_clear(struct report_files *files)
 {
-    for (unsigned k = 0; k < KINDS; k++)
-        if (f->wanted[k])
-            sl_out_clear(&f->out[k]);
-    sl_workbook_free(f->workbook);
+    for (unsigned k = 0; k < OUTPUT_KINDS; k++)
+        if (files->wanted[k])
+            sl_stream_out_clear(&files->out[k]);
+    sl_workbook_free(files->workbook);
 }
 
-static sl_rc put_workbook(void *who, struct sl_view bytes, struct sl_err *err)
+static sl_rc on_workbook_bytes(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
-    struct files *f = who;
+    struct report_files *files = ctx;
 
-    return sl_out_write(f->sl, &f->out[WORKBOOK], bytes, err);
+    return sl_stream_out_write(files->sl, &files->out[KIND_WORKBOOK], bytes, err);
 }
 
-static sl_rc put(void *who, enum sl_report_kind kind, struct sl_view text, struct sl_err *err)
+static sl_rc on_report_text(void *ctx, enum sl_report_format format, struct sl_view text,
+                            struct sl_err *err)
 {
-    struct files *f = who;
+    struct report_files *files = ctx;
 
-    if (kind == SL_REPORT_CSV && f->wanted[WORKBOOK]) {
-        if (f->workbook == NULL)
-            SL_TRY(sl_workbook_new(&(struct sl_report_sink){ f, put_workbook }, &f->workbook, err));
-        SL_TRY(sl_workbook_put(f->workbook, text, err));
+    if (format == SL_REPORT_CSV && files->wanted[KIND_WORKBOOK]) {
+        if (files->workbook == NULL)
+            SL_TRY(sl_workbook_new(&(struct sl_report_sink){ files, on_workbook_bytes },
+                                   &files->workbook, err));
+        SL_TRY(sl_workbook_put_csv(files->workbook, text, err));
     }
-    return f->wanted[kind] ? sl_out_write(f->sl, &f->out[kind], text, err) : SL_OK;
+    return files->wanted[format] ? sl_stream_out_write(files->sl, &files->out[format], text, err)
+                                 : SL_OK;
 }
 
-static sl_rc end_file(struct files *f, unsigned kind, struct sl_err *err)
+static sl_rc finish_file(struct report_files *files, unsigned kind, struct sl_err *err)
 {
-    if (!f->wanted[kind])
+    if (!files->wanted[kind])
         return SL_OK;
-    SL_TRY(sl_out_finish(&f->out[kind], err));
-    f->ended++;
+    SL_TRY(sl_stream_out_finish(&files->out[kind], err));
+    files->finished_count++;
     return SL_OK;
 }
 
-static sl_rc end(void *who, enum sl_report_kind kind, struct sl_err *err)
+static sl_rc on_report_end(void *ctx, enum sl_report_format format, struct sl_err *err)
 {
-    struct files *f = who;
+    struct report_files *files = ctx;
 
-    SL_TRY(end_file(f, kind, err));
-    if (kind != SL_REPORT_CSV || f->workbook == NULL)
+    SL_TRY(finish_file(files, format, err));
+    if (format != SL_REPORT_CSV || files->workbook == NULL)
         return SL_OK;
-    SL_TRY(sl_workbook_end(f->workbook, err));
-    return end_file(f, WORKBOOK, err);
+    SL_TRY(sl_workbook_end(files->workbook, err));
+    return finish_file(files, KIND_WORKBOOK, err);
 }
 
 /* ---- where ---- */
 
-static sl_rc must_be_folder(const struct sl_os *os, const char *dir, struct sl_err *err)
+static sl_rc check_output_folder(const struct sl_os *os, const char *dir, struct sl_err *err)
 {
     SL_AUTO_FD fd = { os, os->open(os->self, SL_OS_CWD, dir, O_PATH | O_DIRECTORY, 0, 0) };
 
-    return fd.fd >= 0 ? sl_windows_check_private(os, dir, err)
+    return fd.fd >= 0 ? sl_windows_check_private_path(os, dir, err)
                       : sl_fail(err, SL_E_USAGE,
                                 _("cannot write the report: '%s' is not an accessible folder"),
-                                sl_show(dir).text);
+                                sl_printable(dir).text);
 }
 
-sl_rc sl_report_place(struct sl *sl, const struct sl_offload_in *in, const char *card,
-                      struct sl_err *err)
+sl_rc sl_report_check_destination(struct sl *sl, const struct sl_offload_args *args,
+                                  const char *card, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(sl);
+    const struct sl_os *os = sl_context_os(sl);
 
-    if (in->report.dir == NULL && in->report.pictures)
+    if (args->report.dir == NULL && args->report.pictures)
         return sl_fail(
             err, SL_E_USAGE,
             _("--report-pictures applies to a local copy of the report: add --report DIR\n"
               "  the report stored at the keepers always includes its pictures"));
-    if (in->report.dir == NULL)
+    if (args->report.dir == NULL)
         return SL_OK;
-    SL_TRY(must_be_folder(os, in->report.dir, err));
-    if (sl_folder_within(os, in->report.dir, card))
+    SL_TRY(check_output_folder(os, args->report.dir, err));
+    if (sl_file_is_within_folder(os, args->report.dir, card))
         return sl_fail(
             err, SL_E_USAGE,
             _("cannot write the report to '%s': it is on the card, which must not be changed\n"
               "  choose a folder on another disk"),
-            sl_show(in->report.dir).text);
+            sl_printable(args->report.dir).text);
     return SL_OK;
 }
 
 /* "A001.html", "A001 (2).html": no name of a roll has a blank. */
-static sl_rc path_of(const char *dir, const char *roll, unsigned number, unsigned kind,
-                     char ret[SL_PATH_MAX + 1], struct sl_err *err)
+static sl_rc format_report_path(const char *dir, const char *roll, unsigned number, unsigned kind,
+                                char ret[SL_PATH_MAX + 1], struct sl_err *err)
 {
-    char more[24] = "";
+    char suffix[24] = "";
 
     if (number > 1)
-        (void)snprintf(more, sizeof more, " (%u)", number);
-    int len = snprintf(ret, SL_PATH_MAX + 1, "%s/%s%s.%s", dir, roll, more, word_of(kind));
+        (void)snprintf(suffix, sizeof suffix, " (%u)", number);
+    int len = snprintf(ret, SL_PATH_MAX + 1, "%s/%s%s.%s", dir, roll, suffix, file_extension(kind));
     return len > 0 && (unsigned)len <= SL_PATH_MAX
                ? SL_OK
                : sl_fail(err, SL_E_USAGE, _("the path of the report is too long"));
@@ -138,30 +141,31 @@ static sl_rc path_of(const char *dir, const char *roll, unsigned number, unsigne
 
 /* Who offloads again, as one does until the card is safe, gets a report more: none is written over.
  * All kinds of one report have one number. */
-static sl_rc name_files(struct files *f, const char *dir, const char *roll, struct sl_err *err)
+static sl_rc create_numbered_files(struct report_files *files, const char *dir, const char *roll,
+                                   struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(f->sl);
+    const struct sl_os *os = sl_context_os(files->sl);
     char path[SL_PATH_MAX + 1], name[SL_NAME_MAX + 1];
     unsigned number = 0;
     struct stat st;
 
-    if (sl_windows_escape(os, roll, name))
-        sl_tell(f->sl, SL_SAY_WARNING,
-                _("Windows cannot use '%s' in a file name, so '%s' is used instead"), roll, name);
-    for (bool taken = true; taken;) {
-        taken = false;
+    if (sl_windows_escape_name(os, roll, name))
+        sl_log(files->sl, SL_SAY_WARNING,
+               _("Windows cannot use '%s' in a file name, so '%s' is used instead"), roll, name);
+    for (bool exists = true; exists;) {
+        exists = false;
         number++;
-        for (unsigned k = 0; k < KINDS; k++) {
-            SL_TRY(path_of(dir, name, number, k, path, err));
-            taken |= os->fstatat(os->self, SL_OS_CWD, path, &st) == 0;
+        for (unsigned k = 0; k < OUTPUT_KINDS; k++) {
+            SL_TRY(format_report_path(dir, name, number, k, path, err));
+            exists |= os->fstatat(os->self, SL_OS_CWD, path, &st) == 0;
         }
     }
-    for (unsigned k = 0; k < KINDS; k++) {
-        if (!f->wanted[k])
+    for (unsigned k = 0; k < OUTPUT_KINDS; k++) {
+        if (!files->wanted[k])
             continue;
-        SL_TRY(path_of(dir, name, number, k, path, err));
-        SL_TRY(sl_out_plan(f->sl, path, false, &f->out[k], err));
-        SL_TRY(sl_out_begin(f->sl, &f->out[k], err));
+        SL_TRY(format_report_path(dir, name, number, k, path, err));
+        SL_TRY(sl_stream_out_prepare(files->sl, path, false, &files->out[k], err));
+        SL_TRY(sl_stream_out_open(files->sl, &files->out[k], err));
     }
     return SL_OK;
 }
@@ -169,135 +173,143 @@ static sl_rc name_files(struct files *f, const char *dir, const char *roll, stru
 /* ---- beside an offload ---- */
 
 /* The files are begun first: that they cannot be written is known before hours of reading. */
-sl_rc sl_report_offload(struct sl *sl, struct sl_offload_in *in, struct sl_verdict *verdict,
-                        struct sl_err *err)
+sl_rc sl_report_run_offload(struct sl *sl, struct sl_offload_args *args, struct sl_verdict *verdict,
+                            struct sl_err *err)
 {
-    struct files *f = NULL;
-    struct sl_report_taker taker = { .put = put, .end = end, .pictures = in->report.pictures };
+    struct report_files *files = NULL;
+    struct sl_report_receiver sink = { .put = on_report_text,
+                                       .end = on_report_end,
+                                       .pictures = args->report.pictures };
 
-    SL_TRY(sl_report_place(sl, in, in->card, err));
-    if (in->report.dir == NULL || in->dry_run)
-        return sl_offload_run(in, verdict, err);
-    f = calloc(1, sizeof *f); /* some 35 KiB */
-    SL_TRY(sl_have(f, err));
-    *f = (struct files){ .sl = sl, .wanted = { true, true, true, true } };
-    taker.who = f;
-    sl_rc rc = name_files(f, in->report.dir, in->roll, err);
+    SL_TRY(sl_report_check_destination(sl, args, args->card, err));
+    if (args->report.dir == NULL || args->dry_run)
+        return sl_offload_run(args, verdict, err);
+    files = calloc(1, sizeof *files); /* some 35 KiB */
+    SL_TRY(sl_check_alloc(files, err));
+    *files = (struct report_files){ .sl = sl, .wanted = { true, true, true, true } };
+    sink.ctx = files;
+    sl_rc rc = create_numbered_files(files, args->report.dir, args->roll, err);
     if (rc == SL_OK) {
-        in->taker = &taker;
-        rc = sl_offload_run(in, verdict, err);
-        in->taker = NULL;
+        args->report_output = &sink;
+        rc = sl_offload_run(args, verdict, err);
+        args->report_output = NULL;
     }
-    for (unsigned k = 0; k < KINDS && f->ended == KINDS; k++)
-        sl_tell(sl, SL_SAY_INFO, _("report: '%s'"), f->out[k].shown.text);
-    files_clear(f);
-    free(f);
+    for (unsigned k = 0; k < OUTPUT_KINDS && files->finished_count == OUTPUT_KINDS; k++)
+        sl_log(sl, SL_SAY_INFO, _("report: '%s'"), files->out[k].display_name.text);
+    report_files_clear(files);
+    free(files);
     return rc;
 }
 
 /* ---- out of the vault ---- */
 
-struct fetching {
-    struct sl_restore_in in;
-    struct sl_report_copy copies[SL_REPORT_KINDS];
-    struct sl_report_recalled recalled;
+struct report_fetch {
+    struct sl_restore_args args;
+    struct sl_report_copy copies[SL_REPORT_FORMATS];
+    struct sl_report_roll_status status;
 };
 
-unsigned sl_report_kind_of(struct sl_view path)
+unsigned sl_report_kind_from_path(struct sl_view path)
 {
     unsigned kind = 0;
 
-    for (; kind < SL_REPORT_KINDS; kind++) {
-        const char *word = sl_report_word(kind);
-        size_t len = strlen(word);
+    for (; kind < SL_REPORT_FORMATS; kind++) {
+        const char *extension = sl_report_format_name(kind);
+        size_t len = strlen(extension);
         if (path.len > len && path.at[path.len - len - 1] == '.' &&
-            memcmp(path.at + path.len - len, word, len) == 0)
+            memcmp(path.at + path.len - len, extension, len) == 0)
             break;
     }
     return kind;
 }
 
-static sl_rc pass(void *who, struct sl_view path, struct sl_view bytes, struct sl_err *err)
+static sl_rc on_stored_report_bytes(void *ctx, struct sl_view path, struct sl_view bytes,
+                                    struct sl_err *err)
 {
-    struct fetching *f = who;
-    unsigned kind = sl_report_kind_of(path);
+    struct report_fetch *fetch = ctx;
+    unsigned kind = sl_report_kind_from_path(path);
 
-    return kind < SL_REPORT_KINDS ? sl_report_copy_put(&f->copies[kind], bytes, err) : SL_OK;
+    return kind < SL_REPORT_FORMATS ? sl_report_copy_put(&fetch->copies[kind], bytes, err) : SL_OK;
 }
 
-static sl_rc passed(void *who, struct sl_view path, struct sl_err *err)
+static sl_rc on_stored_report_end(void *ctx, struct sl_view path, struct sl_err *err)
 {
-    struct fetching *f = who;
-    unsigned kind = sl_report_kind_of(path);
+    struct report_fetch *fetch = ctx;
+    unsigned kind = sl_report_kind_from_path(path);
 
-    return kind < SL_REPORT_KINDS ? sl_report_copy_end(&f->copies[kind], err) : SL_OK;
+    return kind < SL_REPORT_FORMATS ? sl_report_copy_end(&fetch->copies[kind], err) : SL_OK;
 }
 
 /* SL_OK: it has a verdict, whichever. */
-static sl_rc recall_one(const struct sl_care_in *in, const struct sl_roll *roll,
-                        struct sl_checked *ret, struct sl_err *err)
+static sl_rc get_known_verdict(const struct sl_audit_args *args, const struct sl_roll *roll,
+                               struct sl_checked *ret, struct sl_err *err)
 {
-    struct sl_err why = { 0 };
-    sl_rc rc = sl_vault_recall(in, roll, ret, &why);
+    struct sl_err cause = { 0 };
+    sl_rc rc = sl_roll_lookup_known_verdict(args, roll, ret, &cause);
 
-    return rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN ? SL_OK
-                                                                 : sl_fail(err, rc, "%s", why.text);
+    return rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN
+               ? SL_OK
+               : sl_fail(err, rc, "%s", cause.text);
 }
 
 /* A card that was offered again has another roll, and perhaps more on it: it may be formatted when
  * all of them are safe. The caller frees *ret, after a failure too. */
-static sl_rc recall_others(const struct sl_care_in *in, const struct sl_roll *roll,
-                           struct sl_checked *other, char (**ret)[SL_ROLL_NAME_TEXT], size_t *count,
-                           struct sl_err *err)
+static sl_rc find_unsafe_rolls_of_card(const struct sl_audit_args *args, const struct sl_roll *roll,
+                                       struct sl_checked *checked, char (**ret)[SL_ROLL_NAME_TEXT],
+                                       size_t *count, struct sl_err *err)
 {
-    char all[2 * SL_ALIAS_MAX + 32];
-    SL_AUTO_CLEAR(one_card) card = { 0 };
+    char roll_path[2 * SL_ALIAS_MAX + 32];
+    SL_AUTO_CLEAR(same_card) card = { 0 };
 
-    (void)snprintf(all, sizeof all, "%s/%s", in->vault->lockers[roll->locker].alias, roll->name);
-    SL_TRY(sl_vault_one_card(in, roll, &card, err));
+    (void)snprintf(roll_path, sizeof roll_path, "%s/%s", args->vault->lockers[roll->locker].alias,
+                   roll->name);
+    SL_TRY(sl_same_card_find_rolls(args, roll, &card, err));
     *ret = calloc(card.count + 1, sizeof **ret);
-    SL_TRY(sl_have(*ret, err));
+    SL_TRY(sl_check_alloc(*ret, err));
     for (size_t i = 0; i < card.count; i++) {
-        const struct sl_roll at = sl_roll_at(in->journal, card.rolls[i]);
-        if (at.index == roll->index || !sl_vault_means(in->journal, &at, all))
+        const struct sl_roll candidate = sl_journal_roll_at(args->journal, card.rolls[i]);
+        if (candidate.index == roll->index ||
+            !sl_roll_lookup_matches(args->journal, &candidate, roll_path))
             continue;
-        SL_TRY(recall_one(in, &at, other, err));
-        if (!other->verdict.safe)
-            memcpy((*ret)[(*count)++], at.name, sizeof at.name);
+        SL_TRY(get_known_verdict(args, &candidate, checked, err));
+        if (!checked->verdict.safe)
+            memcpy((*ret)[(*count)++], candidate.name, sizeof candidate.name);
     }
     return SL_OK;
 }
 
-sl_rc sl_report_recall(const struct sl_care_in *in, const struct sl_roll *roll,
-                       struct sl_report_recalled *ret, struct sl_err *err)
+sl_rc sl_report_get_roll_status(const struct sl_audit_args *args, const struct sl_roll *roll,
+                                struct sl_report_roll_status *ret, struct sl_err *err)
 {
     struct sl_checked *checked = &ret->checked;
-    struct sl_care_in knows = *in;
+    struct sl_audit_args card_args = *args;
     sl_rc rc = SL_OK;
 
     if (roll->locker >= 0)
-        rc = recall_others(in, roll, checked, &knows.again, &knows.again_count, err);
+        rc = find_unsafe_rolls_of_card(args, roll, checked, &card_args.later_rolls,
+                                       &card_args.later_roll_count, err);
     if (rc == SL_OK)
-        rc = recall_one(&knows, roll, checked, err);
-    free(knows.again);
+        rc = get_known_verdict(&card_args, roll, checked, err);
+    free(card_args.later_rolls);
     SL_TRY(rc);
-    ret->said = (struct sl_report_verdict){ .verdict = &checked->verdict,
-                                            .roll = roll->name,
-                                            .proved = ret->proved,
-                                            .unplugged = checked->unplugged };
+    ret->verdict = (struct sl_report_verdict){ .verdict = &checked->verdict,
+                                               .roll = roll->name,
+                                               .verified = ret->verified_keepers,
+                                               .unplugged = checked->unplugged };
     for (unsigned i = 0; i < checked->keeper_count; i++)
         if (checked->keepers[i].proved)
-            ret->proved[ret->said.proved_count++] = checked->keepers[i].alias;
+            ret->verified_keepers[ret->verdict.verified_count++] = checked->keepers[i].alias;
     return SL_OK;
 }
 
-static sl_rc choose(const struct sl_report_get *job, bool wanted[KINDS], struct sl_err *err)
+static sl_rc select_output_kinds(const struct sl_report_get *job, bool wanted[OUTPUT_KINDS],
+                                 struct sl_err *err)
 {
     const char *kind = job->kind != NULL ? job->kind : job->out == NULL ? "html" : NULL;
     bool any = false;
 
-    for (unsigned k = 0; k < KINDS; k++) {
-        wanted[k] = kind == NULL || strcmp(kind, word_of(k)) == 0;
+    for (unsigned k = 0; k < OUTPUT_KINDS; k++) {
+        wanted[k] = kind == NULL || strcmp(kind, file_extension(k)) == 0;
         any |= wanted[k];
     }
     if (any && job->pictures && !wanted[SL_REPORT_HTML])
@@ -305,121 +317,130 @@ static sl_rc choose(const struct sl_report_get *job, bool wanted[KINDS], struct 
     return any ? SL_OK
                : sl_fail(err, SL_E_USAGE,
                          _("the kind of report must be html, csv, json or xlsx, not '%s'"),
-                         sl_show(kind).text);
+                         sl_printable(kind).text);
 }
 
 sl_rc sl_report_check_options(struct sl *sl, const struct sl_report_get *job,
-                              bool wanted[SL_REPORT_KINDS], struct sl_err *err)
+                              bool wanted[SL_REPORT_FORMATS], struct sl_err *err)
 {
-    bool outputs[KINDS];
+    bool outputs[OUTPUT_KINDS];
 
     if (job->out != NULL)
-        SL_TRY(must_be_folder(sl_os_of(sl), job->out, err));
-    SL_TRY(choose(job, outputs, err));
-    memcpy(wanted, outputs, SL_REPORT_KINDS * sizeof *wanted);
-    wanted[SL_REPORT_CSV] |= outputs[WORKBOOK];
+        SL_TRY(check_output_folder(sl_context_os(sl), job->out, err));
+    SL_TRY(select_output_kinds(job, outputs, err));
+    memcpy(wanted, outputs, SL_REPORT_FORMATS * sizeof *wanted);
+    wanted[SL_REPORT_CSV] |= outputs[KIND_WORKBOOK];
     return SL_OK;
 }
 
-static sl_rc open_files(const struct sl_report_get *job, const char *name, struct files *f,
-                        struct sl_err *err)
+static sl_rc open_report_outputs(const struct sl_report_get *job, const char *name,
+                                 struct report_files *files, struct sl_err *err)
 {
-    SL_TRY(choose(job, f->wanted, err));
+    SL_TRY(select_output_kinds(job, files->wanted, err));
     if (job->out != NULL)
-        return name_files(f, job->out, name, err);
-    for (unsigned k = 0; k < KINDS; k++)
-        if (f->wanted[k])
-            SL_TRY(sl_out_plan(f->sl, NULL, false, &f->out[k], err));
+        return create_numbered_files(files, job->out, name, err);
+    for (unsigned k = 0; k < OUTPUT_KINDS; k++)
+        if (files->wanted[k])
+            SL_TRY(sl_stream_out_prepare(files->sl, NULL, false, &files->out[k], err));
     return SL_OK;
 }
 
 sl_rc sl_report_export(struct sl *sl, const struct sl_report_get *job, const char *name,
-                       sl_report_writer *writer, void *who, struct sl_report_got *ret,
+                       sl_report_writer *writer, void *ctx, struct sl_report_got *ret,
                        struct sl_err *err)
 {
-    struct files *f = calloc(1, sizeof *f);
+    struct report_files *files = calloc(1, sizeof *files);
 
-    SL_TRY(sl_have(f, err));
-    f->sl = sl;
-    sl_rc rc = open_files(job, name, f, err);
+    SL_TRY(sl_check_alloc(files, err));
+    files->sl = sl;
+    sl_rc rc = open_report_outputs(job, name, files, err);
     if (rc == SL_OK)
-        rc = writer(who, &(struct sl_report_taker){ f, put, end, job->pictures }, err);
-    for (unsigned k = 0; k < KINDS && rc == SL_OK; k++)
-        if (f->wanted[k] && f->out[k].named)
-            (void)snprintf(ret->files[ret->count++], sizeof ret->files[0], "%s", f->out[k].path);
-    files_clear(f);
-    free(f);
+        rc = writer(
+            ctx,
+            &(struct sl_report_receiver){ files, on_report_text, on_report_end, job->pictures },
+            err);
+    for (unsigned k = 0; k < OUTPUT_KINDS && rc == SL_OK; k++)
+        if (files->wanted[k] && files->out[k].uses_part_file)
+            (void)snprintf(ret->files[ret->count++], sizeof ret->files[0], "%s",
+                           files->out[k].path);
+    report_files_clear(files);
+    free(files);
     return rc;
 }
 
-struct sl_care_in sl_report_care(struct sl *sl, const struct sl_vault_open *open,
-                                 struct sl_journal *j, const struct sl_report_get *job,
-                                 char doubt[SL_VAULT_DOUBT])
+struct sl_audit_args sl_report_make_audit_args(struct sl *sl, const struct sl_production *prod,
+                                               struct sl_journal *j,
+                                               const struct sl_report_get *job,
+                                               char doubt[SL_LOCKER_WARNING_SIZE])
 {
-    sl_vault_doubt(open->vault, j, doubt);
-    return (struct sl_care_in){ .os = sl_os_of(sl),
-                                .doubt = doubt,
-                                .key_in_memory = sl_copies_key_in_memory(open->home, open->vault),
-                                .voice = &open->voice,
-                                .home = open->home,
-                                .vault = open->vault,
-                                .journal = j,
-                                .in_cards = sl_vault_in_cards,
-                                .one_thread = job->one_thread,
-                                .low_memory = job->at.low_memory };
+    sl_quorum_acceptance_warning(prod->vault, j, doubt);
+    return (struct sl_audit_args){ .os = sl_context_os(sl),
+                                   .unlock_problem = doubt,
+                                   .key_in_memory =
+                                       sl_copies_is_only_key_in_ram(prod->home, prod->vault),
+                                   .reporter = &prod->reporter,
+                                   .home = prod->home,
+                                   .vault = prod->vault,
+                                   .journal = j,
+                                   .find_keepers_on_cards = sl_roll_lookup_keepers_on_cards,
+                                   .one_thread = job->one_thread,
+                                   .low_memory = job->at.low_memory };
 }
 
-static sl_rc copy_stored(void *who, const struct sl_report_taker *to, struct sl_err *err)
+static sl_rc copy_stored_report(void *ctx, const struct sl_report_receiver *sink,
+                                struct sl_err *err)
 {
-    struct fetching *f = who;
-    struct sl_restore_reader reader = { f, pass, passed };
+    struct report_fetch *fetch = ctx;
+    struct sl_restore_generated_sink reader = { fetch, on_stored_report_bytes,
+                                                on_stored_report_end };
 
-    for (unsigned k = 0; k < SL_REPORT_KINDS; k++)
-        f->copies[k] = sl_report_copy_of(k, &f->recalled.said, to);
-    sl_rc rc = sl_restore_read(&f->in, SL_MANIFEST_REPORT, &reader, err);
-    for (unsigned k = 0; k < SL_REPORT_KINDS; k++)
-        sl_report_copy_clear(&f->copies[k]);
+    for (unsigned k = 0; k < SL_REPORT_FORMATS; k++)
+        fetch->copies[k] = sl_report_copy_init(k, &fetch->status.verdict, sink);
+    sl_rc rc = sl_restore_stream_generated(&fetch->args, SL_MANIFEST_REPORT, &reader, err);
+    for (unsigned k = 0; k < SL_REPORT_FORMATS; k++)
+        sl_report_copy_clear(&fetch->copies[k]);
     return rc;
 }
 
-sl_rc sl_report_of_path(struct sl *sl, const struct sl_vault_open *open, struct sl_journal *j,
-                        const struct sl_report_get *job, const struct sl_vault_path *path,
-                        struct sl_report_got *ret, struct sl_err *err)
+sl_rc sl_report_fetch_by_path(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
+                              const struct sl_report_get *job,
+                              const struct sl_production_path *path, struct sl_report_got *ret,
+                              struct sl_err *err)
 {
-    char doubt[SL_VAULT_DOUBT];
+    char doubt[SL_LOCKER_WARNING_SIZE];
 
-    if (path->roll == NULL || path->rest.len > 0)
+    if (path->roll == NULL || path->subpath.len > 0)
         return sl_fail(err, SL_E_USAGE,
                        _("a report needs a locker and a roll, such as camera/A001"));
-    SL_TRY(sl_vault_must_read(open, path->locker, err));
-    sl_revoked_warn(sl, path->roll);
-    const struct sl_care_in care = sl_report_care(sl, open, j, job, doubt);
-    struct fetching *f = calloc(1, sizeof *f);
-    SL_TRY(sl_have(f, err));
-    f->in = sl_restore_of(sl, open, j, path->roll);
-    f->in.one_thread = job->one_thread;
-    sl_rc rc = sl_report_recall(&care, path->roll, &f->recalled, err);
+    SL_TRY(sl_production_require_unlocked(prod, path->locker, err));
+    sl_revoked_roll_warn(sl, path->roll);
+    const struct sl_audit_args audit_args = sl_report_make_audit_args(sl, prod, j, job, doubt);
+    struct report_fetch *fetch = calloc(1, sizeof *fetch);
+    SL_TRY(sl_check_alloc(fetch, err));
+    fetch->args = sl_restore_setup_args(sl, prod, j, path->roll);
+    fetch->args.one_thread = job->one_thread;
+    sl_rc rc = sl_report_get_roll_status(&audit_args, path->roll, &fetch->status, err);
     if (rc == SL_OK)
-        rc = sl_report_export(sl, job, path->roll->name, copy_stored, f, ret, err);
+        rc = sl_report_export(sl, job, path->roll->name, copy_stored_report, fetch, ret, err);
     if (rc == SL_OK) {
-        ret->verdict = f->recalled.checked.verdict;
-        ret->unplugged = f->recalled.checked.unplugged;
+        ret->verdict = fetch->status.checked.verdict;
+        ret->unplugged = fetch->status.checked.unplugged;
     }
-    free(f);
+    free(fetch);
     return rc;
 }
 
 sl_rc sl_report_fetch(struct sl *sl, const struct sl_report_get *job, struct sl_report_got *ret,
                       struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_vault_path path;
+    struct sl_production_path path;
 
     *ret = (struct sl_report_got){ 0 };
     if (job->out != NULL)
-        SL_TRY(must_be_folder(sl_os_of(sl), job->out, err));
-    SL_TRY(sl_vault_open(sl, &job->at, &open, err));
-    SL_TRY(sl_vault_find(sl, &open, job->roll, &j, &path, err));
-    return sl_report_of_path(sl, &open, j, job, &path, ret, err);
+        SL_TRY(check_output_folder(sl_context_os(sl), job->out, err));
+    SL_TRY(sl_production_open(sl, &job->at, &prod, err));
+    SL_TRY(sl_production_load_and_resolve(sl, &prod, job->roll, &j, &path, err));
+    return sl_report_fetch_by_path(sl, &prod, j, job, &path, ret, err);
 }

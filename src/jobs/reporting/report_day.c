@@ -15,31 +15,31 @@
 
 #define HOUR_S 3600
 
-struct sl_local_time sl_local_time_of(int64_t seconds)
+struct sl_report_day_time sl_report_day_format_time(int64_t seconds)
 {
     const time_t t = (time_t)seconds;
-    struct sl_local_time local = { 0 };
+    struct sl_report_day_time local = { 0 };
     char clock[16] = "";
     struct tm tm;
 
     if (localtime_r(&t, &tm) == NULL || strftime(clock, sizeof clock, "%H:%M %z", &tm) == 0 ||
         strftime(local.day, sizeof local.day, "%Y-%m-%d", &tm) == 0)
-        return (struct sl_local_time){ 0 };
+        return (struct sl_report_day_time){ 0 };
     const char *offset = clock + strlen("00:00 ");
     (void)snprintf(local.zone, sizeof local.zone, "UTC%.3s:%.2s", offset, offset + 3);
-    const struct sl_local_time parts = local;
+    const struct sl_report_day_time parts = local;
     (void)snprintf(local.text, sizeof local.text, "%s %.5s %s", parts.day, clock, parts.zone);
     return local;
 }
 
 /* Accepts Arabic and Persian digits too. Returns 0 unless it is one to four digits. */
-static unsigned number_of(struct sl_view text)
+static unsigned parse_date_number(struct sl_view text)
 {
     unsigned number = 0;
 
     while (text.len > 0) {
         size_t len = 0;
-        const unsigned digit = sl_digit(sl_utf8_point(text, &len));
+        const unsigned digit = sl_confusables_digit_value(sl_utf8_decode_char(text, &len));
         if (len == 0 || digit > 9 || number > 999)
             return 0;
         number = number * 10 + digit;
@@ -48,14 +48,14 @@ static unsigned number_of(struct sl_view text)
     return number;
 }
 
-static bool parse_date(const char *typed, char ret[16])
+static bool parse_date(const char *text, char ret[16])
 {
     static const unsigned days[] = { 31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31 };
-    const uint8_t separator = strchr(typed, '/') != NULL ? '/' : '-';
-    struct sl_view rest = sl_view_of(typed);
-    const unsigned year = number_of(sl_view_until(&rest, separator));
-    const unsigned month = number_of(sl_view_until(&rest, separator));
-    const unsigned day = number_of(rest);
+    const uint8_t separator = strchr(text, '/') != NULL ? '/' : '-';
+    struct sl_view rest = sl_view_of(text);
+    const unsigned year = parse_date_number(sl_view_until(&rest, separator));
+    const unsigned month = parse_date_number(sl_view_until(&rest, separator));
+    const unsigned day = parse_date_number(rest);
     const bool leap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
 
     if (year < 1970 || year > 9999 || month < 1 || month > 12 || day < 1 || day > days[month - 1] ||
@@ -64,20 +64,20 @@ static bool parse_date(const char *typed, char ret[16])
     return snprintf(ret, 16, "%04u-%02u-%02u", year, month, day) > 0;
 }
 
-sl_rc sl_day_parse(const char *typed, int64_t now_s, char ret[16], struct sl_err *err)
+sl_rc sl_report_day_parse(const char *text, int64_t now_s, char ret[16], struct sl_err *err)
 {
-    const struct sl_local_time today = sl_local_time_of(now_s);
-    const bool yesterday = strcasecmp(typed, "yesterday") == 0;
-    struct sl_local_time then = today;
+    const struct sl_report_day_time today = sl_report_day_format_time(now_s);
+    const bool yesterday = strcasecmp(text, "yesterday") == 0;
+    struct sl_report_day_time target = today;
 
-    if (parse_date(typed, ret))
+    if (parse_date(text, ret))
         return SL_OK;
-    if ((!yesterday && strcasecmp(typed, "today") != 0) || today.day[0] == '\0')
+    if ((!yesterday && strcasecmp(text, "today") != 0) || today.day[0] == '\0')
         return sl_fail(err, SL_E_USAGE,
                        _("--day needs today, yesterday or a date such as %s, not '%s'"), today.day,
-                       sl_show(typed).text);
-    for (int64_t at = now_s; yesterday && strcmp(then.day, today.day) == 0; at -= HOUR_S)
-        then = sl_local_time_of(at);
-    memcpy(ret, then.day, sizeof then.day);
+                       sl_printable(text).text);
+    for (int64_t time_s = now_s; yesterday && strcmp(target.day, today.day) == 0; time_s -= HOUR_S)
+        target = sl_report_day_format_time(time_s);
+    memcpy(ret, target.day, sizeof target.day);
     return SL_OK;
 }

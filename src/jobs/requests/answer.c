@@ -28,200 +28,220 @@
 
 /* ---- finding the one that is meant ---- */
 
-struct meant { /* requests that a typed beginning may mean, in one way of reading it */
+struct prefix_matches { /* requests that a typed beginning may mean, in one way of reading it */
     unsigned count;
     char hash[SL_REQUEST_ID_TEXT];        /* of the last one */
     const struct sl_journal_entry *entry; /* of that one, where it can be answered */
 };
 
-struct search {
-    const char *typed;
-    struct meant by_hash, by_id; /* by_id: what its author called it, as older versions showed */
+struct request_search {
+    const char *prefix;
+    /* by_id: what its author called it, as older versions showed */
+    struct prefix_matches by_hash, by_id;
 };
 
-static void add_meant(struct meant *m, const char *hash, const struct sl_journal_entry *entry)
+static void add_match(struct prefix_matches *matches, const char *hash,
+                      const struct sl_journal_entry *entry)
 {
-    if (m->count == 0 || strcmp(m->hash, hash) != 0) {
-        m->count++;
-        m->entry = NULL;
-        (void)snprintf(m->hash, sizeof m->hash, "%s", hash);
+    if (matches->count == 0 || strcmp(matches->hash, hash) != 0) {
+        matches->count++;
+        matches->entry = NULL;
+        (void)snprintf(matches->hash, sizeof matches->hash, "%s", hash);
     }
     if (entry != NULL)
-        m->entry = entry;
+        matches->entry = entry;
 }
 
-static bool begins(const char *text, const char *with)
+static bool starts_with(const char *text, const char *prefix)
 {
-    return strncmp(text, with, strlen(with)) == 0;
+    return strncmp(text, prefix, strlen(prefix)) == 0;
 }
 
 /* One that was shown here counts, even if it is gone: its author may have put another in its place,
  * and a short beginning is soon made to fit. */
-static void add_shown(void *who, const char *hash, const char *id)
+static void match_shown_request(void *ctx, const char *hash, const char *id)
 {
-    struct search *s = who;
+    struct request_search *search = ctx;
 
-    if (begins(hash, s->typed))
-        add_meant(&s->by_hash, hash, NULL);
-    if (begins(id, s->typed))
-        add_meant(&s->by_id, hash, NULL);
+    if (starts_with(hash, search->prefix))
+        add_match(&search->by_hash, hash, NULL);
+    if (starts_with(id, search->prefix))
+        add_match(&search->by_id, hash, NULL);
 }
 
 /* The ID of a text is its SHA-256. */
-static void add_text(const struct sl_journal_entry *e, struct search *s)
+static void match_text_entry(const struct sl_journal_entry *e, struct request_search *search)
 {
     char hash[SL_REQUEST_ID_TEXT] = "";
 
-    sl_hex_write((struct sl_view){ e->says->request, sizeof e->says->request }, hash);
-    if (begins(hash, s->typed))
-        add_meant(&s->by_hash, hash, e);
+    sl_hex_encode((struct sl_view){ e->fields->subject_hash, sizeof e->fields->subject_hash },
+                  hash);
+    if (starts_with(hash, search->prefix))
+        add_match(&search->by_hash, hash, e);
 }
 
 /* An ID is its author's choice: what nobody believes any more speaks against it, too. */
-static void add_request(struct desk *d, const struct sl_journal_entry *e, struct search *s)
+static void match_request_entry(struct trustee_context *trustee, const struct sl_journal_entry *e,
+                                struct request_search *search)
 {
-    bool counts = e->trust == SL_TRUST_YES;
-    char hash[SL_REQUEST_ID_TEXT], id[SL_FOLDER_TEXT];
-    struct paper p = { 0 };
+    bool trusted = e->trust == SL_TRUST_YES;
+    char hash[SL_REQUEST_ID_TEXT], id[SL_ID_TEXT];
+    struct loaded_request loaded = { 0 };
 
-    if (e->kind == SL_ENTRY_REQUEST && sl_requests_read_entry(d, e, &p, NULL) == SL_OK) {
-        sl_request_text(&p.request, hash);
-        sl_id_text(&p.request.id, id);
-        if (counts && begins(hash, s->typed))
-            add_meant(&s->by_hash, hash, e);
-        if (begins(id, s->typed))
-            add_meant(&s->by_id, hash, counts ? e : NULL);
+    if (e->kind == SL_ENTRY_REQUEST && sl_requests_read_entry(trustee, e, &loaded, NULL) == SL_OK) {
+        sl_history_request_hash_hex(&loaded.request, hash);
+        sl_id_text(&loaded.request.id, id);
+        if (trusted && starts_with(hash, search->prefix))
+            add_match(&search->by_hash, hash, e);
+        if (starts_with(id, search->prefix))
+            add_match(&search->by_id, hash, trusted ? e : NULL);
     }
-    sl_buf_clear(&p.bytes);
+    sl_buf_clear(&loaded.bytes);
 }
 
-static sl_rc find_by_id(struct desk *d, const char *id, struct paper *p, struct sl_err *err)
+static sl_rc find_request_by_id(struct trustee_context *trustee, const char *id,
+                                struct loaded_request *loaded, struct sl_err *err)
 {
     const struct sl_journal_entry *text = NULL;
-    struct search s = { .typed = id };
+    struct request_search search = { .prefix = id };
 
     if (strlen(id) < SL_REQUEST_ID_MIN || strspn(id, "0123456789abcdef") != strlen(id))
         return sl_fail(err, SL_E_USAGE,
                        _("select a request by the first %u or more characters of its id, as "
                          "`safelight requests` shows it"),
                        SL_REQUEST_ID_MIN);
-    SL_TRY(sl_said_list(&d->open, add_shown, &s, err));
-    for (size_t i = 0; i < d->journal->words.count; i++)
-        add_request(d, &d->journal->words.at[i], &s);
-    while ((text = sl_believed(d->journal, SL_ENTRY_TEXT, text)) != NULL)
-        add_text(text, &s);
-    const struct meant *m = s.by_hash.count > 0 ? &s.by_hash : &s.by_id;
-    if (m->count > 1)
+    SL_TRY(sl_history_list_requests(&trustee->prod, match_shown_request, &search, err));
+    for (size_t i = 0; i < trustee->journal->control.count; i++)
+        match_request_entry(trustee, &trustee->journal->control.at[i], &search);
+    while ((text = sl_trusted_next_entry(trustee->journal, SL_ENTRY_TEXT, text)) != NULL)
+        match_text_entry(text, &search);
+    const struct prefix_matches *matches =
+        search.by_hash.count > 0 ? &search.by_hash : &search.by_id;
+    if (matches->count > 1)
         return sl_fail(err, SL_E_USAGE,
                        _("more than one current or earlier request begins with '%s'\n"
                          "  use the id shown by: safelight requests"),
                        id);
-    if (m->entry == NULL)
+    if (matches->entry == NULL)
         return sl_fail(
             err, SL_E_MISSING,
             _("no request that can be answered begins with '%s'\n  see: safelight requests"), id);
-    p->entry = m->entry;
-    p->text = m->entry->kind == SL_ENTRY_TEXT;
-    return p->text ? SL_OK : sl_requests_read_entry(d, m->entry, p, err);
+    loaded->entry = matches->entry;
+    loaded->is_text_to_sign = matches->entry->kind == SL_ENTRY_TEXT;
+    return loaded->is_text_to_sign ? SL_OK
+                                   : sl_requests_read_entry(trustee, matches->entry, loaded, err);
 }
 
-static sl_rc from_text(struct desk *d, const struct sl_answer_job *job, struct paper *p,
-                       struct sl_err *err)
+static sl_rc read_request_file(struct trustee_context *trustee, const struct sl_answer_job *job,
+                               struct loaded_request *loaded, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_POST_INPUT_MAX);
-    char who[SL_ALIAS_MAX + 1], words[SL_WORDS_BYTES];
+    SL_AUTO_CLEAR(buf) file_text = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX);
+    char alias[SL_ALIAS_MAX + 1], code[SL_VERIFICATION_CODE_BYTES];
 
-    p->bytes = sl_buf_upto(SL_POST_TEXT_MAX);
-    SL_TRY(sl_file_read(d->sl, job->in, _("text of this kind"), &letter, err));
+    loaded->bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
+    SL_TRY(sl_file_read(trustee->sl, job->in, _("text of this kind"), &file_text, err));
     size_t index = 0;
-    SL_TRY(sl_request_choose(d->sl, job->id, sl_buf_view(&letter), &index, err));
-    SL_TRY(sl_file_post_at(job->in, sl_buf_view(&letter), SL_POST_REQUEST, index, &p->bytes, err));
-    sl_rc rc = sl_requests_verify(d, p, sl_buf_view(&letter), err);
+    SL_TRY(sl_request_choose_in_file(trustee->sl, job->id, sl_buf_view(&file_text), &index, err));
+    SL_TRY(sl_file_decode_armored_at(job->in, sl_buf_view(&file_text), SL_ARMOR_TEXT_REQUEST, index,
+                                     &loaded->bytes, err));
+    sl_rc rc = sl_requests_verify(trustee, loaded, sl_buf_view(&file_text), err);
     if (rc == SL_E_BROKEN)
         rc = SL_E_USAGE;
     if (rc != SL_OK)
-        return sl_note(err, rc, _("reading '%s'"), sl_show(job->in).text);
+        return sl_note(err, rc, _("reading '%s'"), sl_printable(job->in).text);
     if (job->yes)
-        SL_TRY(sl_asker_may_ask(&d->state, &p->request, job->vouch, err));
-    if (sl_asker_is_member(d->journal, d->open.vault, &p->request, who) || job->vouch || !job->yes)
+        SL_TRY(sl_requester_check_allowed(&trustee->state, &loaded->request, job->vouch, err));
+    if (sl_requester_is_member(trustee->journal, trustee->prod.vault, &loaded->request, alias) ||
+        job->vouch || !job->yes)
         return SL_OK; /* a no reveals nothing, whoever asked */
-    sl_words_of("request", sl_buf_view(&p->bytes), words);
+    sl_verification_code_compute("request", sl_buf_view(&loaded->bytes), code);
     return sl_fail(err, SL_E_REFUSED,
                    _("this request is signed with a key that this key folder does not know\n"
                      "  compare this verification code aloud with the requester: %s\n"
                      "  if it matches, add --vouch"),
-                   words);
+                   code);
 }
 
 /* ---- answering ---- */
 
-static sl_rc make_answer(struct desk *d, const struct paper *p, bool yes, struct sl_answer *ret,
-                         struct sl_err *err)
+static sl_rc compute_answer(struct trustee_context *trustee, const struct loaded_request *loaded,
+                            bool approve, struct sl_answer *ret, struct sl_err *err)
 {
-    const struct sl_asked asked = { &d->quorum, &p->subject.key, &p->request };
+    const struct sl_answer_args args = { &trustee->quorum, &loaded->subject.key, &loaded->request };
     struct sl_share share = { 0 };
 
-    sl_rc rc = sl_vault_share(&d->open, &share, err);
+    sl_rc rc = sl_quorum_load_own_share(&trustee->prod, &share, err);
     if (rc == SL_OK)
-        rc = yes ? sl_answer_yes(&asked, &share, &d->open.vault->sign, NULL, ret, err)
-                 : sl_answer_no(&asked, share.number, &d->open.vault->sign, NULL, ret, err);
+        rc = approve ? sl_answer_create_approval(&args, &share, &trustee->prod.vault->sign_key,
+                                                 NULL, ret, err)
+                     : sl_answer_create_refusal(&args, share.number, &trustee->prod.vault->sign_key,
+                                                NULL, ret, err);
     sl_share_clear(&share);
     return rc;
 }
 
-static sl_rc give(struct desk *d, const struct paper *p, const struct sl_answer *a, const char *out,
-                  struct sl_err *err)
+static sl_rc send_answer(struct trustee_context *trustee, const struct loaded_request *loaded,
+                         const struct sl_answer *answer, const char *out, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(4096), care = sl_buf_upto(4096);
-    struct sl_age_recipient to;
-    struct sl_answer_care about;
-    struct sl_view bytes = { a->bytes, sizeof a->bytes };
-    struct sl_saying says = { .kind = SL_ENTRY_ANSWER, .body = bytes, .to = &to, .to_count = 1 };
+    SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(4096), journal_body = sl_buf_upto(4096);
+    struct sl_age_recipient recipient;
+    struct sl_answer_journal_body fields;
+    struct sl_view bytes = { answer->bytes, sizeof answer->bytes };
+    struct sl_entry_content content = {
+        .kind = SL_ENTRY_ANSWER, .body = bytes, .recipients = &recipient, .recipient_count = 1
+    };
 
-    SL_TRY(sl_age_recipient_read(sl_view_of(p->request.recipient), &to, err));
+    SL_TRY(sl_age_recipient_parse(sl_view_of(loaded->request.recipient), &recipient, err));
     if (out != NULL) {
-        SL_TRY(sl_age_seal(&to, 1, bytes, &sealed, err));
-        return sl_file_post_write(d->sl, out, SL_POST_ANSWER, sl_buf_view(&sealed), err);
+        SL_TRY(sl_age_encrypt(&recipient, 1, bytes, &encrypted, err));
+        return sl_file_write_armored(trustee->sl, out, SL_ARMOR_TEXT_ANSWER,
+                                     sl_buf_view(&encrypted), err);
     }
-    memcpy(about.request, p->request.hash, sizeof about.request);
-    memcpy(about.mark, a->mark, sizeof about.mark);
-    SL_TRY(sl_answer_care_write(&about, &care, err));
-    says.care = sl_buf_view(&care);
-    return sl_announce_with(d->sl, &d->open, d->journal, &says, err);
+    memcpy(fields.request, loaded->request.hash, sizeof fields.request);
+    memcpy(fields.duress_field, answer->mark, sizeof fields.duress_field);
+    SL_TRY(sl_answer_journal_body_write(&fields, &journal_body, err));
+    content.journal_body = sl_buf_view(&journal_body);
+    return sl_signers_publish_and_announce(trustee->sl, &trustee->prod, trustee->journal, &content,
+                                           err);
 }
 
-static sl_rc by_hand(sl_rc rc, const struct sl_answer_job *job, const char *id, struct sl_err *err)
+static sl_rc add_offline_hint(sl_rc rc, const struct sl_answer_job *job, const char *id,
+                              struct sl_err *err)
 {
-    char how[160];
+    char hint[160];
 
     (void)snprintf(
-        how, sizeof how,
+        hint, sizeof hint,
         _("or answer offline: run safelight %s %.*s --out FILE, and send FILE to the requester"),
         job->yes ? "approve" : "refuse", SL_REQUEST_ID_SHOW, id);
-    return sl_onward_by_hand(rc, how, err);
+    return sl_forward_add_offline_advice(rc, hint, err);
 }
 
-static sl_rc answer(struct desk *d, const struct sl_answer_job *job, struct paper *p,
-                    struct sl_answered *ret, struct sl_err *err)
+static sl_rc find_and_answer_request(struct trustee_context *trustee,
+                                     const struct sl_answer_job *job, struct loaded_request *loaded,
+                                     struct sl_answered *ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(journal_order) *order = NULL;
-    struct sl_answer a;
+    SL_AUTO_FREE(journal_motion) *motion = NULL;
+    struct sl_answer answer;
 
     if (job->out == NULL) /* it goes into the journal, which is there then */
-        SL_TRY(sl_journal_read_newest(d->journal, &d->open.voice, err));
+        SL_TRY(sl_journal_fetch_newest_entries(trustee->journal, &trustee->prod.reporter, err));
     if (job->in == NULL && strlen(job->id) >= SL_REQUEST_ID_MIN)
-        SL_TRY(sl_motion_find(d->journal, job->id, &order, err));
-    if (order != NULL)
-        return sl_order_answer(d->sl, &d->open, d->journal, order, job, ret, err);
-    if (sl_text_by_hand(job))
-        return sl_text_answer(d->sl, &d->open, &d->askers, NULL, job, ret, err);
-    SL_TRY(job->in != NULL ? from_text(d, job, p, err) : find_by_id(d, job->id, p, err));
-    if (p->text)
-        return sl_text_answer(d->sl, &d->open, &d->askers, p->entry, job, ret, err);
-    sl_requests_describe(d, p, &ret->line);
-    ret->subject = p->subject.shown;
+        SL_TRY(sl_motions_find_by_prefix(trustee->journal, job->id, &motion, err));
+    if (motion != NULL)
+        return sl_motion_vote(trustee->sl, &trustee->prod, trustee->journal, motion, job, ret, err);
+    if (sl_trustee_texts_is_offline_job(job))
+        return sl_trustee_texts_answer(trustee->sl, &trustee->prod, &trustee->requesters, NULL, job,
+                                       ret, err);
+    SL_TRY(job->in != NULL ? read_request_file(trustee, job, loaded, err)
+                           : find_request_by_id(trustee, job->id, loaded, err));
+    if (loaded->is_text_to_sign)
+        return sl_trustee_texts_answer(trustee->sl, &trustee->prod, &trustee->requesters,
+                                       loaded->entry, job, ret, err);
+    sl_requests_describe(trustee, loaded, &ret->line);
+    ret->subject = loaded->subject.shown;
     (void)snprintf(ret->locker, sizeof ret->locker, "%s", ret->line.locker);
-    (void)snprintf(ret->reason, sizeof ret->reason, "%s", p->request.reason);
+    (void)snprintf(ret->reason, sizeof ret->reason, "%s", loaded->request.reason);
     ret->line.locker = ret->locker;
     ret->line.reason = ret->reason;
     if (ret->line.expired && job->yes)
@@ -235,38 +255,40 @@ static sl_rc answer(struct desk *d, const struct sl_answer_job *job, struct pape
             err, SL_E_REFUSED,
             _("this request cannot be approved: the administrator revoked the key that signed it"));
     if (job->yes) {
-        SL_TRY(sl_asker_check_votes(d->sl, &d->state, &p->request, job->vouch, err));
-        SL_TRY(
-            sl_joint_before_yes(d->sl, &d->open, d->journal, p->subject.locker, job->names, err));
+        SL_TRY(sl_requester_check_not_voted_out(trustee->sl, &trustee->state, &loaded->request,
+                                                job->vouch, err));
+        SL_TRY(sl_joint_check_before_unlock(trustee->sl, &trustee->prod, trustee->journal,
+                                            loaded->subject.locker, job->names, err));
     }
     if (job->yes && job->confirm_subject != NULL)
         SL_TRY(job->confirm_subject(job->who, &ret->line, &ret->subject, err));
     else if (job->yes && job->confirm != NULL)
         SL_TRY(job->confirm(job->who, &ret->line, err));
     if (ret->line.said_yes && !job->yes)
-        sl_tell(d->sl, SL_SAY_WARNING,
-                _("you have already given your approval, and an approval cannot be revoked"));
-    SL_TRY(make_answer(d, p, job->yes, &a, err));
-    sl_rc rc = give(d, p, &a, job->out, err);
+        sl_log(trustee->sl, SL_SAY_WARNING,
+               _("you have already given your approval, and an approval cannot be revoked"));
+    SL_TRY(compute_answer(trustee, loaded, job->yes, &answer, err));
+    sl_rc rc = send_answer(trustee, loaded, &answer, job->out, err);
     if (rc != SL_OK && rc != SL_E_RETRY) /* what waits here was said */
         return rc;
-    SL_TRY(sl_said_note(&d->open, &p->request, job->yes ? SL_SAID_YES : SL_SAID_NO, err));
+    SL_TRY(sl_history_record_answer(&trustee->prod, &loaded->request,
+                                    job->yes ? SL_HISTORY_APPROVED : SL_HISTORY_REFUSED, err));
     ret->line.answered = true;
     ret->line.said_yes = job->yes;
     ret->line.said_no = !job->yes;
-    return by_hand(rc, job, ret->line.id, err);
+    return add_offline_hint(rc, job, ret->line.id, err);
 }
 
 sl_rc sl_answer_request(struct sl *sl, const struct sl_answer_job *job, struct sl_answered *ret,
                         struct sl_err *err)
 {
-    struct paper p = { 0 };
-    struct desk d = { 0 };
+    struct loaded_request loaded = { 0 };
+    struct trustee_context trustee = { 0 };
 
     *ret = (struct sl_answered){ 0 };
     ret->line.locker = ret->locker;
     ret->line.reason = ret->reason;
-    if (job->id == NULL ? job->in == NULL : sl_text_by_hand(job))
+    if (job->id == NULL ? job->in == NULL : sl_trustee_texts_is_offline_job(job))
         return sl_fail(err, SL_E_USAGE,
                        _("name a request by its id (see: safelight requests), or give a request "
                          "file with --in FILE"));
@@ -274,12 +296,12 @@ sl_rc sl_answer_request(struct sl *sl, const struct sl_answer_job *job, struct s
         return sl_fail(err, SL_E_USAGE, _("specify where to write the answer: --out FILE"));
     if (job->out != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
-    sl_rc rc = sl_requests_open(sl, &job->at, job->in != NULL, &d, err);
+    sl_rc rc = sl_requests_open_context(sl, &job->at, job->in != NULL, &trustee, err);
     if (rc == SL_OK)
-        rc = answer(&d, job, &p, ret, err);
+        rc = find_and_answer_request(&trustee, job, &loaded, ret, err);
     if (rc != SL_OK) /* a lost page would pass for a missing request */
-        rc = sl_journal_unless_lost(d.journal, rc, err);
-    sl_buf_clear(&p.bytes);
-    sl_requests_clear(&d);
+        rc = sl_journal_error_or(trustee.journal, rc, err);
+    sl_buf_clear(&loaded.bytes);
+    sl_requests_clear_context(&trustee);
     return rc;
 }

@@ -16,246 +16,271 @@
 #include "trustees/motions.h"
 #include "trustees/requesters.h"
 
-struct round { /* through the productions of a home */
+struct request_lister { /* through the productions of a home */
     struct sl *sl;
     const struct sl_home_at *at;
     bool all; /* not only each person's newest */
     /* All requests come first, then all texts, then all orders: NULL for what was shown. */
-    sl_request_each *each;
-    sl_request_subject_each *subject; /* instead of `each` */
-    sl_text_each *text;
-    sl_order_each *order;
-    void *who;
-    struct sl_secret *words; /* that opened the first one */
-    unsigned trusted;        /* productions of which this person is a trustee */
-    struct sl_err failed;    /* the first production whose requests are not known */
-    bool met;                /* keepers were added: nobody calls them before they were seen */
+    sl_request_each *on_request;
+    sl_request_subject_each *on_subject; /* instead of `each` */
+    sl_text_each *on_text;
+    sl_order_each *on_motion;
+    void *ctx;
+    struct sl_secret *passphrase; /* that opened the first one */
+    unsigned trustee_of_count;    /* productions of which this person is a trustee */
+    struct sl_err first_error;    /* the first production whose requests are not known */
+    bool has_new_keepers;         /* keepers were added: nobody calls them before they were seen */
 };
 
-static bool lists_requests(const struct round *r)
+static bool is_listing_requests(const struct request_lister *lister)
 {
-    return r->each != NULL || r->subject != NULL;
+    return lister->on_request != NULL || lister->on_subject != NULL;
 }
 
 /* Whether this person can read a request at all. */
-static bool is_for_me(struct desk *d, const struct sl_journal_entry *e)
+static bool can_decrypt_request(struct trustee_context *trustee, const struct sl_journal_entry *e)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
 
-    return sl_journal_body(d->journal, e, &body, NULL) != SL_E_REFUSED;
+    return sl_journal_decrypt_body(trustee->journal, e, &body, NULL) != SL_E_REFUSED;
 }
 
 /* An entry only claims the hash of its request. Of the author's entries that claim the same hash as
  * `listed`, prefer one that really holds that request, so that junk hides nothing. */
-static const struct sl_journal_entry *entry_with_request(struct desk *d,
-                                                         const struct sl_journal_entry *listed)
+static const struct sl_journal_entry *find_entry_with_request(struct trustee_context *trustee,
+                                                              const struct sl_journal_entry *listed)
 {
-    const uint8_t *hash = listed->says->request;
+    const uint8_t *hash = listed->fields->subject_hash;
     const struct sl_journal_entry *e = NULL, *best = NULL;
 
-    while ((e = sl_believed_about(d->journal, SL_ENTRY_REQUEST, hash, e)) != NULL) {
-        struct paper p = { 0 };
-        if (sl_believed_by(e, listed->says->by.key) && sl_entry_wins_tie(e, best) &&
-            sl_requests_read_entry(d, e, &p, NULL) == SL_OK &&
-            sl_same(p.request.hash, hash, sizeof p.request.hash))
+    while ((e = sl_trusted_next_entry_about(trustee->journal, SL_ENTRY_REQUEST, hash, e)) != NULL) {
+        struct loaded_request loaded = { 0 };
+        if (sl_trusted_is_written_by(e, listed->fields->author.key) && sl_entry_wins_tie(e, best) &&
+            sl_requests_read_entry(trustee, e, &loaded, NULL) == SL_OK &&
+            sl_constant_time_equal(loaded.request.hash, hash, sizeof loaded.request.hash))
             best = e;
-        sl_buf_clear(&p.bytes);
+        sl_buf_clear(&loaded.bytes);
     }
     return best != NULL ? best : listed;
 }
 
-static sl_rc list_request(struct desk *d, const struct round *r, const struct sl_asked_row *row,
-                          struct sl_err *err)
+static sl_rc list_unlock_request(struct trustee_context *trustee,
+                                 const struct request_lister *lister,
+                                 const struct sl_requester_entry *row, struct sl_err *err)
 {
-    struct paper p = { 0 };
+    struct loaded_request loaded = { 0 };
     struct sl_request_line line;
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_requests_read_entry(d, entry_with_request(d, row->entry), &p, &why);
+    sl_rc rc = sl_requests_read_entry(trustee, find_entry_with_request(trustee, row->entry),
+                                      &loaded, &cause);
     if (rc == SL_OK) {
-        sl_requests_describe(d, &p, &line);
-        line.production = d->open.vault->alias;
+        sl_requests_describe(trustee, &loaded, &line);
+        line.production = trustee->prod.vault->alias;
         line.sent = row->sent;
-        rc = r->subject != NULL ? r->subject(r->who, &line, &p.subject.shown, err)
-                                : r->each(r->who, &line, err);
-    } else if (d->quorum.epoch > 0 && !is_for_me(d, row->entry)) {
+        rc = lister->on_subject != NULL
+                 ? lister->on_subject(lister->ctx, &line, &loaded.subject.shown, err)
+                 : lister->on_request(lister->ctx, &line, err);
+    } else if (trustee->quorum.epoch > 0 && !can_decrypt_request(trustee, row->entry)) {
         rc = SL_OK;                 /* those before were asked */
     } else if (rc != SL_E_SYSTEM) { /* somebody's doing: said, and passed over */
-        sl_tell(d->sl, SL_SAY_WARNING, _("a request to the trustees cannot be answered: %s"),
-                why.text);
+        sl_log(trustee->sl, SL_SAY_WARNING, _("a request to the trustees cannot be answered: %s"),
+               cause.text);
         rc = SL_OK;
     } else {
-        (void)sl_fail(err, rc, "%s", why.text);
+        (void)sl_fail(err, rc, "%s", cause.text);
     }
-    sl_buf_clear(&p.bytes);
+    sl_buf_clear(&loaded.bytes);
     return rc;
 }
 
-static sl_rc list_all(struct desk *d, const struct round *r, struct sl_err *err)
+static sl_rc list_unlock_requests(struct trustee_context *trustee,
+                                  const struct request_lister *lister, struct sl_err *err)
 {
-    struct sl_asked_row *rows = NULL;
+    struct sl_requester_entry *rows = NULL;
     size_t count = 0;
 
-    if (sl_vault_trustee(d->open.vault) == 0) /* they were asked before, or will be */
+    /* they were asked before, or will be */
+    if (sl_quorum_own_trustee_number(trustee->prod.vault) == 0)
         return SL_OK;
-    sl_rc rc = sl_asked_rows(d->journal, SL_ENTRY_REQUEST, r->all, &rows, &count, err);
+    sl_rc rc = sl_requesters_list_entries(trustee->journal, SL_ENTRY_REQUEST, lister->all, &rows,
+                                          &count, err);
     for (size_t i = 0; i < count && rc == SL_OK; i++)
-        rc = list_request(d, r, &rows[i], err);
+        rc = list_unlock_request(trustee, lister, &rows[i], err);
     free(rows);
     return rc;
 }
 
-static sl_rc list_texts(struct desk *d, const struct round *r, struct sl_err *err)
+static sl_rc list_texts_to_sign(struct trustee_context *trustee,
+                                const struct request_lister *lister, struct sl_err *err)
 {
-    return sl_text_list(d->sl, &d->open, &d->askers, r->all, r->text, r->who, err);
+    return sl_trustee_texts_list(trustee->sl, &trustee->prod, &trustee->requesters, lister->all,
+                                 lister->on_text, lister->ctx, err);
 }
 
 /* Those that a trustee of today can still say yes to, or has to do something for. */
-static sl_rc list_if_open(void *who, const struct sl_order_shown *line, struct sl_err *err)
+static sl_rc list_motion_if_pending(void *ctx, const struct sl_order_shown *line,
+                                    struct sl_err *err)
 {
-    const struct round *r = who;
+    const struct request_lister *lister = ctx;
 
-    return line->mine || (!line->holds && line->why_not[0] == '\0') ? r->order(r->who, line, err)
-                                                                    : SL_OK;
+    return line->mine || (!line->holds && line->why_not[0] == '\0')
+               ? lister->on_motion(lister->ctx, line, err)
+               : SL_OK;
 }
 
-static sl_rc list_orders(struct desk *d, const struct round *r, struct sl_err *err)
+static sl_rc list_pending_motions(struct trustee_context *trustee,
+                                  const struct request_lister *lister, struct sl_err *err)
 {
-    struct round own = *r;
+    struct request_lister copy = *lister;
 
-    return sl_order_show_each(&d->open, d->journal, list_if_open, &own, err);
+    return sl_motion_describe_each(&trustee->prod, trustee->journal, list_motion_if_pending, &copy,
+                                   err);
 }
 
-static sl_rc list_known(struct round *r, const char *alias, struct desk *d, struct sl_err *err)
+static sl_rc open_and_list_production(struct request_lister *lister, const char *alias,
+                                      struct trustee_context *trustee, struct sl_err *err)
 {
-    struct sl_home_at at = *r->at;
+    struct sl_home_at at = *lister->at;
 
     at.production = alias;
-    SL_TRY(sl_vault_open_with(r->sl, &at, r->words, &d->open, err));
-    if (r->words == NULL && d->open.words != NULL)
-        SL_TRY(sl_secret_copy(sl_secret_expose(d->open.words), &r->words, err));
-    if (d->open.vault->role != SL_ROLE_TRUSTEE)
+    SL_TRY(sl_production_open_with_passphrase(lister->sl, &at, lister->passphrase, &trustee->prod,
+                                              err));
+    if (lister->passphrase == NULL && trustee->prod.passphrase != NULL)
+        SL_TRY(
+            sl_secret_copy(sl_secret_expose(trustee->prod.passphrase), &lister->passphrase, err));
+    if (trustee->prod.vault->role != SL_ROLE_TRUSTEE)
         return SL_OK;
-    r->trusted++;
+    lister->trustee_of_count++;
     /* where keepers moved was shown a moment ago: the next command tries it */
-    if (!lists_requests(r))
-        d->open.tried = UINT32_MAX;
-    sl_rc rc = sl_requests_load(d, false, err);
-    r->met |= d->open.met_keepers;
+    if (!is_listing_requests(lister))
+        trustee->prod.moves_tried = UINT32_MAX;
+    sl_rc rc = sl_requests_load_journal(trustee, false, err);
+    lister->has_new_keepers |= trustee->prod.has_deferred_keepers;
     SL_TRY(rc);
-    return (lists_requests(r) ? list_all : r->text != NULL ? list_texts : list_orders)(d, r, err);
+    return (is_listing_requests(lister) ? list_unlock_requests
+            : lister->on_text != NULL   ? list_texts_to_sign
+                                        : list_pending_motions)(trustee, lister, err);
 }
 
 /* Keepers that are away, or a damaged file, hide no other production's requests. */
-static sl_rc list_next(void *who, const char *alias, struct sl_err *err)
+static sl_rc try_list_production(void *ctx, const char *alias, struct sl_err *err)
 {
-    struct round *r = who;
-    struct desk d = { .sl = r->sl };
-    struct sl_err why = { 0 };
+    struct request_lister *lister = ctx;
+    struct trustee_context trustee = { .sl = lister->sl };
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = list_known(r, alias, &d, &why);
-    sl_requests_clear(&d);
+    sl_rc rc = open_and_list_production(lister, alias, &trustee, &cause);
+    sl_requests_clear_context(&trustee);
     if (rc == SL_OK)
         return SL_OK;
-    (void)sl_note(&why, rc, _("looking for requests in production '%s'"), alias);
+    (void)sl_note(&cause, rc, _("looking for requests in production '%s'"), alias);
     if (rc != SL_E_RETRY && rc != SL_E_MISSING && rc != SL_E_BROKEN)
-        return sl_fail(err, rc, "%s", why.text);
-    if (r->failed.rc == SL_OK)
-        r->failed = why;
-    else if (lists_requests(r)) /* said once, not again for its texts */
-        sl_tell(r->sl, SL_SAY_WARNING, "%s", why.text);
+        return sl_fail(err, rc, "%s", cause.text);
+    if (lister->first_error.rc == SL_OK)
+        lister->first_error = cause;
+    else if (is_listing_requests(lister)) /* said once, not again for its texts */
+        sl_log(lister->sl, SL_SAY_WARNING, "%s", cause.text);
     return SL_OK;
 }
 
-static sl_rc list_home(struct round *r, struct sl_home *home, struct sl_err *err)
+static sl_rc list_all_productions(struct request_lister *lister, struct sl_home *home,
+                                  struct sl_err *err)
 {
-    SL_TRY(sl_home_productions(home, list_next, r, err));
-    r->each = NULL;
-    r->subject = NULL;
-    if (r->text != NULL && r->met)
-        sl_tell(r->sl, SL_SAY_WARNING,
-                _("somebody has added keepers that are new to this key folder: check them "
-                  "(safelight keeper list); the next command contacts them, and shows the texts "
-                  "that are waiting for your signature"));
-    else if (r->text != NULL)
-        SL_TRY(sl_home_productions(home, list_next, r, err));
-    r->text = NULL;
-    if (r->order != NULL && !r->met)
-        SL_TRY(sl_home_productions(home, list_next, r, err));
-    if (r->failed.rc != SL_OK)
-        return sl_fail(err, r->failed.rc, "%s", r->failed.text);
-    return r->trusted > 0 ? SL_OK : sl_fail(err, SL_E_REFUSED, _("only a trustee can do this"));
+    SL_TRY(sl_home_list_productions(home, try_list_production, lister, err));
+    lister->on_request = NULL;
+    lister->on_subject = NULL;
+    if (lister->on_text != NULL && lister->has_new_keepers)
+        sl_log(lister->sl, SL_SAY_WARNING,
+               _("somebody has added keepers that are new to this key folder: check them "
+                 "(safelight keeper list); the next command contacts them, and shows the texts "
+                 "that are waiting for your signature"));
+    else if (lister->on_text != NULL)
+        SL_TRY(sl_home_list_productions(home, try_list_production, lister, err));
+    lister->on_text = NULL;
+    if (lister->on_motion != NULL && !lister->has_new_keepers)
+        SL_TRY(sl_home_list_productions(home, try_list_production, lister, err));
+    if (lister->first_error.rc != SL_OK)
+        return sl_fail(err, lister->first_error.rc, "%s", lister->first_error.text);
+    return lister->trustee_of_count > 0
+               ? SL_OK
+               : sl_fail(err, SL_E_REFUSED, _("only a trustee can do this"));
 }
 
-static sl_rc count_one(void *who, const char *alias, struct sl_err *err)
+static sl_rc count_production(void *ctx, const char *alias, struct sl_err *err)
 {
     (void)alias;
     (void)err;
-    ++*(unsigned *)who;
+    ++*(unsigned *)ctx;
     return SL_OK;
 }
 
-static sl_rc list_one(struct round *r, struct sl_err *err)
+static sl_rc list_single_production(struct request_lister *lister, struct sl_err *err)
 {
-    struct desk d = { 0 };
-    sl_rc rc = sl_requests_open(r->sl, r->at, false, &d, err);
+    struct trustee_context trustee = { 0 };
+    sl_rc rc = sl_requests_open_context(lister->sl, lister->at, false, &trustee, err);
 
     if (rc == SL_OK)
-        rc = list_all(&d, r, err);
-    if (rc == SL_OK && r->text != NULL)
-        rc = list_texts(&d, r, err);
-    if (rc == SL_OK && r->order != NULL)
-        rc = list_orders(&d, r, err);
-    sl_requests_clear(&d);
+        rc = list_unlock_requests(&trustee, lister, err);
+    if (rc == SL_OK && lister->on_text != NULL)
+        rc = list_texts_to_sign(&trustee, lister, err);
+    if (rc == SL_OK && lister->on_motion != NULL)
+        rc = list_pending_motions(&trustee, lister, err);
+    sl_requests_clear_context(&trustee);
     return rc;
 }
 
-static sl_rc list(struct round *r, struct sl_err *err)
+static sl_rc list_pending_items(struct request_lister *lister, struct sl_err *err)
 {
     SL_AUTO_FREE(home) *home = NULL;
-    unsigned known = 0;
+    unsigned production_count = 0;
 
-    if (r->at->production != NULL || r->at->kit != NULL)
-        return list_one(r, err);
-    SL_TRY(sl_people_home(r->sl, r->at, false, &home, err));
-    SL_TRY(sl_home_productions(home, count_one, &known, err));
-    sl_rc rc = known > 1 ? list_home(r, home, err) : list_one(r, err);
-    sl_secret_free(r->words);
+    if (lister->at->production != NULL || lister->at->kit != NULL)
+        return list_single_production(lister, err);
+    SL_TRY(sl_identity_open_home(lister->sl, lister->at, false, &home, err));
+    SL_TRY(sl_home_list_productions(home, count_production, &production_count, err));
+    sl_rc rc = production_count > 1 ? list_all_productions(lister, home, err)
+                                    : list_single_production(lister, err);
+    sl_secret_free(lister->passphrase);
     return rc;
 }
 
 sl_rc sl_asked(struct sl *sl, const struct sl_asked_job *job, struct sl_err *err)
 {
-    struct round r = { .sl = sl,
-                       .at = &job->at,
-                       .all = !job->newest,
-                       .each = job->request,
-                       .subject = job->subject,
-                       .text = job->text,
-                       .order = job->order,
-                       .who = job->who };
+    struct request_lister lister = { .sl = sl,
+                                     .at = &job->at,
+                                     .all = !job->newest,
+                                     .on_request = job->request,
+                                     .on_subject = job->subject,
+                                     .on_text = job->text,
+                                     .on_motion = job->order,
+                                     .ctx = job->who };
 
-    return list(&r, err);
+    return list_pending_items(&lister, err);
 }
 
 sl_rc sl_asked_list(struct sl *sl, const struct sl_home_at *at, sl_request_each *each,
-                    sl_text_each *text, void *who, struct sl_err *err)
+                    sl_text_each *text, void *ctx, struct sl_err *err)
 {
-    struct round r = { .sl = sl, .at = at, .all = true, .each = each, .text = text, .who = who };
+    struct request_lister lister = {
+        .sl = sl, .at = at, .all = true, .on_request = each, .on_text = text, .ctx = ctx
+    };
 
-    return list(&r, err);
+    return list_pending_items(&lister, err);
 }
 
 sl_rc sl_asked_newest(struct sl *sl, const struct sl_home_at *at, sl_request_each *each,
-                      sl_text_each *text, void *who, struct sl_err *err)
+                      sl_text_each *text, void *ctx, struct sl_err *err)
 {
-    struct round r = { .sl = sl, .at = at, .each = each, .text = text, .who = who };
+    struct request_lister lister = {
+        .sl = sl, .at = at, .on_request = each, .on_text = text, .ctx = ctx
+    };
 
-    return list(&r, err);
+    return list_pending_items(&lister, err);
 }
 
-sl_rc sl_request_list(struct sl *sl, const struct sl_home_at *at, sl_request_each *each, void *who,
+sl_rc sl_request_list(struct sl *sl, const struct sl_home_at *at, sl_request_each *each, void *ctx,
                       struct sl_err *err)
 {
-    return sl_asked_list(sl, at, each, NULL, who, err);
+    return sl_asked_list(sl, at, each, NULL, ctx, err);
 }

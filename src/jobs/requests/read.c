@@ -14,71 +14,78 @@
 #include "trustees/requesters.h"
 #include "trustees/trustee_history.h"
 
-void sl_requests_clear(struct desk *d)
+void sl_requests_clear_context(struct trustee_context *trustee)
 {
-    sl_askers_clear(&d->askers);
-    sl_text_ids_clear(&d->subjects.statements);
-    sl_production_state_clear(&d->state);
-    sl_vault_open_clear(&d->open);
+    sl_requesters_clear(&trustee->requesters);
+    sl_testimony_key_ids_clear(&trustee->sources.statements);
+    sl_production_state_clear(&trustee->state);
+    sl_production_clear(&trustee->prod);
 }
 
 /* The vault is open: what its production says. */
-sl_rc sl_requests_load(struct desk *d, bool by_hand, struct sl_err *err)
+sl_rc sl_requests_load_journal(struct trustee_context *trustee, bool offline, struct sl_err *err)
 {
-    const struct sl_err *why = &d->state.unread;
-    struct sl_err failed = { 0 };
+    const struct sl_err *cause = &trustee->state.load_error;
+    struct sl_err read_error = { 0 };
 
-    d->open.people = true;
-    const sl_rc rc = sl_production_read(d->sl, &d->open, SL_READ_OR_MAIL, &d->state, &failed);
-    d->journal = d->state.journal;
-    if (rc != SL_OK && d->state.known == NULL)
-        return sl_fail_kind(err, sl_fail(err, rc, "%s", failed.text), failed.kind);
-    if (d->journal == NULL && !by_hand)
-        return sl_fail_kind(err, sl_fail(err, why->rc, "%s", why->text), why->kind);
-    if (d->journal == NULL)
-        sl_tell(d->sl, SL_SAY_WARNING, "%s", why->text);
-    SL_TRY(sl_vault_quorum(d->open.vault, &d->quorum, err)); /* others may be in force since */
-    d->subjects =
-        (struct sl_subjects){ .vault = d->open.vault, .quorum = &d->quorum, .askers = &d->askers };
-    return sl_askers_look(d->journal, &d->askers, err);
+    trustee->prod.control_only = true;
+    const sl_rc rc = sl_production_state_read(trustee->sl, &trustee->prod, SL_READ_OR_MAIL,
+                                              &trustee->state, &read_error);
+    trustee->journal = trustee->state.journal;
+    if (rc != SL_OK && trustee->state.known == NULL)
+        return sl_fail_kind(err, sl_fail(err, rc, "%s", read_error.text), read_error.kind);
+    if (trustee->journal == NULL && !offline)
+        return sl_fail_kind(err, sl_fail(err, cause->rc, "%s", cause->text), cause->kind);
+    if (trustee->journal == NULL)
+        sl_log(trustee->sl, SL_SAY_WARNING, "%s", cause->text);
+    /* others may be in force since */
+    SL_TRY(sl_quorum_load_current(trustee->prod.vault, &trustee->quorum, err));
+    trustee->sources = (struct sl_subject_sources){ .vault = trustee->prod.vault,
+                                                    .quorum = &trustee->quorum,
+                                                    .requesters = &trustee->requesters };
+    return sl_requesters_load(trustee->journal, &trustee->requesters, err);
 }
 
-sl_rc sl_requests_open(struct sl *sl, const struct sl_home_at *at, bool by_hand, struct desk *d,
-                       struct sl_err *err)
+sl_rc sl_requests_open_context(struct sl *sl, const struct sl_home_at *at, bool offline,
+                               struct trustee_context *trustee, struct sl_err *err)
 {
-    *d = (struct desk){ .sl = sl };
-    SL_TRY(sl_vault_open_as(sl, at, SL_ROLE_TRUSTEE, &d->open, err));
-    return sl_requests_load(d, by_hand, err);
+    *trustee = (struct trustee_context){ .sl = sl };
+    SL_TRY(sl_production_open_as(sl, at, SL_ROLE_TRUSTEE, &trustee->prod, err));
+    return sl_requests_load_journal(trustee, offline, err);
 }
 
 /* ---- one request ---- */
 
 /* Everything that a trustee's program checks before it computes anything with C: signature, locker,
  * production, epochs, and the locker's proof. */
-sl_rc sl_requests_verify(struct desk *d, struct paper *p, struct sl_view letter, struct sl_err *err)
+sl_rc sl_requests_verify(struct trustee_context *trustee, struct loaded_request *loaded,
+                         struct sl_view file_text, struct sl_err *err)
 {
-    const struct sl_vault *v = d->open.vault;
+    const struct sl_vault *v = trustee->prod.vault;
 
-    SL_TRY(sl_request_read(sl_buf_view(&p->bytes), &p->request, err));
-    if (!sl_same(p->request.production, v->production, sizeof v->production))
+    SL_TRY(sl_request_read(sl_buf_view(&loaded->bytes), &loaded->request, err));
+    if (!sl_constant_time_equal(loaded->request.production, v->production, sizeof v->production))
         return sl_fail_kind(
             err,
             sl_fail(err, SL_E_REFUSED,
                     _("this request to the trustees belongs to another production")),
             "not-for-me");
-    SL_TRY(sl_subject_of(&d->subjects, &p->request, letter, &p->subject, err));
-    return sl_request_check(&d->quorum, &p->subject.key, &p->request, err);
+    SL_TRY(sl_subject_of_request(&trustee->sources, &loaded->request, file_text, &loaded->subject,
+                                 err));
+    return sl_request_check_matches_locker(&trustee->quorum, &loaded->subject.key, &loaded->request,
+                                           err);
 }
 
-sl_rc sl_requests_read_entry(struct desk *d, const struct sl_journal_entry *e, struct paper *p,
-                             struct sl_err *err)
+sl_rc sl_requests_read_entry(struct trustee_context *trustee, const struct sl_journal_entry *e,
+                             struct loaded_request *loaded, struct sl_err *err)
 {
 
-    p->bytes = sl_buf_upto(SL_SLIP_BYTES);
-    p->entry = e;
-    SL_TRY(sl_journal_body(d->journal, e, &p->bytes, err));
-    SL_TRY(sl_requests_verify(d, p, (struct sl_view){ 0 }, err));
-    if (!sl_same(p->request.requester, e->says->by.key, sizeof e->says->by.key))
+    loaded->bytes = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    loaded->entry = e;
+    SL_TRY(sl_journal_decrypt_body(trustee->journal, e, &loaded->bytes, err));
+    SL_TRY(sl_requests_verify(trustee, loaded, (struct sl_view){ 0 }, err));
+    if (!sl_constant_time_equal(loaded->request.requester, e->fields->author.key,
+                                sizeof e->fields->author.key))
         return sl_fail(err, SL_E_REFUSED,
                        _("this request to the trustees is not valid and may be forged: the request "
                          "and its journal entry are signed with different keys"));
@@ -88,59 +95,67 @@ sl_rc sl_requests_read_entry(struct desk *d, const struct sl_journal_entry *e, s
 /* ---- what was answered before ---- */
 
 /* Answers are sealed to who asked: only the home's note tells the trustee what was said. */
-static void show_said(struct desk *d, const struct paper *p, struct sl_request_line *line)
+static void describe_earlier_answer(struct trustee_context *trustee,
+                                    const struct loaded_request *loaded,
+                                    struct sl_request_line *line)
 {
-    enum sl_said said = SL_SAID_NOTHING;
-    struct sl_err why = { 0 };
+    enum sl_history_answer earlier = SL_HISTORY_UNANSWERED;
+    struct sl_err cause = { 0 };
 
-    if (sl_said_show(&d->open, &p->request, &said, &why) != SL_OK)
-        sl_tell(d->sl, SL_SAY_WARNING,
-                _("cannot record in the key folder that you have seen this request: %s"), why.text);
-    line->said_yes = said == SL_SAID_YES;
-    line->said_no = said == SL_SAID_NO;
-    line->answered = said != SL_SAID_NOTHING ||
-                     sl_believed_mine(d->journal, d->open.vault, SL_ENTRY_ANSWER, p->request.hash);
+    if (sl_history_record_shown(&trustee->prod, &loaded->request, &earlier, &cause) != SL_OK)
+        sl_log(trustee->sl, SL_SAY_WARNING,
+               _("cannot record in the key folder that you have seen this request: %s"),
+               cause.text);
+    line->said_yes = earlier == SL_HISTORY_APPROVED;
+    line->said_no = earlier == SL_HISTORY_REFUSED;
+    line->answered = earlier != SL_HISTORY_UNANSWERED ||
+                     sl_trusted_has_own_entry(trustee->journal, trustee->prod.vault,
+                                              SL_ENTRY_ANSWER, loaded->request.hash);
 }
 
 /* ---- showing one ---- */
 
-static unsigned others_of(const struct desk *d, const struct paper *p)
+static unsigned count_other_locker_requests(const struct trustee_context *trustee,
+                                            const struct loaded_request *loaded)
 {
     const struct sl_journal_entry *e = NULL;
     unsigned count = 0;
 
-    while ((e = sl_believed(d->journal, SL_ENTRY_REQUEST, e)) != NULL)
-        count += e != p->entry && (e->locker >= 0 || p->subject.shown.later) &&
-                         e->locker == p->subject.locker &&
-                         sl_id_same(&e->says->locker, &p->request.locker)
+    while ((e = sl_trusted_next_entry(trustee->journal, SL_ENTRY_REQUEST, e)) != NULL)
+        count += e != loaded->entry && (e->locker >= 0 || loaded->subject.shown.later) &&
+                         e->locker == loaded->subject.locker &&
+                         sl_id_equal(&e->fields->locker, &loaded->request.locker)
                      ? 1
                      : 0;
     return count;
 }
 
-void sl_requests_describe(struct desk *d, const struct paper *p, struct sl_request_line *line)
+void sl_requests_describe(struct trustee_context *trustee, const struct loaded_request *loaded,
+                          struct sl_request_line *line)
 {
-    struct sl_asker asks;
+    struct sl_requester requester;
 
     *line = (struct sl_request_line){ 0 };
-    sl_request_text(&p->request, line->id);
-    (void)sl_asker_is_member(d->journal, d->open.vault, &p->request, line->who);
-    sl_asker_of(&d->askers, p->request.requester, &asks);
-    line->namesakes = asks.namesakes;
-    line->named = asks.named;
-    line->revoked =
-        d->state.known != NULL && sl_journal_revoked(d->state.known, p->request.requester);
-    sl_words_of("request", sl_buf_view(&p->bytes), line->words);
-    line->locker = p->subject.name;
-    line->reason = p->request.reason;
-    line->epoch = p->request.locker_epoch;
-    if (p->entry != NULL)
-        line->claimed = p->entry->claimed;
-    line->expires = p->request.expires;
+    sl_history_request_hash_hex(&loaded->request, line->id);
+    (void)sl_requester_is_member(trustee->journal, trustee->prod.vault, &loaded->request,
+                                 line->who);
+    sl_requester_look_up(&trustee->requesters, loaded->request.requester, &requester);
+    line->namesakes = requester.lookalike_count;
+    line->named = requester.named_at;
+    line->revoked = trustee->state.known != NULL &&
+                    sl_journal_is_key_revoked(trustee->state.known, loaded->request.requester);
+    sl_verification_code_compute("request", sl_buf_view(&loaded->bytes), line->words);
+    line->locker = loaded->subject.name;
+    line->reason = loaded->request.reason;
+    line->epoch = loaded->request.locker_epoch;
+    if (loaded->entry != NULL)
+        line->claimed = loaded->entry->claimed_time;
+    line->expires = loaded->request.expires;
     /* Advice that depends on a clock: without one there is none. */
-    line->expired = sl_request_fresh(&p->request, sl_people_now(d->sl), NULL) != SL_OK;
-    line->others = others_of(d, p);
-    line->need = d->quorum.need;
-    line->trustees = d->quorum.count;
-    show_said(d, p, line);
+    line->expired = sl_request_check_not_expired(&loaded->request,
+                                                 sl_members_unix_time(trustee->sl), NULL) != SL_OK;
+    line->others = count_other_locker_requests(trustee, loaded);
+    line->need = trustee->quorum.need;
+    line->trustees = trustee->quorum.count;
+    describe_earlier_answer(trustee, loaded, line);
 }

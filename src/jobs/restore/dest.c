@@ -13,12 +13,12 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-#define PIECE       (1u << 20)
-#define TEMPS_TRIES 8u
+#define HASH_BLOCK_BYTES  (1u << 20)
+#define TEMP_DIR_ATTEMPTS 8u
 
 /* ---- leftovers of killed runs ---- */
 
-static void empty_temps(const struct sl_os *os, int dir)
+static void remove_files_in_dir(const struct sl_os *os, int dir)
 {
     struct sl_os_entry e[32];
     ssize_t count = 0;
@@ -28,99 +28,103 @@ static void empty_temps(const struct sl_os *os, int dir)
             (void)os->unlinkat(os->self, dir, e[i].name, 0);
 }
 
-static void clear_leftovers(struct restore *r)
+static void remove_stale_temp_dirs(struct restore *r)
 {
     struct sl_os_entry e;
     const struct sl_os *os = r->os;
 
-    SL_AUTO_FD list = { os, sl_beneath_open(r, r->dest.fd, ".", O_RDONLY | O_DIRECTORY) };
+    SL_AUTO_FD list = { os, sl_restore_open_beneath(r, r->dest.fd, ".", O_RDONLY | O_DIRECTORY) };
     while (list.fd >= 0 && os->list(os->self, list.fd, &e, 1) == 1) {
-        if (strncmp(e.name, SL_RESTORE_TEMPS, strlen(SL_RESTORE_TEMPS)) != 0)
+        if (strncmp(e.name, SL_RESTORE_TEMP_PREFIX, strlen(SL_RESTORE_TEMP_PREFIX)) != 0)
             continue;
-        SL_AUTO_FD dir = { os, sl_beneath_open(r, r->dest.fd, e.name, O_RDONLY | O_DIRECTORY) };
+        SL_AUTO_FD dir = { os,
+                           sl_restore_open_beneath(r, r->dest.fd, e.name, O_RDONLY | O_DIRECTORY) };
         if (dir.fd < 0 || os->lock(os->self, dir.fd) != 0)
             continue; /* another run is at work there */
-        empty_temps(os, dir.fd);
+        remove_files_in_dir(os, dir.fd);
         (void)os->unlinkat(os->self, r->dest.fd, e.name, AT_REMOVEDIR);
     }
 }
 
 /* A folder of our own, locked. Another run may take it for a leftover before the lock is ours: then
  * it is gone, or will be, and another is made. */
-static bool try_temps(struct restore *r)
+static bool try_create_temp_dir(struct restore *r)
 {
     const struct sl_os *os = r->os;
-    struct sl_id draw;
-    char hex[SL_FOLDER_TEXT];
-    struct stat ours, named;
+    struct sl_id random_id;
+    char hex[SL_ID_TEXT];
+    struct stat by_fd, by_name;
 
-    sl_id_draw(&draw);
-    sl_id_text(&draw, hex);
-    (void)snprintf(r->temps_name, sizeof r->temps_name, SL_RESTORE_TEMPS "%.16s", hex);
-    if (os->mkdirat(os->self, r->dest.fd, r->temps_name, 0700) != 0)
+    sl_id_generate(&random_id);
+    sl_id_text(&random_id, hex);
+    (void)snprintf(r->temp_dir_name, sizeof r->temp_dir_name, SL_RESTORE_TEMP_PREFIX "%.16s", hex);
+    if (os->mkdirat(os->self, r->dest.fd, r->temp_dir_name, 0700) != 0)
         return false;
-    r->temps =
-        (struct sl_fd){ os, sl_beneath_open(r, r->dest.fd, r->temps_name, O_RDONLY | O_DIRECTORY) };
-    if (r->temps.fd >= 0 && os->lock(os->self, r->temps.fd) == 0 &&
-        os->fstat(os->self, r->temps.fd, &ours) == 0 &&
-        os->fstatat(os->self, r->dest.fd, r->temps_name, &named) == 0 &&
-        ours.st_ino == named.st_ino)
+    r->temp_dir = (struct sl_fd){ os, sl_restore_open_beneath(r, r->dest.fd, r->temp_dir_name,
+                                                              O_RDONLY | O_DIRECTORY) };
+    if (r->temp_dir.fd >= 0 && os->lock(os->self, r->temp_dir.fd) == 0 &&
+        os->fstat(os->self, r->temp_dir.fd, &by_fd) == 0 &&
+        os->fstatat(os->self, r->dest.fd, r->temp_dir_name, &by_name) == 0 &&
+        by_fd.st_ino == by_name.st_ino)
         return true;
-    int why = errno;
-    sl_fd_clear(&r->temps);
-    (void)os->unlinkat(os->self, r->dest.fd, r->temps_name, AT_REMOVEDIR);
-    errno = why;
+    int saved_errno = errno;
+    sl_fd_clear(&r->temp_dir);
+    (void)os->unlinkat(os->self, r->dest.fd, r->temp_dir_name, AT_REMOVEDIR);
+    errno = saved_errno;
     return false;
 }
 
-sl_rc sl_dest_open(struct restore *r, struct sl_err *err)
+sl_rc sl_restore_dest_open(struct restore *r, struct sl_err *err)
 {
     const struct sl_os *os = r->os;
-    char name[PATH_SHOWN];
+    char name[DISPLAY_PATH_TEXT];
 
-    if (os->mkdirat(os->self, SL_OS_CWD, r->in->dest, 0777) != 0 && errno != EEXIST)
+    if (os->mkdirat(os->self, SL_OS_CWD, r->args->dest, 0777) != 0 && errno != EEXIST)
         return sl_fail_errno(err, _("cannot create the folder '%s'"),
-                             sl_dest_shown(r->in->dest, name));
-    r->dest = (struct sl_fd){ os, os->open(os->self, SL_OS_CWD, r->in->dest, O_RDONLY | O_DIRECTORY,
-                                           0, 0) };
+                             sl_restore_display_path(r->args->dest, name));
+    r->dest = (struct sl_fd){ os, os->open(os->self, SL_OS_CWD, r->args->dest,
+                                           O_RDONLY | O_DIRECTORY, 0, 0) };
     if (r->dest.fd < 0)
         return sl_fail_errno(err, _("cannot open the folder '%s'"),
-                             sl_dest_shown(r->in->dest, name));
-    if (sl_plan_is_all(r) && r->in->under == NULL) /* it gets its mode again at the end */
-        (void)sl_open_to_owner(r, r->dest.fd);     /* not ours to change: it may do as it is */
-    clear_leftovers(r);
-    SL_TRY(sl_names_begin(r, err));
-    for (unsigned i = 0; i < TEMPS_TRIES; i++)
-        if (try_temps(r)) {
-            sl_dest_learn_case(r);
-            return sl_dest_learn_names(r, err);
+                             sl_restore_display_path(r->args->dest, name));
+    /* it gets its mode again at the end */
+    /* not ours to change: it may do as it is */
+    if (sl_restore_wants_whole_roll(r) && r->args->subfolder == NULL)
+        (void)sl_restore_give_owner_access(r, r->dest.fd);
+    remove_stale_temp_dirs(r);
+    SL_TRY(sl_restore_init_rename_queue(r, err));
+    for (unsigned i = 0; i < TEMP_DIR_ATTEMPTS; i++)
+        if (try_create_temp_dir(r)) {
+            sl_restore_probe_case_folding(r);
+            return sl_restore_probe_dest_limits(r, err);
         }
-    return sl_fail_errno(err, _("cannot write to '%s'"), sl_dest_shown(r->in->dest, name));
+    return sl_fail_errno(err, _("cannot write to '%s'"),
+                         sl_restore_display_path(r->args->dest, name));
 }
 
-void sl_dest_drop_temps(struct restore *r)
+void sl_restore_remove_temp_dir(struct restore *r)
 {
-    if (r->temps.fd < 0)
+    if (r->temp_dir.fd < 0)
         return;
-    SL_AUTO_FD dir = { r->os,
-                       sl_beneath_open(r, r->dest.fd, r->temps_name, O_RDONLY | O_DIRECTORY) };
+    SL_AUTO_FD dir = { r->os, sl_restore_open_beneath(r, r->dest.fd, r->temp_dir_name,
+                                                      O_RDONLY | O_DIRECTORY) };
     if (dir.fd >= 0)
-        empty_temps(r->os, dir.fd);
-    sl_fd_clear(&r->temps);
-    if (r->os->unlinkat(r->os->self, r->dest.fd, r->temps_name, AT_REMOVEDIR) == 0)
+        remove_files_in_dir(r->os, dir.fd);
+    sl_fd_clear(&r->temp_dir);
+    if (r->os->unlinkat(r->os->self, r->dest.fd, r->temp_dir_name, AT_REMOVEDIR) == 0)
         return;
-    struct sl_err why; /* no failure: every file is there, and the next run clears it */
-    (void)sl_fail_errno(&why, _("cannot remove the temporary folder '%s'"), r->temps_name);
-    r->in->voice->say(r->in->voice->who, SL_SAY_WARNING, why.text);
+    struct sl_err cause; /* no failure: every file is there, and the next run clears it */
+    (void)sl_fail_errno(&cause, _("cannot remove the temporary folder '%s'"), r->temp_dir_name);
+    r->args->reporter->report(r->args->reporter->ctx, SL_SAY_WARNING, cause.text);
 }
 
-void sl_dest_close(struct restore *r)
+void sl_restore_dest_close(struct restore *r)
 {
-    sl_dest_drop_temps(r);
-    free(r->names);
-    sl_buf_clear(&r->twins);
+    sl_restore_remove_temp_dir(r);
+    free(r->rename_queue);
+    sl_buf_clear(&r->case_collisions);
     free(r->allowed_names);
-    sl_dest_forget_spelling(r);
+    sl_restore_free_folder_listing(r);
     sl_fd_clear(&r->existing_fd);
     sl_fd_clear(&r->parent);
     sl_fd_clear(&r->dest);
@@ -130,143 +134,152 @@ void sl_dest_close(struct restore *r)
 
 /* Chromium reads a whole file again when a rename changes its extension, so there a temporary file
  * has the final one. Elsewhere it has none, so that no program takes it for a clip. */
-sl_rc sl_dest_temp(struct restore *r, const struct plan_line *l, char name[TEMP_NAME_TEXT], int *fd,
-                   struct sl_err *err)
+sl_rc sl_restore_create_temp_file(struct restore *r, const struct plan_line *l,
+                                  char name[TEMP_NAME_TEXT], int *fd, struct sl_err *err)
 {
-    struct sl_id draw;
-    char hex[SL_FOLDER_TEXT], path[SL_PATH_MAX + SL_ALIAS_MAX + 32] = "";
+    struct sl_id random_id;
+    char hex[SL_ID_TEXT], path[SL_PATH_MAX + SL_ALIAS_MAX + 32] = "";
 
     if (r->in_browser)
-        SL_TRY(sl_dest_path(r, sl_plan_path(r->plan, l), path, sizeof path, err));
-    sl_id_draw(&draw);
-    sl_id_text(&draw, hex);
+        SL_TRY(sl_restore_dest_path(r, sl_restore_line_path(r->plan, l), path, sizeof path, err));
+    sl_id_generate(&random_id);
+    sl_id_text(&random_id, hex);
     (void)snprintf(name, TEMP_NAME_TEXT, "%s%.*s", hex, (int)EXTENSION_MAX,
-                   sl_name_extension(path));
-    *fd = sl_beneath_open(r, r->temps.fd, name, O_RDWR | O_CREAT | O_EXCL);
+                   sl_restore_name_extension(path));
+    *fd = sl_restore_open_beneath(r, r->temp_dir.fd, name, O_RDWR | O_CREAT | O_EXCL);
     return *fd >= 0 ? SL_OK : sl_fail_errno(err, _("cannot write to the destination"));
 }
 
-void sl_dest_drop(struct restore *r, const char *temp)
+void sl_restore_remove_temp_file(struct restore *r, const char *temp)
 {
-    (void)r->os->unlinkat(r->os->self, r->temps.fd, temp, 0);
+    (void)r->os->unlinkat(r->os->self, r->temp_dir.fd, temp, 0);
 }
 
 /* exFAT by FUSE has neither a rename that spares nor links. To take the name with an empty file
  * first would leave that under a right name after a power cut. */
-static int look_and_name(struct restore *r, const char *temp, int up, const char *name)
+static int rename_if_target_absent(struct restore *r, const char *temp, int parent_fd,
+                                   const char *name)
 {
     struct stat st;
 
-    if (r->os->fstatat(r->os->self, up, name, &st) == 0) {
+    if (r->os->fstatat(r->os->self, parent_fd, name, &st) == 0) {
         errno = EEXIST;
         return -1;
     }
-    return errno == ENOENT ? r->os->renameat(r->os->self, r->temps.fd, temp, up, name, true) : -1;
+    return errno == ENOENT
+               ? r->os->renameat(r->os->self, r->temp_dir.fd, temp, parent_fd, name, true)
+               : -1;
 }
 
-static int name_it(struct restore *r, const char *temp, int up, const char *name, bool over)
+static int rename_with_fallbacks(struct restore *r, const char *temp, int parent_fd,
+                                 const char *name, bool overwrite)
 {
-    if (r->os->renameat(r->os->self, r->temps.fd, temp, up, name, over) == 0)
+    if (r->os->renameat(r->os->self, r->temp_dir.fd, temp, parent_fd, name, overwrite) == 0)
         return 0;
-    if (over || (errno != EINVAL && errno != ENOSYS))
+    if (overwrite || (errno != EINVAL && errno != ENOSYS))
         return -1;
-    if (r->os->linkat(r->os->self, r->temps.fd, temp, up, name) == 0) {
-        sl_dest_drop(r, temp);
+    if (r->os->linkat(r->os->self, r->temp_dir.fd, temp, parent_fd, name) == 0) {
+        sl_restore_remove_temp_file(r, temp);
         return 0;
     }
     return errno == EPERM || errno == EOPNOTSUPP || errno == ENOSYS
-               ? look_and_name(r, temp, up, name)
+               ? rename_if_target_absent(r, temp, parent_fd, name)
                : -1;
 }
 
 /* Mix the first `bytes` of a file into `hash`, or all of it; false where that cannot be done. */
-static bool hash_front(struct restore *r, int up, const char *name, uint64_t bytes,
-                       struct sl_sha256 *hash)
+static bool hash_file_prefix(struct restore *r, int parent_fd, const char *name, uint64_t bytes,
+                             struct sl_sha256 *hash)
 {
-    SL_AUTO_FD fd = { r->os, r->os->open(r->os->self, up, name, O_RDONLY | O_NOFOLLOW | O_NONBLOCK,
-                                         0, 0) };
-    uint8_t piece[64u << 10];
+    SL_AUTO_FD fd = { r->os, r->os->open(r->os->self, parent_fd, name,
+                                         O_RDONLY | O_NOFOLLOW | O_NONBLOCK, 0, 0) };
+    uint8_t block[64u << 10];
     ssize_t got = fd.fd >= 0 ? 1 : -1;
 
     for (uint64_t at = 0; got > 0 && at<bytes; at += got> 0 ? (uint64_t)got : 0) {
-        size_t want = bytes - at < sizeof piece ? (size_t)(bytes - at) : sizeof piece;
-        got = sl_os_pread_all(r->os, fd.fd, piece, want, (off_t)at);
+        size_t want = bytes - at < sizeof block ? (size_t)(bytes - at) : sizeof block;
+        got = sl_os_pread_all(r->os, fd.fd, block, want, (off_t)at);
         if (got > 0)
-            sl_sha256_put(hash, (struct sl_view){ piece, (size_t)got });
+            sl_sha256_update(hash, (struct sl_view){ block, (size_t)got });
     }
     return got >= 0;
 }
 
 /* Whether the card's own file stands there, which this one replaces: an earlier run brought it when
  * the roll was not whole yet. */
-static bool is_replaced(struct restore *r, const struct plan_line *l, int up, const char *name)
+static bool is_replaceable_original(struct restore *r, const struct plan_line *l, int parent_fd,
+                                    const char *name)
 {
     SL_AUTO_FREE(sha256) *hash = NULL;
-    uint8_t is[SL_SHA256_BYTES];
+    uint8_t actual[SL_SHA256_BYTES];
 
-    const struct plan_mark *m = sl_plan_mark(r->plan, l);
-    if (!m->replaces || sl_sha256_new(&hash, NULL) != SL_OK ||
-        !hash_front(r, up, name, UINT64_MAX, hash))
+    const struct plan_extra *extra = sl_restore_line_extra(r->plan, l);
+    if (!extra->replaces || sl_sha256_new(&hash, NULL) != SL_OK ||
+        !hash_file_prefix(r, parent_fd, name, UINT64_MAX, hash))
         return false;
-    sl_sha256_now(hash, is);
-    return memcmp(is, m->instead_of, sizeof is) == 0;
+    sl_sha256_get_digest(hash, actual);
+    return memcmp(actual, extra->replaced_hash, sizeof actual) == 0;
 }
 
 /* Whether the roll's own MHL chain stands there, made longer since by `mhl verify --write`: all of
  * ours but its last line, then more links. */
-static bool is_longer_chain(struct restore *r, const struct plan_line *l, int up, const char *name,
-                            uint64_t bytes)
+static bool is_extended_mhl_chain(struct restore *r, const struct plan_line *l, int parent_fd,
+                                  const char *name, uint64_t bytes)
 {
     static const char end[] = "</ascmhldirectory>\n"; /* as mhl/chain.c writes it */
     const size_t len = sizeof end - 1;
     SL_AUTO_FREE(sha256) *hash = NULL;
-    uint8_t is[SL_SHA256_BYTES];
+    uint8_t actual[SL_SHA256_BYTES];
 
-    if (strcmp(sl_plan_mark(r->plan, l)->made, "mhl") != 0 || l->from > 0 || l->until < l->size ||
-        l->size < len || bytes <= l->size || sl_sha256_new(&hash, NULL) != SL_OK ||
-        !hash_front(r, up, name, l->size - len, hash))
+    if (strcmp(sl_restore_line_extra(r->plan, l)->generated_kind, "mhl") != 0 || l->from > 0 ||
+        l->until < l->size || l->size < len || bytes <= l->size ||
+        sl_sha256_new(&hash, NULL) != SL_OK ||
+        !hash_file_prefix(r, parent_fd, name, l->size - len, hash))
         return false;
-    sl_sha256_put(hash, (struct sl_view){ (const uint8_t *)end, len });
-    sl_sha256_now(hash, is);
-    return memcmp(is, l->sha256, sizeof is) == 0;
+    sl_sha256_update(hash, (struct sl_view){ (const uint8_t *)end, len });
+    sl_sha256_get_digest(hash, actual);
+    return memcmp(actual, l->sha256, sizeof actual) == 0;
 }
 
-sl_rc sl_dest_name(struct restore *r, const struct plan_line *l, const char *temp,
-                   struct sl_err *err)
+sl_rc sl_restore_rename_temp_file(struct restore *r, const struct plan_line *l, const char *temp,
+                                  struct sl_err *err)
 {
-    char path[SL_PATH_MAX + SL_ALIAS_MAX + 32], text[PATH_SHOWN];
+    char path[SL_PATH_MAX + SL_ALIAS_MAX + 32], text[DISPLAY_PATH_TEXT];
     const char *name = NULL;
 
-    SL_TRY(sl_dest_path(r, sl_plan_path(r->plan, l), path, sizeof path, err));
-    int up = sl_dest_parent(r, path, true, &name);
-    if (up >= 0 && sl_dest_is_other_case(r, up, name))
-        return sl_dest_other_case(r, path, err);
-    if (up < 0 || name_it(r, temp, up, name, is_replaced(r, l, up, name)) != 0)
-        return sl_fail_errno(err, _("cannot write '%s'"), sl_dest_shown(path, text));
+    SL_TRY(sl_restore_dest_path(r, sl_restore_line_path(r->plan, l), path, sizeof path, err));
+    int parent_fd = sl_restore_open_parent(r, path, true, &name);
+    if (parent_fd >= 0 && sl_restore_exists_in_other_case(r, parent_fd, name))
+        return sl_restore_fail_case_collision(r, path, err);
+    if (parent_fd < 0 || rename_with_fallbacks(r, temp, parent_fd, name,
+                                               is_replaceable_original(r, l, parent_fd, name)) != 0)
+        return sl_fail_errno(err, _("cannot write '%s'"), sl_restore_display_path(path, text));
     return SL_OK;
 }
 
 /* ---- what is there already ---- */
 
-sl_rc sl_dest_in_the_way(const char *path, struct sl_err *err)
+sl_rc sl_restore_fail_path_occupied(const char *path, struct sl_err *err)
 {
-    char text[PATH_SHOWN];
+    char text[DISPLAY_PATH_TEXT];
 
     return sl_fail(err, SL_E_SYSTEM,
                    _("'%s': a different file or folder is in the way; nothing is overwritten\n"
                      "  move it away, or restore to another folder"),
-                   sl_dest_shown(path, text));
+                   sl_restore_display_path(path, text));
 }
 
-static sl_rc hash_on(struct restore *r, uint64_t until, struct sl_err *err)
+static sl_rc hash_existing_file(struct restore *r, uint64_t until, struct sl_err *err)
 {
-    uint8_t *piece = malloc(PIECE);
-    sl_rc rc = sl_have(piece, err);
+    uint8_t *block = malloc(HASH_BLOCK_BYTES);
+    sl_rc rc = sl_check_alloc(block, err);
 
-    while (rc == SL_OK && r->existing_done < until) {
-        size_t want = until - r->existing_done < PIECE ? (size_t)(until - r->existing_done) : PIECE;
+    while (rc == SL_OK && r->existing_offset < until) {
+        size_t want = until - r->existing_offset < HASH_BLOCK_BYTES
+                          ? (size_t)(until - r->existing_offset)
+                          : HASH_BLOCK_BYTES;
         ssize_t got =
-            sl_os_pread_all(r->os, r->existing_fd.fd, piece, want, (off_t)r->existing_done);
+            sl_os_pread_all(r->os, r->existing_fd.fd, block, want, (off_t)r->existing_offset);
         if (got < 0)
             rc = sl_fail_errno(err, _("cannot read a file at the destination"));
         else if (got == 0)
@@ -274,71 +287,72 @@ static sl_rc hash_on(struct restore *r, uint64_t until, struct sl_err *err)
                          _("a restored file became shorter while it was being checked: another "
                            "program may be changing it"));
         else
-            sl_sha256_put(r->existing, (struct sl_view){ piece, (size_t)got });
-        r->existing_done += got > 0 ? (uint64_t)got : 0;
+            sl_sha256_update(r->existing_hash, (struct sl_view){ block, (size_t)got });
+        r->existing_offset += got > 0 ? (uint64_t)got : 0;
         if (rc == SL_OK)
-            rc = sl_reporter_go_on(r->in->voice, err);
+            rc = sl_reporter_check_cancelled(r->args->reporter, err);
     }
-    free(piece);
+    free(block);
     return rc;
 }
 
-bool sl_dest_has(struct restore *r, const char *path, uint64_t bytes)
+bool sl_restore_dest_has_file(struct restore *r, const char *path, uint64_t bytes)
 {
     const char *name = NULL;
     struct stat st;
-    int up = sl_dest_parent(r, path, false, &name);
+    int parent_fd = sl_restore_open_parent(r, path, false, &name);
 
-    return up >= 0 && r->os->fstatat(r->os->self, up, name, &st) == 0 && S_ISREG(st.st_mode) &&
-           (uint64_t)st.st_size == bytes;
+    return parent_fd >= 0 && r->os->fstatat(r->os->self, parent_fd, name, &st) == 0 &&
+           S_ISREG(st.st_mode) && (uint64_t)st.st_size == bytes;
 }
 
-sl_rc sl_dest_existing(struct restore *r, const struct plan_line *l, const char *path, bool *ret,
-                       struct sl_err *err)
+sl_rc sl_restore_check_existing_file(struct restore *r, const struct plan_line *l, const char *path,
+                                     bool *ret, struct sl_err *err)
 {
     const char *name = NULL;
-    char text[PATH_SHOWN];
-    uint8_t is[SL_SHA256_BYTES];
+    char text[DISPLAY_PATH_TEXT];
+    uint8_t actual[SL_SHA256_BYTES];
     struct stat st;
 
     *ret = false;
-    bool goes_on = l->from > 0 && strcmp(path, r->existing_path) == 0 && r->existing_fd.fd >= 0;
-    if (!goes_on) {
+    bool continues = l->from > 0 && strcmp(path, r->existing_path) == 0 && r->existing_fd.fd >= 0;
+    if (!continues) {
         sl_fd_clear(&r->existing_fd);
-        int up = sl_dest_parent(r, path, false, &name);
-        if (up < 0 && (errno == ELOOP || errno == ENOTDIR))
-            return sl_dest_in_the_way(path, err);
-        if (up < 0 && errno != ENOENT)
-            return sl_fail_errno(err, _("cannot examine '%s'"), sl_dest_shown(path, text));
-        if (up < 0 || r->os->fstatat(r->os->self, up, name, &st) != 0)
+        int parent_fd = sl_restore_open_parent(r, path, false, &name);
+        if (parent_fd < 0 && (errno == ELOOP || errno == ENOTDIR))
+            return sl_restore_fail_path_occupied(path, err);
+        if (parent_fd < 0 && errno != ENOENT)
+            return sl_fail_errno(err, _("cannot examine '%s'"),
+                                 sl_restore_display_path(path, text));
+        if (parent_fd < 0 || r->os->fstatat(r->os->self, parent_fd, name, &st) != 0)
             return SL_OK;
-        if (sl_dest_is_other_case(r, up, name))
-            return sl_dest_other_case(r, path, err);
-        if (is_replaced(r, l, up, name))
+        if (sl_restore_exists_in_other_case(r, parent_fd, name))
+            return sl_restore_fail_case_collision(r, path, err);
+        if (is_replaceable_original(r, l, parent_fd, name))
             return SL_OK;
-        *ret = is_longer_chain(r, l, up, name, (uint64_t)st.st_size);
+        *ret = is_extended_mhl_chain(r, l, parent_fd, name, (uint64_t)st.st_size);
         if (*ret)
             return SL_OK;
         if (!S_ISREG(st.st_mode) || (uint64_t)st.st_size != l->size)
-            return sl_dest_in_the_way(path, err);
-        r->existing_fd = (struct sl_fd){ r->os, r->os->open(r->os->self, up, name,
+            return sl_restore_fail_path_occupied(path, err);
+        r->existing_fd = (struct sl_fd){ r->os, r->os->open(r->os->self, parent_fd, name,
                                                             O_RDONLY | O_NOFOLLOW, 0, 0) };
         if (r->existing_fd.fd < 0 && errno == EBUSY)
             return sl_fail(err, SL_E_SYSTEM,
                            _("another program has this file open\n"
                              "  close that program, then run the same command again"));
         if (r->existing_fd.fd < 0)
-            return sl_dest_in_the_way(path, err);
-        r->existing_done = 0;
+            return sl_restore_fail_path_occupied(path, err);
+        r->existing_offset = 0;
         (void)snprintf(r->existing_path, sizeof r->existing_path, "%s", path);
-        if (r->existing == NULL)
-            SL_TRY(sl_sha256_new(&r->existing, err));
-        sl_sha256_restart(r->existing);
+        if (r->existing_hash == NULL)
+            SL_TRY(sl_sha256_new(&r->existing_hash, err));
+        sl_sha256_restart(r->existing_hash);
     }
-    SL_TRY(hash_on(r, l->until, err));
-    sl_sha256_now(r->existing, is);
-    if (memcmp(is, l->sha256, sizeof is) != 0)
-        return sl_dest_in_the_way(path, err);
+    SL_TRY(hash_existing_file(r, l->until, err));
+    sl_sha256_get_digest(r->existing_hash, actual);
+    if (memcmp(actual, l->sha256, sizeof actual) != 0)
+        return sl_restore_fail_path_occupied(path, err);
     *ret = true;
     return SL_OK;
 }

@@ -14,89 +14,92 @@
 
 /* The folder of temporary files, asked for in capitals: its name is drawn, so that no other can
  * answer. */
-void sl_dest_learn_case(struct restore *r)
+void sl_restore_probe_case_folding(struct restore *r)
 {
-    char upper[sizeof r->temps_name];
+    char upper[sizeof r->temp_dir_name];
     struct stat st;
 
-    (void)snprintf(upper, sizeof upper, "%s", r->temps_name);
+    (void)snprintf(upper, sizeof upper, "%s", r->temp_dir_name);
     for (char *c = upper; *c != '\0'; c++)
         if (*c >= 'a' && *c <= 'z')
             *c = (char)(*c - 'a' + 'A');
-    r->folds_case = r->os->fstatat(r->os->self, r->dest.fd, upper, &st) == 0;
+    r->ignores_case = r->os->fstatat(r->os->self, r->dest.fd, upper, &st) == 0;
 }
 
 /* ---- how names are spelled there ---- */
 
-struct spelled { /* the names of one folder */
+struct folder_listing { /* the names of one folder */
     char folder[SL_PATH_MAX + SL_ALIAS_MAX + 32];
     struct sl_pager pager;
-    struct sl_roster names;
+    struct sl_name_index names;
 };
 
-static bool has(const struct spelled *s, const char *name)
+static bool listing_has_name(const struct folder_listing *listing, const char *name)
 {
-    return sl_roster_has(&s->names, 0, sl_view_of(name));
+    return sl_name_index_has(&listing->names, 0, sl_view_of(name));
 }
 
 /* False: nobody can tell. */
-static bool read_folder(const struct restore *r, int up, struct spelled *s)
+static bool read_folder_listing(const struct restore *r, int parent_fd,
+                                struct folder_listing *listing)
 {
     const struct sl_os *os = r->os;
     struct sl_os_entry e[32];
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
     ssize_t count = 0;
-    bool kept = true;
-    SL_AUTO_FD list = { os, sl_beneath_open(r, up, ".", O_RDONLY | O_DIRECTORY) };
+    bool ok = true;
+    SL_AUTO_FD list = { os, sl_restore_open_beneath(r, parent_fd, ".", O_RDONLY | O_DIRECTORY) };
 
-    sl_roster_clear(&s->names);
-    sl_pager_clear(&s->pager); /* also of a failure */
-    (void)snprintf(s->folder, sizeof s->folder, "%s", r->parent_path);
-    while (list.fd >= 0 && kept && (count = os->list(os->self, list.fd, e, 32)) > 0)
-        for (ssize_t i = 0; i < count && kept; i++)
-            kept = sl_roster_add(&s->names, 0, sl_view_of(e[i].name), NULL, &why) == SL_OK;
-    return list.fd >= 0 && kept && count == 0 && sl_roster_settle(&s->names, &why) == SL_OK;
+    sl_name_index_clear(&listing->names);
+    sl_pager_clear(&listing->pager); /* also of a failure */
+    (void)snprintf(listing->folder, sizeof listing->folder, "%s", r->parent_path);
+    while (list.fd >= 0 && ok && (count = os->list(os->self, list.fd, e, 32)) > 0)
+        for (ssize_t i = 0; i < count && ok; i++)
+            ok =
+                sl_name_index_add(&listing->names, 0, sl_view_of(e[i].name), NULL, &cause) == SL_OK;
+    return list.fd >= 0 && ok && count == 0 &&
+           sl_name_index_build(&listing->names, &cause) == SL_OK;
 }
 
-void sl_dest_forget_spelling(struct restore *r)
+void sl_restore_free_folder_listing(struct restore *r)
 {
-    if (r->spelled == NULL)
+    if (r->listing == NULL)
         return;
-    sl_roster_clear(&r->spelled->names);
-    sl_pager_clear(&r->spelled->pager);
-    free(SL_TAKE(r->spelled));
+    sl_name_index_clear(&r->listing->names);
+    sl_pager_clear(&r->listing->pager);
+    free(SL_TAKE(r->listing));
 }
 
 /* Nothing but the list of its folder tells how a name is spelled. The list is read again only for a
  * name that it did not have: it may have come since. */
-bool sl_dest_is_other_case(struct restore *r, int up, const char *name)
+bool sl_restore_exists_in_other_case(struct restore *r, int parent_fd, const char *name)
 {
     struct stat st;
 
-    if (!r->folds_case || r->os->fstatat(r->os->self, up, name, &st) != 0)
+    if (!r->ignores_case || r->os->fstatat(r->os->self, parent_fd, name, &st) != 0)
         return false;
-    if (r->spelled == NULL) {
-        r->spelled = calloc(1, sizeof *r->spelled);
-        if (r->spelled == NULL)
+    if (r->listing == NULL) {
+        r->listing = calloc(1, sizeof *r->listing);
+        if (r->listing == NULL)
             return false;
-        r->spelled->pager.aside = r->folders.aside;
-        r->spelled->names = sl_roster_new(&r->spelled->pager, 0);
+        r->listing->pager.spill = r->folders.spill;
+        r->listing->names = sl_name_index_new(&r->listing->pager, 0);
     }
-    if (strcmp(r->spelled->folder, r->parent_path) == 0 && has(r->spelled, name))
+    if (strcmp(r->listing->folder, r->parent_path) == 0 && listing_has_name(r->listing, name))
         return false;
-    return read_folder(r, up, r->spelled) && !has(r->spelled, name) &&
-           sl_roster_sound(&r->spelled->names, NULL) == SL_OK;
+    return read_folder_listing(r, parent_fd, r->listing) && !listing_has_name(r->listing, name) &&
+           sl_name_index_status(&r->listing->names, NULL) == SL_OK;
 }
 
-sl_rc sl_dest_other_case(const struct restore *r, const char *path, struct sl_err *err)
+sl_rc sl_restore_fail_case_collision(const struct restore *r, const char *path, struct sl_err *err)
 {
-    char text[PATH_SHOWN];
+    char text[DISPLAY_PATH_TEXT];
 
     if (r->windows) /* the other name is not from this roll, and ext4 is no choice */
-        return sl_dest_in_the_way(path, err);
+        return sl_restore_fail_path_occupied(path, err);
     return sl_fail(err, SL_E_SYSTEM,
                    _("'%s': a name that differs only in upper or lower case already exists, and "
                      "this disk treats both as the same; nothing is overwritten\n"
                      "  restore to a case-sensitive disk (ext4)"),
-                   sl_dest_shown(path, text));
+                   sl_restore_display_path(path, text));
 }

@@ -19,7 +19,7 @@
 /* ---- which disk it is ---- */
 
 /* FAT keeps dates to two seconds. */
-static bool rounds_dates(const struct restore *r, int fd)
+static bool has_two_second_mtimes(const struct restore *r, int fd)
 {
     const struct timespec odd[2] = { { 1000000001, 0 }, { 1000000001, 0 } };
     struct stat st;
@@ -29,22 +29,23 @@ static bool rounds_dates(const struct restore *r, int fd)
 }
 
 /* By trying: a program may serve the disk, and no call tells. */
-static void try_names(struct restore *r)
+static void probe_with_test_files(struct restore *r)
 {
-    static const char strange[] = "a:b", plain[] = "a";
+    static const char name_with_colon[] = "a:b", plain[] = "a";
     const struct sl_os *os = r->os;
-    SL_AUTO_FD fd = { os, sl_beneath_open(r, r->temps.fd, strange, O_RDWR | O_CREAT | O_EXCL) };
+    SL_AUTO_FD fd = { os, sl_restore_open_beneath(r, r->temp_dir.fd, name_with_colon,
+                                                  O_RDWR | O_CREAT | O_EXCL) };
 
-    r->strict = fd.fd < 0 && (errno == EINVAL || errno == ENOENT);
-    (void)os->unlinkat(os->self, r->temps.fd, strange, 0);
-    if (!r->strict)
+    r->restricts_names = fd.fd < 0 && (errno == EINVAL || errno == ENOENT);
+    (void)os->unlinkat(os->self, r->temp_dir.fd, name_with_colon, 0);
+    if (!r->restricts_names)
         return;
-    fd.fd = sl_beneath_open(r, r->temps.fd, plain, O_RDWR | O_CREAT | O_EXCL);
-    r->fat = fd.fd >= 0 && rounds_dates(r, fd.fd);
-    (void)os->unlinkat(os->self, r->temps.fd, plain, 0);
+    fd.fd = sl_restore_open_beneath(r, r->temp_dir.fd, plain, O_RDWR | O_CREAT | O_EXCL);
+    r->is_fat = fd.fd >= 0 && has_two_second_mtimes(r, fd.fd);
+    (void)os->unlinkat(os->self, r->temp_dir.fd, plain, 0);
 }
 
-sl_rc sl_dest_learn_names(struct restore *r, struct sl_err *err)
+sl_rc sl_restore_probe_dest_limits(struct restore *r, struct sl_err *err)
 {
     struct sl_os_space space = { 0 };
 
@@ -52,95 +53,101 @@ sl_rc sl_dest_learn_names(struct restore *r, struct sl_err *err)
         r->os->space(r->os->self, r->dest.fd, &space) == 0 && space.in_browser && !space.in_memory;
     r->windows = space.windows;
     if (r->windows) {
-        r->fat = space.cluster_bytes > 0 && !space.letters;
+        r->is_fat = space.cluster_bytes > 0 && !space.has_upcase_table;
         return SL_OK;
     }
     if (!r->in_browser) {
-        try_names(r);
+        probe_with_test_files(r);
         return SL_OK;
     }
-    r->allowed_names = calloc(ALLOWED_NAMES, sizeof *r->allowed_names);
-    return sl_have(r->allowed_names, err);
+    r->allowed_names = calloc(ALLOWED_NAME_SLOTS, sizeof *r->allowed_names);
+    return sl_check_alloc(r->allowed_names, err);
 }
 
 /* ---- one file ---- */
 
-sl_rc sl_dest_carries(const struct restore *r, const struct plan_line *l, struct sl_err *err)
+sl_rc sl_restore_check_size_limit(const struct restore *r, const struct plan_line *l,
+                                  struct sl_err *err)
 {
-    if (r->fat && l->type == SL_MANIFEST_FILE && l->size > UINT32_MAX)
+    if (r->is_fat && l->type == SL_MANIFEST_FILE && l->size > UINT32_MAX)
         return sl_fail(err, SL_E_SYSTEM, _("the file is %s, but FAT allows at most 4 GiB per file"),
-                       sl_amount_of(l->size).text);
+                       sl_amount_format(l->size).text);
     return SL_OK;
 }
 
 /* ---- all of a roll ---- */
 
-struct name {                         /* so those stand together that differ by case only */
-    uint8_t letters[SL_SHA256_BYTES]; /* hash of the path in small ones */
+struct path_row {                           /* so those stand together that differ by case only */
+    uint8_t caseless_hash[SL_SHA256_BYTES]; /* hash of the path in small ones */
     char path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
 };
 
-struct foreseen {
+struct unstorable_files {
     uint64_t count;
-    char first[PATH_SHOWN];
-    struct sl_sorted names; /* where the disk does not tell case: of each as much as is used */
+    char first_path[DISPLAY_PATH_TEXT];
+    /* where the disk does not tell case: of each as much as is used */
+    struct sl_external_sort names;
 };
 
-static void note(struct foreseen *f, const char *path)
+static void count_unstorable_file(struct unstorable_files *f, const char *path)
 {
     if (f->count++ == 0)
-        (void)sl_dest_shown(path, f->first);
+        (void)sl_restore_display_path(path, f->first_path);
 }
 
-static sl_rc keep(struct foreseen *f, const char *path, struct sl_err *err)
+static sl_rc remember_for_case_check(struct unstorable_files *f, const char *path,
+                                     struct sl_err *err)
 {
     const size_t len = strlen(path);
-    struct name n;
+    struct path_row row;
 
     for (size_t i = 0; i < len; i++)
-        n.path[i] = (char)(path[i] >= 'A' && path[i] <= 'Z' ? path[i] - 'A' + 'a' : path[i]);
-    sl_sha256_of((struct sl_view){ (const uint8_t *)n.path, len }, n.letters);
-    memcpy(n.path, path, len + 1);
-    return sl_sorted_add(&f->names,
-                         (struct sl_view){ (const uint8_t *)&n, sizeof n.letters + len + 1 }, err);
+        row.path[i] = (char)(path[i] >= 'A' && path[i] <= 'Z' ? path[i] - 'A' + 'a' : path[i]);
+    sl_sha256_of((struct sl_view){ (const uint8_t *)row.path, len }, row.caseless_hash);
+    memcpy(row.path, path, len + 1);
+    return sl_external_sort_add(
+        &f->names, (struct sl_view){ (const uint8_t *)&row, sizeof row.caseless_hash + len + 1 },
+        err);
 }
 
-static sl_rc look_at(const struct restore *r, struct foreseen *f, struct sl_err *err)
+static sl_rc find_unstorable_in_plan(const struct restore *r, struct unstorable_files *f,
+                                     struct sl_err *err)
 {
     for (size_t i = 0; i < r->plan->count; i++) {
         const struct plan_line *l = &r->plan->lines[i];
-        struct sl_view name = sl_plan_path(r->plan, l);
+        struct sl_view name = sl_restore_line_path(r->plan, l);
         char path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
-        if (l->until < l->size || !sl_plan_matches(r, name) || sl_plan_stays(r, l) ||
-            sl_plan_leaves_out(r, l) || sl_dest_path(r, name, path, sizeof path, NULL) != SL_OK)
+        if (l->until < l->size || !sl_restore_wants_path(r, name) ||
+            sl_restore_skips_generated(r, l) || sl_restore_line_is_replaced(r, l) ||
+            sl_restore_dest_path(r, name, path, sizeof path, NULL) != SL_OK)
             continue;
-        if (sl_dest_carries(r, l, NULL) != SL_OK)
-            note(f, path);
-        else if (r->folds_case)
-            SL_TRY(keep(f, path, err));
+        if (sl_restore_check_size_limit(r, l, NULL) != SL_OK)
+            count_unstorable_file(f, path);
+        else if (r->ignores_case)
+            SL_TRY(remember_for_case_check(f, path, err));
     }
     return SL_OK;
 }
 
-static sl_rc find_twins(struct foreseen *f, struct sl_err *err)
+static sl_rc count_case_collisions(struct unstorable_files *f, struct sl_err *err)
 {
-    struct name before = { 0 };
+    struct path_row previous = { 0 };
 
     for (size_t left = f->names.count; left > 0; left--) {
         struct sl_view next;
-        SL_TRY(sl_sorted_next(&f->names, &next, err));
-        const char *path = (const char *)next.at + sizeof before.letters;
-        if (memcmp(before.letters, next.at, sizeof before.letters) == 0 &&
-            strcmp(before.path, path) != 0)
-            note(f, path);
-        memcpy(&before, next.at, next.len);
+        SL_TRY(sl_external_sort_next(&f->names, &next, err));
+        const char *path = (const char *)next.at + sizeof previous.caseless_hash;
+        if (memcmp(previous.caseless_hash, next.at, sizeof previous.caseless_hash) == 0 &&
+            strcmp(previous.path, path) != 0)
+            count_unstorable_file(f, path);
+        memcpy(&previous, next.at, next.len);
     }
     return SL_OK;
 }
 
-static void say(const struct restore *r, const struct foreseen *f)
+static void warn_of_unstorable_files(const struct restore *r, const struct unstorable_files *f)
 {
-    char text[PATH_SHOWN + 300];
+    char text[DISPLAY_PATH_TEXT + 300];
 
     (void)snprintf(
         text, sizeof text,
@@ -150,28 +157,28 @@ static void say(const struct restore *r, const struct foreseen *f)
                    : _("this disk cannot store %ju names or files of roll '%s', such as '%s': they "
                        "are skipped, and the rest is restored\n"
                        "  a disk formatted as ext4 can store all of them"),
-        (uintmax_t)f->count, r->in->roll->name, f->first);
-    r->in->voice->say(r->in->voice->who, SL_SAY_WARNING, text);
+        (uintmax_t)f->count, r->args->roll->name, f->first_path);
+    r->args->reporter->report(r->args->reporter->ctx, SL_SAY_WARNING, text);
 }
 
-sl_rc sl_dest_foresee(struct restore *r, struct sl_err *err)
+sl_rc sl_restore_warn_of_unstorable(struct restore *r, struct sl_err *err)
 {
-    const struct sl_roll *roll = r->in->roll;
-    struct foreseen f = { .names.aside = r->folders.aside };
+    const struct sl_roll *roll = r->args->roll;
+    struct unstorable_files f = { .names.spill = r->folders.spill };
     sl_rc rc = SL_OK;
 
-    if (!r->fat && (!r->folds_case || r->windows))
+    if (!r->is_fat && (!r->ignores_case || r->windows))
         return SL_OK;
     for (size_t i = 0; rc == SL_OK && i < roll->part_count; i++) {
-        rc = sl_reporter_go_on(r->in->voice, err);
+        rc = sl_reporter_check_cancelled(r->args->reporter, err);
         if (rc == SL_OK && /* one that cannot be read is told when its turn comes */
-            sl_plan_part(r, i, NULL) == SL_OK)
-            rc = look_at(r, &f, err);
+            sl_restore_plan_load_part(r, i, NULL) == SL_OK)
+            rc = find_unstorable_in_plan(r, &f, err);
     }
     if (rc == SL_OK)
-        rc = find_twins(&f, err);
+        rc = count_case_collisions(&f, err);
     if (rc == SL_OK && f.count > 0)
-        say(r, &f);
-    sl_sorted_clear(&f.names);
+        warn_of_unstorable_files(r, &f);
+    sl_external_sort_clear(&f.names);
     return rc;
 }

@@ -13,72 +13,74 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-#define BENEATH   (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_MAGICLINKS)
-#define HOP_BYTES 3000u /* of a path in one call; the kernel takes 4095 */
+#define CONFINED_RESOLVE (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_MAGICLINKS)
+#define SEGMENT_BYTES    3000u /* of a path in one call; the kernel takes 4095 */
 
-bool sl_dest_own_path(const struct restore *r, struct sl_view path, char *ret, size_t room)
+bool sl_restore_unrenamed_path(const struct restore *r, struct sl_view path, char *ret,
+                               size_t capacity)
 {
-    bool self = path.len == 1 && path.at[0] == '.';
-    const char *under = r->in->under != NULL ? r->in->under : "";
-    const char *slash = under[0] != '\0' && !self ? "/" : "";
-    int len = snprintf(ret, room, "%s%s%.*s", under, slash, self ? 0 : (int)path.len,
+    bool is_root = path.len == 1 && path.at[0] == '.';
+    const char *subfolder = r->args->subfolder != NULL ? r->args->subfolder : "";
+    const char *slash = subfolder[0] != '\0' && !is_root ? "/" : "";
+    int len = snprintf(ret, capacity, "%s%s%.*s", subfolder, slash, is_root ? 0 : (int)path.len,
                        (const char *)path.at);
 
     if (len == 0)
-        (void)snprintf(ret, room, ".");
-    return len >= 0 && (size_t)len < room;
+        (void)snprintf(ret, capacity, ".");
+    return len >= 0 && (size_t)len < capacity;
 }
 
-sl_rc sl_dest_path(const struct restore *r, struct sl_view path, char *ret, size_t room,
-                   struct sl_err *err)
+sl_rc sl_restore_dest_path(const struct restore *r, struct sl_view path, char *ret, size_t capacity,
+                           struct sl_err *err)
 {
-    if (!sl_dest_own_path(r, path, ret, room) || !sl_other_names(r, ret, room))
+    if (!sl_restore_unrenamed_path(r, path, ret, capacity) ||
+        !sl_restore_make_path_storable(r, ret, capacity))
         return sl_fail(err, SL_E_USAGE, _("a path is too long for the destination"));
-    if (strncmp(ret, SL_RESTORE_TEMPS, strlen(SL_RESTORE_TEMPS)) == 0)
+    if (strncmp(ret, SL_RESTORE_TEMP_PREFIX, strlen(SL_RESTORE_TEMP_PREFIX)) == 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("this file cannot be restored: names that begin with '%s' are reserved "
                          "for temporary files"),
-                       SL_RESTORE_TEMPS);
+                       SL_RESTORE_TEMP_PREFIX);
     return SL_OK;
 }
 
-const char *sl_dest_shown(const char *path, char to[PATH_SHOWN])
+const char *sl_restore_display_path(const char *path, char to[DISPLAY_PATH_TEXT])
 {
-    return sl_plain(sl_view_of(path), to, PATH_SHOWN);
+    return sl_message_escape(sl_view_of(path), to, DISPLAY_PATH_TEXT);
 }
 
 /* The last '/' that lets a hop end, or NULL where the rest fits one call. */
-static const char *hop_end(const char *path)
+static const char *find_path_segment_end(const char *path)
 {
-    if (strlen(path) <= HOP_BYTES)
+    if (strlen(path) <= SEGMENT_BYTES)
         return NULL;
-    return memrchr(path, '/', HOP_BYTES);
+    return memrchr(path, '/', SEGMENT_BYTES);
 }
 
-int sl_beneath_open(const struct restore *r, int dir, const char *path, int flags)
+int sl_restore_open_beneath(const struct restore *r, int dir, const char *path, int flags)
 {
     const struct sl_os *os = r->os;
-    SL_AUTO_FD at = { os, -1 };
+    SL_AUTO_FD current = { os, -1 };
 
-    for (const char *end; (end = hop_end(path)) != NULL; path = end + 1) {
-        char hop[HOP_BYTES + 1];
-        (void)snprintf(hop, sizeof hop, "%.*s", (int)(end - path), path);
-        int next =
-            os->open(os->self, at.fd >= 0 ? at.fd : dir, hop, O_RDONLY | O_DIRECTORY, 0, BENEATH);
+    for (const char *end; (end = find_path_segment_end(path)) != NULL; path = end + 1) {
+        char segment[SEGMENT_BYTES + 1];
+        (void)snprintf(segment, sizeof segment, "%.*s", (int)(end - path), path);
+        int next = os->open(os->self, current.fd >= 0 ? current.fd : dir, segment,
+                            O_RDONLY | O_DIRECTORY, 0, CONFINED_RESOLVE);
         if (next < 0)
             return -1;
-        sl_fd_clear(&at);
-        at.fd = next;
+        sl_fd_clear(&current);
+        current.fd = next;
     }
-    return os->open(os->self, at.fd >= 0 ? at.fd : dir, path, flags,
-                    (flags & O_CREAT) != 0 ? 0600 : 0, BENEATH);
+    return os->open(os->self, current.fd >= 0 ? current.fd : dir, path, flags,
+                    (flags & O_CREAT) != 0 ? 0600 : 0, CONFINED_RESOLVE);
 }
 
 /* Make every folder of `path` that is missing, one by one; the last of them, open. */
-static int make_folders(const struct restore *r, const char *path)
+static int create_and_open_folders(const struct restore *r, const char *path)
 {
     const struct sl_os *os = r->os;
-    SL_AUTO_FD at = { os, -1 };
+    SL_AUTO_FD current = { os, -1 };
 
     for (const char *end; *path != '\0'; path = *end == '/' ? end + 1 : end) {
         char name[SL_NAME_READ_MAX + 1];
@@ -88,36 +90,37 @@ static int make_folders(const struct restore *r, const char *path)
             return -1;
         }
         (void)snprintf(name, sizeof name, "%.*s", (int)(end - path), path);
-        int up = at.fd >= 0 ? at.fd : r->dest.fd;
-        if (os->mkdirat(os->self, up, name, 0777) != 0 && errno != EEXIST)
+        int parent_fd = current.fd >= 0 ? current.fd : r->dest.fd;
+        if (os->mkdirat(os->self, parent_fd, name, 0777) != 0 && errno != EEXIST)
             return -1;
-        int next = os->open(os->self, up, name, O_RDONLY | O_DIRECTORY, 0, BENEATH);
+        int next = os->open(os->self, parent_fd, name, O_RDONLY | O_DIRECTORY, 0, CONFINED_RESOLVE);
         if (next < 0)
             return -1;
-        sl_fd_clear(&at);
-        at.fd = next;
+        sl_fd_clear(&current);
+        current.fd = next;
     }
-    int last = at.fd;
-    at.fd = -1;
+    int last = current.fd;
+    current.fd = -1;
     return last;
 }
 
-int sl_dest_parent(struct restore *r, const char *path, bool make, const char **name)
+int sl_restore_open_parent(struct restore *r, const char *path, bool create, const char **name)
 {
-    char up[sizeof r->parent_path];
+    char parent[sizeof r->parent_path];
     const char *slash = strrchr(path, '/');
 
     *name = slash != NULL ? slash + 1 : path;
     if (slash != NULL)
-        (void)snprintf(up, sizeof up, "%.*s", (int)(slash - path), path);
+        (void)snprintf(parent, sizeof parent, "%.*s", (int)(slash - path), path);
     else
-        (void)snprintf(up, sizeof up, ".");
-    if (r->parent.fd >= 0 && strcmp(up, r->parent_path) == 0)
+        (void)snprintf(parent, sizeof parent, ".");
+    if (r->parent.fd >= 0 && strcmp(parent, r->parent_path) == 0)
         return r->parent.fd;
     sl_fd_clear(&r->parent);
-    r->parent = (struct sl_fd){ r->os, sl_beneath_open(r, r->dest.fd, up, O_RDONLY | O_DIRECTORY) };
-    if (r->parent.fd < 0 && errno == ENOENT && make)
-        r->parent.fd = make_folders(r, up);
-    (void)snprintf(r->parent_path, sizeof r->parent_path, "%s", up);
+    r->parent = (struct sl_fd){ r->os, sl_restore_open_beneath(r, r->dest.fd, parent,
+                                                               O_RDONLY | O_DIRECTORY) };
+    if (r->parent.fd < 0 && errno == ENOENT && create)
+        r->parent.fd = create_and_open_folders(r, parent);
+    (void)snprintf(r->parent_path, sizeof r->parent_path, "%s", parent);
     return r->parent.fd;
 }

@@ -11,52 +11,55 @@
 
 /* Bytes that are wanted and not there yet, by name and length. Parts that cannot be read are told
  * when their turn comes. */
-static sl_rc count_wanted(struct restore *r, uint64_t *bytes, struct sl_err *err)
+static sl_rc count_bytes_to_write(struct restore *r, uint64_t *bytes, struct sl_err *err)
 {
-    const struct sl_roll *roll = r->in->roll;
+    const struct sl_roll *roll = r->args->roll;
 
     for (size_t i = 0; i < roll->part_count; i++) {
-        SL_TRY(sl_reporter_go_on(r->in->voice, err));
-        if (sl_plan_part(r, i, NULL) != SL_OK)
+        SL_TRY(sl_reporter_check_cancelled(r->args->reporter, err));
+        if (sl_restore_plan_load_part(r, i, NULL) != SL_OK)
             continue;
         for (size_t n = 0; n < r->plan->count; n++) {
             const struct plan_line *l = &r->plan->lines[n];
             char path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
-            struct sl_view name = sl_plan_path(r->plan, l);
-            if (l->type == SL_MANIFEST_FILE && sl_plan_matches(r, name) && !sl_plan_stays(r, l) &&
-                sl_dest_path(r, name, path, sizeof path, NULL) == SL_OK &&
-                !sl_dest_has(r, path, l->size))
+            struct sl_view name = sl_restore_line_path(r->plan, l);
+            if (l->type == SL_MANIFEST_FILE && sl_restore_wants_path(r, name) &&
+                !sl_restore_skips_generated(r, l) &&
+                sl_restore_dest_path(r, name, path, sizeof path, NULL) == SL_OK &&
+                !sl_restore_dest_has_file(r, path, l->size))
                 *bytes += l->until - l->from;
         }
     }
-    return sl_plan_matched_soundly(r, err);
+    return sl_restore_path_index_status(r, err);
 }
 
-sl_rc sl_restore_lacking(const struct sl_restore_in *in, uint64_t *ret, struct sl_err *err)
+sl_rc sl_restore_count_bytes_needed(const struct sl_restore_args *args, uint64_t *ret,
+                                    struct sl_err *err)
 {
-    struct sl_restored unread = { 0 };
+    struct sl_restored unused_result = { 0 };
     AUTO_RESTORE *r = NULL;
 
-    SL_TRY(sl_restore_prepare(in, false, &unread, &r, err));
-    r->dest.fd = in->os->open(in->os->self, SL_OS_CWD, in->dest, O_RDONLY | O_DIRECTORY, 0, 0);
-    return sl_journal_unless_lost(in->journal, count_wanted(r, ret, err), err);
+    SL_TRY(sl_restore_new_state(args, false, &unused_result, &r, err));
+    r->dest.fd =
+        args->os->open(args->os->self, SL_OS_CWD, args->dest, O_RDONLY | O_DIRECTORY, 0, 0);
+    return sl_journal_error_or(args->journal, count_bytes_to_write(r, ret, err), err);
 }
 
 /* Room for the whole roll suffices. Without it, or where the roll is not whole, the wanted files
  * are counted. */
-sl_rc sl_dest_check_space(struct restore *r, struct sl_err *err)
+sl_rc sl_restore_dest_check_space(struct restore *r, struct sl_err *err)
 {
     struct sl_os_space space;
     uint64_t bytes = 0;
 
     if (r->os->space(r->os->self, r->dest.fd, &space) != 0 ||
-        (r->in->roll->whole && r->in->roll->bytes <= space.free_bytes))
+        (r->args->roll->complete && r->args->roll->bytes <= space.free_bytes))
         return SL_OK;
-    SL_TRY(count_wanted(r, &bytes, err));
+    SL_TRY(count_bytes_to_write(r, &bytes, err));
     if (bytes <= space.free_bytes)
         return SL_OK;
     return sl_fail(err, SL_E_SYSTEM,
                    _("the destination has only %s free, but the restore needs %s\n"
                      "  free some space, or restore to another disk"),
-                   sl_amount_of(space.free_bytes).text, sl_amount_of(bytes).text);
+                   sl_amount_format(space.free_bytes).text, sl_amount_format(bytes).text);
 }

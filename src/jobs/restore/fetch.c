@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Second stage of a restore: rebuilds a pack from any k of its shards (transfer/fetch.h), and
- * decrypts the range that this run needs into a `struct cargo`.
+ * decrypts the range that this run needs into a `struct pack_job`.
  */
 #include <inttypes.h>
 #include <stdio.h>
@@ -15,162 +15,171 @@
 #include "transfer/fetch_salvage.h"
 #include "transfer/fetch_spool.h"
 
-struct opening {
+struct pack_fetch {
     struct restore *r;
     const struct plan *plan;
-    struct cargo *cargo;
-    size_t in_part;
-    struct sl_line *line; /* or NULL */
+    struct pack_job *pack_job;
+    size_t pack_index;
+    struct sl_pipeline *pipeline; /* or NULL */
     struct span wanted;
-    bool spends; /* shards are used up by opening them */
-    bool leaves; /* only these were gathered */
-    bool unfit;  /* they had right tags, and did not open: somebody's shard is no part of it */
-    struct sl_pack_at pack;
+    bool consumes_shards; /* shards are used up by opening them */
+    bool leaves_only;     /* only these were gathered */
+    /* they had right tags, and did not open: somebody's shard is no part of it */
+    bool suspects_forgery;
+    struct sl_pack_ref pack;
     const uint8_t *payload; /* salvaged; used instead of the shards unless NULL */
 };
 
 /* ---- opening ---- */
 
-static sl_rc from_slices(void *who, uint64_t at, size_t len, uint8_t *scratch, struct sl_view *ret,
-                         struct sl_err *err)
+static sl_rc read_payload_from_slices(void *ctx, uint64_t at, size_t len, uint8_t *scratch,
+                                      struct sl_view *ret, struct sl_err *err)
 {
-    return sl_slices_view(who, at, len, scratch, ret, err);
+    return sl_shard_slices_read_payload(ctx, at, len, scratch, ret, err);
 }
 
-sl_rc sl_restore_opener(const struct sl_restore_pack *p, sl_pack_payload_fn *payload, void *who,
-                        struct sl_pack_opener **ret, struct sl_err *err)
+sl_rc sl_restore_new_decryptor(const struct sl_restore_pack *p, sl_pack_payload_fn *payload,
+                               void *ctx, struct sl_pack_decryptor **ret, struct sl_err *err)
 {
     const struct sl_vault *v = p->vault;
-    int locker = sl_vault_locker_of(v, &p->part->locker, p->part->epoch);
-    struct sl_pack_head head = { .locker = p->part->locker,
-                                 .epoch = p->part->epoch,
-                                 .number = p->named->number };
+    int locker = sl_vault_find_locker_by_id(v, &p->part->locker, p->part->epoch);
+    struct sl_pack_header header = { .locker = p->part->locker,
+                                     .epoch = p->part->epoch,
+                                     .number = p->pack->number };
     struct sl_age_key key = { 0 };
 
     if (locker < 0 || v->locker_identities[locker] == NULL)
         return sl_fail(err, SL_E_REFUSED,
                        _("this key folder does not have the key of that locker"));
-    memcpy(head.production, v->production, sizeof head.production);
-    memcpy(head.session, p->session->session, sizeof head.session);
-    SL_TRY(sl_age_header_open(p->named->header, &v->locker_identities[locker], 1, &key, err));
-    sl_rc rc =
-        sl_pack_opener_new(p->session->need, &key, p->named->nonce, &head, payload, who, ret, err);
+    memcpy(header.production, v->production, sizeof header.production);
+    memcpy(header.session, p->session->session, sizeof header.session);
+    SL_TRY(sl_age_header_unwrap_key(p->pack->header, &v->locker_identities[locker], 1, &key, err));
+    sl_rc rc = sl_pack_decryptor_new(p->session->need, &key, p->pack->nonce, &header, payload, ctx,
+                                     ret, err);
     sl_secret_free(key.bytes);
     return rc;
 }
 
-sl_rc sl_restore_open(const struct sl_restore_pack *p, const uint8_t *have,
-                      const uint8_t *const *from, struct sl_slices *slices,
-                      struct sl_pack_opener **ret, struct sl_err *err)
+sl_rc sl_restore_decryptor_for_shards(const struct sl_restore_pack *p, const uint8_t *shard_numbers,
+                                      const uint8_t *const *from, struct sl_shard_slices *slices,
+                                      struct sl_pack_decryptor **ret, struct sl_err *err)
 {
-    SL_TRY(sl_slices_over(p->session->need, have, from, slices, err));
-    return sl_restore_opener(p, from_slices, slices, ret, err);
+    SL_TRY(sl_shard_slices_init(p->session->need, shard_numbers, from, slices, err));
+    return sl_restore_new_decryptor(p, read_payload_from_slices, slices, ret, err);
 }
 
 /* The first k gathered, or those that `chosen` names; of leaves the slices themselves, and for one
  * of which nothing is wanted any memory. */
-static void choose(const struct opening *o, const unsigned *chosen, uint8_t have[SL_NEED_MAX],
-                   const uint8_t *from[SL_NEED_MAX])
+static void select_decoder_inputs(const struct pack_fetch *fetch, const unsigned *chosen,
+                                  uint8_t shard_numbers[SL_NEED_MAX],
+                                  const uint8_t *from[SL_NEED_MAX])
 {
-    const struct sl_gathered *g = &o->cargo->got;
+    const struct sl_fetched_shards *fetched = &fetch->pack_job->fetched;
 
-    if (o->payload != NULL) {
-        for (unsigned i = 0; i < o->plan->need; i++) {
-            have[i] = (uint8_t)i;
-            from[i] = o->payload + (size_t)i * SL_SLICE_BYTES;
+    if (fetch->payload != NULL) {
+        for (unsigned i = 0; i < fetch->plan->need; i++) {
+            shard_numbers[i] = (uint8_t)i;
+            from[i] = fetch->payload + (size_t)i * SL_SLICE_BYTES;
         }
         return;
     }
-    for (unsigned i = 0; i < o->plan->need; i++) {
-        unsigned at = chosen != NULL ? chosen[i] : i < g->count ? i : 0;
-        have[i] = o->leaves ? (uint8_t)i : g->number[at];
-        from[i] = g->object[at] + SL_SHARD_HEAD_BYTES;
+    for (unsigned i = 0; i < fetch->plan->need; i++) {
+        unsigned at = chosen != NULL ? chosen[i] : i < fetched->count ? i : 0;
+        shard_numbers[i] = fetch->leaves_only ? (uint8_t)i : fetched->number[at];
+        from[i] = fetched->object[at] + SL_SHARD_HEADER_BYTES;
     }
-    for (unsigned i = 0; o->leaves && i < g->count; i++)
-        from[g->number[i]] = g->object[i] + SL_SHARD_HEAD_BYTES;
+    for (unsigned i = 0; fetch->leaves_only && i < fetched->count; i++)
+        from[fetched->number[i]] = fetched->object[i] + SL_SHARD_HEADER_BYTES;
 }
 
 /* Were it given to whoever comes first, the pack that all others wait for might get none. */
-static sl_rc take_content(struct restore *r, struct cargo *c, struct sl_line *line,
-                          struct sl_err *err)
+static sl_rc acquire_pack_buffer(struct restore *r, struct pack_job *pack_job,
+                                 struct sl_pipeline *pipeline, struct sl_err *err)
 {
-    size_t at = line != NULL ? c->stop % r->content_count : 0;
+    size_t at = pipeline != NULL ? pack_job->step % r->pack_buffer_count : 0;
 
-    if (line != NULL)
-        SL_TRY(sl_restore_await(r, c->stop, r->content_count, line, err));
-    c->content = r->contents + at * sl_pack_content_bytes(r->need_max);
-    r->opened[at] = true;
+    if (pipeline != NULL)
+        SL_TRY(sl_restore_wait_for_turn(r, pack_job->step, r->pack_buffer_count, pipeline, err));
+    pack_job->content = r->pack_buffers + at * sl_pack_content_bytes(r->need_max);
+    r->buffer_used[at] = true;
     return SL_OK;
 }
 
-static void spend(void *who, size_t at, size_t bytes)
+static void release_shard_pages(void *ctx, size_t at, size_t bytes)
 {
-    const struct sl_gathered *g = who;
+    const struct sl_fetched_shards *fetched = ctx;
 
-    for (unsigned i = 0; i < g->count; i++)
-        sl_pages_drop(g->object[i] + SL_SHARD_HEAD_BYTES + at, bytes);
+    for (unsigned i = 0; i < fetched->count; i++)
+        sl_aligned_release_pages(fetched->object[i] + SL_SHARD_HEADER_BYTES + at, bytes);
 }
 
-static sl_rc open_over(struct opening *a, const unsigned *chosen, struct sl_err *err)
+static sl_rc decode_and_decrypt(struct pack_fetch *fetch, const unsigned *chosen,
+                                struct sl_err *err)
 {
-    SL_AUTO_FREE(pack_opener) *o = NULL;
-    const struct sl_part *part = &a->plan->part;
-    const struct sl_restore_pack p = { a->r->in->vault, &a->pack.session, part,
-                                       &part->packs[a->in_part] };
+    SL_AUTO_FREE(pack_decryptor) *decryptor = NULL;
+    const struct sl_part *part = &fetch->plan->part;
+    const struct sl_restore_pack p = { fetch->r->args->vault, &fetch->pack.session, part,
+                                       &part->packs[fetch->pack_index] };
     const uint8_t *from[SL_NEED_MAX];
-    uint8_t have[SL_NEED_MAX];
-    struct sl_slices slices;
+    uint8_t shard_numbers[SL_NEED_MAX];
+    struct sl_shard_slices slices;
 
-    choose(a, chosen, have, from);
-    SL_TRY(sl_restore_open(&p, have, from, &slices, &o, err));
-    if (a->spends)
-        return sl_pack_read_spending(o, a->cargo->content, spend, &a->cargo->got, err);
-    return sl_pack_read_into(o, a->wanted.from, a->wanted.until - a->wanted.from,
-                             a->cargo->content + a->wanted.from, err);
+    select_decoder_inputs(fetch, chosen, shard_numbers, from);
+    SL_TRY(sl_restore_decryptor_for_shards(&p, shard_numbers, from, &slices, &decryptor, err));
+    if (fetch->consumes_shards)
+        return sl_pack_decrypt_and_release(decryptor, fetch->pack_job->content, release_shard_pages,
+                                           &fetch->pack_job->fetched, err);
+    return sl_pack_decrypt_into(decryptor, fetch->wanted.from,
+                                fetch->wanted.until - fetch->wanted.from,
+                                fetch->pack_job->content + fetch->wanted.from, err);
 }
 
 /* ---- every tag is right, and the pack does not open ---- */
 
-static bool opens_whole(void *who, const struct sl_gathered *g, const unsigned *chosen)
+static bool try_decrypt_with_shards(void *ctx, const struct sl_fetched_shards *fetched,
+                                    const unsigned *chosen)
 {
-    (void)g;
-    return open_over(who, chosen, NULL) == SL_OK;
+    (void)fetched;
+    return decode_and_decrypt(ctx, chosen, NULL) == SL_OK;
 }
 
 /* Who does not fit what the right ones give? */
-static void name_misfits(struct opening *a, const unsigned *chosen)
+static void identify_forged_shards(struct pack_fetch *fetch, const unsigned *chosen)
 {
-    struct sl_gathered *g = &a->cargo->got;
+    struct sl_fetched_shards *fetched = &fetch->pack_job->fetched;
     const uint8_t *from[SL_NEED_MAX];
-    uint8_t have[SL_NEED_MAX], *slice = malloc(SL_SLICE_BYTES);
+    uint8_t shard_numbers[SL_NEED_MAX], *slice = malloc(SL_SLICE_BYTES);
 
-    choose(a, chosen, have, from);
-    for (unsigned i = 0; i < g->count && slice != NULL; i++) {
-        struct sl_said *said = &g->said[g->place[i]];
-        if (sl_code_rebuild(a->plan->need, have, from, g->number[i], slice, NULL) != SL_OK ||
-            memcmp(slice, g->object[i] + SL_SHARD_HEAD_BYTES, SL_SLICE_BYTES) == 0)
+    select_decoder_inputs(fetch, chosen, shard_numbers, from);
+    for (unsigned i = 0; i < fetched->count && slice != NULL; i++) {
+        struct sl_shard_result *result = &fetched->results[fetched->keeper_index[i]];
+        if (sl_shard_rebuild_slice(fetch->plan->need, shard_numbers, from, fetched->number[i],
+                                   slice, NULL) != SL_OK ||
+            memcmp(slice, fetched->object[i] + SL_SHARD_HEADER_BYTES, SL_SLICE_BYTES) == 0)
             continue;
-        a->cargo->misfits |= 1u << g->place[i];
-        sl_first_line(said->trouble, sizeof said->trouble,
-                      _("a keeper's shard is wrong: it is correctly authenticated, but does not "
-                        "fit the other shards of its pack"));
-        sl_gather_doubt(a->r->gather, g->place[i]);
+        fetch->pack_job->forged_mask |= 1u << fetched->keeper_index[i];
+        sl_keep_first_error_line(
+            result->first_error, sizeof result->first_error,
+            _("a keeper's shard is wrong: it is correctly authenticated, but does not "
+              "fit the other shards of its pack"));
+        sl_fetcher_demote_keeper(fetch->r->fetcher, fetched->keeper_index[i]);
     }
     free(slice);
 }
 
 /* Gather every other shard there is and look for a choice that opens. */
-static sl_rc search(struct opening *a, struct sl_err *err)
+static sl_rc try_shard_combinations(struct pack_fetch *fetch, struct sl_err *err)
 {
     unsigned chosen[SL_NEED_MAX];
 
-    sl_gather_rest(a->r->gather, &a->pack, &a->cargo->got);
-    if (!sl_swap_search(&a->cargo->got, a->plan->need, opens_whole, a, chosen))
+    sl_fetcher_get_remaining_shards(fetch->r->fetcher, &fetch->pack, &fetch->pack_job->fetched);
+    if (!sl_restore_find_valid_shards(&fetch->pack_job->fetched, fetch->plan->need,
+                                      try_decrypt_with_shards, fetch, chosen))
         return sl_fail(err, SL_E_BROKEN,
                        _("pack %" PRIu64 " of the footage is damaged: it cannot be decrypted from "
                          "any combination of its shards; run: safelight repair"),
-                       a->pack.number);
-    name_misfits(a, chosen);
+                       fetch->pack.number);
+    identify_forged_shards(fetch, chosen);
     return SL_OK;
 }
 
@@ -178,73 +187,75 @@ static sl_rc search(struct opening *a, struct sl_err *err)
 
 /* A forged leaf has a valid tag. So if the payload does not decrypt, each keeper is left out in
  * turn. */
-static sl_rc try_salvage(struct opening *a, uint8_t *payload, bool *opened, struct sl_err *err)
+static sl_rc decrypt_from_valid_leaves(struct pack_fetch *fetch, uint8_t *payload, bool *decrypted,
+                                       struct sl_err *err)
 {
-    const struct sl_gathered *got = &a->cargo->got;
-    struct sl_pack_at pack = a->pack;
+    const struct sl_fetched_shards *fetched = &fetch->pack_job->fetched;
+    struct sl_pack_ref pack = fetch->pack;
     bool complete = false;
 
-    SL_TRY(sl_gather_salvage(a->r->gather, &pack, got, payload, &complete, err));
+    SL_TRY(sl_fetch_salvage_pack(fetch->r->fetcher, &pack, fetched, payload, &complete, err));
     if (!complete)
         return SL_OK;
-    *opened = open_over(a, NULL, NULL) == SL_OK;
-    for (unsigned place = 0; place < a->r->in->vault->keeper_count && !*opened; place++) {
-        pack.skip = a->pack.skip | 1u << place;
-        SL_TRY(sl_gather_salvage(a->r->gather, &pack, got, payload, &complete, err));
-        *opened = complete && open_over(a, NULL, NULL) == SL_OK;
+    *decrypted = decode_and_decrypt(fetch, NULL, NULL) == SL_OK;
+    for (unsigned keeper_index = 0;
+         keeper_index < fetch->r->args->vault->keeper_count && !*decrypted; keeper_index++) {
+        pack.skip = fetch->pack.skip | 1u << keeper_index;
+        SL_TRY(sl_fetch_salvage_pack(fetch->r->fetcher, &pack, fetched, payload, &complete, err));
+        *decrypted = complete && decode_and_decrypt(fetch, NULL, NULL) == SL_OK;
     }
     return SL_OK;
 }
 
 /* The last resort for a pack that is broken. If it fails too, `err` keeps its text. */
-static sl_rc salvage(struct opening *a, struct sl_err *err)
+static sl_rc salvage_damaged_pack(struct pack_fetch *fetch, struct sl_err *err)
 {
-    struct cargo *c = a->cargo;
-    const uint32_t damaged = sl_gathered_damaged(&c->got);
-    bool opened = false;
+    struct pack_job *pack_job = fetch->pack_job;
+    const uint32_t damaged = sl_fetch_damaged_keepers(&pack_job->fetched);
+    bool decrypted = false;
 
-    if (a->r->in->whole_shards_only || damaged == 0 ||
-        c->got.count + (unsigned)__builtin_popcount(damaged) < a->plan->need)
+    if (fetch->r->args->whole_shards_only || damaged == 0 ||
+        pack_job->fetched.count + (unsigned)__builtin_popcount(damaged) < fetch->plan->need)
         return SL_E_BROKEN;
-    if (a->line != NULL) /* one pack at a time, because its payload takes extra memory */
-        SL_TRY(sl_restore_await(a->r, c->stop, 1, a->line, err));
-    uint8_t *payload = malloc((size_t)a->plan->need * SL_SLICE_BYTES);
-    SL_TRY(sl_have(payload, err));
-    a->payload = payload;
-    a->spends = false;
-    const sl_rc rc = try_salvage(a, payload, &opened, err);
-    if (opened) {
-        c->salvaged = damaged;
-        name_misfits(a, NULL);
+    if (fetch->pipeline != NULL) /* one pack at a time, because its payload takes extra memory */
+        SL_TRY(sl_restore_wait_for_turn(fetch->r, pack_job->step, 1, fetch->pipeline, err));
+    uint8_t *payload = malloc((size_t)fetch->plan->need * SL_SLICE_BYTES);
+    SL_TRY(sl_check_alloc(payload, err));
+    fetch->payload = payload;
+    fetch->consumes_shards = false;
+    const sl_rc rc = decrypt_from_valid_leaves(fetch, payload, &decrypted, err);
+    if (decrypted) {
+        pack_job->salvaged_mask = damaged;
+        identify_forged_shards(fetch, NULL);
     }
-    a->payload = NULL;
+    fetch->payload = NULL;
     free(payload);
-    return rc == SL_OK && !opened ? SL_E_BROKEN : rc;
+    return rc == SL_OK && !decrypted ? SL_E_BROKEN : rc;
 }
 
-void sl_fetch_tell_salvaged(const struct restore *r)
+void sl_restore_warn_if_salvaged(const struct restore *r)
 {
     char keepers[SL_KEEPERS_MAX * (SL_ALIAS_MAX + 4) + 1] = "", text[sizeof keepers + 600];
 
-    if (r->salvaged == 0)
+    if (r->salvaged_mask == 0)
         return;
-    for (size_t i = 0, at = 0; i < r->in->vault->keeper_count; i++)
-        if ((r->salvaged >> i & 1) != 0)
+    for (size_t i = 0, at = 0; i < r->args->vault->keeper_count; i++)
+        if ((r->salvaged_mask >> i & 1) != 0)
             at += (size_t)snprintf(keepers + at, sizeof keepers - at, "%s'%s'", at > 0 ? ", " : "",
-                                   r->in->vault->keepers[i].alias);
+                                   r->args->vault->keepers[i].alias);
     (void)snprintf(text, sizeof text,
                    _("roll '%s' is damaged at %s: too few intact shards were found\n"
                      "  data was recovered from the damaged shards and verified, but safelight "
                      "repair cannot use them\n"
                      "  restore the whole roll now, and offload the restored folder again"),
-                   r->in->roll->name, keepers);
-    r->in->voice->say(r->in->voice->who, SL_SAY_WARNING, text);
+                   r->args->roll->name, keepers);
+    r->args->reporter->report(r->args->reporter->ctx, SL_SAY_WARNING, text);
 }
 
 /* ---- only what is wanted ---- */
 
 /* The leaves that have these bytes of the payload. */
-static void add_leaves(uint64_t at, uint64_t until, uint64_t ret[SL_NEED_MAX])
+static void mark_leaves_in_range(uint64_t at, uint64_t until, uint64_t ret[SL_NEED_MAX])
 {
     while (at < until) {
         uint64_t in_slice = at % SL_SLICE_BYTES, leaf = in_slice / SL_LEAF_BYTES;
@@ -255,60 +266,64 @@ static void add_leaves(uint64_t at, uint64_t until, uint64_t ret[SL_NEED_MAX])
 
 /* Chunk 0 says which pack it is. False: it takes most of the pack, which is had sooner from whoever
  * answers; or leaves and their content would take more memory than a lean restore has. */
-static bool find_leaves(const struct opening *a, uint64_t ret[SL_NEED_MAX])
+static bool select_needed_leaves(const struct pack_fetch *fetch, uint64_t ret[SL_NEED_MAX])
 {
-    uint64_t first = (a->wanted.from + SL_PACK_HEAD_BYTES) / SL_AGE_CHUNK_BYTES;
-    uint64_t end = (a->wanted.until + SL_PACK_HEAD_BYTES - 1) / SL_AGE_CHUNK_BYTES + 1;
-    uint64_t all = a->plan->need * (uint64_t)SL_SLICE_BYTES;
+    uint64_t first = (fetch->wanted.from + SL_PACK_HEADER_BYTES) / SL_AGE_CHUNK_BYTES;
+    uint64_t end = (fetch->wanted.until + SL_PACK_HEADER_BYTES - 1) / SL_AGE_CHUNK_BYTES + 1;
+    uint64_t payload_bytes = fetch->plan->need * (uint64_t)SL_SLICE_BYTES;
     unsigned count = 0;
 
-    end *= SL_AGE_SEALED_CHUNK;
-    add_leaves(0, SL_AGE_SEALED_CHUNK, ret);
-    add_leaves(first * SL_AGE_SEALED_CHUNK, end < all ? end : all, ret);
-    for (unsigned i = 0; i < a->plan->need; i++)
+    end *= SL_AGE_ENCRYPTED_CHUNK_BYTES;
+    mark_leaves_in_range(0, SL_AGE_ENCRYPTED_CHUNK_BYTES, ret);
+    mark_leaves_in_range(first * SL_AGE_ENCRYPTED_CHUNK_BYTES,
+                         end < payload_bytes ? end : payload_bytes, ret);
+    for (unsigned i = 0; i < fetch->plan->need; i++)
         count += (unsigned)__builtin_popcountll(ret[i]);
-    return count < a->plan->need * SL_LEAVES * (a->r->lean ? 4 : 7) / 8;
+    return count < fetch->plan->need * SL_LEAVES * (fetch->r->tight_memory ? 4 : 7) / 8;
 }
 
 /* What was wrong with a keeper stays said where it is not asked again. */
-static void keep_said(struct sl_gathered *now, const struct sl_said before[SL_KEEPERS_MAX])
+static void keep_earlier_failures(struct sl_fetched_shards *now,
+                                  const struct sl_shard_result before[SL_KEEPERS_MAX])
 {
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
-        if (before[i].over && !sl_said_right(&before[i]) && !now->said[i].over)
-            now->said[i] = before[i];
+        if (before[i].finished && !sl_shard_result_is_valid(&before[i]) &&
+            !now->results[i].finished)
+            now->results[i] = before[i];
 }
 
 /* *ret: it is there. Else the pack is wanted whole: a slice is not to be had, or does not fit. */
-static sl_rc open_leaves(struct opening *a, bool *ret, struct sl_err *err)
+static sl_rc try_partial_fetch(struct pack_fetch *fetch, bool *ret, struct sl_err *err)
 {
-    struct sl_gathered *got = &a->cargo->got;
+    struct sl_fetched_shards *fetched = &fetch->pack_job->fetched;
     uint64_t leaves[SL_NEED_MAX] = { 0 };
-    struct sl_err why = { 0 };
-    unsigned want = 0;
+    struct sl_err cause = { 0 };
+    unsigned needed_slices = 0;
 
-    if ((sl_plan_is_all(a->r) && !a->r->looks) || !find_leaves(a, leaves))
+    if ((sl_restore_wants_whole_roll(fetch->r) && !fetch->r->manifests_only) ||
+        !select_needed_leaves(fetch, leaves))
         return SL_OK;
-    for (unsigned i = 0; i < a->plan->need; i++)
-        want += leaves[i] != 0 ? 1 : 0;
-    sl_rc rc = sl_gather_leaves(a->r->gather, &a->pack, leaves, got, err);
-    a->leaves = true;
-    if (rc == SL_OK && got->count == want) {
-        rc = take_content(a->r, a->cargo, a->line, err);
-        *ret = rc == SL_OK && open_over(a, NULL, &why) == SL_OK;
-        a->unfit = why.rc == SL_E_BROKEN;
+    for (unsigned i = 0; i < fetch->plan->need; i++)
+        needed_slices += leaves[i] != 0 ? 1 : 0;
+    sl_rc rc = sl_fetcher_get_leaves(fetch->r->fetcher, &fetch->pack, leaves, fetched, err);
+    fetch->leaves_only = true;
+    if (rc == SL_OK && fetched->count == needed_slices) {
+        rc = acquire_pack_buffer(fetch->r, fetch->pack_job, fetch->pipeline, err);
+        *ret = rc == SL_OK && decode_and_decrypt(fetch, NULL, &cause) == SL_OK;
+        fetch->suspects_forgery = cause.rc == SL_E_BROKEN;
     }
-    a->leaves = false;
-    sl_gather_done(a->r->gather, got);
+    fetch->leaves_only = false;
+    sl_fetcher_release_shards(fetch->r->fetcher, fetched);
     return rc;
 }
 
 /* ---- one pack ---- */
 
-static sl_rc open_gathered(struct opening *a, struct sl_err *err)
+static sl_rc decrypt_fetched_shards(struct pack_fetch *fetch, struct sl_err *err)
 {
-    unsigned count = a->cargo->got.count;
+    unsigned count = fetch->pack_job->fetched.count;
 
-    if (count < a->plan->need)
+    if (count < fetch->plan->need)
         return sl_fail(
             err, SL_E_BROKEN,
             N_("pack %" PRIu64
@@ -316,122 +331,133 @@ static sl_rc open_gathered(struct opening *a, struct sl_err *err)
                "pack %" PRIu64
                " of the footage cannot be restored: only %u shards are intact, but %u are needed",
                count),
-            a->pack.number, count, a->plan->need);
-    sl_rc rc = open_over(a, NULL, err);
-    if (rc == SL_E_BROKEN && a->spends) /* no other choice can be tried with what is left */
-        a->unfit = true;
+            fetch->pack.number, count, fetch->plan->need);
+    sl_rc rc = decode_and_decrypt(fetch, NULL, err);
+    /* no other choice can be tried with what is left */
+    if (rc == SL_E_BROKEN && fetch->consumes_shards)
+        fetch->suspects_forgery = true;
     else if (rc == SL_E_BROKEN)
-        return search(a, err);
-    if (rc == SL_OK && a->unfit) { /* it was perhaps not asked again */
-        sl_gather_rest(a->r->gather, &a->pack, &a->cargo->got);
-        name_misfits(a, NULL);
+        return try_shard_combinations(fetch, err);
+    if (rc == SL_OK && fetch->suspects_forgery) { /* it was perhaps not asked again */
+        sl_fetcher_get_remaining_shards(fetch->r->fetcher, &fetch->pack, &fetch->pack_job->fetched);
+        identify_forged_shards(fetch, NULL);
     }
     return rc;
 }
 
-static sl_rc add_spooled(struct opening *a, struct sl_err *err)
+static sl_rc add_shards_from_spool(struct pack_fetch *fetch, struct sl_err *err)
 {
-    const struct sl_restore_in *in = a->r->in;
-    struct cargo *c = a->cargo;
+    const struct sl_restore_args *args = fetch->r->args;
+    struct pack_job *pack_job = fetch->pack_job;
 
-    if (c->got.count >= a->plan->need || in->home == NULL || in->whole_shards_only)
+    if (pack_job->fetched.count >= fetch->plan->need || args->home == NULL ||
+        args->whole_shards_only)
         return SL_OK;
-    SL_TRY(sl_gather_from_spool(in->home, in->vault, &a->pack, &c->got, err));
-    c->spooled = c->got.more > 0;
-    a->spends &= !c->spooled; /* only the gatherer's own pages can be dropped */
+    SL_TRY(sl_fetch_spool_shards(args->home, args->vault, &fetch->pack, &pack_job->fetched, err));
+    pack_job->used_spool = pack_job->fetched.extra_count > 0;
+    /* only the gatherer's own pages can be dropped */
+    fetch->consumes_shards &= !pack_job->used_spool;
     return SL_OK;
 }
 
-static sl_rc open_whole(struct opening *a, struct sl_err *err)
+static sl_rc fetch_and_decrypt_whole(struct pack_fetch *fetch, struct sl_err *err)
 {
-    struct cargo *c = a->cargo;
-    struct sl_said before[SL_KEEPERS_MAX];
+    struct pack_job *pack_job = fetch->pack_job;
+    struct sl_shard_result before[SL_KEEPERS_MAX];
 
-    memcpy(before, c->got.said, sizeof before);
-    a->wanted =
-        (struct span){ 0, sl_pack_content_bytes(a->plan->need) }; /* who does not fit is seen */
-    a->spends = a->r->lean && !a->unfit;
-    sl_rc rc = sl_gather_pack(a->r->gather, &a->pack, &c->got, err);
-    keep_said(&c->got, before);
+    memcpy(before, pack_job->fetched.results, sizeof before);
+    fetch->wanted =
+        (struct span){ 0, sl_pack_content_bytes(fetch->plan->need) }; /* who does not fit is seen */
+    fetch->consumes_shards = fetch->r->tight_memory && !fetch->suspects_forgery;
+    sl_rc rc = sl_fetcher_get_shards(fetch->r->fetcher, &fetch->pack, &pack_job->fetched, err);
+    keep_earlier_failures(&pack_job->fetched, before);
     if (rc == SL_OK)
-        rc = take_content(a->r, c, a->line, err);
+        rc = acquire_pack_buffer(fetch->r, pack_job, fetch->pipeline, err);
     if (rc == SL_OK)
-        rc = add_spooled(a, err);
+        rc = add_shards_from_spool(fetch, err);
     if (rc == SL_OK)
-        rc = open_gathered(a, err);
+        rc = decrypt_fetched_shards(fetch, err);
     /* Shards that were used up are fetched again first, by the caller. */
-    if (rc == SL_E_BROKEN && !(a->spends && c->got.count >= a->plan->need))
-        rc = salvage(a, err);
-    sl_gather_done(a->r->gather, &c->got);
+    if (rc == SL_E_BROKEN &&
+        !(fetch->consumes_shards && pack_job->fetched.count >= fetch->plan->need))
+        rc = salvage_damaged_pack(fetch, err);
+    sl_fetcher_release_shards(fetch->r->fetcher, &pack_job->fetched);
     return rc;
 }
 
-sl_rc sl_fetch_pack(struct restore *r, const struct plan_stop *s, struct cargo *c,
-                    struct sl_line *line, struct sl_err *err)
+sl_rc sl_restore_fetch_pack(struct restore *r, const struct plan_step *step,
+                            struct pack_job *pack_job, struct sl_pipeline *pipeline,
+                            struct sl_err *err)
 {
-    const struct plan *p = s->from;
-    struct opening a = { .r = r,
-                         .plan = p,
-                         .cargo = c,
-                         .in_part = s->in_part,
-                         .line = line,
-                         .wanted = s->wanted,
-                         .pack = sl_session_pack(&p->session, p->part.packs[s->in_part].number) };
-    bool there = false;
+    const struct plan *p = step->owner;
+    struct pack_fetch fetch = { .r = r,
+                                .plan = p,
+                                .pack_job = pack_job,
+                                .pack_index = step->pack_index,
+                                .pipeline = pipeline,
+                                .wanted = step->wanted,
+                                .pack = sl_journal_locate_pack(
+                                    &p->session, p->part.packs[step->pack_index].number) };
+    bool done = false;
 
-    a.pack.turn = line != NULL ? c->stop : r->landed;
+    fetch.pack.sequence = pipeline != NULL ? pack_job->step : r->finished_steps;
 
-    c->misfits = c->salvaged = 0;
-    c->spooled = false;
-    c->got = (struct sl_gathered){ 0 };
-    if (r->lean)
-        sl_restore_forget_contents(r);
+    pack_job->forged_mask = pack_job->salvaged_mask = 0;
+    pack_job->used_spool = false;
+    pack_job->fetched = (struct sl_fetched_shards){ 0 };
+    if (r->tight_memory)
+        sl_restore_wipe_pack_buffers(r);
     /* Only decryption shows who lies about a disputed pack, so all shards are compared with it. */
-    a.unfit = sl_restore_is_disputed(r->in->journal, &a.pack);
-    sl_rc rc = a.unfit ? SL_OK : open_leaves(&a, &there, err);
-    if (rc == SL_OK && !there) {
-        rc = open_whole(&a, err);
-        if (rc == SL_E_BROKEN && a.spends && a.unfit)
-            rc = open_whole(&a, err);
+    fetch.suspects_forgery = sl_restore_is_disputed(r->args->journal, &fetch.pack);
+    sl_rc rc = fetch.suspects_forgery ? SL_OK : try_partial_fetch(&fetch, &done, err);
+    if (rc == SL_OK && !done) {
+        rc = fetch_and_decrypt_whole(&fetch, err);
+        if (rc == SL_E_BROKEN && fetch.consumes_shards && fetch.suspects_forgery)
+            rc = fetch_and_decrypt_whole(&fetch, err);
     }
-    sl_restore_record(r->in->journal, &a.pack, &c->got, c->misfits, rc == SL_OK && a.unfit);
+    sl_restore_record_findings(r->args->journal, &fetch.pack, &pack_job->fetched,
+                               pack_job->forged_mask, rc == SL_OK && fetch.suspects_forgery);
     return rc;
 }
 
-void sl_fetch_tell(struct restore *r, const struct cargo *c)
+void sl_restore_add_keeper_results(struct restore *r, const struct pack_job *pack_job)
 {
-    r->salvaged |= c->salvaged;
-    r->spooled |= c->spooled;
-    for (size_t i = 0; i < r->in->vault->keeper_count; i++) {
-        struct sl_keeper_report *k = &r->ret->keepers[i];
-        const struct sl_said *said = &c->got.said[i];
-        if (!said->over)
+    r->salvaged_mask |= pack_job->salvaged_mask;
+    r->used_spool |= pack_job->used_spool;
+    for (size_t i = 0; i < r->args->vault->keeper_count; i++) {
+        struct sl_keeper_report *k = &r->result->keepers[i];
+        const struct sl_shard_result *result = &pack_job->fetched.results[i];
+        if (!result->finished)
             continue;
-        k->gave_shards += sl_copy_matches(said->held) ? 1 : 0;
-        k->lied_shards += said->held == SL_HELD_LIES || (c->misfits >> i & 1) != 0 ? 1 : 0;
-        k->away |= said->held == SL_HELD_UNHEARD;
-        k->lacks_shards += said->unread ? 1 : 0; /* a bad sector is no lie */
-        r->missing[i] += said->held == SL_HELD_LACKS && !said->unfilled && !said->unread ? 1 : 0;
-        sl_first_line(k->first_trouble, sizeof k->first_trouble, said->trouble);
+        k->gave_shards += sl_copy_matches(result->state) ? 1 : 0;
+        k->lied_shards +=
+            result->state == SL_COPY_ALTERED || (pack_job->forged_mask >> i & 1) != 0 ? 1 : 0;
+        k->away |= result->state == SL_COPY_UNREACHABLE;
+        k->lacks_shards += result->unreadable ? 1 : 0; /* a bad sector is no lie */
+        r->missing[i] +=
+            result->state == SL_COPY_MISSING && !result->unfilled && !result->unreadable ? 1 : 0;
+        sl_keep_first_error_line(k->first_trouble, sizeof k->first_trouble, result->first_error);
     }
 }
 
 /* ---- the stage ---- */
 
-sl_rc sl_restore_fetch(void *job, void *item, struct sl_line *line, struct sl_err *err)
+sl_rc sl_restore_fetch_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                             struct sl_err *err)
 {
-    struct restore *r = job;
-    struct cargo *c = item;
-    struct sl_err why = { 0 };
-    sl_rc rc = sl_reporter_go_on(r->in->voice, err);
+    struct restore *r = ctx;
+    struct pack_job *pack_job = item;
+    struct sl_err cause = { 0 };
+    sl_rc rc = sl_reporter_check_cancelled(r->args->reporter, err);
 
     if (rc != SL_OK)
         return rc;
-    rc = sl_fetch_pack(r, &r->plan->stops[c->stop], c, line, &why);
+    rc = sl_restore_fetch_pack(r, &r->plan->steps[pack_job->step], pack_job, pipeline, &cause);
     if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
-        return sl_fail(err, rc, "%s", why.text); /* our own trouble, not a keeper's */
-    c->failed = rc != SL_OK;
-    if (c->failed)
-        (void)snprintf(c->why, sizeof c->why, "%.*s", (int)sizeof c->why - 1, why.text);
-    return sl_line_pass(line, c, err);
+        return sl_fail(err, rc, "%s", cause.text); /* our own trouble, not a keeper's */
+    pack_job->failed = rc != SL_OK;
+    if (pack_job->failed)
+        (void)snprintf(pack_job->reason, sizeof pack_job->reason, "%.*s",
+                       (int)sizeof pack_job->reason - 1, cause.text);
+    return sl_pipeline_push(pipeline, pack_job, err);
 }

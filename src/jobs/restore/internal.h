@@ -22,94 +22,96 @@
 #include "shard/shard.h"
 #include "transfer/fetch.h"
 
-#define CARGOES_MAX       8u /* enough to keep remote connections busy with 3 of 5 */
-#define CONTENTS_FAR      2u
-#define CONTENTS_STAGES   3u /* one each for decrypting, writing and hashing */
-#define CONTENTS_MAX      4u /* one more than the stages, so that a core is seldom idle */
-#define PACKS_NEAR        3u /* packs whose shards are requested from disks at a time */
+#define PACK_JOBS_MAX         8u /* enough to keep remote connections busy with 3 of 5 */
+#define PACK_BUFFERS_REMOTE   2u
+#define PACK_BUFFERS_BUSY     3u /* one each for decrypting, writing and hashing */
+#define PACK_BUFFERS_MAX      4u /* one more than the stages, so that a core is seldom idle */
+#define LOCAL_PREFETCH_PACKS  3u /* packs whose shards are requested from disks at a time */
 /* out of 128 MiB: for packs, shards, journal and connections */
-#define MEMORY_BYTES      (112u << 20)
-#define THREADS_BYTES     (1u << 20) /* per keeper */
+#define MEMORY_BYTES          (112u << 20)
+#define THREADS_BYTES         (1u << 20) /* per keeper */
 /* each waits for one pack; the keepers' queues do the fetching */
-#define FETCH_WORKERS     CARGOES_MAX
-#define LOOK_MS           50u /* between checks for a pipeline failure */
-#define FAILURES_SHOWN    20u
-#define EXTENSION_MAX     16u /* bytes of ".MP4" and the like */
-#define TEMP_NAME_TEXT    (SL_FOLDER_TEXT + EXTENSION_MAX)
-#define ALLOWED_NAMES     1024u
+#define FETCH_WORKERS         PACK_JOBS_MAX
+#define FAILURE_POLL_MS       50u /* between checks for a pipeline failure */
+#define REPORTED_FAILURES_MAX 20u
+#define EXTENSION_MAX         16u /* bytes of ".MP4" and the like */
+#define TEMP_NAME_TEXT        (SL_ID_TEXT + EXTENSION_MAX)
+#define ALLOWED_NAME_SLOTS    1024u
 /* Limits the memory that a hostile roll can use: about 700,000 folders with typical names. */
-#define FOLDERS_BYTES_MAX (64u << 20)
+#define FOLDERS_BYTES_MAX     (64u << 20)
 
 /* Prefix of the temporary folders at the top of a destination. No file of a card is restored there
  * under such a name. */
-#define SL_RESTORE_TEMPS ".safelight-restore-"
-#define SL_RESTORE_MODES 01777u /* no setuid, no setgid */
+#define SL_RESTORE_TEMP_PREFIX ".safelight-restore-"
+#define SL_RESTORE_MODE_MASK   01777u /* no setuid, no setgid */
 
 struct open_file;
-struct names;
-struct spelled;
+struct rename_queue;
+struct folder_listing;
 
-struct plan_line {              /* one line of a manifest, in compact form */
-    size_t path_at, path_bytes; /* in the plan's paths */
+struct plan_line {                  /* one line of a manifest, in compact form */
+    size_t path_offset, path_bytes; /* in the plan's paths */
     enum sl_manifest_type type;
     uint32_t mode, mtime_ns;
     int64_t mtime_s;
     uint64_t size, from, until;
     uint8_t sha256[SL_SHA256_BYTES];
     size_t first_extent, extent_count;
-    size_t mark; /* 1-based index in the plan's marks; 0: none */
-    bool wanted; /* to be written by this run */
-    bool kept;   /* the correct file already exists */
-    bool failed; /* its data is unavailable, or it cannot be written */
-    bool unlike; /* its hash was wrong at a boundary between parts */
+    size_t extra;        /* 1-based index in the plan's marks; 0: none */
+    bool wanted;         /* to be written by this run */
+    bool already_exists; /* the correct file already exists */
+    bool failed;         /* its data is unavailable, or it cannot be written */
+    bool hash_mismatch;  /* its hash was wrong at a boundary between parts */
     /* if it does not fit in one pack; owned by the write stage until the file ends */
     struct open_file *file;
 };
 
-struct plan_mark { /* extra fields of the few lines for generated or replaced files */
-    char made[SL_MANIFEST_MADE_MAX + 1]; /* kind of generated file; "": a file of the card */
+struct plan_extra { /* extra fields of the few lines for generated or replaced files */
+    /* kind of generated file; "": a file of the card */
+    char generated_kind[SL_MANIFEST_GENERATED_KIND_MAX + 1];
     bool replaced, replaces;
-    uint8_t instead_of[SL_SHA256_BYTES];
-    struct sl_manifest_head head;
+    uint8_t replaced_hash[SL_SHA256_BYTES];
+    struct sl_manifest_chain head;
 };
 
 struct plan_extent { /* like struct sl_extent */
     uint64_t pack, offset, bytes;
-    size_t earlier; /* 1-based index in the plan's earlier parts; 0: the part's own pack */
-    uint32_t stop;  /* index in the plan's stops, once it has a route */
-    uint32_t cut;   /* the joined part in which its file continues, or 0 */
+    size_t other_part;     /* 1-based index in the plan's earlier parts; 0: the part's own pack */
+    uint32_t step;         /* index in the plan's stops, once it has a route */
+    uint32_t continues_in; /* the joined part in which its file continues, or 0 */
 };
 
-struct plan_earlier { /* an earlier part that this one refers to, or a later one that was joined */
+/* an earlier part that this one refers to, or a later one that was joined */
+struct plan_other_part {
     uint8_t entry[SL_SHA256_BYTES];
     /* hash of the file that continues in this part, up to the boundary */
-    uint8_t before[SL_SHA256_BYTES];
-    bool opened;
-    struct plan *plan; /* for its packs */
-    struct sl_err why; /* why it is unavailable */
+    uint8_t boundary_hash[SL_SHA256_BYTES];
+    bool load_attempted;
+    struct plan *plan;   /* for its packs */
+    struct sl_err cause; /* why it is unavailable */
 };
 
 struct span { /* a range of a pack's content */
     uint64_t from, until;
 };
 
-struct plan_stop {     /* one pack in the sequence needed for a part's files */
-    struct plan *from; /* the part that names it */
-    size_t in_part;
+struct plan_step {      /* one pack in the sequence needed for a part's files */
+    struct plan *owner; /* the part that names it */
+    size_t pack_index;
     struct span wanted; /* covers everything that these files need from the pack */
 };
 
 struct plan { /* the content of a part's manifest, and of those joined to it */
     struct plan_line *lines;
-    size_t count, room;
+    size_t count, capacity;
     struct plan_extent *extents;
-    size_t extent_count, extent_room;
-    struct plan_earlier *earlier;
-    size_t earlier_count, earlier_room;
-    struct plan_stop *stops;
-    size_t stop_count, stop_room;
-    struct plan_mark *marks;
-    size_t mark_count, mark_room;
+    size_t extent_count, extent_capacity;
+    struct plan_other_part *other_parts;
+    size_t other_count, other_capacity;
+    struct plan_step *steps;
+    size_t step_count, step_capacity;
+    struct plan_extra *extras;
+    size_t extra_count, extra_capacity;
     struct sl_buf paths;
     struct sl_buf body; /* of the entry; the part's views point into it */
     struct sl_part part;
@@ -117,27 +119,27 @@ struct plan { /* the content of a part's manifest, and of those joined to it */
     unsigned need; /* shards needed to rebuild each of its packs */
 };
 
-struct place_in_plan { /* a stage's position; each ordered stage has its own */
+struct plan_cursor { /* a stage's position; each ordered stage has its own */
     size_t line, extent;
     uint64_t offset; /* bytes of the line's extents before this one */
 };
 
-struct cargo {
-    size_t stop;      /* index in the plan's stops */
+struct pack_job {
+    size_t step;      /* index in the plan's stops */
     uint8_t *content; /* plaintext, at the same offsets as in the pack's content */
     bool failed;
-    char why[200];
-    struct sl_gathered got; /* the keepers' results are kept until they are reported */
+    char reason[200];
+    struct sl_fetched_shards fetched; /* the keepers' results are kept until they are reported */
     /* keepers (bit i: keeper i) whose authenticated shard does not belong to the pack */
-    uint32_t misfits;
-    uint32_t salvaged; /* keepers with a damaged shard, if the pack was pieced together */
-    bool spooled;      /* a shard came from this key folder's spool */
+    uint32_t forged_mask;
+    uint32_t salvaged_mask; /* keepers with a damaged shard, if the pack was pieced together */
+    bool used_spool;        /* a shard came from this key folder's spool */
 };
 
-struct lacking { /* shards missing from a keeper's list */
-    uint64_t shards;
-    bool away;
-    char trouble[256];
+struct unlisted_shards { /* shards missing from a keeper's list */
+    uint64_t count;
+    bool unreachable;
+    char error_text[256];
 };
 
 /* a file that does not fit in one pack: one stage writes it, the next names it */
@@ -147,152 +149,156 @@ struct open_file {
     char temp[TEMP_NAME_TEXT];
     uint64_t until; /* its length at the boundary between parts */
     /* rc is SL_OK until an error; the next stage checks it at the end of the file */
-    struct sl_err why;
+    struct sl_err cause;
 };
 
 struct restore {
-    const struct sl_restore_in *in;
+    const struct sl_restore_args *args;
     const struct sl_os *os;
-    bool looks; /* only manifests are read, and nothing else of their packs */
-    bool eager; /* the content of files is fetched */
+    bool manifests_only;  /* only manifests are read, and nothing else of their packs */
+    bool fetches_content; /* the content of files is fetched */
 
     unsigned need_max; /* the largest k of any part, which sizes the cargoes */
-    struct sl_restored *ret;
+    struct sl_restored *result;
     struct plan *plan;
-    uint8_t *contents; /* buffers for decrypted packs */
-    size_t content_count;
+    uint8_t *pack_buffers; /* buffers for decrypted packs */
+    size_t pack_buffer_count;
     /* a pack and its shards do not fit in memory together, so shards are freed during decryption */
-    bool lean;
-    bool opened[CONTENTS_MAX];         /* the buffer was used and must be wiped */
-    struct sl_gate *gate;              /* protects `landed` */
-    size_t landed;                     /* stops that are completely processed */
-    struct cargo cargoes[CARGOES_MAX]; /* used in rotation */
-    size_t cargo_count;
-    struct sl_gather *gather;
+    bool tight_memory;
+    bool buffer_used[PACK_BUFFERS_MAX];       /* the buffer was used and must be wiped */
+    struct sl_mutex *mutex;                   /* protects `finished_steps` */
+    size_t finished_steps;                    /* stops that are completely processed */
+    struct pack_job pack_jobs[PACK_JOBS_MAX]; /* used in rotation */
+    size_t pack_job_count;
+    struct sl_fetcher *fetcher;
 
     uint64_t missing[SL_KEEPERS_MAX]; /* shards that each keeper did not return */
-    uint32_t salvaged;                /* as in a cargo, for all packs so far */
-    bool spooled;                     /* likewise */
-    struct lacking lacking[SL_KEEPERS_MAX];
-    struct sl_crew *lookers; /* threads that fill `lacking` while packs are fetched */
-    bool looked;
-    size_t next_stop;
+    uint32_t salvaged_mask;           /* as in a cargo, for all packs so far */
+    bool used_spool;                  /* likewise */
+    struct unlisted_shards unlisted[SL_KEEPERS_MAX];
+    struct sl_threads *count_threads; /* threads that fill `lacking` while packs are fetched */
+    bool count_started;
+    size_t next_step;
     /* write stage */
-    struct place_in_plan writing;
+    struct plan_cursor write_cursor;
     /* indexed by stop; packs in progress never share a slot */
-    struct cargo *early_write[CARGOES_MAX];
+    struct pack_job *reorder_slots[PACK_JOBS_MAX];
     size_t next_write;
-    struct open_file *carry; /* the file that continues in the next part */
+    struct open_file *continued_file; /* the file that continues in the next part */
     /* stream.c: receives the files instead of a destination */
-    const struct sl_restore_taker *taker;
+    const struct sl_restore_sink *sink;
     /* finish stage */
-    struct place_in_plan finishing;
+    struct plan_cursor finish_cursor;
     struct sl_sha256 *hash; /* of the current file; continues across parts */
     /* the destination */
-    struct sl_fd dest, temps;
-    struct names *names; /* files waiting for their final names; only with an open destination */
-    char temps_name[64];
-    bool folds_case;         /* the destination is case-insensitive (exFAT) */
-    struct spelled *spelled; /* existing names there; see dest_case.c */
-    bool strict;             /* it forbids some characters in names */
-    bool fat;                /* it forbids files over 4 GiB */
-    bool windows;            /* it follows the rules of Windows for names */
-    struct sl_buf twins;     /* see case_twins.c */
+    struct sl_fd dest, temp_dir;
+    /* files waiting for their final names; only with an open destination */
+    struct rename_queue *rename_queue;
+    char temp_dir_name[64];
+    bool ignores_case;              /* the destination is case-insensitive (exFAT) */
+    struct folder_listing *listing; /* existing names there; see dest_case.c */
+    bool restricts_names;           /* it forbids some characters in names */
+    bool is_fat;                    /* it forbids files over 4 GiB */
+    bool windows;                   /* it follows the rules of Windows for names */
+    struct sl_buf case_collisions;  /* see case_twins.c */
     bool in_browser;
-    uint64_t *allowed_names; /* only in a browser: ALLOWED_NAMES hashes; see other_names.c */
+    uint64_t *allowed_names; /* only in a browser: ALLOWED_NAME_SLOTS hashes; see other_names.c */
     struct sl_fd parent;
     char parent_path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
-    struct sl_sha256 *existing; /* hash of an existing file; continues across parts */
+    struct sl_sha256 *existing_hash; /* hash of an existing file; continues across parts */
     struct sl_fd existing_fd;
-    uint64_t existing_done;
+    uint64_t existing_offset;
     char existing_path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
     /* folders whose times are set at the end; `folder_bytes` is their size */
-    struct sl_sorted folders;
+    struct sl_external_sort folders;
     size_t folder_bytes;
-    struct sl_scratch_place scratch; /* temporary storage for `folders` */
-    uint64_t shown, all_bytes;       /* failures reported so far; size of the roll, for progress */
+    struct sl_scratch_spill scratch; /* temporary storage for `folders` */
+    /* failures reported so far; size of the roll, for progress */
+    uint64_t reported_failures, total_bytes;
     /* path of a file that continues in the next part and has already failed */
-    struct sl_buf lost_cut;
-    bool found;         /* something matched the requested path */
-    size_t found_files; /* explicitly requested files that were found, including their ends */
-    unsigned renamed;   /* number of files and folders that got another name */
-    bool unwritable;    /* a failure came from the destination disk */
-    bool unrebuilt;     /* a failure came from the stored data */
+    struct sl_buf failed_split_path;
+    bool found;          /* something matched the requested path */
+    size_t found_files;  /* explicitly requested files that were found, including their ends */
+    unsigned renamed;    /* number of files and folders that got another name */
+    bool write_failed;   /* a failure came from the destination disk */
+    bool rebuild_failed; /* a failure came from the stored data */
 };
 
 /* mhl_conflict.c: returns SL_E_SYSTEM if the destination has another roll's checksum history. */
-sl_rc sl_restore_apart(struct restore *r, struct sl_err *err);
+sl_rc sl_restore_check_mhl_conflict(struct restore *r, struct sl_err *err);
 
 /* plan.c */
 /* `part` is a 0-based index in the roll */
-sl_rc sl_plan_part(struct restore *r, size_t part, struct sl_err *err);
+sl_rc sl_restore_plan_load_part(struct restore *r, size_t part, struct sl_err *err);
 /* Parses a part's entry, without its manifest. The caller owns *ret. */
-sl_rc sl_plan_open(struct restore *r, const struct sl_journal_entry *e, struct plan **ret,
-                   struct sl_err *err);
-/* Reads the manifest of a plan from sl_plan_open(). */
-sl_rc sl_plan_read(struct restore *r, struct plan *p, struct sl_err *err);
+sl_rc sl_restore_plan_from_entry(struct restore *r, const struct sl_journal_entry *e,
+                                 struct plan **ret, struct sl_err *err);
+/* Reads the manifest of a plan from sl_restore_plan_from_entry(). */
+sl_rc sl_restore_plan_read_manifest(struct restore *r, struct plan *p, struct sl_err *err);
 /* *ret is a 1-based index in the plan's marks, or in its other parts, each of which is listed
  * once. */
-sl_rc sl_plan_add_mark(struct plan *p, const struct plan_mark *m, size_t *ret, struct sl_err *err);
-sl_rc sl_plan_add_part(struct plan *p, const uint8_t entry[SL_SHA256_BYTES], size_t *ret,
-                       struct sl_err *err);
-sl_rc sl_plan_add_line(struct plan *p, const struct plan_line *l, struct sl_view path,
-                       struct sl_err *err);
-sl_rc sl_plan_add_extent(struct plan *p, const struct plan_extent *x, struct sl_err *err);
-void sl_plan_free(struct plan *p);
-#define AUTO_PLAN __attribute__((cleanup(sl_plan_autofree))) struct plan
-static inline void sl_plan_autofree(struct plan **p)
+sl_rc sl_restore_plan_add_extra(struct plan *p, const struct plan_extra *extra, size_t *ret,
+                                struct sl_err *err);
+sl_rc sl_restore_plan_add_part(struct plan *p, const uint8_t entry[SL_SHA256_BYTES], size_t *ret,
+                               struct sl_err *err);
+sl_rc sl_restore_plan_add_line(struct plan *p, const struct plan_line *l, struct sl_view path,
+                               struct sl_err *err);
+sl_rc sl_restore_plan_add_extent(struct plan *p, const struct plan_extent *x, struct sl_err *err);
+void sl_restore_plan_free(struct plan *p);
+#define AUTO_PLAN __attribute__((cleanup(sl_restore_plan_autofree))) struct plan
+static inline void sl_restore_plan_autofree(struct plan **p)
 {
-    sl_plan_free(*p);
+    sl_restore_plan_free(*p);
 }
-struct sl_view sl_plan_path(const struct plan *p, const struct plan_line *l);
-/* Whether a path was requested, and (sl_plan_is_all) whether the whole roll was. */
-bool sl_plan_matches(const struct restore *r, struct sl_view path);
+struct sl_view sl_restore_line_path(const struct plan *p, const struct plan_line *l);
+/* Whether a path was requested, and (sl_restore_wants_whole_roll) whether the whole roll was. */
+bool sl_restore_wants_path(const struct restore *r, struct sl_view path);
 /* SL_E_SYSTEM: the list of paths could not be read back, so some matches were missed. */
-sl_rc sl_plan_matched_soundly(const struct restore *r, struct sl_err *err);
-bool sl_plan_is_all(const struct restore *r);
-const struct plan_mark *sl_plan_mark(const struct plan *p, const struct plan_line *l);
+sl_rc sl_restore_path_index_status(const struct restore *r, struct sl_err *err);
+bool sl_restore_wants_whole_roll(const struct restore *r);
+const struct plan_extra *sl_restore_line_extra(const struct plan *p, const struct plan_line *l);
 /* MANIFEST-19: returns true if a generated file replaces this one and the roll contains it. */
-bool sl_plan_leaves_out(const struct restore *r, const struct plan_line *l);
+bool sl_restore_line_is_replaced(const struct restore *r, const struct plan_line *l);
 /* Returns true for a file that is skipped because it is not part of the card. The roll's report is
  * restored only if its own path is requested, or through stream_generated.c. */
-bool sl_plan_stays(const struct restore *r, const struct plan_line *l);
+bool sl_restore_skips_generated(const struct restore *r, const struct plan_line *l);
 
 /* plan_join.c: adds the parts after *part to the plan, and sets *part to the last one added. */
-sl_rc sl_plan_join(struct restore *r, size_t *part, struct sl_err *err);
+sl_rc sl_restore_plan_join_parts(struct restore *r, size_t *part, struct sl_err *err);
 
 /* plan_wanted.c: marks the lines whose data must be fetched, and creates the requested folders. */
-sl_rc sl_plan_mark_wanted(struct restore *r, struct sl_err *err);
+sl_rc sl_restore_plan_mark_wanted(struct restore *r, struct sl_err *err);
 
 /* plan_pack_order.c */
 /* Plans the sequence of packs for all wanted lines, and may reorder the lines. Uses the journal. */
-sl_rc sl_plan_route(struct restore *r, struct sl_err *err);
+sl_rc sl_restore_plan_pack_order(struct restore *r, struct sl_err *err);
 /* Finds the pack that holds an extent. SL_E_BROKEN: there is no such pack, or no keeper returns its
  * part. */
-sl_rc sl_plan_find(struct restore *r, const struct plan_extent *x, struct plan_stop *ret,
-                   struct sl_err *err);
+sl_rc sl_restore_find_extent_pack(struct restore *r, const struct plan_extent *x,
+                                  struct plan_step *ret, struct sl_err *err);
 
 /* setup.c: setup for every kind of restore. *out is an AUTO_RESTORE, and must be cleared even
- * after a failure. `eager`: shards will be fetched. */
-sl_rc sl_restore_prepare(const struct sl_restore_in *in, bool eager, struct sl_restored *ret,
-                         struct restore **out, struct sl_err *err);
-void sl_restore_clear(struct restore **owner);
-#define AUTO_RESTORE __attribute__((cleanup(sl_restore_clear))) struct restore
+ * after a failure. `fetches_content`: shards will be fetched. */
+sl_rc sl_restore_new_state(const struct sl_restore_args *args, bool fetches_content,
+                           struct sl_restored *ret, struct restore **out, struct sl_err *err);
+void sl_restore_free_state(struct restore **owner);
+#define AUTO_RESTORE __attribute__((cleanup(sl_restore_free_state))) struct restore
 /* Frees the open files of the current plan. */
-void sl_restore_drop_open_files(struct restore *r);
+void sl_restore_free_open_files(struct restore *r);
 
 /* pipeline.c */
 /* Waits until fewer than `count` packs before this stop are in progress. SL_E_CANCELLED: the
  * pipeline failed meanwhile. */
-sl_rc sl_restore_await(struct restore *r, size_t stop, size_t count, struct sl_line *line,
-                       struct sl_err *err);
+sl_rc sl_restore_wait_for_turn(struct restore *r, size_t step, size_t count,
+                               struct sl_pipeline *pipeline, struct sl_err *err);
 /* The first stage: emits packs in the order of the plan's stops. */
-sl_rc sl_restore_want(void *job, void *item, struct sl_line *line, struct sl_err *err);
+sl_rc sl_restore_schedule_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                struct sl_err *err);
 /* Runs the pipeline over all the plan's stops. */
-sl_rc sl_restore_go(struct restore *r, const struct sl_stage *stages, size_t count,
-                    struct sl_err *err);
+sl_rc sl_restore_run_pipeline(struct restore *r, const struct sl_pipeline_stage *stages,
+                              size_t count, struct sl_err *err);
 /* Records that the last stage has finished the next pack. */
-void sl_restore_land(struct restore *r);
+void sl_restore_mark_pack_done(struct restore *r);
 
 /* keeper_reports.c */
 /* Starts to count the roll's shards that each keeper does not list; later calls do nothing. The
@@ -300,166 +306,180 @@ void sl_restore_land(struct restore *r);
 sl_rc sl_restore_start_shard_count(struct restore *r, struct sl_err *err);
 void sl_restore_await_shard_count(struct restore *r);
 /* Copies the journal's findings about each keeper into the report. */
-void sl_restore_report_entries(struct restore *r);
+void sl_restore_report_bad_entries(struct restore *r);
 /* Adds the missing and withheld shards to the report. Call it once, after the count has ended. */
-void sl_restore_report_shards(struct restore *r);
+void sl_restore_report_missing_shards(struct restore *r);
 
-/* same_name_rolls.c: `wanted` means that files are missing here, which makes the message a
+/* same_name_rolls.c: `files_missing` means that files are missing here, which makes the message a
  * warning. */
-void sl_restore_report_same_name(const struct restore *r, bool wanted);
+void sl_restore_report_same_name(const struct restore *r, bool files_missing);
 
-/* memory.c: decides how many packs are in progress at once, for a roll of `packs` packs. *rooms is
- * the number of shard buffers. */
-void sl_restore_share_memory(struct restore *r, uint64_t packs, size_t *rooms);
+/* memory.c: decides how many packs are in progress at once, for a roll of `packs` packs.
+ * *shard_buffers is the number of shard buffers. */
+void sl_restore_budget_memory(struct restore *r, uint64_t packs, size_t *shard_buffers);
 /* Allocates the pack buffers if they do not exist yet. Most manifests can be read without them. */
-sl_rc sl_restore_contents(struct restore *r, struct sl_err *err);
-void sl_restore_forget_contents(struct restore *r);
+sl_rc sl_restore_alloc_pack_buffers(struct restore *r, struct sl_err *err);
+void sl_restore_wipe_pack_buffers(struct restore *r);
 
 /* fetch.c */
-sl_rc sl_restore_fetch(void *job, void *item, struct sl_line *line, struct sl_err *err);
+sl_rc sl_restore_fetch_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                             struct sl_err *err);
 /* Fetches and decrypts the wanted range of one pack into the cargo. When a path was requested, only
- * the necessary leaves are fetched if possible. In a pipeline (`line` is not NULL) it waits for its
- * turn before decrypting. */
-sl_rc sl_fetch_pack(struct restore *r, const struct plan_stop *s, struct cargo *c,
-                    struct sl_line *line, struct sl_err *err);
+ * the necessary leaves are fetched if possible. In a pipeline (`pipeline` is not NULL) it waits for
+ * its turn before decrypting. */
+sl_rc sl_restore_fetch_pack(struct restore *r, const struct plan_step *step,
+                            struct pack_job *pack_job, struct sl_pipeline *pipeline,
+                            struct sl_err *err);
 /* Adds the keepers' results for this pack to the report. One thread at a time. */
-void sl_fetch_tell(struct restore *r, const struct cargo *c);
+void sl_restore_add_keeper_results(struct restore *r, const struct pack_job *pack_job);
 /* Warns if packs had to be pieced together from damaged shards. */
-void sl_fetch_tell_salvaged(const struct restore *r);
+void sl_restore_warn_if_salvaged(const struct restore *r);
 
-/* Like sl_restore_open(), over any payload source (pack/pack.h). `who` must outlive *ret. */
-sl_rc sl_restore_opener(const struct sl_restore_pack *p, sl_pack_payload_fn *payload, void *who,
-                        struct sl_pack_opener **ret, struct sl_err *err);
+/* Like sl_restore_decryptor_for_shards(), over any payload source (pack/pack.h). `ctx` must outlive
+ * *ret. */
+sl_rc sl_restore_new_decryptor(const struct sl_restore_pack *p, sl_pack_payload_fn *payload,
+                               void *ctx, struct sl_pack_decryptor **ret, struct sl_err *err);
 
-/* stream.c: streams all wanted lines of the plan to r->taker. SL_E_BROKEN: some data cannot be
+/* stream.c: streams all wanted lines of the plan to r->sink. SL_E_BROKEN: some data cannot be
  * rebuilt. SL_E_RETRY: it cannot be rebuilt at present, and a keeper is unreachable. */
-sl_rc sl_hand_part(struct restore *r, struct sl_err *err);
-/* Fails with `why`: SL_E_RETRY if an unreachable keeper may have the data, otherwise
+sl_rc sl_restore_stream_part(struct restore *r, struct sl_err *err);
+/* Fails with `reason`: SL_E_RETRY if an unreachable keeper may have the data, otherwise
  * SL_E_BROKEN. */
-sl_rc sl_hand_lacks(const struct restore *r, const char *why, struct sl_err *err);
+sl_rc sl_restore_fail_missing_data(const struct restore *r, const char *reason, struct sl_err *err);
 
 /* shard_search.c: searches for k shards that decrypt, when all tags are valid but the first choice
  * fails. */
-typedef bool sl_swap_try(void *who, const struct sl_gathered *g, const unsigned *chosen);
-bool sl_swap_search(const struct sl_gathered *g, unsigned need, sl_swap_try *opens, void *who,
-                    unsigned *chosen);
+typedef bool sl_restore_try_shards_fn(void *ctx, const struct sl_fetched_shards *fetched,
+                                      const unsigned *chosen);
+bool sl_restore_find_valid_shards(const struct sl_fetched_shards *fetched, unsigned need,
+                                  sl_restore_try_shards_fn *try_decrypt, void *ctx,
+                                  unsigned *chosen);
 
 /* write.c, verify_files.c */
 /* Returns true for a file that is entirely in one pack. Such a file is written only after its hash
  * is verified. */
-bool sl_line_is_small(const struct plan *p, const struct plan_line *l);
+bool sl_restore_is_in_one_pack(const struct plan *p, const struct plan_line *l);
 /* Returns the line's open file: a new one, or the one continued from the previous part. NULL: out
  * of memory. */
-struct open_file *sl_line_file(struct restore *r, struct plan_line *l);
-void sl_open_file_free(struct restore *r, struct open_file *f);
-sl_rc sl_restore_write(void *job, void *item, struct sl_line *line, struct sl_err *err);
-sl_rc sl_restore_finish(void *job, void *item, struct sl_line *line, struct sl_err *err);
+struct open_file *sl_restore_open_output_file(struct restore *r, struct plan_line *l);
+void sl_restore_free_open_file(struct restore *r, struct open_file *f);
+sl_rc sl_restore_write_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                             struct sl_err *err);
+sl_rc sl_restore_finish_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                              struct sl_err *err);
 /* Compares the hash so far with the manifest, at the end of a line. */
-sl_rc sl_line_hash_agrees(const struct restore *r, const struct plan_line *l, struct sl_err *err);
+sl_rc sl_restore_check_file_hash(const struct restore *r, const struct plan_line *l,
+                                 struct sl_err *err);
 /* Finishes the remaining lines that need no pack: folders, empty files and existing files. */
-void sl_finish_rest(struct restore *r);
+void sl_restore_finish_remaining(struct restore *r);
 
 /* dest_paths.c: paths confined to the destination */
 /* SL_E_REFUSED: the name is reserved for our temporary files. */
-sl_rc sl_dest_path(const struct restore *r, struct sl_view path, char *ret, size_t room,
-                   struct sl_err *err);
+sl_rc sl_restore_dest_path(const struct restore *r, struct sl_view path, char *ret, size_t capacity,
+                           struct sl_err *err);
 
-/* Like sl_dest_path(), but with the card's own names. Returns false if `room` is too small. */
-bool sl_dest_own_path(const struct restore *r, struct sl_view path, char *ret, size_t room);
+/* Like sl_restore_dest_path(), but with the card's own names. Returns false if `capacity` is too
+ * small. */
+bool sl_restore_unrenamed_path(const struct restore *r, struct sl_view path, char *ret,
+                               size_t capacity);
 
 /* case_twins.c */
 
 /* On Windows, finds the paths that differ from another only in case. Call it before any writing. */
-sl_rc sl_twins_find(struct restore *r, struct sl_err *err);
-/* Returns whether the last name of this path, as sl_dest_own_path() gives it, must be changed. */
-bool sl_twins_has(const struct restore *r, struct sl_view path);
+sl_rc sl_restore_find_case_collisions(struct restore *r, struct sl_err *err);
+/* Returns whether the last name of this path, as sl_restore_unrenamed_path() gives it, must be
+ * changed. */
+bool sl_restore_has_case_collision(const struct restore *r, struct sl_view path);
 
 /* other_names.c */
 /* Returns the extension of a path's last name, with its dot; "" if it has none, or a long one. */
-const char *sl_name_extension(const char *name);
-/* Shortens `name`, which is longer than `most` bytes. `ret` must hold `most` bytes and a NUL. */
-void sl_short_name(const char *name, size_t most, char *ret);
+const char *sl_restore_name_extension(const char *name);
+/* Shortens `name`, which is longer than `max_len` bytes. `ret` must hold `max_len` bytes and a
+ * NUL. */
+void sl_restore_shorten_name(const char *name, size_t max_len, char *ret);
 /* Replaces each name in a path that the destination cannot store. Returns false if the path then
- * exceeds `room`. */
-bool sl_other_names(const struct restore *r, char *path, size_t room);
+ * exceeds `capacity`. */
+bool sl_restore_make_path_storable(const struct restore *r, char *path, size_t capacity);
 /* Report that a line is restored under another name (`path` is its destination path), and the total
  * of such names. */
-void sl_other_names_say(struct restore *r, const struct plan_line *l, const char *path);
-void sl_other_names_sum_up(const struct restore *r);
+void sl_restore_warn_if_renamed(struct restore *r, const struct plan_line *l, const char *path);
+void sl_restore_report_rename_total(const struct restore *r);
 
 /* Formats a destination path for messages. */
-#define PATH_SHOWN 300u
-const char *sl_dest_shown(const char *path, char to[PATH_SHOWN]);
+#define DISPLAY_PATH_TEXT 300u
+const char *sl_restore_display_path(const char *path, char to[DISPLAY_PATH_TEXT]);
 /* Opens `path`, of any length, below `dir` without following links. Returns -1 and sets errno on
  * failure. */
-int sl_beneath_open(const struct restore *r, int dir, const char *path, int flags);
+int sl_restore_open_beneath(const struct restore *r, int dir, const char *path, int flags);
 /* Returns the open parent folder of `path`, valid until another is requested, or -1 with errno.
- * `make` creates missing folders. *name points to the last component of `path`. */
-int sl_dest_parent(struct restore *r, const char *path, bool make, const char **name);
+ * `create` creates missing folders. *name points to the last component of `path`. */
+int sl_restore_open_parent(struct restore *r, const char *path, bool create, const char **name);
 
 /* dest_space.c: returns SL_E_SYSTEM if the requested files do not fit at the destination. */
-sl_rc sl_dest_check_space(struct restore *r, struct sl_err *err);
+sl_rc sl_restore_dest_check_space(struct restore *r, struct sl_err *err);
 
 /* dest_folders.c */
-sl_rc sl_dest_folder(struct restore *r, const struct plan_line *l, const char *path,
-                     struct sl_err *err);
-int sl_open_to_owner(const struct restore *r, int fd);
-sl_rc sl_dest_folder_times(struct restore *r, struct sl_err *err);
+sl_rc sl_restore_create_folder(struct restore *r, const struct plan_line *l, const char *path,
+                               struct sl_err *err);
+int sl_restore_give_owner_access(const struct restore *r, int fd);
+sl_rc sl_restore_set_folder_metadata(struct restore *r, struct sl_err *err);
 
 /* dest.c: files */
-sl_rc sl_dest_open(struct restore *r, struct sl_err *err);
+sl_rc sl_restore_dest_open(struct restore *r, struct sl_err *err);
 /* Call this before setting the folders' times, because the destination itself may be one of those
  * folders. */
-void sl_dest_drop_temps(struct restore *r);
-void sl_dest_close(struct restore *r);
-sl_rc sl_dest_temp(struct restore *r, const struct plan_line *l, char name[TEMP_NAME_TEXT], int *fd,
-                   struct sl_err *err);
+void sl_restore_remove_temp_dir(struct restore *r);
+void sl_restore_dest_close(struct restore *r);
+sl_rc sl_restore_create_temp_file(struct restore *r, const struct plan_line *l,
+                                  char name[TEMP_NAME_TEXT], int *fd, struct sl_err *err);
 /* Gives a synced temporary file the name from its manifest line. */
-sl_rc sl_dest_name(struct restore *r, const struct plan_line *l, const char *temp,
-                   struct sl_err *err);
-void sl_dest_drop(struct restore *r, const char *temp);
+sl_rc sl_restore_rename_temp_file(struct restore *r, const struct plan_line *l, const char *temp,
+                                  struct sl_err *err);
+void sl_restore_remove_temp_file(struct restore *r, const char *temp);
 
 /* dest_rename.c */
-sl_rc sl_names_begin(struct restore *r, struct sl_err *err);
+sl_rc sl_restore_init_rename_queue(struct restore *r, struct sl_err *err);
 /* Makes everything written to the destination durable. */
-sl_rc sl_names_sync(struct restore *r, struct sl_err *err);
+sl_rc sl_restore_dest_sync(struct restore *r, struct sl_err *err);
 /* Sets the mode and time of a complete, verified file, and queues it to get its name before the
  * plan is freed. On failure the caller still owns `temp`. */
-sl_rc sl_names_wait(struct restore *r, struct plan_line *l, int fd, const char *temp,
-                    struct sl_err *err);
+sl_rc sl_restore_queue_rename(struct restore *r, struct plan_line *l, int fd, const char *temp,
+                              struct sl_err *err);
 /* Syncs, renames and counts the queued files, and reports failures. */
-void sl_names_give(struct restore *r);
-void sl_names_give_if_due(struct restore *r);
+void sl_restore_flush_renames(struct restore *r);
+void sl_restore_flush_renames_if_due(struct restore *r);
 /* Adds the queued files to the progress counters. */
-void sl_names_waiting(const struct restore *r, uint64_t *files, uint64_t *bytes);
+void sl_restore_count_queued_files(const struct restore *r, uint64_t *files, uint64_t *bytes);
 
 /* dest_case.c: case-insensitive destinations. */
-void sl_dest_learn_case(struct restore *r);
-/* Returns true if `name` (one component) exists only in a different case in the folder `up`, the
- * last result of sl_dest_parent(). It searches only if the destination is case-insensitive and the
- * name resolves. */
-bool sl_dest_is_other_case(struct restore *r, int up, const char *name);
-void sl_dest_forget_spelling(struct restore *r);
-sl_rc sl_dest_other_case(const struct restore *r, const char *path, struct sl_err *err);
+void sl_restore_probe_case_folding(struct restore *r);
+/* Returns true if `name` (one component) exists only in a different case in the folder `parent_fd`,
+ * the last result of sl_restore_open_parent(). It searches only if the destination is
+ * case-insensitive and the name resolves. */
+bool sl_restore_exists_in_other_case(struct restore *r, int parent_fd, const char *name);
+void sl_restore_free_folder_listing(struct restore *r);
+sl_rc sl_restore_fail_case_collision(const struct restore *r, const char *path, struct sl_err *err);
 
 /* dest_limits.c: names and sizes that FAT and exFAT cannot store. */
-sl_rc sl_dest_learn_names(struct restore *r, struct sl_err *err);
+sl_rc sl_restore_probe_dest_limits(struct restore *r, struct sl_err *err);
 /* SL_E_SYSTEM: the destination cannot store a file of this size. */
-sl_rc sl_dest_carries(const struct restore *r, const struct plan_line *l, struct sl_err *err);
+sl_rc sl_restore_check_size_limit(const struct restore *r, const struct plan_line *l,
+                                  struct sl_err *err);
 /* Warns, before anything is written, about files of the roll that cannot be restored here. */
-sl_rc sl_dest_foresee(struct restore *r, struct sl_err *err);
+sl_rc sl_restore_warn_of_unstorable(struct restore *r, struct sl_err *err);
 
 /* Returns the error for an obstacle at `path`, or in the place of one of its parent folders. */
-sl_rc sl_dest_in_the_way(const char *path, struct sl_err *err);
+sl_rc sl_restore_fail_path_occupied(const char *path, struct sl_err *err);
 /* Returns true if a file of this length exists at `path`. */
-bool sl_dest_has(struct restore *r, const char *path, uint64_t bytes);
+bool sl_restore_dest_has_file(struct restore *r, const char *path, uint64_t bytes);
 /* Checks whether the correct file already exists, as far as this line covers it. Anything else
  * there is an error, except the card's own file that this one replaces (restored while the roll was
  * incomplete). */
-sl_rc sl_dest_existing(struct restore *r, const struct plan_line *l, const char *path, bool *ret,
-                       struct sl_err *err);
-void sl_restore_failed(struct restore *r, struct plan_line *l, const struct sl_err *why);
+sl_rc sl_restore_check_existing_file(struct restore *r, const struct plan_line *l, const char *path,
+                                     bool *ret, struct sl_err *err);
+void sl_restore_report_failed_file(struct restore *r, struct plan_line *l,
+                                   const struct sl_err *cause);
 /* Counts a file that was restored or already existed. */
-void sl_restore_count(struct restore *r, const struct plan_line *l, bool kept);
+void sl_restore_count_done_file(struct restore *r, const struct plan_line *l, bool already_existed);
 /* Counts and reports a failure that belongs to no manifest line. */
-void sl_restore_said(struct restore *r, const struct sl_err *why);
+void sl_restore_report_failure(struct restore *r, const struct sl_err *cause);

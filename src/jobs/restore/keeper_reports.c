@@ -9,79 +9,83 @@
 #include "restore/internal.h"
 
 /* Through the journal's own handles, which nobody else uses meanwhile. */
-static void look_at(void *job, size_t place)
+static void count_unlisted_shards(void *ctx, size_t keeper_index)
 {
-    struct restore *r = job;
-    const struct sl_journal_keeper *k = &r->in->journal->keepers[place];
-    const struct sl_inventory_room room = { .home = r->in->home, .vault = r->in->vault };
-    struct lacking *l = &r->lacking[place];
-    struct sl_err why = { 0 };
-    struct sl_gap gap = { 0 };
+    struct restore *r = ctx;
+    const struct sl_journal_keeper *k = &r->args->journal->keepers[keeper_index];
+    const struct sl_inventory_args storage = { .home = r->args->home, .vault = r->args->vault };
+    struct unlisted_shards *unlisted = &r->unlisted[keeper_index];
+    struct sl_err cause = { 0 };
+    struct sl_restore_missing missing = { 0 };
 
-    l->away = k->away;
-    if (k->away)
+    unlisted->unreachable = k->unreachable;
+    if (k->unreachable)
         return;
-    if (sl_restore_gap(r->in->journal, place, &room, r->in->roll, &gap, &why) == SL_OK) {
-        l->shards = gap.lacks;
+    if (sl_restore_count_missing_shards(r->args->journal, keeper_index, &storage, r->args->roll,
+                                        &missing, &cause) == SL_OK) {
+        unlisted->count = missing.missing;
         return;
     }
-    l->away = true;
-    sl_first_line(l->trouble, sizeof l->trouble, why.text);
+    unlisted->unreachable = true;
+    sl_keep_first_error_line(unlisted->error_text, sizeof unlisted->error_text, cause.text);
 }
 
 /* While packs come: their lists are long, and no pack needs to know. */
 sl_rc sl_restore_start_shard_count(struct restore *r, struct sl_err *err)
 {
-    size_t count = r->in->vault->keeper_count, most = r->in->vault->net.connections;
+    size_t count = r->args->vault->keeper_count, max_connections = r->args->vault->net.connections;
 
-    if (r->looked)
+    if (r->count_started)
         return SL_OK;
-    r->looked = true;
-    if (!r->in->one_thread && most == 0)
-        return sl_crew_start(count, look_at, NULL, r, &r->lookers, err);
-    sl_crew_each(count, r->in->one_thread ? 1 : most, look_at, r);
-    return sl_reporter_go_on(r->in->voice, err);
+    r->count_started = true;
+    if (!r->args->one_thread && max_connections == 0)
+        return sl_threads_start(count, count_unlisted_shards, NULL, r, &r->count_threads, err);
+    sl_threads_parallel_for(count, r->args->one_thread ? 1 : max_connections, count_unlisted_shards,
+                            r);
+    return sl_reporter_check_cancelled(r->args->reporter, err);
 }
 
 void sl_restore_await_shard_count(struct restore *r)
 {
-    sl_crew_join(SL_TAKE(r->lookers));
+    sl_threads_join(SL_TAKE(r->count_threads));
 }
 
-void sl_restore_report_entries(struct restore *r)
+void sl_restore_report_bad_entries(struct restore *r)
 {
-    const struct sl_journal *j = r->in->journal;
+    const struct sl_journal *j = r->args->journal;
 
-    r->ret->keeper_count = (unsigned)j->keeper_count;
+    r->result->keeper_count = (unsigned)j->keeper_count;
     for (size_t i = 0; i < j->keeper_count; i++) {
-        struct sl_keeper_report *k = &r->ret->keepers[i];
+        struct sl_keeper_report *k = &r->result->keepers[i];
         (void)snprintf(k->alias, sizeof k->alias, "%s", j->keepers[i].info->alias);
-        k->away |= j->keepers[i].away;
-        k->lost = sl_vault_lost(r->in->vault, i);
+        k->away |= j->keepers[i].unreachable;
+        k->lost = sl_vault_keeper_is_lost(r->args->vault, i);
         k->lied_slips = j->keepers[i].lied;
-        k->lacks_slips = j->keepers[i].lacks;
-        sl_first_line(k->first_trouble, sizeof k->first_trouble, j->keepers[i].trouble);
+        k->lacks_slips = j->keepers[i].missing;
+        sl_keep_first_error_line(k->first_trouble, sizeof k->first_trouble,
+                                 j->keepers[i].first_error);
     }
 }
 
 /* A shard that was listed and then not given is a lie as well. */
-static void settle_missing(struct restore *r)
+static void count_withheld_as_lies(struct restore *r)
 {
-    for (size_t i = 0; i < r->in->vault->keeper_count; i++) {
-        struct sl_keeper_report *k = &r->ret->keepers[i];
-        if (r->missing[i] > r->lacking[i].shards)
-            k->lied_shards += r->missing[i] - r->lacking[i].shards;
+    for (size_t i = 0; i < r->args->vault->keeper_count; i++) {
+        struct sl_keeper_report *k = &r->result->keepers[i];
+        if (r->missing[i] > r->unlisted[i].count)
+            k->lied_shards += r->missing[i] - r->unlisted[i].count;
     }
 }
 
-void sl_restore_report_shards(struct restore *r)
+void sl_restore_report_missing_shards(struct restore *r)
 {
-    for (size_t i = 0; i < r->in->vault->keeper_count; i++) {
-        struct sl_keeper_report *report = &r->ret->keepers[i];
-        const struct lacking *l = &r->lacking[i];
-        report->lacks_shards += l->shards;
-        report->away |= l->away;
-        sl_first_line(report->first_trouble, sizeof report->first_trouble, l->trouble);
+    for (size_t i = 0; i < r->args->vault->keeper_count; i++) {
+        struct sl_keeper_report *report = &r->result->keepers[i];
+        const struct unlisted_shards *unlisted = &r->unlisted[i];
+        report->lacks_shards += unlisted->count;
+        report->away |= unlisted->unreachable;
+        sl_keep_first_error_line(report->first_trouble, sizeof report->first_trouble,
+                                 unlisted->error_text);
     }
-    settle_missing(r);
+    count_withheld_as_lies(r);
 }

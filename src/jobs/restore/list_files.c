@@ -8,37 +8,39 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-struct showing {
-    sl_restore_each *each;
-    void *who;
-    bool pieces;
-    uint8_t part[SL_SHA256_BYTES]; /* hash of the entry at hand */
+struct file_walk {
+    sl_restore_line_fn *callback;
+    void *ctx;
+    bool with_extents;
+    uint8_t part_hash[SL_SHA256_BYTES]; /* hash of the entry at hand */
     struct sl_manifest_line *line;
 };
 
-static void show_extents(const struct showing *s, const struct plan *p, const struct plan_line *l)
+static void copy_line_extents(const struct file_walk *walk, const struct plan *p,
+                              const struct plan_line *l)
 {
     for (size_t i = 0; i < l->extent_count; i++) {
         const struct plan_extent *x = &p->extents[l->first_extent + i];
-        struct sl_extent *to = &s->line->extents[i];
+        struct sl_extent *to = &walk->line->extents[i];
         *to = (struct sl_extent){ .pack = x->pack, .offset = x->offset, .bytes = x->bytes };
-        memcpy(to->entry, x->earlier > 0 ? p->earlier[x->earlier - 1].entry : s->part,
+        memcpy(to->entry,
+               x->other_part > 0 ? p->other_parts[x->other_part - 1].entry : walk->part_hash,
                sizeof to->entry);
     }
-    s->line->extent_count = l->extent_count;
-    s->line->from = l->from;
+    walk->line->extent_count = l->extent_count;
+    walk->line->from = l->from;
 }
 
-static sl_rc show_part(struct restore *r, const struct showing *s, struct sl_err *err)
+static sl_rc walk_part_lines(struct restore *r, const struct file_walk *walk, struct sl_err *err)
 {
     const struct plan *p = r->plan;
-    struct sl_manifest_line *line = s->line;
+    struct sl_manifest_line *line = walk->line;
 
     for (size_t i = 0; i < p->count; i++) {
         const struct plan_line *l = &p->lines[i];
-        struct sl_view path = sl_plan_path(p, l);
-        if (!s->pieces &&
-            (l->until < l->size || !sl_plan_matches(r, path) || sl_plan_leaves_out(r, l)))
+        struct sl_view path = sl_restore_line_path(p, l);
+        if (!walk->with_extents && (l->until < l->size || !sl_restore_wants_path(r, path) ||
+                                    sl_restore_line_is_replaced(r, l)))
             continue;
         r->found = true;
         line->type = l->type;
@@ -50,51 +52,55 @@ static sl_rc show_part(struct restore *r, const struct showing *s, struct sl_err
         line->size = l->size;
         line->until = l->until;
         memcpy(line->sha256, l->sha256, sizeof line->sha256);
-        memcpy(line->made, sl_plan_mark(p, l)->made, sizeof line->made);
-        line->head = sl_plan_mark(p, l)->head;
-        line->replaced = sl_plan_mark(p, l)->replaced;
-        if (s->pieces)
-            show_extents(s, p, l);
-        SL_TRY(s->each(s->who, line, err));
+        memcpy(line->generated_kind, sl_restore_line_extra(p, l)->generated_kind,
+               sizeof line->generated_kind);
+        line->chain = sl_restore_line_extra(p, l)->head;
+        line->replaced = sl_restore_line_extra(p, l)->replaced;
+        if (walk->with_extents)
+            copy_line_extents(walk, p, l);
+        SL_TRY(walk->callback(walk->ctx, line, err));
     }
-    return sl_plan_matched_soundly(r, err);
+    return sl_restore_path_index_status(r, err);
 }
 
-static sl_rc show_all(const struct sl_restore_in *in, struct showing *s, struct sl_err *err)
+static sl_rc walk_roll_lines(const struct sl_restore_args *args, struct file_walk *walk,
+                             struct sl_err *err)
 {
     struct sl_restored ret = { 0 };
     AUTO_RESTORE *r = NULL;
-    sl_rc rc = sl_restore_prepare(in, false, &ret, &r, err);
+    sl_rc rc = sl_restore_new_state(args, false, &ret, &r, err);
 
     if (rc == SL_OK)
-        r->looks = true;
-    s->line = calloc(1, sizeof *s->line);
-    if (rc == SL_OK && s->line == NULL)
+        r->manifests_only = true;
+    walk->line = calloc(1, sizeof *walk->line);
+    if (rc == SL_OK && walk->line == NULL)
         rc = sl_fail_memory(err);
-    for (size_t i = 0; rc == SL_OK && i < in->roll->part_count; i++) {
-        const struct sl_journal_entry part = sl_roll_part(in->journal, in->roll, i);
-        rc = sl_reporter_go_on(in->voice, err);
+    for (size_t i = 0; rc == SL_OK && i < args->roll->part_count; i++) {
+        const struct sl_journal_entry part = sl_journal_roll_part(args->journal, args->roll, i);
+        rc = sl_reporter_check_cancelled(args->reporter, err);
         if (rc == SL_OK)
-            rc = sl_journal_hash(in->journal, &part, s->part, err);
+            rc = sl_journal_entry_hash(args->journal, &part, walk->part_hash, err);
         if (rc == SL_OK)
-            rc = sl_plan_part(r, i, err);
+            rc = sl_restore_plan_load_part(r, i, err);
         if (rc == SL_OK)
-            rc = show_part(r, s, err);
+            rc = walk_part_lines(r, walk, err);
     }
-    free(s->line);
+    free(walk->line);
     if (rc == SL_OK && !r->found)
-        rc = sl_fail(err, SL_E_MISSING, _("roll '%s' has no such file or folder"), in->roll->name);
+        rc =
+            sl_fail(err, SL_E_MISSING, _("roll '%s' has no such file or folder"), args->roll->name);
     return rc;
 }
 
-sl_rc sl_restore_walk(const struct sl_restore_in *in, sl_restore_each *each, void *who,
-                      struct sl_err *err)
+sl_rc sl_restore_list_files(const struct sl_restore_args *args, sl_restore_line_fn *callback,
+                            void *ctx, struct sl_err *err)
 {
-    return show_all(in, &(struct showing){ .each = each, .who = who }, err);
+    return walk_roll_lines(args, &(struct file_walk){ .callback = callback, .ctx = ctx }, err);
 }
 
-sl_rc sl_restore_pieces(const struct sl_restore_in *in, sl_restore_each *each, void *who,
-                        struct sl_err *err)
+sl_rc sl_restore_list_extents(const struct sl_restore_args *args, sl_restore_line_fn *callback,
+                              void *ctx, struct sl_err *err)
 {
-    return show_all(in, &(struct showing){ .each = each, .who = who, .pieces = true }, err);
+    return walk_roll_lines(
+        args, &(struct file_walk){ .callback = callback, .ctx = ctx, .with_extents = true }, err);
 }

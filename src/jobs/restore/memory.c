@@ -14,37 +14,40 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-#define MEMORY_LOW_BYTES (50u << 20) /* of 64 MiB */
-#define FILE_BYTES       1200u       /* of each in a plan: its line, packed and read, and its way */
-#define PLAN_FILES       10000u      /* about so many are in one plan at most */
+#define MEMORY_LOW_BYTES    (50u << 20) /* of 64 MiB */
+/* of each in a plan: its line, packed and read, and its way */
+#define PLAN_BYTES_PER_FILE 1200u
+#define PLAN_FILES_MAX      10000u /* about so many are in one plan at most */
 
 /* Only the last part of a roll says how many files it has. */
-static size_t memory_of_plan(const struct sl_roll *roll)
+static size_t estimate_plan_memory(const struct sl_roll *roll)
 {
-    return (roll->whole && roll->files < PLAN_FILES ? (size_t)roll->files : PLAN_FILES) *
-           FILE_BYTES;
+    return (roll->complete && roll->files < PLAN_FILES_MAX ? (size_t)roll->files : PLAN_FILES_MAX) *
+           PLAN_BYTES_PER_FILE;
 }
 
-static size_t memory_of(const struct restore *r)
+static size_t available_buffer_memory(const struct restore *r)
 {
-    const struct sl_vault *v = r->in->vault;
-    size_t hands = v->keeper_count * THREADS_BYTES + sl_hands_memory(v, SL_GATHER_HANDS);
-    size_t taken = hands + memory_of_plan(r->in->roll);
-    size_t all = r->in->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
+    const struct sl_vault *v = r->args->vault;
+    size_t connection_bytes =
+        v->keeper_count * THREADS_BYTES + sl_handle_pool_estimate_memory(v, SL_FETCH_WORKERS);
+    size_t reserved = connection_bytes + estimate_plan_memory(r->args->roll);
+    size_t total = r->args->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
 
-    return sl_journal_leaves(r->in->journal, all > taken ? all - taken : 0);
+    return sl_journal_remaining_memory(r->args->journal, total > reserved ? total - reserved : 0);
 }
 
 /* As many open packs as leave room for the shards of one more; far lines are slower than any stage,
  * and need the memory for shards on their way. */
-static size_t contents_in(const struct restore *r, size_t budget, bool far, uint64_t packs)
+static size_t choose_pack_buffer_count(const struct restore *r, size_t budget, bool is_remote,
+                                       uint64_t packs)
 {
-    size_t count = far ? CONTENTS_FAR : CONTENTS_MAX, need = r->need_max;
+    size_t count = is_remote ? PACK_BUFFERS_REMOTE : PACK_BUFFERS_MAX, need = r->need_max;
 
     for (; count > 1; count--) {
-        size_t rooms = (count > CONTENTS_STAGES ? PACKS_NEAR : 1) * need + 1;
+        size_t shard_buffers = (count > PACK_BUFFERS_BUSY ? LOCAL_PREFETCH_PACKS : 1) * need + 1;
         if (count <= packs &&
-            count * sl_pack_content_bytes(r->need_max) + rooms * SL_FULL_BYTES <= budget)
+            count * sl_pack_content_bytes(r->need_max) + shard_buffers * SL_SHARD_BYTES <= budget)
             break;
     }
     return count;
@@ -53,44 +56,46 @@ static size_t contents_in(const struct restore *r, size_t budget, bool far, uint
 /* Content that is open, and rooms for shards in what that leaves; at least for one pack, and for no
  * more than there are. Packs under way have no rooms of their own: each keeps what it got until its
  * turn comes. */
-void sl_restore_share_memory(struct restore *r, uint64_t packs, size_t *rooms)
+void sl_restore_budget_memory(struct restore *r, uint64_t packs, size_t *shard_buffers)
 {
-    size_t budget = memory_of(r), need = r->need_max;
-    bool far = sl_hands_memory(r->in->vault, 1) > 0;
+    size_t budget = available_buffer_memory(r), need = r->need_max;
+    bool is_remote = sl_handle_pool_estimate_memory(r->args->vault, 1) > 0;
 
-    r->lean = sl_pack_content_bytes(r->need_max) + (need + 1) * SL_FULL_BYTES > budget;
-    budget = r->in->low_memory ? 0 : budget;
-    r->content_count = contents_in(r, budget, far, packs);
+    r->tight_memory = sl_pack_content_bytes(r->need_max) + (need + 1) * SL_SHARD_BYTES > budget;
+    budget = r->args->low_memory ? 0 : budget;
+    r->pack_buffer_count = choose_pack_buffer_count(r, budget, is_remote, packs);
     size_t used =
-        r->content_count * sl_pack_content_bytes(r->need_max) + (need + 1) * SL_FULL_BYTES;
-    *rooms = need + 1 + (budget > used ? (budget - used) / SL_FULL_BYTES : 0);
-    uint64_t ahead = far || packs < PACKS_NEAR ? packs : PACKS_NEAR;
-    if (ahead <= *rooms / need)
-        *rooms = (ahead > 0 ? ahead : 1) * need + 1;
-    r->cargo_count = *rooms / need + 1 < CARGOES_MAX ? *rooms / need + 1 : CARGOES_MAX;
-    if (r->cargo_count < r->content_count || r->lean)
-        r->cargo_count = r->content_count;
+        r->pack_buffer_count * sl_pack_content_bytes(r->need_max) + (need + 1) * SL_SHARD_BYTES;
+    *shard_buffers = need + 1 + (budget > used ? (budget - used) / SL_SHARD_BYTES : 0);
+    uint64_t ahead = is_remote || packs < LOCAL_PREFETCH_PACKS ? packs : LOCAL_PREFETCH_PACKS;
+    if (ahead <= *shard_buffers / need)
+        *shard_buffers = (ahead > 0 ? ahead : 1) * need + 1;
+    r->pack_job_count =
+        *shard_buffers / need + 1 < PACK_JOBS_MAX ? *shard_buffers / need + 1 : PACK_JOBS_MAX;
+    if (r->pack_job_count < r->pack_buffer_count || r->tight_memory)
+        r->pack_job_count = r->pack_buffer_count;
 }
 
-sl_rc sl_restore_contents(struct restore *r, struct sl_err *err)
+sl_rc sl_restore_alloc_pack_buffers(struct restore *r, struct sl_err *err)
 {
-    size_t content = sl_pack_content_bytes(r->need_max);
+    size_t buffer_bytes = sl_pack_content_bytes(r->need_max);
 
-    if (r->contents != NULL)
+    if (r->pack_buffers != NULL)
         return SL_OK;
-    sl_journal_make_way(r->in->journal);
-    r->contents = r->lean ? sl_pages_new_small(content) : sl_pages_new(r->content_count * content);
-    return r->contents != NULL ? SL_OK
-                               : sl_fail(err, SL_E_SYSTEM, _("out of memory for pack buffers"));
+    sl_journal_shrink_memory(r->args->journal);
+    r->pack_buffers = r->tight_memory ? sl_aligned_alloc_small_pages(buffer_bytes)
+                                      : sl_aligned_alloc(r->pack_buffer_count * buffer_bytes);
+    return r->pack_buffers != NULL ? SL_OK
+                                   : sl_fail(err, SL_E_SYSTEM, _("out of memory for pack buffers"));
 }
 
-void sl_restore_forget_contents(struct restore *r)
+void sl_restore_wipe_pack_buffers(struct restore *r)
 {
-    for (size_t i = 0; i < CONTENTS_MAX; i++) {
-        if (!r->opened[i]) /* memory that was never touched is not there yet */
+    for (size_t i = 0; i < PACK_BUFFERS_MAX; i++) {
+        if (!r->buffer_used[i]) /* memory that was never touched is not there yet */
             continue;
-        const size_t content = sl_pack_content_bytes(r->need_max);
-        sl_pages_forget(r->contents + i * content, content);
-        r->opened[i] = false;
+        const size_t buffer_bytes = sl_pack_content_bytes(r->need_max);
+        sl_aligned_wipe_and_release(r->pack_buffers + i * buffer_bytes, buffer_bytes);
+        r->buffer_used[i] = false;
     }
 }

@@ -10,79 +10,82 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-#define BATCH 32u
+#define LIST_BATCH 32u
 
 /* In whatever letters a card spelled it. */
-static bool has_history(const struct restore *r)
+static bool dest_has_ascmhl_folder(const struct restore *r)
 {
     const struct sl_os *os = r->os;
-    struct sl_os_entry some[BATCH];
-    const char *at = r->in->under != NULL ? r->in->under : ".";
-    SL_AUTO_FD fd = { os, os->open(os->self, r->dest.fd, at, O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0,
-                                   0) };
+    struct sl_os_entry entries[LIST_BATCH];
+    const char *folder = r->args->subfolder != NULL ? r->args->subfolder : ".";
+    SL_AUTO_FD fd = { os, os->open(os->self, r->dest.fd, folder,
+                                   O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0, 0) };
     ssize_t got = 0;
 
-    while (fd.fd >= 0 && (got = os->list(os->self, fd.fd, some, BATCH)) > 0)
+    while (fd.fd >= 0 && (got = os->list(os->self, fd.fd, entries, LIST_BATCH)) > 0)
         for (ssize_t i = 0; i < got; i++)
-            if (strcasecmp(some[i].name, "ascmhl") == 0)
+            if (strcasecmp(entries[i].name, "ascmhl") == 0)
                 return true;
     return false;
 }
 
-struct seen {   /* of what was made of the card, at the destination */
-    bool own;   /* the roll's list: it came here before, whatever became of it */
-    bool other; /* in place of its chain: something else */
+struct existing_mhl {      /* of what was made of the card, at the destination */
+    bool has_own_manifest; /* the roll's list: it came here before, whatever became of it */
+    bool has_other_chain;  /* in place of its chain: something else */
 };
 
-static void look_at(struct restore *r, const struct plan_line *l, struct seen *ret)
+static void inspect_existing_mhl_file(struct restore *r, const struct plan_line *l,
+                                      struct existing_mhl *ret)
 {
     char path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
     const char *name = NULL;
     struct stat st;
-    bool there = false;
+    bool matches = false;
 
-    if (l->type != SL_MANIFEST_FILE || strcmp(sl_plan_mark(r->plan, l)->made, "mhl") != 0 ||
-        sl_dest_path(r, sl_plan_path(r->plan, l), path, sizeof path, NULL) != SL_OK)
+    if (l->type != SL_MANIFEST_FILE ||
+        strcmp(sl_restore_line_extra(r->plan, l)->generated_kind, "mhl") != 0 ||
+        sl_restore_dest_path(r, sl_restore_line_path(r->plan, l), path, sizeof path, NULL) != SL_OK)
         return;
-    int up = sl_dest_parent(r, path, false, &name);
-    if (up < 0 || r->os->fstatat(r->os->self, up, name, &st) != 0)
+    int parent_fd = sl_restore_open_parent(r, path, false, &name);
+    if (parent_fd < 0 || r->os->fstatat(r->os->self, parent_fd, name, &st) != 0)
         return;
     const char *dot = strrchr(name, '.');
     if (dot != NULL && strcmp(dot, ".mhl") == 0)
-        ret->own = true;
+        ret->has_own_manifest = true;
     else if (l->from == 0 && l->until == l->size)
-        ret->other |= sl_dest_existing(r, l, path, &there, NULL) != SL_OK;
+        ret->has_other_chain |= sl_restore_check_existing_file(r, l, path, &matches, NULL) != SL_OK;
 }
 
-static sl_rc refuse(const struct restore *r, struct sl_err *err)
+static sl_rc fail_mhl_conflict(const struct restore *r, struct sl_err *err)
 {
-    char shown[PATH_SHOWN];
+    char shown[DISPLAY_PATH_TEXT];
 
     return sl_fail(err, SL_E_SYSTEM,
                    _("'%s' already has the checksum manifests (ascmhl) of other footage, and a "
                      "folder can have only one set; nothing was written\n"
                      "  restore roll '%s' to a separate folder"),
-                   sl_dest_shown(r->in->dest, shown), r->in->roll->name);
+                   sl_restore_display_path(r->args->dest, shown), r->args->roll->name);
 }
 
 /* What was made of the card stands behind it: in the last part or, where a part's end came between,
  * in few before it. A part that cannot be read is told when its turn comes. */
-sl_rc sl_restore_apart(struct restore *r, struct sl_err *err)
+sl_rc sl_restore_check_mhl_conflict(struct restore *r, struct sl_err *err)
 {
-    const struct sl_roll *roll = r->in->roll;
-    struct seen seen = { 0 };
-    bool card = false;
+    const struct sl_roll *roll = r->args->roll;
+    struct existing_mhl existing = { 0 };
+    bool reached_card_files = false;
 
-    if (!sl_plan_is_all(r) || r->in->card_only || !has_history(r))
+    if (!sl_restore_wants_whole_roll(r) || r->args->card_only || !dest_has_ascmhl_folder(r))
         return SL_OK;
-    for (size_t i = roll->part_count; i-- > 0 && !card;) {
-        if (sl_plan_part(r, i, NULL) != SL_OK)
+    for (size_t i = roll->part_count; i-- > 0 && !reached_card_files;) {
+        if (sl_restore_plan_load_part(r, i, NULL) != SL_OK)
             return SL_OK;
         for (size_t n = 0; n < r->plan->count; n++) {
             const struct plan_line *l = &r->plan->lines[n];
-            card |= sl_plan_mark(r->plan, l)->made[0] == '\0';
-            look_at(r, l, &seen);
+            reached_card_files |= sl_restore_line_extra(r->plan, l)->generated_kind[0] == '\0';
+            inspect_existing_mhl_file(r, l, &existing);
         }
     }
-    return seen.other && !seen.own ? refuse(r, err) : SL_OK;
+    return existing.has_other_chain && !existing.has_own_manifest ? fail_mhl_conflict(r, err)
+                                                                  : SL_OK;
 }

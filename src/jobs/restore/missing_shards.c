@@ -10,83 +10,91 @@
 #include "transfer/fetch.h"
 
 /* What one question costs, in names of a list. */
-#define COST_NEAR 4u
-#define COST_FAR  4096u /* a line of 20 Mbit/s, 150 ms each way */
+#define QUERY_COST_LOCAL  4u
+#define QUERY_COST_REMOTE 4096u /* a line of 20 Mbit/s, 150 ms each way */
 
-struct shards { /* of a keeper: asked for one by one, until its list would have been cheaper */
+/* of a keeper: asked for one by one, until its list would have been cheaper */
+struct shard_lookup {
     struct sl_keeper *keeper;
-    uint64_t questions; /* that are left */
-    const struct sl_inventory_room *room;
-    struct sl_inventory *listed;
-    struct sl_mac *names;        /* of the session at hand */
+    uint64_t queries_left; /* that are left */
+    const struct sl_inventory_args *storage;
+    struct sl_inventory *listing;
+    struct sl_mac *name_mac;     /* of the session at hand */
     struct sl_pack_runs *absent; /* receives the packs whose shard is not whole; may be NULL */
 };
 
-static void shards_clear(struct shards *s)
+static void shard_lookup_clear(struct shard_lookup *lookup)
 {
-    sl_inventory_free(s->listed);
-    sl_mac_free(s->names);
+    sl_inventory_free(lookup->listing);
+    sl_mac_free(lookup->name_mac);
 }
 
-#define AUTO_SHARDS __attribute__((cleanup(shards_clear))) struct shards
+#define AUTO_SHARD_LOOKUP __attribute__((cleanup(shard_lookup_clear))) struct shard_lookup
 
 /* A keeper has one of each pack. */
-static uint64_t worth_asking(const struct sl_journal *j, size_t place)
+static uint64_t max_queries_before_listing(const struct sl_journal *j, size_t keeper_index)
 {
-    return j->packs / (sl_keeper_is_dialled(j->vault->keepers[place].url) ? COST_FAR : COST_NEAR);
+    return j->packs / (sl_keeper_is_server_url(j->vault->keepers[keeper_index].url)
+                           ? QUERY_COST_REMOTE
+                           : QUERY_COST_LOCAL);
 }
 
-static sl_rc ask(struct shards *s, const struct sl_object *o, enum sl_stock *ret,
-                 struct sl_err *err)
+static sl_rc query_object_presence(struct shard_lookup *lookup, const struct sl_object *o,
+                                   enum sl_inventory_presence *ret, struct sl_err *err)
 {
-    struct sl_err why = { 0 };
-    bool whole = false;
+    struct sl_err cause = { 0 };
+    bool complete = false;
     uint8_t byte = 0;
 
-    s->questions--;
-    SL_TRY(sl_keeper_holds(s->keeper, o, &whole, err));
-    *ret = SL_STOCK_WHOLE;
-    if (whole)
+    lookup->queries_left--;
+    SL_TRY(sl_keeper_has_object(lookup->keeper, o, &complete, err));
+    *ret = SL_INVENTORY_PRESENT;
+    if (complete)
         return SL_OK;
-    sl_rc rc = sl_keeper_get(s->keeper, o, 0, 1, &byte, &why);
+    sl_rc rc = sl_keeper_get(lookup->keeper, o, 0, 1, &byte, &cause);
     if (rc != SL_OK && rc != SL_E_BROKEN && rc != SL_E_MISSING && rc != SL_E_REFUSED)
-        return sl_fail(err, rc, "%s", why.text);
-    *ret = rc == SL_OK || rc == SL_E_BROKEN ? SL_STOCK_CUT : SL_STOCK_NONE; /* or it may not look */
+        return sl_fail(err, rc, "%s", cause.text);
+    /* or it may not look */
+    *ret = rc == SL_OK || rc == SL_E_BROKEN ? SL_INVENTORY_WRONG_SIZE : SL_INVENTORY_ABSENT;
     return SL_OK;
 }
 
-static sl_rc read_list(struct shards *s, struct sl_err *err)
+static sl_rc read_keeper_listing(struct shard_lookup *lookup, struct sl_err *err)
 {
-    SL_TRY(sl_inventory_new(s->room, &s->listed, err));
-    return sl_inventory_read(s->listed, s->keeper, SL_OBJECT_FULL, err);
+    SL_TRY(sl_inventory_new(lookup->storage, &lookup->listing, err));
+    return sl_inventory_list_keeper(lookup->listing, lookup->keeper, SL_OBJECT_SHARD, err);
 }
 
-static sl_rc look(struct shards *s, const struct sl_object *o, enum sl_stock *ret,
-                  struct sl_err *err)
+static sl_rc get_object_presence(struct shard_lookup *lookup, const struct sl_object *o,
+                                 enum sl_inventory_presence *ret, struct sl_err *err)
 {
-    if (s->questions > 0)
-        return ask(s, o, ret, err);
-    if (s->listed == NULL)
-        SL_TRY(read_list(s, err));
-    return sl_inventory_find(s->listed, o, ret, err);
+    if (lookup->queries_left > 0)
+        return query_object_presence(lookup, o, ret, err);
+    if (lookup->listing == NULL)
+        SL_TRY(read_keeper_listing(lookup, err));
+    return sl_inventory_find(lookup->listing, o, ret, err);
 }
 
 /* The best of all attempts at one. */
-static sl_rc find(struct shards *all, const struct sl_id *keeper, uint8_t shard, uint64_t pack,
-                  enum sl_stock *ret, struct sl_err *err)
+static sl_rc get_shard_presence(struct shard_lookup *lookup, const struct sl_id *keeper,
+                                uint8_t shard, uint64_t pack, enum sl_inventory_presence *ret,
+                                struct sl_err *err)
 {
-    *ret = SL_STOCK_NONE;
-    for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX && *ret != SL_STOCK_WHOLE; attempt++) {
-        enum sl_stock one = SL_STOCK_NONE;
+    *ret = SL_INVENTORY_ABSENT;
+    for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX && *ret != SL_INVENTORY_PRESENT;
+         attempt++) {
+        enum sl_inventory_presence presence = SL_INVENTORY_ABSENT;
         struct sl_object o;
-        sl_object_by(all->names, SL_OBJECT_FULL, keeper, pack, shard, attempt, &o);
-        SL_TRY(look(all, &o, &one, err));
-        *ret = one > *ret ? one : *ret;
+        sl_object_derive_name_with_mac(lookup->name_mac, SL_OBJECT_SHARD, keeper, pack, shard,
+                                       attempt, &o);
+        SL_TRY(get_object_presence(lookup, &o, &presence, err));
+        *ret = presence > *ret ? presence : *ret;
     }
     return SL_OK;
 }
 
-static sl_rc note_absent(struct sl_table *runs, size_t session, uint64_t pack, struct sl_err *err)
+static sl_rc record_absent_pack(struct sl_table *runs, size_t session, uint64_t pack,
+                                struct sl_err *err)
 {
     struct sl_pack_run last = { 0 };
 
@@ -100,123 +108,131 @@ static sl_rc note_absent(struct sl_table *runs, size_t session, uint64_t pack, s
 }
 
 /* A keeper that was added later lacks nothing: it was never given what it has not. */
-static sl_rc count_lacking(const struct sl_journal *j, struct shards *all,
-                           const struct sl_keeper_info *keeper, const struct sl_roll *roll,
-                           struct sl_gap *ret, struct sl_err *err)
+static sl_rc count_missing_in_roll(const struct sl_journal *j, struct shard_lookup *lookup,
+                                   const struct sl_keeper_info *keeper, const struct sl_roll *roll,
+                                   struct sl_restore_missing *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(pack_runs) packs = { 0 };
 
-    SL_TRY(sl_journal_packs(j, roll, &packs, err));
-    *ret = (struct sl_gap){ .lacks = packs.lost };
+    SL_TRY(sl_journal_list_roll_packs(j, roll, &packs, err));
+    *ret = (struct sl_restore_missing){ .missing = packs.lost };
     for (size_t i = 0; i < packs.at.count; i++) {
         const struct sl_pack_run r = sl_pack_run_at(&packs, i);
-        const struct sl_journal_session s = sl_session_at(j, r.session);
+        const struct sl_journal_session s = sl_journal_session_at(j, r.session);
         uint8_t shard = 0;
-        bool given = false, has = sl_shard_of(&s.explained, keeper, &shard, &given);
-        SL_TRY(sl_journal_sound(j, err));
-        sl_mac_take_wrapped(all->names, &s.names);
+        bool assigned = false,
+             has_shard = sl_fetch_find_shard_number(&s.brief, keeper, &shard, &assigned);
+        SL_TRY(sl_journal_status(j, err));
+        sl_keyring_set_mac_key(lookup->name_mac, &s.name_key);
         for (uint64_t p = 0; p < r.count; p++) {
-            enum sl_stock there = SL_STOCK_NONE;
-            if (has)
-                SL_TRY(find(all, &keeper->id, shard, r.first + p, &there, err));
-            if (there != SL_STOCK_WHOLE && all->absent != NULL)
-                SL_TRY(note_absent(&all->absent->at, r.session, r.first + p, err));
-            if (there == SL_STOCK_CUT)
-                ret->cut++;
-            else if (there == SL_STOCK_NONE)
-                *(given ? &ret->lacks : &ret->unfilled) += 1;
+            enum sl_inventory_presence presence = SL_INVENTORY_ABSENT;
+            if (has_shard)
+                SL_TRY(get_shard_presence(lookup, &keeper->id, shard, r.first + p, &presence, err));
+            if (presence != SL_INVENTORY_PRESENT && lookup->absent != NULL)
+                SL_TRY(record_absent_pack(&lookup->absent->at, r.session, r.first + p, err));
+            if (presence == SL_INVENTORY_WRONG_SIZE)
+                ret->wrong_length++;
+            else if (presence == SL_INVENTORY_ABSENT)
+                *(assigned ? &ret->missing : &ret->unfilled) += 1;
         }
     }
     return SL_OK;
 }
 
-static sl_rc begin(const struct sl_journal *j, size_t place, struct shards *s, struct sl_err *err)
+static sl_rc shard_lookup_init(const struct sl_journal *j, size_t keeper_index,
+                               struct shard_lookup *lookup, struct sl_err *err)
 {
-    s->keeper = j->keepers[place].handle;
-    if (s->keeper == NULL) /* who was away is not waited for once more */
-        return sl_fail(err, SL_E_RETRY, "%s", j->keepers[place].trouble);
-    return sl_mac_new(&s->names, err);
+    lookup->keeper = j->keepers[keeper_index].handle;
+    if (lookup->keeper == NULL) /* who was away is not waited for once more */
+        return sl_fail(err, SL_E_RETRY, "%s", j->keepers[keeper_index].first_error);
+    return sl_mac_new(&lookup->name_mac, err);
 }
 
-sl_rc sl_restore_gap(const struct sl_journal *j, size_t place, const struct sl_inventory_room *room,
-                     const struct sl_roll *roll, struct sl_gap *ret, struct sl_err *err)
+sl_rc sl_restore_count_missing_shards(const struct sl_journal *j, size_t keeper_index,
+                                      const struct sl_inventory_args *storage,
+                                      const struct sl_roll *roll, struct sl_restore_missing *ret,
+                                      struct sl_err *err)
 {
-    AUTO_SHARDS all = { .room = room, .questions = worth_asking(j, place) };
+    AUTO_SHARD_LOOKUP lookup = { .storage = storage,
+                                 .queries_left = max_queries_before_listing(j, keeper_index) };
 
-    SL_TRY(begin(j, place, &all, err));
-    return count_lacking(j, &all, &j->vault->keepers[place], roll, ret, err);
+    SL_TRY(shard_lookup_init(j, keeper_index, &lookup, err));
+    return count_missing_in_roll(j, &lookup, &j->vault->keepers[keeper_index], roll, ret, err);
 }
 
-static sl_rc count_in_rolls(const struct sl_journal *j, size_t place, struct shards *all,
-                            struct sl_gaps *to, struct sl_err *err)
+static sl_rc count_missing_in_all_rolls(const struct sl_journal *j, size_t keeper_index,
+                                        struct shard_lookup *lookup,
+                                        struct sl_restore_missing_all *to, struct sl_err *err)
 {
-    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
-        const struct sl_roll roll = sl_roll_at(j, i);
-        struct sl_gap one = { 0 };
-        SL_TRY(count_lacking(j, all, &j->vault->keepers[place], &roll, &one, err));
-        to->sum.lacks += one.lacks;
-        to->sum.unfilled += one.unfilled;
-        to->sum.cut += one.cut;
-        if (one.lacks + one.unfilled + one.cut > 0)
+    for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        struct sl_restore_missing in_roll = { 0 };
+        SL_TRY(count_missing_in_roll(j, lookup, &j->vault->keepers[keeper_index], &roll, &in_roll,
+                                     err));
+        to->sum.missing += in_roll.missing;
+        to->sum.unfilled += in_roll.unfilled;
+        to->sum.wrong_length += in_roll.wrong_length;
+        if (in_roll.missing + in_roll.unfilled + in_roll.wrong_length > 0)
             SL_TRY(sl_table_add_number(&to->rolls, i, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_restore_gaps(const struct sl_journal *j, size_t place,
-                      const struct sl_inventory_room *room, struct sl_gaps *ret, struct sl_err *err)
+sl_rc sl_restore_find_missing_shards(const struct sl_journal *j, size_t keeper_index,
+                                     const struct sl_inventory_args *storage,
+                                     struct sl_restore_missing_all *ret, struct sl_err *err)
 {
-    AUTO_SHARDS all = { .room = room };
+    AUTO_SHARD_LOOKUP lookup = { .storage = storage };
 
-    SL_TRY(begin(j, place, &all, err));
-    SL_TRY(read_list(&all, err));
-    struct sl_gaps g = { .rolls = sl_table_of_numbers(j->pager),
-                         .packs = sl_pack_runs_none(j),
-                         .listed = sl_inventory_count(all.listed) };
+    SL_TRY(shard_lookup_init(j, keeper_index, &lookup, err));
+    SL_TRY(read_keeper_listing(&lookup, err));
+    struct sl_restore_missing_all missing = { .rolls = sl_table_new_numbers(j->pager),
+                                              .packs = sl_pack_runs_new(j),
+                                              .listed = sl_inventory_count(lookup.listing) };
 
-    all.absent = &g.packs;
-    sl_rc rc = count_in_rolls(j, place, &all, &g, err);
+    lookup.absent = &missing.packs;
+    sl_rc rc = count_missing_in_all_rolls(j, keeper_index, &lookup, &missing, err);
     if (rc == SL_OK)
-        rc = sl_pack_runs_settle(&g.packs, err);
+        rc = sl_pack_runs_sort_and_merge(&missing.packs, err);
     if (rc == SL_OK)
-        *ret = g;
+        *ret = missing;
     else
-        sl_gaps_clear(&g);
+        sl_restore_missing_all_clear(&missing);
     return rc;
 }
 
-void sl_gaps_clear(struct sl_gaps *g)
+void sl_restore_missing_all_clear(struct sl_restore_missing_all *missing)
 {
-    sl_table_clear(&g->rolls);
-    sl_pack_runs_clear(&g->packs);
+    sl_table_clear(&missing->rolls);
+    sl_pack_runs_clear(&missing->packs);
 }
 
-sl_rc sl_restore_has_one(const struct sl_journal *j, size_t place, const struct sl_pack_runs *packs,
-                         bool *ret, struct sl_err *err)
+sl_rc sl_restore_probe_random_shard(const struct sl_journal *j, size_t keeper_index,
+                                    const struct sl_pack_runs *packs, bool *ret, struct sl_err *err)
 {
-    const struct sl_keeper_info *keeper = &j->vault->keepers[place];
+    const struct sl_keeper_info *keeper = &j->vault->keepers[keeper_index];
     struct sl_pack_run r = { 0 };
-    uint64_t any = 0;
+    uint64_t random_index = 0;
     uint8_t shard = 0;
-    bool given = false;
+    bool assigned = false;
 
     *ret = packs->packs == 0;
     if (*ret)
         return SL_OK;
-    sl_random(&any, sizeof any);
-    any %= packs->packs;
-    for (size_t i = 0; i < packs->at.count && any >= r.count; i++) {
-        any -= r.count;
+    sl_random_bytes(&random_index, sizeof random_index);
+    random_index %= packs->packs;
+    for (size_t i = 0; i < packs->at.count && random_index >= r.count; i++) {
+        random_index -= r.count;
         r = sl_pack_run_at(packs, i);
     }
-    const struct sl_journal_session s = sl_session_at(j, r.session);
-    SL_TRY(sl_journal_sound(j, err));
-    (void)sl_shard_of(&s.explained, keeper, &shard, &given);
+    const struct sl_journal_session s = sl_journal_session_at(j, r.session);
+    SL_TRY(sl_journal_status(j, err));
+    (void)sl_fetch_find_shard_number(&s.brief, keeper, &shard, &assigned);
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX && !*ret; attempt++) {
         struct sl_object o;
-        sl_object_by_wrapped(&s.names, SL_OBJECT_FULL, &keeper->id, r.first + any, shard, attempt,
-                             &o);
-        SL_TRY(sl_keeper_holds(j->keepers[place].handle, &o, ret, err));
+        sl_object_derive_name_wrapped(&s.name_key, SL_OBJECT_SHARD, &keeper->id,
+                                      r.first + random_index, shard, attempt, &o);
+        SL_TRY(sl_keeper_has_object(j->keepers[keeper_index].handle, &o, ret, err));
     }
     return SL_OK;
 }

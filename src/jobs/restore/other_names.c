@@ -20,51 +20,51 @@
 #include "base/windows_paths.h"
 #include "restore/internal.h"
 
-#define EVERY_DISK   140u /* bytes that all disks allow: eCryptfs takes 143 */
-#define HASH_DIGITS  16u
-#define REPORTED_MAX 20u
-#define FORBIDDEN    "\"*:<>?\\|"
-#define NAME_TEXT    (SL_NAME_READ_MAX + 1)
-#define NON_JOINER   0x200cu
-#define JOINER       0x200du
+#define PORTABLE_NAME_BYTES 140u /* bytes that all disks allow: eCryptfs takes 143 */
+#define HASH_DIGITS         16u
+#define REPORTED_MAX        20u
+#define FORBIDDEN           "\"*:<>?\\|"
+#define NAME_TEXT           (SL_NAME_READ_MAX + 1)
+#define NON_JOINER          0x200cu
+#define JOINER              0x200du
 
-const char *sl_name_extension(const char *name)
+const char *sl_restore_name_extension(const char *name)
 {
     const char *dot = strrchr(name, '.');
 
     return dot != NULL && strlen(dot) <= EXTENSION_MAX && strchr(dot, '/') == NULL ? dot : "";
 }
 
-/* Writes `shown`, cut to `most` bytes, with a hash of `name` before its extension. */
-static void mark_name(const char *shown, const char *name, size_t most, char *ret)
+/* Writes `shown`, cut to `max_len` bytes, with a hash of `name` before its extension. */
+static void build_name_with_hash(const char *base, const char *name, size_t max_len, char *ret)
 {
     uint8_t hash[SL_SHA256_BYTES];
-    char digits[2 * SL_SHA256_BYTES + 1];
-    const char *extension = sl_name_extension(shown);
-    const size_t stem = strlen(shown) - strlen(extension);
-    size_t front = most - 1 - HASH_DIGITS - strlen(extension);
+    char hex[2 * SL_SHA256_BYTES + 1];
+    const char *extension = sl_restore_name_extension(base);
+    const size_t stem = strlen(base) - strlen(extension);
+    size_t kept_bytes = max_len - 1 - HASH_DIGITS - strlen(extension);
 
     sl_sha256_of(sl_view_of(name), hash);
-    sl_hex_write((struct sl_view){ hash, sizeof hash }, digits);
-    front = front < stem ? front : stem;
-    while (front > 0 && (shown[front] & 0xc0) == 0x80) /* never within a letter */
-        front--;
-    (void)snprintf(ret, most + 1, "%.*s~%.*s%.*s", (int)front, shown, (int)HASH_DIGITS, digits,
+    sl_hex_encode((struct sl_view){ hash, sizeof hash }, hex);
+    kept_bytes = kept_bytes < stem ? kept_bytes : stem;
+    while (kept_bytes > 0 && (base[kept_bytes] & 0xc0) == 0x80) /* never within a letter */
+        kept_bytes--;
+    (void)snprintf(ret, max_len + 1, "%.*s~%.*s%.*s", (int)kept_bytes, base, (int)HASH_DIGITS, hex,
                    (int)EXTENSION_MAX, extension);
 }
 
-void sl_short_name(const char *name, size_t most, char *ret)
+void sl_restore_shorten_name(const char *name, size_t max_len, char *ret)
 {
-    mark_name(name, name, most, ret);
+    build_name_with_hash(name, name, max_len, ret);
 }
 
 /* ---- what the destination takes ---- */
 
-static bool has_room(const struct restore *r, const char *name)
+static bool fits_name_length_limit(const struct restore *r, const char *name)
 {
     struct stat st;
 
-    if (strlen(name) <= EVERY_DISK)
+    if (strlen(name) <= PORTABLE_NAME_BYTES)
         return true;
     if (r->in_browser) /* its errors do not say why */
         return strlen(name) <= SL_NAME_MAX;
@@ -73,7 +73,7 @@ static bool has_room(const struct restore *r, const char *name)
 
 /* The rules differ between browsers and systems, so the browser is asked. That is slow, and the
  * same folders come again and again, so names that it took are remembered. */
-static bool browser_allows(const struct restore *r, const char *name)
+static bool browser_allows_name(const struct restore *r, const char *name)
 {
     uint8_t hash[SL_SHA256_BYTES];
     uint64_t tag = 0;
@@ -81,7 +81,7 @@ static bool browser_allows(const struct restore *r, const char *name)
 
     sl_sha256_of(sl_view_of(name), hash);
     memcpy(&tag, hash, sizeof tag);
-    uint64_t *slot = &r->allowed_names[tag % ALLOWED_NAMES];
+    uint64_t *slot = &r->allowed_names[tag % ALLOWED_NAME_SLOTS];
     if (__atomic_load_n(slot, __ATOMIC_RELAXED) == tag)
         return true;
     if (r->os->fstatat(r->os->self, r->dest.fd, name, &st) != 0 && errno == EINVAL)
@@ -90,132 +90,139 @@ static bool browser_allows(const struct restore *r, const char *name)
     return true;
 }
 
-static bool is_allowed(const struct restore *r, const char *name)
+static bool dest_allows_name(const struct restore *r, const char *name)
 {
     const size_t len = strlen(name);
 
     if (len == 0 || strcmp(name, ".") == 0)
         return true;
     if (r->in_browser)
-        return browser_allows(r, name);
+        return browser_allows_name(r, name);
     if (r->windows)
-        return sl_windows_allows(sl_view_of(name));
-    for (size_t i = 0; r->strict && i < len; i++)
+        return sl_windows_is_valid_name(sl_view_of(name));
+    for (size_t i = 0; r->restricts_names && i < len; i++)
         if ((unsigned char)name[i] < ' ' || strchr(FORBIDDEN, name[i]) != NULL)
             return false;
-    return !r->strict || (name[len - 1] != '.' && name[len - 1] != ' ');
+    return !r->restricts_names || (name[len - 1] != '.' && name[len - 1] != ' ');
 }
 
 /* ---- the new name ---- */
 
-static bool is_troublesome(struct sl_view letter, uint32_t point, bool at_an_end)
+static bool is_unsafe_character(struct sl_view character, uint32_t point, bool at_an_end)
 {
-    char shown[SL_PLAIN_BYTES(4)];
+    char shown[SL_ESCAPED_BYTES(4)];
 
     return point == NON_JOINER || point == JOINER ||
-           strlen(sl_plain(letter, shown, sizeof shown)) != letter.len ||
+           strlen(sl_message_escape(character, shown, sizeof shown)) != character.len ||
            (point < 0x80 && strchr(FORBIDDEN, (int)point) != NULL) ||
            (at_an_end && (point == ' ' || point == '.' || point == '~'));
 }
 
-/* With `all_but_ascii`, dots go too: a browser refuses some extensions, and names such as "aux". */
-static void replace_letters(const char *name, bool all_but_ascii, char ret[NAME_TEXT])
+/* With `ascii_only`, dots go too: a browser refuses some extensions, and names such as "aux". */
+static void replace_unsafe_characters(const char *name, bool ascii_only, char ret[NAME_TEXT])
 {
     size_t len = 0;
 
     for (struct sl_view rest = sl_view_of(name); rest.len > 0;) {
         size_t bytes = 0;
-        const uint32_t point = sl_utf8_point(rest, &bytes);
-        const struct sl_view letter = { rest.at, bytes > 0 ? bytes : 1 };
-        if (bytes == 0 || is_troublesome(letter, point, len == 0 || letter.len == rest.len) ||
-            (all_but_ascii && (point >= 0x80 || point == '.'))) {
+        const uint32_t point = sl_utf8_decode_char(rest, &bytes);
+        const struct sl_view character = { rest.at, bytes > 0 ? bytes : 1 };
+        if (bytes == 0 ||
+            is_unsafe_character(character, point, len == 0 || character.len == rest.len) ||
+            (ascii_only && (point >= 0x80 || point == '.'))) {
             ret[len++] = '_';
         } else {
-            memcpy(ret + len, letter.at, letter.len);
-            len += letter.len;
+            memcpy(ret + len, character.at, character.len);
+            len += character.len;
         }
-        rest = (struct sl_view){ rest.at + letter.len, rest.len - letter.len };
+        rest = (struct sl_view){ rest.at + character.len, rest.len - character.len };
     }
     ret[len] = '\0';
 }
 
-static void choose_name(const struct restore *r, const char *name, char ret[SL_NAME_MAX + 1])
+static void choose_substitute_name(const struct restore *r, const char *name,
+                                   char ret[SL_NAME_MAX + 1])
 {
-    static const size_t limits[] = { SL_NAME_MAX, EVERY_DISK };
-    char shown[NAME_TEXT] = "";
+    static const size_t limits[] = { SL_NAME_MAX, PORTABLE_NAME_BYTES };
+    char base[NAME_TEXT] = "";
 
-    for (unsigned attempt = is_allowed(r, name) ? 0 : 1; attempt < 3; attempt++) {
+    for (unsigned attempt = dest_allows_name(r, name) ? 0 : 1; attempt < 3; attempt++) {
         if (attempt == 0)
-            (void)snprintf(shown, sizeof shown, "%s", name);
+            (void)snprintf(base, sizeof base, "%s", name);
         else
-            replace_letters(name, attempt == 2, shown);
+            replace_unsafe_characters(name, attempt == 2, base);
         for (size_t i = 0; i < sizeof limits / sizeof *limits; i++) {
-            mark_name(shown, name, limits[i], ret);
-            if (has_room(r, ret))
+            build_name_with_hash(base, name, limits[i], ret);
+            if (fits_name_length_limit(r, ret))
                 break;
         }
-        if (is_allowed(r, ret))
+        if (dest_allows_name(r, ret))
             return;
     }
 }
 
-bool sl_other_names(const struct restore *r, char *path, size_t room)
+bool sl_restore_make_path_storable(const struct restore *r, char *path, size_t capacity)
 {
-    char name[NAME_TEXT], other[SL_NAME_MAX + 1], own[SL_PATH_MAX + SL_ALIAS_MAX + 32];
+    char name[NAME_TEXT], substitute[SL_NAME_MAX + 1], original[SL_PATH_MAX + SL_ALIAS_MAX + 32];
 
     if (r->dest.fd < 0) /* a dry run */
         return true;
-    (void)snprintf(own, sizeof own, "%s", path);
+    (void)snprintf(original, sizeof original, "%s", path);
     for (char *at = path; *at != '\0'; at += *at == '/' ? 1 : 0) {
         size_t len = strcspn(at, "/");
         (void)snprintf(name, sizeof name, "%.*s", (int)len, at);
-        const struct sl_view so_far = { (const uint8_t *)own, strlen(own) - strlen(at + len) };
-        if (len >= sizeof name ||
-            (has_room(r, name) && is_allowed(r, name) && !sl_twins_has(r, so_far))) {
+        const struct sl_view prefix = { (const uint8_t *)original,
+                                        strlen(original) - strlen(at + len) };
+        if (len >= sizeof name || (fits_name_length_limit(r, name) && dest_allows_name(r, name) &&
+                                   !sl_restore_has_case_collision(r, prefix))) {
             at += len;
             continue;
         }
-        choose_name(r, name, other);
-        size_t now = strlen(other);
-        if (strlen(path) - len + now >= room)
+        choose_substitute_name(r, name, substitute);
+        size_t new_len = strlen(substitute);
+        if (strlen(path) - len + new_len >= capacity)
             return false;
-        memmove(at + now, at + len, strlen(at + len) + 1);
-        memcpy(at, other, now);
-        at += now;
+        memmove(at + new_len, at + len, strlen(at + len) + 1);
+        memcpy(at, substitute, new_len);
+        at += new_len;
     }
     return true;
 }
 
 /* ---- reporting ---- */
 
-static const char *last_name(const char *path)
+static const char *last_component(const char *path)
 {
     const char *slash = strrchr(path, '/');
 
     return slash != NULL ? slash + 1 : path;
 }
 
-void sl_other_names_say(struct restore *r, const struct plan_line *l, const char *path)
+void sl_restore_warn_if_renamed(struct restore *r, const struct plan_line *l, const char *path)
 {
-    char own[SL_PATH_MAX + SL_ALIAS_MAX + 32], was[PATH_SHOWN], is[PATH_SHOWN];
-    char text[2 * PATH_SHOWN + 200];
+    char original[SL_PATH_MAX + SL_ALIAS_MAX + 32], old_text[DISPLAY_PATH_TEXT],
+        new_text[DISPLAY_PATH_TEXT];
+    char text[2 * DISPLAY_PATH_TEXT + 200];
 
-    if (l->from > 0 || !sl_dest_own_path(r, sl_plan_path(r->plan, l), own, sizeof own) ||
-        strcmp(own, path) == 0)
+    if (l->from > 0 ||
+        !sl_restore_unrenamed_path(r, sl_restore_line_path(r->plan, l), original,
+                                   sizeof original) ||
+        strcmp(original, path) == 0)
         return;
     /* The files of a renamed folder are not listed, unless nothing has reported the folder. */
-    const bool itself = strcmp(last_name(own), last_name(path)) != 0;
-    if ((!itself && r->renamed > 0) || r->renamed++ >= REPORTED_MAX)
+    const bool name_changed = strcmp(last_component(original), last_component(path)) != 0;
+    if ((!name_changed && r->renamed > 0) || r->renamed++ >= REPORTED_MAX)
         return;
     (void)snprintf(text, sizeof text,
-                   has_room(r, last_name(own))
+                   fits_name_length_limit(r, last_component(original))
                        ? _("the name of '%s' cannot be written here: it is restored as '%s'")
                        : _("the name of '%s' is too long for this disk: it is restored as '%s'"),
-                   sl_dest_shown(own, was), sl_dest_shown(itself ? last_name(path) : path, is));
-    r->in->voice->say(r->in->voice->who, SL_SAY_WARNING, text);
+                   sl_restore_display_path(original, old_text),
+                   sl_restore_display_path(name_changed ? last_component(path) : path, new_text));
+    r->args->reporter->report(r->args->reporter->ctx, SL_SAY_WARNING, text);
 }
 
-void sl_other_names_sum_up(const struct restore *r)
+void sl_restore_report_rename_total(const struct restore *r)
 {
     char text[200];
 
@@ -225,5 +232,5 @@ void sl_other_names_sum_up(const struct restore *r)
                    _("files and folders that were restored under another name: %u; each new name "
                      "has '~' and 16 letters or digits before its extension"),
                    r->renamed);
-    r->in->voice->say(r->in->voice->who, SL_SAY_WARNING, text);
+    r->args->reporter->report(r->args->reporter->ctx, SL_SAY_WARNING, text);
 }

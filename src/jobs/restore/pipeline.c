@@ -10,58 +10,59 @@
 
 struct turn {
     const struct restore *r;
-    size_t stop, count;
+    size_t step, count;
 };
 
-static bool has_come(const void *turn)
+static bool has_turn_come(const void *turn)
 {
     const struct turn *t = turn;
 
-    return t->stop - t->r->landed < t->count;
+    return t->step - t->r->finished_steps < t->count;
 }
 
-sl_rc sl_restore_await(struct restore *r, size_t stop, size_t count, struct sl_line *line,
-                       struct sl_err *err)
+sl_rc sl_restore_wait_for_turn(struct restore *r, size_t step, size_t count,
+                               struct sl_pipeline *pipeline, struct sl_err *err)
 {
-    const struct turn turn = { r, stop, count };
+    const struct turn turn = { r, step, count };
 
-    sl_gate_lock(r->gate);
-    while (!has_come(&turn) && !sl_line_failed(line))
-        sl_gate_await(r->gate, has_come, &turn, LOOK_MS);
-    bool mine = has_come(&turn);
-    sl_gate_unlock(r->gate);
-    return mine ? SL_OK : sl_fail(err, SL_E_CANCELLED, _("stopped"));
+    sl_mutex_lock(r->mutex);
+    while (!has_turn_come(&turn) && !sl_pipeline_has_failed(pipeline))
+        sl_mutex_wait_until(r->mutex, has_turn_come, &turn, FAILURE_POLL_MS);
+    bool is_ready = has_turn_come(&turn);
+    sl_mutex_unlock(r->mutex);
+    return is_ready ? SL_OK : sl_fail(err, SL_E_CANCELLED, _("stopped"));
 }
 
-sl_rc sl_restore_want(void *job, void *item, struct sl_line *line, struct sl_err *err)
+sl_rc sl_restore_schedule_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                                struct sl_err *err)
 {
-    struct restore *r = job;
+    struct restore *r = ctx;
 
     (void)item;
-    SL_TRY(sl_reporter_go_on(r->in->voice, err));
-    if (r->next_stop == r->plan->stop_count) {
-        sl_line_end(line);
+    SL_TRY(sl_reporter_check_cancelled(r->args->reporter, err));
+    if (r->next_step == r->plan->step_count) {
+        sl_pipeline_end_input(pipeline);
         return SL_OK;
     }
-    SL_TRY(sl_restore_await(r, r->next_stop, r->cargo_count, line, err));
-    struct cargo *c = &r->cargoes[r->next_stop % r->cargo_count];
-    c->stop = r->next_stop++;
-    return sl_line_pass(line, c, err);
+    SL_TRY(sl_restore_wait_for_turn(r, r->next_step, r->pack_job_count, pipeline, err));
+    struct pack_job *pack_job = &r->pack_jobs[r->next_step % r->pack_job_count];
+    pack_job->step = r->next_step++;
+    return sl_pipeline_push(pipeline, pack_job, err);
 }
 
-sl_rc sl_restore_go(struct restore *r, const struct sl_stage *stages, size_t count,
-                    struct sl_err *err)
+sl_rc sl_restore_run_pipeline(struct restore *r, const struct sl_pipeline_stage *stages,
+                              size_t count, struct sl_err *err)
 {
-    r->next_stop = r->next_write = r->landed = 0;
-    sl_gather_turn(r->gather, 0);
-    memset(r->early_write, 0, sizeof r->early_write);
-    return sl_line_run(stages, count, r->in->one_thread, r, err);
+    r->next_step = r->next_write = r->finished_steps = 0;
+    sl_fetcher_set_priority_pack(r->fetcher, 0);
+    memset(r->reorder_slots, 0, sizeof r->reorder_slots);
+    return sl_pipeline_run(stages, count, r->args->one_thread, r, err);
 }
 
-void sl_restore_land(struct restore *r)
+void sl_restore_mark_pack_done(struct restore *r)
 {
-    sl_gate_lock(r->gate);
-    r->landed++;
-    sl_gate_unlock(r->gate);
-    sl_gather_turn(r->gather, r->landed); /* the last stage alone moves it */
+    sl_mutex_lock(r->mutex);
+    r->finished_steps++;
+    sl_mutex_unlock(r->mutex);
+    sl_fetcher_set_priority_pack(r->fetcher, r->finished_steps); /* the last stage alone moves it */
 }

@@ -14,63 +14,67 @@
 /* ---- earlier parts ---- */
 
 /* Its entry is fetched when something of it is wanted first, and judged once. */
-static void open_earlier(struct restore *r, struct plan_earlier *e)
+static void load_referenced_part(struct restore *r, struct plan_other_part *other)
 {
     struct sl_journal_entry entry;
     bool found = false;
 
-    if (e->opened)
+    if (other->load_attempted)
         return;
-    e->opened = true;
-    if (sl_journal_part_of(r->in->journal, e->entry, &entry, &found, &e->why) != SL_OK)
+    other->load_attempted = true;
+    if (sl_journal_find_part_by_hash(r->args->journal, other->entry, &entry, &found,
+                                     &other->cause) != SL_OK)
         return;
     if (!found) {
-        (void)sl_fail(&e->why, SL_E_BROKEN,
+        (void)sl_fail(&other->cause, SL_E_BROKEN,
                       _("this footage was stored with an earlier roll, but no keeper returns that "
                         "roll's journal entry, so the footage cannot be located"));
         return;
     }
-    if (sl_plan_open(r, &entry, &e->plan, &e->why) != SL_OK)
+    if (sl_restore_plan_from_entry(r, &entry, &other->plan, &other->cause) != SL_OK)
         return;
-    if (!sl_id_same(&e->plan->part.locker, &r->plan->part.locker)) /* MANIFEST-21 */
-        (void)sl_fail(&e->why, SL_E_BROKEN,
+    if (!sl_id_equal(&other->plan->part.locker, &r->plan->part.locker)) /* MANIFEST-21 */
+        (void)sl_fail(&other->cause, SL_E_BROKEN,
                       _("the roll's file list is invalid: it refers to data in another locker"));
-    else if (e->plan->need > r->need_max) /* PART-15: care knows of all that there are */
-        (void)sl_fail(&e->why, SL_E_BROKEN,
+    else if (other->plan->need > r->need_max) /* PART-15: care knows of all that there are */
+        (void)sl_fail(&other->cause, SL_E_BROKEN,
                       _("the roll's file list is invalid: it refers to earlier data that its "
                         "journal entry does not list"));
 }
 
 /* Where the manifest of that part lies in the same pack, it is no file's. */
-static uint64_t room_of(const struct plan *p, size_t in_part)
+static uint64_t file_bytes_in_pack(const struct plan *p, size_t pack_index)
 {
-    bool holds_manifest = p->part.inline_manifest.len == 0 && in_part + 1 == p->part.pack_count;
+    bool holds_manifest = p->part.inline_manifest.len == 0 && pack_index + 1 == p->part.pack_count;
 
     return holds_manifest ? p->part.manifest_offset : sl_pack_content_bytes(p->need);
 }
 
-sl_rc sl_plan_find(struct restore *r, const struct plan_extent *x, struct plan_stop *ret,
-                   struct sl_err *err)
+sl_rc sl_restore_find_extent_pack(struct restore *r, const struct plan_extent *x,
+                                  struct plan_step *ret, struct sl_err *err)
 {
-    struct plan_earlier *e = x->earlier > 0 ? &r->plan->earlier[x->earlier - 1] : NULL;
-    struct plan_stop s = { .from = r->plan };
+    struct plan_other_part *other =
+        x->other_part > 0 ? &r->plan->other_parts[x->other_part - 1] : NULL;
+    struct plan_step step = { .owner = r->plan };
 
-    if (e != NULL) {
-        open_earlier(r, e);
-        if (e->why.rc != SL_OK)
-            return sl_fail(err, e->why.rc, "%s", e->why.text);
-        s.from = e->plan;
+    if (other != NULL) {
+        load_referenced_part(r, other);
+        if (other->cause.rc != SL_OK)
+            return sl_fail(err, other->cause.rc, "%s", other->cause.text);
+        step.owner = other->plan;
     }
-    const struct sl_part *part = &s.from->part;
-    while (s.in_part < part->pack_count && part->packs[s.in_part].number != x->pack)
-        s.in_part++;
-    uint64_t room = s.in_part < part->pack_count ? room_of(s.from, s.in_part) : 0;
-    if (x->offset > room || x->bytes > room - x->offset) /* MANIFEST-15, MANIFEST-21 */
+    const struct sl_part *part = &step.owner->part;
+    while (step.pack_index < part->pack_count && part->packs[step.pack_index].number != x->pack)
+        step.pack_index++;
+    uint64_t usable_bytes =
+        step.pack_index < part->pack_count ? file_bytes_in_pack(step.owner, step.pack_index) : 0;
+    /* MANIFEST-15, MANIFEST-21 */
+    if (x->offset > usable_bytes || x->bytes > usable_bytes - x->offset)
         return sl_fail(err, SL_E_BROKEN,
                        _("the roll's file list is invalid: it refers to a pack that does not match "
                          "its description"));
-    s.wanted = (struct span){ x->offset, x->offset + x->bytes };
-    *ret = s;
+    step.wanted = (struct span){ x->offset, x->offset + x->bytes };
+    *ret = step;
     return SL_OK;
 }
 
@@ -79,89 +83,89 @@ sl_rc sl_plan_find(struct restore *r, const struct plan_extent *x, struct plan_s
 /* The hash of a cut file runs on over parts: what comes from the part before stands first, what
  * goes on in the next one last. Between them what lies in the part's own packs comes first, as it
  * stands; then the others by their packs. */
-static unsigned group_of(const struct plan *p, const struct plan_line *l)
+static unsigned line_sort_group(const struct plan *p, const struct plan_line *l)
 {
     if (l->from > 0)
         return 0;
     if (l->until < l->size)
         return 3;
-    return l->extent_count > 0 && p->extents[l->first_extent].earlier > 0 ? 2 : 1;
+    return l->extent_count > 0 && p->extents[l->first_extent].other_part > 0 ? 2 : 1;
 }
 
-static int compare(uint64_t a, uint64_t b)
+static int compare_u64(uint64_t a, uint64_t b)
 {
     return a < b ? -1 : a > b ? 1 : 0;
 }
 
-static int by_place(const void *a, const void *b, void *who)
+static int compare_lines_by_pack(const void *a, const void *b, void *ctx)
 {
-    const struct plan *p = who;
+    const struct plan *p = ctx;
     const struct plan_line *x = a, *y = b;
-    unsigned group = group_of(p, x);
-    int order = compare(group, group_of(p, y));
+    unsigned group = line_sort_group(p, x);
+    int cmp = compare_u64(group, line_sort_group(p, y));
 
-    if (order == 0 && group == 2) {
+    if (cmp == 0 && group == 2) {
         const struct plan_extent *at = &p->extents[x->first_extent];
         const struct plan_extent *other = &p->extents[y->first_extent];
-        order = compare(at->earlier, other->earlier);
-        order = order != 0 ? order : compare(at->pack, other->pack);
-        order = order != 0 ? order : compare(at->offset, other->offset);
+        cmp = compare_u64(at->other_part, other->other_part);
+        cmp = cmp != 0 ? cmp : compare_u64(at->pack, other->pack);
+        cmp = cmp != 0 ? cmp : compare_u64(at->offset, other->offset);
     }
-    return order != 0 ? order : compare(x->path_at, y->path_at);
+    return cmp != 0 ? cmp : compare_u64(x->path_offset, y->path_offset);
 }
 
 /* ---- stops ---- */
 
-static sl_rc add_stop(struct plan *p, const struct plan_stop *s, struct sl_err *err)
+static sl_rc add_or_extend_step(struct plan *p, const struct plan_step *step, struct sl_err *err)
 {
-    struct plan_stop *last = p->stop_count > 0 ? &p->stops[p->stop_count - 1] : NULL;
-    void *at = p->stops;
+    struct plan_step *last = p->step_count > 0 ? &p->steps[p->step_count - 1] : NULL;
+    void *at = p->steps;
 
-    if (last != NULL && last->from == s->from && last->in_part == s->in_part) {
+    if (last != NULL && last->owner == step->owner && last->pack_index == step->pack_index) {
         struct span *w = &last->wanted;
-        w->from = s->wanted.from < w->from ? s->wanted.from : w->from;
-        w->until = s->wanted.until > w->until ? s->wanted.until : w->until;
+        w->from = step->wanted.from < w->from ? step->wanted.from : w->from;
+        w->until = step->wanted.until > w->until ? step->wanted.until : w->until;
         return SL_OK;
     }
-    SL_TRY(sl_grow(&at, p->stop_count, &p->stop_room, sizeof *s, err));
-    p->stops = at;
-    p->stops[p->stop_count++] = *s;
+    SL_TRY(sl_array_grow(&at, p->step_count, &p->step_capacity, sizeof *step, err));
+    p->steps = at;
+    p->steps[p->step_count++] = *step;
     return SL_OK;
 }
 
 /* What cannot be found costs this file, not the others. */
-static sl_rc stop_for(struct restore *r, struct plan_line *l, struct sl_err *err)
+static sl_rc add_fetch_steps_for_file(struct restore *r, struct plan_line *l, struct sl_err *err)
 {
     struct plan *p = r->plan;
-    size_t stops = p->stop_count;
+    size_t old_step_count = p->step_count;
 
     for (size_t i = 0; i < l->extent_count; i++) {
         struct plan_extent *x = &p->extents[l->first_extent + i];
-        struct plan_stop s = { 0 };
-        struct sl_err why = { 0 };
-        sl_rc rc = sl_plan_find(r, x, &s, &why);
+        struct plan_step step = { 0 };
+        struct sl_err cause = { 0 };
+        sl_rc rc = sl_restore_find_extent_pack(r, x, &step, &cause);
         if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
-            return sl_fail(err, rc, "%s", why.text);
+            return sl_fail(err, rc, "%s", cause.text);
         if (rc != SL_OK) {
-            sl_restore_failed(r, l, &why);
+            sl_restore_report_failed_file(r, l, &cause);
             l->wanted = false;
-            p->stop_count = stops;
+            p->step_count = old_step_count;
             return SL_OK;
         }
-        SL_TRY(add_stop(p, &s, err));
-        x->stop = (uint32_t)(p->stop_count - 1); /* no more than a manifest has bytes */
+        SL_TRY(add_or_extend_step(p, &step, err));
+        x->step = (uint32_t)(p->step_count - 1); /* no more than a manifest has bytes */
     }
     return SL_OK;
 }
 
-sl_rc sl_plan_route(struct restore *r, struct sl_err *err)
+sl_rc sl_restore_plan_pack_order(struct restore *r, struct sl_err *err)
 {
     struct plan *p = r->plan;
 
-    if (p->earlier_count > 0)
-        qsort_r(p->lines, p->count, sizeof *p->lines, by_place, p);
+    if (p->other_count > 0)
+        qsort_r(p->lines, p->count, sizeof *p->lines, compare_lines_by_pack, p);
     for (size_t i = 0; i < p->count; i++)
         if (p->lines[i].wanted)
-            SL_TRY(stop_for(r, &p->lines[i], err));
+            SL_TRY(add_fetch_steps_for_file(r, &p->lines[i], err));
     return SL_OK;
 }

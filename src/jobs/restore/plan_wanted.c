@@ -5,73 +5,74 @@
  */
 #include "restore/internal.h"
 
-static void decide_file(struct restore *r, struct plan_line *l)
+static void mark_file_if_needed(struct restore *r, struct plan_line *l)
 {
     char path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
-    struct sl_err why = { 0 };
-    bool there = false;
+    struct sl_err cause = { 0 };
+    bool exists = false;
 
-    sl_rc rc = sl_dest_path(r, sl_plan_path(r->plan, l), path, sizeof path, &why);
+    sl_rc rc = sl_restore_dest_path(r, sl_restore_line_path(r->plan, l), path, sizeof path, &cause);
     if (rc == SL_OK)
-        rc = sl_dest_carries(r, l, &why);
-    if (rc == SL_OK && !r->in->dry_run)
-        rc = sl_dest_existing(r, l, path, &there, &why);
+        rc = sl_restore_check_size_limit(r, l, &cause);
+    if (rc == SL_OK && !r->args->dry_run)
+        rc = sl_restore_check_existing_file(r, l, path, &exists, &cause);
     if (rc != SL_OK) {
-        sl_restore_failed(r, l, &why);
+        sl_restore_report_failed_file(r, l, &cause);
         return;
     }
-    sl_other_names_say(r, l, path);
-    l->kept = there;
-    l->wanted = !there;
-    if (there || r->in->dry_run)
-        sl_restore_count(r, l, there);
+    sl_restore_warn_if_renamed(r, l, path);
+    l->already_exists = exists;
+    l->wanted = !exists;
+    if (exists || r->args->dry_run)
+        sl_restore_count_done_file(r, l, exists);
 }
 
-static void decide_folder(struct restore *r, struct plan_line *l)
+static void restore_folder(struct restore *r, struct plan_line *l)
 {
     char path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_dest_path(r, sl_plan_path(r->plan, l), path, sizeof path, &why);
-    if (rc == SL_OK && !r->in->dry_run)
-        rc = sl_dest_folder(r, l, path, &why);
+    sl_rc rc = sl_restore_dest_path(r, sl_restore_line_path(r->plan, l), path, sizeof path, &cause);
+    if (rc == SL_OK && !r->args->dry_run)
+        rc = sl_restore_create_folder(r, l, path, &cause);
     if (rc != SL_OK) {
-        sl_restore_failed(r, l, &why);
+        sl_restore_report_failed_file(r, l, &cause);
         return;
     }
-    sl_other_names_say(r, l, path);
-    r->ret->folders += sl_plan_mark(r->plan, l)->made[0] == '\0' ? 1 : 0;
+    sl_restore_warn_if_renamed(r, l, path);
+    r->result->folders += sl_restore_line_extra(r->plan, l)->generated_kind[0] == '\0' ? 1 : 0;
 }
 
 /* Not only a folder above it. */
-static bool is_named(const struct restore *r, const struct plan_line *l)
+static bool is_explicitly_requested(const struct restore *r, const struct plan_line *l)
 {
-    const struct sl_restore_in *in = r->in;
-    struct sl_view path = sl_plan_path(r->plan, l);
+    const struct sl_restore_args *args = r->args;
+    struct sl_view path = sl_restore_line_path(r->plan, l);
 
     if (l->type != SL_MANIFEST_FILE)
         return false;
-    return in->paths == NULL ? path.len == in->path.len
-                             : sl_roster_has(in->paths, in->path_group, path);
+    return args->paths == NULL ? path.len == args->path.len
+                               : sl_name_index_has(args->paths, args->path_group, path);
 }
 
-sl_rc sl_plan_mark_wanted(struct restore *r, struct sl_err *err)
+sl_rc sl_restore_plan_mark_wanted(struct restore *r, struct sl_err *err)
 {
     struct plan *p = r->plan;
 
     for (size_t i = 0; i < p->count; i++) {
         struct plan_line *l = &p->lines[i];
-        SL_TRY(sl_reporter_go_on(r->in->voice, err));
-        if (!sl_plan_matches(r, sl_plan_path(p, l)) || sl_plan_stays(r, l))
+        SL_TRY(sl_reporter_check_cancelled(r->args->reporter, err));
+        if (!sl_restore_wants_path(r, sl_restore_line_path(p, l)) ||
+            sl_restore_skips_generated(r, l))
             continue;
         r->found = true;
-        r->found_files += l->until == l->size && is_named(r, l) ? 1 : 0;
+        r->found_files += l->until == l->size && is_explicitly_requested(r, l) ? 1 : 0;
         if (l->type == SL_MANIFEST_FOLDER)
-            decide_folder(r, l);
-        else if (sl_plan_leaves_out(r, l))
-            r->ret->bytes += l->until == l->size ? l->size : 0;
+            restore_folder(r, l);
+        else if (sl_restore_line_is_replaced(r, l))
+            r->result->bytes += l->until == l->size ? l->size : 0;
         else
-            decide_file(r, l);
+            mark_file_if_needed(r, l);
     }
-    return sl_plan_matched_soundly(r, err);
+    return sl_restore_path_index_status(r, err);
 }

@@ -19,27 +19,28 @@
 #include "home/home.h"
 #include "journal/load.h"
 
-struct sl_looking;
-struct sl_looking_in { /* everything here must outlive the reader */
+struct sl_reader;
+struct sl_reader_args { /* everything here must outlive the reader */
     const struct sl_os *os;
-    const struct sl_reporter *voice;
+    const struct sl_reporter *reporter;
     const struct sl_vault *vault;
     struct sl_journal *journal;   /* for the reader's exclusive use */
-    const struct sl_aside *aside; /* temporary storage for the names of large rolls; may be NULL */
+    const struct sl_spill *spill; /* temporary storage for the names of large rolls; may be NULL */
     uint64_t cache_bytes;
     bool low_memory;
 };
 
 /* These follow the contracts in safelight/look.h. */
-sl_rc sl_looking_new(const struct sl_looking_in *in, struct sl_looking **ret, struct sl_err *err);
-void sl_looking_free(struct sl_looking *l);
-SL_OWNED(looking)
+sl_rc sl_reader_new(const struct sl_reader_args *args, struct sl_reader **ret, struct sl_err *err);
+void sl_reader_free(struct sl_reader *reader);
+SL_OWNED(reader)
 
-sl_rc sl_looking_at(struct sl_looking *l, uint64_t id, struct sl_look_thing *ret,
-                    struct sl_err *err);
-sl_rc sl_looking_find(struct sl_looking *l, uint64_t folder, struct sl_view name,
-                      struct sl_look_thing *ret, struct sl_err *err);
-sl_rc sl_looking_names(struct sl_looking *l, uint64_t folder, uint64_t from, sl_look_each *each,
-                       void *who, struct sl_err *err);
-sl_rc sl_looking_read(struct sl_looking *l, uint64_t file, struct sl_look_pace *pace, uint64_t from,
-                      size_t count, uint8_t *to, size_t *got, struct sl_err *err);
+sl_rc sl_reader_stat(struct sl_reader *reader, uint64_t id, struct sl_look_thing *ret,
+                     struct sl_err *err);
+sl_rc sl_reader_lookup_name(struct sl_reader *reader, uint64_t folder, struct sl_view name,
+                            struct sl_look_thing *ret, struct sl_err *err);
+sl_rc sl_reader_list_folder(struct sl_reader *reader, uint64_t folder, uint64_t from,
+                            sl_look_each *callback, void *ctx, struct sl_err *err);
+sl_rc sl_reader_read_file(struct sl_reader *reader, uint64_t file, struct sl_look_pace *read_state,
+                          uint64_t from, size_t count, uint8_t *to, size_t *got,
+                          struct sl_err *err);

@@ -16,14 +16,14 @@
 #include "restore/reader_internal.h"
 #include "restore/record_damage.h"
 
-struct hand {
+struct worker {
     struct sl_keeper *keeper;
     struct sl_aead *tags;
-    struct sl_tag_key key; /* of the pack at hand */
-    bool fresh;            /* nothing was asked through this handle yet */
+    struct sl_tag_key key;  /* of the pack at hand */
+    bool is_new_connection; /* nothing was asked through this handle yet */
 };
 
-static size_t run_bytes(const struct look_load *load)
+static size_t load_size_bytes(const struct leaf_load *load)
 {
     unsigned last = load->first + load->count - 1;
 
@@ -33,483 +33,525 @@ static size_t run_bytes(const struct look_load *load)
 /* ---- memory for what comes, with the gate held ---- */
 
 /* Given back to the system and asked for again it would cost more than what is done with it. */
-static uint8_t *take_bytes(struct sl_looking *l)
+static uint8_t *acquire_buffer(struct sl_reader *reader)
 {
-    return l->spare_count > 0 ? l->spare[--l->spare_count]
-                              : malloc(SL_SHARD_HEAD_BYTES + LOOK_RUN * (size_t)SL_LEAF_BYTES);
+    return reader->spare_count > 0
+               ? reader->spare[--reader->spare_count]
+               : malloc(SL_SHARD_HEADER_BYTES + REQUEST_LEAVES_MAX * (size_t)SL_LEAF_BYTES);
 }
 
-static void give_bytes(struct sl_looking *l, uint8_t *bytes)
+static void release_buffer(struct sl_reader *reader, uint8_t *bytes)
 {
-    if (bytes != NULL && l->spare_count < LOOK_SPARE)
-        l->spare[l->spare_count++] = bytes;
+    if (bytes != NULL && reader->spare_count < SPARE_BUFFERS_MAX)
+        reader->spare[reader->spare_count++] = bytes;
     else
         free(bytes);
 }
 
 /* ---- whom to ask, with the gate held ---- */
 
-static bool is_away(const struct sl_looking *l, unsigned place, uint64_t now)
+static bool is_keeper_in_backoff(const struct sl_reader *reader, unsigned keeper_index,
+                                 uint64_t now)
 {
-    return l->lanes[place].away_ns > now;
+    return reader->queues[keeper_index].backoff_until_ns > now;
 }
 
 /* Two that were given one number are one shard. */
-static bool is_asked_for(const struct look_load *load, uint8_t number)
+static bool is_shard_requested(const struct leaf_load *load, uint8_t number)
 {
     for (unsigned i = 0; i < SL_KEEPERS_MAX; i++)
-        if (((load->asked & ~load->failed) >> i & 1) != 0 && load->number[i] == number)
+        if (((load->asked_mask & ~load->failed_mask) >> i & 1) != 0 &&
+            load->shard_numbers[i] == number)
             return true;
     return false;
 }
 
-/* The keeper to ask next; with `itself` only that of the slice, unless it is away. False: nobody is
- * left. Who has a seat comes before who was added, and who answers soonest before others. */
-static bool choose(const struct sl_looking *l, struct look_load *load, bool itself, unsigned *ret)
+/* The keeper to ask next; with `direct_only` only that of the slice, unless it is away. False:
+ * nobody is left. Who has a seat comes before who was added, and who answers soonest before
+ * others. */
+static bool choose_next_keeper(const struct sl_reader *reader, struct leaf_load *load,
+                               bool direct_only, unsigned *ret)
 {
-    const struct sl_vault *v = l->in.vault;
-    uint64_t now = sl_look_now(l), best = UINT64_MAX;
+    const struct sl_vault *v = reader->args.vault;
+    uint64_t now = sl_reader_now_ns(reader), best = UINT64_MAX;
 
     for (unsigned i = 0; i < v->keeper_count; i++) {
-        bool given = false, away = is_away(l, i, now) || (load->pack->lacked >> i & 1) != 0;
+        bool assigned = false, avoid = is_keeper_in_backoff(reader, i, now) ||
+                                       (load->pack->missing_mask >> i & 1) != 0;
         uint8_t number = 0;
-        if (((load->asked | load->pack->avoided) >> i & 1) != 0 || sl_vault_lost(v, i) ||
-            !sl_shard_of(&load->pack->at.session, &v->keepers[i], &number, &given) ||
-            is_asked_for(load, number) || (itself && (number != load->slice || away)))
+        if (((load->asked_mask | load->pack->excluded_mask) >> i & 1) != 0 ||
+            sl_vault_keeper_is_lost(v, i) ||
+            !sl_fetch_find_shard_number(&load->pack->location.session, &v->keepers[i], &number,
+                                        &assigned) ||
+            is_shard_requested(load, number) || (direct_only && (number != load->slice || avoid)))
             continue;
-        uint64_t rank = l->lanes[i].took_ns >> 4;
-        rank |= (given ? 0 : UINT64_C(1) << 61) | (away ? UINT64_C(1) << 62 : 0);
+        uint64_t rank = reader->queues[i].latency_ns >> 4;
+        rank |= (assigned ? 0 : UINT64_C(1) << 61) | (avoid ? UINT64_C(1) << 62 : 0);
         if (rank >= best)
             continue;
         best = rank;
-        load->number[i] = number;
+        load->shard_numbers[i] = number;
         *ret = i;
     }
     return best != UINT64_MAX;
 }
 
-static uint64_t late_at(const struct sl_looking *l, unsigned place)
+static uint64_t response_deadline_ns(const struct sl_reader *reader, unsigned keeper_index)
 {
-    uint64_t took = l->lanes[place].took_ns, least = LOOK_LATE_MS * UINT64_C(1000000);
+    uint64_t latency_ns = reader->queues[keeper_index].latency_ns,
+             min_ns = LATE_RESPONSE_MS * UINT64_C(1000000);
 
-    if (took == 0)
-        return sl_look_now(l) + SL_GLANCE_MS * UINT64_C(1000000);
-    return sl_look_now(l) + (SL_GLANCE_TIMES * took > least ? SL_GLANCE_TIMES * took : least);
+    if (latency_ns == 0)
+        return sl_reader_now_ns(reader) + SL_LATE_MS * UINT64_C(1000000);
+    return sl_reader_now_ns(reader) +
+           (SL_LATE_FACTOR * latency_ns > min_ns ? SL_LATE_FACTOR * latency_ns : min_ns);
 }
 
-static void ask(struct sl_looking *l, struct look_load *load, unsigned place)
+static void enqueue_request(struct sl_reader *reader, struct leaf_load *load, unsigned keeper_index)
 {
-    struct look_lane *lane = &l->lanes[place];
-    struct look_ask *a = calloc(1, sizeof *a);
+    struct request_queue *queue = &reader->queues[keeper_index];
+    struct leaf_request *request = calloc(1, sizeof *request);
 
-    load->asked |= 1u << place;
-    if (a != NULL)
-        a->bytes = take_bytes(l);
-    if (a == NULL || a->bytes == NULL) {
-        free(a);
-        load->failed |= 1u << place;
-        load->why = SL_E_RETRY;
+    load->asked_mask |= 1u << keeper_index;
+    if (request != NULL)
+        request->bytes = acquire_buffer(reader);
+    if (request == NULL || request->bytes == NULL) {
+        free(request);
+        load->failed_mask |= 1u << keeper_index;
+        load->error = SL_E_RETRY;
         return;
     }
-    a->load = load;
-    a->place = place;
-    a->began_ns = sl_look_now(l);
-    load->late_ns = late_at(l, place);
-    load->open++;
-    load->others += load->number[place] != load->slice ? 1 : 0;
-    sl_gate_lock(lane->gate);
-    *lane->end = a;
-    lane->end = &a->next;
-    sl_gate_wake(lane->gate);
-    sl_gate_unlock(lane->gate);
+    request->load = load;
+    request->keeper_index = keeper_index;
+    request->start_ns = sl_reader_now_ns(reader);
+    load->late_ns = response_deadline_ns(reader, keeper_index);
+    load->pending++;
+    load->pending_others += load->shard_numbers[keeper_index] != load->slice ? 1 : 0;
+    sl_mutex_lock(queue->mutex);
+    *queue->tail = request;
+    queue->tail = &request->next;
+    sl_mutex_wake_all(queue->mutex);
+    sl_mutex_unlock(queue->mutex);
 }
 
 /* As many others as it takes, and that are there. */
-static void ask_others(struct sl_looking *l, struct look_load *load)
+static void request_other_shards(struct sl_reader *reader, struct leaf_load *load)
 {
-    unsigned place = 0;
+    unsigned keeper_index = 0;
 
-    load->helped = true;
-    while (!l->quit && load->got + load->others < load->pack->at.session.need &&
-           choose(l, load, false, &place))
-        ask(l, load, place);
+    load->asked_others = true;
+    while (!reader->quit &&
+           load->response_count + load->pending_others < load->pack->location.session.need &&
+           choose_next_keeper(reader, load, false, &keeper_index))
+        enqueue_request(reader, load, keeper_index);
 }
 
-static void free_ask(struct sl_looking *l, struct look_ask *a)
+static void free_request(struct sl_reader *reader, struct leaf_request *request)
 {
-    give_bytes(l, a->bytes);
-    free(a);
+    release_buffer(reader, request->bytes);
+    free(request);
 }
 
 /* It is over once nobody is asked any more. */
-static void settle(struct sl_looking *l, struct look_load *load)
+static void free_load_if_done(struct sl_reader *reader, struct leaf_load *load)
 {
-    if (load->open > 0)
+    if (load->pending > 0)
         return;
-    if (!load->settled)
-        sl_look_leaves_came(l, load, NULL);
-    for (unsigned i = 0; i < load->got; i++)
-        free_ask(l, load->from[i]);
+    if (!load->finished)
+        sl_reader_complete_load(reader, load, NULL);
+    for (unsigned i = 0; i < load->response_count; i++)
+        free_request(reader, load->responses[i]);
     load->pack->users--;
     free(load);
 }
 
-void sl_look_load_begin(struct sl_looking *l, struct look_load *load)
+void sl_reader_start_load(struct sl_reader *reader, struct leaf_load *load)
 {
-    unsigned place = 0;
+    unsigned keeper_index = 0;
 
-    if (choose(l, load, true, &place))
-        ask(l, load, place);
+    if (choose_next_keeper(reader, load, true, &keeper_index))
+        enqueue_request(reader, load, keeper_index);
     else
-        ask_others(l, load);
-    settle(l, load);
+        request_other_shards(reader, load);
+    free_load_if_done(reader, load);
 }
 
-void sl_look_load_hurry(struct sl_looking *l, struct look_load *load)
+void sl_reader_ask_others_if_late(struct sl_reader *reader, struct leaf_load *load)
 {
-    unsigned place = 0;
+    unsigned keeper_index = 0;
 
-    if (load->settled || sl_look_now(l) < load->late_ns)
+    if (load->finished || sl_reader_now_ns(reader) < load->late_ns)
         return;
-    if (!load->helped)
-        ask_others(l, load);
-    else if (choose(l, load, false, &place))
-        ask(l, load, place);
+    if (!load->asked_others)
+        request_other_shards(reader, load);
+    else if (choose_next_keeper(reader, load, false, &keeper_index))
+        enqueue_request(reader, load, keeper_index);
 }
 
 /* ---- liars ---- */
 
-static void accuse(struct sl_looking *l, unsigned place, const char *why)
+static void report_lying_keeper(struct sl_reader *reader, unsigned keeper_index, const char *reason)
 {
-    struct look_lane *lane = &l->lanes[place];
-    uint64_t now = sl_look_now(l), pause = LOOK_SAID_MS * UINT64_C(1000000);
+    struct request_queue *queue = &reader->queues[keeper_index];
+    uint64_t now = sl_reader_now_ns(reader),
+             interval_ns = LIE_WARNING_INTERVAL_MS * UINT64_C(1000000);
     char text[400];
 
-    lane->away_ns = now + pause;
-    if (lane->said_ns != 0 && now - lane->said_ns < pause)
+    queue->backoff_until_ns = now + interval_ns;
+    if (queue->last_warning_ns != 0 && now - queue->last_warning_ns < interval_ns)
         return;
-    lane->said_ns = now;
+    queue->last_warning_ns = now;
     (void)snprintf(text, sizeof text,
                    _("keeper '%s' lied: it returned altered data, which was discarded\n"
                      "  %.*s\n"
                      "  to rebuild the data, run: safelight repair"),
-                   l->in.vault->keepers[place].alias, (int)strcspn(why, "\n"), why);
-    l->in.voice->say(l->in.voice->who, SL_SAY_WARNING, text);
+                   reader->args.vault->keepers[keeper_index].alias, (int)strcspn(reason, "\n"),
+                   reason);
+    reader->args.reporter->report(reader->args.reporter->ctx, SL_SAY_WARNING, text);
 }
 
-void sl_look_misfit(struct sl_looking *l, unsigned place)
+void sl_reader_report_forged_shard(struct sl_reader *reader, unsigned keeper_index)
 {
-    accuse(l, place,
-           _("a keeper's shard is wrong: it is correctly authenticated, but does not fit the other "
-             "shards of its pack"));
+    report_lying_keeper(
+        reader, keeper_index,
+        _("a keeper's shard is wrong: it is correctly authenticated, but does not fit the other "
+          "shards of its pack"));
 }
 
 /* ---- what came of it, with the gate held ---- */
 
 /* Out of the same leaves of k others. The gate is given up meanwhile. */
-static void decode(struct sl_looking *l, struct look_load *load)
+static void decode_leaves(struct sl_reader *reader, struct leaf_load *load)
 {
-    SL_AUTO_FREE(code) *code = NULL;
-    unsigned need = load->pack->at.session.need;
-    uint8_t have[SL_NEED_MAX], want = (uint8_t)load->slice, *to = take_bytes(l);
+    SL_AUTO_FREE(shard_coder) *coder = NULL;
+    unsigned need = load->pack->location.session.need;
+    uint8_t shard_numbers[SL_NEED_MAX], want = (uint8_t)load->slice, *to = acquire_buffer(reader);
     const uint8_t *from[SL_NEED_MAX];
 
     for (unsigned i = 0; i < need; i++) {
-        have[i] = load->number[load->from[i]->place];
-        from[i] = load->from[i]->bytes + SL_SHARD_HEAD_BYTES;
+        shard_numbers[i] = load->shard_numbers[load->responses[i]->keeper_index];
+        from[i] = load->responses[i]->bytes + SL_SHARD_HEADER_BYTES;
     }
-    load->open++;
-    sl_gate_unlock(l->gate);
-    bool done = to != NULL && sl_code_new(need, have, &want, 1, &code, NULL) == SL_OK;
+    load->pending++;
+    sl_mutex_unlock(reader->mutex);
+    bool done =
+        to != NULL && sl_shard_coder_new(need, shard_numbers, &want, 1, &coder, NULL) == SL_OK;
     if (done)
-        sl_code_run(code, from, &to, run_bytes(load));
-    sl_gate_lock(l->gate);
-    load->open--;
-    if (!load->settled) {
-        load->why = done ? SL_OK : SL_E_RETRY;
-        sl_look_leaves_came(l, load, done ? to : NULL);
+        sl_shard_coder_compute(coder, from, &to, load_size_bytes(load));
+    sl_mutex_lock(reader->mutex);
+    load->pending--;
+    if (!load->finished) {
+        load->error = done ? SL_OK : SL_E_RETRY;
+        sl_reader_complete_load(reader, load, done ? to : NULL);
     }
-    give_bytes(l, to);
+    release_buffer(reader, to);
 }
 
 /* Others were sooner than who has the slice itself: for a while they are asked at once. */
-static void note_late(struct sl_looking *l, const struct look_load *load)
+static void back_off_slow_keeper(struct sl_reader *reader, const struct leaf_load *load)
 {
-    for (unsigned i = 0; i < l->in.vault->keeper_count; i++)
-        if (((load->asked & ~load->failed) >> i & 1) != 0 && load->number[i] == load->slice)
-            l->lanes[i].away_ns = sl_look_now(l) + LOOK_AWAY_MS * UINT64_C(1000000);
+    for (unsigned i = 0; i < reader->args.vault->keeper_count; i++)
+        if (((load->asked_mask & ~load->failed_mask) >> i & 1) != 0 &&
+            load->shard_numbers[i] == load->slice)
+            reader->queues[i].backoff_until_ns =
+                sl_reader_now_ns(reader) + KEEPER_BACKOFF_MS * UINT64_C(1000000);
 }
 
-static void take_right(struct sl_looking *l, struct look_ask *a)
+static void on_request_succeeded(struct sl_reader *reader, struct leaf_request *request)
 {
-    struct look_load *load = a->load;
-    struct look_lane *lane = &l->lanes[a->place];
-    uint64_t ns = sl_look_now(l) - a->began_ns;
+    struct leaf_load *load = request->load;
+    struct request_queue *queue = &reader->queues[request->keeper_index];
+    uint64_t ns = sl_reader_now_ns(reader) - request->start_ns;
 
-    lane->took_ns = lane->took_ns == 0 ? ns : (7 * lane->took_ns + ns) / 8;
-    if (load->settled || load->got == load->pack->at.session.need) {
-        free_ask(l, a);
+    queue->latency_ns = queue->latency_ns == 0 ? ns : (7 * queue->latency_ns + ns) / 8;
+    if (load->finished || load->response_count == load->pack->location.session.need) {
+        free_request(reader, request);
         return;
     }
-    if (load->number[a->place] == load->slice) {
-        sl_look_leaves_came(l, load, a->bytes + SL_SHARD_HEAD_BYTES);
-        free_ask(l, a);
+    if (load->shard_numbers[request->keeper_index] == load->slice) {
+        sl_reader_complete_load(reader, load, request->bytes + SL_SHARD_HEADER_BYTES);
+        free_request(reader, request);
         return;
     }
-    load->from[load->got++] = a;
-    if (load->got < load->pack->at.session.need)
+    load->responses[load->response_count++] = request;
+    if (load->response_count < load->pack->location.session.need)
         return;
-    note_late(l, load);
-    decode(l, load);
+    back_off_slow_keeper(reader, load);
+    decode_leaves(reader, load);
 }
 
-static void take_wrong(struct sl_looking *l, struct look_ask *a, sl_rc rc, const struct sl_err *why)
+static void on_request_failed(struct sl_reader *reader, struct leaf_request *request, sl_rc rc,
+                              const struct sl_err *cause)
 {
-    struct look_load *load = a->load;
-    enum sl_held held = sl_held_of(rc);
+    struct leaf_load *load = request->load;
+    enum sl_copy_state copy_state = sl_copy_state_from_error(rc);
 
-    load->failed |= 1u << a->place;
-    if (held == SL_HELD_UNHEARD && rc != SL_E_CANCELLED)
-        l->lanes[a->place].away_ns = sl_look_now(l) + LOOK_AWAY_MS * UINT64_C(1000000);
-    if (held == SL_HELD_LIES)
-        accuse(l, a->place, why->text);
-    if (held == SL_HELD_LACKS)
-        load->pack->lacked |= 1u << a->place;
-    if (load->why != SL_E_RETRY) /* that may pass */
-        load->why = held == SL_HELD_UNHEARD ? SL_E_RETRY : SL_E_BROKEN;
-    free_ask(l, a);
-    if (!load->settled)
-        ask_others(l, load);
+    load->failed_mask |= 1u << request->keeper_index;
+    if (copy_state == SL_COPY_UNREACHABLE && rc != SL_E_CANCELLED)
+        reader->queues[request->keeper_index].backoff_until_ns =
+            sl_reader_now_ns(reader) + KEEPER_BACKOFF_MS * UINT64_C(1000000);
+    if (copy_state == SL_COPY_ALTERED)
+        report_lying_keeper(reader, request->keeper_index, cause->text);
+    if (copy_state == SL_COPY_MISSING)
+        load->pack->missing_mask |= 1u << request->keeper_index;
+    if (load->error != SL_E_RETRY) /* that may pass */
+        load->error = copy_state == SL_COPY_UNREACHABLE ? SL_E_RETRY : SL_E_BROKEN;
+    free_request(reader, request);
+    if (!load->finished)
+        request_other_shards(reader, load);
 }
 
 /* ---- one hand ---- */
 
-static sl_rc read_leaves(struct hand *h, const struct look_ask *a, const struct sl_object *name,
-                         const struct look_head *known, struct look_head *ret, struct sl_err *err)
+static sl_rc read_and_verify_leaves(struct worker *worker, const struct leaf_request *request,
+                                    const struct sl_object *name,
+                                    const struct reader_shard_header *cached_header,
+                                    struct reader_shard_header *ret, struct sl_err *err)
 {
-    const struct look_load *load = a->load;
-    const struct sl_pack_at *at = &load->pack->at;
-    struct sl_shard_id id = { &h->key, at->number, load->number[a->place] };
-    size_t len = run_bytes(load);
+    const struct leaf_load *load = request->load;
+    const struct sl_pack_ref *location = &load->pack->location;
+    struct sl_shard_id id = { &worker->key, location->number,
+                              load->shard_numbers[request->keeper_index] };
+    size_t len = load_size_bytes(load);
 
-    sl_keyring_unwrap(&at->tags, sl_secret_fill(h->key.bytes));
-    bool together = known == NULL && load->first == 0;
-    if (known == NULL) {
-        SL_TRY(sl_keeper_get(h->keeper, name, 0, SL_SHARD_HEAD_BYTES + (together ? len : 0),
-                             a->bytes, err));
-        SL_TRY(sl_shard_head_read(h->tags, &id, (struct sl_view){ a->bytes, SL_SHARD_HEAD_BYTES },
-                                  &ret->head, err));
+    sl_keyring_unwrap(&location->tag_key, sl_secret_fill(worker->key.bytes));
+    bool single_read = cached_header == NULL && load->first == 0;
+    if (cached_header == NULL) {
+        SL_TRY(sl_keeper_get(worker->keeper, name, 0,
+                             SL_SHARD_HEADER_BYTES + (single_read ? len : 0), request->bytes, err));
+        SL_TRY(sl_shard_header_verify(worker->tags, &id,
+                                      (struct sl_view){ request->bytes, SL_SHARD_HEADER_BYTES },
+                                      &ret->header, err));
     }
-    if (!together)
-        SL_TRY(sl_keeper_get(h->keeper, name, sl_shard_leaf_at(load->first), len,
-                             a->bytes + SL_SHARD_HEAD_BYTES, err));
+    if (!single_read)
+        SL_TRY(sl_keeper_get(worker->keeper, name, sl_shard_leaf_offset(load->first), len,
+                             request->bytes + SL_SHARD_HEADER_BYTES, err));
     for (unsigned i = 0; i < load->count; i++) {
-        const uint8_t *leaf = a->bytes + SL_SHARD_HEAD_BYTES + (size_t)i * SL_LEAF_BYTES;
-        SL_TRY(sl_shard_leaf_check(h->tags, &id, &ret->head, load->first + i,
-                                   (struct sl_view){ leaf, sl_shard_leaf_bytes(load->first + i) },
-                                   err));
+        const uint8_t *leaf = request->bytes + SL_SHARD_HEADER_BYTES + (size_t)i * SL_LEAF_BYTES;
+        SL_TRY(sl_shard_verify_leaf(worker->tags, &id, &ret->header, load->first + i,
+                                    (struct sl_view){ leaf, sl_shard_leaf_bytes(load->first + i) },
+                                    err));
     }
     return SL_OK;
 }
 
-static sl_rc get_leaves(struct sl_looking *l, struct hand *h, const struct look_ask *a,
-                        const struct look_head *known, struct look_head *ret, struct sl_err *err)
+static sl_rc read_leaves_from_any_copy(struct sl_reader *reader, struct worker *worker,
+                                       const struct leaf_request *request,
+                                       const struct reader_shard_header *cached_header,
+                                       struct reader_shard_header *ret, struct sl_err *err)
 {
-    const struct sl_pack_at *at = &a->load->pack->at;
+    const struct sl_pack_ref *location = &request->load->pack->location;
     struct sl_object name;
     sl_rc rc = SL_OK;
 
-    if (known != NULL)
-        *ret = *known;
-    sl_object_by_wrapped(&at->names, SL_OBJECT_FULL, &l->in.vault->keepers[a->place].id, at->number,
-                         a->load->number[a->place], ret->attempt, &name);
+    if (cached_header != NULL)
+        *ret = *cached_header;
+    sl_object_derive_name_wrapped(
+        &location->name_key, SL_OBJECT_SHARD,
+        &reader->args.vault->keepers[request->keeper_index].id, location->number,
+        request->load->shard_numbers[request->keeper_index], ret->attempt, &name);
     do {
-        rc = read_leaves(h, a, &name, known, ret, err);
+        rc = read_and_verify_leaves(worker, request, &name, cached_header, ret, err);
     } while ((rc == SL_E_BROKEN || rc == SL_E_SYSTEM) &&
-             sl_keeper_try_other_copy(h->keeper, &name));
+             sl_keeper_try_other_copy(worker->keeper, &name));
     return rc;
 }
 
 /* Under whichever attempt's name. The first that is right counts, else the worst. */
-static sl_rc try_all(struct sl_looking *l, struct hand *h, const struct look_ask *a,
-                     const struct look_head *known, struct look_head *ret, struct sl_err *err)
+static sl_rc read_leaves_from_any_attempt(struct sl_reader *reader, struct worker *worker,
+                                          const struct leaf_request *request,
+                                          const struct reader_shard_header *cached_header,
+                                          struct reader_shard_header *ret, struct sl_err *err)
 {
     sl_rc worst = SL_E_MISSING;
 
-    if (known != NULL) {
-        worst = get_leaves(l, h, a, known, ret, err);
+    if (cached_header != NULL) {
+        worst = read_leaves_from_any_copy(reader, worker, request, cached_header, ret, err);
         if (worst != SL_E_BROKEN) /* otherwise a later attempt may hold the rebuilt shard */
             return worst;
     }
     for (ret->attempt = 0; ret->attempt < SL_ATTEMPTS_MAX; ret->attempt++) {
-        struct sl_err why = { 0 };
-        sl_rc rc = get_leaves(l, h, a, NULL, ret, &why);
+        struct sl_err cause = { 0 };
+        sl_rc rc = read_leaves_from_any_copy(reader, worker, request, NULL, ret, &cause);
         if (rc == SL_OK)
             return rc;
-        if (worst == SL_E_MISSING || sl_held_of(rc) == SL_HELD_LIES)
-            worst = sl_fail(err, rc, "%s", why.text);
-        if (sl_held_of(rc) == SL_HELD_UNHEARD)
+        if (worst == SL_E_MISSING || sl_copy_state_from_error(rc) == SL_COPY_ALTERED)
+            worst = sl_fail(err, rc, "%s", cause.text);
+        if (sl_copy_state_from_error(rc) == SL_COPY_UNREACHABLE)
             return worst;
     }
     return worst;
 }
 
-static void drop_handle(struct hand *h)
+static void close_connection(struct worker *worker)
 {
-    sl_keeper_free(h->keeper);
-    h->keeper = NULL;
+    sl_keeper_free(worker->keeper);
+    worker->keeper = NULL;
 }
 
-static sl_rc reach(struct sl_looking *l, struct hand *h, unsigned place, struct sl_err *err)
+static sl_rc ensure_connected(struct sl_reader *reader, struct worker *worker,
+                              unsigned keeper_index, struct sl_err *err)
 {
-    if (h->tags == NULL)
-        SL_TRY(sl_aead_new(&h->tags, err));
-    if (h->key.bytes == NULL)
-        SL_TRY(sl_secret_blank(SL_WRAPPED_KEY_BYTES, &h->key.bytes, err));
-    if (h->keeper != NULL)
+    if (worker->tags == NULL)
+        SL_TRY(sl_aead_new(&worker->tags, err));
+    if (worker->key.bytes == NULL)
+        SL_TRY(sl_secret_new_zeroed(SL_WRAPPED_KEY_BYTES, &worker->key.bytes, err));
+    if (worker->keeper != NULL)
         return SL_OK;
-    h->fresh = true;
-    return sl_way_reach(&l->hands->way, place, &h->keeper, err);
+    worker->is_new_connection = true;
+    return sl_connector_open_keeper(&reader->handle_pool->connector, keeper_index, &worker->keeper,
+                                    err);
 }
 
 /* A line that was idle for an hour is dead, and its keeper is not. */
-static sl_rc fetch(struct sl_looking *l, struct hand *h, const struct look_ask *a,
-                   const struct look_head *known, struct look_head *ret, struct sl_err *err)
+static sl_rc fetch_with_reconnect(struct sl_reader *reader, struct worker *worker,
+                                  const struct leaf_request *request,
+                                  const struct reader_shard_header *cached_header,
+                                  struct reader_shard_header *ret, struct sl_err *err)
 {
     for (;;) {
-        SL_TRY(reach(l, h, a->place, err));
-        bool fresh = h->fresh;
-        h->fresh = false;
-        sl_rc rc = try_all(l, h, a, known, ret, err);
+        SL_TRY(ensure_connected(reader, worker, request->keeper_index, err));
+        bool is_new_connection = worker->is_new_connection;
+        worker->is_new_connection = false;
+        sl_rc rc = read_leaves_from_any_attempt(reader, worker, request, cached_header, ret, err);
         if (rc != SL_E_RETRY)
             return rc;
-        drop_handle(h);
-        if (fresh)
+        close_connection(worker);
+        if (is_new_connection)
             return rc;
     }
 }
 
-static void keep_head(struct look_pack *p, unsigned place, const struct look_head *head)
+static void cache_shard_header(struct reader_pack *p, unsigned keeper_index,
+                               const struct reader_shard_header *header)
 {
-    if (p->heads[place] != NULL)
+    if (p->shard_headers[keeper_index] != NULL)
         return;
-    p->heads[place] = malloc(sizeof *head); /* else it is asked for again */
-    if (p->heads[place] != NULL)
-        *p->heads[place] = *head;
+    p->shard_headers[keeper_index] = malloc(sizeof *header); /* else it is asked for again */
+    if (p->shard_headers[keeper_index] != NULL)
+        *p->shard_headers[keeper_index] = *header;
 }
 
-static void answer(struct sl_looking *l, struct hand *h, struct look_ask *a)
+static void process_request(struct sl_reader *reader, struct worker *worker,
+                            struct leaf_request *request)
 {
-    struct look_load *load = a->load;
-    unsigned place = a->place, most = l->in.vault->net.connections;
-    struct look_head head = { 0 };
-    struct sl_err why = { 0 };
+    struct leaf_load *load = request->load;
+    unsigned keeper_index = request->keeper_index,
+             max_connections = reader->args.vault->net.connections;
+    struct reader_shard_header header = { 0 };
+    struct sl_err cause = { 0 };
     sl_rc rc = SL_E_CANCELLED;
 
-    sl_gate_lock(l->gate);
-    while (most > 0 && l->at_work >= most && !l->quit)
-        sl_gate_wait(l->gate, 0);
-    const struct look_head *known = load->pack->heads[place];
-    bool wanted = !load->settled && !l->quit;
-    l->at_work++;
-    sl_gate_unlock(l->gate);
+    sl_mutex_lock(reader->mutex);
+    while (max_connections > 0 && reader->active_workers >= max_connections && !reader->quit)
+        sl_mutex_wait(reader->mutex, 0);
+    const struct reader_shard_header *cached_header = load->pack->shard_headers[keeper_index];
+    bool wanted = !load->finished && !reader->quit;
+    reader->active_workers++;
+    sl_mutex_unlock(reader->mutex);
     if (wanted)
-        rc = fetch(l, h, a, known, &head, &why);
-    if (rc != SL_OK && sl_held_of(rc) == SL_HELD_LIES)
-        sl_restore_record_damaged(l->in.journal, &load->pack->at, place);
-    if (most > 0)
-        sl_keeper_disconnect(h->keeper); /* another's turn to connect */
-    sl_gate_lock(l->gate);
-    l->at_work--;
-    load->open--;
-    load->others -= load->number[place] != load->slice ? 1 : 0;
+        rc = fetch_with_reconnect(reader, worker, request, cached_header, &header, &cause);
+    if (rc != SL_OK && sl_copy_state_from_error(rc) == SL_COPY_ALTERED)
+        sl_restore_record_damaged(reader->args.journal, &load->pack->location, keeper_index);
+    if (max_connections > 0)
+        sl_keeper_disconnect(worker->keeper); /* another's turn to connect */
+    sl_mutex_lock(reader->mutex);
+    reader->active_workers--;
+    load->pending--;
+    load->pending_others -= load->shard_numbers[keeper_index] != load->slice ? 1 : 0;
     if (rc == SL_OK) {
-        keep_head(load->pack, place, &head);
-        take_right(l, a);
+        cache_shard_header(load->pack, keeper_index, &header);
+        on_request_succeeded(reader, request);
     } else {
-        take_wrong(l, a, rc, &why);
+        on_request_failed(reader, request, rc, &cause);
     }
-    settle(l, load);
-    if (most > 0)
-        sl_gate_wake(l->gate);
-    sl_gate_unlock(l->gate);
+    free_load_if_done(reader, load);
+    if (max_connections > 0)
+        sl_mutex_wake_all(reader->mutex);
+    sl_mutex_unlock(reader->mutex);
 }
 
-static struct look_ask *next_ask(struct look_lane *lane, const bool *quit)
+static struct leaf_request *wait_for_request(struct request_queue *queue, const bool *quit)
 {
-    struct look_ask *a = NULL;
+    struct leaf_request *request = NULL;
 
-    sl_gate_lock(lane->gate);
-    while (lane->head == NULL && !__atomic_load_n(quit, __ATOMIC_RELAXED))
-        sl_gate_wait(lane->gate, 0);
-    a = lane->head;
-    if (a != NULL)
-        lane->head = a->next;
-    if (lane->head == NULL)
-        lane->end = &lane->head;
-    sl_gate_unlock(lane->gate);
-    return a;
+    sl_mutex_lock(queue->mutex);
+    while (queue->head == NULL && !__atomic_load_n(quit, __ATOMIC_RELAXED))
+        sl_mutex_wait(queue->mutex, 0);
+    request = queue->head;
+    if (request != NULL)
+        queue->head = request->next;
+    if (queue->head == NULL)
+        queue->tail = &queue->head;
+    sl_mutex_unlock(queue->mutex);
+    return request;
 }
 
-static void work(void *job, size_t number)
+static void run_fetch_worker(void *ctx, size_t number)
 {
-    struct sl_looking *l = job;
-    unsigned place = (unsigned)(number / LOOK_HANDS);
-    struct look_ask *a = NULL;
-    struct hand h = { 0 };
+    struct sl_reader *reader = ctx;
+    unsigned keeper_index = (unsigned)(number / READER_WORKERS);
+    struct leaf_request *request = NULL;
+    struct worker worker = { 0 };
 
-    if (l->in.vault->net.connections == 0 && l->lanes[place].there)
-        (void)!reach(l, &h, place, NULL); /* a far one takes a second to be reached */
-    while ((a = next_ask(&l->lanes[place], &l->quit)) != NULL)
-        answer(l, &h, a);
-    drop_handle(&h);
-    sl_aead_free(h.tags);
-    sl_secret_free(h.key.bytes);
+    /* a far one takes a second to be reached */
+    if (reader->args.vault->net.connections == 0 && reader->queues[keeper_index].was_reachable)
+        (void)!ensure_connected(reader, &worker, keeper_index, NULL);
+    while ((request = wait_for_request(&reader->queues[keeper_index], &reader->quit)) != NULL)
+        process_request(reader, &worker, request);
+    close_connection(&worker);
+    sl_aead_free(worker.tags);
+    sl_secret_free(worker.key.bytes);
 }
 
 /* ---- beginning and end ---- */
 
-static void leave(void *job)
+static void signal_workers_to_quit(void *ctx)
 {
-    struct sl_looking *l = job;
+    struct sl_reader *reader = ctx;
 
-    sl_way_hurry(&l->hands->way, true); /* nobody waits for what is under way */
-    sl_gate_lock(l->gate);
-    __atomic_store_n(&l->quit, true, __ATOMIC_RELAXED);
-    sl_gate_wake(l->gate);
-    sl_gate_unlock(l->gate);
-    for (size_t i = 0; i < l->in.vault->keeper_count; i++) {
-        sl_gate_lock(l->lanes[i].gate);
-        sl_gate_wake(l->lanes[i].gate);
-        sl_gate_unlock(l->lanes[i].gate);
+    /* nobody waits for what is under way */
+    sl_connector_set_cancelled(&reader->handle_pool->connector, true);
+    sl_mutex_lock(reader->mutex);
+    __atomic_store_n(&reader->quit, true, __ATOMIC_RELAXED);
+    sl_mutex_wake_all(reader->mutex);
+    sl_mutex_unlock(reader->mutex);
+    for (size_t i = 0; i < reader->args.vault->keeper_count; i++) {
+        sl_mutex_lock(reader->queues[i].mutex);
+        sl_mutex_wake_all(reader->queues[i].mutex);
+        sl_mutex_unlock(reader->queues[i].mutex);
     }
 }
 
-sl_rc sl_look_lanes_start(struct sl_looking *l, struct sl_err *err)
+sl_rc sl_reader_start_workers(struct sl_reader *reader, struct sl_err *err)
 {
-    const struct sl_vault *v = l->in.vault;
+    const struct sl_vault *v = reader->args.vault;
 
-    SL_TRY(sl_hands_new(l->in.os, v, SL_PATIENCE_ANSWER, &l->hands, err));
-    l->hands->way.anew = true; /* whoever was away may come back while this lasts */
+    SL_TRY(
+        sl_handle_pool_new(reader->args.os, v, SL_TIMEOUT_INTERACTIVE, &reader->handle_pool, err));
+    /* whoever was away may come back while this lasts */
+    reader->handle_pool->connector.retry_unreachable = true;
     for (size_t i = 0; i < v->keeper_count; i++) {
-        struct look_lane *lane = &l->lanes[i];
-        lane->end = &lane->head;
-        lane->there = !l->in.journal->keepers[i].away;
-        if (!lane->there)
-            lane->away_ns = sl_look_now(l) + LOOK_AWAY_MS * UINT64_C(1000000);
-        SL_TRY(sl_gate_new(&lane->gate, err));
+        struct request_queue *queue = &reader->queues[i];
+        queue->tail = &queue->head;
+        queue->was_reachable = !reader->args.journal->keepers[i].unreachable;
+        if (!queue->was_reachable)
+            queue->backoff_until_ns =
+                sl_reader_now_ns(reader) + KEEPER_BACKOFF_MS * UINT64_C(1000000);
+        SL_TRY(sl_mutex_new(&queue->mutex, err));
     }
-    return sl_crew_start(LOOK_HANDS * v->keeper_count, work, leave, l, &l->crew, err);
+    return sl_threads_start(READER_WORKERS * v->keeper_count, run_fetch_worker,
+                            signal_workers_to_quit, reader, &reader->threads, err);
 }
 
-void sl_look_lanes_end(struct sl_looking *l)
+void sl_reader_stop_workers(struct sl_reader *reader)
 {
-    if (l->crew != NULL)
-        leave(l);
-    sl_crew_join(l->crew);
+    if (reader->threads != NULL)
+        signal_workers_to_quit(reader);
+    sl_threads_join(reader->threads);
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
-        sl_gate_free(l->lanes[i].gate);
-    sl_hands_free(l->hands);
-    while (l->spare_count > 0)
-        free(l->spare[--l->spare_count]);
+        sl_mutex_free(reader->queues[i].mutex);
+    sl_handle_pool_free(reader->handle_pool);
+    while (reader->spare_count > 0)
+        free(reader->spare[--reader->spare_count]);
 }

@@ -13,182 +13,185 @@
 #include "base/message.h"
 #include "restore/reader_internal.h"
 
-#define FIRST_LOCKER 2u
+#define FIRST_LOCKER_ID 2u
 
-static bool is_locker(const struct sl_looking *l, uint64_t id)
+static bool is_unlocked_locker_id(const struct sl_reader *reader, uint64_t id)
 {
-    return id >= FIRST_LOCKER && id < FIRST_LOCKER + l->in.vault->locker_count &&
-           l->in.vault->locker_identities[id - FIRST_LOCKER] != NULL;
+    return id >= FIRST_LOCKER_ID && id < FIRST_LOCKER_ID + reader->args.vault->locker_count &&
+           reader->args.vault->locker_identities[id - FIRST_LOCKER_ID] != NULL;
 }
 
-static uint64_t id_of(const struct sl_roll *roll, size_t node)
+static uint64_t make_node_id(const struct sl_roll *roll, size_t node)
 {
     return (uint64_t)(roll->index + 1) << 32 | node;
 }
 
-static sl_rc missing(struct sl_err *err)
+static sl_rc fail_not_found(struct sl_err *err)
 {
     return sl_fail(err, SL_E_MISSING, _("there is no such file or folder"));
 }
 
 /* ---- what stands at a number ---- */
 
-static void show_locker(const struct sl_looking *l, size_t locker, struct sl_look_thing *ret)
+static void stat_locker(const struct sl_reader *reader, size_t locker, struct sl_look_thing *ret)
 {
-    *ret = (struct sl_look_thing){ .id = FIRST_LOCKER + locker,
+    *ret = (struct sl_look_thing){ .id = FIRST_LOCKER_ID + locker,
                                    .folder = true,
-                                   .mtime_s = l->newest[locker] };
-    (void)snprintf(ret->name, sizeof ret->name, "%s", l->in.vault->lockers[locker].alias);
+                                   .mtime_s = reader->locker_mtimes[locker] };
+    (void)snprintf(ret->name, sizeof ret->name, "%s", reader->args.vault->lockers[locker].alias);
 }
 
-static sl_rc show_roll(const struct sl_looking *l, size_t index, struct sl_look_thing *ret,
+static sl_rc stat_roll(const struct sl_reader *reader, size_t index, struct sl_look_thing *ret,
                        struct sl_err *err)
 {
-    const struct sl_roll roll = sl_roll_at(l->in.journal, index);
+    const struct sl_roll roll = sl_journal_roll_at(reader->args.journal, index);
 
-    SL_TRY(sl_journal_sound(l->in.journal, err));
-    *ret = (struct sl_look_thing){ .id = id_of(&roll, 0), .folder = true, .mtime_s = roll.claimed };
+    SL_TRY(sl_journal_status(reader->args.journal, err));
+    *ret = (struct sl_look_thing){ .id = make_node_id(&roll, 0),
+                                   .folder = true,
+                                   .mtime_s = roll.claimed_time };
     (void)snprintf(ret->name, sizeof ret->name, "%s", roll.name);
     return SL_OK;
 }
 
 /* `shown` may be NULL. */
-static sl_rc node_at(struct sl_looking *l, const struct look_tree *t, size_t node,
-                     struct look_node *ret, struct sl_look_thing *shown, struct sl_err *err)
+static sl_rc read_node(struct sl_reader *reader, const struct reader_tree *t, size_t node,
+                       struct reader_node *ret, struct sl_look_thing *info, struct sl_err *err)
 {
-    char name[SL_ROSTER_NAME_MAX + 1];
+    char name[SL_NAME_INDEX_NAME_MAX + 1];
 
-    *ret = t->files->top;
+    *ret = t->files->root;
     if (node == 0)
         return SL_OK;
-    sl_gate_lock(l->names);
-    (void)sl_roster_note(&t->files->nodes, node - 1, ret);
-    const size_t bytes = shown != NULL ? sl_roster_name(&t->files->nodes, node - 1, name) : 0;
-    sl_rc rc = sl_pager_sound(&l->pager, err);
-    sl_gate_unlock(l->names);
-    if (rc != SL_OK || shown == NULL)
+    sl_mutex_lock(reader->tree_mutex);
+    (void)sl_name_index_get_value(&t->files->nodes, node - 1, ret);
+    const size_t bytes =
+        info != NULL ? sl_name_index_get_name(&t->files->nodes, node - 1, name) : 0;
+    sl_rc rc = sl_pager_status(&reader->pager, err);
+    sl_mutex_unlock(reader->tree_mutex);
+    if (rc != SL_OK || info == NULL)
         return rc;
-    *shown = (struct sl_look_thing){ .id = id_of(&t->roll, node),
-                                     .folder = ret->folder,
-                                     .bytes = ret->folder ? 0 : ret->size,
-                                     .mtime_s = ret->mtime_s,
-                                     .mtime_ns = ret->mtime_ns };
-    assert(bytes < sizeof shown->name);
-    memcpy(shown->name, name, bytes);
+    *info = (struct sl_look_thing){ .id = make_node_id(&t->roll, node),
+                                    .folder = ret->is_folder,
+                                    .bytes = ret->is_folder ? 0 : ret->size,
+                                    .mtime_s = ret->mtime_s,
+                                    .mtime_ns = ret->mtime_ns };
+    assert(bytes < sizeof info->name);
+    memcpy(info->name, name, bytes);
     return SL_OK;
 }
 
-static sl_rc show_node(struct sl_looking *l, const struct look_tree *t, size_t node,
+static sl_rc stat_node(struct sl_reader *reader, const struct reader_tree *t, size_t node,
                        struct sl_look_thing *ret, struct sl_err *err)
 {
-    struct look_node n;
+    struct reader_node n;
 
-    return node_at(l, t, node, &n, ret, err);
+    return read_node(reader, t, node, &n, ret, err);
 }
 
 /* ---- a roll ---- */
 
-static void free_tree(struct sl_looking *l, struct look_tree *t)
+static void free_tree(struct sl_reader *reader, struct reader_tree *t)
 {
     if (t != NULL)
-        sl_look_files_free(l, t->files);
+        sl_reader_free_file_tree(reader, t->files);
     free(t);
 }
 
-static void leave_tree(struct look_tree **t)
+static void release_tree(struct reader_tree **t)
 {
     if (*t != NULL)
         (void)__atomic_sub_fetch(&(*t)->users, 1, __ATOMIC_RELEASE);
 }
 
-#define AUTO_TREE __attribute__((cleanup(leave_tree))) struct look_tree
+#define AUTO_TREE __attribute__((cleanup(release_tree))) struct reader_tree
 
 /* That roll's, where it was read; it stays until it is left. */
-static struct look_tree *hold_tree(struct sl_looking *l, size_t roll)
+static struct reader_tree *acquire_cached_tree(struct sl_reader *reader, size_t roll)
 {
-    struct look_tree **at = &l->trees;
+    struct reader_tree **at = &reader->trees;
 
-    sl_gate_lock(l->names);
+    sl_mutex_lock(reader->tree_mutex);
     while (*at != NULL && (*at)->roll.index != roll)
         at = &(*at)->older;
-    struct look_tree *t = *at;
+    struct reader_tree *t = *at;
     if (t != NULL) {
         *at = t->older;
-        t->older = l->trees;
-        l->trees = t;
+        t->older = reader->trees;
+        reader->trees = t;
         (void)__atomic_add_fetch(&t->users, 1, __ATOMIC_RELAXED);
     }
-    sl_gate_unlock(l->names);
+    sl_mutex_unlock(reader->tree_mutex);
     return t;
 }
 
 /* One more. Where there are too many, the oldest goes that nobody holds. */
-static void keep_tree(struct sl_looking *l, struct look_tree *new)
+static void add_tree_to_cache(struct sl_reader *reader, struct reader_tree *tree)
 {
-    struct look_tree **oldest = NULL, *gone = NULL;
+    struct reader_tree **oldest = NULL, *evicted = NULL;
     size_t count = 0;
 
-    sl_gate_lock(l->names);
-    new->older = l->trees;
-    l->trees = new;
-    for (struct look_tree **at = &l->trees; *at != NULL; at = &(*at)->older)
-        if (++count > LOOK_TREES && __atomic_load_n(&(*at)->users, __ATOMIC_ACQUIRE) == 0)
+    sl_mutex_lock(reader->tree_mutex);
+    tree->older = reader->trees;
+    reader->trees = tree;
+    for (struct reader_tree **at = &reader->trees; *at != NULL; at = &(*at)->older)
+        if (++count > READER_TREES && __atomic_load_n(&(*at)->users, __ATOMIC_ACQUIRE) == 0)
             oldest = at;
     if (oldest != NULL) {
-        gone = *oldest;
-        *oldest = gone->older;
+        evicted = *oldest;
+        *oldest = evicted->older;
     }
-    sl_gate_unlock(l->names);
-    free_tree(l, gone);
+    sl_mutex_unlock(reader->tree_mutex);
+    free_tree(reader, evicted);
 }
 
 /* With the journal's gate held. */
-static sl_rc read_tree(struct sl_looking *l, size_t roll, struct look_tree **ret,
-                       struct sl_err *err)
+static sl_rc load_roll_tree(struct sl_reader *reader, size_t roll, struct reader_tree **ret,
+                            struct sl_err *err)
 {
-    struct look_tree *t = calloc(1, sizeof *t);
+    struct reader_tree *t = calloc(1, sizeof *t);
 
-    SL_TRY(sl_have(t, err));
-    *t = (struct look_tree){ .roll = sl_roll_at(l->in.journal, roll), .users = 1 };
-    sl_rc rc = sl_look_files_read(l, &t->roll, &t->files, err);
+    SL_TRY(sl_check_alloc(t, err));
+    *t = (struct reader_tree){ .roll = sl_journal_roll_at(reader->args.journal, roll), .users = 1 };
+    sl_rc rc = sl_reader_load_file_tree(reader, &t->roll, &t->files, err);
     if (rc != SL_OK) {
         free(t);
         return rc;
     }
-    keep_tree(l, t);
+    add_tree_to_cache(reader, t);
     *ret = t;
     return SL_OK;
 }
 
 /* Whether a number is of some roll: that whose index is 1 less than its upper half. */
-static bool is_of_roll(const struct sl_looking *l, uint64_t id)
+static bool is_id_within_roll(const struct sl_reader *reader, uint64_t id)
 {
-    return id >> 32 > 0 && id >> 32 <= l->in.journal->roll_count;
+    return id >> 32 > 0 && id >> 32 <= reader->args.journal->roll_count;
 }
 
 /* The caller leaves *tree, after a failure too. */
-static sl_rc find_node(struct sl_looking *l, uint64_t id, struct look_tree **tree, size_t *node,
-                       struct sl_err *err)
+static sl_rc find_node_by_id(struct sl_reader *reader, uint64_t id, struct reader_tree **tree,
+                             size_t *node, struct sl_err *err)
 {
     const size_t roll = (size_t)(id >> 32) - 1;
 
-    if (!is_of_roll(l, id))
-        return missing(err);
+    if (!is_id_within_roll(reader, id))
+        return fail_not_found(err);
     *node = id & UINT32_MAX;
-    *tree = hold_tree(l, roll);
+    *tree = acquire_cached_tree(reader, roll);
     if (*tree == NULL) {
-        sl_gate_lock(l->journal);
-        *tree = hold_tree(l, roll); /* another may have read it meanwhile */
-        sl_rc rc = *tree == NULL ? read_tree(l, roll, tree, err) : SL_OK;
-        sl_gate_unlock(l->journal);
+        sl_mutex_lock(reader->journal_mutex);
+        *tree = acquire_cached_tree(reader, roll); /* another may have read it meanwhile */
+        sl_rc rc = *tree == NULL ? load_roll_tree(reader, roll, tree, err) : SL_OK;
+        sl_mutex_unlock(reader->journal_mutex);
         SL_TRY(rc);
     }
     assert(*tree != NULL && (*tree)->files != NULL);
-    return *node <= (*tree)->files->nodes.count ? SL_OK : missing(err);
+    return *node <= (*tree)->files->nodes.count ? SL_OK : fail_not_found(err);
 }
 
-sl_rc sl_looking_at(struct sl_looking *l, uint64_t id, struct sl_look_thing *ret,
-                    struct sl_err *err)
+sl_rc sl_reader_stat(struct sl_reader *reader, uint64_t id, struct sl_look_thing *ret,
+                     struct sl_err *err)
 {
     AUTO_TREE *t = NULL;
     size_t node = 0;
@@ -197,141 +200,144 @@ sl_rc sl_looking_at(struct sl_looking *l, uint64_t id, struct sl_look_thing *ret
         *ret = (struct sl_look_thing){ .id = id, .folder = true };
         return SL_OK;
     }
-    if (is_locker(l, id)) {
-        show_locker(l, id - FIRST_LOCKER, ret);
+    if (is_unlocked_locker_id(reader, id)) {
+        stat_locker(reader, id - FIRST_LOCKER_ID, ret);
         return SL_OK;
     }
-    if (is_of_roll(l, id) && (id & UINT32_MAX) == 0) /* without reading it */
-        return show_roll(l, (size_t)(id >> 32) - 1, ret, err);
-    SL_TRY(find_node(l, id, &t, &node, err));
-    return show_node(l, t, node, ret, err);
+    if (is_id_within_roll(reader, id) && (id & UINT32_MAX) == 0) /* without reading it */
+        return stat_roll(reader, (size_t)(id >> 32) - 1, ret, err);
+    SL_TRY(find_node_by_id(reader, id, &t, &node, err));
+    return stat_node(reader, t, node, ret, err);
 }
 
 /* ---- what lies in a folder ---- */
 
 /* Number `at` of the lockers. False: there are no more. */
-static bool locker_at(const struct sl_looking *l, uint64_t at, struct sl_look_thing *ret)
+static bool stat_nth_locker(const struct sl_reader *reader, uint64_t at, struct sl_look_thing *ret)
 {
-    for (size_t i = 0; i < l->in.vault->locker_count; i++) {
-        if (!is_locker(l, FIRST_LOCKER + i) || at-- > 0)
+    for (size_t i = 0; i < reader->args.vault->locker_count; i++) {
+        if (!is_unlocked_locker_id(reader, FIRST_LOCKER_ID + i) || at-- > 0)
             continue;
-        show_locker(l, i, ret);
+        stat_locker(reader, i, ret);
         return true;
     }
     return false;
 }
 
-static sl_rc find_locker(const struct sl_looking *l, struct sl_view name, struct sl_look_thing *ret,
-                         struct sl_err *err)
+static sl_rc find_locker(const struct sl_reader *reader, struct sl_view name,
+                         struct sl_look_thing *ret, struct sl_err *err)
 {
-    struct sl_look_thing thing;
+    struct sl_look_thing info;
 
-    for (uint64_t at = 0; locker_at(l, at, &thing); at++) {
-        if (!sl_view_is(name, thing.name))
+    for (uint64_t at = 0; stat_nth_locker(reader, at, &info); at++) {
+        if (!sl_view_is(name, info.name))
             continue;
-        *ret = thing;
+        *ret = info;
         return SL_OK;
     }
-    return missing(err);
+    return fail_not_found(err);
 }
 
-static sl_rc find_roll(const struct sl_looking *l, int locker, struct sl_view name,
+static sl_rc find_roll(const struct sl_reader *reader, int locker, struct sl_view name,
                        struct sl_look_thing *ret, struct sl_err *err)
 {
-    const struct sl_journal *j = l->in.journal;
+    const struct sl_journal *j = reader->args.journal;
     struct sl_view rest = name;
-    const struct sl_view given = sl_view_until(&rest, '~');
-    const size_t end = sl_journal_seek_roll(j, locker, given, true);
+    const struct sl_view base_name = sl_view_until(&rest, '~');
+    const size_t end = sl_journal_seek_roll(j, locker, base_name, true);
 
-    for (size_t i = sl_journal_seek_roll(j, locker, given, false); i < end; i++) {
-        const struct sl_roll roll = sl_roll_at(j, i);
-        const bool needs_number = roll.withheld && sl_view_is(given, roll.name);
+    for (size_t i = sl_journal_seek_roll(j, locker, base_name, false); i < end; i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        const bool needs_number = roll.withheld && sl_view_is(base_name, roll.name);
         if (needs_number ? sl_view_is(rest, "1") : sl_view_is(name, roll.name))
-            return show_roll(l, i, ret, err);
+            return stat_roll(reader, i, ret, err);
     }
-    return sl_journal_unless_lost(j, missing(err), err);
+    return sl_journal_error_or(j, fail_not_found(err), err);
 }
 
-static sl_rc name_rolls(const struct sl_looking *l, int locker, uint64_t from, sl_look_each *each,
-                        void *who, struct sl_err *err)
+static sl_rc list_locker_rolls(const struct sl_reader *reader, int locker, uint64_t from,
+                               sl_look_each *callback, void *ctx, struct sl_err *err)
 {
-    const struct sl_journal *j = l->in.journal;
+    const struct sl_journal *j = reader->args.journal;
     const size_t first = sl_journal_seek_roll(j, locker, sl_view_of(""), false);
     const size_t end = sl_journal_seek_roll(j, locker, sl_view_of(""), true);
-    struct sl_look_thing thing;
+    struct sl_look_thing info;
 
-    SL_TRY(sl_journal_sound(j, err));
+    SL_TRY(sl_journal_status(j, err));
     for (; from < end - first; from++) {
-        if (sl_roll_at(j, first + from).withheld) /* an editing program must not relink to it */
+        /* an editing program must not relink to it */
+        if (sl_journal_roll_at(j, first + from).withheld)
             continue;
-        SL_TRY(show_roll(l, first + from, &thing, err));
-        if (!each(who, from, &thing))
+        SL_TRY(stat_roll(reader, first + from, &info, err));
+        if (!callback(ctx, from, &info))
             break;
     }
     return SL_OK;
 }
 
-struct kids { /* rows of a folder: the first that is not before a name; of "" also their end */
-    struct look_tree *t;
+/* rows of a folder: the first that is not before a name; of "" also their end */
+struct child_range {
+    struct reader_tree *tree;
     size_t first, end;
-    bool is_named; /* the first has that name */
+    bool name_matches; /* the first has that name */
 };
 
-static void kids_clear(struct kids *k)
+static void child_range_clear(struct child_range *children)
 {
-    leave_tree(&k->t);
+    release_tree(&children->tree);
 }
 
-#define AUTO_KIDS __attribute__((cleanup(kids_clear))) struct kids
+#define AUTO_CHILD_RANGE __attribute__((cleanup(child_range_clear))) struct child_range
 
-static sl_rc find_kids(struct sl_looking *l, uint64_t folder, struct sl_view name, struct kids *ret,
-                       struct sl_err *err)
+static sl_rc find_children(struct sl_reader *reader, uint64_t folder, struct sl_view name,
+                           struct child_range *ret, struct sl_err *err)
 {
-    struct look_node n;
+    struct reader_node n;
     size_t node = 0;
 
-    SL_TRY(find_node(l, folder, &ret->t, &node, err));
-    SL_TRY(node_at(l, ret->t, node, &n, NULL, err));
-    const struct sl_roster *nodes = &ret->t->files->nodes;
-    sl_gate_lock(l->names);
-    ret->first = sl_roster_seek(nodes, n.number, name);
-    ret->is_named = sl_roster_is(nodes, ret->first, n.number, name);
-    ret->end = name.len == 0 ? sl_roster_seek(nodes, n.number + 1, name) : ret->first;
-    sl_rc rc = sl_pager_sound(&l->pager, err);
-    sl_gate_unlock(l->names);
+    SL_TRY(find_node_by_id(reader, folder, &ret->tree, &node, err));
+    SL_TRY(read_node(reader, ret->tree, node, &n, NULL, err));
+    const struct sl_name_index *nodes = &ret->tree->files->nodes;
+    sl_mutex_lock(reader->tree_mutex);
+    ret->first = sl_name_index_lower_bound(nodes, n.number, name);
+    ret->name_matches = sl_name_index_row_matches(nodes, ret->first, n.number, name);
+    ret->end = name.len == 0 ? sl_name_index_lower_bound(nodes, n.number + 1, name) : ret->first;
+    sl_rc rc = sl_pager_status(&reader->pager, err);
+    sl_mutex_unlock(reader->tree_mutex);
     return rc;
 }
 
-sl_rc sl_looking_find(struct sl_looking *l, uint64_t folder, struct sl_view name,
-                      struct sl_look_thing *ret, struct sl_err *err)
+sl_rc sl_reader_lookup_name(struct sl_reader *reader, uint64_t folder, struct sl_view name,
+                            struct sl_look_thing *ret, struct sl_err *err)
 {
-    AUTO_KIDS k = { 0 };
+    AUTO_CHILD_RANGE children = { 0 };
 
     if (folder == SL_LOOK_TOP)
-        return find_locker(l, name, ret, err);
-    if (is_locker(l, folder))
-        return find_roll(l, (int)(folder - FIRST_LOCKER), name, ret, err);
-    SL_TRY(find_kids(l, folder, name, &k, err));
-    return k.is_named ? show_node(l, k.t, k.first + 1, ret, err) : missing(err);
+        return find_locker(reader, name, ret, err);
+    if (is_unlocked_locker_id(reader, folder))
+        return find_roll(reader, (int)(folder - FIRST_LOCKER_ID), name, ret, err);
+    SL_TRY(find_children(reader, folder, name, &children, err));
+    return children.name_matches ? stat_node(reader, children.tree, children.first + 1, ret, err)
+                                 : fail_not_found(err);
 }
 
-sl_rc sl_looking_names(struct sl_looking *l, uint64_t folder, uint64_t from, sl_look_each *each,
-                       void *who, struct sl_err *err)
+sl_rc sl_reader_list_folder(struct sl_reader *reader, uint64_t folder, uint64_t from,
+                            sl_look_each *callback, void *ctx, struct sl_err *err)
 {
-    struct sl_look_thing thing;
-    AUTO_KIDS k = { 0 };
+    struct sl_look_thing info;
+    AUTO_CHILD_RANGE children = { 0 };
 
-    if (is_locker(l, folder))
-        return name_rolls(l, (int)(folder - FIRST_LOCKER), from, each, who, err);
+    if (is_unlocked_locker_id(reader, folder))
+        return list_locker_rolls(reader, (int)(folder - FIRST_LOCKER_ID), from, callback, ctx, err);
     if (folder == SL_LOOK_TOP) {
-        while (locker_at(l, from, &thing) && each(who, from, &thing))
+        while (stat_nth_locker(reader, from, &info) && callback(ctx, from, &info))
             from++;
         return SL_OK;
     }
-    SL_TRY(find_kids(l, folder, sl_view_of(""), &k, err));
-    for (; from < k.end - k.first; from++) {
-        SL_TRY(show_node(l, k.t, k.first + from + 1, &thing, err));
-        if (!each(who, from, &thing))
+    SL_TRY(find_children(reader, folder, sl_view_of(""), &children, err));
+    for (; from < children.end - children.first; from++) {
+        SL_TRY(stat_node(reader, children.tree, children.first + from + 1, &info, err));
+        if (!callback(ctx, from, &info))
             break;
     }
     return SL_OK;
@@ -339,27 +345,28 @@ sl_rc sl_looking_names(struct sl_looking *l, uint64_t folder, uint64_t from, sl_
 
 /* ---- a file ---- */
 
-static sl_rc piece_of(struct sl_looking *l, const struct look_tree *t, size_t number,
-                      struct look_piece *ret, struct sl_err *err)
+static sl_rc get_extent(struct sl_reader *reader, const struct reader_tree *t, size_t number,
+                        struct reader_extent *ret, struct sl_err *err)
 {
-    sl_gate_lock(l->names);
-    sl_paged_read(&t->files->pieces, number * sizeof *ret, ret, sizeof *ret);
-    sl_rc rc = sl_pager_sound(&l->pager, err);
-    sl_gate_unlock(l->names);
+    sl_mutex_lock(reader->tree_mutex);
+    sl_paged_read(&t->files->extents, number * sizeof *ret, ret, sizeof *ret);
+    sl_rc rc = sl_pager_status(&reader->pager, err);
+    sl_mutex_unlock(reader->tree_mutex);
     return rc;
 }
 
 /* The last piece that begins at `from` or before; they are sorted. */
-static sl_rc piece_at(struct sl_looking *l, const struct look_tree *t, const struct look_node *n,
-                      uint64_t from, size_t *ret, struct sl_err *err)
+static sl_rc find_extent_at_offset(struct sl_reader *reader, const struct reader_tree *t,
+                                   const struct reader_node *n, uint64_t from, size_t *ret,
+                                   struct sl_err *err)
 {
-    size_t low = n->first_piece, high = n->first_piece + n->piece_count;
+    size_t low = n->first_extent, high = n->first_extent + n->extent_count;
 
     while (low + 1 < high) {
         size_t middle = low + (high - low) / 2;
-        struct look_piece p;
-        SL_TRY(piece_of(l, t, middle, &p, err));
-        if (p.at <= from)
+        struct reader_extent extent;
+        SL_TRY(get_extent(reader, t, middle, &extent, err));
+        if (extent.file_offset <= from)
             low = middle;
         else
             high = middle;
@@ -368,13 +375,14 @@ static sl_rc piece_at(struct sl_looking *l, const struct look_tree *t, const str
     return SL_OK;
 }
 
-static sl_rc lost(struct sl_looking *l, const struct look_tree *t, size_t node, struct sl_err *err)
+static sl_rc fail_incomplete_file(struct sl_reader *reader, const struct reader_tree *t,
+                                  size_t node, struct sl_err *err)
 {
-    char shown[SL_PLAIN_BYTES(SL_NAME_MAX)];
-    struct sl_look_thing thing = { 0 };
+    char shown[SL_ESCAPED_BYTES(SL_NAME_MAX)];
+    struct sl_look_thing info = { 0 };
 
-    SL_TRY(show_node(l, t, node, &thing, err));
-    (void)sl_plain(sl_view_of(thing.name), shown, sizeof shown);
+    SL_TRY(stat_node(reader, t, node, &info, err));
+    (void)sl_message_escape(sl_view_of(info.name), shown, sizeof shown);
     return sl_fail(err, SL_E_BROKEN,
                    _("roll '%s' lacks a part of the file '%s', so it cannot be read completely"),
                    t->roll.name, shown);
@@ -382,75 +390,77 @@ static sl_rc lost(struct sl_looking *l, const struct look_tree *t, size_t node, 
 
 /* Have what comes next brought, from piece `i` on, as far as somebody who reads in order wants it.
  * What cannot be is said when its turn comes. */
-static void read_ahead(struct sl_looking *l, const struct look_tree *t, const struct look_node *n,
-                       size_t i, uint64_t from, uint64_t until)
+static void read_ahead(struct sl_reader *reader, const struct reader_tree *t,
+                       const struct reader_node *n, size_t i, uint64_t from, uint64_t until)
 {
-    struct look_piece p;
+    struct reader_extent extent;
 
-    for (; i < n->first_piece + n->piece_count; i++) {
-        struct look_pack *pack = NULL;
-        if (piece_of(l, t, i, &p, NULL) != SL_OK || p.at >= until)
+    for (; i < n->first_extent + n->extent_count; i++) {
+        struct reader_pack *pack = NULL;
+        if (get_extent(reader, t, i, &extent, NULL) != SL_OK || extent.file_offset >= until)
             return;
-        uint64_t first = from > p.at ? from - p.at : 0;
-        uint64_t end = until - p.at < p.bytes ? until - p.at : p.bytes;
+        uint64_t first = from > extent.file_offset ? from - extent.file_offset : 0;
+        uint64_t end =
+            until - extent.file_offset < extent.bytes ? until - extent.file_offset : extent.bytes;
         if (first >= end)
             continue;
-        if (sl_look_pack(l, t, &p, &pack, NULL) != SL_OK)
+        if (sl_reader_acquire_pack(reader, t, &extent, &pack, NULL) != SL_OK)
             return;
-        sl_look_pack_want(l, pack, p.offset + first, p.offset + end);
-        sl_look_pack_leave(l, pack);
+        sl_reader_prefetch_range(reader, pack, extent.offset + first, extent.offset + end);
+        sl_reader_release_pack(reader, pack);
     }
 }
 
 /* How far to fetch. Who goes on near where the last call ended reads in order, for the system asks
- * for several stretches side by side: then more is fetched each time, until it is LOOK_AHEAD_MAX.
+ * for several stretches side by side: then more is fetched each time, until it is READ_AHEAD_MAX.
  * From there on half of that is asked for at once, so that keepers give much at a time. */
-static uint64_t fetch_until(struct sl_looking *l, struct sl_look_pace *pace, uint64_t from,
-                            uint64_t until)
+static uint64_t compute_read_ahead_end(struct sl_reader *reader, struct sl_look_pace *read_state,
+                                       uint64_t from, uint64_t until)
 {
-    sl_gate_lock(l->gate);
-    bool in_order =
-        pace->next > 0 && from <= pace->next + LOOK_SLACK && from + LOOK_SLACK >= pace->next;
-    uint64_t left = in_order && pace->ahead > until ? pace->ahead - until : 0;
-    uint64_t more = in_order ? 2 * (left + until - from) : 0;
-    pace->next = in_order && pace->next > until ? pace->next : until;
-    if (!in_order || left < LOOK_AHEAD_MAX / 2)
-        pace->ahead = until = until + (more < LOOK_AHEAD_MAX ? more : LOOK_AHEAD_MAX);
-    sl_gate_unlock(l->gate);
+    sl_mutex_lock(reader->mutex);
+    bool is_sequential = read_state->next > 0 && from <= read_state->next + SEQUENTIAL_GAP_MAX &&
+                         from + SEQUENTIAL_GAP_MAX >= read_state->next;
+    uint64_t left = is_sequential && read_state->ahead > until ? read_state->ahead - until : 0;
+    uint64_t more = is_sequential ? 2 * (left + until - from) : 0;
+    read_state->next = is_sequential && read_state->next > until ? read_state->next : until;
+    if (!is_sequential || left < READ_AHEAD_MAX / 2)
+        read_state->ahead = until = until + (more < READ_AHEAD_MAX ? more : READ_AHEAD_MAX);
+    sl_mutex_unlock(reader->mutex);
     return until;
 }
 
-sl_rc sl_looking_read(struct sl_looking *l, uint64_t file, struct sl_look_pace *pace, uint64_t from,
-                      size_t count, uint8_t *to, size_t *got, struct sl_err *err)
+sl_rc sl_reader_read_file(struct sl_reader *reader, uint64_t file, struct sl_look_pace *read_state,
+                          uint64_t from, size_t count, uint8_t *to, size_t *got, struct sl_err *err)
 {
     AUTO_TREE *t = NULL;
-    struct look_node n;
+    struct reader_node n;
     size_t node = 0, i = 0;
 
     *got = 0;
-    SL_TRY(find_node(l, file, &t, &node, err));
-    SL_TRY(node_at(l, t, node, &n, NULL, err));
-    if (n.folder)
+    SL_TRY(find_node_by_id(reader, file, &t, &node, err));
+    SL_TRY(read_node(reader, t, node, &n, NULL, err));
+    if (n.is_folder)
         return sl_fail(err, SL_E_USAGE, _("this is a folder, not a file"));
     if (from >= n.size || count == 0)
         return SL_OK;
     count = count < n.size - from ? count : (size_t)(n.size - from);
     uint64_t until = from + count;
-    until = pace != NULL ? fetch_until(l, pace, from, until) : until;
-    SL_TRY(piece_at(l, t, &n, from, &i, err));
-    read_ahead(l, t, &n, i, from, until < n.size ? until : n.size);
+    until = read_state != NULL ? compute_read_ahead_end(reader, read_state, from, until) : until;
+    SL_TRY(find_extent_at_offset(reader, t, &n, from, &i, err));
+    read_ahead(reader, t, &n, i, from, until < n.size ? until : n.size);
     for (size_t done = 0; done < count; i++) {
-        struct look_piece p = { 0 };
-        struct look_pack *pack = NULL;
-        if (i < n.first_piece + n.piece_count)
-            SL_TRY(piece_of(l, t, i, &p, err));
-        if (p.at > from + done || from + done - p.at >= p.bytes)
-            return lost(l, t, node, err);
-        uint64_t skip = from + done - p.at;
-        size_t bytes = count - done < p.bytes - skip ? count - done : (size_t)(p.bytes - skip);
-        SL_TRY(sl_look_pack(l, t, &p, &pack, err));
-        sl_rc rc = sl_look_pack_read(l, pack, p.offset + skip, bytes, to + done, err);
-        sl_look_pack_leave(l, pack);
+        struct reader_extent extent = { 0 };
+        struct reader_pack *pack = NULL;
+        if (i < n.first_extent + n.extent_count)
+            SL_TRY(get_extent(reader, t, i, &extent, err));
+        if (extent.file_offset > from + done || from + done - extent.file_offset >= extent.bytes)
+            return fail_incomplete_file(reader, t, node, err);
+        uint64_t skip = from + done - extent.file_offset;
+        size_t bytes =
+            count - done < extent.bytes - skip ? count - done : (size_t)(extent.bytes - skip);
+        SL_TRY(sl_reader_acquire_pack(reader, t, &extent, &pack, err));
+        sl_rc rc = sl_reader_read_pack(reader, pack, extent.offset + skip, bytes, to + done, err);
+        sl_reader_release_pack(reader, pack);
         if (rc != SL_OK)
             return rc;
         done += bytes;
@@ -461,56 +471,58 @@ sl_rc sl_looking_read(struct sl_looking *l, uint64_t file, struct sl_look_pace *
 
 /* ---- beginning and end ---- */
 
-static sl_rc date_lockers(struct sl_looking *l, struct sl_err *err)
+static sl_rc compute_locker_mtimes(struct sl_reader *reader, struct sl_err *err)
 {
-    const struct sl_journal *j = l->in.journal;
+    const struct sl_journal *j = reader->args.journal;
 
     for (size_t i = 0; i < j->roll_count; i++) {
-        const struct sl_roll r = sl_roll_at(j, i);
-        l->newest[r.locker] = r.claimed > l->newest[r.locker] ? r.claimed : l->newest[r.locker];
+        const struct sl_roll r = sl_journal_roll_at(j, i);
+        reader->locker_mtimes[r.locker] = r.claimed_time > reader->locker_mtimes[r.locker]
+                                              ? r.claimed_time
+                                              : reader->locker_mtimes[r.locker];
     }
-    sl_journal_make_way(j);
-    return sl_journal_sound(j, err);
+    sl_journal_shrink_memory(j);
+    return sl_journal_status(j, err);
 }
 
-static sl_rc begin(struct sl_looking *l, struct sl_err *err)
+static sl_rc init_reader(struct sl_reader *reader, struct sl_err *err)
 {
-    SL_TRY(sl_gate_new(&l->journal, err));
-    SL_TRY(sl_gate_new(&l->names, err));
-    SL_TRY(sl_gate_new(&l->gate, err));
-    SL_TRY(date_lockers(l, err));
-    SL_TRY(sl_look_packs_start(l, err));
-    SL_TRY(sl_look_leaves_start(l, err));
-    return sl_look_lanes_start(l, err);
+    SL_TRY(sl_mutex_new(&reader->journal_mutex, err));
+    SL_TRY(sl_mutex_new(&reader->tree_mutex, err));
+    SL_TRY(sl_mutex_new(&reader->mutex, err));
+    SL_TRY(compute_locker_mtimes(reader, err));
+    SL_TRY(sl_reader_init_packs(reader, err));
+    SL_TRY(sl_reader_init_cache(reader, err));
+    return sl_reader_start_workers(reader, err);
 }
 
-sl_rc sl_looking_new(const struct sl_looking_in *in, struct sl_looking **ret, struct sl_err *err)
+sl_rc sl_reader_new(const struct sl_reader_args *args, struct sl_reader **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(looking) *l = calloc(1, sizeof *l);
+    SL_AUTO_FREE(reader) *reader = calloc(1, sizeof *reader);
 
-    SL_TRY(sl_have(l, err));
-    l->in = *in;
-    l->pager.aside = in->aside;
-    SL_TRY(begin(l, err));
-    *ret = SL_TAKE(l);
+    SL_TRY(sl_check_alloc(reader, err));
+    reader->args = *args;
+    reader->pager.spill = args->spill;
+    SL_TRY(init_reader(reader, err));
+    *ret = SL_TAKE(reader);
     return SL_OK;
 }
 
-void sl_looking_free(struct sl_looking *l)
+void sl_reader_free(struct sl_reader *reader)
 {
-    if (l == NULL)
+    if (reader == NULL)
         return;
-    sl_look_lanes_end(l);
-    sl_look_leaves_end(l);
-    sl_look_packs_end(l);
-    while (l->trees != NULL) {
-        struct look_tree *t = l->trees;
-        l->trees = t->older;
-        free_tree(l, t);
+    sl_reader_stop_workers(reader);
+    sl_reader_clear_cache(reader);
+    sl_reader_clear_packs(reader);
+    while (reader->trees != NULL) {
+        struct reader_tree *t = reader->trees;
+        reader->trees = t->older;
+        free_tree(reader, t);
     }
-    sl_pager_clear(&l->pager);
-    sl_gate_free(l->names);
-    sl_gate_free(l->gate);
-    sl_gate_free(l->journal);
-    free(l);
+    sl_pager_clear(&reader->pager);
+    sl_mutex_free(reader->tree_mutex);
+    sl_mutex_free(reader->mutex);
+    sl_mutex_free(reader->journal_mutex);
+    free(reader);
 }

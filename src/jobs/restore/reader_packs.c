@@ -16,109 +16,112 @@
 /* ---- parts ---- */
 
 /* With the gate held. */
-static struct look_part *find_part(struct sl_looking *l, const uint8_t entry[SL_SHA256_BYTES])
+static struct reader_part *find_cached_part(struct sl_reader *reader,
+                                            const uint8_t entry[SL_SHA256_BYTES])
 {
-    for (size_t i = 0; i < LOOK_PARTS; i++) {
-        struct look_part *p = &l->parts[i];
-        if (p->used == 0 || memcmp(p->entry, entry, sizeof p->entry) != 0)
+    for (size_t i = 0; i < READER_PARTS; i++) {
+        struct reader_part *p = &reader->parts[i];
+        if (p->last_used == 0 || memcmp(p->entry, entry, sizeof p->entry) != 0)
             continue;
-        p->used = ++l->clock;
+        p->last_used = ++reader->use_counter;
         return p;
     }
     return NULL;
 }
 
-static void clear_part(struct look_part *p)
+static void clear_part(struct reader_part *p)
 {
     sl_buf_clear(&p->body);
-    *p = (struct look_part){ 0 };
+    *p = (struct reader_part){ 0 };
 }
 
-static void keep_part(struct sl_looking *l, const struct look_part *part)
+static void add_part_to_cache(struct sl_reader *reader, const struct reader_part *part)
 {
-    struct look_part *oldest = &l->parts[0];
+    struct reader_part *oldest = &reader->parts[0];
 
-    for (size_t i = 1; i < LOOK_PARTS; i++)
-        if (l->parts[i].used < oldest->used)
-            oldest = &l->parts[i];
+    for (size_t i = 1; i < READER_PARTS; i++)
+        if (reader->parts[i].last_used < oldest->last_used)
+            oldest = &reader->parts[i];
     clear_part(oldest);
     *oldest = *part;
-    oldest->used = ++l->clock;
+    oldest->last_used = ++reader->use_counter;
 }
 
 /* With the journal's gate held. */
-static sl_rc ask_part(struct sl_looking *l, struct look_part *p, struct sl_err *err)
+static sl_rc fetch_part_entry(struct sl_reader *reader, struct reader_part *p, struct sl_err *err)
 {
     struct sl_journal_entry e;
     bool found = false;
 
-    SL_TRY(sl_journal_part_of(l->in.journal, p->entry, &e, &found, err));
+    SL_TRY(sl_journal_find_part_by_hash(reader->args.journal, p->entry, &e, &found, err));
     if (!found)
         return sl_fail(err, SL_E_BROKEN,
                        _("this footage was stored with an earlier roll, but no keeper returns that "
                          "roll's journal entry, so the footage cannot be located"));
-    p->session = sl_session_at(l->in.journal, e.session);
-    p->body = sl_buf_upto(SL_SLIP_BYTES);
-    SL_TRY(sl_journal_part(l->in.journal, &e, &p->body, err));
-    return sl_part_read(sl_buf_view(&p->body), p->session.explained.need, &p->part, err);
+    p->session = sl_journal_session_at(reader->args.journal, e.session);
+    p->body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    SL_TRY(sl_journal_decrypt_part(reader->args.journal, &e, &p->body, err));
+    return sl_part_read(sl_buf_view(&p->body), p->session.brief.need, &p->part, err);
 }
 
 /* Into l->parts, unless it is there. */
-static sl_rc open_part(struct sl_looking *l, const uint8_t entry[SL_SHA256_BYTES],
-                       struct sl_err *err)
+static sl_rc load_part_into_cache(struct sl_reader *reader, const uint8_t entry[SL_SHA256_BYTES],
+                                  struct sl_err *err)
 {
-    struct look_part *p = calloc(1, sizeof *p);
+    struct reader_part *p = calloc(1, sizeof *p);
 
-    SL_TRY(sl_have(p, err));
+    SL_TRY(sl_check_alloc(p, err));
     memcpy(p->entry, entry, sizeof p->entry);
-    sl_gate_lock(l->journal);
-    sl_rc rc = ask_part(l, p, err);
+    sl_mutex_lock(reader->journal_mutex);
+    sl_rc rc = fetch_part_entry(reader, p, err);
     if (rc == SL_OK) {
-        sl_gate_lock(l->gate);
-        keep_part(l, p);
-        sl_gate_unlock(l->gate);
+        sl_mutex_lock(reader->mutex);
+        add_part_to_cache(reader, p);
+        sl_mutex_unlock(reader->mutex);
     } else {
         clear_part(p);
     }
-    sl_gate_unlock(l->journal);
+    sl_mutex_unlock(reader->journal_mutex);
     free(p);
     return rc;
 }
 
 /* ---- packs ---- */
 
-static void close_pack(struct look_pack *p)
+static void reset_pack_slot(struct reader_pack *p)
 {
-    struct sl_gate *mine = p->mine;
+    struct sl_mutex *decrypt_mutex = p->decrypt_mutex;
 
-    sl_pack_opener_free(p->opener);
+    sl_pack_decryptor_free(p->decryptor);
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
-        free(p->heads[i]);
+        free(p->shard_headers[i]);
     sl_buf_clear(&p->header);
-    *p = (struct look_pack){ .l = p->l, .mine = mine };
+    *p = (struct reader_pack){ .reader = p->reader, .decrypt_mutex = decrypt_mutex };
 }
 
-static struct look_pack *find_pack(struct sl_looking *l, size_t session, uint64_t number)
+static struct reader_pack *find_cached_pack(struct sl_reader *reader, size_t session,
+                                            uint64_t number)
 {
-    for (size_t i = 0; i < l->pack_count; i++)
-        if (l->packs[i].session == session && l->packs[i].at.number == number)
-            return &l->packs[i];
+    for (size_t i = 0; i < reader->pack_count; i++)
+        if (reader->packs[i].session == session && reader->packs[i].location.number == number)
+            return &reader->packs[i];
     return NULL;
 }
 
 /* Where nobody reads; the oldest. NULL: everywhere. */
-static struct look_pack *find_free(struct sl_looking *l)
+static struct reader_pack *find_unused_pack_slot(struct sl_reader *reader)
 {
-    struct look_pack *oldest = NULL;
+    struct reader_pack *oldest = NULL;
 
-    for (size_t i = 0; i < l->pack_count; i++)
-        if (l->packs[i].users == 0 && (oldest == NULL || l->packs[i].used < oldest->used))
-            oldest = &l->packs[i];
+    for (size_t i = 0; i < reader->pack_count; i++)
+        if (reader->packs[i].users == 0 &&
+            (oldest == NULL || reader->packs[i].last_used < oldest->last_used))
+            oldest = &reader->packs[i];
     return oldest;
 }
 
-static sl_rc describe(struct look_pack *p, const struct look_part *from, uint64_t number,
-                      struct sl_err *err)
+static sl_rc init_pack_slot(struct reader_pack *p, const struct reader_part *from, uint64_t number,
+                            struct sl_err *err)
 {
     const struct sl_journal_session *s = &from->session;
     const struct sl_part *part = &from->part;
@@ -131,7 +134,7 @@ static sl_rc describe(struct look_pack *p, const struct look_part *from, uint64_
                        _("the roll's file list is invalid: it refers to a pack that does not match "
                          "its description"));
     bool holds_manifest = part->inline_manifest.len == 0 && i + 1 == part->pack_count;
-    p->room = holds_manifest ? part->manifest_offset : sl_pack_content_bytes(s->explained.need);
+    p->usable_bytes = holds_manifest ? part->manifest_offset : sl_pack_content_bytes(s->brief.need);
     p->header = sl_buf_upto(SL_PART_PACK_HEADER_MAX);
     SL_TRY(sl_buf_put(&p->header, part->packs[i].header, err));
     p->part.locker = part->locker;
@@ -139,190 +142,199 @@ static sl_rc describe(struct look_pack *p, const struct look_part *from, uint64_
     p->part.packs[0] = part->packs[i];
     p->part.packs[0].header = sl_buf_view(&p->header);
     p->session = s->index + 1;
-    p->at = sl_session_pack(s, number);
+    p->location = sl_journal_locate_pack(s, number);
     return SL_OK;
 }
 
 /* With the gate held. *ret stays NULL where the part is not open. */
-static sl_rc take_pack(struct sl_looking *l, const struct look_tree *t, const struct look_piece *p,
-                       struct look_pack **ret, struct sl_err *err)
+static sl_rc try_acquire_pack(struct sl_reader *reader, const struct reader_tree *t,
+                              const struct reader_extent *extent, struct reader_pack **ret,
+                              struct sl_err *err)
 {
-    const struct look_part *part = find_part(l, t->files->parts[p->part]);
-    struct look_pack *pack = NULL;
+    const struct reader_part *part = find_cached_part(reader, t->files->parts[extent->part]);
+    struct reader_pack *pack = NULL;
 
     if (part == NULL)
         return SL_OK;
-    if (sl_vault_locker_of(l->in.vault, &part->part.locker, part->part.epoch) != t->roll.locker)
+    if (sl_vault_find_locker_by_id(reader->args.vault, &part->part.locker, part->part.epoch) !=
+        t->roll.locker)
         return sl_fail(err, SL_E_BROKEN,
                        _("the roll's file list is invalid: it refers to data in another locker"));
     const size_t session = part->session.index + 1;
-    while ((pack = find_pack(l, session, p->pack)) == NULL && (pack = find_free(l)) == NULL) {
-        SL_TRY(sl_reporter_go_on(l->in.voice, err));
-        sl_gate_wait(l->gate, LOOK_TICK_MS);
-        part = find_part(l, t->files->parts[p->part]);
+    while ((pack = find_cached_pack(reader, session, extent->pack)) == NULL &&
+           (pack = find_unused_pack_slot(reader)) == NULL) {
+        SL_TRY(sl_reporter_check_cancelled(reader->args.reporter, err));
+        sl_mutex_wait(reader->mutex, READER_POLL_MS);
+        part = find_cached_part(reader, t->files->parts[extent->part]);
         if (part == NULL)
             return SL_OK;
     }
-    if (pack->session != session || pack->at.number != p->pack) {
-        close_pack(pack);
-        sl_rc rc = describe(pack, part, p->pack, err);
+    if (pack->session != session || pack->location.number != extent->pack) {
+        reset_pack_slot(pack);
+        sl_rc rc = init_pack_slot(pack, part, extent->pack, err);
         if (rc != SL_OK) {
-            close_pack(pack);
+            reset_pack_slot(pack);
             return rc;
         }
     }
-    if (p->offset > pack->room || p->bytes > pack->room - p->offset) /* MANIFEST-15, MANIFEST-21 */
+    /* MANIFEST-15, MANIFEST-21 */
+    if (extent->offset > pack->usable_bytes || extent->bytes > pack->usable_bytes - extent->offset)
         return sl_fail(err, SL_E_BROKEN,
                        _("the roll's file list is invalid: it refers to a pack that does not match "
                          "its description"));
     pack->users++;
-    pack->used = ++l->clock;
+    pack->last_used = ++reader->use_counter;
     *ret = pack;
     return SL_OK;
 }
 
-sl_rc sl_look_pack(struct sl_looking *l, const struct look_tree *t, const struct look_piece *p,
-                   struct look_pack **ret, struct sl_err *err)
+sl_rc sl_reader_acquire_pack(struct sl_reader *reader, const struct reader_tree *t,
+                             const struct reader_extent *extent, struct reader_pack **ret,
+                             struct sl_err *err)
 {
     *ret = NULL;
     for (;;) {
-        sl_gate_lock(l->gate);
-        sl_rc rc = take_pack(l, t, p, ret, err);
-        sl_gate_unlock(l->gate);
+        sl_mutex_lock(reader->mutex);
+        sl_rc rc = try_acquire_pack(reader, t, extent, ret, err);
+        sl_mutex_unlock(reader->mutex);
         if (rc != SL_OK || *ret != NULL)
             return rc;
-        SL_TRY(open_part(l, t->files->parts[p->part], err));
+        SL_TRY(load_part_into_cache(reader, t->files->parts[extent->part], err));
     }
 }
 
-void sl_look_pack_leave(struct sl_looking *l, struct look_pack *p)
+void sl_reader_release_pack(struct sl_reader *reader, struct reader_pack *p)
 {
-    sl_gate_lock(l->gate);
+    sl_mutex_lock(reader->mutex);
     p->users--;
-    sl_gate_unlock(l->gate);
+    sl_mutex_unlock(reader->mutex);
 }
 
 /* ---- the payload ---- */
 
-static void want_payload(struct sl_looking *l, struct look_pack *p, uint64_t at, uint64_t until)
+static void prefetch_payload_range(struct sl_reader *reader, struct reader_pack *p, uint64_t at,
+                                   uint64_t until)
 {
     while (at < until) {
         uint64_t slice = at / SL_SLICE_BYTES, from = at % SL_SLICE_BYTES;
         uint64_t end = until - slice * SL_SLICE_BYTES;
         end = end < SL_SLICE_BYTES ? end : SL_SLICE_BYTES;
-        sl_look_leaves_want(l, p, (unsigned)slice, (unsigned)(from / SL_LEAF_BYTES),
-                            (unsigned)((end - 1) / SL_LEAF_BYTES));
+        sl_reader_prefetch_leaves(reader, p, (unsigned)slice, (unsigned)(from / SL_LEAF_BYTES),
+                                  (unsigned)((end - 1) / SL_LEAF_BYTES));
         at = slice * SL_SLICE_BYTES + end;
     }
 }
 
-void sl_look_pack_want(struct sl_looking *l, struct look_pack *p, uint64_t from, uint64_t until)
+void sl_reader_prefetch_range(struct sl_reader *reader, struct reader_pack *p, uint64_t from,
+                              uint64_t until)
 {
-    uint64_t first = (from + SL_PACK_HEAD_BYTES) / SL_AGE_CHUNK_BYTES;
-    uint64_t end = (until + SL_PACK_HEAD_BYTES - 1) / SL_AGE_CHUNK_BYTES + 1;
-    uint64_t all = p->at.session.need * (uint64_t)SL_SLICE_BYTES;
+    uint64_t first = (from + SL_PACK_HEADER_BYTES) / SL_AGE_CHUNK_BYTES;
+    uint64_t end = (until + SL_PACK_HEADER_BYTES - 1) / SL_AGE_CHUNK_BYTES + 1;
+    uint64_t payload_bytes = p->location.session.need * (uint64_t)SL_SLICE_BYTES;
 
-    sl_gate_lock(l->gate);
-    if (!__atomic_load_n(&p->known, __ATOMIC_RELAXED)) /* chunk 0 says which pack it is */
-        want_payload(l, p, 0, SL_AGE_SEALED_CHUNK);
-    end *= SL_AGE_SEALED_CHUNK;
-    want_payload(l, p, first * SL_AGE_SEALED_CHUNK, end < all ? end : all);
-    sl_gate_unlock(l->gate);
+    sl_mutex_lock(reader->mutex);
+    if (!__atomic_load_n(&p->header_verified, __ATOMIC_RELAXED)) /* chunk 0 says which pack it is */
+        prefetch_payload_range(reader, p, 0, SL_AGE_ENCRYPTED_CHUNK_BYTES);
+    end *= SL_AGE_ENCRYPTED_CHUNK_BYTES;
+    prefetch_payload_range(reader, p, first * SL_AGE_ENCRYPTED_CHUNK_BYTES,
+                           end < payload_bytes ? end : payload_bytes);
+    sl_mutex_unlock(reader->mutex);
 }
 
-static sl_rc from_leaves(void *who, uint64_t at, size_t len, uint8_t *scratch, struct sl_view *ret,
-                         struct sl_err *err)
+static sl_rc read_payload_from_cache(void *ctx, uint64_t at, size_t len, uint8_t *scratch,
+                                     struct sl_view *ret, struct sl_err *err)
 {
-    struct look_pack *p = who;
-    sl_rc rc = sl_look_payload(p->l, p, at, len, scratch, err);
+    struct reader_pack *p = ctx;
+    sl_rc rc = sl_reader_read_payload(p->reader, p, at, len, scratch, err);
 
-    p->starved |= rc != SL_OK;
+    p->fetch_failed |= rc != SL_OK;
     *ret = (struct sl_view){ scratch, len };
     return rc;
 }
 
-static sl_rc open_chunks(struct sl_looking *l, struct look_pack *p, uint64_t offset, size_t bytes,
-                         uint8_t *to, struct sl_err *err)
+static sl_rc decrypt_pack_range(struct sl_reader *reader, struct reader_pack *p, uint64_t offset,
+                                size_t bytes, uint8_t *to, struct sl_err *err)
 {
-    const struct sl_restore_pack named = { l->in.vault, &p->at.session, &p->part,
-                                           &p->part.packs[0] };
+    const struct sl_restore_pack description = { reader->args.vault, &p->location.session, &p->part,
+                                                 &p->part.packs[0] };
 
-    p->starved = false;
-    if (p->opener == NULL)
-        SL_TRY(sl_restore_opener(&named, from_leaves, p, &p->opener, err));
-    __atomic_store_n(&p->known, true, __ATOMIC_RELAXED);
-    return sl_pack_read_into(p->opener, offset, bytes, to, err);
+    p->fetch_failed = false;
+    if (p->decryptor == NULL)
+        SL_TRY(
+            sl_restore_new_decryptor(&description, read_payload_from_cache, p, &p->decryptor, err));
+    __atomic_store_n(&p->header_verified, true, __ATOMIC_RELAXED);
+    return sl_pack_decrypt_into(p->decryptor, offset, bytes, to, err);
 }
 
 /* ---- every tag is right, and it does not open ---- */
 
-static void avoid(struct sl_looking *l, struct look_pack *p, uint32_t places)
+static void exclude_keepers(struct sl_reader *reader, struct reader_pack *p, uint32_t keeper_mask)
 {
-    sl_gate_lock(l->gate);
-    p->avoided = places;
-    sl_gate_unlock(l->gate);
-    sl_look_leaves_drop(l, p);
+    sl_mutex_lock(reader->mutex);
+    p->excluded_mask = keeper_mask;
+    sl_mutex_unlock(reader->mutex);
+    sl_reader_evict_pack_leaves(reader, p);
 }
 
-static sl_rc search(struct sl_looking *l, struct look_pack *p, uint64_t offset, size_t bytes,
-                    uint8_t *to, struct sl_err *err)
+static sl_rc retry_excluding_keepers(struct sl_reader *reader, struct reader_pack *p,
+                                     uint64_t offset, size_t bytes, uint8_t *to, struct sl_err *err)
 {
-    size_t count = l->in.vault->keeper_count;
+    size_t count = reader->args.vault->keeper_count;
 
-    for (size_t apart = 0; apart < count; apart++) { /* 0: one alone */
-        for (size_t i = 0; i + apart < count; i++) {
-            SL_TRY(sl_reporter_go_on(l->in.voice, err));
-            avoid(l, p, 1u << i | 1u << (i + apart));
-            if (open_chunks(l, p, offset, bytes, to, NULL) != SL_OK)
+    for (size_t distance = 0; distance < count; distance++) { /* 0: one alone */
+        for (size_t i = 0; i + distance < count; i++) {
+            SL_TRY(sl_reporter_check_cancelled(reader->args.reporter, err));
+            exclude_keepers(reader, p, 1u << i | 1u << (i + distance));
+            if (decrypt_pack_range(reader, p, offset, bytes, to, NULL) != SL_OK)
                 continue;
-            sl_gate_lock(l->gate);
-            sl_look_misfit(l, (unsigned)i);
-            if (apart > 0)
-                sl_look_misfit(l, (unsigned)(i + apart));
-            sl_gate_unlock(l->gate);
+            sl_mutex_lock(reader->mutex);
+            sl_reader_report_forged_shard(reader, (unsigned)i);
+            if (distance > 0)
+                sl_reader_report_forged_shard(reader, (unsigned)(i + distance));
+            sl_mutex_unlock(reader->mutex);
             /* Leaving a keeper out does not prove that it lies, so nobody is recorded for it. */
-            sl_restore_record_disputed(l->in.journal, &p->at);
+            sl_restore_record_disputed(reader->args.journal, &p->location);
             return SL_OK;
         }
     }
-    avoid(l, p, 0);
-    p->hopeless = true;
+    exclude_keepers(reader, p, 0);
+    p->undecryptable = true;
     return sl_fail(err, SL_E_BROKEN,
                    _("pack %ju of the footage is damaged: it cannot be decrypted from any "
                      "combination of its shards; run: safelight repair"),
-                   (uintmax_t)p->at.number);
+                   (uintmax_t)p->location.number);
 }
 
-sl_rc sl_look_pack_read(struct sl_looking *l, struct look_pack *p, uint64_t offset, size_t bytes,
-                        uint8_t *to, struct sl_err *err)
+sl_rc sl_reader_read_pack(struct sl_reader *reader, struct reader_pack *p, uint64_t offset,
+                          size_t bytes, uint8_t *to, struct sl_err *err)
 {
-    sl_gate_lock(p->mine);
-    sl_rc rc = open_chunks(l, p, offset, bytes, to, err);
-    if (rc == SL_E_BROKEN && !p->starved && !p->hopeless)
-        rc = search(l, p, offset, bytes, to, err);
-    sl_gate_unlock(p->mine);
+    sl_mutex_lock(p->decrypt_mutex);
+    sl_rc rc = decrypt_pack_range(reader, p, offset, bytes, to, err);
+    if (rc == SL_E_BROKEN && !p->fetch_failed && !p->undecryptable)
+        rc = retry_excluding_keepers(reader, p, offset, bytes, to, err);
+    sl_mutex_unlock(p->decrypt_mutex);
     return rc;
 }
 
 /* ---- beginning and end ---- */
 
-sl_rc sl_look_packs_start(struct sl_looking *l, struct sl_err *err)
+sl_rc sl_reader_init_packs(struct sl_reader *reader, struct sl_err *err)
 {
 
-    size_t most = l->in.low_memory ? LOOK_PACKS_LOW : LOOK_PACKS;
-    for (; l->pack_count < most; l->pack_count++) {
-        l->packs[l->pack_count].l = l;
-        SL_TRY(sl_gate_new(&l->packs[l->pack_count].mine, err));
+    size_t max_packs = reader->args.low_memory ? READER_PACKS_LOW : READER_PACKS;
+    for (; reader->pack_count < max_packs; reader->pack_count++) {
+        reader->packs[reader->pack_count].reader = reader;
+        SL_TRY(sl_mutex_new(&reader->packs[reader->pack_count].decrypt_mutex, err));
     }
     return SL_OK;
 }
 
-void sl_look_packs_end(struct sl_looking *l)
+void sl_reader_clear_packs(struct sl_reader *reader)
 {
-    for (size_t i = 0; i < l->pack_count; i++) {
-        close_pack(&l->packs[i]);
-        sl_gate_free(l->packs[i].mine);
+    for (size_t i = 0; i < reader->pack_count; i++) {
+        reset_pack_slot(&reader->packs[i]);
+        sl_mutex_free(reader->packs[i].decrypt_mutex);
     }
-    for (size_t i = 0; i < LOOK_PARTS; i++)
-        clear_part(&l->parts[i]);
+    for (size_t i = 0; i < READER_PARTS; i++)
+        clear_part(&reader->parts[i]);
 }

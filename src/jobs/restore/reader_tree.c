@@ -13,60 +13,64 @@
 
 #define NODES_MAX (UINT32_MAX - 1u)
 
-struct line {              /* of a manifest */
-    struct look_node node; /* without its place */
+struct tree_line {           /* of a manifest */
+    struct reader_node node; /* without its place */
     uint64_t from, until;
 };
 
-struct reading {
-    struct sl_looking *l;
+struct tree_builder {
+    struct sl_reader *reader;
     const struct sl_roll *roll;
-    struct look_files *f;
+    struct reader_files *files;
     struct sl_pager pager; /* its own: others go on looking meanwhile */
-    struct sl_roster lines;
-    struct sl_paged pieces; /* of the lines, in their order */
-    uint32_t count;         /* of nodes */
+    struct sl_name_index lines;
+    struct sl_paged extents; /* of the lines, in their order */
+    uint32_t node_count;     /* of nodes */
     /* The line at hand, and the one before it. */
-    char path[SL_ROSTER_NAME_MAX + 1], last[SL_ROSTER_NAME_MAX + 1];
-    struct above { /* the folders that lead to the last line, the roll first */
+    char path[SL_NAME_INDEX_NAME_MAX + 1], last_path[SL_NAME_INDEX_NAME_MAX + 1];
+    struct ancestor { /* the folders that lead to the last line, the roll first */
         uint32_t node;
-        size_t bytes; /* of its path */
-    } above[SL_PATH_MAX / 2 + 2];
+        size_t path_len; /* of its path */
+    } ancestors[SL_PATH_MAX / 2 + 2];
     size_t depth;
-    struct look_node file; /* the last line's, which may get more pieces */
+    struct reader_node file; /* the last line's, which may get more pieces */
     bool has_file;
 };
 
 /* ---- lines as they come ---- */
 
 /* Most pieces lie in the part that was named last. */
-static sl_rc part_of(struct look_files *f, const uint8_t entry[SL_SHA256_BYTES], uint32_t *ret,
-                     struct sl_err *err)
+static sl_rc find_or_add_part(struct reader_files *files, const uint8_t entry[SL_SHA256_BYTES],
+                              uint32_t *ret, struct sl_err *err)
 {
-    void *parts = f->parts;
-    size_t i = f->part_count;
+    void *parts = files->parts;
+    size_t i = files->part_count;
 
-    while (i > 0 && memcmp(f->parts[i - 1], entry, sizeof *f->parts) != 0)
+    while (i > 0 && memcmp(files->parts[i - 1], entry, sizeof *files->parts) != 0)
         i--;
     if (i == 0) {
-        SL_TRY(sl_grow(&parts, f->part_count, &f->part_room, sizeof *f->parts, err));
-        f->parts = parts;
-        memcpy(f->parts[f->part_count], entry, sizeof *f->parts);
-        i = ++f->part_count;
+        SL_TRY(sl_array_grow(&parts, files->part_count, &files->part_capacity, sizeof *files->parts,
+                             err));
+        files->parts = parts;
+        memcpy(files->parts[files->part_count], entry, sizeof *files->parts);
+        i = ++files->part_count;
     }
     *ret = (uint32_t)(i - 1);
     return SL_OK;
 }
 
-static sl_rc take_pieces(struct reading *r, const struct sl_manifest_line *in, struct sl_err *err)
+static sl_rc collect_line_extents(struct tree_builder *builder,
+                                  const struct sl_manifest_line *source, struct sl_err *err)
 {
-    uint64_t at = in->from;
+    uint64_t at = source->from;
 
-    for (size_t i = 0; i < in->extent_count; i++) {
-        const struct sl_extent *x = &in->extents[i];
-        struct look_piece p = { .at = at, .offset = x->offset, .bytes = x->bytes, .pack = x->pack };
-        SL_TRY(part_of(r->f, x->entry, &p.part, err));
-        SL_TRY(sl_paged_put(&r->pieces, &p, sizeof p, err));
+    for (size_t i = 0; i < source->extent_count; i++) {
+        const struct sl_extent *x = &source->extents[i];
+        struct reader_extent extent = {
+            .file_offset = at, .offset = x->offset, .bytes = x->bytes, .pack = x->pack
+        };
+        SL_TRY(find_or_add_part(builder->files, x->entry, &extent.part, err));
+        SL_TRY(sl_paged_append(&builder->extents, &extent, sizeof extent, err));
         at += x->bytes;
     }
     return SL_OK;
@@ -74,210 +78,222 @@ static sl_rc take_pieces(struct reading *r, const struct sl_manifest_line *in, s
 
 /* What lies in a folder is to stand right behind it: so a slash is sorted before any other letter.
  * No path has a NUL, which leaves room for that. */
-static char as_sorted(uint8_t c)
+static char encode_char_for_sorting(uint8_t c)
 {
     return (char)(c == '/' ? 1 : c < '/' ? c + 1 : c);
 }
 
-static char as_it_was(uint8_t c)
+static char decode_sorted_char(uint8_t c)
 {
     return (char)(c == 1 ? '/' : c <= '/' ? c - 1 : c);
 }
 
-static sl_rc take_line(void *who, const struct sl_manifest_line *in, struct sl_err *err)
+static sl_rc collect_manifest_line(void *ctx, const struct sl_manifest_line *source,
+                                   struct sl_err *err)
 {
-    struct reading *r = who;
-    const struct line l = { .from = in->from,
-                            .until = in->until,
-                            .node = { .folder = in->type == SL_MANIFEST_FOLDER,
-                                      .mode = in->mode,
-                                      .mtime_s = in->mtime_s,
-                                      .mtime_ns = in->mtime_ns,
-                                      .size = in->size,
-                                      .first_piece = r->pieces.len / sizeof(struct look_piece),
-                                      .piece_count = in->extent_count } };
+    struct tree_builder *builder = ctx;
+    const struct tree_line l = { .from = source->from,
+                                 .until = source->until,
+                                 .node = { .is_folder = source->type == SL_MANIFEST_FOLDER,
+                                           .mode = source->mode,
+                                           .mtime_s = source->mtime_s,
+                                           .mtime_ns = source->mtime_ns,
+                                           .size = source->size,
+                                           .first_extent =
+                                               builder->extents.len / sizeof(struct reader_extent),
+                                           .extent_count = source->extent_count } };
 
-    if (in->replaced && r->roll->whole) /* a made one stands in its place */
+    if (source->replaced && builder->roll->complete) /* a made one stands in its place */
         return SL_OK;
-    SL_TRY(sl_reporter_go_on(r->l->in.voice, err));
-    for (size_t i = 0; i < in->path_bytes; i++)
-        r->path[i] = as_sorted(in->path[i]);
-    SL_TRY(sl_roster_add(&r->lines, 0, (struct sl_view){ (uint8_t *)r->path, in->path_bytes }, &l,
-                         err));
-    return l.node.folder ? SL_OK : take_pieces(r, in, err);
+    SL_TRY(sl_reporter_check_cancelled(builder->reader->args.reporter, err));
+    for (size_t i = 0; i < source->path_bytes; i++)
+        builder->path[i] = encode_char_for_sorting(source->path[i]);
+    SL_TRY(sl_name_index_add(&builder->lines, 0,
+                             (struct sl_view){ (uint8_t *)builder->path, source->path_bytes }, &l,
+                             err));
+    return l.node.is_folder ? SL_OK : collect_line_extents(builder, source, err);
 }
 
 /* ---- as folders are walked ---- */
 
 /* It lies in the deepest folder, and is called by what follows that in `path`. */
-static sl_rc add_node(struct reading *r, struct look_node node, struct sl_view path,
+static sl_rc add_node(struct tree_builder *builder, struct reader_node node, struct sl_view path,
                       struct sl_err *err)
 {
-    const struct above up = r->above[r->depth - 1];
-    const size_t at = r->depth > 1 ? up.bytes + 1 : 0;
+    const struct ancestor parent = builder->ancestors[builder->depth - 1];
+    const size_t at = builder->depth > 1 ? parent.path_len + 1 : 0;
     struct sl_view name = { path.at + at, path.len - at };
-    char whole[SL_NAME_READ_MAX + 1], fits[SL_NAME_MAX + 1];
+    char full_name[SL_NAME_READ_MAX + 1], short_name[SL_NAME_MAX + 1];
 
     if (name.len > SL_NAME_MAX) {
-        (void)snprintf(whole, sizeof whole, "%.*s", (int)name.len, (const char *)name.at);
-        sl_short_name(whole, SL_NAME_MAX, fits);
-        name = sl_view_of(fits);
+        (void)snprintf(full_name, sizeof full_name, "%.*s", (int)name.len, (const char *)name.at);
+        sl_restore_shorten_name(full_name, SL_NAME_MAX, short_name);
+        name = sl_view_of(short_name);
     }
-    if (r->count == NODES_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("roll '%s' has too many files"), r->roll->name);
-    node.number = ++r->count;
-    if (node.folder)
-        r->above[r->depth++] = (struct above){ node.number, path.len };
-    return sl_roster_add(&r->f->nodes, up.node, name, &node, err);
+    if (builder->node_count == NODES_MAX)
+        return sl_fail(err, SL_E_BROKEN, _("roll '%s' has too many files"), builder->roll->name);
+    node.number = ++builder->node_count;
+    if (node.is_folder)
+        builder->ancestors[builder->depth++] = (struct ancestor){ node.number, path.len };
+    return sl_name_index_add(&builder->files->nodes, parent.node, name, &node, err);
 }
 
-static sl_rc end_file(struct reading *r, struct sl_err *err)
+static sl_rc flush_pending_file(struct tree_builder *builder, struct sl_err *err)
 {
-    const bool had = r->has_file;
+    const bool had_file = builder->has_file;
 
-    r->has_file = false;
-    return had ? add_node(r, r->file, sl_view_of(r->last), err) : SL_OK;
+    builder->has_file = false;
+    return had_file ? add_node(builder, builder->file, sl_view_of(builder->last_path), err) : SL_OK;
 }
 
 /* Every folder above it: a roll that is not whole may lack their lines. */
-static sl_rc come_to(struct reading *r, struct sl_view path, struct sl_err *err)
+static sl_rc enter_parent_folders(struct tree_builder *builder, struct sl_view path,
+                                  struct sl_err *err)
 {
-    const struct look_node made = { .folder = true, .mode = 0700, .mtime_s = r->roll->claimed };
+    const struct reader_node implied_folder = { .is_folder = true,
+                                                .mode = 0700,
+                                                .mtime_s = builder->roll->claimed_time };
     const uint8_t *slash = NULL;
 
-    for (; r->depth > 1; r->depth--) {
-        const size_t bytes = r->above[r->depth - 1].bytes;
-        if (bytes < path.len && path.at[bytes] == '/' && memcmp(r->last, path.at, bytes) == 0)
+    for (; builder->depth > 1; builder->depth--) {
+        const size_t bytes = builder->ancestors[builder->depth - 1].path_len;
+        if (bytes < path.len && path.at[bytes] == '/' &&
+            memcmp(builder->last_path, path.at, bytes) == 0)
             break;
     }
-    size_t at = r->depth > 1 ? r->above[r->depth - 1].bytes + 1 : 0;
+    size_t at = builder->depth > 1 ? builder->ancestors[builder->depth - 1].path_len + 1 : 0;
     while ((slash = memchr(path.at + at, '/', path.len - at)) != NULL) {
-        const struct sl_view up = { path.at, (size_t)(slash - path.at) };
-        SL_TRY(add_node(r, made, up, err));
-        at = up.len + 1;
+        const struct sl_view parent = { path.at, (size_t)(slash - path.at) };
+        SL_TRY(add_node(builder, implied_folder, parent, err));
+        at = parent.len + 1;
     }
     return SL_OK;
 }
 
-static sl_rc add_pieces(struct reading *r, const struct line *l, struct sl_err *err)
+static sl_rc append_file_extents(struct tree_builder *builder, const struct tree_line *l,
+                                 struct sl_err *err)
 {
     sl_rc rc = SL_OK;
 
-    sl_gate_lock(r->l->names);
-    for (size_t i = 0; rc == SL_OK && i < l->node.piece_count; i++) {
-        struct look_piece p;
-        sl_paged_read(&r->pieces, (l->node.first_piece + i) * sizeof p, &p, sizeof p);
-        rc = sl_paged_put(&r->f->pieces, &p, sizeof p, err);
+    sl_mutex_lock(builder->reader->tree_mutex);
+    for (size_t i = 0; rc == SL_OK && i < l->node.extent_count; i++) {
+        struct reader_extent extent;
+        sl_paged_read(&builder->extents, (l->node.first_extent + i) * sizeof extent, &extent,
+                      sizeof extent);
+        rc = sl_paged_append(&builder->files->extents, &extent, sizeof extent, err);
     }
-    sl_gate_unlock(r->l->names);
-    r->file.piece_count += l->node.piece_count;
+    sl_mutex_unlock(builder->reader->tree_mutex);
+    builder->file.extent_count += l->node.extent_count;
     return rc;
 }
 
 /* The next stretch of a file that was cut goes on behind the one before, which ends at *until, or
  * is left out. */
-static sl_rc add_line(struct reading *r, const struct line *l, uint64_t *until, struct sl_err *err)
+static sl_rc add_line_to_tree(struct tree_builder *builder, const struct tree_line *l,
+                              uint64_t *until, struct sl_err *err)
 {
-    const struct sl_view path = sl_view_of(r->path);
+    const struct sl_view path = sl_view_of(builder->path);
 
-    if (strcmp(r->path, ".") == 0) {
-        r->f->top.mtime_s = l->node.mtime_s;
-        r->f->top.mtime_ns = l->node.mtime_ns;
+    if (strcmp(builder->path, ".") == 0) {
+        builder->files->root.mtime_s = l->node.mtime_s;
+        builder->files->root.mtime_ns = l->node.mtime_ns;
         return SL_OK;
     }
-    if (strcmp(r->path, r->last) != 0) {
-        SL_TRY(end_file(r, err));
-        SL_TRY(come_to(r, path, err));
-        memcpy(r->last, r->path, path.len + 1);
-        if (l->node.folder)
-            return add_node(r, l->node, path, err);
-        r->file = l->node;
-        r->file.first_piece = r->f->pieces.len / sizeof(struct look_piece);
-        r->file.piece_count = *until = 0;
-        r->has_file = true;
+    if (strcmp(builder->path, builder->last_path) != 0) {
+        SL_TRY(flush_pending_file(builder, err));
+        SL_TRY(enter_parent_folders(builder, path, err));
+        memcpy(builder->last_path, builder->path, path.len + 1);
+        if (l->node.is_folder)
+            return add_node(builder, l->node, path, err);
+        builder->file = l->node;
+        builder->file.first_extent = builder->files->extents.len / sizeof(struct reader_extent);
+        builder->file.extent_count = *until = 0;
+        builder->has_file = true;
     }
-    if (!r->has_file || l->node.folder || l->from < *until)
+    if (!builder->has_file || l->node.is_folder || l->from < *until)
         return SL_OK;
     *until = l->until;
-    return add_pieces(r, l, err);
+    return append_file_extents(builder, l, err);
 }
 
-static sl_rc add_lines(struct reading *r, struct sl_err *err)
+static sl_rc add_sorted_lines_to_tree(struct tree_builder *builder, struct sl_err *err)
 {
     uint64_t until = 0;
-    struct line l;
+    struct tree_line l;
 
-    SL_TRY(sl_roster_settle(&r->lines, err));
-    for (size_t row = 0; row < r->lines.count; row++) {
-        const size_t bytes = sl_roster_name(&r->lines, row, r->path);
-        (void)sl_roster_note(&r->lines, row, &l);
-        SL_TRY(sl_pager_sound(&r->pager, err));
+    SL_TRY(sl_name_index_build(&builder->lines, err));
+    for (size_t row = 0; row < builder->lines.count; row++) {
+        const size_t bytes = sl_name_index_get_name(&builder->lines, row, builder->path);
+        (void)sl_name_index_get_value(&builder->lines, row, &l);
+        SL_TRY(sl_pager_status(&builder->pager, err));
         for (size_t i = 0; i < bytes; i++)
-            r->path[i] = as_it_was((uint8_t)r->path[i]);
-        SL_TRY(add_line(r, &l, &until, err));
+            builder->path[i] = decode_sorted_char((uint8_t)builder->path[i]);
+        SL_TRY(add_line_to_tree(builder, &l, &until, err));
     }
-    SL_TRY(sl_pager_sound(&r->pager, err));
-    return end_file(r, err);
+    SL_TRY(sl_pager_status(&builder->pager, err));
+    return flush_pending_file(builder, err);
 }
 
 /* ---- a roll ---- */
 
-void sl_look_files_free(struct sl_looking *l, struct look_files *f)
+void sl_reader_free_file_tree(struct sl_reader *reader, struct reader_files *files)
 {
-    if (f == NULL)
+    if (files == NULL)
         return;
-    sl_gate_lock(l->names);
-    sl_roster_clear(&f->nodes);
-    sl_paged_clear(&f->pieces);
-    sl_gate_unlock(l->names);
-    free(f->parts);
-    free(f);
+    sl_mutex_lock(reader->tree_mutex);
+    sl_name_index_clear(&files->nodes);
+    sl_paged_clear(&files->extents);
+    sl_mutex_unlock(reader->tree_mutex);
+    free(files->parts);
+    free(files);
 }
 
-static sl_rc fill(struct reading *r, struct sl_err *err)
+static sl_rc build_file_tree(struct tree_builder *builder, struct sl_err *err)
 {
-    const struct sl_restore_in in = { .os = r->l->in.os,
-                                      .voice = r->l->in.voice,
-                                      .vault = r->l->in.vault,
-                                      .journal = r->l->in.journal,
-                                      .roll = r->roll,
-                                      .low_memory = r->l->in.low_memory };
+    const struct sl_restore_args args = { .os = builder->reader->args.os,
+                                          .reporter = builder->reader->args.reporter,
+                                          .vault = builder->reader->args.vault,
+                                          .journal = builder->reader->args.journal,
+                                          .roll = builder->roll,
+                                          .low_memory = builder->reader->args.low_memory };
 
-    r->f = calloc(1, sizeof *r->f);
-    SL_TRY(sl_have(r->f, err));
-    r->f->top = (struct look_node){ .folder = true, .mode = 0700, .mtime_s = r->roll->claimed };
-    r->f->nodes = sl_roster_new(&r->l->pager, sizeof(struct look_node));
-    r->f->pieces.pager = &r->l->pager;
-    sl_rc rc = sl_restore_pieces(&in, take_line, r, err);
+    builder->files = calloc(1, sizeof *builder->files);
+    SL_TRY(sl_check_alloc(builder->files, err));
+    builder->files->root = (struct reader_node){ .is_folder = true,
+                                                 .mode = 0700,
+                                                 .mtime_s = builder->roll->claimed_time };
+    builder->files->nodes = sl_name_index_new(&builder->reader->pager, sizeof(struct reader_node));
+    builder->files->extents.pager = &builder->reader->pager;
+    sl_rc rc = sl_restore_list_extents(&args, collect_manifest_line, builder, err);
     if (rc != SL_OK && rc != SL_E_MISSING) /* a roll without files is a folder without any */
         return rc;
-    SL_TRY(add_lines(r, err));
-    sl_gate_lock(r->l->names);
-    rc = sl_roster_settle(&r->f->nodes, err);
-    sl_gate_unlock(r->l->names);
+    SL_TRY(add_sorted_lines_to_tree(builder, err));
+    sl_mutex_lock(builder->reader->tree_mutex);
+    rc = sl_name_index_build(&builder->files->nodes, err);
+    sl_mutex_unlock(builder->reader->tree_mutex);
     return rc;
 }
 
-sl_rc sl_look_files_read(struct sl_looking *l, const struct sl_roll *roll, struct look_files **ret,
-                         struct sl_err *err)
+sl_rc sl_reader_load_file_tree(struct sl_reader *reader, const struct sl_roll *roll,
+                               struct reader_files **ret, struct sl_err *err)
 {
-    struct reading *r = calloc(1, sizeof *r);
+    struct tree_builder *builder = calloc(1, sizeof *builder);
 
-    SL_TRY(sl_have(r, err));
-    r->l = l;
-    r->roll = roll;
-    r->depth = 1;
-    r->pager.aside = l->in.aside;
-    r->pieces.pager = &r->pager;
-    r->lines = sl_roster_new(&r->pager, sizeof(struct line));
-    sl_rc rc = fill(r, err);
+    SL_TRY(sl_check_alloc(builder, err));
+    builder->reader = reader;
+    builder->roll = roll;
+    builder->depth = 1;
+    builder->pager.spill = reader->args.spill;
+    builder->extents.pager = &builder->pager;
+    builder->lines = sl_name_index_new(&builder->pager, sizeof(struct tree_line));
+    sl_rc rc = build_file_tree(builder, err);
     if (rc == SL_OK)
-        *ret = SL_TAKE(r->f);
-    sl_look_files_free(l, r->f);
-    sl_roster_clear(&r->lines);
-    sl_paged_clear(&r->pieces);
-    sl_pager_clear(&r->pager);
-    sl_wipe(r, sizeof *r);
-    free(r);
+        *ret = SL_TAKE(builder->files);
+    sl_reader_free_file_tree(reader, builder->files);
+    sl_name_index_clear(&builder->lines);
+    sl_paged_clear(&builder->extents);
+    sl_pager_clear(&builder->pager);
+    sl_wipe(builder, sizeof *builder);
+    free(builder);
     return rc;
 }

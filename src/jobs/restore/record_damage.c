@@ -8,53 +8,57 @@
 #include "home/lost_keepers.h"
 #include "transfer/findings.h"
 
-static struct sl_item item_of(const struct sl_pack_at *pack)
+static struct sl_item_id findings_key_of_pack(const struct sl_pack_ref *pack)
 {
-    return sl_item_of(pack->session.session, pack->number);
+    return sl_item_id_make(pack->session.session, pack->number);
 }
 
-bool sl_restore_is_disputed(const struct sl_journal *j, const struct sl_pack_at *pack)
+bool sl_restore_is_disputed(const struct sl_journal *j, const struct sl_pack_ref *pack)
 {
-    return sl_findings_disputed(j->findings, item_of(pack), 1);
+    return sl_findings_has_disputed_pack(j->findings, findings_key_of_pack(pack), 1);
 }
 
-static bool all_answered(const struct sl_vault *v, const struct sl_pack_at *pack,
-                         const struct sl_gathered *got)
+static bool all_keepers_answered(const struct sl_vault *v, const struct sl_pack_ref *pack,
+                                 const struct sl_fetched_shards *fetched)
 {
     for (size_t i = 0; i < v->keeper_count; i++) {
         uint8_t number = 0;
-        bool given = false;
-        if (!sl_vault_lost(v, i) && sl_shard_of(&pack->session, &v->keepers[i], &number, &given) &&
-            (!got->said[i].over || got->said[i].held == SL_HELD_UNHEARD))
+        bool assigned = false;
+        if (!sl_vault_keeper_is_lost(v, i) &&
+            sl_fetch_find_shard_number(&pack->session, &v->keepers[i], &number, &assigned) &&
+            (!fetched->results[i].finished || fetched->results[i].state == SL_COPY_UNREACHABLE))
             return false;
     }
     return true;
 }
 
-void sl_restore_record(const struct sl_journal *j, const struct sl_pack_at *pack,
-                       const struct sl_gathered *got, uint32_t misfits, bool compared)
+void sl_restore_record_findings(const struct sl_journal *j, const struct sl_pack_ref *pack,
+                                const struct sl_fetched_shards *fetched, uint32_t forged_mask,
+                                bool compared)
 {
     for (size_t i = 0; i < j->vault->keeper_count; i++) {
-        const struct sl_said *said = &got->said[i];
-        if ((misfits >> i & 1) != 0)
-            sl_findings_forgery(j->findings, i, item_of(pack));
-        else if (said->over && (said->held == SL_HELD_LIES || said->unread))
-            sl_findings_damage(j->findings, SL_FOUND_DAMAGED_SHARD, i, item_of(pack), true);
+        const struct sl_shard_result *result = &fetched->results[i];
+        if ((forged_mask >> i & 1) != 0)
+            sl_findings_record_forgery(j->findings, i, findings_key_of_pack(pack));
+        else if (result->finished && (result->state == SL_COPY_ALTERED || result->unreadable))
+            sl_findings_set_damaged(j->findings, SL_FOUND_DAMAGED_SHARD, i,
+                                    findings_key_of_pack(pack), true);
     }
-    if (compared && misfits == 0 && all_answered(j->vault, pack, got))
-        sl_findings_dispute(j->findings, item_of(pack), false);
+    if (compared && forged_mask == 0 && all_keepers_answered(j->vault, pack, fetched))
+        sl_findings_set_pack_disputed(j->findings, findings_key_of_pack(pack), false);
 }
 
-void sl_restore_record_damaged(const struct sl_journal *j, const struct sl_pack_at *pack,
-                               size_t place)
+void sl_restore_record_damaged(const struct sl_journal *j, const struct sl_pack_ref *pack,
+                               size_t keeper_index)
 {
-    sl_findings_damage(j->findings, SL_FOUND_DAMAGED_SHARD, place, item_of(pack), true);
+    sl_findings_set_damaged(j->findings, SL_FOUND_DAMAGED_SHARD, keeper_index,
+                            findings_key_of_pack(pack), true);
     sl_findings_save_or_warn(j->findings);
 }
 
-void sl_restore_record_disputed(const struct sl_journal *j, const struct sl_pack_at *pack)
+void sl_restore_record_disputed(const struct sl_journal *j, const struct sl_pack_ref *pack)
 {
     if (!sl_restore_is_disputed(j, pack))
-        sl_findings_dispute(j->findings, item_of(pack), true);
+        sl_findings_set_pack_disputed(j->findings, findings_key_of_pack(pack), true);
     sl_findings_save_or_warn(j->findings);
 }

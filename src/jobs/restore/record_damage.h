@@ -8,14 +8,15 @@
 #include "transfer/fetch.h"
 
 /* Returns whether the pack is recorded as disputed. A restore then reads all its shards. */
-bool sl_restore_is_disputed(const struct sl_journal *j, const struct sl_pack_at *pack);
+bool sl_restore_is_disputed(const struct sl_journal *j, const struct sl_pack_ref *pack);
 
-/* `misfits`: the keepers whose shard decryption showed to be false. `compared`: the pack was
- * decrypted, and every shard in `got` was compared with it. */
-void sl_restore_record(const struct sl_journal *j, const struct sl_pack_at *pack,
-                       const struct sl_gathered *got, uint32_t misfits, bool compared);
+/* `forged_mask`: the keepers whose shard decryption showed to be false. `compared`: the pack was
+ * decrypted, and every shard in `fetched` was compared with it. */
+void sl_restore_record_findings(const struct sl_journal *j, const struct sl_pack_ref *pack,
+                                const struct sl_fetched_shards *fetched, uint32_t forged_mask,
+                                bool compared);
 
 /* For a mount, which reads single leaves and may run for days: these save at once. */
-void sl_restore_record_damaged(const struct sl_journal *j, const struct sl_pack_at *pack,
-                               size_t place);
-void sl_restore_record_disputed(const struct sl_journal *j, const struct sl_pack_at *pack);
+void sl_restore_record_damaged(const struct sl_journal *j, const struct sl_pack_ref *pack,
+                               size_t keeper_index);
+void sl_restore_record_disputed(const struct sl_journal *j, const struct sl_pack_ref *pack);

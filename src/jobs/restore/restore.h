@@ -16,16 +16,16 @@
 
 /* Files that are listed, selected and written under another path than their stored one. */
 struct sl_restore_renames {
-    struct sl_roster stored; /* of sl_restore_rename; the group is the roll's index */
+    struct sl_name_index stored; /* of sl_restore_rename; the group is the roll's index */
     struct sl_paged paths;
 };
 struct sl_restore_rename { /* where the new path is in `paths`; at most SL_PATH_MAX bytes */
     size_t at, bytes;
 };
 
-struct sl_restore_in {
+struct sl_restore_args {
     const struct sl_os *os;
-    const struct sl_reporter *voice;
+    const struct sl_reporter *reporter;
     struct sl_home *home; /* where long lists are spilled; NULL: keep them in memory */
     const struct sl_vault *vault;
     struct sl_journal *journal; /* loaded thoroughly */
@@ -34,12 +34,12 @@ struct sl_restore_in {
     struct sl_view path;
     /* Restore only the `path_count` distinct files and folders in this group of the roster, with
      * their contents. NULL: use `path`. */
-    const struct sl_roster *paths;
+    const struct sl_name_index *paths;
     uint32_t path_group;
     size_t path_count;
     const struct sl_restore_renames *renames; /* or NULL */
     const char *dest;                         /* folder; created if it is missing */
-    const char *under;                        /* folder within dest ("A001"), or NULL */
+    const char *subfolder;                    /* folder within dest ("A001"), or NULL */
     bool dry_run, one_thread, low_memory;
     /* omit generated files, because the roll is restored beside another roll's files */
     bool card_only;
@@ -47,44 +47,47 @@ struct sl_restore_in {
     bool whole_shards_only;
     /* Optional: called for each file that was restored or found intact. One thread at a time calls
      * it, and never while another reads `paths`. */
-    void (*file_done)(void *who, uint32_t path_group, struct sl_view path);
-    void *who;
+    void (*file_done)(void *ctx, uint32_t path_group, struct sl_view path);
+    void *ctx;
 };
 
 /* Adds to *ret the requested bytes that are not yet at the destination, judging by name and length.
  * Writes nothing; in->dest need not exist. */
-sl_rc sl_restore_lacking(const struct sl_restore_in *in, uint64_t *ret, struct sl_err *err);
+sl_rc sl_restore_count_bytes_needed(const struct sl_restore_args *args, uint64_t *ret,
+                                    struct sl_err *err);
 
 /* Restores one roll, and adds the results to *ret.
  *   - SL_OK: every requested byte is correct.
  *   - SL_E_BROKEN: something could not be rebuilt; the rest was restored.
  *   - SL_E_SYSTEM: something could not be written; the rest was restored.
  *   - SL_E_MISSING: the roll has no such path. */
-sl_rc sl_restore_run(const struct sl_restore_in *in, struct sl_restored *ret, struct sl_err *err);
-
-/* Calls `each` for every line of a roll's manifests, in the card's order (for ls). A file split
- * between parts appears once, with the line of its last part. */
-typedef sl_rc sl_restore_each(void *who, const struct sl_manifest_line *line, struct sl_err *err);
-sl_rc sl_restore_walk(const struct sl_restore_in *in, sl_restore_each *each, void *who,
+sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *ret,
                       struct sl_err *err);
 
-/* Like sl_restore_walk(), but passes all lines as the parts store them. A split file appears once
- * per part, with its extents. Every extent names the entry of the part that has its pack, even if
- * that is its own part. */
-sl_rc sl_restore_pieces(const struct sl_restore_in *in, sl_restore_each *each, void *who,
-                        struct sl_err *err);
+/* Calls `callback` for every line of a roll's manifests, in the card's order (for ls). A file split
+ * between parts appears once, with the line of its last part. */
+typedef sl_rc sl_restore_line_fn(void *ctx, const struct sl_manifest_line *line,
+                                 struct sl_err *err);
+sl_rc sl_restore_list_files(const struct sl_restore_args *args, sl_restore_line_fn *callback,
+                            void *ctx, struct sl_err *err);
+
+/* Like sl_restore_list_files(), but passes all lines as the parts store them. A split file appears
+ * once per part, with its extents. Every extent names the entry of the part that has its pack, even
+ * if that is its own part. */
+sl_rc sl_restore_list_extents(const struct sl_restore_args *args, sl_restore_line_fn *callback,
+                              void *ctx, struct sl_err *err);
 
 /* Receives a roll's generated files: `put` gets the data in order, and `end` is called once the
  * whole file matches the hash in the manifest. */
-struct sl_restore_reader {
-    void *who;
-    sl_rc (*put)(void *who, struct sl_view path, struct sl_view bytes, struct sl_err *err);
-    sl_rc (*end)(void *who, struct sl_view path, struct sl_err *err);
+struct sl_restore_generated_sink {
+    void *ctx;
+    sl_rc (*put)(void *ctx, struct sl_view path, struct sl_view bytes, struct sl_err *err);
+    sl_rc (*end)(void *ctx, struct sl_view path, struct sl_err *err);
 };
-/* Streams the roll's generated files of kind `word` (such as "report"), one after another. Nothing
+/* Streams the roll's generated files of kind `kind` (such as "report"), one after another. Nothing
  * is written. SL_E_MISSING: the roll has none. SL_E_BROKEN: something could not be rebuilt. */
-sl_rc sl_restore_read(const struct sl_restore_in *in, const char *word,
-                      const struct sl_restore_reader *to, struct sl_err *err);
+sl_rc sl_restore_stream_generated(const struct sl_restore_args *args, const char *kind,
+                                  const struct sl_restore_generated_sink *sink, struct sl_err *err);
 
 struct sl_restore_file {
     struct sl_view path; /* relative to the card */
@@ -95,68 +98,73 @@ struct sl_restore_file {
 /* Receives streamed files. For a single file, `begin` gets its length before anything is fetched.
  * For several, `file` announces each. `put` then gets the bytes in order. Called by one thread at a
  * time. */
-struct sl_restore_taker {
-    void *who;
-    sl_rc (*begin)(void *who, uint64_t bytes, struct sl_err *err); /* for one file */
+struct sl_restore_sink {
+    void *ctx;
+    sl_rc (*begin)(void *ctx, uint64_t bytes, struct sl_err *err); /* for one file */
     /* for several files */
-    sl_rc (*file)(void *who, const struct sl_restore_file *f, struct sl_err *err);
-    sl_rc (*put)(void *who, struct sl_view bytes, struct sl_err *err);
+    sl_rc (*file)(void *ctx, const struct sl_restore_file *f, struct sl_err *err);
+    sl_rc (*put)(void *ctx, struct sl_view bytes, struct sl_err *err);
 };
-/* Streams the file at in->path, and writes nothing. Adds to *ret like sl_restore_run().
+/* Streams the file at in->path, and writes nothing. Adds to *ret like sl_restore_roll().
  *   - SL_OK: all of it was delivered (unless in->dry_run) and matches the manifest's hash.
  *   - SL_E_MISSING: the roll has no such path.
  *   - SL_E_USAGE: the path is a folder.
  *   - SL_E_BROKEN: the file cannot be rebuilt.
  *   - SL_E_RETRY: it cannot be rebuilt at present, and a keeper is unreachable. */
-sl_rc sl_restore_one(const struct sl_restore_in *in, const struct sl_restore_taker *to,
-                     struct sl_restored *ret, struct sl_err *err);
+sl_rc sl_restore_stream_file(const struct sl_restore_args *args, const struct sl_restore_sink *sink,
+                             struct sl_restored *ret, struct sl_err *err);
 
 /* Streams the files in->paths, which must all be files of the roll, in the order of their packs.
- * Writes nothing. Adds to *ret and fails like sl_restore_one(), stopping at the first file that
- * cannot be rebuilt. */
-sl_rc sl_restore_several(const struct sl_restore_in *in, const struct sl_restore_taker *to,
-                         struct sl_restored *ret, struct sl_err *err);
+ * Writes nothing. Adds to *ret and fails like sl_restore_stream_file(), stopping at the first file
+ * that cannot be rebuilt. */
+sl_rc sl_restore_stream_files(const struct sl_restore_args *args,
+                              const struct sl_restore_sink *sink, struct sl_restored *ret,
+                              struct sl_err *err);
 
 /* A pack as its part describes it, for a caller that has any k of its shards. */
 struct sl_restore_pack {
     const struct sl_vault *vault;
-    const struct sl_session_brief *session;
+    const struct sl_session_summary *session;
     const struct sl_part *part;
-    const struct sl_part_pack *named; /* an element of `part` */
+    const struct sl_part_pack *pack; /* an element of `part` */
 };
-struct sl_slices;
-struct sl_pack_opener;
+struct sl_shard_slices;
+struct sl_pack_decryptor;
 /* Opens the pack for decryption with the vault's key for its locker, from the slices from[0..k) of
  * the shards have[0..k). Both arrays and *slices must outlive *ret, which the caller owns. */
-sl_rc sl_restore_open(const struct sl_restore_pack *p, const uint8_t *have,
-                      const uint8_t *const *from, struct sl_slices *slices,
-                      struct sl_pack_opener **ret, struct sl_err *err);
+sl_rc sl_restore_decryptor_for_shards(const struct sl_restore_pack *p, const uint8_t *shard_numbers,
+                                      const uint8_t *const *from, struct sl_shard_slices *slices,
+                                      struct sl_pack_decryptor **ret, struct sl_err *err);
 
-struct sl_gap {        /* shards that a keeper does not report as complete */
-    uint64_t lacks;    /* missing, although assigned to it */
-    uint64_t unfilled; /* missing because it was added later */
-    uint64_t cut;      /* present with the wrong length, so altered */
+struct sl_restore_missing { /* shards that a keeper does not report as complete */
+    uint64_t missing;       /* missing, although assigned to it */
+    uint64_t unfilled;      /* missing because it was added later */
+    uint64_t wrong_length;  /* present with the wrong length, so altered */
 };
-/* Counts the shards of one roll that keeper `place` lacks. If the keeper's list is long, a few
- * shards are queried individually instead; `room` is the storage for that list. Uses the journal's
- * handle, so only one thread at a time may call it for a keeper. Fails if the keeper does not
- * respond, and *ret is then undefined. */
-sl_rc sl_restore_gap(const struct sl_journal *j, size_t place, const struct sl_inventory_room *room,
-                     const struct sl_roll *roll, struct sl_gap *ret, struct sl_err *err);
+/* Counts the shards of one roll that keeper `keeper_index` lacks. If the keeper's list is long, a
+ * few shards are queried individually instead; `storage` is the storage for that list. Uses the
+ * journal's handle, so only one thread at a time may call it for a keeper. Fails if the keeper does
+ * not respond, and *ret is then undefined. */
+sl_rc sl_restore_count_missing_shards(const struct sl_journal *j, size_t keeper_index,
+                                      const struct sl_inventory_args *storage,
+                                      const struct sl_roll *roll, struct sl_restore_missing *ret,
+                                      struct sl_err *err);
 
-struct sl_gaps {
-    struct sl_gap sum;
+struct sl_restore_missing_all {
+    struct sl_restore_missing sum;
     struct sl_table rolls;     /* ascending indices of trusted rolls with missing shards */
     struct sl_pack_runs packs; /* the packs of those shards, settled */
     uint64_t listed;           /* shards that the keeper lists, of any roll */
 };
-void sl_gaps_clear(struct sl_gaps *g);
-/* Like sl_restore_gap(), for all rolls, using the keeper's list. The caller clears *ret. */
-sl_rc sl_restore_gaps(const struct sl_journal *j, size_t place,
-                      const struct sl_inventory_room *room, struct sl_gaps *ret,
-                      struct sl_err *err);
+void sl_restore_missing_all_clear(struct sl_restore_missing_all *missing);
+/* Like sl_restore_count_missing_shards(), for all rolls, using the keeper's list. The caller clears
+ * *ret. */
+sl_rc sl_restore_find_missing_shards(const struct sl_journal *j, size_t keeper_index,
+                                     const struct sl_inventory_args *storage,
+                                     struct sl_restore_missing_all *ret, struct sl_err *err);
 
 /* Checks whether the keeper has its shard of one randomly chosen pack of `packs`; true if there are
- * no packs. Threading and failures are as for sl_restore_gap(). */
-sl_rc sl_restore_has_one(const struct sl_journal *j, size_t place, const struct sl_pack_runs *packs,
-                         bool *ret, struct sl_err *err);
+ * no packs. Threading and failures are as for sl_restore_count_missing_shards(). */
+sl_rc sl_restore_probe_random_shard(const struct sl_journal *j, size_t keeper_index,
+                                    const struct sl_pack_runs *packs, bool *ret,
+                                    struct sl_err *err);

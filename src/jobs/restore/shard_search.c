@@ -9,13 +9,14 @@
 #include "restore/internal.h"
 
 /* Put shard `in` (an index beyond the first `need`) in the place of `out` and try. */
-static bool try_one(const struct sl_gathered *g, unsigned need, sl_swap_try *opens, void *who,
-                    unsigned *chosen)
+static bool try_swapping_one_shard(const struct sl_fetched_shards *fetched, unsigned need,
+                                   sl_restore_try_shards_fn *try_decrypt, void *ctx,
+                                   unsigned *chosen)
 {
     for (unsigned out = 0; out < need; out++) {
-        for (unsigned in = need; in < g->count; in++) {
+        for (unsigned in = need; in < fetched->count; in++) {
             chosen[out] = in;
-            if (opens(who, g, chosen))
+            if (try_decrypt(ctx, fetched, chosen))
                 return true;
         }
         chosen[out] = out;
@@ -23,14 +24,15 @@ static bool try_one(const struct sl_gathered *g, unsigned need, sl_swap_try *ope
     return false;
 }
 
-static bool try_pair(const struct sl_gathered *g, sl_swap_try *opens, void *who, unsigned *chosen,
-                     unsigned need, unsigned out1, unsigned out2)
+static bool try_swapping_two_shards(const struct sl_fetched_shards *fetched,
+                                    sl_restore_try_shards_fn *try_decrypt, void *ctx,
+                                    unsigned *chosen, unsigned need, unsigned out1, unsigned out2)
 {
-    for (unsigned in1 = need; in1 < g->count; in1++) {
-        for (unsigned in2 = in1 + 1; in2 < g->count; in2++) {
+    for (unsigned in1 = need; in1 < fetched->count; in1++) {
+        for (unsigned in2 = in1 + 1; in2 < fetched->count; in2++) {
             chosen[out1] = in1;
             chosen[out2] = in2;
-            if (opens(who, g, chosen))
+            if (try_decrypt(ctx, fetched, chosen))
                 return true;
         }
     }
@@ -39,16 +41,17 @@ static bool try_pair(const struct sl_gathered *g, sl_swap_try *opens, void *who,
     return false;
 }
 
-bool sl_swap_search(const struct sl_gathered *g, unsigned need, sl_swap_try *opens, void *who,
-                    unsigned *chosen)
+bool sl_restore_find_valid_shards(const struct sl_fetched_shards *fetched, unsigned need,
+                                  sl_restore_try_shards_fn *try_decrypt, void *ctx,
+                                  unsigned *chosen)
 {
     for (unsigned i = 0; i < need; i++)
         chosen[i] = i;
-    if (try_one(g, need, opens, who, chosen))
+    if (try_swapping_one_shard(fetched, need, try_decrypt, ctx, chosen))
         return true;
     for (unsigned a = 0; a < need; a++)
         for (unsigned b = a + 1; b < need; b++)
-            if (try_pair(g, opens, who, chosen, need, a, b))
+            if (try_swapping_two_shards(fetched, try_decrypt, ctx, chosen, need, a, b))
                 return true;
     return false;
 }

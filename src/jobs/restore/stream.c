@@ -11,108 +11,110 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-sl_rc sl_hand_lacks(const struct restore *r, const char *why, struct sl_err *err)
+sl_rc sl_restore_fail_missing_data(const struct restore *r, const char *reason, struct sl_err *err)
 {
-    bool away = false;
+    bool unreachable = false;
 
-    for (unsigned i = 0; i < r->ret->keeper_count; i++)
-        away |= r->ret->keepers[i].away;
-    return away ? sl_fail(err, SL_E_RETRY,
-                          _("%s\n"
-                            "  an unreachable keeper may have the missing data: try again later"),
-                          why)
-                : sl_fail(err, SL_E_BROKEN, "%s", why);
+    for (unsigned i = 0; i < r->result->keeper_count; i++)
+        unreachable |= r->result->keepers[i].away;
+    return unreachable
+               ? sl_fail(err, SL_E_RETRY,
+                         _("%s\n"
+                           "  an unreachable keeper may have the missing data: try again later"),
+                         reason)
+               : sl_fail(err, SL_E_BROKEN, "%s", reason);
 }
 
 /* at->offset: of a file that a part's end cut, what was handed over of it. */
-static sl_rc begin_line(struct restore *r, const struct plan_line *l, struct sl_err *err)
+static sl_rc begin_streamed_file(struct restore *r, const struct plan_line *l, struct sl_err *err)
 {
-    struct place_in_plan *at = &r->writing;
+    struct plan_cursor *cursor = &r->write_cursor;
 
-    if (l->from != at->offset)
-        return sl_hand_lacks(r,
-                             at->offset > 0 ? _("the end of a file is missing")
-                                            : _("the beginning of this file could not be restored"),
-                             err);
+    if (l->from != cursor->offset)
+        return sl_restore_fail_missing_data(
+            r,
+            cursor->offset > 0 ? _("the end of a file is missing")
+                               : _("the beginning of this file could not be restored"),
+            err);
     if (l->from > 0)
         return SL_OK;
     sl_sha256_restart(r->hash);
-    if (r->taker->file == NULL)
+    if (r->sink->file == NULL)
         return SL_OK;
-    const struct sl_restore_file file = { .path = sl_plan_path(r->plan, l),
+    const struct sl_restore_file file = { .path = sl_restore_line_path(r->plan, l),
                                           .bytes = l->size,
                                           .mode = l->mode,
                                           .mtime_s = l->mtime_s,
                                           .mtime_ns = l->mtime_ns };
-    return r->taker->file(r->taker->who, &file, err);
+    return r->sink->file(r->sink->ctx, &file, err);
 }
 
-static sl_rc end_line(struct restore *r, const struct plan_line *l, struct sl_err *err)
+static sl_rc finish_streamed_file(struct restore *r, const struct plan_line *l, struct sl_err *err)
 {
-    SL_TRY(sl_line_hash_agrees(r, l, err));
+    SL_TRY(sl_restore_check_file_hash(r, l, err));
     if (l->until < l->size)
         return SL_OK;
-    r->writing.offset = 0;
-    r->ret->files++;
-    r->ret->bytes += l->size;
+    r->write_cursor.offset = 0;
+    r->result->files++;
+    r->result->bytes += l->size;
     return SL_OK;
 }
 
 /* All that lies in packs up to this one; NULL: the rest, which lies in none. */
-static sl_rc hand_pack(struct restore *r, const struct cargo *c, struct sl_err *err)
+static sl_rc stream_pack(struct restore *r, const struct pack_job *pack_job, struct sl_err *err)
 {
-    struct place_in_plan *at = &r->writing;
+    struct plan_cursor *cursor = &r->write_cursor;
     const struct plan *p = r->plan;
 
-    for (; at->line < p->count; at->line++, at->extent = 0) {
-        const struct plan_line *l = &p->lines[at->line];
+    for (; cursor->line < p->count; cursor->line++, cursor->extent = 0) {
+        const struct plan_line *l = &p->lines[cursor->line];
         if (!l->wanted)
             continue;
-        if (at->extent == 0 && l->extent_count > 0 &&
-            (c == NULL || p->extents[l->first_extent].stop > c->stop))
+        if (cursor->extent == 0 && l->extent_count > 0 &&
+            (pack_job == NULL || p->extents[l->first_extent].step > pack_job->step))
             return SL_OK;
-        if (at->extent == 0)
-            SL_TRY(begin_line(r, l, err));
-        for (; at->extent < l->extent_count; at->extent++) {
-            const struct plan_extent *e = &p->extents[l->first_extent + at->extent];
-            if (c == NULL || e->stop > c->stop)
+        if (cursor->extent == 0)
+            SL_TRY(begin_streamed_file(r, l, err));
+        for (; cursor->extent < l->extent_count; cursor->extent++) {
+            const struct plan_extent *e = &p->extents[l->first_extent + cursor->extent];
+            if (pack_job == NULL || e->step > pack_job->step)
                 return SL_OK;
-            if (c->failed)
-                return sl_hand_lacks(r, c->why, err);
-            struct sl_view bytes = { c->content + e->offset, e->bytes };
-            sl_sha256_put(r->hash, bytes);
-            SL_TRY(r->taker->put(r->taker->who, bytes, err));
-            at->offset += e->bytes;
+            if (pack_job->failed)
+                return sl_restore_fail_missing_data(r, pack_job->reason, err);
+            struct sl_view bytes = { pack_job->content + e->offset, e->bytes };
+            sl_sha256_update(r->hash, bytes);
+            SL_TRY(r->sink->put(r->sink->ctx, bytes, err));
+            cursor->offset += e->bytes;
         }
-        SL_TRY(end_line(r, l, err));
+        SL_TRY(finish_streamed_file(r, l, err));
     }
     return SL_OK;
 }
 
-static sl_rc hand(void *job, void *item, struct sl_line *line, struct sl_err *err)
+static sl_rc stream_stage(void *ctx, void *item, struct sl_pipeline *pipeline, struct sl_err *err)
 {
-    struct restore *r = job;
-    struct cargo *c = item;
+    struct restore *r = ctx;
+    struct pack_job *pack_job = item;
 
-    (void)line;
-    r->early_write[c->stop % CARGOES_MAX] = c;
-    while ((c = r->early_write[r->next_write % CARGOES_MAX]) != NULL) {
-        r->early_write[r->next_write++ % CARGOES_MAX] = NULL;
-        sl_fetch_tell(r, c);
-        SL_TRY(hand_pack(r, c, err));
-        sl_restore_land(r);
+    (void)pipeline;
+    r->reorder_slots[pack_job->step % PACK_JOBS_MAX] = pack_job;
+    while ((pack_job = r->reorder_slots[r->next_write % PACK_JOBS_MAX]) != NULL) {
+        r->reorder_slots[r->next_write++ % PACK_JOBS_MAX] = NULL;
+        sl_restore_add_keeper_results(r, pack_job);
+        SL_TRY(stream_pack(r, pack_job, err));
+        sl_restore_mark_pack_done(r);
     }
     return SL_OK;
 }
 
-static const struct sl_stage STAGES[] = {
+static const struct sl_pipeline_stage STAGES[] = {
     /* work              workers        waiting */
-    { sl_restore_want, 1, 0 },
-    { sl_restore_fetch, FETCH_WORKERS, CARGOES_MAX },
-    { hand, 1, CARGOES_MAX },
+    { sl_restore_schedule_stage, 1, 0 },
+    { sl_restore_fetch_stage, FETCH_WORKERS, PACK_JOBS_MAX },
+    { stream_stage, 1, PACK_JOBS_MAX },
 };
 
-static size_t count_wanted(const struct plan *p)
+static size_t count_wanted_lines(const struct plan *p)
 {
     size_t wanted = 0;
 
@@ -121,14 +123,15 @@ static size_t count_wanted(const struct plan *p)
     return wanted;
 }
 
-sl_rc sl_hand_part(struct restore *r, struct sl_err *err)
+sl_rc sl_restore_stream_part(struct restore *r, struct sl_err *err)
 {
-    size_t wanted = count_wanted(r->plan);
+    size_t wanted = count_wanted_lines(r->plan);
 
-    SL_TRY(sl_plan_route(r, err));
-    if (count_wanted(r->plan) < wanted) /* it was said why */
-        return sl_hand_lacks(r, _("this file cannot be rebuilt from the data at the keepers"), err);
-    r->writing.line = r->writing.extent = 0; /* lines may have changed places */
-    SL_TRY(sl_restore_go(r, STAGES, sizeof STAGES / sizeof *STAGES, err));
-    return hand_pack(r, NULL, err);
+    SL_TRY(sl_restore_plan_pack_order(r, err));
+    if (count_wanted_lines(r->plan) < wanted) /* it was said why */
+        return sl_restore_fail_missing_data(
+            r, _("this file cannot be rebuilt from the data at the keepers"), err);
+    r->write_cursor.line = r->write_cursor.extent = 0; /* lines may have changed places */
+    SL_TRY(sl_restore_run_pipeline(r, STAGES, sizeof STAGES / sizeof *STAGES, err));
+    return stream_pack(r, NULL, err);
 }

@@ -1,126 +1,134 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Streams a roll's generated files, such as its report, pack by pack and without a destination
- * (sl_restore_read()). They are the last few files of the roll.
+ * (sl_restore_stream_generated()). They are the last few files of the roll.
  */
 #include <string.h>
 
 #include "base/message.h"
 #include "restore/internal.h"
 
-struct reading {
+struct generated_stream {
     struct restore *r;
-    const char *word;
-    const struct sl_restore_reader *to;
-    struct plan_stop at; /* the pack that is opened in the cargo */
-    bool opened, found;
+    const char *kind;
+    const struct sl_restore_generated_sink *sink;
+    struct plan_step current; /* the pack that is opened in the cargo */
+    bool has_pack, found;
 };
 
 /* Lines of the card stand before those of what was made: the first part that has to be read. */
-static sl_rc find_first(struct restore *r, size_t *ret, struct sl_err *err)
+static sl_rc find_first_generated_part(struct restore *r, size_t *ret, struct sl_err *err)
 {
-    const struct sl_roll *roll = r->in->roll;
-    bool card = false;
+    const struct sl_roll *roll = r->args->roll;
+    bool reached_card_files = false;
     size_t i = roll->part_count;
 
-    while (i > 0 && !card) {
-        SL_TRY(sl_plan_part(r, --i, err));
-        for (size_t n = 0; n < r->plan->count && !card; n++)
-            card = sl_plan_mark(r->plan, &r->plan->lines[n])->made[0] == '\0';
+    while (i > 0 && !reached_card_files) {
+        SL_TRY(sl_restore_plan_load_part(r, --i, err));
+        for (size_t n = 0; n < r->plan->count && !reached_card_files; n++)
+            reached_card_files =
+                sl_restore_line_extra(r->plan, &r->plan->lines[n])->generated_kind[0] == '\0';
     }
     *ret = i;
     return SL_OK;
 }
 
-static sl_rc open_pack(struct reading *t, const struct plan_extent *x, struct sl_err *err)
+static sl_rc fetch_pack_of_extent(struct generated_stream *stream, const struct plan_extent *x,
+                                  struct sl_err *err)
 {
-    struct restore *r = t->r;
-    struct plan_stop s;
+    struct restore *r = stream->r;
+    struct plan_step step;
 
-    SL_TRY(sl_plan_find(r, x, &s, err));
-    if (t->opened && t->at.from == s.from && t->at.in_part == s.in_part)
+    SL_TRY(sl_restore_find_extent_pack(r, x, &step, err));
+    if (stream->has_pack && stream->current.owner == step.owner &&
+        stream->current.pack_index == step.pack_index)
         return SL_OK;
-    t->opened = false;
-    s.wanted = (struct span){ 0, sl_pack_content_bytes(s.from->need) }; /* more of it comes next */
-    sl_rc rc = sl_fetch_pack(r, &s, &r->cargoes[0], NULL, err);
-    sl_fetch_tell(r, &r->cargoes[0]);
-    t->opened = rc == SL_OK;
-    t->at = s;
+    stream->has_pack = false;
+    /* more of it comes next */
+    step.wanted = (struct span){ 0, sl_pack_content_bytes(step.owner->need) };
+    sl_rc rc = sl_restore_fetch_pack(r, &step, &r->pack_jobs[0], NULL, err);
+    sl_restore_add_keeper_results(r, &r->pack_jobs[0]);
+    stream->has_pack = rc == SL_OK;
+    stream->current = step;
     return rc;
 }
 
-static sl_rc read_line(struct reading *t, const struct plan_line *l, struct sl_err *err)
+static sl_rc stream_file(struct generated_stream *stream, const struct plan_line *l,
+                         struct sl_err *err)
 {
-    struct restore *r = t->r;
-    struct sl_view path = sl_plan_path(r->plan, l);
+    struct restore *r = stream->r;
+    struct sl_view path = sl_restore_line_path(r->plan, l);
 
     if (l->from == 0)
         sl_sha256_restart(r->hash);
     for (size_t i = 0; i < l->extent_count; i++) {
         const struct plan_extent *e = &r->plan->extents[l->first_extent + i];
-        SL_TRY(sl_reporter_go_on(r->in->voice, err));
-        SL_TRY(open_pack(t, e, err));
-        struct sl_view bytes = { r->cargoes[0].content + e->offset, e->bytes };
-        sl_sha256_put(r->hash, bytes);
-        SL_TRY(t->to->put(t->to->who, path, bytes, err));
+        SL_TRY(sl_reporter_check_cancelled(r->args->reporter, err));
+        SL_TRY(fetch_pack_of_extent(stream, e, err));
+        struct sl_view bytes = { r->pack_jobs[0].content + e->offset, e->bytes };
+        sl_sha256_update(r->hash, bytes);
+        SL_TRY(stream->sink->put(stream->sink->ctx, path, bytes, err));
     }
-    SL_TRY(sl_line_hash_agrees(r, l, err));
-    return l->until == l->size ? t->to->end(t->to->who, path, err) : SL_OK;
+    SL_TRY(sl_restore_check_file_hash(r, l, err));
+    return l->until == l->size ? stream->sink->end(stream->sink->ctx, path, err) : SL_OK;
 }
 
-static bool is_asked_for(const struct reading *t, const struct plan_line *l)
+static bool is_file_of_wanted_kind(const struct generated_stream *stream, const struct plan_line *l)
 {
-    return l->type == SL_MANIFEST_FILE && strcmp(sl_plan_mark(t->r->plan, l)->made, t->word) == 0;
+    return l->type == SL_MANIFEST_FILE &&
+           strcmp(sl_restore_line_extra(stream->r->plan, l)->generated_kind, stream->kind) == 0;
 }
 
 /* Other parts in which they lie are opened while the journal can be asked. */
-static sl_rc find_packs(struct reading *t, struct sl_err *err)
+static sl_rc locate_needed_packs(struct generated_stream *stream, struct sl_err *err)
 {
-    const struct plan *p = t->r->plan;
-    struct plan_stop s;
+    const struct plan *p = stream->r->plan;
+    struct plan_step step;
 
     for (size_t i = 0; i < p->count; i++)
-        for (size_t n = 0; is_asked_for(t, &p->lines[i]) && n < p->lines[i].extent_count; n++)
-            SL_TRY(sl_plan_find(t->r, &p->extents[p->lines[i].first_extent + n], &s, err));
+        for (size_t n = 0;
+             is_file_of_wanted_kind(stream, &p->lines[i]) && n < p->lines[i].extent_count; n++)
+            SL_TRY(sl_restore_find_extent_pack(stream->r, &p->extents[p->lines[i].first_extent + n],
+                                               &step, err));
     return SL_OK;
 }
 
-static sl_rc read_lines(struct reading *t, struct sl_err *err)
+static sl_rc stream_wanted_files(struct generated_stream *stream, struct sl_err *err)
 {
-    t->opened = false;
-    for (size_t i = 0; i < t->r->plan->count; i++) {
-        const struct plan_line *l = &t->r->plan->lines[i];
-        if (!is_asked_for(t, l))
+    stream->has_pack = false;
+    for (size_t i = 0; i < stream->r->plan->count; i++) {
+        const struct plan_line *l = &stream->r->plan->lines[i];
+        if (!is_file_of_wanted_kind(stream, l))
             continue;
-        t->found = true;
-        SL_TRY(read_line(t, l, err));
+        stream->found = true;
+        SL_TRY(stream_file(stream, l, err));
     }
     return SL_OK;
 }
 
-static sl_rc read_part(struct reading *t, size_t part, struct sl_err *err)
+static sl_rc stream_part(struct generated_stream *stream, size_t part, struct sl_err *err)
 {
-    SL_TRY(sl_plan_part(t->r, part, err));
-    SL_TRY(find_packs(t, err));
-    return read_lines(t, err);
+    SL_TRY(sl_restore_plan_load_part(stream->r, part, err));
+    SL_TRY(locate_needed_packs(stream, err));
+    return stream_wanted_files(stream, err);
 }
 
-sl_rc sl_restore_read(const struct sl_restore_in *in, const char *word,
-                      const struct sl_restore_reader *to, struct sl_err *err)
+sl_rc sl_restore_stream_generated(const struct sl_restore_args *args, const char *kind,
+                                  const struct sl_restore_generated_sink *sink, struct sl_err *err)
 {
     struct sl_restored ret = { 0 };
     AUTO_RESTORE *r = NULL;
     size_t i = 0;
 
-    SL_TRY(sl_restore_prepare(in, true, &ret, &r, err));
-    struct reading t = { .r = r, .word = word, .to = to };
-    SL_TRY(find_first(r, &i, err));
-    for (; i < in->roll->part_count; i++)
-        SL_TRY(read_part(&t, i, err));
-    if (t.found)
+    SL_TRY(sl_restore_new_state(args, true, &ret, &r, err));
+    struct generated_stream stream = { .r = r, .kind = kind, .sink = sink };
+    SL_TRY(find_first_generated_part(r, &i, err));
+    for (; i < args->roll->part_count; i++)
+        SL_TRY(stream_part(&stream, i, err));
+    if (stream.found)
         return SL_OK;
     return sl_fail(err, SL_E_MISSING,
                    _("roll '%s' has no report: the roll is incomplete, or was offloaded by an "
                      "earlier version"),
-                   in->roll->name);
+                   args->roll->name);
 }

@@ -13,95 +13,99 @@
 
 /* However many extents it has: only one file can lie in two packs at each pack's end, so few are
  * ever open, whatever a manifest says. */
-bool sl_line_is_small(const struct plan *p, const struct plan_line *l)
+bool sl_restore_is_in_one_pack(const struct plan *p, const struct plan_line *l)
 {
     const struct plan_extent *first = &p->extents[l->first_extent];
 
     return l->from == 0 && l->until == l->size &&
-           (l->extent_count == 0 || first[l->extent_count - 1].stop == first->stop);
+           (l->extent_count == 0 || first[l->extent_count - 1].step == first->step);
 }
 
-void sl_open_file_free(struct restore *r, struct open_file *f)
+void sl_restore_free_open_file(struct restore *r, struct open_file *f)
 {
     if (f == NULL)
         return;
     if (f->temp[0] != '\0')
-        sl_dest_drop(r, f->temp); /* not there any more if it was named */
+        sl_restore_remove_temp_file(r, f->temp); /* not there any more if it was named */
     sl_fd_clear(&f->fd);
     free(f);
 }
 
-struct open_file *sl_line_file(struct restore *r, struct plan_line *l)
+struct open_file *sl_restore_open_output_file(struct restore *r, struct plan_line *l)
 {
     struct open_file *f = calloc(1, sizeof *f);
 
     if (f == NULL)
         return NULL;
     f->fd = (struct sl_fd){ r->os, -1 };
-    sl_rc rc = sl_dest_path(r, sl_plan_path(r->plan, l), f->path, sizeof f->path, &f->why);
-    if (rc == SL_OK && l->from > 0 && r->carry != NULL && r->carry->until == l->from &&
-        strcmp(r->carry->path, f->path) == 0) {
+    sl_rc rc = sl_restore_dest_path(r, sl_restore_line_path(r->plan, l), f->path, sizeof f->path,
+                                    &f->cause);
+    if (rc == SL_OK && l->from > 0 && r->continued_file != NULL &&
+        r->continued_file->until == l->from && strcmp(r->continued_file->path, f->path) == 0) {
         free(f);
-        return SL_TAKE(r->carry);
+        return SL_TAKE(r->continued_file);
     }
     if (rc == SL_OK && l->from > 0)
-        rc = sl_fail(&f->why, SL_E_BROKEN, _("the beginning of this file could not be restored"));
+        rc = sl_fail(&f->cause, SL_E_BROKEN, _("the beginning of this file could not be restored"));
+    /* f->why says what came of it */
     if (rc == SL_OK)
-        (void)sl_dest_temp(r, l, f->temp, &f->fd.fd, &f->why); /* f->why says what came of it */
+        (void)sl_restore_create_temp_file(r, l, f->temp, &f->fd.fd, &f->cause);
     return f;
 }
 
-static void write_extent(struct restore *r, struct plan_line *l, const struct cargo *c,
+static void write_extent(struct restore *r, struct plan_line *l, const struct pack_job *pack_job,
                          const struct plan_extent *e, uint64_t file_offset)
 {
     struct open_file *f = l->file;
 
-    if (f->why.rc != SL_OK)
+    if (f->cause.rc != SL_OK)
         return;
-    if (c->failed)
-        (void)sl_fail(&f->why, SL_E_BROKEN, "%s", c->why);
-    else if (sl_os_pwrite_all(r->os, f->fd.fd, c->content + e->offset, e->bytes,
+    if (pack_job->failed)
+        (void)sl_fail(&f->cause, SL_E_BROKEN, "%s", pack_job->reason);
+    else if (sl_os_pwrite_all(r->os, f->fd.fd, pack_job->content + e->offset, e->bytes,
                               (off_t)file_offset) != 0)
-        (void)sl_fail_errno(&f->why, _("cannot write to the destination"));
+        (void)sl_fail_errno(&f->cause, _("cannot write to the destination"));
     else
         r->os->write_back(r->os->self, f->fd.fd, (off_t)file_offset, e->bytes);
 }
 
 /* All extents of the lines that lie in this pack. */
-static sl_rc write_pack(struct restore *r, const struct cargo *c, struct sl_err *err)
+static sl_rc write_pack_extents(struct restore *r, const struct pack_job *pack_job,
+                                struct sl_err *err)
 {
     struct plan *p = r->plan;
-    struct place_in_plan *at = &r->writing;
+    struct plan_cursor *cursor = &r->write_cursor;
 
-    for (; at->line < p->count; at->line++, at->extent = 0, at->offset = 0) {
-        struct plan_line *l = &p->lines[at->line];
-        bool mine = !sl_line_is_small(p, l);
-        for (; l->wanted && at->extent < l->extent_count; at->extent++) {
-            const struct plan_extent *e = &p->extents[l->first_extent + at->extent];
-            if (e->stop > c->stop)
+    for (; cursor->line < p->count; cursor->line++, cursor->extent = 0, cursor->offset = 0) {
+        struct plan_line *l = &p->lines[cursor->line];
+        bool spans_packs = !sl_restore_is_in_one_pack(p, l);
+        for (; l->wanted && cursor->extent < l->extent_count; cursor->extent++) {
+            const struct plan_extent *e = &p->extents[l->first_extent + cursor->extent];
+            if (e->step > pack_job->step)
                 return SL_OK;
-            if (mine && l->file == NULL)
-                l->file = sl_line_file(r, l);
-            if (mine && l->file == NULL)
+            if (spans_packs && l->file == NULL)
+                l->file = sl_restore_open_output_file(r, l);
+            if (spans_packs && l->file == NULL)
                 return sl_fail_memory(err);
-            if (mine)
-                write_extent(r, l, c, e, l->from + at->offset);
-            at->offset += e->bytes;
+            if (spans_packs)
+                write_extent(r, l, pack_job, e, l->from + cursor->offset);
+            cursor->offset += e->bytes;
         }
     }
     return SL_OK;
 }
 
-sl_rc sl_restore_write(void *job, void *item, struct sl_line *line, struct sl_err *err)
+sl_rc sl_restore_write_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                             struct sl_err *err)
 {
-    struct restore *r = job;
-    struct cargo *c = item;
+    struct restore *r = ctx;
+    struct pack_job *pack_job = item;
 
-    r->early_write[c->stop % CARGOES_MAX] = c;
-    while ((c = r->early_write[r->next_write % CARGOES_MAX]) != NULL) {
-        r->early_write[r->next_write++ % CARGOES_MAX] = NULL;
-        SL_TRY(write_pack(r, c, err));
-        SL_TRY(sl_line_pass(line, c, err));
+    r->reorder_slots[pack_job->step % PACK_JOBS_MAX] = pack_job;
+    while ((pack_job = r->reorder_slots[r->next_write % PACK_JOBS_MAX]) != NULL) {
+        r->reorder_slots[r->next_write++ % PACK_JOBS_MAX] = NULL;
+        SL_TRY(write_pack_extents(r, pack_job, err));
+        SL_TRY(sl_pipeline_push(pipeline, pack_job, err));
     }
     return SL_OK;
 }

@@ -17,48 +17,49 @@
 
 /* ---- one pack ---- */
 
-struct opening { /* one earlier part */
-    struct finding *f;
-    const uint32_t *order; /* of what is wanted: that part's, sorted by pack and offset */
+struct part_check { /* one earlier part */
+    struct reuse_search *search;
+    const uint32_t *indexes; /* of what is wanted: that part's, sorted by pack and offset */
     size_t count;
-    uint32_t entry; /* who has proved its entry */
+    uint32_t entry_verified; /* who has proved its entry */
     struct sl_journal_session session;
     struct sl_part part;
 };
 
-static sl_rc hash_piece(void *who, uint64_t offset, struct sl_view plain, struct sl_err *err)
+static sl_rc hash_piece(void *ctx, uint64_t offset, struct sl_view plain, struct sl_err *err)
 {
     (void)offset;
     (void)err;
-    sl_sha256_put(who, plain);
+    sl_sha256_update(ctx, plain);
     return SL_OK;
 }
 
-static sl_rc open_pack(const struct opening *o, const struct sl_proved_pack *p,
-                       struct sl_slices *slices, struct sl_pack_opener **ret, struct sl_err *err)
+static sl_rc open_pack(const struct part_check *check, const struct sl_verified_pack *p,
+                       struct sl_shard_slices *slices, struct sl_pack_decryptor **ret,
+                       struct sl_err *err)
 {
-    struct sl_restore_pack pack = { .vault = o->f->in->vault,
-                                    .session = &o->session.explained,
-                                    .part = &o->part };
+    struct sl_restore_pack pack = { .vault = check->search->args->vault,
+                                    .session = &check->session.brief,
+                                    .part = &check->part };
 
-    for (size_t i = 0; i < o->part.pack_count; i++)
-        if (o->part.packs[i].number == p->pack)
-            pack.named = &o->part.packs[i];
-    if (pack.named == NULL) /* MANIFEST-21 */
+    for (size_t i = 0; i < check->part.pack_count; i++)
+        if (check->part.packs[i].number == p->pack)
+            pack.pack = &check->part.packs[i];
+    if (pack.pack == NULL) /* MANIFEST-21 */
         return sl_fail(err, SL_E_BROKEN,
                        _("the roll's file list is invalid: it refers to a pack that does not match "
                          "its description"));
-    return sl_restore_open(&pack, p->number, p->from, slices, ret, err);
+    return sl_restore_decryptor_for_shards(&pack, p->shard_numbers, p->slices, slices, ret, err);
 }
 
 /* Where what is wanted of that pack begins; o->count: nowhere. */
-static size_t find_pack(const struct opening *o, uint64_t pack)
+static size_t first_range_in_pack(const struct part_check *check, uint64_t pack)
 {
-    size_t from = 0, to = o->count;
+    size_t from = 0, to = check->count;
 
     while (from < to) {
         size_t middle = from + (to - from) / 2;
-        if (o->f->wanted[o->order[middle]].at.pack < pack)
+        if (check->search->ranges[check->indexes[middle]].extent.pack < pack)
             from = middle + 1;
         else
             to = middle;
@@ -67,116 +68,123 @@ static size_t find_pack(const struct opening *o, uint64_t pack)
 }
 
 /* A pack that does not open, or holds something else, proves nothing: its files are sent. */
-static sl_rc look_into(void *who, const struct sl_proved_pack *p, struct sl_err *err)
+static sl_rc compare_pack_ranges(void *ctx, const struct sl_verified_pack *p, struct sl_err *err)
 {
-    const struct opening *o = who;
-    SL_AUTO_FREE(pack_opener) *opener = NULL;
+    const struct part_check *check = ctx;
+    SL_AUTO_FREE(pack_decryptor) *decryptor = NULL;
     SL_AUTO_FREE(sha256) *hash = NULL;
-    struct sl_slices slices;
+    struct sl_shard_slices slices;
 
     SL_TRY(sl_sha256_new(&hash, err));
-    if (open_pack(o, p, &slices, &opener, NULL) != SL_OK)
+    if (open_pack(check, p, &slices, &decryptor, NULL) != SL_OK)
         return SL_OK;
-    for (size_t i = find_pack(o, p->pack); i < o->count; i++) {
-        struct wanted *w = &o->f->wanted[o->order[i]];
-        uint8_t is[SL_SHA256_BYTES];
-        if (w->at.pack != p->pack)
+    for (size_t i = first_range_in_pack(check, p->pack); i < check->count; i++) {
+        struct expected_range *range = &check->search->ranges[check->indexes[i]];
+        uint8_t actual[SL_SHA256_BYTES];
+        if (range->extent.pack != p->pack)
             break;
         sl_sha256_restart(hash);
-        if (sl_pack_read(opener, w->at.offset, w->at.bytes, hash_piece, hash, NULL) != SL_OK)
+        if (sl_pack_decrypt_range(decryptor, range->extent.offset, range->extent.bytes, hash_piece,
+                                  hash, NULL) != SL_OK)
             continue;
-        sl_sha256_now(hash, is);
-        if (memcmp(is, w->sha256, sizeof is) == 0)
-            w->proved = p->proved & o->entry;
+        sl_sha256_get_digest(hash, actual);
+        if (memcmp(actual, range->sha256, sizeof actual) == 0)
+            range->verified = p->verified & check->entry_verified;
     }
     return SL_OK;
 }
 
 /* ---- one part ---- */
 
-static sl_rc prove_packs(struct opening *o, struct sl_prover *prover, struct sl_err *err)
+static sl_rc verify_part_packs(struct part_check *check, struct sl_verifier *verifier,
+                               struct sl_err *err)
 {
     uint64_t packs[SL_PART_PACKS_MAX + 1];
     size_t count = 0;
 
-    for (size_t i = 0; i < o->count; i++) {
-        uint64_t pack = o->f->wanted[o->order[i]].at.pack;
+    for (size_t i = 0; i < check->count; i++) {
+        uint64_t pack = check->search->ranges[check->indexes[i]].extent.pack;
         if (count > 0 && packs[count - 1] == pack)
             continue;
         if (count == sizeof packs / sizeof *packs) /* PART-5: no part has so many */
             return SL_OK;
         packs[count++] = pack;
     }
-    return sl_prover_packs(prover, o->session.index, packs, count, look_into, o, err);
+    return sl_verifier_check_packs(verifier, check->session.index, packs, count,
+                                   compare_pack_ranges, check, err);
 }
 
-static bool is_of_locker(const struct sl_part *part, const struct sl_locker_info *locker)
+static bool part_belongs_to_locker(const struct sl_part *part, const struct sl_locker_info *locker)
 {
-    return sl_id_same(&part->locker, &locker->id) && part->epoch == locker->epoch;
+    return sl_id_equal(&part->locker, &locker->id) && part->epoch == locker->epoch;
 }
 
-static sl_rc prove_part(struct opening *o, struct sl_prover *prover, struct sl_err *err)
+static sl_rc verify_part(struct part_check *check, struct sl_verifier *verifier, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
-    struct finding *f = o->f;
-    uint32_t part = f->wanted[o->order[0]].at.part;
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct reuse_search *search = check->search;
+    uint32_t part = search->ranges[check->indexes[0]].extent.part;
     struct sl_journal_entry e = { 0 };
     bool found = false;
 
-    SL_TRY(sl_journal_part_of(f->journal, f->parts[part], &e, &found, err));
+    SL_TRY(sl_journal_find_part_by_hash(search->journal, search->parts[part], &e, &found, err));
     if (!found || e.trust != SL_TRUST_YES)
         return SL_OK;
-    sl_rc rc = sl_journal_part(f->journal, &e, &body, NULL);
-    o->session = sl_session_at(f->journal, e.session);
-    SL_TRY(sl_journal_sound(f->journal, err));
-    unsigned need = o->session.explained.need;
-    if (rc != SL_OK || sl_part_read(sl_buf_view(&body), need, &o->part, NULL) != SL_OK ||
-        !is_of_locker(&o->part, &f->in->vault->lockers[f->in->locker]) ||
-        need > f->in->vault->need) /* the verdict's margin is for packs of that need */
+    sl_rc rc = sl_journal_decrypt_part(search->journal, &e, &body, NULL);
+    check->session = sl_journal_session_at(search->journal, e.session);
+    SL_TRY(sl_journal_status(search->journal, err));
+    unsigned need = check->session.brief.need;
+    if (rc != SL_OK || sl_part_read(sl_buf_view(&body), need, &check->part, NULL) != SL_OK ||
+        !part_belongs_to_locker(&check->part,
+                                &search->args->vault->lockers[search->args->locker]) ||
+        need > search->args->vault->need) /* the verdict's margin is for packs of that need */
         return SL_OK;
-    o->entry = sl_prover_entry(prover, &e);
-    return prove_packs(o, prover, err);
+    check->entry_verified = sl_verifier_check_entry(verifier, &e);
+    return verify_part_packs(check, verifier, err);
 }
 
 /* ---- which files ---- */
 
 /* Who has all of the file. */
-static uint32_t who_has(const struct finding *f, const struct sl_earlier_file *file)
+static uint32_t keepers_holding_file(const struct reuse_search *search,
+                                     const struct sl_reuse_file *file)
 {
-    uint32_t all = ~f->in->unproved;
+    uint32_t keepers = ~search->args->unverified;
 
     for (size_t i = 0; i < file->count; i++)
-        all &= f->wanted[file->first + i].proved;
-    return all;
+        keepers &= search->ranges[file->first + i].verified;
+    return keepers;
 }
 
 /* A roll is as safe as what all its keepers have: so one set has to have all that is referred to,
  * and whatever would leave too few of them is sent. */
-static uint32_t choose(struct finding *f, const struct sl_prover *prover)
+static uint32_t select_reusable_files(struct reuse_search *search,
+                                      const struct sl_verifier *verifier)
 {
-    uint32_t common = ~f->in->unproved;
+    uint32_t common = ~search->args->unverified;
     size_t kept = 0;
 
-    if (sl_prover_disks(prover, common) <= f->in->vault->need)
-        f->file_count = 0;
-    for (size_t i = 0; i < f->file_count; i++) {
-        uint32_t with = common & who_has(f, &f->files[i]);
-        if (with != common && sl_prover_disks(prover, with) <= f->in->vault->need)
+    if (sl_verifier_count_disks(verifier, common) <= search->args->vault->need)
+        search->file_count = 0;
+    for (size_t i = 0; i < search->file_count; i++) {
+        uint32_t narrowed = common & keepers_holding_file(search, &search->files[i]);
+        if (narrowed != common &&
+            sl_verifier_count_disks(verifier, narrowed) <= search->args->vault->need)
             continue;
-        common = with;
-        f->files[kept++] = f->files[i];
+        common = narrowed;
+        search->files[kept++] = search->files[i];
     }
-    f->file_count = kept;
+    search->file_count = kept;
     return common;
 }
 
 /* ---- all ---- */
 
-static int by_place(const void *a, const void *b, void *who)
+static int compare_range_positions(const void *a, const void *b, void *ctx)
 {
-    const struct finding *f = who;
-    const struct sl_earlier_extent *x = &f->wanted[*(const uint32_t *)a].at;
-    const struct sl_earlier_extent *y = &f->wanted[*(const uint32_t *)b].at;
+    const struct reuse_search *search = ctx;
+    const struct sl_reuse_extent *x = &search->ranges[*(const uint32_t *)a].extent;
+    const struct sl_reuse_extent *y = &search->ranges[*(const uint32_t *)b].extent;
 
     if (x->part != y->part)
         return x->part < y->part ? -1 : 1;
@@ -185,58 +193,63 @@ static int by_place(const void *a, const void *b, void *who)
     return x->offset < y->offset ? -1 : x->offset > y->offset ? 1 : 0;
 }
 
-static uint64_t count_packs(const struct finding *f, const uint32_t *order)
+static uint64_t count_distinct_packs(const struct reuse_search *search, const uint32_t *indexes)
 {
     uint64_t count = 0;
 
-    for (size_t i = 0; i < f->wanted_count; i++) {
-        const struct sl_earlier_extent *x = &f->wanted[order[i]].at;
-        const struct sl_earlier_extent *before = i > 0 ? &f->wanted[order[i - 1]].at : NULL;
-        count += before == NULL || before->part != x->part || before->pack != x->pack ? 1 : 0;
+    for (size_t i = 0; i < search->range_count; i++) {
+        const struct sl_reuse_extent *x = &search->ranges[indexes[i]].extent;
+        const struct sl_reuse_extent *previous =
+            i > 0 ? &search->ranges[indexes[i - 1]].extent : NULL;
+        count += previous == NULL || previous->part != x->part || previous->pack != x->pack ? 1 : 0;
     }
     return count;
 }
 
-static sl_rc prove_parts(struct finding *f, struct sl_prover *prover, const uint32_t *order,
-                         struct sl_err *err)
+static sl_rc verify_all_parts(struct reuse_search *search, struct sl_verifier *verifier,
+                              const uint32_t *indexes, struct sl_err *err)
 {
-    struct opening *o = calloc(1, sizeof *o);
-    sl_rc rc = sl_have(o, err);
+    struct part_check *check = calloc(1, sizeof *check);
+    sl_rc rc = sl_check_alloc(check, err);
 
-    for (size_t from = 0, to = 0; from < f->wanted_count && rc == SL_OK; from = to) {
-        while (to < f->wanted_count &&
-               f->wanted[order[to]].at.part == f->wanted[order[from]].at.part)
+    for (size_t from = 0, to = 0; from < search->range_count && rc == SL_OK; from = to) {
+        while (to < search->range_count &&
+               search->ranges[indexes[to]].extent.part == search->ranges[indexes[from]].extent.part)
             to++;
-        *o = (struct opening){ .f = f, .order = order + from, .count = to - from };
-        rc = prove_part(o, prover, err);
+        *check =
+            (struct part_check){ .search = search, .indexes = indexes + from, .count = to - from };
+        rc = verify_part(check, verifier, err);
     }
-    free(o);
+    free(check);
     return rc;
 }
 
-sl_rc sl_earlier_prove(struct finding *f, uint32_t *proved, struct sl_err *err)
+sl_rc sl_reuse_verify_old_packs(struct reuse_search *search, uint32_t *verified, struct sl_err *err)
 {
-    uint32_t *order = calloc(f->wanted_count + 1, sizeof *order);
-    struct sl_care_in in = { .os = f->in->os,
-                             .voice = f->in->voice,
-                             .home = f->in->home,
-                             .vault = f->in->vault,
-                             .journal = f->journal,
-                             .one_thread = f->in->one_thread,
-                             .low_memory = f->in->low_memory,
-                             .beside = OFFLOAD_BYTES + f->file_count * sizeof *f->files +
-                                       f->wanted_count * (sizeof *f->wanted + sizeof *order) };
-    SL_AUTO_FREE(prover) *prover = NULL; /* goes before what it borrows */
+    uint32_t *indexes = calloc(search->range_count + 1, sizeof *indexes);
+    struct sl_audit_args args = {
+        .os = search->args->os,
+        .reporter = search->args->reporter,
+        .home = search->args->home,
+        .vault = search->args->vault,
+        .journal = search->journal,
+        .one_thread = search->args->one_thread,
+        .low_memory = search->args->low_memory,
+        .reserved_bytes = OFFLOAD_BYTES + search->file_count * sizeof *search->files +
+                          search->range_count * (sizeof *search->ranges + sizeof *indexes)
+    };
+    SL_AUTO_FREE(verifier) *verifier = NULL; /* goes before what it borrows */
 
-    SL_TRY(sl_have(order, err));
-    for (size_t i = 0; i < f->wanted_count; i++)
-        order[i] = (uint32_t)i;
-    qsort_r(order, f->wanted_count, sizeof *order, by_place, f);
-    sl_rc rc = sl_prover_new(&in, "check", count_packs(f, order), &prover, err);
+    SL_TRY(sl_check_alloc(indexes, err));
+    for (size_t i = 0; i < search->range_count; i++)
+        indexes[i] = (uint32_t)i;
+    qsort_r(indexes, search->range_count, sizeof *indexes, compare_range_positions, search);
+    sl_rc rc =
+        sl_verifier_new(&args, "check", count_distinct_packs(search, indexes), &verifier, err);
     if (rc == SL_OK)
-        rc = prove_parts(f, prover, order, err);
-    free(order);
+        rc = verify_all_parts(search, verifier, indexes, err);
+    free(indexes);
     SL_TRY(rc);
-    *proved = choose(f, prover);
+    *verified = select_reusable_files(search, verifier);
     return SL_OK;
 }

@@ -14,77 +14,80 @@
 
 #define PIECE_BYTES (1u << 20)
 
-struct matching {
-    struct finding *f;
+struct matcher {
+    struct reuse_search *search;
     const struct sl_card_item *item;
     uint64_t number; /* of the item */
     uint8_t *piece;
-    struct sl_sha256 *whole, *stretch;
+    struct sl_sha256 *file_hash, *range_hash;
 };
 
-static void show(struct finding *f, uint64_t bytes)
+static void report_progress(struct reuse_search *search, uint64_t bytes)
 {
-    struct sl_progress p = { .task = "compare", .all_bytes = f->all };
+    struct sl_progress p = { .task = "compare", .all_bytes = search->all_bytes };
 
-    f->done += bytes;
-    p.done_bytes = f->done < f->all ? f->done : f->all;
-    if (f->in->voice->progress != NULL)
-        f->in->voice->progress(f->in->voice->who, &p);
+    search->done_bytes += bytes;
+    p.done_bytes = search->done_bytes < search->all_bytes ? search->done_bytes : search->all_bytes;
+    if (search->args->reporter->progress != NULL)
+        search->args->reporter->progress(search->args->reporter->ctx, &p);
 }
 
 /* The next `bytes` of the file, into both hashes. */
-static sl_rc hash_stretch(struct matching *m, struct sl_reading *reading, uint64_t bytes,
-                          struct sl_err *err)
+static sl_rc hash_next_range(struct matcher *m, struct sl_first_read *first_read, uint64_t bytes,
+                             struct sl_err *err)
 {
-    sl_sha256_restart(m->stretch);
+    sl_sha256_restart(m->range_hash);
     while (bytes > 0) {
         struct iovec to = { m->piece, bytes < PIECE_BYTES ? (size_t)bytes : PIECE_BYTES };
         size_t got = 0;
-        SL_TRY(sl_reporter_go_on(m->f->in->voice, err));
-        SL_TRY(sl_reading_next(reading, &to, 1, &got, err));
+        SL_TRY(sl_reporter_check_cancelled(m->search->args->reporter, err));
+        SL_TRY(sl_first_read_next(first_read, &to, 1, &got, err));
         if (got == 0) /* cannot be: the extents have as many bytes as the file */
             return sl_fail(err, SL_E_BROKEN, _("a file on the card is shorter than expected"));
-        sl_sha256_put(m->whole, (struct sl_view){ m->piece, got });
-        sl_sha256_put(m->stretch, (struct sl_view){ m->piece, got });
-        show(m->f, got);
+        sl_sha256_update(m->file_hash, (struct sl_view){ m->piece, got });
+        sl_sha256_update(m->range_hash, (struct sl_view){ m->piece, got });
+        report_progress(m->search, got);
         bytes -= got;
     }
     return SL_OK;
 }
 
 /* Hash the file as it would lie there; the stretches are appended to what is wanted. */
-static sl_rc hash_as(struct matching *m, const struct known *k, uint8_t ret[SL_SHA256_BYTES],
-                     struct sl_err *err)
+static sl_rc hash_file_by_extents(struct matcher *m, const struct candidate *candidate,
+                                  uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
 {
-    SL_AUTO_FREE(reading) *reading = NULL;
-    struct finding *f = m->f;
+    SL_AUTO_FREE(first_read) *first_read = NULL;
+    struct reuse_search *search = m->search;
 
-    SL_TRY(sl_reading_open(f->in->card, sl_card_path(m->item), &m->item->stamp, &reading, err));
-    sl_sha256_restart(m->whole);
-    for (size_t i = 0; i < k->count; i++) {
-        void *at = f->wanted;
-        SL_TRY(sl_grow(&at, f->wanted_count, &f->wanted_room, sizeof *f->wanted, err));
-        f->wanted = at;
-        struct wanted *w = &f->wanted[f->wanted_count++];
-        *w = (struct wanted){ .at = f->extents[k->first + i] };
-        SL_TRY(hash_stretch(m, reading, w->at.bytes, err));
-        sl_sha256_now(m->stretch, w->sha256);
+    SL_TRY(sl_first_read_open(search->args->card, sl_card_item_path(m->item), &m->item->stamp,
+                              &first_read, err));
+    sl_sha256_restart(m->file_hash);
+    for (size_t i = 0; i < candidate->count; i++) {
+        void *at = search->ranges;
+        SL_TRY(sl_array_grow(&at, search->range_count, &search->range_capacity,
+                             sizeof *search->ranges, err));
+        search->ranges = at;
+        struct expected_range *range = &search->ranges[search->range_count++];
+        *range = (struct expected_range){ .extent = search->extents[candidate->first + i] };
+        SL_TRY(hash_next_range(m, first_read, range->extent.bytes, err));
+        sl_sha256_get_digest(m->range_hash, range->sha256);
     }
-    sl_sha256_now(m->whole, ret);
+    sl_sha256_get_digest(m->file_hash, ret);
     return SL_OK;
 }
 
 /* ---- which of the known ---- */
 
-/* The first of that length, and not of a lesser name; known_count: nothing is so long. */
-static size_t find(const struct finding *f, uint64_t size, uint64_t name)
+/* The first of that length, and not of a lesser name; candidate_count: nothing is so long. */
+static size_t candidate_lower_bound(const struct reuse_search *search, uint64_t size,
+                                    uint64_t path_hash)
 {
-    size_t from = 0, to = f->known_count;
+    size_t from = 0, to = search->candidate_count;
 
     while (from < to) {
         size_t middle = from + (to - from) / 2;
-        const struct known *k = &f->known[middle];
-        if (k->size < size || (k->size == size && k->name < name))
+        const struct candidate *candidate = &search->candidates[middle];
+        if (candidate->size < size || (candidate->size == size && candidate->path_hash < path_hash))
             from = middle + 1;
         else
             to = middle;
@@ -92,115 +95,122 @@ static size_t find(const struct finding *f, uint64_t size, uint64_t name)
     return from;
 }
 
-static bool is_of_size(const struct finding *f, size_t at, uint64_t size)
+static bool candidate_has_size(const struct reuse_search *search, size_t at, uint64_t size)
 {
-    return at < f->known_count && f->known[at].size == size;
+    return at < search->candidate_count && search->candidates[at].size == size;
 }
 
 /* Whom to try: the newest of that length and name, else any of that length. */
-static const struct known *guess(const struct finding *f, const struct sl_card_item *item)
+static const struct candidate *guess_candidate(const struct reuse_search *search,
+                                               const struct sl_card_item *item)
 {
-    uint64_t name = sl_earlier_name(sl_card_path(item)), size = item->stamp.size;
-    size_t at = find(f, size, name), first = find(f, size, 0);
+    uint64_t path_hash = sl_reuse_hash_path(sl_card_item_path(item)), size = item->stamp.size;
+    size_t at = candidate_lower_bound(search, size, path_hash),
+           first = candidate_lower_bound(search, size, 0);
 
-    if (is_of_size(f, at, size) && f->known[at].name == name)
-        return &f->known[at];
-    return is_of_size(f, first, size) ? &f->known[first] : NULL;
+    if (candidate_has_size(search, at, size) && search->candidates[at].path_hash == path_hash)
+        return &search->candidates[at];
+    return candidate_has_size(search, first, size) ? &search->candidates[first] : NULL;
 }
 
 /* The newest that has these bytes, by what was recorded. */
-static const struct known *with_hash(const struct finding *f, uint64_t size,
-                                     const uint8_t sha256[SL_SHA256_BYTES])
+static const struct candidate *find_candidate_by_hash(const struct reuse_search *search,
+                                                      uint64_t size,
+                                                      const uint8_t sha256[SL_SHA256_BYTES])
 {
-    const struct known *newest = NULL;
+    const struct candidate *newest = NULL;
 
-    for (size_t i = find(f, size, 0); is_of_size(f, i, size); i++) {
-        const struct known *k = &f->known[i];
-        if (memcmp(k->sha256, sha256, SL_SHA256_BYTES) == 0 &&
-            (newest == NULL || k->age < newest->age))
-            newest = k;
+    for (size_t i = candidate_lower_bound(search, size, 0); candidate_has_size(search, i, size);
+         i++) {
+        const struct candidate *candidate = &search->candidates[i];
+        if (memcmp(candidate->sha256, sha256, SL_SHA256_BYTES) == 0 &&
+            (newest == NULL || candidate->age < newest->age))
+            newest = candidate;
     }
     return newest;
 }
 
 /* ---- the card ---- */
 
-static sl_rc add_file(struct matching *m, size_t first, const uint8_t sha256[SL_SHA256_BYTES],
-                      struct sl_err *err)
+static sl_rc add_matched_file(struct matcher *m, size_t first,
+                              const uint8_t sha256[SL_SHA256_BYTES], struct sl_err *err)
 {
-    struct finding *f = m->f;
-    void *at = f->files;
+    struct reuse_search *search = m->search;
+    void *at = search->files;
 
-    SL_TRY(sl_grow(&at, f->file_count, &f->file_room, sizeof *f->files, err));
-    f->files = at;
-    struct sl_earlier_file *file = &f->files[f->file_count++];
-    *file = (struct sl_earlier_file){
-        .item = m->number, .stamp = m->item->stamp, .first = first, .count = f->wanted_count - first
-    };
+    SL_TRY(
+        sl_array_grow(&at, search->file_count, &search->file_capacity, sizeof *search->files, err));
+    search->files = at;
+    struct sl_reuse_file *file = &search->files[search->file_count++];
+    *file = (struct sl_reuse_file){ .item = m->number,
+                                    .stamp = m->item->stamp,
+                                    .first = first,
+                                    .count = search->range_count - first };
     memcpy(file->sha256, sha256, SL_SHA256_BYTES);
     return SL_OK;
 }
 
 /* Read as the one that was guessed would lie; where another has these bytes, once more as that. */
-static sl_rc match_file(struct finding *f, void *who, uint64_t number,
+static sl_rc match_file(struct reuse_search *search, void *ctx, uint64_t number,
                         const struct sl_card_item *item, struct sl_err *err)
 {
-    struct matching *m = who;
-    const struct known *k = guess(f, item);
-    size_t first = f->wanted_count;
+    struct matcher *m = ctx;
+    const struct candidate *candidate = guess_candidate(search, item);
+    size_t first = search->range_count;
     uint8_t sha256[SL_SHA256_BYTES];
 
     m->item = item;
     m->number = number;
-    for (unsigned tries = 0; tries < 2 && k != NULL; tries++) {
-        if (f->file_count == f->files_max || first + k->count > f->extents_max)
+    for (unsigned tries = 0; tries < 2 && candidate != NULL; tries++) {
+        if (search->file_count == search->files_max ||
+            first + candidate->count > search->extents_max)
             return SL_OK;
-        struct sl_err why = { 0 };
-        if (hash_as(m, k, sha256, &why) != SL_OK) {
+        struct sl_err cause = { 0 };
+        if (hash_file_by_extents(m, candidate, sha256, &cause) != SL_OK) {
             if (err != NULL)
-                *err = why;
-            f->wanted_count = first;
-            bool passes = sl_card_is_bad_place(&why) && !sl_card_is_gone(f->in->card);
-            return passes ? SL_OK : why.rc; /* the reader meets the bad place again */
+                *err = cause;
+            search->range_count = first;
+            bool can_skip = sl_card_is_bad_area(&cause) && !sl_card_is_gone(search->args->card);
+            return can_skip ? SL_OK : cause.rc; /* the reader meets the bad place again */
         }
-        if (memcmp(k->sha256, sha256, sizeof sha256) == 0)
-            return add_file(m, first, sha256, err);
-        f->wanted_count = first;
-        k = with_hash(f, k->size, sha256);
+        if (memcmp(candidate->sha256, sha256, sizeof sha256) == 0)
+            return add_matched_file(m, first, sha256, err);
+        search->range_count = first;
+        candidate = find_candidate_by_hash(search, candidate->size, sha256);
     }
     return SL_OK;
 }
 
-static uint64_t bytes_to_read(const struct finding *f)
+static uint64_t bytes_to_read(const struct reuse_search *search)
 {
     uint64_t bytes = 0;
 
-    for (size_t i = 0; i < f->size_count; i++) {
-        uint64_t size = f->sizes[i].size;
-        if (is_of_size(f, find(f, size, 0), size))
-            bytes += size * f->sizes[i].files;
+    for (size_t i = 0; i < search->size_count; i++) {
+        uint64_t size = search->sizes[i].size;
+        if (candidate_has_size(search, candidate_lower_bound(search, size, 0), size))
+            bytes += size * search->sizes[i].files;
     }
     return bytes;
 }
 
-sl_rc sl_earlier_match(struct finding *f, struct sl_err *err)
+sl_rc sl_reuse_match_card_files(struct reuse_search *search, struct sl_err *err)
 {
-    struct matching m = { .f = f, .piece = sl_pages_new(PIECE_BYTES) };
+    struct matcher m = { .search = search, .piece = sl_aligned_alloc(PIECE_BYTES) };
     sl_rc rc = SL_OK;
 
-    f->all = bytes_to_read(f);
+    search->all_bytes = bytes_to_read(search);
     if (m.piece == NULL)
         rc = sl_fail_memory(err);
     if (rc == SL_OK)
-        rc = sl_sha256_new(&m.whole, err);
+        rc = sl_sha256_new(&m.file_hash, err);
     if (rc == SL_OK)
-        rc = sl_sha256_new(&m.stretch, err);
+        rc = sl_sha256_new(&m.range_hash, err);
     if (rc == SL_OK)
-        rc = sl_earlier_walk(f, match_file, &m, err);
+        rc = sl_reuse_for_each_card_file(search, match_file, &m, err);
     if (m.piece != NULL)
         sl_wipe(m.piece, PIECE_BYTES); /* the footage */
     free(m.piece);
-    sl_sha256_free(m.whole);
-    sl_sha256_free(m.stretch);
+    sl_sha256_free(m.file_hash);
+    sl_sha256_free(m.range_hash);
     return rc;
 }

@@ -13,201 +13,213 @@
 #include "journal/later_lockers.h"
 #include "reuse/internal.h"
 
-void sl_earlier_free(struct sl_earlier *e)
+void sl_reuse_free(struct sl_reuse *reuse)
 {
-    if (e == NULL)
+    if (reuse == NULL)
         return;
-    free(e->files);
-    free(e->extents);
-    free(e->parts);
-    free(e);
+    free(reuse->files);
+    free(reuse->extents);
+    free(reuse->parts);
+    free(reuse);
 }
 
 /* Once the card was held against them; packs need their memory. */
-static void forget_known(struct finding *f)
+static void free_candidates(struct reuse_search *search)
 {
-    free(SL_TAKE(f->sizes));
-    free(SL_TAKE(f->known));
-    free(SL_TAKE(f->extents));
-    f->size_count = f->known_count = f->extent_count = 0;
+    free(SL_TAKE(search->sizes));
+    free(SL_TAKE(search->candidates));
+    free(SL_TAKE(search->extents));
+    search->size_count = search->candidate_count = search->extent_count = 0;
 }
 
-static void finding_clear(struct finding *f)
+static void search_clear(struct reuse_search *search)
 {
-    sl_journal_free(f->journal);
-    forget_known(f);
-    free(f->parts);
-    free(f->files);
-    free(f->wanted);
+    sl_journal_free(search->journal);
+    free_candidates(search);
+    free(search->parts);
+    free(search->files);
+    free(search->ranges);
 }
 
 /* Only what the files that were chosen need. */
-static sl_rc keep_places(struct finding *f, uint32_t proved, struct sl_earlier *ret,
-                         struct sl_err *err)
+static sl_rc build_result(struct reuse_search *search, uint32_t verified, struct sl_reuse *ret,
+                          struct sl_err *err)
 {
     size_t count = 0;
 
-    for (size_t i = 0; i < f->file_count; i++)
-        count += f->files[i].count;
+    for (size_t i = 0; i < search->file_count; i++)
+        count += search->files[i].count;
     ret->extents = calloc(count + 1, sizeof *ret->extents);
-    SL_TRY(sl_have(ret->extents, err));
-    ret->parts = SL_TAKE(f->parts);
+    SL_TRY(sl_check_alloc(ret->extents, err));
+    ret->parts = SL_TAKE(search->parts);
     count = 0;
-    for (size_t i = 0; i < f->file_count; i++) {
-        struct sl_earlier_file *file = &f->files[i];
+    for (size_t i = 0; i < search->file_count; i++) {
+        struct sl_reuse_file *file = &search->files[i];
         for (size_t n = 0; n < file->count; n++)
-            ret->extents[count + n] = f->wanted[file->first + n].at;
+            ret->extents[count + n] = search->ranges[file->first + n].extent;
         file->first = count;
         count += file->count;
         ret->bytes += file->stamp.size;
     }
-    void *fitting = realloc(f->files, (f->file_count + 1) * sizeof *f->files);
-    f->files = fitting != NULL ? fitting : f->files;
-    ret->files = SL_TAKE(f->files);
-    ret->file_count = f->file_count;
-    ret->proved = proved;
+    void *shrunk = realloc(search->files, (search->file_count + 1) * sizeof *search->files);
+    search->files = shrunk != NULL ? shrunk : search->files;
+    ret->files = SL_TAKE(search->files);
+    ret->file_count = search->file_count;
+    ret->verified = verified;
     return SL_OK;
 }
 
 /* ---- for how long keepers are asked ---- */
 
-static bool stopped(void *who)
+static bool is_cancelled_or_timed_out(void *ctx)
 {
-    const struct finding *f = who;
+    const struct reuse_search *search = ctx;
 
-    return sl_reporter_go_on(f->in->voice, NULL) != SL_OK ||
-           f->in->os->monotonic_ns(f->in->os->self) > f->until_ns;
+    return sl_reporter_check_cancelled(search->args->reporter, NULL) != SL_OK ||
+           search->args->os->monotonic_ns(search->args->os->self) > search->deadline_ns;
 }
 
-void sl_earlier_hush(void *who, enum sl_level level, const char *text)
+void sl_reuse_discard_message(void *ctx, enum sl_level level, const char *text)
 {
-    (void)who;
+    (void)ctx;
     (void)level;
     (void)text;
 }
 
-static void be_patient(struct finding *f)
+static void set_search_deadline(struct reuse_search *search)
 {
     uint64_t bytes = 0;
 
-    for (size_t i = 0; i < f->size_count; i++)
-        bytes += f->sizes[i].size * f->sizes[i].files;
-    f->until_ns = f->in->os->monotonic_ns(f->in->os->self) +
-                  (SL_EARLIER_LEAST_S + bytes / SL_EARLIER_LINE) * UINT64_C(1000000000);
-    f->voice = (struct sl_reporter){ .who = f, .stopped = stopped, .say = sl_earlier_hush };
+    for (size_t i = 0; i < search->size_count; i++)
+        bytes += search->sizes[i].size * search->sizes[i].files;
+    search->deadline_ns =
+        search->args->os->monotonic_ns(search->args->os->self) +
+        (SL_REUSE_TIMEOUT_MIN_S + bytes / SL_REUSE_UPLOAD_RATE) * UINT64_C(1000000000);
+    search->reporter = (struct sl_reporter){ .ctx = search,
+                                             .is_cancelled = is_cancelled_or_timed_out,
+                                             .report = sl_reuse_discard_message };
 }
 
 /* ---- the steps ---- */
 
 /* Keepers and journal: after a failure here the whole card is sent, and nothing is lost. */
-static sl_rc know_journal(struct finding *f, struct sl_err *err)
+static sl_rc load_journal_and_candidates(struct reuse_search *search, struct sl_err *err)
 {
-    be_patient(f);
-    if (f->in->journal != NULL)
-        f->journal = SL_TAKE(*f->in->journal);
-    if (f->journal == NULL) {
-        SL_TRY(sl_journal_load_at(f->in->home, f->in->vault, false, SL_PATIENCE_GLANCE, &f->voice,
-                                  &f->journal, err));
-        sl_journal_warn_replaced(f->journal, f->in->locker, f->in->voice);
+    set_search_deadline(search);
+    if (search->args->journal != NULL)
+        search->journal = SL_TAKE(*search->args->journal);
+    if (search->journal == NULL) {
+        SL_TRY(sl_journal_load_with_home(search->args->home, search->args->vault, false,
+                                         SL_TIMEOUT_SKIP_SLOW, &search->reporter, &search->journal,
+                                         err));
+        sl_journal_warn_locker_replaced(search->journal, search->args->locker,
+                                        search->args->reporter);
     }
-    return sl_earlier_known(f, err);
+    return sl_reuse_index_candidates(search, err);
 }
 
-static sl_rc say_unknown(const struct finding *f, struct sl_err *why, struct sl_err *err)
+static sl_rc report_search_failure(const struct reuse_search *search, struct sl_err *cause,
+                                   struct sl_err *err)
 {
     char text[600];
 
-    SL_TRY(sl_reporter_go_on(f->in->voice, err));
-    if (why->rc == SL_E_CANCELLED)
-        (void)sl_fail(why, SL_E_RETRY,
+    SL_TRY(sl_reporter_check_cancelled(search->args->reporter, err));
+    if (cause->rc == SL_E_CANCELLED)
+        (void)sl_fail(cause, SL_E_RETRY,
                       _("reading the earlier rolls could take longer than sending the card"));
     (void)snprintf(text, sizeof text,
                    _("cannot search the earlier rolls, so the whole card will be sent: %s"),
-                   why->text);
-    f->in->voice->say(f->in->voice->who, SL_SAY_INFO, text);
+                   cause->text);
+    search->args->reporter->report(search->args->reporter->ctx, SL_SAY_INFO, text);
     return SL_OK;
 }
 
 /* The name of the roll that has this file of the card; "": that cannot be told. */
-static sl_rc roll_with(const struct finding *f, const struct sl_earlier_file *file,
-                       char ret[SL_ALIAS_MAX + 1], struct sl_err *err)
+static sl_rc find_roll_name_of_file(const struct reuse_search *search,
+                                    const struct sl_reuse_file *file, char ret[SL_ALIAS_MAX + 1],
+                                    struct sl_err *err)
 {
     struct sl_journal_entry e = { 0 };
-    struct sl_part_says says = { 0 };
+    struct sl_part_fields fields = { 0 };
     bool found = false;
 
     if (file->count > 0)
-        SL_TRY(sl_journal_part_of(f->journal, f->parts[f->wanted[file->first].at.part], &e, &found,
-                                  err));
+        SL_TRY(sl_journal_find_part_by_hash(search->journal,
+                                            search->parts[search->ranges[file->first].extent.part],
+                                            &e, &found, err));
     if (found)
-        SL_TRY(sl_journal_part_says(f->journal, &e, &says, err));
-    memcpy(ret, says.body.roll_name, sizeof says.body.roll_name);
+        SL_TRY(sl_journal_part_fields(search->journal, &e, &fields, err));
+    memcpy(ret, fields.body.roll_name, sizeof fields.body.roll_name);
     return SL_OK;
 }
 
-static sl_rc know_names(const struct finding *f, struct sl_earlier *ret, struct sl_err *err)
+static sl_rc detect_roll_name_mixups(const struct reuse_search *search, struct sl_reuse *ret,
+                                     struct sl_err *err)
 {
-    const struct sl_earlier_in *in = f->in;
-    const struct sl_journal *j = f->journal;
+    const struct sl_reuse_args *args = search->args;
+    const struct sl_journal *j = search->journal;
     char name[SL_ALIAS_MAX + 1], other[SL_ALIAS_MAX + 1] = "";
 
-    for (size_t i = 0; i < f->file_count; i++) {
+    for (size_t i = 0; i < search->file_count; i++) {
 
-        SL_TRY(roll_with(f, &f->files[i], name, err));
-        if (strcmp(name, in->name) == 0)
+        SL_TRY(find_roll_name_of_file(search, &search->files[i], name, err));
+        if (strcmp(name, args->name) == 0)
             return SL_OK;
         if (name[0] != '\0')
             memcpy(other, name, sizeof name);
     }
     (void)snprintf(ret->other_name, sizeof ret->other_name, "%s", other);
     for (size_t i = 0; i < j->roll_count; i++) {
-        const struct sl_roll r = sl_roll_at(j, i);
+        const struct sl_roll r = sl_journal_roll_at(j, i);
         ret->name_is_taken |=
-            r.locker == in->locker && r.part_count > 0 &&
-            memcmp(&r.id, &in->roll, sizeof r.id) != 0 &&
-            sl_view_is((struct sl_view){ (const uint8_t *)r.name, strcspn(r.name, "~") }, in->name);
+            r.locker == args->locker && r.part_count > 0 &&
+            memcmp(&r.id, &args->roll, sizeof r.id) != 0 &&
+            sl_view_is((struct sl_view){ (const uint8_t *)r.name, strcspn(r.name, "~") },
+                       args->name);
     }
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }
 
-static sl_rc find_files(struct finding *f, struct sl_earlier *ret, struct sl_err *err)
+static sl_rc find_reusable_files(struct reuse_search *search, struct sl_reuse *ret,
+                                 struct sl_err *err)
 {
-    struct sl_err why = { 0 };
-    uint32_t proved = 0;
+    struct sl_err cause = { 0 };
+    uint32_t verified = 0;
 
-    SL_TRY(sl_earlier_sizes(f, err));
-    if (f->size_count == 0)
+    SL_TRY(sl_reuse_collect_file_sizes(search, err));
+    if (search->size_count == 0)
         return SL_OK;
-    f->in->voice->say(f->in->voice->who, SL_SAY_INFO,
-                      _("looking for files of this card in earlier rolls"));
-    if (know_journal(f, &why) != SL_OK)
-        return say_unknown(f, &why, err);
-    if (f->known_count > 0)
-        SL_TRY(sl_earlier_match(f, err));
-    forget_known(f);
-    SL_TRY(know_names(f, ret, err));
-    if (f->file_count == 0)
+    search->args->reporter->report(search->args->reporter->ctx, SL_SAY_INFO,
+                                   _("looking for files of this card in earlier rolls"));
+    if (load_journal_and_candidates(search, &cause) != SL_OK)
+        return report_search_failure(search, &cause, err);
+    if (search->candidate_count > 0)
+        SL_TRY(sl_reuse_match_card_files(search, err));
+    free_candidates(search);
+    SL_TRY(detect_roll_name_mixups(search, ret, err));
+    if (search->file_count == 0)
         return SL_OK;
-    if (sl_earlier_prove(f, &proved, &why) != SL_OK)
-        return say_unknown(f, &why, err);
-    return keep_places(f, proved, ret, err);
+    if (sl_reuse_verify_old_packs(search, &verified, &cause) != SL_OK)
+        return report_search_failure(search, &cause, err);
+    return build_result(search, verified, ret, err);
 }
 
-sl_rc sl_earlier_find(const struct sl_earlier_in *in, struct sl_earlier **ret, struct sl_err *err)
+sl_rc sl_reuse_find_files(const struct sl_reuse_args *args, struct sl_reuse **ret,
+                          struct sl_err *err)
 {
-    SL_AUTO_FREE(earlier) *e = calloc(1, sizeof *e);
-    unsigned share = in->low_memory ? 8 : 1;
-    struct finding f = { .in = in,
-                         .files_max = SL_EARLIER_FILES_MAX / share,
-                         .extents_max = SL_EARLIER_EXTENTS_MAX / share };
+    SL_AUTO_FREE(reuse) *reuse = calloc(1, sizeof *reuse);
+    unsigned divisor = args->low_memory ? 8 : 1;
+    struct reuse_search search = { .args = args,
+                                   .files_max = SL_REUSE_FILES_MAX / divisor,
+                                   .extents_max = SL_REUSE_EXTENTS_MAX / divisor };
 
-    SL_TRY(sl_have(e, err));
-    if (in->extents_max > 0 && in->extents_max < f.extents_max)
-        f.extents_max = in->extents_max;
-    sl_rc rc = find_files(&f, e, err);
-    finding_clear(&f);
-    sl_pages_return();
+    SL_TRY(sl_check_alloc(reuse, err));
+    if (args->extents_max > 0 && args->extents_max < search.extents_max)
+        search.extents_max = args->extents_max;
+    sl_rc rc = find_reusable_files(&search, reuse, err);
+    search_clear(&search);
+    sl_memory_trim_heap();
     SL_TRY(rc);
-    *ret = SL_TAKE(e);
+    *ret = SL_TAKE(reuse);
     return SL_OK;
 }

@@ -23,21 +23,21 @@
 #include "home/home.h"
 
 /* Smaller files are always sent, because that is cheaper than fetching an old pack. */
-#define SL_EARLIER_LEAST       (1u << 20)
+#define SL_REUSE_FILE_BYTES_MIN (1u << 20)
 /* Limits on the files and extents indexed, both for earlier rolls (newest first) and for the card.
  * With --low-memory they are one eighth. Files beyond the limits are sent. */
-#define SL_EARLIER_FILES_MAX   (1u << 17)
-#define SL_EARLIER_EXTENTS_MAX (1u << 18)
+#define SL_REUSE_FILES_MAX      (1u << 17)
+#define SL_REUSE_EXTENTS_MAX    (1u << 18)
 
 /* The time for reading the journal and manifests is limited to the time that sending the card's
  * files would take at this many bytes per second (2 Mbit/s). At least one minute is always
  * allowed. */
-#define SL_EARLIER_LINE    250000u
-#define SL_EARLIER_LEAST_S 60u
+#define SL_REUSE_UPLOAD_RATE   250000u
+#define SL_REUSE_TIMEOUT_MIN_S 60u
 
-struct sl_earlier_in {
+struct sl_reuse_args {
     const struct sl_os *os;
-    const struct sl_reporter *voice;
+    const struct sl_reporter *reporter;
     struct sl_home *home;
     const struct sl_vault *vault;
     /* A recently loaded journal, or NULL. The first function that needs a journal takes ownership
@@ -48,31 +48,31 @@ struct sl_earlier_in {
     const char *name;    /* the roll's name */
     struct sl_id roll;   /* the roll's id; the parts that earlier runs sent are searched too */
     uint64_t first_item; /* walk index; earlier items are already in the roll */
-    uint32_t unproved;   /* keepers (bit i: by place) that do not count for reused data */
+    uint32_t unverified; /* keepers (bit i: by place) that do not count for reused data */
     size_t extents_max;  /* 0: use the limit above */
     bool one_thread, low_memory;
 };
 
-struct sl_earlier_extent { /* a range of a pack's content, as in a manifest */
+struct sl_reuse_extent { /* a range of a pack's content, as in a manifest */
     uint64_t pack;
     uint32_t part; /* index in `parts` */
     uint32_t offset, bytes;
 };
 
-struct sl_earlier_file {
+struct sl_reuse_file {
     uint64_t item; /* index in the card's walk, from 0 */
     struct sl_card_stamp stamp;
     uint8_t sha256[SL_SHA256_BYTES]; /* the same on the card and in the packs */
     size_t first, count;             /* its extents, in file order; they cover the whole file */
 };
 
-struct sl_earlier {
-    struct sl_earlier_file *files; /* in walk order */
+struct sl_reuse {
+    struct sl_reuse_file *files; /* in walk order */
     size_t file_count;
-    struct sl_earlier_extent *extents;
+    struct sl_reuse_extent *extents;
     uint8_t (*parts)[SL_SHA256_BYTES]; /* hashes of the parts' entries */
     uint64_t bytes;                    /* total size of `files` */
-    uint32_t proved; /* keepers at which all of it is verified; on at least k+1 different disks */
+    uint32_t verified; /* keepers at which all of it is verified; on at least k+1 different disks */
     /* Signs of a mislabelled card. `name_is_taken`: an earlier roll has this roll's name but none
      * of these files. `other_name`: if only rolls with other names hold these files, one of those
      * names; otherwise "". */
@@ -83,12 +83,13 @@ struct sl_earlier {
 /* Searches the earlier rolls. Returns SL_OK with an empty *ret if nothing matches, or if the search
  * is not possible at present (the user is informed). Fails if the card cannot be read or the user
  * asks to stop. The caller owns *ret. */
-sl_rc sl_earlier_find(const struct sl_earlier_in *in, struct sl_earlier **ret, struct sl_err *err);
-void sl_earlier_free(struct sl_earlier *e);
-SL_OWNED(earlier)
+sl_rc sl_reuse_find_files(const struct sl_reuse_args *args, struct sl_reuse **ret,
+                          struct sl_err *err);
+void sl_reuse_free(struct sl_reuse *reuse);
+SL_OWNED(reuse)
 
 /* Verifies everything that a roll's first `parts` parts, and any further parts present, reuse. Sets
- * *proved to the keepers (bit i: by place) that hold all of it, or to none if the roll is not
+ * *verified to the keepers (bit i: by place) that hold all of it, or to none if the roll is not
  * found. Fails if the journal cannot be read or the user asks to stop. */
-sl_rc sl_earlier_again(const struct sl_earlier_in *in, const struct sl_id *roll, uint64_t parts,
-                       uint32_t *proved, struct sl_err *err);
+sl_rc sl_reuse_reverify_roll(const struct sl_reuse_args *args, const struct sl_id *roll,
+                             uint64_t parts, uint32_t *verified, struct sl_err *err);

@@ -8,100 +8,105 @@
 #include "audit/verify.h"
 #include "reuse/internal.h"
 
-struct again {
+struct reverify_state {
     const struct sl_journal *journal;
-    struct sl_prover *prover;
-    uint32_t proved; /* keepers that have proved all so far */
-    uint64_t packs;  /* that could be rebuilt */
+    struct sl_verifier *verifier;
+    uint32_t verified; /* keepers that have proved all so far */
+    uint64_t packs;    /* that could be rebuilt */
 };
 
 /* From several threads. */
-static sl_rc see_pack(void *who, const struct sl_proved_pack *p, struct sl_err *err)
+static sl_rc on_pack_verified(void *ctx, const struct sl_verified_pack *p, struct sl_err *err)
 {
-    struct again *a = who;
+    struct reverify_state *state = ctx;
 
     (void)err;
-    (void)__atomic_and_fetch(&a->proved, p->proved, __ATOMIC_RELAXED);
-    (void)__atomic_add_fetch(&a->packs, 1, __ATOMIC_RELAXED);
+    (void)__atomic_and_fetch(&state->verified, p->verified, __ATOMIC_RELAXED);
+    (void)__atomic_add_fetch(&state->packs, 1, __ATOMIC_RELAXED);
     return SL_OK;
 }
 
 /* Packs of one part that follow one another. */
-static sl_rc prove_run(struct again *a, struct sl_part_earlier run, struct sl_err *err)
+static sl_rc verify_pack_sequence(struct reverify_state *state, struct sl_part_pack_range run,
+                                  struct sl_err *err)
 {
     struct sl_journal_entry e = { 0 };
     bool found = false;
     uint64_t packs[SL_PART_PACKS_MAX];
 
-    SL_TRY(sl_journal_part_of(a->journal, run.entry, &e, &found, err));
-    a->proved &= found && e.trust == SL_TRUST_YES ? sl_prover_entry(a->prover, &e) : 0;
-    for (uint32_t done = 0, some = 0; done < run.pack_count && a->proved != 0; done += some) {
-        uint64_t before = a->packs;
-        for (some = 0; some < SL_PART_PACKS_MAX && done + some < run.pack_count; some++)
-            packs[some] = run.first_pack + done + some;
-        SL_TRY(sl_prover_packs(a->prover, e.session, packs, some, see_pack, a, err));
-        if (a->packs != before + some)
-            a->proved = 0;
+    SL_TRY(sl_journal_find_part_by_hash(state->journal, run.entry, &e, &found, err));
+    state->verified &=
+        found && e.trust == SL_TRUST_YES ? sl_verifier_check_entry(state->verifier, &e) : 0;
+    for (uint32_t done = 0, count = 0; done < run.pack_count && state->verified != 0;
+         done += count) {
+        uint64_t before = state->packs;
+        for (count = 0; count < SL_PART_PACKS_MAX && done + count < run.pack_count; count++)
+            packs[count] = run.first_pack + done + count;
+        SL_TRY(sl_verifier_check_packs(state->verifier, e.session, packs, count, on_pack_verified,
+                                       state, err));
+        if (state->packs != before + count)
+            state->verified = 0;
     }
     return SL_OK;
 }
 
-static sl_rc count_packs(const struct sl_journal *j, const struct sl_roll *roll, uint64_t *ret,
-                         struct sl_err *err)
+static sl_rc count_reused_packs(const struct sl_journal *j, const struct sl_roll *roll,
+                                uint64_t *ret, struct sl_err *err)
 {
     for (size_t i = 0; i < roll->part_count; i++) {
-        struct sl_part_says says;
-        const struct sl_journal_entry part = sl_roll_part(j, roll, i);
-        SL_TRY(sl_journal_part_says(j, &part, &says, err));
-        for (size_t n = 0; n < says.earlier_count; n++)
-            *ret += sl_part_refers_to(j, &says, n).pack_count;
+        struct sl_part_fields fields;
+        const struct sl_journal_entry part = sl_journal_roll_part(j, roll, i);
+        SL_TRY(sl_journal_part_fields(j, &part, &fields, err));
+        for (size_t n = 0; n < fields.earlier_count; n++)
+            *ret += sl_journal_part_reference_at(j, &fields, n).pack_count;
     }
     return SL_OK;
 }
 
-static sl_rc prove_roll(const struct sl_earlier_in *in, struct sl_journal *j,
-                        const struct sl_roll *roll, uint32_t *proved, struct sl_err *err)
+static sl_rc verify_reused_packs(const struct sl_reuse_args *args, struct sl_journal *j,
+                                 const struct sl_roll *roll, uint32_t *verified, struct sl_err *err)
 {
-    const struct sl_care_in care = { .os = in->os,
-                                     .voice = in->voice,
-                                     .home = in->home,
-                                     .vault = in->vault,
-                                     .journal = j,
-                                     .one_thread = in->one_thread,
-                                     .low_memory = in->low_memory };
-    SL_AUTO_FREE(prover) *prover = NULL; /* goes before what it borrows */
-    struct again a = { .journal = j, .proved = UINT32_MAX };
+    const struct sl_audit_args audit_args = { .os = args->os,
+                                              .reporter = args->reporter,
+                                              .home = args->home,
+                                              .vault = args->vault,
+                                              .journal = j,
+                                              .one_thread = args->one_thread,
+                                              .low_memory = args->low_memory };
+    SL_AUTO_FREE(verifier) *verifier = NULL; /* goes before what it borrows */
+    struct reverify_state state = { .journal = j, .verified = UINT32_MAX };
     uint64_t packs = 0;
 
-    SL_TRY(count_packs(j, roll, &packs, err));
-    SL_TRY(sl_prover_new(&care, "check", packs, &prover, err));
-    a.prover = prover;
+    SL_TRY(count_reused_packs(j, roll, &packs, err));
+    SL_TRY(sl_verifier_new(&audit_args, "check", packs, &verifier, err));
+    state.verifier = verifier;
     for (size_t i = 0; i < roll->part_count; i++) {
-        struct sl_part_says says;
-        const struct sl_journal_entry part = sl_roll_part(j, roll, i);
-        SL_TRY(sl_journal_part_says(j, &part, &says, err));
-        for (size_t n = 0; n < says.earlier_count && a.proved != 0; n++)
-            SL_TRY(prove_run(&a, sl_part_refers_to(j, &says, n), err));
+        struct sl_part_fields fields;
+        const struct sl_journal_entry part = sl_journal_roll_part(j, roll, i);
+        SL_TRY(sl_journal_part_fields(j, &part, &fields, err));
+        for (size_t n = 0; n < fields.earlier_count && state.verified != 0; n++)
+            SL_TRY(verify_pack_sequence(&state, sl_journal_part_reference_at(j, &fields, n), err));
     }
-    SL_TRY(sl_journal_sound(j, err));
-    *proved = a.proved;
+    SL_TRY(sl_journal_status(j, err));
+    *verified = state.verified;
     return SL_OK;
 }
 
-sl_rc sl_earlier_again(const struct sl_earlier_in *in, const struct sl_id *roll, uint64_t parts,
-                       uint32_t *proved, struct sl_err *err)
+sl_rc sl_reuse_reverify_roll(const struct sl_reuse_args *args, const struct sl_id *roll,
+                             uint64_t parts, uint32_t *verified, struct sl_err *err)
 {
-    const struct sl_reporter quiet = { .who = in->voice->who,
-                                       .stopped = in->voice->stopped,
-                                       .say = sl_earlier_hush };
+    const struct sl_reporter quiet = { .ctx = args->reporter->ctx,
+                                       .is_cancelled = args->reporter->is_cancelled,
+                                       .report = sl_reuse_discard_message };
     SL_AUTO_FREE(journal) *j = NULL;
 
-    *proved = 0;
-    SL_TRY(sl_journal_load_at(in->home, in->vault, false, SL_PATIENCE_GLANCE, &quiet, &j, err));
+    *verified = 0;
+    SL_TRY(sl_journal_load_with_home(args->home, args->vault, false, SL_TIMEOUT_SKIP_SLOW, &quiet,
+                                     &j, err));
     for (size_t i = 0; i < j->roll_count; i++) {
-        const struct sl_roll r = sl_roll_at(j, i);
-        if (sl_id_same(&r.id, roll) && r.part_count >= parts)
-            return prove_roll(in, j, &r, proved, err);
+        const struct sl_roll r = sl_journal_roll_at(j, i);
+        if (sl_id_equal(&r.id, roll) && r.part_count >= parts)
+            return verify_reused_packs(args, j, &r, verified, err);
     }
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }

@@ -10,16 +10,16 @@
 
 #include "card/camera_patterns.h"
 
-struct rule {
+struct naming_rule {
     const char *name;       /* pattern of the name without its extension */
     const char *folder;     /* pattern of the folder; NULL: any */
-    const char *ending;     /* NULL: any */
+    const char *extension;  /* NULL: any */
     const char *overlay;    /* replaces the start of the name, except where it has '?' */
     size_t drop, keep;      /* bytes to remove from the end, or to keep at the start */
     enum sl_clip_role role; /* SL_CLIP_OTHER: unchanged */
     char codec;
     bool from_zero; /* the first part has the number 0, or none */
-    bool more;      /* later rules apply to the result */
+    bool continues; /* later rules apply to the result */
 };
 
 #define CANON_LONG  "@@@@@@^###?!!!!!!_!!!!!!??_"
@@ -27,24 +27,28 @@ struct rule {
 #define RED         "@@@@_^###_??????"
 #define INSTA360    "_!!!!!!!!_!!!!!!_!!_###"
 
-static const struct rule VIDEO_RULES[] = {
+static const struct naming_rule VIDEO_RULES[] = {
     /* Sony: proxy clips, XDCAM EX, HDV */
     { .name = "?*S!!", .folder = "SUB/", .drop = 3, .role = SL_CLIP_PROXY },
     { .name = "?*_%%", .folder = "CLPR/*/", .drop = 3 },
     { .name = "&&_####_!!!!-!!-!!_!!!!!!", .keep = 7 },
     /* Panasonic P2: two digits for the channel */
     { .name = "?*!!", .folder = "CONTENTS/AUDIO/", .drop = 2, .role = SL_CLIP_SOUND },
-    { .name = "!!!!??##", .folder = "AUDIO/", .ending = "mxf", .drop = 2, .role = SL_CLIP_SOUND },
+    { .name = "!!!!??##",
+      .folder = "AUDIO/",
+      .extension = "mxf",
+      .drop = 2,
+      .role = SL_CLIP_SOUND },
     /* RED */
-    { .name = "?*_%%%", .ending = "r3d", .drop = 4 },
+    { .name = "?*_%%%", .extension = "r3d", .drop = 4 },
     { .name = RED "_%%%", .drop = 4 },
-    { .name = RED "_^", .ending = "mov", .drop = 2, .role = SL_CLIP_PROXY },
+    { .name = RED "_^", .extension = "mov", .drop = 2, .role = SL_CLIP_PROXY },
     /* Canon XF. The letter after the clip number names the codec, so a proxy clip's may differ. */
     { .name = "@@####%%", .folder = "CLIPS!!!/*/", .drop = 2 },
-    { .name = CANON_LONG "*_PROXY", .drop = 6, .role = SL_CLIP_PROXY, .more = true },
-    { .name = CANON_SHORT "*_PROXY", .drop = 6, .role = SL_CLIP_PROXY, .more = true },
-    { .name = CANON_SHORT "*_P", .drop = 2, .role = SL_CLIP_PROXY, .more = true },
-    { .name = CANON_LONG "*_%%%", .drop = 4, .more = true },
+    { .name = CANON_LONG "*_PROXY", .drop = 6, .role = SL_CLIP_PROXY, .continues = true },
+    { .name = CANON_SHORT "*_PROXY", .drop = 6, .role = SL_CLIP_PROXY, .continues = true },
+    { .name = CANON_SHORT "*_P", .drop = 2, .role = SL_CLIP_PROXY, .continues = true },
+    { .name = CANON_LONG "*_%%%", .drop = 4, .continues = true },
     { .name = CANON_LONG "*", .overlay = "??????????_" },
     { .name = CANON_SHORT "*_%%%", .drop = 4 },
     { .name = CANON_SHORT "*_%%", .drop = 3 },
@@ -60,7 +64,7 @@ static const struct rule VIDEO_RULES[] = {
     { .name = "GX^^####", .overlay = "gh", .codec = 'x' },
     { .name = "GL^^####", .overlay = "gh", .role = SL_CLIP_PROXY },
     /* Insta360: one file for each lens */
-    { .name = "LRV" INSTA360, .overlay = "vid", .role = SL_CLIP_PROXY, .more = true },
+    { .name = "LRV" INSTA360, .overlay = "vid", .role = SL_CLIP_PROXY, .continues = true },
     { .name = "VID" INSTA360, .overlay = "vid_????????_??????_00" },
     /* Z CAM */
     { .name = "????####_%%%%_!!!!!!!!!!!!*", .keep = 8, .from_zero = true },
@@ -68,7 +72,7 @@ static const struct rule VIDEO_RULES[] = {
 };
 
 /* The tracks of a take: Zoom, Sound Devices, Tascam. */
-static const struct rule SOUND_RULES[] = {
+static const struct naming_rule SOUND_RULES[] = {
     { .name = "ZOOM####_*", .keep = 8 },     { .name = "&&&&&&_###_TR*", .keep = 10 },
     { .name = "*!!!_TR?", .drop = 4 },       { .name = "*!!!_TR??", .drop = 5 },
     { .name = "*!!!_TR?_?", .drop = 6 },     { .name = "MIXPRE-###_*", .keep = 10 },
@@ -77,13 +81,13 @@ static const struct rule SOUND_RULES[] = {
     { .name = "&&&&&&_####_*", .keep = 11 }, { .name = NULL },
 };
 
-static const struct rule OTHER_RULES[] = {
-    { .name = "*", .folder = "CONTENTS/CLIP/", .ending = "xml", .role = SL_CLIP_INDEX },
+static const struct naming_rule OTHER_RULES[] = {
+    { .name = "*", .folder = "CONTENTS/CLIP/", .extension = "xml", .role = SL_CLIP_INDEX },
     { .name = NULL },
 };
 
 /* Narrower than the rules with a folder, so that "Scene101" is not taken for "Scene1". */
-static const struct rule GUESSES[] = {
+static const struct naming_rule GUESS_RULES[] = {
     { .name = "*!!S0!", .drop = 3, .role = SL_CLIP_PROXY },
     { .name = "*_!!!!!!??S0!", .drop = 3, .role = SL_CLIP_PROXY },
     { .name = "!!!???0!", .drop = 2, .role = SL_CLIP_SOUND },
@@ -97,70 +101,72 @@ static const struct rule GUESSES[] = {
 static bool folder_matches(const char *pattern, const char *folder)
 {
     const struct sl_view path = { (const uint8_t *)folder, strlen(folder) - 1 };
-    struct sl_maker_found found;
+    struct sl_camera_match found;
 
-    return sl_maker_match(pattern, path, true, &found);
+    return sl_camera_match_pattern(pattern, path, true, &found);
 }
 
-static bool apply_rule(const struct rule *rule, const char *folder, char *key,
-                       struct sl_clip_traits *is)
+static bool apply_naming_rule(const struct naming_rule *rule, const char *folder, char *key,
+                              struct sl_clip_traits *traits)
 {
-    struct sl_maker_found found;
+    struct sl_camera_match found;
 
-    if ((rule->ending != NULL && strcmp(rule->ending, is->ending) != 0) ||
+    if ((rule->extension != NULL && strcmp(rule->extension, traits->extension) != 0) ||
         (rule->folder != NULL && !folder_matches(rule->folder, folder)) ||
-        !sl_maker_match(rule->name, sl_view_of(key), false, &found))
+        !sl_camera_match_pattern(rule->name, sl_view_of(key), false, &found))
         return false;
     key[rule->keep > 0 ? rule->keep : strlen(key) - rule->drop] = '\0';
     for (size_t i = 0; rule->overlay != NULL && rule->overlay[i] != '\0'; i++)
         if (rule->overlay[i] != '?')
             key[i] = rule->overlay[i];
-    if (rule->role != SL_CLIP_OTHER && is->role != SL_CLIP_PROXY)
-        is->role = rule->role;
+    if (rule->role != SL_CLIP_OTHER && traits->role != SL_CLIP_PROXY)
+        traits->role = rule->role;
     if (found.has_part || rule->from_zero)
-        is->part = found.part + (rule->from_zero ? 1 : 0);
-    is->codec = rule->codec;
+        traits->part = found.part + (rule->from_zero ? 1 : 0);
+    traits->codec = rule->codec;
     return true;
 }
 
-static bool apply_rules(const struct rule *rules, const char *folder, char *key,
-                        struct sl_clip_traits *is)
+static bool apply_naming_rules(const struct naming_rule *rules, const char *folder, char *key,
+                               struct sl_clip_traits *traits)
 {
     /* Cameras number their clips. This spares the work for most words of a scanned text. */
     if (strpbrk(key, "0123456789") == NULL)
         return false;
-    for (const struct rule *rule = rules; rule->name != NULL; rule++)
-        if (apply_rule(rule, folder, key, is) && !rule->more)
+    for (const struct naming_rule *rule = rules; rule->name != NULL; rule++)
+        if (apply_naming_rule(rule, folder, key, traits) && !rule->continues)
             return true;
     return false;
 }
 
-static bool may_be_video(const struct sl_clip_traits *is)
+static bool may_be_video(const struct sl_clip_traits *traits)
 {
-    return is->ending[0] == '\0' || is->role == SL_CLIP_VIDEO || is->role == SL_CLIP_PROXY;
+    return traits->extension[0] == '\0' || traits->role == SL_CLIP_VIDEO ||
+           traits->role == SL_CLIP_PROXY;
 }
 
-void sl_camera_key(const char *folder, char *key, struct sl_clip_traits *is)
+void sl_camera_name_to_clip_key(const char *folder, char *key, struct sl_clip_traits *traits)
 {
-    if (may_be_video(is) && apply_rules(VIDEO_RULES, folder, key, is))
+    if (may_be_video(traits) && apply_naming_rules(VIDEO_RULES, folder, key, traits))
         return;
-    const bool sound = is->ending[0] == '\0' || is->role == SL_CLIP_SOUND;
-    (void)apply_rules(sound ? SOUND_RULES : OTHER_RULES, folder, key, is);
+    const bool is_audio = traits->extension[0] == '\0' || traits->role == SL_CLIP_SOUND;
+    (void)apply_naming_rules(is_audio ? SOUND_RULES : OTHER_RULES, folder, key, traits);
 }
 
-bool sl_camera_guess_key(char *key, struct sl_clip_traits *is)
+bool sl_camera_name_guess_clip_key(char *key, struct sl_clip_traits *traits)
 {
-    return may_be_video(is) && is->part == 0 && apply_rules(GUESSES, "/", key, is);
+    return may_be_video(traits) && traits->part == 0 &&
+           apply_naming_rules(GUESS_RULES, "/", key, traits);
 }
 
-bool sl_camera_is_photo(const char *folder, const char *stem)
+bool sl_camera_name_is_photo(const char *folder, const char *stem)
 {
     /* The DCF standard's eight characters, and the date and time that phones and drones write. */
     static const char *const names[] = { "????####", "^^^_20!!!!!!*", "20!!!!!!_!!!!!!" };
-    struct sl_maker_found found;
+    struct sl_camera_match found;
 
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)
-        if (sl_maker_match(names[i], sl_view_of(stem), false, &found))
+        if (sl_camera_match_pattern(names[i], sl_view_of(stem), false, &found))
             return true;
     return folder_matches("DCIM/!!!@@@@@/", folder) || folder_matches("DCIM/CAMERA*/", folder);
 }

@@ -7,9 +7,9 @@
 
 #include "select/clip_name.h"
 
-/* Changes the name in `key` to its clip's key, which is never longer, and completes *is. */
-void sl_camera_key(const char *folder, char *key, struct sl_clip_traits *is);
+/* Changes the name in `key` to its clip's key, which is never longer, and completes *traits. */
+void sl_camera_name_to_clip_key(const char *folder, char *key, struct sl_clip_traits *traits);
 /* The same for a name that only the camera's folder would prove. False if no rule applies. */
-bool sl_camera_guess_key(char *key, struct sl_clip_traits *is);
+bool sl_camera_name_guess_clip_key(char *key, struct sl_clip_traits *traits);
 /* Whether a numbered picture has the name or the folder of a single photo. */
-bool sl_camera_is_photo(const char *folder, const char *stem);
+bool sl_camera_name_is_photo(const char *folder, const char *stem);

@@ -11,7 +11,7 @@
 #define ROLL_SCORE    4096u /* more than any number of folders */
 #define UNIQUE_DIGITS 10u   /* a name with so many has a date, and two cards rarely share it */
 
-static unsigned larger(unsigned a, unsigned b)
+static unsigned max_unsigned(unsigned a, unsigned b)
 {
     return a > b ? a : b;
 }
@@ -23,23 +23,25 @@ static unsigned score_candidates(struct sl_clip_match *m)
     unsigned best = 0;
 
     for (size_t i = 0; i < m->count; i++) {
-        struct sl_candidate *c = &m->candidates[i];
-        const struct sl_indexed *f = &c->file;
-        (void)sl_clip_index_text(m->index, f->folder, text);
-        c->folder_score = sl_hints_count_folders(m->hints, text, true);
-        c->card_score =
-            c->rank > 0 || f->in_proxy_roll ? sl_hints_count_folders(m->hints, text, false) : 0;
-        if (sl_hints_name_roll(m->hints, sl_clip_index_text(m->index, f->card, text)))
+        struct sl_clip_candidate *c = &m->candidates[i];
+        const struct sl_clip_index_entry *f = &c->file;
+        (void)sl_clip_index_copy_text(m->index, f->folder, text);
+        c->folder_score = sl_card_hints_count_shared_dirs(m->hints, text, true);
+        c->card_score = c->rank > 0 || f->in_proxy_roll
+                            ? sl_card_hints_count_shared_dirs(m->hints, text, false)
+                            : 0;
+        if (sl_card_hints_mention_roll(m->hints, sl_clip_index_copy_text(m->index, f->card, text)))
             c->card_score = ROLL_SCORE;
         if (f->roll_name.bytes > f->card.bytes && c->rank > 0 &&
-            sl_hints_name_roll(m->hints, sl_clip_index_text(m->index, f->roll_name, text)))
+            sl_card_hints_mention_roll(m->hints,
+                                       sl_clip_index_copy_text(m->index, f->roll_name, text)))
             c->card_score = ROLL_SCORE + 1;
-        best = larger(best, c->card_score);
+        best = max_unsigned(best, c->card_score);
     }
     return best;
 }
 
-static bool has_unique_name(const char *key)
+static bool is_name_probably_unique(const char *key)
 {
     size_t digits = 0;
 
@@ -49,24 +51,24 @@ static bool has_unique_name(const char *key)
 }
 
 /* Removes the candidates on cards that the cut does not mean. */
-static enum sl_other_card choose_cards(struct sl_clip_match *m, enum sl_used_kind kind,
-                                       unsigned best)
+static enum sl_other_card reject_candidates_on_other_cards(struct sl_clip_match *m,
+                                                           enum sl_used_kind kind, unsigned best)
 {
-    char key[SL_ROSTER_NAME_MAX + 1], card[SL_PATH_MAX + 1], folder[SL_PATH_MAX + 1];
+    char key[SL_NAME_INDEX_NAME_MAX + 1], card[SL_PATH_MAX + 1], folder[SL_PATH_MAX + 1];
     enum sl_other_card doubt = SL_OTHER_CARD_NO;
 
     for (size_t i = 0; i < m->count; i++) {
-        struct sl_candidate *c = &m->candidates[i];
+        struct sl_clip_candidate *c = &m->candidates[i];
         if (c->card_score < best)
             c->rank = 0;
         if (c->rank == 0 || best >= ROLL_SCORE)
             continue;
-        (void)sl_roster_name(&m->index->rows, c->row, key);
-        const enum sl_other_card other = sl_hints_other_card(
-            m->hints, sl_clip_index_text(m->index, c->file.card, card),
-            sl_clip_index_text(m->index, c->file.folder, folder), key, &m->index->cards);
+        (void)sl_name_index_get_name(&m->index->rows, c->row, key);
+        const enum sl_other_card other = sl_card_hints_suggest_other_card(
+            m->hints, sl_clip_index_copy_text(m->index, c->file.card, card),
+            sl_clip_index_copy_text(m->index, c->file.folder, folder), key, &m->index->cards);
         /* Editors file sound and stills with the picture, under the picture's card. */
-        if (other == SL_OTHER_CARD_YES && kind == SL_USED_VIDEO && !has_unique_name(key))
+        if (other == SL_OTHER_CARD_YES && kind == SL_USED_VIDEO && !is_name_probably_unique(key))
             c->rank = 0;
         if (other > doubt)
             doubt = other;
@@ -74,127 +76,141 @@ static enum sl_other_card choose_cards(struct sl_clip_match *m, enum sl_used_kin
     return doubt;
 }
 
-static bool is_other_part(const struct sl_indexed *lead, const struct sl_indexed *f)
+static bool is_other_span_of_clip(const struct sl_clip_index_entry *primary,
+                                  const struct sl_clip_index_entry *f)
 {
-    return f->is.part != lead->is.part && f->is.role == lead->is.role &&
-           f->is.codec == lead->is.codec && strcmp(f->is.ending, lead->is.ending) == 0 &&
-           !f->in_proxy_roll;
+    return f->traits.part != primary->traits.part && f->traits.role == primary->traits.role &&
+           f->traits.codec == primary->traits.codec &&
+           strcmp(f->traits.extension, primary->traits.extension) == 0 && !f->in_proxy_roll;
 }
 
-static bool belongs_to(const struct sl_candidate *lead, const struct sl_candidate *c)
+static bool belongs_to_same_clip(const struct sl_clip_candidate *primary,
+                                 const struct sl_clip_candidate *c)
 {
-    const enum sl_clip_role role = c->file.is.role;
+    const enum sl_clip_role role = c->file.traits.role;
 
-    if (is_other_part(&lead->file, &c->file)) /* a camera may start a new folder within a clip */
+    /* a camera may start a new folder within a clip */
+    if (is_other_span_of_clip(&primary->file, &c->file))
         return true;
-    if (c->file.folder_id != lead->file.folder_id)
+    if (c->file.folder_id != primary->file.folder_id)
         return false;
-    if (c->rank >= lead->rank &&
-        (c->exact || !lead->exact || c->file.is.raw || role == SL_CLIP_FRAME))
-        return c->exact || !lead->exact || lead->file.is.role != SL_CLIP_FRAME;
+    if (c->rank >= primary->rank && (c->same_extension || !primary->same_extension ||
+                                     c->file.traits.raw || role == SL_CLIP_FRAME))
+        return c->same_extension || !primary->same_extension ||
+               primary->file.traits.role != SL_CLIP_FRAME;
     if (role == SL_CLIP_VIDEO)
-        return c->file.p2;
-    return (role == SL_CLIP_SOUND || role == SL_CLIP_INDEX) && lead->file.is.role != SL_CLIP_STILL;
+        return c->file.is_p2;
+    return (role == SL_CLIP_SOUND || role == SL_CLIP_INDEX) &&
+           primary->file.traits.role != SL_CLIP_STILL;
 }
 
 /* The candidates from `first` to before `end` have one key and one roll. */
-static void choose_in_roll(struct sl_clip_match *m, size_t first, size_t end)
+static void choose_clips_in_roll(struct sl_clip_match *m, size_t first, size_t end)
 {
-    struct sl_candidate *all = m->candidates;
+    struct sl_clip_candidate *candidates = m->candidates;
     unsigned rank = 0, folder_score = 0;
 
     for (size_t i = first; i < end; i++)
-        rank = larger(rank, all[i].rank);
+        rank = max_unsigned(rank, candidates[i].rank);
     for (size_t i = first; i < end; i++)
-        if (all[i].rank == rank)
-            folder_score = larger(folder_score, all[i].folder_score);
+        if (candidates[i].rank == rank)
+            folder_score = max_unsigned(folder_score, candidates[i].folder_score);
     for (size_t i = first; i < end && rank > 0; i++) {
-        if (all[i].lead > 0 || all[i].rank < rank || all[i].folder_score < folder_score)
+        if (candidates[i].primary > 0 || candidates[i].rank < rank ||
+            candidates[i].folder_score < folder_score)
             continue;
-        bool outdone = false; /* by a neighbour, or a sequence, with the cut's extension */
-        for (size_t k = first; k < end && !all[i].exact; k++)
-            outdone |=
-                all[k].exact && all[k].rank == rank &&
-                (all[k].file.folder_id == all[i].file.folder_id ||
-                 (all[k].file.is.role == SL_CLIP_FRAME && all[k].folder_score == folder_score));
-        for (size_t k = first; k < end && !outdone; k++)
-            if (all[k].lead == 0 && belongs_to(&all[i], &all[k])) {
-                all[k].lead = i + 1;
-                all[i].sum += all[k].file.sum;
+        bool has_better = false; /* by a neighbour, or a sequence, with the cut's extension */
+        for (size_t k = first; k < end && !candidates[i].same_extension; k++)
+            has_better |= candidates[k].same_extension && candidates[k].rank == rank &&
+                          (candidates[k].file.folder_id == candidates[i].file.folder_id ||
+                           (candidates[k].file.traits.role == SL_CLIP_FRAME &&
+                            candidates[k].folder_score == folder_score));
+        for (size_t k = first; k < end && !has_better; k++)
+            if (candidates[k].primary == 0 &&
+                belongs_to_same_clip(&candidates[i], &candidates[k])) {
+                candidates[k].primary = i + 1;
+                candidates[i].hash_sum += candidates[k].file.hash_sum;
             }
     }
 }
 
 /* A card that was offloaded twice has its clips in A001 and A001~2. The later one is used. */
-static void drop_earlier_offloads(struct sl_clip_match *m)
+static void drop_duplicate_offloads(struct sl_clip_match *m)
 {
-    struct sl_candidate *all = m->candidates;
+    struct sl_clip_candidate *candidates = m->candidates;
 
     for (size_t i = 0; i < m->count; i++) {
-        if (all[i].lead != i + 1 || all[i].file.roll_name.bytes == all[i].file.card.bytes)
+        if (candidates[i].primary != i + 1 ||
+            candidates[i].file.roll_name.bytes == candidates[i].file.card.bytes)
             continue;
-        for (size_t k = i; k-- > 0 && all[k].key_row == all[i].key_row;)
-            if (all[k].lead > 0 && all[all[k].lead - 1].sum == all[i].sum &&
-                all[k].file.roll != all[i].file.roll && all[k].file.card_id == all[i].file.card_id)
-                all[k].lead = 0;
+        for (size_t k = i; k-- > 0 && candidates[k].key_row == candidates[i].key_row;)
+            if (candidates[k].primary > 0 &&
+                candidates[candidates[k].primary - 1].hash_sum == candidates[i].hash_sum &&
+                candidates[k].file.roll != candidates[i].file.roll &&
+                candidates[k].file.card_id == candidates[i].file.card_id)
+                candidates[k].primary = 0;
     }
 }
 
 /* A long take continues on the next card. Only a unique name proves that it is the same take. */
-static void add_parts_on_other_cards(struct sl_clip_match *m, size_t lead)
+static void add_spans_on_other_cards(struct sl_clip_match *m, size_t primary)
 {
-    struct sl_candidate *all = m->candidates;
-    char key[SL_ROSTER_NAME_MAX + 1];
+    struct sl_clip_candidate *candidates = m->candidates;
+    char key[SL_NAME_INDEX_NAME_MAX + 1];
 
-    (void)sl_roster_name(&m->index->rows, all[lead].row, key);
-    for (size_t k = 0; k < m->count && all[lead].file.is.part > 0 && has_unique_name(key); k++)
-        if (all[k].lead == 0 && all[k].key_row == all[lead].key_row &&
-            all[k].file.card_id != all[lead].file.card_id &&
-            is_other_part(&all[lead].file, &all[k].file))
-            all[k].lead = lead + 1;
+    (void)sl_name_index_get_name(&m->index->rows, candidates[primary].row, key);
+    for (size_t k = 0;
+         k < m->count && candidates[primary].file.traits.part > 0 && is_name_probably_unique(key);
+         k++)
+        if (candidates[k].primary == 0 && candidates[k].key_row == candidates[primary].key_row &&
+            candidates[k].file.card_id != candidates[primary].file.card_id &&
+            is_other_span_of_clip(&candidates[primary].file, &candidates[k].file))
+            candidates[k].primary = primary + 1;
 }
 
 /* Whether the cut may mean a proxy clip whose card has no original in storage. */
-static bool awaits_original(const struct sl_clip_match *m, unsigned best)
+static bool has_proxy_without_original(const struct sl_clip_match *m, unsigned best)
 {
-    const struct sl_candidate *all = m->candidates;
+    const struct sl_clip_candidate *candidates = m->candidates;
 
     for (size_t i = 0; i < m->count; i++) {
-        bool waits = all[i].file.in_proxy_roll && all[i].card_score == best;
-        for (size_t k = 0; k < m->count && waits; k++)
-            waits = all[k].file.in_proxy_roll || all[k].key_row != all[i].key_row ||
-                    all[k].file.card_id != all[i].file.card_id;
-        if (waits)
+        bool no_original = candidates[i].file.in_proxy_roll && candidates[i].card_score == best;
+        for (size_t k = 0; k < m->count && no_original; k++)
+            no_original = candidates[k].file.in_proxy_roll ||
+                          candidates[k].key_row != candidates[i].key_row ||
+                          candidates[k].file.card_id != candidates[i].file.card_id;
+        if (no_original)
             return true;
     }
     return false;
 }
 
-enum sl_used_reason sl_clip_choose(struct sl_clip_match *m, enum sl_used_kind kind)
+enum sl_used_reason sl_clip_match_choose_files(struct sl_clip_match *m, enum sl_used_kind kind)
 {
-    const struct sl_candidate *all = m->candidates;
+    const struct sl_clip_candidate *candidates = m->candidates;
     const unsigned best = score_candidates(m);
-    const enum sl_other_card doubt = choose_cards(m, kind, best);
+    const enum sl_other_card doubt = reject_candidates_on_other_cards(m, kind, best);
     bool has_video = false;
     size_t clips = 0;
 
-    m->placed = best > 0;
+    m->card_known = best > 0;
     for (size_t first = 0, end = 0; first < m->count; first = end) {
-        while (end < m->count && all[end].key_row == all[first].key_row &&
-               all[end].file.roll == all[first].file.roll)
+        while (end < m->count && candidates[end].key_row == candidates[first].key_row &&
+               candidates[end].file.roll == candidates[first].file.roll)
             end++;
-        choose_in_roll(m, first, end);
+        choose_clips_in_roll(m, first, end);
     }
-    drop_earlier_offloads(m);
+    drop_duplicate_offloads(m);
     for (size_t i = 0; i < m->count; i++) {
-        has_video |= all[i].file.is.role == SL_CLIP_VIDEO && all[i].card_score == best;
-        if (all[i].lead == i + 1) {
-            add_parts_on_other_cards(m, i);
+        has_video |=
+            candidates[i].file.traits.role == SL_CLIP_VIDEO && candidates[i].card_score == best;
+        if (candidates[i].primary == i + 1) {
+            add_spans_on_other_cards(m, i);
             clips++;
         }
     }
-    if (awaits_original(m, best))
-        return m->index->has_loss ? SL_USED_NOT_STORED : SL_USED_NOT_UPLOADED;
+    if (has_proxy_without_original(m, best))
+        return m->index->may_be_incomplete ? SL_USED_NOT_STORED : SL_USED_NOT_UPLOADED;
     if (clips > 1)
         return SL_USED_SEVERAL;
     if (clips == 1)

@@ -1,51 +1,53 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * An index of the selected rolls' files by clip key (clip_name.h). It is paged: check the
- * selection with sl_wanted_sound() before acting on anything read.
+ * selection with sl_selection_io_status() before acting on anything read.
  */
 #pragma once
 
 #include "select/clip_name.h"
 #include "select/selection.h"
 
-struct sl_index_span { /* bytes in the index's `data` */
+struct sl_clip_index_span { /* bytes in the index's `data` */
     size_t at, bytes;
 };
 
 /* One row: a file, or consecutive frames, so a lookup costs the same for any number of them. */
-struct sl_indexed {
-    struct sl_clip_traits is;
-    struct sl_index_span roll_name; /* folded; for a proxy roll, that of its originals */
-    struct sl_index_span card;      /* the same without "~2" */
-    struct sl_index_span folder;    /* folded: "/private/m4root/clip/" */
-    struct sl_index_span files;
-    uint64_t card_id, folder_id; /* sl_name_hash() of those; P2's folders count as one */
-    uint64_t sum;                /* of the files' checksums */
+struct sl_clip_index_entry {
+    struct sl_clip_traits traits;
+    struct sl_clip_index_span roll_name; /* folded; for a proxy roll, that of its originals */
+    struct sl_clip_index_span card;      /* the same without "~2" */
+    struct sl_clip_index_span folder;    /* folded: "/private/m4root/clip/" */
+    struct sl_clip_index_span files;
+    uint64_t card_id, folder_id; /* sl_clip_index_hash_name() of those; P2's folders count as one */
+    uint64_t hash_sum;           /* of the files' checksums */
     size_t roll;                 /* its position in the selection */
-    bool in_proxy_roll, p2;
-    uint32_t clip;     /* once selected: its clip's index in the report, plus 1 */
-    uint64_t named_by; /* a bit for each cut that has referred to it */
+    bool in_proxy_roll, is_p2;
+    uint32_t clip;           /* once selected: its clip's index in the report, plus 1 */
+    uint64_t referring_cuts; /* a bit for each cut that has referred to it */
 };
 
 struct sl_clip_index {
-    struct sl_roster rows;  /* of sl_indexed: by key, then by roll */
-    struct sl_roster cards; /* folded names of all rolls, selected or not */
+    struct sl_name_index rows;  /* of sl_clip_index_entry: by key, then by roll */
+    struct sl_name_index cards; /* folded names of all rolls, selected or not */
     struct sl_paged data;
-    size_t most_words; /* in a file's name */
-    bool has_loss; /* a roll that was uploaded is unreadable, or may be at unreachable keepers */
+    size_t max_words; /* in a file's name */
+    /* a roll that was uploaded is unreadable, or may be at unreachable keepers */
+    bool may_be_incomplete;
 };
 
 /* The caller clears *ret, even after a failure. */
-sl_rc sl_clip_index_build(struct sl *sl, const struct sl_vault_open *o, const struct sl_wanted *w,
-                          struct sl_clip_index *ret, struct sl_err *err);
+sl_rc sl_clip_index_build(struct sl *sl, const struct sl_production *prod,
+                          const struct sl_selection *selection, struct sl_clip_index *ret,
+                          struct sl_err *err);
 void sl_clip_index_clear(struct sl_clip_index *index);
 
-struct sl_indexed sl_clip_index_row(const struct sl_clip_index *index, size_t row);
+struct sl_clip_index_entry sl_clip_index_get(const struct sl_clip_index *index, size_t row);
 /* Copies a text to `ret`, and returns `ret`. */
-const char *sl_clip_index_text(const struct sl_clip_index *index, struct sl_index_span text,
-                               char ret[SL_PATH_MAX + 1]);
+const char *sl_clip_index_copy_text(const struct sl_clip_index *index,
+                                    struct sl_clip_index_span text, char ret[SL_PATH_MAX + 1]);
 /* Takes the first file off a copy of a row's `files`. Returns false at the end. */
-bool sl_clip_index_next_file(const struct sl_clip_index *index, struct sl_index_span *files,
+bool sl_clip_index_next_file(const struct sl_clip_index *index, struct sl_clip_index_span *files,
                              char path[SL_PATH_MAX + 1], uint64_t *size);
 /* A short stand-in for a text, to test for equality. Never 0. */
-uint64_t sl_name_hash(const char *text);
+uint64_t sl_clip_index_hash_name(const char *text);

@@ -12,63 +12,66 @@
 
 #define NUMBER_DIGITS_MAX 18u /* fits in 64 bits */
 
-static const char *const FOOTAGE[] = {
+static const char *const FOOTAGE_EXTS[] = {
     "360", "3gp", "aif", "aiff", "ari",  "arx",  "avi", "braw", "braw2", "bwf",  "cine",
     "crm", "dng", "dpx", "exr",  "flac", "insv", "m2t", "m2ts", "m4a",   "m4v",  "mkv",
     "mov", "mp3", "mp4", "mpg",  "mts",  "mxf",  "nev", "r3d",  "wav",   "webm",
 };
-static const char *const FRAMES[] = { "ari", "arx", "dng", "dpx", "exr" };
-static const char *const COPIES[] = { "lrf", "lrv" };
+static const char *const FRAME_EXTS[] = { "ari", "arx", "dng", "dpx", "exr" };
+static const char *const PROXY_EXTS[] = { "lrf", "lrv" };
 
-static bool is_one_of(const char *word, const char *const *words, size_t count)
+static bool is_one_of(const char *text, const char *const *list, size_t count)
 {
     for (size_t i = 0; i < count; i++)
-        if (strcmp(word, words[i]) == 0)
+        if (strcmp(text, list[i]) == 0)
             return true;
     return false;
 }
 
-bool sl_clip_is_footage(const char *ending)
+bool sl_clip_name_is_footage_ext(const char *extension)
 {
-    return is_one_of(ending, FOOTAGE, sizeof FOOTAGE / sizeof *FOOTAGE);
+    return is_one_of(extension, FOOTAGE_EXTS, sizeof FOOTAGE_EXTS / sizeof *FOOTAGE_EXTS);
 }
 
 /* ---- names and extensions ---- */
 
 #define IS_IN(word, list) is_one_of(word, list, sizeof(list) / sizeof *(list))
 
-static const char *const SOUNDS[] = { "aac", "aif", "aiff", "bwf",  "flac",
-                                      "m4a", "mp3", "ogg",  "opus", "wav" };
-static const char *const RAW_VIDEO[] = { "braw", "braw2", "crm", "nev", "r3d" };
-static const char *const RENDERED[] = { "bmp", "cin", "j2c", "jp2", "png", "tga", "tif", "tiff" };
-static const char *const PHOTOS[] = { "arw",  "cr2", "cr3", "gif", "gpr", "heic", "heif", "hif",
-                                      "jpeg", "jpg", "nef", "orf", "raf", "rw2",  "webp" };
+static const char *const AUDIO_EXTS[] = { "aac", "aif", "aiff", "bwf",  "flac",
+                                          "m4a", "mp3", "ogg",  "opus", "wav" };
+static const char *const RAW_VIDEO_EXTS[] = { "braw", "braw2", "crm", "nev", "r3d" };
+static const char *const RENDERED_EXTS[] = {
+    "bmp", "cin", "j2c", "jp2", "png", "tga", "tif", "tiff"
+};
+static const char *const PHOTO_EXTS[] = { "arw",  "cr2", "cr3", "gif", "gpr", "heic", "heif", "hif",
+                                          "jpeg", "jpg", "nef", "orf", "raf", "rw2",  "webp" };
 
-static enum sl_clip_role role_of(const char *ending)
+static enum sl_clip_role role_of_extension(const char *extension)
 {
-    if (IS_IN(ending, FRAMES) || IS_IN(ending, RENDERED) || IS_IN(ending, PHOTOS))
+    if (IS_IN(extension, FRAME_EXTS) || IS_IN(extension, RENDERED_EXTS) ||
+        IS_IN(extension, PHOTO_EXTS))
         return SL_CLIP_STILL;
-    if (IS_IN(ending, SOUNDS))
+    if (IS_IN(extension, AUDIO_EXTS))
         return SL_CLIP_SOUND;
-    if (IS_IN(ending, COPIES))
+    if (IS_IN(extension, PROXY_EXTS))
         return SL_CLIP_PROXY;
-    return IS_IN(ending, FOOTAGE) ? SL_CLIP_VIDEO : SL_CLIP_OTHER;
+    return IS_IN(extension, FOOTAGE_EXTS) ? SL_CLIP_VIDEO : SL_CLIP_OTHER;
 }
 
-bool sl_clip_is_video(const char *ending)
+bool sl_clip_name_is_video_ext(const char *extension)
 {
-    return role_of(ending) == SL_CLIP_VIDEO;
+    return role_of_extension(extension) == SL_CLIP_VIDEO;
 }
 
-struct folded {
+struct name_builder {
     char *text;
     size_t len, capacity;
 };
 
-static sl_rc append_word(void *who, const char *word, const char *written, unsigned gap,
+static sl_rc append_word(void *ctx, const char *word, const char *written, unsigned gap,
                          struct sl_err *err)
 {
-    struct folded *f = who;
+    struct name_builder *f = ctx;
     const size_t len = strlen(word);
 
     (void)written;
@@ -82,12 +85,12 @@ static sl_rc append_word(void *who, const char *word, const char *written, unsig
     return SL_OK;
 }
 
-sl_rc sl_clip_fold(const char *text, char *ret, size_t capacity, struct sl_err *err)
+sl_rc sl_clip_name_normalise(const char *text, char *ret, size_t capacity, struct sl_err *err)
 {
-    struct folded f = { .text = ret, .capacity = capacity };
+    struct name_builder f = { .text = ret, .capacity = capacity };
 
     ret[0] = '\0';
-    return sl_text_name_words(sl_view_of(text), append_word, &f, err);
+    return sl_text_for_each_word_in_name(sl_view_of(text), append_word, &f, err);
 }
 
 /* Leaves a byte free for the '#' of a series. */
@@ -100,7 +103,7 @@ static void copy_key(char to[SL_CLIP_KEY_BYTES], const char *from)
 }
 
 /* Where the run of characters from `set` begins that ends at `end`. */
-static size_t run_start(const char *text, size_t end, const char *set)
+static size_t skip_back_over(const char *text, size_t end, const char *set)
 {
     while (end > 0 && strchr(set, text[end - 1]) != NULL)
         end--;
@@ -111,35 +114,36 @@ static size_t run_start(const char *text, size_t end, const char *set)
 #define SEPARATORS " ._-"
 
 /* `folder` begins and ends with a slash. */
-static sl_rc split_path(const char *path, char folder[SL_MENTION_BYTES],
+static sl_rc split_path(const char *path, char folder[SL_SCANNED_NAME_BYTES],
                         char name[SL_CLIP_KEY_BYTES], struct sl_err *err)
 {
     folder[0] = '/';
-    SL_TRY(sl_clip_fold(path, folder + 1, SL_MENTION_BYTES - 1, err));
+    SL_TRY(sl_clip_name_normalise(path, folder + 1, SL_SCANNED_NAME_BYTES - 1, err));
     char *last = strrchr(folder, '/') + 1;
     copy_key(name, last);
     *last = '\0';
-    name[run_start(name, strlen(name), ". ")] = '\0'; /* the full stop of a sentence */
+    name[skip_back_over(name, strlen(name), ". ")] = '\0'; /* the full stop of a sentence */
     return SL_OK;
 }
 
 /* Removes the extension from `name`, and returns what it says about the file. */
-static struct sl_clip_traits take_ending(char *name)
+static struct sl_clip_traits split_off_extension(char *name)
 {
-    struct sl_clip_traits is = { .role = SL_CLIP_OTHER };
-    const size_t end = strlen(name), at = run_start(name, end, "abcdefghijklmnopqrstuvwxyz" DIGITS);
+    struct sl_clip_traits traits = { .role = SL_CLIP_OTHER };
+    const size_t end = strlen(name),
+                 at = skip_back_over(name, end, "abcdefghijklmnopqrstuvwxyz" DIGITS);
 
-    if (at < 2 || at == end || end - at >= SL_ENDING_BYTES || name[at - 1] != '.')
-        return is;
-    memcpy(is.ending, name + at, end - at);
-    name[run_start(name, at - 1, " ")] = '\0';
-    is.role = role_of(is.ending);
-    is.raw = IS_IN(is.ending, RAW_VIDEO);
-    return is;
+    if (at < 2 || at == end || end - at >= SL_CLIP_EXTENSION_BYTES || name[at - 1] != '.')
+        return traits;
+    memcpy(traits.extension, name + at, end - at);
+    name[skip_back_over(name, at - 1, " ")] = '\0';
+    traits.role = role_of_extension(traits.extension);
+    traits.raw = IS_IN(traits.extension, RAW_VIDEO_EXTS);
+    return traits;
 }
 
 /* Removes one suffix that an editing program added, with its counter. */
-static bool drop_suffix(char *name)
+static bool strip_editor_suffix(char *name)
 {
     /* Avid's are ordinary words, so they count only after a dot: "car_new" is not "car". */
     static const char *const after_dot[] = { "new", "old",      "sub",        "sync",
@@ -147,9 +151,9 @@ static bool drop_suffix(char *name)
     static const char *const anywhere[] = { "proxy",  "proxies", "prox",    "prx",    "pxy",
                                             "lowres", "copy",    "subclip", "merged", "fcp" };
     char word[16];
-    const size_t end = run_start(name, run_start(name, strlen(name), DIGITS), SEPARATORS);
-    const size_t start = run_start(name, end, "abcdefghijklmnopqrstuvwxyz");
-    const size_t kept = run_start(name, start, SEPARATORS);
+    const size_t end = skip_back_over(name, skip_back_over(name, strlen(name), DIGITS), SEPARATORS);
+    const size_t start = skip_back_over(name, end, "abcdefghijklmnopqrstuvwxyz");
+    const size_t kept = skip_back_over(name, start, SEPARATORS);
 
     if (kept == 0 || kept == start || end - start >= sizeof word)
         return false;
@@ -163,7 +167,7 @@ static bool drop_suffix(char *name)
 
 /* ---- frames and numbered stills ---- */
 
-static uint64_t number_at(const char *text)
+static uint64_t parse_leading_number(const char *text)
 {
     uint64_t number = 0;
 
@@ -173,19 +177,19 @@ static uint64_t number_at(const char *text)
 }
 
 /* Cuts a name whose number begins at `at` to its sequence's key. Bare numbers share the key "#". */
-static void cut_to_sequence(char *key, size_t at)
+static void truncate_to_sequence_key(char *key, size_t at)
 {
-    key[run_start(key, at, SEPARATORS)] = '\0';
+    key[skip_back_over(key, at, SEPARATORS)] = '\0';
     if (key[0] == '\0')
         memcpy(key, "#", 2);
 }
 
-static void cut_to_series(char *key, size_t at)
+static void truncate_to_series_key(char *key, size_t at)
 {
-    memcpy(key + run_start(key, at, SEPARATORS), "#", 2);
+    memcpy(key + skip_back_over(key, at, SEPARATORS), "#", 2);
 }
 
-static bool is_folder_named(const char *folder, const char *name, size_t len)
+static bool is_last_folder_named(const char *folder, const char *name, size_t len)
 {
     const size_t end = strlen(folder) - 1;
 
@@ -193,66 +197,67 @@ static bool is_folder_named(const char *folder, const char *name, size_t len)
 }
 
 /* Cameras number photos as they number frames, so a format that serves both needs more evidence. */
-static bool is_frame(const char *folder, const char *stem, size_t at, const char *ending)
+static bool is_sequence_frame(const char *folder, const char *stem, size_t at,
+                              const char *extension)
 {
-    const size_t prefix = run_start(stem, at, SEPARATORS);
-    const bool dng = strcmp(ending, "dng") == 0;
+    const size_t prefix = skip_back_over(stem, at, SEPARATORS);
+    const bool dng = strcmp(extension, "dng") == 0;
 
     if (strlen(stem + at) < 4)
         return false;
-    if (IS_IN(ending, FRAMES) && !dng)
+    if (IS_IN(extension, FRAME_EXTS) && !dng)
         return true;
-    if (sl_camera_is_photo(folder, stem))
+    if (sl_camera_name_is_photo(folder, stem))
         return false;
     if (dng)
         return prefix < at || at == 0;
-    return IS_IN(ending, RENDERED) &&
-           ((at > 0 && stem[at - 1] == '.') || is_folder_named(folder, stem, prefix));
+    return IS_IN(extension, RENDERED_EXTS) &&
+           ((at > 0 && stem[at - 1] == '.') || is_last_folder_named(folder, stem, prefix));
 }
 
 /* ---- a stored file ---- */
 
-static void describe_picture(const char *folder, struct sl_clip_file *file)
+static void classify_frame_or_still(const char *folder, struct sl_clip_file *file)
 {
-    const size_t end = strlen(file->stem), at = run_start(file->stem, end, DIGITS);
+    const size_t end = strlen(file->stem), at = skip_back_over(file->stem, end, DIGITS);
 
-    if (is_frame(folder, file->stem, at, file->is.ending)) {
-        file->is.role = SL_CLIP_FRAME;
-        cut_to_sequence(file->key, at);
+    if (is_sequence_frame(folder, file->stem, at, file->traits.extension)) {
+        file->traits.role = SL_CLIP_FRAME;
+        truncate_to_sequence_key(file->key, at);
     } else if (at < end && end - at <= NUMBER_DIGITS_MAX) {
-        file->is.number = number_at(file->stem + at);
+        file->traits.number = parse_leading_number(file->stem + at);
         copy_key(file->series, file->stem);
-        cut_to_series(file->series, at);
+        truncate_to_series_key(file->series, at);
     }
 }
 
 /* Changes the folder of a proxy clip to that of its original. */
-static void leave_proxy_folder(char *folder)
+static void strip_proxy_folder(char *folder)
 {
-    if (is_folder_named(folder, "proxy", strlen("proxy")))
+    if (is_last_folder_named(folder, "proxy", strlen("proxy")))
         folder[strlen(folder) - strlen("proxy/")] = '\0';
 }
 
-sl_rc sl_clip_file_of(const char *path, struct sl_clip_file *ret, struct sl_err *err)
+sl_rc sl_clip_name_describe_file(const char *path, struct sl_clip_file *ret, struct sl_err *err)
 {
-    char folder[SL_MENTION_BYTES];
+    char folder[SL_SCANNED_NAME_BYTES];
 
     SL_TRY(split_path(path, folder, ret->stem, err));
-    ret->is = take_ending(ret->stem);
+    ret->traits = split_off_extension(ret->stem);
     ret->series[0] = '\0';
     copy_key(ret->key, ret->stem);
-    if (ret->is.role == SL_CLIP_STILL) {
-        describe_picture(folder, ret);
+    if (ret->traits.role == SL_CLIP_STILL) {
+        classify_frame_or_still(folder, ret);
         return SL_OK;
     }
-    if (ret->is.role == SL_CLIP_VIDEO &&
+    if (ret->traits.role == SL_CLIP_VIDEO &&
         (strstr(folder, "/proxy/") != NULL || strstr(folder, "/proxies/") != NULL)) {
-        ret->is.role = SL_CLIP_PROXY;
-        leave_proxy_folder(folder);
+        ret->traits.role = SL_CLIP_PROXY;
+        strip_proxy_folder(folder);
         if (strstr(ret->key, "proxy") != NULL)
-            (void)drop_suffix(ret->key);
+            (void)strip_editor_suffix(ret->key);
     }
-    sl_camera_key(folder, ret->key, &ret->is);
+    sl_camera_name_to_clip_key(folder, ret->key, &ret->traits);
     return SL_OK;
 }
 
@@ -263,7 +268,7 @@ static void add_key(struct sl_clip_keys *keys, const struct sl_clip_key *key)
     if (keys->count == SL_CLIP_KEYS_MAX)
         return;
     keys->at[keys->count] = *key;
-    keys->at[keys->count++].derived |= key->is.role == SL_CLIP_PROXY;
+    keys->at[keys->count++].derived |= key->traits.role == SL_CLIP_PROXY;
 }
 
 struct frame_pattern {
@@ -275,16 +280,16 @@ struct frame_pattern {
 /* "####", "@@@@", "%04d", "$F4", or "[0001-0240]", whose brackets were folded to spaces. */
 static bool find_frame_pattern(const char *name, struct frame_pattern *ret)
 {
-    const size_t end = strlen(name), digits = run_start(name, end, DIGITS);
-    size_t at = run_start(name, end, "#@");
+    const size_t end = strlen(name), digits = skip_back_over(name, end, DIGITS);
+    size_t at = skip_back_over(name, end, "#@");
 
     *ret = (struct frame_pattern){ .at = at, .width = end - at, .last = UINT64_MAX };
     if (at < end)
         return true;
     if (end > 1 && name[end - 1] == 'd') {
-        at = run_start(name, end - 1, DIGITS);
+        at = skip_back_over(name, end - 1, DIGITS);
         ret->at = at > 0 ? at - 1 : 0;
-        ret->width = (size_t)number_at(name + at);
+        ret->width = (size_t)parse_leading_number(name + at);
         return name[ret->at] == '%';
     }
     if (digits >= 2 && strncmp(name + digits - 2, "$f", 2) == 0) {
@@ -293,11 +298,11 @@ static bool find_frame_pattern(const char *name, struct frame_pattern *ret)
     }
     if (digits == end || digits < 2 || name[digits - 1] != '-')
         return false;
-    at = run_start(name, digits - 1, DIGITS);
-    *ret = (struct frame_pattern){ .at = run_start(name, at, " "),
+    at = skip_back_over(name, digits - 1, DIGITS);
+    *ret = (struct frame_pattern){ .at = skip_back_over(name, at, " "),
                                    .width = end - digits,
-                                   .first = number_at(name + at),
-                                   .last = number_at(name + digits) };
+                                   .first = parse_leading_number(name + at),
+                                   .last = parse_leading_number(name + digits) };
     return at < digits - 1 && (at == 0 || name[at - 1] == ' ');
 }
 
@@ -307,20 +312,20 @@ static void add_pattern_keys(struct sl_clip_keys *keys, const struct sl_clip_key
     struct sl_clip_key key = *exact;
 
     key.scope = SL_CLIP_FRAMES;
-    cut_to_sequence(key.key, pattern->at);
+    truncate_to_sequence_key(key.key, pattern->at);
     add_key(keys, &key);
     key = *exact;
     key.scope = SL_CLIP_SERIES;
     key.first = pattern->first;
     key.last = pattern->last;
-    cut_to_series(key.key, pattern->at);
+    truncate_to_series_key(key.key, pattern->at);
     add_key(keys, &key);
 }
 
 /* In "G001%04d", the digits before the pattern are the start of each file's number. */
-static bool widen_pattern(const char *name, struct frame_pattern *pattern)
+static bool extend_pattern_over_digits(const char *name, struct frame_pattern *pattern)
 {
-    const size_t at = run_start(name, pattern->at, DIGITS);
+    const size_t at = skip_back_over(name, pattern->at, DIGITS);
     uint64_t scale = 1;
 
     if (at == pattern->at || pattern->width == 0 || pattern->width > NUMBER_DIGITS_MAX ||
@@ -328,7 +333,7 @@ static bool widen_pattern(const char *name, struct frame_pattern *pattern)
         return false;
     for (size_t i = 0; i < pattern->width; i++)
         scale *= 10;
-    const uint64_t base = number_at(name + at) * scale;
+    const uint64_t base = parse_leading_number(name + at) * scale;
     pattern->at = at;
     pattern->first += base;
     pattern->last = base + (pattern->last < scale ? pattern->last : scale - 1);
@@ -337,91 +342,95 @@ static bool widen_pattern(const char *name, struct frame_pattern *pattern)
 
 static void add_frame_keys(struct sl_clip_keys *keys, const struct sl_clip_key *exact)
 {
-    const size_t end = strlen(exact->key), at = run_start(exact->key, end, DIGITS);
+    const size_t end = strlen(exact->key), at = skip_back_over(exact->key, end, DIGITS);
     struct frame_pattern pattern;
 
     if (find_frame_pattern(exact->key, &pattern)) {
         add_pattern_keys(keys, exact, &pattern);
-        if (widen_pattern(exact->key, &pattern))
+        if (extend_pattern_over_digits(exact->key, &pattern))
             add_pattern_keys(keys, exact, &pattern);
-    } else if (end - at >= 4 &&
-               (exact->is.role == SL_CLIP_STILL || (exact->is.ending[0] == '\0' && at > 0))) {
+    } else if (end - at >= 4 && (exact->traits.role == SL_CLIP_STILL ||
+                                 (exact->traits.extension[0] == '\0' && at > 0))) {
         struct sl_clip_key key = *exact;
         key.scope = SL_CLIP_FRAMES;
-        cut_to_sequence(key.key, at);
+        truncate_to_sequence_key(key.key, at);
         add_key(keys, &key);
     }
 }
 
 /* The name itself, then the clip of which it may be one file. */
-static void add_keys(struct sl_clip_keys *keys, const char *folder, const struct sl_clip_key *exact)
+static void add_keys_for_name(struct sl_clip_keys *keys, const char *folder,
+                              const struct sl_clip_key *exact)
 {
     struct sl_clip_key key = *exact;
 
-    sl_camera_key(folder, key.key, &key.is);
+    sl_camera_name_to_clip_key(folder, key.key, &key.traits);
     const bool changed = strcmp(key.key, exact->key) != 0;
     if (changed)
         add_key(keys, exact);
     add_key(keys, &key);
-    if (!changed && sl_camera_guess_key(key.key, &key.is)) {
-        key.scope = key.is.part > 0 ? SL_CLIP_PARTS : SL_CLIP_ANY;
+    if (!changed && sl_camera_name_guess_clip_key(key.key, &key.traits)) {
+        key.scope = key.traits.part > 0 ? SL_CLIP_PARTS : SL_CLIP_ANY;
         add_key(keys, &key);
     }
     add_frame_keys(keys, exact);
 }
 
 /* "C0001.MP4" is left of "C0001.MP4.new.01" and of "C0001.MP4.mov". */
-static bool drop_media_ending(struct sl_clip_key *key)
+static bool strip_media_extension(struct sl_clip_key *key)
 {
     const char *dot = strrchr(key->key, '.');
 
-    if (dot == NULL || dot == key->key || role_of(dot + 1) == SL_CLIP_OTHER)
+    if (dot == NULL || dot == key->key || role_of_extension(dot + 1) == SL_CLIP_OTHER)
         return false;
-    key->is = take_ending(key->key);
+    key->traits = split_off_extension(key->key);
     return true;
 }
 
-sl_rc sl_clip_keys_of(const char *written, struct sl_clip_keys *ret, struct sl_err *err)
+sl_rc sl_clip_name_lookup_keys(const char *written, struct sl_clip_keys *ret, struct sl_err *err)
 {
-    char folder[SL_MENTION_BYTES];
-    struct sl_clip_key whole = { .scope = SL_CLIP_ANY };
+    char folder[SL_SCANNED_NAME_BYTES];
+    struct sl_clip_key full_name = { .scope = SL_CLIP_ANY };
 
-    SL_TRY(split_path(written, folder, whole.key, err));
-    leave_proxy_folder(folder);
-    struct sl_clip_key key = whole;
-    key.is = take_ending(key.key);
+    SL_TRY(split_path(written, folder, full_name.key, err));
+    strip_proxy_folder(folder);
+    struct sl_clip_key key = full_name;
+    key.traits = split_off_extension(key.key);
     ret->count = 0;
-    add_keys(ret, folder, &key);
-    if (key.is.role == SL_CLIP_OTHER && key.is.ending[0] != '\0') {
-        key = whole; /* the dot may be part of the name: "Scene 1.2" */
-        add_keys(ret, folder, &key);
+    add_keys_for_name(ret, folder, &key);
+    if (key.traits.role == SL_CLIP_OTHER && key.traits.extension[0] != '\0') {
+        key = full_name; /* the dot may be part of the name: "Scene 1.2" */
+        add_keys_for_name(ret, folder, &key);
     }
     key.derived = true;
-    while (ret->count < SL_CLIP_KEYS_MAX && (drop_media_ending(&key) || drop_suffix(key.key)))
-        add_keys(ret, folder, &key);
+    while (ret->count < SL_CLIP_KEYS_MAX &&
+           (strip_media_extension(&key) || strip_editor_suffix(key.key)))
+        add_keys_for_name(ret, folder, &key);
     return SL_OK;
 }
 
-bool sl_clip_fits(const struct sl_clip_key *key, const struct sl_clip_traits *file)
+bool sl_clip_name_key_matches(const struct sl_clip_key *key, const struct sl_clip_traits *file)
 {
-    const struct sl_clip_traits *written = &key->is;
-    const bool same = written->ending[0] == '\0' || strcmp(written->ending, file->ending) == 0;
+    const struct sl_clip_traits *written = &key->traits;
+    const bool same_extension =
+        written->extension[0] == '\0' || strcmp(written->extension, file->extension) == 0;
 
     if (key->scope == SL_CLIP_SERIES)
-        return same && file->role == SL_CLIP_STILL && file->number >= key->first &&
+        return same_extension && file->role == SL_CLIP_STILL && file->number >= key->first &&
                file->number <= key->last;
     if (key->scope == SL_CLIP_FRAMES && file->role == SL_CLIP_SOUND)
-        return strcmp(written->ending, "dng") ==
+        return strcmp(written->extension, "dng") ==
                0; /* CinemaDNG has a WAV file next to its frames */
     if (key->scope == SL_CLIP_FRAMES)
-        return file->role == SL_CLIP_FRAME && (same || !IS_IN(written->ending, PHOTOS));
+        return file->role == SL_CLIP_FRAME &&
+               (same_extension || !IS_IN(written->extension, PHOTO_EXTS));
     if (key->scope == SL_CLIP_PARTS && file->part == 0)
         return false;
     if (written->codec != 0 && file->codec != 0 && written->codec != file->codec)
         return false;
     if (file->role == SL_CLIP_OTHER || file->role == SL_CLIP_STILL)
-        return same && (written->codec == 0 || written->codec == 'p');
+        return same_extension && (written->codec == 0 || written->codec == 'p');
     /* Footage is converted for editing, so its extension proves nothing. */
-    return same || IS_IN(written->ending, FRAMES) ||
+    return same_extension || IS_IN(written->extension, FRAME_EXTS) ||
            (written->role != SL_CLIP_OTHER && written->role != SL_CLIP_STILL);
 }

@@ -10,9 +10,9 @@
 #define RANK_PROXY (2 * SL_CLIP_KEYS_MAX)
 #define RANK_NONE  (RANK_PROXY + 1)
 
-sl_rc sl_clip_search_begin(const char *name, struct sl_clip_search *ret, struct sl_err *err)
+sl_rc sl_clip_search_init(const char *name, struct sl_clip_search *ret, struct sl_err *err)
 {
-    SL_TRY(sl_clip_keys_of(name, &ret->keys, err));
+    SL_TRY(sl_clip_name_lookup_keys(name, &ret->keys, err));
     ret->best = RANK_NONE;
     ret->is_sequence = false;
     for (size_t i = 0; i < ret->keys.count; i++)
@@ -21,70 +21,75 @@ sl_rc sl_clip_search_begin(const char *name, struct sl_clip_search *ret, struct 
 }
 
 /* A file that comes with the picture, whatever its extension. */
-static bool is_companion(const struct sl_clip_key *key, const struct sl_clip_file *file)
+static bool is_companion_file(const struct sl_clip_key *key, const struct sl_clip_file *file)
 {
-    return (file->is.role == SL_CLIP_INDEX && key->is.role != SL_CLIP_OTHER) ||
-           (file->is.role == SL_CLIP_SOUND && key->scope == SL_CLIP_FRAMES);
+    return (file->traits.role == SL_CLIP_INDEX && key->traits.role != SL_CLIP_OTHER) ||
+           (file->traits.role == SL_CLIP_SOUND && key->scope == SL_CLIP_FRAMES);
 }
 
-static bool is_sound_file(const struct sl_clip_traits *is)
+static bool is_audio_file(const struct sl_clip_traits *traits)
 {
-    return is->role == SL_CLIP_SOUND && !sl_clip_is_video(is->ending);
+    return traits->role == SL_CLIP_SOUND && !sl_clip_name_is_video_ext(traits->extension);
 }
 
-static bool has_ending(const struct sl_clip_key *key, const struct sl_clip_file *file)
+static bool extension_matches(const struct sl_clip_key *key, const struct sl_clip_file *file)
 {
-    return key->is.ending[0] == '\0' || strcmp(key->is.ending, file->is.ending) == 0;
+    return key->traits.extension[0] == '\0' ||
+           strcmp(key->traits.extension, file->traits.extension) == 0;
 }
 
-static unsigned rank_of(const struct sl_clip_keys *keys, const struct sl_clip_file *file)
+static unsigned rank_file(const struct sl_clip_keys *keys, const struct sl_clip_file *file)
 {
-    if (file->is.role == SL_CLIP_PROXY) /* never in place of an original with another name */
-        return strcmp(keys->at[0].key, file->stem) == 0 && has_ending(&keys->at[0], file)
+    if (file->traits.role == SL_CLIP_PROXY) /* never in place of an original with another name */
+        return strcmp(keys->at[0].key, file->stem) == 0 && extension_matches(&keys->at[0], file)
                    ? RANK_PROXY
                    : RANK_NONE;
     for (unsigned i = 0; i < keys->count; i++) {
         const struct sl_clip_key *key = &keys->at[i];
         const char *stored = key->scope == SL_CLIP_SERIES ? file->series : file->key;
-        if (strcmp(key->key, stored) != 0 || !sl_clip_fits(key, &file->is))
+        if (strcmp(key->key, stored) != 0 || !sl_clip_name_key_matches(key, &file->traits))
             continue;
-        if (is_companion(key, file))
+        if (is_companion_file(key, file))
             return 2 * i;
         /* The extension of a proxy clip or a converted copy says nothing about its original. */
-        if (has_ending(key, file) || is_sound_file(&key->is) == is_sound_file(&file->is))
-            return 2 * i + (has_ending(key, file) || key->derived ? 0 : 1);
+        if (extension_matches(key, file) ||
+            is_audio_file(&key->traits) == is_audio_file(&file->traits))
+            return 2 * i + (extension_matches(key, file) || key->derived ? 0 : 1);
     }
     return RANK_NONE;
 }
 
 /* The other parts or frames of a clip must not hide that the named one is missing. */
-static bool proves_match(const struct sl_clip_search *search, const struct sl_clip_key *key,
-                         const struct sl_clip_file *file)
+static bool confirms_named_file_exists(const struct sl_clip_search *search,
+                                       const struct sl_clip_key *key,
+                                       const struct sl_clip_file *file)
 {
-    if (is_companion(key, file) ||
-        (file->is.role == SL_CLIP_SOUND && key->is.role == SL_CLIP_VIDEO))
+    if (is_companion_file(key, file) ||
+        (file->traits.role == SL_CLIP_SOUND && key->traits.role == SL_CLIP_VIDEO))
         return false;
     if (key->scope != SL_CLIP_FRAMES || search->is_sequence)
-        return key->is.part == 0 || key->is.part == file->is.part;
+        return key->traits.part == 0 || key->traits.part == file->traits.part;
     for (size_t i = 0; i < search->keys.count; i++)
         if (strcmp(search->keys.at[i].key, file->stem) == 0)
             return true;
     return false;
 }
 
-bool sl_clip_search_weigh(struct sl_clip_search *search, const struct sl_clip_file *file)
+bool sl_clip_search_consider_file(struct sl_clip_search *search, const struct sl_clip_file *file)
 {
-    const unsigned rank = rank_of(&search->keys, file);
+    const unsigned rank = rank_file(&search->keys, file);
 
     if (rank < search->best &&
-        (rank == RANK_PROXY || proves_match(search, &search->keys.at[rank / 2], file)))
+        (rank == RANK_PROXY ||
+         confirms_named_file_exists(search, &search->keys.at[rank / 2], file)))
         search->best = rank;
     return rank != RANK_NONE && rank <= search->best;
 }
 
-bool sl_clip_search_chooses(const struct sl_clip_search *search, const struct sl_clip_file *file)
+bool sl_clip_search_is_best_match(const struct sl_clip_search *search,
+                                  const struct sl_clip_file *file)
 {
-    const unsigned rank = rank_of(&search->keys, file);
+    const unsigned rank = rank_file(&search->keys, file);
 
     return search->best != RANK_NONE && rank <= search->best && rank / 2 == search->best / 2;
 }

@@ -15,31 +15,33 @@
 
 #define FILES_MAX (1u << 20)
 
-struct held {        /* what a roll has of its card */
-    uint64_t *files; /* name and content of each, hashed */
-    size_t count, room;
-    bool lacks; /* something that the card did not give; or there are too many to remember */
+struct roll_content { /* what a roll has of its card */
+    uint64_t *files;  /* name and content of each, hashed */
+    size_t count, capacity;
+    bool incomplete; /* something that the card did not give; or there are too many to remember */
 };
 
-static sl_rc note_file(void *who, const struct sl_manifest_line *line, struct sl_err *err)
+static sl_rc add_file_hash(void *ctx, const struct sl_manifest_line *line, struct sl_err *err)
 {
-    struct held *h = who;
-    void *at = h->files;
+    struct roll_content *content = ctx;
+    void *at = content->files;
     uint8_t hash[SL_SHA256_BYTES];
     const struct sl_view both[] = { { line->sha256, sizeof line->sha256 },
                                     { line->path, line->path_bytes } };
 
-    h->lacks |= strcmp(line->made, SL_MANIFEST_PARTLY) == 0 || h->count == FILES_MAX;
-    if (line->type != SL_MANIFEST_FILE || line->made[0] != '\0' || h->count == FILES_MAX)
+    content->incomplete |=
+        strcmp(line->generated_kind, SL_MANIFEST_PARTLY_READ) == 0 || content->count == FILES_MAX;
+    if (line->type != SL_MANIFEST_FILE || line->generated_kind[0] != '\0' ||
+        content->count == FILES_MAX)
         return SL_OK;
     sl_sha256_of_pieces(both, 2, hash);
-    SL_TRY(sl_grow(&at, h->count, &h->room, sizeof *h->files, err));
-    h->files = at;
-    memcpy(&h->files[h->count++], hash, sizeof *h->files);
+    SL_TRY(sl_array_grow(&at, content->count, &content->capacity, sizeof *content->files, err));
+    content->files = at;
+    memcpy(&content->files[content->count++], hash, sizeof *content->files);
     return SL_OK;
 }
 
-static int by_number(const void *a, const void *b)
+static int compare_u64(const void *a, const void *b)
 {
     const uint64_t *x = a, *y = b;
 
@@ -47,46 +49,48 @@ static int by_number(const void *a, const void *b)
 }
 
 /* A roll that cannot be read to its end lacks something. */
-static sl_rc read_roll(struct sl *sl, const struct sl_vault_open *o, struct sl_journal *j,
-                       const struct sl_roll *roll, struct held *ret, struct sl_err *err)
+static sl_rc collect_file_hashes(struct sl *sl, const struct sl_production *prod,
+                                 struct sl_journal *j, const struct sl_roll *roll,
+                                 struct roll_content *ret, struct sl_err *err)
 {
-    struct sl_restore_in in = sl_restore_of(sl, o, j, roll);
-    struct sl_err why = { 0 };
+    struct sl_restore_args args = sl_restore_setup_args(sl, prod, j, roll);
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_restore_walk(&in, note_file, ret, &why);
+    sl_rc rc = sl_restore_list_files(&args, add_file_hash, ret, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", why.text);
-    ret->lacks |= rc != SL_OK || !roll->whole;
+        return sl_fail(err, rc, "%s", cause.text);
+    ret->incomplete |= rc != SL_OK || !roll->complete;
     if (ret->count > 0)
-        qsort(ret->files, ret->count, sizeof *ret->files, by_number);
+        qsort(ret->files, ret->count, sizeof *ret->files, compare_u64);
     return SL_OK;
 }
 
-static bool has_all_of(const struct held *all, const struct held *some)
+static bool contains_all_files(const struct roll_content *superset,
+                               const struct roll_content *subset)
 {
     size_t at = 0;
 
-    for (size_t i = 0; i < some->count; i++) {
-        while (at < all->count && all->files[at] < some->files[i])
+    for (size_t i = 0; i < subset->count; i++) {
+        while (at < superset->count && superset->files[at] < subset->files[i])
             at++;
-        if (at == all->count || all->files[at] != some->files[i])
+        if (at == superset->count || superset->files[at] != subset->files[i])
             return false;
     }
     return true;
 }
 
-static bool may_be(const struct sl_roll *other, const struct sl_roll *roll)
+static bool may_be_complete_copy(const struct sl_roll *other, const struct sl_roll *roll)
 {
-    return other->index != roll->index && other->whole && !other->misread &&
-           sl_journal_one_name(other, roll);
+    return other->index != roll->index && other->complete && !other->misread &&
+           sl_journal_same_roll_name(other, roll);
 }
 
-sl_rc sl_vault_whole_roll(struct sl *sl, const struct sl_vault_open *o, struct sl_journal *j,
-                          const struct sl_roll *roll, struct sl_roll *ret, struct sl_err *err)
+sl_rc sl_complete_roll_find(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
+                            const struct sl_roll *roll, struct sl_roll *ret, struct sl_err *err)
 {
-    struct held mine = { 0 };
+    struct roll_content own = { 0 };
     sl_rc rc = SL_OK;
-    bool read = false;
+    bool own_is_read = false;
 
     const struct sl_view name = { (const uint8_t *)roll->name, strcspn(roll->name, "~") };
     const size_t first = sl_journal_seek_roll(j, roll->locker, name, false);
@@ -94,21 +98,21 @@ sl_rc sl_vault_whole_roll(struct sl *sl, const struct sl_vault_open *o, struct s
     *ret = *roll;
     for (size_t i = sl_journal_seek_roll(j, roll->locker, name, true);
          i-- > first && ret->index == roll->index && rc == SL_OK;) {
-        const struct sl_roll namesake = sl_roll_at(j, i);
-        struct held other = { 0 };
-        if (!may_be(&namesake, roll))
+        const struct sl_roll candidate = sl_journal_roll_at(j, i);
+        struct roll_content other = { 0 };
+        if (!may_be_complete_copy(&candidate, roll))
             continue;
-        if (!read)
-            rc = read_roll(sl, o, j, roll, &mine, err);
-        read = true;
-        if (!mine.lacks)
+        if (!own_is_read)
+            rc = collect_file_hashes(sl, prod, j, roll, &own, err);
+        own_is_read = true;
+        if (!own.incomplete)
             break;
         if (rc == SL_OK)
-            rc = read_roll(sl, o, j, &namesake, &other, err);
-        if (rc == SL_OK && !other.lacks && has_all_of(&other, &mine))
-            *ret = namesake;
+            rc = collect_file_hashes(sl, prod, j, &candidate, &other, err);
+        if (rc == SL_OK && !other.incomplete && contains_all_files(&other, &own))
+            *ret = candidate;
         free(other.files);
     }
-    free(mine.files);
-    return sl_journal_unless_lost(j, rc, err);
+    free(own.files);
+    return sl_journal_error_or(j, rc, err);
 }

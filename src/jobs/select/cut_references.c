@@ -16,56 +16,57 @@
 #include "cut/cut.h"
 
 #define CUT_BYTES_MAX  (256u << 20)
-#define PATH_BYTES_MAX 4096u /* these three fit in SL_ROSTER_NAME_MAX */
+#define PATH_BYTES_MAX 4096u /* these three fit in SL_NAME_INDEX_NAME_MAX */
 #define REEL_BYTES_MAX 255u
 #define NAME_BYTES_MAX 765u
 
-struct note { /* of a row, whose name is "PATH\nREEL\nNAME" */
+struct reference_row { /* of a row, whose name is "PATH\nREEL\nNAME" */
     uint64_t cuts;
     uint16_t path_bytes, reel_bytes, source, kind;
 };
 
-struct reader {
+struct cut_reader {
     struct sl *sl;
     const struct sl_clip_index *index;
-    struct sl_roster *list;
+    struct sl_name_index *list;
     struct sl_used_file *file;
-    uint64_t bit;
+    uint64_t cut_bit;
     struct sl_clip_keys keys;
     /* A file name that no roll has. It waits, because its last words may yet match a clip. */
-    char absent[SL_MENTION_BYTES];
-    enum sl_used_kind absent_kind;
+    char unmatched[SL_SCANNED_NAME_BYTES];
+    enum sl_used_kind unmatched_kind;
 };
 
-static sl_rc add(struct reader *r, enum sl_reference_source source, enum sl_used_kind kind,
-                 const char *path, const char *reel, const char *name, struct sl_err *err)
+static sl_rc add_reference(struct cut_reader *r, enum sl_cut_reference_source source,
+                           enum sl_used_kind kind, const char *path, const char *reel,
+                           const char *name, struct sl_err *err)
 {
-    char text[SL_ROSTER_NAME_MAX + 1];
+    char text[SL_NAME_INDEX_NAME_MAX + 1];
     const size_t len = strlen(path), skipped = len > PATH_BYTES_MAX ? len - PATH_BYTES_MAX : 0;
-    const struct note note = { r->bit, (uint16_t)(len - skipped),
-                               (uint16_t)strnlen(reel, REEL_BYTES_MAX), (uint16_t)source,
-                               (uint16_t)kind };
+    const struct reference_row row = { r->cut_bit, (uint16_t)(len - skipped),
+                                       (uint16_t)strnlen(reel, REEL_BYTES_MAX), (uint16_t)source,
+                                       (uint16_t)kind };
 
     (void)snprintf(text, sizeof text, "%.*s\n%.*s\n%.*s", (int)PATH_BYTES_MAX, path + skipped,
                    (int)REEL_BYTES_MAX, reel, (int)NAME_BYTES_MAX, name);
     if (source != SL_FROM_EXTRA_SCAN || r->file->references == 0)
         r->file->references++;
-    SL_TRY(sl_go_on(r->sl, err));
-    return sl_roster_add(r->list, source, sl_view_of(text), &note, err);
+    SL_TRY(sl_check_cancelled(r->sl, err));
+    return sl_name_index_add(r->list, source, sl_view_of(text), &row, err);
 }
 
-static sl_rc take_media(void *who, const struct sl_cut_media *m, struct sl_err *err)
+static sl_rc on_parsed_media(void *ctx, const struct sl_cut_media *m, struct sl_err *err)
 {
     const enum sl_used_kind kind = m->kind == SL_CUT_VIDEO   ? SL_USED_VIDEO
                                    : m->kind == SL_CUT_SOUND ? SL_USED_SOUND
                                                              : SL_USED_STILL;
 
-    return add(who, SL_FROM_PARSER, kind, m->path, m->reel, m->name, err);
+    return add_reference(ctx, SL_FROM_PARSER, kind, m->path, m->reel, m->name, err);
 }
 
 /* ---- scanning ---- */
 
-static enum sl_used_kind kind_of(enum sl_clip_role role)
+static enum sl_used_kind media_kind_of_role(enum sl_clip_role role)
 {
     if (role == SL_CLIP_VIDEO || role == SL_CLIP_FRAME || role == SL_CLIP_PROXY)
         return SL_USED_VIDEO;
@@ -75,7 +76,7 @@ static enum sl_used_kind kind_of(enum sl_clip_role role)
 }
 
 /* A word without an extension counts only if it looks like nothing but a clip's name. */
-static bool is_plausible(const struct sl_mention *m)
+static bool is_plausible_clip_name(const struct sl_scanned_name *m)
 {
     size_t len = strlen(m->name), digits = 0;
 
@@ -85,82 +86,83 @@ static bool is_plausible(const struct sl_mention *m)
         return true;
     for (size_t i = 0; i < len; i++)
         digits += m->name[i] >= '0' && m->name[i] <= '9' ? 1 : 0;
-    return !m->markup && len >= 4 && digits < len && (digits > 0 || m->whole);
+    return !m->is_markup && len >= 4 && digits < len && (digits > 0 || m->is_whole_value);
 }
 
 /* Whether a stored file fits r->keys. *kind is the most important kind among those that do. */
-static bool is_stored(const struct reader *r, enum sl_used_kind *kind)
+static bool matches_stored_file(const struct cut_reader *r, enum sl_used_kind *kind)
 {
-    const struct sl_roster *rows = &r->index->rows;
+    const struct sl_name_index *rows = &r->index->rows;
     bool found = false;
 
     *kind = SL_USED_OTHER;
     for (size_t i = 0; i < r->keys.count && !found; i++) {
         const struct sl_clip_key *key = &r->keys.at[i];
         const struct sl_view text = sl_view_of(key->key);
-        for (size_t row = sl_roster_seek(rows, 0, text);
-             *kind != SL_USED_VIDEO && sl_roster_is(rows, row, 0, text); row++) {
-            const struct sl_indexed file = sl_clip_index_row(r->index, row);
-            if (!sl_clip_fits(key, &file.is))
+        for (size_t row = sl_name_index_lower_bound(rows, 0, text);
+             *kind != SL_USED_VIDEO && sl_name_index_row_matches(rows, row, 0, text); row++) {
+            const struct sl_clip_index_entry file = sl_clip_index_get(r->index, row);
+            if (!sl_clip_name_key_matches(key, &file.traits))
                 continue;
             found = true;
-            if (kind_of(file.is.role) < *kind)
-                *kind = kind_of(file.is.role);
+            if (media_kind_of_role(file.traits.role) < *kind)
+                *kind = media_kind_of_role(file.traits.role);
         }
     }
     return found;
 }
 
-static sl_rc flush_absent(struct reader *r, struct sl_err *err)
+static sl_rc flush_unmatched_name(struct cut_reader *r, struct sl_err *err)
 {
-    if (r->absent[0] != '\0')
-        SL_TRY(add(r, SL_FROM_SCAN, r->absent_kind, "", "", r->absent, err));
-    r->absent[0] = '\0';
+    if (r->unmatched[0] != '\0')
+        SL_TRY(add_reference(r, SL_FROM_SCAN, r->unmatched_kind, "", "", r->unmatched, err));
+    r->unmatched[0] = '\0';
     return SL_OK;
 }
 
-static sl_rc add_mention(struct reader *r, const struct sl_mention *m, enum sl_used_kind kind,
-                         struct sl_err *err)
+static sl_rc add_scanned_reference(struct cut_reader *r, const struct sl_scanned_name *m,
+                                   enum sl_used_kind kind, struct sl_err *err)
 {
-    char path[2 * SL_MENTION_BYTES], reel[SL_MENTION_BYTES];
-    const bool has_folders = strlen(m->place) > 1, has_reel = strlen(m->reels) > 2;
+    char path[2 * SL_SCANNED_NAME_BYTES], reel[SL_SCANNED_NAME_BYTES];
+    const bool has_folders = strlen(m->folders) > 1, has_reel = strlen(m->reels) > 2;
 
     path[0] = reel[0] = '\0';
     if (has_folders)
-        (void)snprintf(path, sizeof path, "%s%s", m->place, m->written);
+        (void)snprintf(path, sizeof path, "%s%s", m->folders, m->written);
     if (r->file->format != NULL)
-        return add(r, SL_FROM_EXTRA_SCAN, kind, path, "", m->written, err);
+        return add_reference(r, SL_FROM_EXTRA_SCAN, kind, path, "", m->written, err);
     if (has_reel)
         (void)snprintf(reel, sizeof reel, "%.*s", (int)strlen(m->reels) - 2, m->reels + 1);
-    return add(r, has_folders || has_reel ? SL_FROM_SCAN_WITH_HINTS : SL_FROM_SCAN, kind, path,
-               reel, m->written, err);
+    return add_reference(r, has_folders || has_reel ? SL_FROM_SCAN_WITH_HINTS : SL_FROM_SCAN, kind,
+                         path, reel, m->written, err);
 }
 
-static sl_rc take_mention(void *who, const struct sl_mention *m, bool *taken, struct sl_err *err)
+static sl_rc on_scanned_name(void *ctx, const struct sl_scanned_name *m, bool *matched,
+                             struct sl_err *err)
 {
-    struct reader *r = who;
-    const size_t len = strlen(m->written), absent_len = strlen(r->absent);
+    struct cut_reader *r = ctx;
+    const size_t len = strlen(m->written), unmatched_len = strlen(r->unmatched);
     enum sl_used_kind stored;
 
-    if ((m->whole && !m->labelled) || len >= absent_len ||
-        strcmp(r->absent + absent_len - len, m->written) != 0)
-        SL_TRY(flush_absent(r, err));
-    if (m->reel)
+    if ((m->is_whole_value && !m->labelled) || len >= unmatched_len ||
+        strcmp(r->unmatched + unmatched_len - len, m->written) != 0)
+        SL_TRY(flush_unmatched_name(r, err));
+    if (m->is_reel)
         return r->file->format != NULL
                    ? SL_OK
-                   : add(r, SL_FROM_EXTRA_SCAN, SL_USED_VIDEO, "", m->written, "", err);
-    if (!is_plausible(m))
+                   : add_reference(r, SL_FROM_EXTRA_SCAN, SL_USED_VIDEO, "", m->written, "", err);
+    if (!is_plausible_clip_name(m))
         return SL_OK;
-    SL_TRY(sl_clip_keys_of(m->name, &r->keys, err));
-    const enum sl_used_kind written = kind_of(r->keys.at[0].is.role);
-    *taken = is_stored(r, &stored);
-    if (*taken) {
-        r->absent[0] = '\0';
-        return add_mention(r, m, written <= SL_USED_SOUND ? written : stored, err);
+    SL_TRY(sl_clip_name_lookup_keys(m->name, &r->keys, err));
+    const enum sl_used_kind written = media_kind_of_role(r->keys.at[0].traits.role);
+    *matched = matches_stored_file(r, &stored);
+    if (*matched) {
+        r->unmatched[0] = '\0';
+        return add_scanned_reference(r, m, written <= SL_USED_SOUND ? written : stored, err);
     }
-    if (r->file->format == NULL && m->whole && written != SL_USED_OTHER) {
-        (void)snprintf(r->absent, sizeof r->absent, "%s", m->written);
-        r->absent_kind = written;
+    if (r->file->format == NULL && m->is_whole_value && written != SL_USED_OTHER) {
+        (void)snprintf(r->unmatched, sizeof r->unmatched, "%s", m->written);
+        r->unmatched_kind = written;
     }
     return SL_OK;
 }
@@ -168,8 +170,8 @@ static sl_rc take_mention(void *who, const struct sl_mention *m, bool *taken, st
 /* ---- files ---- */
 
 /* Final Cut saves a folder, NAME.fcpxmld, with the cut inside. `inner` may hold the result. */
-static const char *cut_file_of(const struct sl_os *os, const char *path,
-                               char inner[SL_PATH_MAX + 1])
+static const char *resolve_fcpxml_bundle(const struct sl_os *os, const char *path,
+                                         char inner[SL_PATH_MAX + 1])
 {
     struct stat st;
 
@@ -177,101 +179,103 @@ static const char *cut_file_of(const struct sl_os *os, const char *path,
     return os->fstatat(os->self, SL_OS_CWD, inner, &st) == 0 ? inner : path;
 }
 
-sl_rc sl_cuts_check(struct sl *sl, const struct sl_restore *job, struct sl_err *err)
+sl_rc sl_cut_references_check_files(struct sl *sl, const struct sl_restore *job, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(sl);
+    const struct sl_os *os = sl_context_os(sl);
 
     for (size_t i = 0; i < job->used_in_count; i++) {
-        SL_AUTO_CLEAR(in) in = { .fd = -1 };
+        SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
         char inner[SL_PATH_MAX + 1];
         struct stat st;
-        const char *path = cut_file_of(os, job->used_in[i], inner);
+        const char *path = resolve_fcpxml_bundle(os, job->used_in[i], inner);
         const bool exists = os->fstatat(os->self, SL_OS_CWD, path, &st) == 0;
         if (exists && S_ISDIR(st.st_mode))
             return sl_fail(
                 err, SL_E_USAGE,
                 _("'%s' is a folder without a file Info.fcpxml\n"
                   "  save the video edit as XML or EDL, and give that file to --used-in"),
-                sl_show(path).text);
+                sl_printable(path).text);
         if (exists && S_ISFIFO(st.st_mode)) /* it can be opened only once */
             continue;
-        SL_TRY(sl_in_open(sl, path, &in, err));
+        SL_TRY(sl_stream_in_open(sl, path, &in, err));
         if (in.bytes > CUT_BYTES_MAX)
             return SL_FAIL_AS("cut-too-large", err, SL_E_BROKEN,
                               _("'%s' is too large: %zu bytes is the limit for any %s"),
-                              in.shown.text, (size_t)CUT_BYTES_MAX, _("edit file"));
+                              in.display_name.text, (size_t)CUT_BYTES_MAX, _("edit file"));
     }
     return SL_OK;
 }
 
-static sl_rc check_cancel(void *who, struct sl_err *err)
+static sl_rc check_cancel(void *ctx, struct sl_err *err)
 {
-    const struct reader *r = who;
+    const struct cut_reader *r = ctx;
 
-    return sl_go_on(r->sl, err);
+    return sl_check_cancelled(r->sl, err);
 }
 
-static sl_rc read_cut(struct reader *r, struct sl_err *err)
+static sl_rc read_references_from_cut(struct cut_reader *r, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(xml_parser) xml = { .check_cancel = check_cancel, .who = r };
+    SL_AUTO_CLEAR(xml_parser) xml = { .check_cancel = check_cancel, .ctx = r };
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(CUT_BYTES_MAX);
-    const struct sl_shown shown = sl_show(r->file->path);
+    const struct sl_printable_name shown = sl_printable(r->file->path);
     char inner[SL_PATH_MAX + 1];
 
-    SL_TRY(sl_file_read(r->sl, cut_file_of(sl_os_of(r->sl), r->file->path, inner), _("edit file"),
-                        &text, err));
-    SL_TRY(
-        sl_cut_parse(&xml, sl_buf_view(&text), shown.text, take_media, r, &r->file->format, err));
+    SL_TRY(sl_file_read(r->sl, resolve_fcpxml_bundle(sl_context_os(r->sl), r->file->path, inner),
+                        _("edit file"), &text, err));
+    SL_TRY(sl_cut_parse(&xml, sl_buf_view(&text), shown.text, on_parsed_media, r, &r->file->format,
+                        err));
     const bool parsed = r->file->references > 0;
-    SL_TRY(sl_mentions_read(sl_buf_view(&text), r->index->most_words, take_mention, r, err));
-    SL_TRY(flush_absent(r, err));
+    SL_TRY(sl_name_scanner_scan_text(sl_buf_view(&text), r->index->max_words, on_scanned_name, r,
+                                     err));
+    SL_TRY(flush_unmatched_name(r, err));
     if (!parsed && r->file->references > 0)
         r->file->format = NULL;
     if (r->file->format == NULL)
-        sl_tell(r->sl, SL_SAY_WARNING,
-                _("'%s' could only be scanned for names, which can miss clips\n"
-                  "  save the video edit as XML or EDL, and give that file to --used-in"),
-                shown.text);
+        sl_log(r->sl, SL_SAY_WARNING,
+               _("'%s' could only be scanned for names, which can miss clips\n"
+                 "  save the video edit as XML or EDL, and give that file to --used-in"),
+               shown.text);
     if (r->file->references == 0)
-        sl_tell(r->sl, SL_SAY_WARNING, _("no clip was found in '%s'"), shown.text);
+        sl_log(r->sl, SL_SAY_WARNING, _("no clip was found in '%s'"), shown.text);
     return SL_OK;
 }
 
-sl_rc sl_references_read(struct sl *sl, const struct sl_restore *job,
-                         const struct sl_clip_index *index, struct sl_used_file *files,
-                         struct sl_roster *ret, struct sl_err *err)
+sl_rc sl_cut_references_read(struct sl *sl, const struct sl_restore *job,
+                             const struct sl_clip_index *index, struct sl_used_file *files,
+                             struct sl_name_index *ret, struct sl_err *err)
 {
-    struct reader *r = calloc(1, sizeof *r);
+    struct cut_reader *r = calloc(1, sizeof *r);
     sl_rc rc = SL_OK;
 
-    SL_TRY(sl_have(r, err));
-    *ret = sl_roster_new(index->data.pager, sizeof(struct note));
+    SL_TRY(sl_check_alloc(r, err));
+    *ret = sl_name_index_new(index->data.pager, sizeof(struct reference_row));
     r->sl = sl;
     r->index = index;
     r->list = ret;
     for (size_t i = 0; rc == SL_OK && i < job->used_in_count; i++) {
         files[i] = (struct sl_used_file){ .path = job->used_in[i] };
         r->file = &files[i];
-        r->bit = i < 63 ? UINT64_C(1) << i : SL_LATER_CUTS;
-        rc = read_cut(r, err);
+        r->cut_bit = i < 63 ? UINT64_C(1) << i : SL_LATER_CUTS;
+        rc = read_references_from_cut(r, err);
     }
     free(r);
-    return rc == SL_OK ? sl_roster_settle(ret, err) : rc;
+    return rc == SL_OK ? sl_name_index_build(ret, err) : rc;
 }
 
-bool sl_references_next(const struct sl_roster *list, size_t *row, struct sl_reference *ret)
+bool sl_cut_references_next(const struct sl_name_index *list, size_t *row,
+                            struct sl_cut_reference *ret)
 {
-    struct note first = { 0 }, repeat = { 0 };
+    struct reference_row first = { 0 }, repeat = { 0 };
 
     if (*row >= list->count)
         return false;
     const struct sl_view text = { (const uint8_t *)ret->text,
-                                  sl_roster_name(list, *row, ret->text) };
-    (void)sl_roster_note(list, *row, &first);
+                                  sl_name_index_get_name(list, *row, ret->text) };
+    (void)sl_name_index_get_value(list, *row, &first);
     if (text.len < first.path_bytes + first.reel_bytes + 2u) /* the pager has failed */
         return false;
-    while (sl_roster_is(list, ++*row, first.source, text)) {
-        (void)sl_roster_note(list, *row, &repeat);
+    while (sl_name_index_row_matches(list, ++*row, first.source, text)) {
+        (void)sl_name_index_get_value(list, *row, &repeat);
         first.cuts |= repeat.cuts;
         if (repeat.kind < first.kind) /* a clip that is on sound tracks too is video */
             first.kind = repeat.kind;

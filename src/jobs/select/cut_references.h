@@ -9,28 +9,30 @@
 #include "select/clip_index.h"
 
 /* In the order in which references are resolved: a later one may only repeat an earlier one. */
-enum sl_reference_source {
+enum sl_cut_reference_source {
     SL_FROM_PARSER,
     SL_FROM_SCAN_WITH_HINTS, /* of a file that has no parser; with folders or a reel */
     SL_FROM_SCAN,
     SL_FROM_EXTRA_SCAN, /* of a file that was parsed too */
 };
 
-struct sl_reference { /* must not be moved */
-    enum sl_reference_source source;
+struct sl_cut_reference { /* must not be moved */
+    enum sl_cut_reference_source source;
     enum sl_used_kind kind;
     uint64_t cuts; /* a bit for each cut that has it */
     const char *path, *reel, *name;
-    char text[SL_ROSTER_NAME_MAX + 1];
+    char text[SL_NAME_INDEX_NAME_MAX + 1];
 };
 #define SL_LATER_CUTS (UINT64_C(1) << 63) /* the bit that all cuts after the 63rd share */
 
 /* Fails for a file that is absent or too large, without reading any. */
-sl_rc sl_cuts_check(struct sl *sl, const struct sl_restore *job, struct sl_err *err);
+sl_rc sl_cut_references_check_files(struct sl *sl, const struct sl_restore *job,
+                                    struct sl_err *err);
 /* Parses and scans the job's cuts, and describes each in `files`. The caller clears *ret, even
  * after a failure. */
-sl_rc sl_references_read(struct sl *sl, const struct sl_restore *job,
-                         const struct sl_clip_index *index, struct sl_used_file *files,
-                         struct sl_roster *ret, struct sl_err *err);
+sl_rc sl_cut_references_read(struct sl *sl, const struct sl_restore *job,
+                             const struct sl_clip_index *index, struct sl_used_file *files,
+                             struct sl_name_index *ret, struct sl_err *err);
 /* Reads the reference at *row, and advances *row past its repeats. Returns false at the end. */
-bool sl_references_next(const struct sl_roster *list, size_t *row, struct sl_reference *ret);
+bool sl_cut_references_next(const struct sl_name_index *list, size_t *row,
+                            struct sl_cut_reference *ret);

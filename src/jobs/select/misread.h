@@ -10,20 +10,20 @@
 #define SL_ROLL_PATH_TEXT (SL_ALIAS_MAX + SL_ROLL_NAME_TEXT + 4)
 
 struct sl_misread {
-    bool is;        /* the roll is marked, or a better verified namesake contradicts it */
-    bool same_card; /* a good roll was found, and is known to be of the same card */
-    size_t good;    /* index of the good roll; SIZE_MAX: there is none */
+    bool is_misread;   /* the roll is marked, or a better verified namesake contradicts it */
+    bool same_card;    /* a good roll was found, and is known to be of the same card */
+    size_t good_index; /* index of the good roll; SIZE_MAX: there is none */
     char good_path[SL_ROLL_PATH_TEXT]; /* "camera/A001~2", a locked roll's number, or "" */
 };
 
 /* Reads manifests only if the roll has a better verified namesake. */
-sl_rc sl_misread_assess(struct sl *sl, const struct sl_vault_open *o, struct sl_journal *j,
+sl_rc sl_misread_assess(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
                         const struct sl_roll *roll, struct sl_misread *ret, struct sl_err *err);
 /* For a misread roll: fails with SL_E_BROKEN, and says which roll to use. */
-sl_rc sl_misread_refuse(struct sl *sl, const struct sl_vault_open *o, struct sl_journal *j,
+sl_rc sl_misread_refuse(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
                         const struct sl_roll *roll, struct sl_err *err);
 /* Warns that the roll is misread, and names the good roll. */
 void sl_misread_warn(struct sl *sl, const struct sl_roll *roll, const struct sl_misread *m);
 /* Sets `withheld` in every trusted roll that is misread, with a warning. */
-sl_rc sl_misread_withhold_all(struct sl *sl, const struct sl_vault_open *o, struct sl_journal *j,
+sl_rc sl_misread_withhold_all(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
                               struct sl_err *err);

@@ -14,33 +14,34 @@
 
 #include "text/text.h"
 
-#define LINE_WORDS  5u /* of an event, until it is known for one */
-#define ADDED_WORDS 2u /* that a frame range or a suffix adds to a stored name */
+#define EVENT_LINE_WORDS 5u /* of an event, until it is known for one */
+#define ADDED_WORDS      2u /* that a frame range or a suffix adds to a stored name */
 
-struct reading {
-    sl_mention_each *each;
-    void *who;
-    size_t most;
+struct name_scanner {
+    sl_scanned_name_fn *callback;
+    void *ctx;
+    size_t max_words;
     /* The last words, by their number; and where the name began that they may be of. */
     struct word {
         char text[SL_WORD_MAX + 1], written[SL_WORD_MAX + 1];
         unsigned gap; /* before it */
-    } words[SL_MENTION_WORDS + 1];
-    size_t count, since;
-    char place[SL_MENTION_BYTES], name[SL_MENTION_BYTES], written[SL_MENTION_BYTES];
+    } words[SL_SCANNED_NAME_WORDS + 1];
+    size_t count, name_start;
+    char folders[SL_SCANNED_NAME_BYTES], name[SL_SCANNED_NAME_BYTES],
+        written[SL_SCANNED_NAME_BYTES];
     /* The event at hand. */
-    char line[LINE_WORDS][SL_WORD_MAX + 1], event[SL_WORD_MAX + 1];
+    char line[EVENT_LINE_WORDS][SL_WORD_MAX + 1], event[SL_WORD_MAX + 1];
     char reels[2 * SL_WORD_MAX + 8];
-    size_t on_line;
+    size_t line_word_count;
 };
 
-static const struct word *word_at(const struct reading *r, size_t number)
+static const struct word *word_at(const struct name_scanner *scanner, size_t number)
 {
-    return &r->words[number % (SL_MENTION_WORDS + 1)];
+    return &scanner->words[number % (SL_SCANNED_NAME_WORDS + 1)];
 }
 
 /* One word more; there is room for all. */
-static char *append(char *end, bool first, const char *word)
+static char *append_word(char *end, bool first, const char *word)
 {
     size_t len = strlen(word);
 
@@ -51,68 +52,73 @@ static char *append(char *end, bool first, const char *word)
 }
 
 /* Words `first` and on, as one name. */
-static void join(struct reading *r, size_t first)
+static void join_words_from(struct name_scanner *scanner, size_t first)
 {
-    char *name = r->name, *written = r->written;
+    char *name = scanner->name, *written = scanner->written;
 
-    for (size_t i = first; i < r->count; i++) {
-        name = append(name, i == first, word_at(r, i)->text);
-        written = append(written, i == first, word_at(r, i)->written);
+    for (size_t i = first; i < scanner->count; i++) {
+        name = append_word(name, i == first, word_at(scanner, i)->text);
+        written = append_word(written, i == first, word_at(scanner, i)->written);
     }
 }
 
 /* "CLIP NAME: ", "SOURCE FILE: " */
-static bool has_label(const struct reading *r, size_t first)
+static bool follows_name_label(const struct name_scanner *scanner, size_t first)
 {
-    return (word_at(r, first)->gap & SL_GAP_COLON) != 0 && first > 0 &&
-           (strcmp(word_at(r, first - 1)->text, "name") == 0 ||
-            strcmp(word_at(r, first - 1)->text, "file") == 0);
+    return (word_at(scanner, first)->gap & SL_GAP_COLON) != 0 && first > 0 &&
+           (strcmp(word_at(scanner, first - 1)->text, "name") == 0 ||
+            strcmp(word_at(scanner, first - 1)->text, "file") == 0);
 }
 
 /* The last word has ended: which names may end with it? The longest is asked first. */
-static sl_rc end_names(struct reading *r, unsigned gap, struct sl_err *err)
+static sl_rc report_names_ending_here(struct name_scanner *scanner, unsigned gap,
+                                      struct sl_err *err)
 {
-    size_t least = r->count > r->most ? r->count - r->most : 0;
-    bool taken = false;
+    size_t earliest = scanner->count > scanner->max_words ? scanner->count - scanner->max_words : 0;
+    bool matched = false;
 
-    for (size_t i = r->since > least ? r->since : least; i < r->count && !taken; i++) {
-        bool ends = (gap & SL_GAP_END) != 0, label = has_label(r, i);
-        const struct sl_mention m = { .name = r->name,
-                                      .written = r->written,
-                                      .place = r->place,
-                                      .reels = r->reels,
-                                      .whole = ends && (i == r->since || label),
-                                      .labelled = ends && label,
-                                      .markup = (word_at(r, i)->gap & SL_GAP_TAG) != 0 };
-        join(r, i);
-        SL_TRY(r->each(r->who, &m, &taken, err));
+    for (size_t i = scanner->name_start > earliest ? scanner->name_start : earliest;
+         i < scanner->count && !matched; i++) {
+        bool ends = (gap & SL_GAP_END) != 0, label = follows_name_label(scanner, i);
+        const struct sl_scanned_name m = { .name = scanner->name,
+                                           .written = scanner->written,
+                                           .folders = scanner->folders,
+                                           .reels = scanner->reels,
+                                           .is_whole_value =
+                                               ends && (i == scanner->name_start || label),
+                                           .labelled = ends && label,
+                                           .is_markup =
+                                               (word_at(scanner, i)->gap & SL_GAP_TAG) != 0 };
+        join_words_from(scanner, i);
+        SL_TRY(scanner->callback(scanner->ctx, &m, &matched, err));
     }
     return SL_OK;
 }
 
-static void enter_folder(struct reading *r)
+static void append_current_folder(struct name_scanner *scanner)
 {
-    size_t used = strlen(r->place), len = 0;
+    size_t used = strlen(scanner->folders), len = 0;
 
-    join(r, r->since);
-    len = strlen(r->name);
-    if (used + len + 2 > sizeof r->place) /* what is far above tells least */
+    join_words_from(scanner, scanner->name_start);
+    len = strlen(scanner->name);
+    if (used + len + 2 > sizeof scanner->folders) /* what is far above tells least */
         used = 1;
-    if (used + len + 2 > sizeof r->place)
+    if (used + len + 2 > sizeof scanner->folders)
         return;
-    memcpy(r->place + used, r->name, len);
-    memcpy(r->place + used + len, "/", 2);
+    memcpy(scanner->folders + used, scanner->name, len);
+    memcpy(scanner->folders + used + len, "/", 2);
 }
 
 /* A folder's name ends at a slash, a path with its value. */
-static void follow_path(struct reading *r, unsigned gap)
+static void track_path_components(struct name_scanner *scanner, unsigned gap)
 {
     if ((gap & SL_GAP_END) != 0)
-        memcpy(r->place, "/", 2);
-    else if ((gap & SL_GAP_PATH) != 0 && r->count - r->since <= SL_MENTION_WORDS)
-        enter_folder(r);
+        memcpy(scanner->folders, "/", 2);
+    else if ((gap & SL_GAP_PATH) != 0 &&
+             scanner->count - scanner->name_start <= SL_SCANNED_NAME_WORDS)
+        append_current_folder(scanner);
     if ((gap & (SL_GAP_END | SL_GAP_PATH)) != 0)
-        r->since = r->count;
+        scanner->name_start = scanner->count;
 }
 
 /* ---- the line of an event ---- */
@@ -125,75 +131,78 @@ static bool is_number(const char *word)
 }
 
 /* Cut, dissolve, wipe, key. */
-static bool is_transition(const char *word)
+static bool is_edl_transition_code(const char *word)
 {
     return strcmp(word, "c") == 0 || strcmp(word, "d") == 0 ||
            ((word[0] == 'w' || word[0] == 'k') && (word[1] == '\0' || is_number(word + 1)));
 }
 
 /* A dissolve has two lines, of one number: what is named behind them is of either reel. */
-static sl_rc take_event(struct reading *r, struct sl_err *err)
+static sl_rc report_event_reel(struct name_scanner *scanner, struct sl_err *err)
 {
-    const char *reel = r->line[1];
-    bool same = strcmp(r->event, r->line[0]) == 0, taken = false;
-    const struct sl_mention m = { .name = reel,
-                                  .written = reel,
-                                  .place = "/",
-                                  .reels = "/",
-                                  .whole = true,
-                                  .labelled = true,
-                                  .reel = true,
-                                  .event = !same };
-    size_t used = same ? strlen(r->reels) : 0;
+    const char *reel = scanner->line[1];
+    bool same = strcmp(scanner->event, scanner->line[0]) == 0, matched = false;
+    const struct sl_scanned_name m = { .name = reel,
+                                       .written = reel,
+                                       .folders = "/",
+                                       .reels = "/",
+                                       .is_whole_value = true,
+                                       .labelled = true,
+                                       .is_reel = true,
+                                       .starts_event = !same };
+    size_t used = same ? strlen(scanner->reels) : 0;
 
-    if (used + strlen(reel) + 3 > sizeof r->reels)
+    if (used + strlen(reel) + 3 > sizeof scanner->reels)
         used = 0;
-    (void)snprintf(r->reels + used, sizeof r->reels - used, "%s%s/", used > 0 ? "" : "/", reel);
-    (void)snprintf(r->event, sizeof r->event, "%s", r->line[0]);
-    return r->each(r->who, &m, &taken, err);
+    (void)snprintf(scanner->reels + used, sizeof scanner->reels - used, "%s%s/",
+                   used > 0 ? "" : "/", reel);
+    (void)snprintf(scanner->event, sizeof scanner->event, "%s", scanner->line[0]);
+    return scanner->callback(scanner->ctx, &m, &matched, err);
 }
 
-static sl_rc follow_line(struct reading *r, const char *word, unsigned gap, struct sl_err *err)
+static sl_rc detect_edl_event(struct name_scanner *scanner, const char *word, unsigned gap,
+                              struct sl_err *err)
 {
     if ((gap & SL_GAP_LINE) != 0)
-        r->on_line = 0;
-    if (r->on_line == LINE_WORDS)
+        scanner->line_word_count = 0;
+    if (scanner->line_word_count == EVENT_LINE_WORDS)
         return SL_OK;
-    (void)snprintf(r->line[r->on_line++], sizeof r->line[0], "%s", word);
-    if (r->on_line < LINE_WORDS - 1 || !is_number(r->line[0]) || !is_transition(word))
+    (void)snprintf(scanner->line[scanner->line_word_count++], sizeof scanner->line[0], "%s", word);
+    if (scanner->line_word_count < EVENT_LINE_WORDS - 1 || !is_number(scanner->line[0]) ||
+        !is_edl_transition_code(word))
         return SL_OK;
-    r->on_line = LINE_WORDS;
-    return take_event(r, err);
+    scanner->line_word_count = EVENT_LINE_WORDS;
+    return report_event_reel(scanner, err);
 }
 
-static sl_rc take_word(void *who, const char *word, const char *written, unsigned gap,
-                       struct sl_err *err)
+static sl_rc on_word(void *ctx, const char *word, const char *written, unsigned gap,
+                     struct sl_err *err)
 {
-    struct reading *r = who;
-    struct word *w = &r->words[r->count % (SL_MENTION_WORDS + 1)];
+    struct name_scanner *scanner = ctx;
+    struct word *w = &scanner->words[scanner->count % (SL_SCANNED_NAME_WORDS + 1)];
 
-    if (r->count > 0)
-        SL_TRY(end_names(r, gap, err));
-    follow_path(r, gap);
-    SL_TRY(follow_line(r, word, gap, err));
+    if (scanner->count > 0)
+        SL_TRY(report_names_ending_here(scanner, gap, err));
+    track_path_components(scanner, gap);
+    SL_TRY(detect_edl_event(scanner, word, gap, err));
     (void)snprintf(w->text, sizeof w->text, "%s", word);
     (void)snprintf(w->written, sizeof w->written, "%s", written);
     w->gap = gap;
-    r->count++;
+    scanner->count++;
     return SL_OK;
 }
 
-sl_rc sl_mentions_read(struct sl_view file, size_t most, sl_mention_each *each, void *who,
-                       struct sl_err *err)
+sl_rc sl_name_scanner_scan_text(struct sl_view file, size_t max_words, sl_scanned_name_fn *callback,
+                                void *ctx, struct sl_err *err)
 {
-    struct reading *r = calloc(1, sizeof *r); /* some 20 KiB */
+    struct name_scanner *scanner = calloc(1, sizeof *scanner); /* some 20 KiB */
 
-    SL_TRY(sl_have(r, err));
-    r->each = each;
-    r->who = who;
-    most += ADDED_WORDS;
-    r->most = most < SL_MENTION_WORDS ? most : SL_MENTION_WORDS;
-    sl_rc rc = sl_text_words(file, take_word, r, err);
-    free(r);
+    SL_TRY(sl_check_alloc(scanner, err));
+    scanner->callback = callback;
+    scanner->ctx = ctx;
+    max_words += ADDED_WORDS;
+    scanner->max_words = max_words < SL_SCANNED_NAME_WORDS ? max_words : SL_SCANNED_NAME_WORDS;
+    sl_rc rc = sl_text_for_each_word(file, on_word, scanner, err);
+    free(scanner);
     return rc;
 }

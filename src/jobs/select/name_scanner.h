@@ -7,25 +7,26 @@
 
 #include "base/bytes.h"
 
-#define SL_MENTION_WORDS 16u   /* maximum words in a name */
-#define SL_MENTION_BYTES 4096u /* maximum bytes of a name, and of the folders before it */
+#define SL_SCANNED_NAME_WORDS 16u   /* maximum words in a name */
+#define SL_SCANNED_NAME_BYTES 4096u /* maximum bytes of a name, and of the folders before it */
 
-struct sl_mention {
+struct sl_scanned_name {
     const char *name;    /* lower case, one space between words */
     const char *written; /* the same in its original case */
     /* the folders before it, and the reels of its event: "/volumes/cut/a001/" */
-    const char *place, *reels;
-    bool whole;    /* it is an entire value, or the entire last component of a path */
-    bool labelled; /* whole, and labelled as a clip's name: "CLIP NAME: " */
-    bool reel;     /* a reel in an edit list, where it has at most 8 letters */
-    bool event;  /* a reel that starts a new event; everything until the next event belongs to it */
-    bool markup; /* a keyword of the format, unless it is a file name */
+    const char *folders, *reels;
+    bool is_whole_value; /* it is an entire value, or the entire last component of a path */
+    bool labelled;       /* whole, and labelled as a clip's name: "CLIP NAME: " */
+    bool is_reel;        /* a reel in an edit list, where it has at most 8 letters */
+    /* a reel that starts a new event; everything until the next event belongs to it */
+    bool starts_event;
+    bool is_markup; /* a keyword of the format, unless it is a file name */
 };
-/* Set *taken if the name matches a clip. Shorter candidates that end at the same place are then
+/* Set *matched if the name matches a clip. Shorter candidates that end at the same place are then
  * skipped. */
-typedef sl_rc sl_mention_each(void *who, const struct sl_mention *m, bool *taken,
-                              struct sl_err *err);
-/* Call `each` for every candidate of up to `most` words. Fails if `each` fails or memory runs
- * out. */
-sl_rc sl_mentions_read(struct sl_view file, size_t most, sl_mention_each *each, void *who,
-                       struct sl_err *err);
+typedef sl_rc sl_scanned_name_fn(void *ctx, const struct sl_scanned_name *m, bool *matched,
+                                 struct sl_err *err);
+/* Call `callback` for every candidate of up to `max_words` words. Fails if `callback` fails or
+ * memory runs out. */
+sl_rc sl_name_scanner_scan_text(struct sl_view file, size_t max_words, sl_scanned_name_fn *callback,
+                                void *ctx, struct sl_err *err);

@@ -10,142 +10,151 @@
 
 #include "select/clip_name.h"
 
-#define END_BYTES (sizeof SL_PROXIES_END - 1)
+#define SUFFIX_BYTES (sizeof SL_PROXIES_SUFFIX - 1)
 
 /* Where the end of such a name begins in the first `len` bytes; NULL: it is none. */
-static const char *end_of(const char *name, size_t len)
+static const char *find_proxies_suffix(const char *name, size_t len)
 {
-    const char *twin = memchr(name, '~', len);
-    size_t own = twin != NULL ? (size_t)(twin - name) : len;
+    const char *tilde = memchr(name, '~', len);
+    size_t base_len = tilde != NULL ? (size_t)(tilde - name) : len;
 
-    if (own <= END_BYTES || memcmp(name + own - END_BYTES, SL_PROXIES_END, END_BYTES) != 0)
+    if (base_len <= SUFFIX_BYTES ||
+        memcmp(name + base_len - SUFFIX_BYTES, SL_PROXIES_SUFFIX, SUFFIX_BYTES) != 0)
         return NULL;
-    return name + own - END_BYTES;
+    return name + base_len - SUFFIX_BYTES;
 }
 
-bool sl_proxies_are(const char *roll)
+bool sl_proxies_is_proxy_roll(const char *roll)
 {
-    return end_of(roll, strlen(roll)) != NULL;
+    return find_proxies_suffix(roll, strlen(roll)) != NULL;
 }
 
-void sl_proxies_original(const char *roll, char ret[SL_ROLL_NAME_TEXT])
+void sl_proxies_original_roll_name(const char *roll, char ret[SL_ROLL_NAME_TEXT])
 {
-    const char *end = end_of(roll, strlen(roll));
-    int len = end != NULL ? (int)(end - roll) : (int)strlen(roll);
+    const char *suffix = find_proxies_suffix(roll, strlen(roll));
+    int len = suffix != NULL ? (int)(suffix - roll) : (int)strlen(roll);
 
-    (void)snprintf(ret, SL_ROLL_NAME_TEXT, "%.*s%s", len, roll, end != NULL ? end + END_BYTES : "");
+    (void)snprintf(ret, SL_ROLL_NAME_TEXT, "%.*s%s", len, roll,
+                   suffix != NULL ? suffix + SUFFIX_BYTES : "");
 }
 
-void sl_proxies_of(const char *original, char ret[SL_ALIAS_MAX + 32])
+void sl_proxies_roll_name_for(const char *original, char ret[SL_ALIAS_MAX + 32])
 {
-    size_t own = strcspn(original, "~");
+    size_t base_len = strcspn(original, "~");
 
-    (void)snprintf(ret, SL_ALIAS_MAX + 32, "%.*s%s%s", (int)own, original, SL_PROXIES_END,
-                   original + own);
+    (void)snprintf(ret, SL_ALIAS_MAX + 32, "%.*s%s%s", (int)base_len, original, SL_PROXIES_SUFFIX,
+                   original + base_len);
 }
 
-bool sl_proxies_belong(const struct sl_roll *copies, const struct sl_roll *original)
+bool sl_proxies_belong_to_roll(const struct sl_roll *proxy_roll, const struct sl_roll *original)
 {
-    const char *end = end_of(copies->name, strlen(copies->name));
-    size_t len = end != NULL ? (size_t)(end - copies->name) : 0;
+    const char *suffix = find_proxies_suffix(proxy_roll->name, strlen(proxy_roll->name));
+    size_t len = suffix != NULL ? (size_t)(suffix - proxy_roll->name) : 0;
 
-    return end != NULL && copies->locker == original->locker &&
-           strcspn(original->name, "~") == len && memcmp(copies->name, original->name, len) == 0;
+    return suffix != NULL && proxy_roll->locker == original->locker &&
+           strcspn(original->name, "~") == len &&
+           memcmp(proxy_roll->name, original->name, len) == 0;
 }
 
 /* ---- a journal of them alone ---- */
 
 /* Rolls stand by their names: between copies and their original are only those that begin alike. */
-static bool has_original(const struct sl_journal *j, const struct sl_roll *copies, const char *name)
+static bool has_original_roll(const struct sl_journal *j, const struct sl_roll *proxy_roll,
+                              const char *name)
 {
-    for (size_t i = copies->index; i > 0; i--) {
-        const struct sl_roll before = sl_roll_at(j, i - 1);
-        if (before.locker != copies->locker || before.revoked != copies->revoked ||
-            strncmp(before.name, name, strcspn(name, "~")) != 0)
+    for (size_t i = proxy_roll->index; i > 0; i--) {
+        const struct sl_roll previous = sl_journal_roll_at(j, i - 1);
+        if (previous.locker != proxy_roll->locker || previous.revoked != proxy_roll->revoked ||
+            strncmp(previous.name, name, strcspn(name, "~")) != 0)
             break;
-        if (strcmp(before.name, name) == 0)
+        if (strcmp(previous.name, name) == 0)
             return true;
     }
     return false;
 }
 
-static bool stays_as_original(const struct sl_journal *j, struct sl_roll *roll, void *together)
+static bool rename_proxy_roll_to_original(const struct sl_journal *j, struct sl_roll *roll,
+                                          void *keeps_originals)
 {
     char name[SL_ROLL_NAME_TEXT];
 
-    if (!sl_proxies_are(roll->name))
+    if (!sl_proxies_is_proxy_roll(roll->name))
         return false;
-    sl_proxies_original(roll->name, name);
-    if (*(const bool *)together && !has_original(j, roll, name))
+    sl_proxies_original_roll_name(roll->name, name);
+    if (*(const bool *)keeps_originals && !has_original_roll(j, roll, name))
         name[strcspn(name, "~")] = '\0';
     memcpy(roll->name, name, strlen(name) + 1);
     return true;
 }
 
-sl_rc sl_proxies_only(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_proxies_hide_other_rolls(struct sl_journal *j, struct sl_err *err)
 {
-    bool together = false;
+    bool keeps_originals = false;
 
-    return sl_journal_sift_rolls(j, stays_as_original, &together, err);
+    return sl_journal_filter_rolls(j, rename_proxy_roll_to_original, &keeps_originals, err);
 }
 
-static bool rename_if_proxies(const struct sl_journal *j, struct sl_roll *roll, void *together)
+static bool rename_proxy_roll_keep_all(const struct sl_journal *j, struct sl_roll *roll,
+                                       void *keeps_originals)
 {
-    (void)stays_as_original(j, roll, together);
+    (void)rename_proxy_roll_to_original(j, roll, keeps_originals);
     return true;
 }
 
-sl_rc sl_proxies_merge(struct sl_journal *j, struct sl_roster *proxy_rolls, struct sl_err *err)
+sl_rc sl_proxies_merge_with_originals(struct sl_journal *j, struct sl_name_index *proxy_rolls,
+                                      struct sl_err *err)
 {
-    bool together = true;
+    bool keeps_originals = true;
 
-    for (size_t i = 0; i < sl_journal_all_rolls(j); i++) {
-        const struct sl_roll roll = sl_roll_at(j, i);
-        const char *end = end_of(roll.name, strlen(roll.name));
-        if (end == NULL || roll.locker < 0)
+    for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        const char *suffix = find_proxies_suffix(roll.name, strlen(roll.name));
+        if (suffix == NULL || roll.locker < 0)
             continue;
-        const struct sl_view card = { (const uint8_t *)roll.name, (size_t)(end - roll.name) };
-        SL_TRY(sl_roster_add(proxy_rolls, (uint32_t)roll.locker, card, &i, err));
+        const struct sl_view card = { (const uint8_t *)roll.name, (size_t)(suffix - roll.name) };
+        SL_TRY(sl_name_index_add(proxy_rolls, (uint32_t)roll.locker, card, &i, err));
     }
-    SL_TRY(sl_roster_settle(proxy_rolls, err));
-    return sl_journal_sift_rolls(j, rename_if_proxies, &together, err);
+    SL_TRY(sl_name_index_build(proxy_rolls, err));
+    return sl_journal_filter_rolls(j, rename_proxy_roll_keep_all, &keeps_originals, err);
 }
 
 /* ---- what people type ---- */
 
-char *sl_proxies_word(const char *word)
+char *sl_proxies_strip_roll_suffix(const char *arg)
 {
-    char *own = strdup(word), *at = own;
+    char *copy = strdup(arg), *at = copy;
 
     for (int i = 0; at != NULL && i < 2; i++) { /* a roll is the first name, or the second */
         size_t len = strcspn(at, "/");
-        const char *end = end_of(at, len);
-        if (end != NULL) {
-            size_t from = (size_t)(end - own);
-            memmove(own + from, own + from + END_BYTES, strlen(own + from + END_BYTES) + 1);
+        const char *suffix = find_proxies_suffix(at, len);
+        if (suffix != NULL) {
+            size_t from = (size_t)(suffix - copy);
+            memmove(copy + from, copy + from + SUFFIX_BYTES,
+                    strlen(copy + from + SUFFIX_BYTES) + 1);
             break;
         }
         at = at[len] == '/' ? at + len + 1 : NULL;
     }
-    return own;
+    return copy;
 }
 
-char *sl_proxies_clip(const char *path)
+char *sl_proxies_path_for_clip(const char *path)
 {
     const char *slash = strrchr(path, '/'), *name = slash != NULL ? slash + 1 : path;
     const char *dot = strrchr(name, '.');
-    size_t above = (size_t)(name - path), room = strlen(path) + sizeof "Proxy/";
-    char ending[SL_ENDING_BYTES] = "";
+    size_t folder_len = (size_t)(name - path), capacity = strlen(path) + sizeof "Proxy/";
+    char extension[SL_CLIP_EXTENSION_BYTES] = "";
     char *ret = NULL;
 
-    for (size_t i = 0; dot != NULL && dot[i + 1] != '\0' && i + 1 < sizeof ending; i++)
-        ending[i] =
+    for (size_t i = 0; dot != NULL && dot[i + 1] != '\0' && i + 1 < sizeof extension; i++)
+        extension[i] =
             (char)(dot[i + 1] >= 'A' && dot[i + 1] <= 'Z' ? dot[i + 1] - 'A' + 'a' : dot[i + 1]);
-    if (dot == NULL || dot == name || strlen(dot + 1) >= sizeof ending ||
-        !sl_clip_is_footage(ending) || (ret = malloc(room)) == NULL)
+    if (dot == NULL || dot == name || strlen(dot + 1) >= sizeof extension ||
+        !sl_clip_name_is_footage_ext(extension) || (ret = malloc(capacity)) == NULL)
         return NULL;
-    bool there = above == 0 || (above >= 6 && strncmp(name - 6, "Proxy/", 6) == 0);
-    (void)snprintf(ret, room, "%.*s%s%.*s", (int)above, path, there ? "" : "Proxy/",
-                   (int)(dot - name), name);
+    bool omit_proxy_folder =
+        folder_len == 0 || (folder_len >= 6 && strncmp(name - 6, "Proxy/", 6) == 0);
+    (void)snprintf(ret, capacity, "%.*s%s%.*s", (int)folder_len, path,
+                   omit_proxy_folder ? "" : "Proxy/", (int)(dot - name), name);
     return ret;
 }

@@ -10,24 +10,25 @@
 
 /* Whether this is the name of a proxy roll. Names here include any suffix for duplicates:
  * "A001-proxies~2". */
-bool sl_proxies_are(const char *roll);
+bool sl_proxies_is_proxy_roll(const char *roll);
 /* Convert "A001-proxies~2" to "A001~2". Any other name is copied unchanged. */
-void sl_proxies_original(const char *roll, char ret[SL_ROLL_NAME_TEXT]);
-/* The inverse of sl_proxies_original(). */
-void sl_proxies_of(const char *original, char ret[SL_ALIAS_MAX + 32]);
+void sl_proxies_original_roll_name(const char *roll, char ret[SL_ROLL_NAME_TEXT]);
+/* The inverse of sl_proxies_original_roll_name(). */
+void sl_proxies_roll_name_for(const char *original, char ret[SL_ALIAS_MAX + 32]);
 /* Whether a proxy roll belongs to `original`, or to another offload of the same card. */
-bool sl_proxies_belong(const struct sl_roll *copies, const struct sl_roll *original);
+bool sl_proxies_belong_to_roll(const struct sl_roll *proxy_roll, const struct sl_roll *original);
 
 /* Reduce the loaded journal to its proxy rolls, renamed to their originals. The user can then type
  * A001 for the proxy clips of A001. */
-sl_rc sl_proxies_only(struct sl_journal *j, struct sl_err *err);
+sl_rc sl_proxies_hide_other_rolls(struct sl_journal *j, struct sl_err *err);
 /* Rename the proxy rolls likewise, but keep the originals, so that several rolls share a name and a
  * folder. A001-proxies~2 belongs to A001 unless there is an A001~2. `proxy_rolls` gets the index
  * (size_t) of each proxy roll, under its locker and its new name without "~2". */
-sl_rc sl_proxies_merge(struct sl_journal *j, struct sl_roster *proxy_rolls, struct sl_err *err);
+sl_rc sl_proxies_merge_with_originals(struct sl_journal *j, struct sl_name_index *proxy_rolls,
+                                      struct sl_err *err);
 /* Convert an argument for use with such a journal: "camera/A001-proxies/CLIP" becomes
  * "camera/A001/CLIP". The caller frees the result. NULL: out of memory. */
-char *sl_proxies_word(const char *word);
+char *sl_proxies_strip_roll_suffix(const char *arg);
 /* Return the path of a clip's proxy, without an extension: "CLIP/C0001.MXF" gives
  * "CLIP/Proxy/C0001". The caller frees the result. NULL: `path` is not a clip, or out of memory. */
-char *sl_proxies_clip(const char *path);
+char *sl_proxies_path_for_clip(const char *path);

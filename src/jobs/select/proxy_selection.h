@@ -8,11 +8,13 @@
 
 struct sl_proxy_selection {
     struct sl_restore_renames renames;
-    struct sl_err unread; /* set if a roll that may have proxy clips could not be listed */
+    struct sl_err list_error; /* set if a roll that may have proxy clips could not be listed */
 };
 void sl_proxy_selection_clear(struct sl_proxy_selection *s);
 
 /* Reduce the settled selection to proxy clips and sound files, and warn about clips that have no
- * proxy. *ret must outlive `w`'s use, and must not be moved. SL_E_MISSING: nothing is left. */
-sl_rc sl_select_proxies(struct sl *sl, const struct sl_vault_open *o, struct sl_wanted *w,
-                        struct sl_proxy_selection *ret, struct sl_err *err);
+ * proxy. *ret must outlive `selection`'s use, and must not be moved. SL_E_MISSING: nothing is
+ * left. */
+sl_rc sl_proxy_selection_apply(struct sl *sl, const struct sl_production *prod,
+                               struct sl_selection *selection, struct sl_proxy_selection *ret,
+                               struct sl_err *err);

@@ -4,14 +4,14 @@
  */
 #include "select/restore_setup.h"
 
-struct sl_restore_in sl_restore_of(struct sl *sl, const struct sl_vault_open *o,
-                                   struct sl_journal *j, const struct sl_roll *roll)
+struct sl_restore_args sl_restore_setup_args(struct sl *sl, const struct sl_production *prod,
+                                             struct sl_journal *j, const struct sl_roll *roll)
 {
-    return (struct sl_restore_in){ .os = sl_os_of(sl),
-                                   .voice = &o->voice,
-                                   .home = o->home,
-                                   .vault = o->vault,
-                                   .journal = j,
-                                   .roll = roll,
-                                   .low_memory = o->low_memory };
+    return (struct sl_restore_args){ .os = sl_context_os(sl),
+                                     .reporter = &prod->reporter,
+                                     .home = prod->home,
+                                     .vault = prod->vault,
+                                     .journal = j,
+                                     .roll = roll,
+                                     .low_memory = prod->low_memory };
 }

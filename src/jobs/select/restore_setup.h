@@ -9,5 +9,5 @@
 
 /* Set up a restore of this roll from the unlocked production. The command adds the paths and the
  * destination. */
-struct sl_restore_in sl_restore_of(struct sl *sl, const struct sl_vault_open *o,
-                                   struct sl_journal *j, const struct sl_roll *roll);
+struct sl_restore_args sl_restore_setup_args(struct sl *sl, const struct sl_production *prod,
+                                             struct sl_journal *j, const struct sl_roll *roll);

@@ -10,29 +10,30 @@
 #include "restore/restore.h"
 
 void sl_restore_warn_of_keepers(struct sl *sl, const struct sl_restored *r,
-                                const uint64_t given_up[SL_KEEPERS_MAX])
+                                const uint64_t unrepairable[SL_KEEPERS_MAX])
 {
     for (unsigned i = 0; i < r->keeper_count; i++) {
         const struct sl_keeper_report *k = &r->keepers[i];
         if (k->away)
-            sl_tell(sl, SL_SAY_WARNING, _("keeper '%s' is unreachable: %s"), k->alias,
-                    k->first_trouble);
+            sl_log(sl, SL_SAY_WARNING, _("keeper '%s' is unreachable: %s"), k->alias,
+                   k->first_trouble);
         if (k->lied_shards + k->lied_slips > 0)
-            sl_tell(sl, SL_SAY_WARNING,
-                    _("keeper '%s' lied: it returned altered data for %s\n"
-                      "  %s\n"
-                      "  to rebuild the data, run: safelight repair"),
-                    k->alias, sl_shards_of(k->lied_shards, k->lied_slips).text, k->first_trouble);
-        if (!k->away && k->lacks_shards + k->lacks_slips > given_up[i])
-            sl_tell(sl, SL_SAY_WARNING,
-                    _("keeper '%s' lacks %s%s%s\n"
-                      "  to rebuild the data, run: safelight repair"),
-                    k->alias, sl_shards_of(k->lacks_shards, k->lacks_slips).text,
-                    k->first_trouble[0] != '\0' ? ": " : "", k->first_trouble);
+            sl_log(sl, SL_SAY_WARNING,
+                   _("keeper '%s' lied: it returned altered data for %s\n"
+                     "  %s\n"
+                     "  to rebuild the data, run: safelight repair"),
+                   k->alias, sl_amount_format_shards(k->lied_shards, k->lied_slips).text,
+                   k->first_trouble);
+        if (!k->away && k->lacks_shards + k->lacks_slips > unrepairable[i])
+            sl_log(sl, SL_SAY_WARNING,
+                   _("keeper '%s' lacks %s%s%s\n"
+                     "  to rebuild the data, run: safelight repair"),
+                   k->alias, sl_amount_format_shards(k->lacks_shards, k->lacks_slips).text,
+                   k->first_trouble[0] != '\0' ? ": " : "", k->first_trouble);
     }
 }
 
-void sl_restored_tell(struct sl *sl, const struct sl_restored *r)
+void sl_restore_warn_of_all_faults(struct sl *sl, const struct sl_restored *r)
 {
     static const uint64_t none[SL_KEEPERS_MAX];
 
@@ -40,17 +41,17 @@ void sl_restored_tell(struct sl *sl, const struct sl_restored *r)
 }
 
 /* LOCKER-10. Also after a failure: the rolls that were not found may be there. */
-void sl_restore_tell_replacements(struct sl *sl, const struct sl_restore *job,
-                                  const struct sl_journal *j)
+void sl_restore_warn_of_new_lockers(struct sl *sl, const struct sl_restore *job,
+                                    const struct sl_journal *j)
 {
-    const char *const *words = job->words != NULL ? job->words : &job->what;
+    const char *const *args = job->words != NULL ? job->words : &job->what;
     const size_t count = job->words != NULL ? job->word_count : job->what != NULL ? 1 : 0;
 
     if (j == NULL)
         return;
     for (size_t i = 0; i < count; i++)
-        sl_later_tell_replacements(sl, j, words[i], job->used_in_count > 0);
+        sl_later_lockers_warn_replaced(sl, j, args[i], job->used_in_count > 0);
     for (size_t i = 0; count == 0 && i < j->vault->locker_count; i++)
         if (j->vault->locker_identities[i] != NULL)
-            sl_later_tell_replacements(sl, j, j->vault->lockers[i].alias, true);
+            sl_later_lockers_warn_replaced(sl, j, j->vault->lockers[i].alias, true);
 }

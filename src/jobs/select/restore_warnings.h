@@ -7,11 +7,11 @@
 #include "context/production.h"
 
 /* Warn about keepers that were unreachable, lied or lacked data. */
-void sl_restored_tell(struct sl *sl, const struct sl_restored *r);
-/* The same, but `given_up` counts each keeper's missing shards that no repair can rebuild
+void sl_restore_warn_of_all_faults(struct sl *sl, const struct sl_restored *r);
+/* The same, but `unrepairable` counts each keeper's missing shards that no repair can rebuild
  * (REPAIR-12). */
 void sl_restore_warn_of_keepers(struct sl *sl, const struct sl_restored *r,
-                                const uint64_t given_up[SL_KEEPERS_MAX]);
+                                const uint64_t unrepairable[SL_KEEPERS_MAX]);
 /* Name the lockers that replace those of the job's arguments. `j` may be NULL. */
-void sl_restore_tell_replacements(struct sl *sl, const struct sl_restore *job,
-                                  const struct sl_journal *j);
+void sl_restore_warn_of_new_lockers(struct sl *sl, const struct sl_restore *job,
+                                    const struct sl_journal *j);

@@ -11,87 +11,89 @@
 
 /* ---- the paths of a roll ---- */
 
-struct path_row { /* of the roster, for who goes through the paths of a roll */
+struct path_iterator { /* of the roster, for who goes through the paths of a roll */
     size_t row, end;
-    char name[SL_ROSTER_NAME_MAX + 1];
+    char name[SL_NAME_INDEX_NAME_MAX + 1];
     struct sl_view path;
-    struct sl_wanted_path is;
+    struct sl_selection_path info;
 };
 
-static void before_paths(const struct sl_wanted *w, const struct sl_wanted_roll *r,
-                         struct path_row *ret)
+static void path_iterator_init(const struct sl_selection *selection,
+                               const struct sl_selection_roll *r, struct path_iterator *ret)
 {
     static const struct sl_view none;
 
-    ret->row = sl_roster_seek(&w->paths, r->group, none) - 1;
-    ret->end = sl_roster_seek(&w->paths, r->group + 1, none);
+    ret->row = sl_name_index_lower_bound(&selection->paths, r->group, none) - 1;
+    ret->end = sl_name_index_lower_bound(&selection->paths, r->group + 1, none);
 }
 
 /* The next that is not struck out. */
-static bool next_path(const struct sl_wanted *w, struct path_row *p)
+static bool path_iterator_next(const struct sl_selection *selection, struct path_iterator *p)
 {
     while (++p->row < p->end)
-        if (sl_roster_note(&w->paths, p->row, &p->is)) {
-            p->path.len = sl_roster_name(&w->paths, p->row, p->name);
+        if (sl_name_index_get_value(&selection->paths, p->row, &p->info)) {
+            p->path.len = sl_name_index_get_name(&selection->paths, p->row, p->name);
             p->path.at = (const uint8_t *)p->name;
             return true;
         }
     return false;
 }
 
-static bool has_the_same(const struct sl_wanted *w, const struct sl_wanted_roll *r,
-                         const struct path_row *p)
+static bool roll_has_identical_file(const struct sl_selection *selection,
+                                    const struct sl_selection_roll *r,
+                                    const struct path_iterator *p)
 {
-    struct sl_wanted_path is;
+    struct sl_selection_path info;
 
-    for (size_t row = sl_roster_seek(&w->paths, r->group, p->path);
-         sl_roster_is(&w->paths, row, r->group, p->path); row++)
-        if (sl_roster_note(&w->paths, row, &is) && is.sum == p->is.sum && is.bytes == p->is.bytes)
+    for (size_t row = sl_name_index_lower_bound(&selection->paths, r->group, p->path);
+         sl_name_index_row_matches(&selection->paths, row, r->group, p->path); row++)
+        if (sl_name_index_get_value(&selection->paths, row, &info) &&
+            info.hash_prefix == p->info.hash_prefix && info.bytes == p->info.bytes)
             return true;
     return false;
 }
 
 /* A card that was offloaded twice, as A001 and A001~2, has the same clip in both: whoever named it
  * without a roll gets it once. */
-static void drop_repeated(struct sl_wanted *w, struct sl_wanted_roll *r,
-                          const struct sl_wanted_roll *later)
+static void drop_files_also_in_roll(struct sl_selection *selection, struct sl_selection_roll *r,
+                                    const struct sl_selection_roll *later)
 {
-    struct path_row p;
+    struct path_iterator p;
 
-    for (before_paths(w, r, &p); next_path(w, &p);)
-        if (p.is.sum != 0 && has_the_same(w, later, &p)) {
-            sl_roster_strike(&w->paths, p.row);
+    for (path_iterator_init(selection, r, &p); path_iterator_next(selection, &p);)
+        if (p.info.hash_prefix != 0 && roll_has_identical_file(selection, later, &p)) {
+            sl_name_index_mark_deleted(&selection->paths, p.row);
             r->count--;
         }
 }
 
-/* Each path once. *known: all of them are files. */
-static sl_rc count_paths(const struct sl_wanted *w, struct sl_wanted_roll *r, bool *known,
-                         struct sl_err *err)
+/* Each path once. *only_files: all of them are files. */
+static sl_rc count_distinct_paths(const struct sl_selection *selection, struct sl_selection_roll *r,
+                                  bool *only_files, struct sl_err *err)
 {
     size_t last = 0;
-    struct path_row p;
+    struct path_iterator p;
 
-    *known = true;
+    *only_files = true;
     r->count = 0;
-    for (before_paths(w, r, &p); next_path(w, &p); last = p.row) {
-        if (r->count > 0 && sl_roster_is(&w->paths, last, r->group, p.path))
+    for (path_iterator_init(selection, r, &p); path_iterator_next(selection, &p); last = p.row) {
+        if (r->count > 0 && sl_name_index_row_matches(&selection->paths, last, r->group, p.path))
             continue;
-        r->only = p.row;
+        r->single_row = p.row;
         r->count++;
-        r->files += p.is.file ? 1 : 0;
-        r->bytes += p.is.bytes;
-        *known &= p.is.file;
+        r->files += p.info.is_file ? 1 : 0;
+        r->bytes += p.info.bytes;
+        *only_files &= p.info.is_file;
     }
-    return sl_roster_sound(&w->paths, err);
+    return sl_name_index_status(&selection->paths, err);
 }
 
-static sl_rc count_line(void *who, const struct sl_manifest_line *l, struct sl_err *err)
+static sl_rc add_file_to_totals(void *ctx, const struct sl_manifest_line *l, struct sl_err *err)
 {
-    struct sl_wanted_roll *r = who;
+    struct sl_selection_roll *r = ctx;
 
     (void)err;
-    if (l->type != SL_MANIFEST_FILE || l->made[0] != '\0')
+    if (l->type != SL_MANIFEST_FILE || l->generated_kind[0] != '\0')
         return SL_OK;
     r->files++;
     r->bytes += l->size;
@@ -99,158 +101,160 @@ static sl_rc count_line(void *who, const struct sl_manifest_line *l, struct sl_e
 }
 
 /* What cannot be read is told when its turn comes. */
-static sl_rc weigh(struct sl *sl, const struct sl_vault_open *o, struct sl_wanted *w, size_t index,
-                   struct sl_err *err)
+static sl_rc compute_roll_totals(struct sl *sl, const struct sl_production *prod,
+                                 struct sl_selection *selection, size_t index, struct sl_err *err)
 {
-    struct sl_wanted_roll r = sl_wanted_at(w, index);
-    const struct sl_roll roll = sl_wanted_roll(w, index);
-    struct sl_wanted_one one;
-    struct sl_err why = { 0 };
-    bool known = true;
+    struct sl_selection_roll r = sl_selection_roll_at(selection, index);
+    const struct sl_roll roll = sl_selection_journal_roll(selection, index);
+    struct sl_selection_item item;
+    struct sl_err cause = { 0 };
+    bool only_files = true;
 
-    r.files = r.whole ? roll.files : 0;
-    r.bytes = r.whole ? roll.bytes : 0;
-    if (!r.whole)
-        SL_TRY(count_paths(w, &r, &known, err));
-    sl_table_set(&w->rolls, index, &r);
-    if (known)
+    r.files = r.all_files ? roll.files : 0;
+    r.bytes = r.all_files ? roll.bytes : 0;
+    if (!r.all_files)
+        SL_TRY(count_distinct_paths(selection, &r, &only_files, err));
+    sl_table_set(&selection->rolls, index, &r);
+    if (only_files)
         return SL_OK;
     r.files = r.bytes = 0;
-    SL_TRY(sl_wanted_one(sl, o, w, index, &one, err));
-    sl_rc rc = sl_restore_walk(&one.in, count_line, &r, &why);
-    sl_table_set(&w->rolls, index, &r);
-    return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail(err, rc, "%s", why.text) : SL_OK;
+    SL_TRY(sl_selection_get_restore_args(sl, prod, selection, index, &item, err));
+    sl_rc rc = sl_restore_list_files(&item.args, add_file_to_totals, &r, &cause);
+    sl_table_set(&selection->rolls, index, &r);
+    return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail(err, rc, "%s", cause.text) : SL_OK;
 }
 
 /* ---- rolls that are called alike ---- */
 
-struct called { /* a roll that is wanted */
+struct roll_name_row { /* a roll that is wanted */
     char name[SL_ROLL_NAME_TEXT];
     int locker;
     size_t index; /* among these */
 };
 
-static struct called called_at(const struct sl_table *all, size_t row)
+static struct roll_name_row roll_name_row_at(const struct sl_table *rows, size_t row)
 {
-    struct called c;
+    struct roll_name_row c;
 
-    sl_table_get(all, row, &c);
+    sl_table_get(rows, row, &c);
     return c;
 }
 
-static int by_name(const void *a, const void *b, void *nobody)
+static int compare_roll_names(const void *a, const void *b, void *unused)
 {
-    const struct called *x = a, *y = b;
-    const int order = strcmp(x->name, y->name);
+    const struct roll_name_row *x = a, *y = b;
+    const int cmp = strcmp(x->name, y->name);
 
-    (void)nobody;
-    if (order != 0 || x->locker != y->locker)
-        return order != 0 ? order : x->locker - y->locker;
+    (void)unused;
+    if (cmp != 0 || x->locker != y->locker)
+        return cmp != 0 ? cmp : x->locker - y->locker;
     return (x->index > y->index) - (x->index < y->index);
 }
 
-/* All by their names; `cards`: those with paths, and without what tells two of one name apart. */
-static sl_rc sort_by_name(const struct sl_wanted *w, bool cards, struct sl_table *ret,
-                          struct sl_err *err)
+/* All by their names; `by_card`: those with paths, and without what tells two of one name apart. */
+static sl_rc sort_rolls_by_name(const struct sl_selection *selection, bool by_card,
+                                struct sl_table *ret, struct sl_err *err)
 {
-    *ret = sl_table_new(w->pager, sizeof(struct called));
-    for (size_t i = 0; i < w->rolls.count; i++) {
-        const struct sl_roll roll = sl_wanted_roll(w, i);
-        struct called c = { .locker = roll.locker, .index = i };
-        memcpy(c.name, roll.name, strcspn(roll.name, cards ? "~" : ""));
-        if (!cards || sl_wanted_at(w, i).count > 0)
+    *ret = sl_table_new(selection->pager, sizeof(struct roll_name_row));
+    for (size_t i = 0; i < selection->rolls.count; i++) {
+        const struct sl_roll roll = sl_selection_journal_roll(selection, i);
+        struct roll_name_row c = { .locker = roll.locker, .index = i };
+        memcpy(c.name, roll.name, strcspn(roll.name, by_card ? "~" : ""));
+        if (!by_card || sl_selection_roll_at(selection, i).count > 0)
             SL_TRY(sl_table_add(ret, &c, err));
     }
-    return sl_table_sort(ret, by_name, NULL, err);
+    return sl_table_sort(ret, compare_roll_names, NULL, err);
 }
 
-static sl_rc settle_cards(struct sl_wanted *w, struct sl_err *err)
+static sl_rc drop_files_offloaded_twice(struct sl_selection *selection, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) all = { 0 };
+    SL_AUTO_CLEAR(table) rows = { 0 };
 
-    SL_TRY(sort_by_name(w, true, &all, err));
-    for (size_t i = 0; i < all.count; i++) {
-        const struct called one = called_at(&all, i);
-        struct sl_wanted_roll r = sl_wanted_at(w, one.index);
-        for (size_t k = i + 1; k < all.count && r.count > 0; k++) {
-            const struct called other = called_at(&all, k);
-            if (other.locker != one.locker || strcmp(other.name, one.name) != 0)
+    SL_TRY(sort_rolls_by_name(selection, true, &rows, err));
+    for (size_t i = 0; i < rows.count; i++) {
+        const struct roll_name_row current = roll_name_row_at(&rows, i);
+        struct sl_selection_roll r = sl_selection_roll_at(selection, current.index);
+        for (size_t k = i + 1; k < rows.count && r.count > 0; k++) {
+            const struct roll_name_row other = roll_name_row_at(&rows, k);
+            if (other.locker != current.locker || strcmp(other.name, current.name) != 0)
                 break;
-            const struct sl_wanted_roll later = sl_wanted_at(w, other.index);
-            if (!sl_wanted_roll(w, other.index).withheld)
-                drop_repeated(w, &r, &later);
+            const struct sl_selection_roll later = sl_selection_roll_at(selection, other.index);
+            if (!sl_selection_journal_roll(selection, other.index).withheld)
+                drop_files_also_in_roll(selection, &r, &later);
         }
-        sl_table_set(&w->rolls, one.index, &r);
+        sl_table_set(&selection->rolls, current.index, &r);
     }
     return SL_OK;
 }
 
 /* Two lockers may have a roll of one name. */
-static sl_rc find_twins(struct sl_wanted *w, struct sl_err *err)
+static sl_rc mark_shared_roll_names(struct sl_selection *selection, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) all = { 0 };
+    SL_AUTO_CLEAR(table) rows = { 0 };
 
-    SL_TRY(sort_by_name(w, false, &all, err));
-    for (size_t from = 0, to = 0; from < all.count; from = to) {
-        const struct called first = called_at(&all, from);
-        for (to++; to < all.count && strcmp(called_at(&all, to).name, first.name) == 0;)
+    SL_TRY(sort_rolls_by_name(selection, false, &rows, err));
+    for (size_t from = 0, to = 0; from < rows.count; from = to) {
+        const struct roll_name_row first = roll_name_row_at(&rows, from);
+        for (to++; to < rows.count && strcmp(roll_name_row_at(&rows, to).name, first.name) == 0;)
             to++;
         for (size_t i = from; i < to; i++) {
-            const size_t index = called_at(&all, i).index;
-            struct sl_wanted_roll r = sl_wanted_at(w, index);
-            r.twin = called_at(&all, to - 1).locker != first.locker;
-            sl_table_set(&w->rolls, index, &r);
+            const size_t index = roll_name_row_at(&rows, i).index;
+            struct sl_selection_roll r = sl_selection_roll_at(selection, index);
+            r.name_is_shared = roll_name_row_at(&rows, to - 1).locker != first.locker;
+            sl_table_set(&selection->rolls, index, &r);
         }
     }
     return SL_OK;
 }
 
-sl_rc sl_wanted_settle(struct sl *sl, const struct sl_vault_open *o, struct sl_wanted *w,
-                       struct sl_err *err)
+sl_rc sl_selection_finish(struct sl *sl, const struct sl_production *prod,
+                          struct sl_selection *selection, struct sl_err *err)
 {
     size_t count = 0;
 
-    sl_table_clear(&w->places);
-    if (w->paths.count == 0) /* otherwise sl_wanted_drop_misread() has sorted them */
-        SL_TRY(sl_roster_settle(&w->paths, err));
-    for (size_t i = 0; i < w->rolls.count; i++) {
-        struct sl_wanted_roll r = sl_wanted_at(w, i);
-        r.count = r.whole ? 0 : r.count;
-        sl_table_set(&w->rolls, i, &r);
+    sl_table_clear(&selection->positions);
+    if (selection->paths.count == 0) /* otherwise sl_selection_drop_misread() has sorted them */
+        SL_TRY(sl_name_index_build(&selection->paths, err));
+    for (size_t i = 0; i < selection->rolls.count; i++) {
+        struct sl_selection_roll r = sl_selection_roll_at(selection, i);
+        r.count = r.all_files ? 0 : r.count;
+        sl_table_set(&selection->rolls, i, &r);
     }
-    SL_TRY(settle_cards(w, err));
-    for (size_t i = 0; i < w->rolls.count; i++) {
-        const struct sl_wanted_roll r = sl_wanted_at(w, i);
-        if (r.whole || r.count > 0)
-            sl_table_set(&w->rolls, count++, &r);
+    SL_TRY(drop_files_offloaded_twice(selection, err));
+    for (size_t i = 0; i < selection->rolls.count; i++) {
+        const struct sl_selection_roll r = sl_selection_roll_at(selection, i);
+        if (r.all_files || r.count > 0)
+            sl_table_set(&selection->rolls, count++, &r);
     }
-    sl_table_cut(&w->rolls, count);
-    SL_TRY(find_twins(w, err));
-    for (size_t i = 0; i < w->rolls.count; i++)
-        SL_TRY(weigh(sl, o, w, i, err));
-    return sl_wanted_sound(w, err);
+    sl_table_truncate(&selection->rolls, count);
+    SL_TRY(mark_shared_roll_names(selection, err));
+    for (size_t i = 0; i < selection->rolls.count; i++)
+        SL_TRY(compute_roll_totals(sl, prod, selection, i, err));
+    return sl_selection_io_status(selection, err);
 }
 
-sl_rc sl_wanted_one(struct sl *sl, const struct sl_vault_open *o, const struct sl_wanted *w,
-                    size_t index, struct sl_wanted_one *ret, struct sl_err *err)
+sl_rc sl_selection_get_restore_args(struct sl *sl, const struct sl_production *prod,
+                                    const struct sl_selection *selection, size_t index,
+                                    struct sl_selection_item *ret, struct sl_err *err)
 {
-    const struct sl_wanted_roll r = sl_wanted_at(w, index);
-    struct sl_restore_in *in = &ret->in;
+    const struct sl_selection_roll r = sl_selection_roll_at(selection, index);
+    struct sl_restore_args *args = &ret->args;
 
-    ret->roll = sl_roll_at(w->journal, r.roll);
-    *in = sl_restore_of(sl, o, w->journal, &ret->roll);
+    ret->roll = sl_journal_roll_at(selection->journal, r.roll);
+    *args = sl_restore_setup_args(sl, prod, selection->journal, &ret->roll);
     if (r.count == 1)
-        in->path = (struct sl_view){ (const uint8_t *)ret->path,
-                                     sl_roster_name(&w->paths, r.only, ret->path) };
-    in->paths = r.count > 1 ? &w->paths : NULL;
-    in->path_group = r.group;
-    in->path_count = r.count;
-    (void)snprintf(ret->under, sizeof ret->under, "%s%s%s%s",
-                   r.twin ? o->vault->lockers[ret->roll.locker].alias : "", r.twin ? "/" : "",
-                   ret->roll.name,
+        args->path =
+            (struct sl_view){ (const uint8_t *)ret->path,
+                              sl_name_index_get_name(&selection->paths, r.single_row, ret->path) };
+    args->paths = r.count > 1 ? &selection->paths : NULL;
+    args->path_group = r.group;
+    args->path_count = r.count;
+    (void)snprintf(ret->subfolder, sizeof ret->subfolder, "%s%s%s%s",
+                   r.name_is_shared ? prod->vault->lockers[ret->roll.locker].alias : "",
+                   r.name_is_shared ? "/" : "", ret->roll.name,
                    ret->roll.misread && strchr(ret->roll.name, '~') == NULL ? "~1" : "");
-    in->under = w->in_folders || w->rolls.count > 1 ? ret->under : NULL;
-    in->renames = w->renames;
-    in->card_only = w->proxies;
-    return sl_wanted_sound(w, err);
+    args->subfolder = selection->in_folders || selection->rolls.count > 1 ? ret->subfolder : NULL;
+    args->renames = selection->renames;
+    args->card_only = selection->proxies;
+    return sl_selection_io_status(selection, err);
 }

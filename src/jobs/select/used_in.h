@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `--used-in`: reduces a selection to the clips that cuts use. A command calls sl_used_in() and
- * sl_wanted_settle(), delivers the selected files, and ends with sl_used_in_outcome().
+ * `--used-in`: reduces a selection to the clips that cuts use. A command calls
+ * sl_used_in_filter_selection() and sl_selection_finish(), delivers the selected files, and ends
+ * with sl_used_in_outcome().
  */
 #pragma once
 
@@ -9,14 +10,15 @@
 
 #include "select/selection.h"
 
-/* Reads the job's cuts, and reduces the settled selection *w, possibly to no roll at all. Missing
- * clips are not a failure here. *report starts zeroed, and the caller clears it. */
-sl_rc sl_used_in(struct sl *sl, const struct sl_vault_open *o, const struct sl_restore *job,
-                 struct sl_wanted *w, struct sl_cut_report *report, struct sl_err *err);
+/* Reads the job's cuts, and reduces the settled selection *selection, possibly to no roll at all.
+ * Missing clips are not a failure here. *report starts zeroed, and the caller clears it. */
+sl_rc sl_used_in_filter_selection(struct sl *sl, const struct sl_production *prod,
+                                  const struct sl_restore *job, struct sl_selection *selection,
+                                  struct sl_cut_report *report, struct sl_err *err);
 
 /* The `file_done` of a restore of that selection: counts a file in its clip. */
-struct sl_used_progress {
-    const struct sl_wanted *wanted;
+struct sl_used_in_progress {
+    const struct sl_selection *selection;
     struct sl_cut_report *report;
 };
 void sl_used_in_count_file(void *progress, uint32_t path_group, struct sl_view path);

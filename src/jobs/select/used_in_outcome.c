@@ -26,17 +26,17 @@ void sl_cut_report_clear(struct sl_cut_report *report)
 
 void sl_used_in_count_file(void *progress, uint32_t path_group, struct sl_view path)
 {
-    const struct sl_used_progress *p = progress;
-    const struct sl_roster *paths = &p->wanted->paths;
-    struct sl_wanted_path is;
+    const struct sl_used_in_progress *p = progress;
+    const struct sl_name_index *paths = &p->selection->paths;
+    struct sl_selection_path info;
 
-    for (size_t row = sl_roster_seek(paths, path_group, path);
-         sl_roster_is(paths, row, path_group, path); row++)
-        if (sl_roster_note(paths, row, &is) && is.clip > 0)
-            p->report->clips[is.clip - 1].restored_files++;
+    for (size_t row = sl_name_index_lower_bound(paths, path_group, path);
+         sl_name_index_row_matches(paths, row, path_group, path); row++)
+        if (sl_name_index_get_value(paths, row, &info) && info.clip > 0)
+            p->report->clips[info.clip - 1].restored_files++;
 }
 
-static void mark_failed(struct sl_cut_report *report)
+static void mark_undelivered_as_missing(struct sl_cut_report *report)
 {
     for (size_t i = 0; i < report->media_count; i++) {
         struct sl_used_media *m = &report->media[i];
@@ -56,12 +56,12 @@ struct tally {
 };
 
 /* An error has room for one name. The report has them all. */
-static const char *summarise(struct tally t, char *text, size_t size)
+static const char *format_first_and_count(struct tally t, char *text, size_t size)
 {
     if (t.count > 1)
-        (void)snprintf(text, size, _("%s and %zu more"), sl_show(t.first).text, t.count - 1);
+        (void)snprintf(text, size, _("%s and %zu more"), sl_printable(t.first).text, t.count - 1);
     else
-        (void)snprintf(text, size, "%s", sl_show(t.first).text);
+        (void)snprintf(text, size, "%s", sl_printable(t.first).text);
     return text;
 }
 
@@ -71,7 +71,7 @@ sl_rc sl_used_in_outcome(struct sl_cut_report *report, sl_rc delivered, struct s
     char text[sizeof err->text];
 
     if (delivered != SL_OK) {
-        mark_failed(report);
+        mark_undelivered_as_missing(report);
         return delivered;
     }
     for (size_t i = 0; i < report->media_count; i++) {
@@ -85,7 +85,7 @@ sl_rc sl_used_in_outcome(struct sl_cut_report *report, sl_rc delivered, struct s
         return SL_FAIL_AS("clips-missing", err, SL_E_MISSING,
                           _("video of the cut is missing: %s\n"
                             "  check for renamed clips, and send the list to the production team"),
-                          summarise(missing, text, sizeof text));
+                          format_first_and_count(missing, text, sizeof text));
     }
     for (size_t i = 0; i < report->file_count; i++)
         if (report->files[i].references == 0)
@@ -93,12 +93,12 @@ sl_rc sl_used_in_outcome(struct sl_cut_report *report, sl_rc delivered, struct s
                 "cut-no-clips", err, SL_E_MISSING,
                 _("'%s' does not name any clip in these rolls\n"
                   "  save the video edit as XML or EDL, and give that file to --used-in"),
-                sl_show(report->files[i].path).text);
+                sl_printable(report->files[i].path).text);
     if (waiting.count == 0)
         return SL_OK;
     return SL_FAIL_AS(
         "not-uploaded", err, SL_E_BROKEN,
         _("not uploaded yet: the originals of %s\n"
           "  work with the proxy clips for now, and run the same command again later"),
-        summarise(waiting, text, sizeof text));
+        format_first_and_count(waiting, text, sizeof text));
 }

@@ -25,363 +25,382 @@
 #include "verdict/verdict.h"
 
 /* "camera/A001", and A001~2 with it; of one that cannot be read here its own word. */
-struct path {
+struct roll_path {
     char text[2 * SL_ALIAS_MAX + 32];
 };
-static struct path path_of(const struct sl_journal *j, const struct sl_roll *r)
+static struct roll_path format_roll_path(const struct sl_journal *j, const struct sl_roll *roll)
 {
-    struct path p;
+    struct roll_path path;
 
-    (void)snprintf(p.text, sizeof p.text, "%s%s%.*s",
-                   r->locker >= 0 ? j->vault->lockers[r->locker].alias : "",
-                   r->locker >= 0 ? "/" : "", (int)strcspn(r->name, "~"), r->name);
-    return p;
+    (void)snprintf(path.text, sizeof path.text, "%s%s%.*s",
+                   roll->locker >= 0 ? j->vault->lockers[roll->locker].alias : "",
+                   roll->locker >= 0 ? "/" : "", (int)strcspn(roll->name, "~"), roll->name);
+    return path;
 }
 
-static bool is_called(const struct sl_journal *j, const char *word)
+static bool has_roll_named(const struct sl_journal *j, const char *query)
 {
-    for (size_t i = 0; i < sl_journal_all_rolls(j); i++) {
-        const struct sl_roll roll = sl_roll_at(j, i);
-        if (sl_vault_means(j, &roll, word))
+    for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        if (sl_roll_lookup_matches(j, &roll, query))
             return true;
     }
     return false;
 }
 
-/* The rolls of the card whose number somebody said on the telephone; none: `word` is a name. Who
+/* The rolls of the card whose number somebody said on the telephone; none: `query` is a name. Who
  * may write could name a roll by another's number: then nobody is told "safe" of the wrong one. */
-static sl_rc understand(const struct sl_care_in *in, const char *word, struct sl_one_card *ret,
-                        struct sl_err *err)
+static sl_rc find_rolls_by_number(const struct sl_audit_args *args, const char *query,
+                                  struct sl_same_card *ret, struct sl_err *err)
 {
-    const struct sl_journal *j = in->journal;
-    struct sl_roll both[2];
-    const struct sl_roll *roll = &both[0], *other = &both[1];
-    const unsigned found = sl_journal_numbered(j, word, both);
+    const struct sl_journal *j = args->journal;
+    struct sl_roll matches[2];
+    const struct sl_roll *roll = &matches[0], *other = &matches[1];
+    const unsigned found = sl_journal_find_rolls_by_number(j, query, matches);
 
     if (found == 0)
         return SL_OK;
-    if (is_called(j, word))
+    if (has_roll_named(j, query))
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' is the name of one roll and the number of another\n"
                          "  give the roll that you mean as LOCKER/ROLL"),
-                       sl_show(word).text);
+                       sl_printable(query).text);
     if (found == 1)
-        return sl_vault_one_card(in, roll, ret, err);
+        return sl_same_card_find_rolls(args, roll, ret, err);
     return sl_fail(err, SL_E_USAGE,
                    _("two rolls have the number %s: '%s' by %s, and '%s' by %s\n"
                      "  find out which roll is meant, and give its name"),
-                   roll->number, path_of(j, roll).text, sl_show(roll->author).text,
-                   path_of(j, other).text, sl_show(other->author).text);
+                   roll->number, format_roll_path(j, roll).text, sl_printable(roll->author).text,
+                   format_roll_path(j, other).text, sl_printable(other->author).text);
 }
 
-struct checking {
+struct check_run {
     struct sl *sl;
-    const struct sl_vault_open *open;
-    struct sl_err journal; /* what is wrong with the entries that belong to no roll */
-    const struct sl_care_in *in;
-    bool recall;
-    const char *word;
-    struct sl_one_card card; /* of the roll whose number the word is; else empty */
-    sl_check_each *each;
-    void *who;
-    struct sl_checked *one;
-    size_t found;
-    size_t bad;       /* of those found */
-    uint32_t lacking; /* bit i: keeper i has not, or alters, what it should have */
+    const struct sl_production *prod;
+    struct sl_err journal_err; /* what is wrong with the entries that belong to no roll */
+    const struct sl_audit_args *args;
+    bool use_known_results;
+    const char *query;
+    struct sl_same_card card; /* of the roll whose number the word is; else empty */
+    sl_check_each *callback;
+    void *ctx;
+    struct sl_checked *result;
+    size_t found_count;
+    size_t unsafe_count;     /* of those found */
+    uint32_t faulty_keepers; /* bit i: keeper i has not, or alters, what it should have */
     sl_rc worst;
-    struct sl_err why; /* of the worst */
-    char which[160];   /* locker/roll of it */
+    struct sl_err worst_err; /* of the worst */
+    char worst_path[160];    /* locker/roll of it */
 };
 
 /* Damage is worse than doubt. */
-static bool is_worse(sl_rc a, sl_rc b)
+static bool is_worse_result(sl_rc a, sl_rc b)
 {
     return b == SL_OK || (a == SL_E_BROKEN && b == SL_E_UNSAFE);
 }
 
-static void note_lacking(struct checking *k)
+static void record_faulty_keepers(struct check_run *run)
 {
-    for (unsigned i = 0; i < k->one->keeper_count; i++)
-        if (k->one->keepers[i].lacks_shards + k->one->keepers[i].lied_shards > 0)
-            k->lacking |= 1u << i;
+    for (unsigned i = 0; i < run->result->keeper_count; i++)
+        if (run->result->keepers[i].lacks_shards + run->result->keepers[i].lied_shards > 0)
+            run->faulty_keepers |= 1u << i;
 }
 
-static void note_bad(struct checking *k, sl_rc rc)
+static void record_unsafe_roll(struct check_run *run, sl_rc rc)
 {
-    const struct sl_checked *one = k->one;
+    const struct sl_checked *result = run->result;
 
-    k->bad++;
-    if (!is_worse(rc, k->worst))
+    run->unsafe_count++;
+    if (!is_worse_result(rc, run->worst))
         return;
-    k->worst = rc;
-    (void)sl_fail(&k->why, rc, "%s", one->verdict.sentence);
-    (void)snprintf(k->which, sizeof k->which, "%s%s%s", one->readable ? one->locker : "",
-                   one->readable ? "/" : "", one->roll);
+    run->worst = rc;
+    (void)sl_fail(&run->worst_err, rc, "%s", result->verdict.sentence);
+    (void)snprintf(run->worst_path, sizeof run->worst_path, "%s%s%s",
+                   result->readable ? result->locker : "", result->readable ? "/" : "",
+                   result->roll);
 }
 
-static bool is_asked_for(const struct checking *k, const struct sl_roll *roll)
+static bool is_roll_requested(const struct check_run *run, const struct sl_roll *roll)
 {
-    return k->card.count > 0 ? sl_one_card_has(&k->card, roll)
-                             : sl_vault_means(k->in->journal, roll, k->word);
+    return run->card.count > 0 ? sl_same_card_has_roll(&run->card, roll)
+                               : sl_roll_lookup_matches(run->args->journal, roll, run->query);
 }
 
-static bool has_passed(const struct sl_checked *one)
+static bool is_safe_or_kept(const struct sl_checked *result)
 {
-    return one->verdict.safe || one->verdict.kept;
+    return result->verdict.safe || result->verdict.kept;
 }
 
-static void withdraw_verdict(struct sl_checked *one, const char *kind, const char *reason)
+static void withdraw_verdict(struct sl_checked *result, const char *kind, const char *reason)
 {
-    if (!has_passed(one))
+    if (!is_safe_or_kept(result))
         return;
-    sl_verdict_take_back(&one->verdict, kind, _("not yet safe"), reason);
-    one->unplugged = (struct sl_unplugged){ 0 };
+    sl_verdict_withdraw(&result->verdict, kind, _("not yet safe"), reason);
+    result->unplugged = (struct sl_unplugged){ 0 };
 }
 
-/* Fills k->one. Fails only if there is no verdict. */
-static sl_rc check_one(struct checking *k, const struct sl_roll *roll, struct sl_err *err)
+/* Fills k->result. Fails only if there is no verdict. */
+static sl_rc check_roll(struct check_run *run, const struct sl_roll *roll, struct sl_err *err)
 {
     struct sl_misread misread = { 0 };
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    const sl_rc rc = (k->recall ? sl_vault_recall : sl_care_check)(k->in, roll, k->one, &why);
+    const sl_rc rc = (run->use_known_results ? sl_roll_lookup_known_verdict : sl_audit_check_roll)(
+        run->args, roll, run->result, &cause);
     if (rc != SL_OK && rc != SL_E_UNSAFE && rc != SL_E_BROKEN)
-        return sl_fail(err, rc, "%s", why.text);
-    if (rc == SL_E_BROKEN && sl_roll_is_given_up(k->in->journal, roll))
-        sl_verdict_take_back(&k->one->verdict, "given-up", _("damaged, and given up as lost"),
-                             _("this roll was given up as lost; unless a later roll of the card is "
-                               "safe, offload the card again"));
-    if (k->journal.rc != SL_OK)
-        withdraw_verdict(k->one, "journal",
+        return sl_fail(err, rc, "%s", cause.text);
+    if (rc == SL_E_BROKEN && sl_given_up_has_roll(run->args->journal, roll))
+        sl_verdict_withdraw(&run->result->verdict, "given-up", _("damaged, and given up as lost"),
+                            _("this roll was given up as lost; unless a later roll of the card is "
+                              "safe, offload the card again"));
+    if (run->journal_err.rc != SL_OK)
+        withdraw_verdict(run->result, "journal",
                          _("other journal entries are damaged, and restoring this roll may need "
                            "them; run: safelight repair"));
-    if (!k->recall && has_passed(k->one)) /* its offload need not be resumed */
-        (void)sl_state_settle(k->in->home, k->in->vault, &roll->id, NULL);
-    if (roll->misread || !k->recall)
-        SL_TRY(sl_misread_assess(k->sl, k->open, k->in->journal, roll, &misread, err));
-    if (misread.is && !roll->misread) /* it may be of another card, so it keeps its own verdict */
-        sl_misread_warn(k->sl, roll, &misread);
+    /* its offload need not be resumed */
+    if (!run->use_known_results && is_safe_or_kept(run->result))
+        (void)sl_state_delete_by_roll_id(run->args->home, run->args->vault, &roll->id, NULL);
+    if (roll->misread || !run->use_known_results)
+        SL_TRY(sl_misread_assess(run->sl, run->prod, run->args->journal, roll, &misread, err));
+    /* it may be of another card, so it keeps its own verdict */
+    if (misread.is_misread && !roll->misread)
+        sl_misread_warn(run->sl, roll, &misread);
     if (roll->misread && misread.same_card) {
-        const struct sl_roll good = sl_roll_at(k->in->journal, misread.good);
-        if (is_asked_for(k, &good))
-            (void)snprintf(k->one->good_roll, sizeof k->one->good_roll, "%s", misread.good_path);
+        const struct sl_roll good = sl_journal_roll_at(run->args->journal, misread.good_index);
+        if (is_roll_requested(run, &good))
+            (void)snprintf(run->result->good_roll, sizeof run->result->good_roll, "%s",
+                           misread.good_path);
     }
     return SL_OK;
 }
 
-static bool endangers_card(const struct sl_checked *one)
+static bool makes_card_unsafe(const struct sl_checked *result)
 {
-    return !has_passed(one) && one->good_roll[0] == '\0';
+    return !is_safe_or_kept(result) && result->good_roll[0] == '\0';
 }
 
-static sl_rc report_one(struct checking *k, struct sl_err *err)
+static sl_rc report_roll_result(struct check_run *run, struct sl_err *err)
 {
-    SL_TRY(sl_journal_sound(k->in->journal, err));
-    k->found++;
-    if (endangers_card(k->one))
-        note_bad(k, k->one->unbuilt + k->one->lost > 0 ? SL_E_BROKEN : SL_E_UNSAFE);
-    note_lacking(k);
-    k->one->namesakes = k->card.others > 0;
-    return k->each(k->who, k->one, err);
+    SL_TRY(sl_journal_status(run->args->journal, err));
+    run->found_count++;
+    if (makes_card_unsafe(run->result))
+        record_unsafe_roll(run, run->result->unbuilt + run->result->lost > 0 ? SL_E_BROKEN
+                                                                             : SL_E_UNSAFE);
+    record_faulty_keepers(run);
+    run->result->namesakes = run->card.other_card_rolls > 0;
+    return run->callback(run->ctx, run->result, err);
 }
 
 /* `results` has the verdicts of the rolls from `first` to the one before `later`. */
-static sl_rc withdraw_earlier(struct checking *k, struct sl_paged *results, size_t first,
-                              const struct sl_roll *later, struct sl_err *err)
+static sl_rc withdraw_earlier_verdicts(struct check_run *run, struct sl_paged *results,
+                                       size_t first, const struct sl_roll *later,
+                                       struct sl_err *err)
 {
-    SL_AUTO_CLEAR(one_card) card = { 0 };
+    SL_AUTO_CLEAR(same_card) card = { 0 };
     char reason[SL_REASON_TEXT];
 
     (void)snprintf(reason, sizeof reason,
                    _("the card was offloaded again, and its roll '%s' is not safe yet"),
                    later->name);
-    SL_TRY(sl_vault_one_card(k->in, later, &card, err));
+    SL_TRY(sl_same_card_find_rolls(run->args, later, &card, err));
     for (size_t i = 0; i < card.count; i++) {
         if (card.rolls[i] < first || card.rolls[i] >= later->index)
             continue;
-        const size_t at = (card.rolls[i] - first) * sizeof *k->one;
-        sl_paged_read(results, at, k->one, sizeof *k->one);
-        withdraw_verdict(k->one, "offered-again", reason);
-        sl_paged_write(results, at, k->one, sizeof *k->one);
+        const size_t offset = (card.rolls[i] - first) * sizeof *run->result;
+        sl_paged_read(results, offset, run->result, sizeof *run->result);
+        withdraw_verdict(run->result, "offered-again", reason);
+        sl_paged_write(results, offset, run->result, sizeof *run->result);
     }
     return SL_OK;
 }
 
 /* A card is not safe while a later offload of it is not, so these are reported together. */
-static sl_rc check_namesakes(struct checking *k, size_t first, size_t end, struct sl_err *err)
+static sl_rc check_same_name_rolls(struct check_run *run, size_t first, size_t end,
+                                   struct sl_err *err)
 {
-    SL_AUTO_CLEAR(paged) results = { .pager = k->in->journal->pager };
+    SL_AUTO_CLEAR(paged) results = { .pager = run->args->journal->pager };
     bool any_safe = false;
 
     for (size_t i = first; i < end; i++) {
-        const struct sl_roll roll = sl_roll_at(k->in->journal, i);
-        SL_TRY(check_one(k, &roll, err));
-        SL_TRY(sl_paged_put(&results, k->one, sizeof *k->one, err));
-        any_safe |= k->one->verdict.safe && !k->one->verdict.kept;
-        if (any_safe && endangers_card(k->one))
-            SL_TRY(withdraw_earlier(k, &results, first, &roll, err));
+        const struct sl_roll roll = sl_journal_roll_at(run->args->journal, i);
+        SL_TRY(check_roll(run, &roll, err));
+        SL_TRY(sl_paged_append(&results, run->result, sizeof *run->result, err));
+        any_safe |= run->result->verdict.safe && !run->result->verdict.kept;
+        if (any_safe && makes_card_unsafe(run->result))
+            SL_TRY(withdraw_earlier_verdicts(run, &results, first, &roll, err));
     }
-    for (size_t at = 0; at < results.len; at += sizeof *k->one) {
-        sl_paged_read(&results, at, k->one, sizeof *k->one);
-        SL_TRY(report_one(k, err));
+    for (size_t offset = 0; offset < results.len; offset += sizeof *run->result) {
+        sl_paged_read(&results, offset, run->result, sizeof *run->result);
+        SL_TRY(report_roll_result(run, err));
     }
     return SL_OK;
 }
 
-static size_t end_of_namesakes(const struct sl_journal *j, const struct sl_roll *roll)
+static size_t find_end_of_same_name_rolls(const struct sl_journal *j, const struct sl_roll *roll)
 {
     size_t end = roll->index + 1;
 
     for (; end < j->roll_count; end++) {
-        const struct sl_roll next = sl_roll_at(j, end);
-        if (!sl_journal_one_name(roll, &next))
+        const struct sl_roll next = sl_journal_roll_at(j, end);
+        if (!sl_journal_same_roll_name(roll, &next))
             break;
     }
     return end;
 }
 
-static sl_rc check_some(struct checking *k, size_t count, struct sl_err *err)
+static sl_rc check_requested_rolls(struct check_run *run, size_t count, struct sl_err *err)
 {
     for (size_t i = 0, end = 0; i < count; i = end) {
-        const struct sl_roll roll = sl_roll_at(k->in->journal, i);
-        end = k->word == NULL ? end_of_namesakes(k->in->journal, &roll) : i + 1;
-        SL_TRY(sl_journal_sound(k->in->journal, err));
+        const struct sl_roll roll = sl_journal_roll_at(run->args->journal, i);
+        end = run->query == NULL ? find_end_of_same_name_rolls(run->args->journal, &roll) : i + 1;
+        SL_TRY(sl_journal_status(run->args->journal, err));
         if (end > i + 1) {
-            SL_TRY(check_namesakes(k, i, end, err));
-        } else if (is_asked_for(k, &roll)) {
-            SL_TRY(check_one(k, &roll, err));
-            SL_TRY(report_one(k, err));
+            SL_TRY(check_same_name_rolls(run, i, end, err));
+        } else if (is_roll_requested(run, &roll)) {
+            SL_TRY(check_roll(run, &roll, err));
+            SL_TRY(report_roll_result(run, err));
         }
     }
     return SL_OK;
 }
 
-static sl_rc check_all(struct checking *k, struct sl_checked_journal *rest, struct sl_err *err)
+static sl_rc check_journal_and_rolls(struct check_run *run,
+                                     struct sl_checked_journal *journal_result, struct sl_err *err)
 {
-    const struct sl_journal *j = k->in->journal;
+    const struct sl_journal *j = run->args->journal;
 
-    if (k->word == NULL && !k->recall) {
-        k->journal.rc = sl_care_check_journal(k->in, rest, &k->journal);
-        if (k->journal.rc != SL_OK && !rest->checked)
-            return sl_fail(err, k->journal.rc, "%s", k->journal.text);
+    if (run->query == NULL && !run->use_known_results) {
+        run->journal_err.rc = sl_audit_check_journal(run->args, journal_result, &run->journal_err);
+        if (run->journal_err.rc != SL_OK && !journal_result->checked)
+            return sl_fail(err, run->journal_err.rc, "%s", run->journal_err.text);
     }
     /* Whoever took a kit must not make every check end badly. */
-    SL_TRY(check_some(k, k->word != NULL ? sl_journal_all_rolls(j) : sl_journal_believed_rolls(j),
-                      err));
-    if (k->journal.rc != SL_OK && k->worst != SL_E_BROKEN)
-        return sl_fail(err, k->journal.rc, "%s", k->journal.text);
-    if (k->journal.rc != SL_OK)
-        k->in->voice->say(k->in->voice->who, SL_SAY_WARNING, k->journal.text);
-    if (k->found == 0 && k->word != NULL)
+    SL_TRY(check_requested_rolls(
+        run, run->query != NULL ? sl_journal_total_roll_count(j) : sl_journal_trusted_roll_count(j),
+        err));
+    if (run->journal_err.rc != SL_OK && run->worst != SL_E_BROKEN)
+        return sl_fail(err, run->journal_err.rc, "%s", run->journal_err.text);
+    if (run->journal_err.rc != SL_OK)
+        run->args->reporter->report(run->args->reporter->ctx, SL_SAY_WARNING,
+                                    run->journal_err.text);
+    if (run->found_count == 0 && run->query != NULL)
         return sl_fail_kind(err,
                             sl_fail(err, SL_E_MISSING,
                                     _("this key folder knows of no roll '%s'\n"
                                       "  to list the rolls: safelight status"),
-                                    sl_show(k->word).text),
+                                    sl_printable(run->query).text),
                             "no-roll");
-    if (k->found == 0) /* "safe to format" is what a good end of a check means */
+    if (run->found_count == 0) /* "safe to format" is what a good end of a check means */
         return sl_fail(err, SL_E_MISSING, _("there are no rolls to check yet"));
-    if (k->worst != SL_OK && k->found > 1) /* "this card" is one of several */
-        return sl_fail(err, k->worst,
+    if (run->worst != SL_OK && run->found_count > 1) /* "this card" is one of several */
+        return sl_fail(err, run->worst,
                        _("%s\n"
                          "  this is about the card of roll '%s'; rolls that are not safe to "
                          "format: %zu of %zu"),
-                       k->why.text, sl_show(k->which).text, k->bad, k->found);
-    if (k->worst != SL_OK)
-        return sl_fail(err, k->worst, "%s", k->why.text);
+                       run->worst_err.text, sl_printable(run->worst_path).text, run->unsafe_count,
+                       run->found_count);
+    if (run->worst != SL_OK)
+        return sl_fail(err, run->worst, "%s", run->worst_err.text);
     return SL_OK;
 }
 
 /* ---- by a machine that may only write ---- */
 
 /* What waits in the spool, of whatever roll: nobody can tell them apart there. */
-static sl_rc look_at_spool(const struct sl_vault_open *o, struct sl_facts *f, struct sl_err *err)
+static sl_rc collect_spool_facts(const struct sl_production *prod, struct sl_verdict_facts *facts,
+                                 struct sl_err *err)
 {
     SL_AUTO_FREE(spool) *spool = NULL;
 
-    SL_TRY(sl_spool_open(o->home, o->vault, &spool, err));
-    for (size_t i = 0; i < o->vault->keeper_count; i++) {
-        struct sl_standing *k = &f->keepers[f->keeper_count++];
-        *k = (struct sl_standing){ .seat.info = &o->vault->keepers[i],
-                                   .sent = SL_HELD_UNHEARD,
-                                   .earlier = SL_HELD_PROVED };
-        SL_TRY(sl_spool_count(spool, &k->seat.info->id, &k->waits, err));
+    SL_TRY(sl_spool_open(prod->home, prod->vault, &spool, err));
+    for (size_t i = 0; i < prod->vault->keeper_count; i++) {
+        struct sl_keeper_facts *keeper = &facts->keepers[facts->keeper_count++];
+        *keeper = (struct sl_keeper_facts){ .slot.info = &prod->vault->keepers[i],
+                                            .state = SL_COPY_UNREACHABLE,
+                                            .reused_state = SL_COPY_VERIFIED };
+        SL_TRY(sl_spool_count_waiting(spool, &keeper->slot.info->id, &keeper->spooled, err));
     }
     return SL_OK;
 }
 
 /* It forgets a roll that is safe, and an unfinished one opens only with its card. */
-static sl_rc recall_here(const struct sl_vault_open *o, const char *word, sl_check_each *each,
-                         void *who, struct sl_err *err)
+static sl_rc report_from_local_state(const struct sl_production *prod, const char *query,
+                                     sl_check_each *callback, void *ctx, struct sl_err *err)
 {
-    const char *slash = strrchr(word, '/'), *name = slash != NULL ? slash + 1 : word;
-    struct sl_facts f = { .speaker = SL_SPEAKER_WRITES, .kit = o->kit, .need = o->vault->need };
+    const char *slash = strrchr(query, '/'), *name = slash != NULL ? slash + 1 : query;
+    struct sl_verdict_facts facts = { .collector = SL_BASIS_WRITE_ONLY,
+                                      .kit = prod->is_kit,
+                                      .need = prod->vault->need };
     struct sl_view roll = sl_view_of(name);
-    struct sl_checked *one = NULL;
+    struct sl_checked *result = NULL;
     unsigned unfinished = 0;
 
     SL_TRY(sl_alias_check(roll, _("roll"), err));
-    SL_TRY(look_at_spool(o, &f, err));
-    SL_TRY(sl_state_forget(o->home, o->vault, name, true, &unfinished, err));
-    sl_facts_know(&f, unfinished > 0 ? SL_WHY_GOES_ON : SL_WHY_FORGOTTEN);
-    one = calloc(1, sizeof *one);
-    SL_TRY(sl_have(one, err));
-    (void)snprintf(one->roll, sizeof one->roll, "%s", name);
-    one->unplugged = sl_verdict_judge(&f, &one->verdict);
-    sl_rc rc = each(who, one, err);
+    SL_TRY(collect_spool_facts(prod, &facts, err));
+    SL_TRY(sl_state_delete_by_roll_name(prod->home, prod->vault, name, true, &unfinished, err));
+    sl_verdict_set_reason(&facts,
+                          unfinished > 0 ? SL_UNSAFE_UNFINISHED_HERE : SL_UNSAFE_NO_LOCAL_RECORD);
+    result = calloc(1, sizeof *result);
+    SL_TRY(sl_check_alloc(result, err));
+    (void)snprintf(result->roll, sizeof result->roll, "%s", name);
+    result->unplugged = sl_verdict_decide(&facts, &result->verdict);
+    sl_rc rc = callback(ctx, result, err);
     if (rc == SL_OK)
-        rc = sl_fail(err, SL_E_UNSAFE, "%s", one->verdict.sentence);
-    free(one);
+        rc = sl_fail(err, SL_E_UNSAFE, "%s", result->verdict.sentence);
+    free(result);
     return rc;
 }
 
-sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *each, void *who,
+sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *callback, void *ctx,
                      struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
-    struct checking k = { .word = job->roll, .recall = job->recall, .each = each, .who = who };
-    struct sl_checked_journal rest = { 0 };
-    char doubt[SL_VAULT_DOUBT];
+    struct check_run run = {
+        .query = job->roll, .use_known_results = job->recall, .callback = callback, .ctx = ctx
+    };
+    struct sl_checked_journal journal_result = { 0 };
+    char doubt[SL_LOCKER_WARNING_SIZE];
 
-    SL_TRY(sl_vault_open(sl, &job->at, &open, err));
-    if (job->recall && job->roll != NULL && open.vault->care_identity == NULL)
-        return recall_here(&open, job->roll, each, who, err);
-    SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
-    sl_vault_doubt(open.vault, j, doubt);
+    SL_TRY(sl_production_open(sl, &job->at, &prod, err));
+    if (job->recall && job->roll != NULL && prod.vault->journal_identity == NULL)
+        return report_from_local_state(&prod, job->roll, callback, ctx, err);
+    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    sl_quorum_acceptance_warning(prod.vault, j, doubt);
     if (!job->recall)
-        sl_misplaced_tell(sl, j);
+        sl_misplaced_files_warn(sl, j);
     if (job->roll == NULL && j->revoked_count > 0)
-        sl_tell(sl, SL_SAY_WARNING,
-                N_("%zu roll was written with a revoked key and is not checked\n"
-                   "  for details: safelight status",
-                   "%zu rolls were written with a revoked key and are not checked\n"
-                   "  for details: safelight status",
-                   j->revoked_count),
-                j->revoked_count);
-    struct sl_care_in in = { .os = sl_os_of(sl),
-                             .doubt = doubt,
-                             .key_in_memory = sl_copies_key_in_memory(open.home, open.vault),
-                             .voice = &open.voice,
-                             .home = open.home,
-                             .vault = open.vault,
-                             .journal = j,
-                             .in_cards = sl_vault_in_cards,
-                             .one_thread = job->one_thread,
-                             .low_memory = job->at.low_memory };
-    k.in = &in;
-    k.sl = sl;
-    k.open = &open;
-    k.one = calloc(1, sizeof *k.one); /* some 20 KiB */
-    SL_TRY(sl_have(k.one, err));
-    sl_rc rc = k.word != NULL ? understand(&in, k.word, &k.card, err) : SL_OK;
+        sl_log(sl, SL_SAY_WARNING,
+               N_("%zu roll was written with a revoked key and is not checked\n"
+                  "  for details: safelight status",
+                  "%zu rolls were written with a revoked key and are not checked\n"
+                  "  for details: safelight status",
+                  j->revoked_count),
+               j->revoked_count);
+    struct sl_audit_args args = { .os = sl_context_os(sl),
+                                  .unlock_problem = doubt,
+                                  .key_in_memory =
+                                      sl_copies_is_only_key_in_ram(prod.home, prod.vault),
+                                  .reporter = &prod.reporter,
+                                  .home = prod.home,
+                                  .vault = prod.vault,
+                                  .journal = j,
+                                  .find_keepers_on_cards = sl_roll_lookup_keepers_on_cards,
+                                  .one_thread = job->one_thread,
+                                  .low_memory = job->at.low_memory };
+    run.args = &args;
+    run.sl = sl;
+    run.prod = &prod;
+    run.result = calloc(1, sizeof *run.result); /* some 20 KiB */
+    SL_TRY(sl_check_alloc(run.result, err));
+    sl_rc rc = run.query != NULL ? find_rolls_by_number(&args, run.query, &run.card, err) : SL_OK;
     if (rc == SL_OK)
-        rc = check_all(&k, &rest, err);
+        rc = check_journal_and_rolls(&run, &journal_result, err);
     if (job->journal != NULL)
-        *job->journal = rest;
-    if (k.lacking != 0)
-        sl_holdings_doubt(&open, j, k.lacking);
-    sl_one_card_clear(&k.card);
-    free(k.one);
-    return sl_journal_unless_lost(j, rc, err);
+        *job->journal = journal_result;
+    if (run.faulty_keepers != 0)
+        sl_holdings_invalidate(&prod, j, run.faulty_keepers);
+    sl_same_card_clear(&run.card);
+    free(run.result);
+    return sl_journal_error_or(j, rc, err);
 }

@@ -8,21 +8,23 @@
 
 #include "status/holdings.h"
 
-sl_rc sl_health_look(const struct sl_vault_open *o, struct sl_journal *j, bool all,
-                     struct sl_survey *survey, struct sl_health *ret, struct sl_err *err)
+sl_rc sl_health_survey_keepers(const struct sl_production *prod, struct sl_journal *j,
+                               bool list_all, struct sl_survey *survey, struct sl_health *ret,
+                               struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) full = { 0 };
+    SL_AUTO_CLEAR(table) complete_masks = { 0 };
     struct sl_status *status = calloc(1, sizeof *status);
 
-    SL_TRY(sl_have(status, err));
-    const sl_rc rc = sl_holdings_look(o, j, all, status, survey, &full, err);
+    SL_TRY(sl_check_alloc(status, err));
+    const sl_rc rc =
+        sl_holdings_query_keepers(prod, j, list_all, status, survey, &complete_masks, err);
     free(status);
     SL_TRY(rc);
-    return sl_survey_production(survey, ret, err);
+    return sl_survey_production_health(survey, ret, err);
 }
 
-void sl_health_expect_keepers(const struct sl_vault_open *o, struct sl_health *h)
+void sl_health_allow_for_new_keepers(const struct sl_production *prod, struct sl_health *health)
 {
-    if (o->met_keepers && h->next == SL_STEP_ADD_KEEPER)
-        h->next = SL_STEP_REPAIR;
+    if (prod->has_deferred_keepers && health->next == SL_STEP_ADD_KEEPER)
+        health->next = SL_STEP_REPAIR;
 }

@@ -9,11 +9,12 @@
 #include "audit/health_survey.h"
 #include "context/production.h"
 
-/* Asks the keepers which shards they have; `all` is as for sl_holdings_look(). The copies of
- * entries are taken from `j`. The caller clears *survey, even after a failure. */
-sl_rc sl_health_look(const struct sl_vault_open *o, struct sl_journal *j, bool all,
-                     struct sl_survey *survey, struct sl_health *ret, struct sl_err *err);
+/* Asks the keepers which shards they have; `list_all` is as for sl_holdings_query_keepers(). The
+ * copies of entries are taken from `j`. The caller clears *survey, even after a failure. */
+sl_rc sl_health_survey_keepers(const struct sl_production *prod, struct sl_journal *j,
+                               bool list_all, struct sl_survey *survey, struct sl_health *ret,
+                               struct sl_err *err);
 
-/* Does not let *h ask for a new keeper if this command has just learnt of one. Only the next
+/* Does not let *health ask for a new keeper if this command has just learnt of one. Only the next
  * command connects to that keeper. */
-void sl_health_expect_keepers(const struct sl_vault_open *o, struct sl_health *h);
+void sl_health_allow_for_new_keepers(const struct sl_production *prod, struct sl_health *health);

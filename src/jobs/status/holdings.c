@@ -18,275 +18,300 @@
 #include "transfer/ledger.h"
 #include "transfer/ledger_verified.h"
 
-#define MEMORY_BYTES      (96u << 20) /* of 128 MiB: journal, lists and connections; the first: */
-#define JOURNAL_BYTES     (32u << 20)
-#define JOURNAL_LOW_BYTES (12u << 20)
-#define LATER_MAX         64u /* rolls since a list: with more it is read again */
-#define KNOWN             (SL_AMONG(SL_HELD_TAKEN) | SL_AMONG(SL_HELD_LACKS))
+/* of 128 MiB: journal, lists and connections; the first: */
+#define MEMORY_BYTES            (96u << 20)
+#define JOURNAL_BYTES           (32u << 20)
+#define JOURNAL_LOW_BYTES       (12u << 20)
+#define ROLLS_SINCE_LISTING_MAX 64u /* rolls since a list: with more it is read again */
+#define LISTING_STATES          (SL_STATE_BIT(SL_COPY_ACCEPTED) | SL_STATE_BIT(SL_COPY_MISSING))
 
 /* ---- what the ledger knows ---- */
 
-struct begun { /* a roll */
-    int64_t claimed;
-    uint8_t last[SL_SHA256_BYTES];
-    uint32_t proved;
+struct roll_summary { /* a roll */
+    int64_t claimed_time;
+    uint8_t last_part_hash[SL_SHA256_BYTES];
+    uint32_t verified_keepers;
 };
 
-struct until {
-    struct begun roll;            /* zero: before all of them */
-    uint8_t all[SL_SHA256_BYTES]; /* over the last parts of all rolls until this one */
+struct checkpoint {
+    struct roll_summary roll;            /* zero: before all of them */
+    uint8_t chain_hash[SL_SHA256_BYTES]; /* over the last parts of all rolls until this one */
 };
 
-struct latest { /* as many as the ledger is asked about, the last one first */
-    struct until at[LATER_MAX + 1];
+struct recent_checkpoints { /* as many as the ledger is asked about, the last one first */
+    struct checkpoint items[ROLLS_SINCE_LISTING_MAX + 1];
     size_t count;
 };
 
-static int by_beginning(const void *a, const void *b, void *nobody)
+static int compare_by_start_time(const void *query, const void *b, void *unused)
 {
-    const struct begun *x = a, *y = b;
+    const struct roll_summary *x = query, *y = b;
 
-    (void)nobody;
-    if (x->claimed != y->claimed)
-        return x->claimed < y->claimed ? -1 : 1;
-    return memcmp(x->last, y->last, SL_SHA256_BYTES);
+    (void)unused;
+    if (x->claimed_time != y->claimed_time)
+        return x->claimed_time < y->claimed_time ? -1 : 1;
+    return memcmp(x->last_part_hash, y->last_part_hash, SL_SHA256_BYTES);
 }
 
-static sl_rc find_latest(const struct sl_journal *j, struct latest *ret, struct sl_err *err)
+static sl_rc compute_recent_checkpoints(const struct sl_journal *j, struct recent_checkpoints *ret,
+                                        struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) rolls = sl_table_new(j->pager, sizeof(struct begun));
-    struct until u = { 0 };
+    SL_AUTO_CLEAR(table) rolls = sl_table_new(j->pager, sizeof(struct roll_summary));
+    struct checkpoint current = { 0 };
 
-    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
-        const struct sl_roll r = sl_roll_at(j, i);
-        struct begun one = { .claimed = r.claimed, .proved = r.proved };
-        memcpy(one.last, r.last, sizeof one.last);
-        if (r.part_count > 0)
-            SL_TRY(sl_table_add(&rolls, &one, err));
+    for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        struct roll_summary summary = { .claimed_time = roll.claimed_time,
+                                        .verified_keepers = roll.verified_keepers };
+        memcpy(summary.last_part_hash, roll.last_part_hash, sizeof summary.last_part_hash);
+        if (roll.part_count > 0)
+            SL_TRY(sl_table_add(&rolls, &summary, err));
     }
-    SL_TRY(sl_table_sort(&rolls, by_beginning, NULL, err));
-    *ret = (struct latest){ .count = (rolls.count < LATER_MAX ? rolls.count : LATER_MAX) + 1 };
+    SL_TRY(sl_table_sort(&rolls, compare_by_start_time, NULL, err));
+    *ret = (struct recent_checkpoints){
+        .count = (rolls.count < ROLLS_SINCE_LISTING_MAX ? rolls.count : ROLLS_SINCE_LISTING_MAX) + 1
+    };
     for (size_t i = 0; i < rolls.count; i++) {
-        const struct until before = u;
-        const struct sl_view both[] = { { before.all, SL_SHA256_BYTES },
-                                        { u.roll.last, SL_SHA256_BYTES } };
-        sl_table_get(&rolls, i, &u.roll);
-        sl_sha256_of_pieces(both, 2, u.all);
+        const struct checkpoint previous = current;
+        const struct sl_view pieces[] = { { previous.chain_hash, SL_SHA256_BYTES },
+                                          { current.roll.last_part_hash, SL_SHA256_BYTES } };
+        sl_table_get(&rolls, i, &current.roll);
+        sl_sha256_of_pieces(pieces, 2, current.chain_hash);
         if (rolls.count - 1 - i < ret->count)
-            ret->at[rolls.count - 1 - i] = u;
+            ret->items[rolls.count - 1 - i] = current;
     }
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }
 
 /* Who has proved all of it, by all that is known. */
-static uint32_t proved(const struct sl_vault_open *o, const struct begun *roll)
+static uint32_t get_verified_keepers(const struct sl_production *prod,
+                                     const struct roll_summary *roll)
 {
-    struct sl_proved_roll here = sl_proved_roll_before(o->home, o->vault, roll->last);
+    struct sl_ledger_roll_record local =
+        sl_ledger_get_roll_cached(prod->home, prod->vault, roll->last_part_hash);
 
-    return here.all | (roll->proved & ~here.not_all);
+    return local.verified | (roll->verified_keepers & ~local.failed);
 }
 
 /* When each keeper had listed all that it should have; 0: it did not, or has lacked something
  * since. */
-static void recall(const struct sl_vault_open *o, const struct latest *rolls,
-                   int64_t ret[SL_KEEPERS_MAX])
+static void load_listing_times(const struct sl_production *prod,
+                               const struct recent_checkpoints *recent, int64_t ret[SL_KEEPERS_MAX])
 {
-    SL_AUTO_FREE(ledger) *l = NULL;
-    uint32_t open = UINT32_MAX;
+    SL_AUTO_FREE(ledger) *ledger = NULL;
+    uint32_t undecided = UINT32_MAX;
 
-    if (sl_ledger_open(o->home, o->vault, &l, NULL) != SL_OK)
+    if (sl_ledger_open(prod->home, prod->vault, &ledger, NULL) != SL_OK)
         return;
-    for (size_t i = 0; i < rolls->count && open != 0; i++) {
-        for (size_t k = 0; k < o->vault->keeper_count; k++) {
-            enum sl_held held = SL_HELD_LACKS;
+    for (size_t i = 0; i < recent->count && undecided != 0; i++) {
+        for (size_t k = 0; k < prod->vault->keeper_count; k++) {
+            enum sl_copy_state state = SL_COPY_MISSING;
             int64_t when = 0;
-            if ((open >> k & 1) == 0 ||
-                !sl_ledger_find(l, KNOWN, &o->vault->keepers[k].id, SL_THING_LISTED,
-                                rolls->at[i].all, &held, &when))
+            if ((undecided >> k & 1) == 0 ||
+                !sl_ledger_find_state(ledger, LISTING_STATES, &prod->vault->keepers[k].id,
+                                      SL_SUBJECT_LISTED, recent->items[i].chain_hash, &state,
+                                      &when))
                 continue;
-            open &= ~(1u << k);
-            ret[k] = held == SL_HELD_TAKEN ? when : 0;
+            undecided &= ~(1u << k);
+            ret[k] = state == SL_COPY_ACCEPTED ? when : 0;
         }
-        if (i + 1 < rolls->count)
-            open &= proved(o, &rolls->at[i].roll);
+        if (i + 1 < recent->count)
+            undecided &= get_verified_keepers(prod, &recent->items[i].roll);
     }
 }
 
 /* No journey fails for it: what is not written down is listed again. */
-static void note(const struct sl_vault_open *o, const struct until *last, uint32_t have,
-                 uint32_t lack)
+static void record_listing_results(const struct sl_production *prod,
+                                   const struct checkpoint *newest, uint32_t complete,
+                                   uint32_t incomplete)
 {
-    SL_AUTO_FREE(ledger) *l = NULL;
-    struct sl_fact facts[SL_KEEPERS_MAX];
+    SL_AUTO_FREE(ledger) *ledger = NULL;
+    struct sl_ledger_fact facts[SL_KEEPERS_MAX];
     size_t count = 0;
 
-    for (size_t k = 0; k < o->vault->keeper_count; k++)
-        if (((have | lack) >> k & 1) != 0)
-            facts[count++] =
-                (struct sl_fact){ (have >> k & 1) != 0 ? SL_HELD_TAKEN : SL_HELD_LACKS,
-                                  &o->vault->keepers[k].id, SL_THING_LISTED, last->all };
-    if (count > 0 && sl_ledger_open(o->home, o->vault, &l, NULL) == SL_OK &&
-        sl_ledger_note(l, facts, count, NULL) == SL_OK)
-        (void)sl_ledger_tidy(l, false, NULL);
+    for (size_t k = 0; k < prod->vault->keeper_count; k++)
+        if (((complete | incomplete) >> k & 1) != 0)
+            facts[count++] = (struct sl_ledger_fact){ (complete >> k & 1) != 0 ? SL_COPY_ACCEPTED
+                                                                               : SL_COPY_MISSING,
+                                                      &prod->vault->keepers[k].id,
+                                                      SL_SUBJECT_LISTED, newest->chain_hash };
+    if (count > 0 && sl_ledger_open(prod->home, prod->vault, &ledger, NULL) == SL_OK &&
+        sl_ledger_record(ledger, facts, count, NULL) == SL_OK)
+        (void)sl_ledger_compact(ledger, false, NULL);
 }
 
-void sl_holdings_doubt(const struct sl_vault_open *o, const struct sl_journal *j, uint32_t keepers)
+void sl_holdings_invalidate(const struct sl_production *prod, const struct sl_journal *j,
+                            uint32_t keepers)
 {
-    struct latest rolls;
+    struct recent_checkpoints recent;
 
-    if (find_latest(j, &rolls, NULL) == SL_OK)
-        note(o, &rolls.at[0], 0, keepers);
+    if (compute_recent_checkpoints(j, &recent, NULL) == SL_OK)
+        record_listing_results(prod, &recent.items[0], 0, keepers);
 }
 
 /* ---- what keepers say ---- */
 
-struct asking {
+struct holdings_query {
     struct sl_journal *j;
-    bool all;
-    struct sl_status *s;
-    struct sl_keeper_place *where;
-    struct sl_table *full;
+    bool list_all;
+    struct sl_status *status;
+    struct sl_keeper_location *locations;
+    struct sl_table *complete_masks;
     struct sl_pack_runs packs;
-    struct sl_inventory_room room; /* for each keeper's list */
-    int64_t since[SL_KEEPERS_MAX];
-    struct sl_gaps gaps[SL_KEEPERS_MAX]; /* by its list, where: */
-    bool anew[SL_KEEPERS_MAX];           /* it gave its list */
+    struct sl_inventory_args inventory_args; /* for each keeper's list */
+    int64_t listed_at[SL_KEEPERS_MAX];
+    struct sl_restore_missing_all gaps[SL_KEEPERS_MAX]; /* by its list, where: */
+    bool listed_now[SL_KEEPERS_MAX];                    /* it gave its list */
 };
 
-static sl_rc ask(void *who, size_t place, unsigned hand, struct sl_err *err)
+static sl_rc query_keeper(void *ctx, size_t keeper_index, unsigned worker, struct sl_err *err)
 {
-    struct asking *a = who;
-    struct sl_keeper *k = a->j->keepers[place].handle;
-    struct sl_keeper_line *line = &a->s->lines[place];
-    bool has = false;
+    struct holdings_query *query = ctx;
+    struct sl_keeper *keeper = query->j->keepers[keeper_index].handle;
+    struct sl_keeper_line *line = &query->status->lines[keeper_index];
+    bool has_sample = false;
 
-    (void)hand;
-    if (k == NULL) /* who was away is not waited for once more */
-        return sl_fail(err, SL_E_RETRY, "%s", a->j->keepers[place].trouble);
-    sl_keepers_place(k, line, &a->where[place]);
-    if (!a->all && a->since[place] != 0 &&
-        sl_restore_has_one(a->j, place, &a->packs, &has, err) == SL_E_RETRY)
+    (void)worker;
+    if (keeper == NULL) /* who was away is not waited for once more */
+        return sl_fail(err, SL_E_RETRY, "%s", query->j->keepers[keeper_index].first_error);
+    sl_keepers_describe_location(keeper, line, &query->locations[keeper_index]);
+    if (!query->list_all && query->listed_at[keeper_index] != 0 &&
+        sl_restore_probe_random_shard(query->j, keeper_index, &query->packs, &has_sample, err) ==
+            SL_E_RETRY)
         return SL_E_RETRY;
-    if (has) {
-        line->shards = a->packs.packs;
+    if (has_sample) {
+        line->shards = query->packs.packs;
         return SL_OK;
     }
-    SL_TRY(sl_restore_gaps(a->j, place, &a->room, &a->gaps[place], err));
-    a->anew[place] = true;
-    line->shards = a->gaps[place].listed;
+    SL_TRY(sl_restore_find_missing_shards(query->j, keeper_index, &query->inventory_args,
+                                          &query->gaps[keeper_index], err));
+    query->listed_now[keeper_index] = true;
+    line->shards = query->gaps[keeper_index].listed;
     return SL_OK;
 }
 
-static void tell_rolls(struct asking *a, size_t place)
+static void mark_complete_rolls(struct holdings_query *query, size_t keeper_index)
 {
-    const struct sl_gaps *gaps = &a->gaps[place];
+    const struct sl_restore_missing_all *gaps = &query->gaps[keeper_index];
 
-    a->s->keepers[place].lacks_shards += gaps->sum.lacks + gaps->sum.cut;
-    for (size_t roll = 0, gap = 0; roll < a->full->count; roll++) {
-        if (gap < gaps->rolls.count && sl_table_number(&gaps->rolls, gap) == roll)
+    query->status->keepers[keeper_index].lacks_shards += gaps->sum.missing + gaps->sum.wrong_length;
+    for (size_t roll = 0, gap = 0; roll < query->complete_masks->count; roll++) {
+        if (gap < gaps->rolls.count && sl_table_get_number(&gaps->rolls, gap) == roll)
             gap++;
         else
-            sl_table_set_number(a->full, roll, sl_table_number(a->full, roll) | 1u << place);
+            sl_table_set_number(query->complete_masks, roll,
+                                sl_table_get_number(query->complete_masks, roll) |
+                                    1u << keeper_index);
     }
 }
 
-static void tell(struct asking *a, const struct sl_answers *answers, int64_t now, uint32_t *have,
-                 uint32_t *lack)
+static void fill_keeper_reports(struct holdings_query *query,
+                                const struct sl_connector_results *results, int64_t now,
+                                uint32_t *complete, uint32_t *incomplete)
 {
-    for (size_t i = 0; i < a->j->keeper_count; i++) {
-        const struct sl_journal_keeper *from = &a->j->keepers[i];
-        struct sl_keeper_report *k = &a->s->keepers[i];
-        struct sl_keeper_line *line = &a->s->lines[i];
-        k->away = line->away = answers->rc[i] != SL_OK;
-        k->lied_slips = from->lied;
-        k->lacks_slips = from->lacks;
-        line->behind = from->behind;
-        line->slips = sl_journal_listed(a->j, i);
-        line->listed = !k->away;
-        (void)snprintf(k->first_trouble, sizeof k->first_trouble, "%s", from->trouble);
-        sl_first_line(line->trouble, sizeof line->trouble, answers->why[i].text);
-        if (k->away)
+    for (size_t i = 0; i < query->j->keeper_count; i++) {
+        const struct sl_journal_keeper *keeper = &query->j->keepers[i];
+        struct sl_keeper_report *report = &query->status->keepers[i];
+        struct sl_keeper_line *line = &query->status->lines[i];
+        report->away = line->away = results->rc[i] != SL_OK;
+        report->lied_slips = keeper->lied;
+        report->lacks_slips = keeper->missing;
+        line->behind = keeper->behind;
+        line->slips = sl_journal_count_listed_entries(query->j, i);
+        line->listed = !report->away;
+        (void)snprintf(report->first_trouble, sizeof report->first_trouble, "%s",
+                       keeper->first_error);
+        sl_keep_first_error_line(line->trouble, sizeof line->trouble, results->cause[i].text);
+        if (report->away)
             continue;
-        const bool anew = a->anew[i], all = a->gaps[i].rolls.count == 0;
-        tell_rolls(a, i);
-        line->counted = anew ? now : a->since[i];
-        *have |= all && anew ? 1u << i : 0;
-        *lack |= !all && a->since[i] != 0 ? 1u << i : 0;
+        const bool listed_now = query->listed_now[i], has_all = query->gaps[i].rolls.count == 0;
+        mark_complete_rolls(query, i);
+        line->counted = listed_now ? now : query->listed_at[i];
+        *complete |= has_all && listed_now ? 1u << i : 0;
+        *incomplete |= !has_all && query->listed_at[i] != 0 ? 1u << i : 0;
     }
 }
 
-static sl_rc find_packs(const struct sl_journal *j, struct sl_pack_runs *ret, struct sl_err *err)
+static sl_rc collect_trusted_packs(const struct sl_journal *j, struct sl_pack_runs *ret,
+                                   struct sl_err *err)
 {
-    *ret = sl_pack_runs_none(j);
-    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
-        const struct sl_roll r = sl_roll_at(j, i);
-        for (size_t n = 0; n < r.part_count; n++) {
-            const struct sl_journal_entry part = sl_roll_part(j, &r, n);
-            SL_TRY(sl_pack_runs_add(ret, j, &part, err));
+    *ret = sl_pack_runs_new(j);
+    for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        for (size_t n = 0; n < roll.part_count; n++) {
+            const struct sl_journal_entry part = sl_journal_roll_part(j, &roll, n);
+            SL_TRY(sl_pack_runs_add_part(ret, j, &part, err));
         }
     }
-    return sl_pack_runs_settle(ret, err);
+    return sl_pack_runs_sort_and_merge(ret, err);
 }
 
-static sl_rc ask_all(const struct sl_vault_open *o, struct asking *a, struct sl_err *err)
+static sl_rc query_all_keepers(const struct sl_production *prod, struct holdings_query *query,
+                               struct sl_err *err)
 {
-    struct sl_way *way = &a->j->hands->way;
-    size_t limit = o->vault->net.connections;
-    const struct sl_asking_all all = { .places = UINT32_MAX,
-                                       .hands = 1,
-                                       .at_once = limit > 0 ? limit : SL_KEEPERS_MAX,
-                                       .ask = ask,
-                                       .who = a };
-    struct latest rolls;
+    struct sl_connector *connector = &query->j->handle_pool->connector;
+    size_t limit = prod->vault->net.connections;
+    const struct sl_connector_query request = { .keepers = UINT32_MAX,
+                                                .workers_per_keeper = 1,
+                                                .max_threads = limit > 0 ? limit : SL_KEEPERS_MAX,
+                                                .query_keeper = query_keeper,
+                                                .ctx = query };
+    struct recent_checkpoints recent;
     struct timespec now = { 0 };
-    struct sl_answers answers;
-    uint32_t have = 0, lack = 0;
+    struct sl_connector_results results;
+    uint32_t complete = 0, incomplete = 0;
 
-    SL_TRY(find_latest(a->j, &rolls, err));
-    recall(o, &rolls, a->since);
-    sl_way_wait(way, SL_PATIENCE_ANSWER); /* somebody waits for these lists */
-    sl_way_each(way, &all, &answers);
-    (void)a->j->os->clock(a->j->os->self, &now);
-    tell(a, &answers, now.tv_sec, &have, &lack);
-    SL_TRY(sl_journal_sound(a->j, err));
-    note(o, &rolls.at[0], have, lack);
+    SL_TRY(compute_recent_checkpoints(query->j, &recent, err));
+    load_listing_times(prod, &recent, query->listed_at);
+    /* somebody waits for these lists */
+    sl_connector_set_timeout(connector, SL_TIMEOUT_INTERACTIVE);
+    sl_connector_query_keepers(connector, &request, &results);
+    (void)query->j->os->clock(query->j->os->self, &now);
+    fill_keeper_reports(query, &results, now.tv_sec, &complete, &incomplete);
+    SL_TRY(sl_journal_status(query->j, err));
+    record_listing_results(prod, &recent.items[0], complete, incomplete);
     return SL_OK;
 }
 
 /* Each name of a list is looked for: that is quicker in memory. A long journal gives its own back
  * first, for the holes that reading it left in the heap are of no use to keepers' threads. */
-static struct sl_inventory_room room_of(const struct sl_vault_open *o, const struct sl_journal *j)
+static struct sl_inventory_args plan_listing_memory(const struct sl_production *prod,
+                                                    const struct sl_journal *j)
 {
-    const size_t hands = sl_hands_memory(o->vault, 1);
+    const size_t connection_bytes = sl_handle_pool_estimate_memory(prod->vault, 1);
 
-    sl_journal_hold_at_most(j, o->low_memory ? JOURNAL_LOW_BYTES : JOURNAL_BYTES);
-    size_t left =
-        sl_journal_leaves(j, o->low_memory || hands > MEMORY_BYTES ? 0 : MEMORY_BYTES - hands);
+    sl_journal_limit_memory(j, prod->low_memory ? JOURNAL_LOW_BYTES : JOURNAL_BYTES);
+    size_t available = sl_journal_remaining_memory(
+        j,
+        prod->low_memory || connection_bytes > MEMORY_BYTES ? 0 : MEMORY_BYTES - connection_bytes);
 
-    return (struct sl_inventory_room){ o->home, o->vault,
-                                       left / j->keeper_count / SL_INVENTORY_NAME };
+    return (struct sl_inventory_args){ prod->home, prod->vault,
+                                       available / j->keeper_count / SL_INVENTORY_BYTES_PER_NAME };
 }
 
-sl_rc sl_holdings_look(const struct sl_vault_open *o, struct sl_journal *j, bool all,
-                       struct sl_status *s, struct sl_survey *survey, struct sl_table *full,
-                       struct sl_err *err)
+sl_rc sl_holdings_query_keepers(const struct sl_production *prod, struct sl_journal *j,
+                                bool list_all, struct sl_status *status, struct sl_survey *survey,
+                                struct sl_table *complete_masks, struct sl_err *err)
 {
-    struct asking a = {
-        .j = j, .all = all, .s = s, .where = survey->where, .full = full, .room = room_of(o, j)
-    };
+    struct holdings_query query = { .j = j,
+                                    .list_all = list_all,
+                                    .status = status,
+                                    .locations = survey->locations,
+                                    .complete_masks = complete_masks,
+                                    .inventory_args = plan_listing_memory(prod, j) };
 
-    *full = sl_table_of_numbers(j->pager);
-    SL_TRY(sl_table_grow(full, sl_journal_believed_rolls(j), err));
-    sl_rc rc = find_packs(j, &a.packs, err);
+    *complete_masks = sl_table_new_numbers(j->pager);
+    SL_TRY(sl_table_grow(complete_masks, sl_journal_trusted_roll_count(j), err));
+    sl_rc rc = collect_trusted_packs(j, &query.packs, err);
     if (rc == SL_OK)
-        rc = ask_all(o, &a, err);
-    survey->home = o->home;
+        rc = query_all_keepers(prod, &query, err);
+    survey->home = prod->home;
     survey->journal = j;
     for (size_t i = 0; i < j->keeper_count; i++) {
-        survey->away |= s->keepers[i].away ? 1u << i : 0;
-        survey->absent[i] = a.gaps[i].packs;
-        sl_table_clear(&a.gaps[i].rolls);
+        survey->unreachable |= status->keepers[i].away ? 1u << i : 0;
+        survey->absent[i] = query.gaps[i].packs;
+        sl_table_clear(&query.gaps[i].rolls);
     }
-    sl_pack_runs_clear(&a.packs);
+    sl_pack_runs_clear(&query.packs);
     return rc;
 }

@@ -12,13 +12,15 @@
 #include "keeper/keeper.h"
 
 /* Fill s->lines and s->keepers, which already have their names, with each keeper's details and
- * contents, and *survey with what it needs to know. With `all`, every keeper is listed, whatever is
- * already known. *full gets a bit mask for each trusted roll, with bit i set if keeper i lists all
- * of it. The caller clears *survey and *full, even after a failure. */
-sl_rc sl_holdings_look(const struct sl_vault_open *o, struct sl_journal *j, bool all,
-                       struct sl_status *s, struct sl_survey *survey, struct sl_table *full,
-                       struct sl_err *err);
+ * contents, and *survey with what it needs to know. With `list_all`, every keeper is listed,
+ * whatever is already known. *complete_masks gets a bit mask for each trusted roll, with bit i set
+ * if keeper i lists all of it. The caller clears *survey and *complete_masks, even after a
+ * failure. */
+sl_rc sl_holdings_query_keepers(const struct sl_production *prod, struct sl_journal *j,
+                                bool list_all, struct sl_status *status, struct sl_survey *survey,
+                                struct sl_table *complete_masks, struct sl_err *err);
 
 /* Record that these keepers (a bit mask by index) lack data or lied, so that the next status lists
  * them again. */
-void sl_holdings_doubt(const struct sl_vault_open *o, const struct sl_journal *j, uint32_t keepers);
+void sl_holdings_invalidate(const struct sl_production *prod, const struct sl_journal *j,
+                            uint32_t keepers);

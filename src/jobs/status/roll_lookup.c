@@ -16,49 +16,51 @@
 
 /* "A001" means every roll of that name, "A001~2" too: whoever asks whether a card may be formatted
  * cannot know that it was offloaded twice, the first time perhaps before the last clip. */
-static bool is_named(const char *name, const char *word)
+static bool roll_name_matches(const char *name, const char *query)
 {
-    size_t len = strlen(word);
+    size_t len = strlen(query);
 
-    if (len > 2 && strcmp(word + len - 2, "~1") == 0) /* the first alone */
-        return strlen(name) == len - 2 && strncmp(name, word, len - 2) == 0;
-    return strncmp(name, word, len) == 0 &&
+    if (len > 2 && strcmp(query + len - 2, "~1") == 0) /* the first alone */
+        return strlen(name) == len - 2 && strncmp(name, query, len - 2) == 0;
+    return strncmp(name, query, len) == 0 &&
            (name[len] == '\0' || (name[len] == '~' && name[len + 1] != '\0' &&
                                   strspn(name + len + 1, "0123456789") == strlen(name + len + 1)));
 }
 
 /* "camera/A001", "A001", or the number of one that cannot be read here. "camera/A001" also means
  * "camera-2/A001": the card may have been offloaded again after the locker was replaced. */
-bool sl_vault_means(const struct sl_journal *j, const struct sl_roll *roll, const char *word)
+bool sl_roll_lookup_matches(const struct sl_journal *j, const struct sl_roll *roll,
+                            const char *query)
 {
     char path[2 * SL_ALIAS_MAX + 32];
-    char id[SL_FOLDER_TEXT];
+    char id[SL_ID_TEXT];
 
-    if (word == NULL || is_named(roll->name, word))
+    if (query == NULL || roll_name_matches(roll->name, query))
         return true;
     for (int i = 0; roll->locker >= 0 && i < (int)j->vault->locker_count; i++) {
-        if (i != roll->locker && !sl_later_replaces(j->vault, roll->locker, i))
+        if (i != roll->locker && !sl_later_locker_replaces(j->vault, roll->locker, i))
             continue;
         (void)snprintf(path, sizeof path, "%s/%s", j->vault->lockers[i].alias, roll->name);
-        if (is_named(path, word))
+        if (roll_name_matches(path, query))
             return true;
     }
     sl_id_text(&roll->id, id);
-    return strcmp(word, id) == 0;
+    return strcmp(query, id) == 0;
 }
 
-uint32_t sl_vault_in_cards(const struct sl_os *os, const struct sl_vault *v, uint32_t *unreachable)
+uint32_t sl_roll_lookup_keepers_on_cards(const struct sl_os *os, const struct sl_vault *v,
+                                         uint32_t *unreachable)
 {
     uint32_t ret = 0;
 
     *unreachable = 0;
     for (size_t i = 0; i < v->keeper_count; i++) {
-        SL_AUTO_FREE(keeper) *k = NULL;
-        if (sl_keeper_is_dialled(v->keepers[i].url))
+        SL_AUTO_FREE(keeper) *keeper = NULL;
+        if (sl_keeper_is_server_url(v->keepers[i].url))
             continue;
-        if (sl_vault_reach(os, v, i, false, &k, NULL) != SL_OK)
+        if (sl_vault_open_keeper(os, v, i, false, &keeper, NULL) != SL_OK)
             *unreachable |= 1u << i;
-        else if (sl_card_is_around(os, sl_keeper_folder(k)))
+        else if (sl_card_may_contain_folder(os, sl_keeper_folder_fd(keeper)))
             ret |= 1u << i;
     }
     return ret;
@@ -66,17 +68,18 @@ uint32_t sl_vault_in_cards(const struct sl_os *os, const struct sl_vault *v, uin
 
 /* Who does not even list what it has proved has lost it since, or was never given it: a spool from
  * which something was lost looks like one that was sent. Whose list cannot be read says nothing. */
-sl_rc sl_vault_recall(const struct sl_care_in *in, const struct sl_roll *roll,
-                      struct sl_checked *ret, struct sl_err *err)
+sl_rc sl_roll_lookup_known_verdict(const struct sl_audit_args *args, const struct sl_roll *roll,
+                                   struct sl_checked *ret, struct sl_err *err)
 {
-    const struct sl_inventory_room room = { .home = in->home, .vault = in->vault };
-    struct sl_care_in knows = *in;
-    struct sl_gap gap;
+    const struct sl_inventory_args inventory_args = { .home = args->home, .vault = args->vault };
+    struct sl_audit_args updated_args = *args;
+    struct sl_restore_missing gap;
 
-    for (size_t i = 0; i < in->journal->keeper_count; i++)
-        if (!in->journal->keepers[i].away &&
-            (sl_restore_gap(in->journal, i, &room, roll, &gap, NULL) != SL_OK ||
-             gap.lacks + gap.unfilled + gap.cut > 0))
-            knows.lacking |= 1u << i;
-    return sl_care_recall(&knows, roll, ret, err);
+    for (size_t i = 0; i < args->journal->keeper_count; i++)
+        if (!args->journal->keepers[i].unreachable &&
+            (sl_restore_count_missing_shards(args->journal, i, &inventory_args, roll, &gap, NULL) !=
+                 SL_OK ||
+             gap.missing + gap.unfilled + gap.wrong_length > 0))
+            updated_args.incomplete_keepers |= 1u << i;
+    return sl_audit_check_from_records(&updated_args, roll, ret, err);
 }

@@ -19,190 +19,195 @@
 
 /* Cameras write small files alike on every card. On one card they also have one time, and that may
  * be some quarters of an hour off, as a disk without time zones is read here or there. */
-#define SMALL   (1u << 20)
-#define QUARTER 900
+#define SMALL_FILE_BYTES (1u << 20)
+#define QUARTER_HOUR_S   900
 
-struct held { /* a file of a card */
-    uint64_t name, size;
-    uint64_t content; /* 0: not known to its end */
+struct card_file { /* a file of a card */
+    uint64_t name_hash, size;
+    uint64_t content_hash; /* 0: not known to its end */
     size_t roll;
 };
 
-struct telling {
-    struct namesake { /* of the rolls by one name */
-        size_t roll;  /* its index */
-        size_t card;  /* the first of them that is of its card */
+struct roll_groups {
+    struct grouped_roll { /* of the rolls by one name */
+        size_t roll;      /* its index */
+        size_t group;     /* the first of them that is of its card */
     } * rolls;
-    size_t count, roll_room, at;
-    struct held *files;
-    size_t file_count, room;
-    bool full;
+    size_t count, roll_capacity, current_roll;
+    struct card_file *files;
+    size_t file_count, file_capacity;
+    bool too_many_files;
 };
 
-static void join(struct telling *t, size_t a, size_t b)
+static void merge_groups(struct roll_groups *groups, size_t a, size_t b)
 {
-    const size_t one = t->rolls[a].card, other = t->rolls[b].card;
+    const size_t group_a = groups->rolls[a].group, group_b = groups->rolls[b].group;
 
-    for (size_t i = 0; i < t->count && one != other; i++)
-        if (t->rolls[i].card == other)
-            t->rolls[i].card = one;
+    for (size_t i = 0; i < groups->count && group_a != group_b; i++)
+        if (groups->rolls[i].group == group_b)
+            groups->rolls[i].group = group_a;
 }
 
-static uint64_t name_of(const struct sl_manifest_line *line)
+static uint64_t hash_path_and_time(const struct sl_manifest_line *line)
 {
-    const int64_t time = line->size < SMALL ? line->mtime_s % QUARTER : 0;
-    const struct sl_view both[] = { { line->path, line->path_bytes },
-                                    { (const uint8_t *)&time, sizeof time } };
+    const int64_t time = line->size < SMALL_FILE_BYTES ? line->mtime_s % QUARTER_HOUR_S : 0;
+    const struct sl_view pieces[] = { { line->path, line->path_bytes },
+                                      { (const uint8_t *)&time, sizeof time } };
     uint8_t hash[SL_SHA256_BYTES];
-    uint64_t name = 0;
+    uint64_t name_hash = 0;
 
-    sl_sha256_of_pieces(both, 2, hash);
-    memcpy(&name, hash, sizeof name);
-    return name;
+    sl_sha256_of_pieces(pieces, 2, hash);
+    memcpy(&name_hash, hash, sizeof name_hash);
+    return name_hash;
 }
 
-static sl_rc note_file(void *who, const struct sl_manifest_line *line, struct sl_err *err)
+static sl_rc collect_card_file(void *ctx, const struct sl_manifest_line *line, struct sl_err *err)
 {
-    struct telling *t = who;
-    struct held file = { .size = line->size, .roll = t->at };
-    void *at = t->files;
+    struct roll_groups *groups = ctx;
+    struct card_file file = { .size = line->size, .roll = groups->current_roll };
+    void *array = groups->files;
 
-    if (line->type != SL_MANIFEST_FILE || line->made[0] != '\0' || line->size == 0)
+    if (line->type != SL_MANIFEST_FILE || line->generated_kind[0] != '\0' || line->size == 0)
         return SL_OK;
-    t->full = t->file_count == FILES_MAX;
-    if (t->full)
+    groups->too_many_files = groups->file_count == FILES_MAX;
+    if (groups->too_many_files)
         return SL_OK;
-    file.name = name_of(line);
+    file.name_hash = hash_path_and_time(line);
     if (line->until == line->size)
-        memcpy(&file.content, line->sha256, sizeof file.content);
-    SL_TRY(sl_grow(&at, t->file_count, &t->room, sizeof file, err));
-    t->files = at;
-    t->files[t->file_count++] = file;
+        memcpy(&file.content_hash, line->sha256, sizeof file.content_hash);
+    SL_TRY(sl_array_grow(&array, groups->file_count, &groups->file_capacity, sizeof file, err));
+    groups->files = array;
+    groups->files[groups->file_count++] = file;
     return SL_OK;
 }
 
-static int by_file(const void *a, const void *b)
+static int compare_card_files(const void *a, const void *b)
 {
-    const struct held *x = a, *y = b;
+    const struct card_file *x = a, *y = b;
 
-    if (x->name != y->name)
-        return x->name < y->name ? -1 : 1;
+    if (x->name_hash != y->name_hash)
+        return x->name_hash < y->name_hash ? -1 : 1;
     if (x->size != y->size)
         return x->size < y->size ? -1 : 1;
-    return x->content < y->content ? -1 : x->content > y->content;
+    return x->content_hash < y->content_hash ? -1 : x->content_hash > y->content_hash;
 }
 
 /* Of files with one name and one length those of unknown content stand first. */
-static void join_by_files(struct telling *t)
+static void merge_groups_sharing_files(struct roll_groups *groups)
 {
     size_t first = 0;
 
-    if (t->file_count > 0)
-        qsort(t->files, t->file_count, sizeof *t->files, by_file);
-    for (size_t i = 1; i < t->file_count; i++) {
-        const struct held *f = &t->files[i];
-        if (f->name != f[-1].name || f->size != f[-1].size)
+    if (groups->file_count > 0)
+        qsort(groups->files, groups->file_count, sizeof *groups->files, compare_card_files);
+    for (size_t i = 1; i < groups->file_count; i++) {
+        const struct card_file *f = &groups->files[i];
+        if (f->name_hash != f[-1].name_hash || f->size != f[-1].size)
             first = i;
-        else if (t->files[first].content == 0)
-            join(t, t->files[first].roll, f->roll);
-        else if (f->content == f[-1].content)
-            join(t, f[-1].roll, f->roll);
+        else if (groups->files[first].content_hash == 0)
+            merge_groups(groups, groups->files[first].roll, f->roll);
+        else if (f->content_hash == f[-1].content_hash)
+            merge_groups(groups, f[-1].roll, f->roll);
     }
 }
 
 /* Read what the roll at hand had of its card. SL_E_MISSING: nothing that could tell. */
-static sl_rc read_one(struct telling *t, const struct sl_care_in *in, const struct sl_roll *roll,
-                      struct sl_err *err)
+static sl_rc read_roll_manifest(struct roll_groups *groups, const struct sl_audit_args *args,
+                                const struct sl_roll *roll, struct sl_err *err)
 {
-    const size_t before = t->file_count;
-    struct sl_restore_in of = { .os = in->os,
-                                .voice = in->voice,
-                                .vault = in->vault,
-                                .journal = in->journal,
-                                .roll = roll,
-                                .whole_shards_only = true,
-                                .one_thread = in->one_thread,
-                                .low_memory = in->low_memory };
+    const size_t old_count = groups->file_count;
+    struct sl_restore_args restore_args = { .os = args->os,
+                                            .reporter = args->reporter,
+                                            .vault = args->vault,
+                                            .journal = args->journal,
+                                            .roll = roll,
+                                            .whole_shards_only = true,
+                                            .one_thread = args->one_thread,
+                                            .low_memory = args->low_memory };
 
-    if (of.roll->locker < 0)
+    if (restore_args.roll->locker < 0)
         return SL_E_MISSING;
-    SL_TRY(sl_restore_walk(&of, note_file, t, err));
-    return t->full || t->file_count == before ? SL_E_MISSING : SL_OK;
+    SL_TRY(sl_restore_list_files(&restore_args, collect_card_file, groups, err));
+    return groups->too_many_files || groups->file_count == old_count ? SL_E_MISSING : SL_OK;
 }
 
-static sl_rc read_all(struct telling *t, const struct sl_care_in *in, size_t asked,
-                      const char *number, struct sl_err *err)
+static sl_rc group_rolls_by_card(struct roll_groups *groups, const struct sl_audit_args *args,
+                                 size_t target_index, const char *number, struct sl_err *err)
 {
-    for (t->at = 0; t->at < t->count; t->at++) {
-        struct sl_err why = { 0 };
-        const struct sl_roll roll = sl_roll_at(in->journal, t->rolls[t->at].roll);
-        sl_rc rc = read_one(t, in, &roll, &why);
+    for (groups->current_roll = 0; groups->current_roll < groups->count; groups->current_roll++) {
+        struct sl_err cause = { 0 };
+        const struct sl_roll roll =
+            sl_journal_roll_at(args->journal, groups->rolls[groups->current_roll].roll);
+        sl_rc rc = read_roll_manifest(groups, args, &roll, &cause);
         if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
-            return sl_fail(err, rc, "%s", why.text);
+            return sl_fail(err, rc, "%s", cause.text);
         if (rc != SL_OK || strcmp(roll.number, number) == 0)
-            join(t, asked, t->at);
+            merge_groups(groups, target_index, groups->current_roll);
     }
-    join_by_files(t);
+    merge_groups_sharing_files(groups);
     return SL_OK;
 }
 
-/* Those that people call as they call `roll`, which is number *asked of them. */
-static sl_rc find_namesakes(struct telling *t, const struct sl_journal *j,
-                            const struct sl_roll *roll, size_t *asked, struct sl_err *err)
+/* Those that people call as they call `roll`, which is number *target_index of them. */
+static sl_rc find_same_name_rolls(struct roll_groups *groups, const struct sl_journal *j,
+                                  const struct sl_roll *roll, size_t *target_index,
+                                  struct sl_err *err)
 {
-    for (size_t i = 0; i < sl_journal_all_rolls(j); i++) {
-        const struct sl_roll other = sl_roll_at(j, i);
-        void *at = t->rolls;
-        if (!sl_journal_one_name(&other, roll) && !sl_journal_same_in_replacement(j, roll, &other))
+    for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
+        const struct sl_roll other = sl_journal_roll_at(j, i);
+        void *array = groups->rolls;
+        if (!sl_journal_same_roll_name(&other, roll) &&
+            !sl_journal_same_roll_in_replacement(j, roll, &other))
             continue;
-        SL_TRY(sl_grow(&at, t->count, &t->roll_room, sizeof *t->rolls, err));
-        t->rolls = at;
-        *asked = i == roll->index ? t->count : *asked;
-        t->rolls[t->count] = (struct namesake){ i, t->count };
-        t->count++;
+        SL_TRY(sl_array_grow(&array, groups->count, &groups->roll_capacity, sizeof *groups->rolls,
+                             err));
+        groups->rolls = array;
+        *target_index = i == roll->index ? groups->count : *target_index;
+        groups->rolls[groups->count] = (struct grouped_roll){ i, groups->count };
+        groups->count++;
     }
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }
 
-static sl_rc tell_apart(struct telling *t, const struct sl_care_in *in, const struct sl_roll *roll,
-                        struct sl_one_card *ret, struct sl_err *err)
+static sl_rc select_rolls_of_card(struct roll_groups *groups, const struct sl_audit_args *args,
+                                  const struct sl_roll *roll, struct sl_same_card *ret,
+                                  struct sl_err *err)
 {
-    size_t asked = 0;
+    size_t target_index = 0;
 
-    SL_TRY(find_namesakes(t, in->journal, roll, &asked, err));
-    if (t->count > 1)
-        SL_TRY(read_all(t, in, asked, roll->number, err));
-    ret->rolls = calloc(t->count + 1, sizeof *ret->rolls);
-    SL_TRY(sl_have(ret->rolls, err));
-    for (size_t i = 0; i < t->count; i++)
-        if (t->rolls[i].card == t->rolls[asked].card)
-            ret->rolls[ret->count++] = t->rolls[i].roll;
-    ret->others = t->count - ret->count;
+    SL_TRY(find_same_name_rolls(groups, args->journal, roll, &target_index, err));
+    if (groups->count > 1)
+        SL_TRY(group_rolls_by_card(groups, args, target_index, roll->number, err));
+    ret->rolls = calloc(groups->count + 1, sizeof *ret->rolls);
+    SL_TRY(sl_check_alloc(ret->rolls, err));
+    for (size_t i = 0; i < groups->count; i++)
+        if (groups->rolls[i].group == groups->rolls[target_index].group)
+            ret->rolls[ret->count++] = groups->rolls[i].roll;
+    ret->other_card_rolls = groups->count - ret->count;
     return SL_OK;
 }
 
-sl_rc sl_vault_one_card(const struct sl_care_in *in, const struct sl_roll *roll,
-                        struct sl_one_card *ret, struct sl_err *err)
+sl_rc sl_same_card_find_rolls(const struct sl_audit_args *args, const struct sl_roll *roll,
+                              struct sl_same_card *ret, struct sl_err *err)
 {
-    struct telling t = { 0 };
+    struct roll_groups groups = { 0 };
 
-    *ret = (struct sl_one_card){ 0 };
-    sl_rc rc = tell_apart(&t, in, roll, ret, err);
-    free(t.files);
-    free(t.rolls);
+    *ret = (struct sl_same_card){ 0 };
+    sl_rc rc = select_rolls_of_card(&groups, args, roll, ret, err);
+    free(groups.files);
+    free(groups.rolls);
     return rc;
 }
 
-bool sl_one_card_has(const struct sl_one_card *c, const struct sl_roll *roll)
+bool sl_same_card_has_roll(const struct sl_same_card *card, const struct sl_roll *roll)
 {
-    for (size_t i = 0; i < c->count; i++)
-        if (c->rolls[i] == roll->index)
+    for (size_t i = 0; i < card->count; i++)
+        if (card->rolls[i] == roll->index)
             return true;
     return false;
 }
 
-void sl_one_card_clear(struct sl_one_card *c)
+void sl_same_card_clear(struct sl_same_card *card)
 {
-    free(c->rolls);
-    *c = (struct sl_one_card){ 0 };
+    free(card->rolls);
+    *card = (struct sl_same_card){ 0 };
 }

@@ -30,134 +30,137 @@
 
 /* ---- every roll: how much it is, and whether it is safe; no locker is opened for it ---- */
 
-struct judged { /* of a roll */
-    uint64_t at_most;
-    struct sl_care_glanced verdict;
+struct roll_assessment { /* of a roll */
+    uint64_t max_bytes;
+    struct sl_audit_roll_summary verdict;
 };
 
 struct sl_status_rolls {
     const struct sl_status *status;
-    struct sl_journal *journal; /* NULL: this home only writes */
-    struct sl_table full;       /* see sl_holdings_look() */
-    struct sl_table judged;
+    struct sl_journal *journal;     /* NULL: this home only writes */
+    struct sl_table complete_masks; /* see sl_holdings_query_keepers() */
+    struct sl_table assessments;
     struct sl_survey survey;
     struct sl_health health;
 };
 
-static void sl_status_rolls_clear(struct sl_status_rolls *r)
+static void sl_status_rolls_clear(struct sl_status_rolls *rolls)
 {
-    sl_table_clear(&r->full);
-    sl_table_clear(&r->judged);
-    sl_survey_clear(&r->survey);
-    sl_journal_free(r->journal);
+    sl_table_clear(&rolls->complete_masks);
+    sl_table_clear(&rolls->assessments);
+    sl_survey_clear(&rolls->survey);
+    sl_journal_free(rolls->journal);
 }
 
 /* Returns the keepers that list all of a roll, and at which none of it was found damaged. */
-static uint32_t intact(const struct sl_status_rolls *r, size_t roll)
+static uint32_t get_intact_keepers(const struct sl_status_rolls *rolls, size_t roll_index)
 {
-    return sl_table_number(&r->full, roll) & ~sl_table_number(&r->survey.distrusted, roll);
+    return sl_table_get_number(&rolls->complete_masks, roll_index) &
+           ~sl_table_get_number(&rolls->survey.distrusted, roll_index);
 }
 
 /* A home that cannot read the roll knows only its packs, and those of earlier rolls that it refers
  * to. */
-static sl_rc measure(const struct sl_journal *j, const struct sl_roll *r, uint64_t *at_most,
-                     struct sl_err *err)
+static sl_rc estimate_max_roll_size(const struct sl_journal *j, const struct sl_roll *roll,
+                                    uint64_t *max_bytes, struct sl_err *err)
 {
     SL_AUTO_CLEAR(pack_runs) packs = { 0 };
 
-    if (r->whole && r->locker >= 0)
+    if (roll->complete && roll->locker >= 0)
         return SL_OK;
-    SL_TRY(sl_journal_packs(j, r, &packs, err));
+    SL_TRY(sl_journal_list_roll_packs(j, roll, &packs, err));
     for (size_t i = 0; i < packs.at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(&packs, i);
-        *at_most +=
-            run.count * sl_session_at(j, run.session).explained.need * (uint64_t)SL_SLICE_BYTES;
+        *max_bytes +=
+            run.count * sl_journal_session_at(j, run.session).brief.need * (uint64_t)SL_SLICE_BYTES;
     }
     return SL_OK;
 }
 
-static sl_rc judge_rolls(struct sl *sl, const struct sl_vault_open *o, struct sl_status_rolls *all,
-                         struct sl_err *err)
+static sl_rc assess_rolls(struct sl *sl, const struct sl_production *prod,
+                          struct sl_status_rolls *rolls, struct sl_err *err)
 {
-    struct sl_journal *j = all->journal;
-    char doubt[SL_VAULT_DOUBT];
-    const struct sl_care_in in = { .os = sl_os_of(sl),
-                                   .doubt = doubt,
-                                   .key_in_memory = sl_copies_key_in_memory(o->home, o->vault),
-                                   .voice = &o->voice,
-                                   .home = o->home,
-                                   .vault = o->vault,
-                                   .journal = j,
-                                   .in_cards = sl_vault_in_cards };
-    SL_AUTO_FREE(glancing) *g = NULL;
+    struct sl_journal *j = rolls->journal;
+    char doubt[SL_LOCKER_WARNING_SIZE];
+    const struct sl_audit_args args = { .os = sl_context_os(sl),
+                                        .unlock_problem = doubt,
+                                        .key_in_memory =
+                                            sl_copies_is_only_key_in_ram(prod->home, prod->vault),
+                                        .reporter = &prod->reporter,
+                                        .home = prod->home,
+                                        .vault = prod->vault,
+                                        .journal = j,
+                                        .find_keepers_on_cards = sl_roll_lookup_keepers_on_cards };
+    SL_AUTO_FREE(audit_overview) *overview = NULL;
 
-    sl_vault_doubt(o->vault, j, doubt);
-    SL_TRY(sl_glancing_new(&in, &g, err));
-    all->judged = sl_table_new(j->pager, sizeof(struct judged));
-    for (size_t i = 0; i < all->full.count; i++) {
-        const struct sl_roll roll = sl_roll_at(j, i);
-        const uint32_t full = intact(all, i) & all->status->here;
-        struct judged is = { 0 };
-        SL_TRY(measure(j, &roll, &is.at_most, err));
-        SL_TRY(sl_care_glance(g, &roll, ~full, &is.verdict, err));
-        SL_TRY(sl_table_add(&all->judged, &is, err));
+    sl_quorum_acceptance_warning(prod->vault, j, doubt);
+    SL_TRY(sl_audit_overview_new(&args, &overview, err));
+    rolls->assessments = sl_table_new(j->pager, sizeof(struct roll_assessment));
+    for (size_t i = 0; i < rolls->complete_masks.count; i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        const uint32_t complete_keepers = get_intact_keepers(rolls, i) & rolls->status->here;
+        struct roll_assessment assessment = { 0 };
+        SL_TRY(estimate_max_roll_size(j, &roll, &assessment.max_bytes, err));
+        SL_TRY(
+            sl_audit_summarize_roll(overview, &roll, ~complete_keepers, &assessment.verdict, err));
+        SL_TRY(sl_table_add(&rolls->assessments, &assessment, err));
     }
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }
 
-static sl_rc no_such_roll(size_t number, struct sl_err *err)
+static sl_rc fail_no_such_roll(size_t roll_index, struct sl_err *err)
 {
     return sl_fail(err, SL_E_USAGE, _("the production's status lists no roll at position %zu"),
-                   number);
+                   roll_index);
 }
 
-sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t number,
+sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t roll_index,
                         struct sl_status_roll *ret, struct sl_err *err)
 {
-    const struct sl_status *s = rolls->status;
-    struct sl_status_roll r = { 0 };
-    struct judged is;
+    const struct sl_status *status = rolls->status;
+    struct sl_status_roll result = { 0 };
+    struct roll_assessment assessment;
 
-    if (number >= s->roll_count)
-        return no_such_roll(number, err);
-    const struct sl_roll roll = sl_roll_at(rolls->journal, number);
-    const uint32_t full = sl_table_number(&rolls->full, number);
-    sl_table_get(&rolls->judged, number, &is);
-    SL_TRY(sl_journal_sound(rolls->journal, err));
-    sl_status_roll_fill(&r, rolls->journal, &roll);
-    for (unsigned i = 0; i < s->keeper_count; i++)
-        r.keepers_full += (full >> i & 1) != 0 && !s->keepers[i].lost;
-    r.full = intact(rolls, number) & s->here;
-    const unsigned left = (unsigned)__builtin_popcount(r.full);
-    r.may_be_lost = left > s->need ? left - s->need : 0;
-    r.at_most = is.at_most;
-    r.safe_by_lists = is.verdict.passed;
-    r.kept = is.verdict.kept;
-    r.said_disks = is.verdict.said_disks;
-    *ret = r;
+    if (roll_index >= status->roll_count)
+        return fail_no_such_roll(roll_index, err);
+    const struct sl_roll roll = sl_journal_roll_at(rolls->journal, roll_index);
+    const uint32_t complete_keepers = sl_table_get_number(&rolls->complete_masks, roll_index);
+    sl_table_get(&rolls->assessments, roll_index, &assessment);
+    SL_TRY(sl_journal_status(rolls->journal, err));
+    sl_members_describe_roll(&result, rolls->journal, &roll);
+    for (unsigned i = 0; i < status->keeper_count; i++)
+        result.keepers_full += (complete_keepers >> i & 1) != 0 && !status->keepers[i].lost;
+    result.full = get_intact_keepers(rolls, roll_index) & status->here;
+    const unsigned intact_count = (unsigned)__builtin_popcount(result.full);
+    result.may_be_lost = intact_count > status->need ? intact_count - status->need : 0;
+    result.at_most = assessment.max_bytes;
+    result.safe_by_lists = assessment.verdict.passed;
+    result.kept = assessment.verdict.kept;
+    result.said_disks = assessment.verdict.declared_disks;
+    *ret = result;
     return SL_OK;
 }
 
-sl_rc sl_status_roll_unplugged(const struct sl_status_rolls *rolls, size_t number,
+sl_rc sl_status_roll_unplugged(const struct sl_status_rolls *rolls, size_t roll_index,
                                struct sl_unplugged *ret, struct sl_err *err)
 {
-    struct judged is;
+    struct roll_assessment assessment;
 
-    if (number >= rolls->status->roll_count)
-        return no_such_roll(number, err);
-    sl_table_get(&rolls->judged, number, &is);
-    SL_TRY(sl_journal_sound(rolls->journal, err));
-    *ret = is.verdict.unplugged;
+    if (roll_index >= rolls->status->roll_count)
+        return fail_no_such_roll(roll_index, err);
+    sl_table_get(&rolls->assessments, roll_index, &assessment);
+    SL_TRY(sl_journal_status(rolls->journal, err));
+    *ret = assessment.verdict.unplugged;
     return SL_OK;
 }
 
-sl_rc sl_status_roll_misread(const struct sl_status_rolls *rolls, size_t number, bool *ret,
+sl_rc sl_status_roll_misread(const struct sl_status_rolls *rolls, size_t roll_index, bool *ret,
                              struct sl_err *err)
 {
-    if (number >= rolls->status->roll_count + rolls->status->revoked_count)
-        return no_such_roll(number, err);
-    *ret = sl_roll_at(rolls->journal, number).misread;
-    return sl_journal_sound(rolls->journal, err);
+    if (roll_index >= rolls->status->roll_count + rolls->status->revoked_count)
+        return fail_no_such_roll(roll_index, err);
+    *ret = sl_journal_roll_at(rolls->journal, roll_index).misread;
+    return sl_journal_status(rolls->journal, err);
 }
 
 const struct sl_health *sl_status_health(const struct sl_status_rolls *rolls)
@@ -170,23 +173,24 @@ const struct sl_health_detail *sl_status_health_detail(const struct sl_status_ro
     return rolls->journal != NULL ? &rolls->survey.detail : NULL;
 }
 
-sl_rc sl_status_roll_health(const struct sl_status_rolls *rolls, size_t number,
+sl_rc sl_status_roll_health(const struct sl_status_rolls *rolls, size_t roll_index,
                             struct sl_roll_health *ret, struct sl_err *err)
 {
-    if (number >= rolls->status->roll_count)
-        return no_such_roll(number, err);
-    const struct sl_roll roll = sl_roll_at(rolls->journal, number);
-    return sl_survey_roll(&rolls->survey, &roll, ret, err);
+    if (roll_index >= rolls->status->roll_count)
+        return fail_no_such_roll(roll_index, err);
+    const struct sl_roll roll = sl_journal_roll_at(rolls->journal, roll_index);
+    return sl_survey_roll_health(&rolls->survey, &roll, ret, err);
 }
 
-sl_rc sl_status_revoked_at(const struct sl_status_rolls *rolls, size_t number,
+sl_rc sl_status_revoked_at(const struct sl_status_rolls *rolls, size_t roll_index,
                            struct sl_revoked_roll *ret, struct sl_err *err)
 {
-    if (number >= rolls->status->revoked_count)
-        return no_such_roll(number, err);
-    const struct sl_roll roll = sl_roll_at(rolls->journal, rolls->status->roll_count + number);
-    SL_TRY(sl_journal_sound(rolls->journal, err));
-    sl_revoked_fill(ret, rolls->journal, &roll);
+    if (roll_index >= rolls->status->revoked_count)
+        return fail_no_such_roll(roll_index, err);
+    const struct sl_roll roll =
+        sl_journal_roll_at(rolls->journal, rolls->status->roll_count + roll_index);
+    SL_TRY(sl_journal_status(rolls->journal, err));
+    sl_revoked_roll_describe(ret, rolls->journal, &roll);
     return SL_OK;
 }
 
@@ -194,262 +198,279 @@ sl_rc sl_status_old_key_use(const struct sl_status_rolls *rolls, struct sl_old_k
                             struct sl_err *err)
 {
     *ret = (struct sl_old_key_use){ 0 };
-    return rolls->journal != NULL ? sl_old_key_use_find(rolls->journal, ret, err) : SL_OK;
+    return rolls->journal != NULL ? sl_old_kits_find_with_rolls(rolls->journal, ret, err) : SL_OK;
 }
 
 sl_rc sl_status_exposure(const struct sl_status_rolls *rolls, struct sl_exposure *ret,
                          struct sl_err *err)
 {
     *ret = (struct sl_exposure){ 0 };
-    return rolls->journal != NULL ? sl_exposure_find(rolls->journal, ret, err) : SL_OK;
+    return rolls->journal != NULL ? sl_members_find_exposed_lockers(rolls->journal, ret, err)
+                                  : SL_OK;
 }
 
 /* ---- all else ---- */
 
-static sl_rc count_spool(const struct sl_vault_open *o, struct sl_status *s, struct sl_err *err)
+static sl_rc count_spooled_and_unfinished(const struct sl_production *prod,
+                                          struct sl_status *status, struct sl_err *err)
 {
     SL_AUTO_FREE(spool) *spool = NULL;
 
-    SL_TRY(sl_spool_open(o->home, o->vault, &spool, err));
-    for (size_t i = 0; i < o->vault->keeper_count; i++) {
-        const struct sl_id *keeper = &o->vault->keepers[i].id;
-        if (sl_vault_lost(o->vault, i))
+    SL_TRY(sl_spool_open(prod->home, prod->vault, &spool, err));
+    for (size_t i = 0; i < prod->vault->keeper_count; i++) {
+        const struct sl_id *keeper = &prod->vault->keepers[i].id;
+        if (sl_vault_keeper_is_lost(prod->vault, i))
             continue;
-        SL_TRY(sl_spool_count(spool, keeper, &s->lines[i].waiting, err));
-        SL_TRY(sl_spool_answered(spool, keeper, &s->lines[i].answered, err));
-        s->waiting_objects += s->lines[i].waiting;
+        SL_TRY(sl_spool_count_waiting(spool, keeper, &status->lines[i].waiting, err));
+        SL_TRY(sl_spool_count_unverified(spool, keeper, &status->lines[i].answered, err));
+        status->waiting_objects += status->lines[i].waiting;
     }
-    return sl_state_count(o->home, o->vault, &s->unfinished, err);
+    return sl_state_count(prod->home, prod->vault, &status->unfinished, err);
 }
 
 /* A home that only writes can tell who answers, and no more. */
-static void tell_who_answers(struct sl_status *s)
+static void fill_keeper_reachability(struct sl_status *status)
 {
-    for (unsigned i = 0; i < s->keeper_count; i++) {
-        s->keepers[i].away = s->lines[i].away;
-        memcpy(s->keepers[i].first_trouble, s->lines[i].trouble, sizeof s->lines[i].trouble);
+    for (unsigned i = 0; i < status->keeper_count; i++) {
+        status->keepers[i].away = status->lines[i].away;
+        memcpy(status->keepers[i].first_trouble, status->lines[i].trouble,
+               sizeof status->lines[i].trouble);
     }
-    sl_keepers_left(s, &(struct sl_table){ 0 });
+    sl_keepers_count_survivors(status, &(struct sl_table){ 0 });
 }
 
-static bool is_for_me(struct sl_journal *j, const struct sl_journal_entry *e)
+static bool can_decrypt_entry(struct sl_journal *j, const struct sl_journal_entry *e)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
 
-    return sl_journal_body(j, e, &body, NULL) != SL_E_REFUSED;
+    return sl_journal_decrypt_body(j, e, &body, NULL) != SL_E_REFUSED;
 }
 
 /* Requests that wait: for this trustee's answer, or for answers to this person. */
-static unsigned count_requests(const struct sl_vault *v, struct sl_journal *j)
+static unsigned count_pending_requests(const struct sl_vault *v, struct sl_journal *j)
 {
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
     unsigned count = 0;
 
-    sl_sign_key_public(&v->sign, mine);
-    for (size_t i = 0; i < j->words.count; i++) {
-        const struct sl_journal_entry *e = &j->words.at[i];
+    sl_sign_get_public_key(&v->sign_key, own_key);
+    for (size_t i = 0; i < j->control.count; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
         bool answered = false;
-        if (e->kind != SL_ENTRY_REQUEST || e->trust != SL_TRUST_YES || e->says->by.revoked)
+        if (e->kind != SL_ENTRY_REQUEST || e->trust != SL_TRUST_YES || e->fields->author.revoked)
             continue;
-        for (size_t k = 0; k < j->words.count && v->role == SL_ROLE_TRUSTEE; k++)
+        for (size_t k = 0; k < j->control.count && v->role == SL_ROLE_TRUSTEE; k++)
             answered |=
-                j->words.at[k].kind == SL_ENTRY_ANSWER &&
-                sl_same(j->words.at[k].says->request, e->says->request, sizeof e->says->request) &&
-                sl_same(j->words.at[k].says->by.key, mine, sizeof mine);
-        if (v->role == SL_ROLE_TRUSTEE && !answered && v->heirs.quorum_bytes > 0)
-            answered = !is_for_me(j, e); /* the trustees before, or after, were asked */
-        bool own = sl_same(e->says->by.key, mine, sizeof mine) && e->locker >= 0 &&
-                   v->locker_identities[e->locker] == NULL;
-        count += v->role == SL_ROLE_TRUSTEE ? !answered : own;
+                j->control.at[k].kind == SL_ENTRY_ANSWER &&
+                sl_constant_time_equal(j->control.at[k].fields->subject_hash,
+                                       e->fields->subject_hash, sizeof e->fields->subject_hash) &&
+                sl_constant_time_equal(j->control.at[k].fields->author.key, own_key,
+                                       sizeof own_key);
+        if (v->role == SL_ROLE_TRUSTEE && !answered && v->successors.quorum_bytes > 0)
+            answered = !can_decrypt_entry(j, e); /* the trustees before, or after, were asked */
+        bool is_own_request =
+            sl_constant_time_equal(e->fields->author.key, own_key, sizeof own_key) &&
+            e->locker >= 0 && v->locker_identities[e->locker] == NULL;
+        count += v->role == SL_ROLE_TRUSTEE ? !answered : is_own_request;
     }
     return count;
 }
 
-static void name_torn(const struct sl_journal *j, struct sl_status *s)
+static void list_conflicting_dealers(const struct sl_journal *j, struct sl_status *status)
 {
-    const struct sl_orders *all = sl_journal_orders(j);
-    const unsigned most = sizeof s->torn / sizeof *s->torn;
+    const struct sl_quorum_chain *chain = sl_journal_quorum_chain(j);
+    const unsigned max = sizeof status->torn / sizeof *status->torn;
 
-    for (size_t q = 0; q < all->quorum_count; q++) {
-        uint32_t torn = sl_journal_torn(j, q);
-        for (unsigned i = 0; i < all->quorums[q].is.count && s->torn_count < most; i++)
-            if ((torn >> (i + 1) & 1) != 0)
-                (void)snprintf(s->torn[s->torn_count++], sizeof *s->torn, "%s",
-                               all->quorums[q].aliases[i]);
+    for (size_t q = 0; q < chain->quorum_count; q++) {
+        uint32_t conflicting = sl_motions_double_handovers(j, q);
+        for (unsigned i = 0; i < chain->quorums[q].block.count && status->torn_count < max; i++)
+            if ((conflicting >> (i + 1) & 1) != 0)
+                (void)snprintf(status->torn[status->torn_count++], sizeof *status->torn, "%s",
+                               chain->quorums[q].aliases[i]);
     }
 }
 
-static sl_rc look_at_trustees(const struct sl_vault_open *o, struct sl_journal *j,
-                              struct sl_status *s, struct sl_err *err)
+static sl_rc fill_trustee_status(const struct sl_production *prod, struct sl_journal *j,
+                                 struct sl_status *status, struct sl_err *err)
 {
-    struct sl_acceptances have;
+    struct sl_acceptances acceptances;
     size_t count = 0;
-    const struct sl_trustee_info *trustees = sl_vault_trustees(o->vault, &count);
+    const struct sl_trustee_info *trustees = sl_vault_trustees(prod->vault, &count);
 
-    if (o->vault->quorum_bytes == 0)
+    if (prod->vault->quorum_bytes == 0)
         return SL_OK;
-    SL_TRY(sl_vault_acceptances(o->vault, j, &have, err));
-    s->quorum = have.quorum.need;
-    s->trustee_count = have.quorum.count;
-    s->accepted = have.count;
-    s->test_opened = have.opened;
-    s->heirs = o->vault->heirs.quorum_bytes > 0;
-    name_torn(j, s);
-    for (unsigned i = 0; i < s->trustee_count; i++) {
-        (void)snprintf(s->trustees[i].alias, sizeof s->trustees[i].alias, "%s", trustees[i].alias);
-        s->trustees[i].accepted = (have.accepted >> (i + 1) & 1) != 0;
-        s->trustees[i].lied = (have.lied >> (i + 1) & 1) != 0;
+    SL_TRY(sl_quorum_collect_acceptances(prod->vault, j, &acceptances, err));
+    status->quorum = acceptances.quorum.need;
+    status->trustee_count = acceptances.quorum.count;
+    status->accepted = acceptances.count;
+    status->test_opened = acceptances.unlocked;
+    status->heirs = prod->vault->successors.quorum_bytes > 0;
+    list_conflicting_dealers(j, status);
+    for (unsigned i = 0; i < status->trustee_count; i++) {
+        (void)snprintf(status->trustees[i].alias, sizeof status->trustees[i].alias, "%s",
+                       trustees[i].alias);
+        status->trustees[i].accepted = (acceptances.accepted >> (i + 1) & 1) != 0;
+        status->trustees[i].lied = (acceptances.lied >> (i + 1) & 1) != 0;
     }
-    s->requests = count_requests(o->vault, j);
+    status->requests = count_pending_requests(prod->vault, j);
     return SL_OK;
 }
 
-static void describe(const struct sl_vault_open *o, struct sl_status *s)
+static void fill_production_settings(const struct sl_production *prod, struct sl_status *status)
 {
-    (void)snprintf(s->production, sizeof s->production, "%s", o->vault->alias);
-    s->need = o->vault->need;
-    s->keeper_count = (unsigned)o->vault->keeper_count;
-    s->locker_count = (unsigned)o->vault->locker_count;
-    s->can_read = o->vault->care_identity != NULL;
-    s->maker = o->vault->role == SL_ROLE_MAKER;
-    s->only_key = sl_copies_key(o->home, o->vault);
-    for (size_t i = 0; i < o->vault->keeper_count; i++) {
-        (void)snprintf(s->keepers[i].alias, sizeof s->keepers[i].alias, "%s",
-                       o->vault->keepers[i].alias);
-        sl_keepers_describe(o, i, &s->lines[i]);
-        s->keepers[i].lost = s->lines[i].lost;
+    (void)snprintf(status->production, sizeof status->production, "%s", prod->vault->alias);
+    status->need = prod->vault->need;
+    status->keeper_count = (unsigned)prod->vault->keeper_count;
+    status->locker_count = (unsigned)prod->vault->locker_count;
+    status->can_read = prod->vault->journal_identity != NULL;
+    status->maker = prod->vault->role == SL_ROLE_ADMIN;
+    status->only_key = sl_copies_only_key_status(prod->home, prod->vault);
+    for (size_t i = 0; i < prod->vault->keeper_count; i++) {
+        (void)snprintf(status->keepers[i].alias, sizeof status->keepers[i].alias, "%s",
+                       prod->vault->keepers[i].alias);
+        sl_keepers_describe(prod, i, &status->lines[i]);
+        status->keepers[i].lost = status->lines[i].lost;
     }
 }
 
-static void look_at_journal(const struct sl_journal *j, struct sl_status *s)
+static void fill_journal_counts(const struct sl_journal *j, struct sl_status *status)
 {
-    s->locker_count = (unsigned)j->vault->locker_count;
-    for (size_t i = 0; i < j->later.count; i++)
-        s->locker_count += sl_vault_locker_of(j->vault, &j->later.at[i].said.id, 0) < 0 ? 1 : 0;
-    s->roll_count = sl_journal_believed_rolls(j);
-    s->revoked_count = j->revoked_count;
-    s->entries = j->entry_count;
+    status->locker_count = (unsigned)j->vault->locker_count;
+    for (size_t i = 0; i < j->later_lockers.count; i++)
+        status->locker_count +=
+            sl_vault_find_locker_by_id(j->vault, &j->later_lockers.at[i].announced.id, 0) < 0 ? 1
+                                                                                              : 0;
+    status->roll_count = sl_journal_trusted_roll_count(j);
+    status->revoked_count = j->revoked_count;
+    status->entries = j->entry_count;
     for (size_t i = 0; i < j->session_count; i++)
-        s->sessions += sl_session_at(j, i).left_out ? 0 : 1;
-    s->unknown_entries = j->unknown_kinds;
-    s->shut_parts = sl_vault_shut_parts(j);
-    s->unbelieved = j->unbelieved;
-    if (__builtin_add_overflow(j->missing, sl_journal_unstored(j), &s->missing_entries))
-        s->missing_entries = UINT64_MAX;
-    s->convicted = j->convicted;
-    s->over_sessions = j->over_sessions;
-    s->over_entries = j->over_entries;
-    s->over_heads = j->heads_over;
-    (void)snprintf(s->over_by, sizeof s->over_by, "%s", j->over_text);
+        status->sessions += sl_journal_session_at(j, i).dropped ? 0 : 1;
+    status->unknown_entries = j->unknown_kinds;
+    status->shut_parts = sl_production_count_locked_parts(j);
+    status->unbelieved = j->untrusted;
+    if (__builtin_add_overflow(j->missing, sl_remembered_count_unstored(j),
+                               &status->missing_entries))
+        status->missing_entries = UINT64_MAX;
+    status->convicted = j->convicted;
+    status->over_sessions = j->dropped_sessions;
+    status->over_entries = j->dropped_entries;
+    status->over_heads = j->heads_skipped;
+    (void)snprintf(status->over_by, sizeof status->over_by, "%s", j->flood_author);
     for (size_t i = 0; i < j->keeper_count; i++)
-        s->foreign_slips += j->keepers[i].foreign;
+        status->foreign_slips += j->keepers[i].unrecognised;
 }
 
 /* What a raid would leave is the same for all rolls that the same keepers have. No command
  * can complete a roll that was given up, so its gaps must not lead to advice (REPAIR-12). */
-static sl_rc count_left(struct sl_status *s, const struct sl_status_rolls *rolls,
-                        struct sl_err *err)
+static sl_rc compute_raid_outcomes(struct sl_status *status, const struct sl_status_rolls *rolls,
+                                   struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) sets = sl_table_of_numbers(rolls->journal->pager);
+    SL_AUTO_CLEAR(table) keeper_sets = sl_table_new_numbers(rolls->journal->pager);
     uint32_t complete = UINT32_MAX;
 
-    for (size_t i = 0; i < rolls->full.count; i++) {
+    for (size_t i = 0; i < rolls->complete_masks.count; i++) {
         struct sl_roll_health health = { 0 };
         if (rolls->health.given_up > 0)
             SL_TRY(sl_status_roll_health(rolls, i, &health, err));
         if (health.given_up)
             continue;
-        complete &= sl_table_number(&rolls->full, i);
-        SL_TRY(sl_table_add_number(&sets, intact(rolls, i), err));
+        complete &= sl_table_get_number(&rolls->complete_masks, i);
+        SL_TRY(sl_table_add_number(&keeper_sets, get_intact_keepers(rolls, i), err));
     }
-    for (unsigned i = 0; i < s->keeper_count && rolls->health.given_up > 0; i++)
+    for (unsigned i = 0; i < status->keeper_count && rolls->health.given_up > 0; i++)
         if ((complete >> i & 1) != 0)
-            s->keepers[i].lacks_shards = 0;
-    SL_TRY(sl_table_settle_numbers(&sets, err));
-    sl_keepers_left(s, &sets);
+            status->keepers[i].lacks_shards = 0;
+    SL_TRY(sl_table_sort_unique_numbers(&keeper_sets, err));
+    sl_keepers_count_survivors(status, &keeper_sets);
     return SL_OK;
 }
 
-static sl_rc read_all(struct sl *sl, struct sl_vault_open *o, bool all, struct sl_status *s,
-                      struct sl_status_rolls *rolls, struct sl_err *err)
+static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool list_all,
+                                 struct sl_status *status, struct sl_status_rolls *rolls,
+                                 struct sl_err *err)
 {
-    SL_TRY(sl_vault_journal(sl, o, all, &rolls->journal, err));
-    describe(o, s); /* the journal may have added or moved keepers */
-    look_at_journal(rolls->journal, s);
-    SL_TRY(sl_namesakes_count(rolls->journal, &s->namesakes, err));
-    SL_TRY(look_at_trustees(o, rolls->journal, s, err));
-    SL_TRY(sl_holdings_look(o, rolls->journal, all, s, &rolls->survey, &rolls->full, err));
-    SL_TRY(sl_go_on(sl, err));
-    SL_TRY(sl_survey_production(&rolls->survey, &rolls->health, err));
-    sl_health_expect_keepers(o, &rolls->health);
-    if (all || rolls->health.level == SL_HEALTH_DAMAGED)
-        sl_misplaced_tell(sl, rolls->journal);
-    sl_keepers_raids(o->vault, s->lines, rolls->survey.where, s->raids, &s->raid_count);
-    SL_TRY(count_left(s, rolls, err));
-    return judge_rolls(sl, o, rolls, err);
+    SL_TRY(sl_production_load_journal(sl, prod, list_all, &rolls->journal, err));
+    fill_production_settings(prod, status); /* the journal may have added or moved keepers */
+    fill_journal_counts(rolls->journal, status);
+    SL_TRY(sl_duplicate_names_count(rolls->journal, &status->namesakes, err));
+    SL_TRY(fill_trustee_status(prod, rolls->journal, status, err));
+    SL_TRY(sl_holdings_query_keepers(prod, rolls->journal, list_all, status, &rolls->survey,
+                                     &rolls->complete_masks, err));
+    SL_TRY(sl_check_cancelled(sl, err));
+    SL_TRY(sl_survey_production_health(&rolls->survey, &rolls->health, err));
+    sl_health_allow_for_new_keepers(prod, &rolls->health);
+    if (list_all || rolls->health.level == SL_HEALTH_DAMAGED)
+        sl_misplaced_files_warn(sl, rolls->journal);
+    sl_keepers_list_raids(prod->vault, status->lines, rolls->survey.locations, status->raids,
+                          &status->raid_count);
+    SL_TRY(compute_raid_outcomes(status, rolls, err));
+    return assess_rolls(sl, prod, rolls, err);
 }
 
-static sl_rc ask_keepers(struct sl *sl, struct sl_vault_open *o, struct sl_status *s,
-                         struct sl_err *err)
+static sl_rc collect_write_only_status(struct sl *sl, struct sl_production *prod,
+                                       struct sl_status *status, struct sl_err *err)
 {
-    struct sl_keeper_place where[SL_KEEPERS_MAX] = { 0 };
+    struct sl_keeper_location locations[SL_KEEPERS_MAX] = { 0 };
 
-    sl_keepers_look(sl, o, false, s->lines, where);
-    SL_TRY(sl_go_on(sl, err));
-    sl_keepers_raids(o->vault, s->lines, where, s->raids, &s->raid_count);
-    tell_who_answers(s);
+    sl_keepers_inspect_all(sl, prod, false, status->lines, locations);
+    SL_TRY(sl_check_cancelled(sl, err));
+    sl_keepers_list_raids(prod->vault, status->lines, locations, status->raids,
+                          &status->raid_count);
+    fill_keeper_reachability(status);
     return SL_OK;
 }
 
-static sl_rc look(struct sl *sl, const struct sl_home_at *at, bool all, struct sl_status *s,
-                  sl_status_shown *show, void *who, struct sl_err *err)
+static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at, bool list_all,
+                                     struct sl_status *status, sl_status_shown *show, void *ctx,
+                                     struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
-    SL_AUTO_CLEAR(status_rolls) rolls = { .status = s };
+    SL_AUTO_CLEAR(production) prod = { 0 };
+    SL_AUTO_CLEAR(status_rolls) rolls = { .status = status };
 
-    *s = (struct sl_status){ 0 };
-    SL_TRY(sl_vault_open(sl, at, &open, err));
-    describe(&open, s);
-    sl_copies_warn(sl, open.home, open.vault);
-    SL_TRY(s->can_read ? read_all(sl, &open, all, s, &rolls, err) : ask_keepers(sl, &open, s, err));
-    SL_TRY(count_spool(&open, s, err));
-    if (s->waiting_objects > 0)
-        sl_spool_warn_memory(open.home, open.vault, &open.voice);
-    return show(who, s, &rolls, err);
+    *status = (struct sl_status){ 0 };
+    SL_TRY(sl_production_open(sl, at, &prod, err));
+    fill_production_settings(&prod, status);
+    sl_copies_warn_if_key_in_ram(sl, prod.home, prod.vault);
+    SL_TRY(status->can_read ? collect_full_status(sl, &prod, list_all, status, &rolls, err)
+                            : collect_write_only_status(sl, &prod, status, err));
+    SL_TRY(count_spooled_and_unfinished(&prod, status, err));
+    if (status->waiting_objects > 0)
+        sl_spool_warn_if_in_memory(prod.home, prod.vault, &prod.reporter);
+    return show(ctx, status, &rolls, err);
 }
 
-sl_rc sl_status_show(struct sl *sl, const struct sl_home_at *at, bool all, sl_status_shown *show,
-                     void *who, struct sl_err *err)
+sl_rc sl_status_show(struct sl *sl, const struct sl_home_at *at, bool list_all,
+                     sl_status_shown *show, void *ctx, struct sl_err *err)
 {
-    struct sl_status s;
+    struct sl_status status;
 
-    return look(sl, at, all, &s, show, who, err);
+    return collect_and_show_status(sl, at, list_all, &status, show, ctx, err);
 }
 
 /* ---- with all rolls at once ---- */
 
-static sl_rc take_rolls(void *who, const struct sl_status *s, const struct sl_status_rolls *rolls,
-                        struct sl_err *err)
+static sl_rc copy_rolls_into_status(void *ctx, const struct sl_status *status,
+                                    const struct sl_status_rolls *rolls, struct sl_err *err)
 {
-    struct sl_status *to = who;
+    struct sl_status *result = ctx;
 
-    if (!s->can_read)
+    if (!status->can_read)
         return SL_OK;
-    to->rolls = calloc(s->roll_count + 1, sizeof *to->rolls);
-    to->revoked = calloc(s->revoked_count + 1, sizeof *to->revoked);
-    if (to->rolls == NULL || to->revoked == NULL)
+    result->rolls = calloc(status->roll_count + 1, sizeof *result->rolls);
+    result->revoked = calloc(status->revoked_count + 1, sizeof *result->revoked);
+    if (result->rolls == NULL || result->revoked == NULL)
         return sl_fail_memory(err);
-    for (size_t i = 0; i < s->roll_count; i++)
-        SL_TRY(sl_status_roll_at(rolls, i, &to->rolls[i], err));
-    for (size_t i = 0; i < s->revoked_count; i++)
-        SL_TRY(sl_status_revoked_at(rolls, i, &to->revoked[i], err));
+    for (size_t i = 0; i < status->roll_count; i++)
+        SL_TRY(sl_status_roll_at(rolls, i, &result->rolls[i], err));
+    for (size_t i = 0; i < status->revoked_count; i++)
+        SL_TRY(sl_status_revoked_at(rolls, i, &result->revoked[i], err));
     return SL_OK;
 }
 
-static sl_rc look_at_once(struct sl *sl, const struct sl_home_at *at, bool all,
-                          struct sl_status *ret, struct sl_err *err)
+static sl_rc collect_status_with_rolls(struct sl *sl, const struct sl_home_at *at, bool list_all,
+                                       struct sl_status *ret, struct sl_err *err)
 {
-    const sl_rc rc = look(sl, at, all, ret, take_rolls, ret, err);
+    const sl_rc rc =
+        collect_and_show_status(sl, at, list_all, ret, copy_rolls_into_status, ret, err);
 
     if (rc != SL_OK)
         sl_status_clear(ret);
@@ -459,18 +480,18 @@ static sl_rc look_at_once(struct sl *sl, const struct sl_home_at *at, bool all,
 sl_rc sl_status_of(struct sl *sl, const struct sl_home_at *at, struct sl_status *ret,
                    struct sl_err *err)
 {
-    return look_at_once(sl, at, true, ret, err);
+    return collect_status_with_rolls(sl, at, true, ret, err);
 }
 
 sl_rc sl_status_known(struct sl *sl, const struct sl_home_at *at, struct sl_status *ret,
                       struct sl_err *err)
 {
-    return look_at_once(sl, at, false, ret, err);
+    return collect_status_with_rolls(sl, at, false, ret, err);
 }
 
-void sl_status_clear(struct sl_status *s)
+void sl_status_clear(struct sl_status *status)
 {
-    free(s->rolls);
-    free(s->revoked);
-    *s = (struct sl_status){ 0 };
+    free(status->rolls);
+    free(status->revoked);
+    *status = (struct sl_status){ 0 };
 }

@@ -10,65 +10,69 @@
 #include "base/message.h"
 #include "testimony/consent.h"
 
-void sl_accounts_clear(struct sl_accounts *a)
+void sl_testimony_list_clear(struct sl_testimony_list *list)
 {
-    free(a->at);
-    *a = (struct sl_accounts){ 0 };
+    free(list->at);
+    *list = (struct sl_testimony_list){ 0 };
 }
 
-static bool same(struct sl_view a, struct sl_view b)
+static bool is_same_id(struct sl_view a, struct sl_view b)
 {
     return a.len == b.len && a.len > 0 && memcmp(a.at, b.at, a.len) == 0;
 }
 
-static bool is(const struct sl_told *t, const char *what)
+static bool has_kind(const struct sl_testimony_entry *item, const char *kind)
 {
-    return sl_view_is(t->what, what);
+    return sl_view_is(item->kind, kind);
 }
 
-static void put_together(const struct sl_told_all *all, struct sl_account *a)
+static void link_related_entries(const struct sl_testimony_entries *entries,
+                                 struct sl_testimony_item *testimony)
 {
-    for (size_t i = 0; i < all->count; i++) {
-        const struct sl_told *t = &all->at[i];
-        if (t != a->told && is(t, "told") && t->entry->trust == SL_TRUST_YES &&
-            same(t->id, a->told->id))
-            a->twice = true;
-        if (is(t, "file") && sl_told_is_about(t, a->told) &&
-            t->entry->session == a->told->entry->session && a->file_count < SL_STORY_FILES)
-            a->files[a->file_count++] = t;
+    for (size_t i = 0; i < entries->count; i++) {
+        const struct sl_testimony_entry *item = &entries->at[i];
+        if (item != testimony->submission && has_kind(item, "told") &&
+            item->entry->trust == SL_TRUST_YES && is_same_id(item->id, testimony->submission->id))
+            testimony->duplicate_id = true;
+        if (has_kind(item, "file") && sl_testimony_entry_is_about(item, testimony->submission) &&
+            item->entry->session == testimony->submission->entry->session &&
+            testimony->file_count < SL_ATTACHMENTS_MAX)
+            testimony->files[testimony->file_count++] = item;
     }
 }
 
-sl_rc sl_accounts_of(const struct sl_told_all *all, struct sl_accounts *ret, struct sl_err *err)
+sl_rc sl_testimony_list_from_entries(const struct sl_testimony_entries *entries,
+                                     struct sl_testimony_list *ret, struct sl_err *err)
 {
-    *ret = (struct sl_accounts){ .at = calloc(all->count + 1, sizeof *ret->at) };
-    SL_TRY(sl_have(ret->at, err));
-    for (size_t i = 0; i < all->count; i++) {
-        if (is(&all->at[i], "file") || is(&all->at[i], "sorted")) /* TELL-6: others are shown */
+    *ret = (struct sl_testimony_list){ .at = calloc(entries->count + 1, sizeof *ret->at) };
+    SL_TRY(sl_check_alloc(ret->at, err));
+    for (size_t i = 0; i < entries->count; i++) {
+        /* TELL-6: others are shown */
+        if (has_kind(&entries->at[i], "file") || has_kind(&entries->at[i], "sorted"))
             continue;
-        struct sl_account *one = &ret->at[ret->count++];
-        one->told = &all->at[i];
-        put_together(all, one);
-        SL_TRY(sl_consent_fill(all, one, err));
+        struct sl_testimony_item *testimony = &ret->at[ret->count++];
+        testimony->submission = &entries->at[i];
+        link_related_entries(entries, testimony);
+        SL_TRY(sl_consent_apply_reviews(entries, testimony, err));
     }
     return SL_OK;
 }
 
 /* Of several by one name ("told-...~2") it is one whose file has the right hash: who fetches it
  * looks. */
-bool sl_account_roll(const struct sl_journal *j, const struct sl_told *file, size_t nth,
-                     struct sl_roll *ret)
+bool sl_testimony_attachment_roll(const struct sl_journal *j, const struct sl_testimony_entry *file,
+                                  size_t nth, struct sl_roll *ret)
 {
-    struct sl_view name = sl_telling_word(&file->says, "roll");
+    struct sl_view name = sl_testimony_get_field(&file->content, "roll");
     /* Its text was told to others than read the locker in which it lies. */
-    const bool sealed = sl_telling_word(&file->says, "sealed").len > 0;
+    const bool encrypted = sl_testimony_get_field(&file->content, "sealed").len > 0;
 
     for (int locker = 0; name.len > 0 && locker < (int)j->vault->locker_count; locker++) {
         const size_t end =
-            locker == file->locker || sealed ? sl_journal_seek_roll(j, locker, name, true) : 0;
+            locker == file->locker || encrypted ? sl_journal_seek_roll(j, locker, name, true) : 0;
         for (size_t i = sl_journal_seek_roll(j, locker, name, false); i < end; i++) {
-            *ret = sl_roll_at(j, i);
-            if (ret->whole && strcspn(ret->name, "~") == name.len && nth-- == 0)
+            *ret = sl_journal_roll_at(j, i);
+            if (ret->complete && strcspn(ret->name, "~") == name.len && nth-- == 0)
                 return true;
         }
     }

@@ -17,152 +17,163 @@
 
 #define PLAIN_MAX (SL_AGE_STREAM_SLACK + ((size_t)8 << 20)) /* more than keepers give at once */
 
-struct fetching {         /* on its way out */
-    struct sl_bundle *to; /* NULL: it is only hashed */
+struct attachment_fetch {            /* on its way out */
+    struct sl_export_output *output; /* NULL: it is only hashed */
     const char *name;
-    const struct sl_told *file;
-    struct sl_age_identity *by; /* of who opens its text */
+    const struct sl_testimony_entry *file;
+    struct sl_age_identity *identity; /* of who opens its text */
     struct sl_sha256 *hash;
     struct sl_age_reader *reader; /* NULL: it is not sealed besides */
     struct sl_buf plain;
 };
 
-static void fetching_clear(struct fetching *f)
+static void attachment_fetch_clear(struct attachment_fetch *fetch)
 {
-    sl_sha256_free(f->hash);
-    sl_age_reader_free(f->reader);
-    sl_wiped_clear(&f->plain);
+    sl_sha256_free(fetch->hash);
+    sl_age_reader_free(fetch->reader);
+    sl_testimony_wiped_buf_clear(&fetch->plain);
 }
-#define AUTO_FETCHING __attribute__((cleanup(fetching_clear))) struct fetching
+#define AUTO_ATTACHMENT_FETCH                                                                      \
+    __attribute__((cleanup(attachment_fetch_clear))) struct attachment_fetch
 
-static bool is_sealed(const struct sl_told *file)
+static bool has_own_encryption(const struct sl_testimony_entry *file)
 {
-    return sl_view_is(sl_telling_word(&file->says, "sealed"), "age");
-}
-
-static sl_rc unlock(void *self, struct sl_view header, struct sl_age_key *key, struct sl_err *err)
-{
-    struct fetching *f = self;
-
-    return sl_age_header_open(header, &f->by, 1, key, err);
+    return sl_view_is(sl_testimony_get_field(&file->content, "sealed"), "age");
 }
 
-static sl_rc begin(void *who, uint64_t bytes, struct sl_err *err)
+static sl_rc unlock_file_key(void *self, struct sl_view header, struct sl_age_key *key,
+                             struct sl_err *err)
 {
-    struct fetching *f = who;
-    uint64_t told = sl_view_number(sl_telling_word(&f->file->says, "bytes"));
+    struct attachment_fetch *fetch = self;
 
-    if (f->to == NULL)
+    return sl_age_header_unwrap_key(header, &fetch->identity, 1, key, err);
+}
+
+static sl_rc on_file_begin(void *ctx, uint64_t bytes, struct sl_err *err)
+{
+    struct attachment_fetch *fetch = ctx;
+    uint64_t plain_bytes = sl_view_number(sl_testimony_get_field(&fetch->file->content, "bytes"));
+
+    if (fetch->output == NULL)
         return SL_OK;
-    return sl_bundle_begin(f->to, f->name, f->reader != NULL ? told : bytes, err);
+    return sl_export_output_begin_file(fetch->output, fetch->name,
+                                       fetch->reader != NULL ? plain_bytes : bytes, err);
 }
 
-static sl_rc give(struct fetching *f, struct sl_view bytes, struct sl_err *err)
+static sl_rc hash_and_write_plaintext(struct attachment_fetch *fetch, struct sl_view bytes,
+                                      struct sl_err *err)
 {
-    sl_sha256_put(f->hash, bytes);
-    return f->to != NULL ? sl_bundle_put(f->to, bytes, err) : SL_OK;
+    sl_sha256_update(fetch->hash, bytes);
+    return fetch->output != NULL ? sl_export_output_write(fetch->output, bytes, err) : SL_OK;
 }
 
-static sl_rc put(void *who, struct sl_view bytes, struct sl_err *err)
+static sl_rc on_file_bytes(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
-    struct fetching *f = who;
+    struct attachment_fetch *fetch = ctx;
 
-    if (f->reader == NULL)
-        return give(f, bytes, err);
-    SL_TRY(sl_age_reader_put(f->reader, bytes, &f->plain, err));
-    SL_TRY(give(f, sl_buf_view(&f->plain), err));
-    f->plain.len = 0;
+    if (fetch->reader == NULL)
+        return hash_and_write_plaintext(fetch, bytes, err);
+    SL_TRY(sl_age_reader_push(fetch->reader, bytes, &fetch->plain, err));
+    SL_TRY(hash_and_write_plaintext(fetch, sl_buf_view(&fetch->plain), err));
+    fetch->plain.len = 0;
     return SL_OK;
 }
 
-static sl_rc end(struct fetching *f, struct sl_err *err)
+static sl_rc finish_and_verify_hash(struct attachment_fetch *fetch, struct sl_err *err)
 {
-    struct sl_view want = sl_telling_word(&f->file->says, "sha256");
-    char have[SL_HEX_TEXT(SL_SHA256_BYTES) + 1] = "";
+    struct sl_view expected_hex = sl_testimony_get_field(&fetch->file->content, "sha256");
+    char actual_hex[SL_HEX_LEN(SL_SHA256_BYTES) + 1] = "";
     uint8_t sum[SL_SHA256_BYTES];
 
-    if (f->reader != NULL) {
-        SL_TRY(sl_age_reader_finish(f->reader, &f->plain, err));
-        SL_TRY(give(f, sl_buf_view(&f->plain), err));
+    if (fetch->reader != NULL) {
+        SL_TRY(sl_age_reader_finish(fetch->reader, &fetch->plain, err));
+        SL_TRY(hash_and_write_plaintext(fetch, sl_buf_view(&fetch->plain), err));
     }
-    sl_sha256_now(f->hash, sum);
-    sl_hex_write((struct sl_view){ sum, sizeof sum }, have);
-    if (!sl_view_is(want, have))
+    sl_sha256_get_digest(fetch->hash, sum);
+    sl_hex_encode((struct sl_view){ sum, sizeof sum }, actual_hex);
+    if (!sl_view_is(expected_hex, actual_hex))
         return sl_fail(err, SL_E_REFUSED,
                        _("the file fetched from the keepers is refused: it is not the one that was "
                          "attached to the testimony"));
-    return f->to != NULL ? sl_bundle_end(f->to, err) : SL_OK;
+    return fetch->output != NULL ? sl_export_output_end_file(fetch->output, err) : SL_OK;
 }
 
-static sl_rc start(struct fetching *f, const struct sl_vault *v, struct sl_err *err)
+static sl_rc init_attachment_fetch(struct attachment_fetch *fetch, const struct sl_vault *v,
+                                   struct sl_err *err)
 {
-    const struct sl_age_unlock with = { f, unlock };
+    const struct sl_age_key_provider key_provider = { fetch, unlock_file_key };
 
-    SL_TRY(sl_sha256_new(&f->hash, err));
-    if (!is_sealed(f->file))
+    SL_TRY(sl_sha256_new(&fetch->hash, err));
+    if (!has_own_encryption(fetch->file))
         return SL_OK;
-    f->by = f->file->locker >= 0 ? v->locker_identities[f->file->locker] : v->person;
-    f->plain = sl_buf_upto(PLAIN_MAX);
-    return sl_age_reader_new(&with, &f->reader, err);
+    fetch->identity =
+        fetch->file->locker >= 0 ? v->locker_identities[fetch->file->locker] : v->person;
+    fetch->plain = sl_buf_upto(PLAIN_MAX);
+    return sl_age_reader_new(&key_provider, &fetch->reader, err);
 }
 
-static sl_rc fetch_from(struct sl_archive *a, const struct sl_told *file,
-                        const struct sl_roll *roll, struct sl_bundle *to, const char *name,
-                        struct sl_err *err)
+static sl_rc fetch_from_roll(struct sl_testimony_record *record,
+                             const struct sl_testimony_entry *file, const struct sl_roll *roll,
+                             struct sl_export_output *output, const char *name, struct sl_err *err)
 {
-    AUTO_FETCHING f = { .to = to, .name = name, .file = file };
-    char path[SL_STORY_NAME + 4];
+    AUTO_ATTACHMENT_FETCH fetch = { .output = output, .name = name, .file = file };
+    char path[SL_ATTACHMENT_NAME_TEXT + 4];
 
-    if (!sl_account_names(file, path))
+    if (!sl_testimony_attachment_name(file, path))
         return sl_fail(err, SL_E_BROKEN,
                        _("a file attached to this testimony has an invalid name"));
-    if (is_sealed(file))
+    if (has_own_encryption(file))
         memcpy(path + strlen(path), ".age", sizeof ".age");
-    SL_TRY(start(&f, a->open.vault, err));
-    const struct sl_restore_taker taker = { .who = &f, .begin = begin, .put = put };
-    const struct sl_restore_in in = { .os = a->journal->os,
-                                      .voice = &a->open.voice,
-                                      .vault = a->open.vault,
-                                      .journal = a->journal,
-                                      .roll = roll,
-                                      .path = sl_view_of(path),
-                                      .low_memory = a->open.low_memory };
-    struct sl_restored *done = calloc(1, sizeof *done); /* some 15 KiB */
-    SL_TRY(sl_have(done, err));
-    sl_rc rc = sl_restore_one(&in, &taker, done, err);
-    free(done);
+    SL_TRY(init_attachment_fetch(&fetch, record->prod.vault, err));
+    const struct sl_restore_sink sink = { .ctx = &fetch,
+                                          .begin = on_file_begin,
+                                          .put = on_file_bytes };
+    const struct sl_restore_args args = { .os = record->journal->os,
+                                          .reporter = &record->prod.reporter,
+                                          .vault = record->prod.vault,
+                                          .journal = record->journal,
+                                          .roll = roll,
+                                          .path = sl_view_of(path),
+                                          .low_memory = record->prod.low_memory };
+    struct sl_restored *result = calloc(1, sizeof *result); /* some 15 KiB */
+    SL_TRY(sl_check_alloc(result, err));
+    sl_rc rc = sl_restore_stream_file(&args, &sink, result, err);
+    free(result);
     if (rc == SL_OK)
-        rc = end(&f, err);
+        rc = finish_and_verify_hash(&fetch, err);
     return rc == SL_OK ? rc : sl_note(err, rc, _("fetching '%s'"), name);
 }
 
 /* Any key that writes can give a roll the same name. Of several, the one with the right file is
  * found first, because nothing can be taken back from a bundle. */
-sl_rc sl_account_fetch(struct sl_archive *a, const struct sl_told *file, struct sl_bundle *to,
-                       const char *name, struct sl_err *err)
+sl_rc sl_testimony_fetch_attachment(struct sl_testimony_record *record,
+                                    const struct sl_testimony_entry *file,
+                                    struct sl_export_output *output, const char *name,
+                                    struct sl_err *err)
 {
     struct sl_roll roll, next;
-    const bool there = sl_account_roll(a->journal, file, 0, &roll);
+    const bool found = sl_testimony_attachment_roll(record->journal, file, 0, &roll);
 
-    for (size_t nth = 1; there && sl_account_roll(a->journal, file, nth, &next) &&
-                         fetch_from(a, file, &roll, NULL, name, NULL) != SL_OK;
+    for (size_t nth = 1; found && sl_testimony_attachment_roll(record->journal, file, nth, &next) &&
+                         fetch_from_roll(record, file, &roll, NULL, name, NULL) != SL_OK;
          nth++)
         roll = next;
-    SL_TRY(sl_journal_sound(a->journal, err));
-    if (!there)
+    SL_TRY(sl_journal_status(record->journal, err));
+    if (!found)
         return sl_fail(err, SL_E_MISSING,
                        _("the attached file '%s' was not uploaded with its testimony, or is in a "
                          "locker that is locked here"),
                        name);
-    return fetch_from(a, file, &roll, to, name, err);
+    return fetch_from_roll(record, file, &roll, output, name, err);
 }
 
 /* Whoever could write the entry chose the name: it must stay one. */
-bool sl_account_names(const struct sl_told *file, char ret[SL_STORY_NAME])
+bool sl_testimony_attachment_name(const struct sl_testimony_entry *file,
+                                  char ret[SL_ATTACHMENT_NAME_TEXT])
 {
-    struct sl_view name = sl_telling_word(&file->says, "name");
+    struct sl_view name = sl_testimony_get_field(&file->content, "name");
 
-    if (name.len == 0 || name.len >= SL_STORY_NAME)
+    if (name.len == 0 || name.len >= SL_ATTACHMENT_NAME_TEXT)
         return false;
     memcpy(ret, name.at, name.len);
     ret[name.len] = '\0';

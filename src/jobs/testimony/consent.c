@@ -9,163 +9,179 @@
 
 #include "base/message.h"
 
-#define TURN_MAX (UINT64_MAX - 1) /* the largest that sl_view_number() reads */
+#define SEQUENCE_MAX (UINT64_MAX - 1) /* the largest that sl_view_number() reads */
 
-void sl_sortings_clear(struct sl_sortings *s)
+void sl_consent_reviews_clear(struct sl_consent_reviews *reviews)
 {
-    free(s->at);
-    *s = (struct sl_sortings){ 0 };
+    free(reviews->at);
+    *reviews = (struct sl_consent_reviews){ 0 };
 }
 
-uint64_t sl_turn_after(uint64_t turn)
+uint64_t sl_consent_next_sequence(uint64_t sequence)
 {
-    return turn < TURN_MAX ? turn + 1 : TURN_MAX;
+    return sequence < SEQUENCE_MAX ? sequence + 1 : SEQUENCE_MAX;
 }
 
 /* ---- one sorting ---- */
 
-static bool has(struct sl_view list, const char *word)
+static bool list_contains(struct sl_view list, const char *value)
 {
     while (list.len > 0)
-        if (sl_view_is(sl_view_until(&list, ','), word))
+        if (sl_view_is(sl_view_until(&list, ','), value))
             return true;
     return false;
 }
 
-static bool says(const struct sl_told *t, const char *name, const char *word)
+static bool field_contains(const struct sl_testimony_entry *item, const char *name,
+                           const char *value)
 {
-    return has(sl_telling_word(&t->says, name), word);
+    return list_contains(sl_testimony_get_field(&item->content, name), value);
 }
 
-static unsigned may_in(struct sl_view list)
+static unsigned parse_consent_list(struct sl_view list)
 {
-    return (has(list, "court") ? SL_MAY_COURT : 0u) | (has(list, "fund") ? SL_MAY_FUND : 0u) |
-           (has(list, "files") ? SL_MAY_FILES : 0u);
+    return (list_contains(list, "court") ? SL_CONSENT_COURT : 0u) |
+           (list_contains(list, "fund") ? SL_CONSENT_FUND : 0u) |
+           (list_contains(list, "files") ? SL_CONSENT_FILES : 0u);
 }
 
-unsigned sl_may_of(const char *list)
+unsigned sl_consent_parse(const char *list)
 {
-    return may_in(sl_view_of(list));
+    return parse_consent_list(sl_view_of(list));
 }
 
 /* TELL-15: its writer could not look up the text. */
-static bool is_limit(const struct sl_told *sorted)
+static bool is_withdrawal_by_prefix(const struct sl_testimony_entry *review)
 {
-    return sl_telling_word(&sorted->says, "prefix").len > 0;
+    return sl_testimony_get_field(&review->content, "prefix").len > 0;
 }
 
 /* DEED-32: an accepted review by an untrusted key replaces nothing, and allows nothing new. */
-static bool only_restricts(const struct sl_told *sorted)
+static bool can_only_restrict_consent(const struct sl_testimony_entry *review)
 {
-    return is_limit(sorted) || sorted->outcome == SL_ACCEPTED;
+    return is_withdrawal_by_prefix(review) || review->decision == SL_ACCEPTED;
 }
 
 /* Whoever has seized a kit can write texts: nothing is allowed of one that nobody has spoken about
  * with its author. */
-static unsigned allows(const struct sl_told *sorted)
+static unsigned get_allowed_consent(const struct sl_testimony_entry *review)
 {
-    if (!is_limit(sorted) && !says(sorted, "heard", "self") &&
-        !says(sorted, "heard", "colleague") && !says(sorted, "heard", "public"))
+    if (!is_withdrawal_by_prefix(review) && !field_contains(review, "heard", "self") &&
+        !field_contains(review, "heard", "colleague") && !field_contains(review, "heard", "public"))
         return 0;
-    return may_in(sl_telling_word(&sorted->says, "may"));
+    return parse_consent_list(sl_testimony_get_field(&review->content, "may"));
 }
 
 /* Whether or not its author is trusted. */
-static bool sorts(const struct sl_told *t, const struct sl_told *text)
+static bool is_review_of(const struct sl_testimony_entry *item,
+                         const struct sl_testimony_entry *text)
 {
-    if (!sl_view_is(t->what, "sorted") || t->entry->says->by.role == SL_ROLE_CAPTURE)
+    if (!sl_view_is(item->kind, "sorted") || item->entry->fields->author.role == SL_ROLE_CAPTURE)
         return false;
-    if (!is_limit(t))
-        return t->locker == text->locker && t->about.len == text->id.len &&
-               memcmp(t->about.at, text->id.at, text->id.len) == 0;
-    const struct sl_view prefix = sl_telling_word(&t->says, "prefix");
-    return (t->locker == text->locker || (t->locker < 0 && text->own_key)) &&
-           prefix.len >= SL_ID_DIGITS_LEAST && prefix.len <= text->id.len &&
+    if (!is_withdrawal_by_prefix(item))
+        return item->locker == text->locker && item->about.len == text->id.len &&
+               memcmp(item->about.at, text->id.at, text->id.len) == 0;
+    const struct sl_view prefix = sl_testimony_get_field(&item->content, "prefix");
+    return (item->locker == text->locker || (item->locker < 0 && text->has_own_key)) &&
+           prefix.len >= SL_ID_DIGITS_MIN && prefix.len <= text->id.len &&
            memcmp(prefix.at, text->id.at, prefix.len) == 0;
 }
 
 /* It names neither its text nor the sortings that it replaces. */
-static bool has_only_a_turn(const struct sl_sorting *s)
+static bool has_only_sequence_number(const struct sl_consent_review *review)
 {
-    return sl_telling_word(&s->told->says, "text").len == 0;
+    return sl_testimony_get_field(&review->item->content, "text").len == 0;
 }
 
 /* ---- which are current ---- */
 
-static int by_turn(const void *a, const void *b)
+static int compare_by_sequence(const void *a, const void *b)
 {
-    const struct sl_sorting *x = a, *y = b;
+    const struct sl_consent_review *x = a, *y = b;
 
-    if (x->turn != y->turn)
-        return x->turn < y->turn ? -1 : 1;
-    return memcmp(y->told->entry->says->hash, x->told->entry->says->hash, SL_SHA256_BYTES);
+    if (x->sequence != y->sequence)
+        return x->sequence < y->sequence ? -1 : 1;
+    return memcmp(y->item->entry->fields->hash, x->item->entry->fields->hash, SL_SHA256_BYTES);
 }
 
-static sl_rc collect(const struct sl_told_all *all, const struct sl_told *text,
-                     struct sl_sortings *ret, struct sl_err *err)
+static sl_rc collect_reviews(const struct sl_testimony_entries *entries,
+                             const struct sl_testimony_entry *text, struct sl_consent_reviews *ret,
+                             struct sl_err *err)
 {
-    for (const struct sl_told *t = all->at; t < all->at + all->count; t++) {
-        void *at = ret->at;
-        if ((t->entry->trust != SL_TRUST_YES && t->outcome != SL_ACCEPTED) || !sorts(t, text))
+    for (const struct sl_testimony_entry *item = entries->at; item < entries->at + entries->count;
+         item++) {
+        void *array = ret->at;
+        if ((item->entry->trust != SL_TRUST_YES && item->decision != SL_ACCEPTED) ||
+            !is_review_of(item, text))
             continue;
-        SL_TRY(sl_grow(&at, ret->count, &ret->room, sizeof *ret->at, err));
-        ret->at = at;
-        const uint64_t turn = sl_view_number(sl_telling_word(&t->says, "turn"));
+        SL_TRY(sl_array_grow(&array, ret->count, &ret->capacity, sizeof *ret->at, err));
+        ret->at = array;
+        const uint64_t sequence = sl_view_number(sl_testimony_get_field(&item->content, "turn"));
         ret->at[ret->count++] =
-            (struct sl_sorting){ .told = t, .turn = turn <= TURN_MAX ? turn : 0 };
+            (struct sl_consent_review){ .item = item,
+                                        .sequence = sequence <= SEQUENCE_MAX ? sequence : 0 };
     }
     if (ret->count > 0)
-        qsort(ret->at, ret->count, sizeof *ret->at, by_turn);
+        qsort(ret->at, ret->count, sizeof *ret->at, compare_by_sequence);
     return SL_OK;
 }
 
-static bool lists(struct sl_view after, const struct sl_sorting *s)
+static bool id_list_contains_review(struct sl_view after, const struct sl_consent_review *review)
 {
-    return after.len > 0 && memmem(after.at, after.len, s->told->id.at, s->told->id.len) != NULL;
+    return after.len > 0 &&
+           memmem(after.at, after.len, review->item->id.at, review->item->id.len) != NULL;
 }
 
 /* TELL-8 */
-static void replace_listed(struct sl_sortings *all, struct sl_sorting *s)
+static void replace_listed_reviews(struct sl_consent_reviews *reviews,
+                                   struct sl_consent_review *review)
 {
-    const struct sl_view after = sl_telling_word(&s->told->says, "after");
-    const unsigned may = allows(s->told);
+    const struct sl_view after = sl_testimony_get_field(&review->item->content, "after");
+    const unsigned consent = get_allowed_consent(review->item);
     uint64_t highest = 0;
 
-    s->withdraws = may == 0;
-    for (const struct sl_sorting *old = all->at; old < all->at + all->count; old++) {
-        if (old == s || !lists(after, old))
+    review->withdraws = consent == 0;
+    for (const struct sl_consent_review *old = reviews->at; old < reviews->at + reviews->count;
+         old++) {
+        if (old == review || !id_list_contains_review(after, old))
             continue;
-        const unsigned before = allows(old->told);
-        s->withdraws |= (before & ~may) != 0 || (old->withdraws && may == before);
-        highest = old->turn;
+        const unsigned old_consent = get_allowed_consent(old->item);
+        review->withdraws |=
+            (old_consent & ~consent) != 0 || (old->withdraws && consent == old_consent);
+        highest = old->sequence;
     }
-    s->in_turn = s->turn == sl_turn_after(highest);
-    for (struct sl_sorting *old = all->at; s->in_turn && old < all->at + all->count; old++)
-        old->replaced |= old != s && lists(after, old);
+    review->in_sequence = review->sequence == sl_consent_next_sequence(highest);
+    for (struct sl_consent_review *old = reviews->at;
+         review->in_sequence && old < reviews->at + reviews->count; old++)
+        old->replaced |= old != review && id_list_contains_review(after, old);
 }
 
 /* TELL-9. Nothing shows what its writer saw, so it does not undo a withdrawal that lists its own
  * predecessors. */
-static void replace_by_turn(struct sl_sortings *all, struct sl_sorting *s)
+static void replace_earlier_reviews(struct sl_consent_reviews *reviews,
+                                    struct sl_consent_review *review)
 {
-    s->in_turn = s->turn == 1;
-    for (const struct sl_sorting *old = all->at; old < s; old++)
-        s->in_turn |= old->in_turn && old->turn + 1 == s->turn;
-    for (struct sl_sorting *old = all->at; s->in_turn && old->turn < s->turn; old++)
+    review->in_sequence = review->sequence == 1;
+    for (const struct sl_consent_review *old = reviews->at; old < review; old++)
+        review->in_sequence |= old->in_sequence && old->sequence + 1 == review->sequence;
+    for (struct sl_consent_review *old = reviews->at;
+         review->in_sequence && old->sequence < review->sequence; old++)
         old->replaced |= !old->withdraws;
 }
 
-sl_rc sl_sortings_current(const struct sl_told_all *all, const struct sl_told *text,
-                          struct sl_sortings *ret, struct sl_err *err)
+sl_rc sl_consent_get_current_reviews(const struct sl_testimony_entries *entries,
+                                     const struct sl_testimony_entry *text,
+                                     struct sl_consent_reviews *ret, struct sl_err *err)
 {
     size_t current = 0;
 
-    SL_TRY(collect(all, text, ret, err));
-    for (struct sl_sorting *s = ret->at; s < ret->at + ret->count; s++) {
-        if (only_restricts(s->told))
-            s->withdraws = true;
+    SL_TRY(collect_reviews(entries, text, ret, err));
+    for (struct sl_consent_review *review = ret->at; review < ret->at + ret->count; review++) {
+        if (can_only_restrict_consent(review->item))
+            review->withdraws = true;
         else
-            (has_only_a_turn(s) ? replace_by_turn : replace_listed)(ret, s);
+            (has_only_sequence_number(review) ? replace_earlier_reviews
+                                              : replace_listed_reviews)(ret, review);
     }
     for (size_t i = 0; i < ret->count; i++)
         if (!ret->at[i].replaced)
@@ -178,80 +194,93 @@ sl_rc sl_sortings_current(const struct sl_told_all *all, const struct sl_told *t
 
 /* TELL-7: the writers of current sortings knew nothing of each other, and one may have heard the
  * author say no. */
-sl_rc sl_consent_fill(const struct sl_told_all *all, struct sl_account *a, struct sl_err *err)
+sl_rc sl_consent_apply_reviews(const struct sl_testimony_entries *entries,
+                               struct sl_testimony_item *testimony, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(sortings) current = { 0 };
-    const struct sl_sorting *shown = NULL;
-    unsigned may = SL_MAY_ALL;
-    bool all_name_it = true;
+    SL_AUTO_CLEAR(consent_reviews) current = { 0 };
+    const struct sl_consent_review *displayed = NULL;
+    unsigned consent = SL_CONSENT_ALL;
+    bool all_have_fingerprint = true;
 
-    SL_TRY(sl_sortings_current(all, a->told, &current, err));
-    a->sortings = current.count;
+    SL_TRY(sl_consent_get_current_reviews(entries, testimony->submission, &current, err));
+    testimony->review_count = current.count;
     for (size_t i = 0; i < current.count; i++) {
-        const struct sl_sorting *s = &current.at[i];
-        const bool names_it = says(s->told, "text", a->told->fingerprint);
-        const bool means_it =
-            names_it || has_only_a_turn(s) || says(s->told, "text", SL_SORTED_EVERY_TEXT);
-        all_name_it &= names_it;
-        may &= means_it ? allows(s->told) : 0; /* TELL-10 */
-        a->withdrawn |= s->withdraws;
-        if (means_it && !only_restricts(s->told) &&
-            (shown == NULL || s->in_turn || !shown->in_turn))
-            shown = s;
+        const struct sl_consent_review *review = &current.at[i];
+        const bool has_fingerprint =
+            field_contains(review->item, "text", testimony->submission->fingerprint);
+        const bool applies = has_fingerprint || has_only_sequence_number(review) ||
+                             field_contains(review->item, "text", SL_CONSENT_EVERY_TEXT);
+        all_have_fingerprint &= has_fingerprint;
+        consent &= applies ? get_allowed_consent(review->item) : 0; /* TELL-10 */
+        testimony->withdrawn |= review->withdraws;
+        if (applies && !can_only_restrict_consent(review->item) &&
+            (displayed == NULL || review->in_sequence || !displayed->in_sequence))
+            displayed = review;
     }
-    if (shown == NULL)
+    if (displayed == NULL)
         return SL_OK;
-    a->sorted = shown->told;
-    a->may = may;
-    a->parted = may != allows(shown->told);
-    a->twice &= !all_name_it;
+    testimony->review = displayed->item;
+    testimony->consent = consent;
+    testimony->reviews_conflict = consent != get_allowed_consent(displayed->item);
+    testimony->duplicate_id &= !all_have_fingerprint;
     return SL_OK;
 }
 
 /* A repeated withdrawal is one, too: the first may not have reached enough keepers. */
-bool sl_consent_withdraws(const struct sl_account *a, unsigned may)
+bool sl_consent_is_withdrawal(const struct sl_testimony_item *testimony, unsigned consent)
 {
-    return may == 0 || (a->may & ~may) != 0 || (a->withdrawn && may == a->may);
+    return consent == 0 || (testimony->consent & ~consent) != 0 ||
+           (testimony->withdrawn && consent == testimony->consent);
 }
 
 /* ---- withdrawals by revoked and unknown keys (DEED-32) ---- */
 
 /* A colleague may have reviewed the testimony again while this review was still trusted. */
-static bool is_superseded(const struct sl_told_all *all, const struct sl_told *text,
-                          const struct sl_told *review)
+static bool is_superseded(const struct sl_testimony_entries *entries,
+                          const struct sl_testimony_entry *text,
+                          const struct sl_testimony_entry *review)
 {
-    for (const struct sl_told *t = all->at; t < all->at + all->count; t++)
-        if (t->entry->trust == SL_TRUST_YES && sorts(t, text) &&
-            lists(sl_telling_word(&t->says, "after"), &(struct sl_sorting){ .told = review }))
+    for (const struct sl_testimony_entry *item = entries->at; item < entries->at + entries->count;
+         item++)
+        if (item->entry->trust == SL_TRUST_YES && is_review_of(item, text) &&
+            id_list_contains_review(sl_testimony_get_field(&item->content, "after"),
+                                    &(struct sl_consent_review){ .item = review }))
             return true;
     return false;
 }
 
-static const struct sl_told *find_withdrawal(const struct sl_told_all *all,
-                                             const struct sl_account *a, unsigned may,
-                                             enum sl_outcome outcome)
+static const struct sl_testimony_entry *
+find_untrusted_withdrawal(const struct sl_testimony_entries *entries,
+                          const struct sl_testimony_item *testimony, unsigned consent,
+                          enum sl_decision_outcome decision)
 {
-    for (const struct sl_told *t = all->at; t < all->at + all->count; t++)
-        if (sl_decision_applies(t->entry) && t->outcome == outcome && sorts(t, a->told) &&
-            (a->may & may & ~allows(t)) != 0 && !is_superseded(all, a->told, t))
-            return t;
+    for (const struct sl_testimony_entry *item = entries->at; item < entries->at + entries->count;
+         item++)
+        if (sl_decision_is_applicable(item->entry) && item->decision == decision &&
+            is_review_of(item, testimony->submission) &&
+            (testimony->consent & consent & ~get_allowed_consent(item)) != 0 &&
+            !is_superseded(entries, testimony->submission, item))
+            return item;
     return NULL;
 }
 
-static const char *writer_of(const struct sl_told *t)
+static const char *get_author_name(const struct sl_testimony_entry *item)
 {
-    return t->entry->says->by.role != 0 ? t->entry->says->by.alias : _("unknown key");
+    return item->entry->fields->author.role != 0 ? item->entry->fields->author.alias
+                                                 : _("unknown key");
 }
 
-sl_rc sl_consent_decided(const struct sl_told_all *all, const struct sl_account *a, unsigned may,
-                         struct sl_err *err)
+sl_rc sl_consent_check_undecided(const struct sl_testimony_entries *entries,
+                                 const struct sl_testimony_item *testimony, unsigned consent,
+                                 struct sl_err *err)
 {
-    const struct sl_told *t = find_withdrawal(all, a, may, SL_UNDECIDED);
+    const struct sl_testimony_entry *item =
+        find_untrusted_withdrawal(entries, testimony, consent, SL_UNDECIDED);
     char id[SL_DECISION_ID_DIGITS + 1];
 
-    if (t == NULL)
+    if (item == NULL)
         return SL_OK;
-    sl_decision_id(t->entry->says->hash, id);
+    sl_decision_format_id(item->entry->fields->hash, id);
     return sl_fail_kind(
         err,
         sl_fail(err, SL_E_REFUSED,
@@ -260,18 +289,22 @@ sl_rc sl_consent_decided(const struct sl_told_all *all, const struct sl_account 
                   "  ask the witness; if the withdrawal is true, the administrator runs: safelight "
                   "kit believe %s\n"
                   "  if a thief wrote it, add --reject, or --reject-all for all work of that key"),
-                (const char *)a->told->id.at, sl_show(writer_of(t)).text, id),
+                (const char *)testimony->submission->id.at,
+                sl_printable(get_author_name(item)).text, id),
         "undecided");
 }
 
-void sl_consent_warn(struct sl *sl, const struct sl_told_all *all, const struct sl_account *a)
+void sl_consent_warn_if_rejected(struct sl *sl, const struct sl_testimony_entries *entries,
+                                 const struct sl_testimony_item *testimony)
 {
-    const struct sl_told *t = find_withdrawal(all, a, SL_MAY_ALL, SL_REJECTED);
+    const struct sl_testimony_entry *item =
+        find_untrusted_withdrawal(entries, testimony, SL_CONSENT_ALL, SL_REJECTED);
 
-    if (t != NULL)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("'%s' withdrew consent for testimony %.12s, but this does not count because "
-                  "their key is revoked\n"
-                  "  ask the author before you pass this testimony on"),
-                sl_show(writer_of(t)).text, (const char *)a->told->id.at);
+    if (item != NULL)
+        sl_log(sl, SL_SAY_WARNING,
+               _("'%s' withdrew consent for testimony %.12s, but this does not count because "
+                 "their key is revoked\n"
+                 "  ask the author before you pass this testimony on"),
+               sl_printable(get_author_name(item)).text,
+               (const char *)testimony->submission->id.at);
 }

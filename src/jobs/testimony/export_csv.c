@@ -12,128 +12,131 @@
 #include "format/field_writer.h"
 #include "testimony/export_views.h"
 
-#define MARK "\xef\xbb\xbf"
-#define COLUMNS                                                                                    \
+#define UTF8_BOM "\xef\xbb\xbf"
+#define HEADER_ROW                                                                                 \
     "number,date,until,solar_hijri,act,code,who,text,adds_to,files,sha256,dated,title,summary\r\n"
 
-static void put(struct sl_pen *p, const char *text)
+static void put_raw(struct sl_writer *writer, const char *text)
 {
-    sl_pen_view(p, sl_view_of(text));
+    sl_writer_view(writer, sl_view_of(text));
 }
 
 /* In ASCII and in the wide letters that spreadsheets take for the same. */
-static bool is_formula(const char *text)
+static bool starts_like_formula(const char *text)
 {
-    static const char *const begins[] = {
+    static const char *const prefixes[] = {
         "=", "+", "-", "@", "\xef\xbc\x9d", "\xef\xbc\x8b", "\xef\xbc\x8d", "\xef\xbc\xa0"
     };
 
     text += strspn(text, " \n");
-    for (size_t i = 0; i < sizeof begins / sizeof *begins; i++)
-        if (strncmp(text, begins[i], strlen(begins[i])) == 0)
+    for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
+        if (strncmp(text, prefixes[i], strlen(prefixes[i])) == 0)
             return true;
     return false;
 }
 
-static void put_escaped(struct sl_pen *p, const char *text, enum sl_csv_kind kind)
+static void put_escaped(struct sl_writer *writer, const char *text, enum sl_csv_kind kind)
 {
-    if (p->rc == SL_OK)
-        p->rc = sl_csv_put(p->out, sl_view_of(text), kind, p->err);
+    if (writer->rc == SL_OK)
+        writer->rc = sl_csv_append_escaped(writer->out, sl_view_of(text), kind, writer->err);
 }
 
-static void put_quoted(struct sl_pen *p, const char *text, enum sl_csv_kind kind)
+static void put_quoted(struct sl_writer *writer, const char *text, enum sl_csv_kind kind)
 {
-    put(p, is_formula(text) ? "\" " : "\"");
-    put_escaped(p, text, kind);
-    put(p, "\"");
+    put_raw(writer, starts_like_formula(text) ? "\" " : "\"");
+    put_escaped(writer, text, kind);
+    put_raw(writer, "\"");
 }
 
-static void put_cell(struct sl_pen *p, const char *text)
+static void put_cell(struct sl_writer *writer, const char *text)
 {
-    put_quoted(p, text, SL_CSV_NAME);
-    put(p, ",");
+    put_quoted(writer, text, SL_CSV_NAME);
+    put_raw(writer, ",");
 }
 
-static void put_number(struct sl_pen *p, unsigned number)
+static void put_number_unless_zero(struct sl_writer *writer, unsigned number)
 {
     char text[12] = "";
 
     if (number > 0)
         (void)snprintf(text, sizeof text, "%u", number);
-    put(p, text);
+    put_raw(writer, text);
 }
 
-static void put_files(struct sl_pen *p, const struct sl_sheets *s, unsigned number)
+static void put_attachment_cells(struct sl_writer *writer, const struct sl_export_views *views,
+                                 unsigned number)
 {
-    const struct sl_record_line *line = s->items[number - 1].line;
+    const struct sl_record_line *line = views->items[number - 1].line;
     char text[64];
 
-    put(p, "\"");
+    put_raw(writer, "\"");
     for (size_t i = 0; i < line->file_count; i++) {
         (void)snprintf(text, sizeof text, "%s%s%u/%.32s", i > 0 ? "|" : "",
-                       SL_SHEET_FILES(s->court), number, line->files[i].name);
-        put_escaped(p, text, SL_CSV_NAME);
+                       SL_EXPORT_FILES_PREFIX(views->for_court), number, line->files[i].name);
+        put_escaped(writer, text, SL_CSV_NAME);
     }
-    put(p, "\",\"");
-    for (size_t i = 0; s->court && i < line->file_count; i++) {
-        put(p, i > 0 ? "|" : "");
-        put_escaped(p, line->files[i].sha256, SL_CSV_NAME);
+    put_raw(writer, "\",\"");
+    for (size_t i = 0; views->for_court && i < line->file_count; i++) {
+        put_raw(writer, i > 0 ? "|" : "");
+        put_escaped(writer, line->files[i].sha256, SL_CSV_NAME);
     }
-    put(p, "\"");
+    put_raw(writer, "\"");
 }
 
 /* Uwazi refuses a row without a title, so a text that has neither act nor date gets one, too. */
-static void put_title(struct sl_pen *p, unsigned number, const char *act, const char *date)
+static void put_title_cell(struct sl_writer *writer, unsigned number, const char *act,
+                           const char *date)
 {
-    put(p, "\"");
-    put_number(p, number);
-    put(p, ". ");
-    put_escaped(p, act[0] != '\0' ? act : _("What happened"), SL_CSV_NAME);
-    put(p, date[0] != '\0' ? " - " : "");
-    put_escaped(p, date, SL_CSV_NAME);
-    put(p, "\",");
+    put_raw(writer, "\"");
+    put_number_unless_zero(writer, number);
+    put_raw(writer, ". ");
+    put_escaped(writer, act[0] != '\0' ? act : _("What happened"), SL_CSV_NAME);
+    put_raw(writer, date[0] != '\0' ? " - " : "");
+    put_escaped(writer, date, SL_CSV_NAME);
+    put_raw(writer, "\",");
 }
 
-static void put_dates(struct sl_pen *p, const struct sl_sheet_item *item)
+static void put_timestamp_dates(struct sl_writer *writer, const struct sl_export_view_item *item)
 {
-    put(p, item->dated);
-    if (item->unchecked[0] == '\0')
+    put_raw(writer, item->verified_day);
+    if (item->unverified_day[0] == '\0')
         return;
-    put(p, item->dated[0] != '\0' ? " (not checked: " : "(not checked: ");
-    put(p, item->unchecked);
-    put(p, ")");
+    put_raw(writer, item->verified_day[0] != '\0' ? " (not checked: " : "(not checked: ");
+    put_raw(writer, item->unverified_day);
+    put_raw(writer, ")");
 }
 
-sl_rc sl_sheet_table(const struct sl_sheets *s, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_export_view_write_csv(const struct sl_export_views *views, struct sl_buf *out,
+                               struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
     char solar[SL_RECORD_DAY];
 
-    put(&p, MARK COLUMNS);
-    for (size_t i = 0; i < s->count; i++) {
-        const struct sl_record_line *line = s->items[i].line;
+    put_raw(&writer, UTF8_BOM HEADER_ROW);
+    for (size_t i = 0; i < views->count; i++) {
+        const struct sl_record_line *line = views->items[i].line;
         const char *code = "";
-        const char *act = sl_sheet_act(line->as.act, &code);
+        const char *act = sl_export_view_describe_abuse(line->as.act, &code);
         sl_record_solar(line->as.date, solar);
-        put_number(&p, (unsigned)i + 1);
-        put(&p, ",");
-        put_cell(&p, line->as.date);
-        put_cell(&p, line->as.until);
-        put_cell(&p, solar);
-        put_cell(&p, act);
-        put_cell(&p, code);
-        put_cell(&p, line->as.who);
-        put_quoted(&p, s->court ? line->text : line->as.summary, SL_CSV_PROSE);
-        put(&p, ",");
-        put_number(&p, s->items[i].adds_to);
-        put(&p, ",");
-        put_files(&p, s, (unsigned)i + 1);
-        put(&p, ",");
-        put_dates(&p, &s->items[i]);
-        put(&p, ",");
-        put_title(&p, (unsigned)i + 1, act, line->as.date);
-        put_quoted(&p, line->as.summary, SL_CSV_PROSE);
-        put(&p, "\r\n");
+        put_number_unless_zero(&writer, (unsigned)i + 1);
+        put_raw(&writer, ",");
+        put_cell(&writer, line->as.date);
+        put_cell(&writer, line->as.until);
+        put_cell(&writer, solar);
+        put_cell(&writer, act);
+        put_cell(&writer, code);
+        put_cell(&writer, line->as.who);
+        put_quoted(&writer, views->for_court ? line->text : line->as.summary, SL_CSV_PROSE);
+        put_raw(&writer, ",");
+        put_number_unless_zero(&writer, views->items[i].adds_to);
+        put_raw(&writer, ",");
+        put_attachment_cells(&writer, views, (unsigned)i + 1);
+        put_raw(&writer, ",");
+        put_timestamp_dates(&writer, &views->items[i]);
+        put_raw(&writer, ",");
+        put_title_cell(&writer, (unsigned)i + 1, act, line->as.date);
+        put_quoted(&writer, line->as.summary, SL_CSV_PROSE);
+        put_raw(&writer, "\r\n");
     }
-    return sl_pen_done(&p);
+    return sl_writer_finish(&writer);
 }

@@ -11,7 +11,7 @@
 #include "format/field_writer.h"
 #include "testimony/export_views.h"
 
-static const char HEAD[] =
+static const char HTML_HEAD[] =
     "<!doctype html>\n<html><head><meta charset=\"utf-8\">\n"
     "<meta name=\"viewport\" content=\"width=device-width\">\n"
     "<meta name=\"referrer\" content=\"no-referrer\">\n<style>\n"
@@ -21,148 +21,153 @@ static const char HEAD[] =
     "img{max-width:100%;max-height:24em}small{word-break:break-all;color:#444}\n"
     "</style>\n";
 
-const char *sl_sheet_act(const char *word, const char **code)
+const char *sl_export_view_describe_abuse(const char *act_name, const char **code)
 {
     struct sl_record_act act;
 
     for (size_t i = 0; sl_record_act_at(i, &act); i++) {
-        if (strcmp(act.word, word) != 0)
+        if (strcmp(act.word, act_name) != 0)
             continue;
         *code = act.code;
         return act.says;
     }
-    return word;
+    return act_name;
 }
 
-static void put(struct sl_pen *p, const char *text)
+static void put_raw(struct sl_writer *writer, const char *text)
 {
-    sl_pen_view(p, sl_view_of(text));
+    sl_writer_view(writer, sl_view_of(text));
 }
 
-static void put_safe(struct sl_pen *p, const char *text)
+static void put_escaped(struct sl_writer *writer, const char *text)
 {
     for (; *text != '\0'; text++) {
-        const char *as = *text == '<'   ? "&lt;"
-                         : *text == '&' ? "&amp;"
-                         : *text == '"' ? "&quot;"
-                                        : "";
-        if (as[0] != '\0')
-            put(p, as);
+        const char *entity = *text == '<'   ? "&lt;"
+                             : *text == '&' ? "&amp;"
+                             : *text == '"' ? "&quot;"
+                                            : "";
+        if (entity[0] != '\0')
+            put_raw(writer, entity);
         else
-            sl_pen_u8(p, (uint8_t)*text);
+            sl_writer_u8(writer, (uint8_t)*text);
     }
 }
 
-static void put_line(struct sl_pen *p, const char *text)
+static void put_paragraph(struct sl_writer *writer, const char *text)
 {
     if (text[0] == '\0')
         return;
-    put(p, "<p dir=\"auto\">");
-    put_safe(p, text);
-    put(p, "</p>\n");
+    put_raw(writer, "<p dir=\"auto\">");
+    put_escaped(writer, text);
+    put_raw(writer, "</p>\n");
 }
 
-static void put_days(struct sl_pen *p, const struct sl_record_sorted *as)
+static void put_event_dates(struct sl_writer *writer, const struct sl_record_sorted *review)
 {
     char solar[SL_RECORD_DAY], text[80];
 
-    if (as->date[0] == '\0')
+    if (review->date[0] == '\0')
         return;
-    sl_record_solar(as->date, solar);
-    (void)snprintf(text, sizeof text, "%s%s%s (%s)", as->date, as->until[0] != '\0' ? " - " : "",
-                   as->until, solar);
-    put_line(p, text);
+    sl_record_solar(review->date, solar);
+    (void)snprintf(text, sizeof text, "%s%s%s (%s)", review->date,
+                   review->until[0] != '\0' ? " - " : "", review->until, solar);
+    put_paragraph(writer, text);
 }
 
-static bool is_picture(const char *name)
+static bool has_image_extension(const char *name)
 {
-    static const char *const endings[] = { ".jpg", ".jpeg", ".png", ".webp", ".gif" };
+    static const char *const extensions[] = { ".jpg", ".jpeg", ".png", ".webp", ".gif" };
     size_t len = strlen(name);
 
-    for (size_t i = 0; i < sizeof endings / sizeof *endings; i++)
-        if (len > strlen(endings[i]) && strcmp(name + len - strlen(endings[i]), endings[i]) == 0)
+    for (size_t i = 0; i < sizeof extensions / sizeof *extensions; i++)
+        if (len > strlen(extensions[i]) &&
+            strcmp(name + len - strlen(extensions[i]), extensions[i]) == 0)
             return true;
     return false;
 }
 
-static void put_files(struct sl_pen *p, const struct sl_sheets *s, unsigned number)
+static void put_attachment_links(struct sl_writer *writer, const struct sl_export_views *views,
+                                 unsigned number)
 {
-    const struct sl_record_line *line = s->items[number - 1].line;
+    const struct sl_record_line *line = views->items[number - 1].line;
     char path[64];
 
     for (size_t i = 0; i < line->file_count; i++) {
         const struct sl_record_file *f = &line->files[i];
-        (void)snprintf(path, sizeof path, "%s%u/%.32s", SL_SHEET_FILES(s->court), number, f->name);
-        put(p, "<p><a href=\"");
-        put_safe(p, path);
-        put(p, "\">");
-        put_safe(p, path);
-        put(p, "</a> ");
-        put(p, sl_amount_of(f->bytes).text);
-        put(p, s->court ? "<br><small>SHA-256 " : "<small>");
-        put_safe(p, f->sha256);
-        put(p, "</small></p>\n");
-        if (!is_picture(f->name))
+        (void)snprintf(path, sizeof path, "%s%u/%.32s", SL_EXPORT_FILES_PREFIX(views->for_court),
+                       number, f->name);
+        put_raw(writer, "<p><a href=\"");
+        put_escaped(writer, path);
+        put_raw(writer, "\">");
+        put_escaped(writer, path);
+        put_raw(writer, "</a> ");
+        put_raw(writer, sl_amount_format(f->bytes).text);
+        put_raw(writer, views->for_court ? "<br><small>SHA-256 " : "<small>");
+        put_escaped(writer, f->sha256);
+        put_raw(writer, "</small></p>\n");
+        if (!has_image_extension(f->name))
             continue;
-        put(p, "<img alt=\"\" src=\"");
-        put_safe(p, path);
-        put(p, "\">\n");
+        put_raw(writer, "<img alt=\"\" src=\"");
+        put_escaped(writer, path);
+        put_raw(writer, "\">\n");
     }
 }
 
 /* A lawyer may not read the author's language. The labels keep the summary from being taken for
  * testimony. */
-static void put_summary(struct sl_pen *p, const struct sl_record_line *line)
+static void put_summary(struct sl_writer *writer, const struct sl_record_line *line)
 {
     if (line->as.summary[0] == '\0')
         return;
-    put_line(p, _("Summary by the person who reviewed this testimony:"));
-    put(p, "<div class=\"text\">");
-    put_line(p, line->as.summary);
-    put(p, "</div>\n");
+    put_paragraph(writer, _("Summary by the person who reviewed this testimony:"));
+    put_raw(writer, "<div class=\"text\">");
+    put_paragraph(writer, line->as.summary);
+    put_raw(writer, "</div>\n");
     if (line->text[0] != '\0')
-        put_line(p, _("In the author's own words:"));
+        put_paragraph(writer, _("In the author's own words:"));
 }
 
-static void put_item(struct sl_pen *p, const struct sl_sheets *s, size_t i)
+static void put_testimony_section(struct sl_writer *writer, const struct sl_export_views *views,
+                                  size_t i)
 {
-    const struct sl_record_line *line = s->items[i].line;
+    const struct sl_record_line *line = views->items[i].line;
     const char *code = "";
     char text[320];
 
     (void)snprintf(text, sizeof text, "<section><h2>%zu. ", i + 1);
-    put(p, text);
-    put_safe(p, sl_sheet_act(line->as.act, &code));
-    put(p, "</h2>\n");
-    put_days(p, &line->as);
-    put_line(p, line->as.who);
-    if (s->items[i].adds_to > 0) {
+    put_raw(writer, text);
+    put_escaped(writer, sl_export_view_describe_abuse(line->as.act, &code));
+    put_raw(writer, "</h2>\n");
+    put_event_dates(writer, &line->as);
+    put_paragraph(writer, line->as.who);
+    if (views->items[i].adds_to > 0) {
         (void)snprintf(text, sizeof text, _("This testimony adds to testimony number %u."),
-                       s->items[i].adds_to);
-        put_line(p, text);
+                       views->items[i].adds_to);
+        put_paragraph(writer, text);
     }
-    if (s->items[i].amended)
-        put_line(p, _("There is a later addition or correction to this text. It has not been "
-                      "reviewed yet, and is not shown here."));
-    if (s->court)
-        put_summary(p, line);
-    put(p, "<div class=\"text\">");
-    put_line(p, s->court ? line->text : line->as.summary);
-    put(p, "</div>\n");
-    put_files(p, s, (unsigned)i + 1);
-    if (s->items[i].unchecked[0] != '\0') {
+    if (views->items[i].amended)
+        put_paragraph(writer,
+                      _("There is a later addition or correction to this text. It has not been "
+                        "reviewed yet, and is not shown here."));
+    if (views->for_court)
+        put_summary(writer, line);
+    put_raw(writer, "<div class=\"text\">");
+    put_paragraph(writer, views->for_court ? line->text : line->as.summary);
+    put_raw(writer, "</div>\n");
+    put_attachment_links(writer, views, (unsigned)i + 1);
+    if (views->items[i].unverified_day[0] != '\0') {
         (void)snprintf(text, sizeof text,
                        _("The date %s could not be checked: a root certificate was not trusted."),
-                       s->items[i].unchecked);
-        put_line(p, text);
+                       views->items[i].unverified_day);
+        put_paragraph(writer, text);
     }
-    if (s->items[i].dated[0] != '\0') {
+    if (views->items[i].verified_day[0] != '\0') {
         (void)snprintf(text, sizeof text,
                        _("Two timestamp authorities certify that this testimony existed by %s."),
-                       s->items[i].dated);
-        put_line(p, text);
+                       views->items[i].verified_day);
+        put_paragraph(writer, text);
     }
-    put(p, "</section>\n");
+    put_raw(writer, "</section>\n");
 }
 
 static const char *incomplete_notice(void)
@@ -171,37 +176,43 @@ static const char *incomplete_notice(void)
              "have withdrawn consent, or corrected a text. Ask the sender before you use it.");
 }
 
-sl_rc sl_sheet_incomplete(const struct sl_sheets *s, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_export_view_write_notice(const struct sl_export_views *views, struct sl_buf *out,
+                                  struct sl_err *err)
 {
-    (void)s;
+    (void)views;
     SL_TRY(sl_buf_put(out, sl_view_of(incomplete_notice()), err));
     return sl_buf_put(out, sl_view_of("\n"), err);
 }
 
-sl_rc sl_sheet_page(const struct sl_sheets *s, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_export_view_write_html(const struct sl_export_views *views, struct sl_buf *out,
+                                struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
-    bool dated = false;
+    struct sl_writer writer = sl_writer_to(out, err);
+    bool any_timestamp = false;
 
-    put(&p, HEAD);
-    put(&p, "<title>");
-    put_safe(&p, _("What happened"));
-    put(&p, "</title></head><body>\n<h1>");
-    put_safe(&p, _("What happened"));
-    put(&p, "</h1>\n");
-    put_line(&p, s->incomplete ? incomplete_notice() : "");
-    put_line(&p, s->court ? _("These are the witnesses' own words. Names are aliases. Dates are "
-                              "given in two calendars.")
-                          : _("These are summaries, shown with the consent of the people that they "
-                              "are about. Names are aliases. Dates are given in two calendars."));
-    for (size_t i = 0; i < s->count; i++) {
-        put_item(&p, s, i);
-        dated |= s->items[i].dated[0] != '\0' || s->items[i].unchecked[0] != '\0';
+    put_raw(&writer, HTML_HEAD);
+    put_raw(&writer, "<title>");
+    put_escaped(&writer, _("What happened"));
+    put_raw(&writer, "</title></head><body>\n<h1>");
+    put_escaped(&writer, _("What happened"));
+    put_raw(&writer, "</h1>\n");
+    put_paragraph(&writer, views->incomplete ? incomplete_notice() : "");
+    put_paragraph(&writer,
+                  views->for_court
+                      ? _("These are the witnesses' own words. Names are aliases. Dates are "
+                          "given in two calendars.")
+                      : _("These are summaries, shown with the consent of the people that they "
+                          "are about. Names are aliases. Dates are given in two calendars."));
+    for (size_t i = 0; i < views->count; i++) {
+        put_testimony_section(&writer, views, i);
+        any_timestamp |=
+            views->items[i].verified_day[0] != '\0' || views->items[i].unverified_day[0] != '\0';
     }
-    if (dated)
-        put_line(&p, _("This page is not proof. To verify the files next to it, run check.sh. A "
-                       "timestamp proves that a text existed by that date. It does not prove that "
-                       "the text is true, or that no other text was written."));
-    put(&p, "</body></html>\n");
-    return sl_pen_done(&p);
+    if (any_timestamp)
+        put_paragraph(&writer,
+                      _("This page is not proof. To verify the files next to it, run check.sh. A "
+                        "timestamp proves that a text existed by that date. It does not prove that "
+                        "the text is true, or that no other text was written."));
+    put_raw(&writer, "</body></html>\n");
+    return sl_writer_finish(&writer);
 }

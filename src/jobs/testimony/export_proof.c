@@ -14,198 +14,217 @@
 #include "base/message.h"
 #include "testimony/export_views.h"
 
-sl_rc sl_proofs_begin(struct sl_archive *a, struct sl_bundle *to, bool entries,
-                      struct sl_proofs *ret, struct sl_err *err)
+sl_rc sl_export_proofs_init(struct sl_testimony_record *record, struct sl_export_output *output,
+                            bool allow_entries, struct sl_export_proofs *ret, struct sl_err *err)
 {
-    *ret = (struct sl_proofs){ .archive = a, .to = to, .entries = entries };
-    ret->pages = calloc(a->dates.count + 1, sizeof(void *));
-    return sl_have(ret->pages, err);
+    *ret = (struct sl_export_proofs){ .record = record,
+                                      .output = output,
+                                      .allow_entries = allow_entries };
+    ret->pages = calloc(record->timestamps.count + 1, sizeof(void *));
+    return sl_check_alloc(ret->pages, err);
 }
 
-void sl_proofs_clear(struct sl_proofs *p)
+void sl_export_proofs_clear(struct sl_export_proofs *proofs)
 {
-    free(p->pages);
-    free(p->at);
-    *p = (struct sl_proofs){ 0 };
+    free(proofs->pages);
+    free(proofs->at);
+    *proofs = (struct sl_export_proofs){ 0 };
 }
 
-static sl_rc write_body(struct sl_proofs *p, const struct sl_told *t, const struct sl_told_lines *l,
-                        const char *name, struct sl_err *err)
+static sl_rc write_body_proof(struct sl_export_proofs *proofs,
+                              const struct sl_testimony_entry *item,
+                              const struct sl_timestamps_hashes *hashes, const char *name,
+                              struct sl_err *err)
 {
     SL_AUTO_WIPED bytes = { 0 };
-    char path[SL_STORY_NAME + 32];
+    char path[SL_ATTACHMENT_NAME_TEXT + 32];
 
-    SL_TRY(sl_wiped_new(sizeof l->salt + t->body.len, &bytes, err));
-    SL_TRY(sl_buf_put(&bytes, (struct sl_view){ l->salt, sizeof l->salt }, err));
-    SL_TRY(sl_buf_put(&bytes, sl_buf_view(&t->body), err));
+    SL_TRY(sl_testimony_wiped_buf_new(sizeof hashes->text_salt + item->body.len, &bytes, err));
+    SL_TRY(
+        sl_buf_put(&bytes, (struct sl_view){ hashes->text_salt, sizeof hashes->text_salt }, err));
+    SL_TRY(sl_buf_put(&bytes, sl_buf_view(&item->body), err));
     (void)snprintf(path, sizeof path, "%s.bin", name);
-    return sl_bundle_file(p->to, path, sl_buf_view(&bytes), err);
+    return sl_export_output_add_file(proofs->output, path, sl_buf_view(&bytes), err);
 }
 
-struct whole { /* an entry again, which explains its session: all of it is wiped */
+struct decrypted_entry { /* an entry again, which explains its session: all of it is wiped */
     struct sl_buf plain, salted;
-    struct sl_slip slip;
+    struct sl_stored_entry stored;
     struct sl_entry_record record;
     struct sl_session session;
 };
 
-static void whole_clear(struct whole *w)
+static void decrypted_entry_clear(struct decrypted_entry *full)
 {
-    sl_wiped_clear(&w->plain);
-    sl_wiped_clear(&w->salted);
-    sl_wipe(w, sizeof *w);
+    sl_testimony_wiped_buf_clear(&full->plain);
+    sl_testimony_wiped_buf_clear(&full->salted);
+    sl_wipe(full, sizeof *full);
 }
-#define AUTO_WHOLE __attribute__((cleanup(whole_clear))) struct whole
+#define AUTO_DECRYPTED_ENTRY __attribute__((cleanup(decrypted_entry_clear))) struct decrypted_entry
 
-static sl_rc write_entry(struct sl_proofs *p, const struct sl_told *t,
-                         const struct sl_told_lines *l, const char *name, struct sl_err *err)
+static sl_rc write_entry_proof(struct sl_export_proofs *proofs,
+                               const struct sl_testimony_entry *item,
+                               const struct sl_timestamps_hashes *hashes, const char *name,
+                               struct sl_err *err)
 {
-    struct sl_vault *v = p->archive->open.vault;
-    struct sl_age_identity *by = t->locker >= 0 ? v->locker_identities[t->locker] : v->person;
+    struct sl_vault *v = proofs->record->prod.vault;
+    struct sl_age_identity *identity =
+        item->locker >= 0 ? v->locker_identities[item->locker] : v->person;
     SL_AUTO_WIPED bytes = { 0 };
-    AUTO_WHOLE w = { 0 };
-    char path[SL_STORY_NAME + 32];
+    AUTO_DECRYPTED_ENTRY full = { 0 };
+    char path[SL_ATTACHMENT_NAME_TEXT + 32];
 
-    SL_TRY(sl_wiped_new(SL_SLIP_BYTES, &w.plain, err));
-    SL_TRY(sl_wiped_new(SL_SLIP_BYTES, &w.salted, err));
-    SL_TRY(sl_journal_whole(p->archive->journal, t->entry, &w.plain, &w.slip, &w.record, &w.session,
-                            err));
-    SL_TRY(sl_age_open(w.slip.body, &by, 1, &w.salted, err));
-    SL_TRY(sl_wiped_new((size_t)2 * SL_SALT_BYTES + SL_ENTRY_RECORD_BYTES + SL_SIGNATURE_BYTES,
-                        &bytes, err));
-    SL_TRY(sl_buf_put(&bytes, (struct sl_view){ l->entry_salt, sizeof l->entry_salt }, err));
-    SL_TRY(sl_buf_put(&bytes, (struct sl_view){ w.salted.at, SL_SALT_BYTES }, err));
-    SL_TRY(sl_buf_put(&bytes, (struct sl_view){ w.slip.record_bytes, SL_ENTRY_RECORD_BYTES }, err));
-    SL_TRY(sl_buf_put(&bytes, (struct sl_view){ w.slip.signature, SL_SIGNATURE_BYTES }, err));
+    SL_TRY(sl_testimony_wiped_buf_new(SL_STORED_ENTRY_BYTES, &full.plain, err));
+    SL_TRY(sl_testimony_wiped_buf_new(SL_STORED_ENTRY_BYTES, &full.salted, err));
+    SL_TRY(sl_journal_fetch_full_entry(proofs->record->journal, item->entry, &full.plain,
+                                       &full.stored, &full.record, &full.session, err));
+    SL_TRY(sl_age_decrypt(full.stored.body, &identity, 1, &full.salted, err));
+    SL_TRY(sl_testimony_wiped_buf_new(
+        (size_t)2 * SL_SALT_BYTES + SL_ENTRY_RECORD_BYTES + SL_SIGNATURE_BYTES, &bytes, err));
+    SL_TRY(
+        sl_buf_put(&bytes, (struct sl_view){ hashes->entry_salt, sizeof hashes->entry_salt }, err));
+    SL_TRY(sl_buf_put(&bytes, (struct sl_view){ full.salted.at, SL_SALT_BYTES }, err));
+    SL_TRY(sl_buf_put(&bytes, (struct sl_view){ full.stored.record_bytes, SL_ENTRY_RECORD_BYTES },
+                      err));
+    SL_TRY(sl_buf_put(&bytes, (struct sl_view){ full.stored.signature, SL_SIGNATURE_BYTES }, err));
     (void)snprintf(path, sizeof path, "%s.entry", name);
-    return sl_bundle_file(p->to, path, sl_buf_view(&bytes), err);
+    return sl_export_output_add_file(proofs->output, path, sl_buf_view(&bytes), err);
 }
 
-sl_rc sl_proofs_write(struct sl_proofs *p, const struct sl_told *t, const char *name,
-                      struct sl_err *err)
+sl_rc sl_export_proofs_write_item(struct sl_export_proofs *proofs,
+                                  const struct sl_testimony_entry *item, const char *name,
+                                  struct sl_err *err)
 {
-    struct sl_text_proof one = { .told = t };
-    void *at = p->at;
+    struct sl_export_proof_item proof = { .item = item };
+    void *array = proofs->at;
 
-    SL_TRY(sl_told_lines_of(p->archive->open.vault, t, &one.lines, err));
-    one.date = sl_dates_of(&p->archive->dates, &one.lines,
-                           p->entries ? SL_BY_TEXT | SL_BY_ENTRY : SL_BY_TEXT);
-    if (one.date.checked == NULL && one.date.unchecked == NULL) {
-        p->undated++;
+    SL_TRY(sl_timestamps_hash_testimony(proofs->record->prod.vault, item, &proof.hashes, err));
+    proof.date = sl_timestamps_find_earliest(
+        &proofs->record->timestamps, &proof.hashes,
+        proofs->allow_entries ? SL_BY_TEXT_HASH | SL_BY_ENTRY_HASH : SL_BY_TEXT_HASH);
+    if (proof.date.verified == NULL && proof.date.unverified == NULL) {
+        proofs->no_timestamp_count++;
         return SL_OK;
     }
-    (void)snprintf(one.name, sizeof one.name, "%s", name);
-    SL_TRY(sl_grow(&at, p->count, &p->room, sizeof *p->at, err));
-    p->at = at;
-    p->at[p->count++] = one;
-    return write_body(p, t, &one.lines, name, err);
+    (void)snprintf(proof.name, sizeof proof.name, "%s", name);
+    SL_TRY(sl_array_grow(&array, proofs->count, &proofs->capacity, sizeof *proofs->at, err));
+    proofs->at = array;
+    proofs->at[proofs->count++] = proof;
+    return write_body_proof(proofs, item, &proof.hashes, name, err);
 }
 
 /* A page has only the entry's line where the home that dated it could not read the text. A verifier
  * then looks for that line alone, so the checked page must have it. */
-static bool needs_entry(const struct sl_text_proof *one)
+static bool needs_entry_proof(const struct sl_export_proof_item *proof)
 {
-    const struct sl_dated_page *checked = one->date.checked, *unchecked = one->date.unchecked;
+    const struct sl_timestamps_entry *verified = proof->date.verified,
+                                     *unverified = proof->date.unverified;
 
-    if (checked != NULL && !sl_dated_has(&checked->d, one->lines.text))
+    if (verified != NULL && !sl_timestamp_page_has_line(&verified->data, proof->hashes.text))
         return true;
-    return unchecked != NULL && !sl_dated_has(&unchecked->d, one->lines.text) &&
-           (checked == NULL || sl_dated_has(&checked->d, one->lines.entry));
+    return unverified != NULL &&
+           !sl_timestamp_page_has_line(&unverified->data, proof->hashes.text) &&
+           (verified == NULL || sl_timestamp_page_has_line(&verified->data, proof->hashes.entry));
 }
 
 /* A verifier looks for one line of a text, and fails an export with a page that has none. */
-static void drop_unusable(struct sl *sl, struct sl_text_proof *one)
+static void drop_unusable_timestamp(struct sl *sl, struct sl_export_proof_item *proof)
 {
-    const struct sl_dated_page *page = one->date.unchecked;
+    const struct sl_timestamps_entry *page = proof->date.unverified;
 
     if (page == NULL ||
-        sl_dated_has(&page->d, needs_entry(one) ? one->lines.entry : one->lines.text))
+        sl_timestamp_page_has_line(&page->data, needs_entry_proof(proof) ? proof->hashes.entry
+                                                                         : proof->hashes.text))
         return;
-    sl_tell(sl, SL_SAY_WARNING,
-            _("testimony '%s' is exported with only its verified timestamp: its other, unverified "
-              "timestamp from %s is left out"),
-            one->name, sl_day_of(page->unchecked).text);
-    one->date.unchecked = NULL;
+    sl_log(sl, SL_SAY_WARNING,
+           _("testimony '%s' is exported with only its verified timestamp: its other, unverified "
+             "timestamp from %s is left out"),
+           proof->name, sl_timestamps_format_day(page->unverified_time).text);
+    proof->date.unverified = NULL;
 }
 
-static bool is_new_root(const struct sl_dated_page *page, size_t which)
+static bool is_first_use_of_root(const struct sl_timestamps_entry *page, size_t reply_index)
 {
-    const struct sl_buf *root = &page->replies[which].root;
+    const struct sl_buf *root = &page->replies[reply_index].root;
 
-    for (size_t i = 0; i < which && root->len > 0; i++)
+    for (size_t i = 0; i < reply_index && root->len > 0; i++)
         if (page->replies[i].root.len == root->len &&
             memcmp(page->replies[i].root.at, root->at, root->len) == 0)
             return false;
     return root->len > 0;
 }
 
-static sl_rc write_roots(struct sl_bundle *to, const struct sl_dated_page *page, size_t number,
-                         struct sl_err *err)
+static sl_rc write_root_certificates(struct sl_export_output *output,
+                                     const struct sl_timestamps_entry *page, size_t number,
+                                     struct sl_err *err)
 {
     char path[64];
     size_t written = 0;
 
-    for (size_t i = 0; i < page->d.count; i++) {
-        if (!is_new_root(page, i))
+    for (size_t i = 0; i < page->data.proof_count; i++) {
+        if (!is_first_use_of_root(page, i))
             continue;
         (void)snprintf(path, sizeof path, "dates/%zu/root-%zu.pem", number, ++written);
-        SL_TRY(sl_bundle_file(to, path, sl_buf_view(&page->replies[i].root), err));
+        SL_TRY(sl_export_output_add_file(output, path, sl_buf_view(&page->replies[i].root), err));
     }
     return SL_OK;
 }
 
-static void warn_unchecked(struct sl *sl, const struct sl_dated_page *page, size_t number)
+static void warn_of_unverified_replies(struct sl *sl, const struct sl_timestamps_entry *page,
+                                       size_t number)
 {
     size_t written = 0;
 
-    for (size_t i = 0; i < page->d.count; i++) {
-        const struct sl_dated_reply *r = &page->replies[i];
-        written += r->state != SL_REPLY_NONE ? 1 : 0;
-        if (r->state == SL_REPLY_UNCHECKED)
-            sl_tell(
-                sl, SL_SAY_WARNING,
-                _("the timestamp file dates/%zu/%zu.tsr is exported but not verified: it claims "
-                  "the date %s and the signer '%s', whose root certificate is not trusted here"),
-                number, written, sl_day_of(r->stamp.time).text, sl_show(r->stamp.signer).text);
-        else if (r->state == SL_REPLY_NONE && page->d.proofs[i].kind == SL_DATED_RFC3161)
-            sl_tell(sl, SL_SAY_WARNING,
-                    _("a damaged timestamp is left out of the export's folder dates/%zu"), number);
+    for (size_t i = 0; i < page->data.proof_count; i++) {
+        const struct sl_timestamps_reply *reply = &page->replies[i];
+        written += reply->state != SL_REPLY_NONE ? 1 : 0;
+        if (reply->state == SL_REPLY_UNVERIFIED)
+            sl_log(sl, SL_SAY_WARNING,
+                   _("the timestamp file dates/%zu/%zu.tsr is exported but not verified: it claims "
+                     "the date %s and the signer '%s', whose root certificate is not trusted here"),
+                   number, written, sl_timestamps_format_day(reply->stamp.time).text,
+                   sl_printable(reply->stamp.signer).text);
+        else if (reply->state == SL_REPLY_NONE && page->data.proofs[i].kind == SL_TIMESTAMP_RFC3161)
+            sl_log(sl, SL_SAY_WARNING,
+                   _("a damaged timestamp is left out of the export's folder dates/%zu"), number);
     }
 }
 
-static sl_rc write_page(struct sl_bundle *to, const struct sl_dated_page *page, size_t number,
-                        struct sl_err *err)
+static sl_rc write_timestamp_page(struct sl_export_output *output,
+                                  const struct sl_timestamps_entry *page, size_t number,
+                                  struct sl_err *err)
 {
     SL_AUTO_WIPED text = { 0 };
     char path[40];
 
-    SL_TRY(sl_wiped_new(SL_DATED_PAGE_BYTES, &text, err));
-    sl_dated_page(&page->d, text.at);
-    text.len = SL_DATED_PAGE_BYTES;
+    SL_TRY(sl_testimony_wiped_buf_new(SL_TIMESTAMP_PAGE_BYTES, &text, err));
+    sl_timestamp_page_text(&page->data, text.at);
+    text.len = SL_TIMESTAMP_PAGE_BYTES;
     (void)snprintf(path, sizeof path, "dates/%zu/page.txt", number);
-    SL_TRY(sl_bundle_file(to, path, sl_buf_view(&text), err));
-    for (size_t i = 0, written = 0; i < page->d.count; i++) {
+    SL_TRY(sl_export_output_add_file(output, path, sl_buf_view(&text), err));
+    for (size_t i = 0, written = 0; i < page->data.proof_count; i++) {
         if (page->replies[i].state == SL_REPLY_NONE) /* it would fail the whole export */
             continue;
         (void)snprintf(path, sizeof path, "dates/%zu/%zu.tsr", number, ++written);
-        SL_TRY(sl_bundle_file(to, path, page->d.proofs[i].bytes, err));
+        SL_TRY(sl_export_output_add_file(output, path, page->data.proofs[i].bytes, err));
     }
-    return write_roots(to, page, number, err);
+    return write_root_certificates(output, page, number, err);
 }
 
-sl_rc sl_proofs_end(struct sl *sl, struct sl_proofs *p, struct sl_err *err)
+sl_rc sl_export_proofs_finish(struct sl *sl, struct sl_export_proofs *proofs, struct sl_err *err)
 {
-    for (size_t i = 0; i < p->count; i++)
-        drop_unusable(sl, &p->at[i]);
-    SL_TRY(sl_proofs_choose_pages(sl, p, err));
-    for (size_t i = 0; i < p->count; i++)
-        if (needs_entry(&p->at[i]))
-            SL_TRY(write_entry(p, p->at[i].told, &p->at[i].lines, p->at[i].name, err));
-    for (size_t i = 0; i < p->page_count; i++) {
-        SL_TRY(write_page(p->to, p->pages[i], i + 1, err));
-        warn_unchecked(sl, p->pages[i], i + 1);
+    for (size_t i = 0; i < proofs->count; i++)
+        drop_unusable_timestamp(sl, &proofs->at[i]);
+    SL_TRY(sl_export_proofs_choose_pages(sl, proofs, err));
+    for (size_t i = 0; i < proofs->count; i++)
+        if (needs_entry_proof(&proofs->at[i]))
+            SL_TRY(write_entry_proof(proofs, proofs->at[i].item, &proofs->at[i].hashes,
+                                     proofs->at[i].name, err));
+    for (size_t i = 0; i < proofs->page_count; i++) {
+        SL_TRY(write_timestamp_page(proofs->output, proofs->pages[i], i + 1, err));
+        warn_of_unverified_replies(sl, proofs->pages[i], i + 1);
     }
-    return p->page_count == 0
-               ? SL_OK
-               : sl_bundle_file(p->to, "check.sh", sl_view_of(sl_record_check_sh), err);
+    return proofs->page_count == 0 ? SL_OK
+                                   : sl_export_output_add_file(proofs->output, "check.sh",
+                                                               sl_view_of(sl_record_check_sh), err);
 }

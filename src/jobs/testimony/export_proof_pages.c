@@ -13,73 +13,76 @@
 
 /* Checked pages come first: a verifier takes the first page that has a line, and a forged date must
  * not hide a valid one. */
-static int by_age(const void *a, const void *b)
+static int compare_pages_by_time(const void *a, const void *b)
 {
-    const struct sl_dated_page *x = *(const struct sl_dated_page *const *)a,
-                               *y = *(const struct sl_dated_page *const *)b;
+    const struct sl_timestamps_entry *x = *(const struct sl_timestamps_entry *const *)a,
+                                     *y = *(const struct sl_timestamps_entry *const *)b;
 
-    if ((x->since > 0) != (y->since > 0))
-        return x->since > 0 ? -1 : 1;
-    if (sl_dated_time(x) != sl_dated_time(y))
-        return sl_dated_time(x) < sl_dated_time(y) ? -1 : 1;
+    if ((x->verified_time > 0) != (y->verified_time > 0))
+        return x->verified_time > 0 ? -1 : 1;
+    if (sl_timestamps_page_time(x) != sl_timestamps_page_time(y))
+        return sl_timestamps_page_time(x) < sl_timestamps_page_time(y) ? -1 : 1;
     return memcmp(x->hash, y->hash, sizeof x->hash);
 }
 
-static void use_page(struct sl_proofs *p, const struct sl_dated_page *page)
+static void add_page_if_new(struct sl_export_proofs *proofs, const struct sl_timestamps_entry *page)
 {
     size_t i = 0;
 
-    while (i < p->page_count && p->pages[i] != page)
+    while (i < proofs->page_count && proofs->pages[i] != page)
         i++;
-    if (page != NULL && i == p->page_count)
-        p->pages[p->page_count++] = page;
+    if (page != NULL && i == proofs->page_count)
+        proofs->pages[proofs->page_count++] = page;
 }
 
-static void list_pages(struct sl_proofs *p)
+static void collect_used_pages(struct sl_export_proofs *proofs)
 {
-    p->page_count = 0;
-    for (size_t i = 0; i < p->count; i++) {
-        use_page(p, p->at[i].date.checked);
-        use_page(p, p->at[i].date.unchecked);
+    proofs->page_count = 0;
+    for (size_t i = 0; i < proofs->count; i++) {
+        add_page_if_new(proofs, proofs->at[i].date.verified);
+        add_page_if_new(proofs, proofs->at[i].date.unverified);
     }
-    qsort(p->pages, p->page_count, sizeof(void *), by_age);
+    qsort(proofs->pages, proofs->page_count, sizeof(void *), compare_pages_by_time);
 }
 
 /* ---- two pages of one day ---- */
 
-static const struct sl_dated_page **slot_for(struct sl_text_proof *one,
-                                             const struct sl_dated_page *page)
+static const struct sl_timestamps_entry **get_page_slot(struct sl_export_proof_item *proof,
+                                                        const struct sl_timestamps_entry *page)
 {
-    return page->since > 0 ? &one->date.checked : &one->date.unchecked;
+    return page->verified_time > 0 ? &proof->date.verified : &proof->date.unverified;
 }
 
 /* Whether `to` can replace `from` without changing a day or revealing another entry. */
-static bool can_replace(struct sl_proofs *p, const struct sl_dated_page *from,
-                        const struct sl_dated_page *to)
+static bool can_replace_page(struct sl_export_proofs *proofs,
+                             const struct sl_timestamps_entry *from,
+                             const struct sl_timestamps_entry *to)
 {
-    if (from == to || (from->since > 0) != (to->since > 0) ||
-        sl_dated_time(from) / DAY_S != sl_dated_time(to) / DAY_S)
+    if (from == to || (from->verified_time > 0) != (to->verified_time > 0) ||
+        sl_timestamps_page_time(from) / DAY_S != sl_timestamps_page_time(to) / DAY_S)
         return false;
-    for (size_t i = 0; i < p->count; i++) {
-        const struct sl_told_lines *l = &p->at[i].lines;
-        const uint8_t *line = sl_dated_has(&from->d, l->text) ? l->text : l->entry;
-        if (*slot_for(&p->at[i], from) == from && !sl_dated_has(&to->d, line))
+    for (size_t i = 0; i < proofs->count; i++) {
+        const struct sl_timestamps_hashes *hashes = &proofs->at[i].hashes;
+        const uint8_t *line =
+            sl_timestamp_page_has_line(&from->data, hashes->text) ? hashes->text : hashes->entry;
+        if (*get_page_slot(&proofs->at[i], from) == from &&
+            !sl_timestamp_page_has_line(&to->data, line))
             return false;
     }
     return true;
 }
 
 /* Two homes that date at about the same time put the same lines on two pages. */
-static bool drop_repeated(struct sl_proofs *p, size_t which)
+static bool replace_with_same_day_page(struct sl_export_proofs *proofs, size_t page_index)
 {
-    const struct sl_dated_page *from = p->pages[which];
+    const struct sl_timestamps_entry *from = proofs->pages[page_index];
 
-    for (size_t k = which + 1; k < p->page_count; k++) {
-        if (!can_replace(p, from, p->pages[k]))
+    for (size_t k = page_index + 1; k < proofs->page_count; k++) {
+        if (!can_replace_page(proofs, from, proofs->pages[k]))
             continue;
-        for (size_t i = 0; i < p->count; i++)
-            if (*slot_for(&p->at[i], from) == from)
-                *slot_for(&p->at[i], from) = p->pages[k];
+        for (size_t i = 0; i < proofs->count; i++)
+            if (*get_page_slot(&proofs->at[i], from) == from)
+                *get_page_slot(&proofs->at[i], from) = proofs->pages[k];
         return true;
     }
     return false;
@@ -87,74 +90,80 @@ static bool drop_repeated(struct sl_proofs *p, size_t which)
 
 /* ---- what remains shared ---- */
 
-struct line {
+struct page_line {
     uint8_t bytes[SL_SHA256_BYTES];
-    const uint8_t *page; /* its hash; NULL: the line belongs to something in the export */
+    const uint8_t *page_hash; /* its hash; NULL: the line belongs to something in the export */
 };
 
-static int by_line(const void *a, const void *b)
+static int compare_line_hashes(const void *a, const void *b)
 {
-    const struct line *x = a, *y = b;
+    const struct page_line *x = a, *y = b;
 
     return memcmp(x->bytes, y->bytes, sizeof x->bytes);
 }
 
-static void add_line(struct line *all, size_t *count, const uint8_t *bytes, const uint8_t *page)
+static void append_page_line(struct page_line *lines, size_t *count, const uint8_t *bytes,
+                             const uint8_t *page_hash)
 {
-    memcpy(all[*count].bytes, bytes, SL_SHA256_BYTES);
-    all[(*count)++].page = page;
+    memcpy(lines[*count].bytes, bytes, SL_SHA256_BYTES);
+    lines[(*count)++].page_hash = page_hash;
 }
 
 /* How many lines appear on two different pages and belong to nothing in the export. */
-static sl_rc count_shared(const struct sl_proofs *p, size_t *ret, struct sl_err *err)
+static sl_rc count_shared_lines(const struct sl_export_proofs *proofs, size_t *ret,
+                                struct sl_err *err)
 {
-    struct line *all = calloc(p->page_count * SL_DATED_LINES + 2 * p->count + 1, sizeof *all);
+    struct page_line *lines =
+        calloc(proofs->page_count * SL_TIMESTAMP_LINES + 2 * proofs->count + 1, sizeof *lines);
     size_t count = 0;
 
-    SL_TRY(sl_have(all, err));
-    for (size_t i = 0; i < p->page_count; i++)
-        for (size_t k = 0; k < SL_DATED_LINES; k++)
-            add_line(all, &count, p->pages[i]->d.lines[k], p->pages[i]->hash);
-    for (size_t i = 0; i < p->count; i++) {
-        add_line(all, &count, p->at[i].lines.text, NULL);
-        add_line(all, &count, p->at[i].lines.entry, NULL);
+    SL_TRY(sl_check_alloc(lines, err));
+    for (size_t i = 0; i < proofs->page_count; i++)
+        for (size_t k = 0; k < SL_TIMESTAMP_LINES; k++)
+            append_page_line(lines, &count, proofs->pages[i]->data.lines[k],
+                             proofs->pages[i]->hash);
+    for (size_t i = 0; i < proofs->count; i++) {
+        append_page_line(lines, &count, proofs->at[i].hashes.text, NULL);
+        append_page_line(lines, &count, proofs->at[i].hashes.entry, NULL);
     }
-    qsort(all, count, sizeof *all, by_line);
+    qsort(lines, count, sizeof *lines, compare_line_hashes);
     *ret = 0;
     for (size_t first = 0, i = 0; first < count; first = i) {
         bool exported = false, shared = false;
-        for (; i < count && by_line(&all[first], &all[i]) == 0; i++) {
-            exported |= all[i].page == NULL;
-            shared |= !exported && memcmp(all[first].page, all[i].page, SL_SHA256_BYTES) != 0;
+        for (; i < count && compare_line_hashes(&lines[first], &lines[i]) == 0; i++) {
+            exported |= lines[i].page_hash == NULL;
+            shared |= !exported &&
+                      memcmp(lines[first].page_hash, lines[i].page_hash, SL_SHA256_BYTES) != 0;
         }
         *ret += shared && !exported ? 1 : 0;
     }
-    free(all);
+    free(lines);
     return SL_OK;
 }
 
-sl_rc sl_proofs_choose_pages(struct sl *sl, struct sl_proofs *p, struct sl_err *err)
+sl_rc sl_export_proofs_choose_pages(struct sl *sl, struct sl_export_proofs *proofs,
+                                    struct sl_err *err)
 {
     bool dropped = false;
     size_t shared = 0;
 
-    list_pages(p);
-    for (size_t i = 0; i < p->page_count; i++)
-        dropped |= drop_repeated(p, i);
+    collect_used_pages(proofs);
+    for (size_t i = 0; i < proofs->page_count; i++)
+        dropped |= replace_with_same_day_page(proofs, i);
     if (dropped) {
-        list_pages(p);
-        sl_tell(sl, SL_SAY_INFO, "%s",
-                _("some testimonies were timestamped twice on one day: only the later timestamp is "
-                  "exported, because the recipient could compare the two and work out how many "
-                  "other testimonies exist"));
+        collect_used_pages(proofs);
+        sl_log(sl, SL_SAY_INFO, "%s",
+               _("some testimonies were timestamped twice on one day: only the later timestamp is "
+                 "exported, because the recipient could compare the two and work out how many "
+                 "other testimonies exist"));
     }
-    SL_TRY(count_shared(p, &shared, err));
+    SL_TRY(count_shared_lines(proofs, &shared, err));
     if (shared > 0)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("this export reveals roughly how many other testimonies exist: its recipient can "
-                  "estimate their number, because two of its timestamps cover %zu of the same "
-                  "checksums\n"
-                  "  before you hand it over, read DATES in: man safelight-testimony"),
-                shared);
+        sl_log(sl, SL_SAY_WARNING,
+               _("this export reveals roughly how many other testimonies exist: its recipient can "
+                 "estimate their number, because two of its timestamps cover %zu of the same "
+                 "checksums\n"
+                 "  before you hand it over, read DATES in: man safelight-testimony"),
+               shared);
     return SL_OK;
 }

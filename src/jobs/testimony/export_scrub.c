@@ -12,133 +12,138 @@
 #include "testimony/export_output.h"
 #include "testimony/internal.h"
 
-#define PIECE_BYTES ((size_t)1 << 20)
+#define CHUNK_BYTES ((size_t)1 << 20)
 
-struct copying {
+struct scrubber {
     struct sl *sl;
-    struct sl_story room; /* has the two files in memory, and removes them */
+    struct sl_testimony_draft ram_files; /* has the two files in memory, and removes them */
     struct sl_fd original, copy;
-    uint64_t bytes; /* of the copy */
-    int trouble;    /* errno, of writing its first bytes anew */
+    uint64_t copy_bytes; /* of the copy */
+    int patch_errno;     /* errno, of writing its first bytes anew */
 };
 
-static void copying_clear(struct copying *c)
+static void scrubber_clear(struct scrubber *s)
 {
-    sl_fd_clear(&c->original);
-    sl_fd_clear(&c->copy);
-    sl_story_clear(&c->room);
+    sl_fd_clear(&s->original);
+    sl_fd_clear(&s->copy);
+    sl_testimony_draft_clear(&s->ram_files);
 }
-#define AUTO_COPYING __attribute__((cleanup(copying_clear))) struct copying
+#define AUTO_SCRUBBER __attribute__((cleanup(scrubber_clear))) struct scrubber
 
 /* For reading, from here on. */
-static sl_rc open_again(struct copying *c, size_t index, struct sl_fd *file, struct sl_err *err)
+static sl_rc reopen_for_reading(struct scrubber *s, size_t index, struct sl_fd *file,
+                                struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(c->sl);
+    const struct sl_os *os = sl_context_os(s->sl);
 
     sl_fd_clear(file);
-    *file = (struct sl_fd){ os, os->open(os->self, SL_OS_CWD, c->room.files[index].path,
+    *file = (struct sl_fd){ os, os->open(os->self, SL_OS_CWD, s->ram_files.files[index].path,
                                          O_RDONLY | O_NOFOLLOW, 0, 0) };
     return file->fd >= 0 ? SL_OK : sl_fail_errno(err, _("the file's copy cannot be read"));
 }
 
-static sl_rc fetch(struct copying *c, struct sl_archive *a, const struct sl_told *file,
-                   struct sl_err *err)
+static sl_rc fetch_original(struct scrubber *s, struct sl_testimony_record *record,
+                            const struct sl_testimony_entry *file, struct sl_err *err)
 {
-    char name[SL_STORY_NAME];
+    char name[SL_ATTACHMENT_NAME_TEXT];
 
-    if (!sl_account_names(file, name))
+    if (!sl_testimony_attachment_name(file, name))
         return sl_fail(err, SL_E_BROKEN,
                        _("a file attached to this testimony has an invalid name"));
-    SL_TRY(sl_story_make(&c->room, name, &c->original.fd, err));
-    SL_AUTO_CLEAR(bundle) to = sl_bundle_over(c->sl, c->original.fd);
-    SL_TRY(sl_account_fetch(a, file, &to, name, err));
-    return open_again(c, 0, &c->original, err);
+    SL_TRY(sl_testimony_create_ram_file(&s->ram_files, name, &s->original.fd, err));
+    SL_AUTO_CLEAR(export_output) output = sl_export_output_from_fd(s->sl, s->original.fd);
+    SL_TRY(sl_testimony_fetch_attachment(record, file, &output, name, err));
+    return reopen_for_reading(s, 0, &s->original, err);
 }
 
-static sl_rc put(void *who, struct sl_view bytes, struct sl_err *err)
+static sl_rc append_to_copy(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
-    struct copying *c = who;
+    struct scrubber *s = ctx;
 
-    if (sl_os_pwrite_all(c->copy.os, c->copy.fd, bytes.at, bytes.len, (off_t)c->bytes) != 0)
+    if (sl_os_pwrite_all(s->copy.os, s->copy.fd, bytes.at, bytes.len, (off_t)s->copy_bytes) != 0)
         return sl_fail_errno(err, _("cannot store the testimony in memory"));
-    c->bytes += bytes.len;
+    s->copy_bytes += bytes.len;
     return SL_OK;
 }
 
-static void patch(void *who, struct sl_view first)
+static void rewrite_file_header(void *ctx, struct sl_view header)
 {
-    struct copying *c = who;
+    struct scrubber *s = ctx;
 
-    if (sl_os_pwrite_all(c->copy.os, c->copy.fd, first.at, first.len, 0) != 0)
-        c->trouble = errno;
+    if (sl_os_pwrite_all(s->copy.os, s->copy.fd, header.at, header.len, 0) != 0)
+        s->patch_errno = errno;
 }
 
-static sl_rc scrub(struct copying *c, const struct sl_reporter *voice, struct sl_media_scrub *what,
-                   struct sl_err *err)
+static sl_rc make_scrubbed_copy(struct scrubber *s, const struct sl_reporter *reporter,
+                                struct sl_media_scrub_plan *plan, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(c->sl);
-    const struct sl_media_sink to = { c, put, patch };
+    const struct sl_os *os = sl_context_os(s->sl);
+    const struct sl_media_sink sink = { s, append_to_copy, rewrite_file_header };
 
-    SL_TRY(
-        sl_media_scrub_look(os, voice, c->original.fd, (struct sl_media_choice){ 0 }, what, err));
-    SL_TRY(sl_story_make(&c->room, "", &c->copy.fd, err));
-    SL_TRY(sl_media_scrub_copy(os, voice, c->original.fd, what, &to, NULL, err));
-    errno = c->trouble;
-    if (c->trouble != 0)
+    SL_TRY(sl_media_scrub_make_plan(os, reporter, s->original.fd,
+                                    (struct sl_media_track_choice){ 0 }, plan, err));
+    SL_TRY(sl_testimony_create_ram_file(&s->ram_files, "", &s->copy.fd, err));
+    SL_TRY(sl_media_scrub_copy(os, reporter, s->original.fd, plan, &sink, NULL, err));
+    errno = s->patch_errno;
+    if (s->patch_errno != 0)
         return sl_fail_errno(err, _("cannot store the testimony in memory"));
-    SL_TRY(open_again(c, 1, &c->copy, err));
-    return sl_media_scrub_judge(os, voice, c->copy.fd, what->kind, err);
+    SL_TRY(reopen_for_reading(s, 1, &s->copy, err));
+    return sl_media_scrub_verify(os, reporter, s->copy.fd, plan->kind, err);
 }
 
-static sl_rc hand_on(struct copying *c, struct sl_bundle *to, const char *path, struct sl_err *err)
+static sl_rc write_copy_to_export(struct scrubber *s, struct sl_export_output *output,
+                                  const char *path, struct sl_err *err)
 {
-    SL_AUTO_WIPED piece = { 0 };
+    SL_AUTO_WIPED chunk = { 0 };
 
-    SL_TRY(sl_wiped_new(PIECE_BYTES, &piece, err));
-    SL_TRY(sl_bundle_begin(to, path, c->bytes, err));
-    for (uint64_t at = 0; at < c->bytes; at += piece.len) {
-        ssize_t got = sl_os_pread_all(c->copy.os, c->copy.fd, piece.at, PIECE_BYTES, (off_t)at);
+    SL_TRY(sl_testimony_wiped_buf_new(CHUNK_BYTES, &chunk, err));
+    SL_TRY(sl_export_output_begin_file(output, path, s->copy_bytes, err));
+    for (uint64_t offset = 0; offset < s->copy_bytes; offset += chunk.len) {
+        ssize_t got = sl_os_pread_all(s->copy.os, s->copy.fd, chunk.at, CHUNK_BYTES, (off_t)offset);
         if (got <= 0)
             return sl_fail_errno(err, _("the file's copy cannot be read"));
-        piece.len = (size_t)got;
-        SL_TRY(sl_bundle_put(to, sl_buf_view(&piece), err));
+        chunk.len = (size_t)got;
+        SL_TRY(sl_export_output_write(output, sl_buf_view(&chunk), err));
     }
-    return sl_bundle_end(to, err);
+    return sl_export_output_end_file(output, err);
 }
 
-sl_rc sl_account_copy(struct sl_archive *a, const struct sl_told *file, const struct sl_copy_to *to,
-                      struct sl_copy *ret, struct sl_err *err)
+sl_rc sl_testimony_scrub_attachment(struct sl_testimony_record *record,
+                                    const struct sl_testimony_entry *file,
+                                    const struct sl_testimony_scrub_args *args,
+                                    struct sl_testimony_scrubbed_file *ret, struct sl_err *err)
 {
-    struct sl *sl = to->bundle->sl;
-    AUTO_COPYING c = { .sl = sl,
-                       .room = { .sl = sl, .memory = to->memory },
-                       .original = { sl_os_of(sl), -1 },
-                       .copy = { sl_os_of(sl), -1 } };
-    struct sl_media_scrub what = { 0 };
-    struct sl_copy made = { 0 };
-    struct sl_err why = { 0 };
-    char path[2 * SL_STORY_NAME + 32];
+    struct sl *sl = args->output->sl;
+    AUTO_SCRUBBER s = { .sl = sl,
+                        .ram_files = { .sl = sl, .ram_dir = args->ram_dir },
+                        .original = { sl_context_os(sl), -1 },
+                        .copy = { sl_context_os(sl), -1 } };
+    struct sl_media_scrub_plan plan = { 0 };
+    struct sl_testimony_scrubbed_file result = { 0 };
+    struct sl_err cause = { 0 };
+    char path[2 * SL_ATTACHMENT_NAME_TEXT + 32];
 
-    SL_TRY(fetch(&c, a, file, err));
-    sl_rc rc = scrub(&c, &a->open.voice, &what, &why);
-    struct sl_view name = sl_telling_word(&file->says, "name");
+    SL_TRY(fetch_original(&s, record, file, err));
+    sl_rc rc = make_scrubbed_copy(&s, &record->prod.reporter, &plan, &cause);
+    struct sl_view name = sl_testimony_get_field(&file->content, "name");
     if (rc == SL_E_USAGE || rc == SL_E_BROKEN) {
-        sl_tell(sl, SL_SAY_WARNING,
-                _("the file '%.*s' of testimony %.12s is not exported, because it cannot be copied "
-                  "without metadata: %s"),
-                (int)name.len, (const char *)name.at, (const char *)file->about.at, why.text);
-        *ret = made;
+        sl_log(sl, SL_SAY_WARNING,
+               _("the file '%.*s' of testimony %.12s is not exported, because it cannot be copied "
+                 "without metadata: %s"),
+               (int)name.len, (const char *)name.at, (const char *)file->about.at, cause.text);
+        *ret = result;
         return SL_OK;
     }
     if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", why.text);
-    for (size_t i = 0; i < what.note_count; i++)
-        sl_tell(sl, SL_SAY_WARNING, _("file '%.*s' of testimony %.12s: %s"), (int)name.len,
-                (const char *)name.at, (const char *)file->about.at, what.notes[i]);
-    made.bytes = c.bytes;
-    (void)snprintf(made.name, sizeof made.name, "%u.%s", to->number, sl_media_ending(what.kind));
-    (void)snprintf(path, sizeof path, "%s/%s", to->folder, made.name);
-    SL_TRY(hand_on(&c, to->bundle, path, err));
-    *ret = made;
+        return sl_fail(err, rc, "%s", cause.text);
+    for (size_t i = 0; i < plan.note_count; i++)
+        sl_log(sl, SL_SAY_WARNING, _("file '%.*s' of testimony %.12s: %s"), (int)name.len,
+               (const char *)name.at, (const char *)file->about.at, plan.notes[i]);
+    result.bytes = s.copy_bytes;
+    (void)snprintf(result.name, sizeof result.name, "%u.%s", args->number,
+                   sl_media_scrub_extension(plan.kind));
+    (void)snprintf(path, sizeof path, "%s/%s", args->folder, result.name);
+    SL_TRY(write_copy_to_export(&s, args->output, path, err));
+    *ret = result;
     return SL_OK;
 }

@@ -16,100 +16,105 @@
 #include "testimony/tar_reader.h"
 #include "text/text.h"
 
-#define LETTER_MAX  (1u << 20) /* of a text that has the letters in it */
-#define PIECE_BYTES ((size_t)2 * SL_AGE_CHUNK_BYTES)
-#define MADE_BYTES  (2 * PIECE_BYTES + SL_AGE_STREAM_SLACK)
-#define TEXT_NAME   "text.txt"
+#define MESSAGE_BYTES_MAX (1u << 20) /* of a text that has the letters in it */
+#define CHUNK_BYTES       ((size_t)2 * SL_AGE_CHUNK_BYTES)
+#define PLAINTEXT_BYTES   (2 * CHUNK_BYTES + SL_AGE_STREAM_SLACK)
+#define TEXT_NAME         "text.txt"
 
-static const char BEGINS[] = "age-encryption.org/v1\n";
-static const char BEGINS_ARMORED[] = "-----BEGIN AGE ENCRYPTED FILE-----";
+static const char AGE_MAGIC[] = "age-encryption.org/v1\n";
+static const char AGE_ARMOR_BEGIN[] = "-----BEGIN AGE ENCRYPTED FILE-----";
 
-bool sl_story_is_letter(struct sl_view text)
+bool sl_testimony_has_armored_block(struct sl_view text)
 {
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_ROOM(text.len));
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(text.len));
 
-    return sl_text_armored_at(text, 0, &bytes, NULL) == SL_OK;
+    return sl_text_extract_nth_age_file(text, 0, &bytes, NULL) == SL_OK;
 }
 
-bool sl_story_is_sealed(struct sl *sl, const char *path)
+bool sl_testimony_is_encrypted_file(struct sl *sl, const char *path)
 {
-    SL_AUTO_CLEAR(in) in = { .fd = -1 };
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(LETTER_MAX);
-    char first[sizeof BEGINS_ARMORED] = "";
+    SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(MESSAGE_BYTES_MAX);
+    char start[sizeof AGE_ARMOR_BEGIN] = "";
     size_t got = 0;
 
-    if (sl_is_std(path) || sl_in_open(sl, path, &in, NULL) != SL_OK || in.waits)
+    if (sl_stream_is_stdio_path(path) || sl_stream_in_open(sl, path, &in, NULL) != SL_OK ||
+        in.may_block)
         return false;
-    if (sl_in_read(sl, &in, first, sizeof first - 1, &got, NULL) == SL_OK &&
-        (strncmp(first, BEGINS, sizeof BEGINS - 1) == 0 || strcmp(first, BEGINS_ARMORED) == 0))
+    if (sl_stream_in_read(sl, &in, start, sizeof start - 1, &got, NULL) == SL_OK &&
+        (strncmp(start, AGE_MAGIC, sizeof AGE_MAGIC - 1) == 0 ||
+         strcmp(start, AGE_ARMOR_BEGIN) == 0))
         return true;
-    return in.bytes <= LETTER_MAX && sl_file_read(sl, path, "", &text, NULL) == SL_OK &&
-           sl_story_is_letter(sl_buf_view(&text));
+    return in.bytes <= MESSAGE_BYTES_MAX && sl_file_read(sl, path, "", &text, NULL) == SL_OK &&
+           sl_testimony_has_armored_block(sl_buf_view(&text));
 }
 
 /* ---- what is in it ---- */
 
-struct opening {
-    struct sl_story *story;
-    struct sl_tar tar;
+struct extractor {
+    struct sl_testimony_draft *draft;
+    struct sl_tar_reader tar;
     struct sl_buf text; /* of text.txt, as far as it has come */
-    bool in_text, any;
+    bool in_text, has_files;
     struct sl_fd file;
-    off_t at;
+    off_t offset;
 };
 
-static void opening_clear(struct opening *o)
+static void extractor_clear(struct extractor *extractor)
 {
-    sl_fd_clear(&o->file);
-    sl_wiped_clear(&o->text);
+    sl_fd_clear(&extractor->file);
+    sl_testimony_wiped_buf_clear(&extractor->text);
 }
 
-static sl_rc begin(void *who, const char *name, uint64_t bytes, struct sl_err *err)
+static sl_rc on_tar_file_begin(void *ctx, const char *name, uint64_t bytes, struct sl_err *err)
 {
-    struct opening *o = who;
+    struct extractor *extractor = ctx;
 
-    o->any = true;
-    o->in_text = strcmp(name, TEXT_NAME) == 0 && o->text.at == NULL && bytes <= LETTER_MAX;
-    if (o->in_text)
-        return sl_wiped_new((size_t)bytes + 1, &o->text, err);
-    o->at = 0;
-    return sl_story_make(o->story, name, &o->file.fd, err);
+    extractor->has_files = true;
+    extractor->in_text =
+        strcmp(name, TEXT_NAME) == 0 && extractor->text.at == NULL && bytes <= MESSAGE_BYTES_MAX;
+    if (extractor->in_text)
+        return sl_testimony_wiped_buf_new((size_t)bytes + 1, &extractor->text, err);
+    extractor->offset = 0;
+    return sl_testimony_create_ram_file(extractor->draft, name, &extractor->file.fd, err);
 }
 
-static sl_rc put(void *who, struct sl_view bytes, struct sl_err *err)
+static sl_rc on_tar_file_bytes(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
-    struct opening *o = who;
+    struct extractor *extractor = ctx;
 
-    if (o->in_text)
-        return sl_buf_put(&o->text, bytes, err);
-    if (sl_os_pwrite_all(o->file.os, o->file.fd, bytes.at, bytes.len, o->at) != 0)
+    if (extractor->in_text)
+        return sl_buf_put(&extractor->text, bytes, err);
+    if (sl_os_pwrite_all(extractor->file.os, extractor->file.fd, bytes.at, bytes.len,
+                         extractor->offset) != 0)
         return sl_fail_errno(err, _("cannot store the testimony in memory"));
-    o->at += (off_t)bytes.len;
+    extractor->offset += (off_t)bytes.len;
     return SL_OK;
 }
 
-static sl_rc end(void *who, struct sl_err *err)
+static sl_rc on_tar_file_end(void *ctx, struct sl_err *err)
 {
-    struct opening *o = who;
-    struct sl_story *s = o->story;
+    struct extractor *extractor = ctx;
+    struct sl_testimony_draft *draft = extractor->draft;
 
-    if (o->in_text)
-        return sl_story_text(s, sl_buf_view(&o->text), TEXT_NAME, err);
-    sl_fd_clear(&o->file);
-    return sl_story_hash(s, &s->files[s->count - 1], err);
+    if (extractor->in_text)
+        return sl_testimony_draft_add_text(draft, sl_buf_view(&extractor->text), TEXT_NAME, err);
+    sl_fd_clear(&extractor->file);
+    return sl_testimony_hash_attachment(draft, &draft->files[draft->file_count - 1], err);
 }
 
 /* ---- whose it is ---- */
 
-static sl_rc unlock(void *self, struct sl_view header, struct sl_age_key *key, struct sl_err *err)
+static sl_rc unlock_with_any_locker(void *self, struct sl_view header, struct sl_age_key *key,
+                                    struct sl_err *err)
 {
-    struct sl_story *s = self;
+    struct sl_testimony_draft *draft = self;
 
-    for (size_t i = 0; i < s->vault->locker_count; i++) {
-        struct sl_age_identity *with = s->vault->locker_identities[i];
-        if (with == NULL || sl_age_header_open(header, &with, 1, key, NULL) != SL_OK)
+    for (size_t i = 0; i < draft->vault->locker_count; i++) {
+        struct sl_age_identity *identity = draft->vault->locker_identities[i];
+        if (identity == NULL || sl_age_header_unwrap_key(header, &identity, 1, key, NULL) != SL_OK)
             continue;
-        s->locker = (int)i;
+        draft->locker = (int)i;
         return SL_OK;
     }
     return sl_fail(
@@ -119,107 +124,120 @@ static sl_rc unlock(void *self, struct sl_view header, struct sl_age_key *key, s
           "unlock LOCKER"));
 }
 
-struct pouring {
-    struct opening o;
+struct importer {
+    struct extractor extractor;
     struct sl_age_reader *reader;
-    struct sl_buf made;
+    struct sl_buf plaintext;
 };
 
-static void pouring_clear(struct pouring *p)
+static void importer_clear(struct importer *importer)
 {
-    sl_age_reader_free(p->reader);
-    sl_wiped_clear(&p->made);
-    opening_clear(&p->o);
+    sl_age_reader_free(importer->reader);
+    sl_testimony_wiped_buf_clear(&importer->plaintext);
+    extractor_clear(&importer->extractor);
 }
-#define AUTO_POURING __attribute__((cleanup(pouring_clear))) struct pouring
+#define AUTO_IMPORTER __attribute__((cleanup(importer_clear))) struct importer
 
-static sl_rc start(struct sl_story *s, struct pouring *p, struct sl_err *err)
+static sl_rc importer_init(struct sl_testimony_draft *draft, struct importer *importer,
+                           struct sl_err *err)
 {
-    const struct sl_age_unlock with = { s, unlock };
+    const struct sl_age_key_provider key_provider = { draft, unlock_with_any_locker };
 
-    p->o = (struct opening){ .story = s, .file = { sl_os_of(s->sl), -1 } };
-    p->o.tar.to = (struct sl_tar_to){ &p->o, begin, put, end };
-    SL_TRY(sl_wiped_new(MADE_BYTES, &p->made, err));
-    return sl_age_reader_new(&with, &p->reader, err);
+    importer->extractor =
+        (struct extractor){ .draft = draft, .file = { sl_context_os(draft->sl), -1 } };
+    importer->extractor.tar.sink =
+        (struct sl_tar_reader_sink){ &importer->extractor, on_tar_file_begin, on_tar_file_bytes,
+                                     on_tar_file_end };
+    SL_TRY(sl_testimony_wiped_buf_new(PLAINTEXT_BYTES, &importer->plaintext, err));
+    return sl_age_reader_new(&key_provider, &importer->reader, err);
 }
 
-static sl_rc pour(struct pouring *p, struct sl_view in, struct sl_err *err)
+static sl_rc decrypt_and_extract_chunk(struct importer *importer, struct sl_view in,
+                                       struct sl_err *err)
 {
-    SL_TRY(in.len > 0 ? sl_age_reader_put(p->reader, in, &p->made, err)
-                      : sl_age_reader_finish(p->reader, &p->made, err));
-    SL_TRY(sl_tar_put(&p->o.tar, sl_buf_view(&p->made), err));
-    p->made.len = 0;
+    SL_TRY(in.len > 0 ? sl_age_reader_push(importer->reader, in, &importer->plaintext, err)
+                      : sl_age_reader_finish(importer->reader, &importer->plaintext, err));
+    SL_TRY(sl_tar_reader_put(&importer->extractor.tar, sl_buf_view(&importer->plaintext), err));
+    importer->plaintext.len = 0;
     return SL_OK;
 }
 
-static sl_rc settle(struct pouring *p, struct sl_err *err)
+static sl_rc finish_import(struct importer *importer, struct sl_err *err)
 {
-    SL_TRY(pour(p, (struct sl_view){ 0 }, err));
-    SL_TRY(sl_tar_finish(&p->o.tar, err));
-    return p->o.any ? SL_OK : sl_fail(err, SL_E_BROKEN, _("the file is empty"));
+    SL_TRY(decrypt_and_extract_chunk(importer, (struct sl_view){ 0 }, err));
+    SL_TRY(sl_tar_reader_finish(&importer->extractor.tar, err));
+    return importer->extractor.has_files ? SL_OK
+                                         : sl_fail(err, SL_E_BROKEN, _("the file is empty"));
 }
 
-static sl_rc pour_all(struct sl_story *s, struct sl_view rest, struct sl_err *err)
+static sl_rc import_from_memory(struct sl_testimony_draft *draft, struct sl_view rest,
+                                struct sl_err *err)
 {
-    AUTO_POURING p = { 0 };
+    AUTO_IMPORTER importer = { 0 };
 
-    SL_TRY(start(s, &p, err));
+    SL_TRY(importer_init(draft, &importer, err));
     while (rest.len > 0) {
-        struct sl_view some = { rest.at, rest.len < PIECE_BYTES ? rest.len : PIECE_BYTES };
-        SL_TRY(pour(&p, some, err));
-        rest = (struct sl_view){ rest.at + some.len, rest.len - some.len };
+        struct sl_view chunk = { rest.at, rest.len < CHUNK_BYTES ? rest.len : CHUNK_BYTES };
+        SL_TRY(decrypt_and_extract_chunk(&importer, chunk, err));
+        rest = (struct sl_view){ rest.at + chunk.len, rest.len - chunk.len };
     }
-    return settle(&p, err);
+    return finish_import(&importer, err);
 }
 
-sl_rc sl_story_letter(struct sl_story *s, struct sl_view text, struct sl_err *err)
+sl_rc sl_testimony_import_message(struct sl_testimony_draft *draft, struct sl_view text,
+                                  struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_ROOM(text.len));
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(text.len));
 
-    SL_TRY(sl_text_armored(text, &bytes, err));
-    SL_TRY(pour_all(s, sl_buf_view(&bytes), err));
+    SL_TRY(sl_text_extract_age_file(text, &bytes, err));
+    SL_TRY(import_from_memory(draft, sl_buf_view(&bytes), err));
     bytes.len = 0;
-    if (s->mail.at != NULL || sl_text_armored_at(text, 1, &bytes, NULL) == SL_E_MISSING)
+    if (draft->mail.at != NULL ||
+        sl_text_extract_nth_age_file(text, 1, &bytes, NULL) == SL_E_MISSING)
         return SL_OK;
-    SL_TRY(sl_wiped_new(text.len, &s->mail, err));
-    return sl_buf_put(&s->mail, text, err);
+    SL_TRY(sl_testimony_wiped_buf_new(text.len, &draft->mail, err));
+    return sl_buf_put(&draft->mail, text, err);
 }
 
-sl_rc sl_story_letter_at(struct sl_story *s, struct sl_view mail, size_t index, struct sl_err *err)
+sl_rc sl_testimony_import_nth_block(struct sl_testimony_draft *draft, struct sl_view mail,
+                                    size_t index, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_ROOM(mail.len));
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(mail.len));
 
-    SL_TRY(sl_text_armored_at(mail, index, &bytes, err));
-    return pour_all(s, sl_buf_view(&bytes), err);
+    SL_TRY(sl_text_extract_nth_age_file(mail, index, &bytes, err));
+    return import_from_memory(draft, sl_buf_view(&bytes), err);
 }
 
-static sl_rc pour_file(struct sl_story *s, struct sl_in *in, struct sl_err *err)
+static sl_rc import_from_stream(struct sl_testimony_draft *draft, struct sl_stream_in *in,
+                                struct sl_err *err)
 {
-    AUTO_POURING p = { 0 };
-    uint8_t some[4096];
+    AUTO_IMPORTER importer = { 0 };
+    uint8_t chunk[4096];
     size_t got = 1;
 
-    SL_TRY(start(s, &p, err));
+    SL_TRY(importer_init(draft, &importer, err));
     while (got > 0) {
-        SL_TRY(sl_in_read(s->sl, in, some, sizeof some, &got, err));
+        SL_TRY(sl_stream_in_read(draft->sl, in, chunk, sizeof chunk, &got, err));
         if (got > 0)
-            SL_TRY(pour(&p, (struct sl_view){ some, got }, err));
+            SL_TRY(decrypt_and_extract_chunk(&importer, (struct sl_view){ chunk, got }, err));
     }
-    return settle(&p, err);
+    return finish_import(&importer, err);
 }
 
-sl_rc sl_story_sealed(struct sl_story *s, const char *path, struct sl_err *err)
+sl_rc sl_testimony_import_file(struct sl_testimony_draft *draft, const char *path,
+                               struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(LETTER_MAX);
-    SL_AUTO_CLEAR(in) in = { .fd = -1 };
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(MESSAGE_BYTES_MAX);
+    SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
 
-    SL_TRY(sl_in_open(s->sl, path, &in, err));
+    SL_TRY(sl_stream_in_open(draft->sl, path, &in, err));
     sl_rc rc = SL_OK;
-    if (in.bytes <= LETTER_MAX) {
-        SL_TRY(sl_file_read(s->sl, path, "", &text, err));
-        rc = sl_story_letter(s, sl_buf_view(&text), err); /* one that is no letter stays as it is */
+    if (in.bytes <= MESSAGE_BYTES_MAX) {
+        SL_TRY(sl_file_read(draft->sl, path, "", &text, err));
+        /* one that is no letter stays as it is */
+        rc = sl_testimony_import_message(draft, sl_buf_view(&text), err);
     } else {
-        rc = pour_file(s, &in, err);
+        rc = import_from_stream(draft, &in, err);
     }
-    return rc == SL_OK ? rc : sl_note(err, rc, _("decrypting '%s'"), sl_show(path).text);
+    return rc == SL_OK ? rc : sl_note(err, rc, _("decrypting '%s'"), sl_printable(path).text);
 }

@@ -10,53 +10,55 @@
 #include "journal/later_lockers.h"
 #include "testimony/internal.h"
 
-#define WORDS_EACH 24u /* texts made of one account, besides those of its files */
+#define STRINGS_MAX 24u /* texts made of one account, besides those of its files */
 
-void sl_shown_account_clear(struct sl_shown_account *s)
+void sl_testimony_view_clear(struct sl_testimony_view *view)
 {
-    sl_wiped_clear(&s->texts);
-    free(s->files);
-    *s = (struct sl_shown_account){ 0 };
+    sl_testimony_wiped_buf_clear(&view->strings);
+    free(view->files);
+    *view = (struct sl_testimony_view){ 0 };
 }
 
 /* Room was taken for all of it. */
-static const char *put(struct sl_shown_account *s, struct sl_view text)
+static const char *copy_string(struct sl_testimony_view *view, struct sl_view text)
 {
-    const char *at = (const char *)s->texts.at + s->texts.len;
+    const char *copy = (const char *)view->strings.at + view->strings.len;
 
-    if (sl_buf_put(&s->texts, text, NULL) != SL_OK ||
-        sl_buf_put(&s->texts, (struct sl_view){ (const uint8_t *)"", 1 }, NULL) != SL_OK)
+    if (sl_buf_put(&view->strings, text, NULL) != SL_OK ||
+        sl_buf_put(&view->strings, (struct sl_view){ (const uint8_t *)"", 1 }, NULL) != SL_OK)
         return "";
-    return at;
+    return copy;
 }
 
-static const char *word(struct sl_shown_account *s, const struct sl_told *t, const char *name)
+static const char *copy_field(struct sl_testimony_view *view, const struct sl_testimony_entry *item,
+                              const char *name)
 {
-    return t == NULL ? "" : put(s, sl_telling_word(&t->says, name));
+    return item == NULL ? "" : copy_string(view, sl_testimony_get_field(&item->content, name));
 }
 
-static size_t room_for(const struct sl_account *a)
+static size_t string_buffer_size(const struct sl_testimony_item *testimony)
 {
-    size_t bytes = a->told->body.len + WORDS_EACH + (a->sorted != NULL ? a->sorted->body.len : 0);
+    size_t bytes = testimony->submission->body.len + STRINGS_MAX +
+                   (testimony->review != NULL ? testimony->review->body.len : 0);
 
-    for (size_t i = 0; i < a->file_count; i++)
-        bytes += a->files[i]->body.len;
+    for (size_t i = 0; i < testimony->file_count; i++)
+        bytes += testimony->files[i]->body.len;
     return bytes;
 }
 
-static uint64_t number(struct sl_view digits)
+static uint64_t parse_number_or_zero(struct sl_view digits)
 {
     uint64_t n = sl_view_number(digits);
 
     return n == UINT64_MAX ? 0 : n;
 }
 
-static bool has_shut_locker(const struct sl_journal *j)
+static bool has_locked_locker(const struct sl_journal *j)
 {
     const struct sl_vault *v = j->vault;
 
-    for (size_t i = 0; i < j->later.count; i++)
-        if (sl_vault_locker_of(v, &j->later.at[i].said.id, 0) < 0)
+    for (size_t i = 0; i < j->later_lockers.count; i++)
+        if (sl_vault_find_locker_by_id(v, &j->later_lockers.at[i].announced.id, 0) < 0)
             return true;
     for (size_t i = 0; i < v->locker_count; i++)
         if (v->locker_identities[i] == NULL)
@@ -64,66 +66,78 @@ static bool has_shut_locker(const struct sl_journal *j)
     return false;
 }
 
-static void show_files(const struct sl_archive *at, const struct sl_account *a,
-                       struct sl_shown_account *s)
+static void describe_attachments(const struct sl_testimony_record *record,
+                                 const struct sl_testimony_item *testimony,
+                                 struct sl_testimony_view *view)
 {
-    for (size_t i = 0; i < a->file_count; i++) {
+    for (size_t i = 0; i < testimony->file_count; i++) {
         struct sl_roll roll;
-        const bool there = sl_account_roll(at->journal, a->files[i], 0, &roll);
-        s->files[i] = (struct sl_record_file){
-            .name = word(s, a->files[i], "name"),
-            .sha256 = word(s, a->files[i], "sha256"),
-            .bytes = number(sl_telling_word(&a->files[i]->says, "bytes")),
-            .there = there,
-            .shut = !there && sl_telling_word(&a->files[i]->says, "sealed").len > 0 &&
-                    has_shut_locker(at->journal),
+        const bool found =
+            sl_testimony_attachment_roll(record->journal, testimony->files[i], 0, &roll);
+        view->files[i] = (struct sl_record_file){
+            .name = copy_field(view, testimony->files[i], "name"),
+            .sha256 = copy_field(view, testimony->files[i], "sha256"),
+            .bytes = parse_number_or_zero(
+                sl_testimony_get_field(&testimony->files[i]->content, "bytes")),
+            .there = found,
+            .shut = !found &&
+                    sl_testimony_get_field(&testimony->files[i]->content, "sealed").len > 0 &&
+                    has_locked_locker(record->journal),
         };
     }
 }
 
-static const char *may_of(struct sl_shown_account *s, const struct sl_account *a)
+static const char *consent_to_string(struct sl_testimony_view *view,
+                                     const struct sl_testimony_item *testimony)
 {
-    static const char *const words[] = { "", "court", "fund",       "court,fund",
+    static const char *const names[] = { "", "court", "fund",       "court,fund",
                                          "", "court", "fund,files", "court,fund,files" };
 
-    return a->parted ? words[a->may] : word(s, a->sorted, "may");
+    return testimony->reviews_conflict ? names[testimony->consent]
+                                       : copy_field(view, testimony->review, "may");
 }
 
-sl_rc sl_account_show(const struct sl_archive *at, const struct sl_account *a,
-                      struct sl_shown_account *ret, struct sl_err *err)
+sl_rc sl_testimony_make_public_view(const struct sl_testimony_record *record,
+                                    const struct sl_testimony_item *testimony,
+                                    struct sl_testimony_view *ret, struct sl_err *err)
 {
-    const struct sl_vault *v = at->open.vault;
-    struct sl_told_lines lines;
-    const struct sl_journal_entry *e = a->told->entry;
+    const struct sl_vault *v = record->prod.vault;
+    struct sl_timestamps_hashes hashes;
+    const struct sl_journal_entry *e = testimony->submission->entry;
 
-    SL_TRY(sl_told_lines_of(v, a->told, &lines, err));
-    const struct sl_text_date date = sl_dates_of(&at->dates, &lines, SL_BY_TEXT | SL_BY_ENTRY);
-    ret->files = calloc(a->file_count + 1, sizeof *ret->files);
-    SL_TRY(sl_have(ret->files, err));
-    SL_TRY(sl_wiped_new(room_for(a), &ret->texts, err));
-    show_files(at, a, ret);
-    SL_TRY(sl_journal_sound(at->journal, err));
+    SL_TRY(sl_timestamps_hash_testimony(v, testimony->submission, &hashes, err));
+    const struct sl_timestamps_match date = sl_timestamps_find_earliest(
+        &record->timestamps, &hashes, SL_BY_TEXT_HASH | SL_BY_ENTRY_HASH);
+    ret->files = calloc(testimony->file_count + 1, sizeof *ret->files);
+    SL_TRY(sl_check_alloc(ret->files, err));
+    SL_TRY(sl_testimony_wiped_buf_new(string_buffer_size(testimony), &ret->strings, err));
+    describe_attachments(record, testimony, ret);
+    SL_TRY(sl_journal_status(record->journal, err));
     ret->line = (struct sl_record_line){
-        .id = word(ret, a->told, "id"),
-        .about = word(ret, a->told, "about"),
-        .text = put(ret, a->told->says.text),
-        .locker = a->told->locker >= 0 ? v->lockers[a->told->locker].alias : "",
-        .author = e->says->by.alias,
-        .day = e->claimed,
-        .dated = date.checked != NULL ? date.checked->since : 0,
-        .dated_unchecked = date.unchecked != NULL ? date.unchecked->unchecked : 0,
-        .sorted = a->sorted != NULL,
-        .twice = a->twice,
+        .id = copy_field(ret, testimony->submission, "id"),
+        .about = copy_field(ret, testimony->submission, "about"),
+        .text = copy_string(ret, testimony->submission->content.text),
+        .locker = testimony->submission->locker >= 0
+                      ? v->lockers[testimony->submission->locker].alias
+                      : "",
+        .author = e->fields->author.alias,
+        .day = e->claimed_time,
+        .dated = date.verified != NULL ? date.verified->verified_time : 0,
+        .dated_unchecked = date.unverified != NULL ? date.unverified->unverified_time : 0,
+        .sorted = testimony->review != NULL,
+        .twice = testimony->duplicate_id,
         .believed = e->trust == SL_TRUST_YES,
-        .as = { .date = word(ret, a->sorted, "date"),
-                .until = word(ret, a->sorted, "until"),
-                .act = word(ret, a->sorted, "act"),
-                .who = word(ret, a->sorted, "who"),
-                .heard = word(ret, a->sorted, "heard"),
-                .may = may_of(ret, a),
-                .summary = a->sorted != NULL ? put(ret, a->sorted->says.text) : "" },
+        .as = { .date = copy_field(ret, testimony->review, "date"),
+                .until = copy_field(ret, testimony->review, "until"),
+                .act = copy_field(ret, testimony->review, "act"),
+                .who = copy_field(ret, testimony->review, "who"),
+                .heard = copy_field(ret, testimony->review, "heard"),
+                .may = consent_to_string(ret, testimony),
+                .summary = testimony->review != NULL
+                               ? copy_string(ret, testimony->review->content.text)
+                               : "" },
         .files = ret->files,
-        .file_count = a->file_count,
+        .file_count = testimony->file_count,
     };
     return SL_OK;
 }

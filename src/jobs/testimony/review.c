@@ -13,21 +13,22 @@
 #include "testimony/review_write.h"
 #include "testimony/withdrawal_majority.h"
 
-#define WORD_MAX 256u /* of an earlier sorting, in bytes: more may leave a withdrawal no room */
+/* of an earlier sorting, in bytes: more may leave a withdrawal no room */
+#define FIELD_BYTES_MAX 256u
 
-static sl_rc is_one_of(const char *text, const char *const *words, const char *what,
-                       struct sl_err *err)
+static sl_rc validate_choice(const char *text, const char *const *choices, const char *question,
+                             struct sl_err *err)
 {
-    for (size_t i = 0; words[i] != NULL; i++)
-        if (strcmp(text, words[i]) == 0)
+    for (size_t i = 0; choices[i] != NULL; i++)
+        if (strcmp(text, choices[i]) == 0)
             return SL_OK;
     return sl_fail(err, SL_E_USAGE,
                    _("'%.40s' is not a valid answer to the question of %s\n"
                      "  for the valid answers, see: safelight testimony sort --help"),
-                   text, what);
+                   text, question);
 }
 
-static sl_rc judge_day(const char *day, struct sl_err *err)
+static sl_rc validate_date(const char *day, struct sl_err *err)
 {
     char first[SL_RECORD_DAY], last[SL_RECORD_DAY];
 
@@ -39,55 +40,57 @@ static sl_rc judge_day(const char *day, struct sl_err *err)
                : sl_fail(err, SL_E_USAGE, _("'%.40s' is not a date in the form 2026-05-14"), day);
 }
 
-static sl_rc judge_act(const char *word, struct sl_err *err)
+static sl_rc validate_abuse_type(const char *name, struct sl_err *err)
 {
     struct sl_record_act act;
 
     for (size_t i = 0; sl_record_act_at(i, &act); i++)
-        if (strcmp(word, act.word) == 0)
+        if (strcmp(name, act.word) == 0)
             return SL_OK;
-    return word[0] == '\0' ? SL_OK
+    return name[0] == '\0' ? SL_OK
                            : sl_fail(err, SL_E_USAGE,
                                      _("'%.40s' is not a known kind of act\n"
                                        "  to list them: safelight testimony sort --help"),
-                                     word);
+                                     name);
 }
 
-static sl_rc judge_days(const struct sl_record_sorted *as, struct sl_err *err)
+static sl_rc validate_date_range(const struct sl_record_sorted *review, struct sl_err *err)
 {
-    SL_TRY(judge_day(as->date, err));
-    SL_TRY(judge_day(as->until, err));
-    if (as->until[0] != '\0' && (as->date[0] == '\0' || strcmp(as->until, as->date) < 0))
+    SL_TRY(validate_date(review->date, err));
+    SL_TRY(validate_date(review->until, err));
+    if (review->until[0] != '\0' &&
+        (review->date[0] == '\0' || strcmp(review->until, review->date) < 0))
         return sl_fail(err, SL_E_USAGE,
                        _("the end date is before the start date, or there is no start date"));
     return SL_OK;
 }
 
-static sl_rc judge_may(const char *may, struct sl_err *err)
+static sl_rc validate_consent(const char *consent, struct sl_err *err)
 {
-    static const char *const words[] = { "",           "court",      "fund",
-                                         "court,fund", "fund,files", "court,fund,files",
-                                         NULL };
+    static const char *const choices[] = { "",           "court",      "fund",
+                                           "court,fund", "fund,files", "court,fund,files",
+                                           NULL };
 
-    return is_one_of(may, words, _("who may see the testimony"), err);
+    return validate_choice(consent, choices, _("who may see the testimony"), err);
 }
 
 /* Only what has changed is judged: a forged or newer word must not prevent a withdrawal. Nobody may
  * see what nobody has spoken about with its author: else police could plant a text, and have it
  * published. */
-static sl_rc judge(const struct sl_record_sorted *before, const struct sl_record_sorted *as,
-                   struct sl_err *err)
+static sl_rc validate_review(const struct sl_record_sorted *previous,
+                             const struct sl_record_sorted *review, struct sl_err *err)
 {
-    static const char *const heard[] = { "", "self", "colleague", "public", "unheard", NULL };
+    static const char *const sources[] = { "", "self", "colleague", "public", "unheard", NULL };
 
-    if (strcmp(as->date, before->date) != 0 || strcmp(as->until, before->until) != 0)
-        SL_TRY(judge_days(as, err));
-    if (strcmp(as->act, before->act) != 0)
-        SL_TRY(judge_act(as->act, err));
-    if (strcmp(as->heard, before->heard) != 0 || as->may[0] != '\0')
-        SL_TRY(is_one_of(as->heard, heard, _("whom you have spoken with"), err));
-    SL_TRY(judge_may(as->may, err));
-    if (as->may[0] != '\0' && (as->heard[0] == '\0' || strcmp(as->heard, "unheard") == 0))
+    if (strcmp(review->date, previous->date) != 0 || strcmp(review->until, previous->until) != 0)
+        SL_TRY(validate_date_range(review, err));
+    if (strcmp(review->act, previous->act) != 0)
+        SL_TRY(validate_abuse_type(review->act, err));
+    if (strcmp(review->heard, previous->heard) != 0 || review->may[0] != '\0')
+        SL_TRY(validate_choice(review->heard, sources, _("whom you have spoken with"), err));
+    SL_TRY(validate_consent(review->may, err));
+    if (review->may[0] != '\0' &&
+        (review->heard[0] == '\0' || strcmp(review->heard, "unheard") == 0))
         return sl_fail(err, SL_E_REFUSED,
                        _("cannot record consent: nobody has spoken with the witness\n"
                          "  ask the witness first; until then, the testimony cannot be exported"));
@@ -96,138 +99,152 @@ static sl_rc judge(const struct sl_record_sorted *before, const struct sl_record
 
 /* ---- a withdrawal ---- */
 
-static bool has_same_id(const struct sl_told *a, const struct sl_told *b)
+static bool has_same_id(const struct sl_testimony_entry *a, const struct sl_testimony_entry *b)
 {
     return memcmp(a->id.at, b->id.at, b->id.len) == 0;
 }
 
 /* Whether `as` can be written without knowing which text is the true one. New names or a new
  * summary must not reach the locker of a forged text. */
-static bool fits_all(const struct sl_accounts *all, const struct sl_told *one,
-                     const struct sl_record_sorted *before, const struct sl_record_sorted *as)
+static bool can_apply_to_all_duplicates(const struct sl_testimony_list *list,
+                                        const struct sl_testimony_entry *target,
+                                        const struct sl_record_sorted *previous,
+                                        const struct sl_record_sorted *review)
 {
-    const bool adds =
-        strcmp(as->summary, before->summary) != 0 || strcmp(as->who, before->who) != 0;
+    const bool adds_details =
+        strcmp(review->summary, previous->summary) != 0 || strcmp(review->who, previous->who) != 0;
 
-    for (size_t i = 0; i < all->count && adds; i++)
-        if (has_same_id(all->at[i].told, one) && all->at[i].told->locker != one->locker)
+    for (size_t i = 0; i < list->count && adds_details; i++)
+        if (has_same_id(list->at[i].submission, target) &&
+            list->at[i].submission->locker != target->locker)
             return false;
-    return as->may[0] == '\0';
+    return review->may[0] == '\0';
 }
 
 /* Whoever sorted before may have filled the entry, so that its successor would not fit. */
-static void drop_long_words(struct sl *sl, const struct sl_record_sorted *before,
-                            struct sl_record_sorted *as)
+static void drop_long_fields(struct sl *sl, const struct sl_record_sorted *previous,
+                             struct sl_record_sorted *review)
 {
-    const char *const old[] = { before->date, before->until, before->act, before->who,
-                                before->heard };
-    const char **const words[] = { &as->date, &as->until, &as->act, &as->who, &as->heard };
+    const char *const old[] = { previous->date, previous->until, previous->act, previous->who,
+                                previous->heard };
+    const char **const fields[] = { &review->date, &review->until, &review->act, &review->who,
+                                    &review->heard };
 
     for (size_t i = 0; i < sizeof old / sizeof *old; i++) {
-        if (strlen(old[i]) <= WORD_MAX || strcmp(*words[i], old[i]) != 0)
+        if (strlen(old[i]) <= FIELD_BYTES_MAX || strcmp(*fields[i], old[i]) != 0)
             continue;
-        sl_tell(sl, SL_SAY_WARNING,
-                _("'%.40s...', from the testimony's earlier review, is too long, and is not copied "
-                  "into the record that withdraws its author's consent"),
-                sl_show(old[i]).text);
-        *words[i] = "";
+        sl_log(sl, SL_SAY_WARNING,
+               _("'%.40s...', from the testimony's earlier review, is too long, and is not copied "
+                 "into the record that withdraws its author's consent"),
+               sl_printable(old[i]).text);
+        *fields[i] = "";
     }
 }
 
 /* TELL-11: where several texts have this id, in each locker that has one. TELL-13. */
-static sl_rc withdraw(struct sl *sl, struct sl_archive *a, const struct sl_told *one, bool several,
-                      const struct sl_record_sorted *as, struct sl_err *err)
+static sl_rc withdraw_consent(struct sl *sl, struct sl_testimony_record *record,
+                              const struct sl_testimony_entry *target, bool has_duplicates,
+                              const struct sl_record_sorted *review, struct sl_err *err)
 {
-    const struct sl_record_sorted bare = { "", "", "", "", "", "", "" };
+    const struct sl_record_sorted empty_review = { "", "", "", "", "", "", "" };
     bool done[SL_LOCKERS_MAX + 1] = { false }; /* the first: this home's person */
-    struct sl_withdrawn written = { 0 };
+    struct sl_majority_withdrawal written = { 0 };
 
-    for (size_t i = 0; i < a->accounts.count; i++) {
-        const struct sl_told *t = a->accounts.at[i].told;
-        struct sl_err why = { 0 };
-        if ((several ? !has_same_id(t, one) : t != one) || done[t->locker + 1])
+    for (size_t i = 0; i < record->testimonies.count; i++) {
+        const struct sl_testimony_entry *item = record->testimonies.at[i].submission;
+        struct sl_err cause = { 0 };
+        if ((has_duplicates ? !has_same_id(item, target) : item != target) ||
+            done[item->locker + 1])
             continue;
-        done[t->locker + 1] = true;
-        sl_rc rc = sl_sorting_write(sl, a, t, several ? SL_SORTED_EVERY_TEXT : t->fingerprint,
-                                    t->locker == one->locker ? as : &bare,
-                                    written.ids[written.count++], &why);
+        done[item->locker + 1] = true;
+        sl_rc rc = sl_review_write(sl, record, item,
+                                   has_duplicates ? SL_CONSENT_EVERY_TEXT : item->fingerprint,
+                                   item->locker == target->locker ? review : &empty_review,
+                                   written.ids[written.count++], &cause);
         if (rc != SL_OK && rc != SL_E_RETRY)
-            return sl_fail(err, rc, "%s", why.text);
+            return sl_fail(err, rc, "%s", cause.text);
     }
-    return sl_withdrawn_confirm(sl, &a->open, &written, err);
+    return sl_majority_confirm_withdrawal(sl, &record->prod, &written, err);
 }
 
 /* Whether the same withdrawal is the only current sorting. Then it is not written again: a home
  * that writes to few keepers waits for others to copy it to the rest. */
-static bool is_written(const struct sl_account *a, const struct sl_record_sorted *before,
-                       const struct sl_record_sorted *as)
+static bool is_withdrawal_already_written(const struct sl_testimony_item *testimony,
+                                          const struct sl_record_sorted *previous,
+                                          const struct sl_record_sorted *review)
 {
-    return a->withdrawn && a->sortings == 1 && a->sorted != NULL &&
-           strcmp(as->date, before->date) == 0 && strcmp(as->until, before->until) == 0 &&
-           strcmp(as->act, before->act) == 0 && strcmp(as->who, before->who) == 0 &&
-           strcmp(as->heard, before->heard) == 0 && strcmp(as->may, before->may) == 0 &&
-           strcmp(as->summary, before->summary) == 0;
+    return testimony->withdrawn && testimony->review_count == 1 && testimony->review != NULL &&
+           strcmp(review->date, previous->date) == 0 &&
+           strcmp(review->until, previous->until) == 0 && strcmp(review->act, previous->act) == 0 &&
+           strcmp(review->who, previous->who) == 0 && strcmp(review->heard, previous->heard) == 0 &&
+           strcmp(review->may, previous->may) == 0 &&
+           strcmp(review->summary, previous->summary) == 0;
 }
 
-static sl_rc confirm_written(struct sl *sl, struct sl_archive *a, const struct sl_told *sorted,
-                             struct sl_err *err)
+static sl_rc confirm_existing_withdrawal(struct sl *sl, struct sl_testimony_record *record,
+                                         const struct sl_testimony_entry *review,
+                                         struct sl_err *err)
 {
-    struct sl_withdrawn written = { .count = 1 };
+    struct sl_majority_withdrawal written = { .count = 1 };
 
-    memcpy(written.ids[0], sorted->id.at, SL_RECORD_ID_TEXT - 1);
-    return sl_withdrawn_confirm(sl, &a->open, &written, err);
+    memcpy(written.ids[0], review->id.at, SL_RECORD_ID_TEXT - 1);
+    return sl_majority_confirm_withdrawal(sl, &record->prod, &written, err);
 }
 
-static bool may_have_missed_a_text(const struct sl_archive *a)
+static bool may_have_missed_entries(const struct sl_testimony_record *record)
 {
-    for (size_t i = 0; i < a->journal->keeper_count; i++)
-        if (a->journal->keepers[i].away && !sl_vault_lost(a->open.vault, i))
+    for (size_t i = 0; i < record->journal->keeper_count; i++)
+        if (record->journal->keepers[i].unreachable &&
+            !sl_vault_keeper_is_lost(record->prod.vault, i))
             return true;
-    return a->journal->missing > 0;
+    return record->journal->missing > 0;
 }
 
 /* TELL-15: the text cannot be looked up. */
-static sl_rc withdraw_unseen(struct sl *sl, struct sl_vault_open *o,
-                             const struct sl_record_sorting *job, const struct sl_err *why,
-                             struct sl_err *err)
+static sl_rc withdraw_by_id_prefix(struct sl *sl, struct sl_production *prod,
+                                   const struct sl_record_sorting *job, const struct sl_err *cause,
+                                   struct sl_err *err)
 {
     struct sl_view prefix;
 
-    SL_TRY(sl_accounts_prefix(job->id, &prefix, err));
-    SL_TRY(sl_sorting_write_limit(sl, o, prefix, job->may, err));
+    SL_TRY(sl_testimony_parse_id_prefix(job->id, &prefix, err));
+    SL_TRY(sl_review_write_consent_limit(sl, prod, prefix, job->may, err));
     return sl_fail(err, SL_E_RETRY,
                    _("%.*s\n"
                      "  the id could not be checked; all consent for it is withdrawn, except what "
                      "--may names\n"
                      "  tell your colleagues not to export this testimony; run the same command "
                      "again when more keepers answer"),
-                   (int)strcspn(why->text, "\n"), why->text);
+                   (int)strcspn(cause->text, "\n"), cause->text);
 }
 
 /* ---- the command ---- */
 
 /* DEED-11: an administrator's word revokes neither a trustee nor an administrator. */
-static bool is_revoked(const struct sl_vault *v, const struct sl_journal *j)
+static bool is_own_key_revoked(const struct sl_vault *v, const struct sl_journal *j)
 {
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
     char alias[SL_ALIAS_MAX + 1];
 
-    sl_sign_key_public(&v->sign, mine);
-    return sl_journal_role_of(j, mine, alias) == SL_ROLE_MEMBER ? sl_journal_revoked(j, mine)
-                                                                : sl_journal_has_ended(j, mine);
+    sl_sign_get_public_key(&v->sign_key, own_key);
+    return sl_journal_role_of(j, own_key, alias) == SL_ROLE_MEMBER
+               ? sl_journal_is_key_revoked(j, own_key)
+               : sl_journal_is_former_admin(j, own_key);
 }
 
 /* SL_E_RETRY: keepers that do not answer may have the text. */
-static sl_rc find_text(struct sl *sl, const struct sl_record_sorting *job, struct sl_archive *a,
-                       const struct sl_account **ret, size_t *count, struct sl_err *err)
+static sl_rc load_and_find_testimony(struct sl *sl, const struct sl_record_sorting *job,
+                                     struct sl_testimony_record *record,
+                                     const struct sl_testimony_item **ret, size_t *count,
+                                     struct sl_err *err)
 {
-    SL_TRY(sl_archive_open(sl, &job->at, a, err));
-    if (is_revoked(a->open.vault, a->journal))
+    SL_TRY(sl_testimony_record_load(sl, &job->at, record, err));
+    if (is_own_key_revoked(record->prod.vault, record->journal))
         return sl_fail(err, SL_E_REFUSED,
                        _("the key of this key folder is revoked, so its reviews would not count\n"
                          "  ask a colleague to review the testimony"));
-    sl_rc rc = sl_accounts_find_id(sl, &a->accounts, job->id, ret, count, err);
-    if (rc == SL_E_MISSING && job->may != NULL && may_have_missed_a_text(a))
+    sl_rc rc = sl_testimony_find_by_id(sl, &record->testimonies, job->id, ret, count, err);
+    if (rc == SL_E_MISSING && job->may != NULL && may_have_missed_entries(record))
         return sl_fail(err, SL_E_RETRY,
                        _("no reachable keeper has a testimony whose id begins with '%s'"), job->id);
     return rc;
@@ -235,46 +252,49 @@ static sl_rc find_text(struct sl *sl, const struct sl_record_sorting *job, struc
 
 sl_rc sl_record_sort_as(struct sl *sl, const struct sl_record_sorting *job, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(archive) a = { 0 };
-    SL_AUTO_CLEAR(shown_account) shown = { 0 };
-    const struct sl_record_sorted *before = &shown.line.as;
-    const struct sl_account *one = NULL;
+    SL_AUTO_CLEAR(testimony_record) record = { 0 };
+    SL_AUTO_CLEAR(testimony_view) view = { 0 };
+    const struct sl_record_sorted *previous = &view.line.as;
+    const struct sl_testimony_item *testimony = NULL;
     char written[SL_RECORD_ID_TEXT];
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
     size_t count = 0;
 
     if (job->may != NULL)
-        SL_TRY(judge_may(job->may, err));
-    sl_rc rc = find_text(sl, job, &a, &one, &count, &why);
-    if (rc == SL_E_RETRY && job->may != NULL && a.open.vault != NULL &&
-        sl_may_of(job->may) != SL_MAY_ALL)
-        return withdraw_unseen(sl, &a.open, job, &why, err);
+        SL_TRY(validate_consent(job->may, err));
+    sl_rc rc = load_and_find_testimony(sl, job, &record, &testimony, &count, &cause);
+    if (rc == SL_E_RETRY && job->may != NULL && record.prod.vault != NULL &&
+        sl_consent_parse(job->may) != SL_CONSENT_ALL)
+        return withdraw_by_id_prefix(sl, &record.prod, job, &cause, err);
     if (rc != SL_OK && err != NULL)
-        *err = why;
+        *err = cause;
     SL_TRY(rc);
 
-    SL_TRY(sl_account_show(&a, one, &shown, err));
-    struct sl_record_sorted as = *before;
-    as.may = job->may != NULL ? job->may : as.may;
-    SL_TRY(job->ask(job->who, &shown.line, &as, err));
-    SL_TRY(judge(before, &as, err));
-    if (count > 1 && !fits_all(&a.accounts, one->told, before, &as))
-        return sl_accounts_ambiguous(job->id, count, err);
+    SL_TRY(sl_testimony_make_public_view(&record, testimony, &view, err));
+    struct sl_record_sorted review = *previous;
+    review.may = job->may != NULL ? job->may : review.may;
+    SL_TRY(job->ask(job->who, &view.line, &review, err));
+    SL_TRY(validate_review(previous, &review, err));
+    if (count > 1 &&
+        !can_apply_to_all_duplicates(&record.testimonies, testimony->submission, previous, &review))
+        return sl_testimony_fail_ambiguous_id(job->id, count, err);
 
     /* A "no" counts also where no consent is seen: a silent keeper may have some. */
-    const bool answered = as.may != before->may;
-    if (count == 1 && (!answered || !sl_consent_withdraws(one, sl_may_of(as.may))))
-        return sl_sorting_write(sl, &a, one->told, one->told->fingerprint, &as, written, err);
-    if (count == 1 && is_written(one, before, &as))
-        return confirm_written(sl, &a, one->sorted, err);
-    drop_long_words(sl, before, &as);
-    return withdraw(sl, &a, one->told, count > 1, &as, err);
+    const bool consent_answered = review.may != previous->may;
+    if (count == 1 &&
+        (!consent_answered || !sl_consent_is_withdrawal(testimony, sl_consent_parse(review.may))))
+        return sl_review_write(sl, &record, testimony->submission,
+                               testimony->submission->fingerprint, &review, written, err);
+    if (count == 1 && is_withdrawal_already_written(testimony, previous, &review))
+        return confirm_existing_withdrawal(sl, &record, testimony->review, err);
+    drop_long_fields(sl, previous, &review);
+    return withdraw_consent(sl, &record, testimony->submission, count > 1, &review, err);
 }
 
 sl_rc sl_record_sort(struct sl *sl, const struct sl_home_at *at, const char *id, sl_record_ask *ask,
-                     void *who, struct sl_err *err)
+                     void *ctx, struct sl_err *err)
 {
-    const struct sl_record_sorting job = { .at = *at, .id = id, .ask = ask, .who = who };
+    const struct sl_record_sorting job = { .at = *at, .id = id, .ask = ask, .who = ctx };
 
     return sl_record_sort_as(sl, &job, err);
 }

@@ -13,115 +13,122 @@
 #include "context/recipients.h"
 #include "testimony/consent.h"
 
-#define AFTER_MAX 32u /* sortings that one entry lists, besides the entry before it */
+#define REPLACED_IDS_MAX 32u /* sortings that one entry lists, besides the entry before it */
 
-struct step { /* one `sorted` entry */
-    char id[SL_RECORD_ID_TEXT], after[(AFTER_MAX + 1) * SL_RECORD_ID_TEXT];
-    uint64_t turn;
+struct review_header { /* one `sorted` entry */
+    char id[SL_RECORD_ID_TEXT], replaced_ids[(REPLACED_IDS_MAX + 1) * SL_RECORD_ID_TEXT];
+    uint64_t sequence;
 };
 
-static void draw_id(char ret[SL_RECORD_ID_TEXT])
+static void generate_hex_id(char ret[SL_RECORD_ID_TEXT])
 {
-    struct sl_id drawn;
+    struct sl_id id;
 
-    sl_id_draw(&drawn);
-    sl_hex_write((struct sl_view){ drawn.bytes, sizeof drawn.bytes }, ret);
+    sl_id_generate(&id);
+    sl_hex_encode((struct sl_view){ id.bytes, sizeof id.bytes }, ret);
     ret[SL_RECORD_ID_TEXT - 1] = '\0';
 }
 
-static sl_rc write_step(struct sl *sl, struct sl_archive *a, const struct sl_told *told,
-                        const char *text, const struct sl_record_sorted *as, struct step *step,
-                        struct sl_err *err)
+static sl_rc write_review_entry(struct sl *sl, struct sl_testimony_record *record,
+                                const struct sl_testimony_entry *submission,
+                                const char *fingerprint, const struct sl_record_sorted *review,
+                                struct review_header *header, struct sl_err *err)
 {
-    char turn[24];
+    char sequence[24];
 
-    (void)snprintf(turn, sizeof turn, "%" PRIu64, step->turn);
-    draw_id(step->id);
-    const struct sl_telling_word words[] = {
-        { "id", sl_view_of(step->id) },
+    (void)snprintf(sequence, sizeof sequence, "%" PRIu64, header->sequence);
+    generate_hex_id(header->id);
+    const struct sl_testimony_field fields[] = {
+        { "id", sl_view_of(header->id) },
         { "what", sl_view_of("sorted") },
-        { "about", told->id },
-        { "act", sl_view_of(as->act) },
-        { "after", sl_view_of(step->after) },
-        { "date", sl_view_of(as->date) },
-        { "heard", sl_view_of(as->heard) },
-        { "may", sl_view_of(as->may) },
-        { "text", sl_view_of(text) },
-        { "turn", sl_view_of(turn) },
-        { "until", sl_view_of(strcmp(as->until, as->date) == 0 ? "" : as->until) },
-        { "who", sl_view_of(as->who) },
+        { "about", submission->id },
+        { "act", sl_view_of(review->act) },
+        { "after", sl_view_of(header->replaced_ids) },
+        { "date", sl_view_of(review->date) },
+        { "heard", sl_view_of(review->heard) },
+        { "may", sl_view_of(review->may) },
+        { "text", sl_view_of(fingerprint) },
+        { "turn", sl_view_of(sequence) },
+        { "until", sl_view_of(strcmp(review->until, review->date) == 0 ? "" : review->until) },
+        { "who", sl_view_of(review->who) },
     };
-    return sl_telling_say(sl, &a->open, a->journal, told->locker, words,
-                          sizeof words / sizeof *words, sl_view_of(as->summary), err);
+    return sl_testimony_publish_entry(sl, &record->prod, record->journal, submission->locker,
+                                      fields, sizeof fields / sizeof *fields,
+                                      sl_view_of(review->summary), err);
 }
 
 /* A review counts only in the locker of its testimony, so it cannot go to a replacement. */
-static sl_rc warn_if_exposed(struct sl *sl, struct sl_archive *a, int locker, struct sl_err *err)
+static sl_rc warn_if_locker_key_stolen(struct sl *sl, struct sl_testimony_record *record,
+                                       int locker, struct sl_err *err)
 {
-    const struct sl_production_state state = sl_production_state_of(&a->open, a->journal);
+    const struct sl_production_state state = sl_production_state_of(&record->prod, record->journal);
     struct sl_err exposed = { 0 };
 
     if (locker >= 0)
-        SL_TRY(sl_locker_warning(&state, locker, &exposed, err));
+        SL_TRY(sl_recipient_exposure_warning(&state, locker, &exposed, err));
     if (exposed.rc != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("this review is stored with its testimony in locker '%s', whose key may be "
-                  "stolen: the thief can read both"),
-                a->open.vault->lockers[locker].alias);
+        sl_log(sl, SL_SAY_WARNING,
+               _("this review is stored with its testimony in locker '%s', whose key may be "
+                 "stolen: the thief can read both"),
+               record->prod.vault->lockers[locker].alias);
     return SL_OK;
 }
 
 /* More sortings than one entry can list take several entries. */
-sl_rc sl_sorting_write(struct sl *sl, struct sl_archive *a, const struct sl_told *told,
-                       const char *text, const struct sl_record_sorted *as,
-                       char id[SL_RECORD_ID_TEXT], struct sl_err *err)
+sl_rc sl_review_write(struct sl *sl, struct sl_testimony_record *record,
+                      const struct sl_testimony_entry *submission, const char *fingerprint,
+                      const struct sl_record_sorted *review, char id[SL_RECORD_ID_TEXT],
+                      struct sl_err *err)
 {
-    SL_AUTO_CLEAR(sortings) current = { 0 };
-    struct step step = { 0 };
+    SL_AUTO_CLEAR(consent_reviews) current = { 0 };
+    struct review_header header = { 0 };
     size_t next = 0;
     sl_rc rc = SL_OK;
 
-    SL_TRY(warn_if_exposed(sl, a, told->locker, err));
-    SL_TRY(sl_sortings_current(&a->all, told, &current, err));
+    SL_TRY(warn_if_locker_key_stolen(sl, record, submission->locker, err));
+    SL_TRY(sl_consent_get_current_reviews(&record->entries, submission, &current, err));
     do {
-        size_t used = (size_t)snprintf(step.after, sizeof step.after, "%s", step.id);
-        for (size_t i = 0; i < AFTER_MAX && next < current.count; i++) {
-            const struct sl_sorting *old = &current.at[next++];
-            used += (size_t)snprintf(step.after + used, sizeof step.after - used, "%s%.*s",
-                                     used > 0 ? "," : "", (int)old->told->id.len,
-                                     (const char *)old->told->id.at);
-            step.turn = old->turn > step.turn ? old->turn : step.turn;
+        size_t used =
+            (size_t)snprintf(header.replaced_ids, sizeof header.replaced_ids, "%s", header.id);
+        for (size_t i = 0; i < REPLACED_IDS_MAX && next < current.count; i++) {
+            const struct sl_consent_review *old = &current.at[next++];
+            used += (size_t)snprintf(header.replaced_ids + used, sizeof header.replaced_ids - used,
+                                     "%s%.*s", used > 0 ? "," : "", (int)old->item->id.len,
+                                     (const char *)old->item->id.at);
+            header.sequence = old->sequence > header.sequence ? old->sequence : header.sequence;
         }
-        step.turn = sl_turn_after(step.turn);
-        rc = write_step(sl, a, told, text, as, &step, err);
+        header.sequence = sl_consent_next_sequence(header.sequence);
+        rc = write_review_entry(sl, record, submission, fingerprint, review, &header, err);
     } while (next < current.count && (rc == SL_OK || rc == SL_E_RETRY));
-    memcpy(id, step.id, sizeof step.id);
+    memcpy(id, header.id, sizeof header.id);
     return rc;
 }
 
-static sl_rc write_limit(struct sl *sl, struct sl_vault_open *o, int locker, struct sl_view prefix,
-                         const char *may, struct sl_err *err)
+static sl_rc write_limit_to_locker(struct sl *sl, struct sl_production *prod, int locker,
+                                   struct sl_view prefix, const char *consent, struct sl_err *err)
 {
     char id[SL_RECORD_ID_TEXT];
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    draw_id(id);
-    const struct sl_telling_word words[] = { { "id", sl_view_of(id) },
-                                             { "what", sl_view_of("sorted") },
-                                             { "may", sl_view_of(may) },
-                                             { "prefix", prefix } };
-    sl_rc rc = sl_telling_say(sl, o, NULL, locker, words, sizeof words / sizeof *words,
-                              (struct sl_view){ 0 }, &why);
-    return rc == SL_OK || rc == SL_E_RETRY ? SL_OK : sl_fail(err, rc, "%s", why.text);
+    generate_hex_id(id);
+    const struct sl_testimony_field fields[] = { { "id", sl_view_of(id) },
+                                                 { "what", sl_view_of("sorted") },
+                                                 { "may", sl_view_of(consent) },
+                                                 { "prefix", prefix } };
+    sl_rc rc =
+        sl_testimony_publish_entry(sl, prod, NULL, locker, fields, sizeof fields / sizeof *fields,
+                                   (struct sl_view){ 0 }, &cause);
+    return rc == SL_OK || rc == SL_E_RETRY ? SL_OK : sl_fail(err, rc, "%s", cause.text);
 }
 
 /* The text may be in any locker that this home reads, encrypted to its person, or a statement that
  * the trustees opened for them. */
-sl_rc sl_sorting_write_limit(struct sl *sl, struct sl_vault_open *o, struct sl_view prefix,
-                             const char *may, struct sl_err *err)
+sl_rc sl_review_write_consent_limit(struct sl *sl, struct sl_production *prod,
+                                    struct sl_view prefix, const char *consent, struct sl_err *err)
 {
-    for (size_t i = 0; i < o->vault->locker_count; i++)
-        if (o->vault->locker_identities[i] != NULL)
-            SL_TRY(write_limit(sl, o, (int)i, prefix, may, err));
-    return o->vault->person != NULL ? write_limit(sl, o, -1, prefix, may, err) : SL_OK;
+    for (size_t i = 0; i < prod->vault->locker_count; i++)
+        if (prod->vault->locker_identities[i] != NULL)
+            SL_TRY(write_limit_to_locker(sl, prod, (int)i, prefix, consent, err));
+    return prod->vault->person != NULL ? write_limit_to_locker(sl, prod, -1, prefix, consent, err)
+                                       : SL_OK;
 }

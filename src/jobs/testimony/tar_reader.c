@@ -9,18 +9,18 @@
 #include "base/limits.h"
 #include "base/message.h"
 
-#define AT_SUM     148u
-#define SUM_BYTES  8u
-#define MODE_OWNER 24u /* bytes between name and size */
+#define CHECKSUM_OFFSET  148u
+#define CHECKSUM_BYTES   8u
+#define MODE_OWNER_BYTES 24u /* bytes between name and size */
 
-struct head {
-    char name[SL_TAR_NAME];
+struct tar_header {
+    char name[SL_TAR_NAME_TEXT];
     uint64_t bytes;
-    bool file;
+    bool is_file;
 };
 
 /* Octal digits behind blanks, up to a blank or a zero byte. */
-static bool read_octal(struct sl_view in, uint64_t *ret)
+static bool parse_octal_field(struct sl_view in, uint64_t *ret)
 {
     size_t i = 0, digits = 0;
 
@@ -33,38 +33,39 @@ static bool read_octal(struct sl_view in, uint64_t *ret)
 }
 
 /* The sum of all bytes, its own field taken for blanks. */
-static uint64_t sum_of(struct sl_view block)
+static uint64_t compute_header_checksum(struct sl_view block)
 {
-    uint64_t sum = (uint64_t)SUM_BYTES * ' ';
+    uint64_t sum = (uint64_t)CHECKSUM_BYTES * ' ';
 
     for (size_t i = 0; i < block.len; i++)
-        if (i < AT_SUM || i >= AT_SUM + SUM_BYTES)
+        if (i < CHECKSUM_OFFSET || i >= CHECKSUM_OFFSET + CHECKSUM_BYTES)
             sum += block.at[i];
     return sum;
 }
 
-static sl_rc read_head(struct sl_view block, struct head *ret, struct sl_err *err)
+static sl_rc parse_tar_header(struct sl_view block, struct tar_header *ret, struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(block);
-    struct head h = { 0 };
+    struct tar_header header = { 0 };
     uint64_t sum = 0;
 
-    sl_cur_copy(&c, (uint8_t *)h.name, SL_TAR_NAME - 1);
-    (void)sl_cur_take(&c, MODE_OWNER);
-    bool good = read_octal(sl_cur_take(&c, 12), &h.bytes);
+    sl_cur_copy(&c, (uint8_t *)header.name, SL_TAR_NAME_TEXT - 1);
+    (void)sl_cur_take(&c, MODE_OWNER_BYTES);
+    bool valid = parse_octal_field(sl_cur_take(&c, 12), &header.bytes);
     (void)sl_cur_take(&c, 12); /* its time */
-    good &= read_octal(sl_cur_take(&c, SUM_BYTES), &sum) && sum == sum_of(block);
+    valid &= parse_octal_field(sl_cur_take(&c, CHECKSUM_BYTES), &sum) &&
+             sum == compute_header_checksum(block);
     uint8_t type = sl_cur_u8(&c);
-    if (c.spoilt || !good || h.bytes > SL_FILE_BYTES_MAX)
+    if (c.failed || !valid || header.bytes > SL_FILE_BYTES_MAX)
         return sl_fail(
             err, SL_E_BROKEN,
             _("this encrypted file is not a testimony: it does not contain a tar archive"));
-    h.file = type == '0' || type == '\0';
-    *ret = h;
+    header.is_file = type == '0' || type == '\0';
+    *ret = header;
     return SL_OK;
 }
 
-static bool is_empty(const uint8_t block[SL_TAR_BLOCK])
+static bool is_zero_block(const uint8_t block[SL_TAR_BLOCK])
 {
     for (size_t i = 0; i < SL_TAR_BLOCK; i++)
         if (block[i] != 0)
@@ -72,59 +73,60 @@ static bool is_empty(const uint8_t block[SL_TAR_BLOCK])
     return true;
 }
 
-static sl_rc begin(struct sl_tar *t, struct sl_err *err)
+static sl_rc process_header_block(struct sl_tar_reader *reader, struct sl_err *err)
 {
-    struct head h;
+    struct tar_header header;
 
-    t->have = 0;
-    t->ended = is_empty(t->head);
-    if (t->ended)
+    reader->header_len = 0;
+    reader->ended = is_zero_block(reader->header);
+    if (reader->ended)
         return SL_OK;
-    SL_TRY(read_head((struct sl_view){ t->head, sizeof t->head }, &h, err));
-    t->left = h.bytes;
-    t->pad = (SL_TAR_BLOCK - h.bytes % SL_TAR_BLOCK) % SL_TAR_BLOCK;
-    t->in_file = h.file;
-    if (!h.file)
+    SL_TRY(
+        parse_tar_header((struct sl_view){ reader->header, sizeof reader->header }, &header, err));
+    reader->content_left = header.bytes;
+    reader->padding_left = (SL_TAR_BLOCK - header.bytes % SL_TAR_BLOCK) % SL_TAR_BLOCK;
+    reader->in_file = header.is_file;
+    if (!header.is_file)
         return SL_OK;
-    SL_TRY(t->to.begin(t->to.who, h.name, h.bytes, err));
-    t->in_file = h.bytes > 0;
-    return h.bytes > 0 ? SL_OK : t->to.end(t->to.who, err);
+    SL_TRY(reader->sink.begin(reader->sink.ctx, header.name, header.bytes, err));
+    reader->in_file = header.bytes > 0;
+    return header.bytes > 0 ? SL_OK : reader->sink.end(reader->sink.ctx, err);
 }
 
-static struct sl_view take(struct sl_view *in, uint64_t most)
+static struct sl_view consume_bytes(struct sl_view *in, uint64_t max_len)
 {
-    struct sl_view some = { in->at, in->len < most ? in->len : (size_t)most };
+    struct sl_view chunk = { in->at, in->len < max_len ? in->len : (size_t)max_len };
 
-    *in = (struct sl_view){ in->at + some.len, in->len - some.len };
-    return some;
+    *in = (struct sl_view){ in->at + chunk.len, in->len - chunk.len };
+    return chunk;
 }
 
-sl_rc sl_tar_put(struct sl_tar *t, struct sl_view in, struct sl_err *err)
+sl_rc sl_tar_reader_put(struct sl_tar_reader *reader, struct sl_view in, struct sl_err *err)
 {
-    while (in.len > 0 && !t->ended) {
-        if (t->left > 0) {
-            struct sl_view some = take(&in, t->left);
-            t->left -= some.len;
-            if (t->in_file)
-                SL_TRY(t->to.put(t->to.who, some, err));
-            if (t->in_file && t->left == 0)
-                SL_TRY(t->to.end(t->to.who, err));
-        } else if (t->pad > 0) {
-            t->pad -= take(&in, t->pad).len;
+    while (in.len > 0 && !reader->ended) {
+        if (reader->content_left > 0) {
+            struct sl_view chunk = consume_bytes(&in, reader->content_left);
+            reader->content_left -= chunk.len;
+            if (reader->in_file)
+                SL_TRY(reader->sink.put(reader->sink.ctx, chunk, err));
+            if (reader->in_file && reader->content_left == 0)
+                SL_TRY(reader->sink.end(reader->sink.ctx, err));
+        } else if (reader->padding_left > 0) {
+            reader->padding_left -= consume_bytes(&in, reader->padding_left).len;
         } else {
-            struct sl_view some = take(&in, SL_TAR_BLOCK - t->have);
-            memcpy(t->head + t->have, some.at, some.len);
-            t->have += some.len;
-            if (t->have == SL_TAR_BLOCK)
-                SL_TRY(begin(t, err));
+            struct sl_view chunk = consume_bytes(&in, SL_TAR_BLOCK - reader->header_len);
+            memcpy(reader->header + reader->header_len, chunk.at, chunk.len);
+            reader->header_len += chunk.len;
+            if (reader->header_len == SL_TAR_BLOCK)
+                SL_TRY(process_header_block(reader, err));
         }
     }
     return SL_OK;
 }
 
-sl_rc sl_tar_finish(const struct sl_tar *t, struct sl_err *err)
+sl_rc sl_tar_reader_finish(const struct sl_tar_reader *reader, struct sl_err *err)
 {
-    return t->ended || (t->have == 0 && t->left == 0)
+    return reader->ended || (reader->header_len == 0 && reader->content_left == 0)
                ? SL_OK
                : sl_fail(
                      err, SL_E_BROKEN,

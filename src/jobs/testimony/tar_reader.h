@@ -7,23 +7,24 @@
 
 #include "format/tar.h"
 
-#define SL_TAR_NAME 101u /* with NUL */
+#define SL_TAR_NAME_TEXT 101u /* with NUL */
 
-struct sl_tar_to {
-    void *who;
-    sl_rc (*begin)(void *who, const char *name, uint64_t bytes, struct sl_err *err);
-    sl_rc (*put)(void *who, struct sl_view bytes, struct sl_err *err);
-    sl_rc (*end)(void *who, struct sl_err *err);
+struct sl_tar_reader_sink {
+    void *ctx;
+    sl_rc (*begin)(void *ctx, const char *name, uint64_t bytes, struct sl_err *err);
+    sl_rc (*put)(void *ctx, struct sl_view bytes, struct sl_err *err);
+    sl_rc (*end)(void *ctx, struct sl_err *err);
 };
-struct sl_tar { /* initialise with {.to = ...} */
-    struct sl_tar_to to;
-    uint8_t head[SL_TAR_BLOCK];
-    size_t have;        /* bytes of the next header read so far */
-    uint64_t left, pad; /* remaining bytes of the current content, and of its padding */
+struct sl_tar_reader { /* initialise with {.to = ...} */
+    struct sl_tar_reader_sink sink;
+    uint8_t header[SL_TAR_BLOCK];
+    size_t header_len; /* bytes of the next header read so far */
+    /* remaining bytes of the current content, and of its padding */
+    uint64_t content_left, padding_left;
     bool in_file, ended;
 };
 
 /* Process the next bytes. SL_E_BROKEN: the input is not a tar archive. */
-sl_rc sl_tar_put(struct sl_tar *t, struct sl_view in, struct sl_err *err);
+sl_rc sl_tar_reader_put(struct sl_tar_reader *reader, struct sl_view in, struct sl_err *err);
 /* Finish at the end of the input. SL_E_BROKEN: the archive is truncated. */
-sl_rc sl_tar_finish(const struct sl_tar *t, struct sl_err *err);
+sl_rc sl_tar_reader_finish(const struct sl_tar_reader *reader, struct sl_err *err);

@@ -10,17 +10,19 @@
 
 #include "context/production.h"
 
-struct sl_kept_roots {
+struct sl_timestamp_roots {
     struct sl *sl;
-    const struct sl_vault_open *open;
-    struct sl_shelf *shelf; /* NULL until the folder is needed */
+    const struct sl_production *prod;
+    struct sl_filestore *filestore; /* NULL until the folder is needed */
     bool warned;
 };
-void sl_kept_roots_clear(struct sl_kept_roots *k);
+void sl_timestamp_roots_clear(struct sl_timestamp_roots *store);
 
 /* Append this reply's root certificate (PEM) to `root`. Returns false if this home has none, or
  * cannot read it. */
-bool sl_kept_roots_find(struct sl_kept_roots *k, struct sl_view reply, struct sl_buf *root);
+bool sl_timestamp_roots_find(struct sl_timestamp_roots *store, struct sl_view reply,
+                             struct sl_buf *root);
 /* Save a reply's root certificate. If the home cannot be written, this warns once; the reply is
  * still valid today. */
-void sl_kept_roots_add(struct sl_kept_roots *k, struct sl_view reply, struct sl_view root);
+void sl_timestamp_roots_save(struct sl_timestamp_roots *store, struct sl_view reply,
+                             struct sl_view root);

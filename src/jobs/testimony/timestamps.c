@@ -13,221 +13,236 @@
 #include "base/message.h"
 #include "testimony/internal.h"
 
-struct sl_day sl_day_of(int64_t seconds)
+struct sl_timestamps_day sl_timestamps_format_day(int64_t seconds)
 {
-    struct sl_day day = { "" };
-    struct sl_utc at;
+    struct sl_timestamps_day day = { "" };
+    struct sl_utc utc;
 
-    if (seconds != 0 && sl_utc_of(seconds, &at))
-        (void)snprintf(day.text, sizeof day.text, "%04u-%02u-%02u", at.year % 10000u,
-                       at.month % 100u, at.day % 100u);
+    if (seconds != 0 && sl_utc_from_unix(seconds, &utc))
+        (void)snprintf(day.text, sizeof day.text, "%04u-%02u-%02u", utc.year % 10000u,
+                       utc.month % 100u, utc.day % 100u);
     return day;
 }
 
 /* ---- one page ---- */
 
-struct judging { /* who has signed it when, each once */
-    struct sl_stamp by[SL_DATED_PROOFS_MAX];
+struct signer_set { /* who has signed it when, each once */
+    struct sl_timestamp stamps[SL_TIMESTAMP_PROOFS_MAX];
     size_t count;
 };
 
 /* Of one authority the earliest counts. */
-static void note(struct judging *j, const struct sl_stamp *s)
+static void add_signer(struct signer_set *signers, const struct sl_timestamp *stamp)
 {
-    for (size_t i = 0; i < j->count; i++) {
-        if (strcmp(j->by[i].signer, s->signer) != 0)
+    for (size_t i = 0; i < signers->count; i++) {
+        if (strcmp(signers->stamps[i].signer, stamp->signer) != 0)
             continue;
-        if (s->time < j->by[i].time)
-            j->by[i] = *s;
+        if (stamp->time < signers->stamps[i].time)
+            signers->stamps[i] = *stamp;
         return;
     }
-    j->by[j->count++] = *s;
+    signers->stamps[signers->count++] = *stamp;
 }
 
 /* The second of them in time: then two had signed. */
-static int64_t second(const struct judging *j)
+static int64_t second_earliest_time(const struct signer_set *signers)
 {
-    int64_t first = INT64_MAX, next = INT64_MAX;
+    int64_t first = INT64_MAX, second = INT64_MAX;
 
-    for (size_t i = 0; i < j->count; i++) {
-        int64_t time = j->by[i].time;
-        next = time < first ? first : time < next ? time : next;
+    for (size_t i = 0; i < signers->count; i++) {
+        int64_t time = signers->stamps[i].time;
+        second = time < first ? first : time < second ? time : second;
         first = time < first ? time : first;
     }
-    return j->count < 2 ? 0 : next;
+    return signers->count < 2 ? 0 : second;
 }
 
-void sl_dated_hash(const struct sl_dated *d, uint8_t ret[SL_SHA256_BYTES])
+void sl_timestamps_hash_page(const struct sl_timestamp_page *page, uint8_t ret[SL_SHA256_BYTES])
 {
-    uint8_t text[SL_DATED_PAGE_BYTES];
+    uint8_t text[SL_TIMESTAMP_PAGE_BYTES];
 
-    sl_dated_page(d, text);
+    sl_timestamp_page_text(page, text);
     sl_sha256_of((struct sl_view){ text, sizeof text }, ret);
 }
 
-int64_t sl_dated_time(const struct sl_dated_page *page)
+int64_t sl_timestamps_page_time(const struct sl_timestamps_entry *page)
 {
-    return page->since != 0 ? page->since : page->unchecked;
+    return page->verified_time != 0 ? page->verified_time : page->unverified_time;
 }
 
-bool sl_dated_has_root(const struct sl_dated *d, struct sl_view root)
+bool sl_timestamps_page_has_root(const struct sl_timestamp_page *page, struct sl_view root)
 {
-    for (size_t i = 0; i < d->count; i++)
-        if (d->proofs[i].kind == SL_DATED_ROOT && d->proofs[i].bytes.len == root.len &&
-            memcmp(d->proofs[i].bytes.at, root.at, root.len) == 0)
+    for (size_t i = 0; i < page->proof_count; i++)
+        if (page->proofs[i].kind == SL_TIMESTAMP_ROOT && page->proofs[i].bytes.len == root.len &&
+            memcmp(page->proofs[i].bytes.at, root.at, root.len) == 0)
             return true;
     return false;
 }
 
-void sl_dated_page_clear(struct sl_dated_page *page)
+void sl_timestamps_entry_clear(struct sl_timestamps_entry *page)
 {
-    for (size_t i = 0; i < SL_DATED_PROOFS_MAX; i++)
+    for (size_t i = 0; i < SL_TIMESTAMP_PROOFS_MAX; i++)
         sl_buf_clear(&page->replies[i].root);
     sl_buf_clear(&page->bytes);
 }
 
 /* DATED-7. A root in the entry is only passed on to exports: any member can write one. */
-static sl_rc judge_reply(struct sl_dated_page *page, size_t which, struct sl_view roots,
-                         struct sl_kept_roots *kept, struct sl_err *err)
+static sl_rc verify_reply(struct sl_timestamps_entry *page, size_t reply_index,
+                          struct sl_view roots, struct sl_timestamp_roots *saved_roots,
+                          struct sl_err *err)
 {
-    const struct sl_view bytes = page->d.proofs[which].bytes;
-    struct sl_dated_reply *r = &page->replies[which];
-    const bool intact = sl_stamp_claim(bytes, page->hash, &r->stamp, NULL) == SL_OK;
+    const struct sl_view bytes = page->data.proofs[reply_index].bytes;
+    struct sl_timestamps_reply *reply = &page->replies[reply_index];
+    const bool intact =
+        sl_timestamp_read_claimed_time(bytes, page->hash, &reply->stamp, NULL) == SL_OK;
 
-    r->root = sl_buf_upto(SL_STAMP_ROOT_MAX);
-    if (intact && sl_kept_roots_find(kept, bytes, &r->root)) {
-        r->state = SL_REPLY_CHECKED;
-    } else if (sl_stamp_check(bytes, page->hash, NULL, roots, &r->stamp, NULL) == SL_OK) {
-        r->state = SL_REPLY_CHECKED;
-        SL_TRY(sl_stamp_root(bytes, roots, true, &r->root, err));
-        sl_kept_roots_add(kept, bytes, sl_buf_view(&r->root));
+    reply->root = sl_buf_upto(SL_TIMESTAMP_ROOT_MAX);
+    if (intact && sl_timestamp_roots_find(saved_roots, bytes, &reply->root)) {
+        reply->state = SL_REPLY_VERIFIED;
+    } else if (sl_timestamp_verify_reply(bytes, page->hash, NULL, roots, &reply->stamp, NULL) ==
+               SL_OK) {
+        reply->state = SL_REPLY_VERIFIED;
+        SL_TRY(sl_timestamp_export_root(bytes, roots, true, &reply->root, err));
+        sl_timestamp_roots_save(saved_roots, bytes, sl_buf_view(&reply->root));
     } else if (intact) {
-        r->state = SL_REPLY_UNCHECKED;
-        for (size_t i = 0; i < page->d.count && r->root.len == 0; i++)
-            if (page->d.proofs[i].kind == SL_DATED_ROOT)
-                (void)sl_stamp_root(bytes, page->d.proofs[i].bytes, false, &r->root, NULL);
+        reply->state = SL_REPLY_UNVERIFIED;
+        for (size_t i = 0; i < page->data.proof_count && reply->root.len == 0; i++)
+            if (page->data.proofs[i].kind == SL_TIMESTAMP_ROOT)
+                (void)sl_timestamp_export_root(bytes, page->data.proofs[i].bytes, false,
+                                               &reply->root, NULL);
     }
     return SL_OK;
 }
 
-sl_rc sl_dated_judge(struct sl_dated_page *page, struct sl_view roots, struct sl_kept_roots *kept,
-                     struct sl_err *err)
+sl_rc sl_timestamps_verify_page(struct sl_timestamps_entry *page, struct sl_view roots,
+                                struct sl_timestamp_roots *saved_roots, struct sl_err *err)
 {
-    struct judging checked = { .count = 0 }, all = { .count = 0 };
+    struct signer_set verified = { .count = 0 }, all = { .count = 0 };
 
-    sl_dated_hash(&page->d, page->hash);
-    for (size_t i = 0; i < page->d.count; i++) {
-        const struct sl_dated_reply *r = &page->replies[i];
-        if (page->d.proofs[i].kind != SL_DATED_RFC3161)
+    sl_timestamps_hash_page(&page->data, page->hash);
+    for (size_t i = 0; i < page->data.proof_count; i++) {
+        const struct sl_timestamps_reply *reply = &page->replies[i];
+        if (page->data.proofs[i].kind != SL_TIMESTAMP_RFC3161)
             continue;
-        SL_TRY(judge_reply(page, i, roots, kept, err));
-        if (r->state == SL_REPLY_CHECKED)
-            note(&checked, &r->stamp);
-        if (r->state != SL_REPLY_NONE)
-            note(&all, &r->stamp);
+        SL_TRY(verify_reply(page, i, roots, saved_roots, err));
+        if (reply->state == SL_REPLY_VERIFIED)
+            add_signer(&verified, &reply->stamp);
+        if (reply->state != SL_REPLY_NONE)
+            add_signer(&all, &reply->stamp);
     }
-    page->since = second(&checked);
-    page->unchecked = page->since == 0 && page->trusted ? second(&all) : 0;
+    page->verified_time = second_earliest_time(&verified);
+    page->unverified_time =
+        page->verified_time == 0 && page->trusted ? second_earliest_time(&all) : 0;
     return SL_OK;
 }
 
 /* ---- all of them ---- */
 
-void sl_dates_clear(struct sl_dates *d)
+void sl_timestamps_clear(struct sl_timestamps *timestamps)
 {
-    for (size_t i = 0; i < d->count; i++)
-        sl_dated_page_clear(&d->at[i]);
-    free(d->at);
-    *d = (struct sl_dates){ 0 };
+    for (size_t i = 0; i < timestamps->count; i++)
+        sl_timestamps_entry_clear(&timestamps->at[i]);
+    free(timestamps->at);
+    *timestamps = (struct sl_timestamps){ 0 };
 }
 
 /* Whoever wrote the entry, a date is that of its proofs (DATED-5). */
-sl_rc sl_dates_read(struct sl_journal *j, struct sl_view roots, struct sl_kept_roots *kept,
-                    struct sl_dates *ret, struct sl_err *err)
+sl_rc sl_timestamps_read(struct sl_journal *j, struct sl_view roots,
+                         struct sl_timestamp_roots *saved_roots, struct sl_timestamps *ret,
+                         struct sl_err *err)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        void *at = ret->at;
-        if (e.kind != SL_ENTRY_DATED || e.unread || e.malformed)
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        void *array = ret->at;
+        if (e.kind != SL_ENTRY_TIMESTAMP || e.unread || e.malformed)
             continue;
-        SL_TRY(sl_go_on(kept->sl, err));
-        SL_TRY(sl_grow(&at, ret->count, &ret->room, sizeof *ret->at, err));
-        ret->at = at;
-        struct sl_dated_page *page = &ret->at[ret->count++];
-        *page = (struct sl_dated_page){ .bytes = sl_buf_upto(SL_SLIP_BYTES),
-                                        .trusted = e.trust == SL_TRUST_YES };
-        if (sl_journal_care(j, &e, &page->bytes, NULL) == SL_OK &&
-            sl_dated_read(sl_buf_view(&page->bytes), &page->d, NULL) == SL_OK)
-            SL_TRY(sl_dated_judge(page, roots, kept, err));
-        if (sl_dated_time(page) <= 0)
-            sl_dated_page_clear(&ret->at[--ret->count]);
+        SL_TRY(sl_check_cancelled(saved_roots->sl, err));
+        SL_TRY(sl_array_grow(&array, ret->count, &ret->capacity, sizeof *ret->at, err));
+        ret->at = array;
+        struct sl_timestamps_entry *page = &ret->at[ret->count++];
+        *page = (struct sl_timestamps_entry){ .bytes = sl_buf_upto(SL_STORED_ENTRY_BYTES),
+                                              .trusted = e.trust == SL_TRUST_YES };
+        if (sl_journal_read_journal_body(j, &e, &page->bytes, NULL) == SL_OK &&
+            sl_timestamp_page_read(sl_buf_view(&page->bytes), &page->data, NULL) == SL_OK)
+            SL_TRY(sl_timestamps_verify_page(page, roots, saved_roots, err));
+        if (sl_timestamps_page_time(page) <= 0)
+            sl_timestamps_entry_clear(&ret->at[--ret->count]);
     }
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }
 
 /* ---- lines ---- */
 
 /* DATED-2 */
-sl_rc sl_entry_line_of(const struct sl_vault *v, const struct sl_journal_entry *e,
-                       struct sl_told_lines *ret, struct sl_err *err)
+sl_rc sl_timestamps_hash_entry(const struct sl_vault *v, const struct sl_journal_entry *e,
+                               struct sl_timestamps_hashes *ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *care = NULL;
+    SL_AUTO_FREE(secret) *journal_key = NULL;
 
-    SL_TRY(sl_age_identity_secret(v->care_identity, &care, err));
-    sl_dated_salt(sl_secret_expose(care), e->says->hash, ret->entry_salt);
-    sl_dated_line(ret->entry_salt, (struct sl_view){ e->says->hash, SL_SHA256_BYTES }, ret->entry);
+    SL_TRY(sl_age_identity_copy_secret(v->journal_identity, &journal_key, err));
+    sl_timestamp_derive_salt(sl_secret_expose(journal_key), e->fields->hash, ret->entry_salt);
+    sl_timestamp_hash_line(ret->entry_salt, (struct sl_view){ e->fields->hash, SL_SHA256_BYTES },
+                           ret->entry);
     return SL_OK;
 }
 
 /* DATED-3 */
-sl_rc sl_told_lines_of(const struct sl_vault *v, const struct sl_told *t, struct sl_told_lines *ret,
-                       struct sl_err *err)
+sl_rc sl_timestamps_hash_testimony(const struct sl_vault *v, const struct sl_testimony_entry *item,
+                                   struct sl_timestamps_hashes *ret, struct sl_err *err)
 {
-    const struct sl_age_identity *by = t->locker >= 0 ? v->locker_identities[t->locker] : v->person;
-    SL_AUTO_FREE(secret) *own = NULL;
+    const struct sl_age_identity *identity =
+        item->locker >= 0 ? v->locker_identities[item->locker] : v->person;
+    SL_AUTO_FREE(secret) *text_key = NULL;
 
-    SL_TRY(sl_entry_line_of(v, t->entry, ret, err));
-    SL_TRY(sl_age_identity_secret(by, &own, err));
-    sl_dated_salt(sl_secret_expose(own), t->entry->says->hash, ret->salt);
-    sl_dated_line(ret->salt, sl_buf_view(&t->body), ret->text);
+    SL_TRY(sl_timestamps_hash_entry(v, item->entry, ret, err));
+    SL_TRY(sl_age_identity_copy_secret(identity, &text_key, err));
+    sl_timestamp_derive_salt(sl_secret_expose(text_key), item->entry->fields->hash, ret->text_salt);
+    sl_timestamp_hash_line(ret->text_salt, sl_buf_view(&item->body), ret->text);
     return SL_OK;
 }
 
 /* Several entries may hold one page. A revoked key must not replace it with a damaged copy. */
-static unsigned rank(const struct sl_dated_page *page)
+static unsigned rank_page_copy(const struct sl_timestamps_entry *page)
 {
     unsigned roots = 0;
 
-    for (size_t i = 0; i < page->d.count; i++)
+    for (size_t i = 0; i < page->data.proof_count; i++)
         roots += page->replies[i].root.len > 0 ? 1 : 0;
-    return roots + (page->trusted ? SL_DATED_PROOFS_MAX : 0);
+    return roots + (page->trusted ? SL_TIMESTAMP_PROOFS_MAX : 0);
 }
 
-static bool is_better(const struct sl_dated_page *page, const struct sl_dated_page *than,
-                      const struct sl_told_lines *l)
+static bool is_better_page(const struct sl_timestamps_entry *page,
+                           const struct sl_timestamps_entry *other,
+                           const struct sl_timestamps_hashes *hashes)
 {
-    if (than == NULL || sl_dated_time(page) != sl_dated_time(than))
-        return than == NULL || sl_dated_time(page) < sl_dated_time(than);
+    if (other == NULL || sl_timestamps_page_time(page) != sl_timestamps_page_time(other))
+        return other == NULL || sl_timestamps_page_time(page) < sl_timestamps_page_time(other);
     /* The text's own line does not lead to its author. */
-    const bool own = sl_dated_has(&page->d, l->text);
-    return own != sl_dated_has(&than->d, l->text) ? own : rank(page) > rank(than);
+    const bool has_text_hash = sl_timestamp_page_has_line(&page->data, hashes->text);
+    return has_text_hash != sl_timestamp_page_has_line(&other->data, hashes->text)
+               ? has_text_hash
+               : rank_page_copy(page) > rank_page_copy(other);
 }
 
-struct sl_text_date sl_dates_of(const struct sl_dates *d, const struct sl_told_lines *l,
-                                unsigned by)
+struct sl_timestamps_match sl_timestamps_find_earliest(const struct sl_timestamps *timestamps,
+                                                       const struct sl_timestamps_hashes *hashes,
+                                                       unsigned hash_kinds)
 {
-    struct sl_text_date found = { NULL, NULL };
+    struct sl_timestamps_match found = { NULL, NULL };
 
-    for (size_t i = 0; i < d->count; i++) {
-        const struct sl_dated_page *page = &d->at[i];
-        const struct sl_dated_page **best = page->since > 0 ? &found.checked : &found.unchecked;
-        if ((((by & SL_BY_TEXT) != 0 && sl_dated_has(&page->d, l->text)) ||
-             ((by & SL_BY_ENTRY) != 0 && sl_dated_has(&page->d, l->entry))) &&
-            is_better(page, *best, l))
+    for (size_t i = 0; i < timestamps->count; i++) {
+        const struct sl_timestamps_entry *page = &timestamps->at[i];
+        const struct sl_timestamps_entry **best =
+            page->verified_time > 0 ? &found.verified : &found.unverified;
+        if ((((hash_kinds & SL_BY_TEXT_HASH) != 0 &&
+              sl_timestamp_page_has_line(&page->data, hashes->text)) ||
+             ((hash_kinds & SL_BY_ENTRY_HASH) != 0 &&
+              sl_timestamp_page_has_line(&page->data, hashes->entry))) &&
+            is_better_page(page, *best, hashes))
             *best = page;
     }
-    if (found.checked != NULL && found.unchecked != NULL &&
-        found.unchecked->unchecked > found.checked->since)
-        found.unchecked = NULL;
+    if (found.verified != NULL && found.unverified != NULL &&
+        found.unverified->unverified_time > found.verified->verified_time)
+        found.unverified = NULL;
     return found;
 }

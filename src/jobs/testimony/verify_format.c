@@ -12,14 +12,14 @@
 
 #define NUMBER_DIGITS    6u
 #define EXTENSION_MAX    16u
-#define LINE_DIGITS      SL_HEX_TEXT(SL_SHA256_BYTES)
+#define LINE_DIGITS      SL_HEX_LEN(SL_SHA256_BYTES)
 #define BODY_HASH_OFFSET 160u /* in an entry's record */
 
 /* ---- names ---- */
 
 /* Whether `path` has this form. In a pattern, '#' is a number, which goes to numbers[], and '*' is
  * a file's extension. */
-static bool matches(const char *path, const char *pattern, unsigned numbers[2])
+static bool path_matches_pattern(const char *path, const char *pattern, unsigned numbers[2])
 {
     size_t count = 0;
 
@@ -46,38 +46,39 @@ static bool matches(const char *path, const char *pattern, unsigned numbers[2])
 
 static const struct {
     const char *pattern;
-    enum sl_export_kind kind;
-    bool folder;
-} NAMES[] = {
-    { "#", SL_EXPORT_STATEMENT, true },
-    { "#/text.txt", SL_EXPORT_ITEM, false },
-    { "#/text.bin", SL_EXPORT_ITEM, false },
-    { "#/text.entry", SL_EXPORT_ITEM, false },
-    { "#/#.*", SL_EXPORT_ITEM, false },
-    { "#/#.*.bin", SL_EXPORT_ITEM, false },
-    { "#/#.*.entry", SL_EXPORT_ITEM, false },
-    { "dates", SL_EXPORT_OTHER, true },
-    { "dates/#", SL_EXPORT_PAGE, true },
-    { "dates/#/page.txt", SL_EXPORT_OTHER, false },
-    { "dates/#/#.tsr", SL_EXPORT_REPLY, false },
-    { "dates/#/root-#.pem", SL_EXPORT_ROOT, false },
-    { "copies", SL_EXPORT_OTHER, true },
-    { "copies/#", SL_EXPORT_OTHER, true },
-    { "copies/#/#.*", SL_EXPORT_UNSIGNED, false },
-    { "index.html", SL_EXPORT_UNSIGNED, false },
-    { "table.csv", SL_EXPORT_UNSIGNED, false },
-    { "check.sh", SL_EXPORT_UNSIGNED, false },
-    { "incomplete.txt", SL_EXPORT_INCOMPLETE, false },
+    enum sl_verify_path_kind kind;
+    bool is_folder;
+} PATH_PATTERNS[] = {
+    { "#", SL_VERIFY_PATH_STATEMENT, true },
+    { "#/text.txt", SL_VERIFY_PATH_ITEM, false },
+    { "#/text.bin", SL_VERIFY_PATH_ITEM, false },
+    { "#/text.entry", SL_VERIFY_PATH_ITEM, false },
+    { "#/#.*", SL_VERIFY_PATH_ITEM, false },
+    { "#/#.*.bin", SL_VERIFY_PATH_ITEM, false },
+    { "#/#.*.entry", SL_VERIFY_PATH_ITEM, false },
+    { "dates", SL_VERIFY_PATH_OTHER, true },
+    { "dates/#", SL_VERIFY_PATH_PAGE, true },
+    { "dates/#/page.txt", SL_VERIFY_PATH_OTHER, false },
+    { "dates/#/#.tsr", SL_VERIFY_PATH_REPLY, false },
+    { "dates/#/root-#.pem", SL_VERIFY_PATH_ROOT, false },
+    { "copies", SL_VERIFY_PATH_OTHER, true },
+    { "copies/#", SL_VERIFY_PATH_OTHER, true },
+    { "copies/#/#.*", SL_VERIFY_PATH_UNSIGNED, false },
+    { "index.html", SL_VERIFY_PATH_UNSIGNED, false },
+    { "table.csv", SL_VERIFY_PATH_UNSIGNED, false },
+    { "check.sh", SL_VERIFY_PATH_UNSIGNED, false },
+    { "incomplete.txt", SL_VERIFY_PATH_INCOMPLETE, false },
 };
 
-struct sl_export_name sl_export_name_of(const char *path, bool folder)
+struct sl_verify_name sl_verify_classify_path(const char *path, bool is_folder)
 {
-    for (size_t i = 0; i < sizeof NAMES / sizeof *NAMES; i++) {
+    for (size_t i = 0; i < sizeof PATH_PATTERNS / sizeof *PATH_PATTERNS; i++) {
         unsigned numbers[2];
-        if (NAMES[i].folder != folder || !matches(path, NAMES[i].pattern, numbers))
+        if (PATH_PATTERNS[i].is_folder != is_folder ||
+            !path_matches_pattern(path, PATH_PATTERNS[i].pattern, numbers))
             continue;
-        struct sl_export_name name = { NAMES[i].kind, numbers[0], numbers[1], "" };
-        if (name.kind == SL_EXPORT_ITEM) {
+        struct sl_verify_name name = { PATH_PATTERNS[i].kind, numbers[0], numbers[1], "" };
+        if (name.kind == SL_VERIFY_PATH_ITEM) {
             const char *file = path + strcspn(path, "/") + 1;
             size_t len = strcspn(file, ".");
             if (name.index != 0)
@@ -86,29 +87,29 @@ struct sl_export_name sl_export_name_of(const char *path, bool folder)
         }
         return name;
     }
-    return (struct sl_export_name){ .kind = SL_EXPORT_UNKNOWN };
+    return (struct sl_verify_name){ .kind = SL_VERIFY_PATH_UNKNOWN };
 }
 
 /* ---- pages ---- */
 
-bool sl_export_is_page(struct sl_view page)
+bool sl_verify_is_valid_page(struct sl_view page)
 {
-    if (page.len != SL_DATED_PAGE_BYTES)
+    if (page.len != SL_TIMESTAMP_PAGE_BYTES)
         return false;
     for (size_t i = 0; i < page.len; i++)
         if (i % (LINE_DIGITS + 1) == LINE_DIGITS ? page.at[i] != '\n'
-                                                 : sl_hex_digit(page.at[i]) < 0)
+                                                 : sl_hex_digit_value(page.at[i]) < 0)
             return false;
     return true;
 }
 
-bool sl_export_page_has(struct sl_view page, const uint8_t line[SL_SHA256_BYTES])
+bool sl_verify_page_has_hash(struct sl_view page, const uint8_t line[SL_SHA256_BYTES])
 {
     char digits[LINE_DIGITS + 1];
 
-    sl_hex_write((struct sl_view){ line, SL_SHA256_BYTES }, digits);
-    for (size_t at = 0; at < page.len; at += LINE_DIGITS + 1)
-        if (memcmp(page.at + at, digits, LINE_DIGITS) == 0)
+    sl_hex_encode((struct sl_view){ line, SL_SHA256_BYTES }, digits);
+    for (size_t offset = 0; offset < page.len; offset += LINE_DIGITS + 1)
+        if (memcmp(page.at + offset, digits, LINE_DIGITS) == 0)
             return true;
     return false;
 }
@@ -116,7 +117,8 @@ bool sl_export_page_has(struct sl_view page, const uint8_t line[SL_SHA256_BYTES]
 /* ---- proofs ---- */
 
 /* DATED-2 */
-static bool read_entry(struct sl_view entry, struct sl_view body, uint8_t line[SL_SHA256_BYTES])
+static bool hash_entry_proof(struct sl_view entry, struct sl_view body,
+                             uint8_t line[SL_SHA256_BYTES])
 {
     struct sl_cur c = sl_cur_over(entry);
     uint8_t hash[SL_SHA256_BYTES];
@@ -131,29 +133,30 @@ static bool read_entry(struct sl_view entry, struct sl_view body, uint8_t line[S
     if (memcmp(hash, record.at + BODY_HASH_OFFSET, sizeof hash) != 0)
         return false;
     sl_entry_record_hash(record.at, signature.at, hash);
-    sl_dated_line(line_salt.at, (struct sl_view){ hash, sizeof hash }, line);
+    sl_timestamp_hash_line(line_salt.at, (struct sl_view){ hash, sizeof hash }, line);
     return true;
 }
 
-bool sl_export_proof_read(struct sl_view bin, const struct sl_view *entry,
-                          struct sl_export_proof *ret)
+bool sl_verify_parse_proof(struct sl_view bin, const struct sl_view *entry,
+                           struct sl_verify_proof *ret)
 {
     struct sl_cur c = sl_cur_over(bin);
-    struct sl_export_proof p = { 0 };
+    struct sl_verify_proof proof = { 0 };
 
     const struct sl_view salt = sl_cur_take(&c, SL_SHA256_BYTES), body = sl_cur_take(&c, c.left);
-    if (!sl_cur_done(&c) || sl_telling_read(body, &p.says, NULL) != SL_OK)
+    if (!sl_cur_done(&c) || sl_testimony_read(body, &proof.content, NULL) != SL_OK)
         return false;
-    p.is_file = sl_view_is(sl_telling_word(&p.says, "what"), "file");
-    p.is_summary = sl_view_is(sl_telling_word(&p.says, "what"), "sorted");
-    const struct sl_view id = sl_telling_word(&p.says, p.is_file || p.is_summary ? "about" : "id");
-    if (id.len != sizeof p.statement - 1)
+    proof.is_file = sl_view_is(sl_testimony_get_field(&proof.content, "what"), "file");
+    proof.is_summary = sl_view_is(sl_testimony_get_field(&proof.content, "what"), "sorted");
+    const struct sl_view id =
+        sl_testimony_get_field(&proof.content, proof.is_file || proof.is_summary ? "about" : "id");
+    if (id.len != sizeof proof.statement - 1)
         return false;
-    memcpy(p.statement, id.at, id.len);
-    sl_dated_line(salt.at, body, p.hash);
-    memcpy(p.line, p.hash, sizeof p.line);
-    if (entry != NULL && !read_entry(*entry, body, p.line))
+    memcpy(proof.statement, id.at, id.len);
+    sl_timestamp_hash_line(salt.at, body, proof.hash);
+    memcpy(proof.line, proof.hash, sizeof proof.line);
+    if (entry != NULL && !hash_entry_proof(*entry, body, proof.line))
         return false;
-    *ret = p;
+    *ret = proof;
     return true;
 }

@@ -7,16 +7,16 @@
 #include "base/message.h"
 #include "testimony/internal.h"
 
-sl_rc sl_wiped_new(size_t bytes, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_testimony_wiped_buf_new(size_t bytes, struct sl_buf *ret, struct sl_err *err)
 {
     struct sl_buf b = { .at = malloc(bytes), .cap = bytes, .limit = bytes };
 
-    SL_TRY(sl_have(b.at, err));
+    SL_TRY(sl_check_alloc(b.at, err));
     *ret = b;
     return SL_OK;
 }
 
-void sl_wiped_clear(struct sl_buf *b)
+void sl_testimony_wiped_buf_clear(struct sl_buf *b)
 {
     if (b->at != NULL)
         sl_wipe(b->at, b->cap);

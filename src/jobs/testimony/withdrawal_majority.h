@@ -8,23 +8,25 @@
 
 #include "testimony/internal.h"
 
-struct sl_coverage { /* how much of the journal an export has read */
+struct sl_majority_coverage { /* how much of the journal an export has read */
     unsigned keepers, answered;
     bool complete;
 };
 
 /* Warn about the keepers that did not answer. Returns SL_E_RETRY if a withdrawal may have been
  * missed; with `allow_incomplete`, that is only a warning. */
-sl_rc sl_coverage_judge(struct sl *sl, struct sl_archive *a, bool allow_incomplete,
-                        struct sl_coverage *ret, struct sl_err *err);
+sl_rc sl_majority_check_for_export(struct sl *sl, struct sl_testimony_record *record,
+                                   bool allow_incomplete, struct sl_majority_coverage *ret,
+                                   struct sl_err *err);
 
 /* the ids of a withdrawal's entries: one for each locker, and the person's own */
-struct sl_withdrawn {
+struct sl_majority_withdrawal {
     char ids[SL_LOCKERS_MAX + 1][SL_RECORD_ID_TEXT];
     size_t count;
 };
 
 /* Read the journal again, so that this home also remembers the entries. SL_E_RETRY unless more than
  * half of the keepers list each of them. */
-sl_rc sl_withdrawn_confirm(struct sl *sl, struct sl_vault_open *o, const struct sl_withdrawn *w,
-                           struct sl_err *err);
+sl_rc sl_majority_confirm_withdrawal(struct sl *sl, struct sl_production *prod,
+                                     const struct sl_majority_withdrawal *withdrawal,
+                                     struct sl_err *err);

@@ -20,38 +20,39 @@
 #define PAGE_BYTES_MAX (16u << 20)
 
 /* What people tell must not be sealed to a key that nobody can put together. */
-static void doubt_locker(const struct sl_production_state *s, int locker, char ret[SL_VAULT_DOUBT])
+static void describe_unlock_risk(const struct sl_production_state *state, int locker,
+                                 char ret[SL_LOCKER_WARNING_SIZE])
 {
-    const struct sl_vault *v = s->open->vault;
+    const struct sl_vault *v = state->prod->vault;
 
     if (v->quorum_bytes == 0 || v->locker_identities[locker] != NULL)
         return;
-    if (s->journal != NULL)
-        sl_vault_doubt(v, s->journal, ret);
+    if (state->journal != NULL)
+        sl_quorum_acceptance_warning(v, state->journal, ret);
     else
         (void)snprintf(
-            ret, SL_VAULT_DOUBT, "%s",
+            ret, SL_LOCKER_WARNING_SIZE, "%s",
             _("cannot check that enough trustees can unlock the locker: no keeper answers"));
 }
 
-static sl_rc write_page(struct sl *sl, const struct sl_age_recipient *to, const char *out,
-                        struct sl_tell_page_made *ret, struct sl_err *err)
+static sl_rc write_witness_page(struct sl *sl, const struct sl_age_recipient *to, const char *out,
+                                struct sl_tell_page_made *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) page = sl_buf_upto(PAGE_BYTES_MAX);
     char recipient[SL_AGE_RECIPIENT_TEXT];
 
-    sl_age_recipient_text(to, recipient);
-    SL_TRY(sl_tell_page_write(sl_view_of(recipient), &page, err));
+    sl_age_recipient_to_text(to, recipient);
+    SL_TRY(sl_browser_page_write_testimony(sl_view_of(recipient), &page, err));
     SL_TRY(sl_file_write(sl, out, sl_buf_view(&page), err));
-    sl_voice_digits(sl_buf_view(&page), ret->digits);
-    sl_letter_hash(sl_buf_view(&page), ret->sha256);
+    sl_signers_fingerprint(sl_buf_view(&page), ret->digits);
+    sl_letter_sha256_hex(sl_buf_view(&page), ret->sha256);
     return SL_OK;
 }
 
 sl_rc sl_make_tell_page(struct sl *sl, const struct sl_tell_page *job,
                         struct sl_tell_page_made *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_CLEAR(production_state) state = { 0 };
     const char *name = job->locker;
     int locker = -1;
@@ -60,13 +61,13 @@ sl_rc sl_make_tell_page(struct sl *sl, const struct sl_tell_page *job,
     if (job->out == NULL)
         return sl_fail(err, SL_E_USAGE, _("specify where to write the page: --out FILE"));
     SL_TRY(sl_file_must_be_new(sl, job->out, err));
-    SL_TRY(sl_vault_open(sl, &job->at, &open, err));
-    SL_TRY(sl_production_read(sl, &open, SL_READ_GLANCE, &state, err));
-    SL_TRY(sl_record_locker_name(open.vault, &name, err));
-    SL_TRY(sl_locker_target(sl, &state, name, &locker, err));
-    sl_production_warn_silent(sl, &state);
-    doubt_locker(&state, locker, ret->doubt);
-    SL_TRY(write_page(sl, &open.vault->lockers[locker].recipient, job->out, ret, err));
-    (void)snprintf(ret->locker, sizeof ret->locker, "%s", open.vault->lockers[locker].alias);
+    SL_TRY(sl_production_open(sl, &job->at, &prod, err));
+    SL_TRY(sl_production_state_read(sl, &prod, SL_READ_QUICK, &state, err));
+    SL_TRY(sl_testimony_default_locker(prod.vault, &name, err));
+    SL_TRY(sl_recipient_choose_locker(sl, &state, name, &locker, err));
+    sl_production_warn_unreachable(sl, &state);
+    describe_unlock_risk(&state, locker, ret->doubt);
+    SL_TRY(write_witness_page(sl, &prod.vault->lockers[locker].recipient, job->out, ret, err));
+    (void)snprintf(ret->locker, sizeof ret->locker, "%s", prod.vault->lockers[locker].alias);
     return SL_OK;
 }

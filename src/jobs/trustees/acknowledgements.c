@@ -12,129 +12,137 @@
 #include "members/signers_state.h"
 #include "quorum/answer.h"
 
-struct taking {
+struct ack_import {
     struct sl *sl;
-    struct sl_vault_open open;
+    struct sl_production prod;
     struct sl_journal *journal;
-    struct sl_scribe *scribe; /* NULL while there is nothing new */
-    struct sl_acceptances have;
+    struct sl_entry_writer *writer; /* NULL while there is nothing new */
+    struct sl_acceptances acceptances;
     uint32_t announced; /* in this run; trustee i is bit i */
 };
 
-static sl_rc say(struct taking *t, uint32_t kind, struct sl_view care, struct sl_err *err)
+static sl_rc write_journal_entry(struct ack_import *import, uint32_t kind,
+                                 struct sl_view journal_body, struct sl_err *err)
 {
-    struct sl_saying says = { .kind = kind, .care = care };
+    struct sl_entry_content content = { .kind = kind, .journal_body = journal_body };
 
-    if (t->scribe == NULL)
-        SL_TRY(
-            sl_scribe_open(t->sl, t->open.home, t->open.vault, t->journal, false, &t->scribe, err));
-    return sl_scribe_say(t->scribe, &says, err);
+    if (import->writer == NULL)
+        SL_TRY(sl_entry_writer_open(import->sl, import->prod.home, import->prod.vault,
+                                    import->journal, false, &import->writer, err));
+    return sl_entry_writer_add(import->writer, &content, err);
 }
 
-static void name(const struct taking *t, unsigned number, bool known, struct sl_ack_taken *ret)
+static void set_result_trustee(const struct ack_import *import, unsigned number, bool known,
+                               struct sl_ack_taken *ret)
 {
-    (void)snprintf(ret->alias, sizeof ret->alias, "%s", t->open.vault->trustees[number - 1].alias);
+    (void)snprintf(ret->alias, sizeof ret->alias, "%s",
+                   import->prod.vault->trustees[number - 1].alias);
     ret->known = ret->known && known;
 }
 
-static sl_rc take_key(struct taking *t, struct sl_view body, struct sl_ack_taken *ret,
-                      struct sl_err *err)
+static sl_rc import_signing_key(struct ack_import *import, struct sl_view body,
+                                struct sl_ack_taken *ret, struct sl_err *err)
 {
     unsigned number = 0;
     bool known = false;
 
-    SL_TRY(sl_announced(t->open.vault, t->journal, body, &number, &known, err));
-    known = known || (t->announced >> number & 1) != 0;
-    name(t, number, known, ret);
+    SL_TRY(sl_signers_verify_announcement(import->prod.vault, import->journal, body, &number,
+                                          &known, err));
+    known = known || (import->announced >> number & 1) != 0;
+    set_result_trustee(import, number, known, ret);
     ret->voice = true;
-    t->announced |= 1u << number;
-    return known ? SL_OK : say(t, SL_ENTRY_VOICE, body, err);
+    import->announced |= 1u << number;
+    return known ? SL_OK : write_journal_entry(import, SL_ENTRY_SIGNING_KEY, body, err);
 }
 
-static sl_rc take_acceptance(struct taking *t, struct sl_view answer, struct sl_ack_taken *ret,
-                             struct sl_err *err)
+static sl_rc import_acceptance(struct ack_import *import, struct sl_view answer,
+                               struct sl_ack_taken *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
-    struct sl_accepted_deed deed = { answer };
+    struct sl_acceptance_body fields = { answer };
     unsigned number = 0;
 
-    SL_TRY(sl_vault_acceptance(t->open.vault, answer, &number, err));
-    bool known = (t->have.accepted >> number & 1) != 0;
-    name(t, number, known, ret);
+    SL_TRY(sl_quorum_verify_acceptance(import->prod.vault, answer, &number, err));
+    bool known = (import->acceptances.accepted >> number & 1) != 0;
+    set_result_trustee(import, number, known, ret);
     ret->accepted = true;
-    t->have.accepted |= 1u << number;
+    import->acceptances.accepted |= 1u << number;
     if (known)
         return SL_OK;
-    SL_TRY(sl_accepted_deed_write(&deed, &body, err));
-    return say(t, SL_ENTRY_ACCEPTED, sl_buf_view(&body), err);
+    SL_TRY(sl_acceptance_body_write(&fields, &body, err));
+    return write_journal_entry(import, SL_ENTRY_ACCEPTED, sl_buf_view(&body), err);
 }
 
-static sl_rc take_text(struct taking *t, struct sl_view sealed, struct sl_ack_taken *ret,
-                       struct sl_err *err)
+static sl_rc import_encrypted_ack(struct ack_import *import, struct sl_view encrypted,
+                                  struct sl_ack_taken *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_ANSWER_BYTES);
-    struct sl_age_identity *const with[] = { t->open.vault->person, t->open.vault->care_identity };
+    struct sl_age_identity *const identities[] = { import->prod.vault->person,
+                                                   import->prod.vault->journal_identity };
 
-    sl_rc rc = sl_age_open(sealed, with, 2, &body, err);
+    sl_rc rc = sl_age_decrypt(encrypted, identities, 2, &body, err);
     if (rc == SL_E_REFUSED) /* the founder's copy, or an answer to somebody's request */
         return SL_OK;
     SL_TRY(rc);
-    rc = take_key(t, sl_buf_view(&body), ret, err);
-    return rc == SL_E_MISSING ? take_acceptance(t, sl_buf_view(&body), ret, err) : rc;
+    rc = import_signing_key(import, sl_buf_view(&body), ret, err);
+    return rc == SL_E_MISSING ? import_acceptance(import, sl_buf_view(&body), ret, err) : rc;
 }
 
-static sl_rc take_file(struct taking *t, const char *path, struct sl_ack_taken *ret,
-                       struct sl_err *err)
+static sl_rc import_ack_file(struct ack_import *import, const char *path, struct sl_ack_taken *ret,
+                             struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_POST_INPUT_MAX);
+    SL_AUTO_CLEAR(buf) file_text = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX);
 
     *ret = (struct sl_ack_taken){ .known = true };
-    SL_TRY(sl_file_read(t->sl, path, _("text of this kind"), &letter, err));
-    for (size_t i = 0; i < SL_POST_TEXTS_MAX; i++) {
-        SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(SL_POST_TEXT_MAX);
-        sl_rc rc = sl_file_post_at(path, sl_buf_view(&letter), SL_POST_ANSWER, i, &sealed, err);
+    SL_TRY(sl_file_read(import->sl, path, _("text of this kind"), &file_text, err));
+    for (size_t i = 0; i < SL_ARMOR_TEXTS_MAX; i++) {
+        SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(SL_ARMOR_TEXT_MAX);
+        sl_rc rc = sl_file_decode_armored_at(path, sl_buf_view(&file_text), SL_ARMOR_TEXT_ANSWER, i,
+                                             &encrypted, err);
         if (rc == SL_E_MISSING && i > 0)
             break;
         SL_TRY(rc);
-        rc = take_text(t, sl_buf_view(&sealed), ret, err);
+        rc = import_encrypted_ack(import, sl_buf_view(&encrypted), ret, err);
         if (rc != SL_OK)
-            return sl_note(err, rc, _("reading '%s'"), sl_show(path).text);
+            return sl_note(err, rc, _("reading '%s'"), sl_printable(path).text);
     }
     if (ret->accepted || ret->voice)
         return SL_OK;
     sl_rc rc = sl_fail(err, SL_E_REFUSED,
                        _("this trustee's answer is addressed to somebody else, so this key folder "
                          "cannot import it"));
-    return sl_note(err, rc, _("reading '%s'"), sl_show(path).text);
+    return sl_note(err, rc, _("reading '%s'"), sl_printable(path).text);
 }
 
-static sl_rc take_all(struct taking *t, const struct sl_home_at *at, const char *const *files,
-                      size_t count, struct sl_ack_taken *ret, struct sl_err *err)
+static sl_rc import_ack_files(struct ack_import *import, const struct sl_home_at *at,
+                              const char *const *files, size_t count, struct sl_ack_taken *ret,
+                              struct sl_err *err)
 {
-    SL_TRY(sl_vault_open_as(t->sl, at, SL_ROLE_MAKER, &t->open, err));
-    SL_TRY(sl_vault_journal(t->sl, &t->open, false, &t->journal, err));
-    SL_TRY(sl_vault_acceptances(t->open.vault, t->journal, &t->have, err));
+    SL_TRY(sl_production_open_as(import->sl, at, SL_ROLE_ADMIN, &import->prod, err));
+    SL_TRY(sl_production_load_journal(import->sl, &import->prod, false, &import->journal, err));
+    SL_TRY(sl_quorum_collect_acceptances(import->prod.vault, import->journal, &import->acceptances,
+                                         err));
     for (size_t i = 0; i < count; i++)
-        SL_TRY(take_file(t, files[i], &ret[i], err));
-    if (t->scribe == NULL)
+        SL_TRY(import_ack_file(import, files[i], &ret[i], err));
+    if (import->writer == NULL)
         return SL_OK;
-    SL_TRY(sl_scribe_close(t->scribe, err));
-    SL_TRY(sl_scribe_send(t->scribe, err));
-    return sl_scribe_arrived(t->scribe, err);
+    SL_TRY(sl_entry_writer_close(import->writer, err));
+    SL_TRY(sl_entry_writer_send(import->writer, err));
+    return sl_entry_writer_check_delivered(import->writer, err);
 }
 
 sl_rc sl_acks_take(struct sl *sl, const struct sl_home_at *at, const char *const *files,
                    size_t count, struct sl_ack_taken *ret, struct sl_err *err)
 {
-    struct taking t = { .sl = sl };
+    struct ack_import import = { .sl = sl };
 
     if (count == 0)
         return sl_fail(err, SL_E_USAGE,
                        _("name the files in which trustees confirm that they accepted their "
                          "invitations: --in FILE"));
-    sl_rc rc = take_all(&t, at, files, count, ret, err);
-    sl_scribe_free(t.scribe);
-    sl_journal_free(t.journal);
-    sl_vault_open_clear(&t.open);
+    sl_rc rc = import_ack_files(&import, at, files, count, ret, err);
+    sl_entry_writer_free(import.writer);
+    sl_journal_free(import.journal);
+    sl_production_clear(&import.prod);
     return rc;
 }

@@ -9,23 +9,23 @@
 
 sl_rc sl_say_alive(struct sl *sl, const struct sl_home_at *at, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-    SL_AUTO_CLEAR(vault_open) o = { 0 };
+    SL_AUTO_CLEAR(buf) journal_body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_saying says = { .kind = SL_ENTRY_ALIVE };
-    struct sl_alive_deed alive;
-    struct sl_err why = { 0 };
+    struct sl_entry_content content = { .kind = SL_ENTRY_CHECK_IN };
+    struct sl_check_in_body check_in;
+    struct sl_err cause = { 0 };
 
-    SL_TRY(sl_vault_open_as(sl, at, 0, &o, err));
-    sl_rc rc = sl_vault_journal(sl, &o, false, &j, &why);
+    SL_TRY(sl_production_open_as(sl, at, 0, &prod, err));
+    sl_rc rc = sl_production_load_journal(sl, &prod, false, &j, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", why.text);
-    if (rc == SL_OK && sl_vault_is_revoked(o.vault, j))
+        return sl_fail(err, rc, "%s", cause.text);
+    if (rc == SL_OK && sl_production_is_own_key_revoked(prod.vault, j))
         return sl_fail(err, SL_E_REFUSED,
                        _("the administrator revoked the key of this key folder, so your check-in "
                          "would be ignored"));
-    sl_random(alive.mark, sizeof alive.mark);
-    SL_TRY(sl_alive_deed_write(&alive, &care, err));
-    says.care = sl_buf_view(&care);
-    return sl_announce_with(sl, &o, j, &says, err);
+    sl_random_bytes(check_in.duress_field, sizeof check_in.duress_field);
+    SL_TRY(sl_check_in_body_write(&check_in, &journal_body, err));
+    content.journal_body = sl_buf_view(&journal_body);
+    return sl_signers_publish_and_announce(sl, &prod, j, &content, err);
 }

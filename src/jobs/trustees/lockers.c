@@ -16,136 +16,144 @@
 #include "trustees/unlock_answers.h"
 
 /* Whether the journal grants it to this person. */
-static bool is_granted(const struct sl_vault *v, const struct sl_journal *j, int locker)
+static bool is_locker_granted_to_me(const struct sl_vault *v, const struct sl_journal *j,
+                                    int locker)
 {
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
-    sl_sign_key_public(&v->sign, mine);
-    return sl_believed_grant(j, locker, mine);
+    sl_sign_get_public_key(&v->sign_key, own_key);
+    return sl_trusted_has_grant(j, locker, own_key);
 }
 
-static enum sl_locker_state state_of(const struct sl_vault *v, const struct sl_journal *j,
-                                     int locker)
+static enum sl_locker_state get_locker_state(const struct sl_vault *v, const struct sl_journal *j,
+                                             int locker)
 {
     if (v->locker_identities[locker] == NULL)
         return SL_LOCKER_SHUT;
-    if (is_granted(v, j, locker) && !(v->later[locker].is && sl_vault_holds_lockers(v)))
+    if (is_locker_granted_to_me(v, j, locker) &&
+        !(v->later[locker].is_later && sl_vault_holds_locker_keys(v)))
         return SL_LOCKER_GRANTED;
     return v->quorum_bytes > 0 ? SL_LOCKER_OPENED : SL_LOCKER_HELD;
 }
 
-static sl_rc show_known(const struct sl_vault *v, const struct sl_journal *j, int locker,
-                        sl_locker_each *each, void *who, struct sl_err *err)
+static sl_rc list_vault_locker(const struct sl_vault *v, const struct sl_journal *j, int locker,
+                               sl_locker_each *each, void *ctx, struct sl_err *err)
 {
     const struct sl_locker_info *l = &v->lockers[locker];
     const struct sl_later_locker *later = &v->later[locker];
-    const struct sl_journal_later *announced = sl_journal_later(j, &l->id);
-    const struct sl_journal_later *newer = sl_journal_replacement(j, &l->id);
-    const int own = sl_later_newest(v, sl_later_family(v, locker), later->depth, false);
-    const bool may_write = sl_later_may_write(v, locker);
+    const struct sl_journal_later_locker *announced = sl_journal_later_locker_by_id(j, &l->id);
+    const struct sl_journal_later_locker *replacement = sl_journal_replacement_locker(j, &l->id);
+    const int own_replacement = sl_later_lockers_newest_writable(
+        v, sl_later_locker_chain_root(v, locker), later->depth, false);
+    const bool may_write = sl_later_locker_is_writable(v, locker);
     char recipient[SL_AGE_RECIPIENT_TEXT];
 
-    sl_age_recipient_text(&l->recipient, recipient);
+    sl_age_recipient_to_text(&l->recipient, recipient);
     const struct sl_locker_line line = {
         .alias = l->alias,
         .recipient = recipient,
         .epoch = l->epoch,
-        .state = state_of(v, j, locker),
+        .state = get_locker_state(v, j, locker),
         .quorum = v->quorum_bytes > 0,
-        .later = later->is,
+        .later = later->is_later,
         .untrusted = announced != NULL && !announced->trusted,
-        .writable = may_write && (!later->is || later->ready),
-        .waiting = may_write && later->is && !later->ready,
-        .first = later->depth > 0 ? later->first : NULL,
-        .replaced_by = own >= 0        ? v->lockers[own].alias
-                       : newer != NULL ? newer->shown
-                                       : NULL,
+        .writable = may_write && (!later->is_later || later->ready),
+        .waiting = may_write && later->is_later && !later->ready,
+        .first = later->depth > 0 ? later->root_name : NULL,
+        .replaced_by = own_replacement >= 0  ? v->lockers[own_replacement].alias
+                       : replacement != NULL ? replacement->local_name
+                                             : NULL,
     };
-    return each(who, &line, err);
+    return each(ctx, &line, err);
 }
 
-static sl_rc show_announced(const struct sl_journal *j, const struct sl_journal_later *l,
-                            sl_locker_each *each, void *who, struct sl_err *err)
+static sl_rc list_journal_locker(const struct sl_journal *j,
+                                 const struct sl_journal_later_locker *l, sl_locker_each *each,
+                                 void *ctx, struct sl_err *err)
 {
-    const struct sl_journal_later *newer = sl_journal_replacement(j, &l->said.id);
+    const struct sl_journal_later_locker *replacement =
+        sl_journal_replacement_locker(j, &l->announced.id);
     char recipient[SL_AGE_RECIPIENT_TEXT];
 
-    sl_age_recipient_text(&l->said.recipient, recipient);
+    sl_age_recipient_to_text(&l->announced.recipient, recipient);
     const struct sl_locker_line line = {
-        .alias = l->shown,
+        .alias = l->local_name,
         .recipient = recipient,
         .state = SL_LOCKER_SHUT,
         .quorum = j->vault->quorum_bytes > 0,
         .later = true,
         .untrusted = !l->trusted,
         .first = l->depth > 0 ? sl_journal_locker_name(j, &l->family) : NULL,
-        .replaced_by = newer != NULL ? newer->shown : NULL,
+        .replaced_by = replacement != NULL ? replacement->local_name : NULL,
     };
-    return each(who, &line, err);
+    return each(ctx, &line, err);
 }
 
-sl_rc sl_locker_list(struct sl *sl, const struct sl_home_at *at, sl_locker_each *each, void *who,
+sl_rc sl_locker_list(struct sl *sl, const struct sl_home_at *at, sl_locker_each *each, void *ctx,
                      struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    SL_TRY(sl_vault_open(sl, at, &open, err));
+    SL_TRY(sl_production_open(sl, at, &prod, err));
     /* Without keepers this home still knows what it reads; only not who granted it. */
-    if (open.vault->care_identity != NULL && sl_vault_journal_or_mail(sl, &open, &j, &why) != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
-    for (int i = 0; i < (int)open.vault->locker_count; i++)
-        SL_TRY(show_known(open.vault, j, i, each, who, err));
-    for (size_t i = 0; j != NULL && i < j->later.count; i++)
-        if (sl_vault_locker_of(open.vault, &j->later.at[i].said.id, 0) < 0)
-            SL_TRY(show_announced(j, &j->later.at[i], each, who, err));
+    if (prod.vault->journal_identity != NULL &&
+        sl_production_load_journal_or_mail(sl, &prod, &j, &cause) != SL_OK)
+        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+    for (int i = 0; i < (int)prod.vault->locker_count; i++)
+        SL_TRY(list_vault_locker(prod.vault, j, i, each, ctx, err));
+    for (size_t i = 0; j != NULL && i < j->later_lockers.count; i++)
+        if (sl_vault_find_locker_by_id(prod.vault, &j->later_lockers.at[i].announced.id, 0) < 0)
+            SL_TRY(list_journal_locker(j, &j->later_lockers.at[i], each, ctx, err));
     return SL_OK;
 }
 
 /* What the journal still holds for whoever takes this home, as the keepers tell it. */
-static void look_for_rest(struct sl *sl, struct sl_vault_open *o, int locker,
-                          struct sl_closed_locker *ret)
+static void find_remaining_access(struct sl *sl, struct sl_production *prod, int locker,
+                                  struct sl_closed_locker *ret)
 {
     SL_AUTO_FREE(journal) *j = NULL;
-    SL_AUTO_CLEAR(asking) a = { .sl = sl, .open = o, .locker = locker };
+    SL_AUTO_CLEAR(unlock_state) unlock = { .sl = sl, .prod = prod, .locker = locker };
 
-    ret->unknown = sl_journal_load_at(o->home, o->vault, false, SL_PATIENCE_ANSWER, &o->voice, &j,
-                                      NULL) != SL_OK;
+    ret->unknown = sl_journal_load_with_home(prod->home, prod->vault, false, SL_TIMEOUT_INTERACTIVE,
+                                             &prod->reporter, &j, NULL) != SL_OK;
     if (ret->unknown)
         return;
-    ret->still_granted = is_granted(o->vault, j, locker);
-    a.journal = j;
-    if (o->vault->quorum_bytes == 0 || sl_asking_gather(&a, NULL) != SL_OK)
+    ret->still_granted = is_locker_granted_to_me(prod->vault, j, locker);
+    unlock.journal = j;
+    if (prod->vault->quorum_bytes == 0 || sl_unlock_load_answers(&unlock, NULL) != SL_OK)
         return;
-    ret->still_answered = sl_gathering_missing(&a.gathering) == 0;
-    ret->still_asked = !ret->still_answered && sl_asking_waits(&a, sl_people_now(sl)) != NULL;
+    ret->still_answered = sl_combiner_approvals_needed(&unlock.answers) == 0;
+    ret->still_asked = !ret->still_answered &&
+                       sl_unlock_find_pending_request(&unlock, sl_members_unix_time(sl)) != NULL;
 }
 
 sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *locker,
                       struct sl_closed_locker *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
-    int place = -1;
+    SL_AUTO_CLEAR(production) prod = { 0 };
+    int index = -1;
 
     *ret = (struct sl_closed_locker){ 0 };
-    SL_TRY(sl_vault_open_as(sl, at, 0, &open, err));
-    if (sl_later_take_named(&open, NULL, locker, false, &place, NULL) != SL_OK) {
+    SL_TRY(sl_production_open_as(sl, at, 0, &prod, err));
+    if (sl_later_lockers_add_by_name(&prod, NULL, locker, false, &index, NULL) != SL_OK) {
         SL_AUTO_FREE(journal) *j = NULL; /* it may grant a locker that this home has not seen */
-        (void)sl_vault_journal(sl, &open, false, &j, NULL);
-        SL_TRY(sl_later_take_named(&open, j, locker, false, &place, err));
+        (void)sl_production_load_journal(sl, &prod, false, &j, NULL);
+        SL_TRY(sl_later_lockers_add_by_name(&prod, j, locker, false, &index, err));
     }
-    if (sl_vault_holds_lockers(open.vault))
+    if (sl_vault_holds_locker_keys(prod.vault))
         return sl_fail(err, SL_E_REFUSED,
                        _("locker '%s' cannot be locked: the production has no trustees, so this "
                          "key folder holds its key"),
                        locker);
-    ret->was_open = open.vault->locker_identities[place] != NULL;
-    sl_rc rc = sl_opened_close(open.home, open.vault, place, err);
+    ret->was_open = prod.vault->locker_identities[index] != NULL;
+    sl_rc rc = sl_locker_keys_lock(prod.home, prod.vault, index, err);
     if (rc == SL_OK)
-        rc = sl_parts_forget(open.home, open.vault, place, err);
-    sl_rc also = sl_asked_forget(&open, place, &ret->requests, rc == SL_OK ? err : NULL);
-    SL_TRY(rc != SL_OK ? rc : also);
-    look_for_rest(sl, &open, place, ret);
+        rc = sl_cache_parts_delete(prod.home, prod.vault, index, err);
+    sl_rc forget_rc =
+        sl_unlock_delete_requests(&prod, index, &ret->requests, rc == SL_OK ? err : NULL);
+    SL_TRY(rc != SL_OK ? rc : forget_rc);
+    find_remaining_access(sl, &prod, index, ret);
     return SL_OK;
 }

@@ -18,364 +18,402 @@
 #include "members/trusted_entries.h"
 #include "trustees/motion_checks.h"
 
-void sl_handing_clear(struct sl_handing *h)
+void sl_motion_handover_clear(struct sl_motion_handover *handover)
 {
-    sl_dealings_clear(&h->dealings);
-    *h = (struct sl_handing){ 0 };
+    sl_reshare_clear(&handover->reshare);
+    *handover = (struct sl_motion_handover){ 0 };
 }
 
 /* ---- how far it is ---- */
 
-static unsigned count_of(uint32_t trustees)
+static unsigned count_trustees(uint32_t trustees)
 {
     return (unsigned)__builtin_popcount(trustees);
 }
 
-static uint32_t all_of(unsigned count)
+static uint32_t all_trustees_mask(unsigned count)
 {
     return ((1u << count) - 1) << 1;
 }
 
 /* Those who ordered it. */
-static const struct sl_journal_quorum *old_of(const struct sl_orders *all,
-                                              const struct sl_journal_order *order)
+static const struct sl_journal_quorum *find_passing_quorum(const struct sl_quorum_chain *chain,
+                                                           const struct sl_journal_motion *motion)
 {
-    for (size_t i = 0; i < all->quorum_count; i++) {
-        const struct sl_journal_quorum *q = &all->quorums[i];
-        if (q->is.epoch == order->is.epoch && sl_journal_enough(q, order->yes[i]))
+    for (size_t i = 0; i < chain->quorum_count; i++) {
+        const struct sl_journal_quorum *q = &chain->quorums[i];
+        if (q->block.epoch == motion->parsed.epoch &&
+            sl_journal_has_enough_votes(q, motion->votes[i]))
             return q;
     }
     return NULL;
 }
 
-static enum sl_handing_next next_of(const struct sl_orders *all, const struct sl_handing *h)
+static enum sl_motion_handover_step find_next_step(const struct sl_quorum_chain *chain,
+                                                   const struct sl_motion_handover *handover)
 {
-    for (size_t i = 1; i < all->quorum_count; i++)
-        if (sl_same(all->quorums[i].cited, h->heirs.cited, sizeof h->heirs.cited))
-            return SL_HANDING_DONE;
-    if (h->heirs.accepted == all_of(h->order->is.count))
-        return SL_HANDING_OVER;
-    return h->dealings.false_by != 0 || sl_dealings_missing(&h->dealings) != 0 ? SL_HANDING_DEAL
-                                                                               : SL_HANDING_ACCEPT;
+    for (size_t i = 1; i < chain->quorum_count; i++)
+        if (sl_constant_time_equal(chain->quorums[i].cited, handover->new_quorum.cited,
+                                   sizeof handover->new_quorum.cited))
+            return SL_HANDOVER_STEP_DONE;
+    if (handover->new_quorum.accepted == all_trustees_mask(handover->motion->parsed.count))
+        return SL_HANDOVER_STEP_HAND_OVER;
+    return handover->reshare.cheaters != 0 || sl_reshare_missing_dealers(&handover->reshare) != 0
+               ? SL_HANDOVER_STEP_RESHARE
+               : SL_HANDOVER_STEP_ACCEPT;
 }
 
 /* One dealing more. What is false is remembered with the name of who dealt it. */
-static sl_rc add(struct sl_handing *h, struct sl_journal *j, const struct sl_journal_entry *e,
-                 struct sl_err *err)
+static sl_rc add_dealing_from_entry(struct sl_motion_handover *handover, struct sl_journal *j,
+                                    const struct sl_journal_entry *e, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-    unsigned by = sl_quorum_number(&h->old->is, e->says->by.key);
-    uint32_t before = h->dealings.false_by;
-    struct sl_err why = { 0 };
+    SL_AUTO_CLEAR(buf) journal_body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    unsigned dealer = sl_quorum_trustee_number(&handover->old_quorum->block, e->fields->author.key);
+    uint32_t invalid_before = handover->reshare.cheaters;
+    struct sl_err cause = { 0 };
 
-    if (by == 0)
+    if (dealer == 0)
         return SL_OK;
-    sl_rc rc = sl_journal_care(j, e, &care, &why);
+    sl_rc rc = sl_journal_read_journal_body(j, e, &journal_body, &cause);
     if (rc == SL_OK)
-        rc = sl_dealings_add(&h->dealings, by, sl_buf_view(&care), &why);
+        rc = sl_reshare_add_dealing(&handover->reshare, dealer, sl_buf_view(&journal_body), &cause);
     if (rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", why.text);
-    if (h->dealings.false_by != before && h->lie[0] == '\0')
-        (void)snprintf(h->lie, sizeof h->lie,
+        return sl_fail(err, rc, "%s", cause.text);
+    if (handover->reshare.cheaters != invalid_before && handover->dealing_error[0] == '\0')
+        (void)snprintf(handover->dealing_error, sizeof handover->dealing_error,
                        _("trustee '%s' sent invalid data for making the new trustees' shares: %s"),
-                       h->old->aliases[by - 1], why.text);
+                       handover->old_quorum->aliases[dealer - 1], cause.text);
     return SL_OK;
 }
 
-sl_rc sl_handing_look(struct sl_journal *j, const struct sl_journal_order *order,
-                      struct sl_age_identity *person, struct sl_handing *ret, struct sl_err *err)
+sl_rc sl_motion_handover_load(struct sl_journal *j, const struct sl_journal_motion *motion,
+                              struct sl_age_identity *person, struct sl_motion_handover *ret,
+                              struct sl_err *err)
 {
-    const struct sl_orders *all = sl_journal_orders(j);
+    const struct sl_quorum_chain *chain = sl_journal_quorum_chain(j);
     const struct sl_journal_entry *e = NULL;
-    struct sl_quorum block;
+    struct sl_quorum new_quorum;
 
-    *ret = (struct sl_handing){ .order = order, .old = old_of(all, order) };
-    if (!order->holds || ret->old == NULL)
+    *ret = (struct sl_motion_handover){ .motion = motion,
+                                        .old_quorum = find_passing_quorum(chain, motion) };
+    if (!motion->passed || ret->old_quorum == NULL)
         return SL_OK;
-    SL_TRY(sl_dealings_begin(&order->is, &ret->old->is, person, &ret->dealings, err));
-    while ((e = sl_believed_about(j, SL_ENTRY_DEALT, order->is.hash, e)) != NULL)
-        SL_TRY(add(ret, j, e, err));
-    const bool dealt = sl_dealings_block(&ret->dealings, &block, NULL) == SL_OK;
-    SL_TRY(sl_handover_block(j, order, dealt ? &block : NULL, &ret->heirs, &ret->settled, err));
-    if (ret->settled)
-        ret->lie[0] = '\0';
-    ret->next = next_of(all, ret);
+    SL_TRY(sl_reshare_init(&motion->parsed, &ret->old_quorum->block, person, &ret->reshare, err));
+    while ((e = sl_trusted_next_entry_about(j, SL_ENTRY_RESHARE, motion->parsed.hash, e)) != NULL)
+        SL_TRY(add_dealing_from_entry(ret, j, e, err));
+    const bool is_complete = sl_reshare_compute_quorum(&ret->reshare, &new_quorum, NULL) == SL_OK;
+    SL_TRY(sl_motions_get_new_quorum(j, motion, is_complete ? &new_quorum : NULL, &ret->new_quorum,
+                                     &ret->is_final, err));
+    if (ret->is_final)
+        ret->dealing_error[0] = '\0';
+    ret->next_step = find_next_step(chain, ret);
     return SL_OK;
 }
 
 /* ---- showing ---- */
 
-static unsigned number_in(const struct sl_journal_quorum *q, const struct sl_vault *v)
+static unsigned own_trustee_number(const struct sl_journal_quorum *q, const struct sl_vault *v)
 {
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
-    sl_sign_key_public(&v->sign, mine);
-    return q != NULL ? sl_quorum_number(&q->is, mine) : 0;
+    sl_sign_get_public_key(&v->sign_key, own_key);
+    return q != NULL ? sl_quorum_trustee_number(&q->block, own_key) : 0;
 }
 
 /* The number that an order gives this home's person; 0: none. */
-static unsigned number_among_new(const struct sl_quorum_order *is, const struct sl_vault *v)
+static unsigned own_new_trustee_number(const struct sl_motion_text *proposal,
+                                       const struct sl_vault *v)
 {
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
-    sl_sign_key_public(&v->sign, mine);
-    for (unsigned i = 0; i < is->count; i++)
-        if (sl_same(is->trustees[i].card.sign, mine, sizeof mine))
+    sl_sign_get_public_key(&v->sign_key, own_key);
+    for (unsigned i = 0; i < proposal->count; i++)
+        if (sl_constant_time_equal(proposal->trustees[i].contact.sign_key, own_key, sizeof own_key))
             return i + 1;
     return 0;
 }
 
-static uint32_t handed_by(const struct sl_orders *all, const struct sl_handing *h)
+static uint32_t handed_over_mask(const struct sl_quorum_chain *chain,
+                                 const struct sl_motion_handover *handover)
 {
-    return h->old != NULL ? h->heirs.handed[h->old - all->quorums] : 0;
+    return handover->old_quorum != NULL
+               ? handover->new_quorum.handovers[handover->old_quorum - chain->quorums]
+               : 0;
 }
 
 /* Of whom something is awaited: new trustees where they are to accept, else old ones. */
-static uint32_t awaited(const struct sl_orders *all, const struct sl_handing *h)
+static uint32_t awaited_trustees_mask(const struct sl_quorum_chain *chain,
+                                      const struct sl_motion_handover *handover)
 {
-    switch (h->next) {
-    case SL_HANDING_DEAL: return sl_dealings_missing(&h->dealings);
-    case SL_HANDING_ACCEPT: return all_of(h->order->is.count) & ~h->heirs.accepted;
-    case SL_HANDING_OVER: return h->old != NULL ? all_of(h->old->is.count) & ~handed_by(all, h) : 0;
+    switch (handover->next_step) {
+    case SL_HANDOVER_STEP_RESHARE: return sl_reshare_missing_dealers(&handover->reshare);
+    case SL_HANDOVER_STEP_ACCEPT:
+        return all_trustees_mask(handover->motion->parsed.count) & ~handover->new_quorum.accepted;
+    case SL_HANDOVER_STEP_HAND_OVER:
+        return handover->old_quorum != NULL ? all_trustees_mask(handover->old_quorum->block.count) &
+                                                  ~handed_over_mask(chain, handover)
+                                            : 0;
     default: return 0;
     }
 }
 
-static void name_awaited(const struct sl_handing *h, uint32_t who, struct sl_order_shown *ret)
+static void format_awaited_names(const struct sl_motion_handover *handover, uint32_t awaited,
+                                 struct sl_order_shown *ret)
 {
     size_t used = 0;
 
     for (unsigned i = 1; i <= SL_TRUSTEES_MAX && used < sizeof ret->waits_for; i++)
-        if ((who >> i & 1) != 0)
-            used += (size_t)snprintf(
-                ret->waits_for + used, sizeof ret->waits_for - used, "%s%s", used > 0 ? " " : "",
-                h->next == SL_HANDING_ACCEPT ? h->order->is.trustees[i - 1].alias
-                                             : h->old->aliases[i - 1]);
+        if ((awaited >> i & 1) != 0)
+            used += (size_t)snprintf(ret->waits_for + used, sizeof ret->waits_for - used, "%s%s",
+                                     used > 0 ? " " : "",
+                                     handover->next_step == SL_HANDOVER_STEP_ACCEPT
+                                         ? handover->motion->parsed.trustees[i - 1].alias
+                                         : handover->old_quorum->aliases[i - 1]);
 }
 
-static sl_rc show_newcomer(const struct sl_ordered_trustee *t, bool accepted,
-                           struct sl_order_newcomer *ret, struct sl_err *err)
+static sl_rc describe_new_trustee(const struct sl_motion_trustee *t, bool accepted,
+                                  struct sl_order_newcomer *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_CARD_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_CONTACT_BYTES_MAX);
 
     *ret = (struct sl_order_newcomer){ .accepted = accepted };
     (void)snprintf(ret->alias, sizeof ret->alias, "%s", t->alias);
-    SL_TRY(sl_person_card_write(&t->card, &bytes, err));
-    sl_words_of("card", sl_buf_view(&bytes), ret->words);
+    SL_TRY(sl_contact_file_write(&t->contact, &bytes, err));
+    sl_verification_code_compute("card", sl_buf_view(&bytes), ret->words);
     return SL_OK;
 }
 
-sl_rc sl_handing_show(const struct sl_vault *v, struct sl_journal *j,
-                      const struct sl_journal_order *order, struct sl_order_shown *ret,
-                      struct sl_err *err)
+sl_rc sl_motion_handover_describe(const struct sl_vault *v, struct sl_journal *j,
+                                  const struct sl_journal_motion *motion,
+                                  struct sl_order_shown *ret, struct sl_err *err)
 {
-    static const char *const names[] = { "yes", "deal", "accept", "hand-over", "done" };
-    const struct sl_orders *all = sl_journal_orders(j);
-    const struct sl_journal_quorum *today = sl_journal_trustees(j);
-    SL_AUTO_CLEAR(handing) h = { 0 };
+    static const char *const step_names[] = { "yes", "deal", "accept", "hand-over", "done" };
+    const struct sl_quorum_chain *chain = sl_journal_quorum_chain(j);
+    const struct sl_journal_quorum *current = sl_journal_current_quorum(j);
+    SL_AUTO_CLEAR(motion_handover) handover = { 0 };
 
     static_assert(sizeof ret->newcomers / sizeof *ret->newcomers == SL_TRUSTEES_MAX,
                   "the public face has room for every trustee");
-    SL_TRY(sl_handing_look(j, order, NULL, &h, err));
-    ret->next = names[h.next];
-    ret->quorum = order->is.need;
-    ret->quorum_before = h.old != NULL ? h.old->is.need : today != NULL ? today->is.need : 0;
-    ret->newcomer_count = order->is.count;
-    for (unsigned i = 0; i < order->is.count; i++)
-        SL_TRY(show_newcomer(&order->is.trustees[i], (h.heirs.accepted >> (i + 1) & 1) != 0,
-                             &ret->newcomers[i], err));
-    if (h.next == SL_HANDING_YES)
+    SL_TRY(sl_motion_handover_load(j, motion, NULL, &handover, err));
+    ret->next = step_names[handover.next_step];
+    ret->quorum = motion->parsed.need;
+    ret->quorum_before = handover.old_quorum != NULL ? handover.old_quorum->block.need
+                         : current != NULL           ? current->block.need
+                                                     : 0;
+    ret->newcomer_count = motion->parsed.count;
+    for (unsigned i = 0; i < motion->parsed.count; i++)
+        SL_TRY(describe_new_trustee(&motion->parsed.trustees[i],
+                                    (handover.new_quorum.accepted >> (i + 1) & 1) != 0,
+                                    &ret->newcomers[i], err));
+    if (handover.next_step == SL_HANDOVER_STEP_VOTE)
         return SL_OK;
-    uint32_t who = awaited(all, &h);
-    unsigned mine =
-        h.next == SL_HANDING_ACCEPT ? number_among_new(&order->is, v) : number_in(h.old, v);
-    name_awaited(&h, who, ret);
-    ret->mine = mine > 0 && (who >> mine & 1) != 0;
-    (void)snprintf(ret->why_not, sizeof ret->why_not, "%s", h.lie);
+    uint32_t awaited = awaited_trustees_mask(chain, &handover);
+    unsigned own_number = handover.next_step == SL_HANDOVER_STEP_ACCEPT
+                              ? own_new_trustee_number(&motion->parsed, v)
+                              : own_trustee_number(handover.old_quorum, v);
+    format_awaited_names(&handover, awaited, ret);
+    ret->mine = own_number > 0 && (awaited >> own_number & 1) != 0;
+    (void)snprintf(ret->why_not, sizeof ret->why_not, "%s", handover.dealing_error);
     return SL_OK;
 }
 
 /* ---- dealing ---- */
 
-static sl_rc deal(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                  const struct sl_handing *h, struct sl_err *err)
+static sl_rc reshare_own_share(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                               const struct sl_motion_handover *handover, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_DEALING_BYTES_MAX);
-    struct sl_saying says = { .kind = SL_ENTRY_DEALT };
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_RESHARE_DEALING_BYTES_MAX);
+    struct sl_entry_content content = { .kind = SL_ENTRY_RESHARE };
     struct sl_share share = { 0 };
 
-    sl_rc rc = sl_vault_share(o, &share, err);
+    sl_rc rc = sl_quorum_load_own_share(prod, &share, err);
     if (rc == SL_OK)
-        rc = sl_dealing_write(&h->order->is, &h->old->is, &share, &body, err);
+        rc = sl_reshare_dealing_write(&handover->motion->parsed, &handover->old_quorum->block,
+                                      &share, &body, err);
     sl_share_clear(&share);
     SL_TRY(rc);
-    says.care = sl_buf_view(&body);
-    return sl_announce_with(sl, o, j, &says, err);
+    content.journal_body = sl_buf_view(&body);
+    return sl_signers_publish_and_announce(sl, prod, j, &content, err);
 }
 
 /* ---- handing over ---- */
 
 /* What this home handed over to is noted before it is said: keepers may hide it later, and a second
  * block would make two quorums. */
-static sl_rc note_block(const struct sl_vault_open *o, const struct sl_quorum *block,
-                        struct sl_err *err)
+static sl_rc record_handover_target(const struct sl_production *prod,
+                                    const struct sl_quorum *new_quorum, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_QUORUM_BYTES_MAX);
-    SL_AUTO_FREE(secret) *noted = NULL;
-    char name[SL_DRAWER_NAME_MAX + 1];
+    SL_AUTO_FREE(secret) *stored = NULL;
+    char name[SL_SECRET_FILE_NAME_MAX + 1];
     uint8_t hash[SL_SHA256_BYTES];
 
-    SL_TRY(sl_drawer_name(o->vault, "h-", "handed over", o->vault->production, name, err));
-    SL_TRY(sl_quorum_write(block, &bytes, err));
+    SL_TRY(sl_secret_file_derive_name(prod->vault, "h-", "handed over", prod->vault->production,
+                                      name, err));
+    SL_TRY(sl_quorum_write(new_quorum, &bytes, err));
     sl_sha256_of(sl_buf_view(&bytes), hash);
-    sl_rc rc = sl_drawer_get(o->home, o->vault, SL_DRAWER_ASKED, name, &noted, err);
+    sl_rc rc =
+        sl_secret_file_load(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name, &stored, err);
     if (rc == SL_E_MISSING)
-        return sl_drawer_put(o->home, o->vault, SL_DRAWER_ASKED, name,
-                             (struct sl_view){ hash, sizeof hash }, err);
+        return sl_secret_file_store(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name,
+                                    (struct sl_view){ hash, sizeof hash }, err);
     SL_TRY(rc);
-    struct sl_view had = sl_secret_expose(noted);
-    if (had.len == sizeof hash && sl_same(had.at, hash, sizeof hash))
+    struct sl_view stored_hash = sl_secret_expose(stored);
+    if (stored_hash.len == sizeof hash && sl_constant_time_equal(stored_hash.at, hash, sizeof hash))
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
                    _("you cannot approve this motion: you have already handed over your role as "
                      "trustee to different new trustees, and cannot hand over twice"));
 }
 
-static uint32_t handed_elsewhere(const struct sl_journal *j, const struct sl_journal_quorum *by,
-                                 const struct sl_journal_quorum *but)
+static uint32_t other_handovers_mask(const struct sl_journal *j,
+                                     const struct sl_journal_quorum *from,
+                                     const struct sl_journal_quorum *except)
 {
-    return sl_handover_elsewhere(j, (size_t)(by - sl_journal_orders(j)->quorums), but);
+    return sl_motions_other_handovers(j, (size_t)(from - sl_journal_quorum_chain(j)->quorums),
+                                      except);
 }
 
-bool sl_handing_is_over(const struct sl_vault *v, const struct sl_journal *j)
+bool sl_motion_has_handed_over(const struct sl_vault *v, const struct sl_journal *j)
 {
-    const struct sl_journal_quorum *today = sl_journal_trustees(j);
-    unsigned mine = number_in(today, v);
+    const struct sl_journal_quorum *current = sl_journal_current_quorum(j);
+    unsigned own_number = own_trustee_number(current, v);
 
-    return mine > 0 && (handed_elsewhere(j, today, NULL) >> mine & 1) != 0;
+    return own_number > 0 && (other_handovers_mask(j, current, NULL) >> own_number & 1) != 0;
 }
 
-struct warning {
+struct omitted_admin_check {
     struct sl *sl;
-    const struct sl_quorum_order *is;
-    size_t quorum;
-    unsigned mine;
+    const struct sl_motion_text *proposal;
+    size_t quorum_index;
+    unsigned own_number;
 };
 
-static sl_rc warn_if_left_out(void *who, const struct sl_journal_order *other, struct sl_err *err)
+static sl_rc warn_if_admin_omitted(void *ctx, const struct sl_journal_motion *other,
+                                   struct sl_err *err)
 {
-    const struct warning *w = who;
-    bool named =
-        other->is.of_trustees || other->holds || (other->yes[w->quorum] >> w->mine & 1) == 0;
+    const struct omitted_admin_check *check = ctx;
+    bool no_warning = other->parsed.replaces_trustees || other->passed ||
+                      (other->votes[check->quorum_index] >> check->own_number & 1) == 0;
 
     (void)err;
-    for (size_t k = 0; k < w->is->maker_count && !named; k++)
-        named = sl_same(w->is->makers[k].key, other->is.maker.key, sizeof other->is.maker.key);
-    if (!named)
-        sl_tell(w->sl, SL_SAY_WARNING,
-                _("you voted for '%s' as administrator, but this motion leaves them out of its "
-                  "list of administrators: continue only if the other trustees tell you that they "
-                  "will not vote for '%s'"),
-                other->is.maker.alias, other->is.maker.alias);
+    for (size_t k = 0; k < check->proposal->admin_count && !no_warning; k++)
+        no_warning =
+            sl_constant_time_equal(check->proposal->admins[k].key, other->parsed.new_admin.key,
+                                   sizeof other->parsed.new_admin.key);
+    if (!no_warning)
+        sl_log(check->sl, SL_SAY_WARNING,
+               _("you voted for '%s' as administrator, but this motion leaves them out of its "
+                 "list of administrators: continue only if the other trustees tell you that they "
+                 "will not vote for '%s'"),
+               other->parsed.new_admin.alias, other->parsed.new_admin.alias);
     return SL_OK;
 }
 
 /* The others can still make a maker of whom this trustee wanted, and the new trustees would have
  * none. Nobody takes a yes back, so this cannot be refused for ever: they speak about it. */
-sl_rc sl_handing_warn(struct sl *sl, const struct sl_vault *v, const struct sl_journal *j,
-                      const struct sl_quorum_order *is, struct sl_err *err)
+sl_rc sl_motion_warn_omitted_admins(struct sl *sl, const struct sl_vault *v,
+                                    const struct sl_journal *j,
+                                    const struct sl_motion_text *proposal, struct sl_err *err)
 {
-    const struct sl_journal_quorum *today = sl_journal_trustees(j);
-    struct warning w = { sl, is, (size_t)(today - sl_journal_orders(j)->quorums),
-                         number_in(today, v) };
+    const struct sl_journal_quorum *current = sl_journal_current_quorum(j);
+    struct omitted_admin_check check = { sl, proposal,
+                                         (size_t)(current - sl_journal_quorum_chain(j)->quorums),
+                                         own_trustee_number(current, v) };
 
-    return w.mine > 0 ? sl_motions_each(j, warn_if_left_out, &w, err) : SL_OK;
+    return check.own_number > 0 ? sl_motions_each(j, warn_if_admin_omitted, &check, err) : SL_OK;
 }
 
 /* DEAL-7 */
-static sl_rc may_hand_over(struct sl *sl, const struct sl_vault *v, struct sl_journal *j,
-                           const struct sl_handing *h, struct sl_err *err)
+static sl_rc check_can_hand_over(struct sl *sl, const struct sl_vault *v, struct sl_journal *j,
+                                 const struct sl_motion_handover *handover, struct sl_err *err)
 {
-    uint32_t others = handed_elsewhere(j, h->old, &h->heirs);
+    uint32_t others = other_handovers_mask(j, handover->old_quorum, &handover->new_quorum);
 
-    if ((others >> number_in(h->old, v) & 1) != 0)
+    if ((others >> own_trustee_number(handover->old_quorum, v) & 1) != 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("you cannot approve this motion: you have already handed over your role "
                          "as trustee to different new trustees, and cannot hand over twice"));
-    if (sl_order_lacks_maker(j, &h->order->is))
+    if (sl_motion_omits_an_admin(j, &handover->motion->parsed))
         return sl_fail(
             err, SL_E_REFUSED,
             _("this motion to replace the trustees is out of date: it does not list every current "
               "administrator: propose the new trustees again with: safelight motion trustees"));
-    SL_TRY(sl_handing_warn(sl, v, j, &h->order->is, err));
+    SL_TRY(sl_motion_warn_omitted_admins(sl, v, j, &handover->motion->parsed, err));
     if (others != 0)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("%u of the trustees have begun to hand over to different new trustees than this "
-                  "motion names: speak with all of them before you approve"),
-                count_of(others));
+        sl_log(sl, SL_SAY_WARNING,
+               _("%u of the trustees have begun to hand over to different new trustees than this "
+                 "motion names: speak with all of them before you approve"),
+               count_trustees(others));
     return SL_OK;
 }
 
-static sl_rc hand_over(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                       const struct sl_handing *h, struct sl_err *err)
+static sl_rc publish_handover_vote(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                   const struct sl_motion_handover *handover, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_YES_BYTES_MAX);
-    struct sl_saying says = { .kind = SL_ENTRY_YES };
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_VOTE_BYTES_MAX);
+    struct sl_entry_content content = { .kind = SL_ENTRY_VOTE };
     struct sl_share share = { 0 };
 
-    sl_rc rc = sl_vault_share(o, &share, err);
+    sl_rc rc = sl_quorum_load_own_share(prod, &share, err);
     if (rc == SL_OK)
-        rc = sl_yes_write(&h->old->is, &share, &o->vault->sign, h->order->is.hash, &h->heirs.is,
-                          &body, err);
+        rc = sl_vote_write(&handover->old_quorum->block, &share, &prod->vault->sign_key,
+                           handover->motion->parsed.hash, &handover->new_quorum.block, &body, err);
     sl_share_clear(&share);
     SL_TRY(rc);
-    SL_TRY(note_block(o, &h->heirs.is, err));
-    says.care = sl_buf_view(&body);
-    return sl_announce_with(sl, o, j, &says, err);
+    SL_TRY(record_handover_target(prod, &handover->new_quorum.block, err));
+    content.journal_body = sl_buf_view(&body);
+    return sl_signers_publish_and_announce(sl, prod, j, &content, err);
 }
 
 /* ---- approve ---- */
 
-static sl_rc nothing_to_do(const struct sl_handing *h, const struct sl_order_shown *line,
-                           struct sl_err *err)
+static sl_rc fail_nothing_to_do(const struct sl_motion_handover *handover,
+                                const struct sl_order_shown *line, struct sl_err *err)
 {
-    if (h->lie[0] != '\0')
+    if (handover->dealing_error[0] != '\0')
         return sl_fail(err, SL_E_REFUSED,
                        _("%s\n"
                          "  propose the new trustees again, and choose other trustees to pass "
                          "their shares on, with --dealers"),
-                       h->lie);
+                       handover->dealing_error);
     return sl_fail(err, SL_E_RETRY,
-                   h->next == SL_HANDING_ACCEPT
+                   handover->next_step == SL_HANDOVER_STEP_ACCEPT
                        ? _("there is nothing for you to do yet: these people must still run "
                            "`safelight trustee accept`: %s")
                        : _("there is nothing for you to do: the motion is waiting for %s"),
                    line->waits_for);
 }
 
-sl_rc sl_handing_answer(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                        const struct sl_journal_order *order, const struct sl_answer_job *job,
-                        const struct sl_order_shown *line, struct sl_answered *ret,
-                        struct sl_err *err)
+sl_rc sl_motion_handover_do_next_step(struct sl *sl, struct sl_production *prod,
+                                      struct sl_journal *j, const struct sl_journal_motion *motion,
+                                      const struct sl_answer_job *job,
+                                      const struct sl_order_shown *line, struct sl_answered *ret,
+                                      struct sl_err *err)
 {
-    SL_AUTO_CLEAR(handing) h = { 0 };
+    SL_AUTO_CLEAR(motion_handover) handover = { 0 };
 
-    SL_TRY(sl_handing_look(j, order, NULL, &h, err));
-    unsigned mine = number_in(h.old, o->vault);
-    bool handed = mine > 0 && (handed_by(sl_journal_orders(j), &h) >> mine & 1) != 0;
-    if (h.next == SL_HANDING_DONE || handed) {
+    SL_TRY(sl_motion_handover_load(j, motion, NULL, &handover, err));
+    unsigned own_number = own_trustee_number(handover.old_quorum, prod->vault);
+    bool has_handed_over =
+        own_number > 0 &&
+        (handed_over_mask(sl_journal_quorum_chain(j), &handover) >> own_number & 1) != 0;
+    if (handover.next_step == SL_HANDOVER_STEP_DONE || has_handed_over) {
         ret->did = "nothing";
         ret->line.answered = true;
         return SL_OK;
     }
-    if (!line->mine || h.next == SL_HANDING_ACCEPT || h.lie[0] != '\0')
-        return nothing_to_do(&h, line, err);
-    if (h.next == SL_HANDING_OVER)
-        SL_TRY(may_hand_over(sl, o->vault, j, &h, err));
+    if (!line->mine || handover.next_step == SL_HANDOVER_STEP_ACCEPT ||
+        handover.dealing_error[0] != '\0')
+        return fail_nothing_to_do(&handover, line, err);
+    if (handover.next_step == SL_HANDOVER_STEP_HAND_OVER)
+        SL_TRY(check_can_hand_over(sl, prod->vault, j, &handover, err));
     if (job->confirm_order != NULL)
         SL_TRY(job->confirm_order(job->who, line, err));
-    ret->did = h.next == SL_HANDING_DEAL ? "dealt" : "handed-over";
-    sl_rc rc = h.next == SL_HANDING_DEAL ? deal(sl, o, j, &h, err) : hand_over(sl, o, j, &h, err);
+    ret->did = handover.next_step == SL_HANDOVER_STEP_RESHARE ? "dealt" : "handed-over";
+    sl_rc rc = handover.next_step == SL_HANDOVER_STEP_RESHARE
+                   ? reshare_own_share(sl, prod, j, &handover, err)
+                   : publish_handover_vote(sl, prod, j, &handover, err);
     ret->line.answered = rc == SL_OK || rc == SL_E_RETRY;
     return rc;
 }

@@ -15,21 +15,22 @@
 #include "trustees/motion_handover.h"
 
 /* The order that holds and names this home's card; a card is of one quorum. */
-static sl_rc find_order(const struct sl_journal *j, const struct sl_vault *v,
-                        struct sl_journal_order **ret, struct sl_err *err)
+static sl_rc find_appointing_motion(const struct sl_journal *j, const struct sl_vault *v,
+                                    struct sl_journal_motion **ret, struct sl_err *err)
 {
-    const struct sl_journal_quorum *today = sl_journal_trustees(j);
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
-    struct sl_named_trustee t;
+    const struct sl_journal_quorum *current = sl_journal_current_quorum(j);
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
+    struct sl_journal_trustee_info t;
 
-    sl_sign_key_public(&v->sign, mine);
-    const bool named = sl_journal_named_trustee(j, mine, &t);
-    if (named && today->is.epoch >= t.epoch && !sl_journal_in_force(j, mine)) /* DEAL-8 */
+    sl_sign_get_public_key(&v->sign_key, own_key);
+    const bool named = sl_journal_find_elected_trustee(j, own_key, &t);
+    /* DEAL-8 */
+    if (named && current->block.epoch >= t.epoch && !sl_journal_is_current_trustee(j, own_key))
         return sl_fail(err, SL_E_MISSING,
                        _("other people are the trustees now: there is no longer a share for this "
                          "key folder to accept"));
     if (named)
-        SL_TRY(sl_motion_get(j, t.motion, ret, err));
+        SL_TRY(sl_motions_find_by_hash(j, t.motion, ret, err));
     if (*ret == NULL)
         return sl_fail(err, SL_E_MISSING,
                        _("you cannot accept the role of trustee: no motion that the trustees have "
@@ -40,72 +41,79 @@ static sl_rc find_order(const struct sl_journal *j, const struct sl_vault *v,
 
 /* Once somebody has handed over, a share that is here needs no dealings: a dealer may have spoilt
  * them since. */
-static sl_rc find_share(const struct sl_vault_open *o, const struct sl_handing *h,
-                        struct sl_quorum *block, struct sl_share *ret, struct sl_err *err)
+static sl_rc load_or_combine_share(const struct sl_production *prod,
+                                   const struct sl_motion_handover *handover,
+                                   struct sl_quorum *new_quorum, struct sl_share *ret,
+                                   struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *bytes = NULL;
 
-    if (!h->settled || sl_home_share_load(o->home, o->vault, o->words, &bytes, NULL) != SL_OK)
-        return sl_dealings_share(&h->dealings, block, ret, err);
-    *block = h->heirs.is;
-    return sl_share_read(sl_secret_expose(bytes), ret, err);
+    if (!handover->is_final ||
+        sl_home_share_load(prod->home, prod->vault, prod->passphrase, &bytes, NULL) != SL_OK)
+        return sl_reshare_compute_share(&handover->reshare, new_quorum, ret, err);
+    *new_quorum = handover->new_quorum.block;
+    return sl_quorum_share_read(sl_secret_expose(bytes), ret, err);
 }
 
 /* DEAL-6: a share that is here already is of this block, or nothing is accepted. */
-static sl_rc keep(struct sl_vault_open *o, const struct sl_quorum *block,
-                  const struct sl_share *share, struct sl_err *err)
+static sl_rc store_share(struct sl_production *prod, const struct sl_quorum *new_quorum,
+                         const struct sl_share *share, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *bytes = NULL;
-    SL_AUTO_CLEAR(share) had = { 0 };
+    SL_AUTO_CLEAR(share) stored = { 0 };
 
-    sl_rc rc = sl_home_share_load(o->home, o->vault, o->words, &bytes, err);
+    sl_rc rc = sl_home_share_load(prod->home, prod->vault, prod->passphrase, &bytes, err);
     if (rc == SL_OK) {
-        SL_TRY(sl_share_read(sl_secret_expose(bytes), &had, err));
-        return sl_share_check(block, &had, err);
+        SL_TRY(sl_quorum_share_read(sl_secret_expose(bytes), &stored, err));
+        return sl_quorum_verify_share(new_quorum, &stored, err);
     }
     if (rc != SL_E_MISSING)
         return rc;
-    SL_TRY(sl_share_write(share, &bytes, err));
-    return sl_home_share_store(o->home, o->vault, bytes, o->words, o->low_memory, err);
+    SL_TRY(sl_quorum_share_write(share, &bytes, err));
+    return sl_home_share_store(prod->home, prod->vault, bytes, prod->passphrase, prod->low_memory,
+                               err);
 }
 
-static sl_rc keep_and_say(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                          const struct sl_handing *h, const struct sl_quorum *block,
-                          const struct sl_share *share, struct sl_err *err)
+static sl_rc store_share_and_accept(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                    const struct sl_motion_handover *handover,
+                                    const struct sl_quorum *new_quorum,
+                                    const struct sl_share *share, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_YES_BYTES_MAX);
-    struct sl_saying says = { .kind = SL_ENTRY_YES };
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_VOTE_BYTES_MAX);
+    struct sl_entry_content content = { .kind = SL_ENTRY_VOTE };
 
-    SL_TRY(keep(o, block, share, err));
-    if ((h->heirs.accepted >> share->number & 1) != 0 && sl_quorum_same(&h->heirs.is, block))
+    SL_TRY(store_share(prod, new_quorum, share, err));
+    if ((handover->new_quorum.accepted >> share->number & 1) != 0 &&
+        sl_quorum_equal(&handover->new_quorum.block, new_quorum))
         return SL_OK;
-    SL_TRY(sl_yes_write(block, share, &o->vault->sign, h->order->is.hash, block, &body, err));
-    says.care = sl_buf_view(&body);
-    return sl_announce_with(sl, o, j, &says, err);
+    SL_TRY(sl_vote_write(new_quorum, share, &prod->vault->sign_key, handover->motion->parsed.hash,
+                         new_quorum, &body, err));
+    content.journal_body = sl_buf_view(&body);
+    return sl_signers_publish_and_announce(sl, prod, j, &content, err);
 }
 
-sl_rc sl_inherit(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                 struct sl_accepted *ret, struct sl_err *err)
+sl_rc sl_motion_accept_new_share(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                 struct sl_accepted *ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(journal_order) *order = NULL;
+    SL_AUTO_FREE(journal_motion) *motion = NULL;
     SL_AUTO_CLEAR(share) share = { 0 };
     struct sl_order_shown line = { 0 };
-    SL_AUTO_CLEAR(handing) h = { 0 };
-    struct sl_quorum block;
+    SL_AUTO_CLEAR(motion_handover) handover = { 0 };
+    struct sl_quorum new_quorum;
 
-    SL_TRY(find_order(j, o->vault, &order, err));
+    SL_TRY(find_appointing_motion(j, prod->vault, &motion, err));
     ret->ordered = true;
-    sl_words_warn_trustee(sl); /* before they are asked about a recovery record */
-    SL_TRY(sl_handing_look(j, order, o->vault->person, &h, err));
-    if (h.lie[0] != '\0')
+    sl_recovery_phrase_warn_trustee(sl); /* before they are asked about a recovery record */
+    SL_TRY(sl_motion_handover_load(j, motion, prod->vault->person, &handover, err));
+    if (handover.dealing_error[0] != '\0')
         return sl_fail(err, SL_E_REFUSED,
                        _("%s\n"
                          "  nothing was accepted, so you have no share as a new trustee: tell the "
                          "other trustees"),
-                       h.lie);
-    sl_rc rc = find_share(o, &h, &block, &share, err);
+                       handover.dealing_error);
+    sl_rc rc = load_or_combine_share(prod, &handover, &new_quorum, &share, err);
     if (rc == SL_E_MISSING) {
-        SL_TRY(sl_handing_show(o->vault, j, order, &line, err));
+        SL_TRY(sl_motion_handover_describe(prod->vault, j, motion, &line, err));
         return sl_fail(err, SL_E_RETRY,
                        _("your share as a new trustee is incomplete: waiting for %s\n"
                          "  when these old trustees have sent their pieces of your share, run this "
@@ -113,11 +121,11 @@ sl_rc sl_inherit(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
                        line.waits_for);
     }
     SL_TRY(rc);
-    rc = keep_and_say(sl, o, j, &h, &block, &share, err);
+    rc = store_share_and_accept(sl, prod, j, &handover, &new_quorum, &share, err);
     if (rc != SL_OK && rc != SL_E_RETRY)
         return rc;
     ret->number = share.number;
-    ret->need = block.need;
-    ret->trustees = block.count;
+    ret->need = new_quorum.need;
+    ret->trustees = new_quorum.count;
     return rc;
 }

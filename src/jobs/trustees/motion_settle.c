@@ -18,68 +18,72 @@
 #include "members/identity.h"
 #include "members/revoke.h"
 
-struct run { /* of an old maker's home: a session that says who belongs to the film */
+struct admin_session { /* of an old maker's home: a session that says who belongs to the film */
     const struct sl_journal_entry *first; /* its first such entry */
-    int64_t since;                        /* others have seen it; INT64_MAX: nobody has */
+    int64_t seen_since;                   /* others have seen it; INT64_MAX: nobody has */
 };
 
-struct settling {
+struct takeover {
     struct sl *sl;
     const struct sl_order_settle *job;
-    struct sl_vault_open open;
+    struct sl_production prod;
     struct sl_journal *journal;
-    uint8_t old[SL_MAKERS_MAX][SL_SIGN_PUBLIC_BYTES];
+    uint8_t old_admins[SL_ADMINS_MAX][SL_SIGN_PUBLIC_BYTES];
     size_t old_count;
-    bool ordered; /* this person was, instead of anybody */
-    struct run *runs;
-    size_t run_count, run_room;
+    bool is_appointed; /* this person was, instead of anybody */
+    struct admin_session *sessions;
+    size_t session_count, session_capacity;
 };
 
-static void settling_clear(struct settling *s)
+static void takeover_clear(struct takeover *takeover)
 {
-    free(s->runs);
-    sl_journal_free(s->journal);
-    sl_vault_open_clear(&s->open);
+    free(takeover->sessions);
+    sl_journal_free(takeover->journal);
+    sl_production_clear(&takeover->prod);
 }
-#define AUTO_SETTLING __attribute__((cleanup(settling_clear))) struct settling
+#define AUTO_TAKEOVER __attribute__((cleanup(takeover_clear))) struct takeover
 
 /* ---- who is to end ---- */
 
-static bool is_there(const struct settling *s, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+static bool is_replaced_admin(const struct takeover *takeover,
+                              const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
-    for (size_t i = 0; i < s->old_count; i++)
-        if (sl_same(s->old[i], key, SL_SIGN_PUBLIC_BYTES))
+    for (size_t i = 0; i < takeover->old_count; i++)
+        if (sl_constant_time_equal(takeover->old_admins[i], key, SL_SIGN_PUBLIC_BYTES))
             return true;
     return false;
 }
 
-static sl_rc note_old(void *who, const struct sl_journal_order *order, struct sl_err *err)
+static sl_rc collect_replaced_admins(void *ctx, const struct sl_journal_motion *motion,
+                                     struct sl_err *err)
 {
-    const struct sl_quorum_order *is = &order->is;
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    const struct sl_motion_text *parsed = &motion->parsed;
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
     char alias[SL_ALIAS_MAX + 1];
-    struct settling *s = who;
+    struct takeover *takeover = ctx;
 
     (void)err;
-    sl_sign_key_public(&s->open.vault->sign, mine);
-    if (!order->holds || is->of_trustees || !sl_same(is->maker.key, mine, sizeof mine))
+    sl_sign_get_public_key(&takeover->prod.vault->sign_key, own_key);
+    if (!motion->passed || parsed->replaces_trustees ||
+        !sl_constant_time_equal(parsed->new_admin.key, own_key, sizeof own_key))
         return SL_OK;
-    s->ordered = true;
-    for (size_t k = 0; k < is->maker_count; k++) {
-        const uint8_t *key = is->makers[k].key;
-        if (sl_journal_role_of(s->journal, key, alias) == SL_ROLE_MAKER &&
-            !sl_journal_has_ended(s->journal, key) && !is_there(s, key) &&
-            s->old_count < SL_MAKERS_MAX)
-            memcpy(s->old[s->old_count++], key, sizeof s->old[0]);
+    takeover->is_appointed = true;
+    for (size_t k = 0; k < parsed->admin_count; k++) {
+        const uint8_t *key = parsed->admins[k].key;
+        if (sl_journal_role_of(takeover->journal, key, alias) == SL_ROLE_ADMIN &&
+            !sl_journal_is_former_admin(takeover->journal, key) &&
+            !is_replaced_admin(takeover, key) && takeover->old_count < SL_ADMINS_MAX)
+            memcpy(takeover->old_admins[takeover->old_count++], key,
+                   sizeof takeover->old_admins[0]);
     }
     return SL_OK;
 }
 
 /* Those instead of whom this person was ordered, and whose key has not ended yet. */
-static sl_rc find_old(struct settling *s, struct sl_err *err)
+static sl_rc find_replaced_admins(struct takeover *takeover, struct sl_err *err)
 {
-    SL_TRY(sl_motions_each(s->journal, note_old, s, err));
-    return s->ordered
+    SL_TRY(sl_motions_each(takeover->journal, collect_replaced_admins, takeover, err));
+    return takeover->is_appointed
                ? SL_OK
                : sl_fail(err, SL_E_REFUSED,
                          _("the trustees have not appointed you to replace an administrator\n"
@@ -89,159 +93,171 @@ static sl_rc find_old(struct settling *s, struct sl_err *err)
 /* ---- what they said ---- */
 
 /* That a maker took back the one before cannot be undone. */
-static bool is_word(const struct sl_journal *j, const struct sl_journal_entry *e)
+static bool is_cancellable_change(const struct sl_journal *j, const struct sl_journal_entry *e)
 {
     char alias[SL_ALIAS_MAX + 1];
 
     if (e->trust != SL_TRUST_YES)
         return false;
     if (e->kind == SL_ENTRY_REVOKED)
-        return sl_journal_role_of(j, e->says->to, alias) != SL_ROLE_MAKER;
-    return e->kind == SL_ENTRY_AUTHOR || e->kind == SL_ENTRY_BELIEVED ||
+        return sl_journal_role_of(j, e->fields->subject_key, alias) != SL_ROLE_ADMIN;
+    return e->kind == SL_ENTRY_AUTHOR || e->kind == SL_ENTRY_TRUSTED ||
            e->kind == SL_ENTRY_DECISION || e->kind == SL_ENTRY_KEEPER ||
            e->kind == SL_ENTRY_MOVED || e->kind == SL_ENTRY_LOCKER;
 }
 
 /* The run of a word's session begins with it, unless an earlier one is known. */
-static sl_rc add_to_run(struct settling *s, const struct sl_journal_entry *e, int64_t since,
-                        struct sl_err *err)
+static sl_rc add_change_to_session(struct takeover *takeover, const struct sl_journal_entry *e,
+                                   int64_t seen_since, struct sl_err *err)
 {
-    void *at = s->runs;
+    void *array = takeover->sessions;
 
-    for (size_t i = 0; i < s->run_count; i++) {
-        if (s->runs[i].first->session != e->session)
+    for (size_t i = 0; i < takeover->session_count; i++) {
+        if (takeover->sessions[i].first->session != e->session)
             continue;
-        s->runs[i].first = e->number < s->runs[i].first->number ? e : s->runs[i].first;
+        takeover->sessions[i].first =
+            e->number < takeover->sessions[i].first->number ? e : takeover->sessions[i].first;
         return SL_OK;
     }
-    SL_TRY(sl_grow(&at, s->run_count, &s->run_room, sizeof *s->runs, err));
-    s->runs = at;
-    s->runs[s->run_count++] = (struct run){ .first = e, .since = since };
+    SL_TRY(sl_array_grow(&array, takeover->session_count, &takeover->session_capacity,
+                         sizeof *takeover->sessions, err));
+    takeover->sessions = array;
+    takeover->sessions[takeover->session_count++] =
+        (struct admin_session){ .first = e, .seen_since = seen_since };
     return SL_OK;
 }
 
 /* The founding itself stands, and whom it began with. */
-static bool is_of_founding(const struct sl_journal *j, size_t session)
+static bool is_setup_session(const struct sl_journal *j, size_t session)
 {
     struct sl_journal_entry e;
 
-    for (struct sl_session_walk w = sl_session_walk(j, session); sl_session_next(&w, &e);)
-        if (e.founds)
+    for (struct sl_journal_walk w = sl_journal_walk_session(j, session);
+         sl_journal_walk_next(&w, &e);)
+        if (e.is_setup)
             return true;
     return false;
 }
 
-static int by_doubt(const void *a, const void *b)
+static int compare_suspicious_first(const void *a, const void *b)
 {
-    const struct run *x = a, *y = b;
+    const struct admin_session *x = a, *y = b;
 
-    if (x->since != y->since)
-        return x->since > y->since ? -1 : 1;
-    if (x->first->claimed != y->first->claimed)
-        return x->first->claimed > y->first->claimed ? -1 : 1;
+    if (x->seen_since != y->seen_since)
+        return x->seen_since > y->seen_since ? -1 : 1;
+    if (x->first->claimed_time != y->first->claimed_time)
+        return x->first->claimed_time > y->first->claimed_time ? -1 : 1;
     return (int)(y->first->session > x->first->session) * 2 - 1;
 }
 
-static sl_rc find_runs(struct settling *s, struct sl_err *err)
+static sl_rc find_admin_sessions(struct takeover *takeover, struct sl_err *err)
 {
-    const struct sl_journal *j = s->journal;
-    SL_AUTO_CLEAR(table) since = { 0 };
+    const struct sl_journal *j = takeover->journal;
+    SL_AUTO_CLEAR(table) seen_since = { 0 };
 
-    SL_TRY(sl_journal_seen_since(j, &since, err));
-    for (size_t i = 0; i < j->words.count; i++) {
-        const struct sl_journal_entry *e = &j->words.at[i];
-        if (is_word(j, e) && is_there(s, e->says->by.key) && !is_of_founding(j, e->session))
-            SL_TRY(add_to_run(s, e, sl_seen_since(&since, e->session), err));
+    SL_TRY(sl_journal_first_seen_times(j, &seen_since, err));
+    for (size_t i = 0; i < j->control.count; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
+        if (is_cancellable_change(j, e) && is_replaced_admin(takeover, e->fields->author.key) &&
+            !is_setup_session(j, e->session))
+            SL_TRY(add_change_to_session(
+                takeover, e, sl_journal_first_seen_time_of(&seen_since, e->session), err));
     }
-    if (s->run_count > 0)
-        qsort(s->runs, s->run_count, sizeof *s->runs, by_doubt);
-    return sl_journal_sound(j, err);
+    if (takeover->session_count > 0)
+        qsort(takeover->sessions, takeover->session_count, sizeof *takeover->sessions,
+              compare_suspicious_first);
+    return sl_journal_status(j, err);
 }
 
 /* ---- shown ---- */
 
-SL_PRINTF(2, 3) static void add_line(struct sl_order_run *run, const char *fmt, ...)
+SL_PRINTF(2, 3) static void append_description(struct sl_order_run *shown, const char *fmt, ...)
 {
-    size_t used = strlen(run->text);
-    va_list words;
+    size_t used = strlen(shown->text);
+    va_list args;
 
-    va_start(words, fmt);
-    (void)vsnprintf(run->text + used, sizeof run->text - used, fmt, words);
-    va_end(words);
+    va_start(args, fmt);
+    (void)vsnprintf(shown->text + used, sizeof shown->text - used, fmt, args);
+    va_end(args);
 }
 
-static void tell_key(const struct settling *s, struct sl_view care, struct sl_order_run *run,
-                     uint32_t kind)
+static void describe_trust_change(const struct takeover *takeover, struct sl_view journal_body,
+                                  struct sl_order_run *shown, uint32_t kind)
 {
-    struct sl_revoked_deed *d = calloc(1, sizeof *d); /* some 56 KiB */
+    struct sl_revocation_body *body = calloc(1, sizeof *body); /* some 56 KiB */
     char alias[SL_ALIAS_MAX + 1] = "?";
-    bool takes = kind == SL_ENTRY_REVOKED;
+    bool is_revocation = kind == SL_ENTRY_REVOKED;
 
-    if (d != NULL && (takes ? sl_revoked_deed_read : sl_believed_deed_read)(care, d, NULL) == SL_OK)
-        (void)sl_journal_role_of(s->journal, d->key, alias);
-    free(d);
-    add_line(run,
-             takes ? _("revokes the key of '%s'\n")
-                   : _("marks a roll by the revoked key '%s' as trusted\n"),
-             alias);
+    if (body != NULL && (is_revocation ? sl_revocation_body_read
+                                       : sl_trusted_body_read)(journal_body, body, NULL) == SL_OK)
+        (void)sl_journal_role_of(takeover->journal, body->key, alias);
+    free(body);
+    append_description(shown,
+                       is_revocation ? _("revokes the key of '%s'\n")
+                                     : _("marks a roll by the revoked key '%s' as trusted\n"),
+                       alias);
 }
 
-static void tell_word(const struct settling *s, const struct sl_journal_entry *e,
-                      struct sl_order_run *run)
+static void describe_change(const struct takeover *takeover, const struct sl_journal_entry *e,
+                            struct sl_order_run *shown)
 {
-    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-    struct sl_keeper_deed keeper = { 0 };
-    struct sl_author author = { 0 };
+    SL_AUTO_CLEAR(buf) journal_body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct sl_keeper_body keeper = { 0 };
+    struct sl_author_body author = { 0 };
 
-    if (sl_journal_care(s->journal, e, &care, NULL) != SL_OK)
+    if (sl_journal_read_journal_body(takeover->journal, e, &journal_body, NULL) != SL_OK)
         return;
-    if (e->kind == SL_ENTRY_AUTHOR && sl_author_read(sl_buf_view(&care), &author, NULL) == SL_OK)
-        add_line(run,
-                 author.role == SL_ROLE_CAPTURE ? _("adds the kit '%s'\n")
-                                                : _("adds the member '%s'\n"),
-                 sl_show(author.alias).text);
-    else if (e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_BELIEVED)
-        tell_key(s, sl_buf_view(&care), run, e->kind);
+    if (e->kind == SL_ENTRY_AUTHOR &&
+        sl_author_body_read(sl_buf_view(&journal_body), &author, NULL) == SL_OK)
+        append_description(shown,
+                           author.role == SL_ROLE_CAPTURE ? _("adds the kit '%s'\n")
+                                                          : _("adds the member '%s'\n"),
+                           sl_printable(author.alias).text);
+    else if (e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_TRUSTED)
+        describe_trust_change(takeover, sl_buf_view(&journal_body), shown, e->kind);
     else if (e->kind == SL_ENTRY_KEEPER &&
-             sl_keeper_deed_read(sl_buf_view(&care), &keeper, NULL) == SL_OK)
-        add_line(run, _("adds the keeper '%s'\n"), sl_show(keeper.keeper.alias).text);
+             sl_keeper_body_read(sl_buf_view(&journal_body), &keeper, NULL) == SL_OK)
+        append_description(shown, _("adds the keeper '%s'\n"),
+                           sl_printable(keeper.keeper.alias).text);
     else if (e->kind == SL_ENTRY_MOVED &&
-             sl_moved_deed_read(sl_buf_view(&care), &keeper, NULL) == SL_OK)
-        add_line(run, _("changes the location of the keeper '%s'\n"),
-                 sl_show(keeper.keeper.alias).text);
+             sl_keeper_moved_body_read(sl_buf_view(&journal_body), &keeper, NULL) == SL_OK)
+        append_description(shown, _("changes the location of the keeper '%s'\n"),
+                           sl_printable(keeper.keeper.alias).text);
     else if (e->kind == SL_ENTRY_DECISION)
-        add_line(run, "%s",
-                 e->says->decision == SL_DECISION_ACCEPT
-                     ? _("accepts a withdrawal of consent by a revoked or unknown key\n")
-                     : _("rejects rolls or withdrawals of consent by a revoked or unknown key\n"));
+        append_description(
+            shown, "%s",
+            e->fields->decision == SL_DECISION_ACCEPT
+                ? _("accepts a withdrawal of consent by a revoked or unknown key\n")
+                : _("rejects rolls or withdrawals of consent by a revoked or unknown key\n"));
     else if (e->kind == SL_ENTRY_LOCKER)
-        add_line(run, "%s", _("creates a locker\n"));
+        append_description(shown, "%s", _("creates a locker\n"));
 }
 
 /* The word of its session that comes next behind `e`; NULL: none does. */
-static const struct sl_journal_entry *word_after(const struct sl_journal *j,
-                                                 const struct sl_journal_entry *e)
+static const struct sl_journal_entry *next_change_in_session(const struct sl_journal *j,
+                                                             const struct sl_journal_entry *e)
 {
     const struct sl_journal_entry *next = NULL;
 
-    for (const struct sl_journal_entry *w = j->words.at; w < j->words.at + j->words.count; w++)
-        if (w->session == e->session && w->number > e->number && is_word(j, w) &&
-            (next == NULL || w->number < next->number))
-            next = w;
+    for (const struct sl_journal_entry *other = j->control.at;
+         other < j->control.at + j->control.count; other++)
+        if (other->session == e->session && other->number > e->number &&
+            is_cancellable_change(j, other) && (next == NULL || other->number < next->number))
+            next = other;
     return next;
 }
 
-static sl_rc show_runs(const struct settling *s, struct sl_err *err)
+static sl_rc list_admin_sessions(const struct takeover *takeover, struct sl_err *err)
 {
-    for (size_t i = 0; i < s->run_count && s->job->each != NULL; i++) {
-        const struct sl_journal_entry *e = s->runs[i].first;
-        struct sl_order_run run = { .claimed = e->claimed,
-                                    .unseen = s->runs[i].since == INT64_MAX };
-        (void)snprintf(run.who, sizeof run.who, "%s", e->says->by.alias);
-        for (; e != NULL; e = word_after(s->journal, e))
-            tell_word(s, e, &run);
-        SL_TRY(sl_journal_sound(s->journal, err));
-        SL_TRY(s->job->each(s->job->who, &run, err));
+    for (size_t i = 0; i < takeover->session_count && takeover->job->each != NULL; i++) {
+        const struct sl_journal_entry *e = takeover->sessions[i].first;
+        struct sl_order_run shown = { .claimed = e->claimed_time,
+                                      .unseen = takeover->sessions[i].seen_since == INT64_MAX };
+        (void)snprintf(shown.who, sizeof shown.who, "%s", e->fields->author.alias);
+        for (; e != NULL; e = next_change_in_session(takeover->journal, e))
+            describe_change(takeover, e, &shown);
+        SL_TRY(sl_journal_status(takeover->journal, err));
+        SL_TRY(takeover->job->each(takeover->job->who, &shown, err));
     }
     return SL_OK;
 }
@@ -249,47 +265,50 @@ static sl_rc show_runs(const struct settling *s, struct sl_err *err)
 /* ---- ended ---- */
 
 /* What does not stand ends a run before its first word, and all that follows there with it. */
-static sl_rc end_keys(struct settling *s, unsigned undone, struct sl_err *err)
+static sl_rc revoke_replaced_admins(struct takeover *takeover, unsigned cancel_count,
+                                    struct sl_err *err)
 {
-    struct sl_journal *j = s->journal;
-    const struct sl_revoke_most most = { calloc(undone + 1, sizeof *most.at), undone };
-    sl_rc rc = sl_have(most.at, err);
+    struct sl_journal *j = takeover->journal;
+    const struct sl_revoke_limits limits = { calloc(cancel_count + 1, sizeof *limits.at),
+                                             cancel_count };
+    sl_rc rc = sl_check_alloc(limits.at, err);
 
-    for (size_t i = 0; rc == SL_OK && i < undone; i++)
-        most.at[i] =
-            (struct sl_revoke_until){ s->runs[i].first->session, s->runs[i].first->number };
-    for (size_t i = 0; rc == SL_OK && i < s->old_count; i++) {
-        struct sl_kit_revoked wrote = { 0 };
-        rc = sl_take_back_key(s->sl, &s->open, j, s->old[i], &most, &wrote, err);
+    for (size_t i = 0; rc == SL_OK && i < cancel_count; i++)
+        limits.at[i] = (struct sl_revoke_limit){ takeover->sessions[i].first->session,
+                                                 takeover->sessions[i].first->number };
+    for (size_t i = 0; rc == SL_OK && i < takeover->old_count; i++) {
+        struct sl_kit_revoked result = { 0 };
+        rc = sl_revoke_key(takeover->sl, &takeover->prod, j, takeover->old_admins[i], &limits,
+                           &result, err);
     }
-    free(most.at);
+    free(limits.at);
     return rc;
 }
 
 sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
                       struct sl_order_settled *ret, struct sl_err *err)
 {
-    AUTO_SETTLING s = { .sl = sl, .job = job };
-    unsigned undone = job->undone;
+    AUTO_TAKEOVER takeover = { .sl = sl, .job = job };
+    unsigned cancel_count = job->undone;
 
     *ret = (struct sl_order_settled){ 0 };
-    SL_TRY(sl_vault_open_as(sl, &job->at, 0, &s.open, err));
-    SL_TRY(sl_vault_journal(sl, &s.open, true, &s.journal, err));
-    SL_TRY(find_old(&s, err));
-    SL_TRY(find_runs(&s, err));
-    SL_TRY(show_runs(&s, err));
-    ret->runs = (unsigned)s.run_count;
-    if (s.old_count == 0 || job->dry_run)
+    SL_TRY(sl_production_open_as(sl, &job->at, 0, &takeover.prod, err));
+    SL_TRY(sl_production_load_journal(sl, &takeover.prod, true, &takeover.journal, err));
+    SL_TRY(find_replaced_admins(&takeover, err));
+    SL_TRY(find_admin_sessions(&takeover, err));
+    SL_TRY(list_admin_sessions(&takeover, err));
+    ret->runs = (unsigned)takeover.session_count;
+    if (takeover.old_count == 0 || job->dry_run)
         return SL_OK;
-    if (job->choose != NULL && s.run_count > 0)
-        SL_TRY(job->choose(job->who, ret->runs, &undone, err));
-    if (undone > s.run_count)
+    if (job->choose != NULL && takeover.session_count > 0)
+        SL_TRY(job->choose(job->who, ret->runs, &cancel_count, err));
+    if (cancel_count > takeover.session_count)
         return sl_fail(err, SL_E_USAGE,
                        _("the list of the previous administrator's changes has only %zu items to "
                          "cancel: give a number no larger than that"),
-                       s.run_count);
-    SL_TRY(end_keys(&s, undone, err));
-    ret->undone = undone;
-    ret->makers = (unsigned)s.old_count;
+                       takeover.session_count);
+    SL_TRY(revoke_replaced_admins(&takeover, cancel_count, err));
+    ret->undone = cancel_count;
+    ret->makers = (unsigned)takeover.old_count;
     return SL_OK;
 }

@@ -13,38 +13,39 @@
 #include "trustees/motion_checks.h"
 #include "trustees/motion_handover.h"
 
-struct asking {
+struct trustee_proposal {
     const struct sl_order_trustees *job;
-    struct sl_vault_open open;
+    struct sl_production prod;
     struct sl_journal *journal;
-    struct sl_quorum_order is;
-    struct sl_journal_order known; /* the same, if it was asked for before */
-    bool is_known;
+    struct sl_motion_text motion;
+    struct sl_journal_motion existing; /* the same, if it was asked for before */
+    bool has_existing;
 };
 
-static void asking_clear(struct asking *a)
+static void trustee_proposal_clear(struct trustee_proposal *proposal)
 {
-    sl_journal_free(a->journal);
-    sl_vault_open_clear(&a->open);
+    sl_journal_free(proposal->journal);
+    sl_production_clear(&proposal->prod);
 }
 
 /* ---- who deals ---- */
 
-static int64_t last_heard(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+static int64_t last_activity_time(const struct sl_journal *j,
+                                  const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
     int64_t last = INT64_MIN;
 
     for (size_t i = 0; i < j->session_count; i++) {
-        const struct sl_journal_session s = sl_session_at(j, i);
-        if (s.newest != SIZE_MAX && sl_entry_at(j, s.newest).claimed > last &&
-            sl_same(s.explained.author, key, SL_SIGN_PUBLIC_BYTES))
-            last = sl_entry_at(j, s.newest).claimed;
+        const struct sl_journal_session s = sl_journal_session_at(j, i);
+        if (s.newest != SIZE_MAX && sl_journal_entry_at(j, s.newest).claimed_time > last &&
+            sl_constant_time_equal(s.brief.author, key, SL_SIGN_PUBLIC_BYTES))
+            last = sl_journal_entry_at(j, s.newest).claimed_time;
     }
     return last;
 }
 
 /* Those who spoke last are there, as far as anybody knows. */
-static uint32_t heard_last(const struct sl_journal *j, const struct sl_quorum *q)
+static uint32_t choose_default_dealers(const struct sl_journal *j, const struct sl_quorum *q)
 {
     uint32_t dealers = 0;
 
@@ -52,44 +53,45 @@ static uint32_t heard_last(const struct sl_journal *j, const struct sl_quorum *q
         unsigned best = 0;
         for (unsigned i = 1; i <= q->count; i++)
             if ((dealers >> i & 1) == 0 &&
-                (best == 0 || last_heard(j, q->keys[i - 1]) > last_heard(j, q->keys[best - 1])))
+                (best == 0 ||
+                 last_activity_time(j, q->keys[i - 1]) > last_activity_time(j, q->keys[best - 1])))
                 best = i;
         dealers |= 1u << best;
     }
     return dealers;
 }
 
-static sl_rc read_dealers(const char *typed, const struct sl_journal_quorum *q, uint32_t *ret,
-                          struct sl_err *err)
+static sl_rc parse_dealers_option(const char *option, const struct sl_journal_quorum *q,
+                                  uint32_t *ret, struct sl_err *err)
 {
-    struct sl_view rest = sl_view_of(typed);
+    struct sl_view rest = sl_view_of(option);
 
     *ret = 0;
     while (rest.len > 0) {
         struct sl_view name = sl_view_until(&rest, ',');
         unsigned found = 0;
-        for (unsigned i = 0; i < q->is.count; i++)
+        for (unsigned i = 0; i < q->block.count; i++)
             if (sl_view_is(name, q->aliases[i]))
                 found = i + 1;
         if (found == 0 || (*ret >> found & 1) != 0)
             return sl_fail(err, SL_E_USAGE,
                            _("--dealers must list the current trustees who will pass their shares "
                              "on, each only once: '%s'"),
-                           sl_show(typed).text);
+                           sl_printable(option).text);
         *ret |= 1u << found;
     }
-    if ((unsigned)__builtin_popcount(*ret) != q->is.need)
+    if ((unsigned)__builtin_popcount(*ret) != q->block.need)
         return sl_fail(err, SL_E_USAGE,
                        _("--dealers must list exactly %u trustees, as many as are needed to unlock "
                          "a locker: they will pass their shares on to the new trustees"),
-                       q->is.need);
+                       q->block.need);
     return SL_OK;
 }
 
 /* ---- the order ---- */
 
-static sl_rc read_cards(struct sl *sl, const struct sl_order_trustees *job,
-                        struct sl_quorum_order *is, struct sl_err *err)
+static sl_rc read_new_trustee_contacts(struct sl *sl, const struct sl_order_trustees *job,
+                                       struct sl_motion_text *motion, struct sl_err *err)
 {
     if (job->card_count == 0 || job->card_count > SL_TRUSTEES_MAX)
         return sl_fail(err, SL_E_USAGE, _("name the contact files of 1 to %u new trustees"),
@@ -99,65 +101,72 @@ static sl_rc read_cards(struct sl *sl, const struct sl_order_trustees *job,
                        _("specify how many of these %zu trustees (at least 2) are needed to unlock "
                          "a locker: --quorum T"),
                        job->card_count);
-    is->of_trustees = true;
-    is->need = (uint8_t)job->quorum;
-    is->count = (uint8_t)job->card_count;
+    motion->replaces_trustees = true;
+    motion->need = (uint8_t)job->quorum;
+    motion->count = (uint8_t)job->card_count;
     for (size_t i = 0; i < job->card_count; i++) {
-        struct sl_card_file card;
-        SL_TRY(sl_card_file_read(sl, job->cards[i], &card, err));
-        (void)snprintf(is->trustees[i].alias, sizeof is->trustees[i].alias, "%s", card.alias);
-        is->trustees[i].card = card.card;
+        struct sl_contact_file contact;
+        SL_TRY(sl_file_read_contact(sl, job->cards[i], &contact, err));
+        (void)snprintf(motion->trustees[i].alias, sizeof motion->trustees[i].alias, "%s",
+                       contact.alias);
+        motion->trustees[i].contact = contact.contact;
     }
     return SL_OK;
 }
 
 /* The founding's maker has no name in the journal, and every order wants the same one. */
-static void name_makers(const struct sl_journal *j, struct sl_quorum_order *is)
+static void set_motion_admins(const struct sl_journal *j, struct sl_motion_text *motion)
 {
-    const struct sl_orders *all = sl_journal_orders(j);
+    const struct sl_quorum_chain *chain = sl_journal_quorum_chain(j);
 
-    is->maker_count = sl_order_makers(j, is->makers);
-    for (size_t i = 0; i < is->maker_count; i++)
-        for (size_t k = 0; k < all->maker_count; k++)
-            if (sl_same(is->makers[i].key, all->makers[k], sizeof is->makers[i].key))
-                (void)snprintf(is->makers[i].alias, sizeof is->makers[i].alias, "%s",
-                               k > 0 ? all->aliases[k] : "maker");
+    motion->admin_count = sl_motion_get_current_admins(j, motion->admins);
+    for (size_t i = 0; i < motion->admin_count; i++)
+        for (size_t k = 0; k < chain->admin_count; k++)
+            if (sl_constant_time_equal(motion->admins[i].key, chain->admins[k],
+                                       sizeof motion->admins[i].key))
+                (void)snprintf(motion->admins[i].alias, sizeof motion->admins[i].alias, "%s",
+                               k > 0 ? chain->aliases[k] : "maker");
 }
 
-static bool same_newcomers(const struct sl_quorum_order *a, const struct sl_quorum_order *b)
+static bool have_same_new_trustees(const struct sl_motion_text *a, const struct sl_motion_text *b)
 {
-    bool same = b->of_trustees && a->need == b->need && a->count == b->count;
+    bool same = b->replaces_trustees && a->need == b->need && a->count == b->count;
 
     for (unsigned i = 0; i < a->count && same; i++)
-        same = sl_same(a->trustees[i].card.sign, b->trustees[i].card.sign,
-                       sizeof a->trustees[i].card.sign);
+        same =
+            sl_constant_time_equal(a->trustees[i].contact.sign_key, b->trustees[i].contact.sign_key,
+                                   sizeof a->trustees[i].contact.sign_key);
     return same;
 }
 
-static unsigned progress(const struct sl_journal_order *order)
+static unsigned motion_progress_rank(const struct sl_journal_motion *motion)
 {
-    return order->holds ? 3 : order->backed ? 2 : order->revoked ? 0 : 1;
+    return motion->passed ? 3 : motion->has_trustee_support ? 2 : motion->proposer_revoked ? 0 : 1;
 }
 
 /* The same words again go on with what was asked for, whoever was heard of meanwhile. */
-static sl_rc note_if_same(void *who, const struct sl_journal_order *order, struct sl_err *err)
+static sl_rc match_existing_motion(void *ctx, const struct sl_journal_motion *motion,
+                                   struct sl_err *err)
 {
-    struct asking *a = who;
-    const bool dealers = a->job->dealers == NULL || order->is.dealers == a->is.dealers;
-    const bool today =
-        order->is.epoch == a->is.epoch && sl_order_names_makers(a->journal, &order->is);
+    struct trustee_proposal *proposal = ctx;
+    const bool same_dealers =
+        proposal->job->dealers == NULL || motion->parsed.dealers == proposal->motion.dealers;
+    const bool is_current = motion->parsed.epoch == proposal->motion.epoch &&
+                            sl_motion_matches_admins(proposal->journal, &motion->parsed);
 
     (void)err;
-    if (!same_newcomers(&a->is, &order->is) || !(order->holds || (dealers && today)))
+    if (!have_same_new_trustees(&proposal->motion, &motion->parsed) ||
+        !(motion->passed || (same_dealers && is_current)))
         return SL_OK;
     /* Anybody can copy the cards into another motion: the one that came furthest is meant. */
-    if (!a->is_known || progress(order) >= progress(&a->known))
-        a->known = *order;
-    a->is_known = true;
+    if (!proposal->has_existing ||
+        motion_progress_rank(motion) >= motion_progress_rank(&proposal->existing))
+        proposal->existing = *motion;
+    proposal->has_existing = true;
     return SL_OK;
 }
 
-static sl_rc how_far(const struct sl_order_shown *line, struct sl_err *err)
+static sl_rc fail_if_motion_pending(const struct sl_order_shown *line, struct sl_err *err)
 {
     if (strcmp(line->next, "done") == 0)
         return SL_OK;
@@ -171,39 +180,44 @@ static sl_rc how_far(const struct sl_order_shown *line, struct sl_err *err)
                    line->waits_for);
 }
 
-static sl_rc ask(struct sl *sl, struct asking *a, struct sl_order_shown *ret, struct sl_err *err)
+static sl_rc propose_new_trustees(struct sl *sl, struct trustee_proposal *proposal,
+                                  struct sl_order_shown *ret, struct sl_err *err)
 {
-    SL_TRY(sl_vault_open_as(sl, &a->job->at, 0, &a->open, err));
-    SL_TRY(sl_vault_journal_or_mail(sl, &a->open, &a->journal, err));
-    const struct sl_journal_quorum *q = sl_journal_trustees(a->journal);
+    SL_TRY(sl_production_open_as(sl, &proposal->job->at, 0, &proposal->prod, err));
+    SL_TRY(sl_production_load_journal_or_mail(sl, &proposal->prod, &proposal->journal, err));
+    const struct sl_journal_quorum *q = sl_journal_current_quorum(proposal->journal);
     if (q == NULL)
         return sl_fail(err, SL_E_REFUSED, _("this production has no trustees to vote on a motion"));
-    memcpy(a->is.production, a->open.vault->production, sizeof a->is.production);
-    a->is.epoch = q->is.epoch;
-    name_makers(a->journal, &a->is);
-    if (a->job->dealers != NULL)
-        SL_TRY(read_dealers(a->job->dealers, q, &a->is.dealers, err));
+    memcpy(proposal->motion.production, proposal->prod.vault->production,
+           sizeof proposal->motion.production);
+    proposal->motion.epoch = q->block.epoch;
+    set_motion_admins(proposal->journal, &proposal->motion);
+    if (proposal->job->dealers != NULL)
+        SL_TRY(parse_dealers_option(proposal->job->dealers, q, &proposal->motion.dealers, err));
     else
-        a->is.dealers = heard_last(a->journal, &q->is);
-    SL_TRY(sl_journal_sound(a->journal, err));
-    SL_TRY(sl_motions_each(a->journal, note_if_same, a, err));
-    if (a->is_known)
-        a->is = a->known.is;
-    SL_TRY(a->is_known && !sl_order_wants_backing(a->open.vault, a->journal, &a->known)
-               ? sl_order_show(&a->open, a->journal, &a->known, ret, err)
-               : sl_order_ask(sl, &a->open, a->journal, &a->is, a->job->dry_run, ret, err));
-    return a->job->dry_run ? SL_OK : how_far(ret, err);
+        proposal->motion.dealers = choose_default_dealers(proposal->journal, &q->block);
+    SL_TRY(sl_journal_status(proposal->journal, err));
+    SL_TRY(sl_motions_each(proposal->journal, match_existing_motion, proposal, err));
+    if (proposal->has_existing)
+        proposal->motion = proposal->existing.parsed;
+    SL_TRY(
+        proposal->has_existing && !sl_motion_should_propose_again(
+                                      proposal->prod.vault, proposal->journal, &proposal->existing)
+            ? sl_motion_describe(&proposal->prod, proposal->journal, &proposal->existing, ret, err)
+            : sl_motion_propose(sl, &proposal->prod, proposal->journal, &proposal->motion,
+                                proposal->job->dry_run, ret, err));
+    return proposal->job->dry_run ? SL_OK : fail_if_motion_pending(ret, err);
 }
 
 sl_rc sl_order_trustees(struct sl *sl, const struct sl_order_trustees *job,
                         struct sl_order_shown *ret, struct sl_err *err)
 {
-    struct asking a = { .job = job };
+    struct trustee_proposal proposal = { .job = job };
 
     *ret = (struct sl_order_shown){ 0 };
-    sl_rc rc = read_cards(sl, job, &a.is, err);
+    sl_rc rc = read_new_trustee_contacts(sl, job, &proposal.motion, err);
     if (rc == SL_OK)
-        rc = ask(sl, &a, ret, err);
-    asking_clear(&a);
+        rc = propose_new_trustees(sl, &proposal, ret, err);
+    trustee_proposal_clear(&proposal);
     return rc;
 }

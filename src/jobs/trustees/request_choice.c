@@ -10,28 +10,28 @@
 #include "context/context.h"
 #include "trustees/trustee_history.h"
 
-sl_rc sl_request_choose(struct sl *sl, const char *prefix, struct sl_view file, size_t *ret,
-                        struct sl_err *err)
+sl_rc sl_request_choose_in_file(struct sl *sl, const char *prefix, struct sl_view file, size_t *ret,
+                                struct sl_err *err)
 {
     char chosen[SL_REQUEST_ID_TEXT] = "", id[SL_REQUEST_ID_TEXT];
     bool ambiguous = false;
 
     *ret = 0;
-    for (size_t i = 0; i < SL_POST_TEXTS_MAX; i++) {
-        SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_POST_TEXT_MAX);
+    for (size_t i = 0; i < SL_ARMOR_TEXTS_MAX; i++) {
+        SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
         struct sl_request r;
-        const sl_rc rc = sl_post_read(SL_POST_REQUEST, file, i, &bytes, NULL);
+        const sl_rc rc = sl_armor_text_read(SL_ARMOR_TEXT_REQUEST, file, i, &bytes, NULL);
         if (rc == SL_E_SYSTEM)
             return sl_fail_memory(err);
         if (rc == SL_E_MISSING || rc == SL_E_USAGE)
             break;
         if (rc != SL_OK || sl_request_read(sl_buf_view(&bytes), &r, NULL) != SL_OK) {
             if (i > 0 || prefix != NULL)
-                sl_tell(sl, SL_SAY_WARNING,
-                        _("the file also contains a damaged request: ask for it again"));
+                sl_log(sl, SL_SAY_WARNING,
+                       _("the file also contains a damaged request: ask for it again"));
             continue;
         }
-        sl_request_text(&r, id);
+        sl_history_request_hash_hex(&r, id);
         if (strcmp(id, chosen) == 0)
             continue;
         if (prefix == NULL ? i == 0 : strncmp(id, prefix, strlen(prefix)) == 0) {
@@ -39,14 +39,14 @@ sl_rc sl_request_choose(struct sl *sl, const char *prefix, struct sl_view file, 
             memcpy(chosen, id, sizeof chosen);
             *ret = i;
         } else if (prefix == NULL) {
-            sl_tell(sl, SL_SAY_WARNING,
-                    _("the file contains another request; to answer it, run: safelight approve "
-                      "%.*s --in FILE --out FILE"),
-                    SL_REQUEST_ID_SHOW, id);
+            sl_log(sl, SL_SAY_WARNING,
+                   _("the file contains another request; to answer it, run: safelight approve "
+                     "%.*s --in FILE --out FILE"),
+                   SL_REQUEST_ID_SHOW, id);
         }
     }
     if (prefix != NULL && (strlen(prefix) < SL_REQUEST_ID_MIN || chosen[0] == '\0' || ambiguous))
         return sl_fail(err, SL_E_USAGE, _("'%s' is not the id of exactly one request in this file"),
-                       sl_show(prefix).text);
+                       sl_printable(prefix).text);
     return SL_OK;
 }

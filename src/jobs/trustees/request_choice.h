@@ -10,5 +10,5 @@
 
 /* Sets *ret to the index of the request whose id begins with `prefix`. If `prefix` is NULL, it is
  * the first request, and the others are reported: each approval is a decision of its own. */
-sl_rc sl_request_choose(struct sl *sl, const char *prefix, struct sl_view file, size_t *ret,
-                        struct sl_err *err);
+sl_rc sl_request_choose_in_file(struct sl *sl, const char *prefix, struct sl_view file, size_t *ret,
+                                struct sl_err *err);

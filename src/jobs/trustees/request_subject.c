@@ -14,103 +14,113 @@
 #include "crypto/verification_code.h"
 #include "journal/later_lockers.h"
 
-/* LTEXT-5. `claims`: how many keys claim the statement in the journal; 0: it came as a text. */
-static void show_author(const struct sl_subjects *from, const struct sl_locker_text *t,
-                        unsigned claims, struct sl_request_subject *ret)
+/* LTEXT-5. `claim_count`: how many keys claim the statement in the journal; 0: it came as a
+ * text. */
+static void describe_statement_author(const struct sl_subject_sources *sources,
+                                      const struct sl_locker_text *text, unsigned claim_count,
+                                      struct sl_request_subject *ret)
 {
-    const enum sl_statement_signs signs = sl_statement_signs(t);
-    const bool founder = sl_same(t->author, from->vault->maker, sizeof t->author);
-    struct sl_asker known;
+    const enum sl_author_match match = sl_locker_text_match_author(text);
+    const bool is_first_admin =
+        sl_constant_time_equal(text->author, sources->vault->admin, sizeof text->author);
+    struct sl_requester author;
 
     ret->statement = true;
-    ret->written = sl_statement_day(t);
-    if (signs == SL_SIGNS_NO_AUTHOR && claims != 1) {
-        ret->disputed = claims > 1;
+    ret->written = sl_locker_text_claimed_day(text);
+    if (match == SL_AUTHOR_MATCH_UNSTATED && claim_count != 1) {
+        ret->disputed = claim_count > 1;
         return;
     }
-    sl_words_of("key", (struct sl_view){ t->author, sizeof t->author }, ret->author_words);
-    sl_asker_of(from->askers, t->author, &known);
-    ret->revoked = known.revoked;
-    ret->namesakes = known.namesakes;
-    ret->named = known.named;
-    ret->name_signed = signs == SL_SIGNS_NAME || (founder && signs == SL_SIGNS_KEY);
-    ret->disputed = signs == SL_SIGNS_OTHER_NAME && claims > 0;
+    sl_verification_code_compute("key", (struct sl_view){ text->author, sizeof text->author },
+                                 ret->author_words);
+    sl_requester_look_up(sources->requesters, text->author, &author);
+    ret->revoked = author.revoked;
+    ret->namesakes = author.lookalike_count;
+    ret->named = author.named_at;
+    ret->name_signed =
+        match == SL_AUTHOR_MATCH_NAME || (is_first_admin && match == SL_AUTHOR_MATCH_KEY);
+    ret->disputed = match == SL_AUTHOR_MATCH_OTHER_NAME && claim_count > 0;
     if (!ret->disputed)
-        (void)snprintf(ret->author, sizeof ret->author, "%s", founder ? _("maker") : t->name);
+        (void)snprintf(ret->author, sizeof ret->author, "%s",
+                       is_first_admin ? _("maker") : text->name);
 }
 
-static sl_rc from_journal(struct sl_subjects *from, const struct sl_statement_found *found,
-                          struct sl_subject *ret, struct sl_err *err)
+static sl_rc set_subject_from_journal(struct sl_subject_sources *sources,
+                                      const struct sl_testimony_author_result *found,
+                                      struct sl_subject *ret, struct sl_err *err)
 {
     if (!found->trusted)
         return sl_fail(err, SL_E_REFUSED,
                        _("the journal has no trusted testimony with this id: its author's key had "
                          "been revoked, or another key claims to have written it"));
-    if (from->statements.count == 0)
-        SL_TRY(sl_text_ids_read(from->askers->journal, &from->statements, err));
+    if (sources->statements.count == 0)
+        SL_TRY(sl_testimony_key_ids_read(sources->requesters->journal, &sources->statements, err));
     ret->key = found->text.key;
-    sl_texts_name(&from->statements, &ret->key.locker, ret->name);
-    show_author(from, &found->text, found->authors, &ret->shown);
+    sl_testimony_key_short_name(&sources->statements, &ret->key.locker, ret->name);
+    describe_statement_author(sources, &found->text, found->author_count, &ret->shown);
     return SL_OK;
 }
 
-static void from_text(const struct sl_subjects *from, const struct sl_locker_text *t,
-                      struct sl_subject *ret)
+static void set_subject_from_attachment(const struct sl_subject_sources *sources,
+                                        const struct sl_locker_text *text, struct sl_subject *ret)
 {
-    ret->key = t->key;
+    ret->key = text->key;
     ret->shown.from_request = true;
-    if (t->statement) {
-        sl_texts_whole_name(&t->key.locker, ret->name); /* a short one may be another's, too */
-        show_author(from, t, 0, &ret->shown);
+    if (text->is_statement) {
+        /* a short one may be another's, too */
+        sl_testimony_key_full_name(&text->key.locker, ret->name);
+        describe_statement_author(sources, text, 0, &ret->shown);
     } else {
-        (void)snprintf(ret->name, sizeof ret->name, "%s", t->name);
+        (void)snprintf(ret->name, sizeof ret->name, "%s", text->name);
         ret->shown.later = true;
     }
 }
 
-static sl_rc find(struct sl_subjects *from, const struct sl_request *r, struct sl_view letter,
-                  struct sl_subject *ret, struct sl_err *err)
+static sl_rc find_request_subject(struct sl_subject_sources *sources, const struct sl_request *r,
+                                  struct sl_view file_text, struct sl_subject *ret,
+                                  struct sl_err *err)
 {
-    const struct sl_vault *v = from->vault;
-    struct sl_journal *j = from->askers->journal;
-    struct sl_statement_found found = { 0 };
-    struct sl_err why = { 0 };
+    const struct sl_vault *v = sources->vault;
+    struct sl_journal *j = sources->requesters->journal;
+    struct sl_testimony_author_result found = { 0 };
+    struct sl_err cause = { 0 };
     struct sl_locker_text text;
 
-    const sl_rc enclosed =
-        letter.len > 0 ? sl_locker_text_find(letter, from->quorum, r, &text, &why) : SL_E_MISSING;
-    if (enclosed == SL_E_REFUSED || enclosed == SL_E_SYSTEM)
-        return sl_fail(err, enclosed, "%s", why.text);
-    const struct sl_journal_later *later = sl_journal_later(j, &r->locker);
+    const sl_rc attachment_rc =
+        file_text.len > 0 ? sl_locker_text_find(file_text, sources->quorum, r, &text, &cause)
+                          : SL_E_MISSING;
+    if (attachment_rc == SL_E_REFUSED || attachment_rc == SL_E_SYSTEM)
+        return sl_fail(err, attachment_rc, "%s", cause.text);
+    const struct sl_journal_later_locker *later = sl_journal_later_locker_by_id(j, &r->locker);
     if (later != NULL) {
-        (void)snprintf(ret->name, sizeof ret->name, "%s", later->shown);
+        (void)snprintf(ret->name, sizeof ret->name, "%s", later->local_name);
         ret->shown.later = true;
         ret->shown.revoked = !later->trusted;
-        return sl_vault_sealed(v, j, &r->locker, r->locker_epoch, &ret->key, err);
+        return sl_quorum_find_locker_key(v, j, &r->locker, r->locker_epoch, &ret->key, err);
     }
     if (ret->locker >= 0) {
         (void)snprintf(ret->name, sizeof ret->name, "%s", v->lockers[ret->locker].alias);
-        return sl_vault_sealed(v, j, &r->locker, r->locker_epoch, &ret->key, err);
+        return sl_quorum_find_locker_key(v, j, &r->locker, r->locker_epoch, &ret->key, err);
     }
     if (j != NULL)
-        SL_TRY(sl_statement_find(j, &r->locker, &found, err));
-    if (found.authors > 0)
-        return from_journal(from, &found, ret, err);
-    if (enclosed == SL_OK) {
-        from_text(from, &text, ret);
+        SL_TRY(sl_testimony_author_find(j, &r->locker, &found, err));
+    if (found.author_count > 0)
+        return set_subject_from_journal(sources, &found, ret, err);
+    if (attachment_rc == SL_OK) {
+        set_subject_from_attachment(sources, &text, ret);
         return SL_OK;
     }
-    sl_rc rc = sl_vault_sealed(v, j, &r->locker, r->locker_epoch, &ret->key, err);
-    return rc == SL_E_MISSING && letter.len > 0 ? sl_fail(err, rc, "%s", why.text) : rc;
+    sl_rc rc = sl_quorum_find_locker_key(v, j, &r->locker, r->locker_epoch, &ret->key, err);
+    return rc == SL_E_MISSING && file_text.len > 0 ? sl_fail(err, rc, "%s", cause.text) : rc;
 }
 
-sl_rc sl_subject_of(struct sl_subjects *from, const struct sl_request *r, struct sl_view letter,
-                    struct sl_subject *ret, struct sl_err *err)
+sl_rc sl_subject_of_request(struct sl_subject_sources *sources, const struct sl_request *r,
+                            struct sl_view file_text, struct sl_subject *ret, struct sl_err *err)
 {
     *ret = (struct sl_subject){
         .name = "?",
-        .locker = sl_vault_locker_of(from->vault, &r->locker, r->locker_epoch),
+        .locker = sl_vault_find_locker_by_id(sources->vault, &r->locker, r->locker_epoch),
     };
-    SL_TRY(find(from, r, letter, ret, err));
-    return sl_locker_check(from->quorum, &ret->key, err);
+    SL_TRY(find_request_subject(sources, r, file_text, ret, err));
+    return sl_locker_key_verify(sources->quorum, &ret->key, err);
 }

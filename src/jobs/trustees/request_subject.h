@@ -10,21 +10,21 @@
 #include "quorum/request.h"
 #include "trustees/requesters.h"
 
-struct sl_subjects { /* where to look; only `statements` is owned */
+struct sl_subject_sources { /* where to look; only `statements` is owned */
     const struct sl_vault *vault;
     const struct sl_quorum *quorum;
-    const struct sl_askers *askers; /* includes the journal, which may be NULL */
-    struct sl_text_ids statements;  /* loaded when a request is about a statement */
+    const struct sl_requesters *requesters; /* includes the journal, which may be NULL */
+    struct sl_testimony_key_ids statements; /* loaded when a request is about a statement */
 };
 
 struct sl_subject {
-    struct sl_sealed_locker key; /* its proof has been checked */
+    struct sl_locker_key key;    /* its proof has been checked */
     char name[SL_ALIAS_MAX + 1]; /* "?" for an unnamed locker that only the journal has */
     int locker;                  /* index in the vault, or -1 */
     struct sl_request_subject shown;
 };
 
-/* Finds the subject of a request. `letter` is the content of the file that contained the request,
- * or empty if it came from the journal. */
-sl_rc sl_subject_of(struct sl_subjects *from, const struct sl_request *r, struct sl_view letter,
-                    struct sl_subject *ret, struct sl_err *err);
+/* Finds the subject of a request. `file_text` is the content of the file that contained the
+ * request, or empty if it came from the journal. */
+sl_rc sl_subject_of_request(struct sl_subject_sources *sources, const struct sl_request *r,
+                            struct sl_view file_text, struct sl_subject *ret, struct sl_err *err);

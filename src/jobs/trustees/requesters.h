@@ -13,37 +13,37 @@
 #include "journal/duplicate_names.h"
 #include "quorum/request.h"
 
-struct sl_askers {
+struct sl_requesters {
     struct sl_journal *journal; /* borrowed; NULL if no keeper answered */
-    struct sl_namesake *namesakes;
+    struct sl_journal_author *lookalikes;
     size_t count;
 };
-sl_rc sl_askers_look(struct sl_journal *j, struct sl_askers *ret, struct sl_err *err);
-void sl_askers_clear(struct sl_askers *a);
+sl_rc sl_requesters_load(struct sl_journal *j, struct sl_requesters *ret, struct sl_err *err);
+void sl_requesters_clear(struct sl_requesters *requesters);
 
-struct sl_asker {
-    char who[SL_ALIAS_MAX + 1]; /* "" if the key has no name */
-    bool revoked;               /* the administrator revoked the key */
-    unsigned namesakes;         /* other keys with this name or a similar one */
-    int64_t named;              /* if there are namesakes: when this key was named */
+struct sl_requester {
+    char alias[SL_ALIAS_MAX + 1]; /* "" if the key has no name */
+    bool revoked;                 /* the administrator revoked the key */
+    unsigned lookalike_count;     /* other keys with this name or a similar one */
+    int64_t named_at;             /* if there are namesakes: when this key was named */
 };
-void sl_asker_of(const struct sl_askers *a, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
-                 struct sl_asker *ret);
+void sl_requester_look_up(const struct sl_requesters *requesters,
+                          const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_requester *ret);
 
 /* Writes the name of the request's signer, as far as this home knows it. Returns false if the
  * signer is not a current member or administrator. `j` is NULL if no keeper answered. */
-bool sl_asker_is_member(const struct sl_journal *j, const struct sl_vault *v,
-                        const struct sl_request *r, char who[SL_ALIAS_MAX + 1]);
+bool sl_requester_is_member(const struct sl_journal *j, const struct sl_vault *v,
+                            const struct sl_request *r, char alias[SL_ALIAS_MAX + 1]);
 /* Checks a request that came as a file. Returns SL_E_REFUSED if the journal knows its key and that
  * key's requests must not be approved. */
-sl_rc sl_asker_may_ask(const struct sl_production_state *s, const struct sl_request *r, bool vouch,
-                       struct sl_err *err);
+sl_rc sl_requester_check_allowed(const struct sl_production_state *state,
+                                 const struct sl_request *r, bool vouch, struct sl_err *err);
 /* Returns SL_E_REFUSED if the requester is an administrator whom the trustees have voted out. If
  * this trustee voted for that, and cannot know the result, the approval needs `vouch`. */
-sl_rc sl_asker_check_votes(struct sl *sl, const struct sl_production_state *s,
-                           const struct sl_request *r, bool vouch, struct sl_err *err);
+sl_rc sl_requester_check_not_voted_out(struct sl *sl, const struct sl_production_state *state,
+                                       const struct sl_request *r, bool vouch, struct sl_err *err);
 
-struct sl_asked_row {
+struct sl_requester_entry {
     const struct sl_journal_entry *entry;
     const uint8_t *author; /* borrowed from the journal */
     unsigned rank;         /* 0 for its author's newest, by the claimed time */
@@ -52,5 +52,6 @@ struct sl_asked_row {
 /* Lists the trusted entries of that kind: each author's newest, then each author's next, and so on.
  * An item that several people ask for appears once. With `all`, the list is not limited to
  * SL_ASKED_NEWEST per author. The caller frees *ret. */
-sl_rc sl_asked_rows(const struct sl_journal *j, uint32_t kind, bool all, struct sl_asked_row **ret,
-                    size_t *count, struct sl_err *err);
+sl_rc sl_requesters_list_entries(const struct sl_journal *j, uint32_t kind, bool all,
+                                 struct sl_requester_entry **ret, size_t *count,
+                                 struct sl_err *err);

@@ -10,110 +10,120 @@
 #include "base/message.h"
 #include "home/request_notes.h"
 
-_Static_assert(SL_SILENCE_BYTES_MAX <= SL_NOTED_BYTES_MAX, "a silence fits a note");
+_Static_assert(SL_CHECK_IN_BYTES_MAX <= SL_REQUEST_NOTE_BYTES_MAX, "a silence fits a note");
 
 /* One that is damaged is begun anew, which makes it late and never early: that the text waits is
  * sure, and the journal says how long. */
-static sl_rc load(struct sl *sl, const struct sl_vault_open *o, const uint8_t hash[SL_SHA256_BYTES],
-                  struct sl_silence *ret, struct sl_err *err)
+static sl_rc read_check_in_timer(struct sl *sl, const struct sl_production *prod,
+                                 const uint8_t hash[SL_SHA256_BYTES], struct sl_check_in_timer *ret,
+                                 struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_noted_get(o->home, o->vault, SL_NOTED_SILENCE, hash, &text, &why);
+    sl_rc rc =
+        sl_request_note_load(prod->home, prod->vault, SL_REQUEST_NOTE_SILENCE, hash, &text, &cause);
     if (rc == SL_E_MISSING)
         return SL_OK;
     if (rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", why.text);
+        return sl_fail(err, rc, "%s", cause.text);
     if (rc == SL_OK)
-        rc = sl_silence_read(sl_secret_expose(text), ret, &why);
+        rc = sl_check_in_timer_read(sl_secret_expose(text), ret, &cause);
     if (rc != SL_OK) {
-        sl_tell(sl, SL_SAY_WARNING,
-                _("the saved number of days without a check-in cannot be read, so counting starts "
-                  "again today, and you must wait longer before you may sign: %s"),
-                why.text);
-        ret->wait = 1;
+        sl_log(sl, SL_SAY_WARNING,
+               _("the saved number of days without a check-in cannot be read, so counting starts "
+                 "again today, and you must wait longer before you may sign: %s"),
+               cause.text);
+        ret->wait_days = 1;
     }
     return SL_OK;
 }
 
-static void keep(struct sl *sl, const struct sl_vault_open *o, const uint8_t hash[SL_SHA256_BYTES],
-                 const struct sl_silence *s)
+static void save_check_in_timer(struct sl *sl, const struct sl_production *prod,
+                                const uint8_t hash[SL_SHA256_BYTES],
+                                const struct sl_check_in_timer *timer)
 {
-    SL_AUTO_CLEAR(buf) out = sl_buf_upto(SL_SILENCE_BYTES_MAX);
-    struct sl_err why = { 0 };
+    SL_AUTO_CLEAR(buf) out = sl_buf_upto(SL_CHECK_IN_BYTES_MAX);
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_silence_write(s, &out, &why);
+    sl_rc rc = sl_check_in_timer_write(timer, &out, &cause);
     if (rc == SL_OK)
-        rc = sl_noted_put(o->home, o->vault, SL_NOTED_SILENCE, hash, sl_buf_view(&out), &why);
+        rc = sl_request_note_store(prod->home, prod->vault, SL_REQUEST_NOTE_SILENCE, hash,
+                                   sl_buf_view(&out), &cause);
     if (rc != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("cannot save today's count of days without a check-in, so today does not count "
-                  "towards the wait before you may sign: %s"),
-                why.text);
+        sl_log(sl, SL_SAY_WARNING,
+               _("cannot save today's count of days without a check-in, so today does not count "
+                 "towards the wait before you may sign: %s"),
+               cause.text);
 }
 
-static void fill(const struct sl_silence *s, struct sl_text_line *line)
+static void describe_check_in_timer(const struct sl_check_in_timer *timer,
+                                    struct sl_text_line *line)
 {
-    line->wait_days = s->wait;
-    line->silent_days = sl_silence_days(s);
-    line->looks = s->looks;
-    line->heard = s->heard;
-    line->first_seen = s->first;
-    line->early = line->silent_days < s->wait;
+    line->wait_days = timer->wait_days;
+    line->silent_days = sl_check_in_days_inactive(timer);
+    line->looks = timer->checks;
+    line->heard = timer->resets;
+    line->first_seen = timer->first_check;
+    line->early = line->silent_days < timer->wait_days;
 }
 
 /* A silence is too large for a stack: some 12 KiB. */
-static sl_rc begin(struct sl *sl, const struct sl_vault_open *o,
-                   const uint8_t hash[SL_SHA256_BYTES], struct sl_silence **ret, struct sl_err *err)
+static sl_rc alloc_and_read_timer(struct sl *sl, const struct sl_production *prod,
+                                  const uint8_t hash[SL_SHA256_BYTES],
+                                  struct sl_check_in_timer **ret, struct sl_err *err)
 {
-    struct sl_silence *s = calloc(1, sizeof *s);
+    struct sl_check_in_timer *timer = calloc(1, sizeof *timer);
 
-    SL_TRY(sl_have(s, err));
-    sl_rc rc = load(sl, o, hash, s, err);
+    SL_TRY(sl_check_alloc(timer, err));
+    sl_rc rc = read_check_in_timer(sl, prod, hash, timer, err);
     if (rc == SL_OK)
-        *ret = s;
+        *ret = timer;
     else
-        free(s);
+        free(timer);
     return rc;
 }
 
-sl_rc sl_vigil_look(struct sl *sl, const struct sl_vault_open *o, const struct sl_journal *j,
-                    const uint8_t hash[SL_SHA256_BYTES], const struct sl_wait *w,
-                    struct sl_text_line *line, struct sl_err *err)
+sl_rc sl_trustee_check_in_update_days(struct sl *sl, const struct sl_production *prod,
+                                      const struct sl_journal *j,
+                                      const uint8_t hash[SL_SHA256_BYTES],
+                                      const struct sl_check_in_wait *wait,
+                                      struct sl_text_line *line, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(sl);
-    struct sl_silence *s = NULL;
+    const struct sl_os *os = sl_context_os(sl);
+    struct sl_check_in_timer *timer = NULL;
     struct timespec now = { 0 };
 
-    SL_TRY(begin(sl, o, hash, &s, err));
-    s->wait = w->days > s->wait ? w->days : s->wait; /* a keeper may hide the longest */
-    if (os->clock(os->self, &now) == 0) {            /* without a clock no time passes */
-        sl_silence_look(s, j, w, now.tv_sec);
-        if (sl_journal_sound(j, NULL) == SL_OK)
-            keep(sl, o, hash, s);
+    SL_TRY(alloc_and_read_timer(sl, prod, hash, &timer, err));
+    /* a keeper may hide the longest */
+    timer->wait_days = wait->days > timer->wait_days ? wait->days : timer->wait_days;
+    if (os->clock(os->self, &now) == 0) { /* without a clock no time passes */
+        sl_check_in_timer_update(timer, j, wait, now.tv_sec);
+        if (sl_journal_status(j, NULL) == SL_OK)
+            save_check_in_timer(sl, prod, hash, timer);
     }
-    fill(s, line);
-    free(s);
-    return sl_journal_sound(j, err);
+    describe_check_in_timer(timer, line);
+    free(timer);
+    return sl_journal_status(j, err);
 }
 
-sl_rc sl_vigil_recall(struct sl *sl, const struct sl_vault_open *o,
-                      const uint8_t hash[SL_SHA256_BYTES], struct sl_text_line *line,
-                      struct sl_err *err)
+sl_rc sl_trustee_check_in_saved_days(struct sl *sl, const struct sl_production *prod,
+                                     const uint8_t hash[SL_SHA256_BYTES], struct sl_text_line *line,
+                                     struct sl_err *err)
 {
-    struct sl_silence *s = NULL;
+    struct sl_check_in_timer *timer = NULL;
 
-    SL_TRY(begin(sl, o, hash, &s, err));
-    if (s->wait > 0)
-        fill(s, line);
-    free(s);
+    SL_TRY(alloc_and_read_timer(sl, prod, hash, &timer, err));
+    if (timer->wait_days > 0)
+        describe_check_in_timer(timer, line);
+    free(timer);
     return SL_OK;
 }
 
-sl_rc sl_vigil_judge(const struct sl_text_line *line, bool now, struct sl_err *err)
+sl_rc sl_trustee_check_in_refuse_early(const struct sl_text_line *line, bool skip_wait,
+                                       struct sl_err *err)
 {
-    if (!line->early || now)
+    if (!line->early || skip_wait)
         return SL_OK;
     if (line->silent_days >= line->wait_days)
         return sl_fail(err, SL_E_REFUSED,

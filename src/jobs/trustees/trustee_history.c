@@ -13,19 +13,19 @@
 #include "home/secret_files.h"
 
 /* The oldest homes named a note by the ID: one is taken for the first request that has it. */
-#define BY_ID "s-"
+#define LEGACY_PREFIX "s-"
 
-static const char *const WORDS[] = {
-    [SL_SAID_NOTHING] = "shown", [SL_SAID_YES] = "yes", [SL_SAID_NO] = "no"
+static const char *const ANSWER_NAMES[] = {
+    [SL_HISTORY_UNANSWERED] = "shown", [SL_HISTORY_APPROVED] = "yes", [SL_HISTORY_REFUSED] = "no"
 };
 
-void sl_request_text(const struct sl_request *r, char ret[SL_REQUEST_ID_TEXT])
+void sl_history_request_hash_hex(const struct sl_request *r, char ret[SL_REQUEST_ID_TEXT])
 {
-    sl_hex_write((struct sl_view){ r->hash, sizeof r->hash }, ret);
+    sl_hex_encode((struct sl_view){ r->hash, sizeof r->hash }, ret);
     ret[SL_REQUEST_ID_TEXT - 1] = '\0';
 }
 
-void sl_said_text(struct sl_view text, struct sl_request *ret)
+void sl_history_key_for_text(struct sl_view text, struct sl_request *ret)
 {
     *ret = (struct sl_request){ 0 };
     sl_sha256_of(text, ret->hash);
@@ -33,84 +33,93 @@ void sl_said_text(struct sl_view text, struct sl_request *ret)
 }
 
 /* "yes", "no" or "shown", a blank, the ID. */
-sl_rc sl_said_note(const struct sl_vault_open *o, const struct sl_request *r, enum sl_said what,
-                   struct sl_err *err)
+sl_rc sl_history_record_answer(const struct sl_production *prod, const struct sl_request *r,
+                               enum sl_history_answer answer, struct sl_err *err)
 {
-    char id[SL_FOLDER_TEXT], text[SL_FOLDER_TEXT + 8];
+    char id[SL_ID_TEXT], text[SL_ID_TEXT + 8];
 
     sl_id_text(&r->id, id);
-    int len = snprintf(text, sizeof text, "%s %s", WORDS[what], id);
-    return sl_noted_put(o->home, o->vault, SL_NOTED_SAID, r->hash,
-                        (struct sl_view){ (const uint8_t *)text, (size_t)len }, err);
+    int len = snprintf(text, sizeof text, "%s %s", ANSWER_NAMES[answer], id);
+    return sl_request_note_store(prod->home, prod->vault, SL_REQUEST_NOTE_ANSWER, r->hash,
+                                 (struct sl_view){ (const uint8_t *)text, (size_t)len }, err);
 }
 
-static enum sl_said read_word(const struct sl_secret *note)
+static enum sl_history_answer parse_recorded_answer(const struct sl_secret *record)
 {
-    struct sl_view v = sl_secret_expose(note);
+    struct sl_view v = sl_secret_expose(record);
 
-    return v.len == 0       ? SL_SAID_NOTHING
-           : v.at[0] == 'y' ? SL_SAID_YES
-           : v.at[0] == 'n' ? SL_SAID_NO
-                            : SL_SAID_NOTHING;
+    return v.len == 0       ? SL_HISTORY_UNANSWERED
+           : v.at[0] == 'y' ? SL_HISTORY_APPROVED
+           : v.at[0] == 'n' ? SL_HISTORY_REFUSED
+                            : SL_HISTORY_UNANSWERED;
 }
 
-static bool recall(const struct sl_vault_open *o, const struct sl_request *r, enum sl_said *ret)
+static bool load_recorded_answer(const struct sl_production *prod, const struct sl_request *r,
+                                 enum sl_history_answer *ret)
 {
-    SL_AUTO_FREE(secret) *note = NULL;
+    SL_AUTO_FREE(secret) *record = NULL;
 
-    if (sl_noted_get(o->home, o->vault, SL_NOTED_SAID, r->hash, &note, NULL) != SL_OK)
+    if (sl_request_note_load(prod->home, prod->vault, SL_REQUEST_NOTE_ANSWER, r->hash, &record,
+                             NULL) != SL_OK)
         return false;
-    *ret = read_word(note);
+    *ret = parse_recorded_answer(record);
     return true;
 }
 
-sl_rc sl_said_show(const struct sl_vault_open *o, const struct sl_request *r, enum sl_said *ret,
-                   struct sl_err *err)
+sl_rc sl_history_record_shown(const struct sl_production *prod, const struct sl_request *r,
+                              enum sl_history_answer *ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *note = NULL;
-    char id[SL_FOLDER_TEXT], older[SL_FOLDER_TEXT + sizeof BY_ID];
+    SL_AUTO_FREE(secret) *record = NULL;
+    char id[SL_ID_TEXT], legacy_name[SL_ID_TEXT + sizeof LEGACY_PREFIX];
 
-    *ret = SL_SAID_NOTHING;
-    if (recall(o, r, ret))
+    *ret = SL_HISTORY_UNANSWERED;
+    if (load_recorded_answer(prod, r, ret))
         return SL_OK;
     sl_id_text(&r->id, id);
-    (void)snprintf(older, sizeof older, BY_ID "%s", id);
-    bool had = sl_drawer_get(o->home, o->vault, SL_DRAWER_ASKED, older, &note, NULL) == SL_OK;
-    if (had)
-        *ret = read_word(note);
-    SL_TRY(sl_said_note(o, r, *ret, err));
-    return had ? sl_drawer_forget(o->home, o->vault, SL_DRAWER_ASKED, older, err) : SL_OK;
+    (void)snprintf(legacy_name, sizeof legacy_name, LEGACY_PREFIX "%s", id);
+    bool has_legacy = sl_secret_file_load(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS,
+                                          legacy_name, &record, NULL) == SL_OK;
+    if (has_legacy)
+        *ret = parse_recorded_answer(record);
+    SL_TRY(sl_history_record_answer(prod, r, *ret, err));
+    return has_legacy ? sl_secret_file_delete(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS,
+                                              legacy_name, err)
+                      : SL_OK;
 }
 
-enum sl_said sl_said_before(const struct sl_vault_open *o, const struct sl_request *r)
+enum sl_history_answer sl_history_get_answer(const struct sl_production *prod,
+                                             const struct sl_request *r)
 {
-    enum sl_said ret = SL_SAID_NOTHING;
+    enum sl_history_answer ret = SL_HISTORY_UNANSWERED;
 
-    (void)recall(o, r, &ret);
+    (void)load_recorded_answer(prod, r, &ret);
     return ret;
 }
 
-struct listing {
-    sl_said_each *each;
-    void *who;
+struct lister {
+    sl_history_each *each;
+    void *ctx;
 };
 
-static void list_one(void *who, const uint8_t hash[SL_SHA256_BYTES], struct sl_view note)
+static void list_history_record(void *ctx, const uint8_t hash[SL_SHA256_BYTES],
+                                struct sl_view record)
 {
-    const struct listing *l = who;
-    char text[SL_REQUEST_ID_TEXT] = "", id[SL_FOLDER_TEXT] = "";
-    const uint8_t *blank = note.len > 0 ? memchr(note.at, ' ', note.len) : NULL;
+    const struct lister *lister = ctx;
+    char hash_hex[SL_REQUEST_ID_TEXT] = "", id[SL_ID_TEXT] = "";
+    const uint8_t *space = record.len > 0 ? memchr(record.at, ' ', record.len) : NULL;
 
-    sl_hex_write((struct sl_view){ hash, SL_SHA256_BYTES }, text);
-    if (blank != NULL)
-        (void)snprintf(id, sizeof id, "%.*s", (int)(note.at + note.len - blank - 1),
-                       (const char *)blank + 1);
-    l->each(l->who, text, id);
+    sl_hex_encode((struct sl_view){ hash, SL_SHA256_BYTES }, hash_hex);
+    if (space != NULL)
+        (void)snprintf(id, sizeof id, "%.*s", (int)(record.at + record.len - space - 1),
+                       (const char *)space + 1);
+    lister->each(lister->ctx, hash_hex, id);
 }
 
-sl_rc sl_said_list(const struct sl_vault_open *o, sl_said_each *each, void *who, struct sl_err *err)
+sl_rc sl_history_list_requests(const struct sl_production *prod, sl_history_each *each, void *ctx,
+                               struct sl_err *err)
 {
-    struct listing l = { each, who };
+    struct lister lister = { each, ctx };
 
-    return sl_noted_list(o->home, o->vault, SL_NOTED_SAID, list_one, &l, err);
+    return sl_request_notes_list(prod->home, prod->vault, SL_REQUEST_NOTE_ANSWER,
+                                 list_history_record, &lister, err);
 }

@@ -10,27 +10,28 @@
 #include "context/production.h"
 #include "quorum/request.h"
 
-enum sl_said { SL_SAID_NOTHING, SL_SAID_YES, SL_SAID_NO };
+enum sl_history_answer { SL_HISTORY_UNANSWERED, SL_HISTORY_APPROVED, SL_HISTORY_REFUSED };
 
 /* Writes a request's hash in hex, the form in which people and programs refer to it. */
-void sl_request_text(const struct sl_request *r, char ret[SL_REQUEST_ID_TEXT]);
+void sl_history_request_hash_hex(const struct sl_request *r, char ret[SL_REQUEST_ID_TEXT]);
 
 /* Makes the placeholder request under which a signed or refused text is recorded: the text's hash,
  * and an ID derived from it. */
-void sl_said_text(struct sl_view text, struct sl_request *ret);
+void sl_history_key_for_text(struct sl_view text, struct sl_request *ret);
 
-sl_rc sl_said_note(const struct sl_vault_open *o, const struct sl_request *r, enum sl_said what,
-                   struct sl_err *err);
+sl_rc sl_history_record_answer(const struct sl_production *prod, const struct sl_request *r,
+                               enum sl_history_answer answer, struct sl_err *err);
 /* Sets *ret to the earlier answer to a request that is being shown, and records that it was shown
  * if that is new. */
-sl_rc sl_said_show(const struct sl_vault_open *o, const struct sl_request *r, enum sl_said *ret,
-                   struct sl_err *err);
+sl_rc sl_history_record_shown(const struct sl_production *prod, const struct sl_request *r,
+                              enum sl_history_answer *ret, struct sl_err *err);
 
 /* Returns the earlier answer to the request, and records nothing. */
-enum sl_said sl_said_before(const struct sl_vault_open *o, const struct sl_request *r);
+enum sl_history_answer sl_history_get_answer(const struct sl_production *prod,
+                                             const struct sl_request *r);
 
 /* Calls `each` for every request that was shown here, with its hash and the ID that its author
  * chose, both in hex. */
-typedef void sl_said_each(void *who, const char *hash, const char *id);
-sl_rc sl_said_list(const struct sl_vault_open *o, sl_said_each *each, void *who,
-                   struct sl_err *err);
+typedef void sl_history_each(void *ctx, const char *hash, const char *id);
+sl_rc sl_history_list_requests(const struct sl_production *prod, sl_history_each *each, void *ctx,
+                               struct sl_err *err);

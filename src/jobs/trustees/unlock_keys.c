@@ -9,128 +9,142 @@
 #include "home/secret_files.h"
 #include "trustees/unlock_answers.h"
 
-#define NAME_ROOM (SL_DRAWER_NAME_MAX + 1)
+#define FILE_NAME_BYTES (SL_SECRET_FILE_NAME_MAX + 1)
 
 /* "k-LOCKER-EPOCH-": what the keys of one locker's requests have in common. */
-static size_t keys_of(const struct sl_id *locker, uint32_t epoch, char ret[NAME_ROOM])
+static size_t key_file_prefix(const struct sl_id *locker, uint32_t epoch, char ret[FILE_NAME_BYTES])
 {
-    char id[SL_FOLDER_TEXT];
+    char id[SL_ID_TEXT];
 
     sl_id_text(locker, id);
-    return (size_t)snprintf(ret, NAME_ROOM, "k-%s-%u-", id, epoch);
+    return (size_t)snprintf(ret, FILE_NAME_BYTES, "k-%s-%u-", id, epoch);
 }
 
-static void key_name(const struct sl_request *r, char ret[NAME_ROOM])
+static void key_file_name(const struct sl_request *r, char ret[FILE_NAME_BYTES])
 {
-    char id[SL_FOLDER_TEXT];
-    size_t used = keys_of(&r->locker, r->locker_epoch, ret);
+    char id[SL_ID_TEXT];
+    size_t used = key_file_prefix(&r->locker, r->locker_epoch, ret);
 
     sl_id_text(&r->id, id);
-    (void)snprintf(ret + used, NAME_ROOM - used, "%s", id);
+    (void)snprintf(ret + used, FILE_NAME_BYTES - used, "%s", id);
 }
 
 /* ---- keys ---- */
 
-static void name_recipient(const struct sl_age_identity *identity, char ret[SL_AGE_RECIPIENT_TEXT])
+static void format_public_key(const struct sl_age_identity *identity,
+                              char ret[SL_AGE_RECIPIENT_TEXT])
 {
     struct sl_age_recipient r;
 
-    sl_age_identity_recipient(identity, &r);
-    sl_age_recipient_text(&r, ret);
+    sl_age_identity_to_recipient(identity, &r);
+    sl_age_recipient_to_text(&r, ret);
 }
 
-sl_rc sl_asked_draw_key(struct sl_vault_open *o, struct sl_request *r, struct sl_err *err)
+sl_rc sl_unlock_generate_answer_key(struct sl_production *prod, struct sl_request *r,
+                                    struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *key = NULL;
     SL_AUTO_FREE(secret) *text = NULL;
-    char name[NAME_ROOM];
+    char name[FILE_NAME_BYTES];
 
     SL_TRY(sl_age_identity_new(&key, err));
-    SL_TRY(sl_age_identity_text(key, &text, err));
-    key_name(r, name);
-    struct sl_view bare = { sl_secret_expose(text).at, SL_AGE_IDENTITY_TEXT - 1 };
-    SL_TRY(sl_drawer_put(o->home, o->vault, SL_DRAWER_ASKED, name, bare, err));
-    name_recipient(key, r->recipient);
+    SL_TRY(sl_age_identity_to_text(key, &text, err));
+    key_file_name(r, name);
+    struct sl_view without_nul = { sl_secret_expose(text).at, SL_AGE_IDENTITY_TEXT - 1 };
+    SL_TRY(sl_secret_file_store(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name, without_nul,
+                                err));
+    format_public_key(key, r->recipient);
     return SL_OK;
 }
 
-sl_rc sl_asked_find_key(struct sl_vault_open *o, struct asked_request *r, struct sl_err *err)
+sl_rc sl_unlock_find_answer_key(struct sl_production *prod, struct sl_unlock_request *r,
+                                struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *key = NULL;
     SL_AUTO_FREE(secret) *text = NULL;
-    char name[NAME_ROOM], recipient[SL_AGE_RECIPIENT_TEXT];
+    char name[FILE_NAME_BYTES], recipient[SL_AGE_RECIPIENT_TEXT];
 
-    name_recipient(o->vault->person, recipient);
+    format_public_key(prod->vault->person, recipient);
     if (strcmp(recipient, r->request.recipient) == 0) {
-        r->opens = o->vault->person;
+        r->answer_key = prod->vault->person;
         return SL_OK;
     }
-    key_name(&r->request, name);
-    sl_rc rc = sl_drawer_get(o->home, o->vault, SL_DRAWER_ASKED, name, &text, err);
+    key_file_name(&r->request, name);
+    sl_rc rc =
+        sl_secret_file_load(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name, &text, err);
     if (rc == SL_E_SYSTEM)
         return rc;
-    if (rc != SL_OK || sl_age_identity_read(sl_secret_expose(text), &key, NULL) != SL_OK)
+    if (rc != SL_OK || sl_age_identity_parse(sl_secret_expose(text), &key, NULL) != SL_OK)
         return SL_OK;
-    name_recipient(key, recipient);
-    r->drawn = strcmp(recipient, r->request.recipient) == 0;
-    r->opens = r->drawn ? SL_TAKE(key) : NULL;
+    format_public_key(key, recipient);
+    r->owns_answer_key = strcmp(recipient, r->request.recipient) == 0;
+    r->answer_key = r->owns_answer_key ? SL_TAKE(key) : NULL;
     return SL_OK;
 }
 
 /* ---- forgetting ---- */
 
-struct forgetting {
-    struct sl_vault_open *open;
+struct request_cleanup {
+    struct sl_production *prod;
     const struct sl_locker_info *locker;
-    char keys[NAME_ROOM];
-    size_t keys_len;
-    unsigned found, key_count;
+    char key_prefix[FILE_NAME_BYTES];
+    size_t key_prefix_len;
+    unsigned deleted, key_count;
 };
 
 /* Whether this is a request, or an answer, that was kept as it went or came. One that is damaged
  * is about nothing: nobody reads it. */
-static sl_rc is_about(const struct forgetting *f, const char *name, bool *ret, struct sl_err *err)
+static sl_rc is_file_about_locker(const struct request_cleanup *cleanup, const char *name,
+                                  bool *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *bytes = NULL;
     struct sl_request r;
     struct sl_answer a;
 
-    sl_rc rc = sl_drawer_get(f->open->home, f->open->vault, SL_DRAWER_ASKED, name, &bytes, err);
+    sl_rc rc = sl_secret_file_load(cleanup->prod->home, cleanup->prod->vault,
+                                   SL_SECRET_DIR_REQUESTS, name, &bytes, err);
     if (rc != SL_OK)
         return rc == SL_E_SYSTEM ? rc : SL_OK;
     if (strncmp(name, "r-", 2) == 0)
         *ret = sl_request_read(sl_secret_expose(bytes), &r, NULL) == SL_OK &&
-               sl_id_same(&r.locker, &f->locker->id) && r.locker_epoch == f->locker->epoch;
+               sl_id_equal(&r.locker, &cleanup->locker->id) &&
+               r.locker_epoch == cleanup->locker->epoch;
     if (strncmp(name, "a-", 2) == 0)
         *ret = sl_answer_read(sl_secret_expose(bytes), &a, NULL) == SL_OK &&
-               sl_id_same(&a.locker, &f->locker->id) && a.locker_epoch == f->locker->epoch;
+               sl_id_equal(&a.locker, &cleanup->locker->id) &&
+               a.locker_epoch == cleanup->locker->epoch;
     return SL_OK;
 }
 
-static sl_rc forget_one(void *who, const char *name, struct sl_err *err)
+static sl_rc delete_if_about_locker(void *ctx, const char *name, struct sl_err *err)
 {
-    struct forgetting *f = who;
-    bool key = strncmp(name, f->keys, f->keys_len) == 0, about = key;
+    struct request_cleanup *cleanup = ctx;
+    bool is_key = strncmp(name, cleanup->key_prefix, cleanup->key_prefix_len) == 0,
+         matches = is_key;
 
-    if (!key)
-        SL_TRY(is_about(f, name, &about, err));
-    if (!about)
+    if (!is_key)
+        SL_TRY(is_file_about_locker(cleanup, name, &matches, err));
+    if (!matches)
         return SL_OK;
-    SL_TRY(sl_drawer_forget(f->open->home, f->open->vault, SL_DRAWER_ASKED, name, err));
-    f->found++;
-    f->key_count += key ? 1 : 0;
+    SL_TRY(sl_secret_file_delete(cleanup->prod->home, cleanup->prod->vault, SL_SECRET_DIR_REQUESTS,
+                                 name, err));
+    cleanup->deleted++;
+    cleanup->key_count += is_key ? 1 : 0;
     return SL_OK;
 }
 
-sl_rc sl_asked_forget(struct sl_vault_open *o, int locker, unsigned *keys, struct sl_err *err)
+sl_rc sl_unlock_delete_requests(struct sl_production *prod, int locker, unsigned *key_count,
+                                struct sl_err *err)
 {
-    struct forgetting f = { .open = o, .locker = &o->vault->lockers[locker] };
+    struct request_cleanup cleanup = { .prod = prod, .locker = &prod->vault->lockers[locker] };
 
-    f.keys_len = keys_of(&f.locker->id, f.locker->epoch, f.keys);
+    cleanup.key_prefix_len =
+        key_file_prefix(&cleanup.locker->id, cleanup.locker->epoch, cleanup.key_prefix);
     do { /* a folder that is changed while it is listed may pass over a name */
-        f.found = 0;
-        SL_TRY(sl_drawer_list(o->home, o->vault, SL_DRAWER_ASKED, forget_one, &f, err));
-    } while (f.found > 0);
-    *keys = f.key_count;
+        cleanup.deleted = 0;
+        SL_TRY(sl_secret_files_list(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS,
+                                    delete_if_about_locker, &cleanup, err));
+    } while (cleanup.deleted > 0);
+    *key_count = cleanup.key_count;
     return SL_OK;
 }

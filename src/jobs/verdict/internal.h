@@ -8,19 +8,21 @@
 #include "verdict/verdict.h"
 
 /* Adds one sentence to the verdict, truncated to the length of a reason. Sentences beyond
- * SL_REASON_MAX are only counted, so add the most important first. With a reason code in `word`,
+ * SL_REASON_MAX are only counted, so add the most important first. With a reason code in `code`,
  * the sentence is a reason that prevents "safe to format"; with NULL it is a remark. */
-void sl_verdict_add(struct sl_verdict *v, const char *word, const char *fmt, ...) SL_PRINTF(3, 4);
+void sl_verdict_add_message(struct sl_verdict *v, const char *code, const char *fmt, ...)
+    SL_PRINTF(3, 4);
 
 /* Counts the keepers whose copies are verified, and adds a sentence for each problem of the others.
  * Returns the number of different disks that hold verified copies. */
-unsigned sl_verdict_keepers(const struct sl_facts *f, struct sl_verdict *v);
+unsigned sl_verdict_evaluate_keepers(const struct sl_verdict_facts *f, struct sl_verdict *v);
 
 /* Adds a sentence if a step of a guided offload is missing for this keeper, or found damage. */
-void sl_verdict_say_pull(const struct sl_facts *f, const struct sl_standing *k, bool enough,
-                         struct sl_verdict *v);
+void sl_verdict_explain_unplug_state(const struct sl_verdict_facts *f,
+                                     const struct sl_keeper_facts *k, bool enough,
+                                     struct sl_verdict *v);
 /* Adds the reason of SAFE-25, if it applies. */
-void sl_verdict_want_proof(const struct sl_facts *f, struct sl_verdict *v);
+void sl_verdict_require_uncached_read(const struct sl_verdict_facts *f, struct sl_verdict *v);
 /* Call this once `safe` is decided. Returns what it takes from the user of a guided offload. */
-struct sl_unplugged sl_verdict_note_unplugged(const struct sl_facts *f, unsigned disks,
-                                              struct sl_verdict *v);
+struct sl_unplugged sl_verdict_add_unplug_condition(const struct sl_verdict_facts *f,
+                                                    unsigned disks, struct sl_verdict *v);

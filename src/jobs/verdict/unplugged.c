@@ -10,93 +10,101 @@
 
 /* Keepers are one loss if they disappeared together, or if the usual rule says so (SAFE-11). So a
  * device= label can join keepers, but cannot separate those that went together. */
-unsigned sl_verdict_pulled_disks(const struct sl_facts *f, uint32_t counted)
+unsigned sl_verdict_count_unplugged_disks(const struct sl_verdict_facts *f, uint32_t counted)
 {
-    struct sl_disk_seat seats[SL_KEEPERS_MAX] = { 0 };
-    uint32_t with[SL_KEEPERS_MAX], seen = 0;
+    struct sl_domain_keeper domain_keepers[SL_KEEPERS_MAX] = { 0 };
+    uint32_t lost_with[SL_KEEPERS_MAX], seen = 0;
     size_t count = 0;
     unsigned disks = 0;
 
     for (; count < f->keeper_count && !f->keepers[count].left_out; count++)
-        seats[count] = f->keepers[count].seat;
-    sl_disk_losses(seats, count, with);
+        domain_keepers[count] = f->keepers[count].slot;
+    sl_domain_find_shared(domain_keepers, count, lost_with);
     for (size_t i = 0; i < count; i++)
-        with[i] |= f->keepers[i].went_with;
-    for (size_t by = 0; by < count; by++)
+        lost_with[i] |= f->keepers[i].unplugged_with;
+    for (size_t via = 0; via < count; via++)
         for (size_t i = 0; i < count; i++)
-            with[i] |= (with[i] >> by & 1) != 0 ? with[by] : 0;
+            lost_with[i] |= (lost_with[i] >> via & 1) != 0 ? lost_with[via] : 0;
     for (size_t i = 0; i < count; i++)
         if (((counted & ~seen) >> i & 1) != 0) {
-            seen |= with[i];
+            seen |= lost_with[i];
             disks++;
         }
     return disks;
 }
 
-static void say_read(const struct sl_standing *k, bool enough, struct sl_verdict *v)
+static void explain_read_back_result(const struct sl_keeper_facts *k, bool enough,
+                                     struct sl_verdict *v)
 {
-    if (sl_copy_lost(k->sent)) /* SAFE-14 */
-        sl_verdict_add(v, k->sent == SL_HELD_LIES ? "keeper-lies" : "keeper-lacks",
-                       _("the disk of keeper '%s' lost or altered data while it was unplugged: run "
-                         "the same offload again, and replace the disk if this happens twice"),
-                       k->seat.info->alias);
-    else if (k->sent != SL_HELD_PROVED)
-        sl_verdict_add(v, enough ? NULL : "not-read-back",
-                       _("keeper '%s' does not count: its disk was not read back to the end"),
-                       k->seat.info->alias);
+    if (sl_copy_is_lost(k->state)) /* SAFE-14 */
+        sl_verdict_add_message(
+            v, k->state == SL_COPY_ALTERED ? "keeper-lies" : "keeper-lacks",
+            _("the disk of keeper '%s' lost or altered data while it was unplugged: run "
+              "the same offload again, and replace the disk if this happens twice"),
+            k->slot.info->alias);
+    else if (k->state != SL_COPY_VERIFIED)
+        sl_verdict_add_message(
+            v, enough ? NULL : "not-read-back",
+            _("keeper '%s' does not count: its disk was not read back to the end"),
+            k->slot.info->alias);
 }
 
-void sl_verdict_say_pull(const struct sl_facts *f, const struct sl_standing *k, bool enough,
-                         struct sl_verdict *v)
+void sl_verdict_explain_unplug_state(const struct sl_verdict_facts *f,
+                                     const struct sl_keeper_facts *k, bool enough,
+                                     struct sl_verdict *v)
 {
-    const char *alias = k->seat.info->alias;
+    const char *alias = k->slot.info->alias;
 
-    if ((f->known >> SL_WHY_CARD_NOT_PULLED & 1) != 0) /* the disks' turn never came */
+    if ((f->reasons >> SL_UNSAFE_CARD_NOT_PULLED & 1) != 0) /* the disks' turn never came */
         return;
     switch (k->pull) {
     case SL_PULL_NONE:
-        sl_verdict_add(v, enough ? NULL : "not-pulled",
-                       _("keeper '%s' does not count: its disk was not unplugged"), alias);
+        sl_verdict_add_message(v, enough ? NULL : "not-pulled",
+                               _("keeper '%s' does not count: its disk was not unplugged"), alias);
         break;
     case SL_PULL_UNRESPONSIVE:
-        sl_verdict_add(v, enough ? NULL : "unresponsive",
-                       _("keeper '%s' does not count: it could not store a test file while another "
-                         "disk or the card was unplugged, so it is full, or on that same disk"),
-                       alias);
+        sl_verdict_add_message(
+            v, enough ? NULL : "unresponsive",
+            _("keeper '%s' does not count: it could not store a test file while another "
+              "disk or the card was unplugged, so it is full, or on that same disk"),
+            alias);
         break;
     case SL_PULL_GONE:
-        sl_verdict_add(v, enough ? NULL : "not-back",
-                       _("keeper '%s' does not count: its disk was not plugged in again"), alias);
+        sl_verdict_add_message(v, enough ? NULL : "not-back",
+                               _("keeper '%s' does not count: its disk was not plugged in again"),
+                               alias);
         break;
-    case SL_PULL_BACK: say_read(k, enough, v); break;
+    case SL_PULL_RETURNED: explain_read_back_result(k, enough, v); break;
     }
 }
 
-void sl_verdict_want_proof(const struct sl_facts *f, struct sl_verdict *v)
+void sl_verdict_require_uncached_read(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
     bool cached = false;
 
     for (size_t i = 0; i < f->keeper_count; i++)
-        cached |= f->keepers[i].sent == SL_HELD_MEMORY;
-    if (!f->proves_nothing || f->guided || f->speaker > SL_SPEAKER_RECALLS)
+        cached |= f->keepers[i].state == SL_COPY_CACHED;
+    if (!f->cannot_bypass_cache || f->guided || f->collector > SL_BASIS_PAST_RESULTS)
         return;
-    if (f->speaker == SL_SPEAKER_HAD_CARD)
-        sl_verdict_add(v, "no-proof",
-                       _("on Windows, a copy is proved only after the card and the disks were "
-                         "unplugged: run the same offload again with --unplug, or on Linux"));
+    if (f->collector == SL_BASIS_OFFLOAD)
+        sl_verdict_add_message(
+            v, "no-proof",
+            _("on Windows, a copy is proved only after the card and the disks were "
+              "unplugged: run the same offload again with --unplug, or on Linux"));
     else if (cached || !f->was_guided) /* a list of rolls may repeat a condition */
-        sl_verdict_add(v, "no-proof",
-                       _("on Windows, this command cannot prove that the copies are on the disks: "
-                         "offload the card with --unplug, or run 'safelight check' on Linux"));
+        sl_verdict_add_message(
+            v, "no-proof",
+            _("on Windows, this command cannot prove that the copies are on the disks: "
+              "offload the card with --unplug, or run 'safelight check' on Linux"));
 }
 
-static bool only_lacks_proof(const struct sl_facts *f, const struct sl_verdict *v)
+static bool only_proof_is_missing(const struct sl_verdict_facts *f, const struct sl_verdict *v)
 {
-    return f->speaker == SL_SPEAKER_HAD_CARD && v->reason_count == 1 &&
+    return f->collector == SL_BASIS_OFFLOAD && v->reason_count == 1 &&
            strcmp(v->reason_kinds[0], "no-proof") == 0;
 }
 
-static bool only_lacks_steps(const struct sl_verdict *v)
+static bool only_unplug_steps_are_missing(const struct sl_verdict *v)
 {
     static const char *const steps[] = { "too-few",  "card-not-pulled", "card-not-read",
                                          "not-back", "not-pulled",      "not-read-back" };
@@ -111,12 +119,12 @@ static bool only_lacks_steps(const struct sl_verdict *v)
     return true;
 }
 
-struct sl_unplugged sl_verdict_note_unplugged(const struct sl_facts *f, unsigned disks,
-                                              struct sl_verdict *v)
+struct sl_unplugged sl_verdict_add_unplug_condition(const struct sl_verdict_facts *f,
+                                                    unsigned disks, struct sl_verdict *v)
 {
     if (!v->safe || (!f->guided && !f->was_guided))
-        return (struct sl_unplugged){ .copied = f->guided ? only_lacks_steps(v)
-                                                          : only_lacks_proof(f, v) };
+        return (struct sl_unplugged){ .copied = f->guided ? only_unplug_steps_are_missing(v)
+                                                          : only_proof_is_missing(f, v) };
     const struct sl_unplugged ret = { .card = true,
                                       .disks = f->guided ? disks : f->pulled_disks,
                                       .labelled_disks = v->said_disks };
@@ -125,9 +133,10 @@ struct sl_unplugged sl_verdict_note_unplugged(const struct sl_facts *f, unsigned
         v->said_disks = ret.disks;
     if (v->said_disks == 0)
         v->said_disks = 1;
-    sl_verdict_add(v, NULL,
-                   _("not checked: whether the card and the disks were really unplugged, and "
-                     "whether the whole card was offered as one drive; the person who offloaded it "
-                     "said so"));
+    sl_verdict_add_message(
+        v, NULL,
+        _("not checked: whether the card and the disks were really unplugged, and "
+          "whether the whole card was offered as one drive; the person who offloaded it "
+          "said so"));
     return ret;
 }

@@ -17,183 +17,188 @@
 
 /* ---- what is known of the card, and of its roll ---- */
 
-struct row {
-    const char *word;
-    uint32_t flag;    /* of the word of the machine that had the card, which this breaks */
-    const char *says; /* NULL: told by who knows it */
+struct reason_info {
+    const char *code;
+    uint32_t flag;       /* of the word of the machine that had the card, which this breaks */
+    const char *message; /* NULL: told by who knows it */
 };
 
-static struct row guided_row_of(enum sl_why why)
+static struct reason_info lookup_guided_reason(enum sl_verdict_reason reason)
 {
-    const struct row rows[SL_WHYS] = {
-        [SL_WHY_CARD_NOT_PULLED] = { "card-not-pulled", SL_VERDICT_READING,
-                                     _("the card was not pulled out, so nothing was read back: run "
-                                       "the same offload again, and do every step") },
-        [SL_WHY_CARD_NOT_READ] = { "card-not-read", SL_VERDICT_READING,
-                                   _("the same card was not put in and read again: run the same "
-                                     "offload again, and do every step") },
-        [SL_WHY_CARD_DIFFERS] = { "card-differs", SL_VERDICT_READING, NULL },
+    const struct reason_info table[SL_UNSAFE_COUNT] = {
+        [SL_UNSAFE_CARD_NOT_PULLED] = { "card-not-pulled", SL_VERDICT_READS_AGREE,
+                                        _("the card was not pulled out, so nothing was read back: "
+                                          "run the same offload again, and do every step") },
+        [SL_UNSAFE_CARD_NOT_READ] = { "card-not-read", SL_VERDICT_READS_AGREE,
+                                      _("the same card was not put in and read again: run the same "
+                                        "offload again, and do every step") },
+        [SL_UNSAFE_CARD_DIFFERS] = { "card-differs", SL_VERDICT_READS_AGREE, NULL },
     };
 
-    return rows[why];
+    return table[reason];
 }
 
-static struct row row_of(enum sl_why why)
+static struct reason_info lookup_reason(enum sl_verdict_reason reason)
 {
-    const struct row rows[SL_WHYS] = {
-        [SL_WHY_REVOKED] = { "revoked", 0,
-                             _("this roll was written with a revoked key, and is untrusted until "
-                               "the administrator accepts it; for instructions, run: safelight "
-                               "status") },
-        [SL_WHY_UNSAID] = { "unsaid", 0,
-                            _("the machine that offloaded this roll has not recorded the result of "
-                              "its checks of the card: run the same offload again on that "
-                              "machine") },
-        [SL_WHY_UNREAD] = { "reading", SL_VERDICT_READING,
-                            _("the machine that offloaded the card reports that its second read "
-                              "may have come from a cache, or that a checksum manifest (MHL) on "
-                              "the card could not be confirmed") },
-        [SL_WHY_CACHED] = { "memory", SL_VERDICT_READING, NULL },
-        [SL_WHY_LISTS] = { "lists", SL_VERDICT_READING, NULL },
-        [SL_WHY_MHL_UNCHECKED] = { "mhl-unchecked", SL_VERDICT_READING, NULL },
-        [SL_WHY_UNCHECKED] = { "unchecked", SL_VERDICT_PACKS,
-                               _("the machine that offloaded the card has not checked every "
-                                 "pack") },
-        [SL_WHY_BESIDE] = { "beside", SL_VERDICT_NOTHING, NULL },
-        [SL_WHY_HIDDEN] = { "hidden", SL_VERDICT_NOTHING, NULL },
-        [SL_WHY_VOLUMES] = { "partition", SL_VERDICT_NOTHING, NULL },
-        [SL_WHY_LEFT_OUT] = { "left-out", SL_VERDICT_NOTHING,
-                              _("the machine that offloaded the card reports that part of the card "
-                                "was left out") },
-        [SL_WHY_UNFINISHED] = { "unfinished", SL_VERDICT_WHOLE,
-                                _("the roll is incomplete: its offload did not finish") },
-        [SL_WHY_EMPTY] = { "damaged", 0, _("no part of the roll was found") },
-        [SL_WHY_DISPUTED] = { "disputed", 0,
-                              _("the keepers disagree about this roll, so a shard is forged: "
-                                "restore the roll to see which keeper lies") },
-        [SL_WHY_LOCKER] = { "locker", 0, NULL },
-        [SL_WHY_KEY_IN_MEMORY] = { "key-memory", 0,
-                                   _("the only key to this footage is in memory, and will be lost "
-                                     "when this computer is switched off: copy it to a disk "
-                                     "(safelight home abroad --out DIR), then run the same command "
-                                     "again; the card is not sent twice") },
-        [SL_WHY_BEGUN] = { "offered-again", 0,
-                           _("another offload with this roll name was started on this machine, and "
-                             "the keepers have none of it: run it again with its card; if a later "
-                             "offload holds all of that card, run: safelight offload --forget "
-                             "ROLL") },
-        [SL_WHY_AGAIN] = { "offered-again", 0, NULL },
-        [SL_WHY_ENTRIES] = { "offered-again", 0,
-                             _("this machine has journal entries that no reachable keeper has, and "
-                               "they may include a later offload of this card; run: safelight "
-                               "send") },
-        [SL_WHY_QUALIFICATION] = { "unsaid", 0,
-                                   _("a journal entry of this roll is missing or unreadable, and "
-                                     "it may show that the backup is not safe: connect the other "
-                                     "keepers, or run 'safelight send' on the machine that "
-                                     "offloaded the roll") },
-        [SL_WHY_HOMELESS] = { "home-away", 0,
-                              _("the key folder became unavailable during the offload, together "
-                                "with the data that waited there for the keepers: when it is "
-                                "available, run the same offload again") },
-        [SL_WHY_GOES_ON] = { "unfinished", 0,
-                             _("an offload of this roll is unfinished on this machine: run it "
-                               "again") },
-        [SL_WHY_FORGOTTEN] = { "cannot-prove", 0,
-                               _("this machine has no record of an unfinished offload of this "
-                                 "roll") },
+    const struct reason_info table[SL_UNSAFE_COUNT] = {
+        [SL_UNSAFE_REVOKED] = { "revoked", 0,
+                                _("this roll was written with a revoked key, and is untrusted "
+                                  "until the administrator accepts it; for instructions, run: "
+                                  "safelight status") },
+        [SL_UNSAFE_NO_VERDICT] = { "unsaid", 0,
+                                   _("the machine that offloaded this roll has not recorded the "
+                                     "result of its checks of the card: run the same offload again "
+                                     "on that machine") },
+        [SL_UNSAFE_READ_UNCONFIRMED] = { "reading", SL_VERDICT_READS_AGREE,
+                                         _("the machine that offloaded the card reports that its "
+                                           "second read may have come from a cache, or that a "
+                                           "checksum manifest (MHL) on the card could not be "
+                                           "confirmed") },
+        [SL_UNSAFE_CACHED] = { "memory", SL_VERDICT_READS_AGREE, NULL },
+        [SL_UNSAFE_MHL_MISMATCH] = { "lists", SL_VERDICT_READS_AGREE, NULL },
+        [SL_UNSAFE_MHL_UNCHECKED] = { "mhl-unchecked", SL_VERDICT_READS_AGREE, NULL },
+        [SL_UNSAFE_PACKS_UNCHECKED] = { "unchecked", SL_VERDICT_PACKS_CHECKED,
+                                        _("the machine that offloaded the card has not checked "
+                                          "every pack") },
+        [SL_UNSAFE_PARTIAL_CARD] = { "beside", SL_VERDICT_NOTHING_SKIPPED, NULL },
+        [SL_UNSAFE_HIDDEN_DATA] = { "hidden", SL_VERDICT_NOTHING_SKIPPED, NULL },
+        [SL_UNSAFE_OTHER_PARTITIONS] = { "partition", SL_VERDICT_NOTHING_SKIPPED, NULL },
+        [SL_UNSAFE_LEFT_OUT] = { "left-out", SL_VERDICT_NOTHING_SKIPPED,
+                                 _("the machine that offloaded the card reports that part of the "
+                                   "card was left out") },
+        [SL_UNSAFE_UNFINISHED] = { "unfinished", SL_VERDICT_COMPLETE,
+                                   _("the roll is incomplete: its offload did not finish") },
+        [SL_UNSAFE_EMPTY] = { "damaged", 0, _("no part of the roll was found") },
+        [SL_UNSAFE_DISPUTED] = { "disputed", 0,
+                                 _("the keepers disagree about this roll, so a shard is forged: "
+                                   "restore the roll to see which keeper lies") },
+        [SL_UNSAFE_LOCKER] = { "locker", 0, NULL },
+        [SL_UNSAFE_KEY_IN_MEMORY] = { "key-memory", 0,
+                                      _("the only key to this footage is in memory, and will be "
+                                        "lost when this computer is switched off: copy it to a "
+                                        "disk (safelight home abroad --out DIR), then run the same "
+                                        "command again; the card is not sent twice") },
+        [SL_UNSAFE_OTHER_OFFLOAD] = { "offered-again", 0,
+                                      _("another offload with this roll name was started on this "
+                                        "machine, and the keepers have none of it: run it again "
+                                        "with its card; if a later offload holds all of that card, "
+                                        "run: safelight offload --forget ROLL") },
+        [SL_UNSAFE_LATER_ROLL] = { "offered-again", 0, NULL },
+        [SL_UNSAFE_UNSENT_ENTRIES] = { "offered-again", 0,
+                                       _("this machine has journal entries that no reachable "
+                                         "keeper has, and they may include a later offload of this "
+                                         "card; run: safelight send") },
+        [SL_UNSAFE_QUALIFICATION] = { "unsaid", 0,
+                                      _("a journal entry of this roll is missing or unreadable, "
+                                        "and it may show that the backup is not safe: connect the "
+                                        "other keepers, or run 'safelight send' on the machine "
+                                        "that offloaded the roll") },
+        [SL_UNSAFE_HOME_UNAVAILABLE] = { "home-away", 0,
+                                         _("the key folder became unavailable during the offload, "
+                                           "together with the data that waited there for the "
+                                           "keepers: when it is available, run the same offload "
+                                           "again") },
+        [SL_UNSAFE_UNFINISHED_HERE] = { "unfinished", 0,
+                                        _("an offload of this roll is unfinished on this machine: "
+                                          "run it again") },
+        [SL_UNSAFE_NO_LOCAL_RECORD] = { "cannot-prove", 0,
+                                        _("this machine has no record of an unfinished offload of "
+                                          "this roll") },
     };
 
-    return why >= SL_WHYS           ? (struct row){ 0 }
-           : rows[why].word != NULL ? rows[why]
-                                    : guided_row_of(why);
+    return reason >= SL_UNSAFE_COUNT    ? (struct reason_info){ 0 }
+           : table[reason].code != NULL ? table[reason]
+                                        : lookup_guided_reason(reason);
 }
 
-void sl_facts_know(struct sl_facts *f, enum sl_why why)
+void sl_verdict_set_reason(struct sl_verdict_facts *f, enum sl_verdict_reason reason)
 {
-    f->known |= why < SL_WHYS ? 1u << why : 0;
+    f->reasons |= reason < SL_UNSAFE_COUNT ? 1u << reason : 0;
 }
 
-void sl_facts_tell(struct sl_facts *f, enum sl_why why, const char *fmt, ...)
+void sl_verdict_set_reason_text(struct sl_verdict_facts *f, enum sl_verdict_reason reason,
+                                const char *fmt, ...)
 {
     va_list ap;
 
-    sl_facts_know(f, why);
-    if (f->told_count == SL_TOLD_MAX)
+    sl_verdict_set_reason(f, reason);
+    if (f->message_count == SL_VERDICT_MESSAGES_MAX)
         return;
-    f->told[f->told_count].why = why;
+    f->messages[f->message_count].reason = reason;
     va_start(ap, fmt);
-    (void)vsnprintf(f->told[f->told_count++].text, sizeof f->told[0].text, fmt, ap);
+    (void)vsnprintf(f->messages[f->message_count++].text, sizeof f->messages[0].text, fmt, ap);
     va_end(ap);
 }
 
-uint32_t sl_verdict_word(const struct sl_facts *f)
+uint32_t sl_verdict_flags_from_facts(const struct sl_verdict_facts *f)
 {
     uint32_t flags = SL_VERDICT_ALL;
 
-    if (f->proves_nothing && !f->guided) /* SAFE-25 holds for a later check on Linux too */
-        flags &= ~SL_VERDICT_READING;
-    for (unsigned why = 0; why < SL_WHYS; why++)
-        flags &= (f->known >> why & 1) != 0 ? ~row_of(why).flag : SL_VERDICT_ALL;
+    if (f->cannot_bypass_cache && !f->guided) /* SAFE-25 holds for a later check on Linux too */
+        flags &= ~SL_VERDICT_READS_AGREE;
+    for (unsigned why = 0; why < SL_UNSAFE_COUNT; why++)
+        flags &= (f->reasons >> why & 1) != 0 ? ~lookup_reason(why).flag : SL_VERDICT_ALL;
     return flags;
 }
 
-void sl_facts_take_word(struct sl_facts *f, uint32_t flags)
+void sl_verdict_reasons_from_flags(struct sl_verdict_facts *f, uint32_t flags)
 {
-    static const enum sl_why whys[] = { SL_WHY_UNREAD, SL_WHY_UNCHECKED, SL_WHY_LEFT_OUT,
-                                        SL_WHY_UNFINISHED };
+    static const enum sl_verdict_reason reasons[] = { SL_UNSAFE_READ_UNCONFIRMED,
+                                                      SL_UNSAFE_PACKS_UNCHECKED, SL_UNSAFE_LEFT_OUT,
+                                                      SL_UNSAFE_UNFINISHED };
 
-    for (size_t i = 0; i < sizeof whys / sizeof *whys; i++)
-        if ((flags & row_of(whys[i]).flag) == 0)
-            sl_facts_know(f, whys[i]);
+    for (size_t i = 0; i < sizeof reasons / sizeof *reasons; i++)
+        if ((flags & lookup_reason(reasons[i]).flag) == 0)
+            sl_verdict_set_reason(f, reasons[i]);
 }
 
 /* ---- sentences ---- */
 
 SL_PRINTF(4, 0)
-static void add(char texts[SL_REASON_MAX][SL_REASON_TEXT], unsigned *count, unsigned *more,
-                const char *fmt, va_list ap)
+static void append_message(char texts[SL_REASON_MAX][SL_REASON_TEXT], unsigned *count,
+                           unsigned *omitted, const char *fmt, va_list ap)
 {
     if (*count < SL_REASON_MAX) {
         (void)vsnprintf(texts[(*count)++], sizeof texts[0], fmt, ap);
         return;
     }
-    ++*more; /* and the one whose place this takes */
-    (void)snprintf(texts[SL_REASON_MAX - 1], sizeof texts[0], _("and %u more"), *more + 1);
+    ++*omitted; /* and the one whose place this takes */
+    (void)snprintf(texts[SL_REASON_MAX - 1], sizeof texts[0], _("and %u more"), *omitted + 1);
 }
 
-void sl_verdict_add(struct sl_verdict *v, const char *word, const char *fmt, ...)
+void sl_verdict_add_message(struct sl_verdict *v, const char *code, const char *fmt, ...)
 {
     va_list ap;
 
     va_start(ap, fmt);
-    if (word == NULL) {
-        add(v->remarks, &v->remark_count, &v->more_remarks, fmt, ap);
+    if (code == NULL) {
+        append_message(v->remarks, &v->remark_count, &v->more_remarks, fmt, ap);
     } else {
-        add(v->reasons, &v->reason_count, &v->more_reasons, fmt, ap);
+        append_message(v->reasons, &v->reason_count, &v->more_reasons, fmt, ap);
         (void)snprintf(v->reason_kinds[v->reason_count - 1], sizeof v->reason_kinds[0], "%s",
-                       v->more_reasons > 0 ? "more" : word);
+                       v->more_reasons > 0 ? "more" : code);
     }
     va_end(ap);
 }
 
 /* What was told of it, or else the sentence that there is for it. */
-static void say(const struct sl_facts *f, enum sl_why why, struct sl_verdict *v)
+static void add_reason_messages(const struct sl_verdict_facts *f, enum sl_verdict_reason reason,
+                                struct sl_verdict *v)
 {
-    const struct row row = row_of(why);
-    bool told = false;
+    const struct reason_info info = lookup_reason(reason);
+    bool has_message = false;
 
-    for (unsigned i = 0; i < f->told_count; i++)
-        if (f->told[i].why == why) {
-            sl_verdict_add(v, row.word, "%s", f->told[i].text);
-            told = true;
+    for (unsigned i = 0; i < f->message_count; i++)
+        if (f->messages[i].reason == reason) {
+            sl_verdict_add_message(v, info.code, "%s", f->messages[i].text);
+            has_message = true;
         }
-    if (!told && row.word != NULL)
-        sl_verdict_add(v, row.word, "%s", row.says != NULL ? row.says : row.word);
+    if (!has_message && info.code != NULL)
+        sl_verdict_add_message(v, info.code, "%s", info.message != NULL ? info.message : info.code);
 }
 
 /* Keepers on other machines may stand on the same table: only the person knows that. */
-static void say_place(struct sl_verdict *v)
+static void write_location_text(struct sl_verdict *v)
 {
     if (v->far == 0)
         (void)snprintf(
@@ -216,49 +221,49 @@ static void say_place(struct sl_verdict *v)
 
 /* Is the whole roll on this machine's own disk, sealed: with the keepers for whom it waits, or who
  * cannot prove, as many as suffice? */
-static bool is_copied_here(const struct sl_facts *f)
+static bool has_complete_local_copy(const struct sl_verdict_facts *f)
 {
-    const uint32_t gone = 1u << SL_WHY_UNFINISHED | 1u << SL_WHY_HOMELESS;
+    const uint32_t incomplete = 1u << SL_UNSAFE_UNFINISHED | 1u << SL_UNSAFE_HOME_UNAVAILABLE;
     unsigned kept = 0;
 
     for (size_t i = 0; i < f->keeper_count; i++)
-        kept += f->keepers[i].here ? 1 : 0;
-    return (f->known & gone) == 0 && kept >= f->need;
+        kept += f->keepers[i].has_local_copy ? 1 : 0;
+    return (f->reasons & incomplete) == 0 && kept >= f->need;
 }
 
-static void say_margin(const struct sl_facts *f, struct sl_verdict *v)
+static void write_summary(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
     char *to = v->margin;
-    const size_t room = sizeof v->margin;
+    const size_t capacity = sizeof v->margin;
 
-    if (f->speaker == SL_SPEAKER_LOOKED)
+    if (f->collector == SL_BASIS_DRY_RUN)
         (void)snprintf(
-            to, room,
-            f->at_most
+            to, capacity,
+            f->is_upper_bound
                 ? _("nothing was offloaded: each of the %u keepers would receive up to about %s")
                 : _("nothing was offloaded: each of the %u keepers would receive about %s"),
-            v->keepers, sl_amount_of(f->bytes_each).text);
-    else if (f->speaker == SL_SPEAKER_WRITES)
+            v->keepers, sl_amount_format(f->bytes_per_keeper).text);
+    else if (f->collector == SL_BASIS_WRITE_ONLY)
         (void)snprintf(
-            to, room, "%s",
+            to, capacity, "%s",
             _("this machine can only encrypt, so it cannot check the backup without the card"));
-    else if (f->unbuilt_packs + f->lost_entries > 0)
-        (void)snprintf(to, room, _("damaged: %s cannot be rebuilt from the reachable keepers"),
-                       sl_packs_of(f->unbuilt_packs, f->lost_entries).text);
+    else if (f->lost_packs + f->lost_entries > 0)
+        (void)snprintf(to, capacity, _("damaged: %s cannot be rebuilt from the reachable keepers"),
+                       sl_amount_format_packs(f->lost_packs, f->lost_entries).text);
     else if (v->safe || v->kept)
-        (void)snprintf(to, room,
+        (void)snprintf(to, capacity,
                        _("the footage survives the loss of any %u of the %u verified keepers"),
                        v->may_be_lost, v->proved);
     else if (v->proved > 0)
-        (void)snprintf(to, room, _("verified at %u of %u keepers, not yet safe"), v->proved,
+        (void)snprintf(to, capacity, _("verified at %u of %u keepers, not yet safe"), v->proved,
                        v->keepers);
     else
-        (void)snprintf(to, room, "%s",
-                       is_copied_here(f) ? _("copied to this machine, not yet safe")
-                                         : _("not yet safe"));
+        (void)snprintf(to, capacity, "%s",
+                       has_complete_local_copy(f) ? _("copied to this machine, not yet safe")
+                                                  : _("not yet safe"));
 }
 
-static void say_sentence(struct sl_verdict *v, bool unplugged)
+static void write_verdict_sentence(struct sl_verdict *v, bool unplugged)
 {
     (void)snprintf(v->sentence, sizeof v->sentence,
                    unplugged && v->kept ? _("kept, if everything was really unplugged: %s; %s")
@@ -270,34 +275,34 @@ static void say_sentence(struct sl_verdict *v, bool unplugged)
                    v->margin, v->place);
 }
 
-void sl_verdict_take_back(struct sl_verdict *v, const char *word, const char *margin,
-                          const char *says)
+void sl_verdict_withdraw(struct sl_verdict *v, const char *code, const char *summary,
+                         const char *message)
 {
     v->safe = v->kept = false;
     v->said_disks = 0;
     v->place[0] = '\0';
-    sl_verdict_add(v, word, "%s", says);
-    (void)snprintf(v->margin, sizeof v->margin, "%s", margin);
-    say_sentence(v, false);
+    sl_verdict_add_message(v, code, "%s", message);
+    (void)snprintf(v->margin, sizeof v->margin, "%s", summary);
+    write_verdict_sentence(v, false);
 }
 
 /* ---- the judge ---- */
 
-static void judge_card(const struct sl_facts *f, struct sl_verdict *v)
+static void add_card_and_roll_reasons(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
-    for (unsigned why = 0; why < SL_WHYS; why++)
-        if ((f->known >> why & 1) != 0)
-            say(f, why, v);
-    if (f->unbuilt_packs > 0)
-        sl_verdict_add(v, "damaged", _("%s cannot be rebuilt from the reachable keepers"),
-                       sl_packs_of(f->unbuilt_packs, 0).text);
+    for (unsigned why = 0; why < SL_UNSAFE_COUNT; why++)
+        if ((f->reasons >> why & 1) != 0)
+            add_reason_messages(f, why, v);
+    if (f->lost_packs > 0)
+        sl_verdict_add_message(v, "damaged", _("%s cannot be rebuilt from the reachable keepers"),
+                               sl_amount_format_packs(f->lost_packs, 0).text);
     if (f->lost_entries > 0)
-        sl_verdict_add(v, "damaged", _("%s cannot be read from any reachable keeper"),
-                       sl_packs_of(0, f->lost_entries).text);
+        sl_verdict_add_message(v, "damaged", _("%s cannot be read from any reachable keeper"),
+                               sl_amount_format_packs(0, f->lost_entries).text);
 }
 
 /* Proxy clips are not the whole card, and that is no fault of theirs. */
-static bool only_lacks_the_card(const struct sl_verdict *v)
+static bool only_originals_are_missing(const struct sl_verdict *v)
 {
     for (unsigned i = 0; i < v->reason_count; i++)
         if (strcmp(v->reason_kinds[i], "beside") != 0 &&
@@ -306,38 +311,41 @@ static bool only_lacks_the_card(const struct sl_verdict *v)
     return true;
 }
 
-struct sl_unplugged sl_verdict_judge(const struct sl_facts *f, struct sl_verdict *v)
+struct sl_unplugged sl_verdict_decide(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
-    const bool may_say = f->speaker <= SL_SPEAKER_RECALLS;
+    const bool can_be_safe = f->collector <= SL_BASIS_PAST_RESULTS;
 
     v->reason_count = v->more_reasons = v->remark_count = v->more_remarks = 0;
     v->need = f->need;
-    v->left_out = f->speaker == SL_SPEAKER_LOOKED;
-    judge_card(f, v);
-    sl_verdict_want_proof(f, v);
-    say(f, SL_REMARK, v);
-    const unsigned disks = sl_verdict_keepers(f, v);
+    v->left_out = f->collector == SL_BASIS_DRY_RUN;
+    add_card_and_roll_reasons(f, v);
+    sl_verdict_require_uncached_read(f, v);
+    add_reason_messages(f, SL_REMARK, v);
+    const unsigned disks = sl_verdict_evaluate_keepers(f, v);
     const bool enough = disks > f->need;
-    if (f->speaker == SL_SPEAKER_WRITES)
-        sl_verdict_add(v, "cannot-prove",
-                       _("to learn whether the card may be formatted, run the same offload again "
-                         "with the card, or ask a member to run: safelight check"));
-    if (f->speaker == SL_SPEAKER_RECALLS && v->reason_count > 0 && !f->proves_nothing)
-        sl_verdict_add(v, "repeated",
-                       _("this result is based on earlier verification; to verify what the keepers "
-                         "hold now, run: safelight check"));
+    if (f->collector == SL_BASIS_WRITE_ONLY)
+        sl_verdict_add_message(
+            v, "cannot-prove",
+            _("to learn whether the card may be formatted, run the same offload again "
+              "with the card, or ask a member to run: safelight check"));
+    if (f->collector == SL_BASIS_PAST_RESULTS && v->reason_count > 0 && !f->cannot_bypass_cache)
+        sl_verdict_add_message(
+            v, "repeated",
+            _("this result is based on earlier verification; to verify what the keepers "
+              "hold now, run: safelight check"));
     if (v->reason_count > 0)
-        say(f, SL_REMARK_UNSAFE, v);
-    say(f, SL_REMARK_ON_CARD, v);
-    v->safe = may_say && enough && v->reason_count == 0;
-    v->kept = f->source == SL_SOURCE_PROXIES ? may_say && enough && only_lacks_the_card(v)
-                                             : f->source == SL_SOURCE_FOLDER && v->safe;
+        add_reason_messages(f, SL_REMARK_IF_UNSAFE, v);
+    add_reason_messages(f, SL_REMARK_ON_CARD, v);
+    v->safe = can_be_safe && enough && v->reason_count == 0;
+    v->kept = f->source == SL_SOURCE_PROXIES
+                  ? can_be_safe && enough && only_originals_are_missing(v)
+                  : f->source == SL_SOURCE_FOLDER && v->safe;
     v->said_disks = v->safe ? v->said_disks : 0;
-    const struct sl_unplugged unplugged = sl_verdict_note_unplugged(f, disks, v);
-    say_margin(f, v);
+    const struct sl_unplugged unplugged = sl_verdict_add_unplug_condition(f, disks, v);
+    write_summary(f, v);
     v->place[0] = '\0';
     if (v->safe || v->kept)
-        say_place(v);
-    say_sentence(v, unplugged.card);
+        write_location_text(v);
+    write_verdict_sentence(v, unplugged.card);
     return unplugged;
 }

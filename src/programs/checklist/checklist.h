@@ -11,31 +11,31 @@
 #include "base/limits.h"
 #include "base/own.h"
 
-#define SL_SETUP_PEOPLE_MAX  32u
-#define SL_SETUP_LOCKERS_MAX 16u
-#define SL_SETUP_TAKEN_MAX   128u
+#define SL_CHECKLIST_PEOPLE_MAX   32u
+#define SL_CHECKLIST_LOCKERS_MAX  16u
+#define SL_CHECKLIST_IMPORTED_MAX 128u
 
-enum sl_setup_action {
-    SL_SETUP_SHOW,
-    SL_SETUP_START,
-    SL_SETUP_SET,
-    SL_SETUP_PERSON,
-    SL_SETUP_KEEPER,
-    SL_SETUP_REMOVE,
-    SL_SETUP_TAKE,
-    SL_SETUP_CREATE,
-    SL_SETUP_MESSAGE,
-    SL_SETUP_SENT,
-    SL_SETUP_CONFIRM,
-    SL_SETUP_DIFFER,
-    SL_SETUP_RESTART,
-    SL_SETUP_CLOSE,
+enum sl_checklist_action {
+    SL_CHECKLIST_SHOW,
+    SL_CHECKLIST_START,
+    SL_CHECKLIST_SET,
+    SL_CHECKLIST_PERSON,
+    SL_CHECKLIST_KEEPER,
+    SL_CHECKLIST_REMOVE,
+    SL_CHECKLIST_TAKE,
+    SL_CHECKLIST_CREATE,
+    SL_CHECKLIST_MESSAGE,
+    SL_CHECKLIST_SENT,
+    SL_CHECKLIST_CONFIRM,
+    SL_CHECKLIST_DIFFER,
+    SL_CHECKLIST_RESTART,
+    SL_CHECKLIST_CLOSE,
 };
 
 /* The members are the options of safelight-setup(1). NULL: not given. */
-struct sl_setup_job {
+struct sl_checklist_job {
     struct sl_home_at at;
-    enum sl_setup_action action;
+    enum sl_checklist_action action;
     const char *subject; /* the NAME, NAME=PLACE or FILE after the subcommand */
     const char *situation, *role, *language, *lockers, *labels, *access, *proxy;
     const char *owner; /* --for */
@@ -44,50 +44,50 @@ struct sl_setup_job {
     bool replace;
 };
 
-struct sl_setup_person_row {
+struct sl_checklist_person_row {
     char name[SL_ALIAS_MAX + 1];
-    const char *role, *language, *next, *send;
-    bool contact, confirmed, accepted, answered;
+    const char *role, *language, *next_step, *file_to_send;
+    bool has_contact, confirmed, accepted, answered;
     char contact_name[65], contact_code[SL_WORDS_TEXT], invitation_code[SL_WORDS_TEXT];
     char request_code[SL_WORDS_TEXT], request_locker[SL_ALIAS_MAX + 1];
     unsigned answers;
     char file_name[SL_ALIAS_MAX + 32];
 };
 
-struct sl_setup_keeper_row {
-    char name[SL_ALIAS_MAX + 1], place[1025], labels[257];
-    const char *language, *next;
+struct sl_checklist_keeper_row {
+    char name[SL_ALIAS_MAX + 1], address[1025], labels[257];
+    const char *language, *next_step;
     bool remote;
 };
 
-struct sl_setup_report {
+struct sl_checklist_report {
     char production[SL_ALIAS_MAX + 1], previous[SL_ALIAS_MAX + 1];
     const char *situation, *stage;
     unsigned need, quorum, trustees, unconfirmed, accepted, restarts;
-    bool need_chosen, quorum_chosen, journal, copy, phrase;
+    bool need_chosen, quorum_chosen, journal_reachable, home_copied, phrase_saved;
     const char *create_missing[5], *kit_missing[3]; /* each ends with NULL */
     char administrator_code[SL_WORDS_TEXT];
-    unsigned locker_count, person_count, keeper_count, raid_count, taken_count;
-    char lockers[SL_SETUP_LOCKERS_MAX][SL_ALIAS_MAX + 1];
-    struct sl_setup_person_row people[SL_SETUP_PEOPLE_MAX];
-    struct sl_setup_keeper_row keepers[SL_KEEPERS_MAX];
+    unsigned locker_count, person_count, keeper_count, raid_count, imported_count;
+    char lockers[SL_CHECKLIST_LOCKERS_MAX][SL_ALIAS_MAX + 1];
+    struct sl_checklist_person_row people[SL_CHECKLIST_PEOPLE_MAX];
+    struct sl_checklist_keeper_row keepers[SL_KEEPERS_MAX];
     unsigned keepers_in_use; /* not marked as lost */
     uint32_t disks;          /* bit i: keeper i is not a server */
     struct sl_status_raid raids[SL_RAIDS_MAX];
     struct {
         const char *kind;
         char name[SL_ALIAS_MAX + 1];
-        bool again;
-    } taken[SL_SETUP_TAKEN_MAX];
+        bool already_known;
+    } imported[SL_CHECKLIST_IMPORTED_MAX];
     char message[3072];
     /* With the reason codes "whose-file" and "second-key": what the question is about. */
     const char *file_kind;
     char contact_name[65], name[SL_ALIAS_MAX + 1];
 };
-void sl_setup_report_free(struct sl_setup_report *r);
-SL_OWNED(setup_report)
+void sl_checklist_report_free(struct sl_checklist_report *report);
+SL_OWNED(checklist_report)
 
 /* Takes one step, and describes the checklist after it. The caller frees *ret, also after a
  * failure; it then has only what `take` found. */
-sl_rc sl_setup_run(struct sl *sl, const struct sl_setup_job *job, struct sl_setup_report **ret,
-                   struct sl_err *err);
+sl_rc sl_checklist_run(struct sl *sl, const struct sl_checklist_job *job,
+                       struct sl_checklist_report **ret, struct sl_err *err);

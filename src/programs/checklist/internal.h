@@ -10,122 +10,138 @@
 #include "context/production.h"
 #include "members/identity.h"
 
-struct sl_setup {
+struct sl_checklist_cmd {
     struct sl *sl;
-    const struct sl_setup_job *job;
-    struct sl_setup_report *report;
+    const struct sl_checklist_job *job;
+    struct sl_checklist_report *report;
     struct sl_home_at at; /* the job's, with the list's production */
     struct sl_home *home;
-    struct sl_person_here me;
+    struct sl_identity me;
     struct sl_fd lock;
-    struct sl_list *list;
-    uint8_t saved[SL_SHA256_BYTES]; /* authentication tag of the list on disk */
-    struct sl_vault_open open;      /* once the production exists */
-    struct sl_journal *journal;     /* NULL: not loaded, or no keeper answered */
+    struct sl_checklist *list;
+    uint8_t saved_tag[SL_SHA256_BYTES]; /* authentication tag of the list on disk */
+    struct sl_production prod;          /* once the production exists */
+    struct sl_journal *journal;         /* NULL: not loaded, or no keeper answered */
 };
 
-typedef sl_rc sl_setup_step(struct sl_setup *s, struct sl_err *err);
+typedef sl_rc sl_checklist_step(struct sl_checklist_cmd *cmd, struct sl_err *err);
 
 /* ---- storage.c ---- */
 
-sl_setup_step sl_setup_load;
+sl_checklist_step sl_checklist_load;
 /* Stores the list, and then makes the hold and the home's other files agree with it. */
-sl_setup_step sl_setup_save;
-sl_setup_step sl_setup_delete;
-struct sl_setup_file {
-    char contact[SL_FOLDER_TEXT + 8];    /* exists only in memory */
-    char invitation[SL_FOLDER_TEXT + 8]; /* in the home's setup folder */
-    char path[SL_PATH_MAX + 64];         /* of the invitation */
+sl_checklist_step sl_checklist_save;
+sl_checklist_step sl_checklist_delete;
+struct sl_checklist_file_names {
+    char contact[SL_ID_TEXT + 8];    /* exists only in memory */
+    char invitation[SL_ID_TEXT + 8]; /* in the home's setup folder */
+    char path[SL_PATH_MAX + 64];     /* of the invitation */
 };
-struct sl_setup_file sl_setup_file_of(const struct sl_setup *s, const struct sl_list_person *p);
+struct sl_checklist_file_names sl_checklist_file_names_of(const struct sl_checklist_cmd *cmd,
+                                                          const struct sl_checklist_person *person);
 
 /* ---- rows.c ---- */
 
-sl_setup_step sl_setup_start, sl_setup_set, sl_setup_add_person, sl_setup_remove;
-struct sl_list_person *sl_list_person(struct sl_list *l, const char *name); /* or NULL */
-struct sl_list_keeper *sl_list_keeper(struct sl_list *l, const char *name); /* or NULL */
-struct sl_list_person *sl_list_owner(struct sl_list *l, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
-sl_rc sl_setup_no_such_row(const char *name, struct sl_err *err);
-bool sl_setup_names_alike(const char *a, const char *b);
+sl_checklist_step sl_checklist_start, sl_checklist_change_settings, sl_checklist_add_person,
+    sl_checklist_remove_row;
+/* or NULL */
+struct sl_checklist_person *sl_checklist_find_person(struct sl_checklist *list, const char *name);
+/* or NULL */
+struct sl_checklist_keeper *sl_checklist_find_keeper(struct sl_checklist *list, const char *name);
+struct sl_checklist_person *sl_checklist_find_key_owner(struct sl_checklist *list,
+                                                        const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
+sl_rc sl_checklist_fail_no_row(const char *name, struct sl_err *err);
+bool sl_checklist_names_alike(const char *a, const char *b);
 /* Writes "name-2", with the name shortened if necessary. */
-void sl_setup_numbered_name(const char *name, unsigned number, char ret[SL_ALIAS_MAX + 1]);
-sl_rc sl_setup_check_new_name(struct sl_list *l, const char *name, struct sl_err *err);
-sl_rc sl_setup_read_language(const char *given, enum sl_list_language *ret, struct sl_err *err);
-sl_rc sl_setup_check_not_created(const struct sl_list *l, struct sl_err *err);
+void sl_checklist_numbered_name(const char *name, unsigned number, char ret[SL_ALIAS_MAX + 1]);
+sl_rc sl_checklist_check_new_name(struct sl_checklist *list, const char *name, struct sl_err *err);
+sl_rc sl_checklist_parse_language(const char *given, enum sl_checklist_language *ret,
+                                  struct sl_err *err);
+sl_rc sl_checklist_check_not_created(const struct sl_checklist *list, struct sl_err *err);
 
 /* ---- keepers.c ---- */
 
-#define SL_SETUP_SPEC_BYTES (SL_ALIAS_MAX + SL_KEEPER_URL_MAX + 2 * SL_KEEPER_LABELS_MAX + 8u)
-sl_setup_step sl_setup_add_keeper;
-sl_rc sl_setup_take_keeper(struct sl_setup *s, struct sl_view invitation, struct sl_err *err);
+#define SL_CHECKLIST_SPEC_BYTES (SL_ALIAS_MAX + SL_KEEPER_URL_MAX + 2 * SL_KEEPER_LABELS_MAX + 8u)
+sl_checklist_step sl_checklist_add_keeper;
+sl_rc sl_checklist_import_keeper(struct sl_checklist_cmd *cmd, struct sl_view invitation,
+                                 struct sl_err *err);
 /* Fills in the report's raids, and k. */
-sl_setup_step sl_setup_assess_raids;
+sl_checklist_step sl_checklist_assess_raids;
 
 /* ---- create.c ---- */
 
-sl_setup_step sl_setup_create;
-/* Opens the list's production if it exists, also after an interrupted sl_setup_create(). */
-sl_setup_step sl_setup_open_production;
+sl_checklist_step sl_checklist_create_production;
+/* Opens the list's production if it exists, also after an interrupted
+ * sl_checklist_create_production(). */
+sl_checklist_step sl_checklist_open_production;
 /* Appends a person's contact file as text. */
-sl_rc sl_setup_contact_text(const struct sl_list_person *p, struct sl_buf *ret, struct sl_err *err);
+sl_rc sl_checklist_encode_contact(const struct sl_checklist_person *person, struct sl_buf *ret,
+                                  struct sl_err *err);
 
 /* ---- journal.c ---- */
 
 /* Notes acceptances, kits and revocations. It is no failure if no keeper answers. */
-sl_setup_step sl_setup_read_journal;
+sl_checklist_step sl_checklist_read_journal;
 /* Invites the editors whose contact files are here. Without trustees, grants them the lockers once
  * they are confirmed. */
-sl_setup_step sl_setup_admit_editors;
-sl_rc sl_setup_revoke_editor(struct sl_setup *s, struct sl_list_person *p, struct sl_err *err);
+sl_checklist_step sl_checklist_admit_editors;
+sl_rc sl_checklist_revoke_editor(struct sl_checklist_cmd *cmd, struct sl_checklist_person *person,
+                                 struct sl_err *err);
 
 /* ---- calls.c ---- */
 
-sl_setup_step sl_setup_confirm, sl_setup_differ, sl_setup_restart;
-sl_rc sl_setup_check_not_compromised(const struct sl_list *l, struct sl_err *err);
+sl_checklist_step sl_checklist_confirm_code, sl_checklist_note_code_mismatch, sl_checklist_restart;
+sl_rc sl_checklist_check_not_compromised(const struct sl_checklist *list, struct sl_err *err);
 
 /* ---- take.c, take_contact.c, take_answers.c ---- */
 
-sl_setup_step sl_setup_take;
-void sl_setup_note_taken(struct sl_setup *s, const char *kind, const char *name, bool again);
-sl_rc sl_setup_whose_file(struct sl_setup *s, const char *kind, struct sl_err *err);
-sl_rc sl_setup_damaged(struct sl_err *err);
-sl_rc sl_setup_foreign(struct sl_err *err);
-/* `alone`: the file has no other contact file. */
-sl_rc sl_setup_take_contact(struct sl_setup *s, struct sl_view bytes, bool alone,
-                            struct sl_err *err);
-sl_rc sl_setup_take_request(struct sl_setup *s, struct sl_view bytes, struct sl_err *err);
-sl_rc sl_setup_take_answers(struct sl_setup *s, const struct sl_buf *texts, size_t count,
-                            struct sl_err *err);
+sl_checklist_step sl_checklist_import_file;
+void sl_checklist_note_imported(struct sl_checklist_cmd *cmd, const char *kind, const char *name,
+                                bool already_known);
+sl_rc sl_checklist_fail_unknown_sender(struct sl_checklist_cmd *cmd, const char *kind,
+                                       struct sl_err *err);
+sl_rc sl_checklist_fail_damaged_file(struct sl_err *err);
+sl_rc sl_checklist_fail_foreign_file(struct sl_err *err);
+/* `is_only`: the file has no other contact file. */
+sl_rc sl_checklist_import_contact(struct sl_checklist_cmd *cmd, struct sl_view bytes, bool is_only,
+                                  struct sl_err *err);
+sl_rc sl_checklist_import_request(struct sl_checklist_cmd *cmd, struct sl_view bytes,
+                                  struct sl_err *err);
+sl_rc sl_checklist_import_answers(struct sl_checklist_cmd *cmd, const struct sl_buf *texts,
+                                  size_t count, struct sl_err *err);
 /* A request has become ready for the trustees, so each of them is to be asked. */
-void sl_list_ask_trustees_again(struct sl_list *l);
+void sl_checklist_ask_trustees_again(struct sl_checklist *list);
 
 /* ---- next_step.c ---- */
 
-struct sl_list_tally { /* of the trustees */
-    unsigned all, quorum, confirmed, accepted, answered;
-    unsigned proved; /* confirmed and accepted */
+struct sl_checklist_tally { /* of the trustees */
+    unsigned total, quorum, confirmed, accepted, answered;
+    unsigned verified; /* confirmed and accepted */
 };
-struct sl_list_tally sl_list_tally(const struct sl_list *l);
+struct sl_checklist_tally sl_checklist_count_trustees(const struct sl_checklist *list);
 /* Returns whether enough calls were made to encrypt to this production. */
-bool sl_list_calls_suffice(const struct sl_list *l);
+bool sl_checklist_enough_confirmed(const struct sl_checklist *list);
 /* Returns whether this is an editor whose request goes to the trustees. */
-bool sl_setup_request_is_ready(const struct sl_setup *s, const struct sl_list_person *p);
-bool sl_setup_any_request_is_ready(const struct sl_setup *s);
-const char *sl_setup_next_for(const struct sl_setup *s, const struct sl_list_person *p);
-const char *sl_setup_next_for_keeper(const struct sl_list_keeper *k);
-enum sl_setup_parcel {
-    SL_PARCEL_NONE,
-    SL_PARCEL_TRUSTEE_PAGE,
-    SL_PARCEL_APP,
-    SL_PARCEL_INVITATION,
-    SL_PARCEL_REQUEST,
-    SL_PARCEL_ANSWERS,
-    SL_PARCEL_KIT,
+bool sl_checklist_request_is_ready(const struct sl_checklist_cmd *cmd,
+                                   const struct sl_checklist_person *person);
+bool sl_checklist_any_request_is_ready(const struct sl_checklist_cmd *cmd);
+const char *sl_checklist_person_next_step(const struct sl_checklist_cmd *cmd,
+                                          const struct sl_checklist_person *person);
+const char *sl_checklist_keeper_next_step(const struct sl_checklist_keeper *k);
+enum sl_outgoing_file {
+    SL_OUTGOING_NONE,
+    SL_OUTGOING_TRUSTEE_PAGE,
+    SL_OUTGOING_APP,
+    SL_OUTGOING_INVITATION,
+    SL_OUTGOING_REQUEST,
+    SL_OUTGOING_ANSWERS,
+    SL_OUTGOING_KIT,
 };
 /* Returns the file that this person is to be sent, or was sent last. */
-enum sl_setup_parcel sl_setup_parcel_for(const struct sl_setup *s, const struct sl_list_person *p);
+enum sl_outgoing_file sl_checklist_file_to_send(const struct sl_checklist_cmd *cmd,
+                                                const struct sl_checklist_person *person);
 
 /* ---- send.c, report.c ---- */
 
-sl_setup_step sl_setup_message, sl_setup_sent;
-sl_setup_step sl_setup_describe;
+sl_checklist_step sl_checklist_compose_message, sl_checklist_mark_sent;
+sl_checklist_step sl_checklist_fill_report;

@@ -16,172 +16,186 @@
 /* ---- reading ---- */
 
 /* "sara", or "sara-2" after the first kit was revoked. */
-static bool is_kit_of(struct sl_list *l, const struct sl_namesake *kit, const char *name)
+static bool is_kit_of_person(struct sl_checklist *list, const struct sl_journal_author *kit,
+                             const char *name)
 {
     const size_t len = strlen(name);
 
     if (kit->role != SL_ROLE_CAPTURE || kit->revoked || strncmp(kit->alias, name, len) != 0)
         return false;
     return kit->alias[len] == '\0' ||
-           (kit->alias[len] == '-' && sl_list_person(l, kit->alias) == NULL &&
+           (kit->alias[len] == '-' && sl_checklist_find_person(list, kit->alias) == NULL &&
             sl_view_number(sl_view_of(kit->alias + len + 1)) != UINT64_MAX);
 }
 
-static sl_rc note_kits(struct sl_setup *s, struct sl_err *err)
+static sl_rc update_kit_progress(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
-    struct sl_namesake *all = NULL;
+    struct sl_journal_author *all = NULL;
     size_t count = 0;
 
-    SL_TRY(sl_journal_everybody(s->journal, &all, &count, err));
-    for (size_t i = 0; i < s->list->person_count; i++) {
-        struct sl_list_person *p = &s->list->people[i];
-        if (p->role != SL_LIST_CREW)
+    SL_TRY(sl_journal_list_authors(cmd->journal, &all, &count, err));
+    for (size_t i = 0; i < cmd->list->person_count; i++) {
+        struct sl_checklist_person *person = &cmd->list->people[i];
+        if (person->role != SL_CHECKLIST_THREADS)
             continue;
-        p->progress.equipped = false;
+        person->progress.equipped = false;
         for (size_t k = 0; k < count; k++)
-            p->progress.equipped |= is_kit_of(s->list, &all[k], p->name);
-        p->progress.sent &= p->progress.equipped;
+            person->progress.equipped |= is_kit_of_person(cmd->list, &all[k], person->name);
+        person->progress.sent &= person->progress.equipped;
     }
     free(all);
     return SL_OK;
 }
 
-sl_rc sl_setup_read_journal(struct sl_setup *s, struct sl_err *err)
+sl_rc sl_checklist_read_journal(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
-    struct sl_list *l = s->list;
-    struct sl_acceptances have = { 0 };
-    struct sl_err why = { 0 };
+    struct sl_checklist *list = cmd->list;
+    struct sl_acceptances acceptances = { 0 };
+    struct sl_err cause = { 0 };
 
-    sl_journal_free(SL_TAKE(s->journal));
-    if (!l->created || l->compromised)
+    sl_journal_free(SL_TAKE(cmd->journal));
+    if (!list->created || list->compromised)
         return SL_OK;
-    sl_rc rc =
-        sl_vault_journal_within(s->sl, &s->open, false, SL_PATIENCE_GLANCE, &s->journal, &why);
-    if (rc == SL_OK && s->open.vault->quorum_bytes > 0)
-        rc = sl_vault_acceptances(s->open.vault, s->journal, &have, &why);
-    l->unreachable = rc != SL_OK;
-    if (l->unreachable) {
-        sl_journal_free(SL_TAKE(s->journal));
-        sl_tell(s->sl, SL_SAY_WARNING, "%s", why.text);
-        return sl_go_on(s->sl, err);
+    sl_rc rc = sl_production_load_journal_within(cmd->sl, &cmd->prod, false, SL_TIMEOUT_SKIP_SLOW,
+                                                 &cmd->journal, &cause);
+    if (rc == SL_OK && cmd->prod.vault->quorum_bytes > 0)
+        rc = sl_quorum_collect_acceptances(cmd->prod.vault, cmd->journal, &acceptances, &cause);
+    list->unreachable = rc != SL_OK;
+    if (list->unreachable) {
+        sl_journal_free(SL_TAKE(cmd->journal));
+        sl_log(cmd->sl, SL_SAY_WARNING, "%s", cause.text);
+        return sl_check_cancelled(cmd->sl, err);
     }
-    for (size_t i = 0; i < l->person_count; i++) {
-        struct sl_list_person *p = &l->people[i];
-        if (!p->has_contact)
+    for (size_t i = 0; i < list->person_count; i++) {
+        struct sl_checklist_person *person = &list->people[i];
+        if (!person->has_contact)
             continue;
-        const unsigned number = sl_quorum_number(&have.quorum, p->contact.sign);
-        p->progress.accepted |= number > 0 && (have.accepted >> number & 1) != 0;
-        p->progress.revoked |= p->role == SL_LIST_TRUSTEE
-                                   ? number == 0 /* replaced by a motion */
-                                   : sl_journal_revoked(s->journal, p->contact.sign);
+        const unsigned number =
+            sl_quorum_trustee_number(&acceptances.quorum, person->contact.sign_key);
+        person->progress.accepted |= number > 0 && (acceptances.accepted >> number & 1) != 0;
+        person->progress.revoked |=
+            person->role == SL_CHECKLIST_TRUSTEE
+                ? number == 0 /* replaced by a motion */
+                : sl_journal_is_key_revoked(cmd->journal, person->contact.sign_key);
     }
-    return note_kits(s, err);
+    return update_kit_progress(cmd, err);
 }
 
 /* ---- editors ---- */
 
-static sl_rc need_journal(const struct sl_setup *s, const struct sl_list_person *p,
-                          struct sl_err *err)
+static sl_rc require_journal(const struct sl_checklist_cmd *cmd,
+                             const struct sl_checklist_person *person, struct sl_err *err)
 {
-    if (s->journal != NULL)
+    if (cmd->journal != NULL)
         return SL_OK;
     return SL_FAIL_AS("no-keeper", err, SL_E_RETRY,
                       _("the access of '%s' cannot be changed: no keeper is reachable\n"
                         "  connect a keeper, and try again"),
-                      p->name);
+                      person->name);
 }
 
 /* A name stays with its first key, so an editor's second key becomes "ed-2". */
-static void journal_name(const struct sl_journal *j, const struct sl_list_person *p,
-                         char ret[SL_ALIAS_MAX + 1])
+static void choose_journal_alias(const struct sl_journal *j,
+                                 const struct sl_checklist_person *person,
+                                 char ret[SL_ALIAS_MAX + 1])
 {
-    if (sl_journal_role_of(j, p->contact.sign, ret) == SL_ROLE_MEMBER)
+    if (sl_journal_role_of(j, person->contact.sign_key, ret) == SL_ROLE_MEMBER)
         return;
-    memcpy(ret, p->name, sizeof p->name);
-    for (unsigned n = 2; sl_journal_alias_taken(j, ret, SL_ROLE_MEMBER); n++)
-        sl_setup_numbered_name(p->name, n, ret);
+    memcpy(ret, person->name, sizeof person->name);
+    for (unsigned n = 2; sl_journal_is_alias_taken(j, ret, SL_ROLE_MEMBER); n++)
+        sl_checklist_numbered_name(person->name, n, ret);
 }
 
-static sl_rc invite(struct sl_setup *s, struct sl_list_person *p, const char *contact,
-                    struct sl_err *err)
+static sl_rc invite_editor(struct sl_checklist_cmd *cmd, struct sl_checklist_person *person,
+                           const char *contact, struct sl_err *err)
 {
-    const struct sl_setup_file file = sl_setup_file_of(s, p);
-    const struct sl_invite job = { .at = s->at, .card = contact, .out = file.path };
+    const struct sl_checklist_file_names file = sl_checklist_file_names_of(cmd, person);
+    const struct sl_invite job = { .at = cmd->at, .card = contact, .out = file.path };
     struct sl_invited made;
 
-    SL_TRY(sl_invite_person(s->sl, &job, &made, err));
-    memcpy(p->progress.invitation_code, made.words, sizeof made.words);
+    SL_TRY(sl_invite_person(cmd->sl, &job, &made, err));
+    memcpy(person->progress.invitation_code, made.words, sizeof made.words);
     return SL_OK;
 }
 
 /* Other lockers may hold interviews or testimony, so each needs a decision of its own. */
-static sl_rc grant_footage(struct sl_setup *s, struct sl_list_person *p, const char *contact,
-                           struct sl_err *err)
+static sl_rc grant_footage_lockers(struct sl_checklist_cmd *cmd, struct sl_checklist_person *person,
+                                   const char *contact, struct sl_err *err)
 {
-    for (size_t i = 0; i < s->list->locker_count; i++) {
-        const struct sl_grant job = { .at = s->at, .locker = s->list->lockers[i], .card = contact };
+    for (size_t i = 0; i < cmd->list->locker_count; i++) {
+        const struct sl_grant job = { .at = cmd->at,
+                                      .locker = cmd->list->lockers[i],
+                                      .card = contact };
         struct sl_granted granted;
         if (strcmp(job.locker, "camera") == 0 || strcmp(job.locker, "sound") == 0)
-            SL_TRY(sl_grant_locker(s->sl, &job, &granted, err));
+            SL_TRY(sl_grant_locker(cmd->sl, &job, &granted, err));
         else
-            sl_tell(s->sl, SL_SAY_WARNING,
-                    _("locker '%s' was not granted to '%s'; to grant it, use: safelight locker "
-                      "grant"),
-                    job.locker, p->name);
+            sl_log(cmd->sl, SL_SAY_WARNING,
+                   _("locker '%s' was not granted to '%s'; to grant it, use: safelight locker "
+                     "grant"),
+                   job.locker, person->name);
     }
-    p->progress.equipped = true;
+    person->progress.equipped = true;
     return SL_OK;
 }
 
-static sl_rc admit(struct sl_setup *s, struct sl_list_person *p, struct sl_err *err)
+static sl_rc invite_or_grant_editor(struct sl_checklist_cmd *cmd,
+                                    struct sl_checklist_person *person, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_POST_TEXT_MAX);
-    const struct sl_setup_file file = sl_setup_file_of(s, p);
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ARMOR_TEXT_MAX);
+    const struct sl_checklist_file_names file = sl_checklist_file_names_of(cmd, person);
     char name[SL_ALIAS_MAX + 1], contact[sizeof name + sizeof file.contact];
 
-    SL_TRY(need_journal(s, p, err));
-    SL_TRY(sl_setup_contact_text(p, &text, err));
-    journal_name(s->journal, p, name);
+    SL_TRY(require_journal(cmd, person, err));
+    SL_TRY(sl_checklist_encode_contact(person, &text, err));
+    choose_journal_alias(cmd->journal, person, name);
     (void)snprintf(contact, sizeof contact, "%s=%s", name, file.contact);
     const struct sl_memory_file files[] = { { .path = file.contact, .bytes = sl_buf_view(&text) },
                                             { 0 } };
-    __attribute__((unused)) SL_AUTO_CLEAR(memory_files) lent = sl_memory_files_lend(s->sl, files);
-    SL_TRY(p->progress.confirmed ? grant_footage(s, p, contact, err) : invite(s, p, contact, err));
-    return sl_setup_save(s, err);
+    __attribute__((unused)) SL_AUTO_CLEAR(memory_files) lent =
+        sl_memory_files_register(cmd->sl, files);
+    SL_TRY(person->progress.confirmed ? grant_footage_lockers(cmd, person, contact, err)
+                                      : invite_editor(cmd, person, contact, err));
+    return sl_checklist_save(cmd, err);
 }
 
-sl_rc sl_setup_admit_editors(struct sl_setup *s, struct sl_err *err)
+sl_rc sl_checklist_admit_editors(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
-    struct sl_list *l = s->list;
+    struct sl_checklist *list = cmd->list;
 
-    for (size_t i = 0; l->created && !l->compromised && i < l->person_count; i++) {
-        struct sl_list_person *p = &l->people[i];
-        const struct sl_list_progress *g = &p->progress;
-        const bool due = g->invitation_code[0] == '\0' ||
-                         (l->situation == SL_SITUATION_ALONE && g->confirmed && !g->equipped);
-        if (p->role == SL_LIST_EDITOR && p->has_contact && !g->revoked && due)
-            SL_TRY(admit(s, p, err));
+    for (size_t i = 0; list->created && !list->compromised && i < list->person_count; i++) {
+        struct sl_checklist_person *person = &list->people[i];
+        const struct sl_checklist_progress *progress = &person->progress;
+        const bool needs_action =
+            progress->invitation_code[0] == '\0' ||
+            (list->situation == SL_SITUATION_ALONE && progress->confirmed && !progress->equipped);
+        if (person->role == SL_CHECKLIST_EDITOR && person->has_contact && !progress->revoked &&
+            needs_action)
+            SL_TRY(invite_or_grant_editor(cmd, person, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_setup_revoke_editor(struct sl_setup *s, struct sl_list_person *p, struct sl_err *err)
+sl_rc sl_checklist_revoke_editor(struct sl_checklist_cmd *cmd, struct sl_checklist_person *person,
+                                 struct sl_err *err)
 {
-    char key[SL_HEX_TEXT(SL_SIGN_PUBLIC_BYTES) + 1] = "", name[SL_ALIAS_MAX + 1];
+    char key[SL_HEX_LEN(SL_SIGN_PUBLIC_BYTES) + 1] = "", name[SL_ALIAS_MAX + 1];
     struct sl_member_revoked revoked;
 
-    if (!s->list->created || s->list->compromised || !p->has_contact)
+    if (!cmd->list->created || cmd->list->compromised || !person->has_contact)
         return SL_OK;
-    SL_TRY(sl_setup_read_journal(s, err));
-    SL_TRY(need_journal(s, p, err));
-    if (p->progress.revoked || sl_journal_role_of(s->journal, p->contact.sign, name) == 0)
+    SL_TRY(sl_checklist_read_journal(cmd, err));
+    SL_TRY(require_journal(cmd, person, err));
+    if (person->progress.revoked ||
+        sl_journal_role_of(cmd->journal, person->contact.sign_key, name) == 0)
         return SL_OK;
-    sl_hex_write((struct sl_view){ p->contact.sign, sizeof p->contact.sign }, key);
-    SL_TRY(sl_member_revoke(s->sl, &s->at, key, false, &revoked, err));
-    if (revoked.locker_count > 0 || p->progress.request_bytes > 0)
-        sl_tell(s->sl, SL_SAY_WARNING,
-                _("the key of '%s' is revoked, but can still read what it has unlocked\n"
-                  "  if somebody else may have it, see: safelight help seized"),
-                name);
+    sl_hex_encode((struct sl_view){ person->contact.sign_key, sizeof person->contact.sign_key },
+                  key);
+    SL_TRY(sl_member_revoke(cmd->sl, &cmd->at, key, false, &revoked, err));
+    if (revoked.locker_count > 0 || person->progress.request_bytes > 0)
+        sl_log(cmd->sl, SL_SAY_WARNING,
+               _("the key of '%s' is revoked, but can still read what it has unlocked\n"
+                 "  if somebody else may have it, see: safelight help seized"),
+               name);
     return SL_OK;
 }

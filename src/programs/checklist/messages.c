@@ -7,22 +7,22 @@
 #include "checklist/messages.h"
 
 /* clang-format off */
-static const char *const TEXTS[][SL_LIST_LANGUAGES] = {
+static const char *const TEXTS[][SL_CHECKLIST_LANGUAGES] = {
     [SL_MESSAGE_ASK_TRUSTEE] = {
-        [SL_LIST_EN] =
+        [SL_CHECKLIST_EN] =
             "Will you be one of my trustees? Save the attached page, and open it in a browser "
             "on a computer. Click “First time: make my contact file”, and send me the contact "
             "file. Keep the key file and the passphrase to yourself. We will need one short "
             "call later.",
-        [SL_LIST_FA] =
+        [SL_CHECKLIST_FA] =
             "امانت‌دار من می‌شوید؟ صفحهٔ پیوست را ذخیره کنید و روی کامپیوتر در مرورگر باز "
             "کنید. «بار اول: ساختن فایل تماس من» را بزنید و فایل تماس را برایم بفرستید. فایل "
             "کلید و گذرواژه را به هیچ‌کس ندهید. بعداً یک تماس کوتاه لازم داریم.",
-        [SL_LIST_AR] =
+        [SL_CHECKLIST_AR] =
             "هل تقبل أن تكون من أمنائي؟ احفظ الصفحة المرفقة وافتحها في متصفح على حاسوب. اضغط "
             "«أول مرة: إنشاء ملف جهة الاتصال الخاص بي» وأرسل إليّ ملف جهة الاتصال. لا تعط "
             "أحدًا ملف المفتاح ولا عبارة المرور. سنحتاج لاحقًا إلى مكالمة قصيرة واحدة.",
-        [SL_LIST_FR] =
+        [SL_CHECKLIST_FR] =
             "Acceptez-vous d'être l'une de mes personnes de confiance ? Enregistrez la page "
             "jointe et ouvrez-la dans un navigateur, sur un ordinateur. Cliquez sur « La "
             "première fois : créer mon fichier de contact » et envoyez-moi le fichier de "
@@ -30,186 +30,186 @@ static const char *const TEXTS[][SL_LIST_LANGUAGES] = {
             "bref appel plus tard.",
     },
     [SL_MESSAGE_ASK_EDITOR] = {
-        [SL_LIST_EN] =
+        [SL_CHECKLIST_EN] =
             "To give you access, I need your contact file. Have a USB stick ready. Open "
             "the attached page in Chrome or Edge. Under “Be a member or a "
             "trustee”, click “First time: make my contact file”, and send me that file. We "
             "will need one short call later.",
-        [SL_LIST_FA] =
+        [SL_CHECKLIST_FA] =
             "برای دادن دسترسی، فایل تماس شما را لازم دارم. یک فلش آماده کنید. "
             "صفحهٔ پیوست را در Chrome یا Edge باز کنید. در «عضو یا امانت‌دار باشید»، «بار "
             "اول: ساختن فایل تماس من» را بزنید و آن فایل را برایم بفرستید. بعداً یک تماس "
             "کوتاه لازم داریم.",
-        [SL_LIST_AR] =
+        [SL_CHECKLIST_AR] =
             "لأمنحك الوصول أحتاج إلى ملف جهة الاتصال الخاص بك. جهّز ذاكرة USB. افتح "
             "الصفحة المرفقة في Chrome أو Edge. في «كن عضوًا أو أمينًا» اضغط "
             "«أول مرة: إنشاء ملف جهة الاتصال الخاص بي» وأرسل إليّ ذلك الملف. سنحتاج لاحقًا "
             "إلى مكالمة قصيرة واحدة.",
-        [SL_LIST_FR] =
+        [SL_CHECKLIST_FR] =
             "Pour vous donner accès, il me faut votre fichier de contact. Préparez une clé "
             "USB. Ouvrez la page jointe dans Chrome ou Edge. Sous « Être membre "
             "ou personne de confiance », cliquez sur « La première fois : créer mon fichier "
             "de contact » et envoyez-moi ce fichier. Il faudra un bref appel plus tard.",
     },
     [SL_MESSAGE_ASK_KEEPER] = {
-        [SL_LIST_EN] =
+        [SL_CHECKLIST_EN] =
             "Could you store encrypted data for me on your Safelight server? You will not be "
             "able to read it. Please make a new invitation with `safelight keep invite`. It "
             "contains passwords, so send it only through an encrypted messenger.",
-        [SL_LIST_FA] =
+        [SL_CHECKLIST_FA] =
             "می‌توانید داده‌های رمزگذاری‌شدهٔ مرا روی سرور Safelight خود نگه دارید؟ شما "
             "نمی‌توانید آن‌ها را بخوانید. لطفاً با `safelight keep invite` یک دعوت‌نامهٔ تازه "
             "بسازید. رمز ورود در آن هست، پس فقط با پیام‌رسان رمزگذاری‌شده بفرستید.",
-        [SL_LIST_AR] =
+        [SL_CHECKLIST_AR] =
             "هل يمكنك حفظ بيانات مشفّرة لي على خادم Safelight عندك؟ لن تستطيع قراءتها. أنشئ "
             "من فضلك دعوة جديدة بالأمر `safelight keep invite`. فيها كلمات مرور، فلا ترسلها "
             "إلا عبر تطبيق مراسلة مشفّر.",
-        [SL_LIST_FR] =
+        [SL_CHECKLIST_FR] =
             "Pouvez-vous stocker pour moi des données chiffrées sur votre serveur Safelight ? "
             "Vous ne pourrez pas les lire. Créez une nouvelle invitation avec `safelight keep "
             "invite`. Elle contient des mots de passe : envoyez-la seulement par une "
             "messagerie chiffrée.",
     },
     [SL_MESSAGE_NEW_KEY] = {
-        [SL_LIST_EN] =
+        [SL_CHECKLIST_EN] =
             "I cannot use your earlier key. Please make a new one, and send the new contact "
             "file by another route than last time.",
-        [SL_LIST_FA] =
+        [SL_CHECKLIST_FA] =
             "کلید قبلی شما را نمی‌توانم به کار ببرم. لطفاً کلید تازه‌ای بسازید و فایل تماس "
             "تازه را از راهی غیر از دفعهٔ قبل بفرستید.",
-        [SL_LIST_AR] =
+        [SL_CHECKLIST_AR] =
             "لا أستطيع استعمال مفتاحك السابق. أنشئ مفتاحًا جديدًا من فضلك، وأرسل ملف جهة "
             "الاتصال الجديد بطريق غير طريق المرة السابقة.",
-        [SL_LIST_FR] =
+        [SL_CHECKLIST_FR] =
             "Je ne peux pas utiliser votre ancienne clé. Créez-en une nouvelle et envoyez le "
             "nouveau fichier de contact par un autre moyen que la dernière fois.",
     },
     [SL_MESSAGE_REPLACES] = {
-        [SL_LIST_EN] =
+        [SL_CHECKLIST_EN] =
             "I had to start again with new keys. Use this file instead of the one that I may "
             "have sent before. Do not delete your older key files.",
-        [SL_LIST_FA] =
+        [SL_CHECKLIST_FA] =
             "مجبور شدم با کلیدهای تازه از نو شروع کنم. اگر قبلاً فایلی فرستاده‌ام، به جای آن "
             "از این فایل استفاده کنید. فایل‌های کلید قبلی خود را پاک نکنید.",
-        [SL_LIST_AR] =
+        [SL_CHECKLIST_AR] =
             "اضطررت إلى البدء من جديد بمفاتيح جديدة. استعمل هذا الملف بدل الذي ربما أرسلته من "
             "قبل. لا تحذف ملفات مفاتيحك السابقة.",
-        [SL_LIST_FR] =
+        [SL_CHECKLIST_FR] =
             "J'ai dû recommencer avec de nouvelles clés. Utilisez ce fichier à la place de "
             "celui que j'ai pu vous envoyer. Ne supprimez pas vos anciens fichiers de clé.",
     },
     [SL_MESSAGE_INVITE_TRUSTEE] = {
-        [SL_LIST_EN] =
+        [SL_CHECKLIST_EN] =
             "Your invitation is attached. Open the same page as before, and click “Accept an "
             "invitation”. When it shows six numbers, call me on the number that you already "
             "have. Afterwards, send me the reply file that the page makes, and delete this "
             "message.",
-        [SL_LIST_FA] =
+        [SL_CHECKLIST_FA] =
             "دعوت‌نامهٔ شما پیوست است. همان صفحهٔ قبلی را باز کنید و «پذیرفتن یک دعوت‌نامه» "
             "را بزنید. وقتی شش عدد نشان داد، با شماره‌ای که از قبل دارید به من زنگ بزنید. بعد "
             "فایل جوابی را که صفحه می‌سازد برایم بفرستید و این پیام را پاک کنید.",
-        [SL_LIST_AR] =
+        [SL_CHECKLIST_AR] =
             "دعوتك مرفقة. افتح الصفحة السابقة نفسها واضغط «قبول دعوة». حين تعرض ستة أعداد، "
             "اتصل بي على الرقم الذي عندك من قبل. بعد ذلك أرسل إليّ ملف الرد الذي تنشئه الصفحة "
             "واحذف هذه الرسالة.",
-        [SL_LIST_FR] =
+        [SL_CHECKLIST_FR] =
             "Votre invitation est jointe. Ouvrez la même page qu'avant et cliquez sur « "
             "Accepter une invitation ». Quand elle affiche six nombres, appelez-moi au numéro "
             "que vous avez déjà. Ensuite, envoyez-moi le fichier de réponse créé par la page "
             "et supprimez ce message.",
     },
     [SL_MESSAGE_WITH_REQUEST] = {
-        [SL_LIST_EN] =
+        [SL_CHECKLIST_EN] =
             "The file also has a first request for access. Stay on the call, and we will "
             "compare its numbers too. You decide for yourself how to answer.",
-        [SL_LIST_FA] =
+        [SL_CHECKLIST_FA] =
             "اولین درخواست دسترسی هم در این فایل هست. تماس را قطع نکنید تا عددهای آن را هم "
             "مقایسه کنیم. جواب را خودتان تصمیم می‌گیرید.",
-        [SL_LIST_AR] =
+        [SL_CHECKLIST_AR] =
             "في الملف أيضًا أول طلب للوصول. ابق على الخط لنقارن أعداده كذلك. أنت وحدك تقرر "
             "الجواب.",
-        [SL_LIST_FR] =
+        [SL_CHECKLIST_FR] =
             "Le fichier contient aussi une première demande d'accès. Restez en ligne : nous "
             "comparerons aussi ses nombres. Vous décidez vous-même de la réponse.",
     },
     [SL_MESSAGE_INVITE_EDITOR] = {
-        [SL_LIST_EN] =
+        [SL_CHECKLIST_EN] =
             "Your invitation is attached. Plug in the USB stick with your key, open "
             "Safelight, and drop the file on it. When it shows six numbers, call me on the "
             "number that you already have.",
-        [SL_LIST_FA] =
+        [SL_CHECKLIST_FA] =
             "دعوت‌نامهٔ شما پیوست است. فلشِ کلیدتان را وصل کنید، Safelight را باز کنید و فایل "
             "را روی آن رها کنید. وقتی شش عدد نشان داد، با شماره‌ای که از قبل دارید به من زنگ "
             "بزنید.",
-        [SL_LIST_AR] =
+        [SL_CHECKLIST_AR] =
             "دعوتك مرفقة. صِل ذاكرة USB التي فيها مفتاحك، وافتح Safelight، وأفلت الملف عليه. "
             "حين يعرض ستة أعداد، اتصل بي على الرقم الذي عندك من قبل.",
-        [SL_LIST_FR] =
+        [SL_CHECKLIST_FR] =
             "Votre invitation est jointe. Branchez la clé USB qui contient votre clé, ouvrez "
             "Safelight et déposez-y le fichier. Quand six nombres s'affichent, appelez-moi au "
             "numéro que vous avez déjà.",
     },
     [SL_MESSAGE_RETURN_REQUEST] = {
-        [SL_LIST_EN] =
+        [SL_CHECKLIST_EN] =
             "Safelight then offers to ask the trustees for access. Send me that request file, "
             "and I will pass it on.",
-        [SL_LIST_FA] =
+        [SL_CHECKLIST_FA] =
             "بعد Safelight پیشنهاد می‌کند از امانت‌دارها دسترسی بخواهید. آن فایل درخواست را "
             "برایم بفرستید تا به آن‌ها برسانم.",
-        [SL_LIST_AR] =
+        [SL_CHECKLIST_AR] =
             "بعد ذلك يعرض Safelight أن تطلب الوصول من الأمناء. أرسل إليّ ملف الطلب وسأوصله "
             "إليهم.",
-        [SL_LIST_FR] =
+        [SL_CHECKLIST_FR] =
             "Safelight propose ensuite de demander l'accès aux personnes de confiance. "
             "Envoyez-moi ce fichier de demande : je le transmettrai.",
     },
     [SL_MESSAGE_REQUEST] = {
-        [SL_LIST_EN] =
+        [SL_CHECKLIST_EN] =
             "A request for access is attached. Open the same page as before, and choose to "
             "answer a request. Before you say yes, compare its six numbers on a call with me "
             "or with the person who asks. Then send me the answer file.",
-        [SL_LIST_FA] =
+        [SL_CHECKLIST_FA] =
             "یک درخواست دسترسی پیوست است. همان صفحهٔ قبلی را باز کنید و جواب دادن به درخواست "
             "را انتخاب کنید. پیش از بله گفتن، شش عدد آن را در تماس با من یا با درخواست‌کننده "
             "مقایسه کنید. بعد فایل جواب را برایم بفرستید.",
-        [SL_LIST_AR] =
+        [SL_CHECKLIST_AR] =
             "مرفق طلب للوصول. افتح الصفحة السابقة نفسها واختر الإجابة عن طلب. قبل أن توافق، "
             "قارن أعداده الستة في مكالمة معي أو مع صاحب الطلب. ثم أرسل إليّ ملف الجواب.",
-        [SL_LIST_FR] =
+        [SL_CHECKLIST_FR] =
             "Une demande d'accès est jointe. Ouvrez la même page qu'avant et choisissez de "
             "répondre à une demande. Avant de dire oui, comparez ses six nombres au téléphone "
             "avec moi ou avec la personne qui demande. Envoyez-moi ensuite le fichier de "
             "réponse.",
     },
     [SL_MESSAGE_ANSWERS] = {
-        [SL_LIST_EN] =
+        [SL_CHECKLIST_EN] =
             "The trustees' answers are attached. Plug in the USB stick with your key, open "
             "Safelight, and drop the file on it. Only you can read the answers, so tell me if "
             "more approvals are needed.",
-        [SL_LIST_FA] =
+        [SL_CHECKLIST_FA] =
             "جواب‌های امانت‌دارها پیوست است. فلشِ کلیدتان را وصل کنید، Safelight را باز کنید "
             "و فایل را روی آن رها کنید. فقط شما می‌توانید جواب‌ها را بخوانید، پس اگر تأیید "
             "بیشتری لازم بود به من بگویید.",
-        [SL_LIST_AR] =
+        [SL_CHECKLIST_AR] =
             "أجوبة الأمناء مرفقة. صِل ذاكرة USB التي فيها مفتاحك، وافتح Safelight، وأفلت "
             "الملف عليه. أنت وحدك تستطيع قراءة الأجوبة، فأخبرني إن لزمت موافقات أخرى.",
-        [SL_LIST_FR] =
+        [SL_CHECKLIST_FR] =
             "Les réponses des personnes de confiance sont jointes. Branchez la clé USB qui "
             "contient votre clé, ouvrez Safelight et déposez-y le fichier. Personne d'autre "
             "ne peut lire ces réponses : dites-moi s'il manque des approbations.",
     },
     [SL_MESSAGE_KIT] = {
-        [SL_LIST_EN] =
+        [SL_CHECKLIST_EN] =
             "This is your kit for backing up cards. Put it on a USB stick, plug that in, and "
             "open Safelight. Call me for the passphrase: I will not send it in writing.",
-        [SL_LIST_FA] =
+        [SL_CHECKLIST_FA] =
             "این کیت شما برای پشتیبان گرفتن از کارت‌هاست. آن را روی یک فلش بگذارید، فلش را "
             "وصل کنید و Safelight را باز کنید. برای گذرواژه به من زنگ بزنید؛ آن را نوشته "
             "نمی‌فرستم.",
-        [SL_LIST_AR] =
+        [SL_CHECKLIST_AR] =
             "هذه عُدّتك لنسخ البطاقات. ضعها على ذاكرة USB وصِلها وافتح Safelight. اتصل بي "
             "لتأخذ عبارة المرور؛ لن أرسلها مكتوبة.",
-        [SL_LIST_FR] =
+        [SL_CHECKLIST_FR] =
             "Voici votre kit pour sauvegarder les cartes. Mettez-le sur une clé USB, "
             "branchez-la et ouvrez Safelight. Appelez-moi pour la phrase de passe : je ne "
             "l'enverrai pas par écrit.",
@@ -217,7 +217,7 @@ static const char *const TEXTS[][SL_LIST_LANGUAGES] = {
 };
 /* clang-format on */
 
-const char *sl_message_text(enum sl_message which, enum sl_list_language language)
+const char *sl_message_text(enum sl_message which, enum sl_checklist_language language)
 {
     return TEXTS[which][language];
 }

@@ -21,4 +21,4 @@ enum sl_message {
     SL_MESSAGE_KIT,
 };
 
-const char *sl_message_text(enum sl_message which, enum sl_list_language language);
+const char *sl_message_text(enum sl_message which, enum sl_checklist_language language);

@@ -4,148 +4,157 @@
  */
 #include "checklist/internal.h"
 
-struct sl_list_tally sl_list_tally(const struct sl_list *l)
+struct sl_checklist_tally sl_checklist_count_trustees(const struct sl_checklist *list)
 {
-    struct sl_list_tally t = { 0 };
+    struct sl_checklist_tally tally = { 0 };
 
-    for (size_t i = 0; i < l->person_count; i++) {
-        const struct sl_list_progress *g = &l->people[i].progress;
-        if (l->people[i].role != SL_LIST_TRUSTEE)
+    for (size_t i = 0; i < list->person_count; i++) {
+        const struct sl_checklist_progress *progress = &list->people[i].progress;
+        if (list->people[i].role != SL_CHECKLIST_TRUSTEE)
             continue;
-        t.all++;
-        t.confirmed += g->confirmed ? 1 : 0;
-        t.accepted += g->accepted ? 1 : 0;
-        t.answered += g->answered ? 1 : 0;
-        t.proved += g->confirmed && g->accepted ? 1 : 0;
+        tally.total++;
+        tally.confirmed += progress->confirmed ? 1 : 0;
+        tally.accepted += progress->accepted ? 1 : 0;
+        tally.answered += progress->answered ? 1 : 0;
+        tally.verified += progress->confirmed && progress->accepted ? 1 : 0;
     }
-    if (l->situation == SL_SITUATION_TRUSTEES)
-        t.quorum = l->quorum > 0 ? l->quorum : t.all < 2 ? 2 : t.all / 2 + 1;
+    if (list->situation == SL_SITUATION_TRUSTEES)
+        tally.quorum = list->quorum > 0 ? list->quorum : tally.total < 2 ? 2 : tally.total / 2 + 1;
     else
-        t.quorum = l->situation == SL_SITUATION_ABROAD ? 1 : 0;
-    return t;
+        tally.quorum = list->situation == SL_SITUATION_ABROAD ? 1 : 0;
+    return tally;
 }
 
 /* Every unconfirmed trustee may be a stranger. Strangers must not have a quorum, and their
  * acceptances must not count. If all are confirmed, `kit` counts the acceptances by itself. */
-bool sl_list_calls_suffice(const struct sl_list *l)
+bool sl_checklist_enough_confirmed(const struct sl_checklist *list)
 {
-    const struct sl_list_tally t = sl_list_tally(l);
+    const struct sl_checklist_tally tally = sl_checklist_count_trustees(list);
 
-    return t.confirmed == t.all || (t.all - t.confirmed < t.quorum && t.proved >= t.quorum);
+    return tally.confirmed == tally.total ||
+           (tally.total - tally.confirmed < tally.quorum && tally.verified >= tally.quorum);
 }
 
 /* The administrator vouches for a forwarded request, so its key must be confirmed first. */
-bool sl_setup_request_is_ready(const struct sl_setup *s, const struct sl_list_person *p)
+bool sl_checklist_request_is_ready(const struct sl_checklist_cmd *cmd,
+                                   const struct sl_checklist_person *person)
 {
-    const struct sl_list_progress *g = &p->progress;
+    const struct sl_checklist_progress *progress = &person->progress;
     struct sl_request r;
 
-    return g->confirmed && !g->revoked && g->request_bytes > 0 &&
-           sl_request_read((struct sl_view){ g->request, g->request_bytes }, &r, NULL) == SL_OK &&
-           sl_request_fresh(&r, sl_people_now(s->sl), NULL) == SL_OK;
+    return progress->confirmed && !progress->revoked && progress->request_bytes > 0 &&
+           sl_request_read((struct sl_view){ progress->request, progress->request_bytes }, &r,
+                           NULL) == SL_OK &&
+           sl_request_check_not_expired(&r, sl_members_unix_time(cmd->sl), NULL) == SL_OK;
 }
 
-struct editors {
+struct editor_summary {
     bool ready;    /* a request can go to the trustees */
     bool waiting;  /* and its editor has not been sent the answers */
     bool expected; /* an editor has yet to ask */
 };
 
-static struct editors editors_of(const struct sl_setup *s)
+static struct editor_summary summarise_editors(const struct sl_checklist_cmd *cmd)
 {
-    struct editors e = { 0 };
+    struct editor_summary summary = { 0 };
 
-    for (size_t i = 0; i < s->list->person_count; i++) {
-        const struct sl_list_person *p = &s->list->people[i];
-        if (p->role != SL_LIST_EDITOR || p->progress.revoked)
+    for (size_t i = 0; i < cmd->list->person_count; i++) {
+        const struct sl_checklist_person *person = &cmd->list->people[i];
+        if (person->role != SL_CHECKLIST_EDITOR || person->progress.revoked)
             continue;
-        const bool ready = sl_setup_request_is_ready(s, p);
-        e.ready |= ready;
-        e.waiting |= ready && !p->progress.forwarded;
-        e.expected |= !ready && !p->progress.forwarded;
+        const bool ready = sl_checklist_request_is_ready(cmd, person);
+        summary.ready |= ready;
+        summary.waiting |= ready && !person->progress.forwarded;
+        summary.expected |= !ready && !person->progress.forwarded;
     }
-    return e;
+    return summary;
 }
 
-bool sl_setup_any_request_is_ready(const struct sl_setup *s)
+bool sl_checklist_any_request_is_ready(const struct sl_checklist_cmd *cmd)
 {
-    return editors_of(s).ready;
+    return summarise_editors(cmd).ready;
 }
 
-static const char *next_for_trustee(const struct sl_setup *s, const struct sl_list_progress *g)
+static const char *next_step_for_trustee(const struct sl_checklist_cmd *cmd,
+                                         const struct sl_checklist_progress *progress)
 {
-    if (!g->accepted)
+    if (!progress->accepted)
         return "wait-acceptance";
-    if (g->answered || !editors_of(s).waiting)
+    if (progress->answered || !summarise_editors(cmd).waiting)
         return "done";
-    return g->forwarded ? "wait-answer" : "send-request";
+    return progress->forwarded ? "wait-answer" : "send-request";
 }
 
-static const char *next_for_editor(const struct sl_setup *s, const struct sl_list_person *p)
+static const char *next_step_for_editor(const struct sl_checklist_cmd *cmd,
+                                        const struct sl_checklist_person *person)
 {
-    const struct sl_list_tally t = sl_list_tally(s->list);
+    const struct sl_checklist_tally tally = sl_checklist_count_trustees(cmd->list);
 
-    if (t.quorum == 0)
-        return p->progress.equipped ? "done" : "wait-create";
-    if (p->progress.forwarded)
+    if (tally.quorum == 0)
+        return person->progress.equipped ? "done" : "wait-create";
+    if (person->progress.forwarded)
         return "done";
-    if (p->progress.request_bytes > 0 && t.answered >= t.quorum)
+    if (person->progress.request_bytes > 0 && tally.answered >= tally.quorum)
         return "send-answers";
-    return sl_setup_request_is_ready(s, p) ? "wait-answers" : "wait-request";
+    return sl_checklist_request_is_ready(cmd, person) ? "wait-answers" : "wait-request";
 }
 
-static const char *next_for_crew(const struct sl_list *l, const struct sl_list_progress *g)
+static const char *next_step_for_kit_user(const struct sl_checklist *list,
+                                          const struct sl_checklist_progress *progress)
 {
-    const struct sl_list_tally t = sl_list_tally(l);
+    const struct sl_checklist_tally tally = sl_checklist_count_trustees(list);
 
-    if (g->equipped)
-        return g->sent ? "done" : "send-kit";
-    return l->released && t.accepted >= t.quorum ? "make-kit" : "wait-kit";
+    if (progress->equipped)
+        return progress->sent ? "done" : "send-kit";
+    return list->hold_lifted && tally.accepted >= tally.quorum ? "make-kit" : "wait-kit";
 }
 
-const char *sl_setup_next_for(const struct sl_setup *s, const struct sl_list_person *p)
+const char *sl_checklist_person_next_step(const struct sl_checklist_cmd *cmd,
+                                          const struct sl_checklist_person *person)
 {
-    const struct sl_list_progress *g = &p->progress;
-    const bool trustee = p->role == SL_LIST_TRUSTEE;
+    const struct sl_checklist_progress *progress = &person->progress;
+    const bool trustee = person->role == SL_CHECKLIST_TRUSTEE;
 
-    if (s->list->compromised)
+    if (cmd->list->compromised)
         return "restart";
-    if (p->role == SL_LIST_CREW)
-        return next_for_crew(s->list, g);
-    if (g->revoked)
+    if (person->role == SL_CHECKLIST_THREADS)
+        return next_step_for_kit_user(cmd->list, progress);
+    if (progress->revoked)
         return "revoked";
-    if (!p->has_contact)
-        return p->asked ? "wait-contact" : "ask";
-    if (g->invitation_code[0] == '\0')
+    if (!person->has_contact)
+        return person->asked ? "wait-contact" : "ask";
+    if (progress->invitation_code[0] == '\0')
         return "wait-create";
-    if (!g->sent && !g->accepted)
-        return trustee && editors_of(s).expected ? "wait-editor" : "send-invitation";
-    if (!g->confirmed)
+    if (!progress->sent && !progress->accepted)
+        return trustee && summarise_editors(cmd).expected ? "wait-editor" : "send-invitation";
+    if (!progress->confirmed)
         return "call";
-    return trustee ? next_for_trustee(s, g) : next_for_editor(s, p);
+    return trustee ? next_step_for_trustee(cmd, progress) : next_step_for_editor(cmd, person);
 }
 
-const char *sl_setup_next_for_keeper(const struct sl_list_keeper *k)
+const char *sl_checklist_keeper_next_step(const struct sl_checklist_keeper *k)
 {
     if (k->info.url[0] == '\0')
         return k->asked ? "wait-invitation" : "ask";
     return k->exposed ? "credentials" : "done";
 }
 
-enum sl_setup_parcel sl_setup_parcel_for(const struct sl_setup *s, const struct sl_list_person *p)
+enum sl_outgoing_file sl_checklist_file_to_send(const struct sl_checklist_cmd *cmd,
+                                                const struct sl_checklist_person *person)
 {
-    const struct sl_list_progress *g = &p->progress;
-    const bool trustee = p->role == SL_LIST_TRUSTEE;
+    const struct sl_checklist_progress *progress = &person->progress;
+    const bool trustee = person->role == SL_CHECKLIST_TRUSTEE;
 
-    if (s->list->compromised || g->revoked)
-        return SL_PARCEL_NONE;
-    if (p->role == SL_LIST_CREW)
-        return g->equipped ? SL_PARCEL_KIT : SL_PARCEL_NONE;
-    if (!p->has_contact)
-        return trustee ? SL_PARCEL_TRUSTEE_PAGE : SL_PARCEL_APP;
-    if (!g->accepted)
-        return g->invitation_code[0] != '\0' ? SL_PARCEL_INVITATION : SL_PARCEL_NONE;
+    if (cmd->list->compromised || progress->revoked)
+        return SL_OUTGOING_NONE;
+    if (person->role == SL_CHECKLIST_THREADS)
+        return progress->equipped ? SL_OUTGOING_KIT : SL_OUTGOING_NONE;
+    if (!person->has_contact)
+        return trustee ? SL_OUTGOING_TRUSTEE_PAGE : SL_OUTGOING_APP;
+    if (!progress->accepted)
+        return progress->invitation_code[0] != '\0' ? SL_OUTGOING_INVITATION : SL_OUTGOING_NONE;
     if (trustee)
-        return editors_of(s).ready ? SL_PARCEL_REQUEST : SL_PARCEL_NONE;
-    return g->confirmed && s->list->answer_count > 0 ? SL_PARCEL_ANSWERS : SL_PARCEL_NONE;
+        return summarise_editors(cmd).ready ? SL_OUTGOING_REQUEST : SL_OUTGOING_NONE;
+    return progress->confirmed && cmd->list->answer_count > 0 ? SL_OUTGOING_ANSWERS
+                                                              : SL_OUTGOING_NONE;
 }

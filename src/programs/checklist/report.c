@@ -12,149 +12,170 @@
 
 static const struct {
     const char *kind;
-    bool personal; /* the file's name begins with the person's */
+    bool has_name_prefix; /* the file's name begins with the person's */
     const char *file;
-} PARCELS[] = {
-    [SL_PARCEL_NONE] = { "", false, "" },
-    [SL_PARCEL_TRUSTEE_PAGE] = { "trustee-page", false, "safelight.html" },
-    [SL_PARCEL_APP] = { "app", false, "app.html" },
-    [SL_PARCEL_INVITATION] = { "invitation", true, "-invitation.txt" },
-    [SL_PARCEL_REQUEST] = { "request", true, "-request.txt" },
-    [SL_PARCEL_ANSWERS] = { "answers", true, "-answers.txt" },
-    [SL_PARCEL_KIT] = { "kit", true, ".kit" },
+} OUTGOING_FILES[] = {
+    [SL_OUTGOING_NONE] = { "", false, "" },
+    [SL_OUTGOING_TRUSTEE_PAGE] = { "trustee-page", false, "safelight.html" },
+    [SL_OUTGOING_APP] = { "app", false, "app.html" },
+    [SL_OUTGOING_INVITATION] = { "invitation", true, "-invitation.txt" },
+    [SL_OUTGOING_REQUEST] = { "request", true, "-request.txt" },
+    [SL_OUTGOING_ANSWERS] = { "answers", true, "-answers.txt" },
+    [SL_OUTGOING_KIT] = { "kit", true, ".kit" },
 };
 
-static void describe_request(const struct sl_setup *s, const struct sl_list_person *p,
-                             struct sl_setup_person_row *row)
+static void describe_request(const struct sl_checklist_cmd *cmd,
+                             const struct sl_checklist_person *person,
+                             struct sl_checklist_person_row *row)
 {
-    const struct sl_view bytes = { p->progress.request, p->progress.request_bytes };
+    const struct sl_view bytes = { person->progress.request, person->progress.request_bytes };
     struct sl_request r;
 
     if (bytes.len == 0 || sl_request_read(bytes, &r, NULL) != SL_OK)
         return;
-    const int locker = sl_vault_locker_of(s->open.vault, &r.locker, r.locker_epoch);
+    const int locker = sl_vault_find_locker_by_id(cmd->prod.vault, &r.locker, r.locker_epoch);
     if (locker >= 0)
-        memcpy(row->request_locker, s->open.vault->lockers[locker].alias, SL_ALIAS_MAX + 1);
-    if (sl_setup_request_is_ready(s, p)) /* otherwise nobody must read this code to a trustee */
-        sl_words_of("request", bytes, row->request_code);
-    row->answers = sl_list_tally(s->list).answered;
+        memcpy(row->request_locker, cmd->prod.vault->lockers[locker].alias, SL_ALIAS_MAX + 1);
+    /* otherwise nobody must read this code to a trustee */
+    if (sl_checklist_request_is_ready(cmd, person))
+        sl_verification_code_compute("request", bytes, row->request_code);
+    row->answers = sl_checklist_count_trustees(cmd->list).answered;
 }
 
-static sl_rc describe_person(const struct sl_setup *s, const struct sl_list_person *p,
-                             struct sl_setup_person_row *row, struct sl_err *err)
+static sl_rc describe_person(const struct sl_checklist_cmd *cmd,
+                             const struct sl_checklist_person *person,
+                             struct sl_checklist_person_row *row, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) contact = sl_buf_upto(SL_CARD_BYTES_MAX);
-    const enum sl_setup_parcel parcel = sl_setup_parcel_for(s, p);
+    SL_AUTO_CLEAR(buf) contact = sl_buf_upto(SL_CONTACT_BYTES_MAX);
+    const enum sl_outgoing_file outgoing = sl_checklist_file_to_send(cmd, person);
 
-    *row = (struct sl_setup_person_row){ .role = sl_list_role_names[p->role],
-                                         .language = sl_list_language_names[p->language],
-                                         .next = sl_setup_next_for(s, p),
-                                         .send = PARCELS[parcel].kind,
-                                         .contact = p->has_contact,
-                                         .confirmed = p->progress.confirmed,
-                                         .accepted = p->progress.accepted,
-                                         .answered = p->progress.answered };
-    memcpy(row->name, p->name, sizeof p->name);
-    memcpy(row->invitation_code, p->progress.invitation_code, sizeof row->invitation_code);
+    *row =
+        (struct sl_checklist_person_row){ .role = sl_checklist_role_names[person->role],
+                                          .language = sl_checklist_language_names[person->language],
+                                          .next_step = sl_checklist_person_next_step(cmd, person),
+                                          .file_to_send = OUTGOING_FILES[outgoing].kind,
+                                          .has_contact = person->has_contact,
+                                          .confirmed = person->progress.confirmed,
+                                          .accepted = person->progress.accepted,
+                                          .answered = person->progress.answered };
+    memcpy(row->name, person->name, sizeof person->name);
+    memcpy(row->invitation_code, person->progress.invitation_code, sizeof row->invitation_code);
     (void)snprintf(row->file_name, sizeof row->file_name, "%s%s",
-                   PARCELS[parcel].personal ? p->name : "", PARCELS[parcel].file);
-    if (!p->has_contact)
+                   OUTGOING_FILES[outgoing].has_name_prefix ? person->name : "",
+                   OUTGOING_FILES[outgoing].file);
+    if (!person->has_contact)
         return SL_OK;
-    SL_TRY(sl_person_card_write(&p->contact, &contact, err));
-    sl_words_of("card", sl_buf_view(&contact), row->contact_code);
-    memcpy(row->contact_name, p->contact.name, sizeof row->contact_name);
-    describe_request(s, p, row);
+    SL_TRY(sl_contact_file_write(&person->contact, &contact, err));
+    sl_verification_code_compute("card", sl_buf_view(&contact), row->contact_code);
+    memcpy(row->contact_name, person->contact.name, sizeof row->contact_name);
+    describe_request(cmd, person, row);
     return SL_OK;
 }
 
-static void describe_keeper(const struct sl_list_keeper *k, struct sl_setup_keeper_row *row)
+static void describe_keeper(const struct sl_checklist_keeper *k,
+                            struct sl_checklist_keeper_row *row)
 {
     (void)snprintf(row->name, sizeof row->name, "%s", k->info.alias);
-    (void)snprintf(row->place, sizeof row->place, "%s", k->info.url);
+    (void)snprintf(row->address, sizeof row->address, "%s", k->info.url);
     (void)snprintf(row->labels, sizeof row->labels, "%s", k->info.labels);
-    row->language = sl_list_language_names[k->language];
-    row->next = sl_setup_next_for_keeper(k);
-    row->remote = k->info.url[0] == '\0' || sl_keeper_is_dialled(k->info.url);
+    row->language = sl_checklist_language_names[k->language];
+    row->next_step = sl_checklist_keeper_next_step(k);
+    row->remote = k->info.url[0] == '\0' || sl_keeper_is_server_url(k->info.url);
 }
 
-static void list_missing_for_create(const struct sl_list *l, struct sl_setup_report *r)
+static void list_missing_for_create(const struct sl_checklist *list,
+                                    struct sl_checklist_report *report)
 {
-    const char **next = r->create_missing;
-    bool addresses = true, contacts = true;
+    const char **next = report->create_missing;
+    bool all_have_address = true, all_have_contact = true;
 
-    for (size_t i = 0; i < l->keeper_count; i++)
-        addresses &= l->keepers[i].info.url[0] != '\0' && !l->keepers[i].exposed;
-    for (size_t i = 0; i < l->person_count; i++)
-        contacts &= l->people[i].role != SL_LIST_TRUSTEE || l->people[i].has_contact;
-    if (l->keeper_count <= r->need)
+    for (size_t i = 0; i < list->keeper_count; i++)
+        all_have_address &= list->keepers[i].info.url[0] != '\0' && !list->keepers[i].exposed;
+    for (size_t i = 0; i < list->person_count; i++)
+        all_have_contact &=
+            list->people[i].role != SL_CHECKLIST_TRUSTEE || list->people[i].has_contact;
+    if (list->keeper_count <= report->need)
         *next++ = "keepers";
-    if (!addresses)
+    if (!all_have_address)
         *next++ = "keeper-address";
-    if (r->trustees < r->quorum + (l->situation == SL_SITUATION_TRUSTEES ? 1 : 0))
+    if (report->trustees < report->quorum + (list->situation == SL_SITUATION_TRUSTEES ? 1 : 0))
         *next++ = "trustees"; /* one more than the quorum, or one arrest would lock the film */
-    if (!contacts)
+    if (!all_have_contact)
         *next++ = "contacts";
     *next = NULL;
 }
 
-static void list_missing_for_kit(const struct sl_list *l, struct sl_setup_report *r)
+static void list_missing_for_kit(const struct sl_checklist *list,
+                                 struct sl_checklist_report *report)
 {
-    const struct sl_list_tally t = sl_list_tally(l);
-    const char **next = r->kit_missing;
+    const struct sl_checklist_tally tally = sl_checklist_count_trustees(list);
+    const char **next = report->kit_missing;
 
-    if (!l->created || l->compromised) {
-        *next++ = l->created ? "restart" : "production";
+    if (!list->created || list->compromised) {
+        *next++ = list->created ? "restart" : "production";
     } else {
-        if (!l->released &&
-            (r->unconfirmed >= t.quorum || t.confirmed < t.quorum || t.accepted >= t.quorum))
+        if (!list->hold_lifted &&
+            (report->unconfirmed >= tally.quorum || tally.confirmed < tally.quorum ||
+             tally.accepted >= tally.quorum))
             *next++ = "calls";
-        if (t.accepted < t.quorum)
+        if (tally.accepted < tally.quorum)
             *next++ = "acceptances";
     }
     *next = NULL;
 }
 
-static const char *stage_of(const struct sl_list *l, const struct sl_setup_report *r)
+static const char *setup_stage_name(const struct sl_checklist *list,
+                                    const struct sl_checklist_report *report)
 {
-    bool done = r->kit_missing[0] == NULL && r->copy && r->phrase;
+    bool done = report->kit_missing[0] == NULL && report->home_copied && report->phrase_saved;
 
-    for (unsigned i = 0; i < r->person_count; i++)
-        done &= strcmp(r->people[i].next, "done") == 0 || l->people[i].progress.revoked;
-    return !l->created ? "collecting" : l->compromised ? "compromised" : done ? "done" : "created";
+    for (unsigned i = 0; i < report->person_count; i++)
+        done &=
+            strcmp(report->people[i].next_step, "done") == 0 || list->people[i].progress.revoked;
+    return !list->created      ? "collecting"
+           : list->compromised ? "compromised"
+           : done              ? "done"
+                               : "created";
 }
 
-sl_rc sl_setup_describe(struct sl_setup *s, struct sl_err *err)
+sl_rc sl_checklist_fill_report(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
-    const struct sl_list *l = s->list;
-    const struct sl_list_tally t = sl_list_tally(l);
-    struct sl_setup_report *r = s->report;
+    const struct sl_checklist *list = cmd->list;
+    const struct sl_checklist_tally tally = sl_checklist_count_trustees(list);
+    struct sl_checklist_report *report = cmd->report;
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
 
-    memcpy(r->production, l->production, sizeof r->production);
-    memcpy(r->previous, l->previous, sizeof r->previous);
-    memcpy(r->lockers, l->lockers, sizeof r->lockers);
-    r->locker_count = (unsigned)l->locker_count;
-    r->situation = sl_situation_names[l->situation];
-    r->quorum = t.quorum;
-    r->trustees = t.all;
-    r->unconfirmed = t.all - t.confirmed;
-    r->accepted = t.accepted;
-    r->restarts = l->restarts;
-    r->need_chosen = l->need > 0;
-    r->quorum_chosen = l->quorum > 0;
-    r->journal = !l->unreachable;
-    r->copy = l->created && sl_copies_made(s->home, s->open.vault);
-    r->phrase = l->created && sl_copies_on_paper(s->home, s->open.vault);
-    SL_TRY(sl_person_sign_public(s->me.person, key, err));
-    sl_words_of("key", (struct sl_view){ key, sizeof key }, r->administrator_code);
-    for (r->person_count = 0; r->person_count < l->person_count; r->person_count++)
-        SL_TRY(describe_person(s, &l->people[r->person_count], &r->people[r->person_count], err));
-    for (r->keeper_count = 0; r->keeper_count < l->keeper_count; r->keeper_count++)
-        describe_keeper(&l->keepers[r->keeper_count], &r->keepers[r->keeper_count]);
-    SL_TRY(sl_setup_assess_raids(s, err));
-    if (!l->created)
-        list_missing_for_create(l, r);
-    list_missing_for_kit(l, r);
-    r->stage = stage_of(l, r);
+    memcpy(report->production, list->production, sizeof report->production);
+    memcpy(report->previous, list->previous, sizeof report->previous);
+    memcpy(report->lockers, list->lockers, sizeof report->lockers);
+    report->locker_count = (unsigned)list->locker_count;
+    report->situation = sl_situation_names[list->situation];
+    report->quorum = tally.quorum;
+    report->trustees = tally.total;
+    report->unconfirmed = tally.total - tally.confirmed;
+    report->accepted = tally.accepted;
+    report->restarts = list->restarts;
+    report->need_chosen = list->need > 0;
+    report->quorum_chosen = list->quorum > 0;
+    report->journal_reachable = !list->unreachable;
+    report->home_copied = list->created && sl_copies_was_home_copied(cmd->home, cmd->prod.vault);
+    report->phrase_saved =
+        list->created && sl_copies_can_recover_by_phrase(cmd->home, cmd->prod.vault);
+    SL_TRY(sl_contact_derive_sign_public(cmd->me.person, key, err));
+    sl_verification_code_compute("key", (struct sl_view){ key, sizeof key },
+                                 report->administrator_code);
+    for (report->person_count = 0; report->person_count < list->person_count;
+         report->person_count++)
+        SL_TRY(describe_person(cmd, &list->people[report->person_count],
+                               &report->people[report->person_count], err));
+    for (report->keeper_count = 0; report->keeper_count < list->keeper_count;
+         report->keeper_count++)
+        describe_keeper(&list->keepers[report->keeper_count],
+                        &report->keepers[report->keeper_count]);
+    SL_TRY(sl_checklist_assess_raids(cmd, err));
+    if (!list->created)
+        list_missing_for_create(list, report);
+    list_missing_for_kit(list, report);
+    report->stage = setup_stage_name(list, report);
     return SL_OK;
 }

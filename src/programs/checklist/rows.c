@@ -11,60 +11,61 @@
 
 /* ---- finding rows ---- */
 
-struct sl_list_person *sl_list_person(struct sl_list *l, const char *name)
+struct sl_checklist_person *sl_checklist_find_person(struct sl_checklist *list, const char *name)
 {
-    for (size_t i = 0; i < l->person_count; i++)
-        if (strcmp(l->people[i].name, name) == 0)
-            return &l->people[i];
+    for (size_t i = 0; i < list->person_count; i++)
+        if (strcmp(list->people[i].name, name) == 0)
+            return &list->people[i];
     return NULL;
 }
 
-struct sl_list_keeper *sl_list_keeper(struct sl_list *l, const char *name)
+struct sl_checklist_keeper *sl_checklist_find_keeper(struct sl_checklist *list, const char *name)
 {
-    for (size_t i = 0; i < l->keeper_count; i++)
-        if (strcmp(l->keepers[i].info.alias, name) == 0)
-            return &l->keepers[i];
+    for (size_t i = 0; i < list->keeper_count; i++)
+        if (strcmp(list->keepers[i].info.alias, name) == 0)
+            return &list->keepers[i];
     return NULL;
 }
 
-struct sl_list_person *sl_list_owner(struct sl_list *l, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+struct sl_checklist_person *sl_checklist_find_key_owner(struct sl_checklist *list,
+                                                        const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
-    for (size_t i = 0; i < l->person_count; i++)
-        if (l->people[i].has_contact &&
-            sl_same(l->people[i].contact.sign, key, SL_SIGN_PUBLIC_BYTES))
-            return &l->people[i];
+    for (size_t i = 0; i < list->person_count; i++)
+        if (list->people[i].has_contact &&
+            sl_constant_time_equal(list->people[i].contact.sign_key, key, SL_SIGN_PUBLIC_BYTES))
+            return &list->people[i];
     return NULL;
 }
 
-sl_rc sl_setup_no_such_row(const char *name, struct sl_err *err)
+sl_rc sl_checklist_fail_no_row(const char *name, struct sl_err *err)
 {
     return SL_FAIL_AS("no-such-row", err, SL_E_MISSING,
                       _("the checklist has no row '%s' to which this applies\n"
                         "  to see the rows, run: safelight setup"),
-                      sl_show(name).text);
+                      sl_printable(name).text);
 }
 
 /* A row has a hyphen where a contact file has a space. */
-static void skeleton_of(const char *name, char ret[SL_ALIAS_MAX + 1])
+static void normalise_name(const char *name, char ret[SL_ALIAS_MAX + 1])
 {
     char spaced[SL_ALIAS_MAX + 1];
 
     (void)snprintf(spaced, sizeof spaced, "%s", name);
     for (char *at = strchr(spaced, '-'); at != NULL; at = strchr(at, '-'))
         *at = ' ';
-    sl_alike(spaced, ret);
+    sl_confusables_skeleton(spaced, ret);
 }
 
-bool sl_setup_names_alike(const char *a, const char *b)
+bool sl_checklist_names_alike(const char *a, const char *b)
 {
-    char one[SL_ALIAS_MAX + 1], other[SL_ALIAS_MAX + 1];
+    char normal_a[SL_ALIAS_MAX + 1], normal_b[SL_ALIAS_MAX + 1];
 
-    skeleton_of(a, one);
-    skeleton_of(b, other);
-    return strcmp(one, other) == 0;
+    normalise_name(a, normal_a);
+    normalise_name(b, normal_b);
+    return strcmp(normal_a, normal_b) == 0;
 }
 
-void sl_setup_numbered_name(const char *name, unsigned number, char ret[SL_ALIAS_MAX + 1])
+void sl_checklist_numbered_name(const char *name, unsigned number, char ret[SL_ALIAS_MAX + 1])
 {
     size_t len = strnlen(name, SL_ALIAS_MAX - sizeof "4294967295");
 
@@ -76,12 +77,12 @@ void sl_setup_numbered_name(const char *name, unsigned number, char ret[SL_ALIAS
 
 /* ---- checks ---- */
 
-sl_rc sl_setup_check_new_name(struct sl_list *l, const char *name, struct sl_err *err)
+sl_rc sl_checklist_check_new_name(struct sl_checklist *list, const char *name, struct sl_err *err)
 {
-    bool taken = sl_list_keeper(l, name) != NULL;
+    bool taken = sl_checklist_find_keeper(list, name) != NULL;
 
-    for (size_t i = 0; i < l->person_count; i++)
-        taken |= sl_setup_names_alike(l->people[i].name, name);
+    for (size_t i = 0; i < list->person_count; i++)
+        taken |= sl_checklist_names_alike(list->people[i].name, name);
     if (!taken)
         return SL_OK;
     return SL_FAIL_AS("name-taken", err, SL_E_USAGE,
@@ -90,9 +91,9 @@ sl_rc sl_setup_check_new_name(struct sl_list *l, const char *name, struct sl_err
                       name);
 }
 
-sl_rc sl_setup_check_not_created(const struct sl_list *l, struct sl_err *err)
+sl_rc sl_checklist_check_not_created(const struct sl_checklist *list, struct sl_err *err)
 {
-    if (!l->created)
+    if (!list->created)
         return SL_OK;
     return SL_FAIL_AS("already-created", err, SL_E_REFUSED,
                       _("the production exists, so the checklist cannot change this any more\n"
@@ -100,150 +101,155 @@ sl_rc sl_setup_check_not_created(const struct sl_list *l, struct sl_err *err)
                         "  to begin again with new keys, use: safelight setup restart"));
 }
 
-static sl_rc read_choice(const char *given, const char *const *names, const char *option,
-                         unsigned *ret, struct sl_err *err)
+static sl_rc parse_option_choice(const char *given, const char *const *names, const char *option,
+                                 unsigned *ret, struct sl_err *err)
 {
-    char all[64] = "";
+    char choices[64] = "";
 
     for (unsigned i = 0; names[i] != NULL; i++) {
         if (given != NULL && strcmp(given, names[i]) == 0) {
             *ret = i;
             return SL_OK;
         }
-        const size_t used = strlen(all);
-        (void)snprintf(all + used, sizeof all - used, "%s%s", i > 0 ? ", " : "", names[i]);
+        const size_t used = strlen(choices);
+        (void)snprintf(choices + used, sizeof choices - used, "%s%s", i > 0 ? ", " : "", names[i]);
     }
-    return sl_fail(err, SL_E_USAGE, _("give %s with one of these: %s"), option, all);
+    return sl_fail(err, SL_E_USAGE, _("give %s with one of these: %s"), option, choices);
 }
 
-sl_rc sl_setup_read_language(const char *given, enum sl_list_language *ret, struct sl_err *err)
+sl_rc sl_checklist_parse_language(const char *given, enum sl_checklist_language *ret,
+                                  struct sl_err *err)
 {
     unsigned language = *ret;
 
     if (given != NULL)
-        SL_TRY(read_choice(given, sl_list_language_names, "--language", &language, err));
+        SL_TRY(
+            parse_option_choice(given, sl_checklist_language_names, "--language", &language, err));
     *ret = language;
     return SL_OK;
 }
 
 /* ---- settings ---- */
 
-sl_rc sl_setup_start(struct sl_setup *s, struct sl_err *err)
+sl_rc sl_checklist_start(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     unsigned situation = 0;
 
-    SL_TRY(sl_alias_check(sl_view_of(s->job->subject), _("production"), err));
-    SL_TRY(read_choice(s->job->situation, sl_situation_names, "--situation", &situation, err));
-    struct sl_list *l = s->list = calloc(1, sizeof *l);
-    SL_TRY(sl_have(l, err));
-    (void)snprintf(l->production, sizeof l->production, "%s", s->job->subject);
-    l->situation = situation;
-    (void)snprintf(l->lockers[l->locker_count++], sizeof l->lockers[0], "camera");
+    SL_TRY(sl_alias_check(sl_view_of(cmd->job->subject), _("production"), err));
+    SL_TRY(parse_option_choice(cmd->job->situation, sl_situation_names, "--situation", &situation,
+                               err));
+    struct sl_checklist *list = cmd->list = calloc(1, sizeof *list);
+    SL_TRY(sl_check_alloc(list, err));
+    (void)snprintf(list->production, sizeof list->production, "%s", cmd->job->subject);
+    list->situation = situation;
+    (void)snprintf(list->lockers[list->locker_count++], sizeof list->lockers[0], "camera");
     return SL_OK;
 }
 
-static sl_rc set_lockers(struct sl_list *l, const char *names, struct sl_err *err)
+static sl_rc set_lockers(struct sl_checklist *list, const char *names, struct sl_err *err)
 {
-    l->locker_count = 0;
-    for (struct sl_view rest = sl_view_of(names); rest.len > 0 || l->locker_count == 0;) {
+    list->locker_count = 0;
+    for (struct sl_view rest = sl_view_of(names); rest.len > 0 || list->locker_count == 0;) {
         struct sl_view name = sl_view_until(&rest, ',');
         for (; name.len > 0 && name.at[0] == ' '; name.len--)
             name.at++;
         SL_TRY(sl_alias_check(name, _("locker"), err));
-        for (size_t i = 0; i < l->locker_count; i++)
-            if (sl_view_is(name, l->lockers[i]))
-                return sl_fail(err, SL_E_USAGE, _("locker '%s' is named twice"), l->lockers[i]);
-        if (l->locker_count == SL_SETUP_LOCKERS_MAX)
+        for (size_t i = 0; i < list->locker_count; i++)
+            if (sl_view_is(name, list->lockers[i]))
+                return sl_fail(err, SL_E_USAGE, _("locker '%s' is named twice"), list->lockers[i]);
+        if (list->locker_count == SL_CHECKLIST_LOCKERS_MAX)
             return sl_fail(err, SL_E_USAGE, _("a production needs 1 to %u lockers"),
-                           SL_SETUP_LOCKERS_MAX);
-        (void)snprintf(l->lockers[l->locker_count++], sizeof l->lockers[0], "%.*s", (int)name.len,
-                       name.at);
+                           SL_CHECKLIST_LOCKERS_MAX);
+        (void)snprintf(list->lockers[list->locker_count++], sizeof list->lockers[0], "%.*s",
+                       (int)name.len, name.at);
     }
     return SL_OK;
 }
 
-sl_rc sl_setup_set(struct sl_setup *s, struct sl_err *err)
+sl_rc sl_checklist_change_settings(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
-    const struct sl_setup_job *job = s->job;
-    struct sl_list *l = s->list;
+    const struct sl_checklist_job *job = cmd->job;
+    struct sl_checklist *list = cmd->list;
 
-    SL_TRY(sl_setup_check_not_created(l, err));
+    SL_TRY(sl_checklist_check_not_created(list, err));
     if (job->need != NULL)
-        l->need = (uint8_t)*job->need;
+        list->need = (uint8_t)*job->need;
     if (job->quorum != NULL)
-        l->quorum = (uint8_t)*job->quorum;
-    if (l->situation == SL_SITUATION_TRUSTEES && l->quorum == 1)
+        list->quorum = (uint8_t)*job->quorum;
+    if (list->situation == SL_SITUATION_TRUSTEES && list->quorum == 1)
         return SL_FAIL_AS("bad-quorum", err, SL_E_USAGE,
                           _("with a quorum of 1, one arrested trustee could unlock everything\n"
                             "  choose 2 or more"));
-    if (l->situation != SL_SITUATION_TRUSTEES &&
-        l->quorum > (l->situation == SL_SITUATION_ABROAD ? 1 : 0))
+    if (list->situation != SL_SITUATION_TRUSTEES &&
+        list->quorum > (list->situation == SL_SITUATION_ABROAD ? 1 : 0))
         return SL_FAIL_AS("bad-quorum", err, SL_E_USAGE,
                           _("a quorum can be chosen only in the situation 'trustees'"));
-    return job->lockers != NULL ? set_lockers(l, job->lockers, err) : SL_OK;
+    return job->lockers != NULL ? set_lockers(list, job->lockers, err) : SL_OK;
 }
 
 /* ---- people ---- */
 
-static sl_rc check_another_trustee(const struct sl_list *l, struct sl_err *err)
+static sl_rc check_can_add_trustee(const struct sl_checklist *list, struct sl_err *err)
 {
-    static const unsigned most[SL_SITUATIONS] = { 0, 1, SL_TRUSTEES_MAX };
+    static const unsigned max_trustees[SL_SITUATIONS] = { 0, 1, SL_TRUSTEES_MAX };
 
-    SL_TRY(sl_setup_check_not_created(l, err));
-    if (sl_list_tally(l).all < most[l->situation])
+    SL_TRY(sl_checklist_check_not_created(list, err));
+    if (sl_checklist_count_trustees(list).total < max_trustees[list->situation])
         return SL_OK;
     return SL_FAIL_AS("too-many", err, SL_E_USAGE,
                       _("too many trustees: the situation '%s' allows %u"),
-                      sl_situation_names[l->situation], most[l->situation]);
+                      sl_situation_names[list->situation], max_trustees[list->situation]);
 }
 
-sl_rc sl_setup_add_person(struct sl_setup *s, struct sl_err *err)
+sl_rc sl_checklist_add_person(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
-    const struct sl_setup_job *job = s->job;
-    struct sl_list *l = s->list;
-    struct sl_list_person *p = sl_list_person(l, job->subject);
-    unsigned role = p != NULL ? p->role : 0;
+    const struct sl_checklist_job *job = cmd->job;
+    struct sl_checklist *list = cmd->list;
+    struct sl_checklist_person *person = sl_checklist_find_person(list, job->subject);
+    unsigned role = person != NULL ? person->role : 0;
 
-    if (p == NULL || job->role != NULL)
-        SL_TRY(read_choice(job->role, sl_list_role_names, "--role", &role, err));
-    if (p != NULL && p->role == role)
-        return sl_setup_read_language(job->language, &p->language, err);
+    if (person == NULL || job->role != NULL)
+        SL_TRY(parse_option_choice(job->role, sl_checklist_role_names, "--role", &role, err));
+    if (person != NULL && person->role == role)
+        return sl_checklist_parse_language(job->language, &person->language, err);
     SL_TRY(sl_alias_check(sl_view_of(job->subject), _("person"), err));
-    SL_TRY(sl_setup_check_new_name(l, job->subject, err));
-    if (role == SL_LIST_TRUSTEE)
-        SL_TRY(check_another_trustee(l, err));
-    if (l->person_count == SL_SETUP_PEOPLE_MAX)
+    SL_TRY(sl_checklist_check_new_name(list, job->subject, err));
+    if (role == SL_CHECKLIST_TRUSTEE)
+        SL_TRY(check_can_add_trustee(list, err));
+    if (list->person_count == SL_CHECKLIST_PEOPLE_MAX)
         return SL_FAIL_AS("too-many", err, SL_E_USAGE,
                           _("a checklist has at most %u people: invite the others afterwards"),
-                          SL_SETUP_PEOPLE_MAX);
-    p = &l->people[l->person_count++];
-    *p = (struct sl_list_person){ .role = role };
-    (void)snprintf(p->name, sizeof p->name, "%s", job->subject);
-    sl_id_draw(&p->file);
-    return sl_setup_read_language(job->language, &p->language, err);
+                          SL_CHECKLIST_PEOPLE_MAX);
+    person = &list->people[list->person_count++];
+    *person = (struct sl_checklist_person){ .role = role };
+    (void)snprintf(person->name, sizeof person->name, "%s", job->subject);
+    sl_id_generate(&person->file_id);
+    return sl_checklist_parse_language(job->language, &person->language, err);
 }
 
-sl_rc sl_setup_remove(struct sl_setup *s, struct sl_err *err)
+sl_rc sl_checklist_remove_row(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
-    struct sl_list *l = s->list;
-    struct sl_list_person *p = sl_list_person(l, s->job->subject);
-    struct sl_list_keeper *k = sl_list_keeper(l, s->job->subject);
+    struct sl_checklist *list = cmd->list;
+    struct sl_checklist_person *person = sl_checklist_find_person(list, cmd->job->subject);
+    struct sl_checklist_keeper *k = sl_checklist_find_keeper(list, cmd->job->subject);
 
-    if (p == NULL && k == NULL)
-        return sl_setup_no_such_row(s->job->subject, err);
-    if (p == NULL || p->role == SL_LIST_TRUSTEE)
-        SL_TRY(sl_setup_check_not_created(l, err));
-    if (p == NULL) {
+    if (person == NULL && k == NULL)
+        return sl_checklist_fail_no_row(cmd->job->subject, err);
+    if (person == NULL || person->role == SL_CHECKLIST_TRUSTEE)
+        SL_TRY(sl_checklist_check_not_created(list, err));
+    if (person == NULL) {
         sl_secret_free(k->credentials);
-        memmove(k, k + 1, (--l->keeper_count - (size_t)(k - l->keepers)) * sizeof *k);
-        l->keepers[l->keeper_count].credentials = NULL;
+        memmove(k, k + 1, (--list->keeper_count - (size_t)(k - list->keepers)) * sizeof *k);
+        list->keepers[list->keeper_count].credentials = NULL;
         return SL_OK;
     }
-    if (p->role == SL_LIST_EDITOR)
-        SL_TRY(sl_setup_revoke_editor(s, p, err));
-    if (p->role == SL_LIST_CREW && p->progress.equipped)
-        sl_tell(s->sl, SL_SAY_WARNING,
-                _("the kit of '%s' still works; to revoke it, use: safelight kit revoke"), p->name);
-    memmove(p, p + 1, (--l->person_count - (size_t)(p - l->people)) * sizeof *p);
+    if (person->role == SL_CHECKLIST_EDITOR)
+        SL_TRY(sl_checklist_revoke_editor(cmd, person, err));
+    if (person->role == SL_CHECKLIST_THREADS && person->progress.equipped)
+        sl_log(cmd->sl, SL_SAY_WARNING,
+               _("the kit of '%s' still works; to revoke it, use: safelight kit revoke"),
+               person->name);
+    memmove(person, person + 1,
+            (--list->person_count - (size_t)(person - list->people)) * sizeof *person);
     return SL_OK;
 }

@@ -9,115 +9,120 @@
 #include "checklist/internal.h"
 #include "home/setup_files.h"
 
-static sl_setup_step *const STEPS[SL_SETUP_CLOSE + 1] = {
-    [SL_SETUP_SET] = sl_setup_set,           [SL_SETUP_PERSON] = sl_setup_add_person,
-    [SL_SETUP_KEEPER] = sl_setup_add_keeper, [SL_SETUP_REMOVE] = sl_setup_remove,
-    [SL_SETUP_TAKE] = sl_setup_take,         [SL_SETUP_CREATE] = sl_setup_create,
-    [SL_SETUP_MESSAGE] = sl_setup_message,   [SL_SETUP_SENT] = sl_setup_sent,
-    [SL_SETUP_CONFIRM] = sl_setup_confirm,   [SL_SETUP_DIFFER] = sl_setup_differ,
-    [SL_SETUP_RESTART] = sl_setup_restart,
+static sl_checklist_step *const STEPS[SL_CHECKLIST_CLOSE + 1] = {
+    [SL_CHECKLIST_SET] = sl_checklist_change_settings,
+    [SL_CHECKLIST_PERSON] = sl_checklist_add_person,
+    [SL_CHECKLIST_KEEPER] = sl_checklist_add_keeper,
+    [SL_CHECKLIST_REMOVE] = sl_checklist_remove_row,
+    [SL_CHECKLIST_TAKE] = sl_checklist_import_file,
+    [SL_CHECKLIST_CREATE] = sl_checklist_create_production,
+    [SL_CHECKLIST_MESSAGE] = sl_checklist_compose_message,
+    [SL_CHECKLIST_SENT] = sl_checklist_mark_sent,
+    [SL_CHECKLIST_CONFIRM] = sl_checklist_confirm_code,
+    [SL_CHECKLIST_DIFFER] = sl_checklist_note_code_mismatch,
+    [SL_CHECKLIST_RESTART] = sl_checklist_restart,
 };
 
-static sl_rc begin_list(struct sl_setup *s, struct sl_err *err)
+static sl_rc create_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
-    SL_TRY(sl_setup_start(s, err));
-    SL_TRY(sl_people_home(s->sl, &s->at, true, &s->home, err));
-    SL_TRY(sl_people_identity(s->sl, s->home, &s->at, "maker", &s->me, err));
-    SL_TRY(sl_setup_files_lock(s->home, &s->lock, err));
-    if (sl_setup_files_exist(s->home))
+    SL_TRY(sl_checklist_start(cmd, err));
+    SL_TRY(sl_identity_open_home(cmd->sl, &cmd->at, true, &cmd->home, err));
+    SL_TRY(sl_identity_load_or_create(cmd->sl, cmd->home, &cmd->at, "maker", &cmd->me, err));
+    SL_TRY(sl_setup_files_lock(cmd->home, &cmd->lock, err));
+    if (sl_setup_files_exist(cmd->home))
         return SL_FAIL_AS("has-checklist", err, SL_E_REFUSED,
                           _("this key folder already has a checklist\n"
                             "  continue it with `safelight setup`, or end it with `safelight "
                             "setup close`"));
-    if (sl_home_knows(s->home, s->list->production))
+    if (sl_home_has_production(cmd->home, cmd->list->production))
         return SL_FAIL_AS("name-taken", err, SL_E_REFUSED,
                           _("this key folder already has a production '%s'\n"
                             "  choose another name for the new production"),
-                          s->list->production);
+                          cmd->list->production);
     return SL_OK;
 }
 
-static sl_rc open_list(struct sl_setup *s, struct sl_err *err)
+static sl_rc open_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
-    const sl_rc rc = sl_people_home(s->sl, &s->at, false, &s->home, err);
+    const sl_rc rc = sl_identity_open_home(cmd->sl, &cmd->at, false, &cmd->home, err);
 
-    if (rc == SL_E_MISSING || (rc == SL_OK && !sl_setup_files_exist(s->home)))
+    if (rc == SL_E_MISSING || (rc == SL_OK && !sl_setup_files_exist(cmd->home)))
         return SL_FAIL_AS("no-checklist", err, SL_E_MISSING,
                           _("the key folder '%s' has no checklist\n"
                             "  begin one: safelight setup start NAME --situation trustees"),
-                          sl_show(s->at.home).text);
+                          sl_printable(cmd->at.home).text);
     SL_TRY(rc);
-    SL_TRY(sl_people_identity(s->sl, s->home, &s->at, NULL, &s->me, err));
-    SL_TRY(sl_setup_files_lock(s->home, &s->lock, err));
-    SL_TRY(sl_setup_load(s, err));
-    if (s->at.production != NULL && strcmp(s->at.production, s->list->production) != 0)
+    SL_TRY(sl_identity_load_or_create(cmd->sl, cmd->home, &cmd->at, NULL, &cmd->me, err));
+    SL_TRY(sl_setup_files_lock(cmd->home, &cmd->lock, err));
+    SL_TRY(sl_checklist_load(cmd, err));
+    if (cmd->at.production != NULL && strcmp(cmd->at.production, cmd->list->production) != 0)
         return SL_FAIL_AS("no-checklist", err, SL_E_MISSING,
                           _("the checklist in this key folder is for '%s', not for '%s'"),
-                          s->list->production, sl_show(s->at.production).text);
-    s->at.production = s->list->production;
-    return sl_setup_open_production(s, err);
+                          cmd->list->production, sl_printable(cmd->at.production).text);
+    cmd->at.production = cmd->list->production;
+    return sl_checklist_open_production(cmd, err);
 }
 
 /* Most steps need not wait for a bad connection. A message must not forward a revoked editor's
  * request, and only the journal knows the kits. */
-static bool asks_keepers(const struct sl_setup *s)
+static bool action_needs_journal(const struct sl_checklist_cmd *cmd)
 {
-    const enum sl_setup_action a = s->job->action;
+    const enum sl_checklist_action a = cmd->job->action;
 
-    if (a != SL_SETUP_MESSAGE && a != SL_SETUP_SENT)
-        return a == SL_SETUP_SHOW || a == SL_SETUP_TAKE || a == SL_SETUP_CREATE ||
-               a == SL_SETUP_CONFIRM || a == SL_SETUP_RESTART || a == SL_SETUP_CLOSE;
-    const struct sl_list_person *to = sl_list_person(s->list, s->job->subject);
-    return to != NULL && (to->role == SL_LIST_CREW || s->job->out != NULL);
+    if (a != SL_CHECKLIST_MESSAGE && a != SL_CHECKLIST_SENT)
+        return a == SL_CHECKLIST_SHOW || a == SL_CHECKLIST_TAKE || a == SL_CHECKLIST_CREATE ||
+               a == SL_CHECKLIST_CONFIRM || a == SL_CHECKLIST_RESTART || a == SL_CHECKLIST_CLOSE;
+    const struct sl_checklist_person *to = sl_checklist_find_person(cmd->list, cmd->job->subject);
+    return to != NULL && (to->role == SL_CHECKLIST_THREADS || cmd->job->out != NULL);
 }
 
 /* Only `create` fails for an editor who cannot be invited yet: the list must stay usable. */
-static sl_rc admit_editors(struct sl_setup *s, struct sl_err *err)
+static sl_rc admit_editors_or_warn(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    if (s->job->action == SL_SETUP_CREATE)
-        return sl_setup_admit_editors(s, err);
-    if (asks_keepers(s) && sl_setup_admit_editors(s, &why) != SL_OK)
-        sl_tell(s->sl, SL_SAY_WARNING, "%s", why.text);
-    return sl_go_on(s->sl, err);
+    if (cmd->job->action == SL_CHECKLIST_CREATE)
+        return sl_checklist_admit_editors(cmd, err);
+    if (action_needs_journal(cmd) && sl_checklist_admit_editors(cmd, &cause) != SL_OK)
+        sl_log(cmd->sl, SL_SAY_WARNING, "%s", cause.text);
+    return sl_check_cancelled(cmd->sl, err);
 }
 
-static sl_rc run(struct sl_setup *s, struct sl_err *err)
+static sl_rc run_action(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
-    const enum sl_setup_action action = s->job->action;
+    const enum sl_checklist_action action = cmd->job->action;
 
-    SL_TRY(action == SL_SETUP_START ? begin_list(s, err) : open_list(s, err));
-    if (asks_keepers(s))
-        SL_TRY(sl_setup_read_journal(s, err));
-    SL_TRY(sl_setup_save(s, err)); /* also finishes what an interrupted command left */
+    SL_TRY(action == SL_CHECKLIST_START ? create_checklist(cmd, err) : open_checklist(cmd, err));
+    if (action_needs_journal(cmd))
+        SL_TRY(sl_checklist_read_journal(cmd, err));
+    SL_TRY(sl_checklist_save(cmd, err)); /* also finishes what an interrupted command left */
     if (STEPS[action] != NULL)
-        SL_TRY(STEPS[action](s, err));
-    SL_TRY(sl_setup_save(s, err));
-    SL_TRY(admit_editors(s, err));
-    SL_TRY(sl_setup_describe(s, err));
-    return action == SL_SETUP_CLOSE ? sl_setup_delete(s, err) : SL_OK;
+        SL_TRY(STEPS[action](cmd, err));
+    SL_TRY(sl_checklist_save(cmd, err));
+    SL_TRY(admit_editors_or_warn(cmd, err));
+    SL_TRY(sl_checklist_fill_report(cmd, err));
+    return action == SL_CHECKLIST_CLOSE ? sl_checklist_delete(cmd, err) : SL_OK;
 }
 
-void sl_setup_report_free(struct sl_setup_report *r)
+void sl_checklist_report_free(struct sl_checklist_report *report)
 {
-    free(r);
+    free(report);
 }
 
-sl_rc sl_setup_run(struct sl *sl, const struct sl_setup_job *job, struct sl_setup_report **ret,
-                   struct sl_err *err)
+sl_rc sl_checklist_run(struct sl *sl, const struct sl_checklist_job *job,
+                       struct sl_checklist_report **ret, struct sl_err *err)
 {
-    struct sl_setup s = { .sl = sl, .job = job, .at = job->at, .lock = { .fd = -1 } };
+    struct sl_checklist_cmd cmd = { .sl = sl, .job = job, .at = job->at, .lock = { .fd = -1 } };
 
-    *ret = s.report = calloc(1, sizeof *s.report);
-    SL_TRY(sl_have(s.report, err));
+    *ret = cmd.report = calloc(1, sizeof *cmd.report);
+    SL_TRY(sl_check_alloc(cmd.report, err));
     sl_keep_passphrase(sl); /* for the commands that the steps run */
-    const sl_rc rc = run(&s, err);
-    sl_journal_free(s.journal);
-    sl_vault_open_clear(&s.open);
-    sl_list_free(s.list);
-    sl_fd_clear(&s.lock);
-    sl_person_here_clear(&s.me);
-    sl_home_free(s.home);
+    const sl_rc rc = run_action(&cmd, err);
+    sl_journal_free(cmd.journal);
+    sl_production_clear(&cmd.prod);
+    sl_checklist_free(cmd.list);
+    sl_fd_clear(&cmd.lock);
+    sl_identity_clear(&cmd.me);
+    sl_home_free(cmd.home);
     return rc;
 }

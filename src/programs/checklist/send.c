@@ -15,23 +15,23 @@
 #define FILE_MAX (2 * (size_t)SL_INVITATION_MAX)
 
 struct recipient {
-    struct sl_list_person *person; /* or NULL, and then: */
-    struct sl_list_keeper *keeper;
-    enum sl_setup_parcel parcel;
+    struct sl_checklist_person *person; /* or NULL, and then: */
+    struct sl_checklist_keeper *keeper;
+    enum sl_outgoing_file outgoing;
 };
 
-static sl_rc find_recipient(struct sl_setup *s, struct recipient *ret, struct sl_err *err)
+static sl_rc find_recipient(struct sl_checklist_cmd *cmd, struct recipient *ret, struct sl_err *err)
 {
-    const char *name = s->job->subject;
+    const char *name = cmd->job->subject;
 
-    *ret = (struct recipient){ sl_list_person(s->list, name), sl_list_keeper(s->list, name),
-                               SL_PARCEL_NONE };
+    *ret = (struct recipient){ sl_checklist_find_person(cmd->list, name),
+                               sl_checklist_find_keeper(cmd->list, name), SL_OUTGOING_NONE };
     if (ret->person == NULL && ret->keeper == NULL)
-        return sl_setup_no_such_row(name, err);
-    SL_TRY(sl_setup_check_not_compromised(s->list, err));
+        return sl_checklist_fail_no_row(name, err);
+    SL_TRY(sl_checklist_check_not_compromised(cmd->list, err));
     if (ret->person != NULL)
-        ret->parcel = sl_setup_parcel_for(s, ret->person);
-    if (ret->person != NULL ? ret->parcel != SL_PARCEL_NONE : ret->keeper->info.url[0] == '\0')
+        ret->outgoing = sl_checklist_file_to_send(cmd, ret->person);
+    if (ret->person != NULL ? ret->outgoing != SL_OUTGOING_NONE : ret->keeper->info.url[0] == '\0')
         return SL_OK;
     return SL_FAIL_AS("not-ready", err, SL_E_REFUSED,
                       _("there is nothing to send to '%s' now\n"
@@ -41,104 +41,112 @@ static sl_rc find_recipient(struct sl_setup *s, struct recipient *ret, struct sl
 
 /* ---- the message ---- */
 
-static void add_paragraph(struct sl_setup_report *r, enum sl_list_language language,
+static void add_paragraph(struct sl_checklist_report *report, enum sl_checklist_language language,
                           enum sl_message which)
 {
-    const size_t used = strlen(r->message);
+    const size_t used = strlen(report->message);
 
-    (void)snprintf(r->message + used, sizeof r->message - used, "%s%s", used > 0 ? "\n\n" : "",
-                   sl_message_text(which, language));
+    (void)snprintf(report->message + used, sizeof report->message - used, "%s%s",
+                   used > 0 ? "\n\n" : "", sl_message_text(which, language));
 }
 
-static void write_message(struct sl_setup *s, const struct sl_list_person *p,
-                          enum sl_setup_parcel parcel)
+static void compose_person_message(struct sl_checklist_cmd *cmd,
+                                   const struct sl_checklist_person *person,
+                                   enum sl_outgoing_file outgoing)
 {
     static const enum sl_message main_part[] = {
-        [SL_PARCEL_TRUSTEE_PAGE] = SL_MESSAGE_ASK_TRUSTEE,
-        [SL_PARCEL_APP] = SL_MESSAGE_ASK_EDITOR,
-        [SL_PARCEL_INVITATION] = SL_MESSAGE_INVITE_TRUSTEE,
-        [SL_PARCEL_REQUEST] = SL_MESSAGE_REQUEST,
-        [SL_PARCEL_ANSWERS] = SL_MESSAGE_ANSWERS,
-        [SL_PARCEL_KIT] = SL_MESSAGE_KIT,
+        [SL_OUTGOING_TRUSTEE_PAGE] = SL_MESSAGE_ASK_TRUSTEE,
+        [SL_OUTGOING_APP] = SL_MESSAGE_ASK_EDITOR,
+        [SL_OUTGOING_INVITATION] = SL_MESSAGE_INVITE_TRUSTEE,
+        [SL_OUTGOING_REQUEST] = SL_MESSAGE_REQUEST,
+        [SL_OUTGOING_ANSWERS] = SL_MESSAGE_ANSWERS,
+        [SL_OUTGOING_KIT] = SL_MESSAGE_KIT,
     };
-    const bool invites = parcel == SL_PARCEL_INVITATION, editor = p->role == SL_LIST_EDITOR;
+    const bool is_invitation = outgoing == SL_OUTGOING_INVITATION,
+               is_editor = person->role == SL_CHECKLIST_EDITOR;
 
-    if (!p->has_contact && !sl_all_zero((struct sl_view){ p->rejected, sizeof p->rejected }))
-        add_paragraph(s->report, p->language, SL_MESSAGE_NEW_KEY);
-    if (s->list->restarts > 0 && (invites || parcel == SL_PARCEL_KIT))
-        add_paragraph(s->report, p->language, SL_MESSAGE_REPLACES);
-    add_paragraph(s->report, p->language,
-                  invites && editor ? SL_MESSAGE_INVITE_EDITOR : main_part[parcel]);
-    if (invites && editor && s->list->situation != SL_SITUATION_ALONE)
-        add_paragraph(s->report, p->language, SL_MESSAGE_RETURN_REQUEST);
-    if (invites && !editor && sl_setup_any_request_is_ready(s))
-        add_paragraph(s->report, p->language, SL_MESSAGE_WITH_REQUEST);
+    if (!person->has_contact &&
+        !sl_view_is_all_zero((struct sl_view){ person->rejected_key, sizeof person->rejected_key }))
+        add_paragraph(cmd->report, person->language, SL_MESSAGE_NEW_KEY);
+    if (cmd->list->restarts > 0 && (is_invitation || outgoing == SL_OUTGOING_KIT))
+        add_paragraph(cmd->report, person->language, SL_MESSAGE_REPLACES);
+    add_paragraph(cmd->report, person->language,
+                  is_invitation && is_editor ? SL_MESSAGE_INVITE_EDITOR : main_part[outgoing]);
+    if (is_invitation && is_editor && cmd->list->situation != SL_SITUATION_ALONE)
+        add_paragraph(cmd->report, person->language, SL_MESSAGE_RETURN_REQUEST);
+    if (is_invitation && !is_editor && sl_checklist_any_request_is_ready(cmd))
+        add_paragraph(cmd->report, person->language, SL_MESSAGE_WITH_REQUEST);
 }
 
 /* ---- the file ---- */
 
-static sl_rc append_requests(const struct sl_setup *s, struct sl_buf *file, struct sl_err *err)
+static sl_rc append_requests(const struct sl_checklist_cmd *cmd, struct sl_buf *file,
+                             struct sl_err *err)
 {
-    for (size_t i = 0; i < s->list->person_count; i++) {
-        const struct sl_list_person *p = &s->list->people[i];
-        const struct sl_view request = { p->progress.request, p->progress.request_bytes };
-        if (sl_setup_request_is_ready(s, p))
-            SL_TRY(sl_post_write(SL_POST_REQUEST, request, file, err));
+    for (size_t i = 0; i < cmd->list->person_count; i++) {
+        const struct sl_checklist_person *person = &cmd->list->people[i];
+        const struct sl_view request = { person->progress.request, person->progress.request_bytes };
+        if (sl_checklist_request_is_ready(cmd, person))
+            SL_TRY(sl_armor_text_write(SL_ARMOR_TEXT_REQUEST, request, file, err));
     }
     return SL_OK;
 }
 
-static sl_rc write_file(struct sl_setup *s, const struct recipient *to, struct sl_err *err)
+static sl_rc write_attachment(struct sl_checklist_cmd *cmd, const struct recipient *to,
+                              struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(FILE_MAX);
-    const char *out = s->job->out;
+    const char *out = cmd->job->out;
 
-    if (to->parcel == SL_PARCEL_TRUSTEE_PAGE)
-        return sl_trustee_page_write(s->sl, out, &(struct sl_trustee_page){ 0 }, err);
-    if (to->parcel == SL_PARCEL_APP)
-        return sl_app_page_write(s->sl, out, &(struct sl_app_page){ 0 }, err);
-    if (to->person == NULL || to->parcel == SL_PARCEL_KIT)
+    if (to->outgoing == SL_OUTGOING_TRUSTEE_PAGE)
+        return sl_trustee_page_write(cmd->sl, out, &(struct sl_trustee_page){ 0 }, err);
+    if (to->outgoing == SL_OUTGOING_APP)
+        return sl_app_page_write(cmd->sl, out, &(struct sl_app_page){ 0 }, err);
+    if (to->person == NULL || to->outgoing == SL_OUTGOING_KIT)
         return sl_fail(err, SL_E_USAGE,
                        _("the checklist has only a message for '%s', and no file: leave out --out"),
-                       s->job->subject);
-    if (to->parcel == SL_PARCEL_INVITATION)
-        SL_TRY(sl_setup_file_read(s->home, sl_setup_file_of(s, to->person).invitation, &file, err));
-    if (to->person->role == SL_LIST_TRUSTEE)
-        SL_TRY(append_requests(s, &file, err));
-    for (size_t i = 0; to->parcel == SL_PARCEL_ANSWERS && i < s->list->answer_count; i++)
-        SL_TRY(sl_post_write(SL_POST_ANSWER,
-                             (struct sl_view){ s->list->answers[i].bytes, SL_LIST_ANSWER_BYTES },
-                             &file, err));
-    return sl_file_write(s->sl, out, sl_buf_view(&file), err);
+                       cmd->job->subject);
+    if (to->outgoing == SL_OUTGOING_INVITATION)
+        SL_TRY(sl_setup_file_read(cmd->home, sl_checklist_file_names_of(cmd, to->person).invitation,
+                                  &file, err));
+    if (to->person->role == SL_CHECKLIST_TRUSTEE)
+        SL_TRY(append_requests(cmd, &file, err));
+    for (size_t i = 0; to->outgoing == SL_OUTGOING_ANSWERS && i < cmd->list->answer_count; i++)
+        SL_TRY(sl_armor_text_write(
+            SL_ARMOR_TEXT_ANSWER,
+            (struct sl_view){ cmd->list->answers[i].bytes, SL_CHECKLIST_ANSWER_BYTES }, &file,
+            err));
+    return sl_file_write(cmd->sl, out, sl_buf_view(&file), err);
 }
 
-sl_rc sl_setup_message(struct sl_setup *s, struct sl_err *err)
+sl_rc sl_checklist_compose_message(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     struct recipient to;
 
-    SL_TRY(find_recipient(s, &to, err));
+    SL_TRY(find_recipient(cmd, &to, err));
     if (to.person != NULL)
-        write_message(s, to.person, to.parcel);
+        compose_person_message(cmd, to.person, to.outgoing);
     else
-        add_paragraph(s->report, to.keeper->language, SL_MESSAGE_ASK_KEEPER);
-    return s->job->out != NULL ? write_file(s, &to, err) : SL_OK;
+        add_paragraph(cmd->report, to.keeper->language, SL_MESSAGE_ASK_KEEPER);
+    return cmd->job->out != NULL ? write_attachment(cmd, &to, err) : SL_OK;
 }
 
-sl_rc sl_setup_sent(struct sl_setup *s, struct sl_err *err)
+sl_rc sl_checklist_mark_sent(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
-    const struct sl_list_tally t = sl_list_tally(s->list);
+    const struct sl_checklist_tally tally = sl_checklist_count_trustees(cmd->list);
     struct recipient to;
 
-    SL_TRY(find_recipient(s, &to, err));
+    SL_TRY(find_recipient(cmd, &to, err));
     if (to.person == NULL) {
         to.keeper->asked = true;
         return SL_OK;
     }
-    struct sl_list_progress *g = &to.person->progress;
+    struct sl_checklist_progress *progress = &to.person->progress;
     to.person->asked = true;
-    g->sent |= to.parcel == SL_PARCEL_INVITATION || to.parcel == SL_PARCEL_KIT;
-    g->forwarded |= to.person->role == SL_LIST_TRUSTEE
-                        ? sl_setup_any_request_is_ready(s)
-                        : to.parcel == SL_PARCEL_ANSWERS && t.answered >= t.quorum;
+    progress->sent |= to.outgoing == SL_OUTGOING_INVITATION || to.outgoing == SL_OUTGOING_KIT;
+    progress->forwarded |=
+        to.person->role == SL_CHECKLIST_TRUSTEE
+            ? sl_checklist_any_request_is_ready(cmd)
+            : to.outgoing == SL_OUTGOING_ANSWERS && tally.answered >= tally.quorum;
     return SL_OK;
 }

@@ -11,57 +11,60 @@
 
 /* ---- requests ---- */
 
-void sl_list_ask_trustees_again(struct sl_list *l)
+void sl_checklist_ask_trustees_again(struct sl_checklist *list)
 {
-    for (size_t i = 0; i < l->person_count; i++)
-        if (l->people[i].role == SL_LIST_TRUSTEE)
-            l->people[i].progress.forwarded = l->people[i].progress.answered = false;
+    for (size_t i = 0; i < list->person_count; i++)
+        if (list->people[i].role == SL_CHECKLIST_TRUSTEE)
+            list->people[i].progress.forwarded = list->people[i].progress.answered = false;
 }
 
-static sl_rc not_forwarded(const struct sl_list_person *p, struct sl_err *err)
+static sl_rc fail_cannot_forward(const struct sl_checklist_person *person, struct sl_err *err)
 {
     return SL_FAIL_AS("other-request", err, SL_E_REFUSED,
                       _("the checklist forwards one request for each editor, for a locker from "
                         "the setup\n"
                         "  '%s' can send this request to the trustees directly"),
-                      p->name);
+                      person->name);
 }
 
-sl_rc sl_setup_take_request(struct sl_setup *s, struct sl_view bytes, struct sl_err *err)
+sl_rc sl_checklist_import_request(struct sl_checklist_cmd *cmd, struct sl_view bytes,
+                                  struct sl_err *err)
 {
-    const struct sl_vault *v = s->open.vault;
+    const struct sl_vault *v = cmd->prod.vault;
     struct sl_request r, earlier;
 
     if (bytes.len > SL_REQUEST_BYTES_MAX || sl_request_read(bytes, &r, NULL) != SL_OK)
-        return sl_setup_damaged(err);
-    struct sl_list_person *p = sl_list_owner(s->list, r.requester);
-    if (!s->list->created || !sl_same(r.production, v->production, sizeof v->production) ||
-        p == NULL || p->role != SL_LIST_EDITOR)
-        return sl_setup_foreign(err);
-    struct sl_list_progress *g = &p->progress;
-    if (g->revoked)
+        return sl_checklist_fail_damaged_file(err);
+    struct sl_checklist_person *person = sl_checklist_find_key_owner(cmd->list, r.requester);
+    if (!cmd->list->created ||
+        !sl_constant_time_equal(r.production, v->production, sizeof v->production) ||
+        person == NULL || person->role != SL_CHECKLIST_EDITOR)
+        return sl_checklist_fail_foreign_file(err);
+    struct sl_checklist_progress *progress = &person->progress;
+    if (progress->revoked)
         return SL_FAIL_AS("rejected-key", err, SL_E_REFUSED,
-                          _("this request is signed with the revoked key of '%s'"), p->name);
-    const bool had =
-        sl_request_read((struct sl_view){ g->request, g->request_bytes }, &earlier, NULL) == SL_OK;
-    if (had && sl_same(earlier.hash, r.hash, sizeof r.hash)) {
-        sl_setup_note_taken(s, "request", p->name, true);
+                          _("this request is signed with the revoked key of '%s'"), person->name);
+    const bool has_earlier =
+        sl_request_read((struct sl_view){ progress->request, progress->request_bytes }, &earlier,
+                        NULL) == SL_OK;
+    if (has_earlier && sl_constant_time_equal(earlier.hash, r.hash, sizeof r.hash)) {
+        sl_checklist_note_imported(cmd, "request", person->name, true);
         return SL_OK;
     }
-    if (sl_request_fresh(&r, sl_people_now(s->sl), err) != SL_OK)
+    if (sl_request_check_not_expired(&r, sl_members_unix_time(cmd->sl), err) != SL_OK)
         return sl_fail_kind(err, SL_E_REFUSED, "expired");
     /* The call confirmed the editor on that day only. Whoever has the key later must not get the
      * administrator to vouch for more. */
-    const int locker = sl_vault_locker_of(v, &r.locker, r.locker_epoch);
-    if (locker < 0 || v->later[locker].is || g->forwarded ||
-        (had && !sl_id_same(&earlier.locker, &r.locker)))
-        return not_forwarded(p, err);
-    memcpy(g->request, bytes.at, bytes.len);
-    g->request_bytes = bytes.len;
-    g->accepted = true;
-    if (g->confirmed)
-        sl_list_ask_trustees_again(s->list);
-    sl_setup_note_taken(s, "request", p->name, false);
+    const int locker = sl_vault_find_locker_by_id(v, &r.locker, r.locker_epoch);
+    if (locker < 0 || v->later[locker].is_later || progress->forwarded ||
+        (has_earlier && !sl_id_equal(&earlier.locker, &r.locker)))
+        return fail_cannot_forward(person, err);
+    memcpy(progress->request, bytes.at, bytes.len);
+    progress->request_bytes = bytes.len;
+    progress->accepted = true;
+    if (progress->confirmed)
+        sl_checklist_ask_trustees_again(cmd->list);
+    sl_checklist_note_imported(cmd, "request", person->name, false);
     return SL_OK;
 }
 
@@ -69,20 +72,20 @@ sl_rc sl_setup_take_request(struct sl_setup *s, struct sl_view bytes, struct sl_
 
 static bool is_for_administrator(const struct sl_vault *v, struct sl_view text)
 {
-    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_POST_TEXT_MAX);
-    struct sl_age_identity *const keys[] = { v->person, v->care_identity };
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_ARMOR_TEXT_MAX);
+    struct sl_age_identity *const keys[] = { v->person, v->journal_identity };
 
-    return sl_age_open(text, keys, 2, &plain, NULL) == SL_OK;
+    return sl_age_decrypt(text, keys, 2, &plain, NULL) == SL_OK;
 }
 
 struct replies { /* every text that the administrator can read is one file for `acks` */
     size_t count;
-    char paths[SL_POST_TEXTS_MAX][16];
-    const char *list[SL_POST_TEXTS_MAX];
-    struct sl_buf texts[SL_POST_TEXTS_MAX];
-    struct sl_memory_file files[SL_POST_TEXTS_MAX + 1];
-    struct sl_ack_taken taken[SL_POST_TEXTS_MAX];
-    bool ours[SL_POST_TEXTS_MAX]; /* by the text's place in the file */
+    char paths[SL_ARMOR_TEXTS_MAX][16];
+    const char *path_list[SL_ARMOR_TEXTS_MAX];
+    struct sl_buf texts[SL_ARMOR_TEXTS_MAX];
+    struct sl_memory_file files[SL_ARMOR_TEXTS_MAX + 1];
+    struct sl_ack_taken results[SL_ARMOR_TEXTS_MAX];
+    bool for_admin[SL_ARMOR_TEXTS_MAX]; /* by the text's place in the file */
 };
 
 static void replies_clear(struct replies *r)
@@ -95,86 +98,87 @@ static sl_rc add_acceptance(struct replies *r, struct sl_view text, struct sl_er
 {
     const size_t i = r->count++;
 
-    r->texts[i] = sl_buf_upto(SL_POST_TEXT_MAX);
-    SL_TRY(sl_post_write(SL_POST_ANSWER, text, &r->texts[i], err));
+    r->texts[i] = sl_buf_upto(SL_ARMOR_TEXT_MAX);
+    SL_TRY(sl_armor_text_write(SL_ARMOR_TEXT_ANSWER, text, &r->texts[i], err));
     (void)snprintf(r->paths[i], sizeof r->paths[i], "text %u", (unsigned)i + 1);
-    r->list[i] = r->paths[i];
+    r->path_list[i] = r->paths[i];
     r->files[i] =
         (struct sl_memory_file){ .path = r->paths[i], .bytes = sl_buf_view(&r->texts[i]) };
     return SL_OK;
 }
 
-static sl_rc record_acceptances(struct sl_setup *s, struct replies *r, struct sl_err *err)
+static sl_rc record_acceptances(struct sl_checklist_cmd *cmd, struct replies *r, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(memory_files) lent = sl_memory_files_lend(s->sl, r->files);
-    const sl_rc rc = sl_acks_take(lent.sl, &s->at, r->list, r->count, r->taken, err);
+    SL_AUTO_CLEAR(memory_files) lent = sl_memory_files_register(cmd->sl, r->files);
+    const sl_rc rc = sl_acks_take(lent.sl, &cmd->at, r->path_list, r->count, r->results, err);
 
-    return rc == SL_E_REFUSED && s->journal != NULL ? sl_setup_foreign(err) : rc;
+    return rc == SL_E_REFUSED && cmd->journal != NULL ? sl_checklist_fail_foreign_file(err) : rc;
 }
 
 /* ---- answers ---- */
 
 /* `from`: the trustee whose acceptance came before it in the file, or NULL. */
-static sl_rc keep_answer(struct sl_setup *s, struct sl_view text, struct sl_list_person *from,
-                         struct sl_err *err)
+static sl_rc store_trustee_answer(struct sl_checklist_cmd *cmd, struct sl_view text,
+                                  struct sl_checklist_person *from, struct sl_err *err)
 {
-    struct sl_list *l = s->list;
-    bool asked = false;
+    struct sl_checklist *list = cmd->list;
+    bool any_request = false;
 
-    for (size_t i = 0; i < l->answer_count; i++)
-        if (memcmp(l->answers[i].bytes, text.at, text.len) == 0) {
-            sl_setup_note_taken(s, "answer", l->answers[i].trustee, true);
+    for (size_t i = 0; i < list->answer_count; i++)
+        if (memcmp(list->answers[i].bytes, text.at, text.len) == 0) {
+            sl_checklist_note_imported(cmd, "answer", list->answers[i].trustee, true);
             return SL_OK;
         }
-    for (size_t i = 0; i < l->person_count; i++)
-        asked |= l->people[i].progress.request_bytes > 0;
-    if (!asked)
-        return sl_setup_foreign(err);
-    if (from == NULL && s->job->owner == NULL)
-        return sl_setup_whose_file(s, "answer", err);
+    for (size_t i = 0; i < list->person_count; i++)
+        any_request |= list->people[i].progress.request_bytes > 0;
+    if (!any_request)
+        return sl_checklist_fail_foreign_file(err);
+    if (from == NULL && cmd->job->owner == NULL)
+        return sl_checklist_fail_unknown_sender(cmd, "answer", err);
     if (from == NULL)
-        from = sl_list_person(l, s->job->owner);
-    if (from == NULL || from->role != SL_LIST_TRUSTEE)
-        return sl_setup_no_such_row(from != NULL ? from->name : s->job->owner, err);
-    if (l->answer_count == SL_LIST_ANSWERS_MAX)
+        from = sl_checklist_find_person(list, cmd->job->owner);
+    if (from == NULL || from->role != SL_CHECKLIST_TRUSTEE)
+        return sl_checklist_fail_no_row(from != NULL ? from->name : cmd->job->owner, err);
+    if (list->answer_count == SL_CHECKLIST_ANSWERS_MAX)
         return SL_FAIL_AS("too-many", err, SL_E_REFUSED,
                           _("a checklist holds at most %u answers: send this one to the editor "
                             "yourself"),
-                          SL_LIST_ANSWERS_MAX);
-    memcpy(l->answers[l->answer_count].trustee, from->name, sizeof from->name);
-    memcpy(l->answers[l->answer_count++].bytes, text.at, text.len);
+                          SL_CHECKLIST_ANSWERS_MAX);
+    memcpy(list->answers[list->answer_count].trustee, from->name, sizeof from->name);
+    memcpy(list->answers[list->answer_count++].bytes, text.at, text.len);
     from->progress.forwarded = from->progress.answered = true;
-    sl_setup_note_taken(s, "answer", from->name, false);
+    sl_checklist_note_imported(cmd, "answer", from->name, false);
     return SL_OK;
 }
 
-sl_rc sl_setup_take_answers(struct sl_setup *s, const struct sl_buf *texts, size_t count,
-                            struct sl_err *err)
+sl_rc sl_checklist_import_answers(struct sl_checklist_cmd *cmd, const struct sl_buf *texts,
+                                  size_t count, struct sl_err *err)
 {
     __attribute__((cleanup(replies_clear))) struct replies r = { 0 };
-    struct sl_list_person *from = NULL;
+    struct sl_checklist_person *from = NULL;
 
-    if (!s->list->created)
-        return sl_setup_foreign(err);
+    if (!cmd->list->created)
+        return sl_checklist_fail_foreign_file(err);
     for (size_t i = 0; i < count; i++) {
-        r.ours[i] = is_for_administrator(s->open.vault, sl_buf_view(&texts[i]));
-        if (r.ours[i])
+        r.for_admin[i] = is_for_administrator(cmd->prod.vault, sl_buf_view(&texts[i]));
+        if (r.for_admin[i])
             SL_TRY(add_acceptance(&r, sl_buf_view(&texts[i]), err));
-        else if (texts[i].len != SL_LIST_ANSWER_BYTES) /* part of an acceptance for somebody else */
-            return sl_setup_foreign(err);
+        else if (texts[i].len != SL_CHECKLIST_ANSWER_BYTES)
+            /* part of an acceptance for somebody else */
+            return sl_checklist_fail_foreign_file(err);
     }
     if (r.count > 0)
-        SL_TRY(record_acceptances(s, &r, err));
+        SL_TRY(record_acceptances(cmd, &r, err));
     for (size_t i = 0, next = 0; i < count; i++) {
-        if (!r.ours[i]) {
-            SL_TRY(keep_answer(s, sl_buf_view(&texts[i]), from, err));
+        if (!r.for_admin[i]) {
+            SL_TRY(store_trustee_answer(cmd, sl_buf_view(&texts[i]), from, err));
             continue;
         }
-        const struct sl_ack_taken *ack = &r.taken[next++];
-        from = sl_list_person(s->list, ack->alias);
+        const struct sl_ack_taken *ack = &r.results[next++];
+        from = sl_checklist_find_person(cmd->list, ack->alias);
         if (from != NULL)
             from->progress.accepted |= ack->accepted;
-        sl_setup_note_taken(s, "acceptance", ack->alias, ack->known);
+        sl_checklist_note_imported(cmd, "acceptance", ack->alias, ack->known);
     }
     return SL_OK;
 }

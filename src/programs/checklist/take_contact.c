@@ -9,24 +9,25 @@
 #include "journal/roles.h"
 
 /* Returns the one row that has this name, or an earlier contact file with it; otherwise NULL. */
-static struct sl_list_person *row_named(struct sl_list *l, const char *name)
+static struct sl_checklist_person *find_person_by_similar_name(struct sl_checklist *list,
+                                                               const char *name)
 {
-    struct sl_list_person *found = NULL;
+    struct sl_checklist_person *found = NULL;
 
-    for (size_t i = 0; i < l->person_count; i++) {
-        struct sl_list_person *p = &l->people[i];
-        if (p->role == SL_LIST_CREW ||
-            (!sl_setup_names_alike(p->name, name) &&
-             (!p->has_contact || !sl_setup_names_alike(p->contact.name, name))))
+    for (size_t i = 0; i < list->person_count; i++) {
+        struct sl_checklist_person *person = &list->people[i];
+        if (person->role == SL_CHECKLIST_THREADS ||
+            (!sl_checklist_names_alike(person->name, name) &&
+             (!person->has_contact || !sl_checklist_names_alike(person->contact.name, name))))
             continue;
         if (found != NULL)
             return NULL;
-        found = p;
+        found = person;
     }
     return found;
 }
 
-static sl_rc key_in_use(const char *name, struct sl_err *err)
+static sl_rc fail_key_in_use(const char *name, struct sl_err *err)
 {
     return SL_FAIL_AS("key-in-use", err, SL_E_REFUSED,
                       _("this contact file has the key of '%s', and a key has only one role\n"
@@ -34,17 +35,19 @@ static sl_rc key_in_use(const char *name, struct sl_err *err)
                       name);
 }
 
-static sl_rc check_key(const struct sl_setup *s, const struct sl_person_card *contact,
-                       struct sl_err *err)
+static sl_rc check_contact_key_allowed(const struct sl_checklist_cmd *cmd,
+                                       const struct sl_contact_info *contact, struct sl_err *err)
 {
-    uint8_t own[SL_SIGN_PUBLIC_BYTES];
-    bool rejected = s->journal != NULL && sl_journal_revoked(s->journal, contact->sign);
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
+    bool rejected =
+        cmd->journal != NULL && sl_journal_is_key_revoked(cmd->journal, contact->sign_key);
 
-    SL_TRY(sl_person_sign_public(s->me.person, own, err));
-    if (sl_same(own, contact->sign, sizeof own))
-        return key_in_use(_("the administrator"), err);
-    for (size_t i = 0; i < s->list->person_count; i++)
-        rejected |= sl_same(s->list->people[i].rejected, contact->sign, sizeof contact->sign);
+    SL_TRY(sl_contact_derive_sign_public(cmd->me.person, own_key, err));
+    if (sl_constant_time_equal(own_key, contact->sign_key, sizeof own_key))
+        return fail_key_in_use(_("the administrator"), err);
+    for (size_t i = 0; i < cmd->list->person_count; i++)
+        rejected |= sl_constant_time_equal(cmd->list->people[i].rejected_key, contact->sign_key,
+                                           sizeof contact->sign_key);
     if (!rejected)
         return SL_OK;
     return SL_FAIL_AS("rejected-key", err, SL_E_REFUSED,
@@ -53,13 +56,14 @@ static sl_rc check_key(const struct sl_setup *s, const struct sl_person_card *co
                         "  ask for a contact file with a new key, by another route"));
 }
 
-static sl_rc retire_first_key(struct sl_setup *s, struct sl_list_person *p, struct sl_err *err)
+static sl_rc retire_previous_key(struct sl_checklist_cmd *cmd, struct sl_checklist_person *person,
+                                 struct sl_err *err)
 {
-    const bool restarts = s->list->created && p->role == SL_LIST_TRUSTEE;
+    const bool restarts = cmd->list->created && person->role == SL_CHECKLIST_TRUSTEE;
 
-    if (!s->job->replace || s->job->owner == NULL) {
-        if (s->report->name[0] == '\0')
-            memcpy(s->report->name, p->name, sizeof p->name);
+    if (!cmd->job->replace || cmd->job->owner == NULL) {
+        if (cmd->report->name[0] == '\0')
+            memcpy(cmd->report->name, person->name, sizeof person->name);
         return SL_FAIL_AS(
             "second-key", err, SL_E_REFUSED,
             restarts ? _("'%s' was invited with another key: ask whether they still have that one\n"
@@ -68,53 +72,54 @@ static sl_rc retire_first_key(struct sl_setup *s, struct sl_list_person *p, stru
                      : _("'%s' has already sent a contact file with another key: ask which is "
                          "right\n"
                          "  to use this one, add: --replace --for %s"),
-            p->name, sl_typed(p->name).text);
+            person->name, sl_shell_quoted(person->name).text);
     }
-    if (p->progress.sent && !p->progress.confirmed)
-        sl_tell(s->sl, SL_SAY_WARNING,
-                _("the first key of '%s' was never confirmed: if it was a stranger's, change the "
-                  "keepers' credentials, which were in the invitation"),
-                p->name);
-    return restarts ? sl_setup_restart(s, err) : sl_setup_revoke_editor(s, p, err);
+    if (person->progress.sent && !person->progress.confirmed)
+        sl_log(cmd->sl, SL_SAY_WARNING,
+               _("the first key of '%s' was never confirmed: if it was a stranger's, change the "
+                 "keepers' credentials, which were in the invitation"),
+               person->name);
+    return restarts ? sl_checklist_restart(cmd, err) : sl_checklist_revoke_editor(cmd, person, err);
 }
 
-static bool was_just_taken(const struct sl_setup_report *r, const char *name)
+static bool was_just_imported(const struct sl_checklist_report *report, const char *name)
 {
-    for (unsigned i = 0; i < r->taken_count; i++)
-        if (!r->taken[i].again && strcmp(r->taken[i].name, name) == 0)
+    for (unsigned i = 0; i < report->imported_count; i++)
+        if (!report->imported[i].already_known && strcmp(report->imported[i].name, name) == 0)
             return true;
     return false;
 }
 
-sl_rc sl_setup_take_contact(struct sl_setup *s, struct sl_view bytes, bool alone,
-                            struct sl_err *err)
+sl_rc sl_checklist_import_contact(struct sl_checklist_cmd *cmd, struct sl_view bytes, bool is_only,
+                                  struct sl_err *err)
 {
-    const char *owner = s->job->owner;
-    struct sl_person_card contact;
+    const char *owner = cmd->job->owner;
+    struct sl_contact_info contact;
 
-    if (sl_card_read(bytes, &contact, NULL) != SL_OK)
-        return sl_setup_damaged(err);
-    struct sl_list_person *p = sl_list_owner(s->list, contact.sign);
-    if (p != NULL && alone && owner != NULL && strcmp(owner, p->name) != 0)
-        return key_in_use(p->name, err);
-    if (p != NULL) {
-        sl_setup_note_taken(s, "contact", p->name, true);
+    if (sl_contact_file_parse(bytes, &contact, NULL) != SL_OK)
+        return sl_checklist_fail_damaged_file(err);
+    struct sl_checklist_person *person = sl_checklist_find_key_owner(cmd->list, contact.sign_key);
+    if (person != NULL && is_only && owner != NULL && strcmp(owner, person->name) != 0)
+        return fail_key_in_use(person->name, err);
+    if (person != NULL) {
+        sl_checklist_note_imported(cmd, "contact", person->name, true);
         return SL_OK;
     }
-    SL_TRY(check_key(s, &contact, err));
-    if (s->report->file_kind == NULL)
-        memcpy(s->report->contact_name, contact.name, sizeof contact.name);
-    p = owner != NULL ? sl_list_person(s->list, owner) : row_named(s->list, contact.name);
-    if (owner != NULL && (p == NULL || p->role == SL_LIST_CREW))
-        return sl_setup_no_such_row(owner, err);
+    SL_TRY(check_contact_key_allowed(cmd, &contact, err));
+    if (cmd->report->file_kind == NULL)
+        memcpy(cmd->report->contact_name, contact.name, sizeof contact.name);
+    person = owner != NULL ? sl_checklist_find_person(cmd->list, owner)
+                           : find_person_by_similar_name(cmd->list, contact.name);
+    if (owner != NULL && (person == NULL || person->role == SL_CHECKLIST_THREADS))
+        return sl_checklist_fail_no_row(owner, err);
     /* In a mail with several new contact files, --for means the first. */
-    if (p == NULL || was_just_taken(s->report, p->name))
-        return sl_setup_whose_file(s, "contact", err);
-    if (p->has_contact)
-        SL_TRY(retire_first_key(s, p, err));
-    p->contact = contact;
-    p->has_contact = p->asked = true;
-    p->progress = (struct sl_list_progress){ 0 };
-    sl_setup_note_taken(s, "contact", p->name, false);
+    if (person == NULL || was_just_imported(cmd->report, person->name))
+        return sl_checklist_fail_unknown_sender(cmd, "contact", err);
+    if (person->has_contact)
+        SL_TRY(retire_previous_key(cmd, person, err));
+    person->contact = contact;
+    person->has_contact = person->asked = true;
+    person->progress = (struct sl_checklist_progress){ 0 };
+    sl_checklist_note_imported(cmd, "contact", person->name, false);
     return SL_OK;
 }

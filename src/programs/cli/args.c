@@ -24,10 +24,10 @@ enum {
     OPT_LIMIT_UP,
     OPT_LIMIT_DOWN,
     OPT_CONNECTIONS,
-    OPT_OWN = 2000, /* the first of the verb's own */
+    OPT_COMMAND_FIRST = 2000, /* the first of the verb's own */
 };
 
-static const struct option COMMON[] = {
+static const struct option COMMON_OPTIONS[] = {
     { "quiet", no_argument, NULL, 'q' },
     { "verbose", no_argument, NULL, 'v' },
     { "json", no_argument, NULL, OPT_JSON },
@@ -42,7 +42,7 @@ static const struct option COMMON[] = {
     { "limit-down", required_argument, NULL, OPT_LIMIT_DOWN },
     { "connections", required_argument, NULL, OPT_CONNECTIONS },
 };
-#define COMMON_COUNT (sizeof COMMON / sizeof *COMMON)
+#define COMMON_COUNT (sizeof COMMON_OPTIONS / sizeof *COMMON_OPTIONS)
 
 /* Options that take a path or a selection, in at least one command. The values of all others are
  * the user's text, and stay as they were typed. */
@@ -88,29 +88,29 @@ static const char *const PATH_OPTIONS[] = {
     "watched",
 };
 
-struct sl_cli_shown sl_cli_show(const char *word)
+struct sl_cli_safe_text sl_cli_escape(const char *text)
 {
-    struct sl_cli_shown s;
-    struct sl_view in = sl_view_of(word);
+    struct sl_cli_safe_text escaped;
+    struct sl_view in = sl_view_of(text);
 
-    (void)sl_plain(in, s.text, sizeof s.text);
-    return s;
+    (void)sl_message_escape(in, escaped.text, sizeof escaped.text);
+    return escaped;
 }
 
-sl_rc sl_cli_number(const char *text, unsigned most, const char *what, unsigned *ret,
-                    struct sl_err *err)
+sl_rc sl_cli_parse_number(const char *text, unsigned max, const char *option_name, unsigned *ret,
+                          struct sl_err *err)
 {
     uint64_t value = sl_view_number(sl_view_of(text));
 
-    if (value > most)
-        return sl_fail(err, SL_E_USAGE, _("%s needs a whole number from 0 to %u, not '%s'"), what,
-                       most, sl_cli_show(text).text);
+    if (value > max)
+        return sl_fail(err, SL_E_USAGE, _("%s needs a whole number from 0 to %u, not '%s'"),
+                       option_name, max, sl_cli_escape(text).text);
     *ret = (unsigned)value;
     return SL_OK;
 }
 
 /* Returns the bytes in a unit such as "G", "gb" or "GiB", or 0 if it is none. */
-static uint64_t unit_bytes(const char *unit)
+static uint64_t parse_size_unit(const char *unit)
 {
     static const char letters[] = "kmgtp";
     const char *letter = unit[0] != '\0' ? strchr(letters, unit[0] | 0x20) : NULL;
@@ -125,30 +125,32 @@ static uint64_t unit_bytes(const char *unit)
     return rest[0] == '\0' ? bytes : 0;
 }
 
-sl_rc sl_cli_size(const char *text, const char *what, uint64_t *ret, struct sl_err *err)
+sl_rc sl_cli_parse_size(const char *text, const char *option_name, uint64_t *ret,
+                        struct sl_err *err)
 {
     const size_t digits = strspn(text, "0123456789");
     const size_t decimals = text[digits] == '.' ? strspn(text + digits + 1, "0123456789") : 0;
-    uint64_t unit = unit_bytes(text + digits + (decimals > 0 ? decimals + 1 : 0)), value = 0;
-    bool good =
+    uint64_t unit = parse_size_unit(text + digits + (decimals > 0 ? decimals + 1 : 0)), value = 0;
+    bool valid =
         digits > 0 &&
         !__builtin_mul_overflow(sl_view_number((struct sl_view){ (const uint8_t *)text, digits }),
                                 unit, &value) &&
         value <= INT64_MAX;
 
-    for (size_t i = 1; good && i <= decimals; i++) {
+    for (size_t i = 1; valid && i <= decimals; i++) {
         unit /= 10;
         value += (uint64_t)(text[digits + i] - '0') * unit;
     }
-    if (!good || value == 0 || value > INT64_MAX)
+    if (!valid || value == 0 || value > INT64_MAX)
         return sl_fail(err, SL_E_USAGE, _("%s needs a size such as 64M, 500G or 2T, not '%s'"),
-                       what, sl_cli_show(text).text);
+                       option_name, sl_cli_escape(text).text);
     *ret = value;
     return SL_OK;
 }
 
 /* "500K": bytes a second, K, M and G a thousand each time. */
-static sl_rc read_rate(const char *text, const char *what, uint64_t *ret, struct sl_err *err)
+static sl_rc parse_rate(const char *text, const char *option_name, uint64_t *ret,
+                        struct sl_err *err)
 {
     static const char letters[] = "KMG";
     size_t len = strspn(text, "0123456789");
@@ -161,38 +163,38 @@ static sl_rc read_rate(const char *text, const char *what, uint64_t *ret, struct
     if (value == 0 || (text[len] != '\0' && (letter == NULL || text[len + 1] != '\0')))
         return sl_fail(
             err, SL_E_USAGE,
-            _("%s needs a rate above 0 in bytes per second, such as 500K or 2M, not '%s'"), what,
-            sl_cli_show(text).text);
+            _("%s needs a rate above 0 in bytes per second, such as 500K or 2M, not '%s'"),
+            option_name, sl_cli_escape(text).text);
     *ret = value;
     return SL_OK;
 }
 
-static sl_rc set_progress(struct sl_cli *c, const char *word, struct sl_err *err)
+static sl_rc set_progress_mode(struct sl_cli *c, const char *mode, struct sl_err *err)
 {
-    if (strcmp(word, "bar") == 0)
+    if (strcmp(mode, "bar") == 0)
         c->out.progress = SL_CLI_PROGRESS_BAR;
-    else if (strcmp(word, "json") == 0)
+    else if (strcmp(mode, "json") == 0)
         c->out.progress = SL_CLI_PROGRESS_JSON;
-    else if (strcmp(word, "none") == 0)
+    else if (strcmp(mode, "none") == 0)
         c->out.progress = SL_CLI_PROGRESS_NONE;
     else
         return sl_fail(err, SL_E_USAGE, _("--progress must be bar, json or none, not '%s'"),
-                       sl_cli_show(word).text);
+                       sl_cli_escape(mode).text);
     return SL_OK;
 }
 
-static sl_rc set_home(struct sl_cli *c, const char *path, struct sl_err *err)
+static sl_rc set_home_path(struct sl_cli *c, const char *path, struct sl_err *err)
 {
     if (path[0] == '\0' || strlen(path) > SL_PATH_MAX)
         return sl_fail(err, SL_E_USAGE, _("--home needs a path of 1 to %u bytes"), SL_PATH_MAX);
     (void)snprintf(c->home, sizeof c->home, "%s", path);
     c->at.home = c->home;
-    c->home_said = true;
+    c->home_given = true;
     return SL_OK;
 }
 
 /* SL_E_MISSING where the key is not one that every verb takes. */
-static sl_rc take_common(struct sl_cli *c, int key, struct sl_err *err)
+static sl_rc apply_common_option(struct sl_cli *c, int key, struct sl_err *err)
 {
     unsigned fd = 0;
 
@@ -200,26 +202,26 @@ static sl_rc take_common(struct sl_cli *c, int key, struct sl_err *err)
     case 'q': c->out.quiet = true; return SL_OK;
     case 'v': c->out.verbose = true; return SL_OK;
     case OPT_JSON: c->out.json = true; return SL_OK;
-    case OPT_PROGRESS: return set_progress(c, optarg, err);
-    case OPT_HOME: return set_home(c, sl_path_from_user(optarg), err);
+    case OPT_PROGRESS: return set_progress_mode(c, optarg, err);
+    case OPT_HOME: return set_home_path(c, sl_user_path_to_internal(optarg), err);
     case OPT_PRODUCTION:
         c->at.production = optarg;
         return sl_alias_check(sl_view_of(optarg), _("production"), err);
-    case OPT_PASSPHRASE_FILE: c->at.from.file = sl_path_from_user(optarg); return SL_OK;
+    case OPT_PASSPHRASE_FILE: c->at.from.file = sl_user_path_to_internal(optarg); return SL_OK;
     case OPT_PASSPHRASE_FD:
-        SL_TRY(sl_cli_number(optarg, SL_CLI_FD_MAX, "--passphrase-fd", &fd, err));
+        SL_TRY(sl_cli_parse_number(optarg, SL_CLI_FD_MAX, "--passphrase-fd", &fd, err));
         c->at.from.fd = (int)fd;
         return SL_OK;
     case OPT_PASSPHRASE_COMMAND: c->at.from.command = optarg; return SL_OK;
     case OPT_LOW_MEMORY:
         c->at.low_memory = true;
-        sl_pages_thrift(true);
+        sl_memory_tune_malloc(true);
         return SL_OK;
-    case OPT_LIMIT_UP: return read_rate(optarg, "--limit-up", &c->at.up_bytes_s, err);
-    case OPT_LIMIT_DOWN: return read_rate(optarg, "--limit-down", &c->at.down_bytes_s, err);
+    case OPT_LIMIT_UP: return parse_rate(optarg, "--limit-up", &c->at.up_bytes_s, err);
+    case OPT_LIMIT_DOWN: return parse_rate(optarg, "--limit-down", &c->at.down_bytes_s, err);
     case OPT_CONNECTIONS:
-        SL_TRY(sl_cli_number(optarg, SL_CLI_CONNECTIONS_MAX, "--connections", &c->at.connections,
-                             err));
+        SL_TRY(sl_cli_parse_number(optarg, SL_CLI_CONNECTIONS_MAX, "--connections",
+                                   &c->at.connections, err));
         if (c->at.connections == 0)
             return sl_fail(err, SL_E_USAGE, _("--connections must be at least 1"));
         return SL_OK;
@@ -228,12 +230,12 @@ static sl_rc take_common(struct sl_cli *c, int key, struct sl_err *err)
 }
 
 /* `key` is what getopt_long gave: '?' unknown or ambiguous, ':' without its argument. */
-static sl_rc bad_option(const struct sl_cli *c, int key, struct sl_err *err)
+static sl_rc fail_bad_option(const struct sl_cli *c, int key, struct sl_err *err)
 {
-    const char *word = optind > 0 && optind <= c->argc ? c->argv[optind - 1] : "";
+    const char *arg = optind > 0 && optind <= c->argc ? c->argv[optind - 1] : "";
     char letter[3] = { '-', (char)optopt, '\0' };
-    bool is_word = key == ':' || optopt <= 0 || optopt > 255 || strchr(word, '=') != NULL;
-    struct sl_cli_shown shown = sl_cli_show(is_word ? word : letter);
+    bool show_whole_arg = key == ':' || optopt <= 0 || optopt > 255 || strchr(arg, '=') != NULL;
+    struct sl_cli_safe_text shown = sl_cli_escape(show_whole_arg ? arg : letter);
 
     if (key == ':')
         return sl_fail(err, SL_E_USAGE, _("option '%s' needs an argument"), shown.text);
@@ -241,195 +243,206 @@ static sl_rc bad_option(const struct sl_cli *c, int key, struct sl_err *err)
 }
 
 /* Every word is read: where none named a passphrase, the environment may. */
-static void fall_back(struct sl_cli *c)
+static void default_to_env_passphrase(struct sl_cli *c)
 {
     if (c->at.from.file == NULL && c->at.from.fd < 0 && c->at.from.command == NULL)
-        c->at.from = c->env_from;
+        c->at.from = c->env_passphrase;
 }
 
-void sl_cli_add(struct sl_cli *c, const struct sl_cli_option *o, const char *word)
+void sl_cli_append_option_value(struct sl_cli *c, const struct sl_cli_option *option,
+                                const char *value)
 {
-    const char **list = c->lists + (*o->list - c->lists);
+    const char **list = c->option_values + (*option->list - c->option_values);
 
-    list[(*o->count)++] = word;
+    list[(*option->count)++] = value;
 }
 
-static const char *option_value(const char *name)
+static const char *get_option_value(const char *name)
 {
     for (size_t i = 0; i < sizeof PATH_OPTIONS / sizeof *PATH_OPTIONS; i++)
         if (strcmp(name, PATH_OPTIONS[i]) == 0)
-            return sl_path_from_user(optarg);
+            return sl_user_path_to_internal(optarg);
     return optarg;
 }
 
-static sl_rc take_own(struct sl_cli *c, const struct sl_cli_option *o, struct sl_err *err)
+static sl_rc apply_command_option(struct sl_cli *c, const struct sl_cli_option *option,
+                                  struct sl_err *err)
 {
-    char what[40];
+    char option_name[40];
     unsigned fd = 0;
 
-    (void)snprintf(what, sizeof what, "--%s", o->name);
-    if (o->yes != NULL)
-        *o->yes = true;
-    if (o->word != NULL)
-        *o->word = option_value(o->name);
-    if (o->list != NULL)
-        sl_cli_add(c, o, option_value(o->name));
-    if (o->number != NULL)
-        return sl_cli_number(optarg, o->most, what, o->number, err);
-    if (o->fd == NULL)
+    (void)snprintf(option_name, sizeof option_name, "--%s", option->name);
+    if (option->flag != NULL)
+        *option->flag = true;
+    if (option->text != NULL)
+        *option->text = get_option_value(option->name);
+    if (option->list != NULL)
+        sl_cli_append_option_value(c, option, get_option_value(option->name));
+    if (option->number != NULL)
+        return sl_cli_parse_number(optarg, option->max, option_name, option->number, err);
+    if (option->fd == NULL)
         return SL_OK;
-    SL_TRY(sl_cli_number(optarg, SL_CLI_FD_MAX, what, &fd, err));
-    *o->fd = (int)fd;
+    SL_TRY(sl_cli_parse_number(optarg, SL_CLI_FD_MAX, option_name, &fd, err));
+    *option->fd = (int)fd;
     return SL_OK;
 }
 
-struct table { /* as getopt_long(3) wants it */
-    struct option all[SL_CLI_OPTIONS_MAX + COMMON_COUNT + 1];
-    char letters[2 * SL_CLI_OPTIONS_MAX + 8];
+struct getopt_table { /* as getopt_long(3) wants it */
+    struct option long_options[SL_CLI_OPTIONS_MAX + COMMON_COUNT + 1];
+    char short_options[2 * SL_CLI_OPTIONS_MAX + 8];
 };
 
-static void fill(struct table *t, const struct sl_cli_option *own, bool first)
+static void build_getopt_table(struct getopt_table *table, const struct sl_cli_option *options,
+                               bool before_command)
 {
-    size_t i = 0, len = first ? 4 : 3;
+    size_t i = 0, len = before_command ? 4 : 3;
 
-    memcpy(t->letters, first ? "+:qv" : ":qv", len);
-    for (; own != NULL && own[i].name != NULL && i < SL_CLI_OPTIONS_MAX; i++) {
-        bool alone = own[i].yes != NULL;
-        t->all[i] = (struct option){ own[i].name, alone ? no_argument : required_argument, NULL,
-                                     OPT_OWN + (int)i };
-        if (own[i].letter != 0)
-            t->letters[len++] = own[i].letter;
-        if (own[i].letter != 0 && !alone)
-            t->letters[len++] = ':';
+    memcpy(table->short_options, before_command ? "+:qv" : ":qv", len);
+    for (; options != NULL && options[i].name != NULL && i < SL_CLI_OPTIONS_MAX; i++) {
+        bool is_flag = options[i].flag != NULL;
+        table->long_options[i] =
+            (struct option){ options[i].name, is_flag ? no_argument : required_argument, NULL,
+                             OPT_COMMAND_FIRST + (int)i };
+        if (options[i].letter != 0)
+            table->short_options[len++] = options[i].letter;
+        if (options[i].letter != 0 && !is_flag)
+            table->short_options[len++] = ':';
     }
-    memcpy(t->all + i, COMMON, sizeof COMMON);
+    memcpy(table->long_options + i, COMMON_OPTIONS, sizeof COMMON_OPTIONS);
 }
 
 /* One piece of memory for all lists of a verb: none is longer than its words. */
-static sl_rc make_lists(struct sl_cli *c, const struct sl_cli_option *own, struct sl_err *err)
+static sl_rc allocate_option_lists(struct sl_cli *c, const struct sl_cli_option *options,
+                                   struct sl_err *err)
 {
     size_t count = 0;
 
-    for (const struct sl_cli_option *o = own; o->name != NULL; o++)
-        count += o->list != NULL ? 1 : 0;
-    free(c->lists);
-    c->lists = calloc(count * (size_t)c->argc + 1, sizeof *c->lists);
-    SL_TRY(sl_have(c->lists, err));
-    const char **at = c->lists;
-    for (const struct sl_cli_option *o = own; o->name != NULL; o++) {
-        if (o->list == NULL)
+    for (const struct sl_cli_option *option = options; option->name != NULL; option++)
+        count += option->list != NULL ? 1 : 0;
+    free(c->option_values);
+    c->option_values = calloc(count * (size_t)c->argc + 1, sizeof *c->option_values);
+    SL_TRY(sl_check_alloc(c->option_values, err));
+    const char **at = c->option_values;
+    for (const struct sl_cli_option *option = options; option->name != NULL; option++) {
+        if (option->list == NULL)
             continue;
-        *o->list = at;
+        *option->list = at;
         at += c->argc;
     }
     return SL_OK;
 }
 
-static sl_rc read_all(struct sl_cli *c, const struct sl_cli_option *own, bool first,
-                      struct sl_err *err)
+static sl_rc parse_options(struct sl_cli *c, const struct sl_cli_option *options,
+                           bool before_command, struct sl_err *err)
 {
-    struct table t = { 0 };
+    struct getopt_table table = { 0 };
     int key = 0;
 
-    fill(&t, own, first);
-    if (own != NULL)
-        SL_TRY(make_lists(c, own, err));
+    build_getopt_table(&table, options, before_command);
+    if (options != NULL)
+        SL_TRY(allocate_option_lists(c, options, err));
     opterr = 0;
     optind = 0; /* glibc: begin anew, also with its own state */
-    while ((key = getopt_long(c->argc, c->argv, t.letters, t.all, NULL)) >= 0) {
+    while ((key = getopt_long(c->argc, c->argv, table.short_options, table.long_options, NULL)) >=
+           0) {
         if (key == '?' || key == ':')
-            return bad_option(c, key, err);
-        sl_rc rc = take_common(c, key, err);
+            return fail_bad_option(c, key, err);
+        sl_rc rc = apply_common_option(c, key, err);
         if (rc == SL_OK)
             continue;
         if (rc != SL_E_MISSING)
             return rc;
-        const struct sl_cli_option *o = own;
-        while (o->letter != key && OPT_OWN + (o - own) != key)
-            o++;
-        SL_TRY(take_own(c, o, err));
-        if (first)
+        const struct sl_cli_option *option = options;
+        while (option->letter != key && OPT_COMMAND_FIRST + (option - options) != key)
+            option++;
+        SL_TRY(apply_command_option(c, option, err));
+        if (before_command)
             return SL_OK;
     }
     return SL_OK;
 }
 
-sl_rc sl_cli_read(struct sl_cli *c, const struct sl_cli_option *own, struct sl_err *err)
+sl_rc sl_cli_parse_options(struct sl_cli *c, const struct sl_cli_option *options,
+                           struct sl_err *err)
 {
-    SL_TRY(read_all(c, own, false, err));
-    fall_back(c);
+    SL_TRY(parse_options(c, options, false, err));
+    default_to_env_passphrase(c);
     return SL_OK;
 }
 
-sl_rc sl_cli_read_first(struct sl_cli *c, const struct sl_cli_option *own, struct sl_err *err)
+sl_rc sl_cli_parse_leading_options(struct sl_cli *c, const struct sl_cli_option *options,
+                                   struct sl_err *err)
 {
-    return read_all(c, own, true, err);
+    return parse_options(c, options, true, err);
 }
 
-sl_rc sl_cli_words(const struct sl_cli *c, unsigned least, unsigned most, const char *names,
-                   const char **ret, struct sl_err *err)
+sl_rc sl_cli_get_args(const struct sl_cli *c, unsigned min, unsigned max, const char *usage,
+                      const char **ret, struct sl_err *err)
 {
     int count = c->argc - optind;
 
-    if (count < (int)least)
-        return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"), names);
-    if (count > (int)most)
+    if (count < (int)min)
+        return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"), usage);
+    if (count > (int)max)
         return sl_fail(err, SL_E_USAGE, _("unexpected argument '%s'"),
-                       sl_cli_show(c->argv[optind + (int)most]).text);
-    const bool name = strcmp(names, "NAME") == 0 || strcmp(names, "ALIAS") == 0;
+                       sl_cli_escape(c->argv[optind + (int)max]).text);
+    const bool is_name = strcmp(usage, "NAME") == 0 || strcmp(usage, "ALIAS") == 0;
     for (int i = 0; i < count; i++)
-        ret[i] = name ? c->argv[optind + i] : sl_path_from_user(c->argv[optind + i]);
+        ret[i] = is_name ? c->argv[optind + i] : sl_user_path_to_internal(c->argv[optind + i]);
     return SL_OK;
 }
 
-sl_rc sl_cli_all_words(const struct sl_cli *c, const char *names, const char *const **ret,
-                       size_t *count, struct sl_err *err)
+sl_rc sl_cli_get_all_args(const struct sl_cli *c, const char *usage, const char *const **ret,
+                          size_t *count, struct sl_err *err)
 {
     if (optind >= c->argc)
-        return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"), names);
-    const char **words = (void *)(c->argv + optind);
+        return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"), usage);
+    const char **args = (void *)(c->argv + optind);
     for (int i = 0; i < c->argc - optind; i++)
-        words[i] = sl_path_from_user(words[i]);
-    *ret = words;
+        args[i] = sl_user_path_to_internal(args[i]);
+    *ret = args;
     *count = (size_t)(c->argc - optind);
     return SL_OK;
 }
 
-sl_rc sl_cli_which(const struct sl_cli *c, const char *const *names, unsigned *ret,
-                   struct sl_err *err)
+sl_rc sl_cli_parse_subcommand(const struct sl_cli *c, const char *const *names, unsigned *ret,
+                              struct sl_err *err)
 {
-    char all[200] = "";
+    char choices[200] = "";
     size_t used = 0;
 
-    for (unsigned i = 0; names[i] != NULL && used < sizeof all; i++) {
+    for (unsigned i = 0; names[i] != NULL && used < sizeof choices; i++) {
         if (optind < c->argc && strcmp(c->argv[optind], names[i]) == 0) {
             optind++;
             *ret = i;
             return SL_OK;
         }
-        used +=
-            (size_t)snprintf(all + used, sizeof all - used, "%s%s", i > 0 ? ", " : "", names[i]);
+        used += (size_t)snprintf(choices + used, sizeof choices - used, "%s%s", i > 0 ? ", " : "",
+                                 names[i]);
     }
     if (optind >= c->argc)
         return sl_fail(err, SL_E_USAGE, _("%s needs one of these subcommands: %s"), c->argv[0],
-                       all);
-    const char *typed = c->argv[optind], *meant = sl_cli_meant(typed, names);
-    if (meant != NULL)
+                       choices);
+    const char *typed = c->argv[optind], *suggestion = sl_cli_suggest_name(typed, names);
+    if (suggestion != NULL)
         return sl_fail(err, SL_E_USAGE, _("'%s' is not one of: %s\n  did you mean '%s'?"),
-                       sl_cli_show(typed).text, all, meant);
-    return sl_fail(err, SL_E_USAGE, _("'%s' is not one of: %s"), sl_cli_show(typed).text, all);
+                       sl_cli_escape(typed).text, choices, suggestion);
+    return sl_fail(err, SL_E_USAGE, _("'%s' is not one of: %s"), sl_cli_escape(typed).text,
+                   choices);
 }
 
-sl_rc sl_cli_fits(bool given, bool fits, const char *option, const char *with, struct sl_err *err)
+sl_rc sl_cli_check_option_allowed(bool given, bool allowed, const char *option,
+                                  const char *subcommand, struct sl_err *err)
 {
-    if (given && !fits)
-        return sl_fail(err, SL_E_USAGE, _("%s cannot be used with '%s'"), option, with);
+    if (given && !allowed)
+        return sl_fail(err, SL_E_USAGE, _("%s cannot be used with '%s'"), option, subcommand);
     return SL_OK;
 }
 
-sl_rc sl_cli_fits_new(const struct sl_passphrase_from *from, bool none, struct sl_err *err)
+sl_rc sl_cli_check_new_passphrase_args(const struct sl_passphrase_from *from, bool no_passphrase,
+                                       struct sl_err *err)
 {
-    if (none && (from->file != NULL || from->fd >= 0 || from->command != NULL))
+    if (no_passphrase && (from->file != NULL || from->fd >= 0 || from->command != NULL))
         return sl_fail(err, SL_E_USAGE,
                        _("--new-no-passphrase cannot be used together with a new passphrase"));
     return SL_OK;

@@ -8,22 +8,23 @@
 #include "cli/cmd.h"
 #include "cli/question.h"
 
-void sl_cli_clear_print_result(struct sl_cli_out *o, const struct sl_cleared *c)
+void sl_cli_clear_print_result(struct sl_cli_out *o, const struct sl_cleared *result)
 {
-    if (c->end == SL_CLEARED_REFUSED)
-        sl_cli_sentence(o, _("  not overwritten: %s\n"), c->text);
-    if (c->end == SL_CLEARED_ALL)
-        sl_cli_sentence(o, "%s",
-                        _("  overwritten: no software can recover anything from this card, but a "
-                          "laboratory that takes it apart may find traces\n"
-                          "  format it in the camera now, and shoot something harmless\n"));
+    if (result->end == SL_CLEARED_REFUSED)
+        sl_cli_print_wrapped(o, _("  not overwritten: %s\n"), result->text);
+    if (result->end == SL_CLEARED_ALL)
+        sl_cli_print_wrapped(
+            o, "%s",
+            _("  overwritten: no software can recover anything from this card, but a "
+              "laboratory that takes it apart may find traces\n"
+              "  format it in the camera now, and shoot something harmless\n"));
 }
 
-static void explain_clear(struct sl_cli_out *o, const struct sl_clear_about *a)
+static void explain_card_overwrite(struct sl_cli_out *o, const struct sl_clear_about *about)
 {
-    const struct sl_cli_shown card = sl_cli_show(a->card);
+    const struct sl_cli_safe_text card = sl_cli_escape(about->card);
 
-    if (a->roll == NULL)
+    if (about->roll == NULL)
         sl_cli_explain(
             o,
             _("\n"
@@ -31,39 +32,40 @@ static void explain_clear(struct sl_cli_out *o, const struct sl_clear_about *a)
             card.text);
     else
         sl_cli_explain(o,
-                       a->offered
+                       about->offered
                            ? _("\n"
                                "roll %s is safe; its card '%s' can now be overwritten with zeros, "
                                "so that nothing can be recovered from it\n")
                            : _("\n"
                                "as soon as roll %s is safe, its card '%s' will be overwritten with "
                                "zeros, so that nothing can be recovered from it\n"),
-                       a->roll, card.text);
+                       about->roll, card.text);
     sl_cli_explain(o,
                    _("  %s; clips %llu; clips deleted from it earlier will also be unrecoverable\n"
                      "  all %s will be overwritten: about %u to %u minutes\n"),
-                   a->maker, (unsigned long long)a->clips, sl_amount_of(a->bytes).text,
-                   a->least_min, a->most_min);
+                   about->maker, (unsigned long long)about->clips,
+                   sl_amount_format(about->bytes).text, about->least_min, about->most_min);
 }
 
 /* Whoever typed --clear and cannot be asked has said yes. Not so of a card without clips: no
  * offload tells what was deleted there. */
-sl_rc sl_cli_clear_ask(void *who, const struct sl_clear_about *a, bool *yes, struct sl_err *err)
+sl_rc sl_cli_clear_confirm(void *ctx, const struct sl_clear_about *about, bool *confirmed,
+                           struct sl_err *err)
 {
-    struct sl_cli *c = who;
-    char typed[SL_CLI_TYPED];
+    struct sl_cli *c = ctx;
+    char typed[SL_CLI_ANSWER_BYTES];
 
-    sl_cli_bar_off(&c->out);
-    explain_clear(&c->out, a);
-    *yes = true;
-    if (a->roll == NULL && !sl_cli_can_ask(&c->out))
+    sl_cli_erase_progress(&c->out);
+    explain_card_overwrite(&c->out, about);
+    *confirmed = true;
+    if (about->roll == NULL && !sl_cli_can_ask(&c->out))
         return sl_fail(err, SL_E_REFUSED,
                        _("overwriting this card must be confirmed at a terminal"));
-    if (!a->offered)
-        return sl_cli_want_yes(c, _("overwrite the card? (type yes) "), _("nothing was done"), err);
-    SL_TRY(sl_cli_question(c,
-                           _("overwrite the card? Type yes, or press Enter to leave it unchanged"),
-                           "-", NULL, NULL, typed, err));
-    *yes = sl_cli_yes_of(typed) == SL_CLI_YES;
+    if (!about->offered)
+        return sl_cli_require_yes(c, _("overwrite the card? (type yes) "), _("nothing was done"),
+                                  err);
+    SL_TRY(sl_cli_ask(c, _("overwrite the card? Type yes, or press Enter to leave it unchanged"),
+                      "-", NULL, NULL, typed, err));
+    *confirmed = sl_cli_parse_yes(typed) == SL_CLI_ANSWER_YES;
     return SL_OK;
 }

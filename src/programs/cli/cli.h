@@ -18,15 +18,15 @@ struct sl_cli {
     const char *command; /* the name by which the command was called */
     int argc;            /* the command's arguments; its name is the first */
     char **argv;
-    int before;         /* arguments before the command, from argv[-before] */
-    const char **lists; /* storage for the values of repeatable options */
+    int args_before_command;    /* arguments before the command, from argv[-before] */
+    const char **option_values; /* storage for the values of repeatable options */
     struct sl_cli_out out;
-    struct sl_home_at at;               /* --home and related options */
-    struct sl_passphrase_from env_from; /* from the environment; options override it */
-    const char *tmp;                    /* $TMPDIR, or NULL if it is not set */
-    const char *person;                 /* $HOME, or NULL if it is unusable */
-    bool takes_kit;                     /* the command, as it was called, accepts --kit */
-    bool home_said;                     /* set by --home, not by the environment */
+    struct sl_home_at at;                     /* --home and related options */
+    struct sl_passphrase_from env_passphrase; /* from the environment; options override it */
+    const char *tmp_dir;                      /* $TMPDIR, or NULL if it is not set */
+    const char *user_dir;                     /* $HOME, or NULL if it is unusable */
+    bool accepts_kit;                         /* the command, as it was called, accepts --kit */
+    bool home_given;                          /* set by --home, not by the environment */
     char home[SL_PATH_MAX + 1], known_hosts[SL_PATH_MAX + 1];
     char production[SL_ALIAS_MAX + 1]; /* of a home found on a connected disk */
 };
@@ -35,31 +35,31 @@ struct sl_cli {
 enum sl_cli_group {
     SL_CLI_EVERYDAY,
     SL_CLI_ON_SET,
-    SL_CLI_FILM,
+    SL_CLI_FOOTAGE,
     SL_CLI_PEOPLE,
-    SL_CLI_WORDS,
+    SL_CLI_PUBLISHING,
     SL_CLI_KEEPERS,
     SL_CLI_TOOLS,
-    SL_CLI_GROUPS,   /* number of groups */
-    SL_CLI_UNLISTED, /* a second name of a listed command */
+    SL_CLI_GROUP_COUNT, /* number of groups */
+    SL_CLI_UNLISTED,    /* a second name of a listed command */
 };
 const char *sl_cli_group_title(enum sl_cli_group group);
 
-struct sl_cli_verb {
+struct sl_cli_command {
     const char *name;
     enum sl_cli_group group;
-    const char *(*page)(void); /* translated --help; line 1 is the summary */
+    const char *(*help)(void); /* translated --help; line 1 is the summary */
     sl_rc (*run)(struct sl_cli *c, struct sl_err *err);
 };
 
 /* Returns a row of the command table, or NULL past the end. */
-const struct sl_cli_verb *sl_cli_verb_at(size_t index);
+const struct sl_cli_command *sl_cli_command_at(size_t index);
 /* Finds a command by name. Returns SL_E_USAGE if there is none, and suggests a similar name. */
-sl_rc sl_cli_find_verb(const char *name, const struct sl_cli_verb **ret, struct sl_err *err);
+sl_rc sl_cli_find_command(const char *name, const struct sl_cli_command **ret, struct sl_err *err);
 
 /* Returns the one of `names` (NULL-terminated) that the user probably meant, or NULL if none is
  * similar. Allows an edit distance of one for a short argument and two for a longer one. */
-const char *sl_cli_meant(const char *typed, const char *const *names);
+const char *sl_cli_suggest_name(const char *typed, const char *const *names);
 
 /* ---- parsing arguments ---- */
 
@@ -71,64 +71,70 @@ const char *sl_cli_meant(const char *typed, const char *const *names);
 struct sl_cli_option {
     const char *name; /* without dashes; NULL ends a table */
     char letter;      /* short form, or 0 for none */
-    bool *yes;        /* a flag; all other kinds take an argument */
-    const char **word;
+    bool *flag;       /* a flag; all other kinds take an argument */
+    const char **text;
     const char *const **list; /* all values of a repeatable option */
     size_t *count;            /* number of values in `list` */
-    unsigned *number;         /* from 0 to `most` */
-    unsigned most;
+    unsigned *number;         /* from 0 to `max` */
+    unsigned max;
     int *fd;
 };
 
 /* Parses all options: the command's own (NULL if it has none) and the common ones. Afterwards the
  * positional arguments begin at `optind`. Returns SL_E_USAGE with a message that names the
  * mistake. */
-sl_rc sl_cli_read(struct sl_cli *c, const struct sl_cli_option *own, struct sl_err *err);
+sl_rc sl_cli_parse_options(struct sl_cli *c, const struct sl_cli_option *options,
+                           struct sl_err *err);
 /* Parses the options before the command name. Stops at the first argument that is not an option, or
- * after the first option from `own`. */
-sl_rc sl_cli_read_first(struct sl_cli *c, const struct sl_cli_option *own, struct sl_err *err);
+ * after the first option from `options`. */
+sl_rc sl_cli_parse_leading_options(struct sl_cli *c, const struct sl_cli_option *options,
+                                   struct sl_err *err);
 /* Appends a value to a repeatable option. Each list has capacity for as many values as there are
  * arguments. */
-void sl_cli_add(struct sl_cli *c, const struct sl_cli_option *o, const char *word);
+void sl_cli_append_option_value(struct sl_cli *c, const struct sl_cli_option *option,
+                                const char *value);
 
-/* Stores the positional arguments, at least `least` and at most `most`, in ret[]; the rest of ret
- * is unchanged. `names` describes them for the error message ("CARD"). */
-sl_rc sl_cli_words(const struct sl_cli *c, unsigned least, unsigned most, const char *names,
-                   const char **ret, struct sl_err *err);
+/* Stores the positional arguments, at least `min` and at most `max`, in ret[]; the rest of ret
+ * is unchanged. `usage` describes them for the error message ("CARD"). */
+sl_rc sl_cli_get_args(const struct sl_cli *c, unsigned min, unsigned max, const char *usage,
+                      const char **ret, struct sl_err *err);
 
 /* Returns all positional arguments; there must be at least one. */
-sl_rc sl_cli_all_words(const struct sl_cli *c, const char *names, const char *const **ret,
-                       size_t *count, struct sl_err *err);
+sl_rc sl_cli_get_all_args(const struct sl_cli *c, const char *usage, const char *const **ret,
+                          size_t *count, struct sl_err *err);
 
 /* Consumes the first positional argument as a subcommand, which must be one of `names` ("new",
  * "accept", ..., NULL-terminated), and stores its index in *ret. The remaining arguments are left
- * for sl_cli_words(). */
-sl_rc sl_cli_which(const struct sl_cli *c, const char *const *names, unsigned *ret,
-                   struct sl_err *err);
-/* Returns SL_E_USAGE if `given` and not `fits`: "--name cannot be used with 'accept'". */
-sl_rc sl_cli_fits(bool given, bool fits, const char *option, const char *with, struct sl_err *err);
+ * for sl_cli_get_args(). */
+sl_rc sl_cli_parse_subcommand(const struct sl_cli *c, const char *const *names, unsigned *ret,
+                              struct sl_err *err);
+/* Returns SL_E_USAGE if `given` and not `allowed`: "--name cannot be used with 'accept'". */
+sl_rc sl_cli_check_option_allowed(bool given, bool allowed, const char *option,
+                                  const char *subcommand, struct sl_err *err);
 
-/* Parses a decimal number in [0, most], of digits only. `what` is the option's name. */
-sl_rc sl_cli_number(const char *text, unsigned most, const char *what, unsigned *ret,
-                    struct sl_err *err);
+/* Parses a decimal number in [0, most], of digits only. `option_name` is the option's name. */
+sl_rc sl_cli_parse_number(const char *text, unsigned max, const char *option_name, unsigned *ret,
+                          struct sl_err *err);
 
 /* Parses a size above 0, such as "500", "64M", "20gb" or "1.5T". Only "MiB" and its like are
  * powers of 1024. */
-sl_rc sl_cli_size(const char *text, const char *what, uint64_t *ret, struct sl_err *err);
+sl_rc sl_cli_parse_size(const char *text, const char *option_name, uint64_t *ret,
+                        struct sl_err *err);
 
 /* Option rows for a new passphrase. The job must be initialised with new_from.fd = -1. */
-#define SL_CLI_NEW_ROWS(job)                                                                       \
-    { "new-passphrase-file", .word = &(job)->new_from.file },                                      \
+#define SL_CLI_NEW_PASSPHRASE_OPTIONS(job)                                                         \
+    { "new-passphrase-file", .text = &(job)->new_from.file },                                      \
         { "new-passphrase-fd", .fd = &(job)->new_from.fd },                                        \
-        { "new-passphrase-command", .word = &(job)->new_from.command },                            \
+        { "new-passphrase-command", .text = &(job)->new_from.command },                            \
     {                                                                                              \
-        "new-no-passphrase", .yes = &(job)->new_no_passphrase                                      \
+        "new-no-passphrase", .flag = &(job)->new_no_passphrase                                     \
     }
 /* Returns SL_E_USAGE if both a new passphrase and --new-no-passphrase were given. */
-sl_rc sl_cli_fits_new(const struct sl_passphrase_from *from, bool none, struct sl_err *err);
+sl_rc sl_cli_check_new_passphrase_args(const struct sl_passphrase_from *from, bool no_passphrase,
+                                       struct sl_err *err);
 
 /* A command-line argument, escaped so that it is safe to print in a message. */
-struct sl_cli_shown {
+struct sl_cli_safe_text {
     char text[300];
 };
-struct sl_cli_shown sl_cli_show(const char *word);
+struct sl_cli_safe_text sl_cli_escape(const char *text);

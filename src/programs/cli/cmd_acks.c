@@ -9,7 +9,7 @@
 #include "base/user_paths.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_acks_page(void)
+const char *sl_cmd_acks_help(void)
 {
     return _("import trustees' acknowledgements that came as files\n"
              "\n"
@@ -22,17 +22,18 @@ const char *sl_cli_acks_page(void)
              "      --in FILE   an acknowledgement (may be repeated)\n");
 }
 
-static void show(struct sl_cli *c, const char *const *files, size_t count,
-                 const struct sl_ack_taken *taken)
+static void show_imported_acks(struct sl_cli *c, const char *const *files, size_t count,
+                               const struct sl_ack_taken *imported)
 {
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "acks");
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "acks");
 
-    sl_json_array(pen, "acks");
+    sl_json_begin_array(writer, "acks");
     for (size_t i = 0; i < count; i++) {
-        struct sl_cli_shown alias = sl_cli_show(taken[i].alias), file = sl_cli_show(files[i]);
-        if (!taken[i].accepted)
+        struct sl_cli_safe_text alias = sl_cli_escape(imported[i].alias),
+                                file = sl_cli_escape(files[i]);
+        if (!imported[i].accepted)
             sl_cli_print(&c->out,
-                         taken[i].known
+                         imported[i].known
                              ? _("'%s': trustee '%s' can sign texts for the film-makers (already "
                                  "recorded)\n")
                              : _("'%s': trustee '%s' can sign texts for the film-makers\n"),
@@ -40,42 +41,42 @@ static void show(struct sl_cli *c, const char *const *files, size_t count,
         else
             sl_cli_print(
                 &c->out,
-                taken[i].known
+                imported[i].known
                     ? _("'%s': trustee '%s' has accepted the invitation (already recorded)\n")
                     : _("'%s': trustee '%s' has accepted the invitation\n"),
                 file.text, alias.text);
-        sl_json_object(pen, NULL);
-        sl_cli_pen_name(pen, "file", "file64", files[i]);
-        sl_cli_pen_name(pen, "trustee", "trustee64", taken[i].alias);
-        sl_json_bool(pen, "known", taken[i].known);
-        sl_json_bool(pen, "accepted", taken[i].accepted);
-        sl_json_bool(pen, "voice", taken[i].voice);
-        sl_json_end(pen);
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_name(writer, "file", "file64", files[i]);
+        sl_cli_json_name(writer, "trustee", "trustee64", imported[i].alias);
+        sl_json_put_bool(writer, "known", imported[i].known);
+        sl_json_put_bool(writer, "accepted", imported[i].accepted);
+        sl_json_put_bool(writer, "voice", imported[i].voice);
+        sl_json_end(writer);
     }
-    sl_json_end(pen);
+    sl_json_end(writer);
 }
 
-sl_rc sl_cli_acks(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_acks(struct sl_cli *c, struct sl_err *err)
 {
     const char *const *files = NULL;
     size_t count = 0;
-    const struct sl_cli_option own[] = {
+    const struct sl_cli_option options[] = {
         { "in", .list = &files, .count = &count },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
     for (int i = optind; i < c->argc; i++)
-        sl_cli_add(c, own, sl_path_from_user(c->argv[i]));
+        sl_cli_append_option_value(c, options, sl_user_path_to_internal(c->argv[i]));
     if (count == 0)
         return sl_fail(err, SL_E_USAGE,
                        _("missing argument: the files in which the trustees confirm that they "
                          "accepted their invitations"));
-    struct sl_ack_taken *taken = calloc(count, sizeof *taken);
-    SL_TRY(sl_have(taken, err));
-    sl_rc rc = sl_acks_take(c->sl, &c->at, files, count, taken, err);
+    struct sl_ack_taken *imported = calloc(count, sizeof *imported);
+    SL_TRY(sl_check_alloc(imported, err));
+    sl_rc rc = sl_acks_take(c->sl, &c->at, files, count, imported, err);
     if (rc == SL_OK)
-        show(c, files, count, taken);
-    free(taken);
+        show_imported_acks(c, files, count, imported);
+    free(imported);
     return rc;
 }

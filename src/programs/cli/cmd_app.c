@@ -7,7 +7,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_app_page(void)
+const char *sl_cmd_app_help(void)
 {
     return _("write Safelight as one HTML file, for any computer\n"
              "\n"
@@ -21,25 +21,26 @@ const char *sl_cli_app_page(void)
              "      --out FILE  the new file; its name should end with .html\n");
 }
 
-sl_rc sl_cli_app(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_app(struct sl_cli *c, struct sl_err *err)
 {
     const char *out = NULL;
-    const struct sl_cli_option own[] = { { "out", .word = &out }, { 0 } };
+    const struct sl_cli_option options[] = { { "out", .text = &out }, { 0 } };
     struct sl_app_page page = { 0 };
 
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
-    SL_TRY(sl_cli_take_stdout(&c->out, out, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
+    SL_TRY(sl_cli_reserve_stdout(&c->out, out, err));
     SL_TRY(sl_app_page_write(c->sl, out, &page, err));
-    sl_cli_sentence(&c->out,
-                    _("The app is in '%s'. Open it in Chrome or Edge; it works offline.\n"
-                      "  its fingerprint, to read aloud: %s\n"
-                      "Hand it over in person. Anyone who altered it on the way could steal keys "
-                      "and footage.\n"),
-                    sl_cli_show(out).text, page.digits);
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "app");
-    sl_cli_pen_name(pen, "out", "out64", out);
-    sl_json_word(pen, "digits", page.digits);
-    sl_json_word(pen, "sha256", page.sha256);
+    sl_cli_print_wrapped(
+        &c->out,
+        _("The app is in '%s'. Open it in Chrome or Edge; it works offline.\n"
+          "  its fingerprint, to read aloud: %s\n"
+          "Hand it over in person. Anyone who altered it on the way could steal keys "
+          "and footage.\n"),
+        sl_cli_escape(out).text, page.digits);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "app");
+    sl_cli_json_name(writer, "out", "out64", out);
+    sl_json_put_string(writer, "digits", page.digits);
+    sl_json_put_string(writer, "sha256", page.sha256);
     return SL_OK;
 }

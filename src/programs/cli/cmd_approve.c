@@ -6,7 +6,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_approve_page(void)
+const char *sl_cmd_approve_help(void)
 {
     return _("approve a request, as a trustee\n"
              "\n"
@@ -48,7 +48,7 @@ const char *sl_cli_approve_page(void)
              "                   know more than the journal does, for example of an arrest\n");
 }
 
-sl_rc sl_cli_approve(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_approve(struct sl_cli *c, struct sl_err *err)
 {
-    return sl_cli_answer(c, true, err);
+    return sl_cli_run_approve_or_refuse(c, true, err);
 }

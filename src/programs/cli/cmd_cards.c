@@ -10,7 +10,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_cards_page(void)
+const char *sl_cmd_cards_help(void)
 {
     return _("list the cards and disks that are plugged in\n"
              "\n"
@@ -29,26 +29,26 @@ const char *sl_cli_cards_page(void)
              "                     FOLDER, by writing one file and removing it\n");
 }
 
-static void print(struct sl_cli_out *o, const struct sl_plugged *p)
+static void print_plugged_disk(struct sl_cli_out *o, const struct sl_plugged *p)
 {
-    struct sl_cli_shown folder = sl_cli_show(p->folder);
+    struct sl_cli_safe_text folder = sl_cli_escape(p->folder);
 
     if (p->trouble[0] != '\0')
         sl_cli_print(o, _("%s\n  cannot be read: %s\n"), folder.text, p->trouble);
     else if (p->card && p->clips > 0)
         sl_cli_print(o, _("%s\n  card: %s; clips %llu, files %llu, %s; roll %s\n"), folder.text,
                      p->maker, (unsigned long long)p->clips, (unsigned long long)p->files,
-                     sl_amount_of(p->bytes).text, p->roll);
+                     sl_amount_format(p->bytes).text, p->roll);
     else if (p->card)
         sl_cli_print(o, _("%s\n  card: %s; no clips on it\n"), folder.text, p->maker);
     else if (p->keepers > 0)
         sl_cli_print(o,
                      _("%s\n"
                        "  keeper's disk; free: %s\n"),
-                     folder.text, p->all_bytes > 0 ? sl_amount_of(p->free_bytes).text : "?");
+                     folder.text, p->all_bytes > 0 ? sl_amount_format(p->free_bytes).text : "?");
     else
         sl_cli_print(o, _("%s\n  disk without clips; free: %s\n"), folder.text,
-                     p->all_bytes > 0 ? sl_amount_of(p->free_bytes).text : "?");
+                     p->all_bytes > 0 ? sl_amount_format(p->free_bytes).text : "?");
     if (p->warning[0] != '\0')
         sl_cli_print(o, "  %s\n", p->warning);
     if (p->half_cleared)
@@ -57,95 +57,95 @@ static void print(struct sl_cli_out *o, const struct sl_plugged *p)
                        "interrupted; to resume: safelight offload --clear"));
 }
 
-static void write_json(struct sl_json_pen *pen, const struct sl_plugged *p)
+static void write_plugged_disk_json(struct sl_json_writer *writer, const struct sl_plugged *p)
 {
-    sl_json_object(pen, NULL);
-    sl_cli_pen_name(pen, "folder", "folder64", p->folder);
-    sl_json_bool(pen, "card", p->card);
+    sl_json_begin_object(writer, NULL);
+    sl_cli_json_name(writer, "folder", "folder64", p->folder);
+    sl_json_put_bool(writer, "card", p->card);
     if (p->card) {
-        sl_json_word(pen, "card_type", p->card_type);
-        sl_cli_pen_say(pen, "maker", p->maker);
-        sl_json_u64(pen, "clips", p->clips);
-        sl_json_u64(pen, "files", p->files);
-        sl_json_u64(pen, "bytes", p->bytes);
-        sl_cli_pen_say(pen, "roll", p->roll);
+        sl_json_put_string(writer, "card_type", p->card_type);
+        sl_cli_json_message(writer, "maker", p->maker);
+        sl_json_put_u64(writer, "clips", p->clips);
+        sl_json_put_u64(writer, "files", p->files);
+        sl_json_put_u64(writer, "bytes", p->bytes);
+        sl_cli_json_message(writer, "roll", p->roll);
     }
-    sl_json_u64(pen, "keepers", p->keepers);
-    sl_json_u64(pen, "free_bytes", p->free_bytes);
-    sl_json_u64(pen, "all_bytes", p->all_bytes);
-    sl_cli_pen_say(pen, "disk", p->disk);
-    sl_json_bool(pen, "half_cleared", p->half_cleared);
+    sl_json_put_u64(writer, "keepers", p->keepers);
+    sl_json_put_u64(writer, "free_bytes", p->free_bytes);
+    sl_json_put_u64(writer, "all_bytes", p->all_bytes);
+    sl_cli_json_message(writer, "disk", p->disk);
+    sl_json_put_bool(writer, "half_cleared", p->half_cleared);
     if (p->trouble[0] != '\0')
-        sl_cli_pen_say(pen, "trouble", p->trouble);
+        sl_cli_json_message(writer, "trouble", p->trouble);
     if (p->warning[0] != '\0') {
-        sl_json_word(pen, "warning_kind", p->warning_kind);
-        sl_cli_pen_say(pen, "warning", p->warning);
+        sl_json_put_string(writer, "warning_kind", p->warning_kind);
+        sl_cli_json_message(writer, "warning", p->warning);
     }
-    sl_json_end(pen);
+    sl_json_end(writer);
 }
 
-static sl_rc show(void *who, const struct sl_plugged *p, struct sl_err *err)
+static sl_rc show_plugged_disk(void *ctx, const struct sl_plugged *p, struct sl_err *err)
 {
-    struct sl_cli_rows *l = who;
+    struct sl_cli_rows *rows = ctx;
 
-    l->count++;
-    print(l->out, p);
-    write_json(l->pen, p);
-    return sl_cli_drain(l->out, err);
+    rows->count++;
+    print_plugged_disk(rows->out, p);
+    write_plugged_disk_json(rows->writer, p);
+    return sl_cli_flush_if_full(rows->out, err);
 }
 
-static sl_rc show_unmounted(void *who, const struct sl_unmounted *u, struct sl_err *err)
+static sl_rc show_unmounted_disk(void *ctx, const struct sl_unmounted *u, struct sl_err *err)
 {
-    struct sl_cli_rows *l = who;
+    struct sl_cli_rows *rows = ctx;
 
-    l->count++;
-    sl_cli_print(l->out, _("%s\n  plugged in, but not mounted: %s\n"),
+    rows->count++;
+    sl_cli_print(rows->out, _("%s\n  plugged in, but not mounted: %s\n"),
                  sl_cli_unmounted_name(u).text, u->reason);
-    sl_json_object(l->pen, NULL);
-    sl_json_word(l->pen, "device", u->device);
-    sl_cli_pen_name(l->pen, "label", "label64", u->label);
-    sl_cli_pen_say(l->pen, "file_system", u->file_system);
-    sl_json_u64(l->pen, "bytes", u->bytes);
-    sl_json_word(l->pen, "reason_kind", u->reason_kind);
-    sl_cli_pen_say(l->pen, "reason", u->reason);
-    sl_json_end(l->pen);
-    return sl_cli_drain(l->out, err);
+    sl_json_begin_object(rows->writer, NULL);
+    sl_json_put_string(rows->writer, "device", u->device);
+    sl_cli_json_name(rows->writer, "label", "label64", u->label);
+    sl_cli_json_message(rows->writer, "file_system", u->file_system);
+    sl_json_put_u64(rows->writer, "bytes", u->bytes);
+    sl_json_put_string(rows->writer, "reason_kind", u->reason_kind);
+    sl_cli_json_message(rows->writer, "reason", u->reason);
+    sl_json_end(rows->writer);
+    return sl_cli_flush_if_full(rows->out, err);
 }
 
-struct sl_cli_shown sl_cli_unmounted_name(const struct sl_unmounted *u)
+struct sl_cli_safe_text sl_cli_unmounted_name(const struct sl_unmounted *u)
 {
     char name[200];
 
     (void)snprintf(name, sizeof name, "%s (%s%s%s)", u->device, u->label,
-                   u->label[0] != '\0' ? ", " : "", sl_amount_of(u->bytes).text);
-    return sl_cli_show(name);
+                   u->label[0] != '\0' ? ", " : "", sl_amount_format(u->bytes).text);
+    return sl_cli_escape(name);
 }
 
-static sl_rc test_folder(struct sl_cli *c, const char *folder, struct sl_err *err)
+static sl_rc test_folder_for_storage(struct sl_cli *c, const char *folder, struct sl_err *err)
 {
     SL_TRY(sl_plugged_test(c->sl, folder, err));
-    sl_cli_print(&c->out, _("'%s' can store footage\n"), sl_cli_show(folder).text);
+    sl_cli_print(&c->out, _("'%s' can store footage\n"), sl_cli_escape(folder).text);
     return SL_OK;
 }
 
-sl_rc sl_cli_cards(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_cards(struct sl_cli *c, struct sl_err *err)
 {
-    const char *tested = NULL;
-    const struct sl_cli_option own[] = { { "test", .word = &tested }, { 0 } };
+    const char *folder_to_test = NULL;
+    const struct sl_cli_option options[] = { { "test", .text = &folder_to_test }, { 0 } };
 
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
-    if (tested != NULL)
-        return test_folder(c, tested, err);
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "cards");
-    struct sl_cli_rows mounted = { .out = &c->out, .pen = pen }, unmounted = mounted;
-    sl_json_array(pen, "plugged");
-    sl_rc rc = sl_plugged_list(c->sl, show, &mounted, err);
-    sl_json_end(pen);
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
+    if (folder_to_test != NULL)
+        return test_folder_for_storage(c, folder_to_test, err);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "cards");
+    struct sl_cli_rows mounted = { .out = &c->out, .writer = writer }, unmounted = mounted;
+    sl_json_begin_array(writer, "plugged");
+    sl_rc rc = sl_plugged_list(c->sl, show_plugged_disk, &mounted, err);
+    sl_json_end(writer);
     SL_TRY(rc);
-    sl_json_array(pen, "unmounted");
-    rc = sl_plugged_unmounted(c->sl, show_unmounted, &unmounted, err);
-    sl_json_end(pen);
+    sl_json_begin_array(writer, "unmounted");
+    rc = sl_plugged_unmounted(c->sl, show_unmounted_disk, &unmounted, err);
+    sl_json_end(writer);
     if (rc != SL_OK || mounted.count > 0)
         return rc;
     if (unmounted.count > 0)

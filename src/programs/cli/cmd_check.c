@@ -9,7 +9,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_check_page(void)
+const char *sl_cmd_check_help(void)
 {
     return _("verify a roll, and say whether its card is safe to format\n"
              "\n"
@@ -29,14 +29,14 @@ const char *sl_cli_check_page(void)
              "journal entries are verified first: the setup, people, grants and testimony.\n");
 }
 
-struct showing {
+struct check_output {
     struct sl_cli_out *out;
-    struct sl_json_pen *pen;
+    struct sl_json_writer *writer;
     struct sl_verdict_line cards;
-    bool all; /* every roll: the last line may have no room for all names */
+    bool all_rolls; /* every roll: the last line may have no room for all names */
 };
 
-static const char *word_for(const struct sl_checked *r, const struct sl_check_keeper *k)
+static const char *keeper_state_text(const struct sl_checked *r, const struct sl_check_keeper *k)
 {
     return k->lost                            ? _("permanently lost")
            : k->proved                        ? _("fully verified")
@@ -54,46 +54,47 @@ static const char *word_for(const struct sl_checked *r, const struct sl_check_ke
 
 /* Which offload that is: a card may have been shot on since. A machine that may only write does not
  * know when it was. */
-static void print_what(struct sl_cli_out *o, const struct sl_checked *r)
+static void print_roll_origin(struct sl_cli_out *o, const struct sl_checked *r)
 {
     if (r->verdict.number[0] != '\0')
-        sl_cli_sentence(o, _("  roll number %s, offloaded by %s\n"), r->verdict.number,
-                        sl_cli_show(r->author).text);
+        sl_cli_print_wrapped(o, _("  roll number %s, offloaded by %s\n"), r->verdict.number,
+                             sl_cli_escape(r->author).text);
     if (r->offloaded == 0)
         return;
     if (r->files > 0)
-        sl_cli_sentence(o, _("  this roll holds the card as it was on %s: files %llu, %s\n"),
-                        sl_cli_date(r->offloaded).text, (unsigned long long)r->files,
-                        sl_amount_of(r->bytes).text);
+        sl_cli_print_wrapped(o, _("  this roll holds the card as it was on %s: files %llu, %s\n"),
+                             sl_cli_format_date(r->offloaded).text, (unsigned long long)r->files,
+                             sl_amount_format(r->bytes).text);
     else
-        sl_cli_sentence(o, _("  this roll holds the card as it was on %s\n"),
-                        sl_cli_date(r->offloaded).text);
+        sl_cli_print_wrapped(o, _("  this roll holds the card as it was on %s\n"),
+                             sl_cli_format_date(r->offloaded).text);
 }
 
 /* Nothing is missing of them: they are no card, and that is all there is to say. */
-static void print_kept(struct sl_cli_out *o, const struct sl_verdict *v)
+static void print_proxy_roll_verdict(struct sl_cli_out *o, const struct sl_verdict *v)
 {
     for (unsigned i = 0; i < v->remark_count; i++)
-        sl_cli_sentence(o, _("  note: %s\n"), v->remarks[i]);
+        sl_cli_print_wrapped(o, _("  note: %s\n"), v->remarks[i]);
     for (unsigned i = 0; i < v->reason_count; i++)
-        sl_cli_sentence(o, _("  note: %s\n"), v->reasons[i]);
-    sl_cli_sentence(o, _("  stored at %u of %u keepers\n"), v->proved, v->keepers);
+        sl_cli_print_wrapped(o, _("  note: %s\n"), v->reasons[i]);
+    sl_cli_print_wrapped(o, _("  stored at %u of %u keepers\n"), v->proved, v->keepers);
 }
 
-static void print_roll(struct sl_cli_out *o, const struct sl_checked *r, const char *first)
+static void print_checked_roll(struct sl_cli_out *o, const struct sl_checked *r,
+                               const char *heading)
 {
-    sl_cli_print(o, "%s\n", first);
-    print_what(o, r);
+    sl_cli_print(o, "%s\n", heading);
+    print_roll_origin(o, r);
     for (unsigned i = 0; i < r->keeper_count; i++)
-        sl_cli_print(o, "  %-16s %s\n", sl_cli_show(r->keepers[i].alias).text,
-                     word_for(r, &r->keepers[i]));
+        sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(r->keepers[i].alias).text,
+                     keeper_state_text(r, &r->keepers[i]));
     if (r->verdict.kept && !r->verdict.safe) /* proxy clips */
-        print_kept(o, &r->verdict);
+        print_proxy_roll_verdict(o, &r->verdict);
     else
-        sl_cli_print_verdict(o, &r->verdict);
+        sl_cli_print_verdict_details(o, &r->verdict);
 }
 
-static bool is_given_up(const struct sl_verdict *v)
+static bool is_roll_given_up(const struct sl_verdict *v)
 {
     for (unsigned i = 0; i < v->reason_count; i++)
         if (strcmp(v->reason_kinds[i], "given-up") == 0)
@@ -101,180 +102,187 @@ static bool is_given_up(const struct sl_verdict *v)
     return false;
 }
 
-static void warn_of_keepers(struct sl_cli_out *o, const struct sl_checked *r)
+static void warn_about_keepers(struct sl_cli_out *o, const struct sl_checked *r)
 {
-    if (is_given_up(&r->verdict)) /* the warnings advise a repair */
+    if (is_roll_given_up(&r->verdict)) /* the warnings advise a repair */
         return;
     for (unsigned i = 0; i < r->keeper_count; i++) {
         const struct sl_check_keeper *k = &r->keepers[i];
-        struct sl_keeper_report as = { .lost = k->lost,
-                                       .away = k->away && !k->proved,
-                                       .lied_shards = k->lied_shards,
-                                       .lied_slips = k->lied_slips,
-                                       .lacks_shards = k->lacks_shards,
-                                       .lacks_slips = k->lacks_slips };
-        (void)snprintf(as.alias, sizeof as.alias, "%s", k->alias);
-        (void)snprintf(as.first_trouble, sizeof as.first_trouble, "%s", k->first_trouble);
-        sl_cli_keeper_warn(o, &as);
+        struct sl_keeper_report report = { .lost = k->lost,
+                                           .away = k->away && !k->proved,
+                                           .lied_shards = k->lied_shards,
+                                           .lied_slips = k->lied_slips,
+                                           .lacks_shards = k->lacks_shards,
+                                           .lacks_slips = k->lacks_slips };
+        (void)snprintf(report.alias, sizeof report.alias, "%s", k->alias);
+        (void)snprintf(report.first_trouble, sizeof report.first_trouble, "%s", k->first_trouble);
+        sl_cli_warn_about_keeper(o, &report);
     }
 }
 
-static void write_keepers(struct sl_json_pen *p, const struct sl_checked *r)
+static void write_keepers_json(struct sl_json_writer *writer, const struct sl_checked *r)
 {
-    sl_json_array(p, "keepers");
+    sl_json_begin_array(writer, "keepers");
     for (unsigned i = 0; i < r->keeper_count; i++) {
         const struct sl_check_keeper *k = &r->keepers[i];
-        sl_json_object(p, NULL);
-        sl_cli_pen_name(p, "name", "name64", k->alias);
-        sl_json_bool(p, "proved", k->proved);
-        sl_json_bool(p, "away", k->away);
-        sl_json_bool(p, "lost", k->lost);
-        sl_json_bool(p, "far", k->far);
-        sl_json_bool(p, "on_card", k->on_card);
-        sl_json_u64(p, "proved_shards", k->proved_shards);
-        sl_json_u64(p, "proved_slips", k->proved_slips);
-        sl_json_u64(p, "weak_shards", k->weak_shards);
-        sl_json_u64(p, "weak_slips", k->weak_slips);
-        sl_json_u64(p, "lied_shards", k->lied_shards);
-        sl_json_u64(p, "lied_slips", k->lied_slips);
-        sl_json_u64(p, "lacks_shards", k->lacks_shards);
-        sl_json_u64(p, "lacks_slips", k->lacks_slips);
-        sl_json_u64(p, "unfilled", k->unfilled);
-        sl_json_bool(p, "unasked", k->unasked);
-        sl_cli_pen_say(p, "first_trouble", k->first_trouble);
-        sl_json_end(p);
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_name(writer, "name", "name64", k->alias);
+        sl_json_put_bool(writer, "proved", k->proved);
+        sl_json_put_bool(writer, "away", k->away);
+        sl_json_put_bool(writer, "lost", k->lost);
+        sl_json_put_bool(writer, "far", k->far);
+        sl_json_put_bool(writer, "on_card", k->on_card);
+        sl_json_put_u64(writer, "proved_shards", k->proved_shards);
+        sl_json_put_u64(writer, "proved_slips", k->proved_slips);
+        sl_json_put_u64(writer, "weak_shards", k->weak_shards);
+        sl_json_put_u64(writer, "weak_slips", k->weak_slips);
+        sl_json_put_u64(writer, "lied_shards", k->lied_shards);
+        sl_json_put_u64(writer, "lied_slips", k->lied_slips);
+        sl_json_put_u64(writer, "lacks_shards", k->lacks_shards);
+        sl_json_put_u64(writer, "lacks_slips", k->lacks_slips);
+        sl_json_put_u64(writer, "unfilled", k->unfilled);
+        sl_json_put_bool(writer, "unasked", k->unasked);
+        sl_cli_json_message(writer, "first_trouble", k->first_trouble);
+        sl_json_end(writer);
     }
-    sl_json_end(p);
+    sl_json_end(writer);
 }
 
-static void write_roll(struct sl_json_pen *p, const struct sl_checked *r)
+static void write_roll_json(struct sl_json_writer *writer, const struct sl_checked *r)
 {
-    sl_json_object(p, NULL);
-    sl_cli_pen_name(p, "locker", "locker64", r->locker);
-    sl_cli_pen_name(p, "roll", "roll64", r->roll);
-    sl_cli_pen_name(p, "author", "author64", r->author);
-    sl_json_bool(p, "readable", r->readable);
-    sl_json_bool(p, "whole", r->whole);
-    sl_json_i64(p, "claimed", r->offloaded);
-    sl_json_u64(p, "files", r->files);
-    sl_json_u64(p, "bytes", r->bytes);
+    sl_json_begin_object(writer, NULL);
+    sl_cli_json_name(writer, "locker", "locker64", r->locker);
+    sl_cli_json_name(writer, "roll", "roll64", r->roll);
+    sl_cli_json_name(writer, "author", "author64", r->author);
+    sl_json_put_bool(writer, "readable", r->readable);
+    sl_json_put_bool(writer, "whole", r->whole);
+    sl_json_put_i64(writer, "claimed", r->offloaded);
+    sl_json_put_u64(writer, "files", r->files);
+    sl_json_put_u64(writer, "bytes", r->bytes);
     if (r->misread) {
-        sl_json_bool(p, "misread", true);
-        sl_cli_pen_name(p, "good_roll", "good_roll64", r->good_roll);
+        sl_json_put_bool(writer, "misread", true);
+        sl_cli_json_name(writer, "good_roll", "good_roll64", r->good_roll);
     }
-    sl_json_bool(p, "said", r->said);
-    sl_cli_pen_verdict(p, &r->verdict, &r->unplugged);
-    sl_json_bool(p, "kept", r->verdict.kept);
-    sl_json_u64(p, "parts", r->verdict.parts);
-    sl_json_u64(p, "packs", r->packs);
-    sl_json_u64(p, "unbuilt_packs", r->unbuilt);
-    sl_json_u64(p, "disputed_packs", r->disputed);
-    sl_json_u64(p, "entries", r->entries);
-    sl_json_u64(p, "lost_entries", r->lost);
-    write_keepers(p, r);
-    sl_json_end(p);
+    sl_json_put_bool(writer, "said", r->said);
+    sl_cli_verdict_json(writer, &r->verdict, &r->unplugged);
+    sl_json_put_bool(writer, "kept", r->verdict.kept);
+    sl_json_put_u64(writer, "parts", r->verdict.parts);
+    sl_json_put_u64(writer, "packs", r->packs);
+    sl_json_put_u64(writer, "unbuilt_packs", r->unbuilt);
+    sl_json_put_u64(writer, "disputed_packs", r->disputed);
+    sl_json_put_u64(writer, "entries", r->entries);
+    sl_json_put_u64(writer, "lost_entries", r->lost);
+    write_keepers_json(writer, r);
+    sl_json_end(writer);
 }
 
-static sl_rc show(void *who, const struct sl_checked *roll, struct sl_err *err)
+static sl_rc show_checked_roll(void *ctx, const struct sl_checked *roll, struct sl_err *err)
 {
-    struct showing *s = who;
-    struct sl_verdict_line one = { 0 };
+    struct check_output *output = ctx;
+    struct sl_verdict_line this_card = { 0 };
     char name[sizeof roll->locker + 2 * sizeof roll->roll + 4];
-    const char *known = roll->verdict.number[0] != '\0' ? roll->verdict.number : roll->roll;
+    const char *number_or_name =
+        roll->verdict.number[0] != '\0' ? roll->verdict.number : roll->roll;
 
     if (roll->readable && roll->namesakes)
-        (void)snprintf(name, sizeof name, "%s/%s (%s)", roll->locker, roll->roll, known);
+        (void)snprintf(name, sizeof name, "%s/%s (%s)", roll->locker, roll->roll, number_or_name);
     else if (roll->readable)
         (void)snprintf(name, sizeof name, "%s/%s", roll->locker, roll->roll);
     else /* as whoever had the card knows it, too */
-        (void)snprintf(name, sizeof name, "%s", known);
+        (void)snprintf(name, sizeof name, "%s", number_or_name);
     if (roll->good_roll[0] != '\0') {
-        sl_cli_bar_off(s->out);
-        warn_of_keepers(s->out, roll);
-        sl_cli_sentence(s->out, _("%s is misread: the verdict on its card is that of %s\n"),
-                        sl_cli_show(name).text, sl_cli_show(roll->good_roll).text);
-        write_roll(s->pen, roll);
-        return sl_cli_drain(s->out, err);
+        sl_cli_erase_progress(output->out);
+        warn_about_keepers(output->out, roll);
+        sl_cli_print_wrapped(output->out,
+                             _("%s is misread: the verdict on its card is that of %s\n"),
+                             sl_cli_escape(name).text, sl_cli_escape(roll->good_roll).text);
+        write_roll_json(output->writer, roll);
+        return sl_cli_flush_if_full(output->out, err);
     }
     const bool kept = roll->verdict.kept; /* no card: nobody formats anything for it */
-    (kept ? sl_verdict_line_keep : sl_verdict_line_add)(&one, name, kept || roll->verdict.safe);
-    (kept ? sl_verdict_line_keep : sl_verdict_line_add)(&s->cards, name,
-                                                        kept || roll->verdict.safe);
-    sl_verdict_line_conditions(&one, roll->verdict.said_disks, &roll->unplugged);
-    sl_verdict_line_conditions(&s->cards, roll->verdict.said_disks, &roll->unplugged);
-    sl_cli_bar_off(s->out);
-    sl_cli_order(s->out, &s->cards);
-    warn_of_keepers(s->out, roll);
-    print_roll(s->out, roll,
-               s->all ? sl_verdict_line_text(&one, true).text : sl_cli_show(name).text);
-    write_roll(s->pen, roll);
-    return sl_cli_drain(s->out, err);
+    (kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(&this_card, name,
+                                                                   kept || roll->verdict.safe);
+    (kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(&output->cards, name,
+                                                                   kept || roll->verdict.safe);
+    sl_verdict_line_add_conditions(&this_card, roll->verdict.said_disks, &roll->unplugged);
+    sl_verdict_line_add_conditions(&output->cards, roll->verdict.said_disks, &roll->unplugged);
+    sl_cli_erase_progress(output->out);
+    sl_cli_set_verdict_line(output->out, &output->cards);
+    warn_about_keepers(output->out, roll);
+    print_checked_roll(output->out, roll,
+                       output->all_rolls ? sl_verdict_line_build_text(&this_card, true).text
+                                         : sl_cli_escape(name).text);
+    write_roll_json(output->writer, roll);
+    return sl_cli_flush_if_full(output->out, err);
 }
 
-static void show_journal(struct showing *s, const struct sl_checked_journal *found)
+static void show_journal_check(struct check_output *output,
+                               const struct sl_checked_journal *journal)
 {
-    uint64_t bad = 0;
+    uint64_t bad_copies = 0;
 
-    sl_cli_bar_off(s->out);
-    for (unsigned i = 0; i < found->keeper_count; i++) {
-        struct sl_keeper_report k = found->keepers[i];
+    sl_cli_erase_progress(output->out);
+    for (unsigned i = 0; i < journal->keeper_count; i++) {
+        struct sl_keeper_report k = journal->keepers[i];
         k.away = false; /* already reported, when the journal was loaded */
-        sl_cli_keeper_warn(s->out, &k);
-        bad += k.lied_slips + k.lacks_slips;
+        sl_cli_warn_about_keeper(output->out, &k);
+        bad_copies += k.lied_slips + k.lacks_slips;
     }
-    sl_cli_print(s->out, _("other journal entries: %llu; damaged or missing copies: %llu\n"),
-                 (unsigned long long)found->entries, (unsigned long long)bad);
-    sl_json_object(s->pen, "journal");
-    sl_json_u64(s->pen, "entries", found->entries);
-    sl_json_u64(s->pen, "weak_entries", found->weak);
-    sl_json_u64(s->pen, "lost_entries", found->lost);
-    sl_json_u64(s->pen, "disputed_entries", found->disputed);
-    sl_cli_keepers_json(s->pen, found->keepers, found->keeper_count);
-    sl_json_end(s->pen);
+    sl_cli_print(output->out, _("other journal entries: %llu; damaged or missing copies: %llu\n"),
+                 (unsigned long long)journal->entries, (unsigned long long)bad_copies);
+    sl_json_begin_object(output->writer, "journal");
+    sl_json_put_u64(output->writer, "entries", journal->entries);
+    sl_json_put_u64(output->writer, "weak_entries", journal->weak);
+    sl_json_put_u64(output->writer, "lost_entries", journal->lost);
+    sl_json_put_u64(output->writer, "disputed_entries", journal->disputed);
+    sl_cli_keepers_json(output->writer, journal->keepers, journal->keeper_count);
+    sl_json_end(output->writer);
 }
 
 /* A wrong passphrase or a mistyped home says nothing about the card. An unknown roll does. */
-static bool is_unrelated_to_roll(sl_rc rc, const struct sl_err *err)
+static bool is_error_unrelated_to_roll(sl_rc rc, const struct sl_err *err)
 {
     return rc == SL_E_USAGE || rc == SL_E_REFUSED ||
            (rc == SL_E_MISSING && strcmp(err->kind, "no-roll") != 0);
 }
 
-sl_rc sl_cli_judge_rolls(struct sl_cli *c, struct sl_check *job, const char *verb,
-                         struct sl_err *err)
+sl_rc sl_cli_report_roll_verdicts(struct sl_cli *c, struct sl_check *job, const char *command,
+                                  struct sl_err *err)
 {
-    struct showing s = { .out = &c->out,
-                         .pen = sl_cli_pen(&c->out, verb),
-                         .all = job->roll == NULL };
-    struct sl_verdict_line asked = { 0 };
+    struct check_output output = { .out = &c->out,
+                                   .writer = sl_cli_json_begin(&c->out, command),
+                                   .all_rolls = job->roll == NULL };
+    struct sl_verdict_line unchecked = { 0 };
     struct sl_checked_journal journal = { 0 };
 
     if (job->roll != NULL)
-        sl_verdict_line_add(&asked, job->roll, false);
-    sl_cli_order(&c->out, &asked);
+        sl_verdict_line_add_card(&unchecked, job->roll, false);
+    sl_cli_set_verdict_line(&c->out, &unchecked);
     job->at = c->at;
     job->journal = &journal;
-    sl_json_array(s.pen, "rolls");
-    sl_rc rc = sl_check_rolls(c->sl, job, show, &s, err);
-    sl_json_end(s.pen);
+    sl_json_begin_array(output.writer, "rolls");
+    sl_rc rc = sl_check_rolls(c->sl, job, show_checked_roll, &output, err);
+    sl_json_end(output.writer);
     job->journal = NULL;
     if (journal.checked)
-        show_journal(&s, &journal);
-    if (s.all && rc != SL_OK && s.cards.all.count > 0 && s.cards.unsafe.count == 0) {
-        sl_verdict_line_add(&asked, _("the cards that were not checked"), false);
-        sl_cli_order(&c->out, &asked); /* the run ended early; the verdicts above remain valid */
+        show_journal_check(&output, &journal);
+    if (output.all_rolls && rc != SL_OK && output.cards.all.count > 0 &&
+        output.cards.unsafe.count == 0) {
+        sl_verdict_line_add_card(&unchecked, _("the cards that were not checked"), false);
+        /* the run ended early; the verdicts above remain valid */
+        sl_cli_set_verdict_line(&c->out, &unchecked);
     }
-    if (s.cards.all.count == 0 && is_unrelated_to_roll(rc, err))
-        sl_cli_order(&c->out, &s.cards);
+    if (output.cards.all.count == 0 && is_error_unrelated_to_roll(rc, err))
+        sl_cli_set_verdict_line(&c->out, &output.cards);
     return rc;
 }
 
-sl_rc sl_cli_check(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_check(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_check job = { 0 };
 
-    sl_cli_order(&c->out, &(struct sl_verdict_line){ 0 });
-    SL_TRY(sl_cli_read(c, NULL, err));
-    SL_TRY(sl_cli_words(c, 0, 1, "[ROLL]", &job.roll, err));
-    return sl_cli_judge_rolls(c, &job, "check", err);
+    sl_cli_set_verdict_line(&c->out, &(struct sl_verdict_line){ 0 });
+    SL_TRY(sl_cli_parse_options(c, NULL, err));
+    SL_TRY(sl_cli_get_args(c, 0, 1, "[ROLL]", &job.roll, err));
+    return sl_cli_report_roll_verdicts(c, &job, "check", err);
 }

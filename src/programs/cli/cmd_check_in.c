@@ -5,7 +5,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_check_in_page(void)
+const char *sl_cmd_check_in_help(void)
 {
     return _("check in, so that the trustees know that you are active\n"
              "\n"
@@ -22,12 +22,12 @@ const char *sl_cli_check_in_page(void)
              "`safelight alive` is another name for this command.\n");
 }
 
-sl_rc sl_cli_check_in(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_check_in(struct sl_cli *c, struct sl_err *err)
 {
-    SL_TRY(sl_cli_read(c, NULL, err));
-    SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
+    SL_TRY(sl_cli_parse_options(c, NULL, err));
+    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     SL_TRY(sl_say_alive(c->sl, &c->at, err));
     sl_cli_print(&c->out, "%s", _("you have checked in\n"));
-    (void)sl_cli_pen(&c->out, c->command);
+    (void)sl_cli_json_begin(&c->out, c->command);
     return SL_OK;
 }

@@ -6,7 +6,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_entry_page(void)
+const char *sl_cmd_entry_help(void)
 {
     return _("list, export and verify single journal entries\n"
              "\n"
@@ -27,12 +27,12 @@ const char *sl_cli_entry_page(void)
              "      --body FILE  verify: write the body to FILE (- is standard output)\n");
 }
 
-enum { WHAT_LIST, WHAT_SHOW, WHAT_VERIFY };
-static const char *const WHAT[] = { "list", "show", "verify", NULL };
+enum { SUB_LIST, SUB_SHOW, SUB_VERIFY };
+static const char *const SUBCOMMANDS[] = { "list", "show", "verify", NULL };
 
-static const char *belief_said(enum sl_entry_belief belief)
+static const char *trust_status_text(enum sl_entry_belief trust)
 {
-    switch (belief) {
+    switch (trust) {
     case SL_BELIEF_YES: return "";
     case SL_BELIEF_UNKNOWN_AUTHOR:
         return _("  untrusted: the administrator did not add its author to the production");
@@ -49,9 +49,9 @@ static const char *belief_said(enum sl_entry_belief belief)
     return "";
 }
 
-static void write_line(struct sl_json_pen *p, const struct sl_entry_line *line)
+static void write_entry_json(struct sl_json_writer *writer, const struct sl_entry_line *entry)
 {
-    static const char *const belief[] = {
+    static const char *const trust_names[] = {
         [SL_BELIEF_YES] = "believed",
         [SL_BELIEF_UNKNOWN_AUTHOR] = "unknown-author",
         [SL_BELIEF_REVOKED] = "revoked",
@@ -61,106 +61,114 @@ static void write_line(struct sl_json_pen *p, const struct sl_entry_line *line)
         [SL_BELIEF_UNKNOWN_KIND] = "unknown-kind",
     };
 
-    sl_json_object(p, NULL);
-    sl_json_word(p, "entry", line->id);
-    sl_json_u64(p, "kind", line->kind);
-    sl_json_word(p, "kind_word", line->kind_word);
-    sl_cli_pen_name(p, "author", "author64", line->author);
-    sl_json_hex(p, "session", (struct sl_view){ line->session, sizeof line->session });
-    sl_json_u64(p, "number", line->number);
-    sl_json_i64(p, "claimed", line->claimed);
-    sl_json_u64(p, "keepers", line->keepers);
-    sl_json_word(p, "belief", belief[line->belief]);
-    sl_json_end(p);
+    sl_json_begin_object(writer, NULL);
+    sl_json_put_string(writer, "entry", entry->id);
+    sl_json_put_u64(writer, "kind", entry->kind);
+    sl_json_put_string(writer, "kind_word", entry->kind_word);
+    sl_cli_json_name(writer, "author", "author64", entry->author);
+    sl_json_put_hex(writer, "session", (struct sl_view){ entry->session, sizeof entry->session });
+    sl_json_put_u64(writer, "number", entry->number);
+    sl_json_put_i64(writer, "claimed", entry->claimed);
+    sl_json_put_u64(writer, "keepers", entry->keepers);
+    sl_json_put_string(writer, "belief", trust_names[entry->belief]);
+    sl_json_end(writer);
 }
 
-static sl_rc each(void *who, const struct sl_entry_line *line, struct sl_err *err)
+static sl_rc show_listed_entry(void *ctx, const struct sl_entry_line *entry, struct sl_err *err)
 {
-    struct sl_cli_shown author = sl_cli_show(line->author);
-    struct sl_cli_rows *l = who;
+    struct sl_cli_safe_text author = sl_cli_escape(entry->author);
+    struct sl_cli_rows *rows = ctx;
 
-    l->count++;
-    sl_cli_print(l->out, _("%.12s  %s  %-10s  %s%s\n"), line->id, sl_cli_date(line->claimed).text,
-                 line->kind_word, author.text[0] == '\0' ? "?" : author.text,
-                 belief_said(line->belief));
-    write_line(l->pen, line);
-    return sl_cli_drain(l->out, err);
+    rows->count++;
+    sl_cli_print(rows->out, _("%.12s  %s  %-10s  %s%s\n"), entry->id,
+                 sl_cli_format_date(entry->claimed).text, entry->kind_word,
+                 author.text[0] == '\0' ? "?" : author.text, trust_status_text(entry->belief));
+    write_entry_json(rows->writer, entry);
+    return sl_cli_flush_if_full(rows->out, err);
 }
 
-static sl_rc list(struct sl_cli *c, struct sl_err *err)
+static sl_rc run_entry_list(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_cli_rows l = { .out = &c->out, .pen = sl_cli_pen(&c->out, "entry") };
+    struct sl_cli_rows rows = { .out = &c->out, .writer = sl_cli_json_begin(&c->out, "entry") };
 
-    sl_json_array(l.pen, "entries");
-    sl_rc rc = sl_entry_list(c->sl, &c->at, each, &l, err);
-    sl_json_end(l.pen);
-    if (rc == SL_OK && l.count == 0)
+    sl_json_begin_array(rows.writer, "entries");
+    sl_rc rc = sl_entry_list(c->sl, &c->at, show_listed_entry, &rows, err);
+    sl_json_end(rows.writer);
+    if (rc == SL_OK && rows.count == 0)
         sl_cli_print(&c->out, "%s", _("the journal has no entries\n"));
     return rc;
 }
 
-static sl_rc show(struct sl_cli *c, const struct sl_entry_show *job, struct sl_err *err)
+static sl_rc run_entry_show(struct sl_cli *c, const struct sl_entry_show *job, struct sl_err *err)
 {
-    SL_TRY(sl_cli_take_stdout(&c->out, job->out == NULL ? "-" : job->out, err));
+    SL_TRY(sl_cli_reserve_stdout(&c->out, job->out == NULL ? "-" : job->out, err));
     SL_TRY(sl_entry_show_one(c->sl, job, err));
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "entry");
-    sl_cli_pen_name(pen, "out", "out64", job->out);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "entry");
+    sl_cli_json_name(writer, "out", "out64", job->out);
     return SL_OK;
 }
 
-struct words { /* of all three; verify's own two stand here */
+struct entry_args { /* of all three; verify's own two stand here */
     struct sl_entry_show show;
-    const char *card, *body;
+    const char *contact, *body;
 };
 
-static sl_rc verify(struct sl_cli *c, const char *file, const struct words *w, struct sl_err *err)
+static sl_rc run_entry_verify(struct sl_cli *c, const char *file, const struct entry_args *args,
+                              struct sl_err *err)
 {
-    struct sl_entry_verified v = { 0 };
+    struct sl_entry_verified verified = { 0 };
 
-    SL_TRY(sl_cli_take_stdout(&c->out, w->body, err));
-    SL_TRY(sl_entry_verify(c->sl, file, w->card, w->body, &v, err));
-    sl_cli_print_verified(&c->out, &v, w->card);
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "entry");
-    sl_cli_verified_json(pen, &v, w->card);
+    SL_TRY(sl_cli_reserve_stdout(&c->out, args->body, err));
+    SL_TRY(sl_entry_verify(c->sl, file, args->contact, args->body, &verified, err));
+    sl_cli_print_verified_entry(&c->out, &verified, args->contact);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "entry");
+    sl_cli_verified_entry_json(writer, &verified, args->contact);
     return SL_OK;
 }
 
-static sl_rc read_words(struct sl_cli *c, struct words *w, unsigned *what, struct sl_err *err)
+static sl_rc parse_options(struct sl_cli *c, struct entry_args *args, unsigned *subcommand,
+                           struct sl_err *err)
 {
-    const struct sl_cli_option own[] = {
-        { "out", .word = &w->show.out },  { "care", .yes = &w->show.care },
-        { "bare", .yes = &w->show.bare }, { "card", .word = &w->card },
-        { "body", .word = &w->body },     { 0 },
+    const struct sl_cli_option options[] = {
+        { "out", .text = &args->show.out },   { "care", .flag = &args->show.care },
+        { "bare", .flag = &args->show.bare }, { "card", .text = &args->contact },
+        { "body", .text = &args->body },      { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
-    w->show.at = c->at;
-    SL_TRY(sl_cli_which(c, WHAT, what, err));
-    bool shows = *what == WHAT_SHOW, verifies = *what == WHAT_VERIFY;
-    SL_TRY(sl_cli_fits(w->show.out != NULL, shows, "--out", WHAT[*what], err));
-    SL_TRY(sl_cli_fits(w->show.care, shows, "--care", WHAT[*what], err));
-    SL_TRY(sl_cli_fits(w->show.bare, shows, "--bare", WHAT[*what], err));
-    SL_TRY(sl_cli_fits(w->card != NULL, verifies, "--card", WHAT[*what], err));
-    SL_TRY(sl_cli_fits(w->body != NULL, verifies, "--body", WHAT[*what], err));
-    if (w->show.care && w->show.bare)
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    args->show.at = c->at;
+    SL_TRY(sl_cli_parse_subcommand(c, SUBCOMMANDS, subcommand, err));
+    bool is_show = *subcommand == SUB_SHOW, is_verify = *subcommand == SUB_VERIFY;
+    SL_TRY(sl_cli_check_option_allowed(args->show.out != NULL, is_show, "--out",
+                                       SUBCOMMANDS[*subcommand], err));
+    SL_TRY(sl_cli_check_option_allowed(args->show.care, is_show, "--care", SUBCOMMANDS[*subcommand],
+                                       err));
+    SL_TRY(sl_cli_check_option_allowed(args->show.bare, is_show, "--bare", SUBCOMMANDS[*subcommand],
+                                       err));
+    SL_TRY(sl_cli_check_option_allowed(args->contact != NULL, is_verify, "--card",
+                                       SUBCOMMANDS[*subcommand], err));
+    SL_TRY(sl_cli_check_option_allowed(args->body != NULL, is_verify, "--body",
+                                       SUBCOMMANDS[*subcommand], err));
+    if (args->show.care && args->show.bare)
         return sl_fail(err, SL_E_USAGE,
                        _("--care and --bare cannot be used together: --care shows more of the "
                          "journal entry's content, and --bare shows none of it"));
     return SL_OK;
 }
 
-sl_rc sl_cli_entry(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_entry(struct sl_cli *c, struct sl_err *err)
 {
-    struct words w = { 0 };
-    unsigned what = WHAT_LIST;
-    const char *word = NULL;
+    struct entry_args args = { 0 };
+    unsigned subcommand = SUB_LIST;
+    const char *operand = NULL;
 
-    SL_TRY(read_words(c, &w, &what, err));
-    if (what == WHAT_LIST) {
-        SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
-        return list(c, err);
+    SL_TRY(parse_options(c, &args, &subcommand, err));
+    if (subcommand == SUB_LIST) {
+        SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
+        return run_entry_list(c, err);
     }
-    SL_TRY(sl_cli_words(c, 1, 1, what == WHAT_SHOW ? "ID" : "FILE", &word, err));
-    w.show.id = word;
-    return what == WHAT_SHOW ? show(c, &w.show, err) : verify(c, word, &w, err);
+    SL_TRY(sl_cli_get_args(c, 1, 1, subcommand == SUB_SHOW ? "ID" : "FILE", &operand, err));
+    args.show.id = operand;
+    return subcommand == SUB_SHOW ? run_entry_show(c, &args.show, err)
+                                  : run_entry_verify(c, operand, &args, err);
 }

@@ -12,7 +12,7 @@
 #include "cli/cmd.h"
 #include "cli/print_cut.h"
 
-const char *sl_cli_hand_over_page(void)
+const char *sl_cmd_hand_over_help(void)
 {
     return _("encrypt clips for a person to open in a browser\n"
              "\n"
@@ -41,7 +41,7 @@ const char *sl_cli_hand_over_page(void)
 }
 
 /* The cuts, or else the arguments, as one text. */
-static struct sl_cli_shown show_selection(const struct sl_hand_over *job)
+static struct sl_cli_safe_text format_selection(const struct sl_hand_over *job)
 {
     const char *const *names = job->used_in_count > 0 ? job->used_in : job->words;
     const size_t count = job->used_in_count > 0 ? job->used_in_count : job->word_count;
@@ -49,99 +49,103 @@ static struct sl_cli_shown show_selection(const struct sl_hand_over *job)
 
     for (size_t i = 0, used = 0; i < count; i++, used = strlen(text))
         (void)snprintf(text + used, sizeof text - used, "%s%s", i > 0 ? ", " : "", names[i]);
-    return sl_cli_show(text);
+    return sl_cli_escape(text);
 }
 
-static void print(struct sl_cli *c, const struct sl_hand_over *job, const struct sl_handed_over *h)
+static void print_hand_over_result(struct sl_cli *c, const struct sl_hand_over *job,
+                                   const struct sl_handed_over *result)
 {
-    struct sl_cli_shown clip = show_selection(job), out = sl_cli_show(job->out);
+    struct sl_cli_safe_text selection = format_selection(job), out = sl_cli_escape(job->out);
 
-    if (h->tars > 0)
+    if (result->tars > 0)
         sl_cli_print(&c->out,
                      job->dry_run
                          ? _("would encrypt '%s' (files %llu, %s) for '%s', into the file '%s'\n")
                          : _("'%s' (files %llu, %s) is encrypted for '%s', in the file '%s'\n"),
-                     clip.text, (unsigned long long)h->files, sl_amount_of(h->bytes).text,
-                     h->to.name, out.text);
+                     selection.text, (unsigned long long)result->files,
+                     sl_amount_format(result->bytes).text, result->to.name, out.text);
     else
         sl_cli_print(&c->out,
                      job->dry_run ? _("would encrypt '%s' (%s) for '%s', into the file '%s'\n")
                                   : _("'%s' (%s) is encrypted for '%s', in the file '%s'\n"),
-                     clip.text, sl_amount_of(h->bytes).text, h->to.name, out.text);
-    for (unsigned i = 1; i < h->tars; i++) {
+                     selection.text, sl_amount_format(result->bytes).text, result->to.name,
+                     out.text);
+    for (unsigned i = 1; i < result->tars; i++) {
         char name[SL_PATH_MAX + 1];
         sl_handed_name(job->out, i, name, sizeof name);
         sl_cli_print(&c->out, _("  the encrypted clips continue in the file '%s'\n"),
-                     sl_cli_show(name).text);
+                     sl_cli_escape(name).text);
     }
-    sl_cli_print_words(&c->out, _("verification code (contact file):"), h->to.words);
-    sl_cli_print_compare(&c->out, _("Before you send the encrypted file, call the recipient. Make "
-                                    "sure that you recognise their voice."));
-    if (!h->page_opens)
-        sl_cli_sentence(
+    sl_cli_print_verification_code(&c->out, _("verification code (contact file):"),
+                                   result->to.words);
+    sl_cli_print_code_advice(&c->out,
+                             _("Before you send the encrypted file, call the recipient. Make "
+                               "sure that you recognise their voice."));
+    if (!result->page_opens)
+        sl_cli_print_wrapped(
             &c->out,
             _("A browser can decrypt at most %s. This clip needs a computer with the program age:\n"
               "  age -d -i KEYS -o CLIP FILE\n"),
-            sl_amount_of(SL_PAGE_CLIP_MAX).text);
+            sl_amount_format(SL_PAGE_CLIP_MAX).text);
 }
 
-static void show(struct sl_cli *c, const struct sl_hand_over *job, const struct sl_handed_over *h,
-                 bool done)
+static void show_hand_over_result(struct sl_cli *c, const struct sl_hand_over *job,
+                                  const struct sl_handed_over *result, bool written)
 {
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "hand-over");
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "hand-over");
 
-    if (done)
-        print(c, job, h);
-    if (done) {
-        sl_cli_pen_name(pen, "out", "out64", job->out);
-        sl_json_bool(pen, "dry_run", job->dry_run);
-        sl_cli_pen_name(pen, "name", "name64", h->to.name);
-        sl_cli_pen_words(pen, "words", h->to.words);
-        sl_json_word(pen, "recipient", h->to.recipient);
-        sl_json_u64(pen, "bytes", h->bytes);
-        sl_json_u64(pen, "sealed_bytes", h->sealed_bytes);
-        sl_json_bool(pen, "page_opens", h->page_opens);
-        sl_json_u64(pen, "files", h->files);
-        if (h->tars > 0) {
-            sl_json_array(pen, "outs");
-            for (unsigned i = 0; i < h->tars; i++) {
+    if (written)
+        print_hand_over_result(c, job, result);
+    if (written) {
+        sl_cli_json_name(writer, "out", "out64", job->out);
+        sl_json_put_bool(writer, "dry_run", job->dry_run);
+        sl_cli_json_name(writer, "name", "name64", result->to.name);
+        sl_cli_json_verification_code(writer, "words", result->to.words);
+        sl_json_put_string(writer, "recipient", result->to.recipient);
+        sl_json_put_u64(writer, "bytes", result->bytes);
+        sl_json_put_u64(writer, "sealed_bytes", result->sealed_bytes);
+        sl_json_put_bool(writer, "page_opens", result->page_opens);
+        sl_json_put_u64(writer, "files", result->files);
+        if (result->tars > 0) {
+            sl_json_begin_array(writer, "outs");
+            for (unsigned i = 0; i < result->tars; i++) {
                 char name[SL_PATH_MAX + 1];
                 sl_handed_name(job->out, i, name, sizeof name);
-                sl_json_object(pen, NULL);
-                sl_cli_pen_name(pen, "out", "out64", name);
-                sl_json_end(pen);
+                sl_json_begin_object(writer, NULL);
+                sl_cli_json_name(writer, "out", "out64", name);
+                sl_json_end(writer);
             }
-            sl_json_end(pen);
+            sl_json_end(writer);
         }
-        sl_json_u64(pen, "elapsed_ms", h->restored.elapsed_ms);
+        sl_json_put_u64(writer, "elapsed_ms", result->restored.elapsed_ms);
     }
-    sl_cli_keepers_json(pen, h->restored.keepers, h->restored.keeper_count);
+    sl_cli_keepers_json(writer, result->restored.keepers, result->restored.keeper_count);
 }
 
-sl_rc sl_cli_hand_over(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_hand_over(struct sl_cli *c, struct sl_err *err)
 {
     SL_AUTO_CLEAR(cut_report) report = { 0 };
-    struct sl_handed_over handed = { 0 };
+    struct sl_handed_over result = { 0 };
     struct sl_hand_over job = { 0 };
-    const struct sl_cli_option own[] = {
-        { "to", .word = &job.to },
-        { "out", .word = &job.out },
-        { "dry-run", .yes = &job.dry_run },
-        { "revoked", .yes = &job.revoked },
+    const struct sl_cli_option options[] = {
+        { "to", .text = &job.to },
+        { "out", .text = &job.out },
+        { "dry-run", .flag = &job.dry_run },
+        { "revoked", .flag = &job.revoked },
         { "used-in", .list = &job.used_in, .count = &job.used_in_count },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
     if (job.used_in_count == 0 || optind < c->argc)
-        SL_TRY(sl_cli_all_words(c, "WHAT", &job.words, &job.word_count, err));
-    SL_TRY(sl_cli_take_stdout(&c->out, job.out, err));
+        SL_TRY(sl_cli_get_all_args(c, "WHAT", &job.words, &job.word_count, err));
+    SL_TRY(sl_cli_reserve_stdout(&c->out, job.out, err));
     job.at = c->at;
-    sl_rc rc = sl_hand_over_cut(c->sl, &job, &handed, &report, err);
-    sl_cli_bar_off(&c->out);
+    sl_rc rc = sl_hand_over_cut(c->sl, &job, &result, &report, err);
+    sl_cli_erase_progress(&c->out);
     if (report.file_count > 0 && rc != SL_E_CANCELLED)
-        sl_cli_print_cut(&c->out, sl_cli_pen(&c->out, "hand-over"), &report, !job.dry_run);
-    if (handed.written || handed.restored.keeper_count > 0)
-        show(c, &job, &handed, handed.written);
+        sl_cli_print_cut(&c->out, sl_cli_json_begin(&c->out, "hand-over"), &report, !job.dry_run);
+    if (result.written || result.restored.keeper_count > 0)
+        show_hand_over_result(c, &job, &result, result.written);
     return rc;
 }

@@ -9,21 +9,21 @@
 #include "base/user_paths.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_help_page(void)
+const char *sl_cmd_help_help(void)
 {
     return _("list the commands, or show the help for one command\n"
              "\n"
              "usage: safelight help [COMMAND]\n");
 }
 
-const char *sl_cli_version_page(void)
+const char *sl_cmd_version_help(void)
 {
     return _("show the version, and how it was built\n"
              "\n"
              "usage: safelight version\n");
 }
 
-static const char *common_page(void)
+static const char *common_options_help(void)
 {
     return _("options of every command:\n"
              "      --home DIR                 the key folder (home): productions and keys\n"
@@ -45,40 +45,40 @@ static const char *common_page(void)
 }
 
 /* The first line of a verb's page. */
-static struct sl_view summary_of(const struct sl_cli_verb *v)
+static struct sl_view command_summary(const struct sl_cli_command *command)
 {
-    const char *page = v->page();
+    const char *page = command->help();
 
     return (struct sl_view){ (const uint8_t *)page, strcspn(page, "\n") };
 }
 
-static void list_for_machines(struct sl_json_pen *pen)
+static void write_commands_json(struct sl_json_writer *writer)
 {
-    sl_json_array(pen, "verbs");
-    for (size_t i = 0; sl_cli_verb_at(i) != NULL; i++) {
-        sl_json_object(pen, NULL);
-        sl_json_word(pen, "name", sl_cli_verb_at(i)->name);
-        sl_json_text(pen, "summary", summary_of(sl_cli_verb_at(i)));
-        sl_json_end(pen);
+    sl_json_begin_array(writer, "verbs");
+    for (size_t i = 0; sl_cli_command_at(i) != NULL; i++) {
+        sl_json_begin_object(writer, NULL);
+        sl_json_put_string(writer, "name", sl_cli_command_at(i)->name);
+        sl_json_put_view(writer, "summary", command_summary(sl_cli_command_at(i)));
+        sl_json_end(writer);
     }
-    sl_json_end(pen);
-    sl_json_word(pen, "page", common_page());
+    sl_json_end(writer);
+    sl_json_put_string(writer, "page", common_options_help());
 }
 
-static void list_group(struct sl_cli *c, enum sl_cli_group group)
+static void print_command_group(struct sl_cli *c, enum sl_cli_group group)
 {
     sl_cli_print(&c->out, "%s:\n", sl_cli_group_title(group));
-    for (size_t i = 0; sl_cli_verb_at(i) != NULL; i++) {
-        const struct sl_cli_verb *v = sl_cli_verb_at(i);
-        struct sl_view summary = summary_of(v);
-        if (v->group == group)
-            sl_cli_print(&c->out, "  %-11s %.*s\n", v->name, (int)summary.len,
+    for (size_t i = 0; sl_cli_command_at(i) != NULL; i++) {
+        const struct sl_cli_command *command = sl_cli_command_at(i);
+        struct sl_view summary = command_summary(command);
+        if (command->group == group)
+            sl_cli_print(&c->out, "  %-11s %.*s\n", command->name, (int)summary.len,
                          (const char *)summary.at);
     }
 }
 
 /* The pages are the same on every system. */
-static void note_windows(struct sl_cli *c, const char *page)
+static void print_windows_note(struct sl_cli *c, const char *page)
 {
     if (sl_on_windows && (strstr(page, "/var/tmp") != NULL || strstr(page, "/media") != NULL ||
                           strstr(page, "XDG") != NULL || strstr(page, "SIGUSR1") != NULL))
@@ -90,7 +90,7 @@ static void note_windows(struct sl_cli *c, const char *page)
 }
 
 /* Completion reads the names from "commands:" on, up to the first empty line. */
-static void list_verbs(struct sl_cli *c)
+static void print_command_list(struct sl_cli *c)
 {
     sl_cli_print(&c->out, "%s",
                  _("safelight: encrypted backup of camera cards that survives a raid\n"
@@ -98,60 +98,60 @@ static void list_verbs(struct sl_cli *c)
                    "usage: safelight [OPTION]... COMMAND [ARGUMENT]...\n"
                    "\n"
                    "commands:\n"));
-    for (enum sl_cli_group group = SL_CLI_EVERYDAY; group < SL_CLI_GROUPS; group++)
-        list_group(c, group);
-    sl_cli_print(&c->out, "\n%s\n%s", common_page(),
+    for (enum sl_cli_group group = SL_CLI_EVERYDAY; group < SL_CLI_GROUP_COUNT; group++)
+        print_command_group(c, group);
+    sl_cli_print(&c->out, "\n%s\n%s", common_options_help(),
                  _("For more, run `safelight COMMAND --help` or `man safelight-COMMAND`.\n"
                    "exit: 0 done, 1 failed, 2 usage, 3 not found, 4 damaged, 5 refused, 6 try\n"
                    "again, 7 done but not yet safe, 130 interrupted\n"));
 }
 
-sl_rc sl_cli_show_page(struct sl_cli *c, const char *verb, struct sl_err *err)
+sl_rc sl_cli_show_help(struct sl_cli *c, const char *name, struct sl_err *err)
 {
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "help");
-    const struct sl_cli_verb *v = NULL;
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "help");
+    const struct sl_cli_command *command = NULL;
 
-    if (verb == NULL) {
-        list_verbs(c);
-        note_windows(c, common_page());
-        list_for_machines(pen);
+    if (name == NULL) {
+        print_command_list(c);
+        print_windows_note(c, common_options_help());
+        write_commands_json(writer);
         return SL_OK;
     }
-    SL_TRY(sl_cli_find_verb(verb, &v, err));
-    sl_json_word(pen, "about", verb);
-    sl_json_word(pen, "page", v->page());
+    SL_TRY(sl_cli_find_command(name, &command, err));
+    sl_json_put_string(writer, "about", name);
+    sl_json_put_string(writer, "page", command->help());
     sl_cli_print(
-        &c->out, "safelight %s: %s\n%s", verb, v->page(),
+        &c->out, "safelight %s: %s\n%s", name, command->help(),
         _("For the options of every command, such as --home, --passphrase-file and --json,\n"
           "see: safelight help\n"));
-    note_windows(c, v->page());
+    print_windows_note(c, command->help());
     return SL_OK;
 }
 
 sl_rc sl_cli_show_version(struct sl_cli *c)
 {
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "version");
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "version");
 
     sl_cli_print(&c->out, _("safelight %s\nformats: %s\nbuild: %s\n"), SL_VERSION_TEXT,
                  SL_FORMAT_TEXT, sl_cli_build_text);
-    sl_json_word(pen, "version", SL_VERSION_TEXT);
-    sl_json_word(pen, "formats", SL_FORMAT_TEXT);
-    sl_json_word(pen, "build", sl_cli_build_text);
+    sl_json_put_string(writer, "version", SL_VERSION_TEXT);
+    sl_json_put_string(writer, "formats", SL_FORMAT_TEXT);
+    sl_json_put_string(writer, "build", sl_cli_build_text);
     return SL_OK;
 }
 
-sl_rc sl_cli_help(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_help(struct sl_cli *c, struct sl_err *err)
 {
-    const char *verb = NULL;
+    const char *name = NULL;
 
-    SL_TRY(sl_cli_read(c, NULL, err));
-    SL_TRY(sl_cli_words(c, 0, 1, "[COMMAND]", &verb, err));
-    return sl_cli_show_page(c, verb, err);
+    SL_TRY(sl_cli_parse_options(c, NULL, err));
+    SL_TRY(sl_cli_get_args(c, 0, 1, "[COMMAND]", &name, err));
+    return sl_cli_show_help(c, name, err);
 }
 
-sl_rc sl_cli_version(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_version(struct sl_cli *c, struct sl_err *err)
 {
-    SL_TRY(sl_cli_read(c, NULL, err));
-    SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
+    SL_TRY(sl_cli_parse_options(c, NULL, err));
+    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     return sl_cli_show_version(c);
 }

@@ -7,7 +7,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_home_page(void)
+const char *sl_cmd_home_help(void)
 {
     return _("make another key folder, or delete the journal cache\n"
              "\n"
@@ -34,10 +34,10 @@ const char *sl_cli_home_page(void)
              "      --new-no-passphrase         store the new keys without a passphrase\n");
 }
 
-enum { ON_SET, ABROAD, FORGET };
-static const char *const KINDS[] = { "on-set", "abroad", "forget", NULL };
+enum { SUB_ON_SET, SUB_ABROAD, SUB_FORGET };
+static const char *const SUBCOMMANDS[] = { "on-set", "abroad", "forget", NULL };
 
-static sl_rc judge(const struct sl_home_make *job, struct sl_err *err)
+static sl_rc check_new_home_options(const struct sl_home_make *job, struct sl_err *err)
 {
     if (job->out == NULL)
         return sl_fail(err, SL_E_USAGE,
@@ -49,49 +49,49 @@ static sl_rc judge(const struct sl_home_make *job, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc forget(struct sl_cli *c, const struct sl_home_make *job, struct sl_err *err)
+static sl_rc run_home_forget(struct sl_cli *c, const struct sl_home_make *job, struct sl_err *err)
 {
-    struct sl_home_forgotten gone;
+    struct sl_home_forgotten deleted;
 
     if (job->out != NULL || job->alias != NULL || job->locker_count > 0)
         return sl_fail(err, SL_E_USAGE,
                        _("`safelight home forget`, which deletes this key folder's local copy of "
                          "the journal, takes no options"));
-    SL_TRY(sl_home_forget(c->sl, &c->at, &gone, err));
-    if (gone.files == 0)
+    SL_TRY(sl_home_forget(c->sl, &c->at, &deleted, err));
+    if (deleted.files == 0)
         sl_cli_print(&c->out, _("nothing to delete: this key folder has no journal cache\n"));
     else
         sl_cli_print(&c->out, _("deleted %s of journal cache from this key folder\n"),
-                     sl_amount_of(gone.bytes).text);
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "home");
-    sl_json_word(pen, "kind", KINDS[FORGET]);
-    sl_json_u64(pen, "productions", gone.productions);
-    sl_json_u64(pen, "files", gone.files);
-    sl_json_u64(pen, "bytes", gone.bytes);
+                     sl_amount_format(deleted.bytes).text);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "home");
+    sl_json_put_string(writer, "kind", SUBCOMMANDS[SUB_FORGET]);
+    sl_json_put_u64(writer, "productions", deleted.productions);
+    sl_json_put_u64(writer, "files", deleted.files);
+    sl_json_put_u64(writer, "bytes", deleted.bytes);
     return SL_OK;
 }
 
-sl_rc sl_cli_home(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_home(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_home_make job = { .new_from.fd = -1 };
-    const struct sl_cli_option own[] = {
-        { "out", .word = &job.out },
+    const struct sl_cli_option options[] = {
+        { "out", .text = &job.out },
         { "locker", .list = &job.lockers, .count = &job.locker_count },
-        { "alias", .word = &job.alias },
-        SL_CLI_NEW_ROWS(&job),
+        { "alias", .text = &job.alias },
+        SL_CLI_NEW_PASSPHRASE_OPTIONS(&job),
         { 0 },
     };
-    unsigned kind = ON_SET;
+    unsigned subcommand = SUB_ON_SET;
 
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_fits_new(&job.new_from, job.new_no_passphrase, err));
-    SL_TRY(sl_cli_which(c, KINDS, &kind, err));
-    SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_check_new_passphrase_args(&job.new_from, job.new_no_passphrase, err));
+    SL_TRY(sl_cli_parse_subcommand(c, SUBCOMMANDS, &subcommand, err));
+    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     job.at = c->at;
-    if (kind == FORGET)
-        return forget(c, &job, err);
-    job.kind = kind == ON_SET ? SL_HOME_ON_SET : SL_HOME_ABROAD;
-    SL_TRY(judge(&job, err));
+    if (subcommand == SUB_FORGET)
+        return run_home_forget(c, &job, err);
+    job.kind = subcommand == SUB_ON_SET ? SL_HOME_ON_SET : SL_HOME_ABROAD;
+    SL_TRY(check_new_home_options(&job, err));
     SL_TRY(sl_home_make_one(c->sl, &job, err));
 
     sl_cli_print(&c->out,
@@ -99,9 +99,9 @@ sl_rc sl_cli_home(struct sl_cli *c, struct sl_err *err)
                      ? _("a write-only key folder was created in '%s'\n")
                      : _("a new key folder was created in '%s': it can read everything that your "
                          "current key folder can read\n"),
-                 sl_cli_show(job.out).text);
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "home");
-    sl_json_word(pen, "kind", KINDS[kind]);
-    sl_cli_pen_name(pen, "out", "out64", job.out);
+                 sl_cli_escape(job.out).text);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "home");
+    sl_json_put_string(writer, "kind", SUBCOMMANDS[subcommand]);
+    sl_cli_json_name(writer, "out", "out64", job.out);
     return SL_OK;
 }

@@ -7,7 +7,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_identify_page(void)
+const char *sl_cmd_identify_help(void)
 {
     return _("say what a received file or a saved mail contains\n"
              "\n"
@@ -18,27 +18,27 @@ const char *sl_cli_identify_page(void)
              "genuine. A FILE of - is standard input.\n");
 }
 
-static void show(void *who, const char *kind, const char *name)
+static void show_identified_item(void *ctx, const char *kind, const char *name)
 {
-    struct sl_cli_out *out = who;
-    struct sl_json_pen *pen = sl_cli_pen(out, "identify");
+    struct sl_cli_out *out = ctx;
+    struct sl_json_writer *writer = sl_cli_json_begin(out, "identify");
 
     sl_cli_print(out, "%s%s%s\n", kind, name != NULL ? " " : "", name != NULL ? name : "");
-    sl_json_object(pen, NULL);
-    sl_json_word(pen, "kind", kind);
-    sl_cli_pen_name(pen, "name", "name64", name);
-    sl_json_end(pen);
+    sl_json_begin_object(writer, NULL);
+    sl_json_put_string(writer, "kind", kind);
+    sl_cli_json_name(writer, "name", "name64", name);
+    sl_json_end(writer);
 }
 
-sl_rc sl_cli_identify(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_identify(struct sl_cli *c, struct sl_err *err)
 {
     const char *path = NULL;
 
-    SL_TRY(sl_cli_read(c, NULL, err));
-    SL_TRY(sl_cli_words(c, 1, 1, "FILE", &path, err));
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "identify");
-    sl_json_array(pen, "found");
-    const sl_rc rc = sl_identify_file(c->sl, path, show, &c->out, err);
-    sl_json_end(pen);
+    SL_TRY(sl_cli_parse_options(c, NULL, err));
+    SL_TRY(sl_cli_get_args(c, 1, 1, "FILE", &path, err));
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "identify");
+    sl_json_begin_array(writer, "found");
+    const sl_rc rc = sl_identify_file(c->sl, path, show_identified_item, &c->out, err);
+    sl_json_end(writer);
     return rc;
 }

@@ -9,7 +9,7 @@
 #include "cli/init_key_copy.h"
 #include "cli/recovery_phrase.h"
 
-const char *sl_cli_init_page(void)
+const char *sl_cmd_init_help(void)
 {
     return _("create a production, with keepers, lockers and trustees\n"
              "\n"
@@ -66,47 +66,49 @@ const char *sl_cli_init_page(void)
              "      --dry-run            check everything; create nothing\n");
 }
 
-static sl_rc read_words(struct sl_cli *c, struct sl_init *job, bool *way_back, struct sl_err *err)
+static sl_rc parse_options(struct sl_cli *c, struct sl_init *job, bool *store_recovery,
+                           struct sl_err *err)
 {
-    const struct sl_cli_option own[] = {
+    const struct sl_cli_option options[] = {
         { "keeper", .list = &job->keepers, .count = &job->keeper_count },
         { "access", .list = &job->access, .count = &job->access_count },
-        { "proxy", .word = &job->proxy },
-        { "need", .number = &job->need, .most = SL_NEED_MAX },
+        { "proxy", .text = &job->proxy },
+        { "need", .number = &job->need, .max = SL_NEED_MAX },
         { "locker", .list = &job->lockers, .count = &job->locker_count },
         { "trustee", .list = &job->trustees, .count = &job->trustee_count },
-        { "quorum", .number = &job->quorum, .most = SL_TRUSTEES_MAX },
+        { "quorum", .number = &job->quorum, .max = SL_TRUSTEES_MAX },
         { "grant", .list = &job->grants, .count = &job->grant_count },
-        { "name", .word = &job->name },
-        { "invitations", .word = &job->invitations },
-        { "one-trustee-opens", .yes = &job->one_trustee_opens },
-        { "one-arrest-blocks", .yes = &job->one_arrest_blocks },
-        { "no-passphrase", .yes = &c->at.no_passphrase },
-        { "dry-run", .yes = &job->dry_run },
-        { "way-back", .yes = way_back },
+        { "name", .text = &job->name },
+        { "invitations", .text = &job->invitations },
+        { "one-trustee-opens", .flag = &job->one_trustee_opens },
+        { "one-arrest-blocks", .flag = &job->one_arrest_blocks },
+        { "no-passphrase", .flag = &c->at.no_passphrase },
+        { "dry-run", .flag = &job->dry_run },
+        { "way-back", .flag = store_recovery },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
     job->at = c->at;
     return SL_OK;
 }
 
-static struct sl_cli_invitation invitation_of(const struct sl_init_done *done, unsigned number)
+static struct sl_cli_invitation get_invitation(const struct sl_init_done *result, unsigned index)
 {
-    const struct sl_init_invited *i = &done->invitations[number];
+    const struct sl_init_invited *invited = &result->invitations[index];
 
-    return (struct sl_cli_invitation){ .alias = i->alias,
-                                       .out = i->out,
-                                       .card_words = i->card_words,
-                                       .words = i->words,
-                                       .maker_words = done->maker_words,
-                                       .trustee = i->trustee };
+    return (struct sl_cli_invitation){ .alias = invited->alias,
+                                       .out = invited->out,
+                                       .contact_code = invited->card_words,
+                                       .invitation_code = invited->words,
+                                       .inviter_code = result->maker_words,
+                                       .trustee = invited->trustee };
 }
 
-static void print(struct sl_cli_out *o, const struct sl_init *job, const struct sl_init_done *done)
+static void print_init_result(struct sl_cli_out *o, const struct sl_init *job,
+                              const struct sl_init_done *result)
 {
-    struct sl_cli_shown alias = sl_cli_show(job->at.production);
+    struct sl_cli_safe_text alias = sl_cli_escape(job->at.production);
 
     sl_cli_print(o,
                  job->dry_run ? _("production '%s' can be created: ")
@@ -116,69 +118,70 @@ static void print(struct sl_cli_out *o, const struct sl_init *job, const struct 
                  N_("any %u of %zu keepers is enough to restore it\n",
                     "any %u of %zu keepers are enough to restore it\n", job->need),
                  job->need, job->keeper_count);
-    sl_cli_print_quorum(o, done->quorum, done->trustees);
-    for (unsigned i = 0; i < done->invited; i++) {
-        struct sl_cli_invitation one = invitation_of(done, i);
-        sl_cli_print_invitation(o, &one);
+    sl_cli_print_quorum(o, result->quorum, result->trustees);
+    for (unsigned i = 0; i < result->invited; i++) {
+        struct sl_cli_invitation invitation = get_invitation(result, i);
+        sl_cli_print_invitation(o, &invitation);
     }
-    if (done->invited > 0)
-        sl_cli_print_compare(
+    if (result->invited > 0)
+        sl_cli_print_code_advice(
             o, _("Meet each of them, or call and make sure that you recognise their voice."));
 }
 
-static void tell_of_copies(struct sl_cli *c, const struct sl_init *job)
+static void advise_copying_key_folder(struct sl_cli *c, const struct sl_init *job)
 {
     if (job->trustee_count == 0)
-        sl_cli_only_key(c, SL_KEY_HERE);
+        sl_cli_warn_if_only_key(c, SL_KEY_HERE);
     else
-        sl_cli_sentence(
+        sl_cli_print_wrapped(
             &c->out, "%s",
             _("Only this key folder can invite people, make kits and revoke keys. Make a copy\n"
               "now, and keep it abroad: safelight home abroad --out DIR\n"));
 }
 
-static void write_json(struct sl_json_pen *pen, const struct sl_init *job,
-                       const struct sl_init_done *done)
+static void write_init_json(struct sl_json_writer *writer, const struct sl_init *job,
+                            const struct sl_init_done *result)
 {
-    sl_cli_pen_name(pen, "production", "production64", job->at.production);
-    sl_json_u64(pen, "need", job->need);
-    sl_json_u64(pen, "keepers", job->keeper_count);
-    sl_json_u64(pen, "lockers", job->locker_count);
-    sl_json_bool(pen, "dry_run", job->dry_run);
-    sl_json_u64(pen, "quorum", done->quorum);
-    sl_json_u64(pen, "trustees", done->trustees);
-    sl_json_array(pen, "invitations");
-    for (unsigned i = 0; i < done->invited; i++) {
-        struct sl_cli_invitation one = invitation_of(done, i);
-        sl_json_object(pen, NULL);
-        sl_cli_invitation_json(pen, &one);
-        sl_json_end(pen);
+    sl_cli_json_name(writer, "production", "production64", job->at.production);
+    sl_json_put_u64(writer, "need", job->need);
+    sl_json_put_u64(writer, "keepers", job->keeper_count);
+    sl_json_put_u64(writer, "lockers", job->locker_count);
+    sl_json_put_bool(writer, "dry_run", job->dry_run);
+    sl_json_put_u64(writer, "quorum", result->quorum);
+    sl_json_put_u64(writer, "trustees", result->trustees);
+    sl_json_begin_array(writer, "invitations");
+    for (unsigned i = 0; i < result->invited; i++) {
+        struct sl_cli_invitation invitation = get_invitation(result, i);
+        sl_json_begin_object(writer, NULL);
+        sl_cli_invitation_json(writer, &invitation);
+        sl_json_end(writer);
     }
-    sl_json_end(pen);
+    sl_json_end(writer);
 }
 
-/* `carried`: the home is about to be copied, and need not be told to people. */
-static sl_rc found(struct sl_cli *c, const struct sl_init *job, bool carried, struct sl_err *err)
+/* `will_be_copied`: the home is about to be copied, and need not be told to people. */
+static sl_rc create_production(struct sl_cli *c, const struct sl_init *job, bool will_be_copied,
+                               struct sl_err *err)
 {
-    SL_AUTO_CLEAR(init_done) done = { 0 };
+    SL_AUTO_CLEAR(init_done) result = { 0 };
 
-    SL_TRY(sl_init_production(c->sl, job, &done, err));
-    sl_cli_bar_off(&c->out);
-    print(&c->out, job, &done);
-    if (!carried && !job->dry_run)
-        tell_of_copies(c, job);
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "init");
-    write_json(pen, job, &done);
+    SL_TRY(sl_init_production(c->sl, job, &result, err));
+    sl_cli_erase_progress(&c->out);
+    print_init_result(&c->out, job, &result);
+    if (!will_be_copied && !job->dry_run)
+        advise_copying_key_folder(c, job);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "init");
+    write_init_json(writer, job, &result);
     return SL_OK;
 }
 
 /* ---- without words ---- */
 
 /* Two passphrases are drawn, one after the other, and people write down what they see. */
-static void tell_passphrase(struct sl_cli *c, const struct sl_cli_plan *plan)
+static void explain_stick_passphrase(struct sl_cli *c, const struct sl_cli_init_plan *plan)
 {
     const struct sl_os *os = c->out.os;
-    struct sl_cli_shown film = sl_cli_show(plan->production);
+    struct sl_cli_safe_text film = sl_cli_escape(plan->production);
     struct stat st;
 
     if (plan->job.at.no_passphrase || plan->job.dry_run || plan->home[0] == '\0')
@@ -198,49 +201,53 @@ static void tell_passphrase(struct sl_cli *c, const struct sl_cli_plan *plan)
                        film.text);
 }
 
-static sl_rc ask_and_found(struct sl_cli *c, const struct sl_init *said, bool way_back,
-                           struct sl_err *err)
+static sl_rc run_interactive_init(struct sl_cli *c, const struct sl_init *given,
+                                  bool store_recovery, struct sl_err *err)
 {
-    struct sl_cli_plan plan = { .job = *said };
-    bool goes_on = false;
+    struct sl_cli_init_plan plan = { .job = *given };
+    bool resume = false;
 
     sl_keep_passphrase(c->sl);
-    if (!said->dry_run)
-        SL_TRY(sl_cli_carry_on(c, &plan, &goes_on, err));
-    if (goes_on)
-        return sl_cli_carry(c, &plan, err);
-    SL_TRY(sl_cli_plan(c, &plan, err));
+    if (!given->dry_run)
+        SL_TRY(sl_cli_init_offer_resume(c, &plan, &resume, err));
+    if (resume)
+        return sl_cli_init_copy_key_and_make_kit(c, &plan, err);
+    SL_TRY(sl_cli_init_ask_plan(c, &plan, err));
     if (plan.home[0] != '\0')
         plan.job.at.home = plan.home;
     plan.job.at.production = plan.production;
-    tell_passphrase(c, &plan);
-    SL_TRY(found(c, &plan.job, plan.home[0] != '\0', err));
-    if (!said->dry_run) {
+    explain_stick_passphrase(c, &plan);
+    SL_TRY(create_production(c, &plan.job, plan.home[0] != '\0', err));
+    if (!given->dry_run) {
         c->at = plan.job.at;
-        SL_TRY(sl_cli_way_back(c, way_back, true, sl_cli_pen(&c->out, "init"), err));
+        SL_TRY(sl_cli_recovery_offer_record(c, store_recovery, true,
+                                            sl_cli_json_begin(&c->out, "init"), err));
     }
-    return plan.home[0] != '\0' && !said->dry_run ? sl_cli_carry(c, &plan, err) : SL_OK;
+    return plan.home[0] != '\0' && !given->dry_run
+               ? sl_cli_init_copy_key_and_make_kit(c, &plan, err)
+               : SL_OK;
 }
 
-static bool says_nothing(const struct sl_init *job)
+static bool has_no_setup_options(const struct sl_init *job)
 {
     return job->keeper_count == 0 && job->access_count == 0 && job->locker_count == 0 &&
            job->trustee_count == 0 && job->grant_count == 0 && job->need == 0 && job->quorum == 0;
 }
 
-sl_rc sl_cli_init(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_init(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_init job = { 0 };
-    bool way_back = false;
+    bool store_recovery = false;
 
-    SL_TRY(read_words(c, &job, &way_back, err));
-    if (optind == c->argc && says_nothing(&job) && sl_cli_can_ask(&c->out))
-        return ask_and_found(c, &job, way_back, err);
-    SL_TRY(sl_cli_words(c, 1, 1, "ALIAS", &job.at.production, err));
+    SL_TRY(parse_options(c, &job, &store_recovery, err));
+    if (optind == c->argc && has_no_setup_options(&job) && sl_cli_can_ask(&c->out))
+        return run_interactive_init(c, &job, store_recovery, err);
+    SL_TRY(sl_cli_get_args(c, 1, 1, "ALIAS", &job.at.production, err));
     if (job.keeper_count == 0 || job.need == 0 || job.locker_count == 0)
         return sl_fail(err, SL_E_USAGE, _("init needs --keeper, --need and --locker"));
     sl_keep_passphrase(c->sl); /* the way back comes behind it */
-    SL_TRY(found(c, &job, false, err));
+    SL_TRY(create_production(c, &job, false, err));
     c->at.production = job.at.production;
-    return sl_cli_way_back(c, way_back && !job.dry_run, false, sl_cli_pen(&c->out, "init"), err);
+    return sl_cli_recovery_offer_record(c, store_recovery && !job.dry_run, false,
+                                        sl_cli_json_begin(&c->out, "init"), err);
 }

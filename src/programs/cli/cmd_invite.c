@@ -7,7 +7,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_invite_page(void)
+const char *sl_cmd_invite_help(void)
 {
     return _("invite a person, and grant them lockers\n"
              "\n"
@@ -32,30 +32,30 @@ const char *sl_cli_invite_page(void)
              "                      your recovery phrase can decrypt it\n");
 }
 
-static void show(struct sl_cli *c, const struct sl_invited *got, bool me)
+static void show_invitation(struct sl_cli *c, const struct sl_invited *result, bool is_own_backup)
 {
-    struct sl_cli_invitation i = { .alias = got->alias,
-                                   .out = got->out,
-                                   .card_words = got->card_words,
-                                   .words = got->words,
-                                   .maker_words = got->maker_words };
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "invite");
-    char call[512];
+    struct sl_cli_invitation invitation = { .alias = result->alias,
+                                            .out = result->out,
+                                            .contact_code = result->card_words,
+                                            .invitation_code = result->words,
+                                            .inviter_code = result->maker_words };
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "invite");
+    char call_advice[512];
 
-    sl_cli_invitation_json(pen, &i);
-    sl_json_bool(pen, "handed_on", got->handed_on);
-    if (me) {
+    sl_cli_invitation_json(writer, &invitation);
+    sl_json_put_bool(writer, "handed_on", result->handed_on);
+    if (is_own_backup) {
         sl_cli_print(
             &c->out,
             _("your backup is in '%s': it has all that this key folder has, and only your recovery "
               "phrase can decrypt it\n"
               "Give it to a friend to keep. To see the recovery phrase: safelight person words\n"),
-            sl_cli_show(got->out).text);
+            sl_cli_escape(result->out).text);
         return;
     }
-    sl_cli_print_invitation(&c->out, &i);
-    if (got->handed_on)
-        sl_cli_sentence(
+    sl_cli_print_invitation(&c->out, &invitation);
+    if (result->handed_on)
+        sl_cli_print_wrapped(
             &c->out,
             _("%s is a member of this production. This invitation gives their key what all members "
               "have: access to the keepers and the journal key. It includes no locker and no "
@@ -63,29 +63,29 @@ static void show(struct sl_cli *c, const struct sl_invited *got, bool me)
               "Call them on a number that you already have, and compare the verification codes. "
               "Ask what happened to their old machine and their recovery phrase. If someone else "
               "may have either, stop: they need a new key.\n"),
-            sl_cli_show(got->alias).text);
-    (void)snprintf(call, sizeof call,
+            sl_cli_escape(result->alias).text);
+    (void)snprintf(call_advice, sizeof call_advice,
                    _("Meet '%s', or call and make sure that you recognise their voice."),
-                   sl_cli_show(got->alias).text);
-    sl_cli_print_compare(&c->out, call);
+                   sl_cli_escape(result->alias).text);
+    sl_cli_print_code_advice(&c->out, call_advice);
 }
 
-sl_rc sl_cli_invite(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_invite(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_invite job = { 0 };
-    struct sl_invited got = { 0 };
-    const struct sl_cli_option own[] = {
+    struct sl_invited result = { 0 };
+    const struct sl_cli_option options[] = {
         { "grant", .list = &job.grants, .count = &job.grant_count },
-        { "out", .word = &job.out },
-        { "me", .yes = &job.me },
+        { "out", .text = &job.out },
+        { "me", .flag = &job.me },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_words(c, job.me ? 0 : 1, job.me ? 0 : 1, "CONTACT", &job.card, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_get_args(c, job.me ? 0 : 1, job.me ? 0 : 1, "CONTACT", &job.card, err));
     job.at = c->at;
-    SL_TRY(sl_cli_take_stdout(&c->out, job.out, err));
-    SL_TRY(sl_invite_person(c->sl, &job, &got, err));
-    show(c, &got, job.me);
+    SL_TRY(sl_cli_reserve_stdout(&c->out, job.out, err));
+    SL_TRY(sl_invite_person(c->sl, &job, &result, err));
+    show_invitation(c, &result, job.me);
     return SL_OK;
 }

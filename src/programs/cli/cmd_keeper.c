@@ -10,7 +10,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_keeper_page(void)
+const char *sl_cmd_keeper_help(void)
 {
     return _("add, move, refill, list and test a production's keepers\n"
              "\n"
@@ -76,46 +76,48 @@ const char *sl_cli_keeper_page(void)
 /* ---- add, move, fill ---- */
 
 /* Before a keeper is filled: that may take a night. */
-static sl_rc show_kit(void *who, const struct sl_person_line *kit, struct sl_err *err)
+static sl_rc show_outdated_kit(void *ctx, const struct sl_person_line *kit, struct sl_err *err)
 {
-    struct sl_cli_rows *s = who;
+    struct sl_cli_rows *rows = ctx;
 
-    if (s->count++ == 0)
-        sl_cli_sentence(
-            s->out, "%s",
+    if (rows->count++ == 0)
+        sl_cli_print_wrapped(
+            rows->out, "%s",
             _("These kits cannot write to this keeper. Replace each one (safelight kit), and\n"
               "revoke the old kit once its crew has the new one (safelight kit revoke):\n"));
-    sl_cli_print(s->out, "  %s\n", sl_cli_show(kit->alias).text);
-    sl_json_object(s->pen, NULL);
-    sl_cli_pen_name(s->pen, "kit", "kit64", kit->alias);
-    sl_json_end(s->pen);
-    return sl_cli_drain(s->out, err);
+    sl_cli_print(rows->out, "  %s\n", sl_cli_escape(kit->alias).text);
+    sl_json_begin_object(rows->writer, NULL);
+    sl_cli_json_name(rows->writer, "kit", "kit64", kit->alias);
+    sl_json_end(rows->writer);
+    return sl_cli_flush_if_full(rows->out, err);
 }
 
-static sl_rc show_filled(struct sl_cli *c, struct sl_json_pen *p, bool dry_run,
-                         const struct sl_filled *f, sl_rc rc)
+static sl_rc show_fill_result(struct sl_cli *c, struct sl_json_writer *writer, bool dry_run,
+                              const struct sl_filled *f, sl_rc rc)
 {
     if (rc != SL_OK && rc != SL_E_BROKEN && rc != SL_E_UNSAFE)
         return rc;
-    sl_cli_bar_off(&c->out);
+    sl_cli_erase_progress(&c->out);
     if (dry_run)
         sl_cli_print(&c->out, _("would be copied: %s, %s\n"),
-                     sl_shards_of(f->shards, f->slips).text, sl_amount_of(f->bytes).text);
+                     sl_amount_format_shards(f->shards, f->slips).text,
+                     sl_amount_format(f->bytes).text);
     else
         sl_cli_print(&c->out, _("copied: %s, %s; already there: %s\n"),
-                     sl_shards_of(f->shards, f->slips).text, sl_amount_of(f->bytes).text,
-                     sl_shards_of(f->had_shards, f->had_slips).text);
-    sl_json_bool(p, "dry_run", dry_run);
-    sl_json_u64(p, "shards", f->shards);
-    sl_json_u64(p, "slips", f->slips);
-    sl_json_u64(p, "bytes", f->bytes);
-    sl_json_u64(p, "had_shards", f->had_shards);
-    sl_json_u64(p, "had_slips", f->had_slips);
-    sl_json_u64(p, "weak", f->weak);
-    sl_json_u64(p, "unbuilt_packs", f->unbuilt);
-    sl_json_u64(p, "lost_entries", f->lost);
-    sl_json_u64(p, "disputed_packs", f->disputed);
-    sl_json_u64(p, "disputed_entries", f->disputed_slips);
+                     sl_amount_format_shards(f->shards, f->slips).text,
+                     sl_amount_format(f->bytes).text,
+                     sl_amount_format_shards(f->had_shards, f->had_slips).text);
+    sl_json_put_bool(writer, "dry_run", dry_run);
+    sl_json_put_u64(writer, "shards", f->shards);
+    sl_json_put_u64(writer, "slips", f->slips);
+    sl_json_put_u64(writer, "bytes", f->bytes);
+    sl_json_put_u64(writer, "had_shards", f->had_shards);
+    sl_json_put_u64(writer, "had_slips", f->had_slips);
+    sl_json_put_u64(writer, "weak", f->weak);
+    sl_json_put_u64(writer, "unbuilt_packs", f->unbuilt);
+    sl_json_put_u64(writer, "lost_entries", f->lost);
+    sl_json_put_u64(writer, "disputed_packs", f->disputed);
+    sl_json_put_u64(writer, "disputed_entries", f->disputed_slips);
     return rc;
 }
 
@@ -123,72 +125,75 @@ static sl_rc show_filled(struct sl_cli *c, struct sl_json_pen *p, bool dry_run,
 
 void sl_cli_print_keeper(struct sl_cli_out *o, const struct sl_keeper_line *l)
 {
-    char held[160] = "";
+    char holdings[160] = "";
 
     if (l->listed)
-        (void)snprintf(held, sizeof held, _("holds %s"), sl_shards_of(l->shards, l->slips).text);
-    sl_cli_print(o, "  %-16s %-7s %s\n", sl_cli_show(l->alias).text, l->kind,
+        (void)snprintf(holdings, sizeof holdings, _("holds %s"),
+                       sl_amount_format_shards(l->shards, l->slips).text);
+    sl_cli_print(o, "  %-16s %-7s %s\n", sl_cli_escape(l->alias).text, l->kind,
                  l->lost     ? _("permanently lost")
                  : l->away   ? _("unreachable")
-                 : l->listed ? held
+                 : l->listed ? holdings
                              : _("reachable"));
-    sl_cli_print(o, "    %s%s%s%s%s%s%s\n", sl_cli_show(l->place).text,
-                 l->device[0] != '\0' ? ", device=" : "", sl_cli_show(l->device).text,
-                 l->operator_[0] != '\0' ? ", operator=" : "", sl_cli_show(l->operator_).text,
-                 l->country[0] != '\0' ? ", country=" : "", sl_cli_show(l->country).text);
+    sl_cli_print(o, "    %s%s%s%s%s%s%s\n", sl_cli_escape(l->place).text,
+                 l->device[0] != '\0' ? ", device=" : "", sl_cli_escape(l->device).text,
+                 l->operator_[0] != '\0' ? ", operator=" : "", sl_cli_escape(l->operator_).text,
+                 l->country[0] != '\0' ? ", country=" : "", sl_cli_escape(l->country).text);
     if (l->note[0] != '\0')
         sl_cli_print(o, "    %s\n", l->note);
 }
 
-void sl_cli_keeper_line_json(struct sl_json_pen *p, const struct sl_keeper_line *l)
+void sl_cli_keeper_line_json(struct sl_json_writer *writer, const struct sl_keeper_line *l)
 {
-    sl_json_word(p, "kind", l->kind);
-    sl_cli_pen_name(p, "place", "place64", l->place);
-    sl_cli_pen_name(p, "device", "device64", l->device);
-    sl_cli_pen_name(p, "operator", "operator64", l->operator_);
-    sl_cli_pen_name(p, "country", "country64", l->country);
-    sl_cli_pen_name(p, "disk", "disk64", l->disk);
-    sl_json_u64(p, "shard", l->shard);
-    sl_json_bool(p, "far", l->far);
-    sl_json_bool(p, "account_empties", l->account_empties);
-    sl_json_bool(p, "listed", l->listed);
-    sl_json_u64(p, "shards", l->shards);
-    sl_json_u64(p, "slips", l->slips);
-    sl_json_i64(p, "counted", l->counted);
-    sl_json_u64(p, "waiting", l->waiting);
-    sl_json_u64(p, "answered", l->answered);
-    sl_json_u64(p, "behind", l->behind);
-    sl_json_i64(p, "proved", l->proved);
-    sl_cli_pen_say(p, "note", l->note);
+    sl_json_put_string(writer, "kind", l->kind);
+    sl_cli_json_name(writer, "place", "place64", l->place);
+    sl_cli_json_name(writer, "device", "device64", l->device);
+    sl_cli_json_name(writer, "operator", "operator64", l->operator_);
+    sl_cli_json_name(writer, "country", "country64", l->country);
+    sl_cli_json_name(writer, "disk", "disk64", l->disk);
+    sl_json_put_u64(writer, "shard", l->shard);
+    sl_json_put_bool(writer, "far", l->far);
+    sl_json_put_bool(writer, "account_empties", l->account_empties);
+    sl_json_put_bool(writer, "listed", l->listed);
+    sl_json_put_u64(writer, "shards", l->shards);
+    sl_json_put_u64(writer, "slips", l->slips);
+    sl_json_put_i64(writer, "counted", l->counted);
+    sl_json_put_u64(writer, "waiting", l->waiting);
+    sl_json_put_u64(writer, "answered", l->answered);
+    sl_json_put_u64(writer, "behind", l->behind);
+    sl_json_put_i64(writer, "proved", l->proved);
+    sl_cli_json_message(writer, "note", l->note);
 }
 
-static sl_rc show_line(void *who, const struct sl_keeper_line *l, struct sl_err *err)
+static sl_rc show_listed_keeper(void *ctx, const struct sl_keeper_line *l, struct sl_err *err)
 {
-    struct sl_cli_rows *s = who;
+    struct sl_cli_rows *rows = ctx;
 
-    sl_cli_print_keeper(s->out, l);
+    sl_cli_print_keeper(rows->out, l);
     if (l->trouble[0] != '\0')
-        sl_cli_print(s->out, "    %s\n", l->trouble);
-    sl_json_object(s->pen, NULL);
-    sl_cli_pen_name(s->pen, "name", "name64", l->alias);
-    sl_json_bool(s->pen, "away", l->away);
-    sl_json_bool(s->pen, "lost", l->lost);
-    sl_cli_keeper_line_json(s->pen, l);
-    sl_cli_pen_say(s->pen, "trouble", l->trouble);
-    sl_json_end(s->pen);
-    return sl_cli_drain(s->out, err);
+        sl_cli_print(rows->out, "    %s\n", l->trouble);
+    sl_json_begin_object(rows->writer, NULL);
+    sl_cli_json_name(rows->writer, "name", "name64", l->alias);
+    sl_json_put_bool(rows->writer, "away", l->away);
+    sl_json_put_bool(rows->writer, "lost", l->lost);
+    sl_cli_keeper_line_json(rows->writer, l);
+    sl_cli_json_message(rows->writer, "trouble", l->trouble);
+    sl_json_end(rows->writer);
+    return sl_cli_flush_if_full(rows->out, err);
 }
 
 /* ---- test ---- */
 
-static const char *power_word(enum sl_power p)
+static const char *permission_text(enum sl_power permission)
 {
-    return p == SL_POWER_YES ? _("yes") : p == SL_POWER_NO ? _("no") : _("unknown");
+    return permission == SL_POWER_YES  ? _("yes")
+           : permission == SL_POWER_NO ? _("no")
+                                       : _("unknown");
 }
 
-static void print_tested(struct sl_cli_out *o, const struct sl_keeper_tested *t)
+static void print_keeper_test(struct sl_cli_out *o, const struct sl_keeper_tested *t)
 {
-    sl_cli_print(o, "%s: %s\n", sl_cli_show(t->alias).text,
+    sl_cli_print(o, "%s: %s\n", sl_cli_escape(t->alias).text,
                  t->away ? _("unreachable") : _("reachable"));
     if (t->trouble[0] != '\0')
         sl_cli_print(o, "  %s\n", t->trouble);
@@ -199,17 +204,18 @@ static void print_tested(struct sl_cli_out *o, const struct sl_keeper_tested *t)
                      (unsigned long long)(t->latency_us / 1000),
                      (unsigned long long)(t->latency_us % 1000));
     if (t->write_bytes_s > 0)
-        sl_cli_print(o, _("  write speed: %s per second\n"), sl_amount_of(t->write_bytes_s).text);
+        sl_cli_print(o, _("  write speed: %s per second\n"),
+                     sl_amount_format(t->write_bytes_s).text);
     if (t->read_bytes_s > 0)
-        sl_cli_print(o, _("  read speed: %s per second\n"), sl_amount_of(t->read_bytes_s).text);
+        sl_cli_print(o, _("  read speed: %s per second\n"), sl_amount_format(t->read_bytes_s).text);
     if (t->left)
-        sl_cli_sentence(
+        sl_cli_print_wrapped(
             o, "%s", _("  this keeper is append-only, so the 4 MiB of test data remain there\n"));
     sl_cli_print(o, _("  these credentials allow: write %s, read %s, list %s, verify %s\n"),
-                 power_word(t->write), power_word(t->read), power_word(t->list),
-                 power_word(t->prove));
+                 permission_text(t->write), permission_text(t->read), permission_text(t->list),
+                 permission_text(t->prove));
     sl_cli_print(o, _("  these credentials allow: overwrite %s, remove %s\n"),
-                 power_word(t->overwrite), power_word(t->remove));
+                 permission_text(t->overwrite), permission_text(t->remove));
     if (t->empties)
         sl_cli_print(o, "%s", _("  anyone who seizes this machine can erase this keeper\n"));
     else if (t->account_empties)
@@ -218,276 +224,302 @@ static void print_tested(struct sl_cli_out *o, const struct sl_keeper_tested *t)
         sl_cli_print(o, "  %s\n", t->note);
 }
 
-static const char *power_json(enum sl_power p)
+static const char *permission_json_name(enum sl_power permission)
 {
-    return p == SL_POWER_YES ? "yes" : p == SL_POWER_NO ? "no" : "unknown";
+    return permission == SL_POWER_YES ? "yes" : permission == SL_POWER_NO ? "no" : "unknown";
 }
 
-static sl_rc show_tested(void *who, const struct sl_keeper_tested *t, struct sl_err *err)
+static sl_rc show_keeper_test(void *ctx, const struct sl_keeper_tested *t, struct sl_err *err)
 {
-    struct sl_cli_rows *s = who;
-    struct sl_json_pen *p = s->pen;
+    struct sl_cli_rows *rows = ctx;
+    struct sl_json_writer *writer = rows->writer;
 
-    print_tested(s->out, t);
-    sl_json_object(p, NULL);
-    sl_cli_pen_name(p, "name", "name64", t->alias);
-    sl_json_bool(p, "away", t->away);
-    sl_json_bool(p, "timed", t->timed);
-    sl_json_u64(p, "latency_us", t->latency_us);
-    sl_json_u64(p, "write_bytes_s", t->write_bytes_s);
-    sl_json_u64(p, "read_bytes_s", t->read_bytes_s);
-    sl_json_bool(p, "left", t->left);
-    sl_json_word(p, "write", power_json(t->write));
-    sl_json_word(p, "read", power_json(t->read));
-    sl_json_word(p, "list", power_json(t->list));
-    sl_json_word(p, "prove", power_json(t->prove));
-    sl_json_word(p, "overwrite", power_json(t->overwrite));
-    sl_json_word(p, "remove", power_json(t->remove));
-    sl_json_bool(p, "empties", t->empties);
-    sl_json_bool(p, "account_empties", t->account_empties);
-    sl_cli_pen_say(p, "note", t->note);
-    sl_cli_pen_say(p, "trouble", t->trouble);
-    sl_json_end(p);
-    return sl_cli_drain(s->out, err);
+    print_keeper_test(rows->out, t);
+    sl_json_begin_object(writer, NULL);
+    sl_cli_json_name(writer, "name", "name64", t->alias);
+    sl_json_put_bool(writer, "away", t->away);
+    sl_json_put_bool(writer, "timed", t->timed);
+    sl_json_put_u64(writer, "latency_us", t->latency_us);
+    sl_json_put_u64(writer, "write_bytes_s", t->write_bytes_s);
+    sl_json_put_u64(writer, "read_bytes_s", t->read_bytes_s);
+    sl_json_put_bool(writer, "left", t->left);
+    sl_json_put_string(writer, "write", permission_json_name(t->write));
+    sl_json_put_string(writer, "read", permission_json_name(t->read));
+    sl_json_put_string(writer, "list", permission_json_name(t->list));
+    sl_json_put_string(writer, "prove", permission_json_name(t->prove));
+    sl_json_put_string(writer, "overwrite", permission_json_name(t->overwrite));
+    sl_json_put_string(writer, "remove", permission_json_name(t->remove));
+    sl_json_put_bool(writer, "empties", t->empties);
+    sl_json_put_bool(writer, "account_empties", t->account_empties);
+    sl_cli_json_message(writer, "note", t->note);
+    sl_cli_json_message(writer, "trouble", t->trouble);
+    sl_json_end(writer);
+    return sl_cli_flush_if_full(rows->out, err);
 }
 
 /* ---- the verb ---- */
 
-enum { ADD, FILL, LIST, TEST, CHOOSE, MOVE, LOST, TRY };
-static const char *const WHAT[] = { "add",  "fill", "list", "test", "choose",
-                                    "move", "lost", "try",  NULL };
+enum { SUB_ADD, SUB_FILL, SUB_LIST, SUB_TEST, SUB_CHOOSE, SUB_MOVE, SUB_LOST, SUB_TRY };
+static const char *const SUBCOMMANDS[] = { "add",  "fill", "list", "test", "choose",
+                                           "move", "lost", "try",  NULL };
 
-struct keeper_job {
-    unsigned what;
-    const char *word, *access;
+struct keeper_args {
+    unsigned subcommand;
+    const char *operand, *access;
     bool dry_run, quick;
 };
 
-static sl_rc add_or_fill(struct sl_cli *c, const struct keeper_job *job, struct sl_err *err)
+static sl_rc add_or_fill_keeper(struct sl_cli *c, const struct keeper_args *args,
+                                struct sl_err *err)
 {
-    struct sl_cli_rows s = { .out = &c->out,
-                             .pen = sl_cli_pen_what(&c->out, "keeper", WHAT[job->what]) };
+    struct sl_cli_rows rows = { .out = &c->out,
+                                .writer = sl_cli_json_begin_subcommand(
+                                    &c->out, "keeper", SUBCOMMANDS[args->subcommand]) };
     const struct sl_keeper_add add = { .at = c->at,
-                                       .keeper = job->word,
-                                       .access = job->access,
-                                       .dry_run = job->dry_run,
-                                       .kit = show_kit,
-                                       .who = &s };
+                                       .keeper = args->operand,
+                                       .access = args->access,
+                                       .dry_run = args->dry_run,
+                                       .kit = show_outdated_kit,
+                                       .who = &rows };
     struct sl_filled filled = { 0 };
 
-    if (job->what == ADD)
-        sl_json_array(s.pen, "kits");
-    sl_rc rc = job->what == ADD ? sl_keeper_add_one(c->sl, &add, &filled, err)
-               : job->quick
-                   ? sl_keeper_fill_quick(c->sl, &c->at, job->word, job->dry_run, &filled, err)
-                   : sl_keeper_fill_one(c->sl, &c->at, job->word, job->dry_run, &filled, err);
+    if (args->subcommand == SUB_ADD)
+        sl_json_begin_array(rows.writer, "kits");
+    sl_rc rc = args->subcommand == SUB_ADD ? sl_keeper_add_one(c->sl, &add, &filled, err)
+               : args->quick
+                   ? sl_keeper_fill_quick(c->sl, &c->at, args->operand, args->dry_run, &filled, err)
+                   : sl_keeper_fill_one(c->sl, &c->at, args->operand, args->dry_run, &filled, err);
 
-    if (job->what == ADD)
-        sl_json_end(s.pen);
-    return show_filled(c, s.pen, job->dry_run, &filled, rc);
+    if (args->subcommand == SUB_ADD)
+        sl_json_end(rows.writer);
+    return show_fill_result(c, rows.writer, args->dry_run, &filled, rc);
 }
 
-struct moving {
+struct move_output {
     struct sl_cli_rows kits;
-    struct sl_person_line *due; /* told after the kits: each is a list of its own */
+    struct sl_person_line *outdated; /* told after the kits: each is a list of its own */
     size_t count;
 };
 
-static sl_rc show_moved_kit(void *who, const struct sl_person_line *kit, struct sl_err *err)
+static sl_rc show_kit_outdated_by_move(void *ctx, const struct sl_person_line *kit,
+                                       struct sl_err *err)
 {
-    return show_kit(&((struct moving *)who)->kits, kit, err);
+    return show_outdated_kit(&((struct move_output *)ctx)->kits, kit, err);
 }
 
-static sl_rc note_due(void *who, const struct sl_person_line *line, struct sl_err *err)
+static sl_rc add_old_credentials_holder(void *ctx, const struct sl_person_line *line,
+                                        struct sl_err *err)
 {
-    struct moving *m = who;
-    struct sl_person_line *more = realloc(m->due, (m->count + 1) * sizeof *more);
+    struct move_output *output = ctx;
+    struct sl_person_line *grown = realloc(output->outdated, (output->count + 1) * sizeof *grown);
 
-    SL_TRY(sl_have(more, err));
-    m->due = more;
-    m->due[m->count++] = *line;
+    SL_TRY(sl_check_alloc(grown, err));
+    output->outdated = grown;
+    output->outdated[output->count++] = *line;
     return SL_OK;
 }
 
-static const char *due_word(enum sl_person_role role)
+static const char *holder_kind_text(enum sl_person_role role)
 {
     return role == SL_PERSON_KIT ? _("kit, or on-set key folder") : _("key folder");
 }
 
-static void show_due(struct sl_cli_out *o, const struct moving *m, const char *keeper)
+static void show_old_credentials_holders(struct sl_cli_out *o, const struct move_output *output,
+                                         const char *keeper)
 {
-    struct sl_json_pen *p = m->kits.pen;
+    struct sl_json_writer *writer = output->kits.writer;
 
-    if (m->count > 0)
-        sl_cli_sentence(o,
-                        _("The kits and key folders below still have the old credentials. Replace "
-                          "each kit (safelight kit). In each key folder, run:\n"
-                          "  safelight keeper move %s --access FILE\n"),
-                        sl_typed(keeper).text);
-    sl_json_array(p, "due");
-    for (size_t i = 0; i < m->count; i++) {
-        const struct sl_person_line *l = &m->due[i];
-        bool copy = l->role == SL_PERSON_MAKER;
-        if (copy)
+    if (output->count > 0)
+        sl_cli_print_wrapped(
+            o,
+            _("The kits and key folders below still have the old credentials. Replace "
+              "each kit (safelight kit). In each key folder, run:\n"
+              "  safelight keeper move %s --access FILE\n"),
+            sl_shell_quoted(keeper).text);
+    sl_json_begin_array(writer, "due");
+    for (size_t i = 0; i < output->count; i++) {
+        const struct sl_person_line *holder = &output->outdated[i];
+        bool is_own_copy = holder->role == SL_PERSON_MAKER;
+        if (is_own_copy)
             sl_cli_print(o, "  %s\n", _("copies of this key folder"));
         else
-            sl_cli_print(o, "  %s (%s)\n", sl_cli_show(l->alias).text, due_word(l->role));
-        sl_json_object(p, NULL);
-        sl_json_word(p, "what", copy ? "copy" : l->role == SL_PERSON_KIT ? "kit" : "home");
-        sl_cli_pen_name(p, "name", "name64", l->alias);
-        sl_json_end(p);
+            sl_cli_print(o, "  %s (%s)\n", sl_cli_escape(holder->alias).text,
+                         holder_kind_text(holder->role));
+        sl_json_begin_object(writer, NULL);
+        sl_json_put_string(writer, "what",
+                           is_own_copy                     ? "copy"
+                           : holder->role == SL_PERSON_KIT ? "kit"
+                                                           : "home");
+        sl_cli_json_name(writer, "name", "name64", holder->alias);
+        sl_json_end(writer);
     }
-    sl_json_end(p);
+    sl_json_end(writer);
 }
 
-static sl_rc move(struct sl_cli *c, const char *access, struct sl_err *err)
+static sl_rc run_keeper_move(struct sl_cli *c, const char *access, struct sl_err *err)
 {
-    struct moving m = { .kits = { .out = &c->out } };
-    const char *words[2] = { NULL, NULL };
+    struct move_output output = { .kits = { .out = &c->out } };
+    const char *operands[2] = { NULL, NULL };
 
-    SL_TRY(sl_cli_words(c, access != NULL ? 1 : 2, 2, access != NULL ? "NAME" : "NAME PLACE", words,
-                        err));
-    m.kits.pen = sl_cli_pen_what(&c->out, "keeper", WHAT[MOVE]);
+    SL_TRY(sl_cli_get_args(c, access != NULL ? 1 : 2, 2, access != NULL ? "NAME" : "NAME PLACE",
+                           operands, err));
+    output.kits.writer = sl_cli_json_begin_subcommand(&c->out, "keeper", SUBCOMMANDS[SUB_MOVE]);
     const struct sl_keeper_move job = { .at = c->at,
-                                        .alias = words[0],
-                                        .place = words[1],
+                                        .alias = operands[0],
+                                        .place = operands[1],
                                         .access = access,
-                                        .kit = show_moved_kit,
-                                        .due = note_due,
-                                        .who = &m };
-    sl_json_array(m.kits.pen, "kits");
+                                        .kit = show_kit_outdated_by_move,
+                                        .due = add_old_credentials_holder,
+                                        .who = &output };
+    sl_json_begin_array(output.kits.writer, "kits");
     sl_rc rc = sl_keeper_move_one(c->sl, &job, err);
-    sl_json_end(m.kits.pen);
+    sl_json_end(output.kits.writer);
     if (rc == SL_OK && access != NULL)
-        sl_cli_sentence(&c->out,
-                        _("the new credentials for keeper '%s' are saved in this key folder; they "
-                          "are not in the journal\n"),
-                        sl_cli_show(words[0]).text);
-    show_due(&c->out, &m, words[0]);
-    free(m.due);
+        sl_cli_print_wrapped(
+            &c->out,
+            _("the new credentials for keeper '%s' are saved in this key folder; they "
+              "are not in the journal\n"),
+            sl_cli_escape(operands[0]).text);
+    show_old_credentials_holders(&c->out, &output, operands[0]);
+    free(output.outdated);
     if (rc == SL_OK && access == NULL)
         sl_cli_print(
             &c->out,
             _("keeper '%s' has moved: other key folders will learn this from the journal\n"),
-            sl_cli_show(words[0]).text);
+            sl_cli_escape(operands[0]).text);
     return rc;
 }
 
-static sl_rc list_or_test(struct sl_cli *c, const struct keeper_job *job, struct sl_err *err)
+static sl_rc list_or_test_keepers(struct sl_cli *c, const struct keeper_args *args,
+                                  struct sl_err *err)
 {
-    struct sl_cli_rows s = { .out = &c->out,
-                             .pen = sl_cli_pen_what(&c->out, "keeper", WHAT[job->what]) };
+    struct sl_cli_rows rows = { .out = &c->out,
+                                .writer = sl_cli_json_begin_subcommand(
+                                    &c->out, "keeper", SUBCOMMANDS[args->subcommand]) };
 
-    sl_json_array(s.pen, "keepers");
-    sl_rc rc = job->what == LIST
-                   ? sl_keeper_list_all(c->sl, &c->at, show_line, &s, err)
-                   : sl_keeper_test_all(c->sl, &c->at, job->word, show_tested, &s, err);
-    sl_json_end(s.pen);
+    sl_json_begin_array(rows.writer, "keepers");
+    sl_rc rc = args->subcommand == SUB_LIST
+                   ? sl_keeper_list_all(c->sl, &c->at, show_listed_keeper, &rows, err)
+                   : sl_keeper_test_all(c->sl, &c->at, args->operand, show_keeper_test, &rows, err);
+    sl_json_end(rows.writer);
     return rc;
 }
 
-static sl_rc choose(struct sl_cli *c, struct sl_err *err)
+static sl_rc run_keeper_choose(struct sl_cli *c, struct sl_err *err)
 {
-    const char *words[2] = { NULL, NULL };
-    unsigned others = 0;
+    const char *operands[2] = { NULL, NULL };
+    unsigned renamed_count = 0;
 
-    SL_TRY(sl_cli_words(c, 2, 2, "NAME FOLDER", words, err));
-    SL_TRY(sl_keeper_choose_one(c->sl, &c->at, words[0], words[1], &others, err));
+    SL_TRY(sl_cli_get_args(c, 2, 2, "NAME FOLDER", operands, err));
+    SL_TRY(sl_keeper_choose_one(c->sl, &c->at, operands[0], operands[1], &renamed_count, err));
     sl_cli_print(&c->out,
                  _("keeper '%s' now uses the folder '%s'; other folders of the same keeper that "
                    "were renamed: %u\n"),
-                 sl_cli_show(words[0]).text, sl_cli_show(words[1]).text, others);
-    struct sl_json_pen *p = sl_cli_pen_what(&c->out, "keeper", WHAT[CHOOSE]);
-    sl_json_u64(p, "set_aside", others);
+                 sl_cli_escape(operands[0]).text, sl_cli_escape(operands[1]).text, renamed_count);
+    struct sl_json_writer *writer =
+        sl_cli_json_begin_subcommand(&c->out, "keeper", SUBCOMMANDS[SUB_CHOOSE]);
+    sl_json_put_u64(writer, "set_aside", renamed_count);
     return SL_OK;
 }
 
-static sl_rc lose(struct sl_cli *c, struct sl_err *err)
+static sl_rc mark_keeper_lost(struct sl_cli *c, struct sl_err *err)
 {
     char command[SL_CLI_COMMAND_BYTES];
     const char *name = NULL;
 
-    SL_TRY(sl_cli_words(c, 1, 1, "NAME", &name, err));
+    SL_TRY(sl_cli_get_args(c, 1, 1, "NAME", &name, err));
     SL_TRY(sl_keeper_lost_one(c->sl, &c->at, name, err));
-    sl_cli_command(c, "keeper fill ", sl_typed(name).text, command);
-    sl_cli_sentence(
+    sl_cli_format_command(c, "keeper fill ", sl_shell_quoted(name).text, command);
+    sl_cli_print_wrapped(
         &c->out,
         _("keeper '%s' is marked as lost in this key folder: no more data is queued for it\n"
           "  existing kits still queue data for it: replace each one (safelight kit)\n"
           "  if it is found again: %s\n"),
-        sl_cli_show(name).text, command);
-    struct sl_json_pen *p = sl_cli_pen_what(&c->out, "keeper", WHAT[LOST]);
-    sl_cli_pen_name(p, "name", "name64", name);
+        sl_cli_escape(name).text, command);
+    struct sl_json_writer *writer =
+        sl_cli_json_begin_subcommand(&c->out, "keeper", SUBCOMMANDS[SUB_LOST]);
+    sl_cli_json_name(writer, "name", "name64", name);
     return SL_OK;
 }
 
-static sl_rc try_address(struct sl_cli *c, struct sl_keeper_trial *job, struct sl_err *err)
+static sl_rc try_keeper_address(struct sl_cli *c, struct sl_keeper_trial *job, struct sl_err *err)
 {
     struct sl_keeper_tried t;
 
-    SL_TRY(sl_cli_words(c, 1, 1, "ADDRESS", &job->address, err));
+    SL_TRY(sl_cli_get_args(c, 1, 1, "ADDRESS", &job->address, err));
     job->at = c->at;
     sl_rc rc = sl_keeper_try_address(c->sl, job, &t, err);
-    struct sl_json_pen *p = sl_cli_pen_what(&c->out, "keeper", WHAT[TRY]);
+    struct sl_json_writer *writer =
+        sl_cli_json_begin_subcommand(&c->out, "keeper", SUBCOMMANDS[SUB_TRY]);
     if (t.place[0] != '\0') {
-        char shown[SL_PLAIN_BYTES(sizeof t.place)];
+        char shown[SL_ESCAPED_BYTES(sizeof t.place)];
         sl_cli_print(&c->out, "%s: %s\n", t.kind,
-                     sl_plain(sl_view_of(t.place), shown, sizeof shown));
+                     sl_message_escape(sl_view_of(t.place), shown, sizeof shown));
     }
-    sl_json_word(p, "kind", t.kind);
-    sl_cli_pen_name(p, "place", "place64", t.place);
-    sl_cli_pen_say(p, "host", t.host);
-    sl_cli_pen_say(p, "account", t.account);
-    sl_json_array(p, "missing");
+    sl_json_put_string(writer, "kind", t.kind);
+    sl_cli_json_name(writer, "place", "place64", t.place);
+    sl_cli_json_message(writer, "host", t.host);
+    sl_cli_json_message(writer, "account", t.account);
+    sl_json_begin_array(writer, "missing");
     for (unsigned i = 0; i < t.missing_count; i++) {
         sl_cli_print(&c->out, _("  still needed: %s\n"), t.missing[i]);
-        sl_json_word(p, NULL, t.missing[i]);
+        sl_json_put_string(writer, NULL, t.missing[i]);
     }
-    sl_json_end(p);
-    sl_json_bool(p, "tested", t.tested);
-    sl_json_bool(p, "written", t.written);
-    sl_json_bool(p, "left", t.left);
-    sl_json_word(p, "fingerprint", t.fingerprint);
+    sl_json_end(writer);
+    sl_json_put_bool(writer, "tested", t.tested);
+    sl_json_put_bool(writer, "written", t.written);
+    sl_json_put_bool(writer, "left", t.left);
+    sl_json_put_string(writer, "fingerprint", t.fingerprint);
     if (t.tested)
         sl_cli_print(&c->out, "  %s\n",
                      t.written ? _("a test file was written and read back")
                                : _("the server accepts the invitation; nothing was written"));
     if (t.left)
-        sl_cli_sentence(
+        sl_cli_print_wrapped(
             &c->out, "%s",
             _("  this keeper is append-only, so the 4 MiB of test data remain there\n"));
     return rc;
 }
 
-sl_rc sl_cli_keeper(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_keeper(struct sl_cli *c, struct sl_err *err)
 {
-    struct keeper_job job = { 0 };
+    struct keeper_args args = { 0 };
     struct sl_keeper_trial trial = { 0 };
-    const struct sl_cli_option own[] = {
-        { "access", .word = &job.access },     { "dry-run", .yes = &job.dry_run, .letter = 'n' },
-        { "quick", .yes = &job.quick },        { "kind", .word = &trial.kind },
-        { "account", .word = &trial.account }, { "folder", .word = &trial.folder },
-        { "proxy", .word = &trial.proxy },     { 0 },
+    const struct sl_cli_option options[] = {
+        { "access", .text = &args.access },    { "dry-run", .flag = &args.dry_run, .letter = 'n' },
+        { "quick", .flag = &args.quick },      { "kind", .text = &trial.kind },
+        { "account", .text = &trial.account }, { "folder", .text = &trial.folder },
+        { "proxy", .text = &trial.proxy },     { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_which(c, WHAT, &job.what, err));
-    SL_TRY(sl_cli_fits(job.access != NULL, job.what == ADD || job.what == MOVE || job.what == TRY,
-                       "--access", WHAT[job.what], err));
-    SL_TRY(sl_cli_fits(job.dry_run, job.what <= FILL, "--dry-run", WHAT[job.what], err));
-    SL_TRY(sl_cli_fits(job.quick, job.what == FILL, "--quick", WHAT[job.what], err));
-    SL_TRY(sl_cli_fits(trial.kind != NULL, job.what == TRY, "--kind", WHAT[job.what], err));
-    SL_TRY(sl_cli_fits(trial.account != NULL, job.what == TRY, "--account", WHAT[job.what], err));
-    SL_TRY(sl_cli_fits(trial.folder != NULL, job.what == TRY, "--folder", WHAT[job.what], err));
-    SL_TRY(sl_cli_fits(trial.proxy != NULL, job.what == TRY, "--proxy", WHAT[job.what], err));
-    trial.access = job.access;
-    if (job.what == TRY)
-        return try_address(c, &trial, err);
-    if (job.what == LOST)
-        return lose(c, err);
-    if (job.what == CHOOSE || job.what == MOVE)
-        return job.what == CHOOSE ? choose(c, err) : move(c, job.access, err);
-    bool wants = job.what <= FILL;
-    SL_TRY(sl_cli_words(c, wants ? 1 : 0, job.what == LIST ? 0 : 1, "NAME", &job.word, err));
-    return wants ? add_or_fill(c, &job, err) : list_or_test(c, &job, err);
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_parse_subcommand(c, SUBCOMMANDS, &args.subcommand, err));
+    SL_TRY(sl_cli_check_option_allowed(args.access != NULL,
+                                       args.subcommand == SUB_ADD || args.subcommand == SUB_MOVE ||
+                                           args.subcommand == SUB_TRY,
+                                       "--access", SUBCOMMANDS[args.subcommand], err));
+    SL_TRY(sl_cli_check_option_allowed(args.dry_run, args.subcommand <= SUB_FILL, "--dry-run",
+                                       SUBCOMMANDS[args.subcommand], err));
+    SL_TRY(sl_cli_check_option_allowed(args.quick, args.subcommand == SUB_FILL, "--quick",
+                                       SUBCOMMANDS[args.subcommand], err));
+    SL_TRY(sl_cli_check_option_allowed(trial.kind != NULL, args.subcommand == SUB_TRY, "--kind",
+                                       SUBCOMMANDS[args.subcommand], err));
+    SL_TRY(sl_cli_check_option_allowed(trial.account != NULL, args.subcommand == SUB_TRY,
+                                       "--account", SUBCOMMANDS[args.subcommand], err));
+    SL_TRY(sl_cli_check_option_allowed(trial.folder != NULL, args.subcommand == SUB_TRY, "--folder",
+                                       SUBCOMMANDS[args.subcommand], err));
+    SL_TRY(sl_cli_check_option_allowed(trial.proxy != NULL, args.subcommand == SUB_TRY, "--proxy",
+                                       SUBCOMMANDS[args.subcommand], err));
+    trial.access = args.access;
+    if (args.subcommand == SUB_TRY)
+        return try_keeper_address(c, &trial, err);
+    if (args.subcommand == SUB_LOST)
+        return mark_keeper_lost(c, err);
+    if (args.subcommand == SUB_CHOOSE || args.subcommand == SUB_MOVE)
+        return args.subcommand == SUB_CHOOSE ? run_keeper_choose(c, err)
+                                             : run_keeper_move(c, args.access, err);
+    bool adds_or_fills = args.subcommand <= SUB_FILL;
+    SL_TRY(sl_cli_get_args(c, adds_or_fills ? 1 : 0, args.subcommand == SUB_LIST ? 0 : 1, "NAME",
+                           &args.operand, err));
+    return adds_or_fills ? add_or_fill_keeper(c, &args, err) : list_or_test_keepers(c, &args, err);
 }

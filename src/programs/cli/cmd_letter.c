@@ -6,7 +6,7 @@
 #include "base/message.h"
 #include "cli/letter.h"
 
-const char *sl_cli_letter_page(void)
+const char *sl_cmd_letter_help(void)
 {
     return _("collect names for a letter, published only if enough sign\n"
              "\n"
@@ -55,23 +55,23 @@ const char *sl_cli_letter_page(void)
              "The first four characters of an ID are enough.\n");
 }
 
-enum { WHAT_MAKE, WHAT_NAMES };
-static const char *const WHAT[] = { "make", "names", NULL };
+enum { SUB_MAKE, SUB_NAMES };
+static const char *const SUBCOMMANDS[] = { "make", "names", NULL };
 
-static void print_made(struct sl_cli_out *o, const struct sl_joint_make *job,
-                       const struct sl_joint_made *got)
+static void print_created_letter(struct sl_cli_out *o, const struct sl_joint_make *job,
+                                 const struct sl_joint_made *result)
 {
     if (job->dry_run)
         sl_cli_print(o, _("'%s' can be signed; nothing was written, because this is a dry run\n"),
-                     sl_cli_show(job->text).text);
+                     sl_cli_escape(job->text).text);
     else
         sl_cli_print(o, _("the letter '%s' will be published only with %u names or more\n"),
-                     sl_cli_show(got->letter.text).text, job->names);
+                     sl_cli_escape(result->letter.text).text, job->names);
 }
 
-static void print_page(struct sl_cli_out *o, const struct sl_joint_made *got)
+static void print_signing_page_advice(struct sl_cli_out *o, const struct sl_joint_made *result)
 {
-    sl_cli_sentence(
+    sl_cli_print_wrapped(
         o,
         _("People sign the letter on the page '%s'.\n"
           "  its fingerprint, to read aloud: %s\n"
@@ -79,78 +79,80 @@ static void print_page(struct sl_cli_out *o, const struct sl_joint_made *got)
           "Give a newsroom voice.html or the signers file VOICE.txt from the same folder in "
           "advance, to verify the letter with.\n"
           "  fingerprint of VOICE.txt: %s\n"),
-        sl_cli_show(got->page).text, got->page_digits, got->voice_digits);
+        sl_cli_escape(result->page).text, result->page_digits, result->voice_digits);
 }
 
-static sl_rc make(struct sl_cli *c, struct sl_joint_make *job, struct sl_err *err)
+static sl_rc run_letter_make(struct sl_cli *c, struct sl_joint_make *job, struct sl_err *err)
 {
-    struct sl_joint_made got;
+    struct sl_joint_made result;
 
-    SL_TRY(sl_cli_words(c, 1, 1, "TEXT", &job->text, err));
+    SL_TRY(sl_cli_get_args(c, 1, 1, "TEXT", &job->text, err));
     if (job->names == 0)
         return sl_fail(
             err, SL_E_USAGE,
             _("--at NUMBER is missing: the number of names needed to publish the joint letter"));
     job->at = c->at;
-    sl_rc rc = sl_make_joint_letter(c->sl, job, &got, err);
-    if (got.letter.trustees == 0)
+    sl_rc rc = sl_make_joint_letter(c->sl, job, &result, err);
+    if (result.letter.trustees == 0)
         return rc;
-    struct sl_json_pen *pen = sl_cli_pen_what(&c->out, "letter", "make");
-    print_made(&c->out, job, &got);
-    sl_json_bool(pen, "dry_run", job->dry_run);
-    sl_cli_pen_name(pen, "text", "text64", got.letter.text);
-    sl_json_word(pen, "sha256", got.letter.sha256);
-    sl_json_u64(pen, "promised", job->names);
-    sl_cli_pen_name(pen, "locker", "locker64", got.locker);
-    sl_json_word(pen, "voice_digits", got.voice_digits);
-    sl_cli_print_signers(c, &got.letter, pen);
-    sl_cli_pen_name(pen, "page", "page64", got.page);
-    sl_json_word(pen, "page_digits", got.page_digits);
-    sl_json_word(pen, "page_sha256", got.page_sha256);
-    if (got.page[0] != '\0')
-        print_page(&c->out, &got);
+    struct sl_json_writer *writer = sl_cli_json_begin_subcommand(&c->out, "letter", "make");
+    print_created_letter(&c->out, job, &result);
+    sl_json_put_bool(writer, "dry_run", job->dry_run);
+    sl_cli_json_name(writer, "text", "text64", result.letter.text);
+    sl_json_put_string(writer, "sha256", result.letter.sha256);
+    sl_json_put_u64(writer, "promised", job->names);
+    sl_cli_json_name(writer, "locker", "locker64", result.locker);
+    sl_json_put_string(writer, "voice_digits", result.voice_digits);
+    sl_cli_print_signers(c, &result.letter, writer);
+    sl_cli_json_name(writer, "page", "page64", result.page);
+    sl_json_put_string(writer, "page_digits", result.page_digits);
+    sl_json_put_string(writer, "page_sha256", result.page_sha256);
+    if (result.page[0] != '\0')
+        print_signing_page_advice(&c->out, &result);
     return rc;
 }
 
-sl_rc sl_cli_letter(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_letter(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_joint_make made = { 0 };
-    struct sl_cli_names names = { 0 };
-    struct sl_joint_names *n = &names.job;
-    unsigned what = WHAT_MAKE;
-    const struct sl_cli_option own[] = {
-        { "at", .number = &made.names, .most = SL_JOINT_NAMES_MAX },
-        { "out", .word = &made.out },
-        { "dry-run", .yes = &made.dry_run },
-        { "letter", .word = &n->letter },
-        { "voice", .word = &names.voice },
-        { "list", .yes = &names.list },
-        { "keep", .list = &n->keep.at, .count = &n->keep.count },
-        { "another", .list = &n->another.at, .count = &n->another.count },
-        { "strike", .list = &n->strike.at, .count = &n->strike.count },
-        { "strike-rest", .yes = &n->strike_rest },
+    struct sl_joint_make make_job = { 0 };
+    struct sl_cli_letter_names_args names = { 0 };
+    struct sl_joint_names *names_job = &names.job;
+    unsigned subcommand = SUB_MAKE;
+    const struct sl_cli_option options[] = {
+        { "at", .number = &make_job.names, .max = SL_JOINT_NAMES_MAX },
+        { "out", .text = &make_job.out },
+        { "dry-run", .flag = &make_job.dry_run },
+        { "letter", .text = &names_job->letter },
+        { "voice", .text = &names.signers_file },
+        { "list", .flag = &names.list },
+        { "keep", .list = &names_job->keep.at, .count = &names_job->keep.count },
+        { "another", .list = &names_job->another.at, .count = &names_job->another.count },
+        { "strike", .list = &names_job->strike.at, .count = &names_job->strike.count },
+        { "strike-rest", .flag = &names_job->strike_rest },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_which(c, WHAT, &what, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_parse_subcommand(c, SUBCOMMANDS, &subcommand, err));
     const struct {
         const char *option;
-        unsigned with;
-        bool said;
-    } fits[] = {
-        { "--at", WHAT_MAKE, made.names > 0 },
-        { "--dry-run", WHAT_MAKE, made.dry_run },
-        { "--letter", WHAT_NAMES, n->letter != NULL },
-        { "--voice", WHAT_NAMES, names.voice != NULL },
-        { "--list", WHAT_NAMES, names.list },
-        { "--keep", WHAT_NAMES, n->keep.count > 0 },
-        { "--another", WHAT_NAMES, n->another.count > 0 },
-        { "--strike", WHAT_NAMES, n->strike.count > 0 },
-        { "--strike-rest", WHAT_NAMES, n->strike_rest },
+        unsigned subcommand;
+        bool given;
+    } rules[] = {
+        { "--at", SUB_MAKE, make_job.names > 0 },
+        { "--dry-run", SUB_MAKE, make_job.dry_run },
+        { "--letter", SUB_NAMES, names_job->letter != NULL },
+        { "--voice", SUB_NAMES, names.signers_file != NULL },
+        { "--list", SUB_NAMES, names.list },
+        { "--keep", SUB_NAMES, names_job->keep.count > 0 },
+        { "--another", SUB_NAMES, names_job->another.count > 0 },
+        { "--strike", SUB_NAMES, names_job->strike.count > 0 },
+        { "--strike-rest", SUB_NAMES, names_job->strike_rest },
     };
-    for (size_t i = 0; i < sizeof fits / sizeof *fits; i++)
-        SL_TRY(sl_cli_fits(fits[i].said, fits[i].with == what, fits[i].option, WHAT[what], err));
-    n->out = made.out;
-    return what == WHAT_MAKE ? make(c, &made, err) : sl_cli_letter_names(c, &names, err);
+    for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
+        SL_TRY(sl_cli_check_option_allowed(rules[i].given, rules[i].subcommand == subcommand,
+                                           rules[i].option, SUBCOMMANDS[subcommand], err));
+    names_job->out = make_job.out;
+    return subcommand == SUB_MAKE ? run_letter_make(c, &make_job, err)
+                                  : sl_cli_letter_run_names(c, &names, err);
 }

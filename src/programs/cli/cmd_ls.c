@@ -9,7 +9,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_ls_page(void)
+const char *sl_cmd_ls_help(void)
 {
     return _("list lockers, rolls and files\n"
              "\n"
@@ -32,125 +32,128 @@ const char *sl_cli_ls_page(void)
 
 struct listing {
     struct sl_cli_out *out;
-    struct sl_json_pen *pen;
-    bool null;
+    struct sl_json_writer *writer;
+    bool nul_separated;
 };
 
-static void print_roll(struct sl_cli_out *o, const struct sl_list_line *line, const char *name)
+static void print_roll(struct sl_cli_out *o, const struct sl_list_line *item, const char *name)
 {
-    struct sl_cli_shown author = sl_cli_show(line->author == NULL ? "" : line->author);
+    struct sl_cli_safe_text author = sl_cli_escape(item->author == NULL ? "" : item->author);
 
     sl_cli_print(o, _("%10s  %s  %s  (number %s, files %llu, by %s)%s%s\n"),
-                 line->readable ? sl_amount_of(line->bytes).text : "-",
-                 sl_cli_date(line->claimed).text, name, line->number,
-                 (unsigned long long)line->files, author.text[0] == '\0' ? "?" : author.text,
-                 line->misread ? _("  misread")
-                 : line->whole ? ""
+                 item->readable ? sl_amount_format(item->bytes).text : "-",
+                 sl_cli_format_date(item->claimed).text, name, item->number,
+                 (unsigned long long)item->files, author.text[0] == '\0' ? "?" : author.text,
+                 item->misread ? _("  misread")
+                 : item->whole ? ""
                                : _("  incomplete"),
-                 !line->revoked           ? ""
+                 !item->revoked           ? ""
                  : author.text[0] == '\0' ? _("  untrusted: its author is unknown")
                                           : _("  untrusted: written with a revoked key"));
-    if (line->misread && line->good_roll[0] != '\0')
-        sl_cli_print(o, _("%10s  the good roll is %s\n"), "", sl_cli_show(line->good_roll).text);
+    if (item->misread && item->good_roll[0] != '\0')
+        sl_cli_print(o, _("%10s  the good roll is %s\n"), "", sl_cli_escape(item->good_roll).text);
 }
 
-static sl_rc print_line(struct sl_cli_out *o, const struct sl_list_line *line, struct sl_err *err)
+static sl_rc print_listed_item(struct sl_cli_out *o, const struct sl_list_line *item,
+                               struct sl_err *err)
 {
-    struct sl_view path = { .at = (const uint8_t *)line->path, .len = line->path_bytes };
-    char *name = malloc(SL_PLAIN_BYTES(path.len));
+    struct sl_view path = { .at = (const uint8_t *)item->path, .len = item->path_bytes };
+    char *name = malloc(SL_ESCAPED_BYTES(path.len));
 
-    SL_TRY(sl_have(name, err));
-    (void)sl_plain(path, name, SL_PLAIN_BYTES(path.len));
-    if (line->what == SL_LISTED_LOCKER)
+    SL_TRY(sl_check_alloc(name, err));
+    (void)sl_message_escape(path, name, SL_ESCAPED_BYTES(path.len));
+    if (item->what == SL_LISTED_LOCKER)
         sl_cli_print(o, "%10s  %-22s  %s/%s\n", "-", "-", name,
-                     line->readable ? "" : _("  (this key folder has no key for this locker)"));
-    else if (line->what == SL_LISTED_ROLL)
-        print_roll(o, line, name);
-    else if (line->what == SL_LISTED_FOLDER)
-        sl_cli_print(o, "%10s  %s  %s/\n", "-", sl_cli_date(line->mtime_s).text, name);
+                     item->readable ? "" : _("  (this key folder has no key for this locker)"));
+    else if (item->what == SL_LISTED_ROLL)
+        print_roll(o, item, name);
+    else if (item->what == SL_LISTED_FOLDER)
+        sl_cli_print(o, "%10s  %s  %s/\n", "-", sl_cli_format_date(item->mtime_s).text, name);
     else
-        sl_cli_print(o, "%10s  %s  %s%s\n", sl_amount_of(line->bytes).text,
-                     sl_cli_date(line->mtime_s).text, name, line->misread ? _("  misread") : "");
+        sl_cli_print(o, "%10s  %s  %s%s\n", sl_amount_format(item->bytes).text,
+                     sl_cli_format_date(item->mtime_s).text, name,
+                     item->misread ? _("  misread") : "");
     free(name);
     return SL_OK;
 }
 
-static void write_line(struct sl_json_pen *p, const struct sl_list_line *line)
+static void write_item_json(struct sl_json_writer *writer, const struct sl_list_line *item)
 {
-    static const char *const type[] = { "locker", "roll", "folder", "file" };
+    static const char *const type_names[] = { "locker", "roll", "folder", "file" };
 
-    sl_json_object(p, NULL);
-    sl_json_word(p, "type", type[line->what]);
-    sl_json_name(p, "path", "path64",
-                 (struct sl_view){ (const uint8_t *)line->path, line->path_bytes });
+    sl_json_begin_object(writer, NULL);
+    sl_json_put_string(writer, "type", type_names[item->what]);
+    sl_json_put_name(writer, "path", "path64",
+                     (struct sl_view){ (const uint8_t *)item->path, item->path_bytes });
     /* Whoever takes all that are readable asks `restore` for them: it refuses one that is not
      * trusted, or is misread. */
-    sl_json_bool(p, "readable", line->readable && !line->revoked && !line->misread);
-    if (line->misread)
-        sl_json_bool(p, "misread", true);
-    if (line->misread && line->what == SL_LISTED_ROLL)
-        sl_cli_pen_name(p, "good_roll", "good_roll64", line->good_roll);
-    if (line->what == SL_LISTED_ROLL) {
-        sl_json_bool(p, "whole", line->whole);
-        sl_json_bool(p, "revoked", line->revoked);
-        sl_json_word(p, "number", line->number);
-        sl_cli_pen_name(p, "author", "author64", line->author);
-        sl_json_i64(p, "claimed", line->claimed);
-        sl_json_u64(p, "files", line->files);
+    sl_json_put_bool(writer, "readable", item->readable && !item->revoked && !item->misread);
+    if (item->misread)
+        sl_json_put_bool(writer, "misread", true);
+    if (item->misread && item->what == SL_LISTED_ROLL)
+        sl_cli_json_name(writer, "good_roll", "good_roll64", item->good_roll);
+    if (item->what == SL_LISTED_ROLL) {
+        sl_json_put_bool(writer, "whole", item->whole);
+        sl_json_put_bool(writer, "revoked", item->revoked);
+        sl_json_put_string(writer, "number", item->number);
+        sl_cli_json_name(writer, "author", "author64", item->author);
+        sl_json_put_i64(writer, "claimed", item->claimed);
+        sl_json_put_u64(writer, "files", item->files);
     }
-    if (line->what == SL_LISTED_ROLL || line->what == SL_LISTED_FILE)
-        sl_json_u64(p, "bytes", line->bytes);
-    if (line->what == SL_LISTED_FOLDER || line->what == SL_LISTED_FILE) {
-        sl_json_u64(p, "mode", line->mode);
-        sl_json_array(p, "mtime");
-        sl_json_i64(p, NULL, line->mtime_s);
-        sl_json_u64(p, NULL, line->mtime_ns);
-        sl_json_end(p);
+    if (item->what == SL_LISTED_ROLL || item->what == SL_LISTED_FILE)
+        sl_json_put_u64(writer, "bytes", item->bytes);
+    if (item->what == SL_LISTED_FOLDER || item->what == SL_LISTED_FILE) {
+        sl_json_put_u64(writer, "mode", item->mode);
+        sl_json_begin_array(writer, "mtime");
+        sl_json_put_i64(writer, NULL, item->mtime_s);
+        sl_json_put_u64(writer, NULL, item->mtime_ns);
+        sl_json_end(writer);
     }
-    if (line->what == SL_LISTED_FILE)
-        sl_json_hex(p, "sha256", (struct sl_view){ line->sha256, sizeof line->sha256 });
-    if (line->made != NULL && line->made[0] != '\0')
-        sl_json_word(p, "made", line->made);
-    sl_json_end(p);
+    if (item->what == SL_LISTED_FILE)
+        sl_json_put_hex(writer, "sha256", (struct sl_view){ item->sha256, sizeof item->sha256 });
+    if (item->made != NULL && item->made[0] != '\0')
+        sl_json_put_string(writer, "made", item->made);
+    sl_json_end(writer);
 }
 
-static sl_rc each(void *who, const struct sl_list_line *line, struct sl_err *err)
+static sl_rc show_listed_item(void *ctx, const struct sl_list_line *item, struct sl_err *err)
 {
-    struct listing *l = who;
+    struct listing *listing = ctx;
 
-    if (l->out->json) {
-        write_line(l->pen, line);
-    } else if (l->null) {
-        sl_cli_raw(l->out, (struct sl_view){ (const uint8_t *)line->path, line->path_bytes });
-        sl_cli_raw(l->out, (struct sl_view){ (const uint8_t *)"", 1 });
+    if (listing->out->json) {
+        write_item_json(listing->writer, item);
+    } else if (listing->nul_separated) {
+        sl_cli_write_stdout(listing->out,
+                            (struct sl_view){ (const uint8_t *)item->path, item->path_bytes });
+        sl_cli_write_stdout(listing->out, (struct sl_view){ (const uint8_t *)"", 1 });
     } else {
-        SL_TRY(print_line(l->out, line, err));
+        SL_TRY(print_listed_item(listing->out, item, err));
     }
-    return sl_cli_drain(l->out, err);
+    return sl_cli_flush_if_full(listing->out, err);
 }
 
-sl_rc sl_cli_ls(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_ls(struct sl_cli *c, struct sl_err *err)
 {
-    struct listing l = { .out = &c->out };
+    struct listing listing = { .out = &c->out };
     bool recursive = false, proxies = false;
-    const struct sl_cli_option own[] = {
-        { "recursive", .yes = &recursive, .letter = 'r' },
-        { "null", .yes = &l.null, .letter = '0' },
-        { "proxies", .yes = &proxies },
+    const struct sl_cli_option options[] = {
+        { "recursive", .flag = &recursive, .letter = 'r' },
+        { "null", .flag = &listing.nul_separated, .letter = '0' },
+        { "proxies", .flag = &proxies },
         { 0 },
     };
-    const char *const nothing = NULL, *const *what = &nothing;
+    const char *const no_pattern = NULL, *const *patterns = &no_pattern;
     size_t count = 1;
 
-    SL_TRY(sl_cli_read(c, own, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
     if (optind < c->argc)
-        SL_TRY(sl_cli_all_words(c, "WHAT", &what, &count, err));
-    if (l.null && c->out.json)
+        SL_TRY(sl_cli_get_all_args(c, "WHAT", &patterns, &count, err));
+    if (listing.nul_separated && c->out.json)
         return sl_fail(err, SL_E_USAGE, _("--json and --null cannot be used together"));
-    l.pen = sl_cli_pen(&c->out, "ls");
-    sl_json_array(l.pen, "entries");
-    sl_rc rc = (proxies ? sl_list_proxies : sl_list_all)(c->sl, &c->at, what, count, recursive,
-                                                         each, &l, err);
-    sl_json_end(l.pen);
+    listing.writer = sl_cli_json_begin(&c->out, "ls");
+    sl_json_begin_array(listing.writer, "entries");
+    sl_rc rc = (proxies ? sl_list_proxies : sl_list_all)(c->sl, &c->at, patterns, count, recursive,
+                                                         show_listed_item, &listing, err);
+    sl_json_end(listing.writer);
     return rc;
 }

@@ -9,7 +9,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_mhl_page(void)
+const char *sl_cmd_mhl_help(void)
 {
     return _("verify footage against its checksum manifests (MHL)\n"
              "\n"
@@ -41,72 +41,73 @@ const char *sl_cli_mhl_page(void)
              "                      removed generation\n");
 }
 
-static sl_rc print_line(struct sl_cli_out *o, const struct sl_mhl_finding_line *line,
-                        struct sl_err *err)
+static sl_rc print_finding(struct sl_cli_out *o, const struct sl_mhl_finding_line *finding,
+                           struct sl_err *err)
 {
-    struct sl_view path = { (const uint8_t *)line->path, line->path_bytes };
-    char *name = malloc(SL_PLAIN_BYTES(path.len));
+    struct sl_view path = { (const uint8_t *)finding->path, finding->path_bytes };
+    char *name = malloc(SL_ESCAPED_BYTES(path.len));
 
-    SL_TRY(sl_have(name, err));
-    (void)sl_plain(path, name, SL_PLAIN_BYTES(path.len));
-    sl_cli_print(o, "'%s': %s%s%s%s\n", name, line->words, line->detail[0] != '\0' ? " (" : "",
-                 line->detail, line->detail[0] != '\0' ? ")" : "");
+    SL_TRY(sl_check_alloc(name, err));
+    (void)sl_message_escape(path, name, SL_ESCAPED_BYTES(path.len));
+    sl_cli_print(o, "'%s': %s%s%s%s\n", name, finding->words,
+                 finding->detail[0] != '\0' ? " (" : "", finding->detail,
+                 finding->detail[0] != '\0' ? ")" : "");
     free(name);
     return SL_OK;
 }
 
-static sl_rc each(void *who, const struct sl_mhl_finding_line *line, struct sl_err *err)
+static sl_rc show_finding(void *ctx, const struct sl_mhl_finding_line *finding, struct sl_err *err)
 {
-    struct sl_cli_rows *s = who;
+    struct sl_cli_rows *rows = ctx;
 
-    sl_cli_bar_off(s->out);
-    SL_TRY(print_line(s->out, line, err));
-    sl_json_object(s->pen, NULL);
-    sl_json_word(s->pen, "what", line->what);
-    sl_json_name(s->pen, "path", "path64",
-                 (struct sl_view){ (const uint8_t *)line->path, line->path_bytes });
-    sl_cli_pen_say(s->pen, "detail", line->detail);
-    sl_json_end(s->pen);
-    return sl_cli_drain(s->out, err);
+    sl_cli_erase_progress(rows->out);
+    SL_TRY(print_finding(rows->out, finding, err));
+    sl_json_begin_object(rows->writer, NULL);
+    sl_json_put_string(rows->writer, "what", finding->what);
+    sl_json_put_name(rows->writer, "path", "path64",
+                     (struct sl_view){ (const uint8_t *)finding->path, finding->path_bytes });
+    sl_cli_json_message(rows->writer, "detail", finding->detail);
+    sl_json_end(rows->writer);
+    return sl_cli_flush_if_full(rows->out, err);
 }
 
-static void write_counts(struct sl_json_pen *p, const struct sl_mhl_verified *r)
+static void write_totals_json(struct sl_json_writer *writer, const struct sl_mhl_verified *r)
 {
-    sl_json_bool(p, "agrees", r->agrees);
-    sl_json_u64(p, "histories", r->histories);
-    sl_json_u64(p, "generations", r->generations);
-    sl_json_u64(p, "lists", r->lists);
-    sl_json_u64(p, "files", r->files);
-    sl_json_u64(p, "bytes", r->bytes);
-    sl_json_u64(p, "agreed", r->agreed);
-    sl_json_u64(p, "existed", r->existed);
-    sl_json_u64(p, "later", r->later);
-    sl_json_u64(p, "altered", r->altered);
-    sl_json_u64(p, "missing", r->missing);
-    sl_json_u64(p, "moved", r->moved);
-    sl_json_u64(p, "new", r->fresh);
-    sl_json_u64(p, "uncompared", r->uncompared);
-    sl_json_u64(p, "faults", r->faults);
-    sl_json_u64(p, "skipped", r->skipped);
-    sl_json_u64(p, "folders_agreed", r->folders_agreed);
-    sl_json_u64(p, "folders_altered", r->folders_altered);
-    sl_json_u64(p, "folders_uncompared", r->folders_uncompared);
-    sl_json_u64(p, "written", r->written);
-    sl_json_u64(p, "unwritten", r->unwritten);
+    sl_json_put_bool(writer, "agrees", r->agrees);
+    sl_json_put_u64(writer, "histories", r->histories);
+    sl_json_put_u64(writer, "generations", r->generations);
+    sl_json_put_u64(writer, "lists", r->lists);
+    sl_json_put_u64(writer, "files", r->files);
+    sl_json_put_u64(writer, "bytes", r->bytes);
+    sl_json_put_u64(writer, "agreed", r->agreed);
+    sl_json_put_u64(writer, "existed", r->existed);
+    sl_json_put_u64(writer, "later", r->later);
+    sl_json_put_u64(writer, "altered", r->altered);
+    sl_json_put_u64(writer, "missing", r->missing);
+    sl_json_put_u64(writer, "moved", r->moved);
+    sl_json_put_u64(writer, "new", r->fresh);
+    sl_json_put_u64(writer, "uncompared", r->uncompared);
+    sl_json_put_u64(writer, "faults", r->faults);
+    sl_json_put_u64(writer, "skipped", r->skipped);
+    sl_json_put_u64(writer, "folders_agreed", r->folders_agreed);
+    sl_json_put_u64(writer, "folders_altered", r->folders_altered);
+    sl_json_put_u64(writer, "folders_uncompared", r->folders_uncompared);
+    sl_json_put_u64(writer, "written", r->written);
+    sl_json_put_u64(writer, "unwritten", r->unwritten);
 }
 
-static void print_counts(struct sl_cli_out *o, const struct sl_mhl_verified *r)
+static void print_totals(struct sl_cli_out *o, const struct sl_mhl_verified *r)
 {
-    const uint64_t agree = r->agreed + r->existed;
+    const uint64_t matching = r->agreed + r->existed;
 
-    sl_cli_sentence(
+    sl_cli_print_wrapped(
         o, /* what is missing is none of the files that are there */
         _("files %llu: matching %llu, altered %llu, new %llu, not compared %llu; missing %llu\n"),
-        (unsigned long long)r->files, (unsigned long long)agree, (unsigned long long)r->altered,
+        (unsigned long long)r->files, (unsigned long long)matching, (unsigned long long)r->altered,
         (unsigned long long)r->fresh, (unsigned long long)r->uncompared,
         (unsigned long long)r->missing);
     if (r->moved > 0)
-        sl_cli_sentence(
+        sl_cli_print_wrapped(
             o, _("files found under a different name than in the checksum manifest: %llu\n"),
             (unsigned long long)r->moved);
     if (r->existed > 0)
@@ -123,37 +124,38 @@ static void print_counts(struct sl_cli_out *o, const struct sl_mhl_verified *r)
         sl_cli_print(o, _("folder checksums: matching %llu, altered %llu, not compared %llu\n"),
                      (unsigned long long)r->folders_agreed, (unsigned long long)r->folders_altered,
                      (unsigned long long)r->folders_uncompared);
-    sl_cli_sentence(o,
-                    _("checksum manifests: ASC MHL folders %llu, manifests in them %llu, other MHL "
-                      "files %llu, faults %llu\n"),
-                    (unsigned long long)r->histories, (unsigned long long)r->generations,
-                    (unsigned long long)r->lists, (unsigned long long)r->faults);
+    sl_cli_print_wrapped(
+        o,
+        _("checksum manifests: ASC MHL folders %llu, manifests in them %llu, other MHL "
+          "files %llu, faults %llu\n"),
+        (unsigned long long)r->histories, (unsigned long long)r->generations,
+        (unsigned long long)r->lists, (unsigned long long)r->faults);
     if (r->written > 0)
         sl_cli_print(o, _("new checksum manifests (MHL) written: %llu\n"),
                      (unsigned long long)r->written);
 }
 
-sl_rc sl_cli_mhl(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_mhl(struct sl_cli *c, struct sl_err *err)
 {
-    static const char *const ways[] = { "verify", NULL };
+    static const char *const subcommands[] = { "verify", NULL };
     struct sl_mhl_verify job = { 0 };
     const char *hash = NULL;
-    const struct sl_cli_option own[] = {
-        { "write", .yes = &job.write },
-        { "mhl-hash", .word = &hash },
-        { "accept-folders", .yes = &job.accept_folders },
-        { "roll", .word = &job.roll },
+    const struct sl_cli_option options[] = {
+        { "write", .flag = &job.write },
+        { "mhl-hash", .text = &hash },
+        { "accept-folders", .flag = &job.accept_folders },
+        { "roll", .text = &job.roll },
         { 0 },
     };
-    struct sl_mhl_verified done = { 0 };
-    unsigned way = 0;
+    struct sl_mhl_verified result = { 0 };
+    unsigned subcommand = 0;
 
-    SL_TRY(sl_cli_read(c, own, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
     if (hash != NULL && strcmp(hash, "c4") != 0)
         return sl_fail(err, SL_E_USAGE,
                        _("--mhl-hash, the extra checksum type for manifests, must be c4 (xxh128 is "
                          "always included), not '%s'"),
-                       sl_cli_show(hash).text);
+                       sl_cli_escape(hash).text);
     job.write_c4 = hash != NULL;
     job.at = c->at;
     if (job.write_c4 && !job.write)
@@ -164,14 +166,14 @@ sl_rc sl_cli_mhl(struct sl_cli *c, struct sl_err *err)
         return sl_fail(err, SL_E_USAGE,
                        _("--accept-folders needs --write: it accepts folders whose checksums have "
                          "changed by writing a new checksum manifest"));
-    SL_TRY(sl_cli_which(c, ways, &way, err));
-    SL_TRY(sl_cli_words(c, 1, 1, "DIR", &job.dir, err));
-    struct sl_cli_rows s = { &c->out, sl_cli_pen(&c->out, "mhl"), 0 };
-    sl_json_array(s.pen, "findings");
-    sl_rc rc = sl_mhl_verify_tree(c->sl, &job, each, &s, &done, err);
-    sl_json_end(s.pen);
-    write_counts(s.pen, &done);
-    if (done.histories + done.lists > 0)
-        print_counts(&c->out, &done);
+    SL_TRY(sl_cli_parse_subcommand(c, subcommands, &subcommand, err));
+    SL_TRY(sl_cli_get_args(c, 1, 1, "DIR", &job.dir, err));
+    struct sl_cli_rows rows = { &c->out, sl_cli_json_begin(&c->out, "mhl"), 0 };
+    sl_json_begin_array(rows.writer, "findings");
+    sl_rc rc = sl_mhl_verify_tree(c->sl, &job, show_finding, &rows, &result, err);
+    sl_json_end(rows.writer);
+    write_totals_json(rows.writer, &result);
+    if (result.histories + result.lists > 0)
+        print_totals(&c->out, &result);
     return rc;
 }

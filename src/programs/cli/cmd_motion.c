@@ -10,7 +10,7 @@
 #include "cli/cmd.h"
 #include "cli/question.h"
 
-const char *sl_cli_motion_page(void)
+const char *sl_cmd_motion_help(void)
 {
     return _("vote to replace the administrator or the trustees\n"
              "\n"
@@ -63,267 +63,278 @@ const char *sl_cli_motion_page(void)
 
 /* ---- shown ---- */
 
-static void say_newcomers(const struct sl_order_shown *line, struct sl_cli_out *out,
-                          void (*say)(struct sl_cli_out *, const char *, ...))
+static void print_proposed_trustees(const struct sl_order_shown *motion, struct sl_cli_out *out,
+                                    void (*print)(struct sl_cli_out *, const char *, ...))
 {
     char numbers[SL_WORDS_TEXT];
 
-    say(out, _("  THESE %u PEOPLE WILL REPLACE ALL CURRENT TRUSTEES\n"), line->newcomer_count);
-    for (unsigned i = 0; i < line->newcomer_count; i++) {
-        const struct sl_order_newcomer *n = &line->newcomers[i];
-        sl_words_numbers(n->words, numbers);
-        say(out,
-            _("    '%s'%s: %s\n"
-              "      the same verification code in numbers: %s\n"),
-            sl_cli_show(n->alias).text, n->accepted ? _(", has accepted") : "", n->words, numbers);
+    print(out, _("  THESE %u PEOPLE WILL REPLACE ALL CURRENT TRUSTEES\n"), motion->newcomer_count);
+    for (unsigned i = 0; i < motion->newcomer_count; i++) {
+        const struct sl_order_newcomer *trustee = &motion->newcomers[i];
+        sl_words_numbers(trustee->words, numbers);
+        print(out,
+              _("    '%s'%s: %s\n"
+                "      the same verification code in numbers: %s\n"),
+              sl_cli_escape(trustee->alias).text, trustee->accepted ? _(", has accepted") : "",
+              trustee->words, numbers);
     }
-    if (strcmp(line->next, "yes") == 0 || strcmp(line->next, "deal") == 0)
-        say(out,
-            _("  YOUR VOTE GIVES THESE %u PEOPLE EVERY LOCKER, PERMANENTLY: any %u of them can "
-              "unlock any locker. Have you spoken with each one?\n"),
-            line->newcomer_count, line->quorum);
-    if (line->quorum < line->quorum_before)
-        say(out,
+    if (strcmp(motion->next, "yes") == 0 || strcmp(motion->next, "deal") == 0)
+        print(out,
+              _("  YOUR VOTE GIVES THESE %u PEOPLE EVERY LOCKER, PERMANENTLY: any %u of them can "
+                "unlock any locker. Have you spoken with each one?\n"),
+              motion->newcomer_count, motion->quorum);
+    if (motion->quorum < motion->quorum_before)
+        print(
+            out,
             _("  any %u new trustees will be able to unlock a locker; at present %u are needed\n"),
-            line->quorum, line->quorum_before);
-    if (line->newcomer_count < 2 * line->quorum - 1)
-        say(out,
-            _("  if %u of the new trustees lose their shares, no locker can ever be unlocked "
-              "again\n"),
-            line->newcomer_count - line->quorum + 1);
+            motion->quorum, motion->quorum_before);
+    if (motion->newcomer_count < 2 * motion->quorum - 1)
+        print(out,
+              _("  if %u of the new trustees lose their shares, no locker can ever be unlocked "
+                "again\n"),
+              motion->newcomer_count - motion->quorum + 1);
 }
 
 /* What is to be done once the order holds. */
-static void say_next(const struct sl_order_shown *line, struct sl_cli_out *out,
-                     void (*say)(struct sl_cli_out *, const char *, ...))
+static void print_next_handover_step(const struct sl_order_shown *motion, struct sl_cli_out *out,
+                                     void (*print)(struct sl_cli_out *, const char *, ...))
 {
-    struct sl_cli_shown who = sl_cli_show(line->waits_for);
+    struct sl_cli_safe_text awaited = sl_cli_escape(motion->waits_for);
 
-    if (line->why_not[0] != '\0')
-        say(out,
-            _("  %s\n"
-              "  propose the new trustees again, and choose other trustees to pass their shares "
-              "on, with --dealers\n"),
-            sl_cli_show(line->why_not).text);
-    else if (strcmp(line->next, "deal") == 0)
-        say(out,
+    if (motion->why_not[0] != '\0')
+        print(out,
+              _("  %s\n"
+                "  propose the new trustees again, and choose other trustees to pass their shares "
+                "on, with --dealers\n"),
+              sl_cli_escape(motion->why_not).text);
+    else if (strcmp(motion->next, "deal") == 0)
+        print(
+            out,
             _("  these trustees must pass their shares on: %s; command: safelight approve %.*s\n"),
-            who.text, SL_REQUEST_ID_SHOW, line->id);
-    else if (strcmp(line->next, "accept") == 0)
-        say(out,
+            awaited.text, SL_REQUEST_ID_SHOW, motion->id);
+    else if (strcmp(motion->next, "accept") == 0)
+        print(
+            out,
             _("  these new trustees must still accept: %s; command: safelight trustee accept\n"
               "  any member can invite those who have no invitation yet: safelight invite CONTACT "
               "(their contact file)\n"),
-            who.text);
-    else if (strcmp(line->next, "hand-over") == 0)
-        say(out,
-            _("  all new trustees have accepted. These old trustees must still hand over their "
-              "role: %s; command: safelight approve %.*s\n"),
-            who.text, SL_REQUEST_ID_SHOW, line->id);
+            awaited.text);
+    else if (strcmp(motion->next, "hand-over") == 0)
+        print(out,
+              _("  all new trustees have accepted. These old trustees must still hand over their "
+                "role: %s; command: safelight approve %.*s\n"),
+              awaited.text, SL_REQUEST_ID_SHOW, motion->id);
     else
-        say(out, "%s", _("  complete: the new trustees have taken over\n"));
+        print(out, "%s", _("  complete: the new trustees have taken over\n"));
 }
 
-void sl_cli_order_text(const struct sl_order_shown *line, struct sl_cli_out *out, bool tell)
+void sl_cli_print_motion(const struct sl_order_shown *motion, struct sl_cli_out *out,
+                         bool to_stderr)
 {
-    void (*say)(struct sl_cli_out *, const char *, ...) = tell ? sl_cli_tell : sl_cli_print;
+    void (*print)(struct sl_cli_out *, const char *, ...) =
+        to_stderr ? sl_cli_print_stderr : sl_cli_print;
     char numbers[SL_WORDS_TEXT];
-    struct sl_cli_shown alias = sl_cli_show(line->alias);
+    struct sl_cli_safe_text alias = sl_cli_escape(motion->alias);
 
-    say(out, _("motion %.*s\n"), SL_REQUEST_ID_SHOW, line->id);
-    if (strcmp(line->what, "maker") == 0) {
-        sl_words_numbers(line->words, numbers);
-        say(out,
-            _("  '%s' WILL REPLACE EVERY CURRENT ADMINISTRATOR\n"
-              "  an administrator adds people, kits and keepers, but cannot unlock lockers\n"),
-            alias.text);
-        say(out,
-            _("  call '%s', and compare this verification code aloud: %s\n"
-              "    the same code in numbers: %s\n"),
-            alias.text, line->words, numbers);
-        say(out, "%s",
-            _("    they see the key's code with their own contact file: safelight person show "
-              "CONTACT\n"));
+    print(out, _("motion %.*s\n"), SL_REQUEST_ID_SHOW, motion->id);
+    if (strcmp(motion->what, "maker") == 0) {
+        sl_words_numbers(motion->words, numbers);
+        print(out,
+              _("  '%s' WILL REPLACE EVERY CURRENT ADMINISTRATOR\n"
+                "  an administrator adds people, kits and keepers, but cannot unlock lockers\n"),
+              alias.text);
+        print(out,
+              _("  call '%s', and compare this verification code aloud: %s\n"
+                "    the same code in numbers: %s\n"),
+              alias.text, motion->words, numbers);
+        print(out, "%s",
+              _("    they see the key's code with their own contact file: safelight person show "
+                "CONTACT\n"));
     }
-    if (line->next != NULL)
-        say_newcomers(line, out, say);
-    if (line->who[0] != '\0' && line->claimed != 0)
-        say(out, _("  proposed by '%s' on %s (by their own clock)\n"), sl_cli_show(line->who).text,
-            sl_cli_date(line->claimed).text);
-    if (line->revoked && !line->holds)
-        say(out, "%s", _("  THE KEY THAT PROPOSED THIS MOTION HAS BEEN REVOKED\n"));
-    if (line->holds)
-        say(out, _("  passed: %u of %u trustees voted for it\n"), line->yes, line->trustees);
-    else if (line->why_not[0] != '\0')
-        say(out, _("  this motion can no longer be voted on: %s\n"), line->why_not);
+    if (motion->next != NULL)
+        print_proposed_trustees(motion, out, print);
+    if (motion->who[0] != '\0' && motion->claimed != 0)
+        print(out, _("  proposed by '%s' on %s (by their own clock)\n"),
+              sl_cli_escape(motion->who).text, sl_cli_format_date(motion->claimed).text);
+    if (motion->revoked && !motion->holds)
+        print(out, "%s", _("  THE KEY THAT PROPOSED THIS MOTION HAS BEEN REVOKED\n"));
+    if (motion->holds)
+        print(out, _("  passed: %u of %u trustees voted for it\n"), motion->yes, motion->trustees);
+    else if (motion->why_not[0] != '\0')
+        print(out, _("  this motion can no longer be voted on: %s\n"), motion->why_not);
     else
-        say(out,
+        print(
+            out,
             _("  %u of %u trustees voted for it; %u are needed: safelight approve %.*s\n"
               "  anyone who unlocks any key folder of this production can see who voted for it\n"),
-            line->yes, line->trustees, line->need, SL_REQUEST_ID_SHOW, line->id);
-    if (line->said_yes)
-        say(out, "%s", _("  you voted for this motion\n"));
-    if (line->holds && line->next != NULL)
-        say_next(line, out, say);
+            motion->yes, motion->trustees, motion->need, SL_REQUEST_ID_SHOW, motion->id);
+    if (motion->said_yes)
+        print(out, "%s", _("  you voted for this motion\n"));
+    if (motion->holds && motion->next != NULL)
+        print_next_handover_step(motion, out, print);
 }
 
-void sl_cli_order_json(struct sl_json_pen *p, const struct sl_order_shown *line)
+void sl_cli_motion_json(struct sl_json_writer *writer, const struct sl_order_shown *motion)
 {
-    sl_json_word(p, "order", line->id);
-    sl_json_word(p, "what", line->what);
-    sl_cli_pen_name(p, "who", "who64", line->who);
-    sl_cli_pen_name(p, "alias", "alias64", line->alias);
-    sl_json_word(p, "key", line->key);
-    sl_cli_pen_words(p, "words", line->words);
-    sl_json_i64(p, "claimed", line->claimed);
-    sl_json_u64(p, "yes", line->yes);
-    sl_json_u64(p, "need", line->need);
-    sl_json_u64(p, "trustees", line->trustees);
-    sl_json_bool(p, "said_yes", line->said_yes);
-    sl_json_bool(p, "holds", line->holds);
-    sl_json_bool(p, "revoked", line->revoked);
-    sl_cli_pen_name(p, "why_not", "why_not64", line->why_not);
-    if (line->next == NULL)
+    sl_json_put_string(writer, "order", motion->id);
+    sl_json_put_string(writer, "what", motion->what);
+    sl_cli_json_name(writer, "who", "who64", motion->who);
+    sl_cli_json_name(writer, "alias", "alias64", motion->alias);
+    sl_json_put_string(writer, "key", motion->key);
+    sl_cli_json_verification_code(writer, "words", motion->words);
+    sl_json_put_i64(writer, "claimed", motion->claimed);
+    sl_json_put_u64(writer, "yes", motion->yes);
+    sl_json_put_u64(writer, "need", motion->need);
+    sl_json_put_u64(writer, "trustees", motion->trustees);
+    sl_json_put_bool(writer, "said_yes", motion->said_yes);
+    sl_json_put_bool(writer, "holds", motion->holds);
+    sl_json_put_bool(writer, "revoked", motion->revoked);
+    sl_cli_json_name(writer, "why_not", "why_not64", motion->why_not);
+    if (motion->next == NULL)
         return;
-    sl_json_word(p, "next", line->next);
-    sl_json_bool(p, "mine", line->mine);
-    sl_cli_pen_name(p, "waits_for", "waits_for64", line->waits_for);
-    sl_json_u64(p, "quorum", line->quorum);
-    sl_json_u64(p, "quorum_before", line->quorum_before);
-    sl_json_array(p, "newcomers");
-    for (unsigned i = 0; i < line->newcomer_count; i++) {
-        sl_json_object(p, NULL);
-        sl_cli_pen_name(p, "alias", "alias64", line->newcomers[i].alias);
-        sl_cli_pen_words(p, "words", line->newcomers[i].words);
-        sl_json_bool(p, "accepted", line->newcomers[i].accepted);
-        sl_json_end(p);
+    sl_json_put_string(writer, "next", motion->next);
+    sl_json_put_bool(writer, "mine", motion->mine);
+    sl_cli_json_name(writer, "waits_for", "waits_for64", motion->waits_for);
+    sl_json_put_u64(writer, "quorum", motion->quorum);
+    sl_json_put_u64(writer, "quorum_before", motion->quorum_before);
+    sl_json_begin_array(writer, "newcomers");
+    for (unsigned i = 0; i < motion->newcomer_count; i++) {
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_name(writer, "alias", "alias64", motion->newcomers[i].alias);
+        sl_cli_json_verification_code(writer, "words", motion->newcomers[i].words);
+        sl_json_put_bool(writer, "accepted", motion->newcomers[i].accepted);
+        sl_json_end(writer);
     }
-    sl_json_end(p);
+    sl_json_end(writer);
 }
 
 struct listing {
     struct sl_cli *c;
-    struct sl_json_pen *pen;
+    struct sl_json_writer *writer;
     unsigned count;
 };
 
-static sl_rc each(void *who, const struct sl_order_shown *line, struct sl_err *err)
+static sl_rc show_listed_motion(void *ctx, const struct sl_order_shown *motion, struct sl_err *err)
 {
-    struct listing *l = who;
+    struct listing *listing = ctx;
 
-    l->count++;
-    sl_cli_order_text(line, &l->c->out, false);
-    sl_json_object(l->pen, NULL);
-    sl_cli_order_json(l->pen, line);
-    sl_json_end(l->pen);
-    return sl_cli_drain(&l->c->out, err);
+    listing->count++;
+    sl_cli_print_motion(motion, &listing->c->out, false);
+    sl_json_begin_object(listing->writer, NULL);
+    sl_cli_motion_json(listing->writer, motion);
+    sl_json_end(listing->writer);
+    return sl_cli_flush_if_full(&listing->c->out, err);
 }
 
-static sl_rc list(struct sl_cli *c, struct sl_err *err)
+static sl_rc list_motions(struct sl_cli *c, struct sl_err *err)
 {
-    struct listing l = { .c = c, .pen = sl_cli_pen(&c->out, c->command) };
+    struct listing listing = { .c = c, .writer = sl_cli_json_begin(&c->out, c->command) };
 
-    sl_json_array(l.pen, "orders");
-    sl_rc rc = sl_order_list(c->sl, &c->at, each, &l, err);
-    sl_json_end(l.pen);
+    sl_json_begin_array(listing.writer, "orders");
+    sl_rc rc = sl_order_list(c->sl, &c->at, show_listed_motion, &listing, err);
+    sl_json_end(listing.writer);
     SL_TRY(rc);
-    if (l.count == 0)
+    if (listing.count == 0)
         sl_cli_print(&c->out, "%s", _("there are no motions\n"));
     return SL_OK;
 }
 
-static sl_rc show(struct sl_cli *c, const char *id, const char *out, struct sl_err *err)
+static sl_rc run_motion_show(struct sl_cli *c, const char *id, const char *out, struct sl_err *err)
 {
-    struct sl_order_shown got = { 0 };
+    struct sl_order_shown motion = { 0 };
 
-    SL_TRY(sl_cli_take_stdout(&c->out, out, err));
-    SL_TRY(sl_order_write(c->sl, &c->at, id, out, &got, err));
-    sl_cli_order_text(&got, &c->out, false);
+    SL_TRY(sl_cli_reserve_stdout(&c->out, out, err));
+    SL_TRY(sl_order_write(c->sl, &c->at, id, out, &motion, err));
+    sl_cli_print_motion(&motion, &c->out, false);
     if (out != NULL && strcmp(out, "-") != 0)
         sl_cli_print(
             &c->out,
             _("  the motion's text is in '%s': send it to the trustee who reads it offline\n"),
-            sl_cli_show(out).text);
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, c->command);
-    sl_cli_order_json(pen, &got);
-    sl_cli_pen_name(pen, "out", "out64", out);
+            sl_cli_escape(out).text);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, c->command);
+    sl_cli_motion_json(writer, &motion);
+    sl_cli_json_name(writer, "out", "out64", out);
     return SL_OK;
 }
 
 /* ---- maker ---- */
 
-static sl_rc maker(struct sl_cli *c, const char *card, bool dry_run, struct sl_err *err)
+static sl_rc propose_new_admin(struct sl_cli *c, const char *contact, bool dry_run,
+                               struct sl_err *err)
 {
-    struct sl_order_maker job = { .at = c->at, .card = card, .dry_run = dry_run };
-    struct sl_order_shown got = { 0 };
+    struct sl_order_maker job = { .at = c->at, .card = contact, .dry_run = dry_run };
+    struct sl_order_shown motion = { 0 };
 
-    sl_rc rc = sl_order_maker(c->sl, &job, &got, err);
-    if (rc != SL_OK && (rc != SL_E_RETRY || got.id[0] == '\0'))
+    sl_rc rc = sl_order_maker(c->sl, &job, &motion, err);
+    if (rc != SL_OK && (rc != SL_E_RETRY || motion.id[0] == '\0'))
         return rc;
-    sl_cli_order_text(&got, &c->out, false);
-    sl_cli_order_json(sl_cli_pen(&c->out, c->command), &got);
+    sl_cli_print_motion(&motion, &c->out, false);
+    sl_cli_motion_json(sl_cli_json_begin(&c->out, c->command), &motion);
     return rc;
 }
 
 /* ---- trustees ---- */
 
-static sl_rc trustees(struct sl_cli *c, const struct sl_order_trustees *job, struct sl_err *err)
+static sl_rc propose_new_trustees(struct sl_cli *c, const struct sl_order_trustees *job,
+                                  struct sl_err *err)
 {
-    struct sl_order_shown got = { 0 };
+    struct sl_order_shown motion = { 0 };
 
-    sl_rc rc = sl_order_trustees(c->sl, job, &got, err);
-    if (rc != SL_OK && (rc != SL_E_RETRY || got.id[0] == '\0'))
+    sl_rc rc = sl_order_trustees(c->sl, job, &motion, err);
+    if (rc != SL_OK && (rc != SL_E_RETRY || motion.id[0] == '\0'))
         return rc;
-    sl_cli_order_text(&got, &c->out, false);
-    sl_cli_order_json(sl_cli_pen(&c->out, c->command), &got);
+    sl_cli_print_motion(&motion, &c->out, false);
+    sl_cli_motion_json(sl_cli_json_begin(&c->out, c->command), &motion);
     return rc;
 }
 
 /* ---- settle ---- */
 
-struct settling {
+struct settle_output {
     struct sl_cli *c;
-    struct sl_json_pen *pen;
-    unsigned runs;
+    struct sl_json_writer *writer;
+    unsigned session_count;
 };
 
-static sl_rc each_run(void *who, const struct sl_order_run *run, struct sl_err *err)
+static sl_rc show_old_admin_session(void *ctx, const struct sl_order_run *session,
+                                    struct sl_err *err)
 {
-    struct settling *s = who;
+    struct settle_output *s = ctx;
 
-    sl_cli_print(&s->c->out, _("%u  '%s', %s%s\n"), ++s->runs, sl_cli_show(run->who).text,
-                 sl_cli_date(run->claimed).text,
-                 run->unseen ? _("; nobody else had seen these changes yet") : "");
-    for (const char *line = run->text; *line != '\0';) {
+    sl_cli_print(&s->c->out, _("%u  '%s', %s%s\n"), ++s->session_count,
+                 sl_cli_escape(session->who).text, sl_cli_format_date(session->claimed).text,
+                 session->unseen ? _("; nobody else had seen these changes yet") : "");
+    for (const char *line = session->text; *line != '\0';) {
         size_t len = strcspn(line, "\n");
         sl_cli_print(&s->c->out, "     %.*s\n", (int)len, line);
         line += len + (line[len] == '\n' ? 1 : 0);
     }
-    sl_json_object(s->pen, NULL);
-    sl_cli_pen_name(s->pen, "who", "who64", run->who);
-    sl_json_i64(s->pen, "claimed", run->claimed);
-    sl_json_bool(s->pen, "unseen", run->unseen);
-    sl_cli_pen_name(s->pen, "said", "said64", run->text);
-    sl_json_end(s->pen);
-    return sl_cli_drain(&s->c->out, err);
+    sl_json_begin_object(s->writer, NULL);
+    sl_cli_json_name(s->writer, "who", "who64", session->who);
+    sl_json_put_i64(s->writer, "claimed", session->claimed);
+    sl_json_put_bool(s->writer, "unseen", session->unseen);
+    sl_cli_json_name(s->writer, "said", "said64", session->text);
+    sl_json_end(s->writer);
+    return sl_cli_flush_if_full(&s->c->out, err);
 }
 
-static sl_rc judge_number(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_undo_count(void *ctx, const char *typed, struct sl_err *err)
 {
-    const struct settling *s = who;
+    const struct settle_output *s = ctx;
     unsigned number = 0;
 
-    return sl_cli_numbers(typed, 0, s->runs, &number, 1) == 1
+    return sl_cli_parse_number_list(typed, 0, s->session_count, &number, 1) == 1
                ? SL_OK
-               : sl_fail(err, SL_E_USAGE, _("enter a number from 0 to %u"), s->runs);
+               : sl_fail(err, SL_E_USAGE, _("enter a number from 0 to %u"), s->session_count);
 }
 
-static sl_rc choose(void *who, unsigned runs, unsigned *undone, struct sl_err *err)
+static sl_rc ask_undo_count(void *ctx, unsigned session_count, unsigned *undo_count,
+                            struct sl_err *err)
 {
-    char typed[SL_CLI_TYPED];
-    struct settling *s = who;
+    char typed[SL_CLI_ANSWER_BYTES];
+    struct settle_output *s = ctx;
 
-    s->runs = runs;
+    s->session_count = session_count;
     if (!sl_cli_can_ask(&s->c->out))
         return sl_fail(err, SL_E_USAGE,
                        _("--undo N is missing: how many of the previous administrator's changes to "
@@ -332,47 +343,49 @@ static sl_rc choose(void *who, unsigned runs, unsigned *undone, struct sl_err *e
                    _("Cancelling a change by the previous administrator undoes it for everyone, "
                      "with all later changes from the same command. The previous administrator's "
                      "key will be permanently revoked.\n"));
-    SL_TRY(sl_cli_question(
+    SL_TRY(sl_cli_ask(
         s->c,
         _("how many of the previous administrator's changes to cancel, from the top of the list"),
-        NULL, judge_number, s, typed, err));
-    (void)sl_cli_numbers(typed, 0, runs, undone, 1);
+        NULL, validate_undo_count, s, typed, err));
+    (void)sl_cli_parse_number_list(typed, 0, session_count, undo_count, 1);
     return SL_OK;
 }
 
-static sl_rc settle(struct sl_cli *c, unsigned undone, bool dry_run, struct sl_err *err)
+static sl_rc run_motion_settle(struct sl_cli *c, unsigned undo_count, bool dry_run,
+                               struct sl_err *err)
 {
-    struct settling s = { .c = c, .pen = sl_cli_pen(&c->out, c->command) };
-    struct sl_order_settled got = { 0 };
+    struct settle_output s = { .c = c, .writer = sl_cli_json_begin(&c->out, c->command) };
+    struct sl_order_settled result = { 0 };
     struct sl_order_settle job = { .at = c->at,
-                                   .undone = undone,
+                                   .undone = undo_count,
                                    .dry_run = dry_run,
-                                   .each = each_run,
-                                   .choose = undone == UINT_MAX ? choose : NULL,
+                                   .each = show_old_admin_session,
+                                   .choose = undo_count == UINT_MAX ? ask_undo_count : NULL,
                                    .who = &s };
 
-    sl_json_array(s.pen, "runs");
-    sl_rc rc = sl_order_settle(c->sl, &job, &got, err);
-    sl_json_end(s.pen);
+    sl_json_begin_array(s.writer, "runs");
+    sl_rc rc = sl_order_settle(c->sl, &job, &result, err);
+    sl_json_end(s.writer);
     if (rc != SL_OK)
         return rc;
-    sl_json_u64(s.pen, "ended", got.makers);
-    sl_json_u64(s.pen, "undone", got.undone);
+    sl_json_put_u64(s.writer, "ended", result.makers);
+    sl_json_put_u64(s.writer, "undone", result.undone);
     if (dry_run)
         sl_cli_print(&c->out, "%s", _("nothing was revoked, because you used --dry-run\n"));
-    else if (got.makers == 0)
+    else if (result.makers == 0)
         sl_cli_print(&c->out, "%s", _("the previous administrators' keys are already revoked\n"));
-    else if (got.undone == 0)
-        sl_cli_sentence(&c->out, "%s",
-                        _("you are now the administrator: the previous administrator's key is "
-                          "revoked, and their changes to people, kits and keepers remain valid\n"));
+    else if (result.undone == 0)
+        sl_cli_print_wrapped(
+            &c->out, "%s",
+            _("you are now the administrator: the previous administrator's key is "
+              "revoked, and their changes to people, kits and keepers remain valid\n"));
     else
-        sl_cli_sentence(&c->out,
-                        _("you are now the administrator: the previous administrator's key is "
-                          "revoked, and %u of their %u changes above are cancelled\n"),
-                        got.undone, got.runs);
-    if (!dry_run && got.makers > 0)
-        sl_cli_sentence(
+        sl_cli_print_wrapped(&c->out,
+                             _("you are now the administrator: the previous administrator's key is "
+                               "revoked, and %u of their %u changes above are cancelled\n"),
+                             result.undone, result.runs);
+    if (!dry_run && result.makers > 0)
+        sl_cli_print_wrapped(
             &c->out, "%s",
             _("if the previous administrator's key folder was seized, replace the lockers\n"
               "that it could read:\n"
@@ -382,40 +395,44 @@ static sl_rc settle(struct sl_cli *c, unsigned undone, bool dry_run, struct sl_e
     return SL_OK;
 }
 
-sl_rc sl_cli_motion(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_motion(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_order_trustees heirs = { 0 };
-    const char *const *words = NULL, *out = NULL;
-    unsigned undone = UINT_MAX;
+    struct sl_order_trustees trustees_job = { 0 };
+    const char *const *operands = NULL, *out = NULL;
+    unsigned undo_count = UINT_MAX;
     size_t count = 0;
     bool dry_run = false;
-    const struct sl_cli_option own[] = { { "dry-run", .yes = &dry_run },
-                                         { "undo", .number = &undone, .most = 1000000 },
-                                         { "quorum", .number = &heirs.quorum, .most = 16 },
-                                         { "dealers", .word = &heirs.dealers },
-                                         { "out", .word = &out },
-                                         { 0 } };
+    const struct sl_cli_option options[] = { { "dry-run", .flag = &dry_run },
+                                             { "undo", .number = &undo_count, .max = 1000000 },
+                                             { "quorum", .number = &trustees_job.quorum,
+                                               .max = 16 },
+                                             { "dealers", .text = &trustees_job.dealers },
+                                             { "out", .text = &out },
+                                             { 0 } };
 
-    SL_TRY(sl_cli_read(c, own, err));
-    if (sl_cli_all_words(c, "[show ID | maker CONTACT | settle | trustees CONTACT...]", &words,
-                         &count, NULL) != SL_OK)
-        return list(c, err);
-    bool of_trustees = strcmp(words[0], "trustees") == 0;
-    SL_TRY(sl_cli_fits(heirs.quorum > 0, of_trustees, "--quorum", words[0], err));
-    SL_TRY(sl_cli_fits(heirs.dealers != NULL, of_trustees, "--dealers", words[0], err));
-    SL_TRY(sl_cli_fits(out != NULL, strcmp(words[0], "show") == 0, "--out", words[0], err));
-    if (strcmp(words[0], "show") == 0 && count == 2 && undone == UINT_MAX && !dry_run)
-        return show(c, words[1], out, err);
-    if (strcmp(words[0], "settle") == 0 && count == 1)
-        return settle(c, undone, dry_run, err);
-    if (strcmp(words[0], "maker") == 0 && count == 2 && undone == UINT_MAX)
-        return maker(c, words[1], dry_run, err);
-    heirs.at = c->at;
-    heirs.cards = words + 1;
-    heirs.card_count = count - 1;
-    heirs.dry_run = dry_run;
-    if (of_trustees && undone == UINT_MAX)
-        return trustees(c, &heirs, err);
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    if (sl_cli_get_all_args(c, "[show ID | maker CONTACT | settle | trustees CONTACT...]",
+                            &operands, &count, NULL) != SL_OK)
+        return list_motions(c, err);
+    bool replaces_trustees = strcmp(operands[0], "trustees") == 0;
+    SL_TRY(sl_cli_check_option_allowed(trustees_job.quorum > 0, replaces_trustees, "--quorum",
+                                       operands[0], err));
+    SL_TRY(sl_cli_check_option_allowed(trustees_job.dealers != NULL, replaces_trustees, "--dealers",
+                                       operands[0], err));
+    SL_TRY(sl_cli_check_option_allowed(out != NULL, strcmp(operands[0], "show") == 0, "--out",
+                                       operands[0], err));
+    if (strcmp(operands[0], "show") == 0 && count == 2 && undo_count == UINT_MAX && !dry_run)
+        return run_motion_show(c, operands[1], out, err);
+    if (strcmp(operands[0], "settle") == 0 && count == 1)
+        return run_motion_settle(c, undo_count, dry_run, err);
+    if (strcmp(operands[0], "maker") == 0 && count == 2 && undo_count == UINT_MAX)
+        return propose_new_admin(c, operands[1], dry_run, err);
+    trustees_job.at = c->at;
+    trustees_job.cards = operands + 1;
+    trustees_job.card_count = count - 1;
+    trustees_job.dry_run = dry_run;
+    if (replaces_trustees && undo_count == UINT_MAX)
+        return propose_new_trustees(c, &trustees_job, err);
     return sl_fail(err, SL_E_USAGE,
                    _("`safelight motion`, which lists or proposes motions, takes no arguments, or "
                      "one of: show ID, maker CONTACT, settle, trustees CONTACT...\n"

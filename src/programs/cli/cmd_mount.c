@@ -6,7 +6,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_mount_page(void)
+const char *sl_cmd_mount_help(void)
 {
     return _("browse the footage as files, without restoring it\n"
              "\n"
@@ -25,32 +25,33 @@ const char *sl_cli_mount_page(void)
              "proxy clips play but large clips do not.\n");
 }
 
-struct mounting {
+struct mount_context {
     struct sl_cli *cli;
     const char *dir;
 };
 
-static sl_rc ready(void *who, uint64_t lockers, uint64_t rolls, struct sl_err *err)
+static sl_rc on_mounted(void *ctx, uint64_t lockers, uint64_t rolls, struct sl_err *err)
 {
-    const struct mounting *m = who;
+    const struct mount_context *m = ctx;
     struct sl_cli_out *o = &m->cli->out;
 
     sl_cli_print(o, _("%s is mounted (rolls: %llu, lockers: %llu); press Ctrl-C to stop\n"),
-                 sl_cli_show(m->dir).text, (unsigned long long)rolls, (unsigned long long)lockers);
-    struct sl_json_pen *pen = sl_cli_pen(o, "mount");
-    sl_cli_pen_name(pen, "dir", "dir64", m->dir);
-    sl_json_u64(pen, "lockers", lockers);
-    sl_json_u64(pen, "rolls", rolls);
+                 sl_cli_escape(m->dir).text, (unsigned long long)rolls,
+                 (unsigned long long)lockers);
+    struct sl_json_writer *writer = sl_cli_json_begin(o, "mount");
+    sl_cli_json_name(writer, "dir", "dir64", m->dir);
+    sl_json_put_u64(writer, "lockers", lockers);
+    sl_json_put_u64(writer, "rolls", rolls);
     return sl_cli_flush(o, err);
 }
 
-sl_rc sl_cli_mount(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_mount(struct sl_cli *c, struct sl_err *err)
 {
-    struct mounting m = { .cli = c };
-    struct sl_mount job = { .ready = ready, .who = &m };
+    struct mount_context m = { .cli = c };
+    struct sl_mount job = { .ready = on_mounted, .who = &m };
 
-    SL_TRY(sl_cli_read(c, NULL, err));
-    SL_TRY(sl_cli_words(c, 1, 1, "DIR", &m.dir, err));
+    SL_TRY(sl_cli_parse_options(c, NULL, err));
+    SL_TRY(sl_cli_get_args(c, 1, 1, "DIR", &m.dir, err));
     job.look.at = c->at;
     job.dir = m.dir;
     return sl_mount_serve(c->sl, &job, err);

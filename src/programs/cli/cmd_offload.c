@@ -15,8 +15,8 @@
 #include "cli/offload_support.h"
 #include "cli/unplug_prompt.h"
 
-#define PLACE_LONG  60u
-#define NAMED_BYTES (SL_ALIAS_MAX + SL_PATH_MAX + 32u)
+#define SHOWN_PATH_MAX   60u
+#define CARD_LABEL_BYTES (SL_ALIAS_MAX + SL_PATH_MAX + 32u)
 
 static const char HELP[] = gettext_noop(
     "back up a card, and say whether it is safe to format\n"
@@ -96,158 +96,164 @@ static const char HELP[] = gettext_noop(
     "      --report-host TEXT     name the machine in the report\n"
     "      --report-from TEXT     record where the card was\n");
 
-const char *sl_cli_offload_page(void)
+const char *sl_cmd_offload_help(void)
 {
     return _(HELP);
 }
 
-static void print(struct sl_cli_out *o, const struct sl_verdict *v)
+static void print_offload_result(struct sl_cli_out *o, const struct sl_verdict *v)
 {
-    sl_cli_sentence(o, _("  files %llu, folders %llu, %s in %s\n"), (unsigned long long)v->files,
-                    (unsigned long long)v->folders, sl_amount_of(v->bytes).text,
-                    sl_cli_span(v->elapsed_ms / 1000).text);
+    sl_cli_print_wrapped(o, _("  files %llu, folders %llu, %s in %s\n"),
+                         (unsigned long long)v->files, (unsigned long long)v->folders,
+                         sl_amount_format(v->bytes).text,
+                         sl_cli_format_duration(v->elapsed_ms / 1000).text);
     if (v->resumed_bytes > 0)
-        sl_cli_sentence(o, _("  of this, %s was encrypted by an earlier run\n"),
-                        sl_amount_of(v->resumed_bytes).text);
+        sl_cli_print_wrapped(o, _("  of this, %s was encrypted by an earlier run\n"),
+                             sl_amount_format(v->resumed_bytes).text);
     if (v->referred_files > 0)
-        sl_cli_sentence(o, _("  already in earlier rolls, so not sent again: files %llu, %s\n"),
-                        (unsigned long long)v->referred_files,
-                        sl_amount_of(v->referred_bytes).text);
+        sl_cli_print_wrapped(
+            o, _("  already in earlier rolls, so not sent again: files %llu, %s\n"),
+            (unsigned long long)v->referred_files, sl_amount_format(v->referred_bytes).text);
     if (v->number[0] != '\0')
-        sl_cli_sentence(o, _("  roll number, for checking from another machine: %s\n"), v->number);
-    sl_cli_print_verdict(o, v);
+        sl_cli_print_wrapped(o, _("  roll number, for checking from another machine: %s\n"),
+                             v->number);
+    sl_cli_print_verdict_details(o, v);
 }
 
 /* All words of --forget; what else an offload takes does not go with it. */
-static sl_rc forget(struct sl_cli *c, const struct sl_offload *job, const char *roll,
-                    struct sl_err *err)
+static sl_rc forget_unfinished_roll(struct sl_cli *c, const struct sl_offload *job,
+                                    const char *roll, struct sl_err *err)
 {
-    struct sl_verdict_line card = { 0 };
+    struct sl_verdict_line verdict_line = { 0 };
     unsigned dropped = 0;
 
-    SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
-    SL_TRY(sl_cli_fits(job->locker != NULL, false, "--to", "--forget", err));
-    SL_TRY(sl_cli_fits(job->without_count > 0, false, "--without", "--forget", err));
-    SL_TRY(sl_cli_fits(job->leave_out_count > 0, false, "--leave-out", "--forget", err));
-    SL_TRY(sl_cli_fits(job->deleted_count > 0, false, "--deleted", "--forget", err));
-    SL_TRY(sl_cli_fits(job->clear, false, "--clear", "--forget", err));
-    SL_TRY(sl_cli_fits(job->proxies, false, "--proxies", "--forget", err));
-    SL_TRY(sl_cli_fits(job->unplug != NULL, false, "--unplug", "--forget", err));
+    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
+    SL_TRY(sl_cli_check_option_allowed(job->locker != NULL, false, "--to", "--forget", err));
+    SL_TRY(
+        sl_cli_check_option_allowed(job->without_count > 0, false, "--without", "--forget", err));
+    SL_TRY(sl_cli_check_option_allowed(job->leave_out_count > 0, false, "--leave-out", "--forget",
+                                       err));
+    SL_TRY(
+        sl_cli_check_option_allowed(job->deleted_count > 0, false, "--deleted", "--forget", err));
+    SL_TRY(sl_cli_check_option_allowed(job->clear, false, "--clear", "--forget", err));
+    SL_TRY(sl_cli_check_option_allowed(job->proxies, false, "--proxies", "--forget", err));
+    SL_TRY(sl_cli_check_option_allowed(job->unplug != NULL, false, "--unplug", "--forget", err));
     SL_TRY(sl_offload_forget(c->sl, &c->at, roll, job->dry_run, &dropped, err));
-    sl_verdict_line_add(&card, roll, false); /* nobody will say that it is safe */
-    sl_cli_order(&c->out, &card);
+    sl_verdict_line_add_card(&verdict_line, roll, false); /* nobody will say that it is safe */
+    sl_cli_set_verdict_line(&c->out, &verdict_line);
     sl_cli_print(&c->out,
                  job->dry_run ? _("the unfinished roll '%s' would be discarded on this machine "
                                   "(interrupted offloads: %u)\n")
                               : _("the unfinished roll '%s' was discarded on this machine "
                                   "(interrupted offloads: %u)\n"),
-                 sl_cli_show(roll).text, dropped);
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "offload");
-    sl_cli_pen_name(pen, "forgot", "forgot64", roll);
-    sl_json_bool(pen, "dry_run", job->dry_run);
-    sl_json_u64(pen, "dropped", dropped);
+                 sl_cli_escape(roll).text, dropped);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "offload");
+    sl_cli_json_name(writer, "forgot", "forgot64", roll);
+    sl_json_put_bool(writer, "dry_run", job->dry_run);
+    sl_json_put_u64(writer, "dropped", dropped);
     return SL_OK;
 }
 
 /* ---- the cards ---- */
 
-struct fate { /* of one card */
+struct card_result { /* of one card */
     bool safe, kept;
-    bool uncleared; /* though that was wanted */
-    unsigned said_disks;
+    bool clear_refused; /* though that was wanted */
+    unsigned labelled_disks;
     struct sl_unplugged unplugged;
 };
 
-struct queue {
+struct card_queue {
     struct sl_cli *cli;
     struct sl_queued *cards; /* in the order they are offloaded */
-    struct fate *fates;
-    struct sl_cli_found *found; /* where nobody named them; or NULL */
-    size_t count, told;
+    struct card_result *results;
+    struct sl_cli_found_cards *detected; /* where nobody named them; or NULL */
+    size_t count, reported;
     struct sl_unplugged unplugged; /* belongs to the newest verdict */
 };
 
 /* Of a long path its end tells most. */
-static void add(struct sl_verdict_line *to, const struct queue *q, size_t i, bool with_place)
+static void add_card_to_verdict_line(struct sl_verdict_line *line, const struct card_queue *q,
+                                     size_t i, bool with_path)
 {
     const struct sl_queued *card = &q->cards[i];
-    const char *last = strrchr(card->card, '/'), *place = card->card;
-    char name[NAMED_BYTES];
+    const char *last_slash = strrchr(card->card, '/'), *path = card->card;
+    char name[CARD_LABEL_BYTES];
 
-    if (strlen(place) > PLACE_LONG && last != NULL && last[1] != '\0')
-        place = last + 1;
-    (void)snprintf(name, sizeof name, _("%s (card '%s')"), card->roll, place);
-    (q->fates[i].kept ? sl_verdict_line_keep
-                      : sl_verdict_line_add)(to, with_place ? name : card->roll, q->fates[i].safe);
-    sl_verdict_line_conditions(to, q->fates[i].said_disks, &q->fates[i].unplugged);
-    if (q->fates[i].uncleared)
-        sl_verdict_line_not_cleared(to, card->roll);
+    if (strlen(path) > SHOWN_PATH_MAX && last_slash != NULL && last_slash[1] != '\0')
+        path = last_slash + 1;
+    (void)snprintf(name, sizeof name, _("%s (card '%s')"), card->roll, path);
+    (q->results[i].kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(
+        line, with_path ? name : card->roll, q->results[i].safe);
+    sl_verdict_line_add_conditions(line, q->results[i].labelled_disks, &q->results[i].unplugged);
+    if (q->results[i].clear_refused)
+        sl_verdict_line_add_uncleared(line, card->roll);
 }
 
 /* Whoever was not told of yet is not safe. Beside a card that is none of these a name alone does
  * not say which one to take. */
-static void order(const struct queue *q)
+static void update_verdict_line(const struct card_queue *q)
 {
-    bool with_place = q->found != NULL && sl_cli_others_are_in(q->cli, q->found);
-    struct sl_verdict_line all = { 0 };
+    bool with_path = q->detected != NULL && sl_cli_other_cards_connected(q->cli, q->detected);
+    struct sl_verdict_line line = { 0 };
 
     for (size_t i = 0; i < q->count; i++)
-        add(&all, q, i, with_place);
-    sl_cli_order(&q->cli->out, &all);
+        add_card_to_verdict_line(&line, q, i, with_path);
+    sl_cli_set_verdict_line(&q->cli->out, &line);
 }
 
 /* Several cards: each gets its order as soon as it is there, and once more at the end. */
-static void print_card(const struct queue *q, size_t i)
+static void print_card_verdict(const struct card_queue *q, size_t i)
 {
-    struct sl_verdict_line one = { 0 };
+    struct sl_verdict_line line = { 0 };
 
-    add(&one, q, i, true);
-    sl_cli_print(&q->cli->out, "%s\n", sl_verdict_line_text(&one, true).text);
+    add_card_to_verdict_line(&line, q, i, true);
+    sl_cli_print(&q->cli->out, "%s\n", sl_verdict_line_build_text(&line, true).text);
 }
 
 /* What there is to say of one card. Of a single one, main says what went wrong. */
-static sl_rc tell(void *who, const struct sl_queued *card, const struct sl_verdict *v,
-                  const struct sl_err *outcome, struct sl_err *err)
+static sl_rc on_card_finished(void *ctx, const struct sl_queued *card, const struct sl_verdict *v,
+                              const struct sl_err *outcome, struct sl_err *err)
 {
-    struct queue *q = who;
+    struct card_queue *q = ctx;
     struct sl_cli_out *o = &q->cli->out;
-    struct sl_json_pen *pen = sl_cli_pen(o, "offload");
-    bool over = v->sentence[0] != '\0'; /* also where somebody stopped it then */
+    struct sl_json_writer *writer = sl_cli_json_begin(o, "offload");
+    bool has_verdict = v->sentence[0] != '\0'; /* also where somebody stopped it then */
 
     (void)err; /* a reader who left is no reason to leave a card behind */
-    sl_cli_bar_off(o);
-    q->fates[q->told++] =
-        (struct fate){ v->safe && outcome->rc == SL_OK, v->kept,
-                       v->cleared.end == SL_CLEARED_REFUSED, v->said_disks, q->unplugged };
-    order(q);
+    sl_cli_erase_progress(o);
+    q->results[q->reported++] =
+        (struct card_result){ v->safe && outcome->rc == SL_OK, v->kept,
+                              v->cleared.end == SL_CLEARED_REFUSED, v->said_disks, q->unplugged };
+    update_verdict_line(q);
     if (q->count > 1)
-        print_card(q, q->told - 1);
-    if (over)
-        print(o, v);
+        print_card_verdict(q, q->reported - 1);
+    if (has_verdict)
+        print_offload_result(o, v);
     sl_cli_clear_print_result(o, &v->cleared);
     if (q->count > 1)
-        sl_cli_offload_json_card(pen, card, v, &q->unplugged, outcome);
+        sl_cli_offload_json_card(writer, card, v, &q->unplugged, outcome);
     else
-        sl_cli_offload_json_result(pen, v, &q->unplugged, outcome);
-    if (q->count > 1 && !over)
-        sl_cli_say_error(o, outcome);
+        sl_cli_offload_json_result(writer, v, &q->unplugged, outcome);
+    if (q->count > 1 && !has_verdict)
+        sl_cli_report_error(o, outcome);
     (void)sl_cli_flush(o, NULL); /* whoever waits for this card need not wait for the next */
     return SL_OK;
 }
 
 /* Which to format, and which not: no line says both. What is safe is forgotten here, and a machine
  * that may only write would send all of it again. */
-static void sum_up(const struct queue *q)
+static void print_all_card_verdicts(const struct card_queue *q)
 {
-    size_t safe = 0;
+    size_t safe_count = 0;
 
     sl_cli_print(&q->cli->out, "%s", _("\nall cards:\n"));
-    for (size_t i = 0; i < q->told; i++) {
-        print_card(q, i);
-        safe += q->fates[i].safe ? 1 : 0;
+    for (size_t i = 0; i < q->reported; i++) {
+        print_card_verdict(q, i);
+        safe_count += q->results[i].safe ? 1 : 0;
     }
-    if (safe > 0 && safe < q->told)
-        sl_cli_sentence(
+    if (safe_count > 0 && safe_count < q->reported)
+        sl_cli_print_wrapped(
             &q->cli->out, "%s",
             _("offload only the unsafe cards again: a safe card might be sent a second time\n"));
     sl_cli_print(&q->cli->out, "\n"); /* the last line stands alone */
@@ -255,44 +261,45 @@ static void sum_up(const struct queue *q)
 
 /* Enter was pressed at the name of a card that has another one here already: that is meant. Of a
  * typed name the offload itself asks whether it is right. */
-static sl_rc go_on_as(void *who, size_t which, const char *roll, struct sl_err *err)
+static sl_rc adopt_resumed_roll_name(void *ctx, size_t card_index, const char *roll,
+                                     struct sl_err *err)
 {
-    struct queue *q = who;
-    struct sl_cli_found_card *card = &q->found->cards[which];
+    struct card_queue *q = ctx;
+    struct sl_cli_found_card *card = &q->detected->cards[card_index];
 
-    if (!card->proposed)
+    if (!card->default_name_used)
         return SL_OK;
     for (size_t i = 0; i < q->count; i++)
-        if (i != which && strcmp(q->cards[i].roll, roll) == 0)
+        if (i != card_index && strcmp(q->cards[i].roll, roll) == 0)
             return sl_fail(err, SL_E_USAGE,
                            _("the cards '%s' and '%s' are both roll '%s' on this machine\n"
                              "  unplug one of them, and offload them one at a time"),
-                           sl_cli_show(q->cards[i].card).text, sl_cli_show(card->folder).text,
+                           sl_cli_escape(q->cards[i].card).text, sl_cli_escape(card->folder).text,
                            roll);
     (void)snprintf(card->roll, sizeof card->roll, "%s", roll); /* the queue has it from there */
     sl_cli_explain(
         &q->cli->out,
         _("card '%s' was started here as roll '%s', which is not safe yet: resuming that roll\n"),
-        sl_cli_show(card->folder).text, roll);
-    order(q);
+        sl_cli_escape(card->folder).text, roll);
+    update_verdict_line(q);
     return SL_OK;
 }
 
 /* Whoever sits there hears once a run how the film is seen again. A kit cannot read; a home that is
  * plugged in is found. */
-static void tell_way_back(const struct queue *q, const struct sl_offload *job)
+static void print_restore_hint(const struct card_queue *q, const struct sl_offload *job)
 {
     struct sl_cli *c = q->cli;
     char command[SL_CLI_COMMAND_BYTES];
-    size_t first = 0;
+    size_t first_safe = 0;
 
-    while (first < q->told && !q->fates[first].safe)
-        first++;
-    if (first == q->told || c->out.quiet || !sl_cli_can_ask(&c->out))
+    while (first_safe < q->reported && !q->results[first_safe].safe)
+        first_safe++;
+    if (first_safe == q->reported || c->out.quiet || !sl_cli_can_ask(&c->out))
         return;
-    const struct sl_typed roll = sl_typed(q->cards[first].roll);
+    const struct sl_shell_quoted roll = sl_shell_quoted(q->cards[first_safe].roll);
     if (job->at.kit == NULL)
-        sl_cli_command(c, "restore ", roll.text, command);
+        sl_cli_format_command(c, "restore ", roll.text, command);
     else
         (void)snprintf(command, sizeof command, "safelight restore %s", roll.text);
     sl_cli_explain(
@@ -305,11 +312,11 @@ static void tell_way_back(const struct queue *q, const struct sl_offload *job)
 
 /* All cards are safe, and one that was to be cleared as well was not: whoever carries it away must
  * not take this for a good end. */
-static sl_rc want_cleared(const struct queue *q, struct sl_err *err)
+static sl_rc require_cards_cleared(const struct card_queue *q, struct sl_err *err)
 {
-    for (size_t i = 0; i < q->told; i++)
-        if (q->fates[i].uncleared) {
-            q->cli->out.stands = true;
+    for (size_t i = 0; i < q->reported; i++)
+        if (q->results[i].clear_refused) {
+            q->cli->out.verdict_remains_valid = true;
             return sl_fail_kind(err,
                                 sl_fail(err, SL_E_REFUSED,
                                         _("footage can still be recovered from the card of roll "
@@ -320,197 +327,200 @@ static sl_rc want_cleared(const struct queue *q, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc run_queue(struct queue *q, const struct sl_offload *job, struct sl_err *err)
+static sl_rc run_offload_queue(struct card_queue *q, const struct sl_offload *job,
+                               struct sl_err *err)
 {
-    struct sl_json_pen *pen = sl_cli_pen(&q->cli->out, "offload");
+    struct sl_json_writer *writer = sl_cli_json_begin(&q->cli->out, "offload");
 
-    order(q);
+    update_verdict_line(q);
     if (q->count > 1)
-        sl_json_array(pen, "cards");
-    sl_rc rc = sl_offload_queue(q->cli->sl, job, q->cards, q->count, tell, q, err);
-    sl_cli_bar_off(&q->cli->out);
+        sl_json_begin_array(writer, "cards");
+    sl_rc rc = sl_offload_queue(q->cli->sl, job, q->cards, q->count, on_card_finished, q, err);
+    sl_cli_erase_progress(&q->cli->out);
     if (q->count > 1)
-        sl_json_end(pen);
+        sl_json_end(writer);
     if (!job->dry_run)
-        tell_way_back(q, job);
-    if (q->count > 1 && q->told > 0 && !job->dry_run)
-        sum_up(q);
-    return rc == SL_OK ? want_cleared(q, err) : rc;
+        print_restore_hint(q, job);
+    if (q->count > 1 && q->reported > 0 && !job->dry_run)
+        print_all_card_verdicts(q);
+    return rc == SL_OK ? require_cards_cleared(q, err) : rc;
 }
 
-struct words { /* besides the job */
+struct offload_args { /* besides the job */
     const char *const *cards, *const *rolls;
     size_t card_count, roll_count;
-    const char *forgets;
-    struct sl_cli_found *found;
+    const char *roll_to_forget;
+    struct sl_cli_found_cards *detected;
 };
 
-static sl_rc offload(struct sl_cli *c, const struct sl_offload *job, const struct words *w,
-                     struct sl_err *err)
+static sl_rc offload_cards(struct sl_cli *c, const struct sl_offload *job,
+                           const struct offload_args *args, struct sl_err *err)
 {
-    struct queue q = { .cli = c, .count = w->card_count, .found = w->found };
-    struct sl_offload asked = *job;
+    struct card_queue q = { .cli = c, .count = args->card_count, .detected = args->detected };
+    struct sl_offload full_job = *job;
 
-    if (c->out.os->proves_nothing && sl_cli_can_ask(&c->out) && !job->dry_run && !job->clear &&
+    if (c->out.os->cannot_bypass_cache && sl_cli_can_ask(&c->out) && !job->dry_run && !job->clear &&
         !job->proxies) { /* SAFE-26 */
         if (q.count > 1)
             return sl_fail(
                 err, SL_E_USAGE,
                 _("on Windows, offload one card at a time: each must be unplugged and read again"));
-        asked.unplug = sl_cli_unplug_ask;
+        full_job.unplug = sl_cli_unplug_ask_step;
     }
-    asked.unplugged = &q.unplugged;
+    full_job.unplugged = &q.unplugged;
     q.cards = calloc(q.count + 1, sizeof *q.cards);
-    q.fates = calloc(q.count + 1, sizeof *q.fates);
-    sl_rc rc = q.cards != NULL && q.fates != NULL ? SL_OK : sl_fail_memory(err);
+    q.results = calloc(q.count + 1, sizeof *q.results);
+    sl_rc rc = q.cards != NULL && q.results != NULL ? SL_OK : sl_fail_memory(err);
     for (size_t i = 0; i < q.count && rc == SL_OK; i++)
-        q.cards[i] = (struct sl_queued){ w->cards[i], w->rolls[i] };
+        q.cards[i] = (struct sl_queued){ args->cards[i], args->rolls[i] };
     if (rc == SL_OK)
-        rc = run_queue(&q, &asked, err);
+        rc = run_offload_queue(&q, &full_job, err);
     free(q.cards);
-    free(q.fates);
+    free(q.results);
     return rc;
 }
 
-static sl_rc fits_cards(const struct sl_offload *job, const struct words *w, struct sl_err *err)
+static sl_rc check_single_card_options(const struct sl_offload *job,
+                                       const struct offload_args *args, struct sl_err *err)
 {
-    if (w->card_count > 1 && job->leave_out_count > 0)
+    if (args->card_count > 1 && job->leave_out_count > 0)
         return sl_fail(err, SL_E_USAGE, _("--leave-out works with only one card: name that card"));
-    if (w->card_count > 1 && job->deleted_count > 0)
+    if (args->card_count > 1 && job->deleted_count > 0)
         return sl_fail(err, SL_E_USAGE, _("--deleted works with only one card: name that card"));
     return SL_OK;
 }
 
-static sl_rc check_words(const struct sl_offload *job, const struct words *w, struct sl_err *err)
+static sl_rc check_offload_args(const struct sl_offload *job, const struct offload_args *args,
+                                struct sl_err *err)
 {
-    if (job->locker == NULL || w->roll_count == 0)
+    if (job->locker == NULL || args->roll_count == 0)
         return sl_fail(err, SL_E_USAGE, _("offload needs --to LOCKER and --roll NAME"));
-    if (w->roll_count != w->card_count)
+    if (args->roll_count != args->card_count)
         return sl_fail(err, SL_E_USAGE,
                        _("the number of cards (%zu) and of roll names (%zu) differ\n"
                          "  give --roll once for each card, in the same order as the cards"),
-                       w->card_count, w->roll_count);
-    return fits_cards(job, w, err);
+                       args->card_count, args->roll_count);
+    return check_single_card_options(job, args, err);
 }
 
-static sl_rc read_hash(const char *word, struct sl_mhl_wish *ret, struct sl_err *err)
+static sl_rc parse_mhl_hash_option(const char *value, struct sl_mhl_wish *ret, struct sl_err *err)
 {
-    ret->c4 = strcmp(word, "c4") == 0;
-    return ret->c4 || strcmp(word, "xxh128") == 0
+    ret->c4 = strcmp(value, "c4") == 0;
+    return ret->c4 || strcmp(value, "xxh128") == 0
                ? SL_OK
                : sl_fail(err, SL_E_USAGE,
                          _("--mhl-hash, the extra checksum type for manifests, must be c4 (xxh128 "
                            "is always included)"));
 }
 
-static sl_rc read_words(struct sl_cli *c, struct sl_offload *job, struct words *w,
-                        struct sl_err *err)
+static sl_rc parse_options(struct sl_cli *c, struct sl_offload *job, struct offload_args *args,
+                           struct sl_err *err)
 {
     const char *hash = NULL;
     bool unplug = false;
-    const struct sl_cli_option own[] = {
-        { "to", .word = &job->locker },
-        { "roll", .list = &w->rolls, .count = &w->roll_count },
+    const struct sl_cli_option options[] = {
+        { "to", .text = &job->locker },
+        { "roll", .list = &args->rolls, .count = &args->roll_count },
         { "without", .list = &job->without, .count = &job->without_count },
         { "leave-out", .list = &job->leave_out, .count = &job->leave_out_count },
         { "deleted", .list = &job->deleted, .count = &job->deleted_count },
-        { "kit", .word = &c->at.kit },
-        { "forget", .word = &w->forgets },
-        { "dry-run", .yes = &job->dry_run },
-        { "send-all", .yes = &job->send_all },
-        { "clear", .yes = &job->clear },
-        { "proxies", .yes = &job->proxies },
-        { "unplug", .yes = &unplug },
-        { "mhl-hash", .word = &hash },
-        { "mhl-author", .word = &job->mhl.author },
-        { "mhl-location", .word = &job->mhl.location },
-        { "mhl-hostname", .word = &job->mhl.hostname },
-        { "mhl-comment", .word = &job->mhl.comment },
-        { "report", .word = &job->report.dir },
-        { "report-pictures", .yes = &job->report.pictures },
-        { "report-all-clips", .yes = &job->report.all_clips },
-        { "report-host", .word = &job->report.host },
-        { "report-from", .word = &job->report.from },
+        { "kit", .text = &c->at.kit },
+        { "forget", .text = &args->roll_to_forget },
+        { "dry-run", .flag = &job->dry_run },
+        { "send-all", .flag = &job->send_all },
+        { "clear", .flag = &job->clear },
+        { "proxies", .flag = &job->proxies },
+        { "unplug", .flag = &unplug },
+        { "mhl-hash", .text = &hash },
+        { "mhl-author", .text = &job->mhl.author },
+        { "mhl-location", .text = &job->mhl.location },
+        { "mhl-hostname", .text = &job->mhl.hostname },
+        { "mhl-comment", .text = &job->mhl.comment },
+        { "report", .text = &job->report.dir },
+        { "report-pictures", .flag = &job->report.pictures },
+        { "report-all-clips", .flag = &job->report.all_clips },
+        { "report-host", .text = &job->report.host },
+        { "report-from", .text = &job->report.from },
         { 0 },
     };
 
-    c->takes_kit = true;
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_check_offload_supported(job, err));
+    c->accepts_kit = true;
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_offload_check_supported(job, err));
     if (hash != NULL)
-        SL_TRY(read_hash(hash, &job->mhl, err));
-    job->unplug = unplug ? sl_cli_unplug_ask : NULL;
+        SL_TRY(parse_mhl_hash_option(hash, &job->mhl, err));
+    job->unplug = unplug ? sl_cli_unplug_ask_step : NULL;
     job->unplug_who = c;
     job->at = c->at;
-    job->person = c->person;
+    job->person = c->user_dir;
     return SL_OK;
 }
 
 /* Nobody named a card, and somebody sits there: all that are plugged in are proposed. */
-static sl_rc offload_found(struct sl_cli *c, const struct sl_offload *how, const struct words *said,
-                           struct sl_err *err)
+static sl_rc offload_detected_cards(struct sl_cli *c, const struct sl_offload *base_job,
+                                    const struct offload_args *given, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(cli_found) found = { 0 };
-    struct sl_offload job = *how;
+    SL_AUTO_CLEAR(cli_found_cards) detected = { 0 };
+    struct sl_offload job = *base_job;
     const char *cards[SL_CLI_CARDS_MAX], *rolls[SL_CLI_CARDS_MAX];
 
-    SL_TRY(sl_cli_find_cards(c, said->roll_count > 0 ? said->rolls[0] : NULL, &found, err));
-    for (unsigned i = 0; i < found.count; i++) {
-        cards[i] = found.cards[i].folder;
-        rolls[i] = found.cards[i].roll;
+    SL_TRY(sl_cli_find_cards(c, given->roll_count > 0 ? given->rolls[0] : NULL, &detected, err));
+    for (unsigned i = 0; i < detected.count; i++) {
+        cards[i] = detected.cards[i].folder;
+        rolls[i] = detected.cards[i].roll;
     }
-    if (found.kit[0] != '\0')
-        job.at.kit = found.kit;
-    job.begun = go_on_as;
-    const struct words w = { .cards = cards,
-                             .rolls = rolls,
-                             .card_count = found.count,
-                             .roll_count = found.count,
-                             .found = &found };
-    SL_TRY(fits_cards(&job, &w, err));
-    return offload(c, &job, &w, err);
+    if (detected.kit[0] != '\0')
+        job.at.kit = detected.kit;
+    job.begun = adopt_resumed_roll_name;
+    const struct offload_args args = { .cards = cards,
+                                       .rolls = rolls,
+                                       .card_count = detected.count,
+                                       .roll_count = detected.count,
+                                       .detected = &detected };
+    SL_TRY(check_single_card_options(&job, &args, err));
+    return offload_cards(c, &job, &args, err);
 }
 
 /* No clip is left on it, and so there is nothing to offload. */
-static sl_rc clear_rest(struct sl_cli *c, const char *card, struct sl_err *err)
+static sl_rc resume_clearing_card(struct sl_cli *c, const char *card, struct sl_err *err)
 {
-    struct sl_verdict_line order = { 0 }, ended = { 0 };
+    struct sl_verdict_line unsafe_line = { 0 }, safe_line = { 0 };
     struct sl_cleared cleared;
 
-    sl_verdict_line_add(&order, card, false);
-    sl_cli_order(&c->out, &order);
-    sl_rc rc = sl_clear_rest(c->sl, card, sl_cli_clear_ask, c, &cleared, err);
-    sl_cli_bar_off(&c->out);
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "offload");
-    sl_cli_pen_name(pen, "card", "card64", card);
-    sl_cli_offload_json_cleared(pen, &cleared);
+    sl_verdict_line_add_card(&unsafe_line, card, false);
+    sl_cli_set_verdict_line(&c->out, &unsafe_line);
+    sl_rc rc = sl_clear_rest(c->sl, card, sl_cli_clear_confirm, c, &cleared, err);
+    sl_cli_erase_progress(&c->out);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "offload");
+    sl_cli_json_name(writer, "card", "card64", card);
+    sl_cli_offload_json_cleared(writer, &cleared);
     SL_TRY(rc);
     sl_cli_clear_print_result(&c->out, &cleared);
-    sl_verdict_line_add(&ended, card, true);
-    sl_cli_order(&c->out, &ended);
+    sl_verdict_line_add_card(&safe_line, card, true);
+    sl_cli_set_verdict_line(&c->out, &safe_line);
     return SL_OK;
 }
 
-sl_rc sl_cli_offload(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_offload(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_offload job = { .remember = true, .clear_who = c };
-    struct words w = { 0 };
+    struct offload_args args = { 0 };
 
-    sl_cli_order(&c->out, &(struct sl_verdict_line){ 0 });
-    SL_TRY(read_words(c, &job, &w, err));
-    if (w.forgets != NULL) {
-        SL_TRY(sl_cli_fits(w.roll_count > 0, false, "--roll", "--forget", err));
-        return forget(c, &job, w.forgets, err);
+    sl_cli_set_verdict_line(&c->out, &(struct sl_verdict_line){ 0 });
+    SL_TRY(parse_options(c, &job, &args, err));
+    if (args.roll_to_forget != NULL) {
+        SL_TRY(sl_cli_check_option_allowed(args.roll_count > 0, false, "--roll", "--forget", err));
+        return forget_unfinished_roll(c, &job, args.roll_to_forget, err);
     }
-    SL_TRY(sl_cli_fits(job.clear, !job.proxies, "--clear", "--proxies", err));
-    SL_TRY(sl_cli_fits(job.clear, job.unplug == NULL, "--clear", "--unplug", err));
+    SL_TRY(sl_cli_check_option_allowed(job.clear, !job.proxies, "--clear", "--proxies", err));
+    SL_TRY(sl_cli_check_option_allowed(job.clear, job.unplug == NULL, "--clear", "--unplug", err));
     if (job.clear || (sl_cli_can_ask(&c->out) && !job.proxies)) /* they are made from the card */
-        job.clear_ask = sl_cli_clear_ask;
-    if (optind == c->argc && w.roll_count < 2 && sl_cli_can_ask(&c->out))
-        return offload_found(c, &job, &w, err);
-    SL_TRY(sl_cli_all_words(c, "CARD", &w.cards, &w.card_count, err));
-    if (job.clear && w.card_count == 1 && job.locker == NULL && w.roll_count == 0)
-        return clear_rest(c, w.cards[0], err);
-    SL_TRY(check_words(&job, &w, err));
-    return offload(c, &job, &w, err);
+        job.clear_ask = sl_cli_clear_confirm;
+    if (optind == c->argc && args.roll_count < 2 && sl_cli_can_ask(&c->out))
+        return offload_detected_cards(c, &job, &args, err);
+    SL_TRY(sl_cli_get_all_args(c, "CARD", &args.cards, &args.card_count, err));
+    if (job.clear && args.card_count == 1 && job.locker == NULL && args.roll_count == 0)
+        return resume_clearing_card(c, args.cards[0], err);
+    SL_TRY(check_offload_args(&job, &args, err));
+    return offload_cards(c, &job, &args, err);
 }

@@ -8,7 +8,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_passphrase_page(void)
+const char *sl_cmd_passphrase_help(void)
 {
     return _("change the passphrase of this key folder, or of a kit\n"
              "\n"
@@ -32,22 +32,22 @@ const char *sl_cli_passphrase_page(void)
              "      --new-no-passphrase         store the keys without a passphrase\n");
 }
 
-enum what { WHAT_CHANGE, WHAT_SUGGEST, WHAT_TEST };
+enum subcommand { SUB_CHANGE, SUB_SUGGEST, SUB_TEST };
 
-static void show_suggestion(void *who, const char *words)
+static void show_suggested_passphrase(void *ctx, const char *passphrase)
 {
-    struct sl_cli *c = who;
+    struct sl_cli *c = ctx;
 
-    sl_cli_print(&c->out, "%s\n", words);
-    sl_json_word(sl_cli_pen(&c->out, "passphrase"), "passphrase", words);
+    sl_cli_print(&c->out, "%s\n", passphrase);
+    sl_json_put_string(sl_cli_json_begin(&c->out, "passphrase"), "passphrase", passphrase);
 }
 
-static sl_rc advise(struct sl_cli *c, unsigned which, struct sl_err *err)
+static sl_rc suggest_or_test_passphrase(struct sl_cli *c, unsigned subcommand, struct sl_err *err)
 {
     const char *weakness = NULL;
 
-    if (which == WHAT_SUGGEST) {
-        sl_passphrase_suggest(c->sl, show_suggestion, c);
+    if (subcommand == SUB_SUGGEST) {
+        sl_passphrase_suggest(c->sl, show_suggested_passphrase, c);
         return SL_OK;
     }
     SL_TRY(sl_passphrase_test(c->sl, &c->at.from, &weakness, err));
@@ -55,41 +55,41 @@ static sl_rc advise(struct sl_cli *c, unsigned which, struct sl_err *err)
         sl_cli_print(&c->out, _("this passphrase is easy to guess: %s\n"), weakness);
     else
         sl_cli_print(&c->out, "%s", _("no common weakness was found in this passphrase\n"));
-    sl_json_bool(sl_cli_pen(&c->out, "passphrase"), "weak", weakness != NULL);
+    sl_json_put_bool(sl_cli_json_begin(&c->out, "passphrase"), "weak", weakness != NULL);
     return SL_OK;
 }
 
-sl_rc sl_cli_passphrase(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_passphrase(struct sl_cli *c, struct sl_err *err)
 {
-    static const char *const what[] = { "change", "suggest", "test", NULL };
+    static const char *const subcommands[] = { "change", "suggest", "test", NULL };
     struct sl_passphrase_new job = { .new_from.fd = -1 };
-    const struct sl_cli_option own[] = {
-        { "kit", .word = &c->at.kit },
-        SL_CLI_NEW_ROWS(&job),
+    const struct sl_cli_option options[] = {
+        { "kit", .text = &c->at.kit },
+        SL_CLI_NEW_PASSPHRASE_OPTIONS(&job),
         { 0 },
     };
-    struct sl_passphrase_changed got = { 0 };
-    unsigned which = 0;
+    struct sl_passphrase_changed result = { 0 };
+    unsigned subcommand = 0;
 
-    c->takes_kit = true;
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_fits_new(&job.new_from, job.new_no_passphrase, err));
-    SL_TRY(sl_cli_which(c, what, &which, err));
-    SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
-    if (which != WHAT_CHANGE &&
+    c->accepts_kit = true;
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_check_new_passphrase_args(&job.new_from, job.new_no_passphrase, err));
+    SL_TRY(sl_cli_parse_subcommand(c, subcommands, &subcommand, err));
+    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
+    if (subcommand != SUB_CHANGE &&
         (c->at.kit != NULL || job.new_no_passphrase || job.new_from.file != NULL ||
          job.new_from.fd >= 0 || job.new_from.command != NULL))
         return sl_fail(err, SL_E_USAGE, _("--kit and the --new options are only for: %s"),
                        "safelight passphrase change");
-    if (which != WHAT_CHANGE)
-        return advise(c, which, err);
+    if (subcommand != SUB_CHANGE)
+        return suggest_or_test_passphrase(c, subcommand, err);
     job.at = c->at;
-    SL_TRY(sl_passphrase_change(c->sl, &job, &got, err));
+    SL_TRY(sl_passphrase_change(c->sl, &job, &result, err));
     sl_cli_print(&c->out,
                  job.new_no_passphrase ? _("key files now stored without a passphrase: %u\n")
                                        : _("key files encrypted with the new passphrase: %u\n"),
-                 got.files);
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "passphrase");
-    sl_json_u64(pen, "files", got.files);
+                 result.files);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "passphrase");
+    sl_json_put_u64(writer, "files", result.files);
     return SL_OK;
 }

@@ -6,7 +6,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_person_page(void)
+const char *sl_cmd_person_help(void)
 {
     return _("join a production, recover your keys, or revoke a person\n"
              "\n"
@@ -70,7 +70,7 @@ const char *sl_cli_person_page(void)
              "      --no-passphrase     new, restore: store the keys without a passphrase\n");
 }
 
-sl_rc sl_cli_person(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_person(struct sl_cli *c, struct sl_err *err)
 {
-    return sl_cli_people(c, false, err);
+    return sl_cli_run_person_or_trustee(c, false, err);
 }

@@ -5,7 +5,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_refuse_page(void)
+const char *sl_cmd_refuse_help(void)
 {
     return _("refuse a request, as a trustee\n"
              "\n"
@@ -20,7 +20,7 @@ const char *sl_cli_refuse_page(void)
              "                   contact no keeper (- is standard output)\n");
 }
 
-sl_rc sl_cli_refuse(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_refuse(struct sl_cli *c, struct sl_err *err)
 {
-    return sl_cli_answer(c, false, err);
+    return sl_cli_run_approve_or_refuse(c, false, err);
 }

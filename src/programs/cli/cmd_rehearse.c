@@ -22,7 +22,7 @@ struct story_output {
     bool started;
 };
 
-const char *sl_cli_rehearse_page(void)
+const char *sl_cmd_rehearse_help(void)
 {
     return _("simulate a production and two raids on this machine\n"
              "\n"
@@ -49,70 +49,71 @@ const char *sl_cli_rehearse_page(void)
              "      --dry-run    with --disks: show what would be tested; write nothing\n");
 }
 
-static void print_heading(void *ctx, const char *text)
+static void print_story_heading(void *ctx, const char *text)
 {
     struct story_output *story = ctx;
-    bool bold = story->out->bold;
+    bool bold = story->out->stderr_colours;
 
-    sl_cli_tell(story->out, "%s%s%s%s\n", story->started ? "\n" : "", bold ? "\033[1m" : "", text,
-                bold ? "\033[0m" : "");
+    sl_cli_print_stderr(story->out, "%s%s%s%s\n", story->started ? "\n" : "", bold ? "\033[1m" : "",
+                        text, bold ? "\033[0m" : "");
     story->started = true;
 }
 
 /* On a narrow terminal, the text wraps within its own column. */
-static void print_row(void *ctx, const char *label, const char *text)
+static void print_story_row(void *ctx, const char *label, const char *text)
 {
     SL_AUTO_CLEAR(buf) lines = sl_buf_upto(WRAPPED_ROW_BYTES);
     const struct story_output *story = ctx;
     struct sl_cli_out *out = story->out;
-    const struct sl_cli_wrap wrap = { out->terminal ? out->columns : 0,
-                                      label[0] != '\0' ? LABEL_COLUMNS : 0 };
+    const struct sl_cli_wrap_layout wrap = { out->stderr_is_tty ? out->columns : 0,
+                                             label[0] != '\0' ? LABEL_COLUMNS : 0 };
     char row[ROW_BYTES];
 
     (void)snprintf(row, sizeof row, "  %-*s %s\n", (int)LABEL_COLUMNS - 1, label, text);
-    sl_paths_for_user(row);
-    (void)sl_cli_wrap(row, &wrap, &lines, NULL);
-    sl_cli_bar_off(out);
-    sl_cli_to_stderr(out, (const char *)lines.at, lines.len);
+    sl_user_paths_convert_message(row);
+    (void)sl_cli_wrap_text(row, &wrap, &lines, NULL);
+    sl_cli_erase_progress(out);
+    sl_cli_write_stderr(out, (const char *)lines.at, lines.len);
 }
 
 /* The story is for people. A script that reads JSON lines receives every message instead. */
 static sl_rc run_rehearsal(struct sl_cli *c, const struct sl_rehearse *job, struct sl_err *err)
 {
     struct story_output story = { .out = &c->out };
-    const struct sl_story_printer printer = { &story, print_heading, print_row, c->out.verbose };
+    const struct sl_story_printer printer = { &story, print_story_heading, print_story_row,
+                                              c->out.verbose };
 
     if (c->out.quiet || c->out.progress == SL_CLI_PROGRESS_JSON)
         return sl_rehearse_all(c->sl, job, err);
     return sl_rehearse_with_story(c->sl, job, &printer, err);
 }
 
-sl_rc sl_cli_rehearse(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_rehearse(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_rehearse job = { .tmp = c->tmp };
-    struct sl_verdict_line card = { 0 };
+    struct sl_rehearse job = { .tmp = c->tmp_dir };
+    struct sl_verdict_line verdict_line = { 0 };
     bool disks = false, dry_run = false;
-    const struct sl_cli_option own[] = {
-        { "card", .word = &job.card },
-        { "dir", .word = &job.dir },
-        { "keep", .yes = &job.keep },
-        { "clip-mb", .number = &job.clip_mb, .most = CLIP_MB_MAX },
-        { "disks", .yes = &disks },
-        { "dry-run", .yes = &dry_run },
+    const struct sl_cli_option options[] = {
+        { "card", .text = &job.card },
+        { "dir", .text = &job.dir },
+        { "keep", .flag = &job.keep },
+        { "clip-mb", .number = &job.clip_mb, .max = CLIP_MB_MAX },
+        { "disks", .flag = &disks },
+        { "dry-run", .flag = &dry_run },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_fits(job.card != NULL, !disks, "--card", "--disks", err));
-    SL_TRY(sl_cli_fits(job.keep, !disks, "--keep", "--disks", err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_check_option_allowed(job.card != NULL, !disks, "--card", "--disks", err));
+    SL_TRY(sl_cli_check_option_allowed(job.keep, !disks, "--keep", "--disks", err));
     if (disks)
         return sl_cli_rehearse_disks(c, job.dir != NULL ? job.dir : ".", job.clip_mb, dry_run, err);
     if (dry_run)
         return sl_fail(err, SL_E_USAGE, _("--dry-run needs --disks"));
-    SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
+    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     if (job.card != NULL) { /* a real one, of which nothing was kept */
-        sl_verdict_line_add(&card, job.card, false);
-        sl_cli_order(&c->out, &card);
+        sl_verdict_line_add_card(&verdict_line, job.card, false);
+        sl_cli_set_verdict_line(&c->out, &verdict_line);
     }
     return run_rehearsal(c, &job, err);
 }

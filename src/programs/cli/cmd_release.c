@@ -8,9 +8,9 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-#define SILENT_MOST 3650u /* days */
+#define SILENT_DAYS_MAX 3650u /* days */
 
-const char *sl_cli_release_page(void)
+const char *sl_cmd_release_help(void)
 {
     return _("release a film, or verify a signed film or text\n"
              "\n"
@@ -70,148 +70,157 @@ const char *sl_cli_release_page(void)
              "      --reason TEXT     the reason for the withdrawal; it is public\n");
 }
 
-static void show_signatures(struct sl_cli *c, const struct sl_letter_checked *got,
-                            struct sl_json_pen *pen)
+static void show_signatures(struct sl_cli *c, const struct sl_letter_checked *result,
+                            struct sl_json_writer *writer)
 {
-    sl_json_array(pen, "signatures");
-    for (unsigned i = 0; i < sizeof got->signatures / sizeof *got->signatures; i++) {
-        const char *is = got->signatures[i].is;
-        if (strcmp(is, "none") == 0)
+    sl_json_begin_array(writer, "signatures");
+    for (unsigned i = 0; i < sizeof result->signatures / sizeof *result->signatures; i++) {
+        const char *state = result->signatures[i].is;
+        if (strcmp(state, "none") == 0)
             continue;
-        if (strcmp(is, "other-text") == 0)
+        if (strcmp(state, "other-text") == 0)
             sl_cli_print(&c->out, _("  signature %u is for a different text\n"), i + 1);
-        else if (strcmp(is, "strange-key") == 0)
+        else if (strcmp(state, "strange-key") == 0)
             sl_cli_print(&c->out,
                          _("  signature %u was made with a key that is not in this signers file\n"),
                          i + 1);
-        else if (strcmp(is, "damaged") == 0)
+        else if (strcmp(state, "damaged") == 0)
             sl_cli_print(&c->out, _("  signature %u is damaged: get a new copy\n"), i + 1);
-        sl_json_object(pen, NULL);
-        sl_json_u64(pen, "number", i + 1);
-        sl_json_word(pen, "is", is);
-        sl_json_end(pen);
+        sl_json_begin_object(writer, NULL);
+        sl_json_put_u64(writer, "number", i + 1);
+        sl_json_put_string(writer, "is", state);
+        sl_json_end(writer);
     }
-    sl_json_end(pen);
+    sl_json_end(writer);
 }
 
-static void show(struct sl_cli *c, const struct sl_letter_checked *got)
+static void show_text_verification(struct sl_cli *c, const struct sl_letter_checked *result)
 {
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "release");
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "release");
 
-    sl_cli_sentence(&c->out, "%s\n", got->sentence);
-    sl_cli_printed(&c->out, got->sentence);
-    if (got->undone)
-        sl_cli_sentence(
+    sl_cli_print_wrapped(&c->out, "%s\n", result->sentence);
+    sl_cli_mark_verdict_printed(&c->out, result->sentence);
+    if (result->undone)
+        sl_cli_print_wrapped(
             &c->out, "%s",
             _("  Email had changed the line endings. They were restored for this check.\n"));
-    if (got->original[0] != '\0')
+    if (result->original[0] != '\0')
         sl_cli_print(&c->out,
                      _("  This text claims to be a translation of the text with this SHA-256:\n"
                        "  %s\n"),
-                     got->original);
-    show_signatures(c, got, pen);
-    sl_json_word(pen, "sentence", got->sentence);
-    sl_json_bool(pen, "filed", got->filed);
-    sl_json_bool(pen, "person", got->person);
-    sl_json_bool(pen, "undone", got->undone);
-    sl_json_u64(pen, "need", got->need);
-    sl_json_u64(pen, "keys", got->keys);
-    sl_json_u64(pen, "signers", got->signers);
-    sl_json_word(pen, "digits", got->digits);
-    sl_json_word(pen, "next_digits", got->next_digits);
-    sl_json_word(pen, "original", got->original);
+                     result->original);
+    show_signatures(c, result, writer);
+    sl_json_put_string(writer, "sentence", result->sentence);
+    sl_json_put_bool(writer, "filed", result->filed);
+    sl_json_put_bool(writer, "person", result->person);
+    sl_json_put_bool(writer, "undone", result->undone);
+    sl_json_put_u64(writer, "need", result->need);
+    sl_json_put_u64(writer, "keys", result->keys);
+    sl_json_put_u64(writer, "signers", result->signers);
+    sl_json_put_string(writer, "digits", result->digits);
+    sl_json_put_string(writer, "next_digits", result->next_digits);
+    sl_json_put_string(writer, "original", result->original);
 }
 
-static sl_rc check(struct sl_cli *c, const char *what, const char *voice, struct sl_err *err)
+static sl_rc verify_film_or_text(struct sl_cli *c, const char *path, const char *signers_file,
+                                 struct sl_err *err)
 {
-    const struct sl_release_check film = { .folder = what, .voice = voice };
-    const struct sl_letter_check letter = { .text = what, .voice = voice };
-    struct sl_letter_checked got = { 0 };
+    const struct sl_release_check film = { .folder = path, .voice = signers_file };
+    const struct sl_letter_check letter = { .text = path, .voice = signers_file };
+    struct sl_letter_checked result = { 0 };
 
-    if (sl_is_release(c->sl, what))
+    if (sl_is_release(c->sl, path))
         return sl_cli_release_check(c, &film, err);
-    sl_rc rc = sl_check_letter(c->sl, &letter, &got, err);
-    if (got.sentence[0] != '\0')
-        show(c, &got);
+    sl_rc rc = sl_check_letter(c->sl, &letter, &result, err);
+    if (result.sentence[0] != '\0')
+        show_text_verification(c, &result);
     return rc;
 }
 
-enum { MAKE, CHECK, WITHDRAW, OBJECT };
+enum { SUB_MAKE, SUB_CHECK, SUB_WITHDRAW, SUB_OBJECT };
 
-struct words { /* of the command line */
+struct release_args { /* of the command line */
     struct sl_release_make make;
-    const char *voice, *reason, *if_silent;
+    const char *signers_file, *reason, *if_silent;
 };
 
-static sl_rc judge_words(const struct words *w, unsigned way, const char *name, struct sl_err *err)
+static sl_rc check_subcommand_options(const struct release_args *args, unsigned subcommand,
+                                      const char *name, struct sl_err *err)
 {
-    const struct sl_release_make *job = &w->make;
-    bool make = way == MAKE;
+    const struct sl_release_make *job = &args->make;
+    bool is_make = subcommand == SUB_MAKE;
 
-    SL_TRY(sl_cli_fits(w->voice != NULL, way == CHECK, "--voice", name, err));
-    SL_TRY(sl_cli_fits(w->reason != NULL, way == WITHDRAW, "--reason", name, err));
-    SL_TRY(sl_cli_fits(job->film != NULL, make, "--film", name, err));
-    SL_TRY(sl_cli_fits(job->cut != NULL, make, "--cut", name, err));
-    SL_TRY(sl_cli_fits(job->not_before != NULL, make, "--not-before", name, err));
-    SL_TRY(sl_cli_fits(job->contact_count > 0, make, "--contact", name, err));
-    SL_TRY(sl_cli_fits(w->if_silent != NULL, make, "--if-silent", name, err));
-    SL_TRY(sl_cli_fits(job->although, make, "--although", name, err));
-    return sl_cli_fits(job->dry_run, way != CHECK, "--dry-run", name, err);
+    SL_TRY(sl_cli_check_option_allowed(args->signers_file != NULL, subcommand == SUB_CHECK,
+                                       "--voice", name, err));
+    SL_TRY(sl_cli_check_option_allowed(args->reason != NULL, subcommand == SUB_WITHDRAW, "--reason",
+                                       name, err));
+    SL_TRY(sl_cli_check_option_allowed(job->film != NULL, is_make, "--film", name, err));
+    SL_TRY(sl_cli_check_option_allowed(job->cut != NULL, is_make, "--cut", name, err));
+    SL_TRY(
+        sl_cli_check_option_allowed(job->not_before != NULL, is_make, "--not-before", name, err));
+    SL_TRY(sl_cli_check_option_allowed(job->contact_count > 0, is_make, "--contact", name, err));
+    SL_TRY(sl_cli_check_option_allowed(args->if_silent != NULL, is_make, "--if-silent", name, err));
+    SL_TRY(sl_cli_check_option_allowed(job->although, is_make, "--although", name, err));
+    return sl_cli_check_option_allowed(job->dry_run, subcommand != SUB_CHECK, "--dry-run", name,
+                                       err);
 }
 
-static sl_rc read_days(struct words *w, struct sl_err *err)
+static sl_rc parse_if_silent_option(struct release_args *args, struct sl_err *err)
 {
-    if (w->if_silent == NULL)
+    if (args->if_silent == NULL)
         return SL_OK;
-    SL_TRY(sl_cli_number(w->if_silent, SILENT_MOST, "--if-silent", &w->make.if_silent, err));
-    return w->make.if_silent > 0
+    SL_TRY(sl_cli_parse_number(args->if_silent, SILENT_DAYS_MAX, "--if-silent",
+                               &args->make.if_silent, err));
+    return args->make.if_silent > 0
                ? SL_OK
                : sl_fail(err, SL_E_USAGE, _("--if-silent must be at least one day"));
 }
 
-static sl_rc read_words(struct sl_cli *c, struct words *w, struct sl_err *err)
+static sl_rc parse_options(struct sl_cli *c, struct release_args *args, struct sl_err *err)
 {
-    struct sl_release_make *job = &w->make;
-    const struct sl_cli_option own[] = {
-        { "voice", .word = &w->voice },
-        { "film", .word = &job->film },
-        { "cut", .word = &job->cut },
-        { "not-before", .word = &job->not_before },
+    struct sl_release_make *job = &args->make;
+    const struct sl_cli_option options[] = {
+        { "voice", .text = &args->signers_file },
+        { "film", .text = &job->film },
+        { "cut", .text = &job->cut },
+        { "not-before", .text = &job->not_before },
         { "contact", .list = &job->contacts, .count = &job->contact_count },
-        { "although", .yes = &job->although },
-        { "dry-run", .yes = &job->dry_run },
-        { "reason", .word = &w->reason },
-        { "if-silent", .word = &w->if_silent },
+        { "although", .flag = &job->although },
+        { "dry-run", .flag = &job->dry_run },
+        { "reason", .text = &args->reason },
+        { "if-silent", .text = &args->if_silent },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
     job->at = c->at;
     return SL_OK;
 }
 
-sl_rc sl_cli_release(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_release(struct sl_cli *c, struct sl_err *err)
 {
-    static const char *const ways[] = {
-        [MAKE] = "make", [CHECK] = "check", [WITHDRAW] = "withdraw", [OBJECT] = "object", NULL
-    };
-    struct words w = { 0 };
-    const char *what = NULL;
-    unsigned way = 0;
+    static const char *const subcommands[] = { [SUB_MAKE] = "make",
+                                               [SUB_CHECK] = "check",
+                                               [SUB_WITHDRAW] = "withdraw",
+                                               [SUB_OBJECT] = "object",
+                                               NULL };
+    struct release_args args = { 0 };
+    const char *path = NULL;
+    unsigned subcommand = 0;
 
-    SL_TRY(read_words(c, &w, err));
-    SL_TRY(sl_cli_which(c, ways, &way, err));
-    SL_TRY(judge_words(&w, way, ways[way], err));
-    SL_TRY(sl_cli_words(c, 1, 1, way == CHECK ? "DIR or TEXT" : "DIR", &what, err));
-    w.make.folder = what;
-    if (way == MAKE) {
-        SL_TRY(read_days(&w, err));
-        return sl_cli_release_make(c, &w.make, err);
+    SL_TRY(parse_options(c, &args, err));
+    SL_TRY(sl_cli_parse_subcommand(c, subcommands, &subcommand, err));
+    SL_TRY(check_subcommand_options(&args, subcommand, subcommands[subcommand], err));
+    SL_TRY(sl_cli_get_args(c, 1, 1, subcommand == SUB_CHECK ? "DIR or TEXT" : "DIR", &path, err));
+    args.make.folder = path;
+    if (subcommand == SUB_MAKE) {
+        SL_TRY(parse_if_silent_option(&args, err));
+        return sl_cli_release_make(c, &args.make, err);
     }
-    if (way == CHECK)
-        return check(c, what, w.voice, err);
+    if (subcommand == SUB_CHECK)
+        return verify_film_or_text(c, path, args.signers_file, err);
     const struct sl_release_against job = {
-        .at = c->at, .folder = what, .reason = w.reason, .dry_run = w.make.dry_run
+        .at = c->at, .folder = path, .reason = args.reason, .dry_run = args.make.dry_run
     };
-    return sl_cli_release_against(c, &job, way == OBJECT, err);
+    return sl_cli_release_withdraw_or_object(c, &job, subcommand == SUB_OBJECT, err);
 }

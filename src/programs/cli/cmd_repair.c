@@ -10,7 +10,7 @@
 #include "cli/cmd.h"
 #include "cli/health_line.h"
 
-const char *sl_cli_repair_page(void)
+const char *sl_cmd_repair_help(void)
 {
     return _("find and rebuild missing or damaged data at the keepers\n"
              "\n"
@@ -36,27 +36,29 @@ const char *sl_cli_repair_page(void)
              "yet, or a keeper could not be repaired; 4: damaged or disputed.\n");
 }
 
-static void warn_of_absence(struct sl_cli_out *o, const struct sl_repaired_keeper *k)
+static void warn_keeper_unreachable(struct sl_cli_out *o, const struct sl_repaired_keeper *k)
 {
-    const struct sl_cli_shown name = sl_cli_show(k->alias);
-    char first[sizeof name.text + 300];
+    const struct sl_cli_safe_text name = sl_cli_escape(k->alias);
+    char first_line[sizeof name.text + 300];
 
     if (k->reached != 0)
-        (void)snprintf(first, sizeof first, _("keeper '%s' is unreachable; it last answered on %s"),
-                       name.text, sl_cli_date(k->reached).text);
+        (void)snprintf(first_line, sizeof first_line,
+                       _("keeper '%s' is unreachable; it last answered on %s"), name.text,
+                       sl_cli_format_date(k->reached).text);
     else
-        (void)snprintf(first, sizeof first, _("keeper '%s' is unreachable"), name.text);
+        (void)snprintf(first_line, sizeof first_line, _("keeper '%s' is unreachable"), name.text);
     sl_cli_warn(o,
                 _("%s%s%s\n"
                   "  connect it and run repair again; if it is gone for good, replace it:\n"
                   "    safelight keeper lost %s\n"
                   "    safelight keeper add NAME=PLACE"),
-                first, k->trouble[0] != '\0' ? "\n  " : "", k->trouble, sl_typed(k->alias).text);
+                first_line, k->trouble[0] != '\0' ? "\n  " : "", k->trouble,
+                sl_shell_quoted(k->alias).text);
 }
 
-static void warn_of_obstacle(struct sl_cli_out *o, const struct sl_repaired_keeper *k)
+static void warn_keeper_not_repairable(struct sl_cli_out *o, const struct sl_repaired_keeper *k)
 {
-    const struct sl_cli_shown name = sl_cli_show(k->alias);
+    const struct sl_cli_safe_text name = sl_cli_escape(k->alias);
 
     if (k->obstacle == SL_OBSTACLE_CREDENTIALS)
         sl_cli_warn(o,
@@ -75,7 +77,7 @@ static void warn_of_obstacle(struct sl_cli_out *o, const struct sl_repaired_keep
                       "  replace it:\n"
                       "    safelight keeper add NAME=PLACE\n"
                       "    safelight keeper lost %s"),
-                    name.text, sl_typed(k->alias).text);
+                    name.text, sl_shell_quoted(k->alias).text);
 }
 
 /* For the health, a lost keeper that still answers is a source, because `keeper fill` reads it. */
@@ -89,24 +91,24 @@ static bool needs_lost_keeper(const struct sl_repaired *r)
            r->health.restorable && r->health.given_up == 0;
 }
 
-static void warn(struct sl_cli *c, const struct sl_repaired *r)
+static void print_repair_warnings(struct sl_cli *c, const struct sl_repaired *r)
 {
     struct sl_cli_out *o = &c->out;
 
     for (unsigned i = 0; i < r->keeper_count; i++) {
         const struct sl_repaired_keeper *k = &r->keepers[i];
         if (k->away)
-            warn_of_absence(o, k);
-        warn_of_obstacle(o, k);
+            warn_keeper_unreachable(o, k);
+        warn_keeper_not_repairable(o, k);
         if (k->cached)
             sl_cli_warn(
                 o,
-                c->out.os->proves_nothing
+                c->out.os->cannot_bypass_cache
                     ? _("Windows may have read the data of keeper '%s' from its cache, so the copy "
                         "on its disk is not proved: to prove it, run 'safelight check' on Linux")
                     : _("keeper '%s' is on a RAM disk, or its cache cannot be bypassed, so "
                         "damage on its disk may go unnoticed"),
-                sl_cli_show(k->alias).text);
+                sl_cli_escape(k->alias).text);
     }
     if (r->waiting_packs + r->waiting_entries > 0)
         sl_cli_warn(
@@ -116,11 +118,11 @@ static void warn(struct sl_cli *c, const struct sl_repaired *r)
               "  connect the unreachable keepers or mark them as lost, then run repair again\n"
               "  if the keepers must stay apart, copy without that check: safelight keeper fill "
               "NAME"),
-            sl_packs_of(r->waiting_packs, r->waiting_entries).text);
+            sl_amount_format_packs(r->waiting_packs, r->waiting_entries).text);
     /* If the health is good nevertheless, they belong to rolls that were given up. */
     if (r->unbuilt_packs + r->lost_entries > 0 && r->health.level != SL_HEALTH_GOOD)
         sl_cli_warn(o, _("%s cannot be rebuilt from the reachable keepers"),
-                    sl_packs_of(r->unbuilt_packs, r->lost_entries).text);
+                    sl_amount_format_packs(r->unbuilt_packs, r->lost_entries).text);
     if (needs_lost_keeper(r))
         sl_cli_warn(o, "%s",
                     _("some shards can be rebuilt only from a keeper that is marked as lost, and "
@@ -131,7 +133,7 @@ static void warn(struct sl_cli *c, const struct sl_repaired *r)
         sl_cli_warn(o,
                     _("not copied: %s, because the keepers disagree about the content; somebody "
                       "who has the journal key has altered a copy"),
-                    sl_packs_of(r->disputed_packs, r->disputed_entries).text);
+                    sl_amount_format_packs(r->disputed_packs, r->disputed_entries).text);
     if (r->detail.undecided > 0)
         sl_cli_warn(
             o,
@@ -143,163 +145,169 @@ static void warn(struct sl_cli *c, const struct sl_repaired *r)
             (uintmax_t)r->detail.undecided);
 }
 
-static void print_keeper(struct sl_cli_out *o, const struct sl_repaired_keeper *k, bool dry_run)
+static void print_keeper_repair(struct sl_cli_out *o, const struct sl_repaired_keeper *k,
+                                bool dry_run)
 {
     const uint64_t shards = k->missing_shards + k->damaged_shards,
                    entries = k->missing_entries + k->damaged_entries;
-    char found[400];
+    char damage[400];
 
-    (void)snprintf(found, sizeof found,
+    (void)snprintf(damage, sizeof damage,
                    dry_run ? _("missing or damaged: %s; would be rebuilt: %s")
                            : _("missing or damaged: %s; rebuilt: %s"),
-                   sl_shards_of(shards, entries).text,
-                   sl_shards_of(k->rebuilt_shards, k->copied_entries).text);
-    sl_cli_print(o, "  %-16s %s\n", sl_cli_show(k->alias).text,
+                   sl_amount_format_shards(shards, entries).text,
+                   sl_amount_format_shards(k->rebuilt_shards, k->copied_entries).text);
+    sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(k->alias).text,
                  k->lost                ? _("permanently lost")
-                 : shards + entries > 0 ? found
+                 : shards + entries > 0 ? damage
                  : k->away              ? _("unreachable")
                                         : _("no damage found"));
 }
 
-static void print(struct sl_cli_out *o, const struct sl_repaired *r, bool dry_run)
+static void print_repair_result(struct sl_cli_out *o, const struct sl_repaired *r, bool dry_run)
 {
     if (r->sent_objects > 0)
-        sl_cli_sentence(o, _("files that were waiting here, and were sent: %ju\n"),
-                        (uintmax_t)r->sent_objects);
-    sl_cli_sentence(o,
-                    dry_run ? _("would be verified: %s (%s to read, %s to write)\n")
-                            : _("verified: %s (%s read, %s written)\n"),
-                    sl_packs_of(r->verified_packs, r->verified_entries).text,
-                    sl_amount_of(r->read_bytes).text, sl_amount_of(r->written_bytes).text);
+        sl_cli_print_wrapped(o, _("files that were waiting here, and were sent: %ju\n"),
+                             (uintmax_t)r->sent_objects);
+    sl_cli_print_wrapped(o,
+                         dry_run ? _("would be verified: %s (%s to read, %s to write)\n")
+                                 : _("verified: %s (%s read, %s written)\n"),
+                         sl_amount_format_packs(r->verified_packs, r->verified_entries).text,
+                         sl_amount_format(r->read_bytes).text,
+                         sl_amount_format(r->written_bytes).text);
     for (unsigned i = 0; i < r->keeper_count; i++)
-        print_keeper(o, &r->keepers[i], dry_run);
+        print_keeper_repair(o, &r->keepers[i], dry_run);
     if (!r->finished && !dry_run)
-        sl_cli_sentence(
+        sl_cli_print_wrapped(
             o,
             _("this repair stopped at its --budget limit; the next repair continues from there\n"));
 }
 
-static void write_keeper(struct sl_json_pen *p, const struct sl_repaired_keeper *k)
+static void write_keeper_json(struct sl_json_writer *writer, const struct sl_repaired_keeper *k)
 {
-    sl_json_object(p, NULL);
-    sl_cli_pen_name(p, "name", "name64", k->alias);
-    sl_json_bool(p, "away", k->away);
-    sl_json_bool(p, "lost", k->lost);
-    sl_json_bool(p, "cached", k->cached);
-    sl_json_i64(p, "reached", k->reached);
-    sl_json_word(p, "obstacle", sl_cli_obstacle_name((int)k->obstacle));
-    sl_json_u64(p, "missing_shards", k->missing_shards);
-    sl_json_u64(p, "damaged_shards", k->damaged_shards);
-    sl_json_u64(p, "rebuilt_shards", k->rebuilt_shards);
-    sl_json_u64(p, "missing_entries", k->missing_entries);
-    sl_json_u64(p, "damaged_entries", k->damaged_entries);
-    sl_json_u64(p, "copied_entries", k->copied_entries);
-    sl_cli_pen_say(p, "trouble", k->trouble);
-    sl_json_end(p);
+    sl_json_begin_object(writer, NULL);
+    sl_cli_json_name(writer, "name", "name64", k->alias);
+    sl_json_put_bool(writer, "away", k->away);
+    sl_json_put_bool(writer, "lost", k->lost);
+    sl_json_put_bool(writer, "cached", k->cached);
+    sl_json_put_i64(writer, "reached", k->reached);
+    sl_json_put_string(writer, "obstacle", sl_cli_health_obstacle_name((int)k->obstacle));
+    sl_json_put_u64(writer, "missing_shards", k->missing_shards);
+    sl_json_put_u64(writer, "damaged_shards", k->damaged_shards);
+    sl_json_put_u64(writer, "rebuilt_shards", k->rebuilt_shards);
+    sl_json_put_u64(writer, "missing_entries", k->missing_entries);
+    sl_json_put_u64(writer, "damaged_entries", k->damaged_entries);
+    sl_json_put_u64(writer, "copied_entries", k->copied_entries);
+    sl_cli_json_message(writer, "trouble", k->trouble);
+    sl_json_end(writer);
 }
 
-static void write_json(struct sl_json_pen *p, const struct sl_repaired *r, bool dry_run)
+static void write_repair_json(struct sl_json_writer *writer, const struct sl_repaired *r,
+                              bool dry_run)
 {
-    sl_json_bool(p, "dry_run", dry_run);
-    sl_json_bool(p, "finished", r->finished);
-    sl_json_u64(p, "verified_packs", r->verified_packs);
-    sl_json_u64(p, "verified_entries", r->verified_entries);
-    sl_json_u64(p, "sent_objects", r->sent_objects);
-    sl_json_u64(p, "read_bytes", r->read_bytes);
-    sl_json_u64(p, "written_bytes", r->written_bytes);
-    sl_json_u64(p, "unbuilt_packs", r->unbuilt_packs);
-    sl_json_u64(p, "lost_entries", r->lost_entries);
-    sl_json_u64(p, "disputed_packs", r->disputed_packs);
-    sl_json_u64(p, "disputed_entries", r->disputed_entries);
-    sl_json_u64(p, "waiting_packs", r->waiting_packs);
-    sl_json_u64(p, "waiting_entries", r->waiting_entries);
-    sl_json_u64(p, "revoked_rolls", r->revoked_rolls);
-    sl_json_array(p, "keepers");
+    sl_json_put_bool(writer, "dry_run", dry_run);
+    sl_json_put_bool(writer, "finished", r->finished);
+    sl_json_put_u64(writer, "verified_packs", r->verified_packs);
+    sl_json_put_u64(writer, "verified_entries", r->verified_entries);
+    sl_json_put_u64(writer, "sent_objects", r->sent_objects);
+    sl_json_put_u64(writer, "read_bytes", r->read_bytes);
+    sl_json_put_u64(writer, "written_bytes", r->written_bytes);
+    sl_json_put_u64(writer, "unbuilt_packs", r->unbuilt_packs);
+    sl_json_put_u64(writer, "lost_entries", r->lost_entries);
+    sl_json_put_u64(writer, "disputed_packs", r->disputed_packs);
+    sl_json_put_u64(writer, "disputed_entries", r->disputed_entries);
+    sl_json_put_u64(writer, "waiting_packs", r->waiting_packs);
+    sl_json_put_u64(writer, "waiting_entries", r->waiting_entries);
+    sl_json_put_u64(writer, "revoked_rolls", r->revoked_rolls);
+    sl_json_begin_array(writer, "keepers");
     for (unsigned i = 0; i < r->keeper_count; i++)
-        write_keeper(p, &r->keepers[i]);
-    sl_json_end(p);
+        write_keeper_json(writer, &r->keepers[i]);
+    sl_json_end(writer);
 }
 
-static sl_rc run(struct sl_cli *c, const struct sl_repair *job, struct sl_err *err)
+static sl_rc run_repair(struct sl_cli *c, const struct sl_repair *job, struct sl_err *err)
 {
-    struct sl_json_pen *p = sl_cli_pen(&c->out, "repair");
-    const bool prints = !c->out.quiet || job->dry_run; /* cron mails any output */
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "repair");
+    const bool should_print = !c->out.quiet || job->dry_run; /* cron mails any output */
     char line[SL_CLI_HEALTH_BYTES];
     struct sl_repaired r;
 
     const sl_rc rc = sl_repair_run(c->sl, job, &r, err);
     if (!r.ran)
         return rc;
-    sl_cli_bar_off(&c->out);
-    warn(c, &r);
-    if (prints) {
-        print(&c->out, &r, job->dry_run);
-        sl_cli_print_health(c, &r.health, &r.detail);
+    sl_cli_erase_progress(&c->out);
+    print_repair_warnings(c, &r);
+    if (should_print) {
+        print_repair_result(&c->out, &r, job->dry_run);
+        sl_cli_health_print(c, &r.health, &r.detail);
     }
-    write_json(p, &r, job->dry_run);
-    sl_cli_health_json(c, p, &r.health, &r.detail);
+    write_repair_json(writer, &r, job->dry_run);
+    sl_cli_health_json(c, writer, &r.health, &r.detail);
     if (r.health.level == SL_HEALTH_GOOD)
         return rc;
-    sl_cli_health_text(c, &r.health, &r.detail, line, sizeof line);
+    sl_cli_health_format(c, &r.health, &r.detail, line, sizeof line);
     if (strlen(line) >= sizeof err->text) { /* keep the command; warnings have named the keepers */
         r.detail.unreachable_count = 0;
-        sl_cli_health_text(c, &r.health, &r.detail, line, sizeof line);
+        sl_cli_health_format(c, &r.health, &r.detail, line, sizeof line);
     }
-    if (prints)
-        sl_cli_printed(&c->out, line);
+    if (should_print)
+        sl_cli_mark_verdict_printed(&c->out, line);
     return sl_fail(err, rc, "%s", line);
 }
 
-static sl_rc give_up(struct sl_cli *c, const struct sl_give_up *job, struct sl_err *err)
+static sl_rc give_up_lost_data(struct sl_cli *c, const struct sl_give_up *job, struct sl_err *err)
 {
-    struct sl_json_pen *p = sl_cli_pen(&c->out, "repair");
-    struct sl_given_up done;
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "repair");
+    struct sl_given_up result;
 
-    SL_TRY(sl_repair_give_up(c->sl, job, &done, err));
-    sl_cli_bar_off(&c->out);
+    SL_TRY(sl_repair_give_up(c->sl, job, &result, err));
+    sl_cli_erase_progress(&c->out);
     if (job->roll != NULL)
-        sl_cli_sentence(&c->out,
-                        job->dry_run
-                            ? _("roll %s is beyond repair, and would be given up: no longer "
-                                "counted in the film's health\n")
-                            : _("roll %s is given up: this key folder no longer counts it when it "
-                                "reports the film's health. Nothing was deleted\n"),
-                        done.number);
+        sl_cli_print_wrapped(
+            &c->out,
+            job->dry_run ? _("roll %s is beyond repair, and would be given up: no longer "
+                             "counted in the film's health\n")
+                         : _("roll %s is given up: this key folder no longer counts it when it "
+                             "reports the film's health. Nothing was deleted\n"),
+            result.number);
     else
-        sl_cli_sentence(&c->out, "%s",
-                        job->dry_run ? _("the lost journal entries would be given up\n")
-                                     : _("the lost journal entries are given up: this key folder "
-                                         "no longer counts them. Nothing was deleted\n"));
-    sl_cli_print_health(c, &done.health, &done.detail);
-    sl_json_bool(p, "dry_run", job->dry_run);
-    sl_json_word(p, "number", done.number);
-    sl_cli_health_json(c, p, &done.health, &done.detail);
+        sl_cli_print_wrapped(&c->out, "%s",
+                             job->dry_run
+                                 ? _("the lost journal entries would be given up\n")
+                                 : _("the lost journal entries are given up: this key folder "
+                                     "no longer counts them. Nothing was deleted\n"));
+    sl_cli_health_print(c, &result.health, &result.detail);
+    sl_json_put_bool(writer, "dry_run", job->dry_run);
+    sl_json_put_string(writer, "number", result.number);
+    sl_cli_health_json(c, writer, &result.health, &result.detail);
     return SL_OK;
 }
 
-sl_rc sl_cli_repair(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_repair(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_repair job = { 0 };
     const char *budget = NULL, *lost = NULL;
     bool lost_entries = false;
-    const struct sl_cli_option own[] = {
-        { "budget", .word = &budget },
-        { "lost", .word = &lost },
-        { "lost-entries", .yes = &lost_entries },
-        { "dry-run", .yes = &job.dry_run },
+    const struct sl_cli_option options[] = {
+        { "budget", .text = &budget },
+        { "lost", .text = &lost },
+        { "lost-entries", .flag = &lost_entries },
+        { "dry-run", .flag = &job.dry_run },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
-    SL_TRY(sl_cli_fits(budget != NULL, lost == NULL, "--budget", "--lost", err));
-    SL_TRY(sl_cli_fits(budget != NULL, !lost_entries, "--budget", "--lost-entries", err));
-    SL_TRY(sl_cli_fits(lost != NULL, !lost_entries, "--lost", "--lost-entries", err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
+    SL_TRY(sl_cli_check_option_allowed(budget != NULL, lost == NULL, "--budget", "--lost", err));
+    SL_TRY(sl_cli_check_option_allowed(budget != NULL, !lost_entries, "--budget", "--lost-entries",
+                                       err));
+    SL_TRY(
+        sl_cli_check_option_allowed(lost != NULL, !lost_entries, "--lost", "--lost-entries", err));
     if (lost != NULL || lost_entries)
-        return give_up(c, &(struct sl_give_up){ c->at, lost, job.dry_run }, err);
+        return give_up_lost_data(c, &(struct sl_give_up){ c->at, lost, job.dry_run }, err);
     job.at = c->at;
     job.limited = budget != NULL;
     if (job.limited && strcmp(budget, "0") != 0)
-        SL_TRY(sl_cli_size(budget, "--budget", &job.budget, err));
-    return run(c, &job, err);
+        SL_TRY(sl_cli_parse_size(budget, "--budget", &job.budget, err));
+    return run_repair(c, &job, err);
 }

@@ -10,7 +10,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_report_page(void)
+const char *sl_cmd_report_help(void)
 {
     return _("fetch the report of a roll, a day or several rolls\n"
              "\n"
@@ -35,128 +35,131 @@ const char *sl_cli_report_page(void)
              "      --report-pictures  include stills from the clips; they show faces\n");
 }
 
-static void show_files(struct sl_cli *c, const struct sl_report_got *got)
+static void show_report_paths(struct sl_cli *c, const struct sl_report_got *result)
 {
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "report");
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "report");
 
-    for (unsigned i = 0; i < got->count; i++)
-        sl_cli_print(&c->out, "%s\n", sl_cli_show(got->files[i]).text);
-    sl_json_array(pen, "files");
-    for (unsigned i = 0; i < got->count; i++) {
-        sl_json_object(pen, NULL);
-        sl_cli_pen_name(pen, "path", "path64", got->files[i]);
-        sl_json_end(pen);
+    for (unsigned i = 0; i < result->count; i++)
+        sl_cli_print(&c->out, "%s\n", sl_cli_escape(result->files[i]).text);
+    sl_json_begin_array(writer, "files");
+    for (unsigned i = 0; i < result->count; i++) {
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_name(writer, "path", "path64", result->files[i]);
+        sl_json_end(writer);
     }
-    sl_json_end(pen);
+    sl_json_end(writer);
 }
 
-static void show_single(struct sl_cli *c, const struct sl_report_rolls *job,
-                        const struct sl_report_got *got)
+static void show_single_roll_result(struct sl_cli *c, const struct sl_report_rolls *job,
+                                    const struct sl_report_got *result)
 {
-    const struct sl_verdict *v = &got->verdict;
-    struct sl_verdict_line card = { 0 };
+    const struct sl_verdict *v = &result->verdict;
+    struct sl_verdict_line verdict_line = { 0 };
 
-    (v->kept ? sl_verdict_line_keep : sl_verdict_line_add)(&card, job->names[0], v->safe);
-    sl_verdict_line_conditions(&card, v->said_disks, &got->unplugged);
-    sl_cli_order(&c->out, &card);
+    (v->kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(&verdict_line, job->names[0],
+                                                                      v->safe);
+    sl_verdict_line_add_conditions(&verdict_line, v->said_disks, &result->unplugged);
+    sl_cli_set_verdict_line(&c->out, &verdict_line);
     if (job->get.out == NULL) {
         if (c->out.progress != SL_CLI_PROGRESS_JSON) /* standard error is nothing but JSON then */
-            sl_cli_print_margin(&c->out, v);
+            sl_cli_print_safety_margin(&c->out, v);
         return;
     }
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "report");
-    show_files(c, got);
-    sl_cli_print_margin(&c->out, v);
-    sl_cli_pen_verdict(pen, v, &got->unplugged);
-    sl_json_bool(pen, "kept", v->kept);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "report");
+    show_report_paths(c, result);
+    sl_cli_print_safety_margin(&c->out, v);
+    sl_cli_verdict_json(writer, v, &result->unplugged);
+    sl_json_put_bool(writer, "kept", v->kept);
 }
 
-struct showing {
+struct report_output {
     struct sl_cli *c;
-    struct sl_json_pen *pen; /* NULL until the first roll has opened the array */
+    struct sl_json_writer *writer; /* NULL until the first roll has opened the array */
     struct sl_verdict_line cards;
 };
 
-static void show_roll(void *who, const struct sl_report_roll *roll)
+static void add_roll_to_output(void *ctx, const struct sl_report_roll *roll)
 {
-    struct showing *s = who;
+    struct report_output *output = ctx;
     const struct sl_verdict *v = roll->verdict;
 
-    if (s->pen == NULL) {
-        s->pen = sl_cli_pen(&s->c->out, "report");
-        sl_json_array(s->pen, "rolls");
+    if (output->writer == NULL) {
+        output->writer = sl_cli_json_begin(&output->c->out, "report");
+        sl_json_begin_array(output->writer, "rolls");
     }
-    sl_json_object(s->pen, NULL);
-    sl_cli_pen_say(s->pen, "path", roll->path);
-    sl_json_bool(s->pen, "proxies", roll->proxies);
+    sl_json_begin_object(output->writer, NULL);
+    sl_cli_json_message(output->writer, "path", roll->path);
+    sl_json_put_bool(output->writer, "proxies", roll->proxies);
     if (roll->problem != NULL) {
-        sl_json_word(s->pen, "problem", roll->problem);
-        sl_cli_pen_say(s->pen, "why", roll->why);
+        sl_json_put_string(output->writer, "problem", roll->problem);
+        sl_cli_json_message(output->writer, "why", roll->why);
     }
     if (v != NULL) { /* without one the command fails, and prints no verdict */
-        (v->kept ? sl_verdict_line_keep : sl_verdict_line_add)(&s->cards, roll->path, v->safe);
-        sl_verdict_line_conditions(&s->cards, v->said_disks, &roll->unplugged);
-        sl_cli_pen_verdict(s->pen, v, &roll->unplugged);
-        sl_json_bool(s->pen, "kept", v->kept);
+        (v->kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(&output->cards,
+                                                                          roll->path, v->safe);
+        sl_verdict_line_add_conditions(&output->cards, v->said_disks, &roll->unplugged);
+        sl_cli_verdict_json(output->writer, v, &roll->unplugged);
+        sl_json_put_bool(output->writer, "kept", v->kept);
     }
-    sl_json_end(s->pen);
+    sl_json_end(output->writer);
 }
 
-static void show_set(struct showing *s, const struct sl_report_rolls_got *got)
+static void show_multi_roll_totals(struct report_output *output,
+                                   const struct sl_report_rolls_got *result)
 {
-    const struct sl_report_totals *t = &got->totals;
-    struct sl_cli_out *out = &s->c->out;
+    const struct sl_report_totals *t = &result->totals;
+    struct sl_cli_out *out = &output->c->out;
 
-    sl_cli_order(out, &s->cards);
-    show_files(s->c, &got->got);
-    if (got->got.count > 0 || out->progress != SL_CLI_PROGRESS_JSON) {
-        if (got->day[0] != '\0')
-            sl_cli_print(out, _("day: %s (time zone %s)\n"), got->day, got->zone);
+    sl_cli_set_verdict_line(out, &output->cards);
+    show_report_paths(output->c, &result->got);
+    if (result->got.count > 0 || out->progress != SL_CLI_PROGRESS_JSON) {
+        if (result->day[0] != '\0')
+            sl_cli_print(out, _("day: %s (time zone %s)\n"), result->day, result->zone);
         sl_cli_print(out, _("rolls: %ju, clips: %ju, files: %ju, size: %s\n"), (uintmax_t)t->rolls,
-                     (uintmax_t)t->clips, (uintmax_t)t->files, sl_amount_of(t->bytes).text);
+                     (uintmax_t)t->clips, (uintmax_t)t->files, sl_amount_format(t->bytes).text);
     }
-    sl_json_word(s->pen, "day", got->day);
-    sl_json_word(s->pen, "time_zone", got->zone);
-    sl_json_object(s->pen, "totals");
-    sl_json_u64(s->pen, "rolls", t->rolls);
-    sl_json_u64(s->pen, "unread_rolls", t->unread_rolls);
-    sl_json_u64(s->pen, "unsafe_rolls", t->unsafe_rolls);
-    sl_json_u64(s->pen, "proxy_rolls", t->proxy_rolls);
-    sl_json_u64(s->pen, "clips", t->clips);
-    sl_json_u64(s->pen, "files", t->files);
-    sl_json_u64(s->pen, "bytes", t->bytes);
-    sl_json_u64(s->pen, "repeated_files", t->repeated_files);
-    sl_json_u64(s->pen, "repeated_bytes", t->repeated_bytes);
-    sl_json_end(s->pen);
+    sl_json_put_string(output->writer, "day", result->day);
+    sl_json_put_string(output->writer, "time_zone", result->zone);
+    sl_json_begin_object(output->writer, "totals");
+    sl_json_put_u64(output->writer, "rolls", t->rolls);
+    sl_json_put_u64(output->writer, "unread_rolls", t->unread_rolls);
+    sl_json_put_u64(output->writer, "unsafe_rolls", t->unsafe_rolls);
+    sl_json_put_u64(output->writer, "proxy_rolls", t->proxy_rolls);
+    sl_json_put_u64(output->writer, "clips", t->clips);
+    sl_json_put_u64(output->writer, "files", t->files);
+    sl_json_put_u64(output->writer, "bytes", t->bytes);
+    sl_json_put_u64(output->writer, "repeated_files", t->repeated_files);
+    sl_json_put_u64(output->writer, "repeated_bytes", t->repeated_bytes);
+    sl_json_end(output->writer);
 }
 
-sl_rc sl_cli_report(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_report(struct sl_cli *c, struct sl_err *err)
 {
-    struct showing showing = { .c = c };
-    struct sl_report_rolls job = { .each = show_roll, .who = &showing };
-    struct sl_report_rolls_got got = { 0 };
-    const struct sl_cli_option own[] = {
-        { "day", .word = &job.day },
-        { "out", .word = &job.get.out },
-        { "kind", .word = &job.get.kind },
-        { "report-pictures", .yes = &job.get.pictures },
+    struct report_output output = { .c = c };
+    struct sl_report_rolls job = { .each = add_roll_to_output, .who = &output };
+    struct sl_report_rolls_got result = { 0 };
+    const struct sl_cli_option options[] = {
+        { "day", .text = &job.day },
+        { "out", .text = &job.get.out },
+        { "kind", .text = &job.get.kind },
+        { "report-pictures", .flag = &job.get.pictures },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
     if (job.day == NULL || optind < c->argc)
-        SL_TRY(sl_cli_all_words(c, "ROLL", &job.names, &job.name_count, err));
+        SL_TRY(sl_cli_get_all_args(c, "ROLL", &job.names, &job.name_count, err));
     if (job.get.out == NULL)
-        SL_TRY(sl_cli_take_stdout(&c->out, "-", err));
+        SL_TRY(sl_cli_reserve_stdout(&c->out, "-", err));
     job.get.at = c->at;
-    const sl_rc rc = sl_report_fetch_rolls(c->sl, &job, &got, err);
-    sl_cli_bar_off(&c->out);
-    c->out.order_is_optional = true;
-    if (showing.pen != NULL)
-        sl_json_end(showing.pen);
-    if (got.written)
-        show_set(&showing, &got);
+    const sl_rc rc = sl_report_fetch_rolls(c->sl, &job, &result, err);
+    sl_cli_erase_progress(&c->out);
+    c->out.verdict_is_optional = true;
+    if (output.writer != NULL)
+        sl_json_end(output.writer);
+    if (result.written)
+        show_multi_roll_totals(&output, &result);
     else if (rc == SL_OK)
-        show_single(c, &job, &got.got);
+        show_single_roll_result(c, &job, &result.got);
     return rc;
 }

@@ -9,7 +9,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_requests_page(void)
+const char *sl_cmd_requests_help(void)
 {
     return _("list the requests that are sent to you as a trustee\n"
              "\n"
@@ -36,96 +36,97 @@ const char *sl_cli_requests_page(void)
 
 struct listing {
     struct sl_cli_out *out;
-    struct sl_json_pen *pen;
+    struct sl_json_writer *writer;
     unsigned count;
-    unsigned array;      /* which of the arrays is open */
-    char production[65]; /* of the last one */
+    unsigned array_index; /* which of the arrays is open */
+    char production[65];  /* of the last one */
 };
 
 /* Once above those of a production. */
-static void head(struct listing *l, const char *production)
+static void print_production_heading(struct listing *listing, const char *production)
 {
-    if (strcmp(l->production, production) == 0)
+    if (strcmp(listing->production, production) == 0)
         return;
-    (void)snprintf(l->production, sizeof l->production, "%s", production);
-    sl_cli_print(l->out, _("production '%s'\n"), sl_cli_show(production).text);
+    (void)snprintf(listing->production, sizeof listing->production, "%s", production);
+    sl_cli_print(listing->out, _("production '%s'\n"), sl_cli_escape(production).text);
 }
 
-static sl_rc each(void *who, const struct sl_request_line *line,
-                  const struct sl_request_subject *subject, struct sl_err *err)
+static sl_rc show_unlock_request(void *ctx, const struct sl_request_line *request,
+                                 const struct sl_request_subject *subject, struct sl_err *err)
 {
     struct sl_cli_request_text text;
-    struct listing *l = who;
+    struct listing *listing = ctx;
 
-    l->count++;
-    head(l, line->production);
-    sl_cli_request_text(line, subject, &text);
-    sl_cli_print(l->out, "%s", text.text);
-    sl_json_object(l->pen, NULL);
-    sl_json_word(l->pen, "production", line->production);
-    sl_cli_request_json(l->pen, line, subject);
-    sl_json_end(l->pen);
-    return sl_cli_drain(l->out, err);
+    listing->count++;
+    print_production_heading(listing, request->production);
+    sl_cli_describe_request(request, subject, &text);
+    sl_cli_print(listing->out, "%s", text.text);
+    sl_json_begin_object(listing->writer, NULL);
+    sl_json_put_string(listing->writer, "production", request->production);
+    sl_cli_request_json(listing->writer, request, subject);
+    sl_json_end(listing->writer);
+    return sl_cli_flush_if_full(listing->out, err);
 }
 
 /* Requests, texts and orders: each is over once the first of the next comes, or at the end. */
-static void go_on_to(struct listing *l, unsigned array)
+static void advance_to_json_array(struct listing *listing, unsigned array_index)
 {
     static const char *const names[] = { "requests", "texts", "orders" };
 
-    for (; l->array < array; l->array++) {
-        sl_json_end(l->pen);
-        sl_json_array(l->pen, names[l->array + 1]);
+    for (; listing->array_index < array_index; listing->array_index++) {
+        sl_json_end(listing->writer);
+        sl_json_begin_array(listing->writer, names[listing->array_index + 1]);
     }
 }
 
-static sl_rc each_text(void *who, const struct sl_text_line *line, struct sl_err *err)
+static sl_rc show_text_to_sign(void *ctx, const struct sl_text_line *line, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_CLI_TEXT_ROOM);
-    struct listing *l = who;
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_CLI_TEXT_TO_SIGN_MAX);
+    struct listing *listing = ctx;
 
-    l->count++;
-    go_on_to(l, 1);
-    SL_TRY(sl_cli_text_line(line, &text, err));
-    sl_cli_print(l->out, "%s", (const char *)text.at);
-    sl_json_object(l->pen, NULL);
-    sl_cli_text_json(l->pen, line);
-    sl_json_end(l->pen);
-    return sl_cli_drain(l->out, err);
+    listing->count++;
+    advance_to_json_array(listing, 1);
+    SL_TRY(sl_cli_describe_text_to_sign(line, &text, err));
+    sl_cli_print(listing->out, "%s", (const char *)text.at);
+    sl_json_begin_object(listing->writer, NULL);
+    sl_cli_text_to_sign_json(listing->writer, line);
+    sl_json_end(listing->writer);
+    return sl_cli_flush_if_full(listing->out, err);
 }
 
-static sl_rc each_order(void *who, const struct sl_order_shown *line, struct sl_err *err)
+static sl_rc show_motion(void *ctx, const struct sl_order_shown *motion, struct sl_err *err)
 {
-    struct listing *l = who;
+    struct listing *listing = ctx;
 
-    l->count++;
-    go_on_to(l, 2);
-    sl_cli_order_text(line, l->out, false);
-    sl_json_object(l->pen, NULL);
-    sl_cli_order_json(l->pen, line);
-    sl_json_end(l->pen);
-    return sl_cli_drain(l->out, err);
+    listing->count++;
+    advance_to_json_array(listing, 2);
+    sl_cli_print_motion(motion, listing->out, false);
+    sl_json_begin_object(listing->writer, NULL);
+    sl_cli_motion_json(listing->writer, motion);
+    sl_json_end(listing->writer);
+    return sl_cli_flush_if_full(listing->out, err);
 }
 
-sl_rc sl_cli_requests(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_requests(struct sl_cli *c, struct sl_err *err)
 {
-    struct listing l = { .out = &c->out };
+    struct listing listing = { .out = &c->out };
     bool all = false;
 
-    SL_TRY(sl_cli_read(c, (const struct sl_cli_option[]){ { "all", .yes = &all }, { 0 } }, err));
-    SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
-    l.pen = sl_cli_pen(&c->out, "requests");
-    sl_json_array(l.pen, "requests");
+    SL_TRY(sl_cli_parse_options(c, (const struct sl_cli_option[]){ { "all", .flag = &all }, { 0 } },
+                                err));
+    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
+    listing.writer = sl_cli_json_begin(&c->out, "requests");
+    sl_json_begin_array(listing.writer, "requests");
     const struct sl_asked_job job = { .at = c->at,
                                       .newest = !all && !c->out.json,
-                                      .subject = each,
-                                      .text = each_text,
-                                      .order = each_order,
-                                      .who = &l };
+                                      .subject = show_unlock_request,
+                                      .text = show_text_to_sign,
+                                      .order = show_motion,
+                                      .who = &listing };
     sl_rc rc = sl_asked(c->sl, &job, err);
-    go_on_to(&l, 2);
-    sl_json_end(l.pen);
-    if (rc == SL_OK && l.count == 0)
+    advance_to_json_array(&listing, 2);
+    sl_json_end(listing.writer);
+    if (rc == SL_OK && listing.count == 0)
         sl_cli_print(&c->out, "%s", _("no requests\n"));
     return rc;
 }

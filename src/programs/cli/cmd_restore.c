@@ -11,7 +11,7 @@
 #include "cli/print_cut.h"
 #include "cli/question.h"
 
-const char *sl_cli_restore_page(void)
+const char *sl_cmd_restore_help(void)
 {
     return _("restore files from the keepers\n"
              "\n"
@@ -41,20 +41,21 @@ const char *sl_cli_restore_page(void)
              "                    whether by its owner or by someone who seized it\n");
 }
 
-static void show(struct sl_cli *c, const struct sl_restore *job, const struct sl_restored *r)
+static void show_restore_result(struct sl_cli *c, const struct sl_restore *job,
+                                const struct sl_restored *r)
 {
     sl_cli_print(&c->out,
                  job->dry_run ? _("would restore: files %llu, folders %llu, %s to '%s'\n")
                               : _("restored: files %llu, folders %llu, %s to '%s'\n"),
                  (unsigned long long)r->files, (unsigned long long)r->folders,
-                 sl_amount_of(r->bytes).text, sl_cli_show(job->dest).text);
+                 sl_amount_format(r->bytes).text, sl_cli_escape(job->dest).text);
     if (job->dry_run && r->free_bytes > 0)
         sl_cli_print(
             &c->out,
             r->bytes <= r->free_bytes
                 ? _("  '%s' has %s free\n")
                 : _("  '%s' has only %s free: free some space, or restore to another disk\n"),
-            sl_cli_show(job->dest).text, sl_amount_of(r->free_bytes).text);
+            sl_cli_escape(job->dest).text, sl_amount_format(r->free_bytes).text);
     if (r->kept_files > 0)
         sl_cli_print(&c->out, _("  files that were already there and correct: %llu\n"),
                      (unsigned long long)r->kept_files);
@@ -66,82 +67,83 @@ static void show(struct sl_cli *c, const struct sl_restore *job, const struct sl
     if (r->failed_files > 0)
         sl_cli_print(&c->out, _("  files that could not be restored: %llu\n"),
                      (unsigned long long)r->failed_files);
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "restore");
-    sl_cli_pen_name(pen, "dest", "dest64", job->dest);
-    sl_json_bool(pen, "dry_run", job->dry_run);
-    sl_json_bool(pen, "proxies", job->proxies);
-    sl_json_u64(pen, "files", r->files);
-    sl_json_u64(pen, "folders", r->folders);
-    sl_json_u64(pen, "bytes", r->bytes);
-    sl_json_u64(pen, "kept_files", r->kept_files);
-    sl_json_u64(pen, "made_files", r->made_files);
-    sl_json_u64(pen, "failed_files", r->failed_files);
-    sl_json_u64(pen, "free_bytes", r->free_bytes);
-    sl_json_u64(pen, "elapsed_ms", r->elapsed_ms);
-    sl_cli_keepers_json(pen, r->keepers, r->keeper_count);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "restore");
+    sl_cli_json_name(writer, "dest", "dest64", job->dest);
+    sl_json_put_bool(writer, "dry_run", job->dry_run);
+    sl_json_put_bool(writer, "proxies", job->proxies);
+    sl_json_put_u64(writer, "files", r->files);
+    sl_json_put_u64(writer, "folders", r->folders);
+    sl_json_put_u64(writer, "bytes", r->bytes);
+    sl_json_put_u64(writer, "kept_files", r->kept_files);
+    sl_json_put_u64(writer, "made_files", r->made_files);
+    sl_json_put_u64(writer, "failed_files", r->failed_files);
+    sl_json_put_u64(writer, "free_bytes", r->free_bytes);
+    sl_json_put_u64(writer, "elapsed_ms", r->elapsed_ms);
+    sl_cli_keepers_json(writer, r->keepers, r->keeper_count);
 }
 
-struct choice {
+struct roll_choice {
     struct sl_cli *cli;
-    const char *asked, *whole;
+    const char *requested, *complete;
 };
 
-static sl_rc is_either(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_roll_choice(void *ctx, const char *typed, struct sl_err *err)
 {
-    const struct choice *c = who;
+    const struct roll_choice *choice = ctx;
 
-    typed = sl_path_from_user(typed);
-    if (strcmp(typed, c->asked) == 0 || strcmp(typed, c->whole) == 0)
+    typed = sl_user_path_to_internal(typed);
+    if (strcmp(typed, choice->requested) == 0 || strcmp(typed, choice->complete) == 0)
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("type %s or %s to choose the roll to restore"), c->whole,
-                   c->asked);
+    return sl_fail(err, SL_E_USAGE, _("type %s or %s to choose the roll to restore"),
+                   choice->complete, choice->requested);
 }
 
-static sl_rc ask_which(void *who, const char *asked, const char *whole, bool *take,
-                       struct sl_err *err)
+static sl_rc ask_which_roll_to_restore(void *ctx, const char *requested, const char *complete,
+                                       bool *use_complete, struct sl_err *err)
 {
-    struct choice c = { who, asked, whole };
-    char typed[SL_CLI_TYPED];
+    struct roll_choice choice = { ctx, requested, complete };
+    char typed[SL_CLI_ANSWER_BYTES];
 
-    sl_cli_explain(&c.cli->out,
+    sl_cli_explain(&choice.cli->out,
                    _("Roll '%s' lacks files that could not be read from its card. The card was "
                      "offloaded again as '%s', which has the same files and the missing ones.\n"),
-                   asked, whole);
-    SL_TRY(sl_cli_question(c.cli, _("roll to restore"), whole, is_either, &c, typed, err));
-    *take = strcmp(sl_path_from_user(typed), whole) == 0;
+                   requested, complete);
+    SL_TRY(sl_cli_ask(choice.cli, _("roll to restore"), complete, validate_roll_choice, &choice,
+                      typed, err));
+    *use_complete = strcmp(sl_user_path_to_internal(typed), complete) == 0;
     return SL_OK;
 }
 
-sl_rc sl_cli_restore(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_restore(struct sl_cli *c, struct sl_err *err)
 {
     SL_AUTO_CLEAR(cut_report) report = { 0 };
     struct sl_restored restored = { 0 };
     struct sl_restore job = { 0 };
-    const struct sl_cli_option own[] = {
-        { "dry-run", .yes = &job.dry_run },
-        { "revoked", .yes = &job.revoked },
-        { "proxies", .yes = &job.proxies },
+    const struct sl_cli_option options[] = {
+        { "dry-run", .flag = &job.dry_run },
+        { "revoked", .flag = &job.revoked },
+        { "proxies", .flag = &job.proxies },
         { "used-in", .list = &job.used_in, .count = &job.used_in_count },
         { 0 },
     };
-    const char *const *words = NULL;
+    const char *const *operands = NULL;
     size_t count = 0;
 
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_all_words(c, "WHAT DEST", &words, &count, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_get_all_args(c, "WHAT DEST", &operands, &count, err));
     if (count < 2 && job.used_in_count == 0 && !job.proxies)
         return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"), "WHAT DEST");
     job.at = c->at;
-    job.words = words;
+    job.words = operands;
     job.word_count = count - 1;
-    job.dest = words[count - 1];
-    job.whole = sl_cli_can_ask(&c->out) ? ask_which : NULL;
+    job.dest = operands[count - 1];
+    job.whole = sl_cli_can_ask(&c->out) ? ask_which_roll_to_restore : NULL;
     job.who = c;
     sl_rc rc = sl_restore_cut(c->sl, &job, &restored, &report, err);
-    sl_cli_bar_off(&c->out);
+    sl_cli_erase_progress(&c->out);
     if (report.file_count > 0 && rc != SL_E_CANCELLED)
-        sl_cli_print_cut(&c->out, sl_cli_pen(&c->out, "restore"), &report, !job.dry_run);
+        sl_cli_print_cut(&c->out, sl_cli_json_begin(&c->out, "restore"), &report, !job.dry_run);
     if (rc == SL_OK || rc == SL_E_BROKEN || report.file_count > 0 || restored.keeper_count > 0)
-        show(c, &job, &restored);
+        show_restore_result(c, &job, &restored);
     return rc;
 }

@@ -9,7 +9,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_scrub_page(void)
+const char *sl_cmd_scrub_help(void)
 {
     return _("copy pictures, video and sound without their metadata\n"
              "\n"
@@ -39,64 +39,66 @@ const char *sl_cli_scrub_page(void)
              "      --dry-run     show what would be copied; write nothing\n");
 }
 
-struct scrubbed {
+struct scrub_output {
     struct sl_cli_rows rows;
     bool dry_run;
 };
 
-static void print(struct sl_cli_out *o, const struct sl_scrubbed_file *f, bool dry_run)
+static void print_scrubbed_file(struct sl_cli_out *o, const struct sl_scrubbed_file *f,
+                                bool dry_run)
 {
-    struct sl_cli_shown file = sl_cli_show(f->file);
+    struct sl_cli_safe_text file = sl_cli_escape(f->file);
 
     if (f->why_not[0] != '\0')
         sl_cli_warn(o, _("'%s' was not copied: %s"), file.text, f->why_not);
     else if (dry_run)
         sl_cli_print(o, _("would copy '%s': %s\n"), file.text, f->name);
     else
-        sl_cli_print(o, _("'%s': %s (%s)\n"), file.text, f->name, sl_amount_of(f->bytes).text);
+        sl_cli_print(o, _("'%s': %s (%s)\n"), file.text, f->name, sl_amount_format(f->bytes).text);
     for (size_t i = 0; i < sizeof f->notes / sizeof *f->notes && f->notes[i][0] != '\0'; i++)
         sl_cli_warn(o, "'%s': %s", file.text, f->notes[i]);
 }
 
-static sl_rc show(void *who, const struct sl_scrubbed_file *f, struct sl_err *err)
+static sl_rc show_scrubbed_file(void *ctx, const struct sl_scrubbed_file *f, struct sl_err *err)
 {
-    struct scrubbed *s = who;
-    struct sl_json_pen *pen = s->rows.pen;
+    struct scrub_output *output = ctx;
+    struct sl_json_writer *writer = output->rows.writer;
 
-    sl_cli_bar_off(s->rows.out);
-    print(s->rows.out, f, s->dry_run);
-    sl_json_object(pen, NULL);
-    sl_cli_pen_name(pen, "file", "file64", f->file);
-    sl_json_word(pen, "kind", f->kind);
-    sl_json_word(pen, "name", f->name);
-    sl_json_u64(pen, "bytes", f->bytes);
-    sl_json_u64(pen, "frames", f->frames);
-    sl_cli_pen_say(pen, "why_not", f->why_not);
-    sl_json_bool(pen, "sound", f->sound);
-    sl_json_array(pen, "notes");
+    sl_cli_erase_progress(output->rows.out);
+    print_scrubbed_file(output->rows.out, f, output->dry_run);
+    sl_json_begin_object(writer, NULL);
+    sl_cli_json_name(writer, "file", "file64", f->file);
+    sl_json_put_string(writer, "kind", f->kind);
+    sl_json_put_string(writer, "name", f->name);
+    sl_json_put_u64(writer, "bytes", f->bytes);
+    sl_json_put_u64(writer, "frames", f->frames);
+    sl_cli_json_message(writer, "why_not", f->why_not);
+    sl_json_put_bool(writer, "sound", f->sound);
+    sl_json_begin_array(writer, "notes");
     for (size_t i = 0; i < sizeof f->notes / sizeof *f->notes && f->notes[i][0] != '\0'; i++)
-        sl_cli_pen_say(pen, NULL, f->notes[i]);
-    sl_json_end(pen);
-    sl_json_end(pen);
-    return sl_cli_drain(s->rows.out, err);
+        sl_cli_json_message(writer, NULL, f->notes[i]);
+    sl_json_end(writer);
+    sl_json_end(writer);
+    return sl_cli_flush_if_full(output->rows.out, err);
 }
 
 /* Each time: whoever reads "without metadata" may take it for "tells nothing". */
-static void say_what_stays(struct sl_cli_out *o, struct sl_json_pen *pen)
+static void show_remaining_risks(struct sl_cli_out *o, struct sl_json_writer *writer)
 {
-    static const char *const stays[] = { "faces", "voices", "papers", "hum", "sensor" };
+    static const char *const risks[] = { "faces", "voices", "papers", "hum", "sensor" };
 
-    sl_cli_sentence(o,
-                    _("The copies still contain faces, voices, readable documents, the hum of "
-                      "mains electricity (which reveals the time) and the sensor's noise pattern "
-                      "(which identifies the camera). Watch and listen before you show them.\n"));
-    sl_json_array(pen, "stays");
-    for (size_t i = 0; i < sizeof stays / sizeof *stays; i++)
-        sl_json_word(pen, NULL, stays[i]);
-    sl_json_end(pen);
+    sl_cli_print_wrapped(
+        o, _("The copies still contain faces, voices, readable documents, the hum of "
+             "mains electricity (which reveals the time) and the sensor's noise pattern "
+             "(which identifies the camera). Watch and listen before you show them.\n"));
+    sl_json_begin_array(writer, "stays");
+    for (size_t i = 0; i < sizeof risks / sizeof *risks; i++)
+        sl_json_put_string(writer, NULL, risks[i]);
+    sl_json_end(writer);
 }
 
-static sl_rc read_track(const char *option, const char *value, unsigned *ret, struct sl_err *err)
+static sl_rc parse_track_option(const char *option, const char *value, unsigned *ret,
+                                struct sl_err *err)
 {
     if (value == NULL)
         return SL_OK;
@@ -107,39 +109,39 @@ static sl_rc read_track(const char *option, const char *value, unsigned *ret, st
         *ret = (unsigned)number;
     else
         return sl_fail(err, SL_E_USAGE, _("%s takes a track number from 1, or none, not '%s'"),
-                       option, sl_cli_show(value).text);
+                       option, sl_cli_escape(value).text);
     return SL_OK;
 }
 
-sl_rc sl_cli_scrub(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_scrub(struct sl_cli *c, struct sl_err *err)
 {
-    struct scrubbed s = { .rows = { .out = &c->out } };
-    struct sl_scrubbed done = { 0 };
+    struct scrub_output output = { .rows = { .out = &c->out } };
+    struct sl_scrubbed result = { 0 };
     struct sl_scrub job = { 0 };
     const char *picture = NULL, *sound = NULL;
-    const struct sl_cli_option own[] = {
-        { "out", .word = &job.out },
-        { "picture", .word = &picture },
-        { "sound", .word = &sound },
-        { "dry-run", .yes = &job.dry_run },
+    const struct sl_cli_option options[] = {
+        { "out", .text = &job.out },
+        { "picture", .text = &picture },
+        { "sound", .text = &sound },
+        { "dry-run", .flag = &job.dry_run },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_all_words(c, "FILE...", &job.files, &job.file_count, err));
-    SL_TRY(read_track("--picture", picture, &job.picture_track, err));
-    SL_TRY(read_track("--sound", sound, &job.sound_track, err));
-    s.dry_run = job.dry_run;
-    s.rows.pen = sl_cli_pen(&c->out, "scrub");
-    sl_json_array(s.rows.pen, "files");
-    sl_rc rc = sl_scrub_files(c->sl, &job, show, &s, &done, err);
-    sl_cli_bar_off(&c->out);
-    sl_json_end(s.rows.pen);
-    sl_cli_pen_name(s.rows.pen, "out", "out64", job.out);
-    sl_json_bool(s.rows.pen, "dry_run", job.dry_run);
-    sl_json_u64(s.rows.pen, "made", done.made);
-    sl_json_u64(s.rows.pen, "left_out", done.left_out);
-    if (done.made > 0)
-        say_what_stays(&c->out, s.rows.pen);
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_get_all_args(c, "FILE...", &job.files, &job.file_count, err));
+    SL_TRY(parse_track_option("--picture", picture, &job.picture_track, err));
+    SL_TRY(parse_track_option("--sound", sound, &job.sound_track, err));
+    output.dry_run = job.dry_run;
+    output.rows.writer = sl_cli_json_begin(&c->out, "scrub");
+    sl_json_begin_array(output.rows.writer, "files");
+    sl_rc rc = sl_scrub_files(c->sl, &job, show_scrubbed_file, &output, &result, err);
+    sl_cli_erase_progress(&c->out);
+    sl_json_end(output.rows.writer);
+    sl_cli_json_name(output.rows.writer, "out", "out64", job.out);
+    sl_json_put_bool(output.rows.writer, "dry_run", job.dry_run);
+    sl_json_put_u64(output.rows.writer, "made", result.made);
+    sl_json_put_u64(output.rows.writer, "left_out", result.left_out);
+    if (result.made > 0)
+        show_remaining_risks(&c->out, output.rows.writer);
     return rc;
 }

@@ -8,7 +8,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_seal_page(void)
+const char *sl_cmd_seal_help(void)
 {
     return _("encrypt a file to recipients or with a passphrase (age)\n"
              "\n"
@@ -29,7 +29,7 @@ const char *sl_cli_seal_page(void)
 }
 
 /* As age: an explicit `-o -` is believed. */
-static sl_rc judge_terminal(const struct sl_seal *job, struct sl_err *err)
+static sl_rc refuse_binary_on_terminal(const struct sl_seal *job, struct sl_err *err)
 {
     if (job->out == NULL && !job->armor && isatty(1) == 1)
         return sl_fail(err, SL_E_USAGE,
@@ -38,25 +38,25 @@ static sl_rc judge_terminal(const struct sl_seal *job, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_cli_seal(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_seal(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_seal job = { 0 };
-    const struct sl_cli_option own[] = {
+    const struct sl_cli_option options[] = {
         { "recipient", .letter = 'r', .list = &job.recipients, .count = &job.recipient_count },
         { "recipients-file", .letter = 'R', .list = &job.recipient_files,
           .count = &job.recipient_file_count },
-        { "passphrase", .yes = &job.passphrase, .letter = 'p' },
-        { "armor", .yes = &job.armor, .letter = 'a' },
-        { "output", .word = &job.out, .letter = 'o' },
-        { "force", .yes = &job.force },
+        { "passphrase", .flag = &job.passphrase, .letter = 'p' },
+        { "armor", .flag = &job.armor, .letter = 'a' },
+        { "output", .text = &job.out, .letter = 'o' },
+        { "force", .flag = &job.force },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_words(c, 0, 1, "[IN]", &job.in, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_get_args(c, 0, 1, "[IN]", &job.in, err));
     job.from = c->at.from;
-    SL_TRY(judge_terminal(&job, err));
-    SL_TRY(sl_cli_take_stdout(&c->out, job.out == NULL ? "-" : job.out, err));
-    sl_cli_pen_name(sl_cli_pen(&c->out, c->command), "out", "out64", job.out);
+    SL_TRY(refuse_binary_on_terminal(&job, err));
+    SL_TRY(sl_cli_reserve_stdout(&c->out, job.out == NULL ? "-" : job.out, err));
+    sl_cli_json_name(sl_cli_json_begin(&c->out, c->command), "out", "out64", job.out);
     return sl_seal_file(c->sl, &job, err);
 }

@@ -12,7 +12,7 @@
 #include "base/user_paths.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_send_page(void)
+const char *sl_cmd_send_help(void)
 {
     return _("send the data waiting in the spool to its keepers\n"
              "\n"
@@ -36,93 +36,95 @@ const char *sl_cli_send_page(void)
 }
 
 /* The owner types one line, and needs no password. */
-static void tell_disk(struct sl_cli *c, const struct sl_disk_loaded *done, const char *name)
+static void print_disk_instructions(struct sl_cli *c, const struct sl_disk_loaded *result,
+                                    const char *keeper)
 {
-    bool path = done->keepers[0] == '/'; /* else the shell is to read it */
+    bool is_absolute = result->keepers[0] == '/'; /* else the shell is to read it */
 
     sl_cli_print(
         &c->out,
         _("copied to the disk: %llu of the %llu encrypted files waiting for keeper '%s', %s%s\n"),
-        (unsigned long long)done->objects, (unsigned long long)done->waiting, name,
-        sl_amount_of(done->bytes).text,
-        done->full ? _("; the disk is full: send the rest on another disk, or over the network")
-                   : "");
-    sl_cli_sentence(&c->out, "%s",
-                    _("The copied files are encrypted, and this disk holds no key folder. The "
-                      "keeper's owner must copy them into the folder with the same name:\n"));
-    sl_cli_print(&c->out, "  cp -r %s/. %s\n", sl_typed(done->folder).text,
-                 path ? sl_typed(done->keepers).text : done->keepers);
+        (unsigned long long)result->objects, (unsigned long long)result->waiting, keeper,
+        sl_amount_format(result->bytes).text,
+        result->full ? _("; the disk is full: send the rest on another disk, or over the network")
+                     : "");
+    sl_cli_print_wrapped(&c->out, "%s",
+                         _("The copied files are encrypted, and this disk holds no key folder. The "
+                           "keeper's owner must copy them into the folder with the same name:\n"));
+    sl_cli_print(&c->out, "  cp -r %s/. %s\n", sl_shell_quoted(result->folder).text,
+                 is_absolute ? sl_shell_quoted(result->keepers).text : result->keepers);
 }
 
-static sl_rc load_disk(struct sl_cli *c, const char *said, struct sl_err *err)
+static sl_rc copy_spool_to_disk(struct sl_cli *c, const char *option_value, struct sl_err *err)
 {
-    struct sl_disk_loaded done;
-    const char *dir = strchr(said, '=');
-    char name[SL_ALIAS_MAX + 1];
+    struct sl_disk_loaded result;
+    const char *equals_sign = strchr(option_value, '=');
+    char keeper[SL_ALIAS_MAX + 1];
 
-    if (dir == NULL || dir == said || dir[1] == '\0')
+    if (equals_sign == NULL || equals_sign == option_value || equals_sign[1] == '\0')
         return sl_fail(err, SL_E_USAGE,
                        sl_on_windows
                            ? _("--disk needs a name and a folder on the disk: --disk lab=E:")
                            : _("--disk needs a keeper's name and a folder on the disk: --disk "
                                "lab=/media/ana/STICK"));
-    (void)snprintf(name, sizeof name, "%.*s", (int)(dir - said), said);
-    const struct sl_send_disk job = { .at = c->at, .keeper = name, .disk = dir + 1 };
-    SL_TRY(sl_send_to_disk(c->sl, &job, &done, err));
-    sl_cli_bar_off(&c->out);
-    if (done.waiting == 0)
-        sl_cli_print(&c->out, _("no data is waiting for keeper '%s'\n"), name);
+    (void)snprintf(keeper, sizeof keeper, "%.*s", (int)(equals_sign - option_value), option_value);
+    const struct sl_send_disk job = { .at = c->at, .keeper = keeper, .disk = equals_sign + 1 };
+    SL_TRY(sl_send_to_disk(c->sl, &job, &result, err));
+    sl_cli_erase_progress(&c->out);
+    if (result.waiting == 0)
+        sl_cli_print(&c->out, _("no data is waiting for keeper '%s'\n"), keeper);
     else
-        tell_disk(c, &done, name);
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "send");
-    sl_json_u64(pen, "objects", done.objects);
-    sl_json_u64(pen, "bytes", done.bytes);
-    sl_json_u64(pen, "waiting", done.waiting);
-    sl_json_bool(pen, "full", done.full);
-    sl_cli_pen_name(pen, "folder", "folder64", done.folder);
+        print_disk_instructions(c, &result, keeper);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "send");
+    sl_json_put_u64(writer, "objects", result.objects);
+    sl_json_put_u64(writer, "bytes", result.bytes);
+    sl_json_put_u64(writer, "waiting", result.waiting);
+    sl_json_put_bool(writer, "full", result.full);
+    sl_cli_json_name(writer, "folder", "folder64", result.folder);
     return SL_OK;
 }
 
-sl_rc sl_cli_send(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
 {
     const char *disk = NULL;
     struct sl_sent sent = { 0 };
     struct sl_send job = { 0 };
-    const struct sl_cli_option own[] = {
-        { "kit", .word = &c->at.kit },
-        { "new-kit", .word = &job.newer },
-        { "stay", .yes = &job.stay },
-        { "disk", .word = &disk },
+    const struct sl_cli_option options[] = {
+        { "kit", .text = &c->at.kit },
+        { "new-kit", .text = &job.newer },
+        { "stay", .flag = &job.stay },
+        { "disk", .text = &disk },
         { 0 },
     };
 
-    sl_cli_order(&c->out, &(struct sl_verdict_line){ 0 });
-    c->takes_kit = true;
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
+    sl_cli_set_verdict_line(&c->out, &(struct sl_verdict_line){ 0 });
+    c->accepts_kit = true;
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     if (disk != NULL && (job.stay || job.newer != NULL))
         return sl_fail(
             err, SL_E_USAGE,
             _("--disk only writes to a disk: it cannot be used with --stay or --new-kit"));
     if (disk != NULL)
-        return load_disk(c, disk, err);
+        return copy_spool_to_disk(c, disk, err);
     job.at = c->at;
     sl_rc rc = sl_send_as(c->sl, &job, &sent, err);
     if (rc != SL_OK && rc != SL_E_RETRY)
         return rc;
-    sl_cli_bar_off(&c->out);
+    sl_cli_erase_progress(&c->out);
     sl_cli_print(&c->out, N_("sent: %llu object, %s", "sent: %llu objects, %s", sent.objects),
-                 (unsigned long long)sent.objects, sl_amount_of(sent.bytes).text);
+                 (unsigned long long)sent.objects, sl_amount_format(sent.bytes).text);
     sl_cli_print(
         &c->out, /* for whom, the error says */
         N_("; still waiting: %llu object\n", "; still waiting: %llu objects\n", sent.waiting),
         (unsigned long long)sent.waiting);
-    sl_cli_sentence(&c->out, "%s",
-                    _("sending the waiting data does not tell whether a card can be formatted: run "
-                      "the same offload again, with the card plugged in\n"));
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "send");
-    sl_json_u64(pen, "objects", sent.objects);
-    sl_json_u64(pen, "bytes", sent.bytes);
-    sl_json_u64(pen, "waiting", sent.waiting);
+    sl_cli_print_wrapped(
+        &c->out, "%s",
+        _("sending the waiting data does not tell whether a card can be formatted: run "
+          "the same offload again, with the card plugged in\n"));
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "send");
+    sl_json_put_u64(writer, "objects", sent.objects);
+    sl_json_put_u64(writer, "bytes", sent.bytes);
+    sl_json_put_u64(writer, "waiting", sent.waiting);
     return rc;
 }

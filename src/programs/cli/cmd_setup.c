@@ -8,7 +8,7 @@
 #include "cli/cmd.h"
 #include "cli/setup_output.h"
 
-const char *sl_cli_setup_page(void)
+const char *sl_cmd_setup_help(void)
 {
     return _("set up a production step by step, with a checklist\n"
              "\n"
@@ -50,98 +50,101 @@ const char *sl_cli_setup_page(void)
              "      --code CODE    the six numbers that you heard, to be checked\n");
 }
 
-/* In the order of enum sl_setup_action. */
+/* In the order of enum sl_checklist_action. */
 static const char *const ACTIONS[] = { "show",    "start",  "set",     "person",  "keeper",
                                        "remove",  "take",   "create",  "message", "sent",
                                        "confirm", "differ", "restart", "close",   NULL };
 
-static sl_rc check_options(const struct sl_setup_job *job, struct sl_err *err)
+static sl_rc check_options(const struct sl_checklist_job *job, struct sl_err *err)
 {
-    const enum sl_setup_action a = job->action;
+    const enum sl_checklist_action a = job->action;
     const struct {
         const char *name;
-        bool given, fits;
+        bool given, allowed;
     } options[] = {
-        { "--situation", job->situation != NULL, a == SL_SETUP_START },
-        { "--need", job->need != NULL, a == SL_SETUP_SET },
-        { "--quorum", job->quorum != NULL, a == SL_SETUP_SET },
-        { "--lockers", job->lockers != NULL, a == SL_SETUP_SET },
-        { "--role", job->role != NULL, a == SL_SETUP_PERSON },
-        { "--language", job->language != NULL, a == SL_SETUP_PERSON || a == SL_SETUP_KEEPER },
-        { "--access", job->access != NULL, a == SL_SETUP_KEEPER },
-        { "--labels", job->labels != NULL, a == SL_SETUP_KEEPER },
-        { "--out", job->out != NULL, a == SL_SETUP_MESSAGE },
-        { "--for", job->owner != NULL, a == SL_SETUP_TAKE },
-        { "--replace", job->replace, a == SL_SETUP_TAKE },
-        { "--proxy", job->proxy != NULL, a == SL_SETUP_CREATE },
-        { "--code", job->code != NULL, a == SL_SETUP_CONFIRM },
-        { "--no-passphrase", job->at.no_passphrase, a == SL_SETUP_START },
+        { "--situation", job->situation != NULL, a == SL_CHECKLIST_START },
+        { "--need", job->need != NULL, a == SL_CHECKLIST_SET },
+        { "--quorum", job->quorum != NULL, a == SL_CHECKLIST_SET },
+        { "--lockers", job->lockers != NULL, a == SL_CHECKLIST_SET },
+        { "--role", job->role != NULL, a == SL_CHECKLIST_PERSON },
+        { "--language", job->language != NULL,
+          a == SL_CHECKLIST_PERSON || a == SL_CHECKLIST_KEEPER },
+        { "--access", job->access != NULL, a == SL_CHECKLIST_KEEPER },
+        { "--labels", job->labels != NULL, a == SL_CHECKLIST_KEEPER },
+        { "--out", job->out != NULL, a == SL_CHECKLIST_MESSAGE },
+        { "--for", job->owner != NULL, a == SL_CHECKLIST_TAKE },
+        { "--replace", job->replace, a == SL_CHECKLIST_TAKE },
+        { "--proxy", job->proxy != NULL, a == SL_CHECKLIST_CREATE },
+        { "--code", job->code != NULL, a == SL_CHECKLIST_CONFIRM },
+        { "--no-passphrase", job->at.no_passphrase, a == SL_CHECKLIST_START },
     };
 
     for (size_t i = 0; i < sizeof options / sizeof *options; i++)
-        SL_TRY(sl_cli_fits(options[i].given, options[i].fits, options[i].name, ACTIONS[a], err));
+        SL_TRY(sl_cli_check_option_allowed(options[i].given, options[i].allowed, options[i].name,
+                                           ACTIONS[a], err));
     return SL_OK;
 }
 
-static sl_rc read_subcommand(struct sl_cli *c, struct sl_setup_job *job, struct sl_err *err)
+static sl_rc parse_subcommand(struct sl_cli *c, struct sl_checklist_job *job, struct sl_err *err)
 {
-    unsigned a = SL_SETUP_SHOW;
+    unsigned a = SL_CHECKLIST_SHOW;
 
     if (optind < c->argc)
-        SL_TRY(sl_cli_which(c, ACTIONS, &a, err));
+        SL_TRY(sl_cli_parse_subcommand(c, ACTIONS, &a, err));
     job->action = a;
-    if (a == SL_SETUP_SHOW || a == SL_SETUP_SET || a == SL_SETUP_CREATE || a == SL_SETUP_RESTART ||
-        a == SL_SETUP_CLOSE)
-        return sl_cli_words(c, 0, 0, "", NULL, err);
-    return sl_cli_words(c, 1, 1,
-                        a == SL_SETUP_TAKE     ? "FILE"
-                        : a == SL_SETUP_KEEPER ? "NAME[=PLACE]"
-                                               : "NAME",
-                        &job->subject, err);
+    if (a == SL_CHECKLIST_SHOW || a == SL_CHECKLIST_SET || a == SL_CHECKLIST_CREATE ||
+        a == SL_CHECKLIST_RESTART || a == SL_CHECKLIST_CLOSE)
+        return sl_cli_get_args(c, 0, 0, "", NULL, err);
+    return sl_cli_get_args(c, 1, 1,
+                           a == SL_CHECKLIST_TAKE     ? "FILE"
+                           : a == SL_CHECKLIST_KEEPER ? "NAME[=PLACE]"
+                                                      : "NAME",
+                           &job->subject, err);
 }
 
-sl_rc sl_cli_setup(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_setup(struct sl_cli *c, struct sl_err *err)
 {
-    SL_AUTO_FREE(setup_report) *report = NULL;
-    struct sl_setup_job job = { 0 };
+    SL_AUTO_FREE(checklist_report) *report = NULL;
+    struct sl_checklist_job job = { 0 };
     unsigned need = UINT_MAX, quorum = UINT_MAX;
-    const struct sl_cli_option own[] = {
-        { "situation", .word = &job.situation },
-        { "need", .number = &need, .most = SL_NEED_MAX },
-        { "quorum", .number = &quorum, .most = SL_TRUSTEES_MAX },
-        { "lockers", .word = &job.lockers },
-        { "role", .word = &job.role },
-        { "language", .word = &job.language },
-        { "access", .word = &job.access },
-        { "labels", .word = &job.labels },
-        { "out", .word = &job.out },
-        { "for", .word = &job.owner },
-        { "replace", .yes = &job.replace },
-        { "proxy", .word = &job.proxy },
-        { "code", .word = &job.code },
-        { "no-passphrase", .yes = &c->at.no_passphrase },
+    const struct sl_cli_option options[] = {
+        { "situation", .text = &job.situation },
+        { "need", .number = &need, .max = SL_NEED_MAX },
+        { "quorum", .number = &quorum, .max = SL_TRUSTEES_MAX },
+        { "lockers", .text = &job.lockers },
+        { "role", .text = &job.role },
+        { "language", .text = &job.language },
+        { "access", .text = &job.access },
+        { "labels", .text = &job.labels },
+        { "out", .text = &job.out },
+        { "for", .text = &job.owner },
+        { "replace", .flag = &job.replace },
+        { "proxy", .text = &job.proxy },
+        { "code", .text = &job.code },
+        { "no-passphrase", .flag = &c->at.no_passphrase },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
     job.at = c->at;
     job.need = need != UINT_MAX ? &need : NULL;
     job.quorum = quorum != UINT_MAX ? &quorum : NULL;
-    SL_TRY(read_subcommand(c, &job, err));
+    SL_TRY(parse_subcommand(c, &job, err));
     SL_TRY(check_options(&job, err));
-    SL_TRY(sl_cli_take_stdout(&c->out, job.out, err));
+    SL_TRY(sl_cli_reserve_stdout(&c->out, job.out, err));
 
-    struct sl_json_pen *pen = sl_cli_pen_what(&c->out, "setup", ACTIONS[job.action]);
-    const sl_rc rc = sl_setup_run(c->sl, &job, &report, err);
-    if (report != NULL && job.action == SL_SETUP_TAKE)
-        sl_cli_report_taken(&c->out, pen, report);
+    struct sl_json_writer *writer =
+        sl_cli_json_begin_subcommand(&c->out, "setup", ACTIONS[job.action]);
+    const sl_rc rc = sl_checklist_run(c->sl, &job, &report, err);
+    if (report != NULL && job.action == SL_CHECKLIST_TAKE)
+        sl_cli_setup_report_received(&c->out, writer, report);
     SL_TRY(rc);
-    sl_cli_checklist_json(pen, report);
-    if (job.action == SL_SETUP_MESSAGE)
+    sl_cli_setup_checklist_json(writer, report);
+    if (job.action == SL_CHECKLIST_MESSAGE)
         sl_cli_print(&c->out, "%s\n", report->message);
-    else if (job.action == SL_SETUP_CLOSE)
+    else if (job.action == SL_CHECKLIST_CLOSE)
         sl_cli_print(&c->out, "%s", _("the checklist was deleted\n"));
     else
-        sl_cli_print_checklist(&c->out, report);
+        sl_cli_setup_print_checklist(&c->out, report);
     return SL_OK;
 }

@@ -6,7 +6,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_sign_page(void)
+const char *sl_cmd_sign_help(void)
 {
     return _("sign a text, so that anyone can verify who it is from\n"
              "\n"
@@ -35,52 +35,58 @@ const char *sl_cli_sign_page(void)
              "      --dry-run        check the text; ask nobody, sign nothing\n");
 }
 
-static void show_makers(struct sl_cli *c, const struct sl_say *job,
-                        const struct sl_said_letter *got, struct sl_json_pen *pen)
+static void show_trustee_signatures(struct sl_cli *c, const struct sl_say *job,
+                                    const struct sl_said_letter *result,
+                                    struct sl_json_writer *writer)
 {
-    if (got->signers >= got->need)
+    if (result->signers >= result->need)
         sl_cli_print(&c->out,
                      _("'%s' is signed in the film-makers' name: %u of %u trustees signed it\n"),
-                     sl_cli_show(got->text).text, got->signers, got->trustees);
-    else if (got->asked)
+                     sl_cli_escape(result->text).text, result->signers, result->trustees);
+    else if (result->asked)
         sl_cli_print(
             &c->out,
             job->dry_run
                 ? _("'%s' can be signed; %u of the %u trustees would be needed to sign it\n")
                 : _("the trustees are asked to sign '%s': %u of %u are needed\n"),
-            sl_cli_show(got->text).text, got->need, got->trustees);
-    sl_cli_print_signers(c, got, pen);
+            sl_cli_escape(result->text).text, result->need, result->trustees);
+    sl_cli_print_signers(c, result, writer);
 }
 
-void sl_cli_print_signers(struct sl_cli *c, const struct sl_said_letter *got,
-                          struct sl_json_pen *pen)
+void sl_cli_print_signers(struct sl_cli *c, const struct sl_said_letter *result,
+                          struct sl_json_writer *writer)
 {
-    for (unsigned i = 0; i < got->trustees; i++) {
-        const struct sl_signer *one = &got->by[i];
-        sl_cli_print(&c->out, "  %-16s %s\n", sl_cli_show(one->alias).text,
-                     one->yes  ? _("signed")
-                     : one->no ? _("no")
-                               : _("no answer yet"));
+    for (unsigned i = 0; i < result->trustees; i++) {
+        const struct sl_signer *signer = &result->by[i];
+        sl_cli_print(&c->out, "  %-16s %s\n", sl_cli_escape(signer->alias).text,
+                     signer->yes  ? _("signed")
+                     : signer->no ? _("no")
+                                  : _("no answer yet"));
     }
-    sl_cli_print(&c->out, _("  its SHA-256: %s\n"), got->sha256);
-    sl_json_bool(pen, "asked", got->asked);
-    sl_json_u64(pen, "need", got->need);
-    sl_json_u64(pen, "signers", got->signers);
-    sl_json_array(pen, "trustees");
-    for (unsigned i = 0; i < got->trustees; i++) {
-        sl_json_object(pen, NULL);
-        sl_json_u64(pen, "number", i + 1);
-        sl_cli_pen_name(pen, "alias", "alias64", got->by[i].alias);
-        sl_json_word(pen, "said", got->by[i].yes ? "yes" : got->by[i].no ? "no" : "nothing");
-        sl_json_end(pen);
+    sl_cli_print(&c->out, _("  its SHA-256: %s\n"), result->sha256);
+    sl_json_put_bool(writer, "asked", result->asked);
+    sl_json_put_u64(writer, "need", result->need);
+    sl_json_put_u64(writer, "signers", result->signers);
+    sl_json_begin_array(writer, "trustees");
+    for (unsigned i = 0; i < result->trustees; i++) {
+        sl_json_begin_object(writer, NULL);
+        sl_json_put_u64(writer, "number", i + 1);
+        sl_cli_json_name(writer, "alias", "alias64", result->by[i].alias);
+        sl_json_put_string(writer, "said",
+                           result->by[i].yes  ? "yes"
+                           : result->by[i].no ? "no"
+                                              : "nothing");
+        sl_json_end(writer);
     }
-    sl_json_end(pen);
+    sl_json_end(writer);
 }
 
-static void show_mine(struct sl_cli *c, const struct sl_say *job, const struct sl_said_letter *got,
-                      struct sl_json_pen *pen)
+static void show_personal_signature(struct sl_cli *c, const struct sl_say *job,
+                                    const struct sl_said_letter *result,
+                                    struct sl_json_writer *writer)
 {
-    struct sl_cli_shown text = sl_cli_show(got->text), signature = sl_cli_show(got->signature);
+    struct sl_cli_safe_text text = sl_cli_escape(result->text),
+                            signature = sl_cli_escape(result->signature);
 
     if (job->dry_run)
         sl_cli_print(&c->out,
@@ -88,45 +94,46 @@ static void show_mine(struct sl_cli *c, const struct sl_say *job, const struct s
                      text.text);
     else
         sl_cli_print(&c->out,
-                     got->known ? _("'%s' was already signed: the signature is in '%s'\n")
-                                : _("'%s' is signed: the signature is in '%s'\n"),
+                     result->known ? _("'%s' was already signed: the signature is in '%s'\n")
+                                   : _("'%s' is signed: the signature is in '%s'\n"),
                      text.text, signature.text);
-    sl_cli_print(&c->out, _("  its SHA-256: %s\n"), got->sha256);
-    sl_cli_pen_name(pen, "signature", "signature64", got->signature);
-    sl_json_bool(pen, "known", got->known);
+    sl_cli_print(&c->out, _("  its SHA-256: %s\n"), result->sha256);
+    sl_cli_json_name(writer, "signature", "signature64", result->signature);
+    sl_json_put_bool(writer, "known", result->known);
 }
 
-static void show(struct sl_cli *c, const struct sl_say *job, const struct sl_said_letter *got)
+static void show_signing_result(struct sl_cli *c, const struct sl_say *job,
+                                const struct sl_said_letter *result)
 {
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, c->command);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, c->command);
 
-    sl_json_bool(pen, "mine", job->mine);
-    sl_json_bool(pen, "dry_run", job->dry_run);
-    sl_cli_pen_name(pen, "text", "text64", got->text);
-    sl_json_word(pen, "sha256", got->sha256);
+    sl_json_put_bool(writer, "mine", job->mine);
+    sl_json_put_bool(writer, "dry_run", job->dry_run);
+    sl_cli_json_name(writer, "text", "text64", result->text);
+    sl_json_put_string(writer, "sha256", result->sha256);
     if (job->mine)
-        show_mine(c, job, got, pen);
+        show_personal_signature(c, job, result, writer);
     else
-        show_makers(c, job, got, pen);
+        show_trustee_signatures(c, job, result, writer);
 }
 
-sl_rc sl_cli_sign(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_sign(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_said_letter got = { 0 };
+    struct sl_said_letter result = { 0 };
     struct sl_say job = { 0 };
-    const struct sl_cli_option own[] = {
-        { "mine", .yes = &job.mine },
-        { "out", .word = &job.out },
-        { "original", .word = &job.original },
-        { "dry-run", .yes = &job.dry_run },
+    const struct sl_cli_option options[] = {
+        { "mine", .flag = &job.mine },
+        { "out", .text = &job.out },
+        { "original", .text = &job.original },
+        { "dry-run", .flag = &job.dry_run },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_words(c, 1, 1, "TEXT", &job.text, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_get_args(c, 1, 1, "TEXT", &job.text, err));
     job.at = c->at;
-    sl_rc rc = sl_say_letter(c->sl, &job, &got, err);
-    if (rc == SL_OK || got.trustees > 0)
-        show(c, &job, &got);
+    sl_rc rc = sl_say_letter(c->sl, &job, &result, err);
+    if (rc == SL_OK || result.trustees > 0)
+        show_signing_result(c, &job, &result);
     return rc;
 }

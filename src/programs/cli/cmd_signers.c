@@ -6,7 +6,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_signers_page(void)
+const char *sl_cmd_signers_help(void)
 {
     return _("export the public keys that verify your signatures\n"
              "\n"
@@ -43,107 +43,110 @@ const char *sl_cli_signers_page(void)
              "      --dry-run       print the fingerprint; write nothing\n");
 }
 
-static sl_rc confirm(void *who, const char *digits, struct sl_err *err)
+static sl_rc confirm_fingerprint(void *ctx, const char *fingerprint, struct sl_err *err)
 {
-    struct sl_cli *c = who;
+    struct sl_cli *c = ctx;
 
-    sl_cli_tell(&c->out,
-                _("  fingerprint of this signers file, VOICE.txt: %s\n"
-                  "Read it aloud to the administrator, in person or on a call where you recognise\n"
-                  "their voice. A key folder keeps the first signers file that it sees,\n"
-                  "so make sure that this one is genuine.\n"),
-                digits);
-    return sl_cli_want_yes(c,
-                           _("Do they match? Compare the codes above with the other person. Type "
-                             "yes, or anything else to cancel (typing is hidden): "),
-                           _("the signers file was not stored"), err);
+    sl_cli_print_stderr(
+        &c->out,
+        _("  fingerprint of this signers file, VOICE.txt: %s\n"
+          "Read it aloud to the administrator, in person or on a call where you recognise\n"
+          "their voice. A key folder keeps the first signers file that it sees,\n"
+          "so make sure that this one is genuine.\n"),
+        fingerprint);
+    return sl_cli_require_yes(
+        c,
+        _("Do they match? Compare the codes above with the other person. Type "
+          "yes, or anything else to cancel (typing is hidden): "),
+        _("the signers file was not stored"), err);
 }
 
-static void show_file(struct sl_cli *c, const struct sl_voice_get *job,
-                      const struct sl_voice_got *got)
+static void print_signers_file_status(struct sl_cli *c, const struct sl_voice_get *job,
+                                      const struct sl_voice_got *result)
 {
-    struct sl_cli_shown path = sl_cli_show(got->path);
+    struct sl_cli_safe_text path = sl_cli_escape(result->path);
 
     if (job->in != NULL)
         sl_cli_print(&c->out, "%s",
-                     got->known ? _("this key folder already had this signers file\n")
-                                : _("the signers file is stored in this key folder\n"));
+                     result->known ? _("this key folder already had this signers file\n")
+                                   : _("the signers file is stored in this key folder\n"));
     else if (job->dry_run)
         sl_cli_print(&c->out, _("nothing was written; the file would be '%s'\n"), path.text);
     else
-        sl_cli_print(&c->out, got->known ? _("'%s' already exists\n") : _("'%s' was written\n"),
+        sl_cli_print(&c->out, result->known ? _("'%s' already exists\n") : _("'%s' was written\n"),
                      path.text);
 }
 
-static void show(struct sl_cli *c, const struct sl_voice_get *job, const struct sl_voice_got *got,
-                 bool whole)
+static void show_signers_result(struct sl_cli *c, const struct sl_voice_get *job,
+                                const struct sl_voice_got *result, bool file_written)
 {
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, c->command);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, c->command);
 
-    if (got->trustees > 0)
+    if (result->trustees > 0)
         sl_cli_print(&c->out,
                      _("%u of %u trustees must sign for the film-makers; %u have a key in the "
                        "signers file\n"),
-                     got->need, got->trustees, got->keys);
-    if (whole)
-        show_file(c, job, got);
-    if (got->before_need > 0)
+                     result->need, result->trustees, result->keys);
+    if (file_written)
+        print_signers_file_status(c, job, result);
+    if (result->before_need > 0)
         sl_cli_print(&c->out,
                      _("  trustees from before the replacement who have signed the new signers "
                        "file: %u; %u are needed\n"),
-                     got->before_signers, got->before_need);
-    if (got->digits[0] != '\0')
+                     result->before_signers, result->before_need);
+    if (result->digits[0] != '\0')
         sl_cli_print(&c->out, _("  fingerprint of the signers file VOICE.txt, to read aloud: %s\n"),
-                     got->digits);
-    if (got->page)
+                     result->digits);
+    if (result->page)
         sl_cli_print(&c->out,
                      _("  fingerprint of the verification page voice.html, to read aloud: %s\n"),
-                     got->page_digits);
-    if (whole && !got->page && job->in == NULL)
-        sl_cli_sentence(
+                     result->page_digits);
+    if (file_written && !result->page && job->in == NULL)
+        sl_cli_print_wrapped(
             &c->out, "%s",
             _("  This build lacks the page that verifies texts in a browser (voice.html).\n"
               "  Use `safelight release check` or `ssh-keygen -Y verify` instead.\n"));
-    sl_json_bool(pen, "mine", job->mine);
-    sl_json_bool(pen, "dry_run", job->dry_run);
-    sl_cli_pen_name(pen, "path", "path64", got->path);
-    sl_json_word(pen, "digits", got->digits);
-    sl_json_word(pen, "sha256", got->sha256);
-    sl_json_bool(pen, "known", got->known);
-    sl_json_bool(pen, "page", got->page);
-    sl_json_word(pen, "page_digits", got->page_digits);
-    sl_json_word(pen, "page_sha256", got->page_sha256);
+    sl_json_put_bool(writer, "mine", job->mine);
+    sl_json_put_bool(writer, "dry_run", job->dry_run);
+    sl_cli_json_name(writer, "path", "path64", result->path);
+    sl_json_put_string(writer, "digits", result->digits);
+    sl_json_put_string(writer, "sha256", result->sha256);
+    sl_json_put_bool(writer, "known", result->known);
+    sl_json_put_bool(writer, "page", result->page);
+    sl_json_put_string(writer, "page_digits", result->page_digits);
+    sl_json_put_string(writer, "page_sha256", result->page_sha256);
     if (job->mine)
         return;
-    sl_json_bool(pen, "made", got->made);
-    sl_json_u64(pen, "need", got->need);
-    sl_json_u64(pen, "trustees", got->trustees);
-    sl_json_u64(pen, "keys", got->keys);
-    sl_json_u64(pen, "before_signers", got->before_signers);
-    sl_json_u64(pen, "before_need", got->before_need);
+    sl_json_put_bool(writer, "made", result->made);
+    sl_json_put_u64(writer, "need", result->need);
+    sl_json_put_u64(writer, "trustees", result->trustees);
+    sl_json_put_u64(writer, "keys", result->keys);
+    sl_json_put_u64(writer, "before_signers", result->before_signers);
+    sl_json_put_u64(writer, "before_need", result->before_need);
 }
 
-sl_rc sl_cli_signers(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_signers(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_voice_got got = { 0 };
+    struct sl_voice_got result = { 0 };
     struct sl_voice_get job = { .who = c };
-    bool compared = false;
-    const struct sl_cli_option own[] = {
-        { "mine", .yes = &job.mine },
-        { "out", .word = &job.out },
-        { "dry-run", .yes = &job.dry_run },
+    bool already_compared = false;
+    const struct sl_cli_option options[] = {
+        { "mine", .flag = &job.mine },
+        { "out", .text = &job.out },
+        { "dry-run", .flag = &job.dry_run },
         { "without", .list = &job.without, .count = &job.without_count },
-        { "in", .word = &job.in },
-        { "yes", .yes = &compared },
+        { "in", .text = &job.in },
+        { "yes", .flag = &already_compared },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     job.at = c->at;
-    job.confirm = compared ? NULL : confirm;
-    sl_rc rc = sl_voice_fetch(c->sl, &job, &got, err);
+    job.confirm = already_compared ? NULL : confirm_fingerprint;
+    sl_rc rc = sl_voice_fetch(c->sl, &job, &result, err);
+    /* VOICE.txt is written then */
     if (rc == SL_OK || rc == SL_E_RETRY)
-        show(c, &job, &got, rc == SL_OK || got.before_need > 0); /* VOICE.txt is written then */
+        show_signers_result(c, &job, &result, rc == SL_OK || result.before_need > 0);
     return rc;
 }

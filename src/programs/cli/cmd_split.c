@@ -9,7 +9,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_split_page(void)
+const char *sl_cmd_split_help(void)
 {
     return _("restore a large clip in pieces\n"
              "\n"
@@ -27,41 +27,41 @@ const char *sl_cli_split_page(void)
              "                     are the clip (may be repeated)\n");
 }
 
-sl_rc sl_cli_split(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_split(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_split job = { 0 };
-    struct sl_split_done done = { 0 };
+    struct sl_split_done result = { 0 };
     unsigned size = 0, piece = 0;
-    const struct sl_cli_option own[] = {
-        { "size", .number = &size, .most = UINT_MAX },
-        { "piece", .number = &piece, .most = UINT_MAX },
-        { "out", .word = &job.out },
+    const struct sl_cli_option options[] = {
+        { "size", .number = &size, .max = UINT_MAX },
+        { "piece", .number = &piece, .max = UINT_MAX },
+        { "out", .text = &job.out },
         { "verify", .list = &job.files, .count = &job.file_count },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_words(c, 1, 1, "WHAT", &job.what, err));
-    const bool verifies = job.file_count > 0;
-    if (verifies && (size > 0 || piece > 0 || job.out != NULL))
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_get_args(c, 1, 1, "WHAT", &job.what, err));
+    const bool is_verify = job.file_count > 0;
+    if (is_verify && (size > 0 || piece > 0 || job.out != NULL))
         return sl_fail(err, SL_E_USAGE,
                        _("--verify cannot be combined with --size, --piece or --out"));
-    SL_TRY(sl_cli_take_stdout(&c->out, job.out, err));
+    SL_TRY(sl_cli_reserve_stdout(&c->out, job.out, err));
     job.at = c->at;
     job.piece_bytes = size;
     job.piece = piece;
-    sl_rc rc = (verifies ? sl_split_verify : sl_split_piece)(c->sl, &job, &done, err);
-    sl_cli_bar_off(&c->out);
+    sl_rc rc = (is_verify ? sl_split_verify : sl_split_piece)(c->sl, &job, &result, err);
+    sl_cli_erase_progress(&c->out);
     SL_TRY(rc);
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "split");
-    sl_json_u64(pen, "clip_bytes", done.clip_bytes);
-    sl_json_u64(pen, "bytes", done.bytes);
-    if (verifies) {
-        sl_cli_print(&c->out, _("every byte matches '%s'\n"), sl_cli_show(job.what).text);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "split");
+    sl_json_put_u64(writer, "clip_bytes", result.clip_bytes);
+    sl_json_put_u64(writer, "bytes", result.bytes);
+    if (is_verify) {
+        sl_cli_print(&c->out, _("every byte matches '%s'\n"), sl_cli_escape(job.what).text);
         return SL_OK;
     }
-    sl_json_u64(pen, "pieces", done.pieces);
+    sl_json_put_u64(writer, "pieces", result.pieces);
     sl_cli_print(&c->out, _("restored: piece %u of %llu to '%s'\n"), piece,
-                 (unsigned long long)done.pieces, sl_cli_show(job.out).text);
+                 (unsigned long long)result.pieces, sl_cli_escape(job.out).text);
     return SL_OK;
 }

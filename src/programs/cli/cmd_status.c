@@ -12,7 +12,7 @@
 #include "cli/health_line.h"
 #include "sandbox/confine.h"
 
-const char *sl_cli_status_page(void)
+const char *sl_cmd_status_help(void)
 {
     return _("show what is safe, and which losses it would survive\n"
              "\n"
@@ -43,23 +43,24 @@ const char *sl_cli_status_page(void)
              "      --kit FILE   show the status of this kit (see safelight-kit)\n");
 }
 
-static void print_line(struct sl_cli_out *o, const struct sl_keeper_line *l)
+static void print_keeper_details(struct sl_cli_out *o, const struct sl_keeper_line *l)
 {
     if (l->listed)
-        sl_cli_print(o, _("    holds %s\n"), sl_shards_of(l->shards, l->slips).text);
+        sl_cli_print(o, _("    holds %s\n"), sl_amount_format_shards(l->shards, l->slips).text);
     if (l->listed && l->counted != 0)
         sl_cli_print(o, _("    date on which this keeper last listed its shards: %s\n"),
-                     sl_cli_date(l->counted).text);
+                     sl_cli_format_date(l->counted).text);
     if (l->proved != 0)
-        sl_cli_print(o, _("    last passed verification: %s\n"), sl_cli_date(l->proved).text);
+        sl_cli_print(o, _("    last passed verification: %s\n"),
+                     sl_cli_format_date(l->proved).text);
     if (l->answered > 0)
-        sl_cli_sentence(o,
-                        N_("    received but not verified: %llu object; also kept here until "
-                           "enough other copies are verified\n",
-                           "    received but not verified: %llu objects; also kept here until "
-                           "enough other copies are verified\n",
-                           l->answered),
-                        (unsigned long long)l->answered);
+        sl_cli_print_wrapped(o,
+                             N_("    received but not verified: %llu object; also kept here until "
+                                "enough other copies are verified\n",
+                                "    received but not verified: %llu objects; also kept here until "
+                                "enough other copies are verified\n",
+                                l->answered),
+                             (unsigned long long)l->answered);
     if (l->waiting > 0)
         sl_cli_print(o,
                      N_("    waiting to be sent to it: %llu object\n",
@@ -88,24 +89,24 @@ static void print_keepers(struct sl_cli_out *o, const struct sl_status *s, uint3
     sl_cli_print(o, "%s", _("keepers:\n"));
     for (unsigned i = 0; i < s->keeper_count; i++) {
         const struct sl_keeper_report *k = &s->keepers[i];
-        sl_cli_print(o, "  %-16s %s\n", sl_cli_show(k->alias).text,
+        sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(k->alias).text,
                      k->lost                          ? _("permanently lost")
                      : k->away                        ? _("unreachable")
                      : k->lied_shards + k->lied_slips ? _("lied (returned altered data)")
-                     : sl_cli_keeper_troubled(k)      ? _("some data is missing")
+                     : sl_cli_keeper_has_problem(k)   ? _("some data is missing")
                                                       : _("reachable"));
-        print_line(o, &s->lines[i]);
+        print_keeper_details(o, &s->lines[i]);
         if ((blocked >> i & 1) != 0 && !k->lost)
-            sl_cli_sentence(o, "%s",
-                            _("    the last attempt to repair it from this key folder failed\n"));
+            sl_cli_print_wrapped(
+                o, "%s", _("    the last attempt to repair it from this key folder failed\n"));
         else if ((distrusted >> i & 1) != 0 && !k->lost)
-            sl_cli_sentence(
+            sl_cli_print_wrapped(
                 o, "%s",
                 _("    some of its data was found damaged or disputed: run safelight repair\n"));
     }
 }
 
-static void print_people(struct sl_cli_out *o, const struct sl_status *s)
+static void print_trustees(struct sl_cli_out *o, const struct sl_status *s)
 {
     if (s->quorum > 0) {
         sl_cli_print(
@@ -115,7 +116,7 @@ static void print_people(struct sl_cli_out *o, const struct sl_status *s)
     }
     for (unsigned i = 0; i < s->trustee_count; i++) {
         const struct sl_status_trustee *t = &s->trustees[i];
-        sl_cli_print(o, "  %-16s %s\n", sl_cli_show(t->alias).text,
+        sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(t->alias).text,
                      t->lied       ? _("gave an invalid answer, which does not prove their share")
                      : t->accepted ? _("has accepted")
                                    : _("has not accepted yet"));
@@ -125,16 +126,16 @@ static void print_people(struct sl_cli_out *o, const struct sl_status *s)
                      _("  '%s' HANDED OVER TO TWO SETS OF NEW TRUSTEES; both sets may be able to "
                        "unlock lockers\n"
                        "  call all of them, and propose new trustees: safelight motion trustees\n"),
-                     sl_cli_show(s->torn[i]).text);
+                     sl_cli_escape(s->torn[i]).text);
     if (s->requests > 0)
         sl_cli_print(o, _("pending requests: %u\n"), s->requests);
 }
 
 /* What is wrong in the journal, one line each. */
-static void print_doubts(struct sl_cli_out *o, const struct sl_status *s)
+static void print_journal_problems(struct sl_cli_out *o, const struct sl_status *s)
 {
     if (s->missing_entries > 0)
-        sl_cli_sentence(
+        sl_cli_print_wrapped(
             o,
             N_("  %llu journal entry is missing: a member saw it, but no keeper returns it\n",
                "  %llu journal entries are missing: a member saw them, but no keeper returns "
@@ -156,13 +157,14 @@ static void print_doubts(struct sl_cli_out *o, const struct sl_status *s)
                         s->convicted),
                      (unsigned long long)s->convicted);
     if (s->over_sessions > 0)
-        sl_cli_sentence(o,
-                        N_("  one key has written too much to the journal, as a thief might: the "
-                           "entries of %llu command are ignored; most are by %s\n",
-                           "  one key has written too much to the journal, as a thief might: the "
-                           "entries of %llu commands are ignored; most are by %s\n",
-                           s->over_sessions),
-                        (unsigned long long)s->over_sessions, s->over_by);
+        sl_cli_print_wrapped(
+            o,
+            N_("  one key has written too much to the journal, as a thief might: the "
+               "entries of %llu command are ignored; most are by %s\n",
+               "  one key has written too much to the journal, as a thief might: the "
+               "entries of %llu commands are ignored; most are by %s\n",
+               s->over_sessions),
+            (unsigned long long)s->over_sessions, s->over_by);
     if (s->unknown_entries > 0)
         sl_cli_print(o,
                      N_("  %llu journal entry of a kind that this version does not know\n",
@@ -177,79 +179,83 @@ static void print_doubts(struct sl_cli_out *o, const struct sl_status *s)
 }
 
 /* How many of the keepers that list all of a roll may still be lost. */
-static struct sl_cli_shown margin_of(const struct sl_status_roll *r, unsigned need)
+static struct sl_cli_safe_text describe_spare_keepers(const struct sl_status_roll *r, unsigned need)
 {
-    struct sl_cli_shown s;
+    struct sl_cli_safe_text shown;
 
     if ((unsigned)__builtin_popcount(r->full) < need) /* each may lack something else */
-        (void)snprintf(s.text, sizeof s.text, "%s",
+        (void)snprintf(shown.text, sizeof shown.text, "%s",
                        _("too few keepers have this roll; to see what is left: safelight check"));
     else if (r->may_be_lost == 0)
-        (void)snprintf(s.text, sizeof s.text, "%s",
+        (void)snprintf(shown.text, sizeof shown.text, "%s",
                        _("no keeper is spare: if one is lost, this roll could be lost too"));
     else
-        (void)snprintf(s.text, sizeof s.text,
+        (void)snprintf(shown.text, sizeof shown.text,
                        _("any %u of these keepers may be lost without losing the roll"),
                        r->may_be_lost);
-    return s;
+    return shown;
 }
 
-struct shown { /* a status, for as long as it is */
-    const struct sl_status *s;
+struct status_view { /* a status, for as long as it is */
+    const struct sl_status *status;
     const struct sl_status_rolls *rolls;
 };
 
-struct roll {
-    struct sl_status_roll is;
+struct roll_details {
+    struct sl_status_roll summary;
     struct sl_unplugged unplugged;
     struct sl_roll_health health;
     bool misread;
-    bool small_copies; /* the roll of these can be restored from what keepers list */
+    bool has_proxies; /* the roll of these can be restored from what keepers list */
 };
 
 /* Rolls stand by their names, so its small copies are among the next that begin alike. */
-static sl_rc roll_at(struct shown all, size_t number, struct roll *ret, struct sl_err *err)
+static sl_rc load_roll_details(struct status_view view, size_t index, struct roll_details *ret,
+                               struct sl_err *err)
 {
-    const struct sl_status_roll *r = &ret->is;
-    char name[sizeof r->roll + sizeof SL_PROXIES_END];
+    const struct sl_status_roll *r = &ret->summary;
+    char proxy_name[sizeof r->roll + sizeof SL_PROXIES_SUFFIX];
     struct sl_status_roll next;
 
-    SL_TRY(sl_status_roll_at(all.rolls, number, &ret->is, err));
-    SL_TRY(sl_status_roll_unplugged(all.rolls, number, &ret->unplugged, err));
-    SL_TRY(sl_status_roll_health(all.rolls, number, &ret->health, err));
-    SL_TRY(sl_status_roll_misread(all.rolls, number, &ret->misread, err));
-    ret->small_copies = false;
-    (void)snprintf(name, sizeof name, "%s" SL_PROXIES_END, r->roll);
-    while (r->readable && ++number < all.s->roll_count) {
-        SL_TRY(sl_status_roll_at(all.rolls, number, &next, err));
+    SL_TRY(sl_status_roll_at(view.rolls, index, &ret->summary, err));
+    SL_TRY(sl_status_roll_unplugged(view.rolls, index, &ret->unplugged, err));
+    SL_TRY(sl_status_roll_health(view.rolls, index, &ret->health, err));
+    SL_TRY(sl_status_roll_misread(view.rolls, index, &ret->misread, err));
+    ret->has_proxies = false;
+    (void)snprintf(proxy_name, sizeof proxy_name, "%s" SL_PROXIES_SUFFIX, r->roll);
+    while (r->readable && ++index < view.status->roll_count) {
+        SL_TRY(sl_status_roll_at(view.rolls, index, &next, err));
         if (strcmp(next.locker, r->locker) != 0 ||
             strncmp(next.roll, r->roll, strlen(r->roll)) != 0)
             break;
-        ret->small_copies |= strcmp(next.roll, name) == 0 && next.keepers_full >= all.s->need;
+        ret->has_proxies |=
+            strcmp(next.roll, proxy_name) == 0 && next.keepers_full >= view.status->need;
     }
     return SL_OK;
 }
 
 /* What set, director and whoever is abroad can all speak of; then what only keepers tell. */
-static void print_roll(struct sl_cli_out *o, const struct sl_status *s, const struct roll *roll)
+static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
+                       const struct roll_details *roll)
 {
-    const struct sl_status_roll *r = &roll->is;
+    const struct sl_status_roll *r = &roll->summary;
     const unsigned labelled = roll->unplugged.card ? roll->unplugged.labelled_disks : r->said_disks;
-    char name[2 * sizeof(struct sl_cli_shown)];
+    char name[2 * sizeof(struct sl_cli_safe_text)];
 
-    sl_cli_sentence(
+    sl_cli_print_wrapped(
         o, r->at_most > 0 ? _("  %s: %s, up to %s, by %s: %s\n") : _("  %s: %s, %s, by %s: %s\n"),
-        r->number, sl_cli_date(r->claimed).text,
-        sl_amount_of(r->at_most > 0 ? r->at_most : r->bytes).text,
-        sl_cli_show(r->author[0] != '\0' ? r->author : _("unknown key")).text,
+        r->number, sl_cli_format_date(r->claimed).text,
+        sl_amount_format(r->at_most > 0 ? r->at_most : r->bytes).text,
+        sl_cli_escape(r->author[0] != '\0' ? r->author : _("unknown key")).text,
         roll->misread      ? _("misread")
         : r->kept          ? _("kept")
         : r->safe_by_lists ? _("safe")
                            : _("not safe yet"));
     if (roll->unplugged.card)
-        sl_cli_sentence(o, "%s",
-                        _("    only if its card and disks were really unplugged, and the card is "
-                          "one drive; Safelight has not checked that\n"));
+        sl_cli_print_wrapped(
+            o, "%s",
+            _("    only if its card and disks were really unplugged, and the card is "
+              "one drive; Safelight has not checked that\n"));
     if (labelled > 0)
         sl_cli_print(o,
                      N_("    only if %u disk is what you said in the keeper's settings\n"
@@ -258,30 +264,31 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s, const st
                         "    (device=, primarycache=); Safelight has not checked that\n",
                         labelled),
                      labelled);
-    (void)snprintf(name, sizeof name, "%s/%s", sl_cli_show(r->locker).text,
-                   sl_cli_show(r->roll).text);
-    sl_cli_sentence(o, _("    %s: %s; %u of %u keepers list all of this roll; %s\n"),
-                    r->readable ? name : _("this key folder cannot read it"),
-                    r->whole ? _("complete") : _("incomplete"), r->keepers_full, sl_cli_counted(s),
-                    margin_of(r, s->need).text);
+    (void)snprintf(name, sizeof name, "%s/%s", sl_cli_escape(r->locker).text,
+                   sl_cli_escape(r->roll).text);
+    sl_cli_print_wrapped(o, _("    %s: %s; %u of %u keepers list all of this roll; %s\n"),
+                         r->readable ? name : _("this key folder cannot read it"),
+                         r->whole ? _("complete") : _("incomplete"), r->keepers_full,
+                         sl_cli_count_keepers_not_lost(s), describe_spare_keepers(r, s->need).text);
     for (unsigned i = 0; i < s->keeper_count; i++)
         if ((roll->health.distrusted >> i & 1) != 0 && !s->keepers[i].lost)
-            sl_cli_sentence(o,
-                            _("    not counted: the copy at keeper '%s' is damaged or disputed\n"),
-                            sl_cli_show(s->keepers[i].alias).text);
+            sl_cli_print_wrapped(
+                o, _("    not counted: the copy at keeper '%s' is damaged or disputed\n"),
+                sl_cli_escape(s->keepers[i].alias).text);
     if (roll->health.given_up)
-        sl_cli_sentence(o, "%s",
-                        _("    given up as beyond repair: the film's health rating does not count "
-                          "this roll\n"));
-    if (r->keepers_full < s->need && roll->small_copies && roll->health.level < SL_HEALTH_DAMAGED)
+        sl_cli_print_wrapped(
+            o, "%s",
+            _("    given up as beyond repair: the film's health rating does not count "
+              "this roll\n"));
+    if (r->keepers_full < s->need && roll->has_proxies && roll->health.level < SL_HEALTH_DAMAGED)
         sl_cli_print(o, "%s",
                      _("    all its proxy clips (low-resolution copies) have arrived; the "
                        "originals have not yet\n"));
 }
 
-static sl_rc print_rolls(struct sl_cli_out *o, struct shown all, struct sl_err *err)
+static sl_rc print_rolls(struct sl_cli_out *o, struct status_view view, struct sl_err *err)
 {
-    const struct sl_status *s = all.s;
+    const struct sl_status *s = view.status;
 
     if (s->shut_parts > 0)
         sl_cli_print(o,
@@ -294,24 +301,24 @@ static sl_rc print_rolls(struct sl_cli_out *o, struct shown all, struct sl_err *
         : s->shut_parts + s->revoked_count == 0 ? _("no rolls\n")
                                                 : "");
     for (size_t i = 0; i < s->roll_count; i++) {
-        struct roll r;
-        SL_TRY(roll_at(all, i, &r, err));
+        struct roll_details r;
+        SL_TRY(load_roll_details(view, i, &r, err));
         print_roll(o, s, &r);
     }
     return SL_OK;
 }
 
 /* Each with the one command that believes it and no other. */
-static sl_rc print_revoked(struct sl_cli *c, struct shown all, struct sl_err *err)
+static sl_rc print_revoked_rolls(struct sl_cli *c, struct status_view view, struct sl_err *err)
 {
-    const struct sl_status *s = all.s;
+    const struct sl_status *s = view.status;
     char command[SL_CLI_COMMAND_BYTES] = "safelight kit believe ";
     struct sl_cli_out *o = &c->out;
 
     if (s->maker) /* others tell it to the maker, whose home is elsewhere */
-        sl_cli_command(c, "kit believe ", "", command);
+        sl_cli_format_command(c, "kit believe ", "", command);
     if (s->revoked_count > 0)
-        sl_cli_sentence(
+        sl_cli_print_wrapped(
             o, "%s",
             _("rolls written with a revoked key, by its owner or by someone who seized it\n"
               "  the owner may have been told that the card is safe to format: ask them\n"
@@ -320,16 +327,17 @@ static sl_rc print_revoked(struct sl_cli *c, struct shown all, struct sl_err *er
     for (size_t i = 0; i < s->revoked_count; i++) {
         struct sl_revoked_roll r;
         bool misread = false;
-        SL_TRY(sl_status_roll_misread(all.rolls, s->roll_count + i, &misread, err));
-        SL_TRY(sl_status_revoked_at(all.rolls, i, &r, err));
-        struct sl_cli_shown locker = sl_cli_show(r.is.locker), roll = sl_cli_show(r.is.roll);
+        SL_TRY(sl_status_roll_misread(view.rolls, s->roll_count + i, &misread, err));
+        SL_TRY(sl_status_revoked_at(view.rolls, i, &r, err));
+        struct sl_cli_safe_text locker = sl_cli_escape(r.is.locker),
+                                roll = sl_cli_escape(r.is.roll);
         sl_cli_print(o, _("  %s%s%s: %s, by '%s', %s\n"), locker.text, r.is.readable ? "/" : "",
                      roll.text,
                      misread      ? _("misread")
                      : r.is.whole ? _("complete")
                                   : _("incomplete"),
-                     sl_cli_show(r.is.author[0] != '\0' ? r.is.author : _("unknown key")).text,
-                     sl_cli_date(r.claimed).text);
+                     sl_cli_escape(r.is.author[0] != '\0' ? r.is.author : _("unknown key")).text,
+                     sl_cli_format_date(r.claimed).text);
         if (r.rejected)
             sl_cli_print(o, "%s", _("    rejected by the administrator\n"));
         if (r.entry[0] != '\0')
@@ -342,45 +350,46 @@ static sl_rc print_revoked(struct sl_cli *c, struct shown all, struct sl_err *er
     return SL_OK;
 }
 
-static uint32_t distrusted_in(struct shown all)
+static uint32_t distrusted_keeper_mask(struct status_view view)
 {
-    return all.s->can_read ? sl_status_health(all.rolls)->distrusted : 0;
+    return view.status->can_read ? sl_status_health(view.rolls)->distrusted : 0;
 }
 
-static uint32_t blocked_in(struct shown all)
+static uint32_t unrepairable_keeper_mask(struct status_view view)
 {
-    return all.s->can_read ? sl_status_health_detail(all.rolls)->blocked : 0;
+    return view.status->can_read ? sl_status_health_detail(view.rolls)->blocked : 0;
 }
 
-static sl_rc print(struct sl_cli *c, struct shown all, struct sl_err *err)
+static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_err *err)
 {
-    const struct sl_status *s = all.s;
+    const struct sl_status *s = view.status;
     struct sl_cli_out *o = &c->out;
 
     sl_cli_print(o,
                  N_("production '%s': any %u of %u keepers is enough to restore it; lockers: %u\n",
                     "production '%s': any %u of %u keepers are enough to restore it; lockers: %u\n",
                     s->need),
-                 sl_cli_show(s->production).text, s->need, sl_cli_counted(s), s->locker_count);
-    print_keepers(o, s, distrusted_in(all), blocked_in(all));
-    sl_cli_print_raids(c, s, distrusted_in(all), blocked_in(all));
-    print_people(o, s);
-    sl_cli_only_key(c, s->only_key);
+                 sl_cli_escape(s->production).text, s->need, sl_cli_count_keepers_not_lost(s),
+                 s->locker_count);
+    print_keepers(o, s, distrusted_keeper_mask(view), unrepairable_keeper_mask(view));
+    sl_cli_print_raids(c, s, distrusted_keeper_mask(view), unrepairable_keeper_mask(view));
+    print_trustees(o, s);
+    sl_cli_warn_if_only_key(c, s->only_key);
     if (lacks_landlock(s))
-        sl_cli_sentence(
+        sl_cli_print_wrapped(
             o, "%s",
             _("this system lacks Landlock, so server names are looked up outside the sandbox\n"
               "  backups still work; for this protection, use a Linux kernel with Landlock\n"));
     if (s->can_read) {
-        SL_TRY(print_rolls(o, all, err));
-        SL_TRY(print_revoked(c, all, err));
+        SL_TRY(print_rolls(o, view, err));
+        SL_TRY(print_revoked_rolls(c, view, err));
         sl_cli_print(o, _("journal: entries %llu, written in %llu runs of Safelight\n"),
                      (unsigned long long)s->entries, (unsigned long long)s->sessions);
     } else {
         sl_cli_print(o, "%s", _("this key folder is write-only, so it cannot read the journal\n"));
     }
-    print_doubts(o, s);
-    sl_cli_sentence(
+    print_journal_problems(o, s);
+    sl_cli_print_wrapped(
         o,
         N_("waiting to be sent: %llu object; rolls started here and not yet safe: %u\n",
            "waiting to be sent: %llu objects; rolls started here and not yet safe: %u\n",
@@ -389,176 +398,181 @@ static sl_rc print(struct sl_cli *c, struct shown all, struct sl_err *err)
     return SL_OK;
 }
 
-static void write_roll(struct sl_json_pen *p, const struct sl_status_roll *r)
+static void write_roll_json(struct sl_json_writer *writer, const struct sl_status_roll *r)
 {
-    sl_cli_pen_name(p, "locker", "locker64", r->locker);
-    sl_cli_pen_name(p, "roll", "roll64", r->roll);
-    sl_json_word(p, "number", r->number);
-    sl_cli_pen_name(p, "author", "author64", r->author);
-    sl_json_bool(p, "whole", r->whole);
-    sl_json_bool(p, "readable", r->readable);
-    sl_json_u64(p, "parts", r->parts);
-    sl_json_u64(p, "packs", r->packs);
+    sl_cli_json_name(writer, "locker", "locker64", r->locker);
+    sl_cli_json_name(writer, "roll", "roll64", r->roll);
+    sl_json_put_string(writer, "number", r->number);
+    sl_cli_json_name(writer, "author", "author64", r->author);
+    sl_json_put_bool(writer, "whole", r->whole);
+    sl_json_put_bool(writer, "readable", r->readable);
+    sl_json_put_u64(writer, "parts", r->parts);
+    sl_json_put_u64(writer, "packs", r->packs);
 }
 
-static sl_rc write_rolls(struct sl_json_pen *p, struct shown all, struct sl_err *err)
+static sl_rc write_rolls_json(struct sl_json_writer *writer, struct status_view view,
+                              struct sl_err *err)
 {
-    struct roll r;
+    struct roll_details r;
     sl_rc rc = SL_OK;
 
-    sl_json_array(p, "rolls");
-    for (size_t i = 0; i < all.s->roll_count && (rc = roll_at(all, i, &r, err)) == SL_OK; i++) {
-        sl_json_object(p, NULL);
-        write_roll(p, &r.is);
-        sl_json_u64(p, "keepers_full", r.is.keepers_full);
-        sl_json_u64(p, "may_be_lost", r.is.may_be_lost);
-        sl_json_i64(p, "claimed", r.is.claimed);
-        sl_json_u64(p, "bytes", r.is.bytes);
-        sl_json_u64(p, "at_most", r.is.at_most);
-        sl_json_bool(p, "safe_by_lists", r.is.safe_by_lists);
-        sl_json_bool(p, "kept", r.is.kept);
-        sl_json_u64(p, "said_disks", r.is.said_disks);
-        sl_cli_pen_unplugged(p, &r.unplugged);
+    sl_json_begin_array(writer, "rolls");
+    for (size_t i = 0;
+         i < view.status->roll_count && (rc = load_roll_details(view, i, &r, err)) == SL_OK; i++) {
+        sl_json_begin_object(writer, NULL);
+        write_roll_json(writer, &r.summary);
+        sl_json_put_u64(writer, "keepers_full", r.summary.keepers_full);
+        sl_json_put_u64(writer, "may_be_lost", r.summary.may_be_lost);
+        sl_json_put_i64(writer, "claimed", r.summary.claimed);
+        sl_json_put_u64(writer, "bytes", r.summary.bytes);
+        sl_json_put_u64(writer, "at_most", r.summary.at_most);
+        sl_json_put_bool(writer, "safe_by_lists", r.summary.safe_by_lists);
+        sl_json_put_bool(writer, "kept", r.summary.kept);
+        sl_json_put_u64(writer, "said_disks", r.summary.said_disks);
+        sl_cli_unplugged_json(writer, &r.unplugged);
         if (r.misread)
-            sl_json_bool(p, "misread", true);
-        sl_json_bool(p, "small_copies", r.small_copies);
-        sl_cli_roll_health_json(p, &r.health, all.s->keeper_count);
-        sl_json_end(p);
+            sl_json_put_bool(writer, "misread", true);
+        sl_json_put_bool(writer, "small_copies", r.has_proxies);
+        sl_cli_health_roll_json(writer, &r.health, view.status->keeper_count);
+        sl_json_end(writer);
     }
-    sl_json_end(p);
+    sl_json_end(writer);
     return rc;
 }
 
-static sl_rc write_revoked(struct sl_json_pen *p, struct shown all, struct sl_err *err)
+static sl_rc write_revoked_rolls_json(struct sl_json_writer *writer, struct status_view view,
+                                      struct sl_err *err)
 {
     struct sl_revoked_roll r;
     sl_rc rc = SL_OK;
 
-    sl_json_array(p, "revoked_rolls");
-    for (size_t i = 0;
-         i < all.s->revoked_count && (rc = sl_status_revoked_at(all.rolls, i, &r, err)) == SL_OK;
+    sl_json_begin_array(writer, "revoked_rolls");
+    for (size_t i = 0; i < view.status->revoked_count &&
+                       (rc = sl_status_revoked_at(view.rolls, i, &r, err)) == SL_OK;
          i++) {
         bool misread = false;
-        rc = sl_status_roll_misread(all.rolls, all.s->roll_count + i, &misread, err);
+        rc = sl_status_roll_misread(view.rolls, view.status->roll_count + i, &misread, err);
         if (rc != SL_OK)
             break;
-        sl_json_object(p, NULL);
-        write_roll(p, &r.is);
+        sl_json_begin_object(writer, NULL);
+        write_roll_json(writer, &r.is);
         if (misread)
-            sl_json_bool(p, "misread", true);
-        sl_json_i64(p, "claimed", r.claimed);
-        sl_json_word(p, "entry", r.entry);
-        sl_json_bool(p, "rejected", r.rejected);
-        sl_json_end(p);
+            sl_json_put_bool(writer, "misread", true);
+        sl_json_put_i64(writer, "claimed", r.claimed);
+        sl_json_put_string(writer, "entry", r.entry);
+        sl_json_put_bool(writer, "rejected", r.rejected);
+        sl_json_end(writer);
     }
-    sl_json_end(p);
+    sl_json_end(writer);
     return rc;
 }
 
-static void write_people(struct sl_json_pen *p, const struct sl_status *s)
+static void write_trustees_json(struct sl_json_writer *writer, const struct sl_status *s)
 {
-    sl_json_u64(p, "quorum", s->quorum);
-    sl_json_u64(p, "accepted", s->accepted);
-    sl_json_bool(p, "test_opened", s->test_opened);
-    sl_json_bool(p, "heirs", s->heirs);
-    sl_json_array(p, "torn");
+    sl_json_put_u64(writer, "quorum", s->quorum);
+    sl_json_put_u64(writer, "accepted", s->accepted);
+    sl_json_put_bool(writer, "test_opened", s->test_opened);
+    sl_json_put_bool(writer, "heirs", s->heirs);
+    sl_json_begin_array(writer, "torn");
     for (unsigned i = 0; i < s->torn_count; i++) {
-        sl_json_object(p, NULL);
-        sl_cli_pen_name(p, "alias", "alias64", s->torn[i]);
-        sl_json_end(p);
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_name(writer, "alias", "alias64", s->torn[i]);
+        sl_json_end(writer);
     }
-    sl_json_end(p);
-    sl_json_u64(p, "requests", s->requests);
-    sl_json_array(p, "trustees");
+    sl_json_end(writer);
+    sl_json_put_u64(writer, "requests", s->requests);
+    sl_json_begin_array(writer, "trustees");
     for (unsigned i = 0; i < s->trustee_count; i++) {
         const struct sl_status_trustee *t = &s->trustees[i];
-        sl_json_object(p, NULL);
-        sl_cli_pen_name(p, "alias", "alias64", t->alias);
-        sl_json_bool(p, "accepted", t->accepted);
-        sl_json_bool(p, "lied", t->lied);
-        sl_json_end(p);
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_name(writer, "alias", "alias64", t->alias);
+        sl_json_put_bool(writer, "accepted", t->accepted);
+        sl_json_put_bool(writer, "lied", t->lied);
+        sl_json_end(writer);
     }
-    sl_json_end(p);
+    sl_json_end(writer);
 }
 
-static void write_json(const struct sl_cli *c, struct sl_json_pen *p, struct shown all)
+static void write_status_json(const struct sl_cli *c, struct sl_json_writer *writer,
+                              struct status_view view)
 {
-    const struct sl_status *s = all.s;
+    const struct sl_status *s = view.status;
 
-    sl_cli_pen_name(p, "production", "production64", s->production);
-    sl_json_bool(p, "can_read", s->can_read);
-    sl_json_word(p, "only_key", sl_cli_only_key_word(s->only_key));
+    sl_cli_json_name(writer, "production", "production64", s->production);
+    sl_json_put_bool(writer, "can_read", s->can_read);
+    sl_json_put_string(writer, "only_key", sl_cli_only_key_json_value(s->only_key));
     if (lacks_landlock(s))
-        sl_json_bool(p, "no_landlock", true);
-    sl_json_u64(p, "need", s->need);
-    sl_json_u64(p, "lockers", s->locker_count);
-    sl_json_u64(p, "waiting_objects", s->waiting_objects);
-    sl_json_u64(p, "unfinished", s->unfinished);
-    sl_json_u64(p, "entries", s->entries);
-    sl_json_u64(p, "unknown_entries", s->unknown_entries);
-    sl_json_u64(p, "foreign_slips", s->foreign_slips);
-    sl_json_u64(p, "sessions", s->sessions);
-    sl_json_u64(p, "shut_parts", s->shut_parts);
-    sl_json_u64(p, "unbelieved", s->unbelieved);
-    sl_json_u64(p, "missing_entries", s->missing_entries);
-    sl_json_u64(p, "convicted", s->convicted);
-    sl_json_u64(p, "over_sessions", s->over_sessions);
-    sl_json_u64(p, "over_entries", s->over_entries);
-    sl_json_u64(p, "over_heads", s->over_heads);
-    sl_json_u64(p, "namesakes", s->namesakes);
-    write_people(p, s);
-    sl_cli_raids_json(c, p, s, distrusted_in(all), blocked_in(all));
+        sl_json_put_bool(writer, "no_landlock", true);
+    sl_json_put_u64(writer, "need", s->need);
+    sl_json_put_u64(writer, "lockers", s->locker_count);
+    sl_json_put_u64(writer, "waiting_objects", s->waiting_objects);
+    sl_json_put_u64(writer, "unfinished", s->unfinished);
+    sl_json_put_u64(writer, "entries", s->entries);
+    sl_json_put_u64(writer, "unknown_entries", s->unknown_entries);
+    sl_json_put_u64(writer, "foreign_slips", s->foreign_slips);
+    sl_json_put_u64(writer, "sessions", s->sessions);
+    sl_json_put_u64(writer, "shut_parts", s->shut_parts);
+    sl_json_put_u64(writer, "unbelieved", s->unbelieved);
+    sl_json_put_u64(writer, "missing_entries", s->missing_entries);
+    sl_json_put_u64(writer, "convicted", s->convicted);
+    sl_json_put_u64(writer, "over_sessions", s->over_sessions);
+    sl_json_put_u64(writer, "over_entries", s->over_entries);
+    sl_json_put_u64(writer, "over_heads", s->over_heads);
+    sl_json_put_u64(writer, "namesakes", s->namesakes);
+    write_trustees_json(writer, s);
+    sl_cli_raids_json(c, writer, s, distrusted_keeper_mask(view), unrepairable_keeper_mask(view));
     if (s->can_read)
-        sl_cli_health_json(c, p, sl_status_health(all.rolls), sl_status_health_detail(all.rolls));
-    sl_json_array(p, "keepers");
+        sl_cli_health_json(c, writer, sl_status_health(view.rolls),
+                           sl_status_health_detail(view.rolls));
+    sl_json_begin_array(writer, "keepers");
     for (unsigned i = 0; i < s->keeper_count; i++) {
-        sl_json_object(p, NULL);
-        sl_cli_keeper_report_json(p, &s->keepers[i]);
-        sl_cli_keeper_line_json(p, &s->lines[i]);
-        sl_json_end(p);
+        sl_json_begin_object(writer, NULL);
+        sl_cli_keeper_report_json(writer, &s->keepers[i]);
+        sl_cli_keeper_line_json(writer, &s->lines[i]);
+        sl_json_end(writer);
     }
-    sl_json_end(p);
+    sl_json_end(writer);
 }
 
-static sl_rc show(void *who, const struct sl_status *s, const struct sl_status_rolls *rolls,
-                  struct sl_err *err)
+static sl_rc show_status(void *ctx, const struct sl_status *s, const struct sl_status_rolls *rolls,
+                         struct sl_err *err)
 {
-    const struct shown all = { s, rolls };
-    struct sl_cli *c = who;
+    const struct status_view view = { s, rolls };
+    struct sl_cli *c = ctx;
 
-    sl_cli_bar_off(&c->out);
+    sl_cli_erase_progress(&c->out);
     for (unsigned i = 0; i < s->keeper_count; i++)
-        sl_cli_keeper_warn(&c->out, &s->keepers[i]);
-    SL_TRY(print(c, all, err));
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "status");
-    write_json(c, pen, all);
-    SL_TRY(sl_cli_old_key_use(c, rolls, pen, err));
+        sl_cli_warn_about_keeper(&c->out, &s->keepers[i]);
+    SL_TRY(print_status(c, view, err));
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "status");
+    write_status_json(c, writer, view);
+    SL_TRY(sl_cli_report_old_key_use(c, rolls, writer, err));
     if (s->can_read)
-        sl_cli_print_status_health(c, sl_status_health(rolls), sl_status_health_detail(rolls));
-    SL_TRY(write_rolls(pen, all, err));
-    return write_revoked(pen, all, err);
+        sl_cli_health_print_for_status(c, sl_status_health(rolls), sl_status_health_detail(rolls));
+    SL_TRY(write_rolls_json(writer, view, err));
+    return write_revoked_rolls_json(writer, view, err);
 }
 
-sl_rc sl_cli_status(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_status(struct sl_cli *c, struct sl_err *err)
 {
 
     struct sl_check job = { .recall = true };
-    bool all = false;
-    const struct sl_cli_option own[] = {
-        { "all", .yes = &all },
-        { "kit", .word = &c->at.kit },
+    bool fetch_all = false;
+    const struct sl_cli_option options[] = {
+        { "all", .flag = &fetch_all },
+        { "kit", .text = &c->at.kit },
         { 0 },
     };
 
-    c->takes_kit = true;
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_words(c, 0, 1, "[ROLL]", &job.roll, err));
-    if (job.roll != NULL && all)
+    c->accepts_kit = true;
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_get_args(c, 0, 1, "[ROLL]", &job.roll, err));
+    if (job.roll != NULL && fetch_all)
         return sl_fail(err, SL_E_USAGE,
                        _("--all cannot be used with a single roll\n"
                          "  to verify one roll again: safelight check %s"),
-                       sl_typed(job.roll).text);
+                       sl_shell_quoted(job.roll).text);
     if (job.roll != NULL)
-        return sl_cli_judge_rolls(c, &job, "status", err);
-    return sl_status_show(c->sl, &c->at, all, show, c, err);
+        return sl_cli_report_roll_verdicts(c, &job, "status", err);
+    return sl_status_show(c->sl, &c->at, fetch_all, show_status, c, err);
 }

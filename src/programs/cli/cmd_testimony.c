@@ -92,243 +92,255 @@ static const char HELP[] = gettext_noop(
     "                      fund court,fund nobody; and with copies of its files:\n"
     "                      fund,files court,fund,files\n");
 
-const char *sl_cli_testimony_page(void)
+const char *sl_cmd_testimony_help(void)
 {
     return _(HELP);
 }
 
-enum { WHAT_ADD, WHAT_LIST, WHAT_SHOW, WHAT_SORT, WHAT_EXPORT, WHAT_DATE, WHAT_PAGE, WHAT_VERIFY };
-static const char *const WHAT[] = { "add",  "list", "show",   "sort", "export",
-                                    "date", "page", "verify", NULL };
+enum { SUB_ADD, SUB_LIST, SUB_SHOW, SUB_REVIEW, SUB_EXPORT, SUB_TIMESTAMP, SUB_PAGE, SUB_VERIFY };
+static const char *const SUBCOMMANDS[] = { "add",  "list", "show",   "sort", "export",
+                                           "date", "page", "verify", NULL };
 
 struct listing {
     struct sl_cli_rows rows;
-    bool whole;
+    bool in_full;
 };
 
-static sl_rc each(void *who, const struct sl_record_line *line, struct sl_err *err)
+static sl_rc show_listed_testimony(void *ctx, const struct sl_record_line *testimony,
+                                   struct sl_err *err)
 {
-    struct listing *l = who;
+    struct listing *listing = ctx;
 
-    l->rows.count++;
-    sl_cli_record_line(l->rows.out, line, l->whole);
-    sl_json_object(l->rows.pen, NULL);
-    sl_cli_record_json(l->rows.pen, line);
-    sl_json_end(l->rows.pen);
-    return sl_cli_drain(l->rows.out, err);
+    listing->rows.count++;
+    sl_cli_testimony_print(listing->rows.out, testimony, listing->in_full);
+    sl_json_begin_object(listing->rows.writer, NULL);
+    sl_cli_testimony_json(listing->rows.writer, testimony);
+    sl_json_end(listing->rows.writer);
+    return sl_cli_flush_if_full(listing->rows.out, err);
 }
 
-static sl_rc list(struct sl_cli *c, struct sl_json_pen *pen, struct sl_err *err)
+static sl_rc list_testimonies(struct sl_cli *c, struct sl_json_writer *writer, struct sl_err *err)
 {
-    struct listing l = { { .out = &c->out, .pen = pen }, false };
-    uint64_t shut = 0;
+    struct listing listing = { { .out = &c->out, .writer = writer }, false };
+    uint64_t locked_count = 0;
 
-    sl_json_array(pen, "told");
-    sl_rc rc = sl_record_list(c->sl, &c->at, each, &l, &shut, err);
-    sl_json_end(pen);
+    sl_json_begin_array(writer, "told");
+    sl_rc rc = sl_record_list(c->sl, &c->at, show_listed_testimony, &listing, &locked_count, err);
+    sl_json_end(writer);
     SL_TRY(rc);
-    sl_json_u64(pen, "shut", shut);
-    if (l.rows.count == 0)
+    sl_json_put_u64(writer, "shut", locked_count);
+    if (listing.rows.count == 0)
         sl_cli_print(&c->out, "%s", _("there are no testimonies that you can read\n"));
-    if (shut > 0)
-        sl_cli_sentence(
+    if (locked_count > 0)
+        sl_cli_print_wrapped(
             &c->out,
             N_("%ju more testimony is in a locker that is locked here: safelight locker list\n",
                "%ju more testimonies are in lockers that are locked here: safelight locker list\n",
-               shut),
-            (uintmax_t)shut);
+               locked_count),
+            (uintmax_t)locked_count);
     return SL_OK;
 }
 
-static sl_rc show(struct sl_cli *c, struct sl_json_pen *pen, const struct sl_cli_record *w,
-                  const char *id, struct sl_err *err)
+static sl_rc run_testimony_show(struct sl_cli *c, struct sl_json_writer *writer,
+                                const struct sl_cli_testimony_args *args, const char *id,
+                                struct sl_err *err)
 {
-    struct listing l = { { .out = &c->out, .pen = pen }, true };
+    struct listing listing = { { .out = &c->out, .writer = writer }, true };
 
-    sl_json_array(pen, "told");
-    sl_rc rc = sl_record_show(c->sl, &c->at, id, w->out, each, &l, err);
-    sl_json_end(pen);
+    sl_json_begin_array(writer, "told");
+    sl_rc rc = sl_record_show(c->sl, &c->at, id, args->out, show_listed_testimony, &listing, err);
+    sl_json_end(writer);
     SL_TRY(rc);
-    sl_cli_pen_name(pen, "out", "out64", w->out);
+    sl_cli_json_name(writer, "out", "out64", args->out);
     return SL_OK;
 }
 
-static sl_rc hand_out(struct sl_cli *c, struct sl_json_pen *pen, const struct sl_cli_record *w,
-                      struct sl_err *err)
+static sl_rc export_testimonies(struct sl_cli *c, struct sl_json_writer *writer,
+                                const struct sl_cli_testimony_args *args, struct sl_err *err)
 {
-    struct sl_record_export job = { .at = c->at, .card = w->to, .out = w->out };
-    struct sl_record_exported got = { 0 };
+    struct sl_record_export job = { .at = c->at, .card = args->to, .out = args->out };
+    struct sl_record_exported result = { 0 };
 
     job.ids = (const char *const *)c->argv + optind;
     job.id_count = (size_t)(c->argc - optind);
-    job.files = w->files;
-    job.incomplete = w->incomplete;
-    job.memory = sl_cli_record_memory();
-    job.court = w->reader != NULL && strcmp(w->reader, "court") == 0;
-    if (!job.court && (w->reader == NULL || strcmp(w->reader, "fund") != 0))
+    job.files = args->files;
+    job.incomplete = args->incomplete;
+    job.memory = sl_cli_testimony_memory_dir();
+    job.court = args->reader != NULL && strcmp(args->reader, "court") == 0;
+    if (!job.court && (args->reader == NULL || strcmp(args->reader, "fund") != 0))
         return sl_fail(err, SL_E_USAGE,
                        _("say who will read the exported testimonies: --for fund (a funder, a "
                          "festival or the press), or --for court"));
-    SL_TRY(sl_record_hand_out(c->sl, &job, &got, err));
+    SL_TRY(sl_record_hand_out(c->sl, &job, &result, err));
     sl_cli_print(&c->out, _("exported to '%s': testimonies %u, files %u\n"),
-                 sl_cli_show(w->out).text, got.texts, got.files);
-    if (got.left_out > 0)
-        sl_cli_sentence(
+                 sl_cli_escape(args->out).text, result.texts, result.files);
+    if (result.left_out > 0)
+        sl_cli_print_wrapped(
             &c->out,
             _("Testimonies: %u left out, because consent is missing or was withdrawn. Ask the "
               "witnesses. If a warning says that a testimony is held back, follow that warning. "
               "For the others, run: safelight testimony sort ID\n"),
-            got.left_out);
-    if (got.undated > 0)
-        sl_cli_sentence(
+            result.left_out);
+    if (result.undated > 0)
+        sl_cli_print_wrapped(
             &c->out,
             _("Testimonies: %u exported without a timestamp, so the recipient cannot distinguish "
               "them from forgeries. To fix this: safelight testimony date, then export again\n"),
-            got.undated);
-    if (!job.court && got.files > 0)
-        sl_cli_sentence(&c->out, "%s",
-                        _("Faces, voices and documents remain in the exported files: watch and "
-                          "listen before you pass them on.\n"));
-    sl_cli_pen_name(pen, "out", "out64", w->out);
-    sl_json_u64(pen, "undated", got.undated);
-    sl_json_u64(pen, "texts", got.texts);
-    sl_json_u64(pen, "files", got.files);
-    sl_json_u64(pen, "left_out", got.left_out);
-    sl_json_u64(pen, "silent", got.silent);
-    sl_json_u64(pen, "amended", got.amended);
-    sl_json_bool(pen, "incomplete", got.incomplete);
+            result.undated);
+    if (!job.court && result.files > 0)
+        sl_cli_print_wrapped(
+            &c->out, "%s",
+            _("Faces, voices and documents remain in the exported files: watch and "
+              "listen before you pass them on.\n"));
+    sl_cli_json_name(writer, "out", "out64", args->out);
+    sl_json_put_u64(writer, "undated", result.undated);
+    sl_json_put_u64(writer, "texts", result.texts);
+    sl_json_put_u64(writer, "files", result.files);
+    sl_json_put_u64(writer, "left_out", result.left_out);
+    sl_json_put_u64(writer, "silent", result.silent);
+    sl_json_put_u64(writer, "amended", result.amended);
+    sl_json_put_bool(writer, "incomplete", result.incomplete);
     return SL_OK;
 }
 
-static sl_rc date(struct sl_cli *c, struct sl_json_pen *pen, struct sl_err *err)
+static sl_rc timestamp_testimonies(struct sl_cli *c, struct sl_json_writer *writer,
+                                   struct sl_err *err)
 {
-    struct sl_record_dated got = { 0 };
-    sl_rc rc = sl_record_date(c->sl, &c->at, &got, err);
+    struct sl_record_dated result = { 0 };
+    sl_rc rc = sl_record_date(c->sl, &c->at, &result, err);
 
-    sl_json_u64(pen, "texts", got.texts);
-    sl_json_u64(pen, "left", got.left);
-    sl_json_i64(pen, "since", got.since);
+    sl_json_put_u64(writer, "texts", result.texts);
+    sl_json_put_u64(writer, "left", result.left);
+    sl_json_put_i64(writer, "since", result.since);
     SL_TRY(rc);
-    if (got.texts == 0)
+    if (result.texts == 0)
         sl_cli_print(&c->out, "%s", _("all testimonies are already timestamped\n"));
     else
-        sl_cli_print(&c->out, _("testimonies timestamped: %u, at %s\n"), got.texts,
-                     sl_cli_date(got.since).text);
-    if (got.left > 0)
-        sl_cli_sentence(&c->out,
-                        _("testimonies that did not fit in this batch: %u; run the command again "
-                          "to timestamp them\n"),
-                        got.left);
+        sl_cli_print(&c->out, _("testimonies timestamped: %u, at %s\n"), result.texts,
+                     sl_cli_format_date(result.since).text);
+    if (result.left > 0)
+        sl_cli_print_wrapped(
+            &c->out,
+            _("testimonies that did not fit in this batch: %u; run the command again "
+              "to timestamp them\n"),
+            result.left);
     return SL_OK;
 }
 
-static const char *advice_for(const char *repeated)
+static const char *repeated_option_advice(const char *option)
 {
-    if (strcmp(repeated, "act") == 0)
+    if (strcmp(option, "act") == 0)
         return _("\n"
                  "  choose the most serious act, and mention the others in the summary");
-    return strcmp(repeated, "may") == 0 ? _("\n  to name several kinds of reader for a testimony, "
-                                            "use a comma: --may court,fund")
-                                        : "";
+    return strcmp(option, "may") == 0 ? _("\n  to name several kinds of reader for a testimony, "
+                                          "use a comma: --may court,fund")
+                                      : "";
 }
 
-/* Like sl_cli_read(), which keeps only the last value of a repeated option. Here that would drop
- * an act, a consent or a recipient, so two different values are refused. */
-static sl_rc read_single_values(struct sl_cli *c, const struct sl_cli_option *own,
-                                struct sl_err *err)
+/* Like sl_cli_parse_options(), which keeps only the last value of a repeated option. Here that
+ * would drop an act, a consent or a recipient, so two different values are refused. */
+static sl_rc parse_single_value_options(struct sl_cli *c, const struct sl_cli_option *options,
+                                        struct sl_err *err)
 {
-    struct sl_cli_option listed[SL_CLI_OPTIONS_MAX + 1] = { 0 };
+    struct sl_cli_option as_lists[SL_CLI_OPTIONS_MAX + 1] = { 0 };
     const char *const *values[SL_CLI_OPTIONS_MAX] = { 0 };
     size_t counts[SL_CLI_OPTIONS_MAX] = { 0 };
 
-    for (size_t i = 0; i < SL_CLI_OPTIONS_MAX && own[i].name != NULL; i++) {
-        listed[i] = own[i];
-        listed[i].list = own[i].word != NULL ? &values[i] : NULL;
-        listed[i].count = &counts[i];
+    for (size_t i = 0; i < SL_CLI_OPTIONS_MAX && options[i].name != NULL; i++) {
+        as_lists[i] = options[i];
+        as_lists[i].list = options[i].text != NULL ? &values[i] : NULL;
+        as_lists[i].count = &counts[i];
     }
-    SL_TRY(sl_cli_read(c, listed, err));
+    SL_TRY(sl_cli_parse_options(c, as_lists, err));
     for (size_t i = 0; i < SL_CLI_OPTIONS_MAX; i++)
         for (size_t k = 1; k < counts[i]; k++)
             if (strcmp(values[i][k], values[i][0]) != 0)
                 return sl_fail(err, SL_E_USAGE, _("--%s takes one value, not both '%s' and '%s'%s"),
-                               listed[i].name, sl_cli_show(values[i][0]).text,
-                               sl_cli_show(values[i][k]).text, advice_for(listed[i].name));
+                               as_lists[i].name, sl_cli_escape(values[i][0]).text,
+                               sl_cli_escape(values[i][k]).text,
+                               repeated_option_advice(as_lists[i].name));
     return SL_OK;
 }
 
-static sl_rc read_words(struct sl_cli *c, struct sl_cli_record *w, unsigned *what,
-                        struct sl_err *err)
+static sl_rc parse_options(struct sl_cli *c, struct sl_cli_testimony_args *args,
+                           unsigned *subcommand, struct sl_err *err)
 {
-    const struct sl_cli_option own[] = {
-        { "kit", .word = &c->at.kit },
-        { "to", .word = &w->to },
-        { "about", .word = &w->about },
-        { "out", .word = &w->out },
-        { "for", .word = &w->reader },
-        { "date", .word = &w->date },
-        { "until", .word = &w->until },
-        { "act", .word = &w->act },
-        { "who", .word = &w->who },
-        { "heard", .word = &w->heard },
-        { "summary", .word = &w->summary },
-        { "may", .word = &w->may },
-        { "roots", .word = &w->roots },
-        { "locker", .word = &w->locker },
-        { "files", .yes = &w->files },
-        { "incomplete", .yes = &w->incomplete },
+    const struct sl_cli_option options[] = {
+        { "kit", .text = &c->at.kit },
+        { "to", .text = &args->to },
+        { "about", .text = &args->about },
+        { "out", .text = &args->out },
+        { "for", .text = &args->reader },
+        { "date", .text = &args->date },
+        { "until", .text = &args->until },
+        { "act", .text = &args->act },
+        { "who", .text = &args->affected_person },
+        { "heard", .text = &args->spoken_with },
+        { "summary", .text = &args->summary },
+        { "may", .text = &args->audience },
+        { "roots", .text = &args->roots },
+        { "locker", .text = &args->locker },
+        { "files", .flag = &args->files },
+        { "incomplete", .flag = &args->incomplete },
         { 0 },
     };
 
-    SL_TRY(read_single_values(c, own, err));
-    SL_TRY(sl_cli_which(c, WHAT, what, err));
+    SL_TRY(parse_single_value_options(c, options, err));
+    SL_TRY(sl_cli_parse_subcommand(c, SUBCOMMANDS, subcommand, err));
     const struct {
-        const char *said, *option;
-        unsigned with, too; /* ways that take it */
-    } fits[] = {
-        { w->to, "--to", WHAT_ADD, WHAT_EXPORT },
-        { w->about, "--about", WHAT_ADD, WHAT_ADD },
-        { w->out, "--out", WHAT_SHOW, WHAT_EXPORT },
-        { w->locker, "--locker", WHAT_PAGE, WHAT_PAGE },
-        { w->roots, "--roots", WHAT_VERIFY, WHAT_VERIFY },
-        { w->reader, "--for", WHAT_ADD, WHAT_EXPORT },
-        { w->date, "--date", WHAT_SORT, WHAT_SORT },
-        { w->until, "--until", WHAT_SORT, WHAT_SORT },
-        { w->act, "--act", WHAT_SORT, WHAT_SORT },
-        { w->who, "--who", WHAT_SORT, WHAT_SORT },
-        { w->summary, "--summary", WHAT_SORT, WHAT_SORT },
-        { w->heard, "--heard", WHAT_SORT, WHAT_SORT },
-        { w->may, "--may", WHAT_SORT, WHAT_SORT },
+        const char *value, *option;
+        unsigned subcommand, other_subcommand; /* ways that take it */
+    } rules[] = {
+        { args->to, "--to", SUB_ADD, SUB_EXPORT },
+        { args->about, "--about", SUB_ADD, SUB_ADD },
+        { args->out, "--out", SUB_SHOW, SUB_EXPORT },
+        { args->locker, "--locker", SUB_PAGE, SUB_PAGE },
+        { args->roots, "--roots", SUB_VERIFY, SUB_VERIFY },
+        { args->reader, "--for", SUB_ADD, SUB_EXPORT },
+        { args->date, "--date", SUB_REVIEW, SUB_REVIEW },
+        { args->until, "--until", SUB_REVIEW, SUB_REVIEW },
+        { args->act, "--act", SUB_REVIEW, SUB_REVIEW },
+        { args->affected_person, "--who", SUB_REVIEW, SUB_REVIEW },
+        { args->summary, "--summary", SUB_REVIEW, SUB_REVIEW },
+        { args->spoken_with, "--heard", SUB_REVIEW, SUB_REVIEW },
+        { args->audience, "--may", SUB_REVIEW, SUB_REVIEW },
     };
-    for (size_t i = 0; i < sizeof fits / sizeof *fits; i++)
-        SL_TRY(sl_cli_fits(fits[i].said != NULL,
-                           fits[i].with == *what || fits[i].too == *what ||
-                               (*what == WHAT_PAGE && fits[i].said == w->out),
-                           fits[i].option, WHAT[*what], err));
-    SL_TRY(sl_cli_fits(w->incomplete, *what == WHAT_EXPORT, "--incomplete", WHAT[*what], err));
-    return sl_cli_fits(w->files, *what == WHAT_EXPORT, "--files", WHAT[*what], err);
+    for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
+        SL_TRY(sl_cli_check_option_allowed(
+            rules[i].value != NULL,
+            rules[i].subcommand == *subcommand || rules[i].other_subcommand == *subcommand ||
+                (*subcommand == SUB_PAGE && rules[i].value == args->out),
+            rules[i].option, SUBCOMMANDS[*subcommand], err));
+    SL_TRY(sl_cli_check_option_allowed(args->incomplete, *subcommand == SUB_EXPORT, "--incomplete",
+                                       SUBCOMMANDS[*subcommand], err));
+    return sl_cli_check_option_allowed(args->files, *subcommand == SUB_EXPORT, "--files",
+                                       SUBCOMMANDS[*subcommand], err);
 }
 
-sl_rc sl_cli_testimony(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_testimony(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_cli_record w = { 0 };
-    unsigned what = WHAT_LIST;
+    struct sl_cli_testimony_args args = { 0 };
+    unsigned subcommand = SUB_LIST;
     const char *id = NULL;
 
-    SL_TRY(read_words(c, &w, &what, err));
-    struct sl_json_pen *pen = sl_cli_pen_what(&c->out, c->command, WHAT[what]);
-    c->takes_kit = what == WHAT_ADD;
-    if (what == WHAT_ADD)
-        return sl_cli_record_add(c, &w, err);
-    if (what == WHAT_EXPORT)
-        return hand_out(c, pen, &w, err);
-    if (what == WHAT_VERIFY)
-        return sl_cli_record_verify(c, pen, &w, err);
-    if (what == WHAT_PAGE)
-        return sl_cli_record_for_page(c, pen, &w, err);
-    if (what == WHAT_LIST || what == WHAT_DATE) {
-        SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
-        return what == WHAT_LIST ? list(c, pen, err) : date(c, pen, err);
+    SL_TRY(parse_options(c, &args, &subcommand, err));
+    struct sl_json_writer *writer =
+        sl_cli_json_begin_subcommand(&c->out, c->command, SUBCOMMANDS[subcommand]);
+    c->accepts_kit = subcommand == SUB_ADD;
+    if (subcommand == SUB_ADD)
+        return sl_cli_testimony_add(c, &args, err);
+    if (subcommand == SUB_EXPORT)
+        return export_testimonies(c, writer, &args, err);
+    if (subcommand == SUB_VERIFY)
+        return sl_cli_testimony_verify(c, writer, &args, err);
+    if (subcommand == SUB_PAGE)
+        return sl_cli_testimony_write_page(c, writer, &args, err);
+    if (subcommand == SUB_LIST || subcommand == SUB_TIMESTAMP) {
+        SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
+        return subcommand == SUB_LIST ? list_testimonies(c, writer, err)
+                                      : timestamp_testimonies(c, writer, err);
     }
-    SL_TRY(sl_cli_words(c, 1, 1, "ID", &id, err));
-    return what == WHAT_SHOW ? show(c, pen, &w, id, err) : sl_cli_record_sort(c, &w, id, err);
+    SL_TRY(sl_cli_get_args(c, 1, 1, "ID", &id, err));
+    return subcommand == SUB_SHOW ? run_testimony_show(c, writer, &args, id, err)
+                                  : sl_cli_testimony_review(c, &args, id, err);
 }

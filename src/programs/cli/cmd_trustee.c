@@ -6,7 +6,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_trustee_page(void)
+const char *sl_cmd_trustee_help(void)
 {
     return _("become a trustee, who holds a share of the key\n"
              "\n"
@@ -59,7 +59,7 @@ const char *sl_cli_trustee_page(void)
              "      --no-passphrase     new: store the keys without a passphrase\n");
 }
 
-sl_rc sl_cli_trustee(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_trustee(struct sl_cli *c, struct sl_err *err)
 {
-    return sl_cli_people(c, true, err);
+    return sl_cli_run_person_or_trustee(c, true, err);
 }

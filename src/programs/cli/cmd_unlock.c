@@ -10,7 +10,7 @@
 #include "cli/cmd.h"
 #include "cli/question.h"
 
-const char *sl_cli_unlock_page(void)
+const char *sl_cmd_unlock_help(void)
 {
     return _("ask the trustees to unlock a locker; collect their answers\n"
              "\n"
@@ -34,105 +34,109 @@ const char *sl_cli_unlock_page(void)
              "      --again             send a new request although one is pending\n");
 }
 
-#define EXPIRES_MAX 36500u
-#define REASON_MOST 600u /* bytes; see sl_open */
+#define EXPIRES_DAYS_MAX 36500u
+#define REASON_BYTES_MAX 600u /* bytes; see sl_open */
 
-static sl_rc read_words(struct sl_cli *c, struct sl_open *job, struct sl_err *err)
+static sl_rc parse_options(struct sl_cli *c, struct sl_open *job, struct sl_err *err)
 {
-    const struct sl_cli_option own[] = {
-        { "reason", .word = &job->reason },
-        { "reason-file", .word = &job->reason_file },
-        { "expires", .number = &job->expires_days, .most = EXPIRES_MAX },
-        { "out", .word = &job->out },
+    const struct sl_cli_option options[] = {
+        { "reason", .text = &job->reason },
+        { "reason-file", .text = &job->reason_file },
+        { "expires", .number = &job->expires_days, .max = EXPIRES_DAYS_MAX },
+        { "out", .text = &job->out },
         { "in", .list = &job->in, .count = &job->in_count },
-        { "again", .yes = &job->again },
+        { "again", .flag = &job->again },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
     if (job->reason != NULL && job->reason_file != NULL)
         return sl_fail(err, SL_E_USAGE, _("--reason and --reason-file cannot be used together"));
     job->at = c->at;
-    return sl_cli_words(c, 1, 1, "LOCKER", &job->locker, err);
+    return sl_cli_get_args(c, 1, 1, "LOCKER", &job->locker, err);
 }
 
-static void print_answers(struct sl_cli_out *o, const struct sl_opening *s)
+static void print_trustee_answers(struct sl_cli_out *o, const struct sl_opening *state)
 {
-    for (unsigned i = 0; i < s->trustee_count; i++) {
-        const struct sl_trustee_said *t = &s->trustees[i];
-        const char *said = t->lied  ? _("invalid answer")
-                           : t->yes ? _("yes")
-                           : t->no  ? _("no")
-                                    : _("no answer yet");
-        sl_cli_print(o, "  %-16s %s\n", sl_cli_show(t->alias).text, said);
+    for (unsigned i = 0; i < state->trustee_count; i++) {
+        const struct sl_trustee_said *t = &state->trustees[i];
+        const char *answer = t->lied  ? _("invalid answer")
+                             : t->yes ? _("yes")
+                             : t->no  ? _("no")
+                                      : _("no answer yet");
+        sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(t->alias).text, answer);
     }
 }
 
-static void print(struct sl_cli_out *o, const struct sl_open *job, const struct sl_opening *s,
-                  bool written)
+static void print_unlock_state(struct sl_cli_out *o, const struct sl_open *job,
+                               const struct sl_opening *state, bool request_written)
 {
-    struct sl_cli_shown locker = sl_cli_show(job->locker);
+    struct sl_cli_safe_text locker = sl_cli_escape(job->locker);
 
-    if (s->open) {
+    if (state->open) {
         sl_cli_print(o,
-                     s->was_open ? _("locker '%s' was already unlocked here\n")
-                                 : _("locker '%s' is unlocked here\n"),
+                     state->was_open ? _("locker '%s' was already unlocked here\n")
+                                     : _("locker '%s' is unlocked here\n"),
                      locker.text);
     } else {
-        sl_cli_print(o, _("locker '%s' is locked: %u approved, %u needed\n"), locker.text, s->yes,
-                     s->need);
+        sl_cli_print(o, _("locker '%s' is locked: %u approved, %u needed\n"), locker.text,
+                     state->yes, state->need);
     }
-    if (!s->was_open)
-        print_answers(o, s);
-    if (s->open || s->request[0] == '\0')
+    if (!state->was_open)
+        print_trustee_answers(o, state);
+    if (state->open || state->request[0] == '\0')
         return;
     sl_cli_print(
-        o, s->asked ? _("created request %.*s\n") : _("waiting for answers to request %.*s\n"),
-        SL_REQUEST_ID_SHOW, s->request);
-    sl_cli_print_words(o, _("verification code (request):"), s->words);
-    if (written)
-        sl_cli_sentence(
+        o, state->asked ? _("created request %.*s\n") : _("waiting for answers to request %.*s\n"),
+        SL_REQUEST_ID_SHOW, state->request);
+    sl_cli_print_verification_code(o, _("verification code (request):"), state->words);
+    if (request_written)
+        sl_cli_print_wrapped(
             o,
             _("  the request is in '%s': send it to the trustees, read its verification code\n"
               "  aloud to them, and import their answers with --in\n"),
-            sl_cli_show(job->out).text);
+            sl_cli_escape(job->out).text);
     else
         sl_cli_print(o, "%s",
                      _("  run this command again without a reason to collect the answers\n"));
 }
 
-static void write_json(struct sl_json_pen *p, const struct sl_open *job, const struct sl_opening *s,
-                       bool written)
+static void write_unlock_json(struct sl_json_writer *writer, const struct sl_open *job,
+                              const struct sl_opening *state, bool request_written)
 {
-    sl_cli_pen_name(p, "locker", "locker64", job->locker);
-    sl_json_bool(p, "open", s->open);
-    sl_json_bool(p, "was_open", s->was_open);
-    sl_json_bool(p, "asked", s->asked);
-    sl_json_word(p, "request", s->request);
-    sl_cli_pen_words(p, "words", s->words);
-    if (written)
-        sl_cli_pen_name(p, "out", "out64", job->out);
-    sl_json_u64(p, "quorum", s->need);
-    sl_json_u64(p, "yes", s->yes);
-    sl_json_u64(p, "no", s->no);
-    sl_json_u64(p, "lied", s->lied);
-    sl_json_array(p, "trustees");
-    for (unsigned i = 0; i < s->trustee_count; i++) {
-        const struct sl_trustee_said *t = &s->trustees[i];
-        sl_json_object(p, NULL);
-        sl_cli_pen_name(p, "alias", "alias64", t->alias);
-        sl_json_word(p, "said", t->lied ? "lied" : t->yes ? "yes" : t->no ? "no" : "nothing");
-        sl_json_end(p);
+    sl_cli_json_name(writer, "locker", "locker64", job->locker);
+    sl_json_put_bool(writer, "open", state->open);
+    sl_json_put_bool(writer, "was_open", state->was_open);
+    sl_json_put_bool(writer, "asked", state->asked);
+    sl_json_put_string(writer, "request", state->request);
+    sl_cli_json_verification_code(writer, "words", state->words);
+    if (request_written)
+        sl_cli_json_name(writer, "out", "out64", job->out);
+    sl_json_put_u64(writer, "quorum", state->need);
+    sl_json_put_u64(writer, "yes", state->yes);
+    sl_json_put_u64(writer, "no", state->no);
+    sl_json_put_u64(writer, "lied", state->lied);
+    sl_json_begin_array(writer, "trustees");
+    for (unsigned i = 0; i < state->trustee_count; i++) {
+        const struct sl_trustee_said *t = &state->trustees[i];
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_name(writer, "alias", "alias64", t->alias);
+        sl_json_put_string(writer, "said",
+                           t->lied  ? "lied"
+                           : t->yes ? "yes"
+                           : t->no  ? "no"
+                                    : "nothing");
+        sl_json_end(writer);
     }
-    sl_json_end(p);
+    sl_json_end(writer);
 }
 
 /* Whether anything was asked already is known once the home is open. */
-static sl_rc ask_or_collect(struct sl_cli *c, const struct sl_open *job, struct sl_opening *ret,
-                            struct sl_err *err)
+static sl_rc request_or_collect_approvals(struct sl_cli *c, const struct sl_open *job,
+                                          struct sl_opening *ret, struct sl_err *err)
 {
-    char typed[SL_CLI_TYPED];
-    struct sl_open full = *job;
+    char typed[SL_CLI_ANSWER_BYTES];
+    struct sl_open with_reason = *job;
 
     if (job->reason != NULL || job->reason_file != NULL || !sl_cli_can_ask(&c->out))
         return sl_open_locker(c->sl, job, ret, err);
@@ -142,25 +146,25 @@ static sl_rc ask_or_collect(struct sl_cli *c, const struct sl_open *job, struct 
         return rc;
     sl_cli_explain(&c->out, "%.*s\n", (int)strcspn(err->text, "\n"), err->text);
     SL_TRY(sl_cli_ask_text(c, _("reason for unlocking the locker (the trustees will read this)"),
-                           REASON_MOST, typed, err));
-    full.reason = typed;
-    return sl_open_locker(c->sl, &full, ret, err);
+                           REASON_BYTES_MAX, typed, err));
+    with_reason.reason = typed;
+    return sl_open_locker(c->sl, &with_reason, ret, err);
 }
 
-sl_rc sl_cli_unlock(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_unlock(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_open job = { .expires_days = SL_EXPIRES_DAYS };
-    struct sl_opening got = { 0 };
+    struct sl_opening state = { 0 };
 
-    SL_TRY(read_words(c, &job, err));
-    SL_TRY(sl_cli_take_stdout(&c->out, job.out, err));
-    sl_rc rc = ask_or_collect(c, &job, &got, err);
-    bool written = rc == SL_OK && job.out != NULL && !got.open;
-    sl_cli_bar_off(&c->out);
-    if (rc == SL_OK || (rc != SL_E_USAGE && got.trustee_count > 0)) {
-        print(&c->out, &job, &got, written);
-        struct sl_json_pen *pen = sl_cli_pen(&c->out, c->command);
-        write_json(pen, &job, &got, written);
+    SL_TRY(parse_options(c, &job, err));
+    SL_TRY(sl_cli_reserve_stdout(&c->out, job.out, err));
+    sl_rc rc = request_or_collect_approvals(c, &job, &state, err);
+    bool request_written = rc == SL_OK && job.out != NULL && !state.open;
+    sl_cli_erase_progress(&c->out);
+    if (rc == SL_OK || (rc != SL_E_USAGE && state.trustee_count > 0)) {
+        print_unlock_state(&c->out, &job, &state, request_written);
+        struct sl_json_writer *writer = sl_cli_json_begin(&c->out, c->command);
+        write_unlock_json(writer, &job, &state, request_written);
     }
     return rc;
 }

@@ -5,7 +5,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_unseal_page(void)
+const char *sl_cmd_unseal_help(void)
 {
     return _("decrypt a file (age)\n"
              "\n"
@@ -26,21 +26,21 @@ const char *sl_cli_unseal_page(void)
              "      --force          replace OUT if it exists\n");
 }
 
-sl_rc sl_cli_unseal(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_unseal(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_unseal job = { 0 };
-    const struct sl_cli_option own[] = {
+    const struct sl_cli_option options[] = {
         { "identity", .letter = 'i', .list = &job.identity_files,
           .count = &job.identity_file_count },
-        { "output", .word = &job.out, .letter = 'o' },
-        { "force", .yes = &job.force },
+        { "output", .text = &job.out, .letter = 'o' },
+        { "force", .flag = &job.force },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_words(c, 0, 1, "[IN]", &job.in, err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_get_args(c, 0, 1, "[IN]", &job.in, err));
     job.from = c->at.from;
-    SL_TRY(sl_cli_take_stdout(&c->out, job.out == NULL ? "-" : job.out, err));
-    sl_cli_pen_name(sl_cli_pen(&c->out, c->command), "out", "out64", job.out);
+    SL_TRY(sl_cli_reserve_stdout(&c->out, job.out == NULL ? "-" : job.out, err));
+    sl_cli_json_name(sl_cli_json_begin(&c->out, c->command), "out", "out64", job.out);
     return sl_unseal_file(c->sl, &job, err);
 }

@@ -10,10 +10,10 @@
 #include "cli/cmd.h"
 #include "cli/serve.h"
 
-#define PORT_MAX    65535u
-#define ALONE_MAX_S 86400u
+#define PORT_MAX   65535u
+#define IDLE_MAX_S 86400u
 
-const char *sl_cli_web_page(void)
+const char *sl_cmd_web_help(void)
 {
     return _("open the window, to back up a card with one click\n"
              "\n"
@@ -34,16 +34,16 @@ const char *sl_cli_web_page(void)
              "                       click (default: 600); never while a card is being read\n");
 }
 
-static const char *environment(const char *name)
+static const char *getenv_nonempty(const char *name)
 {
     const char *value = getenv(name);
 
     return value != NULL && value[0] != '\0' ? value : NULL;
 }
 
-static sl_rc print_address(void *who, const char *address, struct sl_err *err)
+static sl_rc print_address(void *ctx, const char *address, struct sl_err *err)
 {
-    struct sl_cli_out *o = who;
+    struct sl_cli_out *o = ctx;
 
     sl_cli_warn(o, "%s",
                 _("the address below opens the window only once; your browser keeps it in its "
@@ -53,47 +53,47 @@ static sl_rc print_address(void *who, const char *address, struct sl_err *err)
 }
 
 /* Who clicked on an icon has no terminal to read it in. */
-static void tell_desktop(const struct sl_os *os, const struct sl_err *err)
+static void notify_desktop_of_error(const struct sl_os *os, const struct sl_err *err)
 {
     const char *const argv[] = { "notify-send", "--urgency=critical", "--icon=safelight",
                                  "--",          "Safelight",          err->text,
                                  NULL };
-    const struct sl_os_start how = { .argv = argv, .quiet = true };
+    const struct sl_os_start_args start = { .argv = argv, .discard_stderr = true };
     SL_AUTO_CHILD child = { 0 };
 
-    if (sl_child_start(os, &how, &child) == 0)
+    if (sl_child_start(os, &start, &child) == 0)
         (void)sl_child_wait(&child, 5000);
 }
 
-sl_rc sl_cli_web(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cmd_web(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_web job = { .program = c->argv[-c->before - 1],
-                          .runtime = environment("XDG_RUNTIME_DIR"),
-                          .person = c->person,
-                          .path = environment("PATH"),
-                          .display = environment("DISPLAY") != NULL ||
-                                     environment("WAYLAND_DISPLAY") != NULL,
+    struct sl_web job = { .program = c->argv[-c->args_before_command - 1],
+                          .runtime = getenv_nonempty("XDG_RUNTIME_DIR"),
+                          .person = c->user_dir,
+                          .path = getenv_nonempty("PATH"),
+                          .display = getenv_nonempty("DISPLAY") != NULL ||
+                                     getenv_nonempty("WAYLAND_DISPLAY") != NULL,
                           .who = &c->out };
-    struct sl_web_done done = { 0 };
-    bool print = false;
-    const struct sl_cli_option own[] = {
-        { "print", .yes = &print },
-        { "port", .number = &job.port, .most = PORT_MAX },
-        { "alone", .number = &job.alone_s, .most = ALONE_MAX_S },
+    struct sl_web_done result = { 0 };
+    bool print_only = false;
+    const struct sl_cli_option options[] = {
+        { "print", .flag = &print_only },
+        { "port", .number = &job.port, .max = PORT_MAX },
+        { "alone", .number = &job.alone_s, .max = IDLE_MAX_S },
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_words(c, 0, 1, "[KIT | CARD]", &job.given, err));
-    SL_TRY(sl_cli_fits(print, !c->out.json, "--print", "--json", err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    SL_TRY(sl_cli_get_args(c, 0, 1, "[KIT | CARD]", &job.given, err));
+    SL_TRY(sl_cli_check_option_allowed(print_only, !c->out.json, "--print", "--json", err));
     job.at = c->at;
-    job.print = print ? print_address : NULL;
-    sl_rc rc = sl_cli_serve_web(c, &job, &done, err);
-    if (rc != SL_OK && job.display && !print && !c->out.terminal && !c->out.json)
-        tell_desktop(c->out.os, err);
+    job.print = print_only ? print_address : NULL;
+    sl_rc rc = sl_cli_serve_web(c, &job, &result, err);
+    if (rc != SL_OK && job.display && !print_only && !c->out.stderr_is_tty && !c->out.json)
+        notify_desktop_of_error(c->out.os, err);
     SL_TRY(rc);
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "web");
-    sl_json_u64(pen, "port", done.port);
-    sl_json_bool(pen, "served", done.served);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "web");
+    sl_json_put_u64(writer, "port", result.port);
+    sl_json_put_bool(writer, "served", result.served);
     return SL_OK;
 }

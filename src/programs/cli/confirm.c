@@ -11,55 +11,56 @@
 #include "cli/cmd.h"
 #include "cli/question.h"
 
-#define TYPED_ROOM 64u
+#define ANSWER_BYTES 64u
 
 /* Blanks around it do not matter, nor capitals. */
-static bool is_word(const char *typed, const char *word, size_t len)
+static bool answer_matches(const char *typed, const char *expected, size_t len)
 {
     size_t from = strspn(typed, " \t"), to = strlen(typed);
 
     while (to > from && strchr(" \t", typed[to - 1]) != NULL)
         to--;
-    return to - from == len && strncasecmp(typed + from, word, len) == 0;
+    return to - from == len && strncasecmp(typed + from, expected, len) == 0;
 }
 
-static size_t first_letter(const char *word)
+static size_t first_char_length(const char *text)
 {
     size_t len = 0;
 
-    (void)sl_utf8_point(sl_view_of(word), &len);
+    (void)sl_utf8_decode_char(sl_view_of(text), &len);
     return len;
 }
 
-enum sl_cli_yes sl_cli_yes_of(const char *typed)
+enum sl_cli_answer sl_cli_parse_yes(const char *typed)
 {
-    const char *const words[] = { "yes", _("yes") };
+    const char *const spellings[] = { "yes", _("yes") };
 
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
-        if (is_word(typed, words[i], strlen(words[i])))
-            return SL_CLI_YES;
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
-        if (is_word(typed, words[i], first_letter(words[i])))
-            return SL_CLI_YES_SHORT;
-    return SL_CLI_YES_NOT;
+    for (size_t i = 0; i < sizeof spellings / sizeof *spellings; i++)
+        if (answer_matches(typed, spellings[i], strlen(spellings[i])))
+            return SL_CLI_ANSWER_YES;
+    for (size_t i = 0; i < sizeof spellings / sizeof *spellings; i++)
+        if (answer_matches(typed, spellings[i], first_char_length(spellings[i])))
+            return SL_CLI_ANSWER_SHORT_YES;
+    return SL_CLI_ANSWER_OTHER;
 }
 
-sl_rc sl_cli_want_yes(struct sl_cli *c, const char *question, const char *left, struct sl_err *err)
+sl_rc sl_cli_require_yes(struct sl_cli *c, const char *question, const char *cancel_message,
+                         struct sl_err *err)
 {
-    enum sl_cli_yes said = SL_CLI_YES_SHORT;
+    enum sl_cli_answer answer = SL_CLI_ANSWER_SHORT_YES;
 
-    while (said == SL_CLI_YES_SHORT) {
-        char typed[TYPED_ROOM] = "";
-        ssize_t len = c->out.os->ask(c->out.os->self, question, typed, sizeof typed - 1);
+    while (answer == SL_CLI_ANSWER_SHORT_YES) {
+        char typed[ANSWER_BYTES] = "";
+        ssize_t len = c->out.os->prompt_secret(c->out.os->self, question, typed, sizeof typed - 1);
         if (len < 0 && errno == EINTR)
-            return sl_fail(err, SL_E_CANCELLED, _("interrupted: %s"), left);
+            return sl_fail(err, SL_E_CANCELLED, _("interrupted: %s"), cancel_message);
         if (len < 0 && errno != EMSGSIZE)
             return SL_OK;
-        said = len < 0 ? SL_CLI_YES_NOT : sl_cli_yes_of(typed);
-        if (said == SL_CLI_YES_SHORT) /* a habit of the fingers decides nothing here */
+        answer = len < 0 ? SL_CLI_ANSWER_OTHER : sl_cli_parse_yes(typed);
+        if (answer == SL_CLI_ANSWER_SHORT_YES) /* a habit of the fingers decides nothing here */
             sl_cli_explain(&c->out, _("Type the full word to confirm: %s\n"), _("yes"));
     }
-    if (said != SL_CLI_YES)
-        return sl_fail(err, SL_E_CANCELLED, _("%s: you did not type yes"), left);
+    if (answer != SL_CLI_ANSWER_YES)
+        return sl_fail(err, SL_E_CANCELLED, _("%s: you did not type yes"), cancel_message);
     return SL_OK;
 }

@@ -5,50 +5,52 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-static const char *body_said(bool has, bool shows)
+static const char *describe_body_disclosure(bool has_body, bool disclosed)
 {
-    return !has    ? _("none")
-           : shows ? _("disclosed, and matches the signature")
-                   : _("not disclosed");
+    return !has_body   ? _("none")
+           : disclosed ? _("disclosed, and matches the signature")
+                       : _("not disclosed");
 }
 
-void sl_cli_print_verified(struct sl_cli_out *o, const struct sl_entry_verified *v,
-                           const char *card)
+void sl_cli_print_verified_entry(struct sl_cli_out *o, const struct sl_entry_verified *entry,
+                                 const char *contact_file)
 {
-    sl_cli_print(o, _("journal entry %s is unaltered and signed\n"), v->id);
+    sl_cli_print(o, _("journal entry %s is unaltered and signed\n"), entry->id);
     sl_cli_print(
         o, _("  kind %s (%u); journal entry number %llu from the run of Safelight with id %s\n"),
-        v->kind_word, (unsigned)v->kind, (unsigned long long)v->number, v->session);
-    sl_cli_print(o, _("  production %s\n"), v->production);
-    sl_cli_print(o, _("  author %s\n"), v->author);
-    sl_cli_print_words(o, _("  verification code:"), v->author_words);
-    if (card != NULL && v->author_matches)
-        sl_cli_print(o, _("    this matches the contact file '%s'\n"), sl_cli_show(card).text);
-    sl_cli_print(o, _("  written %s (the author's claim)\n"), sl_cli_date(v->claimed).text);
+        entry->kind_word, (unsigned)entry->kind, (unsigned long long)entry->number, entry->session);
+    sl_cli_print(o, _("  production %s\n"), entry->production);
+    sl_cli_print(o, _("  author %s\n"), entry->author);
+    sl_cli_print_verification_code(o, _("  verification code:"), entry->author_words);
+    if (contact_file != NULL && entry->author_matches)
+        sl_cli_print(o, _("    this matches the contact file '%s'\n"),
+                     sl_cli_escape(contact_file).text);
+    sl_cli_print(o, _("  written %s (the author's claim)\n"),
+                 sl_cli_format_date(entry->claimed).text);
     sl_cli_print(o, _("  the journal entry's content: %s\n"),
-                 body_said(v->has_body, v->shows_body));
+                 describe_body_disclosure(entry->has_body, entry->shows_body));
     sl_cli_print(o, _("  the journal entry's content that all members can read: %s\n"),
-                 body_said(v->has_care, v->shows_care));
+                 describe_body_disclosure(entry->has_care, entry->shows_care));
 }
 
-void sl_cli_verified_json(struct sl_json_pen *p, const struct sl_entry_verified *v,
-                          const char *card)
+void sl_cli_verified_entry_json(struct sl_json_writer *writer,
+                                const struct sl_entry_verified *entry, const char *contact_file)
 {
-    sl_json_word(p, "entry", v->id);
-    sl_json_word(p, "production", v->production);
-    sl_json_word(p, "author", v->author);
-    sl_cli_pen_words(p, "author_words", v->author_words);
-    if (card != NULL)
-        sl_json_bool(p, "author_matches", v->author_matches);
-    sl_json_word(p, "session", v->session);
-    sl_json_u64(p, "number", v->number);
-    sl_json_u64(p, "kind", v->kind);
-    sl_json_word(p, "kind_word", v->kind_word);
-    sl_json_i64(p, "claimed", v->claimed);
-    sl_json_bool(p, "has_body", v->has_body);
-    sl_json_bool(p, "shows_body", v->shows_body);
-    sl_json_u64(p, "body_bytes", v->body_bytes);
-    sl_json_bool(p, "has_care", v->has_care);
-    sl_json_bool(p, "shows_care", v->shows_care);
-    sl_json_u64(p, "care_bytes", v->care_bytes);
+    sl_json_put_string(writer, "entry", entry->id);
+    sl_json_put_string(writer, "production", entry->production);
+    sl_json_put_string(writer, "author", entry->author);
+    sl_cli_json_verification_code(writer, "author_words", entry->author_words);
+    if (contact_file != NULL)
+        sl_json_put_bool(writer, "author_matches", entry->author_matches);
+    sl_json_put_string(writer, "session", entry->session);
+    sl_json_put_u64(writer, "number", entry->number);
+    sl_json_put_u64(writer, "kind", entry->kind);
+    sl_json_put_string(writer, "kind_word", entry->kind_word);
+    sl_json_put_i64(writer, "claimed", entry->claimed);
+    sl_json_put_bool(writer, "has_body", entry->has_body);
+    sl_json_put_bool(writer, "shows_body", entry->shows_body);
+    sl_json_put_u64(writer, "body_bytes", entry->body_bytes);
+    sl_json_put_bool(writer, "has_care", entry->has_care);
+    sl_json_put_bool(writer, "shows_care", entry->shows_care);
+    sl_json_put_u64(writer, "care_bytes", entry->care_bytes);
 }

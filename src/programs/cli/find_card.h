@@ -13,25 +13,25 @@
 
 struct sl_cli_found_card {
     char folder[SL_PATH_MAX + 1u];
-    char maker[160];
+    char vendor[160];
     uint64_t clips, bytes;
-    char roll[SL_CLI_TYPED];
-    bool proposed; /* the suggested name was accepted with Enter */
+    char roll[SL_CLI_ANSWER_BYTES];
+    bool default_name_used; /* the suggested name was accepted with Enter */
 };
-struct sl_cli_found {
+struct sl_cli_found_cards {
     struct sl_cli_found_card cards[SL_CLI_CARDS_MAX];
     unsigned count;
     char kit[SL_KIT_PATH_BYTES]; /* "": not needed, or given as an option */
-    bool others;                 /* another possible card is plugged in */
+    bool has_other_cards;        /* another possible card is plugged in */
     struct sl_buf folders;       /* all folders mounted then, NUL-terminated */
 };
 /* Finds all connected cards, shows them, and asks for their roll names. `roll` is the name given on
  * the command line for the first card, or NULL. Returns SL_E_MISSING if no card has clips, or if
  * there is no kit or production to write with. The caller must clear *ret, even after a failure. */
-sl_rc sl_cli_find_cards(struct sl_cli *c, const char *roll, struct sl_cli_found *ret,
+sl_rc sl_cli_find_cards(struct sl_cli *c, const char *roll, struct sl_cli_found_cards *ret,
                         struct sl_err *err);
-void sl_cli_found_clear(struct sl_cli_found *f);
+void sl_cli_found_cards_clear(struct sl_cli_found_cards *found);
 
 /* Returns whether a possible card other than these is connected now: one that was skipped, or
  * plugged in later. Does not access any of them. */
-bool sl_cli_others_are_in(const struct sl_cli *c, const struct sl_cli_found *f);
+bool sl_cli_other_cards_connected(const struct sl_cli *c, const struct sl_cli_found_cards *found);

@@ -10,170 +10,181 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-#define MOST 9u /* that are listed */
+#define MENU_ITEMS_MAX 9u /* that are listed */
 
-struct listed { /* in the order of their numbers */
+struct key_menu { /* in the order of their numbers */
     struct sl_cli *cli;
     struct {
         char path[SL_KIT_PATH_BYTES];
         char production[SL_ALIAS_MAX + 1u]; /* of homes */
-    } at[MOST];
+    } items[MENU_ITEMS_MAX];
     unsigned count;
 };
 
-static bool add(struct listed *l, const char *path, const char *production)
+static bool add_menu_item(struct key_menu *menu, const char *path, const char *production)
 {
-    if (l->count == MOST || strlen(path) >= sizeof l->at[0].path)
+    if (menu->count == MENU_ITEMS_MAX || strlen(path) >= sizeof menu->items[0].path)
         return false;
-    (void)snprintf(l->at[l->count].path, sizeof l->at[0].path, "%s", path);
-    (void)snprintf(l->at[l->count++].production, sizeof l->at[0].production, "%s", production);
+    (void)snprintf(menu->items[menu->count].path, sizeof menu->items[0].path, "%s", path);
+    (void)snprintf(menu->items[menu->count++].production, sizeof menu->items[0].production, "%s",
+                   production);
     return true;
 }
 
-static sl_rc is_one_of(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_menu_choice(void *ctx, const char *typed, struct sl_err *err)
 {
-    const struct listed *l = who;
-    unsigned which = 0;
+    const struct key_menu *menu = ctx;
+    unsigned choice = 0;
 
-    if (sl_cli_numbers(typed, 1, l->count, &which, 1) == 1)
+    if (sl_cli_parse_number_list(typed, 1, menu->count, &choice, 1) == 1)
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("type one number from 1 to %u"), l->count);
+    return sl_fail(err, SL_E_USAGE, _("type one number from 1 to %u"), menu->count);
 }
 
 /* The only one is proposed. */
-static sl_rc choose(struct listed *l, const char *question, unsigned *ret, struct sl_err *err)
+static sl_rc ask_menu_choice(struct key_menu *menu, const char *question, unsigned *ret,
+                             struct sl_err *err)
 {
-    char typed[SL_CLI_TYPED];
-    unsigned which = 1;
+    char typed[SL_CLI_ANSWER_BYTES];
+    unsigned choice = 1;
 
-    SL_TRY(sl_cli_question(l->cli, question, l->count == 1 ? "1" : NULL, is_one_of, l, typed, err));
-    (void)sl_cli_numbers(typed, 1, l->count, &which, 1);
-    *ret = which - 1;
+    SL_TRY(sl_cli_ask(menu->cli, question, menu->count == 1 ? "1" : NULL, validate_menu_choice,
+                      menu, typed, err));
+    (void)sl_cli_parse_number_list(typed, 1, menu->count, &choice, 1);
+    *ret = choice - 1;
     return SL_OK;
 }
 
 /* ---- homes ---- */
 
-static sl_rc note_home(void *who, const struct sl_plugged_home *one, struct sl_err *err)
+static sl_rc add_home_to_menu(void *ctx, const struct sl_plugged_home *home, struct sl_err *err)
 {
-    struct listed *l = who;
-    const char *only = l->cli->at.production;
+    struct key_menu *menu = ctx;
+    const char *production_filter = menu->cli->at.production;
 
     (void)err;
-    if (only != NULL && strcmp(only, one->production) != 0)
+    if (production_filter != NULL && strcmp(production_filter, home->production) != 0)
         return SL_OK;
-    if (add(l, one->path, one->production) && sl_cli_can_ask(&l->cli->out) && !l->cli->home_said)
-        sl_cli_explain(&l->cli->out, _("%u. the key folder of production '%s', in '%s'\n"),
-                       l->count, sl_cli_show(one->production).text, sl_cli_show(one->path).text);
+    if (add_menu_item(menu, home->path, home->production) && sl_cli_can_ask(&menu->cli->out) &&
+        !menu->cli->home_given)
+        sl_cli_explain(&menu->cli->out, _("%u. the key folder of production '%s', in '%s'\n"),
+                       menu->count, sl_cli_escape(home->production).text,
+                       sl_cli_escape(home->path).text);
     return SL_OK;
 }
 
 /* --home, however short; its folder may be the next word. */
-static bool names_home(const char *word, bool *next)
+static bool is_home_option(const char *arg, bool *value_follows)
 {
-    size_t len = strcspn(word, "=");
+    size_t len = strcspn(arg, "=");
 
-    *next = word[len] == '\0';
-    return len >= strlen("--ho") && len <= strlen("--home") && strncmp(word, "--home", len) == 0;
+    *value_follows = arg[len] == '\0';
+    return len >= strlen("--ho") && len <= strlen("--home") && strncmp(arg, "--home", len) == 0;
 }
 
 /* What was typed, with another home. False: it is too long to be said whole. */
-static bool write_command(const struct listed *l, unsigned which, char *ret, size_t room)
+static bool format_command_with_home(const struct key_menu *menu, unsigned choice, char *ret,
+                                     size_t capacity)
 {
-    const struct sl_cli *c = l->cli;
-    char typed[SL_TYPED_BYTES(SL_PATH_MAX)];
-    bool next = false, words = false, several = false;
+    const struct sl_cli *c = menu->cli;
+    char quoted[SL_SHELL_QUOTED_BYTES(SL_PATH_MAX)];
+    bool value_follows = false, options_ended = false, has_many_productions = false;
 
-    for (unsigned i = 0; i < l->count; i++)
-        several |= i != which && strcmp(l->at[i].path, l->at[which].path) == 0;
-    size_t used = (size_t)snprintf(ret, room, "safelight --home %s",
-                                   sl_type(l->at[which].path, typed, sizeof typed));
-    if (several && used < room)
-        used += (size_t)snprintf(ret + used, room - used, " --production %s",
-                                 sl_typed(l->at[which].production).text);
-    for (int i = -c->before; i < c->argc && used < room; i++) {
-        if (!words && names_home(c->argv[i], &next)) {
-            i += next ? 1 : 0;
+    for (unsigned i = 0; i < menu->count; i++)
+        has_many_productions |=
+            i != choice && strcmp(menu->items[i].path, menu->items[choice].path) == 0;
+    size_t used = (size_t)snprintf(ret, capacity, "safelight --home %s",
+                                   sl_shell_quote(menu->items[choice].path, quoted, sizeof quoted));
+    if (has_many_productions && used < capacity)
+        used += (size_t)snprintf(ret + used, capacity - used, " --production %s",
+                                 sl_shell_quoted(menu->items[choice].production).text);
+    for (int i = -c->args_before_command; i < c->argc && used < capacity; i++) {
+        if (!options_ended && is_home_option(c->argv[i], &value_follows)) {
+            i += value_follows ? 1 : 0;
             continue;
         }
-        words |= strcmp(c->argv[i], "--") == 0;
+        options_ended |= strcmp(c->argv[i], "--") == 0;
         if (strlen(c->argv[i]) > SL_PATH_MAX)
             return false;
-        used += (size_t)snprintf(ret + used, room - used, " %s",
-                                 sl_type(c->argv[i], typed, sizeof typed));
+        used += (size_t)snprintf(ret + used, capacity - used, " %s",
+                                 sl_shell_quote(c->argv[i], quoted, sizeof quoted));
     }
-    return used < room;
+    return used < capacity;
 }
 
 /* Nobody can be asked, or somebody named another home. */
-static sl_rc say_commands(const struct listed *l, struct sl_err *err)
+static sl_rc fail_with_suggested_commands(const struct key_menu *menu, struct sl_err *err)
 {
-    char all[sizeof err->text] = "", one[sizeof err->text];
+    char commands[sizeof err->text] = "", command[sizeof err->text];
     size_t used = 0;
 
-    for (unsigned i = 0; i < l->count; i++)
-        if (write_command(l, i, one, sizeof one) &&
-            used + strlen(one) + 3 < sizeof all - 160) /* the sentence before it */
-            used += (size_t)snprintf(all + used, sizeof all - used, "\n  %s", one);
+    for (unsigned i = 0; i < menu->count; i++)
+        if (format_command_with_home(menu, i, command, sizeof command) &&
+            used + strlen(command) + 3 < sizeof commands - 160) /* the sentence before it */
+            used += (size_t)snprintf(commands + used, sizeof commands - used, "\n  %s", command);
     if (used == 0)
         return err->rc;
     return sl_fail(
         err, SL_E_MISSING,
-        _("this key folder cannot read any production, but one on a connected disk can:%s"), all);
+        _("this key folder cannot read any production, but one on a connected disk can:%s"),
+        commands);
 }
 
 /* These are typed on set, where no home that reads belongs: they want a kit. */
-static bool writes(const struct sl_cli_verb *verb)
+static bool is_on_set_command(const struct sl_cli_command *command)
 {
-    return strcmp(verb->name, "offload") == 0 || strcmp(verb->name, "send") == 0;
+    return strcmp(command->name, "offload") == 0 || strcmp(command->name, "send") == 0;
 }
 
-sl_rc sl_cli_elsewhere(struct sl_cli *c, const struct sl_cli_verb *verb, struct sl_err *err)
+sl_rc sl_cli_find_home_and_retry(struct sl_cli *c, const struct sl_cli_command *command,
+                                 struct sl_err *err)
 {
-    struct listed homes = { .cli = c };
-    unsigned which = 0;
+    struct key_menu homes = { .cli = c };
+    unsigned choice = 0;
 
-    if (writes(verb) || sl_plugged_homes(c->sl, note_home, &homes, NULL) != SL_OK ||
-        homes.count == 0)
+    if (is_on_set_command(command) ||
+        sl_plugged_homes(c->sl, add_home_to_menu, &homes, NULL) != SL_OK || homes.count == 0)
         return err->rc;
-    if (c->home_said || !sl_cli_can_ask(&c->out))
-        return say_commands(&homes, err);
-    SL_TRY(choose(&homes,
-                  _("this machine cannot read any production; type the number of the key folder to "
-                    "use (Ctrl-C cancels)"),
-                  &which, err));
-    (void)snprintf(c->home, sizeof c->home, "%s", homes.at[which].path);
-    (void)snprintf(c->production, sizeof c->production, "%s", homes.at[which].production);
+    if (c->home_given || !sl_cli_can_ask(&c->out))
+        return fail_with_suggested_commands(&homes, err);
+    SL_TRY(ask_menu_choice(
+        &homes,
+        _("this machine cannot read any production; type the number of the key folder to "
+          "use (Ctrl-C cancels)"),
+        &choice, err));
+    (void)snprintf(c->home, sizeof c->home, "%s", homes.items[choice].path);
+    (void)snprintf(c->production, sizeof c->production, "%s", homes.items[choice].production);
     c->at.production = c->production;
     c->at.home = c->home;
-    c->home_said = true; /* commands that are printed name it */
+    c->home_given = true; /* commands that are printed name it */
     *err = (struct sl_err){ 0 };
-    return verb->run(c, err);
+    return command->run(c, err);
 }
 
 /* ---- kits ---- */
 
-static sl_rc note_kit(void *who, const char *path, struct sl_err *err)
+static sl_rc add_kit_to_menu(void *ctx, const char *path, struct sl_err *err)
 {
-    struct listed *l = who;
+    struct key_menu *menu = ctx;
 
     (void)err;
-    if (add(l, path, ""))
-        sl_cli_explain(&l->cli->out, _("%u. the kit '%s'\n"), l->count, sl_cli_show(path).text);
+    if (add_menu_item(menu, path, ""))
+        sl_cli_explain(&menu->cli->out, _("%u. the kit '%s'\n"), menu->count,
+                       sl_cli_escape(path).text);
     return SL_OK;
 }
 
 sl_rc sl_cli_find_kit(struct sl_cli *c, const char *card, char ret[SL_KIT_PATH_BYTES],
                       struct sl_err *err)
 {
-    struct listed kits = { .cli = c };
-    unsigned which = 0;
+    struct key_menu kits = { .cli = c };
+    unsigned choice = 0;
 
     sl_rc rc = sl_kit_find(c->sl, &c->at, card, ret, err);
     if (rc != SL_E_USAGE || !sl_cli_can_ask(&c->out))
         return rc;
-    SL_TRY(sl_kit_list_near(c->sl, &c->at, card, note_kit, &kits, err));
-    SL_TRY(choose(&kits, _("number of the kit to use for this card"), &which, err));
-    (void)snprintf(ret, SL_KIT_PATH_BYTES, "%s", kits.at[which].path);
+    SL_TRY(sl_kit_list_near(c->sl, &c->at, card, add_kit_to_menu, &kits, err));
+    SL_TRY(ask_menu_choice(&kits, _("number of the kit to use for this card"), &choice, err));
+    (void)snprintf(ret, SL_KIT_PATH_BYTES, "%s", kits.items[choice].path);
     return SL_OK;
 }

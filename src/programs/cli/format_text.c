@@ -9,12 +9,12 @@
 
 #include "base/user_paths.h"
 
-int sl_cli_format(char **ret, const char *fmt, va_list ap)
+int sl_cli_format_text(char **ret, const char *fmt, va_list ap)
 {
     const int len = vasprintf(ret, fmt, ap);
 
     if (len < 0 || strcmp(fmt, "%s") == 0 || strlen(*ret) != (size_t)len)
         return len;
-    sl_paths_for_user(*ret);
+    sl_user_paths_convert_message(*ret);
     return (int)strlen(*ret);
 }

@@ -11,263 +11,288 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-static const char *const LEVELS[] = { "good", "unknown", "weak", "damaged", "disputed" };
-static const char *const STEPS[] = { "none",       "repair",     "send",    "reconnect",
-                                     "add-keeper", "salvage",    "restore", "mark-lost",
-                                     "fill",       "fix-keeper", "give-up", "decide" };
+static const char *const LEVEL_NAMES[] = { "good", "unknown", "weak", "damaged", "disputed" };
+static const char *const STEP_NAMES[] = { "none",       "repair",     "send",    "reconnect",
+                                          "add-keeper", "salvage",    "restore", "mark-lost",
+                                          "fill",       "fix-keeper", "give-up", "decide" };
 
-struct line {
+struct text_buffer {
     char *text;
     size_t size;
 };
 
-static SL_PRINTF(2, 3) void append(struct line l, const char *fmt, ...)
+static SL_PRINTF(2, 3) void append_text(struct text_buffer line, const char *fmt, ...)
 {
-    const size_t used = strlen(l.text);
+    const size_t used = strlen(line.text);
     va_list args;
 
     va_start(args, fmt);
-    (void)vsnprintf(l.text + used, l.size - used, fmt, args);
+    (void)vsnprintf(line.text + used, line.size - used, fmt, args);
     va_end(args);
 }
 
 /* ---- the level and its reason ---- */
 
-static void describe_weak(struct line l, const struct sl_health *h,
-                          const struct sl_health_detail *d, const char *roll)
+static void describe_weak_health(struct text_buffer line, const struct sl_health *health,
+                                 const struct sl_health_detail *detail, const char *roll)
 {
-    if (d->entry[0] != '\0')
-        append(l,
-               _("health: weak: roll %s was written with a revoked or unknown key, and is not "
-                 "repaired until the administrator trusts it"),
-               roll);
-    else if (!h->restorable && roll[0] != '\0')
-        append(l, _("health: weak: the reachable keepers have too little of roll %s to restore it"),
-               roll);
-    else if (!h->restorable)
-        append(
-            l, "%s",
+    if (detail->entry[0] != '\0')
+        append_text(line,
+                    _("health: weak: roll %s was written with a revoked or unknown key, and is not "
+                      "repaired until the administrator trusts it"),
+                    roll);
+    else if (!health->restorable && roll[0] != '\0')
+        append_text(
+            line, _("health: weak: the reachable keepers have too little of roll %s to restore it"),
+            roll);
+    else if (!health->restorable)
+        append_text(
+            line, "%s",
             _("health: weak: some of the journal entries are missing from every reachable keeper"));
-    else if (h->packs > 0)
-        append(l, _("health: weak: roll %s would not survive the loss of another keeper"), roll);
+    else if (health->packs > 0)
+        append_text(line, _("health: weak: roll %s would not survive the loss of another keeper"),
+                    roll);
     else
-        append(l, "%s", _("health: weak: some journal entries have too few copies"));
+        append_text(line, "%s", _("health: weak: some journal entries have too few copies"));
 }
 
-static void describe_damaged(struct line l, const struct sl_health *h, const char *roll)
+static void describe_damaged_health(struct text_buffer line, const struct sl_health *health,
+                                    const char *roll)
 {
-    if (h->packs > 0)
-        append(l,
-               N_("health: damaged: %llu pack of roll %s cannot be rebuilt",
-                  "health: damaged: %llu packs of roll %s cannot be rebuilt", h->packs),
-               (unsigned long long)h->packs, roll);
+    if (health->packs > 0)
+        append_text(line,
+                    N_("health: damaged: %llu pack of roll %s cannot be rebuilt",
+                       "health: damaged: %llu packs of roll %s cannot be rebuilt", health->packs),
+                    (unsigned long long)health->packs, roll);
     else if (roll[0] != '\0')
-        append(l, _("health: damaged: no keeper has a good copy of a journal entry of roll %s"),
-               roll);
+        append_text(line,
+                    _("health: damaged: no keeper has a good copy of a journal entry of roll %s"),
+                    roll);
     else
-        append(l, "%s", _("health: damaged: no keeper has a good copy of some journal entries"));
+        append_text(line, "%s",
+                    _("health: damaged: no keeper has a good copy of some journal entries"));
 }
 
-static void describe(struct line l, const struct sl_health *h, const struct sl_health_detail *d)
+static void describe_health(struct text_buffer line, const struct sl_health *health,
+                            const struct sl_health_detail *detail)
 {
-    const struct sl_cli_shown roll = sl_cli_show(h->roll);
+    const struct sl_cli_safe_text roll = sl_cli_escape(health->roll);
 
-    switch (h->level) {
+    switch (health->level) {
     case SL_HEALTH_GOOD:
-        append(l,
-               _("health: good: any %u of %u keepers may be lost without losing the film; "
-                 "everything was verified since %.*s"),
-               h->may_be_lost, h->keepers, (int)sizeof "2027-03-02" - 1,
-               sl_cli_date(h->verified_since).text);
+        append_text(line,
+                    _("health: good: any %u of %u keepers may be lost without losing the film; "
+                      "everything was verified since %.*s"),
+                    health->may_be_lost, health->keepers, (int)sizeof "2027-03-02" - 1,
+                    sl_cli_format_date(health->verified_since).text);
         break;
     case SL_HEALTH_UNKNOWN:
-        if (h->roll[0] != '\0')
-            append(l, _("health: unknown: too few copies of roll %s were ever verified"),
-                   roll.text);
+        if (health->roll[0] != '\0')
+            append_text(line, _("health: unknown: too few copies of roll %s were ever verified"),
+                        roll.text);
         else
-            append(
-                l,
+            append_text(
+                line,
                 _("health: unknown: %u %% of the data was not verified by this key folder in the "
                   "last 12 months"),
-                h->unverified_percent);
+                health->unverified_percent);
         break;
-    case SL_HEALTH_WEAK: describe_weak(l, h, d, roll.text); break;
-    case SL_HEALTH_DAMAGED: describe_damaged(l, h, roll.text); break;
+    case SL_HEALTH_WEAK: describe_weak_health(line, health, detail, roll.text); break;
+    case SL_HEALTH_DAMAGED: describe_damaged_health(line, health, roll.text); break;
     case SL_HEALTH_DISPUTED:
-        if (h->packs > 0)
-            append(l, _("health: disputed: the keepers disagree about roll %s"), roll.text);
+        if (health->packs > 0)
+            append_text(line, _("health: disputed: the keepers disagree about roll %s"), roll.text);
         else
-            append(l, "%s", _("health: disputed: the keepers disagree about a journal entry"));
+            append_text(line, "%s",
+                        _("health: disputed: the keepers disagree about a journal entry"));
         break;
     }
-    if (h->rolls > 1)
-        append(l, _("; rolls affected: %llu"), (unsigned long long)h->rolls);
-    if (h->given_up > 0)
-        append(l, _("; rolls given up as lost, and not counted: %llu"),
-               (unsigned long long)h->given_up);
-    if (d->undecided > 0 && d->entry[0] == '\0')
-        append(l, _("; untrusted rolls that wait for the administrator's 'kit believe': %llu"),
-               (unsigned long long)d->undecided);
-    for (unsigned i = 0; i < d->unreachable_count; i++)
-        if (h->next != SL_STEP_RECONNECT || strcmp(d->unreachable[i], h->keeper) != 0)
-            append(l, _("; keeper '%s' is unreachable"), sl_cli_show(d->unreachable[i]).text);
+    if (health->rolls > 1)
+        append_text(line, _("; rolls affected: %llu"), (unsigned long long)health->rolls);
+    if (health->given_up > 0)
+        append_text(line, _("; rolls given up as lost, and not counted: %llu"),
+                    (unsigned long long)health->given_up);
+    if (detail->undecided > 0 && detail->entry[0] == '\0')
+        append_text(line,
+                    _("; untrusted rolls that wait for the administrator's 'kit believe': %llu"),
+                    (unsigned long long)detail->undecided);
+    for (unsigned i = 0; i < detail->unreachable_count; i++)
+        if (health->next != SL_STEP_RECONNECT ||
+            strcmp(detail->unreachable[i], health->keeper) != 0)
+            append_text(line, _("; keeper '%s' is unreachable"),
+                        sl_cli_escape(detail->unreachable[i]).text);
 }
 
 /* ---- the next step ---- */
 
 /* Writes the command of the next step, or "" if it has none that this home can run. */
 /* Only a second connected copy blocks a keeper at which no repair has failed. */
-static bool must_choose_copy(const struct sl_health *h, const struct sl_health_detail *d)
+static bool must_choose_keeper_copy(const struct sl_health *health,
+                                    const struct sl_health_detail *detail)
 {
-    return h->next == SL_STEP_FIX_KEEPER && d->obstacle == SL_OBSTACLE_NONE;
+    return health->next == SL_STEP_FIX_KEEPER && detail->obstacle == SL_OBSTACLE_NONE;
 }
 
-static void command_of(const struct sl_cli *c, const struct sl_health *h,
-                       const struct sl_health_detail *d, char *ret)
+static void format_next_step_command(const struct sl_cli *c, const struct sl_health *health,
+                                     const struct sl_health_detail *detail, char *ret)
 {
     ret[0] = '\0';
-    if (h->next == SL_STEP_REPAIR)
-        sl_cli_command(c, "repair", "", ret);
-    else if (h->next == SL_STEP_SALVAGE && h->roll[0] == '\0')
-        sl_cli_command(c, "repair --lost-entries", "", ret);
-    else if (h->next == SL_STEP_SALVAGE || h->next == SL_STEP_GIVE_UP)
-        sl_cli_command(c, "repair --lost ", h->number, ret);
-    else if (h->next == SL_STEP_RECONNECT || h->next == SL_STEP_MARK_LOST)
-        sl_cli_command(c, "keeper lost ", sl_typed(h->keeper).text, ret);
-    else if (h->next == SL_STEP_FILL)
-        sl_cli_command(c, "keeper fill ", sl_typed(h->keeper).text, ret);
-    else if (h->next == SL_STEP_DECIDE)
-        sl_cli_command(c, h->restorable ? "kit believe " : "kit believe --reject ", d->entry, ret);
-    else if (h->next == SL_STEP_ADD_KEEPER ||
-             (h->next == SL_STEP_FIX_KEEPER && d->obstacle == SL_OBSTACLE_STORAGE && h->restorable))
-        sl_cli_command(c, "keeper add ", "NAME=PLACE", ret);
+    if (health->next == SL_STEP_REPAIR)
+        sl_cli_format_command(c, "repair", "", ret);
+    else if (health->next == SL_STEP_SALVAGE && health->roll[0] == '\0')
+        sl_cli_format_command(c, "repair --lost-entries", "", ret);
+    else if (health->next == SL_STEP_SALVAGE || health->next == SL_STEP_GIVE_UP)
+        sl_cli_format_command(c, "repair --lost ", health->number, ret);
+    else if (health->next == SL_STEP_RECONNECT || health->next == SL_STEP_MARK_LOST)
+        sl_cli_format_command(c, "keeper lost ", sl_shell_quoted(health->keeper).text, ret);
+    else if (health->next == SL_STEP_FILL)
+        sl_cli_format_command(c, "keeper fill ", sl_shell_quoted(health->keeper).text, ret);
+    else if (health->next == SL_STEP_DECIDE)
+        sl_cli_format_command(c, health->restorable ? "kit believe " : "kit believe --reject ",
+                              detail->entry, ret);
+    else if (health->next == SL_STEP_ADD_KEEPER ||
+             (health->next == SL_STEP_FIX_KEEPER && detail->obstacle == SL_OBSTACLE_STORAGE &&
+              health->restorable))
+        sl_cli_format_command(c, "keeper add ", "NAME=PLACE", ret);
 }
 
-static void advise_on_obstacle(struct line l, const struct sl_health *h,
-                               const struct sl_health_detail *d, const char *command)
+static void advise_on_repair_obstacle(struct text_buffer line, const struct sl_health *health,
+                                      const struct sl_health_detail *detail, const char *command)
 {
-    const struct sl_cli_shown keeper = sl_cli_show(h->keeper);
+    const struct sl_cli_safe_text keeper = sl_cli_escape(health->keeper);
 
-    if (must_choose_copy(h, d)) {
-        append(l,
-               _("; two copies of keeper '%s' are connected. Next, name the one to keep: safelight "
-                 "keeper choose %s FOLDER"),
-               keeper.text, sl_typed(h->keeper).text);
+    if (must_choose_keeper_copy(health, detail)) {
+        append_text(
+            line,
+            _("; two copies of keeper '%s' are connected. Next, name the one to keep: safelight "
+              "keeper choose %s FOLDER"),
+            keeper.text, sl_shell_quoted(health->keeper).text);
         return;
     }
-    append(l,
-           d->obstacle == SL_OBSTACLE_STORAGE
-               ? _("; keeper '%s' could not store anything. Next: give it free space and write "
-                   "access before you repair again")
-               : _("; this key folder may not write at keeper '%s'. Next: ask the administrator to "
-                   "repair it, and verify here afterwards"),
-           keeper.text);
+    append_text(
+        line,
+        detail->obstacle == SL_OBSTACLE_STORAGE
+            ? _("; keeper '%s' could not store anything. Next: give it free space and write "
+                "access before you repair again")
+            : _("; this key folder may not write at keeper '%s'. Next: ask the administrator to "
+                "repair it, and verify here afterwards"),
+        keeper.text);
     if (command[0] != '\0')
-        append(l, _(", or have the administrator add a keeper: %s"), command);
+        append_text(line, _(", or have the administrator add a keeper: %s"), command);
 }
 
-static void advise_decision(struct line l, const struct sl_health *h, const char *command)
+static void advise_on_untrusted_roll(struct text_buffer line, const struct sl_health *health,
+                                     const char *command)
 {
-    append(l,
-           h->restorable ? _(". Next: ask the crew whether the roll is theirs. The administrator "
-                             "then runs this, adding --reject if it is not: %s")
-                         : _("; no keeper has its beginning. Next: offload the card again if it is "
-                             "yours. The administrator then runs: %s"),
-           command);
+    append_text(line,
+                health->restorable
+                    ? _(". Next: ask the crew whether the roll is theirs. The administrator "
+                        "then runs this, adding --reject if it is not: %s")
+                    : _("; no keeper has its beginning. Next: offload the card again if it is "
+                        "yours. The administrator then runs: %s"),
+                command);
 }
 
-static void advise(struct line l, const struct sl_health *h, const struct sl_health_detail *d,
-                   const char *command)
+static void advise_next_step(struct text_buffer line, const struct sl_health *health,
+                             const struct sl_health_detail *detail, const char *command)
 {
-    const struct sl_cli_shown keeper = sl_cli_show(h->keeper);
+    const struct sl_cli_safe_text keeper = sl_cli_escape(health->keeper);
 
-    if (h->next == SL_STEP_RECONNECT && h->keeper_reached != 0)
-        append(l, _("; keeper '%s' is unreachable, and was last verified on %.*s"), keeper.text,
-               (int)sizeof "2027-03-02" - 1, sl_cli_date(h->keeper_reached).text);
-    else if (h->next == SL_STEP_RECONNECT)
-        append(l, _("; keeper '%s' is unreachable"), keeper.text);
-    switch (h->next) {
+    if (health->next == SL_STEP_RECONNECT && health->keeper_reached != 0)
+        append_text(line, _("; keeper '%s' is unreachable, and was last verified on %.*s"),
+                    keeper.text, (int)sizeof "2027-03-02" - 1,
+                    sl_cli_format_date(health->keeper_reached).text);
+    else if (health->next == SL_STEP_RECONNECT)
+        append_text(line, _("; keeper '%s' is unreachable"), keeper.text);
+    switch (health->next) {
     case SL_STEP_NONE:
-        if (h->level == SL_HEALTH_DISPUTED)
-            append(l, "%s", _(". Keep every keeper as it is: do not change or delete its files"));
+        if (health->level == SL_HEALTH_DISPUTED)
+            append_text(line, "%s",
+                        _(". Keep every keeper as it is: do not change or delete its files"));
         break;
-    case SL_STEP_REPAIR: append(l, _(". Next: %s"), command); break;
+    case SL_STEP_REPAIR: append_text(line, _(". Next: %s"), command); break;
     case SL_STEP_SEND:
-        append(l,
-               _(". Next, on the machine that offloaded the roll: safelight send. If that machine "
-                 "is gone or has nothing to send, the rest is lost: offload the card again, then "
-                 "run: safelight repair --lost %s"),
-               h->number);
+        append_text(
+            line,
+            _(". Next, on the machine that offloaded the roll: safelight send. If that machine "
+              "is gone or has nothing to send, the rest is lost: offload the card again, then "
+              "run: safelight repair --lost %s"),
+            health->number);
         break;
     case SL_STEP_RECONNECT:
-        append(l, _(". Next: connect that keeper, or if it is gone for ever: %s"), command);
+        append_text(line, _(". Next: connect that keeper, or if it is gone for ever: %s"), command);
         break;
     case SL_STEP_ADD_KEEPER:
-        append(l, _(". Next, the administrator adds a keeper on another disk: %s"), command);
+        append_text(line, _(". Next, the administrator adds a keeper on another disk: %s"),
+                    command);
         break;
     case SL_STEP_SALVAGE:
-        if (d->spooled)
-            append(l, "%s", _("; the rest is in this key folder's spool, so keep this key folder"));
-        append(l,
-               h->roll[0] != '\0'
-                   ? _(". Next: try 'safelight restore', which may still recover the roll; offload "
-                       "the restored files, then run: %s")
-                   : _(". Next: if you have an older copy of a keeper, connect it and repair "
-                       "again. If not, stop counting these entries: %s"),
-               command);
+        if (detail->spooled)
+            append_text(line, "%s",
+                        _("; the rest is in this key folder's spool, so keep this key folder"));
+        append_text(
+            line,
+            health->roll[0] != '\0'
+                ? _(". Next: try 'safelight restore', which may still recover the roll; offload "
+                    "the restored files, then run: %s")
+                : _(". Next: if you have an older copy of a keeper, connect it and repair "
+                    "again. If not, stop counting these entries: %s"),
+            command);
         break;
     case SL_STEP_RESTORE:
-        append(l, "%s", _(". Next: restore the roll, to see which keeper holds forged data"));
+        append_text(line, "%s",
+                    _(". Next: restore the roll, to see which keeper holds forged data"));
         break;
     case SL_STEP_MARK_LOST:
-        append(l, _("; keeper '%s' holds forged data. Next: %s"), keeper.text, command);
+        append_text(line, _("; keeper '%s' holds forged data. Next: %s"), keeper.text, command);
         break;
     case SL_STEP_FILL:
-        append(l, _(". Next, copy what keeper '%s' lacks from the connected keepers: %s"),
-               keeper.text, command);
+        append_text(line, _(". Next, copy what keeper '%s' lacks from the connected keepers: %s"),
+                    keeper.text, command);
         break;
-    case SL_STEP_FIX_KEEPER: advise_on_obstacle(l, h, d, command); break;
+    case SL_STEP_FIX_KEEPER: advise_on_repair_obstacle(line, health, detail, command); break;
     case SL_STEP_GIVE_UP:
-        append(l,
-               _("; the key that offloaded it is revoked. Next, unless that machine can still run "
-                 "'safelight send': offload the card again, then run: %s"),
-               command);
+        append_text(
+            line,
+            _("; the key that offloaded it is revoked. Next, unless that machine can still run "
+              "'safelight send': offload the card again, then run: %s"),
+            command);
         break;
-    case SL_STEP_DECIDE: advise_decision(l, h, command); break;
+    case SL_STEP_DECIDE: advise_on_untrusted_roll(line, health, command); break;
     }
 }
 
-void sl_cli_health_text(const struct sl_cli *c, const struct sl_health *h,
-                        const struct sl_health_detail *d, char *ret, size_t size)
+void sl_cli_health_format(const struct sl_cli *c, const struct sl_health *health,
+                          const struct sl_health_detail *detail, char *ret, size_t size)
 {
     char command[SL_CLI_COMMAND_BYTES];
 
     ret[0] = '\0';
-    command_of(c, h, d, command);
-    describe((struct line){ ret, size }, h, d);
-    advise((struct line){ ret, size }, h, d, command);
+    format_next_step_command(c, health, detail, command);
+    describe_health((struct text_buffer){ ret, size }, health, detail);
+    advise_next_step((struct text_buffer){ ret, size }, health, detail, command);
 }
 
-void sl_cli_print_health(struct sl_cli *c, const struct sl_health *h,
-                         const struct sl_health_detail *d)
+void sl_cli_health_print(struct sl_cli *c, const struct sl_health *health,
+                         const struct sl_health_detail *detail)
 {
     char text[SL_CLI_HEALTH_BYTES + SL_CLI_COMMAND_BYTES];
 
-    sl_cli_health_text(c, h, d, text, sizeof text);
-    sl_cli_sentence(&c->out, "%s\n", text);
+    sl_cli_health_format(c, health, detail, text, sizeof text);
+    sl_cli_print_wrapped(&c->out, "%s\n", text);
 }
 
-void sl_cli_print_status_health(struct sl_cli *c, const struct sl_health *h,
-                                const struct sl_health_detail *d)
+void sl_cli_health_print_for_status(struct sl_cli *c, const struct sl_health *health,
+                                    const struct sl_health_detail *detail)
 {
     char text[SL_CLI_HEALTH_BYTES] = "";
 
-    if (h->next != SL_STEP_DECIDE || !h->restorable) {
-        sl_cli_print_health(c, h, d);
+    if (health->next != SL_STEP_DECIDE || !health->restorable) {
+        sl_cli_health_print(c, health, detail);
         return;
     }
-    describe((struct line){ text, sizeof text }, h, d);
-    sl_cli_sentence(
+    describe_health((struct text_buffer){ text, sizeof text }, health, detail);
+    sl_cli_print_wrapped(
         &c->out,
         _("%s. Next: ask the crew whether the roll is theirs. The administrator then runs its 'kit "
           "believe' command from the list above, adding --reject if it is not\n"),
@@ -276,69 +301,71 @@ void sl_cli_print_status_health(struct sl_cli *c, const struct sl_health *h,
 
 /* ---- JSON ---- */
 
-const char *sl_cli_obstacle_name(int obstacle)
+const char *sl_cli_health_obstacle_name(int obstacle)
 {
     static const char *const NAMES[] = { "none", "credentials", "storage", "names" };
 
     return NAMES[obstacle];
 }
 
-void sl_cli_health_json(const struct sl_cli *c, struct sl_json_pen *p, const struct sl_health *h,
-                        const struct sl_health_detail *d)
+void sl_cli_health_json(const struct sl_cli *c, struct sl_json_writer *writer,
+                        const struct sl_health *health, const struct sl_health_detail *detail)
 {
     char text[SL_CLI_HEALTH_BYTES + SL_CLI_COMMAND_BYTES];
 
-    sl_json_object(p, "health");
-    sl_json_word(p, "level", LEVELS[h->level]);
-    sl_json_word(p, "next", STEPS[h->next]);
-    command_of(c, h, d, text);
-    sl_cli_pen_say(p, "command", text);
-    sl_cli_health_text(c, h, d, text, sizeof text);
-    sl_cli_pen_say(p, "says", text);
-    sl_json_u64(p, "keepers", h->keepers);
-    sl_json_u64(p, "may_be_lost", h->may_be_lost);
-    sl_json_i64(p, "verified_since", h->verified_since);
-    sl_json_u64(p, "unverified_percent", h->unverified_percent);
-    sl_json_u64(p, "rolls", h->rolls);
-    sl_json_u64(p, "given_up", h->given_up);
-    sl_cli_pen_name(p, "roll", "roll64", h->roll);
-    sl_json_word(p, "number", h->number);
-    sl_json_u64(p, "packs", h->packs);
-    sl_json_u64(p, "entries", h->entries);
-    sl_json_bool(p, "restorable", h->restorable);
-    sl_cli_pen_name(p, "keeper", "keeper64", h->keeper);
-    sl_json_i64(p, "keeper_reached", h->keeper_reached);
-    sl_json_word(p, "obstacle",
-                 must_choose_copy(h, d) ? "copies" : sl_cli_obstacle_name(d->obstacle));
-    sl_json_u64(p, "undecided", d->undecided);
-    sl_json_word(p, "entry", d->entry);
-    sl_json_array(p, "unreachable");
-    for (unsigned i = 0; i < d->unreachable_count; i++) {
-        sl_json_object(p, NULL);
-        sl_cli_pen_name(p, "name", "name64", d->unreachable[i]);
-        sl_json_end(p);
+    sl_json_begin_object(writer, "health");
+    sl_json_put_string(writer, "level", LEVEL_NAMES[health->level]);
+    sl_json_put_string(writer, "next", STEP_NAMES[health->next]);
+    format_next_step_command(c, health, detail, text);
+    sl_cli_json_message(writer, "command", text);
+    sl_cli_health_format(c, health, detail, text, sizeof text);
+    sl_cli_json_message(writer, "says", text);
+    sl_json_put_u64(writer, "keepers", health->keepers);
+    sl_json_put_u64(writer, "may_be_lost", health->may_be_lost);
+    sl_json_put_i64(writer, "verified_since", health->verified_since);
+    sl_json_put_u64(writer, "unverified_percent", health->unverified_percent);
+    sl_json_put_u64(writer, "rolls", health->rolls);
+    sl_json_put_u64(writer, "given_up", health->given_up);
+    sl_cli_json_name(writer, "roll", "roll64", health->roll);
+    sl_json_put_string(writer, "number", health->number);
+    sl_json_put_u64(writer, "packs", health->packs);
+    sl_json_put_u64(writer, "entries", health->entries);
+    sl_json_put_bool(writer, "restorable", health->restorable);
+    sl_cli_json_name(writer, "keeper", "keeper64", health->keeper);
+    sl_json_put_i64(writer, "keeper_reached", health->keeper_reached);
+    sl_json_put_string(writer, "obstacle",
+                       must_choose_keeper_copy(health, detail)
+                           ? "copies"
+                           : sl_cli_health_obstacle_name(detail->obstacle));
+    sl_json_put_u64(writer, "undecided", detail->undecided);
+    sl_json_put_string(writer, "entry", detail->entry);
+    sl_json_begin_array(writer, "unreachable");
+    for (unsigned i = 0; i < detail->unreachable_count; i++) {
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_name(writer, "name", "name64", detail->unreachable[i]);
+        sl_json_end(writer);
     }
-    sl_json_end(p);
-    sl_json_end(p);
+    sl_json_end(writer);
+    sl_json_end(writer);
 }
 
-static void write_counts(struct sl_json_pen *p, const char *key, const uint64_t *counts,
-                         unsigned keepers)
+static void write_counts_per_keeper(struct sl_json_writer *writer, const char *key,
+                                    const uint64_t *counts, unsigned keepers)
 {
-    sl_json_array(p, key);
+    sl_json_begin_array(writer, key);
     for (unsigned i = 0; i < keepers; i++)
-        sl_json_u64(p, NULL, counts[i]);
-    sl_json_end(p);
+        sl_json_put_u64(writer, NULL, counts[i]);
+    sl_json_end(writer);
 }
 
-void sl_cli_roll_health_json(struct sl_json_pen *p, const struct sl_roll_health *r,
+void sl_cli_health_roll_json(struct sl_json_writer *writer, const struct sl_roll_health *r,
                              unsigned keepers)
 {
-    sl_json_object(p, "health");
-    sl_json_word(p, "level", LEVELS[r->level]);
-    sl_json_bool(p, "given_up", r->given_up);
-    sl_json_u64(p, "packs", r->packs);
-    write_counts(p, "held", r->held, keepers);
-    write_counts(p, "damaged", r->damaged, keepers);
-    sl_json_end(p);
+    sl_json_begin_object(writer, "health");
+    sl_json_put_string(writer, "level", LEVEL_NAMES[r->level]);
+    sl_json_put_bool(writer, "given_up", r->given_up);
+    sl_json_put_u64(writer, "packs", r->packs);
+    write_counts_per_keeper(writer, "held", r->held, keepers);
+    write_counts_per_keeper(writer, "damaged", r->damaged, keepers);
+    sl_json_end(writer);
 }

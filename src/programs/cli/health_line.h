@@ -11,18 +11,18 @@
 #define SL_CLI_HEALTH_BYTES 8192u
 
 /* Returns the name of an enum sl_repair_obstacle in JSON. */
-const char *sl_cli_obstacle_name(int obstacle);
+const char *sl_cli_health_obstacle_name(int obstacle);
 /* Writes the line, without a newline. It is cut if `size` is too small. */
-void sl_cli_health_text(const struct sl_cli *c, const struct sl_health *h,
-                        const struct sl_health_detail *d, char *ret, size_t size);
-void sl_cli_print_health(struct sl_cli *c, const struct sl_health *h,
-                         const struct sl_health_detail *d);
+void sl_cli_health_format(const struct sl_cli *c, const struct sl_health *health,
+                          const struct sl_health_detail *detail, char *ret, size_t size);
+void sl_cli_health_print(struct sl_cli *c, const struct sl_health *health,
+                         const struct sl_health_detail *detail);
 /* The same for `status`, which has already listed the command for each untrusted roll. */
-void sl_cli_print_status_health(struct sl_cli *c, const struct sl_health *h,
-                                const struct sl_health_detail *d);
+void sl_cli_health_print_for_status(struct sl_cli *c, const struct sl_health *health,
+                                    const struct sl_health_detail *detail);
 /* Writes the key "health" into the open JSON object. */
-void sl_cli_health_json(const struct sl_cli *c, struct sl_json_pen *p, const struct sl_health *h,
-                        const struct sl_health_detail *d);
+void sl_cli_health_json(const struct sl_cli *c, struct sl_json_writer *writer,
+                        const struct sl_health *health, const struct sl_health_detail *detail);
 /* Writes the key "health" into the open JSON object of a roll. */
-void sl_cli_roll_health_json(struct sl_json_pen *p, const struct sl_roll_health *r,
+void sl_cli_health_roll_json(struct sl_json_writer *writer, const struct sl_roll_health *r,
                              unsigned keepers);

@@ -16,24 +16,25 @@
 #include "cli/cmd.h"
 #include "cli/recovery_phrase.h"
 
-#define ROOM_FOR_HOME UINT64_C(8000000) /* a home has one at most; the rest is for what it reads */
+/* a home has one at most; the rest is for what it reads */
+#define HOME_FREE_BYTES_MIN UINT64_C(8000000)
 
 /* ---- a second disk ---- */
 
-struct stick {
-    char folder[SL_PATH_MAX + 1u], beneath[160];
+struct copy_disk {
+    char folder[SL_PATH_MAX + 1u], physical_disk[160];
 };
 
-struct sticks {
+struct disk_menu {
     struct sl_cli *cli;
-    const struct sl_cli_plan *plan;
-    struct stick at[SL_CLI_PLAN_DISKS];
-    char first[160]; /* the disk beneath the home; "": nobody knows */
+    const struct sl_cli_init_plan *plan;
+    struct copy_disk disks[SL_CLI_INIT_DISKS_MAX];
+    char home_disk[160]; /* the disk beneath the home; "": nobody knows */
     unsigned count;
 };
 
 /* Does `path` lie in that folder? */
-static bool holds(const char *folder, const char *path)
+static bool folder_contains_path(const char *folder, const char *path)
 {
     size_t len = strlen(folder);
 
@@ -41,56 +42,56 @@ static bool holds(const char *folder, const char *path)
 }
 
 /* Why a disk gets no copy is said, for it may be the one that was just put in. */
-static sl_rc note(void *who, const struct sl_plugged *one, struct sl_err *err)
+static sl_rc add_disk_if_suitable(void *ctx, const struct sl_plugged *disk, struct sl_err *err)
 {
-    struct sticks *s = who;
-    struct sl_cli_out *o = &s->cli->out;
-    struct sl_cli_shown folder = sl_cli_show(one->folder);
-    struct sl_err why = { 0 };
+    struct disk_menu *menu = ctx;
+    struct sl_cli_out *o = &menu->cli->out;
+    struct sl_cli_safe_text folder = sl_cli_escape(disk->folder);
+    struct sl_err cause = { 0 };
     struct stat st;
 
     (void)err;
-    if (holds(one->folder, s->plan->home) &&
-        o->os->fstatat(o->os->self, SL_OS_CWD, s->plan->home, &st) == 0) {
-        (void)snprintf(s->first, sizeof s->first, "%s", one->disk);
+    if (folder_contains_path(disk->folder, menu->plan->home) &&
+        o->os->fstatat(o->os->self, SL_OS_CWD, menu->plan->home, &st) == 0) {
+        (void)snprintf(menu->home_disk, sizeof menu->home_disk, "%s", disk->disk);
         sl_cli_explain(o, _("'%s' holds the original key folder, so the copy needs another disk\n"),
                        folder.text);
-    } else if (one->card)
+    } else if (disk->card)
         sl_cli_explain(o, _("'%s' is a camera card, and will not be used\n"), folder.text);
-    else if (one->trouble[0] != '\0')
+    else if (disk->trouble[0] != '\0')
         sl_cli_explain(o, _("'%s' cannot be read, and will not be used\n"), folder.text);
-    else if (one->keepers > 0)
+    else if (disk->keepers > 0)
         sl_cli_explain(o, _("'%s' stores footage, so it must not also hold the key\n"),
                        folder.text);
-    else if (one->free_bytes < ROOM_FOR_HOME)
+    else if (disk->free_bytes < HOME_FREE_BYTES_MIN)
         sl_cli_explain(o, _("'%s' has too little space: only %s is free\n"), folder.text,
-                       sl_amount_of(one->free_bytes).text);
-    else if (sl_cli_may_write(o->os, one->folder, &why) != SL_OK)
-        sl_cli_explain(o, "%s\n", why.text);
-    else if (s->count < SL_CLI_PLAN_DISKS && strlen(one->folder) <= SL_PATH_MAX) {
-        struct stick *at = &s->at[s->count++];
-        (void)snprintf(at->folder, sizeof at->folder, "%s", one->folder);
-        (void)snprintf(at->beneath, sizeof at->beneath, "%s", one->disk);
-        sl_cli_explain(o, _("%u. '%s' can hold the copy of the key folder\n"), s->count,
+                       sl_amount_format(disk->free_bytes).text);
+    else if (sl_cli_init_check_writable(o->os, disk->folder, &cause) != SL_OK)
+        sl_cli_explain(o, "%s\n", cause.text);
+    else if (menu->count < SL_CLI_INIT_DISKS_MAX && strlen(disk->folder) <= SL_PATH_MAX) {
+        struct copy_disk *item = &menu->disks[menu->count++];
+        (void)snprintf(item->folder, sizeof item->folder, "%s", disk->folder);
+        (void)snprintf(item->physical_disk, sizeof item->physical_disk, "%s", disk->disk);
+        sl_cli_explain(o, _("%u. '%s' can hold the copy of the key folder\n"), menu->count,
                        folder.text);
     }
     return SL_OK;
 }
 
-static sl_rc is_stick(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_disk_choice(void *ctx, const char *typed, struct sl_err *err)
 {
-    const struct sticks *s = who;
-    unsigned which = 0;
+    const struct disk_menu *menu = ctx;
+    unsigned choice = 0;
 
-    if (sl_cli_numbers(typed, 0, s->count, &which, 1) == 1)
+    if (sl_cli_parse_number_list(typed, 0, menu->count, &choice, 1) == 1)
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("type a number from %u to %u"), 0u, s->count);
+    return sl_fail(err, SL_E_USAGE, _("type a number from %u to %u"), 0u, menu->count);
 }
 
-static sl_rc is_written_on_it(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_disk_label(void *ctx, const char *typed, struct sl_err *err)
 {
-    (void)who;
-    if (typed[0] != '\0' && sl_cli_yes_of(typed) == SL_CLI_YES_NOT)
+    (void)ctx;
+    if (typed[0] != '\0' && sl_cli_parse_yes(typed) == SL_CLI_ANSWER_OTHER)
         return SL_OK;
     return sl_fail(
         err, SL_E_USAGE,
@@ -98,71 +99,74 @@ static sl_rc is_written_on_it(void *who, const char *typed, struct sl_err *err)
 }
 
 /* Parts of one disk are lost together, and a part of this machine is seized with it. */
-static sl_rc ask_apart(struct sticks *s, const struct stick *at, struct sl_err *err)
+static sl_rc confirm_disk_is_separate(struct disk_menu *menu, const struct copy_disk *disk,
+                                      struct sl_err *err)
 {
-    struct sl_cli_out *o = &s->cli->out;
-    char typed[SL_CLI_TYPED], own[160] = "", question[SL_CLI_TYPED];
+    struct sl_cli_out *o = &menu->cli->out;
+    char typed[SL_CLI_ANSWER_BYTES], system_disk[160] = "", question[SL_CLI_ANSWER_BYTES];
     SL_AUTO_FD root = { o->os,
                         o->os->open(o->os->self, SL_OS_CWD, "/", O_RDONLY | O_DIRECTORY, 0, 0) };
 
     if (root.fd >= 0)
-        (void)o->os->disk(o->os->self, root.fd, own);
-    if (at->beneath[0] == '\0' ||
-        (strcmp(at->beneath, s->first) != 0 && strcmp(at->beneath, own) != 0))
+        (void)o->os->disk_names(o->os->self, root.fd, system_disk);
+    if (disk->physical_disk[0] == '\0' || (strcmp(disk->physical_disk, menu->home_disk) != 0 &&
+                                           strcmp(disk->physical_disk, system_disk) != 0))
         return SL_OK;
     sl_cli_explain(o, "%s",
                    _("This machine cannot tell whether that disk is separate from its own disk and "
                      "from the one with the key folder. If it is a separate disk, type the label "
                      "written on it. If not, press Ctrl-C.\n"));
     (void)snprintf(question, sizeof question, _("label on the disk of '%s'"),
-                   sl_cli_show(at->folder).text);
-    return sl_cli_question(s->cli, question, NULL, is_written_on_it, NULL, typed, err);
+                   sl_cli_escape(disk->folder).text);
+    return sl_cli_ask(menu->cli, question, NULL, validate_disk_label, NULL, typed, err);
 }
 
 /* The one that was named before, if it is there. */
-static unsigned find_named(const struct sticks *s)
+static unsigned find_planned_disk(const struct disk_menu *menu)
 {
-    for (unsigned i = 0; i < s->count; i++)
-        if (strcmp(s->at[i].folder, s->plan->second) == 0)
+    for (unsigned i = 0; i < menu->count; i++)
+        if (strcmp(menu->disks[i].folder, menu->plan->copy_disk) == 0)
             return i + 1;
     return 0;
 }
 
 /* Look around until one is chosen. */
-static sl_rc ask_stick(struct sticks *s, bool named, const struct stick **ret, struct sl_err *err)
+static sl_rc ask_disk_for_copy(struct disk_menu *menu, bool use_planned,
+                               const struct copy_disk **ret, struct sl_err *err)
 {
-    char typed[SL_CLI_TYPED];
-    unsigned which = 0;
+    char typed[SL_CLI_ANSWER_BYTES];
+    unsigned choice = 0;
 
-    while (which == 0) {
-        s->count = 0;
-        SL_TRY(sl_plugged_list(s->cli->sl, note, s, err));
-        SL_TRY(sl_cli_explain_unmounted(s->cli, err));
-        which = named ? find_named(s) : 0;
-        if (which > 0)
+    while (choice == 0) {
+        menu->count = 0;
+        SL_TRY(sl_plugged_list(menu->cli->sl, add_disk_if_suitable, menu, err));
+        SL_TRY(sl_cli_init_list_unmounted(menu->cli, err));
+        choice = use_planned ? find_planned_disk(menu) : 0;
+        if (choice > 0)
             break;
-        if (s->count == 0) {
-            SL_TRY(sl_cli_question(s->cli, _("plug in a second USB stick, then press Enter"), NULL,
-                                   NULL, NULL, typed, err));
+        if (menu->count == 0) {
+            SL_TRY(sl_cli_ask(menu->cli, _("plug in a second USB stick, then press Enter"), NULL,
+                              NULL, NULL, typed, err));
             continue;
         }
-        SL_TRY(sl_cli_question(s->cli, _("number of the disk for the copy (0: search again)"), "1",
-                               is_stick, s, typed, err));
-        (void)sl_cli_numbers(typed, 0, s->count, &which, 1);
+        SL_TRY(sl_cli_ask(menu->cli, _("number of the disk for the copy (0: search again)"), "1",
+                          validate_disk_choice, menu, typed, err));
+        (void)sl_cli_parse_number_list(typed, 0, menu->count, &choice, 1);
     }
-    *ret = &s->at[which - 1];
+    *ret = &menu->disks[choice - 1];
     return SL_OK;
 }
 
 /* ---- the copy ---- */
 
 /* A stick that fails is no reason to end: another may do. */
-static sl_rc copy(struct sl_cli *c, const struct sl_cli_plan *plan, struct sl_home_held *held,
-                  char ret[SL_KIT_PATH_BYTES], struct sl_err *err)
+static sl_rc copy_home_to_second_disk(struct sl_cli *c, const struct sl_cli_init_plan *plan,
+                                      struct sl_home_held *home, char ret[SL_KIT_PATH_BYTES],
+                                      struct sl_err *err)
 {
-    struct sticks s = { .cli = c, .plan = plan };
-    const struct stick *to = NULL;
-    bool named = plan->second[0] != '\0';
+    struct disk_menu menu = { .cli = c, .plan = plan };
+    const struct copy_disk *target = NULL;
+    bool use_planned = plan->copy_disk[0] != '\0';
 
     sl_cli_explain(&c->out,
                    _("\n"
@@ -171,87 +175,88 @@ static sl_rc copy(struct sl_cli *c, const struct sl_cli_plan *plan, struct sl_ho
                      "do. If no port is free, unplug the first stick. Until the copy exists, this "
                      "machine gets no kit and cannot say that a card is safe to format.\n"));
     for (;;) {
-        struct sl_err why = { 0 };
-        SL_TRY(ask_stick(&s, named, &to, err));
-        SL_TRY(ask_apart(&s, to, err));
-        sl_rc rc = sl_home_held_copy(held, to->folder, ret, &why);
+        struct sl_err cause = { 0 };
+        SL_TRY(ask_disk_for_copy(&menu, use_planned, &target, err));
+        SL_TRY(confirm_disk_is_separate(&menu, target, err));
+        sl_rc rc = sl_home_held_copy(home, target->folder, ret, &cause);
         if (rc == SL_OK)
             break;
         if (rc == SL_E_CANCELLED)
-            return sl_fail(err, rc, "%s", why.text);
-        sl_cli_say_error(&c->out, &why);
-        named = false;
+            return sl_fail(err, rc, "%s", cause.text);
+        sl_cli_report_error(&c->out, &cause);
+        use_planned = false;
     }
     sl_cli_print(&c->out, _("the key folder was copied to '%s', and the copy was verified\n"),
-                 sl_cli_show(ret).text);
+                 sl_cli_escape(ret).text);
     return sl_cli_flush(&c->out, err);
 }
 
 /* ---- or words on paper ---- */
 
-static sl_rc is_yes_or_none(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_yes_or_empty(void *ctx, const char *typed, struct sl_err *err)
 {
-    (void)who;
-    if (typed[0] == '\0' || sl_cli_yes_of(typed) != SL_CLI_YES_NOT)
+    (void)ctx;
+    if (typed[0] == '\0' || sl_cli_parse_yes(typed) != SL_CLI_ANSWER_OTHER)
         return SL_OK;
     return sl_fail(err, SL_E_USAGE, _("type yes, or just press Enter"));
 }
 
 /* Shown, written by hand, and typed from that paper until they are right. */
-static sl_rc write_words(struct sl_cli *c, struct sl_err *err)
+static sl_rc show_and_test_recovery_phrase(struct sl_cli *c, struct sl_err *err)
 {
     const struct sl_words_from terminal = { .fd = -1 };
 
-    SL_TRY(sl_cli_show_key_words(c, NULL, err));
+    SL_TRY(sl_cli_recovery_show_phrase(c, NULL, err));
     SL_TRY(sl_cli_flush(&c->out, err));
     sl_cli_explain(&c->out, "%s",
                    _("\n"
                      "Now type the recovery phrase from your paper.\n"));
     for (;;) {
-        struct sl_err why = { 0 };
-        sl_rc rc = sl_words_test(c->sl, &c->at, &terminal, &why);
+        struct sl_err cause = { 0 };
+        sl_rc rc = sl_words_test(c->sl, &c->at, &terminal, &cause);
         if (rc == SL_OK)
             break;
         if (rc != SL_E_REFUSED)
-            return sl_fail(err, rc, "%s", why.text);
-        sl_cli_say_error(&c->out, &why);
+            return sl_fail(err, rc, "%s", cause.text);
+        sl_cli_report_error(&c->out, &cause);
     }
     sl_cli_print(&c->out, "%s", _("the recovery phrase on your paper is correct\n"));
     return sl_cli_flush(&c->out, err);
 }
 
 /* Where a way back was left, they do instead of a second stick. *ret: they are written. */
-static sl_rc offer_words(struct sl_cli *c, const struct sl_cli_plan *plan, bool *ret,
-                         struct sl_err *err)
+static sl_rc offer_recovery_phrase(struct sl_cli *c, const struct sl_cli_init_plan *plan, bool *ret,
+                                   struct sl_err *err)
 {
-    const struct sl_home_at was = c->at;
-    char typed[SL_CLI_TYPED];
+    const struct sl_home_at saved_at = c->at;
+    char typed[SL_CLI_ANSWER_BYTES];
 
     sl_cli_explain(&c->out, _("\nThis key folder is the only key: if it is lost, the film is lost. "
                               "You stored a recovery record at the keepers, so a 24-word recovery "
                               "phrase can restore the key folder. You can write that phrase down "
                               "instead of making a copy on a second USB stick.\n"));
-    SL_TRY(sl_cli_question(
+    SL_TRY(sl_cli_ask(
         c, _("type yes to write down the recovery phrase, or press Enter to make the copy"), NULL,
-        is_yes_or_none, NULL, typed, err));
+        validate_yes_or_empty, NULL, typed, err));
     if (typed[0] == '\0')
         return SL_OK;
     c->at.home = plan->home;
     c->at.production = plan->production;
-    sl_rc rc = write_words(c, err);
-    c->at = was;
+    sl_rc rc = show_and_test_recovery_phrase(c, err);
+    c->at = saved_at;
     *ret = rc == SL_OK;
     return rc;
 }
 
 /* ---- the kit ---- */
 
-static sl_rc leave_kit(struct sl_cli *c, const struct sl_cli_plan *plan, struct sl_err *err)
+static sl_rc make_kit_for_this_machine(struct sl_cli *c, const struct sl_cli_init_plan *plan,
+                                       struct sl_err *err)
 {
     struct sl_kit_make job = {
         .at = c->at, .out = plan->kit, .new_from.fd = -1, .new_no_passphrase = c->at.no_passphrase
     };
-    struct sl_kit_made made = { 0 };
+    struct sl_kit_made result = { 0 };
 
     job.at.home = plan->home;
     job.at.production = plan->production;
@@ -260,33 +265,33 @@ static sl_rc leave_kit(struct sl_cli *c, const struct sl_cli_plan *plan, struct 
                        _("\nNow choose a different passphrase for this machine. Every offload asks "
                          "for this passphrase, but it cannot decrypt the film. Write it down with "
                          "the label: %s, to offload.\n"),
-                       sl_cli_show(plan->production).text);
-    sl_rc rc = sl_kit_make_here(c->sl, &job, &made, err);
+                       sl_cli_escape(plan->production).text);
+    sl_rc rc = sl_kit_make_here(c->sl, &job, &result, err);
     if (rc == SL_OK)
         return SL_OK;
     (void)sl_cli_flush(&c->out, NULL);
-    sl_cli_tell(&c->out, "%s",
-                _("\n"
-                  "This machine has no kit yet, so it cannot offload. To make the kit, run "
-                  "safelight init again, or run:"));
-    sl_cli_plan_tell_kit(c, plan);
-    sl_cli_tell(&c->out, "\n\n");
+    sl_cli_print_stderr(&c->out, "%s",
+                        _("\n"
+                          "This machine has no kit yet, so it cannot offload. To make the kit, run "
+                          "safelight init again, or run:"));
+    sl_cli_init_print_kit_commands(c, plan);
+    sl_cli_print_stderr(&c->out, "\n\n");
     return sl_note(err, rc, _("making the kit for this machine; the production has been created"));
 }
 
 /* Another key of the film, beside the home itself: a copy in `second`, or words on paper. */
-static sl_rc make_second(struct sl_cli *c, const struct sl_cli_plan *plan,
-                         struct sl_home_held *held, char second[SL_KIT_PATH_BYTES], bool *written,
-                         struct sl_err *err)
+static sl_rc back_up_home_key(struct sl_cli *c, const struct sl_cli_init_plan *plan,
+                              struct sl_home_held *home, char copy_path[SL_KIT_PATH_BYTES],
+                              bool *phrase_written, struct sl_err *err)
 {
     sl_rc rc = SL_OK;
 
-    if (sl_home_held_key(held) == SL_KEY_ELSEWHERE)
+    if (sl_home_held_key(home) == SL_KEY_ELSEWHERE)
         return SL_OK;
-    if (sl_home_held_way_back(held) && plan->second[0] == '\0')
-        rc = offer_words(c, plan, written, err);
-    if (rc == SL_OK && !*written)
-        rc = copy(c, plan, held, second, err);
+    if (sl_home_held_way_back(home) && plan->copy_disk[0] == '\0')
+        rc = offer_recovery_phrase(c, plan, phrase_written, err);
+    if (rc == SL_OK && !*phrase_written)
+        rc = copy_home_to_second_disk(c, plan, home, copy_path, err);
     if (rc != SL_E_CANCELLED)
         return rc;
     return sl_fail(
@@ -295,120 +300,125 @@ static sl_rc make_second(struct sl_cli *c, const struct sl_cli_plan *plan,
           "  when you have a second USB stick, run again: safelight init"));
 }
 
-static sl_rc carry(struct sl_cli *c, struct sl_cli_plan *plan, struct sl_home_held *held,
-                   struct sl_err *err)
+static sl_rc back_up_key_and_make_kit(struct sl_cli *c, struct sl_cli_init_plan *plan,
+                                      struct sl_home_held *home, struct sl_err *err)
 {
-    char second[SL_KIT_PATH_BYTES] = "";
-    bool written = false;
+    char copy_path[SL_KIT_PATH_BYTES] = "";
+    bool phrase_written = false;
     struct stat st;
 
-    SL_TRY(make_second(c, plan, held, second, &written, err));
+    SL_TRY(back_up_home_key(c, plan, home, copy_path, &phrase_written, err));
     const struct sl_os *os = c->out.os;
     if (os->fstatat(os->self, SL_OS_CWD, plan->home, &st) != 0) /* pulled out for the second */
-        (void)snprintf(plan->home, sizeof plan->home, "%s", second);
-    SL_TRY(leave_kit(c, plan, err));
+        (void)snprintf(plan->home, sizeof plan->home, "%s", copy_path);
+    SL_TRY(make_kit_for_this_machine(c, plan, err));
     sl_cli_print(&c->out, "%s",
                  _("This machine can now offload cards, but cannot read any footage.\n"));
-    if (second[0] != '\0')
-        sl_cli_sentence(&c->out, "%s",
-                        _("Take the two USB sticks to two different places. Either one can decrypt "
-                          "the film.\n"));
+    if (copy_path[0] != '\0')
+        sl_cli_print_wrapped(
+            &c->out, "%s",
+            _("Take the two USB sticks to two different places. Either one can decrypt "
+              "the film.\n"));
     else
         sl_cli_print(&c->out,
                      _("Take the key folder '%s' to another place, away from this machine.\n"),
-                     sl_cli_show(plan->home).text);
-    if (written)
-        sl_cli_sentence(&c->out, "%s",
-                        _("Keep the paper with the recovery phrase in a different place. With any "
-                          "one keeper, it can restore the key folder.\n"));
+                     sl_cli_escape(plan->home).text);
+    if (phrase_written)
+        sl_cli_print_wrapped(
+            &c->out, "%s",
+            _("Keep the paper with the recovery phrase in a different place. With any "
+              "one keeper, it can restore the key folder.\n"));
     sl_cli_print(&c->out, "%s", _("Then plug in a card, and run: safelight offload\n"));
     return SL_OK;
 }
 
-sl_rc sl_cli_carry(struct sl_cli *c, struct sl_cli_plan *plan, struct sl_err *err)
+sl_rc sl_cli_init_copy_key_and_make_kit(struct sl_cli *c, struct sl_cli_init_plan *plan,
+                                        struct sl_err *err)
 {
-    struct sl_home_held *held = NULL;
+    struct sl_home_held *home = NULL;
     struct sl_home_at at = c->at;
 
     at.home = plan->home;
     at.production = plan->production;
     SL_TRY(sl_cli_flush(&c->out, err)); /* that it is founded comes before what is asked now */
-    SL_TRY(sl_home_hold(c->sl, &at, &held, err));
-    sl_rc rc = carry(c, plan, held, err);
-    sl_home_held_free(held);
+    SL_TRY(sl_home_hold(c->sl, &at, &home, err));
+    sl_rc rc = back_up_key_and_make_kit(c, plan, home, err);
+    sl_home_held_free(home);
     return rc;
 }
 
 /* ---- after a stop ---- */
 
-struct left {
+struct resume_menu {
     struct sl_cli *cli;
-    struct sl_cli_plan at[SL_CLI_PLAN_DISKS];
+    struct sl_cli_init_plan plans[SL_CLI_INIT_DISKS_MAX];
     unsigned count;
 };
 
-static sl_rc note_home(void *who, const struct sl_plugged_home *one, struct sl_err *err)
+static sl_rc list_home_if_kit_missing(void *ctx, const struct sl_plugged_home *home,
+                                      struct sl_err *err)
 {
-    struct left *l = who;
-    const struct sl_os *os = l->cli->out.os;
-    struct sl_cli_plan *plan = &l->at[l->count];
+    struct resume_menu *menu = ctx;
+    const struct sl_os *os = menu->cli->out.os;
+    struct sl_cli_init_plan *plan = &menu->plans[menu->count];
     struct stat st;
 
     (void)err;
-    if (l->count == SL_CLI_PLAN_DISKS || strlen(one->path) > SL_PATH_MAX)
+    if (menu->count == SL_CLI_INIT_DISKS_MAX || strlen(home->path) > SL_PATH_MAX)
         return SL_OK;
-    (void)snprintf(plan->home, sizeof plan->home, "%s", one->path);
-    (void)snprintf(plan->production, sizeof plan->production, "%s", one->production);
+    (void)snprintf(plan->home, sizeof plan->home, "%s", home->path);
+    (void)snprintf(plan->production, sizeof plan->production, "%s", home->production);
     /* This machine's own home may know it: then it needs no kit. */
-    int len = snprintf(plan->kit, sizeof plan->kit, "%s/productions/%s", l->cli->at.home,
-                       one->production);
+    int len = snprintf(plan->kit, sizeof plan->kit, "%s/productions/%s", menu->cli->at.home,
+                       home->production);
     if (len < 0 || (size_t)len >= sizeof plan->kit ||
         os->fstatat(os->self, SL_OS_CWD, plan->kit, &st) == 0)
         return SL_OK;
-    (void)snprintf(plan->kit, sizeof plan->kit, "%s/%s.kit", l->cli->at.home, one->production);
+    (void)snprintf(plan->kit, sizeof plan->kit, "%s/%s.kit", menu->cli->at.home, home->production);
     if (os->fstatat(os->self, SL_OS_CWD, plan->kit, &st) == 0)
         return SL_OK;
-    l->count++;
+    menu->count++;
     sl_cli_explain(
-        &l->cli->out,
+        &menu->cli->out,
         _("%u. production '%s' has its key folder in '%s', and this machine has no kit for it\n"),
-        l->count, sl_cli_show(one->production).text, sl_cli_show(one->path).text);
+        menu->count, sl_cli_escape(home->production).text, sl_cli_escape(home->path).text);
     return SL_OK;
 }
 
-static sl_rc is_left(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_resume_choice(void *ctx, const char *typed, struct sl_err *err)
 {
-    const struct left *l = who;
-    unsigned which = 0;
+    const struct resume_menu *menu = ctx;
+    unsigned choice = 0;
 
-    if (sl_cli_numbers(typed, 0, l->count, &which, 1) == 1)
+    if (sl_cli_parse_number_list(typed, 0, menu->count, &choice, 1) == 1)
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("type a number from %u to %u"), 0u, l->count);
+    return sl_fail(err, SL_E_USAGE, _("type a number from %u to %u"), 0u, menu->count);
 }
 
-sl_rc sl_cli_carry_on(struct sl_cli *c, struct sl_cli_plan *plan, bool *ret, struct sl_err *err)
+sl_rc sl_cli_init_offer_resume(struct sl_cli *c, struct sl_cli_init_plan *plan, bool *ret,
+                               struct sl_err *err)
 {
-    char typed[SL_CLI_TYPED];
-    unsigned which = 0;
+    char typed[SL_CLI_ANSWER_BYTES];
+    unsigned choice = 0;
 
     if (c->at.home == NULL)
         return SL_OK;
-    struct left *l = calloc(1, sizeof *l); /* some 700 KB of paths */
-    SL_TRY(sl_have(l, err));
-    l->cli = c;
-    sl_rc rc = sl_plugged_homes(c->sl, note_home, l, err);
-    if (rc == SL_OK && l->count > 0)
-        rc = sl_cli_question(
+    struct resume_menu *menu = calloc(1, sizeof *menu); /* some 700 KB of paths */
+    SL_TRY(sl_check_alloc(menu, err));
+    menu->cli = c;
+    sl_rc rc = sl_plugged_homes(c->sl, list_home_if_kit_missing, menu, err);
+    if (rc == SL_OK && menu->count > 0)
+        rc = sl_cli_ask(
             c, _("number of the production to make a kit for (0: create a new production)"), "1",
-            is_left, l, typed, err);
-    if (rc == SL_OK && l->count > 0)
-        (void)sl_cli_numbers(typed, 0, l->count, &which, 1);
-    if (which > 0) {
-        memcpy(plan->home, l->at[which - 1].home, sizeof plan->home);
-        memcpy(plan->kit, l->at[which - 1].kit, sizeof plan->kit);
-        memcpy(plan->production, l->at[which - 1].production, sizeof plan->production);
+            validate_resume_choice, menu, typed, err);
+    if (rc == SL_OK && menu->count > 0)
+        (void)sl_cli_parse_number_list(typed, 0, menu->count, &choice, 1);
+    if (choice > 0) {
+        memcpy(plan->home, menu->plans[choice - 1].home, sizeof plan->home);
+        memcpy(plan->kit, menu->plans[choice - 1].kit, sizeof plan->kit);
+        memcpy(plan->production, menu->plans[choice - 1].production, sizeof plan->production);
     }
-    free(l);
-    *ret = which > 0;
+    free(menu);
+    *ret = choice > 0;
     return rc;
 }

@@ -18,29 +18,29 @@
 #include "base/windows_paths.h"
 #include "cli/cmd.h"
 
-#define ROOM_LEAST     UINT64_C(1000000000) /* a disk with less has no room for one clip */
-#define TRUSTEES_LEAST 3u /* of one or two, one arrest opens everything or blocks it for ever */
-#define LOCKER         "camera"
+#define FREE_BYTES_MIN UINT64_C(1000000000) /* a disk with less has no room for one clip */
+#define TRUSTEES_MIN   3u /* of one or two, one arrest opens everything or blocks it for ever */
+#define DEFAULT_LOCKER "camera"
 
 struct disk {
-    char folder[SL_PATH_MAX + 1u], beneath[160];
+    char folder[SL_PATH_MAX + 1u], physical_disk[160];
     char name[SL_ALIAS_MAX + 1u];
     char device[SL_ALIAS_MAX + 1u]; /* by the person's word; "": as the machine sees it */
     uint64_t free_bytes;
-    bool used; /* by another production */
+    bool in_use; /* by another production */
 };
 
-struct planning {
+struct planner {
     struct sl_cli *cli;
-    struct sl_cli_plan *plan;
-    struct disk disks[SL_CLI_PLAN_DISKS];
+    struct sl_cli_init_plan *plan;
+    struct disk disks[SL_CLI_INIT_DISKS_MAX];
     unsigned count;
-    unsigned keepers[SL_CLI_PLAN_DISKS], keeper_count; /* their numbers, from 1 */
-    unsigned stick;  /* the number of the one that is carried away; 0: none */
-    unsigned second; /* of that which carries a copy of it; 0: none yet */
+    unsigned keepers[SL_CLI_INIT_DISKS_MAX], keeper_count; /* their numbers, from 1 */
+    unsigned key_disk;  /* the number of the one that is carried away; 0: none */
+    unsigned copy_disk; /* of that which carries a copy of it; 0: none yet */
 };
 
-static struct disk *keeper(struct planning *p, unsigned i)
+static struct disk *keeper_disk(struct planner *p, unsigned i)
 {
     return &p->disks[p->keepers[i] - 1];
 }
@@ -48,7 +48,7 @@ static struct disk *keeper(struct planning *p, unsigned i)
 /* ---- what is plugged in ---- */
 
 /* A label as a name: '-' stands for every sign that a name may not have. */
-static void name_disk(struct planning *p, struct disk *d)
+static void derive_disk_name(struct planner *p, struct disk *d)
 {
     const char *slash = strrchr(d->folder, '/');
     size_t len = 0;
@@ -56,77 +56,78 @@ static void name_disk(struct planning *p, struct disk *d)
     for (const char *at = slash != NULL ? slash + 1 : d->folder; *at != '\0' && len < 32; at++)
         d->name[len++] = (char)(strchr(" /~=,.\\", *at) != NULL ? '-' : *at);
     d->name[len] = '\0';
-    bool taken = sl_alias_check((struct sl_view){ (uint8_t *)d->name, len }, "", NULL) != SL_OK;
+    bool unusable = sl_alias_check((struct sl_view){ (uint8_t *)d->name, len }, "", NULL) != SL_OK;
     for (unsigned i = 0; i < p->count; i++)
-        taken |= strcmp(p->disks[i].name, d->name) == 0;
-    if (taken)
+        unusable |= strcmp(p->disks[i].name, d->name) == 0;
+    if (unusable)
         (void)snprintf(d->name, sizeof d->name, "disk-%u", p->count + 1);
 }
 
 /* Tried with a file that has no name and is gone at once. File systems that know no such file look
  * at the right to write first. */
-sl_rc sl_cli_may_write(const struct sl_os *os, const char *folder, struct sl_err *err)
+sl_rc sl_cli_init_check_writable(const struct sl_os *os, const char *folder, struct sl_err *err)
 {
     SL_AUTO_FD file = { os, os->open(os->self, SL_OS_CWD, folder, O_TMPFILE | O_WRONLY, 0600, 0) };
 
     if (file.fd >= 0 || (errno != EACCES && errno != EPERM && errno != EROFS))
         return SL_OK;
     return sl_fail_errno(err, _("'%s' will not be used: it is not writable"),
-                         sl_cli_show(folder).text);
+                         sl_cli_escape(folder).text);
 }
 
-static sl_rc note(void *who, const struct sl_plugged *one, struct sl_err *err)
+static sl_rc add_disk_if_suitable(void *ctx, const struct sl_plugged *disk, struct sl_err *err)
 {
-    struct planning *p = who;
+    struct planner *p = ctx;
     struct sl_cli_out *o = &p->cli->out;
-    struct sl_cli_shown folder = sl_cli_show(one->folder);
-    struct sl_err why = { 0 };
+    struct sl_cli_safe_text folder = sl_cli_escape(disk->folder);
+    struct sl_err cause = { 0 };
 
     (void)err;
-    if (one->card)
+    if (disk->card)
         sl_cli_explain(o, _("'%s' is a camera card, and will not be used\n"), folder.text);
-    else if (one->trouble[0] != '\0')
+    else if (disk->trouble[0] != '\0')
         sl_cli_explain(o, _("'%s' cannot be read, and will not be used\n"), folder.text);
-    else if (one->free_bytes < ROOM_LEAST)
+    else if (disk->free_bytes < FREE_BYTES_MIN)
         sl_cli_explain(o, _("'%s' has too little space: only %s is free\n"), folder.text,
-                       sl_amount_of(one->free_bytes).text);
-    else if (sl_cli_may_write(o->os, one->folder, &why) != SL_OK)
-        sl_cli_explain(o, "%s\n", why.text);
-    else if (p->count < SL_CLI_PLAN_DISKS && strlen(one->folder) <= SL_PATH_MAX) {
+                       sl_amount_format(disk->free_bytes).text);
+    else if (sl_cli_init_check_writable(o->os, disk->folder, &cause) != SL_OK)
+        sl_cli_explain(o, "%s\n", cause.text);
+    else if (p->count < SL_CLI_INIT_DISKS_MAX && strlen(disk->folder) <= SL_PATH_MAX) {
         struct disk *d = &p->disks[p->count];
-        (void)snprintf(d->folder, sizeof d->folder, "%s", one->folder);
-        (void)snprintf(d->beneath, sizeof d->beneath, "%s", one->disk);
-        d->free_bytes = one->free_bytes;
-        d->used = one->keepers > 0;
-        name_disk(p, d);
+        (void)snprintf(d->folder, sizeof d->folder, "%s", disk->folder);
+        (void)snprintf(d->physical_disk, sizeof d->physical_disk, "%s", disk->disk);
+        d->free_bytes = disk->free_bytes;
+        d->in_use = disk->keepers > 0;
+        derive_disk_name(p, d);
         p->count++;
         sl_cli_explain(
-            o, _("%u. '%s': free %s%s\n"), p->count, folder.text, sl_amount_of(d->free_bytes).text,
-            d->used
+            o, _("%u. '%s': free %s%s\n"), p->count, folder.text,
+            sl_amount_format(d->free_bytes).text,
+            d->in_use
                 ? _("; this disk already has a production's folder, perhaps from a failed setup")
                 : "");
-        if (one->warning[0] != '\0')
-            sl_cli_explain(o, _("  warning: %s\n"), one->warning);
+        if (disk->warning[0] != '\0')
+            sl_cli_explain(o, _("  warning: %s\n"), disk->warning);
     }
     return SL_OK;
 }
 
-static sl_rc note_unmounted(void *who, const struct sl_unmounted *one, struct sl_err *)
+static sl_rc print_unmounted_disk(void *ctx, const struct sl_unmounted *disk, struct sl_err *)
 {
-    sl_cli_explain(who, _("%s is plugged in, but not mounted: %s\n"),
-                   sl_cli_unmounted_name(one).text, one->reason);
+    sl_cli_explain(ctx, _("%s is plugged in, but not mounted: %s\n"),
+                   sl_cli_unmounted_name(disk).text, disk->reason);
     return SL_OK;
 }
 
-sl_rc sl_cli_explain_unmounted(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cli_init_list_unmounted(struct sl_cli *c, struct sl_err *err)
 {
-    return sl_plugged_unmounted(c->sl, note_unmounted, &c->out, err);
+    return sl_plugged_unmounted(c->sl, print_unmounted_disk, &c->out, err);
 }
 
-static sl_rc look_around(struct planning *p, struct sl_err *err)
+static sl_rc scan_disks(struct planner *p, struct sl_err *err)
 {
-    SL_TRY(sl_plugged_list(p->cli->sl, note, p, err));
-    SL_TRY(sl_cli_explain_unmounted(p->cli, err));
+    SL_TRY(sl_plugged_list(p->cli->sl, add_disk_if_suitable, p, err));
+    SL_TRY(sl_cli_init_list_unmounted(p->cli, err));
     if (p->count == 0)
         return sl_fail(
             err, SL_E_MISSING,
@@ -143,70 +144,71 @@ static sl_rc look_around(struct planning *p, struct sl_err *err)
 
 /* ---- trustees ---- */
 
-static sl_rc is_trustees(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_trustee_count(void *ctx, const char *typed, struct sl_err *err)
 {
     unsigned count = 0;
 
-    (void)who;
-    if (sl_cli_numbers(typed, 0, SL_TRUSTEES_MAX, &count, 1) == 1 &&
-        (count == 0 || count >= TRUSTEES_LEAST))
+    (void)ctx;
+    if (sl_cli_parse_number_list(typed, 0, SL_TRUSTEES_MAX, &count, 1) == 1 &&
+        (count == 0 || count >= TRUSTEES_MIN))
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("type 0, or a number from %u to %u"), TRUSTEES_LEAST,
+    return sl_fail(err, SL_E_USAGE, _("type 0, or a number from %u to %u"), TRUSTEES_MIN,
                    SL_TRUSTEES_MAX);
 }
 
 /* A file that is dragged into a terminal comes in quotes. */
-static void unquote(const char *typed, char ret[SL_CLI_TYPED])
+static void unquote_path(const char *typed, char ret[SL_CLI_ANSWER_BYTES])
 {
-    typed = sl_path_from_user(typed);
+    typed = sl_user_path_to_internal(typed);
     size_t len = strlen(typed);
     bool quoted = len > 2 && typed[0] == '\'' && typed[len - 1] == '\'';
 
-    (void)snprintf(ret, SL_CLI_TYPED, "%.*s", (int)(quoted ? len - 2 : len), typed + quoted);
+    (void)snprintf(ret, SL_CLI_ANSWER_BYTES, "%.*s", (int)(quoted ? len - 2 : len), typed + quoted);
 }
 
-static sl_rc is_card(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_contact_file(void *ctx, const char *typed, struct sl_err *err)
 {
-    struct planning *p = who;
-    char path[SL_CLI_TYPED];
-    struct sl_person_shown shown;
+    struct planner *p = ctx;
+    char path[SL_CLI_ANSWER_BYTES];
+    struct sl_person_shown contact;
 
-    unquote(typed, path);
-    SL_TRY(sl_card_look(p->cli->sl, path, &shown, err));
-    sl_cli_explain(&p->cli->out, _("  contact file of %s, verification code: %s\n"), shown.name,
-                   shown.words);
+    unquote_path(typed, path);
+    SL_TRY(sl_card_look(p->cli->sl, path, &contact, err));
+    sl_cli_explain(&p->cli->out, _("  contact file of %s, verification code: %s\n"), contact.name,
+                   contact.words);
     return SL_OK;
 }
 
-struct span {
-    unsigned least, most;
+struct range {
+    unsigned min, max;
 };
 
-static sl_rc is_within(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_number_in_range(void *ctx, const char *typed, struct sl_err *err)
 {
-    const struct span *s = who;
+    const struct range *range = ctx;
     unsigned number = 0;
 
-    if (sl_cli_numbers(typed, s->least, s->most, &number, 1) == 1)
+    if (sl_cli_parse_number_list(typed, range->min, range->max, &number, 1) == 1)
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("type a number from %u to %u"), s->least, s->most);
+    return sl_fail(err, SL_E_USAGE, _("type a number from %u to %u"), range->min, range->max);
 }
 
-static sl_rc ask_number(struct planning *p, const char *question, unsigned proposed, struct span s,
-                        unsigned *ret, struct sl_err *err)
+static sl_rc ask_number(struct planner *p, const char *question, unsigned suggestion,
+                        struct range range, unsigned *ret, struct sl_err *err)
 {
-    char typed[SL_CLI_TYPED], shown[12];
+    char typed[SL_CLI_ANSWER_BYTES], suggestion_text[12];
 
-    (void)snprintf(shown, sizeof shown, "%u", proposed);
-    SL_TRY(sl_cli_question(p->cli, question, shown, is_within, &s, typed, err));
-    (void)sl_cli_numbers(typed, s.least, s.most, ret, 1);
+    (void)snprintf(suggestion_text, sizeof suggestion_text, "%u", suggestion);
+    SL_TRY(sl_cli_ask(p->cli, question, suggestion_text, validate_number_in_range, &range, typed,
+                      err));
+    (void)sl_cli_parse_number_list(typed, range.min, range.max, ret, 1);
     return SL_OK;
 }
 
-static sl_rc ask_trustees(struct planning *p, struct sl_err *err)
+static sl_rc ask_trustees(struct planner *p, struct sl_err *err)
 {
-    struct sl_cli_plan *plan = p->plan;
-    char typed[SL_CLI_TYPED], question[80];
+    struct sl_cli_init_plan *plan = p->plan;
+    char typed[SL_CLI_ANSWER_BYTES], question[80];
     unsigned count = 0;
 
     sl_cli_explain(&p->cli->out,
@@ -215,16 +217,16 @@ static sl_rc ask_trustees(struct planning *p, struct sl_err *err)
                      "format until they have accepted. Without trustees, the key folder that can "
                      "read everything goes on a USB stick to be carried away, with a copy on a "
                      "second stick. Only a write-only kit stays on this machine.\n"));
-    SL_TRY(sl_cli_question(p->cli, _("number of trustees who gave you a contact file"), "0",
-                           is_trustees, NULL, typed, err));
-    (void)sl_cli_numbers(typed, 0, SL_TRUSTEES_MAX, &count, 1);
+    SL_TRY(sl_cli_ask(p->cli, _("number of trustees who gave you a contact file"), "0",
+                      validate_trustee_count, NULL, typed, err));
+    (void)sl_cli_parse_number_list(typed, 0, SL_TRUSTEES_MAX, &count, 1);
     for (unsigned i = 0; i < count; i++) {
         (void)snprintf(question, sizeof question, _("contact file of trustee %u"), i + 1);
-        SL_TRY(sl_cli_question(p->cli, question, NULL, is_card, p, typed, err));
-        unquote(typed, plan->trustees[i]);
-        plan->trustee_at[i] = plan->trustees[i];
+        SL_TRY(sl_cli_ask(p->cli, question, NULL, validate_contact_file, p, typed, err));
+        unquote_path(typed, plan->trustees[i]);
+        plan->trustee_args[i] = plan->trustees[i];
     }
-    plan->job.trustees = plan->trustee_at;
+    plan->job.trustees = plan->trustee_args;
     plan->job.trustee_count = count;
     if (count == 0)
         return SL_OK;
@@ -233,28 +235,28 @@ static sl_rc ask_trustees(struct planning *p, struct sl_err *err)
                      "someone who arrests a few trustees can unlock it. With a high number, a few "
                      "arrests can block it for ever.\n"));
     return ask_number(p, _("trustees needed to unlock the film"), count / 2 + 1,
-                      (struct span){ 2, count - 1 }, &plan->job.quorum, err);
+                      (struct range){ 2, count - 1 }, &plan->job.quorum, err);
 }
 
 /* ---- disks ---- */
 
 /* The one with the least room; best one that nobody uses. */
-static unsigned smallest(const struct planning *p)
+static unsigned find_smallest_disk(const struct planner *p)
 {
     unsigned best = 0;
 
     for (unsigned i = 0; i < p->count; i++) {
         const struct disk *d = &p->disks[i], *b = &p->disks[best];
-        if (i + 1 == p->stick)
+        if (i + 1 == p->key_disk)
             continue;
-        if (best + 1 == p->stick || (b->used && !d->used) ||
-            (b->used == d->used && d->free_bytes < b->free_bytes))
+        if (best + 1 == p->key_disk || (b->in_use && !d->in_use) ||
+            (b->in_use == d->in_use && d->free_bytes < b->free_bytes))
             best = i;
     }
     return best + 1;
 }
 
-static sl_rc ask_stick(struct planning *p, struct sl_err *err)
+static sl_rc ask_key_disk(struct planner *p, struct sl_err *err)
 {
     if (p->plan->job.trustee_count > 0)
         return SL_OK;
@@ -264,28 +266,28 @@ static sl_rc ask_stick(struct planning *p, struct sl_err *err)
                          "trustees you need a third for the key folder\n"
                          "  plug in one more; a small USB stick is enough"));
     return ask_number(p, _("number of the disk to carry away, which will hold the key"),
-                      smallest(p), (struct span){ 1, p->count }, &p->stick, err);
+                      find_smallest_disk(p), (struct range){ 1, p->count }, &p->key_disk, err);
 }
 
 /* With fewer disks than four, two would not be left for the film. */
-static sl_rc ask_second(struct planning *p, struct sl_err *err)
+static sl_rc ask_key_copy_disk(struct planner *p, struct sl_err *err)
 {
-    if (p->stick == 0 || p->count < 4)
+    if (p->key_disk == 0 || p->count < 4)
         return SL_OK;
     do
         SL_TRY(ask_number(
             p,
             _("number of another disk for the key folder's copy (0: one that you plug in later)"),
-            smallest(p), (struct span){ 0, p->count }, &p->second, err));
-    while (p->second == p->stick);
+            find_smallest_disk(p), (struct range){ 0, p->count }, &p->copy_disk, err));
+    while (p->copy_disk == p->key_disk);
     return SL_OK;
 }
 
-static sl_rc are_keepers(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_keeper_disks(void *ctx, const char *typed, struct sl_err *err)
 {
-    const struct planning *p = who;
-    unsigned chosen[SL_CLI_PLAN_DISKS];
-    size_t count = sl_cli_numbers(typed, 1, p->count, chosen, SL_CLI_PLAN_DISKS);
+    const struct planner *p = ctx;
+    unsigned chosen[SL_CLI_INIT_DISKS_MAX];
+    size_t count = sl_cli_parse_number_list(typed, 1, p->count, chosen, SL_CLI_INIT_DISKS_MAX);
 
     if (count < 2)
         return sl_fail(err, SL_E_USAGE,
@@ -293,83 +295,85 @@ static sl_rc are_keepers(void *who, const char *typed, struct sl_err *err)
                          "lose the film"),
                        p->count);
     for (size_t i = 0; i < count; i++)
-        if (chosen[i] == p->stick || chosen[i] == p->second)
+        if (chosen[i] == p->key_disk || chosen[i] == p->copy_disk)
             return sl_fail(err, SL_E_USAGE,
                            _("disk %u will hold the key, so it must not also store the film"),
                            chosen[i]);
     return SL_OK;
 }
 
-static sl_rc ask_keepers(struct planning *p, struct sl_err *err)
+static sl_rc ask_keeper_disks(struct planner *p, struct sl_err *err)
 {
-    char typed[SL_CLI_TYPED], proposed[4 * SL_CLI_PLAN_DISKS] = "";
+    char typed[SL_CLI_ANSWER_BYTES], suggestion[4 * SL_CLI_INIT_DISKS_MAX] = "";
     unsigned count = 0;
 
     for (unsigned i = 1; i <= p->count; i++) {
-        size_t used = strlen(proposed);
-        if (i == p->stick || i == p->second || p->disks[i - 1].used)
+        size_t used = strlen(suggestion);
+        if (i == p->key_disk || i == p->copy_disk || p->disks[i - 1].in_use)
             continue;
-        (void)snprintf(proposed + used, sizeof proposed - used, "%s%u", used > 0 ? " " : "", i);
+        (void)snprintf(suggestion + used, sizeof suggestion - used, "%s%u", used > 0 ? " " : "", i);
         count++;
     }
-    SL_TRY(sl_cli_question(p->cli, _("numbers of the disks that will store the film"),
-                           count >= 2 ? proposed : NULL, are_keepers, p, typed, err));
-    p->keeper_count = (unsigned)sl_cli_numbers(typed, 1, p->count, p->keepers, SL_CLI_PLAN_DISKS);
-    for (unsigned i = 0; p->stick > 0 && i < p->keeper_count; i++)
-        if (strcmp(keeper(p, i)->beneath, p->disks[p->stick - 1].beneath) == 0)
+    SL_TRY(sl_cli_ask(p->cli, _("numbers of the disks that will store the film"),
+                      count >= 2 ? suggestion : NULL, validate_keeper_disks, p, typed, err));
+    p->keeper_count =
+        (unsigned)sl_cli_parse_number_list(typed, 1, p->count, p->keepers, SL_CLI_INIT_DISKS_MAX);
+    for (unsigned i = 0; p->key_disk > 0 && i < p->keeper_count; i++)
+        if (strcmp(keeper_disk(p, i)->physical_disk, p->disks[p->key_disk - 1].physical_disk) == 0)
             sl_cli_explain(&p->cli->out,
                            _("'%s' may be a partition of the disk that will hold the key: anyone "
                              "who took that disk would have both the film and the key\n"),
-                           sl_cli_show(keeper(p, i)->folder).text);
+                           sl_cli_escape(keeper_disk(p, i)->folder).text);
     return SL_OK;
 }
 
 /* ---- disks that look like one ---- */
 
-static bool is_shared(struct planning *p, unsigned i)
+static bool shares_physical_disk(struct planner *p, unsigned keeper_index)
 {
     for (unsigned k = 0; k < p->keeper_count; k++)
-        if (k != i && strcmp(keeper(p, k)->beneath, keeper(p, i)->beneath) == 0)
+        if (k != keeper_index && strcmp(keeper_disk(p, k)->physical_disk,
+                                        keeper_disk(p, keeper_index)->physical_disk) == 0)
             return true;
     return false;
 }
 
 /* A bare yes vouches for nothing. */
-static sl_rc is_device(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_disk_label(void *ctx, const char *typed, struct sl_err *err)
 {
-    struct planning *p = who;
+    struct planner *p = ctx;
 
     SL_TRY(sl_alias_check(sl_view_of(typed), _("disk"), err));
-    if (sl_cli_yes_of(typed) != SL_CLI_YES_NOT)
+    if (sl_cli_parse_yes(typed) != SL_CLI_ANSWER_OTHER)
         return sl_fail(err, SL_E_USAGE,
                        _("type the label written on that disk, not yes: this question asks for the "
                          "disk's name"));
     for (unsigned i = 0; i < p->keeper_count; i++)
-        if (strcmp(keeper(p, i)->device, typed) == 0)
+        if (strcmp(keeper_disk(p, i)->device, typed) == 0)
             return sl_fail(err, SL_E_USAGE, _("'%s' is already the label of another disk"), typed);
     return SL_OK;
 }
 
-static sl_rc ask_devices(struct planning *p, struct sl_err *err)
+static sl_rc ask_labels_of_ambiguous_disks(struct planner *p, struct sl_err *err)
 {
-    char typed[SL_CLI_TYPED], question[SL_CLI_TYPED];
-    bool told = false;
+    char typed[SL_CLI_ANSWER_BYTES], question[SL_CLI_ANSWER_BYTES];
+    bool explained = false;
 
     for (unsigned i = 0; i < p->keeper_count; i++) {
-        struct disk *d = keeper(p, i);
-        if (!is_shared(p, i))
+        struct disk *d = keeper_disk(p, i);
+        if (!shares_physical_disk(p, i))
             continue;
-        if (!told)
+        if (!explained)
             sl_cli_explain(
                 &p->cli->out,
                 _("\n"
                   "This machine cannot tell some of these disks apart. They may be partitions of "
                   "one disk, and would then be lost together. For each, type the label written on "
                   "its disk. If they are the same disk, press Ctrl-C.\n"));
-        told = true;
+        explained = true;
         (void)snprintf(question, sizeof question, _("label on the disk of '%s'"),
-                       sl_cli_show(d->folder).text);
-        SL_TRY(sl_cli_question(p->cli, question, NULL, is_device, p, typed, err));
+                       sl_cli_escape(d->folder).text);
+        SL_TRY(sl_cli_ask(p->cli, question, NULL, validate_disk_label, p, typed, err));
         (void)snprintf(d->device, sizeof d->device, "%.*s", (int)SL_ALIAS_MAX, typed);
     }
     return SL_OK;
@@ -378,28 +382,28 @@ static sl_rc ask_devices(struct planning *p, struct sl_err *err)
 /* ---- names and numbers ---- */
 
 /* The next word of a list of names; false: there is none. */
-static bool next_name(struct sl_view *rest, char ret[SL_CLI_TYPED])
+static bool read_next_name(struct sl_view *rest, char ret[SL_CLI_ANSWER_BYTES])
 {
-    struct sl_view word = { 0 };
+    struct sl_view name = { 0 };
 
-    while (word.len == 0 && rest->len > 0)
-        word = sl_view_until(rest, ' ');
-    (void)snprintf(ret, SL_CLI_TYPED, "%.*s", (int)word.len,
-                   word.len > 0 ? (const char *)word.at : "");
-    return word.len > 0;
+    while (name.len == 0 && rest->len > 0)
+        name = sl_view_until(rest, ' ');
+    (void)snprintf(ret, SL_CLI_ANSWER_BYTES, "%.*s", (int)name.len,
+                   name.len > 0 ? (const char *)name.at : "");
+    return name.len > 0;
 }
 
-static sl_rc are_names(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_keeper_names(void *ctx, const char *typed, struct sl_err *err)
 {
-    const struct planning *p = who;
+    const struct planner *p = ctx;
     struct sl_view rest = sl_view_of(typed);
-    char name[SL_CLI_TYPED], other[SL_CLI_TYPED];
+    char name[SL_CLI_ANSWER_BYTES], other[SL_CLI_ANSWER_BYTES];
     unsigned count = 0;
 
-    while (next_name(&rest, name)) {
-        struct sl_view behind = rest;
+    while (read_next_name(&rest, name)) {
+        struct sl_view later_names = rest;
         SL_TRY(sl_alias_check(sl_view_of(name), _("keeper"), err));
-        while (next_name(&behind, other))
+        while (read_next_name(&later_names, other))
             if (strcmp(name, other) == 0)
                 return sl_fail(err, SL_E_USAGE,
                                _("two keepers are called '%s': give each keeper its own name"),
@@ -412,41 +416,43 @@ static sl_rc are_names(void *who, const char *typed, struct sl_err *err)
                    p->keeper_count);
 }
 
-static sl_rc ask_names(struct planning *p, struct sl_err *err)
+static sl_rc ask_keeper_names(struct planner *p, struct sl_err *err)
 {
-    char typed[SL_CLI_TYPED], proposed[SL_CLI_TYPED] = "", name[SL_CLI_TYPED];
+    char typed[SL_CLI_ANSWER_BYTES], suggestion[SL_CLI_ANSWER_BYTES] = "",
+                                     name[SL_CLI_ANSWER_BYTES];
 
     for (unsigned i = 0; i < p->keeper_count; i++) {
-        size_t used = strlen(proposed);
-        (void)snprintf(proposed + used, sizeof proposed - used, "%s%s", i > 0 ? " " : "",
-                       keeper(p, i)->name);
+        size_t used = strlen(suggestion);
+        (void)snprintf(suggestion + used, sizeof suggestion - used, "%s%s", i > 0 ? " " : "",
+                       keeper_disk(p, i)->name);
     }
-    SL_TRY(sl_cli_question(p->cli, _("names for these disks"), proposed, are_names, p, typed, err));
+    SL_TRY(sl_cli_ask(p->cli, _("names for these disks"), suggestion, validate_keeper_names, p,
+                      typed, err));
     struct sl_view rest = sl_view_of(typed);
-    for (unsigned i = 0; i < p->keeper_count && next_name(&rest, name); i++)
-        (void)snprintf(keeper(p, i)->name, SL_ALIAS_MAX + 1u, "%.*s", (int)SL_ALIAS_MAX, name);
+    for (unsigned i = 0; i < p->keeper_count && read_next_name(&rest, name); i++)
+        (void)snprintf(keeper_disk(p, i)->name, SL_ALIAS_MAX + 1u, "%.*s", (int)SL_ALIAS_MAX, name);
     return SL_OK;
 }
 
-static sl_rc ask_lost(struct planning *p, struct sl_err *err)
+static sl_rc ask_tolerated_disk_losses(struct planner *p, struct sl_err *err)
 {
-    unsigned all = p->keeper_count, lost = 1;
-    const unsigned need = sl_proposed_need(all);
+    unsigned total = p->keeper_count, lost = 1;
+    const unsigned need = sl_raid_propose_need(total);
 
     sl_cli_explain(
         &p->cli->out, "%s",
         _("\n"
           "The more disks you can afford to lose, the more space the film takes in total:\n"));
-    for (unsigned i = 1; i < all; i++)
+    for (unsigned i = 1; i < total; i++)
         sl_cli_explain(&p->cli->out,
                        _("  to survive the loss of %u of the disks: %u.%u times the film's size\n"),
-                       i, all / (all - i), all * 10 / (all - i) % 10);
-    if (all > 2)
+                       i, total / (total - i), total * 10 / (total - i) % 10);
+    if (total > 2)
         sl_cli_explain(
             &p->cli->out,
             _("With %u, the film can survive a raid on the set: back up to %u disks there, and "
               "keep %u up to date in another place. With a lower number, it cannot.\n"),
-            all - need, need + 1, need);
+            total - need, need + 1, need);
     else
         sl_cli_explain(&p->cli->out, "%s",
                        _("Each backup needs both disks, so a raid on the set would take the film. "
@@ -454,137 +460,139 @@ static sl_rc ask_lost(struct planning *p, struct sl_err *err)
     sl_cli_explain(&p->cli->out,
                    _("With %u, one disk and a key that can read the film are enough to see it. "
                      "Store them apart.\n"),
-                   all - 1);
-    SL_TRY(ask_number(p, _("how many disks may be lost"), all - need, (struct span){ 1, all - 1 },
-                      &lost, err));
-    p->plan->job.need = all - lost;
+                   total - 1);
+    SL_TRY(ask_number(p, _("how many disks may be lost"), total - need,
+                      (struct range){ 1, total - 1 }, &lost, err));
+    p->plan->job.need = total - lost;
     return SL_OK;
 }
 
 /* A kit of that name would stay, and the next offload would take it. */
-static sl_rc is_production(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_production_name(void *ctx, const char *typed, struct sl_err *err)
 {
-    const struct planning *p = who;
+    const struct planner *p = ctx;
     const struct sl_os *os = p->cli->out.os;
-    const char *here = p->cli->at.home;
-    char kit[SL_PATH_MAX + SL_CLI_TYPED + 8u];
+    const char *local_home = p->cli->at.home;
+    char kit[SL_PATH_MAX + SL_CLI_ANSWER_BYTES + 8u];
     struct stat st;
 
     SL_TRY(sl_alias_check(sl_view_of(typed), _("production"), err));
     SL_TRY(sl_windows_check_name(os, sl_view_of(typed), err));
-    (void)snprintf(kit, sizeof kit, "%s/%s.kit", here != NULL ? here : "", typed);
-    if (p->stick == 0 || os->fstatat(os->self, SL_OS_CWD, kit, &st) != 0)
+    (void)snprintf(kit, sizeof kit, "%s/%s.kit", local_home != NULL ? local_home : "", typed);
+    if (p->key_disk == 0 || os->fstatat(os->self, SL_OS_CWD, kit, &st) != 0)
         return SL_OK;
     return sl_fail(err, SL_E_USAGE, _("'%s' is another production's kit: type another name"),
-                   sl_cli_show(kit).text);
+                   sl_cli_escape(kit).text);
 }
 
 /* ---- the words ---- */
 
-static sl_rc write_words(struct planning *p, struct sl_err *err)
+static sl_rc build_init_args(struct planner *p, struct sl_err *err)
 {
-    static const char *const lockers[] = { LOCKER };
-    struct sl_cli_plan *plan = p->plan;
-    const char *here = p->cli->at.home;
-    int len = 0;
+    static const char *const lockers[] = { DEFAULT_LOCKER };
+    struct sl_cli_init_plan *plan = p->plan;
+    const char *local_home = p->cli->at.home;
+    int kit_len = 0;
 
     for (unsigned i = 0; i < p->keeper_count; i++) {
-        const struct disk *d = keeper(p, i);
+        const struct disk *d = keeper_disk(p, i);
         (void)snprintf(plan->keepers[i], sizeof plan->keepers[i], "%s=%s%s%s", d->name, d->folder,
                        d->device[0] != '\0' ? ",device=" : "", d->device);
-        plan->keeper_at[i] = plan->keepers[i];
+        plan->keeper_args[i] = plan->keepers[i];
     }
-    plan->job.keepers = plan->keeper_at;
+    plan->job.keepers = plan->keeper_args;
     plan->job.keeper_count = p->keeper_count;
     plan->job.lockers = lockers;
     plan->job.locker_count = 1;
-    if (p->stick == 0)
+    if (p->key_disk == 0)
         return SL_OK;
-    if (here != NULL)
-        len = snprintf(plan->kit, sizeof plan->kit, "%s/%s.kit", here, plan->production);
-    int home =
-        snprintf(plan->home, sizeof plan->home, "%s/safelight", p->disks[p->stick - 1].folder);
-    if (p->second > 0)
-        (void)snprintf(plan->second, sizeof plan->second, "%s", p->disks[p->second - 1].folder);
-    if (len <= 0 || (size_t)len >= sizeof plan->kit || home < 0 ||
-        (size_t)home >= sizeof plan->home)
+    if (local_home != NULL)
+        kit_len = snprintf(plan->kit, sizeof plan->kit, "%s/%s.kit", local_home, plan->production);
+    int home_len =
+        snprintf(plan->home, sizeof plan->home, "%s/safelight", p->disks[p->key_disk - 1].folder);
+    if (p->copy_disk > 0)
+        (void)snprintf(plan->copy_disk, sizeof plan->copy_disk, "%s",
+                       p->disks[p->copy_disk - 1].folder);
+    if (kit_len <= 0 || (size_t)kit_len >= sizeof plan->kit || home_len < 0 ||
+        (size_t)home_len >= sizeof plan->home)
         return sl_fail(err, SL_E_USAGE,
                        _("no key folder (home) was given: use --home DIR or set SAFELIGHT_HOME"));
     return SL_OK;
 }
 
 /* A word as it is typed in a shell, whole: these lines are there to be copied. */
-static void tell_word(struct sl_cli_out *o, const char *option, const char *word)
+static void print_quoted_arg(struct sl_cli_out *o, const char *option, const char *value)
 {
-    char typed[SL_TYPED_BYTES(SL_PATH_MAX + 2u * SL_ALIAS_MAX + 16u)];
+    char quoted[SL_SHELL_QUOTED_BYTES(SL_PATH_MAX + 2u * SL_ALIAS_MAX + 16u)];
 
-    sl_cli_tell(o, " %s%s", option, sl_type(word, typed, sizeof typed));
+    sl_cli_print_stderr(o, " %s%s", option, sl_shell_quote(value, quoted, sizeof quoted));
 }
 
-void sl_cli_plan_tell_kit(struct sl_cli *c, const struct sl_cli_plan *plan)
+void sl_cli_init_print_kit_commands(struct sl_cli *c, const struct sl_cli_init_plan *plan)
 {
     struct sl_cli_out *o = &c->out;
 
-    sl_cli_tell(o, "\n  mkdir -p -m 700");
-    tell_word(o, "", c->at.home);
-    sl_cli_tell(o, "\n  safelight");
-    tell_word(o, "--home ", plan->home);
-    tell_word(o, "kit " LOCKER " --out ", plan->kit);
-    tell_word(o, "--production ", plan->production);
+    sl_cli_print_stderr(o, "\n  mkdir -p -m 700");
+    print_quoted_arg(o, "", c->at.home);
+    sl_cli_print_stderr(o, "\n  safelight");
+    print_quoted_arg(o, "--home ", plan->home);
+    print_quoted_arg(o, "kit " DEFAULT_LOCKER " --out ", plan->kit);
+    print_quoted_arg(o, "--production ", plan->production);
 }
 
-static void tell_command(struct planning *p)
+static void print_equivalent_commands(struct planner *p)
 {
-    const struct sl_cli_plan *plan = p->plan;
+    const struct sl_cli_init_plan *plan = p->plan;
     const struct sl_init *job = &plan->job;
     struct sl_cli_out *o = &p->cli->out;
 
-    sl_cli_tell(o, "%s\n  safelight",
-                _("\n"
-                  "The equivalent commands:"));
+    sl_cli_print_stderr(o, "%s\n  safelight",
+                        _("\n"
+                          "The equivalent commands:"));
     if (plan->home[0] != '\0')
-        tell_word(o, "--home ", plan->home);
-    tell_word(o, "init ", plan->production);
+        print_quoted_arg(o, "--home ", plan->home);
+    print_quoted_arg(o, "init ", plan->production);
     for (size_t i = 0; i < job->keeper_count; i++)
-        tell_word(o, "--keeper ", job->keepers[i]);
-    sl_cli_tell(o, " --need %u --locker " LOCKER, job->need);
+        print_quoted_arg(o, "--keeper ", job->keepers[i]);
+    sl_cli_print_stderr(o, " --need %u --locker " DEFAULT_LOCKER, job->need);
     for (size_t i = 0; i < job->trustee_count; i++)
-        tell_word(o, "--trustee ", job->trustees[i]);
+        print_quoted_arg(o, "--trustee ", job->trustees[i]);
     if (job->trustee_count > 0)
-        sl_cli_tell(o, " --quorum %u", job->quorum);
-    if (plan->second[0] != '\0') {
-        sl_cli_tell(o, "\n  safelight");
-        tell_word(o, "--home ", plan->home);
-        tell_word(o, "home abroad --out ", plan->second);
-        sl_cli_tell(o, "/safelight");
+        sl_cli_print_stderr(o, " --quorum %u", job->quorum);
+    if (plan->copy_disk[0] != '\0') {
+        sl_cli_print_stderr(o, "\n  safelight");
+        print_quoted_arg(o, "--home ", plan->home);
+        print_quoted_arg(o, "home abroad --out ", plan->copy_disk);
+        sl_cli_print_stderr(o, "/safelight");
     } else if (plan->home[0] != '\0') { /* a place that is not known yet is no command */
-        sl_cli_tell(o, "\n  # %s",
-                    _("then copy that key folder to a second USB stick: safelight home --help"));
+        sl_cli_print_stderr(
+            o, "\n  # %s",
+            _("then copy that key folder to a second USB stick: safelight home --help"));
     }
     if (plan->home[0] != '\0')
-        sl_cli_plan_tell_kit(p->cli, plan);
-    sl_cli_tell(o, "\n\n");
+        sl_cli_init_print_kit_commands(p->cli, plan);
+    sl_cli_print_stderr(o, "\n\n");
 }
 
-sl_rc sl_cli_plan(struct sl_cli *c, struct sl_cli_plan *ret, struct sl_err *err)
+sl_rc sl_cli_init_ask_plan(struct sl_cli *c, struct sl_cli_init_plan *ret, struct sl_err *err)
 {
-    struct planning p = { .cli = c, .plan = ret };
+    struct planner p = { .cli = c, .plan = ret };
 
-    SL_TRY(look_around(&p, err));
+    SL_TRY(scan_disks(&p, err));
     SL_TRY(ask_trustees(&p, err));
-    SL_TRY(ask_stick(&p, err));
-    SL_TRY(ask_second(&p, err));
-    SL_TRY(ask_keepers(&p, err));
-    SL_TRY(ask_devices(&p, err));
-    SL_TRY(ask_names(&p, err));
-    SL_TRY(ask_lost(&p, err));
-    SL_TRY(sl_cli_question(c, _("name of the production, on this machine"), "film", is_production,
-                           &p, ret->production, err));
-    SL_TRY(write_words(&p, err));
-    tell_command(&p);
-    SL_TRY(sl_cli_last_yes(c, _("Nothing has been written yet. Type yes to create the production"),
-                           err));
+    SL_TRY(ask_key_disk(&p, err));
+    SL_TRY(ask_key_copy_disk(&p, err));
+    SL_TRY(ask_keeper_disks(&p, err));
+    SL_TRY(ask_labels_of_ambiguous_disks(&p, err));
+    SL_TRY(ask_keeper_names(&p, err));
+    SL_TRY(ask_tolerated_disk_losses(&p, err));
+    SL_TRY(sl_cli_ask(c, _("name of the production, on this machine"), "film",
+                      validate_production_name, &p, ret->production, err));
+    SL_TRY(build_init_args(&p, err));
+    print_equivalent_commands(&p);
+    SL_TRY(sl_cli_ask_final_confirmation(
+        c, _("Nothing has been written yet. Type yes to create the production"), err));
     for (unsigned i = 0; i < p.keeper_count && !ret->job.dry_run; i++)
-        SL_TRY(sl_plugged_test(c->sl, keeper(&p, i)->folder, err));
+        SL_TRY(sl_plugged_test(c->sl, keeper_disk(&p, i)->folder, err));
     return SL_OK;
 }

@@ -7,29 +7,29 @@
 
 #include "cli/question.h"
 
-#define SL_CLI_PLAN_DISKS 9u /* offered at most; more need arguments */
+#define SL_CLI_INIT_DISKS_MAX 9u /* offered at most; more need arguments */
 
-struct sl_cli_plan {
+struct sl_cli_init_plan {
     struct sl_init job; /* points into the members below */
-    char production[SL_CLI_TYPED];
-    char home[SL_PATH_MAX + 1u];   /* on the stick that is carried away; "": the home stays here */
-    char kit[SL_PATH_MAX + 1u];    /* the kit that stays here in that case */
-    char second[SL_PATH_MAX + 1u]; /* the disk for the home's copy; "": plugged in later */
-    char keepers[SL_CLI_PLAN_DISKS][SL_PATH_MAX + 2u * SL_ALIAS_MAX + 16u];
-    char trustees[SL_TRUSTEES_MAX][SL_CLI_TYPED];
-    const char *keeper_at[SL_CLI_PLAN_DISKS], *trustee_at[SL_TRUSTEES_MAX];
+    char production[SL_CLI_ANSWER_BYTES];
+    char home[SL_PATH_MAX + 1u]; /* on the stick that is carried away; "": the home stays here */
+    char kit[SL_PATH_MAX + 1u];  /* the kit that stays here in that case */
+    char copy_disk[SL_PATH_MAX + 1u]; /* the disk for the home's copy; "": plugged in later */
+    char keepers[SL_CLI_INIT_DISKS_MAX][SL_PATH_MAX + 2u * SL_ALIAS_MAX + 16u];
+    char trustees[SL_TRUSTEES_MAX][SL_CLI_ANSWER_BYTES];
+    const char *keeper_args[SL_CLI_INIT_DISKS_MAX], *trustee_args[SL_TRUSTEES_MAX];
 };
 
 /* Asks all questions up to the final confirmation, then tests that each keeper's disk can store
  * footage. Returns SL_E_CANCELLED if the user did not confirm, and SL_E_MISSING if there are too
  * few disks. */
-sl_rc sl_cli_plan(struct sl_cli *c, struct sl_cli_plan *ret, struct sl_err *err);
+sl_rc sl_cli_init_ask_plan(struct sl_cli *c, struct sl_cli_init_plan *ret, struct sl_err *err);
 
 /* Lists the disks that are plugged in but not mounted, each with the likely reason. */
-sl_rc sl_cli_explain_unmounted(struct sl_cli *c, struct sl_err *err);
+sl_rc sl_cli_init_list_unmounted(struct sl_cli *c, struct sl_err *err);
 
 /* Returns SL_OK if a file can be written in `folder`. Leaves nothing there. */
-sl_rc sl_cli_may_write(const struct sl_os *os, const char *folder, struct sl_err *err);
+sl_rc sl_cli_init_check_writable(const struct sl_os *os, const char *folder, struct sl_err *err);
 
 /* Prints the commands, one per line, that make the kit for a plan whose home is carried away. */
-void sl_cli_plan_tell_kit(struct sl_cli *c, const struct sl_cli_plan *plan);
+void sl_cli_init_print_kit_commands(struct sl_cli *c, const struct sl_cli_init_plan *plan);

@@ -12,60 +12,67 @@ void sl_cli_print_quorum(struct sl_cli_out *o, unsigned quorum, unsigned trustee
 {
     if (quorum == 0 || quorum > trustees)
         return;
-    sl_cli_sentence(o,
-                    N_("any %u of the %u trustees can unlock a locker alone (%u arrest is enough); "
-                       "refusals or lost shares that would block it: %u\n",
-                       "any %u of the %u trustees can unlock a locker together (%u arrests are "
-                       "enough); refusals or lost shares that would block it: %u\n",
-                       quorum),
-                    quorum, trustees, quorum, trustees - quorum + 1);
+    sl_cli_print_wrapped(
+        o,
+        N_("any %u of the %u trustees can unlock a locker alone (%u arrest is enough); "
+           "refusals or lost shares that would block it: %u\n",
+           "any %u of the %u trustees can unlock a locker together (%u arrests are "
+           "enough); refusals or lost shares that would block it: %u\n",
+           quorum),
+        quorum, trustees, quorum, trustees - quorum + 1);
 }
 
-void sl_cli_print_invitation(struct sl_cli_out *o, const struct sl_cli_invitation *i)
+void sl_cli_print_invitation(struct sl_cli_out *o, const struct sl_cli_invitation *invitation)
 {
-    struct sl_cli_shown alias = sl_cli_show(i->alias), out = sl_cli_show(i->out);
+    struct sl_cli_safe_text alias = sl_cli_escape(invitation->alias),
+                            out = sl_cli_escape(invitation->out);
 
-    sl_cli_print(
-        o, i->trustee ? _("invitation for trustee '%s': '%s'\n") : _("invitation for '%s': '%s'\n"),
-        alias.text, out.text);
-    sl_cli_print_words(o, _("verification code (contact file): "), i->card_words);
-    sl_cli_print_words(o, _("verification code (invitation):   "), i->words);
-    sl_cli_print_words(o, _("verification code (inviter):      "), i->maker_words);
+    sl_cli_print(o,
+                 invitation->trustee ? _("invitation for trustee '%s': '%s'\n")
+                                     : _("invitation for '%s': '%s'\n"),
+                 alias.text, out.text);
+    sl_cli_print_verification_code(o, _("verification code (contact file): "),
+                                   invitation->contact_code);
+    sl_cli_print_verification_code(o, _("verification code (invitation):   "),
+                                   invitation->invitation_code);
+    sl_cli_print_verification_code(o, _("verification code (inviter):      "),
+                                   invitation->inviter_code);
 }
 
-void sl_cli_print_words(struct sl_cli_out *o, const char *what, const char *words)
+void sl_cli_print_verification_code(struct sl_cli_out *o, const char *label, const char *code)
 {
     char numbers[SL_WORDS_TEXT];
 
-    sl_words_numbers(words, numbers);
-    sl_cli_print(o, _("  %s %s\n    in numbers: %s\n"), what, words, numbers);
+    sl_words_numbers(code, numbers);
+    sl_cli_print(o, _("  %s %s\n    in numbers: %s\n"), label, code, numbers);
 }
 
-void sl_cli_pen_words(struct sl_json_pen *p, const char *key, const char *words)
+void sl_cli_json_verification_code(struct sl_json_writer *writer, const char *key, const char *code)
 {
-    char numbers[SL_WORDS_TEXT], beside[64];
+    char numbers[SL_WORDS_TEXT], numbers_key[64];
 
-    sl_words_numbers(words, numbers);
-    (void)snprintf(beside, sizeof beside, "%s_numbers", key);
-    sl_json_word(p, key, words);
-    sl_json_word(p, beside, numbers);
+    sl_words_numbers(code, numbers);
+    (void)snprintf(numbers_key, sizeof numbers_key, "%s_numbers", key);
+    sl_json_put_string(writer, key, code);
+    sl_json_put_string(writer, numbers_key, numbers);
 }
 
-void sl_cli_print_compare(struct sl_cli_out *o, const char *call)
+void sl_cli_print_code_advice(struct sl_cli_out *o, const char *call_advice)
 {
-    sl_cli_sentence(
-        o, "%s\n%s", call,
+    sl_cli_print_wrapped(
+        o, "%s\n%s", call_advice,
         _("Before you rely on this, read the codes (words or numbers) aloud to each other.\n"
           "You should both see the same. If anything differs, someone is intercepting your\n"
           "messages: stop.\n"));
 }
 
-void sl_cli_invitation_json(struct sl_json_pen *p, const struct sl_cli_invitation *i)
+void sl_cli_invitation_json(struct sl_json_writer *writer,
+                            const struct sl_cli_invitation *invitation)
 {
-    sl_cli_pen_name(p, "alias", "alias64", i->alias);
-    sl_json_bool(p, "trustee", i->trustee);
-    sl_cli_pen_name(p, "out", "out64", i->out);
-    sl_cli_pen_words(p, "card_words", i->card_words);
-    sl_cli_pen_words(p, "words", i->words);
-    sl_cli_pen_words(p, "maker_words", i->maker_words);
+    sl_cli_json_name(writer, "alias", "alias64", invitation->alias);
+    sl_json_put_bool(writer, "trustee", invitation->trustee);
+    sl_cli_json_name(writer, "out", "out64", invitation->out);
+    sl_cli_json_verification_code(writer, "card_words", invitation->contact_code);
+    sl_cli_json_verification_code(writer, "words", invitation->invitation_code);
+    sl_cli_json_verification_code(writer, "maker_words", invitation->inviter_code);
 }

@@ -6,56 +6,61 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-bool sl_cli_keeper_troubled(const struct sl_keeper_report *k)
+bool sl_cli_keeper_has_problem(const struct sl_keeper_report *report)
 {
-    return !k->lost &&
-           (k->away || k->lied_shards + k->lied_slips + k->lacks_shards + k->lacks_slips > 0);
+    return !report->lost && (report->away || report->lied_shards + report->lied_slips +
+                                                     report->lacks_shards + report->lacks_slips >
+                                                 0);
 }
 
-void sl_cli_keeper_warn(struct sl_cli_out *o, const struct sl_keeper_report *k)
+void sl_cli_warn_about_keeper(struct sl_cli_out *o, const struct sl_keeper_report *report)
 {
-    struct sl_cli_shown name = sl_cli_show(k->alias);
-    const char *first = k->first_trouble;
-    const char *turn = first[0] == '\0' ? "" : "\n  ";
+    struct sl_cli_safe_text name = sl_cli_escape(report->alias);
+    const char *first_problem = report->first_trouble;
+    const char *separator = first_problem[0] == '\0' ? "" : "\n  ";
 
-    if (k->lost) /* whoever said so knows it */
+    if (report->lost) /* whoever said so knows it */
         return;
-    if (k->away)
-        sl_cli_warn(o, _("keeper '%s' is unreachable%s%s"), name.text, turn, first);
-    if (k->lied_shards + k->lied_slips > 0)
+    if (report->away)
+        sl_cli_warn(o, _("keeper '%s' is unreachable%s%s"), name.text, separator, first_problem);
+    if (report->lied_shards + report->lied_slips > 0)
         sl_cli_warn(o,
                     _("keeper '%s' lied: it returned altered data for %s%s%s\n"
                       "  to rebuild the data, run: safelight repair"),
-                    name.text, sl_shards_of(k->lied_shards, k->lied_slips).text, turn, first);
-    if (k->lacks_shards + k->lacks_slips > 0)
+                    name.text,
+                    sl_amount_format_shards(report->lied_shards, report->lied_slips).text,
+                    separator, first_problem);
+    if (report->lacks_shards + report->lacks_slips > 0)
         sl_cli_warn(o,
                     _("keeper '%s' is missing %s%s%s\n"
                       "  to rebuild the data, run: safelight repair"),
-                    name.text, sl_shards_of(k->lacks_shards, k->lacks_slips).text,
-                    k->lied_shards + k->lied_slips > 0 ? "" : turn,
-                    k->lied_shards + k->lied_slips > 0 ? "" : first);
+                    name.text,
+                    sl_amount_format_shards(report->lacks_shards, report->lacks_slips).text,
+                    report->lied_shards + report->lied_slips > 0 ? "" : separator,
+                    report->lied_shards + report->lied_slips > 0 ? "" : first_problem);
 }
 
-void sl_cli_keeper_report_json(struct sl_json_pen *p, const struct sl_keeper_report *k)
+void sl_cli_keeper_report_json(struct sl_json_writer *writer, const struct sl_keeper_report *report)
 {
-    sl_cli_pen_name(p, "name", "name64", k->alias);
-    sl_json_bool(p, "away", k->away);
-    sl_json_bool(p, "lost", k->lost);
-    sl_json_u64(p, "lied_shards", k->lied_shards);
-    sl_json_u64(p, "lied_slips", k->lied_slips);
-    sl_json_u64(p, "lacks_shards", k->lacks_shards);
-    sl_json_u64(p, "lacks_slips", k->lacks_slips);
-    sl_json_u64(p, "gave_shards", k->gave_shards);
-    sl_cli_pen_say(p, "first_trouble", k->first_trouble);
+    sl_cli_json_name(writer, "name", "name64", report->alias);
+    sl_json_put_bool(writer, "away", report->away);
+    sl_json_put_bool(writer, "lost", report->lost);
+    sl_json_put_u64(writer, "lied_shards", report->lied_shards);
+    sl_json_put_u64(writer, "lied_slips", report->lied_slips);
+    sl_json_put_u64(writer, "lacks_shards", report->lacks_shards);
+    sl_json_put_u64(writer, "lacks_slips", report->lacks_slips);
+    sl_json_put_u64(writer, "gave_shards", report->gave_shards);
+    sl_cli_json_message(writer, "first_trouble", report->first_trouble);
 }
 
-void sl_cli_keepers_json(struct sl_json_pen *p, const struct sl_keeper_report *k, unsigned count)
+void sl_cli_keepers_json(struct sl_json_writer *writer, const struct sl_keeper_report *report,
+                         unsigned count)
 {
-    sl_json_array(p, "keepers");
-    for (unsigned i = 0; i < count; i++, k++) {
-        sl_json_object(p, NULL);
-        sl_cli_keeper_report_json(p, k);
-        sl_json_end(p);
+    sl_json_begin_array(writer, "keepers");
+    for (unsigned i = 0; i < count; i++, report++) {
+        sl_json_begin_object(writer, NULL);
+        sl_cli_keeper_report_json(writer, report);
+        sl_json_end(writer);
     }
-    sl_json_end(p);
+    sl_json_end(writer);
 }

@@ -12,7 +12,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-static const char *set(const char *name)
+static const char *getenv_nonempty(const char *name)
 {
     const char *value = getenv(name);
 
@@ -20,29 +20,29 @@ static const char *set(const char *name)
 }
 
 /* The locale of the person's sentences, in the order of locale(7); NULL: none was named. */
-static const char *named(void)
+static const char *locale_from_environment(void)
 {
     static const char *const names[] = { "LC_ALL", "LC_MESSAGES", "LANG" };
     const char *value = NULL;
 
     for (size_t i = 0; value == NULL && i < sizeof names / sizeof *names; i++)
-        value = set(names[i]);
+        value = getenv_nonempty(names[i]);
     return value;
 }
 
 /* Debian 12's glibc heeds LANGUAGE under C.UTF-8, and Debian 13's only under a locale of another
  * name. So messages get the same locale once more. */
-static void rename_locale(const struct sl_os *os)
+static void make_glibc_honour_language(const struct sl_os *os)
 {
-    const char *now = setlocale(LC_MESSAGES, NULL);
+    const char *current = setlocale(LC_MESSAGES, NULL);
 
-    if (set("LANGUAGE") != NULL && now != NULL && strncmp(now, "C.", 2) == 0)
-        (void)sl_locale_load_folder(os, LC_MESSAGES, "/usr/lib/locale/C.utf8");
+    if (getenv_nonempty("LANGUAGE") != NULL && current != NULL && strncmp(current, "C.", 2) == 0)
+        (void)sl_locale_folder_load(os, LC_MESSAGES, "/usr/lib/locale/C.utf8");
 }
 
 /* A build folder and the portable folder have their data beside the program. */
-static bool find_beside(const struct sl_os *os, const char *program, const char *folder,
-                        char ret[SL_PATH_MAX + 1])
+static bool find_folder_near_program(const struct sl_os *os, const char *program,
+                                     const char *folder, char ret[SL_PATH_MAX + 1])
 {
     const char *name = strrchr(program, '/');
     struct stat st;
@@ -55,29 +55,32 @@ static bool find_beside(const struct sl_os *os, const char *program, const char 
 
 static void choose_locale(const struct sl_os *os, const char *program)
 {
-    const char *locale = named(), *language = set("LANGUAGE");
-    char own[SL_PATH_MAX + 1];
+    const char *locale = locale_from_environment(), *language = getenv_nonempty("LANGUAGE");
+    char bundled_locale[SL_PATH_MAX + 1];
 
     if (setlocale(LC_ALL, "") != NULL && locale != NULL)
         return;
     if (locale == NULL && language == NULL)
         return;
-    if (!find_beside(os, program, "locale/C.utf8", own) || !sl_locale_load_folder(os, LC_ALL, own))
+    if (!find_folder_near_program(os, program, "locale/C.utf8", bundled_locale) ||
+        !sl_locale_folder_load(os, LC_ALL, bundled_locale))
         (void)setlocale(LC_ALL, "C.UTF-8");
     if (language == NULL)
         (void)setenv("LANGUAGE", locale, 1);
 }
 
-void sl_cli_tongue(const struct sl_os *os, const char *program, bool to_programs)
+void sl_cli_select_language(const struct sl_os *os, const char *program, bool machine_output)
 {
-    char beside[SL_PATH_MAX + 1];
+    char bundled_translations[SL_PATH_MAX + 1];
 
     choose_locale(os, program);
-    if (to_programs)
+    if (machine_output)
         (void)setlocale(LC_MESSAGES, "C");
     else
-        rename_locale(os);
+        make_glibc_honour_language(os);
     (void)bindtextdomain(SL_TEXT_DOMAIN,
-                         find_beside(os, program, "po", beside) ? beside : sl_cli_locale_dir);
+                         find_folder_near_program(os, program, "po", bundled_translations)
+                             ? bundled_translations
+                             : sl_cli_locale_dir);
     (void)bind_textdomain_codeset(SL_TEXT_DOMAIN, "UTF-8"); /* as every text here, in any locale */
 }

@@ -8,9 +8,10 @@
 
 #include "cli/cmd.h"
 
-struct sl_cli_names { /* the arguments of `letter names` */
+struct sl_cli_letter_names_args { /* the arguments of `letter names` */
     struct sl_joint_names job;
-    const char *voice;
+    const char *signers_file;
     bool list;
 };
-sl_rc sl_cli_letter_names(struct sl_cli *c, struct sl_cli_names *w, struct sl_err *err);
+sl_rc sl_cli_letter_run_names(struct sl_cli *c, struct sl_cli_letter_names_args *args,
+                              struct sl_err *err);

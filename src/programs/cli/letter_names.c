@@ -11,112 +11,115 @@
 #include "cli/letter.h"
 #include "cli/question.h"
 
-struct showing {
+struct name_printer {
     struct sl_cli *cli;
-    struct sl_json_pen *pen;
+    struct sl_json_writer *writer;
     bool explained;
 };
 
 /* ---- counting ---- */
 
-static void pen_counted(struct sl_json_pen *pen, const struct sl_joint_counted *got)
+static void write_name_counts(struct sl_json_writer *writer, const struct sl_joint_counted *result)
 {
-    sl_json_word(pen, "sha256", got->sha256);
-    sl_json_u64(pen, "promised", got->promised);
-    sl_json_u64(pen, "sealed", got->sealed);
-    sl_json_bool(pen, "may_open", got->sealed >= got->promised);
-    sl_json_u64(pen, "copies", got->copies);
-    sl_json_u64(pen, "damaged", got->damaged);
-    sl_json_u64(pen, "others", got->others);
+    sl_json_put_string(writer, "sha256", result->sha256);
+    sl_json_put_u64(writer, "promised", result->promised);
+    sl_json_put_u64(writer, "sealed", result->sealed);
+    sl_json_put_bool(writer, "may_open", result->sealed >= result->promised);
+    sl_json_put_u64(writer, "copies", result->copies);
+    sl_json_put_u64(writer, "damaged", result->damaged);
+    sl_json_put_u64(writer, "others", result->others);
 }
 
-static void print_counted(struct sl_cli_out *o, const struct sl_joint_counted *got)
+static void print_name_counts(struct sl_cli_out *o, const struct sl_joint_counted *result)
 {
     sl_cli_print(
         o,
-        got->sealed >= got->promised
+        result->sealed >= result->promised
             ? N_("%u name; that is enough for the trustees to unlock the joint letter's names\n",
                  "%u names; that is enough for the trustees to unlock the joint letter's names\n",
-                 got->sealed)
+                 result->sealed)
             : N_("%u name; too few have signed, so the joint letter's names stay encrypted\n",
                  "%u names; too few have signed, so the joint letter's names stay encrypted\n",
-                 got->sealed),
-        got->sealed);
+                 result->sealed),
+        result->sealed);
     sl_cli_print(o,
                  _("  signers needed before the joint letter's names may be decrypted: %u; "
                    "duplicates (counted once): %u; damaged: %u\n"),
-                 got->promised, got->copies, got->damaged);
-    if (got->voice_digits[0] != '\0')
-        sl_cli_sentence(
+                 result->promised, result->copies, result->damaged);
+    if (result->voice_digits[0] != '\0')
+        sl_cli_print_wrapped(
             o, _("  the letter is verified by the signers file with this fingerprint: %s\n"),
-            got->voice_digits);
+            result->voice_digits);
     else
-        sl_cli_sentence(o, "%s",
-                        _("  the letter's signatures were not checked: there is no signers file "
-                          "(VOICE.txt) next to it\n"));
-    if (got->sealed >= got->promised)
-        sl_cli_sentence(o, "%s",
-                        _("  whether the names on the letter are genuine can be checked only after "
-                          "they are decrypted\n"));
+        sl_cli_print_wrapped(
+            o, "%s",
+            _("  the letter's signatures were not checked: there is no signers file "
+              "(VOICE.txt) next to it\n"));
+    if (result->sealed >= result->promised)
+        sl_cli_print_wrapped(
+            o, "%s",
+            _("  whether the names on the letter are genuine can be checked only after "
+              "they are decrypted\n"));
 }
 
-static sl_rc count(struct sl_cli *c, const struct sl_cli_names *w, struct sl_err *err)
+static sl_rc count_encrypted_names(struct sl_cli *c, const struct sl_cli_letter_names_args *args,
+                                   struct sl_err *err)
 {
-    const struct sl_joint_count job = { w->job.folder, w->job.letter, w->voice };
-    struct sl_joint_counted got;
+    const struct sl_joint_count job = { args->job.folder, args->job.letter, args->signers_file };
+    struct sl_joint_counted result;
 
-    sl_rc rc = sl_count_joint_names(c->sl, &job, &got, err);
-    if (got.promised == 0)
+    sl_rc rc = sl_count_joint_names(c->sl, &job, &result, err);
+    if (result.promised == 0)
         return rc;
-    struct sl_json_pen *pen = sl_cli_pen_what(&c->out, "letter", "names");
-    print_counted(&c->out, &got);
-    pen_counted(pen, &got);
-    sl_json_word(pen, "voice_digits", got.voice_digits);
+    struct sl_json_writer *writer = sl_cli_json_begin_subcommand(&c->out, "letter", "names");
+    print_name_counts(&c->out, &result);
+    write_name_counts(writer, &result);
+    sl_json_put_string(writer, "voice_digits", result.voice_digits);
     return rc;
 }
 
 /* ---- each name ---- */
 
-static const char *how_to_ask(void)
+static const char *confirmation_advice_text(void)
 {
     return _(
         "Ask each person who signed the letter to confirm, and make sure that it is really\n"
         "that person: anyone can send a known name with their own phone number. You might say:\n");
 }
 
-static const char *question(void)
+static const char *confirmation_question_text(void)
 {
     return _("Enough people have signed. Do you still agree? Names cannot be removed later.");
 }
 
-static const char *word_of(const struct sl_joint_line *line)
+static const char *signer_status_name(const struct sl_joint_line *signer)
 {
-    switch (line->answer) {
-    case SL_JOINT_KEPT: return line->twice ? "twice" : "kept";
+    switch (signer->answer) {
+    case SL_JOINT_KEPT: return signer->twice ? "twice" : "kept";
     case SL_JOINT_ANOTHER: return "kept";
     case SL_JOINT_STRUCK: return "struck";
     default: return "waits";
     }
 }
 
-static sl_rc each(void *who, const struct sl_joint_line *line, struct sl_err *err)
+static sl_rc report_signer(void *ctx, const struct sl_joint_line *signer, struct sl_err *err)
 {
-    struct showing *s = who;
-    struct sl_cli_out *o = &s->cli->out;
+    struct name_printer *printer = ctx;
+    struct sl_cli_out *o = &printer->cli->out;
 
-    sl_cli_print(o, "%s  %-6s  %s\n", line->id, word_of(line), line->name);
-    sl_cli_print(o, _("                      contact: %s\n"), line->reach);
-    if (line->like != NULL)
-        sl_cli_print(o, _("                      similar to %s (%s): %s\n"), line->like->id,
-                     word_of(line->like), line->like->name);
-    sl_json_object(s->pen, NULL);
-    sl_json_word(s->pen, "id", line->id);
-    sl_json_word(s->pen, "name", line->name);
-    sl_json_word(s->pen, "reach", line->reach);
-    sl_json_word(s->pen, "is", word_of(line));
-    sl_json_word(s->pen, "like", line->like != NULL ? line->like->id : "");
-    sl_json_end(s->pen);
-    return sl_cli_drain(o, err);
+    sl_cli_print(o, "%s  %-6s  %s\n", signer->id, signer_status_name(signer), signer->name);
+    sl_cli_print(o, _("                      contact: %s\n"), signer->reach);
+    if (signer->like != NULL)
+        sl_cli_print(o, _("                      similar to %s (%s): %s\n"), signer->like->id,
+                     signer_status_name(signer->like), signer->like->name);
+    sl_json_begin_object(printer->writer, NULL);
+    sl_json_put_string(printer->writer, "id", signer->id);
+    sl_json_put_string(printer->writer, "name", signer->name);
+    sl_json_put_string(printer->writer, "reach", signer->reach);
+    sl_json_put_string(printer->writer, "is", signer_status_name(signer));
+    sl_json_put_string(printer->writer, "like", signer->like != NULL ? signer->like->id : "");
+    sl_json_end(printer->writer);
+    return sl_cli_flush_if_full(o, err);
 }
 
 /* ---- at a terminal ---- */
@@ -129,9 +132,9 @@ static const char *const ANSWERS[] = {
 };
 
 /* The word, or its beginning. */
-static sl_rc read_answer(void *who, const char *typed, struct sl_err *err)
+static sl_rc parse_signer_decision(void *ctx, const char *typed, struct sl_err *err)
 {
-    enum sl_joint_answer *answer = who;
+    enum sl_joint_answer *answer = ctx;
 
     for (unsigned i = 0; i < sizeof ANSWERS / sizeof *ANSWERS; i++)
         if (typed[0] != '\0' && strncasecmp(ANSWERS[i], typed, strlen(typed)) == 0) {
@@ -143,28 +146,30 @@ static sl_rc read_answer(void *who, const char *typed, struct sl_err *err)
         _("type keep (the name stays on the letter), strike (remove the name), or later"));
 }
 
-static sl_rc ask(void *who, const struct sl_joint_line *line, enum sl_joint_answer *ret,
-                 struct sl_err *err)
+static sl_rc ask_signer_decision(void *ctx, const struct sl_joint_line *signer,
+                                 enum sl_joint_answer *ret, struct sl_err *err)
 {
-    struct showing *s = who;
-    struct sl_cli_out *o = &s->cli->out;
+    struct name_printer *printer = ctx;
+    struct sl_cli_out *o = &printer->cli->out;
     enum sl_joint_answer answer = SL_JOINT_WAITS;
-    char typed[SL_CLI_TYPED];
+    char typed[SL_CLI_ANSWER_BYTES];
 
-    if (!s->explained)
-        sl_cli_explain(o, "%s  %s\n%s", how_to_ask(), question(),
+    if (!printer->explained)
+        sl_cli_explain(o, "%s  %s\n%s", confirmation_advice_text(), confirmation_question_text(),
                        _("Each answer is saved at once, so Ctrl-C loses nothing.\n"));
-    s->explained = true;
-    sl_cli_tell(o, "\n%s\n  %s\n", line->name, line->reach);
-    if (line->like != NULL)
-        sl_cli_tell(o, _("  may be the same person as (%s): %s, %s\n"), word_of(line->like),
-                    line->like->name, line->like->reach);
-    SL_TRY(sl_cli_question(
-        s->cli,
-        line->twice ? _("two similar names are on the joint letter: type strike (remove this one), "
-                        "another (they are two people), or later")
-                    : _("type keep (this signer confirmed), strike (remove the name), or later"),
-        ANSWERS[SL_JOINT_WAITS], read_answer, &answer, typed, err));
+    printer->explained = true;
+    sl_cli_print_stderr(o, "\n%s\n  %s\n", signer->name, signer->reach);
+    if (signer->like != NULL)
+        sl_cli_print_stderr(o, _("  may be the same person as (%s): %s, %s\n"),
+                            signer_status_name(signer->like), signer->like->name,
+                            signer->like->reach);
+    SL_TRY(sl_cli_ask(
+        printer->cli,
+        signer->twice
+            ? _("two similar names are on the joint letter: type strike (remove this one), "
+                "another (they are two people), or later")
+            : _("type keep (this signer confirmed), strike (remove the name), or later"),
+        ANSWERS[SL_JOINT_WAITS], parse_signer_decision, &answer, typed, err));
     if (answer != SL_JOINT_WAITS)
         *ret = answer;
     return SL_OK;
@@ -172,63 +177,70 @@ static sl_rc ask(void *who, const struct sl_joint_line *line, enum sl_joint_answ
 
 /* ---- keeping, striking, listing ---- */
 
-static void show_named(struct showing *s, const struct sl_cli_names *w,
-                       const struct sl_joint_named *got)
+static void report_name_totals(struct name_printer *printer,
+                               const struct sl_cli_letter_names_args *args,
+                               const struct sl_joint_named *result)
 {
-    struct sl_cli_out *o = &s->cli->out;
+    struct sl_cli_out *o = &printer->cli->out;
 
     sl_cli_print(o,
                  _("names on the joint letter: kept %u, possible duplicates %u, removed %u, still "
                    "to be asked %u; promised minimum %u\n"),
-                 got->kept, got->twice, got->struck, got->waiting, got->counted.promised);
-    if (got->repeated + got->strange > 0)
-        sl_cli_sentence(
+                 result->kept, result->twice, result->struck, result->waiting,
+                 result->counted.promised);
+    if (result->repeated + result->strange > 0)
+        sl_cli_print_wrapped(
             o, _("  names left out: exact duplicates %u, unreadable or for another letter %u\n"),
-            got->repeated, got->strange);
-    if (w->list && got->waiting > 0 &&
-        got->kept + got->twice + got->waiting >= got->counted.promised)
-        sl_cli_sentence(o, "%s  %s\n", how_to_ask(), question());
-    if (got->written)
-        sl_cli_sentence(
+            result->repeated, result->strange);
+    if (args->list && result->waiting > 0 &&
+        result->kept + result->twice + result->waiting >= result->counted.promised)
+        sl_cli_print_wrapped(o, "%s  %s\n", confirmation_advice_text(),
+                             confirmation_question_text());
+    if (result->written)
+        sl_cli_print_wrapped(
             o, _("the list '%s' has %u names. Ask the trustees to sign it: safelight sign %s\n"),
-            sl_cli_show(w->job.out).text, got->kept, sl_typed(w->job.out).text);
-    sl_json_u64(s->pen, "strange", got->strange);
-    sl_json_u64(s->pen, "repeated", got->repeated);
-    sl_json_u64(s->pen, "waiting", got->waiting);
-    sl_json_u64(s->pen, "kept", got->kept);
-    sl_json_u64(s->pen, "twice", got->twice);
-    sl_json_u64(s->pen, "struck", got->struck);
-    sl_cli_pen_name(s->pen, "out", "out64", got->written ? w->job.out : NULL);
+            sl_cli_escape(args->job.out).text, result->kept, sl_shell_quoted(args->job.out).text);
+    sl_json_put_u64(printer->writer, "strange", result->strange);
+    sl_json_put_u64(printer->writer, "repeated", result->repeated);
+    sl_json_put_u64(printer->writer, "waiting", result->waiting);
+    sl_json_put_u64(printer->writer, "kept", result->kept);
+    sl_json_put_u64(printer->writer, "twice", result->twice);
+    sl_json_put_u64(printer->writer, "struck", result->struck);
+    sl_cli_json_name(printer->writer, "out", "out64", result->written ? args->job.out : NULL);
 }
 
-sl_rc sl_cli_letter_names(struct sl_cli *c, struct sl_cli_names *w, struct sl_err *err)
+sl_rc sl_cli_letter_run_names(struct sl_cli *c, struct sl_cli_letter_names_args *args,
+                              struct sl_err *err)
 {
-    struct sl_joint_names *job = &w->job;
-    const bool said =
+    struct sl_joint_names *job = &args->job;
+    const bool has_decisions =
         job->keep.count + job->another.count + job->strike.count > 0 || job->strike_rest;
-    struct sl_joint_named got;
+    struct sl_joint_named result;
 
-    SL_TRY(sl_cli_words(c, 1, 1, "DIR", &job->folder, err));
-    if (!said && !w->list && job->out == NULL)
-        return count(c, w, err);
-    if (w->voice != NULL)
+    SL_TRY(sl_cli_get_args(c, 1, 1, "DIR", &job->folder, err));
+    if (!has_decisions && !args->list && job->out == NULL)
+        return count_encrypted_names(c, args, err);
+    if (args->signers_file != NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("--voice FILE is only for counting a joint letter's names: omit it to "
                          "list, keep or remove names"));
-    SL_TRY(sl_cli_take_stdout(&c->out, job->out, err));
-    struct showing s = { .cli = c, .pen = sl_cli_pen_what(&c->out, "letter", "names") };
+    SL_TRY(sl_cli_reserve_stdout(&c->out, job->out, err));
+    struct name_printer printer = { .cli = c,
+                                    .writer =
+                                        sl_cli_json_begin_subcommand(&c->out, "letter", "names") };
     job->at = c->at;
-    job->who = &s;
-    job->each = w->list ? each : NULL;
-    job->ask = !said && !w->list && sl_cli_can_ask(&c->out) ? ask : NULL;
-    if (w->list)
-        sl_json_array(s.pen, "names");
-    sl_rc rc = sl_open_joint_names(c->sl, job, &got, err);
-    if (w->list)
-        sl_json_end(s.pen);
-    if (got.counted.promised > 0)
-        pen_counted(s.pen, &got.counted);
-    if (got.opened)
-        show_named(&s, w, &got);
+    job->who = &printer;
+    job->each = args->list ? report_signer : NULL;
+    job->ask =
+        !has_decisions && !args->list && sl_cli_can_ask(&c->out) ? ask_signer_decision : NULL;
+    if (args->list)
+        sl_json_begin_array(printer.writer, "names");
+    sl_rc rc = sl_open_joint_names(c->sl, job, &result, err);
+    if (args->list)
+        sl_json_end(printer.writer);
+    if (result.counted.promised > 0)
+        write_name_counts(printer.writer, &result.counted);
+    if (result.opened)
+        report_name_totals(&printer, args, &result);
     return rc;
 }

@@ -8,152 +8,155 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-struct listing {
+struct member_printer {
     struct sl_cli_out *out;
-    struct sl_json_pen *pen;
+    struct sl_json_writer *writer;
     bool kits;
     unsigned count;
 };
 
-static const char *const ROLE[] = { "maker", "trustee", "member", "kit" }; /* for machines */
+static const char *const ROLE_NAMES[] = { "maker", "trustee", "member", "kit" }; /* for machines */
 
-static const char *what_they_are(const struct sl_person_line *l)
+static const char *describe_role(const struct sl_person_line *member)
 {
-    if (l->revoked)
+    if (member->revoked)
         return _("REVOKED: anything that this key writes now is untrusted");
-    switch (l->role) {
+    switch (member->role) {
     case SL_PERSON_MAKER:
-        return strcmp(l->alias, _("maker")) == 0 ? _("created the production")
-                                                 : _("administrator, appointed by the trustees");
+        return strcmp(member->alias, _("maker")) == 0
+                   ? _("created the production")
+                   : _("administrator, appointed by the trustees");
     case SL_PERSON_TRUSTEE:
-        return l->accepted ? _("trustee, has accepted") : _("trustee, has not accepted yet");
+        return member->accepted ? _("trustee, has accepted") : _("trustee, has not accepted yet");
     case SL_PERSON_KIT: return _("kit");
     default: return _("was invited");
     }
 }
 
-static void print_lockers(struct sl_cli_out *o, const struct sl_person_line *l, bool granted,
-                          const char *before)
+static void print_lockers(struct sl_cli_out *o, const struct sl_person_line *member, bool granted,
+                          const char *heading)
 {
     unsigned count = 0;
 
-    for (unsigned i = 0; i < l->locker_count; i++)
-        if (l->lockers[i].granted == granted)
-            sl_cli_print(o, "%s %s", count++ == 0 ? before : "",
-                         sl_cli_show(l->lockers[i].alias).text);
+    for (unsigned i = 0; i < member->locker_count; i++)
+        if (member->lockers[i].granted == granted)
+            sl_cli_print(o, "%s %s", count++ == 0 ? heading : "",
+                         sl_cli_escape(member->lockers[i].alias).text);
     if (count > 0)
         sl_cli_print(o, "\n");
 }
 
-enum knows { KNOWS_IT, KNOWS_ITS_OLD_PLACE, KNOWS_NOTHING };
+enum keeper_knowledge { KEEPER_KNOWN, KEEPER_MOVED, KEEPER_UNKNOWN };
 
-static void print_keepers(struct sl_cli_out *o, const struct sl_person_line *l, enum knows what,
-                          const char *before)
+static void print_keepers(struct sl_cli_out *o, const struct sl_person_line *member,
+                          enum keeper_knowledge filter, const char *heading)
 {
     unsigned count = 0;
 
-    for (unsigned i = 0; i < l->keeper_count; i++)
-        if (what == (!l->keepers[i].known  ? KNOWS_NOTHING
-                     : l->keepers[i].moved ? KNOWS_ITS_OLD_PLACE
-                                           : KNOWS_IT))
-            sl_cli_print(o, "%s %s", count++ == 0 ? before : "",
-                         sl_cli_show(l->keepers[i].alias).text);
+    for (unsigned i = 0; i < member->keeper_count; i++)
+        if (filter == (!member->keepers[i].known  ? KEEPER_UNKNOWN
+                       : member->keepers[i].moved ? KEEPER_MOVED
+                                                  : KEEPER_KNOWN))
+            sl_cli_print(o, "%s %s", count++ == 0 ? heading : "",
+                         sl_cli_escape(member->keepers[i].alias).text);
     if (count > 0)
         sl_cli_print(o, "\n");
 }
 
-static void print(struct sl_cli_out *o, const struct sl_person_line *l)
+static void print_member(struct sl_cli_out *o, const struct sl_person_line *member)
 {
-    sl_cli_print(o, "%s: %s\n", sl_cli_show(l->alias).text, what_they_are(l));
-    if (l->role == SL_PERSON_MAKER) /* whom everybody compares when they accept */
-        sl_cli_print_words(o, _("verification code (administrator):"), l->words);
-    if (l->invitation_words[0] != '\0')
-        sl_cli_print_words(o, _("verification code (their invitation):"), l->invitation_words);
-    if (l->named != 0)
-        sl_cli_print(o, _("  added %s\n"), sl_cli_date(l->named).text);
-    if (l->wrote != 0)
-        sl_cli_print(o, _("  last active %s\n"), sl_cli_date(l->wrote).text);
-    if (l->rolls > 0)
-        sl_cli_print(o, _("  rolls: %llu\n"), (unsigned long long)l->rolls);
-    print_lockers(o, l, true, _("  granted lockers:"));
-    print_lockers(o, l, false, _("  requested lockers:"));
-    for (unsigned i = 0; i < l->offloaded_count; i++)
+    sl_cli_print(o, "%s: %s\n", sl_cli_escape(member->alias).text, describe_role(member));
+    if (member->role == SL_PERSON_MAKER) /* whom everybody compares when they accept */
+        sl_cli_print_verification_code(o, _("verification code (administrator):"), member->words);
+    if (member->invitation_words[0] != '\0')
+        sl_cli_print_verification_code(o, _("verification code (their invitation):"),
+                                       member->invitation_words);
+    if (member->named != 0)
+        sl_cli_print(o, _("  added %s\n"), sl_cli_format_date(member->named).text);
+    if (member->wrote != 0)
+        sl_cli_print(o, _("  last active %s\n"), sl_cli_format_date(member->wrote).text);
+    if (member->rolls > 0)
+        sl_cli_print(o, _("  rolls: %llu\n"), (unsigned long long)member->rolls);
+    print_lockers(o, member, true, _("  granted lockers:"));
+    print_lockers(o, member, false, _("  requested lockers:"));
+    for (unsigned i = 0; i < member->offloaded_count; i++)
         sl_cli_print(o, "%s %s%s", i == 0 ? _("  offloaded to lockers:") : "",
-                     sl_cli_show(l->offloaded[i]).text, i + 1 == l->offloaded_count ? "\n" : "");
-    print_keepers(o, l, KNOWS_IT, _("  writes to the keepers:"));
-    print_keepers(o, l, KNOWS_ITS_OLD_PLACE,
-                  _("  has old addresses for keepers that moved later:"));
-    print_keepers(o, l, KNOWS_NOTHING, _("  does not know the keepers added later:"));
+                     sl_cli_escape(member->offloaded[i]).text,
+                     i + 1 == member->offloaded_count ? "\n" : "");
+    print_keepers(o, member, KEEPER_KNOWN, _("  writes to the keepers:"));
+    print_keepers(o, member, KEEPER_MOVED, _("  has old addresses for keepers that moved later:"));
+    print_keepers(o, member, KEEPER_UNKNOWN, _("  does not know the keepers added later:"));
 }
 
-static void write_keepers(struct sl_json_pen *p, const struct sl_person_line *l)
+static void write_keepers_json(struct sl_json_writer *writer, const struct sl_person_line *member)
 {
-    sl_json_array(p, "keepers");
-    for (unsigned i = 0; i < l->keeper_count; i++) {
-        sl_json_object(p, NULL);
-        sl_cli_pen_name(p, "name", "name64", l->keepers[i].alias);
-        sl_json_bool(p, "known", l->keepers[i].known);
-        sl_json_bool(p, "moved", l->keepers[i].moved);
-        sl_json_end(p);
+    sl_json_begin_array(writer, "keepers");
+    for (unsigned i = 0; i < member->keeper_count; i++) {
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_name(writer, "name", "name64", member->keepers[i].alias);
+        sl_json_put_bool(writer, "known", member->keepers[i].known);
+        sl_json_put_bool(writer, "moved", member->keepers[i].moved);
+        sl_json_end(writer);
     }
-    sl_json_end(p);
+    sl_json_end(writer);
 }
 
-static void write_json(struct sl_json_pen *p, const struct sl_person_line *l)
+static void write_member_json(struct sl_json_writer *writer, const struct sl_person_line *member)
 {
-    sl_json_object(p, NULL);
-    sl_cli_pen_name(p, "alias", "alias64", l->alias);
-    sl_json_word(p, "role", ROLE[l->role]);
-    sl_json_word(p, "key", l->key);
-    sl_cli_pen_words(p, "words", l->words);
-    if (l->invitation_words[0] != '\0')
-        sl_cli_pen_words(p, "invitation_words", l->invitation_words);
-    sl_json_i64(p, "named", l->named);
-    sl_json_i64(p, "wrote", l->wrote);
-    sl_json_bool(p, "revoked", l->revoked);
-    if (l->role == SL_PERSON_TRUSTEE)
-        sl_json_bool(p, "accepted", l->accepted);
-    sl_json_u64(p, "rolls", l->rolls);
-    sl_json_array(p, "lockers");
-    for (unsigned i = 0; i < l->locker_count; i++) {
-        sl_json_object(p, NULL);
-        sl_cli_pen_name(p, "locker", "locker64", l->lockers[i].alias);
-        sl_json_bool(p, "granted", l->lockers[i].granted);
-        sl_json_end(p);
+    sl_json_begin_object(writer, NULL);
+    sl_cli_json_name(writer, "alias", "alias64", member->alias);
+    sl_json_put_string(writer, "role", ROLE_NAMES[member->role]);
+    sl_json_put_string(writer, "key", member->key);
+    sl_cli_json_verification_code(writer, "words", member->words);
+    if (member->invitation_words[0] != '\0')
+        sl_cli_json_verification_code(writer, "invitation_words", member->invitation_words);
+    sl_json_put_i64(writer, "named", member->named);
+    sl_json_put_i64(writer, "wrote", member->wrote);
+    sl_json_put_bool(writer, "revoked", member->revoked);
+    if (member->role == SL_PERSON_TRUSTEE)
+        sl_json_put_bool(writer, "accepted", member->accepted);
+    sl_json_put_u64(writer, "rolls", member->rolls);
+    sl_json_begin_array(writer, "lockers");
+    for (unsigned i = 0; i < member->locker_count; i++) {
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_name(writer, "locker", "locker64", member->lockers[i].alias);
+        sl_json_put_bool(writer, "granted", member->lockers[i].granted);
+        sl_json_end(writer);
     }
-    sl_json_end(p);
-    sl_json_array(p, "offloaded");
-    for (unsigned i = 0; i < l->offloaded_count; i++) {
-        sl_json_object(p, NULL);
-        sl_cli_pen_name(p, "locker", "locker64", l->offloaded[i]);
-        sl_json_end(p);
+    sl_json_end(writer);
+    sl_json_begin_array(writer, "offloaded");
+    for (unsigned i = 0; i < member->offloaded_count; i++) {
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_name(writer, "locker", "locker64", member->offloaded[i]);
+        sl_json_end(writer);
     }
-    sl_json_end(p);
-    if (l->role == SL_PERSON_KIT)
-        write_keepers(p, l);
-    sl_json_end(p);
+    sl_json_end(writer);
+    if (member->role == SL_PERSON_KIT)
+        write_keepers_json(writer, member);
+    sl_json_end(writer);
 }
 
-static sl_rc each(void *who, const struct sl_person_line *line, struct sl_err *err)
+static sl_rc report_member(void *ctx, const struct sl_person_line *member, struct sl_err *err)
 {
-    struct listing *l = who;
+    struct member_printer *printer = ctx;
 
-    if ((line->role == SL_PERSON_KIT) != l->kits)
+    if ((member->role == SL_PERSON_KIT) != printer->kits)
         return SL_OK;
-    l->count++;
-    print(l->out, line);
-    write_json(l->pen, line);
-    return sl_cli_drain(l->out, err);
+    printer->count++;
+    print_member(printer->out, member);
+    write_member_json(printer->writer, member);
+    return sl_cli_flush_if_full(printer->out, err);
 }
 
-sl_rc sl_cli_everybody(struct sl_cli *c, struct sl_json_pen *pen, bool kits, struct sl_err *err)
+sl_rc sl_cli_list_members_or_kits(struct sl_cli *c, struct sl_json_writer *writer, bool kits,
+                                  struct sl_err *err)
 {
-    struct listing l = { .out = &c->out, .pen = pen, .kits = kits };
+    struct member_printer printer = { .out = &c->out, .writer = writer, .kits = kits };
 
-    sl_json_array(pen, kits ? "kits" : "people");
-    sl_rc rc = sl_person_list(c->sl, &c->at, each, &l, err);
-    sl_json_end(pen);
-    if (rc == SL_OK && l.count == 0)
+    sl_json_begin_array(writer, kits ? "kits" : "people");
+    sl_rc rc = sl_person_list(c->sl, &c->at, report_member, &printer, err);
+    sl_json_end(writer);
+    if (rc == SL_OK && printer.count == 0)
         sl_cli_print(&c->out, "%s", _("no kits\n")); /* a maker there always is */
     return rc;
 }

@@ -4,81 +4,81 @@
  */
 #include "cli/offload_json.h"
 
-static void write_counts(struct sl_json_pen *pen, const struct sl_verdict *v)
+static void write_offload_counts(struct sl_json_writer *writer, const struct sl_verdict *v)
 {
-    sl_json_u64(pen, "keepers", v->keepers);
-    sl_cli_pen_say(pen, "card_type", v->card_type);
-    sl_json_u64(pen, "clips", v->clips);
-    sl_json_u64(pen, "files", v->files);
-    sl_json_u64(pen, "folders", v->folders);
-    sl_json_u64(pen, "bytes", v->bytes);
-    sl_json_u64(pen, "packs", v->packs);
-    sl_json_u64(pen, "parts", v->parts);
-    sl_json_u64(pen, "resumed_bytes", v->resumed_bytes);
-    sl_json_u64(pen, "referred_files", v->referred_files);
-    sl_json_u64(pen, "referred_bytes", v->referred_bytes);
-    sl_json_u64(pen, "elapsed_ms", v->elapsed_ms);
+    sl_json_put_u64(writer, "keepers", v->keepers);
+    sl_cli_json_message(writer, "card_type", v->card_type);
+    sl_json_put_u64(writer, "clips", v->clips);
+    sl_json_put_u64(writer, "files", v->files);
+    sl_json_put_u64(writer, "folders", v->folders);
+    sl_json_put_u64(writer, "bytes", v->bytes);
+    sl_json_put_u64(writer, "packs", v->packs);
+    sl_json_put_u64(writer, "parts", v->parts);
+    sl_json_put_u64(writer, "resumed_bytes", v->resumed_bytes);
+    sl_json_put_u64(writer, "referred_files", v->referred_files);
+    sl_json_put_u64(writer, "referred_bytes", v->referred_bytes);
+    sl_json_put_u64(writer, "elapsed_ms", v->elapsed_ms);
 }
 
 /* The names are those of `safelight mhl`. */
-static void write_mhl(struct sl_json_pen *pen, const struct sl_verdict_mhl *m)
+static void write_mhl_counts(struct sl_json_writer *writer, const struct sl_verdict_mhl *m)
 {
-    sl_json_object(pen, "mhl");
-    sl_json_u64(pen, "histories", m->histories);
-    sl_json_u64(pen, "generations", m->generations);
-    sl_json_u64(pen, "lists", m->lists);
-    sl_json_u64(pen, "agreed", m->agreed);
-    sl_json_u64(pen, "existed", m->existed);
-    sl_json_u64(pen, "altered", m->altered);
-    sl_json_u64(pen, "missing", m->missing);
-    sl_json_u64(pen, "moved", m->moved);
-    sl_json_u64(pen, "new", m->fresh);
-    sl_json_u64(pen, "uncompared", m->uncompared);
-    sl_json_u64(pen, "folders_altered", m->folders_altered);
-    sl_json_u64(pen, "faults", m->faults);
-    sl_json_end(pen);
+    sl_json_begin_object(writer, "mhl");
+    sl_json_put_u64(writer, "histories", m->histories);
+    sl_json_put_u64(writer, "generations", m->generations);
+    sl_json_put_u64(writer, "lists", m->lists);
+    sl_json_put_u64(writer, "agreed", m->agreed);
+    sl_json_put_u64(writer, "existed", m->existed);
+    sl_json_put_u64(writer, "altered", m->altered);
+    sl_json_put_u64(writer, "missing", m->missing);
+    sl_json_put_u64(writer, "moved", m->moved);
+    sl_json_put_u64(writer, "new", m->fresh);
+    sl_json_put_u64(writer, "uncompared", m->uncompared);
+    sl_json_put_u64(writer, "folders_altered", m->folders_altered);
+    sl_json_put_u64(writer, "faults", m->faults);
+    sl_json_end(writer);
 }
 
-void sl_cli_offload_json_cleared(struct sl_json_pen *pen, const struct sl_cleared *c)
+void sl_cli_offload_json_cleared(struct sl_json_writer *writer, const struct sl_cleared *cleared)
 {
-    if (c->end == SL_CLEARED_NOT)
+    if (cleared->end == SL_CLEARED_NOT)
         return;
-    sl_json_bool(pen, "cleared", c->end == SL_CLEARED_ALL);
-    if (c->end == SL_CLEARED_ALL)
+    sl_json_put_bool(writer, "cleared", cleared->end == SL_CLEARED_ALL);
+    if (cleared->end == SL_CLEARED_ALL)
         return;
-    sl_json_word(pen, "clear_kind", c->kind);
-    sl_cli_pen_say(pen, "clear_error", c->text);
+    sl_json_put_string(writer, "clear_kind", cleared->kind);
+    sl_cli_json_message(writer, "clear_error", cleared->text);
 }
 
 /* Where it came to no verdict: why, as far as there is a word for it. */
-void sl_cli_offload_json_result(struct sl_json_pen *pen, const struct sl_verdict *v,
+void sl_cli_offload_json_result(struct sl_json_writer *writer, const struct sl_verdict *v,
                                 const struct sl_unplugged *unplugged, const struct sl_err *outcome)
 {
     if (v->sentence[0] == '\0' && outcome->kind[0] != '\0') {
-        sl_json_array(pen, "reason_kinds");
-        sl_json_word(pen, NULL, outcome->kind);
-        sl_json_end(pen);
+        sl_json_begin_array(writer, "reason_kinds");
+        sl_json_put_string(writer, NULL, outcome->kind);
+        sl_json_end(writer);
     }
     if (v->sentence[0] == '\0') /* else it did, also where somebody stopped it then */
         return;
-    sl_cli_pen_verdict(pen, v, unplugged);
-    sl_json_bool(pen, "dry_run", v->left_out);
-    write_counts(pen, v);
-    write_mhl(pen, &v->mhl);
-    sl_cli_offload_json_cleared(pen, &v->cleared);
+    sl_cli_verdict_json(writer, v, unplugged);
+    sl_json_put_bool(writer, "dry_run", v->left_out);
+    write_offload_counts(writer, v);
+    write_mhl_counts(writer, &v->mhl);
+    sl_cli_offload_json_cleared(writer, &v->cleared);
 }
 
-void sl_cli_offload_json_card(struct sl_json_pen *pen, const struct sl_queued *card,
+void sl_cli_offload_json_card(struct sl_json_writer *writer, const struct sl_queued *card,
                               const struct sl_verdict *v, const struct sl_unplugged *unplugged,
                               const struct sl_err *outcome)
 {
-    sl_json_object(pen, NULL);
-    sl_cli_pen_name(pen, "card", "card64", card->card);
-    sl_cli_pen_say(pen, "roll", card->roll);
-    sl_cli_offload_json_result(pen, v, unplugged, outcome);
-    sl_json_i64(pen, "exit", sl_cli_exit_code(outcome->rc));
-    sl_json_word(pen, "code", sl_cli_code_word(outcome->rc));
+    sl_json_begin_object(writer, NULL);
+    sl_cli_json_name(writer, "card", "card64", card->card);
+    sl_cli_json_message(writer, "roll", card->roll);
+    sl_cli_offload_json_result(writer, v, unplugged, outcome);
+    sl_json_put_i64(writer, "exit", sl_cli_exit_code(outcome->rc));
+    sl_json_put_string(writer, "code", sl_cli_rc_name(outcome->rc));
     if (outcome->rc != SL_OK)
-        sl_cli_pen_say(pen, "error", outcome->text);
-    sl_json_end(pen);
+        sl_cli_json_message(writer, "error", outcome->text);
+    sl_json_end(writer);
 }

@@ -4,7 +4,7 @@
  */
 #include "cli/offload_support.h"
 
-sl_rc sl_cli_check_offload_supported(const struct sl_offload *, struct sl_err *)
+sl_rc sl_cli_offload_check_supported(const struct sl_offload *, struct sl_err *)
 {
     return SL_OK;
 }

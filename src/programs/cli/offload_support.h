@@ -8,4 +8,4 @@
 #include "cli/cmd.h"
 
 /* Fails with SL_E_REFUSED if the job uses an option that this system lacks. */
-sl_rc sl_cli_check_offload_supported(const struct sl_offload *job, struct sl_err *err);
+sl_rc sl_cli_offload_check_supported(const struct sl_offload *job, struct sl_err *err);

@@ -6,24 +6,25 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-void sl_cli_only_key(struct sl_cli *c, enum sl_only_key key)
+void sl_cli_warn_if_only_key(struct sl_cli *c, enum sl_only_key key)
 {
     char command[SL_CLI_COMMAND_BYTES];
 
     if (key == SL_KEY_ELSEWHERE)
         return;
-    sl_cli_command(c, "home abroad --out DIR", "", command);
-    sl_cli_sentence(&c->out,
-                    key == SL_KEY_HERE
-                        ? _("This key folder is the only key: if it is lost, the film is lost. "
-                            "Copy it to a disk (DIR) that you keep elsewhere: %s\n")
-                        : _("A copy of this key folder was started, but may not have finished. "
-                            "Without a copy, this key folder is the only key: if it is lost, the "
-                            "film is lost. To copy it to DIR: %s\n"),
-                    command);
+    sl_cli_format_command(c, "home abroad --out DIR", "", command);
+    sl_cli_print_wrapped(
+        &c->out,
+        key == SL_KEY_HERE
+            ? _("This key folder is the only key: if it is lost, the film is lost. "
+                "Copy it to a disk (DIR) that you keep elsewhere: %s\n")
+            : _("A copy of this key folder was started, but may not have finished. "
+                "Without a copy, this key folder is the only key: if it is lost, the "
+                "film is lost. To copy it to DIR: %s\n"),
+        command);
 }
 
-const char *sl_cli_only_key_word(enum sl_only_key key)
+const char *sl_cli_only_key_json_value(enum sl_only_key key)
 {
     return key == SL_KEY_HERE ? "yes" : key == SL_KEY_PERHAPS ? "perhaps" : "no";
 }

@@ -19,29 +19,29 @@
 #include "cli/format_text.h"
 #include "cli/wrap.h"
 
-#define WAITING_MAX  (4u << 20) /* flushed long before */
-#define FLUSH_AT     (64u << 10)
-#define WARNED_MAX   (256u << 10) /* what comes after that is said each time */
-#define COLUMNS_ELSE 80u
-#define ROWS_ELSE    24u
+#define STDOUT_BUFFER_MAX    (4u << 20) /* flushed long before */
+#define FLUSH_THRESHOLD      (64u << 10)
+#define PRINTED_WARNINGS_MAX (256u << 10) /* what comes after that is said each time */
+#define DEFAULT_COLUMNS      80u
+#define DEFAULT_ROWS         24u
 
 void sl_cli_out_init(struct sl_cli_out *o, const struct sl_os *os, bool colour)
 {
     const char *term = getenv("TERM");
 
-    *o = (struct sl_cli_out){ .os = os, .columns = COLUMNS_ELSE, .rows = ROWS_ELSE };
-    o->waiting = sl_buf_upto(WAITING_MAX);
-    o->warned = sl_buf_upto(WARNED_MAX);
-    o->terminal = isatty(2) == 1;
-    o->dumb = term == NULL || term[0] == '\0' || strcmp(term, "dumb") == 0;
-    o->seen = isatty(1) == 1;
-    o->screen = o->terminal && o->seen;
-    o->colours = colour && !o->dumb;
-    o->bold = o->terminal && o->colours;
-    sl_cli_measure(o);
+    *o = (struct sl_cli_out){ .os = os, .columns = DEFAULT_COLUMNS, .rows = DEFAULT_ROWS };
+    o->stdout_buffer = sl_buf_upto(STDOUT_BUFFER_MAX);
+    o->printed_warnings = sl_buf_upto(PRINTED_WARNINGS_MAX);
+    o->stderr_is_tty = isatty(2) == 1;
+    o->dumb_terminal = term == NULL || term[0] == '\0' || strcmp(term, "dumb") == 0;
+    o->stdout_is_tty = isatty(1) == 1;
+    o->both_are_ttys = o->stderr_is_tty && o->stdout_is_tty;
+    o->colours = colour && !o->dumb_terminal;
+    o->stderr_colours = o->stderr_is_tty && o->colours;
+    sl_cli_update_terminal_size(o);
 }
 
-void sl_cli_measure(struct sl_cli_out *o)
+void sl_cli_update_terminal_size(struct sl_cli_out *o)
 {
     struct winsize size = { 0 };
 
@@ -53,7 +53,7 @@ void sl_cli_measure(struct sl_cli_out *o)
 
 unsigned sl_cli_terminal_width(const struct sl_cli_out *o, int fd)
 {
-    const bool is_terminal = fd == 1 ? o->seen : o->terminal;
+    const bool is_terminal = fd == 1 ? o->stdout_is_tty : o->stderr_is_tty;
     struct winsize size = { 0 };
 
     return is_terminal && ioctl(fd, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
@@ -61,73 +61,76 @@ unsigned sl_cli_terminal_width(const struct sl_cli_out *o, int fd)
 
 void sl_cli_out_clear(struct sl_cli_out *o)
 {
-    sl_buf_clear(&o->waiting);
-    sl_buf_clear(&o->warned);
+    sl_buf_clear(&o->stdout_buffer);
+    sl_buf_clear(&o->printed_warnings);
 }
 
 /* ---- results ---- */
 
 sl_rc sl_cli_flush(struct sl_cli_out *o, struct sl_err *err)
 {
-    size_t len = o->waiting.len;
+    size_t len = o->stdout_buffer.len;
 
-    o->waiting.len = 0;
-    if (o->broken.rc == SL_OK && len > 0 && sl_os_write_all(o->os, 1, o->waiting.at, len) != 0)
-        (void)sl_fail_errno(&o->broken, _("cannot write to standard output"));
-    if (o->broken.rc != SL_OK && err != NULL)
-        *err = o->broken;
-    return o->broken.rc;
+    o->stdout_buffer.len = 0;
+    if (o->stdout_error.rc == SL_OK && len > 0 &&
+        sl_os_write_all(o->os, 1, o->stdout_buffer.at, len) != 0)
+        (void)sl_fail_errno(&o->stdout_error, _("cannot write to standard output"));
+    if (o->stdout_error.rc != SL_OK && err != NULL)
+        *err = o->stdout_error;
+    return o->stdout_error.rc;
 }
 
-void sl_cli_raw(struct sl_cli_out *o, struct sl_view bytes)
+void sl_cli_write_stdout(struct sl_cli_out *o, struct sl_view bytes)
 {
     struct sl_err err = { 0 };
 
-    if (sl_buf_put(&o->waiting, bytes, &err) != SL_OK && o->broken.rc == SL_OK)
-        o->broken = err;
-    (void)sl_cli_drain(o, NULL);
+    if (sl_buf_put(&o->stdout_buffer, bytes, &err) != SL_OK && o->stdout_error.rc == SL_OK)
+        o->stdout_error = err;
+    (void)sl_cli_flush_if_full(o, NULL);
 }
 
-sl_rc sl_cli_drain(struct sl_cli_out *o, struct sl_err *err)
+sl_rc sl_cli_flush_if_full(struct sl_cli_out *o, struct sl_err *err)
 {
-    if (o->json && o->pen.rc != SL_OK) {
+    if (o->json && o->writer.rc != SL_OK) {
         if (err != NULL)
-            *err = o->pen_err;
-        return o->pen.rc;
+            *err = o->writer_err;
+        return o->writer.rc;
     }
-    if (o->waiting.len >= FLUSH_AT || o->broken.rc != SL_OK)
+    if (o->stdout_buffer.len >= FLUSH_THRESHOLD || o->stdout_error.rc != SL_OK)
         return sl_cli_flush(o, err);
     return SL_OK;
 }
 
 SL_PRINTF(3, 0)
-static void print(struct sl_cli_out *o, bool sentences, const char *fmt, va_list ap)
+static void format_and_print(struct sl_cli_out *o, bool wrap_sentences, const char *fmt, va_list ap)
 {
-    SL_AUTO_CLEAR(buf) lines = sl_buf_upto(WAITING_MAX);
-    const struct sl_cli_wrap to = { o->columns, SL_CLI_FURTHER };
-    const struct sl_cli_wrap codes = { sl_cli_terminal_width(o, o->taken ? 2 : 1), SL_CLI_FURTHER };
-    bool on_screen = o->taken ? o->terminal : o->screen;
+    SL_AUTO_CLEAR(buf) lines = sl_buf_upto(STDOUT_BUFFER_MAX);
+    const struct sl_cli_wrap_layout text_layout = { o->columns, SL_CLI_WRAP_INDENT };
+    const struct sl_cli_wrap_layout code_layout = {
+        sl_cli_terminal_width(o, o->stdout_reserved ? 2 : 1), SL_CLI_WRAP_INDENT
+    };
+    bool on_screen = o->stdout_reserved ? o->stderr_is_tty : o->both_are_ttys;
     char *text = NULL;
 
     if (o->json)
         return;
-    int len = sl_cli_format(&text, fmt, ap);
+    int len = sl_cli_format_text(&text, fmt, ap);
     if (len < 0) {
-        if (o->broken.rc == SL_OK)
-            (void)sl_fail_memory(&o->broken);
+        if (o->stdout_error.rc == SL_OK)
+            (void)sl_fail_memory(&o->stdout_error);
         return;
     }
-    struct sl_view all = { (const uint8_t *)text, (size_t)len };
-    const bool wrapped = sentences && on_screen
-                             ? sl_cli_wrap(text, &to, &lines, NULL) == SL_OK
-                             : codes.columns > 0 && strlen(text) == all.len &&
-                                   sl_cli_wrap_codes(text, &codes, &lines, NULL) == SL_OK;
+    struct sl_view output = { (const uint8_t *)text, (size_t)len };
+    const bool wrapped = wrap_sentences && on_screen
+                             ? sl_cli_wrap_text(text, &text_layout, &lines, NULL) == SL_OK
+                             : code_layout.columns > 0 && strlen(text) == output.len &&
+                                   sl_cli_wrap_codes(text, &code_layout, &lines, NULL) == SL_OK;
     if (wrapped)
-        all = sl_buf_view(&lines);
-    if (o->taken)
-        sl_cli_to_stderr(o, (const char *)all.at, all.len);
+        output = sl_buf_view(&lines);
+    if (o->stdout_reserved)
+        sl_cli_write_stderr(o, (const char *)output.at, output.len);
     else
-        sl_cli_raw(o, all);
+        sl_cli_write_stdout(o, output);
     free(text);
 }
 
@@ -136,72 +139,73 @@ void sl_cli_print(struct sl_cli_out *o, const char *fmt, ...)
     va_list ap;
 
     va_start(ap, fmt);
-    print(o, false, fmt, ap);
+    format_and_print(o, false, fmt, ap);
     va_end(ap);
 }
 
-void sl_cli_sentence(struct sl_cli_out *o, const char *fmt, ...)
+void sl_cli_print_wrapped(struct sl_cli_out *o, const char *fmt, ...)
 {
     va_list ap;
 
     va_start(ap, fmt);
-    print(o, true, fmt, ap);
+    format_and_print(o, true, fmt, ap);
     va_end(ap);
 }
 
-void sl_cli_printed(struct sl_cli_out *o, const char *verdict)
+void sl_cli_mark_verdict_printed(struct sl_cli_out *o, const char *verdict)
 {
     if (!o->json)
-        (void)snprintf(o->verdict, sizeof o->verdict, "%s", verdict);
+        (void)snprintf(o->printed_verdict, sizeof o->printed_verdict, "%s", verdict);
 }
 
-sl_rc sl_cli_take_stdout(struct sl_cli_out *o, const char *out, struct sl_err *err)
+sl_rc sl_cli_reserve_stdout(struct sl_cli_out *o, const char *out_path, struct sl_err *err)
 {
-    if (out == NULL || strcmp(out, "-") != 0)
+    if (out_path == NULL || strcmp(out_path, "-") != 0)
         return SL_OK;
     if (o->json)
         return sl_fail(err, SL_E_USAGE,
                        _("the JSON output and the file cannot both go to standard output\n"
                          "  name a file to write"));
-    o->taken = true;
+    o->stdout_reserved = true;
     return SL_OK;
 }
 
 /* So no list is too long to wait. What fails is said at the end. */
-static void drain(void *out)
+static void flush_between_json_values(void *out)
 {
-    (void)sl_cli_drain(out, NULL);
+    (void)sl_cli_flush_if_full(out, NULL);
 }
 
-struct sl_json_pen *sl_cli_pen(struct sl_cli_out *o, const char *verb)
+struct sl_json_writer *sl_cli_json_begin(struct sl_cli_out *o, const char *command)
 {
-    if (!o->begun) {
-        o->begun = true;
-        o->pen = sl_json_to(&o->waiting, &o->pen_err);
-        o->pen.between = drain;
-        o->pen.who = o;
-        o->pen.rc = o->json ? SL_OK : SL_E_REFUSED; /* a pen that has failed writes nothing */
-        sl_json_object(&o->pen, NULL);
-        sl_json_word(&o->pen, "verb", verb);
+    if (!o->json_started) {
+        o->json_started = true;
+        o->writer = sl_json_writer_new(&o->stdout_buffer, &o->writer_err);
+        o->writer.between_items = flush_between_json_values;
+        o->writer.ctx = o;
+        o->writer.rc = o->json ? SL_OK : SL_E_REFUSED; /* a pen that has failed writes nothing */
+        sl_json_begin_object(&o->writer, NULL);
+        sl_json_put_string(&o->writer, "verb", command);
     }
-    return &o->pen;
+    return &o->writer;
 }
 
-struct sl_json_pen *sl_cli_pen_what(struct sl_cli_out *o, const char *verb, const char *what)
+struct sl_json_writer *sl_cli_json_begin_subcommand(struct sl_cli_out *o, const char *command,
+                                                    const char *subcommand)
 {
-    struct sl_json_pen *pen = sl_cli_pen(o, verb);
+    struct sl_json_writer *writer = sl_cli_json_begin(o, command);
 
-    sl_json_word(pen, "what", what);
-    return pen;
+    sl_json_put_string(writer, "what", subcommand);
+    return writer;
 }
 
-void sl_cli_pen_say(struct sl_json_pen *p, const char *key, const char *sentence)
+void sl_cli_json_message(struct sl_json_writer *writer, const char *key, const char *message)
 {
-    char *shown = strdup(sentence);
+    char *shown = strdup(message);
 
     if (shown != NULL)
-        sl_paths_for_user(shown);
-    sl_json_text(p, key, sl_utf8_sentence(shown != NULL ? shown : sentence));
+        sl_user_paths_convert_message(shown);
+    sl_json_put_view(writer, key, sl_utf8_trim_partial_char(shown != NULL ? shown : message));
     free(shown);
 }
 
@@ -217,7 +221,8 @@ static bool is_path_key(const char *key)
     return false;
 }
 
-void sl_cli_pen_name(struct sl_json_pen *p, const char *key, const char *key64, const char *name)
+void sl_cli_json_name(struct sl_json_writer *writer, const char *key, const char *key64,
+                      const char *name)
 {
     char path[SL_PATH_MAX + 1];
 
@@ -225,32 +230,32 @@ void sl_cli_pen_name(struct sl_json_pen *p, const char *key, const char *key64, 
         return;
     if (is_path_key(key) && strlen(name) < sizeof path) {
         name = memcpy(path, name, strlen(name) + 1);
-        sl_path_for_json(path);
+        sl_user_path_for_json(path);
     }
-    sl_json_name(p, key, key64, sl_view_of(name));
+    sl_json_put_name(writer, key, key64, sl_view_of(name));
 }
 
-void sl_cli_pen_close(struct sl_cli_out *o, sl_rc rc, const struct sl_err *err)
+void sl_cli_json_finish(struct sl_cli_out *o, sl_rc rc, const struct sl_err *err)
 {
-    if (!o->begun || !o->json)
+    if (!o->json_started || !o->json)
         return;
-    sl_json_i64(&o->pen, "exit", sl_cli_exit_code(rc));
-    sl_json_word(&o->pen, "code", sl_cli_code_word(rc));
+    sl_json_put_i64(&o->writer, "exit", sl_cli_exit_code(rc));
+    sl_json_put_string(&o->writer, "code", sl_cli_rc_name(rc));
     if (rc != SL_OK && err->text[0] != '\0')
-        sl_cli_pen_say(&o->pen, "error", err->text);
+        sl_cli_json_message(&o->writer, "error", err->text);
     if (rc != SL_OK && err->kind[0] != '\0')
-        sl_json_word(&o->pen, "error_kind", err->kind);
-    sl_json_end(&o->pen);
-    if (sl_json_finish(&o->pen) != SL_OK && o->broken.rc == SL_OK)
-        o->broken = o->pen_err;
+        sl_json_put_string(&o->writer, "error_kind", err->kind);
+    sl_json_end(&o->writer);
+    if (sl_json_finish(&o->writer) != SL_OK && o->stdout_error.rc == SL_OK)
+        o->stdout_error = o->writer_err;
 }
 
 /* ---- the outcome ---- */
 
 static const struct {
     int exit;
-    const char *word;
-} OUTCOME[] = {
+    const char *name;
+} EXIT_CODES[] = {
     [SL_OK] = { 0, "ok" },
     [SL_E_SYSTEM] = { 1, "failed" },
     [SL_E_USAGE] = { 2, "usage" },
@@ -264,10 +269,10 @@ static const struct {
 
 int sl_cli_exit_code(sl_rc rc)
 {
-    return OUTCOME[rc].exit;
+    return EXIT_CODES[rc].exit;
 }
 
-const char *sl_cli_code_word(sl_rc rc)
+const char *sl_cli_rc_name(sl_rc rc)
 {
-    return OUTCOME[rc].word;
+    return EXIT_CODES[rc].name;
 }

@@ -15,96 +15,98 @@
 #include "cli/signals.h"
 #include "cli/wrap.h"
 
-#define LINE_MAX_BYTES (4u << 20) /* of JSON, for one message */
-#define BAR_EVERY_MS   100u
-#define LINE_EVERY_NS  UINT64_C(60000000000)
+#define LINE_MAX_BYTES     (4u << 20) /* of JSON, for one message */
+#define REDRAW_INTERVAL_MS 100u
+#define LOG_INTERVAL_NS    UINT64_C(60000000000)
 
 /* A message nobody can read is not worth failing for: standard error may be closed. */
-void sl_cli_to_stderr(struct sl_cli_out *o, const char *text, size_t len)
+void sl_cli_write_stderr(struct sl_cli_out *o, const char *text, size_t len)
 {
     (void)sl_os_write_all(o->os, 2, text, len);
 }
 
-void sl_cli_tell(struct sl_cli_out *o, const char *fmt, ...)
+void sl_cli_print_stderr(struct sl_cli_out *o, const char *fmt, ...)
 {
     SL_AUTO_CLEAR(buf) lines = sl_buf_upto(LINE_MAX_BYTES);
-    const struct sl_cli_wrap to = { sl_cli_terminal_width(o, 2), SL_CLI_FURTHER };
+    const struct sl_cli_wrap_layout layout = { sl_cli_terminal_width(o, 2), SL_CLI_WRAP_INDENT };
     char *text = NULL;
     va_list ap;
 
-    sl_cli_bar_off(o);
+    sl_cli_erase_progress(o);
     va_start(ap, fmt);
-    int len = sl_cli_format(&text, fmt, ap);
+    int len = sl_cli_format_text(&text, fmt, ap);
     va_end(ap);
     if (len < 0)
         return;
-    if (to.columns > 0 && sl_cli_wrap_codes(text, &to, &lines, NULL) == SL_OK)
-        sl_cli_to_stderr(o, (const char *)lines.at, lines.len);
+    if (layout.columns > 0 && sl_cli_wrap_codes(text, &layout, &lines, NULL) == SL_OK)
+        sl_cli_write_stderr(o, (const char *)lines.at, lines.len);
     else
-        sl_cli_to_stderr(o, text, (size_t)len);
+        sl_cli_write_stderr(o, text, (size_t)len);
     free(text);
 }
 
-static void say_json(struct sl_cli_out *o, const char *level, const char *text)
+static void print_json_message(struct sl_cli_out *o, const char *level, const char *text)
 {
     SL_AUTO_CLEAR(buf) line = sl_buf_upto(LINE_MAX_BYTES);
     struct sl_err err = { 0 };
-    struct sl_json_pen pen = sl_json_to(&line, &err);
+    struct sl_json_writer writer = sl_json_writer_new(&line, &err);
 
-    sl_json_object(&pen, NULL);
-    sl_json_word(&pen, "say", level);
-    sl_cli_pen_say(&pen, "text", text);
-    sl_json_end(&pen);
-    if (sl_json_finish(&pen) == SL_OK)
-        sl_cli_to_stderr(o, (const char *)line.at, line.len);
+    sl_json_begin_object(&writer, NULL);
+    sl_json_put_string(&writer, "say", level);
+    sl_cli_json_message(&writer, "text", text);
+    sl_json_end(&writer);
+    if (sl_json_finish(&writer) == SL_OK)
+        sl_cli_write_stderr(o, (const char *)line.at, line.len);
 }
 
-static void say_text(struct sl_cli_out *o, const char *before, const char *text, const char *after)
+static void print_text_message(struct sl_cli_out *o, const char *prefix, const char *text,
+                               const char *suffix)
 {
     SL_AUTO_CLEAR(buf) lines = sl_buf_upto(LINE_MAX_BYTES);
-    const struct sl_cli_wrap to = { o->terminal ? o->columns : 0, SL_CLI_FURTHER };
+    const struct sl_cli_wrap_layout layout = { o->stderr_is_tty ? o->columns : 0,
+                                               SL_CLI_WRAP_INDENT };
     char *line = NULL;
 
-    sl_cli_bar_off(o);
+    sl_cli_erase_progress(o);
     if (asprintf(&line, "safelight: %s", text) < 0)
         return;
-    sl_paths_for_user(line);
-    (void)sl_buf_put(&lines, sl_view_of(before), NULL);
-    (void)sl_cli_wrap(line, &to, &lines, NULL);
-    (void)sl_buf_put(&lines, sl_view_of(after), NULL);
+    sl_user_paths_convert_message(line);
+    (void)sl_buf_put(&lines, sl_view_of(prefix), NULL);
+    (void)sl_cli_wrap_text(line, &layout, &lines, NULL);
+    (void)sl_buf_put(&lines, sl_view_of(suffix), NULL);
     (void)sl_buf_put(&lines, sl_view_of("\n"), NULL);
-    sl_cli_to_stderr(o, (const char *)lines.at, lines.len);
+    sl_cli_write_stderr(o, (const char *)lines.at, lines.len);
     free(line);
 }
 
 /* A journey through many rolls finds the same keeper away at each of them. */
-static bool was_said(struct sl_cli_out *o, const char *text)
+static bool check_repeated_warning(struct sl_cli_out *o, const char *text)
 {
-    struct sl_view one = { (const uint8_t *)text, strlen(text) + 1 };
+    struct sl_view warning = { (const uint8_t *)text, strlen(text) + 1 };
 
-    for (struct sl_view rest = sl_buf_view(&o->warned); rest.len > 0;) {
+    for (struct sl_view rest = sl_buf_view(&o->printed_warnings); rest.len > 0;) {
         size_t len = strlen((const char *)rest.at) + 1;
-        if (len == one.len && memcmp(rest.at, one.at, len) == 0)
+        if (len == warning.len && memcmp(rest.at, warning.at, len) == 0)
             return true;
         rest = (struct sl_view){ rest.at + len, rest.len - len };
     }
-    (void)sl_buf_put(&o->warned, one, NULL);
+    (void)sl_buf_put(&o->printed_warnings, warning, NULL);
     return false;
 }
 
-void sl_cli_say(struct sl_cli_out *o, enum sl_level level, const char *text)
+void sl_cli_report_message(struct sl_cli_out *o, enum sl_level level, const char *text)
 {
-    static const char *const word[] = { "detail", "info", "warning" };
-    bool strong = o->bold && level == SL_SAY_WARNING;
+    static const char *const level_names[] = { "detail", "info", "warning" };
+    bool highlight = o->stderr_colours && level == SL_SAY_WARNING;
 
     if ((level == SL_SAY_DETAIL && !o->verbose) || (level != SL_SAY_WARNING && o->quiet))
         return;
-    if (level == SL_SAY_WARNING && was_said(o, text))
+    if (level == SL_SAY_WARNING && check_repeated_warning(o, text))
         return;
     if (o->progress == SL_CLI_PROGRESS_JSON)
-        say_json(o, word[level], text);
+        print_json_message(o, level_names[level], text);
     else
-        say_text(o, strong ? "\033[33m" : "", text, strong ? "\033[0m" : "");
+        print_text_message(o, highlight ? "\033[33m" : "", text, highlight ? "\033[0m" : "");
 }
 
 void sl_cli_warn(struct sl_cli_out *o, const char *fmt, ...)
@@ -115,150 +117,157 @@ void sl_cli_warn(struct sl_cli_out *o, const char *fmt, ...)
     va_start(ap, fmt);
     (void)vsnprintf(text, sizeof text, fmt, ap);
     va_end(ap);
-    sl_cli_say(o, SL_SAY_WARNING, text);
+    sl_cli_report_message(o, SL_SAY_WARNING, text);
 }
 
-void sl_cli_say_error(struct sl_cli_out *o, const struct sl_err *err)
+void sl_cli_report_error(struct sl_cli_out *o, const struct sl_err *err)
 {
     if (o->progress == SL_CLI_PROGRESS_JSON)
-        say_json(o, "error", err->text);
+        print_json_message(o, "error", err->text);
     else
-        say_text(o, o->bold ? "\033[31m" : "", err->text, o->bold ? "\033[0m" : "");
+        print_text_message(o, o->stderr_colours ? "\033[31m" : "", err->text,
+                           o->stderr_colours ? "\033[0m" : "");
 }
 
-void sl_cli_say_outcome(struct sl_cli_out *o, const struct sl_err *err)
+void sl_cli_report_final_error(struct sl_cli_out *o, const struct sl_err *err)
 {
-    bool was_read = o->screen && strcmp(err->text, o->verdict) == 0;
+    bool already_shown = o->both_are_ttys && strcmp(err->text, o->printed_verdict) == 0;
 
-    if (err->text[0] != '\0' && (!was_read || o->progress == SL_CLI_PROGRESS_JSON))
-        sl_cli_say_error(o, err);
+    if (err->text[0] != '\0' && (!already_shown || o->progress == SL_CLI_PROGRESS_JSON))
+        sl_cli_report_error(o, err);
 }
 
 /* ---- how far it is ---- */
 
-void sl_cli_bar_off(struct sl_cli_out *o)
+void sl_cli_erase_progress(struct sl_cli_out *o)
 {
-    char blank[SL_CLI_BAR_COLUMNS + 2];
+    char spaces[SL_CLI_BAR_COLUMNS + 2];
 
-    if (o->drawn == SL_CLI_DRAWN_PANEL)
-        sl_cli_to_stderr(o, SL_CLI_PANEL_OFF, strlen(SL_CLI_PANEL_OFF));
-    memset(blank, ' ', sizeof blank);
-    blank[0] = blank[o->drawn_columns + 1] = '\r';
-    if (o->drawn == SL_CLI_DRAWN_LINE)
-        sl_cli_to_stderr(o, blank, o->drawn_columns + 2);
-    o->drawn = SL_CLI_DRAWN_NONE;
+    if (o->display == SL_CLI_DISPLAY_PANEL)
+        sl_cli_write_stderr(o, SL_CLI_PANEL_ERASE, strlen(SL_CLI_PANEL_ERASE));
+    memset(spaces, ' ', sizeof spaces);
+    spaces[0] = spaces[o->display_columns + 1] = '\r';
+    if (o->display == SL_CLI_DISPLAY_LINE)
+        sl_cli_write_stderr(o, spaces, o->display_columns + 2);
+    o->display = SL_CLI_DISPLAY_NONE;
 }
 
 /* Over the one before, without a code that a file or a dumb terminal would show. */
-static void draw_line(struct sl_cli_out *o, const struct sl_progress *p, uint64_t now)
+static void draw_progress_line(struct sl_cli_out *o, const struct sl_progress *progress,
+                               uint64_t now)
 {
     struct sl_cli_line line = { .columns = o->columns > 1 ? o->columns - 1 : 1 };
     char text[SL_CLI_LINE_MAX + SL_CLI_BAR_COLUMNS + 2];
 
     if (line.columns > SL_CLI_BAR_COLUMNS)
         line.columns = SL_CLI_BAR_COLUMNS;
-    sl_cli_bar_text(&o->bar, p, now, &line);
-    unsigned blanks = o->drawn_columns > line.used ? o->drawn_columns - line.used : 0;
-    int len = snprintf(text, sizeof text, "\r%s%*s", line.text, (int)blanks, "");
-    sl_cli_to_stderr(o, text, (size_t)len);
-    o->drawn = SL_CLI_DRAWN_LINE;
-    o->drawn_columns = line.used + blanks;
+    sl_cli_bar_format(&o->bar, progress, now, &line);
+    unsigned padding = o->display_columns > line.used ? o->display_columns - line.used : 0;
+    int len = snprintf(text, sizeof text, "\r%s%*s", line.text, (int)padding, "");
+    sl_cli_write_stderr(o, text, (size_t)len);
+    o->display = SL_CLI_DISPLAY_LINE;
+    o->display_columns = line.used + padding;
 }
 
-static void draw_panel(struct sl_cli_out *o, const struct sl_progress *p, uint64_t now)
+static void draw_progress_panel(struct sl_cli_out *o, const struct sl_progress *progress,
+                                uint64_t now)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_CLI_PANEL_BYTES);
 
-    sl_cli_measure(o);
-    if (sl_cli_panel(&o->bar, p, now, o->columns, o->rows, &text, NULL) != SL_OK)
+    sl_cli_update_terminal_size(o);
+    if (sl_cli_panel_render(&o->bar, progress, now, o->columns, o->rows, &text, NULL) != SL_OK)
         return;
-    sl_cli_to_stderr(o, (const char *)text.at, text.len);
-    o->drawn = SL_CLI_DRAWN_PANEL;
+    sl_cli_write_stderr(o, (const char *)text.at, text.len);
+    o->display = SL_CLI_DISPLAY_PANEL;
 }
 
 /* Where nothing can be drawn over, one line now and then; none of a journey that is soon over. */
-static void add_line(struct sl_cli_out *o, const struct sl_progress *p, uint64_t now)
+static void log_progress_if_due(struct sl_cli_out *o, const struct sl_progress *progress,
+                                uint64_t now)
 {
     struct sl_cli_line line = { .columns = SL_CLI_BAR_COLUMNS };
 
-    if (o->line_ns == 0)
-        o->line_ns = now + LINE_EVERY_NS;
-    if (now < o->line_ns)
+    if (o->next_line_ns == 0)
+        o->next_line_ns = now + LOG_INTERVAL_NS;
+    if (now < o->next_line_ns)
         return;
-    o->line_ns = now + LINE_EVERY_NS;
-    sl_cli_bar_words(&o->bar, p, now, &line);
-    say_text(o, "", line.text, "");
+    o->next_line_ns = now + LOG_INTERVAL_NS;
+    sl_cli_bar_format_for_log(&o->bar, progress, now, &line);
+    print_text_message(o, "", line.text, "");
 }
 
-static void say_json_progress(struct sl_cli_out *o, const struct sl_progress *p, uint64_t now)
+static void print_json_progress(struct sl_cli_out *o, const struct sl_progress *progress,
+                                uint64_t now)
 {
     SL_AUTO_CLEAR(buf) line = sl_buf_upto(LINE_MAX_BYTES);
 
-    if (sl_cli_bar_json(&o->bar, p, now, &line, NULL) == SL_OK)
-        sl_cli_to_stderr(o, (const char *)line.at, line.len);
+    if (sl_cli_bar_json(&o->bar, progress, now, &line, NULL) == SL_OK)
+        sl_cli_write_stderr(o, (const char *)line.at, line.len);
 }
 
 /* Either signal may be the last that is heard of the program, and a warning may come between them:
  * both end with the order. */
-void sl_cli_ready_to_stop(struct sl_cli_out *o, const char *off)
+void sl_cli_prepare_stop_messages(struct sl_cli_out *o, const char *erase)
 {
-    struct sl_cli_order_shown order = { "" };
-    char text[SL_CLI_READY_BYTES];
+    struct sl_cli_verdict_text verdict = { "" };
+    char text[SL_CLI_SIGNAL_TEXT_BYTES];
 
     if (o->progress == SL_CLI_PROGRESS_JSON)
         return;
-    if (o->ordering && !o->json)
-        order = sl_cli_order_shown(o, false, true);
-    const char *end = order.text[0] != '\0' ? "\n" : "";
+    if (o->ends_with_verdict && !o->json)
+        verdict = sl_cli_format_verdict_line(o, false, true);
+    const char *end = verdict.text[0] != '\0' ? "\n" : "";
     (void)snprintf(text, sizeof text,
                    _("%ssafelight: stopping; interrupt again to quit at once\n"
                      "%s%s"),
-                   off, order.text, end);
-    sl_cli_ready(SL_CLI_READY_STOPPING, sl_view_of(o->quiet ? "" : text));
-    (void)snprintf(text, sizeof text, "%s%s", order.text, end);
-    sl_cli_ready(SL_CLI_READY_LAST, sl_view_of(text));
+                   erase, verdict.text, end);
+    sl_cli_signals_set_text(SL_CLI_SIGNAL_TEXT_STOPPING, sl_view_of(o->quiet ? "" : text));
+    (void)snprintf(text, sizeof text, "%s%s", verdict.text, end);
+    sl_cli_signals_set_text(SL_CLI_SIGNAL_TEXT_LAST, sl_view_of(text));
 }
 
 /* What signals will write, should one come before the next time. */
-static void make_ready(struct sl_cli_out *o, const struct sl_progress *p, uint64_t now, bool panel)
+static void prepare_signal_messages(struct sl_cli_out *o, const struct sl_progress *progress,
+                                    uint64_t now, bool panel)
 {
     SL_AUTO_CLEAR(buf) json = sl_buf_upto(LINE_MAX_BYTES);
     struct sl_cli_line line = { .columns = SL_CLI_BAR_COLUMNS };
-    struct sl_progress bare = *p; /* neither names nor keepers: it has to be short */
-    const char *off = panel ? SL_CLI_PANEL_OFF : o->drawn == SL_CLI_DRAWN_LINE ? "\n" : "";
-    char text[SL_CLI_READY_BYTES];
+    struct sl_progress summary = *progress; /* neither names nor keepers: it has to be short */
+    const char *erase = panel ? SL_CLI_PANEL_ERASE : o->display == SL_CLI_DISPLAY_LINE ? "\n" : "";
+    char text[SL_CLI_SIGNAL_TEXT_BYTES];
 
-    sl_cli_ready(SL_CLI_READY_PAUSE, sl_view_of(panel ? off : ""));
+    sl_cli_signals_set_text(SL_CLI_SIGNAL_TEXT_PAUSE, sl_view_of(panel ? erase : ""));
     if (o->progress == SL_CLI_PROGRESS_JSON) {
-        bare.name = NULL;
-        bare.keeper_count = 0;
-        if (sl_cli_bar_json(&o->bar, &bare, now, &json, NULL) == SL_OK)
-            sl_cli_ready(SL_CLI_READY_WHERE, sl_buf_view(&json));
+        summary.name = NULL;
+        summary.keeper_count = 0;
+        if (sl_cli_bar_json(&o->bar, &summary, now, &json, NULL) == SL_OK)
+            sl_cli_signals_set_text(SL_CLI_SIGNAL_TEXT_PROGRESS, sl_buf_view(&json));
         return;
     }
-    sl_cli_bar_words(&o->bar, p, now, &line);
-    (void)snprintf(text, sizeof text, "%ssafelight: %s\n", off, line.text);
-    sl_cli_ready(SL_CLI_READY_WHERE, sl_view_of(text));
-    sl_cli_ready_to_stop(o, off);
+    sl_cli_bar_format_for_log(&o->bar, progress, now, &line);
+    (void)snprintf(text, sizeof text, "%ssafelight: %s\n", erase, line.text);
+    sl_cli_signals_set_text(SL_CLI_SIGNAL_TEXT_PROGRESS, sl_view_of(text));
+    sl_cli_prepare_stop_messages(o, erase);
 }
 
-void sl_cli_say_progress(struct sl_cli_out *o, const struct sl_progress *p)
+void sl_cli_report_progress(struct sl_cli_out *o, const struct sl_progress *progress)
 {
     uint64_t now = o->os->monotonic_ns(o->os->self);
-    bool asked = o->progress == SL_CLI_PROGRESS_BAR;
-    bool own = o->progress == SL_CLI_PROGRESS_AUTO && !o->quiet, back = o->terminal && !o->dumb;
+    bool bar_requested = o->progress == SL_CLI_PROGRESS_BAR;
+    bool automatic = o->progress == SL_CLI_PROGRESS_AUTO && !o->quiet,
+         can_move_cursor = o->stderr_is_tty && !o->dumb_terminal;
 
-    if (!sl_cli_bar_due(&o->bar, p, now, BAR_EVERY_MS))
+    if (!sl_cli_bar_update(&o->bar, progress, now, REDRAW_INTERVAL_MS))
         return;
-    make_ready(o, p, now, back && (asked || own));
+    prepare_signal_messages(o, progress, now, can_move_cursor && (bar_requested || automatic));
     if (o->progress == SL_CLI_PROGRESS_JSON)
-        say_json_progress(o, p, now);
-    else if (sl_cli_is_stopping())
+        print_json_progress(o, progress, now);
+    else if (sl_cli_signals_stop_requested())
         return; /* a second signal ends the program at once, and leaves nothing drawn */
-    else if (back && (asked || own))
-        draw_panel(o, p, now);
-    else if (asked)
-        draw_line(o, p, now);
-    else if (own)
-        add_line(o, p, now);
+    else if (can_move_cursor && (bar_requested || automatic))
+        draw_progress_panel(o, progress, now);
+    else if (bar_requested)
+        draw_progress_line(o, progress, now);
+    else if (automatic)
+        log_progress_if_due(o, progress, now);
 }

@@ -26,15 +26,15 @@ static const char *const REASONS[] = {
 
 enum section { FOUND, AMBIGUOUS, MISSING_OTHER, MISSING_VIDEO };
 
-static enum section section_of(const struct sl_used_media *m)
+static enum section section_for_media(const struct sl_used_media *media)
 {
-    if (m->result == SL_USED_MISSING)
-        return m->kind == SL_USED_VIDEO ? MISSING_VIDEO : MISSING_OTHER;
-    return m->result == SL_USED_AMBIGUOUS ? AMBIGUOUS : FOUND;
+    if (media->result == SL_USED_MISSING)
+        return media->kind == SL_USED_VIDEO ? MISSING_VIDEO : MISSING_OTHER;
+    return media->result == SL_USED_AMBIGUOUS ? AMBIGUOUS : FOUND;
 }
 
 /* NULL: the section's heading says it all. */
-static const char *explain(enum sl_used_reason reason)
+static const char *describe_reason(enum sl_used_reason reason)
 {
     switch (reason) {
     case SL_USED_SEVERAL: return _("several clips fit, and the cut does not say which one it uses");
@@ -54,94 +54,96 @@ static const char *explain(enum sl_used_reason reason)
     return NULL;
 }
 
-/* Unlike sl_cli_show(), this does not shorten a long path, whose end matters most. */
-static void print_name(struct sl_cli_out *o, const char *before, const char *name,
-                       const char *after)
+/* Unlike sl_cli_escape(), this does not shorten a long path, whose end matters most. */
+static void print_escaped_name(struct sl_cli_out *o, const char *prefix, const char *name,
+                               const char *suffix)
 {
     const size_t size = 4 * strlen(name) + 8;
     char *text = malloc(size);
 
-    sl_cli_print(o, "%s%s%s", before,
-                 text != NULL ? sl_plain(sl_view_of(name), text, size) : sl_cli_show(name).text,
-                 after);
+    sl_cli_print(o, "%s%s%s", prefix,
+                 text != NULL ? sl_message_escape(sl_view_of(name), text, size)
+                              : sl_cli_escape(name).text,
+                 suffix);
     free(text);
 }
 
-static void print_media(struct sl_cli_out *o, const struct sl_cut_report *r,
-                        const struct sl_used_media *m)
+static void print_media_result(struct sl_cli_out *o, const struct sl_cut_report *report,
+                               const struct sl_used_media *media)
 {
-    if (m->result == SL_USED_RESTORED && m->clip_count == 1) {
-        print_name(o, "  ", m->name, "");
-        print_name(o, ": ", r->clips[m->clips[0]].path, "\n");
+    if (media->result == SL_USED_RESTORED && media->clip_count == 1) {
+        print_escaped_name(o, "  ", media->name, "");
+        print_escaped_name(o, ": ", report->clips[media->clips[0]].path, "\n");
         return;
     }
-    print_name(o, "  ", m->path[0] != '\0' ? m->path : m->name, "");
-    if (m->reel[0] != '\0' && strcmp(m->reel, m->name) != 0)
-        print_name(o, " (", m->reel, ")");
-    const char *why = explain(m->reason);
-    sl_cli_print(o, "%s%s\n", why != NULL ? ": " : "", why != NULL ? why : "");
-    for (size_t i = 0; i < m->clip_count; i++)
-        print_name(o, "    ", r->clips[m->clips[i]].path, "\n");
+    print_escaped_name(o, "  ", media->path[0] != '\0' ? media->path : media->name, "");
+    if (media->reel[0] != '\0' && strcmp(media->reel, media->name) != 0)
+        print_escaped_name(o, " (", media->reel, ")");
+    const char *reason = describe_reason(media->reason);
+    sl_cli_print(o, "%s%s\n", reason != NULL ? ": " : "", reason != NULL ? reason : "");
+    for (size_t i = 0; i < media->clip_count; i++)
+        print_escaped_name(o, "    ", report->clips[media->clips[i]].path, "\n");
 }
 
-static void print_section(struct sl_cli_out *o, const struct sl_cut_report *r, enum section section,
-                          const char *heading)
+static void print_section(struct sl_cli_out *o, const struct sl_cut_report *report,
+                          enum section section, const char *heading)
 {
     size_t count = 0;
 
-    for (size_t i = 0; i < r->media_count; i++)
-        count += section_of(&r->media[i]) == section ? 1 : 0;
+    for (size_t i = 0; i < report->media_count; i++)
+        count += section_for_media(&report->media[i]) == section ? 1 : 0;
     if (count > 0)
         sl_cli_print(o, "%s (%zu):\n", heading, count);
-    for (size_t i = 0; i < r->media_count; i++)
-        if (section_of(&r->media[i]) == section)
-            print_media(o, r, &r->media[i]);
+    for (size_t i = 0; i < report->media_count; i++)
+        if (section_for_media(&report->media[i]) == section)
+            print_media_result(o, report, &report->media[i]);
 }
 
-static void write_json(struct sl_json_pen *pen, const struct sl_cut_report *r)
+static void write_cut_json(struct sl_json_writer *writer, const struct sl_cut_report *report)
 {
-    sl_json_array(pen, "cuts");
-    for (size_t i = 0; i < r->file_count; i++) {
-        const struct sl_used_file *f = &r->files[i];
-        sl_json_object(pen, NULL);
-        sl_cli_pen_name(pen, "file", "file64", f->path);
-        sl_json_word(pen, "format", f->format != NULL ? f->format : "text");
-        sl_json_u64(pen, "references", f->references);
-        sl_json_end(pen);
+    sl_json_begin_array(writer, "cuts");
+    for (size_t i = 0; i < report->file_count; i++) {
+        const struct sl_used_file *f = &report->files[i];
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_name(writer, "file", "file64", f->path);
+        sl_json_put_string(writer, "format", f->format != NULL ? f->format : "text");
+        sl_json_put_u64(writer, "references", f->references);
+        sl_json_end(writer);
     }
-    sl_json_end(pen);
-    sl_json_array(pen, "media");
-    for (size_t i = 0; i < r->media_count; i++) {
-        const struct sl_used_media *m = &r->media[i];
-        sl_json_object(pen, NULL);
-        sl_json_name(pen, "name", "name64", sl_view_of(m->name));
-        sl_json_name(pen, "path", "path64", sl_view_of(m->path));
-        sl_json_name(pen, "reel", "reel64", sl_view_of(m->reel));
-        sl_json_word(pen, "kind", KINDS[m->kind]);
-        sl_json_word(pen, "result", RESULTS[m->result]);
-        sl_json_word(pen, "reason_kind", REASONS[m->reason]);
-        sl_json_bool(pen, "scanned", m->scanned);
-        sl_json_array(pen, "clips");
-        for (size_t k = 0; k < m->clip_count; k++) {
-            sl_json_object(pen, NULL);
-            sl_json_name(pen, "path", "path64", sl_view_of(r->clips[m->clips[k]].path));
-            sl_json_u64(pen, "files", r->clips[m->clips[k]].files);
-            sl_json_end(pen);
+    sl_json_end(writer);
+    sl_json_begin_array(writer, "media");
+    for (size_t i = 0; i < report->media_count; i++) {
+        const struct sl_used_media *media = &report->media[i];
+        sl_json_begin_object(writer, NULL);
+        sl_json_put_name(writer, "name", "name64", sl_view_of(media->name));
+        sl_json_put_name(writer, "path", "path64", sl_view_of(media->path));
+        sl_json_put_name(writer, "reel", "reel64", sl_view_of(media->reel));
+        sl_json_put_string(writer, "kind", KINDS[media->kind]);
+        sl_json_put_string(writer, "result", RESULTS[media->result]);
+        sl_json_put_string(writer, "reason_kind", REASONS[media->reason]);
+        sl_json_put_bool(writer, "scanned", media->scanned);
+        sl_json_begin_array(writer, "clips");
+        for (size_t k = 0; k < media->clip_count; k++) {
+            sl_json_begin_object(writer, NULL);
+            sl_json_put_name(writer, "path", "path64",
+                             sl_view_of(report->clips[media->clips[k]].path));
+            sl_json_put_u64(writer, "files", report->clips[media->clips[k]].files);
+            sl_json_end(writer);
         }
-        sl_json_end(pen);
-        sl_json_end(pen);
+        sl_json_end(writer);
+        sl_json_end(writer);
     }
-    sl_json_end(pen);
+    sl_json_end(writer);
 }
 
-void sl_cli_print_cut(struct sl_cli_out *o, struct sl_json_pen *pen, const struct sl_cut_report *r,
-                      bool restored)
+void sl_cli_print_cut(struct sl_cli_out *o, struct sl_json_writer *writer,
+                      const struct sl_cut_report *report, bool restored)
 {
-    if (r->file_count == 0)
+    if (report->file_count == 0)
         return;
-    write_json(pen, r);
-    print_section(o, r, FOUND, restored ? _("restored clips") : _("clips found"));
-    print_section(o, r, AMBIGUOUS, _("ambiguous clips, to check when you relink"));
-    print_section(o, r, MISSING_OTHER, _("missing sound and stills"));
-    print_section(o, r, MISSING_VIDEO, _("missing video"));
+    write_cut_json(writer, report);
+    print_section(o, report, FOUND, restored ? _("restored clips") : _("clips found"));
+    print_section(o, report, AMBIGUOUS, _("ambiguous clips, to check when you relink"));
+    print_section(o, report, MISSING_OTHER, _("missing sound and stills"));
+    print_section(o, report, MISSING_VIDEO, _("missing video"));
 }

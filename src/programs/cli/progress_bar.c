@@ -13,19 +13,19 @@
 #include "base/message.h"
 #include "json/json.h"
 
-#define NS_PER_S    UINT64_C(1000000000)
-#define NS_PER_MS   UINT64_C(1000000)
-#define BAR_BESIDE  70u /* a terminal narrower than this gets no drawn bar, only numbers */
-#define TASK_LEAST  24u /* so much of a task is seen, however long its name */
-#define PIECE_BYTES 64u
+#define NS_PER_S         UINT64_C(1000000000)
+#define NS_PER_MS        UINT64_C(1000000)
+#define BAR_COLUMNS_MIN  70u /* a terminal narrower than this gets no drawn bar, only numbers */
+#define TASK_COLUMNS_MIN 24u /* so much of a task is seen, however long its name */
+#define FIELD_BYTES      64u
 
-#define PACE_NS       1e10 /* so long ago is half forgotten */
-#define PACE_LEAST_NS 1e8
-#define LONGEST_S     1e9
+#define RATE_SMOOTHING_NS      1e10 /* so long ago is half forgotten */
+#define SAMPLE_INTERVAL_MIN_NS 1e8
+#define ESTIMATE_MAX_S         1e9
 
-struct sl_cli_time sl_cli_span(uint64_t seconds)
+struct sl_cli_time_text sl_cli_format_duration(uint64_t seconds)
 {
-    struct sl_cli_time s;
+    struct sl_cli_time_text s;
     uint64_t hours = seconds / 3600, minutes = seconds / 60 % 60;
 
     if (hours > 999)
@@ -38,9 +38,9 @@ struct sl_cli_time sl_cli_span(uint64_t seconds)
     return s;
 }
 
-struct sl_cli_time sl_cli_date(int64_t seconds)
+struct sl_cli_time_text sl_cli_format_date(int64_t seconds)
 {
-    struct sl_cli_time s = { "-" };
+    struct sl_cli_time_text s = { "-" };
     time_t t = (time_t)seconds;
     struct tm tm;
 
@@ -52,219 +52,230 @@ struct sl_cli_time sl_cli_date(int64_t seconds)
 
 /* ---- how fast, how long ---- */
 
-static bool finished(const struct sl_progress *p)
+static bool is_task_finished(const struct sl_progress *p)
 {
     return p->all_bytes > 0 && p->done_bytes >= p->all_bytes;
 }
 
-static uint64_t since(uint64_t then_ns, uint64_t now_ns)
+static uint64_t elapsed_ns(uint64_t then_ns, uint64_t now_ns)
 {
     return now_ns > then_ns ? now_ns - then_ns : 0;
 }
 
 /* What was lately counts, and at first all of it. */
-static void learn(struct sl_cli_pace *c, uint64_t bytes, uint64_t now_ns)
+static void update_average_rate(struct sl_cli_bar_rate *average, uint64_t bytes, uint64_t now_ns)
 {
-    double passed = (double)since(c->at_ns, now_ns), all = (double)since(c->first_ns, now_ns);
+    double elapsed = (double)elapsed_ns(average->sample_ns, now_ns),
+           total_elapsed = (double)elapsed_ns(average->first_ns, now_ns);
 
-    if (passed < PACE_LEAST_NS)
+    if (elapsed < SAMPLE_INTERVAL_MIN_NS)
         return;
-    double moved = bytes > c->at_bytes ? (double)(bytes - c->at_bytes) : 0.0;
-    double lately = passed / (passed + PACE_NS), weight = passed / all;
-    weight = weight > lately ? weight : lately;
-    c->rate += weight * (moved / passed * (double)NS_PER_S - c->rate);
-    c->at_ns = now_ns;
-    c->at_bytes = bytes;
+    double new_bytes =
+        bytes > average->sample_bytes ? (double)(bytes - average->sample_bytes) : 0.0;
+    double min_weight = elapsed / (elapsed + RATE_SMOOTHING_NS), weight = elapsed / total_elapsed;
+    weight = weight > min_weight ? weight : min_weight;
+    average->rate += weight * (new_bytes / elapsed * (double)NS_PER_S - average->rate);
+    average->sample_ns = now_ns;
+    average->sample_bytes = bytes;
 }
 
-static uint64_t left(const struct sl_cli_bar *b, uint64_t now_ns)
+static uint64_t seconds_remaining(const struct sl_cli_bar *bar, uint64_t now_ns)
 {
-    uint64_t passed = since(b->left_ns, now_ns) / NS_PER_S;
+    uint64_t elapsed = elapsed_ns(bar->estimate_ns, now_ns) / NS_PER_S;
 
-    return b->left_s > passed ? b->left_s - passed : 0;
+    return bar->remaining_s > elapsed ? bar->remaining_s - elapsed : 0;
 }
 
-static void guess(struct sl_cli_bar *b, const struct sl_progress *p, uint64_t now_ns)
+static void estimate_remaining_time(struct sl_cli_bar *bar, const struct sl_progress *p,
+                                    uint64_t now_ns)
 {
-    bool known = p->all_bytes > p->done_bytes && b->whole.rate >= 1.0 &&
-                 since(b->begin_ns, now_ns) >= NS_PER_S;
-    double fresh = known ? (double)(p->all_bytes - p->done_bytes) / b->whole.rate : 0.0;
-    double was = (double)left(b, now_ns), off = fresh > was ? fresh - was : was - fresh;
+    bool known = p->all_bytes > p->done_bytes && bar->overall.rate >= 1.0 &&
+                 elapsed_ns(bar->start_ns, now_ns) >= NS_PER_S;
+    double estimate = known ? (double)(p->all_bytes - p->done_bytes) / bar->overall.rate : 0.0;
+    double previous = (double)seconds_remaining(bar, now_ns),
+           difference = estimate > previous ? estimate - previous : previous - estimate;
 
-    if (known && (!b->guessed || off > 2.0 + fresh / 8)) {
-        b->left_s = fresh < LONGEST_S ? (uint64_t)fresh : (uint64_t)LONGEST_S;
-        b->left_ns = now_ns;
+    if (known && (!bar->has_estimate || difference > 2.0 + estimate / 8)) {
+        bar->remaining_s =
+            estimate < ESTIMATE_MAX_S ? (uint64_t)estimate : (uint64_t)ESTIMATE_MAX_S;
+        bar->estimate_ns = now_ns;
     }
-    b->guessed = known;
+    bar->has_estimate = known;
 }
 
-static void begin(struct sl_cli_bar *b, const char *task, const struct sl_progress *p,
-                  uint64_t now_ns)
+static void reset_for_new_task(struct sl_cli_bar *bar, const char *task,
+                               const struct sl_progress *p, uint64_t now_ns)
 {
-    struct sl_cli_pace pace = { .first_ns = now_ns, .at_ns = now_ns };
+    struct sl_cli_bar_rate initial = { .first_ns = now_ns, .sample_ns = now_ns };
 
-    *b = (struct sl_cli_bar){ .begun = true, .begin_ns = now_ns, .next_ns = now_ns };
-    (void)snprintf(b->task, sizeof b->task, "%s", task);
-    b->whole = b->read = b->checked = b->held = pace;
-    b->whole.at_bytes = p->done_bytes; /* of an earlier run */
-    b->read.at_bytes = p->read_bytes;
-    b->checked.at_bytes = p->checked_bytes;
-    b->held.at_bytes = p->held_bytes;
+    *bar = (struct sl_cli_bar){ .started = true, .start_ns = now_ns, .next_draw_ns = now_ns };
+    (void)snprintf(bar->task, sizeof bar->task, "%s", task);
+    bar->overall = bar->read = bar->checked = bar->stored = initial;
+    bar->overall.sample_bytes = p->done_bytes; /* of an earlier run */
+    bar->read.sample_bytes = p->read_bytes;
+    bar->checked.sample_bytes = p->checked_bytes;
+    bar->stored.sample_bytes = p->held_bytes;
 }
 
-bool sl_cli_bar_due(struct sl_cli_bar *b, const struct sl_progress *p, uint64_t now_ns,
-                    unsigned every_ms)
+bool sl_cli_bar_update(struct sl_cli_bar *bar, const struct sl_progress *p, uint64_t now_ns,
+                       unsigned interval_ms)
 {
-    char task[sizeof b->task];
+    char task[sizeof bar->task];
 
     (void)snprintf(task, sizeof task, "%s%s%s", p->task == NULL ? "" : p->task,
                    p->roll != NULL ? " " : "", p->roll != NULL ? p->roll : "");
-    if (!b->begun || strcmp(b->task, task) != 0)
-        begin(b, task, p, now_ns);
-    if (now_ns < b->next_ns && !finished(p))
+    if (!bar->started || strcmp(bar->task, task) != 0)
+        reset_for_new_task(bar, task, p, now_ns);
+    if (now_ns < bar->next_draw_ns && !is_task_finished(p))
         return false;
-    b->next_ns = now_ns + every_ms * NS_PER_MS;
-    learn(&b->whole, p->done_bytes, now_ns);
-    learn(&b->read, p->read_bytes, now_ns);
-    learn(&b->checked, p->checked_bytes, now_ns);
-    learn(&b->held, p->held_bytes, now_ns);
-    guess(b, p, now_ns);
+    bar->next_draw_ns = now_ns + interval_ms * NS_PER_MS;
+    update_average_rate(&bar->overall, p->done_bytes, now_ns);
+    update_average_rate(&bar->read, p->read_bytes, now_ns);
+    update_average_rate(&bar->checked, p->checked_bytes, now_ns);
+    update_average_rate(&bar->stored, p->held_bytes, now_ns);
+    estimate_remaining_time(bar, p, now_ns);
     return true;
 }
 
 /* ---- in one line ---- */
 
-enum piece { PERCENT, AMOUNT, RATE, LEFT, PIECES }; /* in the order in which they stand there */
+/* in the order in which they stand there */
+enum field { FIELD_PERCENT, FIELD_AMOUNT, FIELD_RATE, FIELD_REMAINING, FIELD_COUNT };
 
-struct numbers {
-    char text[PIECES][PIECE_BYTES]; /* "" where there is nothing to say */
+struct progress_fields {
+    char text[FIELD_COUNT][FIELD_BYTES]; /* "" where there is nothing to say */
 };
 
-static struct numbers numbers_of(const struct sl_cli_bar *b, const struct sl_progress *p,
-                                 uint64_t now_ns)
+static struct progress_fields format_progress_fields(const struct sl_cli_bar *bar,
+                                                     const struct sl_progress *p, uint64_t now_ns)
 {
     uint64_t done = p->all_bytes > 0 && p->done_bytes > p->all_bytes ? p->all_bytes : p->done_bytes;
-    char of[PIECE_BYTES] = "";
-    struct numbers n = { 0 };
+    char total_text[FIELD_BYTES] = "";
+    struct progress_fields fields = { 0 };
 
     if (p->all_bytes > 0) {
-        (void)snprintf(n.text[PERCENT], PIECE_BYTES, " %3u%%",
+        (void)snprintf(fields.text[FIELD_PERCENT], FIELD_BYTES, " %3u%%",
                        (unsigned)((double)done / (double)p->all_bytes * 100.0));
-        (void)snprintf(of, sizeof of, _(" of %s"), sl_amount_of(p->all_bytes).text);
+        (void)snprintf(total_text, sizeof total_text, _(" of %s"),
+                       sl_amount_format(p->all_bytes).text);
     }
-    (void)snprintf(n.text[AMOUNT], PIECE_BYTES, "  %s%s", sl_amount_of(done).text, of);
-    if (since(b->begin_ns, now_ns) > NS_PER_S / 2)
-        (void)snprintf(n.text[RATE], PIECE_BYTES, "  %s/s",
-                       sl_amount_of((uint64_t)b->whole.rate).text);
-    if (b->guessed)
-        (void)snprintf(n.text[LEFT], PIECE_BYTES, _("  %s left"),
-                       sl_cli_span(left(b, now_ns)).text);
-    return n;
+    (void)snprintf(fields.text[FIELD_AMOUNT], FIELD_BYTES, "  %s%s", sl_amount_format(done).text,
+                   total_text);
+    if (elapsed_ns(bar->start_ns, now_ns) > NS_PER_S / 2)
+        (void)snprintf(fields.text[FIELD_RATE], FIELD_BYTES, "  %s/s",
+                       sl_amount_format((uint64_t)bar->overall.rate).text);
+    if (bar->has_estimate)
+        (void)snprintf(fields.text[FIELD_REMAINING], FIELD_BYTES, _("  %s left"),
+                       sl_cli_format_duration(seconds_remaining(bar, now_ns)).text);
+    return fields;
 }
 
 /* Take away what a line has no room for beside so much of its task. Returns what is left over. */
-static unsigned drop_numbers(struct numbers *n, unsigned columns, unsigned task)
+static unsigned drop_fields_to_fit(struct progress_fields *fields, unsigned columns,
+                                   unsigned task_width)
 {
-    static const enum piece first[PIECES] = { PERCENT, LEFT, AMOUNT, RATE };
-    unsigned room = columns > task ? columns - task : 0;
+    static const enum field priority[FIELD_COUNT] = { FIELD_PERCENT, FIELD_REMAINING, FIELD_AMOUNT,
+                                                      FIELD_RATE };
+    unsigned available = columns > task_width ? columns - task_width : 0;
     bool full = false;
 
-    for (size_t i = 0; i < PIECES; i++) {
-        char *text = n->text[first[i]];
-        unsigned wide = sl_cli_columns(text);
-        full |= wide > room;
-        room -= full ? 0 : wide;
+    for (size_t i = 0; i < FIELD_COUNT; i++) {
+        char *text = fields->text[priority[i]];
+        unsigned width = sl_cli_line_text_width(text);
+        full |= width > available;
+        available -= full ? 0 : width;
         if (full)
             text[0] = '\0';
     }
-    return room;
+    return available;
 }
 
-static void add_numbers(const struct numbers *n, struct sl_cli_line *l)
+static void append_progress_fields(const struct progress_fields *fields, struct sl_cli_line *line)
 {
-    for (size_t i = 0; i < PIECES; i++)
-        (void)sl_cli_line_add(l, "%s", n->text[i]);
+    for (size_t i = 0; i < FIELD_COUNT; i++)
+        (void)sl_cli_line_append(line, "%s", fields->text[i]);
 }
 
-void sl_cli_bar_text(const struct sl_cli_bar *b, const struct sl_progress *p, uint64_t now_ns,
-                     struct sl_cli_line *line)
+void sl_cli_bar_format(const struct sl_cli_bar *bar, const struct sl_progress *p, uint64_t now_ns,
+                       struct sl_cli_line *line)
 {
-    struct numbers n = numbers_of(b, p, now_ns);
-    unsigned steps = SL_CLI_STEPS_MAX;
-    unsigned task = sl_cli_columns(b->task), least = task < TASK_LEAST ? task : TASK_LEAST;
+    struct progress_fields fields = format_progress_fields(bar, p, now_ns);
+    unsigned steps = SL_CLI_LINE_BAR_STEPS_MAX;
+    unsigned task_width = sl_cli_line_text_width(bar->task),
+             min_width = task_width < TASK_COLUMNS_MIN ? task_width : TASK_COLUMNS_MIN;
 
-    least = least < line->columns ? least : line->columns;
-    unsigned room = drop_numbers(&n, line->columns, least) + least;
-    (void)sl_cli_line_name(line, b->task, task < room ? task : room);
-    steps = room >= task + steps + 3 ? steps : steps / 2;
-    if (p->all_bytes > 0 && line->columns >= BAR_BESIDE && room >= task + steps + 3 &&
-        sl_cli_line_add(line, " "))
-        (void)sl_cli_line_bar(line, steps, p->done_bytes, 0, p->all_bytes);
-    add_numbers(&n, line);
+    min_width = min_width < line->columns ? min_width : line->columns;
+    unsigned available = drop_fields_to_fit(&fields, line->columns, min_width) + min_width;
+    (void)sl_cli_line_append_name(line, bar->task, task_width < available ? task_width : available);
+    steps = available >= task_width + steps + 3 ? steps : steps / 2;
+    if (p->all_bytes > 0 && line->columns >= BAR_COLUMNS_MIN &&
+        available >= task_width + steps + 3 && sl_cli_line_append(line, " "))
+        (void)sl_cli_line_append_bar(line, steps, p->done_bytes, 0, p->all_bytes);
+    append_progress_fields(&fields, line);
 }
 
-void sl_cli_bar_words(const struct sl_cli_bar *b, const struct sl_progress *p, uint64_t now_ns,
-                      struct sl_cli_line *line)
+void sl_cli_bar_format_for_log(const struct sl_cli_bar *bar, const struct sl_progress *p,
+                               uint64_t now_ns, struct sl_cli_line *line)
 {
-    const struct numbers n = numbers_of(b, p, now_ns);
-    unsigned away = 0;
+    const struct progress_fields fields = format_progress_fields(bar, p, now_ns);
+    unsigned unreachable = 0;
 
-    (void)sl_cli_line_add(line, "%s", b->task);
-    add_numbers(&n, line);
+    (void)sl_cli_line_append(line, "%s", bar->task);
+    append_progress_fields(&fields, line);
     if (p->all_files > 0)
-        (void)sl_cli_line_add(line, _("  files %llu of %llu"), (unsigned long long)p->done_files,
-                              (unsigned long long)p->all_files);
+        (void)sl_cli_line_append(line, _("  files %llu of %llu"), (unsigned long long)p->done_files,
+                                 (unsigned long long)p->all_files);
     for (unsigned i = 0; i < p->keeper_count; i++)
-        away += p->keepers[i].away ? 1 : 0;
-    if (away > 0)
-        (void)sl_cli_line_add(line, _("  unreachable keepers: %u"), away);
+        unreachable += p->keepers[i].away ? 1 : 0;
+    if (unreachable > 0)
+        (void)sl_cli_line_append(line, _("  unreachable keepers: %u"), unreachable);
 }
 
 /* ---- for machines ---- */
 
-static void write_keepers(struct sl_json_pen *pen, const struct sl_progress *p)
+static void write_keeper_progress(struct sl_json_writer *writer, const struct sl_progress *p)
 {
-    sl_json_array(pen, "keepers");
+    sl_json_begin_array(writer, "keepers");
     for (unsigned i = 0; i < p->keeper_count; i++) {
         const struct sl_progress_keeper *k = &p->keepers[i];
-        sl_json_object(pen, NULL);
-        sl_json_name(pen, "name", "name64", sl_view_of(k->alias));
-        sl_json_u64(pen, "done_bytes", k->done_bytes);
-        sl_json_u64(pen, "all_bytes", k->all_bytes);
-        sl_json_u64(pen, "waiting_bytes", k->waiting_bytes);
-        sl_json_bool(pen, "away", k->away);
-        sl_json_bool(pen, "unproved", k->unproved);
+        sl_json_begin_object(writer, NULL);
+        sl_json_put_name(writer, "name", "name64", sl_view_of(k->alias));
+        sl_json_put_u64(writer, "done_bytes", k->done_bytes);
+        sl_json_put_u64(writer, "all_bytes", k->all_bytes);
+        sl_json_put_u64(writer, "waiting_bytes", k->waiting_bytes);
+        sl_json_put_bool(writer, "away", k->away);
+        sl_json_put_bool(writer, "unproved", k->unproved);
         if ((p->refusing >> i & 1) != 0)
-            sl_json_bool(pen, "refuses", true);
-        sl_json_end(pen);
+            sl_json_put_bool(writer, "refuses", true);
+        sl_json_end(writer);
     }
-    sl_json_end(pen);
+    sl_json_end(writer);
 }
 
-sl_rc sl_cli_bar_json(const struct sl_cli_bar *b, const struct sl_progress *p, uint64_t now_ns,
+sl_rc sl_cli_bar_json(const struct sl_cli_bar *bar, const struct sl_progress *p, uint64_t now_ns,
                       struct sl_buf *out, struct sl_err *err)
 {
-    struct sl_json_pen pen = sl_json_to(out, err);
+    struct sl_json_writer writer = sl_json_writer_new(out, err);
 
-    sl_json_object(&pen, NULL);
-    sl_json_word(&pen, "task", p->task == NULL ? "" : p->task);
-    sl_json_u64(&pen, "done_bytes", p->done_bytes);
-    sl_json_u64(&pen, "all_bytes", p->all_bytes);
-    sl_json_u64(&pen, "done_files", p->done_files);
-    sl_json_u64(&pen, "all_files", p->all_files);
+    sl_json_begin_object(&writer, NULL);
+    sl_json_put_string(&writer, "task", p->task == NULL ? "" : p->task);
+    sl_json_put_u64(&writer, "done_bytes", p->done_bytes);
+    sl_json_put_u64(&writer, "all_bytes", p->all_bytes);
+    sl_json_put_u64(&writer, "done_files", p->done_files);
+    sl_json_put_u64(&writer, "all_files", p->all_files);
     if (p->name != NULL)
-        sl_json_name(&pen, "name", "name64", sl_view_of(p->name));
-    sl_json_u64(&pen, "bytes_s", (uint64_t)b->whole.rate);
-    if (b->guessed)
-        sl_json_u64(&pen, "left_s", left(b, now_ns));
+        sl_json_put_name(&writer, "name", "name64", sl_view_of(p->name));
+    sl_json_put_u64(&writer, "bytes_s", (uint64_t)bar->overall.rate);
+    if (bar->has_estimate)
+        sl_json_put_u64(&writer, "left_s", seconds_remaining(bar, now_ns));
     if (p->roll != NULL) {
-        sl_json_word(&pen, "roll", p->roll);
-        sl_json_u64(&pen, "read_bytes", p->read_bytes);
-        sl_json_u64(&pen, "checked_bytes", p->checked_bytes);
-        sl_json_u64(&pen, "held_bytes", p->held_bytes);
+        sl_json_put_string(&writer, "roll", p->roll);
+        sl_json_put_u64(&writer, "read_bytes", p->read_bytes);
+        sl_json_put_u64(&writer, "checked_bytes", p->checked_bytes);
+        sl_json_put_u64(&writer, "held_bytes", p->held_bytes);
     }
     if (p->keeper_count > 0)
-        write_keepers(&pen, p);
-    sl_json_end(&pen);
-    return sl_json_finish(&pen);
+        write_keeper_progress(&writer, p);
+    sl_json_end(&writer);
+    return sl_json_finish(&writer);
 }

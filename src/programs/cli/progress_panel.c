@@ -10,10 +10,10 @@
 
 #include "base/message.h"
 
-#define NAME_COLUMNS 16u
-#define NAME_NARROW  10u /* where less than WIDE columns are there */
-#define STEPS_NARROW 10u
-#define WIDE         60u
+#define NAME_COLUMNS        16u
+#define NAME_COLUMNS_NARROW 10u /* where less than WIDE columns are there */
+#define STEPS_NARROW        10u
+#define WIDE_COLUMNS_MIN    60u
 
 struct panel {
     struct sl_buf *out;
@@ -22,138 +22,145 @@ struct panel {
     unsigned columns, lines;
 };
 
-static void put(struct panel *d, const char *text)
+static void append_text(struct panel *panel, const char *text)
 {
-    if (d->rc == SL_OK)
-        d->rc = sl_buf_put(d->out, sl_view_of(text), d->err);
+    if (panel->rc == SL_OK)
+        panel->rc = sl_buf_put(panel->out, sl_view_of(text), panel->err);
 }
 
 /* What an earlier line has left behind it goes. */
-static void put_line(struct panel *d, const struct sl_cli_line *l)
+static void append_line(struct panel *panel, const struct sl_cli_line *line)
 {
-    if (d->lines++ > 0)
-        put(d, "\r\n");
-    put(d, l->text);
-    put(d, "\033[K");
+    if (panel->lines++ > 0)
+        append_text(panel, "\r\n");
+    append_text(panel, line->text);
+    append_text(panel, "\033[K");
 }
 
 /* ---- stages ---- */
 
-static void put_stage(struct panel *d, const char *name, uint64_t bytes,
-                      const struct sl_cli_pace *pace)
+static void append_stage_line(struct panel *panel, const char *name, uint64_t bytes,
+                              const struct sl_cli_bar_rate *average)
 {
-    struct sl_cli_line l = { .columns = d->columns };
+    struct sl_cli_line line = { .columns = panel->columns };
 
-    (void)sl_cli_line_add(&l, "  ");
-    (void)sl_cli_line_name(&l, name, NAME_NARROW);
-    (void)sl_cli_line_add(&l, " %10s", sl_amount_of(bytes).text);
-    (void)sl_cli_line_add(&l, " %10s/s", sl_amount_of((uint64_t)pace->rate).text);
-    put_line(d, &l);
+    (void)sl_cli_line_append(&line, "  ");
+    (void)sl_cli_line_append_name(&line, name, NAME_COLUMNS_NARROW);
+    (void)sl_cli_line_append(&line, " %10s", sl_amount_format(bytes).text);
+    (void)sl_cli_line_append(&line, " %10s/s", sl_amount_format((uint64_t)average->rate).text);
+    append_line(panel, &line);
 }
 
-static unsigned put_stages(struct panel *d, const struct sl_cli_bar *b, const struct sl_progress *p)
+static unsigned append_stage_lines(struct panel *panel, const struct sl_cli_bar *bar,
+                                   const struct sl_progress *p)
 {
-    struct sl_cli_line l = { .columns = d->columns };
+    struct sl_cli_line line = { .columns = panel->columns };
 
     if (p->roll == NULL)
         return 0;
-    (void)sl_cli_line_add(&l, _("  files %llu of %llu"), (unsigned long long)p->done_files,
-                          (unsigned long long)p->all_files);
-    put_line(d, &l);
-    put_stage(d, _("read"), p->read_bytes, &b->read);
-    put_stage(d, _("checked"), p->checked_bytes, &b->checked);
-    put_stage(d, _("stored"), p->held_bytes, &b->held);
+    (void)sl_cli_line_append(&line, _("  files %llu of %llu"), (unsigned long long)p->done_files,
+                             (unsigned long long)p->all_files);
+    append_line(panel, &line);
+    append_stage_line(panel, _("read"), p->read_bytes, &bar->read);
+    append_stage_line(panel, _("checked"), p->checked_bytes, &bar->checked);
+    append_stage_line(panel, _("stored"), p->held_bytes, &bar->stored);
     return 4;
 }
 
 /* ---- keepers ---- */
 
 /* What waits for it, as a part of what it should hold. */
-static uint64_t coming(const struct sl_progress *p, const struct sl_progress_keeper *k)
+static uint64_t keeper_pending_bytes(const struct sl_progress *p,
+                                     const struct sl_progress_keeper *k)
 {
-    uint64_t seen = p->roll != NULL ? p->checked_bytes : k->all_bytes;
+    uint64_t ready_bytes = p->roll != NULL ? p->checked_bytes : k->all_bytes;
 
-    return seen > k->done_bytes ? seen - k->done_bytes : 0;
+    return ready_bytes > k->done_bytes ? ready_bytes - k->done_bytes : 0;
 }
 
-static void put_keeper(struct panel *d, const struct sl_progress *p,
-                       const struct sl_progress_keeper *k)
+static void append_keeper_line(struct panel *panel, const struct sl_progress *p,
+                               const struct sl_progress_keeper *k)
 {
-    struct sl_cli_line l = { .columns = d->columns };
-    bool wide = d->columns >= WIDE;
-    double all = k->all_bytes > 0 ? (double)k->all_bytes : 1.0;
+    struct sl_cli_line line = { .columns = panel->columns };
+    bool wide = panel->columns >= WIDE_COLUMNS_MIN;
+    double total = k->all_bytes > 0 ? (double)k->all_bytes : 1.0;
 
-    (void)sl_cli_line_add(&l, "  ");
-    (void)sl_cli_line_name(&l, k->alias, wide ? NAME_COLUMNS : NAME_NARROW);
-    (void)sl_cli_line_add(&l, " ");
-    (void)sl_cli_line_bar(&l, wide ? SL_CLI_STEPS_MAX : STEPS_NARROW, k->done_bytes, coming(p, k),
-                          k->all_bytes);
-    (void)sl_cli_line_add(
-        &l, " %3u%%", k->all_bytes > 0 ? (unsigned)((double)k->done_bytes / all * 100.0) : 100u);
+    (void)sl_cli_line_append(&line, "  ");
+    (void)sl_cli_line_append_name(&line, k->alias, wide ? NAME_COLUMNS : NAME_COLUMNS_NARROW);
+    (void)sl_cli_line_append(&line, " ");
+    (void)sl_cli_line_append_bar(&line, wide ? SL_CLI_LINE_BAR_STEPS_MAX : STEPS_NARROW,
+                                 k->done_bytes, keeper_pending_bytes(p, k), k->all_bytes);
+    (void)sl_cli_line_append(&line, " %3u%%",
+                             k->all_bytes > 0 ? (unsigned)((double)k->done_bytes / total * 100.0)
+                                              : 100u);
     if (k->away)
-        (void)sl_cli_line_add(&l, "%s", _("  unreachable"));
+        (void)sl_cli_line_append(&line, "%s", _("  unreachable"));
     else if (k->unproved)
-        (void)sl_cli_line_add(&l, "%s", _("  unverified"));
+        (void)sl_cli_line_append(&line, "%s", _("  unverified"));
     if (k->waiting_bytes > 0)
-        (void)sl_cli_line_add(&l, _("  %s waiting"), sl_amount_of(k->waiting_bytes).text);
-    put_line(d, &l);
+        (void)sl_cli_line_append(&line, _("  %s waiting"), sl_amount_format(k->waiting_bytes).text);
+    append_line(panel, &line);
 }
 
 /* So many are further behind: away first, then by what waits, then by their order. */
-static unsigned ahead_in_trouble(const struct sl_progress *p, unsigned which)
+static unsigned count_keepers_further_behind(const struct sl_progress *p, unsigned keeper_index)
 {
-    const struct sl_progress_keeper *k = &p->keepers[which];
+    const struct sl_progress_keeper *k = &p->keepers[keeper_index];
     unsigned count = 0;
 
     for (unsigned i = 0; i < p->keeper_count; i++) {
-        const struct sl_progress_keeper *o = &p->keepers[i];
-        bool worse = o->away != k->away                     ? o->away
-                     : o->waiting_bytes != k->waiting_bytes ? o->waiting_bytes > k->waiting_bytes
-                                                            : i < which;
+        const struct sl_progress_keeper *other = &p->keepers[i];
+        bool worse = other->away != k->away ? other->away
+                     : other->waiting_bytes != k->waiting_bytes
+                         ? other->waiting_bytes > k->waiting_bytes
+                         : i < keeper_index;
         count += worse ? 1 : 0;
     }
     return count;
 }
 
-static void put_keepers(struct panel *d, const struct sl_progress *p, unsigned room)
+static void append_keeper_lines(struct panel *panel, const struct sl_progress *p,
+                                unsigned free_rows)
 {
-    struct sl_cli_line l = { .columns = d->columns };
-    unsigned shown = p->keeper_count <= room ? p->keeper_count : room - 1;
+    struct sl_cli_line line = { .columns = panel->columns };
+    unsigned shown = p->keeper_count <= free_rows ? p->keeper_count : free_rows - 1;
 
     for (unsigned i = 0; i < p->keeper_count; i++)
-        if (ahead_in_trouble(p, i) < shown)
-            put_keeper(d, p, &p->keepers[i]);
+        if (count_keepers_further_behind(p, i) < shown)
+            append_keeper_line(panel, p, &p->keepers[i]);
     if (shown == p->keeper_count)
         return;
-    unsigned more = p->keeper_count - shown; /* two at least: one would have had this line */
-    (void)sl_cli_line_add(&l, _("  and %u more keepers, which have received more of the data"),
-                          more);
-    put_line(d, &l);
+    unsigned hidden = p->keeper_count - shown; /* two at least: one would have had this line */
+    (void)sl_cli_line_append(
+        &line, _("  and %u more keepers, which have received more of the data"), hidden);
+    append_line(panel, &line);
 }
 
 /* ---- the whole ---- */
 
-sl_rc sl_cli_panel(const struct sl_cli_bar *b, const struct sl_progress *p, uint64_t now_ns,
-                   unsigned columns, unsigned rows, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_cli_panel_render(const struct sl_cli_bar *bar, const struct sl_progress *p,
+                          uint64_t now_ns, unsigned columns, unsigned rows, struct sl_buf *out,
+                          struct sl_err *err)
 {
-    struct panel d = { .out = out, .err = err, .columns = columns > 1 ? columns - 1 : 1 };
+    struct panel panel = { .out = out, .err = err, .columns = columns > 1 ? columns - 1 : 1 };
     struct sl_cli_line first = { 0 };
-    char up[32];
+    char cursor_up[32];
 
-    d.columns = d.columns < SL_CLI_BAR_COLUMNS ? d.columns : SL_CLI_BAR_COLUMNS;
-    first.columns = d.columns;
-    sl_cli_bar_text(b, p, now_ns, &first);
-    put(&d, "\033[?7l\r"); /* no line wraps, should the terminal have shrunk a moment ago */
-    put_line(&d, &first);
-    if (rows >= SL_CLI_PANEL_ROWS && columns >= SL_CLI_PANEL_COLUMNS) {
-        unsigned room = rows - 2 - put_stages(&d, b, p);
+    panel.columns = panel.columns < SL_CLI_BAR_COLUMNS ? panel.columns : SL_CLI_BAR_COLUMNS;
+    first.columns = panel.columns;
+    sl_cli_bar_format(bar, p, now_ns, &first);
+    /* no line wraps, should the terminal have shrunk a moment ago */
+    append_text(&panel, "\033[?7l\r");
+    append_line(&panel, &first);
+    if (rows >= SL_CLI_PANEL_ROWS_MIN && columns >= SL_CLI_PANEL_COLUMNS_MIN) {
+        unsigned free_rows = rows - 2 - append_stage_lines(&panel, bar, p);
         if (p->keeper_count > 0)
-            put_keepers(&d, p, room);
+            append_keeper_lines(&panel, p, free_rows);
     }
-    put(&d, "\033[J\033[?7h");
-    (void)snprintf(up, sizeof up, "\033[%uA", d.lines - 1);
-    if (d.lines > 1)
-        put(&d, up);
-    put(&d, "\r");
-    return d.rc;
+    append_text(&panel, "\033[J\033[?7h");
+    (void)snprintf(cursor_up, sizeof cursor_up, "\033[%uA", panel.lines - 1);
+    if (panel.lines > 1)
+        append_text(&panel, cursor_up);
+    append_text(&panel, "\r");
+    return panel.rc;
 }

@@ -11,15 +11,16 @@
 
 #include "cli/progress_bar.h"
 
-#define SL_CLI_PANEL_OFF   "\r\033[J"
+#define SL_CLI_PANEL_ERASE "\r\033[J"
 #define SL_CLI_PANEL_BYTES (64u << 10)
 
 /* On a terminal with fewer rows or columns than these, only one line is shown. */
-#define SL_CLI_PANEL_ROWS    8u
-#define SL_CLI_PANEL_COLUMNS 40u
+#define SL_CLI_PANEL_ROWS_MIN    8u
+#define SL_CLI_PANEL_COLUMNS_MIN 40u
 
 /* Appends the output that draws the panel over the previous one. It uses at most `rows` - 1 lines
  * and `columns` - 1 columns. If not all keepers fit, those that are furthest ahead are only
  * counted. */
-sl_rc sl_cli_panel(const struct sl_cli_bar *b, const struct sl_progress *p, uint64_t now_ns,
-                   unsigned columns, unsigned rows, struct sl_buf *out, struct sl_err *err);
+sl_rc sl_cli_panel_render(const struct sl_cli_bar *bar, const struct sl_progress *p,
+                          uint64_t now_ns, unsigned columns, unsigned rows, struct sl_buf *out,
+                          struct sl_err *err);

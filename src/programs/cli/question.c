@@ -17,46 +17,47 @@
 #include "cli/signals.h"
 #include "cli/wrap.h"
 
-#define COLUMNS_MOST 80u /* longer lines are hard to read */
-#define PAGE_MAX     (64u << 10)
-#define LOOK_UP_MS   200u /* a signal that came just before a wait is noticed so late */
+#define COLUMNS_MAX     80u /* longer lines are hard to read */
+#define EXPLANATION_MAX (64u << 10)
+#define STOP_POLL_MS    200u /* a signal that came just before a wait is noticed so late */
 
 bool sl_cli_can_ask(struct sl_cli_out *o)
 {
-    sl_cli_measure(o);
-    return !o->json && o->terminal && isatty(0) == 1;
+    sl_cli_update_terminal_size(o);
+    return !o->json && o->stderr_is_tty && isatty(0) == 1;
 }
 
 void sl_cli_explain(struct sl_cli_out *o, const char *fmt, ...)
 {
-    SL_AUTO_CLEAR(buf) lines = sl_buf_upto(PAGE_MAX);
-    const struct sl_cli_wrap to = { o->columns < COLUMNS_MOST ? o->columns : COLUMNS_MOST, 0 };
-    char *plain = NULL;
+    SL_AUTO_CLEAR(buf) lines = sl_buf_upto(EXPLANATION_MAX);
+    const struct sl_cli_wrap_layout layout = { o->columns < COLUMNS_MAX ? o->columns : COLUMNS_MAX,
+                                               0 };
+    char *text = NULL;
     va_list ap;
 
     va_start(ap, fmt);
-    int len = sl_cli_format(&plain, fmt, ap);
+    int len = sl_cli_format_text(&text, fmt, ap);
     va_end(ap);
     if (len < 0)
         return;
-    (void)sl_cli_wrap(plain, &to, &lines, NULL);
-    sl_cli_bar_off(o);
-    sl_cli_to_stderr(o, (const char *)lines.at, lines.len);
-    free(plain);
+    (void)sl_cli_wrap_text(text, &layout, &lines, NULL);
+    sl_cli_erase_progress(o);
+    sl_cli_write_stderr(o, (const char *)lines.at, lines.len);
+    free(text);
 }
 
 /* ---- answers ---- */
 
 /* One line from standard input. The terminal sends it when it is whole. */
-static sl_rc hear(struct sl_cli *c, char ret[SL_CLI_TYPED], struct sl_err *err)
+static sl_rc read_stdin_line(struct sl_cli *c, char ret[SL_CLI_ANSWER_BYTES], struct sl_err *err)
 {
     const struct sl_os *os = c->out.os;
     size_t len = 0;
 
     for (;;) {
         char byte = 0;
-        int ready = os->ready(os->self, 0, false, LOOK_UP_MS);
-        if (sl_cli_is_stopping())
+        int ready = os->wait_ready(os->self, 0, false, STOP_POLL_MS);
+        if (sl_cli_signals_stop_requested())
             return sl_fail(err, SL_E_CANCELLED, _("interrupted: nothing was done"));
         if (ready == 0)
             continue;
@@ -64,14 +65,15 @@ static sl_rc hear(struct sl_cli *c, char ret[SL_CLI_TYPED], struct sl_err *err)
             return sl_fail(err, SL_E_CANCELLED, _("no answer was typed: nothing was done"));
         if (byte == '\n')
             break;
-        if (len < SL_CLI_TYPED) /* a longer one is no answer to anything */
+        if (len < SL_CLI_ANSWER_BYTES) /* a longer one is no answer to anything */
             ret[len++] = byte;
     }
-    ret[len < SL_CLI_TYPED ? len : SL_CLI_TYPED - 1] = '\0'; /* "" would take what is proposed */
+    /* "" would take what is proposed */
+    ret[len < SL_CLI_ANSWER_BYTES ? len : SL_CLI_ANSWER_BYTES - 1] = '\0';
     return SL_OK;
 }
 
-static void drop_blanks(char *text)
+static void trim_spaces(char *text)
 {
     size_t from = strspn(text, " \t\r"), len = strlen(text);
 
@@ -81,102 +83,106 @@ static void drop_blanks(char *text)
     text[len - from] = '\0';
 }
 
-sl_rc sl_cli_read_line(struct sl_cli *c, char ret[SL_CLI_TYPED], struct sl_err *err)
+sl_rc sl_cli_read_line(struct sl_cli *c, char ret[SL_CLI_ANSWER_BYTES], struct sl_err *err)
 {
-    SL_TRY(hear(c, ret, err));
-    drop_blanks(ret);
+    SL_TRY(read_stdin_line(c, ret, err));
+    trim_spaces(ret);
     return SL_OK;
 }
 
-sl_rc sl_cli_question(struct sl_cli *c, const char *question, const char *proposed,
-                      sl_cli_judge *judge, void *who, char ret[SL_CLI_TYPED], struct sl_err *err)
+sl_rc sl_cli_ask(struct sl_cli *c, const char *question, const char *default_answer,
+                 sl_cli_validator *validate, void *ctx, char ret[SL_CLI_ANSWER_BYTES],
+                 struct sl_err *err)
 {
-    char typed[SL_CLI_TYPED];
-    struct sl_err wrong = { 0 };
+    char typed[SL_CLI_ANSWER_BYTES];
+    struct sl_err problem = { 0 };
 
     for (;;) {
-        if (proposed != NULL)
-            sl_cli_explain(&c->out, "%s [%s]:", question, proposed);
+        if (default_answer != NULL)
+            sl_cli_explain(&c->out, "%s [%s]:", question, default_answer);
         else
             sl_cli_explain(&c->out, "%s:", question);
-        sl_cli_tell(&c->out, " ");
+        sl_cli_print_stderr(&c->out, " ");
         SL_TRY(sl_cli_read_line(c, typed, err));
-        if (typed[0] == '\0' && proposed != NULL)
-            (void)snprintf(typed, sizeof typed, "%s", proposed);
-        if (judge == NULL || judge(who, typed, &wrong) == SL_OK)
+        if (typed[0] == '\0' && default_answer != NULL)
+            (void)snprintf(typed, sizeof typed, "%s", default_answer);
+        if (validate == NULL || validate(ctx, typed, &problem) == SL_OK)
             break;
-        sl_cli_explain(&c->out, "  %s\n", wrong.text);
+        sl_cli_explain(&c->out, "  %s\n", problem.text);
     }
     memcpy(ret, typed, sizeof typed);
     return SL_OK;
 }
 
-static sl_rc is_text(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_text_length(void *ctx, const char *typed, struct sl_err *err)
 {
-    const size_t *most = who;
+    const size_t *max = ctx;
 
     if (typed[0] == '\0')
         return sl_fail(err, SL_E_USAGE, _("an answer is required; press Ctrl-C to cancel"));
-    return sl_utf8_fits(sl_view_of(typed), *most, _("the answer"), err);
+    return sl_utf8_check_length(sl_view_of(typed), *max, _("the answer"), err);
 }
 
-sl_rc sl_cli_ask_text(struct sl_cli *c, const char *question, size_t most, char ret[SL_CLI_TYPED],
-                      struct sl_err *err)
+sl_rc sl_cli_ask_text(struct sl_cli *c, const char *question, size_t max,
+                      char ret[SL_CLI_ANSWER_BYTES], struct sl_err *err)
 {
-    return sl_cli_question(c, question, NULL, is_text, &most, ret, err);
+    return sl_cli_ask(c, question, NULL, validate_text_length, &max, ret, err);
 }
 
-sl_rc sl_cli_last_yes(struct sl_cli *c, const char *question, struct sl_err *err)
+sl_rc sl_cli_ask_final_confirmation(struct sl_cli *c, const char *question, struct sl_err *err)
 {
-    char typed[SL_CLI_TYPED];
+    char typed[SL_CLI_ANSWER_BYTES];
 
-    SL_TRY(sl_cli_question(c, question, NULL, NULL, NULL, typed, err));
-    if (sl_cli_yes_of(typed) != SL_CLI_YES_NOT)
+    SL_TRY(sl_cli_ask(c, question, NULL, NULL, NULL, typed, err));
+    if (sl_cli_parse_yes(typed) != SL_CLI_ANSWER_OTHER)
         return SL_OK;
     return sl_fail(err, SL_E_CANCELLED, _("nothing was written: you did not type yes"));
 }
 
-struct numbers {
-    unsigned *at, least, now;
-    size_t count, room;
-    bool open; /* a digit was the last sign */
+struct number_parser {
+    unsigned *values, min, current;
+    size_t count, capacity;
+    bool in_number; /* a digit was the last sign */
 };
 
 /* The number that has just ended, if one has. */
-static bool take_number(struct numbers *n)
+static bool store_pending_number(struct number_parser *parser)
 {
-    if (!n->open)
+    if (!parser->in_number)
         return true;
-    for (size_t i = 0; i < n->count; i++)
-        if (n->at[i] == n->now)
+    for (size_t i = 0; i < parser->count; i++)
+        if (parser->values[i] == parser->current)
             return false;
-    if (n->now < n->least || n->count == n->room)
+    if (parser->current < parser->min || parser->count == parser->capacity)
         return false;
-    n->at[n->count++] = n->now;
-    n->now = 0;
-    n->open = false;
+    parser->values[parser->count++] = parser->current;
+    parser->current = 0;
+    parser->in_number = false;
     return true;
 }
 
-size_t sl_cli_numbers(const char *typed, unsigned least, unsigned most, unsigned *ret, size_t room)
+size_t sl_cli_parse_number_list(const char *typed, unsigned min, unsigned max, unsigned *ret,
+                                size_t capacity)
 {
     struct sl_view rest = sl_view_of(typed);
-    struct numbers n = { .at = ret, .least = least, .room = room };
+    struct number_parser parser = { .values = ret, .min = min, .capacity = capacity };
 
     while (rest.len > 0) {
         size_t len = 0;
-        uint32_t point = sl_utf8_point(rest, &len);
-        unsigned digit = sl_digit(point);
-        bool parts = point == ' ' || point == ',' || point == 0x60c; /* an Arabic comma */
-        if (len == 0 || (digit > 9 && !parts) || (parts && !take_number(&n)))
+        uint32_t code_point = sl_utf8_decode_char(rest, &len);
+        unsigned digit = sl_confusables_digit_value(code_point);
+        /* an Arabic comma */
+        bool is_separator = code_point == ' ' || code_point == ',' || code_point == 0x60c;
+        if (len == 0 || (digit > 9 && !is_separator) ||
+            (is_separator && !store_pending_number(&parser)))
             return 0;
         rest = (struct sl_view){ rest.at + len, rest.len - len };
-        if (parts)
+        if (is_separator)
             continue;
-        n.now = n.now * 10 + digit;
-        n.open = true;
-        if (n.now > most)
+        parser.current = parser.current * 10 + digit;
+        parser.in_number = true;
+        if (parser.current > max)
             return 0;
     }
-    return take_number(&n) ? n.count : 0;
+    return store_pending_number(&parser) ? parser.count : 0;
 }

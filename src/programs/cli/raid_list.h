@@ -8,15 +8,15 @@
 #include "base/raid_plan.h"
 #include "cli/cli.h"
 
-struct sl_cli_keepers {
+struct sl_cli_raid_keepers {
     unsigned need, count;      /* k, and the keepers that are not marked as lost */
     uint32_t reachable, disks; /* bit i: keeper i */
     const char *names[SL_KEEPERS_MAX];
 };
 
-struct sl_raid_advice sl_cli_raid_advice(const struct sl_status_raid *r,
-                                         const struct sl_cli_keepers *k);
-void sl_cli_print_raid(struct sl_cli_out *o, const struct sl_status_raid *r,
-                       const struct sl_cli_keepers *k);
-void sl_cli_raid_list_json(struct sl_json_pen *p, const struct sl_status_raid *raids,
-                           unsigned count, const struct sl_cli_keepers *k);
+struct sl_raid_advice sl_cli_raid_advice(const struct sl_status_raid *raid,
+                                         const struct sl_cli_raid_keepers *keepers);
+void sl_cli_raid_print(struct sl_cli_out *o, const struct sl_status_raid *raid,
+                       const struct sl_cli_raid_keepers *keepers);
+void sl_cli_raid_list_json(struct sl_json_writer *writer, const struct sl_status_raid *raids,
+                           unsigned count, const struct sl_cli_raid_keepers *keepers);

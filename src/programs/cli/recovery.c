@@ -10,35 +10,35 @@
 #include "cli/question.h"
 #include "cli/recovery_phrase.h"
 
-#define TYPED_ROOM 64u
+#define ANSWER_BYTES 64u
 
 /* ---- leaving a way back ---- */
 
 /* What was done before it stands: whoever leaves here has said no. */
-static bool says_yes(struct sl_cli *c)
+static bool ask_to_store_recovery_record(struct sl_cli *c)
 {
     const struct sl_os *os = c->out.os;
-    char typed[TYPED_ROOM];
+    char typed[ANSWER_BYTES];
     const char *yes = _("yes");
 
-    ssize_t len =
-        os->ask(os->self,
-                _("Store a recovery record at every keeper? Your recovery phrase and any one "
-                  "keeper can then restore your access.\n"
-                  "Anyone who gets both can do the same, and the record cannot be removed.\n"
-                  "Type yes, or anything else for no (typing is hidden): "),
-                typed, sizeof typed);
+    ssize_t len = os->prompt_secret(
+        os->self,
+        _("Store a recovery record at every keeper? Your recovery phrase and any one "
+          "keeper can then restore your access.\n"
+          "Anyone who gets both can do the same, and the record cannot be removed.\n"
+          "Type yes, or anything else for no (typing is hidden): "),
+        typed, sizeof typed);
     return len == (ssize_t)strlen(yes) && memcmp(typed, yes, strlen(yes)) == 0;
 }
 
-sl_rc sl_cli_way_back(struct sl_cli *c, bool wanted, bool asks, struct sl_json_pen *pen,
-                      struct sl_err *err)
+sl_rc sl_cli_recovery_offer_record(struct sl_cli *c, bool requested, bool may_ask,
+                                   struct sl_json_writer *writer, struct sl_err *err)
 {
-    struct sl_way_back_left left;
+    struct sl_way_back_left result;
 
-    if (!wanted && !(asks && sl_cli_can_ask(&c->out) && says_yes(c)))
+    if (!requested && !(may_ask && sl_cli_can_ask(&c->out) && ask_to_store_recovery_record(c)))
         return SL_OK;
-    sl_rc rc = sl_way_back_leave(c->sl, &c->at, &left, err);
+    sl_rc rc = sl_way_back_leave(c->sl, &c->at, &result, err);
     if (rc != SL_OK)
         return sl_note(err, rc,
                        _("storing the recovery record; everything else is done. To retry: "
@@ -47,17 +47,18 @@ sl_rc sl_cli_way_back(struct sl_cli *c, bool wanted, bool asks, struct sl_json_p
                  _("A recovery record is stored at the keepers: your recovery phrase and any one "
                    "keeper can restore your access.\n"
                    "Write the phrase down by hand: safelight person words\n"));
-    sl_json_bool(pen, "way_back", true);
+    sl_json_put_bool(writer, "way_back", true);
     return SL_OK;
 }
 
 /* ---- person restore ---- */
 
-void sl_cli_come_back_film(struct sl_cli *c, struct sl_json_pen *pen, const struct sl_accepted *a)
+void sl_cli_recovery_report_production(struct sl_cli *c, struct sl_json_writer *writer,
+                                       const struct sl_accepted *result)
 {
-    struct sl_cli_shown trustees = sl_cli_show(a->trustee_names);
+    struct sl_cli_safe_text trustees = sl_cli_escape(result->trustee_names);
 
-    if (a->trustees > 0)
+    if (result->trustees > 0)
         sl_cli_print(&c->out,
                      _("This is your production; its trustees are %s. The lockers granted to you "
                        "will follow.\n"),
@@ -67,87 +68,88 @@ void sl_cli_come_back_film(struct sl_cli *c, struct sl_json_pen *pen, const stru
     sl_cli_print(
         &c->out,
         _("  keepers that answered, of those that the production was created with: %u of %u\n"),
-        a->answered, a->keepers);
-    if (a->trustee && a->number == 0 && !a->ordered && a->replaced)
+        result->answered, result->keepers);
+    if (result->trustee && result->number == 0 && !result->ordered && result->replaced)
         sl_cli_print(&c->out, "%s",
                      _("You were a trustee, but the trustees were replaced, so your share is no "
                        "longer valid.\n"));
-    else if (a->trustee && a->number == 0 && !a->ordered)
+    else if (result->trustee && result->number == 0 && !result->ordered)
         sl_cli_print(&c->out, "%s",
                      _("Your signing key is restored, but your share is not. Get it from your old\n"
                        "invitation (safelight trustee accept), or the other trustees must issue "
                        "new shares.\n"));
-    if (a->revoked)
+    if (result->revoked)
         sl_cli_print(
             &c->out, "%s",
             _("THE ADMINISTRATOR HAS REVOKED THIS KEY. It can still read the lockers granted to\n"
               "it, but anything that it writes is untrusted. Make a new key (safelight person "
               "new),\n"
               "and ask for an invitation.\n"));
-    sl_json_bool(pen, "trustee", a->trustee);
-    sl_json_bool(pen, "share", a->number > 0);
-    sl_json_bool(pen, "revoked", a->revoked);
-    sl_json_u64(pen, "founding_keepers", a->keepers);
-    sl_json_u64(pen, "founding_keepers_answered", a->answered);
+    sl_json_put_bool(writer, "trustee", result->trustee);
+    sl_json_put_bool(writer, "share", result->number > 0);
+    sl_json_put_bool(writer, "revoked", result->revoked);
+    sl_json_put_u64(writer, "founding_keepers", result->keepers);
+    sl_json_put_u64(writer, "founding_keepers_answered", result->answered);
 }
 
-struct showing {
+struct restore_printer {
     struct sl_cli *c;
-    struct sl_json_pen *pen;
+    struct sl_json_writer *writer;
 };
 
-static sl_rc show_film(void *who, const struct sl_accepted *a, struct sl_err *err)
+static sl_rc on_production_restored(void *ctx, const struct sl_accepted *result, struct sl_err *err)
 {
-    struct showing *s = who;
+    struct restore_printer *printer = ctx;
 
-    sl_cli_print(&s->c->out,
+    sl_cli_print(&printer->c->out,
                  _("production '%s' is in this key folder (lockers: %u, granted: %u)\n"),
-                 sl_cli_show(a->production).text, a->lockers, a->granted);
-    sl_json_object(s->pen, NULL);
-    sl_cli_pen_name(s->pen, "production", "production64", a->production);
-    sl_json_u64(s->pen, "lockers", a->lockers);
-    sl_json_u64(s->pen, "granted", a->granted);
-    sl_json_bool(s->pen, "again", a->again);
-    sl_cli_come_back_film(s->c, s->pen, a);
-    sl_json_end(s->pen);
-    return sl_cli_drain(&s->c->out, err);
+                 sl_cli_escape(result->production).text, result->lockers, result->granted);
+    sl_json_begin_object(printer->writer, NULL);
+    sl_cli_json_name(printer->writer, "production", "production64", result->production);
+    sl_json_put_u64(printer->writer, "lockers", result->lockers);
+    sl_json_put_u64(printer->writer, "granted", result->granted);
+    sl_json_put_bool(printer->writer, "again", result->again);
+    sl_cli_recovery_report_production(printer->c, printer->writer, result);
+    sl_json_end(printer->writer);
+    return sl_cli_flush_if_full(&printer->c->out, err);
 }
 
-static void show_card(struct sl_cli *c, const struct sl_back *job, struct sl_json_pen *pen,
-                      const struct sl_person_shown *card)
+static void report_restored_contact(struct sl_cli *c, const struct sl_back *job,
+                                    struct sl_json_writer *writer,
+                                    const struct sl_person_shown *contact)
 {
-    struct sl_cli_shown name = sl_cli_show(card->name), out = sl_cli_show(job->out);
+    struct sl_cli_safe_text name = sl_cli_escape(contact->name), out = sl_cli_escape(job->out);
 
     sl_cli_print(&c->out, _("contact file of '%s': '%s'\n"), name.text, out.text);
-    sl_cli_print_words(&c->out, _("verification code:"), card->words);
+    sl_cli_print_verification_code(&c->out, _("verification code:"), contact->words);
     sl_cli_print(
         &c->out, "%s",
         _("Send this contact file to any member of the production, and call them. They will\n"
           "reply with an invitation (safelight invite).\n"));
-    sl_cli_pen_name(pen, "name", "name64", card->name);
-    sl_cli_pen_words(pen, "words", card->words);
-    sl_json_word(pen, "recipient", card->recipient);
-    sl_cli_pen_name(pen, "out", "out64", job->out);
+    sl_cli_json_name(writer, "name", "name64", contact->name);
+    sl_cli_json_verification_code(writer, "words", contact->words);
+    sl_json_put_string(writer, "recipient", contact->recipient);
+    sl_cli_json_name(writer, "out", "out64", job->out);
 }
 
-sl_rc sl_cli_come_back(struct sl_cli *c, const struct sl_back *said, struct sl_json_pen *pen,
-                       struct sl_err *err)
+sl_rc sl_cli_recovery_restore_person(struct sl_cli *c, const struct sl_back *args,
+                                     struct sl_json_writer *writer, struct sl_err *err)
 {
-    struct showing s = { c, pen };
-    struct sl_back job = *said;
-    struct sl_back_come come;
+    struct restore_printer printer = { c, writer };
+    struct sl_back job = *args;
+    struct sl_back_come result;
 
-    job.film = show_film;
-    job.who = &s;
-    SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
-    SL_TRY(sl_cli_take_stdout(&c->out, job.out, err));
+    job.film = on_production_restored;
+    job.who = &printer;
+    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
+    SL_TRY(sl_cli_reserve_stdout(&c->out, job.out, err));
     if (job.keeper != NULL)
-        sl_json_array(pen, "films");
-    sl_rc rc = sl_person_back(c->sl, &job, &come, err);
+        sl_json_begin_array(writer, "films");
+    sl_rc rc = sl_person_back(c->sl, &job, &result, err);
     if (job.keeper != NULL)
-        sl_json_end(pen);
+        sl_json_end(writer);
     SL_TRY(rc);
     if (job.out != NULL)
-        show_card(c, &job, pen, &come.card);
+        report_restored_contact(c, &job, writer, &result.card);
     return SL_OK;
 }

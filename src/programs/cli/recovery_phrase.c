@@ -11,30 +11,32 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-#define COLUMNS    4u
-#define TABLE      1024u
-#define CELL_WIDTH 19u /* one word with its position and its number */
+#define CELLS_PER_ROW_MAX 4u
+#define TABLE_BYTES       1024u
+#define CELL_WIDTH        19u /* one word with its position and its number */
 
 /* A narrow terminal gets fewer words in each row, so that its edge cuts none of them. */
-static unsigned words_per_row(const struct sl_cli_out *out)
+static unsigned phrase_words_per_row(const struct sl_cli_out *out)
 {
     const unsigned width = sl_cli_terminal_width(out, 1);
 
-    if (width == 0 || width >= COLUMNS * CELL_WIDTH)
-        return COLUMNS;
+    if (width == 0 || width >= CELLS_PER_ROW_MAX * CELL_WIDTH)
+        return CELLS_PER_ROW_MAX;
     return width < CELL_WIDTH ? 1 : width / CELL_WIDTH;
 }
 
 /* Past what is kept for later and never wiped: straight to standard output. */
-static sl_rc print_table(struct sl_cli *c, const struct sl_key_words *w, struct sl_err *err)
+static sl_rc print_phrase_table(struct sl_cli *c, const struct sl_key_words *phrase,
+                                struct sl_err *err)
 {
-    const unsigned per_row = words_per_row(&c->out);
-    char table[TABLE];
+    const unsigned per_row = phrase_words_per_row(&c->out);
+    char table[TABLE_BYTES];
     size_t used = 0;
 
     for (unsigned i = 0; i < SL_KEY_WORDS; i++)
         used += (size_t)snprintf(table + used, sizeof table - used, "%4u. %-8s %4u%s", i + 1,
-                                 w->word[i], w->number[i], i % per_row == per_row - 1 ? "\n" : "");
+                                 phrase->word[i], phrase->number[i],
+                                 i % per_row == per_row - 1 ? "\n" : "");
     sl_rc rc = sl_cli_flush(&c->out, err);
     if (rc == SL_OK && sl_os_write_all(c->out.os, 1, table, used) != 0)
         rc = sl_fail_errno(err, _("cannot write to standard output"));
@@ -42,55 +44,59 @@ static sl_rc print_table(struct sl_cli *c, const struct sl_key_words *w, struct 
     return rc;
 }
 
-static sl_rc write_json(struct sl_cli *c, struct sl_json_pen *pen, const struct sl_key_words *w,
-                        struct sl_err *err)
+static sl_rc write_phrase_json(struct sl_cli *c, struct sl_json_writer *writer,
+                               const struct sl_key_words *phrase, struct sl_err *err)
 {
-    sl_json_array(pen, "words");
+    sl_json_begin_array(writer, "words");
     for (unsigned i = 0; i < SL_KEY_WORDS; i++) {
-        sl_json_object(pen, NULL);
-        sl_json_word(pen, "word", w->word[i]);
-        sl_json_u64(pen, "number", w->number[i]);
-        sl_json_end(pen);
+        sl_json_begin_object(writer, NULL);
+        sl_json_put_string(writer, "word", phrase->word[i]);
+        sl_json_put_u64(writer, "number", phrase->number[i]);
+        sl_json_end(writer);
     }
-    sl_json_end(pen);
-    return sl_cli_drain(&c->out, err);
+    sl_json_end(writer);
+    return sl_cli_flush_if_full(&c->out, err);
 }
 
-sl_rc sl_cli_show_key_words(struct sl_cli *c, struct sl_json_pen *pen, struct sl_err *err)
+sl_rc sl_cli_recovery_show_phrase(struct sl_cli *c, struct sl_json_writer *writer,
+                                  struct sl_err *err)
 {
-    struct sl_key_words words;
+    struct sl_key_words phrase;
 
-    SL_TRY(sl_words_show(c->sl, &c->at, &words, err));
-    sl_cli_sentence(&c->out, "%s",
-                    _("These 24 words are your recovery phrase. They recreate your keys on any "
-                      "machine, for ever. Anyone who has them can act as you. Never give them to "
-                      "anyone who asks: not a friend, not \"support\", not us.\n"));
-    sl_rc rc = c->out.json ? write_json(c, pen, &words, err) : print_table(c, &words, err);
-    explicit_bzero(&words, sizeof words);
+    SL_TRY(sl_words_show(c->sl, &c->at, &phrase, err));
+    sl_cli_print_wrapped(
+        &c->out, "%s",
+        _("These 24 words are your recovery phrase. They recreate your keys on any "
+          "machine, for ever. Anyone who has them can act as you. Never give them to "
+          "anyone who asks: not a friend, not \"support\", not us.\n"));
+    sl_rc rc = c->out.json ? write_phrase_json(c, writer, &phrase, err)
+                           : print_phrase_table(c, &phrase, err);
+    explicit_bzero(&phrase, sizeof phrase);
     SL_TRY(rc);
-    sl_cli_sentence(&c->out, "%s",
-                    _("Write the 24 words down by hand, or memorise four a day. Do not photograph, "
-                      "print or email them. Instead of each word, you can write the number shown "
-                      "next to it: numbers reveal less to someone who finds the paper.\n"));
+    sl_cli_print_wrapped(
+        &c->out, "%s",
+        _("Write the 24 words down by hand, or memorise four a day. Do not photograph, "
+          "print or email them. Instead of each word, you can write the number shown "
+          "next to it: numbers reveal less to someone who finds the paper.\n"));
     return SL_OK;
 }
 
-sl_rc sl_cli_key_words(struct sl_cli *c, const struct sl_cli_typed_words *t,
-                       struct sl_json_pen *pen, struct sl_err *err)
+sl_rc sl_cli_recovery_run_phrase_command(struct sl_cli *c, const struct sl_cli_recovery_args *args,
+                                         struct sl_json_writer *writer, struct sl_err *err)
 {
-    const struct sl_words_from from = { .fd = t->fd };
+    const struct sl_words_from from = { .fd = args->fd };
 
-    SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
-    if (t->way_back)
-        return sl_cli_way_back(c, true, false, pen, err);
-    if (!t->test) {
-        SL_TRY(sl_cli_show_key_words(c, pen, err));
+    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
+    if (args->store_record)
+        return sl_cli_recovery_offer_record(c, true, false, writer, err);
+    if (!args->test) {
+        SL_TRY(sl_cli_recovery_show_phrase(c, writer, err));
         sl_cli_print(&c->out, "%s",
                      _("Then check what you wrote: safelight person words --test\n"));
         return SL_OK;
     }
     SL_TRY(sl_words_test(c->sl, &c->at, &from, err));
     sl_cli_print(&c->out, "%s", _("Correct: this is your recovery phrase.\n"));
-    sl_json_bool(pen, "right", true);
+    sl_json_put_bool(writer, "right", true);
     return SL_OK;
 }

@@ -8,22 +8,24 @@
 
 #include "cli/cli.h"
 
-struct sl_cli_typed_words { /* options about the recovery phrase */
-    bool test, way_back;
+struct sl_cli_recovery_args { /* options about the recovery phrase */
+    bool test, store_record;
     int fd; /* -1: ask at the terminal */
-    const char *card;
+    const char *contact_file;
 };
 
-/* Stores a recovery record for the production in c->at if `wanted`. Otherwise, if `asks` and there
- * is a terminal, asks the user whether to store one. */
-sl_rc sl_cli_way_back(struct sl_cli *c, bool wanted, bool asks, struct sl_json_pen *pen,
-                      struct sl_err *err);
+/* Stores a recovery record for the production in c->at if `requested`. Otherwise, if `may_ask` and
+ * there is a terminal, asks the user whether to store one. */
+sl_rc sl_cli_recovery_offer_record(struct sl_cli *c, bool requested, bool may_ask,
+                                   struct sl_json_writer *writer, struct sl_err *err);
 /* Implements `person restore`, and prints each recovered production and the user's role in it. */
-sl_rc sl_cli_come_back(struct sl_cli *c, const struct sl_back *job, struct sl_json_pen *pen,
-                       struct sl_err *err);
-void sl_cli_come_back_film(struct sl_cli *c, struct sl_json_pen *pen, const struct sl_accepted *a);
+sl_rc sl_cli_recovery_restore_person(struct sl_cli *c, const struct sl_back *job,
+                                     struct sl_json_writer *writer, struct sl_err *err);
+void sl_cli_recovery_report_production(struct sl_cli *c, struct sl_json_writer *writer,
+                                       const struct sl_accepted *result);
 
 /* Prints this home's recovery phrase, with advice on writing it down. */
-sl_rc sl_cli_show_key_words(struct sl_cli *c, struct sl_json_pen *pen, struct sl_err *err);
-sl_rc sl_cli_key_words(struct sl_cli *c, const struct sl_cli_typed_words *t,
-                       struct sl_json_pen *pen, struct sl_err *err);
+sl_rc sl_cli_recovery_show_phrase(struct sl_cli *c, struct sl_json_writer *writer,
+                                  struct sl_err *err);
+sl_rc sl_cli_recovery_run_phrase_command(struct sl_cli *c, const struct sl_cli_recovery_args *args,
+                                         struct sl_json_writer *writer, struct sl_err *err);

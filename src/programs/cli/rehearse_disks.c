@@ -16,7 +16,7 @@
 
 /* ---- questions ---- */
 
-struct menu {
+struct disk_menu {
     struct sl_cli_out *out;
     struct sl_buf *folders; /* each NUL-terminated */
     size_t offsets[SL_DISK_TEST_MAX];
@@ -24,28 +24,30 @@ struct menu {
     size_t chosen_count;
 };
 
-static sl_rc list_disk(void *who, const struct sl_plugged *disk, struct sl_err *err)
+static sl_rc add_disk_to_menu(void *ctx, const struct sl_plugged *disk, struct sl_err *err)
 {
-    struct menu *m = who;
+    struct disk_menu *menu = ctx;
 
-    if (m->count == SL_DISK_TEST_MAX)
+    if (menu->count == SL_DISK_TEST_MAX)
         return sl_fail(err, SL_E_USAGE,
                        _("name the disks to test: safelight rehearse --disks FOLDER..."));
-    m->offsets[m->count++] = m->folders->len;
-    if (!m->out->json)
-        sl_cli_tell(m->out, "  %u  %s  %s  %s\n", m->count, sl_cli_show(disk->folder).text,
-                    sl_amount_of(disk->all_bytes).text, disk->maker);
-    return sl_buf_put(m->folders,
+    menu->offsets[menu->count++] = menu->folders->len;
+    if (!menu->out->json)
+        sl_cli_print_stderr(menu->out, "  %u  %s  %s  %s\n", menu->count,
+                            sl_cli_escape(disk->folder).text,
+                            sl_amount_format(disk->all_bytes).text, disk->maker);
+    return sl_buf_put(menu->folders,
                       (struct sl_view){ (const uint8_t *)disk->folder, strlen(disk->folder) + 1 },
                       err);
 }
 
-static sl_rc read_choice(void *who, const char *typed, struct sl_err *err)
+static sl_rc parse_disk_choice(void *ctx, const char *typed, struct sl_err *err)
 {
-    struct menu *m = who;
+    struct disk_menu *menu = ctx;
 
-    m->chosen_count = sl_cli_numbers(typed, 1, m->count, m->chosen, SL_DISK_TEST_MAX);
-    if (m->chosen_count == 0)
+    menu->chosen_count =
+        sl_cli_parse_number_list(typed, 1, menu->count, menu->chosen, SL_DISK_TEST_MAX);
+    if (menu->chosen_count == 0)
         return sl_fail(err, SL_E_USAGE, _("type numbers from the list, with spaces between them"));
     return SL_OK;
 }
@@ -54,11 +56,11 @@ static sl_rc read_choice(void *who, const char *typed, struct sl_err *err)
 static sl_rc choose_disks(struct sl_cli *c, bool dry_run, struct sl_buf *storage, const char **ret,
                           struct sl_err *err)
 {
-    struct menu m = { .out = &c->out, .folders = storage };
-    char typed[SL_CLI_TYPED];
+    struct disk_menu menu = { .out = &c->out, .folders = storage };
+    char typed[SL_CLI_ANSWER_BYTES];
 
-    SL_TRY(sl_plugged_list(c->sl, list_disk, &m, err));
-    if (m.count == 0)
+    SL_TRY(sl_plugged_list(c->sl, add_disk_to_menu, &menu, err));
+    if (menu.count == 0)
         return sl_fail(err, SL_E_MISSING,
                        _("there is no disk to test\n"
                          "  plug one in and open it in the file manager, or name its folder"));
@@ -66,34 +68,34 @@ static sl_rc choose_disks(struct sl_cli *c, bool dry_run, struct sl_buf *storage
         return sl_fail(err, SL_E_USAGE,
                        _("name the disks to test: safelight rehearse --disks FOLDER..."));
     if (!dry_run)
-        SL_TRY(sl_cli_question(c, _("Which disks do you want to test? Type their numbers"), NULL,
-                               read_choice, &m, typed, err));
-    for (size_t i = 0; i < (dry_run ? m.count : m.chosen_count); i++)
-        ret[i] = (const char *)storage->at + m.offsets[dry_run ? i : m.chosen[i] - 1];
+        SL_TRY(sl_cli_ask(c, _("Which disks do you want to test? Type their numbers"), NULL,
+                          parse_disk_choice, &menu, typed, err));
+    for (size_t i = 0; i < (dry_run ? menu.count : menu.chosen_count); i++)
+        ret[i] = (const char *)storage->at + menu.offsets[dry_run ? i : menu.chosen[i] - 1];
     return SL_OK;
 }
 
-static sl_rc may_pull(void *who, const char *folder, bool *ret, struct sl_err *err)
+static sl_rc confirm_pull_test(void *ctx, const char *folder, bool *ret, struct sl_err *err)
 {
-    struct sl_cli *c = who;
-    char typed[SL_CLI_TYPED];
+    struct sl_cli *c = ctx;
+    char typed[SL_CLI_ANSWER_BYTES];
 
     sl_cli_explain(&c->out,
                    _("\n'%s' is empty, so it can take one more test: you pull it out while files "
                      "are written to it. It may need formatting afterwards. Use only a spare USB "
                      "stick, and be sure which one it is.\n"),
-                   sl_cli_show(folder).text);
+                   sl_cli_escape(folder).text);
     do
-        SL_TRY(sl_cli_question(c, _("Type yes to start this test, or press Enter to skip it"), NULL,
-                               NULL, NULL, typed, err));
-    while (sl_cli_yes_of(typed) == SL_CLI_YES_SHORT);
-    *ret = sl_cli_yes_of(typed) == SL_CLI_YES;
+        SL_TRY(sl_cli_ask(c, _("Type yes to start this test, or press Enter to skip it"), NULL,
+                          NULL, NULL, typed, err));
+    while (sl_cli_parse_yes(typed) == SL_CLI_ANSWER_SHORT_YES);
+    *ret = sl_cli_parse_yes(typed) == SL_CLI_ANSWER_YES;
     return SL_OK;
 }
 
-static void instruct(void *who, enum sl_disk_step step)
+static void print_pull_instruction(void *ctx, enum sl_disktest_step step)
 {
-    struct sl_cli *c = who;
+    struct sl_cli *c = ctx;
 
     sl_cli_explain(&c->out, "\n%s\n",
                    step == SL_DISK_PULL_NOW
@@ -104,11 +106,11 @@ static void instruct(void *who, enum sl_disk_step step)
 
 /* ---- results ---- */
 
-static void print_check(struct sl_cli_out *o, const struct sl_disk_facts *f,
-                        enum sl_disk_check check)
+static void print_check_result(struct sl_cli_out *o, const struct sl_disktest_facts *facts,
+                               enum sl_disktest_check check)
 {
     const char *const results[] = { _("not tested"), _("passed"), _("FAILED"), _("UNKNOWN") };
-    const char *const titles[SL_DISK_CHECKS] = {
+    const char *const titles[SL_DISK_CHECK_COUNT] = {
         [SL_DISK_IDENTITY] = _("identify the physical disk"),
         [SL_DISK_PARTITIONS] = _("list the partitions"),
         [SL_DISK_CREATE] = _("create a file without overwriting another"),
@@ -124,59 +126,61 @@ static void print_check(struct sl_cli_out *o, const struct sl_disk_facts *f,
     };
     struct sl_err cause = { 0 };
 
-    errno = f->errors[check];
+    errno = facts->errors[check];
     if (errno != 0)
         (void)sl_fail_errno(&cause, "%s", titles[check]);
-    sl_cli_sentence(o, "  [%s] %s\n", results[f->results[check]],
-                    f->errors[check] != 0 ? cause.text : titles[check]);
+    sl_cli_print_wrapped(o, "  [%s] %s\n", results[facts->results[check]],
+                         facts->errors[check] != 0 ? cause.text : titles[check]);
 }
 
-static void print_disk(struct sl_cli_out *o, const struct sl_disk_test *test,
-                       const struct sl_tested_disk *disk)
+static void print_disk_results(struct sl_cli_out *o, const struct sl_disktest *test,
+                               const struct sl_disktest_disk *disk)
 {
-    const struct sl_disk_facts *f = &disk->facts;
+    const struct sl_disktest_facts *facts = &disk->facts;
 
-    sl_cli_print(o, "%s\n", sl_cli_show(disk->folder).text);
-    if (f->physical_disk > 0)
-        sl_cli_print(o, _("  physical disk %u (%s)\n"), f->physical_disk,
-                     sl_cli_show(disk->devices).text);
-    if (f->partitions > 0)
-        sl_cli_print(o, _("  partitions on that disk: %u\n"), f->partitions);
-    if (f->only_read)
-        sl_cli_sentence(
+    sl_cli_print(o, "%s\n", sl_cli_escape(disk->folder).text);
+    if (facts->physical_disk > 0)
+        sl_cli_print(o, _("  physical disk %u (%s)\n"), facts->physical_disk,
+                     sl_cli_escape(disk->devices).text);
+    if (facts->partitions > 0)
+        sl_cli_print(o, _("  partitions on that disk: %u\n"), facts->partitions);
+    if (facts->read_only)
+        sl_cli_print_wrapped(
             o,
             _("  It is only read, because it looks like a camera card or is write-protected.\n"));
     else if (test->dry_run)
-        sl_cli_sentence(o, _("  The test would write %s to a new folder, and then remove it.\n"),
-                        sl_amount_of(test->bytes).text);
-    for (enum sl_disk_check check = 0; check < SL_DISK_CHECKS; check++)
-        if (!test->dry_run || f->results[check] != SL_DISK_SKIPPED)
-            print_check(o, f, check);
-    if (f->results[SL_DISK_PULL] == SL_DISK_PASSED || f->lost_files > 0)
-        sl_cli_sentence(o, _("  Files flushed before the pull: %u. Lost or damaged: %u.\n"),
-                        f->flushed_files, f->lost_files);
-    if (!f->only_read && (!f->spare || test->may_pull == NULL))
-        sl_cli_sentence(o, _("  The pull test is offered only at a terminal, for an empty USB "
-                             "stick with one partition.\n"));
+        sl_cli_print_wrapped(o,
+                             _("  The test would write %s to a new folder, and then remove it.\n"),
+                             sl_amount_format(test->bytes).text);
+    for (enum sl_disktest_check check = 0; check < SL_DISK_CHECK_COUNT; check++)
+        if (!test->dry_run || facts->results[check] != SL_DISK_SKIPPED)
+            print_check_result(o, facts, check);
+    if (facts->results[SL_DISK_PULL] == SL_DISK_PASSED || facts->lost_files > 0)
+        sl_cli_print_wrapped(o, _("  Files flushed before the pull: %u. Lost or damaged: %u.\n"),
+                             facts->flushed_files, facts->lost_files);
+    if (!facts->read_only && (!facts->spare || test->may_pull == NULL))
+        sl_cli_print_wrapped(o, _("  The pull test is offered only at a terminal, for an empty USB "
+                                  "stick with one partition.\n"));
     sl_cli_print(o, "\n");
 }
 
-static void disk_json(struct sl_json_pen *p, const struct sl_tested_disk *disk)
+static void write_disk_json(struct sl_json_writer *writer, const struct sl_disktest_disk *disk)
 {
-    const struct sl_disk_facts *f = &disk->facts;
+    const struct sl_disktest_facts *facts = &disk->facts;
 
-    sl_json_object(p, NULL);
-    sl_cli_pen_name(p, "folder", "folder64", disk->folder);
-    sl_json_u64(p, "physical_disk", f->physical_disk);
-    sl_json_u64(p, "partitions", f->partitions);
-    sl_json_word(p, "file_system", f->file_system);
-    sl_json_bool(p, "only_read", f->only_read);
-    sl_json_bool(p, "spare", f->spare);
-    sl_json_object(p, "checks");
-    for (enum sl_disk_check check = 0; check < SL_DISK_CHECKS; check++)
-        sl_json_word(p, sl_disk_check_name(check), sl_disk_result_name(f->results[check]));
-    sl_json_end(p);
-    sl_json_end(p);
+    sl_json_begin_object(writer, NULL);
+    sl_cli_json_name(writer, "folder", "folder64", disk->folder);
+    sl_json_put_u64(writer, "physical_disk", facts->physical_disk);
+    sl_json_put_u64(writer, "partitions", facts->partitions);
+    sl_json_put_string(writer, "file_system", facts->file_system);
+    sl_json_put_bool(writer, "only_read", facts->read_only);
+    sl_json_put_bool(writer, "spare", facts->spare);
+    sl_json_begin_object(writer, "checks");
+    for (enum sl_disktest_check check = 0; check < SL_DISK_CHECK_COUNT; check++)
+        sl_json_put_string(writer, sl_disktest_check_name(check),
+                           sl_disktest_result_name(facts->results[check]));
+    sl_json_end(writer);
+    sl_json_end(writer);
 }
 
 sl_rc sl_cli_rehearse_disks(struct sl_cli *c, const char *report_folder, unsigned megabytes,
@@ -184,41 +188,42 @@ sl_rc sl_cli_rehearse_disks(struct sl_cli *c, const char *report_folder, unsigne
 {
     SL_AUTO_CLEAR(buf) storage = sl_buf_upto((size_t)SL_DISK_TEST_MAX * (SL_PATH_MAX + 1));
     const char *folders[SL_DISK_TEST_MAX + 1] = { 0 };
-    struct sl_tested_disk disks[SL_DISK_TEST_MAX] = { 0 };
-    struct sl_disk_test test = {
-        .probes = sl_disk_probes_real(),
+    struct sl_disktest_disk disks[SL_DISK_TEST_MAX] = { 0 };
+    struct sl_disktest test = {
+        .probes = sl_disktest_probes_native(),
         .disks = disks,
         .bytes = megabytes > 0 ? megabytes * UINT64_C(1000000) : SL_DISK_TEST_BYTES,
         .dry_run = dry_run,
-        .may_pull = sl_cli_can_ask(&c->out) ? may_pull : NULL,
-        .instruct = instruct,
-        .who = c,
+        .may_pull = sl_cli_can_ask(&c->out) ? confirm_pull_test : NULL,
+        .instruct = print_pull_instruction,
+        .ctx = c,
     };
     char report[SL_PATH_MAX];
 
-    SL_TRY(sl_cli_words(c, 0, SL_DISK_TEST_MAX, "FOLDER...", folders, err));
-    SL_TRY(sl_disk_report_path(c->sl, report_folder, report, err));
+    SL_TRY(sl_cli_get_args(c, 0, SL_DISK_TEST_MAX, "FOLDER...", folders, err));
+    SL_TRY(sl_disktest_choose_report_path(c->sl, report_folder, report, err));
     if (folders[0] == NULL)
         SL_TRY(choose_disks(c, dry_run, &storage, folders, err));
     for (; folders[test.count] != NULL; test.count++)
         disks[test.count].folder = folders[test.count];
-    SL_TRY(sl_disk_test_run(c->sl, &test, err));
+    SL_TRY(sl_disktest_run(c->sl, &test, err));
 
-    struct sl_json_pen *pen = sl_cli_pen_what(&c->out, "rehearse", "disks");
-    sl_json_bool(pen, "dry_run", dry_run);
-    sl_json_array(pen, "disks");
+    struct sl_json_writer *writer = sl_cli_json_begin_subcommand(&c->out, "rehearse", "disks");
+    sl_json_put_bool(writer, "dry_run", dry_run);
+    sl_json_begin_array(writer, "disks");
     for (size_t i = 0; i < test.count; i++) {
-        print_disk(&c->out, &test, &disks[i]);
-        disk_json(pen, &disks[i]);
+        print_disk_results(&c->out, &test, &disks[i]);
+        write_disk_json(writer, &disks[i]);
     }
-    sl_json_end(pen);
+    sl_json_end(writer);
     if (dry_run)
         return SL_OK;
-    SL_TRY(sl_disk_report_write(c->sl, &test, report, err));
-    sl_cli_pen_name(pen, "report", "report64", report);
-    sl_cli_sentence(&c->out,
-                    _("The report is in '%s'. It has no names or serial numbers, and was not sent "
-                      "anywhere. This test does not decide whether a card can be formatted.\n"),
-                    sl_cli_show(report).text);
-    return sl_disk_test_outcome(&test, err);
+    SL_TRY(sl_disktest_write_report(c->sl, &test, report, err));
+    sl_cli_json_name(writer, "report", "report64", report);
+    sl_cli_print_wrapped(
+        &c->out,
+        _("The report is in '%s'. It has no names or serial numbers, and was not sent "
+          "anywhere. This test does not decide whether a card can be formatted.\n"),
+        sl_cli_escape(report).text);
+    return sl_disktest_outcome(&test, err);
 }

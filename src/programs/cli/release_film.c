@@ -11,252 +11,255 @@
 #include "cli/cmd.h"
 #include "cli/question.h"
 
-#define OTHERS_SHOWN 20u  /* whoever filled the folder shall not hide the verdict */
-#define VALUE_MOST   200u /* bytes of a title, a cut, a reason */
+#define EXTRA_FILES_SHOWN_MAX 20u  /* whoever filled the folder shall not hide the verdict */
+#define ANSWER_BYTES_MAX      200u /* bytes of a title, a cut, a reason */
 
 /* ---- check ---- */
 
-struct finding {
+struct check_printer {
     struct sl_cli *c;
-    struct sl_json_pen *pen;
-    unsigned others;
+    struct sl_json_writer *writer;
+    unsigned extra_files;
 };
 
-static void show_file(void *who, const char *path, const char *is)
+static void report_file_problem(void *ctx, const char *path, const char *problem)
 {
-    struct finding *f = who;
-    struct sl_cli_out *out = &f->c->out;
+    struct check_printer *printer = ctx;
+    struct sl_cli_out *out = &printer->c->out;
 
-    if (strcmp(is, "other") != 0)
+    if (strcmp(problem, "other") != 0)
         sl_cli_print(out,
-                     strcmp(is, "missing") == 0 ? _("  %s is missing\n")
-                                                : _("  %s differs from the signed file\n"),
-                     sl_cli_show(path).text);
-    else if (f->others++ < OTHERS_SHOWN)
-        sl_cli_print(out, _("  %s is not part of the release\n"), sl_cli_show(path).text);
-    sl_json_object(f->pen, NULL);
-    sl_cli_pen_name(f->pen, "path", "path64", path);
-    sl_json_word(f->pen, "is", is);
-    sl_json_end(f->pen);
+                     strcmp(problem, "missing") == 0 ? _("  %s is missing\n")
+                                                     : _("  %s differs from the signed file\n"),
+                     sl_cli_escape(path).text);
+    else if (printer->extra_files++ < EXTRA_FILES_SHOWN_MAX)
+        sl_cli_print(out, _("  %s is not part of the release\n"), sl_cli_escape(path).text);
+    sl_json_begin_object(printer->writer, NULL);
+    sl_cli_json_name(printer->writer, "path", "path64", path);
+    sl_json_put_string(printer->writer, "is", problem);
+    sl_json_end(printer->writer);
 }
 
-static void show_renamed(void *who, const char *path, const char *there)
+static void report_renamed_file(void *ctx, const char *path, const char *found_path)
 {
-    struct finding *f = who;
+    struct check_printer *printer = ctx;
 
-    sl_cli_print(&f->c->out, _("  %s is missing, but its content is here under the name %s\n"),
-                 sl_cli_show(path).text, sl_cli_show(there).text);
-    sl_json_object(f->pen, NULL);
-    sl_cli_pen_name(f->pen, "path", "path64", path);
-    sl_json_word(f->pen, "is", "renamed");
-    sl_cli_pen_name(f->pen, "there", "there64", there);
-    sl_json_end(f->pen);
+    sl_cli_print(&printer->c->out,
+                 _("  %s is missing, but its content is here under the name %s\n"),
+                 sl_cli_escape(path).text, sl_cli_escape(found_path).text);
+    sl_json_begin_object(printer->writer, NULL);
+    sl_cli_json_name(printer->writer, "path", "path64", path);
+    sl_json_put_string(printer->writer, "is", "renamed");
+    sl_cli_json_name(printer->writer, "there", "there64", found_path);
+    sl_json_end(printer->writer);
 }
 
-static void show_words(struct sl_cli *c, const struct sl_release_checked *got)
+static void print_check_result(struct sl_cli *c, const struct sl_release_checked *result)
 {
-    sl_cli_sentence(&c->out, "%s\n", got->sentence);
-    sl_cli_printed(&c->out, got->sentence);
-    if (got->undone)
-        sl_cli_sentence(&c->out, "%s",
-                        _("  Email had changed the line endings in RELEASE.txt. They were restored "
-                          "for this check.\n"));
-    if (got->film[0] == '\0')
+    sl_cli_print_wrapped(&c->out, "%s\n", result->sentence);
+    sl_cli_mark_verdict_printed(&c->out, result->sentence);
+    if (result->undone)
+        sl_cli_print_wrapped(
+            &c->out, "%s",
+            _("  Email had changed the line endings in RELEASE.txt. They were restored "
+              "for this check.\n"));
+    if (result->film[0] == '\0')
         return;
-    sl_cli_print(&c->out, _("  film: %s\n  cut: %s\n"), got->film, got->cut);
-    if (got->not_before[0] != '\0')
+    sl_cli_print(&c->out, _("  film: %s\n  cut: %s\n"), result->film, result->cut);
+    if (result->not_before[0] != '\0')
         sl_cli_print(&c->out, _("  the film-makers ask you not to show it before %s\n"),
-                     got->not_before);
-    for (size_t i = 0; i < sizeof got->contacts / sizeof *got->contacts; i++)
-        if (got->contacts[i][0] != '\0')
-            sl_cli_print(&c->out, _("  contact: %s\n"), got->contacts[i]);
+                     result->not_before);
+    for (size_t i = 0; i < sizeof result->contacts / sizeof *result->contacts; i++)
+        if (result->contacts[i][0] != '\0')
+            sl_cli_print(&c->out, _("  contact: %s\n"), result->contacts[i]);
 }
 
-static void write_fields(struct sl_json_pen *pen, const struct sl_release_checked *got)
+static void write_check_json(struct sl_json_writer *writer, const struct sl_release_checked *result)
 {
-    sl_json_word(pen, "sentence", got->sentence);
-    sl_json_bool(pen, "filed", got->filed);
-    sl_json_bool(pen, "undone", got->undone);
-    sl_json_u64(pen, "need", got->need);
-    sl_json_u64(pen, "keys", got->keys);
-    sl_json_u64(pen, "signers", got->signers);
-    sl_json_word(pen, "digits", got->digits);
-    sl_json_word(pen, "next_digits", got->next_digits);
-    sl_json_u64(pen, "named", got->files);
-    sl_json_u64(pen, "altered", got->altered);
-    sl_json_u64(pen, "missing", got->missing);
-    sl_json_u64(pen, "others", got->others);
-    sl_json_bool(pen, "asked_back", got->asked_back);
-    sl_json_bool(pen, "withdrawn", got->withdrawn);
-    sl_json_u64(pen, "counted", got->counted);
-    sl_json_u64(pen, "objections", got->objections);
-    sl_json_u64(pen, "needed", got->needed);
-    sl_json_word(pen, "film", got->film);
-    sl_json_word(pen, "cut", got->cut);
-    sl_json_word(pen, "not_before", got->not_before);
-    sl_json_array(pen, "contacts");
-    for (size_t i = 0; i < sizeof got->contacts / sizeof *got->contacts; i++)
-        if (got->contacts[i][0] != '\0')
-            sl_json_word(pen, NULL, got->contacts[i]);
-    sl_json_end(pen);
+    sl_json_put_string(writer, "sentence", result->sentence);
+    sl_json_put_bool(writer, "filed", result->filed);
+    sl_json_put_bool(writer, "undone", result->undone);
+    sl_json_put_u64(writer, "need", result->need);
+    sl_json_put_u64(writer, "keys", result->keys);
+    sl_json_put_u64(writer, "signers", result->signers);
+    sl_json_put_string(writer, "digits", result->digits);
+    sl_json_put_string(writer, "next_digits", result->next_digits);
+    sl_json_put_u64(writer, "named", result->files);
+    sl_json_put_u64(writer, "altered", result->altered);
+    sl_json_put_u64(writer, "missing", result->missing);
+    sl_json_put_u64(writer, "others", result->others);
+    sl_json_put_bool(writer, "asked_back", result->asked_back);
+    sl_json_put_bool(writer, "withdrawn", result->withdrawn);
+    sl_json_put_u64(writer, "counted", result->counted);
+    sl_json_put_u64(writer, "objections", result->objections);
+    sl_json_put_u64(writer, "needed", result->needed);
+    sl_json_put_string(writer, "film", result->film);
+    sl_json_put_string(writer, "cut", result->cut);
+    sl_json_put_string(writer, "not_before", result->not_before);
+    sl_json_begin_array(writer, "contacts");
+    for (size_t i = 0; i < sizeof result->contacts / sizeof *result->contacts; i++)
+        if (result->contacts[i][0] != '\0')
+            sl_json_put_string(writer, NULL, result->contacts[i]);
+    sl_json_end(writer);
 }
 
-sl_rc sl_cli_release_check(struct sl_cli *c, const struct sl_release_check *film,
+sl_rc sl_cli_release_check(struct sl_cli *c, const struct sl_release_check *args,
                            struct sl_err *err)
 {
-    struct finding f = { .c = c, .pen = sl_cli_pen(&c->out, "release") };
-    struct sl_release_check job = *film;
-    struct sl_release_checked got = { 0 };
+    struct check_printer printer = { .c = c, .writer = sl_cli_json_begin(&c->out, "release") };
+    struct sl_release_check job = *args;
+    struct sl_release_checked result = { 0 };
 
-    job.file = show_file;
-    job.renamed = show_renamed;
-    job.who = &f;
-    sl_json_array(f.pen, "files");
-    sl_rc rc = sl_check_release(c->sl, &job, &got, err);
-    sl_json_end(f.pen);
-    if (got.sentence[0] == '\0')
+    job.file = report_file_problem;
+    job.renamed = report_renamed_file;
+    job.who = &printer;
+    sl_json_begin_array(printer.writer, "files");
+    sl_rc rc = sl_check_release(c->sl, &job, &result, err);
+    sl_json_end(printer.writer);
+    if (result.sentence[0] == '\0')
         return rc;
-    show_words(c, &got);
-    write_fields(f.pen, &got);
+    print_check_result(c, &result);
+    write_check_json(printer.writer, &result);
     return rc;
 }
 
 /* ---- make ---- */
 
-static void show_made(struct sl_cli *c, const struct sl_release_make *job,
-                      const struct sl_release_made *got, bool whole)
+static void report_release_made(struct sl_cli *c, const struct sl_release_make *job,
+                                const struct sl_release_made *result, bool complete)
 {
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "release");
-    struct sl_cli_shown folder = sl_cli_show(job->folder);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "release");
+    struct sl_cli_safe_text folder = sl_cli_escape(job->folder);
 
     if (job->dry_run)
         sl_cli_print(&c->out, _("'%s' can be released; nothing was written\n"), folder.text);
-    else if (whole)
-        sl_cli_sentence(
+    else if (complete)
+        sl_cli_print_wrapped(
             &c->out,
             _("'%s' is ready to send: %u of %u trustees signed, and all %zu files are intact\n"),
-            folder.text, got->list.signers, got->list.trustees, got->files);
-    else if (got->written)
+            folder.text, result->list.signers, result->list.trustees, result->files);
+    else if (result->written)
         sl_cli_print(&c->out, _("'%s' was written: it lists %zu files\n"),
-                     sl_cli_show(got->list.text).text, got->files);
-    sl_cli_print_signers(c, &got->list, pen);
-    sl_json_bool(pen, "dry_run", job->dry_run);
-    sl_cli_pen_name(pen, "text", "text64", got->list.text);
-    sl_json_word(pen, "sha256", got->list.sha256);
-    sl_json_bool(pen, "written", got->written);
-    sl_json_bool(pen, "whole", whole);
-    sl_json_u64(pen, "named", got->files);
+                     sl_cli_escape(result->list.text).text, result->files);
+    sl_cli_print_signers(c, &result->list, writer);
+    sl_json_put_bool(writer, "dry_run", job->dry_run);
+    sl_cli_json_name(writer, "text", "text64", result->list.text);
+    sl_json_put_string(writer, "sha256", result->list.sha256);
+    sl_json_put_bool(writer, "written", result->written);
+    sl_json_put_bool(writer, "whole", complete);
+    sl_json_put_u64(writer, "named", result->files);
 }
 
 /* Whether a list lies there already is known once the folder is open. */
-static sl_rc make_or_collect(struct sl_cli *c, struct sl_release_make *job,
-                             struct sl_release_made *ret, struct sl_err *err)
+static sl_rc make_release_asking_title(struct sl_cli *c, struct sl_release_make *job,
+                                       struct sl_release_made *ret, struct sl_err *err)
 {
-    char film[SL_CLI_TYPED], cut[SL_CLI_TYPED];
-    struct sl_release_make full = *job;
+    char film[SL_CLI_ANSWER_BYTES], cut[SL_CLI_ANSWER_BYTES];
+    struct sl_release_make completed_job = *job;
 
     if (sl_cli_can_ask(&c->out))
         sl_keep_passphrase(c->sl);
     sl_rc rc = sl_make_release(c->sl, job, ret, err);
     if (rc != SL_E_USAGE || strcmp(err->kind, "no-title") != 0 || !sl_cli_can_ask(&c->out))
         return rc;
-    if (full.film == NULL)
-        SL_TRY(sl_cli_ask_text(c, _("title of the film, as it is shown"), VALUE_MOST, film, err));
-    if (full.cut == NULL)
+    if (completed_job.film == NULL)
+        SL_TRY(sl_cli_ask_text(c, _("title of the film, as it is shown"), ANSWER_BYTES_MAX, film,
+                               err));
+    if (completed_job.cut == NULL)
         SL_TRY(sl_cli_ask_text(
-            c, _("which cut (version) of the film this is, such as: festival, 168 min"), VALUE_MOST,
-            cut, err));
-    full.film = full.film != NULL ? full.film : film;
-    full.cut = full.cut != NULL ? full.cut : cut;
-    return sl_make_release(c->sl, &full, ret, err);
+            c, _("which cut (version) of the film this is, such as: festival, 168 min"),
+            ANSWER_BYTES_MAX, cut, err));
+    completed_job.film = completed_job.film != NULL ? completed_job.film : film;
+    completed_job.cut = completed_job.cut != NULL ? completed_job.cut : cut;
+    return sl_make_release(c->sl, &completed_job, ret, err);
 }
 
 sl_rc sl_cli_release_make(struct sl_cli *c, struct sl_release_make *job, struct sl_err *err)
 {
-    const char *const words[] = { getenv("USER"), getenv("LOGNAME"), getenv("HOME") };
-    struct sl_release_made got = { 0 };
+    const char *const private_names[] = { getenv("USER"), getenv("LOGNAME"), getenv("HOME") };
+    struct sl_release_made result = { 0 };
 
-    job->private_words = words;
-    job->private_count = sizeof words / sizeof *words;
-    sl_rc rc = make_or_collect(c, job, &got, err);
-    if (got.list.trustees > 0 && (rc == SL_OK || rc == SL_E_RETRY))
-        show_made(c, job, &got, rc == SL_OK && !job->dry_run);
+    job->private_words = private_names;
+    job->private_count = sizeof private_names / sizeof *private_names;
+    sl_rc rc = make_release_asking_title(c, job, &result, err);
+    if (result.list.trustees > 0 && (rc == SL_OK || rc == SL_E_RETRY))
+        report_release_made(c, job, &result, rc == SL_OK && !job->dry_run);
     return rc;
 }
 
 /* ---- withdraw, object ---- */
 
-static void show_objection(struct sl_cli *c, const struct sl_release_against *job,
-                           const struct sl_said_letter *got)
+static void print_objection(struct sl_cli *c, const struct sl_release_against *job,
+                            const struct sl_said_letter *result)
 {
     if (job->dry_run)
         sl_cli_print(&c->out, "%s",
                      _("you can object to the film's withdrawal; nothing was written\n"));
     else
         sl_cli_print(&c->out,
-                     got->known ? _("you have already objected to the film's withdrawal; your "
-                                    "objection is in '%s'\n")
-                                : _("you object to every withdrawal of this film; your signed "
-                                    "objection is in '%s'\n"),
-                     sl_cli_show(got->signature).text);
+                     result->known ? _("you have already objected to the film's withdrawal; your "
+                                       "objection is in '%s'\n")
+                                   : _("you object to every withdrawal of this film; your signed "
+                                       "objection is in '%s'\n"),
+                     sl_cli_escape(result->signature).text);
     sl_cli_print(&c->out,
                  _("  send this signed objection, with '%s', to everyone who has the film\n"),
-                 sl_cli_show(got->text).text);
+                 sl_cli_escape(result->text).text);
 }
 
-static void show_withdrawal(struct sl_cli *c, const struct sl_release_against *job,
-                            const struct sl_said_letter *got, struct sl_json_pen *pen)
+static void report_withdrawal(struct sl_cli *c, const struct sl_release_against *job,
+                              const struct sl_said_letter *result, struct sl_json_writer *writer)
 {
     if (job->dry_run)
         sl_cli_print(&c->out, _("a withdrawal can be requested; it would need %u signatures\n"),
-                     got->need);
-    else if (got->signers >= got->need)
-        sl_cli_sentence(
+                     result->need);
+    else if (result->signers >= result->need)
+        sl_cli_print_wrapped(
             &c->out,
             _("%u of %u trustees ask to withdraw the film\n"
               "  send '%s' and its signatures to everyone who has the film: the withdrawal takes\n"
               "  effect after 14 days, unless a trustee objects\n"),
-            got->signers, got->trustees, sl_cli_show(got->text).text);
-    sl_cli_print_signers(c, got, pen);
+            result->signers, result->trustees, sl_cli_escape(result->text).text);
+    sl_cli_print_signers(c, result, writer);
 }
 
-static sl_rc withdraw_or_collect(struct sl_cli *c, const struct sl_release_against *job,
-                                 struct sl_said_letter *ret, struct sl_err *err)
+static sl_rc withdraw_asking_reason(struct sl_cli *c, const struct sl_release_against *job,
+                                    struct sl_said_letter *ret, struct sl_err *err)
 {
-    struct sl_release_against full = *job;
-    char reason[SL_CLI_TYPED];
+    struct sl_release_against completed_job = *job;
+    char reason[SL_CLI_ANSWER_BYTES];
 
     if (sl_cli_can_ask(&c->out))
         sl_keep_passphrase(c->sl);
     sl_rc rc = sl_withdraw_release(c->sl, job, ret, err);
     if (rc != SL_E_USAGE || strcmp(err->kind, "no-reason") != 0 || !sl_cli_can_ask(&c->out))
         return rc;
-    SL_TRY(
-        sl_cli_ask_text(c, _("public reason for withdrawing the film"), VALUE_MOST, reason, err));
-    full.reason = reason;
-    return sl_withdraw_release(c->sl, &full, ret, err);
+    SL_TRY(sl_cli_ask_text(c, _("public reason for withdrawing the film"), ANSWER_BYTES_MAX, reason,
+                           err));
+    completed_job.reason = reason;
+    return sl_withdraw_release(c->sl, &completed_job, ret, err);
 }
 
-sl_rc sl_cli_release_against(struct sl_cli *c, const struct sl_release_against *job, bool object,
-                             struct sl_err *err)
+sl_rc sl_cli_release_withdraw_or_object(struct sl_cli *c, const struct sl_release_against *job,
+                                        bool object, struct sl_err *err)
 {
-    struct sl_said_letter got = { 0 };
-    sl_rc rc =
-        object ? sl_object_release(c->sl, job, &got, err) : withdraw_or_collect(c, job, &got, err);
+    struct sl_said_letter result = { 0 };
+    sl_rc rc = object ? sl_object_release(c->sl, job, &result, err)
+                      : withdraw_asking_reason(c, job, &result, err);
 
-    if (rc != SL_OK && (rc != SL_E_RETRY || got.trustees == 0))
+    if (rc != SL_OK && (rc != SL_E_RETRY || result.trustees == 0))
         return rc;
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "release");
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "release");
     if (object)
-        show_objection(c, job, &got);
+        print_objection(c, job, &result);
     else
-        show_withdrawal(c, job, &got, pen);
-    sl_json_bool(pen, "dry_run", job->dry_run);
-    sl_cli_pen_name(pen, "text", "text64", got.text);
-    sl_json_word(pen, "sha256", got.sha256);
+        report_withdrawal(c, job, &result, writer);
+    sl_json_put_bool(writer, "dry_run", job->dry_run);
+    sl_cli_json_name(writer, "text", "text64", result.text);
+    sl_json_put_string(writer, "sha256", result.sha256);
     if (object) {
-        sl_cli_pen_name(pen, "signature", "signature64", got.signature);
-        sl_json_bool(pen, "known", got.known);
+        sl_cli_json_name(writer, "signature", "signature64", result.signature);
+        sl_json_put_bool(writer, "known", result.known);
     }
     return rc;
 }

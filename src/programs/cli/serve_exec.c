@@ -10,12 +10,14 @@
 
 static sl_rc exec_server(struct sl_cli *c, struct sl_err *err)
 {
-    const int skipped = c->before + 1; /* argv[0], and the options before the command */
+    /* argv[0], and the options before the command */
+    const int skipped = c->args_before_command + 1;
 
     sl_cli_signals_block(true);
-    const sl_rc rc = sl_cli_is_stopping() ? sl_fail(err, SL_E_CANCELLED, _("interrupted"))
-                                          : sl_helper_exec("safelight-serve", c->argc + skipped,
-                                                           c->argv - skipped, err);
+    const sl_rc rc =
+        sl_cli_signals_stop_requested()
+            ? sl_fail(err, SL_E_CANCELLED, _("interrupted"))
+            : sl_program_exec_helper("safelight-serve", c->argc + skipped, c->argv - skipped, err);
     sl_cli_signals_block(false);
     return rc;
 }

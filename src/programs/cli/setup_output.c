@@ -12,7 +12,7 @@
 
 /* ---- text ---- */
 
-static const char *explain(const char *step)
+static const char *describe_step(const char *step)
 {
     const char *const steps[][2] = {
         { "ask", _("send the first message (setup message, then setup sent)") },
@@ -51,166 +51,178 @@ static const char *explain(const char *step)
     return step;
 }
 
-static struct sl_cli_keepers keepers_of(const struct sl_setup_report *r)
+static struct sl_cli_raid_keepers summarise_keepers(const struct sl_checklist_report *report)
 {
-    struct sl_cli_keepers k = {
-        .need = r->need, .count = r->keepers_in_use, .reachable = UINT32_MAX, .disks = r->disks
-    };
+    struct sl_cli_raid_keepers k = { .need = report->need,
+                                     .count = report->keepers_in_use,
+                                     .reachable = UINT32_MAX,
+                                     .disks = report->disks };
 
-    for (unsigned i = 0; i < r->keeper_count; i++)
-        k.names[i] = r->keepers[i].name;
+    for (unsigned i = 0; i < report->keeper_count; i++)
+        k.names[i] = report->keepers[i].name;
     return k;
 }
 
-static void print_need(struct sl_cli_out *o, const struct sl_setup_report *r)
+static void print_redundancy(struct sl_cli_out *o, const struct sl_checklist_report *report)
 {
-    sl_cli_sentence(o, _("  any %u of %u keepers restore the film\n"), r->need, r->keeper_count);
-    sl_cli_sentence(o, _("  together they store %u.%u times the film's size\n"),
-                    r->keeper_count / r->need, r->keeper_count * 10 / r->need % 10);
-    if (r->need == 1)
-        sl_cli_sentence(o, "  %s\n",
-                        _("One keeper and a key that can read the film are enough to see it. Store "
-                          "them apart."));
+    sl_cli_print_wrapped(o, _("  any %u of %u keepers restore the film\n"), report->need,
+                         report->keeper_count);
+    sl_cli_print_wrapped(o, _("  together they store %u.%u times the film's size\n"),
+                         report->keeper_count / report->need,
+                         report->keeper_count * 10 / report->need % 10);
+    if (report->need == 1)
+        sl_cli_print_wrapped(
+            o, "  %s\n",
+            _("One keeper and a key that can read the film are enough to see it. Store "
+              "them apart."));
 }
 
-void sl_cli_print_checklist(struct sl_cli_out *o, const struct sl_setup_report *r)
+void sl_cli_setup_print_checklist(struct sl_cli_out *o, const struct sl_checklist_report *report)
 {
-    const struct sl_cli_keepers keepers = keepers_of(r);
+    const struct sl_cli_raid_keepers keepers = summarise_keepers(report);
 
-    sl_cli_sentence(o, _("checklist of '%s'\n"), r->production);
-    if (r->keeper_count > r->need)
-        print_need(o, r);
-    if (r->quorum > 0 && r->trustees >= r->quorum)
-        sl_cli_sentence(o, _("  any %u of %u trustees unlock a locker\n"), r->quorum, r->trustees);
-    for (unsigned i = 0; i < r->raid_count; i++)
-        sl_cli_print_raid(o, &r->raids[i], &keepers);
-    for (unsigned i = 0; i < r->locker_count; i++)
-        sl_cli_sentence(o, "locker %s\n", r->lockers[i]);
-    for (unsigned i = 0; i < r->person_count; i++) {
-        const struct sl_setup_person_row *p = &r->people[i];
-        sl_cli_sentence(o, "%s %s: %s\n", p->role, p->name, explain(p->next));
-        if (p->invitation_code[0] != '\0' && !p->confirmed && strcmp(p->next, "restart") != 0)
-            sl_cli_print_words(o, _("code of the invitation:"), p->invitation_code);
+    sl_cli_print_wrapped(o, _("checklist of '%s'\n"), report->production);
+    if (report->keeper_count > report->need)
+        print_redundancy(o, report);
+    if (report->quorum > 0 && report->trustees >= report->quorum)
+        sl_cli_print_wrapped(o, _("  any %u of %u trustees unlock a locker\n"), report->quorum,
+                             report->trustees);
+    for (unsigned i = 0; i < report->raid_count; i++)
+        sl_cli_raid_print(o, &report->raids[i], &keepers);
+    for (unsigned i = 0; i < report->locker_count; i++)
+        sl_cli_print_wrapped(o, "locker %s\n", report->lockers[i]);
+    for (unsigned i = 0; i < report->person_count; i++) {
+        const struct sl_checklist_person_row *p = &report->people[i];
+        sl_cli_print_wrapped(o, "%s %s: %s\n", p->role, p->name, describe_step(p->next_step));
+        if (p->invitation_code[0] != '\0' && !p->confirmed && strcmp(p->next_step, "restart") != 0)
+            sl_cli_print_verification_code(o, _("code of the invitation:"), p->invitation_code);
         if (p->request_code[0] != '\0')
-            sl_cli_print_words(o, _("code of the request:"), p->request_code);
+            sl_cli_print_verification_code(o, _("code of the request:"), p->request_code);
     }
-    for (unsigned i = 0; i < r->keeper_count; i++)
-        sl_cli_sentence(o, "keeper %s: %s\n", r->keepers[i].name, explain(r->keepers[i].next));
-    const char *const *missing = r->create_missing[0] != NULL ? r->create_missing : r->kit_missing;
+    for (unsigned i = 0; i < report->keeper_count; i++)
+        sl_cli_print_wrapped(o, "keeper %s: %s\n", report->keepers[i].name,
+                             describe_step(report->keepers[i].next_step));
+    const char *const *missing =
+        report->create_missing[0] != NULL ? report->create_missing : report->kit_missing;
     for (; *missing != NULL; missing++)
-        sl_cli_sentence(o, _("still needed: %s\n"), explain(*missing));
-    if (r->kit_missing[0] == NULL && !r->copy)
-        sl_cli_sentence(o, _("still needed: %s\n"),
-                        _("a copy of this key folder abroad (safelight home abroad)"));
-    if (r->kit_missing[0] == NULL && !r->phrase)
-        sl_cli_sentence(o, _("still needed: %s\n"),
-                        _("the recovery phrase (safelight person words, then with --test and "
-                          "with --way-back)"));
-    if (strcmp(r->stage, "done") == 0)
-        sl_cli_sentence(o, "%s", _("everything is done; to delete this list: setup close\n"));
+        sl_cli_print_wrapped(o, _("still needed: %s\n"), describe_step(*missing));
+    if (report->kit_missing[0] == NULL && !report->home_copied)
+        sl_cli_print_wrapped(o, _("still needed: %s\n"),
+                             _("a copy of this key folder abroad (safelight home abroad)"));
+    if (report->kit_missing[0] == NULL && !report->phrase_saved)
+        sl_cli_print_wrapped(o, _("still needed: %s\n"),
+                             _("the recovery phrase (safelight person words, then with --test and "
+                               "with --way-back)"));
+    if (strcmp(report->stage, "done") == 0)
+        sl_cli_print_wrapped(o, "%s", _("everything is done; to delete this list: setup close\n"));
 }
 
 /* ---- JSON ---- */
 
-static void write_list(struct sl_json_pen *p, const char *key, const char *const *items)
+static void write_string_array(struct sl_json_writer *writer, const char *key,
+                               const char *const *items)
 {
-    sl_json_array(p, key);
+    sl_json_begin_array(writer, key);
     for (; *items != NULL; items++)
-        sl_json_word(p, NULL, *items);
-    sl_json_end(p);
+        sl_json_put_string(writer, NULL, *items);
+    sl_json_end(writer);
 }
 
-static void write_person(struct sl_json_pen *p, const struct sl_setup_person_row *one)
+static void write_person_json(struct sl_json_writer *writer,
+                              const struct sl_checklist_person_row *person)
 {
-    sl_json_object(p, NULL);
-    sl_json_word(p, "name", one->name);
-    sl_json_word(p, "role", one->role);
-    sl_json_word(p, "language", one->language);
-    sl_json_word(p, "next", one->next);
-    sl_json_bool(p, "contact", one->contact);
-    sl_json_bool(p, "confirmed", one->confirmed);
-    sl_json_bool(p, "accepted", one->accepted);
-    sl_json_bool(p, "answered", one->answered);
-    sl_json_word(p, "contact_name", one->contact_name);
-    sl_cli_pen_words(p, "contact_words", one->contact_code);
-    sl_cli_pen_words(p, "words", one->invitation_code);
-    sl_cli_pen_words(p, "request_words", one->request_code);
-    sl_json_word(p, "request_locker", one->request_locker);
-    sl_json_u64(p, "answers", one->answers);
-    sl_json_word(p, "send", one->send);
-    sl_json_word(p, "file_name", one->file_name);
-    sl_json_end(p);
+    sl_json_begin_object(writer, NULL);
+    sl_json_put_string(writer, "name", person->name);
+    sl_json_put_string(writer, "role", person->role);
+    sl_json_put_string(writer, "language", person->language);
+    sl_json_put_string(writer, "next", person->next_step);
+    sl_json_put_bool(writer, "contact", person->has_contact);
+    sl_json_put_bool(writer, "confirmed", person->confirmed);
+    sl_json_put_bool(writer, "accepted", person->accepted);
+    sl_json_put_bool(writer, "answered", person->answered);
+    sl_json_put_string(writer, "contact_name", person->contact_name);
+    sl_cli_json_verification_code(writer, "contact_words", person->contact_code);
+    sl_cli_json_verification_code(writer, "words", person->invitation_code);
+    sl_cli_json_verification_code(writer, "request_words", person->request_code);
+    sl_json_put_string(writer, "request_locker", person->request_locker);
+    sl_json_put_u64(writer, "answers", person->answers);
+    sl_json_put_string(writer, "send", person->file_to_send);
+    sl_json_put_string(writer, "file_name", person->file_name);
+    sl_json_end(writer);
 }
 
-static void write_keepers(struct sl_json_pen *p, const struct sl_setup_report *r)
+static void write_keepers_json(struct sl_json_writer *writer,
+                               const struct sl_checklist_report *report)
 {
-    const struct sl_cli_keepers keepers = keepers_of(r);
+    const struct sl_cli_raid_keepers keepers = summarise_keepers(report);
 
-    sl_json_array(p, "keepers");
-    for (unsigned i = 0; i < r->keeper_count; i++) {
-        const struct sl_setup_keeper_row *k = &r->keepers[i];
-        sl_json_object(p, NULL);
-        sl_json_word(p, "name", k->name);
-        sl_cli_pen_name(p, "place", "place64", k->place);
-        sl_cli_pen_name(p, "labels", "labels64", k->labels);
-        sl_json_bool(p, "remote", k->remote);
-        sl_json_word(p, "language", k->language);
-        sl_json_word(p, "next", k->next);
-        sl_json_end(p);
+    sl_json_begin_array(writer, "keepers");
+    for (unsigned i = 0; i < report->keeper_count; i++) {
+        const struct sl_checklist_keeper_row *k = &report->keepers[i];
+        sl_json_begin_object(writer, NULL);
+        sl_json_put_string(writer, "name", k->name);
+        sl_cli_json_name(writer, "place", "place64", k->address);
+        sl_cli_json_name(writer, "labels", "labels64", k->labels);
+        sl_json_put_bool(writer, "remote", k->remote);
+        sl_json_put_string(writer, "language", k->language);
+        sl_json_put_string(writer, "next", k->next_step);
+        sl_json_end(writer);
     }
-    sl_json_end(p);
-    sl_cli_raid_list_json(p, r->raids, r->raid_count, &keepers);
+    sl_json_end(writer);
+    sl_cli_raid_list_json(writer, report->raids, report->raid_count, &keepers);
 }
 
-void sl_cli_checklist_json(struct sl_json_pen *p, const struct sl_setup_report *r)
+void sl_cli_setup_checklist_json(struct sl_json_writer *writer,
+                                 const struct sl_checklist_report *report)
 {
-    sl_json_word(p, "production", r->production);
-    sl_json_word(p, "previous", r->previous);
-    sl_json_word(p, "situation", r->situation);
-    sl_json_word(p, "stage", r->stage);
-    sl_json_u64(p, "need", r->need);
-    sl_json_u64(p, "quorum", r->quorum);
-    sl_json_bool(p, "need_chosen", r->need_chosen);
-    sl_json_bool(p, "quorum_chosen", r->quorum_chosen);
-    sl_json_u64(p, "restarts", r->restarts);
-    sl_json_u64(p, "unconfirmed", r->unconfirmed);
-    sl_json_u64(p, "accepted", r->accepted);
-    sl_json_bool(p, "journal", r->journal);
-    sl_json_bool(p, "copy", r->copy);
-    sl_json_bool(p, "phrase", r->phrase);
-    sl_cli_pen_words(p, "maker_words", r->administrator_code);
-    write_list(p, "create_missing", r->create_missing);
-    write_list(p, "kit_missing", r->kit_missing);
-    sl_json_array(p, "lockers");
-    for (unsigned i = 0; i < r->locker_count; i++)
-        sl_json_word(p, NULL, r->lockers[i]);
-    sl_json_end(p);
-    sl_json_array(p, "people");
-    for (unsigned i = 0; i < r->person_count; i++)
-        write_person(p, &r->people[i]);
-    sl_json_end(p);
-    write_keepers(p, r);
-    if (r->message[0] != '\0')
-        sl_json_word(p, "message", r->message);
+    sl_json_put_string(writer, "production", report->production);
+    sl_json_put_string(writer, "previous", report->previous);
+    sl_json_put_string(writer, "situation", report->situation);
+    sl_json_put_string(writer, "stage", report->stage);
+    sl_json_put_u64(writer, "need", report->need);
+    sl_json_put_u64(writer, "quorum", report->quorum);
+    sl_json_put_bool(writer, "need_chosen", report->need_chosen);
+    sl_json_put_bool(writer, "quorum_chosen", report->quorum_chosen);
+    sl_json_put_u64(writer, "restarts", report->restarts);
+    sl_json_put_u64(writer, "unconfirmed", report->unconfirmed);
+    sl_json_put_u64(writer, "accepted", report->accepted);
+    sl_json_put_bool(writer, "journal", report->journal_reachable);
+    sl_json_put_bool(writer, "copy", report->home_copied);
+    sl_json_put_bool(writer, "phrase", report->phrase_saved);
+    sl_cli_json_verification_code(writer, "maker_words", report->administrator_code);
+    write_string_array(writer, "create_missing", report->create_missing);
+    write_string_array(writer, "kit_missing", report->kit_missing);
+    sl_json_begin_array(writer, "lockers");
+    for (unsigned i = 0; i < report->locker_count; i++)
+        sl_json_put_string(writer, NULL, report->lockers[i]);
+    sl_json_end(writer);
+    sl_json_begin_array(writer, "people");
+    for (unsigned i = 0; i < report->person_count; i++)
+        write_person_json(writer, &report->people[i]);
+    sl_json_end(writer);
+    write_keepers_json(writer, report);
+    if (report->message[0] != '\0')
+        sl_json_put_string(writer, "message", report->message);
 }
 
-void sl_cli_report_taken(struct sl_cli_out *o, struct sl_json_pen *p,
-                         const struct sl_setup_report *r)
+void sl_cli_setup_report_received(struct sl_cli_out *o, struct sl_json_writer *writer,
+                                  const struct sl_checklist_report *report)
 {
-    sl_json_array(p, "taken");
-    for (unsigned i = 0; i < r->taken_count; i++) {
-        sl_cli_sentence(o,
-                        r->taken[i].again ? _("already received: %s from '%s'\n")
-                                          : _("received: %s from '%s'\n"),
-                        r->taken[i].kind, r->taken[i].name);
-        sl_json_object(p, NULL);
-        sl_json_word(p, "kind", r->taken[i].kind);
-        sl_json_word(p, "name", r->taken[i].name);
-        sl_json_bool(p, "again", r->taken[i].again);
-        sl_json_end(p);
+    sl_json_begin_array(writer, "taken");
+    for (unsigned i = 0; i < report->imported_count; i++) {
+        sl_cli_print_wrapped(o,
+                             report->imported[i].already_known
+                                 ? _("already received: %s from '%s'\n")
+                                 : _("received: %s from '%s'\n"),
+                             report->imported[i].kind, report->imported[i].name);
+        sl_json_begin_object(writer, NULL);
+        sl_json_put_string(writer, "kind", report->imported[i].kind);
+        sl_json_put_string(writer, "name", report->imported[i].name);
+        sl_json_put_bool(writer, "again", report->imported[i].already_known);
+        sl_json_end(writer);
     }
-    sl_json_end(p);
-    sl_json_word(p, "file_kind", r->file_kind != NULL ? r->file_kind : "");
-    sl_json_word(p, "contact_name", r->contact_name);
-    sl_json_word(p, "name", r->name);
+    sl_json_end(writer);
+    sl_json_put_string(writer, "file_kind", report->file_kind != NULL ? report->file_kind : "");
+    sl_json_put_string(writer, "contact_name", report->contact_name);
+    sl_json_put_string(writer, "name", report->name);
 }

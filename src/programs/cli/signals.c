@@ -12,107 +12,107 @@
 #include <stdatomic.h>
 #include <string.h>
 
-#define WORDS (SL_CLI_READY_BYTES / sizeof(uint64_t))
+#define CHUNK_COUNT (SL_CLI_SIGNAL_TEXT_BYTES / sizeof(uint64_t))
 
 static_assert(ATOMIC_LLONG_LOCK_FREE == 2 && ATOMIC_POINTER_LOCK_FREE == 2,
               "signal handlers use these");
 
-struct text {
+struct atomic_text {
     atomic_size_t len;
-    _Atomic uint64_t words[WORDS];
+    _Atomic uint64_t chunks[CHUNK_COUNT];
 };
 
 static struct {
-    struct text text[2];
+    struct atomic_text text[2];
     atomic_uint current;
-} ready[SL_CLI_READY_COUNT];
+} prepared_texts[SL_CLI_SIGNAL_TEXT_COUNT];
 
-static struct sl *_Atomic running; /* set before the handlers are */
-static const struct sl_os *_Atomic machine;
-static atomic_bool stopping;
+static struct sl *_Atomic library; /* set before the handlers are */
+static const struct sl_os *_Atomic handler_os;
+static atomic_bool stop_requested;
 
-void sl_cli_ready(enum sl_cli_ready what, struct sl_view text)
+void sl_cli_signals_set_text(enum sl_cli_signals_text kind, struct sl_view text)
 {
-    unsigned next = 1 - atomic_load(&ready[what].current);
-    struct text *t = &ready[what].text[next];
-    size_t len = text.len < SL_CLI_READY_BYTES ? text.len : SL_CLI_READY_BYTES;
+    unsigned next = 1 - atomic_load(&prepared_texts[kind].current);
+    struct atomic_text *t = &prepared_texts[kind].text[next];
+    size_t len = text.len < SL_CLI_SIGNAL_TEXT_BYTES ? text.len : SL_CLI_SIGNAL_TEXT_BYTES;
 
     for (size_t at = 0; at < len; at += sizeof(uint64_t)) {
-        uint64_t word = 0;
-        memcpy(&word, text.at + at, len - at < sizeof word ? len - at : sizeof word);
-        atomic_store_explicit(&t->words[at / sizeof word], word, memory_order_relaxed);
+        uint64_t chunk = 0;
+        memcpy(&chunk, text.at + at, len - at < sizeof chunk ? len - at : sizeof chunk);
+        atomic_store_explicit(&t->chunks[at / sizeof chunk], chunk, memory_order_relaxed);
     }
     atomic_store_explicit(&t->len, len, memory_order_relaxed);
-    atomic_store(&ready[what].current, next);
+    atomic_store(&prepared_texts[kind].current, next);
 }
 
-static void write_ready(enum sl_cli_ready what)
+static void write_prepared_text(enum sl_cli_signals_text kind)
 {
-    struct text *t = &ready[what].text[atomic_load(&ready[what].current)];
+    struct atomic_text *t = &prepared_texts[kind].text[atomic_load(&prepared_texts[kind].current)];
     size_t len = atomic_load_explicit(&t->len, memory_order_relaxed);
-    uint64_t words[WORDS];
-    const struct sl_os *os = atomic_load(&machine);
+    uint64_t chunks[CHUNK_COUNT];
+    const struct sl_os *os = atomic_load(&handler_os);
 
-    for (size_t i = 0; i < WORDS; i++)
-        words[i] = atomic_load_explicit(&t->words[i], memory_order_relaxed);
+    for (size_t i = 0; i < CHUNK_COUNT; i++)
+        chunks[i] = atomic_load_explicit(&t->chunks[i], memory_order_relaxed);
     if (len > 0)
-        (void)sl_os_write_all(os, 2, words, len);
+        (void)sl_os_write_all(os, 2, chunks, len);
 }
 
-bool sl_cli_is_stopping(void)
+bool sl_cli_signals_stop_requested(void)
 {
-    return atomic_load(&stopping);
+    return atomic_load(&stop_requested);
 }
 
 /* `unless_ignored`: what whoever started us has had ignored stays so (nohup, a shell without jobs).
  */
-static void catch_one(int number, void (*handler)(int), int flags, bool unless_ignored)
+static void install_handler(int signal_number, void (*handler)(int), int flags, bool unless_ignored)
 {
     struct sigaction old, act = { .sa_handler = handler, .sa_flags = flags };
 
     (void)sigemptyset(&act.sa_mask);
-    if (!unless_ignored || sigaction(number, NULL, &old) != 0 || old.sa_handler != SIG_IGN)
-        (void)sigaction(number, &act, NULL);
+    if (!unless_ignored || sigaction(signal_number, NULL, &old) != 0 || old.sa_handler != SIG_IGN)
+        (void)sigaction(signal_number, &act, NULL);
 }
 
 /* A reader who takes nothing is not waited for. The signal has its usual end by now. */
-static void on_second_stop(int number)
+static void on_second_stop_signal(int signal_number)
 {
-    const struct sl_os *os = atomic_load(&machine);
+    const struct sl_os *os = atomic_load(&handler_os);
 
-    if (os->ready(os->self, 2, true, 0) == 1)
-        write_ready(SL_CLI_READY_LAST);
-    (void)raise(number);
+    if (os->wait_ready(os->self, 2, true, 0) == 1)
+        write_prepared_text(SL_CLI_SIGNAL_TEXT_LAST);
+    (void)raise(signal_number);
 }
 
-static void on_stop(int number)
+static void on_stop_signal(int signal_number)
 {
-    int was = errno;
+    int saved_errno = errno;
 
-    catch_one(number, on_second_stop, (int)SA_RESETHAND, false);
-    sl_stop(atomic_load(&running));
-    if (!atomic_exchange(&stopping, true))
-        write_ready(SL_CLI_READY_STOPPING);
-    errno = was;
+    install_handler(signal_number, on_second_stop_signal, (int)SA_RESETHAND, false);
+    sl_stop(atomic_load(&library));
+    if (!atomic_exchange(&stop_requested, true))
+        write_prepared_text(SL_CLI_SIGNAL_TEXT_STOPPING);
+    errno = saved_errno;
 }
 
-static void on_question(int number)
+static void on_progress_signal(int signal_number)
 {
-    int was = errno;
+    int saved_errno = errno;
 
-    (void)number;
-    write_ready(SL_CLI_READY_WHERE);
-    errno = was;
+    (void)signal_number;
+    write_prepared_text(SL_CLI_SIGNAL_TEXT_PROGRESS);
+    errno = saved_errno;
 }
 
-static void on_pause(int number)
+static void on_pause_signal(int signal_number)
 {
-    int was = errno;
+    int saved_errno = errno;
 
-    (void)number;
-    write_ready(SL_CLI_READY_PAUSE);
+    (void)signal_number;
+    write_prepared_text(SL_CLI_SIGNAL_TEXT_PAUSE);
     (void)raise(SIGSTOP);
-    errno = was;
+    errno = saved_errno;
 }
 
 void sl_cli_signals_block(bool block)
@@ -126,17 +126,17 @@ void sl_cli_signals_block(bool block)
     (void)sigprocmask(block ? SIG_BLOCK : SIG_UNBLOCK, &set, NULL);
 }
 
-void sl_cli_signals(struct sl *sl, const struct sl_os *os)
+void sl_cli_signals_install(struct sl *sl, const struct sl_os *os)
 {
-    const char *nothing = _("safelight: there is no progress to report yet\n");
+    const char *no_progress = _("safelight: there is no progress to report yet\n");
 
-    atomic_store(&running, sl);
-    atomic_store(&machine, os);
-    sl_cli_ready(SL_CLI_READY_WHERE, sl_view_of(nothing));
-    catch_one(SIGINT, on_stop, (int)SA_RESETHAND, false);
-    catch_one(SIGTERM, on_stop, (int)SA_RESETHAND, false);
-    catch_one(SIGHUP, on_stop, (int)SA_RESETHAND, true);
-    catch_one(SIGUSR1, on_question, SA_RESTART, false);
-    catch_one(SIGTSTP, on_pause, SA_RESTART, true);
+    atomic_store(&library, sl);
+    atomic_store(&handler_os, os);
+    sl_cli_signals_set_text(SL_CLI_SIGNAL_TEXT_PROGRESS, sl_view_of(no_progress));
+    install_handler(SIGINT, on_stop_signal, (int)SA_RESETHAND, false);
+    install_handler(SIGTERM, on_stop_signal, (int)SA_RESETHAND, false);
+    install_handler(SIGHUP, on_stop_signal, (int)SA_RESETHAND, true);
+    install_handler(SIGUSR1, on_progress_signal, SA_RESTART, false);
+    install_handler(SIGTSTP, on_pause_signal, SA_RESTART, true);
     sl_cli_signals_block(false);
 }

@@ -12,25 +12,25 @@
 #include "base/message.h"
 #include "base/os.h"
 
-enum sl_cli_ready {
-    SL_CLI_READY_WHERE,    /* the reply to SIGUSR1 */
-    SL_CLI_READY_STOPPING, /* printed on the first stop signal; "": nothing */
-    SL_CLI_READY_LAST,     /* printed when a second signal ends the program */
-    SL_CLI_READY_PAUSE,    /* written before a pause */
-    SL_CLI_READY_COUNT
+enum sl_cli_signals_text {
+    SL_CLI_SIGNAL_TEXT_PROGRESS, /* the reply to SIGUSR1 */
+    SL_CLI_SIGNAL_TEXT_STOPPING, /* printed on the first stop signal; "": nothing */
+    SL_CLI_SIGNAL_TEXT_LAST,     /* printed when a second signal ends the program */
+    SL_CLI_SIGNAL_TEXT_PAUSE,    /* written before a pause */
+    SL_CLI_SIGNAL_TEXT_COUNT
 };
 
 /* Installs the signal handlers. `sl` and `os` must outlive the last signal that the process
  * receives. */
-void sl_cli_signals(struct sl *sl, const struct sl_os *os);
-/* Stores a line for the handlers, truncated to SL_CLI_READY_BYTES. Call it from one thread at a
- * time. */
-#define SL_CLI_READY_BYTES 1152u
-void sl_cli_ready(enum sl_cli_ready what, struct sl_view text);
+void sl_cli_signals_install(struct sl *sl, const struct sl_os *os);
+/* Stores a line for the handlers, truncated to SL_CLI_SIGNAL_TEXT_BYTES. Call it from one thread at
+ * a time. */
+#define SL_CLI_SIGNAL_TEXT_BYTES 1152u
+void sl_cli_signals_set_text(enum sl_cli_signals_text kind, struct sl_view text);
 /* Returns whether a stop was requested. Nothing is drawn after that, so that a second signal leaves
  * no progress display behind. */
-bool sl_cli_is_stopping(void);
+bool sl_cli_signals_stop_requested(void);
 
 /* Blocks or unblocks the signals that have handlers. Blocked before an exec, they wait until the
- * next program calls sl_cli_signals(). */
+ * next program calls sl_cli_signals_install(). */
 void sl_cli_signals_block(bool block);

@@ -12,22 +12,24 @@
 
 /* ---- raids ---- */
 
-unsigned sl_cli_counted(const struct sl_status *s)
+unsigned sl_cli_count_keepers_not_lost(const struct sl_status *status)
 {
     unsigned count = 0;
 
-    for (unsigned i = 0; i < s->keeper_count; i++)
-        count += s->keepers[i].lost ? 0 : 1;
+    for (unsigned i = 0; i < status->keeper_count; i++)
+        count += status->keepers[i].lost ? 0 : 1;
     return count;
 }
 
-static struct sl_cli_keepers keepers_of(const struct sl_status *s)
+static struct sl_cli_raid_keepers summarise_keepers(const struct sl_status *status)
 {
-    struct sl_cli_keepers k = { .need = s->need, .count = sl_cli_counted(s), .reachable = s->here };
+    struct sl_cli_raid_keepers k = { .need = status->need,
+                                     .count = sl_cli_count_keepers_not_lost(status),
+                                     .reachable = status->here };
 
-    for (unsigned i = 0; i < s->keeper_count; i++) {
-        k.names[i] = s->lines[i].alias;
-        if (strcmp(s->lines[i].kind, "folder") == 0 && !s->lines[i].far)
+    for (unsigned i = 0; i < status->keeper_count; i++) {
+        k.names[i] = status->lines[i].alias;
+        if (strcmp(status->lines[i].kind, "folder") == 0 && !status->lines[i].far)
             k.disks |= 1u << i;
     }
     return k;
@@ -35,59 +37,64 @@ static struct sl_cli_keepers keepers_of(const struct sl_status *s)
 
 /* ---- what to do ---- */
 
-#define PATH_BYTES SL_TYPED_BYTES(SL_PATH_MAX)
-_Static_assert(SL_CLI_COMMAND_BYTES > 3 * PATH_BYTES + SL_TYPED_BYTES(SL_ALIAS_MAX), "all of it");
+#define PATH_BYTES SL_SHELL_QUOTED_BYTES(SL_PATH_MAX)
+_Static_assert(SL_CLI_COMMAND_BYTES > 3 * PATH_BYTES + SL_SHELL_QUOTED_BYTES(SL_ALIAS_MAX),
+               "all of it");
 
-typedef void each_command(void *who, const char *command, const char *of_whom);
+typedef void step_callback(void *ctx, const char *command, const char *actor);
 
-struct steps {
+struct step_sink {
     const struct sl_cli *cli;
-    each_command *each;
-    void *who;
+    step_callback *on_step;
+    void *ctx;
     uint32_t distrusted; /* keepers with damage, which filling does not mend */
     uint32_t blocked;    /* keepers at which the last repair or fill failed */
 };
 
-void sl_cli_command(const struct sl_cli *c, const char *words, const char *name, char *ret)
+void sl_cli_format_command(const struct sl_cli *c, const char *command_name, const char *arg,
+                           char *ret)
 {
     char home[PATH_BYTES], production[PATH_BYTES], kit[PATH_BYTES];
-    bool said = c->at.production != NULL, with_kit = c->at.kit != NULL;
+    bool with_production = c->at.production != NULL, with_kit = c->at.kit != NULL;
 
     (void)snprintf(
-        ret, SL_CLI_COMMAND_BYTES, "safelight%s%s%s%s %s%s%s%s", c->home_said ? " --home " : "",
-        c->home_said ? sl_type(c->home, home, sizeof home) : "", said ? " --production " : "",
-        said ? sl_type(c->at.production, production, sizeof production) : "", words, name,
-        with_kit ? " --kit " : "", with_kit ? sl_type(c->at.kit, kit, sizeof kit) : "");
+        ret, SL_CLI_COMMAND_BYTES, "safelight%s%s%s%s %s%s%s%s", c->home_given ? " --home " : "",
+        c->home_given ? sl_shell_quote(c->home, home, sizeof home) : "",
+        with_production ? " --production " : "",
+        with_production ? sl_shell_quote(c->at.production, production, sizeof production) : "",
+        command_name, arg, with_kit ? " --kit " : "",
+        with_kit ? sl_shell_quote(c->at.kit, kit, sizeof kit) : "");
 }
 
-static void step(const struct steps *to, const char *words, const char *name, const char *of_whom)
+static void suggest_command(const struct step_sink *sink, const char *command_name, const char *arg,
+                            const char *actor)
 {
     char command[SL_CLI_COMMAND_BYTES];
 
-    if (of_whom == NULL)
-        sl_cli_command(to->cli, words, name, command);
+    if (actor == NULL)
+        sl_cli_format_command(sink->cli, command_name, arg, command);
     else /* at a home of their own */
-        (void)snprintf(command, sizeof command, "safelight %s%s", words, name);
-    to->each(to->who, command, of_whom);
+        (void)snprintf(command, sizeof command, "safelight %s%s", command_name, arg);
+    sink->on_step(sink->ctx, command, actor);
 }
 
-static bool survives_any(const struct sl_status *s)
+static bool survives_any_raid(const struct sl_status *status)
 {
-    bool all = s->left > s->need;
+    bool survives = status->left > status->need;
 
-    for (unsigned i = 0; i < s->raid_count; i++)
-        all &= s->raids[i].suffice;
-    return all;
+    for (unsigned i = 0; i < status->raid_count; i++)
+        survives &= status->raids[i].suffice;
+    return survives;
 }
 
 /* Whether a danger would remain after filling the keepers and carrying disks away. */
-static bool needs_new_keeper(const struct sl_status *s)
+static bool needs_new_keeper(const struct sl_status *status)
 {
-    const struct sl_cli_keepers keepers = keepers_of(s);
-    bool needed = (unsigned)__builtin_popcount(s->here) <= s->need;
+    const struct sl_cli_raid_keepers keepers = summarise_keepers(status);
+    bool needed = (unsigned)__builtin_popcount(status->here) <= status->need;
 
-    for (unsigned i = 0; i < s->raid_count; i++) {
-        const struct sl_raid_advice advice = sl_cli_raid_advice(&s->raids[i], &keepers);
+    for (unsigned i = 0; i < status->raid_count; i++) {
+        const struct sl_raid_advice advice = sl_cli_raid_advice(&status->raids[i], &keepers);
         needed |= advice.add + advice.add_on_set > 0;
     }
     return needed;
@@ -95,103 +102,109 @@ static bool needs_new_keeper(const struct sl_status *s)
 
 /* What waits here is sent; who lacks something is filled while enough others have it; and where one
  * loss is still too many, there are too few places. */
-static void next_steps(const struct steps *to, const struct sl_status *s)
+static void suggest_next_steps(const struct step_sink *sink, const struct sl_status *status)
 {
-    bool waits = false;
+    bool has_spooled_data = false;
 
-    for (unsigned i = 0; i < s->keeper_count; i++)
-        waits |= (s->here >> i & 1) != 0 && s->lines[i].waiting > 0;
-    if (waits)
-        step(to, "send", "", NULL);
-    if ((to->distrusted & ~to->blocked & s->here) != 0)
-        step(to, "repair", "", NULL);
-    for (unsigned i = 0; i < s->keeper_count && s->can_read; i++)
-        if (((s->here & ~s->have_all & ~to->distrusted & ~to->blocked) >> i & 1) != 0 &&
-            s->lines[i].waiting == 0)
-            step(to, "keeper fill ", sl_typed(s->keepers[i].alias).text, NULL);
-    if (needs_new_keeper(s))
-        step(to, "keeper add ", "NAME=PLACE", s->maker ? NULL : _("the administrator"));
+    for (unsigned i = 0; i < status->keeper_count; i++)
+        has_spooled_data |= (status->here >> i & 1) != 0 && status->lines[i].waiting > 0;
+    if (has_spooled_data)
+        suggest_command(sink, "send", "", NULL);
+    if ((sink->distrusted & ~sink->blocked & status->here) != 0)
+        suggest_command(sink, "repair", "", NULL);
+    for (unsigned i = 0; i < status->keeper_count && status->can_read; i++)
+        if (((status->here & ~status->have_all & ~sink->distrusted & ~sink->blocked) >> i & 1) !=
+                0 &&
+            status->lines[i].waiting == 0)
+            suggest_command(sink, "keeper fill ", sl_shell_quoted(status->keepers[i].alias).text,
+                            NULL);
+    if (needs_new_keeper(status))
+        suggest_command(sink, "keeper add ", "NAME=PLACE",
+                        status->maker ? NULL : _("the administrator"));
 }
 
 /* ---- for people ---- */
 
-static void print_step(void *who, const char *command, const char *of_whom)
+static void print_next_step(void *ctx, const char *command, const char *actor)
 {
-    if (of_whom == NULL)
-        sl_cli_sentence(who, _("  next step: %s\n"), command);
+    if (actor == NULL)
+        sl_cli_print_wrapped(ctx, _("  next step: %s\n"), command);
     else
-        sl_cli_sentence(who, _("  next step, by %s: %s\n"), of_whom, command);
+        sl_cli_print_wrapped(ctx, _("  next step, by %s: %s\n"), actor, command);
 }
 
-static const char *meaning(const struct sl_status *s)
+static const char *describe_remaining_safety(const struct sl_status *status)
 {
-    unsigned here = (unsigned)__builtin_popcount(s->here);
+    unsigned reachable = (unsigned)__builtin_popcount(status->here);
 
-    return survives_any(s)      ? _("the film would survive any one of the raids listed here")
-           : s->left > s->need  ? _("one raid could still destroy the film")
-           : s->left == s->need ? _("one more loss would destroy the film")
-           : here < s->need
+    return survives_any_raid(status) ? _("the film would survive any one of the raids listed here")
+           : status->left > status->need  ? _("one raid could still destroy the film")
+           : status->left == status->need ? _("one more loss would destroy the film")
+           : reachable < status->need
                ? _("nothing can be restored now")
                : _("too few keepers have all the data; to verify them: safelight check");
 }
 
 /* Who is away may be a stick in somebody's pocket. */
-static void print_away(struct sl_cli *c, const struct sl_status *s)
+static void print_unreachable_keepers(struct sl_cli *c, const struct sl_status *status)
 {
     struct sl_cli_out *o = &c->out;
     char command[SL_CLI_COMMAND_BYTES];
 
-    for (unsigned i = 0; i < s->keeper_count; i++) {
-        if (!s->keepers[i].away || s->keepers[i].lost)
+    for (unsigned i = 0; i < status->keeper_count; i++) {
+        if (!status->keepers[i].away || status->keepers[i].lost)
             continue;
-        sl_cli_sentence(o,
-                        _("  unreachable: '%s'; does someone have it? This keeper will count again "
-                          "when it is reachable\n"),
-                        sl_cli_show(s->keepers[i].alias).text);
-        sl_cli_command(c, "keeper lost ", sl_typed(s->keepers[i].alias).text, command);
-        if (s->can_read) /* a kit cannot say so */
-            sl_cli_sentence(o, _("    if the keeper is permanently lost: %s\n"), command);
+        sl_cli_print_wrapped(
+            o,
+            _("  unreachable: '%s'; does someone have it? This keeper will count again "
+              "when it is reachable\n"),
+            sl_cli_escape(status->keepers[i].alias).text);
+        sl_cli_format_command(c, "keeper lost ", sl_shell_quoted(status->keepers[i].alias).text,
+                              command);
+        if (status->can_read) /* a kit cannot say so */
+            sl_cli_print_wrapped(o, _("    if the keeper is permanently lost: %s\n"), command);
     }
-    if (s->left < s->need)
-        sl_cli_sentence(o, "%s",
-                        _("  do not format any card: footage that is still on a card can be "
-                          "offloaded again\n"));
+    if (status->left < status->need)
+        sl_cli_print_wrapped(o, "%s",
+                             _("  do not format any card: footage that is still on a card can be "
+                               "offloaded again\n"));
 }
 
-void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *s, uint32_t distrusted,
+void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *status, uint32_t distrusted,
                         uint32_t blocked)
 {
-    struct steps to = { c, print_step, &c->out, distrusted, blocked };
-    const struct sl_cli_keepers keepers = keepers_of(s);
+    struct step_sink sink = { c, print_next_step, &c->out, distrusted, blocked };
+    const struct sl_cli_raid_keepers keepers = summarise_keepers(status);
 
-    for (unsigned i = 0; i < s->raid_count; i++)
-        if ((s->raids[i].keepers & s->here) != 0) /* nobody can take what is gone */
-            sl_cli_print_raid(&c->out, &s->raids[i], &keepers);
-    sl_cli_sentence(&c->out,
-                    s->can_read ? _("left now: %u of %u keepers, %u needed: %s\n")
-                                : _("reachable now: %u of %u keepers, %u needed: %s\n"),
-                    s->left, sl_cli_counted(s), s->need, meaning(s));
-    print_away(c, s);
-    next_steps(&to, s);
+    for (unsigned i = 0; i < status->raid_count; i++)
+        if ((status->raids[i].keepers & status->here) != 0) /* nobody can take what is gone */
+            sl_cli_raid_print(&c->out, &status->raids[i], &keepers);
+    sl_cli_print_wrapped(&c->out,
+                         status->can_read ? _("left now: %u of %u keepers, %u needed: %s\n")
+                                          : _("reachable now: %u of %u keepers, %u needed: %s\n"),
+                         status->left, sl_cli_count_keepers_not_lost(status), status->need,
+                         describe_remaining_safety(status));
+    print_unreachable_keepers(c, status);
+    suggest_next_steps(&sink, status);
 }
 
 /* ---- for machines ---- */
 
-static void write_step(void *who, const char *command, const char *of_whom)
+static void write_next_step_json(void *ctx, const char *command, const char *actor)
 {
-    (void)of_whom;
-    sl_cli_pen_say(who, NULL, command);
+    (void)actor;
+    sl_cli_json_message(ctx, NULL, command);
 }
 
-void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_pen *p, const struct sl_status *s,
-                       uint32_t distrusted, uint32_t blocked)
+void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_writer *writer,
+                       const struct sl_status *status, uint32_t distrusted, uint32_t blocked)
 {
-    struct steps to = { c, write_step, p, distrusted, blocked };
-    const struct sl_cli_keepers keepers = keepers_of(s);
+    struct step_sink sink = { c, write_next_step_json, writer, distrusted, blocked };
+    const struct sl_cli_raid_keepers keepers = summarise_keepers(status);
 
-    sl_cli_raid_list_json(p, s->raids, s->raid_count, &keepers);
-    sl_json_u64(p, "left", s->left);
-    sl_json_array(p, "next");
-    next_steps(&to, s);
-    sl_json_end(p);
+    sl_cli_raid_list_json(writer, status->raids, status->raid_count, &keepers);
+    sl_json_put_u64(writer, "left", status->left);
+    sl_json_begin_array(writer, "next");
+    suggest_next_steps(&sink, status);
+    sl_json_end(writer);
 }

@@ -7,20 +7,20 @@
 #include "base/edit_distance.h"
 #include "cli/cli.h"
 
-#define WORD_MAX 16u /* letters; no verb and no word behind one has more */
+#define NAME_LEN_MAX 16u /* letters; no verb and no word behind one has more */
 
-const char *sl_cli_meant(const char *typed, const char *const *names)
+const char *sl_cli_suggest_name(const char *typed, const char *const *names)
 {
     const char *ret = NULL;
     size_t len = strlen(typed);
-    unsigned most = len < 2 ? 0 : len < 6 ? 1 : 2;
+    unsigned max_distance = len < 2 ? 0 : len < 6 ? 1 : 2;
 
-    for (size_t i = 0; len <= WORD_MAX && names[i] != NULL; i++) {
-        unsigned count = sl_edit_distance(typed, names[i]);
-        if (count > most || (ret != NULL && count == most))
+    for (size_t i = 0; len <= NAME_LEN_MAX && names[i] != NULL; i++) {
+        unsigned distance = sl_edit_distance(typed, names[i]);
+        if (distance > max_distance || (ret != NULL && distance == max_distance))
             continue;
         ret = names[i];
-        most = count;
+        max_distance = distance;
     }
     return ret;
 }

@@ -12,104 +12,107 @@
 
 #include "base/message.h"
 
-#define NAME_ROOM 512u
+#define ESCAPED_NAME_BYTES 512u
 
 /* Of the character at the start of `rest`, whose length goes to *bytes. Where the language of this
  * machine knows nothing of it, it may be a wide one. */
-static unsigned width_at(struct sl_view rest, size_t *bytes)
+static unsigned first_char_width(struct sl_view rest, size_t *bytes)
 {
-    uint32_t point = sl_utf8_point(rest, bytes);
+    uint32_t code_point = sl_utf8_decode_char(rest, bytes);
 
     if (*bytes == 0) {
         *bytes = 1;
         return 1;
     }
-    int width = point < 0x80 ? 1 : wcwidth((wchar_t)point);
+    int width = code_point < 0x80 ? 1 : wcwidth((wchar_t)code_point);
     return width < 0 ? 2 : (unsigned)width;
 }
 
-unsigned sl_cli_columns(const char *text)
+unsigned sl_cli_line_text_width(const char *text)
 {
     struct sl_view rest = sl_view_of(text);
     unsigned columns = 0;
 
     while (rest.len > 0) {
         size_t bytes = 0;
-        columns += width_at(rest, &bytes);
+        columns += first_char_width(rest, &bytes);
         rest.at += bytes;
         rest.len -= bytes;
     }
     return columns;
 }
 
-static bool append(struct sl_cli_line *l, const char *text, size_t bytes, unsigned columns)
+static bool append_if_fits(struct sl_cli_line *line, const char *text, size_t bytes,
+                           unsigned columns)
 {
-    if (l->used + columns > l->columns || l->bytes + bytes >= sizeof l->text)
+    if (line->used + columns > line->columns || line->bytes + bytes >= sizeof line->text)
         return false;
-    memcpy(l->text + l->bytes, text, bytes);
-    l->bytes += bytes;
-    l->text[l->bytes] = '\0';
-    l->used += columns;
+    memcpy(line->text + line->bytes, text, bytes);
+    line->bytes += bytes;
+    line->text[line->bytes] = '\0';
+    line->used += columns;
     return true;
 }
 
-bool sl_cli_line_add(struct sl_cli_line *l, const char *fmt, ...)
+bool sl_cli_line_append(struct sl_cli_line *line, const char *fmt, ...)
 {
-    char more[SL_CLI_LINE_MAX];
+    char text[SL_CLI_LINE_MAX];
     va_list ap;
 
     va_start(ap, fmt);
-    int len = vsnprintf(more, sizeof more, fmt, ap);
+    int len = vsnprintf(text, sizeof text, fmt, ap);
     va_end(ap);
-    return len >= 0 && (size_t)len < sizeof more &&
-           append(l, more, (size_t)len, sl_cli_columns(more));
+    return len >= 0 && (size_t)len < sizeof text &&
+           append_if_fits(line, text, (size_t)len, sl_cli_line_text_width(text));
 }
 
-bool sl_cli_line_name(struct sl_cli_line *l, const char *name, unsigned columns)
+bool sl_cli_line_append_name(struct sl_cli_line *line, const char *name, unsigned columns)
 {
-    char shown[NAME_ROOM];
+    char escaped[ESCAPED_NAME_BYTES];
     struct sl_view rest = sl_view_of(name);
-    unsigned taken = 0;
+    unsigned used_columns = 0;
     size_t at = 0;
 
-    rest = (struct sl_view){ (const uint8_t *)sl_plain(rest, shown, sizeof shown), 0 };
-    rest.len = strlen(shown);
-    bool cut = sl_cli_columns(shown) > columns;
-    if (l->used + columns > l->columns || l->bytes + rest.len + columns >= sizeof l->text)
+    rest = (struct sl_view){ (const uint8_t *)sl_message_escape(rest, escaped, sizeof escaped), 0 };
+    rest.len = strlen(escaped);
+    bool truncated = sl_cli_line_text_width(escaped) > columns;
+    if (line->used + columns > line->columns ||
+        line->bytes + rest.len + columns >= sizeof line->text)
         return false;
     while (at < rest.len) {
         size_t bytes = 0;
-        unsigned width = width_at((struct sl_view){ rest.at + at, rest.len - at }, &bytes);
-        if (taken + width + (cut ? 1 : 0) > columns)
+        unsigned width = first_char_width((struct sl_view){ rest.at + at, rest.len - at }, &bytes);
+        if (used_columns + width + (truncated ? 1 : 0) > columns)
             break;
-        taken += width;
+        used_columns += width;
         at += bytes;
     }
-    (void)append(l, shown, at, taken);
-    if (cut && taken < columns)
-        (void)append(l, "~", 1, 1);
-    for (taken += cut ? 1 : 0; taken < columns; taken++)
-        (void)append(l, " ", 1, 1);
+    (void)append_if_fits(line, escaped, at, used_columns);
+    if (truncated && used_columns < columns)
+        (void)append_if_fits(line, "~", 1, 1);
+    for (used_columns += truncated ? 1 : 0; used_columns < columns; used_columns++)
+        (void)append_if_fits(line, " ", 1, 1);
     return true;
 }
 
-bool sl_cli_line_bar(struct sl_cli_line *l, unsigned steps, uint64_t done, uint64_t coming,
-                     uint64_t all)
+bool sl_cli_line_append_bar(struct sl_cli_line *line, unsigned steps, uint64_t done,
+                            uint64_t pending, uint64_t total)
 {
-    char drawn[SL_CLI_STEPS_MAX + 3];
-    double whole = all > 0 ? (double)all : 1.0;
-    double full = (double)done / whole * steps, under_way = (double)coming / whole * steps;
+    char bar[SL_CLI_LINE_BAR_STEPS_MAX + 3];
+    double divisor = total > 0 ? (double)total : 1.0;
+    double done_steps = (double)done / divisor * steps,
+           pending_steps = (double)pending / divisor * steps;
 
-    steps = steps < SL_CLI_STEPS_MAX ? steps : SL_CLI_STEPS_MAX;
-    drawn[0] = '[';
-    memset(drawn + 1, '.', steps);
+    steps = steps < SL_CLI_LINE_BAR_STEPS_MAX ? steps : SL_CLI_LINE_BAR_STEPS_MAX;
+    bar[0] = '[';
+    memset(bar + 1, '.', steps);
     for (unsigned i = 0; i < steps; i++) {
-        if ((double)i + 1.0 <= full)
-            drawn[i + 1] = '#';
-        else if (coming > 0 && (double)i < full + under_way)
-            drawn[i + 1] = '-';
+        if ((double)i + 1.0 <= done_steps)
+            bar[i + 1] = '#';
+        else if (pending > 0 && (double)i < done_steps + pending_steps)
+            bar[i + 1] = '-';
     }
-    drawn[steps + 1] = ']';
-    drawn[steps + 2] = '\0';
-    return sl_cli_line_add(l, "%s", drawn);
+    bar[steps + 1] = ']';
+    bar[steps + 2] = '\0';
+    return sl_cli_line_append(line, "%s", bar);
 }

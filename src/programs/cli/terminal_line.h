@@ -22,14 +22,14 @@ struct sl_cli_line { /* initialise as { .columns = ... } */
 };
 
 /* Returns the display width of printable UTF-8 text, in columns. */
-unsigned sl_cli_columns(const char *text);
+unsigned sl_cli_line_text_width(const char *text);
 
 /* Appends formatted text. If it does not fit, appends nothing and returns false. */
-bool sl_cli_line_add(struct sl_cli_line *l, const char *fmt, ...) SL_PRINTF(2, 3);
+bool sl_cli_line_append(struct sl_cli_line *line, const char *fmt, ...) SL_PRINTF(2, 3);
 /* Appends a name of arbitrary bytes, escaped, in exactly `columns`: truncated with a '~', or padded
  * with spaces. */
-bool sl_cli_line_name(struct sl_cli_line *l, const char *name, unsigned columns);
+bool sl_cli_line_append_name(struct sl_cli_line *line, const char *name, unsigned columns);
 /* Appends a bar of `steps` characters, "[#####---..]": done, in progress, and remaining. */
-#define SL_CLI_STEPS_MAX 20u
-bool sl_cli_line_bar(struct sl_cli_line *l, unsigned steps, uint64_t done, uint64_t coming,
-                     uint64_t all);
+#define SL_CLI_LINE_BAR_STEPS_MAX 20u
+bool sl_cli_line_append_bar(struct sl_cli_line *line, unsigned steps, uint64_t done,
+                            uint64_t pending, uint64_t total);

@@ -7,8 +7,9 @@
 
 #include "cli/cmd.h"
 
-struct sl_cli_record { /* its options; NULL if not given */
-    const char *to, *about, *out, *reader, *date, *until, *act, *who, *summary, *heard, *may;
+struct sl_cli_testimony_args { /* its options; NULL if not given */
+    const char *to, *about, *out, *reader, *date, *until, *act, *affected_person, *summary,
+        *spoken_with, *audience;
     const char *roots;  /* verify */
     const char *locker; /* page */
     bool files;         /* export */
@@ -17,20 +18,22 @@ struct sl_cli_record { /* its options; NULL if not given */
 
 /* Describes a testimony with all that is known about it: as text, or as fields of an open JSON
  * object. */
-void sl_cli_record_line(struct sl_cli_out *o, const struct sl_record_line *line, bool whole);
-void sl_cli_record_json(struct sl_json_pen *p, const struct sl_record_line *line);
+void sl_cli_testimony_print(struct sl_cli_out *o, const struct sl_record_line *testimony,
+                            bool full_text);
+void sl_cli_testimony_json(struct sl_json_writer *writer, const struct sl_record_line *testimony);
 
 /* Returns a folder that is kept only in memory on nearly every Linux system. */
-const char *sl_cli_record_memory(void);
+const char *sl_cli_testimony_memory_dir(void);
 
 /* Submits testimony from the named files, or from what the user types. */
-sl_rc sl_cli_record_add(struct sl_cli *c, const struct sl_cli_record *w, struct sl_err *err);
-/* Writes the page on which a witness writes a testimony (testimony_page.c). */
-sl_rc sl_cli_record_for_page(struct sl_cli *c, struct sl_json_pen *pen,
-                             const struct sl_cli_record *w, struct sl_err *err);
-/* Verifies an export (testimony_verify.c). */
-sl_rc sl_cli_record_verify(struct sl_cli *c, struct sl_json_pen *pen, const struct sl_cli_record *w,
+sl_rc sl_cli_testimony_add(struct sl_cli *c, const struct sl_cli_testimony_args *args,
                            struct sl_err *err);
+/* Writes the page on which a witness writes a testimony (testimony_page.c). */
+sl_rc sl_cli_testimony_write_page(struct sl_cli *c, struct sl_json_writer *writer,
+                                  const struct sl_cli_testimony_args *args, struct sl_err *err);
+/* Verifies an export (testimony_verify.c). */
+sl_rc sl_cli_testimony_verify(struct sl_cli *c, struct sl_json_writer *writer,
+                              const struct sl_cli_testimony_args *args, struct sl_err *err);
 /* Reviews a testimony: applies the options, or asks questions if none were given. */
-sl_rc sl_cli_record_sort(struct sl_cli *c, const struct sl_cli_record *w, const char *id,
-                         struct sl_err *err);
+sl_rc sl_cli_testimony_review(struct sl_cli *c, const struct sl_cli_testimony_args *args,
+                              const char *id, struct sl_err *err);

@@ -12,38 +12,39 @@
 #include "cli/question.h"
 #include "cli/testimony.h"
 
-struct adding {
+struct submission_printer {
     struct sl_cli_out *out;
-    struct sl_json_pen *pen;
+    struct sl_json_writer *writer;
 };
 
-static sl_rc each(void *who, const struct sl_record_added *one, struct sl_err *err)
+static sl_rc on_testimony_submitted(void *ctx, const struct sl_record_added *testimony,
+                                    struct sl_err *err)
 {
-    struct adding *a = who;
+    struct submission_printer *printer = ctx;
 
-    sl_cli_print(a->out,
-                 one->waits ? _("testimony %.12s is encrypted, and waiting here to be sent\n")
-                            : _("testimony %.12s was submitted\n"),
-                 one->id);
-    sl_json_object(a->pen, NULL);
-    sl_json_word(a->pen, "id", one->id);
-    sl_json_u64(a->pen, "text_bytes", one->text_bytes);
-    sl_json_u64(a->pen, "files", one->files);
-    sl_json_bool(a->pen, "waits", one->waits);
-    sl_json_end(a->pen);
-    return sl_cli_drain(a->out, err);
+    sl_cli_print(printer->out,
+                 testimony->waits ? _("testimony %.12s is encrypted, and waiting here to be sent\n")
+                                  : _("testimony %.12s was submitted\n"),
+                 testimony->id);
+    sl_json_begin_object(printer->writer, NULL);
+    sl_json_put_string(printer->writer, "id", testimony->id);
+    sl_json_put_u64(printer->writer, "text_bytes", testimony->text_bytes);
+    sl_json_put_u64(printer->writer, "files", testimony->files);
+    sl_json_put_bool(printer->writer, "waits", testimony->waits);
+    sl_json_end(printer->writer);
+    return sl_cli_flush_if_full(printer->out, err);
 }
 
-static bool types(const struct sl_record_add *job)
+static bool reads_from_terminal(const struct sl_record_add *job)
 {
-    bool any = job->file_count == 0;
+    bool uses_stdin = job->file_count == 0;
 
     for (size_t i = 0; i < job->file_count; i++)
-        any |= strcmp(job->files[i], "-") == 0;
-    return any && isatty(0) == 1;
+        uses_stdin |= strcmp(job->files[i], "-") == 0;
+    return uses_stdin && isatty(0) == 1;
 }
 
-static void explain(struct sl_cli *c)
+static void print_witness_instructions(struct sl_cli *c)
 {
     sl_cli_explain(&c->out,
                    _("Are you safe now? If not, this can wait. What happened? Write as much or as "
@@ -54,21 +55,23 @@ static void explain(struct sl_cli *c)
 }
 
 /* Nothing of ours is left; what others keep is named. */
-static void tell_left(struct sl_cli *c, const struct sl_record_add *job, bool typed)
+static void warn_about_plaintext_traces(struct sl_cli *c, const struct sl_record_add *job,
+                                        bool typed)
 {
     if (typed)
-        sl_cli_sentence(&c->out, "%s",
-                        _("What you typed is still visible in this window: close it.\n"));
+        sl_cli_print_wrapped(&c->out, "%s",
+                             _("What you typed is still visible in this window: close it.\n"));
     for (size_t i = 0; i < job->file_count; i++)
         if (strcmp(job->files[i], "-") != 0)
-            sl_cli_sentence(&c->out,
-                            _("'%s' is still on this machine: delete it yourself. A phone or an "
-                              "SSD may keep a copy.\n"),
-                            sl_cli_show(job->files[i]).text);
+            sl_cli_print_wrapped(
+                &c->out,
+                _("'%s' is still on this machine: delete it yourself. A phone or an "
+                  "SSD may keep a copy.\n"),
+                sl_cli_escape(job->files[i]).text);
 }
 
 /* Before, not after: a statement is a confession, too, in the wrong hands. */
-static sl_rc warn_of_statement(struct sl_cli *c, const char *reader, struct sl_err *err)
+static sl_rc warn_about_statement_risk(struct sl_cli *c, const char *reader, struct sl_err *err)
 {
     sl_cli_explain(
         &c->out,
@@ -76,39 +79,40 @@ static sl_rc warn_of_statement(struct sl_cli *c, const char *reader, struct sl_e
           "about the film. The safest statement is one that is never written.\n"));
     if (strcmp(reader, "trustees") != 0 || !sl_cli_can_ask(&c->out))
         return SL_OK;
-    return sl_cli_last_yes(
+    return sl_cli_ask_final_confirmation(
         c, _("if you are silenced, may the trustees show your statement? Type yes"), err);
 }
 
 /* The first is this person's alone. */
-const char *sl_cli_record_memory(void)
+const char *sl_cli_testimony_memory_dir(void)
 {
-    const char *own = getenv("XDG_RUNTIME_DIR");
+    const char *runtime_dir = getenv("XDG_RUNTIME_DIR");
 
-    return own != NULL && own[0] == '/' ? own : "/dev/shm";
+    return runtime_dir != NULL && runtime_dir[0] == '/' ? runtime_dir : "/dev/shm";
 }
 
-sl_rc sl_cli_record_add(struct sl_cli *c, const struct sl_cli_record *w, struct sl_err *err)
+sl_rc sl_cli_testimony_add(struct sl_cli *c, const struct sl_cli_testimony_args *args,
+                           struct sl_err *err)
 {
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, c->command);
-    struct adding a = { &c->out, pen };
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, c->command);
+    struct submission_printer printer = { &c->out, writer };
     struct sl_record_add job = { .at = c->at,
-                                 .locker = w->to,
-                                 .about = w->about,
-                                 .reader = w->reader,
-                                 .memory = sl_cli_record_memory() };
+                                 .locker = args->to,
+                                 .about = args->about,
+                                 .reader = args->reader,
+                                 .memory = sl_cli_testimony_memory_dir() };
 
     if (optind < c->argc)
-        SL_TRY(sl_cli_all_words(c, "FILE...", &job.files, &job.file_count, err));
-    job.typed = types(&job);
+        SL_TRY(sl_cli_get_all_args(c, "FILE...", &job.files, &job.file_count, err));
+    job.typed = reads_from_terminal(&job);
     if (job.reader != NULL && c->at.kit == NULL)
-        SL_TRY(warn_of_statement(c, job.reader, err));
+        SL_TRY(warn_about_statement_risk(c, job.reader, err));
     if (job.typed)
-        explain(c);
-    sl_json_array(pen, "told");
-    sl_rc rc = sl_record_tell(c->sl, &job, each, &a, err);
-    sl_json_end(pen);
+        print_witness_instructions(c);
+    sl_json_begin_array(writer, "told");
+    sl_rc rc = sl_record_tell(c->sl, &job, on_testimony_submitted, &printer, err);
+    sl_json_end(writer);
     if (rc == SL_OK || rc == SL_E_UNSAFE)
-        tell_left(c, &job, job.typed);
+        warn_about_plaintext_traces(c, &job, job.typed);
     return rc;
 }

@@ -10,40 +10,42 @@
 #include "base/message.h"
 #include "cli/testimony.h"
 
-static void print(struct sl_cli *c, const char *out, const struct sl_tell_page_made *got)
+static void print_page_written(struct sl_cli *c, const char *out,
+                               const struct sl_tell_page_made *result)
 {
-    struct sl_cli_shown locker = sl_cli_show(got->locker);
+    struct sl_cli_safe_text locker = sl_cli_escape(result->locker);
 
-    sl_cli_sentence(
+    sl_cli_print_wrapped(
         &c->out,
         _("The page is in '%s'. Testimony written on it is encrypted to the locker '%s'.\n"
           "  its fingerprint, to read aloud: %s\n"
           "Hand it over in person. Anyone who altered it on the way could read the testimony.\n"
           "Import the files that witnesses send with `safelight testimony add FILE`.\n"),
-        sl_cli_show(out).text, locker.text, got->digits);
-    if (got->doubt[0] != '\0')
-        sl_cli_warn(&c->out, _("it may never be possible to unlock this locker: %s\n"), got->doubt);
+        sl_cli_escape(out).text, locker.text, result->digits);
+    if (result->doubt[0] != '\0')
+        sl_cli_warn(&c->out, _("it may never be possible to unlock this locker: %s\n"),
+                    result->doubt);
 }
 
-sl_rc sl_cli_record_for_page(struct sl_cli *c, struct sl_json_pen *pen,
-                             const struct sl_cli_record *w, struct sl_err *err)
+sl_rc sl_cli_testimony_write_page(struct sl_cli *c, struct sl_json_writer *writer,
+                                  const struct sl_cli_testimony_args *args, struct sl_err *err)
 {
-    struct sl_tell_page job = { .at = c->at, .locker = w->locker, .out = w->out };
-    struct sl_tell_page_made got;
+    struct sl_tell_page job = { .at = c->at, .locker = args->locker, .out = args->out };
+    struct sl_tell_page_made result;
 
-    SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
-    SL_TRY(sl_cli_take_stdout(&c->out, w->out, err));
-    SL_TRY(sl_make_tell_page(c->sl, &job, &got, err));
-    print(c, w->out, &got);
-    if (w->locker == NULL && strcmp(got.locker, "notes") != 0)
+    SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
+    SL_TRY(sl_cli_reserve_stdout(&c->out, args->out, err));
+    SL_TRY(sl_make_tell_page(c->sl, &job, &result, err));
+    print_page_written(c, args->out, &result);
+    if (args->locker == NULL && strcmp(result.locker, "notes") != 0)
         sl_cli_warn(&c->out,
                     _("'%s' is the only locker: everyone who can unlock it, including an editor, "
                       "can read the testimony\n"),
-                    sl_cli_show(got.locker).text);
-    sl_cli_pen_name(pen, "out", "out64", w->out);
-    sl_cli_pen_name(pen, "locker", "locker64", got.locker);
-    sl_json_word(pen, "digits", got.digits);
-    sl_json_word(pen, "sha256", got.sha256);
-    sl_json_word(pen, "doubt", got.doubt);
+                    sl_cli_escape(result.locker).text);
+    sl_cli_json_name(writer, "out", "out64", args->out);
+    sl_cli_json_name(writer, "locker", "locker64", result.locker);
+    sl_json_put_string(writer, "digits", result.digits);
+    sl_json_put_string(writer, "sha256", result.sha256);
+    sl_json_put_string(writer, "doubt", result.doubt);
     return SL_OK;
 }

@@ -9,16 +9,16 @@
 #include "base/message.h"
 #include "cli/testimony.h"
 
-#define SHOWN_ID      12
-#define SHOWN_LETTERS 60u /* of a text, in a list */
+#define SHORT_ID_LEN  12
+#define PREVIEW_CHARS 60u /* of a text, in a list */
 
-struct day {
+struct day_text {
     char text[16];
 };
 
-static struct day day_of(int64_t seconds)
+static struct day_text format_utc_day(int64_t seconds)
 {
-    struct day d = { "-" };
+    struct day_text d = { "-" };
     time_t t = (time_t)seconds;
     struct tm tm;
 
@@ -27,24 +27,24 @@ static struct day day_of(int64_t seconds)
     return d;
 }
 
-static const char *act_says(const char *word)
+static const char *describe_incident_type(const char *type_name)
 {
     struct sl_record_act act;
 
     for (size_t i = 0; sl_record_act_at(i, &act); i++)
-        if (strcmp(act.word, word) == 0)
+        if (strcmp(act.word, type_name) == 0)
             return act.says;
-    return word;
+    return type_name;
 }
 
 /* The beginning of a text, on one line. */
-static void begin_of(const char *text, char ret[4 * SHOWN_LETTERS + 4])
+static void make_text_preview(const char *text, char ret[4 * PREVIEW_CHARS + 4])
 {
     struct sl_view rest = sl_view_of(text);
     size_t used = 0, len = 0;
 
-    for (size_t i = 0; i < SHOWN_LETTERS && rest.len > 0; i++) {
-        (void)sl_utf8_point(rest, &len);
+    for (size_t i = 0; i < PREVIEW_CHARS && rest.len > 0; i++) {
+        (void)sl_utf8_decode_char(rest, &len);
         len = len > 0 ? len : 1;
         if (rest.at[0] == '\n')
             ret[used++] = ' ';
@@ -56,131 +56,132 @@ static void begin_of(const char *text, char ret[4 * SHOWN_LETTERS + 4])
     memcpy(ret + used, rest.len > 0 ? "..." : "", rest.len > 0 ? 4 : 1);
 }
 
-static const char *may_says(const struct sl_record_line *line)
+static const char *describe_consent(const struct sl_record_line *testimony)
 {
-    const char *may = line->as.may;
+    const char *audience = testimony->as.may;
 
-    if (line->twice)
+    if (testimony->twice)
         return _("nobody may see this testimony: another testimony has the same ID");
-    if (!line->believed)
+    if (!testimony->believed)
         return _("nobody may see this testimony: its author's key was revoked, or is not allowed "
                  "to write");
-    if (strcmp(may, "fund,files") == 0)
+    if (strcmp(audience, "fund,files") == 0)
         return _("a funder may see the summary, and copies of this testimony's files");
-    if (strcmp(may, "court,fund,files") == 0)
+    if (strcmp(audience, "court,fund,files") == 0)
         return _(
             "a court may see this testimony; a funder may see the summary and copies of its files");
-    return strcmp(may, "court") == 0  ? _("a court may see this testimony")
-           : strcmp(may, "fund") == 0 ? _("a funder may see the summary of this testimony")
-           : strcmp(may, "court,fund") == 0
+    return strcmp(audience, "court") == 0  ? _("a court may see this testimony")
+           : strcmp(audience, "fund") == 0 ? _("a funder may see the summary of this testimony")
+           : strcmp(audience, "court,fund") == 0
                ? _("a court may see this testimony; a funder may see the summary")
                : _("nobody may see this testimony yet");
 }
 
-static void print_days(struct sl_cli_out *o, const struct sl_record_sorted *as)
+static void print_incident_dates(struct sl_cli_out *o, const struct sl_record_sorted *review)
 {
     char solar[SL_RECORD_DAY];
 
-    if (as->date[0] == '\0')
+    if (review->date[0] == '\0')
         return;
-    sl_record_solar(as->date, solar);
-    if (as->until[0] == '\0')
-        sl_cli_print(o, _("  when     %s (%s)\n"), as->date, solar);
+    sl_record_solar(review->date, solar);
+    if (review->until[0] == '\0')
+        sl_cli_print(o, _("  when     %s (%s)\n"), review->date, solar);
     else
-        sl_cli_print(o, _("  when     %s to %s (Solar Hijri start date: %s)\n"), as->date,
-                     as->until, solar);
+        sl_cli_print(o, _("  when     %s to %s (Solar Hijri start date: %s)\n"), review->date,
+                     review->until, solar);
 }
 
-static void print_sorted(struct sl_cli_out *o, const struct sl_record_line *line)
+static void print_review(struct sl_cli_out *o, const struct sl_record_line *testimony)
 {
-    const struct sl_record_sorted *as = &line->as;
+    const struct sl_record_sorted *review = &testimony->as;
 
-    if (!line->sorted) {
-        sl_cli_print(o, _("  not reviewed yet: safelight testimony sort %.*s\n"), SHOWN_ID,
-                     line->id);
+    if (!testimony->sorted) {
+        sl_cli_print(o, _("  not reviewed yet: safelight testimony sort %.*s\n"), SHORT_ID_LEN,
+                     testimony->id);
         return;
     }
-    print_days(o, as);
-    if (as->act[0] != '\0')
-        sl_cli_print(o, _("  what     %s\n"), act_says(as->act));
-    if (as->who[0] != '\0')
-        sl_cli_print(o, _("  to whom  %s\n"), as->who);
-    if (as->summary[0] != '\0')
-        sl_cli_print(o, _("  summary  %s\n"), as->summary);
-    sl_cli_print(o, "  %s\n", may_says(line));
+    print_incident_dates(o, review);
+    if (review->act[0] != '\0')
+        sl_cli_print(o, _("  what     %s\n"), describe_incident_type(review->act));
+    if (review->who[0] != '\0')
+        sl_cli_print(o, _("  to whom  %s\n"), review->who);
+    if (review->summary[0] != '\0')
+        sl_cli_print(o, _("  summary  %s\n"), review->summary);
+    sl_cli_print(o, "  %s\n", describe_consent(testimony));
 }
 
 /* In a call of its own, so that nothing in the text is taken for a path. */
-static void print_testimony(struct sl_cli_out *o, const char *before, const char *text)
+static void print_verbatim(struct sl_cli_out *o, const char *prefix, const char *text)
 {
-    sl_cli_print(o, "%s", before);
+    sl_cli_print(o, "%s", prefix);
     sl_cli_print(o, "%s", text);
     sl_cli_print(o, "\n");
 }
 
-void sl_cli_record_line(struct sl_cli_out *o, const struct sl_record_line *line, bool whole)
+void sl_cli_testimony_print(struct sl_cli_out *o, const struct sl_record_line *testimony,
+                            bool full_text)
 {
-    char begins[4 * SHOWN_LETTERS + 4];
+    char preview[4 * PREVIEW_CHARS + 4];
 
-    begin_of(line->text, begins);
-    sl_cli_print(o, _("%.*s  submitted %s by %s%s%.*s\n"), SHOWN_ID, line->id,
-                 day_of(line->day).text,
-                 line->author[0] != '\0' ? sl_cli_show(line->author).text : "?",
-                 line->about[0] != '\0' ? _(", about ") : "", SHOWN_ID, line->about);
-    if (!whole && line->as.summary[0] == '\0' && begins[0] != '\0')
-        print_testimony(o, "  ", begins);
-    for (size_t i = 0; i < line->file_count; i++)
-        sl_cli_print(o, _("  file     %s, %s%s\n"), sl_cli_show(line->files[i].name).text,
-                     sl_amount_of(line->files[i].bytes).text,
-                     line->files[i].there ? ""
-                     : line->files[i].shut
+    make_text_preview(testimony->text, preview);
+    sl_cli_print(o, _("%.*s  submitted %s by %s%s%.*s\n"), SHORT_ID_LEN, testimony->id,
+                 format_utc_day(testimony->day).text,
+                 testimony->author[0] != '\0' ? sl_cli_escape(testimony->author).text : "?",
+                 testimony->about[0] != '\0' ? _(", about ") : "", SHORT_ID_LEN, testimony->about);
+    if (!full_text && testimony->as.summary[0] == '\0' && preview[0] != '\0')
+        print_verbatim(o, "  ", preview);
+    for (size_t i = 0; i < testimony->file_count; i++)
+        sl_cli_print(o, _("  file     %s, %s%s\n"), sl_cli_escape(testimony->files[i].name).text,
+                     sl_amount_format(testimony->files[i].bytes).text,
+                     testimony->files[i].there ? ""
+                     : testimony->files[i].shut
                          ? _(": its locker is locked here, or the file did not arrive")
                          : _(": the file did not arrive"));
-    if (line->dated_unchecked > 0)
+    if (testimony->dated_unchecked > 0)
         sl_cli_print(o,
                      _("  stamped  %s, timestamp not verified: this machine does not trust a "
                        "timestamp authority's root certificate\n"),
-                     day_of(line->dated_unchecked).text);
-    if (line->dated > 0)
+                     format_utc_day(testimony->dated_unchecked).text);
+    if (testimony->dated > 0)
         sl_cli_print(
             o,
             _("  stamped  this testimony existed by %s, according to two timestamp authorities\n"),
-            day_of(line->dated).text);
-    print_sorted(o, line);
-    if (whole && line->text[0] != '\0')
-        print_testimony(o, "\n", line->text);
+            format_utc_day(testimony->dated).text);
+    print_review(o, testimony);
+    if (full_text && testimony->text[0] != '\0')
+        print_verbatim(o, "\n", testimony->text);
 }
 
-void sl_cli_record_json(struct sl_json_pen *p, const struct sl_record_line *line)
+void sl_cli_testimony_json(struct sl_json_writer *writer, const struct sl_record_line *testimony)
 {
-    const struct sl_record_sorted *as = &line->as;
+    const struct sl_record_sorted *review = &testimony->as;
 
-    sl_json_word(p, "id", line->id);
-    sl_json_word(p, "about", line->about);
-    sl_json_word(p, "text", line->text);
-    sl_json_word(p, "locker", line->locker);
-    sl_cli_pen_name(p, "author", "author64", line->author);
-    sl_json_word(p, "day", day_of(line->day).text);
-    sl_json_i64(p, "dated", line->dated);
-    sl_json_i64(p, "dated_unchecked", line->dated_unchecked);
-    sl_json_bool(p, "believed", line->believed);
-    sl_json_bool(p, "twice", line->twice);
-    sl_json_bool(p, "sorted", line->sorted);
-    sl_json_word(p, "date", as->date);
-    sl_json_word(p, "until", as->until);
-    sl_json_word(p, "act", as->act);
-    sl_json_word(p, "who", as->who);
-    sl_json_word(p, "summary", as->summary);
-    sl_json_word(p, "heard", as->heard);
-    sl_json_word(p, "may", as->may);
-    sl_json_array(p, "files");
-    for (size_t i = 0; i < line->file_count; i++) {
-        sl_json_object(p, NULL);
-        sl_json_word(p, "name", line->files[i].name);
-        sl_json_u64(p, "bytes", line->files[i].bytes);
-        sl_json_word(p, "sha256", line->files[i].sha256);
-        sl_json_bool(p, "there", line->files[i].there);
-        sl_json_end(p);
+    sl_json_put_string(writer, "id", testimony->id);
+    sl_json_put_string(writer, "about", testimony->about);
+    sl_json_put_string(writer, "text", testimony->text);
+    sl_json_put_string(writer, "locker", testimony->locker);
+    sl_cli_json_name(writer, "author", "author64", testimony->author);
+    sl_json_put_string(writer, "day", format_utc_day(testimony->day).text);
+    sl_json_put_i64(writer, "dated", testimony->dated);
+    sl_json_put_i64(writer, "dated_unchecked", testimony->dated_unchecked);
+    sl_json_put_bool(writer, "believed", testimony->believed);
+    sl_json_put_bool(writer, "twice", testimony->twice);
+    sl_json_put_bool(writer, "sorted", testimony->sorted);
+    sl_json_put_string(writer, "date", review->date);
+    sl_json_put_string(writer, "until", review->until);
+    sl_json_put_string(writer, "act", review->act);
+    sl_json_put_string(writer, "who", review->who);
+    sl_json_put_string(writer, "summary", review->summary);
+    sl_json_put_string(writer, "heard", review->heard);
+    sl_json_put_string(writer, "may", review->may);
+    sl_json_begin_array(writer, "files");
+    for (size_t i = 0; i < testimony->file_count; i++) {
+        sl_json_begin_object(writer, NULL);
+        sl_json_put_string(writer, "name", testimony->files[i].name);
+        sl_json_put_u64(writer, "bytes", testimony->files[i].bytes);
+        sl_json_put_string(writer, "sha256", testimony->files[i].sha256);
+        sl_json_put_bool(writer, "there", testimony->files[i].there);
+        sl_json_end(writer);
     }
-    sl_json_end(p);
+    sl_json_end(writer);
 }

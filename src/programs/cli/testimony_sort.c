@@ -12,58 +12,60 @@
 #include "cli/question.h"
 #include "cli/testimony.h"
 
-#define NOT_KNOWN      "?"
-#define SUMMARY_MAX    1000u
+#define UNKNOWN_ANSWER  "?"
+#define SUMMARY_MAX     1000u
 /* A summons or a sentence can be in the future. A lunar year that is read as solar is 42 years
  * ahead. */
-#define PLAUSIBLE_DAYS (20 * 365L)
+#define FUTURE_DAYS_MAX (20 * 365L)
 
-struct sorting {
+struct review_form {
     struct sl_cli *cli;
-    const struct sl_cli_record *words;
-    bool asks;
+    const struct sl_cli_testimony_args *args;
+    bool interactive;
     char date[SL_RECORD_DAY], until[SL_RECORD_DAY], last[SL_RECORD_DAY];
-    char act[SL_CLI_TYPED], who[SL_CLI_TYPED], summary[SL_CLI_TYPED];
-    char *text; /* of the file that --summary names */
+    char act[SL_CLI_ANSWER_BYTES], affected_person[SL_CLI_ANSWER_BYTES],
+        summary[SL_CLI_ANSWER_BYTES];
+    char *summary_from_file; /* of the file that --summary names */
 };
 
 /* ---- answers ---- */
 
-static bool is_known(const char *typed)
+static bool answer_has_value(const char *typed)
 {
-    return strcmp(typed, NOT_KNOWN) != 0 && typed[0] != '\0';
+    return strcmp(typed, UNKNOWN_ANSWER) != 0 && typed[0] != '\0';
 }
 
-static sl_rc is_day(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_date(void *ctx, const char *typed, struct sl_err *err)
 {
     char first[SL_RECORD_DAY], last[SL_RECORD_DAY];
 
-    (void)who;
-    return is_known(typed) ? sl_record_days(typed, first, last, err) : SL_OK;
+    (void)ctx;
+    return answer_has_value(typed) ? sl_record_days(typed, first, last, err) : SL_OK;
 }
 
-static sl_rc is_short(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_answer_length(void *ctx, const char *typed, struct sl_err *err)
 {
-    (void)who;
-    return sl_utf8_fits(sl_view_of(typed), SUMMARY_MAX, _("the answer"), err);
+    (void)ctx;
+    return sl_utf8_check_length(sl_view_of(typed), SUMMARY_MAX, _("the answer"), err);
 }
 
-static sl_rc is_choice(void *who, const char *typed, struct sl_err *err)
+static sl_rc validate_choice(void *ctx, const char *typed, struct sl_err *err)
 {
-    const unsigned *most = who;
+    const unsigned *max = ctx;
     unsigned number = 0;
 
-    if (!is_known(typed) || sl_cli_numbers(typed, 0, *most, &number, 1) == 1)
+    if (!answer_has_value(typed) || sl_cli_parse_number_list(typed, 0, *max, &number, 1) == 1)
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("type a number from %u to %u"), 0u, *most);
+    return sl_fail(err, SL_E_USAGE, _("type a number from %u to %u"), 0u, *max);
 }
 
-static sl_rc ask(struct sorting *s, const char *question, const char *known, sl_cli_judge *judge,
-                 void *who, char ret[SL_CLI_TYPED], struct sl_err *err)
+static sl_rc ask_optional(struct review_form *form, const char *question, const char *current,
+                          sl_cli_validator *validate, void *ctx, char ret[SL_CLI_ANSWER_BYTES],
+                          struct sl_err *err)
 {
-    SL_TRY(sl_cli_question(s->cli, question, known[0] != '\0' ? known : NOT_KNOWN, judge, who, ret,
-                           err));
-    if (!is_known(ret))
+    SL_TRY(sl_cli_ask(form->cli, question, current[0] != '\0' ? current : UNKNOWN_ANSWER, validate,
+                      ctx, ret, err));
+    if (!answer_has_value(ret))
         ret[0] = '\0';
     return SL_OK;
 }
@@ -72,39 +74,39 @@ static sl_rc ask(struct sorting *s, const char *question, const char *known, sl_
 
 /* A person at a terminal decides. A script is warned, or refused if the date is implausible.
  * *accepted is false if the person did not confirm the date. */
-static sl_rc question_future(struct sorting *s, const char *typed, bool *accepted,
-                             struct sl_err *err)
+static sl_rc confirm_if_future_date(struct review_form *form, const char *typed, bool *accepted,
+                                    struct sl_err *err)
 {
-    char first[SL_RECORD_DAY], last[SL_RECORD_DAY], answer[SL_CLI_TYPED];
+    char first[SL_RECORD_DAY], last[SL_RECORD_DAY], answer[SL_CLI_ANSWER_BYTES];
     long ahead = 0;
 
     *accepted = true;
     if (typed == NULL || typed[0] == '\0')
         return SL_OK;
     SL_TRY(sl_record_days(typed, first, last, err));
-    SL_TRY(sl_record_days_ahead(s->cli->sl, first, &ahead, err));
+    SL_TRY(sl_record_days_ahead(form->cli->sl, first, &ahead, err));
     if (ahead <= 0)
         return SL_OK;
     sl_cli_warn(
-        &s->cli->out,
+        &form->cli->out,
         _("'%s' is read as %s, which is in the future by this machine's clock\n"
           "  years from 1300 to 1499 are read as Solar Hijri: convert a lunar date first\n"),
         typed, first);
-    if (!sl_cli_can_ask(&s->cli->out)) {
-        *accepted = ahead <= PLAUSIBLE_DAYS;
+    if (!sl_cli_can_ask(&form->cli->out)) {
+        *accepted = ahead <= FUTURE_DAYS_MAX;
         return SL_OK;
     }
-    SL_TRY(sl_cli_question(s->cli, _("keep this date in the future? Type yes"), NULL, NULL, NULL,
-                           answer, err));
-    *accepted = sl_cli_yes_of(answer) != SL_CLI_YES_NOT;
+    SL_TRY(sl_cli_ask(form->cli, _("keep this date in the future? Type yes"), NULL, NULL, NULL,
+                      answer, err));
+    *accepted = sl_cli_parse_yes(answer) != SL_CLI_ANSWER_OTHER;
     return SL_OK;
 }
 
-static sl_rc check_day_option(struct sorting *s, const char *typed, struct sl_err *err)
+static sl_rc check_date_option(struct review_form *form, const char *typed, struct sl_err *err)
 {
     bool accepted = false;
 
-    SL_TRY(question_future(s, typed, &accepted, err));
+    SL_TRY(confirm_if_future_date(form, typed, &accepted, err));
     if (accepted)
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
@@ -115,193 +117,206 @@ static sl_rc check_day_option(struct sorting *s, const char *typed, struct sl_er
 
 /* ---- questions ---- */
 
-static sl_rc ask_day(struct sorting *s, const char *question, const char *known,
-                     char ret[SL_CLI_TYPED], struct sl_err *err)
+static sl_rc ask_date(struct review_form *form, const char *question, const char *current,
+                      char ret[SL_CLI_ANSWER_BYTES], struct sl_err *err)
 {
     for (bool accepted = false; !accepted;) {
-        SL_TRY(ask(s, question, known, is_day, NULL, ret, err));
-        SL_TRY(question_future(s, ret, &accepted, err));
+        SL_TRY(ask_optional(form, question, current, validate_date, NULL, ret, err));
+        SL_TRY(confirm_if_future_date(form, ret, &accepted, err));
     }
     return SL_OK;
 }
 
 /* Where a month was typed its last day is known, too. */
-static sl_rc take_days(struct sorting *s, const char *from, const char *to,
-                       struct sl_record_sorted *as, struct sl_err *err)
+static sl_rc set_incident_dates(struct review_form *form, const char *from, const char *to,
+                                struct sl_record_sorted *review, struct sl_err *err)
 {
     char first[SL_RECORD_DAY];
 
-    s->until[0] = '\0';
+    form->until[0] = '\0';
     if (from[0] == '\0') {
-        as->date = as->until = "";
+        review->date = review->until = "";
         return SL_OK;
     }
-    SL_TRY(sl_record_days(from, s->date, s->until, err));
+    SL_TRY(sl_record_days(from, form->date, form->until, err));
     if (to[0] != '\0')
-        SL_TRY(sl_record_days(to, first, s->until, err));
-    as->date = s->date;
-    as->until = strcmp(s->date, s->until) == 0 ? "" : s->until;
+        SL_TRY(sl_record_days(to, first, form->until, err));
+    review->date = form->date;
+    review->until = strcmp(form->date, form->until) == 0 ? "" : form->until;
     return SL_OK;
 }
 
-static sl_rc ask_days(struct sorting *s, struct sl_record_sorted *as, struct sl_err *err)
+static sl_rc ask_incident_dates(struct review_form *form, struct sl_record_sorted *review,
+                                struct sl_err *err)
 {
-    char from[SL_CLI_TYPED], to[SL_CLI_TYPED];
+    char from[SL_CLI_ANSWER_BYTES], to[SL_CLI_ANSWER_BYTES];
 
-    SL_TRY(ask_day(s,
-                   _("when did the incident happen, or begin (2026-05-14, 1405-02-24, 2026-05; ? "
-                     "if nobody knows)"),
-                   as->date, from, err));
-    SL_TRY(
-        ask_day(s, _("when did the incident end, if it took more than a day"), as->until, to, err));
-    return take_days(s, from, to, as, err);
+    SL_TRY(ask_date(form,
+                    _("when did the incident happen, or begin (2026-05-14, 1405-02-24, 2026-05; ? "
+                      "if nobody knows)"),
+                    review->date, from, err));
+    SL_TRY(ask_date(form, _("when did the incident end, if it took more than a day"), review->until,
+                    to, err));
+    return set_incident_dates(form, from, to, review, err);
 }
 
-static sl_rc ask_act(struct sorting *s, struct sl_record_sorted *as, struct sl_err *err)
+static sl_rc ask_incident_type(struct review_form *form, struct sl_record_sorted *review,
+                               struct sl_err *err)
 {
     struct sl_record_act act;
-    char typed[SL_CLI_TYPED], known[12] = "";
+    char typed[SL_CLI_ANSWER_BYTES], current[12] = "";
     unsigned count = 0, number = 0;
 
     for (; sl_record_act_at(count, &act); count++) {
-        sl_cli_tell(&s->cli->out, "%3u. %s\n", count + 1, act.says);
-        if (strcmp(act.word, as->act) == 0)
-            (void)snprintf(known, sizeof known, "%u", count + 1);
+        sl_cli_print_stderr(&form->cli->out, "%3u. %s\n", count + 1, act.says);
+        if (strcmp(act.word, review->act) == 0)
+            (void)snprintf(current, sizeof current, "%u", count + 1);
     }
-    SL_TRY(ask(s, _("what was done in the incident (a number from the list)"), known, is_choice,
-               &count, typed, err));
-    if (sl_cli_numbers(typed, 1, count, &number, 1) == 1 && sl_record_act_at(number - 1, &act))
-        (void)snprintf(s->act, sizeof s->act, "%s", act.word);
-    as->act = s->act;
+    SL_TRY(ask_optional(form, _("what was done in the incident (a number from the list)"), current,
+                        validate_choice, &count, typed, err));
+    if (sl_cli_parse_number_list(typed, 1, count, &number, 1) == 1 &&
+        sl_record_act_at(number - 1, &act))
+        (void)snprintf(form->act, sizeof form->act, "%s", act.word);
+    review->act = form->act;
     return SL_OK;
 }
 
 /* One of several words, by its number from 1; 0 and "?" are the first. */
-static sl_rc ask_word(struct sorting *s, const char *question, const char *const *words,
-                      unsigned count, const char **ret, struct sl_err *err)
+static sl_rc ask_choice(struct review_form *form, const char *question, const char *const *choices,
+                        unsigned count, const char **ret, struct sl_err *err)
 {
-    char typed[SL_CLI_TYPED], known[12] = "0";
-    unsigned number = 0, most = count - 1;
+    char typed[SL_CLI_ANSWER_BYTES], current[12] = "0";
+    unsigned number = 0, max = count - 1;
 
     for (unsigned i = 0; i < count; i++)
-        if (strcmp(words[i], *ret) == 0)
-            (void)snprintf(known, sizeof known, "%u", i);
-    SL_TRY(ask(s, question, known, is_choice, &most, typed, err));
-    (void)sl_cli_numbers(typed, 0, most, &number, 1);
-    *ret = words[number];
+        if (strcmp(choices[i], *ret) == 0)
+            (void)snprintf(current, sizeof current, "%u", i);
+    SL_TRY(ask_optional(form, question, current, validate_choice, &max, typed, err));
+    (void)sl_cli_parse_number_list(typed, 0, max, &number, 1);
+    *ret = choices[number];
     return SL_OK;
 }
 
-static sl_rc ask_author(struct sorting *s, struct sl_record_sorted *as, struct sl_err *err)
+static sl_rc ask_source_and_consent(struct review_form *form, struct sl_record_sorted *review,
+                                    struct sl_err *err)
 {
-    static const char *const heard[] = { "unheard", "self", "colleague", "public" };
-    static const char *const may[] = { "", "court", "fund", "court,fund" };
+    static const char *const sources[] = { "unheard", "self", "colleague", "public" };
+    static const char *const audiences[] = { "", "court", "fund", "court,fund" };
 
-    SL_TRY(ask_word(s,
-                    _("whom have you spoken with about the incident: 0 nobody yet, 1 the witness, "
-                      "2 a colleague of the witness, 3 it is public knowledge"),
-                    heard, 4, &as->heard, err));
-    if (strcmp(as->heard, "unheard") == 0) {
-        as->may = "";
+    SL_TRY(
+        ask_choice(form,
+                   _("whom have you spoken with about the incident: 0 nobody yet, 1 the witness, "
+                     "2 a colleague of the witness, 3 it is public knowledge"),
+                   sources, 4, &review->heard, err));
+    if (strcmp(review->heard, "unheard") == 0) {
+        review->may = "";
         sl_cli_explain(
-            &s->cli->out,
+            &form->cli->out,
             _("Nobody may see this testimony until the witness has been asked for consent.\n"));
         return SL_OK;
     }
-    return ask_word(
-        s,
+    return ask_choice(
+        form,
         _("who may see this testimony, according to the witness: 0 nobody, 1 a lawyer or a court, "
           "2 a funder, a festival or the press (only the summary), 3 all of these"),
-        may, 4, &as->may, err);
+        audiences, 4, &review->may, err);
 }
 
-/* `before`: what was allowed until now. */
-static sl_rc ask_files(struct sorting *s, const char *before, struct sl_record_sorted *as,
-                       struct sl_err *err)
+/* `old_audience`: what was allowed until now. */
+static sl_rc ask_consent_for_files(struct review_form *form, const char *old_audience,
+                                   struct sl_record_sorted *review, struct sl_err *err)
 {
-    const char *const may[] = { as->may,
-                                strcmp(as->may, "fund") == 0 ? "fund,files" : "court,fund,files" };
+    const char *const audiences[] = { review->may, strcmp(review->may, "fund") == 0
+                                                       ? "fund,files"
+                                                       : "court,fund,files" };
 
-    as->may = may[strstr(before, "files") != NULL];
-    return ask_word(s,
-                    _("may a funder also have copies of this testimony's files? Faces and voices "
-                      "remain in them: 0 no, 1 yes"),
-                    may, 2, &as->may, err);
+    review->may = audiences[strstr(old_audience, "files") != NULL];
+    return ask_choice(form,
+                      _("may a funder also have copies of this testimony's files? Faces and voices "
+                        "remain in them: 0 no, 1 yes"),
+                      audiences, 2, &review->may, err);
 }
 
-static sl_rc ask_all(struct sorting *s, const struct sl_record_line *line,
-                     struct sl_record_sorted *as, struct sl_err *err)
+static sl_rc ask_review_questions(struct review_form *form, const struct sl_record_line *testimony,
+                                  struct sl_record_sorted *review, struct sl_err *err)
 {
-    sl_cli_tell(&s->cli->out, "%s", line->text);
-    sl_cli_tell(&s->cli->out, "\n\n");
-    SL_TRY(ask_days(s, as, err));
-    SL_TRY(ask_act(s, as, err));
-    SL_TRY(ask(s, _("the person affected (an alias, never the real name)"), as->who, is_short, NULL,
-               s->who, err));
-    as->who = s->who;
-    SL_TRY(ask(s, _("a summary that others may read, in one or two sentences, without names"),
-               as->summary, is_short, NULL, s->summary, err));
-    as->summary = s->summary;
-    const char *before = as->may;
-    if (strstr(before, "files") != NULL) /* these have a question of their own */
-        as->may = strstr(before, "court") != NULL ? "court,fund" : "fund";
-    SL_TRY(ask_author(s, as, err));
-    return line->file_count > 0 && strstr(as->may, "fund") != NULL ? ask_files(s, before, as, err)
-                                                                   : SL_OK;
+    sl_cli_print_stderr(&form->cli->out, "%s", testimony->text);
+    sl_cli_print_stderr(&form->cli->out, "\n\n");
+    SL_TRY(ask_incident_dates(form, review, err));
+    SL_TRY(ask_incident_type(form, review, err));
+    SL_TRY(ask_optional(form, _("the person affected (an alias, never the real name)"), review->who,
+                        validate_answer_length, NULL, form->affected_person, err));
+    review->who = form->affected_person;
+    SL_TRY(ask_optional(form,
+                        _("a summary that others may read, in one or two sentences, without names"),
+                        review->summary, validate_answer_length, NULL, form->summary, err));
+    review->summary = form->summary;
+    const char *old_audience = review->may;
+    if (strstr(old_audience, "files") != NULL) /* these have a question of their own */
+        review->may = strstr(old_audience, "court") != NULL ? "court,fund" : "fund";
+    SL_TRY(ask_source_and_consent(form, review, err));
+    return testimony->file_count > 0 && strstr(review->may, "fund") != NULL
+               ? ask_consent_for_files(form, old_audience, review, err)
+               : SL_OK;
 }
 
 /* ---- words ---- */
 
-static sl_rc take_words(struct sorting *s, struct sl_record_sorted *as, struct sl_err *err)
+static sl_rc apply_review_options(struct review_form *form, struct sl_record_sorted *review,
+                                  struct sl_err *err)
 {
-    const struct sl_cli_record *w = s->words;
+    const struct sl_cli_testimony_args *args = form->args;
 
-    if (w->date != NULL || w->until != NULL)
-        SL_TRY(take_days(s, w->date != NULL ? w->date : as->date,
-                         w->until != NULL  ? w->until
-                         : w->date != NULL ? ""
-                                           : as->until,
-                         as, err));
-    as->act = w->act != NULL ? w->act : as->act;
-    as->who = w->who != NULL ? w->who : as->who;
-    as->heard = w->heard != NULL ? w->heard : as->heard;
-    if (w->summary != NULL)
-        as->summary = s->text;
+    if (args->date != NULL || args->until != NULL)
+        SL_TRY(set_incident_dates(form, args->date != NULL ? args->date : review->date,
+                                  args->until != NULL  ? args->until
+                                  : args->date != NULL ? ""
+                                                       : review->until,
+                                  review, err));
+    review->act = args->act != NULL ? args->act : review->act;
+    review->who = args->affected_person != NULL ? args->affected_person : review->who;
+    review->heard = args->spoken_with != NULL ? args->spoken_with : review->heard;
+    if (args->summary != NULL)
+        review->summary = form->summary_from_file;
     return SL_OK;
 }
 
-static sl_rc fill(void *who, const struct sl_record_line *line, struct sl_record_sorted *as,
-                  struct sl_err *err)
+static sl_rc fill_in_review(void *ctx, const struct sl_record_line *testimony,
+                            struct sl_record_sorted *review, struct sl_err *err)
 {
-    struct sorting *s = who;
+    struct review_form *form = ctx;
 
-    return s->asks ? ask_all(s, line, as, err) : take_words(s, as, err);
+    return form->interactive ? ask_review_questions(form, testimony, review, err)
+                             : apply_review_options(form, review, err);
 }
 
-sl_rc sl_cli_record_sort(struct sl_cli *c, const struct sl_cli_record *w, const char *id,
-                         struct sl_err *err)
+sl_rc sl_cli_testimony_review(struct sl_cli *c, const struct sl_cli_testimony_args *args,
+                              const char *id, struct sl_err *err)
 {
-    struct sorting s = { .cli = c, .words = w };
-    const bool said = w->date != NULL || w->until != NULL || w->act != NULL || w->who != NULL ||
-                      w->summary != NULL || w->heard != NULL || w->may != NULL;
-    struct sl_record_sorting job = { .at = c->at, .id = id, .ask = fill, .who = &s };
+    struct review_form form = { .cli = c, .args = args };
+    const bool has_options = args->date != NULL || args->until != NULL || args->act != NULL ||
+                             args->affected_person != NULL || args->summary != NULL ||
+                             args->spoken_with != NULL || args->audience != NULL;
+    struct sl_record_sorting job = { .at = c->at, .id = id, .ask = fill_in_review, .who = &form };
 
-    job.may = w->may != NULL && strcmp(w->may, "nobody") == 0 ? "" : w->may;
-    s.asks = !said;
-    if (!said && !sl_cli_can_ask(&c->out))
+    job.may = args->audience != NULL && strcmp(args->audience, "nobody") == 0 ? "" : args->audience;
+    form.interactive = !has_options;
+    if (!has_options && !sl_cli_can_ask(&c->out))
         return sl_fail(err, SL_E_USAGE,
                        _("cannot ask questions without a terminal: give the details with --date, "
                          "--act and the other options"));
-    SL_TRY(check_day_option(&s, w->date, err));
-    SL_TRY(check_day_option(&s, w->until, err));
-    s.text = malloc(SL_RECORD_TEXT);
-    SL_TRY(sl_have(s.text, err));
-    sl_rc rc = w->summary != NULL ? sl_record_text(c->sl, w->summary, s.text, err) : SL_OK;
+    SL_TRY(check_date_option(&form, args->date, err));
+    SL_TRY(check_date_option(&form, args->until, err));
+    form.summary_from_file = malloc(SL_RECORD_TEXT);
+    SL_TRY(sl_check_alloc(form.summary_from_file, err));
+    sl_rc rc = args->summary != NULL
+                   ? sl_record_text(c->sl, args->summary, form.summary_from_file, err)
+                   : SL_OK;
     if (rc == SL_OK)
         rc = sl_record_sort_as(c->sl, &job, err);
-    free(s.text);
+    free(form.summary_from_file);
     if (rc == SL_OK)
         sl_cli_print(&c->out, _("testimony %s has been reviewed\n"), id);
-    sl_json_word(sl_cli_pen(&c->out, c->command), "id", id);
+    sl_json_put_string(sl_cli_json_begin(&c->out, c->command), "id", id);
     return rc;
 }

@@ -15,7 +15,7 @@
 #define LINE_BYTES  (64u << 10)
 #define NAMES_BYTES 1024u
 
-static void write_step(struct sl_cli_out *o, const struct sl_unplug_request *r)
+static void print_step_json(struct sl_cli_out *o, const struct sl_unplug_request *request)
 {
     static const char *const names[] = {
         [SL_UNPLUG_CONNECT] = "connect",
@@ -30,37 +30,37 @@ static void write_step(struct sl_cli_out *o, const struct sl_unplug_request *r)
     };
     SL_AUTO_CLEAR(buf) line = sl_buf_upto(LINE_BYTES);
     struct sl_err err = { 0 };
-    struct sl_json_pen pen = sl_json_to(&line, &err);
+    struct sl_json_writer writer = sl_json_writer_new(&line, &err);
 
-    sl_json_object(&pen, NULL);
-    sl_json_word(&pen, "step", names[r->step]);
-    sl_json_bool(&pen, "again", r->again);
-    sl_json_bool(&pen, "card", r->card);
-    sl_json_array(&pen, "keepers");
-    for (size_t i = 0; i < r->keeper_count; i++)
-        sl_cli_pen_say(&pen, NULL, r->keepers[i]);
-    sl_json_end(&pen);
-    sl_json_u64(&pen, "need", r->need);
-    sl_json_u64(&pen, "files", r->files);
-    sl_json_u64(&pen, "clips", r->clips);
-    sl_json_u64(&pen, "bytes", r->bytes);
-    sl_json_u64(&pen, "bytes_each", r->bytes_each);
-    sl_json_end(&pen);
-    if (sl_json_finish(&pen) == SL_OK)
-        sl_cli_to_stderr(o, (const char *)line.at, line.len);
+    sl_json_begin_object(&writer, NULL);
+    sl_json_put_string(&writer, "step", names[request->step]);
+    sl_json_put_bool(&writer, "again", request->again);
+    sl_json_put_bool(&writer, "card", request->card);
+    sl_json_begin_array(&writer, "keepers");
+    for (size_t i = 0; i < request->keeper_count; i++)
+        sl_cli_json_message(&writer, NULL, request->keepers[i]);
+    sl_json_end(&writer);
+    sl_json_put_u64(&writer, "need", request->need);
+    sl_json_put_u64(&writer, "files", request->files);
+    sl_json_put_u64(&writer, "clips", request->clips);
+    sl_json_put_u64(&writer, "bytes", request->bytes);
+    sl_json_put_u64(&writer, "bytes_each", request->bytes_each);
+    sl_json_end(&writer);
+    if (sl_json_finish(&writer) == SL_OK)
+        sl_cli_write_stderr(o, (const char *)line.at, line.len);
 }
 
-static void list_keepers(const struct sl_unplug_request *r, char ret[NAMES_BYTES])
+static void join_keeper_names(const struct sl_unplug_request *request, char ret[NAMES_BYTES])
 {
     ret[0] = '\0';
-    for (size_t i = 0; i < r->keeper_count; i++) {
+    for (size_t i = 0; i < request->keeper_count; i++) {
         const size_t used = strlen(ret);
         (void)snprintf(ret + used, NAMES_BYTES - used, "%s%s", i > 0 ? ", " : "",
-                       sl_cli_show(r->keepers[i]).text);
+                       sl_cli_escape(request->keepers[i]).text);
     }
 }
 
-static const char *question_of(enum sl_unplug_step step)
+static const char *question_for_step(enum sl_unplug_step step)
 {
     switch (step) {
     case SL_UNPLUG_CONNECT:
@@ -91,25 +91,27 @@ static const char *question_of(enum sl_unplug_step step)
     }
 }
 
-static void explain_step(struct sl_cli_out *o, const struct sl_unplug_request *r)
+static void print_step_question(struct sl_cli_out *o, const struct sl_unplug_request *request)
 {
     char names[NAMES_BYTES];
 
-    list_keepers(r, names);
+    join_keeper_names(request, names);
     sl_cli_explain(o, "\n%s",
-                   r->again ? _("Safelight did not see that happen; type stop to give up\n") : "");
-    if (r->keeper_count > 0)
+                   request->again ? _("Safelight did not see that happen; type stop to give up\n")
+                                  : "");
+    if (request->keeper_count > 0)
         sl_cli_explain(o, _("keepers: %s\n"), names);
-    sl_cli_explain(o, "%s:", question_of(r->step));
-    sl_cli_tell(o, " ");
+    sl_cli_explain(o, "%s:", question_for_step(request->step));
+    sl_cli_print_stderr(o, " ");
 }
 
 /* Enter alone is no answer: a verdict depends on each "yes". */
-static bool read_answer(const char *typed, enum sl_unplug_step step, struct sl_unplug_answer *ret)
+static bool parse_step_answer(const char *typed, enum sl_unplug_step step,
+                              struct sl_unplug_answer *ret)
 {
     *ret = (struct sl_unplug_answer){ .reply = SL_UNPLUG_YES };
     if (step == SL_UNPLUG_RETURN_CARD && strncmp(typed, "at ", 3) == 0)
-        (void)snprintf(ret->card, sizeof ret->card, "%s", sl_path_from_user(typed + 3));
+        (void)snprintf(ret->card, sizeof ret->card, "%s", sl_user_path_to_internal(typed + 3));
     else if (step == SL_UNPLUG_SOURCE && strcmp(typed, "folder") == 0)
         ret->reply = SL_UNPLUG_FOLDER;
     else if (strcmp(typed, "no") == 0)
@@ -117,24 +119,24 @@ static bool read_answer(const char *typed, enum sl_unplug_step step, struct sl_u
     else if (strcmp(typed, "stop") == 0)
         ret->reply = SL_UNPLUG_STOP;
     else
-        return sl_cli_yes_of(typed) != SL_CLI_YES_NOT;
+        return sl_cli_parse_yes(typed) != SL_CLI_ANSWER_OTHER;
     return true;
 }
 
-sl_rc sl_cli_unplug_ask(void *who, const struct sl_unplug_request *request,
-                        struct sl_unplug_answer *ret, struct sl_err *err)
+sl_rc sl_cli_unplug_ask_step(void *ctx, const struct sl_unplug_request *request,
+                             struct sl_unplug_answer *ret, struct sl_err *err)
 {
-    struct sl_cli *c = who;
+    struct sl_cli *c = ctx;
     struct sl_unplug_answer answer;
-    char typed[SL_CLI_TYPED];
+    char typed[SL_CLI_ANSWER_BYTES];
 
     do {
         if (c->out.json || c->out.progress == SL_CLI_PROGRESS_JSON)
-            write_step(&c->out, request);
+            print_step_json(&c->out, request);
         else
-            explain_step(&c->out, request);
+            print_step_question(&c->out, request);
         SL_TRY(sl_cli_read_line(c, typed, err));
-    } while (!read_answer(typed, request->step, &answer));
+    } while (!parse_step_answer(typed, request->step, &answer));
     *ret = answer;
     return SL_OK;
 }

@@ -6,7 +6,7 @@
 
 #include "cli/cli.h"
 
-/* An sl_unplug_ask; `who` is the struct sl_cli. With --json or --progress json, each step is one
+/* An sl_unplug_ask; `ctx` is the struct sl_cli. With --json or --progress json, each step is one
  * line of JSON on standard error (docs/reference/json.md). Otherwise it is a question. */
-sl_rc sl_cli_unplug_ask(void *who, const struct sl_unplug_request *request,
-                        struct sl_unplug_answer *ret, struct sl_err *err);
+sl_rc sl_cli_unplug_ask_step(void *ctx, const struct sl_unplug_request *request,
+                             struct sl_unplug_answer *ret, struct sl_err *err);

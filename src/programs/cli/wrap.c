@@ -15,18 +15,18 @@
 #define CODE_WORDS       6u /* a fingerprint has more */
 #define GROUP_DIGITS_MAX 4u
 
-static struct sl_view behind(struct sl_view text, size_t bytes)
+static struct sl_view skip_bytes(struct sl_view text, size_t bytes)
 {
     return (struct sl_view){ text.at + bytes, text.len - bytes };
 }
 
-static bool is_one_of(uint8_t letter, const char *these)
+static bool is_char_in_set(uint8_t letter, const char *set)
 {
-    return letter != '\0' && strchr(these, letter) != NULL;
+    return letter != '\0' && strchr(set, letter) != NULL;
 }
 
 /* Messages name these without quotes; the command ends with its line, or its part of a sentence. */
-static bool is_command(struct sl_view text)
+static bool starts_with_command(struct sl_view text)
 {
     static const char *const programs[] = { "safelight ", "ssh-keygen ", "ssh-keyscan ",
                                             "udisksctl ", "apt " };
@@ -42,16 +42,16 @@ static bool is_command(struct sl_view text)
 /* How long what is quoted here is, with its marks; 0: nothing is. The name of a folder may hold
  * such marks itself ('/media/makers' disk'): the last one that can end it does, before another
  * begins. */
-static size_t quotation(struct sl_view text)
+static size_t quoted_prefix_length(struct sl_view text)
 {
     size_t len = 0;
 
-    if (!is_one_of(text.at[0], "'`"))
+    if (!is_char_in_set(text.at[0], "'`"))
         return 0;
     for (size_t i = 1; i < text.len; i++) {
         if (text.at[i] != text.at[0])
             continue;
-        if (i + 1 == text.len || is_one_of(text.at[i + 1], " ,.;:?!)]"))
+        if (i + 1 == text.len || is_char_in_set(text.at[i + 1], " ,.;:?!)]"))
             len = i + 1;
         else if (len > 0 && text.at[i - 1] == ' ')
             break;
@@ -60,44 +60,45 @@ static size_t quotation(struct sl_view text)
 }
 
 /* How many bytes at the start of a line stay together: a word, a name, a command. */
-static size_t together(struct sl_view line)
+static size_t unbreakable_prefix_length(struct sl_view line)
 {
-    bool command = false;
+    bool in_command = false;
     size_t at = 0;
 
     while (at < line.len) {
-        bool begins = at == 0 || is_one_of(line.at[at - 1], " (");
-        size_t quoted = begins ? quotation(behind(line, at)) : 0;
-        command |= begins && is_command(behind(line, at));
-        if (quoted == 0 && line.at[at] == ' ' && (!command || is_one_of(line.at[at - 1], ",;:)")))
+        bool at_word_start = at == 0 || is_char_in_set(line.at[at - 1], " (");
+        size_t quoted = at_word_start ? quoted_prefix_length(skip_bytes(line, at)) : 0;
+        in_command |= at_word_start && starts_with_command(skip_bytes(line, at));
+        if (quoted == 0 && line.at[at] == ' ' &&
+            (!in_command || is_char_in_set(line.at[at - 1], ",;:)")))
             break;
         at += quoted > 0 ? quoted : 1;
     }
     return at;
 }
 
-static bool is_from_right(struct sl_view line)
+static bool has_right_to_left_text(struct sl_view line)
 {
     static const struct {
         uint32_t first, last;
-    } letters[] = { { 0x590, 0x8ff },
-                    { 0xfb1d, 0xfdff },
-                    { 0xfe70, 0xfefc },
-                    { 0x10800, 0x10fff },
-                    { 0x1e800, 0x1efff } };
+    } ranges[] = { { 0x590, 0x8ff },
+                   { 0xfb1d, 0xfdff },
+                   { 0xfe70, 0xfefc },
+                   { 0x10800, 0x10fff },
+                   { 0x1e800, 0x1efff } };
 
     while (line.len > 0) {
         size_t len = 0;
-        uint32_t point = sl_utf8_point(line, &len);
-        for (size_t i = 0; i < sizeof letters / sizeof *letters; i++)
-            if (len > 0 && point >= letters[i].first && point <= letters[i].last)
+        uint32_t code_point = sl_utf8_decode_char(line, &len);
+        for (size_t i = 0; i < sizeof ranges / sizeof *ranges; i++)
+            if (len > 0 && code_point >= ranges[i].first && code_point <= ranges[i].last)
                 return true;
-        line = behind(line, len > 0 ? len : 1);
+        line = skip_bytes(line, len > 0 ? len : 1);
     }
     return false;
 }
 
-static sl_rc put_blanks(size_t count, struct sl_buf *out, struct sl_err *err)
+static sl_rc append_spaces(size_t count, struct sl_buf *out, struct sl_err *err)
 {
     for (size_t i = 0; i < count; i++)
         SL_TRY(sl_buf_put(out, (struct sl_view){ (const uint8_t *)" ", 1 }, err));
@@ -106,16 +107,16 @@ static sl_rc put_blanks(size_t count, struct sl_buf *out, struct sl_err *err)
 
 static size_t display_width(struct sl_view text)
 {
-    char shown[SL_CLI_LINE_MAX];
+    char copy[SL_CLI_LINE_MAX];
 
-    (void)snprintf(shown, sizeof shown, "%.*s", (int)text.len, (const char *)text.at);
-    return sl_cli_columns(shown);
+    (void)snprintf(copy, sizeof copy, "%.*s", (int)text.len, (const char *)text.at);
+    return sl_cli_line_text_width(copy);
 }
 
 /* Returns the length in bytes of the verification code (words or numbers) or the fingerprint at the
  * start of `text`, or 0. Codes are recognised by their form, because many of them arrive inside a
  * translated message. A false match only adds a break to a line that is too long anyway. */
-static size_t code_length(struct sl_view text)
+static size_t verification_code_length(struct sl_view text)
 {
     char start[SL_WORDS_TEXT], numbers[SL_WORDS_TEXT];
     size_t len = 0, count = 0;
@@ -125,23 +126,24 @@ static size_t code_length(struct sl_view text)
     sl_words_numbers(start, numbers);
     const bool in_words = numbers[0] != '\0';
     for (size_t at = 0, end = strlen(start); at < end; at = len + 1, count++) {
-        const size_t word = strcspn(start + at, " ");
-        const bool is_group =
-            word > 0 && word <= GROUP_DIGITS_MAX && strspn(start + at, "0123456789abcdef") == word;
+        const size_t word_len = strcspn(start + at, " ");
+        const bool is_group = word_len > 0 && word_len <= GROUP_DIGITS_MAX &&
+                              strspn(start + at, "0123456789abcdef") == word_len;
         if (in_words ? count == CODE_WORDS : !is_group)
             break;
-        len = at + word;
+        len = at + word_len;
     }
     return count >= CODE_WORDS ? len : 0;
 }
 
 /* Appends one line without its newline, and breaks it only before a code or between its words. */
-static sl_rc put_line_wrapping_codes(struct sl_view line, const struct sl_cli_wrap *to,
-                                     struct sl_buf *out, struct sl_err *err)
+static sl_rc append_line_wrapping_codes(struct sl_view line,
+                                        const struct sl_cli_wrap_layout *layout, struct sl_buf *out,
+                                        struct sl_err *err)
 {
     size_t indent = 0, code_end = 0;
 
-    if (display_width(line) <= to->columns)
+    if (display_width(line) <= layout->columns)
         return sl_buf_put(out, line, err);
     while (indent < line.len && line.at[indent] == ' ')
         indent++;
@@ -149,18 +151,19 @@ static sl_rc put_line_wrapping_codes(struct sl_view line, const struct sl_cli_wr
         size_t spaces = 0;
         for (; at < line.len && line.at[at] == ' '; at++)
             spaces++;
-        const struct sl_view word = { line.at + at, together(behind(line, at)) };
+        const struct sl_view word = { line.at + at,
+                                      unbreakable_prefix_length(skip_bytes(line, at)) };
         size_t must_fit = display_width(word);
         if (at >= code_end) {
-            must_fit = code_length(behind(line, at));
+            must_fit = verification_code_length(skip_bytes(line, at));
             code_end = at + must_fit;
         }
-        if (must_fit > 0 && used > 0 && used + spaces + must_fit > to->columns) {
+        if (must_fit > 0 && used > 0 && used + spaces + must_fit > layout->columns) {
             SL_TRY(sl_buf_put(out, sl_view_of("\n"), err));
-            spaces = indent + to->further;
+            spaces = indent + layout->extra_indent;
             used = 0;
         }
-        SL_TRY(put_blanks(spaces, out, err));
+        SL_TRY(append_spaces(spaces, out, err));
         SL_TRY(sl_buf_put(out, word, err));
         used += spaces + display_width(word);
         at += word.len;
@@ -169,59 +172,60 @@ static sl_rc put_line_wrapping_codes(struct sl_view line, const struct sl_cli_wr
 }
 
 /* One line of the text, without its end. */
-static sl_rc put_line(struct sl_view line, const struct sl_cli_wrap *to, struct sl_buf *out,
-                      struct sl_err *err)
+static sl_rc append_wrapped_line(struct sl_view line, const struct sl_cli_wrap_layout *layout,
+                                 struct sl_buf *out, struct sl_err *err)
 {
     size_t indent = 0, used;
 
     while (indent < line.len && line.at[indent] == ' ')
         indent++;
-    SL_TRY(put_blanks(indent, out, err));
+    SL_TRY(append_spaces(indent, out, err));
     used = indent;
     for (size_t at = indent, len = 0; at < line.len; at += len + 1) {
-        len = together(behind(line, at));
-        size_t wide = display_width((struct sl_view){ line.at + at, len });
-        if (at > indent && used + 1 + wide >= to->columns) {
-            used = indent + to->further;
+        len = unbreakable_prefix_length(skip_bytes(line, at));
+        size_t width = display_width((struct sl_view){ line.at + at, len });
+        if (at > indent && used + 1 + width >= layout->columns) {
+            used = indent + layout->extra_indent;
             SL_TRY(sl_buf_put(out, (struct sl_view){ (const uint8_t *)"\n", 1 }, err));
-            SL_TRY(put_blanks(used, out, err));
+            SL_TRY(append_spaces(used, out, err));
         } else if (at > indent) {
             used++;
-            SL_TRY(put_blanks(1, out, err));
+            SL_TRY(append_spaces(1, out, err));
         }
         SL_TRY(sl_buf_put(out, (struct sl_view){ line.at + at, len }, err));
-        used += wide;
+        used += width;
     }
     return SL_OK;
 }
 
-static sl_rc wrap_lines(const char *text, bool codes_only, const struct sl_cli_wrap *to,
+static sl_rc wrap_lines(const char *text, bool codes_only, const struct sl_cli_wrap_layout *layout,
                         struct sl_buf *out, struct sl_err *err)
 {
     struct sl_view rest = sl_view_of(text);
 
     while (rest.len > 0) {
-        bool ends = memchr(rest.at, '\n', rest.len) != NULL;
+        bool has_newline = memchr(rest.at, '\n', rest.len) != NULL;
         struct sl_view line = sl_view_until(&rest, '\n');
-        if (to->columns == 0)
+        if (layout->columns == 0)
             SL_TRY(sl_buf_put(out, line, err));
-        else if (codes_only || is_from_right(line))
-            SL_TRY(put_line_wrapping_codes(line, to, out, err));
+        else if (codes_only || has_right_to_left_text(line))
+            SL_TRY(append_line_wrapping_codes(line, layout, out, err));
         else
-            SL_TRY(put_line(line, to, out, err));
-        SL_TRY(sl_buf_put(out, (struct sl_view){ (const uint8_t *)"\n", ends ? 1 : 0 }, err));
+            SL_TRY(append_wrapped_line(line, layout, out, err));
+        SL_TRY(
+            sl_buf_put(out, (struct sl_view){ (const uint8_t *)"\n", has_newline ? 1 : 0 }, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_cli_wrap(const char *text, const struct sl_cli_wrap *to, struct sl_buf *out,
-                  struct sl_err *err)
+sl_rc sl_cli_wrap_text(const char *text, const struct sl_cli_wrap_layout *layout,
+                       struct sl_buf *out, struct sl_err *err)
 {
-    return wrap_lines(text, false, to, out, err);
+    return wrap_lines(text, false, layout, out, err);
 }
 
-sl_rc sl_cli_wrap_codes(const char *text, const struct sl_cli_wrap *to, struct sl_buf *out,
-                        struct sl_err *err)
+sl_rc sl_cli_wrap_codes(const char *text, const struct sl_cli_wrap_layout *layout,
+                        struct sl_buf *out, struct sl_err *err)
 {
-    return wrap_lines(text, true, to, out, err);
+    return wrap_lines(text, true, layout, out, err);
 }

@@ -15,35 +15,35 @@ enum {
 enum { SSH_AGENT_RSA_SHA2_256 = 2, SSH_AGENT_RSA_SHA2_512 = 4 };
 enum { SESSION_ID_MIN = 20, SESSION_ID_MAX = 64 }; /* a hash, from SHA-1 to SHA-512 */
 
-static uint32_t read_big_endian(struct sl_cur *c)
+static uint32_t read_u32_be(struct sl_cur *c)
 {
     return bswap_32(sl_cur_u32(c));
 }
 
-static struct sl_view read_string(struct sl_cur *c)
+static struct sl_view read_ssh_string(struct sl_cur *c)
 {
-    return sl_cur_take(c, read_big_endian(c));
+    return sl_cur_take(c, read_u32_be(c));
 }
 
 uint32_t sl_agent_message_length(const uint8_t header[SL_AGENT_HEADER_BYTES])
 {
     struct sl_cur c = sl_cur_over((struct sl_view){ header, SL_AGENT_HEADER_BYTES });
 
-    return read_big_endian(&c);
+    return read_u32_be(&c);
 }
 
-static bool is_login(struct sl_view data, const char *user)
+static bool is_login_request(struct sl_view data, const char *user)
 {
     struct sl_cur c = sl_cur_over(data);
-    const struct sl_view session_id = read_string(&c);
+    const struct sl_view session_id = read_ssh_string(&c);
     const uint8_t type = sl_cur_u8(&c);
-    const struct sl_view account = read_string(&c);
-    const struct sl_view service = read_string(&c);
-    const struct sl_view method = read_string(&c);
+    const struct sl_view account = read_ssh_string(&c);
+    const struct sl_view service = read_ssh_string(&c);
+    const struct sl_view method = read_ssh_string(&c);
     const uint8_t has_signature = sl_cur_u8(&c);
 
-    (void)read_string(&c); /* algorithm */
-    (void)read_string(&c); /* public key or certificate */
+    (void)read_ssh_string(&c); /* algorithm */
+    (void)read_ssh_string(&c); /* public key or certificate */
     return sl_cur_done(&c) && session_id.len >= SESSION_ID_MIN &&
            session_id.len <= SESSION_ID_MAX && type == SSH_MSG_USERAUTH_REQUEST &&
            sl_view_is(account, user) && sl_view_is(service, "ssh-connection") &&
@@ -57,9 +57,9 @@ bool sl_agent_request_is_allowed(struct sl_view request, const char *user)
 
     if (type != SSH_AGENTC_SIGN_REQUEST)
         return type == SSH_AGENTC_REQUEST_IDENTITIES && sl_cur_done(&c);
-    (void)read_string(&c); /* public key */
-    const struct sl_view data = read_string(&c);
-    const uint32_t flags = read_big_endian(&c);
-    return sl_cur_done(&c) && is_login(data, user) &&
+    (void)read_ssh_string(&c); /* public key */
+    const struct sl_view data = read_ssh_string(&c);
+    const uint32_t flags = read_u32_be(&c);
+    return sl_cur_done(&c) && is_login_request(data, user) &&
            (flags == 0 || flags == SSH_AGENT_RSA_SHA2_256 || flags == SSH_AGENT_RSA_SHA2_512);
 }

@@ -17,17 +17,17 @@
 #include "sandbox/sockets.h"
 
 #define EXEC_ERROR_SOCKET (SL_DIALLER_SOCKET + 1)
-#define INHERITED         3 /* SL_HELPER_SOCKET, SL_DIALLER_SOCKET and EXEC_ERROR_SOCKET */
+#define INHERITED_FDS     3 /* SL_HELPER_SOCKET, SL_DIALLER_SOCKET and EXEC_ERROR_SOCKET */
 
 /* Moves `fds` to SL_HELPER_SOCKET and the numbers after it, and closes all later descriptors. */
-static bool keep_only(const int fds[INHERITED])
+static bool keep_only_descriptors(const int fds[INHERITED_FDS])
 {
-    const int end = SL_HELPER_SOCKET + INHERITED;
-    int copies[INHERITED];
+    const int end = SL_HELPER_SOCKET + INHERITED_FDS;
+    int copies[INHERITED_FDS];
 
-    for (int i = 0; i < INHERITED; i++)
+    for (int i = 0; i < INHERITED_FDS; i++)
         copies[i] = fds[i] < 0 ? -1 : fcntl(fds[i], F_DUPFD, end);
-    for (int i = 0; i < INHERITED; i++) {
+    for (int i = 0; i < INHERITED_FDS; i++) {
         if (fds[i] < 0)
             (void)close(SL_HELPER_SOCKET + i);
         else if (dup2(copies[i], SL_HELPER_SOCKET + i) < 0)
@@ -38,21 +38,21 @@ static bool keep_only(const int fds[INHERITED])
 }
 
 /* Returns what fork() returns. */
-static pid_t fork_child(int pass, int exec_error, struct sl_dial_child *ret)
+static pid_t fork_child(int helper_fd, int exec_error_fd, struct sl_dial_child *ret)
 {
     SL_AUTO_FD ours = { .fd = -1 };
     SL_AUTO_FD theirs = { .fd = -1 };
     const pid_t parent = getpid();
     /* Descriptors in unread answers count against a limit that all the user's processes share. */
-    const int smallest = 1;
+    const int min_buffer = 1;
 
     if (!sl_socket_pair(SOCK_SEQPACKET, &ours, &theirs) ||
-        setsockopt(ours.fd, SOL_SOCKET, SO_SNDBUF, &smallest, sizeof smallest) != 0)
+        setsockopt(ours.fd, SOL_SOCKET, SO_SNDBUF, &min_buffer, sizeof min_buffer) != 0)
         return -1;
     const pid_t pid = fork();
     if (pid == 0) {
         if (prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0) != 0 || getppid() != parent ||
-            !keep_only((const int[]){ pass, theirs.fd, exec_error }))
+            !keep_only_descriptors((const int[]){ helper_fd, theirs.fd, exec_error_fd }))
             _exit(EXIT_FAILURE);
         ours.fd = theirs.fd = -1;
     } else if (pid > 0) {
@@ -62,8 +62,8 @@ static pid_t fork_child(int pass, int exec_error, struct sl_dial_child *ret)
     return pid;
 }
 
-int sl_dial_program_start(const struct sl_helper_command *program, int pass,
-                          struct sl_dial_child *ret)
+int sl_dial_child_start_program(const struct sl_program_command *program, int helper_fd,
+                                struct sl_dial_child *ret)
 {
     SL_AUTO_FD error_in = { .fd = -1 };
     SL_AUTO_FD error_out = { .fd = -1 };
@@ -72,7 +72,7 @@ int sl_dial_program_start(const struct sl_helper_command *program, int pass,
     /* The portable folder's loader would start even if the program were missing. */
     if (access(program->path, F_OK) != 0 || !sl_socket_pair(SOCK_SEQPACKET, &error_in, &error_out))
         return errno;
-    const pid_t pid = fork_child(pass, error_out.fd, ret);
+    const pid_t pid = fork_child(helper_fd, error_out.fd, ret);
     if (pid < 0)
         return errno;
     if (pid == 0) {
@@ -80,19 +80,20 @@ int sl_dial_program_start(const struct sl_helper_command *program, int pass,
             (void)execve(program->argv[0], (char *const *)(uintptr_t)program->argv,
                          (char *const[]){ NULL });
         error = errno;
-        (void)sl_packet_send(EXEC_ERROR_SOCKET, &error, sizeof error, NULL, 0);
+        (void)sl_socket_send_packet(EXEC_ERROR_SOCKET, &error, sizeof error, NULL, 0);
         _exit(EXIT_FAILURE);
     }
     sl_fd_clear(&error_out);
-    if (sl_packet_receive(error_in.fd, &error, sizeof error, NULL, 0))
+    if (sl_socket_receive_packet(error_in.fd, &error, sizeof error, NULL, 0))
         (void)sl_dial_child_stop(ret);
     return error;
 }
 
-int sl_dial_worker_start(sl_dial_task *task, const struct sl_dial_target *target, unsigned ms,
-                         struct sl_dial_child *ret)
+int sl_dial_child_start_worker(sl_dial_task *task, const struct sl_dial_target *target,
+                               unsigned timeout_ms, struct sl_dial_child *ret)
 {
-    const struct itimerval limit = { .it_value = { ms / 1000, (suseconds_t)(ms % 1000) * 1000 } };
+    const struct itimerval limit = { .it_value = { timeout_ms / 1000,
+                                                   (suseconds_t)(timeout_ms % 1000) * 1000 } };
     const pid_t pid = fork_child(-1, -1, ret);
 
     if (pid != 0)

@@ -15,11 +15,12 @@ struct sl_dial_child {
 typedef void sl_dial_task(const struct sl_dial_target *target);
 
 /* These return 0 or an errno value. Apart from 0 to 2, a worker has only SL_DIALLER_SOCKET. A
- * program also has `pass` as SL_HELPER_SOCKET. A worker is killed after `ms`, which is above 0. */
-int sl_dial_program_start(const struct sl_helper_command *program, int pass,
-                          struct sl_dial_child *ret);
-int sl_dial_worker_start(sl_dial_task *task, const struct sl_dial_target *target, unsigned ms,
-                         struct sl_dial_child *ret);
+ * program also has `helper_fd` as SL_HELPER_SOCKET. A worker is killed after `timeout_ms`, which is
+ * above 0. */
+int sl_dial_child_start_program(const struct sl_program_command *program, int helper_fd,
+                                struct sl_dial_child *ret);
+int sl_dial_child_start_worker(sl_dial_task *task, const struct sl_dial_target *target,
+                               unsigned timeout_ms, struct sl_dial_child *ret);
 
 /* Kills and reaps the child, if there is one. Returns true if its time had run out. */
 bool sl_dial_child_stop(struct sl_dial_child *child);

@@ -20,27 +20,27 @@ struct sl_dial_client {
     struct sl_fd reports;
     struct sl_dial_report last_report;
     struct sl_dial_child network, worker;
-    enum { IDLE, CONNECTING, REACHING_AGENT, RELAYING } state; /* of the worker */
+    enum { IDLE, CONNECTING, CONNECTING_TO_AGENT, RELAYING } state; /* of the worker */
     uint64_t login_end_ms; /* until then the agent may be requested, once */
 };
 
-static bool is_valid(const struct sl_dial_target *target)
+static bool is_valid_target(const struct sl_dial_target *target)
 {
     return memchr(target->host, '\0', sizeof target->host) != NULL &&
            memchr(target->agent, '\0', sizeof target->agent) != NULL &&
            memchr(target->user, '\0', sizeof target->user) != NULL && target->port <= UINT16_MAX;
 }
 
-int sl_dial_client_start(const struct sl_helper_command *program,
+int sl_dial_client_start(const struct sl_program_command *program,
                          const struct sl_dial_target *target, int calls, struct sl_fd *reports,
                          struct sl_dial_client **ret)
 {
-    if (!is_valid(target))
+    if (!is_valid_target(target))
         return EINVAL;
     struct sl_dial_client *client = calloc(1, sizeof *client);
     if (client == NULL)
         return ENOMEM;
-    const int error = sl_dial_program_start(program, calls, &client->network);
+    const int error = sl_dial_child_start_program(program, calls, &client->network);
     if (error != 0) {
         free(client);
         return error;
@@ -65,7 +65,7 @@ static bool send_answer(int to, int error, int fd)
 {
     const struct sl_dial_answer answer = { error };
 
-    return sl_packet_send(to, &answer, sizeof answer, &fd, error == 0 ? 1 : 0);
+    return sl_socket_send_packet(to, &answer, sizeof answer, &fd, error == 0 ? 1 : 0);
 }
 
 static void connect_in_worker(const struct sl_dial_target *target)
@@ -79,7 +79,7 @@ static void connect_in_worker(const struct sl_dial_target *target)
     (void)send_answer(SL_DIALLER_SOCKET, error, connection);
 }
 
-static void relay_in_worker(const struct sl_dial_target *target)
+static void relay_agent_in_worker(const struct sl_dial_target *target)
 {
     SL_AUTO_FD agent = { .fd = -1 };
     SL_AUTO_FD ours = { .fd = -1 };
@@ -116,13 +116,14 @@ static int start_connecting(struct sl_dial_client *client, unsigned ms)
         ms = SL_DIAL_MS_MAX;
     (void)stop_worker(client); /* the previous connection's login is over */
     client->login_end_ms = 0;
-    const int error = sl_dial_worker_start(connect_in_worker, &client->target, ms, &client->worker);
+    const int error =
+        sl_dial_child_start_worker(connect_in_worker, &client->target, ms, &client->worker);
     if (error == 0)
         client->state = CONNECTING;
     return error;
 }
 
-static int start_relay(struct sl_dial_client *client)
+static int start_agent_relay(struct sl_dial_client *client)
 {
     const uint64_t now = now_ms();
 
@@ -130,9 +131,10 @@ static int start_relay(struct sl_dial_client *client)
         return EPERM;
     const unsigned ms = (unsigned)(client->login_end_ms - now);
     client->login_end_ms = 0;
-    const int error = sl_dial_worker_start(relay_in_worker, &client->target, ms, &client->worker);
+    const int error =
+        sl_dial_child_start_worker(relay_agent_in_worker, &client->target, ms, &client->worker);
     if (error == 0)
-        client->state = REACHING_AGENT;
+        client->state = CONNECTING_TO_AGENT;
     return error;
 }
 
@@ -141,25 +143,26 @@ static int report_connection(struct sl_dial_client *client, int connection)
 {
     struct sl_dial_report report;
 
-    if (!sl_dial_describe(connection, &report))
+    if (!sl_dial_describe_connection(connection, &report))
         return ECONNRESET;
     if (memcmp(&report, &client->last_report, sizeof report) != 0 &&
-        !sl_packet_send(client->reports.fd, &report, sizeof report, NULL, 0))
+        !sl_socket_send_packet(client->reports.fd, &report, sizeof report, NULL, 0))
         return ENOBUFS;
     client->last_report = report;
     return 0;
 }
 
-static bool forward_answer(struct sl_dial_client *client)
+static bool forward_worker_answer(struct sl_dial_client *client)
 {
     SL_AUTO_FD stream = { sl_os_real(), -1 };
     struct sl_dial_answer answer;
 
-    if (!sl_packet_receive(client->worker.socket.fd, &answer, sizeof answer, &stream.fd, 1)) {
+    if (!sl_socket_receive_packet(client->worker.socket.fd, &answer, sizeof answer, &stream.fd,
+                                  1)) {
         answer.error = stop_worker(client) ? ETIMEDOUT : ECONNABORTED;
     } else if (answer.error != 0) {
         (void)stop_worker(client);
-    } else if (client->state == REACHING_AGENT) {
+    } else if (client->state == CONNECTING_TO_AGENT) {
         client->state = RELAYING;
     } else {
         (void)stop_worker(client);
@@ -174,26 +177,26 @@ static bool serve_request(struct sl_dial_client *client)
 {
     struct sl_dial_request request;
 
-    if (client->state == CONNECTING || client->state == REACHING_AGENT ||
-        !sl_packet_receive(client->network.socket.fd, &request, sizeof request, NULL, 0) ||
-        (request.want != SL_DIAL_CONNECTION && request.want != SL_DIAL_AGENT))
+    if (client->state == CONNECTING || client->state == CONNECTING_TO_AGENT ||
+        !sl_socket_receive_packet(client->network.socket.fd, &request, sizeof request, NULL, 0) ||
+        (request.type != SL_DIAL_CONNECTION && request.type != SL_DIAL_AGENT))
         return false;
-    const int error = request.want == SL_DIAL_AGENT ? start_relay(client)
+    const int error = request.type == SL_DIAL_AGENT ? start_agent_relay(client)
                                                     : start_connecting(client, request.timeout_ms);
     return error == 0 || send_answer(client->network.socket.fd, error, -1);
 }
 
-static struct pollfd watch_child(const struct sl_dial_child *child)
+static struct pollfd pollfd_for_child(const struct sl_dial_child *child)
 {
     return (struct pollfd){ .fd = child->pid != 0 ? child->socket.fd : -1, .events = POLLIN };
 }
 
-void sl_dial_client_watch(const struct sl_dial_client *client,
-                          struct pollfd events[SL_DIAL_CLIENT_EVENTS])
+void sl_dial_client_prepare_poll(const struct sl_dial_client *client,
+                                 struct pollfd events[SL_DIAL_CLIENT_EVENTS])
 {
     events[REPORTS] = (struct pollfd){ .fd = client->reports.fd, .events = POLLRDHUP };
-    events[NETWORK] = watch_child(&client->network);
-    events[WORKER] = watch_child(&client->worker);
+    events[NETWORK] = pollfd_for_child(&client->network);
+    events[WORKER] = pollfd_for_child(&client->worker);
 }
 
 bool sl_dial_client_serve(struct sl_dial_client *client,
@@ -206,7 +209,7 @@ bool sl_dial_client_serve(struct sl_dial_client *client,
     if (events[WORKER].revents == 0)
         return true;
     if (client->state != RELAYING)
-        return forward_answer(client);
+        return forward_worker_answer(client);
     (void)stop_worker(client);
     return true;
 }

@@ -15,7 +15,7 @@ struct sl_dial_client;
 
 /* Starts the network process with a copy of `calls`. Returns an errno value, or 0 and takes
  * *reports. */
-int sl_dial_client_start(const struct sl_helper_command *program,
+int sl_dial_client_start(const struct sl_program_command *program,
                          const struct sl_dial_target *target, int calls, struct sl_fd *reports,
                          struct sl_dial_client **ret);
 /* Kills and reaps its processes, and then closes the socket for reports. */
@@ -23,7 +23,7 @@ void sl_dial_client_free(struct sl_dial_client *client);
 
 /* Call these before and after poll(). The second returns false if the client must be freed: the
  * main process has finished with it, or the network process has ended or broken the protocol. */
-void sl_dial_client_watch(const struct sl_dial_client *client,
-                          struct pollfd events[SL_DIAL_CLIENT_EVENTS]);
+void sl_dial_client_prepare_poll(const struct sl_dial_client *client,
+                                 struct pollfd events[SL_DIAL_CLIENT_EVENTS]);
 bool sl_dial_client_serve(struct sl_dial_client *client,
                           const struct pollfd events[SL_DIAL_CLIENT_EVENTS]);

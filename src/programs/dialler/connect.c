@@ -20,7 +20,7 @@ struct race {
 };
 
 /* That this machine lacks IPv6 or IPv4 says less than any other failure. */
-static void note_failure(struct race *race, int error)
+static void record_failure(struct race *race, int error)
 {
     if (race->error == 0 ||
         (error != EAFNOSUPPORT && error != EADDRNOTAVAIL && error != ENETUNREACH))
@@ -37,7 +37,7 @@ static bool start_attempt(struct race *race, const union sl_dial_address *addres
         race->attempts[race->running++] = (struct pollfd){ .fd = fd, .events = POLLOUT };
         return true;
     }
-    note_failure(race, errno);
+    record_failure(race, errno);
     if (fd >= 0)
         (void)close(fd);
     return false;
@@ -56,7 +56,7 @@ static int finish_attempt(struct race *race)
             error = errno;
         if (error == 0)
             return attempt.fd;
-        note_failure(race, error);
+        record_failure(race, error);
         (void)close(attempt.fd);
         break;
     }
@@ -73,7 +73,7 @@ int sl_dial_connect(const struct sl_dial_addresses *addresses, int *ret)
             continue;
         const int ms = next < addresses->count ? HEAD_START_MS : -1;
         if (TEMP_FAILURE_RETRY(poll(race.attempts, race.running, ms)) < 0) {
-            note_failure(&race, errno);
+            record_failure(&race, errno);
             break;
         }
         winner = finish_attempt(&race);
@@ -100,7 +100,7 @@ static bool format_address(const union sl_dial_address *address, char ret[INET6_
     return inet_ntop(AF_INET6, v6, ret, INET6_ADDRSTRLEN) != NULL;
 }
 
-bool sl_dial_describe(int connection, struct sl_dial_report *ret)
+bool sl_dial_describe_connection(int connection, struct sl_dial_report *ret)
 {
     union sl_dial_address remote = { 0 }, local = { 0 };
     struct sl_dial_report report = { 0 };
@@ -111,7 +111,8 @@ bool sl_dial_describe(int connection, struct sl_dial_report *ret)
         !format_address(&remote, report.address) || !format_address(&local, source))
         return false;
     /* A connection to one of our own addresses comes from that address, except in 127.0.0.0/8. */
-    report.self = strcmp(report.address, source) == 0 || strncmp(report.address, "127.", 4) == 0;
+    report.is_local =
+        strcmp(report.address, source) == 0 || strncmp(report.address, "127.", 4) == 0;
     *ret = report;
     return true;
 }

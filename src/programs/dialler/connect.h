@@ -14,4 +14,4 @@
 int sl_dial_connect(const struct sl_dial_addresses *addresses, int *ret);
 
 /* Returns false if the socket is no longer connected. */
-bool sl_dial_describe(int connection, struct sl_dial_report *ret);
+bool sl_dial_describe_connection(int connection, struct sl_dial_report *ret);

@@ -23,33 +23,34 @@ static void find_resolver_settings(char ret[PATH_MAX])
         *strrchr(ret, '/') = '\0';
 }
 
-bool sl_dial_restrict_files(const struct sl_helper_command *network_program)
+bool sl_dial_restrict_files(const struct sl_program_command *network_program)
 {
-    const struct sl_layout *layout = &network_program->layout;
+    const struct sl_program_paths *paths = &network_program->paths;
     char resolver_settings[PATH_MAX];
 
     if (SL_SANITIZED) /* sanitizers read /proc and write logs */
         return true;
     find_resolver_settings(resolver_settings);
-    const struct sl_landlock_path paths[] = {
+    const struct sl_landlock_path rules[] = {
         { .path = "/usr" },
         { .path = "/etc" },
         { .path = "/etc/hosts" }, /* these two may be links that lead out of /etc */
         { .path = "/etc/nsswitch.conf" },
         { .path = resolver_settings },
         { .path = "/run/NetworkManager" }, /* for a resolv.conf that does not exist yet */
-        { .path = layout->catalogues },
-        { .path = layout->locale },
-        { .path = "/lib", .run = true }, /* the dynamic loader is in one of these two */
-        { .path = "/lib64", .run = true },
-        { .path = network_program->path, .run = true },
+        { .path = paths->catalogues },
+        { .path = paths->locale },
+        { .path = "/lib", .executable = true }, /* the dynamic loader is in one of these two */
+        { .path = "/lib64", .executable = true },
+        { .path = network_program->path, .executable = true },
         /* The whole folder, because an upgrade replaces the program. */
-        { .path = layout->loader[0] != '\0' ? layout->helpers : sl_installed_helpers, .run = true },
+        { .path = paths->loader[0] != '\0' ? paths->helpers : sl_installed_helpers,
+          .executable = true },
     };
-    struct sl_landlock_path allowed[COUNT(paths) + COUNT(SL_CERTIFICATE_BUNDLES)] = { 0 };
+    struct sl_landlock_path allowed[COUNT(rules) + COUNT(SL_CERTIFICATE_BUNDLES)] = { 0 };
 
-    memcpy(allowed, paths, sizeof paths);
+    memcpy(allowed, rules, sizeof rules);
     for (size_t i = 0; i < COUNT(SL_CERTIFICATE_BUNDLES); i++)
-        allowed[COUNT(paths) + i].path = SL_CERTIFICATE_BUNDLES[i];
+        allowed[COUNT(rules) + i].path = SL_CERTIFICATE_BUNDLES[i];
     return sl_landlock_restrict(allowed, COUNT(allowed));
 }

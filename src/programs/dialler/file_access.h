@@ -8,4 +8,4 @@
 
 /* Afterwards only system files can be read, and no file can be written. Also succeeds if the kernel
  * has no Landlock. */
-bool sl_dial_restrict_files(const struct sl_helper_command *network_program);
+bool sl_dial_restrict_files(const struct sl_program_command *network_program);

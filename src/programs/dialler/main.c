@@ -17,7 +17,7 @@
 #define CLIENTS_MAX 1024u
 
 struct dialler {
-    struct sl_helper_command network_program;
+    struct sl_program_command network_program;
     size_t count;
     struct sl_dial_client *clients[CLIENTS_MAX];
     struct pollfd events[1 + CLIENTS_MAX * SL_DIAL_CLIENT_EVENTS]; /* the main process is first */
@@ -42,7 +42,7 @@ static void add_client(struct dialler *d, size_t capacity)
     struct sl_dial_target target;
     int fds[2];
 
-    if (!sl_packet_receive(SL_HELPER_SOCKET, &target, sizeof target, fds, 2))
+    if (!sl_socket_receive_packet(SL_HELPER_SOCKET, &target, sizeof target, fds, 2))
         return;
     SL_AUTO_FD calls = { sl_os_real(), fds[0] };
     SL_AUTO_FD reports = { sl_os_real(), fds[1] };
@@ -56,16 +56,16 @@ static void add_client(struct dialler *d, size_t capacity)
         d->count++;
     sl_fd_clear(&calls);
     /* This fails only if the socket was closed, which the next poll() shows. */
-    (void)sl_packet_send(fds[1], &first, sizeof first, NULL, 0);
+    (void)sl_socket_send_packet(fds[1], &first, sizeof first, NULL, 0);
 }
 
 /* Returns true when the main process has closed its socket, and false on a failure. */
-static bool serve(struct dialler *d, size_t capacity)
+static bool run_event_loop(struct dialler *d, size_t capacity)
 {
     for (;;) {
         d->events[0] = (struct pollfd){ .fd = SL_HELPER_SOCKET, .events = POLLIN | POLLRDHUP };
         for (size_t i = 0; i < d->count; i++)
-            sl_dial_client_watch(d->clients[i], &d->events[1 + i * SL_DIAL_CLIENT_EVENTS]);
+            sl_dial_client_prepare_poll(d->clients[i], &d->events[1 + i * SL_DIAL_CLIENT_EVENTS]);
         if (TEMP_FAILURE_RETRY(poll(d->events, 1 + d->count * SL_DIAL_CLIENT_EVENTS, -1)) < 0)
             return false;
         if ((d->events[0].revents & ~POLLIN) != 0)
@@ -86,14 +86,14 @@ int main(void)
     static struct dialler d;
     const struct sl_os *os = sl_os_real();
 
-    sl_helper_command(SL_NETWORK_PROGRAM, &d.network_program);
+    sl_program_build_command(SL_NETWORK_PROGRAM, &d.network_program);
     /* The working folder may be on a card, which could then not be ejected. */
-    const bool confined = chdir("/") == 0 && os->no_dumps(os->self) == 0 &&
+    const bool confined = chdir("/") == 0 && os->disable_dumps(os->self) == 0 &&
                           sl_dial_restrict_files(&d.network_program);
-    const struct sl_hello hello = sl_hello_ours(confined);
-    if (!sl_packet_send(SL_HELPER_SOCKET, &hello, sizeof hello, NULL, 0) || !confined)
+    const struct sl_hello hello = sl_hello_create(confined);
+    if (!sl_socket_send_packet(SL_HELPER_SOCKET, &hello, sizeof hello, NULL, 0) || !confined)
         return EXIT_FAILURE;
-    const bool finished = serve(&d, raise_descriptor_limit());
+    const bool finished = run_event_loop(&d, raise_descriptor_limit());
     while (d.count > 0)
         sl_dial_client_free(d.clients[--d.count]);
     return finished ? EXIT_SUCCESS : EXIT_FAILURE;

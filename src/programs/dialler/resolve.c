@@ -25,8 +25,8 @@ static bool is_in_domain(const char *host, const char *top_domain)
 }
 
 /* Appends the first address of `family` in `list`, and returns the rest of the list. */
-static const struct addrinfo *append_next(const struct addrinfo *list, int family,
-                                          struct sl_dial_addresses *to)
+static const struct addrinfo *append_next_address(const struct addrinfo *list, int family,
+                                                  struct sl_dial_addresses *to)
 {
     while (list != NULL && (list->ai_family != family || list->ai_addrlen > sizeof *to->at))
         list = list->ai_next;
@@ -37,7 +37,8 @@ static const struct addrinfo *append_next(const struct addrinfo *list, int famil
 }
 
 /* IPv4 and IPv6 alternate, so that a broken family causes only a short delay (RFC 8305). */
-static int look_up(const char *host, unsigned port, int flags, struct sl_dial_addresses *to)
+static int look_up_addresses(const char *host, unsigned port, int flags,
+                             struct sl_dial_addresses *to)
 {
     const struct addrinfo hints = { .ai_socktype = SOCK_STREAM,
                                     .ai_flags = flags | AI_NUMERICSERV };
@@ -50,8 +51,8 @@ static int look_up(const char *host, unsigned port, int flags, struct sl_dial_ad
         return error == EAI_MEMORY ? ENOMEM : SL_DIAL_UNKNOWN_HOST;
     for (const struct addrinfo *preferred = list, *other = list;
          preferred != NULL || other != NULL;) {
-        preferred = append_next(preferred, list->ai_family, to);
-        other = append_next(other, list->ai_family == AF_INET ? AF_INET6 : AF_INET, to);
+        preferred = append_next_address(preferred, list->ai_family, to);
+        other = append_next_address(other, list->ai_family == AF_INET ? AF_INET6 : AF_INET, to);
     }
     freeaddrinfo(list);
     return 0;
@@ -63,9 +64,9 @@ int sl_dial_resolve(const char *host, unsigned port, struct sl_dial_addresses *r
     if (is_in_domain(host, "onion")) /* a query would reveal the hidden service (RFC 7686) */
         return SL_DIAL_UNKNOWN_HOST;
     if (is_in_domain(host, "localhost")) {
-        const int error = look_up("127.0.0.1", port, AI_NUMERICHOST, ret);
-        return error != 0 ? error : look_up("::1", port, AI_NUMERICHOST, ret);
+        const int error = look_up_addresses("127.0.0.1", port, AI_NUMERICHOST, ret);
+        return error != 0 ? error : look_up_addresses("::1", port, AI_NUMERICHOST, ret);
     }
-    const int error = look_up(host, port, AI_NUMERICHOST, ret);
-    return error == SL_DIAL_UNKNOWN_HOST ? look_up(host, port, 0, ret) : error;
+    const int error = look_up_addresses(host, port, AI_NUMERICHOST, ret);
+    return error == SL_DIAL_UNKNOWN_HOST ? look_up_addresses(host, port, 0, ret) : error;
 }

@@ -14,23 +14,24 @@
 
 #define ITEMS_MAX 20000u /* a card has its first clip long before; a disk may have millions */
 
-sl_rc sl_disk_open(const struct sl_os *os, const char *folder, struct sl_fd *ret,
-                   struct sl_err *err)
+sl_rc sl_disktest_open_folder(const struct sl_os *os, const char *folder, struct sl_fd *ret,
+                              struct sl_err *err)
 {
     *ret =
         (struct sl_fd){ os, os->open(os->self, SL_OS_CWD, folder, O_RDONLY | O_DIRECTORY, 0, 0) };
-    return ret->fd >= 0 ? SL_OK : sl_fail_errno(err, _("cannot open '%s'"), sl_show(folder).text);
+    return ret->fd >= 0 ? SL_OK
+                        : sl_fail_errno(err, _("cannot open '%s'"), sl_printable(folder).text);
 }
 
 struct root_search {
     const struct sl_os *os;
     struct stat folder;
-    struct sl_disk_contents *contents;
+    struct sl_disktest_contents *contents;
 };
 
-static sl_rc match_root(void *who, const char *root, struct sl_err *err)
+static sl_rc match_disk_root(void *ctx, const char *root, struct sl_err *err)
 {
-    struct root_search *s = who;
+    struct root_search *s = ctx;
     const struct sl_os *os = s->os;
     SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, root, O_PATH | O_DIRECTORY, 0, 0) };
     struct stat st;
@@ -41,55 +42,57 @@ static sl_rc match_root(void *who, const char *root, struct sl_err *err)
         return SL_OK;
     s->contents->plugged = true;
     s->contents->is_root = st.st_ino == s->folder.st_ino;
-    (void)snprintf(s->contents->top, sizeof s->contents->top, "%s", root);
+    (void)snprintf(s->contents->root, sizeof s->contents->root, "%s", root);
     return SL_OK;
 }
 
-static sl_rc walk_names(struct sl *sl, struct sl_disk_contents *c, struct sl_err *err)
+static sl_rc scan_file_names(struct sl *sl, struct sl_disktest_contents *contents,
+                             struct sl_err *err)
 {
     SL_AUTO_FREE(card) *card = NULL;
     SL_AUTO_FREE(card_walk) *walk = NULL;
-    SL_AUTO_FREE(maker) *camera = NULL;
-    struct sl_maker_report report;
+    SL_AUTO_FREE(camera_scan) *camera = NULL;
+    struct sl_camera_report report;
     struct sl_card_item item;
     bool more = false, has_files = false;
 
-    SL_TRY(sl_card_open(sl->os, c->top, &card, err));
-    SL_TRY(sl_maker_new(&camera, err));
+    SL_TRY(sl_card_open(sl->os, contents->root, &card, err));
+    SL_TRY(sl_camera_scan_new(&camera, err));
     SL_TRY(sl_card_walk_new(card, &walk, err));
-    sl_card_walk_pass_closed(walk);
-    SL_TRY(sl_card_next(walk, &item, &more, err));
+    sl_card_walk_skip_denied(walk);
+    SL_TRY(sl_card_walk_next(walk, &item, &more, err));
     for (unsigned seen = 0; more && seen < ITEMS_MAX; seen++) {
-        sl_maker_see(camera, &item);
-        has_files |= item.type != SL_CARD_FOLDER && !item.of_system;
-        if (item.stamp.size > c->largest_bytes) {
-            c->largest_bytes = item.stamp.size;
-            memcpy(c->largest, item.path, item.path_bytes + 1);
+        sl_camera_scan_item(camera, &item);
+        has_files |= item.type != SL_CARD_FOLDER && !item.is_os_file;
+        if (item.stamp.size > contents->largest_bytes) {
+            contents->largest_bytes = item.stamp.size;
+            memcpy(contents->largest, item.path, item.path_bytes + 1);
         }
-        SL_TRY(sl_go_on(sl, err));
-        SL_TRY(sl_card_next(walk, &item, &more, err));
+        SL_TRY(sl_check_cancelled(sl, err));
+        SL_TRY(sl_card_walk_next(walk, &item, &more, err));
     }
-    sl_maker_tell(camera, &report);
-    c->footage = report.clips > 0 || strcmp(report.id, "unknown") != 0;
+    sl_camera_make_report(camera, &report);
+    contents->has_footage = report.clips > 0 || strcmp(report.id, "unknown") != 0;
 
     /* Space that no file accounts for may be a clip that the camera did not finish. */
     struct sl_card_totals totals;
-    sl_card_walk_now(walk, NULL, &totals);
-    c->empty = !more && !has_files && sl_card_rest(card, &totals).kind == SL_CARD_ALONE;
+    sl_card_walk_get_summary(walk, NULL, &totals);
+    contents->empty =
+        !more && !has_files && sl_card_find_unread_data(card, &totals).kind == SL_UNREAD_NONE;
     return SL_OK;
 }
 
-sl_rc sl_disk_contents(struct sl *sl, const char *folder, int fd, struct sl_disk_contents *ret,
-                       struct sl_err *err)
+sl_rc sl_disktest_scan_contents(struct sl *sl, const char *folder, int fd,
+                                struct sl_disktest_contents *ret, struct sl_err *err)
 {
     struct root_search search = { .os = sl->os, .contents = ret };
 
-    *ret = (struct sl_disk_contents){ 0 };
+    *ret = (struct sl_disktest_contents){ 0 };
     if (sl->os->fstat(sl->os->self, fd, &search.folder) != 0)
-        return sl_fail_errno(err, _("cannot open '%s'"), sl_show(folder).text);
-    (void)snprintf(ret->top, sizeof ret->top, "%s", folder);
-    SL_TRY(sl_plugged_folders(sl, match_root, &search, err));
-    SL_TRY(walk_names(sl, ret, err));
-    ret->footage |= sl_card_is_around(sl->os, fd);
+        return sl_fail_errno(err, _("cannot open '%s'"), sl_printable(folder).text);
+    (void)snprintf(ret->root, sizeof ret->root, "%s", folder);
+    SL_TRY(sl_plugged_folders(sl, match_disk_root, &search, err));
+    SL_TRY(scan_file_names(sl, ret, err));
+    ret->has_footage |= sl_card_may_contain_folder(sl->os, fd);
     return SL_OK;
 }

@@ -13,13 +13,13 @@
 
 #define MARGIN_BYTES (16u << 20) /* free space for the small files and the pull test */
 
-static uint64_t file_bytes(const struct sl_disk_test *test)
+static uint64_t test_file_size(const struct sl_disktest *test)
 {
-    return (test->bytes + SL_DISK_PIECE - 1) / SL_DISK_PIECE * SL_DISK_PIECE;
+    return (test->bytes + SL_DISK_CHUNK - 1) / SL_DISK_CHUNK * SL_DISK_CHUNK;
 }
 
 /* A driver can call its file system anything, so only these names reach the report. */
-static const char *known_file_system(const char *type)
+static const char *sanitise_file_system_name(const char *type)
 {
     static const char *const known[] = { "exfat", "vfat",  "fat",  "fat32",  "ntfs",
                                          "refs",  "udf",   "ext2", "ext3",   "ext4",
@@ -32,7 +32,7 @@ static const char *known_file_system(const char *type)
 }
 
 /* An empty container file or logical volume may be on a disk that is not empty. */
-static bool is_container(const char *device)
+static bool is_virtual_device(const char *device)
 {
     static const char *const prefixes[] = { "/dev/loop", "/dev/mapper/", "/dev/dm-", "/dev/md" };
 
@@ -43,125 +43,127 @@ static bool is_container(const char *device)
 }
 
 /* Opens the disk and describes it, without writing. */
-static sl_rc inspect(struct sl_disk_work *w, char devices[SL_OS_DISK_TEXT],
-                     struct sl_disk_contents *contents, struct sl_err *err)
+static sl_rc inspect_disk(struct sl_disktest_work *work, char devices[SL_OS_DISK_TEXT],
+                          struct sl_disktest_contents *contents, struct sl_err *err)
 {
-    const struct sl_os *os = w->os;
-    const uint64_t needed = file_bytes(w->test) + MARGIN_BYTES;
-    struct sl_disk_facts *f = w->facts;
+    const struct sl_os *os = work->os;
+    const uint64_t needed = test_file_size(work->test) + MARGIN_BYTES;
+    struct sl_disktest_facts *f = work->facts;
     struct sl_os_volume volumes[SL_OS_VOLUMES_MAX];
     struct sl_os_space space = { 0 };
     struct sl_os_medium medium = { 0 };
     char type[SL_DISK_PROBE_TEXT];
 
-    SL_TRY(sl_disk_open(os, w->folder, &w->parent, err));
-    const int fd = w->parent.fd;
-    SL_TRY(sl_disk_contents(w->sl, w->folder, fd, contents, err));
+    SL_TRY(sl_disktest_open_folder(os, work->folder, &work->parent, err));
+    const int fd = work->parent.fd;
+    SL_TRY(sl_disktest_scan_contents(work->sl, work->folder, fd, contents, err));
     if (os->space(os->self, fd, &space) != 0)
-        return sl_fail_errno(err, _("cannot open '%s'"), sl_show(w->folder).text);
-    if (os->disk(os->self, fd, devices) != 0)
+        return sl_fail_errno(err, _("cannot open '%s'"), sl_printable(work->folder).text);
+    if (os->disk_names(os->self, fd, devices) != 0)
         devices[0] = '\0';
     const ssize_t partitions = os->volumes(os->self, fd, volumes, SL_OS_VOLUMES_MAX);
-    w->test->probes->file_system(os, fd, type);
+    work->test->probes->file_system(os, fd, type);
 
-    f->file_system = known_file_system(type);
+    f->file_system = sanitise_file_system_name(type);
     f->results[SL_DISK_IDENTITY] = devices[0] != '\0' ? SL_DISK_PASSED : SL_DISK_UNKNOWN;
     f->results[SL_DISK_PARTITIONS] = partitions >= 0 ? SL_DISK_PASSED : SL_DISK_UNKNOWN;
     f->partitions = partitions > 0 ? (unsigned)partitions : 0;
-    f->removable = space.unplugs || (os->medium(os->self, fd, &medium) == 0 && medium.card);
+    f->removable = space.removable || (os->medium(os->self, fd, &medium) == 0 && medium.card);
     if (partitions == 0 && !f->removable) /* those of a built-in disk are never listed */
         f->results[SL_DISK_PARTITIONS] = SL_DISK_SKIPPED;
-    f->lower_cache = space.cached_below || space.in_memory;
-    f->only_read = contents->footage || space.read_only;
+    f->lower_cache = space.has_lower_cache || space.in_memory;
+    f->read_only = contents->has_footage || space.read_only;
     /* On Windows, the disk that holds the system lists no partitions even if it is removable. */
-    const bool alone = partitions == 1 || (partitions == 0 && !space.windows);
-    f->spare = f->removable && !f->only_read && !is_container(space.device) && contents->is_root &&
-               contents->empty && alone;
-    if (!f->only_read && space.free_bytes < needed)
+    const bool single_volume = partitions == 1 || (partitions == 0 && !space.windows);
+    f->spare = f->removable && !f->read_only && !is_virtual_device(space.device) &&
+               contents->is_root && contents->empty && single_volume;
+    if (!f->read_only && space.free_bytes < needed)
         return SL_FAIL_AS("disk-full", err, SL_E_SYSTEM,
                           _("'%s' has %s free, but the test needs %s\n"
                             "  free some space, or choose a smaller test file with --clip-mb"),
-                          sl_show(w->folder).text, sl_amount_of(space.free_bytes).text,
-                          sl_amount_of(needed).text);
+                          sl_printable(work->folder).text, sl_amount_format(space.free_bytes).text,
+                          sl_amount_format(needed).text);
     return SL_OK;
 }
 
-static sl_rc test_by_reading(struct sl_disk_work *w, const struct sl_disk_contents *contents,
-                             struct sl_err *err)
+static sl_rc test_disk_read_only(struct sl_disktest_work *work,
+                                 const struct sl_disktest_contents *contents, struct sl_err *err)
 {
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_FD file = { w->os, -1 };
-    const uint64_t wanted = file_bytes(w->test), size = contents->largest_bytes;
+    SL_AUTO_FD file = { work->os, -1 };
+    const uint64_t wanted = test_file_size(work->test), size = contents->largest_bytes;
 
-    SL_TRY(sl_card_open(w->os, contents->top, &card, err));
+    SL_TRY(sl_card_open(work->os, contents->root, &card, err));
     if (size > 0)
-        file.fd = sl_card_reach(card, sl_view_of(contents->largest), 0);
-    return sl_disk_try_cache(w, file.fd, size < wanted ? size : wanted, err);
+        file.fd = sl_card_open_path(card, sl_view_of(contents->largest), 0);
+    return sl_disktest_check_cache_bypass(work, file.fd, size < wanted ? size : wanted, err);
 }
 
 /* The user can take long to answer, and may change the stick or copy files to it meanwhile. */
-static sl_rc offer_pull(struct sl_disk_work *w, char devices[SL_OS_DISK_TEXT], struct sl_err *err)
+static sl_rc offer_unplug_test(struct sl_disktest_work *work, char devices[SL_OS_DISK_TEXT],
+                               struct sl_err *err)
 {
-    struct sl_disk_contents contents;
+    struct sl_disktest_contents contents;
     bool agreed = false;
 
-    sl_disk_work_clear(w);
-    SL_TRY(w->test->may_pull(w->test->who, w->folder, &agreed, err));
+    sl_disktest_work_clear(work);
+    SL_TRY(work->test->may_pull(work->test->ctx, work->folder, &agreed, err));
     if (!agreed)
         return SL_OK;
-    w->facts->results[SL_DISK_PULL] = SL_DISK_UNKNOWN;
-    SL_TRY(inspect(w, devices, &contents, err));
-    if (!w->facts->spare || !sl_disk_work_create(w))
+    work->facts->results[SL_DISK_PULL] = SL_DISK_UNKNOWN;
+    SL_TRY(inspect_disk(work, devices, &contents, err));
+    if (!work->facts->spare || !sl_disktest_create_work_dir(work))
         return SL_OK;
-    const sl_rc rc =
-        w->os->fsync(w->os->self, w->parent.fd) == 0 ? sl_disk_try_pull(w, err) : SL_OK;
-    sl_disk_work_remove(w);
+    const sl_rc rc = work->os->fsync(work->os->self, work->parent.fd) == 0
+                         ? sl_disktest_check_sudden_unplug(work, err)
+                         : SL_OK;
+    sl_disktest_remove_work_dir(work);
     return rc;
 }
 
-static sl_rc test_by_writing(struct sl_disk_work *w, struct sl_err *err)
+static sl_rc test_disk_by_writing(struct sl_disktest_work *work, struct sl_err *err)
 {
-    SL_AUTO_FD file = { w->os, -1 };
+    SL_AUTO_FD file = { work->os, -1 };
 
-    SL_TRY(sl_disk_try_calls(w, file_bytes(w->test), err));
-    if (w->facts->results[SL_DISK_READ_BACK] == SL_DISK_PASSED)
-        file.fd = w->os->open(w->os->self, w->dir.fd, SL_DISK_TEST_FILE, O_RDONLY, 0, 0);
-    return sl_disk_try_cache(w, file.fd, file_bytes(w->test), err);
+    SL_TRY(sl_disktest_check_file_calls(work, test_file_size(work->test), err));
+    if (work->facts->results[SL_DISK_READ_BACK] == SL_DISK_PASSED)
+        file.fd = work->os->open(work->os->self, work->dir.fd, SL_DISK_TEST_FILE, O_RDONLY, 0, 0);
+    return sl_disktest_check_cache_bypass(work, file.fd, test_file_size(work->test), err);
 }
 
-/* `memory` holds two pieces. If it is NULL, the disk is only inspected. */
-static sl_rc test_disk(struct sl *sl, const struct sl_disk_test *test, struct sl_tested_disk *disk,
-                       uint8_t *memory, struct sl_err *err)
+/* `buffers` holds two pieces. If it is NULL, the disk is only inspected. */
+static sl_rc test_disk(struct sl *sl, const struct sl_disktest *test, struct sl_disktest_disk *disk,
+                       uint8_t *buffers, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(disk_work) w = { .sl = sl,
-                                   .os = sl->os,
-                                   .test = test,
-                                   .folder = disk->folder,
-                                   .facts = &disk->facts,
-                                   .parent = { sl->os, -1 },
-                                   .dir = { sl->os, -1 } };
-    struct sl_disk_contents contents = { 0 };
+    SL_AUTO_CLEAR(disktest_work) work = { .sl = sl,
+                                          .os = sl->os,
+                                          .test = test,
+                                          .folder = disk->folder,
+                                          .facts = &disk->facts,
+                                          .parent = { sl->os, -1 },
+                                          .dir = { sl->os, -1 } };
+    struct sl_disktest_contents contents = { 0 };
 
-    SL_TRY(inspect(&w, disk->devices, &contents, err));
-    if (memory == NULL)
+    SL_TRY(inspect_disk(&work, disk->devices, &contents, err));
+    if (buffers == NULL)
         return SL_OK;
-    w.pattern = memory;
-    w.buffer = memory + SL_DISK_PIECE;
-    if (disk->facts.only_read)
-        return test_by_reading(&w, &contents, err);
-    if (!sl_disk_record(&w, SL_DISK_CREATE, sl_disk_work_create(&w)))
+    work.pattern = buffers;
+    work.buffer = buffers + SL_DISK_CHUNK;
+    if (disk->facts.read_only)
+        return test_disk_read_only(&work, &contents, err);
+    if (!sl_disktest_record_result(&work, SL_DISK_CREATE, sl_disktest_create_work_dir(&work)))
         return SL_OK;
-    const sl_rc rc = test_by_writing(&w, err);
-    sl_disk_work_remove(&w);
+    const sl_rc rc = test_disk_by_writing(&work, err);
+    sl_disktest_remove_work_dir(&work);
     SL_TRY(rc);
     if (!disk->facts.spare || test->may_pull == NULL ||
         disk->facts.results[SL_DISK_REMOVE] != SL_DISK_PASSED)
         return SL_OK;
-    return offer_pull(&w, disk->devices, err);
+    return offer_unplug_test(&work, disk->devices, err);
 }
 
 /* Each text is a list such as "sda+sdb". */
-static bool share_device(const char *one, const char *other)
+static bool have_common_device(const char *one, const char *other)
 {
     for (struct sl_view ones = sl_view_of(one); ones.len > 0;) {
         const struct sl_view a = sl_view_until(&ones, '+');
@@ -174,44 +176,44 @@ static bool share_device(const char *one, const char *other)
     return false;
 }
 
-static void number_physical_disks(const struct sl_disk_test *test)
+static void number_physical_disks(const struct sl_disktest *test)
 {
     unsigned count = 0;
 
-    for (struct sl_tested_disk *d = test->disks; d < test->disks + test->count; d++) {
-        const struct sl_tested_disk *same = test->disks;
-        while (same < d && !share_device(same->devices, d->devices))
+    for (struct sl_disktest_disk *d = test->disks; d < test->disks + test->count; d++) {
+        const struct sl_disktest_disk *same = test->disks;
+        while (same < d && !have_common_device(same->devices, d->devices))
             same++;
         if (d->devices[0] != '\0')
             d->facts.physical_disk = same < d ? same->facts.physical_disk : ++count;
     }
 }
 
-sl_rc sl_disk_test_run(struct sl *sl, const struct sl_disk_test *test, struct sl_err *err)
+sl_rc sl_disktest_run(struct sl *sl, const struct sl_disktest *test, struct sl_err *err)
 {
     for (size_t i = 0; i < test->count; i++)
         SL_TRY(test_disk(sl, test, &test->disks[i], NULL, err));
     number_physical_disks(test);
     if (test->dry_run)
         return SL_OK;
-    uint8_t *memory = sl_pages_new_small((size_t)2 * SL_DISK_PIECE);
-    sl_rc rc = sl_have(memory, err);
+    uint8_t *buffers = sl_aligned_alloc_small_pages((size_t)2 * SL_DISK_CHUNK);
+    sl_rc rc = sl_check_alloc(buffers, err);
     for (size_t i = 0; rc == SL_OK && i < test->count; i++)
-        rc = test_disk(sl, test, &test->disks[i], memory, err);
-    free(memory);
+        rc = test_disk(sl, test, &test->disks[i], buffers, err);
+    free(buffers);
     return rc;
 }
 
-static bool has_result(const struct sl_disk_test *test, enum sl_disk_result result)
+static bool has_result(const struct sl_disktest *test, enum sl_disktest_result result)
 {
     for (size_t i = 0; i < test->count; i++)
-        for (unsigned check = 0; check < SL_DISK_CHECKS; check++)
+        for (unsigned check = 0; check < SL_DISK_CHECK_COUNT; check++)
             if (test->disks[i].facts.results[check] == result)
                 return true;
     return false;
 }
 
-sl_rc sl_disk_test_outcome(const struct sl_disk_test *test, struct sl_err *err)
+sl_rc sl_disktest_outcome(const struct sl_disktest *test, struct sl_err *err)
 {
     if (has_result(test, SL_DISK_FAILED))
         return SL_FAIL_AS(

@@ -10,58 +10,61 @@
 #include "context/library_state.h"
 #include "disktest/disktest.h"
 
-#define SL_DISK_PIECE     (1u << 20) /* read and written at a time */
+#define SL_DISK_CHUNK     (1u << 20) /* read and written at a time */
 #define SL_DISK_TEST_FILE "data"
 
 /* ---- contents.c ---- */
 
-struct sl_disk_contents {
-    char top[SL_PATH_MAX + 1]; /* the root of the plugged-in disk, or else the folder itself */
-    bool plugged, is_root;     /* the folder is on a plugged-in disk; it is that disk's root */
-    bool footage;
+struct sl_disktest_contents {
+    char root[SL_PATH_MAX + 1]; /* the root of the plugged-in disk, or else the folder itself */
+    bool plugged, is_root;      /* the folder is on a plugged-in disk; it is that disk's root */
+    bool has_footage;
     bool empty;                    /* no file, except those that an operating system leaves */
-    char largest[SL_PATH_MAX + 1]; /* the largest file, relative to `top` */
+    char largest[SL_PATH_MAX + 1]; /* the largest file, relative to `root` */
     uint64_t largest_bytes;
 };
 /* Opens a folder that the user named. */
-sl_rc sl_disk_open(const struct sl_os *os, const char *folder, struct sl_fd *ret,
-                   struct sl_err *err);
+sl_rc sl_disktest_open_folder(const struct sl_os *os, const char *folder, struct sl_fd *ret,
+                              struct sl_err *err);
 /* Finds out what the disk of `folder`, which is open as `fd`, holds. Reads only names. */
-sl_rc sl_disk_contents(struct sl *sl, const char *folder, int fd, struct sl_disk_contents *ret,
-                       struct sl_err *err);
+sl_rc sl_disktest_scan_contents(struct sl *sl, const char *folder, int fd,
+                                struct sl_disktest_contents *ret, struct sl_err *err);
 
 /* ---- work_folder.c ---- */
 
-struct sl_disk_work { /* one disk while it is tested */
+struct sl_disktest_work { /* one disk while it is tested */
     struct sl *sl;
     const struct sl_os *os;
-    const struct sl_disk_test *test;
+    const struct sl_disktest *test;
     const char *folder;
-    struct sl_disk_facts *facts;
-    uint8_t *pattern, *buffer; /* SL_DISK_PIECE aligned bytes each */
+    struct sl_disktest_facts *facts;
+    uint8_t *pattern, *buffer; /* SL_DISK_CHUNK aligned bytes each */
     char name[40];             /* of the work folder; random, so it also identifies the disk */
     struct sl_fd parent, dir;  /* both -1 while the disk is unplugged */
 };
-void sl_disk_work_clear(struct sl_disk_work *w); /* closes both folders */
-bool sl_disk_work_create(struct sl_disk_work *w);
+void sl_disktest_work_clear(struct sl_disktest_work *work); /* closes both folders */
+bool sl_disktest_create_work_dir(struct sl_disktest_work *work);
 /* Opens the work folder, if `folder` has it. */
-bool sl_disk_work_open(struct sl_disk_work *w, const char *folder);
+bool sl_disktest_open_work_dir(struct sl_disktest_work *work, const char *folder);
 /* Removes the work folder, or warns that it remains. */
-void sl_disk_work_remove(struct sl_disk_work *w);
+void sl_disktest_remove_work_dir(struct sl_disktest_work *work);
 /* Creates a file in the work folder, never overwriting one. Returns a descriptor, or -1. */
-int sl_disk_work_file(const struct sl_disk_work *w, const char *name);
+int sl_disktest_create_file(const struct sl_disktest_work *work, const char *name);
 /* Returns the test data of piece `number`. No two sectors of a run are alike. */
-const uint8_t *sl_disk_pattern(struct sl_disk_work *w, uint64_t number);
+const uint8_t *sl_disktest_make_pattern(struct sl_disktest_work *work, uint64_t number);
 /* Records a check as passed, or as failed with the current errno. Returns `passed`. */
-bool sl_disk_record(struct sl_disk_work *w, enum sl_disk_check check, bool passed);
+bool sl_disktest_record_result(struct sl_disktest_work *work, enum sl_disktest_check check,
+                               bool passed);
 /* Reports progress. Returns SL_E_CANCELLED once the user has asked to stop. */
-sl_rc sl_disk_progress(const struct sl_disk_work *w, const char *task, uint64_t done, uint64_t all,
-                       struct sl_err *err);
+sl_rc sl_disktest_report_progress(const struct sl_disktest_work *work, const char *task,
+                                  uint64_t done, uint64_t total, struct sl_err *err);
 
 /* ---- the checks: file_calls.c, cache.c, pull.c ---- */
 
 /* Leaves SL_DISK_TEST_FILE in the work folder if SL_DISK_READ_BACK passes. */
-sl_rc sl_disk_try_calls(struct sl_disk_work *w, uint64_t bytes, struct sl_err *err);
+sl_rc sl_disktest_check_file_calls(struct sl_disktest_work *work, uint64_t bytes,
+                                   struct sl_err *err);
 /* Only reads the first `bytes` of an open file. `fd` is -1 if there is no file to read. */
-sl_rc sl_disk_try_cache(struct sl_disk_work *w, int fd, uint64_t bytes, struct sl_err *err);
-sl_rc sl_disk_try_pull(struct sl_disk_work *w, struct sl_err *err);
+sl_rc sl_disktest_check_cache_bypass(struct sl_disktest_work *work, int fd, uint64_t bytes,
+                                     struct sl_err *err);
+sl_rc sl_disktest_check_sudden_unplug(struct sl_disktest_work *work, struct sl_err *err);

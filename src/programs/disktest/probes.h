@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * What the disk test needs from the system beyond struct sl_os. Linux and Windows each define
- * sl_disk_probes_real() in a file of their own. `fd` is a descriptor of `os`.
+ * sl_disktest_probes_native() in a file of their own. `fd` is a descriptor of `os`.
  */
 #pragma once
 
@@ -9,7 +9,7 @@
 
 #define SL_DISK_PROBE_TEXT 48u
 
-struct sl_disk_probes {
+struct sl_disktest_probes {
     /* Reads from an open file, and asks the system to bypass its cache. Returns the count, or -1
      * with errno: ENOTSUP if the file cannot be opened that way, EINVAL if the system refuses the
      * alignment. */
@@ -22,4 +22,4 @@ struct sl_disk_probes {
     void (*system_version)(const struct sl_os *os, char ret[SL_DISK_PROBE_TEXT]);
 };
 
-const struct sl_disk_probes *sl_disk_probes_real(void);
+const struct sl_disktest_probes *sl_disktest_probes_native(void);

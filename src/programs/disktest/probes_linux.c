@@ -15,9 +15,9 @@
 #define LINE_BYTES   256u
 #define SECTOR_BYTES 512u /* the unit of the statistics, whatever the disk's own sectors are */
 
-static ssize_t read_unbuffered(const struct sl_os *os, int fd, void *to, size_t count, off_t at)
+static ssize_t read_unbuffered(const struct sl_os *os, int fd, void *to, size_t count, off_t offset)
 {
-    const struct iovec piece = { to, count };
+    const struct iovec iov = { to, count };
     char path[40];
 
     (void)snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
@@ -28,14 +28,14 @@ static ssize_t read_unbuffered(const struct sl_os *os, int fd, void *to, size_t 
         errno = ENOTSUP;
         return -1;
     }
-    const ssize_t got = os->preadv(os->self, direct, &piece, 1, at);
-    const int cause = errno;
+    const ssize_t got = os->preadv(os->self, direct, &iov, 1, offset);
+    const int saved_errno = errno;
     (void)os->close(os->self, direct);
-    errno = cause;
+    errno = saved_errno;
     return got;
 }
 
-static bool read_line(const struct sl_os *os, const char *path, char ret[LINE_BYTES])
+static bool read_short_text_file(const struct sl_os *os, const char *path, char ret[LINE_BYTES])
 {
     SL_AUTO_FD file = { os, os->open(os->self, SL_OS_CWD, path, O_RDONLY, 0, 0) };
     const ssize_t got = file.fd < 0 ? -1 : os->read(os->self, file.fd, ret, LINE_BYTES - 1);
@@ -44,7 +44,7 @@ static bool read_line(const struct sl_os *os, const char *path, char ret[LINE_BY
     return got > 0;
 }
 
-static bool bytes_read(const struct sl_os *os, int fd, uint64_t *ret)
+static bool get_device_bytes_read(const struct sl_os *os, int fd, uint64_t *ret)
 {
     struct sl_os_space space = { 0 };
     struct stat st;
@@ -58,7 +58,7 @@ static bool bytes_read(const struct sl_os *os, int fd, uint64_t *ret)
         os->fstatat(os->self, SL_OS_CWD, space.device, &st) == 0 && S_ISBLK(st.st_mode))
         device = st.st_rdev;
     (void)snprintf(path, sizeof path, "/sys/dev/block/%u:%u/stat", major(device), minor(device));
-    if (!read_line(os, path, line))
+    if (!read_short_text_file(os, path, line))
         return false;
     struct sl_view rest = sl_view_of(line);
     for (unsigned column = 0; rest.len > 0;) {
@@ -71,30 +71,30 @@ static bool bytes_read(const struct sl_os *os, int fd, uint64_t *ret)
     return false;
 }
 
-static void file_system(const struct sl_os *os, int fd, char ret[SL_DISK_PROBE_TEXT])
+static void get_file_system_type(const struct sl_os *os, int fd, char ret[SL_DISK_PROBE_TEXT])
 {
     struct sl_os_space space = { 0 };
     struct sl_file_system found = { 0 };
 
     if (os->space(os->self, fd, &space) == 0)
-        sl_file_system_on(os, space.device, &found);
+        sl_file_system_identify(os, space.device, &found);
     (void)snprintf(ret, SL_DISK_PROBE_TEXT, "%s", found.type);
 }
 
 /* Whoever builds a kernel can append any name to its number. */
-static void system_version(const struct sl_os *os, char ret[SL_DISK_PROBE_TEXT])
+static void get_system_version(const struct sl_os *os, char ret[SL_DISK_PROBE_TEXT])
 {
     char line[LINE_BYTES];
 
-    (void)read_line(os, "/proc/sys/kernel/osrelease", line);
+    (void)read_short_text_file(os, "/proc/sys/kernel/osrelease", line);
     line[strspn(line, "0123456789.")] = '\0';
     (void)snprintf(ret, SL_DISK_PROBE_TEXT, "Linux %.20s", line);
 }
 
-const struct sl_disk_probes *sl_disk_probes_real(void)
+const struct sl_disktest_probes *sl_disktest_probes_native(void)
 {
-    static const struct sl_disk_probes probes = { read_unbuffered, bytes_read, file_system,
-                                                  system_version };
+    static const struct sl_disktest_probes probes = { read_unbuffered, get_device_bytes_read,
+                                                      get_file_system_type, get_system_version };
 
     return &probes;
 }

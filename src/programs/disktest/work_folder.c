@@ -13,80 +13,82 @@
 
 #define SECTOR_BYTES 512u
 
-void sl_disk_work_clear(struct sl_disk_work *w)
+void sl_disktest_work_clear(struct sl_disktest_work *work)
 {
-    sl_fd_clear(&w->dir);
-    sl_fd_clear(&w->parent);
+    sl_fd_clear(&work->dir);
+    sl_fd_clear(&work->parent);
 }
 
-bool sl_disk_work_create(struct sl_disk_work *w)
+bool sl_disktest_create_work_dir(struct sl_disktest_work *work)
 {
-    const struct sl_os *os = w->os;
+    const struct sl_os *os = work->os;
     uint64_t id = 0;
 
     if (os->random(os->self, &id, sizeof id) != 0 ||
-        os->random(os->self, w->pattern, SL_DISK_PIECE) != 0)
+        os->random(os->self, work->pattern, SL_DISK_CHUNK) != 0)
         return false;
-    (void)snprintf(w->name, sizeof w->name, "disk-test-%016" PRIx64, id);
-    if (os->mkdirat(os->self, w->parent.fd, w->name, 0700) != 0)
+    (void)snprintf(work->name, sizeof work->name, "disk-test-%016" PRIx64, id);
+    if (os->mkdirat(os->self, work->parent.fd, work->name, 0700) != 0)
         return false;
-    if (sl_tree_folder(os, w->parent.fd, w->name, &w->dir.fd, NULL) == SL_OK)
+    if (sl_tree_open_folder(os, work->parent.fd, work->name, &work->dir.fd, NULL) == SL_OK)
         return true;
-    sl_disk_work_remove(w);
+    sl_disktest_remove_work_dir(work);
     return false;
 }
 
-bool sl_disk_work_open(struct sl_disk_work *w, const char *folder)
+bool sl_disktest_open_work_dir(struct sl_disktest_work *work, const char *folder)
 {
-    if (sl_disk_open(w->os, folder, &w->parent, NULL) == SL_OK &&
-        sl_tree_folder(w->os, w->parent.fd, w->name, &w->dir.fd, NULL) == SL_OK)
+    if (sl_disktest_open_folder(work->os, folder, &work->parent, NULL) == SL_OK &&
+        sl_tree_open_folder(work->os, work->parent.fd, work->name, &work->dir.fd, NULL) == SL_OK)
         return true;
-    sl_disk_work_clear(w);
+    sl_disktest_work_clear(work);
     return false;
 }
 
-void sl_disk_work_remove(struct sl_disk_work *w)
+void sl_disktest_remove_work_dir(struct sl_disktest_work *work)
 {
-    sl_fd_clear(&w->dir);
-    if (w->parent.fd < 0)
-        w->facts->results[SL_DISK_REMOVE] = SL_DISK_UNKNOWN;
+    sl_fd_clear(&work->dir);
+    if (work->parent.fd < 0)
+        work->facts->results[SL_DISK_REMOVE] = SL_DISK_UNKNOWN;
     else
-        (void)sl_disk_record(w, SL_DISK_REMOVE,
-                             sl_tree_wipe(w->os, w->parent.fd, w->name, false, NULL) == SL_OK &&
-                                 w->os->fsync(w->os->self, w->parent.fd) == 0);
-    if (w->facts->results[SL_DISK_REMOVE] != SL_DISK_PASSED)
-        sl_tell(w->sl, SL_SAY_WARNING,
-                _("the test folder '%s' may still be on '%s': you can delete it"), w->name,
-                sl_show(w->folder).text);
+        (void)sl_disktest_record_result(
+            work, SL_DISK_REMOVE,
+            sl_tree_remove(work->os, work->parent.fd, work->name, false, NULL) == SL_OK &&
+                work->os->fsync(work->os->self, work->parent.fd) == 0);
+    if (work->facts->results[SL_DISK_REMOVE] != SL_DISK_PASSED)
+        sl_log(work->sl, SL_SAY_WARNING,
+               _("the test folder '%s' may still be on '%s': you can delete it"), work->name,
+               sl_printable(work->folder).text);
 }
 
-int sl_disk_work_file(const struct sl_disk_work *w, const char *name)
+int sl_disktest_create_file(const struct sl_disktest_work *work, const char *name)
 {
-    return w->os->open(w->os->self, w->dir.fd, name, O_RDWR | O_CREAT | O_EXCL, 0600, 0);
+    return work->os->open(work->os->self, work->dir.fd, name, O_RDWR | O_CREAT | O_EXCL, 0600, 0);
 }
 
-const uint8_t *sl_disk_pattern(struct sl_disk_work *w, uint64_t number)
+const uint8_t *sl_disktest_make_pattern(struct sl_disktest_work *work, uint64_t number)
 {
-    for (size_t at = 0; at < SL_DISK_PIECE; at += SECTOR_BYTES)
-        memcpy(w->pattern + at, &number, sizeof number);
-    return w->pattern;
+    for (size_t offset = 0; offset < SL_DISK_CHUNK; offset += SECTOR_BYTES)
+        memcpy(work->pattern + offset, &number, sizeof number);
+    return work->pattern;
 }
 
-bool sl_disk_record(struct sl_disk_work *w, enum sl_disk_check check, bool passed)
+bool sl_disktest_record_result(struct sl_disktest_work *work, enum sl_disktest_check check,
+                               bool passed)
 {
-    w->facts->results[check] = passed ? SL_DISK_PASSED : SL_DISK_FAILED;
-    w->facts->errors[check] = passed ? 0 : errno;
+    work->facts->results[check] = passed ? SL_DISK_PASSED : SL_DISK_FAILED;
+    work->facts->errors[check] = passed ? 0 : errno;
     errno = 0; /* the next check may fail although each of its calls succeeds */
     return passed;
 }
 
-sl_rc sl_disk_progress(const struct sl_disk_work *w, const char *task, uint64_t done, uint64_t all,
-                       struct sl_err *err)
+sl_rc sl_disktest_report_progress(const struct sl_disktest_work *work, const char *task,
+                                  uint64_t done, uint64_t total, struct sl_err *err)
 {
-    const struct sl_progress now = {
-        .task = task, .done_bytes = done, .all_bytes = all, .name = w->folder
+    const struct sl_progress progress = {
+        .task = task, .done_bytes = done, .all_bytes = total, .name = work->folder
     };
 
-    sl_tell_progress(w->sl, &now);
-    return sl_go_on(w->sl, err);
+    sl_log_progress(work->sl, &progress);
+    return sl_check_cancelled(work->sl, err);
 }

@@ -12,10 +12,10 @@
 
 #include "mount/internal.h"
 
-#define REMEMBER_S 86400.0
-#define BLOCK      512u
+#define CACHE_TIMEOUT_S  86400.0
+#define STAT_BLOCK_BYTES 512u
 
-static int errno_of(sl_rc rc)
+static int rc_to_errno(sl_rc rc)
 {
     switch (rc) {
     case SL_E_MISSING: return ENOENT;
@@ -26,122 +26,129 @@ static int errno_of(sl_rc rc)
     }
 }
 
-static struct stat stat_of(fuse_req_t req, const struct sl_look_thing *t)
+static struct stat make_stat(fuse_req_t req, const struct sl_look_thing *info)
 {
-    const struct fuse_ctx *who = fuse_req_ctx(req);
+    const struct fuse_ctx *caller = fuse_req_ctx(req);
 
-    return (struct stat){ .st_ino = t->id,
-                          .st_mode = t->folder ? S_IFDIR | 0500 : S_IFREG | 0400,
-                          .st_nlink = t->folder ? 2 : 1,
-                          .st_uid = who->uid,
-                          .st_gid = who->gid,
-                          .st_size = (off_t)t->bytes,
-                          .st_blocks = (blkcnt_t)((t->bytes + BLOCK - 1) / BLOCK),
+    return (struct stat){ .st_ino = info->id,
+                          .st_mode = info->folder ? S_IFDIR | 0500 : S_IFREG | 0400,
+                          .st_nlink = info->folder ? 2 : 1,
+                          .st_uid = caller->uid,
+                          .st_gid = caller->gid,
+                          .st_size = (off_t)info->bytes,
+                          .st_blocks =
+                              (blkcnt_t)((info->bytes + STAT_BLOCK_BYTES - 1) / STAT_BLOCK_BYTES),
                           .st_blksize = 65536,
-                          .st_atim = { t->mtime_s, t->mtime_ns },
-                          .st_mtim = { t->mtime_s, t->mtime_ns },
-                          .st_ctim = { t->mtime_s, t->mtime_ns } };
+                          .st_atim = { info->mtime_s, info->mtime_ns },
+                          .st_mtim = { info->mtime_s, info->mtime_ns },
+                          .st_ctim = { info->mtime_s, info->mtime_ns } };
 }
 
-static struct fuse_entry_param entry_of(fuse_req_t req, const struct sl_look_thing *t)
+static struct fuse_entry_param make_entry_param(fuse_req_t req, const struct sl_look_thing *info)
 {
-    return (struct fuse_entry_param){ .ino = t->id,
-                                      .attr = stat_of(req, t),
-                                      .attr_timeout = REMEMBER_S,
-                                      .entry_timeout = REMEMBER_S };
+    return (struct fuse_entry_param){ .ino = info->id,
+                                      .attr = make_stat(req, info),
+                                      .attr_timeout = CACHE_TIMEOUT_S,
+                                      .entry_timeout = CACHE_TIMEOUT_S };
 }
 
-static void look_up(fuse_req_t req, fuse_ino_t folder, const char *name)
+static void on_lookup(fuse_req_t req, fuse_ino_t folder, const char *name)
 {
-    struct sl_look_thing thing = { 0 };
-    sl_rc rc = sl_look_find(fuse_req_userdata(req), folder, name, &thing, NULL);
+    struct sl_look_thing info = { 0 };
+    sl_rc rc = sl_look_find(fuse_req_userdata(req), folder, name, &info, NULL);
 
     if (rc != SL_OK) {
-        (void)fuse_reply_err(req, errno_of(rc));
+        (void)fuse_reply_err(req, rc_to_errno(rc));
         return;
     }
-    struct fuse_entry_param e = entry_of(req, &thing);
+    struct fuse_entry_param e = make_entry_param(req, &info);
     (void)fuse_reply_entry(req, &e);
 }
 
-static void get_attributes(fuse_req_t req, fuse_ino_t id, struct fuse_file_info *fi)
+static void on_getattr(fuse_req_t req, fuse_ino_t id, struct fuse_file_info *fi)
 {
-    struct sl_look_thing thing = { 0 };
-    sl_rc rc = sl_look_at(fuse_req_userdata(req), id, &thing, NULL);
+    struct sl_look_thing info = { 0 };
+    sl_rc rc = sl_look_at(fuse_req_userdata(req), id, &info, NULL);
 
     (void)fi;
     if (rc != SL_OK) {
-        (void)fuse_reply_err(req, errno_of(rc));
+        (void)fuse_reply_err(req, rc_to_errno(rc));
         return;
     }
-    struct stat st = stat_of(req, &thing);
-    (void)fuse_reply_attr(req, &st, REMEMBER_S);
+    struct stat st = make_stat(req, &info);
+    (void)fuse_reply_attr(req, &st, CACHE_TIMEOUT_S);
 }
 
 /* ---- folders ---- */
 
-struct page { /* of names, as long as the kernel has room */
+struct readdir_reply { /* of names, as long as the kernel has room */
     fuse_req_t req;
     char *at;
-    size_t used, room;
-    bool plus; /* each with its attributes */
+    size_t used, capacity;
+    bool with_attributes; /* each with its attributes */
 };
 
-static bool add(struct page *p, const char *name, const struct sl_look_thing *t, uint64_t next)
+static bool append_dir_entry(struct readdir_reply *reply, const char *name,
+                             const struct sl_look_thing *info, uint64_t next)
 {
-    struct fuse_entry_param e = entry_of(p->req, t);
-    size_t left = p->room - p->used;
-    size_t bytes =
-        p->plus ? fuse_add_direntry_plus(p->req, p->at + p->used, left, name, &e, (off_t)next)
-                : fuse_add_direntry(p->req, p->at + p->used, left, name, &e.attr, (off_t)next);
+    struct fuse_entry_param e = make_entry_param(reply->req, info);
+    size_t left = reply->capacity - reply->used;
+    size_t bytes = reply->with_attributes
+                       ? fuse_add_direntry_plus(reply->req, reply->at + reply->used, left, name, &e,
+                                                (off_t)next)
+                       : fuse_add_direntry(reply->req, reply->at + reply->used, left, name, &e.attr,
+                                           (off_t)next);
 
     if (bytes > left)
         return false;
-    p->used += bytes;
+    reply->used += bytes;
     return true;
 }
 
-static bool add_one(void *who, uint64_t number, const struct sl_look_thing *t)
+static bool on_folder_child(void *ctx, uint64_t number, const struct sl_look_thing *info)
 {
-    return add(who, t->name, t, number + 3);
+    return append_dir_entry(ctx, info->name, info, number + 3);
 }
 
 /* Offsets 1 and 2 stand behind "." and "..", which the kernel knows for itself. */
-static void list(fuse_req_t req, fuse_ino_t folder, size_t size, off_t off, bool plus)
+static void reply_with_listing(fuse_req_t req, fuse_ino_t folder, size_t size, off_t off,
+                               bool with_attributes)
 {
     const struct sl_look_thing dot = { .folder = true }; /* without a number nobody remembers it */
-    struct page p = { .req = req, .at = calloc(1, size), .room = size, .plus = plus };
-    sl_rc rc = p.at != NULL ? SL_OK : SL_E_SYSTEM;
+    struct readdir_reply reply = {
+        .req = req, .at = calloc(1, size), .capacity = size, .with_attributes = with_attributes
+    };
+    sl_rc rc = reply.at != NULL ? SL_OK : SL_E_SYSTEM;
 
     if (rc == SL_OK && off < 1)
-        (void)add(&p, ".", &dot, 1);
+        (void)append_dir_entry(&reply, ".", &dot, 1);
     if (rc == SL_OK && off < 2)
-        (void)add(&p, "..", &dot, 2);
+        (void)append_dir_entry(&reply, "..", &dot, 2);
     if (rc == SL_OK)
-        rc = sl_look_names(fuse_req_userdata(req), folder, off > 2 ? (uint64_t)off - 2 : 0, add_one,
-                           &p, NULL);
+        rc = sl_look_names(fuse_req_userdata(req), folder, off > 2 ? (uint64_t)off - 2 : 0,
+                           on_folder_child, &reply, NULL);
     if (rc == SL_OK)
-        (void)fuse_reply_buf(req, p.at, p.used);
+        (void)fuse_reply_buf(req, reply.at, reply.used);
     else
-        (void)fuse_reply_err(req, errno_of(rc));
-    free(p.at);
+        (void)fuse_reply_err(req, rc_to_errno(rc));
+    free(reply.at);
 }
 
-static void list_names(fuse_req_t req, fuse_ino_t folder, size_t size, off_t off,
+static void on_readdir(fuse_req_t req, fuse_ino_t folder, size_t size, off_t off,
                        struct fuse_file_info *fi)
 {
     (void)fi;
-    list(req, folder, size, off, false);
+    reply_with_listing(req, folder, size, off, false);
 }
 
-static void list_all(fuse_req_t req, fuse_ino_t folder, size_t size, off_t off,
-                     struct fuse_file_info *fi)
+static void on_readdirplus(fuse_req_t req, fuse_ino_t folder, size_t size, off_t off,
+                           struct fuse_file_info *fi)
 {
     (void)fi;
-    list(req, folder, size, off, true);
+    reply_with_listing(req, folder, size, off, true);
 }
 
-static void open_folder(fuse_req_t req, fuse_ino_t folder, struct fuse_file_info *fi)
+static void on_opendir(fuse_req_t req, fuse_ino_t folder, struct fuse_file_info *fi)
 {
     (void)folder;
     fi->cache_readdir = 1;
@@ -151,75 +158,75 @@ static void open_folder(fuse_req_t req, fuse_ino_t folder, struct fuse_file_info
 
 /* ---- files ---- */
 
-static struct sl_look_pace *pace_of(const struct fuse_file_info *fi)
+static struct sl_look_pace *read_ahead_state_of(const struct fuse_file_info *fi)
 {
     return (struct sl_look_pace *)(uintptr_t)fi->fh; /* NOLINT: libfuse keeps it as a number */
 }
 
-static void open_file(fuse_req_t req, fuse_ino_t id, struct fuse_file_info *fi)
+static void on_open(fuse_req_t req, fuse_ino_t id, struct fuse_file_info *fi)
 {
-    struct sl_look_pace *pace = NULL;
+    struct sl_look_pace *read_ahead = NULL;
 
     (void)id;
     if ((fi->flags & O_ACCMODE) != O_RDONLY) {
         (void)fuse_reply_err(req, EROFS);
         return;
     }
-    pace = calloc(1, sizeof *pace); /* without one nothing is read ahead */
-    fi->fh = (uintptr_t)pace;
+    read_ahead = calloc(1, sizeof *read_ahead); /* without one nothing is read ahead */
+    fi->fh = (uintptr_t)read_ahead;
     fi->keep_cache = 1;
     if (fuse_reply_open(req, fi) == -ENOENT) /* whoever opened it was interrupted */
-        free(pace);
+        free(read_ahead);
 }
 
 /* What the kernel asks for at most, unless it is told to ask for more. Such memory is kept: given
  * back to the system and asked for again it would cost as much as opening what stands in it. */
-#define ROOM_BYTES 131072u
-#define ROOMS      8u
-static char *rooms[ROOMS]; /* atomic; each wiped */
+#define READ_BUFFER_BYTES 131072u
+#define READ_BUFFERS      8u
+static char *buffer_pool[READ_BUFFERS]; /* atomic; each wiped */
 
-static char *take_room(size_t size)
+static char *acquire_read_buffer(size_t size)
 {
-    char *room = NULL;
+    char *buffer = NULL;
 
-    for (size_t i = 0; i < ROOMS && room == NULL && size <= ROOM_BYTES; i++)
-        room = __atomic_exchange_n(&rooms[i], NULL, __ATOMIC_ACQ_REL);
-    return room != NULL ? room : malloc(size > ROOM_BYTES ? size : ROOM_BYTES);
+    for (size_t i = 0; i < READ_BUFFERS && buffer == NULL && size <= READ_BUFFER_BYTES; i++)
+        buffer = __atomic_exchange_n(&buffer_pool[i], NULL, __ATOMIC_ACQ_REL);
+    return buffer != NULL ? buffer : malloc(size > READ_BUFFER_BYTES ? size : READ_BUFFER_BYTES);
 }
 
-static void give_room(char *room, size_t size)
+static void wipe_and_release_buffer(char *buffer, size_t size)
 {
-    if (room != NULL)
-        explicit_bzero(room, size);
-    for (size_t i = 0; i < ROOMS && room != NULL && size <= ROOM_BYTES; i++)
-        room = __atomic_exchange_n(&rooms[i], room, __ATOMIC_ACQ_REL);
-    free(room);
+    if (buffer != NULL)
+        explicit_bzero(buffer, size);
+    for (size_t i = 0; i < READ_BUFFERS && buffer != NULL && size <= READ_BUFFER_BYTES; i++)
+        buffer = __atomic_exchange_n(&buffer_pool[i], buffer, __ATOMIC_ACQ_REL);
+    free(buffer);
 }
 
-static void read_file(fuse_req_t req, fuse_ino_t id, size_t size, off_t off,
-                      struct fuse_file_info *fi)
+static void on_read(fuse_req_t req, fuse_ino_t id, size_t size, off_t off,
+                    struct fuse_file_info *fi)
 {
-    char *to = take_room(size);
+    char *to = acquire_read_buffer(size);
     size_t got = 0;
     sl_rc rc = to == NULL ? SL_E_SYSTEM
-                          : sl_look_read(fuse_req_userdata(req), id, pace_of(fi), (uint64_t)off,
-                                         size, to, &got, NULL);
+                          : sl_look_read(fuse_req_userdata(req), id, read_ahead_state_of(fi),
+                                         (uint64_t)off, size, to, &got, NULL);
 
     if (rc == SL_OK)
         (void)fuse_reply_buf(req, to, got);
     else
-        (void)fuse_reply_err(req, errno_of(rc));
-    give_room(to, size);
+        (void)fuse_reply_err(req, rc_to_errno(rc));
+    wipe_and_release_buffer(to, size);
 }
 
-static void close_file(fuse_req_t req, fuse_ino_t id, struct fuse_file_info *fi)
+static void on_release(fuse_req_t req, fuse_ino_t id, struct fuse_file_info *fi)
 {
     (void)id;
-    free(pace_of(fi));
+    free(read_ahead_state_of(fi));
     (void)fuse_reply_err(req, 0);
 }
 
-static void say_space(fuse_req_t req, fuse_ino_t id)
+static void on_statfs(fuse_req_t req, fuse_ino_t id)
 {
     const struct statvfs none = { .f_bsize = 65536, .f_frsize = 65536, .f_namemax = SL_NAME_MAX };
 
@@ -227,14 +234,14 @@ static void say_space(fuse_req_t req, fuse_ino_t id)
     (void)fuse_reply_statfs(req, &none);
 }
 
-const struct fuse_lowlevel_ops sl_mount_answers = {
-    .lookup = look_up,
-    .getattr = get_attributes,
-    .opendir = open_folder,
-    .readdir = list_names,
-    .readdirplus = list_all,
-    .open = open_file,
-    .read = read_file,
-    .release = close_file,
-    .statfs = say_space,
+const struct fuse_lowlevel_ops sl_mount_fuse_ops = {
+    .lookup = on_lookup,
+    .getattr = on_getattr,
+    .opendir = on_opendir,
+    .readdir = on_readdir,
+    .readdirplus = on_readdirplus,
+    .open = on_open,
+    .read = on_read,
+    .release = on_release,
+    .statfs = on_statfs,
 };

@@ -16,40 +16,41 @@
 #include "mount/internal.h"
 #include "pipeline/threads.h"
 
-#define IDLE_THREADS 8u
-#define GLANCE_MS    200u
+#define IDLE_THREADS   8u
+#define CANCEL_POLL_MS 200u
 
-struct mounted {
+struct mount_state {
     struct sl *sl;
     const struct sl_mount *job;
-    struct sl_look *look;
+    struct sl_look *reader;
     struct fuse_session *session;
-    bool over; /* atomic: nobody answers any more */
+    bool loop_ended; /* atomic: nobody answers any more */
 };
 
 /* ---- libfuse's own words ---- */
 
-static char said[200]; /* the last one, while we mount: it says why it failed there alone */
+/* the last one, while we mount: it says why it failed there alone */
+static char last_fuse_message[200];
 
 SL_PRINTF(2, 0)
-static void overhear(enum fuse_log_level level, const char *format, va_list words)
+static void save_fuse_log_message(enum fuse_log_level level, const char *format, va_list args)
 {
     (void)level;
-    (void)vsnprintf(said, sizeof said, format, words);
-    said[strcspn(said, "\n")] = '\0';
+    (void)vsnprintf(last_fuse_message, sizeof last_fuse_message, format, args);
+    last_fuse_message[strcspn(last_fuse_message, "\n")] = '\0';
 }
 
 /* Threads that answer say nothing that helps anybody. */
 SL_PRINTF(2, 0)
-static void hush(enum fuse_log_level level, const char *format, va_list words)
+static void discard_fuse_log_message(enum fuse_log_level level, const char *format, va_list args)
 {
     (void)level;
     (void)format;
-    (void)words;
+    (void)args;
 }
 
 /* Whether it can be opened shows when we mount: fusermount3 does it for whoever may not. */
-static sl_rc has_fuse(const struct sl_os *os, struct sl_err *err)
+static sl_rc check_fuse_device(const struct sl_os *os, struct sl_err *err)
 {
     struct stat st;
 
@@ -60,117 +61,118 @@ static sl_rc has_fuse(const struct sl_os *os, struct sl_err *err)
                      "  as root, run: modprobe fuse; in a container, allow access to /dev/fuse"));
 }
 
-static sl_rc open_session(struct mounted *m, struct sl_err *err)
+static sl_rc mount_fuse_session(struct mount_state *m, struct sl_err *err)
 {
     char name[] = "safelight", flag[] = "-o";
     char options[] = "ro,nosuid,nodev,noexec,fsname=safelight,subtype=safelight";
-    char *words[] = { name, flag, options, NULL };
-    struct fuse_args args = FUSE_ARGS_INIT(3, words);
+    char *argv[] = { name, flag, options, NULL };
+    struct fuse_args args = FUSE_ARGS_INIT(3, argv);
 
-    fuse_set_log_func(overhear);
-    m->session = fuse_session_new(&args, &sl_mount_answers, sizeof sl_mount_answers, m->look);
+    fuse_set_log_func(save_fuse_log_message);
+    m->session = fuse_session_new(&args, &sl_mount_fuse_ops, sizeof sl_mount_fuse_ops, m->reader);
     fuse_opt_free_args(&args);
     if (m->session == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("cannot start libfuse: %s"), said);
+        return sl_fail(err, SL_E_SYSTEM, _("cannot start libfuse: %s"), last_fuse_message);
     if (fuse_session_mount(m->session, m->job->dir) == 0) {
-        fuse_set_log_func(hush);
+        fuse_set_log_func(discard_fuse_log_message);
         return SL_OK;
     }
     fuse_session_destroy(SL_TAKE(m->session));
     return sl_fail(err, SL_E_SYSTEM,
                    _("cannot mount at %s: %s\n"
                      "  users other than root need the program fusermount3: apt install fuse3"),
-                   sl_typed(m->job->dir).text, said);
+                   sl_shell_quoted(m->job->dir).text, last_fuse_message);
 }
 
 /* ---- while it lasts ---- */
 
-static void answer(void *who, size_t number)
+static void run_fuse_loop(void *ctx, size_t number)
 {
-    struct fuse_loop_config how = { .max_idle_threads = IDLE_THREADS };
-    struct mounted *m = who;
+    struct fuse_loop_config config = { .max_idle_threads = IDLE_THREADS };
+    struct mount_state *m = ctx;
 
     (void)number;
-    (void)!fuse_session_loop_mt(m->session, &how); /* however it ends, it is over */
-    __atomic_store_n(&m->over, true, __ATOMIC_RELEASE);
+    (void)!fuse_session_loop_mt(m->session, &config); /* however it ends, it is over */
+    __atomic_store_n(&m->loop_ended, true, __ATOMIC_RELEASE);
 }
 
 /* libfuse sees that it is to end when it is asked something: so have it asked, until it has. By
  * another program: who waits for its own answer cannot even be killed. The last question ends with
  * the mount. */
-static void ask(void *who, size_t number)
+static void wake_fuse_loop_until_exit(void *ctx, size_t number)
 {
-    struct mounted *m = who;
-    const struct sl_os *os = sl_os_of(m->sl);
+    struct mount_state *m = ctx;
+    const struct sl_os *os = sl_context_os(m->sl);
     char path[SL_PATH_MAX + 32];
-    const char *const question[] = { "test", "-e", path, NULL };
+    const char *const command[] = { "test", "-e", path, NULL };
 
     (void)number;
-    for (unsigned i = 0; !__atomic_load_n(&m->over, __ATOMIC_ACQUIRE); i++) {
+    for (unsigned i = 0; !__atomic_load_n(&m->loop_ended, __ATOMIC_ACQUIRE); i++) {
         (void)snprintf(path, sizeof path, "%s/.end-%u", m->job->dir, i);
-        (void)os->run(os->self, question, NULL);
+        (void)os->run(os->self, command, NULL);
         os->sleep_ms(os->self, 10);
     }
 }
 
-static bool count_one(void *who, uint64_t number, const struct sl_look_thing *t)
+static bool increment_count(void *ctx, uint64_t number, const struct sl_look_thing *info)
 {
-    uint64_t *count = who;
+    uint64_t *count = ctx;
 
     (void)number;
-    (void)t;
+    (void)info;
     ++*count;
     return true;
 }
 
-struct count {
-    struct mounted *m;
+struct footage_counts {
+    struct mount_state *m;
     uint64_t lockers, rolls;
 };
 
-static bool count_locker(void *who, uint64_t number, const struct sl_look_thing *t)
+static bool count_locker_and_rolls(void *ctx, uint64_t number, const struct sl_look_thing *info)
 {
-    struct count *c = who;
+    struct footage_counts *c = ctx;
 
     (void)number;
     c->lockers++;
-    return sl_look_names(c->m->look, t->id, 0, count_one, &c->rolls, NULL) == SL_OK;
+    return sl_look_names(c->m->reader, info->id, 0, increment_count, &c->rolls, NULL) == SL_OK;
 }
 
-static sl_rc serve(struct mounted *m, struct sl_err *err)
+static sl_rc serve_until_stopped(struct mount_state *m, struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(m->sl);
-    struct sl_crew *answering = NULL, *asking = NULL;
-    struct count c = { .m = m };
+    const struct sl_os *os = sl_context_os(m->sl);
+    struct sl_threads *loop_thread = NULL, *wake_thread = NULL;
+    struct footage_counts c = { .m = m };
 
-    SL_TRY(sl_look_names(m->look, SL_LOOK_TOP, 0, count_locker, &c, err));
-    SL_TRY(sl_crew_start(1, answer, NULL, m, &answering, err));
+    SL_TRY(sl_look_names(m->reader, SL_LOOK_TOP, 0, count_locker_and_rolls, &c, err));
+    SL_TRY(sl_threads_start(1, run_fuse_loop, NULL, m, &loop_thread, err));
     sl_rc rc = m->job->ready != NULL ? m->job->ready(m->job->who, c.lockers, c.rolls, err) : SL_OK;
-    while (rc == SL_OK && !__atomic_load_n(&m->over, __ATOMIC_ACQUIRE) &&
-           sl_go_on(m->sl, NULL) == SL_OK)
-        os->sleep_ms(os->self, GLANCE_MS);
+    while (rc == SL_OK && !__atomic_load_n(&m->loop_ended, __ATOMIC_ACQUIRE) &&
+           sl_check_cancelled(m->sl, NULL) == SL_OK)
+        os->sleep_ms(os->self, CANCEL_POLL_MS);
     fuse_session_exit(m->session);
-    (void)!sl_crew_start(1, ask, NULL, m, &asking, NULL); /* else it ends with the next question */
-    sl_crew_join(answering);
+    /* else it ends with the next question */
+    (void)!sl_threads_start(1, wake_fuse_loop_until_exit, NULL, m, &wake_thread, NULL);
+    sl_threads_join(loop_thread);
     fuse_session_unmount(m->session);
-    sl_crew_join(asking);
+    sl_threads_join(wake_thread);
     return rc;
 }
 
 sl_rc sl_mount_serve(struct sl *sl, const struct sl_mount *job, struct sl_err *err)
 {
-    struct mounted m = { .sl = sl, .job = job };
-    const struct sl_os *os = sl_os_of(sl);
+    struct mount_state m = { .sl = sl, .job = job };
+    const struct sl_os *os = sl_context_os(sl);
 
-    SL_TRY(sl_mount_folder(os, job->dir, err));
-    SL_TRY(has_fuse(os, err));
-    SL_TRY(sl_look_open(sl, &job->look, &m.look, err));
-    sl_rc rc = open_session(&m, err);
+    SL_TRY(sl_mount_prepare_mount_point(os, job->dir, err));
+    SL_TRY(check_fuse_device(os, err));
+    SL_TRY(sl_look_open(sl, &job->look, &m.reader, err));
+    sl_rc rc = mount_fuse_session(&m, err);
     if (rc == SL_OK) {
-        rc = serve(&m, err);
+        rc = serve_until_stopped(&m, err);
         fuse_session_unmount(m.session); /* nothing, where that was done */
         fuse_session_destroy(m.session);
     }
-    sl_look_close(m.look);
+    sl_look_close(m.reader);
     return rc;
 }

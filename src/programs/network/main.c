@@ -26,19 +26,19 @@ int main(void)
 {
     const struct sl_os *os = sl_os_real();
     const struct sl_net_sandbox sandbox = { SL_DIALLER_SOCKET, sl_root_certificates_map(os) };
-    struct sl_server server = {
+    struct sl_serve_state server = {
         .os = os, .sandbox = &sandbox, .send = send_to_main, .receive = receive_from_main
     };
 
     (void)signal(SIGPIPE, SIG_IGN);
-    sl_pages_thrift(false);
+    sl_memory_tune_malloc(false);
     /* Everything that opens a file comes before the sandbox. */
     tzset();
-    if (sl_crypto_start(os, NULL) != SL_OK || sl_net_start(NULL) != SL_OK ||
-        !sl_hello_answer_confined())
+    if (sl_crypto_init(os, NULL) != SL_OK || sl_net_init_libraries(NULL) != SL_OK ||
+        !sl_hello_enter_sandbox_and_reply())
         return 1;
-    while (sl_serve_call(&server)) {
+    while (sl_serve_next_call(&server)) {
     }
-    sl_server_clear(&server);
+    sl_serve_state_clear(&server);
     return 0;
 }

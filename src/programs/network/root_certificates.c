@@ -11,7 +11,7 @@
 
 struct sl_view sl_root_certificates_map(const struct sl_os *os)
 {
-    const char *path = sl_net_system_certificates(os);
+    const char *path = sl_net_find_system_ca_file(os);
     SL_AUTO_FD file = { os, os->open(os->self, SL_OS_CWD, path, O_RDONLY, 0, 0) };
     struct stat st;
 

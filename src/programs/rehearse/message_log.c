@@ -47,10 +47,10 @@ void sl_message_log_stop(struct sl_message_log *log, bool replay)
         return;
     (void)sl_callbacks_replace(log->sl, &log->caller);
     if (replay && log->messages.len > 0)
-        sl_tell(log->sl, SL_SAY_INFO, _("the rehearsal stopped; these were its steps:"));
+        sl_log(log->sl, SL_SAY_INFO, _("the rehearsal stopped; these were its steps:"));
     for (size_t offset = 0; replay && offset < log->messages.len;) {
         const char *text = (const char *)log->messages.at + offset;
-        sl_tell(log->sl, SL_SAY_INFO, "%s", text);
+        sl_log(log->sl, SL_SAY_INFO, "%s", text);
         offset += strlen(text) + 1;
     }
     sl_buf_clear(&log->messages);

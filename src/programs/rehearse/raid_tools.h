@@ -8,43 +8,43 @@
 #include "base/limits.h"
 #include "base/os.h"
 
-#define SL_SIGHT_NAMES 3u /* number of object names that are shown */
+#define SL_RAID_NAMES_SHOWN 3u /* number of object names that are shown */
 
-struct sl_sight {          /* everything that one keeper's disk reveals */
-    uint64_t fulls, slips; /* objects of 4 MiB (shards), and of 64 KiB (stored entries) */
-    uint64_t others;       /* objects of any other size; must be 0 */
+struct sl_raid_keeper_view {  /* everything that one keeper's disk reveals */
+    uint64_t shards, entries; /* objects of 4 MiB (shards), and of 64 KiB (stored entries) */
+    uint64_t others;          /* objects of any other size; must be 0 */
     char folder[65]; /* name of the keeper's own folder, inside the folder that it was given */
-    char names[SL_SIGHT_NAMES][65];
+    char names[SL_RAID_NAMES_SHOWN][65];
 };
 /* Inspect the keeper in the folder `name` of `dir`. */
-sl_rc sl_raid_sight(const struct sl_os *os, int dir, const char *name, struct sl_sight *ret,
-                    struct sl_err *err);
+sl_rc sl_raid_inspect_keeper(const struct sl_os *os, int dir, const char *name,
+                             struct sl_raid_keeper_view *ret, struct sl_err *err);
 
-struct sl_lies {                           /* how much of a lying keeper's data was altered */
-    uint64_t fulls, slips;                 /* objects it holds */
-    uint64_t altered_fulls, altered_slips; /* a third of them, rounded up */
+struct sl_raid_tampering {                    /* how much of a lying keeper's data was altered */
+    uint64_t shards, entries;                 /* objects it holds */
+    uint64_t altered_shards, altered_entries; /* a third of them, rounded up */
 };
 /* Alter every third shard and every third stored entry of the keeper `name` in place. The
  * alterations take turns: flip a bit, substitute another object's bytes, truncate, extend. The
  * files must have no other hard links, which would be altered too. */
-sl_rc sl_raid_lie(const struct sl_os *os, int dir, const char *name, struct sl_lies *ret,
-                  struct sl_err *err);
+sl_rc sl_raid_tamper_with_keeper(const struct sl_os *os, int dir, const char *name,
+                                 struct sl_raid_tampering *ret, struct sl_err *err);
 
-/* struct sl_keys holds secret keys that were collected from one folder tree, to search for in
+/* struct sl_raid_keys holds secret keys that were collected from one folder tree, to search for in
  * others. */
 /* the journal key, the people's keys, and every locker that a production can have */
-#define SL_KEYS_MAX 80u
+#define SL_RAID_KEYS_MAX 80u
 
-struct sl_keys {
+struct sl_raid_keys {
     unsigned count;
-    unsigned char secret[SL_KEYS_MAX][32]; /* bytes of age identities */
+    unsigned char secret[SL_RAID_KEYS_MAX][32]; /* bytes of age identities */
 };
 /* Add every age identity that appears as text in the files under `name` to *ret, without
  * duplicates. Files over 16 MiB are skipped, because a home has none. */
-sl_rc sl_keys_collect(const struct sl_os *os, int dir, const char *name, struct sl_keys *ret,
-                      struct sl_err *err);
+sl_rc sl_raid_collect_keys(const struct sl_os *os, int dir, const char *name,
+                           struct sl_raid_keys *ret, struct sl_err *err);
 /* Count the places under `name` where one of the keys appears: in age's text form or as hex, in
  * either case, or as raw bytes. */
-sl_rc sl_keys_seek(const struct sl_os *os, int dir, const char *name, const struct sl_keys *keys,
-                   uint64_t *ret, struct sl_err *err);
-void sl_keys_clear(struct sl_keys *keys);
+sl_rc sl_raid_search_for_keys(const struct sl_os *os, int dir, const char *name,
+                              const struct sl_raid_keys *keys, uint64_t *ret, struct sl_err *err);
+void sl_raid_keys_clear(struct sl_raid_keys *keys);

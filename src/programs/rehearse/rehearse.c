@@ -12,65 +12,66 @@
 #include "rehearse/story.h"
 
 /* People's programs talk of every six words and every keeper that is away: detail here. */
-static void overhear(void *who, enum sl_level level, const char *text)
+static void forward_message_as_detail(void *ctx, enum sl_level level, const char *text)
 {
     (void)level;
-    sl_tell(who, SL_SAY_DETAIL, "%s", text);
+    sl_log(ctx, SL_SAY_DETAIL, "%s", text);
 }
 
-static sl_rc play(struct sl_rehearsal *r, struct sl_err *err)
+static sl_rc run_rehearsal_steps(struct sl_rehearsal *r, struct sl_err *err)
 {
-    sl_rc (*const acts[])(struct sl_rehearsal * r, struct sl_err * err) = {
-        sl_act_card, sl_act_production, sl_act_voice, sl_act_offload, sl_act_look, sl_act_raids,
+    sl_rc (*const steps[])(struct sl_rehearsal * r, struct sl_err * err) = {
+        sl_rehearse_prepare_card, sl_rehearse_set_up_production, sl_rehearse_export_signers,
+        sl_rehearse_offload,      sl_rehearse_check_secrecy,     sl_rehearse_run_raids,
     };
 
-    for (size_t i = 0; i < sizeof acts / sizeof *acts; i++) {
-        SL_TRY(acts[i](r, err));
-        SL_TRY(sl_go_on(r->sl, err));
+    for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
+        SL_TRY(steps[i](r, err));
+        SL_TRY(sl_check_cancelled(r->sl, err));
     }
-    SL_TRY(sl_act_table(r, err));
-    SL_TRY(sl_act_release(r, err));
-    sl_tell(r->sl, SL_SAY_INFO,
-            _("rehearsal passed: the footage was restored bit for bit three times, and forcing the "
-              "director to withdraw the film had no effect"));
+    SL_TRY(sl_rehearse_report_results(r, err));
+    SL_TRY(sl_rehearse_release_film(r, err));
+    sl_log(r->sl, SL_SAY_INFO,
+           _("rehearsal passed: the footage was restored bit for bit three times, and forcing the "
+             "director to withdraw the film had no effect"));
     return SL_OK;
 }
 
 /* Whoever asked to keep it, or has a failure to look at, finds everything where it was. */
-static sl_rc clear_stage(struct sl_rehearsal *r, sl_rc rc, struct sl_err *err)
+static sl_rc remove_or_keep_work_dir(struct sl_rehearsal *r, sl_rc rc, struct sl_err *err)
 {
     bool failed = rc != SL_OK && rc != SL_E_CANCELLED;
-    struct sl_err trouble = { 0 };
+    struct sl_err remove_err = { 0 };
 
     if (r->job->keep || failed) {
-        sl_tell(
+        sl_log(
             r->sl, SL_SAY_INFO,
             _("the rehearsal's files remain in '%s'\n"
               "  that folder contains keys without a passphrase: delete it when you have finished"),
-            sl_show(r->place.path).text);
+            sl_printable(r->work_dir.path).text);
         return rc;
     }
-    sl_rc removed = sl_place_remove(r, &trouble);
-    if (removed == SL_OK)
+    sl_rc remove_rc = sl_rehearse_remove_work_dir(r, &remove_err);
+    if (remove_rc == SL_OK)
         return rc;
     if (rc != SL_OK) {
-        sl_tell(r->sl, SL_SAY_WARNING, "%s", trouble.text);
+        sl_log(r->sl, SL_SAY_WARNING, "%s", remove_err.text);
         return rc;
     }
     if (err != NULL)
-        *err = trouble;
-    return sl_note(err, removed, _("removing the rehearsal's folder '%s'"),
-                   sl_show(r->place.path).text);
+        *err = remove_err;
+    return sl_note(err, remove_rc, _("removing the rehearsal's folder '%s'"),
+                   sl_printable(r->work_dir.path).text);
 }
 
-static sl_rc run_and_clean_up(struct sl_rehearsal *r, struct sl_err *err)
+static sl_rc rehearse_and_clean_up(struct sl_rehearsal *r, struct sl_err *err)
 {
     if (r->printer != NULL && !r->printer->verbose)
         sl_message_log_start(&r->log, r->sl);
     sl_story_print_title(r);
-    sl_rc rc = play(r, err);
+    sl_rc rc = run_rehearsal_steps(r, err);
     sl_message_log_stop(&r->log, rc != SL_OK && rc != SL_E_CANCELLED);
-    SL_TRY(clear_stage(r, rc, err));
+    SL_TRY(remove_or_keep_work_dir(r, rc, err));
     sl_story_print_success(r);
     return SL_OK;
 }
@@ -83,21 +84,21 @@ sl_rc sl_rehearse_with_story(struct sl *sl, const struct sl_rehearse *job,
     if (r == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("not enough memory for the rehearsal"));
     r->sl = sl;
-    r->os = sl_os_of(sl);
+    r->os = sl_context_os(sl);
     r->job = job;
     r->printer = printer;
-    r->place.fd = -1;
-    const struct sl_talk talk = { .who = sl, .say = overhear };
-    sl_rc rc = sl_start(&talk, &r->quiet, err);
+    r->work_dir.fd = -1;
+    const struct sl_talk callbacks = { .who = sl, .say = forward_message_as_detail };
+    sl_rc rc = sl_start(&callbacks, &r->quiet, err);
     if (rc == SL_OK)
-        rc = sl_place_make(r, err);
+        rc = sl_rehearse_create_work_dir(r, err);
     if (rc == SL_OK) {
-        sl_who_at(r);
-        rc = run_and_clean_up(r, err);
-    } else if (r->place.made && r->place.fd >= 0)
-        (void)sl_place_remove(r, NULL);
-    if (r->place.fd >= 0)
-        (void)r->os->close(r->os->self, r->place.fd);
+        sl_rehearse_set_home_paths(r);
+        rc = rehearse_and_clean_up(r, err);
+    } else if (r->work_dir.created && r->work_dir.fd >= 0)
+        (void)sl_rehearse_remove_work_dir(r, NULL);
+    if (r->work_dir.fd >= 0)
+        (void)r->os->close(r->os->self, r->work_dir.fd);
     sl_end(r->quiet);
     free(r);
     return rc;

@@ -16,11 +16,11 @@
 #include "base/user_paths.h"
 #include "rehearse/folder_tree.h"
 
-#define SMALL_BYTES (64u << 20) /* everything but the big clip, rounded up generously */
-#define PIECE_BYTES (1u << 20)
-#define ARGS_MAX    40u
-#define EDGE_BYTES  16u        /* of an ISO box with a 64-bit size: size 1, kind, size */
-#define FIRST_MTIME 1762948800 /* 2025-11-12, a shooting day like any other */
+#define OTHER_FILES_BYTES (64u << 20) /* everything but the big clip, rounded up generously */
+#define CHUNK_BYTES       (1u << 20)
+#define ARGS_MAX          40u
+#define BOX_HEADER_BYTES  16u        /* of an ISO box with a 64-bit size: size 1, kind, size */
+#define FIRST_MTIME       1762948800 /* 2025-11-12, a shooting day like any other */
 
 static const char *const FOLDERS[] = {
     "AVF_INFO",
@@ -40,53 +40,59 @@ static const char *const FOLDERS[] = {
 };
 enum { FOLDER_COUNT = sizeof FOLDERS / sizeof *FOLDERS };
 
-#define PICTURE "testsrc2=size=640x360:rate=25:duration=2"
-#define SOUND   "sine=frequency=440:sample_rate=48000:duration=2"
-#define H264    "-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p", "-c:a", "aac"
-#define PRORES  "-c:v", "prores", "-profile:v", "0", "-c:a", "pcm_s16le"
-#define BIG     "PRIVATE/M4ROOT/CLIP/C0003.MP4"
+#define VIDEO_SOURCE "testsrc2=size=640x360:rate=25:duration=2"
+#define AUDIO_SOURCE "sine=frequency=440:sample_rate=48000:duration=2"
+#define H264         "-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p", "-c:a", "aac"
+#define PRORES       "-c:v", "prores", "-profile:v", "0", "-c:a", "pcm_s16le"
+#define LARGE_CLIP   "PRIVATE/M4ROOT/CLIP/C0003.MP4"
 
 struct clip {
     const char *path;
-    const char *picture, *sound; /* ffmpeg's generators; NULL: none */
+    const char *video, *audio; /* ffmpeg's generators; NULL: none */
     const char *args[14];
 };
 
 static const struct clip CLIPS[] = {
-    { "PRIVATE/M4ROOT/CLIP/C0001.MP4", PICTURE, SOUND, { H264 } },
+    { "PRIVATE/M4ROOT/CLIP/C0001.MP4", VIDEO_SOURCE, AUDIO_SOURCE, { H264 } },
     { "PRIVATE/M4ROOT/CLIP/C0002.MP4",
       "mandelbrot=size=640x360:rate=25",
-      SOUND,
+      AUDIO_SOURCE,
       { "-t", "2", H264 } },
-    { BIG, PICTURE, SOUND, { H264, "-movflags", "+faststart" } },
+    { LARGE_CLIP, VIDEO_SOURCE, AUDIO_SOURCE, { H264, "-movflags", "+faststart" } },
     { "PRIVATE/M4ROOT/SUB/C0001S03.MP4",
       "testsrc2=size=320x180:rate=25:duration=2",
       NULL,
       { H264 } },
-    { "PRIVATE/M4ROOT/THMBNL/C0001T01.JPG", PICTURE, NULL, { "-frames:v", "1", "-update", "1" } },
+    { "PRIVATE/M4ROOT/THMBNL/C0001T01.JPG",
+      VIDEO_SOURCE,
+      NULL,
+      { "-frames:v", "1", "-update", "1" } },
     { "XDROOT/Clip/A001C001_251112.MXF",
-      PICTURE,
-      SOUND,
+      VIDEO_SOURCE,
+      AUDIO_SOURCE,
       { "-c:v", "mpeg2video", "-pix_fmt", "yuv422p", "-b:v", "20M", "-c:a", "pcm_s16le" } },
     { "XDROOT/Clip/A002C001_251112.MXF",
-      PICTURE,
-      SOUND,
+      VIDEO_SOURCE,
+      AUDIO_SOURCE,
       { "-c:v", "dnxhd", "-profile:v", "dnxhr_lb", "-pix_fmt", "yuv422p", "-c:a", "pcm_s16le" } },
-    { "A003R1/A003C001_251112.MOV", PICTURE, SOUND, { PRORES } },
-    { "A003R1/نمای دور ۲.MOV", "smptebars=size=640x360:rate=25:duration=2", SOUND, { PRORES } },
+    { "A003R1/A003C001_251112.MOV", VIDEO_SOURCE, AUDIO_SOURCE, { PRORES } },
+    { "A003R1/نمای دور ۲.MOV",
+      "smptebars=size=640x360:rate=25:duration=2",
+      AUDIO_SOURCE,
+      { PRORES } },
     { "SOUND/A101/A101_1.WAV",
       NULL,
-      SOUND,
+      AUDIO_SOURCE,
       { "-c:a", "pcm_s24le", "-write_bext", "1", "-metadata", "description=scene 12 take 3",
         "-metadata", "originator=rehearsal", "-metadata", "time_reference=0" } },
 };
 enum { CLIP_COUNT = sizeof CLIPS / sizeof *CLIPS };
 
-struct note {
+struct sidecar {
     const char *path, *text;
 };
 
-static const struct note NOTES[] = {
+static const struct sidecar SIDECARS[] = {
     { "PRIVATE/M4ROOT/CLIP/C0001M01.XML",
       "<NonRealTimeMeta><Duration value=\"50\"/></NonRealTimeMeta>\n" },
     { "PRIVATE/M4ROOT/CLIP/C0002M01.XML",
@@ -101,16 +107,16 @@ static const struct note NOTES[] = {
     { "AVF_INFO/AVIN0001.INP", "AVIN\n" },
     { "A003R1/.A003R1.sidecar", "{\"reel\":\"A003R1\"}\n" },
 };
-enum { NOTE_COUNT = sizeof NOTES / sizeof *NOTES };
+enum { SIDECAR_COUNT = sizeof SIDECARS / sizeof *SIDECARS };
 
-struct odd { /* times and modes that are not like the others' */
+struct unusual_metadata { /* times and modes that are not like the others' */
     const char *path;
     mode_t mode;
     int64_t mtime_s;
     long mtime_ns;
 };
 
-static const struct odd ODD[] = {
+static const struct unusual_metadata UNUSUAL_METADATA[] = {
     { "SOUND/A101/A101_1.WAV", 0640, 315532801, 987654321 }, /* 1980: a clock never set */
     { "A003R1/نمای دور ۲.MOV", 0755, -2, 7 },                /* before 1970 */
     { "XDROOT/DISCMETA.XML", 0444, 4102444800, 999999999 },  /* 2100, read-only */
@@ -118,36 +124,38 @@ static const struct odd ODD[] = {
     { "XDROOT/Take", 0700, FIRST_MTIME, 1 },
 };
 
-uint64_t sl_sample_bytes(unsigned clip_mb)
+uint64_t sl_sample_max_card_size(unsigned clip_mb)
 {
-    return SMALL_BYTES + ((uint64_t)clip_mb << 20);
+    return OTHER_FILES_BYTES + ((uint64_t)clip_mb << 20);
 }
 
 /* ---- clips ---- */
 
-static size_t put_args(const char **argv, size_t count, const char *const *more)
+static size_t append_args(const char **argv, size_t count, const char *const *more)
 {
     while (*more != NULL)
         argv[count++] = *more++;
     return count;
 }
 
-static sl_rc make_clip(const struct sl_os *os, const char *top, const struct clip *clip,
-                       struct sl_err *err)
+static sl_rc make_clip_with_ffmpeg(const struct sl_os *os, const char *card_path,
+                                   const struct clip *clip, struct sl_err *err)
 {
     static const char *const start[] = { "ffmpeg",    "-nostdin", "-hide_banner",
                                          "-loglevel", "error",    "-threads",
                                          "2",         NULL };
     const char *argv[ARGS_MAX] = { 0 };
     char out[SL_PATH_MAX];
-    size_t count = put_args(argv, 0, start);
+    size_t count = append_args(argv, 0, start);
 
-    if (clip->picture != NULL)
-        count = put_args(argv, count, (const char *[]){ "-f", "lavfi", "-i", clip->picture, NULL });
-    if (clip->sound != NULL)
-        count = put_args(argv, count, (const char *[]){ "-f", "lavfi", "-i", clip->sound, NULL });
-    count = put_args(argv, count, clip->args);
-    int len = snprintf(out, sizeof out, "file:%s/%s", top, clip->path);
+    if (clip->video != NULL)
+        count =
+            append_args(argv, count, (const char *[]){ "-f", "lavfi", "-i", clip->video, NULL });
+    if (clip->audio != NULL)
+        count =
+            append_args(argv, count, (const char *[]){ "-f", "lavfi", "-i", clip->audio, NULL });
+    count = append_args(argv, count, clip->args);
+    int len = snprintf(out, sizeof out, "file:%s/%s", card_path, clip->path);
     if (len < 0 || (size_t)len >= sizeof out)
         return sl_fail(err, SL_E_USAGE, _("the path of the rehearsal's folder is too long"));
     argv[count] = out;
@@ -165,7 +173,7 @@ static sl_rc make_clip(const struct sl_os *os, const char *top, const struct cli
     return SL_OK;
 }
 
-static void put_be(uint8_t *to, uint64_t value, unsigned bytes)
+static void put_big_endian(uint8_t *to, uint64_t value, unsigned bytes)
 {
     for (unsigned i = 0; i < bytes; i++)
         to[i] = (uint8_t)(value >> (8 * (bytes - 1 - i)));
@@ -173,49 +181,49 @@ static void put_be(uint8_t *to, uint64_t value, unsigned bytes)
 
 struct filler {
     const struct sl_os *os;
-    sl_sample_tick *tick;
-    void *who;
+    sl_sample_progress_fn *on_progress;
+    void *ctx;
 };
 
-/* Draw `bytes` random bytes into the file from offset `at` on. */
-static sl_rc put_random(const struct filler *f, int fd, off_t at, uint64_t bytes,
-                        struct sl_err *err)
+/* Draw `bytes` random bytes into the file from offset `offset` on. */
+static sl_rc write_random_bytes(const struct filler *f, int fd, off_t offset, uint64_t bytes,
+                                struct sl_err *err)
 {
-    uint8_t *piece = malloc(PIECE_BYTES);
-    sl_rc rc = piece != NULL ? SL_OK : sl_fail_errno(err, _("not enough memory for the rehearsal"));
+    uint8_t *chunk = malloc(CHUNK_BYTES);
+    sl_rc rc = chunk != NULL ? SL_OK : sl_fail_errno(err, _("not enough memory for the rehearsal"));
 
-    for (uint64_t done = 0; rc == SL_OK && done < bytes; done += PIECE_BYTES) {
-        size_t len = bytes - done < PIECE_BYTES ? (size_t)(bytes - done) : PIECE_BYTES;
-        if (f->os->random(f->os->self, piece, len) != 0 ||
-            sl_os_pwrite_all(f->os, fd, piece, len, at + (off_t)done) != 0)
-            rc = sl_fail_errno(err, _("the sample clip '%s' cannot be written"), BIG);
-        if (rc == SL_OK && f->tick != NULL)
-            rc = f->tick(f->who, done, bytes, BIG, err);
+    for (uint64_t done = 0; rc == SL_OK && done < bytes; done += CHUNK_BYTES) {
+        size_t len = bytes - done < CHUNK_BYTES ? (size_t)(bytes - done) : CHUNK_BYTES;
+        if (f->os->random(f->os->self, chunk, len) != 0 ||
+            sl_os_pwrite_all(f->os, fd, chunk, len, offset + (off_t)done) != 0)
+            rc = sl_fail_errno(err, _("the sample clip '%s' cannot be written"), LARGE_CLIP);
+        if (rc == SL_OK && f->on_progress != NULL)
+            rc = f->on_progress(f->ctx, done, bytes, LARGE_CLIP, err);
     }
-    free(piece);
+    free(chunk);
     return rc;
 }
 
 /* Make the clip as long as asked: a box of kind "free" after the film, which every player skips,
  * filled with what nothing compresses. */
-static sl_rc grow_clip(const struct filler *f, int dir, uint64_t bytes, struct sl_err *err)
+static sl_rc pad_large_clip(const struct filler *f, int dir, uint64_t bytes, struct sl_err *err)
 {
     SL_AUTO_FD fd = { f->os, -1 };
-    uint8_t edge[EDGE_BYTES] = { 0 };
+    uint8_t box_header[BOX_HEADER_BYTES] = { 0 };
     struct stat st;
 
-    fd.fd = f->os->open(f->os->self, dir, BIG, O_RDWR, 0, 0);
+    fd.fd = f->os->open(f->os->self, dir, LARGE_CLIP, O_RDWR, 0, 0);
     if (fd.fd < 0 || f->os->fstat(f->os->self, fd.fd, &st) != 0)
-        return sl_fail_errno(err, _("the sample clip '%s' cannot be opened"), BIG);
-    uint64_t have = (uint64_t)st.st_size + EDGE_BYTES;
-    if (have >= bytes)
+        return sl_fail_errno(err, _("the sample clip '%s' cannot be opened"), LARGE_CLIP);
+    uint64_t padding_start = (uint64_t)st.st_size + BOX_HEADER_BYTES;
+    if (padding_start >= bytes)
         return SL_OK;
-    put_be(edge, 1, 4);
-    memcpy(edge + 4, "free", 4);
-    put_be(edge + 8, bytes - have + EDGE_BYTES, 8);
-    if (sl_os_pwrite_all(f->os, fd.fd, edge, sizeof edge, st.st_size) != 0)
-        return sl_fail_errno(err, _("the sample clip '%s' cannot be written"), BIG);
-    return put_random(f, fd.fd, (off_t)have, bytes - have, err);
+    put_big_endian(box_header, 1, 4);
+    memcpy(box_header + 4, "free", 4);
+    put_big_endian(box_header + 8, bytes - padding_start + BOX_HEADER_BYTES, 8);
+    if (sl_os_pwrite_all(f->os, fd.fd, box_header, sizeof box_header, st.st_size) != 0)
+        return sl_fail_errno(err, _("the sample clip '%s' cannot be written"), LARGE_CLIP);
+    return write_random_bytes(f, fd.fd, (off_t)padding_start, bytes - padding_start, err);
 }
 
 /* For Windows, which has no ffmpeg. The rehearsal compares bytes, and plays nothing. */
@@ -226,35 +234,36 @@ static sl_rc make_random_clip(const struct sl_os *os, int dir, const struct clip
 
     if (fd.fd < 0)
         return sl_fail_errno(err, _("the sample clip '%s' cannot be written"), clip->path);
-    return put_random(&(struct filler){ .os = os }, fd.fd, 0, PIECE_BYTES, err);
+    return write_random_bytes(&(struct filler){ .os = os }, fd.fd, 0, CHUNK_BYTES, err);
 }
 
-static sl_rc make_note(const struct sl_os *os, int dir, const struct note *note, struct sl_err *err)
+static sl_rc write_sidecar(const struct sl_os *os, int dir, const struct sidecar *sidecar,
+                           struct sl_err *err)
 {
     SL_AUTO_FD fd = { os, -1 };
 
-    fd.fd = os->open(os->self, dir, note->path, O_RDWR | O_CREAT | O_EXCL, 0644, 0);
-    if (fd.fd < 0 || sl_os_pwrite_all(os, fd.fd, note->text, strlen(note->text), 0) != 0)
-        return sl_fail_errno(err, _("the sample file '%s' cannot be written"), note->path);
+    fd.fd = os->open(os->self, dir, sidecar->path, O_RDWR | O_CREAT | O_EXCL, 0644, 0);
+    if (fd.fd < 0 || sl_os_pwrite_all(os, fd.fd, sidecar->text, strlen(sidecar->text), 0) != 0)
+        return sl_fail_errno(err, _("the sample file '%s' cannot be written"), sidecar->path);
     return SL_OK;
 }
 
 /* ---- times and modes ---- */
 
-static sl_rc stamp(const struct sl_os *os, int dir, const char *path, size_t number, bool folder,
-                   struct sl_err *err)
+static sl_rc set_time_and_mode(const struct sl_os *os, int dir, const char *path, size_t number,
+                               bool is_folder, struct sl_err *err)
 {
     SL_AUTO_FD fd = { os, -1 };
     struct timespec t = { FIRST_MTIME + (time_t)number * 97, (long)number * 7654321 };
-    mode_t mode = folder ? 0755 : 0644;
+    mode_t mode = is_folder ? 0755 : 0644;
 
-    for (size_t i = 0; i < sizeof ODD / sizeof *ODD; i++) {
-        if (strcmp(ODD[i].path, path) != 0)
+    for (size_t i = 0; i < sizeof UNUSUAL_METADATA / sizeof *UNUSUAL_METADATA; i++) {
+        if (strcmp(UNUSUAL_METADATA[i].path, path) != 0)
             continue;
-        t = (struct timespec){ (time_t)ODD[i].mtime_s, ODD[i].mtime_ns };
-        mode = ODD[i].mode;
+        t = (struct timespec){ (time_t)UNUSUAL_METADATA[i].mtime_s, UNUSUAL_METADATA[i].mtime_ns };
+        mode = UNUSUAL_METADATA[i].mode;
     }
-    fd.fd = os->open(os->self, dir, path, O_RDONLY | (folder ? O_DIRECTORY : 0), 0, 0);
+    fd.fd = os->open(os->self, dir, path, O_RDONLY | (is_folder ? O_DIRECTORY : 0), 0, 0);
     if (fd.fd < 0 || os->fchmod(os->self, fd.fd, mode) != 0 ||
         os->futimens(os->self, fd.fd, (struct timespec[2]){ t, t }) != 0)
         return sl_fail_errno(err, _("cannot set the time and permissions of the sample '%s'"),
@@ -262,32 +271,32 @@ static sl_rc stamp(const struct sl_os *os, int dir, const char *path, size_t num
     return SL_OK;
 }
 
-sl_rc sl_sample_card(const struct sl_os *os, int dir, const char *path, unsigned clip_mb,
-                     sl_sample_tick *tick, void *who, struct sl_err *err)
+sl_rc sl_sample_create_card(const struct sl_os *os, int dir, const char *path, unsigned clip_mb,
+                            sl_sample_progress_fn *on_progress, void *ctx, struct sl_err *err)
 {
-    const struct filler f = { os, tick, who };
+    const struct filler f = { os, on_progress, ctx };
     uint64_t bytes = (uint64_t)clip_mb << 20;
     size_t number = 0;
 
     for (size_t i = 0; i < FOLDER_COUNT; i++)
-        SL_TRY(sl_tree_make(os, dir, FOLDERS[i], err));
+        SL_TRY(sl_tree_create_folder(os, dir, FOLDERS[i], err));
     for (size_t i = 0; i < CLIP_COUNT; i++) {
-        if (tick != NULL)
-            SL_TRY(tick(who, 0, bytes, CLIPS[i].path, err));
+        if (on_progress != NULL)
+            SL_TRY(on_progress(ctx, 0, bytes, CLIPS[i].path, err));
         SL_TRY(sl_on_windows ? make_random_clip(os, dir, &CLIPS[i], err)
-                             : make_clip(os, path, &CLIPS[i], err));
+                             : make_clip_with_ffmpeg(os, path, &CLIPS[i], err));
     }
-    SL_TRY(grow_clip(&f, dir, bytes, err));
-    for (size_t i = 0; i < NOTE_COUNT; i++)
-        SL_TRY(make_note(os, dir, &NOTES[i], err));
+    SL_TRY(pad_large_clip(&f, dir, bytes, err));
+    for (size_t i = 0; i < SIDECAR_COUNT; i++)
+        SL_TRY(write_sidecar(os, dir, &SIDECARS[i], err));
 
     /* Times and modes, when nothing is written any more: first of what lies inside a folder, since
      * that changes the folder's time. */
     for (size_t i = 0; i < CLIP_COUNT; i++)
-        SL_TRY(stamp(os, dir, CLIPS[i].path, number++, false, err));
-    for (size_t i = 0; i < NOTE_COUNT; i++)
-        SL_TRY(stamp(os, dir, NOTES[i].path, number++, false, err));
+        SL_TRY(set_time_and_mode(os, dir, CLIPS[i].path, number++, false, err));
+    for (size_t i = 0; i < SIDECAR_COUNT; i++)
+        SL_TRY(set_time_and_mode(os, dir, SIDECARS[i].path, number++, false, err));
     for (size_t i = FOLDER_COUNT; i-- > 0;)
-        SL_TRY(stamp(os, dir, FOLDERS[i], number++, true, err));
+        SL_TRY(set_time_and_mode(os, dir, FOLDERS[i], number++, true, err));
     return SL_OK;
 }

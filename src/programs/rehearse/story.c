@@ -35,14 +35,14 @@ static void print_row(const struct sl_rehearsal *r, const char *label, const cha
 void sl_story_print_title(const struct sl_rehearsal *r)
 {
     print_heading(r, _("The shoot (simulated on this machine; -v shows every detail)"));
-    print_row(r, _("folder"), "'%s'", sl_show(r->place.path).text);
+    print_row(r, _("folder"), "'%s'", sl_printable(r->work_dir.path).text);
 }
 
 void sl_story_print_card(const struct sl_rehearsal *r)
 {
     char size[32];
 
-    (void)sl_bytes_words(r->card.bytes, size);
+    (void)sl_rehearse_format_size(r->card.bytes, size);
     if (r->job->card != NULL)
         print_row(r, _("card"), _("a copy of yours, %s; the rehearsal never changes your card"),
                   size);
@@ -54,10 +54,10 @@ void sl_story_print_card(const struct sl_rehearsal *r)
 void sl_story_print_setup(const struct sl_rehearsal *r)
 {
     print_row(r, "init", _("%u keepers (here, folders) store the footage; any %u can restore it"),
-              SL_PRETEND_KEEPERS, SL_PRETEND_NEED);
-    print_row(r, "", _("%u trustees (%s, %s and %s) guard it; any %u can unlock it"), SL_TRUSTEES,
-              sl_who_alias(SL_WHO_ANA), sl_who_alias(SL_WHO_BO), sl_who_alias(SL_WHO_CY),
-              SL_PRETEND_QUORUM);
+              SL_REHEARSE_KEEPERS, SL_REHEARSE_NEED);
+    print_row(r, "", _("%u trustees (%s, %s and %s) guard it; any %u can unlock it"),
+              SL_REHEARSE_TRUSTEES, sl_rehearse_alias(SL_ACTOR_ANA), sl_rehearse_alias(SL_ACTOR_BO),
+              sl_rehearse_alias(SL_ACTOR_CY), SL_REHEARSE_QUORUM);
     print_row(r, "kit", _("the laptop on set gets a key that encrypts, but cannot decrypt"));
 }
 
@@ -79,68 +79,69 @@ void sl_story_print_offload(const struct sl_rehearsal *r)
                   : _("do not format: copies cannot be verified here (-v shows why)"));
 }
 
-/* sl_act_look() made these searches before the raid erased anything. */
-static void print_search(const struct sl_rehearsal *r)
+/* sl_rehearse_check_secrecy() made these searches before the raid erased anything. */
+static void print_raider_findings(const struct sl_rehearsal *r)
 {
-    uint64_t files = r->sight.fulls + r->sight.slips;
+    uint64_t files = r->keeper_view.shards + r->keeper_view.entries;
 
     print_row(r, _("searched"),
               _("keeper 1 holds only %llu encrypted files with meaningless names"),
               (unsigned long long)files);
     print_row(r, "", _("the laptop holds %llu of the team's %u private keys"),
-              (unsigned long long)r->keys_on_set, r->keys_kept);
+              (unsigned long long)r->keys_on_set, r->team_key_count);
     print_row(r, "", _("the administrator's keys cannot read the footage"));
 }
 
 void sl_story_print_losses(const struct sl_rehearsal *r, const struct sl_raid *raid)
 {
-    uint64_t altered = raid->lies.altered_fulls + raid->lies.altered_slips;
+    uint64_t altered = raid->tampering.altered_shards + raid->tampering.altered_entries;
 
     if (raid->wiped[0] == 0) {
         print_heading(r, _("The edit"));
-    } else if (raid->liar == 0) {
+    } else if (raid->tampered_keeper == 0) {
         print_heading(r, _("The first raid"));
         print_row(r, _("seized"),
                   _("the card, the laptop, the administrator's keys, keepers %u and %u"),
                   raid->wiped[0], raid->wiped[1]);
-        print_search(r);
+        print_raider_findings(r);
     } else {
         print_heading(r, _("The second raid (starting again from the same backup)"));
         print_row(r, _("seized"), _("the card, the laptop, the administrator's keys, keeper %u"),
                   raid->wiped[0]);
         print_row(r, _("sabotage"), _("the raiders secretly alter %llu files at keeper %u"),
-                  (unsigned long long)altered, raid->liar);
+                  (unsigned long long)altered, raid->tampered_keeper);
     }
 }
 
 void sl_story_print_unlock(const struct sl_rehearsal *r, const struct sl_raid *raid)
 {
-    const char *first = sl_who_alias(raid->yes[0]), *second = sl_who_alias(raid->yes[1]);
+    const char *first = sl_rehearse_alias(raid->approvers[0]),
+               *second = sl_rehearse_alias(raid->approvers[1]);
 
-    if (raid->false_by == 0)
+    if (raid->false_trustee == 0)
         print_row(r, "unlock", _("the editor asks; %s approves: not enough; %s approves: unlocked"),
                   first, second);
-    else if (raid->false_named)
+    else if (raid->false_answer_caught)
         print_row(r, "unlock", _("%s approves; %s's false answer is caught; %s approves: unlocked"),
-                  first, sl_who_alias(raid->false_by), second);
+                  first, sl_rehearse_alias(raid->false_trustee), second);
     else
         print_row(r, "unlock", _("FAILED: %s's false answer was not caught"),
-                  sl_who_alias(raid->false_by));
+                  sl_rehearse_alias(raid->false_trustee));
 }
 
 void sl_story_print_restore(const struct sl_rehearsal *r, const struct sl_raid *raid)
 {
-    unsigned long long same = raid->facts.same.files, total = r->card.files;
+    unsigned long long same = raid->diff.same.files, total = r->card.files;
 
-    if (!sl_facts_agree(&raid->facts))
+    if (!sl_snapshot_matches(&raid->diff))
         print_row(r, "restore", _("FAILED: the result does not match the card"));
-    else if (raid->liar == 0)
+    else if (raid->tampered_keeper == 0)
         print_row(r, "restore", _("%llu of %llu files are back, bit for bit"), same, total);
-    else if (sl_tampering_was_detected(raid))
+    else if (sl_rehearse_tampering_detected(raid))
         print_row(r, "restore", _("%llu of %llu files are back, bit for bit; keeper %u is caught"),
-                  same, total, raid->liar);
+                  same, total, raid->tampered_keeper);
     else
-        print_row(r, "restore", _("FAILED: keeper %u was not caught"), raid->liar);
+        print_row(r, "restore", _("FAILED: keeper %u was not caught"), raid->tampered_keeper);
 }
 
 void sl_story_print_release(const struct sl_rehearsal *r, const struct sl_release_checked *check)
@@ -154,7 +155,7 @@ void sl_story_print_withdrawal(const struct sl_rehearsal *r, const struct sl_rel
 {
     print_row(r, _("threat"),
               _("raiders force a letter from the director and %s: \"Do not show it\""),
-              sl_who_alias(SL_WHO_BO));
+              sl_rehearse_alias(SL_ACTOR_BO));
     print_row(r, _("outcome"), _("the letter has %u of the %u signatures needed: the film stays"),
               check->counted, check->needed);
 }

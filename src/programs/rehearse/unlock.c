@@ -11,219 +11,233 @@
 #include "base/message.h"
 #include "rehearse/internal.h"
 
-#define REASON    "the cut"
-#define IN_ASKED  SL_IN_LETTERS "/asked.txt"
-#define IN_FALSE  SL_IN_LETTERS "/false.txt"
-#define IN_SHUT   SL_IN_LETTERS "/asked-shut.txt"
-#define NAME_ROOM 64u
+#define REASON             "the cut"
+#define REQUEST_FILE       SL_WORK_MAIL "/asked.txt"
+#define FALSE_ANSWER_FILE  SL_WORK_MAIL "/false.txt"
+#define AUDIO_REQUEST_FILE SL_WORK_MAIL "/asked-shut.txt"
+#define NAME_BYTES         64u
 
 /* ---- who cannot read ---- */
 
-sl_rc sl_cannot_read(struct sl_rehearsal *r, enum sl_who who, const char *what, struct sl_err *err)
+sl_rc sl_rehearse_expect_no_access(struct sl_rehearsal *r, enum sl_actor person, const char *roll,
+                                   struct sl_err *err)
 {
-    struct sl_restored got;
-    struct sl_err why = { 0 };
+    struct sl_restored result;
+    struct sl_err cause = { 0 };
     struct stat st;
 
-    const struct sl_in back = sl_place_path(r, SL_IN_BACK);
-    const struct sl_restore job = { .at = r->at[who], .what = what, .dest = back.path };
-    sl_rc rc = sl_restore_tree(r->quiet, &job, &got, &why);
+    const struct sl_work_path restored = sl_rehearse_work_path(r, SL_WORK_RESTORED);
+    const struct sl_restore job = { .at = r->at[person], .what = roll, .dest = restored.path };
+    sl_rc rc = sl_restore_tree(r->quiet, &job, &result, &cause);
     if (rc != SL_OK && rc != SL_E_REFUSED)
-        return sl_fail(err, rc, "%s", why.text);
-    if (rc == SL_OK || r->os->fstatat(r->os->self, r->place.fd, SL_IN_BACK, &st) == 0)
+        return sl_fail(err, rc, "%s", cause.text);
+    if (rc == SL_OK || r->os->fstatat(r->os->self, r->work_dir.fd, SL_WORK_RESTORED, &st) == 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("'%s' restored '%s', although its locker was not unlocked for them"),
-                       sl_who_alias(who), what);
+                       sl_rehearse_alias(person), roll);
     return SL_OK;
 }
 
 /* ---- asking ---- */
 
 /* Ask, or collect; the answers `in` are names in the folder, ended by NULL. */
-static sl_rc open_with(struct sl_rehearsal *r, const struct sl_open *how, const char *const *in,
-                       struct sl_opening *ret, struct sl_err *err)
+static sl_rc run_unlock_as_editor(struct sl_rehearsal *r, const struct sl_open *base_job,
+                                  const char *const *answer_files, struct sl_opening *ret,
+                                  struct sl_err *err)
 {
-    struct sl_in paths[SL_TRUSTEES], out;
-    const char *list[SL_TRUSTEES] = { NULL };
-    struct sl_open job = *how;
+    struct sl_work_path paths[SL_REHEARSE_TRUSTEES], out;
+    const char *list[SL_REHEARSE_TRUSTEES] = { NULL };
+    struct sl_open job = *base_job;
 
-    SL_TRY(sl_go_on(r->sl, err));
-    job.at = r->at[SL_WHO_EDITOR];
-    for (size_t i = 0; in != NULL && i < SL_TRUSTEES && in[i] != NULL; i++) {
-        paths[i] = sl_place_path(r, in[i]);
+    SL_TRY(sl_check_cancelled(r->sl, err));
+    job.at = r->at[SL_ACTOR_EDITOR];
+    for (size_t i = 0; answer_files != NULL && i < SL_REHEARSE_TRUSTEES && answer_files[i] != NULL;
+         i++) {
+        paths[i] = sl_rehearse_work_path(r, answer_files[i]);
         list[i] = paths[i].path;
         job.in_count = i + 1;
     }
     job.in = list;
-    if (how->out != NULL) {
-        out = sl_place_path(r, how->out);
+    if (base_job->out != NULL) {
+        out = sl_rehearse_work_path(r, base_job->out);
         job.out = out.path;
     }
     return sl_open_locker(r->quiet, &job, ret, err);
 }
 
-static sl_rc ask(struct sl_rehearsal *r, const struct sl_raid *raid, struct sl_opening *ret,
-                 struct sl_err *err)
+static sl_rc request_camera_locker(struct sl_rehearsal *r, const struct sl_raid *raid,
+                                   struct sl_opening *ret, struct sl_err *err)
 {
-    const struct sl_open job = { .locker = SL_THE_LOCKER,
+    const struct sl_open job = { .locker = SL_CAMERA_LOCKER,
                                  .reason = REASON,
                                  .expires_days = SL_EXPIRES_DAYS,
-                                 .out = raid->by_hand ? IN_ASKED : NULL };
+                                 .out = raid->uses_files ? REQUEST_FILE : NULL };
 
-    sl_rc rc = open_with(r, &job, NULL, ret, err);
-    SL_TRY(sl_note(err, rc, _("the editor requests locker '%s'"), SL_THE_LOCKER));
+    sl_rc rc = run_unlock_as_editor(r, &job, NULL, ret, err);
+    SL_TRY(sl_note(err, rc, _("the editor requests locker '%s'"), SL_CAMERA_LOCKER));
     if (!ret->asked || ret->open)
         return sl_fail(err, SL_E_BROKEN, _("locker '%s' was unlocked before any trustee approved"),
-                       SL_THE_LOCKER);
+                       SL_CAMERA_LOCKER);
     return SL_OK;
 }
 
 /* ---- answering ---- */
 
 /* What a trustee reads before saying yes. */
-static sl_rc check_line(const struct sl_opening *asked, const struct sl_request_line *line,
-                        struct sl_err *err)
+static sl_rc check_trustee_sees_request(const struct sl_opening *request,
+                                        const struct sl_request_line *shown, struct sl_err *err)
 {
-    if (strcmp(line->who, sl_who_alias(SL_WHO_EDITOR)) == 0 &&
-        strcmp(line->locker, SL_THE_LOCKER) == 0 && strcmp(line->reason, REASON) == 0 &&
-        strcmp(line->id, asked->request) == 0 && strcmp(line->words, asked->words) == 0)
+    if (strcmp(shown->who, sl_rehearse_alias(SL_ACTOR_EDITOR)) == 0 &&
+        strcmp(shown->locker, SL_CAMERA_LOCKER) == 0 && strcmp(shown->reason, REASON) == 0 &&
+        strcmp(shown->id, request->request) == 0 && strcmp(shown->words, request->words) == 0)
         return SL_OK;
     return sl_fail(err, SL_E_BROKEN,
                    _("in the rehearsal, a trustee sees a different request from the one that the "
                      "editor made"));
 }
 
-static void answer_name(enum sl_who who, char ret[NAME_ROOM])
+static void format_answer_path(enum sl_actor person, char ret[NAME_BYTES])
 {
-    (void)snprintf(ret, NAME_ROOM, SL_IN_LETTERS "/%s.txt", sl_who_alias(who));
+    (void)snprintf(ret, NAME_BYTES, SL_WORK_MAIL "/%s.txt", sl_rehearse_alias(person));
 }
 
-static sl_rc say_yes(struct sl_rehearsal *r, const struct sl_raid *raid, enum sl_who who,
-                     const struct sl_opening *asked, struct sl_err *err)
+static sl_rc approve_as_trustee(struct sl_rehearsal *r, const struct sl_raid *raid,
+                                enum sl_actor person, const struct sl_opening *request,
+                                struct sl_err *err)
 {
-    char name[NAME_ROOM];
-    struct sl_answered said;
+    char name[NAME_BYTES];
+    struct sl_answered answer;
 
-    SL_TRY(sl_go_on(r->sl, err));
-    answer_name(who, name);
-    const struct sl_in in = sl_place_path(r, IN_ASKED);
-    const struct sl_in out = sl_place_path(r, name);
-    const struct sl_answer_job job = { .at = r->at[who],
-                                       .id = raid->by_hand ? NULL : asked->request,
-                                       .in = raid->by_hand ? in.path : NULL,
-                                       .out = raid->by_hand ? out.path : NULL,
+    SL_TRY(sl_check_cancelled(r->sl, err));
+    format_answer_path(person, name);
+    const struct sl_work_path in = sl_rehearse_work_path(r, REQUEST_FILE);
+    const struct sl_work_path out = sl_rehearse_work_path(r, name);
+    const struct sl_answer_job job = { .at = r->at[person],
+                                       .id = raid->uses_files ? NULL : request->request,
+                                       .in = raid->uses_files ? in.path : NULL,
+                                       .out = raid->uses_files ? out.path : NULL,
                                        .yes = true };
-    sl_rc rc = sl_answer_request(r->quiet, &job, &said, err);
-    SL_TRY(sl_note(err, rc, _("trustee '%s' approves the request"), sl_who_alias(who)));
-    return check_line(asked, &said.line, err);
+    sl_rc rc = sl_answer_request(r->quiet, &job, &answer, err);
+    SL_TRY(sl_note(err, rc, _("trustee '%s' approves the request"), sl_rehearse_alias(person)));
+    return check_trustee_sees_request(request, &answer.line, err);
 }
 
 /* ---- collecting ---- */
 
 /* One yes is too little; beside it, a false one is named and changes nothing. */
-static sl_rc must_wait(struct sl_rehearsal *r, struct sl_raid *raid, const char *const *in,
-                       struct sl_err *err)
+static sl_rc expect_too_few_approvals(struct sl_rehearsal *r, struct sl_raid *raid,
+                                      const char *const *answer_files, struct sl_err *err)
 {
-    const struct sl_open job = { .locker = SL_THE_LOCKER };
-    struct sl_opening now = { 0 };
-    struct sl_err why = { 0 };
+    const struct sl_open job = { .locker = SL_CAMERA_LOCKER };
+    struct sl_opening state = { 0 };
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = open_with(r, &job, in, &now, &why);
+    sl_rc rc = run_unlock_as_editor(r, &job, answer_files, &state, &cause);
     if (rc != SL_OK && rc != SL_E_RETRY && rc != SL_E_REFUSED)
-        return sl_fail(err, rc, "%s", why.text);
-    if (rc == SL_OK || now.open)
+        return sl_fail(err, rc, "%s", cause.text);
+    if (rc == SL_OK || state.open)
         return sl_fail(err, SL_E_BROKEN,
                        _("the rehearsal failed: locker '%s' was unlocked with only one of the %u "
                          "required approvals"),
-                       SL_THE_LOCKER, SL_PRETEND_QUORUM);
-    if (now.yes != 1 || !now.trustees[raid->yes[0] - SL_WHO_ANA].yes)
+                       SL_CAMERA_LOCKER, SL_REHEARSE_QUORUM);
+    if (state.yes != 1 || !state.trustees[raid->approvers[0] - SL_ACTOR_ANA].yes)
         return sl_fail(
             err, SL_E_BROKEN,
             _("in the rehearsal, %u approvals were counted, but exactly one trustee approved"),
-            now.yes);
-    if (raid->false_by != 0)
-        raid->false_named = now.lied == 1 && now.trustees[raid->false_by - SL_WHO_ANA].lied;
-    else if (now.lied != 0)
+            state.yes);
+    if (raid->false_trustee != 0)
+        raid->false_answer_caught =
+            state.lied == 1 && state.trustees[raid->false_trustee - SL_ACTOR_ANA].lied;
+    else if (state.lied != 0)
         return sl_fail(
             err, SL_E_BROKEN,
             _("in the rehearsal, an honest trustee was reported as giving a false answer"));
     return SL_OK;
 }
 
-static sl_rc must_open(struct sl_rehearsal *r, const char *const *in, struct sl_err *err)
+static sl_rc expect_locker_unlocks(struct sl_rehearsal *r, const char *const *answer_files,
+                                   struct sl_err *err)
 {
-    const struct sl_open job = { .locker = SL_THE_LOCKER };
-    struct sl_opening now;
+    const struct sl_open job = { .locker = SL_CAMERA_LOCKER };
+    struct sl_opening state;
 
-    sl_rc rc = open_with(r, &job, in, &now, err);
-    SL_TRY(sl_note(err, rc, _("unlocking locker '%s'"), SL_THE_LOCKER));
-    if (!now.open || now.yes != SL_PRETEND_QUORUM)
+    sl_rc rc = run_unlock_as_editor(r, &job, answer_files, &state, err);
+    SL_TRY(sl_note(err, rc, _("unlocking locker '%s'"), SL_CAMERA_LOCKER));
+    if (!state.open || state.yes != SL_REHEARSE_QUORUM)
         return sl_fail(
             err, SL_E_BROKEN,
             _("the rehearsal failed: locker '%s' did not unlock as expected, with %u approvals"),
-            SL_THE_LOCKER, now.yes);
+            SL_CAMERA_LOCKER, state.yes);
     return SL_OK;
 }
 
-sl_rc sl_open_it(struct sl_rehearsal *r, struct sl_raid *raid, struct sl_err *err)
+sl_rc sl_rehearse_unlock_locker(struct sl_rehearsal *r, struct sl_raid *raid, struct sl_err *err)
 {
-    char first[NAME_ROOM], second[NAME_ROOM], false_one[NAME_ROOM];
-    const char *early[] = { first, IN_FALSE, NULL }, *late[] = { second, NULL };
-    struct sl_opening asked;
+    char first[NAME_BYTES], second[NAME_BYTES], to_falsify[NAME_BYTES];
+    const char *first_answers[] = { first, FALSE_ANSWER_FILE, NULL },
+               *last_answers[] = { second, NULL };
+    struct sl_opening request;
 
-    answer_name(raid->yes[0], first);
-    answer_name(raid->yes[1], second);
-    SL_TRY(ask(r, raid, &asked, err));
-    SL_TRY(say_yes(r, raid, raid->yes[0], &asked, err));
-    if (raid->false_by != 0) {
-        answer_name(raid->false_by, false_one);
-        SL_TRY(say_yes(r, raid, raid->false_by, &asked, err));
-        SL_TRY(sl_false_answer(r, raid->false_by, false_one, IN_FALSE, err));
+    format_answer_path(raid->approvers[0], first);
+    format_answer_path(raid->approvers[1], second);
+    SL_TRY(request_camera_locker(r, raid, &request, err));
+    SL_TRY(approve_as_trustee(r, raid, raid->approvers[0], &request, err));
+    if (raid->false_trustee != 0) {
+        format_answer_path(raid->false_trustee, to_falsify);
+        SL_TRY(approve_as_trustee(r, raid, raid->false_trustee, &request, err));
+        SL_TRY(
+            sl_rehearse_forge_answer(r, raid->false_trustee, to_falsify, FALSE_ANSWER_FILE, err));
     }
-    SL_TRY(must_wait(r, raid, raid->by_hand ? early : NULL, err));
-    SL_TRY(sl_cannot_read(r, SL_WHO_EDITOR, SL_THE_LOCKER "/" SL_THE_ROLL, err));
-    SL_TRY(say_yes(r, raid, raid->yes[1], &asked, err));
-    return must_open(r, raid->by_hand ? late : NULL, err);
+    SL_TRY(expect_too_few_approvals(r, raid, raid->uses_files ? first_answers : NULL, err));
+    SL_TRY(
+        sl_rehearse_expect_no_access(r, SL_ACTOR_EDITOR, SL_CAMERA_LOCKER "/" SL_CAMERA_ROLL, err));
+    SL_TRY(approve_as_trustee(r, raid, raid->approvers[1], &request, err));
+    return expect_locker_unlocks(r, raid->uses_files ? last_answers : NULL, err);
 }
 
 /* ---- the other locker ---- */
 
-struct lockers {
-    unsigned open, shut;
+struct locker_counts {
+    unsigned unlocked, locked;
 };
 
-static sl_rc count_locker(void *who, const struct sl_locker_line *line, struct sl_err *err)
+static sl_rc count_locker_by_state(void *ctx, const struct sl_locker_line *locker,
+                                   struct sl_err *err)
 {
-    struct lockers *l = who;
+    struct locker_counts *counts = ctx;
 
     (void)err;
-    l->open += strcmp(line->alias, SL_THE_LOCKER) == 0 && line->state == SL_LOCKER_OPENED;
-    l->shut += strcmp(line->alias, SL_SHUT_LOCKER) == 0 && line->state == SL_LOCKER_SHUT;
+    counts->unlocked +=
+        strcmp(locker->alias, SL_CAMERA_LOCKER) == 0 && locker->state == SL_LOCKER_OPENED;
+    counts->locked +=
+        strcmp(locker->alias, SL_AUDIO_LOCKER) == 0 && locker->state == SL_LOCKER_SHUT;
     return SL_OK;
 }
 
-sl_rc sl_stays_shut(struct sl_rehearsal *r, struct sl_err *err)
+sl_rc sl_rehearse_expect_audio_locked(struct sl_rehearsal *r, struct sl_err *err)
 {
-    const struct sl_open job = { .locker = SL_SHUT_LOCKER, .reason = REASON, .out = IN_SHUT };
-    const struct sl_open collect = { .locker = SL_SHUT_LOCKER };
-    struct lockers l = { 0 };
-    struct sl_opening now = { 0 };
-    struct sl_err why = { 0 };
+    const struct sl_open job = { .locker = SL_AUDIO_LOCKER,
+                                 .reason = REASON,
+                                 .out = AUDIO_REQUEST_FILE };
+    const struct sl_open collect = { .locker = SL_AUDIO_LOCKER };
+    struct locker_counts counts = { 0 };
+    struct sl_opening state = { 0 };
+    struct sl_err cause = { 0 };
 
-    SL_TRY(sl_locker_list(r->quiet, &r->at[SL_WHO_EDITOR], count_locker, &l, err));
-    if (l.open != 1 || l.shut != 1)
+    SL_TRY(sl_locker_list(r->quiet, &r->at[SL_ACTOR_EDITOR], count_locker_by_state, &counts, err));
+    if (counts.unlocked != 1 || counts.locked != 1)
         return sl_fail(err, SL_E_BROKEN,
                        _("in the rehearsal, the editor's key folder should list only locker '%s' "
                          "as unlocked, but does not"),
-                       SL_THE_LOCKER);
-    SL_TRY(open_with(r, &job, NULL, &now, err));
-    sl_rc rc = now.open ? SL_OK : open_with(r, &collect, NULL, &now, &why);
+                       SL_CAMERA_LOCKER);
+    SL_TRY(run_unlock_as_editor(r, &job, NULL, &state, err));
+    sl_rc rc = state.open ? SL_OK : run_unlock_as_editor(r, &collect, NULL, &state, &cause);
     if (rc != SL_OK && rc != SL_E_RETRY)
-        return sl_fail(err, rc, "%s", why.text);
-    if (rc == SL_OK || now.open || now.yes > 0)
+        return sl_fail(err, rc, "%s", cause.text);
+    if (rc == SL_OK || state.open || state.yes > 0)
         return sl_fail(
             err, SL_E_BROKEN,
             _("in the rehearsal, an approval for locker '%s' wrongly counted for locker '%s' too"),
-            SL_THE_LOCKER, SL_SHUT_LOCKER);
-    return sl_cannot_read(r, SL_WHO_EDITOR, SL_SHUT_LOCKER "/" SL_SHUT_ROLL, err);
+            SL_CAMERA_LOCKER, SL_AUDIO_LOCKER);
+    return sl_rehearse_expect_no_access(r, SL_ACTOR_EDITOR, SL_AUDIO_LOCKER "/" SL_AUDIO_ROLL, err);
 }

@@ -12,33 +12,35 @@
 
 #include "base/message.h"
 
-static sl_rc write_file(const struct web_browser *b, const char *file, const char *text,
-                        struct sl_err *err)
+static sl_rc write_profile_file(const struct web_browser *browser, const char *file,
+                                const char *text, struct sl_err *err)
 {
     char name[2 * WEB_NAME_TEXT];
 
-    (void)snprintf(name, sizeof name, "%s/%s", b->folder, file);
-    return web_place_write(b->place, name, sl_view_of(text), err);
+    (void)snprintf(name, sizeof name, "%s/%s", browser->folder, file);
+    return web_runtime_write_file(browser->runtime, name, sl_view_of(text), err);
 }
 
-sl_rc web_browser_prepare(struct web_browser *b, const struct web_place *place, unsigned port,
-                          const char *address, struct sl_err *err)
+sl_rc web_browser_create_profile(struct web_browser *browser, const struct web_runtime *runtime,
+                                 unsigned port, const char *address, struct sl_err *err)
 {
-    const struct sl_os *os = place->dir.os;
-    char drawn[WEB_TOKEN_TEXT], text[1024];
+    const struct sl_os *os = runtime->dir.os;
+    char random_id[WEB_TOKEN_TEXT], text[1024];
 
-    b->place = place;
-    web_token_draw(drawn);
-    (void)snprintf(b->folder, sizeof b->folder, "window-%.8s", drawn);
-    (void)os->mkdirat(os->self, b->place->dir.fd, b->folder, 0700); /* else it does not open */
-    b->held = (struct sl_fd){ os, os->open(os->self, b->place->dir.fd, b->folder, O_RDONLY, 0, 0) };
-    if (b->held.fd < 0 || os->lock(os->self, b->held.fd) != 0)
+    browser->runtime = runtime;
+    web_token_generate(random_id);
+    (void)snprintf(browser->folder, sizeof browser->folder, "window-%.8s", random_id);
+    /* else it does not open */
+    (void)os->mkdirat(os->self, browser->runtime->dir.fd, browser->folder, 0700);
+    browser->folder_lock = (struct sl_fd){ os, os->open(os->self, browser->runtime->dir.fd,
+                                                        browser->folder, O_RDONLY, 0, 0) };
+    if (browser->folder_lock.fd < 0 || os->lock(os->self, browser->folder_lock.fd) != 0)
         return sl_fail_memory(err);
     (void)snprintf(text, sizeof text,
                    "<!doctype html><title>Safelight</title><body bgcolor=\"#150e0c\">"
                    "<meta http-equiv=\"refresh\" content=\"0;url=%s\">\n",
                    address);
-    SL_TRY(write_file(b, "start.html", text, err));
+    SL_TRY(write_profile_file(browser, "start.html", text, err));
     (void)snprintf(text, sizeof text,
                    "user_pref(\"browser.privatebrowsing.autostart\", true);\n"
                    "user_pref(\"browser.privatebrowsing.forceMediaMemoryCache\", true);\n"
@@ -55,27 +57,28 @@ sl_rc web_browser_prepare(struct web_browser *b, const struct web_place *place, 
                    "user_pref(\"network.proxy.ssl\", \"127.0.0.1\");\n"
                    "user_pref(\"network.proxy.ssl_port\", %u);\n",
                    port, port);
-    return b->firefox ? write_file(b, "user.js", text, err) : SL_OK;
+    return browser->is_firefox ? write_profile_file(browser, "user.js", text, err) : SL_OK;
 }
 
-bool web_browser_runs(struct web_browser *b)
+bool web_browser_is_running(struct web_browser *browser)
 {
-    int group = b->child.is.id;
+    int group = browser->child.process.id;
 
     if (group <= 0)
         return false;
-    if (sl_child_wait(&b->child, 0) < 0 && errno == EAGAIN)
+    if (sl_child_wait(&browser->child, 0) < 0 && errno == EAGAIN)
         return true;
-    (void)b->child.os->kill(b->child.os->self, group); /* its helpers would go on writing */
+    /* its helpers would go on writing */
+    (void)browser->child.os->kill(browser->child.os->self, group);
     return false;
 }
 
-void sl_web_browser_clear(struct web_browser *b)
+void sl_web_browser_clear(struct web_browser *browser)
 {
-    sl_child_clear(&b->child);
-    if (b->folder[0] == '\0')
+    sl_child_clear(&browser->child);
+    if (browser->folder[0] == '\0')
         return;
-    web_place_remove(b->place, b->folder);
-    sl_fd_clear(&b->held);
-    b->folder[0] = '\0';
+    web_runtime_remove(browser->runtime, browser->folder);
+    sl_fd_clear(&browser->folder_lock);
+    browser->folder[0] = '\0';
 }

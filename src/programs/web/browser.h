@@ -9,24 +9,24 @@
 #include "web/runtime_dir.h"
 
 struct web_browser {
-    const struct web_place *place;
+    const struct web_runtime *runtime;
     const char *program;
-    bool firefox;
+    bool is_firefox;
     char folder[WEB_NAME_TEXT]; /* profile folder; "": not created */
-    struct sl_fd held;          /* holds the lock on that folder */
+    struct sl_fd folder_lock;   /* holds the lock on that folder */
     struct sl_child child;
 };
 
 /* Finds a browser. Returns SL_E_MISSING if there is no display, or no supported browser in
  * `job->path`. */
-sl_rc web_browser_find(const struct sl_os *os, const struct sl_web *job, struct web_browser *ret,
-                       struct sl_err *err);
+sl_rc web_browser_find(const struct sl_os *os, const struct sl_web *options,
+                       struct web_browser *ret, struct sl_err *err);
 /* Creates the profile folder, with a file that redirects to `address`. web_browser_start() then
  * starts the browser with that file. */
-sl_rc web_browser_prepare(struct web_browser *b, const struct web_place *place, unsigned port,
-                          const char *address, struct sl_err *err);
-sl_rc web_browser_start(struct web_browser *b, unsigned port, struct sl_err *err);
+sl_rc web_browser_create_profile(struct web_browser *browser, const struct web_runtime *runtime,
+                                 unsigned port, const char *address, struct sl_err *err);
+sl_rc web_browser_start(struct web_browser *browser, unsigned port, struct sl_err *err);
 /* Returns whether the browser is still running. */
-bool web_browser_runs(struct web_browser *b);
+bool web_browser_is_running(struct web_browser *browser);
 /* Stops the browser, and removes everything that it wrote. */
-void sl_web_browser_clear(struct web_browser *b);
+void sl_web_browser_clear(struct web_browser *browser);

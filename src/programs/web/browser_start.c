@@ -8,12 +8,14 @@
 #include "base/message.h"
 #include "web/browser.h"
 
-#define WORD_TEXT (WEB_PATH_TEXT + 32u)
+#define ARG_BYTES (WEB_PATH_TEXT + 32u)
 
-static const char *const CHROMIUMS[] = { "chromium", "chromium-browser", "google-chrome", NULL };
-static const char *const FIREFOXES[] = { "firefox-esr", "firefox", NULL };
+static const char *const CHROMIUM_NAMES[] = { "chromium", "chromium-browser", "google-chrome",
+                                              NULL };
+static const char *const FIREFOX_NAMES[] = { "firefox-esr", "firefox", NULL };
 
-static const char *find_in(const struct sl_os *os, const char *path, const char *const *names)
+static const char *find_program_in_path(const struct sl_os *os, const char *path,
+                                        const char *const *names)
 {
     char file[SL_PATH_MAX + 1];
 
@@ -28,14 +30,15 @@ static const char *find_in(const struct sl_os *os, const char *path, const char 
     return NULL;
 }
 
-sl_rc web_browser_find(const struct sl_os *os, const struct sl_web *job, struct web_browser *ret,
-                       struct sl_err *err)
+sl_rc web_browser_find(const struct sl_os *os, const struct sl_web *options,
+                       struct web_browser *ret, struct sl_err *err)
 {
-    const char *path = job->path != NULL ? job->path : "/usr/bin";
-    const char *chromium = find_in(os, path, CHROMIUMS);
-    const char *program = chromium != NULL ? chromium : find_in(os, path, FIREFOXES);
+    const char *path = options->path != NULL ? options->path : "/usr/bin";
+    const char *chromium = find_program_in_path(os, path, CHROMIUM_NAMES);
+    const char *program =
+        chromium != NULL ? chromium : find_program_in_path(os, path, FIREFOX_NAMES);
 
-    if (!job->display)
+    if (!options->display)
         return sl_fail(
             err, SL_E_MISSING,
             _("there is no display to open a window on\n"
@@ -44,29 +47,29 @@ sl_rc web_browser_find(const struct sl_os *os, const struct sl_web *job, struct 
         return sl_fail(err, SL_E_MISSING,
                        _("there is no browser to show the window\n"
                          "  install one: sudo apt install chromium"));
-    *ret = (struct web_browser){ .program = program, .firefox = chromium == NULL };
+    *ret = (struct web_browser){ .program = program, .is_firefox = chromium == NULL };
     return SL_OK;
 }
 
-sl_rc web_browser_start(struct web_browser *b, unsigned port, struct sl_err *err)
+sl_rc web_browser_start(struct web_browser *browser, unsigned port, struct sl_err *err)
 {
-    const struct web_place *place = b->place;
-    char folder[WEB_PATH_TEXT], tmp[WORD_TEXT], cache[WORD_TEXT], config[WORD_TEXT];
-    char profile[WORD_TEXT], start[WORD_TEXT], proxy[48];
+    const struct web_runtime *runtime = browser->runtime;
+    char folder[WEB_PATH_TEXT], tmp[ARG_BYTES], cache[ARG_BYTES], config[ARG_BYTES];
+    char profile[ARG_BYTES], start[ARG_BYTES], proxy[48];
 
-    (void)snprintf(folder, sizeof folder, "%s/%s", place->path, b->folder);
+    (void)snprintf(folder, sizeof folder, "%s/%s", runtime->path, browser->folder);
     (void)snprintf(tmp, sizeof tmp, "TMPDIR=%s", folder);
     (void)snprintf(cache, sizeof cache, "XDG_CACHE_HOME=%s", folder);
     (void)snprintf(config, sizeof config, "XDG_CONFIG_HOME=%s", folder); /* dumps of a crash */
     (void)snprintf(profile, sizeof profile, "--user-data-dir=%s", folder);
     (void)snprintf(start, sizeof start, "%sfile://%s/start.html",
-                   b->firefox ? "" : "--app=", folder);
+                   browser->is_firefox ? "" : "--app=", folder);
     (void)snprintf(proxy, sizeof proxy, "--proxy-server=127.0.0.1:%u", port);
     const char *const chromium[] = { "env",
                                      tmp,
                                      cache,
                                      config,
-                                     b->program,
+                                     browser->program,
                                      profile,
                                      proxy,
                                      "--incognito",
@@ -82,13 +85,20 @@ sl_rc web_browser_start(struct web_browser *b, unsigned port, struct sl_err *err
                                      "--start-maximized",
                                      start,
                                      NULL };
-    const char *const firefox[] = {
-        "env",      tmp,           cache,       config, "MOZ_CRASHREPORTER_DISABLE=1",
-        b->program, "--no-remote", "--profile", folder, start,
-        NULL
-    };
-    const struct sl_os_start how = { .argv = b->firefox ? firefox : chromium, .quiet = true };
-    if (sl_child_start(place->dir.os, &how, &b->child) != 0)
-        return sl_fail_errno(err, _("cannot start the browser '%s'"), b->program);
+    const char *const firefox[] = { "env",
+                                    tmp,
+                                    cache,
+                                    config,
+                                    "MOZ_CRASHREPORTER_DISABLE=1",
+                                    browser->program,
+                                    "--no-remote",
+                                    "--profile",
+                                    folder,
+                                    start,
+                                    NULL };
+    const struct sl_os_start_args start_args = { .argv = browser->is_firefox ? firefox : chromium,
+                                                 .discard_stderr = true };
+    if (sl_child_start(runtime->dir.os, &start_args, &browser->child) != 0)
+        return sl_fail_errno(err, _("cannot start the browser '%s'"), browser->program);
     return SL_OK;
 }

@@ -12,35 +12,36 @@
 
 #include "web/internal.h"
 
-#define UNIT "bytes="
+#define RANGE_PREFIX "bytes="
 
-bool sl_web_range_read(struct sl_view text, uint64_t size, uint64_t *from, uint64_t *count)
+bool sl_web_parse_http_range(struct sl_view text, uint64_t size, uint64_t *from, uint64_t *count)
 {
     struct sl_cur c = sl_cur_over(text);
 
-    if (!sl_view_is(sl_cur_take(&c, strlen(UNIT)), UNIT) || size == 0)
+    if (!sl_view_is(sl_cur_take(&c, strlen(RANGE_PREFIX)), RANGE_PREFIX) || size == 0)
         return false;
-    struct sl_view behind = sl_cur_take(&c, c.left);
-    if (behind.len < 2 || memchr(behind.at, '-', behind.len) == NULL)
+    struct sl_view last_text = sl_cur_take(&c, c.left);
+    if (last_text.len < 2 || memchr(last_text.at, '-', last_text.len) == NULL)
         return false;
-    struct sl_view before = sl_view_until(&behind, '-');
-    uint64_t first = before.len > 0 ? sl_view_number(before) : 0;
-    uint64_t last = behind.len > 0 ? sl_view_number(behind) : size - 1;
-    if (first >= size || last == UINT64_MAX || first > last || (before.len == 0 && last == 0))
+    struct sl_view first_text = sl_view_until(&last_text, '-');
+    uint64_t first = first_text.len > 0 ? sl_view_number(first_text) : 0;
+    uint64_t last = last_text.len > 0 ? sl_view_number(last_text) : size - 1;
+    if (first >= size || last == UINT64_MAX || first > last || (first_text.len == 0 && last == 0))
         return false;
-    if (before.len == 0) /* the last so many */
+    if (first_text.len == 0) /* the last so many */
         first = last < size ? size - last : 0;
-    if (before.len == 0 || last >= size)
+    if (first_text.len == 0 || last >= size)
         last = size - 1;
     *from = first;
     *count = last - first + 1;
     return true;
 }
 
-static int open_beneath(const struct web *w, const char *path, struct stat *ret)
+static int open_file_in_runtime_dir(const struct web_server *server, const char *path,
+                                    struct stat *ret)
 {
-    const struct sl_os *os = w->os;
-    SL_AUTO_FD f = { os, os->open(os->self, w->place->dir.fd, path, O_RDONLY, 0,
+    const struct sl_os *os = server->os;
+    SL_AUTO_FD f = { os, os->open(os->self, server->runtime->dir.fd, path, O_RDONLY, 0,
                                   RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS) };
     int fd = f.fd;
 
@@ -50,80 +51,83 @@ static int open_beneath(const struct web *w, const char *path, struct stat *ret)
     return fd;
 }
 
-static bool is_mounted(const struct web *w, const char *name)
+static bool is_mounted(const struct web_server *server, const char *name)
 {
-    struct stat above, here;
+    struct stat parent, folder;
 
-    return w->os->fstat(w->os->self, w->place->dir.fd, &above) == 0 &&
-           w->os->fstatat(w->os->self, w->place->dir.fd, name, &here) == 0 &&
-           above.st_dev != here.st_dev;
+    return server->os->fstat(server->os->self, server->runtime->dir.fd, &parent) == 0 &&
+           server->os->fstatat(server->os->self, server->runtime->dir.fd, name, &folder) == 0 &&
+           parent.st_dev != folder.st_dev;
 }
 
 /* 202: the mount is not there yet. 410: it has ended, and its answer says why. */
-unsigned web_ticket(const struct web_asked *a)
+unsigned web_handle_issue_ticket(const struct web_request *request)
 {
-    struct web *w = a->web;
-    struct web_ticket t = { 0 };
+    struct web_server *server = request->server;
+    struct web_ticket ticket = { 0 };
     char name[WEB_NAME_TEXT] = "", path[SL_PATH_MAX + 1] = "";
     struct stat st;
 
-    sl_latch_take(w->os, &w->latch);
-    const struct web_run *r = web_run_of(a);
-    bool mount = r != NULL && (r->errand->is & WEB_MOUNT) != 0 && !r->ended;
-    if (mount || (r != NULL && (r->errand->is & WEB_PAGE) != 0)) {
-        t.run = r->id;
-        web_run_name(r, name);
+    sl_spinlock_lock(server->os, &server->spinlock);
+    const struct web_run *run = web_run_find(request);
+    bool is_mount = run != NULL && (run->job->flags & WEB_MOUNT) != 0 && !run->ended;
+    if (is_mount || (run != NULL && (run->job->flags & WEB_PAGE) != 0)) {
+        ticket.run_id = run->id;
+        web_run_file_name(run, name);
     }
-    sl_latch_drop(&w->latch);
-    if (t.run == 0)
+    sl_spinlock_unlock(&server->spinlock);
+    if (ticket.run_id == 0)
         return 410;
-    if (mount && (!web_field(a->fields, "path", path) || !web_path_descends(path)))
+    if (is_mount &&
+        (!web_decode_field(request->fields, "path", path) || !web_path_has_no_dotdot(path)))
         return 400;
-    if (mount && !is_mounted(w, name))
+    if (is_mount && !is_mounted(server, name))
         return 202;
-    (void)snprintf(t.path, sizeof t.path, "%s%s%s", name, mount ? "/" : "", path);
-    SL_AUTO_FD file = { w->os, open_beneath(w, t.path, &st) };
+    (void)snprintf(ticket.path, sizeof ticket.path, "%s%s%s", name, is_mount ? "/" : "", path);
+    SL_AUTO_FD file = { server->os, open_file_in_runtime_dir(server, ticket.path, &st) };
     if (file.fd < 0)
         return 404;
-    web_token_draw(t.token);
-    sl_json_word(a->pen, "ticket", t.token);
-    sl_latch_take(w->os, &w->latch);
-    bool still = web_run_of(a) != NULL;
-    if (still)
-        w->tickets[w->tickets_drawn++ % WEB_TICKETS_MAX] = t;
-    sl_latch_drop(&w->latch);
-    return still ? 200 : 410;
+    web_token_generate(ticket.token);
+    sl_json_put_string(request->writer, "ticket", ticket.token);
+    sl_spinlock_lock(server->os, &server->spinlock);
+    bool still_visible = web_run_find(request) != NULL;
+    if (still_visible)
+        server->tickets[server->tickets_issued++ % WEB_TICKETS_MAX] = ticket;
+    sl_spinlock_unlock(&server->spinlock);
+    return still_visible ? 200 : 410;
 }
 
 /* What comes from a card is film whatever it says of itself: no browser runs it. Our own pages
  * bring their policy along. */
-unsigned web_clip_open(struct web *w, struct sl_view ticket, struct sl_view range,
-                       struct web_clip *ret, struct sl_httpd_reply *r)
+unsigned web_clip_open(struct web_server *server, struct sl_view ticket, struct sl_view range,
+                       struct web_clip *ret, struct sl_httpd_reply *reply)
 {
     struct web_ticket found = { 0 };
     struct stat st;
 
-    sl_latch_take(w->os, &w->latch);
-    for (const struct web_ticket *t = w->tickets; t < w->tickets + WEB_TICKETS_MAX; t++)
-        if (web_token_is(ticket, t->token))
+    sl_spinlock_lock(server->os, &server->spinlock);
+    for (const struct web_ticket *t = server->tickets; t < server->tickets + WEB_TICKETS_MAX; t++)
+        if (web_token_matches(ticket, t->token))
             found = *t;
-    sl_latch_drop(&w->latch);
-    ret->file = (struct sl_fd){ w->os, found.run != 0 ? open_beneath(w, found.path, &st) : -1 };
-    if (found.run == 0 || ret->file.fd < 0)
+    sl_spinlock_unlock(&server->spinlock);
+    ret->file = (struct sl_fd){ server->os, found.run_id != 0
+                                                ? open_file_in_runtime_dir(server, found.path, &st)
+                                                : -1 };
+    if (found.run_id == 0 || ret->file.fd < 0)
         return 404;
     uint64_t size = (uint64_t)st.st_size, count = size;
-    if (range.len > 0 && !sl_web_range_read(range, size, &ret->from, &count)) {
-        (void)snprintf(r->range, sizeof r->range, "bytes */%" PRIu64, size);
+    if (range.len > 0 && !sl_web_parse_http_range(range, size, &ret->offset, &count)) {
+        (void)snprintf(reply->range, sizeof reply->range, "bytes */%" PRIu64, size);
         return 416;
     }
-    bool page = strchr(found.path, '/') == NULL;
-    r->type = page ? "text/html; charset=utf-8" : "video/mp4";
-    r->policy = page ? "frame-ancestors 'none'" : NULL;
-    r->streams = r->seeks = true;
-    r->stream = count;
+    bool is_page = strchr(found.path, '/') == NULL;
+    reply->content_type = is_page ? "text/html; charset=utf-8" : "video/mp4";
+    reply->policy = is_page ? "frame-ancestors 'none'" : NULL;
+    reply->is_streamed = reply->accepts_ranges = true;
+    reply->stream_bytes = count;
     if (range.len == 0)
         return 200;
-    (void)snprintf(r->range, sizeof r->range, "bytes %" PRIu64 "-%" PRIu64 "/%" PRIu64, ret->from,
-                   ret->from + count - 1, size);
+    (void)snprintf(reply->range, sizeof reply->range, "bytes %" PRIu64 "-%" PRIu64 "/%" PRIu64,
+                   ret->offset, ret->offset + count - 1, size);
     return 206;
 }

@@ -11,264 +11,274 @@
 #include "crypto/secret.h"
 #include "web/internal.h"
 
-#define WORDS_MAX    64u
-#define WORDS_BYTES  (256u << 10)
-#define ANSWER_MAX   (256u << 20) /* a list of some 700,000 files */
-#define ANSWER_FIRST 16384u       /* room that is never moved: 24 words are an answer, too */
-#define SAID_MAX     65536u
-#define PROGRESS     "{\"task\""
+#define ARGS_MAX             64u
+#define ARGS_BYTES           (256u << 10)
+#define RESULT_MAX           (256u << 20) /* a list of some 700,000 files */
+#define RESULT_INITIAL_BYTES 16384u /* room that is never moved: 24 words are an answer, too */
+#define STDERR_LINE_MAX      65536u
+#define PROGRESS_PREFIX      "{\"task\""
 
-void web_run_name(const struct web_run *r, char ret[WEB_NAME_TEXT])
+void web_run_file_name(const struct web_run *run, char ret[WEB_NAME_TEXT])
 {
-    bool mount = r->errand != NULL && (r->errand->is & WEB_MOUNT) != 0;
+    bool mount = run->job != NULL && (run->job->flags & WEB_MOUNT) != 0;
 
-    (void)snprintf(ret, WEB_NAME_TEXT, "%s-%u", mount ? "film" : "file", r->id);
+    (void)snprintf(ret, WEB_NAME_TEXT, "%s-%u", mount ? "film" : "file", run->id);
 }
 
-void web_run_clear(struct web *w, struct web_run *r)
+void web_run_clear(struct web_server *server, struct web_run *run)
 {
     char name[WEB_NAME_TEXT];
 
-    sl_child_clear(&r->child);
-    web_run_name(r, name);
-    web_place_remove(w->place, name);
-    web_upload_remove(w, r);
-    if (r->answer.len > 0)
-        sl_wipe(r->answer.at, r->answer.len);
-    sl_buf_clear(&r->answer);
-    sl_buf_clear(&r->line);
-    sl_buf_clear(&r->progress);
-    sl_buf_clear(&r->step);
-    web_warnings_clear(&r->warnings);
-    for (struct web_ticket *t = w->tickets; t < w->tickets + WEB_TICKETS_MAX; t++)
-        if (t->run == r->id)
+    sl_child_clear(&run->child);
+    web_run_file_name(run, name);
+    web_runtime_remove(server->runtime, name);
+    web_upload_remove(server, run);
+    if (run->result.len > 0)
+        sl_wipe(run->result.at, run->result.len);
+    sl_buf_clear(&run->result);
+    sl_buf_clear(&run->stderr_line);
+    sl_buf_clear(&run->progress);
+    sl_buf_clear(&run->step);
+    web_warnings_clear(&run->warnings);
+    for (struct web_ticket *t = server->tickets; t < server->tickets + WEB_TICKETS_MAX; t++)
+        if (t->run_id == run->id)
             sl_wipe(t, sizeof *t);
-    sl_wipe(r, sizeof *r);
+    sl_wipe(run, sizeof *run);
 }
 
 /* Once: a second time would end it before it has said what is kept. */
-void web_run_interrupt(struct web_run *r)
+void web_run_interrupt(struct web_run *run)
 {
-    if (!r->ended && !r->stopped) {
-        (void)r->child.os->interrupt(r->child.os->self, r->child.is.id);
-        if ((r->errand->is & WEB_GUIDED) != 0) /* it may be waiting for a reply */
-            sl_child_close_in(&r->child);
+    if (!run->ended && !run->stop_requested) {
+        (void)run->child.os->interrupt(run->child.os->self, run->child.process.id);
+        if ((run->job->flags & WEB_GUIDED) != 0) /* it may be waiting for a reply */
+            sl_child_close_stdin(&run->child);
     }
-    r->stopped = true;
+    run->stop_requested = true;
 }
 
-void web_run_orphan(struct web_run *r)
+void web_run_detach_window(struct web_run *run)
 {
-    r->window = NULL;
-    if ((r->errand->is & WEB_MOUNT) != 0)
-        web_run_interrupt(r);
+    run->window = NULL;
+    if ((run->job->flags & WEB_MOUNT) != 0)
+        web_run_interrupt(run);
 }
 
 /* ---- while it runs ---- */
 
-static void note_said(struct web_run *r, struct sl_view said)
+static void process_stderr_lines(struct web_run *run, struct sl_view data)
 {
-    while (said.len > 0) {
-        bool whole = memchr(said.at, '\n', said.len) != NULL;
-        (void)sl_buf_put(&r->line, sl_view_until(&said, '\n'), NULL);
-        if (!whole)
+    while (data.len > 0) {
+        bool line_complete = memchr(data.at, '\n', data.len) != NULL;
+        (void)sl_buf_put(&run->stderr_line, sl_view_until(&data, '\n'), NULL);
+        if (!line_complete)
             return;
-        if (r->line.len > strlen(PROGRESS) && memcmp(r->line.at, PROGRESS, strlen(PROGRESS)) == 0) {
-            r->progress.len = 0;
-            (void)sl_buf_put(&r->progress, sl_buf_view(&r->line), NULL);
+        if (run->stderr_line.len > strlen(PROGRESS_PREFIX) &&
+            memcmp(run->stderr_line.at, PROGRESS_PREFIX, strlen(PROGRESS_PREFIX)) == 0) {
+            run->progress.len = 0;
+            (void)sl_buf_put(&run->progress, sl_buf_view(&run->stderr_line), NULL);
         }
-        web_warnings_note(r, sl_buf_view(&r->line));
-        web_step_note(r, sl_buf_view(&r->line));
-        r->line.len = 0;
+        web_warnings_collect(run, sl_buf_view(&run->stderr_line));
+        web_step_store_if_question(run, sl_buf_view(&run->stderr_line));
+        run->stderr_line.len = 0;
     }
 }
 
-static void drain(const struct sl_os *os, struct web_run *r, int from)
+static void read_child_output(const struct sl_os *os, struct web_run *run, int fd)
 {
-    uint8_t some[ANSWER_FIRST];
+    uint8_t buffer[RESULT_INITIAL_BYTES];
     ssize_t got = 0;
 
-    while (os->ready(os->self, from, false, 0) == 1 &&
-           (got = os->read(os->self, from, some, sizeof some)) > 0) {
-        const struct sl_view heard = { some, (size_t)got };
-        if (from == r->child.is.said)
-            note_said(r, heard);
-        else if (sl_buf_put(&r->answer, heard, NULL) != SL_OK)
-            r->answer.limit = r->answer.len; /* no piece behind a gap: it stays no JSON */
-        sl_wipe(some, heard.len);
+    while (os->wait_ready(os->self, fd, false, 0) == 1 &&
+           (got = os->read(os->self, fd, buffer, sizeof buffer)) > 0) {
+        const struct sl_view data = { buffer, (size_t)got };
+        if (fd == run->child.process.stderr_fd)
+            process_stderr_lines(run, data);
+        else if (sl_buf_put(&run->result, data, NULL) != SL_OK)
+            run->result.limit = run->result.len; /* no piece behind a gap: it stays no JSON */
+        sl_wipe(buffer, data.len);
     }
 }
 
 /* Who has shown the passphrase sees again what was done with that key. */
-static void unlock(struct web *w, const struct web_run *by)
+static void reveal_runs_with_same_key(struct web_server *server, const struct web_run *unlock_run)
 {
-    for (struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++)
-        if (r->id != 0 && (r->errand->is & WEB_SHARED) != 0 && strcmp(r->key, by->key) == 0)
-            r->session = w->session;
+    for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
+        if (run->id != 0 && (run->job->flags & WEB_SHARED) != 0 &&
+            strcmp(run->key_path, unlock_run->key_path) == 0)
+            run->session = server->session;
 }
 
-void web_run_hear(struct web *w, struct web_run *r)
+void web_run_poll(struct web_server *server, struct web_run *run)
 {
-    if (r->ended)
+    if (run->ended)
         return;
-    web_upload_feed(w, r);
-    r->status = sl_child_wait(&r->child, 0);
-    r->ended = r->status >= 0 || errno != EAGAIN;
-    drain(w->os, r, r->child.is.out);
-    drain(w->os, r, r->child.is.said);
-    if (!r->ended)
+    web_upload_feed_stdin(server, run);
+    run->exit_status = sl_child_wait(&run->child, 0);
+    run->ended = run->exit_status >= 0 || errno != EAGAIN;
+    read_child_output(server->os, run, run->child.process.stdout_fd);
+    read_child_output(server->os, run, run->child.process.stderr_fd);
+    if (!run->ended)
         return;
-    r->ended_s = web_now_s(w);
-    sl_buf_clear(&r->piped);
-    sl_child_clear(&r->child);
-    if ((r->errand->is & WEB_UNLOCKS) != 0 && r->status == 0 && r->window != NULL)
-        unlock(w, r);
+    run->ended_s = web_now_s(server);
+    sl_buf_clear(&run->piped_upload);
+    sl_child_clear(&run->child);
+    if ((run->job->flags & WEB_UNLOCKS) != 0 && run->exit_status == 0 && run->window != NULL)
+        reveal_runs_with_same_key(server, run);
 }
 
 /* ---- what a window asks for ---- */
 
-static bool start(struct web *w, struct web_run *r, struct sl_view words, struct sl_view input)
+static bool start_child_process(struct web_server *server, struct web_run *run, struct sl_view args,
+                                struct sl_view input)
 {
-    static const uint8_t room[ANSWER_FIRST];
-    const char *argv[WORDS_MAX + 1] = { NULL };
+    static const uint8_t zeros[RESULT_INITIAL_BYTES];
+    const char *argv[ARGS_MAX + 1] = { NULL };
 
-    for (unsigned i = 0; words.len > 0 && i < WORDS_MAX; i++)
-        argv[i] = (const char *)sl_view_until(&words, '\0').at;
-    r->answer = sl_buf_upto(ANSWER_MAX);
-    r->line = r->progress = r->step = sl_buf_upto(SAID_MAX);
-    if (sl_buf_put(&r->answer, (struct sl_view){ room, sizeof room }, NULL) != SL_OK)
+    for (unsigned i = 0; args.len > 0 && i < ARGS_MAX; i++)
+        argv[i] = (const char *)sl_view_until(&args, '\0').at;
+    run->result = sl_buf_upto(RESULT_MAX);
+    run->stderr_line = run->progress = run->step = sl_buf_upto(STDERR_LINE_MAX);
+    if (sl_buf_put(&run->result, (struct sl_view){ zeros, sizeof zeros }, NULL) != SL_OK)
         return false;
-    r->answer.len = 0;
-    const struct sl_os_start how = { .argv = argv, .in = true, .out = true, .says = true };
-    if (sl_child_start(w->os, &how, &r->child) != 0)
+    run->result.len = 0;
+    const struct sl_os_start_args start_args = {
+        .argv = argv, .pipe_stdin = true, .pipe_stdout = true, .pipe_stderr = true
+    };
+    if (sl_child_start(server->os, &start_args, &run->child) != 0)
         return false;
     if (input.len > 0) /* who has ended by now says why */
-        (void)sl_os_write_all(w->os, r->child.is.in, input.at, input.len);
-    web_upload_feed(w, r);
+        (void)sl_os_write_all(server->os, run->child.process.stdin_fd, input.at, input.len);
+    web_upload_feed_stdin(server, run);
     return true;
 }
 
 /* Of a card there is one run at a time, and one verdict; of a window one mount, and one of each
  * page; of sending, the last answer. False: another window was faster. */
-static bool take_over(struct web *w, const struct web_run *newest)
+static bool replace_conflicting_runs(struct web_server *server, const struct web_run *new_run)
 {
-    for (struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++) {
-        if (r->id == 0 || r == newest || r->errand != newest->errand)
+    for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++) {
+        if (run->id == 0 || run == new_run || run->job != new_run->job)
             continue;
-        if ((r->errand->is & (WEB_MOUNT | WEB_PAGE)) != 0 && r->window == newest->window)
-            web_run_orphan(r);
-        if ((r->errand->is & WEB_SHARED) != 0 && r->name[0] == '\0' && r->ended) {
-            web_run_clear(w, r);
+        if ((run->job->flags & (WEB_MOUNT | WEB_PAGE)) != 0 && run->window == new_run->window)
+            web_run_detach_window(run);
+        if ((run->job->flags & WEB_SHARED) != 0 && run->name[0] == '\0' && run->ended) {
+            web_run_clear(server, run);
             continue;
         }
-        if ((r->errand->is & WEB_GUIDED) != 0 && !r->ended) /* it has the disks unplugged */
+        if ((run->job->flags & WEB_GUIDED) != 0 && !run->ended) /* it has the disks unplugged */
             return false;
-        if ((r->errand->is & WEB_CARD) == 0 || r->pulled || strcmp(r->disk, newest->disk) != 0)
+        if ((run->job->flags & WEB_CARD) == 0 || run->disk_removed ||
+            strcmp(run->disk, new_run->disk) != 0)
             continue;
-        if (!r->ended)
+        if (!run->ended)
             return false;
-        web_run_clear(w, r);
+        web_run_clear(server, run);
     }
     return true;
 }
 
 /* A free place; else that of the oldest verdict on a card that is long gone. */
-static struct web_run *find_room(struct web *w)
+static struct web_run *allocate_run_slot(struct web_server *server)
 {
     struct web_run *oldest = NULL;
 
-    for (struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++) {
-        if (r->id == 0)
-            return r;
-        if (r->ended && r->superseded && (oldest == NULL || r->id < oldest->id))
-            oldest = r;
+    for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++) {
+        if (run->id == 0)
+            return run;
+        if (run->ended && run->superseded && (oldest == NULL || run->id < oldest->id))
+            oldest = run;
     }
     if (oldest != NULL)
-        web_run_clear(w, oldest);
+        web_run_clear(server, oldest);
     return oldest;
 }
 
-unsigned web_run_begin(const struct web_asked *a)
+unsigned web_handle_start_run(const struct web_request *request)
 {
-    SL_AUTO_CLEAR(buf) words = sl_buf_upto(WORDS_BYTES);
-    struct web *w = a->web;
+    SL_AUTO_CLEAR(buf) args = sl_buf_upto(ARGS_BYTES);
+    struct web_server *server = request->server;
     int64_t session = 0;
     unsigned status = 200;
 
-    if (sl_json_get_int(a->fields, "session", w->session, w->session, &session, NULL) != SL_OK)
+    if (sl_json_get_int(request->fields, "session", server->session, server->session, &session,
+                        NULL) != SL_OK)
         return 410;
-    struct web_run *r = w->ending ? NULL : find_room(w);
-    if (r == NULL)
+    struct web_run *run = server->shutting_down ? NULL : allocate_run_slot(server);
+    if (run == NULL)
         return 503;
-    r->id = ++w->runs_begun;
-    r->session = w->session;
-    if (a->input.len > WEB_INPUT_MAX || !web_errand_read(a, r, &words) || !web_upload_take(a, r))
+    run->id = ++server->runs_started;
+    run->session = server->session;
+    if (request->input.len > WEB_INPUT_MAX || !web_job_build_command(request, run, &args) ||
+        !web_upload_move_to_run(request, run))
         status = 400;
     else
-        r->window = (r->errand->is & WEB_SHARED) != 0 ? NULL : a->window;
-    if (status == 200 && !take_over(w, r))
+        run->window = (run->job->flags & WEB_SHARED) != 0 ? NULL : request->window;
+    if (status == 200 && !replace_conflicting_runs(server, run))
         status = 409;
-    if (status == 200 && !start(w, r, sl_buf_view(&words), a->input))
+    if (status == 200 && !start_child_process(server, run, sl_buf_view(&args), request->input))
         status = 503;
-    sl_json_u64(a->pen, "run", r->id);
+    sl_json_put_u64(request->writer, "run", run->id);
     if (status != 200)
-        web_run_clear(w, r);
+        web_run_clear(server, run);
     return status;
 }
 
-bool web_run_is_seen(const struct web *w, const struct web_run *r, const struct web_window *by)
+bool web_run_is_visible(const struct web_server *server, const struct web_run *run,
+                        const struct web_window *window)
 {
-    return r->id != 0 && r->session == w->session &&
-           (r->window == by || (r->errand->is & WEB_SHARED) != 0);
+    return run->id != 0 && run->session == server->session &&
+           (run->window == window || (run->job->flags & WEB_SHARED) != 0);
 }
 
-struct web_run *web_run_of(const struct web_asked *a)
+struct web_run *web_run_find(const struct web_request *request)
 {
     int64_t id = 0;
 
-    if (sl_json_get_int(a->fields, "run", 1, UINT32_MAX, &id, NULL) != SL_OK)
+    if (sl_json_get_int(request->fields, "run", 1, UINT32_MAX, &id, NULL) != SL_OK)
         return NULL;
-    for (struct web_run *r = a->web->runs; r < a->web->runs + WEB_RUNS_MAX; r++)
-        if (r->id == id && web_run_is_seen(a->web, r, a->window))
-            return r;
+    for (struct web_run *run = request->server->runs; run < request->server->runs + WEB_RUNS_MAX;
+         run++)
+        if (run->id == id && web_run_is_visible(request->server, run, request->window))
+            return run;
     return NULL;
 }
 
 /* Its line is the whole body; that of a run which was killed is empty, or breaks off. */
-unsigned web_run_answer(const struct web_asked *a)
+unsigned web_handle_run_result(const struct web_request *request)
 {
-    struct web_run *r = web_run_of(a);
+    struct web_run *run = web_run_find(request);
 
-    if (r == NULL)
+    if (run == NULL)
         return 404;
-    web_run_hear(a->web, r);
-    if (!r->ended)
+    web_run_poll(request->server, run);
+    if (!run->ended)
         return 202;
-    a->reply->body = sl_buf_upto(ANSWER_MAX);
-    if (sl_buf_put(&a->reply->body, sl_buf_view(&r->answer), NULL) != SL_OK)
+    request->reply->body = sl_buf_upto(RESULT_MAX);
+    if (sl_buf_put(&request->reply->body, sl_buf_view(&run->result), NULL) != SL_OK)
         return 503;
-    r->shown = true;
-    if ((r->errand->is & (WEB_SHARED | WEB_PAGE)) == 0)
-        web_run_clear(a->web, r);
+    run->result_fetched = true;
+    if ((run->job->flags & (WEB_SHARED | WEB_PAGE)) == 0)
+        web_run_clear(request->server, run);
     return 200;
 }
 
-unsigned web_run_stop(const struct web_asked *a)
+unsigned web_handle_stop_run(const struct web_request *request)
 {
-    struct web_run *r = web_run_of(a);
+    struct web_run *run = web_run_find(request);
 
-    if (r == NULL)
+    if (run == NULL)
         return 404;
-    web_run_interrupt(r);
+    web_run_interrupt(run);
     return 200;
 }
 
-unsigned web_run_forget(const struct web_asked *a)
+unsigned web_handle_forget_run(const struct web_request *request)
 {
-    struct web_run *r = web_run_of(a);
+    struct web_run *run = web_run_find(request);
 
-    if (r == NULL || !r->ended)
+    if (run == NULL || !run->ended)
         return 404;
-    web_run_clear(a->web, r);
+    web_run_clear(request->server, run);
     return 200;
 }

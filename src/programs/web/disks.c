@@ -11,16 +11,16 @@
 #include "base/mounts.h"
 #include "web/internal.h"
 
-#define LIST_MAX         (1u << 20)
-#define VOLUMES_EVERY_NS UINT64_C(1000000000)
+#define LIST_MAX       (1u << 20)
+#define VOLUME_POLL_NS UINT64_C(1000000000)
 
 /* ---- lists of a name and an id, with a NUL behind each ---- */
 
-struct item {
+struct disk_item {
     struct sl_view name, id;
 };
 
-static bool next_item(struct sl_view *rest, struct item *ret)
+static bool read_next_item(struct sl_view *rest, struct disk_item *ret)
 {
     if (rest->len == 0)
         return false;
@@ -29,41 +29,42 @@ static bool next_item(struct sl_view *rest, struct item *ret)
     return true;
 }
 
-static sl_rc add_item(void *list, const char *name, struct sl_view id, struct sl_err *err)
+static sl_rc append_item(void *list, const char *name, struct sl_view id, struct sl_err *err)
 {
     SL_TRY(sl_buf_put(list, (struct sl_view){ (const uint8_t *)name, strlen(name) + 1 }, err));
     SL_TRY(sl_buf_put(list, id, err));
     return sl_buf_put(list, (struct sl_view){ (const uint8_t *)"", 1 }, err);
 }
 
-static bool has_item(const struct sl_buf *list, const struct item *wanted)
+static bool list_has_item(const struct sl_buf *list, const struct disk_item *wanted)
 {
     struct sl_view rest = sl_buf_view(list);
 
-    for (struct item one; next_item(&rest, &one);)
-        if (sl_view_is(one.name, (const char *)wanted->name.at) &&
-            sl_view_is(one.id, (const char *)wanted->id.at))
+    for (struct disk_item item; read_next_item(&rest, &item);)
+        if (sl_view_is(item.name, (const char *)wanted->name.at) &&
+            sl_view_is(item.id, (const char *)wanted->id.at))
             return true;
     return false;
 }
 
 /* Has `list` an item that `other` lacks? With a `name`, only items of that name count. */
-static bool has_more(const struct sl_buf *list, const struct sl_buf *other, const char *name)
+static bool has_item_not_in_other(const struct sl_buf *list, const struct sl_buf *other,
+                                  const char *name)
 {
     struct sl_view rest = sl_buf_view(list);
 
-    for (struct item one; next_item(&rest, &one);)
-        if ((name == NULL || sl_view_is(one.name, name)) && !has_item(other, &one))
+    for (struct disk_item item; read_next_item(&rest, &item);)
+        if ((name == NULL || sl_view_is(item.name, name)) && !list_has_item(other, &item))
             return true;
     return false;
 }
 
-static bool differ(const struct sl_buf *a, const struct sl_buf *b, const char *name)
+static bool lists_differ(const struct sl_buf *a, const struct sl_buf *b, const char *name)
 {
-    return has_more(a, b, name) || has_more(b, a, name);
+    return has_item_not_in_other(a, b, name) || has_item_not_in_other(b, a, name);
 }
 
-static void swap(struct sl_buf *a, struct sl_buf *b)
+static void swap_buffers(struct sl_buf *a, struct sl_buf *b)
 {
     const struct sl_buf before = *a;
 
@@ -73,23 +74,23 @@ static void swap(struct sl_buf *a, struct sl_buf *b)
 
 /* ---- what is mounted ---- */
 
-bool web_is_plugged(const struct web *w, const char *folder)
+bool web_is_connected_disk(const struct web_server *server, const char *folder)
 {
-    struct sl_view rest = sl_buf_view(&w->plugged);
+    struct sl_view rest = sl_buf_view(&server->mounts);
 
-    for (struct item one; next_item(&rest, &one);)
-        if (sl_view_is(one.name, folder))
+    for (struct disk_item item; read_next_item(&rest, &item);)
+        if (sl_view_is(item.name, folder))
             return true;
     return false;
 }
 
-bool web_lies_on_a_disk(const struct web *w, const char *path)
+bool web_is_on_connected_disk(const struct web_server *server, const char *path)
 {
-    struct sl_view rest = sl_buf_view(&w->plugged);
+    struct sl_view rest = sl_buf_view(&server->mounts);
 
-    for (struct item one; next_item(&rest, &one);)
-        if (strncmp(path, (const char *)one.name.at, one.name.len) == 0 &&
-            (path[one.name.len] == '/' || path[one.name.len] == '\0'))
+    for (struct disk_item item; read_next_item(&rest, &item);)
+        if (strncmp(path, (const char *)item.name.at, item.name.len) == 0 &&
+            (path[item.name.len] == '/' || path[item.name.len] == '\0'))
             return true;
     return false;
 }
@@ -97,51 +98,52 @@ bool web_lies_on_a_disk(const struct web *w, const char *path)
 /* ---- changes; both return whether something was put in ---- */
 
 /* The id tells of a card that replaced another on the same folder between two looks. */
-static bool look_at_mounts(struct web *w)
+static bool detect_mount_changes(struct web_server *server)
 {
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
-    SL_AUTO_CLEAR(buf) now = sl_buf_upto(LIST_MAX);
+    SL_AUTO_CLEAR(buf) current = sl_buf_upto(LIST_MAX);
 
-    if (sl_mounts_read(w->os, &mounts, NULL) != SL_OK ||
-        sl_mounts_plugged_ids(&mounts, add_item, &now, NULL) != SL_OK ||
-        !differ(&now, &w->plugged, NULL))
+    if (sl_mounts_read(server->os, &mounts, NULL) != SL_OK ||
+        sl_mounts_each_removable_id(&mounts, append_item, &current, NULL) != SL_OK ||
+        !lists_differ(&current, &server->mounts, NULL))
         return false;
-    for (struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++)
-        if (r->id != 0 && (r->errand->is & WEB_CARD) != 0)
-            r->pulled |= differ(&now, &w->plugged, r->disk);
-    const bool added = has_more(&now, &w->plugged, NULL);
-    swap(&now, &w->plugged);
-    w->plugs++;
+    for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
+        if (run->id != 0 && (run->job->flags & WEB_CARD) != 0)
+            run->disk_removed |= lists_differ(&current, &server->mounts, run->disk);
+    const bool added = has_item_not_in_other(&current, &server->mounts, NULL);
+    swap_buffers(&current, &server->mounts);
+    server->mount_changes++;
     return added;
 }
 
 /* A disk that fails to mount never appears in the mount table. */
-static bool look_at_volumes(struct web *w)
+static bool detect_volume_changes(struct web_server *server)
 {
-    SL_AUTO_CLEAR(buf) now = sl_buf_upto(LIST_MAX);
-    struct sl_os_removable all[SL_OS_VOLUMES_MAX];
-    const size_t count = w->os->removable(w->os->self, all, SL_OS_VOLUMES_MAX);
+    SL_AUTO_CLEAR(buf) current = sl_buf_upto(LIST_MAX);
+    struct sl_os_removable volumes[SL_OS_VOLUMES_MAX];
+    const size_t count = server->os->removable(server->os->self, volumes, SL_OS_VOLUMES_MAX);
 
-    w->volumes_ns = w->os->monotonic_ns(w->os->self);
+    server->volumes_ns = server->os->monotonic_ns(server->os->self);
     for (size_t i = 0; i < count; i++) {
         char size[24];
-        (void)snprintf(size, sizeof size, "%" PRIu64, all[i].bytes);
-        if (add_item(&now, all[i].device, sl_view_of(size), NULL) != SL_OK)
+        (void)snprintf(size, sizeof size, "%" PRIu64, volumes[i].bytes);
+        if (append_item(&current, volumes[i].device, sl_view_of(size), NULL) != SL_OK)
             return false;
     }
-    const bool added = has_more(&now, &w->volumes, NULL);
-    w->volume_changes += differ(&now, &w->volumes, NULL) ? 1 : 0;
-    swap(&now, &w->volumes);
+    const bool added = has_item_not_in_other(&current, &server->volumes, NULL);
+    server->volume_changes += lists_differ(&current, &server->volumes, NULL) ? 1 : 0;
+    swap_buffers(&current, &server->volumes);
     return added;
 }
 
-void web_look_at_disks(struct web *w)
+void web_detect_disk_changes(struct web_server *server)
 {
-    const unsigned plugs = w->plugs;
-    bool added = look_at_mounts(w);
+    const unsigned changes_before = server->mount_changes;
+    bool added = detect_mount_changes(server);
 
-    if (w->plugs != plugs || w->os->monotonic_ns(w->os->self) - w->volumes_ns >= VOLUMES_EVERY_NS)
-        added |= look_at_volumes(w);
-    for (struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++)
-        r->superseded |= r->pulled && added;
+    if (server->mount_changes != changes_before ||
+        server->os->monotonic_ns(server->os->self) - server->volumes_ns >= VOLUME_POLL_NS)
+        added |= detect_volume_changes(server);
+    for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
+        run->superseded |= run->disk_removed && added;
 }

@@ -18,7 +18,7 @@
 
 #define TEXT_MAX 16384u /* a person's card, or a reason */
 
-static const struct web_errand ERRANDS[] = {
+static const struct web_job JOBS[] = {
     /* on set */
     { "cards", WEB_KEYLESS, { "cards" } },
     { "unlock", WEB_UNLOCKS, { "locker", "list" } },
@@ -212,28 +212,28 @@ static const struct web_errand ERRANDS[] = {
     { "mail-forget", 0, { "mail", "forget" } },
 };
 
-struct filling {
-    const struct web_asked *asked;
+struct args_builder {
+    const struct web_request *request;
     struct web_run *run;
-    struct sl_buf *words;
+    struct sl_buf *args;
 };
 
-static bool put(const struct filling *f, const char *text)
+static bool append_text(const struct args_builder *builder, const char *text)
 {
-    return sl_buf_put(f->words, sl_view_of(text), NULL) == SL_OK;
+    return sl_buf_put(builder->args, sl_view_of(text), NULL) == SL_OK;
 }
 
-static bool end_word(const struct filling *f)
+static bool end_arg(const struct args_builder *builder)
 {
-    return sl_buf_put(f->words, (struct sl_view){ (const uint8_t *)"", 1 }, NULL) == SL_OK;
+    return sl_buf_put(builder->args, (struct sl_view){ (const uint8_t *)"", 1 }, NULL) == SL_OK;
 }
 
-static bool put_word(const struct filling *f, const char *option, const char *value)
+static bool append_arg(const struct args_builder *builder, const char *option, const char *value)
 {
-    return put(f, option) && put(f, value) && end_word(f);
+    return append_text(builder, option) && append_text(builder, value) && end_arg(builder);
 }
 
-bool web_path_descends(const char *path)
+bool web_path_has_no_dotdot(const char *path)
 {
     for (struct sl_view rest = sl_view_of(path); rest.len > 0;)
         if (sl_view_is(sl_view_until(&rest, '/'), ".."))
@@ -243,229 +243,245 @@ bool web_path_descends(const char *path)
 
 /* ---- what stands in braces ---- */
 
-static bool put_keepers(const struct filling *f)
+static bool append_keeper_args(const struct args_builder *builder)
 {
-    const struct sl_json *fields = f->asked->fields;
+    const struct sl_json *fields = builder->request->fields;
     char key[24], name[SL_PATH_MAX + 1], disk[SL_PATH_MAX + 1], device[SL_PATH_MAX + 1];
-    bool well = true;
+    bool ok = true;
 
-    for (unsigned i = 0; i < SL_KEEPERS_MAX && well; i++) {
+    for (unsigned i = 0; i < SL_KEEPERS_MAX && ok; i++) {
         (void)snprintf(key, sizeof key, "keeper%u", i);
-        if (!web_field(fields, key, name))
+        if (!web_decode_field(fields, key, name))
             return i > 0;
         (void)snprintf(key, sizeof key, "disk%u", i);
-        well = strpbrk(name, "=,") == NULL && web_field(fields, key, disk) &&
-               web_is_plugged(f->asked->web, disk) && (i == 0 || end_word(f)) &&
-               put(f, "--keeper=") && put(f, name) && put(f, "=") && put(f, disk);
+        ok = strpbrk(name, "=,") == NULL && web_decode_field(fields, key, disk) &&
+             web_is_connected_disk(builder->request->server, disk) &&
+             (i == 0 || end_arg(builder)) && append_text(builder, "--keeper=") &&
+             append_text(builder, name) && append_text(builder, "=") && append_text(builder, disk);
         (void)snprintf(key, sizeof key, "device%u", i);
-        if (well && web_field(fields, key, device))
-            well = strchr(device, ',') == NULL && put(f, ",device=") && put(f, device);
+        if (ok && web_decode_field(fields, key, device))
+            ok = strchr(device, ',') == NULL && append_text(builder, ",device=") &&
+                 append_text(builder, device);
     }
-    return well;
+    return ok;
 }
 
 /* The run's own, in memory: a "folder" for its mount, a "file" that it writes, a "text" that it
  * reads and that would stand in the list of processes as a word. */
-static bool put_own(const struct filling *f, const char *what)
+static bool append_run_temp_path(const struct args_builder *builder, const char *kind)
 {
-    const struct web *w = f->asked->web;
+    const struct web_server *server = builder->request->server;
     char name[WEB_NAME_TEXT];
     struct sl_view text;
 
-    web_run_name(f->run, name);
-    if (strcmp(what, "folder") == 0 &&
-        w->os->mkdirat(w->os->self, w->place->dir.fd, name, 0700) != 0)
+    web_run_file_name(builder->run, name);
+    if (strcmp(kind, "folder") == 0 &&
+        server->os->mkdirat(server->os->self, server->runtime->dir.fd, name, 0700) != 0)
         return false;
-    if (strcmp(what, "text") == 0 &&
-        (sl_json_get_text(f->asked->fields, "text", &text, NULL) != SL_OK || text.len > TEXT_MAX ||
-         web_place_write(w->place, name, text, NULL) != SL_OK))
+    if (strcmp(kind, "text") == 0 &&
+        (sl_json_get_text(builder->request->fields, "text", &text, NULL) != SL_OK ||
+         text.len > TEXT_MAX || web_runtime_write_file(server->runtime, name, text, NULL) != SL_OK))
         return false;
-    return put(f, w->place->path) && put(f, "/") && put(f, name);
+    return append_text(builder, server->runtime->path) && append_text(builder, "/") &&
+           append_text(builder, name);
 }
 
 /* One of the files that the window has sent (upload.c); `number` is "" for the first. */
-static bool put_upload(const struct filling *f, const char *number)
+static bool append_upload_path(const struct args_builder *builder, const char *number)
 {
-    return put_own(f, "file") && put(f, ".") && put(f, number[0] != '\0' ? number : "0");
+    return append_run_temp_path(builder, "file") && append_text(builder, ".") &&
+           append_text(builder, number[0] != '\0' ? number : "0");
 }
 
 /* One argument ALIAS=FILE for each uploaded contact file. */
-static bool put_contacts(const struct filling *f)
+static bool append_contact_args(const struct args_builder *builder)
 {
     char key[24], alias[SL_PATH_MAX + 1];
-    bool well = true;
+    bool ok = true;
 
-    for (unsigned i = 0; i < WEB_UPLOADS_MAX && well; i++) {
+    for (unsigned i = 0; i < WEB_UPLOADS_MAX && ok; i++) {
         (void)snprintf(key, sizeof key, "alias%u", i);
-        if (!web_field(f->asked->fields, key, alias))
+        if (!web_decode_field(builder->request->fields, key, alias))
             return i > 0;
-        well = strpbrk(alias, "=/") == NULL && (i == 0 || end_word(f)) && put(f, alias) &&
-               put(f, "=") && put_upload(f, key + strlen("alias"));
+        ok = strpbrk(alias, "=/") == NULL && (i == 0 || end_arg(builder)) &&
+             append_text(builder, alias) && append_text(builder, "=") &&
+             append_upload_path(builder, key + strlen("alias"));
     }
-    return well;
+    return ok;
 }
 
 /* A first kit is put into a home that is not there yet. What fails here, the command says. */
-static bool put_home(const struct filling *f)
+static bool create_and_append_home(const struct args_builder *builder)
 {
     SL_AUTO_FREE(home) *home = NULL;
 
-    (void)sl_home_open(f->asked->web->os, f->asked->wish->home, true, &home, NULL);
-    return put(f, f->asked->wish->home);
+    (void)sl_home_open(builder->request->server->os, builder->request->settings->home, true, &home,
+                       NULL);
+    return append_text(builder, builder->request->settings->home);
 }
 
 /* Neither a local folder nor "@FILE". */
-static bool is_server(const char *place)
+static bool is_server_url(const char *location)
 {
-    size_t scheme = strspn(place, "abcdefghijklmnopqrstuvwxyz3");
+    size_t scheme = strspn(location, "abcdefghijklmnopqrstuvwxyz3");
 
-    return scheme > 0 && strncmp(place + scheme, "://", 3) == 0;
+    return scheme > 0 && strncmp(location + scheme, "://", 3) == 0;
 }
 
-static bool put_field(const struct filling *f, const char *key)
+static bool expand_placeholder(const struct args_builder *builder, const char *key)
 {
-    const struct web *w = f->asked->web;
+    const struct web_server *server = builder->request->server;
     char value[SL_PATH_MAX + 1];
 
     if (strcmp(key, "keepers") == 0)
-        return put_keepers(f);
+        return append_keeper_args(builder);
     if (strcmp(key, "home") == 0)
-        return put_home(f);
+        return create_and_append_home(builder);
     if (strcmp(key, "folder") == 0 || strcmp(key, "file") == 0 || strcmp(key, "text") == 0)
-        return put_own(f, key);
+        return append_run_temp_path(builder, key);
     if (strncmp(key, "upload", strlen("upload")) == 0)
-        return put_upload(f, key + strlen("upload"));
+        return append_upload_path(builder, key + strlen("upload"));
     if (strcmp(key, "contacts") == 0)
-        return put_contacts(f);
-    if (!web_field(f->asked->fields, key, value))
+        return append_contact_args(builder);
+    if (!web_decode_field(builder->request->fields, key, value))
         return false;
     if (strcmp(key, "server") == 0)
-        return is_server(value) && put(f, value);
-    if (strcmp(key, "setup") == 0 && strcmp(value, f->asked->wish->home) == 0)
-        return put(f, value);
+        return is_server_url(value) && append_text(builder, value);
+    if (strcmp(key, "setup") == 0 && strcmp(value, builder->request->settings->home) == 0)
+        return append_text(builder, value);
     if (strcmp(key, "stick") == 0 ||
         strcmp(key, "setup") == 0) /* a key folder, which may not exist yet */
-        return web_path_descends(value) && web_lies_on_a_disk(w, value) && put(f, value);
-    if (strcmp(key, "name") == 0 && (strchr(value, '/') != NULL || !web_path_descends(value)))
+        return web_path_has_no_dotdot(value) && web_is_on_connected_disk(server, value) &&
+               append_text(builder, value);
+    if (strcmp(key, "name") == 0 && (strchr(value, '/') != NULL || !web_path_has_no_dotdot(value)))
         return false;
     if (strcmp(key, "keeper") == 0 && strpbrk(value, "=,") != NULL) /* it would name a place */
         return false;
     if (strcmp(key, "roll") == 0 || strcmp(key, "what") == 0)
-        memcpy(f->run->name, value, sizeof value);
-    if (strcmp(key, "place") == 0 && w->job->person != NULL && strcmp(value, w->job->person) == 0)
-        return put(f, value);
+        memcpy(builder->run->name, value, sizeof value);
+    if (strcmp(key, "place") == 0 && server->options->person != NULL &&
+        strcmp(value, server->options->person) == 0)
+        return append_text(builder, value);
     if (strcmp(key, "disk") != 0 && strcmp(key, "place") != 0)
-        return put(f, value);
-    memcpy(f->run->disk, value, sizeof value);
-    return web_is_plugged(w, value) && put(f, value);
+        return append_text(builder, value);
+    memcpy(builder->run->disk, value, sizeof value);
+    return web_is_connected_disk(server, value) && append_text(builder, value);
 }
 
 /* An argument that ends in {each} is repeated for the fields each0, each1 and so on, if any. */
-static bool put_each(const struct filling *f, struct sl_view option)
+static bool append_repeated_arg(const struct args_builder *builder, struct sl_view option)
 {
     char key[24], value[SL_PATH_MAX + 1];
 
     for (unsigned i = 0;; i++) {
         (void)snprintf(key, sizeof key, "each%u", i);
-        if (!web_field(f->asked->fields, key, value))
+        if (!web_decode_field(builder->request->fields, key, value))
             return true;
-        if (sl_buf_put(f->words, option, NULL) != SL_OK || !put_word(f, "", value))
+        if (sl_buf_put(builder->args, option, NULL) != SL_OK || !append_arg(builder, "", value))
             return false;
     }
 }
 
 /* An argument that ends with {name?} is left out if that field is absent or empty. */
-static bool is_left_out(const struct filling *f, const char *word)
+static bool should_omit_optional_arg(const struct args_builder *builder, const char *pattern)
 {
-    const char *field = strrchr(word, '{');
+    const char *field = strrchr(pattern, '{');
     struct sl_view value = { 0 };
     char key[16];
 
     if (field == NULL || strchr(field, '?') == NULL)
         return false;
     (void)snprintf(key, sizeof key, "%.*s", (int)strcspn(field + 1, "?"), field + 1);
-    return sl_json_get_text(f->asked->fields, key, &value, NULL) != SL_OK || value.len == 0;
+    return sl_json_get_text(builder->request->fields, key, &value, NULL) != SL_OK || value.len == 0;
 }
 
-static bool put_filled(const struct filling *f, const char *word)
+static bool expand_arg_pattern(const struct args_builder *builder, const char *pattern)
 {
-    const char *each = strstr(word, "{each}");
+    const char *each = strstr(pattern, "{each}");
 
-    if (is_left_out(f, word))
+    if (should_omit_optional_arg(builder, pattern))
         return true;
     if (each != NULL)
-        return put_each(f, (struct sl_view){ (const uint8_t *)word, (size_t)(each - word) });
-    for (struct sl_view rest = sl_view_of(word); rest.len > 0;) {
-        struct sl_view before = sl_view_until(&rest, '{'), field = sl_view_until(&rest, '}');
+        return append_repeated_arg(
+            builder, (struct sl_view){ (const uint8_t *)pattern, (size_t)(each - pattern) });
+    for (struct sl_view rest = sl_view_of(pattern); rest.len > 0;) {
+        struct sl_view literal = sl_view_until(&rest, '{'), field = sl_view_until(&rest, '}');
         char key[16];
-        if (sl_buf_put(f->words, before, NULL) != SL_OK)
+        if (sl_buf_put(builder->args, literal, NULL) != SL_OK)
             return false;
         if (field.len == 0)
             break;
         field = sl_view_until(&field, '?');
         (void)snprintf(key, sizeof key, "%.*s", (int)field.len, field.at);
-        if (!put_field(f, key))
+        if (!expand_placeholder(builder, key))
             return false;
     }
-    return end_word(f);
+    return end_arg(builder);
 }
 
 /* ---- with which kit or home ---- */
 
-static bool is_offered(const struct web_asked *a, const char *path)
+static bool is_allowed_key_path(const struct web_request *request, const char *path)
 {
-    const struct web_wish *wish = a->wish;
-    size_t len = strlen(wish->home);
+    const struct web_settings *settings = request->settings;
+    size_t len = strlen(settings->home);
 
-    if (strcmp(path, wish->kit) == 0 || strcmp(path, wish->home) == 0)
+    if (strcmp(path, settings->kit) == 0 || strcmp(path, settings->home) == 0)
         return true;
-    if (strncmp(path, wish->home, len) == 0 && path[len] == '/')
-        return web_path_descends(path + len);
-    return web_path_descends(path) && web_lies_on_a_disk(a->web, path);
+    if (strncmp(path, settings->home, len) == 0 && path[len] == '/')
+        return web_path_has_no_dotdot(path + len);
+    return web_path_has_no_dotdot(path) && web_is_on_connected_disk(request->server, path);
 }
 
-static bool put_key(const struct filling *f)
+static bool append_kit_or_home_args(const struct args_builder *builder)
 {
-    const struct web_asked *a = f->asked;
-    char production[SL_PATH_MAX + 1], *key = f->run->key;
+    const struct web_request *request = builder->request;
+    char production[SL_PATH_MAX + 1], *key_path = builder->run->key_path;
 
-    if (web_field(a->fields, "kit", key))
-        return is_offered(a, key) && put_word(f, "--home=", a->wish->home) &&
-               put_word(f, "--kit=", key);
-    return web_field(a->fields, "home", key) && is_offered(a, key) &&
-           web_field(a->fields, "production", production) && put_word(f, "--home=", key) &&
-           put_word(f, "--production=", production);
+    if (web_decode_field(request->fields, "kit", key_path))
+        return is_allowed_key_path(request, key_path) &&
+               append_arg(builder, "--home=", request->settings->home) &&
+               append_arg(builder, "--kit=", key_path);
+    return web_decode_field(request->fields, "home", key_path) &&
+           is_allowed_key_path(request, key_path) &&
+           web_decode_field(request->fields, "production", production) &&
+           append_arg(builder, "--home=", key_path) &&
+           append_arg(builder, "--production=", production);
 }
 
 /* A passphrase is always named: else it would be asked for at a terminal that nobody looks at. */
-static bool put_options(const struct filling *f)
+static bool append_common_options(const struct args_builder *builder)
 {
-    const struct web_wish *wish = f->asked->wish;
-    bool typed = f->asked->input.len > 0 || wish->passphrase[0] == '\0';
-    bool well = put_word(f, "--json", "") && put_word(f, "--progress=json", "") &&
-                put_word(f, typed ? "--passphrase-fd=0" : wish->passphrase, "");
+    const struct web_settings *settings = builder->request->settings;
+    bool use_stdin = builder->request->input.len > 0 || settings->passphrase_option[0] == '\0';
+    bool ok =
+        append_arg(builder, "--json", "") && append_arg(builder, "--progress=json", "") &&
+        append_arg(builder, use_stdin ? "--passphrase-fd=0" : settings->passphrase_option, "");
 
-    for (unsigned i = 0; i < WEB_MORE_MAX && well; i++)
-        well = wish->more[i][0] == '\0' || put_word(f, wish->more[i], "");
-    return well && ((f->run->errand->is & WEB_KEYLESS) != 0 || put_key(f));
+    for (unsigned i = 0; i < WEB_EXTRA_OPTIONS_MAX && ok; i++)
+        ok = settings->extra_options[i][0] == '\0' ||
+             append_arg(builder, settings->extra_options[i], "");
+    return ok &&
+           ((builder->run->job->flags & WEB_KEYLESS) != 0 || append_kit_or_home_args(builder));
 }
 
-bool web_errand_read(const struct web_asked *a, struct web_run *run, struct sl_buf *words)
+bool web_job_build_command(const struct web_request *request, struct web_run *run,
+                           struct sl_buf *args)
 {
-    const struct filling f = { a, run, words };
+    const struct args_builder builder = { request, run, args };
     struct sl_view name;
 
-    if (sl_json_get_text(a->fields, "errand", &name, NULL) != SL_OK)
+    if (sl_json_get_text(request->fields, "errand", &name, NULL) != SL_OK)
         return false;
-    for (size_t i = 0; i < sizeof ERRANDS / sizeof *ERRANDS; i++)
-        if (sl_view_is(name, ERRANDS[i].name))
-            run->errand = &ERRANDS[i];
-    if (run->errand == NULL)
+    for (size_t i = 0; i < sizeof JOBS / sizeof *JOBS; i++)
+        if (sl_view_is(name, JOBS[i].name))
+            run->job = &JOBS[i];
+    if (run->job == NULL)
         return false;
-    const char *const *word = run->errand->words;
-    bool well =
-        put_word(&f, a->web->job->program, "") && put_word(&f, *word, "") && put_options(&f);
-    while (well && *++word != NULL)
-        well = put_filled(&f, *word);
-    return well;
+    const char *const *pattern = run->job->args;
+    bool ok = append_arg(&builder, request->server->options->program, "") &&
+              append_arg(&builder, *pattern, "") && append_common_options(&builder);
+    while (ok && *++pattern != NULL)
+        ok = expand_arg_pattern(&builder, *pattern);
+    return ok;
 }

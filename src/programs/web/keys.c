@@ -16,137 +16,140 @@
 #include "home/passphrase_strength.h"
 #include "web/internal.h"
 
-struct listing {
-    struct sl_json_pen *pen;
-    const struct web_wish *wish;
+struct key_lister {
+    struct sl_json_writer *writer;
+    const struct web_settings *settings;
     const struct sl_os *os;
 };
 
-static void write_kit(const struct listing *l, const char *path, bool clicked)
+static void write_kit_json(const struct key_lister *lister, const char *path, bool clicked)
 {
-    sl_json_object(l->pen, NULL);
-    sl_json_name(l->pen, "kit", "kit64", sl_view_of(path));
-    sl_json_bool(l->pen, "clicked", clicked);
-    sl_json_end(l->pen);
+    sl_json_begin_object(lister->writer, NULL);
+    sl_json_put_name(lister->writer, "kit", "kit64", sl_view_of(path));
+    sl_json_put_bool(lister->writer, "clicked", clicked);
+    sl_json_end(lister->writer);
 }
 
-static sl_rc note_kit(void *who, const char *path, struct sl_err *)
+static sl_rc list_found_kit(void *ctx, const char *path, struct sl_err *)
 {
-    const struct listing *l = who;
+    const struct key_lister *lister = ctx;
 
-    if (strcmp(path, l->wish->kit) != 0)
-        write_kit(l, path, false);
+    if (strcmp(path, lister->settings->kit) != 0)
+        write_kit_json(lister, path, false);
     return SL_OK;
 }
 
-static void write_home(const struct listing *l, const char *path, const char *production)
+static void write_home_json(const struct key_lister *lister, const char *path,
+                            const char *production)
 {
-    if (l->wish->production[0] != '\0' && strcmp(l->wish->production, production) != 0)
+    if (lister->settings->production[0] != '\0' &&
+        strcmp(lister->settings->production, production) != 0)
         return;
-    sl_json_object(l->pen, NULL);
-    sl_json_name(l->pen, "home", "home64", sl_view_of(path));
-    sl_json_name(l->pen, "production", "production64", sl_view_of(production));
-    sl_json_bool(l->pen, "own", strcmp(path, l->wish->home) == 0);
-    sl_json_end(l->pen);
+    sl_json_begin_object(lister->writer, NULL);
+    sl_json_put_name(lister->writer, "home", "home64", sl_view_of(path));
+    sl_json_put_name(lister->writer, "production", "production64", sl_view_of(production));
+    sl_json_put_bool(lister->writer, "own", strcmp(path, lister->settings->home) == 0);
+    sl_json_end(lister->writer);
 }
 
-static sl_rc note_own(void *who, const char *production, struct sl_err *)
+static sl_rc list_own_production(void *ctx, const char *production, struct sl_err *)
 {
-    const struct listing *l = who;
+    const struct key_lister *lister = ctx;
 
-    write_home(l, l->wish->home, production);
+    write_home_json(lister, lister->settings->home, production);
     return SL_OK;
 }
 
-static sl_rc note_plugged(void *who, const struct sl_plugged_home *one, struct sl_err *)
+static sl_rc list_plugged_home(void *ctx, const struct sl_plugged_home *home, struct sl_err *)
 {
-    const struct listing *l = who;
+    const struct key_lister *lister = ctx;
 
-    if (strcmp(one->path, l->wish->home) != 0)
-        write_home(l, one->path, one->production);
+    if (strcmp(home->path, lister->settings->home) != 0)
+        write_home_json(lister, home->path, home->production);
     return SL_OK;
 }
 
 /* Such a key folder may have no production yet. */
-static void note_checklist(const struct listing *l, const char *home)
+static void list_home_if_has_checklist(const struct key_lister *lister, const char *home)
 {
     char path[SL_PATH_MAX + 1];
     struct stat st;
     int len = snprintf(path, sizeof path, "%s/setup/list.age", home);
 
     if (len < 0 || (size_t)len >= sizeof path ||
-        l->os->fstatat(l->os->self, SL_OS_CWD, path, &st) != 0)
+        lister->os->fstatat(lister->os->self, SL_OS_CWD, path, &st) != 0)
         return;
-    sl_json_object(l->pen, NULL);
-    sl_json_name(l->pen, "home", "home64", sl_view_of(home));
-    sl_json_end(l->pen);
+    sl_json_begin_object(lister->writer, NULL);
+    sl_json_put_name(lister->writer, "home", "home64", sl_view_of(home));
+    sl_json_end(lister->writer);
 }
 
-static sl_rc note_checklists_on(void *who, const char *disk, struct sl_err *)
+static sl_rc list_checklists_on_disk(void *ctx, const char *disk, struct sl_err *)
 {
     char home[SL_PATH_MAX + 1];
     int len = snprintf(home, sizeof home, "%s/safelight", disk);
 
-    note_checklist(who, disk);
+    list_home_if_has_checklist(ctx, disk);
     if (len > 0 && (size_t)len < sizeof home)
-        note_checklist(who, home);
+        list_home_if_has_checklist(ctx, home);
     return SL_OK;
 }
 
-static sl_rc note_drive(void *who, const char *disk, struct sl_err *)
+static sl_rc list_drive_label(void *ctx, const char *disk, struct sl_err *)
 {
-    const struct listing *l = who;
+    const struct key_lister *lister = ctx;
     char name[WEB_DRIVE_TEXT];
 
-    web_system_drive(disk, name);
+    web_system_drive_label(disk, name);
     if (name[0] != '\0')
-        sl_json_text(l->pen, NULL, sl_view_of(name));
+        sl_json_put_view(lister->writer, NULL, sl_view_of(name));
     return SL_OK;
 }
 
-unsigned web_keys(const struct web_asked *a)
+unsigned web_handle_list_keys(const struct web_request *request)
 {
     SL_AUTO_FREE(home) *home = NULL;
-    const struct web *w = a->web;
-    struct listing l = { a->pen, a->wish, w->os };
-    const struct sl_home_at at = { .home = l.wish->home };
+    const struct web_server *server = request->server;
+    struct key_lister lister = { request->writer, request->settings, server->os };
+    const struct sl_home_at at = { .home = lister.settings->home };
 
-    if (w->job->person != NULL)
-        sl_json_name(a->pen, "person", "person64", sl_view_of(w->job->person));
-    sl_json_array(a->pen, "keys");
-    if (l.wish->kit[0] != '\0')
-        write_kit(&l, l.wish->kit, true);
-    bool well = sl_home_open(w->os, at.home, false, &home, NULL) != SL_OK ||
-                sl_home_productions(home, note_own, &l, NULL) == SL_OK;
-    well &= sl_kit_list_near(w->sl, &at, NULL, note_kit, &l, NULL) == SL_OK;
-    well &= sl_plugged_homes(w->sl, note_plugged, &l, NULL) == SL_OK;
-    sl_json_end(a->pen);
-    sl_json_name(a->pen, "home", "home64", sl_view_of(at.home));
-    sl_json_array(a->pen, "setups");
-    note_checklist(&l, at.home);
-    well &= sl_plugged_folders(w->sl, note_checklists_on, &l, NULL) == SL_OK;
-    sl_json_end(a->pen);
-    sl_json_array(a->pen, "drives");
-    well &= sl_plugged_folders(w->sl, note_drive, &l, NULL) == SL_OK;
-    sl_json_end(a->pen);
-    sl_json_array(a->pen, "proposed_need"); /* by the number of disks */
+    if (server->options->person != NULL)
+        sl_json_put_name(request->writer, "person", "person64",
+                         sl_view_of(server->options->person));
+    sl_json_begin_array(request->writer, "keys");
+    if (lister.settings->kit[0] != '\0')
+        write_kit_json(&lister, lister.settings->kit, true);
+    bool ok = sl_home_open(server->os, at.home, false, &home, NULL) != SL_OK ||
+              sl_home_list_productions(home, list_own_production, &lister, NULL) == SL_OK;
+    ok &= sl_kit_list_near(server->sl, &at, NULL, list_found_kit, &lister, NULL) == SL_OK;
+    ok &= sl_plugged_homes(server->sl, list_plugged_home, &lister, NULL) == SL_OK;
+    sl_json_end(request->writer);
+    sl_json_put_name(request->writer, "home", "home64", sl_view_of(at.home));
+    sl_json_begin_array(request->writer, "setups");
+    list_home_if_has_checklist(&lister, at.home);
+    ok &= sl_plugged_folders(server->sl, list_checklists_on_disk, &lister, NULL) == SL_OK;
+    sl_json_end(request->writer);
+    sl_json_begin_array(request->writer, "drives");
+    ok &= sl_plugged_folders(server->sl, list_drive_label, &lister, NULL) == SL_OK;
+    sl_json_end(request->writer);
+    sl_json_begin_array(request->writer, "proposed_need"); /* by the number of disks */
     for (unsigned disks = 0; disks <= SL_KEEPERS_MAX; disks++)
-        sl_json_u64(a->pen, NULL, sl_proposed_need(disks));
-    sl_json_end(a->pen);
-    return well ? 200 : 503;
+        sl_json_put_u64(request->writer, NULL, sl_raid_propose_need(disks));
+    sl_json_end(request->writer);
+    return ok ? 200 : 503;
 }
 
 /* From a pipe the command takes a weak one and only warns: so the window asks first. */
-unsigned web_passphrase(const struct web_asked *a)
+unsigned web_handle_passphrase_advice(const struct web_request *request)
 {
-    char words[SL_WORDS_BYTES];
+    char passphrase[SL_VERIFICATION_CODE_BYTES];
 
-    if (a->input.len > 0) {
-        sl_json_bool(a->pen, "weak", sl_passphrase_weakness(a->input) != NULL);
+    if (request->input.len > 0) {
+        sl_json_put_bool(request->writer, "weak", sl_passphrase_weakness(request->input) != NULL);
         return 200;
     }
-    sl_words_draw(words);
-    sl_json_word(a->pen, "drawn", words);
-    sl_wipe(words, sizeof words);
+    sl_bip39_generate_passphrase(passphrase);
+    sl_json_put_string(request->writer, "drawn", passphrase);
+    sl_wipe(passphrase, sizeof passphrase);
     return 200;
 }

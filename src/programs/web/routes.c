@@ -12,31 +12,36 @@
 #include "crypto/secret.h"
 #include "web/internal.h"
 
-#define TICKET    "/ticket/"
-#define REPLY_MAX (8u << 20)
+#define TICKET_PREFIX "/ticket/"
+#define REPLY_MAX     (8u << 20)
 
-static const struct row {
+static const struct route {
     const char *target;
-    web_route *answer;
-    bool waits; /* for a disk, perhaps: it is called without the latch */
+    web_route *handle;
+    bool may_block; /* for a disk, perhaps: it is called without the latch */
 } ROUTES[] = {
-    { "/state", web_state, false },      { "/run", web_run_begin, false },
-    { "/upload", web_upload, false },    { "/answer", web_run_answer, false },
-    { "/stop", web_run_stop, false },    { "/forget", web_run_forget, false },
-    { "/leave", web_leave, false },      { "/keys", web_keys, true },
-    { "/ticket", web_ticket, true },     { "/passphrase", web_passphrase, true },
-    { "/reply", web_step_reply, false },
+    { "/state", web_handle_state, false },
+    { "/run", web_handle_start_run, false },
+    { "/upload", web_handle_upload, false },
+    { "/answer", web_handle_run_result, false },
+    { "/stop", web_handle_stop_run, false },
+    { "/forget", web_handle_forget_run, false },
+    { "/leave", web_handle_close_window, false },
+    { "/keys", web_handle_list_keys, true },
+    { "/ticket", web_handle_issue_ticket, true },
+    { "/passphrase", web_handle_passphrase_advice, true },
+    { "/reply", web_handle_step_reply, false },
 };
 
-struct request {
-    const struct row *row;
+struct http_exchange {
+    const struct route *route;
     char key[WEB_TOKEN_TEXT];
     struct sl_secret *body; /* it may have a passphrase */
     struct web_clip clip;
-    struct web_wish wish; /* for a route that waits: its window may be closed meanwhile */
+    struct web_settings settings; /* for a route that waits: its window may be closed meanwhile */
 };
 
-bool web_field(const struct sl_json *fields, const char *key, char ret[SL_PATH_MAX + 1])
+bool web_decode_field(const struct sl_json *fields, const char *key, char ret[SL_PATH_MAX + 1])
 {
     size_t len = 0;
 
@@ -46,155 +51,160 @@ bool web_field(const struct sl_json *fields, const char *key, char ret[SL_PATH_M
 }
 
 /* 0: it may be heard. A name that somebody bent to 127.0.0.1 shows in Host. */
-static unsigned turn_away(const struct web *w, const struct sl_httpd_request *q)
+static unsigned check_origin_and_account(const struct web_server *server,
+                                         const struct sl_httpd_request *http)
 {
     char origin[SL_HTTPD_LISTEN_TEXT];
-    unsigned port = w->port;
+    unsigned port = server->port;
 
     (void)snprintf(origin, sizeof origin, "http://127.0.0.1:%u", port);
-    if (!sl_view_is(q->host, origin + strlen("http://")))
+    if (!sl_view_is(http->host, origin + strlen("http://")))
         return 421;
-    if (q->origin.len > 0 && !sl_view_is(q->origin, origin))
+    if (http->origin.len > 0 && !sl_view_is(http->origin, origin))
         return 403;
-    return sl_httpd_is_own(w->os, q->port, port) ? 0 : 403;
+    return sl_httpd_is_same_user(server->os, http->port, port) ? 0 : 403;
 }
 
-static unsigned give_text(struct sl_httpd_reply *r, const char *text)
+static unsigned set_reply_text(struct sl_httpd_reply *reply, const char *text)
 {
-    r->body = sl_buf_upto(REPLY_MAX);
-    return sl_buf_put(&r->body, sl_view_of(text), NULL) == SL_OK ? 200 : 503;
+    reply->body = sl_buf_upto(REPLY_MAX);
+    return sl_buf_put(&reply->body, sl_view_of(text), NULL) == SL_OK ? 200 : 503;
 }
 
-static unsigned get(struct web *w, const struct sl_httpd_request *q, struct request *own,
-                    struct sl_httpd_reply *r)
+static unsigned handle_get(struct web_server *server, const struct sl_httpd_request *http,
+                           struct http_exchange *exchange, struct sl_httpd_reply *reply)
 {
-    const size_t len = strlen(TICKET);
+    const size_t len = strlen(TICKET_PREFIX);
 
-    if (q->target.len > len && memcmp(q->target.at, TICKET, len) == 0)
-        return web_clip_open(w, (struct sl_view){ q->target.at + len, q->target.len - len },
-                             q->range, &own->clip, r);
-    if (!sl_view_is(q->target, "/"))
+    if (http->target.len > len && memcmp(http->target.at, TICKET_PREFIX, len) == 0)
+        return web_clip_open(server,
+                             (struct sl_view){ http->target.at + len, http->target.len - len },
+                             http->range, &exchange->clip, reply);
+    if (!sl_view_is(http->target, "/"))
         return 404;
-    r->type = "text/html; charset=utf-8";
-    r->policy = web_page_policy;
-    return give_text(r, web_page);
+    reply->content_type = "text/html; charset=utf-8";
+    reply->policy = web_page_policy;
+    return set_reply_text(reply, web_page);
 }
 
 /* 0: its body is wanted. */
-static unsigned post(struct web *w, const struct sl_httpd_request *q, struct request *own,
-                     struct sl_httpd_reply *r)
+static unsigned begin_post(struct web_server *server, const struct sl_httpd_request *http,
+                           struct http_exchange *exchange, struct sl_httpd_reply *reply)
 {
-    bool enters = sl_view_is(q->target, "/enter");
+    bool is_new_window = sl_view_is(http->target, "/enter");
 
-    sl_latch_take(w->os, &w->latch);
-    const struct web_window *v =
-        enters ? web_window_admit(w, q->token) : web_window_of(w, q->token);
-    if (v != NULL)
-        memcpy(own->key, v->key, sizeof own->key);
-    sl_latch_drop(&w->latch);
-    if (v == NULL)
+    sl_spinlock_lock(server->os, &server->spinlock);
+    const struct web_window *window = is_new_window
+                                          ? web_window_create_for_token(server, http->token)
+                                          : web_window_find(server, http->token);
+    if (window != NULL)
+        memcpy(exchange->key, window->key, sizeof exchange->key);
+    sl_spinlock_unlock(&server->spinlock);
+    if (window == NULL)
         return 401;
-    if (enters)
-        return give_text(r, own->key);
+    if (is_new_window)
+        return set_reply_text(reply, exchange->key);
     for (size_t i = 0; i < sizeof ROUTES / sizeof *ROUTES; i++)
-        if (sl_view_is(q->target, ROUTES[i].target))
-            own->row = &ROUTES[i];
-    if (own->row == NULL)
+        if (sl_view_is(http->target, ROUTES[i].target))
+            exchange->route = &ROUTES[i];
+    if (exchange->route == NULL)
         return 404;
-    if (q->length == 0 || q->length > WEB_BODY_MAX)
-        return q->length == 0 ? 411 : 413;
-    if (sl_secret_blank(q->length, &own->body, NULL) != SL_OK)
+    if (http->length == 0 || http->length > WEB_BODY_MAX)
+        return http->length == 0 ? 411 : 413;
+    if (sl_secret_new_zeroed(http->length, &exchange->body, NULL) != SL_OK)
         return 503;
-    r->to = sl_secret_fill(own->body);
+    reply->receive_buffer = sl_secret_fill(exchange->body);
     return 0;
 }
 
-static void begin(void *who, const struct sl_httpd_request *q, void **state,
-                  struct sl_httpd_reply *r)
+static void on_request_headers(void *ctx, const struct sl_httpd_request *http, void **state,
+                               struct sl_httpd_reply *reply)
 {
-    r->status = turn_away(who, q);
-    r->bare = r->status != 0;
-    if (r->bare)
+    reply->status = check_origin_and_account(ctx, http);
+    reply->omit_headers = reply->status != 0;
+    if (reply->omit_headers)
         return;
-    *state = calloc(1, sizeof(struct request));
+    *state = calloc(1, sizeof(struct http_exchange));
     if (*state == NULL)
-        r->status = 503;
-    else if (strcmp(q->method, "GET") == 0)
-        r->status = get(who, q, *state, r);
-    else if (strcmp(q->method, "POST") == 0)
-        r->status = post(who, q, *state, r);
+        reply->status = 503;
+    else if (strcmp(http->method, "GET") == 0)
+        reply->status = handle_get(ctx, http, *state, reply);
+    else if (strcmp(http->method, "POST") == 0)
+        reply->status = begin_post(ctx, http, *state, reply);
     else
-        r->status = 405;
-    r->allow = r->status == 405 ? "GET, POST" : NULL;
+        reply->status = 405;
+    reply->allow = reply->status == 405 ? "GET, POST" : NULL;
 }
 
-static unsigned route(struct request *own, struct web_asked *a)
+static unsigned dispatch_to_route(struct http_exchange *exchange, struct web_request *request)
 {
-    struct web *w = a->web;
+    struct web_server *server = request->server;
     unsigned status = 401;
 
-    sl_latch_take(w->os, &w->latch);
-    a->window = web_window_of(w, sl_view_of(own->key));
-    bool waits = a->window != NULL && own->row->waits;
-    if (waits) {
-        own->wish = a->window->wish;
-        a->wish = &own->wish;
-    } else if (a->window != NULL) {
-        a->wish = &a->window->wish;
-        status = own->row->answer(a);
+    sl_spinlock_lock(server->os, &server->spinlock);
+    request->window = web_window_find(server, sl_view_of(exchange->key));
+    bool may_block = request->window != NULL && exchange->route->may_block;
+    if (may_block) {
+        exchange->settings = request->window->settings;
+        request->settings = &exchange->settings;
+    } else if (request->window != NULL) {
+        request->settings = &request->window->settings;
+        status = exchange->route->handle(request);
     }
-    sl_latch_drop(&w->latch);
-    return waits ? own->row->answer(a) : status;
+    sl_spinlock_unlock(&server->spinlock);
+    return may_block ? exchange->route->handle(request) : status;
 }
 
 /* One line of JSON; what follows it goes to the command as it is, and is never parsed here. */
-static void body(void *who, void *state, struct sl_httpd_reply *r)
+static void on_request_body(void *ctx, void *state, struct sl_httpd_reply *reply)
 {
     SL_AUTO_FREE(json) *fields = NULL;
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(REPLY_MAX);
-    struct request *own = state;
+    struct http_exchange *exchange = state;
     struct sl_err err = { 0 };
-    struct sl_json_pen pen = sl_json_to(&text, &err);
-    struct web_asked a = {
-        .web = who, .input = sl_secret_expose(own->body), .pen = &pen, .reply = r
+    struct sl_json_writer writer = sl_json_writer_new(&text, &err);
+    struct web_request request = {
+        .server = ctx, .input = sl_secret_expose(exchange->body), .writer = &writer, .reply = reply
     };
 
-    r->status = 400;
-    if (sl_json_read(sl_view_until(&a.input, '\n'), &fields, &err) != SL_OK)
+    reply->status = 400;
+    if (sl_json_parse(sl_view_until(&request.input, '\n'), &fields, &err) != SL_OK)
         return;
-    a.fields = fields;
-    sl_json_object(&pen, NULL);
-    r->status = route(own, &a);
-    sl_json_end(&pen);
-    r->type = "application/json";
-    if (r->status != 200 || r->body.limit > 0) /* it has brought a body of its own */
+    request.fields = fields;
+    sl_json_begin_object(&writer, NULL);
+    reply->status = dispatch_to_route(exchange, &request);
+    sl_json_end(&writer);
+    reply->content_type = "application/json";
+    if (reply->status != 200 || reply->body.limit > 0) /* it has brought a body of its own */
         return;
-    if (sl_json_finish(&pen) != SL_OK)
-        r->status = 503;
-    r->body = text;
+    if (sl_json_finish(&writer) != SL_OK)
+        reply->status = 503;
+    reply->body = text;
     text = sl_buf_upto(0);
 }
 
-static ssize_t read_clip(void *, void *state, uint64_t at, uint8_t *to, size_t count)
+static ssize_t read_clip(void *, void *state, uint64_t offset, uint8_t *buffer, size_t count)
 {
-    const struct web_clip *c = &((const struct request *)state)->clip;
+    const struct web_clip *clip = &((const struct http_exchange *)state)->clip;
 
-    return sl_os_pread_all(c->file.os, c->file.fd, to, count, (off_t)(c->from + at));
+    return sl_os_pread_all(clip->file.os, clip->file.fd, buffer, count,
+                           (off_t)(clip->offset + offset));
 }
 
-static void end(void *, void *state)
+static void on_request_end(void *, void *state)
 {
-    struct request *own = state;
+    struct http_exchange *exchange = state;
 
-    if (own == NULL)
+    if (exchange == NULL)
         return;
-    if (own->clip.file.os != NULL)
-        sl_fd_clear(&own->clip.file);
-    sl_secret_free(own->body);
-    free(own);
+    if (exchange->clip.file.os != NULL)
+        sl_fd_clear(&exchange->clip.file);
+    sl_secret_free(exchange->body);
+    free(exchange);
 }
 
-struct sl_httpd_handler web_handler(struct web *w)
+struct sl_httpd_handler web_make_http_handler(struct web_server *server)
 {
-    return (struct sl_httpd_handler){ w, begin, body, read_clip, end };
+    return (struct sl_httpd_handler){ server, on_request_headers, on_request_body, read_clip,
+                                      on_request_end };
 }

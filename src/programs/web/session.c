@@ -9,105 +9,112 @@
 #include "crypto/secret.h"
 #include "web/internal.h"
 
-#define SECOND_NS  UINT64_C(1000000000)
-#define UNHEARD_NS (600 * SECOND_NS) /* a browser lets a hidden page speak once a minute */
+#define SECOND_NS         UINT64_C(1000000000)
+#define WINDOW_TIMEOUT_NS (600 * SECOND_NS) /* a browser lets a hidden page speak once a minute */
 
-int64_t web_now_s(const struct web *w)
+int64_t web_now_s(const struct web_server *server)
 {
     struct timespec now = { 0 };
 
-    (void)w->os->clock(w->os->self, &now);
+    (void)server->os->clock(server->os->self, &now);
     return now.tv_sec;
 }
 
 /* ---- the session ---- */
 
-static void touch(struct web *w)
+static void record_activity(struct web_server *server)
 {
-    w->touched = true;
-    w->touched_ns = w->os->monotonic_ns(w->os->self);
-    w->touched_s = web_now_s(w);
+    server->has_activity = true;
+    server->activity_ns = server->os->monotonic_ns(server->os->self);
+    server->activity_s = web_now_s(server);
 }
 
-static void end_if_alone(struct web *w)
+static void end_session_if_idle(struct web_server *server)
 {
-    unsigned alone_s = w->job->alone_s > 0 ? w->job->alone_s : SL_WEB_ALONE_S;
+    unsigned idle_limit_s =
+        server->options->alone_s > 0 ? server->options->alone_s : SL_WEB_ALONE_S;
 
-    for (const struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++)
-        if (r->id != 0 && !r->ended && (r->errand->is & WEB_CARD) != 0 &&
-            r->steps_answered == r->steps) /* a question may wait all night */
-            touch(w);
-    if (!w->touched || (w->os->monotonic_ns(w->os->self) - w->touched_ns < alone_s * SECOND_NS &&
-                        web_now_s(w) - w->touched_s <= alone_s))
+    for (const struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
+        if (run->id != 0 && !run->ended && (run->job->flags & WEB_CARD) != 0 &&
+            run->steps_answered == run->steps_asked) /* a question may wait all night */
+            record_activity(server);
+    if (!server->has_activity || (server->os->monotonic_ns(server->os->self) - server->activity_ns <
+                                      idle_limit_s * SECOND_NS &&
+                                  web_now_s(server) - server->activity_s <= idle_limit_s))
         return;
-    w->touched = false;
-    w->session++;
-    sl_wipe(w->tickets, sizeof w->tickets);
-    for (struct web_window *v = w->windows; v < w->windows + WEB_WINDOWS_MAX; v++)
-        web_warnings_clear(&v->warnings);
-    for (struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++)
-        if (r->id != 0 && r->ended && r->superseded)
-            web_run_clear(w, r);
-        else if (r->id != 0)
-            web_run_orphan(r);
+    server->has_activity = false;
+    server->session++;
+    sl_wipe(server->tickets, sizeof server->tickets);
+    for (struct web_window *window = server->windows; window < server->windows + WEB_WINDOWS_MAX;
+         window++)
+        web_warnings_clear(&window->warnings);
+    for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
+        if (run->id != 0 && run->ended && run->superseded)
+            web_run_clear(server, run);
+        else if (run->id != 0)
+            web_run_detach_window(run);
 }
 
 /* ---- windows ---- */
 
-struct web_window *web_window_admit(struct web *w, struct sl_view token)
+struct web_window *web_window_create_for_token(struct web_server *server, struct sl_view token)
 {
-    struct web_window *v = w->windows;
+    struct web_window *window = server->windows;
 
-    while (v < w->windows + WEB_WINDOWS_MAX && v->key[0] != '\0')
-        v++;
-    if (v == w->windows + WEB_WINDOWS_MAX || !web_place_admit(w->place, token, &v->wish))
+    while (window < server->windows + WEB_WINDOWS_MAX && window->key[0] != '\0')
+        window++;
+    if (window == server->windows + WEB_WINDOWS_MAX ||
+        !web_runtime_consume_token(server->runtime, token, &window->settings))
         return NULL;
-    web_token_draw(v->key);
-    end_if_alone(w);
-    touch(w);
-    v->heard_ns = w->touched_ns;
-    return v;
+    web_token_generate(window->key);
+    end_session_if_idle(server);
+    record_activity(server);
+    window->last_request_ns = server->activity_ns;
+    return window;
 }
 
-struct web_window *web_window_of(struct web *w, struct sl_view key)
+struct web_window *web_window_find(struct web_server *server, struct sl_view key)
 {
-    for (struct web_window *v = w->windows; v < w->windows + WEB_WINDOWS_MAX; v++)
-        if (web_token_is(key, v->key)) {
-            v->heard_ns = w->os->monotonic_ns(w->os->self);
-            return v;
+    for (struct web_window *window = server->windows; window < server->windows + WEB_WINDOWS_MAX;
+         window++)
+        if (web_token_matches(key, window->key)) {
+            window->last_request_ns = server->os->monotonic_ns(server->os->self);
+            return window;
         }
     return NULL;
 }
 
-static void close_window(struct web *w, struct web_window *v)
+static void close_window(struct web_server *server, struct web_window *window)
 {
-    for (struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++)
-        if (r->id != 0 && r->window == v)
-            web_run_orphan(r);
-    web_warnings_clear(&v->warnings);
-    sl_buf_clear(&v->upload);
-    sl_wipe(v, sizeof *v);
+    for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
+        if (run->id != 0 && run->window == window)
+            web_run_detach_window(run);
+    web_warnings_clear(&window->warnings);
+    sl_buf_clear(&window->upload);
+    sl_wipe(window, sizeof *window);
 }
 
-unsigned web_leave(const struct web_asked *a)
+unsigned web_handle_close_window(const struct web_request *request)
 {
-    close_window(a->web, a->window);
+    close_window(request->server, request->window);
     return 200;
 }
 
-static unsigned count_windows(struct web *w)
+static unsigned prune_and_count_windows(struct web_server *server)
 {
-    uint64_t now = w->os->monotonic_ns(w->os->self);
+    uint64_t now = server->os->monotonic_ns(server->os->self);
     unsigned count = 0;
     struct stat st;
 
-    for (struct web_window *v = w->windows; v < w->windows + WEB_WINDOWS_MAX; v++) {
-        if (v->key[0] == '\0')
+    for (struct web_window *window = server->windows; window < server->windows + WEB_WINDOWS_MAX;
+         window++) {
+        if (window->key[0] == '\0')
             continue;
-        if (v->wish.folder[0] != '\0'
-                ? w->os->fstatat(w->os->self, w->place->dir.fd, v->wish.folder, &st) != 0
-                : now - v->heard_ns > UNHEARD_NS)
-            close_window(w, v);
+        if (window->settings.profile[0] != '\0'
+                ? server->os->fstatat(server->os->self, server->runtime->dir.fd,
+                                      window->settings.profile, &st) != 0
+                : now - window->last_request_ns > WINDOW_TIMEOUT_NS)
+            close_window(server, window);
         else
             count++;
     }
@@ -116,66 +123,67 @@ static unsigned count_windows(struct web *w)
 
 /* ---- all of it ---- */
 
-bool web_tick(struct web *w)
+bool web_poll_server(struct web_server *server)
 {
-    sl_latch_take(w->os, &w->latch);
-    web_look_at_disks(w);
-    end_if_alone(w);
-    bool needed = count_windows(w) > 0;
-    for (struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++) {
-        if (r->id == 0)
+    sl_spinlock_lock(server->os, &server->spinlock);
+    web_detect_disk_changes(server);
+    end_session_if_idle(server);
+    bool needed = prune_and_count_windows(server) > 0;
+    for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++) {
+        if (run->id == 0)
             continue;
-        web_run_hear(w, r);
-        bool shared = (r->errand->is & WEB_SHARED) != 0;
-        needed |= !r->ended || (shared && !r->shown && !r->superseded);
-        if (r->ended && !shared && r->window == NULL)
-            web_run_clear(w, r);
+        web_run_poll(server, run);
+        bool shared = (run->job->flags & WEB_SHARED) != 0;
+        needed |= !run->ended || (shared && !run->result_fetched && !run->superseded);
+        if (run->ended && !shared && run->window == NULL)
+            web_run_clear(server, run);
     }
-    sl_latch_drop(&w->latch);
+    sl_spinlock_unlock(&server->spinlock);
     return needed;
 }
 
-static void write_run(struct sl_json_pen *pen, const struct web_run *r)
+static void write_run_json(struct sl_json_writer *writer, const struct web_run *run)
 {
-    sl_json_object(pen, NULL);
-    sl_json_u64(pen, "run", r->id);
-    sl_json_word(pen, "errand", r->errand->name);
-    sl_json_name(pen, "name", "name64", sl_view_of(r->name));
-    sl_json_name(pen, "disk", "disk64", sl_view_of(r->disk));
-    sl_json_bool(pen, "ended", r->ended);
-    sl_json_i64(pen, "ended_s", r->ended_s);
-    sl_json_bool(pen, "stopped", r->stopped);
-    sl_json_bool(pen, "pulled", r->pulled);
-    sl_json_bool(pen, "superseded", r->superseded);
-    sl_json_name(pen, "progress", "progress64",
-                 r->progress.len > 0 ? sl_buf_view(&r->progress) : sl_view_of(""));
-    web_step_write(pen, r);
-    web_warnings_write(pen, &r->warnings);
-    sl_json_end(pen);
+    sl_json_begin_object(writer, NULL);
+    sl_json_put_u64(writer, "run", run->id);
+    sl_json_put_string(writer, "errand", run->job->name);
+    sl_json_put_name(writer, "name", "name64", sl_view_of(run->name));
+    sl_json_put_name(writer, "disk", "disk64", sl_view_of(run->disk));
+    sl_json_put_bool(writer, "ended", run->ended);
+    sl_json_put_i64(writer, "ended_s", run->ended_s);
+    sl_json_put_bool(writer, "stopped", run->stop_requested);
+    sl_json_put_bool(writer, "pulled", run->disk_removed);
+    sl_json_put_bool(writer, "superseded", run->superseded);
+    sl_json_put_name(writer, "progress", "progress64",
+                     run->progress.len > 0 ? sl_buf_view(&run->progress) : sl_view_of(""));
+    web_step_write_json(writer, run);
+    web_warnings_write_json(writer, &run->warnings);
+    sl_json_end(writer);
 }
 
 /* The click that wakes a laptop comes too late for the session that it had. */
-unsigned web_state(const struct web_asked *a)
+unsigned web_handle_state(const struct web_request *request)
 {
-    struct web *w = a->web;
-    bool touched = false;
+    struct web_server *server = request->server;
+    bool user_active = false;
 
-    end_if_alone(w);
-    if (sl_json_get_bool(a->fields, "touched", &touched, NULL) == SL_OK && touched)
-        touch(w);
-    sl_json_u64(a->pen, "session", w->session);
-    sl_json_bool(a->pen, "guided", w->os->proves_nothing);
-    sl_json_bool(a->pen, "no_mount", !web_system_features().mount);
-    sl_json_bool(a->pen, "no_remote_keepers", !web_system_features().remote_keepers);
-    sl_json_u64(a->pen, "plugs", w->plugs);
-    sl_json_u64(a->pen, "volume_changes", w->volume_changes);
-    sl_json_u64(a->pen, "windows", count_windows(w));
-    web_warnings_write(a->pen, &a->window->warnings);
-    web_warnings_clear(&a->window->warnings);
-    sl_json_array(a->pen, "runs");
-    for (const struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++)
-        if (web_run_is_seen(w, r, NULL) && (r->errand->is & WEB_SHARED) != 0)
-            write_run(a->pen, r);
-    sl_json_end(a->pen);
+    end_session_if_idle(server);
+    if (sl_json_get_bool(request->fields, "touched", &user_active, NULL) == SL_OK && user_active)
+        record_activity(server);
+    sl_json_put_u64(request->writer, "session", server->session);
+    sl_json_put_bool(request->writer, "guided", server->os->cannot_bypass_cache);
+    sl_json_put_bool(request->writer, "no_mount", !web_system_get_features().mount);
+    sl_json_put_bool(request->writer, "no_remote_keepers",
+                     !web_system_get_features().remote_keepers);
+    sl_json_put_u64(request->writer, "plugs", server->mount_changes);
+    sl_json_put_u64(request->writer, "volume_changes", server->volume_changes);
+    sl_json_put_u64(request->writer, "windows", prune_and_count_windows(server));
+    web_warnings_write_json(request->writer, &request->window->warnings);
+    web_warnings_clear(&request->window->warnings);
+    sl_json_begin_array(request->writer, "runs");
+    for (const struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
+        if (web_run_is_visible(server, run, NULL) && (run->job->flags & WEB_SHARED) != 0)
+            write_run_json(request->writer, run);
+    sl_json_end(request->writer);
     return 200;
 }

@@ -9,75 +9,79 @@
 
 #include "web/internal.h"
 
-#define STEP        "{\"step\""
-#define RETURN_CARD STEP ":\"return-card\""
+#define STEP_PREFIX        "{\"step\""
+#define RETURN_CARD_PREFIX STEP_PREFIX ":\"return-card\""
 
-static bool starts_with(struct sl_view line, const char *text)
+static bool starts_with(struct sl_view line, const char *prefix)
 {
-    return line.len >= strlen(text) && memcmp(line.at, text, strlen(text)) == 0;
+    return line.len >= strlen(prefix) && memcmp(line.at, prefix, strlen(prefix)) == 0;
 }
 
-void web_step_note(struct web_run *r, struct sl_view line)
+void web_step_store_if_question(struct web_run *run, struct sl_view line)
 {
-    if (!starts_with(line, STEP))
+    if (!starts_with(line, STEP_PREFIX))
         return;
-    r->step.len = 0;
-    r->steps++;
-    r->pulled |= starts_with(line, RETURN_CARD); /* also if the last reply named another card */
-    if (sl_buf_put(&r->step, line, NULL) != SL_OK)
-        web_run_interrupt(r); /* nobody could answer it */
+    run->step.len = 0;
+    run->steps_asked++;
+    /* also if the last reply named another card */
+    run->disk_removed |= starts_with(line, RETURN_CARD_PREFIX);
+    if (sl_buf_put(&run->step, line, NULL) != SL_OK)
+        web_run_interrupt(run); /* nobody could answer it */
 }
 
-void web_step_write(struct sl_json_pen *pen, const struct web_run *r)
+void web_step_write_json(struct sl_json_writer *writer, const struct web_run *run)
 {
-    if (r->step.len == 0)
+    if (run->step.len == 0)
         return;
-    sl_json_text(pen, "step", sl_buf_view(&r->step));
-    sl_json_u64(pen, "step_number", r->steps);
-    sl_json_bool(pen, "step_answered", r->steps_answered == r->steps);
+    sl_json_put_view(writer, "step", sl_buf_view(&run->step));
+    sl_json_put_u64(writer, "step_number", run->steps_asked);
+    sl_json_put_bool(writer, "step_answered", run->steps_answered == run->steps_asked);
 }
 
-static unsigned send_reply(const struct web *w, struct web_run *r, const char *reply,
-                           const char *path)
+static unsigned send_reply_to_command(const struct web_server *server, struct web_run *run,
+                                      const char *reply, const char *path)
 {
     char line[WEB_INPUT_MAX];
     const int len = snprintf(line, sizeof line, "%s%s\n", reply, path);
 
     if (len < 0 || (size_t)len >= sizeof line)
         return 400;
-    r->steps_answered = r->steps;
-    return sl_os_write_all(w->os, r->child.is.in, line, (size_t)len) == 0 ? 200 : 410;
+    run->steps_answered = run->steps_asked;
+    return sl_os_write_all(server->os, run->child.process.stdin_fd, line, (size_t)len) == 0 ? 200
+                                                                                            : 410;
 }
 
 /* The card may have another drive letter now. The command checks that it is the same card, and
  * asks again if it is not. */
-static unsigned return_card(const struct web_asked *a, struct web_run *r)
+static unsigned reply_with_card_path(const struct web_request *request, struct web_run *run)
 {
     char disk[SL_PATH_MAX + 1];
 
-    if (!starts_with(sl_buf_view(&r->step), RETURN_CARD) || !web_field(a->fields, "disk", disk) ||
-        strpbrk(disk, "\r\n") != NULL || !web_is_plugged(a->web, disk))
+    if (!starts_with(sl_buf_view(&run->step), RETURN_CARD_PREFIX) ||
+        !web_decode_field(request->fields, "disk", disk) || strpbrk(disk, "\r\n") != NULL ||
+        !web_is_connected_disk(request->server, disk))
         return 400;
-    memcpy(r->disk, disk, sizeof disk);
-    r->pulled = r->superseded = false;
-    return send_reply(a->web, r, "at ", disk);
+    memcpy(run->disk, disk, sizeof disk);
+    run->disk_removed = run->superseded = false;
+    return send_reply_to_command(request->server, run, "at ", disk);
 }
 
-unsigned web_step_reply(const struct web_asked *a)
+unsigned web_handle_step_reply(const struct web_request *request)
 {
     static const char *const REPLIES[] = { "yes", "no", "folder", "stop" };
-    struct web_run *r = web_run_of(a);
+    struct web_run *run = web_run_find(request);
     int64_t number = 0;
 
-    if (r == NULL || r->ended || r->stopped)
+    if (run == NULL || run->ended || run->stop_requested)
         return 404;
-    if (r->steps_answered == r->steps ||
-        sl_json_get_int(a->fields, "step_number", r->steps, r->steps, &number, NULL) != SL_OK)
+    if (run->steps_answered == run->steps_asked ||
+        sl_json_get_int(request->fields, "step_number", run->steps_asked, run->steps_asked, &number,
+                        NULL) != SL_OK)
         return 409;
-    if (sl_json_has(a->fields, "disk"))
-        return return_card(a, r);
+    if (sl_json_has_field(request->fields, "disk"))
+        return reply_with_card_path(request, run);
     for (size_t i = 0; i < sizeof REPLIES / sizeof *REPLIES; i++)
-        if (sl_view_is(a->input, REPLIES[i]))
-            return send_reply(a->web, r, REPLIES[i], "");
+        if (sl_view_is(request->input, REPLIES[i]))
+            return send_reply_to_command(request->server, run, REPLIES[i], "");
     return 400;
 }

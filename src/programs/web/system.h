@@ -9,19 +9,19 @@
 
 #define WEB_DRIVE_TEXT 128u
 
-struct web_features {
+struct web_system_features {
     bool mount, remote_keepers;
 };
-struct web_features web_system_features(void);
+struct web_system_features web_system_get_features(void);
 
 /* Opens or creates the runtime folder. Returns SL_E_REFUSED if it is not private to this account,
  * or, on Linux, if it would be on a disk. */
-sl_rc web_place_open(const struct sl_os *os, const char *runtime, struct web_place *ret,
-                     struct sl_err *err);
+sl_rc web_system_open_runtime_dir(const struct sl_os *os, const char *parent_dir,
+                                  struct web_runtime *ret, struct sl_err *err);
 
 /* Prepares this process to serve windows and to run their jobs. If it fails, nothing may listen. */
 sl_rc web_system_prepare(const struct sl_os *os, struct sl_err *err);
 
 /* Writes the letter and label of the drive at `folder`: "E: CANON". The text is empty if the system
  * has no drive letters. */
-void web_system_drive(const char *folder, char ret[WEB_DRIVE_TEXT]);
+void web_system_drive_label(const char *folder, char ret[WEB_DRIVE_TEXT]);

@@ -9,87 +9,91 @@
 #include "web/internal.h"
 
 #define UPLOAD_NAME_TEXT (WEB_NAME_TEXT + 12u)
-#define PIPE_PIECE       4096u /* a pipe that is ready takes this much without blocking */
-#define PIECES_AT_ONCE   512u  /* the latch is held meanwhile */
+#define PIPE_CHUNK_BYTES 4096u /* a pipe that is ready takes this much without blocking */
+#define CHUNKS_PER_POLL  512u  /* the latch is held meanwhile */
 
-static void upload_name(const struct web_run *r, unsigned index, char ret[UPLOAD_NAME_TEXT])
+static void format_upload_name(const struct web_run *run, unsigned index,
+                               char ret[UPLOAD_NAME_TEXT])
 {
     char name[WEB_NAME_TEXT];
 
-    web_run_name(r, name);
+    web_run_file_name(run, name);
     (void)snprintf(ret, UPLOAD_NAME_TEXT, "%s.%u", name, index);
 }
 
-unsigned web_upload(const struct web_asked *a)
+unsigned web_handle_upload(const struct web_request *request)
 {
-    struct sl_buf *upload = &a->window->upload;
-    int64_t from = 0;
+    struct sl_buf *upload = &request->window->upload;
+    int64_t offset = 0;
 
-    if (sl_json_get_int(a->fields, "from", 0, WEB_UPLOAD_MAX, &from, NULL) != SL_OK)
+    if (sl_json_get_int(request->fields, "from", 0, WEB_UPLOAD_MAX, &offset, NULL) != SL_OK)
         return 400;
-    if (from == 0) {
+    if (offset == 0) {
         sl_buf_clear(upload);
         *upload = sl_buf_upto(WEB_UPLOAD_MAX);
     }
-    if ((size_t)from != upload->len)
+    if ((size_t)offset != upload->len)
         return 409;
-    return sl_buf_put(upload, a->input, NULL) == SL_OK ? 200 : 413;
+    return sl_buf_put(upload, request->input, NULL) == SL_OK ? 200 : 413;
 }
 
-bool web_upload_take(const struct web_asked *a, struct web_run *r)
+bool web_upload_move_to_run(const struct web_request *request, struct web_run *run)
 {
     const struct sl_json *sizes = NULL;
 
-    if (!sl_json_has(a->fields, "upload"))
+    if (!sl_json_has_field(request->fields, "upload"))
         return true;
-    const bool piped = (r->errand->is & WEB_PIPED) != 0;
-    const struct sl_view all = sl_buf_view(&a->window->upload);
-    r->piped = a->window->upload; /* the run wipes it, also if it is refused */
-    a->window->upload = sl_buf_upto(0);
-    if (sl_json_get_array(a->fields, "upload", WEB_UPLOADS_MAX, &sizes, NULL) != SL_OK)
+    const bool piped = (run->job->flags & WEB_PIPED) != 0;
+    const struct sl_view data = sl_buf_view(&request->window->upload);
+    run->piped_upload = request->window->upload; /* the run wipes it, also if it is refused */
+    request->window->upload = sl_buf_upto(0);
+    if (sl_json_get_array(request->fields, "upload", WEB_UPLOADS_MAX, &sizes, NULL) != SL_OK)
         return false;
     size_t used = 0;
-    for (unsigned i = 0; i < sl_json_count(sizes); i++) {
+    for (unsigned i = 0; i < sl_json_array_length(sizes); i++) {
         char name[UPLOAD_NAME_TEXT];
         int64_t size = 0;
-        if (sl_json_item_int(sizes, i, 0, (int64_t)(all.len - used), "upload", &size, NULL) !=
+        if (sl_json_array_get_int(sizes, i, 0, (int64_t)(data.len - used), "upload", &size, NULL) !=
             SL_OK)
             return false;
-        const struct sl_view file = { size > 0 ? all.at + used : NULL, (size_t)size };
+        const struct sl_view file = { size > 0 ? data.at + used : NULL, (size_t)size };
         used += file.len;
         if (piped)
             continue;
-        upload_name(r, r->uploads++, name);
-        if (web_place_write(a->web->place, name, file, NULL) != SL_OK)
+        format_upload_name(run, run->upload_count++, name);
+        if (web_runtime_write_file(request->server->runtime, name, file, NULL) != SL_OK)
             return false;
     }
     if (!piped)
-        sl_buf_clear(&r->piped);
-    return used == all.len;
+        sl_buf_clear(&run->piped_upload);
+    return used == data.len;
 }
 
-void web_upload_feed(const struct web *w, struct web_run *r)
+void web_upload_feed_stdin(const struct web_server *server, struct web_run *run)
 {
-    for (unsigned i = 0; r->piped_sent < r->piped.len; i++) {
-        size_t left = r->piped.len - r->piped_sent, piece = left < PIPE_PIECE ? left : PIPE_PIECE;
-        if (i == PIECES_AT_ONCE || w->os->ready(w->os->self, r->child.is.in, true, 1) != 1)
+    for (unsigned i = 0; run->piped_sent < run->piped_upload.len; i++) {
+        size_t left = run->piped_upload.len - run->piped_sent,
+               chunk = left < PIPE_CHUNK_BYTES ? left : PIPE_CHUNK_BYTES;
+        if (i == CHUNKS_PER_POLL ||
+            server->os->wait_ready(server->os->self, run->child.process.stdin_fd, true, 1) != 1)
             return;
-        if (sl_os_write_all(w->os, r->child.is.in, r->piped.at + r->piped_sent, piece) < 0)
+        if (sl_os_write_all(server->os, run->child.process.stdin_fd,
+                            run->piped_upload.at + run->piped_sent, chunk) < 0)
             break; /* the command has ended, and its answer says why */
-        r->piped_sent += piece;
+        run->piped_sent += chunk;
     }
-    sl_buf_clear(&r->piped);
-    if ((r->errand->is & WEB_GUIDED) == 0)
-        sl_child_close_in(&r->child);
+    sl_buf_clear(&run->piped_upload);
+    if ((run->job->flags & WEB_GUIDED) == 0)
+        sl_child_close_stdin(&run->child);
 }
 
-void web_upload_remove(const struct web *w, struct web_run *r)
+void web_upload_remove(const struct web_server *server, struct web_run *run)
 {
     char name[UPLOAD_NAME_TEXT];
 
-    sl_buf_clear(&r->piped);
-    for (unsigned i = 0; i < r->uploads; i++) {
-        upload_name(r, i, name);
-        web_place_remove(w->place, name);
+    sl_buf_clear(&run->piped_upload);
+    for (unsigned i = 0; i < run->upload_count; i++) {
+        format_upload_name(run, i, name);
+        web_runtime_remove(server->runtime, name);
     }
 }

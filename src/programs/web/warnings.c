@@ -7,38 +7,39 @@
 
 #include "web/internal.h"
 
-#define WARNING      "{\"say\":\"warning\""
-#define WARNINGS_MAX 32768u /* bytes; those of all runs together fit into one reply */
+#define WARNING_PREFIX "{\"say\":\"warning\""
+#define WARNINGS_MAX   32768u /* bytes; those of all runs together fit into one reply */
 
-void web_warnings_note(struct web_run *r, struct sl_view line)
+void web_warnings_collect(struct web_run *run, struct sl_view line)
 {
-    const bool shared = (r->errand->is & WEB_SHARED) != 0;
+    const bool shared = (run->job->flags & WEB_SHARED) != 0;
 
-    if (line.len < strlen(WARNING) || memcmp(line.at, WARNING, strlen(WARNING)) != 0 ||
-        (!shared && r->window == NULL))
+    if (line.len < strlen(WARNING_PREFIX) ||
+        memcmp(line.at, WARNING_PREFIX, strlen(WARNING_PREFIX)) != 0 ||
+        (!shared && run->window == NULL))
         return;
-    struct web_warnings *w = shared ? &r->warnings : &r->window->warnings;
-    const size_t before = w->lines.len;
-    if (w->lines.limit == 0)
-        w->lines = sl_buf_upto(WARNINGS_MAX);
-    if (sl_buf_put(&w->lines, line, NULL) != SL_OK ||
-        sl_buf_put(&w->lines, sl_view_of("\n"), NULL) != SL_OK) {
-        w->lines.len = before;
-        w->omitted++;
+    struct web_warnings *warnings = shared ? &run->warnings : &run->window->warnings;
+    const size_t old_len = warnings->lines.len;
+    if (warnings->lines.limit == 0)
+        warnings->lines = sl_buf_upto(WARNINGS_MAX);
+    if (sl_buf_put(&warnings->lines, line, NULL) != SL_OK ||
+        sl_buf_put(&warnings->lines, sl_view_of("\n"), NULL) != SL_OK) {
+        warnings->lines.len = old_len;
+        warnings->omitted++;
     }
 }
 
-void web_warnings_write(struct sl_json_pen *pen, const struct web_warnings *w)
+void web_warnings_write_json(struct sl_json_writer *writer, const struct web_warnings *warnings)
 {
-    sl_json_array(pen, "warnings");
-    for (struct sl_view rest = sl_buf_view(&w->lines); rest.len > 0;)
-        sl_json_text(pen, NULL, sl_view_until(&rest, '\n'));
-    sl_json_end(pen);
-    sl_json_u64(pen, "warnings_omitted", w->omitted);
+    sl_json_begin_array(writer, "warnings");
+    for (struct sl_view rest = sl_buf_view(&warnings->lines); rest.len > 0;)
+        sl_json_put_view(writer, NULL, sl_view_until(&rest, '\n'));
+    sl_json_end(writer);
+    sl_json_put_u64(writer, "warnings_omitted", warnings->omitted);
 }
 
-void web_warnings_clear(struct web_warnings *w)
+void web_warnings_clear(struct web_warnings *warnings)
 {
-    sl_buf_clear(&w->lines);
-    *w = (struct web_warnings){ 0 };
+    sl_buf_clear(&warnings->lines);
+    *warnings = (struct web_warnings){ 0 };
 }

@@ -16,37 +16,38 @@
 #include "web/browser.h"
 #include "web/internal.h"
 
-#define TICK_MS 100u
+#define POLL_MS 100u
 
-struct opening { /* one run of the verb */
-    struct web web;
-    struct web_place place;
+struct web_process { /* one run of the verb */
+    struct web_server server;
+    struct web_runtime runtime;
     struct web_browser browser;
-    struct web_wish wish;
-    struct sl_fd serves;
-    struct sl_httpd *server; /* NULL: another run's does */
+    struct web_settings settings;
+    struct sl_fd server_lock;
+    struct sl_httpd *httpd; /* NULL: another run's does */
     char token[WEB_TOKEN_TEXT], address[SL_HTTPD_LISTEN_TEXT + WEB_TOKEN_TEXT];
 };
 
 /* ---- what the window is opened with: the server may be another process, in another folder ---- */
 
 /* A card needs no word: the window shows every one that is in. */
-static sl_rc wish_given(struct sl *sl, const char *given, struct web_wish *ret, struct sl_err *err)
+static sl_rc set_kit_from_argument(struct sl *sl, const char *path, struct web_settings *ret,
+                                   struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(sl);
-    SL_AUTO_FD f = { os, os->open(os->self, SL_OS_CWD, given, O_PATH, 0, 0) };
+    const struct sl_os *os = sl_context_os(sl);
+    SL_AUTO_FD f = { os, os->open(os->self, SL_OS_CWD, path, O_PATH, 0, 0) };
     struct stat st;
 
     if (f.fd < 0 || os->fstat(os->self, f.fd, &st) != 0)
-        return sl_fail_errno(err, _("'%s' is neither a kit nor a card"), sl_show(given).text);
+        return sl_fail_errno(err, _("'%s' is neither a kit nor a card"), sl_printable(path).text);
     return S_ISDIR(st.st_mode) ? SL_OK
-                               : sl_file_absolute(sl, given, ret->kit, sizeof ret->kit, err);
+                               : sl_file_absolute_path(sl, path, ret->kit, sizeof ret->kit, err);
 }
 
-static sl_rc wish_for(struct sl *sl, const struct sl_web *job, struct web_wish *ret,
-                      struct sl_err *err)
+static sl_rc build_window_settings(struct sl *sl, const struct sl_web *options,
+                                   struct web_settings *ret, struct sl_err *err)
 {
-    const struct sl_home_at *at = &job->at;
+    const struct sl_home_at *at = &options->at;
     const struct {
         const char *option;
         uint64_t value;
@@ -58,16 +59,17 @@ static sl_rc wish_for(struct sl *sl, const struct sl_web *job, struct web_wish *
     if (at->home == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("no key folder (home) was given: use --home DIR or set SAFELIGHT_HOME"));
-    SL_TRY(sl_file_absolute(sl, at->home, ret->home, sizeof ret->home, err));
-    if (job->given != NULL)
-        SL_TRY(wish_given(sl, job->given, ret, err));
+    SL_TRY(sl_file_absolute_path(sl, at->home, ret->home, sizeof ret->home, err));
+    if (options->given != NULL)
+        SL_TRY(set_kit_from_argument(sl, options->given, ret, err));
     if (at->production != NULL) {
         SL_TRY(sl_alias_check(sl_view_of(at->production), _("production"), err));
         (void)snprintf(ret->production, sizeof ret->production, "%s", at->production);
     }
     if (at->from.file != NULL) {
-        SL_TRY(sl_file_absolute(sl, at->from.file, file, sizeof file, err));
-        (void)snprintf(ret->passphrase, sizeof ret->passphrase, "--passphrase-file=%s", file);
+        SL_TRY(sl_file_absolute_path(sl, at->from.file, file, sizeof file, err));
+        (void)snprintf(ret->passphrase_option, sizeof ret->passphrase_option,
+                       "--passphrase-file=%s", file);
     } else if (at->from.fd >= 0 ||
                (at->from.command != NULL && strlen(at->from.command) > SL_PATH_MAX)) {
         return sl_fail(
@@ -76,184 +78,192 @@ static sl_rc wish_for(struct sl *sl, const struct sl_web *job, struct web_wish *
               "form that you gave\n"
               "  type it in the window, or use --passphrase-file or a short --passphrase-command"));
     } else if (at->from.command != NULL) {
-        (void)snprintf(ret->passphrase, sizeof ret->passphrase, "--passphrase-command=%s",
-                       at->from.command);
+        (void)snprintf(ret->passphrase_option, sizeof ret->passphrase_option,
+                       "--passphrase-command=%s", at->from.command);
     }
     for (size_t i = 0; i < sizeof limits / sizeof *limits; i++)
         if (limits[i].value > 0)
-            (void)snprintf(ret->more[i], sizeof ret->more[i], "--%s=%" PRIu64, limits[i].option,
-                           limits[i].value);
+            (void)snprintf(ret->extra_options[i], sizeof ret->extra_options[i], "--%s=%" PRIu64,
+                           limits[i].option, limits[i].value);
     if (at->low_memory)
-        (void)snprintf(ret->more[WEB_MORE_MAX - 1], sizeof ret->more[0], "--low-memory");
+        (void)snprintf(ret->extra_options[WEB_EXTRA_OPTIONS_MAX - 1], sizeof ret->extra_options[0],
+                       "--low-memory");
     return SL_OK;
 }
 
 /* ---- the beginning ---- */
 
-static sl_rc serve(struct opening *o, struct sl_err *err)
+static sl_rc start_server(struct web_process *process, struct sl_err *err)
 {
-    const struct sl_httpd_handler handler = web_handler(&o->web);
-    char where[SL_HTTPD_LISTEN_TEXT];
+    const struct sl_httpd_handler handler = web_make_http_handler(&process->server);
+    char address[SL_HTTPD_LISTEN_TEXT];
 
-    web_place_sweep(&o->place);
-    SL_TRY(web_system_prepare(o->web.os, err));
-    (void)web_tick(&o->web);
-    (void)snprintf(where, sizeof where, "127.0.0.1:%u", o->web.job->port);
-    sl_rc rc = sl_httpd_new(o->web.os, where, (struct sl_view){ 0 }, &handler, &o->server, err);
-    if (rc != SL_OK && o->web.job->port != 0)
+    web_runtime_remove_leftovers(&process->runtime);
+    SL_TRY(web_system_prepare(process->server.os, err));
+    (void)web_poll_server(&process->server);
+    (void)snprintf(address, sizeof address, "127.0.0.1:%u", process->server.options->port);
+    sl_rc rc = sl_httpd_new(process->server.os, address, (struct sl_view){ 0 }, &handler,
+                            &process->httpd, err);
+    if (rc != SL_OK && process->server.options->port != 0)
         return sl_fail(err, rc,
                        _("port %u is in use, or you are not allowed to use it\n"
                          "  omit --port to use a free port"),
-                       o->web.job->port);
+                       process->server.options->port);
     SL_TRY(rc);
-    sl_httpd_where(o->server, where);
-    o->web.port = (unsigned)sl_view_number(sl_view_of(strchr(where, ':') + 1));
-    return web_place_say_port(&o->serves, o->web.port, err);
+    sl_httpd_get_listen_address(process->httpd, address);
+    process->server.port = (unsigned)sl_view_number(sl_view_of(strchr(address, ':') + 1));
+    return web_runtime_publish_port(&process->server_lock, process->server.port, err);
 }
 
 /* In one turn, so that no server ends between our finding it and our token. */
-static sl_rc open_window(struct opening *o, struct sl_err *err)
+static sl_rc open_window(struct web_process *process, struct sl_err *err)
 {
-    SL_AUTO_FD turn = { o->web.os, -1 };
-    const struct sl_web *job = o->web.job;
+    SL_AUTO_FD start_stop_lock = { process->server.os, -1 };
+    const struct sl_web *options = process->server.options;
     unsigned port = 0;
 
-    SL_TRY(web_place_turn(&o->place, &turn, err));
-    SL_TRY(web_place_server(&o->place, &o->serves, &port, err));
-    o->web.port = port;
+    SL_TRY(web_runtime_lock_start_stop(&process->runtime, &start_stop_lock, err));
+    SL_TRY(web_runtime_find_or_claim_server(&process->runtime, &process->server_lock, &port, err));
+    process->server.port = port;
     if (port == 0)
-        SL_TRY(serve(o, err));
-    else if (job->port != 0 || job->alone_s != 0)
-        sl_tell(o->web.sl, SL_SAY_WARNING,
-                _("safelight web is already running on port %u: --port and --alone are ignored"),
-                port);
-    web_token_draw(o->token);
-    (void)snprintf(o->address, sizeof o->address, "http://127.0.0.1:%u/#%s", (unsigned)o->web.port,
-                   o->token);
-    if (job->print != NULL) {
-        SL_TRY(web_place_invite(&o->place, o->token, &o->wish, err));
-        return job->print(job->who, o->address, err);
+        SL_TRY(start_server(process, err));
+    else if (options->port != 0 || options->alone_s != 0)
+        sl_log(process->server.sl, SL_SAY_WARNING,
+               _("safelight web is already running on port %u: --port and --alone are ignored"),
+               port);
+    web_token_generate(process->token);
+    (void)snprintf(process->address, sizeof process->address, "http://127.0.0.1:%u/#%s",
+                   (unsigned)process->server.port, process->token);
+    if (options->print != NULL) {
+        SL_TRY(web_runtime_store_token(&process->runtime, process->token, &process->settings, err));
+        return options->print(options->who, process->address, err);
     }
-    SL_TRY(web_browser_prepare(&o->browser, &o->place, o->web.port, o->address, err));
-    memcpy(o->wish.folder, o->browser.folder, sizeof o->wish.folder);
-    SL_TRY(web_place_invite(&o->place, o->token, &o->wish, err));
-    return web_browser_start(&o->browser, o->web.port, err);
+    SL_TRY(web_browser_create_profile(&process->browser, &process->runtime, process->server.port,
+                                      process->address, err));
+    memcpy(process->settings.profile, process->browser.folder, sizeof process->settings.profile);
+    SL_TRY(web_runtime_store_token(&process->runtime, process->token, &process->settings, err));
+    return web_browser_start(&process->browser, process->server.port, err);
 }
 
 /* ---- the end ---- */
 
 /* False: it never came with its token. */
-static bool close_browser(struct opening *o)
+static bool close_browser(struct web_process *process)
 {
-    bool came = !web_place_admit(&o->place, sl_view_of(o->token), &o->wish);
+    bool connected = !web_runtime_consume_token(&process->runtime, sl_view_of(process->token),
+                                                &process->settings);
 
-    sl_web_browser_clear(&o->browser);
-    return came;
+    sl_web_browser_clear(&process->browser);
+    return connected;
 }
 
-/* Where the answer is yes, *turn is kept: nobody joins a server that is ending. */
-static bool may_end(struct opening *o, struct sl_fd *turn)
+/* Where the answer is yes, *start_stop_lock is kept: nobody joins a server that is ending. */
+static bool poll_and_check_shutdown(struct web_process *process, struct sl_fd *start_stop_lock)
 {
-    sl_httpd_tick(o->server);
-    if (web_tick(&o->web) || web_place_expects(&o->place))
+    sl_httpd_enforce_deadlines(process->httpd);
+    if (web_poll_server(&process->server) || web_runtime_has_unused_token(&process->runtime))
         return false;
-    if (web_place_turn(&o->place, turn, NULL) == SL_OK && !web_place_expects(&o->place) &&
-        !web_tick(&o->web))
+    if (web_runtime_lock_start_stop(&process->runtime, start_stop_lock, NULL) == SL_OK &&
+        !web_runtime_has_unused_token(&process->runtime) && !web_poll_server(&process->server))
         return true;
-    sl_fd_clear(turn);
+    sl_fd_clear(start_stop_lock);
     return false;
 }
 
 /* Every run is asked to stop, and says what is kept; then no player waits for a mount any more. */
-static void stop_serving(struct opening *o, struct sl_fd *turn)
+static void stop_server(struct web_process *process, struct sl_fd *start_stop_lock)
 {
-    struct web *w = &o->web;
+    struct web_server *server = &process->server;
 
-    for (bool runs = true; runs; w->os->sleep_ms(w->os->self, runs ? TICK_MS : 0)) {
-        sl_latch_take(w->os, &w->latch);
-        w->ending = true;
-        runs = false;
-        for (struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++) {
-            if (r->id == 0)
+    for (bool any_running = true; any_running;
+         server->os->sleep_ms(server->os->self, any_running ? POLL_MS : 0)) {
+        sl_spinlock_lock(server->os, &server->spinlock);
+        server->shutting_down = true;
+        any_running = false;
+        for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++) {
+            if (run->id == 0)
                 continue;
-            web_run_interrupt(r);
-            web_run_hear(w, r);
-            runs |= !r->ended;
+            web_run_interrupt(run);
+            web_run_poll(server, run);
+            any_running |= !run->ended;
         }
-        sl_latch_drop(&w->latch);
+        sl_spinlock_unlock(&server->spinlock);
     }
-    if (turn->fd < 0)
-        (void)web_place_turn(&o->place, turn, NULL);
-    sl_httpd_free(o->server);
-    for (struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++)
-        if (r->id != 0)
-            web_run_clear(w, r);
-    web_place_sweep(&o->place);
+    if (start_stop_lock->fd < 0)
+        (void)web_runtime_lock_start_stop(&process->runtime, start_stop_lock, NULL);
+    sl_httpd_free(process->httpd);
+    for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
+        if (run->id != 0)
+            web_run_clear(server, run);
+    web_runtime_remove_leftovers(&process->runtime);
 }
 
-static sl_rc stay(struct opening *o, struct sl_fd *turn, struct sl_err *err)
+static sl_rc run_main_loop(struct web_process *process, struct sl_fd *start_stop_lock,
+                           struct sl_err *err)
 {
-    const struct sl_os *os = o->web.os;
-    bool came = true;
+    const struct sl_os *os = process->server.os;
+    bool connected = true;
 
-    while (sl_go_on(o->web.sl, NULL) == SL_OK) {
-        bool open = web_browser_runs(&o->browser);
-        if (!open && o->browser.folder[0] != '\0')
-            came = close_browser(o);
-        if (o->server != NULL ? may_end(o, turn) : !open)
+    while (sl_check_cancelled(process->server.sl, NULL) == SL_OK) {
+        bool browser_running = web_browser_is_running(&process->browser);
+        if (!browser_running && process->browser.folder[0] != '\0')
+            connected = close_browser(process);
+        if (process->httpd != NULL ? poll_and_check_shutdown(process, start_stop_lock)
+                                   : !browser_running)
             break;
-        os->sleep_ms(os->self, TICK_MS);
+        os->sleep_ms(os->self, POLL_MS);
     }
-    if (came)
+    if (connected)
         return SL_OK;
     return sl_fail(
         err, SL_E_SYSTEM,
         _("the browser '%s' exited before it showed the window\n"
           "  check that it starts by itself; to use another browser: safelight web --print"),
-        o->browser.program);
+        process->browser.program);
 }
 
-static sl_rc begin(struct opening *o, struct sl_err *err)
+static sl_rc set_up_and_open_window(struct web_process *process, struct sl_err *err)
 {
-    const struct web *w = &o->web;
+    const struct web_server *server = &process->server;
 
-    SL_TRY(wish_for(w->sl, w->job, &o->wish, err));
-    if (w->job->print == NULL)
-        SL_TRY(web_browser_find(w->os, w->job, &o->browser, err));
-    SL_TRY(web_place_open(w->os, w->job->runtime, &o->place, err));
-    return open_window(o, err);
+    SL_TRY(build_window_settings(server->sl, server->options, &process->settings, err));
+    if (server->options->print == NULL)
+        SL_TRY(web_browser_find(server->os, server->options, &process->browser, err));
+    SL_TRY(
+        web_system_open_runtime_dir(server->os, server->options->runtime, &process->runtime, err));
+    return open_window(process, err);
 }
 
-sl_rc sl_web_open(struct sl *sl, const struct sl_web *job, struct sl_web_done *ret,
+sl_rc sl_web_open(struct sl *sl, const struct sl_web *options, struct sl_web_done *ret,
                   struct sl_err *err)
 {
-    const struct sl_os *os = sl_os_of(sl);
-    struct opening *o = calloc(1, sizeof *o); /* a megabyte of paths */
-    SL_AUTO_FD turn = { os, -1 };
+    const struct sl_os *os = sl_context_os(sl);
+    struct web_process *process = calloc(1, sizeof *process); /* a megabyte of paths */
+    SL_AUTO_FD start_stop_lock = { os, -1 };
 
-    SL_TRY(sl_have(o, err));
-    o->web.sl = sl;
-    o->web.os = os;
-    o->web.job = job;
-    o->web.place = &o->place;
-    o->web.session = 1;
-    o->serves = (struct sl_fd){ os, -1 };
-    atomic_flag_clear(&o->web.latch.taken);
-    sl_rc rc = begin(o, err);
+    SL_TRY(sl_check_alloc(process, err));
+    process->server.sl = sl;
+    process->server.os = os;
+    process->server.options = options;
+    process->server.runtime = &process->runtime;
+    process->server.session = 1;
+    process->server_lock = (struct sl_fd){ os, -1 };
+    atomic_flag_clear(&process->server.spinlock.locked);
+    sl_rc rc = set_up_and_open_window(process, err);
     if (rc == SL_OK)
-        rc = stay(o, &turn, err);
+        rc = run_main_loop(process, &start_stop_lock, err);
     if (rc == SL_OK)
-        *ret = (struct sl_web_done){ o->web.port, o->server != NULL };
-    if (o->browser.folder[0] != '\0')
-        (void)close_browser(o);
-    if (o->server != NULL)
-        stop_serving(o, &turn);
-    sl_fd_clear(&o->serves);
-    sl_buf_clear(&o->web.plugged);
-    sl_buf_clear(&o->web.volumes);
+        *ret = (struct sl_web_done){ process->server.port, process->httpd != NULL };
+    if (process->browser.folder[0] != '\0')
+        (void)close_browser(process);
+    if (process->httpd != NULL)
+        stop_server(process, &start_stop_lock);
+    sl_fd_clear(&process->server_lock);
+    sl_buf_clear(&process->server.mounts);
+    sl_buf_clear(&process->server.volumes);
     for (unsigned i = 0; i < WEB_WINDOWS_MAX; i++)
-        web_warnings_clear(&o->web.windows[i].warnings);
-    sl_web_place_clear(&o->place);
-    free(o);
+        web_warnings_clear(&process->server.windows[i].warnings);
+    sl_web_runtime_clear(&process->runtime);
+    free(process);
     return rc;
 }

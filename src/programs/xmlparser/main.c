@@ -22,8 +22,8 @@ int main(void)
         return 1;
     preload.encoding[sizeof preload.encoding - 1] = '\0';
     sl_xml_preload_encoding(preload.encoding);
-    if (!sl_hello_answer_confined())
+    if (!sl_hello_enter_sandbox_and_reply())
         return 1;
-    sl_xml_answer_requests(SL_HELPER_SOCKET);
+    sl_xmlparser_serve_requests(SL_HELPER_SOCKET);
     return 0;
 }

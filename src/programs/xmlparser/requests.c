@@ -19,7 +19,7 @@ static bool send_reply(int socket, struct sl_view reply)
            sl_socket_send_all(socket, reply);
 }
 
-void sl_xml_answer_requests(int socket)
+void sl_xmlparser_serve_requests(int socket)
 {
     SL_AUTO_CLEAR(xml_server) server = { 0 };
     struct sl_xml_request request;

@@ -5,4 +5,4 @@
 #pragma once
 
 /* Returns when the socket ends, or a request does not fit in memory. */
-void sl_xml_answer_requests(int socket);
+void sl_xmlparser_serve_requests(int socket);

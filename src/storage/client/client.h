@@ -14,9 +14,9 @@
 /* A client needs only the operations that its kind in keeper/remote_keeper.c forwards. */
 struct sl_client {
     struct sl_keeper_kind kind;
-    sl_rc (*digest)(struct sl_keeper *k, const struct sl_object *name,
-                    const uint8_t nonce[SL_KEEP_NONCE_BYTES], struct sl_evidence *ret,
-                    struct sl_err *err);
+    sl_rc (*get_digest)(struct sl_keeper *k, const struct sl_object *name,
+                        const uint8_t nonce[SL_KEEP_NONCE_BYTES], struct sl_remote_evidence *ret,
+                        struct sl_err *err);
     /* Reads the whole object past any cache, or succeeds with *forbidden set. */
     sl_rc (*read_back)(struct sl_keeper *k, const struct sl_object *name, uint8_t *to,
                        bool *forbidden, struct sl_err *err);
@@ -27,4 +27,4 @@ struct sl_client {
 extern const struct sl_client sl_keep_client, sl_s3_client, sl_sftp_client, sl_dav_client;
 
 /* Records that the server has responded, and the key that it showed. */
-void sl_client_met(struct sl_keeper *k, const struct sl_net_peer *peer);
+void sl_client_record_peer(struct sl_keeper *k, const struct sl_net_peer *peer);

@@ -20,96 +20,100 @@
 #include "client/dav.h"
 
 /* A claim is held for one MOVE, asked once: connecting, and one silence. */
-static uint64_t longest_ns(const struct dav_keeper *d)
+static uint64_t max_lock_lifetime_ns(const struct dav_keeper *d)
 {
-    return UINT64_C(2000000) * sl_net_silence_ms(d->net);
+    return UINT64_C(2000000) * sl_net_stall_timeout_ms(d->net);
 }
-static_assert(SL_NET_CONNECT_MS < SL_NET_SILENCE_MS);
+static_assert(SL_NET_CONNECT_MS < SL_NET_STALL_MS);
 
-struct age {
-    int64_t changed_s;
+struct lock_stamp {
+    int64_t modified_s;
 };
 
-static sl_rc see_age(void *who, const struct sl_dav_thing *thing, struct sl_err *err)
+static sl_rc on_lock_resource(void *ctx, const struct sl_dav_resource *resource, struct sl_err *err)
 {
-    struct age *a = who;
+    struct lock_stamp *stamp = ctx;
 
     (void)err;
-    a->changed_s = thing->changed_s;
+    stamp->modified_s = resource->modified_s;
     return SL_OK;
 }
 
-static void claim_path(const struct dav_keeper *d, const struct sl_object *o, char ret[SL_DAV_TEXT])
+static void build_lock_path(const struct dav_keeper *d, const struct sl_object *o,
+                            char ret[SL_DAV_PATH_TEXT])
 {
     char text[SL_OBJECT_TEXT], rest[SL_OBJECT_TEXT + 8];
 
-    sl_object_text(o, text);
+    sl_object_name_text(o, text);
     (void)snprintf(rest, sizeof rest, "t/%c-%s/", text[0], text + 5);
-    sl_dav_path(d, rest, ret);
+    sl_dav_build_path(d, rest, ret);
 }
 
-sl_rc sl_dav_claim(struct dav_keeper *d, const struct sl_object *o, struct sl_dav_turn *turn,
-                   bool *ret, struct sl_err *err)
+sl_rc sl_dav_try_lock(struct dav_keeper *d, const struct sl_object *o,
+                      struct sl_dav_lock_wait *lock_wait, bool *ret, struct sl_err *err)
 {
-    struct age a = { -1 };
-    char path[SL_DAV_TEXT];
-    bool was_there = false;
+    struct lock_stamp stamp = { -1 };
+    char path[SL_DAV_PATH_TEXT];
+    bool existed = false;
 
-    claim_path(d, o, path);
-    SL_TRY(sl_dav_make(d, path, &was_there, err));
-    *ret = !was_there;
-    if (!was_there)
+    build_lock_path(d, o, path);
+    SL_TRY(sl_dav_make_folder(d, path, &existed, err));
+    *ret = !existed;
+    if (!existed)
         return SL_OK;
-    sl_rc rc = sl_dav_find(d, SL_ACCESS_WRITE, path, false, see_age, &a, NULL, err);
+    sl_rc rc =
+        sl_dav_propfind(d, SL_ACCESS_WRITE, path, false, on_lock_resource, &stamp, NULL, err);
     if (rc == SL_E_MISSING) /* just given up */
         return SL_OK;
     SL_TRY(rc);
     uint64_t now_ns = d->os->monotonic_ns(d->os->self);
-    if (turn->others == 0 || a.changed_s != turn->changed_s) {
-        *turn = (struct sl_dav_turn){ turn->others + 1, a.changed_s, now_ns };
-    } else if (now_ns - turn->since_ns > longest_ns(d)) {
-        sl_dav_drop(d, path);
-        SL_TRY(sl_dav_make(d, path, &was_there, err));
-        *ret = !was_there;
-        turn->others++; /* if it is still there it counts as another */
-        turn->since_ns = now_ns;
+    if (lock_wait->holders_seen == 0 || stamp.modified_s != lock_wait->modified_s) {
+        *lock_wait =
+            (struct sl_dav_lock_wait){ lock_wait->holders_seen + 1, stamp.modified_s, now_ns };
+    } else if (now_ns - lock_wait->since_ns > max_lock_lifetime_ns(d)) {
+        sl_dav_delete(d, path);
+        SL_TRY(sl_dav_make_folder(d, path, &existed, err));
+        *ret = !existed;
+        lock_wait->holders_seen++; /* if it is still there it counts as another */
+        lock_wait->since_ns = now_ns;
     }
     return SL_OK;
 }
 
 /* Where the next claim that is given up goes; the first one becomes the folder for the others. */
-static void bin_path(struct dav_keeper *d, char ret[SL_DAV_TEXT])
+static void next_trash_path(struct dav_keeper *d, char ret[SL_DAV_PATH_TEXT])
 {
-    char text[SL_FOLDER_TEXT], rest[SL_FOLDER_TEXT + 8];
-    struct sl_id drawn;
+    char text[SL_ID_TEXT], rest[SL_ID_TEXT + 8];
+    struct sl_id id;
 
-    if (d->bin[0] != '\0') {
-        (void)snprintf(ret, SL_DAV_TEXT, "%.100s%u/", d->bin, d->binned++);
+    if (d->trash_path[0] != '\0') {
+        (void)snprintf(ret, SL_DAV_PATH_TEXT, "%.100s%u/", d->trash_path, d->trash_count++);
         return;
     }
-    sl_id_draw(&drawn);
-    sl_id_text(&drawn, text);
+    sl_id_generate(&id);
+    sl_id_text(&id, text);
     (void)snprintf(rest, sizeof rest, "t/b-%s/", text);
-    sl_dav_path(d, rest, ret);
+    sl_dav_build_path(d, rest, ret);
 }
 
-void sl_dav_unclaim(struct dav_keeper *d, const struct sl_object *o)
+void sl_dav_unlock(struct dav_keeper *d, const struct sl_object *o)
 {
-    char path[SL_DAV_TEXT], to[SL_DAV_TEXT];
-    struct sl_net_answer a = { 0 };
+    char path[SL_DAV_PATH_TEXT], to[SL_DAV_PATH_TEXT];
+    struct sl_net_response response = { 0 };
 
-    claim_path(d, o, path);
-    bin_path(d, to);
-    if (sl_dav_move(d, path, to, false, &a, NULL) != SL_OK || a.status / 100 != 2) {
-        sl_dav_drop(d, path);
-        d->bin[0] = '\0'; /* others may have taken it for an old draft: another next time */
-    } else if (d->bin[0] == '\0') {
-        memcpy(d->bin, to, sizeof to);
+    build_lock_path(d, o, path);
+    next_trash_path(d, to);
+    if (sl_dav_move(d, path, to, false, &response, NULL) != SL_OK || response.status / 100 != 2) {
+        sl_dav_delete(d, path);
+        d->trash_path[0] = '\0'; /* others may have taken it for an old draft: another next time */
+    } else if (d->trash_path[0] == '\0') {
+        memcpy(d->trash_path, to, sizeof to);
     }
 }
 
-void sl_dav_empty_bin(struct dav_keeper *d)
+void sl_dav_delete_released_locks(struct dav_keeper *d)
 {
-    if (d->bin[0] != '\0' && !d->away) /* else the next handle finds it among old drafts */
-        sl_dav_drop(d, d->bin);
+    /* else the next handle finds it among old drafts */
+    if (d->trash_path[0] != '\0' && !d->unreachable)
+        sl_dav_delete(d, d->trash_path);
 }

@@ -15,126 +15,131 @@
 #include "net/net.h"
 #include "xml/xml.h"
 
-enum { ROOT = 1, RESPONSE, PART, PROP, VALUE, TYPE }; /* how deep each stands */
+/* how deep each stands */
+enum { DEPTH_ROOT = 1, DEPTH_RESPONSE, DEPTH_PROPSTAT, DEPTH_PROP, DEPTH_VALUE, DEPTH_TYPE };
 
-struct reading {
-    sl_dav_each *each;
-    void *who;
+struct parser {
+    sl_dav_resource_fn *each;
+    void *ctx;
     bool is_multistatus, in_response, in_prop;
-    bool gone;                          /* a status of the whole response that is no success */
-    bool refused;                       /* a status of the propstat at hand that is none */
-    struct sl_dav_thing thing, waiting; /* what is known; what the propstat at hand says */
+    bool response_failed; /* a status of the whole response that is no success */
+    bool propstat_failed; /* a status of the propstat at hand that is none */
+    struct sl_dav_resource resource, pending; /* what is known; what the propstat at hand says */
 };
 
-static bool is(const char *space, const char *name, const char *wanted)
+static bool is_dav_element(const char *xmlns, const char *name, const char *expected)
 {
-    return space != NULL && strcmp(space, "DAV:") == 0 && strcmp(name, wanted) == 0;
+    return xmlns != NULL && strcmp(xmlns, "DAV:") == 0 && strcmp(name, expected) == 0;
 }
 
 /* "HTTP/1.1 200 OK" */
-static bool is_success(struct sl_view text)
+static bool is_success_status(struct sl_view text)
 {
-    const uint8_t *blank = text.len > 0 ? memchr(text.at, ' ', text.len) : NULL;
-    size_t at = blank != NULL ? (size_t)(blank - text.at) + 1 : text.len;
+    const uint8_t *separator = text.len > 0 ? memchr(text.at, ' ', text.len) : NULL;
+    size_t at = separator != NULL ? (size_t)(separator - text.at) + 1 : text.len;
 
     return text.len - at >= 3 && text.at[at] == '2';
 }
 
-static void forget(struct sl_dav_thing *t)
+static void reset_properties(struct sl_dav_resource *resource)
 {
-    t->is_folder = false;
-    t->bytes = t->free = UINT64_MAX;
-    t->changed_s = -1;
+    resource->is_folder = false;
+    resource->bytes = resource->free_bytes = UINT64_MAX;
+    resource->modified_s = -1;
 }
 
-static void begin(struct reading *r, const char *space, const char *name, unsigned depth)
+static void begin_element(struct parser *parser, const char *xmlns, const char *name,
+                          unsigned depth)
 {
-    if (depth == ROOT)
-        r->is_multistatus = is(space, name, "multistatus");
-    if (depth == RESPONSE) {
-        r->in_response = is(space, name, "response");
-        r->gone = false;
-        r->thing.href[0] = '\0';
-        forget(&r->thing);
+    if (depth == DEPTH_ROOT)
+        parser->is_multistatus = is_dav_element(xmlns, name, "multistatus");
+    if (depth == DEPTH_RESPONSE) {
+        parser->in_response = is_dav_element(xmlns, name, "response");
+        parser->response_failed = false;
+        parser->resource.href[0] = '\0';
+        reset_properties(&parser->resource);
     }
-    if (depth == PART) {
-        r->refused = false;
-        forget(&r->waiting);
+    if (depth == DEPTH_PROPSTAT) {
+        parser->propstat_failed = false;
+        reset_properties(&parser->pending);
     }
-    if (depth == PROP)
-        r->in_prop = is(space, name, "prop");
+    if (depth == DEPTH_PROP)
+        parser->in_prop = is_dav_element(xmlns, name, "prop");
 }
 
-static void value(struct reading *r, const char *space, const char *name, struct sl_view text)
+static void parse_property(struct parser *parser, const char *xmlns, const char *name,
+                           struct sl_view text)
 {
-    if (is(space, name, "getcontentlength"))
-        r->waiting.bytes = sl_view_number(text);
-    if (is(space, name, "quota-available-bytes"))
-        r->waiting.free = sl_view_number(text);
-    if (is(space, name, "getlastmodified"))
-        r->waiting.changed_s = sl_dav_date(text);
+    if (is_dav_element(xmlns, name, "getcontentlength"))
+        parser->pending.bytes = sl_view_number(text);
+    if (is_dav_element(xmlns, name, "quota-available-bytes"))
+        parser->pending.free_bytes = sl_view_number(text);
+    if (is_dav_element(xmlns, name, "getlastmodified"))
+        parser->pending.modified_s = sl_dav_parse_date(text);
 }
 
 /* What the propstat says is so. */
-static void believe(struct reading *r)
+static void commit_properties(struct parser *parser)
 {
-    r->thing.is_folder |= r->waiting.is_folder;
-    if (r->waiting.bytes != UINT64_MAX)
-        r->thing.bytes = r->waiting.bytes;
-    if (r->waiting.free != UINT64_MAX)
-        r->thing.free = r->waiting.free;
-    if (r->waiting.changed_s != -1)
-        r->thing.changed_s = r->waiting.changed_s;
+    parser->resource.is_folder |= parser->pending.is_folder;
+    if (parser->pending.bytes != UINT64_MAX)
+        parser->resource.bytes = parser->pending.bytes;
+    if (parser->pending.free_bytes != UINT64_MAX)
+        parser->resource.free_bytes = parser->pending.free_bytes;
+    if (parser->pending.modified_s != -1)
+        parser->resource.modified_s = parser->pending.modified_s;
 }
 
-static void end_part(struct reading *r, const char *space, const char *name, struct sl_view text)
+static void end_response_child(struct parser *parser, const char *xmlns, const char *name,
+                               struct sl_view text)
 {
-    if (is(space, name, "href") && text.len <= SL_DAV_HREF_MAX &&
+    if (is_dav_element(xmlns, name, "href") && text.len <= SL_DAV_HREF_MAX &&
         (text.len == 0 || memchr(text.at, '\0', text.len) == NULL)) {
         if (text.len > 0)
-            memcpy(r->thing.href, text.at, text.len);
-        r->thing.href[text.len] = '\0';
+            memcpy(parser->resource.href, text.at, text.len);
+        parser->resource.href[text.len] = '\0';
     }
-    if (is(space, name, "status"))
-        r->gone = !is_success(text);
-    if (is(space, name, "propstat") && !r->refused)
-        believe(r);
+    if (is_dav_element(xmlns, name, "status"))
+        parser->response_failed = !is_success_status(text);
+    if (is_dav_element(xmlns, name, "propstat") && !parser->propstat_failed)
+        commit_properties(parser);
 }
 
-static sl_rc element(void *who, const char *space, const char *name, unsigned depth,
-                     struct sl_view text, struct sl_err *err)
+static sl_rc on_xml_element(void *ctx, const char *xmlns, const char *name, unsigned depth,
+                            struct sl_view text, struct sl_err *err)
 {
-    struct reading *r = who;
+    struct parser *parser = ctx;
 
     if (text.at == NULL)
-        begin(r, space, name, depth);
-    if (!r->is_multistatus)
+        begin_element(parser, xmlns, name, depth);
+    if (!parser->is_multistatus)
         return sl_fail(err, SL_E_BROKEN, _("the response is not from a WebDAV server"));
-    if (text.at == NULL || depth == ROOT || !r->in_response)
+    if (text.at == NULL || depth == DEPTH_ROOT || !parser->in_response)
         return SL_OK;
-    if (depth == TYPE && r->in_prop && is(space, name, "collection"))
-        r->waiting.is_folder = true;
-    if (depth == VALUE && r->in_prop)
-        value(r, space, name, text);
-    if (depth == PROP && is(space, name, "status"))
-        r->refused = !is_success(text);
-    if (depth == PART)
-        end_part(r, space, name, text);
-    if (depth == RESPONSE && !r->gone)
-        return r->each(r->who, &r->thing, err);
+    if (depth == DEPTH_TYPE && parser->in_prop && is_dav_element(xmlns, name, "collection"))
+        parser->pending.is_folder = true;
+    if (depth == DEPTH_VALUE && parser->in_prop)
+        parse_property(parser, xmlns, name, text);
+    if (depth == DEPTH_PROP && is_dav_element(xmlns, name, "status"))
+        parser->propstat_failed = !is_success_status(text);
+    if (depth == DEPTH_PROPSTAT)
+        end_response_child(parser, xmlns, name, text);
+    if (depth == DEPTH_RESPONSE && !parser->response_failed)
+        return parser->each(parser->ctx, &parser->resource, err);
     return SL_OK;
 }
 
-sl_rc sl_dav_multistatus_read(struct sl_view in, sl_dav_each *each, void *who, struct sl_err *err)
+sl_rc sl_dav_multistatus_parse(struct sl_view in, sl_dav_resource_fn *each, void *ctx,
+                               struct sl_err *err)
 {
-    struct reading r = { .each = each, .who = who };
+    struct parser parser = { .each = each, .ctx = ctx };
 
-    return sl_xml_read(in, element, &r, err);
+    return sl_xml_read(in, on_xml_element, &parser, err);
 }
 
 /* ---- dates ---- */
 
-static bool digits(const uint8_t *at, size_t count, int *ret)
+static bool parse_digits(const uint8_t *at, size_t count, int *ret)
 {
     *ret = 0;
     for (size_t i = 0; i < count; i++) {
@@ -145,7 +150,7 @@ static bool digits(const uint8_t *at, size_t count, int *ret)
     return true;
 }
 
-int64_t sl_dav_date(struct sl_view text)
+int64_t sl_dav_parse_date(struct sl_view text)
 {
     static const char months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
     const uint8_t *at = text.at;
@@ -157,10 +162,11 @@ int64_t sl_dav_date(struct sl_view text)
         return -1;
     while (tm.tm_mon < 12 && memcmp(months + (ptrdiff_t)tm.tm_mon * 3, at + 8, 3) != 0)
         tm.tm_mon++;
-    if (tm.tm_mon == 12 || !digits(at + 5, 2, &tm.tm_mday) || !digits(at + 12, 4, &year) ||
-        !digits(at + 17, 2, &tm.tm_hour) || !digits(at + 20, 2, &tm.tm_min) ||
-        !digits(at + 23, 2, &tm.tm_sec) || tm.tm_mday < 1 || tm.tm_mday > 31 || year < 1970 ||
-        tm.tm_hour > 23 || tm.tm_min > 59 || tm.tm_sec > 60)
+    if (tm.tm_mon == 12 || !parse_digits(at + 5, 2, &tm.tm_mday) ||
+        !parse_digits(at + 12, 4, &year) || !parse_digits(at + 17, 2, &tm.tm_hour) ||
+        !parse_digits(at + 20, 2, &tm.tm_min) || !parse_digits(at + 23, 2, &tm.tm_sec) ||
+        tm.tm_mday < 1 || tm.tm_mday > 31 || year < 1970 || tm.tm_hour > 23 || tm.tm_min > 59 ||
+        tm.tm_sec > 60)
         return -1;
     tm.tm_year = year - 1900;
     return timegm(&tm);
@@ -169,7 +175,7 @@ int64_t sl_dav_date(struct sl_view text)
 /* ---- addresses ---- */
 
 /* "http://host:port/path": step over what stands before the path, if the host is this one. */
-static bool skip_host(const char **href, const char *host)
+static bool skip_matching_host(const char **href, const char *host)
 {
     const char *at = strstr(*href, "://");
     size_t len = strlen(host);
@@ -193,26 +199,29 @@ static bool skip_host(const char **href, const char *host)
     return *at == '/';
 }
 
-bool sl_dav_name(const char *href, const char *host, const char *path, char *ret, size_t room)
+bool sl_dav_child_name(const char *href, const char *host, const char *path, char *ret,
+                       size_t capacity)
 {
-    char whole[SL_DAV_HREF_MAX + 1];
+    char decoded[SL_DAV_HREF_MAX + 1];
     size_t len = strlen(path);
 
-    if (!skip_host(&href, host) || !sl_url_unescape(sl_view_of(href), whole, sizeof whole))
+    if (!skip_matching_host(&href, host) ||
+        !sl_net_url_unescape(sl_view_of(href), decoded, sizeof decoded))
         return false;
-    size_t have = strlen(whole);
-    if (have + 1 == len && memcmp(whole, path, have) == 0) { /* the folder, without its '/' */
+    size_t decoded_len = strlen(decoded);
+    /* the folder, without its '/' */
+    if (decoded_len + 1 == len && memcmp(decoded, path, decoded_len) == 0) {
         ret[0] = '\0';
-        return room > 0;
+        return capacity > 0;
     }
-    if (have < len || memcmp(whole, path, len) != 0)
+    if (decoded_len < len || memcmp(decoded, path, len) != 0)
         return false;
-    char *name = whole + len;
-    size_t left = have - len;
-    if (left > 0 && name[left - 1] == '/')
-        name[--left] = '\0';
-    if (strchr(name, '/') != NULL || left >= room)
+    char *name = decoded + len;
+    size_t name_len = decoded_len - len;
+    if (name_len > 0 && name[name_len - 1] == '/')
+        name[--name_len] = '\0';
+    if (strchr(name, '/') != NULL || name_len >= capacity)
         return false;
-    memcpy(ret, name, left + 1);
+    memcpy(ret, name, name_len + 1);
     return true;
 }

@@ -9,27 +9,30 @@
 
 #define SL_DAV_HREF_MAX 4096u /* bytes of an href, as the server writes it */
 
-struct sl_dav_thing {
+struct sl_dav_resource {
     char href[SL_DAV_HREF_MAX + 1]; /* as written; "" if too long */
     bool is_folder;
-    uint64_t bytes;    /* UINT64_MAX: not reported */
-    uint64_t free;     /* quota-available-bytes; UINT64_MAX: not reported */
-    int64_t changed_s; /* Unix time; -1: not reported */
+    uint64_t bytes;      /* UINT64_MAX: not reported */
+    uint64_t free_bytes; /* quota-available-bytes; UINT64_MAX: not reported */
+    int64_t modified_s;  /* Unix time; -1: not reported */
 };
 
 /* Called for each file or folder. An error ends the parsing and is returned. */
-typedef sl_rc sl_dav_each(void *who, const struct sl_dav_thing *thing, struct sl_err *err);
+typedef sl_rc sl_dav_resource_fn(void *ctx, const struct sl_dav_resource *resource,
+                                 struct sl_err *err);
 
 /* Parses a complete document. Resources and properties with a failure status are skipped.
  * SL_E_BROKEN: the input is not a WebDAV multistatus, or is incomplete. */
-sl_rc sl_dav_multistatus_read(struct sl_view in, sl_dav_each *each, void *who, struct sl_err *err);
+sl_rc sl_dav_multistatus_parse(struct sl_view in, sl_dav_resource_fn *each, void *ctx,
+                               struct sl_err *err);
 
 /* Converts a date such as "Sat, 28 Nov 2026 05:23:33 GMT" to Unix time. Returns -1 for any other
  * text. */
-int64_t sl_dav_date(struct sl_view text);
+int64_t sl_dav_parse_date(struct sl_view text);
 
 /* Extracts the name of `href` as a direct child of the folder `path` (percent-decoded, ending in
  * '/') on `host`. The result is percent-decoded, has no trailing '/', and is "" for the folder
- * itself. Returns false if `href` is elsewhere, is deeper, or does not fit in `room` bytes. The
+ * itself. Returns false if `href` is elsewhere, is deeper, or does not fit in `capacity` bytes. The
  * port is ignored, because servers behind a relay report it wrongly. */
-bool sl_dav_name(const char *href, const char *host, const char *path, char *ret, size_t room);
+bool sl_dav_child_name(const char *href, const char *host, const char *path, char *ret,
+                       size_t capacity);

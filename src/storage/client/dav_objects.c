@@ -11,16 +11,16 @@
 #include "base/message.h"
 #include "client/dav.h"
 
-static struct dav_keeper *mine(struct sl_keeper *k)
+static struct dav_keeper *as_dav_keeper(struct sl_keeper *k)
 {
     return (struct dav_keeper *)k;
 }
 
-static sl_rc other_length(const struct sl_object *o, uint64_t bytes, struct sl_err *err)
+static sl_rc fail_wrong_length(const struct sl_object *o, uint64_t bytes, struct sl_err *err)
 {
     char text[SL_OBJECT_TEXT];
 
-    sl_object_text(o, text);
+    sl_object_name_text(o, text);
     return sl_fail(err, SL_E_BROKEN,
                    _("the stored file %s has %llu bytes at the keeper instead of %zu"), text,
                    (unsigned long long)bytes, sl_object_bytes(o->kind));
@@ -29,160 +29,167 @@ static sl_rc other_length(const struct sl_object *o, uint64_t bytes, struct sl_e
 /* ---- reading ---- */
 
 /* "bytes 5-9/40", exactly as wanted; *total is UINT64_MAX for "*". */
-static bool is_range(const char *said, uint64_t from, size_t count, uint64_t *total)
+static bool matches_content_range(const char *header, uint64_t from, size_t count, uint64_t *total)
 {
-    char wanted[64];
-    int len = snprintf(wanted, sizeof wanted, "bytes %llu-%llu/", (unsigned long long)from,
+    char expected[64];
+    int len = snprintf(expected, sizeof expected, "bytes %llu-%llu/", (unsigned long long)from,
                        (unsigned long long)(from + count - 1));
 
-    if (strncmp(said, wanted, (size_t)len) != 0)
+    if (strncmp(header, expected, (size_t)len) != 0)
         return false;
-    said += len;
-    *total = sl_view_number(sl_view_of(said));
-    return *total != UINT64_MAX || strcmp(said, "*") == 0;
+    header += len;
+    *total = sl_view_number(sl_view_of(header));
+    return *total != UINT64_MAX || strcmp(header, "*") == 0;
 }
 
-static sl_rc missing(const struct sl_object *o, struct sl_err *err)
+static sl_rc fail_missing(const struct sl_object *o, struct sl_err *err)
 {
     char text[SL_OBJECT_TEXT];
 
-    sl_object_text(o, text);
+    sl_object_name_text(o, text);
     return sl_fail(err, SL_E_MISSING, _("the stored file %s is missing at the keeper"), text);
 }
 
 /* Of the right length, as the server says it? */
-static sl_rc check_length(struct dav_keeper *d, const struct sl_object *o, struct sl_err *err)
+static sl_rc check_stored_length(struct dav_keeper *d, const struct sl_object *o,
+                                 struct sl_err *err)
 {
-    struct sl_dav_thing thing;
-    char path[SL_DAV_TEXT];
+    struct sl_dav_resource resource;
+    char path[SL_DAV_PATH_TEXT];
 
     sl_dav_object_path(d, o, path);
-    sl_rc rc = sl_dav_stat(d, SL_ACCESS_READ, path, &thing, err);
+    sl_rc rc = sl_dav_stat(d, SL_ACCESS_READ, path, &resource, err);
     if (rc == SL_E_MISSING)
-        return missing(o, err);
+        return fail_missing(o, err);
     SL_TRY(rc);
-    if (thing.is_folder)
+    if (resource.is_folder)
         return sl_fail(err, SL_E_REFUSED,
                        _("the keeper has a folder where a stored file should be"));
-    return thing.bytes == sl_object_bytes(o->kind) ? SL_OK : other_length(o, thing.bytes, err);
+    return resource.bytes == sl_object_bytes(o->kind) ? SL_OK
+                                                      : fail_wrong_length(o, resource.bytes, err);
 }
 
-struct comparing { /* as it comes: a hand that held all of it would take 4 MiB */
+struct comparison { /* as it comes: a hand that held all of it would take 4 MiB */
     const struct sl_view *pieces;
     size_t count;
-    size_t same;     /* bytes of the last answer */
-    unsigned status; /* of that */
+    size_t equal_bytes; /* bytes of the last answer */
+    unsigned status;    /* of that */
 };
 
-static void compare_piece(void *who, unsigned status, size_t at, struct sl_view bytes)
+static void compare_chunk(void *ctx, unsigned status, size_t at, struct sl_view bytes)
 {
-    struct comparing *c = who;
+    struct comparison *c = ctx;
 
     (void)status;
     if (at == 0)
-        c->same = 0;
-    c->same += sl_pieces_have(c->pieces, c->count, at, bytes) ? bytes.len : 0;
+        c->equal_bytes = 0;
+    c->equal_bytes += sl_pieces_match_at(c->pieces, c->count, at, bytes) ? bytes.len : 0;
 }
 
-static sl_rc must_be_whole(const struct dav_keeper *d, const struct sl_object *o,
-                           const struct sl_net_answer *a, struct sl_err *err)
+static sl_rc check_complete_response(const struct dav_keeper *d, const struct sl_object *o,
+                                     const struct sl_net_response *response, struct sl_err *err)
 {
-    if (a->status == 404 || a->status == 410)
-        return missing(o, err);
-    if (a->status != 200)
-        return sl_dav_no(d, a, err);
-    return a->bytes == sl_object_bytes(o->kind) ? SL_OK : other_length(o, a->bytes, err);
+    if (response->status == 404 || response->status == 410)
+        return fail_missing(o, err);
+    if (response->status != 200)
+        return sl_dav_fail_response(d, response, err);
+    return response->bytes == sl_object_bytes(o->kind) ? SL_OK
+                                                       : fail_wrong_length(o, response->bytes, err);
 }
 
 /* Get all of it, and see that it is what *c says. SL_E_BROKEN for other bytes or lengths. */
-static sl_rc compare_whole(struct dav_keeper *d, const struct sl_object *o, struct comparing *c,
-                           struct sl_err *err)
+static sl_rc download_and_compare(struct dav_keeper *d, const struct sl_object *o,
+                                  struct comparison *c, struct sl_err *err)
 {
     size_t bytes = sl_object_bytes(o->kind);
-    struct sl_net_answer a = { 0 };
-    char path[SL_DAV_TEXT];
-    const struct dav_ask q = { .method = "GET",
-                               .path = path,
-                               .as = SL_ACCESS_WRITE,
-                               .header = { SL_DAV_NO_CACHE },
-                               .piece = compare_piece,
-                               .who = c,
-                               .room = bytes,
-                               .again = true };
+    struct sl_net_response response = { 0 };
+    char path[SL_DAV_PATH_TEXT];
+    const struct dav_request request = { .method = "GET",
+                                         .path = path,
+                                         .role = SL_ACCESS_WRITE,
+                                         .header = { SL_DAV_NO_CACHE },
+                                         .on_chunk = compare_chunk,
+                                         .ctx = c,
+                                         .capacity = bytes,
+                                         .retry = true };
 
     sl_dav_object_path(d, o, path);
-    SL_TRY(sl_dav_ask(d, &q, &a, err));
-    c->status = a.status;
-    SL_TRY(must_be_whole(d, o, &a, err));
-    return c->same == bytes ? SL_OK
-                            : sl_fail(err, SL_E_BROKEN,
-                                      _("the keeper's copy differs from the data that was sent"));
+    SL_TRY(sl_dav_send_request(d, &request, &response, err));
+    c->status = response.status;
+    SL_TRY(check_complete_response(d, o, &response, err));
+    return c->equal_bytes == bytes
+               ? SL_OK
+               : sl_fail(err, SL_E_BROKEN,
+                         _("the keeper's copy differs from the data that was sent"));
 }
 
-struct part { /* of an object, and where it goes */
+struct range_read { /* of an object, and where it goes */
     uint64_t from;
     size_t count;
     uint8_t *to;
 };
 
 /* A server may know no ranges, and give all of it. */
-static void take_piece(void *who, unsigned status, size_t at, struct sl_view bytes)
+static void copy_chunk_in_range(void *ctx, unsigned status, size_t at, struct sl_view bytes)
 {
-    const struct part *p = who;
-    const uint64_t begins = (status == 206 ? p->from : 0) + at, ends = begins + bytes.len;
-    const uint64_t from = begins > p->from ? begins : p->from;
-    const uint64_t until = ends < p->from + p->count ? ends : p->from + p->count;
+    const struct range_read *part = ctx;
+    const uint64_t chunk_start = (status == 206 ? part->from : 0) + at,
+                   chunk_end = chunk_start + bytes.len;
+    const uint64_t from = chunk_start > part->from ? chunk_start : part->from;
+    const uint64_t until =
+        chunk_end < part->from + part->count ? chunk_end : part->from + part->count;
 
     if (from < until)
-        memcpy(p->to + (from - p->from), bytes.at + (from - begins), (size_t)(until - from));
+        memcpy(part->to + (from - part->from), bytes.at + (from - chunk_start),
+               (size_t)(until - from));
 }
 
-static sl_rc fetch_part(struct dav_keeper *d, const struct sl_object *o, uint64_t from,
-                        size_t count, uint8_t *to, struct sl_err *err)
+static sl_rc fetch_range(struct dav_keeper *d, const struct sl_object *o, uint64_t from,
+                         size_t count, uint8_t *to, struct sl_err *err)
 {
     size_t bytes = sl_object_bytes(o->kind);
-    struct part part = { from, count, to };
-    char path[SL_DAV_TEXT], range[64];
-    struct sl_net_answer a = { 0 };
+    struct range_read part = { from, count, to };
+    char path[SL_DAV_PATH_TEXT], range[64];
+    struct sl_net_response response = { 0 };
     uint64_t total = 0;
 
     sl_dav_object_path(d, o, path);
     (void)snprintf(range, sizeof range, "Range: bytes=%llu-%llu", (unsigned long long)from,
                    (unsigned long long)(from + count - 1));
-    const struct dav_ask q = { .method = "GET",
-                               .path = path,
-                               .as = SL_ACCESS_READ,
-                               .header = { range, "Accept-Encoding: identity" },
-                               .piece = take_piece,
-                               .who = &part,
-                               .room = bytes,
-                               .again = true };
-    SL_TRY(sl_dav_ask(d, &q, &a, err));
-    if (a.status == 404 || a.status == 410)
-        return missing(o, err);
-    if (a.status == 416)
+    const struct dav_request request = { .method = "GET",
+                                         .path = path,
+                                         .role = SL_ACCESS_READ,
+                                         .header = { range, "Accept-Encoding: identity" },
+                                         .on_chunk = copy_chunk_in_range,
+                                         .ctx = &part,
+                                         .capacity = bytes,
+                                         .retry = true };
+    SL_TRY(sl_dav_send_request(d, &request, &response, err));
+    if (response.status == 404 || response.status == 410)
+        return fail_missing(o, err);
+    if (response.status == 416)
         return sl_fail(err, SL_E_BROKEN, _("the keeper's copy of the stored file is too short"));
-    if (a.status == 200)
-        return a.bytes == bytes ? SL_OK : other_length(o, a.bytes, err);
-    if (a.status != 206)
-        return sl_dav_no(d, &a, err);
-    if (!is_range(a.range, from, count, &total) || a.bytes != count)
+    if (response.status == 200)
+        return response.bytes == bytes ? SL_OK : fail_wrong_length(o, response.bytes, err);
+    if (response.status != 206)
+        return sl_dav_fail_response(d, &response, err);
+    if (!matches_content_range(response.range, from, count, &total) || response.bytes != count)
         return sl_fail(err, SL_E_BROKEN,
                        _("the server returned the wrong part of the stored file"));
     if (total == UINT64_MAX)
-        return check_length(d, o, err);
-    return total == bytes ? SL_OK : other_length(o, total, err);
+        return check_stored_length(d, o, err);
+    return total == bytes ? SL_OK : fail_wrong_length(o, total, err);
 }
 
 sl_rc sl_dav_get(struct sl_keeper *k, const struct sl_object *name, uint64_t from, size_t count,
                  uint8_t *to, struct sl_err *err)
 {
-    return count == 0 ? check_length(mine(k), name, err)
-                      : fetch_part(mine(k), name, from, count, to, err);
+    return count == 0 ? check_stored_length(as_dav_keeper(k), name, err)
+                      : fetch_range(as_dav_keeper(k), name, from, count, to, err);
 }
 
 /* It may write, and not read: Apache says 401 to that where nobody told it otherwise. */
-static bool may_not_read(sl_rc rc, unsigned status)
+static bool is_read_forbidden(sl_rc rc, unsigned status)
 {
     return rc == SL_E_REFUSED && (status == 401 || status == 403);
 }
@@ -190,93 +197,96 @@ static bool may_not_read(sl_rc rc, unsigned status)
 sl_rc sl_dav_read_back(struct sl_keeper *k, const struct sl_object *name, uint8_t *to,
                        bool *forbidden, struct sl_err *err)
 {
-    struct sl_net_answer a = { 0 };
-    char path[SL_DAV_TEXT];
+    struct sl_net_response response = { 0 };
+    char path[SL_DAV_PATH_TEXT];
 
-    sl_dav_object_path(mine(k), name, path);
-    SL_TRY(sl_dav_read(mine(k), SL_ACCESS_AUDIT, path, to, sl_object_bytes(name->kind), &a, err));
-    sl_rc rc = must_be_whole(mine(k), name, &a, err);
-    *forbidden = may_not_read(rc, a.status);
+    sl_dav_object_path(as_dav_keeper(k), name, path);
+    SL_TRY(sl_dav_read_file(as_dav_keeper(k), SL_ACCESS_AUDIT, path, to,
+                            sl_object_bytes(name->kind), &response, err));
+    sl_rc rc = check_complete_response(as_dav_keeper(k), name, &response, err);
+    *forbidden = is_read_forbidden(rc, response.status);
     return *forbidden ? SL_OK : rc;
 }
 
 /* ---- writing ---- */
 
-static sl_rc upload_once(struct dav_keeper *d, const char *draft, const struct sl_view *pieces,
+static sl_rc upload_once(struct dav_keeper *d, const char *temp_path, const struct sl_view *pieces,
                          size_t count, struct sl_err *err)
 {
-    size_t bytes = sl_pieces_bytes(pieces, count);
-    struct sl_dav_thing thing;
-    struct sl_net_answer a = { 0 };
+    size_t bytes = sl_pieces_total_bytes(pieces, count);
+    struct sl_dav_resource resource;
+    struct sl_net_response response = { 0 };
 
-    SL_TRY(sl_dav_write(d, draft, pieces, count, &a, err));
-    if (a.status == 404 || a.status == 409)
+    SL_TRY(sl_dav_write_file(d, temp_path, pieces, count, &response, err));
+    if (response.status == 404 || response.status == 409)
         return sl_fail(err, SL_E_RETRY, _("the keeper's folder has disappeared from the server"));
-    if (a.status == 507 || a.status == 501 || (!sl_net_may_pass(a.status) && a.status / 100 != 2))
-        return sl_dav_no(d, &a, err);
-    if (sl_net_may_pass(a.status))
+    if (response.status == 507 || response.status == 501 ||
+        (!sl_net_is_retryable_status(response.status) && response.status / 100 != 2))
+        return sl_dav_fail_response(d, &response, err);
+    if (sl_net_is_retryable_status(response.status))
         return sl_fail(err, SL_E_RETRY, _("the server reports a problem of its own (HTTP %u)"),
-                       a.status);
-    sl_rc rc = sl_dav_stat(d, SL_ACCESS_WRITE, draft, &thing, err);
+                       response.status);
+    sl_rc rc = sl_dav_stat(d, SL_ACCESS_WRITE, temp_path, &resource, err);
     if (rc == SL_E_MISSING)
         return sl_fail(err, SL_E_BROKEN,
                        _("the server accepted an upload but does not have the file"));
     SL_TRY(rc);
-    if (thing.is_folder || thing.bytes != bytes)
+    if (resource.is_folder || resource.bytes != bytes)
         return sl_fail(err, SL_E_RETRY, _("the server stored only %llu of %zu bytes"),
-                       (unsigned long long)thing.bytes, bytes);
+                       (unsigned long long)resource.bytes, bytes);
     return SL_OK;
 }
 
 /* Each try has a name of its own: an earlier one may still be on its way into its own. */
-static sl_rc upload(struct dav_keeper *d, const struct sl_view *pieces, size_t count,
-                    char draft[SL_DAV_TEXT], struct sl_err *err)
+static sl_rc upload_with_retries(struct dav_keeper *d, const struct sl_view *pieces, size_t count,
+                                 char temp_path[SL_DAV_PATH_TEXT], struct sl_err *err)
 {
-    uint64_t silence_ns = sl_net_silence_ms(d->net) * UINT64_C(1000000);
-    unsigned silences = 0;
+    uint64_t timeout_ns = sl_net_stall_timeout_ms(d->net) * UINT64_C(1000000);
+    unsigned timeouts = 0;
 
-    for (unsigned tried = 1;; tried++) {
-        uint64_t began = d->os->monotonic_ns(d->os->self);
-        sl_dav_draft_path(d, draft);
-        sl_rc rc = upload_once(d, draft, pieces, count, err);
+    for (unsigned attempt = 1;; attempt++) {
+        uint64_t start_ns = d->os->monotonic_ns(d->os->self);
+        sl_dav_random_temp_path(d, temp_path);
+        sl_rc rc = upload_once(d, temp_path, pieces, count, err);
         if (rc == SL_OK)
             return rc;
-        silences += d->os->monotonic_ns(d->os->self) - began >= silence_ns;
+        timeouts += d->os->monotonic_ns(d->os->self) - start_ns >= timeout_ns;
         if (rc != SL_E_CANCELLED)
-            sl_dav_drop(d, draft);
-        if (rc != SL_E_RETRY || !sl_net_tries_again(d->os, d->rules, tried, silences))
+            sl_dav_delete(d, temp_path);
+        if (rc != SL_E_RETRY || !sl_net_should_retry(d->os, d->settings, attempt, timeouts))
             return rc;
-        SL_TRY(sl_net_back_off(d->os, d->rules, tried, err));
+        SL_TRY(sl_net_back_off(d->os, d->settings, attempt, err));
     }
 }
 
 /* f/ and f/ab/, where they are missing. */
-static sl_rc make_way(struct dav_keeper *d, const struct sl_object *o, struct sl_err *err)
+static sl_rc make_parent_folders(struct dav_keeper *d, const struct sl_object *o,
+                                 struct sl_err *err)
 {
-    char text[SL_OBJECT_TEXT], path[SL_DAV_TEXT];
+    char text[SL_OBJECT_TEXT], path[SL_DAV_PATH_TEXT];
 
-    sl_object_text(o, text);
+    sl_object_name_text(o, text);
     text[2] = '\0'; /* "f/" */
-    sl_dav_path(d, text, path);
-    SL_TRY(sl_dav_make(d, path, NULL, err));
-    sl_object_text(o, text);
+    sl_dav_build_path(d, text, path);
+    SL_TRY(sl_dav_make_folder(d, path, NULL, err));
+    sl_object_name_text(o, text);
     text[5] = '\0'; /* "f/ab/" */
-    sl_dav_path(d, text, path);
-    return sl_dav_make(d, path, NULL, err);
+    sl_dav_build_path(d, text, path);
+    return sl_dav_make_folder(d, path, NULL, err);
 }
 
 /* Something stands there, or nothing can be said: look what it is. */
-static sl_rc same_stands_there(struct dav_keeper *d, const struct sl_object *o,
-                               const struct sl_view *pieces, size_t count, struct sl_err *err)
+static sl_rc check_existing_object(struct dav_keeper *d, const struct sl_object *o,
+                                   const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
-    struct comparing c = { .pieces = pieces, .count = count };
-    sl_rc rc = compare_whole(d, o, &c, err);
+    struct comparison c = { .pieces = pieces, .count = count };
+    sl_rc rc = download_and_compare(d, o, &c, err);
 
-    if (may_not_read(rc, c.status)) /* its length must do: no proof is made of it */
-        rc = check_length(d, o, err);
+    if (is_read_forbidden(rc, c.status)) /* its length must do: no proof is made of it */
+        rc = check_stored_length(d, o, err);
     if (rc == SL_E_BROKEN) {
         char text[SL_OBJECT_TEXT];
-        sl_object_text(o, text);
+        sl_object_name_text(o, text);
         return sl_fail(err, SL_E_REFUSED,
                        _("the file %s already exists on the server with different content"), text);
     }
@@ -285,88 +295,91 @@ static sl_rc same_stands_there(struct dav_keeper *d, const struct sl_object *o,
                : rc;
 }
 
-/* MOVE while nobody else may: *held says whether it was our turn at all. Asked once, so that a
+/* MOVE while nobody else may: *locked says whether it was our turn at all. Asked once, so that a
  * claim need not last long. */
-static sl_rc move_claimed(struct dav_keeper *d, const struct sl_object *o, const char *draft,
-                          struct sl_dav_turn *turn, bool *held, struct sl_net_answer *a,
-                          struct sl_err *err)
+static sl_rc move_under_lock(struct dav_keeper *d, const struct sl_object *o, const char *temp_path,
+                             struct sl_dav_lock_wait *lock_wait, bool *locked,
+                             struct sl_net_response *response, struct sl_err *err)
 {
-    char path[SL_DAV_TEXT];
+    char path[SL_DAV_PATH_TEXT];
 
     sl_dav_object_path(d, o, path);
-    SL_TRY(sl_dav_claim(d, o, turn, held, err));
-    if (!*held)
+    SL_TRY(sl_dav_try_lock(d, o, lock_wait, locked, err));
+    if (!*locked)
         return SL_OK;
-    sl_rc rc = sl_dav_move(d, draft, path, false, a, err);
-    sl_dav_unclaim(d, o);
+    sl_rc rc = sl_dav_move(d, temp_path, path, false, response, err);
+    sl_dav_unlock(d, o);
     return rc;
 }
 
-static sl_rc not_our_turn(struct dav_keeper *d, const struct sl_object *o,
-                          const struct sl_view *pieces, size_t count, bool *there,
-                          struct sl_err *err)
+static sl_rc handle_busy_lock(struct dav_keeper *d, const struct sl_object *o,
+                              const struct sl_view *pieces, size_t count, bool *finished,
+                              struct sl_err *err)
 {
-    sl_rc rc = same_stands_there(d, o, pieces, count, err);
+    sl_rc rc = check_existing_object(d, o, pieces, count, err);
 
-    *there = rc != SL_E_RETRY;
-    return *there ? rc
-                  : sl_fail(err, SL_E_RETRY,
-                            _("another command is uploading the same file to this keeper, or was "
-                              "interrupted while doing so"));
+    *finished = rc != SL_E_RETRY;
+    return *finished
+               ? rc
+               : sl_fail(err, SL_E_RETRY,
+                         _("another command is uploading the same file to this keeper, or was "
+                           "interrupted while doing so"));
 }
 
 /* From the draft to its name, where nothing may stand. *moved: the draft is no more. */
-static sl_rc place(struct dav_keeper *d, const struct sl_object *o, const char *draft,
-                   const struct sl_view *pieces, size_t count, bool *moved, struct sl_err *err)
+static sl_rc move_to_final_name(struct dav_keeper *d, const struct sl_object *o,
+                                const char *temp_path, const struct sl_view *pieces, size_t count,
+                                bool *moved, struct sl_err *err)
 {
-    struct sl_dav_turn turn = { 0 };
+    struct sl_dav_lock_wait lock_wait = { 0 };
     unsigned waits = 0;
-    bool made = false;
+    bool made_parents = false;
 
-    for (unsigned tried = 1;; tried++) {
-        struct sl_net_answer a = { 0 };
-        bool held = false, there = false;
-        sl_rc rc = move_claimed(d, o, draft, &turn, &held, &a, err);
+    for (unsigned attempt = 1;; attempt++) {
+        struct sl_net_response response = { 0 };
+        bool locked = false, finished = false;
+        sl_rc rc = move_under_lock(d, o, temp_path, &lock_wait, &locked, &response, err);
         if (rc != SL_OK && rc != SL_E_RETRY)
             return rc;
-        *moved = a.status == 201 || a.status == 204;
+        *moved = response.status == 201 || response.status == 204;
         if (*moved)
             return SL_OK;
-        if (rc == SL_OK && !held) {
-            rc = not_our_turn(d, o, pieces, count, &there, err);
-            if (there || turn.others > SL_DAV_OTHERS_MAX)
+        if (rc == SL_OK && !locked) {
+            rc = handle_busy_lock(d, o, pieces, count, &finished, err);
+            if (finished || lock_wait.holders_seen > SL_DAV_LOCK_HOLDERS_MAX)
                 return rc;
             waits++; /* waiting is no try */
-        } else if (a.status == 412 || (a.status == 404 && made)) {
+        } else if (response.status == 412 || (response.status == 404 && made_parents)) {
             /* 404: an earlier asking, whose answer was lost, may have moved it. */
-            return same_stands_there(d, o, pieces, count, err);
-        } else if (!made && (rc != SL_OK || a.status == 403 || a.status == 404 || a.status == 409 ||
-                             sl_net_may_pass(a.status))) {
+            return check_existing_object(d, o, pieces, count, err);
+        } else if (!made_parents &&
+                   (rc != SL_OK || response.status == 403 || response.status == 404 ||
+                    response.status == 409 || sl_net_is_retryable_status(response.status))) {
             /* A folder that is missing is a 409 at some, 403, 404 or 500 at others. */
-            SL_TRY(make_way(d, o, err));
-            made = true;
-            tried--;
+            SL_TRY(make_parent_folders(d, o, err));
+            made_parents = true;
+            attempt--;
             continue;
         } else if (rc == SL_OK) {
-            rc = sl_dav_no(d, &a, err);
+            rc = sl_dav_fail_response(d, &response, err);
         }
-        if (rc != SL_E_RETRY || !sl_net_tries_again(d->os, d->rules, tried - waits, 0))
+        if (rc != SL_E_RETRY || !sl_net_should_retry(d->os, d->settings, attempt - waits, 0))
             return rc;
-        SL_TRY(sl_net_back_off(d->os, d->rules, tried, err));
+        SL_TRY(sl_net_back_off(d->os, d->settings, attempt, err));
     }
 }
 
 sl_rc sl_dav_put(struct sl_keeper *k, const struct sl_object *name, const struct sl_view *pieces,
                  size_t count, struct sl_err *err)
 {
-    struct dav_keeper *d = mine(k);
-    char draft[SL_DAV_TEXT];
+    struct dav_keeper *d = as_dav_keeper(k);
+    char temp_path[SL_DAV_PATH_TEXT];
     bool moved = false;
 
-    SL_TRY(sl_dav_drafts(d, err));
-    SL_TRY(upload(d, pieces, count, draft, err));
-    sl_rc rc = place(d, name, draft, pieces, count, &moved, err);
+    SL_TRY(sl_dav_prepare_temp_dir(d, err));
+    SL_TRY(upload_with_retries(d, pieces, count, temp_path, err));
+    sl_rc rc = move_to_final_name(d, name, temp_path, pieces, count, &moved, err);
     if (!moved && rc != SL_E_CANCELLED)
-        sl_dav_drop(d, draft);
+        sl_dav_delete(d, temp_path);
     return rc;
 }

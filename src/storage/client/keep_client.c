@@ -16,17 +16,18 @@
 #include "keeper/credentials.h"
 #include "net/net.h"
 
-#define BASE_TEXT   300u /* "https://HOST:PORT" */
-#define URL_TEXT    (BASE_TEXT + SL_KEEP_TARGET_TEXT)
-#define LIST_MAX    (UINT64_C(1) << 24) /* names: 64 TiB of full objects; more is no list */
-#define HEADER_TEXT 96u
-#define HEADERS_MAX 2u
+#define BASE_TEXT      300u /* "https://HOST:PORT" */
+#define URL_TEXT       (BASE_TEXT + SL_KEEP_TARGET_TEXT)
+#define LIST_NAMES_MAX (UINT64_C(1) << 24) /* names: 64 TiB of full objects; more is no list */
+#define HEADER_TEXT    96u
+#define HEADERS_MAX    2u
 
 enum token { TOKEN_WRITE, TOKEN_READ, TOKEN_AUDIT, TOKEN_ENTRY, TOKENS };
 static_assert((int)TOKEN_ENTRY == (int)SL_ACCESS_ENTRY); /* the parts of an access, in order */
-#define MAY(token) (1u << (token))
-#define ANY_MAY    (MAY(TOKEN_WRITE) | MAY(TOKEN_READ) | MAY(TOKEN_AUDIT)) /* of what is footage */
-static const char *const WORDS[TOKENS] = { "write", "read", "audit", "entry" };
+#define TOKEN_BIT(token) (1u << (token))
+/* of what is footage */
+#define FOOTAGE_TOKENS   (TOKEN_BIT(TOKEN_WRITE) | TOKEN_BIT(TOKEN_READ) | TOKEN_BIT(TOKEN_AUDIT))
+static const char *const TOKEN_NAMES[TOKENS] = { "write", "read", "audit", "entry" };
 
 struct keep_keeper {
     struct sl_keeper keeper;
@@ -35,17 +36,17 @@ struct keep_keeper {
     struct sl_secret *token[TOKENS]; /* NULL: not held */
     struct sl_net_trust trust;
     struct sl_id folder;
-    char base[BASE_TEXT];
+    char base_url[BASE_TEXT];
 };
 
-static struct keep_keeper *mine(struct sl_keeper *k)
+static struct keep_keeper *as_keep_keeper(struct sl_keeper *k)
 {
     return (struct keep_keeper *)k;
 }
 
 /* ---- one request ---- */
 
-struct asking {
+struct keep_request {
     const char *method;
     struct sl_keep_target target;
     enum token token;
@@ -53,40 +54,40 @@ struct asking {
     size_t body_count;
     const char *header; /* one more; NULL: none */
     uint8_t *to;
-    size_t room;
-    struct sl_buf *grow;
+    size_t capacity;
+    struct sl_buf *out_buf;
 };
 
-static sl_rc ask(struct keep_keeper *k, const struct asking *a, struct sl_net_answer *ret,
-                 struct sl_err *err)
+static sl_rc send_request(struct keep_keeper *k, const struct keep_request *request,
+                          struct sl_net_response *ret, struct sl_err *err)
 {
-    char url[URL_TEXT], target[SL_KEEP_TARGET_TEXT], shown[HEADER_TEXT];
-    const char *headers[HEADERS_MAX] = { shown, a->header };
-    struct sl_view token = sl_secret_expose(k->token[a->token]);
+    char url[URL_TEXT], target[SL_KEEP_TARGET_TEXT], auth_header[HEADER_TEXT];
+    const char *headers[HEADERS_MAX] = { auth_header, request->header };
+    struct sl_view token = sl_secret_expose(k->token[request->token]);
 
-    sl_keep_target_text(&a->target, target);
-    (void)snprintf(url, sizeof url, "%s%s", k->base, target);
-    (void)snprintf(shown, sizeof shown, "Authorization: Bearer %.*s", (int)token.len,
+    sl_keep_target_text(&request->target, target);
+    (void)snprintf(url, sizeof url, "%s%s", k->base_url, target);
+    (void)snprintf(auth_header, sizeof auth_header, "Authorization: Bearer %.*s", (int)token.len,
                    (const char *)token.at);
-    struct sl_net_request q = {
-        .method = a->method,
+    struct sl_net_request http = {
+        .method = request->method,
         .url = url,
         .headers = headers,
-        .header_count = a->header != NULL ? 2 : 1,
-        .body = a->body,
-        .body_count = a->body_count,
-        .to = a->to,
-        .room = a->room,
-        .grow = a->grow,
-        .again = true, /* nothing here is done twice by being asked for twice */
+        .header_count = request->header != NULL ? 2 : 1,
+        .body = request->body,
+        .body_count = request->body_count,
+        .buffer = request->to,
+        .capacity = request->capacity,
+        .append_to = request->out_buf,
+        .is_idempotent = true, /* nothing here is done twice by being asked for twice */
     };
-    sl_rc rc = sl_net_ask(k->net, &q, ret, err);
-    sl_wipe(shown, sizeof shown);
+    sl_rc rc = sl_net_send_request(k->net, &http, ret, err);
+    sl_wipe(auth_header, sizeof auth_header);
     return rc;
 }
 
 /* What a status means where it is not the one that was hoped for. */
-static sl_rc judge(unsigned status, struct sl_err *err)
+static sl_rc fail_http_status(unsigned status, struct sl_err *err)
 {
     switch (status) {
     case 401:
@@ -118,38 +119,40 @@ static sl_rc judge(unsigned status, struct sl_err *err)
                    _("the server's response is not that of a Safelight keeper (HTTP %u)"), status);
 }
 
-static sl_rc no_token(const char *what, struct sl_err *err)
+static sl_rc fail_no_token(const char *action, struct sl_err *err)
 {
     return sl_fail(err, SL_E_REFUSED,
                    _("this computer has no access token for this keeper with permission to %s"),
-                   what);
+                   action);
 }
 
 /* Of the tokens that may do it the least that is held. */
-static sl_rc pick(const struct keep_keeper *k, unsigned may, const char *what, enum token *ret,
-                  struct sl_err *err)
+static sl_rc choose_token(const struct keep_keeper *k, unsigned allowed, const char *action,
+                          enum token *ret, struct sl_err *err)
 {
-    static const enum token order[TOKENS] = { TOKEN_AUDIT, TOKEN_READ, TOKEN_WRITE, TOKEN_ENTRY };
+    static const enum token preference[TOKENS] = { TOKEN_AUDIT, TOKEN_READ, TOKEN_WRITE,
+                                                   TOKEN_ENTRY };
 
     for (size_t i = 0; i < TOKENS; i++) {
-        if ((may >> order[i] & 1) != 0 && k->token[order[i]] != NULL) {
-            *ret = order[i];
+        if ((allowed >> preference[i] & 1) != 0 && k->token[preference[i]] != NULL) {
+            *ret = preference[i];
             return SL_OK;
         }
     }
-    return no_token(what, err);
+    return fail_no_token(action, err);
 }
 
-static struct sl_keep_target object_at(const struct keep_keeper *k, const struct sl_object *name)
+static struct sl_keep_target target_for_object(const struct keep_keeper *k,
+                                               const struct sl_object *name)
 {
-    return (struct sl_keep_target){ .what = SL_KEEP_OBJECT, .folder = k->folder, .object = *name };
+    return (struct sl_keep_target){ .kind = SL_KEEP_OBJECT, .folder = k->folder, .object = *name };
 }
 
 /* ---- reaching it ---- */
 
 static void keep_free(struct sl_keeper *keeper)
 {
-    struct keep_keeper *k = mine(keeper);
+    struct keep_keeper *k = as_keep_keeper(keeper);
 
     sl_net_free(k->net);
     for (size_t i = 0; i < TOKENS; i++)
@@ -157,92 +160,96 @@ static void keep_free(struct sl_keeper *keeper)
     free(k);
 }
 
-static sl_rc read_url(struct keep_keeper *k, const struct sl_keeper_at *at, struct sl_err *err)
+static sl_rc parse_server_url(struct keep_keeper *k, const struct sl_keeper_config *config,
+                              struct sl_err *err)
 {
     char server[SL_ENDPOINT_TEXT];
     struct sl_endpoint e;
 
-    SL_TRY(sl_endpoint_of(at, &e, err));
+    SL_TRY(sl_endpoint_from_config(config, &e, err));
     memcpy(k->trust.pin, e.pin, sizeof e.pin);
     k->trust.has_pin = true;
-    (void)snprintf(k->base, sizeof k->base, "https://%s", sl_endpoint_text(&e, server));
+    (void)snprintf(k->base_url, sizeof k->base_url, "https://%s", sl_endpoint_format(&e, server));
     return SL_OK;
 }
 
-static sl_rc take_tokens(struct keep_keeper *k, const struct sl_secret *access, struct sl_err *err)
+static sl_rc load_tokens(struct keep_keeper *k, const struct sl_secret *credentials,
+                         struct sl_err *err)
 {
-    bool any = false;
+    bool found = false;
 
     for (size_t i = 0; i < TOKENS; i++) {
         struct sl_view text = { 0 };
         uint8_t bytes[SL_KEEP_TOKEN_BYTES];
-        if (!sl_access_word(access, (enum sl_access_part)i, WORDS[i], &text))
+        if (!sl_credentials_get(credentials, (enum sl_access_role)i, TOKEN_NAMES[i], &text))
             continue;
-        bool good = sl_keep_token_read(text, bytes);
+        bool valid = sl_keep_token_read(text, bytes);
         sl_wipe(bytes, sizeof bytes);
-        if (!good)
+        if (!valid)
             return sl_fail(err, SL_E_USAGE,
                            _("the credential '%s' for keeper '%s' is not a token of 64 hex digits"),
-                           WORDS[i], k->keeper.plain);
+                           TOKEN_NAMES[i], k->keeper.display_name);
         SL_TRY(sl_secret_copy(text, &k->token[i], err));
-        any = true;
+        found = true;
     }
-    return any ? SL_OK
-               : sl_fail(err, SL_E_REFUSED,
-                         _("keeper '%s' requires a token, but none was given\n"
-                           "  give its invitation file as the location: @FILE"),
-                         k->keeper.plain);
+    return found ? SL_OK
+                 : sl_fail(err, SL_E_REFUSED,
+                           _("keeper '%s' requires a token, but none was given\n"
+                             "  give its invitation file as the location: @FILE"),
+                           k->keeper.display_name);
 }
 
 /* What it still takes; and whether a keeper of ours answers there, with our folder. */
-static sl_rc ask_space(struct keep_keeper *k, uint64_t *ret, struct sl_err *err)
+static sl_rc fetch_free_space(struct keep_keeper *k, uint64_t *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_KEEP_ANSWER_MAX);
-    struct asking a = { .method = "GET", .grow = &text };
-    struct sl_net_answer answer = { 0 };
+    struct keep_request request = { .method = "GET", .out_buf = &text };
+    struct sl_net_response response = { 0 };
 
-    SL_TRY(pick(k, ANY_MAY, _("ask the keeper for its status"), &a.token, err));
-    a.target = (struct sl_keep_target){ .what = SL_KEEP_FOLDER, .folder = k->folder };
-    SL_TRY(ask(k, &a, &answer, err));
-    if (answer.status == 404)
+    SL_TRY(
+        choose_token(k, FOOTAGE_TOKENS, _("ask the keeper for its status"), &request.token, err));
+    request.target = (struct sl_keep_target){ .kind = SL_KEEP_FOLDER, .folder = k->folder };
+    SL_TRY(send_request(k, &request, &response, err));
+    if (response.status == 404)
         return sl_fail(err, SL_E_MISSING, _("the keeper has no folder for this production"));
-    if (answer.status != 200)
-        return judge(answer.status, err);
-    return sl_keep_space_read(sl_buf_view(&text), ret, err);
+    if (response.status != 200)
+        return fail_http_status(response.status, err);
+    return sl_keep_free_space_read(sl_buf_view(&text), ret, err);
 }
 
-static sl_rc make_folder(struct keep_keeper *k, struct sl_err *err)
+static sl_rc create_keeper_folder(struct keep_keeper *k, struct sl_err *err)
 {
-    struct asking a = { .method = "PUT" };
-    struct sl_net_answer answer = { 0 };
+    struct keep_request request = { .method = "PUT" };
+    struct sl_net_response response = { 0 };
 
-    SL_TRY(pick(k, MAY(TOKEN_WRITE), _("write files"), &a.token, err));
-    a.target = (struct sl_keep_target){ .what = SL_KEEP_FOLDER, .folder = k->folder };
-    SL_TRY(ask(k, &a, &answer, err));
-    if (answer.status == 409)
+    SL_TRY(choose_token(k, TOKEN_BIT(TOKEN_WRITE), _("write files"), &request.token, err));
+    request.target = (struct sl_keep_target){ .kind = SL_KEEP_FOLDER, .folder = k->folder };
+    SL_TRY(send_request(k, &request, &response, err));
+    if (response.status == 409)
         return SL_FAIL_AS(
             "invitation-used", err, SL_E_REFUSED,
             _("another production already uses this invitation: ask the keeper's owner "
               "for a new one"));
-    return answer.status == 200 ? SL_OK : judge(answer.status, err);
+    return response.status == 200 ? SL_OK : fail_http_status(response.status, err);
 }
 
-static sl_rc keep_open(struct sl_keeper *keeper, const struct sl_keeper_at *at, struct sl_err *err)
+static sl_rc keep_open(struct sl_keeper *keeper, const struct sl_keeper_config *config,
+                       struct sl_err *err)
 {
-    struct keep_keeper *k = mine(keeper);
+    struct keep_keeper *k = as_keep_keeper(keeper);
     struct sl_net_peer peer;
     uint64_t ignored = 0;
 
-    k->os = at->os;
-    k->folder = *at->folder;
-    SL_TRY(read_url(k, at, err));
-    SL_TRY(take_tokens(k, at->access, err));
-    SL_TRY(sl_net_new(at->os, at->net, &k->trust, &k->net, err));
-    if (at->create)
-        SL_TRY(make_folder(k, err));
-    SL_TRY(ask_space(k, &ignored, err));
-    sl_net_peer_of(k->net, &peer);
-    sl_client_met(keeper, &peer);
+    k->os = config->os;
+    k->folder = *config->folder;
+    SL_TRY(parse_server_url(k, config, err));
+    SL_TRY(load_tokens(k, config->credentials, err));
+    SL_TRY(sl_net_new(config->os, config->net, &k->trust, &k->net, err));
+    if (config->create)
+        SL_TRY(create_keeper_folder(k, err));
+    SL_TRY(fetch_free_space(k, &ignored, err));
+    sl_net_get_peer(k->net, &peer);
+    sl_client_record_peer(keeper, &peer);
     return SL_OK;
 }
 
@@ -251,81 +258,90 @@ static sl_rc keep_open(struct sl_keeper *keeper, const struct sl_keeper_at *at, 
 static sl_rc keep_put(struct sl_keeper *keeper, const struct sl_object *name,
                       const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
-    struct keep_keeper *k = mine(keeper);
-    struct asking a = {
-        .method = "PUT", .target = object_at(k, name), .body = pieces, .body_count = count
+    struct keep_keeper *k = as_keep_keeper(keeper);
+    struct keep_request request = {
+        .method = "PUT", .target = target_for_object(k, name), .body = pieces, .body_count = count
     };
-    unsigned may = MAY(TOKEN_WRITE);
-    struct sl_net_answer answer = { 0 };
+    unsigned allowed = TOKEN_BIT(TOKEN_WRITE);
+    struct sl_net_response response = { 0 };
 
-    if (keeper->says && name->kind == SL_OBJECT_SLIP)
-        may |= MAY(TOKEN_ENTRY);
-    SL_TRY(pick(k, may, _("write files"), &a.token, err));
-    SL_TRY(ask(k, &a, &answer, err));
-    if (answer.status == 404)
+    if (keeper->may_use_entry_token && name->kind == SL_OBJECT_ENTRY)
+        allowed |= TOKEN_BIT(TOKEN_ENTRY);
+    SL_TRY(choose_token(k, allowed, _("write files"), &request.token, err));
+    SL_TRY(send_request(k, &request, &response, err));
+    if (response.status == 404)
         return sl_fail(err, SL_E_RETRY,
                        _("this production's folder has disappeared from the keeper"));
-    return answer.status == 200 || answer.status == 201 ? SL_OK : judge(answer.status, err);
+    return response.status == 200 || response.status == 201
+               ? SL_OK
+               : fail_http_status(response.status, err);
 }
 
-static sl_rc keep_digest(struct sl_keeper *keeper, const struct sl_object *name,
-                         const uint8_t nonce[SL_KEEP_NONCE_BYTES], struct sl_evidence *ret,
-                         struct sl_err *err)
+static sl_rc keep_get_digest(struct sl_keeper *keeper, const struct sl_object *name,
+                             const uint8_t nonce[SL_KEEP_NONCE_BYTES],
+                             struct sl_remote_evidence *ret, struct sl_err *err)
 {
-    struct keep_keeper *k = mine(keeper);
+    struct keep_keeper *k = as_keep_keeper(keeper);
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_KEEP_ANSWER_MAX);
     struct sl_view body = { nonce, SL_KEEP_NONCE_BYTES };
-    struct asking a = { .method = "POST",
-                        .target = object_at(k, name),
-                        .body = &body,
-                        .body_count = 1,
-                        .grow = &text };
-    struct sl_net_answer answer = { 0 };
+    struct keep_request request = { .method = "POST",
+                                    .target = target_for_object(k, name),
+                                    .body = &body,
+                                    .body_count = 1,
+                                    .out_buf = &text };
+    struct sl_net_response response = { 0 };
 
-    SL_TRY(pick(k, ANY_MAY, _("verify stored files"), &a.token, err));
-    SL_TRY(ask(k, &a, &answer, err));
-    ret->forbidden = answer.status == 403;
-    if (answer.status != 200)
-        return ret->forbidden ? SL_OK : judge(answer.status, err);
+    SL_TRY(choose_token(k, FOOTAGE_TOKENS, _("verify stored files"), &request.token, err));
+    SL_TRY(send_request(k, &request, &response, err));
+    ret->forbidden = response.status == 403;
+    if (response.status != 200)
+        return ret->forbidden ? SL_OK : fail_http_status(response.status, err);
     ret->has_digest = true;
     return sl_keep_proof_read(sl_buf_view(&text), ret->digest, &ret->independent, err);
 }
 
 /* Who may only write asks for a proof: it is refused where the object is an old one, and there is
  * no such object where it is gone (KEEP-16). */
-static sl_rc keep_holds(struct sl_keeper *keeper, const struct sl_object *name, bool *ret,
-                        struct sl_err *err)
+static sl_rc keep_has_object(struct sl_keeper *keeper, const struct sl_object *name, bool *ret,
+                             struct sl_err *err)
 {
-    struct keep_keeper *k = mine(keeper);
+    struct keep_keeper *k = as_keep_keeper(keeper);
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_KEEP_ANSWER_MAX);
-    struct asking a = { .method = "POST", .target = object_at(k, name), .grow = &text };
-    struct sl_net_answer answer = { 0 };
+    struct keep_request request = { .method = "POST",
+                                    .target = target_for_object(k, name),
+                                    .out_buf = &text };
+    struct sl_net_response response = { 0 };
 
-    SL_TRY(pick(k, ANY_MAY, _("verify stored files"), &a.token, err));
-    SL_TRY(ask(k, &a, &answer, err)); /* without a nonce: it reads nothing for that */
-    *ret = answer.status == 200;
-    return *ret || answer.status == 404 || answer.status == 410 ? SL_OK : judge(answer.status, err);
+    SL_TRY(choose_token(k, FOOTAGE_TOKENS, _("verify stored files"), &request.token, err));
+    /* without a nonce: it reads nothing for that */
+    SL_TRY(send_request(k, &request, &response, err));
+    *ret = response.status == 200;
+    return *ret || response.status == 404 || response.status == 410
+               ? SL_OK
+               : fail_http_status(response.status, err);
 }
 
-static sl_rc get(struct keep_keeper *k, const struct sl_object *name, uint64_t from, size_t count,
-                 uint8_t *to, struct sl_err *err)
+static sl_rc fetch_range(struct keep_keeper *k, const struct sl_object *name, uint64_t from,
+                         size_t count, uint8_t *to, struct sl_err *err)
 {
     size_t size = sl_object_bytes(name->kind);
     char header[HEADER_TEXT], range[HEADER_TEXT];
-    struct asking a = {
-        .method = "GET", .target = object_at(k, name), .header = header, .to = to, .room = count
-    };
-    struct sl_net_answer answer = { 0 };
+    struct keep_request request = { .method = "GET",
+                                    .target = target_for_object(k, name),
+                                    .header = header,
+                                    .to = to,
+                                    .capacity = count };
+    struct sl_net_response response = { 0 };
 
-    SL_TRY(pick(k, MAY(TOKEN_READ), _("read"), &a.token, err));
+    SL_TRY(choose_token(k, TOKEN_BIT(TOKEN_READ), _("read"), &request.token, err));
     (void)snprintf(header, sizeof header, "Range: bytes=%" PRIu64 "-%" PRIu64, from,
                    from + count - 1);
     (void)snprintf(range, sizeof range, "bytes %" PRIu64 "-%" PRIu64 "/%zu", from, from + count - 1,
                    size);
-    SL_TRY(ask(k, &a, &answer, err));
-    if (answer.status != 206)
-        return judge(answer.status, err);
-    if (answer.bytes != count || strcmp(answer.range, range) != 0)
+    SL_TRY(send_request(k, &request, &response, err));
+    if (response.status != 206)
+        return fail_http_status(response.status, err);
+    if (response.bytes != count || strcmp(response.range, range) != 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("the keeper returned the wrong part of the stored file"));
     return SL_OK;
@@ -334,18 +350,18 @@ static sl_rc get(struct keep_keeper *k, const struct sl_object *name, uint64_t f
 static sl_rc keep_get(struct sl_keeper *k, const struct sl_object *name, uint64_t from,
                       size_t count, uint8_t *to, struct sl_err *err)
 {
-    uint8_t one = 0;
+    uint8_t byte = 0;
 
     if (count > 0)
-        return get(mine(k), name, from, count, to, err);
-    return get(mine(k), name, 0, 1, &one, err); /* is it there at all? */
+        return fetch_range(as_keep_keeper(k), name, from, count, to, err);
+    return fetch_range(as_keep_keeper(k), name, 0, 1, &byte, err); /* is it there at all? */
 }
 
 /* ---- listing ---- */
 
-/* What sl_keeper_try() and sl_keeper_pace() play with: one object of each kind for each folder,
- * because it stays. */
-static struct sl_object probe_of(const struct keep_keeper *k, enum sl_object_kind kind)
+/* What sl_keeper_test_permissions() and sl_keeper_speed() play with: one object of each kind for
+ * each folder, because it stays. */
+static struct sl_object probe_object_name(const struct keep_keeper *k, enum sl_object_kind kind)
 {
     static const char purpose[] = "safelight/1 keep probe";
     struct sl_object probe = { .kind = kind };
@@ -359,59 +375,63 @@ static struct sl_object probe_of(const struct keep_keeper *k, enum sl_object_kin
 
 struct listing {
     struct sl_object probe;
-    sl_keeper_each each;
-    void *who;
+    sl_keeper_object_fn each;
+    void *ctx;
     uint64_t count;
 };
 
-static sl_rc see(void *who, const struct sl_object *name, uint64_t bytes, struct sl_err *err)
+static sl_rc on_listed_object(void *ctx, const struct sl_object *name, uint64_t bytes,
+                              struct sl_err *err)
 {
-    struct listing *l = who;
+    struct listing *l = ctx;
 
     l->count++;
     if (name->kind == l->probe.kind && memcmp(name->name, l->probe.name, SL_NAME_BYTES) == 0)
         return SL_OK;
-    return l->each(l->who, name, bytes, err);
+    return l->each(l->ctx, name, bytes, err);
 }
 
-static sl_rc list(struct keep_keeper *k, struct sl_keep_target *at, struct listing *l, bool *more,
-                  struct sl_err *err)
+static sl_rc list_page(struct keep_keeper *k, struct sl_keep_target *target, struct listing *l,
+                       bool *more, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_KEEP_PAGE_BYTES);
-    struct asking a = { .method = "GET", .target = *at, .grow = &page };
-    struct sl_net_answer answer = { 0 };
+    struct keep_request request = { .method = "GET", .target = *target, .out_buf = &page };
+    struct sl_net_response response = { 0 };
 
-    SL_TRY(pick(k, MAY(TOKEN_AUDIT) | MAY(TOKEN_READ), _("list stored files"), &a.token, err));
-    SL_TRY(ask(k, &a, &answer, err));
-    if (answer.status != 200)
-        return judge(answer.status, err);
-    SL_TRY(sl_keep_page_read(sl_buf_view(&page), at, see, l, at, more, err));
-    return l->count <= LIST_MAX ? SL_OK
-                                : sl_fail(err, SL_E_BROKEN,
-                                          _("the keeper's list of stored files is impossibly long: "
-                                            "the server may be faulty"));
+    SL_TRY(choose_token(k, TOKEN_BIT(TOKEN_AUDIT) | TOKEN_BIT(TOKEN_READ), _("list stored files"),
+                        &request.token, err));
+    SL_TRY(send_request(k, &request, &response, err));
+    if (response.status != 200)
+        return fail_http_status(response.status, err);
+    SL_TRY(sl_keep_listing_read_page(sl_buf_view(&page), target, on_listed_object, l, target, more,
+                                     err));
+    return l->count <= LIST_NAMES_MAX
+               ? SL_OK
+               : sl_fail(err, SL_E_BROKEN,
+                         _("the keeper's list of stored files is impossibly long: "
+                           "the server may be faulty"));
 }
 
-static sl_rc keep_list(struct sl_keeper *keeper, enum sl_object_kind kind, sl_keeper_each each,
-                       void *who, uint64_t *odd, struct sl_err *err)
+static sl_rc keep_list(struct sl_keeper *keeper, enum sl_object_kind kind, sl_keeper_object_fn each,
+                       void *ctx, uint64_t *foreign_count, struct sl_err *err)
 {
-    struct keep_keeper *k = mine(keeper);
-    struct listing l = { .probe = probe_of(k, kind), .each = each, .who = who };
-    struct sl_keep_target at = { .what = SL_KEEP_LIST, .folder = k->folder };
+    struct keep_keeper *k = as_keep_keeper(keeper);
+    struct listing l = { .probe = probe_object_name(k, kind), .each = each, .ctx = ctx };
+    struct sl_keep_target target = { .kind = SL_KEEP_LIST, .folder = k->folder };
     bool more = true;
 
-    at.object.kind = kind;
+    target.object.kind = kind;
     while (more)
-        SL_TRY(list(k, &at, &l, &more, err));
-    *odd = 0; /* the daemon shows what is an object's name, and nothing else */
+        SL_TRY(list_page(k, &target, &l, &more, err));
+    *foreign_count = 0; /* the daemon shows what is an object's name, and nothing else */
     return SL_OK;
 }
 
 /* ---- what it says of itself ---- */
 
-static sl_rc keep_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
+static sl_rc keep_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
 {
-    return ask_space(mine(k), free_bytes, err);
+    return fetch_free_space(as_keep_keeper(k), free_bytes, err);
 }
 
 /* ---- the right to add entries ---- */
@@ -419,134 +439,140 @@ static sl_rc keep_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err
 /* KEEP-22: the token that writes stands in the head, the one that reads in the body. */
 static sl_rc keep_allow_entries(struct sl_keeper *keeper, struct sl_err *err)
 {
-    struct keep_keeper *k = mine(keeper);
-    uint8_t read[SL_KEEP_TOKEN_BYTES];
-    struct sl_view body = { read, sizeof read };
-    struct asking a = { .method = "PUT",
-                        .target = { .what = SL_KEEP_ENTRY, .folder = k->folder },
-                        .token = TOKEN_WRITE,
-                        .body = &body,
-                        .body_count = 1 };
-    struct sl_net_answer answer = { 0 };
+    struct keep_keeper *k = as_keep_keeper(keeper);
+    uint8_t read_token[SL_KEEP_TOKEN_BYTES];
+    struct sl_view body = { read_token, sizeof read_token };
+    struct keep_request request = { .method = "PUT",
+                                    .target = { .kind = SL_KEEP_ENTRY_TOKEN, .folder = k->folder },
+                                    .token = TOKEN_WRITE,
+                                    .body = &body,
+                                    .body_count = 1 };
+    struct sl_net_response response = { 0 };
 
     if (k->token[TOKEN_WRITE] == NULL || k->token[TOKEN_READ] == NULL)
-        return no_token(_("write and read stored files"), err);
-    (void)sl_keep_token_read(sl_secret_expose(k->token[TOKEN_READ]), read);
-    sl_rc rc = ask(k, &a, &answer, err);
-    sl_wipe(read, sizeof read);
+        return fail_no_token(_("write and read stored files"), err);
+    (void)sl_keep_token_read(sl_secret_expose(k->token[TOKEN_READ]), read_token);
+    sl_rc rc = send_request(k, &request, &response, err);
+    sl_wipe(read_token, sizeof read_token);
     SL_TRY(rc);
-    if (answer.status == 404 || answer.status == 405)
+    if (response.status == 404 || response.status == 405)
         return sl_fail(err, SL_E_MISSING,
                        _("the keeper server runs an older version of Safelight, which cannot allow "
                          "adding journal entries without also allowing footage to be written"));
-    return answer.status == 200 ? SL_OK : judge(answer.status, err);
+    return response.status == 200 ? SL_OK : fail_http_status(response.status, err);
 }
 
 /* ---- what the tokens can do ---- */
 
 /* Try one request with every token at hand: the best answer counts. */
-static enum sl_can try_all(struct keep_keeper *k, struct asking *a, unsigned no)
+static enum sl_keeper_permission
+test_with_all_tokens(struct keep_keeper *k, struct keep_request *request, unsigned denied_status)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_KEEP_PAGE_BYTES);
-    enum sl_can can = SL_CAN_UNKNOWN;
+    enum sl_keeper_permission permission = SL_PERMISSION_UNKNOWN;
 
     for (size_t i = 0; i < TOKEN_ENTRY; i++) { /* which has no power but one */
-        struct sl_net_answer answer = { 0 };
+        struct sl_net_response response = { 0 };
         sl_buf_clear(&text);
-        a->grow = &text;
-        a->token = (enum token)i;
-        if (k->token[i] == NULL || ask(k, a, &answer, NULL) != SL_OK)
+        request->out_buf = &text;
+        request->token = (enum token)i;
+        if (k->token[i] == NULL || send_request(k, request, &response, NULL) != SL_OK)
             continue;
-        if (answer.status >= 200 && answer.status < 300)
-            can = SL_CAN_YES;
-        else if (can == SL_CAN_UNKNOWN &&
-                 (answer.status == 403 || answer.status == 401 || answer.status == no))
-            can = SL_CAN_NO;
-        if (can == SL_CAN_YES)
+        if (response.status >= 200 && response.status < 300)
+            permission = SL_PERMISSION_YES;
+        else if (permission == SL_PERMISSION_UNKNOWN &&
+                 (response.status == 403 || response.status == 401 ||
+                  response.status == denied_status))
+            permission = SL_PERMISSION_NO;
+        if (permission == SL_PERMISSION_YES)
             break;
     }
-    a->grow = NULL; /* it does not outlive this function */
-    return can;
+    request->out_buf = NULL; /* it does not outlive this function */
+    return permission;
 }
 
-static enum sl_can try_put(struct keep_keeper *k, const struct sl_object *probe, uint8_t fill,
-                           uint8_t *bytes)
+static enum sl_keeper_permission test_put_permission(struct keep_keeper *k,
+                                                     const struct sl_object *probe, uint8_t fill,
+                                                     uint8_t *bytes)
 {
-    struct sl_view body = { bytes, SL_SLIP_BYTES };
-    struct asking a = {
-        .method = "PUT", .target = object_at(k, probe), .body = &body, .body_count = 1
+    struct sl_view body = { bytes, SL_STORED_ENTRY_BYTES };
+    struct keep_request request = {
+        .method = "PUT", .target = target_for_object(k, probe), .body = &body, .body_count = 1
     };
 
-    memset(bytes, fill, SL_SLIP_BYTES);
-    return try_all(k, &a, 409);
+    memset(bytes, fill, SL_STORED_ENTRY_BYTES);
+    return test_with_all_tokens(k, &request, 409);
 }
 
-static sl_rc keep_powers(struct sl_keeper *keeper, struct sl_keeper_powers *ret, struct sl_err *err)
+static sl_rc keep_test_permissions(struct sl_keeper *keeper, struct sl_keeper_permissions *ret,
+                                   struct sl_err *err)
 {
-    struct keep_keeper *k = mine(keeper);
-    struct sl_object probe = probe_of(k, SL_OBJECT_SLIP);
-    uint8_t nonce[SL_KEEP_NONCE_BYTES], *bytes = malloc(SL_SLIP_BYTES);
+    struct keep_keeper *k = as_keep_keeper(keeper);
+    struct sl_object probe = probe_object_name(k, SL_OBJECT_ENTRY);
+    uint8_t nonce[SL_KEEP_NONCE_BYTES], *bytes = malloc(SL_STORED_ENTRY_BYTES);
     struct sl_view body = { nonce, sizeof nonce };
-    struct asking a = { .method = "GET", .target = object_at(k, &probe) };
+    struct keep_request request = { .method = "GET", .target = target_for_object(k, &probe) };
 
-    SL_TRY(sl_have(bytes, err));
-    ret->write = try_put(k, &probe, 0, bytes);
-    ret->overwrite = try_put(k, &probe, 1, bytes);
+    SL_TRY(sl_check_alloc(bytes, err));
+    ret->write = test_put_permission(k, &probe, 0, bytes);
+    ret->overwrite = test_put_permission(k, &probe, 1, bytes);
     free(bytes);
-    a.header = "Range: bytes=0-0";
-    ret->read = try_all(k, &a, 403);
-    a.header = NULL;
-    a.method = "DELETE";
-    ret->remove = try_all(k, &a, 405);
-    sl_random(nonce, sizeof nonce);
-    a.method = "POST";
-    a.body = &body;
-    a.body_count = 1;
-    ret->prove = try_all(k, &a, 403);
-    a = (struct asking){ .method = "GET" };
-    a.target = (struct sl_keep_target){ .what = SL_KEEP_LIST, .folder = k->folder };
-    a.target.object.kind = SL_OBJECT_SLIP;
-    ret->list = try_all(k, &a, 403);
+    request.header = "Range: bytes=0-0";
+    ret->read = test_with_all_tokens(k, &request, 403);
+    request.header = NULL;
+    request.method = "DELETE";
+    ret->remove = test_with_all_tokens(k, &request, 405);
+    sl_random_bytes(nonce, sizeof nonce);
+    request.method = "POST";
+    request.body = &body;
+    request.body_count = 1;
+    ret->verify = test_with_all_tokens(k, &request, 403);
+    request = (struct keep_request){ .method = "GET" };
+    request.target = (struct sl_keep_target){ .kind = SL_KEEP_LIST, .folder = k->folder };
+    request.target.object.kind = SL_OBJECT_ENTRY;
+    ret->list = test_with_all_tokens(k, &request, 403);
     return SL_OK;
 }
 
-static sl_rc keep_pace(struct sl_keeper *keeper, struct sl_view bytes, uint8_t *back,
-                       struct sl_keeper_pace *ret, struct sl_err *err)
+static sl_rc keep_measure_speed(struct sl_keeper *keeper, struct sl_view bytes,
+                                uint8_t *read_buffer, struct sl_keeper_speed *ret,
+                                struct sl_err *err)
 {
-    struct keep_keeper *k = mine(keeper);
-    struct sl_object probe = probe_of(k, SL_OBJECT_FULL);
-    struct asking a = {
-        .method = "GET", .target = object_at(k, &probe), .to = back, .room = SL_FULL_BYTES
-    };
-    struct sl_net_answer answer = { 0 };
-    uint64_t began = k->os->monotonic_ns(k->os->self);
+    struct keep_keeper *k = as_keep_keeper(keeper);
+    struct sl_object probe = probe_object_name(k, SL_OBJECT_SHARD);
+    struct keep_request request = { .method = "GET",
+                                    .target = target_for_object(k, &probe),
+                                    .to = read_buffer,
+                                    .capacity = SL_SHARD_BYTES };
+    struct sl_net_response response = { 0 };
+    uint64_t start_ns = k->os->monotonic_ns(k->os->self);
 
     if (k->token[TOKEN_WRITE] != NULL) {
         SL_TRY(keep_put(keeper, &probe, &bytes, 1, err));
-        ret->write_ns = k->os->monotonic_ns(k->os->self) - began;
-        ret->left = true;
+        ret->write_ns = k->os->monotonic_ns(k->os->self) - start_ns;
+        ret->probe_remains = true;
     }
     if (k->token[TOKEN_READ] == NULL)
         return SL_OK;
-    a.token = TOKEN_READ;
-    began = k->os->monotonic_ns(k->os->self);
-    SL_TRY(ask(k, &a, &answer, err));
-    if (answer.status == 200 && answer.bytes == SL_FULL_BYTES)
-        ret->read_ns = k->os->monotonic_ns(k->os->self) - began;
+    request.token = TOKEN_READ;
+    start_ns = k->os->monotonic_ns(k->os->self);
+    SL_TRY(send_request(k, &request, &response, err));
+    if (response.status == 200 && response.bytes == SL_SHARD_BYTES)
+        ret->read_ns = k->os->monotonic_ns(k->os->self) - start_ns;
     return SL_OK;
 }
 
 const struct sl_client sl_keep_client = {
-    .kind.bytes = sizeof(struct keep_keeper),
+    .kind.handle_size = sizeof(struct keep_keeper),
     .kind.open = keep_open,
     .kind.free = keep_free,
     .kind.put = keep_put,
-    .kind.holds = keep_holds,
+    .kind.has_object = keep_has_object,
     .kind.get = keep_get,
     .kind.list = keep_list,
-    .kind.space = keep_space,
-    .kind.powers = keep_powers,
-    .kind.pace = keep_pace,
-    .digest = keep_digest,
+    .kind.get_free_space = keep_get_free_space,
+    .kind.test_permissions = keep_test_permissions,
+    .kind.measure_speed = keep_measure_speed,
+    .get_digest = keep_get_digest,
     .allow_entries = keep_allow_entries,
 };

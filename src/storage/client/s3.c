@@ -18,7 +18,7 @@
 #include "keeper/credentials.h"
 #include "net/net.h"
 
-static sl_rc no_place(struct sl_err *err)
+static sl_rc fail_invalid_url(struct sl_err *err)
 {
     return sl_fail(err, SL_E_USAGE,
                    _("an S3 keeper's address must be s3://HOST[:PORT]/BUCKET[/PREFIX]\n"
@@ -27,53 +27,54 @@ static sl_rc no_place(struct sl_err *err)
 
 static void s3_free(struct sl_keeper *keeper)
 {
-    struct s3_keeper *k = s3_mine(keeper);
+    struct s3_keeper *k = as_s3_keeper(keeper);
 
     sl_net_free(k->net);
-    sl_keeper_trust_clear(&k->trust);
+    sl_tls_trust_clear(&k->trust);
     free(k);
 }
 
 /* ---- what it is told ---- */
 
 /* Upper case and '_' are from S3's first years, and some buckets still have them. */
-static bool is_bucket(const char *at, size_t len)
+static bool is_bucket_name(const char *at, size_t len)
 {
-    static const char TAKES[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_";
+    static const char ALLOWED[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_";
 
-    return len >= 3 && len <= 63 && strspn(at, TAKES) >= len && at[0] != '.';
+    return len >= 3 && len <= 63 && strspn(at, ALLOWED) >= len && at[0] != '.';
 }
 
-static sl_rc read_place(struct s3_keeper *k, const struct sl_url *u, const struct sl_id *folder,
-                        struct sl_err *err)
+static sl_rc parse_bucket_and_prefix(struct s3_keeper *k, const struct sl_net_url *u,
+                                     const struct sl_id *folder, struct sl_err *err)
 {
     const char *bucket = u->path[0] == '/' ? u->path + 1 : "";
     size_t len = strcspn(bucket, "/");
     const char *prefix = bucket[len] == '/' ? bucket + len + 1 : "";
     size_t prefix_len = strlen(prefix);
-    char hex[SL_FOLDER_TEXT];
+    char hex[SL_ID_TEXT];
 
-    if (!is_bucket(bucket, len) || u->user[0] != '\0')
-        return no_place(err);
+    if (!is_bucket_name(bucket, len) || u->user[0] != '\0')
+        return fail_invalid_url(err);
     while (prefix_len > 0 && prefix[prefix_len - 1] == '/')
         prefix_len--;
     (void)snprintf(k->bucket, sizeof k->bucket, "%.*s", (int)len, bucket);
     sl_id_text(folder, hex);
-    int root = snprintf(k->root, sizeof k->root, "%.*s%s%s/", (int)prefix_len, prefix,
-                        prefix_len > 0 ? "/" : "", hex);
-    if (root < 0 || (size_t)root + SL_OBJECT_TEXT > sizeof k->root)
+    int root_len = snprintf(k->root, sizeof k->root, "%.*s%s%s/", (int)prefix_len, prefix,
+                            prefix_len > 0 ? "/" : "", hex);
+    if (root_len < 0 || (size_t)root_len + SL_OBJECT_TEXT > sizeof k->root)
         return sl_fail(err, SL_E_USAGE,
                        _("the path after the bucket's name in an S3 keeper's address is too long"));
     return SL_OK;
 }
 
-static sl_rc read_labels(struct s3_keeper *k, const char *labels, struct sl_err *err)
+static sl_rc parse_labels(struct s3_keeper *k, const char *labels, struct sl_err *err)
 {
     char style[16], days[16], region[SL_S3_REGION_MAX + 2];
 
-    sl_keeper_label(labels, "style", style, sizeof style);
-    sl_keeper_label(labels, "lock-days", days, sizeof days);
-    sl_keeper_label(labels, "region", region, sizeof region);
+    sl_keeper_get_label(labels, "style", style, sizeof style);
+    sl_keeper_get_label(labels, "lock-days", days, sizeof days);
+    sl_keeper_get_label(labels, "region", region, sizeof region);
     if (style[0] != '\0' && strcmp(style, "virtual") != 0 && strcmp(style, "path") != 0)
         return sl_fail(err, SL_E_USAGE,
                        _("an S3 keeper's label 'style' must be 'path' or 'virtual'"));
@@ -92,17 +93,18 @@ static sl_rc read_labels(struct s3_keeper *k, const char *labels, struct sl_err 
     return SL_OK;
 }
 
-static bool is_address(const char *host)
+static bool is_ip_address(const char *host)
 {
     return strchr(host, ':') != NULL || strspn(host, "0123456789.") == strlen(host);
 }
 
-static sl_rc write_host(struct s3_keeper *k, const struct sl_url *u, bool tls, struct sl_err *err)
+static sl_rc build_host_header(struct s3_keeper *k, const struct sl_net_url *u, bool tls,
+                               struct sl_err *err)
 {
-    bool six = strchr(u->host, ':') != NULL;
+    bool is_ipv6 = strchr(u->host, ':') != NULL;
     char port[16] = "";
 
-    if (k->bucket_in_host && is_address(u->host))
+    if (k->bucket_in_host && is_ip_address(u->host))
         return sl_fail(
             err, SL_E_USAGE,
             _("with style=virtual, an S3 keeper's host must be a name, not an IP address"));
@@ -110,88 +112,91 @@ static sl_rc write_host(struct s3_keeper *k, const struct sl_url *u, bool tls, s
         (void)snprintf(port, sizeof port, ":%u", u->port);
     (void)snprintf(k->scheme, sizeof k->scheme, "%s", tls ? "https" : "http");
     (void)snprintf(k->host, sizeof k->host, "%s%s%s%s%s%s", k->bucket_in_host ? k->bucket : "",
-                   k->bucket_in_host ? "." : "", six ? "[" : "", u->host, six ? "]" : "", port);
+                   k->bucket_in_host ? "." : "", is_ipv6 ? "[" : "", u->host, is_ipv6 ? "]" : "",
+                   port);
     return SL_OK;
 }
 
-static sl_rc set_up(struct s3_keeper *k, const struct sl_keeper_at *at, struct sl_err *err)
+static sl_rc configure_keeper(struct s3_keeper *k, const struct sl_keeper_config *config,
+                              struct sl_err *err)
 {
     struct sl_s3_key keys = { 0 };
     struct sl_endpoint e;
 
-    SL_TRY(sl_endpoint_of(at, &e, err));
-    SL_TRY(read_place(k, &e.url, at->folder, err));
-    SL_TRY(read_labels(k, at->labels, err));
-    if (!sl_keeper_s3_keys(k, S3_AS_ANY, &keys))
+    SL_TRY(sl_endpoint_from_config(config, &e, err));
+    SL_TRY(parse_bucket_and_prefix(k, &e.url, config->folder, err));
+    SL_TRY(parse_labels(k, config->labels, err));
+    if (!sl_s3_find_credentials(k, S3_ROLE_ANY, &keys))
         return sl_fail(err, SL_E_USAGE,
                        _("an S3 keeper requires an access-key and a secret-key\n"
                          "  provide a file with the lines access-key=... and secret-key=..."));
-    SL_TRY(sl_keeper_trust_read(at->labels, at->access, &k->trust, err));
-    SL_TRY(write_host(k, &e.url, e.tls, err));
-    return sl_net_new(at->os, at->net, &k->trust.net, &k->net, err);
+    SL_TRY(sl_tls_trust_parse(config->labels, config->credentials, &k->trust, err));
+    SL_TRY(build_host_header(k, &e.url, e.tls, err));
+    return sl_net_new(config->os, config->net, &k->trust.net, &k->net, err);
 }
 
-sl_rc sl_keeper_s3_peek(struct s3_keeper *k, struct s3_said *ret, struct sl_err *err)
+sl_rc sl_s3_list_first_key(struct s3_keeper *k, struct s3_response *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) page = sl_buf_upto(S3_PAGE_MAX);
-    struct s3_page seen = { 0 };
+    struct s3_page parsed = { 0 };
     struct s3_call call = {
         .method = "GET",
-        .as = S3_AS_ANY,
+        .role = S3_ROLE_ANY,
         .query = { { "list-type", "2" }, { "max-keys", "1" }, { "prefix", k->root } },
         .query_count = 3,
-        .grow = &page
+        .out_buf = &page
     };
 
-    SL_TRY(sl_keeper_s3_ask(k, &call, ret, err));
-    if (!s3_good(ret))
+    SL_TRY(sl_s3_send_request(k, &call, ret, err));
+    if (!s3_is_success(ret))
         return SL_OK;
-    sl_rc rc = sl_keeper_s3_page(sl_buf_view(&page), k->root, SL_OBJECT_FULL, &seen, err);
-    sl_keeper_s3_page_clear(&seen);
+    sl_rc rc = sl_s3_page_parse(sl_buf_view(&page), k->root, SL_OBJECT_SHARD, &parsed, err);
+    sl_s3_page_clear(&parsed);
     return rc;
 }
 
 /* A keeper that is being added says at once what is wrong with it, where these keys may ask. */
-static sl_rc greet(struct s3_keeper *k, struct sl_err *err)
+static sl_rc test_bucket_access(struct s3_keeper *k, struct sl_err *err)
 {
-    struct s3_said said = { 0 };
+    struct s3_response response = { 0 };
 
-    SL_TRY(sl_keeper_s3_peek(k, &said, err));
-    return s3_good(&said) || sl_keeper_s3_denied(&said)
+    SL_TRY(sl_s3_list_first_key(k, &response, err));
+    return s3_is_success(&response) || sl_s3_is_denied(&response)
                ? SL_OK
-               : sl_keeper_s3_trouble(k, &said, _("list the bucket"), err);
+               : sl_s3_fail_response(k, &response, _("list the bucket"), err);
 }
 
-static sl_rc s3_open(struct sl_keeper *keeper, const struct sl_keeper_at *at, struct sl_err *err)
+static sl_rc s3_open(struct sl_keeper *keeper, const struct sl_keeper_config *config,
+                     struct sl_err *err)
 {
-    struct s3_keeper *k = s3_mine(keeper);
+    struct s3_keeper *k = as_s3_keeper(keeper);
 
-    k->os = at->os;
-    k->rules = at->net;
-    k->access = at->access;
-    SL_TRY(set_up(k, at, err));
-    return at->create ? greet(k, err) : SL_OK;
+    k->os = config->os;
+    k->settings = config->net;
+    k->credentials = config->credentials;
+    SL_TRY(configure_keeper(k, config, err));
+    return config->create ? test_bucket_access(k, err) : SL_OK;
 }
 
 /* Opening asks nothing, and who is there is known from an answer only, even from a refusal. */
-static void s3_meet(struct sl_keeper *k)
+static void s3_ping(struct sl_keeper *k)
 {
-    struct s3_said said = { 0 };
+    struct s3_response response = { 0 };
 
-    (void)sl_keeper_s3_peek(s3_mine(k), &said, NULL);
+    (void)sl_s3_list_first_key(as_s3_keeper(k), &response, NULL);
 }
 
 const struct sl_client sl_s3_client = {
-    .kind.bytes = sizeof(struct s3_keeper),
+    .kind.handle_size = sizeof(struct s3_keeper),
     .kind.open = s3_open,
     .kind.free = s3_free,
-    .kind.meet = s3_meet,
-    .kind.note = sl_keeper_s3_says,
-    .kind.put = sl_keeper_s3_put,
-    .kind.get = sl_keeper_s3_get,
-    .kind.list = sl_keeper_s3_list,
-    .kind.powers = sl_keeper_s3_powers,
-    .kind.pace = sl_keeper_s3_pace,
-    .digest = sl_keeper_s3_digest,
-    .read_back = sl_keeper_s3_read_back,
+    .kind.ping = s3_ping,
+    .kind.get_status_note = sl_s3_get_status_note,
+    .kind.put = sl_s3_put,
+    .kind.get = sl_s3_get,
+    .kind.list = sl_s3_list,
+    .kind.test_permissions = sl_s3_test_permissions,
+    .kind.measure_speed = sl_s3_measure_speed,
+    .get_digest = sl_s3_get_digest,
+    .read_back = sl_s3_read_back,
 };

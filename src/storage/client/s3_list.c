@@ -15,30 +15,32 @@
 
 /* ---- one page ---- */
 
-struct reading {
+struct page_parser {
     struct s3_page page;
     const char *root;
     enum sl_object_kind kind;
-    char rest[SL_OBJECT_TEXT]; /* of the key at hand, behind the root */
-    bool has_key, has_more, in_list;
+    char key_suffix[SL_OBJECT_TEXT]; /* of the key at hand, behind the root */
+    bool has_key, saw_is_truncated, in_contents;
     uint64_t size; /* UINT64_MAX: not said */
 };
 
 /* How stores write the keys of a list: as they are, with percents, and with '+' for a blank too
  * (AWS and MinIO do, Ceph does not). They need not say which. */
-enum writing { AS_IT_IS, PERCENTS, PERCENTS_AND_PLUS, WRITINGS };
+enum key_encoding { ENCODING_NONE, ENCODING_PERCENT, ENCODING_PERCENT_PLUS, ENCODING_COUNT };
 
 /* The next byte of a key that is written so. */
-static uint8_t next_byte(struct sl_view *in, enum writing how)
+static uint8_t decode_next_byte(struct sl_view *in, enum key_encoding encoding)
 {
     uint8_t c = in->at[0];
     size_t len = 1;
 
-    if (how != AS_IT_IS && c == '%' && in->len > 2 && sl_hex_digit_any(in->at[1]) >= 0 &&
-        sl_hex_digit_any(in->at[2]) >= 0) {
-        c = (uint8_t)(sl_hex_digit_any(in->at[1]) << 4 | sl_hex_digit_any(in->at[2]));
+    if (encoding != ENCODING_NONE && c == '%' && in->len > 2 &&
+        sl_hex_digit_value_any_case(in->at[1]) >= 0 &&
+        sl_hex_digit_value_any_case(in->at[2]) >= 0) {
+        c = (uint8_t)(sl_hex_digit_value_any_case(in->at[1]) << 4 |
+                      sl_hex_digit_value_any_case(in->at[2]));
         len = 3;
-    } else if (how == PERCENTS_AND_PLUS && c == '+') {
+    } else if (encoding == ENCODING_PERCENT_PLUS && c == '+') {
         c = ' ';
     }
     in->at += len;
@@ -48,16 +50,16 @@ static uint8_t next_byte(struct sl_view *in, enum writing how)
 
 /* What stands behind `root` in a key, or false where the key does not begin with it. What is too
  * long or has NUL in it is no name of ours, and gives "". */
-static bool read_rest(struct sl_view in, enum writing how, const char *root,
-                      char ret[SL_OBJECT_TEXT])
+static bool decode_key_suffix(struct sl_view in, enum key_encoding encoding, const char *root,
+                              char ret[SL_OBJECT_TEXT])
 {
     size_t len = 0;
 
     for (; *root != '\0'; root++)
-        if (in.len == 0 || next_byte(&in, how) != (uint8_t)*root)
+        if (in.len == 0 || decode_next_byte(&in, encoding) != (uint8_t)*root)
             return false;
     while (in.len > 0) {
-        uint8_t c = next_byte(&in, how);
+        uint8_t c = decode_next_byte(&in, encoding);
         if (c == '\0' || len + 1 >= SL_OBJECT_TEXT) {
             len = 0;
             break;
@@ -71,44 +73,44 @@ static bool read_rest(struct sl_view in, enum writing how, const char *root,
 /* The store was asked for what begins with `root`: the one writing in which the key does is meant.
  * Where there is none, ours may stand in the list and not be known again, and a list without them
  * would say that there is no film. */
-static sl_rc read_key(struct reading *r, struct sl_view text, struct sl_err *err)
+static sl_rc parse_object_key(struct page_parser *parser, struct sl_view text, struct sl_err *err)
 {
-    for (enum writing how = AS_IT_IS; how < WRITINGS; how++)
-        if (read_rest(text, how, r->root, r->rest))
+    for (enum key_encoding encoding = ENCODING_NONE; encoding < ENCODING_COUNT; encoding++)
+        if (decode_key_suffix(text, encoding, parser->root, parser->key_suffix))
             return SL_OK;
     return sl_fail(err, SL_E_BROKEN,
                    _("the S3 server's file list contains files outside the requested folder"));
 }
 
-static sl_rc end_entry(struct reading *r, struct sl_err *err)
+static sl_rc add_object_to_page(struct page_parser *parser, struct sl_err *err)
 {
-    struct s3_entry e = { .bytes = r->size };
-    struct s3_page *p = &r->page;
+    struct s3_entry e = { .bytes = parser->size };
+    struct s3_page *p = &parser->page;
 
-    if (!r->has_key || r->size == UINT64_MAX)
+    if (!parser->has_key || parser->size == UINT64_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("an item in the S3 server's file list has no name or no size"));
-    struct sl_view key = sl_view_of(r->rest);
-    if (sl_object_read(key, &e.name, NULL) != SL_OK || e.name.kind != r->kind) {
-        p->odd++;
+    struct sl_view key = sl_view_of(parser->key_suffix);
+    if (sl_object_name_parse(key, &e.name, NULL) != SL_OK || e.name.kind != parser->kind) {
+        p->foreign_count++;
         return SL_OK;
     }
-    SL_TRY(sl_grow((void **)&p->entries, p->count, &p->room, sizeof *p->entries, err));
+    SL_TRY(sl_array_grow((void **)&p->entries, p->count, &p->capacity, sizeof *p->entries, err));
     p->entries[p->count++] = e;
     return SL_OK;
 }
 
-static sl_rc end_of_list_field(struct reading *r, const char *name, struct sl_view text,
-                               struct sl_err *err)
+static sl_rc end_page_field(struct page_parser *parser, const char *name, struct sl_view text,
+                            struct sl_err *err)
 {
     if (strcmp(name, "Contents") == 0)
-        return end_entry(r, err);
+        return add_object_to_page(parser, err);
     if (strcmp(name, "IsTruncated") == 0) {
-        if (r->has_more || (!sl_view_is(text, "true") && !sl_view_is(text, "false")))
+        if (parser->saw_is_truncated || (!sl_view_is(text, "true") && !sl_view_is(text, "false")))
             return sl_fail(err, SL_E_BROKEN,
                            _("the S3 server's file list does not say whether more pages follow"));
-        r->has_more = true;
-        r->page.more = sl_view_is(text, "true");
+        parser->saw_is_truncated = true;
+        parser->page.has_more = sl_view_is(text, "true");
     }
     if (strcmp(name, "NextContinuationToken") == 0) {
         if (text.len > S3_TOKEN_MAX || memchr(text.at, '\0', text.len) != NULL)
@@ -116,60 +118,60 @@ static sl_rc end_of_list_field(struct reading *r, const char *name, struct sl_vi
                            _("the S3 server's file list is invalid: its marker for the next page "
                              "is over %u bytes"),
                            S3_TOKEN_MAX);
-        memcpy(r->page.next, text.at, text.len);
-        r->page.next[text.len] = '\0';
+        memcpy(parser->page.next_token, text.at, text.len);
+        parser->page.next_token[text.len] = '\0';
     }
     return SL_OK;
 }
 
-static sl_rc see(void *who, const char *space, const char *name, unsigned depth,
-                 struct sl_view text, struct sl_err *err)
+static sl_rc on_xml_element(void *ctx, const char *xmlns, const char *name, unsigned depth,
+                            struct sl_view text, struct sl_err *err)
 {
-    struct reading *r = who;
+    struct page_parser *parser = ctx;
 
-    (void)space; /* some stores leave it out, and some say their own */
+    (void)xmlns; /* some stores leave it out, and some say their own */
     if (depth == 1 && text.at == NULL && strcmp(name, "ListBucketResult") != 0)
         return sl_fail(err, SL_E_BROKEN, _("the S3 server did not return the requested file list"));
     if (depth == 2 && text.at == NULL && strcmp(name, "Contents") == 0) {
-        r->in_list = true;
-        r->has_key = false;
-        r->size = UINT64_MAX;
+        parser->in_contents = true;
+        parser->has_key = false;
+        parser->size = UINT64_MAX;
     }
     if (text.at == NULL)
         return SL_OK;
     if (depth == 2) {
-        r->in_list = false;
-        return end_of_list_field(r, name, text, err);
+        parser->in_contents = false;
+        return end_page_field(parser, name, text, err);
     }
-    if (depth == 3 && r->in_list && strcmp(name, "Key") == 0) {
-        r->has_key = true;
-        return read_key(r, text, err);
+    if (depth == 3 && parser->in_contents && strcmp(name, "Key") == 0) {
+        parser->has_key = true;
+        return parse_object_key(parser, text, err);
     }
-    if (depth == 3 && r->in_list && strcmp(name, "Size") == 0)
-        r->size = sl_view_number(text);
+    if (depth == 3 && parser->in_contents && strcmp(name, "Size") == 0)
+        parser->size = sl_view_number(text);
     return SL_OK;
 }
 
-sl_rc sl_keeper_s3_page(struct sl_view in, const char *root, enum sl_object_kind kind,
-                        struct s3_page *ret, struct sl_err *err)
+sl_rc sl_s3_page_parse(struct sl_view in, const char *root, enum sl_object_kind kind,
+                       struct s3_page *ret, struct sl_err *err)
 {
-    struct reading r = { .root = root, .kind = kind };
-    sl_rc rc = sl_xml_read(in, see, &r, err);
+    struct page_parser parser = { .root = root, .kind = kind };
+    sl_rc rc = sl_xml_read(in, on_xml_element, &parser, err);
 
-    if (rc == SL_OK && !r.has_more)
+    if (rc == SL_OK && !parser.saw_is_truncated)
         rc = sl_fail(err, SL_E_BROKEN,
                      _("the S3 server's file list does not say whether more pages follow"));
-    if (rc == SL_OK && r.page.more && r.page.next[0] == '\0')
+    if (rc == SL_OK && parser.page.has_more && parser.page.next_token[0] == '\0')
         rc = sl_fail(
             err, SL_E_BROKEN,
             _("the S3 server's file list has more pages, but does not say how to get them"));
     if (rc != SL_OK)
-        sl_keeper_s3_page_clear(&r.page);
-    *ret = r.page;
+        sl_s3_page_clear(&parser.page);
+    *ret = parser.page;
     return rc;
 }
 
-void sl_keeper_s3_page_clear(struct s3_page *p)
+void sl_s3_page_clear(struct s3_page *p)
 {
     free(p->entries);
     *p = (struct s3_page){ 0 };
@@ -180,10 +182,10 @@ void sl_keeper_s3_page_clear(struct s3_page *p)
 struct listing {
     struct s3_keeper *keeper;
     enum sl_object_kind kind;
-    sl_keeper_each each;
-    void *who;
-    uint64_t odd, seen;
-    unsigned empty; /* pages in a row without anything of ours */
+    sl_keeper_object_fn each;
+    void *ctx;
+    uint64_t foreign_count, seen;
+    unsigned empty_pages; /* pages in a row without anything of ours */
     struct sl_object last;
     char prefix[S3_KEY_TEXT], token[S3_TOKEN_MAX + 1];
 };
@@ -191,27 +193,27 @@ struct listing {
 static sl_rc fetch_page(struct listing *l, struct s3_page *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(S3_PAGE_MAX);
-    struct s3_said said = { 0 };
-    char most[16];
+    struct s3_response response = { 0 };
+    char max_keys[16];
     struct s3_call call = { .method = "GET",
-                            .as = S3_AS_READER,
+                            .role = S3_ROLE_READER,
                             .query = { { "encoding-type", "url" },
                                        { "list-type", "2" },
-                                       { "max-keys", most },
+                                       { "max-keys", max_keys },
                                        { "prefix", l->prefix } },
                             .query_count = 4,
-                            .grow = &body };
+                            .out_buf = &body };
 
-    (void)snprintf(most, sizeof most, "%u", S3_PAGE_NAMES);
+    (void)snprintf(max_keys, sizeof max_keys, "%u", S3_PAGE_NAMES);
     if (l->token[0] != '\0')
         call.query[call.query_count++] = (struct sl_s3_pair){ "continuation-token", l->token };
-    SL_TRY(sl_keeper_s3_ask(l->keeper, &call, &said, err));
-    if (!s3_good(&said))
-        return sl_keeper_s3_trouble(l->keeper, &said, _("list the bucket"), err);
-    return sl_keeper_s3_page(sl_buf_view(&body), l->keeper->root, l->kind, ret, err);
+    SL_TRY(sl_s3_send_request(l->keeper, &call, &response, err));
+    if (!s3_is_success(&response))
+        return sl_s3_fail_response(l->keeper, &response, _("list the bucket"), err);
+    return sl_s3_page_parse(sl_buf_view(&body), l->keeper->root, l->kind, ret, err);
 }
 
-static sl_rc tell(struct listing *l, const struct s3_page *p, struct sl_err *err)
+static sl_rc report_page_objects(struct listing *l, const struct s3_page *p, struct sl_err *err)
 {
     for (size_t i = 0; i < p->count; i++) {
         const struct s3_entry *e = &p->entries[i];
@@ -222,44 +224,44 @@ static sl_rc tell(struct listing *l, const struct s3_page *p, struct sl_err *err
             return sl_fail(err, SL_E_BROKEN,
                            _("the S3 server's file list does not end: the server may be faulty"));
         l->last = e->name;
-        SL_TRY(l->each(l->who, &e->name, e->bytes, err));
+        SL_TRY(l->each(l->ctx, &e->name, e->bytes, err));
     }
     return SL_OK;
 }
 
 /* A list that goes on has to go on to somewhere else, and to come to something. */
-static sl_rc judge_next(struct listing *l, const struct s3_page *p, struct sl_err *err)
+static sl_rc advance_to_next_page(struct listing *l, const struct s3_page *p, struct sl_err *err)
 {
-    l->empty = p->count > 0 ? 0 : l->empty + 1;
-    if (strcmp(l->token, p->next) == 0)
+    l->empty_pages = p->count > 0 ? 0 : l->empty_pages + 1;
+    if (strcmp(l->token, p->next_token) == 0)
         return sl_fail(err, SL_E_BROKEN, _("the S3 server's file list repeats the same page"));
-    if (l->empty > S3_EMPTY_PAGES)
+    if (l->empty_pages > S3_EMPTY_PAGES_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("the S3 server's file list does not end: the server may be faulty"));
-    memcpy(l->token, p->next, sizeof l->token);
+    memcpy(l->token, p->next_token, sizeof l->token);
     return SL_OK;
 }
 
-static sl_rc walk(struct listing *l, struct sl_err *err)
+static sl_rc list_all_pages(struct listing *l, struct sl_err *err)
 {
     for (bool more = true; more;) {
         struct s3_page p = { 0 };
         SL_TRY(fetch_page(l, &p, err));
-        sl_rc rc = tell(l, &p, err);
-        l->odd += p.odd;
-        more = p.more;
+        sl_rc rc = report_page_objects(l, &p, err);
+        l->foreign_count += p.foreign_count;
+        more = p.has_more;
         if (rc == SL_OK && more)
-            rc = judge_next(l, &p, err);
-        sl_keeper_s3_page_clear(&p);
+            rc = advance_to_next_page(l, &p, err);
+        sl_s3_page_clear(&p);
         SL_TRY(rc);
     }
     return SL_OK;
 }
 
-sl_rc sl_keeper_s3_list(struct sl_keeper *keeper, enum sl_object_kind kind, sl_keeper_each each,
-                        void *who, uint64_t *odd, struct sl_err *err)
+sl_rc sl_s3_list(struct sl_keeper *keeper, enum sl_object_kind kind, sl_keeper_object_fn each,
+                 void *ctx, uint64_t *foreign_count, struct sl_err *err)
 {
-    struct s3_keeper *k = s3_mine(keeper);
+    struct s3_keeper *k = as_s3_keeper(keeper);
     struct listing *l = calloc(1, sizeof *l);
 
     if (l == NULL)
@@ -267,12 +269,12 @@ sl_rc sl_keeper_s3_list(struct sl_keeper *keeper, enum sl_object_kind kind, sl_k
     l->keeper = k;
     l->kind = kind;
     l->each = each;
-    l->who = who;
+    l->ctx = ctx;
     (void)snprintf(l->prefix, sizeof l->prefix, "%.*s%c/", (int)sizeof l->prefix - 4, k->root,
                    (int)kind);
-    sl_rc rc = walk(l, err);
+    sl_rc rc = list_all_pages(l, err);
     if (rc == SL_OK)
-        *odd = l->odd;
+        *foreign_count = l->foreign_count;
     free(l);
     return rc;
 }

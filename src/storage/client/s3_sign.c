@@ -19,16 +19,17 @@
 #define CANONICAL_MAX 32768u /* bytes of the text that is hashed */
 #define PAIR_TEXT     3200u  /* one pair of a query, escaped */
 
-void sl_s3_stamp(int64_t seconds, char ret[SL_S3_STAMP])
+void sl_s3_format_timestamp(int64_t seconds, char ret[SL_S3_TIMESTAMP_TEXT])
 {
     time_t t = (time_t)seconds;
     struct tm tm = { 0 };
 
-    if (gmtime_r(&t, &tm) == NULL || strftime(ret, SL_S3_STAMP, "%Y%m%dT%H%M%SZ", &tm) == 0)
-        (void)snprintf(ret, SL_S3_STAMP, "19700101T000000Z");
+    if (gmtime_r(&t, &tm) == NULL ||
+        strftime(ret, SL_S3_TIMESTAMP_TEXT, "%Y%m%dT%H%M%SZ", &tm) == 0)
+        (void)snprintf(ret, SL_S3_TIMESTAMP_TEXT, "19700101T000000Z");
 }
 
-static sl_rc too_long(struct sl_err *err)
+static sl_rc fail_too_long(struct sl_err *err)
 {
     return sl_fail(err, SL_E_USAGE,
                    _("cannot send a network request to this S3 keeper: the request is too long"));
@@ -36,36 +37,39 @@ static sl_rc too_long(struct sl_err *err)
 
 /* ---- query ---- */
 
-struct escaped {
+struct query_param {
     char name[256], text[PAIR_TEXT]; /* "name=value" */
 };
 
-static int by_name(const struct escaped *a, const struct escaped *b)
+static int compare_params(const struct query_param *a, const struct query_param *b)
 {
-    int order = strcmp(a->name, b->name);
+    int cmp = strcmp(a->name, b->name);
 
-    return order != 0 ? order : strcmp(a->text, b->text);
+    return cmp != 0 ? cmp : strcmp(a->text, b->text);
 }
 
 /* "a=1&b=2", sorted by what is escaped. */
-static sl_rc write_query(const struct sl_s3_request *q, struct sl_buf *ret, struct sl_err *err)
+static sl_rc write_canonical_query(const struct sl_s3_request *request, struct sl_buf *ret,
+                                   struct sl_err *err)
 {
-    struct escaped next = { 0 }, last = { 0 };
+    struct query_param next = { 0 }, last = { 0 };
 
-    if (q->query_count > SL_S3_PAIRS_MAX)
-        return too_long(err);
+    if (request->query_count > SL_S3_PAIRS_MAX)
+        return fail_too_long(err);
     /* The least that is greater than the last one, again and again: there are a few only. */
-    for (size_t n = 0; n < q->query_count; n++) {
+    for (size_t n = 0; n < request->query_count; n++) {
         bool found = false;
-        for (size_t i = 0; i < q->query_count; i++) {
-            struct escaped e = { 0 };
-            if (!sl_url_escape(sl_view_of(q->query[i].name), false, e.name, sizeof e.name))
-                return too_long(err);
+        for (size_t i = 0; i < request->query_count; i++) {
+            struct query_param e = { 0 };
+            if (!sl_net_url_escape(sl_view_of(request->query[i].name), false, e.name,
+                                   sizeof e.name))
+                return fail_too_long(err);
             size_t at = (size_t)snprintf(e.text, sizeof e.text, "%s=", e.name);
-            if (!sl_url_escape(sl_view_of(q->query[i].value), false, e.text + at,
-                               sizeof e.text - at))
-                return too_long(err);
-            if ((n == 0 || by_name(&e, &last) > 0) && (!found || by_name(&e, &next) < 0)) {
+            if (!sl_net_url_escape(sl_view_of(request->query[i].value), false, e.text + at,
+                                   sizeof e.text - at))
+                return fail_too_long(err);
+            if ((n == 0 || compare_params(&e, &last) > 0) &&
+                (!found || compare_params(&e, &next) < 0)) {
                 next = e;
                 found = true;
             }
@@ -84,17 +88,17 @@ static sl_rc write_query(const struct sl_s3_request *q, struct sl_buf *ret, stru
 /* ---- headers ---- */
 
 /* Blanks at the ends go, several within become one. */
-static bool trim(const char *value, char ret[SL_S3_VALUE])
+static bool normalise_spaces(const char *value, char ret[SL_S3_VALUE_TEXT])
 {
     size_t len = 0;
 
     for (const char *at = value; *at != '\0'; at++) {
-        bool blank = *at == ' ' || *at == '\t';
-        if (blank && (len == 0 || ret[len - 1] == ' '))
+        bool is_space = *at == ' ' || *at == '\t';
+        if (is_space && (len == 0 || ret[len - 1] == ' '))
             continue;
-        if (len + 1 >= SL_S3_VALUE)
+        if (len + 1 >= SL_S3_VALUE_TEXT)
             return false;
-        ret[len++] = (char)(blank ? ' ' : *at);
+        ret[len++] = (char)(is_space ? ' ' : *at);
     }
     if (len > 0 && ret[len - 1] == ' ')
         len--;
@@ -103,24 +107,24 @@ static bool trim(const char *value, char ret[SL_S3_VALUE])
 }
 
 /* Headers by name, each a line, into `lines`; their names into `names`. */
-static sl_rc write_headers(const struct sl_s3_pair *all, size_t count, struct sl_buf *lines,
-                           struct sl_buf *names, struct sl_err *err)
+static sl_rc write_canonical_headers(const struct sl_s3_pair *headers, size_t count,
+                                     struct sl_buf *lines, struct sl_buf *names, struct sl_err *err)
 {
     const char *last = "";
-    char value[SL_S3_VALUE];
+    char value[SL_S3_VALUE_TEXT];
 
     for (size_t n = 0; n < count; n++) {
         const struct sl_s3_pair *next = NULL;
         for (size_t i = 0; i < count; i++)
-            if (strcmp(all[i].name, last) > 0 &&
-                (next == NULL || strcmp(all[i].name, next->name) < 0))
-                next = &all[i];
+            if (strcmp(headers[i].name, last) > 0 &&
+                (next == NULL || strcmp(headers[i].name, next->name) < 0))
+                next = &headers[i];
         if (next == NULL)
             return sl_fail(
                 err, SL_E_USAGE,
                 _("a request to the S3 server contains the same parameter or header twice"));
-        if (!trim(next->value, value))
-            return too_long(err);
+        if (!normalise_spaces(next->value, value))
+            return fail_too_long(err);
         SL_TRY(sl_buf_put(lines, sl_view_of(next->name), err));
         SL_TRY(sl_buf_put(lines, sl_view_of(":"), err));
         SL_TRY(sl_buf_put(lines, sl_view_of(value), err));
@@ -134,13 +138,13 @@ static sl_rc write_headers(const struct sl_s3_pair *all, size_t count, struct sl
 
 /* ---- the two texts ---- */
 
-struct parts {
-    char stamp[SL_S3_STAMP], content[2 * SL_SHA256_BYTES + 1];
-    char path[SL_S3_TARGET], scope[SL_S3_REGION_MAX + 32], token[SL_S3_VALUE];
+struct canonical_parts {
+    char stamp[SL_S3_TIMESTAMP_TEXT], content[2 * SL_SHA256_BYTES + 1];
+    char path[SL_S3_TARGET_TEXT], scope[SL_S3_REGION_MAX + 32], token[SL_S3_VALUE_TEXT];
     struct sl_buf query, lines, names;
 };
 
-static void parts_clear(struct parts *p)
+static void canonical_parts_clear(struct canonical_parts *p)
 {
     sl_buf_clear(&p->query);
     sl_buf_clear(&p->lines);
@@ -148,50 +152,50 @@ static void parts_clear(struct parts *p)
     sl_wipe(p->token, sizeof p->token);
 }
 
-static sl_rc write_parts(const struct sl_s3_request *q, const struct sl_s3_key *key,
-                         struct parts *p, struct sl_err *err)
+static sl_rc build_canonical_parts(const struct sl_s3_request *request, const struct sl_s3_key *key,
+                                   struct canonical_parts *p, struct sl_err *err)
 {
-    struct sl_s3_pair all[SL_S3_PAIRS_MAX + 4];
-    size_t count = q->header_count;
+    struct sl_s3_pair headers[SL_S3_PAIRS_MAX + 4];
+    size_t count = request->header_count;
 
-    sl_s3_stamp(q->seconds, p->stamp);
-    sl_hex_write((struct sl_view){ q->body_sha256, SL_SHA256_BYTES }, p->content);
+    sl_s3_format_timestamp(request->seconds, p->stamp);
+    sl_hex_encode((struct sl_view){ request->body_sha256, SL_SHA256_BYTES }, p->content);
     (void)snprintf(p->scope, sizeof p->scope, "%.8s/%s/s3/aws4_request", p->stamp, key->region);
-    if (q->header_count > SL_S3_PAIRS_MAX || strlen(key->region) > SL_S3_REGION_MAX ||
-        !sl_url_escape(sl_view_of(q->path), true, p->path, sizeof p->path))
-        return too_long(err);
-    SL_TRY(write_query(q, &p->query, err));
+    if (request->header_count > SL_S3_PAIRS_MAX || strlen(key->region) > SL_S3_REGION_MAX ||
+        !sl_net_url_escape(sl_view_of(request->path), true, p->path, sizeof p->path))
+        return fail_too_long(err);
+    SL_TRY(write_canonical_query(request, &p->query, err));
     for (size_t i = 0; i < count; i++)
-        all[i] = q->headers[i];
-    all[count++] = (struct sl_s3_pair){ "host", q->host };
-    all[count++] = (struct sl_s3_pair){ "x-amz-content-sha256", p->content };
-    all[count++] = (struct sl_s3_pair){ "x-amz-date", p->stamp };
+        headers[i] = request->headers[i];
+    headers[count++] = (struct sl_s3_pair){ "host", request->host };
+    headers[count++] = (struct sl_s3_pair){ "x-amz-content-sha256", p->content };
+    headers[count++] = (struct sl_s3_pair){ "x-amz-date", p->stamp };
     if (key->token.len > 0) {
         memcpy(p->token, key->token.at, key->token.len);
-        all[count++] = (struct sl_s3_pair){ "x-amz-security-token", p->token };
+        headers[count++] = (struct sl_s3_pair){ "x-amz-security-token", p->token };
     }
-    return write_headers(all, count, &p->lines, &p->names, err);
+    return write_canonical_headers(headers, count, &p->lines, &p->names, err);
 }
 
 /* SHA-256 of the canonical request, in hex without a NUL. */
-static void hash_request(const struct sl_s3_request *q, const struct parts *p,
+static void hash_request(const struct sl_s3_request *request, const struct canonical_parts *p,
                          char ret[2 * SL_SHA256_BYTES])
 {
     const struct sl_view text[] = {
-        sl_view_of(q->method),  sl_view_of("\n"), sl_view_of(p->path),    sl_view_of("\n"),
-        sl_buf_view(&p->query), sl_view_of("\n"), sl_buf_view(&p->lines), sl_view_of("\n"),
-        sl_buf_view(&p->names), sl_view_of("\n"), sl_view_of(p->content),
+        sl_view_of(request->method), sl_view_of("\n"), sl_view_of(p->path),    sl_view_of("\n"),
+        sl_buf_view(&p->query),      sl_view_of("\n"), sl_buf_view(&p->lines), sl_view_of("\n"),
+        sl_buf_view(&p->names),      sl_view_of("\n"), sl_view_of(p->content),
     };
     uint8_t digest[SL_SHA256_BYTES];
 
     sl_sha256_of_pieces(text, sizeof text / sizeof *text, digest);
-    sl_hex_write((struct sl_view){ digest, sizeof digest }, ret);
+    sl_hex_encode((struct sl_view){ digest, sizeof digest }, ret);
 }
 
 /* The key of the day, region and service, and with it the signature. What is on the way is as good
  * as the secret for that day, and wiped. */
-static void make_signature(const struct sl_s3_key *key, const struct parts *p, const char *text,
-                           uint8_t ret[SL_SHA256_BYTES])
+static void make_signature(const struct sl_s3_key *key, const struct canonical_parts *p,
+                           const char *text, uint8_t ret[SL_SHA256_BYTES])
 {
     uint8_t first[4 + SL_S3_KEY_MAX] = "AWS4", step[2][SL_SHA256_BYTES];
     char day[9];
@@ -208,40 +212,41 @@ static void make_signature(const struct sl_s3_key *key, const struct parts *p, c
     sl_wipe(step, sizeof step);
 }
 
-static sl_rc finish(const struct sl_s3_key *key, const struct sl_s3_request *q,
-                    const struct parts *p, struct sl_s3_signed *ret, struct sl_err *err)
+static sl_rc write_signed_request(const struct sl_s3_key *key, const struct sl_s3_request *request,
+                                  const struct canonical_parts *p, struct sl_s3_signed_request *ret,
+                                  struct sl_err *err)
 {
-    char request[2 * SL_SHA256_BYTES + 1] = "", signature[2 * SL_SHA256_BYTES + 1] = "";
-    char text[sizeof ALGORITHM + SL_S3_STAMP + sizeof p->scope + sizeof request + 4];
+    char request_hash[2 * SL_SHA256_BYTES + 1] = "", signature[2 * SL_SHA256_BYTES + 1] = "";
+    char text[sizeof ALGORITHM + SL_S3_TIMESTAMP_TEXT + sizeof p->scope + sizeof request_hash + 4];
     uint8_t mac[SL_SHA256_BYTES];
 
-    hash_request(q, p, request);
-    (void)snprintf(text, sizeof text, ALGORITHM "\n%s\n%s\n%s", p->stamp, p->scope, request);
+    hash_request(request, p, request_hash);
+    (void)snprintf(text, sizeof text, ALGORITHM "\n%s\n%s\n%s", p->stamp, p->scope, request_hash);
     make_signature(key, p, text, mac);
-    sl_hex_write((struct sl_view){ mac, sizeof mac }, signature);
-    int target =
+    sl_hex_encode((struct sl_view){ mac, sizeof mac }, signature);
+    int target_len =
         snprintf(ret->target, sizeof ret->target, "%s%s%.*s", p->path, p->query.len > 0 ? "?" : "",
                  (int)p->query.len, p->query.len > 0 ? (const char *)p->query.at : "");
-    int line = snprintf(ret->authorization, sizeof ret->authorization,
-                        "Authorization: " ALGORITHM
-                        " Credential=%.*s/%s, SignedHeaders=%.*s, Signature=%s",
-                        (int)key->id.len, (const char *)key->id.at, p->scope, (int)p->names.len,
-                        (const char *)p->names.at, signature);
+    int header_len = snprintf(ret->authorization, sizeof ret->authorization,
+                              "Authorization: " ALGORITHM
+                              " Credential=%.*s/%s, SignedHeaders=%.*s, Signature=%s",
+                              (int)key->id.len, (const char *)key->id.at, p->scope,
+                              (int)p->names.len, (const char *)p->names.at, signature);
     (void)snprintf(ret->date, sizeof ret->date, "x-amz-date: %s", p->stamp);
     (void)snprintf(ret->content, sizeof ret->content, "x-amz-content-sha256: %s", p->content);
     ret->token[0] = '\0';
     if (p->token[0] != '\0')
         (void)snprintf(ret->token, sizeof ret->token, "x-amz-security-token: %s", p->token);
-    if (target < 0 || (size_t)target >= sizeof ret->target || line < 0 ||
-        (size_t)line >= sizeof ret->authorization)
-        return too_long(err);
+    if (target_len < 0 || (size_t)target_len >= sizeof ret->target || header_len < 0 ||
+        (size_t)header_len >= sizeof ret->authorization)
+        return fail_too_long(err);
     return SL_OK;
 }
 
-sl_rc sl_s3_sign(const struct sl_s3_key *key, const struct sl_s3_request *q,
-                 struct sl_s3_signed *ret, struct sl_err *err)
+sl_rc sl_s3_sign(const struct sl_s3_key *key, const struct sl_s3_request *request,
+                 struct sl_s3_signed_request *ret, struct sl_err *err)
 {
-    __attribute__((cleanup(parts_clear))) struct parts p = {
+    __attribute__((cleanup(canonical_parts_clear))) struct canonical_parts p = {
         .query = sl_buf_upto(CANONICAL_MAX),
         .lines = sl_buf_upto(CANONICAL_MAX),
         .names = sl_buf_upto(CANONICAL_MAX),
@@ -250,8 +255,8 @@ sl_rc sl_s3_sign(const struct sl_s3_key *key, const struct sl_s3_request *q,
     if (key->id.len > SL_S3_KEY_MAX || key->secret.len > SL_S3_KEY_MAX)
         return sl_fail(err, SL_E_USAGE, _("an S3 access-key or secret-key is over %u bytes"),
                        SL_S3_KEY_MAX);
-    if (key->token.len >= SL_S3_VALUE)
-        return too_long(err);
-    SL_TRY(write_parts(q, key, &p, err));
-    return finish(key, q, &p, ret, err);
+    if (key->token.len >= SL_S3_VALUE_TEXT)
+        return fail_too_long(err);
+    SL_TRY(build_canonical_parts(request, key, &p, err));
+    return write_signed_request(key, request, &p, ret, err);
 }

@@ -10,12 +10,13 @@
 #include "base/limits.h"
 #include "crypto/derive.h"
 
-#define SL_S3_PAIRS_MAX  12u                  /* most query parameters, or headers */
-#define SL_S3_TARGET     4096u                /* path and query, escaped, with NUL */
-#define SL_S3_VALUE      (SL_ACCESS_MAX + 1u) /* bytes of a signed header's value, with NUL */
-#define SL_S3_KEY_MAX    256u                 /* bytes of an access key or a secret key */
-#define SL_S3_REGION_MAX 63u
-#define SL_S3_STAMP      17u /* "20261128T053204Z" with NUL */
+#define SL_S3_PAIRS_MAX      12u   /* most query parameters, or headers */
+#define SL_S3_TARGET_TEXT    4096u /* path and query, escaped, with NUL */
+/* bytes of a signed header's value, with NUL */
+#define SL_S3_VALUE_TEXT     (SL_CREDENTIALS_BYTES_MAX + 1u)
+#define SL_S3_KEY_MAX        256u /* bytes of an access key or a secret key */
+#define SL_S3_REGION_MAX     63u
+#define SL_S3_TIMESTAMP_TEXT 17u /* "20261128T053204Z" with NUL */
 
 struct sl_s3_pair {
     const char *name, *value;
@@ -38,17 +39,17 @@ struct sl_s3_request {
     int64_t seconds; /* Unix time */
 };
 
-struct sl_s3_signed {
-    char target[SL_S3_TARGET];              /* path and query, escaped exactly as signed */
-    char date[SL_S3_STAMP + 16];            /* "x-amz-date: ..." */
+struct sl_s3_signed_request {
+    char target[SL_S3_TARGET_TEXT];         /* path and query, escaped exactly as signed */
+    char date[SL_S3_TIMESTAMP_TEXT + 16];   /* "x-amz-date: ..." */
     char content[2 * SL_SHA256_BYTES + 32]; /* "x-amz-content-sha256: ..." */
     char authorization[1024];               /* "Authorization: ..." */
-    char token[SL_S3_VALUE + 32]; /* "x-amz-security-token: ..."; "" where there is none */
+    char token[SL_S3_VALUE_TEXT + 32]; /* "x-amz-security-token: ..."; "" where there is none */
 };
 
 /* Signs a request. Returns SL_E_USAGE if anything exceeds the limits above; *ret is then
  * undefined. */
-sl_rc sl_s3_sign(const struct sl_s3_key *key, const struct sl_s3_request *q,
-                 struct sl_s3_signed *ret, struct sl_err *err);
+sl_rc sl_s3_sign(const struct sl_s3_key *key, const struct sl_s3_request *request,
+                 struct sl_s3_signed_request *ret, struct sl_err *err);
 /* Formats a time for S3 headers. */
-void sl_s3_stamp(int64_t seconds, char ret[SL_S3_STAMP]);
+void sl_s3_format_timestamp(int64_t seconds, char ret[SL_S3_TIMESTAMP_TEXT]);

@@ -9,7 +9,7 @@
 #include <string.h>
 
 /* The buffer is released after each call, so that an idle process needs little memory. */
-static void job_clear(struct sl_job *job)
+static void job_clear(struct sl_serve_job *job)
 {
     for (size_t i = 0; i < SL_TEXT_COUNT; i++)
         sl_secret_free(job->texts[i]);
@@ -27,56 +27,56 @@ static void copy_text(const struct sl_secret *text, char *ret, size_t size)
     ret[len] = '\0';
 }
 
-static bool receive_job(struct sl_server *s, struct sl_job *job)
+static bool receive_job(struct sl_serve_state *s, struct sl_serve_job *job)
 {
-    const struct sl_call *call = &job->call;
+    const struct sl_remote_call_header *call = &job->call;
 
     if (!s->receive(s->context, (uint8_t *)&job->call, sizeof job->call))
         return false;
     for (size_t i = 0; i < SL_TEXT_COUNT; i++)
         if (call->text_bytes[i] > 0 &&
-            (sl_secret_blank(call->text_bytes[i], &job->texts[i], NULL) != SL_OK ||
+            (sl_secret_new_zeroed(call->text_bytes[i], &job->texts[i], NULL) != SL_OK ||
              !s->receive(s->context, sl_secret_fill(job->texts[i]), call->text_bytes[i])))
             return false;
     const size_t bytes = (size_t)call->body_bytes + call->result_bytes;
-    job->buffer = sl_pages_new(bytes > 0 ? bytes : 1);
+    job->buffer = sl_aligned_alloc(bytes > 0 ? bytes : 1);
     if (job->buffer == NULL || !s->receive(s->context, job->buffer, call->body_bytes))
         return false;
     job->body = (struct sl_view){ job->buffer, call->body_bytes };
     job->result = job->buffer + call->body_bytes;
-    copy_text(job->texts[SL_TEXT_PROXY], s->rules.proxy, sizeof s->rules.proxy);
+    copy_text(job->texts[SL_TEXT_PROXY], s->settings.proxy, sizeof s->settings.proxy);
     copy_text(job->texts[SL_TEXT_URL], job->url, sizeof job->url);
     copy_text(job->texts[SL_TEXT_LABELS], job->labels, sizeof job->labels);
-    job->at = (struct sl_keeper_at){ .os = s->os,
-                                     .net = &s->rules,
-                                     .url = job->url,
-                                     .labels = job->labels,
-                                     .access = job->texts[SL_TEXT_CREDENTIALS],
-                                     .folder = &call->folder,
-                                     .create = call->create };
+    job->config = (struct sl_keeper_config){ .os = s->os,
+                                             .net = &s->settings,
+                                             .url = job->url,
+                                             .labels = job->labels,
+                                             .credentials = job->texts[SL_TEXT_CREDENTIALS],
+                                             .folder = &call->folder,
+                                             .create = call->create };
     return true;
 }
 
-bool sl_serve_call(struct sl_server *s)
+bool sl_serve_next_call(struct sl_serve_state *s)
 {
-    __attribute__((cleanup(job_clear))) struct sl_job job = { .reply.type = SL_REPLY_DONE };
-    struct sl_reply *reply = &job.reply;
+    __attribute__((cleanup(job_clear))) struct sl_serve_job job = { .reply.type = SL_REPLY_DONE };
+    struct sl_remote_reply *reply = &job.reply;
     struct sl_err err = { 0 };
 
     if (!receive_job(s, &job))
         return false;
-    sl_server_configure(s, &job.call);
-    reply->rc = job.call.operation >= SL_OP_TIMESTAMP ? sl_serve_request(&job, &err)
-                                                      : sl_serve_keeper(s, &job, &err);
+    sl_serve_configure_network(s, &job.call);
+    reply->rc = job.call.operation >= SL_OP_TIMESTAMP ? sl_serve_standalone_job(&job, &err)
+                                                      : sl_serve_keeper_job(s, &job, &err);
     reply->text = sl_view_of(reply->rc == SL_OK ? job.text : err.text);
     if (reply->rc != SL_OK) {
         reply->reason = err.kind;
-        reply->follows = 0;
+        reply->payload_bytes = 0;
     }
     if (s->keeper != NULL) {
-        reply->met = s->keeper->met;
+        reply->has_responded = s->keeper->has_responded;
         memcpy(reply->key, s->keeper->key, sizeof reply->key);
     }
-    return sl_server_reply(s, reply) &&
-           s->send(s->context, (struct sl_view){ job.result, reply->follows });
+    return sl_serve_send_reply(s, reply) &&
+           s->send(s->context, (struct sl_view){ job.result, reply->payload_bytes });
 }

@@ -15,63 +15,64 @@
 #include "client/client.h"
 #include "keeper/credentials.h"
 
-static struct sftp_keeper *mine(struct sl_keeper *k)
+static struct sftp_keeper *as_sftp_keeper(struct sl_keeper *k)
 {
     return (struct sftp_keeper *)k;
 }
 
 /* ---- what there is to show ---- */
 
-static sl_rc read_key(struct sftp_keeper *k, enum sftp_as as, struct sl_err *err)
+static sl_rc load_private_key(struct sftp_keeper *k, enum sftp_role role, struct sl_err *err)
 {
-    struct sl_view text = sl_sftp_word(k->access, as, "key");
+    struct sl_view text = sl_sftp_get_credential(k->credentials, role, "key");
 
     if (text.len == 0)
         return SL_OK;
-    sl_rc rc = sl_secret_from_base64(text, &k->logins[as].key, err);
-    return rc == SL_E_USAGE ? sl_sftp_not_base64("key", err) : rc;
+    sl_rc rc = sl_secret_from_base64(text, &k->logins[role].key, err);
+    return rc == SL_E_USAGE ? sl_sftp_fail_not_base64("key", err) : rc;
 }
 
-static bool has_one_login(const struct sl_secret *access)
+static bool has_one_login(const struct sl_secret *credentials)
 {
-    static const char *const words[] = { "key", "key-words", "password" };
+    static const char *const names[] = { "key", "key-words", "password" };
     bool same = true;
 
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
-        same &= sl_sftp_word(access, SFTP_WRITER, words[i]).at ==
-                sl_sftp_word(access, SFTP_READER, words[i]).at;
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+        same &= sl_sftp_get_credential(credentials, SFTP_WRITER, names[i]).at ==
+                sl_sftp_get_credential(credentials, SFTP_READER, names[i]).at;
     return same;
 }
 
-static sl_rc read_words(struct sftp_keeper *k, struct sl_err *err)
+static sl_rc load_credentials(struct sftp_keeper *k, struct sl_err *err)
 {
-    k->one_login = has_one_login(k->access);
-    SL_TRY(read_key(k, SFTP_WRITER, err));
-    SL_TRY(k->one_login ? SL_OK : read_key(k, SFTP_READER, err));
-    return sl_sftp_known(k->access, &k->known, err);
+    k->has_one_login = has_one_login(k->credentials);
+    SL_TRY(load_private_key(k, SFTP_WRITER, err));
+    SL_TRY(k->has_one_login ? SL_OK : load_private_key(k, SFTP_READER, err));
+    return sl_sftp_decode_known_hosts(k->credentials, &k->known_hosts, err);
 }
 
-static sl_rc read_url(struct sftp_keeper *k, const struct sl_keeper_at *at, struct sl_err *err)
+static sl_rc parse_server_url(struct sftp_keeper *k, const struct sl_keeper_config *config,
+                              struct sl_err *err)
 {
-    char hex[SL_FOLDER_TEXT];
+    char hex[SL_ID_TEXT];
 
-    SL_TRY(sl_url_read(at->url, &k->url, err));
+    SL_TRY(sl_net_url_parse(config->url, &k->url, err));
     if (k->url.user[0] == '\0')
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' does not name an account: write sftp://NAME@HOST/PATH"),
-                       k->keeper.plain);
+                       k->keeper.display_name);
     size_t len = strlen(k->url.path);
     if (len == 0)
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' does not name a folder: write sftp://NAME@HOST/PATH"),
-                       k->keeper.plain);
+                       k->keeper.display_name);
     while (len > 0 && k->url.path[len - 1] == '/')
         len--;
-    if (len + SL_FOLDER_TEXT + 2 >= sizeof k->root)
+    if (len + SL_ID_TEXT + 2 >= sizeof k->root)
         return sl_fail(err, SL_E_USAGE, _("the path of a keeper's folder is over %zu bytes long"),
-                       sizeof k->root - SL_FOLDER_TEXT - 2);
+                       sizeof k->root - SL_ID_TEXT - 2);
     (void)snprintf(k->root, sizeof k->root, "%.*s", len > 0 ? (int)len : 1, k->url.path);
-    sl_id_text(at->folder, hex);
+    sl_id_text(config->folder, hex);
     (void)snprintf(k->base, sizeof k->base, "%.*s/%s", (int)len, k->url.path, hex);
     if (k->url.port == 0)
         k->url.port = SL_SFTP_PORT;
@@ -80,189 +81,195 @@ static sl_rc read_url(struct sftp_keeper *k, const struct sl_keeper_at *at, stru
 
 /* ---- reaching it ---- */
 
-static sl_rc reach(struct sftp_keeper *k, enum sftp_as as, struct sl_err *err)
+static sl_rc ensure_connected(struct sftp_keeper *k, enum sftp_role role, struct sl_err *err)
 {
-    struct sftp_login *login = &k->logins[as];
+    struct sftp_login *login = &k->logins[role];
     struct sl_net_peer peer;
 
     k->ssh = login->ssh;
-    if (k->ssh != NULL && !sl_ssh_is_lost(k->ssh) && !sl_ssh_is_stale(k->ssh))
+    if (k->ssh != NULL && !sl_ssh_is_connection_lost(k->ssh) &&
+        !sl_ssh_is_stale_after_sleep(k->ssh))
         return SL_OK;
     sl_ssh_free(SL_TAKE(login->ssh));
     k->ssh = NULL;
-    struct sl_ssh_at at = {
+    struct sl_ssh_args args = {
         .os = k->os,
         .net = k->net,
         .host = k->url.host,
         .user = k->url.user,
         .port = k->url.port,
         .host_key = k->host_key,
-        .known_hosts = sl_buf_view(&k->known),
-        .key_words = sl_sftp_word(k->access, as, "key-words"),
-        .password = sl_sftp_word(k->access, as, "password"),
+        .known_hosts = sl_buf_view(&k->known_hosts),
+        .passphrase = sl_sftp_get_credential(k->credentials, role, "key-words"),
+        .password = sl_sftp_get_credential(k->credentials, role, "password"),
     };
     if (login->key != NULL)
-        at.key = sl_secret_expose(login->key);
-    SL_TRY(sl_ssh_open(&at, &login->ssh, err));
+        args.key = sl_secret_expose(login->key);
+    SL_TRY(sl_ssh_open(&args, &login->ssh, err));
     k->ssh = login->ssh;
-    sl_ssh_peer_of(k->ssh, &peer);
-    sl_client_met(&k->keeper, &peer);
+    sl_ssh_get_peer(k->ssh, &peer);
+    sl_client_record_peer(&k->keeper, &peer);
     return SL_OK;
 }
 
-sl_rc sl_sftp_do(struct sftp_keeper *k, enum sftp_as as, sftp_job job, void *what,
-                 struct sl_err *err)
+sl_rc sl_sftp_run_job(struct sftp_keeper *k, enum sftp_role role, sftp_job job, void *arg,
+                      struct sl_err *err)
 {
-    unsigned ms = k->net != NULL && k->net->silence_ms > 0 ? k->net->silence_ms : SL_NET_SILENCE_MS;
-    unsigned silences = 0;
+    unsigned timeout_ms =
+        k->net != NULL && k->net->stall_ms > 0 ? k->net->stall_ms : SL_NET_STALL_MS;
+    unsigned timeouts = 0;
 
-    if (k->one_login)
-        as = SFTP_WRITER;
-    for (unsigned tried = 1;; tried++) {
-        uint64_t began = k->os->monotonic_ns(k->os->self);
-        sl_rc rc = reach(k, as, err);
+    if (k->has_one_login)
+        role = SFTP_WRITER;
+    for (unsigned attempt = 1;; attempt++) {
+        uint64_t start_ns = k->os->monotonic_ns(k->os->self);
+        sl_rc rc = ensure_connected(k, role, err);
         if (rc == SL_OK)
-            rc = job(k, what, err);
-        bool lost = k->ssh == NULL || sl_ssh_is_lost(k->ssh);
+            rc = job(k, arg, err);
+        bool lost = k->ssh == NULL || sl_ssh_is_connection_lost(k->ssh);
         k->ssh = NULL;
-        if (!lost && k->net != NULL && k->net->brief)
-            sl_ssh_free(SL_TAKE(k->logins[as].ssh));
-        silences += k->os->monotonic_ns(k->os->self) - began >= ms * UINT64_C(1000000);
-        if (rc != SL_E_RETRY || !lost || !sl_net_tries_again(k->os, k->net, tried, silences))
+        if (!lost && k->net != NULL && k->net->no_keep_alive)
+            sl_ssh_free(SL_TAKE(k->logins[role].ssh));
+        timeouts += k->os->monotonic_ns(k->os->self) - start_ns >= timeout_ms * UINT64_C(1000000);
+        if (rc != SL_E_RETRY || !lost || !sl_net_should_retry(k->os, k->net, attempt, timeouts))
             return rc;
-        SL_TRY(sl_net_back_off(k->os, k->net, tried, err));
+        SL_TRY(sl_net_back_off(k->os, k->net, attempt, err));
     }
 }
 
 /* ---- opening ---- */
 
-static sl_rc find_root(struct sftp_keeper *k, struct sl_err *err)
+static sl_rc check_root_exists(struct sftp_keeper *k, struct sl_err *err)
 {
     struct sl_ssh_stat st;
-    sl_rc rc = sl_ssh_stat_through(k->ssh, k->root, &st, err);
+    sl_rc rc = sl_ssh_stat_follow_links(k->ssh, k->root, &st, err);
 
     if (rc == SL_E_MISSING)
         return SL_FAIL_AS(
             "no-folder", err, SL_E_RETRY,
             _("the keeper's folder '%s' does not exist: is its disk plugged in?\n"
               "  Safelight never creates this folder: the server's owner must create it once"),
-            k->keeper.plain);
+            k->keeper.display_name);
     SL_TRY(rc);
-    if (st.sort != SL_SSH_FOLDER)
+    if (st.type != SL_SSH_FOLDER)
         return SL_FAIL_AS("no-folder", err, SL_E_USAGE, _("keeper '%s' is not a folder"),
-                          k->keeper.plain);
+                          k->keeper.display_name);
     return SL_OK;
 }
 
-static sl_rc make_base(struct sftp_keeper *k, struct sl_err *err)
+static sl_rc create_keeper_folder(struct sftp_keeper *k, struct sl_err *err)
 {
     const char *paths[] = { k->root };
     bool synced = false;
 
     sl_rc rc = sl_ssh_mkdir(k->ssh, k->base, err);
     if (rc != SL_OK && rc != SL_E_REFUSED)
-        return sl_ssh_forbade(k->ssh) ? sl_fail_kind(err, rc, "no-permission") : rc;
+        return sl_ssh_was_permission_denied(k->ssh) ? sl_fail_kind(err, rc, "no-permission") : rc;
     SL_TRY(sl_ssh_sync_folders(k->ssh, paths, 1, &synced, err));
     k->no_folder_sync = k->no_folder_sync || !synced;
     return SL_OK;
 }
 
-static sl_rc find_base(struct sftp_keeper *k, void *create, struct sl_err *err)
+static sl_rc find_or_create_folder(struct sftp_keeper *k, void *create, struct sl_err *err)
 {
-    const char *folder = k->base + strlen(k->base) - (SL_FOLDER_TEXT - 1);
+    const char *folder = k->base + strlen(k->base) - (SL_ID_TEXT - 1);
     struct sl_ssh_stat st;
 
     sl_rc rc = sl_ssh_stat(k->ssh, k->base, &st, err);
     if (rc == SL_E_MISSING) {
-        SL_TRY(find_root(k, err));
+        SL_TRY(check_root_exists(k, err));
         if (*(const bool *)create) {
-            SL_TRY(make_base(k, err));
+            SL_TRY(create_keeper_folder(k, err));
             rc = sl_ssh_stat(k->ssh, k->base, &st, err);
         }
     }
     if (rc == SL_E_MISSING)
         return sl_fail(err, SL_E_MISSING,
                        _("keeper '%s' has no folder %s: is the right disk plugged in?"),
-                       k->keeper.plain, folder);
+                       k->keeper.display_name, folder);
     SL_TRY(rc);
-    if (st.sort != SL_SSH_FOLDER)
+    if (st.type != SL_SSH_FOLDER)
         return sl_fail(err, SL_E_REFUSED, _("keeper '%s': %s is a link or a file, not a folder"),
-                       k->keeper.plain, folder);
+                       k->keeper.display_name, folder);
     return SL_OK;
 }
 
 static void sftp_free(struct sl_keeper *keeper)
 {
-    struct sftp_keeper *k = mine(keeper);
+    struct sftp_keeper *k = as_sftp_keeper(keeper);
 
-    for (size_t i = 0; i < SFTP_AS; i++) {
+    for (size_t i = 0; i < SFTP_ROLES; i++) {
         sl_ssh_free(k->logins[i].ssh);
         sl_secret_free(k->logins[i].key);
     }
-    sl_buf_clear(&k->known);
+    sl_buf_clear(&k->known_hosts);
     free(k);
 }
 
-static sl_rc prepare(struct sftp_keeper *k, const struct sl_keeper_at *at, struct sl_err *err)
+static sl_rc configure_keeper(struct sftp_keeper *k, const struct sl_keeper_config *config,
+                              struct sl_err *err)
 {
-    k->os = at->os;
-    k->net = at->net;
-    k->access = at->access;
-    SL_TRY(read_url(k, at, err));
-    sl_keeper_label(at->labels, "host-key", k->host_key, sizeof k->host_key);
-    return read_words(k, err);
+    k->os = config->os;
+    k->net = config->net;
+    k->credentials = config->credentials;
+    SL_TRY(parse_server_url(k, config, err));
+    sl_keeper_get_label(config->labels, "host-key", k->host_key, sizeof k->host_key);
+    return load_credentials(k, err);
 }
 
-static sl_rc sftp_open(struct sl_keeper *k, const struct sl_keeper_at *at, struct sl_err *err)
+static sl_rc sftp_open(struct sl_keeper *k, const struct sl_keeper_config *config,
+                       struct sl_err *err)
 {
-    bool create = at->create;
+    bool create = config->create;
 
-    SL_TRY(prepare(mine(k), at, err));
-    return sl_sftp_do(mine(k), create ? SFTP_WRITER : SFTP_READER, find_base, &create, err);
+    SL_TRY(configure_keeper(as_sftp_keeper(k), config, err));
+    return sl_sftp_run_job(as_sftp_keeper(k), create ? SFTP_WRITER : SFTP_READER,
+                           find_or_create_folder, &create, err);
 }
 
-static sl_rc ask_home(struct sftp_keeper *k, void *what, struct sl_err *err)
+static sl_rc fetch_home_dir(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
-    struct sl_url *url = what;
+    struct sl_net_url *url = arg;
 
-    return sl_ssh_home(k->ssh, url->path, sizeof url->path, err);
+    return sl_ssh_get_login_folder(k->ssh, url->path, sizeof url->path, err);
 }
 
-sl_rc sl_sftp_home(const struct sl_keeper_at *at, struct sl_url *ret, struct sl_err *err)
+sl_rc sl_sftp_find_home_dir(const struct sl_keeper_config *config, struct sl_net_url *ret,
+                            struct sl_err *err)
 {
     struct sftp_keeper *k = calloc(1, sizeof *k);
 
     if (k == NULL)
         return sl_fail_memory(err);
-    sl_rc rc = prepare(k, at, err);
+    sl_rc rc = configure_keeper(k, config, err);
     if (rc == SL_OK)
-        rc = sl_sftp_do(k, SFTP_WRITER, ask_home, ret, err);
+        rc = sl_sftp_run_job(k, SFTP_WRITER, fetch_home_dir, ret, err);
     sftp_free(&k->keeper);
     return rc;
 }
 
 /* ---- objects ---- */
 
-static struct sftp_store store_of(const struct sl_object *name, const struct sl_view *pieces,
-                                  size_t count)
+static struct sftp_upload describe_upload(const struct sl_object *name,
+                                          const struct sl_view *pieces, size_t count)
 {
-    struct sftp_store o = {
-        .kind = name->kind, .folder = name->name[0], .pieces = pieces, .count = count
+    struct sftp_upload upload = {
+        .kind = name->kind, .prefix = name->name[0], .pieces = pieces, .count = count
     };
 
-    sl_object_text(name, o.name);
-    return o;
+    sl_object_name_text(name, upload.name);
+    return upload;
 }
 
 static sl_rc sftp_put(struct sl_keeper *k, const struct sl_object *name,
                       const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
-    struct sftp_store o = store_of(name, pieces, count);
+    struct sftp_upload upload = describe_upload(name, pieces, count);
 
-    return sl_sftp_do(mine(k), SFTP_WRITER, sl_sftp_put, &o, err);
+    return sl_sftp_run_job(as_sftp_keeper(k), SFTP_WRITER, sl_sftp_put, &upload, err);
 }
 
-struct part {
+struct range_read {
     char name[SL_OBJECT_TEXT];
     uint64_t length, from;
     size_t count;
@@ -270,56 +277,57 @@ struct part {
     bool forbidden; /* this account may not read */
 };
 
-static sl_rc get_part(struct sftp_keeper *k, void *what, struct sl_err *err)
+static sl_rc fetch_range(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
-    struct part *p = what;
-    sl_rc rc = sl_sftp_read(k, p->name, p->length, p->from, p->count, p->to, err);
+    struct range_read *range = arg;
+    sl_rc rc =
+        sl_sftp_read(k, range->name, range->length, range->from, range->count, range->to, err);
 
-    p->forbidden = rc == SL_E_SYSTEM && sl_ssh_forbade(k->ssh);
+    range->forbidden = rc == SL_E_SYSTEM && sl_ssh_was_permission_denied(k->ssh);
     return rc;
 }
 
 static sl_rc sftp_get(struct sl_keeper *k, const struct sl_object *name, uint64_t from,
                       size_t count, uint8_t *to, struct sl_err *err)
 {
-    struct part p = {
+    struct range_read range = {
         .length = sl_object_bytes(name->kind), .from = from, .count = count, .to = to
     };
 
-    sl_object_text(name, p.name);
-    return sl_sftp_do(mine(k), SFTP_READER, get_part, &p, err);
+    sl_object_name_text(name, range.name);
+    return sl_sftp_run_job(as_sftp_keeper(k), SFTP_READER, fetch_range, &range, err);
 }
 
 static sl_rc sftp_read_back(struct sl_keeper *k, const struct sl_object *name, uint8_t *to,
                             bool *forbidden, struct sl_err *err)
 {
     const size_t bytes = sl_object_bytes(name->kind);
-    struct part p = { .length = bytes, .count = bytes, .to = to };
+    struct range_read range = { .length = bytes, .count = bytes, .to = to };
 
-    sl_object_text(name, p.name);
-    sl_rc rc = sl_sftp_do(mine(k), SFTP_READER, get_part, &p, err);
-    *forbidden = p.forbidden;
-    return p.forbidden ? SL_OK : rc;
+    sl_object_name_text(name, range.name);
+    sl_rc rc = sl_sftp_run_job(as_sftp_keeper(k), SFTP_READER, fetch_range, &range, err);
+    *forbidden = range.forbidden;
+    return range.forbidden ? SL_OK : rc;
 }
 
 /* ---- what it is like ---- */
 
-static sl_rc ask_space(struct sftp_keeper *k, void *what, struct sl_err *err)
+static sl_rc fetch_free_space(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
-    char path[SFTP_PATH];
+    char path[SFTP_PATH_TEXT];
 
-    sl_sftp_path(k, "t", path);
-    return sl_ssh_space(k->ssh, path, what, err);
+    sl_sftp_build_path(k, "t", path);
+    return sl_ssh_get_free_space(k->ssh, path, arg, err);
 }
 
-static sl_rc sftp_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
+static sl_rc sftp_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
 {
-    return sl_sftp_do(mine(k), SFTP_WRITER, ask_space, free_bytes, err);
+    return sl_sftp_run_job(as_sftp_keeper(k), SFTP_WRITER, fetch_free_space, free_bytes, err);
 }
 
-static sl_rc see_probe(void *who, const struct sl_ssh_name *n, struct sl_err *err)
+static sl_rc match_probe_name(void *ctx, const struct sl_ssh_dir_entry *n, struct sl_err *err)
 {
-    const char **name = who;
+    const char **name = ctx;
 
     (void)err;
     if (*name != NULL && strcmp(n->name, *name) == 0)
@@ -327,175 +335,187 @@ static sl_rc see_probe(void *who, const struct sl_ssh_name *n, struct sl_err *er
     return SL_OK;
 }
 
-struct trying {
-    struct sl_keeper_powers can;
-    char temp[SL_KEEPER_TEMP];
+struct permission_test {
+    struct sl_keeper_permissions permissions;
+    char temp[SL_KEEPER_TEMP_TEXT];
 };
 
 static const uint8_t PROBE[] = "one", OTHER_PROBE[] = "two";
 
 /* A no is an answer. */
-static sl_rc answered(const struct sftp_keeper *k, struct sl_err *err)
+static sl_rc check_still_connected(const struct sftp_keeper *k, struct sl_err *err)
 {
-    return sl_ssh_is_lost(k->ssh) ? sl_fail(err, SL_E_RETRY, _("the connection was cut off"))
-                                  : SL_OK;
+    return sl_ssh_is_connection_lost(k->ssh)
+               ? sl_fail(err, SL_E_RETRY, _("the connection was cut off"))
+               : SL_OK;
 }
 
-static sl_rc try_writing(struct sftp_keeper *k, void *what, struct sl_err *err)
+static sl_rc test_write_permission(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
     struct sl_view one = { PROBE, sizeof PROBE };
-    struct trying *t = what;
+    struct permission_test *test = arg;
 
-    sl_keeper_draw_temp(t->temp);
-    t->can.write = sl_sftp_write_temp(k, t->temp, &one, 1, NULL) == SL_OK ? SL_CAN_YES : SL_CAN_NO;
-    return answered(k, err);
+    sl_keeper_random_temp_name(test->temp);
+    test->permissions.write = sl_sftp_write_temp(k, test->temp, &one, 1, NULL) == SL_OK
+                                  ? SL_PERMISSION_YES
+                                  : SL_PERMISSION_NO;
+    return check_still_connected(k, err);
 }
 
-static sl_rc try_reading(struct sftp_keeper *k, void *what, struct sl_err *err)
+static sl_rc test_read_and_list(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
-    struct trying *t = what;
-    char folder[SFTP_PATH];
-    const char *paths[] = { folder }, *unseen = t->temp + 2;
-    uint8_t back[sizeof PROBE];
+    struct permission_test *test = arg;
+    char folder[SFTP_PATH_TEXT];
+    const char *paths[] = { folder }, *unseen = test->temp + 2;
+    uint8_t read_buffer[sizeof PROBE];
 
-    sl_sftp_path(k, "t", folder);
-    bool lists = sl_ssh_list(k->ssh, paths, 1, see_probe, &unseen, NULL) == SL_OK;
-    if (t->can.write == SL_CAN_YES) {
-        lists &= unseen == NULL;
-        bool reads = sl_sftp_read(k, t->temp, sizeof back, 0, sizeof back, back, NULL) == SL_OK &&
-                     memcmp(back, PROBE, sizeof back) == 0;
-        t->can.read = t->can.prove = reads ? SL_CAN_YES : SL_CAN_NO;
+    sl_sftp_build_path(k, "t", folder);
+    bool can_list = sl_ssh_list_folders(k->ssh, paths, 1, match_probe_name, &unseen, NULL) == SL_OK;
+    if (test->permissions.write == SL_PERMISSION_YES) {
+        can_list &= unseen == NULL;
+        bool can_read = sl_sftp_read(k, test->temp, sizeof read_buffer, 0, sizeof read_buffer,
+                                     read_buffer, NULL) == SL_OK &&
+                        memcmp(read_buffer, PROBE, sizeof read_buffer) == 0;
+        test->permissions.read = test->permissions.verify =
+            can_read ? SL_PERMISSION_YES : SL_PERMISSION_NO;
     }
-    t->can.list = lists ? SL_CAN_YES : SL_CAN_NO;
-    return answered(k, err);
+    test->permissions.list = can_list ? SL_PERMISSION_YES : SL_PERMISSION_NO;
+    return check_still_connected(k, err);
 }
 
 /* Removing and writing again under the same name is what overwriting comes to. */
-static sl_rc try_to_empty(struct sftp_keeper *k, void *what, struct sl_err *err)
+static sl_rc test_delete_and_overwrite(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
     struct sl_view two = { OTHER_PROBE, sizeof OTHER_PROBE };
-    struct trying *t = what;
-    char path[SFTP_PATH];
+    struct permission_test *test = arg;
+    char path[SFTP_PATH_TEXT];
 
-    sl_sftp_path(k, t->temp, path);
-    t->can.remove = sl_ssh_remove(k->ssh, path, NULL) == SL_OK ? SL_CAN_YES : SL_CAN_NO;
-    if (t->can.remove == SL_CAN_YES && sl_sftp_write_temp(k, t->temp, &two, 1, NULL) == SL_OK) {
-        t->can.overwrite = SL_CAN_YES;
+    sl_sftp_build_path(k, test->temp, path);
+    test->permissions.remove =
+        sl_ssh_remove(k->ssh, path, NULL) == SL_OK ? SL_PERMISSION_YES : SL_PERMISSION_NO;
+    if (test->permissions.remove == SL_PERMISSION_YES &&
+        sl_sftp_write_temp(k, test->temp, &two, 1, NULL) == SL_OK) {
+        test->permissions.overwrite = SL_PERMISSION_YES;
         (void)sl_ssh_remove(k->ssh, path, NULL);
     }
-    return answered(k, err);
+    return check_still_connected(k, err);
 }
 
-static sl_rc sftp_powers(struct sl_keeper *k, struct sl_keeper_powers *ret, struct sl_err *err)
+static sl_rc sftp_test_permissions(struct sl_keeper *k, struct sl_keeper_permissions *ret,
+                                   struct sl_err *err)
 {
-    struct trying t = { .can = { .overwrite = SL_CAN_NO, .remove = SL_CAN_NO } };
+    struct permission_test test = { .permissions = { .overwrite = SL_PERMISSION_NO,
+                                                     .remove = SL_PERMISSION_NO } };
 
-    sl_rc rc = sl_sftp_do(mine(k), SFTP_WRITER, try_writing, &t, err);
+    sl_rc rc = sl_sftp_run_job(as_sftp_keeper(k), SFTP_WRITER, test_write_permission, &test, err);
     if (rc == SL_OK)
-        rc = sl_sftp_do(mine(k), SFTP_READER, try_reading, &t, err);
-    if (rc == SL_OK && t.can.write == SL_CAN_YES)
-        rc = sl_sftp_do(mine(k), SFTP_WRITER, try_to_empty, &t, err);
+        rc = sl_sftp_run_job(as_sftp_keeper(k), SFTP_READER, test_read_and_list, &test, err);
+    if (rc == SL_OK && test.permissions.write == SL_PERMISSION_YES)
+        rc = sl_sftp_run_job(as_sftp_keeper(k), SFTP_WRITER, test_delete_and_overwrite, &test, err);
     if (rc == SL_OK)
-        *ret = t.can;
+        *ret = test.permissions;
     return rc;
 }
 
-struct pacing {
+struct speed_test {
     struct sl_view bytes;
-    uint8_t *back;
-    struct sl_keeper_pace pace;
-    char temp[SL_KEEPER_TEMP];
+    uint8_t *read_buffer;
+    struct sl_keeper_speed speed;
+    char temp[SL_KEEPER_TEMP_TEXT];
 };
 
-static sl_rc pace_writing(struct sftp_keeper *k, void *what, struct sl_err *err)
+static sl_rc time_probe_write(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
-    struct pacing *p = what;
+    struct speed_test *test = arg;
 
-    sl_keeper_draw_temp(p->temp);
-    uint64_t began = k->os->monotonic_ns(k->os->self);
-    if (sl_sftp_write_temp(k, p->temp, &p->bytes, 1, &p->pace.no) == SL_OK)
-        p->pace.write_ns = k->os->monotonic_ns(k->os->self) - began;
-    return answered(k, err); /* of its no powers() says more */
+    sl_keeper_random_temp_name(test->temp);
+    uint64_t start_ns = k->os->monotonic_ns(k->os->self);
+    if (sl_sftp_write_temp(k, test->temp, &test->bytes, 1, &test->speed.refusal) == SL_OK)
+        test->speed.write_ns = k->os->monotonic_ns(k->os->self) - start_ns;
+    return check_still_connected(k, err); /* of its no test_permissions() says more */
 }
 
-static sl_rc pace_reading(struct sftp_keeper *k, void *what, struct sl_err *err)
+static sl_rc time_probe_read(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
-    struct pacing *p = what;
-    uint64_t began = k->os->monotonic_ns(k->os->self);
+    struct speed_test *test = arg;
+    uint64_t start_ns = k->os->monotonic_ns(k->os->self);
 
-    if (sl_sftp_read(k, p->temp, SL_FULL_BYTES, 0, SL_FULL_BYTES, p->back, NULL) == SL_OK)
-        p->pace.read_ns = k->os->monotonic_ns(k->os->self) - began;
-    return answered(k, err);
+    if (sl_sftp_read(k, test->temp, SL_SHARD_BYTES, 0, SL_SHARD_BYTES, test->read_buffer, NULL) ==
+        SL_OK)
+        test->speed.read_ns = k->os->monotonic_ns(k->os->self) - start_ns;
+    return check_still_connected(k, err);
 }
 
-static sl_rc remove_probe(struct sftp_keeper *k, void *what, struct sl_err *err)
+static sl_rc remove_probe(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
-    struct pacing *p = what;
-    char path[SFTP_PATH];
+    struct speed_test *test = arg;
+    char path[SFTP_PATH_TEXT];
 
-    sl_sftp_path(k, p->temp, path);
-    p->pace.left = sl_ssh_remove(k->ssh, path, NULL) != SL_OK;
-    return answered(k, err);
+    sl_sftp_build_path(k, test->temp, path);
+    test->speed.probe_remains = sl_ssh_remove(k->ssh, path, NULL) != SL_OK;
+    return check_still_connected(k, err);
 }
 
-static sl_rc sftp_pace(struct sl_keeper *k, struct sl_view bytes, uint8_t *back,
-                       struct sl_keeper_pace *ret, struct sl_err *err)
+static sl_rc sftp_measure_speed(struct sl_keeper *k, struct sl_view bytes, uint8_t *read_buffer,
+                                struct sl_keeper_speed *ret, struct sl_err *err)
 {
-    struct pacing p = { .bytes = bytes, .back = back };
+    struct speed_test test = { .bytes = bytes, .read_buffer = read_buffer };
 
-    sl_rc rc = sl_sftp_do(mine(k), SFTP_WRITER, pace_writing, &p, err);
-    if (rc == SL_OK && p.pace.write_ns > 0) {
-        rc = sl_sftp_do(mine(k), SFTP_READER, pace_reading, &p, err);
+    sl_rc rc = sl_sftp_run_job(as_sftp_keeper(k), SFTP_WRITER, time_probe_write, &test, err);
+    if (rc == SL_OK && test.speed.write_ns > 0) {
+        rc = sl_sftp_run_job(as_sftp_keeper(k), SFTP_READER, time_probe_read, &test, err);
         if (rc == SL_OK)
-            rc = sl_sftp_do(mine(k), SFTP_WRITER, remove_probe, &p, err);
+            rc = sl_sftp_run_job(as_sftp_keeper(k), SFTP_WRITER, remove_probe, &test, err);
     }
     if (rc == SL_OK)
-        *ret = p.pace;
+        *ret = test.speed;
     return rc;
 }
 
-static sl_rc say_syncs(struct sftp_keeper *k, void *what, struct sl_err *err)
+static sl_rc describe_fsync_support(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
     (void)err;
-    (void)snprintf(what, SL_KEEPER_NOTE, "%s",
-                   !sl_ssh_syncs(k->ssh) ? _("this server cannot flush data to disk (fsync): a "
-                                             "power cut may lose the latest uploads")
-                   : k->no_folder_sync   ? _("this server flushes files to disk but not folders: a "
-                                               "power cut may lose the names of the latest uploads")
-                                         : _("this server flushes stored data to disk"));
+    (void)snprintf(arg, SL_KEEPER_NOTE_TEXT, "%s",
+                   !sl_ssh_supports_fsync(k->ssh)
+                       ? _("this server cannot flush data to disk (fsync): a "
+                           "power cut may lose the latest uploads")
+                   : k->no_folder_sync ? _("this server flushes files to disk but not folders: a "
+                                           "power cut may lose the names of the latest uploads")
+                                       : _("this server flushes stored data to disk"));
     return SL_OK;
 }
 
-static sl_rc sftp_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE], struct sl_err *err)
+static sl_rc sftp_get_status_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
+                                  struct sl_err *err)
 {
-    return sl_sftp_do(mine(k), SFTP_WRITER, say_syncs, ret, err);
+    return sl_sftp_run_job(as_sftp_keeper(k), SFTP_WRITER, describe_fsync_support, ret, err);
 }
 
 static sl_rc remove_folders(struct sftp_keeper *k, void *, struct sl_err *err)
 {
-    char path[SFTP_PATH];
+    char path[SFTP_PATH_TEXT];
 
-    sl_sftp_path(k, "t", path);
+    sl_sftp_build_path(k, "t", path);
     (void)sl_ssh_rmdir(k->ssh, path, NULL);
     return sl_ssh_rmdir(k->ssh, k->base, err);
 }
 
 static void sftp_remove_folder(struct sl_keeper *k)
 {
-    (void)sl_sftp_do(mine(k), SFTP_WRITER, remove_folders, NULL, NULL);
+    (void)sl_sftp_run_job(as_sftp_keeper(k), SFTP_WRITER, remove_folders, NULL, NULL);
 }
 
 const struct sl_client sl_sftp_client = {
-    .kind.bytes = sizeof(struct sftp_keeper),
+    .kind.handle_size = sizeof(struct sftp_keeper),
     .kind.open = sftp_open,
     .kind.free = sftp_free,
     .kind.put = sftp_put,
     .kind.get = sftp_get,
-    .kind.space = sftp_space,
-    .kind.powers = sftp_powers,
-    .kind.pace = sftp_pace,
-    .kind.note = sftp_note,
-    .kind.list = sl_keeper_sftp_list,
+    .kind.get_free_space = sftp_get_free_space,
+    .kind.test_permissions = sftp_test_permissions,
+    .kind.measure_speed = sftp_measure_speed,
+    .kind.get_status_note = sftp_get_status_note,
+    .kind.list = sl_sftp_list,
     .read_back = sftp_read_back,
     .remove_folder = sftp_remove_folder,
 };

@@ -14,119 +14,125 @@
 #include "client/client.h"
 #include "client/sftp.h"
 
-struct found {
+struct listed_object {
     struct sl_object name;
     uint64_t bytes;
 };
 
-struct walk {
+struct listing {
     enum sl_object_kind kind;
-    bool there[256]; /* folders */
-    uint64_t odd_now, odd;
-    size_t next; /* folder that the group begins with */
+    bool has_prefix[256]; /* folders */
+    uint64_t foreign_in_job, foreign_count;
+    size_t next_prefix; /* folder that the group begins with */
     uint8_t group[SL_SSH_FOLDERS_MAX];
     size_t group_count;
-    void *found; /* struct found[] */
-    size_t found_count, found_room;
+    void *found; /* struct listed_object[] */
+    size_t found_count, found_capacity;
 };
 
 /* A link or a file where one of our folders should be is odd, and holds nothing of ours. */
-static sl_rc see_folder(void *who, const struct sl_ssh_name *n, struct sl_err *err)
+static sl_rc on_prefix_folder(void *ctx, const struct sl_ssh_dir_entry *n, struct sl_err *err)
 {
-    struct walk *w = who;
-    struct sl_view pair = sl_view_of(n->name);
+    struct listing *listing = ctx;
+    struct sl_view hex = sl_view_of(n->name);
     uint8_t folder = 0;
 
     (void)err;
-    if (n->stat.sort == SL_SSH_FOLDER && sl_hex_read(pair, &folder, 1))
-        w->there[folder] = true;
+    if (n->stat.type == SL_SSH_FOLDER && sl_hex_decode(hex, &folder, 1))
+        listing->has_prefix[folder] = true;
     else
-        w->odd_now++;
+        listing->foreign_in_job++;
     return SL_OK;
 }
 
-static sl_rc see_file(void *who, const struct sl_ssh_name *n, struct sl_err *err)
+static sl_rc on_object_file(void *ctx, const struct sl_ssh_dir_entry *n, struct sl_err *err)
 {
-    struct walk *w = who;
+    struct listing *listing = ctx;
     struct sl_object name;
 
-    if (n->stat.sort != SL_SSH_FILE ||
-        !sl_keeper_listed(w->kind, w->group[n->folder], n->name, &name)) {
-        w->odd_now++;
+    if (n->stat.type != SL_SSH_FILE ||
+        !sl_keeper_parse_object_name(listing->kind, listing->group[n->folder_index], n->name,
+                                     &name)) {
+        listing->foreign_in_job++;
         return SL_OK;
     }
-    SL_TRY(sl_grow(&w->found, w->found_count, &w->found_room, sizeof(struct found), err));
-    ((struct found *)w->found)[w->found_count++] = (struct found){ name, n->stat.bytes };
+    SL_TRY(sl_array_grow(&listing->found, listing->found_count, &listing->found_capacity,
+                         sizeof(struct listed_object), err));
+    ((struct listed_object *)listing->found)[listing->found_count++] =
+        (struct listed_object){ name, n->stat.bytes };
     return SL_OK;
 }
 
-static sl_rc list_top(struct sftp_keeper *k, void *what, struct sl_err *err)
+static sl_rc list_prefix_folders(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
-    struct walk *w = what;
-    char top[2] = { (char)w->kind, '\0' }, path[SFTP_PATH];
+    struct listing *listing = arg;
+    char top[2] = { (char)listing->kind, '\0' }, path[SFTP_PATH_TEXT];
     const char *paths[] = { path };
 
-    memset(w->there, 0, sizeof w->there);
-    w->odd_now = 0;
-    sl_sftp_path(k, top, path);
-    return sl_ssh_list(k->ssh, paths, 1, see_folder, w, err);
+    memset(listing->has_prefix, 0, sizeof listing->has_prefix);
+    listing->foreign_in_job = 0;
+    sl_sftp_build_path(k, top, path);
+    return sl_ssh_list_folders(k->ssh, paths, 1, on_prefix_folder, listing, err);
 }
 
-static sl_rc list_group(struct sftp_keeper *k, void *what, struct sl_err *err)
+static sl_rc list_folder_group(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
-    struct walk *w = what;
+    struct listing *listing = arg;
     const char *paths[SL_SSH_FOLDERS_MAX];
-    char(*text)[SFTP_PATH] = calloc(SL_SSH_FOLDERS_MAX, sizeof *text);
+    char(*text)[SFTP_PATH_TEXT] = calloc(SL_SSH_FOLDERS_MAX, sizeof *text);
 
     if (text == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory for the names of folders"));
-    for (size_t i = 0; i < w->group_count; i++) {
+    for (size_t i = 0; i < listing->group_count; i++) {
         char rest[8];
-        (void)snprintf(rest, sizeof rest, "%c/%02x", (char)w->kind, w->group[i]);
-        sl_sftp_path(k, rest, text[i]);
+        (void)snprintf(rest, sizeof rest, "%c/%02x", (char)listing->kind, listing->group[i]);
+        sl_sftp_build_path(k, rest, text[i]);
         paths[i] = text[i];
     }
-    w->odd_now = 0;
-    w->found_count = 0;
-    sl_rc rc = sl_ssh_list(k->ssh, paths, w->group_count, see_file, w, err);
+    listing->foreign_in_job = 0;
+    listing->found_count = 0;
+    sl_rc rc =
+        sl_ssh_list_folders(k->ssh, paths, listing->group_count, on_object_file, listing, err);
     free(text);
     return rc;
 }
 
-static void next_group(struct walk *w)
+static void select_next_group(struct listing *listing)
 {
-    for (w->group_count = 0; w->next < 256 && w->group_count < SL_SSH_FOLDERS_MAX; w->next++) {
-        if (w->there[w->next])
-            w->group[w->group_count++] = (uint8_t)w->next;
+    for (listing->group_count = 0;
+         listing->next_prefix < 256 && listing->group_count < SL_SSH_FOLDERS_MAX;
+         listing->next_prefix++) {
+        if (listing->has_prefix[listing->next_prefix])
+            listing->group[listing->group_count++] = (uint8_t)listing->next_prefix;
     }
 }
 
-static sl_rc walk(struct sftp_keeper *k, struct walk *w, sl_keeper_each each, void *who,
-                  struct sl_err *err)
+static sl_rc list_objects(struct sftp_keeper *k, struct listing *listing, sl_keeper_object_fn each,
+                          void *ctx, struct sl_err *err)
 {
-    SL_TRY(sl_sftp_do(k, SFTP_READER, list_top, w, err));
-    w->odd += w->odd_now;
-    for (next_group(w); w->group_count > 0; next_group(w)) {
-        SL_TRY(sl_sftp_do(k, SFTP_READER, list_group, w, err));
-        w->odd += w->odd_now;
-        for (size_t i = 0; i < w->found_count; i++) {
-            const struct found *f = (const struct found *)w->found + i;
-            SL_TRY(each(who, &f->name, f->bytes, err));
+    SL_TRY(sl_sftp_run_job(k, SFTP_READER, list_prefix_folders, listing, err));
+    listing->foreign_count += listing->foreign_in_job;
+    for (select_next_group(listing); listing->group_count > 0; select_next_group(listing)) {
+        SL_TRY(sl_sftp_run_job(k, SFTP_READER, list_folder_group, listing, err));
+        listing->foreign_count += listing->foreign_in_job;
+        for (size_t i = 0; i < listing->found_count; i++) {
+            const struct listed_object *object = (const struct listed_object *)listing->found + i;
+            SL_TRY(each(ctx, &object->name, object->bytes, err));
         }
     }
     return SL_OK;
 }
 
-sl_rc sl_keeper_sftp_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_each each,
-                          void *who, uint64_t *odd, struct sl_err *err)
+sl_rc sl_sftp_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_object_fn each,
+                   void *ctx, uint64_t *foreign_count, struct sl_err *err)
 {
     struct sftp_keeper *s = (struct sftp_keeper *)k;
-    struct walk w = { .kind = kind };
+    struct listing listing = { .kind = kind };
 
-    sl_rc rc = walk(s, &w, each, who, err);
-    free(w.found);
+    sl_rc rc = list_objects(s, &listing, each, ctx, err);
+    free(listing.found);
     if (rc != SL_OK)
         return rc;
-    *odd = w.odd;
+    *foreign_count = listing.foreign_count;
     return SL_OK;
 }

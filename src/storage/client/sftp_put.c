@@ -13,62 +13,62 @@
 #include "client/sftp.h"
 #include "durable/store.h"
 
-#define OLD_S        3600u
-#define TEMP_OLD_MAX 256u /* removed at one time; more go next time */
+#define TEMP_MAX_AGE_S   3600u
+#define TEMP_CLEANUP_MAX 256u /* removed at one time; more go next time */
 
-void sl_sftp_path(const struct sftp_keeper *k, const char *rest, char ret[SFTP_PATH])
+void sl_sftp_build_path(const struct sftp_keeper *k, const char *rest, char ret[SFTP_PATH_TEXT])
 {
-    (void)snprintf(ret, SFTP_PATH, "%s/%s", k->base, rest);
+    (void)snprintf(ret, SFTP_PATH_TEXT, "%s/%s", k->base, rest);
 }
 
 /* ---- t/ ---- */
 
-struct old {
+struct stale_temps {
     uint32_t now;
     size_t count;
-    char names[TEMP_OLD_MAX][SL_KEEPER_TEMP];
+    char names[TEMP_CLEANUP_MAX][SL_KEEPER_TEMP_TEXT];
 };
 
-static sl_rc see_temp(void *who, const struct sl_ssh_name *n, struct sl_err *err)
+static sl_rc collect_stale_temp(void *ctx, const struct sl_ssh_dir_entry *n, struct sl_err *err)
 {
-    struct old *o = who;
+    struct stale_temps *stale = ctx;
 
     (void)err;
-    if (o->count < TEMP_OLD_MAX && n->stat.sort == SL_SSH_FILE &&
-        strlen(n->name) == SL_FOLDER_TEXT - 1 &&
-        strspn(n->name, "0123456789abcdef") == SL_FOLDER_TEXT - 1 && o->now > OLD_S &&
-        n->stat.mtime < o->now - OLD_S)
-        (void)snprintf(o->names[o->count++], SL_KEEPER_TEMP, "t/%.32s", n->name);
+    if (stale->count < TEMP_CLEANUP_MAX && n->stat.type == SL_SSH_FILE &&
+        strlen(n->name) == SL_ID_TEXT - 1 &&
+        strspn(n->name, "0123456789abcdef") == SL_ID_TEXT - 1 && stale->now > TEMP_MAX_AGE_S &&
+        n->stat.mtime < stale->now - TEMP_MAX_AGE_S)
+        (void)snprintf(stale->names[stale->count++], SL_KEEPER_TEMP_TEXT, "t/%.32s", n->name);
     return SL_OK;
 }
 
 /* What cannot be removed stays: it is only in the way, never wrong. */
-static void empty_temp(struct sftp_keeper *k, uint32_t now)
+static void remove_stale_temps(struct sftp_keeper *k, uint32_t now)
 {
-    char folder[SFTP_PATH], path[SFTP_PATH];
+    char folder[SFTP_PATH_TEXT], path[SFTP_PATH_TEXT];
     const char *paths[] = { folder };
-    struct old *o = calloc(1, sizeof *o);
+    struct stale_temps *stale = calloc(1, sizeof *stale);
 
-    k->emptied = true;
-    if (o == NULL)
+    k->temp_cleaned = true;
+    if (stale == NULL)
         return;
-    o->now = now;
-    sl_sftp_path(k, "t", folder);
-    if (sl_ssh_list(k->ssh, paths, 1, see_temp, o, NULL) == SL_OK) {
-        for (size_t i = 0; i < o->count; i++) {
-            sl_sftp_path(k, o->names[i], path);
+    stale->now = now;
+    sl_sftp_build_path(k, "t", folder);
+    if (sl_ssh_list_folders(k->ssh, paths, 1, collect_stale_temp, stale, NULL) == SL_OK) {
+        for (size_t i = 0; i < stale->count; i++) {
+            sl_sftp_build_path(k, stale->names[i], path);
             (void)sl_ssh_remove(k->ssh, path, NULL);
         }
     }
-    free(o);
+    free(stale);
 }
 
 /* Make a folder, unless it is there. */
 static sl_rc make_folder(struct sftp_keeper *k, const char *rest, struct sl_err *err)
 {
-    char path[SFTP_PATH];
+    char path[SFTP_PATH_TEXT];
 
-    sl_sftp_path(k, rest, path);
+    sl_sftp_build_path(k, rest, path);
     sl_rc rc = sl_ssh_mkdir(k->ssh, path, err);
     if (rc == SL_E_MISSING)
         return sl_fail(
@@ -80,31 +80,32 @@ static sl_rc make_folder(struct sftp_keeper *k, const char *rest, struct sl_err 
 sl_rc sl_sftp_write_temp(struct sftp_keeper *k, const char *temp, const struct sl_view *pieces,
                          size_t count, struct sl_err *err)
 {
-    char path[SFTP_PATH];
+    char path[SFTP_PATH_TEXT];
     uint32_t now = 0;
 
-    sl_sftp_path(k, temp, path);
-    sl_rc rc = sl_ssh_write_new(k->ssh, path, pieces, count, &now, err);
+    sl_sftp_build_path(k, temp, path);
+    sl_rc rc = sl_ssh_write_new_file(k->ssh, path, pieces, count, &now, err);
     if (rc == SL_E_MISSING) {
         SL_TRY(make_folder(k, "t", err));
-        rc = sl_ssh_write_new(k->ssh, path, pieces, count, &now, err);
+        rc = sl_ssh_write_new_file(k->ssh, path, pieces, count, &now, err);
     }
-    if (rc == SL_OK && !k->emptied)
-        empty_temp(k, now);
+    if (rc == SL_OK && !k->temp_cleaned)
+        remove_stale_temps(k, now);
     return rc;
 }
 
 /* ---- objects ---- */
 
 /* SL_E_MISSING, SL_E_BROKEN for another length, SL_E_REFUSED for no plain file. */
-static sl_rc read_to(struct sftp_keeper *k, const char *rest, uint64_t length, uint64_t from,
-                     size_t count, struct sl_ssh_taker to, struct sl_err *err)
+static sl_rc read_range_to_sink(struct sftp_keeper *k, const char *rest, uint64_t length,
+                                uint64_t from, size_t count, struct sl_ssh_sink sink,
+                                struct sl_err *err)
 {
-    char path[SFTP_PATH];
+    char path[SFTP_PATH_TEXT];
     uint64_t bytes = 0;
 
-    sl_sftp_path(k, rest, path);
-    SL_TRY(sl_ssh_read(k->ssh, path, length, from, count, to, &bytes, err));
+    sl_sftp_build_path(k, rest, path);
+    SL_TRY(sl_ssh_read_range(k->ssh, path, length, from, count, sink, &bytes, err));
     if (bytes != length)
         return sl_fail(err, SL_E_BROKEN,
                        _("the stored file %s has %llu bytes at the keeper instead of %llu"), rest,
@@ -120,93 +121,100 @@ static void copy_block(void *to, size_t at, struct sl_view bytes)
 sl_rc sl_sftp_read(struct sftp_keeper *k, const char *rest, uint64_t length, uint64_t from,
                    size_t count, uint8_t *to, struct sl_err *err)
 {
-    return read_to(k, rest, length, from, count, (struct sl_ssh_taker){ copy_block, to }, err);
+    return read_range_to_sink(k, rest, length, from, count, (struct sl_ssh_sink){ copy_block, to },
+                              err);
 }
 
-struct comparing { /* as it comes: a hand that held all of it would take 4 MiB */
-    const struct sftp_store *with;
-    size_t same; /* bytes */
+struct comparison { /* as it comes: a hand that held all of it would take 4 MiB */
+    const struct sftp_upload *upload;
+    size_t equal_bytes; /* bytes */
 };
 
-static void compare_block(void *who, size_t at, struct sl_view bytes)
+static void compare_block(void *ctx, size_t at, struct sl_view bytes)
 {
-    struct comparing *c = who;
+    struct comparison *c = ctx;
 
-    c->same += sl_pieces_have(c->with->pieces, c->with->count, at, bytes) ? bytes.len : 0;
+    c->equal_bytes +=
+        sl_pieces_match_at(c->upload->pieces, c->upload->count, at, bytes) ? bytes.len : 0;
 }
 
-static sl_rc compare(struct sftp_keeper *k, struct sftp_store *o, struct sl_err *err)
+static sl_rc download_and_compare(struct sftp_keeper *k, struct sftp_upload *upload,
+                                  struct sl_err *err)
 {
-    struct comparing c = { .with = o };
-    size_t bytes = sl_object_bytes(o->kind);
+    struct comparison c = { .upload = upload };
+    size_t bytes = sl_object_bytes(upload->kind);
 
-    sl_rc rc =
-        read_to(k, o->name, bytes, 0, bytes, (struct sl_ssh_taker){ compare_block, &c }, err);
-    if (rc == SL_OK && c.same != bytes)
+    sl_rc rc = read_range_to_sink(k, upload->name, bytes, 0, bytes,
+                                  (struct sl_ssh_sink){ compare_block, &c }, err);
+    if (rc == SL_OK && c.equal_bytes != bytes)
         rc = sl_fail(err, SL_E_BROKEN,
-                     _("the keeper's file %s differs from the data that was sent"), o->name);
-    o->forbidden = rc == SL_E_SYSTEM && sl_ssh_forbade(k->ssh);
+                     _("the keeper's file %s differs from the data that was sent"), upload->name);
+    upload->forbidden = rc == SL_E_SYSTEM && sl_ssh_was_permission_denied(k->ssh);
     return rc;
 }
 
 /* To an account that may write and not read its length must do: no proof is made of it. */
-static sl_rc judge_length(struct sftp_keeper *k, const struct sftp_store *o, struct sl_err *err)
+static sl_rc check_stored_length(struct sftp_keeper *k, const struct sftp_upload *upload,
+                                 struct sl_err *err)
 {
-    char path[SFTP_PATH];
+    char path[SFTP_PATH_TEXT];
     struct sl_ssh_stat st;
 
-    sl_sftp_path(k, o->name, path);
+    sl_sftp_build_path(k, upload->name, path);
     SL_TRY(sl_ssh_stat(k->ssh, path, &st, err));
-    return st.sort == SL_SSH_FILE && st.bytes == sl_object_bytes(o->kind)
+    return st.type == SL_SSH_FILE && st.bytes == sl_object_bytes(upload->kind)
                ? SL_OK
                : sl_fail(err, SL_E_BROKEN,
                          _("the keeper's file %s has the wrong size or is not a regular file"),
-                         o->name);
+                         upload->name);
 }
 
 /* Something stands under our name: fine if it is the same. */
-static sl_rc judge_standing(struct sftp_keeper *k, struct sftp_store *o, struct sl_err *err)
+static sl_rc check_existing_object(struct sftp_keeper *k, struct sftp_upload *upload,
+                                   struct sl_err *err)
 {
-    sl_rc rc = compare(k, o, err);
+    sl_rc rc = download_and_compare(k, upload, err);
 
-    if (o->forbidden)
-        rc = judge_length(k, o, err);
-    if (rc == SL_E_BROKEN && !sl_ssh_is_lost(k->ssh))
+    if (upload->forbidden)
+        rc = check_stored_length(k, upload, err);
+    if (rc == SL_E_BROKEN && !sl_ssh_is_connection_lost(k->ssh))
         return sl_fail(err, SL_E_REFUSED,
                        _("the file %s already exists at the keeper with different content"),
-                       o->name);
+                       upload->name);
     return rc;
 }
 
 /* Make the name durable, and the folders that lead to it where nobody here knows that they are. */
-static sl_rc settle(struct sftp_keeper *k, const struct sftp_store *o, struct sl_err *err)
+static sl_rc sync_parent_folders(struct sftp_keeper *k, const struct sftp_upload *upload,
+                                 struct sl_err *err)
 {
-    bool *settled = &k->settled[o->kind == SL_OBJECT_SLIP][o->folder], synced = false;
-    char folder[SFTP_PATH], top[SFTP_PATH], text[8];
+    bool *durable = &k->folder_durable[upload->kind == SL_OBJECT_ENTRY][upload->prefix],
+         synced = false;
+    char folder[SFTP_PATH_TEXT], top[SFTP_PATH_TEXT], text[8];
     const char *paths[] = { folder, top, k->base };
 
-    (void)snprintf(text, sizeof text, "%.4s", o->name);
-    sl_sftp_path(k, text, folder);
+    (void)snprintf(text, sizeof text, "%.4s", upload->name);
+    sl_sftp_build_path(k, text, folder);
     text[1] = '\0';
-    sl_sftp_path(k, text, top);
-    SL_TRY(sl_ssh_sync_folders(k->ssh, paths, *settled ? 1 : 3, &synced, err));
-    *settled = *settled || synced;
+    sl_sftp_build_path(k, text, top);
+    SL_TRY(sl_ssh_sync_folders(k->ssh, paths, *durable ? 1 : 3, &synced, err));
+    *durable = *durable || synced;
     k->no_folder_sync = k->no_folder_sync || !synced;
     return SL_OK;
 }
 
-static sl_rc give_name(struct sftp_keeper *k, const char *temp, const struct sftp_store *o,
-                       struct sl_err *err)
+static sl_rc rename_to_final_name(struct sftp_keeper *k, const char *temp,
+                                  const struct sftp_upload *upload, struct sl_err *err)
 {
-    char from[SFTP_PATH], to[SFTP_PATH], folder[8];
+    char from[SFTP_PATH_TEXT], to[SFTP_PATH_TEXT], folder[8];
 
-    sl_sftp_path(k, temp, from);
-    sl_sftp_path(k, o->name, to);
+    sl_sftp_build_path(k, temp, from);
+    sl_sftp_build_path(k, upload->name, to);
     sl_rc rc = sl_ssh_rename(k->ssh, from, to, err);
     if (rc == SL_E_MISSING) {
-        (void)snprintf(folder, sizeof folder, "%.1s", o->name);
+        (void)snprintf(folder, sizeof folder, "%.1s", upload->name);
         SL_TRY(make_folder(k, folder, err));
-        (void)snprintf(folder, sizeof folder, "%.4s", o->name);
+        (void)snprintf(folder, sizeof folder, "%.4s", upload->name);
         SL_TRY(make_folder(k, folder, err));
         rc = sl_ssh_rename(k->ssh, from, to, err);
     }
@@ -214,28 +222,29 @@ static sl_rc give_name(struct sftp_keeper *k, const char *temp, const struct sft
         rc = sl_fail(err, SL_E_RETRY,
                      _("an upload disappeared from the server before it could be renamed from its "
                        "temporary name to its final name"));
-    if (rc != SL_OK && !sl_ssh_is_lost(k->ssh))
+    if (rc != SL_OK && !sl_ssh_is_connection_lost(k->ssh))
         (void)sl_ssh_remove(k->ssh, from, NULL);
     return rc;
 }
 
-sl_rc sl_sftp_put(struct sftp_keeper *k, void *store, struct sl_err *err)
+sl_rc sl_sftp_put(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
-    struct sftp_store *o = store;
-    char temp[SL_KEEPER_TEMP], path[SFTP_PATH];
+    struct sftp_upload *upload = arg;
+    char temp[SL_KEEPER_TEMP_TEXT], path[SFTP_PATH_TEXT];
     struct sl_ssh_stat st;
 
-    sl_sftp_path(k, o->name, path);
+    sl_sftp_build_path(k, upload->name, path);
     sl_rc rc = sl_ssh_stat(k->ssh, path, &st, err);
     if (rc == SL_E_MISSING) {
-        sl_keeper_draw_temp(temp);
-        SL_TRY(sl_sftp_write_temp(k, temp, o->pieces, o->count, err));
-        rc = give_name(k, temp, o, err);
-        if (rc == SL_E_REFUSED && !sl_ssh_is_lost(k->ssh)) /* another writer was there first */
-            rc = judge_standing(k, o, err);
+        sl_keeper_random_temp_name(temp);
+        SL_TRY(sl_sftp_write_temp(k, temp, upload->pieces, upload->count, err));
+        rc = rename_to_final_name(k, temp, upload, err);
+        /* another writer was there first */
+        if (rc == SL_E_REFUSED && !sl_ssh_is_connection_lost(k->ssh))
+            rc = check_existing_object(k, upload, err);
     } else if (rc == SL_OK) {
-        rc = judge_standing(k, o, err);
+        rc = check_existing_object(k, upload, err);
     }
     SL_TRY(rc);
-    return settle(k, o, err);
+    return sync_parent_folders(k, upload, err);
 }

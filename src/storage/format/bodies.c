@@ -9,14 +9,14 @@
 #include "format/internal.h"
 #include "format/setup.h"
 
-#define OPENED_MAGIC     "SLOPEN\n\0"
-#define CLOSED_MAGIC     "SLCLOSE\n"
-#define AUTHOR_MAGIC     "SLAUTHR\n"
-#define VERDICT_MAGIC    "SLVERDT\n"
-#define QUALIFY_MAGIC    "SLQUALI\n"
-#define CHECKPOINT_MAGIC "SLCHECK\n"
+#define OPENED_MAGIC        "SLOPEN\n\0"
+#define CLOSED_MAGIC        "SLCLOSE\n"
+#define AUTHOR_MAGIC        "SLAUTHR\n"
+#define VERDICT_MAGIC       "SLVERDT\n"
+#define QUALIFICATION_MAGIC "SLQUALI\n"
+#define CHECKPOINT_MAGIC    "SLCHECK\n"
 
-static sl_rc judge_role(uint32_t role, struct sl_err *err)
+static sl_rc validate_role(uint32_t role, struct sl_err *err)
 {
     if (role < 1 || role > SL_ROLE_LAST) /* BODY-6 */
         return sl_fail(err, SL_E_BROKEN,
@@ -26,9 +26,9 @@ static sl_rc judge_role(uint32_t role, struct sl_err *err)
 }
 
 /* BODY-14: makers and trustees come from the founding, and nobody names another. */
-static sl_rc judge_given(uint32_t role, struct sl_err *err)
+static sl_rc validate_author_role(uint32_t role, struct sl_err *err)
 {
-    SL_TRY(judge_role(role, err));
+    SL_TRY(validate_role(role, err));
     if (role != SL_ROLE_CAPTURE && role != SL_ROLE_MEMBER)
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: it gives a new member or kit role %u, which "
@@ -37,142 +37,148 @@ static sl_rc judge_given(uint32_t role, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc judge_opened(const struct sl_opened *o, struct sl_err *err)
+static sl_rc validate_opened_body(const struct sl_session_start_body *o, struct sl_err *err)
 {
-    bool nothing = o->left_entries == 0 && o->left_packs == 0 &&
-                   sl_all_zero((struct sl_view){ o->left_session, sizeof o->left_session });
+    bool resume_fields_zero =
+        o->resumed_entries == 0 && o->resumed_packs == 0 &&
+        sl_view_is_all_zero((struct sl_view){ o->resumed_session, sizeof o->resumed_session });
 
-    SL_TRY(judge_role(o->role, err));
-    if (!o->goes_on && !nothing) /* BODY-7 */
+    SL_TRY(validate_role(o->role, err));
+    if (!o->resumes && !resume_fields_zero) /* BODY-7 */
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: it says that it does not resume an "
                          "interrupted offload, but has the details of one"));
     return SL_OK;
 }
 
-sl_rc sl_opened_write(const struct sl_opened *o, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_session_start_body_write(const struct sl_session_start_body *o, struct sl_buf *out,
+                                  struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(judge_opened(o, err));
-    sl_pen_stamp(&p, OPENED_MAGIC);
-    sl_pen_u32(&p, o->role);
-    sl_pen_u32(&p, o->goes_on ? 1 : 0);
-    sl_pen_bytes(&p, o->left_session, sizeof o->left_session);
-    sl_pen_u64(&p, o->left_entries);
-    sl_pen_u64(&p, o->left_packs);
-    return sl_pen_done(&p);
+    SL_TRY(validate_opened_body(o, err));
+    sl_writer_magic(&writer, OPENED_MAGIC);
+    sl_writer_u32(&writer, o->role);
+    sl_writer_u32(&writer, o->resumes ? 1 : 0);
+    sl_writer_bytes(&writer, o->resumed_session, sizeof o->resumed_session);
+    sl_writer_u64(&writer, o->resumed_entries);
+    sl_writer_u64(&writer, o->resumed_packs);
+    return sl_writer_finish(&writer);
 }
 
-sl_rc sl_opened_read(struct sl_view in, struct sl_opened *ret, struct sl_err *err)
+sl_rc sl_session_start_body_read(struct sl_view in, struct sl_session_start_body *ret,
+                                 struct sl_err *err)
 {
     const char *what = _("the journal entry that records the start of a Safelight command");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_opened o = { 0 };
+    struct sl_session_start_body o = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, OPENED_MAGIC, what, err)); /* BODY-1 */
+    SL_TRY(sl_field_read_magic(&c, OPENED_MAGIC, what, err)); /* BODY-1 */
     o.role = sl_cur_u32(&c);
-    uint32_t goes_on = sl_cur_u32(&c);
-    sl_cur_copy(&c, o.left_session, sizeof o.left_session);
-    o.left_entries = sl_cur_u64(&c);
-    o.left_packs = sl_cur_u64(&c);
+    uint32_t resumes = sl_cur_u32(&c);
+    sl_cur_copy(&c, o.resumed_session, sizeof o.resumed_session);
+    o.resumed_entries = sl_cur_u64(&c);
+    o.resumed_packs = sl_cur_u64(&c);
     SL_TRY(sl_cur_end(&c, what, err)); /* BODY-1 */
-    if (goes_on > 1)                   /* BODY-7 */
+    if (resumes > 1)                   /* BODY-7 */
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: the field that says whether it resumes an "
                          "interrupted offload is neither yes nor no"));
-    o.goes_on = goes_on == 1;
-    SL_TRY(judge_opened(&o, err));
+    o.resumes = resumes == 1;
+    SL_TRY(validate_opened_body(&o, err));
     *ret = o;
     return SL_OK;
 }
 
-sl_rc sl_closed_write(const struct sl_closed *closed, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_session_end_body_write(const struct sl_session_end_body *closed, struct sl_buf *out,
+                                struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    sl_pen_stamp(&p, CLOSED_MAGIC);
-    sl_pen_u32(&p, 0);
-    sl_pen_u64(&p, closed->packs);
-    return sl_pen_done(&p);
+    sl_writer_magic(&writer, CLOSED_MAGIC);
+    sl_writer_u32(&writer, 0);
+    sl_writer_u64(&writer, closed->packs);
+    return sl_writer_finish(&writer);
 }
 
-sl_rc sl_closed_read(struct sl_view in, struct sl_closed *ret, struct sl_err *err)
+sl_rc sl_session_end_body_read(struct sl_view in, struct sl_session_end_body *ret,
+                               struct sl_err *err)
 {
     const char *what = _("the journal entry that records the end of a Safelight command");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_closed closed = { 0 };
+    struct sl_session_end_body closed = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, CLOSED_MAGIC, what, err)); /* BODY-1 */
-    SL_TRY(sl_zeros_read(&c, 4, what, err));            /* BODY-8 */
+    SL_TRY(sl_field_read_magic(&c, CLOSED_MAGIC, what, err)); /* BODY-1 */
+    SL_TRY(sl_field_read_zeros(&c, 4, what, err));            /* BODY-8 */
     closed.packs = sl_cur_u64(&c);
     SL_TRY(sl_cur_end(&c, what, err)); /* BODY-1 */
     *ret = closed;
     return SL_OK;
 }
 
-sl_rc sl_author_write(const struct sl_author *a, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_author_body_write(const struct sl_author_body *a, struct sl_buf *out, struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
     size_t alias_bytes = strnlen(a->alias, SL_ALIAS_MAX + 1);
 
-    SL_TRY(judge_given(a->role, err));
+    SL_TRY(validate_author_role(a->role, err));
     if (alias_bytes < 1 || alias_bytes > SL_ALIAS_MAX)
         return sl_fail(err, SL_E_USAGE, _("the name of a member or kit must be 1 to %u bytes long"),
                        SL_ALIAS_MAX);
-    sl_pen_stamp(&p, AUTHOR_MAGIC);
-    sl_pen_u32(&p, a->role);
-    sl_pen_u16(&p, SL_SUITE_ED25519);
-    sl_pen_bytes(&p, a->key, sizeof a->key);
-    sl_pen_u8(&p, (uint8_t)alias_bytes);
-    sl_pen_bytes(&p, a->alias, alias_bytes);
-    return sl_pen_done(&p);
+    sl_writer_magic(&writer, AUTHOR_MAGIC);
+    sl_writer_u32(&writer, a->role);
+    sl_writer_u16(&writer, SL_SUITE_ED25519);
+    sl_writer_bytes(&writer, a->key, sizeof a->key);
+    sl_writer_u8(&writer, (uint8_t)alias_bytes);
+    sl_writer_bytes(&writer, a->alias, alias_bytes);
+    return sl_writer_finish(&writer);
 }
 
-sl_rc sl_author_read(struct sl_view in, struct sl_author *ret, struct sl_err *err)
+sl_rc sl_author_body_read(struct sl_view in, struct sl_author_body *ret, struct sl_err *err)
 {
     const char *what = _("the journal entry that adds a member or kit");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_author a = { 0 };
+    struct sl_author_body a = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, AUTHOR_MAGIC, what, err)); /* BODY-1 */
+    SL_TRY(sl_field_read_magic(&c, AUTHOR_MAGIC, what, err)); /* BODY-1 */
     a.role = sl_cur_u32(&c);
     uint16_t suite = sl_cur_u16(&c);
     sl_cur_copy(&c, a.key, sizeof a.key);
-    SL_TRY(sl_text_read(&c, sl_cur_u8(&c), 1, SL_ALIAS_MAX, a.alias,
-                        _("the name of a member or kit"), err));
+    SL_TRY(sl_field_read_text(&c, sl_cur_u8(&c), 1, SL_ALIAS_MAX, a.alias,
+                              _("the name of a member or kit"), err));
     SL_TRY(sl_cur_end(&c, what, err)); /* BODY-1 */
     if (suite != SL_SUITE_ED25519)     /* BODY-4 */
         return sl_fail(
             err, SL_E_BROKEN,
             _("the key of a member or kit uses an unknown encryption method (cipher suite %u)"),
             suite);
-    SL_TRY(judge_given(a.role, err));
+    SL_TRY(validate_author_role(a.role, err));
     *ret = a;
     return SL_OK;
 }
 
 /* BODY-9: within limits, so that a reader may plan for what it is about to fetch. */
-static sl_rc judge_checkpoint(const struct sl_checkpoint *k, struct sl_err *err)
+static sl_rc validate_checkpoint(const struct sl_checkpoint *checkpoint, struct sl_err *err)
 {
     uint64_t end = 0;
 
-    if (k->entries < 1 || k->entries > SL_CHECKPOINT_ENTRIES_MAX || k->bytes < 1 ||
-        k->bytes > SL_CHECKPOINT_BYTES_MAX)
+    if (checkpoint->entries < 1 || checkpoint->entries > SL_CHECKPOINT_ENTRIES_MAX ||
+        checkpoint->bytes < 1 || checkpoint->bytes > SL_CHECKPOINT_BYTES_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: it describes a snapshot of the journal with "
                          "an impossible size, %llu entries in %llu bytes"),
-                       (unsigned long long)k->entries, (unsigned long long)k->bytes);
-    if (k->pack_count < 1 || k->pack_count > SL_CHECKPOINT_PACKS_MAX ||
-        __builtin_add_overflow(k->first_pack, k->pack_count, &end))
+                       (unsigned long long)checkpoint->entries,
+                       (unsigned long long)checkpoint->bytes);
+    if (checkpoint->pack_count < 1 || checkpoint->pack_count > SL_CHECKPOINT_PACKS_MAX ||
+        __builtin_add_overflow(checkpoint->first_pack, checkpoint->pack_count, &end))
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: it says that a snapshot of the journal is "
                          "stored in %llu packs; expected 1 to %u"),
-                       (unsigned long long)k->pack_count, SL_CHECKPOINT_PACKS_MAX);
+                       (unsigned long long)checkpoint->pack_count, SL_CHECKPOINT_PACKS_MAX);
     return SL_OK;
 }
 
-static sl_rc judge_verdict(const struct sl_verdict_care *v, struct sl_err *err)
+static sl_rc validate_verdict_body(const struct sl_verdict_body *v, struct sl_err *err)
 {
     if ((v->flags & ~SL_VERDICT_ALL) != 0) /* BODY-18 */
         return sl_fail(err, SL_E_BROKEN,
@@ -190,51 +196,51 @@ static sl_rc judge_verdict(const struct sl_verdict_care *v, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_verdict_care_write(const struct sl_verdict_care *v, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_verdict_body_write(const struct sl_verdict_body *v, struct sl_buf *out, struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(judge_verdict(v, err));
-    sl_pen_stamp(&p, VERDICT_MAGIC);
-    sl_pen_u32(&p, v->flags);
-    sl_pen_bytes(&p, v->roll.bytes, sizeof v->roll.bytes);
-    sl_pen_bytes(&p, v->last_part, sizeof v->last_part);
-    sl_pen_u64(&p, v->parts);
-    sl_pen_u64(&p, v->packs);
-    sl_pen_u32(&p, v->need);
-    sl_pen_u32(&p, v->proved);
-    return sl_pen_done(&p);
+    SL_TRY(validate_verdict_body(v, err));
+    sl_writer_magic(&writer, VERDICT_MAGIC);
+    sl_writer_u32(&writer, v->flags);
+    sl_writer_bytes(&writer, v->roll.bytes, sizeof v->roll.bytes);
+    sl_writer_bytes(&writer, v->last_part, sizeof v->last_part);
+    sl_writer_u64(&writer, v->parts);
+    sl_writer_u64(&writer, v->packs);
+    sl_writer_u32(&writer, v->need);
+    sl_writer_u32(&writer, v->verified);
+    return sl_writer_finish(&writer);
 }
 
-sl_rc sl_verdict_care_read(struct sl_view in, struct sl_verdict_care *ret, struct sl_err *err)
+sl_rc sl_verdict_body_read(struct sl_view in, struct sl_verdict_body *ret, struct sl_err *err)
 {
     const char *what = _("the journal entry with an offload's result");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_verdict_care v = { 0 };
+    struct sl_verdict_body v = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, VERDICT_MAGIC, what, err)); /* BODY-1 */
+    SL_TRY(sl_field_read_magic(&c, VERDICT_MAGIC, what, err)); /* BODY-1 */
     v.flags = sl_cur_u32(&c);
     sl_cur_copy(&c, v.roll.bytes, sizeof v.roll.bytes);
     sl_cur_copy(&c, v.last_part, sizeof v.last_part);
     v.parts = sl_cur_u64(&c);
     v.packs = sl_cur_u64(&c);
     v.need = sl_cur_u32(&c);
-    v.proved = sl_cur_u32(&c);
+    v.verified = sl_cur_u32(&c);
     SL_TRY(sl_cur_end(&c, what, err)); /* BODY-2 */
-    SL_TRY(judge_verdict(&v, err));
+    SL_TRY(validate_verdict_body(&v, err));
     *ret = v;
     return SL_OK;
 }
 
 /* BODY-22, BODY-29 */
-static sl_rc judge_qualification(const struct sl_qualification *q, struct sl_err *err)
+static sl_rc validate_qualification(const struct sl_qualification *q, struct sl_err *err)
 {
     const uint32_t source = q->flags & ~(SL_QUALIFIED_DELETED | SL_QUALIFIED_UNPLUGGED);
 
     if ((source != SL_QUALIFIED_CARD && source != SL_QUALIFIED_FOLDER &&
          source != SL_QUALIFIED_PROXIES) ||
         (q->declared_flags & ~SL_VERDICT_DECLARABLE) != 0 ||
-        q->pulled_disks > (uint32_t)__builtin_popcount(q->read_back))
+        q->unplugged_disks > (uint32_t)__builtin_popcount(q->read_back))
         return sl_fail(
             err, SL_E_BROKEN,
             _("the journal entry with the details of an offload's result has invalid flags 0x%x"),
@@ -245,19 +251,19 @@ static sl_rc judge_qualification(const struct sl_qualification *q, struct sl_err
 sl_rc sl_qualification_write(const struct sl_qualification *q, struct sl_buf *out,
                              struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(judge_qualification(q, err));
-    sl_pen_stamp(&p, QUALIFY_MAGIC);
-    sl_pen_u32(&p, q->flags);
-    sl_pen_u32(&p, q->declared_apart);
+    SL_TRY(validate_qualification(q, err));
+    sl_writer_magic(&writer, QUALIFICATION_MAGIC);
+    sl_writer_u32(&writer, q->flags);
+    sl_writer_u32(&writer, q->declared_separate);
     if ((q->flags & SL_QUALIFIED_UNPLUGGED) != 0) {
-        sl_pen_u32(&p, q->declared_flags);
-        sl_pen_u32(&p, q->read_back);
-        sl_pen_u32(&p, q->on_card);
-        sl_pen_u32(&p, q->pulled_disks);
+        sl_writer_u32(&writer, q->declared_flags);
+        sl_writer_u32(&writer, q->read_back);
+        sl_writer_u32(&writer, q->on_card);
+        sl_writer_u32(&writer, q->unplugged_disks);
     }
-    return sl_pen_done(&p);
+    return sl_writer_finish(&writer);
 }
 
 sl_rc sl_qualification_read(struct sl_view in, struct sl_qualification *ret, struct sl_err *err)
@@ -266,43 +272,43 @@ sl_rc sl_qualification_read(struct sl_view in, struct sl_qualification *ret, str
     struct sl_cur c = sl_cur_over(in);
     struct sl_qualification q = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, QUALIFY_MAGIC, what, err)); /* BODY-1 */
+    SL_TRY(sl_field_read_magic(&c, QUALIFICATION_MAGIC, what, err)); /* BODY-1 */
     q.flags = sl_cur_u32(&c);
-    q.declared_apart = sl_cur_u32(&c);
+    q.declared_separate = sl_cur_u32(&c);
     if ((q.flags & SL_QUALIFIED_UNPLUGGED) != 0) {
         q.declared_flags = sl_cur_u32(&c);
         q.read_back = sl_cur_u32(&c);
         q.on_card = sl_cur_u32(&c);
-        q.pulled_disks = sl_cur_u32(&c);
+        q.unplugged_disks = sl_cur_u32(&c);
     }
     SL_TRY(sl_cur_end(&c, what, err)); /* BODY-2 */
-    SL_TRY(judge_qualification(&q, err));
+    SL_TRY(validate_qualification(&q, err));
     *ret = q;
     return SL_OK;
 }
 
-bool sl_name_is_of_proxies(const char *roll)
+bool sl_is_proxy_roll_name(const char *roll)
 {
-    const size_t end = sizeof SL_PROXIES_END - 1, len = strcspn(roll, "~");
+    const size_t suffix_len = sizeof SL_PROXIES_SUFFIX - 1, len = strcspn(roll, "~");
 
-    return len > end && memcmp(roll + len - end, SL_PROXIES_END, end) == 0;
+    return len > suffix_len && memcmp(roll + len - suffix_len, SL_PROXIES_SUFFIX, suffix_len) == 0;
 }
 
 sl_rc sl_checkpoint_read(struct sl_view in, struct sl_checkpoint *ret, struct sl_err *err)
 {
     const char *what = _("the journal entry that describes a saved copy (snapshot) of the journal");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_checkpoint k = { 0 };
+    struct sl_checkpoint checkpoint = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, CHECKPOINT_MAGIC, what, err)); /* BODY-1 */
-    SL_TRY(sl_zeros_read(&c, 4, what, err));                /* BODY-8 */
-    k.entries = sl_cur_u64(&c);
-    k.bytes = sl_cur_u64(&c);
-    sl_cur_copy(&c, k.hash, sizeof k.hash);
-    k.first_pack = sl_cur_u64(&c);
-    k.pack_count = sl_cur_u64(&c);
+    SL_TRY(sl_field_read_magic(&c, CHECKPOINT_MAGIC, what, err)); /* BODY-1 */
+    SL_TRY(sl_field_read_zeros(&c, 4, what, err));                /* BODY-8 */
+    checkpoint.entries = sl_cur_u64(&c);
+    checkpoint.bytes = sl_cur_u64(&c);
+    sl_cur_copy(&c, checkpoint.hash, sizeof checkpoint.hash);
+    checkpoint.first_pack = sl_cur_u64(&c);
+    checkpoint.pack_count = sl_cur_u64(&c);
     SL_TRY(sl_cur_end(&c, what, err)); /* BODY-1 */
-    SL_TRY(judge_checkpoint(&k, err));
-    *ret = k;
+    SL_TRY(validate_checkpoint(&checkpoint, err));
+    *ret = checkpoint;
     return SL_OK;
 }

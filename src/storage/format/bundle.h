@@ -22,10 +22,10 @@ sl_rc sl_bundle_encrypt(struct sl_view content, const struct sl_age_recipient *j
                         struct sl_buf *out, struct sl_err *err);
 /* Takes the first piece from *rest. Returns false, and changes nothing, if there is no whole
  * piece. */
-bool sl_bundle_next(struct sl_view *rest, struct sl_bundle_piece *ret);
+bool sl_bundle_next_piece(struct sl_view *rest, struct sl_bundle_piece *ret);
 
 /* Decrypts an entry's body, and appends its piece to *content. Sets *complete if that was the last
  * piece. `salt` is set by the first piece, and compared for the others. */
-sl_rc sl_bundle_decrypt(struct sl_view body, const uint8_t hash[SL_SHA256_BYTES],
-                        struct sl_age_identity *journal_key, uint8_t salt[SL_SALT_BYTES],
-                        struct sl_buf *content, bool *complete, struct sl_err *err);
+sl_rc sl_bundle_decrypt_piece(struct sl_view body, const uint8_t hash[SL_SHA256_BYTES],
+                              struct sl_age_identity *journal_key, uint8_t salt[SL_SALT_BYTES],
+                              struct sl_buf *content, bool *complete, struct sl_err *err);

@@ -20,84 +20,87 @@
 #define ANSWER_MAGIC   "SLREPLY\n"
 #define ACCEPTED_MAGIC "SLACCEP\n"
 #define REVOKED_MAGIC  "SLREVOK\n"
-#define BELIEVED_MAGIC "SLBELIV\n"
+#define TRUSTED_MAGIC  "SLBELIV\n"
 #define KEEPER_MAGIC   "SLKDEED\n"
 #define MOVED_MAGIC    "SLMOVED\n"
-#define RIGHT_MAGIC    "SLRIGHT\n"
+#define TOKEN_MAGIC    "SLRIGHT\n"
 
 /* What another room laid out. */
-static sl_rc judge_carried(struct sl_view in, size_t least, const char *what, struct sl_err *err)
+static sl_rc validate_embedded_size(struct sl_view in, size_t min, const char *what,
+                                    struct sl_err *err)
 {
-    if (in.len < least || in.len > SL_CARRIED_MAX) /* DEED-3 */
+    if (in.len < min || in.len > SL_EMBEDDED_BYTES_MAX) /* DEED-3 */
         return sl_fail(err, SL_E_BROKEN,
                        _("%s is invalid: a field has %zu bytes; expected %zu to %u"), what, in.len,
-                       least, SL_CARRIED_MAX);
+                       min, SL_EMBEDDED_BYTES_MAX);
     return SL_OK;
 }
 
 /* ---- LOCKER ---- */
 
-static sl_rc judge_locker(const struct sl_locker_deed *d, struct sl_err *err)
+static sl_rc validate_locker_body(const struct sl_locker_body *body, struct sl_err *err)
 {
     const char *what = _("the journal entry that creates a locker");
-    bool test = d->purpose == SL_LOCKER_TEST;
+    bool is_test = body->purpose == SL_LOCKER_TEST;
 
-    if (!test && d->purpose != SL_LOCKER_REAL) /* DEED-4 */
+    if (!is_test && body->purpose != SL_LOCKER_REAL) /* DEED-4 */
         return sl_fail(err, SL_E_BROKEN,
                        _("a locker's journal entry is invalid: it has unknown purpose %u"),
-                       d->purpose);
-    SL_TRY(judge_carried(d->sealed, 1, what, err));
-    SL_TRY(judge_carried(d->request, 0, what, err));
-    if (test != (d->request.len > 0)) /* DEED-5 */
+                       body->purpose);
+    SL_TRY(validate_embedded_size(body->encrypted_key, 1, what, err));
+    SL_TRY(validate_embedded_size(body->request, 0, what, err));
+    if (is_test != (body->request.len > 0)) /* DEED-5 */
         return sl_fail(err, SL_E_BROKEN,
                        _("the journal entry that creates a locker is invalid: it must include a "
                          "request to unlock for a test locker, and for no other locker"));
     return SL_OK;
 }
 
-sl_rc sl_locker_deed_write(const struct sl_locker_deed *d, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_locker_body_write(const struct sl_locker_body *body, struct sl_buf *out,
+                           struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(judge_locker(d, err));
-    sl_pen_stamp(&p, LOCKER_MAGIC);
-    sl_pen_u32(&p, d->purpose);
-    sl_pen_carried(&p, d->sealed);
-    sl_pen_carried(&p, d->request);
-    return sl_pen_done(&p);
+    SL_TRY(validate_locker_body(body, err));
+    sl_writer_magic(&writer, LOCKER_MAGIC);
+    sl_writer_u32(&writer, body->purpose);
+    sl_writer_with_length(&writer, body->encrypted_key);
+    sl_writer_with_length(&writer, body->request);
+    return sl_writer_finish(&writer);
 }
 
-sl_rc sl_locker_deed_read(struct sl_view in, struct sl_locker_deed *ret, struct sl_err *err)
+sl_rc sl_locker_body_read(struct sl_view in, struct sl_locker_body *ret, struct sl_err *err)
 {
     const char *what = _("the journal entry that creates a locker");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_locker_deed d = { 0 };
+    struct sl_locker_body body = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, LOCKER_MAGIC, what, err)); /* DEED-1 */
-    d.purpose = sl_cur_u32(&c);
-    d.sealed = sl_cur_take(&c, sl_cur_u16(&c));
-    d.request = sl_cur_take(&c, sl_cur_u16(&c));
+    SL_TRY(sl_field_read_magic(&c, LOCKER_MAGIC, what, err)); /* DEED-1 */
+    body.purpose = sl_cur_u32(&c);
+    body.encrypted_key = sl_cur_take(&c, sl_cur_u16(&c));
+    body.request = sl_cur_take(&c, sl_cur_u16(&c));
     SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
-    SL_TRY(judge_locker(&d, err));
-    *ret = d;
+    SL_TRY(validate_locker_body(&body, err));
+    *ret = body;
     return SL_OK;
 }
 
 /* ---- GRANT ---- */
 
-sl_rc sl_grant_care_write(const struct sl_grant_care *g, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_grant_journal_body_write(const struct sl_grant_journal_body *g, struct sl_buf *out,
+                                  struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    sl_pen_stamp(&p, GRANT_MAGIC);
-    sl_pen_u32(&p, g->epoch);
-    sl_pen_bytes(&p, g->locker.bytes, sizeof g->locker.bytes);
-    sl_pen_u16(&p, SL_SUITE_ED25519);
-    sl_pen_bytes(&p, g->to, sizeof g->to);
-    return sl_pen_done(&p);
+    sl_writer_magic(&writer, GRANT_MAGIC);
+    sl_writer_u32(&writer, g->epoch);
+    sl_writer_bytes(&writer, g->locker.bytes, sizeof g->locker.bytes);
+    sl_writer_u16(&writer, SL_SUITE_ED25519);
+    sl_writer_bytes(&writer, g->grantee, sizeof g->grantee);
+    return sl_writer_finish(&writer);
 }
 
-static sl_rc judge_suite(uint16_t suite, const char *what, struct sl_err *err)
+static sl_rc validate_cipher_suite(uint16_t suite, const char *what, struct sl_err *err)
 {
     if (suite != SL_SUITE_ED25519) /* DEED-6 */
         return sl_fail(err, SL_E_BROKEN,
@@ -106,31 +109,32 @@ static sl_rc judge_suite(uint16_t suite, const char *what, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_grant_care_read(struct sl_view in, struct sl_grant_care *ret, struct sl_err *err)
+sl_rc sl_grant_journal_body_read(struct sl_view in, struct sl_grant_journal_body *ret,
+                                 struct sl_err *err)
 {
     const char *what = _("a grant of access to a locker");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_grant_care g = { 0 };
+    struct sl_grant_journal_body g = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, GRANT_MAGIC, what, err)); /* DEED-1 */
+    SL_TRY(sl_field_read_magic(&c, GRANT_MAGIC, what, err)); /* DEED-1 */
     g.epoch = sl_cur_u32(&c);
     sl_cur_copy(&c, g.locker.bytes, sizeof g.locker.bytes);
     uint16_t suite = sl_cur_u16(&c);
-    sl_cur_copy(&c, g.to, sizeof g.to);
+    sl_cur_copy(&c, g.grantee, sizeof g.grantee);
     SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
-    SL_TRY(judge_suite(suite, what, err));
+    SL_TRY(validate_cipher_suite(suite, what, err));
     *ret = g;
     return SL_OK;
 }
 
 /* DEED-7: text of one line, as age writes identities. Nothing of it is repeated: it is secret. */
-static sl_rc judge_identity(struct sl_view text, struct sl_err *err)
+static sl_rc validate_identity_text(struct sl_view text, struct sl_err *err)
 {
-    uint8_t odd = text.len < 1 || text.len > SL_IDENTITY_TEXT_MAX;
+    uint8_t invalid = text.len < 1 || text.len > SL_IDENTITY_TEXT_MAX;
 
     for (size_t i = 0; i < text.len; i++)
-        odd |= text.at[i] < '!' || text.at[i] > '~';
-    if (odd)
+        invalid |= text.at[i] < '!' || text.at[i] > '~';
+    if (invalid)
         return sl_fail(err, SL_E_BROKEN,
                        _("a grant of access to a locker is invalid: its key must be 1 to %u "
                          "printable characters without spaces"),
@@ -140,14 +144,14 @@ static sl_rc judge_identity(struct sl_view text, struct sl_err *err)
 
 sl_rc sl_grant_body_write(const struct sl_grant_body *g, struct sl_buf *out, struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(judge_identity(g->identity, err));
-    sl_pen_stamp(&p, IDENTITY_MAGIC);
-    sl_pen_u32(&p, g->epoch);
-    sl_pen_bytes(&p, g->locker.bytes, sizeof g->locker.bytes);
-    sl_pen_carried(&p, g->identity);
-    return sl_pen_done(&p);
+    SL_TRY(validate_identity_text(g->identity, err));
+    sl_writer_magic(&writer, IDENTITY_MAGIC);
+    sl_writer_u32(&writer, g->epoch);
+    sl_writer_bytes(&writer, g->locker.bytes, sizeof g->locker.bytes);
+    sl_writer_with_length(&writer, g->identity);
+    return sl_writer_finish(&writer);
 }
 
 sl_rc sl_grant_body_read(struct sl_view in, struct sl_grant_body *ret, struct sl_err *err)
@@ -156,36 +160,38 @@ sl_rc sl_grant_body_read(struct sl_view in, struct sl_grant_body *ret, struct sl
     struct sl_cur c = sl_cur_over(in);
     struct sl_grant_body g = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, IDENTITY_MAGIC, what, err)); /* DEED-1 */
+    SL_TRY(sl_field_read_magic(&c, IDENTITY_MAGIC, what, err)); /* DEED-1 */
     g.epoch = sl_cur_u32(&c);
     sl_cur_copy(&c, g.locker.bytes, sizeof g.locker.bytes);
     g.identity = sl_cur_take(&c, sl_cur_u16(&c));
     SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
-    SL_TRY(judge_identity(g.identity, err));
+    SL_TRY(validate_identity_text(g.identity, err));
     *ret = g;
     return SL_OK;
 }
 
 /* ---- REQUEST, ANSWER, ACCEPTED ---- */
 
-sl_rc sl_request_care_write(const struct sl_request_care *r, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_request_journal_body_write(const struct sl_request_journal_body *r, struct sl_buf *out,
+                                    struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    sl_pen_stamp(&p, REQUEST_MAGIC);
-    sl_pen_u32(&p, r->epoch);
-    sl_pen_bytes(&p, r->locker.bytes, sizeof r->locker.bytes);
-    sl_pen_bytes(&p, r->request, sizeof r->request);
-    return sl_pen_done(&p);
+    sl_writer_magic(&writer, REQUEST_MAGIC);
+    sl_writer_u32(&writer, r->epoch);
+    sl_writer_bytes(&writer, r->locker.bytes, sizeof r->locker.bytes);
+    sl_writer_bytes(&writer, r->request, sizeof r->request);
+    return sl_writer_finish(&writer);
 }
 
-sl_rc sl_request_care_read(struct sl_view in, struct sl_request_care *ret, struct sl_err *err)
+sl_rc sl_request_journal_body_read(struct sl_view in, struct sl_request_journal_body *ret,
+                                   struct sl_err *err)
 {
     const char *what = _("the journal entry with a request to the trustees");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_request_care r = { 0 };
+    struct sl_request_journal_body r = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, REQUEST_MAGIC, what, err)); /* DEED-1 */
+    SL_TRY(sl_field_read_magic(&c, REQUEST_MAGIC, what, err)); /* DEED-1 */
     r.epoch = sl_cur_u32(&c);
     sl_cur_copy(&c, r.locker.bytes, sizeof r.locker.bytes);
     sl_cur_copy(&c, r.request, sizeof r.request);
@@ -194,60 +200,63 @@ sl_rc sl_request_care_read(struct sl_view in, struct sl_request_care *ret, struc
     return SL_OK;
 }
 
-sl_rc sl_answer_care_write(const struct sl_answer_care *a, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_answer_journal_body_write(const struct sl_answer_journal_body *a, struct sl_buf *out,
+                                   struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    sl_pen_stamp(&p, ANSWER_MAGIC);
-    sl_pen_u32(&p, 0);
-    sl_pen_bytes(&p, a->request, sizeof a->request);
-    sl_pen_bytes(&p, a->mark, sizeof a->mark);
-    return sl_pen_done(&p);
+    sl_writer_magic(&writer, ANSWER_MAGIC);
+    sl_writer_u32(&writer, 0);
+    sl_writer_bytes(&writer, a->request, sizeof a->request);
+    sl_writer_bytes(&writer, a->duress_field, sizeof a->duress_field);
+    return sl_writer_finish(&writer);
 }
 
-sl_rc sl_answer_care_read(struct sl_view in, struct sl_answer_care *ret, struct sl_err *err)
+sl_rc sl_answer_journal_body_read(struct sl_view in, struct sl_answer_journal_body *ret,
+                                  struct sl_err *err)
 {
     const char *what = _("the journal entry with a trustee's answer to a request");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_answer_care a = { 0 };
+    struct sl_answer_journal_body a = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, ANSWER_MAGIC, what, err)); /* DEED-1 */
-    SL_TRY(sl_zeros_read(&c, 4, what, err));            /* DEED-8 */
+    SL_TRY(sl_field_read_magic(&c, ANSWER_MAGIC, what, err)); /* DEED-1 */
+    SL_TRY(sl_field_read_zeros(&c, 4, what, err));            /* DEED-8 */
     sl_cur_copy(&c, a.request, sizeof a.request);
-    sl_cur_copy(&c, a.mark, sizeof a.mark);
+    sl_cur_copy(&c, a.duress_field, sizeof a.duress_field);
     SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
     *ret = a;
     return SL_OK;
 }
 
-sl_rc sl_accepted_deed_write(const struct sl_accepted_deed *a, struct sl_buf *out,
-                             struct sl_err *err)
+sl_rc sl_acceptance_body_write(const struct sl_acceptance_body *a, struct sl_buf *out,
+                               struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(judge_carried(a->answer, 1, _("a trustee's acceptance of their invitation"), err));
-    sl_pen_stamp(&p, ACCEPTED_MAGIC);
-    sl_pen_carried(&p, a->answer);
-    return sl_pen_done(&p);
+    SL_TRY(
+        validate_embedded_size(a->answer, 1, _("a trustee's acceptance of their invitation"), err));
+    sl_writer_magic(&writer, ACCEPTED_MAGIC);
+    sl_writer_with_length(&writer, a->answer);
+    return sl_writer_finish(&writer);
 }
 
-sl_rc sl_accepted_deed_read(struct sl_view in, struct sl_accepted_deed *ret, struct sl_err *err)
+sl_rc sl_acceptance_body_read(struct sl_view in, struct sl_acceptance_body *ret, struct sl_err *err)
 {
     const char *what = _("a trustee's acceptance of their invitation");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_accepted_deed a = { 0 };
+    struct sl_acceptance_body a = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, ACCEPTED_MAGIC, what, err)); /* DEED-1 */
+    SL_TRY(sl_field_read_magic(&c, ACCEPTED_MAGIC, what, err)); /* DEED-1 */
     a.answer = sl_cur_take(&c, sl_cur_u16(&c));
     SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
-    SL_TRY(judge_carried(a.answer, 1, what, err));
+    SL_TRY(validate_embedded_size(a.answer, 1, what, err));
     *ret = a;
     return SL_OK;
 }
 
 /* ---- REVOKED, BELIEVED: sessions of one key, and how far each is believed ---- */
 
-static sl_rc judge_revoked(const struct sl_revoked_deed *r, struct sl_err *err)
+static sl_rc validate_session_list(const struct sl_revocation_body *r, struct sl_err *err)
 {
     if (r->count > SL_REVOKED_SESSIONS_MAX) /* DEED-9 */
         return sl_fail(err, SL_E_BROKEN,
@@ -270,59 +279,60 @@ static sl_rc judge_revoked(const struct sl_revoked_deed *r, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc judge_believed(const struct sl_revoked_deed *b, struct sl_err *err)
+static sl_rc validate_trusted_body(const struct sl_revocation_body *body, struct sl_err *err)
 {
-    if (b->count == 0) /* DEED-16 */
+    if (body->count == 0) /* DEED-16 */
         return sl_fail(err, SL_E_BROKEN,
                        _("the journal entry that marks a revoked kit's roll as trusted is invalid: "
                          "it does not say which offload to trust"));
     return SL_OK;
 }
 
-static sl_rc write_revoked(const struct sl_revoked_deed *r, const char *magic, struct sl_buf *out,
-                           struct sl_err *err)
+static sl_rc write_key_and_sessions(const struct sl_revocation_body *r, const char *magic,
+                                    struct sl_buf *out, struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(judge_revoked(r, err));
-    sl_pen_stamp(&p, magic);
-    sl_pen_u16(&p, SL_SUITE_ED25519);
-    sl_pen_u16(&p, (uint16_t)r->count);
-    sl_pen_bytes(&p, r->key, sizeof r->key);
+    SL_TRY(validate_session_list(r, err));
+    sl_writer_magic(&writer, magic);
+    sl_writer_u16(&writer, SL_SUITE_ED25519);
+    sl_writer_u16(&writer, (uint16_t)r->count);
+    sl_writer_bytes(&writer, r->key, sizeof r->key);
     for (size_t i = 0; i < r->count; i++) {
-        sl_pen_bytes(&p, r->sessions[i].session, sizeof r->sessions[i].session);
-        sl_pen_u64(&p, r->sessions[i].entries);
-        sl_pen_bytes(&p, r->sessions[i].hash, sizeof r->sessions[i].hash);
+        sl_writer_bytes(&writer, r->sessions[i].session, sizeof r->sessions[i].session);
+        sl_writer_u64(&writer, r->sessions[i].entries);
+        sl_writer_bytes(&writer, r->sessions[i].hash, sizeof r->sessions[i].hash);
     }
-    return sl_pen_done(&p);
+    return sl_writer_finish(&writer);
 }
 
-sl_rc sl_revoked_deed_write(const struct sl_revoked_deed *r, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_revocation_body_write(const struct sl_revocation_body *r, struct sl_buf *out,
+                               struct sl_err *err)
 {
-    return write_revoked(r, REVOKED_MAGIC, out, err);
+    return write_key_and_sessions(r, REVOKED_MAGIC, out, err);
 }
 
-sl_rc sl_believed_deed_write(const struct sl_revoked_deed *b, struct sl_buf *out,
-                             struct sl_err *err)
+sl_rc sl_trusted_body_write(const struct sl_revocation_body *body, struct sl_buf *out,
+                            struct sl_err *err)
 {
-    SL_TRY(judge_believed(b, err));
-    return write_revoked(b, BELIEVED_MAGIC, out, err);
+    SL_TRY(validate_trusted_body(body, err));
+    return write_key_and_sessions(body, TRUSTED_MAGIC, out, err);
 }
 
 /* Into a struct that the caller throws away on failure. */
-static sl_rc read_revoked(struct sl_view in, const char *magic, struct sl_revoked_deed *r,
-                          struct sl_err *err)
+static sl_rc read_key_and_sessions(struct sl_view in, const char *magic,
+                                   struct sl_revocation_body *r, struct sl_err *err)
 {
     const char *what = _("the journal entry that revokes a key");
     struct sl_cur c = sl_cur_over(in);
 
-    SL_TRY(sl_stamp_read(&c, magic, what, err)); /* DEED-1 */
+    SL_TRY(sl_field_read_magic(&c, magic, what, err)); /* DEED-1 */
     uint16_t suite = sl_cur_u16(&c);
     r->count = sl_cur_u16(&c);
     sl_cur_copy(&c, r->key, sizeof r->key);
-    if (c.spoilt)
+    if (c.failed)
         return sl_cur_end(&c, what, err);
-    SL_TRY(judge_suite(suite, what, err));
+    SL_TRY(validate_cipher_suite(suite, what, err));
     for (size_t i = 0; i < r->count && i < SL_REVOKED_SESSIONS_MAX; i++) {
         sl_cur_copy(&c, r->sessions[i].session, sizeof r->sessions[i].session);
         r->sessions[i].entries = sl_cur_u64(&c);
@@ -330,126 +340,130 @@ static sl_rc read_revoked(struct sl_view in, const char *magic, struct sl_revoke
     }
     if (r->count <= SL_REVOKED_SESSIONS_MAX)
         SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
-    return judge_revoked(r, err);
+    return validate_session_list(r, err);
 }
 
-sl_rc sl_revoked_deed_read(struct sl_view in, struct sl_revoked_deed *ret, struct sl_err *err)
+sl_rc sl_revocation_body_read(struct sl_view in, struct sl_revocation_body *ret, struct sl_err *err)
 {
-    struct sl_revoked_deed r = { 0 }; /* some 56 KiB */
+    struct sl_revocation_body r = { 0 }; /* some 56 KiB */
 
-    SL_TRY(read_revoked(in, REVOKED_MAGIC, &r, err));
+    SL_TRY(read_key_and_sessions(in, REVOKED_MAGIC, &r, err));
     *ret = r;
     return SL_OK;
 }
 
-sl_rc sl_believed_deed_read(struct sl_view in, struct sl_revoked_deed *ret, struct sl_err *err)
+sl_rc sl_trusted_body_read(struct sl_view in, struct sl_revocation_body *ret, struct sl_err *err)
 {
-    struct sl_revoked_deed b = { 0 }; /* some 56 KiB */
+    struct sl_revocation_body body = { 0 }; /* some 56 KiB */
 
-    SL_TRY(read_revoked(in, BELIEVED_MAGIC, &b, err));
-    SL_TRY(judge_believed(&b, err));
-    *ret = b;
+    SL_TRY(read_key_and_sessions(in, TRUSTED_MAGIC, &body, err));
+    SL_TRY(validate_trusted_body(&body, err));
+    *ret = body;
     return SL_OK;
 }
 
 /* ---- KEEPER, MOVED ---- */
 
-static sl_rc judge_keeper(const struct sl_keeper_deed *k, struct sl_err *err)
+static sl_rc validate_keeper_body(const struct sl_keeper_body *k, struct sl_err *err)
 {
-    SL_TRY(sl_keeper_info_judge(&k->keeper, err)); /* DEED-13 */
-    if (k->access.len > SL_ACCESS_MAX)             /* DEED-14 */
+    SL_TRY(sl_keeper_info_validate(&k->keeper, err));  /* DEED-13 */
+    if (k->credentials.len > SL_CREDENTIALS_BYTES_MAX) /* DEED-14 */
         return sl_fail(err, SL_E_BROKEN,
                        _("an added keeper's credentials are %zu bytes long; the limit is %u"),
-                       k->access.len, SL_ACCESS_MAX);
+                       k->credentials.len, SL_CREDENTIALS_BYTES_MAX);
     return SL_OK;
 }
 
-static sl_rc write_keeper(const struct sl_keeper_deed *k, const char *magic, struct sl_buf *out,
-                          struct sl_err *err)
+static sl_rc write_keeper_body(const struct sl_keeper_body *k, const char *magic,
+                               struct sl_buf *out, struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(judge_keeper(k, err));
-    sl_pen_stamp(&p, magic);
-    sl_keeper_info_write(&p, &k->keeper);
-    sl_pen_carried(&p, k->access);
-    return sl_pen_done(&p);
+    SL_TRY(validate_keeper_body(k, err));
+    sl_writer_magic(&writer, magic);
+    sl_keeper_info_write(&writer, &k->keeper);
+    sl_writer_with_length(&writer, k->credentials);
+    return sl_writer_finish(&writer);
 }
 
-static sl_rc read_keeper(struct sl_view in, const char *magic, const char *what,
-                         struct sl_keeper_deed *ret, struct sl_err *err)
+static sl_rc read_keeper_body(struct sl_view in, const char *magic, const char *what,
+                              struct sl_keeper_body *ret, struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(in);
-    struct sl_keeper_deed k = { 0 };
+    struct sl_keeper_body k = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, magic, what, err)); /* DEED-1 */
+    SL_TRY(sl_field_read_magic(&c, magic, what, err)); /* DEED-1 */
     SL_TRY(sl_keeper_info_read(&c, &k.keeper, err));
-    k.access = sl_cur_take(&c, sl_cur_u16(&c));
+    k.credentials = sl_cur_take(&c, sl_cur_u16(&c));
     SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
-    SL_TRY(judge_keeper(&k, err));
+    SL_TRY(validate_keeper_body(&k, err));
     *ret = k;
     return SL_OK;
 }
 
-sl_rc sl_keeper_deed_write(const struct sl_keeper_deed *k, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_keeper_body_write(const struct sl_keeper_body *k, struct sl_buf *out, struct sl_err *err)
 {
-    return write_keeper(k, KEEPER_MAGIC, out, err);
+    return write_keeper_body(k, KEEPER_MAGIC, out, err);
 }
 
-sl_rc sl_keeper_deed_read(struct sl_view in, struct sl_keeper_deed *ret, struct sl_err *err)
+sl_rc sl_keeper_body_read(struct sl_view in, struct sl_keeper_body *ret, struct sl_err *err)
 {
-    return read_keeper(in, KEEPER_MAGIC, _("the journal entry that adds a keeper"), ret, err);
+    return read_keeper_body(in, KEEPER_MAGIC, _("the journal entry that adds a keeper"), ret, err);
 }
 
 /* DEED-20: another address is no other account. */
-static sl_rc judge_moved(const struct sl_keeper_deed *m, struct sl_err *err)
+static sl_rc validate_moved_body(const struct sl_keeper_body *m, struct sl_err *err)
 {
-    return m->access.len == 0 ? SL_OK
-                              : sl_fail(err, SL_E_BROKEN,
-                                        _("the journal entry that changes a keeper's address is "
-                                          "invalid: it must not contain credentials"));
+    return m->credentials.len == 0
+               ? SL_OK
+               : sl_fail(err, SL_E_BROKEN,
+                         _("the journal entry that changes a keeper's address is "
+                           "invalid: it must not contain credentials"));
 }
 
-sl_rc sl_moved_deed_write(const struct sl_keeper_deed *m, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_keeper_moved_body_write(const struct sl_keeper_body *m, struct sl_buf *out,
+                                 struct sl_err *err)
 {
-    SL_TRY(judge_moved(m, err));
-    return write_keeper(m, MOVED_MAGIC, out, err);
+    SL_TRY(validate_moved_body(m, err));
+    return write_keeper_body(m, MOVED_MAGIC, out, err);
 }
 
-sl_rc sl_moved_deed_read(struct sl_view in, struct sl_keeper_deed *ret, struct sl_err *err)
+sl_rc sl_keeper_moved_body_read(struct sl_view in, struct sl_keeper_body *ret, struct sl_err *err)
 {
-    struct sl_keeper_deed m = { 0 };
+    struct sl_keeper_body m = { 0 };
 
-    SL_TRY(read_keeper(in, MOVED_MAGIC, _("the journal entry that changes a keeper's address"), &m,
-                       err));
-    SL_TRY(judge_moved(&m, err));
+    SL_TRY(read_keeper_body(in, MOVED_MAGIC, _("the journal entry that changes a keeper's address"),
+                            &m, err));
+    SL_TRY(validate_moved_body(&m, err));
     *ret = m;
     return SL_OK;
 }
 
 /* ---- RIGHT ---- */
 
-sl_rc sl_right_deed_write(const struct sl_right_deed *r, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_entry_token_body_write(const struct sl_entry_token_body *body, struct sl_buf *out,
+                                struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    assert(r->token.len == SL_KEEP_TOKEN_BYTES);
-    sl_pen_stamp(&p, RIGHT_MAGIC);
-    sl_pen_bytes(&p, r->keeper.bytes, sizeof r->keeper.bytes);
-    sl_pen_view(&p, r->token);
-    return sl_pen_done(&p);
+    assert(body->token.len == SL_KEEP_TOKEN_BYTES);
+    sl_writer_magic(&writer, TOKEN_MAGIC);
+    sl_writer_bytes(&writer, body->keeper.bytes, sizeof body->keeper.bytes);
+    sl_writer_view(&writer, body->token);
+    return sl_writer_finish(&writer);
 }
 
-sl_rc sl_right_deed_read(struct sl_view in, struct sl_right_deed *ret, struct sl_err *err)
+sl_rc sl_entry_token_body_read(struct sl_view in, struct sl_entry_token_body *ret,
+                               struct sl_err *err)
 {
     const char *what = _("the access token for writing to a keeper's journal");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_right_deed r = { 0 };
+    struct sl_entry_token_body body = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, RIGHT_MAGIC, what, err)); /* DEED-1 */
-    sl_cur_copy(&c, r.keeper.bytes, sizeof r.keeper.bytes);
-    r.token = sl_cur_take(&c, SL_KEEP_TOKEN_BYTES);
+    SL_TRY(sl_field_read_magic(&c, TOKEN_MAGIC, what, err)); /* DEED-1 */
+    sl_cur_copy(&c, body.keeper.bytes, sizeof body.keeper.bytes);
+    body.token = sl_cur_take(&c, SL_KEEP_TOKEN_BYTES);
     SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
-    *ret = r;
+    *ret = body;
     return SL_OK;
 }

@@ -9,7 +9,7 @@
 
 #define MAGIC "SLDECID\n"
 
-static sl_rc validate(uint16_t suite, uint16_t decision, struct sl_err *err)
+static sl_rc validate_suite_and_decision(uint16_t suite, uint16_t decision, struct sl_err *err)
 {
     if (suite != SL_SUITE_ED25519 || decision < SL_DECISION_ACCEPT ||
         decision > SL_DECISION_REJECT_UNKNOWN) /* DEED-30 */
@@ -21,15 +21,15 @@ static sl_rc validate(uint16_t suite, uint16_t decision, struct sl_err *err)
 
 sl_rc sl_decision_write(const struct sl_decision_body *d, struct sl_buf *out, struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(validate(SL_SUITE_ED25519, d->decision, err));
-    sl_pen_stamp(&p, MAGIC);
-    sl_pen_u16(&p, SL_SUITE_ED25519);
-    sl_pen_u16(&p, d->decision);
-    sl_pen_bytes(&p, d->key, sizeof d->key);
-    sl_pen_bytes(&p, d->entry, sizeof d->entry);
-    return sl_pen_done(&p);
+    SL_TRY(validate_suite_and_decision(SL_SUITE_ED25519, d->decision, err));
+    sl_writer_magic(&writer, MAGIC);
+    sl_writer_u16(&writer, SL_SUITE_ED25519);
+    sl_writer_u16(&writer, d->decision);
+    sl_writer_bytes(&writer, d->key, sizeof d->key);
+    sl_writer_bytes(&writer, d->entry, sizeof d->entry);
+    return sl_writer_finish(&writer);
 }
 
 sl_rc sl_decision_read(struct sl_view in, struct sl_decision_body *ret, struct sl_err *err)
@@ -38,13 +38,13 @@ sl_rc sl_decision_read(struct sl_view in, struct sl_decision_body *ret, struct s
     struct sl_cur c = sl_cur_over(in);
     struct sl_decision_body d = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, MAGIC, what, err)); /* DEED-1 */
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err)); /* DEED-1 */
     const uint16_t suite = sl_cur_u16(&c);
     d.decision = sl_cur_u16(&c);
     sl_cur_copy(&c, d.key, sizeof d.key);
     sl_cur_copy(&c, d.entry, sizeof d.entry);
     SL_TRY(sl_cur_end(&c, what, err)); /* DEED-2 */
-    SL_TRY(validate(suite, d.decision, err));
+    SL_TRY(validate_suite_and_decision(suite, d.decision, err));
     *ret = d;
     return SL_OK;
 }

@@ -10,34 +10,34 @@
 #include "base/message.h"
 #include "format/internal.h"
 
-#define MAGIC   "SLENTRY\n"
-#define PURPOSE "safelight/1 entry"
-#define REST    32u /* zero to the end */
+#define MAGIC          "SLENTRY\n"
+#define PURPOSE        "safelight/1 entry"
+#define RESERVED_BYTES 32u /* zero to the end */
 
-bool sl_entry_kind_known(uint32_t kind)
+bool sl_entry_kind_is_known(uint32_t kind)
 {
-    return kind >= SL_ENTRY_FOUNDING && kind <= SL_ENTRY_KIND_LAST;
+    return kind >= SL_ENTRY_SETUP && kind <= SL_ENTRY_KIND_LAST;
 }
 
 void sl_entry_record_write(const struct sl_entry_record *r, uint8_t ret[SL_ENTRY_RECORD_BYTES])
 {
     struct sl_buf out = sl_buf_fixed(ret, SL_ENTRY_RECORD_BYTES);
-    struct sl_pen p = sl_pen_to(&out, NULL);
-    bool first = sl_all_zero((struct sl_view){ r->previous, sizeof r->previous });
+    struct sl_writer writer = sl_writer_to(&out, NULL);
+    bool no_previous = sl_view_is_all_zero((struct sl_view){ r->previous, sizeof r->previous });
 
-    assert((r->number == 0) == first); /* ENTRY-4 */
-    sl_pen_stamp(&p, MAGIC);
-    sl_pen_u32(&p, r->kind);
-    sl_pen_bytes(&p, r->production, sizeof r->production);
-    sl_pen_bytes(&p, r->session, sizeof r->session);
-    sl_pen_u64(&p, r->number);
-    sl_pen_bytes(&p, r->previous, sizeof r->previous);
-    sl_pen_bytes(&p, r->heads, sizeof r->heads);
-    sl_pen_u64(&p, (uint64_t)r->claimed);
-    sl_pen_bytes(&p, r->body, sizeof r->body);
-    sl_pen_bytes(&p, r->care_body, sizeof r->care_body);
-    sl_pen_zeros(&p, REST);
-    assert(p.rc == SL_OK && out.len == SL_ENTRY_RECORD_BYTES);
+    assert((r->number == 0) == no_previous); /* ENTRY-4 */
+    sl_writer_magic(&writer, MAGIC);
+    sl_writer_u32(&writer, r->kind);
+    sl_writer_bytes(&writer, r->production, sizeof r->production);
+    sl_writer_bytes(&writer, r->session, sizeof r->session);
+    sl_writer_u64(&writer, r->number);
+    sl_writer_bytes(&writer, r->previous, sizeof r->previous);
+    sl_writer_bytes(&writer, r->heads, sizeof r->heads);
+    sl_writer_u64(&writer, (uint64_t)r->claimed_time);
+    sl_writer_bytes(&writer, r->body, sizeof r->body);
+    sl_writer_bytes(&writer, r->journal_body, sizeof r->journal_body);
+    sl_writer_zeros(&writer, RESERVED_BYTES);
+    assert(writer.rc == SL_OK && out.len == SL_ENTRY_RECORD_BYTES);
 }
 
 sl_rc sl_entry_record_read(struct sl_view in, struct sl_entry_record *ret, struct sl_err *err)
@@ -46,20 +46,20 @@ sl_rc sl_entry_record_read(struct sl_view in, struct sl_entry_record *ret, struc
     struct sl_cur c = sl_cur_over(in);
     struct sl_entry_record r = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, MAGIC, what, err)); /* ENTRY-2 */
-    r.kind = sl_cur_u32(&c);                     /* ENTRY-5: any */
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err)); /* ENTRY-2 */
+    r.kind = sl_cur_u32(&c);                           /* ENTRY-5: any */
     sl_cur_copy(&c, r.production, sizeof r.production);
     sl_cur_copy(&c, r.session, sizeof r.session);
     r.number = sl_cur_u64(&c);
     sl_cur_copy(&c, r.previous, sizeof r.previous);
     sl_cur_copy(&c, r.heads, sizeof r.heads);
-    r.claimed = (int64_t)sl_cur_u64(&c);
+    r.claimed_time = (int64_t)sl_cur_u64(&c);
     sl_cur_copy(&c, r.body, sizeof r.body);
-    sl_cur_copy(&c, r.care_body, sizeof r.care_body);
-    SL_TRY(sl_zeros_read(&c, REST, what, err)); /* ENTRY-3 */
-    SL_TRY(sl_cur_end(&c, what, err));          /* ENTRY-1 */
-    bool first = sl_all_zero((struct sl_view){ r.previous, sizeof r.previous });
-    if ((r.number == 0) != first) /* ENTRY-4 */
+    sl_cur_copy(&c, r.journal_body, sizeof r.journal_body);
+    SL_TRY(sl_field_read_zeros(&c, RESERVED_BYTES, what, err)); /* ENTRY-3 */
+    SL_TRY(sl_cur_end(&c, what, err));                          /* ENTRY-1 */
+    bool no_previous = sl_view_is_all_zero((struct sl_view){ r.previous, sizeof r.previous });
+    if ((r.number == 0) != no_previous) /* ENTRY-4 */
         return sl_fail(err, SL_E_BROKEN,
                        _("journal entry %llu is invalid: its link to the previous entry is wrong"),
                        (unsigned long long)r.number);
@@ -71,18 +71,19 @@ void sl_entry_record_sign(const struct sl_sign_key *session,
                           const uint8_t record[SL_ENTRY_RECORD_BYTES],
                           uint8_t ret[SL_SIGNATURE_BYTES])
 {
-    sl_sign(session, PURPOSE, (struct sl_view){ record, SL_ENTRY_RECORD_BYTES }, ret); /* ENTRY-6 */
+    /* ENTRY-6 */
+    sl_sign_message(session, PURPOSE, (struct sl_view){ record, SL_ENTRY_RECORD_BYTES }, ret);
 }
 
-bool sl_entry_record_signed(const uint8_t record[SL_ENTRY_RECORD_BYTES],
+bool sl_entry_record_verify(const uint8_t record[SL_ENTRY_RECORD_BYTES],
                             const uint8_t signature[SL_SIGNATURE_BYTES])
 {
     struct sl_entry_record r;
 
     if (sl_entry_record_read((struct sl_view){ record, SL_ENTRY_RECORD_BYTES }, &r, NULL) != SL_OK)
         return false;
-    return sl_sign_check(r.session, PURPOSE, (struct sl_view){ record, SL_ENTRY_RECORD_BYTES },
-                         signature); /* ENTRY-6 */
+    return sl_sign_verify(r.session, PURPOSE, (struct sl_view){ record, SL_ENTRY_RECORD_BYTES },
+                          signature); /* ENTRY-6 */
 }
 
 void sl_entry_record_hash(const uint8_t record[SL_ENTRY_RECORD_BYTES],

@@ -16,7 +16,7 @@
 
 /* Entries of an unknown kind are kept, counted and shown. */
 enum sl_entry_kind {
-    SL_ENTRY_FOUNDING = 1,
+    SL_ENTRY_SETUP = 1,
     SL_ENTRY_OPENED = 2, /* first entry of every session except the setup session */
     SL_ENTRY_CLOSED = 3, /* last entry of a session */
     SL_ENTRY_PART = 4,   /* part of a roll */
@@ -32,19 +32,20 @@ enum sl_entry_kind {
     SL_ENTRY_REVOKED = 13, /* an author's key is revoked: its further entries are untrusted */
     /* the offloading machine's evidence on whether a card is safe to format */
     SL_ENTRY_VERDICT = 14,
-    SL_ENTRY_VOICE = 15,    /* a trustee declares the key with which they sign texts */
-    SL_ENTRY_TEXT = 16,     /* a request to the trustees to sign a text */
-    SL_ENTRY_SAID = 17,     /* a trustee's signature on that text, or a refusal */
-    SL_ENTRY_ALIVE = 18,    /* a person's check-in, with no other content */
-    SL_ENTRY_BELIEVED = 19, /* marks some entries of a revoked key as trusted */
-    SL_ENTRY_RIGHT = 20,    /* a keeper's token that lets participants add entries */
-    SL_ENTRY_MOVED = 21,    /* the administrator announces a keeper's new address */
-    SL_ENTRY_DEALT = 22,    /* an old trustee's share, reshared to new trustees */
-    SL_ENTRY_WAY_BACK = 23, /* recovery record, for a person who has only their recovery phrase */
-    SL_ENTRY_YES = 24,   /* a trustee's vote for a motion, or for the new trustees' public block */
-    SL_ENTRY_ORDER = 25, /* a motion to replace the administrator or the trustees */
-    SL_ENTRY_TELLING = 26,     /* a testimony, encrypted to a locker or a person */
-    SL_ENTRY_DATED = 27,       /* a page of hashes with timestamp proofs */
+    SL_ENTRY_SIGNING_KEY = 15, /* a trustee declares the key with which they sign texts */
+    SL_ENTRY_TEXT = 16,        /* a request to the trustees to sign a text */
+    SL_ENTRY_SIGNATURE = 17,   /* a trustee's signature on that text, or a refusal */
+    SL_ENTRY_CHECK_IN = 18,    /* a person's check-in, with no other content */
+    SL_ENTRY_TRUSTED = 19,     /* marks some entries of a revoked key as trusted */
+    SL_ENTRY_TOKEN = 20,       /* a keeper's token that lets participants add entries */
+    SL_ENTRY_MOVED = 21,       /* the administrator announces a keeper's new address */
+    SL_ENTRY_RESHARE = 22,     /* an old trustee's share, reshared to new trustees */
+    /* recovery record, for a person who has only their recovery phrase */
+    SL_ENTRY_RECOVERY_RECORD = 23,
+    SL_ENTRY_VOTE = 24,   /* a trustee's vote for a motion, or for the new trustees' public block */
+    SL_ENTRY_MOTION = 25, /* a motion to replace the administrator or the trustees */
+    SL_ENTRY_TESTIMONY = 26,   /* a testimony, encrypted to a locker or a person */
+    SL_ENTRY_TIMESTAMP = 27,   /* a page of hashes with timestamp proofs */
     SL_ENTRY_LOCKER_NAME = 28, /* announces a locker that was created after setup */
     /* qualifies the next verdict: the source is not a card, or the user declared something */
     SL_ENTRY_QUALIFICATION = 29,
@@ -58,7 +59,7 @@ typedef uint64_t sl_kind_set; /* bit i: kind i */
 #define SL_KIND(kind) ((sl_kind_set)1 << SL_ENTRY_##kind)
 _Static_assert(SL_ENTRY_KIND_LAST < 8 * sizeof(sl_kind_set), "each kind needs a bit");
 
-bool sl_entry_kind_known(uint32_t kind); /* whether `kind` is one of the above */
+bool sl_entry_kind_is_known(uint32_t kind); /* whether `kind` is one of the above */
 
 struct sl_entry_record {
     uint8_t production[SL_PRODUCTION_BYTES];
@@ -67,10 +68,11 @@ struct sl_entry_record {
     /* hash of the previous record and its signature; zero for entry 0 */
     uint8_t previous[SL_SHA256_BYTES];
     uint8_t heads[SL_SHA256_BYTES]; /* hash of the encoded list of heads; zero if there is none */
-    int64_t claimed;                /* seconds since 1970 UTC; 0: not stated */
+    int64_t claimed_time;           /* seconds since 1970 UTC; 0: not stated */
     uint32_t kind;                  /* enum sl_entry_kind, or an unknown value */
     uint8_t body[SL_SHA256_BYTES];  /* hash of salt and body; zero if there is none */
-    uint8_t care_body[SL_SHA256_BYTES]; /* hash of salt and journal body; zero if there is none */
+    /* hash of salt and journal body; zero if there is none */
+    uint8_t journal_body[SL_SHA256_BYTES];
 };
 
 /* Write and read the 256 bytes. An unknown version gives SL_E_BROKEN, and the message names the
@@ -83,7 +85,7 @@ sl_rc sl_entry_record_read(struct sl_view in, struct sl_entry_record *ret, struc
 void sl_entry_record_sign(const struct sl_sign_key *session,
                           const uint8_t record[SL_ENTRY_RECORD_BYTES],
                           uint8_t ret[SL_SIGNATURE_BYTES]);
-bool sl_entry_record_signed(const uint8_t record[SL_ENTRY_RECORD_BYTES],
+bool sl_entry_record_verify(const uint8_t record[SL_ENTRY_RECORD_BYTES],
                             const uint8_t signature[SL_SIGNATURE_BYTES]);
 void sl_entry_record_hash(const uint8_t record[SL_ENTRY_RECORD_BYTES],
                           const uint8_t signature[SL_SIGNATURE_BYTES],

@@ -10,8 +10,8 @@
 #define SL_ENTRY_SET_BYTES_MAX   (15u << 20)
 #define SL_ENTRY_SET_BUNDLES_MAX 65536u
 
-struct sl_set_entry {
-    struct sl_slip slip; /* its views point into the set */
+struct sl_entry_set_item {
+    struct sl_stored_entry stored; /* its views point into the set */
     struct sl_entry_record record;
     /* The hashes of the entry and of its session block. Only both together identify an entry. */
     uint8_t hash[SL_SHA256_BYTES], block[SL_SHA256_BYTES];
@@ -19,27 +19,28 @@ struct sl_set_entry {
     size_t bytes;   /* that it adds to the encoded set, approximately */
 };
 
-struct sl_entry_set {         /* all zeros is the empty set */
-    struct sl_set_entry **at; /* sorted by block, number and hash */
-    size_t count, room, bytes;
-    struct sl_buf bundles; /* sorted ids of the bundles whose entries were added */
+struct sl_entry_set {                 /* all zeros is the empty set */
+    struct sl_entry_set_item **items; /* sorted by block, number and hash */
+    size_t count, capacity, bytes;
+    struct sl_buf bundle_ids; /* sorted ids of the bundles whose entries were added */
 };
 void sl_entry_set_clear(struct sl_entry_set *s);
 
 /* Adds a copy of the entry, unless the set has it already. */
-sl_rc sl_entry_set_add(struct sl_entry_set *s, const struct sl_slip *slip, struct sl_err *err);
+sl_rc sl_entry_set_add(struct sl_entry_set *s, const struct sl_stored_entry *stored,
+                       struct sl_err *err);
 /* Adds the entries and bundle ids of another set. */
 sl_rc sl_entry_set_merge(struct sl_entry_set *s, const struct sl_entry_set *from,
                          struct sl_err *err);
 /* Returns NULL if the set lacks the entry. */
-struct sl_set_entry *sl_entry_set_find(const struct sl_entry_set *s,
-                                       const uint8_t block[SL_SHA256_BYTES], uint64_t number,
-                                       const uint8_t hash[SL_SHA256_BYTES]);
+struct sl_entry_set_item *sl_entry_set_find(const struct sl_entry_set *s,
+                                            const uint8_t block[SL_SHA256_BYTES], uint64_t number,
+                                            const uint8_t hash[SL_SHA256_BYTES]);
 
 bool sl_entry_set_has_bundle(const struct sl_entry_set *s, const uint8_t id[SL_SHA256_BYTES]);
 /* Does nothing if the set has SL_ENTRY_SET_BUNDLES_MAX ids. */
-sl_rc sl_entry_set_note_bundle(struct sl_entry_set *s, const uint8_t id[SL_SHA256_BYTES],
-                               struct sl_err *err);
+sl_rc sl_entry_set_add_bundle_id(struct sl_entry_set *s, const uint8_t id[SL_SHA256_BYTES],
+                                 struct sl_err *err);
 
 sl_rc sl_entry_set_write(const struct sl_entry_set *s, struct sl_buf *out, struct sl_err *err);
 /* Fills an empty set. */

@@ -13,70 +13,70 @@
 
 #define ZEROS_MAX 64u
 
-struct sl_pen sl_pen_to(struct sl_buf *out, struct sl_err *err)
+struct sl_writer sl_writer_to(struct sl_buf *out, struct sl_err *err)
 {
-    return (struct sl_pen){ .out = out, .err = err, .begin = out->len };
+    return (struct sl_writer){ .out = out, .err = err, .begin = out->len };
 }
 
-void sl_pen_bytes(struct sl_pen *p, const void *at, size_t len)
+void sl_writer_bytes(struct sl_writer *writer, const void *at, size_t len)
 {
-    if (p->rc == SL_OK)
-        p->rc = sl_buf_put(p->out, (struct sl_view){ at, len }, p->err);
+    if (writer->rc == SL_OK)
+        writer->rc = sl_buf_put(writer->out, (struct sl_view){ at, len }, writer->err);
 }
 
-void sl_pen_view(struct sl_pen *p, struct sl_view in)
+void sl_writer_view(struct sl_writer *writer, struct sl_view in)
 {
-    sl_pen_bytes(p, in.at, in.len);
+    sl_writer_bytes(writer, in.at, in.len);
 }
 
-void sl_pen_carried(struct sl_pen *p, struct sl_view in)
+void sl_writer_with_length(struct sl_writer *writer, struct sl_view in)
 {
-    sl_pen_u16(p, (uint16_t)in.len);
-    sl_pen_view(p, in);
+    sl_writer_u16(writer, (uint16_t)in.len);
+    sl_writer_view(writer, in);
 }
 
-void sl_pen_zeros(struct sl_pen *p, size_t len)
+void sl_writer_zeros(struct sl_writer *writer, size_t len)
 {
     static const uint8_t zeros[ZEROS_MAX];
 
     assert(len <= sizeof zeros);
-    sl_pen_bytes(p, zeros, len);
+    sl_writer_bytes(writer, zeros, len);
 }
 
-static void put_le(struct sl_pen *p, uint64_t value, size_t width)
+static void write_little_endian(struct sl_writer *writer, uint64_t value, size_t width)
 {
     uint8_t bytes[8];
 
     for (size_t i = 0; i < width; i++)
         bytes[i] = (uint8_t)(value >> (8 * i));
-    sl_pen_bytes(p, bytes, width);
+    sl_writer_bytes(writer, bytes, width);
 }
 
-void sl_pen_u8(struct sl_pen *p, uint8_t value)
+void sl_writer_u8(struct sl_writer *writer, uint8_t value)
 {
-    put_le(p, value, 1);
+    write_little_endian(writer, value, 1);
 }
 
-void sl_pen_u16(struct sl_pen *p, uint16_t value)
+void sl_writer_u16(struct sl_writer *writer, uint16_t value)
 {
-    put_le(p, value, 2);
+    write_little_endian(writer, value, 2);
 }
 
-void sl_pen_u32(struct sl_pen *p, uint32_t value)
+void sl_writer_u32(struct sl_writer *writer, uint32_t value)
 {
-    put_le(p, value, 4);
+    write_little_endian(writer, value, 4);
 }
 
-void sl_pen_u64(struct sl_pen *p, uint64_t value)
+void sl_writer_u64(struct sl_writer *writer, uint64_t value)
 {
-    put_le(p, value, 8);
+    write_little_endian(writer, value, 8);
 }
 
-sl_rc sl_pen_done(struct sl_pen *p)
+sl_rc sl_writer_finish(struct sl_writer *writer)
 {
-    if (p->rc != SL_OK)
-        p->out->len = p->begin;
-    return p->rc;
+    if (writer->rc != SL_OK)
+        writer->out->len = writer->begin;
+    return writer->rc;
 }
 
 struct sl_buf sl_buf_fixed(uint8_t *at, size_t len)
@@ -84,25 +84,25 @@ struct sl_buf sl_buf_fixed(uint8_t *at, size_t len)
     return (struct sl_buf){ .at = at, .cap = len, .limit = len };
 }
 
-void sl_pen_stamp_of(struct sl_pen *p, const char *magic, uint32_t version)
+void sl_writer_magic_and_version(struct sl_writer *writer, const char *magic, uint32_t version)
 {
-    sl_pen_bytes(p, magic, SL_MAGIC_BYTES);
-    sl_pen_u32(p, version);
+    sl_writer_bytes(writer, magic, SL_MAGIC_BYTES);
+    sl_writer_u32(writer, version);
 }
 
-void sl_pen_stamp(struct sl_pen *p, const char *magic)
+void sl_writer_magic(struct sl_writer *writer, const char *magic)
 {
-    sl_pen_stamp_of(p, magic, SL_FORMAT_VERSION);
+    sl_writer_magic_and_version(writer, magic, SL_FORMAT_VERSION);
 }
 
-sl_rc sl_stamp_read_upto(struct sl_cur *c, const char *magic, uint32_t newest, const char *what,
-                         uint32_t *version, struct sl_err *err)
+sl_rc sl_field_read_magic_upto(struct sl_cur *c, const char *magic, uint32_t newest,
+                               const char *what, uint32_t *version, struct sl_err *err)
 {
     uint8_t found[SL_MAGIC_BYTES];
 
     sl_cur_copy(c, found, sizeof found);
     *version = sl_cur_u32(c);
-    if (c->spoilt || memcmp(found, magic, sizeof found) != 0) /* FORMAT-2 */
+    if (c->failed || memcmp(found, magic, sizeof found) != 0) /* FORMAT-2 */
         return sl_fail(
             err, SL_E_BROKEN,
             _("%s is damaged or of another kind: it does not begin with the expected header"),
@@ -114,23 +114,23 @@ sl_rc sl_stamp_read_upto(struct sl_cur *c, const char *magic, uint32_t newest, c
     return SL_OK;
 }
 
-sl_rc sl_stamp_read(struct sl_cur *c, const char *magic, const char *what, struct sl_err *err)
+sl_rc sl_field_read_magic(struct sl_cur *c, const char *magic, const char *what, struct sl_err *err)
 {
     uint32_t version = 0;
 
-    return sl_stamp_read_upto(c, magic, SL_FORMAT_VERSION, what, &version, err);
+    return sl_field_read_magic_upto(c, magic, SL_FORMAT_VERSION, what, &version, err);
 }
 
-sl_rc sl_zeros_read(struct sl_cur *c, size_t len, const char *what, struct sl_err *err)
+sl_rc sl_field_read_zeros(struct sl_cur *c, size_t len, const char *what, struct sl_err *err)
 {
-    if (!sl_all_zero(sl_cur_take(c, len)))
+    if (!sl_view_is_all_zero(sl_cur_take(c, len)))
         return sl_fail(err, SL_E_BROKEN, _("%s is invalid: its reserved bytes are not zero"), what);
     return SL_OK;
 }
 
 sl_rc sl_cur_end(const struct sl_cur *c, const char *what, struct sl_err *err)
 {
-    if (c->spoilt)
+    if (c->failed)
         return sl_fail(err, SL_E_BROKEN, _("%s is incomplete"), what);
     if (c->left > 0)
         return sl_fail(err, SL_E_BROKEN, _("%s is invalid: it has %zu extra bytes at the end"),
@@ -138,31 +138,31 @@ sl_rc sl_cur_end(const struct sl_cur *c, const char *what, struct sl_err *err)
     return SL_OK;
 }
 
-bool sl_all_zero(struct sl_view in)
+bool sl_view_is_all_zero(struct sl_view in)
 {
-    uint64_t any = 0, word = 0;
+    uint64_t set_bits = 0, word = 0;
     size_t i = 0;
 
     for (; in.len - i >= sizeof word; i += sizeof word) { /* most of every slip is zeros */
         memcpy(&word, in.at + i, sizeof word);
-        any |= word;
+        set_bits |= word;
     }
     for (; i < in.len; i++)
-        any |= in.at[i];
-    return any == 0;
+        set_bits |= in.at[i];
+    return set_bits == 0;
 }
 
-sl_rc sl_text_read(struct sl_cur *c, size_t len, size_t least, size_t max, char *ret,
-                   const char *what, struct sl_err *err)
+sl_rc sl_field_read_text(struct sl_cur *c, size_t len, size_t min, size_t max, char *ret,
+                         const char *what, struct sl_err *err)
 {
     struct sl_view in = sl_cur_take(c, len);
 
-    if (c->spoilt)
+    if (c->failed)
         return sl_fail(err, SL_E_BROKEN, _("%s is incomplete"), what);
-    if (len < least || len > max)
+    if (len < min || len > max)
         return sl_fail(err, SL_E_BROKEN, _("%s has the wrong size: %zu bytes; expected %zu to %zu"),
-                       what, len, least, max);
-    if (!sl_utf8_valid(in) || (len > 0 && memchr(in.at, 0, len) != NULL))
+                       what, len, min, max);
+    if (!sl_utf8_is_valid(in) || (len > 0 && memchr(in.at, 0, len) != NULL))
         return sl_fail(err, SL_E_BROKEN, _("%s contains a NUL byte, or is not UTF-8"), what);
     if (len > 0)
         memcpy(ret, in.at, len);

@@ -13,7 +13,7 @@
 #define HEAD_BYTES (SL_SESSION_BYTES + 8u + SL_SHA256_BYTES)
 
 /* Rising by session, and so each session once. */
-static bool sorted(const struct sl_head *heads, size_t count)
+static bool are_heads_sorted(const struct sl_session_head *heads, size_t count)
 {
     for (size_t i = 1; i < count; i++)
         if (memcmp(heads[i - 1].session, heads[i].session, SL_SESSION_BYTES) >= 0)
@@ -21,29 +21,29 @@ static bool sorted(const struct sl_head *heads, size_t count)
     return true;
 }
 
-sl_rc sl_heads_write(const struct sl_head *heads, size_t count, struct sl_buf *out,
-                     struct sl_err *err)
+sl_rc sl_session_heads_write(const struct sl_session_head *heads, size_t count, struct sl_buf *out,
+                             struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    if (count > SL_HEADS_MAX || !sorted(heads, count))
+    if (count > SL_HEADS_MAX || !are_heads_sorted(heads, count))
         return sl_fail(err, SL_E_USAGE,
                        _("a journal entry cannot be written: its list of %zu links to earlier "
                          "entries is longer than %u, or is not sorted"),
                        count, SL_HEADS_MAX);
     for (size_t i = 0; i < count; i++) {
-        sl_pen_bytes(&p, heads[i].session, sizeof heads[i].session);
-        sl_pen_u64(&p, heads[i].number);
-        sl_pen_bytes(&p, heads[i].hash, sizeof heads[i].hash);
+        sl_writer_bytes(&writer, heads[i].session, sizeof heads[i].session);
+        sl_writer_u64(&writer, heads[i].number);
+        sl_writer_bytes(&writer, heads[i].hash, sizeof heads[i].hash);
     }
-    return sl_pen_done(&p);
+    return sl_writer_finish(&writer);
 }
 
-sl_rc sl_heads_read(struct sl_view in, struct sl_head ret[SL_HEADS_MAX], size_t *count,
-                    struct sl_err *err)
+sl_rc sl_session_heads_read(struct sl_view in, struct sl_session_head ret[SL_HEADS_MAX],
+                            size_t *count, struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(in);
-    struct sl_head heads[SL_HEADS_MAX];
+    struct sl_session_head heads[SL_HEADS_MAX];
     size_t found = in.len / HEAD_BYTES;
 
     if (in.len % HEAD_BYTES != 0 || found > SL_HEADS_MAX) /* SLIP-6 */
@@ -57,7 +57,7 @@ sl_rc sl_heads_read(struct sl_view in, struct sl_head ret[SL_HEADS_MAX], size_t 
         sl_cur_copy(&c, heads[i].hash, sizeof heads[i].hash);
     }
     SL_TRY(sl_cur_end(&c, _("a journal entry's list of links to earlier entries"), err));
-    if (!sorted(heads, found)) /* SLIP-6 */
+    if (!are_heads_sorted(heads, found)) /* SLIP-6 */
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: its links to earlier entries are not sorted, "
                          "or repeat"));

@@ -13,31 +13,31 @@
 struct sl_age_key;
 struct sl_age_recipient;
 struct sl_keeper_info;
-struct sl_slip;
+struct sl_stored_entry;
 struct sl_part;
 struct sl_manifest_line;
 
-/* Splits the plaintext of a stored entry into its fields, as sl_slip_open() does after decrypting.
- * The views point into `plain`. */
-sl_rc sl_slip_read(struct sl_view plain, struct sl_slip *ret, struct sl_err *err);
+/* Splits the plaintext of a stored entry into its fields, as sl_stored_entry_decrypt() does after
+ * decrypting. The views point into `plain`. */
+sl_rc sl_stored_entry_parse(struct sl_view plain, struct sl_stored_entry *ret, struct sl_err *err);
 
-/* Encrypts an entry with a given age header, file key and nonce, and writes SL_SLIP_BYTES to `ret`.
- * A nonce may be used again only to rebuild the same stored entry (MAIL-9). */
-sl_rc sl_slip_seal_again(const struct sl_slip *s, struct sl_view header,
-                         const struct sl_age_key *key, const uint8_t *nonce, uint8_t *ret,
-                         struct sl_err *err);
+/* Encrypts an entry with a given age header, file key and nonce, and writes SL_STORED_ENTRY_BYTES
+ * to `ret`. A nonce may be used again only to rebuild the same stored entry (MAIL-9). */
+sl_rc sl_stored_entry_encrypt_with_nonce(const struct sl_stored_entry *s, struct sl_view header,
+                                         const struct sl_age_key *key, const uint8_t *nonce,
+                                         uint8_t *ret, struct sl_err *err);
 
 /* Writes a keeper in the layout shared by setup entries, invitations and KEEPER entries
  * (docs/format/production-entries.md). */
-void sl_keeper_info_write(struct sl_pen *p, const struct sl_keeper_info *k);
+void sl_keeper_info_write(struct sl_writer *writer, const struct sl_keeper_info *k);
 /* Checks that a home can store the keeper with one line per field (DEED-13, PEOPLE-20). */
-sl_rc sl_keeper_info_judge(const struct sl_keeper_info *k, struct sl_err *err);
+sl_rc sl_keeper_info_validate(const struct sl_keeper_info *k, struct sl_err *err);
 sl_rc sl_keeper_info_read(struct sl_cur *c, struct sl_keeper_info *k, struct sl_err *err);
 
 /* A recipient in age's text form. It is written with a length prefix, and read from the text alone.
  * Reading returns SL_E_BROKEN for an unrecognised recipient, with `what` ("a contact file") in the
  * message (BODY-5, PEOPLE-6). */
-void sl_recipient_write(struct sl_pen *p, const struct sl_age_recipient *r);
+void sl_recipient_write(struct sl_writer *writer, const struct sl_age_recipient *r);
 sl_rc sl_recipient_read(struct sl_view text, const char *what, struct sl_age_recipient *ret,
                         struct sl_err *err);
 

@@ -15,28 +15,28 @@
 #define PURPOSE       "safelight/1 keep proof"
 #define PURPOSE_BYTES (sizeof PURPOSE - 1)
 #define ENTRY_PURPOSE "safelight/1 keep entry"
-#define NAME_TEXT     SL_HEX_TEXT(SL_NAME_BYTES)
+#define NAME_TEXT     SL_HEX_LEN(SL_NAME_BYTES)
 #define OBJECT_TEXT   (SL_OBJECT_TEXT - 1)
 #define DIGITS_MAX    20u /* of a number below 2^64 */
 
 /* Is `text` next? It is taken then. */
-static bool take_text(struct sl_cur *c, const char *text)
+static bool consume_literal(struct sl_cur *c, const char *text)
 {
     size_t len = strlen(text);
 
-    if (c->spoilt || c->left < len || memcmp(c->at, text, len) != 0)
+    if (c->failed || c->left < len || memcmp(c->at, text, len) != 0)
         return false;
     (void)sl_cur_take(c, len);
     return true;
 }
 
 /* A decimal number without leading zeroes, up to the first other byte. */
-static bool take_number(struct sl_cur *c, uint64_t *ret)
+static bool parse_decimal(struct sl_cur *c, uint64_t *ret)
 {
     uint64_t value = 0;
     size_t digits = 0;
 
-    while (!c->spoilt && digits < c->left && c->at[digits] >= '0' && c->at[digits] <= '9') {
+    while (!c->failed && digits < c->left && c->at[digits] >= '0' && c->at[digits] <= '9') {
         if (__builtin_mul_overflow(value, UINT64_C(10), &value) ||
             __builtin_add_overflow(value, (uint64_t)(c->at[digits] - '0'), &value))
             return false;
@@ -49,17 +49,17 @@ static bool take_number(struct sl_cur *c, uint64_t *ret)
     return true;
 }
 
-static bool take_hex(struct sl_cur *c, uint8_t *ret, size_t count)
+static bool parse_hex(struct sl_cur *c, uint8_t *ret, size_t count)
 {
-    return sl_hex_read(sl_cur_take(c, SL_HEX_TEXT(count)), ret, count);
+    return sl_hex_decode(sl_cur_take(c, SL_HEX_LEN(count)), ret, count);
 }
 
-static bool take_kind(struct sl_cur *c, enum sl_object_kind *ret)
+static bool parse_object_kind(struct sl_cur *c, enum sl_object_kind *ret)
 {
-    if (take_text(c, "f"))
-        *ret = SL_OBJECT_FULL;
-    else if (take_text(c, "s"))
-        *ret = SL_OBJECT_SLIP;
+    if (consume_literal(c, "f"))
+        *ret = SL_OBJECT_SHARD;
+    else if (consume_literal(c, "s"))
+        *ret = SL_OBJECT_ENTRY;
     else
         return false;
     return true;
@@ -67,31 +67,31 @@ static bool take_kind(struct sl_cur *c, enum sl_object_kind *ret)
 
 /* ---- targets ---- */
 
-static bool read_target(struct sl_cur *c, struct sl_keep_target *t)
+static bool parse_request_target(struct sl_cur *c, struct sl_keep_target *t)
 {
-    if (take_text(c, "/1/")) {
-        if (!take_hex(c, t->folder.bytes, sizeof t->folder.bytes))
+    if (consume_literal(c, "/1/")) {
+        if (!parse_hex(c, t->folder.bytes, sizeof t->folder.bytes))
             return false;
-        t->what = SL_KEEP_FOLDER;
+        t->kind = SL_KEEP_FOLDER;
         if (c->left == 0)
             return true;
-        if (!take_text(c, "/"))
+        if (!consume_literal(c, "/"))
             return false;
         if (c->left == OBJECT_TEXT) {
-            t->what = SL_KEEP_OBJECT;
-            return sl_object_read(sl_cur_take(c, OBJECT_TEXT), &t->object, NULL) == SL_OK;
+            t->kind = SL_KEEP_OBJECT;
+            return sl_object_name_parse(sl_cur_take(c, OBJECT_TEXT), &t->object, NULL) == SL_OK;
         }
-        t->what = SL_KEEP_ENTRY;
-        if (take_text(c, "entry"))
+        t->kind = SL_KEEP_ENTRY_TOKEN;
+        if (consume_literal(c, "entry"))
             return true;
-        t->what = SL_KEEP_LIST;
-        if (!take_kind(c, &t->object.kind))
+        t->kind = SL_KEEP_LIST;
+        if (!parse_object_kind(c, &t->object.kind))
             return false;
-        t->after = take_text(c, "/after/");
-        return !t->after || take_hex(c, t->object.name, sizeof t->object.name);
+        t->has_after = consume_literal(c, "/after/");
+        return !t->has_after || parse_hex(c, t->object.name, sizeof t->object.name);
     }
-    t->what = SL_KEEP_OWNER;
-    return take_text(c, "/") && take_hex(c, t->page, sizeof t->page);
+    t->kind = SL_KEEP_OWNER_PAGE;
+    return consume_literal(c, "/") && parse_hex(c, t->page_secret, sizeof t->page_secret);
 }
 
 sl_rc sl_keep_target_read(struct sl_view text, struct sl_keep_target *ret, struct sl_err *err)
@@ -99,7 +99,7 @@ sl_rc sl_keep_target_read(struct sl_view text, struct sl_keep_target *ret, struc
     struct sl_cur c = sl_cur_over(text);
     struct sl_keep_target t = { 0 };
 
-    if (!read_target(&c, &t) || !sl_cur_done(&c)) /* KEEP-3 */
+    if (!parse_request_target(&c, &t) || !sl_cur_done(&c)) /* KEEP-3 */
         return sl_fail(err, SL_E_BROKEN, _("no such path on this server"));
     *ret = t;
     return SL_OK;
@@ -107,24 +107,24 @@ sl_rc sl_keep_target_read(struct sl_view text, struct sl_keep_target *ret, struc
 
 void sl_keep_target_text(const struct sl_keep_target *t, char ret[SL_KEEP_TARGET_TEXT])
 {
-    char folder[SL_FOLDER_TEXT], object[SL_OBJECT_TEXT];
+    char folder[SL_ID_TEXT], object[SL_OBJECT_TEXT];
 
     sl_id_text(&t->folder, folder);
-    if (t->what == SL_KEEP_OWNER) {
+    if (t->kind == SL_KEEP_OWNER_PAGE) {
         char page[SL_KEEP_TOKEN_TEXT] = "";
-        sl_hex_write((struct sl_view){ t->page, sizeof t->page }, page);
+        sl_hex_encode((struct sl_view){ t->page_secret, sizeof t->page_secret }, page);
         (void)snprintf(ret, SL_KEEP_TARGET_TEXT, "/%.*s", (int)sizeof page - 1, page);
-    } else if (t->what == SL_KEEP_FOLDER) {
+    } else if (t->kind == SL_KEEP_FOLDER) {
         (void)snprintf(ret, SL_KEEP_TARGET_TEXT, "/1/%s", folder);
-    } else if (t->what == SL_KEEP_ENTRY) {
+    } else if (t->kind == SL_KEEP_ENTRY_TOKEN) {
         (void)snprintf(ret, SL_KEEP_TARGET_TEXT, "/1/%s/entry", folder);
     } else {
-        sl_object_text(&t->object, object);
-        if (t->what == SL_KEEP_OBJECT)
+        sl_object_name_text(&t->object, object);
+        if (t->kind == SL_KEEP_OBJECT)
             (void)snprintf(ret, SL_KEEP_TARGET_TEXT, "/1/%s/%s", folder, object);
         else
             (void)snprintf(ret, SL_KEEP_TARGET_TEXT, "/1/%s/%c%s%s", folder, (char)object[0],
-                           t->after ? "/after/" : "", t->after ? object + 5 : "");
+                           t->has_after ? "/after/" : "", t->has_after ? object + 5 : "");
     }
 }
 
@@ -134,8 +134,8 @@ sl_rc sl_keep_range_read(struct sl_view text, uint64_t size, uint64_t *from, uin
     struct sl_cur c = sl_cur_over(text);
     uint64_t first = 0, last = 0;
 
-    if (!take_text(&c, "bytes=") || !take_number(&c, &first) || !take_text(&c, "-") ||
-        !take_number(&c, &last) || !sl_cur_done(&c) || first > last || last >= size) /* KEEP-9 */
+    if (!consume_literal(&c, "bytes=") || !parse_decimal(&c, &first) || !consume_literal(&c, "-") ||
+        !parse_decimal(&c, &last) || !sl_cur_done(&c) || first > last || last >= size) /* KEEP-9 */
         return sl_fail(err, SL_E_BROKEN,
                        _("the request to the keeper server has an invalid byte range: expected "
                          "bytes=FIRST-LAST"));
@@ -146,11 +146,12 @@ sl_rc sl_keep_range_read(struct sl_view text, uint64_t size, uint64_t *from, uin
 
 bool sl_keep_token_read(struct sl_view text, uint8_t ret[SL_KEEP_TOKEN_BYTES])
 {
-    return sl_hex_read(text, ret, SL_KEEP_TOKEN_BYTES);
+    return sl_hex_decode(text, ret, SL_KEEP_TOKEN_BYTES);
 }
 
-void sl_keep_entry_token(const uint8_t write[SL_KEEP_TOKEN_BYTES],
-                         const uint8_t read[SL_KEEP_TOKEN_BYTES], uint8_t ret[SL_KEEP_TOKEN_BYTES])
+void sl_keep_derive_entry_token(const uint8_t write[SL_KEEP_TOKEN_BYTES],
+                                const uint8_t read[SL_KEEP_TOKEN_BYTES],
+                                uint8_t ret[SL_KEEP_TOKEN_BYTES])
 {
     uint8_t both[2 * SL_KEEP_TOKEN_BYTES];
 
@@ -163,17 +164,17 @@ void sl_keep_entry_token(const uint8_t write[SL_KEEP_TOKEN_BYTES],
 
 /* ---- lists ---- */
 
-sl_rc sl_keep_line_write(struct sl_buf *page, const uint8_t name[SL_NAME_BYTES], uint64_t bytes,
-                         struct sl_err *err)
+sl_rc sl_keep_listing_add_line(struct sl_buf *page, const uint8_t name[SL_NAME_BYTES],
+                               uint64_t bytes, struct sl_err *err)
 {
     char line[SL_KEEP_LINE_MAX + 1];
 
-    sl_hex_write((struct sl_view){ name, SL_NAME_BYTES }, line);
+    sl_hex_encode((struct sl_view){ name, SL_NAME_BYTES }, line);
     (void)snprintf(line + NAME_TEXT, sizeof line - NAME_TEXT, " %" PRIu64 "\n", bytes);
     return sl_buf_put(page, sl_view_of(line), err);
 }
 
-sl_rc sl_keep_page_end(struct sl_buf *page, size_t count, bool more, struct sl_err *err)
+sl_rc sl_keep_listing_end_page(struct sl_buf *page, size_t count, bool more, struct sl_err *err)
 {
     char line[SL_KEEP_LINE_MAX + 1];
 
@@ -181,27 +182,27 @@ sl_rc sl_keep_page_end(struct sl_buf *page, size_t count, bool more, struct sl_e
     return sl_buf_put(page, sl_view_of(line), err);
 }
 
-struct line {
+struct listing_line {
     struct sl_object name;
     uint64_t bytes;
 };
 
-static bool take_line(struct sl_cur *c, enum sl_object_kind kind, struct line *ret)
+static bool parse_listing_line(struct sl_cur *c, enum sl_object_kind kind, struct listing_line *ret)
 {
     ret->name.kind = kind;
-    return take_hex(c, ret->name.name, SL_NAME_BYTES) && take_text(c, " ") &&
-           take_number(c, &ret->bytes) && take_text(c, "\n");
+    return parse_hex(c, ret->name.name, SL_NAME_BYTES) && consume_literal(c, " ") &&
+           parse_decimal(c, &ret->bytes) && consume_literal(c, "\n");
 }
 
-static bool take_end(struct sl_cur *c, uint64_t count, bool *more)
+static bool parse_listing_end(struct sl_cur *c, uint64_t count, bool *more)
 {
-    uint64_t said = 0;
+    uint64_t declared = 0;
 
-    if (!take_number(c, &said) || said != count)
+    if (!parse_decimal(c, &declared) || declared != count)
         return false;
-    if (take_text(c, " more\n"))
+    if (consume_literal(c, " more\n"))
         *more = true;
-    else if (take_text(c, " end\n"))
+    else if (consume_literal(c, " end\n"))
         *more = false;
     else
         return false;
@@ -209,108 +210,110 @@ static bool take_end(struct sl_cur *c, uint64_t count, bool *more)
 }
 
 /* Judge a page: how many lines, the last name, whether more follow. */
-static bool judge_page(struct sl_view page, const struct sl_keep_target *asked, uint64_t *count,
-                       struct sl_object *last, bool *more)
+static bool validate_listing_page(struct sl_view page, const struct sl_keep_target *request,
+                                  uint64_t *count, struct sl_object *last, bool *more)
 {
     struct sl_cur c = sl_cur_over(page);
-    bool behind = asked->after;
+    bool has_previous = request->has_after;
 
-    *last = asked->object;
+    *last = request->object;
     for (*count = 0; *count <= SL_KEEP_PAGE_NAMES; ++*count) {
-        struct line l = { 0 };
-        if (take_text(&c, "= "))
-            return take_end(&c, *count, more); /* KEEP-12 */
-        if (!take_line(&c, asked->object.kind, &l) ||
-            (behind && memcmp(l.name.name, last->name, SL_NAME_BYTES) <= 0)) /* KEEP-11 */
+        struct listing_line l = { 0 };
+        if (consume_literal(&c, "= "))
+            return parse_listing_end(&c, *count, more); /* KEEP-12 */
+        if (!parse_listing_line(&c, request->object.kind, &l) ||
+            (has_previous && memcmp(l.name.name, last->name, SL_NAME_BYTES) <= 0)) /* KEEP-11 */
             return false;
         *last = l.name;
-        behind = true;
+        has_previous = true;
     }
     return false;
 }
 
-sl_rc sl_keep_page_read(struct sl_view page, const struct sl_keep_target *asked, sl_keep_each *each,
-                        void *who, struct sl_keep_target *next, bool *more, struct sl_err *err)
+sl_rc sl_keep_listing_read_page(struct sl_view page, const struct sl_keep_target *request,
+                                sl_keep_listing_fn *on_object, void *ctx,
+                                struct sl_keep_target *next, bool *more, struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(page);
-    struct sl_keep_target then = *asked;
+    struct sl_keep_target next_request = *request;
     uint64_t count = 0;
-    bool follows = false;
+    bool has_more = false;
 
-    if (!judge_page(page, asked, &count, &then.object, &follows))
+    if (!validate_listing_page(page, request, &count, &next_request.object, &has_more))
         return sl_fail(err, SL_E_BROKEN, _("the keeper's listing is incomplete or malformed"));
     for (uint64_t i = 0; i < count; i++) {
-        struct line l = { 0 };
-        if (take_line(&c, asked->object.kind, &l))
-            SL_TRY(each(who, &l.name, l.bytes, err));
+        struct listing_line l = { 0 };
+        if (parse_listing_line(&c, request->object.kind, &l))
+            SL_TRY(on_object(ctx, &l.name, l.bytes, err));
     }
-    then.after = count > 0 || asked->after;
-    *next = then;
-    *more = follows;
+    next_request.has_after = count > 0 || request->has_after;
+    *next = next_request;
+    *more = has_more;
     return SL_OK;
 }
 
 /* ---- proofs ---- */
 
-void sl_keep_mac(const uint8_t nonce[SL_KEEP_NONCE_BYTES], const struct sl_keep_target *object,
-                 const struct sl_view *pieces, size_t count, uint8_t ret[SL_SHA256_BYTES])
+void sl_keep_compute_proof(const uint8_t nonce[SL_KEEP_NONCE_BYTES],
+                           const struct sl_keep_target *object, const struct sl_view *pieces,
+                           size_t count, uint8_t ret[SL_SHA256_BYTES])
 {
-    uint8_t head[PURPOSE_BYTES + SL_ID_BYTES + SL_OBJECT_TEXT];
+    uint8_t prefix[PURPOSE_BYTES + SL_ID_BYTES + SL_OBJECT_TEXT];
     char text[SL_OBJECT_TEXT];
 
-    sl_object_text(&object->object, text);
-    memcpy(head, PURPOSE, PURPOSE_BYTES);
-    memcpy(head + PURPOSE_BYTES, object->folder.bytes, SL_ID_BYTES);
-    memcpy(head + PURPOSE_BYTES + SL_ID_BYTES, text, OBJECT_TEXT);
+    sl_object_name_text(&object->object, text);
+    memcpy(prefix, PURPOSE, PURPOSE_BYTES);
+    memcpy(prefix + PURPOSE_BYTES, object->folder.bytes, SL_ID_BYTES);
+    memcpy(prefix + PURPOSE_BYTES + SL_ID_BYTES, text, OBJECT_TEXT);
     sl_hmac_sha256_of_pieces((struct sl_view){ nonce, SL_KEEP_NONCE_BYTES },
-                             (struct sl_view){ head, sizeof head - 1 }, pieces, count,
+                             (struct sl_view){ prefix, sizeof prefix - 1 }, pieces, count,
                              ret); /* KEEP-14 */
 }
 
-size_t sl_keep_proof_text(const uint8_t mac[SL_SHA256_BYTES], bool medium,
+size_t sl_keep_proof_text(const uint8_t mac[SL_SHA256_BYTES], bool from_medium,
                           char ret[SL_KEEP_ANSWER_MAX])
 {
-    size_t hex = SL_HEX_TEXT(SL_SHA256_BYTES);
+    size_t hex = SL_HEX_LEN(SL_SHA256_BYTES);
 
-    sl_hex_write((struct sl_view){ mac, SL_SHA256_BYTES }, ret);
-    (void)snprintf(ret + hex, SL_KEEP_ANSWER_MAX - hex, " %s\n", medium ? "medium" : "memory");
+    sl_hex_encode((struct sl_view){ mac, SL_SHA256_BYTES }, ret);
+    (void)snprintf(ret + hex, SL_KEEP_ANSWER_MAX - hex, " %s\n", from_medium ? "medium" : "memory");
     return strlen(ret);
 }
 
-sl_rc sl_keep_proof_read(struct sl_view text, uint8_t ret[SL_SHA256_BYTES], bool *medium,
+sl_rc sl_keep_proof_read(struct sl_view text, uint8_t ret[SL_SHA256_BYTES], bool *from_medium,
                          struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(text);
     uint8_t mac[SL_SHA256_BYTES];
-    bool past = false;
+    bool bypassed_cache = false;
 
-    bool good = take_hex(&c, mac, sizeof mac);
-    if (good && take_text(&c, " medium\n"))
-        past = true;
+    bool valid = parse_hex(&c, mac, sizeof mac);
+    if (valid && consume_literal(&c, " medium\n"))
+        bypassed_cache = true;
     else
-        good = good && take_text(&c, " memory\n");
-    if (!good || !sl_cur_done(&c))
+        valid = valid && consume_literal(&c, " memory\n");
+    if (!valid || !sl_cur_done(&c))
         return sl_fail(err, SL_E_BROKEN,
                        _("the keeper's proof that it holds the data is malformed"));
     memcpy(ret, mac, sizeof mac);
-    *medium = past;
+    *from_medium = bypassed_cache;
     return SL_OK;
 }
 
 /* ---- free space ---- */
 
-size_t sl_keep_space_text(uint64_t bytes, char ret[SL_KEEP_ANSWER_MAX])
+size_t sl_keep_free_space_text(uint64_t bytes, char ret[SL_KEEP_ANSWER_MAX])
 {
     (void)snprintf(ret, SL_KEEP_ANSWER_MAX, "free %" PRIu64 "\n", bytes);
     return strlen(ret);
 }
 
-sl_rc sl_keep_space_read(struct sl_view text, uint64_t *ret, struct sl_err *err)
+sl_rc sl_keep_free_space_read(struct sl_view text, uint64_t *ret, struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(text);
     uint64_t bytes = 0;
 
-    if (!take_text(&c, "free ") || !take_number(&c, &bytes) || !take_text(&c, "\n") ||
+    if (!consume_literal(&c, "free ") || !parse_decimal(&c, &bytes) || !consume_literal(&c, "\n") ||
         !sl_cur_done(&c))
         return sl_fail(err, SL_E_BROKEN, _("the keeper did not report its free space as a number"));
     *ret = bytes;

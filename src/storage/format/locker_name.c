@@ -11,11 +11,11 @@
 
 #define MAGIC "SLLNAME\n"
 
-static sl_rc check_fields(const struct sl_locker_name *n, struct sl_err *err)
+static sl_rc validate_fields(const struct sl_locker_name *n, struct sl_err *err)
 {
     if (sl_alias_check(sl_view_of(n->name), "", NULL) != SL_OK) /* LATER-2 */
         return sl_fail(err, SL_E_BROKEN, _("a locker in the journal has an invalid name"));
-    if (sl_id_same(&n->id, &n->replaces)) /* LATER-2 */
+    if (sl_id_equal(&n->id, &n->replaces)) /* LATER-2 */
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: it names a locker as its own replacement"));
     return SL_OK;
@@ -23,18 +23,18 @@ static sl_rc check_fields(const struct sl_locker_name *n, struct sl_err *err)
 
 sl_rc sl_locker_name_write(const struct sl_locker_name *n, struct sl_buf *out, struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
     char recipient[SL_AGE_RECIPIENT_TEXT];
 
-    SL_TRY(check_fields(n, err));
-    sl_age_recipient_text(&n->recipient, recipient);
-    sl_pen_stamp(&p, MAGIC);
-    sl_pen_bytes(&p, n->id.bytes, sizeof n->id.bytes);
-    sl_pen_bytes(&p, n->replaces.bytes, sizeof n->replaces.bytes);
-    sl_pen_u8(&p, (uint8_t)strlen(n->name));
-    sl_pen_view(&p, sl_view_of(n->name));
-    sl_pen_carried(&p, sl_view_of(recipient));
-    return sl_pen_done(&p);
+    SL_TRY(validate_fields(n, err));
+    sl_age_recipient_to_text(&n->recipient, recipient);
+    sl_writer_magic(&writer, MAGIC);
+    sl_writer_bytes(&writer, n->id.bytes, sizeof n->id.bytes);
+    sl_writer_bytes(&writer, n->replaces.bytes, sizeof n->replaces.bytes);
+    sl_writer_u8(&writer, (uint8_t)strlen(n->name));
+    sl_writer_view(&writer, sl_view_of(n->name));
+    sl_writer_with_length(&writer, sl_view_of(recipient));
+    return sl_writer_finish(&writer);
 }
 
 sl_rc sl_locker_name_read(struct sl_view in, struct sl_locker_name *ret, struct sl_err *err)
@@ -44,17 +44,17 @@ sl_rc sl_locker_name_read(struct sl_view in, struct sl_locker_name *ret, struct 
     struct sl_locker_name n = { 0 };
     char canonical[SL_AGE_RECIPIENT_TEXT] = "";
 
-    SL_TRY(sl_stamp_read(&c, MAGIC, what, err)); /* LATER-1 */
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err)); /* LATER-1 */
     sl_cur_copy(&c, n.id.bytes, sizeof n.id.bytes);
     sl_cur_copy(&c, n.replaces.bytes, sizeof n.replaces.bytes);
-    SL_TRY(sl_text_read(&c, sl_cur_u8(&c), 1, SL_ALIAS_MAX, n.name, what, err));
+    SL_TRY(sl_field_read_text(&c, sl_cur_u8(&c), 1, SL_ALIAS_MAX, n.name, what, err));
     const struct sl_view recipient = sl_cur_take(&c, sl_cur_u16(&c));
     SL_TRY(sl_cur_end(&c, what, err)); /* LATER-1 */
-    if (sl_age_recipient_read(recipient, &n.recipient, NULL) == SL_OK)
-        sl_age_recipient_text(&n.recipient, canonical);
+    if (sl_age_recipient_parse(recipient, &n.recipient, NULL) == SL_OK)
+        sl_age_recipient_to_text(&n.recipient, canonical);
     if (canonical[0] == '\0' || !sl_view_is(recipient, canonical)) /* LATER-2 */
         return sl_fail(err, SL_E_BROKEN, _("a locker in the journal has an invalid public key"));
-    SL_TRY(check_fields(&n, err));
+    SL_TRY(validate_fields(&n, err));
     *ret = n;
     return SL_OK;
 }

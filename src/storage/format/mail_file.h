@@ -8,26 +8,26 @@
 
 #include "format/stored_entry.h"
 
-#define SL_MAIL_PACKED_MAX  (15u << 20)
-#define SL_MAIL_CONTENT_MAX (64u << 20)
-#define SL_MAIL_SKIPPED_MAX (1u << 21) /* entries that one file may leave out, in total */
-#define SL_MAIL_FRONT_BYTES 184u       /* of a stored entry: its age header and nonce */
-#define SL_MAIL_COPY_BYTES  (SL_ID_BYTES + SL_MAIL_FRONT_BYTES)
+#define SL_MAIL_PACKED_MAX         (15u << 20)
+#define SL_MAIL_CONTENT_MAX        (64u << 20)
+#define SL_MAIL_SKIPPED_MAX        (1u << 21) /* entries that one file may leave out, in total */
+#define SL_MAIL_ENTRY_PREFIX_BYTES 184u       /* of a stored entry: its age header and nonce */
+#define SL_MAIL_COPY_BYTES         (SL_ID_BYTES + SL_MAIL_ENTRY_PREFIX_BYTES)
 
 enum sl_mail_kind {
     SL_MAIL_JOURNAL = 1, /* the journal, for somebody who reaches no keeper */
     SL_MAIL_REPLY = 2,   /* the entries that this person wrote */
 };
 
-struct sl_mail_head {
+struct sl_mail_header {
     enum sl_mail_kind kind;
     uint8_t production[SL_PRODUCTION_BYTES];
-    int64_t made;     /* by the sender's clock */
-    uint64_t missing; /* entries that the sender knew to exist, but did not have */
+    int64_t created_at; /* by the sender's clock */
+    uint64_t missing;   /* entries that the sender knew to exist, but did not have */
 };
 
 struct sl_mail_entry {
-    struct sl_slip slip;
+    struct sl_stored_entry stored;
     /* entries directly before this one that belong to a roll, and are left out (MAIL-6) */
     uint32_t skipped;
     struct sl_view copies; /* in a reply: SL_MAIL_COPY_BYTES for each keeper (MAIL-9) */
@@ -37,7 +37,7 @@ struct sl_mail_entry {
 };
 
 /* Whether entries of this kind are written only by an offload. */
-bool sl_mail_is_of_roll(uint32_t kind);
+bool sl_mail_is_offload_entry_kind(uint32_t kind);
 /* Whether a journal file leaves out the encrypted body of this kind (MAIL-5). */
 bool sl_mail_omits_body(uint32_t kind);
 
@@ -50,36 +50,41 @@ struct sl_mail_writer {
     } block, heads; /* of the previous entry, in `content` */
 };
 /* The caller clears *w, even after a failure. */
-sl_rc sl_mail_begin(struct sl_mail_writer *w, const struct sl_mail_head *head, struct sl_err *err);
-sl_rc sl_mail_add(struct sl_mail_writer *w, const struct sl_mail_entry *e, struct sl_err *err);
+sl_rc sl_mail_writer_begin(struct sl_mail_writer *w, const struct sl_mail_header *header,
+                           struct sl_err *err);
+sl_rc sl_mail_writer_add(struct sl_mail_writer *w, const struct sl_mail_entry *e,
+                         struct sl_err *err);
 void sl_mail_writer_clear(struct sl_mail_writer *w);
 
 /* Compresses, signs and pads the content, and appends the result to *out. `digest` receives the
  * hash that was signed. */
-sl_rc sl_mail_pack(struct sl_view content, const struct sl_sign_key *sender, struct sl_buf *out,
-                   uint8_t digest[SL_SHA256_BYTES], struct sl_err *err);
+sl_rc sl_mail_compress_and_sign(struct sl_view content, const struct sl_sign_key *sender,
+                                struct sl_buf *out, uint8_t digest[SL_SHA256_BYTES],
+                                struct sl_err *err);
 
 /* ---- reading ---- */
 
 struct sl_mail {
-    struct sl_mail_head head;
+    struct sl_mail_header header;
     struct sl_buf content; /* the entries point into it */
     struct sl_mail_entry *entries;
-    size_t count, room;
-    uint8_t sender[SL_SIGN_PUBLIC_BYTES], digest[SL_SHA256_BYTES]; /* set by sl_mail_unpack() */
+    size_t count, capacity;
+    /* set by sl_mail_verify_and_parse() */
+    uint8_t sender[SL_SIGN_PUBLIC_BYTES], digest[SL_SHA256_BYTES];
 };
 void sl_mail_clear(struct sl_mail *m);
 
 /* Parses content, and takes the buffer on success. No signature is checked. */
-sl_rc sl_mail_read(struct sl_buf *content, struct sl_mail *ret, struct sl_err *err);
+sl_rc sl_mail_parse_content(struct sl_buf *content, struct sl_mail *ret, struct sl_err *err);
 /* Verifies the sender's signature, decompresses and parses. It does not check who the sender is. */
-sl_rc sl_mail_unpack(struct sl_view packed, struct sl_mail *ret, struct sl_err *err);
+sl_rc sl_mail_verify_and_parse(struct sl_view packed, struct sl_mail *ret, struct sl_err *err);
 
-/* Verifies one entry, as sl_slip_judge() does, and that it belongs to the file's production.
- * `before` is an entry that was verified already, or NULL. The caller wipes *session. */
-sl_rc sl_mail_judge(const struct sl_mail *m, const struct sl_mail_entry *e,
-                    const struct sl_mail_entry *before, struct sl_entry_record *record,
-                    struct sl_session *session, struct sl_err *err);
+/* Verifies one entry, as sl_stored_entry_verify() does, and that it belongs to the file's
+ * production. `previous` is an entry that was verified already, or NULL. The caller wipes
+ * *session. */
+sl_rc sl_mail_verify_entry(const struct sl_mail *m, const struct sl_mail_entry *e,
+                           const struct sl_mail_entry *previous, struct sl_entry_record *record,
+                           struct sl_session *session, struct sl_err *err);
 
 /* Makes a journal file with the head of `first` and the entries of both, each once. `added` (may be
  * NULL) receives the number of entries that only `first` has. */
@@ -88,6 +93,6 @@ sl_rc sl_mail_merge(const struct sl_mail *first, const struct sl_mail *second, s
 
 /* Rebuilds the stored entry that the author made for this keeper, byte for byte. Returns
  * SL_E_MISSING if the entry has no copy for it. */
-sl_rc sl_mail_stored(const struct sl_mail_entry *e, const struct sl_id *keeper,
-                     struct sl_age_identity *journal_key, uint8_t ret[SL_SLIP_BYTES],
-                     struct sl_err *err);
+sl_rc sl_mail_rebuild_stored_entry(const struct sl_mail_entry *e, const struct sl_id *keeper,
+                                   struct sl_age_identity *journal_key,
+                                   uint8_t ret[SL_STORED_ENTRY_BYTES], struct sl_err *err);

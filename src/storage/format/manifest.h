@@ -12,21 +12,21 @@
 #include "crypto/derive.h"
 #include "format/part.h"
 
-#define SL_MANIFEST_LINE_MAX    (1u << 20) /* bytes per line */
-#define SL_MANIFEST_EXTENTS_MAX 130u       /* per line: two in every pack of a part */
-#define SL_MANIFEST_WINDOW_LOG  23         /* zstd windows up to 8 MiB */
-#define SL_XXH128_BYTES         16u
-#define SL_MANIFEST_REPORT      "report" /* value of `made` for a roll's report */
-/* value of `made` for the readable pieces of files with gaps */
-#define SL_MANIFEST_PARTLY      "partly"
-#define SL_MANIFEST_MADE_MAX    16u /* maximum length of `made` */
+#define SL_MANIFEST_LINE_MAX           (1u << 20) /* bytes per line */
+#define SL_MANIFEST_EXTENTS_MAX        130u       /* per line: two in every pack of a part */
+#define SL_MANIFEST_WINDOW_LOG         23         /* zstd windows up to 8 MiB */
+#define SL_XXH128_BYTES                16u
+#define SL_MANIFEST_REPORT             "report" /* value of `generated_kind` for a roll's report */
+/* value of `generated_kind` for the readable pieces of files with gaps */
+#define SL_MANIFEST_PARTLY_READ        "partly"
+#define SL_MANIFEST_GENERATED_KIND_MAX 16u /* maximum length of `generated_kind` */
 
 _Static_assert(SL_MANIFEST_EXTENTS_MAX == 2u * (SL_PART_PACKS_MAX + 1u), "two in every pack");
 
 enum sl_manifest_type { SL_MANIFEST_FILE, SL_MANIFEST_FOLDER };
 
 /* Identifies the chain file of an ASC MHL history in the signed entry (mhl/manifest.h). */
-struct sl_manifest_head {
+struct sl_manifest_chain {
     uint32_t generations; /* 0: this file is not a chain file */
     uint8_t sha256[SL_SHA256_BYTES];
 };
@@ -39,7 +39,7 @@ struct sl_extent {
     uint8_t entry[SL_SHA256_BYTES];
 };
 /* Returns whether the extent is in a pack of an earlier part (MANIFEST-21). */
-bool sl_extent_is_earlier(const struct sl_extent *x);
+bool sl_extent_is_in_earlier_part(const struct sl_extent *x);
 
 struct sl_manifest_line {
     enum sl_manifest_type type;
@@ -60,11 +60,11 @@ struct sl_manifest_line {
     struct sl_extent extents[SL_MANIFEST_EXTENTS_MAX];
     /* Kind of a file that Safelight generated and added to the roll, such as "mhl". Empty for the
      * card's own files. */
-    char made[SL_MANIFEST_MADE_MAX + 1];
+    char generated_kind[SL_MANIFEST_GENERATED_KIND_MAX + 1];
     bool replaced; /* a card file that a generated file replaces in a complete roll */
-    bool replaces; /* that generated file; `instead_of` is the hash of the card's file */
-    uint8_t instead_of[SL_SHA256_BYTES];
-    struct sl_manifest_head head; /* for a generated file */
+    bool replaces; /* that generated file; `replaced_hash` is the hash of the card's file */
+    uint8_t replaced_hash[SL_SHA256_BYTES];
+    struct sl_manifest_chain chain; /* for a generated file */
 };
 
 /* ---- writing: lines are collected, then compressed at the end ---- */
@@ -74,11 +74,11 @@ void sl_manifest_writer_free(struct sl_manifest_writer *w);
 SL_OWNED(manifest_writer)
 /* Adds a line. Returns SL_E_USAGE if the manifest would exceed SL_MANIFEST_RAW_MAX; the caller must
  * end the part first. */
-sl_rc sl_manifest_add(struct sl_manifest_writer *w, const struct sl_manifest_line *line,
-                      struct sl_err *err);
-uint64_t sl_manifest_raw_bytes(const struct sl_manifest_writer *w); /* so far */
+sl_rc sl_manifest_add_line(struct sl_manifest_writer *w, const struct sl_manifest_line *line,
+                           struct sl_err *err);
+uint64_t sl_manifest_uncompressed_bytes(const struct sl_manifest_writer *w); /* so far */
 /* Appends all lines to *out as one zstd frame, and resets the writer. */
-sl_rc sl_manifest_finish(struct sl_manifest_writer *w, struct sl_buf *out, struct sl_err *err);
+sl_rc sl_manifest_compress(struct sl_manifest_writer *w, struct sl_buf *out, struct sl_err *err);
 
 /* ---- reading ---- */
 /* Decompresses a part's manifest and calls `each` for every line, after these checks:
@@ -94,6 +94,7 @@ sl_rc sl_manifest_finish(struct sl_manifest_writer *w, struct sl_buf *out, struc
  * with the line number. Decompressing to more than part->manifest_raw or the limit also gives
  * SL_E_BROKEN. `each` can stop the walk by failing. Memory use is one line plus the zstd window (at
  * most 8 MiB). */
-typedef sl_rc sl_manifest_each(void *who, const struct sl_manifest_line *line, struct sl_err *err);
-sl_rc sl_manifest_walk(struct sl_view packed, const struct sl_part *part, unsigned need,
-                       sl_manifest_each *each, void *who, struct sl_err *err);
+typedef sl_rc sl_manifest_line_fn(void *ctx, const struct sl_manifest_line *line,
+                                  struct sl_err *err);
+sl_rc sl_manifest_walk(struct sl_view compressed, const struct sl_part *part, unsigned need,
+                       sl_manifest_line_fn *each, void *ctx, struct sl_err *err);

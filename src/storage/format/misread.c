@@ -11,12 +11,12 @@
 
 sl_rc sl_misread_mark_write(const struct sl_misread_mark *m, struct sl_buf *out, struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    sl_pen_stamp(&p, MAGIC);
-    sl_pen_bytes(&p, m->roll.bytes, sizeof m->roll.bytes);
-    sl_pen_bytes(&p, m->last_part, sizeof m->last_part);
-    return sl_pen_done(&p);
+    sl_writer_magic(&writer, MAGIC);
+    sl_writer_bytes(&writer, m->roll.bytes, sizeof m->roll.bytes);
+    sl_writer_bytes(&writer, m->last_part, sizeof m->last_part);
+    return sl_writer_finish(&writer);
 }
 
 /* MISREAD-1 */
@@ -26,7 +26,7 @@ sl_rc sl_misread_mark_read(struct sl_view in, struct sl_misread_mark *ret, struc
     struct sl_cur c = sl_cur_over(in);
     struct sl_misread_mark m = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, MAGIC, what, err));
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
     sl_cur_copy(&c, m.roll.bytes, sizeof m.roll.bytes);
     sl_cur_copy(&c, m.last_part, sizeof m.last_part);
     SL_TRY(sl_cur_end(&c, what, err));

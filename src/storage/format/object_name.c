@@ -19,32 +19,32 @@
 #define MESSAGE_BYTES (PURPOSE_BYTES + 1 + SL_ID_BYTES + 8 + 1 + 4)
 #define TEXT_BYTES    (SL_OBJECT_TEXT - 1)
 
-static bool known_kind(uint8_t kind)
+static bool is_known_kind(uint8_t kind)
 {
-    return kind == SL_OBJECT_FULL || kind == SL_OBJECT_SLIP;
+    return kind == SL_OBJECT_SHARD || kind == SL_OBJECT_ENTRY;
 }
 
 /* What a name is the MAC of: MESSAGE_BYTES. */
-static struct sl_view write_message(uint8_t *room, enum sl_object_kind kind,
-                                    const struct sl_id *keeper, uint64_t number, uint8_t shard,
-                                    uint32_t attempt)
+static struct sl_view encode_mac_input(uint8_t *buffer, enum sl_object_kind kind,
+                                       const struct sl_id *keeper, uint64_t number, uint8_t shard,
+                                       uint32_t attempt)
 {
-    struct sl_buf out = sl_buf_fixed(room, MESSAGE_BYTES);
-    struct sl_pen p = sl_pen_to(&out, NULL);
+    struct sl_buf out = sl_buf_fixed(buffer, MESSAGE_BYTES);
+    struct sl_writer writer = sl_writer_to(&out, NULL);
 
-    assert(known_kind((uint8_t)kind) && (kind == SL_OBJECT_FULL || shard == 0));
-    sl_pen_bytes(&p, PURPOSE, PURPOSE_BYTES);
-    sl_pen_u8(&p, (uint8_t)kind);
-    sl_pen_bytes(&p, keeper->bytes, SL_ID_BYTES);
-    sl_pen_u64(&p, number);
-    sl_pen_u8(&p, shard);
-    sl_pen_u32(&p, attempt);
-    assert(p.rc == SL_OK && out.len == MESSAGE_BYTES);
+    assert(is_known_kind((uint8_t)kind) && (kind == SL_OBJECT_SHARD || shard == 0));
+    sl_writer_bytes(&writer, PURPOSE, PURPOSE_BYTES);
+    sl_writer_u8(&writer, (uint8_t)kind);
+    sl_writer_bytes(&writer, keeper->bytes, SL_ID_BYTES);
+    sl_writer_u64(&writer, number);
+    sl_writer_u8(&writer, shard);
+    sl_writer_u32(&writer, attempt);
+    assert(writer.rc == SL_OK && out.len == MESSAGE_BYTES);
     return sl_buf_view(&out);
 }
 
-static void name_by(struct sl_view key, enum sl_object_kind kind, struct sl_view message,
-                    struct sl_object *ret)
+static void derive_name(struct sl_view key, enum sl_object_kind kind, struct sl_view message,
+                        struct sl_object *ret)
 {
     uint8_t mac[SL_SHA256_BYTES];
 
@@ -53,61 +53,62 @@ static void name_by(struct sl_view key, enum sl_object_kind kind, struct sl_view
     memcpy(ret->name, mac, SL_NAME_BYTES);
 }
 
-void sl_object_of(const struct sl_name_key *key, enum sl_object_kind kind,
-                  const struct sl_id *keeper, uint64_t number, uint8_t shard, uint32_t attempt,
-                  struct sl_object *ret)
+void sl_object_derive_name(const struct sl_name_key *key, enum sl_object_kind kind,
+                           const struct sl_id *keeper, uint64_t number, uint8_t shard,
+                           uint32_t attempt, struct sl_object *ret)
 {
-    uint8_t room[MESSAGE_BYTES];
+    uint8_t buffer[MESSAGE_BYTES];
 
-    name_by(sl_secret_expose(key->bytes), kind,
-            write_message(room, kind, keeper, number, shard, attempt), ret);
+    derive_name(sl_secret_expose(key->bytes), kind,
+                encode_mac_input(buffer, kind, keeper, number, shard, attempt), ret);
 }
 
-void sl_object_by_wrapped(const struct sl_wrapped_key *key, enum sl_object_kind kind,
-                          const struct sl_id *keeper, uint64_t number, uint8_t shard,
-                          uint32_t attempt, struct sl_object *ret)
+void sl_object_derive_name_wrapped(const struct sl_wrapped_key *key, enum sl_object_kind kind,
+                                   const struct sl_id *keeper, uint64_t number, uint8_t shard,
+                                   uint32_t attempt, struct sl_object *ret)
 {
-    uint8_t room[MESSAGE_BYTES], plain[SL_WRAPPED_KEY_BYTES];
+    uint8_t buffer[MESSAGE_BYTES], plain[SL_WRAPPED_KEY_BYTES];
 
     sl_keyring_unwrap(key, plain);
-    name_by((struct sl_view){ plain, sizeof plain }, kind,
-            write_message(room, kind, keeper, number, shard, attempt), ret);
+    derive_name((struct sl_view){ plain, sizeof plain }, kind,
+                encode_mac_input(buffer, kind, keeper, number, shard, attempt), ret);
     sl_wipe(plain, sizeof plain);
 }
 
-void sl_object_by(struct sl_mac *key, enum sl_object_kind kind, const struct sl_id *keeper,
-                  uint64_t number, uint8_t shard, uint32_t attempt, struct sl_object *ret)
+void sl_object_derive_name_with_mac(struct sl_mac *key, enum sl_object_kind kind,
+                                    const struct sl_id *keeper, uint64_t number, uint8_t shard,
+                                    uint32_t attempt, struct sl_object *ret)
 {
-    uint8_t room[MESSAGE_BYTES], mac[SL_SHA256_BYTES];
+    uint8_t buffer[MESSAGE_BYTES], mac[SL_SHA256_BYTES];
 
-    sl_mac_of(key, write_message(room, kind, keeper, number, shard, attempt), mac);
+    sl_mac_compute(key, encode_mac_input(buffer, kind, keeper, number, shard, attempt), mac);
     ret->kind = kind;
     memcpy(ret->name, mac, SL_NAME_BYTES);
 }
 
-void sl_object_text(const struct sl_object *o, char ret[SL_OBJECT_TEXT])
+void sl_object_name_text(const struct sl_object *o, char ret[SL_OBJECT_TEXT])
 {
     ret[0] = (char)o->kind;
     ret[1] = '/';
-    sl_hex_write((struct sl_view){ o->name, 1 }, ret + 2);
+    sl_hex_encode((struct sl_view){ o->name, 1 }, ret + 2);
     ret[4] = '/';
-    sl_hex_write((struct sl_view){ o->name, SL_NAME_BYTES }, ret + 5);
+    sl_hex_encode((struct sl_view){ o->name, SL_NAME_BYTES }, ret + 5);
     ret[TEXT_BYTES] = '\0';
 }
 
-sl_rc sl_object_read(struct sl_view text, struct sl_object *ret, struct sl_err *err)
+sl_rc sl_object_name_parse(struct sl_view text, struct sl_object *ret, struct sl_err *err)
 {
     struct sl_object o = { 0 };
     uint8_t folder = 0;
 
-    if (text.len != TEXT_BYTES || !known_kind(text.at[0]) || text.at[1] != '/' ||
+    if (text.len != TEXT_BYTES || !is_known_kind(text.at[0]) || text.at[1] != '/' ||
         text.at[4] != '/') /* NAME-3 */
         return sl_fail(err, SL_E_BROKEN,
                        _("a keeper holds an unexpected file: its name is not the name of a shard "
                          "or journal entry"));
-    if (!sl_hex_read((struct sl_view){ text.at + 2, 2 }, &folder, 1) ||
-        !sl_hex_read((struct sl_view){ text.at + 5, SL_HEX_TEXT(SL_NAME_BYTES) }, o.name,
-                     SL_NAME_BYTES)) /* NAME-3 */
+    if (!sl_hex_decode((struct sl_view){ text.at + 2, 2 }, &folder, 1) ||
+        !sl_hex_decode((struct sl_view){ text.at + 5, SL_HEX_LEN(SL_NAME_BYTES) }, o.name,
+                       SL_NAME_BYTES)) /* NAME-3 */
         return sl_fail(err, SL_E_BROKEN,
                        _("a file at a keeper has an invalid name: it is not in lower-case hex"));
     if (folder != o.name[0]) /* NAME-2 */
@@ -120,25 +121,25 @@ sl_rc sl_object_read(struct sl_view text, struct sl_object *ret, struct sl_err *
 
 size_t sl_object_bytes(enum sl_object_kind kind)
 {
-    return kind == SL_OBJECT_FULL ? SL_FULL_BYTES : SL_SLIP_BYTES;
+    return kind == SL_OBJECT_SHARD ? SL_SHARD_BYTES : SL_STORED_ENTRY_BYTES;
 }
 
-void sl_id_draw(struct sl_id *ret)
+void sl_id_generate(struct sl_id *ret)
 {
-    sl_random(ret->bytes, sizeof ret->bytes);
+    sl_random_bytes(ret->bytes, sizeof ret->bytes);
 }
 
-void sl_id_text(const struct sl_id *id, char ret[SL_FOLDER_TEXT])
+void sl_id_text(const struct sl_id *id, char ret[SL_ID_TEXT])
 {
-    sl_hex_write((struct sl_view){ id->bytes, sizeof id->bytes }, ret);
-    ret[SL_FOLDER_TEXT - 1] = '\0';
+    sl_hex_encode((struct sl_view){ id->bytes, sizeof id->bytes }, ret);
+    ret[SL_ID_TEXT - 1] = '\0';
 }
 
-sl_rc sl_id_read(struct sl_view text, struct sl_id *ret, struct sl_err *err)
+sl_rc sl_id_parse(struct sl_view text, struct sl_id *ret, struct sl_err *err)
 {
     struct sl_id id;
 
-    if (!sl_hex_read(text, id.bytes, sizeof id.bytes)) /* NAME-4 */
+    if (!sl_hex_decode(text, id.bytes, sizeof id.bytes)) /* NAME-4 */
         return sl_fail(err, SL_E_BROKEN,
                        _("an id is invalid: it must be %u bytes, written in lower-case hex"),
                        SL_ID_BYTES);
@@ -146,7 +147,7 @@ sl_rc sl_id_read(struct sl_view text, struct sl_id *ret, struct sl_err *err)
     return SL_OK;
 }
 
-bool sl_id_same(const struct sl_id *a, const struct sl_id *b)
+bool sl_id_equal(const struct sl_id *a, const struct sl_id *b)
 {
     return memcmp(a->bytes, b->bytes, sizeof a->bytes) == 0; /* no secret */
 }

@@ -12,38 +12,38 @@
 #include "crypto/age.h"
 #include "format/internal.h"
 
-#define MAGIC "SLPACK\n\0"
-#define REST  24u /* zero to the end */
+#define MAGIC          "SLPACK\n\0"
+#define RESERVED_BYTES 24u /* zero to the end */
 
-void sl_pack_head_write(const struct sl_pack_head *h, uint8_t ret[SL_PACK_HEAD_BYTES])
+void sl_pack_header_write(const struct sl_pack_header *h, uint8_t ret[SL_PACK_HEADER_BYTES])
 {
-    struct sl_buf out = sl_buf_fixed(ret, SL_PACK_HEAD_BYTES);
-    struct sl_pen p = sl_pen_to(&out, NULL);
+    struct sl_buf out = sl_buf_fixed(ret, SL_PACK_HEADER_BYTES);
+    struct sl_writer writer = sl_writer_to(&out, NULL);
 
-    sl_pen_stamp(&p, MAGIC);
-    sl_pen_u32(&p, h->epoch);
-    sl_pen_bytes(&p, h->production, sizeof h->production);
-    sl_pen_bytes(&p, h->session, sizeof h->session);
-    sl_pen_bytes(&p, h->locker.bytes, sizeof h->locker.bytes);
-    sl_pen_u64(&p, h->number);
-    sl_pen_zeros(&p, REST);
-    assert(p.rc == SL_OK && out.len == SL_PACK_HEAD_BYTES);
+    sl_writer_magic(&writer, MAGIC);
+    sl_writer_u32(&writer, h->epoch);
+    sl_writer_bytes(&writer, h->production, sizeof h->production);
+    sl_writer_bytes(&writer, h->session, sizeof h->session);
+    sl_writer_bytes(&writer, h->locker.bytes, sizeof h->locker.bytes);
+    sl_writer_u64(&writer, h->number);
+    sl_writer_zeros(&writer, RESERVED_BYTES);
+    assert(writer.rc == SL_OK && out.len == SL_PACK_HEADER_BYTES);
 }
 
-sl_rc sl_pack_head_read(struct sl_view in, struct sl_pack_head *ret, struct sl_err *err)
+sl_rc sl_pack_header_read(struct sl_view in, struct sl_pack_header *ret, struct sl_err *err)
 {
     const char *what = _("the header inside a pack");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_pack_head h = { 0 };
+    struct sl_pack_header h = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, MAGIC, what, err)); /* PACK-5 */
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err)); /* PACK-5 */
     h.epoch = sl_cur_u32(&c);
     sl_cur_copy(&c, h.production, sizeof h.production);
     sl_cur_copy(&c, h.session, sizeof h.session);
     sl_cur_copy(&c, h.locker.bytes, sizeof h.locker.bytes);
     h.number = sl_cur_u64(&c);
-    SL_TRY(sl_zeros_read(&c, REST, what, err)); /* PACK-4 */
-    SL_TRY(sl_cur_end(&c, what, err));          /* PACK-4 */
+    SL_TRY(sl_field_read_zeros(&c, RESERVED_BYTES, what, err)); /* PACK-4 */
+    SL_TRY(sl_cur_end(&c, what, err));                          /* PACK-4 */
     *ret = h;
     return SL_OK;
 }
@@ -54,12 +54,12 @@ uint64_t sl_pack_plain_bytes(unsigned need)
     uint64_t plain = 0;
 
     assert(need >= 1 && need <= SL_NEED_MAX);
-    bool fits = sl_age_plain_bytes((uint64_t)need * SL_SLICE_BYTES, &plain);
+    bool fits = sl_age_plaintext_size((uint64_t)need * SL_SLICE_BYTES, &plain);
     assert(fits);
     return plain;
 }
 
 uint64_t sl_pack_content_bytes(unsigned need)
 {
-    return sl_pack_plain_bytes(need) - SL_PACK_HEAD_BYTES;
+    return sl_pack_plain_bytes(need) - SL_PACK_HEADER_BYTES;
 }

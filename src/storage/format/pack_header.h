@@ -10,9 +10,9 @@
 #include "format/entry.h"
 #include "format/object_name.h"
 
-#define SL_PACK_HEAD_BYTES 128u
+#define SL_PACK_HEADER_BYTES 128u
 
-struct sl_pack_head {
+struct sl_pack_header {
     uint8_t production[SL_PRODUCTION_BYTES];
     uint8_t session[SL_SESSION_BYTES];
     struct sl_id locker;
@@ -20,8 +20,8 @@ struct sl_pack_head {
     uint64_t number; /* of the pack within its session, from 0 */
 };
 
-void sl_pack_head_write(const struct sl_pack_head *h, uint8_t ret[SL_PACK_HEAD_BYTES]);
-sl_rc sl_pack_head_read(struct sl_view in, struct sl_pack_head *ret, struct sl_err *err);
+void sl_pack_header_write(const struct sl_pack_header *h, uint8_t ret[SL_PACK_HEADER_BYTES]);
+sl_rc sl_pack_header_read(struct sl_view in, struct sl_pack_header *ret, struct sl_err *err);
 
 /* Return the plaintext size of a pack of k slices, whose encrypted payload is exactly k *
  * SL_SLICE_BYTES, and the size of its content without the header. */

@@ -34,7 +34,7 @@ struct sl_part {
     uint64_t number; /* of the part within the roll, from 0 */
     /* hash of the previous part's entry, zero for part 0; keeps a machine restored from a snapshot
      * from forking a roll */
-    uint8_t after[SL_SHA256_BYTES];
+    uint8_t previous_part[SL_SHA256_BYTES];
     bool last;             /* this part completes the roll */
     uint64_t files, bytes; /* totals for the roll; set only in the last part */
     size_t pack_count;     /* 0..SL_PART_PACKS_MAX + 1 (the manifest may need its own pack) */
@@ -44,7 +44,7 @@ struct sl_part {
     uint64_t manifest_offset; /* within the last pack's content; 0 if the manifest is inline */
     uint64_t manifest_bytes;  /* compressed size, never 0 */
     uint8_t manifest_hash[SL_SHA256_BYTES]; /* of the compressed bytes, wherever they are stored */
-    uint64_t manifest_raw;                  /* uncompressed size, at most SL_MANIFEST_RAW_MAX */
+    uint64_t manifest_raw_bytes;            /* uncompressed size, at most SL_MANIFEST_RAW_MAX */
 };
 
 /* Appends the body. Returns SL_E_BROKEN, leaving *out unchanged, for a part that readers would
@@ -56,24 +56,26 @@ sl_rc sl_part_write(const struct sl_part *p, struct sl_buf *out, struct sl_err *
 sl_rc sl_part_read(struct sl_view in, unsigned need, struct sl_part *ret, struct sl_err *err);
 
 /* A range of packs in an earlier part, of any session, that holds files of this part. */
-struct sl_part_earlier {
+struct sl_part_pack_range {
     uint8_t entry[SL_SHA256_BYTES]; /* hash of that part's entry */
     uint64_t first_pack;
     uint32_t pack_count; /* 1..SL_PART_SPAN_MAX */
 };
 
-/* The journal body of a PART entry. A bit set in `proved` means that this keeper of the session has
- * a verified shard of every pack of the part. */
-struct sl_part_care {
+/* The journal body of a PART entry. A bit set in `verified` means that this keeper of the session
+ * has a verified shard of every pack of the part. */
+struct sl_part_journal_body {
     uint64_t first_pack, pack_count;
-    uint32_t proved; /* bit i: keeper i of the session */
+    uint32_t verified; /* bit i: keeper i of the session */
     size_t earlier_count;
     /* sorted; no two ranges overlap or are adjacent */
-    struct sl_part_earlier earlier[SL_PART_EARLIER_MAX];
+    struct sl_part_pack_range earlier[SL_PART_EARLIER_MAX];
 };
 /* Records that files of the part are in this pack of an earlier part. Returns false and changes
  * nothing if the list is full; the part must then end before that file. */
-bool sl_part_care_refer(struct sl_part_care *p, const uint8_t entry[SL_SHA256_BYTES],
-                        uint64_t pack);
-sl_rc sl_part_care_write(const struct sl_part_care *p, struct sl_buf *out, struct sl_err *err);
-sl_rc sl_part_care_read(struct sl_view in, struct sl_part_care *ret, struct sl_err *err);
+bool sl_part_add_reused_pack(struct sl_part_journal_body *p, const uint8_t entry[SL_SHA256_BYTES],
+                             uint64_t pack);
+sl_rc sl_part_journal_body_write(const struct sl_part_journal_body *p, struct sl_buf *out,
+                                 struct sl_err *err);
+sl_rc sl_part_journal_body_read(struct sl_view in, struct sl_part_journal_body *ret,
+                                struct sl_err *err);

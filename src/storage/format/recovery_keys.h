@@ -10,15 +10,15 @@
 #include "crypto/age.h"
 #include "crypto/secret.h"
 
-#define SL_WAYS_BACK_MAX   16u /* per person */
-#define SL_WAY_BACK_NUMBER 1u  /* number of the record's entry, which has its own session */
+#define SL_RECOVERY_RECORDS_MAX  16u /* per person */
+#define SL_RECOVERY_ENTRY_NUMBER 1u  /* number of the record's entry, which has its own session */
 
-struct sl_way_back_keys {
-    struct sl_name_key names; /* name key of the session */
-    struct sl_age_key slip;   /* file key of the stored entry, the same at every keeper */
+struct sl_recovery_keys {
+    struct sl_name_key name_key; /* name key of the session */
+    struct sl_age_key file_key;  /* file key of the stored entry, the same at every keeper */
 };
-/* Derives the keys of recovery record `n` (below SL_WAYS_BACK_MAX). The caller clears *ret, even
- * after a failure. */
-sl_rc sl_way_back_keys(const struct sl_age_identity *person, uint8_t n,
-                       struct sl_way_back_keys *ret, struct sl_err *err);
-void sl_way_back_keys_clear(struct sl_way_back_keys *k);
+/* Derives the keys of recovery record `n` (below SL_RECOVERY_RECORDS_MAX). The caller clears *ret,
+ * even after a failure. */
+sl_rc sl_recovery_keys_derive(const struct sl_age_identity *person, uint8_t n,
+                              struct sl_recovery_keys *ret, struct sl_err *err);
+void sl_recovery_keys_clear(struct sl_recovery_keys *k);

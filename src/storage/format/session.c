@@ -20,18 +20,18 @@
     (SL_PRODUCTION_BYTES + SL_SESSION_BYTES + SL_SIGN_PUBLIC_BYTES + SL_SHA256_BYTES)
 
 /* The block without its certificate. */
-static void write_block(const struct sl_session *s, struct sl_pen *p)
+static void write_certified_fields(const struct sl_session *s, struct sl_writer *writer)
 {
-    sl_pen_stamp(p, MAGIC);
-    sl_pen_u16(p, SL_SUITE_ED25519);
-    sl_pen_u8(p, s->need);
-    sl_pen_u8(p, s->seat_count);
-    sl_pen_bytes(p, s->author, sizeof s->author);
-    sl_pen_bytes(p, s->name_key, sizeof s->name_key);
-    sl_pen_bytes(p, s->tag_key, sizeof s->tag_key);
-    for (size_t i = 0; i < s->seat_count; i++) {
-        sl_pen_bytes(p, s->seats[i].keeper.bytes, SL_ID_BYTES);
-        sl_pen_u8(p, s->seats[i].shard);
+    sl_writer_magic(writer, MAGIC);
+    sl_writer_u16(writer, SL_SUITE_ED25519);
+    sl_writer_u8(writer, s->need);
+    sl_writer_u8(writer, s->slot_count);
+    sl_writer_bytes(writer, s->author, sizeof s->author);
+    sl_writer_bytes(writer, s->name_key, sizeof s->name_key);
+    sl_writer_bytes(writer, s->tag_key, sizeof s->tag_key);
+    for (size_t i = 0; i < s->slot_count; i++) {
+        sl_writer_bytes(writer, s->slots[i].keeper.bytes, SL_ID_BYTES);
+        sl_writer_u8(writer, s->slots[i].shard);
     }
 }
 
@@ -39,75 +39,76 @@ void sl_session_block_hash(const struct sl_session *s, uint8_t ret[SL_SHA256_BYT
 {
     uint8_t block[SL_SESSION_BLOCK_MAX]; /* holds the session's keys */
     struct sl_buf out = sl_buf_fixed(block, sizeof block);
-    struct sl_pen p = sl_pen_to(&out, NULL);
+    struct sl_writer writer = sl_writer_to(&out, NULL);
 
-    assert(s->seat_count <= SL_KEEPERS_MAX);
-    write_block(s, &p);
-    assert(p.rc == SL_OK);
+    assert(s->slot_count <= SL_KEEPERS_MAX);
+    write_certified_fields(s, &writer);
+    assert(writer.rc == SL_OK);
     sl_sha256_of(sl_buf_view(&out), ret);
     sl_wipe(block, sizeof block);
 }
 
 /* What is certified: production, session, author, hash of the block. */
-static void write_message(const uint8_t production[SL_PRODUCTION_BYTES],
-                          const uint8_t session[SL_SESSION_BYTES],
-                          const uint8_t author[SL_SIGN_PUBLIC_BYTES],
-                          const uint8_t block_hash[SL_SHA256_BYTES], uint8_t ret[MESSAGE_BYTES])
+static void encode_certificate_message(const uint8_t production[SL_PRODUCTION_BYTES],
+                                       const uint8_t session[SL_SESSION_BYTES],
+                                       const uint8_t author[SL_SIGN_PUBLIC_BYTES],
+                                       const uint8_t block_hash[SL_SHA256_BYTES],
+                                       uint8_t ret[MESSAGE_BYTES])
 {
     struct sl_buf out = sl_buf_fixed(ret, MESSAGE_BYTES);
-    struct sl_pen p = sl_pen_to(&out, NULL);
+    struct sl_writer writer = sl_writer_to(&out, NULL);
 
-    sl_pen_bytes(&p, production, SL_PRODUCTION_BYTES);
-    sl_pen_bytes(&p, session, SL_SESSION_BYTES);
-    sl_pen_bytes(&p, author, SL_SIGN_PUBLIC_BYTES);
-    sl_pen_bytes(&p, block_hash, SL_SHA256_BYTES);
-    assert(p.rc == SL_OK && out.len == MESSAGE_BYTES);
+    sl_writer_bytes(&writer, production, SL_PRODUCTION_BYTES);
+    sl_writer_bytes(&writer, session, SL_SESSION_BYTES);
+    sl_writer_bytes(&writer, author, SL_SIGN_PUBLIC_BYTES);
+    sl_writer_bytes(&writer, block_hash, SL_SHA256_BYTES);
+    assert(writer.rc == SL_OK && out.len == MESSAGE_BYTES);
 }
 
 void sl_session_certify(struct sl_session *s, const struct sl_sign_key *author)
 {
     uint8_t message[MESSAGE_BYTES], hash[SL_SHA256_BYTES];
 
-    sl_sign_key_public(author, s->author);
+    sl_sign_get_public_key(author, s->author);
     sl_session_block_hash(s, hash);
-    write_message(s->production, s->session, s->author, hash, message);
-    sl_sign(author, PURPOSE, (struct sl_view){ message, sizeof message },
-            s->certificate); /* SESSION-6 */
+    encode_certificate_message(s->production, s->session, s->author, hash, message);
+    sl_sign_message(author, PURPOSE, (struct sl_view){ message, sizeof message },
+                    s->certificate); /* SESSION-6 */
 }
 
-bool sl_session_certified_by(const uint8_t production[SL_PRODUCTION_BYTES],
-                             const uint8_t session[SL_SESSION_BYTES],
-                             const uint8_t author[SL_SIGN_PUBLIC_BYTES],
-                             const uint8_t block_hash[SL_SHA256_BYTES],
-                             const uint8_t certificate[SL_SIGNATURE_BYTES])
+bool sl_session_is_certified_by(const uint8_t production[SL_PRODUCTION_BYTES],
+                                const uint8_t session[SL_SESSION_BYTES],
+                                const uint8_t author[SL_SIGN_PUBLIC_BYTES],
+                                const uint8_t block_hash[SL_SHA256_BYTES],
+                                const uint8_t certificate[SL_SIGNATURE_BYTES])
 {
     uint8_t message[MESSAGE_BYTES];
 
-    write_message(production, session, author, block_hash, message);
-    return sl_sign_check(author, PURPOSE, (struct sl_view){ message, sizeof message },
-                         certificate); /* SESSION-6 */
+    encode_certificate_message(production, session, author, block_hash, message);
+    return sl_sign_verify(author, PURPOSE, (struct sl_view){ message, sizeof message },
+                          certificate); /* SESSION-6 */
 }
 
-bool sl_session_certified(const struct sl_session *s)
+bool sl_session_is_certified(const struct sl_session *s)
 {
     uint8_t hash[SL_SHA256_BYTES];
 
     sl_session_block_hash(s, hash);
-    return sl_session_certified_by(s->production, s->session, s->author, hash, s->certificate);
+    return sl_session_is_certified_by(s->production, s->session, s->author, hash, s->certificate);
 }
 
 /* ---- as people speak of it ---- */
 
-#define NUMBER_DIGITS 9u
-#define NUMBERS       1000000000u
+#define ROLL_NUMBER_DIGITS  9u
+#define ROLL_NUMBER_MODULUS 1000000000u
 
-static void group(uint64_t number, char ret[SL_ROLL_NUMBER_TEXT])
+static void format_roll_number(uint64_t number, char ret[SL_ROLL_NUMBER_TEXT])
 {
     (void)snprintf(ret, SL_ROLL_NUMBER_TEXT, "%03" PRIu64 "-%03" PRIu64 "-%03" PRIu64,
                    number / 1000000 % 1000, number / 1000 % 1000, number % 1000);
 }
 
-void sl_roll_number(const uint8_t session[SL_SESSION_BYTES], char ret[SL_ROLL_NUMBER_TEXT])
+void sl_session_roll_number(const uint8_t session[SL_SESSION_BYTES], char ret[SL_ROLL_NUMBER_TEXT])
 {
     static const char purpose[] = "safelight/1 roll"; /* and the zero behind it */
     const struct sl_view pieces[] = { { (const uint8_t *)purpose, sizeof purpose },
@@ -116,18 +117,18 @@ void sl_roll_number(const uint8_t session[SL_SESSION_BYTES], char ret[SL_ROLL_NU
 
     sl_sha256_of_pieces(pieces, 2, hash); /* SESSION-7 */
     struct sl_cur c = sl_cur_over((struct sl_view){ hash, sizeof hash });
-    group(sl_cur_u64(&c) % NUMBERS, ret);
+    format_roll_number(sl_cur_u64(&c) % ROLL_NUMBER_MODULUS, ret);
 }
 
 /* What may stand between two digits, from whatever keyboard or message they come: hyphen, dot,
  * blanks, dashes, marks of direction. */
-static bool parts(uint32_t point)
+static bool is_digit_separator(uint32_t code_point)
 {
-    return point == '-' || point == '.' || point == ' ' || point == 0xa0 ||
-           (point >= 0x2000 && point <= 0x206f);
+    return code_point == '-' || code_point == '.' || code_point == ' ' || code_point == 0xa0 ||
+           (code_point >= 0x2000 && code_point <= 0x206f);
 }
 
-bool sl_roll_number_read(const char *typed, char ret[SL_ROLL_NUMBER_TEXT])
+bool sl_session_parse_roll_number(const char *typed, char ret[SL_ROLL_NUMBER_TEXT])
 {
     struct sl_view rest = sl_view_of(typed);
     uint64_t number = 0;
@@ -135,37 +136,38 @@ bool sl_roll_number_read(const char *typed, char ret[SL_ROLL_NUMBER_TEXT])
 
     while (rest.len > 0) {
         size_t len = 0;
-        uint32_t point = sl_utf8_point(rest, &len);
-        unsigned digit = sl_digit(point);
-        if (len == 0 || (digit == 10 && !parts(point)) || digits > NUMBER_DIGITS)
+        uint32_t code_point = sl_utf8_decode_char(rest, &len);
+        unsigned digit = sl_confusables_digit_value(code_point);
+        if (len == 0 || (digit == 10 && !is_digit_separator(code_point)) ||
+            digits > ROLL_NUMBER_DIGITS)
             return false;
         number = digit < 10 ? number * 10 + digit : number;
         digits += digit < 10 ? 1 : 0;
         rest = (struct sl_view){ rest.at + len, rest.len - len };
     }
-    if (digits != NUMBER_DIGITS)
+    if (digits != ROLL_NUMBER_DIGITS)
         return false;
-    group(number, ret);
+    format_roll_number(number, ret);
     return true;
 }
 
 /* Numbers and seats, the same for reader and writer. */
-static sl_rc judge(const struct sl_session *s, struct sl_err *err)
+static sl_rc validate_keeper_slots(const struct sl_session *s, struct sl_err *err)
 {
     if (s->need < 1 || s->need > SL_NEED_MAX) /* SESSION-3 */
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: it says that %u shards are needed to restore "
                          "a pack; expected 1 to %u"),
                        s->need, SL_NEED_MAX);
-    if (s->seat_count <= s->need || s->seat_count > SL_KEEPERS_MAX) /* SESSION-4 */
+    if (s->slot_count <= s->need || s->slot_count > SL_KEEPERS_MAX) /* SESSION-4 */
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: it says that %u keepers are needed to "
                          "restore data, but lists %u in total; expected %u to %u"),
-                       s->need, s->seat_count, s->need + 1u, SL_KEEPERS_MAX);
-    for (size_t i = 0; i < s->seat_count; i++)
+                       s->need, s->slot_count, s->need + 1u, SL_KEEPERS_MAX);
+    for (size_t i = 0; i < s->slot_count; i++)
         for (size_t j = 0; j < i; j++)
-            if (sl_id_same(&s->seats[i].keeper, &s->seats[j].keeper) ||
-                s->seats[i].shard == s->seats[j].shard) /* SESSION-5 */
+            if (sl_id_equal(&s->slots[i].keeper, &s->slots[j].keeper) ||
+                s->slots[i].shard == s->slots[j].shard) /* SESSION-5 */
                 return sl_fail(
                     err, SL_E_BROKEN,
                     _("a journal entry is invalid: it lists the same keeper or shard twice"));
@@ -174,56 +176,56 @@ static sl_rc judge(const struct sl_session *s, struct sl_err *err)
 
 sl_rc sl_session_write(const struct sl_session *s, struct sl_buf *out, struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(judge(s, err));
-    write_block(s, &p);
-    sl_pen_bytes(&p, s->certificate, sizeof s->certificate);
-    return sl_pen_done(&p);
+    SL_TRY(validate_keeper_slots(s, err));
+    write_certified_fields(s, &writer);
+    sl_writer_bytes(&writer, s->certificate, sizeof s->certificate);
+    return sl_writer_finish(&writer);
 }
 
 /* Fields as they stand, judged apart from the certificate. */
-static sl_rc read_block(struct sl_view in, struct sl_session *s, struct sl_err *err)
+static sl_rc read_session_block(struct sl_view in, struct sl_session *s, struct sl_err *err)
 {
     const char *what = _("the list of author and keepers in a journal entry");
     struct sl_cur c = sl_cur_over(in);
 
-    SL_TRY(sl_stamp_read(&c, MAGIC, what, err)); /* SESSION-1 */
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err)); /* SESSION-1 */
     uint16_t suite = sl_cur_u16(&c);
     s->need = sl_cur_u8(&c);
-    s->seat_count = sl_cur_u8(&c);
-    if (c.spoilt)
+    s->slot_count = sl_cur_u8(&c);
+    if (c.failed)
         return sl_cur_end(&c, what, err);
     if (suite != SL_SUITE_ED25519) /* SESSION-2 */
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is unreadable: its keys are for an unknown encryption "
                          "method (cipher suite %u)"),
                        suite);
-    if (s->seat_count > SL_KEEPERS_MAX) /* SESSION-4, before the loop */
+    if (s->slot_count > SL_KEEPERS_MAX) /* SESSION-4, before the loop */
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry is invalid: it lists %u keepers, over the limit of %u"),
-                       s->seat_count, SL_KEEPERS_MAX);
+                       s->slot_count, SL_KEEPERS_MAX);
     sl_cur_copy(&c, s->author, sizeof s->author);
     sl_cur_copy(&c, s->name_key, sizeof s->name_key);
     sl_cur_copy(&c, s->tag_key, sizeof s->tag_key);
-    for (size_t i = 0; i < s->seat_count; i++) {
-        sl_cur_copy(&c, s->seats[i].keeper.bytes, SL_ID_BYTES);
-        s->seats[i].shard = sl_cur_u8(&c);
+    for (size_t i = 0; i < s->slot_count; i++) {
+        sl_cur_copy(&c, s->slots[i].keeper.bytes, SL_ID_BYTES);
+        s->slots[i].shard = sl_cur_u8(&c);
     }
     sl_cur_copy(&c, s->certificate, sizeof s->certificate);
     SL_TRY(sl_cur_end(&c, what, err)); /* SESSION-1 */
-    return judge(s, err);
+    return validate_keeper_slots(s, err);
 }
 
-sl_rc sl_session_read_again(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
-                            const uint8_t session[SL_SESSION_BYTES], struct sl_session *ret,
-                            struct sl_err *err)
+sl_rc sl_session_read_unverified(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
+                                 const uint8_t session[SL_SESSION_BYTES], struct sl_session *ret,
+                                 struct sl_err *err)
 {
     struct sl_session s = { 0 };
 
     memcpy(s.production, production, sizeof s.production);
     memcpy(s.session, session, sizeof s.session);
-    sl_rc rc = read_block(in, &s, err);
+    sl_rc rc = read_session_block(in, &s, err);
     if (rc == SL_OK)
         *ret = s;
     sl_wipe(&s, sizeof s);
@@ -236,8 +238,8 @@ sl_rc sl_session_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_
 {
     struct sl_session s = { 0 };
 
-    sl_rc rc = sl_session_read_again(in, production, session, &s, err);
-    if (rc == SL_OK && !sl_session_certified(&s)) /* SESSION-6 */
+    sl_rc rc = sl_session_read_unverified(in, production, session, &s, err);
+    if (rc == SL_OK && !sl_session_is_certified(&s)) /* SESSION-6 */
         rc = sl_fail(err, SL_E_BROKEN,
                      _("a journal entry is not authentic and may be forged: the author that it "
                        "names did not certify the key that signed it"));

@@ -17,7 +17,7 @@
 #define SL_SESSION_BLOCK_MAX 1024u
 
 /* one keeper of the session, and the number of the shard that it gets from every pack */
-struct sl_seat {
+struct sl_keeper_slot {
     struct sl_id keeper;
     uint8_t shard;
 };
@@ -28,21 +28,21 @@ struct sl_session {
     uint8_t author[SL_SIGN_PUBLIC_BYTES]; /* the long-term key that certifies the session */
     uint8_t name_key[SL_SESSION_KEY_BYTES];
     uint8_t tag_key[SL_SESSION_KEY_BYTES];
-    uint8_t need;                            /* k for every pack of this session */
-    uint8_t seat_count;                      /* k+1..SL_KEEPERS_MAX */
-    struct sl_seat seats[SL_KEEPERS_MAX];    /* no keeper or shard number occurs twice */
-    uint8_t certificate[SL_SIGNATURE_BYTES]; /* the author's signature over everything above */
+    uint8_t need;                                /* k for every pack of this session */
+    uint8_t slot_count;                          /* k+1..SL_KEEPERS_MAX */
+    struct sl_keeper_slot slots[SL_KEEPERS_MAX]; /* no keeper or shard number occurs twice */
+    uint8_t certificate[SL_SIGNATURE_BYTES];     /* the author's signature over everything above */
 };
 
 /* compact form for holding thousands of sessions: no keys, and only the seats in use */
-struct sl_session_brief {
+struct sl_session_summary {
     uint8_t session[SL_SESSION_BYTES], author[SL_SIGN_PUBLIC_BYTES];
-    uint8_t need, seat_count;
-    const struct sl_seat *seats;
+    uint8_t need, slot_count;
+    const struct sl_keeper_slot *slots;
 };
 
 /* Returns a mask with one bit for each of `count` seats, and no other bits (PART-17). */
-static inline uint32_t sl_seats_all(size_t count)
+static inline uint32_t sl_session_slot_mask(size_t count)
 {
     return (uint32_t)((UINT64_C(1) << count) - 1);
 }
@@ -51,24 +51,24 @@ static inline uint32_t sl_seats_all(size_t count)
  * and seats when an entry is shown to someone who must not learn them. */
 void sl_session_block_hash(const struct sl_session *s, uint8_t ret[SL_SHA256_BYTES]);
 /* Returns whether `author` certified the session whose block has this hash. */
-bool sl_session_certified_by(const uint8_t production[SL_PRODUCTION_BYTES],
-                             const uint8_t session[SL_SESSION_BYTES],
-                             const uint8_t author[SL_SIGN_PUBLIC_BYTES],
-                             const uint8_t block_hash[SL_SHA256_BYTES],
-                             const uint8_t certificate[SL_SIGNATURE_BYTES]);
+bool sl_session_is_certified_by(const uint8_t production[SL_PRODUCTION_BYTES],
+                                const uint8_t session[SL_SESSION_BYTES],
+                                const uint8_t author[SL_SIGN_PUBLIC_BYTES],
+                                const uint8_t block_hash[SL_SHA256_BYTES],
+                                const uint8_t certificate[SL_SIGNATURE_BYTES]);
 
 /* The number by which users refer to a roll that began in this session (SESSION-7), such as
  * "412-093-785". The hyphens keep the groups in order, even in right-to-left text. */
 #define SL_ROLL_NUMBER_TEXT 12u /* with NUL */
-void sl_roll_number(const uint8_t session[SL_SESSION_BYTES], char ret[SL_ROLL_NUMBER_TEXT]);
+void sl_session_roll_number(const uint8_t session[SL_SESSION_BYTES], char ret[SL_ROLL_NUMBER_TEXT]);
 /* Parses a roll number as typed: ASCII, Persian or Arabic digits, optionally separated by spaces or
  * dashes. Returns false for anything else, leaving *ret unchanged. */
-bool sl_roll_number_read(const char *typed, char ret[SL_ROLL_NUMBER_TEXT]);
+bool sl_session_parse_roll_number(const char *typed, char ret[SL_ROLL_NUMBER_TEXT]);
 
 /* Signs the session as its author, filling in `author` and `certificate`. */
 void sl_session_certify(struct sl_session *s, const struct sl_sign_key *author);
 /* Returns whether the certificate is valid. It does not check that the author may write. */
-bool sl_session_certified(const struct sl_session *s);
+bool sl_session_is_certified(const struct sl_session *s);
 
 /* Append the block, and parse one that fills `in` exactly. The production id and session key are
  * not in the block: they come from the record, and the certificate covers them. SL_E_BROKEN means
@@ -79,6 +79,6 @@ sl_rc sl_session_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_
                       struct sl_err *err);
 /* Parses a block without verifying its certificate. Use it only for a block that was verified
  * before, and then stored where nobody else can write. */
-sl_rc sl_session_read_again(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
-                            const uint8_t session[SL_SESSION_BYTES], struct sl_session *ret,
-                            struct sl_err *err);
+sl_rc sl_session_read_unverified(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
+                                 const uint8_t session[SL_SESSION_BYTES], struct sl_session *ret,
+                                 struct sl_err *err);

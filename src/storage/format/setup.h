@@ -42,84 +42,90 @@ struct sl_trustee_info { /* trustee i is at index i - 1; the signing key is in t
     struct sl_age_recipient recipient; /* requests are encrypted to this key */
 };
 
-struct sl_founding {
-    uint8_t maker[SL_SIGN_PUBLIC_BYTES];
+struct sl_setup_entry {
+    uint8_t admin[SL_SIGN_PUBLIC_BYTES];
     uint8_t need;
     uint32_t quorum_suite; /* 0: no quorum (the home that ran the setup holds the keys) */
     size_t quorum_bytes;   /* size of the public block; 0 if the suite is 0 */
     uint8_t quorum[SL_QUORUM_BLOCK_MAX];
     size_t trustee_count; /* m, as in the block */
     struct sl_trustee_info trustees[SL_TRUSTEES_MAX];
-    struct sl_age_recipient care; /* public journal key, epoch 0 */
+    struct sl_age_recipient journal_recipient; /* public journal key, epoch 0 */
     size_t keeper_count, locker_count;
     struct sl_keeper_info keepers[SL_KEEPERS_MAX];
     struct sl_locker_info lockers[SL_LOCKERS_MAX];
 };
-sl_rc sl_founding_write(const struct sl_founding *f, struct sl_buf *out, struct sl_err *err);
-sl_rc sl_founding_read(struct sl_view in, struct sl_founding *ret, struct sl_err *err);
+sl_rc sl_setup_entry_write(const struct sl_setup_entry *setup, struct sl_buf *out,
+                           struct sl_err *err);
+sl_rc sl_setup_entry_read(struct sl_view in, struct sl_setup_entry *ret, struct sl_err *err);
 /* Extracts the signing key of trustee `number` (1 to m) from a public block. Returns SL_E_BROKEN if
  * the block's length does not match its t and m, and SL_E_MISSING if there is no such trustee. */
-sl_rc sl_founding_trustee_key(const uint8_t *block, size_t bytes, unsigned number,
-                              uint8_t ret[SL_SIGN_PUBLIC_BYTES], struct sl_err *err);
+sl_rc sl_setup_entry_trustee_key(const uint8_t *block, size_t bytes, unsigned number,
+                                 uint8_t ret[SL_SIGN_PUBLIC_BYTES], struct sl_err *err);
 /* Computes the production's id: SHA-256 over a fixed string and the journal body of the setup entry
  * as stored. The body includes its salt, so the id cannot be guessed from known facts. */
-void sl_production_of(struct sl_view salted_founding, uint8_t ret[SL_PRODUCTION_BYTES]);
+void sl_setup_production_id(struct sl_view salted_setup, uint8_t ret[SL_PRODUCTION_BYTES]);
 
 enum sl_role {
-    SL_ROLE_MAKER = 1,
+    SL_ROLE_ADMIN = 1,
     SL_ROLE_CAPTURE = 2,
     SL_ROLE_MEMBER = 3,
     SL_ROLE_TRUSTEE = 4,
     SL_ROLE_LAST = 4,
 };
 
-struct sl_opened { /* body of OPENED */
-    uint32_t role; /* enum sl_role */
-    bool goes_on;  /* this session resumes the roll of an interrupted session */
-    uint8_t left_session[SL_SESSION_BYTES]; /* the interrupted session */
-    uint64_t left_entries;                  /* number of its entries that are known to be durable */
-    uint64_t left_packs;                    /* its packs from this number on were abandoned */
+struct sl_session_start_body { /* body of OPENED */
+    uint32_t role;             /* enum sl_role */
+    bool resumes;              /* this session resumes the roll of an interrupted session */
+    uint8_t resumed_session[SL_SESSION_BYTES]; /* the interrupted session */
+    uint64_t resumed_entries; /* number of its entries that are known to be durable */
+    uint64_t resumed_packs;   /* its packs from this number on were abandoned */
 };
-sl_rc sl_opened_write(const struct sl_opened *o, struct sl_buf *out, struct sl_err *err);
-sl_rc sl_opened_read(struct sl_view in, struct sl_opened *ret, struct sl_err *err);
+sl_rc sl_session_start_body_write(const struct sl_session_start_body *o, struct sl_buf *out,
+                                  struct sl_err *err);
+sl_rc sl_session_start_body_read(struct sl_view in, struct sl_session_start_body *ret,
+                                 struct sl_err *err);
 
-struct sl_closed {  /* body of CLOSED */
-    uint64_t packs; /* packs that the session has sent, including discarded numbers */
+struct sl_session_end_body { /* body of CLOSED */
+    uint64_t packs;          /* packs that the session has sent, including discarded numbers */
 };
-sl_rc sl_closed_write(const struct sl_closed *c, struct sl_buf *out, struct sl_err *err);
-sl_rc sl_closed_read(struct sl_view in, struct sl_closed *ret, struct sl_err *err);
+sl_rc sl_session_end_body_write(const struct sl_session_end_body *c, struct sl_buf *out,
+                                struct sl_err *err);
+sl_rc sl_session_end_body_read(struct sl_view in, struct sl_session_end_body *ret,
+                               struct sl_err *err);
 
-struct sl_author { /* body of AUTHOR: a key that the administrator allows to write */
+struct sl_author_body { /* body of AUTHOR: a key that the administrator allows to write */
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
     uint32_t role; /* SL_ROLE_CAPTURE or SL_ROLE_MEMBER; other roles come from the setup entry */
     char alias[SL_ALIAS_MAX + 1];
 };
-sl_rc sl_author_write(const struct sl_author *a, struct sl_buf *out, struct sl_err *err);
-sl_rc sl_author_read(struct sl_view in, struct sl_author *ret, struct sl_err *err);
+sl_rc sl_author_body_write(const struct sl_author_body *a, struct sl_buf *out, struct sl_err *err);
+sl_rc sl_author_body_read(struct sl_view in, struct sl_author_body *ret, struct sl_err *err);
 
 /* Verdict flags: what the offloading machine has established about the card (SAFE-18 in
  * docs/crew/safe-to-format.md). */
 /* both reads agree, bypassing the cache; so does the card's own manifest, if any */
-#define SL_VERDICT_READING 1u
-#define SL_VERDICT_PACKS   2u /* every pack was decoded, decrypted and compared */
-#define SL_VERDICT_NOTHING 4u /* nothing was skipped */
-#define SL_VERDICT_WHOLE   8u /* the last part is written, and the card was unchanged afterwards */
-#define SL_VERDICT_ALL     15u
+#define SL_VERDICT_READS_AGREE     1u
+#define SL_VERDICT_PACKS_CHECKED   2u /* every pack was decoded, decrypted and compared */
+#define SL_VERDICT_NOTHING_SKIPPED 4u /* nothing was skipped */
+/* the last part is written, and the card was unchanged afterwards */
+#define SL_VERDICT_COMPLETE        8u
+#define SL_VERDICT_ALL             15u
 
 /* the flags that a guided offload takes from its user, and leaves to the qualification */
-#define SL_VERDICT_DECLARABLE (SL_VERDICT_READING | SL_VERDICT_NOTHING)
+#define SL_VERDICT_DECLARABLE (SL_VERDICT_READS_AGREE | SL_VERDICT_NOTHING_SKIPPED)
 
-struct sl_verdict_care { /* journal body of VERDICT; contains no name of a person or film */
+struct sl_verdict_body { /* journal body of VERDICT; contains no name of a person or film */
     uint32_t flags;
     struct sl_id roll;
     uint8_t last_part[SL_SHA256_BYTES]; /* hash of the entry with the roll's last part */
     uint64_t parts, packs;              /* totals for the roll, over all its sessions */
     uint32_t need;
-    uint32_t proved; /* bit i: keeper i of this session has a verified copy of the whole roll */
+    uint32_t verified; /* bit i: keeper i of this session has a verified copy of the whole roll */
 };
-sl_rc sl_verdict_care_write(const struct sl_verdict_care *v, struct sl_buf *out,
+sl_rc sl_verdict_body_write(const struct sl_verdict_body *v, struct sl_buf *out,
                             struct sl_err *err);
-sl_rc sl_verdict_care_read(struct sl_view in, struct sl_verdict_care *ret, struct sl_err *err);
+sl_rc sl_verdict_body_read(struct sl_view in, struct sl_verdict_body *ret, struct sl_err *err);
 
 /* The source of a roll. Exactly one of the first three flags is set. */
 #define SL_QUALIFIED_CARD      1u
@@ -132,19 +138,19 @@ struct sl_qualification { /* journal body of QUALIFICATION */
     uint32_t flags;
     /* Bit i: keeper i of this session seemed to be on the card's disk, but its device= label
      * declares that it is not. */
-    uint32_t declared_apart;
+    uint32_t declared_separate;
     /* The rest is stored only with SL_QUALIFIED_UNPLUGGED, and is zero otherwise. */
-    uint32_t declared_flags; /* SL_VERDICT_... flags that hold if the user's answers are true */
-    uint32_t read_back;      /* bit i: keeper i was unplugged, and then returned the whole roll */
-    uint32_t on_card;        /* bit i: keeper i would be lost with the card */
-    uint32_t pulled_disks;   /* the number of different disks in `read_back` */
+    uint32_t declared_flags;  /* SL_VERDICT_... flags that hold if the user's answers are true */
+    uint32_t read_back;       /* bit i: keeper i was unplugged, and then returned the whole roll */
+    uint32_t on_card;         /* bit i: keeper i would be lost with the card */
+    uint32_t unplugged_disks; /* the number of different disks in `read_back` */
 };
 sl_rc sl_qualification_write(const struct sl_qualification *q, struct sl_buf *out,
                              struct sl_err *err);
 sl_rc sl_qualification_read(struct sl_view in, struct sl_qualification *ret, struct sl_err *err);
 /* Returns whether a roll is named like the proxy clips of a card: "A001-proxies", "A001-proxies~2".
  * The name decides only if there is no qualification (BODY-27). */
-bool sl_name_is_of_proxies(const char *roll);
+bool sl_is_proxy_roll_name(const char *roll);
 
 #define SL_CHECKPOINT_ENTRIES_MAX (UINT64_C(1) << 32)
 #define SL_CHECKPOINT_BYTES_MAX   (UINT64_C(1) << 40)

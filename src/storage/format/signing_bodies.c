@@ -12,96 +12,100 @@
 #include "base/message.h"
 #include "format/internal.h"
 
-#define VOICE_MAGIC "SLVOICE\n"
-#define TEXT_MAGIC  "SLTEXT\n"
-#define TOLD_MAGIC  "SLTOLD\n"
-#define SAID_MAGIC  "SLSPOKE\n"
-#define ALIVE_MAGIC "SLALIVE\n"
-#define PURPOSE     "safelight/1 voice"
+#define SIGNING_KEY_MAGIC  "SLVOICE\n"
+#define TEXT_MAGIC         "SLTEXT\n"
+#define TEXT_JOURNAL_MAGIC "SLTOLD\n"
+#define SIGNATURE_MAGIC    "SLSPOKE\n"
+#define CHECK_IN_MAGIC     "SLALIVE\n"
+#define PURPOSE            "safelight/1 voice"
 
 /* ---- VOICE ---- */
 
-#define VOICE_SIGNED_BYTES 52u /* of the body: all before the signature */
+#define SIGNED_FIELDS_BYTES 52u /* of the body: all before the signature */
 
-static void write_unsigned(struct sl_pen *p, const struct sl_voice_deed *d)
+static void write_signed_fields(struct sl_writer *writer, const struct sl_signing_key_body *body)
 {
-    sl_pen_stamp(p, VOICE_MAGIC);
-    sl_pen_u16(p, SL_SUITE_ED25519);
-    sl_pen_u8(p, d->number);
-    sl_pen_u8(p, 0);
-    sl_pen_u32(p, d->epoch);
-    sl_pen_bytes(p, d->key, sizeof d->key);
+    sl_writer_magic(writer, SIGNING_KEY_MAGIC);
+    sl_writer_u16(writer, SL_SUITE_ED25519);
+    sl_writer_u8(writer, body->number);
+    sl_writer_u8(writer, 0);
+    sl_writer_u32(writer, body->epoch);
+    sl_writer_bytes(writer, body->key, sizeof body->key);
 }
 
 /* VOICE-9: the production, and the body as far as the signature. */
-static void to_be_signed(const struct sl_voice_deed *d,
-                         const uint8_t production[SL_PRODUCTION_BYTES],
-                         uint8_t ret[SL_PRODUCTION_BYTES + VOICE_SIGNED_BYTES])
+static void encode_message_to_sign(const struct sl_signing_key_body *body,
+                                   const uint8_t production[SL_PRODUCTION_BYTES],
+                                   uint8_t ret[SL_PRODUCTION_BYTES + SIGNED_FIELDS_BYTES])
 {
-    struct sl_buf out = sl_buf_fixed(ret, SL_PRODUCTION_BYTES + VOICE_SIGNED_BYTES);
-    struct sl_pen p = sl_pen_to(&out, NULL);
+    struct sl_buf out = sl_buf_fixed(ret, SL_PRODUCTION_BYTES + SIGNED_FIELDS_BYTES);
+    struct sl_writer writer = sl_writer_to(&out, NULL);
 
-    sl_pen_bytes(&p, production, SL_PRODUCTION_BYTES);
-    write_unsigned(&p, d);
-    assert(p.rc == SL_OK && out.len == SL_PRODUCTION_BYTES + VOICE_SIGNED_BYTES);
+    sl_writer_bytes(&writer, production, SL_PRODUCTION_BYTES);
+    write_signed_fields(&writer, body);
+    assert(writer.rc == SL_OK && out.len == SL_PRODUCTION_BYTES + SIGNED_FIELDS_BYTES);
 }
 
-void sl_voice_deed_sign(struct sl_voice_deed *d, const uint8_t production[SL_PRODUCTION_BYTES],
-                        const struct sl_sign_key *trustee)
+void sl_signing_key_body_sign(struct sl_signing_key_body *body,
+                              const uint8_t production[SL_PRODUCTION_BYTES],
+                              const struct sl_sign_key *trustee)
 {
-    uint8_t all[SL_PRODUCTION_BYTES + VOICE_SIGNED_BYTES];
+    uint8_t message[SL_PRODUCTION_BYTES + SIGNED_FIELDS_BYTES];
 
-    to_be_signed(d, production, all);
-    sl_sign(trustee, PURPOSE, (struct sl_view){ all, sizeof all }, d->signature);
+    encode_message_to_sign(body, production, message);
+    sl_sign_message(trustee, PURPOSE, (struct sl_view){ message, sizeof message }, body->signature);
 }
 
-bool sl_voice_deed_signed(const struct sl_voice_deed *d,
-                          const uint8_t production[SL_PRODUCTION_BYTES],
-                          const uint8_t trustee[SL_SIGN_PUBLIC_BYTES])
+bool sl_signing_key_body_verify(const struct sl_signing_key_body *body,
+                                const uint8_t production[SL_PRODUCTION_BYTES],
+                                const uint8_t trustee[SL_SIGN_PUBLIC_BYTES])
 {
-    uint8_t all[SL_PRODUCTION_BYTES + VOICE_SIGNED_BYTES];
+    uint8_t message[SL_PRODUCTION_BYTES + SIGNED_FIELDS_BYTES];
 
-    to_be_signed(d, production, all);
-    return sl_sign_check(trustee, PURPOSE, (struct sl_view){ all, sizeof all }, d->signature);
+    encode_message_to_sign(body, production, message);
+    return sl_sign_verify(trustee, PURPOSE, (struct sl_view){ message, sizeof message },
+                          body->signature);
 }
 
 /* VOICE-8: of one of the trustees, whose numbers begin at 1. */
-static sl_rc judge_number(uint8_t number, const char *what, struct sl_err *err)
+static sl_rc validate_trustee_number(uint8_t number, const char *what, struct sl_err *err)
 {
     if (number < 1 || number > SL_TRUSTEES_MAX)
         return sl_fail(err, SL_E_BROKEN, _("%s has an invalid trustee number: %u"), what, number);
     return SL_OK;
 }
 
-sl_rc sl_voice_deed_write(const struct sl_voice_deed *d, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_signing_key_body_write(const struct sl_signing_key_body *body, struct sl_buf *out,
+                                struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(judge_number(d->number, _("a trustee's signing key"), err));
-    write_unsigned(&p, d);
-    sl_pen_bytes(&p, d->signature, sizeof d->signature);
-    return sl_pen_done(&p);
+    SL_TRY(validate_trustee_number(body->number, _("a trustee's signing key"), err));
+    write_signed_fields(&writer, body);
+    sl_writer_bytes(&writer, body->signature, sizeof body->signature);
+    return sl_writer_finish(&writer);
 }
 
-sl_rc sl_voice_deed_read(struct sl_view in, struct sl_voice_deed *ret, struct sl_err *err)
+sl_rc sl_signing_key_body_read(struct sl_view in, struct sl_signing_key_body *ret,
+                               struct sl_err *err)
 {
     const char *what = _("a trustee's signing key");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_voice_deed d = { 0 };
+    struct sl_signing_key_body body = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, VOICE_MAGIC, what, err));
+    SL_TRY(sl_field_read_magic(&c, SIGNING_KEY_MAGIC, what, err));
     uint16_t suite = sl_cur_u16(&c);
-    d.number = sl_cur_u8(&c);
-    SL_TRY(sl_zeros_read(&c, 1, what, err));
-    d.epoch = sl_cur_u32(&c);
-    sl_cur_copy(&c, d.key, sizeof d.key);
-    sl_cur_copy(&c, d.signature, sizeof d.signature);
+    body.number = sl_cur_u8(&c);
+    SL_TRY(sl_field_read_zeros(&c, 1, what, err));
+    body.epoch = sl_cur_u32(&c);
+    sl_cur_copy(&c, body.key, sizeof body.key);
+    sl_cur_copy(&c, body.signature, sizeof body.signature);
     SL_TRY(sl_cur_end(&c, what, err));
     if (suite != SL_SUITE_ED25519)
         return sl_fail(err, SL_E_BROKEN,
                        _("%s uses an unknown encryption method (cipher suite %u)"), what, suite);
-    SL_TRY(judge_number(d.number, what, err));
-    *ret = d;
+    SL_TRY(validate_trustee_number(body.number, what, err));
+    *ret = body;
     return SL_OK;
 }
 
@@ -109,13 +113,13 @@ sl_rc sl_voice_deed_read(struct sl_view in, struct sl_voice_deed *ret, struct sl
 
 sl_rc sl_text_body_write(const struct sl_text_body *t, struct sl_buf *out, struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    sl_pen_stamp(&p, TEXT_MAGIC);
-    sl_pen_u16(&p, t->purpose);
-    sl_pen_u16(&p, t->wait_days);
-    sl_pen_view(&p, t->text);
-    return sl_pen_done(&p);
+    sl_writer_magic(&writer, TEXT_MAGIC);
+    sl_writer_u16(&writer, t->purpose);
+    sl_writer_u16(&writer, t->wait_days);
+    sl_writer_view(&writer, t->text);
+    return sl_writer_finish(&writer);
 }
 
 sl_rc sl_text_body_read(struct sl_view in, struct sl_text_body *ret, struct sl_err *err)
@@ -124,7 +128,7 @@ sl_rc sl_text_body_read(struct sl_view in, struct sl_text_body *ret, struct sl_e
     struct sl_cur c = sl_cur_over(in);
     struct sl_text_body t = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, TEXT_MAGIC, what, err));
+    SL_TRY(sl_field_read_magic(&c, TEXT_MAGIC, what, err));
     t.purpose = sl_cur_u16(&c);
     t.wait_days = sl_cur_u16(&c);
     t.text = sl_cur_take(&c, c.left);
@@ -133,31 +137,33 @@ sl_rc sl_text_body_read(struct sl_view in, struct sl_text_body *ret, struct sl_e
     return SL_OK;
 }
 
-sl_rc sl_text_care_write(const struct sl_text_care *t, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_text_journal_body_write(const struct sl_text_journal_body *t, struct sl_buf *out,
+                                 struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    sl_pen_stamp(&p, TOLD_MAGIC);
-    sl_pen_u32(&p, 0);
-    sl_pen_bytes(&p, t->text, sizeof t->text);
-    sl_pen_view(&p, t->voice);
-    return sl_pen_done(&p);
+    sl_writer_magic(&writer, TEXT_JOURNAL_MAGIC);
+    sl_writer_u32(&writer, 0);
+    sl_writer_bytes(&writer, t->text_hash, sizeof t->text_hash);
+    sl_writer_view(&writer, t->signers_file);
+    return sl_writer_finish(&writer);
 }
 
-sl_rc sl_text_care_read(struct sl_view in, struct sl_text_care *ret, struct sl_err *err)
+sl_rc sl_text_journal_body_read(struct sl_view in, struct sl_text_journal_body *ret,
+                                struct sl_err *err)
 {
     const char *what = _("the journal entry of a text to be signed");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_text_care t = { 0 };
+    struct sl_text_journal_body t = { 0 };
     uint8_t hash[SL_SHA256_BYTES];
 
-    SL_TRY(sl_stamp_read(&c, TOLD_MAGIC, what, err));
-    SL_TRY(sl_zeros_read(&c, 4, what, err)); /* VOICE-8 */
-    sl_cur_copy(&c, t.text, sizeof t.text);
-    t.voice = sl_cur_take(&c, c.left);
+    SL_TRY(sl_field_read_magic(&c, TEXT_JOURNAL_MAGIC, what, err));
+    SL_TRY(sl_field_read_zeros(&c, 4, what, err)); /* VOICE-8 */
+    sl_cur_copy(&c, t.text_hash, sizeof t.text_hash);
+    t.signers_file = sl_cur_take(&c, c.left);
     SL_TRY(sl_cur_end(&c, what, err));
-    sl_sha256_of(t.voice, hash);
-    if (t.voice.len > 0 && memcmp(hash, t.text, sizeof hash) != 0) /* VOICE-10 */
+    sl_sha256_of(t.signers_file, hash);
+    if (t.signers_file.len > 0 && memcmp(hash, t.text_hash, sizeof hash) != 0) /* VOICE-10 */
         return sl_fail(err, SL_E_BROKEN, _("%s was altered: its text does not match its checksum"),
                        what);
     *ret = t;
@@ -166,60 +172,62 @@ sl_rc sl_text_care_read(struct sl_view in, struct sl_text_care *ret, struct sl_e
 
 /* ---- SAID ---- */
 
-sl_rc sl_said_deed_write(const struct sl_said_deed *s, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_signature_body_write(const struct sl_signature_body *body, struct sl_buf *out,
+                              struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(judge_number(s->number, _("a trustee's decision on a text"), err));
-    sl_pen_stamp(&p, SAID_MAGIC);
-    sl_pen_u8(&p, s->number);
-    sl_pen_zeros(&p, 3);
-    sl_pen_bytes(&p, s->text, sizeof s->text);
-    sl_pen_bytes(&p, s->signature, sizeof s->signature);
-    sl_pen_bytes(&p, s->mark, sizeof s->mark);
-    return sl_pen_done(&p);
+    SL_TRY(validate_trustee_number(body->number, _("a trustee's decision on a text"), err));
+    sl_writer_magic(&writer, SIGNATURE_MAGIC);
+    sl_writer_u8(&writer, body->number);
+    sl_writer_zeros(&writer, 3);
+    sl_writer_bytes(&writer, body->text_hash, sizeof body->text_hash);
+    sl_writer_bytes(&writer, body->signature, sizeof body->signature);
+    sl_writer_bytes(&writer, body->duress_field, sizeof body->duress_field);
+    return sl_writer_finish(&writer);
 }
 
-sl_rc sl_said_deed_read(struct sl_view in, struct sl_said_deed *ret, struct sl_err *err)
+sl_rc sl_signature_body_read(struct sl_view in, struct sl_signature_body *ret, struct sl_err *err)
 {
     const char *what = _("a trustee's decision on a text");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_said_deed s = { 0 };
+    struct sl_signature_body body = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, SAID_MAGIC, what, err));
-    s.number = sl_cur_u8(&c);
-    SL_TRY(sl_zeros_read(&c, 3, what, err));
-    sl_cur_copy(&c, s.text, sizeof s.text);
-    sl_cur_copy(&c, s.signature, sizeof s.signature);
-    sl_cur_copy(&c, s.mark, sizeof s.mark);
+    SL_TRY(sl_field_read_magic(&c, SIGNATURE_MAGIC, what, err));
+    body.number = sl_cur_u8(&c);
+    SL_TRY(sl_field_read_zeros(&c, 3, what, err));
+    sl_cur_copy(&c, body.text_hash, sizeof body.text_hash);
+    sl_cur_copy(&c, body.signature, sizeof body.signature);
+    sl_cur_copy(&c, body.duress_field, sizeof body.duress_field);
     SL_TRY(sl_cur_end(&c, what, err));
-    SL_TRY(judge_number(s.number, what, err));
-    *ret = s;
+    SL_TRY(validate_trustee_number(body.number, what, err));
+    *ret = body;
     return SL_OK;
 }
 
 /* ---- ALIVE ---- */
 
-sl_rc sl_alive_deed_write(const struct sl_alive_deed *a, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_check_in_body_write(const struct sl_check_in_body *body, struct sl_buf *out,
+                             struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    sl_pen_stamp(&p, ALIVE_MAGIC);
-    sl_pen_u32(&p, 0);
-    sl_pen_bytes(&p, a->mark, sizeof a->mark);
-    return sl_pen_done(&p);
+    sl_writer_magic(&writer, CHECK_IN_MAGIC);
+    sl_writer_u32(&writer, 0);
+    sl_writer_bytes(&writer, body->duress_field, sizeof body->duress_field);
+    return sl_writer_finish(&writer);
 }
 
-sl_rc sl_alive_deed_read(struct sl_view in, struct sl_alive_deed *ret, struct sl_err *err)
+sl_rc sl_check_in_body_read(struct sl_view in, struct sl_check_in_body *ret, struct sl_err *err)
 {
     const char *what = _("a check-in");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_alive_deed a;
+    struct sl_check_in_body body;
 
-    SL_TRY(sl_stamp_read(&c, ALIVE_MAGIC, what, err));
-    SL_TRY(sl_zeros_read(&c, 4, what, err)); /* VOICE-8 */
-    sl_cur_copy(&c, a.mark, sizeof a.mark);
+    SL_TRY(sl_field_read_magic(&c, CHECK_IN_MAGIC, what, err));
+    SL_TRY(sl_field_read_zeros(&c, 4, what, err)); /* VOICE-8 */
+    sl_cur_copy(&c, body.duress_field, sizeof body.duress_field);
     SL_TRY(sl_cur_end(&c, what, err));
-    *ret = a;
+    *ret = body;
     return SL_OK;
 }

@@ -12,27 +12,30 @@
 #include "crypto/sign.h"
 #include "format/entry.h"
 
-#define SL_SPEECH_MARK_BYTES 512u
-#define SL_ALIVE_MARK_BYTES  544u
+#define SL_SIGNATURE_DURESS_BYTES 512u
+#define SL_CHECK_IN_DURESS_BYTES  544u
 
 /* journal body of VOICE; signed by the trustee, even if another person wrote the entry */
-struct sl_voice_deed {
+struct sl_signing_key_body {
     uint8_t number; /* of the trustee */
     uint32_t epoch; /* of the quorum */
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
     uint8_t signature[SL_SIGNATURE_BYTES];
 };
 /* Fills in the signature, using the trustee's long-term key. */
-void sl_voice_deed_sign(struct sl_voice_deed *d, const uint8_t production[SL_PRODUCTION_BYTES],
-                        const struct sl_sign_key *trustee);
-bool sl_voice_deed_signed(const struct sl_voice_deed *d,
-                          const uint8_t production[SL_PRODUCTION_BYTES],
-                          const uint8_t trustee[SL_SIGN_PUBLIC_BYTES]);
-sl_rc sl_voice_deed_write(const struct sl_voice_deed *d, struct sl_buf *out, struct sl_err *err);
-sl_rc sl_voice_deed_read(struct sl_view in, struct sl_voice_deed *ret, struct sl_err *err);
+void sl_signing_key_body_sign(struct sl_signing_key_body *body,
+                              const uint8_t production[SL_PRODUCTION_BYTES],
+                              const struct sl_sign_key *trustee);
+bool sl_signing_key_body_verify(const struct sl_signing_key_body *body,
+                                const uint8_t production[SL_PRODUCTION_BYTES],
+                                const uint8_t trustee[SL_SIGN_PUBLIC_BYTES]);
+sl_rc sl_signing_key_body_write(const struct sl_signing_key_body *body, struct sl_buf *out,
+                                struct sl_err *err);
+sl_rc sl_signing_key_body_read(struct sl_view in, struct sl_signing_key_body *ret,
+                               struct sl_err *err);
 
 enum sl_text_purpose { /* texts with other purposes are kept, but this program never signs them */
-                       SL_TEXT_VOICE = 1,
+                       SL_TEXT_SIGNERS = 1,
                        SL_TEXT_RELEASE = 2,
                        SL_TEXT_WITHDRAWAL = 3, /* or an objection */
                        SL_TEXT_LETTER = 4,
@@ -46,26 +49,31 @@ struct sl_text_body {   /* body of TEXT, encrypted to all trustees */
 sl_rc sl_text_body_write(const struct sl_text_body *t, struct sl_buf *out, struct sl_err *err);
 sl_rc sl_text_body_read(struct sl_view in, struct sl_text_body *ret, struct sl_err *err);
 
-struct sl_text_care { /* journal body of TEXT */
-    uint8_t text[SL_SHA256_BYTES];
-    struct sl_view voice; /* the text itself if it is a signers file (VOICE.txt); otherwise empty */
+struct sl_text_journal_body { /* journal body of TEXT */
+    uint8_t text_hash[SL_SHA256_BYTES];
+    /* the text itself if it is a signers file (VOICE.txt); otherwise empty */
+    struct sl_view signers_file;
 };
-sl_rc sl_text_care_write(const struct sl_text_care *t, struct sl_buf *out, struct sl_err *err);
-sl_rc sl_text_care_read(struct sl_view in, struct sl_text_care *ret, struct sl_err *err);
+sl_rc sl_text_journal_body_write(const struct sl_text_journal_body *t, struct sl_buf *out,
+                                 struct sl_err *err);
+sl_rc sl_text_journal_body_read(struct sl_view in, struct sl_text_journal_body *ret,
+                                struct sl_err *err);
 
 /* journal body of SAID; without the text, a signature and a refusal look alike */
-struct sl_said_deed {
+struct sl_signature_body {
     uint8_t number; /* of the trustee */
-    uint8_t text[SL_SHA256_BYTES];
+    uint8_t text_hash[SL_SHA256_BYTES];
     /* by the trustee's signing key; in a refusal, by nobody's key */
     uint8_t signature[SL_SIGNATURE_BYTES];
-    uint8_t mark[SL_SPEECH_MARK_BYTES]; /* reserved for a duress signal; random */
+    uint8_t duress_field[SL_SIGNATURE_DURESS_BYTES]; /* reserved for a duress signal; random */
 };
-sl_rc sl_said_deed_write(const struct sl_said_deed *s, struct sl_buf *out, struct sl_err *err);
-sl_rc sl_said_deed_read(struct sl_view in, struct sl_said_deed *ret, struct sl_err *err);
+sl_rc sl_signature_body_write(const struct sl_signature_body *body, struct sl_buf *out,
+                              struct sl_err *err);
+sl_rc sl_signature_body_read(struct sl_view in, struct sl_signature_body *ret, struct sl_err *err);
 
-struct sl_alive_deed {                 /* journal body of ALIVE */
-    uint8_t mark[SL_ALIVE_MARK_BYTES]; /* reserved for a duress signal; random */
+struct sl_check_in_body {                           /* journal body of ALIVE */
+    uint8_t duress_field[SL_CHECK_IN_DURESS_BYTES]; /* reserved for a duress signal; random */
 };
-sl_rc sl_alive_deed_write(const struct sl_alive_deed *a, struct sl_buf *out, struct sl_err *err);
-sl_rc sl_alive_deed_read(struct sl_view in, struct sl_alive_deed *ret, struct sl_err *err);
+sl_rc sl_check_in_body_write(const struct sl_check_in_body *body, struct sl_buf *out,
+                             struct sl_err *err);
+sl_rc sl_check_in_body_read(struct sl_view in, struct sl_check_in_body *ret, struct sl_err *err);

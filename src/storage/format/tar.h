@@ -13,13 +13,13 @@
 
 struct sl_tar_entry {
     struct sl_view path; /* raw bytes; no trailing slash for a folder */
-    bool folder;
+    bool is_folder;
     uint32_t mode, mtime_ns;
     int64_t mtime_s;
     uint64_t bytes;
 };
 
-/* Appends the headers of a file or folder to `to`. A file's content must follow them. */
-sl_rc sl_tar_head(const struct sl_tar_entry *e, struct sl_buf *to, struct sl_err *err);
+/* Appends the headers of a file or folder to `out`. A file's content must follow them. */
+sl_rc sl_tar_write_headers(const struct sl_tar_entry *e, struct sl_buf *out, struct sl_err *err);
 /* Returns the number of zero bytes that must follow content of this size. */
 size_t sl_tar_padding(uint64_t bytes);

@@ -12,204 +12,211 @@
 #include "home/locker_keys.h"
 #include "home/passphrase.h"
 
-struct run {
+struct reencryption {
     struct sl_home *home;
-    const struct sl_words_change *change;
-    bool write; /* false: only see whether everything opens */
-    unsigned *files;
+    const struct sl_home_passphrase_change *change;
+    bool should_write; /* false: only see whether everything opens */
+    unsigned *file_count;
 };
 
 /* Open a file under the old words or, where an interrupted run was here, the new ones (*done). */
-static sl_rc open_either(const struct run *r, const char *path, struct sl_secret **ret, bool *done,
-                         struct sl_err *err)
+static sl_rc decrypt_with_old_or_new(const struct reencryption *job, const char *path,
+                                     struct sl_secret **ret, bool *already_changed,
+                                     struct sl_err *err)
 {
-    const struct sl_words_change *c = r->change;
+    const struct sl_home_passphrase_change *c = job->change;
     sl_rc rc = SL_E_REFUSED;
 
-    *done = false;
+    *already_changed = false;
     if (c->old != NULL)
-        rc = sl_home_open_sealed(r->home, path, c->old, ret, err);
+        rc = sl_home_read_encrypted(job->home, path, c->old, ret, err);
     if (rc == SL_E_REFUSED && c->new != NULL) {
-        rc = sl_home_open_sealed(r->home, path, c->new, ret, err);
-        *done = rc == SL_OK;
+        rc = sl_home_read_encrypted(job->home, path, c->new, ret, err);
+        *already_changed = rc == SL_OK;
     }
     return sl_note(err, rc, _("unlocking '%s'"), path);
 }
 
-static sl_rc remove_file(const struct run *r, const char *path, struct sl_err *err)
+static sl_rc remove_if_exists(const struct reencryption *job, const char *path, struct sl_err *err)
 {
-    sl_rc rc = sl_shelf_remove(r->home->shelf, path, err);
+    sl_rc rc = sl_filestore_remove(job->home->store, path, err);
 
     return rc == SL_E_MISSING ? SL_OK : rc;
 }
 
 /* One file in its two forms; its text is left in *text. */
-static sl_rc reseal_file(const struct run *r, const char *sealed_path, const char *clear_path,
-                         struct sl_secret **text, struct sl_err *err)
+static sl_rc reencrypt_file(const struct reencryption *job, const char *encrypted_path,
+                            const char *plain_path, struct sl_secret **text, struct sl_err *err)
 {
-    const struct sl_words_change *c = r->change;
-    SL_AUTO_CLEAR(buf) sealed = { 0 };
-    bool clear = sl_home_has(r->home, clear_path), done = false;
+    const struct sl_home_passphrase_change *c = job->change;
+    SL_AUTO_CLEAR(buf) encrypted = { 0 };
+    bool is_plaintext = sl_home_has_file(job->home, plain_path), already_changed = false;
 
-    if (clear)
-        SL_TRY(sl_home_open_clear(r->home, clear_path, text, err));
+    if (is_plaintext)
+        SL_TRY(sl_home_read_plaintext(job->home, plain_path, text, err));
     else
-        SL_TRY(open_either(r, sealed_path, text, &done, err));
-    if (!r->write || done)
+        SL_TRY(decrypt_with_old_or_new(job, encrypted_path, text, &already_changed, err));
+    if (!job->should_write || already_changed)
         return SL_OK;
-    if (clear && c->new == NULL) /* what an interrupted run left beside it */
-        return remove_file(r, sealed_path, err);
+    if (is_plaintext && c->new == NULL) /* what an interrupted run left beside it */
+        return remove_if_exists(job, encrypted_path, err);
     struct sl_view bytes = sl_secret_expose(*text);
     if (c->new != NULL) {
-        unsigned work = 0;
-        SL_TRY(sl_home_work_factor(r->home, c->low_memory, &work, err));
-        SL_TRY(sl_home_seal(bytes, c->new, work, &sealed, err));
-        bytes = sl_buf_view(&sealed);
+        unsigned work_factor = 0;
+        SL_TRY(sl_home_choose_work_factor(job->home, c->low_memory, &work_factor, err));
+        SL_TRY(sl_home_encrypt(bytes, c->new, work_factor, &encrypted, err));
+        bytes = sl_buf_view(&encrypted);
     }
-    SL_TRY(sl_shelf_replace(r->home->shelf, c->new != NULL ? sealed_path : clear_path, &bytes, 1,
-                            err));
-    SL_TRY(remove_file(r, c->new != NULL ? clear_path : sealed_path, err));
-    (*r->files)++;
+    SL_TRY(sl_filestore_replace(job->home->store, c->new != NULL ? encrypted_path : plain_path,
+                                &bytes, 1, err));
+    SL_TRY(remove_if_exists(job, c->new != NULL ? plain_path : encrypted_path, err));
+    (*job->file_count)++;
     return SL_OK;
 }
 
 /* Under the old words; else where an interrupted run was: under the new ones (*done), or not yet
  * under any. */
-static sl_rc find_share(const struct run *r, const struct sl_vault *v, struct sl_secret **ret,
-                        bool *done, struct sl_err *err)
+static sl_rc load_share_with_old_or_new(const struct reencryption *job, const struct sl_vault *v,
+                                        struct sl_secret **ret, bool *already_changed,
+                                        struct sl_err *err)
 {
-    const struct sl_words_change *c = r->change;
+    const struct sl_home_passphrase_change *c = job->change;
 
-    *done = false;
-    sl_rc rc = sl_home_share_load(r->home, v, c->old, ret, err);
+    *already_changed = false;
+    sl_rc rc = sl_home_share_load(job->home, v, c->old, ret, err);
     if (rc == SL_E_BROKEN) {
-        rc = sl_home_share_load(r->home, v, c->new, ret, err);
-        *done = c->new != NULL;
+        rc = sl_home_share_load(job->home, v, c->new, ret, err);
+        *already_changed = c->new != NULL;
     }
     if (rc == SL_E_BROKEN) {
-        rc = sl_home_share_load(r->home, v, NULL, ret, err);
-        *done = false;
+        rc = sl_home_share_load(job->home, v, NULL, ret, err);
+        *already_changed = false;
     }
     return rc;
 }
 
-static sl_rc reseal_share(const struct run *r, const struct sl_vault *v, struct sl_err *err)
+static sl_rc reencrypt_share(const struct reencryption *job, const struct sl_vault *v,
+                             struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *share = NULL;
-    bool done = false;
+    bool already_changed = false;
 
-    sl_rc rc = find_share(r, v, &share, &done, err);
+    sl_rc rc = load_share_with_old_or_new(job, v, &share, &already_changed, err);
     if (rc == SL_E_MISSING)
         return SL_OK;
     SL_TRY(sl_note(err, rc, _("unlocking your share for production '%s'"), v->alias));
-    if (!r->write)
+    if (!job->should_write)
         return SL_OK;
-    *r->files += done ? 0 : 1;
-    return sl_home_share_put(r->home, v, share, r->change, err);
+    *job->file_count += already_changed ? 0 : 1;
+    return sl_home_share_rewrite(job->home, v, share, job->change, err);
 }
 
-static sl_rc reseal_production(void *who, const char *alias, struct sl_err *err)
+static sl_rc reencrypt_production(void *ctx, const char *alias, struct sl_err *err)
 {
-    const struct run *r = who;
+    const struct reencryption *job = ctx;
     SL_AUTO_FREE(secret) *text = NULL;
     SL_AUTO_FREE(vault) *v = NULL;
-    char sealed[SL_HOME_INSIDE], clear[SL_HOME_INSIDE];
+    char encrypted_path[SL_HOME_SUBPATH_MAX], plain_path[SL_HOME_SUBPATH_MAX];
 
-    (void)snprintf(sealed, sizeof sealed, "productions/%s/vault.age", alias);
-    (void)snprintf(clear, sizeof clear, "productions/%s/vault.txt", alias);
-    SL_TRY(reseal_file(r, sealed, clear, &text, err));
-    SL_TRY(sl_vault_read(sl_secret_expose(text), &v, err));
+    (void)snprintf(encrypted_path, sizeof encrypted_path, "productions/%s/vault.age", alias);
+    (void)snprintf(plain_path, sizeof plain_path, "productions/%s/vault.txt", alias);
+    SL_TRY(reencrypt_file(job, encrypted_path, plain_path, &text, err));
+    SL_TRY(sl_vault_parse(sl_secret_expose(text), &v, err));
     (void)snprintf(v->alias, sizeof v->alias, "%s", alias);
-    if (r->write)
-        SL_TRY(sl_opened_tidy(r->home, v, r->change->new, err));
-    return reseal_share(r, v, err);
+    if (job->should_write)
+        SL_TRY(sl_locker_keys_migrate_legacy(job->home, v, job->change->new, err));
+    return reencrypt_share(job, v, err);
 }
 
-static sl_rc walk(struct run *r, struct sl_err *err)
+static sl_rc reencrypt_all_files(struct reencryption *job, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
 
-    if (sl_home_has_person(r->home))
-        SL_TRY(reseal_file(r, SL_PERSON_SEALED, SL_PERSON_CLEAR, &text, err));
-    return sl_home_productions(r->home, reseal_production, r, err);
+    if (sl_home_has_identity(job->home))
+        SL_TRY(reencrypt_file(job, SL_HOME_IDENTITY_ENCRYPTED, SL_HOME_IDENTITY_PLAIN, &text, err));
+    return sl_home_list_productions(job->home, reencrypt_production, job, err);
 }
 
-sl_rc sl_home_reseal(struct sl_home *h, const struct sl_words_change *c, unsigned *files,
-                     struct sl_err *err)
+sl_rc sl_home_reencrypt(struct sl_home *h, const struct sl_home_passphrase_change *c,
+                        unsigned *file_count, struct sl_err *err)
 {
-    struct run r = { h, c, false, files };
+    struct reencryption job = { h, c, false, file_count };
 
-    *files = 0;
-    SL_TRY(walk(&r, err));
-    r.write = true;
-    return walk(&r, err);
+    *file_count = 0;
+    SL_TRY(reencrypt_all_files(&job, err));
+    job.should_write = true;
+    return reencrypt_all_files(&job, err);
 }
 
 /* ---- is there anything to unlock ---- */
 
-struct looking {
+struct encryption_scan {
     struct sl_home *home;
-    bool sealed;
+    bool any_encrypted;
 };
 
-static sl_rc look_at(void *who, const char *alias, struct sl_err *err)
+static sl_rc detect_encrypted_vault(void *ctx, const char *alias, struct sl_err *err)
 {
-    struct looking *l = who;
-    char path[SL_HOME_INSIDE];
+    struct encryption_scan *scan = ctx;
+    char path[SL_HOME_SUBPATH_MAX];
 
     (void)err;
     (void)snprintf(path, sizeof path, "productions/%s/vault.txt", alias);
-    l->sealed |= !sl_home_has(l->home, path);
+    scan->any_encrypted |= !sl_home_has_file(scan->home, path);
     return SL_OK;
 }
 
-sl_rc sl_home_is_sealed(struct sl_home *h, bool *ret, struct sl_err *err)
+sl_rc sl_home_has_passphrase(struct sl_home *h, bool *ret, struct sl_err *err)
 {
-    struct looking l = { .home = h };
+    struct encryption_scan scan = { .home = h };
 
-    SL_TRY(sl_home_productions(h, look_at, &l, err));
-    *ret = l.sealed || (sl_home_has(h, SL_PERSON_SEALED) && !sl_home_has(h, SL_PERSON_CLEAR));
+    SL_TRY(sl_home_list_productions(h, detect_encrypted_vault, &scan, err));
+    *ret = scan.any_encrypted || (sl_home_has_file(h, SL_HOME_IDENTITY_ENCRYPTED) &&
+                                  !sl_home_has_file(h, SL_HOME_IDENTITY_PLAIN));
     return SL_OK;
 }
 
-struct trying {
+struct passphrase_attempt {
     struct sl_home *home;
-    const struct sl_secret *words;
+    const struct sl_secret *passphrase;
     sl_rc rc; /* of the last file; SL_OK: one opened */
 };
 
-static void try_file(struct trying *t, const char *path, struct sl_err *err)
+static void try_passphrase_on_file(struct passphrase_attempt *attempt, const char *path,
+                                   struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
 
     /* A lack of memory must not be reported as the next file's wrong passphrase. */
-    if (t->rc != SL_OK && t->rc != SL_E_SYSTEM && sl_home_has(t->home, path))
-        t->rc = sl_home_open_sealed(t->home, path, t->words, &text, err);
+    if (attempt->rc != SL_OK && attempt->rc != SL_E_SYSTEM && sl_home_has_file(attempt->home, path))
+        attempt->rc = sl_home_read_encrypted(attempt->home, path, attempt->passphrase, &text, err);
 }
 
-static sl_rc try_production(void *who, const char *alias, struct sl_err *err)
+static sl_rc try_passphrase_on_vault(void *ctx, const char *alias, struct sl_err *err)
 {
-    char path[SL_HOME_INSIDE];
+    char path[SL_HOME_SUBPATH_MAX];
 
     (void)snprintf(path, sizeof path, "productions/%s/vault.age", alias);
-    try_file(who, path, err);
+    try_passphrase_on_file(ctx, path, err);
     return SL_OK;
 }
 
-static sl_rc opens_any(void *who, const struct sl_secret *words, struct sl_err *err)
+static sl_rc try_passphrase_on_all_files(void *ctx, const struct sl_secret *passphrase,
+                                         struct sl_err *err)
 {
-    struct trying t = { who, words, SL_E_REFUSED };
+    struct passphrase_attempt attempt = { ctx, passphrase, SL_E_REFUSED };
 
-    try_file(&t, SL_PERSON_SEALED, err);
-    if (t.rc != SL_OK)
-        SL_TRY(sl_home_productions(who, try_production, &t, err));
-    return t.rc;
+    try_passphrase_on_file(&attempt, SL_HOME_IDENTITY_ENCRYPTED, err);
+    if (attempt.rc != SL_OK)
+        SL_TRY(sl_home_list_productions(ctx, try_passphrase_on_vault, &attempt, err));
+    return attempt.rc;
 }
 
-sl_rc sl_home_words(struct sl_home *h, const struct sl_passphrase_from *from,
-                    struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_home_ask_passphrase(struct sl_home *h, const struct sl_passphrase_from *from,
+                             struct sl_secret **ret, struct sl_err *err)
 {
-    if (sl_passphrase_named(from))
-        return sl_passphrase_read(h->os, from, sl_passphrase_yours(), false, ret, err);
-    return sl_passphrase_open(h->os, from, sl_passphrase_yours(), opens_any, h, ret, err);
+    if (sl_passphrase_is_noninteractive(from))
+        return sl_passphrase_read(h->os, from, sl_passphrase_home_prompt(), false, ret, err);
+    return sl_passphrase_read_and_check(h->os, from, sl_passphrase_home_prompt(),
+                                        try_passphrase_on_all_files, h, ret, err);
 }

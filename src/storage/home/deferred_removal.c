@@ -9,41 +9,41 @@
 #include "durable/store.h"
 #include "home/home.h"
 
-struct holding {
-    struct sl_held_files *held;
+struct folder_scan {
+    struct sl_deferred_removal *deferred;
     const struct sl_os *os;
     int folder;
 };
 
-static sl_rc hold(void *who, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc keep_file_open(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
-    const struct holding *h = who;
+    const struct folder_scan *scan = ctx;
 
     (void)err;
-    if (h->held->count == SL_HELD_FILES_MAX)
+    if (scan->deferred->count == SL_DEFERRED_REMOVAL_MAX)
         return SL_OK;
-    int fd = h->os->open(h->os->self, h->folder, entry->name, O_PATH | O_NOFOLLOW, 0, 0);
+    int fd = scan->os->open(scan->os->self, scan->folder, entry->name, O_PATH | O_NOFOLLOW, 0, 0);
     if (fd >= 0)
-        h->held->at[h->held->count++] = (struct sl_fd){ h->os, fd };
+        scan->deferred->fds[scan->deferred->count++] = (struct sl_fd){ scan->os, fd };
     return SL_OK;
 }
 
-void sl_held_files_add(struct sl_held_files *held, struct sl_home *h, const struct sl_vault *v,
-                       const char *folder)
+void sl_deferred_removal_open_files(struct sl_deferred_removal *deferred, struct sl_home *h,
+                                    const struct sl_vault *v, const char *folder)
 {
     SL_AUTO_FD dir = { sl_home_os(h), -1 };
-    SL_AUTO_FREE(shelf) *shelf = NULL;
+    SL_AUTO_FREE(filestore) *store = NULL;
 
-    if (sl_home_find(h, v, folder, &dir.fd, NULL) != SL_OK ||
-        sl_shelf_new(dir.os, dir.fd, &shelf, NULL) != SL_OK)
+    if (sl_home_open_subfolder(h, v, folder, &dir.fd, NULL) != SL_OK ||
+        sl_filestore_new(dir.os, dir.fd, &store, NULL) != SL_OK)
         return;
-    struct holding holding = { held, dir.os, dir.fd };
+    struct folder_scan scan = { deferred, dir.os, dir.fd };
     dir.fd = -1; /* the shelf's now */
-    (void)sl_shelf_list(shelf, "", hold, &holding, NULL);
+    (void)sl_filestore_list(store, "", keep_file_open, &scan, NULL);
 }
 
-void sl_held_files_clear(struct sl_held_files *held)
+void sl_deferred_removal_clear(struct sl_deferred_removal *deferred)
 {
-    while (held->count > 0)
-        sl_fd_clear(&held->at[--held->count]);
+    while (deferred->count > 0)
+        sl_fd_clear(&deferred->fds[--deferred->count]);
 }

@@ -8,17 +8,17 @@
 
 #include "base/os.h"
 
-#define SL_HELD_FILES_MAX 64u
+#define SL_DEFERRED_REMOVAL_MAX 64u
 
 struct sl_home;
 struct sl_vault;
 
-struct sl_held_files {
-    struct sl_fd at[SL_HELD_FILES_MAX];
+struct sl_deferred_removal {
+    struct sl_fd fds[SL_DEFERRED_REMOVAL_MAX];
     size_t count;
 };
 /* Opens the files in one folder of a production. Any that cannot be opened or do not fit are merely
  * removed more slowly. */
-void sl_held_files_add(struct sl_held_files *held, struct sl_home *h, const struct sl_vault *v,
-                       const char *folder);
-void sl_held_files_clear(struct sl_held_files *held);
+void sl_deferred_removal_open_files(struct sl_deferred_removal *deferred, struct sl_home *h,
+                                    const struct sl_vault *v, const char *folder);
+void sl_deferred_removal_clear(struct sl_deferred_removal *deferred);

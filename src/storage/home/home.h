@@ -33,11 +33,11 @@
 #include "keeper/credentials.h"
 #include "net/net.h"
 
-#define SL_VAULT_FOLDER_ROOM (SL_ALIAS_MAX + 32u)
+#define SL_VAULT_FOLDER_SIZE (SL_ALIAS_MAX + 32u)
 
 /* Successor trustees, whom the previous trustees appointed by a motion and handed over to
  * (docs/format/motions.md). */
-struct sl_vault_heirs {
+struct sl_vault_successors {
     size_t quorum_bytes; /* size of their public block; 0: the original trustees are in force */
     uint8_t quorum[SL_QUORUM_BLOCK_MAX];
     size_t count;
@@ -46,16 +46,16 @@ struct sl_vault_heirs {
 
 /* What a home remembers about a locker that was created after setup (later_lockers.h). */
 struct sl_later_locker {
-    bool is; /* false: the locker is from setup, and the rest is zero */
-    struct sl_locker_name said;
-    char shown[SL_ALIAS_MAX + 1]; /* its name in this home: said.name, or NAME~DIGITS */
-    struct sl_id family; /* the first locker of its chain of replacements; its own id if none */
-    char first[SL_ALIAS_MAX + 1]; /* the name of that locker, under which kits store this one */
-    uint32_t depth;  /* 0: it replaces no locker; 1: it replaces the first; and so on */
-    int64_t claimed; /* when it was created */
-    bool own;        /* this home created it */
-    bool ready;      /* enough keepers had its entries (LOCKER-5) */
-    bool asked;      /* this home's user asked for it by name */
+    bool is_later; /* false: the locker is from setup, and the rest is zero */
+    struct sl_locker_name announced;
+    char local_name[SL_ALIAS_MAX + 1]; /* its name in this home: said.name, or NAME~DIGITS */
+    struct sl_id chain_root; /* the first locker of its chain of replacements; its own id if none */
+    char root_name[SL_ALIAS_MAX + 1]; /* the name of that locker, under which kits store this one */
+    uint32_t depth;       /* 0: it replaces no locker; 1: it replaces the first; and so on */
+    int64_t claimed_time; /* when it was created */
+    bool created_here;    /* this home created it */
+    bool ready;           /* enough keepers had its entries (LOCKER-5) */
+    bool requested;       /* this home's user asked for it by name */
 };
 
 /* A production's settings, keys and keepers as this home knows them: the parsed vault file. */
@@ -64,44 +64,45 @@ struct sl_vault {
     enum sl_role role;
     uint8_t production[SL_PRODUCTION_BYTES];
     /* the administrator's public key; zeroes on set, where nobody reads the journal */
-    uint8_t maker[SL_SIGN_PUBLIC_BYTES];
+    uint8_t admin[SL_SIGN_PUBLIC_BYTES];
     uint8_t need;
-    struct sl_sign_key sign; /* this home's key for signing entries */
-    struct sl_state_key state;
-    struct sl_age_recipient care;
+    struct sl_sign_key sign_key; /* this home's key for signing entries */
+    struct sl_state_key state_key;
+    struct sl_age_recipient journal_recipient;
     /* the journal key; NULL if this home cannot read the journal */
-    struct sl_age_identity *care_identity;
+    struct sl_age_identity *journal_identity;
     size_t keeper_count, locker_count;
     struct sl_keeper_info keepers[SL_KEEPERS_MAX];
     /* credentials (keeper/credentials.h); NULL: none are needed */
-    struct sl_secret *access[SL_KEEPERS_MAX];
+    struct sl_secret *credentials[SL_KEEPERS_MAX];
     /* bit i: this home's user declared keeper i lost (lost_keepers.h); not in the vault file */
     uint32_t lost;
-    struct sl_net_rules net; /* connection settings; only the network proxy is stored */
-    struct sl_net_pace pace; /* counters for the limits in `net` */
+    struct sl_net_settings net;      /* connection settings; only the network proxy is stored */
+    struct sl_net_rate_limiter pace; /* counters for the limits in `net` */
     /* keepers that were unreachable in this command (transfer/timeouts.h); borrowed, or NULL */
-    struct sl_fleet *fleet;
+    struct sl_keeper_tracker *timeouts;
     struct sl_locker_info lockers[SL_LOCKERS_MAX];
     /* NULL for lockers that this home cannot read */
     struct sl_age_identity *locker_identities[SL_LOCKERS_MAX];
     struct sl_later_locker later[SL_LOCKERS_MAX]; /* by index; these are not in the vault file */
     struct sl_later_locker *remembered; /* all that the home has, even if not in `lockers` */
-    size_t remembered_count, remembered_room;
+    size_t remembered_count, remembered_capacity;
     struct sl_age_identity *person; /* the owner's key; NULL in kits and in homes on set */
     /* The key that signed texts, for a former trustee whose contact file's identity was wiped and
      * replaced by a new one for this home (DEAL-8). Otherwise it is empty, and the signing key is
      * derived from `person`. */
-    struct sl_sign_key voice;
+    struct sl_sign_key text_sign_key;
     /* The original quorum, if there is one. Kits do not contain it. */
     size_t quorum_bytes; /* size of the public block (docs/format/quorum.md); 0: no trustees */
     uint8_t quorum[SL_QUORUM_BLOCK_MAX];
     size_t trustee_count;
     struct sl_trustee_info trustees[SL_TRUSTEES_MAX];
-    struct sl_vault_heirs heirs;             /* the current quorum, if it has changed */
-    struct sl_buf sealed[SL_LOCKERS_MAX];    /* each locker's identity, encrypted to the quorum */
+    struct sl_vault_successors successors; /* the current quorum, if it has changed */
+    /* each locker's identity, encrypted to the quorum */
+    struct sl_buf encrypted_keys[SL_LOCKERS_MAX];
     struct sl_buf test_locker, test_request; /* the test that every trustee answers on accepting */
     struct sl_buf bundle;                    /* on set only; encrypted (format/bundle.h) */
-    char folder[SL_VAULT_FOLDER_ROOM];       /* relative to the home; "": productions/ALIAS */
+    char folder[SL_VAULT_FOLDER_SIZE];       /* relative to the home; "": productions/ALIAS */
 };
 
 sl_rc sl_vault_new(struct sl_vault **ret, struct sl_err *err);
@@ -111,24 +112,24 @@ SL_OWNED(vault)
 /* Convert a vault to and from its line-based text (docs/format/vault.md). The text and its keys are
  * only ever in guarded memory. */
 #define SL_VAULT_TEXT_MAX (1024u << 10)
-sl_rc sl_vault_write(const struct sl_vault *v, struct sl_secret **ret, struct sl_err *err);
-sl_rc sl_vault_read(struct sl_view text, struct sl_vault **ret, struct sl_err *err);
+sl_rc sl_vault_encode(const struct sl_vault *v, struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_vault_parse(struct sl_view text, struct sl_vault **ret, struct sl_err *err);
 
 /* Returns the current trustees. Trustee number i is at index i - 1. */
 const struct sl_trustee_info *sl_vault_trustees(const struct sl_vault *v, size_t *count);
 
 /* Returns the index of the locker with this name, or -1. */
-int sl_vault_locker(const struct sl_vault *v, const char *alias);
-int sl_vault_locker_of(const struct sl_vault *v, const struct sl_id *id, uint32_t epoch);
+int sl_vault_find_locker(const struct sl_vault *v, const char *alias);
+int sl_vault_find_locker_by_id(const struct sl_vault *v, const struct sl_id *id, uint32_t epoch);
 /* Returns true if the vault file holds the lockers' identities. This applies only to the creator of
  * a production without trustees, and to copies of that home. Everybody else stores unlocked or
  * granted lockers in separate files (locker_keys.h). */
-bool sl_vault_holds_lockers(const struct sl_vault *v);
+bool sl_vault_holds_locker_keys(const struct sl_vault *v);
 /* Returns every identity that this home can decrypt with: those of its readable lockers, and its
  * owner's. They are borrowed. */
-#define SL_VAULT_OPENERS_MAX (SL_LOCKERS_MAX + 1u)
-size_t sl_vault_openers(const struct sl_vault *v,
-                        struct sl_age_identity *ret[SL_VAULT_OPENERS_MAX]);
+#define SL_VAULT_IDENTITIES_MAX (SL_LOCKERS_MAX + 1u)
+size_t sl_vault_list_identities(const struct sl_vault *v,
+                                struct sl_age_identity *ret[SL_VAULT_IDENTITIES_MAX]);
 
 /* ---- the folder ---- */
 struct sl_home; /* an open home */
@@ -141,67 +142,72 @@ void sl_home_free(struct sl_home *h);
 SL_OWNED(home)
 
 /* Sets how many bytes of a journal loaded for this home stay in memory; the rest is spilled to a
- * temporary file (journal/memory_limit.c). The default, SL_JOURNAL_HELD, is enough for the journal
- * of 100 TB. */
-#define SL_JOURNAL_HELD     (72u << 20)
-#define SL_JOURNAL_HELD_LOW (20u << 20)
-void sl_home_journal_held(struct sl_home *h, size_t bytes);
-size_t sl_home_journal_room(const struct sl_home *h);
+ * temporary file (journal/memory_limit.c). The default, SL_JOURNAL_MEMORY_DEFAULT, is enough for
+ * the journal of 100 TB. */
+#define SL_JOURNAL_MEMORY_DEFAULT (72u << 20)
+#define SL_JOURNAL_MEMORY_LOW     (20u << 20)
+void sl_home_set_journal_memory(struct sl_home *h, size_t bytes);
+size_t sl_home_get_journal_memory(const struct sl_home *h);
 
 /* Loads the production `alias`. NULL selects the only one; if there are several, SL_E_USAGE lists
- * them. If the vault has a passphrase, it is requested and returned in *words, which is otherwise
- * NULL. `words` itself may be NULL. The caller owns *ret and *words. */
-sl_rc sl_home_load(struct sl_home *h, const char *alias, const struct sl_passphrase_from *from,
-                   struct sl_secret **words, struct sl_vault **ret, struct sl_err *err);
+ * them. If the vault has a passphrase, it is requested and returned in *passphrase, which is
+ * otherwise NULL. `passphrase` itself may be NULL. The caller owns *ret and *passphrase. */
+sl_rc sl_home_load_vault(struct sl_home *h, const char *alias,
+                         const struct sl_passphrase_from *from, struct sl_secret **passphrase,
+                         struct sl_vault **ret, struct sl_err *err);
 
-/* Like sl_home_load(), with a passphrase that is already known (NULL: none). */
-sl_rc sl_home_load_with(struct sl_home *h, const char *alias, const struct sl_secret *words,
-                        struct sl_vault **ret, struct sl_err *err);
+/* Like sl_home_load_vault(), with a passphrase that is already known (NULL: none). */
+sl_rc sl_home_load_vault_with(struct sl_home *h, const char *alias,
+                              const struct sl_secret *passphrase, struct sl_vault **ret,
+                              struct sl_err *err);
 
 /* Returns true if the home has a production with this alias. */
-bool sl_home_knows(struct sl_home *h, const char *alias);
-/* Calls `each` with the alias of every production in the home. */
-typedef sl_rc sl_home_each(void *who, const char *alias, struct sl_err *err);
-sl_rc sl_home_productions(struct sl_home *h, sl_home_each *each, void *who, struct sl_err *err);
+bool sl_home_has_production(struct sl_home *h, const char *alias);
+/* Calls `callback` with the alias of every production in the home. */
+typedef sl_rc sl_home_production_fn(void *ctx, const char *alias, struct sl_err *err);
+sl_rc sl_home_list_productions(struct sl_home *h, sl_home_production_fn *callback, void *ctx,
+                               struct sl_err *err);
 
 /* Returns SL_E_USAGE if the folder contains anything but an unfinished attempt to create a home. */
-sl_rc sl_home_must_be_new(struct sl_home *h, struct sl_err *err);
+sl_rc sl_home_check_empty(struct sl_home *h, struct sl_err *err);
 
 /* Stores a new production, without a passphrase if `passphrase` is NULL. SL_E_REFUSED: one with
  * this alias exists. */
-sl_rc sl_home_store(struct sl_home *h, const struct sl_vault *v, const struct sl_secret *passphrase,
-                    bool low_memory, struct sl_err *err);
+sl_rc sl_home_store_new_vault(struct sl_home *h, const struct sl_vault *v,
+                              const struct sl_secret *passphrase, bool low_memory,
+                              struct sl_err *err);
 
 /* Reads the stored production back, bypassing the page cache where possible. SL_E_BROKEN: it
  * differs from what was written. */
-sl_rc sl_home_read_back(struct sl_home *h, const struct sl_vault *v,
-                        const struct sl_secret *passphrase, struct sl_err *err);
+sl_rc sl_home_verify_stored_vault(struct sl_home *h, const struct sl_vault *v,
+                                  const struct sl_secret *passphrase, struct sl_err *err);
 
-/* Atomically rewrites an existing production, as after adding keepers. `words` is the passphrase
- * from sl_home_load() (NULL: none). SL_E_MISSING: the home does not have this production. */
-sl_rc sl_home_save(struct sl_home *h, const struct sl_vault *v, const struct sl_secret *words,
-                   struct sl_err *err);
+/* Atomically rewrites an existing production, as after adding keepers. `passphrase` is the
+ * passphrase from sl_home_load_vault() (NULL: none). SL_E_MISSING: the home does not have this
+ * production. */
+sl_rc sl_home_save_vault(struct sl_home *h, const struct sl_vault *v,
+                         const struct sl_secret *passphrase, struct sl_err *err);
 
 /* Opens a folder of a production ("state", "spool", "seen"), creating it if necessary. The caller
  * closes the descriptor. */
-sl_rc sl_home_folder(struct sl_home *h, const struct sl_vault *v, const char *name, int *ret,
-                     struct sl_err *err);
-/* Like sl_home_folder(), but returns SL_E_MISSING instead of creating the folder. */
-sl_rc sl_home_find(struct sl_home *h, const struct sl_vault *v, const char *name, int *ret,
-                   struct sl_err *err);
+sl_rc sl_home_open_or_create_folder(struct sl_home *h, const struct sl_vault *v, const char *name,
+                                    int *ret, struct sl_err *err);
+/* Like sl_home_open_or_create_folder(), but returns SL_E_MISSING instead of creating the folder. */
+sl_rc sl_home_open_subfolder(struct sl_home *h, const struct sl_vault *v, const char *name,
+                             int *ret, struct sl_err *err);
 const struct sl_os *sl_home_os(const struct sl_home *h);
 /* Whether a folder of the production ("." for the one with its keys) is lost when the computer is
  * switched off. For a folder that does not exist yet, the home itself is examined. */
-bool sl_home_in_memory(struct sl_home *h, const struct sl_vault *v, const char *name);
+bool sl_home_is_on_ram_disk(struct sl_home *h, const struct sl_vault *v, const char *name);
 
 /* ---- its keepers ---- */
 
-/* Fills in the arguments of sl_keeper_open() for keeper `place` of the vault. They borrow from
- * `v`. */
+/* Fills in the arguments of sl_keeper_open() for keeper `keeper_index` of the vault. They borrow
+ * from `v`. */
 struct sl_keeper;
-struct sl_keeper_at;
-void sl_vault_way_to(const struct sl_os *os, const struct sl_vault *v, size_t place,
-                     struct sl_keeper_at *ret);
-/* Opens keeper `place`. The caller owns *ret, and the vault must outlive it. */
-sl_rc sl_vault_reach(const struct sl_os *os, const struct sl_vault *v, size_t place, bool create,
-                     struct sl_keeper **ret, struct sl_err *err);
+struct sl_keeper_config;
+void sl_vault_keeper_open_args(const struct sl_os *os, const struct sl_vault *v,
+                               size_t keeper_index, struct sl_keeper_config *ret);
+/* Opens keeper `keeper_index`. The caller owns *ret, and the vault must outlive it. */
+sl_rc sl_vault_open_keeper(const struct sl_os *os, const struct sl_vault *v, size_t keeper_index,
+                           bool create, struct sl_keeper **ret, struct sl_err *err);

@@ -9,58 +9,64 @@
 #include "home/keys.h"
 #include "home/work_factor.h"
 
-#define SL_HOME_PATH   4096u
+#define SL_HOME_PATH_MAX       4096u
 /* encrypted size, with header and tags */
-#define SL_HOME_FILE   (SL_VAULT_TEXT_MAX + (64u << 10))
-#define SL_HOME_INSIDE (SL_ALIAS_MAX + 128u) /* bytes of a path relative to the home */
+#define SL_HOME_FILE_BYTES_MAX (SL_VAULT_TEXT_MAX + (64u << 10))
+#define SL_HOME_SUBPATH_MAX    (SL_ALIAS_MAX + 128u) /* bytes of a path relative to the home */
 
-#define SL_PERSON_SEALED "identity.age"
-#define SL_PERSON_CLEAR  "identity.txt"
+#define SL_HOME_IDENTITY_ENCRYPTED "identity.age"
+#define SL_HOME_IDENTITY_PLAIN     "identity.txt"
 
 struct sl_home {
     const struct sl_os *os;
-    struct sl_shelf *shelf;
-    char shown[SL_HOME_PATH];
-    size_t journal_held;     /* see sl_home_journal_held() */
-    unsigned inherited_work; /* see sl_home_inherit_work_factor() */
+    struct sl_filestore *store;
+    char display_path[SL_HOME_PATH_MAX];
+    size_t journal_memory;          /* see sl_home_set_journal_memory() */
+    unsigned inherited_work_factor; /* see sl_home_inherit_work_factor() */
 };
 
-bool sl_home_has(const struct sl_home *h, const char *path); /* whether a file exists */
+bool sl_home_has_file(const struct sl_home *h, const char *path); /* whether a file exists */
 /* Builds the path of a production's file or folder, relative to the home. */
-void sl_home_inside(const struct sl_vault *v, const char *name, char path[SL_HOME_INSIDE]);
+void sl_home_production_path(const struct sl_vault *v, const char *name,
+                             char path[SL_HOME_SUBPATH_MAX]);
 
 /* Read a whole file of the home into guarded memory, either decrypting it with a passphrase or as
  * plaintext. */
-sl_rc sl_home_open_sealed(struct sl_home *h, const char *path, const struct sl_secret *words,
-                          struct sl_secret **ret, struct sl_err *err);
-/* Like sl_home_open_sealed(), but first asks for the home's passphrase, which is returned in
- * *words. */
-sl_rc sl_home_ask_sealed(struct sl_home *h, const char *path, const struct sl_passphrase_from *from,
-                         struct sl_secret **words, struct sl_secret **ret, struct sl_err *err);
-sl_rc sl_home_open_clear(struct sl_home *h, const char *path, struct sl_secret **ret,
-                         struct sl_err *err);
-/* Raises *work to the work factor of this file, if the file exists and has a higher one. */
-sl_rc sl_home_raise_work_factor(struct sl_home *h, const char *path, unsigned *work,
+sl_rc sl_home_read_encrypted(struct sl_home *h, const char *path,
+                             const struct sl_secret *passphrase, struct sl_secret **ret,
+                             struct sl_err *err);
+/* Like sl_home_read_encrypted(), but first asks for the home's passphrase, which is returned in
+ * *passphrase. */
+sl_rc sl_home_prompt_and_read(struct sl_home *h, const char *path,
+                              const struct sl_passphrase_from *from, struct sl_secret **passphrase,
+                              struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_home_read_plaintext(struct sl_home *h, const char *path, struct sl_secret **ret,
+                             struct sl_err *err);
+/* Raises *work_factor to the work factor of this file, if the file exists and has a higher one. */
+sl_rc sl_home_raise_work_factor(struct sl_home *h, const char *path, unsigned *work_factor,
                                 struct sl_err *err);
 /* Encrypts with a passphrase. This initialises *ret; the caller clears it. */
-sl_rc sl_home_seal(struct sl_view plain, const struct sl_secret *words, unsigned work,
-                   struct sl_buf *ret, struct sl_err *err);
+sl_rc sl_home_encrypt(struct sl_view plain, const struct sl_secret *passphrase,
+                      unsigned work_factor, struct sl_buf *ret, struct sl_err *err);
 /* Decrypts with a passphrase, trying each of its Unicode spellings. SL_E_REFUSED: wrong
  * passphrase. */
-sl_rc sl_home_unseal(struct sl_view file, const struct sl_secret *words, struct sl_secret **ret,
-                     struct sl_err *err);
+sl_rc sl_home_decrypt(struct sl_view file, const struct sl_secret *passphrase,
+                      struct sl_secret **ret, struct sl_err *err);
 
-/* Like sl_home_unseal(), but asks for the passphrase, and returns the correct one in *words. */
-sl_rc sl_home_ask(const struct sl_os *os, struct sl_view file,
-                  const struct sl_passphrase_from *from, const char *prompt,
-                  struct sl_secret **words, struct sl_secret **ret, struct sl_err *err);
+/* Like sl_home_decrypt(), but asks for the passphrase, and returns the correct one in
+ * *passphrase. */
+sl_rc sl_home_prompt_and_decrypt(const struct sl_os *os, struct sl_view file,
+                                 const struct sl_passphrase_from *from, const char *prompt,
+                                 struct sl_secret **passphrase, struct sl_secret **ret,
+                                 struct sl_err *err);
 
 /* Write and parse a person's age identity file, in which the first line that is not a comment is
  * the identity. */
-sl_rc sl_person_text(const char *name, const struct sl_age_identity *person, struct sl_secret **ret,
-                     struct sl_err *err);
-sl_rc sl_person_text_read(struct sl_view text, struct sl_age_identity **ret, struct sl_err *err);
+sl_rc sl_home_format_identity(const char *name, const struct sl_age_identity *person,
+                              struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_home_parse_identity(struct sl_view text, struct sl_age_identity **ret, struct sl_err *err);
 
 /* Rewrites a share under the passphrase c->new. A decryptable file exists at every moment. */
-sl_rc sl_home_share_put(struct sl_home *h, const struct sl_vault *v, const struct sl_secret *share,
-                        const struct sl_words_change *c, struct sl_err *err);
+sl_rc sl_home_share_rewrite(struct sl_home *h, const struct sl_vault *v,
+                            const struct sl_secret *share,
+                            const struct sl_home_passphrase_change *c, struct sl_err *err);

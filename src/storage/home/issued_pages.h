@@ -8,12 +8,12 @@
 
 #include "home/home.h"
 
-#define SL_HANDED_BYTES_MAX (1u << 20)
+#define SL_ISSUED_PAGE_BYTES_MAX (1u << 20)
 
-/* Stores the page that accompanies this signers file (`voice`), encrypted to the person. It
+/* Stores the page that accompanies this signers file (`signers_file`), encrypted to the person. It
  * replaces any page stored for the same signers file. */
-sl_rc sl_handed_keep(struct sl_home *h, const struct sl_age_identity *person, struct sl_view voice,
-                     struct sl_view page, struct sl_err *err);
+sl_rc sl_issued_page_store(struct sl_home *h, const struct sl_age_identity *person,
+                           struct sl_view signers_file, struct sl_view page, struct sl_err *err);
 /* Appends the stored page to *ret. SL_E_MISSING: none was handed out. */
-sl_rc sl_handed_find(struct sl_home *h, struct sl_age_identity *person, struct sl_view voice,
-                     struct sl_buf *ret, struct sl_err *err);
+sl_rc sl_issued_page_load(struct sl_home *h, struct sl_age_identity *person,
+                          struct sl_view signers_file, struct sl_buf *ret, struct sl_err *err);

@@ -10,78 +10,83 @@
 
 /* ---- the person's identity ---- */
 
-bool sl_home_has_person(struct sl_home *h);
-/* Decrypts the identity of the home's owner. *words is as for sl_home_load(). SL_E_MISSING: the
- * home has none, and the message explains how to create one. The caller owns *ret and *words. */
-sl_rc sl_home_person(struct sl_home *h, const struct sl_passphrase_from *from,
-                     struct sl_secret **words, struct sl_age_identity **ret, struct sl_err *err);
-/* Like sl_home_person(), with a passphrase that is already known. */
-sl_rc sl_home_person_with(struct sl_home *h, const struct sl_secret *words,
-                          struct sl_age_identity **ret, struct sl_err *err);
-/* sl_home_person_sealed() decrypts an identity from elsewhere (a page's key file,
- * docs/format/people.md). sl_home_person_keep() stores it in a home that has
+bool sl_home_has_identity(struct sl_home *h);
+/* Decrypts the identity of the home's owner. *passphrase is as for sl_home_load_vault().
+ * SL_E_MISSING: the home has none, and the message explains how to create one. The caller owns *ret
+ * and *passphrase. */
+sl_rc sl_home_identity_load(struct sl_home *h, const struct sl_passphrase_from *from,
+                            struct sl_secret **passphrase, struct sl_age_identity **ret,
+                            struct sl_err *err);
+/* Like sl_home_identity_load(), with a passphrase that is already known. */
+sl_rc sl_home_identity_load_with(struct sl_home *h, const struct sl_secret *passphrase,
+                                 struct sl_age_identity **ret, struct sl_err *err);
+/* sl_home_identity_decrypt() decrypts an identity from elsewhere (a page's key file,
+ * docs/format/people.md). sl_home_identity_import() stores it in a home that has
  * none, under the same passphrase and at least the same work factor. */
-sl_rc sl_home_person_sealed(const struct sl_os *os, struct sl_view sealed,
-                            const struct sl_passphrase_from *from, struct sl_secret **words,
-                            struct sl_age_identity **ret, struct sl_err *err);
-sl_rc sl_home_person_keep(struct sl_home *h, struct sl_view sealed, const struct sl_secret *words,
-                          bool low_memory, struct sl_err *err);
-/* Stores the owner's identity as an age identity file, with the name as a comment. If `words` is
- * NULL it has no passphrase. SL_E_REFUSED: the home already has one. */
-sl_rc sl_home_person_store(struct sl_home *h, const char *name,
-                           const struct sl_age_identity *person, const struct sl_secret *words,
-                           bool low_memory, struct sl_err *err);
+sl_rc sl_home_identity_decrypt(const struct sl_os *os, struct sl_view encrypted,
+                               const struct sl_passphrase_from *from, struct sl_secret **passphrase,
+                               struct sl_age_identity **ret, struct sl_err *err);
+sl_rc sl_home_identity_import(struct sl_home *h, struct sl_view encrypted,
+                              const struct sl_secret *passphrase, bool low_memory,
+                              struct sl_err *err);
+/* Stores the owner's identity as an age identity file, with the name as a comment. If `passphrase`
+ * is NULL it has no passphrase. SL_E_REFUSED: the home already has one. */
+sl_rc sl_home_identity_store(struct sl_home *h, const char *name,
+                             const struct sl_age_identity *person,
+                             const struct sl_secret *passphrase, bool low_memory,
+                             struct sl_err *err);
 
 /* Permanently deletes the owner's identity. Anything encrypted to it becomes unreadable. */
-sl_rc sl_home_person_wipe(struct sl_home *h, struct sl_err *err);
+sl_rc sl_home_identity_delete(struct sl_home *h, struct sl_err *err);
 
 /* ---- a trustee's share ---- */
 
 /* Stores a share (its bytes, docs/format/quorum.md), replacing any left by an interrupted attempt.
- * Call it before storing the vault. If `words` is NULL, the share is encrypted to the person's
+ * Call it before storing the vault. If `passphrase` is NULL, the share is encrypted to the person's
  * key. */
 sl_rc sl_home_share_store(struct sl_home *h, const struct sl_vault *v,
-                          const struct sl_secret *share, const struct sl_secret *words,
+                          const struct sl_secret *share, const struct sl_secret *passphrase,
                           bool low_memory, struct sl_err *err);
 /* Loads the share. SL_E_MISSING: this is not a trustee's home. SL_E_BROKEN: neither the share file
  * nor the second file of the older format can be decrypted. */
-sl_rc sl_home_share_load(struct sl_home *h, const struct sl_vault *v, const struct sl_secret *words,
-                         struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_home_share_load(struct sl_home *h, const struct sl_vault *v,
+                         const struct sl_secret *passphrase, struct sl_secret **ret,
+                         struct sl_err *err);
 
 /* Permanently deletes the share. SL_E_MISSING: there was none. */
-sl_rc sl_home_share_wipe(struct sl_home *h, const struct sl_vault *v, struct sl_err *err);
+sl_rc sl_home_share_delete(struct sl_home *h, const struct sl_vault *v, struct sl_err *err);
 
 /* ---- kits ---- */
 
 #define SL_KIT_FILE_MAX (SL_VAULT_TEXT_MAX + (64u << 10)) /* bytes of a kit's file */
 
-/* Returns the bytes of a vault file, encrypted with the passphrase `words`, or in plaintext if that
- * is NULL. The vault file of a write-only machine is a kit. `work` is from work_factor.h. The
- * caller owns *ret. */
-sl_rc sl_kit_write(const struct sl_vault *v, const struct sl_secret *words, unsigned work,
-                   struct sl_secret **ret, struct sl_err *err);
-/* Parses a kit file, and sets the name of its folder in a home. *words is as for sl_home_load().
- * SL_E_BROKEN: the file is not a kit. SL_E_REFUSED: wrong passphrase. */
-sl_rc sl_kit_read(const struct sl_os *os, struct sl_view file,
-                  const struct sl_passphrase_from *from, struct sl_secret **words,
-                  struct sl_vault **ret, struct sl_err *err);
+/* Returns the bytes of a vault file, encrypted with the passphrase `passphrase`, or in plaintext if
+ * that is NULL. The vault file of a write-only machine is a kit. `work_factor` is from
+ * work_factor.h. The caller owns *ret. */
+sl_rc sl_home_encode_vault_file(const struct sl_vault *v, const struct sl_secret *passphrase,
+                                unsigned work_factor, struct sl_secret **ret, struct sl_err *err);
+/* Parses a kit file, and sets the name of its folder in a home. *passphrase is as for
+ * sl_home_load_vault(). SL_E_BROKEN: the file is not a kit. SL_E_REFUSED: wrong passphrase. */
+sl_rc sl_home_parse_kit(const struct sl_os *os, struct sl_view file,
+                        const struct sl_passphrase_from *from, struct sl_secret **passphrase,
+                        struct sl_vault **ret, struct sl_err *err);
 
 /* ---- changing the passphrase ---- */
 
-struct sl_words_change { /* either may be NULL: no passphrase */
+struct sl_home_passphrase_change { /* either may be NULL: no passphrase */
     const struct sl_secret *old, *new;
     bool low_memory;
 };
 /* Reports whether anything in the home is protected by a passphrase. */
-sl_rc sl_home_is_sealed(struct sl_home *h, bool *ret, struct sl_err *err);
+sl_rc sl_home_has_passphrase(struct sl_home *h, bool *ret, struct sl_err *err);
 /* Obtains the passphrase of a home that has encrypted files. A typed passphrase must decrypt at
- * least one of them. One from any other source is not checked here: sl_home_reseal() checks it, and
- * resumes an interrupted run. */
-sl_rc sl_home_words(struct sl_home *h, const struct sl_passphrase_from *from,
-                    struct sl_secret **ret, struct sl_err *err);
-/* Re-encrypts everything from `old` to `new`, and counts the files in *files. A file that `new`
- * already decrypts was converted by an interrupted run. Each file is replaced atomically.
+ * least one of them. One from any other source is not checked here: sl_home_reencrypt() checks it,
+ * and resumes an interrupted run. */
+sl_rc sl_home_ask_passphrase(struct sl_home *h, const struct sl_passphrase_from *from,
+                             struct sl_secret **ret, struct sl_err *err);
+/* Re-encrypts everything from `old` to `new`, and counts the files in *file_count. A file that
+ * `new` already decrypts was converted by an interrupted run. Each file is replaced atomically.
  * SL_E_REFUSED: neither passphrase decrypts some file; the message names it, and nothing was
  * changed. */
-sl_rc sl_home_reseal(struct sl_home *h, const struct sl_words_change *c, unsigned *files,
-                     struct sl_err *err);
+sl_rc sl_home_reencrypt(struct sl_home *h, const struct sl_home_passphrase_change *c,
+                        unsigned *file_count, struct sl_err *err);

@@ -11,77 +11,78 @@
 #include "home/internal.h"
 #include "home/keys.h"
 
-static const char SEALED[] = "age-encryption.org/v1\n", CLEAR[] = "safelight-home ";
+static const char AGE_PREFIX[] = "age-encryption.org/v1\n", VAULT_PREFIX[] = "safelight-home ";
 
-sl_rc sl_kit_write(const struct sl_vault *v, const struct sl_secret *words, unsigned work,
-                   struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_home_encode_vault_file(const struct sl_vault *v, const struct sl_secret *passphrase,
+                                unsigned work_factor, struct sl_secret **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
-    SL_AUTO_CLEAR(buf) sealed = { 0 };
+    SL_AUTO_CLEAR(buf) encrypted = { 0 };
 
-    SL_TRY(sl_vault_write(v, &text, err));
-    if (words == NULL) {
+    SL_TRY(sl_vault_encode(v, &text, err));
+    if (passphrase == NULL) {
         *ret = SL_TAKE(text);
         return SL_OK;
     }
-    SL_TRY(sl_home_seal(sl_secret_expose(text), words, work, &sealed, err));
-    return sl_secret_copy(sl_buf_view(&sealed), ret, err);
+    SL_TRY(sl_home_encrypt(sl_secret_expose(text), passphrase, work_factor, &encrypted, err));
+    return sl_secret_copy(sl_buf_view(&encrypted), ret, err);
 }
 
 /* Where this kit's state and spool lie in a home: a name that says nothing to who lacks the kit. */
-static void name_folder(struct sl_vault *v)
+static void derive_kit_folder_name(struct sl_vault *v)
 {
     static const char info[] = "safelight/1 kit folder";
     struct sl_id name;
-    char hex[SL_FOLDER_TEXT];
+    char hex[SL_ID_TEXT];
 
-    sl_hkdf_sha256(sl_secret_expose(v->state.bytes), (struct sl_view){ 0 },
+    sl_hkdf_sha256(sl_secret_expose(v->state_key.bytes), (struct sl_view){ 0 },
                    (struct sl_view){ (const uint8_t *)info, sizeof info - 1 }, name.bytes,
                    sizeof name.bytes);
     sl_id_text(&name, hex);
     (void)snprintf(v->folder, sizeof v->folder, "kits/%s", hex);
 }
 
-static bool begins(struct sl_view in, const char *with)
+static bool starts_with(struct sl_view in, const char *prefix)
 {
-    return in.len >= strlen(with) && memcmp(in.at, with, strlen(with)) == 0;
+    return in.len >= strlen(prefix) && memcmp(in.at, prefix, strlen(prefix)) == 0;
 }
 
 /* An age file that no passphrase opens: nobody is asked for one. */
-static bool to_keys(struct sl_view file)
+static bool is_encrypted_to_recipients(struct sl_view file)
 {
-    size_t header = 0;
-    bool wants = true;
+    size_t header_len = 0;
+    bool needs_passphrase = true;
 
-    return sl_age_header_length(file, &header, NULL) == SL_OK &&
-           sl_age_header_wants_passphrase((struct sl_view){ file.at, header }, &wants, NULL) ==
-               SL_OK &&
-           !wants;
+    return sl_age_header_length(file, &header_len, NULL) == SL_OK &&
+           sl_age_header_needs_passphrase((struct sl_view){ file.at, header_len },
+                                          &needs_passphrase, NULL) == SL_OK &&
+           !needs_passphrase;
 }
 
-sl_rc sl_kit_read(const struct sl_os *os, struct sl_view file,
-                  const struct sl_passphrase_from *from, struct sl_secret **words,
-                  struct sl_vault **ret, struct sl_err *err)
+sl_rc sl_home_parse_kit(const struct sl_os *os, struct sl_view file,
+                        const struct sl_passphrase_from *from, struct sl_secret **passphrase,
+                        struct sl_vault **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *typed = NULL;
     SL_AUTO_FREE(secret) *text = NULL;
     SL_AUTO_FREE(vault) *v = NULL;
 
-    if (begins(file, SEALED) && !to_keys(file)) {
-        sl_rc rc = sl_home_ask(os, file, from, _("passphrase of the kit"), &typed, &text, err);
+    if (starts_with(file, AGE_PREFIX) && !is_encrypted_to_recipients(file)) {
+        sl_rc rc = sl_home_prompt_and_decrypt(os, file, from, _("passphrase of the kit"), &typed,
+                                              &text, err);
         SL_TRY(sl_note(err, rc, _("unlocking the kit")));
         file = sl_secret_expose(text);
     }
-    if (!begins(file, CLEAR))
+    if (!starts_with(file, VAULT_PREFIX))
         return sl_fail(err, SL_E_BROKEN,
                        _("this file is not a kit\n"
                          "  the production's administrator can create one with: safelight kit"));
-    SL_TRY(sl_vault_read(file, &v, err));
-    if (v->role != SL_ROLE_CAPTURE || v->care_identity != NULL)
+    SL_TRY(sl_vault_parse(file, &v, err));
+    if (v->role != SL_ROLE_CAPTURE || v->journal_identity != NULL)
         return sl_fail(err, SL_E_BROKEN, _("this file is not a kit: it contains decryption keys"));
-    name_folder(v);
-    if (words != NULL)
-        *words = SL_TAKE(typed);
+    derive_kit_folder_name(v);
+    if (passphrase != NULL)
+        *passphrase = SL_TAKE(typed);
     *ret = SL_TAKE(v);
     return SL_OK;
 }

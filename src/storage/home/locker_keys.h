@@ -11,27 +11,30 @@
 
 /* Stores the identity of locker number `locker`, unless the owner has locked it. SL_E_BROKEN: the
  * identity belongs to another locker. */
-sl_rc sl_opened_keep(struct sl_home *h, const struct sl_vault *v, int locker,
-                     const struct sl_age_identity *identity, struct sl_err *err);
+sl_rc sl_locker_keys_store(struct sl_home *h, const struct sl_vault *v, int locker,
+                           const struct sl_age_identity *identity, struct sl_err *err);
 /* Loads a locker's identity, which the caller owns. *ret stays NULL if the owner locked it.
  * SL_E_MISSING: it was never unlocked or granted here. */
-sl_rc sl_opened_load(struct sl_home *h, const struct sl_vault *v, int locker,
-                     struct sl_age_identity **ret, struct sl_err *err);
+sl_rc sl_locker_keys_load(struct sl_home *h, const struct sl_vault *v, int locker,
+                          struct sl_age_identity **ret, struct sl_err *err);
 /* Returns true if a key is stored for this locker, which need not be in the vault. */
-bool sl_opened_has_key(struct sl_home *h, const struct sl_vault *v, const struct sl_id *locker,
-                       uint32_t epoch);
+bool sl_locker_keys_has_key(struct sl_home *h, const struct sl_vault *v, const struct sl_id *locker,
+                            uint32_t epoch);
 
 /* Atomically deletes a locker's key and marks the locker as locked. */
-sl_rc sl_opened_close(struct sl_home *h, const struct sl_vault *v, int locker, struct sl_err *err);
-bool sl_opened_is_closed(struct sl_home *h, const struct sl_vault *v, int locker);
+sl_rc sl_locker_keys_lock(struct sl_home *h, const struct sl_vault *v, int locker,
+                          struct sl_err *err);
+bool sl_locker_keys_has_lock_mark(struct sl_home *h, const struct sl_vault *v, int locker);
 /* The same for a later locker, which need not be in the vault. */
-bool sl_opened_id_is_closed(struct sl_home *h, const struct sl_vault *v, const struct sl_id *id);
+bool sl_locker_keys_id_has_lock_mark(struct sl_home *h, const struct sl_vault *v,
+                                     const struct sl_id *id);
 /* Returns true if this home, as currently on disk, can still read the locker. */
-bool sl_opened_is_open(struct sl_home *h, const struct sl_vault *v, int locker);
+bool sl_locker_keys_is_unlocked(struct sl_home *h, const struct sl_vault *v, int locker);
 /* Removes the locked mark at the owner's request. Nothing else removes it. */
-sl_rc sl_opened_want(struct sl_home *h, const struct sl_vault *v, int locker, struct sl_err *err);
+sl_rc sl_locker_keys_remove_lock_mark(struct sl_home *h, const struct sl_vault *v, int locker,
+                                      struct sl_err *err);
 
 /* Moves keys of unlocked lockers out of a vault file in the older format, and rewrites that file.
  * Most homes have none, and then nothing is written. */
-sl_rc sl_opened_tidy(struct sl_home *h, struct sl_vault *v, const struct sl_secret *words,
-                     struct sl_err *err);
+sl_rc sl_locker_keys_migrate_legacy(struct sl_home *h, struct sl_vault *v,
+                                    const struct sl_secret *passphrase, struct sl_err *err);

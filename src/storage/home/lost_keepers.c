@@ -10,52 +10,55 @@
 #include "home/secret_files.h"
 #include "keeper/keeper.h"
 
-#define NAME_ROOM (SL_FOLDER_TEXT + 2u) /* "l-" and the keeper's id */
-#define WORD      "lost"
+#define NAME_SIZE (SL_ID_TEXT + 2u) /* "l-" and the keeper's id */
+#define LOST_MARK "lost"
 
-static void name_of(const struct sl_vault *v, size_t place, char ret[NAME_ROOM])
+static void lost_mark_file_name(const struct sl_vault *v, size_t keeper_index, char ret[NAME_SIZE])
 {
-    char id[SL_FOLDER_TEXT];
+    char id[SL_ID_TEXT];
 
-    sl_id_text(&v->keepers[place].id, id);
-    (void)snprintf(ret, NAME_ROOM, "l-%s", id);
+    sl_id_text(&v->keepers[keeper_index].id, id);
+    (void)snprintf(ret, NAME_SIZE, "l-%s", id);
 }
 
-void sl_lost_load(struct sl_home *h, struct sl_vault *v)
+void sl_lost_keepers_load(struct sl_home *h, struct sl_vault *v)
 {
     v->lost = 0;
     for (size_t i = 0; i < v->keeper_count && v->person != NULL; i++) {
-        SL_AUTO_FREE(secret) *word = NULL;
-        char name[NAME_ROOM];
-        name_of(v, i, name);
-        if (sl_drawer_get(h, v, SL_DRAWER_ASKED, name, &word, NULL) == SL_OK &&
-            sl_view_is(sl_secret_expose(word), WORD))
+        SL_AUTO_FREE(secret) *content = NULL;
+        char name[NAME_SIZE];
+        lost_mark_file_name(v, i, name);
+        if (sl_secret_file_load(h, v, SL_SECRET_DIR_REQUESTS, name, &content, NULL) == SL_OK &&
+            sl_view_is(sl_secret_expose(content), LOST_MARK))
             v->lost |= 1u << i;
     }
 }
 
-sl_rc sl_lost_mark(struct sl_home *h, struct sl_vault *v, size_t place, bool lost,
-                   struct sl_err *err)
+sl_rc sl_lost_keepers_mark(struct sl_home *h, struct sl_vault *v, size_t keeper_index, bool lost,
+                           struct sl_err *err)
 {
-    char name[NAME_ROOM];
+    char name[NAME_SIZE];
 
-    name_of(v, place, name);
-    sl_rc rc = lost ? sl_drawer_put(h, v, SL_DRAWER_ASKED, name, sl_view_of(WORD), err)
-                    : sl_drawer_forget(h, v, SL_DRAWER_ASKED, name, err);
+    lost_mark_file_name(v, keeper_index, name);
+    sl_rc rc =
+        lost ? sl_secret_file_store(h, v, SL_SECRET_DIR_REQUESTS, name, sl_view_of(LOST_MARK), err)
+             : sl_secret_file_delete(h, v, SL_SECRET_DIR_REQUESTS, name, err);
     if (rc != SL_OK && (lost || rc != SL_E_MISSING))
         return rc;
-    v->lost = lost ? v->lost | 1u << place : v->lost & ~(1u << place);
+    v->lost = lost ? v->lost | 1u << keeper_index : v->lost & ~(1u << keeper_index);
     return SL_OK;
 }
 
-void sl_lost_explain(const struct sl_vault *v, size_t place, sl_rc rc, struct sl_err *err)
+void sl_lost_keepers_reword_error(const struct sl_vault *v, size_t keeper_index, sl_rc rc,
+                                  struct sl_err *err)
 {
-    const char *url = v->keepers[place].url;
-    char plain[SL_KEEPER_PLAIN];
+    const char *url = v->keepers[keeper_index].url;
+    char display_url[SL_KEEPER_DISPLAY_TEXT];
 
-    if (!sl_vault_lost(v, place) ||
-        (rc != SL_E_MISSING && (rc != SL_E_RETRY || sl_keeper_is_dialled(url))))
+    if (!sl_vault_keeper_is_lost(v, keeper_index) ||
+        (rc != SL_E_MISSING && (rc != SL_E_RETRY || sl_keeper_is_server_url(url))))
         return;
-    (void)sl_plain(sl_view_of(url), plain, sizeof plain);
-    (void)sl_fail(err, rc, _("the keeper is marked as lost, and its data is not in '%s'"), plain);
+    (void)sl_message_escape(sl_view_of(url), display_url, sizeof display_url);
+    (void)sl_fail(err, rc, _("the keeper is marked as lost, and its data is not in '%s'"),
+                  display_url);
 }

@@ -10,17 +10,18 @@
 #include "home/home.h"
 
 /* Fills v->lost. An unreadable mark is ignored. */
-void sl_lost_load(struct sl_home *h, struct sl_vault *v);
-/* Sets or clears the mark of keeper `place`, in the home and in v->lost. SL_E_REFUSED: the home has
- * no personal key. */
-sl_rc sl_lost_mark(struct sl_home *h, struct sl_vault *v, size_t place, bool lost,
-                   struct sl_err *err);
+void sl_lost_keepers_load(struct sl_home *h, struct sl_vault *v);
+/* Sets or clears the mark of keeper `keeper_index`, in the home and in v->lost. SL_E_REFUSED: the
+ * home has no personal key. */
+sl_rc sl_lost_keepers_mark(struct sl_home *h, struct sl_vault *v, size_t keeper_index, bool lost,
+                           struct sl_err *err);
 
-/* Call it with the result of opening keeper `place`. If the keeper is absent and marked as lost, it
- * replaces the message, which would ask for the disk. */
-void sl_lost_explain(const struct sl_vault *v, size_t place, sl_rc rc, struct sl_err *err);
+/* Call it with the result of opening keeper `keeper_index`. If the keeper is absent and marked as
+ * lost, it replaces the message, which would ask for the disk. */
+void sl_lost_keepers_reword_error(const struct sl_vault *v, size_t keeper_index, sl_rc rc,
+                                  struct sl_err *err);
 
-static inline bool sl_vault_lost(const struct sl_vault *v, size_t place)
+static inline bool sl_vault_keeper_is_lost(const struct sl_vault *v, size_t keeper_index)
 {
-    return (v->lost >> place & 1) != 0;
+    return (v->lost >> keeper_index & 1) != 0;
 }

@@ -7,29 +7,29 @@
 #include "home/lost_keepers.h"
 #include "keeper/keeper.h"
 
-void sl_vault_way_to(const struct sl_os *os, const struct sl_vault *v, size_t place,
-                     struct sl_keeper_at *ret)
+void sl_vault_keeper_open_args(const struct sl_os *os, const struct sl_vault *v,
+                               size_t keeper_index, struct sl_keeper_config *ret)
 {
-    const struct sl_keeper_info *info = &v->keepers[place];
+    const struct sl_keeper_info *info = &v->keepers[keeper_index];
 
-    *ret = (struct sl_keeper_at){ .os = os,
-                                  .net = &v->net,
-                                  .url = info->url,
-                                  .labels = info->labels,
-                                  .access = v->access[place],
-                                  .folder = &info->id,
-                                  .all = v->keepers,
-                                  .count = v->keeper_count };
+    *ret = (struct sl_keeper_config){ .os = os,
+                                      .net = &v->net,
+                                      .url = info->url,
+                                      .labels = info->labels,
+                                      .credentials = v->credentials[keeper_index],
+                                      .folder = &info->id,
+                                      .keepers = v->keepers,
+                                      .keeper_count = v->keeper_count };
 }
 
-sl_rc sl_vault_reach(const struct sl_os *os, const struct sl_vault *v, size_t place, bool create,
-                     struct sl_keeper **ret, struct sl_err *err)
+sl_rc sl_vault_open_keeper(const struct sl_os *os, const struct sl_vault *v, size_t keeper_index,
+                           bool create, struct sl_keeper **ret, struct sl_err *err)
 {
-    struct sl_keeper_at at;
+    struct sl_keeper_config args;
 
-    sl_vault_way_to(os, v, place, &at);
-    at.create = create;
-    const sl_rc rc = sl_keeper_open(&at, ret, err);
-    sl_lost_explain(v, place, rc, err);
+    sl_vault_keeper_open_args(os, v, keeper_index, &args);
+    args.create = create;
+    const sl_rc rc = sl_keeper_open(&args, ret, err);
+    sl_lost_keepers_reword_error(v, keeper_index, rc, err);
     return rc;
 }

@@ -11,11 +11,11 @@
 #include "crypto/secret.h"
 
 /* attempts at the terminal, after a mismatch or a wrong passphrase */
-#define SL_PASSPHRASE_TRIES  3u
-#define SL_PASSPHRASE_PROMPT 600u /* bytes of a prompt and its introduction, with NUL */
+#define SL_PASSPHRASE_TRIES       3u
+#define SL_PASSPHRASE_PROMPT_SIZE 600u /* bytes of a prompt and its introduction, with NUL */
 
 /* Returns true if a source other than the terminal is set. */
-bool sl_passphrase_named(const struct sl_passphrase_from *from);
+bool sl_passphrase_is_noninteractive(const struct sl_passphrase_from *from);
 
 /* Reads one passphrase of 1..SL_AGE_PASSPHRASE_MAX bytes directly into guarded memory. It uses the
  * first source that is set: file, descriptor, command. Otherwise the terminal shows `prompt` (such
@@ -35,12 +35,13 @@ sl_rc sl_passphrase_read(const struct sl_os *os, const struct sl_passphrase_from
 
 /* Returns the prompt used whenever a home is unlocked: a home has one passphrase, always under this
  * name. Prompts for things with their own passphrase (a kit, a file) name that thing. */
-const char *sl_passphrase_yours(void);
+const char *sl_passphrase_home_prompt(void);
 
-/* Reads a passphrase and passes it to `opens`. If it was typed and `opens` returns SL_E_REFUSED,
+/* Reads a passphrase and passes it to `check`. If it was typed and `check` returns SL_E_REFUSED,
  * the user may try again, SL_PASSPHRASE_TRIES times in total. Any other source is read once. The
  * caller owns *ret, the correct passphrase. */
-typedef sl_rc sl_passphrase_opens(void *who, const struct sl_secret *words, struct sl_err *err);
-sl_rc sl_passphrase_open(const struct sl_os *os, const struct sl_passphrase_from *from,
-                         const char *prompt, sl_passphrase_opens *opens, void *who,
-                         struct sl_secret **ret, struct sl_err *err);
+typedef sl_rc sl_passphrase_check_fn(void *ctx, const struct sl_secret *passphrase,
+                                     struct sl_err *err);
+sl_rc sl_passphrase_read_and_check(const struct sl_os *os, const struct sl_passphrase_from *from,
+                                   const char *prompt, sl_passphrase_check_fn *check, void *ctx,
+                                   struct sl_secret **ret, struct sl_err *err);

@@ -9,54 +9,56 @@
 #include "home/passphrase.h"
 #include "text/text.h"
 
-sl_rc sl_home_seal(struct sl_view plain, const struct sl_secret *words, unsigned work,
-                   struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_home_encrypt(struct sl_view plain, const struct sl_secret *passphrase,
+                      unsigned work_factor, struct sl_buf *ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *one = NULL;
+    SL_AUTO_FREE(secret) *normalised = NULL;
 
-    *ret = sl_buf_upto(SL_HOME_FILE);
-    SL_TRY(sl_text_passphrase(words, SL_SPELLING_ONE, &one, err));
-    return sl_age_seal_passphrase(sl_secret_expose(one), work, plain, ret, err);
+    *ret = sl_buf_upto(SL_HOME_FILE_BYTES_MAX);
+    SL_TRY(sl_text_normalise_passphrase(passphrase, SL_TEXT_FORM_CANONICAL, &normalised, err));
+    return sl_age_encrypt_with_passphrase(sl_secret_expose(normalised), work_factor, plain, ret,
+                                          err);
 }
 
-sl_rc sl_home_unseal(struct sl_view file, const struct sl_secret *words, struct sl_secret **ret,
-                     struct sl_err *err)
+sl_rc sl_home_decrypt(struct sl_view file, const struct sl_secret *passphrase,
+                      struct sl_secret **ret, struct sl_err *err)
 {
-    struct sl_secret *tried[SL_SPELLINGS] = { 0 };
+    struct sl_secret *tried[SL_TEXT_FORM_COUNT] = { 0 };
     sl_rc rc = SL_E_REFUSED;
 
-    for (unsigned i = 0; i < SL_SPELLINGS && rc == SL_E_REFUSED; i++) {
-        rc = sl_text_passphrase(words, i, &tried[i], err);
-        bool known = false;
+    for (unsigned i = 0; i < SL_TEXT_FORM_COUNT && rc == SL_E_REFUSED; i++) {
+        rc = sl_text_normalise_passphrase(passphrase, i, &tried[i], err);
+        bool already_tried = false;
         for (unsigned j = 0; rc == SL_OK && j < i; j++)
-            known |= sl_secret_same(tried[i], tried[j]);
+            already_tried |= sl_secret_equal(tried[i], tried[j]);
         if (rc == SL_OK)
-            rc = known ? SL_E_REFUSED
-                       : sl_age_open_passphrase(file, sl_secret_expose(tried[i]), SL_AGE_WORK_MAX,
-                                                ret, err);
+            rc = already_tried ? SL_E_REFUSED
+                               : sl_age_decrypt_with_passphrase(file, sl_secret_expose(tried[i]),
+                                                                SL_AGE_WORK_MAX, ret, err);
     }
-    for (unsigned i = 0; i < SL_SPELLINGS; i++)
+    for (unsigned i = 0; i < SL_TEXT_FORM_COUNT; i++)
         sl_secret_free(tried[i]);
     return rc;
 }
 
-struct sealed { /* a file, and where its text goes */
+struct decrypt_args { /* a file, and where its text goes */
     struct sl_view file;
     struct sl_secret **text;
 };
 
-static sl_rc opens(void *who, const struct sl_secret *words, struct sl_err *err)
+static sl_rc try_passphrase(void *ctx, const struct sl_secret *passphrase, struct sl_err *err)
 {
-    const struct sealed *s = who;
+    const struct decrypt_args *args = ctx;
 
-    return sl_home_unseal(s->file, words, s->text, err);
+    return sl_home_decrypt(args->file, passphrase, args->text, err);
 }
 
-sl_rc sl_home_ask(const struct sl_os *os, struct sl_view file,
-                  const struct sl_passphrase_from *from, const char *prompt,
-                  struct sl_secret **words, struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_home_prompt_and_decrypt(const struct sl_os *os, struct sl_view file,
+                                 const struct sl_passphrase_from *from, const char *prompt,
+                                 struct sl_secret **passphrase, struct sl_secret **ret,
+                                 struct sl_err *err)
 {
-    struct sealed s = { file, ret };
+    struct decrypt_args args = { file, ret };
 
-    return sl_passphrase_open(os, from, prompt, opens, &s, words, err);
+    return sl_passphrase_read_and_check(os, from, prompt, try_passphrase, &args, passphrase, err);
 }

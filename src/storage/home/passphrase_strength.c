@@ -9,11 +9,11 @@
 
 #include "base/message.h"
 
-#define PIECE_LEAST 3u  /* signs that make a piece: fewer are in every text */
-#define POINTS_MIN  16u /* two for each sign, one for a digit */
+#define PATTERN_CHARS_MIN 3u  /* signs that make a piece: fewer are in every text */
+#define SCORE_MIN         16u /* two for each sign, one for a digit */
 
 /* Rows of keys and letters, also read backwards, and what leads every list of stolen passwords. */
-static const char *const KNOWN[] = {
+static const char *const COMMON_PATTERNS[] = {
     "abcdefghijklmnopqrstuvwxyz",
     "01234567890",
     "qwertyuiop",
@@ -85,56 +85,59 @@ static const char *const KNOWN[] = {
 };
 
 /* As a guesser sees it: small letters, and letters for the signs that stand for them. */
-static char plain(char c, bool as_letter)
+static char normalise_char(char c, bool as_letter)
 {
-    static const char signs[] = "0134578@$!", letters[] = "oieastbasi";
-    const char *at = as_letter && c != '\0' ? strchr(signs, c) : NULL;
+    static const char symbols[] = "0134578@$!", letters[] = "oieastbasi";
+    const char *at = as_letter && c != '\0' ? strchr(symbols, c) : NULL;
 
     if (at != NULL)
-        return letters[at - signs];
+        return letters[at - symbols];
     return (char)(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
 }
 
-static bool alike(char typed, char known)
+static bool matches_when_normalised(char typed, char expected)
 {
-    return plain(typed, false) == known || plain(typed, true) == known;
+    return normalise_char(typed, false) == expected || normalise_char(typed, true) == expected;
 }
 
 /* How many bytes of `text` go on as `known` does from `at`, in steps of 1 or -1. */
-static size_t run(struct sl_view text, const char *known, size_t len, size_t at, int step)
+static size_t pattern_match_length(struct sl_view text, const char *pattern, size_t len, size_t at,
+                                   int step)
 {
     size_t count = 0;
 
-    while (count < text.len && at < len && alike((char)text.at[count], known[at])) {
+    while (count < text.len && at < len &&
+           matches_when_normalised((char)text.at[count], pattern[at])) {
         count++;
         at += (size_t)step; /* below 0 it is beyond the end, too */
     }
     return count;
 }
 
-static size_t known_piece(struct sl_view text)
+static size_t longest_common_pattern(struct sl_view text)
 {
     size_t longest = 0;
 
-    for (size_t i = 0; i < sizeof KNOWN / sizeof *KNOWN; i++) {
-        size_t len = strlen(KNOWN[i]);
+    for (size_t i = 0; i < sizeof COMMON_PATTERNS / sizeof *COMMON_PATTERNS; i++) {
+        size_t len = strlen(COMMON_PATTERNS[i]);
         for (size_t at = 0; at < len; at++) {
-            size_t on = run(text, KNOWN[i], len, at, 1), back = run(text, KNOWN[i], len, at, -1);
-            longest = on > longest ? on : longest;
-            longest = back > longest ? back : longest;
+            size_t forward = pattern_match_length(text, COMMON_PATTERNS[i], len, at, 1),
+                   backward = pattern_match_length(text, COMMON_PATTERNS[i], len, at, -1);
+            longest = forward > longest ? forward : longest;
+            longest = backward > longest ? backward : longest;
         }
     }
     return longest;
 }
 
 /* What stood before `from` already; it may reach into itself, as in "aaaa". */
-static size_t repeated_piece(struct sl_view all, size_t from)
+static size_t longest_repetition(struct sl_view text, size_t from)
 {
     size_t longest = 0;
 
     for (size_t at = 0; at < from; at++) {
         size_t count = 0;
-        while (from + count < all.len && all.at[at + count] == all.at[from + count])
+        while (from + count < text.len && text.at[at + count] == text.at[from + count])
             count++;
         longest = count > longest ? count : longest;
     }
@@ -142,7 +145,7 @@ static size_t repeated_piece(struct sl_view all, size_t from)
 }
 
 /* UTF-8: letters begin with any byte but these. */
-static bool goes_on(uint8_t byte)
+static bool is_utf8_continuation(uint8_t byte)
 {
     return (byte & 0xc0) == 0x80;
 }
@@ -156,36 +159,39 @@ static bool begins_with_digit(struct sl_view text)
            (first == 0xd9 && second >= 0xa0 && second <= 0xa9);
 }
 
-static size_t letters(struct sl_view text)
+static size_t count_characters(struct sl_view text)
 {
     size_t count = 0;
 
     for (size_t i = 0; i < text.len; i++)
-        count += goes_on(text.at[i]) ? 0 : 1;
+        count += is_utf8_continuation(text.at[i]) ? 0 : 1;
     return count;
 }
 
-static unsigned points(struct sl_view all)
+static unsigned score_passphrase(struct sl_view text)
 {
     unsigned sum = 0;
     size_t i = 0;
 
-    while (i < all.len && sum < POINTS_MIN) {
-        struct sl_view rest = { all.at + i, all.len - i };
-        size_t known = known_piece(rest), repeated = repeated_piece(all, i);
-        size_t piece = known > repeated ? known : repeated;
-        bool one = letters((struct sl_view){ rest.at, piece }) < PIECE_LEAST;
-        sum += goes_on(all.at[i]) ? 0 : one && begins_with_digit(rest) ? 1 : 2;
-        i += one ? 1 : piece;
+    while (i < text.len && sum < SCORE_MIN) {
+        struct sl_view rest = { text.at + i, text.len - i };
+        size_t common = longest_common_pattern(rest), repeated = longest_repetition(text, i);
+        size_t match_len = common > repeated ? common : repeated;
+        bool is_single_char =
+            count_characters((struct sl_view){ rest.at, match_len }) < PATTERN_CHARS_MIN;
+        sum += is_utf8_continuation(text.at[i])            ? 0
+               : is_single_char && begins_with_digit(rest) ? 1
+                                                           : 2;
+        i += is_single_char ? 1 : match_len;
     }
     return sum;
 }
 
-const char *sl_passphrase_weakness(struct sl_view words)
+const char *sl_passphrase_weakness(struct sl_view passphrase)
 {
-    if (letters(words) < SL_PASSPHRASE_LETTERS)
+    if (count_characters(passphrase) < SL_PASSPHRASE_CHARS_MIN)
         return _("the passphrase has fewer than 10 characters");
-    if (points(words) < POINTS_MIN)
+    if (score_passphrase(passphrase) < SCORE_MIN)
         return _("the passphrase consists of what attackers try first: common words, keyboard "
                  "rows, dates, repetitions");
     return NULL;

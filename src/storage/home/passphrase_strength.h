@@ -8,8 +8,8 @@
 
 #include "base/bytes.h"
 
-#define SL_PASSPHRASE_LETTERS 10u /* shorter passphrases are always refused */
+#define SL_PASSPHRASE_CHARS_MIN 10u /* shorter passphrases are always refused */
 
 /* Returns a sentence that explains why the passphrase would be guessed at once ("it is ..."), or
  * NULL if it is not among the weakest. */
-const char *sl_passphrase_weakness(struct sl_view words);
+const char *sl_passphrase_weakness(struct sl_view passphrase);

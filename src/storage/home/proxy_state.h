@@ -9,24 +9,24 @@
 #include "crypto/derive.h"
 #include "home/home.h"
 
-#define SL_GROWN_BYTES_MAX (4u << 20)
+#define SL_PROXY_STATE_BYTES_MAX (4u << 20)
 
 /* Stores `plain` for this card, locker and roll name, replacing any existing record. Records older
- * than SL_GROWN_DAYS are deleted, because their card did not come back. */
-#define SL_GROWN_DAYS 60
-sl_rc sl_grown_put(struct sl_home *h, const struct sl_vault *v, const uint8_t card[SL_SHA256_BYTES],
-                   const struct sl_id *locker, const char *roll, struct sl_view plain,
-                   struct sl_err *err);
+ * than SL_PROXY_STATE_EXPIRY_DAYS are deleted, because their card did not come back. */
+#define SL_PROXY_STATE_EXPIRY_DAYS 60
+sl_rc sl_proxy_state_save(struct sl_home *h, const struct sl_vault *v,
+                          const uint8_t card[SL_SHA256_BYTES], const struct sl_id *locker,
+                          const char *roll, struct sl_view plain, struct sl_err *err);
 /* Appends the record to `ret`. SL_E_MISSING: there is none, or it cannot be decrypted. */
-sl_rc sl_grown_get(struct sl_home *h, const struct sl_vault *v, const uint8_t card[SL_SHA256_BYTES],
-                   const struct sl_id *locker, const char *roll, struct sl_buf *ret,
-                   struct sl_err *err);
-/* Marks the record for deletion by sl_state_drop_retired(). Until then sl_grown_get() still finds
- * it. */
-sl_rc sl_grown_retire(struct sl_home *h, const struct sl_vault *v,
-                      const uint8_t card[SL_SHA256_BYTES], const struct sl_id *locker,
-                      const char *roll, struct sl_err *err);
+sl_rc sl_proxy_state_load(struct sl_home *h, const struct sl_vault *v,
+                          const uint8_t card[SL_SHA256_BYTES], const struct sl_id *locker,
+                          const char *roll, struct sl_buf *ret, struct sl_err *err);
+/* Marks the record for deletion by sl_state_delete_retired(). Until then sl_proxy_state_load()
+ * still finds it. */
+sl_rc sl_proxy_state_retire(struct sl_home *h, const struct sl_vault *v,
+                            const uint8_t card[SL_SHA256_BYTES], const struct sl_id *locker,
+                            const char *roll, struct sl_err *err);
 /* Deletes the record. Also returns SL_OK if there is none. */
-sl_rc sl_grown_drop(struct sl_home *h, const struct sl_vault *v,
-                    const uint8_t card[SL_SHA256_BYTES], const struct sl_id *locker,
-                    const char *roll, struct sl_err *err);
+sl_rc sl_proxy_state_delete(struct sl_home *h, const struct sl_vault *v,
+                            const uint8_t card[SL_SHA256_BYTES], const struct sl_id *locker,
+                            const char *roll, struct sl_err *err);

@@ -12,158 +12,172 @@
 #include "base/message.h"
 #include "home/secret_files.h"
 
-#define MARK       "n-"
-#define HASH_TEXT  SL_HEX_TEXT(SL_SHA256_BYTES)
-#define HEAD_BYTES (1 + SL_SHA256_BYTES) /* of a note: its kind, and whose it is */
-#define NAME_ROOM  (SL_DRAWER_NAME_MAX + 1)
+#define NAME_PREFIX  "n-"
+#define HASH_TEXT    SL_HEX_LEN(SL_SHA256_BYTES)
+#define HEADER_BYTES (1 + SL_SHA256_BYTES) /* of a note: its kind, and whose it is */
+#define NAME_SIZE    (SL_SECRET_FILE_NAME_MAX + 1)
 
-_Static_assert(HEAD_BYTES + SL_NOTED_BYTES_MAX <= SL_DRAWER_BYTES_MAX, "a note fits a drawer");
+_Static_assert(HEADER_BYTES + SL_REQUEST_NOTE_BYTES_MAX <= SL_SECRET_FILE_BYTES_MAX,
+               "a note fits a drawer");
 
 static const struct {
     uint8_t kind;
-    const char *info, *older; /* by which earlier versions called it, before the hash */
-} KINDS[] = { [SL_NOTED_SAID] = { 's', "safelight/1 noted said", "s-" },
-              [SL_NOTED_SILENCE] = { 'w', "safelight/1 noted silence", "w-" } };
+    const char *info, *legacy_prefix; /* by which earlier versions called it, before the hash */
+} KINDS[] = { [SL_REQUEST_NOTE_ANSWER] = { 's', "safelight/1 noted said", "s-" },
+              [SL_REQUEST_NOTE_SILENCE] = { 'w', "safelight/1 noted silence", "w-" } };
 
-static sl_rc name_of(const struct sl_vault *v, enum sl_noted kind,
-                     const uint8_t hash[SL_SHA256_BYTES], char ret[NAME_ROOM], struct sl_err *err)
+static sl_rc derive_note_name(const struct sl_vault *v, enum sl_request_note_kind kind,
+                              const uint8_t hash[SL_SHA256_BYTES], char ret[NAME_SIZE],
+                              struct sl_err *err)
 {
-    return sl_drawer_name(v, MARK, KINDS[kind].info, hash, ret, err);
+    return sl_secret_file_derive_name(v, NAME_PREFIX, KINDS[kind].info, hash, ret, err);
 }
 
-static void older_name_of(enum sl_noted kind, const uint8_t hash[SL_SHA256_BYTES],
-                          char ret[NAME_ROOM])
+static void format_legacy_note_name(enum sl_request_note_kind kind,
+                                    const uint8_t hash[SL_SHA256_BYTES], char ret[NAME_SIZE])
 {
     char hex[HASH_TEXT + 1] = "";
 
-    sl_hex_write((struct sl_view){ hash, SL_SHA256_BYTES }, hex);
-    (void)snprintf(ret, NAME_ROOM, "%s%s", KINDS[kind].older, hex);
+    sl_hex_encode((struct sl_view){ hash, SL_SHA256_BYTES }, hex);
+    (void)snprintf(ret, NAME_SIZE, "%s%s", KINDS[kind].legacy_prefix, hex);
 }
 
-sl_rc sl_noted_put(struct sl_home *h, const struct sl_vault *v, enum sl_noted kind,
-                   const uint8_t hash[SL_SHA256_BYTES], struct sl_view plain, struct sl_err *err)
+sl_rc sl_request_note_store(struct sl_home *h, const struct sl_vault *v,
+                            enum sl_request_note_kind kind, const uint8_t hash[SL_SHA256_BYTES],
+                            struct sl_view plain, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) all = sl_buf_upto(HEAD_BYTES + SL_NOTED_BYTES_MAX);
-    char name[NAME_ROOM];
+    SL_AUTO_CLEAR(buf) content = sl_buf_upto(HEADER_BYTES + SL_REQUEST_NOTE_BYTES_MAX);
+    char name[NAME_SIZE];
 
-    SL_TRY(name_of(v, kind, hash, name, err));
-    SL_TRY(sl_buf_put(&all, (struct sl_view){ &KINDS[kind].kind, 1 }, err));
-    SL_TRY(sl_buf_put(&all, (struct sl_view){ hash, SL_SHA256_BYTES }, err));
-    SL_TRY(sl_buf_put(&all, plain, err));
-    return sl_drawer_put(h, v, SL_DRAWER_ASKED, name, sl_buf_view(&all), err);
+    SL_TRY(derive_note_name(v, kind, hash, name, err));
+    SL_TRY(sl_buf_put(&content, (struct sl_view){ &KINDS[kind].kind, 1 }, err));
+    SL_TRY(sl_buf_put(&content, (struct sl_view){ hash, SL_SHA256_BYTES }, err));
+    SL_TRY(sl_buf_put(&content, plain, err));
+    return sl_secret_file_store(h, v, SL_SECRET_DIR_REQUESTS, name, sl_buf_view(&content), err);
 }
 
 /* What a file of that name says, and of which thing. */
-static sl_rc open_note(struct sl_home *h, const struct sl_vault *v, const char *name,
-                       enum sl_noted kind, struct sl_secret **room, struct sl_view *hash,
-                       struct sl_view *plain, struct sl_err *err)
+static sl_rc read_note_file(struct sl_home *h, const struct sl_vault *v, const char *name,
+                            enum sl_request_note_kind kind, struct sl_secret **buffer,
+                            struct sl_view *hash, struct sl_view *plain, struct sl_err *err)
 {
-    SL_TRY(sl_drawer_get(h, v, SL_DRAWER_ASKED, name, room, err));
-    struct sl_view all = sl_secret_expose(*room);
-    if (all.len < HEAD_BYTES || all.at[0] != KINDS[kind].kind)
+    SL_TRY(sl_secret_file_load(h, v, SL_SECRET_DIR_REQUESTS, name, buffer, err));
+    struct sl_view content = sl_secret_expose(*buffer);
+    if (content.len < HEADER_BYTES || content.at[0] != KINDS[kind].kind)
         return sl_fail(err, SL_E_BROKEN,
                        _("this key folder's record of a request to the trustees is damaged"));
-    *hash = (struct sl_view){ all.at + 1, SL_SHA256_BYTES };
-    *plain = (struct sl_view){ all.at + HEAD_BYTES, all.len - HEAD_BYTES };
+    *hash = (struct sl_view){ content.at + 1, SL_SHA256_BYTES };
+    *plain = (struct sl_view){ content.at + HEADER_BYTES, content.len - HEADER_BYTES };
     return SL_OK;
 }
 
-sl_rc sl_noted_get(struct sl_home *h, const struct sl_vault *v, enum sl_noted kind,
-                   const uint8_t hash[SL_SHA256_BYTES], struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_request_note_load(struct sl_home *h, const struct sl_vault *v,
+                           enum sl_request_note_kind kind, const uint8_t hash[SL_SHA256_BYTES],
+                           struct sl_secret **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *room = NULL;
-    struct sl_view of = { 0 }, plain = { 0 };
-    char name[NAME_ROOM];
+    SL_AUTO_FREE(secret) *buffer = NULL;
+    struct sl_view item_hash = { 0 }, plain = { 0 };
+    char name[NAME_SIZE];
 
     if (v->person == NULL)
         return sl_fail(
             err, SL_E_MISSING,
             _("the key folder does not contain the saved information that this command needs"));
-    SL_TRY(name_of(v, kind, hash, name, err));
-    sl_rc rc = open_note(h, v, name, kind, &room, &of, &plain, err);
+    SL_TRY(derive_note_name(v, kind, hash, name, err));
+    sl_rc rc = read_note_file(h, v, name, kind, &buffer, &item_hash, &plain, err);
     if (rc == SL_OK)
         return sl_secret_copy(plain, ret, err);
     if (rc != SL_E_MISSING)
         return rc;
-    older_name_of(kind, hash, name);
-    return sl_drawer_get(h, v, SL_DRAWER_ASKED, name, ret, err);
+    format_legacy_note_name(kind, hash, name);
+    return sl_secret_file_load(h, v, SL_SECRET_DIR_REQUESTS, name, ret, err);
 }
 
 /* ---- all of them ---- */
 
-struct round {
+struct note_scan {
     struct sl_home *home;
     const struct sl_vault *vault;
-    enum sl_noted kind;
-    sl_noted_each *each;
-    void *who;
+    enum sl_request_note_kind kind;
+    sl_request_note_fn *callback;
+    void *ctx;
 };
 
 /* The hash in the name that an earlier version gave: false for any other name. */
-static bool read_older(const char *name, enum sl_noted kind, uint8_t hash[SL_SHA256_BYTES])
+static bool parse_legacy_note_name(const char *name, enum sl_request_note_kind kind,
+                                   uint8_t hash[SL_SHA256_BYTES])
 {
-    size_t mark = strlen(KINDS[kind].older);
+    size_t prefix_len = strlen(KINDS[kind].legacy_prefix);
 
-    return strncmp(name, KINDS[kind].older, mark) == 0 && strlen(name) == mark + HASH_TEXT &&
-           sl_hex_read(sl_view_of(name + mark), hash, SL_SHA256_BYTES);
+    return strncmp(name, KINDS[kind].legacy_prefix, prefix_len) == 0 &&
+           strlen(name) == prefix_len + HASH_TEXT &&
+           sl_hex_decode(sl_view_of(name + prefix_len), hash, SL_SHA256_BYTES);
 }
 
-static sl_rc list_one(void *who, const char *name, struct sl_err *err)
+static sl_rc on_note_file(void *ctx, const char *name, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *room = NULL;
-    const struct round *r = who;
+    SL_AUTO_FREE(secret) *buffer = NULL;
+    const struct note_scan *scan = ctx;
     struct sl_view hash = { 0 }, plain = { 0 };
-    uint8_t older[SL_SHA256_BYTES];
+    uint8_t legacy_hash[SL_SHA256_BYTES];
     sl_rc rc = SL_E_MISSING;
 
-    if (strncmp(name, MARK, strlen(MARK)) == 0) {
-        rc = open_note(r->home, r->vault, name, r->kind, &room, &hash, &plain, err);
-    } else if (read_older(name, r->kind, older)) {
-        hash = (struct sl_view){ older, sizeof older };
-        rc = sl_drawer_get(r->home, r->vault, SL_DRAWER_ASKED, name, &room, err);
+    if (strncmp(name, NAME_PREFIX, strlen(NAME_PREFIX)) == 0) {
+        rc = read_note_file(scan->home, scan->vault, name, scan->kind, &buffer, &hash, &plain, err);
+    } else if (parse_legacy_note_name(name, scan->kind, legacy_hash)) {
+        hash = (struct sl_view){ legacy_hash, sizeof legacy_hash };
+        rc = sl_secret_file_load(scan->home, scan->vault, SL_SECRET_DIR_REQUESTS, name, &buffer,
+                                 err);
         if (rc == SL_OK)
-            plain = sl_secret_expose(room);
+            plain = sl_secret_expose(buffer);
     }
     if (rc == SL_OK)
-        r->each(r->who, hash.at, plain);
+        scan->callback(scan->ctx, hash.at, plain);
     return rc == SL_E_SYSTEM ? rc : SL_OK;
 }
 
-sl_rc sl_noted_list(struct sl_home *h, const struct sl_vault *v, enum sl_noted kind,
-                    sl_noted_each *each, void *who, struct sl_err *err)
+sl_rc sl_request_notes_list(struct sl_home *h, const struct sl_vault *v,
+                            enum sl_request_note_kind kind, sl_request_note_fn *callback, void *ctx,
+                            struct sl_err *err)
 {
-    struct round r = { .home = h, .vault = v, .kind = kind, .each = each, .who = who };
+    struct note_scan scan = {
+        .home = h, .vault = v, .kind = kind, .callback = callback, .ctx = ctx
+    };
 
-    return sl_drawer_list(h, v, SL_DRAWER_ASKED, list_one, &r, err);
+    return sl_secret_files_list(h, v, SL_SECRET_DIR_REQUESTS, on_note_file, &scan, err);
 }
 
 /* ---- what earlier versions left ---- */
 
 /* The newer note stands where there is one: a run was killed between the two steps. */
-static sl_rc rename_one(void *who, const char *name, struct sl_err *err)
+static sl_rc migrate_legacy_note(void *ctx, const char *name, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *plain = NULL, *there = NULL;
-    const struct round *r = who;
+    SL_AUTO_FREE(secret) *plain = NULL, *existing = NULL;
+    const struct note_scan *scan = ctx;
     uint8_t hash[SL_SHA256_BYTES];
-    char now[NAME_ROOM];
+    char new_name[NAME_SIZE];
 
-    if (!read_older(name, r->kind, hash))
+    if (!parse_legacy_note_name(name, scan->kind, hash))
         return SL_OK;
-    SL_TRY(name_of(r->vault, r->kind, hash, now, err));
-    if (sl_drawer_get(r->home, r->vault, SL_DRAWER_ASKED, now, &there, NULL) != SL_OK) {
-        SL_TRY(sl_drawer_get(r->home, r->vault, SL_DRAWER_ASKED, name, &plain, err));
-        SL_TRY(sl_noted_put(r->home, r->vault, r->kind, hash, sl_secret_expose(plain), err));
+    SL_TRY(derive_note_name(scan->vault, scan->kind, hash, new_name, err));
+    if (sl_secret_file_load(scan->home, scan->vault, SL_SECRET_DIR_REQUESTS, new_name, &existing,
+                            NULL) != SL_OK) {
+        SL_TRY(sl_secret_file_load(scan->home, scan->vault, SL_SECRET_DIR_REQUESTS, name, &plain,
+                                   err));
+        SL_TRY(sl_request_note_store(scan->home, scan->vault, scan->kind, hash,
+                                     sl_secret_expose(plain), err));
     }
-    return sl_drawer_forget(r->home, r->vault, SL_DRAWER_ASKED, name, err);
+    return sl_secret_file_delete(scan->home, scan->vault, SL_SECRET_DIR_REQUESTS, name, err);
 }
 
-sl_rc sl_noted_tidy(struct sl_home *h, const struct sl_vault *v, struct sl_err *err)
+sl_rc sl_request_notes_migrate_legacy(struct sl_home *h, const struct sl_vault *v,
+                                      struct sl_err *err)
 {
-    struct round r = { .home = h, .vault = v };
+    struct note_scan scan = { .home = h, .vault = v };
 
     if (v->person == NULL)
         return SL_OK;
-    for (r.kind = SL_NOTED_SAID; r.kind <= SL_NOTED_SILENCE; r.kind++)
-        SL_TRY(sl_drawer_list(h, v, SL_DRAWER_ASKED, rename_one, &r, err));
+    for (scan.kind = SL_REQUEST_NOTE_ANSWER; scan.kind <= SL_REQUEST_NOTE_SILENCE; scan.kind++)
+        SL_TRY(sl_secret_files_list(h, v, SL_SECRET_DIR_REQUESTS, migrate_legacy_note, &scan, err));
     return SL_OK;
 }

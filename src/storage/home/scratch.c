@@ -30,19 +30,20 @@ struct sl_scratch {
     struct sl_secret *key;
     struct sl_buf front, tail; /* the beginning; what fills no chunk yet */
     size_t first_bytes;        /* of the first piece */
-    bool holds_front;
+    bool keeps_front;
     size_t chunk_bytes;
-    uint64_t chunks; /* sealed so far */
+    uint64_t chunk_count; /* sealed so far */
 };
 
-static sl_rc begin(const struct sl_scratch_place *at, size_t chunk_bytes, struct sl_scratch **ret,
-                   struct sl_err *err)
+static sl_rc create_scratch(const struct sl_scratch_spill *location, size_t chunk_bytes,
+                            struct sl_scratch **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(scratch) *s = calloc(1, sizeof *s);
 
     assert(chunk_bytes <= CHUNK_BYTES);
-    SL_TRY(sl_have(s, err));
-    *s = (struct sl_scratch){ .os = at->os, .home = at->home, .vault = at->vault };
+    SL_TRY(sl_check_alloc(s, err));
+    *s =
+        (struct sl_scratch){ .os = location->os, .home = location->home, .vault = location->vault };
     s->file = (struct sl_fd){ s->os, -1 };
     s->front = sl_buf_upto(SIZE_MAX / 2);
     s->tail = sl_buf_upto(chunk_bytes);
@@ -54,10 +55,10 @@ static sl_rc begin(const struct sl_scratch_place *at, size_t chunk_bytes, struct
 sl_rc sl_scratch_new(struct sl_home *home, const struct sl_vault *v, struct sl_scratch **ret,
                      struct sl_err *err)
 {
-    const struct sl_scratch_place at = { .os = sl_home_os(home), .home = home, .vault = v };
+    const struct sl_scratch_spill location = { .os = sl_home_os(home), .home = home, .vault = v };
 
-    SL_TRY(begin(&at, CHUNK_BYTES, ret, err));
-    (*ret)->holds_front = true;
+    SL_TRY(create_scratch(&location, CHUNK_BYTES, ret, err));
+    (*ret)->keeps_front = true;
     return SL_OK;
 }
 
@@ -74,7 +75,7 @@ void sl_scratch_free(struct sl_scratch *s)
 
 /* ---- the file without a name ---- */
 
-static sl_rc no_room(struct sl_err *err)
+static sl_rc fail_temp_write(struct sl_err *err)
 {
     return sl_fail_errno(
         err, _("cannot write temporary data (part of the roll's file list) to the key folder"));
@@ -82,17 +83,19 @@ static sl_rc no_room(struct sl_err *err)
 
 /* What a killed run left between two calls is in the way, and empty; another run may be between
  * them now, and needs the name no longer than we do. */
-sl_rc sl_scratch_file(struct sl_home *home, const struct sl_vault *v, int *ret, struct sl_err *err)
+sl_rc sl_scratch_create_unnamed_file(struct sl_home *home, const struct sl_vault *v, int *ret,
+                                     struct sl_err *err)
 {
     const struct sl_os *os = sl_home_os(home);
     SL_AUTO_FD dir = { os, -1 }, file = { os, -1 };
     char name[sizeof NAME + 17] = NAME;
     uint64_t number = 0;
 
-    SL_TRY(sl_home_folder(home, v, "state", &dir.fd, err));
-    if (os->proves_nothing) { /* on Windows, a deleted file may keep its name until it is closed */
+    SL_TRY(sl_home_open_or_create_folder(home, v, "state", &dir.fd, err));
+    /* on Windows, a deleted file may keep its name until it is closed */
+    if (os->cannot_bypass_cache) {
         if (os->random(os->self, &number, sizeof number) != 0)
-            return no_room(err);
+            return fail_temp_write(err);
         (void)snprintf(name, sizeof name, NAME "-%016jx", (uintmax_t)number);
     }
     for (unsigned i = 0; i < OPEN_TRIES && file.fd < 0; i++) {
@@ -102,65 +105,66 @@ sl_rc sl_scratch_file(struct sl_home *home, const struct sl_vault *v, int *ret, 
             break;
     }
     if (file.fd < 0)
-        return no_room(err);
+        return fail_temp_write(err);
     if (os->unlinkat(os->self, dir.fd, name, 0) != 0 && errno != ENOENT)
-        return no_room(err);
+        return fail_temp_write(err);
     *ret = file.fd;
     file.fd = -1;
     return SL_OK;
 }
 
-static sl_rc open_file(struct sl_scratch *s, struct sl_err *err)
+static sl_rc create_backing_file(struct sl_scratch *s, struct sl_err *err)
 {
     if (s->key == NULL)
-        SL_TRY(sl_secret_new(SL_AEAD_KEY_BYTES, &s->key, err));
+        SL_TRY(sl_secret_new_random(SL_AEAD_KEY_BYTES, &s->key, err));
     if (s->home != NULL)
-        return sl_scratch_file(s->home, s->vault, &s->file.fd, err);
-    s->file.fd = s->os->open(s->os->self, SL_OS_CWD, sl_path_temporary(),
+        return sl_scratch_create_unnamed_file(s->home, s->vault, &s->file.fd, err);
+    s->file.fd = s->os->open(s->os->self, SL_OS_CWD, sl_user_path_temp_folder(),
                              O_TMPFILE | O_EXCL | O_RDWR, 0600, 0);
-    return s->file.fd >= 0 ? SL_OK : no_room(err);
+    return s->file.fd >= 0 ? SL_OK : fail_temp_write(err);
 }
 
-static void nonce_of(uint64_t count, uint8_t ret[SL_AEAD_NONCE_BYTES])
+static void nonce_from_counter(uint64_t counter, uint8_t ret[SL_AEAD_NONCE_BYTES])
 {
     memset(ret, 0, SL_AEAD_NONCE_BYTES);
     for (unsigned i = 0; i < 8; i++)
-        ret[i] = (uint8_t)(count >> (8 * i));
+        ret[i] = (uint8_t)(counter >> (8 * i));
 }
 
-static sl_rc seal_chunk(struct sl_scratch *s, uint64_t chunk, uint64_t count, const uint8_t *plain,
-                        struct sl_err *err)
+static sl_rc encrypt_and_write_chunk(struct sl_scratch *s, uint64_t chunk, uint64_t nonce_counter,
+                                     const uint8_t *plain, struct sl_err *err)
 {
     uint8_t nonce[SL_AEAD_NONCE_BYTES];
     const size_t len = s->chunk_bytes + SL_AEAD_TAG_BYTES;
 
     if (s->file.fd < 0)
-        SL_TRY(open_file(s, err));
-    uint8_t *sealed = malloc(len);
-    SL_TRY(sl_have(sealed, err));
-    nonce_of(count, nonce);
-    sl_aead_seal_one(sl_secret_expose(s->key).at, nonce, (struct sl_view){ plain, s->chunk_bytes },
-                     sealed, sealed + s->chunk_bytes);
-    sl_rc rc = sl_os_pwrite_all(s->os, s->file.fd, sealed, len, (off_t)(chunk * len)) == 0
+        SL_TRY(create_backing_file(s, err));
+    uint8_t *encrypted = malloc(len);
+    SL_TRY(sl_check_alloc(encrypted, err));
+    nonce_from_counter(nonce_counter, nonce);
+    sl_aead_seal_oneshot(sl_secret_expose(s->key).at, nonce,
+                         (struct sl_view){ plain, s->chunk_bytes }, encrypted,
+                         encrypted + s->chunk_bytes);
+    sl_rc rc = sl_os_pwrite_all(s->os, s->file.fd, encrypted, len, (off_t)(chunk * len)) == 0
                    ? SL_OK
-                   : no_room(err);
-    free(sealed);
+                   : fail_temp_write(err);
+    free(encrypted);
     return rc;
 }
 
 /* The tail is full: away with it. */
-static sl_rc seal_tail(struct sl_scratch *s, struct sl_err *err)
+static sl_rc flush_tail(struct sl_scratch *s, struct sl_err *err)
 {
-    SL_TRY(seal_chunk(s, s->chunks, s->chunks, s->tail.at, err));
-    s->chunks++;
+    SL_TRY(encrypt_and_write_chunk(s, s->chunk_count, s->chunk_count, s->tail.at, err));
+    s->chunk_count++;
     sl_wipe(s->tail.at, s->tail.len); /* it may take long until other names come over these */
     s->tail.len = 0;
     return SL_OK;
 }
 
 /* `ret` has room for it with its tag. */
-static sl_rc open_chunk(const struct sl_scratch *s, uint64_t chunk, uint64_t count, uint8_t *ret,
-                        struct sl_err *err)
+static sl_rc read_and_decrypt_chunk(const struct sl_scratch *s, uint64_t chunk,
+                                    uint64_t nonce_counter, uint8_t *ret, struct sl_err *err)
 {
     uint8_t nonce[SL_AEAD_NONCE_BYTES];
     const size_t bytes = s->chunk_bytes, len = bytes + SL_AEAD_TAG_BYTES;
@@ -169,9 +173,10 @@ static sl_rc open_chunk(const struct sl_scratch *s, uint64_t chunk, uint64_t cou
     if (got < 0)
         return sl_fail_errno(
             err, _("cannot read back a temporary file in the key folder: its disk may be failing"));
-    nonce_of(count, nonce);
-    if (got != (ssize_t)len || !sl_aead_open_one(sl_secret_expose(s->key).at, nonce,
-                                                 (struct sl_view){ ret, bytes }, ret + bytes, ret))
+    nonce_from_counter(nonce_counter, nonce);
+    if (got != (ssize_t)len ||
+        !sl_aead_open_oneshot(sl_secret_expose(s->key).at, nonce, (struct sl_view){ ret, bytes },
+                              ret + bytes, ret))
         return sl_fail(err, SL_E_SYSTEM,
                        _("temporary data in the key folder is damaged: its disk or this computer's "
                          "memory is failing"));
@@ -180,26 +185,27 @@ static sl_rc open_chunk(const struct sl_scratch *s, uint64_t chunk, uint64_t cou
 
 /* ---- the text ---- */
 
-sl_rc sl_scratch_put(struct sl_scratch *s, struct sl_view bytes, struct sl_err *err)
+sl_rc sl_scratch_append(struct sl_scratch *s, struct sl_view bytes, struct sl_err *err)
 {
     if (s->front.len == 0)
         s->first_bytes = bytes.len;
-    size_t hold = s->first_bytes > SL_SCRATCH_HELD_BYTES ? s->first_bytes : SL_SCRATCH_HELD_BYTES;
+    size_t front_limit =
+        s->first_bytes > SL_SCRATCH_IN_MEMORY_BYTES ? s->first_bytes : SL_SCRATCH_IN_MEMORY_BYTES;
     while (bytes.len > 0) {
-        bool held = s->holds_front && s->front.len < hold;
-        struct sl_buf *to = held ? &s->front : &s->tail;
-        size_t room = held ? hold - s->front.len : s->chunk_bytes - s->tail.len;
-        struct sl_view now = { bytes.at, bytes.len < room ? bytes.len : room };
-        SL_TRY(sl_buf_put(to, now, err));
-        bytes.at += now.len;
-        bytes.len -= now.len;
+        bool into_front = s->keeps_front && s->front.len < front_limit;
+        struct sl_buf *to = into_front ? &s->front : &s->tail;
+        size_t free_space = into_front ? front_limit - s->front.len : s->chunk_bytes - s->tail.len;
+        struct sl_view piece = { bytes.at, bytes.len < free_space ? bytes.len : free_space };
+        SL_TRY(sl_buf_put(to, piece, err));
+        bytes.at += piece.len;
+        bytes.len -= piece.len;
         if (s->tail.len == s->chunk_bytes)
-            SL_TRY(seal_tail(s, err));
+            SL_TRY(flush_tail(s, err));
     }
     return SL_OK;
 }
 
-void sl_scratch_patch(struct sl_scratch *s, struct sl_view first_bytes)
+void sl_scratch_overwrite_start(struct sl_scratch *s, struct sl_view first_bytes)
 {
     assert(first_bytes.len <= s->first_bytes);
     if (first_bytes.len > 0)
@@ -208,33 +214,34 @@ void sl_scratch_patch(struct sl_scratch *s, struct sl_view first_bytes)
 
 uint64_t sl_scratch_bytes(const struct sl_scratch *s)
 {
-    return s->front.len + s->chunks * s->chunk_bytes + s->tail.len;
+    return s->front.len + s->chunk_count * s->chunk_bytes + s->tail.len;
 }
 
 /* What stands together from `at` on: in the beginning, in one chunk, or in the tail. */
-static sl_rc read_some(const struct sl_scratch *s, uint64_t at, uint8_t *to, size_t count,
-                       size_t *got, struct sl_err *err)
+static sl_rc read_contiguous_piece(const struct sl_scratch *s, uint64_t at, uint8_t *to,
+                                   size_t count, size_t *got, struct sl_err *err)
 {
-    uint64_t behind = at < s->front.len ? 0 : at - s->front.len, chunk = behind / s->chunk_bytes;
+    uint64_t past_front = at < s->front.len ? 0 : at - s->front.len,
+             chunk = past_front / s->chunk_bytes;
     struct sl_view from = sl_buf_view(&s->front);
-    size_t skip = at < s->front.len ? (size_t)at : (size_t)(behind % s->chunk_bytes);
-    uint8_t *opened = NULL;
+    size_t skip = at < s->front.len ? (size_t)at : (size_t)(past_front % s->chunk_bytes);
+    uint8_t *decrypted = NULL;
     sl_rc rc = SL_OK;
 
-    if (at >= s->front.len && chunk < s->chunks) {
-        opened = malloc(s->chunk_bytes + SL_AEAD_TAG_BYTES);
-        SL_TRY(sl_have(opened, err));
-        rc = open_chunk(s, chunk, chunk, opened, err);
-        from = (struct sl_view){ opened, s->chunk_bytes };
+    if (at >= s->front.len && chunk < s->chunk_count) {
+        decrypted = malloc(s->chunk_bytes + SL_AEAD_TAG_BYTES);
+        SL_TRY(sl_check_alloc(decrypted, err));
+        rc = read_and_decrypt_chunk(s, chunk, chunk, decrypted, err);
+        from = (struct sl_view){ decrypted, s->chunk_bytes };
     } else if (at >= s->front.len) {
         from = sl_buf_view(&s->tail);
     }
     *got = from.len - skip < count ? from.len - skip : count;
     if (rc == SL_OK)
         memcpy(to, from.at + skip, *got);
-    if (opened != NULL)
-        sl_wipe(opened, s->chunk_bytes);
-    free(opened);
+    if (decrypted != NULL)
+        sl_wipe(decrypted, s->chunk_bytes);
+    free(decrypted);
     return rc;
 }
 
@@ -244,7 +251,7 @@ sl_rc sl_scratch_read(const struct sl_scratch *s, uint64_t at, uint8_t *to, size
     assert(count <= sl_scratch_bytes(s) && at <= sl_scratch_bytes(s) - count);
     while (count > 0) {
         size_t got = 0;
-        SL_TRY(read_some(s, at, to, count, &got, err));
+        SL_TRY(read_contiguous_piece(s, at, to, count, &got, err));
         at += got;
         to += got;
         count -= got;
@@ -254,72 +261,73 @@ sl_rc sl_scratch_read(const struct sl_scratch *s, uint64_t at, uint8_t *to, size
 
 /* ---- for other rooms ---- */
 
-static sl_rc aside_open(void *who, void **file, struct sl_err *err)
+static sl_rc on_spill_open(void *ctx, void **file, struct sl_err *err)
 {
     struct sl_scratch *s = NULL;
 
-    SL_TRY(begin(who, SL_ASIDE_PAGE_BYTES, &s, err));
+    SL_TRY(create_scratch(ctx, SL_SPILL_PAGE_BYTES, &s, err));
     *file = s;
     return SL_OK;
 }
 
-static sl_rc aside_put(void *file, struct sl_view bytes, struct sl_err *err)
+static sl_rc on_spill_append(void *file, struct sl_view bytes, struct sl_err *err)
 {
-    return sl_scratch_put(file, bytes, err);
+    return sl_scratch_append(file, bytes, err);
 }
 
-static sl_rc aside_read(void *file, uint64_t at, uint8_t *to, size_t count, struct sl_err *err)
+static sl_rc on_spill_read(void *file, uint64_t at, uint8_t *to, size_t count, struct sl_err *err)
 {
     return sl_scratch_read(file, at, to, count, err);
 }
 
 /* A writing that fails has used its nonce up, too. */
-static sl_rc aside_put_page(void *file, uint32_t number, const uint8_t *page, uint64_t *stamp,
-                            struct sl_err *err)
+static sl_rc on_spill_write_page(void *file, uint32_t number, const uint8_t *page, uint64_t *stamp,
+                                 struct sl_err *err)
 {
     struct sl_scratch *s = file;
 
-    *stamp = ++s->chunks;
-    return seal_chunk(s, number, *stamp, page, err);
+    *stamp = ++s->chunk_count;
+    return encrypt_and_write_chunk(s, number, *stamp, page, err);
 }
 
-static sl_rc aside_read_page(void *file, uint32_t number, uint64_t stamp, uint8_t *page,
-                             struct sl_err *err)
+static sl_rc on_spill_read_page(void *file, uint32_t number, uint64_t stamp, uint8_t *page,
+                                struct sl_err *err)
 {
-    uint8_t opened[SL_ASIDE_PAGE_BYTES + SL_AEAD_TAG_BYTES];
+    uint8_t decrypted[SL_SPILL_PAGE_BYTES + SL_AEAD_TAG_BYTES];
 
-    sl_rc rc = open_chunk(file, number, stamp, opened, err);
+    sl_rc rc = read_and_decrypt_chunk(file, number, stamp, decrypted, err);
     if (rc == SL_OK)
-        memcpy(page, opened, SL_ASIDE_PAGE_BYTES);
-    sl_wipe(opened, sizeof opened);
+        memcpy(page, decrypted, SL_SPILL_PAGE_BYTES);
+    sl_wipe(decrypted, sizeof decrypted);
     return rc;
 }
 
-static void aside_close(void *file)
+static void on_spill_close(void *file)
 {
     sl_scratch_free(file);
 }
 
-const struct sl_aside *sl_scratch_homeless(struct sl_scratch_place *place, const struct sl_os *os)
+const struct sl_spill *sl_scratch_spill_in_temp_dir(struct sl_scratch_spill *scratch,
+                                                    const struct sl_os *os)
 {
-    *place = (struct sl_scratch_place){ .aside = { .who = place,
-                                                   .open = aside_open,
-                                                   .close = aside_close,
-                                                   .put = aside_put,
-                                                   .read = aside_read,
-                                                   .put_page = aside_put_page,
-                                                   .read_page = aside_read_page },
-                                        .os = os };
-    return &place->aside;
+    *scratch = (struct sl_scratch_spill){ .spill = { .ctx = scratch,
+                                                     .open = on_spill_open,
+                                                     .close = on_spill_close,
+                                                     .append = on_spill_append,
+                                                     .read = on_spill_read,
+                                                     .write_page = on_spill_write_page,
+                                                     .read_page = on_spill_read_page },
+                                          .os = os };
+    return &scratch->spill;
 }
 
-const struct sl_aside *sl_scratch_aside(struct sl_scratch_place *place, struct sl_home *home,
-                                        const struct sl_vault *v)
+const struct sl_spill *sl_scratch_spill_in_home(struct sl_scratch_spill *scratch,
+                                                struct sl_home *home, const struct sl_vault *v)
 {
     if (home == NULL)
         return NULL;
-    const struct sl_aside *aside = sl_scratch_homeless(place, sl_home_os(home));
-    place->home = home;
-    place->vault = v;
-    return aside;
+    const struct sl_spill *spill = sl_scratch_spill_in_temp_dir(scratch, sl_home_os(home));
+    scratch->home = home;
+    scratch->vault = v;
+    return spill;
 }

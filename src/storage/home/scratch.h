@@ -14,11 +14,12 @@
 #include "home/home.h"
 
 /* This much of the beginning, and all of the first piece, stays in memory. */
-#define SL_SCRATCH_HELD_BYTES (256u << 10)
+#define SL_SCRATCH_IN_MEMORY_BYTES (256u << 10)
 
 /* Creates an empty, unnamed file in the home, for temporary data that reveals nothing without a key
  * held in memory. The caller closes *ret. */
-sl_rc sl_scratch_file(struct sl_home *home, const struct sl_vault *v, int *ret, struct sl_err *err);
+sl_rc sl_scratch_create_unnamed_file(struct sl_home *home, const struct sl_vault *v, int *ret,
+                                     struct sl_err *err);
 
 struct sl_scratch;
 
@@ -29,9 +30,9 @@ void sl_scratch_free(struct sl_scratch *s); /* wipes it */
 SL_OWNED(scratch)
 
 /* Appends bytes. SL_E_SYSTEM: out of memory, or no free space in the home. */
-sl_rc sl_scratch_put(struct sl_scratch *s, struct sl_view bytes, struct sl_err *err);
+sl_rc sl_scratch_append(struct sl_scratch *s, struct sl_view bytes, struct sl_err *err);
 /* Overwrites the first bytes, at most as many as the first piece had. */
-void sl_scratch_patch(struct sl_scratch *s, struct sl_view first_bytes);
+void sl_scratch_overwrite_start(struct sl_scratch *s, struct sl_view first_bytes);
 
 uint64_t sl_scratch_bytes(const struct sl_scratch *s);
 /* Reads `count` bytes at offset `at`, all of which must exist. SL_E_SYSTEM: they cannot be read
@@ -40,14 +41,15 @@ sl_rc sl_scratch_read(const struct sl_scratch *s, uint64_t at, uint8_t *to, size
                       struct sl_err *err);
 
 /* scratch files for modules that know nothing of homes; must not be moved */
-struct sl_scratch_place {
-    struct sl_aside aside;
+struct sl_scratch_spill {
+    struct sl_spill spill;
     const struct sl_os *os;
     struct sl_home *home;
     const struct sl_vault *vault;
 };
-/* Initialises *place. Returns NULL if `home` is NULL. */
-const struct sl_aside *sl_scratch_aside(struct sl_scratch_place *place, struct sl_home *home,
-                                        const struct sl_vault *v);
+/* Initialises *scratch. Returns NULL if `home` is NULL. */
+const struct sl_spill *sl_scratch_spill_in_home(struct sl_scratch_spill *scratch,
+                                                struct sl_home *home, const struct sl_vault *v);
 /* For callers without a home: the files are in /var/tmp, equally unnamed and encrypted. */
-const struct sl_aside *sl_scratch_homeless(struct sl_scratch_place *place, const struct sl_os *os);
+const struct sl_spill *sl_scratch_spill_in_temp_dir(struct sl_scratch_spill *scratch,
+                                                    const struct sl_os *os);

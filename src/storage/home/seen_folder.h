@@ -10,7 +10,7 @@
 struct sl_seen_folder {
     const struct sl_os *os;
     const struct sl_vault *vault;
-    struct sl_shelf *shelf;
+    struct sl_filestore *store;
     struct sl_fd lock;
     bool locked;
 };
@@ -30,8 +30,8 @@ sl_rc sl_seen_folder_lock(struct sl_seen_folder *f, struct sl_err *err);
 bool sl_seen_folder_is_busy(struct sl_seen_folder *f, const char *name);
 
 /* Decrypts a file into `plain`, whose limit also limits the file. SL_E_MISSING: there is none. */
-sl_rc sl_seen_folder_read(const struct sl_seen_folder *f, const char *name, struct sl_buf *plain,
-                          struct sl_err *err);
+sl_rc sl_seen_folder_read_file(const struct sl_seen_folder *f, const char *name,
+                               struct sl_buf *plain, struct sl_err *err);
 /* Encrypts `plain`, and atomically replaces the file. */
-sl_rc sl_seen_folder_replace(const struct sl_seen_folder *f, const char *name, struct sl_view plain,
-                             struct sl_err *err);
+sl_rc sl_seen_folder_replace_file(const struct sl_seen_folder *f, const char *name,
+                                  struct sl_view plain, struct sl_err *err);

@@ -16,18 +16,18 @@
 
 bool sl_setup_files_exist(const struct sl_home *h)
 {
-    return sl_home_has(h, SL_SETUP_FOLDER "/" SL_SETUP_LIST);
+    return sl_home_has_file(h, SL_SETUP_FOLDER "/" SL_SETUP_CHECKLIST_FILE);
 }
 
 sl_rc sl_setup_files_lock(struct sl_home *h, struct sl_fd *ret, struct sl_err *err)
 {
     const struct sl_os *os = h->os;
 
-    SL_TRY(sl_shelf_make_folder(h->shelf, SL_SETUP_FOLDER, err));
-    *ret = (struct sl_fd){ os, os->open(os->self, sl_shelf_dir(h->shelf), SL_SETUP_FOLDER,
+    SL_TRY(sl_filestore_make_folder(h->store, SL_SETUP_FOLDER, err));
+    *ret = (struct sl_fd){ os, os->open(os->self, sl_filestore_dir_fd(h->store), SL_SETUP_FOLDER,
                                         O_RDONLY | O_DIRECTORY, 0, 0) };
     if (ret->fd < 0)
-        return sl_fail_errno(err, _("cannot open '%s'"), h->shown);
+        return sl_fail_errno(err, _("cannot open '%s'"), h->display_path);
     if (os->lock(os->self, ret->fd) == 0 || errno != EWOULDBLOCK)
         return SL_OK;
     (void)sl_fail(err, SL_E_RETRY,
@@ -38,78 +38,80 @@ sl_rc sl_setup_files_lock(struct sl_home *h, struct sl_fd *ret, struct sl_err *e
 sl_rc sl_setup_file_read(struct sl_home *h, const char *name, struct sl_buf *ret,
                          struct sl_err *err)
 {
-    char path[SL_HOME_INSIDE];
+    char path[SL_HOME_SUBPATH_MAX];
 
     (void)snprintf(path, sizeof path, SL_SETUP_FOLDER "/%s", name);
-    return sl_shelf_read(h->shelf, path, ret, err);
+    return sl_filestore_read(h->store, path, ret, err);
 }
 
 sl_rc sl_setup_file_write(struct sl_home *h, const char *name, struct sl_view bytes,
                           struct sl_err *err)
 {
-    char path[SL_HOME_INSIDE];
+    char path[SL_HOME_SUBPATH_MAX];
 
     (void)snprintf(path, sizeof path, SL_SETUP_FOLDER "/%s", name);
-    return sl_note(err, sl_shelf_replace(h->shelf, path, &bytes, 1, err),
-                   _("writing to the key folder '%s'"), h->shown);
+    return sl_note(err, sl_filestore_replace(h->store, path, &bytes, 1, err),
+                   _("writing to the key folder '%s'"), h->display_path);
 }
 
-static sl_rc collect_name(void *who, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc collect_name(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
     const struct sl_view name = { (const uint8_t *)entry->name, strlen(entry->name) + 1 };
 
-    return sl_buf_put(who, name, err);
+    return sl_buf_put(ctx, name, err);
 }
 
 /* The names are collected first, because a listing may skip entries while its folder changes. */
 /* NOLINTNEXTLINE(misc-no-recursion): the length of a path limits the depth */
-static sl_rc empty_folder(struct sl_home *h, const char *folder, sl_setup_file_wanted *wanted,
-                          const void *who, struct sl_err *err)
+static sl_rc delete_folder_contents(struct sl_home *h, const char *folder,
+                                    sl_setup_file_keep_fn *should_keep, const void *ctx,
+                                    struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) names = sl_buf_upto(NAMES_BYTES_MAX);
     const struct sl_os *os = h->os;
-    const int top = sl_shelf_dir(h->shelf);
+    const int home_dir = sl_filestore_dir_fd(h->store);
 
-    SL_TRY(sl_shelf_list(h->shelf, folder, collect_name, &names, err));
+    SL_TRY(sl_filestore_list(h->store, folder, collect_name, &names, err));
     for (struct sl_view rest = sl_buf_view(&names); rest.len > 0;) {
         const char *name = (const char *)sl_view_until(&rest, '\0').at;
-        char path[4 * SL_HOME_INSIDE];
+        char path[4 * SL_HOME_SUBPATH_MAX];
         struct stat st;
-        if (wanted != NULL && wanted(who, name))
+        if (should_keep != NULL && should_keep(ctx, name))
             continue;
         errno = ENAMETOOLONG;
         if ((size_t)snprintf(path, sizeof path, "%s/%s", folder, name) >= sizeof path ||
-            os->fstatat(os->self, top, path, &st) != 0)
-            return sl_fail_errno(err, _("cannot examine '%s'"), h->shown);
+            os->fstatat(os->self, home_dir, path, &st) != 0)
+            return sl_fail_errno(err, _("cannot examine '%s'"), h->display_path);
         if (!S_ISDIR(st.st_mode)) {
-            SL_TRY(sl_shelf_remove(h->shelf, path, err));
+            SL_TRY(sl_filestore_remove(h->store, path, err));
             continue;
         }
-        SL_TRY(empty_folder(h, path, NULL, NULL, err));
-        (void)os->unlinkat(os->self, top, path, AT_REMOVEDIR); /* an empty folder does no harm */
+        SL_TRY(delete_folder_contents(h, path, NULL, NULL, err));
+        /* an empty folder does no harm */
+        (void)os->unlinkat(os->self, home_dir, path, AT_REMOVEDIR);
     }
     return SL_OK;
 }
 
-sl_rc sl_setup_files_prune(struct sl_home *h, sl_setup_file_wanted *wanted, const void *who,
+sl_rc sl_setup_files_prune(struct sl_home *h, sl_setup_file_keep_fn *should_keep, const void *ctx,
                            struct sl_err *err)
 {
-    return empty_folder(h, SL_SETUP_FOLDER, wanted, who, err);
+    return delete_folder_contents(h, SL_SETUP_FOLDER, should_keep, ctx, err);
 }
 
-static bool is_hold(const void *, const char *name)
+static bool is_hold_file(const void *, const char *name)
 {
     return strcmp(name, "hold") == 0;
 }
 
 sl_rc sl_setup_discard_production(struct sl_home *h, const char *production, struct sl_err *err)
 {
-    char path[SL_HOME_INSIDE];
+    char path[SL_HOME_SUBPATH_MAX];
 
     /* The hold goes last, so that an interruption cannot leave the keys without it. */
     (void)snprintf(path, sizeof path, "productions/%s", production);
-    SL_TRY(empty_folder(h, path, is_hold, NULL, err));
-    SL_TRY(empty_folder(h, path, NULL, NULL, err));
-    (void)h->os->unlinkat(h->os->self, sl_shelf_dir(h->shelf), path, AT_REMOVEDIR);
+    SL_TRY(delete_folder_contents(h, path, is_hold_file, NULL, err));
+    SL_TRY(delete_folder_contents(h, path, NULL, NULL, err));
+    (void)h->os->unlinkat(h->os->self, sl_filestore_dir_fd(h->store), path, AT_REMOVEDIR);
     return SL_OK;
 }

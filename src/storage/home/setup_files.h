@@ -7,8 +7,8 @@
 
 #include "home/home.h"
 
-#define SL_SETUP_FOLDER "setup"
-#define SL_SETUP_LIST   "list.age"
+#define SL_SETUP_FOLDER         "setup"
+#define SL_SETUP_CHECKLIST_FILE "list.age"
 
 bool sl_setup_files_exist(const struct sl_home *h);
 /* Keeps other commands out until *ret is closed. SL_E_RETRY: another one is running. */
@@ -19,9 +19,9 @@ sl_rc sl_setup_file_read(struct sl_home *h, const char *name, struct sl_buf *ret
 /* Replaces the file atomically. */
 sl_rc sl_setup_file_write(struct sl_home *h, const char *name, struct sl_view bytes,
                           struct sl_err *err);
-/* Removes every file for which `wanted` returns false. */
-typedef bool sl_setup_file_wanted(const void *who, const char *name);
-sl_rc sl_setup_files_prune(struct sl_home *h, sl_setup_file_wanted *wanted, const void *who,
+/* Removes every file for which `should_keep` returns false. */
+typedef bool sl_setup_file_keep_fn(const void *ctx, const char *name);
+sl_rc sl_setup_files_prune(struct sl_home *h, sl_setup_file_keep_fn *should_keep, const void *ctx,
                            struct sl_err *err);
 
 /* Deletes a production with its keys. Call it again after an interruption. */

@@ -12,51 +12,54 @@
 #define UNCONFIRMED "unconfirmed\n"
 #define COMPROMISED "compromised\n"
 
-static void path_of(const char *production, char ret[SL_HOME_INSIDE])
+static void build_hold_file_path(const char *production, char ret[SL_HOME_SUBPATH_MAX])
 {
-    (void)snprintf(ret, SL_HOME_INSIDE, "productions/%s/hold", production);
+    (void)snprintf(ret, SL_HOME_SUBPATH_MAX, "productions/%s/hold", production);
 }
 
-sl_rc sl_hold_get(struct sl_home *h, const char *production, enum sl_hold *ret, struct sl_err *err)
+sl_rc sl_setup_hold_get(struct sl_home *h, const char *production, enum sl_setup_hold *ret,
+                        struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(sizeof UNCONFIRMED);
-    struct sl_err why = { 0 };
-    char path[SL_HOME_INSIDE];
+    struct sl_err cause = { 0 };
+    char path[SL_HOME_SUBPATH_MAX];
 
-    path_of(production, path);
-    const sl_rc rc = sl_shelf_read(h->shelf, path, &text, &why);
+    build_hold_file_path(production, path);
+    const sl_rc rc = sl_filestore_read(h->store, path, &text, &cause);
     if (rc != SL_OK && rc != SL_E_MISSING)
-        return sl_fail(err, rc, "%s", why.text);
-    *ret = rc == SL_E_MISSING                            ? SL_HOLD_NONE
-           : sl_view_is(sl_buf_view(&text), UNCONFIRMED) ? SL_HOLD_UNCONFIRMED
-                                                         : SL_HOLD_COMPROMISED;
+        return sl_fail(err, rc, "%s", cause.text);
+    *ret = rc == SL_E_MISSING                            ? SL_SETUP_HOLD_NONE
+           : sl_view_is(sl_buf_view(&text), UNCONFIRMED) ? SL_SETUP_HOLD_UNCONFIRMED
+                                                         : SL_SETUP_HOLD_COMPROMISED;
     return SL_OK;
 }
 
-sl_rc sl_hold_set(struct sl_home *h, const char *production, enum sl_hold hold, struct sl_err *err)
+sl_rc sl_setup_hold_set(struct sl_home *h, const char *production, enum sl_setup_hold hold,
+                        struct sl_err *err)
 {
-    const struct sl_view text = sl_view_of(hold == SL_HOLD_UNCONFIRMED ? UNCONFIRMED : COMPROMISED);
-    enum sl_hold now = SL_HOLD_NONE;
-    char path[SL_HOME_INSIDE];
+    const struct sl_view text =
+        sl_view_of(hold == SL_SETUP_HOLD_UNCONFIRMED ? UNCONFIRMED : COMPROMISED);
+    enum sl_setup_hold current = SL_SETUP_HOLD_NONE;
+    char path[SL_HOME_SUBPATH_MAX];
 
-    SL_TRY(sl_hold_get(h, production, &now, err));
-    if (now == hold)
+    SL_TRY(sl_setup_hold_get(h, production, &current, err));
+    if (current == hold)
         return SL_OK;
-    path_of(production, path);
-    return hold == SL_HOLD_NONE ? sl_shelf_remove(h->shelf, path, err)
-                                : sl_shelf_replace(h->shelf, path, &text, 1, err);
+    build_hold_file_path(production, path);
+    return hold == SL_SETUP_HOLD_NONE ? sl_filestore_remove(h->store, path, err)
+                                      : sl_filestore_replace(h->store, path, &text, 1, err);
 }
 
-sl_rc sl_hold_check(struct sl_home *h, const struct sl_vault *v, struct sl_err *err)
+sl_rc sl_setup_hold_check(struct sl_home *h, const struct sl_vault *v, struct sl_err *err)
 {
-    enum sl_hold hold = SL_HOLD_NONE;
+    enum sl_setup_hold hold = SL_SETUP_HOLD_NONE;
 
-    if (v->role == SL_ROLE_MAKER)
-        SL_TRY(sl_hold_get(h, v->alias, &hold, err));
-    if (hold == SL_HOLD_NONE)
+    if (v->role == SL_ROLE_ADMIN)
+        SL_TRY(sl_setup_hold_get(h, v->alias, &hold, err));
+    if (hold == SL_SETUP_HOLD_NONE)
         return SL_OK;
     (void)sl_fail(err, SL_E_REFUSED,
-                  hold == SL_HOLD_UNCONFIRMED
+                  hold == SL_SETUP_HOLD_UNCONFIRMED
                       ? _("production '%s' is not ready: too few trustees have both compared their "
                           "code with you and accepted\n"
                           "  to see who is missing, run: safelight setup")

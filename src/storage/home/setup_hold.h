@@ -8,13 +8,15 @@
 
 #include "home/home.h"
 
-enum sl_hold {
-    SL_HOLD_NONE,
-    SL_HOLD_UNCONFIRMED, /* too few verification codes have been compared */
-    SL_HOLD_COMPROMISED, /* two codes differed */
+enum sl_setup_hold {
+    SL_SETUP_HOLD_NONE,
+    SL_SETUP_HOLD_UNCONFIRMED, /* too few verification codes have been compared */
+    SL_SETUP_HOLD_COMPROMISED, /* two codes differed */
 };
 
-sl_rc sl_hold_set(struct sl_home *h, const char *production, enum sl_hold hold, struct sl_err *err);
-sl_rc sl_hold_get(struct sl_home *h, const char *production, enum sl_hold *ret, struct sl_err *err);
+sl_rc sl_setup_hold_set(struct sl_home *h, const char *production, enum sl_setup_hold hold,
+                        struct sl_err *err);
+sl_rc sl_setup_hold_get(struct sl_home *h, const char *production, enum sl_setup_hold *ret,
+                        struct sl_err *err);
 /* Returns SL_E_REFUSED, with the reason code "setup-hold", if the production is on hold. */
-sl_rc sl_hold_check(struct sl_home *h, const struct sl_vault *v, struct sl_err *err);
+sl_rc sl_setup_hold_check(struct sl_home *h, const struct sl_vault *v, struct sl_err *err);

@@ -9,52 +9,54 @@
 
 #include "home/secret_files.h"
 
-#define NAME_ROOM 32u
+#define NAME_SIZE 32u
 
 /* The first was kept without a number, before there were others. */
-static void name_of(uint32_t epoch, char ret[NAME_ROOM])
+static void signers_file_name(uint32_t epoch, char ret[NAME_SIZE])
 {
     if (epoch == 0)
-        (void)snprintf(ret, NAME_ROOM, "v-voice");
-    else if (epoch == SL_KEPT_VOICE_NEXT)
-        (void)snprintf(ret, NAME_ROOM, "v-next");
+        (void)snprintf(ret, NAME_SIZE, "v-voice");
+    else if (epoch == SL_SIGNERS_FILES_NEXT)
+        (void)snprintf(ret, NAME_SIZE, "v-next");
     else
-        (void)snprintf(ret, NAME_ROOM, "v-voice-%u", epoch);
+        (void)snprintf(ret, NAME_SIZE, "v-voice-%u", epoch);
 }
 
-sl_rc sl_kept_voice_put(struct sl_home *h, const struct sl_vault *v, uint32_t epoch,
-                        struct sl_view file, struct sl_err *err)
+sl_rc sl_signers_files_store(struct sl_home *h, const struct sl_vault *v, uint32_t epoch,
+                             struct sl_view file, struct sl_err *err)
 {
-    char name[NAME_ROOM];
+    char name[NAME_SIZE];
 
-    name_of(epoch, name);
-    return sl_drawer_put(h, v, SL_DRAWER_ASKED, name, file, err);
+    signers_file_name(epoch, name);
+    return sl_secret_file_store(h, v, SL_SECRET_DIR_REQUESTS, name, file, err);
 }
 
-sl_rc sl_kept_voice_get(struct sl_home *h, const struct sl_vault *v, uint32_t epoch,
-                        struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_signers_files_load(struct sl_home *h, const struct sl_vault *v, uint32_t epoch,
+                            struct sl_secret **ret, struct sl_err *err)
 {
-    char name[NAME_ROOM];
+    char name[NAME_SIZE];
 
-    name_of(epoch, name);
-    return sl_drawer_get(h, v, SL_DRAWER_ASKED, name, ret, err);
+    signers_file_name(epoch, name);
+    return sl_secret_file_load(h, v, SL_SECRET_DIR_REQUESTS, name, ret, err);
 }
 
 /* One that is damaged is found in the journal again. */
-static sl_rc share_one(struct sl_home *h, const struct sl_vault *v,
-                       const struct sl_age_identity *later, uint32_t epoch, struct sl_err *err)
+static sl_rc add_recipient_for_epoch(struct sl_home *h, const struct sl_vault *v,
+                                     const struct sl_age_identity *next_owner, uint32_t epoch,
+                                     struct sl_err *err)
 {
-    char name[NAME_ROOM];
+    char name[NAME_SIZE];
 
-    name_of(epoch, name);
-    sl_rc rc = sl_drawer_share(h, v, SL_DRAWER_ASKED, name, later, err);
+    signers_file_name(epoch, name);
+    sl_rc rc = sl_secret_file_add_recipient(h, v, SL_SECRET_DIR_REQUESTS, name, next_owner, err);
     return rc == SL_E_MISSING || rc == SL_E_BROKEN || rc == SL_E_REFUSED ? SL_OK : rc;
 }
 
-sl_rc sl_kept_voices_share(struct sl_home *h, const struct sl_vault *v,
-                           const struct sl_age_identity *later, uint32_t last, struct sl_err *err)
+sl_rc sl_signers_files_add_recipient(struct sl_home *h, const struct sl_vault *v,
+                                     const struct sl_age_identity *next_owner, uint32_t last_epoch,
+                                     struct sl_err *err)
 {
-    for (uint32_t epoch = 0; epoch <= last && epoch < SL_KEPT_VOICES_MAX; epoch++)
-        SL_TRY(share_one(h, v, later, epoch, err));
-    return share_one(h, v, later, SL_KEPT_VOICE_NEXT, err);
+    for (uint32_t epoch = 0; epoch <= last_epoch && epoch < SL_SIGNERS_FILES_MAX; epoch++)
+        SL_TRY(add_recipient_for_epoch(h, v, next_owner, epoch, err));
+    return add_recipient_for_epoch(h, v, next_owner, SL_SIGNERS_FILES_NEXT, err);
 }

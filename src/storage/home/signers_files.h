@@ -8,20 +8,21 @@
 
 #include "home/home.h"
 
-#define SL_KEPT_VOICES_MAX 64u /* most successive quorums whose signers files are carried along */
+#define SL_SIGNERS_FILES_MAX 64u /* most successive quorums whose signers files are carried along */
 
 /* Used instead of an epoch, for another quorum's signers file that this home's trustee has signed
  * as the successor. */
-#define SL_KEPT_VOICE_NEXT UINT32_MAX
+#define SL_SIGNERS_FILES_NEXT UINT32_MAX
 
-sl_rc sl_kept_voice_put(struct sl_home *h, const struct sl_vault *v, uint32_t epoch,
-                        struct sl_view file, struct sl_err *err);
+sl_rc sl_signers_files_store(struct sl_home *h, const struct sl_vault *v, uint32_t epoch,
+                             struct sl_view file, struct sl_err *err);
 /* SL_E_MISSING: this home has accepted none for this epoch. The caller owns *ret. */
-sl_rc sl_kept_voice_get(struct sl_home *h, const struct sl_vault *v, uint32_t epoch,
-                        struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_signers_files_load(struct sl_home *h, const struct sl_vault *v, uint32_t epoch,
+                            struct sl_secret **ret, struct sl_err *err);
 
-/* Re-encrypts all stored signers files up to epoch `last` so that `later`, the home's next owner,
- * can also decrypt them. After an interrupted run they are readable whichever of the two keys the
- * vault has. */
-sl_rc sl_kept_voices_share(struct sl_home *h, const struct sl_vault *v,
-                           const struct sl_age_identity *later, uint32_t last, struct sl_err *err);
+/* Re-encrypts all stored signers files up to epoch `last_epoch` so that `next_owner`, the home's
+ * next owner, can also decrypt them. After an interrupted run they are readable whichever of the
+ * two keys the vault has. */
+sl_rc sl_signers_files_add_recipient(struct sl_home *h, const struct sl_vault *v,
+                                     const struct sl_age_identity *next_owner, uint32_t last_epoch,
+                                     struct sl_err *err);

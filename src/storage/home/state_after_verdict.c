@@ -11,34 +11,34 @@
 #include "base/message.h"
 #include "home/state_slot.h"
 
-static int rename_file(const struct sl_state_place *p, const char *from, const char *to)
+static int rename_file(const struct sl_state_slot *slot, const char *from, const char *to)
 {
-    int dir = sl_shelf_dir(p->shelf);
+    int dir = sl_filestore_dir_fd(slot->store);
 
-    return p->os->renameat(p->os->self, dir, from, dir, to, true);
+    return slot->os->renameat(slot->os->self, dir, from, dir, to, true);
 }
 
 /* With the lock held. Another run may remove the retired file at any moment. */
-sl_rc sl_state_revive(const struct sl_state_place *p, struct sl_err *err)
+sl_rc sl_state_restore_retired(const struct sl_state_slot *slot, struct sl_err *err)
 {
-    if (sl_state_has_file(p, p->file) || rename_file(p, p->retired_file, p->file) == 0 ||
-        errno == ENOENT)
+    if (sl_state_has_file(slot, slot->file) ||
+        rename_file(slot, slot->retired_file, slot->file) == 0 || errno == ENOENT)
         return SL_OK;
     return sl_fail_errno(err, _("cannot write to the key folder"));
 }
 
 /* The lock file has the roll's tag in its name too, so it goes before the sync. */
-sl_rc sl_state_retire(struct sl_state_place *p, struct sl_err *err)
+sl_rc sl_state_retire(struct sl_state_slot *slot, struct sl_err *err)
 {
-    if (p->retired)
+    if (slot->retired)
         return SL_OK;
-    if (rename_file(p, p->file, p->retired_file) != 0)
-        return sl_state_drop(p, err); /* a full disk may refuse a rename */
-    p->retired = true;
-    sl_state_place_leave(p);
-    if (p->os->fsync(p->os->self, sl_shelf_dir(p->shelf)) != 0)
+    if (rename_file(slot, slot->file, slot->retired_file) != 0)
+        return sl_state_delete(slot, err); /* a full disk may refuse a rename */
+    slot->retired = true;
+    sl_state_slot_unlock(slot);
+    if (slot->os->fsync(slot->os->self, sl_filestore_dir_fd(slot->store)) != 0)
         return sl_fail_errno(err, _("cannot write to the key folder"));
-    return sl_state_drop_owed(p, err);
+    return sl_state_delete_legacy_spool_list(slot, err);
 }
 
 static bool has_extension(const struct sl_os_entry *entry, const char *extension)
@@ -48,55 +48,59 @@ static bool has_extension(const struct sl_os_entry *entry, const char *extension
     return dot != NULL && strcmp(dot, extension) == 0;
 }
 
-static sl_rc drop_if_retired(void *shelf, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc delete_if_retired(void *store, const struct sl_os_entry *entry, struct sl_err *err)
 {
-    sl_rc rc = has_extension(entry, STATE_RETIRED) ? sl_shelf_drop(shelf, entry->name, err) : SL_OK;
+    sl_rc rc = has_extension(entry, STATE_RETIRED_SUFFIX)
+                   ? sl_filestore_remove_without_sync(store, entry->name, err)
+                   : SL_OK;
 
     return rc == SL_E_MISSING ? SL_OK : rc;
 }
 
 /* A kill can leave a lock file without its state, and its name has the roll's tag. */
-static sl_rc drop_if_stray_lock(void *who, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc delete_if_orphaned_lock(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
-    struct sl_state_place *p = who;
-    const int stem = ROLL_HEX - 1 + NAME_HEX;
+    struct sl_state_slot *slot = ctx;
+    const int stem_len = NAME_PREFIX_HEX - 1 + NAME_HEX;
     bool locked = false;
 
     (void)err;
-    if (strlen(entry->name) <= (size_t)stem || strcmp(entry->name + stem, ".lock") != 0)
+    if (strlen(entry->name) <= (size_t)stem_len || strcmp(entry->name + stem_len, ".lock") != 0)
         return SL_OK;
-    (void)snprintf(p->file, sizeof p->file, "%.*s.state", stem, entry->name);
-    (void)snprintf(p->lock_file, sizeof p->lock_file, "%.*s.lock", stem, entry->name);
-    if (!sl_state_has_file(p, p->file) && sl_state_place_lock(p, &locked, NULL) == SL_OK && locked)
-        sl_state_place_leave(p);
+    (void)snprintf(slot->file, sizeof slot->file, "%.*s.state", stem_len, entry->name);
+    (void)snprintf(slot->lock_file, sizeof slot->lock_file, "%.*s.lock", stem_len, entry->name);
+    if (!sl_state_has_file(slot, slot->file) &&
+        sl_state_slot_try_lock(slot, &locked, NULL) == SL_OK && locked)
+        sl_state_slot_unlock(slot);
     return SL_OK;
 }
 
-sl_rc sl_state_drop_retired(struct sl_home *h, const struct sl_vault *v, struct sl_err *err)
+sl_rc sl_state_delete_retired(struct sl_home *h, const struct sl_vault *v, struct sl_err *err)
 {
-    SL_AUTO_FREE(state_place) *p = NULL;
+    SL_AUTO_FREE(state_slot) *slot = NULL;
 
-    SL_TRY(sl_state_place_new(h, v, NULL, &p, err));
-    assert(p != NULL);
-    SL_TRY(sl_shelf_list(p->shelf, "", drop_if_stray_lock, p, err));
-    return sl_shelf_list(p->shelf, "", drop_if_retired, p->shelf, err);
+    SL_TRY(sl_state_slot_new(h, v, NULL, &slot, err));
+    assert(slot != NULL);
+    SL_TRY(sl_filestore_list(slot->store, "", delete_if_orphaned_lock, slot, err));
+    return sl_filestore_list(slot->store, "", delete_if_retired, slot->store, err);
 }
 
-static sl_rc note_any(void *who, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc detect_state_file(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
-    bool *any = who;
+    bool *any = ctx;
 
     (void)err;
-    *any |= has_extension(entry, ".state") || has_extension(entry, STATE_RETIRED);
+    *any |= has_extension(entry, ".state") || has_extension(entry, STATE_RETIRED_SUFFIX);
     return SL_OK;
 }
 
-sl_rc sl_state_any(struct sl_home *h, const struct sl_vault *v, bool *ret, struct sl_err *err)
+sl_rc sl_state_any_exists(struct sl_home *h, const struct sl_vault *v, bool *ret,
+                          struct sl_err *err)
 {
-    SL_AUTO_FREE(state_place) *p = NULL;
+    SL_AUTO_FREE(state_slot) *slot = NULL;
 
     *ret = false;
-    SL_TRY(sl_state_place_new(h, v, NULL, &p, err));
-    assert(p != NULL);
-    return sl_shelf_list(p->shelf, "", note_any, ret, err);
+    SL_TRY(sl_state_slot_new(h, v, NULL, &slot, err));
+    assert(slot != NULL);
+    return sl_filestore_list(slot->store, "", detect_state_file, ret, err);
 }

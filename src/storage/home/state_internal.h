@@ -11,8 +11,8 @@
 #define STATE_PLAIN_BYTES (4096u + SL_STATE_SESSIONS_MAX * 48u)
 
 /* Extension of a file whose roll has had its verdict: see sl_state_retire(). */
-#define STATE_RETIRED ".done"
+#define STATE_RETIRED_SUFFIX ".done"
 
 /* Serialises a state for encryption. The caller owns *ret. */
-sl_rc sl_state_write(const struct sl_roll_state *s, const struct sl_waiting_slip *slips,
-                     size_t count, struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_state_encode(const struct sl_roll_state *s, const struct sl_state_pending_entry *pending,
+                      size_t count, struct sl_secret **ret, struct sl_err *err);

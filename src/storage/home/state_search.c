@@ -12,206 +12,214 @@
 #include "home/state_slot.h"
 
 /* How long the name of a state is before ".state"; 0: it is none. */
-static size_t stem_of(const struct sl_os_entry *entry)
+static size_t state_file_stem_length(const struct sl_os_entry *entry)
 {
     const char *dot = strrchr(entry->name, '.');
 
     return dot != NULL && strcmp(dot, ".state") == 0 ? (size_t)(dot - entry->name) : 0;
 }
 
-struct forgetting {
-    char front[ROLL_HEX];
-    char names[SL_STATE_SLOTS_MAX * 4][ROLL_HEX + NAME_HEX + 8]; /* without ".state" */
+struct matching_states {
+    char prefix[NAME_PREFIX_HEX];
+    char names[SL_STATE_SLOTS_MAX * 4][NAME_PREFIX_HEX + NAME_HEX + 8]; /* without ".state" */
     unsigned count;
 };
 
-static sl_rc note_state(void *who, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc collect_matching_state(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
-    struct forgetting *f = who;
-    size_t stem = stem_of(entry);
+    struct matching_states *matches = ctx;
+    size_t stem_len = state_file_stem_length(entry);
 
     (void)err;
-    if (stem == ROLL_HEX - 1 + NAME_HEX && strncmp(entry->name, f->front, ROLL_HEX - 1) == 0 &&
-        f->count < sizeof f->names / sizeof *f->names)
-        (void)snprintf(f->names[f->count++], sizeof f->names[0], "%.*s", (int)stem, entry->name);
+    if (stem_len == NAME_PREFIX_HEX - 1 + NAME_HEX &&
+        strncmp(entry->name, matches->prefix, NAME_PREFIX_HEX - 1) == 0 &&
+        matches->count < sizeof matches->names / sizeof *matches->names)
+        (void)snprintf(matches->names[matches->count++], sizeof matches->names[0], "%.*s",
+                       (int)stem_len, entry->name);
     return SL_OK;
 }
 
 /* One that somebody works on stays. */
-static sl_rc forget_one(struct sl_state_place *p, const char *name, bool dry_run, unsigned *dropped,
-                        struct sl_err *err)
+static sl_rc lock_and_delete_state(struct sl_state_slot *slot, const char *name, bool dry_run,
+                                   unsigned *deleted, struct sl_err *err)
 {
-    bool at_it = false;
+    bool acquired = false;
 
-    (void)snprintf(p->file, sizeof p->file, "%s.state", name);
-    (void)snprintf(p->lock_file, sizeof p->lock_file, "%s.lock", name);
-    SL_TRY(sl_state_place_lock(p, &at_it, err));
-    if (!at_it)
+    (void)snprintf(slot->file, sizeof slot->file, "%s.state", name);
+    (void)snprintf(slot->lock_file, sizeof slot->lock_file, "%s.lock", name);
+    SL_TRY(sl_state_slot_try_lock(slot, &acquired, err));
+    if (!acquired)
         return sl_fail(err, SL_E_RETRY,
                        _("an offload of this roll is running in another Safelight command"));
-    sl_rc rc = dry_run ? SL_OK : sl_state_drop(p, err);
-    *dropped += rc == SL_OK ? 1 : 0;
-    sl_state_place_leave(p);
+    sl_rc rc = dry_run ? SL_OK : sl_state_delete(slot, err);
+    *deleted += rc == SL_OK ? 1 : 0;
+    sl_state_slot_unlock(slot);
     return rc;
 }
 
-sl_rc sl_state_forget(struct sl_home *h, const struct sl_vault *v, const char *roll, bool dry_run,
-                      unsigned *dropped, struct sl_err *err)
+sl_rc sl_state_delete_by_roll_name(struct sl_home *h, const struct sl_vault *v, const char *roll,
+                                   bool dry_run, unsigned *deleted, struct sl_err *err)
 {
-    SL_AUTO_FREE(state_place) *p = NULL;
-    struct forgetting f = { .count = 0 };
+    SL_AUTO_FREE(state_slot) *slot = NULL;
+    struct matching_states matches = { .count = 0 };
 
-    *dropped = 0;
-    SL_TRY(sl_state_place_new(h, v, NULL, &p, err));
-    assert(p != NULL);
-    sl_state_name_prefix(&v->state, roll, f.front);
-    SL_TRY(sl_shelf_list(p->shelf, "", note_state, &f, err));
-    for (unsigned i = 0; i < f.count; i++)
-        SL_TRY(forget_one(p, f.names[i], dry_run, dropped, err));
+    *deleted = 0;
+    SL_TRY(sl_state_slot_new(h, v, NULL, &slot, err));
+    assert(slot != NULL);
+    sl_state_derive_name_prefix(&v->state_key, roll, matches.prefix);
+    SL_TRY(sl_filestore_list(slot->store, "", collect_matching_state, &matches, err));
+    for (unsigned i = 0; i < matches.count; i++)
+        SL_TRY(lock_and_delete_state(slot, matches.names[i], dry_run, deleted, err));
     return SL_OK;
 }
 
-struct looking { /* whose states are these? */
-    struct sl_state_place *place;
-    char front[ROLL_HEX];                /* of that name; "": of any */
-    const struct sl_id *one;             /* the roll that is known, or NULL; */
-    const struct sl_known_rolls *known;  /* and others, or NULL */
-    unsigned strangers;                  /* of none of the known rolls */
-    char found[ROLL_HEX + NAME_HEX + 8]; /* the last one that is, without ".state" */
+struct roll_scan { /* whose states are these? */
+    struct sl_state_slot *slot;
+    char prefix[NAME_PREFIX_HEX];               /* of that name; "": of any */
+    const struct sl_id *known_roll;             /* the roll that is known, or NULL; */
+    const struct sl_known_rolls *known;         /* and others, or NULL */
+    unsigned unknown_count;                     /* of none of the known rolls */
+    char found[NAME_PREFIX_HEX + NAME_HEX + 8]; /* the last one that is, without ".state" */
 };
 
-static bool is_of(const struct looking *l, const struct sl_id *roll, const uint8_t mark[MARK_BYTES])
+static bool header_matches_roll(const struct roll_scan *scan, const struct sl_id *roll,
+                                const uint8_t header[HEADER_BYTES])
 {
-    uint8_t tag[OWN_BYTES];
+    uint8_t tag[ROLL_TAG_BYTES];
 
-    sl_state_roll_tag(&l->place->key, roll, tag);
-    return memcmp(tag, mark + MARK_BYTES - OWN_BYTES, sizeof tag) == 0;
+    sl_state_derive_roll_tag(&scan->slot->key, roll, tag);
+    return memcmp(tag, header + HEADER_BYTES - ROLL_TAG_BYTES, sizeof tag) == 0;
 }
 
-static bool is_known(const struct looking *l, const uint8_t mark[MARK_BYTES])
+static bool header_matches_known_roll(const struct roll_scan *scan,
+                                      const uint8_t header[HEADER_BYTES])
 {
-    bool known = l->one != NULL && is_of(l, l->one, mark);
+    bool known = scan->known_roll != NULL && header_matches_roll(scan, scan->known_roll, header);
 
-    for (size_t i = 0; !known && l->known != NULL && i < l->known->count; i++) {
-        const struct sl_id roll = l->known->at(l->known->who, i);
-        known = is_of(l, &roll, mark);
+    for (size_t i = 0; !known && scan->known != NULL && i < scan->known->count; i++) {
+        const struct sl_id roll = scan->known->roll_at(scan->known->ctx, i);
+        known = header_matches_roll(scan, &roll, header);
     }
     return known;
 }
 
-static sl_rc look_at_state(void *who, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc classify_state_file(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
-    struct looking *l = who;
-    size_t stem = stem_of(entry);
-    uint8_t mark[MARK_BYTES];
+    struct roll_scan *scan = ctx;
+    size_t stem_len = state_file_stem_length(entry);
+    uint8_t header[HEADER_BYTES];
 
-    if (stem == 0 || strncmp(entry->name, l->front, strlen(l->front)) != 0)
+    if (stem_len == 0 || strncmp(entry->name, scan->prefix, strlen(scan->prefix)) != 0)
         return SL_OK;
-    (void)snprintf(l->place->file, sizeof l->place->file, "%.*s", (int)sizeof l->place->file - 1,
-                   entry->name);
-    SL_TRY(sl_state_read_mark(l->place, mark, err));
-    if (is_known(l, mark))
-        (void)snprintf(l->found, sizeof l->found, "%.*s", (int)stem, entry->name);
+    (void)snprintf(scan->slot->file, sizeof scan->slot->file, "%.*s",
+                   (int)sizeof scan->slot->file - 1, entry->name);
+    SL_TRY(sl_state_read_header(scan->slot, header, err));
+    if (header_matches_known_roll(scan, header))
+        (void)snprintf(scan->found, sizeof scan->found, "%.*s", (int)stem_len, entry->name);
     else
-        l->strangers += mark[0] != 0 ? 1 : 0; /* else it has just ended */
+        scan->unknown_count += header[0] != 0 ? 1 : 0; /* else it has just ended */
     return SL_OK;
 }
 
-static sl_rc look_at_states(struct sl_home *h, const struct sl_vault *v, const char *roll,
-                            struct looking *l, struct sl_state_place **ret, struct sl_err *err)
+static sl_rc scan_state_files(struct sl_home *h, const struct sl_vault *v, const char *roll,
+                              struct roll_scan *scan, struct sl_state_slot **ret,
+                              struct sl_err *err)
 {
-    SL_AUTO_FREE(state_place) *p = NULL;
+    SL_AUTO_FREE(state_slot) *slot = NULL;
 
-    SL_TRY(sl_state_place_new(h, v, NULL, &p, err));
-    assert(p != NULL);
+    SL_TRY(sl_state_slot_new(h, v, NULL, &slot, err));
+    assert(slot != NULL);
     if (roll != NULL)
-        sl_state_name_prefix(&v->state, roll, l->front);
-    l->place = p;
-    SL_TRY(sl_shelf_list(p->shelf, "", look_at_state, l, err));
-    *ret = SL_TAKE(p);
+        sl_state_derive_name_prefix(&v->state_key, roll, scan->prefix);
+    scan->slot = slot;
+    SL_TRY(sl_filestore_list(slot->store, "", classify_state_file, scan, err));
+    *ret = SL_TAKE(slot);
     return SL_OK;
 }
 
-sl_rc sl_state_strangers(struct sl_home *h, const struct sl_vault *v, const char *roll,
-                         const struct sl_id *one, const struct sl_known_rolls *known, unsigned *ret,
-                         struct sl_err *err)
+sl_rc sl_state_count_unknown_rolls(struct sl_home *h, const struct sl_vault *v, const char *roll,
+                                   const struct sl_id *known_roll,
+                                   const struct sl_known_rolls *known, unsigned *ret,
+                                   struct sl_err *err)
 {
-    SL_AUTO_FREE(state_place) *p = NULL;
-    struct looking l = { .one = one, .known = known };
+    SL_AUTO_FREE(state_slot) *slot = NULL;
+    struct roll_scan scan = { .known_roll = known_roll, .known = known };
 
     *ret = 0;
-    SL_TRY(look_at_states(h, v, roll, &l, &p, err));
-    *ret = l.strangers;
+    SL_TRY(scan_state_files(h, v, roll, &scan, &slot, err));
+    *ret = scan.unknown_count;
     return SL_OK;
 }
 
-struct same { /* whose card is it? */
-    struct sl_state_place *place;
+struct card_search { /* whose card is it? */
+    struct sl_state_slot *slot;
     const char *roll;
-    bool by_roll; /* begun by that name, too */
-    char *name;   /* by which else; "" */
+    bool found_same_name; /* begun by that name, too */
+    char *other_name;     /* by which else; "" */
 };
 
 /* What does not open is another card's. */
-static sl_rc open_state(void *who, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc match_state_to_card(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
-    struct same *same = who;
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(FILE_ROOM);
-    struct sl_waiting_slip slips[SL_KEEPERS_MAX];
+    struct card_search *search = ctx;
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(FILE_BYTES_MAX);
+    struct sl_state_pending_entry pending[SL_KEEPERS_MAX];
     struct sl_roll_state state = { 0 };
     size_t count = 0;
 
     (void)err;
-    if (same->by_roll || stem_of(entry) == 0)
+    if (search->found_same_name || state_file_stem_length(entry) == 0)
         return SL_OK;
-    (void)snprintf(same->place->file, sizeof same->place->file, "%.*s",
-                   (int)sizeof same->place->file - 1, entry->name);
-    if (sl_state_load(same->place, &state, &file, slips, &count, NULL) == SL_OK) {
-        same->by_roll = strcmp(state.name, same->roll) == 0;
-        memcpy(same->name, same->by_roll ? "" : state.name, same->by_roll ? 1 : sizeof state.name);
+    (void)snprintf(search->slot->file, sizeof search->slot->file, "%.*s",
+                   (int)sizeof search->slot->file - 1, entry->name);
+    if (sl_state_load(search->slot, &state, &file, pending, &count, NULL) == SL_OK) {
+        search->found_same_name = strcmp(state.name, search->roll) == 0;
+        memcpy(search->other_name, search->found_same_name ? "" : state.name,
+               search->found_same_name ? 1 : sizeof state.name);
     }
     sl_secret_free(state.sessions);
     return SL_OK;
 }
 
-sl_rc sl_state_other_name(struct sl_home *h, const struct sl_vault *v,
-                          const uint8_t card[SL_SHA256_BYTES], const char *roll,
-                          char ret[SL_ALIAS_MAX + 1], struct sl_err *err)
+sl_rc sl_state_find_other_roll_name(struct sl_home *h, const struct sl_vault *v,
+                                    const uint8_t card[SL_SHA256_BYTES], const char *roll,
+                                    char ret[SL_ALIAS_MAX + 1], struct sl_err *err)
 {
-    SL_AUTO_FREE(state_place) *p = NULL;
+    SL_AUTO_FREE(state_slot) *slot = NULL;
 
     ret[0] = '\0';
-    SL_TRY(sl_state_place_new(h, v, card, &p, err));
-    assert(p != NULL);
-    struct same same = { .place = p, .roll = roll, .name = ret };
-    return sl_shelf_list(p->shelf, "", open_state, &same, err);
+    SL_TRY(sl_state_slot_new(h, v, card, &slot, err));
+    assert(slot != NULL);
+    struct card_search search = { .slot = slot, .roll = roll, .other_name = ret };
+    return sl_filestore_list(slot->store, "", match_state_to_card, &search, err);
 }
 
-sl_rc sl_state_settle(struct sl_home *h, const struct sl_vault *v, const struct sl_id *roll,
-                      struct sl_err *err)
+sl_rc sl_state_delete_by_roll_id(struct sl_home *h, const struct sl_vault *v,
+                                 const struct sl_id *roll, struct sl_err *err)
 {
-    SL_AUTO_FREE(state_place) *p = NULL;
-    struct looking l = { .one = roll };
-    unsigned dropped = 0;
+    SL_AUTO_FREE(state_slot) *slot = NULL;
+    struct roll_scan scan = { .known_roll = roll };
+    unsigned deleted = 0;
 
-    SL_TRY(look_at_states(h, v, NULL, &l, &p, err));
-    return l.found[0] == '\0' ? SL_OK : forget_one(p, l.found, false, &dropped, err);
+    SL_TRY(scan_state_files(h, v, NULL, &scan, &slot, err));
+    return scan.found[0] == '\0' ? SL_OK
+                                 : lock_and_delete_state(slot, scan.found, false, &deleted, err);
 }
 
-static sl_rc count_state(void *who, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc count_state(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
-    unsigned *count = who;
+    unsigned *count = ctx;
 
     (void)err;
-    *count += stem_of(entry) > 0 ? 1 : 0;
+    *count += state_file_stem_length(entry) > 0 ? 1 : 0;
     return SL_OK;
 }
 
 sl_rc sl_state_count(struct sl_home *h, const struct sl_vault *v, unsigned *ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(shelf) *shelf = NULL;
+    SL_AUTO_FREE(filestore) *store = NULL;
 
     *ret = 0;
-    SL_TRY(sl_state_open_folder(h, v, &shelf, err));
-    return sl_shelf_list(shelf, "", count_state, ret, err);
+    SL_TRY(sl_state_open_folder(h, v, &store, err));
+    return sl_filestore_list(store, "", count_state, ret, err);
 }

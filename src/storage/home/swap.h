@@ -10,4 +10,4 @@
 /* Returns true if the kernel swaps to anything that is not known to be encrypted or in memory: a
  * file, a partition or an LVM volume. Returns false for swap on dm-crypt, for zram without a
  * backing disk, for no swap, and if the system does not say (no /proc). */
-bool sl_swap_in_the_clear(const struct sl_os *os);
+bool sl_swap_may_be_unencrypted(const struct sl_os *os);

@@ -8,14 +8,15 @@
 
 #include "home/home.h"
 
-#define SL_WORK_LOW_MEMORY 15u /* 32 MiB */
-#define SL_WORK_PAGE       16u /* 64 MiB: a phone may not give a browser more */
+#define SL_WORK_FACTOR_LOW_MEMORY 15u /* 32 MiB */
+#define SL_WORK_FACTOR_BROWSER    16u /* 64 MiB: a phone may not give a browser more */
 
 /* Returns the factor for a new file, or `at_least` if that is higher. */
-unsigned sl_work_factor(bool low_memory, unsigned at_least);
+unsigned sl_work_factor_choose(bool low_memory, unsigned at_least);
 
 /* Finds the factor for a file that is added to this home, or gets a new passphrase in it. */
-sl_rc sl_home_work_factor(struct sl_home *h, bool low_memory, unsigned *ret, struct sl_err *err);
+sl_rc sl_home_choose_work_factor(struct sl_home *h, bool low_memory, unsigned *ret,
+                                 struct sl_err *err);
 
 /* Sets a minimum for this handle. Call it before storing keys that come from another home. */
-void sl_home_inherit_work_factor(struct sl_home *h, unsigned work);
+void sl_home_inherit_work_factor(struct sl_home *h, unsigned work_factor);

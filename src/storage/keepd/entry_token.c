@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The entry token, which any member of a production may hold, and which can only store entries. Its
- * state is in two files next to the invitation: `entry` holds the token's hash, and `entered`
- * counts all the entries that it was ever allowed to store. They are separate files, so that the
- * token can be added to an existing invitation without changing the invitation's format.
+ * state is in two files next to the invitation: `entry_token_hash` holds the token's hash, and
+ * `entries_added` counts all the entries that it was ever allowed to store. They are separate
+ * files, so that the token can be added to an existing invitation without changing the invitation's
+ * format.
  */
 #include <inttypes.h>
 #include <stdio.h>
@@ -13,33 +14,33 @@
 #include "base/message.h"
 #include "keepd/internal.h"
 
-#define HASH_TEXT  SL_HEX_TEXT(SL_SHA256_BYTES)
+#define HASH_TEXT  SL_HEX_LEN(SL_SHA256_BYTES)
 #define COUNT_TEXT 16u /* so many digits, always */
 
-sl_rc keepd_entry_keep(struct keepd_root *r, const char *id,
-                       const uint8_t write[SL_KEEP_TOKEN_BYTES],
-                       const uint8_t read[SL_KEEP_TOKEN_BYTES], uint8_t token[SL_KEEP_TOKEN_BYTES],
-                       struct sl_err *err)
+sl_rc sl_keepd_create_entry_token(struct keepd_root *r, const char *id,
+                                  const uint8_t write_token[SL_KEEP_TOKEN_BYTES],
+                                  const uint8_t read_token[SL_KEEP_TOKEN_BYTES],
+                                  uint8_t token[SL_KEEP_TOKEN_BYTES], struct sl_err *err)
 {
-    char path[KEEPD_PATH], text[HASH_TEXT];
+    char path[KEEPD_PATH_TEXT], text[HASH_TEXT];
     uint8_t hash[SL_SHA256_BYTES];
     struct sl_view bytes = { (const uint8_t *)text, sizeof text };
 
-    sl_keep_entry_token(write, read, token);
+    sl_keep_derive_entry_token(write_token, read_token, token);
     sl_sha256_of((struct sl_view){ token, SL_KEEP_TOKEN_BYTES }, hash);
-    sl_hex_write((struct sl_view){ hash, sizeof hash }, text);
-    keepd_path(path, id, "entry");
-    return sl_shelf_put(r->shelf, path, &bytes, 1, err);
+    sl_hex_encode((struct sl_view){ hash, sizeof hash }, text);
+    sl_keepd_invitation_path(path, id, "entry");
+    return sl_filestore_put(r->store, path, &bytes, 1, err);
 }
 
-static bool load_count(const struct keepd_root *r, const char *id, uint64_t *ret)
+static bool load_entry_count(const struct keepd_root *r, const char *id, uint64_t *ret)
 {
     uint8_t text[COUNT_TEXT], value[COUNT_TEXT / 2];
-    char path[KEEPD_PATH];
+    char path[KEEPD_PATH_TEXT];
 
-    keepd_path(path, id, "entered");
-    if (sl_shelf_read_into(r->shelf, path, text, sizeof text, NULL) != SL_OK ||
-        !sl_hex_read((struct sl_view){ text, sizeof text }, value, sizeof value))
+    sl_keepd_invitation_path(path, id, "entered");
+    if (sl_filestore_read_into(r->store, path, text, sizeof text, NULL) != SL_OK ||
+        !sl_hex_decode((struct sl_view){ text, sizeof text }, value, sizeof value))
         return false;
     *ret = 0;
     for (size_t i = 0; i < sizeof value; i++)
@@ -48,69 +49,72 @@ static bool load_count(const struct keepd_root *r, const char *id, uint64_t *ret
 }
 
 /* What cannot be read gives nobody a right; a count that is gone begins anew. */
-void keepd_entry_load(const struct keepd_root *r, struct keepd_tenant *t)
+void sl_keepd_load_entry_token(const struct keepd_root *r, struct keepd_tenant *t)
 {
     uint8_t text[HASH_TEXT];
-    char path[KEEPD_PATH];
+    char path[KEEPD_PATH_TEXT];
 
-    keepd_path(path, t->id, "entry");
-    if (sl_shelf_read_into(r->shelf, path, text, sizeof text, NULL) != SL_OK ||
-        !sl_hex_read((struct sl_view){ text, sizeof text }, t->entry, sizeof t->entry))
+    sl_keepd_invitation_path(path, t->id, "entry");
+    if (sl_filestore_read_into(r->store, path, text, sizeof text, NULL) != SL_OK ||
+        !sl_hex_decode((struct sl_view){ text, sizeof text }, t->entry_token_hash,
+                       sizeof t->entry_token_hash))
         return;
-    if (!load_count(r, t->id, &t->entered))
-        t->entered = 0;
-    atomic_store(&t->enters, true);
+    if (!load_entry_count(r, t->id, &t->entries_added))
+        t->entries_added = 0;
+    atomic_store(&t->has_entry_token, true);
 }
 
-unsigned keepd_entry_take(struct sl_keepd *k, struct keepd_tenant *t,
-                          const uint8_t write[SL_KEEP_TOKEN_BYTES],
-                          const uint8_t read[SL_KEEP_TOKEN_BYTES])
+unsigned sl_keepd_enable_entry_token(struct sl_keepd *k, struct keepd_tenant *t,
+                                     const uint8_t write_token[SL_KEEP_TOKEN_BYTES],
+                                     const uint8_t read_token[SL_KEEP_TOKEN_BYTES])
 {
     uint8_t token[SL_KEEP_TOKEN_BYTES], hash[SL_SHA256_BYTES];
 
-    sl_sha256_of((struct sl_view){ read, SL_KEEP_TOKEN_BYTES }, hash);
-    if (!sl_same(hash, t->says.hash[KEEPD_READ], sizeof hash)) /* KEEP-22 */
+    sl_sha256_of((struct sl_view){ read_token, SL_KEEP_TOKEN_BYTES }, hash);
+    if (!sl_constant_time_equal(hash, t->invitation.hash[KEEPD_READ], sizeof hash)) /* KEEP-22 */
         return 403;
-    sl_latch_take(k->os, &k->root_latch);
-    sl_rc rc = keepd_entry_keep(&k->root, t->id, write, read, token, NULL);
+    sl_spinlock_lock(k->os, &k->root_lock);
+    sl_rc rc = sl_keepd_create_entry_token(&k->root, t->id, write_token, read_token, token, NULL);
     sl_sha256_of((struct sl_view){ token, sizeof token }, hash);
     sl_wipe(token, sizeof token);
-    if (rc == SL_OK && !atomic_load(&t->enters)) {
-        memcpy(t->entry, hash, sizeof t->entry);
-        atomic_store(&t->enters, true);
+    if (rc == SL_OK && !atomic_load(&t->has_entry_token)) {
+        memcpy(t->entry_token_hash, hash, sizeof t->entry_token_hash);
+        atomic_store(&t->has_entry_token, true);
     }
-    sl_latch_drop(&k->root_latch);
-    return keepd_status_of(k, rc);
+    sl_spinlock_unlock(&k->root_lock);
+    return sl_keepd_http_status(k, rc);
 }
 
 /* KEEP-23: of the invitation's quota, a part; and never given back, so that whoever takes the token
  * can fill so much in all. */
-static uint64_t most_entries(const struct keepd_tenant *t)
+static uint64_t max_entries(const struct keepd_tenant *t)
 {
-    uint64_t part = t->says.quota / SL_KEEPD_ENTRIES_PART;
-    uint64_t most = t->says.quota > 0 && part < SL_KEEPD_ENTRIES_MAX ? part : SL_KEEPD_ENTRIES_MAX;
+    uint64_t fraction = t->invitation.quota / SL_KEEPD_ENTRY_QUOTA_DIVISOR;
+    uint64_t max_bytes = t->invitation.quota > 0 && fraction < SL_KEEPD_ENTRY_BYTES_MAX
+                             ? fraction
+                             : SL_KEEPD_ENTRY_BYTES_MAX;
 
-    return most / SL_SLIP_BYTES;
+    return max_bytes / SL_STORED_ENTRY_BYTES;
 }
 
 /* Counted durably before it is stored: no kill makes the count too small. What footage may fill
  * does not hold for entries: a quota that is used up must not silence those who are to open it. */
-bool keepd_entry_reserve(struct sl_keepd *k, struct keepd_tenant *t)
+bool sl_keepd_reserve_entry_quota(struct sl_keepd *k, struct keepd_tenant *t)
 {
-    char path[KEEPD_PATH], text[COUNT_TEXT + 1];
+    char path[KEEPD_PATH_TEXT], text[COUNT_TEXT + 1];
     struct sl_view bytes = { (const uint8_t *)text, COUNT_TEXT };
 
-    keepd_path(path, t->id, "entered");
-    sl_latch_take(k->os, &k->root_latch);
-    (void)snprintf(text, sizeof text, "%016" PRIx64, t->entered + 1);
-    bool fits = t->entered < most_entries(t) &&
-                sl_shelf_replace(k->root.shelf, path, &bytes, 1, NULL) == SL_OK;
-    t->entered += fits ? 1 : 0;
-    sl_latch_drop(&k->root_latch);
+    sl_keepd_invitation_path(path, t->id, "entered");
+    sl_spinlock_lock(k->os, &k->root_lock);
+    (void)snprintf(text, sizeof text, "%016" PRIx64, t->entries_added + 1);
+    bool fits = t->entries_added < max_entries(t) &&
+                sl_filestore_replace(k->root.store, path, &bytes, 1, NULL) == SL_OK;
+    t->entries_added += fits ? 1 : 0;
+    sl_spinlock_unlock(&k->root_lock);
     if (!fits)
         return false;
-    atomic_fetch_add(&k->used, SL_SLIP_BYTES);
-    atomic_fetch_add(&t->used, SL_SLIP_BYTES);
+    atomic_fetch_add(&k->used, SL_STORED_ENTRY_BYTES);
+    atomic_fetch_add(&t->used, SL_STORED_ENTRY_BYTES);
     atomic_fetch_add(&k->objects, 1);
     atomic_fetch_add(&t->objects, 1);
     return true;

@@ -19,11 +19,11 @@
 #include "keepd/internal.h"
 
 static const char *const FIELDS[] = { "name", "quota", "write", "read", "audit" };
-#define FIRST "safelight keep invitation 1\n"
-enum { NAME, QUOTA, HASHES };
+#define FIRST_LINE "safelight keep invitation 1\n"
+enum { FIELD_NAME, FIELD_QUOTA, FIELD_FIRST_HASH };
 
 /* The value of a line "field value\n", which is taken. */
-static bool take_line(struct sl_cur *c, const char *field, struct sl_view *ret)
+static bool read_field_line(struct sl_cur *c, const char *field, struct sl_view *ret)
 {
     size_t len = strlen(field);
     const uint8_t *end = c->left > 0 ? memchr(c->at, '\n', c->left) : NULL;
@@ -37,7 +37,7 @@ static bool take_line(struct sl_cur *c, const char *field, struct sl_view *ret)
     return true;
 }
 
-static bool read_number(struct sl_view text, uint64_t *ret)
+static bool parse_decimal(struct sl_view text, uint64_t *ret)
 {
     uint64_t value = 0;
 
@@ -53,47 +53,50 @@ static bool read_number(struct sl_view text, uint64_t *ret)
     return true;
 }
 
-static bool read_fields(struct sl_cur *c, struct keepd_invitation *i)
+static bool read_fields(struct sl_cur *c, struct keepd_invitation *invitation)
 {
     struct sl_view value = { 0 };
 
-    if (!take_line(c, FIELDS[NAME], &value) ||
+    if (!read_field_line(c, FIELDS[FIELD_NAME], &value) ||
         sl_alias_check(value, _("invitation"), NULL) != SL_OK)
         return false;
-    memcpy(i->name, value.at, value.len);
-    if (!take_line(c, FIELDS[QUOTA], &value) || !read_number(value, &i->quota))
+    memcpy(invitation->name, value.at, value.len);
+    if (!read_field_line(c, FIELDS[FIELD_QUOTA], &value) ||
+        !parse_decimal(value, &invitation->quota))
         return false;
-    for (size_t right = 0; right < KEEPD_SAID; right++) {
-        if (!take_line(c, FIELDS[HASHES + right], &value) ||
-            !sl_keep_token_read(value, i->hash[right]))
+    for (size_t role = 0; role < KEEPD_STORED_ROLES; role++) {
+        if (!read_field_line(c, FIELDS[FIELD_FIRST_HASH + role], &value) ||
+            !sl_keep_token_read(value, invitation->hash[role]))
             return false;
     }
     return sl_cur_done(c);
 }
 
-sl_rc sl_keepd_invitation_read(struct sl_view text, struct keepd_invitation *ret,
-                               struct sl_err *err)
+sl_rc sl_keepd_invitation_parse(struct sl_view text, struct keepd_invitation *ret,
+                                struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(text);
-    struct keepd_invitation i = { 0 };
-    struct sl_view first = sl_cur_take(&c, strlen(FIRST));
+    struct keepd_invitation invitation = { 0 };
+    struct sl_view first = sl_cur_take(&c, strlen(FIRST_LINE));
 
-    if (first.len == 0 || memcmp(first.at, FIRST, first.len) != 0 || !read_fields(&c, &i))
+    if (first.len == 0 || memcmp(first.at, FIRST_LINE, first.len) != 0 ||
+        !read_fields(&c, &invitation))
         return sl_fail(err, SL_E_BROKEN, _("an invitation file of this keeper server is damaged"));
-    *ret = i;
+    *ret = invitation;
     return SL_OK;
 }
 
-sl_rc sl_keepd_invitation_write(const struct keepd_invitation *i, struct sl_buf *out,
+sl_rc sl_keepd_invitation_write(const struct keepd_invitation *invitation, struct sl_buf *out,
                                 struct sl_err *err)
 {
-    char text[KEEPD_TEXT_MAX], hash[KEEPD_SAID][SL_KEEP_TOKEN_TEXT] = { 0 };
+    char text[KEEPD_TEXT_MAX], hash[KEEPD_STORED_ROLES][SL_KEEP_TOKEN_TEXT] = { 0 };
 
-    for (size_t right = 0; right < KEEPD_SAID; right++)
-        sl_hex_write((struct sl_view){ i->hash[right], SL_SHA256_BYTES }, hash[right]);
+    for (size_t role = 0; role < KEEPD_STORED_ROLES; role++)
+        sl_hex_encode((struct sl_view){ invitation->hash[role], SL_SHA256_BYTES }, hash[role]);
     int len = snprintf(text, sizeof text,
-                       FIRST "name %s\nquota %" PRIu64 "\nwrite %s\nread %s\naudit %s\n", i->name,
-                       i->quota, hash[KEEPD_WRITE], hash[KEEPD_READ], hash[KEEPD_AUDIT]);
+                       FIRST_LINE "name %s\nquota %" PRIu64 "\nwrite %s\nread %s\naudit %s\n",
+                       invitation->name, invitation->quota, hash[KEEPD_WRITE], hash[KEEPD_READ],
+                       hash[KEEPD_AUDIT]);
     return sl_buf_put(out, (struct sl_view){ (const uint8_t *)text, (size_t)(len > 0 ? len : 0) },
                       err);
 }

@@ -19,63 +19,66 @@
 #include "format/keep_protocol.h"
 #include "httpd/httpd.h"
 
-#define SL_KEEPD_INVITED_MAX  256u /* invitations per root */
-#define SL_KEEPD_UPLOADS      32u  /* objects being uploaded, or read for proofs, at one time */
-                                   /* Each of these takes SL_FULL_BYTES of memory. */
-#define SL_KEEPD_UPLOADS_EACH 24u  /* limit on these per production */
-#define SL_KEEPD_ENTRIES_MAX                                                                       \
-    (UINT64_C(1) << 30)           /* bytes that one invitation's entry token may add */
-#define SL_KEEPD_ENTRIES_PART 16u /* it may also add at most 1/16 of the invitation's quota */
+#define SL_KEEPD_INVITATIONS_MAX    256u /* invitations per root */
+/* objects being uploaded, or read for proofs, at one time */
+#define SL_KEEPD_UPLOADS_MAX        32u
+/* Each of these takes SL_SHARD_BYTES of memory. */
+#define SL_KEEPD_TENANT_UPLOADS_MAX 24u /* limit on these per production */
+#define SL_KEEPD_ENTRY_BYTES_MAX                                                                   \
+    (UINT64_C(1) << 30) /* bytes that one invitation's entry token may add */
+/* it may also add at most 1/16 of the invitation's quota */
+#define SL_KEEPD_ENTRY_QUOTA_DIVISOR 16u
 /* a write token may request a proof for this long after a put */
-#define SL_KEEPD_FRESH_S      86400u
-#define SL_KEEPD_TEST_S       600u /* interval between write tests of the disk */
-#define SL_KEEPD_ID_TEXT      33u  /* an invitation's ID, with NUL */
+#define SL_KEEPD_PROOF_WINDOW_S      86400u
+#define SL_KEEPD_DISK_TEST_S         600u /* interval between write tests of the disk */
+#define SL_KEEPD_ID_TEXT             33u  /* an invitation's ID, with NUL */
 
 /* ---- invitations: these work whether or not the daemon is running ---- */
 
-struct sl_keepd_invited {
+struct sl_keepd_invite_result {
     char id[SL_KEEPD_ID_TEXT];
     uint8_t fingerprint[SL_SHA256_BYTES]; /* of the daemon's certificate */
-    struct sl_secret *words;              /* "write=... read=... audit=... entry=..."; shown once */
+    struct sl_secret *credentials;        /* "write=... read=... audit=... entry=..."; shown once */
 };
-void sl_keepd_invited_clear(struct sl_keepd_invited *i);
+void sl_keepd_invite_result_clear(struct sl_keepd_invite_result *result);
 
 /* Generates tokens for another production, which the owner calls `name` and which may store `quota`
  * bytes of objects (0: limited only by the disk). Creates the root and its identity if they are
  * missing. Only hashes of the tokens are stored. Returns SL_E_USAGE if the name is invalid or
  * taken, and SL_E_REFUSED if the limit on invitations is reached. */
 sl_rc sl_keepd_invite(const struct sl_os *os, const char *root, const char *name, uint64_t quota,
-                      struct sl_keepd_invited *ret, struct sl_err *err);
+                      struct sl_keepd_invite_result *ret, struct sl_err *err);
 
-struct sl_keepd_line { /* one invitation, as shown to the keeper's owner */
+struct sl_keepd_invitation_info { /* one invitation, as shown to the keeper's owner */
     char id[SL_KEEPD_ID_TEXT];
     char name[SL_ALIAS_MAX + 1];
     uint64_t quota, used; /* bytes of objects; quota 0: unlimited */
     uint64_t objects;
     bool bound, revoked;
 };
-typedef sl_rc sl_keepd_each(void *who, const struct sl_keepd_line *line, struct sl_err *err);
+typedef sl_rc sl_keepd_invitation_fn(void *ctx, const struct sl_keepd_invitation_info *info,
+                                     struct sl_err *err);
 /* Calls `each` for every invitation, in no particular order. Returns SL_E_MISSING if the folder
  * holds no keeper. */
-sl_rc sl_keepd_list(const struct sl_os *os, const char *root, sl_keepd_each *each, void *who,
-                    struct sl_err *err);
+sl_rc sl_keepd_list_invitations(const struct sl_os *os, const char *root,
+                                sl_keepd_invitation_fn *each, void *ctx, struct sl_err *err);
 
 /* Revokes the tokens of the named invitation; a running daemon notices within two seconds. Stored
  * objects remain. Returns SL_E_MISSING if there is no such invitation. */
-sl_rc sl_keepd_revoke(const struct sl_os *os, const char *root, const char *name,
-                      struct sl_err *err);
+sl_rc sl_keepd_revoke_invitation(const struct sl_os *os, const char *root, const char *name,
+                                 struct sl_err *err);
 
 /* Gives the named invitation new tokens for the same stored objects, even if it was revoked. The
  * caller frees *ret. Returns SL_E_REFUSED while a daemon is running. */
-sl_rc sl_keepd_renew(const struct sl_os *os, const char *root, const char *name,
-                     struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_keepd_renew_tokens(const struct sl_os *os, const char *root, const char *name,
+                            struct sl_secret **ret, struct sl_err *err);
 
-/* sl_keepd_page() gets the URL of the owner's status page, for a browser on this machine. It
- * contains a secret, so the caller wipes *ret. Returns SL_E_MISSING if the folder holds no keeper,
- * or the keeper has never run. */
-#define SL_KEEPD_PAGE_TEXT 144u /* "https://ADDRESS:PORT/SECRET" with NUL */
-sl_rc sl_keepd_page(const struct sl_os *os, const char *root, char ret[SL_KEEPD_PAGE_TEXT],
-                    struct sl_err *err);
+/* sl_keepd_get_page_url() gets the URL of the owner's status page, for a browser on this machine.
+ * It contains a secret, so the caller wipes *ret. Returns SL_E_MISSING if the folder holds no
+ * keeper, or the keeper has never run. */
+#define SL_KEEPD_PAGE_URL_TEXT 144u /* "https://ADDRESS:PORT/SECRET" with NUL */
+sl_rc sl_keepd_get_page_url(const struct sl_os *os, const char *root,
+                            char ret[SL_KEEPD_PAGE_URL_TEXT], struct sl_err *err);
 
 /* ---- the daemon ---- */
 
@@ -96,13 +99,13 @@ SL_OWNED(keepd)
 void sl_keepd_tick(struct sl_keepd *k);
 
 struct sl_keepd_state {
-    char where[SL_HTTPD_LISTEN_TEXT];
+    char address[SL_HTTPD_LISTEN_TEXT];
     uint8_t fingerprint[SL_SHA256_BYTES];
     uint64_t objects, used; /* total for all productions */
     uint64_t free_bytes;    /* free space on the disk */
     uint64_t disk_errors;   /* since the daemon started */
-    int64_t since;          /* when this keeper was created */
-    int64_t tested;         /* time of the last successful write test */
+    int64_t created_s;      /* when this keeper was created */
+    int64_t last_test_s;    /* time of the last successful write test */
     bool healthy, in_memory, as_root;
 };
-void sl_keepd_state_of(struct sl_keepd *k, struct sl_keepd_state *ret);
+void sl_keepd_get_state(struct sl_keepd *k, struct sl_keepd_state *ret);

@@ -13,9 +13,9 @@
 #include "base/message.h"
 #include "keepd/internal.h"
 
-#define DISK_ROOM (UINT64_C(2) * SL_FULL_BYTES) /* a disk with less is full */
+#define DISK_FREE_MIN (UINT64_C(2) * SL_SHARD_BYTES) /* a disk with less is full */
 
-unsigned keepd_status_of(struct sl_keepd *k, sl_rc rc)
+unsigned sl_keepd_http_status(struct sl_keepd *k, sl_rc rc)
 {
     struct sl_os_space space = { 0 };
 
@@ -30,8 +30,8 @@ unsigned keepd_status_of(struct sl_keepd *k, sl_rc rc)
     case SL_E_CANCELLED:
     case SL_E_UNSAFE: break;
     }
-    if (k->os->space(k->os->self, sl_shelf_dir(k->root.shelf), &space) == 0 &&
-        (space.free_bytes < DISK_ROOM || space.free_files == 0))
+    if (k->os->space(k->os->self, sl_filestore_dir_fd(k->root.store), &space) == 0 &&
+        (space.free_bytes < DISK_FREE_MIN || space.free_files == 0))
         return 507;
     atomic_fetch_add(&k->disk_errors, 1);
     return 500;
@@ -39,218 +39,222 @@ unsigned keepd_status_of(struct sl_keepd *k, sl_rc rc)
 
 /* ---- what is held meanwhile ---- */
 
-bool keepd_hold_buffer(struct keepd_object *o)
+bool sl_keepd_acquire_buffer(struct keepd_operation *op)
 {
-    struct sl_keepd *k = o->keepd;
+    struct sl_keepd *k = op->keepd;
 
-    if (atomic_fetch_add(&o->tenant->uploads, 1) >= SL_KEEPD_UPLOADS_EACH) {
-        atomic_fetch_sub(&o->tenant->uploads, 1);
+    if (atomic_fetch_add(&op->tenant->uploads, 1) >= SL_KEEPD_TENANT_UPLOADS_MAX) {
+        atomic_fetch_sub(&op->tenant->uploads, 1);
         return false;
     }
-    for (size_t i = 0; i < SL_KEEPD_UPLOADS; i++) {
+    for (size_t i = 0; i < SL_KEEPD_UPLOADS_MAX; i++) {
         struct keepd_buffer *b = &k->buffers[i];
-        if (atomic_exchange(&b->taken, true))
+        if (atomic_exchange(&b->in_use, true))
             continue;
         if (b->at == NULL)
-            b->at = aligned_alloc(4096, SL_FULL_BYTES);
+            b->at = aligned_alloc(4096, SL_SHARD_BYTES);
         if (b->at != NULL) {
-            o->buffer = b;
+            op->buffer = b;
             return true;
         }
-        atomic_store(&b->taken, false);
+        atomic_store(&b->in_use, false);
         break;
     }
-    atomic_fetch_sub(&o->tenant->uploads, 1);
+    atomic_fetch_sub(&op->tenant->uploads, 1);
     return false;
 }
 
-bool keepd_hold_name(struct keepd_object *o, const struct sl_object *name)
+bool sl_keepd_lock_object_name(struct keepd_operation *op, const struct sl_object *name)
 {
-    struct sl_keepd *k = o->keepd;
-    int free_at = -1;
+    struct sl_keepd *k = op->keepd;
+    int free_slot = -1;
 
-    sl_latch_take(k->os, &k->storing_latch);
-    for (int i = 0; i < (int)SL_KEEPD_UPLOADS; i++) {
-        if (k->storing[i].tenant == NULL) {
-            free_at = i;
-        } else if (k->storing[i].tenant == o->tenant && k->storing[i].name.kind == name->kind &&
-                   memcmp(k->storing[i].name.name, name->name, SL_NAME_BYTES) == 0) {
-            free_at = -1;
+    sl_spinlock_lock(k->os, &k->uploads_lock);
+    for (int i = 0; i < (int)SL_KEEPD_UPLOADS_MAX; i++) {
+        if (k->uploads[i].tenant == NULL) {
+            free_slot = i;
+        } else if (k->uploads[i].tenant == op->tenant && k->uploads[i].name.kind == name->kind &&
+                   memcmp(k->uploads[i].name.name, name->name, SL_NAME_BYTES) == 0) {
+            free_slot = -1;
             break;
         }
     }
-    if (free_at >= 0) {
-        k->storing[free_at].tenant = o->tenant;
-        k->storing[free_at].name = *name;
+    if (free_slot >= 0) {
+        k->uploads[free_slot].tenant = op->tenant;
+        k->uploads[free_slot].name = *name;
     }
-    sl_latch_drop(&k->storing_latch);
-    o->storing = free_at;
-    return free_at >= 0;
+    sl_spinlock_unlock(&k->uploads_lock);
+    op->upload_slot = free_slot;
+    return free_slot >= 0;
 }
 
-static void close_it(struct keepd_object *o)
+static void close_object_file(struct keepd_operation *op)
 {
-    if (o->fd >= 0)
-        (void)o->keepd->os->close(o->keepd->os->self, o->fd);
-    o->fd = -1;
+    if (op->fd >= 0)
+        (void)op->keepd->os->close(op->keepd->os->self, op->fd);
+    op->fd = -1;
 }
 
-void keepd_let_go(struct keepd_object *o)
+void sl_keepd_release_resources(struct keepd_operation *op)
 {
-    struct sl_keepd *k = o->keepd;
+    struct sl_keepd *k = op->keepd;
 
-    if (o->storing >= 0) {
-        sl_latch_take(k->os, &k->storing_latch);
-        k->storing[o->storing].tenant = NULL;
-        sl_latch_drop(&k->storing_latch);
+    if (op->upload_slot >= 0) {
+        sl_spinlock_lock(k->os, &k->uploads_lock);
+        k->uploads[op->upload_slot].tenant = NULL;
+        sl_spinlock_unlock(&k->uploads_lock);
     }
-    if (o->buffer != NULL) {
-        atomic_store(&o->buffer->taken, false);
-        atomic_fetch_sub(&o->tenant->uploads, 1);
+    if (op->buffer != NULL) {
+        atomic_store(&op->buffer->in_use, false);
+        atomic_fetch_sub(&op->tenant->uploads, 1);
     }
-    close_it(o);
-    o->storing = -1;
-    o->buffer = NULL;
+    close_object_file(op);
+    op->upload_slot = -1;
+    op->buffer = NULL;
 }
 
 /* ---- put ---- */
 
 /* The same bytes were sent again: from now on they were sent lately (KEEP-16). */
-static void touch(struct sl_keepd *k, struct sl_shelf *s, const char *text)
+static void update_mtime(struct sl_keepd *k, struct sl_filestore *store, const char *path)
 {
     SL_AUTO_FD f = { k->os, -1 };
     struct timespec now[2] = { { .tv_nsec = UTIME_OMIT }, { .tv_nsec = UTIME_NOW } };
     uint64_t bytes = 0;
 
-    if (sl_shelf_open(s, text, 0, &bytes, &f.fd, NULL) == SL_OK)
+    if (sl_filestore_open_file(store, path, 0, &bytes, &f.fd, NULL) == SL_OK)
         (void)k->os->futimens(k->os->self, f.fd, now);
 }
 
-static unsigned put_on(struct keepd_object *o, struct sl_shelf *s, const struct sl_object *name)
+static unsigned put_in_store(struct keepd_operation *op, struct sl_filestore *store,
+                             const struct sl_object *name)
 {
-    struct sl_keepd *k = o->keepd;
+    struct sl_keepd *k = op->keepd;
     size_t size = sl_object_bytes(name->kind);
-    struct sl_view all = { o->buffer->at, size };
+    struct sl_view content = { op->buffer->at, size };
     char text[SL_OBJECT_TEXT];
     uint64_t bytes = 0;
 
-    sl_object_text(name, text);
-    bool there = sl_shelf_bytes(s, text, &bytes, NULL) != SL_E_MISSING;
-    if (!there &&
-        !(o->enters ? keepd_entry_reserve(k, o->tenant) : keepd_reserve(k, o->tenant, size)))
+    sl_object_name_text(name, text);
+    bool exists = sl_filestore_file_size(store, text, &bytes, NULL) != SL_E_MISSING;
+    if (!exists && !(op->uses_entry_token ? sl_keepd_reserve_entry_quota(k, op->tenant)
+                                          : sl_keepd_reserve_quota(k, op->tenant, size)))
         return 507; /* KEEP-8, KEEP-23 */
-    sl_rc rc = sl_shelf_put(s, text, &all, 1, NULL);
+    sl_rc rc = sl_filestore_put(store, text, &content, 1, NULL);
     if (rc != SL_OK) {
-        if (!there && sl_shelf_bytes(s, text, &bytes, NULL) == SL_E_MISSING)
-            keepd_release(k, o->tenant, size);
-        return keepd_status_of(k, rc);
+        if (!exists && sl_filestore_file_size(store, text, &bytes, NULL) == SL_E_MISSING)
+            sl_keepd_release_quota(k, op->tenant, size);
+        return sl_keepd_http_status(k, rc);
     }
-    if (there)
-        touch(k, s, text);
-    return there ? 200 : 201;
+    if (exists)
+        update_mtime(k, store, text);
+    return exists ? 200 : 201;
 }
 
-unsigned keepd_put(struct keepd_object *o, const struct sl_object *name)
+unsigned sl_keepd_put_object(struct keepd_operation *op, const struct sl_object *name)
 {
-    struct sl_shelf *s = NULL;
-    sl_rc rc = keepd_shelf_take(o->keepd, o->tenant, &s, NULL);
+    struct sl_filestore *store = NULL;
+    sl_rc rc = sl_keepd_acquire_store(op->keepd, op->tenant, &store, NULL);
 
     if (rc != SL_OK)
-        return keepd_status_of(o->keepd, rc);
-    unsigned status = put_on(o, s, name);
-    keepd_shelf_give(o->tenant, s);
+        return sl_keepd_http_status(op->keepd, rc);
+    unsigned status = put_in_store(op, store, name);
+    sl_keepd_release_store(op->tenant, store);
     return status;
 }
 
 /* ---- get ---- */
 
-unsigned keepd_open(struct keepd_object *o, const struct sl_object *name, int flags)
+unsigned sl_keepd_open_object(struct keepd_operation *op, const struct sl_object *name, int flags)
 {
-    struct sl_shelf *s = NULL;
+    struct sl_filestore *store = NULL;
     char text[SL_OBJECT_TEXT];
     uint64_t bytes = 0;
-    sl_rc rc = keepd_shelf_take(o->keepd, o->tenant, &s, NULL);
+    sl_rc rc = sl_keepd_acquire_store(op->keepd, op->tenant, &store, NULL);
 
     if (rc != SL_OK)
-        return keepd_status_of(o->keepd, rc);
-    sl_object_text(name, text);
-    rc = sl_shelf_open(s, text, flags, &bytes, &o->fd, NULL);
-    keepd_shelf_give(o->tenant, s);
+        return sl_keepd_http_status(op->keepd, rc);
+    sl_object_name_text(name, text);
+    rc = sl_filestore_open_file(store, text, flags, &bytes, &op->fd, NULL);
+    sl_keepd_release_store(op->tenant, store);
     if (rc == SL_OK && bytes != sl_object_bytes(name->kind)) {
-        close_it(o);
+        close_object_file(op);
         return 410; /* KEEP-10: something stands there, and it is no object any more */
     }
-    return rc == SL_E_REFUSED ? 410 : keepd_status_of(o->keepd, rc);
+    return rc == SL_E_REFUSED ? 410 : sl_keepd_http_status(op->keepd, rc);
 }
 
 /* ---- prove ---- */
 
-static bool is_fresh(struct keepd_object *o)
+static bool was_recently_uploaded(struct keepd_operation *op)
 {
-    const struct sl_os *os = o->keepd->os;
+    const struct sl_os *os = op->keepd->os;
     struct timespec now = { 0 };
     struct stat st = { 0 };
 
-    return os->fstat(os->self, o->fd, &st) == 0 && os->clock(os->self, &now) == 0 &&
-           now.tv_sec - st.st_mtim.tv_sec <= (time_t)SL_KEEPD_FRESH_S;
+    return os->fstat(os->self, op->fd, &st) == 0 && os->clock(os->self, &now) == 0 &&
+           now.tv_sec - st.st_mtim.tv_sec <= (time_t)SL_KEEPD_PROOF_WINDOW_S;
 }
 
-static unsigned read_whole(struct keepd_object *o, size_t size)
+static unsigned read_into_buffer(struct keepd_operation *op, size_t size)
 {
-    ssize_t got = sl_os_pread_all(o->keepd->os, o->fd, o->buffer->at, size, 0);
+    ssize_t got = sl_os_pread_all(op->keepd->os, op->fd, op->buffer->at, size, 0);
 
     if (got < 0)
-        return errno == EINVAL ? 0 : keepd_status_of(o->keepd, SL_E_SYSTEM);
+        return errno == EINVAL ? 0 : sl_keepd_http_status(op->keepd, SL_E_SYSTEM);
     return (size_t)got == size ? 200 : 410;
 }
 
 /* Drop the cached pages, see that they are gone, read. */
-static unsigned read_forgotten(struct keepd_object *o, size_t size, bool *medium)
+static unsigned drop_cache_and_read(struct keepd_operation *op, size_t size, bool *from_disk)
 {
-    const struct sl_os *os = o->keepd->os;
+    const struct sl_os *os = op->keepd->os;
 
-    if (os->fsync(os->self, o->fd) != 0)
-        return keepd_status_of(o->keepd, SL_E_SYSTEM);
-    *medium = !o->keepd->in_memory && sl_os_forget_whole(os, o->fd, size);
-    unsigned status = read_whole(o, size);
-    return status == 0 ? keepd_status_of(o->keepd, SL_E_SYSTEM) : status;
+    if (os->fsync(os->self, op->fd) != 0)
+        return sl_keepd_http_status(op->keepd, SL_E_SYSTEM);
+    *from_disk = !op->keepd->in_memory && sl_os_drop_file_cache(os, op->fd, size);
+    unsigned status = read_into_buffer(op, size);
+    return status == 0 ? sl_keepd_http_status(op->keepd, SL_E_SYSTEM) : status;
 }
 
 /* Read the object past the page cache where that can be (KEEP-15). */
-static unsigned read_from_medium(struct keepd_object *o, const struct sl_object *name, bool *medium)
+static unsigned read_uncached(struct keepd_operation *op, const struct sl_object *name,
+                              bool *from_disk)
 {
     size_t size = sl_object_bytes(name->kind);
     unsigned status = 0;
 
-    close_it(o);
-    if (!o->keepd->in_memory && !o->keepd->cached_below && keepd_open(o, name, O_DIRECT) == 200)
-        status = read_whole(o, size);
+    close_object_file(op);
+    if (!op->keepd->in_memory && !op->keepd->has_lower_cache &&
+        sl_keepd_open_object(op, name, O_DIRECT) == 200)
+        status = read_into_buffer(op, size);
     if (status != 0) {
-        *medium = true;
+        *from_disk = true;
         return status;
     }
-    close_it(o); /* no direct reads here */
-    status = keepd_open(o, name, 0);
-    return status == 200 ? read_forgotten(o, size, medium) : status;
+    close_object_file(op); /* no direct reads here */
+    status = sl_keepd_open_object(op, name, 0);
+    return status == 200 ? drop_cache_and_read(op, size, from_disk) : status;
 }
 
-unsigned keepd_prove(struct keepd_object *o, const struct sl_keep_target *t, bool fresh_only,
-                     const uint8_t nonce[SL_KEEP_NONCE_BYTES], struct sl_buf *ret)
+unsigned sl_keepd_prove_storage(struct keepd_operation *op, const struct sl_keep_target *t,
+                                bool recent_only, const uint8_t nonce[SL_KEEP_NONCE_BYTES],
+                                struct sl_buf *ret)
 {
     uint8_t mac[SL_SHA256_BYTES];
     char text[SL_KEEP_ANSWER_MAX];
-    bool medium = false;
+    bool from_disk = false;
 
-    unsigned status = keepd_open(o, &t->object, 0);
-    if (status == 200 && fresh_only && !is_fresh(o))
+    unsigned status = sl_keepd_open_object(op, &t->object, 0);
+    if (status == 200 && recent_only && !was_recently_uploaded(op))
         return 403; /* KEEP-16 */
     if (status == 200)
-        status = read_from_medium(o, &t->object, &medium);
+        status = read_uncached(op, &t->object, &from_disk);
     if (status != 200)
         return status;
-    struct sl_view all = { o->buffer->at, sl_object_bytes(t->object.kind) };
-    sl_keep_mac(nonce, t, &all, 1, mac);
-    size_t len = sl_keep_proof_text(mac, medium, text);
+    struct sl_view content = { op->buffer->at, sl_object_bytes(t->object.kind) };
+    sl_keep_compute_proof(nonce, t, &content, 1, mac);
+    size_t len = sl_keep_proof_text(mac, from_disk, text);
     sl_rc rc = sl_buf_put(ret, (struct sl_view){ (const uint8_t *)text, len }, NULL);
     return rc == SL_OK ? 200 : 500;
 }
@@ -260,101 +264,105 @@ unsigned keepd_prove(struct keepd_object *o, const struct sl_keep_target *t, boo
 struct page { /* the smallest names behind `after`, at most twice a page's */
     const uint8_t *after;
     size_t count;
-    bool cut; /* some were left out */
+    bool truncated; /* some were left out */
     uint8_t names[2 * SL_KEEP_PAGE_NAMES][SL_NAME_BYTES];
 };
 
-static int by_name(const void *a, const void *b)
+static int compare_names(const void *a, const void *b)
 {
     return memcmp(a, b, SL_NAME_BYTES);
 }
 
-static void cut(struct page *p, size_t most)
+static void sort_and_truncate(struct page *p, size_t max)
 {
-    qsort(p->names, p->count, SL_NAME_BYTES, by_name);
-    if (p->count > most) {
-        p->count = most;
-        p->cut = true;
+    qsort(p->names, p->count, SL_NAME_BYTES, compare_names);
+    if (p->count > max) {
+        p->count = max;
+        p->truncated = true;
     }
 }
 
-struct walk {
+struct listing {
     struct page *page;
-    const struct sl_shelf *shelf;
+    const struct sl_filestore *store;
     enum sl_object_kind kind;
     char folder[8];
 };
 
-static sl_rc see_name(void *who, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc add_name_to_page(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
-    struct walk *w = who;
-    struct page *p = w->page;
+    struct listing *listing = ctx;
+    struct page *p = listing->page;
     struct sl_object o = { 0 };
-    char text[sizeof w->folder + SL_NAME_MAX + 2];
+    char text[sizeof listing->folder + SL_NAME_MAX + 2];
 
     (void)err;
-    int len = snprintf(text, sizeof text, "%s/%s", w->folder, entry->name);
-    if (len < 0 ||
-        sl_object_read((struct sl_view){ (const uint8_t *)text, (size_t)len }, &o, NULL) != SL_OK)
+    int len = snprintf(text, sizeof text, "%s/%s", listing->folder, entry->name);
+    if (len < 0 || sl_object_name_parse((struct sl_view){ (const uint8_t *)text, (size_t)len }, &o,
+                                        NULL) != SL_OK)
         return SL_OK;
     if (p->after != NULL && memcmp(o.name, p->after, SL_NAME_BYTES) <= 0)
         return SL_OK;
     if (p->count == 2 * (size_t)SL_KEEP_PAGE_NAMES)
-        cut(p, SL_KEEP_PAGE_NAMES);
+        sort_and_truncate(p, SL_KEEP_PAGE_NAMES);
     memcpy(p->names[p->count++], o.name, SL_NAME_BYTES);
     return SL_OK;
 }
 
-static sl_rc write_page(const struct walk *w, struct sl_buf *ret, struct sl_err *err)
+static sl_rc write_page(const struct listing *listing, struct sl_buf *ret, struct sl_err *err)
 {
-    const struct page *p = w->page;
+    const struct page *p = listing->page;
 
     for (size_t i = 0; i < p->count; i++) {
-        struct sl_object o = { .kind = w->kind };
+        struct sl_object o = { .kind = listing->kind };
         char text[SL_OBJECT_TEXT];
         uint64_t bytes = 0;
         memcpy(o.name, p->names[i], SL_NAME_BYTES);
-        sl_object_text(&o, text);
-        sl_rc rc = sl_shelf_bytes(w->shelf, text, &bytes, err);
+        sl_object_name_text(&o, text);
+        sl_rc rc = sl_filestore_file_size(listing->store, text, &bytes, err);
         if (rc == SL_E_REFUSED ||
             rc == SL_E_MISSING) /* a link, say: its name is there, it is not */
             bytes = 0;
         else
             SL_TRY(rc);
-        SL_TRY(sl_keep_line_write(ret, o.name, bytes, err));
+        SL_TRY(sl_keep_listing_add_line(ret, o.name, bytes, err));
     }
-    return sl_keep_page_end(ret, p->count, p->cut, err);
+    return sl_keep_listing_end_page(ret, p->count, p->truncated, err);
 }
 
 /* Folders stand in the order of their names, so a page is full once one of them has filled it. */
-static sl_rc list_on(struct walk *w, struct sl_buf *ret, struct sl_err *err)
+static sl_rc build_listing_page(struct listing *listing, struct sl_buf *ret, struct sl_err *err)
 {
-    unsigned first = w->page->after != NULL ? w->page->after[0] : 0;
+    unsigned first = listing->page->after != NULL ? listing->page->after[0] : 0;
 
-    for (unsigned folder = first; folder <= 0xff && !w->page->cut; folder++) {
-        if (w->page->count > SL_KEEP_PAGE_NAMES)
+    for (unsigned folder = first; folder <= 0xff && !listing->page->truncated; folder++) {
+        if (listing->page->count > SL_KEEP_PAGE_NAMES)
             break;
-        (void)snprintf(w->folder, sizeof w->folder, "%c/%02x", (char)w->kind, folder);
-        sl_rc rc = sl_shelf_list(w->shelf, w->folder, see_name, w, err);
+        (void)snprintf(listing->folder, sizeof listing->folder, "%c/%02x", (char)listing->kind,
+                       folder);
+        sl_rc rc =
+            sl_filestore_list(listing->store, listing->folder, add_name_to_page, listing, err);
         if (rc != SL_E_REFUSED) /* a link where a folder should be holds nothing of ours */
             SL_TRY(rc);
     }
-    cut(w->page, SL_KEEP_PAGE_NAMES);
-    return write_page(w, ret, err);
+    sort_and_truncate(listing->page, SL_KEEP_PAGE_NAMES);
+    return write_page(listing, ret, err);
 }
 
-unsigned keepd_list(struct keepd_object *o, const struct sl_keep_target *t, struct sl_buf *ret)
+unsigned sl_keepd_list_objects(struct keepd_operation *op, const struct sl_keep_target *t,
+                               struct sl_buf *ret)
 {
-    struct sl_shelf *s = NULL;
+    struct sl_filestore *store = NULL;
     struct page *p = calloc(1, sizeof *p);
-    sl_rc rc = p != NULL ? keepd_shelf_take(o->keepd, o->tenant, &s, NULL) : SL_E_SYSTEM;
+    sl_rc rc =
+        p != NULL ? sl_keepd_acquire_store(op->keepd, op->tenant, &store, NULL) : SL_E_SYSTEM;
 
     if (rc == SL_OK) {
-        struct walk w = { .page = p, .shelf = s, .kind = t->object.kind };
-        p->after = t->after ? t->object.name : NULL;
-        rc = list_on(&w, ret, NULL);
-        keepd_shelf_give(o->tenant, s);
+        struct listing listing = { .page = p, .store = store, .kind = t->object.kind };
+        p->after = t->has_after ? t->object.name : NULL;
+        rc = build_listing_page(&listing, ret, NULL);
+        sl_keepd_release_store(op->tenant, store);
     }
     free(p);
-    return rc == SL_OK ? 200 : keepd_status_of(o->keepd, rc);
+    return rc == SL_OK ? 200 : sl_keepd_http_status(op->keepd, rc);
 }

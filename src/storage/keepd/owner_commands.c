@@ -10,69 +10,70 @@
 #include "base/message.h"
 #include "keepd/internal.h"
 
-#define WORDS_BYTES                                                                                \
-    (sizeof "write= read= audit= entry=" - 1 + (size_t)KEEPD_RIGHTS * (SL_KEEP_TOKEN_TEXT - 1))
+#define CREDENTIALS_BYTES                                                                          \
+    (sizeof "write= read= audit= entry=" - 1 + (size_t)KEEPD_ROLES * (SL_KEEP_TOKEN_TEXT - 1))
 
-void sl_keepd_invited_clear(struct sl_keepd_invited *i)
+void sl_keepd_invite_result_clear(struct sl_keepd_invite_result *result)
 {
-    sl_secret_free(i->words);
-    i->words = NULL;
+    sl_secret_free(result->credentials);
+    result->credentials = NULL;
 }
 
 /* ---- looking ---- */
 
-struct looking {
+struct listing {
     const struct keepd_root *root;
-    sl_keepd_each *each;
-    void *who;
+    sl_keepd_invitation_fn *each;
+    void *ctx;
 };
 
-static sl_rc see(void *who, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc report_invitation(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
-    struct looking *l = who;
-    SL_AUTO_FREE(shelf) *folder = NULL;
-    struct sl_keepd_line line = { 0 };
-    struct keepd_invitation i = { 0 };
+    struct listing *l = ctx;
+    SL_AUTO_FREE(filestore) *folder = NULL;
+    struct sl_keepd_invitation_info info = { 0 };
+    struct keepd_invitation invitation = { 0 };
     struct sl_id id;
-    char path[KEEPD_PATH];
+    char path[KEEPD_PATH_TEXT];
     uint64_t bytes = 0;
 
-    if (!keepd_is_id(entry->name))
+    if (!sl_keepd_is_hex_id(entry->name))
         return SL_OK;
-    sl_rc rc = keepd_load(l->root, entry->name, &i, err);
+    sl_rc rc = sl_keepd_invitation_load(l->root, entry->name, &invitation, err);
     if (rc == SL_E_MISSING) /* a kill came between the folder and what belongs into it */
         return SL_OK;
     SL_TRY(rc);
-    (void)snprintf(line.id, sizeof line.id, "%.32s", entry->name);
-    (void)snprintf(line.name, sizeof line.name, "%s", i.name);
-    line.quota = i.quota;
-    keepd_path(path, entry->name, "revoked");
-    line.revoked = sl_shelf_bytes(l->root->shelf, path, &bytes, NULL) == SL_OK;
-    rc = keepd_bound(l->root, entry->name, &id, err);
+    (void)snprintf(info.id, sizeof info.id, "%.32s", entry->name);
+    (void)snprintf(info.name, sizeof info.name, "%s", invitation.name);
+    info.quota = invitation.quota;
+    sl_keepd_invitation_path(path, entry->name, "revoked");
+    info.revoked = sl_filestore_file_size(l->root->store, path, &bytes, NULL) == SL_OK;
+    rc = sl_keepd_load_folder_id(l->root, entry->name, &id, err);
     if (rc == SL_OK)
-        rc = keepd_open_folder(l->root, entry->name, &id, &folder, err);
-    line.bound = rc == SL_OK;
+        rc = sl_keepd_open_folder(l->root, entry->name, &id, &folder, err);
+    info.bound = rc == SL_OK;
     if (rc == SL_OK)
-        rc = keepd_count(folder, &line.objects, &line.used, err);
+        rc = sl_keepd_count_objects(folder, &info.objects, &info.used, err);
     if (rc != SL_OK && rc != SL_E_MISSING)
         return rc;
-    return l->each(l->who, &line, err);
+    return l->each(l->ctx, &info, err);
 }
 
-static sl_rc list(const struct keepd_root *r, sl_keepd_each *each, void *who, struct sl_err *err)
+static sl_rc list_invitations(const struct keepd_root *r, sl_keepd_invitation_fn *each, void *ctx,
+                              struct sl_err *err)
 {
-    struct looking l = { .root = r, .each = each, .who = who };
+    struct listing l = { .root = r, .each = each, .ctx = ctx };
 
-    return sl_shelf_list(r->shelf, KEEPD_INVITED, see, &l, err);
+    return sl_filestore_list(r->store, KEEPD_INVITATIONS_DIR, report_invitation, &l, err);
 }
 
-sl_rc sl_keepd_list(const struct sl_os *os, const char *root, sl_keepd_each *each, void *who,
-                    struct sl_err *err)
+sl_rc sl_keepd_list_invitations(const struct sl_os *os, const char *root,
+                                sl_keepd_invitation_fn *each, void *ctx, struct sl_err *err)
 {
-    __attribute__((cleanup(sl_keepd_root_clear))) struct keepd_root r = { .lock = -1 };
+    __attribute__((cleanup(sl_keepd_root_clear))) struct keepd_root r = { .lock_fd = -1 };
 
-    SL_TRY(keepd_root_open(os, root, false, &r, err));
-    return list(&r, each, who, err);
+    SL_TRY(sl_keepd_root_open(os, root, false, &r, err));
+    return list_invitations(&r, each, ctx, err);
 }
 
 /* ---- one of a name ---- */
@@ -84,163 +85,165 @@ struct search {
     bool revoked;
 };
 
-static sl_rc search_one(void *who, const struct sl_keepd_line *line, struct sl_err *err)
+static sl_rc match_invitation_name(void *ctx, const struct sl_keepd_invitation_info *info,
+                                   struct sl_err *err)
 {
-    struct search *s = who;
+    struct search *s = ctx;
 
     (void)err;
     s->count++;
-    if (strcmp(line->name, s->name) != 0)
+    if (strcmp(info->name, s->name) != 0)
         return SL_OK;
-    memcpy(s->id, line->id, sizeof s->id);
-    s->revoked = line->revoked;
+    memcpy(s->id, info->id, sizeof s->id);
+    s->revoked = info->revoked;
     return SL_OK;
 }
 
-static sl_rc find(const struct keepd_root *r, struct search *s, struct sl_err *err)
+static sl_rc find_invitation(const struct keepd_root *r, struct search *s, struct sl_err *err)
 {
-    char plain[300];
+    char printable[300];
 
-    SL_TRY(list(r, search_one, s, err));
-    (void)sl_plain(sl_view_of(s->name), plain, sizeof plain);
+    SL_TRY(list_invitations(r, match_invitation_name, s, err));
+    (void)sl_message_escape(sl_view_of(s->name), printable, sizeof printable);
     if (s->id[0] == '\0')
         return sl_fail(err, SL_E_MISSING,
                        _("this keeper server has no invitation named '%s'\n"
                          "  to see the names, run: safelight keep list --root DIR"),
-                       plain);
+                       printable);
     return SL_OK;
 }
 
-sl_rc sl_keepd_revoke(const struct sl_os *os, const char *root, const char *name,
-                      struct sl_err *err)
+sl_rc sl_keepd_revoke_invitation(const struct sl_os *os, const char *root, const char *name,
+                                 struct sl_err *err)
 {
-    __attribute__((cleanup(sl_keepd_root_clear))) struct keepd_root r = { .lock = -1 };
+    __attribute__((cleanup(sl_keepd_root_clear))) struct keepd_root r = { .lock_fd = -1 };
     struct search s = { .name = name };
-    struct sl_view nothing = { (const uint8_t *)"revoked\n", 8 };
-    char path[KEEPD_PATH];
+    struct sl_view marker = { (const uint8_t *)"revoked\n", 8 };
+    char path[KEEPD_PATH_TEXT];
 
-    SL_TRY(keepd_root_open(os, root, false, &r, err));
-    SL_TRY(find(&r, &s, err));
-    keepd_path(path, s.id, "revoked");
-    return sl_shelf_put(r.shelf, path, &nothing, 1, err);
+    SL_TRY(sl_keepd_root_open(os, root, false, &r, err));
+    SL_TRY(find_invitation(&r, &s, err));
+    sl_keepd_invitation_path(path, s.id, "revoked");
+    return sl_filestore_put(r.store, path, &marker, 1, err);
 }
 
 /* ---- inviting ---- */
 
 /* Draw the tokens: their text for who is invited, their hashes for us. */
-static sl_rc draw(struct keepd_root *r, const char *id, struct keepd_invitation *i,
-                  struct sl_secret **ret, struct sl_err *err)
+static sl_rc generate_tokens(struct keepd_root *r, const char *id,
+                             struct keepd_invitation *invitation, struct sl_secret **ret,
+                             struct sl_err *err)
 {
     static const char *const labels[] = { "write=", " read=", " audit=", " entry=" };
-    uint8_t token[KEEPD_RIGHTS][SL_KEEP_TOKEN_BYTES];
+    uint8_t token[KEEPD_ROLES][SL_KEEP_TOKEN_BYTES];
 
-    SL_TRY(sl_secret_blank(WORDS_BYTES, ret, err));
+    SL_TRY(sl_secret_new_zeroed(CREDENTIALS_BYTES, ret, err));
     uint8_t *to = sl_secret_fill(*ret);
-    for (size_t right = 0; right < KEEPD_SAID; right++) {
-        sl_random(token[right], sizeof token[right]);
-        sl_sha256_of((struct sl_view){ token[right], sizeof token[right] }, i->hash[right]);
+    for (size_t role = 0; role < KEEPD_STORED_ROLES; role++) {
+        sl_random_bytes(token[role], sizeof token[role]);
+        sl_sha256_of((struct sl_view){ token[role], sizeof token[role] }, invitation->hash[role]);
     }
-    sl_rc rc =
-        keepd_entry_keep(r, id, token[KEEPD_WRITE], token[KEEPD_READ], token[KEEPD_ENTRY], err);
-    for (size_t right = 0; right < KEEPD_RIGHTS; right++) {
-        memcpy(to, labels[right], strlen(labels[right]));
-        to += strlen(labels[right]);
-        sl_hex_write((struct sl_view){ token[right], sizeof token[right] }, (char *)to);
+    sl_rc rc = sl_keepd_create_entry_token(r, id, token[KEEPD_WRITE], token[KEEPD_READ],
+                                           token[KEEPD_ENTRY], err);
+    for (size_t role = 0; role < KEEPD_ROLES; role++) {
+        memcpy(to, labels[role], strlen(labels[role]));
+        to += strlen(labels[role]);
+        sl_hex_encode((struct sl_view){ token[role], sizeof token[role] }, (char *)to);
         to += SL_KEEP_TOKEN_TEXT - 1;
     }
     sl_wipe(token, sizeof token);
     return rc;
 }
 
-static sl_rc name_it(const struct keepd_root *r, const char *name, struct keepd_invitation *i,
-                     struct sl_err *err)
+static sl_rc check_and_set_name(const struct keepd_root *r, const char *name,
+                                struct keepd_invitation *invitation, struct sl_err *err)
 {
     struct search s = { .name = name };
 
     SL_TRY(sl_alias_check(sl_view_of(name), _("invitation"), err));
-    SL_TRY(list(r, search_one, &s, err));
+    SL_TRY(list_invitations(r, match_invitation_name, &s, err));
     if (s.id[0] != '\0')
         return sl_fail(err, SL_E_USAGE,
                        _("an invitation named '%s' already exists: choose another name"), name);
-    if (s.count >= SL_KEEPD_INVITED_MAX)
+    if (s.count >= SL_KEEPD_INVITATIONS_MAX)
         return sl_fail(err, SL_E_REFUSED, _("a keeper server can invite at most %u productions"),
-                       SL_KEEPD_INVITED_MAX);
-    (void)snprintf(i->name, sizeof i->name, "%s", name);
+                       SL_KEEPD_INVITATIONS_MAX);
+    (void)snprintf(invitation->name, sizeof invitation->name, "%s", name);
     return SL_OK;
 }
 
 sl_rc sl_keepd_invite(const struct sl_os *os, const char *root, const char *name, uint64_t quota,
-                      struct sl_keepd_invited *ret, struct sl_err *err)
+                      struct sl_keepd_invite_result *ret, struct sl_err *err)
 {
-    __attribute__((cleanup(sl_keepd_root_clear))) struct keepd_root r = { .lock = -1 };
+    __attribute__((cleanup(sl_keepd_root_clear))) struct keepd_root r = { .lock_fd = -1 };
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(KEEPD_TEXT_MAX);
     SL_AUTO_FREE(secret) *pem = NULL;
-    SL_AUTO_FREE(secret) *words = NULL;
-    struct keepd_invitation i = { .quota = quota };
-    struct sl_keepd_invited made = { 0 };
-    char path[KEEPD_PATH];
+    SL_AUTO_FREE(secret) *credentials = NULL;
+    struct keepd_invitation invitation = { .quota = quota };
+    struct sl_keepd_invite_result result = { 0 };
+    char path[KEEPD_PATH_TEXT];
     struct sl_id id;
-    int64_t since = 0;
+    int64_t created_s = 0;
 
-    SL_TRY(keepd_root_open(os, root, true, &r, err));
-    SL_TRY(keepd_identity(&r, &pem, made.fingerprint, &since, err));
-    SL_TRY(name_it(&r, name, &i, err));
-    sl_id_draw(&id);
-    sl_id_text(&id, made.id);
-    SL_TRY(draw(&r, made.id, &i, &words, err));
-    SL_TRY(sl_keepd_invitation_write(&i, &text, err));
-    keepd_path(path, made.id, "invitation");
+    SL_TRY(sl_keepd_root_open(os, root, true, &r, err));
+    SL_TRY(sl_keepd_load_tls_identity(&r, &pem, result.fingerprint, &created_s, err));
+    SL_TRY(check_and_set_name(&r, name, &invitation, err));
+    sl_id_generate(&id);
+    sl_id_text(&id, result.id);
+    SL_TRY(generate_tokens(&r, result.id, &invitation, &credentials, err));
+    SL_TRY(sl_keepd_invitation_write(&invitation, &text, err));
+    sl_keepd_invitation_path(path, result.id, "invitation");
     struct sl_view bytes = sl_buf_view(&text);
-    SL_TRY(sl_shelf_put(r.shelf, path, &bytes, 1, err));
-    made.words = SL_TAKE(words);
-    *ret = made;
+    SL_TRY(sl_filestore_put(r.store, path, &bytes, 1, err));
+    result.credentials = SL_TAKE(credentials);
+    *ret = result;
     return SL_OK;
 }
 
 /* ---- renewing ---- */
 
-static sl_rc remove_if_there(const struct keepd_root *r, const char *id, const char *leaf,
-                             struct sl_err *err)
+static sl_rc remove_if_exists(const struct keepd_root *r, const char *id, const char *file_name,
+                              struct sl_err *err)
 {
-    char path[KEEPD_PATH];
-    struct sl_err why = { 0 };
+    char path[KEEPD_PATH_TEXT];
+    struct sl_err cause = { 0 };
 
-    keepd_path(path, id, leaf);
-    const sl_rc rc = sl_shelf_remove(r->shelf, path, &why);
-    return rc == SL_OK || rc == SL_E_MISSING ? SL_OK : sl_fail(err, rc, "%s", why.text);
+    sl_keepd_invitation_path(path, id, file_name);
+    const sl_rc rc = sl_filestore_remove(r->store, path, &cause);
+    return rc == SL_OK || rc == SL_E_MISSING ? SL_OK : sl_fail(err, rc, "%s", cause.text);
 }
 
 /* A daemon reads an invitation once, so it would go on accepting the old tokens. The revocation is
  * lifted last: after a kill at any point, no revoked token is valid again. */
-sl_rc sl_keepd_renew(const struct sl_os *os, const char *root, const char *name,
-                     struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_keepd_renew_tokens(const struct sl_os *os, const char *root, const char *name,
+                            struct sl_secret **ret, struct sl_err *err)
 {
-    __attribute__((cleanup(sl_keepd_root_clear))) struct keepd_root r = { .lock = -1 };
+    __attribute__((cleanup(sl_keepd_root_clear))) struct keepd_root r = { .lock_fd = -1 };
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(KEEPD_TEXT_MAX);
-    SL_AUTO_FREE(secret) *words = NULL;
-    struct keepd_invitation i = { 0 };
+    SL_AUTO_FREE(secret) *credentials = NULL;
+    struct keepd_invitation invitation = { 0 };
     struct search s = { .name = name };
-    char path[KEEPD_PATH];
+    char path[KEEPD_PATH_TEXT];
 
-    SL_TRY(keepd_root_open(os, root, false, &r, err));
-    SL_TRY(find(&r, &s, err));
-    const sl_rc locked = keepd_root_lock(&r, err);
+    SL_TRY(sl_keepd_root_open(os, root, false, &r, err));
+    SL_TRY(find_invitation(&r, &s, err));
+    const sl_rc locked = sl_keepd_root_lock(&r, err);
     if (locked == SL_E_REFUSED)
         return sl_fail(err, locked,
                        _("the access tokens cannot be renewed while the keeper server is running\n"
                          "  stop the server, run this again, and then start the server"));
     SL_TRY(locked);
-    SL_TRY(keepd_load(&r, s.id, &i, err));
-    SL_TRY(remove_if_there(&r, s.id, "entry", err));
-    SL_TRY(draw(&r, s.id, &i, &words, err));
-    SL_TRY(sl_keepd_invitation_write(&i, &text, err));
-    keepd_path(path, s.id, "invitation");
+    SL_TRY(sl_keepd_invitation_load(&r, s.id, &invitation, err));
+    SL_TRY(remove_if_exists(&r, s.id, "entry", err));
+    SL_TRY(generate_tokens(&r, s.id, &invitation, &credentials, err));
+    SL_TRY(sl_keepd_invitation_write(&invitation, &text, err));
+    sl_keepd_invitation_path(path, s.id, "invitation");
     const struct sl_view bytes = sl_buf_view(&text);
-    SL_TRY(sl_shelf_replace(r.shelf, path, &bytes, 1, err));
-    SL_TRY(remove_if_there(&r, s.id, "revoked", err));
-    uint8_t *at = sl_secret_fill(words);
-    for (size_t n = 0; n < WORDS_BYTES; n++) /* a credentials file has one on each line */
+    SL_TRY(sl_filestore_replace(r.store, path, &bytes, 1, err));
+    SL_TRY(remove_if_exists(&r, s.id, "revoked", err));
+    uint8_t *at = sl_secret_fill(credentials);
+    for (size_t n = 0; n < CREDENTIALS_BYTES; n++) /* a credentials file has one on each line */
         at[n] = at[n] == ' ' ? '\n' : at[n];
-    *ret = SL_TAKE(words);
+    *ret = SL_TAKE(credentials);
     return SL_OK;
 }

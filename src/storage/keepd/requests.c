@@ -13,32 +13,33 @@
 
 #define METHODS "GET, PUT, POST"
 
-enum verb { VERB_SPACE, VERB_OPEN, VERB_LIST, VERB_PUT, VERB_GET, VERB_PROVE, VERB_ENTRY, VERBS };
+enum command { CMD_SPACE, CMD_OPEN, CMD_LIST, CMD_PUT, CMD_GET, CMD_PROVE, CMD_ENTRY, CMD_COUNT };
 
 /* KEEP-5: who may do what. */
-static const bool MAY[VERBS][KEEPD_RIGHTS] = {
+static const bool ALLOWED[CMD_COUNT][KEEPD_ROLES] = {
     /*               write  read   audit  entry */
-    [VERB_SPACE] = { true, true, true, false },   [VERB_OPEN] = { true, false, false, false },
-    [VERB_LIST] = { false, true, true, false },   [VERB_PUT] = { true, false, false, true },
-    [VERB_GET] = { false, true, false, false },   [VERB_PROVE] = { true, true, true, false },
-    [VERB_ENTRY] = { true, false, false, false }, /* and the one that reads in the body */
+    [CMD_SPACE] = { true, true, true, false },   [CMD_OPEN] = { true, false, false, false },
+    [CMD_LIST] = { false, true, true, false },   [CMD_PUT] = { true, false, false, true },
+    [CMD_GET] = { false, true, false, false },   [CMD_PROVE] = { true, true, true, false },
+    [CMD_ENTRY] = { true, false, false, false }, /* and the one that reads in the body */
 };
 
-struct asked {
-    struct keepd_object object;
+struct request_state {
+    struct keepd_operation op;
     struct sl_keep_target target;
-    enum verb verb;
-    enum keepd_right right;
+    enum command command;
+    enum keepd_role role;
     uint8_t nonce[SL_KEEP_NONCE_BYTES];
-    uint8_t write[SL_KEEP_TOKEN_BYTES], read[SL_KEEP_TOKEN_BYTES]; /* shown for VERB_ENTRY */
+    /* shown for CMD_ENTRY */
+    uint8_t write_token[SL_KEEP_TOKEN_BYTES], read_token[SL_KEEP_TOKEN_BYTES];
 };
 
-static void say(struct sl_httpd_reply *r, unsigned status)
+static void reply_with_status(struct sl_httpd_reply *reply, unsigned status)
 {
     static const struct {
         unsigned status;
         const char *text;
-    } words[] = {
+    } messages[] = {
         { 200, "ok\n" },
         { 201, "stored\n" },
         { 400, "not understood\n" },
@@ -56,34 +57,34 @@ static void say(struct sl_httpd_reply *r, unsigned status)
     };
     const char *text = "the keeper's disk has trouble\n";
 
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
-        if (words[i].status == status)
-            text = words[i].text;
+    for (size_t i = 0; i < sizeof messages / sizeof *messages; i++) {
+        if (messages[i].status == status)
+            text = messages[i].text;
     }
-    sl_buf_clear(&r->body);
-    r->body = sl_buf_upto(SL_KEEP_PAGE_BYTES);
-    r->status = status;
-    r->retry_s = status == 503 ? 1 : 0;
-    (void)sl_buf_put(&r->body, sl_view_of(text), NULL);
+    sl_buf_clear(&reply->body);
+    reply->body = sl_buf_upto(SL_KEEP_PAGE_BYTES);
+    reply->status = status;
+    reply->retry_after_s = status == 503 ? 1 : 0;
+    (void)sl_buf_put(&reply->body, sl_view_of(text), NULL);
 }
 
 /* Which verb it is; 0, or the status that says why none. */
-static unsigned find_verb(const struct sl_httpd_request *q, const struct sl_keep_target *t,
-                          enum verb *ret)
+static unsigned identify_command(const struct sl_httpd_request *http,
+                                 const struct sl_keep_target *t, enum command *ret)
 {
-    bool get = strcmp(q->method, "GET") == 0, put = strcmp(q->method, "PUT") == 0;
-    bool post = strcmp(q->method, "POST") == 0;
+    bool get = strcmp(http->method, "GET") == 0, put = strcmp(http->method, "PUT") == 0;
+    bool post = strcmp(http->method, "POST") == 0;
 
     if (!get && !put && !post)
         return 405; /* KEEP-4 */
-    if (t->what == SL_KEEP_FOLDER && !post)
-        *ret = get ? VERB_SPACE : VERB_OPEN;
-    else if (t->what == SL_KEEP_LIST && get)
-        *ret = VERB_LIST;
-    else if (t->what == SL_KEEP_ENTRY && put)
-        *ret = VERB_ENTRY;
-    else if (t->what == SL_KEEP_OBJECT)
-        *ret = get ? VERB_GET : put ? VERB_PUT : VERB_PROVE;
+    if (t->kind == SL_KEEP_FOLDER && !post)
+        *ret = get ? CMD_SPACE : CMD_OPEN;
+    else if (t->kind == SL_KEEP_LIST && get)
+        *ret = CMD_LIST;
+    else if (t->kind == SL_KEEP_ENTRY_TOKEN && put)
+        *ret = CMD_ENTRY;
+    else if (t->kind == SL_KEEP_OBJECT)
+        *ret = get ? CMD_GET : put ? CMD_PUT : CMD_PROVE;
     else
         return 405;
     return 0;
@@ -91,221 +92,229 @@ static unsigned find_verb(const struct sl_httpd_request *q, const struct sl_keep
 
 /* Through an onion service or a relay the whole world comes from this very machine: only the secret
  * in the address tells the owner from it. */
-static unsigned show_page(struct sl_keepd *k, const struct sl_httpd_request *q,
-                          const struct sl_keep_target *t, struct sl_httpd_reply *r)
+static unsigned serve_status_page(struct sl_keepd *k, const struct sl_httpd_request *http,
+                                  const struct sl_keep_target *t, struct sl_httpd_reply *reply)
 {
     struct sl_buf page = sl_buf_upto(16384);
 
-    if (!sl_same(t->page, sl_secret_expose(k->page).at, sizeof t->page) || !q->local ||
-        strcmp(q->method, "GET") != 0)
+    if (!sl_constant_time_equal(t->page_secret, sl_secret_expose(k->page_secret).at,
+                                sizeof t->page_secret) ||
+        !http->is_local || strcmp(http->method, "GET") != 0)
         return 404;
-    if (keepd_page(k, &page, NULL) != SL_OK) {
+    if (sl_keepd_render_status_page(k, &page, NULL) != SL_OK) {
         sl_buf_clear(&page);
         return 500;
     }
-    r->body = page;
-    r->type = "text/html; charset=utf-8";
-    r->secure_page = true;
-    r->status = 200;
+    reply->body = page;
+    reply->content_type = "text/html; charset=utf-8";
+    reply->secure_page = true;
+    reply->status = 200;
     return 0;
 }
 
-static unsigned show_space(struct asked *a, struct sl_httpd_reply *r)
+static unsigned serve_free_space(struct request_state *req, struct sl_httpd_reply *reply)
 {
     char text[SL_KEEP_ANSWER_MAX];
-    size_t len = sl_keep_space_text(keepd_space(a->object.keepd, a->object.tenant), text);
+    size_t len =
+        sl_keep_free_space_text(sl_keepd_available_space(req->op.keepd, req->op.tenant), text);
 
-    r->body = sl_buf_upto(sizeof text);
-    r->status = 200;
-    return sl_buf_put(&r->body, (struct sl_view){ (const uint8_t *)text, len }, NULL) == SL_OK
+    reply->body = sl_buf_upto(sizeof text);
+    reply->status = 200;
+    return sl_buf_put(&reply->body, (struct sl_view){ (const uint8_t *)text, len }, NULL) == SL_OK
                ? 0
                : 500;
 }
 
-static unsigned show_list(struct asked *a, struct sl_httpd_reply *r)
+static unsigned serve_listing(struct request_state *req, struct sl_httpd_reply *reply)
 {
     struct sl_buf page = sl_buf_upto(SL_KEEP_PAGE_BYTES);
-    unsigned status = keepd_list(&a->object, &a->target, &page);
+    unsigned status = sl_keepd_list_objects(&req->op, &req->target, &page);
 
     if (status != 200) {
         sl_buf_clear(&page);
         return status;
     }
-    r->body = page;
-    r->status = 200;
+    reply->body = page;
+    reply->status = 200;
     return 0;
 }
 
-static unsigned open_object(struct asked *a, const struct sl_httpd_request *q,
-                            struct sl_httpd_reply *r)
+static unsigned start_download(struct request_state *req, const struct sl_httpd_request *http,
+                               struct sl_httpd_reply *reply)
 {
-    struct keepd_object *o = &a->object;
-    size_t size = sl_object_bytes(a->target.object.kind);
+    struct keepd_operation *op = &req->op;
+    size_t size = sl_object_bytes(req->target.object.kind);
 
-    o->from = 0;
-    o->count = size;
-    if (q->range.len > 0 && sl_keep_range_read(q->range, size, &o->from, &o->count, NULL) != SL_OK)
+    op->from = 0;
+    op->count = size;
+    if (http->range.len > 0 &&
+        sl_keep_range_read(http->range, size, &op->from, &op->count, NULL) != SL_OK)
         return 416;
-    unsigned status = keepd_open(o, &a->target.object, 0);
+    unsigned status = sl_keepd_open_object(op, &req->target.object, 0);
     if (status != 200)
         return status;
-    r->type = "application/octet-stream";
-    r->streams = true;
-    r->stream = o->count;
-    r->status = q->range.len > 0 ? 206 : 200;
-    if (q->range.len > 0)
-        (void)snprintf(r->range, sizeof r->range, "bytes %" PRIu64 "-%" PRIu64 "/%zu", o->from,
-                       o->from + o->count - 1, size);
+    reply->content_type = "application/octet-stream";
+    reply->is_streamed = true;
+    reply->stream_bytes = op->count;
+    reply->status = http->range.len > 0 ? 206 : 200;
+    if (http->range.len > 0)
+        (void)snprintf(reply->range, sizeof reply->range, "bytes %" PRIu64 "-%" PRIu64 "/%zu",
+                       op->from, op->from + op->count - 1, size);
     return 0;
 }
 
 /* A body is expected: where does it go? */
-static unsigned expect_body(struct asked *a, const struct sl_httpd_request *q,
-                            struct sl_httpd_reply *r)
+static unsigned prepare_for_body(struct request_state *req, const struct sl_httpd_request *http,
+                                 struct sl_httpd_reply *reply)
 {
-    bool put = a->verb == VERB_PUT, entry = a->verb == VERB_ENTRY;
-    size_t size = put ? sl_object_bytes(a->target.object.kind) : sizeof a->nonce;
+    bool put = req->command == CMD_PUT, entry = req->command == CMD_ENTRY;
+    size_t size = put ? sl_object_bytes(req->target.object.kind) : sizeof req->nonce;
 
-    if (!put && !entry && (!q->framed || (q->has_length && q->length == 0))) /* KEEP-19 */
-        return keepd_open(&a->object, &a->target.object, 0);
-    if (!q->has_length)
+    /* KEEP-19 */
+    if (!put && !entry && (!http->has_body || (http->has_length && http->length == 0)))
+        return sl_keepd_open_object(&req->op, &req->target.object, 0);
+    if (!http->has_length)
         return 411;
-    if (q->length != size)
+    if (http->length != size)
         return 413; /* KEEP-6 */
-    r->status = 0;
+    reply->status = 0;
     if (entry) {
-        (void)sl_keep_token_read(q->token, a->write);
-        r->to = a->read;
+        (void)sl_keep_token_read(http->token, req->write_token);
+        reply->receive_buffer = req->read_token;
         return 0;
     }
-    if (!keepd_hold_buffer(&a->object) || (put && !keepd_hold_name(&a->object, &a->target.object)))
+    if (!sl_keepd_acquire_buffer(&req->op) ||
+        (put && !sl_keepd_lock_object_name(&req->op, &req->target.object)))
         return 503;
-    r->to = put ? a->object.buffer->at : a->nonce;
+    reply->receive_buffer = put ? req->op.buffer->at : req->nonce;
     return 0;
 }
 
-static unsigned open_folder(struct asked *a)
+static unsigned bind_folder(struct request_state *req)
 {
-    sl_rc rc = keepd_bind(a->object.keepd, a->object.tenant, &a->target.folder, NULL);
+    sl_rc rc = sl_keepd_bind_folder(req->op.keepd, req->op.tenant, &req->target.folder, NULL);
 
-    return keepd_status_of(a->object.keepd, rc);
+    return sl_keepd_http_status(req->op.keepd, rc);
 }
 
-/* Everything that is known from the head alone. 0 where *r is filled, else a status. */
-static unsigned head(struct sl_keepd *k, struct asked *a, const struct sl_httpd_request *q,
-                     struct sl_httpd_reply *r)
+/* Everything that is known from the head alone. 0 where *reply is filled, else a status. */
+static unsigned authorise_and_dispatch(struct sl_keepd *k, struct request_state *req,
+                                       const struct sl_httpd_request *http,
+                                       struct sl_httpd_reply *reply)
 {
-    bool named = sl_keep_target_read(q->target, &a->target, NULL) == SL_OK;
+    bool valid_target = sl_keep_target_read(http->target, &req->target, NULL) == SL_OK;
 
-    if (named && a->target.what == SL_KEEP_OWNER) /* KEEP-17 */
-        return show_page(k, q, &a->target, r);
-    if (!named || q->token.len == 0) /* KEEP-20 */
+    if (valid_target && req->target.kind == SL_KEEP_OWNER_PAGE) /* KEEP-17 */
+        return serve_status_page(k, http, &req->target, reply);
+    if (!valid_target || http->token.len == 0) /* KEEP-20 */
         return 404;
-    unsigned status = find_verb(q, &a->target, &a->verb);
+    unsigned status = identify_command(http, &req->target, &req->command);
     if (status != 0)
         return status;
-    struct keepd_tenant *t = keepd_whose(k, q->token, &a->right);
+    struct keepd_tenant *t = sl_keepd_authenticate(k, http->token, &req->role);
     if (t == NULL)
         return 401;
-    a->object.enters = a->right == KEEPD_ENTRY;
-    if (!MAY[a->verb][a->right] ||
-        (a->object.enters && a->target.object.kind != SL_OBJECT_SLIP)) /* KEEP-23 */
+    req->op.uses_entry_token = req->role == KEEPD_ENTRY;
+    if (!ALLOWED[req->command][req->role] ||
+        (req->op.uses_entry_token && req->target.object.kind != SL_OBJECT_ENTRY)) /* KEEP-23 */
         return 403;
-    a->object.tenant = t;
-    if (a->verb == VERB_OPEN)
-        return q->framed && (!q->has_length || q->length != 0) ? 413 : open_folder(a);
-    if (!atomic_load(&t->bound) || !sl_id_same(&t->folder, &a->target.folder))
+    req->op.tenant = t;
+    if (req->command == CMD_OPEN)
+        return http->has_body && (!http->has_length || http->length != 0) ? 413 : bind_folder(req);
+    if (!atomic_load(&t->bound) || !sl_id_equal(&t->folder, &req->target.folder))
         return 404; /* KEEP-7 */
-    switch (a->verb) {
-    case VERB_SPACE: return show_space(a, r);
-    case VERB_LIST: return show_list(a, r);
-    case VERB_GET: return open_object(a, q, r);
-    case VERB_PUT:
-    case VERB_ENTRY:
-    case VERB_PROVE: return expect_body(a, q, r);
-    case VERB_OPEN:
-    case VERBS: break;
+    switch (req->command) {
+    case CMD_SPACE: return serve_free_space(req, reply);
+    case CMD_LIST: return serve_listing(req, reply);
+    case CMD_GET: return start_download(req, http, reply);
+    case CMD_PUT:
+    case CMD_ENTRY:
+    case CMD_PROVE: return prepare_for_body(req, http, reply);
+    case CMD_OPEN:
+    case CMD_COUNT: break;
     }
     return 500;
 }
 
-static void begin(void *who, const struct sl_httpd_request *q, void **state,
-                  struct sl_httpd_reply *r)
+static void on_request_headers(void *ctx, const struct sl_httpd_request *http, void **state,
+                               struct sl_httpd_reply *reply)
 {
-    struct asked *a = calloc(1, sizeof *a);
+    struct request_state *req = calloc(1, sizeof *req);
 
-    if (a == NULL) {
-        say(r, 503);
+    if (req == NULL) {
+        reply_with_status(reply, 503);
         return;
     }
-    a->object = (struct keepd_object){ .keepd = who, .storing = -1, .fd = -1 };
-    *state = a;
-    unsigned status = head(who, a, q, r);
+    req->op = (struct keepd_operation){ .keepd = ctx, .upload_slot = -1, .fd = -1 };
+    *state = req;
+    unsigned status = authorise_and_dispatch(ctx, req, http, reply);
     if (status == 0)
         return;
-    keepd_let_go(&a->object);
-    r->bare = q->token.len == 0;
-    if (r->bare) {
-        r->status = status;
+    sl_keepd_release_resources(&req->op);
+    reply->omit_headers = http->token.len == 0;
+    if (reply->omit_headers) {
+        reply->status = status;
         return;
     }
-    say(r, status);
-    r->allow = status == 405 ? METHODS : NULL;
+    reply_with_status(reply, status);
+    reply->allow = status == 405 ? METHODS : NULL;
 }
 
-static void body(void *who, void *state, struct sl_httpd_reply *r)
+static void on_request_body(void *ctx, void *state, struct sl_httpd_reply *reply)
 {
-    struct asked *a = state;
+    struct request_state *req = state;
     unsigned status = 500;
 
-    (void)who;
-    if (a->verb == VERB_PUT) {
-        status = keepd_put(&a->object, &a->target.object);
-    } else if (a->verb == VERB_ENTRY) {
-        status = keepd_entry_take(a->object.keepd, a->object.tenant, a->write, a->read);
+    (void)ctx;
+    if (req->command == CMD_PUT) {
+        status = sl_keepd_put_object(&req->op, &req->target.object);
+    } else if (req->command == CMD_ENTRY) {
+        status = sl_keepd_enable_entry_token(req->op.keepd, req->op.tenant, req->write_token,
+                                             req->read_token);
     } else {
         struct sl_buf text = sl_buf_upto(SL_KEEP_ANSWER_MAX);
-        status = keepd_prove(&a->object, &a->target, a->right == KEEPD_WRITE, a->nonce, &text);
+        status = sl_keepd_prove_storage(&req->op, &req->target, req->role == KEEPD_WRITE,
+                                        req->nonce, &text);
         if (status == 200) {
-            r->body = text;
-            r->status = 200;
+            reply->body = text;
+            reply->status = 200;
             return;
         }
         sl_buf_clear(&text);
     }
-    say(r, status);
+    reply_with_status(reply, status);
 }
 
-static ssize_t read_on(void *who, void *state, uint64_t at, uint8_t *to, size_t count)
+static ssize_t read_download_chunk(void *ctx, void *state, uint64_t at, uint8_t *to, size_t count)
 {
-    struct asked *a = state;
-    struct sl_keepd *k = who;
-    uint64_t rest = at < a->object.count ? a->object.count - at : 0;
+    struct request_state *req = state;
+    struct sl_keepd *k = ctx;
+    uint64_t rest = at < req->op.count ? req->op.count - at : 0;
 
     if (count > rest)
         count = (size_t)rest;
-    ssize_t got = sl_os_pread_all(k->os, a->object.fd, to, count, (off_t)(a->object.from + at));
+    ssize_t got = sl_os_pread_all(k->os, req->op.fd, to, count, (off_t)(req->op.from + at));
     if (got < 0)
         atomic_fetch_add(&k->disk_errors, 1);
     return got;
 }
 
-static void end(void *who, void *state)
+static void on_request_end(void *ctx, void *state)
 {
-    struct asked *a = state;
+    struct request_state *req = state;
 
-    (void)who;
-    if (a == NULL)
+    (void)ctx;
+    if (req == NULL)
         return;
-    if (a->object.tenant != NULL || a->object.fd >= 0)
-        keepd_let_go(&a->object);
-    sl_wipe(a, sizeof *a);
-    free(a);
+    if (req->op.tenant != NULL || req->op.fd >= 0)
+        sl_keepd_release_resources(&req->op);
+    sl_wipe(req, sizeof *req);
+    free(req);
 }
 
-const struct sl_httpd_handler keepd_handler = {
-    .begin = begin,
-    .body = body,
-    .read = read_on,
-    .end = end,
+const struct sl_httpd_handler sl_keepd_handler = {
+    .begin = on_request_headers,
+    .body = on_request_body,
+    .read = read_download_chunk,
+    .end = on_request_end,
 };

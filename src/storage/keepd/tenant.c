@@ -12,12 +12,12 @@
 #include "base/message.h"
 #include "keepd/internal.h"
 
-void keepd_tenant_free(struct keepd_tenant *t)
+void sl_keepd_tenant_free(struct keepd_tenant *t)
 {
     if (t == NULL)
         return;
-    for (size_t i = 0; i < KEEPD_SHELVES; i++)
-        sl_shelf_free(atomic_load(&t->shelves[i]));
+    for (size_t i = 0; i < KEEPD_IDLE_STORES_MAX; i++)
+        sl_filestore_free(atomic_load(&t->idle_stores[i]));
     free(t);
 }
 
@@ -26,7 +26,7 @@ static struct keepd_tenant *tenant_at(struct sl_keepd *k, size_t i)
     return atomic_load_explicit(&k->tenants[i], memory_order_acquire);
 }
 
-static bool is_known(struct sl_keepd *k, const char *id)
+static bool is_tenant_loaded(struct sl_keepd *k, const char *id)
 {
     unsigned count = atomic_load(&k->tenant_count);
 
@@ -37,17 +37,17 @@ static bool is_known(struct sl_keepd *k, const char *id)
     return false;
 }
 
-static sl_rc fill_tenant(struct sl_keepd *k, struct keepd_tenant *t, struct sl_err *err)
+static sl_rc load_tenant_usage(struct sl_keepd *k, struct keepd_tenant *t, struct sl_err *err)
 {
-    SL_AUTO_FREE(shelf) *folder = NULL;
+    SL_AUTO_FREE(filestore) *folder = NULL;
     uint64_t objects = 0, bytes = 0;
 
-    sl_rc rc = keepd_bound(&k->root, t->id, &t->folder, err);
+    sl_rc rc = sl_keepd_load_folder_id(&k->root, t->id, &t->folder, err);
     if (rc == SL_E_MISSING)
         return SL_OK;
     SL_TRY(rc);
-    SL_TRY(keepd_open_folder(&k->root, t->id, &t->folder, &folder, err));
-    SL_TRY(keepd_count(folder, &objects, &bytes, err));
+    SL_TRY(sl_keepd_open_folder(&k->root, t->id, &t->folder, &folder, err));
+    SL_TRY(sl_keepd_count_objects(folder, &objects, &bytes, err));
     atomic_store(&t->used, bytes);
     atomic_store(&t->objects, objects);
     atomic_store(&t->bound, true);
@@ -58,83 +58,90 @@ static sl_rc fill_tenant(struct sl_keepd *k, struct keepd_tenant *t, struct sl_e
 
 /* Told of every name in the folder of invitations. What cannot be read is no invitation today, and
  * is tried again; the others are served. */
-static sl_rc take_in(void *who, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc load_new_tenant(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
-    struct sl_keepd *k = who;
+    struct sl_keepd *k = ctx;
     unsigned count = atomic_load(&k->tenant_count);
 
-    if (!keepd_is_id(entry->name) || is_known(k, entry->name) || count >= SL_KEEPD_INVITED_MAX)
+    if (!sl_keepd_is_hex_id(entry->name) || is_tenant_loaded(k, entry->name) ||
+        count >= SL_KEEPD_INVITATIONS_MAX)
         return SL_OK;
     struct keepd_tenant *t = calloc(1, sizeof *t);
-    SL_TRY(sl_have(t, err));
+    SL_TRY(sl_check_alloc(t, err));
     (void)snprintf(t->id, sizeof t->id, "%.32s", entry->name);
-    if (keepd_load(&k->root, t->id, &t->says, err) != SL_OK || fill_tenant(k, t, err) != SL_OK) {
+    if (sl_keepd_invitation_load(&k->root, t->id, &t->invitation, err) != SL_OK ||
+        load_tenant_usage(k, t, err) != SL_OK) {
         free(t);
         return SL_OK;
     }
-    keepd_entry_load(&k->root, t);
+    sl_keepd_load_entry_token(&k->root, t);
     atomic_store_explicit(&k->tenants[count], t, memory_order_release);
     atomic_store(&k->tenant_count, count + 1);
     return SL_OK;
 }
 
-static void see_revoked(struct sl_keepd *k)
+static void mark_revoked_tenants(struct sl_keepd *k)
 {
     unsigned count = atomic_load(&k->tenant_count);
-    char path[KEEPD_PATH];
+    char path[KEEPD_PATH_TEXT];
     struct stat st;
 
     for (unsigned i = 0; i < count; i++) {
         struct keepd_tenant *t = tenant_at(k, i);
-        keepd_path(path, t->id, "revoked");
-        if (k->os->fstatat(k->os->self, sl_shelf_dir(k->root.shelf), path, &st) == 0)
+        sl_keepd_invitation_path(path, t->id, "revoked");
+        if (k->os->fstatat(k->os->self, sl_filestore_dir_fd(k->root.store), path, &st) == 0)
             atomic_store(&t->revoked, true);
     }
 }
 
-void keepd_look(struct sl_keepd *k, bool revoked)
+void sl_keepd_scan_invitations(struct sl_keepd *k, bool check_revoked)
 {
     struct sl_err ignored;
 
-    sl_latch_take(k->os, &k->looking);
-    (void)sl_shelf_list(k->root.shelf, KEEPD_INVITED, take_in, k, &ignored);
-    if (revoked)
-        see_revoked(k);
-    sl_latch_drop(&k->looking);
+    sl_spinlock_lock(k->os, &k->scan_lock);
+    (void)sl_filestore_list(k->root.store, KEEPD_INVITATIONS_DIR, load_new_tenant, k, &ignored);
+    if (check_revoked)
+        mark_revoked_tenants(k);
+    sl_spinlock_unlock(&k->scan_lock);
 }
 
 /* When the folder of invitations last changed, in nanoseconds; 0 where there is none. */
-static int64_t changed(const struct sl_keepd *k)
+static int64_t invitations_mtime_ns(const struct sl_keepd *k)
 {
     struct stat st;
 
-    if (k->os->fstatat(k->os->self, sl_shelf_dir(k->root.shelf), KEEPD_INVITED, &st) != 0)
+    if (k->os->fstatat(k->os->self, sl_filestore_dir_fd(k->root.store), KEEPD_INVITATIONS_DIR,
+                       &st) != 0)
         return 0;
     return (int64_t)st.st_mtim.tv_sec * 1000000000 + st.st_mtim.tv_nsec;
 }
 
-static struct keepd_tenant *match(struct sl_keepd *k, const uint8_t hash[SL_SHA256_BYTES],
-                                  enum keepd_right *ret)
+static struct keepd_tenant *find_tenant_by_token_hash(struct sl_keepd *k,
+                                                      const uint8_t hash[SL_SHA256_BYTES],
+                                                      enum keepd_role *ret)
 {
     unsigned count = atomic_load(&k->tenant_count);
     struct keepd_tenant *found = NULL;
 
     for (unsigned i = 0; i < count; i++) { /* all of them: the time tells nothing */
         struct keepd_tenant *t = tenant_at(k, i);
-        for (size_t right = 0; right < KEEPD_RIGHTS; right++) {
-            if (right == KEEPD_ENTRY && !atomic_load(&t->enters))
+        for (size_t role = 0; role < KEEPD_ROLES; role++) {
+            if (role == KEEPD_ENTRY && !atomic_load(&t->has_entry_token))
                 continue;
-            const uint8_t *have = right < KEEPD_SAID ? t->says.hash[right] : t->entry;
-            if (sl_same(hash, have, SL_SHA256_BYTES) && !atomic_load(&t->revoked)) {
+            const uint8_t *stored =
+                role < KEEPD_STORED_ROLES ? t->invitation.hash[role] : t->entry_token_hash;
+            if (sl_constant_time_equal(hash, stored, SL_SHA256_BYTES) &&
+                !atomic_load(&t->revoked)) {
                 found = t;
-                *ret = (enum keepd_right)right;
+                *ret = (enum keepd_role)role;
             }
         }
     }
     return found;
 }
 
-struct keepd_tenant *keepd_whose(struct sl_keepd *k, struct sl_view token, enum keepd_right *ret)
+struct keepd_tenant *sl_keepd_authenticate(struct sl_keepd *k, struct sl_view token,
+                                           enum keepd_role *ret)
 {
     uint8_t bytes[SL_KEEP_TOKEN_BYTES], hash[SL_SHA256_BYTES];
 
@@ -142,91 +149,91 @@ struct keepd_tenant *keepd_whose(struct sl_keepd *k, struct sl_view token, enum 
         return NULL;
     sl_sha256_of((struct sl_view){ bytes, sizeof bytes }, hash);
     sl_wipe(bytes, sizeof bytes);
-    struct keepd_tenant *t = match(k, hash, ret);
-    int64_t now = changed(k);
-    if (t != NULL || atomic_exchange(&k->looked_sig, now) == now)
+    struct keepd_tenant *t = find_tenant_by_token_hash(k, hash, ret);
+    int64_t mtime = invitations_mtime_ns(k);
+    if (t != NULL || atomic_exchange(&k->scanned_mtime, mtime) == mtime)
         return t;
-    keepd_look(k, false); /* invited a moment ago */
-    return match(k, hash, ret);
+    sl_keepd_scan_invitations(k, false); /* invited a moment ago */
+    return find_tenant_by_token_hash(k, hash, ret);
 }
 
 /* ---- binding ---- */
 
-static sl_rc bind_now(struct sl_keepd *k, struct keepd_tenant *t, const struct sl_id *folder,
-                      struct sl_err *err)
+static sl_rc bind_folder_locked(struct sl_keepd *k, struct keepd_tenant *t,
+                                const struct sl_id *folder, struct sl_err *err)
 {
-    char path[KEEPD_PATH], text[SL_FOLDER_TEXT];
-    struct sl_view bytes = { (const uint8_t *)text, SL_FOLDER_TEXT - 1 };
+    char path[KEEPD_PATH_TEXT], text[SL_ID_TEXT];
+    struct sl_view bytes = { (const uint8_t *)text, SL_ID_TEXT - 1 };
 
     if (atomic_load(&t->bound))
-        return sl_id_same(&t->folder, folder)
+        return sl_id_equal(&t->folder, folder)
                    ? SL_OK
                    : sl_fail(err, SL_E_REFUSED,
                              _("this keeper's invitation is already in use by another production"));
     sl_id_text(folder, text);
     /* The folder first: what `folder` names is there. A kill in between leaves one that is empty
      * and that nothing names. */
-    keepd_path(path, t->id, text);
-    SL_TRY(sl_shelf_make_folder(k->root.shelf, path, err));
-    keepd_path(path, t->id, "folder");
-    SL_TRY(sl_shelf_put(k->root.shelf, path, &bytes, 1, err));
+    sl_keepd_invitation_path(path, t->id, text);
+    SL_TRY(sl_filestore_make_folder(k->root.store, path, err));
+    sl_keepd_invitation_path(path, t->id, "folder");
+    SL_TRY(sl_filestore_put(k->root.store, path, &bytes, 1, err));
     t->folder = *folder;
     atomic_store(&t->bound, true);
     return SL_OK;
 }
 
-sl_rc keepd_bind(struct sl_keepd *k, struct keepd_tenant *t, const struct sl_id *folder,
-                 struct sl_err *err)
+sl_rc sl_keepd_bind_folder(struct sl_keepd *k, struct keepd_tenant *t, const struct sl_id *folder,
+                           struct sl_err *err)
 {
-    sl_latch_take(k->os, &k->root_latch);
-    sl_rc rc = bind_now(k, t, folder, err);
-    sl_latch_drop(&k->root_latch);
+    sl_spinlock_lock(k->os, &k->root_lock);
+    sl_rc rc = bind_folder_locked(k, t, folder, err);
+    sl_spinlock_unlock(&k->root_lock);
     return rc;
 }
 
 /* ---- handles ---- */
 
-sl_rc keepd_shelf_take(struct sl_keepd *k, struct keepd_tenant *t, struct sl_shelf **ret,
-                       struct sl_err *err)
+sl_rc sl_keepd_acquire_store(struct sl_keepd *k, struct keepd_tenant *t, struct sl_filestore **ret,
+                             struct sl_err *err)
 {
-    for (size_t i = 0; i < KEEPD_SHELVES; i++) {
-        struct sl_shelf *s = atomic_exchange(&t->shelves[i], NULL);
-        if (s != NULL) {
-            *ret = s;
+    for (size_t i = 0; i < KEEPD_IDLE_STORES_MAX; i++) {
+        struct sl_filestore *store = atomic_exchange(&t->idle_stores[i], NULL);
+        if (store != NULL) {
+            *ret = store;
             return SL_OK;
         }
     }
-    return keepd_open_folder(&k->root, t->id, &t->folder, ret, err);
+    return sl_keepd_open_folder(&k->root, t->id, &t->folder, ret, err);
 }
 
-void keepd_shelf_give(struct keepd_tenant *t, struct sl_shelf *s)
+void sl_keepd_release_store(struct keepd_tenant *t, struct sl_filestore *store)
 {
-    for (size_t i = 0; i < KEEPD_SHELVES; i++) {
-        struct sl_shelf *none = NULL;
-        if (atomic_compare_exchange_strong(&t->shelves[i], &none, s))
+    for (size_t i = 0; i < KEEPD_IDLE_STORES_MAX; i++) {
+        struct sl_filestore *none = NULL;
+        if (atomic_compare_exchange_strong(&t->idle_stores[i], &none, store))
             return;
     }
-    sl_shelf_free(s);
+    sl_filestore_free(store);
 }
 
 /* ---- room ---- */
 
-static bool add_within(atomic_uint_least64_t *used, uint64_t bytes, uint64_t most)
+static bool add_within_quota(atomic_uint_least64_t *used, uint64_t bytes, uint64_t quota)
 {
-    uint_least64_t now = atomic_load(used);
+    uint_least64_t current = atomic_load(used);
 
     do {
-        if (most != 0 && (now > most || bytes > most - now))
+        if (quota != 0 && (current > quota || bytes > quota - current))
             return false;
-    } while (!atomic_compare_exchange_weak(used, &now, now + bytes));
+    } while (!atomic_compare_exchange_weak(used, &current, current + bytes));
     return true;
 }
 
-bool keepd_reserve(struct sl_keepd *k, struct keepd_tenant *t, uint64_t bytes)
+bool sl_keepd_reserve_quota(struct sl_keepd *k, struct keepd_tenant *t, uint64_t bytes)
 {
-    if (!add_within(&k->used, bytes, k->quota))
+    if (!add_within_quota(&k->used, bytes, k->quota))
         return false;
-    if (!add_within(&t->used, bytes, t->says.quota)) {
+    if (!add_within_quota(&t->used, bytes, t->invitation.quota)) {
         atomic_fetch_sub(&k->used, bytes);
         return false;
     }
@@ -235,7 +242,7 @@ bool keepd_reserve(struct sl_keepd *k, struct keepd_tenant *t, uint64_t bytes)
     return true;
 }
 
-void keepd_release(struct sl_keepd *k, struct keepd_tenant *t, uint64_t bytes)
+void sl_keepd_release_quota(struct sl_keepd *k, struct keepd_tenant *t, uint64_t bytes)
 {
     atomic_fetch_sub(&k->used, bytes);
     atomic_fetch_sub(&t->used, bytes);
@@ -243,20 +250,20 @@ void keepd_release(struct sl_keepd *k, struct keepd_tenant *t, uint64_t bytes)
     atomic_fetch_sub(&t->objects, 1);
 }
 
-static uint64_t left(uint64_t used, uint64_t most)
+static uint64_t remaining_quota(uint64_t used, uint64_t quota)
 {
-    return most == 0 ? UINT64_MAX : used >= most ? 0 : most - used;
+    return quota == 0 ? UINT64_MAX : used >= quota ? 0 : quota - used;
 }
 
-uint64_t keepd_space(struct sl_keepd *k, const struct keepd_tenant *t)
+uint64_t sl_keepd_available_space(struct sl_keepd *k, const struct keepd_tenant *t)
 {
     struct sl_os_space space = { 0 };
     uint64_t free_bytes = UINT64_MAX;
 
-    if (k->os->space(k->os->self, sl_shelf_dir(k->root.shelf), &space) == 0)
+    if (k->os->space(k->os->self, sl_filestore_dir_fd(k->root.store), &space) == 0)
         free_bytes = space.free_bytes;
-    uint64_t own = left(atomic_load(&t->used), t->says.quota);
-    uint64_t all = left(atomic_load(&k->used), k->quota);
-    own = own < all ? own : all;
-    return own < free_bytes ? own : free_bytes;
+    uint64_t tenant_left = remaining_quota(atomic_load(&t->used), t->invitation.quota);
+    uint64_t server_left = remaining_quota(atomic_load(&k->used), k->quota);
+    tenant_left = tenant_left < server_left ? tenant_left : server_left;
+    return tenant_left < free_bytes ? tenant_left : free_bytes;
 }

@@ -13,16 +13,16 @@
 #include "base/message.h"
 #include "keeper/credentials_internal.h"
 
-static const char *const PARTS[FOR_ALL + 1] = { "write", "read", "audit", "entry", NULL };
+static const char *const ROLE_NAMES[ALL_ROLES + 1] = { "write", "read", "audit", "entry", NULL };
 
 /* ---- names ---- */
 
-int sl_access_part_of(struct sl_view name, size_t *prefix)
+int sl_credentials_role_of_name(struct sl_view name, size_t *prefix)
 {
     *prefix = 0;
-    for (int i = 0; i < FOR_ALL; i++) {
-        size_t len = strlen(PARTS[i]);
-        if (name.len < len || memcmp(name.at, PARTS[i], len) != 0)
+    for (int i = 0; i < ALL_ROLES; i++) {
+        size_t len = strlen(ROLE_NAMES[i]);
+        if (name.len < len || memcmp(name.at, ROLE_NAMES[i], len) != 0)
             continue;
         if (name.len == len)
             return i;
@@ -31,14 +31,14 @@ int sl_access_part_of(struct sl_view name, size_t *prefix)
             return i;
         }
     }
-    return FOR_ALL;
+    return ALL_ROLES;
 }
 
-bool sl_access_is_name(struct sl_view name)
+bool sl_credentials_is_valid_name(struct sl_view name)
 {
     size_t prefix = 0;
 
-    (void)sl_access_part_of(name, &prefix);
+    (void)sl_credentials_role_of_name(name, &prefix);
     name.at += prefix;
     name.len -= prefix;
     for (size_t i = 0; i < name.len; i++) {
@@ -47,17 +47,17 @@ bool sl_access_is_name(struct sl_view name)
         if (!(c >= 'a' && c <= 'z') && !inner)
             return false;
     }
-    return name.len > 0 && name.len <= SL_ACCESS_NAME_MAX;
+    return name.len > 0 && name.len <= SL_CREDENTIALS_NAME_MAX;
 }
 
 /* UTF-8 without control characters, and no blank at either end, where nobody could see it. */
-bool sl_access_is_value(struct sl_view value)
+bool sl_credentials_is_valid_value(struct sl_view value)
 {
     if (value.len == 0 || value.at[0] == ' ' || value.at[value.len - 1] == ' ')
         return false;
     while (value.len > 0) {
         size_t len = 0;
-        uint32_t point = sl_utf8_point(value, &len);
+        uint32_t point = sl_utf8_decode_char(value, &len);
         if (len == 0 || point < 0x20 || (point >= 0x7f && point < 0xa0))
             return false;
         value.at += len;
@@ -66,192 +66,207 @@ bool sl_access_is_value(struct sl_view value)
     return true;
 }
 
-static bool split(struct sl_view line, struct word *ret)
+static bool split_credential(struct sl_view line, struct credential *ret)
 {
-    const uint8_t *sign = line.len > 0 ? memchr(line.at, '=', line.len) : NULL;
+    const uint8_t *equals = line.len > 0 ? memchr(line.at, '=', line.len) : NULL;
 
-    *ret = (struct word){ .line = line, .name = sign != NULL ? (size_t)(sign - line.at) : 0 };
-    return sign != NULL && sl_access_is_name((struct sl_view){ line.at, ret->name });
+    *ret = (struct credential){ .line = line,
+                                .name_len = equals != NULL ? (size_t)(equals - line.at) : 0 };
+    return equals != NULL &&
+           sl_credentials_is_valid_name((struct sl_view){ line.at, ret->name_len });
 }
 
-static struct sl_view value_of(const struct word *w)
+static struct sl_view credential_value(const struct credential *item)
 {
-    return (struct sl_view){ w->line.at + w->name + 1, w->line.len - w->name - 1 };
+    return (struct sl_view){ item->line.at + item->name_len + 1,
+                             item->line.len - item->name_len - 1 };
 }
 
-int sl_access_compare_names(const void *a, const void *b)
+int sl_credentials_compare_names(const void *a, const void *b)
 {
-    const struct word *x = a, *y = b;
-    int order = memcmp(x->line.at, y->line.at, x->name < y->name ? x->name : y->name);
+    const struct credential *x = a, *y = b;
+    int cmp = memcmp(x->line.at, y->line.at, x->name_len < y->name_len ? x->name_len : y->name_len);
 
-    return order != 0 ? order : x->name < y->name ? -1 : x->name > y->name;
+    return cmp != 0 ? cmp : x->name_len < y->name_len ? -1 : x->name_len > y->name_len;
 }
 
-static bool find(struct sl_view words, const char *part, const char *name, struct sl_view *ret)
+static bool find_exact_name(struct sl_view text, const char *role, const char *name,
+                            struct sl_view *ret)
 {
-    size_t head = part != NULL ? strlen(part) + 1 : 0, len = strlen(name);
+    size_t prefix_len = role != NULL ? strlen(role) + 1 : 0, len = strlen(name);
 
-    while (words.len > 0) {
-        struct sl_view line = sl_view_until(&words, '\n');
-        if (line.len <= head + len || line.at[head + len] != '=' ||
-            (part != NULL && (memcmp(line.at, part, head - 1) != 0 || line.at[head - 1] != '.')) ||
-            memcmp(line.at + head, name, len) != 0)
+    while (text.len > 0) {
+        struct sl_view line = sl_view_until(&text, '\n');
+        if (line.len <= prefix_len + len || line.at[prefix_len + len] != '=' ||
+            (role != NULL &&
+             (memcmp(line.at, role, prefix_len - 1) != 0 || line.at[prefix_len - 1] != '.')) ||
+            memcmp(line.at + prefix_len, name, len) != 0)
             continue;
-        *ret = (struct sl_view){ line.at + head + len + 1, line.len - head - len - 1 };
+        *ret = (struct sl_view){ line.at + prefix_len + len + 1, line.len - prefix_len - len - 1 };
         return true;
     }
     return false;
 }
 
-bool sl_access_find_value(struct sl_view words, int part, const char *name, struct sl_view *ret)
+bool sl_credentials_find_value(struct sl_view text, int role, const char *name, struct sl_view *ret)
 {
-    return find(words, PARTS[part], name, ret) || find(words, NULL, name, ret) ||
-           (part == SL_ACCESS_AUDIT && find(words, PARTS[SL_ACCESS_READ], name, ret));
+    return find_exact_name(text, ROLE_NAMES[role], name, ret) ||
+           find_exact_name(text, NULL, name, ret) ||
+           (role == SL_ACCESS_AUDIT &&
+            find_exact_name(text, ROLE_NAMES[SL_ACCESS_READ], name, ret));
 }
 
 /* ---- the stored form ---- */
 
-sl_rc sl_access_fail_too_many(struct sl_err *err)
+sl_rc sl_credentials_fail_too_many(struct sl_err *err)
 {
     return sl_fail(
         err, SL_E_USAGE,
         _("too many credentials for one keeper: the limit is %u values and %u bytes in total\n"
           "  a file named with '@' counts as its size plus one third"),
-        SL_ACCESS_WORDS_MAX, SL_ACCESS_MAX);
+        SL_CREDENTIALS_COUNT_MAX, SL_CREDENTIALS_BYTES_MAX);
 }
 
-sl_rc sl_access_join_sorted(struct word *words, size_t count, struct sl_secret **ret,
-                            struct sl_err *err)
+sl_rc sl_credentials_join_sorted(struct credential *items, size_t count, struct sl_secret **ret,
+                                 struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *whole = NULL;
+    SL_AUTO_FREE(secret) *joined = NULL;
     size_t len = 0, at = 0;
 
     for (size_t i = 0; i < count; i++)
-        len += words[i].line.len + 1;
+        len += items[i].line.len + 1;
     if (len == 0) {
         *ret = NULL;
         return SL_OK;
     }
-    qsort(words, count, sizeof *words, sl_access_compare_names);
-    SL_TRY(sl_secret_blank(len, &whole, err));
-    uint8_t *to = sl_secret_fill(whole);
+    qsort(items, count, sizeof *items, sl_credentials_compare_names);
+    SL_TRY(sl_secret_new_zeroed(len, &joined, err));
+    uint8_t *to = sl_secret_fill(joined);
     for (size_t i = 0; i < count; i++) {
-        memcpy(to + at, words[i].line.at, words[i].line.len);
-        at += words[i].line.len;
+        memcpy(to + at, items[i].line.at, items[i].line.len);
+        at += items[i].line.len;
         to[at++] = '\n';
     }
-    *ret = SL_TAKE(whole);
+    *ret = SL_TAKE(joined);
     return SL_OK;
 }
 
-sl_rc sl_access_check(struct sl_view words, struct sl_err *err)
+sl_rc sl_credentials_validate(struct sl_view text, struct sl_err *err)
 {
-    struct word before = { 0 };
+    struct credential previous = { 0 };
     size_t count = 0;
-    bool good = words.len > 0 && words.len <= SL_ACCESS_MAX && words.at[words.len - 1] == '\n';
+    bool valid =
+        text.len > 0 && text.len <= SL_CREDENTIALS_BYTES_MAX && text.at[text.len - 1] == '\n';
 
-    while (good && words.len > 0) {
-        struct word w = { 0 };
-        good = count++ < SL_ACCESS_WORDS_MAX && split(sl_view_until(&words, '\n'), &w) &&
-               sl_access_is_value(value_of(&w)) &&
-               (count == 1 || sl_access_compare_names(&before, &w) < 0);
-        before = w;
+    while (valid && text.len > 0) {
+        struct credential item = { 0 };
+        valid = count++ < SL_CREDENTIALS_COUNT_MAX &&
+                split_credential(sl_view_until(&text, '\n'), &item) &&
+                sl_credentials_is_valid_value(credential_value(&item)) &&
+                (count == 1 || sl_credentials_compare_names(&previous, &item) < 0);
+        previous = item;
     }
-    return good ? SL_OK : sl_fail(err, SL_E_BROKEN, _("a keeper's credentials are damaged"));
+    return valid ? SL_OK : sl_fail(err, SL_E_BROKEN, _("a keeper's credentials are damaged"));
 }
 
-bool sl_access_word(const struct sl_secret *access, enum sl_access_part part, const char *name,
-                    struct sl_view *ret)
+bool sl_credentials_get(const struct sl_secret *credentials, enum sl_access_role role,
+                        const char *name, struct sl_view *ret)
 {
     *ret = (struct sl_view){ 0 };
-    if (access == NULL)
+    if (credentials == NULL)
         return false;
-    return sl_access_find_value(sl_secret_expose(access), (int)part, name, ret);
+    return sl_credentials_find_value(sl_secret_expose(credentials), (int)role, name, ret);
 }
 
 /* ---- narrowing ---- */
 
 /* Has one of these parts (bit i: part i) a word of its own of that name? */
-static bool has_own(struct sl_view words, unsigned parts, struct sl_view name)
+static bool has_role_override(struct sl_view text, unsigned roles, struct sl_view name)
 {
-    while (words.len > 0) {
-        struct word w;
+    while (text.len > 0) {
+        struct credential item;
         size_t prefix = 0;
-        if (!split(sl_view_until(&words, '\n'), &w))
+        if (!split_credential(sl_view_until(&text, '\n'), &item))
             continue;
-        int part = sl_access_part_of((struct sl_view){ w.line.at, w.name }, &prefix);
-        if (part != FOR_ALL && (parts >> part & 1) != 0 && w.name - prefix == name.len &&
-            memcmp(w.line.at + prefix, name.at, name.len) == 0)
+        int role =
+            sl_credentials_role_of_name((struct sl_view){ item.line.at, item.name_len }, &prefix);
+        if (role != ALL_ROLES && (roles >> role & 1) != 0 && item.name_len - prefix == name.len &&
+            memcmp(item.line.at + prefix, name.at, name.len) == 0)
             return true;
     }
     return false;
 }
 
-static sl_rc narrow(const struct sl_secret *access, unsigned parts, struct sl_secret **ret,
-                    bool *told_apart, struct sl_err *err)
+static sl_rc filter_by_roles(const struct sl_secret *credentials, unsigned roles,
+                             struct sl_secret **ret, bool *has_roles, struct sl_err *err)
 {
-    struct word words[SL_ACCESS_WORDS_MAX];
+    struct credential items[SL_CREDENTIALS_COUNT_MAX];
     size_t count = 0;
 
-    *told_apart = true;
-    if (access == NULL) {
+    *has_roles = true;
+    if (credentials == NULL) {
         *ret = NULL;
         return SL_OK;
     }
-    struct sl_view all = sl_secret_expose(access), rest = all;
-    *told_apart = false;
+    struct sl_view all = sl_secret_expose(credentials), rest = all;
+    *has_roles = false;
     while (rest.len > 0) {
-        struct word w;
+        struct credential item;
         size_t prefix = 0;
-        if (!split(sl_view_until(&rest, '\n'), &w) || count == SL_ACCESS_WORDS_MAX)
-            return sl_access_check(all, err);
-        struct sl_view name = { w.line.at, w.name };
-        int part = sl_access_part_of(name, &prefix);
-        bool mine = part == FOR_ALL ? !has_own(all, parts, name) : (parts >> part & 1) != 0;
-        *told_apart |= part != FOR_ALL;
-        if (mine)
-            words[count++] = w;
+        if (!split_credential(sl_view_until(&rest, '\n'), &item) ||
+            count == SL_CREDENTIALS_COUNT_MAX)
+            return sl_credentials_validate(all, err);
+        struct sl_view name = { item.line.at, item.name_len };
+        int role = sl_credentials_role_of_name(name, &prefix);
+        bool applies =
+            role == ALL_ROLES ? !has_role_override(all, roles, name) : (roles >> role & 1) != 0;
+        *has_roles |= role != ALL_ROLES;
+        if (applies)
+            items[count++] = item;
     }
-    return sl_access_join_sorted(words, count, ret, err);
+    return sl_credentials_join_sorted(items, count, ret, err);
 }
 
-sl_rc sl_access_narrow(const struct sl_secret *access, enum sl_access_part part,
-                       struct sl_secret **ret, bool *narrower, struct sl_err *err)
+sl_rc sl_credentials_for_role(const struct sl_secret *credentials, enum sl_access_role role,
+                              struct sl_secret **ret, bool *has_roles, struct sl_err *err)
 {
-    return narrow(access, 1u << part, ret, narrower, err);
+    return filter_by_roles(credentials, 1u << role, ret, has_roles, err);
 }
 
-sl_rc sl_access_for_reader(const struct sl_secret *access, struct sl_secret **ret,
-                           struct sl_err *err)
+sl_rc sl_credentials_for_reader(const struct sl_secret *credentials, struct sl_secret **ret,
+                                struct sl_err *err)
 {
-    bool told_apart = false;
+    bool has_roles = false;
 
-    return narrow(access, 1u << SL_ACCESS_READ | 1u << SL_ACCESS_AUDIT | 1u << SL_ACCESS_ENTRY, ret,
-                  &told_apart, err);
+    return filter_by_roles(credentials,
+                           1u << SL_ACCESS_READ | 1u << SL_ACCESS_AUDIT | 1u << SL_ACCESS_ENTRY,
+                           ret, &has_roles, err);
 }
 
-sl_rc sl_access_with_entry(const struct sl_secret *access, struct sl_view token,
-                           struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_credentials_with_entry_token(const struct sl_secret *credentials, struct sl_view token,
+                                      struct sl_secret **ret, struct sl_err *err)
 {
     static const char name[] = "entry=";
     SL_AUTO_FREE(secret) *line = NULL;
-    struct word words[SL_ACCESS_WORDS_MAX + 1];
-    struct sl_view rest = access != NULL ? sl_secret_expose(access) : (struct sl_view){ 0 };
-    size_t count = 0, len = sizeof name - 1 + SL_HEX_TEXT(token.len);
+    struct credential items[SL_CREDENTIALS_COUNT_MAX + 1];
+    struct sl_view rest =
+        credentials != NULL ? sl_secret_expose(credentials) : (struct sl_view){ 0 };
+    size_t count = 0, len = sizeof name - 1 + SL_HEX_LEN(token.len);
 
-    while (rest.len > 0 && count < SL_ACCESS_WORDS_MAX) {
-        if (!split(sl_view_until(&rest, '\n'), &words[count]))
+    while (rest.len > 0 && count < SL_CREDENTIALS_COUNT_MAX) {
+        if (!split_credential(sl_view_until(&rest, '\n'), &items[count]))
             return sl_fail(err, SL_E_BROKEN, _("a keeper's credentials are damaged"));
-        bool old = words[count].name == sizeof name - 2 &&
-                   memcmp(words[count].line.at, name, sizeof name - 1) == 0;
-        count += old ? 0 : 1;
+        bool is_old_token = items[count].name_len == sizeof name - 2 &&
+                            memcmp(items[count].line.at, name, sizeof name - 1) == 0;
+        count += is_old_token ? 0 : 1;
     }
-    if (count == SL_ACCESS_WORDS_MAX ||
-        (access != NULL && sl_secret_expose(access).len + len + 1 > SL_ACCESS_MAX))
-        return sl_access_fail_too_many(err);
-    SL_TRY(sl_secret_blank(len, &line, err));
+    if (count == SL_CREDENTIALS_COUNT_MAX ||
+        (credentials != NULL &&
+         sl_secret_expose(credentials).len + len + 1 > SL_CREDENTIALS_BYTES_MAX))
+        return sl_credentials_fail_too_many(err);
+    SL_TRY(sl_secret_new_zeroed(len, &line, err));
     memcpy(sl_secret_fill(line), name, sizeof name - 1);
-    sl_hex_write(token, (char *)sl_secret_fill(line) + sizeof name - 1);
-    words[count++] = (struct word){ sl_secret_expose(line), sizeof name - 2 };
-    return sl_access_join_sorted(words, count, ret, err);
+    sl_hex_encode(token, (char *)sl_secret_fill(line) + sizeof name - 1);
+    items[count++] = (struct credential){ sl_secret_expose(line), sizeof name - 2 };
+    return sl_credentials_join_sorted(items, count, ret, err);
 }

@@ -7,25 +7,26 @@
 #include "keeper/credentials.h"
 
 /* Whom a word is for: the parts, and everybody. */
-#define FOR_ALL 4
+#define ALL_ROLES 4
 
-struct word {
+struct credential {
     struct sl_view line; /* "name=value" without its end */
-    size_t name;         /* bytes of the name in it */
+    size_t name_len;     /* bytes of the name in it */
 };
 
-/* Returns the role that a name belongs to, or FOR_ALL. *prefix is the length of its prefix, such as
- * "write.", or 0. */
-int sl_access_part_of(struct sl_view name, size_t *prefix);
+/* Returns the role that a name belongs to, or ALL_ROLES. *prefix is the length of its prefix, such
+ * as "write.", or 0. */
+int sl_credentials_role_of_name(struct sl_view name, size_t *prefix);
 /* Return whether a name or a value is well-formed. */
-bool sl_access_is_name(struct sl_view name);
-bool sl_access_is_value(struct sl_view value);
-/* Compares two struct word by name, for qsort(). */
-int sl_access_compare_names(const void *a, const void *b);
-/* Finds the value of `name` that applies to the role `part`, which may be FOR_ALL. */
-bool sl_access_find_value(struct sl_view words, int part, const char *name, struct sl_view *ret);
+bool sl_credentials_is_valid_name(struct sl_view name);
+bool sl_credentials_is_valid_value(struct sl_view value);
+/* Compares two struct credential by name, for qsort(). */
+int sl_credentials_compare_names(const void *a, const void *b);
+/* Finds the value of `name` that applies to the role `role`, which may be ALL_ROLES. */
+bool sl_credentials_find_value(struct sl_view text, int role, const char *name,
+                               struct sl_view *ret);
 /* Returns the error for credentials that exceed the limits. */
-sl_rc sl_access_fail_too_many(struct sl_err *err);
-/* Sorts `words` by name, and joins them into the stored form. *ret is NULL if there are none. */
-sl_rc sl_access_join_sorted(struct word *words, size_t count, struct sl_secret **ret,
-                            struct sl_err *err);
+sl_rc sl_credentials_fail_too_many(struct sl_err *err);
+/* Sorts `items` by name, and joins them into the stored form. *ret is NULL if there are none. */
+sl_rc sl_credentials_join_sorted(struct credential *items, size_t count, struct sl_secret **ret,
+                                 struct sl_err *err);

@@ -15,15 +15,15 @@
 #include "base/message.h"
 #include "keeper/internal.h"
 
-#define FAN           256u
-#define SHARDS_TO_FAN 32u
+#define PREFIX_COUNT           256u
+#define PRECREATE_AFTER_SHARDS 32u
 
-static struct dir_keeper *mine(struct sl_keeper *k)
+static struct dir_keeper *as_dir_keeper(struct sl_keeper *k)
 {
     return (struct dir_keeper *)k;
 }
 
-static sl_rc open_root(const struct sl_os *os, const char *url, const char *plain, int *ret,
+static sl_rc open_root(const struct sl_os *os, const char *url, const char *display_name, int *ret,
                        struct sl_err *err)
 {
     int fd = os->open(os->self, SL_OS_CWD, url, DIR_FLAGS, 0, 0);
@@ -31,166 +31,171 @@ static sl_rc open_root(const struct sl_os *os, const char *url, const char *plai
     if (fd < 0 && errno == ENOENT)
         return sl_fail(err, SL_E_RETRY,
                        _("the keeper's folder '%s' does not exist: is the disk plugged in?"),
-                       plain);
+                       display_name);
     if (fd < 0 && errno == ENOTDIR)
-        return sl_fail(err, SL_E_USAGE, _("keeper '%s' is not a folder"), plain);
+        return sl_fail(err, SL_E_USAGE, _("keeper '%s' is not a folder"), display_name);
     if (fd < 0)
-        return sl_fail_errno(err, _("cannot open the keeper's folder '%s'"), plain);
+        return sl_fail_errno(err, _("cannot open the keeper's folder '%s'"), display_name);
     *ret = fd;
     return SL_OK;
 }
 
-static sl_rc make_folder(const struct sl_os *os, int root, const char *folder, const char *plain,
-                         struct sl_err *err)
+static sl_rc make_folder(const struct sl_os *os, int root, const char *folder,
+                         const char *display_name, struct sl_err *err)
 {
     if (os->mkdirat(os->self, root, folder, 0700) != 0 && errno != EEXIST)
-        return sl_fail_errno(err, _("keeper '%s': cannot create a folder there"), plain);
+        return sl_fail_errno(err, _("keeper '%s': cannot create a folder there"), display_name);
     if (os->fsync(os->self, root) != 0)
-        return sl_fail_errno(err, _("cannot flush keeper '%s' to disk"), plain);
+        return sl_fail_errno(err, _("cannot flush keeper '%s' to disk"), display_name);
     return SL_OK;
 }
 
-#define PATH_TEXT (SL_KEEPER_PLAIN + SL_FOLDER_TEXT)
+#define PATH_TEXT (SL_KEEPER_DISPLAY_TEXT + SL_ID_TEXT)
 
-static const char *lies_at(const char *plain, const char *folder, char ret[PATH_TEXT])
+static const char *join_display_path(const char *display_name, const char *folder,
+                                     char ret[PATH_TEXT])
 {
-    (void)snprintf(ret, PATH_TEXT, "%s/%s", plain, folder);
+    (void)snprintf(ret, PATH_TEXT, "%s/%s", display_name, folder);
     return ret;
 }
 
 /* Open our folder beneath the keeper's root. */
-static sl_rc open_folder(const struct sl_os *os, int root, const char *folder, const char *plain,
-                         int *ret, struct sl_err *err)
+static sl_rc open_folder(const struct sl_os *os, int root, const char *folder,
+                         const char *display_name, int *ret, struct sl_err *err)
 {
-    int fd = os->open(os->self, root, folder, DIR_FLAGS | O_NOFOLLOW, 0, DIR_INSIDE);
+    int fd = os->open(os->self, root, folder, DIR_FLAGS | O_NOFOLLOW, 0, DIR_RESOLVE_FLAGS);
     char path[PATH_TEXT];
 
     if (fd < 0 && errno == ENOENT)
         return sl_fail(err, SL_E_MISSING,
-                       _("keeper '%s' has no folder %s: is the right disk plugged in?"), plain,
-                       folder);
+                       _("keeper '%s' has no folder %s: is the right disk plugged in?"),
+                       display_name, folder);
     if (fd < 0 && (errno == ELOOP || errno == ENOTDIR))
         return sl_fail(err, SL_E_REFUSED, _("keeper '%s': %s is a link or a file, not a folder"),
-                       plain, folder);
+                       display_name, folder);
     if (fd < 0 && errno == EACCES)
-        return sl_shelf_is_shut(err, lies_at(plain, folder, path));
+        return sl_filestore_fail_access_denied(err, join_display_path(display_name, folder, path));
     if (fd < 0)
-        return sl_fail_errno(err, _("keeper '%s': folder %s cannot be opened"), plain, folder);
+        return sl_fail_errno(err, _("keeper '%s': folder %s cannot be opened"), display_name,
+                             folder);
     *ret = fd;
     return SL_OK;
 }
 
 static void dir_free(struct sl_keeper *k)
 {
-    for (unsigned i = 0; i < mine(k)->copy_count; i++)
-        sl_shelf_free(mine(k)->copies[i].shelf);
-    sl_dir_strays_forget(mine(k), SL_OBJECT_FULL);
-    sl_dir_strays_forget(mine(k), SL_OBJECT_SLIP);
+    for (unsigned i = 0; i < as_dir_keeper(k)->copy_count; i++)
+        sl_filestore_free(as_dir_keeper(k)->copies[i].store);
+    sl_keeper_dir_forget_misplaced(as_dir_keeper(k), SL_OBJECT_SHARD);
+    sl_keeper_dir_forget_misplaced(as_dir_keeper(k), SL_OBJECT_ENTRY);
     free(k);
 }
 
 /* Where the person said, and nowhere else. */
-static sl_rc open_there(const struct sl_keeper_at *at, const char *plain, int *ret,
-                        struct sl_err *err)
+static sl_rc open_at_configured_path(const struct sl_keeper_config *config,
+                                     const char *display_name, int *ret, struct sl_err *err)
 {
-    SL_AUTO_FD root = { at->os, -1 };
-    char name[SL_FOLDER_TEXT];
+    SL_AUTO_FD root = { config->os, -1 };
+    char name[SL_ID_TEXT];
 
-    sl_id_text(at->folder, name);
-    SL_TRY(open_root(at->os, at->url, plain, &root.fd, err));
-    if (at->create)
-        SL_TRY(make_folder(at->os, root.fd, name, plain, err));
-    return open_folder(at->os, root.fd, name, plain, ret, err);
+    sl_id_text(config->folder, name);
+    SL_TRY(open_root(config->os, config->url, display_name, &root.fd, err));
+    if (config->create)
+        SL_TRY(make_folder(config->os, root.fd, name, display_name, err));
+    return open_folder(config->os, root.fd, name, display_name, ret, err);
 }
 
-struct found {
+struct copy_search {
     struct dir_keeper *keeper;
     int *folder; /* the first; -1: none */
 };
 
-static sl_rc note_copy(void *who, struct dir_copy *copy, struct sl_err *err)
+static sl_rc on_copy_found(void *ctx, struct dir_found_copy *copy, struct sl_err *err)
 {
-    struct found *f = who;
-    struct sl_keeper *k = &f->keeper->keeper;
+    struct copy_search *search = ctx;
+    struct sl_keeper *k = &search->keeper->keeper;
 
     (void)err;
-    if (*f->folder < 0) {
-        *f->folder = copy->folder;
-        f->keeper->within = copy->within;
-        memcpy(k->plain, copy->plain, sizeof k->plain);
+    if (*search->folder < 0) {
+        *search->folder = copy->folder;
+        search->keeper->found_in = copy->found_in;
+        memcpy(k->display_name, copy->display_name, sizeof k->display_name);
         copy->folder = -1;
         return SL_OK;
     }
-    if (k->copy[0] == '\0')
-        memcpy(k->copy, copy->plain, sizeof k->copy);
-    if (f->keeper->within.number == 0) /* see add_disks_of_copies() */
-        f->keeper->within = copy->within;
-    sl_dir_copy_add(f->keeper, &copy->folder, f->keeper->copies[0].name, false);
+    if (k->duplicate_path[0] == '\0')
+        memcpy(k->duplicate_path, copy->display_name, sizeof k->duplicate_path);
+    if (search->keeper->found_in.inode == 0) /* see add_disks_of_copies() */
+        search->keeper->found_in = copy->found_in;
+    sl_keeper_dir_add_copy(search->keeper, &copy->folder, search->keeper->copies[0].name, false);
     return SL_OK;
 }
 
-static sl_rc dir_open(struct sl_keeper *keeper, const struct sl_keeper_at *at, struct sl_err *err)
+static sl_rc dir_open(struct sl_keeper *keeper, const struct sl_keeper_config *config,
+                      struct sl_err *err)
 {
-    struct dir_keeper *k = mine(keeper);
-    SL_AUTO_FD folder = { at->os, -1 };
-    struct found f = { k, &folder.fd };
+    struct dir_keeper *k = as_dir_keeper(keeper);
+    SL_AUTO_FD folder = { config->os, -1 };
+    struct copy_search search = { k, &folder.fd };
     struct sl_os_space space = { 0 };
-    char name[SL_FOLDER_TEXT], path[PATH_TEXT];
+    char name[SL_ID_TEXT], path[PATH_TEXT];
 
-    sl_id_text(at->folder, name);
+    sl_id_text(config->folder, name);
     memcpy(k->copies[0].name, name, sizeof name);
     k->copy_count = 1;
-    k->os = at->os;
-    if (!at->create)
-        SL_TRY(sl_keeper_dir_find(at, note_copy, &f, err));
+    k->os = config->os;
+    if (!config->create)
+        SL_TRY(sl_keeper_dir_find_copies(config, on_copy_found, &search, err));
     if (folder.fd < 0)
-        SL_TRY(open_there(at, keeper->plain, &folder.fd, err));
-    if (at->os->space(at->os->self, folder.fd, &space) != 0)
-        return sl_fail_errno(err, _("keeper '%s': cannot query its file system"), keeper->plain);
+        SL_TRY(open_at_configured_path(config, keeper->display_name, &folder.fd, err));
+    if (config->os->space(config->os->self, folder.fd, &space) != 0)
+        return sl_fail_errno(err, _("keeper '%s': cannot query its file system"),
+                             keeper->display_name);
     k->in_memory = space.in_memory;
-    k->cached_below = space.cached_below || at->os->proves_nothing;
+    k->has_lower_cache = space.has_lower_cache || config->os->cannot_bypass_cache;
     k->zfs = space.zfs;
-    SL_TRY(sl_shelf_new(at->os, folder.fd, &k->shelf, err));
+    SL_TRY(sl_filestore_new(config->os, folder.fd, &k->store, err));
     folder.fd = -1; /* the shelf's */
-    k->copies[0].shelf = k->shelf;
-    sl_shelf_lies_at(k->shelf, lies_at(keeper->plain, name, path));
+    k->copies[0].store = k->store;
+    sl_filestore_set_display_path(k->store, join_display_path(keeper->display_name, name, path));
     return SL_OK;
 }
 
 /* Make the folders that hold these names of one kind, durably; `names` NULL: all there may be. */
-static sl_rc make_fan(struct dir_keeper *k, enum sl_object_kind kind, const struct sl_object *names,
-                      size_t count, struct sl_err *err)
+static sl_rc make_prefix_folders(struct dir_keeper *k, enum sl_object_kind kind,
+                                 const struct sl_object *names, size_t count, struct sl_err *err)
 {
     const char folder[] = { (char)kind, '\0' };
-    const char *fan[FAN];
-    char text[FAN][3];
-    bool wanted[FAN] = { false };
+    const char *prefixes[PREFIX_COUNT];
+    char text[PREFIX_COUNT][3];
+    bool needed[PREFIX_COUNT] = { false };
     size_t used = 0;
 
     for (size_t i = 0; i < count; i++)
-        wanted[names[i].name[0]] |= names[i].kind == kind;
-    for (unsigned i = 0; i < FAN; i++) {
+        needed[names[i].name[0]] |= names[i].kind == kind;
+    for (unsigned i = 0; i < PREFIX_COUNT; i++) {
         (void)snprintf(text[i], sizeof text[i], "%02x", i);
-        if (names == NULL || wanted[i])
-            fan[used++] = text[i];
+        if (names == NULL || needed[i])
+            prefixes[used++] = text[i];
     }
-    return used > 0 ? sl_shelf_make_folders(k->shelf, folder, fan, used, err) : SL_OK;
+    return used > 0 ? sl_filestore_make_folders(k->store, folder, prefixes, used, err) : SL_OK;
 }
 
 /* Whoever puts that many shards puts more, and they fall into every folder there may be. Failing
  * here is the put's failure: a disk tells once of a sync that failed, and never again. */
-static sl_rc make_way(struct dir_keeper *k, const struct sl_object *name, struct sl_err *err)
+static sl_rc precreate_folders_if_due(struct dir_keeper *k, const struct sl_object *name,
+                                      struct sl_err *err)
 {
-    if (name->kind != SL_OBJECT_FULL || ++k->shards != SHARDS_TO_FAN)
+    if (name->kind != SL_OBJECT_SHARD || ++k->shards_stored != PRECREATE_AFTER_SHARDS)
         return SL_OK;
-    return make_fan(k, SL_OBJECT_FULL, NULL, 0, err);
+    return make_prefix_folders(k, SL_OBJECT_SHARD, NULL, 0, err);
 }
 
-static sl_rc dir_expect(struct sl_keeper *k, const struct sl_object *names, size_t count,
-                        struct sl_err *err)
+static sl_rc dir_prepare_puts(struct sl_keeper *k, const struct sl_object *names, size_t count,
+                              struct sl_err *err)
 {
-    SL_TRY(make_fan(mine(k), SL_OBJECT_SLIP, names, count, err));
-    return make_fan(mine(k), SL_OBJECT_FULL, names, count, err);
+    SL_TRY(make_prefix_folders(as_dir_keeper(k), SL_OBJECT_ENTRY, names, count, err));
+    return make_prefix_folders(as_dir_keeper(k), SL_OBJECT_SHARD, names, count, err);
 }
 
 static sl_rc dir_put(struct sl_keeper *k, const struct sl_object *name,
@@ -198,10 +203,10 @@ static sl_rc dir_put(struct sl_keeper *k, const struct sl_object *name,
 {
     char text[SL_OBJECT_TEXT];
 
-    sl_object_text(name, text);
-    sl_rc rc = make_way(mine(k), name, err);
+    sl_object_name_text(name, text);
+    sl_rc rc = precreate_folders_if_due(as_dir_keeper(k), name, err);
     if (rc == SL_OK)
-        rc = sl_shelf_put(mine(k)->shelf, text, pieces, count, err);
+        rc = sl_filestore_put(as_dir_keeper(k)->store, text, pieces, count, err);
     if (rc == SL_E_MISSING) /* our own open folder has gone: pulled out, or wiped under us */
         rc = sl_fail(err, SL_E_RETRY,
                      _("the keeper's folder has disappeared: is the disk still plugged in?"));
@@ -209,21 +214,22 @@ static sl_rc dir_put(struct sl_keeper *k, const struct sl_object *name,
 }
 
 /* Open an object and insist on its length. *direct says whether reads pass the page cache by. */
-static sl_rc open_file(struct dir_keeper *k, const struct dir_file *file, enum sl_object_kind kind,
-                       bool *direct, int *ret, struct sl_err *err)
+static sl_rc open_and_check_length(struct dir_keeper *k, const struct dir_file *file,
+                                   enum sl_object_kind kind, bool *direct, int *ret,
+                                   struct sl_err *err)
 {
     SL_AUTO_FD f = { k->os, -1 };
     uint64_t bytes = 0;
 
     /* tmpfs and some FUSE refuse O_DIRECT; any other trouble comes again */
-    const bool opened =
-        *direct && sl_shelf_open(file->shelf, file->path, O_DIRECT, &bytes, &f.fd, NULL) == SL_OK;
+    const bool opened = *direct && sl_filestore_open_file(file->store, file->path, O_DIRECT, &bytes,
+                                                          &f.fd, NULL) == SL_OK;
     if (!opened)
-        SL_TRY(sl_shelf_open(file->shelf, file->path, 0, &bytes, &f.fd, err));
+        SL_TRY(sl_filestore_open_file(file->store, file->path, 0, &bytes, &f.fd, err));
     if (bytes != sl_object_bytes(kind))
         return sl_fail(err, SL_E_BROKEN,
                        _("the stored file %s has %llu bytes at the keeper instead of %zu"),
-                       file->proper, (unsigned long long)bytes, sl_object_bytes(kind));
+                       file->standard_path, (unsigned long long)bytes, sl_object_bytes(kind));
     *direct = opened;
     *ret = f.fd;
     f.fd = -1;
@@ -234,33 +240,33 @@ static sl_rc open_file(struct dir_keeper *k, const struct dir_file *file, enum s
 static sl_rc open_object(struct dir_keeper *k, const struct sl_object *name, bool *direct, int *ret,
                          struct sl_err *err)
 {
-    const unsigned rejected = sl_dir_files_rejected(k, name);
-    struct dir_file file = { .shelf = k->shelf }, other;
-    struct sl_err why = { 0 };
+    const unsigned rejected = sl_keeper_dir_count_rejected(k, name);
+    struct dir_file file = { .store = k->store }, other;
+    struct sl_err cause = { 0 };
 
-    if (rejected > 0 && sl_dir_other_file(k, name, rejected - 1, &other) &&
-        open_file(k, &other, name->kind, direct, ret, NULL) == SL_OK)
+    if (rejected > 0 && sl_keeper_dir_find_other_file(k, name, rejected - 1, &other) &&
+        open_and_check_length(k, &other, name->kind, direct, ret, NULL) == SL_OK)
         return SL_OK;
-    sl_object_text(name, file.proper);
-    file.path = file.proper;
-    const sl_rc rc = open_file(k, &file, name->kind, direct, ret, &why);
-    if (rc == SL_OK || (sl_dir_other_file(k, name, 0, &other) &&
-                        open_file(k, &other, name->kind, direct, ret, NULL) == SL_OK))
+    sl_object_name_text(name, file.standard_path);
+    file.path = file.standard_path;
+    const sl_rc rc = open_and_check_length(k, &file, name->kind, direct, ret, &cause);
+    if (rc == SL_OK || (sl_keeper_dir_find_other_file(k, name, 0, &other) &&
+                        open_and_check_length(k, &other, name->kind, direct, ret, NULL) == SL_OK))
         return SL_OK;
     if (err != NULL)
-        *err = why;
+        *err = cause;
     return rc;
 }
 
 static sl_rc dir_get(struct sl_keeper *k, const struct sl_object *name, uint64_t from, size_t count,
                      uint8_t *to, struct sl_err *err)
 {
-    SL_AUTO_FD f = { mine(k)->os, -1 };
+    SL_AUTO_FD f = { as_dir_keeper(k)->os, -1 };
     char text[SL_OBJECT_TEXT];
     bool direct = false;
 
-    SL_TRY(open_object(mine(k), name, &direct, &f.fd, err));
-    sl_object_text(name, text);
+    SL_TRY(open_object(as_dir_keeper(k), name, &direct, &f.fd, err));
+    sl_object_name_text(name, text);
     ssize_t got = sl_os_pread_all(f.os, f.fd, to, count, (off_t)from);
     if (got < 0)
         return sl_fail_errno(err, _("the stored file %s cannot be read at the keeper"), text);
@@ -275,11 +281,11 @@ static sl_rc dir_get(struct sl_keeper *k, const struct sl_object *name, uint64_t
 static sl_rc dir_get_direct(struct sl_keeper *keeper, const struct sl_object *name, uint8_t *to,
                             bool *direct, struct sl_err *err)
 {
-    struct dir_keeper *k = mine(keeper);
+    struct dir_keeper *k = as_dir_keeper(keeper);
     SL_AUTO_FD f = { k->os, -1 };
     const size_t bytes = sl_object_bytes(name->kind);
 
-    *direct = !k->in_memory && !k->cached_below;
+    *direct = !k->in_memory && !k->has_lower_cache;
     if (*direct)
         SL_TRY(open_object(k, name, direct, &f.fd, err));
     if (!*direct)
@@ -291,20 +297,21 @@ static sl_rc dir_get_direct(struct sl_keeper *keeper, const struct sl_object *na
     return sl_fail_errno(err, _("a stored file cannot be read from the keeper's disk"));
 }
 
-/* Read the whole object back and compare. *refused (NULL: cannot be) says that the file system
- * took O_DIRECT at open and refuses it now. */
-static sl_rc compare(struct dir_keeper *k, int fd, const struct sl_object *name,
-                     const struct sl_view *pieces, size_t count, struct sl_pages scratch,
-                     bool *refused, struct sl_err *err)
+/* Read the whole object back and compare. *direct_refused (NULL: cannot be) says that the file
+ * system took O_DIRECT at open and refuses it now. */
+static sl_rc read_and_compare(struct dir_keeper *k, int fd, const struct sl_object *name,
+                              const struct sl_view *pieces, size_t count,
+                              struct sl_aligned_memory scratch, bool *direct_refused,
+                              struct sl_err *err)
 {
-    int same = sl_pieces_stand(k->os, fd, pieces, count, scratch);
+    int same = sl_pieces_match_file(k->os, fd, pieces, count, scratch);
     char text[SL_OBJECT_TEXT];
 
-    if (same < 0 && errno == EINVAL && refused != NULL) {
-        *refused = true;
+    if (same < 0 && errno == EINVAL && direct_refused != NULL) {
+        *direct_refused = true;
         return SL_OK;
     }
-    sl_object_text(name, text);
+    sl_object_name_text(name, text);
     if (same < 0)
         return sl_fail_errno(err, _("the stored file %s cannot be read at the keeper"), text);
     return same == 1 ? SL_OK
@@ -314,9 +321,10 @@ static sl_rc compare(struct dir_keeper *k, int fd, const struct sl_object *name,
 
 /* Without direct reads: drop the cached pages, show that they are gone, then read. Clean pages
  * only can be dropped, hence the fsync (the object may be another run's). */
-static sl_rc prove_by_forgetting(struct dir_keeper *k, const struct sl_object *name,
-                                 const struct sl_view *pieces, size_t count,
-                                 struct sl_pages scratch, enum sl_proof *ret, struct sl_err *err)
+static sl_rc drop_cache_and_verify(struct dir_keeper *k, const struct sl_object *name,
+                                   const struct sl_view *pieces, size_t count,
+                                   struct sl_aligned_memory scratch, enum sl_proof *ret,
+                                   struct sl_err *err)
 {
     SL_AUTO_FD f = { k->os, -1 };
     bool direct = false;
@@ -325,196 +333,205 @@ static sl_rc prove_by_forgetting(struct dir_keeper *k, const struct sl_object *n
     SL_TRY(open_object(k, name, &direct, &f.fd, err));
     if (k->os->fsync(k->os->self, f.fd) != 0)
         return sl_fail_errno(err, _("cannot flush a stored file to the keeper's disk"));
-    bool gone = !k->in_memory && (sl_os_forget_whole(k->os, f.fd, bytes) ||
-                                  (k->zfs && k->keeper.uncached)); /* ZFS itself forgets nothing */
-    SL_TRY(compare(k, f.fd, name, pieces, count, scratch, NULL, err));
-    *ret = gone && !k->os->proves_nothing ? SL_PROOF_MEDIUM : SL_PROOF_MEMORY;
+    /* ZFS itself forgets nothing */
+    bool cache_dropped = !k->in_memory && (sl_os_drop_file_cache(k->os, f.fd, bytes) ||
+                                           (k->zfs && k->keeper.declared_uncached));
+    SL_TRY(read_and_compare(k, f.fd, name, pieces, count, scratch, NULL, err));
+    *ret = cache_dropped && !k->os->cannot_bypass_cache ? SL_PROOF_DISK : SL_PROOF_MEMORY;
     return SL_OK;
 }
 
-static sl_rc dir_prove(struct sl_keeper *keeper, const struct sl_object *name,
-                       const struct sl_view *pieces, size_t count, struct sl_pages scratch,
-                       enum sl_proof *ret, struct sl_err *err)
+static sl_rc dir_verify(struct sl_keeper *keeper, const struct sl_object *name,
+                        const struct sl_view *pieces, size_t count,
+                        struct sl_aligned_memory scratch, enum sl_proof *ret, struct sl_err *err)
 {
-    struct dir_keeper *k = mine(keeper);
+    struct dir_keeper *k = as_dir_keeper(keeper);
     SL_AUTO_FD f = { k->os, -1 };
-    bool direct = !k->in_memory && !k->cached_below, refused = false;
+    bool direct = !k->in_memory && !k->has_lower_cache, direct_refused = false;
 
     SL_TRY(open_object(k, name, &direct, &f.fd, err));
     if (direct) {
-        SL_TRY(compare(k, f.fd, name, pieces, count, scratch, &refused, err));
-        if (!refused) {
-            *ret = SL_PROOF_MEDIUM;
+        SL_TRY(read_and_compare(k, f.fd, name, pieces, count, scratch, &direct_refused, err));
+        if (!direct_refused) {
+            *ret = SL_PROOF_DISK;
             return SL_OK;
         }
     }
-    return prove_by_forgetting(k, name, pieces, count, scratch, ret, err);
+    return drop_cache_and_verify(k, name, pieces, count, scratch, ret, err);
 }
 
-static sl_rc dir_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
+static sl_rc dir_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
 {
-    const struct sl_os *os = mine(k)->os;
+    const struct sl_os *os = as_dir_keeper(k)->os;
     struct sl_os_space space = { 0 };
 
-    if (os->space(os->self, sl_shelf_dir(mine(k)->shelf), &space) != 0)
+    if (os->space(os->self, sl_filestore_dir_fd(as_dir_keeper(k)->store), &space) != 0)
         return sl_fail_errno(err, _("cannot find out how much space is free"));
     *free_bytes = space.free_bytes;
     return SL_OK;
 }
 
-int sl_keeper_folder(struct sl_keeper *k)
+int sl_keeper_folder_fd(struct sl_keeper *k)
 {
-    return k->kind == &sl_keeper_dir ? sl_shelf_dir(mine(k)->shelf) : -1;
+    return k->kind == &sl_keeper_dir ? sl_filestore_dir_fd(as_dir_keeper(k)->store) : -1;
 }
 
 /* Every folder on the way up, over mounts too: a disk may be mounted within the card's folder. */
-static void go_up(const struct sl_os *os, int from, struct sl_keeper_place *ret)
+static void collect_ancestors(const struct sl_os *os, int from, struct sl_keeper_location *ret)
 {
-    SL_AUTO_FD at = { os, os->open(os->self, from, ".", O_PATH | O_DIRECTORY, 0, 0) };
+    SL_AUTO_FD dir = { os, os->open(os->self, from, ".", O_PATH | O_DIRECTORY, 0, 0) };
     struct stat st;
 
-    ret->astray = true;
-    while (at.fd >= 0 && os->fstat(os->self, at.fd, &st) == 0) {
+    ret->ancestors_incomplete = true;
+    while (dir.fd >= 0 && os->fstat(os->self, dir.fd, &st) == 0) {
         struct sl_folder_id id = { st.st_dev, st.st_ino };
-        unsigned n = ret->above_count;
-        if (n > 0 && ret->above[n - 1].device == id.device && ret->above[n - 1].number == id.number)
-            ret->astray = false; /* above "/" is "/" */
-        if (!ret->astray || n == SL_KEEPER_ABOVE)
+        unsigned n = ret->ancestor_count;
+        if (n > 0 && ret->ancestors[n - 1].device == id.device &&
+            ret->ancestors[n - 1].inode == id.inode)
+            ret->ancestors_incomplete = false; /* above "/" is "/" */
+        if (!ret->ancestors_incomplete || n == SL_KEEPER_ANCESTORS_MAX)
             return;
-        ret->above[ret->above_count++] = id;
-        int up = os->open(os->self, at.fd, "..", O_PATH | O_DIRECTORY, 0, 0);
-        sl_fd_clear(&at);
-        at.fd = up;
+        ret->ancestors[ret->ancestor_count++] = id;
+        int parent = os->open(os->self, dir.fd, "..", O_PATH | O_DIRECTORY, 0, 0);
+        sl_fd_clear(&dir);
+        dir.fd = parent;
     }
 }
 
 /* The keeper's list includes files that only another copy has. So it is lost together with any
  * keeper that shares a disk with one of its copies. */
-static void add_disks_of_copies(const struct dir_keeper *k, char all[SL_OS_DISK_TEXT])
+static void add_disks_of_copies(const struct dir_keeper *k, char disks[SL_OS_DISK_TEXT])
 {
-    for (unsigned i = 1; i < k->copy_count && all[0] != '\0'; i++) {
+    for (unsigned i = 1; i < k->copy_count && disks[0] != '\0'; i++) {
         char disk[SL_OS_DISK_TEXT];
-        const size_t len = strlen(all);
-        if (k->os->disk(k->os->self, sl_shelf_dir(k->copies[i].shelf), disk) != 0 ||
+        const size_t len = strlen(disks);
+        if (k->os->disk_names(k->os->self, sl_filestore_dir_fd(k->copies[i].store), disk) != 0 ||
             disk[0] == '\0' || len + 1 + strlen(disk) >= SL_OS_DISK_TEXT) {
-            all[0] = '\0';
-        } else if (strcmp(all, disk) != 0) {
-            all[len] = '+';
-            memcpy(all + len + 1, disk, strlen(disk) + 1);
+            disks[0] = '\0';
+        } else if (strcmp(disks, disk) != 0) {
+            disks[len] = '+';
+            memcpy(disks + len + 1, disk, strlen(disk) + 1);
         }
     }
 }
 
-void sl_keeper_dir_place(struct sl_keeper *k, struct sl_keeper_place *ret)
+void sl_keeper_dir_get_location(struct sl_keeper *k, struct sl_keeper_location *ret)
 {
-    const struct sl_os *os = mine(k)->os;
-    int folder = sl_shelf_dir(mine(k)->shelf);
+    const struct sl_os *os = as_dir_keeper(k)->os;
+    int folder = sl_filestore_dir_fd(as_dir_keeper(k)->store);
 
-    ret->far = k->far;
-    if (os->disk(os->self, folder, ret->disk) != 0)
+    ret->is_remote = k->is_remote;
+    if (os->disk_names(os->self, folder, ret->disk) != 0)
         ret->disk[0] = '\0';
-    add_disks_of_copies(mine(k), ret->disk);
-    go_up(os, folder, ret);
-    ret->within = mine(k)->within;
-    ret->word = mine(k)->zfs && k->uncached;
-    ret->zfs = mine(k)->zfs && !k->uncached;
+    add_disks_of_copies(as_dir_keeper(k), ret->disk);
+    collect_ancestors(os, folder, ret);
+    ret->found_in = as_dir_keeper(k)->found_in;
+    ret->declared_uncached = as_dir_keeper(k)->zfs && k->declared_uncached;
+    ret->zfs = as_dir_keeper(k)->zfs && !k->declared_uncached;
 }
 
 /* Whoever sits at this machine can do everything with the disk: tried, because it may be mounted
  * read-only, or its folder belong to somebody else. */
-static sl_rc dir_powers(struct sl_keeper *k, struct sl_keeper_powers *ret, struct sl_err *err)
+static sl_rc dir_test_permissions(struct sl_keeper *k, struct sl_keeper_permissions *ret,
+                                  struct sl_err *err)
 {
     static const uint8_t first[] = "one", second[] = "two";
     struct sl_view one = { first, sizeof first }, two = { second, sizeof second };
-    char path[SL_KEEPER_TEMP];
+    char path[SL_KEEPER_TEMP_TEXT];
 
-    sl_keeper_draw_temp(path);
-    ret->read = ret->list = ret->prove = SL_CAN_YES;
-    ret->write = ret->overwrite = ret->remove = SL_CAN_NO;
-    if (sl_shelf_put(mine(k)->shelf, path, &one, 1, err) != SL_OK)
+    sl_keeper_random_temp_name(path);
+    ret->read = ret->list = ret->verify = SL_PERMISSION_YES;
+    ret->write = ret->overwrite = ret->remove = SL_PERMISSION_NO;
+    if (sl_filestore_put(as_dir_keeper(k)->store, path, &one, 1, err) != SL_OK)
         return SL_OK;
-    ret->write = SL_CAN_YES;
-    if (sl_shelf_replace(mine(k)->shelf, path, &two, 1, err) == SL_OK)
-        ret->overwrite = SL_CAN_YES;
-    if (sl_shelf_remove(mine(k)->shelf, path, err) == SL_OK)
-        ret->remove = SL_CAN_YES;
+    ret->write = SL_PERMISSION_YES;
+    if (sl_filestore_replace(as_dir_keeper(k)->store, path, &two, 1, err) == SL_OK)
+        ret->overwrite = SL_PERMISSION_YES;
+    if (sl_filestore_remove(as_dir_keeper(k)->store, path, err) == SL_OK)
+        ret->remove = SL_PERMISSION_YES;
     return SL_OK;
 }
 
-sl_rc sl_keeper_dir_probe(struct sl_keeper *k, struct sl_err *err)
+sl_rc sl_keeper_dir_test_round_trip(struct sl_keeper *k, struct sl_err *err)
 {
-    char path[SL_KEEPER_TEMP], back[SL_KEEPER_TEMP];
+    char path[SL_KEEPER_TEMP_TEXT], read_buffer[SL_KEEPER_TEMP_TEXT];
 
     assert(k->kind == &sl_keeper_dir);
-    sl_keeper_draw_temp(path);
+    sl_keeper_random_temp_name(path);
     const struct sl_view bytes = sl_view_of(path); /* its own random name */
-    SL_TRY(sl_shelf_put(mine(k)->shelf, path, &bytes, 1, err));
-    const sl_rc rc = sl_shelf_read_into(mine(k)->shelf, path, (uint8_t *)back, bytes.len, err);
-    (void)sl_shelf_drop(mine(k)->shelf, path, NULL); /* t/ is emptied now and then */
-    if (rc == SL_OK && memcmp(back, path, bytes.len) != 0)
+    SL_TRY(sl_filestore_put(as_dir_keeper(k)->store, path, &bytes, 1, err));
+    const sl_rc rc = sl_filestore_read_into(as_dir_keeper(k)->store, path, (uint8_t *)read_buffer,
+                                            bytes.len, err);
+    /* t/ is emptied now and then */
+    (void)sl_filestore_remove_without_sync(as_dir_keeper(k)->store, path, NULL);
+    if (rc == SL_OK && memcmp(read_buffer, path, bytes.len) != 0)
         return sl_fail(err, SL_E_BROKEN, _("cannot read back the data that was just written"));
     return rc;
 }
 
-static sl_rc read_cold(struct dir_keeper *k, const char *path, uint8_t *back, struct sl_err *err)
+static sl_rc drop_cache_and_read(struct dir_keeper *k, const char *path, uint8_t *read_buffer,
+                                 struct sl_err *err)
 {
     SL_AUTO_FD f = { k->os, -1 };
     uint64_t bytes = 0;
 
-    SL_TRY(sl_shelf_open(k->shelf, path, O_RDONLY, &bytes, &f.fd, err));
-    (void)k->os->forget(k->os->self, f.fd, 0, SL_FULL_BYTES);
-    if (sl_os_pread_all(k->os, f.fd, back, SL_FULL_BYTES, 0) != (ssize_t)SL_FULL_BYTES)
+    SL_TRY(sl_filestore_open_file(k->store, path, O_RDONLY, &bytes, &f.fd, err));
+    (void)k->os->drop_cache(k->os->self, f.fd, 0, SL_SHARD_BYTES);
+    if (sl_os_pread_all(k->os, f.fd, read_buffer, SL_SHARD_BYTES, 0) != (ssize_t)SL_SHARD_BYTES)
         return sl_fail_errno(err, _("cannot read back the data that was just written"));
     return SL_OK;
 }
 
-static sl_rc dir_pace(struct sl_keeper *keeper, struct sl_view bytes, uint8_t *back,
-                      struct sl_keeper_pace *ret, struct sl_err *err)
+static sl_rc dir_measure_speed(struct sl_keeper *keeper, struct sl_view bytes, uint8_t *read_buffer,
+                               struct sl_keeper_speed *ret, struct sl_err *err)
 {
-    struct dir_keeper *k = mine(keeper);
-    char path[SL_KEEPER_TEMP];
+    struct dir_keeper *k = as_dir_keeper(keeper);
+    char path[SL_KEEPER_TEMP_TEXT];
 
-    sl_keeper_draw_temp(path);
-    uint64_t began = k->os->monotonic_ns(k->os->self);
-    SL_TRY(sl_shelf_put(k->shelf, path, &bytes, 1, err));
-    uint64_t written = k->os->monotonic_ns(k->os->self);
-    sl_rc rc = read_cold(k, path, back, err);
-    ret->write_ns = written - began;
-    ret->read_ns = k->os->monotonic_ns(k->os->self) - written;
-    ret->left = sl_shelf_drop(k->shelf, path, NULL) != SL_OK; /* t/ is emptied now and then */
+    sl_keeper_random_temp_name(path);
+    uint64_t start_ns = k->os->monotonic_ns(k->os->self);
+    SL_TRY(sl_filestore_put(k->store, path, &bytes, 1, err));
+    uint64_t written_ns = k->os->monotonic_ns(k->os->self);
+    sl_rc rc = drop_cache_and_read(k, path, read_buffer, err);
+    ret->write_ns = written_ns - start_ns;
+    ret->read_ns = k->os->monotonic_ns(k->os->self) - written_ns;
+    /* t/ is emptied now and then */
+    ret->probe_remains = sl_filestore_remove_without_sync(k->store, path, NULL) != SL_OK;
     return rc;
 }
 
-static sl_rc dir_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE], struct sl_err *err)
+static sl_rc dir_get_status_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
+                                 struct sl_err *err)
 {
     (void)err;
-    if (mine(k)->in_memory)
-        (void)snprintf(ret, SL_KEEPER_NOTE, "%s",
+    if (as_dir_keeper(k)->in_memory)
+        (void)snprintf(ret, SL_KEEPER_NOTE_TEXT, "%s",
                        _("this keeper is on a RAM disk: a power cut erases everything"));
-    else if (k->copy[0] != '\0')
+    else if (k->duplicate_path[0] != '\0')
         (void)snprintf(
-            ret, SL_KEEPER_NOTE,
+            ret, SL_KEEPER_NOTE_TEXT,
             _("two folders are copies of this keeper, so nothing is written to either: '%s', '%s'"),
-            k->plain, k->copy);
-    else if (mine(k)->within.number != 0)
-        (void)snprintf(ret, SL_KEEPER_NOTE, _("this keeper's disk is at '%s'"), k->plain);
+            k->display_name, k->duplicate_path);
+    else if (as_dir_keeper(k)->found_in.inode != 0)
+        (void)snprintf(ret, SL_KEEPER_NOTE_TEXT, _("this keeper's disk is at '%s'"),
+                       k->display_name);
     return SL_OK;
 }
 
 const struct sl_keeper_kind sl_keeper_dir = {
     .scheme = "dir",
-    .account_empties = true,
-    .bytes = sizeof(struct dir_keeper),
+    .account_can_erase = true,
+    .handle_size = sizeof(struct dir_keeper),
     .open = dir_open,
     .free = dir_free,
-    .expect = dir_expect,
+    .prepare_puts = dir_prepare_puts,
     .put = dir_put,
-    .prove = dir_prove,
+    .verify = dir_verify,
     .get = dir_get,
     .get_direct = dir_get_direct,
     .list = sl_keeper_dir_list,
-    .space = dir_space,
-    .powers = dir_powers,
-    .pace = dir_pace,
-    .note = dir_note,
+    .get_free_space = dir_get_free_space,
+    .test_permissions = dir_test_permissions,
+    .measure_speed = dir_measure_speed,
+    .get_status_note = dir_get_status_note,
 };

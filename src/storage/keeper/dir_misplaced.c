@@ -15,51 +15,52 @@
 #include "keeper/internal.h"
 #include "keeper/other_copies.h"
 
-#define STRAYS_MAX (1u << 16)
-#define DEPTH_MAX  4u
-#define PATH_BYTES 512u
-#define HEX_BYTES  ((size_t)2 * SL_NAME_BYTES)
+#define MISPLACED_MAX (1u << 16)
+#define DEPTH_MAX     4u
+#define PATH_BYTES    512u
+#define HEX_BYTES     ((size_t)2 * SL_NAME_BYTES)
 
-struct dir_stray {
+struct misplaced_file {
     uint8_t name[SL_NAME_BYTES];
     unsigned copy; /* index in dir_keeper.copies */
-    bool whole;    /* it has the length of its kind, and no temporary name */
+    bool complete; /* it has the length of its kind, and no temporary name */
     char *path;
 };
 
-static struct dir_strays *strays_of(struct dir_keeper *k, enum sl_object_kind kind)
+static struct misplaced_list *misplaced_list_for(struct dir_keeper *k, enum sl_object_kind kind)
 {
-    return &k->strays[kind == SL_OBJECT_FULL ? 1 : 0];
+    return &k->misplaced[kind == SL_OBJECT_SHARD ? 1 : 0];
 }
 
-void sl_dir_strays_forget(struct dir_keeper *k, enum sl_object_kind kind)
+void sl_keeper_dir_forget_misplaced(struct dir_keeper *k, enum sl_object_kind kind)
 {
-    struct dir_strays *s = strays_of(k, kind);
+    struct misplaced_list *list = misplaced_list_for(k, kind);
 
-    for (size_t i = 0; i < s->count; i++)
-        free(s->at[i].path);
-    free(s->at);
-    *s = (struct dir_strays){ 0 };
+    for (size_t i = 0; i < list->count; i++)
+        free(list->files[i].path);
+    free(list->files);
+    *list = (struct misplaced_list){ 0 };
 }
 
-static void count_file(struct sl_misplaced *m, const char *folder, const char *path)
+static void count_with_example(struct sl_misplaced_count *m, const char *folder, const char *path)
 {
-    char both[SL_KEEPER_PLAIN + PATH_BYTES];
+    char full_path[SL_KEEPER_DISPLAY_TEXT + PATH_BYTES];
 
     if (m->count++ > 0)
         return;
-    (void)snprintf(both, sizeof both, "%.*s/%s", (int)SL_KEEPER_PLAIN - 1, folder, path);
-    (void)sl_plain(sl_view_of(both), m->example, sizeof m->example);
+    (void)snprintf(full_path, sizeof full_path, "%.*s/%s", (int)SL_KEEPER_DISPLAY_TEXT - 1, folder,
+                   path);
+    (void)sl_message_escape(sl_view_of(full_path), m->example, sizeof m->example);
 }
 
 /* ---- names ---- */
 
 /* "f (1)", "f 2" or "f_conflict-20270131" for "f". */
-static bool is_duplicate_of(const char *name, const char *proper)
+static bool is_duplicate_of(const char *name, const char *original)
 {
-    const size_t len = strlen(proper);
+    const size_t len = strlen(original);
 
-    return strncmp(name, proper, len) == 0 &&
+    return strncmp(name, original, len) == 0 &&
            (name[len] == ' ' || name[len] == '(' || strstr(name + len, "onflict") != NULL);
 }
 
@@ -70,7 +71,7 @@ static bool contains_object_name(const char *name, uint8_t ret[SL_NAME_BYTES])
     for (const char *at = name; *at != '\0';) {
         const size_t len = strspn(at, "0123456789abcdef");
         if (len == HEX_BYTES)
-            return sl_hex_read((struct sl_view){ (const uint8_t *)at, len }, ret, SL_NAME_BYTES);
+            return sl_hex_decode((struct sl_view){ (const uint8_t *)at, len }, ret, SL_NAME_BYTES);
         at += len > 0 ? len : 1;
     }
     return false;
@@ -97,23 +98,24 @@ struct search {
     char path[PATH_BYTES];
 };
 
-static bool add_stray(const struct search *file, struct dir_stray stray)
+static bool add_misplaced_file(const struct search *file, struct misplaced_file misplaced)
 {
-    struct dir_strays *s = strays_of(file->keeper, file->kind);
-    void *at = s->at;
+    struct misplaced_list *list = misplaced_list_for(file->keeper, file->kind);
+    void *at = list->files;
 
-    if (s->count == STRAYS_MAX || sl_grow(&at, s->count, &s->room, sizeof stray, NULL) != SL_OK)
+    if (list->count == MISPLACED_MAX ||
+        sl_array_grow(&at, list->count, &list->capacity, sizeof misplaced, NULL) != SL_OK)
         return false;
-    s->at = at;
-    stray.path = strdup(file->path);
-    if (stray.path == NULL)
+    list->files = at;
+    misplaced.path = strdup(file->path);
+    if (misplaced.path == NULL)
         return false;
-    s->at[s->count++] = stray;
-    s->sorted = false;
+    list->files[list->count++] = misplaced;
+    list->sorted = false;
     return true;
 }
 
-static bool is_searched(const struct search *s, const char *name, enum level *level)
+static bool should_examine(const struct search *s, const char *name, enum level *level)
 {
     const char kind[] = { (char)s->kind, '\0' };
     struct sl_object object;
@@ -122,110 +124,112 @@ static bool is_searched(const struct search *s, const char *name, enum level *le
     *level = s->level == IN_KEEPER && strcmp(name, kind) == 0 ? IN_KIND : IN_DUPLICATE;
     switch (s->level) {
     case IN_KEEPER: return *level == IN_KIND || is_duplicate_of(name, kind);
-    case IN_KIND: return !sl_hex_read(sl_view_of(name), &prefix, 1);
-    case IN_PREFIX: return !sl_keeper_listed(s->kind, s->prefix, name, &object);
+    case IN_KIND: return !sl_hex_decode(sl_view_of(name), &prefix, 1);
+    case IN_PREFIX: return !sl_keeper_parse_object_name(s->kind, s->prefix, name, &object);
     default: return true;
     }
 }
 
 static void search_folder(struct search *s);
 
-static sl_rc examine(void *who, const struct sl_os_entry *entry, struct sl_err *)
+static sl_rc examine_dir_entry(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
 {
-    const struct search *s = who;
+    const struct search *s = ctx;
     const struct sl_os *os = s->keeper->os;
-    struct dir_stray stray = { .copy = s->copy };
+    struct misplaced_file misplaced = { .copy = s->copy };
     enum level level = IN_DUPLICATE;
     struct stat st;
 
-    if (!is_searched(s, entry->name, &level) ||
+    if (!should_examine(s, entry->name, &level) ||
         os->fstatat(os->self, s->dir, entry->name, &st) != 0)
         return SL_OK;
-    struct search below = *s;
-    below.level = level;
-    const int len = snprintf(below.path, sizeof below.path, "%s%s%s", s->path,
+    struct search child = *s;
+    child.level = level;
+    const int len = snprintf(child.path, sizeof child.path, "%s%s%s", s->path,
                              s->path[0] != '\0' ? "/" : "", entry->name);
-    bool done = len > 0 && (size_t)len < sizeof below.path && ++below.depth <= DEPTH_MAX;
-    stray.whole =
+    bool within_limits = len > 0 && (size_t)len < sizeof child.path && ++child.depth <= DEPTH_MAX;
+    misplaced.complete =
         (uint64_t)st.st_size == sl_object_bytes(s->kind) && !may_be_temporary(entry->name);
-    if (done && S_ISDIR(st.st_mode))
-        search_folder(&below);
-    else if (done && S_ISREG(st.st_mode) && contains_object_name(entry->name, stray.name))
-        done = add_stray(&below, stray);
-    if (!done)
-        count_file(&s->keeper->unsearched, s->keeper->copies[s->copy].name, below.path);
+    if (within_limits && S_ISDIR(st.st_mode))
+        search_folder(&child);
+    else if (within_limits && S_ISREG(st.st_mode) &&
+             contains_object_name(entry->name, misplaced.name))
+        within_limits = add_misplaced_file(&child, misplaced);
+    if (!within_limits)
+        count_with_example(&s->keeper->unsearched, s->keeper->copies[s->copy].name, child.path);
     return SL_OK;
 }
 
 static void search_folder(struct search *s)
 {
-    (void)sl_shelf_list_open(s->keeper->copies[s->copy].shelf, s->path, &s->dir, examine, s, NULL);
+    (void)sl_filestore_list_with_fd(s->keeper->copies[s->copy].store, s->path, &s->dir,
+                                    examine_dir_entry, s, NULL);
 }
 
-void sl_dir_copy_add(struct dir_keeper *k, int *folder, const char *name, bool duplicate)
+void sl_keeper_dir_add_copy(struct dir_keeper *k, int *folder, const char *name, bool duplicate)
 {
-    struct dir_source *copy = k->copies + k->copy_count;
+    struct dir_open_copy *copy = k->copies + k->copy_count;
 
     if (k->copy_count == DIR_COPIES_MAX ||
-        sl_shelf_new(k->os, *folder, &copy->shelf, NULL) != SL_OK) {
-        count_file(&k->unsearched, name, "");
+        sl_filestore_new(k->os, *folder, &copy->store, NULL) != SL_OK) {
+        count_with_example(&k->unsearched, name, "");
         return;
     }
     *folder = -1;
-    (void)sl_plain(sl_view_of(name), copy->name, sizeof copy->name);
+    (void)sl_message_escape(sl_view_of(name), copy->name, sizeof copy->name);
     copy->duplicate = duplicate;
     k->copy_count++;
 }
 
-static sl_rc examine_sibling(void *who, const struct sl_os_entry *entry, struct sl_err *)
+static sl_rc add_sibling_if_duplicate(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
 {
-    const struct search *s = who;
+    const struct search *s = ctx;
     const struct sl_os *os = s->keeper->os;
 
     if (!is_duplicate_of(entry->name, s->keeper->copies[0].name))
         return SL_OK;
     SL_AUTO_FD folder = { os, os->open(os->self, s->dir, entry->name, DIR_FLAGS | O_NOFOLLOW, 0,
-                                       DIR_INSIDE | RESOLVE_NO_XDEV) };
+                                       DIR_RESOLVE_FLAGS | RESOLVE_NO_XDEV) };
     if (folder.fd >= 0)
-        sl_dir_copy_add(s->keeper, &folder.fd, entry->name, true);
+        sl_keeper_dir_add_copy(s->keeper, &folder.fd, entry->name, true);
     return SL_OK;
 }
 
 /* Duplicates of the keeper's whole folder. */
 static void search_siblings(struct dir_keeper *k)
 {
-    SL_AUTO_FREE(shelf) *parent = NULL;
+    SL_AUTO_FREE(filestore) *parent = NULL;
     struct search s = { .keeper = k };
 
     if (k->siblings_searched)
         return;
     k->siblings_searched = true;
-    SL_AUTO_FD up = { k->os,
-                      k->os->open(k->os->self, sl_shelf_dir(k->shelf), "..", DIR_FLAGS, 0, 0) };
-    if (up.fd < 0 || sl_shelf_new(k->os, up.fd, &parent, NULL) != SL_OK)
+    SL_AUTO_FD parent_dir = { k->os, k->os->open(k->os->self, sl_filestore_dir_fd(k->store), "..",
+                                                 DIR_FLAGS, 0, 0) };
+    if (parent_dir.fd < 0 || sl_filestore_new(k->os, parent_dir.fd, &parent, NULL) != SL_OK)
         return;
-    up.fd = -1;
-    (void)sl_shelf_list_open(parent, "", &s.dir, examine_sibling, &s, NULL);
+    parent_dir.fd = -1;
+    (void)sl_filestore_list_with_fd(parent, "", &s.dir, add_sibling_if_duplicate, &s, NULL);
 }
 
-void sl_dir_search_duplicates(struct dir_keeper *k, enum sl_object_kind kind)
+void sl_keeper_dir_scan_duplicates(struct dir_keeper *k, enum sl_object_kind kind)
 {
-    if (strays_of(k, kind)->searched)
+    if (misplaced_list_for(k, kind)->searched)
         return;
-    strays_of(k, kind)->searched = true;
+    misplaced_list_for(k, kind)->searched = true;
     search_siblings(k);
     for (unsigned i = 0; i < k->copy_count; i++)
         search_folder(&(struct search){ .keeper = k, .kind = kind, .copy = i });
 }
 
-void sl_dir_search_prefix(struct dir_keeper *k, enum sl_object_kind kind, uint8_t prefix)
+void sl_keeper_dir_scan_prefix(struct dir_keeper *k, enum sl_object_kind kind, uint8_t prefix)
 {
     struct search s = { .keeper = k, .kind = kind, .level = IN_PREFIX, .prefix = prefix };
 
-    if (strays_of(k, kind)->prefix_searched[prefix])
+    if (misplaced_list_for(k, kind)->prefix_searched[prefix])
         return;
-    strays_of(k, kind)->prefix_searched[prefix] = true;
-    sl_dir_search_duplicates(k, kind);
+    misplaced_list_for(k, kind)->prefix_searched[prefix] = true;
+    sl_keeper_dir_scan_duplicates(k, kind);
     (void)snprintf(s.path, sizeof s.path, "%c/%02x", (char)kind, prefix);
     for (; s.copy < k->copy_count; s.copy++)
         search_folder(&s);
@@ -234,33 +238,34 @@ void sl_dir_search_prefix(struct dir_keeper *k, enum sl_object_kind kind, uint8_
 /* ---- what was found ---- */
 
 /* Of one object's files, those with the right length come first. */
-static int by_name(const void *a, const void *b)
+static int compare_misplaced(const void *a, const void *b)
 {
-    const struct dir_stray *x = a, *y = b;
-    const int order = memcmp(x->name, y->name, sizeof x->name);
+    const struct misplaced_file *x = a, *y = b;
+    const int cmp = memcmp(x->name, y->name, sizeof x->name);
 
-    if (order != 0)
-        return order;
-    return x->whole != y->whole ? y->whole - x->whole : strcmp(x->path, y->path);
+    if (cmp != 0)
+        return cmp;
+    return x->complete != y->complete ? y->complete - x->complete : strcmp(x->path, y->path);
 }
 
-static const struct dir_strays *sorted_strays(struct dir_keeper *k, enum sl_object_kind kind)
+static const struct misplaced_list *sorted_misplaced_list(struct dir_keeper *k,
+                                                          enum sl_object_kind kind)
 {
-    struct dir_strays *s = strays_of(k, kind);
+    struct misplaced_list *list = misplaced_list_for(k, kind);
 
-    if (!s->sorted && s->count > 0)
-        qsort(s->at, s->count, sizeof *s->at, by_name);
-    s->sorted = true;
-    return s;
+    if (!list->sorted && list->count > 0)
+        qsort(list->files, list->count, sizeof *list->files, compare_misplaced);
+    list->sorted = true;
+    return list;
 }
 
-static size_t first_not_before(const struct dir_strays *s, const uint8_t name[SL_NAME_BYTES])
+static size_t lower_bound(const struct misplaced_list *list, const uint8_t name[SL_NAME_BYTES])
 {
-    size_t low = 0, high = s->count;
+    size_t low = 0, high = list->count;
 
     while (low < high) {
         const size_t middle = low + (high - low) / 2;
-        if (memcmp(s->at[middle].name, name, SL_NAME_BYTES) < 0)
+        if (memcmp(list->files[middle].name, name, SL_NAME_BYTES) < 0)
             low = middle + 1;
         else
             high = middle;
@@ -268,64 +273,66 @@ static size_t first_not_before(const struct dir_strays *s, const uint8_t name[SL
     return low;
 }
 
-bool sl_dir_other_file(struct dir_keeper *k, const struct sl_object *name, unsigned number,
-                       struct dir_file *ret)
+bool sl_keeper_dir_find_other_file(struct dir_keeper *k, const struct sl_object *name,
+                                   unsigned number, struct dir_file *ret)
 {
     uint64_t bytes = 0;
 
-    sl_dir_search_prefix(k, name->kind, name->name[0]);
-    sl_object_text(name, ret->proper);
-    ret->path = ret->proper;
+    sl_keeper_dir_scan_prefix(k, name->kind, name->name[0]);
+    sl_object_name_text(name, ret->standard_path);
+    ret->path = ret->standard_path;
     for (unsigned i = 1; i < k->copy_count; i++) {
-        ret->shelf = k->copies[i].shelf;
-        if (sl_shelf_bytes(ret->shelf, ret->path, &bytes, NULL) == SL_OK &&
+        ret->store = k->copies[i].store;
+        if (sl_filestore_file_size(ret->store, ret->path, &bytes, NULL) == SL_OK &&
             bytes == sl_object_bytes(name->kind) && number-- == 0)
             return true;
     }
-    const struct dir_strays *s = sorted_strays(k, name->kind);
-    const size_t i = first_not_before(s, name->name) + number;
-    if (i >= s->count || !s->at[i].whole || memcmp(s->at[i].name, name->name, SL_NAME_BYTES) != 0)
+    const struct misplaced_list *list = sorted_misplaced_list(k, name->kind);
+    const size_t i = lower_bound(list, name->name) + number;
+    if (i >= list->count || !list->files[i].complete ||
+        memcmp(list->files[i].name, name->name, SL_NAME_BYTES) != 0)
         return false;
-    ret->shelf = k->copies[s->at[i].copy].shelf;
-    ret->path = s->at[i].path;
+    ret->store = k->copies[list->files[i].copy].store;
+    ret->path = list->files[i].path;
     return true;
 }
 
-bool sl_dir_copies_have(const struct dir_keeper *k, unsigned count, const struct sl_object *name)
+bool sl_keeper_dir_any_copy_has(const struct dir_keeper *k, unsigned count,
+                                const struct sl_object *name)
 {
     char path[SL_OBJECT_TEXT];
     uint64_t bytes = 0;
 
     for (unsigned i = 0; i < count; i++) {
-        sl_object_text(name, path);
-        if (sl_shelf_bytes(k->copies[i].shelf, path, &bytes, NULL) == SL_OK)
+        sl_object_name_text(name, path);
+        if (sl_filestore_file_size(k->copies[i].store, path, &bytes, NULL) == SL_OK)
             return true;
     }
     return false;
 }
 
 /* Whether stray `i` is the best file of an object that is in no proper place. */
-static bool is_only_file(const struct dir_keeper *k, const struct dir_strays *s, size_t i,
-                         struct sl_object *name)
+static bool is_best_substitute(const struct dir_keeper *k, const struct misplaced_list *list,
+                               size_t i, struct sl_object *name)
 {
-    memcpy(name->name, s->at[i].name, sizeof name->name);
-    return (i == 0 || memcmp(s->at[i - 1].name, name->name, sizeof name->name) != 0) &&
-           !sl_dir_copies_have(k, k->copy_count, name);
+    memcpy(name->name, list->files[i].name, sizeof name->name);
+    return (i == 0 || memcmp(list->files[i - 1].name, name->name, sizeof name->name) != 0) &&
+           !sl_keeper_dir_any_copy_has(k, k->copy_count, name);
 }
 
-sl_rc sl_dir_strays_list(struct dir_keeper *k, enum sl_object_kind kind, sl_keeper_each each,
-                         void *who, struct sl_err *err)
+sl_rc sl_keeper_dir_list_misplaced(struct dir_keeper *k, enum sl_object_kind kind,
+                                   sl_keeper_object_fn each, void *ctx, struct sl_err *err)
 {
-    const struct dir_strays *s = sorted_strays(k, kind);
+    const struct misplaced_list *list = sorted_misplaced_list(k, kind);
     struct sl_object name = { .kind = kind };
 
-    for (size_t i = 0; i < s->count; i++)
-        if (s->at[i].whole && is_only_file(k, s, i, &name))
-            SL_TRY(each(who, &name, sl_object_bytes(kind), err));
+    for (size_t i = 0; i < list->count; i++)
+        if (list->files[i].complete && is_best_substitute(k, list, i, &name))
+            SL_TRY(each(ctx, &name, sl_object_bytes(kind), err));
     return SL_OK;
 }
 
-unsigned sl_dir_files_rejected(const struct dir_keeper *k, const struct sl_object *name)
+unsigned sl_keeper_dir_count_rejected(const struct dir_keeper *k, const struct sl_object *name)
 {
     return memcmp(k->rejected_name, name->name, SL_NAME_BYTES) == 0 ? k->rejected : 0;
 }
@@ -337,38 +344,39 @@ bool sl_keeper_try_other_copy(struct sl_keeper *keeper, const struct sl_object *
 
     if (keeper->kind != &sl_keeper_dir)
         return false;
-    const unsigned next = sl_dir_files_rejected(k, name);
+    const unsigned next = sl_keeper_dir_count_rejected(k, name);
     memcpy(k->rejected_name, name->name, SL_NAME_BYTES);
-    k->rejected = next < DIR_COPIES_MAX && sl_dir_other_file(k, name, next, &file) ? next + 1 : 0;
+    k->rejected =
+        next < DIR_COPIES_MAX && sl_keeper_dir_find_other_file(k, name, next, &file) ? next + 1 : 0;
     return k->rejected > 0;
 }
 
 /* ---- for messages ---- */
 
-static sl_rc search_if_prefix(void *who, const struct sl_os_entry *entry, struct sl_err *)
+static sl_rc scan_if_prefix_folder(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
 {
-    const struct search *s = who;
+    const struct search *s = ctx;
     uint8_t prefix = 0;
 
-    if (sl_hex_read(sl_view_of(entry->name), &prefix, 1))
-        sl_dir_search_prefix(s->keeper, s->kind, prefix);
+    if (sl_hex_decode(sl_view_of(entry->name), &prefix, 1))
+        sl_keeper_dir_scan_prefix(s->keeper, s->kind, prefix);
     return SL_OK;
 }
 
-static void count_strays(struct dir_keeper *k, enum sl_object_kind kind,
-                         struct sl_misplaced_files *ret)
+static void count_misplaced(struct dir_keeper *k, enum sl_object_kind kind,
+                            struct sl_misplaced_files *ret)
 {
     struct search all = { .keeper = k, .kind = kind, .path = { (char)kind } };
     struct sl_object name = { .kind = kind };
 
-    sl_dir_search_duplicates(k, kind);
+    sl_keeper_dir_scan_duplicates(k, kind);
     for (unsigned i = 0; i < k->copy_count; i++)
-        (void)sl_shelf_list(k->copies[i].shelf, all.path, search_if_prefix, &all, NULL);
-    const struct dir_strays *s = sorted_strays(k, kind);
-    for (size_t i = 0; i < s->count; i++)
-        if (is_only_file(k, s, i, &name))
-            count_file(s->at[i].whole ? &ret->readable : &ret->placeholders,
-                       k->copies[s->at[i].copy].name, s->at[i].path);
+        (void)sl_filestore_list(k->copies[i].store, all.path, scan_if_prefix_folder, &all, NULL);
+    const struct misplaced_list *list = sorted_misplaced_list(k, kind);
+    for (size_t i = 0; i < list->count; i++)
+        if (is_best_substitute(k, list, i, &name))
+            count_with_example(list->files[i].complete ? &ret->readable : &ret->placeholders,
+                               k->copies[list->files[i].copy].name, list->files[i].path);
 }
 
 void sl_keeper_find_misplaced(struct sl_keeper *keeper, struct sl_misplaced_files *ret)
@@ -378,10 +386,10 @@ void sl_keeper_find_misplaced(struct sl_keeper *keeper, struct sl_misplaced_file
     *ret = (struct sl_misplaced_files){ 0 };
     if (keeper->kind != &sl_keeper_dir)
         return;
-    count_strays(k, SL_OBJECT_FULL, ret);
-    count_strays(k, SL_OBJECT_SLIP, ret);
+    count_misplaced(k, SL_OBJECT_SHARD, ret);
+    count_misplaced(k, SL_OBJECT_ENTRY, ret);
     for (unsigned i = 0; i < k->copy_count; i++)
         if (k->copies[i].duplicate)
-            count_file(&ret->readable, k->copies[i].name, "");
+            count_with_example(&ret->readable, k->copies[i].name, "");
     ret->unsearched = k->unsearched;
 }

@@ -14,39 +14,41 @@
 #define TEST_FILE   "file"
 
 /* Stores one file exactly as a keeper stores a shard, then empties `name` again. */
-static sl_rc store_one(const struct sl_os *os, int top, const char *name, struct sl_err *err)
+static sl_rc store_test_file(const struct sl_os *os, int top, const char *name, struct sl_err *err)
 {
-    SL_AUTO_FREE(shelf) *shelf = NULL;
+    SL_AUTO_FREE(filestore) *store = NULL;
     SL_AUTO_FD dir = { os, os->open(os->self, top, name, DIR_FLAGS, 0, 0) };
 
     if (dir.fd < 0)
         return sl_fail_errno(
             err,
             _("the test folder that was just created at the keeper's location cannot be opened"));
-    SL_TRY(sl_shelf_new(os, dir.fd, &shelf, err));
+    SL_TRY(sl_filestore_new(os, dir.fd, &store, err));
     dir.fd = -1; /* the shelf owns it now */
-    uint8_t *zeros = calloc(1, SL_FULL_BYTES);
-    SL_TRY(sl_have(zeros, err));
-    sl_rc rc = sl_shelf_put(shelf, TEST_FILE, &(struct sl_view){ zeros, SL_FULL_BYTES }, 1, err);
+    uint8_t *zeros = calloc(1, SL_SHARD_BYTES);
+    SL_TRY(sl_check_alloc(zeros, err));
+    sl_rc rc =
+        sl_filestore_put(store, TEST_FILE, &(struct sl_view){ zeros, SL_SHARD_BYTES }, 1, err);
     free(zeros);
-    (void)os->unlinkat(os->self, sl_shelf_dir(shelf), TEST_FILE, 0);
-    (void)os->unlinkat(os->self, sl_shelf_dir(shelf), "t", AT_REMOVEDIR); /* its temporary files */
+    (void)os->unlinkat(os->self, sl_filestore_dir_fd(store), TEST_FILE, 0);
+    /* its temporary files */
+    (void)os->unlinkat(os->self, sl_filestore_dir_fd(store), "t", AT_REMOVEDIR);
     return rc;
 }
 
 sl_rc sl_keeper_dir_write_test(const struct sl_os *os, const char *folder, struct sl_err *err)
 {
     SL_AUTO_FD top = { os, os->open(os->self, SL_OS_CWD, folder, DIR_FLAGS, 0, 0) };
-    char name[sizeof TEST_PREFIX + SL_FOLDER_TEXT] = TEST_PREFIX;
+    char name[sizeof TEST_PREFIX + SL_ID_TEXT] = TEST_PREFIX;
     struct sl_id id;
 
     if (top.fd < 0)
         return sl_fail_errno(err, _("the folder given as the keeper's location cannot be opened"));
-    sl_id_draw(&id);
+    sl_id_generate(&id);
     sl_id_text(&id, name + strlen(TEST_PREFIX));
     if (os->mkdirat(os->self, top.fd, name, 0700) != 0)
         return sl_fail_errno(err, _("cannot create a test folder at the keeper's location"));
-    sl_rc rc = store_one(os, top.fd, name, err);
+    sl_rc rc = store_test_file(os, top.fd, name, err);
     if (os->unlinkat(os->self, top.fd, name, AT_REMOVEDIR) != 0 && rc == SL_OK)
         return sl_fail_errno(err, _("the test folder '%s' cannot be removed"), name);
     return rc;

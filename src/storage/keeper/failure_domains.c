@@ -8,165 +8,179 @@
 #include <string.h>
 #include <strings.h>
 
-#define KIND 4u /* "net:", "key:", "pub:" */
+#define PREFIX_LEN 4u /* "net:", "key:", "pub:" */
 
 /* A key that was shown at a public address may be a hoster's, who shows one for many places: it
  * says that this is the private server with the same key, and of two public ones nothing. */
-static bool is_same(const char *one, const char *other, size_t len)
+static bool names_match(const char *one, const char *other, size_t len)
 {
-    bool open = strncmp(one, "pub:", KIND) == 0, other_open = strncmp(other, "pub:", KIND) == 0;
+    bool is_public = strncmp(one, "pub:", PREFIX_LEN) == 0,
+         other_is_public = strncmp(other, "pub:", PREFIX_LEN) == 0;
 
-    if (open && other_open)
+    if (is_public && other_is_public)
         return false;
-    if (open || other_open)
-        return strncmp(open ? other : one, "key:", KIND) == 0 &&
-               memcmp(one + KIND, other + KIND, len - KIND) == 0;
+    if (is_public || other_is_public)
+        return strncmp(is_public ? other : one, "key:", PREFIX_LEN) == 0 &&
+               memcmp(one + PREFIX_LEN, other + PREFIX_LEN, len - PREFIX_LEN) == 0;
     return strncasecmp(one, other, len) == 0; /* hosts have no case */
 }
 
 /* With `servers` only their names count, which have a colon, as no disk's has. */
-static bool share(const char *one, const char *other, bool servers)
+static bool have_common_name(const char *one, const char *other, bool servers_only)
 {
     for (size_t len = 0; *one != '\0'; one += len + (one[len] == '+' ? 1 : 0)) {
         len = strcspn(one, "+");
-        if (servers && memchr(one, ':', len) == NULL)
+        if (servers_only && memchr(one, ':', len) == NULL)
             continue;
-        size_t beside = 0;
-        for (const char *at = other; *at != '\0'; at += beside + (at[beside] == '+' ? 1 : 0)) {
-            beside = strcspn(at, "+");
-            if (beside == len && is_same(one, at, len))
+        size_t other_len = 0;
+        for (const char *at = other; *at != '\0';
+             at += other_len + (at[other_len] == '+' ? 1 : 0)) {
+            other_len = strcspn(at, "+");
+            if (other_len == len && names_match(one, at, len))
                 return true;
         }
     }
     return false;
 }
 
-bool sl_disk_shared(const char *one, const char *other)
+bool sl_domain_share_disk_or_host(const char *one, const char *other)
 {
-    return share(one, other, false);
+    return have_common_name(one, other, false);
 }
 
-static bool has_word(const struct sl_disk_seat *s, char ret[SL_DISK_NAME])
+static bool get_device_label(const struct sl_domain_keeper *keeper, char ret[SL_DOMAIN_LABEL_TEXT])
 {
-    sl_keeper_label(s->info->labels, "device", ret, SL_DISK_NAME);
+    sl_keeper_get_label(keeper->info->labels, "device", ret, SL_DOMAIN_LABEL_TEXT);
     return ret[0] != '\0';
 }
 
-static bool is_within(const struct sl_keeper_place *where, const struct sl_folder_id *top)
+static bool may_be_inside_folder(const struct sl_keeper_location *location,
+                                 const struct sl_folder_id *top)
 {
-    for (unsigned i = 0; i < where->above_count; i++)
-        if (where->above[i].device == top->device && where->above[i].number == top->number)
+    for (unsigned i = 0; i < location->ancestor_count; i++)
+        if (location->ancestors[i].device == top->device &&
+            location->ancestors[i].inode == top->inode)
             return true;
-    return where->astray;
+    return location->ancestors_incomplete;
 }
 
-enum sl_disk_tie sl_disk_tie_of(const struct sl_disk_seat *s, const struct sl_disk_card *card)
+enum sl_domain_overlap sl_domain_overlap_with_card(const struct sl_domain_keeper *keeper,
+                                                   const struct sl_domain_card *card)
 {
-    const char *disk = s->where->disk;
-    bool shared = sl_disk_shared(disk, card->disk);
-    char word[SL_DISK_NAME];
+    const char *disk = keeper->location->disk;
+    bool shared = sl_domain_share_disk_or_host(disk, card->disk);
+    char label[SL_DOMAIN_LABEL_TEXT];
 
-    if ((shared || disk[0] == '\0' || card->disk[0] == '\0') && is_within(s->where, &card->top))
-        return SL_DISK_ON_CARD;
+    if ((shared || disk[0] == '\0' || card->disk[0] == '\0') &&
+        may_be_inside_folder(keeper->location, &card->top))
+        return SL_DOMAIN_ON_CARD;
     if (!shared)
-        return SL_DISK_APART;
-    return card->unplugs || !has_word(s, word) ? SL_DISK_ON_CARD : SL_DISK_BY_WORD;
+        return SL_DOMAIN_SEPARATE;
+    return card->removable || !get_device_label(keeper, label) ? SL_DOMAIN_ON_CARD
+                                                               : SL_DOMAIN_DECLARED_SEPARATE;
 }
 
-enum sl_disk_tie sl_disk_tie_to_any(const struct sl_disk_seat *s, const struct sl_disk_card *cards,
-                                    size_t count)
+enum sl_domain_overlap sl_domain_overlap_with_cards(const struct sl_domain_keeper *keeper,
+                                                    const struct sl_domain_card *cards,
+                                                    size_t count)
 {
-    enum sl_disk_tie ret = SL_DISK_APART;
+    enum sl_domain_overlap ret = SL_DOMAIN_SEPARATE;
 
     for (size_t i = 0; i < count; i++) {
-        enum sl_disk_tie one = sl_disk_tie_of(s, &cards[i]);
-        ret = one > ret ? one : ret;
+        enum sl_domain_overlap overlap = sl_domain_overlap_with_card(keeper, &cards[i]);
+        ret = overlap > ret ? overlap : ret;
     }
     return ret;
 }
 
 /* device= was said of the place that one of them has left. */
-static bool came_together(const struct sl_keeper_place *one, const struct sl_keeper_place *other)
+static bool has_moved_next_to(const struct sl_keeper_location *one,
+                              const struct sl_keeper_location *other)
 {
-    return one->within.number != 0 && is_within(other, &one->within);
+    return one->found_in.inode != 0 && may_be_inside_folder(other, &one->found_in);
 }
 
-static bool is_one_loss(const struct sl_disk_seat *a, const struct sl_disk_seat *b, bool one_server)
+static bool can_be_lost_together(const struct sl_domain_keeper *a, const struct sl_domain_keeper *b,
+                                 bool same_server)
 {
-    char one[SL_DISK_NAME], other[SL_DISK_NAME];
-    bool by_word = has_word(a, one), other_by_word = has_word(b, other);
+    char one[SL_DOMAIN_LABEL_TEXT], other[SL_DOMAIN_LABEL_TEXT];
+    bool has_label = get_device_label(a, one), other_has_label = get_device_label(b, other);
 
-    if (came_together(a->where, b->where) || came_together(b->where, a->where))
+    if (has_moved_next_to(a->location, b->location) || has_moved_next_to(b->location, a->location))
         return true;
-    if (by_word && other_by_word)
+    if (has_label && other_has_label)
         return strcmp(one, other) == 0;
-    return one_server || share(a->where->disk, b->where->disk, false);
+    return same_server || have_common_name(a->location->disk, b->location->disk, false);
 }
 
 /* Who is one server with whom, by way of any others. */
-static void join_servers(const struct sl_disk_seat *seats, size_t count,
-                         uint32_t ret[SL_KEEPERS_MAX])
+static void group_by_server(const struct sl_domain_keeper *keepers, size_t count,
+                            uint32_t ret[SL_KEEPERS_MAX])
 {
     for (size_t i = 0; i < count; i++) {
         ret[i] = 0;
         for (size_t j = 0; j < count; j++)
-            if (share(seats[i].where->disk, seats[j].where->disk, true))
+            if (have_common_name(keepers[i].location->disk, keepers[j].location->disk, true))
                 ret[i] |= 1u << j;
     }
-    for (size_t by = 0; by < count; by++)
+    for (size_t via = 0; via < count; via++)
         for (size_t i = 0; i < count; i++)
-            if ((ret[i] >> by & 1) != 0)
-                ret[i] |= ret[by];
+            if ((ret[i] >> via & 1) != 0)
+                ret[i] |= ret[via];
 }
 
-void sl_disk_losses(const struct sl_disk_seat *seats, size_t count, uint32_t ret[SL_KEEPERS_MAX])
+void sl_domain_find_shared(const struct sl_domain_keeper *keepers, size_t count,
+                           uint32_t ret[SL_KEEPERS_MAX])
 {
     uint32_t servers[SL_KEEPERS_MAX];
 
-    join_servers(seats, count, servers);
+    group_by_server(keepers, count, servers);
     for (size_t i = 0; i < count; i++) {
         ret[i] = 1u << i;
         for (size_t j = 0; j < count; j++)
-            if (is_one_loss(&seats[i], &seats[j], (servers[i] >> j & 1) != 0))
+            if (can_be_lost_together(&keepers[i], &keepers[j], (servers[i] >> j & 1) != 0))
                 ret[i] |= 1u << j;
     }
 }
 
 /* Does this machine see on one disk what the person has two words for? */
-static bool is_against(const struct sl_disk_seat *seats, size_t count, size_t which)
+static bool is_label_contradicted(const struct sl_domain_keeper *keepers, size_t count,
+                                  size_t index)
 {
-    char one[SL_DISK_NAME], other[SL_DISK_NAME];
+    char one[SL_DOMAIN_LABEL_TEXT], other[SL_DOMAIN_LABEL_TEXT];
 
     for (size_t i = 0; i < count; i++)
-        if (has_word(&seats[which], one) && has_word(&seats[i], other) && strcmp(one, other) != 0 &&
-            sl_disk_shared(seats[which].where->disk, seats[i].where->disk))
+        if (get_device_label(&keepers[index], one) && get_device_label(&keepers[i], other) &&
+            strcmp(one, other) != 0 &&
+            sl_domain_share_disk_or_host(keepers[index].location->disk, keepers[i].location->disk))
             return true;
     return false;
 }
 
-unsigned sl_disk_count(const struct sl_disk_seat *seats, size_t count, struct sl_disk_counts *ret)
+unsigned sl_domain_count_independent(const struct sl_domain_keeper *keepers, size_t count,
+                                     struct sl_domain_counts *ret)
 {
-    uint32_t with[SL_KEEPERS_MAX], known = 0, counted = 0;
-    char word[SL_DISK_NAME];
+    uint32_t lost_with[SL_KEEPERS_MAX], known = 0, counted = 0;
+    char label[SL_DOMAIN_LABEL_TEXT];
 
-    *ret = (struct sl_disk_counts){ 0 };
-    sl_disk_losses(seats, count, with);
+    *ret = (struct sl_domain_counts){ 0 };
+    sl_domain_find_shared(keepers, count, lost_with);
     for (size_t i = 0; i < count; i++) {
-        bool worded = has_word(&seats[i], word);
+        bool has_label = get_device_label(&keepers[i], label);
         /* A keeper on this machine of which nothing says where it lies: a file system of a
          * program's own, a daemon on loopback; and one that never answered. */
-        if (worded || seats[i].where->disk[0] != '\0')
+        if (has_label || keepers[i].location->disk[0] != '\0')
             known |= 1u << i;
-        ret->words += worded ? 1 : 0;
-        ret->against += is_against(seats, count, i) ? 1 : 0;
+        ret->declared += has_label ? 1 : 0;
+        ret->contradicted += is_label_contradicted(keepers, count, i) ? 1 : 0;
     }
     /* Who is lost with the fewest others goes first, so that a volume over two disks does not stand
      * in the way of what lies on each. */
     for (unsigned others = 1; others <= count; others++)
         for (size_t i = 0; i < count; i++)
-            if ((known >> i & 1) != 0 && (unsigned)__builtin_popcount(with[i]) == others) {
-                ret->shared += (with[i] & counted) != 0 ? 1 : 0;
-                counted |= (with[i] & counted) != 0 ? 0 : 1u << i;
+            if ((known >> i & 1) != 0 && (unsigned)__builtin_popcount(lost_with[i]) == others) {
+                ret->shared += (lost_with[i] & counted) != 0 ? 1 : 0;
+                counted |= (lost_with[i] & counted) != 0 ? 0 : 1u << i;
             }
     ret->unknown = (unsigned)(count - (size_t)__builtin_popcount(known));
     /* They may lie on one disk, and on any that was counted. */

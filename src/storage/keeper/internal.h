@@ -19,99 +19,101 @@ extern const struct sl_keeper_kind sl_keeper_keep;
 
 /* Adds the keeper's name to an error. keeper.c does this for every operation except open() and
  * list(). */
-sl_rc sl_keeper_named(const struct sl_keeper *k, sl_rc rc, struct sl_err *err);
+sl_rc sl_keeper_annotate_error(const struct sl_keeper *k, sl_rc rc, struct sl_err *err);
 
 #define DIR_COPIES_MAX 8u
 
-struct dir_source { /* an open copy of a keeper's folder */
-    struct sl_shelf *shelf;
-    char name[SL_KEEPER_PLAIN];
+struct dir_open_copy { /* an open copy of a keeper's folder */
+    struct sl_filestore *store;
+    char name[SL_KEEPER_DISPLAY_TEXT];
     bool duplicate; /* it is beside the keeper's folder, under a name such as "ID (1)" */
 };
 
-struct dir_strays { /* the files of one kind that were found outside their proper place */
-    struct dir_stray *at;
-    size_t count, room;
+struct misplaced_list { /* the files of one kind that were found outside their proper place */
+    struct misplaced_file *files;
+    size_t count, capacity;
     bool sorted, searched, prefix_searched[256];
 };
 
 struct dir_keeper { /* a keeper in a folder that is mounted on this machine */
     struct sl_keeper keeper;
     const struct sl_os *os;
-    struct sl_shelf *shelf;
-    bool in_memory;             /* tmpfs: no proof can be better than SL_PROOF_MEMORY */
-    bool cached_below;          /* O_DIRECT alone does not reach the disk (base/os.h) */
-    bool zfs;                   /* the cache is that of ZFS */
-    unsigned shards;            /* shards stored through this handle */
-    struct sl_folder_id within; /* as in struct sl_keeper_place */
+    struct sl_filestore *store;
+    bool in_memory;               /* tmpfs: no proof can be better than SL_PROOF_MEMORY */
+    bool has_lower_cache;         /* O_DIRECT alone does not reach the disk (base/os.h) */
+    bool zfs;                     /* the cache is that of ZFS */
+    unsigned shards_stored;       /* shards stored through this handle */
+    struct sl_folder_id found_in; /* as in struct sl_keeper_location */
 
-    struct dir_source copies[DIR_COPIES_MAX]; /* the first has `shelf`; the others are only read */
+    /* the first has `store`; the others are only read */
+    struct dir_open_copy copies[DIR_COPIES_MAX];
     unsigned copy_count;
     bool siblings_searched;
-    struct dir_strays strays[2];
-    struct sl_misplaced unsearched;
-    uint8_t rejected_name[SL_NAME_BYTES]; /* see sl_dir_files_rejected() */
+    struct misplaced_list misplaced[2];
+    struct sl_misplaced_count unsearched;
+    uint8_t rejected_name[SL_NAME_BYTES]; /* see sl_keeper_dir_count_rejected() */
     unsigned rejected;
 };
 
 /* ---- dir_misplaced.c ---- */
 
 /* Adds a copy to read from. If the handle takes the descriptor, *folder becomes -1. */
-void sl_dir_copy_add(struct dir_keeper *k, int *folder, const char *name, bool duplicate);
+void sl_keeper_dir_add_copy(struct dir_keeper *k, int *folder, const char *name, bool duplicate);
 /* Whether one of the first `count` copies has a file in the object's proper place. */
-bool sl_dir_copies_have(const struct dir_keeper *k, unsigned count, const struct sl_object *name);
+bool sl_keeper_dir_any_copy_has(const struct dir_keeper *k, unsigned count,
+                                const struct sl_object *name);
 /* The first searches folders such as "f (1)" and "f/ac (1)". The second also searches "f/ac". */
-void sl_dir_search_duplicates(struct dir_keeper *k, enum sl_object_kind kind);
-void sl_dir_search_prefix(struct dir_keeper *k, enum sl_object_kind kind, uint8_t prefix);
+void sl_keeper_dir_scan_duplicates(struct dir_keeper *k, enum sl_object_kind kind);
+void sl_keeper_dir_scan_prefix(struct dir_keeper *k, enum sl_object_kind kind, uint8_t prefix);
 /* Lists the objects that only these searches have found. */
-sl_rc sl_dir_strays_list(struct dir_keeper *k, enum sl_object_kind kind, sl_keeper_each each,
-                         void *who, struct sl_err *err);
-void sl_dir_strays_forget(struct dir_keeper *k, enum sl_object_kind kind);
+sl_rc sl_keeper_dir_list_misplaced(struct dir_keeper *k, enum sl_object_kind kind,
+                                   sl_keeper_object_fn each, void *ctx, struct sl_err *err);
+void sl_keeper_dir_forget_misplaced(struct dir_keeper *k, enum sl_object_kind kind);
 
-struct dir_file { /* borrows from the handle; `path` may point to `proper` */
-    const struct sl_shelf *shelf;
+struct dir_file { /* borrows from the handle; `path` may point to `standard_path` */
+    const struct sl_filestore *store;
     const char *path;
-    char proper[SL_OBJECT_TEXT];
+    char standard_path[SL_OBJECT_TEXT];
 };
 /* Finds alternative `number` (from 0) to an object's proper file. It has the right length. */
-bool sl_dir_other_file(struct dir_keeper *k, const struct sl_object *name, unsigned number,
-                       struct dir_file *ret);
+bool sl_keeper_dir_find_other_file(struct dir_keeper *k, const struct sl_object *name,
+                                   unsigned number, struct dir_file *ret);
 /* How many files of this object sl_keeper_try_other_copy() has passed over. */
-unsigned sl_dir_files_rejected(const struct dir_keeper *k, const struct sl_object *name);
+unsigned sl_keeper_dir_count_rejected(const struct dir_keeper *k, const struct sl_object *name);
 
 /* ---- the other files ---- */
 
 /* One copy of a keeper's folder, wherever its disk is mounted. */
-struct dir_copy {
+struct dir_found_copy {
     int root, folder; /* open during the callback, which can keep `folder` by setting it to -1 */
-    char plain[SL_KEEPER_PLAIN]; /* the root's path */
-    struct sl_folder_id within;
+    char display_name[SL_KEEPER_DISPLAY_TEXT]; /* the root's path */
+    struct sl_folder_id found_in;
 };
 /* An error from this callback ends the search and is returned. */
-typedef sl_rc dir_copy_each(void *who, struct dir_copy *copy, struct sl_err *err);
+typedef sl_rc dir_copy_fn(void *ctx, struct dir_found_copy *copy, struct sl_err *err);
 /* Calls `each` once for every copy of this keeper's folder, starting with the one at the configured
  * path, if it exists. */
-sl_rc sl_keeper_dir_find(const struct sl_keeper_at *at, dir_copy_each *each, void *who,
-                         struct sl_err *err);
+sl_rc sl_keeper_dir_find_copies(const struct sl_keeper_config *config, dir_copy_fn *each, void *ctx,
+                                struct sl_err *err);
 
-#define DIR_FLAGS  (O_RDONLY | O_DIRECTORY)
+#define DIR_FLAGS         (O_RDONLY | O_DIRECTORY)
 /* Nothing of ours on a keeper's disk is reached through a link. */
-#define DIR_INSIDE (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_MAGICLINKS)
+#define DIR_RESOLVE_FLAGS (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_MAGICLINKS)
 
-/* Implements sl_keeper_place_of() for a folder keeper. */
-void sl_keeper_dir_place(struct sl_keeper *k, struct sl_keeper_place *ret);
+/* Implements sl_keeper_get_location() for a folder keeper. */
+void sl_keeper_dir_get_location(struct sl_keeper *k, struct sl_keeper_location *ret);
 /* Returns true if the user declared primarycache=metadata or none, meaning that ZFS caches none of
  * the keeper's files. */
-bool sl_keeper_is_uncached(const char *labels);
+bool sl_keeper_is_declared_uncached(const char *labels);
 
 /* Rewrites a server address in place, from another common notation to a scheme in KINDS.
  * SL_E_USAGE: the address is ambiguous, and the message shows both meanings. Any other text is left
  * unchanged. */
-sl_rc sl_keeper_spell(char url[SL_KEEPER_URL_MAX + 1], struct sl_err *err);
+sl_rc sl_keeper_normalise_url(char url[SL_KEEPER_URL_MAX + 1], struct sl_err *err);
 /* Returns whether a path shows that its server speaks WebDAV. */
-bool sl_keeper_leads_to_dav(const char *rest);
+bool sl_keeper_is_webdav_path(const char *path);
 /* Returns the length of a place without its labels. */
-size_t sl_keeper_labels_at(const char *url);
+size_t sl_keeper_labels_offset(const char *url);
 
-sl_rc sl_keeper_dir_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_each each,
-                         void *who, uint64_t *odd, struct sl_err *err);
+sl_rc sl_keeper_dir_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_object_fn each,
+                         void *ctx, uint64_t *foreign_count, struct sl_err *err);

@@ -36,8 +36,8 @@ sl_rc sl_keeper_kind_of(const char *url, const struct sl_keeper_kind **ret, stru
         size_t len = strlen(KINDS[i]->scheme);
         if (strncmp(url, KINDS[i]->scheme, len) != 0 || strncmp(url + len, "://", 3) != 0)
             continue;
-        struct sl_url u = { 0 };
-        SL_TRY(sl_url_read(url, &u, err));
+        struct sl_net_url u = { 0 };
+        SL_TRY(sl_net_url_parse(url, &u, err));
         *ret = KINDS[i];
         return SL_OK;
     }
@@ -50,34 +50,35 @@ sl_rc sl_keeper_kind_of(const char *url, const struct sl_keeper_kind **ret, stru
                            "  a server's address begins with davs://, sftp://, s3:// or keep://"));
 }
 
-sl_rc sl_keeper_open(const struct sl_keeper_at *at, struct sl_keeper **ret, struct sl_err *err)
+sl_rc sl_keeper_open(const struct sl_keeper_config *config, struct sl_keeper **ret,
+                     struct sl_err *err)
 {
     const struct sl_keeper_kind *kind = NULL;
 
-    SL_TRY(sl_keeper_kind_of(at->url, &kind, err));
-    SL_AUTO_FREE(keeper) *k = calloc(1, kind->bytes);
+    SL_TRY(sl_keeper_kind_of(config->url, &kind, err));
+    SL_AUTO_FREE(keeper) *k = calloc(1, kind->handle_size);
     if (k == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
-                       kind->bytes);
+                       kind->handle_size);
     k->kind = kind;
-    k->can_prove = true;
-    k->uncached = sl_keeper_is_uncached(at->labels);
-    (void)sl_plain(sl_view_of(at->url), k->plain, sizeof k->plain);
-    SL_TRY(kind->open(k, at, err));
+    k->can_verify = true;
+    k->declared_uncached = sl_keeper_is_declared_uncached(config->labels);
+    (void)sl_message_escape(sl_view_of(config->url), k->display_name, sizeof k->display_name);
+    SL_TRY(kind->open(k, config, err));
     *ret = SL_TAKE(k);
     return SL_OK;
 }
 
-sl_rc sl_keeper_account_empties(const char *url, bool *ret, struct sl_err *err)
+sl_rc sl_keeper_account_can_erase(const char *url, bool *ret, struct sl_err *err)
 {
     const struct sl_keeper_kind *kind = NULL;
 
     SL_TRY(sl_keeper_kind_of(url, &kind, err));
-    *ret = kind->account_empties;
+    *ret = kind->account_can_erase;
     return SL_OK;
 }
 
-bool sl_keeper_is_dialled(const char *url)
+bool sl_keeper_is_server_url(const char *url)
 {
     return url[0] != '/';
 }
@@ -94,53 +95,53 @@ void sl_keeper_disconnect(struct sl_keeper *k)
         k->kind->disconnect(k);
 }
 
-sl_rc sl_keeper_named(const struct sl_keeper *k, sl_rc rc, struct sl_err *err)
+sl_rc sl_keeper_annotate_error(const struct sl_keeper *k, sl_rc rc, struct sl_err *err)
 {
-    return sl_note(err, rc, _("accessing keeper '%s'"), k->plain);
+    return sl_note(err, rc, _("accessing keeper '%s'"), k->display_name);
 }
 
 /* Two disks hold the same keeper, and nobody knows which is the right one. */
-static sl_rc must_be_one(const struct sl_keeper *k, struct sl_err *err)
+static sl_rc check_not_duplicated(const struct sl_keeper *k, struct sl_err *err)
 {
-    if (k->copy[0] == '\0')
+    if (k->duplicate_path[0] == '\0')
         return SL_OK;
     return sl_fail(
         err, SL_E_RETRY,
         _("'%s' and '%s' are copies of the same keeper, so nothing is written to either\n"
           "  unplug one disk, or run: safelight keeper choose NAME FOLDER"),
-        k->plain, k->copy);
+        k->display_name, k->duplicate_path);
 }
 
-sl_rc sl_keeper_expect(struct sl_keeper *k, const struct sl_object *names, size_t count,
-                       struct sl_err *err)
+sl_rc sl_keeper_prepare_puts(struct sl_keeper *k, const struct sl_object *names, size_t count,
+                             struct sl_err *err)
 {
-    if (k->kind->expect == NULL)
+    if (k->kind->prepare_puts == NULL)
         return SL_OK;
-    SL_TRY(must_be_one(k, err));
-    return sl_keeper_named(k, k->kind->expect(k, names, count, err), err);
+    SL_TRY(check_not_duplicated(k, err));
+    return sl_keeper_annotate_error(k, k->kind->prepare_puts(k, names, count, err), err);
 }
 
 sl_rc sl_keeper_put(struct sl_keeper *k, const struct sl_object *name, const struct sl_view *pieces,
                     size_t count, struct sl_err *err)
 {
-    assert(sl_pieces_bytes(pieces, count) == sl_object_bytes(name->kind));
-    SL_TRY(must_be_one(k, err));
-    return sl_keeper_named(k, k->kind->put(k, name, pieces, count, err), err);
+    assert(sl_pieces_total_bytes(pieces, count) == sl_object_bytes(name->kind));
+    SL_TRY(check_not_duplicated(k, err));
+    return sl_keeper_annotate_error(k, k->kind->put(k, name, pieces, count, err), err);
 }
 
-sl_rc sl_keeper_prove(struct sl_keeper *k, const struct sl_object *name,
-                      const struct sl_view *pieces, size_t count, struct sl_pages scratch,
-                      enum sl_proof *ret, struct sl_err *err)
+sl_rc sl_keeper_verify(struct sl_keeper *k, const struct sl_object *name,
+                       const struct sl_view *pieces, size_t count, struct sl_aligned_memory scratch,
+                       enum sl_proof *ret, struct sl_err *err)
 {
     enum sl_proof proof = SL_PROOF_NONE;
 
-    assert(sl_pieces_bytes(pieces, count) == sl_object_bytes(name->kind));
+    assert(sl_pieces_total_bytes(pieces, count) == sl_object_bytes(name->kind));
     assert((uintptr_t)scratch.at % SL_PAGE_BYTES == 0 && scratch.bytes >= SL_PAGE_BYTES &&
            scratch.bytes % SL_PAGE_BYTES == 0);
     *ret = SL_PROOF_NONE;
-    SL_TRY(must_be_one(k, err)); /* of the other one it would say nothing */
-    sl_rc rc = k->kind->prove(k, name, pieces, count, scratch, &proof, err);
-    SL_TRY(sl_keeper_named(k, rc, err));
+    SL_TRY(check_not_duplicated(k, err)); /* of the other one it would say nothing */
+    sl_rc rc = k->kind->verify(k, name, pieces, count, scratch, &proof, err);
+    SL_TRY(sl_keeper_annotate_error(k, rc, err));
     *ret = proof;
     return SL_OK;
 }
@@ -151,7 +152,7 @@ sl_rc sl_keeper_get(struct sl_keeper *k, const struct sl_object *name, uint64_t 
     size_t bytes = sl_object_bytes(name->kind);
 
     assert(from <= bytes && count <= bytes - from);
-    return sl_keeper_named(k, k->kind->get(k, name, from, count, to, err), err);
+    return sl_keeper_annotate_error(k, k->kind->get(k, name, from, count, to, err), err);
 }
 
 sl_rc sl_keeper_get_uncached(struct sl_keeper *k, const struct sl_object *name, uint8_t *to,
@@ -161,106 +162,107 @@ sl_rc sl_keeper_get_uncached(struct sl_keeper *k, const struct sl_object *name, 
 
     assert((uintptr_t)to % SL_PAGE_BYTES == 0);
     /* With two copies of the folder connected, a read from one of them verifies nothing. */
-    if (k->kind->get_direct != NULL && k->copy[0] == '\0')
-        SL_TRY(sl_keeper_named(k, k->kind->get_direct(k, name, to, &direct, err), err));
+    if (k->kind->get_direct != NULL && k->duplicate_path[0] == '\0')
+        SL_TRY(sl_keeper_annotate_error(k, k->kind->get_direct(k, name, to, &direct, err), err));
     if (!direct)
         SL_TRY(sl_keeper_get(k, name, 0, sl_object_bytes(name->kind), to, err));
-    *ret = direct ? SL_PROOF_MEDIUM : sl_keeper_is_far(k) ? SL_PROOF_FAR : SL_PROOF_MEMORY;
+    *ret = direct ? SL_PROOF_DISK : sl_keeper_is_remote(k) ? SL_PROOF_REMOTE : SL_PROOF_MEMORY;
     return SL_OK;
 }
 
-sl_rc sl_keeper_holds(struct sl_keeper *k, const struct sl_object *name, bool *ret,
-                      struct sl_err *err)
+sl_rc sl_keeper_has_object(struct sl_keeper *k, const struct sl_object *name, bool *ret,
+                           struct sl_err *err)
 {
-    struct sl_err why = { 0 };
-    uint8_t none = 0;
+    struct sl_err cause = { 0 };
+    uint8_t unused = 0;
 
     *ret = false;
-    if (k->kind->holds != NULL)
-        return sl_keeper_named(k, k->kind->holds(k, name, ret, err), err);
-    sl_rc rc = sl_keeper_get(k, name, 0, 0, &none, &why);
+    if (k->kind->has_object != NULL)
+        return sl_keeper_annotate_error(k, k->kind->has_object(k, name, ret, err), err);
+    sl_rc rc = sl_keeper_get(k, name, 0, 0, &unused, &cause);
     *ret = rc == SL_OK;
     return rc == SL_OK || rc == SL_E_MISSING || rc == SL_E_BROKEN
                ? SL_OK
-               : sl_fail(err, rc, "%s", why.text);
+               : sl_fail(err, rc, "%s", cause.text);
 }
 
-sl_rc sl_keeper_entry_right(struct sl_keeper *k, struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_keeper_enable_entry_token(struct sl_keeper *k, struct sl_secret **ret, struct sl_err *err)
 {
-    return k->kind->entry != NULL
-               ? sl_keeper_named(k, k->kind->entry(k, ret, err), err)
+    return k->kind->enable_entry_token != NULL
+               ? sl_keeper_annotate_error(k, k->kind->enable_entry_token(k, ret, err), err)
                : sl_fail(err, SL_E_MISSING,
                          _("this kind of keeper cannot allow adding journal entries without also "
                            "allowing footage to be written"));
 }
 
-sl_rc sl_keeper_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_each each, void *who,
-                     uint64_t *odd, struct sl_err *err)
+sl_rc sl_keeper_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_object_fn each,
+                     void *ctx, uint64_t *foreign_count, struct sl_err *err)
 {
-    uint64_t nobody_asked = 0;
+    uint64_t ignored = 0;
 
-    return k->kind->list(k, kind, each, who, odd != NULL ? odd : &nobody_asked, err);
+    return k->kind->list(k, kind, each, ctx, foreign_count != NULL ? foreign_count : &ignored, err);
 }
 
-sl_rc sl_keeper_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
+sl_rc sl_keeper_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
 {
-    if (k->kind->space != NULL)
-        return sl_keeper_named(k, k->kind->space(k, free_bytes, err), err);
+    if (k->kind->get_free_space != NULL)
+        return sl_keeper_annotate_error(k, k->kind->get_free_space(k, free_bytes, err), err);
     *free_bytes = UINT64_MAX;
     return SL_OK;
 }
 
 /* All names of a server. */
-static void names_of(const struct sl_keeper *k, char ret[SL_OS_DISK_TEXT])
+static void format_server_names(const struct sl_keeper *k, char ret[SL_OS_DISK_TEXT])
 {
-    bool by_name = k->address[0] != '\0' && strcmp(k->address, k->host) != 0;
+    bool add_address = k->address[0] != '\0' && strcmp(k->address, k->host) != 0;
 
     (void)snprintf(ret, SL_OS_DISK_TEXT, "net:%.59s%s%s%s%.20s%s%.20s", k->host,
-                   by_name ? "+net:" : "", by_name ? k->address : "", k->key[0] != '\0' ? "+" : "",
-                   k->key, k->pin[0] != '\0' ? "+" : "", k->pin);
+                   add_address ? "+net:" : "", add_address ? k->address : "",
+                   k->key[0] != '\0' ? "+" : "", k->key, k->pin[0] != '\0' ? "+" : "", k->pin);
 }
 
-void sl_keeper_draw_temp(char ret[SL_KEEPER_TEMP])
+void sl_keeper_random_temp_name(char ret[SL_KEEPER_TEMP_TEXT])
 {
-    char text[SL_FOLDER_TEXT];
-    struct sl_id drawn;
+    char text[SL_ID_TEXT];
+    struct sl_id id;
 
-    sl_id_draw(&drawn);
-    sl_id_text(&drawn, text);
-    (void)snprintf(ret, SL_KEEPER_TEMP, "t/%s", text);
+    sl_id_generate(&id);
+    sl_id_text(&id, text);
+    (void)snprintf(ret, SL_KEEPER_TEMP_TEXT, "t/%s", text);
 }
 
-bool sl_keeper_listed(enum sl_object_kind kind, uint8_t folder, const char *name,
-                      struct sl_object *ret)
+bool sl_keeper_parse_object_name(enum sl_object_kind kind, uint8_t folder, const char *name,
+                                 struct sl_object *ret)
 {
     struct sl_view hex = sl_view_of(name);
 
     ret->kind = kind;
-    return sl_hex_read(hex, ret->name, sizeof ret->name) && ret->name[0] == folder;
+    return sl_hex_decode(hex, ret->name, sizeof ret->name) && ret->name[0] == folder;
 }
 
-void sl_keeper_place_of(struct sl_keeper *k, struct sl_keeper_place *ret)
+void sl_keeper_get_location(struct sl_keeper *k, struct sl_keeper_location *ret)
 {
-    *ret = (struct sl_keeper_place){ 0 };
+    *ret = (struct sl_keeper_location){ 0 };
     if (k->kind == &sl_keeper_dir) {
-        sl_keeper_dir_place(k, ret);
+        sl_keeper_dir_get_location(k, ret);
         return;
     }
-    if (!k->met && k->kind->meet != NULL)
-        k->kind->meet(k);
-    ret->silent = !k->met; /* it may be any machine, this one too */
-    ret->far = k->far && k->met;
-    ret->word = k->uncached;
-    if (ret->far) /* else it is a server on this machine, on some disk here */
-        names_of(k, ret->disk);
+    if (!k->has_responded && k->kind->ping != NULL)
+        k->kind->ping(k);
+    ret->no_response = !k->has_responded; /* it may be any machine, this one too */
+    ret->is_remote = k->is_remote && k->has_responded;
+    ret->declared_uncached = k->declared_uncached;
+    if (ret->is_remote) /* else it is a server on this machine, on some disk here */
+        format_server_names(k, ret->disk);
 }
 
-sl_rc sl_keeper_try(struct sl_keeper *k, struct sl_keeper_powers *ret, struct sl_err *err)
+sl_rc sl_keeper_test_permissions(struct sl_keeper *k, struct sl_keeper_permissions *ret,
+                                 struct sl_err *err)
 {
-    struct sl_keeper_powers p = { 0 };
+    struct sl_keeper_permissions p = { 0 };
 
-    SL_TRY(must_be_one(k, err));
-    SL_TRY(sl_keeper_named(k, k->kind->powers(k, &p, err), err));
+    SL_TRY(check_not_duplicated(k, err));
+    SL_TRY(sl_keeper_annotate_error(k, k->kind->test_permissions(k, &p, err), err));
     *ret = p;
     return SL_OK;
 }
@@ -278,66 +280,70 @@ static void fill_with_noise(uint64_t *to, size_t count)
     }
 }
 
-static sl_rc pace(struct sl_keeper *k, uint64_t *noise, uint8_t *back, struct sl_keeper_pace *ret,
-                  struct sl_err *err)
+static sl_rc run_speed_test(struct sl_keeper *k, uint64_t *noise, uint8_t *read_buffer,
+                            struct sl_keeper_speed *ret, struct sl_err *err)
 {
-    struct sl_view bytes = { (const uint8_t *)noise, SL_FULL_BYTES };
+    struct sl_view bytes = { (const uint8_t *)noise, SL_SHARD_BYTES };
 
-    fill_with_noise(noise, SL_FULL_BYTES / sizeof *noise);
-    SL_TRY(must_be_one(k, err));
-    SL_TRY(sl_keeper_named(k, k->kind->pace(k, bytes, back, ret, err), err));
-    if (ret->read_ns > 0 && memcmp(back, bytes.at, bytes.len) != 0)
+    fill_with_noise(noise, SL_SHARD_BYTES / sizeof *noise);
+    SL_TRY(check_not_duplicated(k, err));
+    SL_TRY(
+        sl_keeper_annotate_error(k, k->kind->measure_speed(k, bytes, read_buffer, ret, err), err));
+    if (ret->read_ns > 0 && memcmp(read_buffer, bytes.at, bytes.len) != 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("the keeper returned data that differs from what was sent"));
     return SL_OK;
 }
 
-sl_rc sl_keeper_pace(struct sl_keeper *k, struct sl_keeper_pace *ret, struct sl_err *err)
+sl_rc sl_keeper_measure_speed(struct sl_keeper *k, struct sl_keeper_speed *ret, struct sl_err *err)
 {
-    uint64_t *noise = sl_pages_new(SL_FULL_BYTES);
-    uint8_t *back = sl_pages_new(SL_FULL_BYTES);
-    struct sl_keeper_pace got = { 0 };
+    uint64_t *noise = sl_aligned_alloc(SL_SHARD_BYTES);
+    uint8_t *read_buffer = sl_aligned_alloc(SL_SHARD_BYTES);
+    struct sl_keeper_speed speed = { 0 };
     sl_rc rc = SL_OK;
 
-    if (noise == NULL || back == NULL)
-        rc = sl_fail(err, SL_E_SYSTEM, _("out of memory for %u bytes"), SL_FULL_BYTES);
+    if (noise == NULL || read_buffer == NULL)
+        rc = sl_fail(err, SL_E_SYSTEM, _("out of memory for %u bytes"), SL_SHARD_BYTES);
     else
-        rc = pace(k, noise, back, &got, err);
+        rc = run_speed_test(k, noise, read_buffer, &speed, err);
     free(noise);
-    free(back);
+    free(read_buffer);
     if (rc == SL_OK)
-        *ret = got;
+        *ret = speed;
     return rc;
 }
 
-sl_rc sl_keeper_must_take(struct sl_keeper *k, struct sl_err *err)
+sl_rc sl_keeper_check_accepts_shard(struct sl_keeper *k, struct sl_err *err)
 {
-    struct sl_keeper_pace pace = { 0 };
+    struct sl_keeper_speed speed = { 0 };
 
-    SL_TRY(sl_keeper_pace(k, &pace, err));
-    if (pace.write_ns == 0 && pace.no.text[0] != '\0')
-        return sl_fail(err, SL_E_REFUSED, "%s", pace.no.text);
-    if (pace.write_ns == 0)
+    SL_TRY(sl_keeper_measure_speed(k, &speed, err));
+    if (speed.write_ns == 0 && speed.refusal.text[0] != '\0')
+        return sl_fail(err, SL_E_REFUSED, "%s", speed.refusal.text);
+    if (speed.write_ns == 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("the keeper does not accept files of %u MiB, the size in which all "
                          "footage is stored\n"
                          "  check that it has free space and that this account may write there"),
-                       SL_FULL_BYTES >> 20);
+                       SL_SHARD_BYTES >> 20);
     return SL_OK;
 }
 
-sl_rc sl_keeper_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE], struct sl_err *err)
+sl_rc sl_keeper_get_status_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
+                                struct sl_err *err)
 {
     ret[0] = '\0';
-    return k->kind->note != NULL ? sl_keeper_named(k, k->kind->note(k, ret, err), err) : SL_OK;
+    return k->kind->get_status_note != NULL
+               ? sl_keeper_annotate_error(k, k->kind->get_status_note(k, ret, err), err)
+               : SL_OK;
 }
 
-bool sl_keeper_is_far(const struct sl_keeper *k)
+bool sl_keeper_is_remote(const struct sl_keeper *k)
 {
-    return k->far;
+    return k->is_remote;
 }
 
-bool sl_keeper_can_prove(const struct sl_keeper *k)
+bool sl_keeper_can_verify(const struct sl_keeper *k)
 {
-    return k->can_prove;
+    return k->can_verify;
 }

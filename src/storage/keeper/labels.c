@@ -12,12 +12,12 @@
 #include "keeper/kind_support.h"
 
 /* Whose it is and in which country: NAMING of them; on what it lies; then how it is spoken to. */
-#define NAMING 2u
+#define IDENTIFYING_LABELS 2u
 static const char *const LABELS[] = { "operator", "country",   "device",      "tls",
                                       "pin",      "key-pin",   "region",      "style",
                                       "host-key", "lock-days", "primarycache" };
 
-static bool is_label(const char *text)
+static bool starts_with_label(const char *text)
 {
     for (size_t i = 0; i < sizeof LABELS / sizeof *LABELS; i++) {
         size_t len = strlen(LABELS[i]);
@@ -27,23 +27,23 @@ static bool is_label(const char *text)
     return false;
 }
 
-bool sl_keeper_is_uncached(const char *labels)
+bool sl_keeper_is_declared_uncached(const char *labels)
 {
-    char word[16];
+    char value[16];
 
-    sl_keeper_label(labels, "primarycache", word, sizeof word);
-    return strcmp(word, "metadata") == 0 || strcmp(word, "none") == 0;
+    sl_keeper_get_label(labels, "primarycache", value, sizeof value);
+    return strcmp(value, "metadata") == 0 || strcmp(value, "none") == 0;
 }
 
 /* A word that says nothing would be taken for one that does. */
-static sl_rc judge_cache(const struct sl_keeper_info *k, struct sl_err *err)
+static sl_rc check_cache_label(const struct sl_keeper_info *k, struct sl_err *err)
 {
-    char word[16];
+    char value[16];
 
-    sl_keeper_label(k->labels, "primarycache", word, sizeof word);
-    if (word[0] == '\0')
+    sl_keeper_get_label(k->labels, "primarycache", value, sizeof value);
+    if (value[0] == '\0')
         return SL_OK;
-    if (!sl_keeper_is_uncached(k->labels))
+    if (!sl_keeper_is_declared_uncached(k->labels))
         return sl_fail(err, SL_E_USAGE,
                        _("keeper '%s': unsupported value for primarycache=; use "
                          "primarycache=metadata if ZFS caches none of the keeper's files"),
@@ -57,12 +57,12 @@ static sl_rc judge_cache(const struct sl_keeper_info *k, struct sl_err *err)
 }
 
 /* Where the labels begin: the longest tail that consists of ",label=value" only. */
-size_t sl_keeper_labels_at(const char *url)
+size_t sl_keeper_labels_offset(const char *url)
 {
     size_t end = strlen(url);
 
     for (size_t i = end; i > 0; i--) {
-        if (url[i - 1] == ',' && !is_label(url + i))
+        if (url[i - 1] == ',' && !starts_with_label(url + i))
             break;
         if (url[i - 1] == ',')
             end = i - 1;
@@ -70,41 +70,41 @@ size_t sl_keeper_labels_at(const char *url)
     return end;
 }
 
-sl_rc sl_keeper_spec_read(const char *text, struct sl_keeper_info *ret, struct sl_err *err)
+sl_rc sl_keeper_parse_spec(const char *text, struct sl_keeper_info *ret, struct sl_err *err)
 {
     struct sl_keeper_info k = *ret;
     const char *url = strchr(text, '=');
-    char shown[SL_PLAIN_BYTES(SL_ALIAS_MAX)];
+    char printable[SL_ESCAPED_BYTES(SL_ALIAS_MAX)];
 
-    (void)sl_plain((struct sl_view){ (const uint8_t *)text, strnlen(text, SL_ALIAS_MAX) }, shown,
-                   sizeof shown);
+    (void)sl_message_escape((struct sl_view){ (const uint8_t *)text, strnlen(text, SL_ALIAS_MAX) },
+                            printable, sizeof printable);
     if (url == NULL)
         return sl_fail(err, SL_E_USAGE, _("keeper '%s' is not of the form NAME=PLACE[,device=...]"),
-                       shown);
+                       printable);
     struct sl_view alias = { (const uint8_t *)text, (size_t)(url - text) };
     SL_TRY(sl_alias_check(alias, _("keeper"), err));
     url++;
-    size_t len = sl_keeper_labels_at(url);
-    size_t labels = strlen(url + len);
-    if (len == 0 || len > SL_KEEPER_URL_MAX || labels > SL_KEEPER_LABELS_MAX)
+    size_t len = sl_keeper_labels_offset(url);
+    size_t labels_len = strlen(url + len);
+    if (len == 0 || len > SL_KEEPER_URL_MAX || labels_len > SL_KEEPER_LABELS_MAX)
         return sl_fail(
             err, SL_E_USAGE,
             _("keeper '%s' needs a location of 1 to %u bytes, and at most %u bytes of labels"),
-            shown, SL_KEEPER_URL_MAX, SL_KEEPER_LABELS_MAX);
+            printable, SL_KEEPER_URL_MAX, SL_KEEPER_LABELS_MAX);
     if (strpbrk(url, "\n\r") != NULL)
         return sl_fail(err, SL_E_USAGE, _("the location of keeper '%s' contains a line break"),
-                       shown);
+                       printable);
     (void)snprintf(k.alias, sizeof k.alias, "%.*s", (int)alias.len, text);
     (void)snprintf(k.url, sizeof k.url, "%.*s", (int)len, url);
-    (void)snprintf(k.labels, sizeof k.labels, "%s", labels > 0 ? url + len + 1 : "");
-    SL_TRY(sl_keeper_spell(k.url, err));
-    SL_TRY(judge_cache(&k, err));
+    (void)snprintf(k.labels, sizeof k.labels, "%s", labels_len > 0 ? url + len + 1 : "");
+    SL_TRY(sl_keeper_normalise_url(k.url, err));
+    SL_TRY(check_cache_label(&k, err));
     SL_TRY(sl_keeper_check_kind_supported(k.url, err));
     *ret = k;
     return SL_OK;
 }
 
-void sl_keeper_label(const char *labels, const char *label, char *ret, size_t room)
+void sl_keeper_get_label(const char *labels, const char *label, char *ret, size_t capacity)
 {
     size_t len = strlen(label);
     const char *at = labels;
@@ -112,11 +112,11 @@ void sl_keeper_label(const char *labels, const char *label, char *ret, size_t ro
     ret[0] = '\0';
     while (at != NULL && *at != '\0') {
         const char *next = strchr(at, ',');
-        while (next != NULL && !is_label(next + 1))
+        while (next != NULL && !starts_with_label(next + 1))
             next = strchr(next + 1, ',');
-        size_t piece = next != NULL ? (size_t)(next - at) : strlen(at);
-        if (piece > len && strncmp(at, label, len) == 0 && at[len] == '=') {
-            (void)snprintf(ret, room, "%.*s", (int)(piece - len - 1), at + len + 1);
+        size_t item_len = next != NULL ? (size_t)(next - at) : strlen(at);
+        if (item_len > len && strncmp(at, label, len) == 0 && at[len] == '=') {
+            (void)snprintf(ret, capacity, "%.*s", (int)(item_len - len - 1), at + len + 1);
             return;
         }
         at = next != NULL ? next + 1 : NULL;
@@ -125,7 +125,7 @@ void sl_keeper_label(const char *labels, const char *label, char *ret, size_t ro
 
 /* How a server is trusted is said as a whole: a new key with an old leave to do without TLS is
  * nobody's wish. */
-static bool is_trust(const char *label)
+static bool is_authentication_label(const char *label)
 {
     static const char *const trust[] = { "tls", "pin", "key-pin", "host-key" };
 
@@ -135,20 +135,21 @@ static bool is_trust(const char *label)
     return false;
 }
 
-sl_rc sl_keeper_labels_keep(struct sl_keeper_info *k, const char *had, struct sl_err *err)
+sl_rc sl_keeper_inherit_labels(struct sl_keeper_info *k, const char *old_labels, struct sl_err *err)
 {
     char value[SL_KEEPER_LABELS_MAX + 1], *labels = k->labels;
 
     for (size_t i = 0; i < sizeof LABELS / sizeof *LABELS; i++) {
-        size_t used = strlen(labels), room = sizeof k->labels - used;
-        sl_keeper_label(labels, LABELS[i], value, sizeof value);
-        if (value[0] != '\0' || is_trust(LABELS[i]))
+        size_t used = strlen(labels), capacity = sizeof k->labels - used;
+        sl_keeper_get_label(labels, LABELS[i], value, sizeof value);
+        if (value[0] != '\0' || is_authentication_label(LABELS[i]))
             continue;
-        sl_keeper_label(had, LABELS[i], value, sizeof value);
+        sl_keeper_get_label(old_labels, LABELS[i], value, sizeof value);
         if (value[0] == '\0')
             continue;
-        int len = snprintf(labels + used, room, "%s%s=%s", used > 0 ? "," : "", LABELS[i], value);
-        if (len < 0 || (size_t)len >= room)
+        int len =
+            snprintf(labels + used, capacity, "%s%s=%s", used > 0 ? "," : "", LABELS[i], value);
+        if (len < 0 || (size_t)len >= capacity)
             return sl_fail(err, SL_E_USAGE, _("a keeper can have at most %u bytes of labels"),
                            SL_KEEPER_LABELS_MAX);
     }
@@ -158,40 +159,40 @@ sl_rc sl_keeper_labels_keep(struct sl_keeper_info *k, const char *had, struct sl
 /* One character, so that the labels never grow: 1 to 9, then letters. */
 static void number_devices(const struct sl_keeper_info *keepers, size_t count, char *ret)
 {
-    static const char signs[] = "123456789abcdefghijklmnopqrstuvwxyz";
+    static const char symbols[] = "123456789abcdefghijklmnopqrstuvwxyz";
     char own[SL_KEEPER_LABELS_MAX + 1], other[SL_KEEPER_LABELS_MAX + 1];
 
-    _Static_assert(sizeof signs > SL_KEEPERS_MAX, "a sign for every keeper's device");
+    _Static_assert(sizeof symbols > SL_KEEPERS_MAX, "a sign for every keeper's device");
     for (size_t i = 0; i < count; i++) {
         size_t first = 0;
-        sl_keeper_label(keepers[i].labels, "device", own, sizeof own);
+        sl_keeper_get_label(keepers[i].labels, "device", own, sizeof own);
         for (; first < i; first++) {
-            sl_keeper_label(keepers[first].labels, "device", other, sizeof other);
+            sl_keeper_get_label(keepers[first].labels, "device", other, sizeof other);
             if (strcmp(own, other) == 0)
                 break;
         }
-        ret[i] = signs[first];
+        ret[i] = symbols[first];
     }
 }
 
-void sl_keeper_labels_on_set(struct sl_keeper_info *keepers, size_t count)
+void sl_keeper_anonymise_labels(struct sl_keeper_info *keepers, size_t count)
 {
     char devices[SL_KEEPERS_MAX], value[SL_KEEPER_LABELS_MAX + 1];
 
     number_devices(keepers, count, devices);
     for (size_t i = 0; i < count; i++) {
-        char made[SL_KEEPER_LABELS_MAX + 1] = "";
+        char reduced[SL_KEEPER_LABELS_MAX + 1] = "";
         size_t used = 0;
-        for (size_t l = NAMING; l < sizeof LABELS / sizeof *LABELS; l++) {
-            sl_keeper_label(keepers[i].labels, LABELS[l], value, sizeof value);
+        for (size_t l = IDENTIFYING_LABELS; l < sizeof LABELS / sizeof *LABELS; l++) {
+            sl_keeper_get_label(keepers[i].labels, LABELS[l], value, sizeof value);
             if (value[0] == '\0')
                 continue;
             if (strcmp(LABELS[l], "device") == 0)
                 (void)snprintf(value, sizeof value, "%c", devices[i]);
-            int len = snprintf(made + used, sizeof made - used, "%s%s=%s", used > 0 ? "," : "",
-                               LABELS[l], value);
+            int len = snprintf(reduced + used, sizeof reduced - used, "%s%s=%s",
+                               used > 0 ? "," : "", LABELS[l], value);
             used += (size_t)(len > 0 ? len : 0);
         }
-        memcpy(keepers[i].labels, made, sizeof made);
+        memcpy(keepers[i].labels, reduced, sizeof reduced);
     }
 }

@@ -12,8 +12,8 @@
 
 #define SHOWN_MAX 200u
 
-static sl_rc respell(char url[SL_KEEPER_URL_MAX + 1], const char *scheme, const char *rest,
-                     struct sl_err *err)
+static sl_rc join_scheme_and_rest(char url[SL_KEEPER_URL_MAX + 1], const char *scheme,
+                                  const char *rest, struct sl_err *err)
 {
     int len = snprintf(url, SL_KEEPER_URL_MAX + 1, "%s%s", scheme, rest);
 
@@ -24,12 +24,12 @@ static sl_rc respell(char url[SL_KEEPER_URL_MAX + 1], const char *scheme, const 
 }
 
 /* The folders by which Nextcloud, and most others, show that they speak WebDAV. */
-bool sl_keeper_leads_to_dav(const char *rest)
+bool sl_keeper_is_webdav_path(const char *path)
 {
     static const char *const folders[] = { "/remote.php", "/dav", "/webdav" };
 
     for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) {
-        const char *at = strstr(rest, folders[i]);
+        const char *at = strstr(path, folders[i]);
         size_t len = strlen(folders[i]);
         if (at != NULL && (at[len] == '/' || at[len] == '\0'))
             return true;
@@ -38,46 +38,47 @@ bool sl_keeper_leads_to_dav(const char *rest)
 }
 
 /* Both WebDAV and S3 are spoken there. */
-static sl_rc from_web(char url[SL_KEEPER_URL_MAX + 1], const char *scheme, const char *rest,
-                      struct sl_err *err)
+static sl_rc convert_http_url(char url[SL_KEEPER_URL_MAX + 1], const char *scheme, const char *rest,
+                              struct sl_err *err)
 {
-    char shown[SL_PLAIN_BYTES(SHOWN_MAX)];
-    struct sl_url u;
+    char printable[SL_ESCAPED_BYTES(SHOWN_MAX)];
+    struct sl_net_url u;
 
-    SL_TRY(respell(url, scheme, rest, err));
-    SL_TRY(sl_url_read(url, &u, err)); /* without a password: it can be shown */
-    if (sl_keeper_leads_to_dav(rest))
+    SL_TRY(join_scheme_and_rest(url, scheme, rest, err));
+    SL_TRY(sl_net_url_parse(url, &u, err)); /* without a password: it can be shown */
+    if (sl_keeper_is_webdav_path(rest))
         return SL_OK;
-    (void)sl_plain(sl_view_of(url), shown, sizeof shown);
+    (void)sl_message_escape(sl_view_of(url), printable, sizeof printable);
     return sl_fail(err, SL_E_USAGE,
                    _("a keeper's address must name the server's protocol\n"
                      "  for WebDAV, such as Nextcloud: %s\n"
                      "  for S3: s3://%s/BUCKET"),
-                   shown, u.host);
+                   printable, u.host);
 }
 
 /* "film@host:/folder", as scp and sshfs have it. */
-static sl_rc from_scp(char url[SL_KEEPER_URL_MAX + 1], const char *text, struct sl_err *err)
+static sl_rc convert_scp_address(char url[SL_KEEPER_URL_MAX + 1], const char *text,
+                                 struct sl_err *err)
 {
     const char *colon = strstr(text, ":/");
-    char rest[SL_KEEPER_URL_MAX + 1], shown[SL_PLAIN_BYTES(SHOWN_MAX)];
+    char rest[SL_KEEPER_URL_MAX + 1], printable[SL_ESCAPED_BYTES(SHOWN_MAX)];
 
     if (colon == NULL || colon == text || colon[2] == '/' || strchr(text, '/') < colon)
         return SL_OK;
     (void)snprintf(rest, sizeof rest, "%.*s%s", (int)(colon - text), text, colon + 1);
     if (memchr(text, '@', (size_t)(colon - text)) != NULL)
-        return respell(url, "sftp://", rest, err);
-    (void)sl_plain(sl_view_of(rest), shown, sizeof shown);
+        return join_scheme_and_rest(url, "sftp://", rest, err);
+    (void)sl_message_escape(sl_view_of(rest), printable, sizeof printable);
     return sl_fail(err, SL_E_USAGE,
                    _("the address of a folder on a server needs an account: sftp://ACCOUNT@%s"),
-                   shown);
+                   printable);
 }
 
-sl_rc sl_keeper_spell(char url[SL_KEEPER_URL_MAX + 1], struct sl_err *err)
+sl_rc sl_keeper_normalise_url(char url[SL_KEEPER_URL_MAX + 1], struct sl_err *err)
 {
     static const struct {
-        const char *theirs, *ours;
-        bool web;
+        const char *alias, *canonical;
+        bool is_http;
     } schemes[] = {
         { "webdavs://", "davs://", false }, { "webdav://", "dav://", false },
         { "ssh://", "sftp://", false },     { "https://", "davs://", true },
@@ -87,13 +88,15 @@ sl_rc sl_keeper_spell(char url[SL_KEEPER_URL_MAX + 1], struct sl_err *err)
 
     memcpy(text, url, sizeof text);
     for (size_t i = 0; i < sizeof schemes / sizeof *schemes; i++) {
-        size_t len = strlen(schemes[i].theirs);
-        if (strncasecmp(text, schemes[i].theirs, len) != 0)
+        size_t len = strlen(schemes[i].alias);
+        if (strncasecmp(text, schemes[i].alias, len) != 0)
             continue;
-        if (schemes[i].web)
-            return from_web(url, schemes[i].ours, text + len, err);
-        return respell(url, schemes[i].ours, text + len, err);
+        if (schemes[i].is_http)
+            return convert_http_url(url, schemes[i].canonical, text + len, err);
+        return join_scheme_and_rest(url, schemes[i].canonical, text + len, err);
     }
-    bool named = strncmp(text, "sftp:", 5) == 0 && strncmp(text, "sftp://", 7) != 0;
-    return url[0] == '/' || url[0] == '@' ? SL_OK : from_scp(url, text + (named ? 5 : 0), err);
+    bool has_sftp_prefix = strncmp(text, "sftp:", 5) == 0 && strncmp(text, "sftp://", 7) != 0;
+    return url[0] == '/' || url[0] == '@'
+               ? SL_OK
+               : convert_scp_address(url, text + (has_sftp_prefix ? 5 : 0), err);
 }

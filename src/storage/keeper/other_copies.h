@@ -12,18 +12,18 @@
  * object, which the handle then reads. After false, the handle reads the first file again. */
 bool sl_keeper_try_other_copy(struct sl_keeper *k, const struct sl_object *name);
 
-struct sl_misplaced {
+struct sl_misplaced_count {
     uint64_t count;
-    char example[SL_KEEPER_PLAIN]; /* printable; relative to the keeper's location */
+    char example[SL_KEEPER_DISPLAY_TEXT]; /* printable; relative to the keeper's location */
 };
-struct sl_misplaced_files {           /* only objects that are not in their proper place too */
-    struct sl_misplaced readable;     /* they have the right length */
-    struct sl_misplaced placeholders; /* the wrong length, or a name such as NAME.part */
-    struct sl_misplaced unsearched;   /* beyond the limits of the search */
+struct sl_misplaced_files {             /* only objects that are not in their proper place too */
+    struct sl_misplaced_count readable; /* they have the right length */
+    struct sl_misplaced_count placeholders; /* the wrong length, or a name such as NAME.part */
+    struct sl_misplaced_count unsearched;   /* beyond the limits of the search */
 };
 /* Searches the whole keeper. */
 void sl_keeper_find_misplaced(struct sl_keeper *k, struct sl_misplaced_files *ret);
 
-/* Counts the copies that sl_keeper_choose() would rename, and fails as it would. */
-sl_rc sl_keeper_count_others(const struct sl_keeper_at *at, const char *root, unsigned *ret,
-                             struct sl_err *err);
+/* Counts the copies that sl_keeper_choose_copy() would rename, and fails as it would. */
+sl_rc sl_keeper_count_other_copies(const struct sl_keeper_config *config, const char *root,
+                                   unsigned *ret, struct sl_err *err);

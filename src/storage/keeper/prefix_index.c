@@ -8,37 +8,40 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define BITS_MAX 24u
-#define FEW      8u /* rows, for which qsort() and bsearch() take longer than a plain look */
+#define BITS_MAX        24u
+/* rows, for which qsort() and bsearch() take longer than a plain look */
+#define LINEAR_ROWS_MAX 8u
 
-static int by_name(const void *a, const void *b)
+static int compare_names(const void *a, const void *b)
 {
     return memcmp(a, b, SL_NAME_BYTES);
 }
 
-static size_t front_of(const struct sl_fronts *f, const uint8_t *name)
+static size_t bucket_of(const struct sl_prefix_index *index, const uint8_t *name)
 {
-    return ((size_t)name[0] << 16 | (size_t)name[1] << 8 | name[2]) >> (BITS_MAX - f->bits);
+    return ((size_t)name[0] << 16 | (size_t)name[1] << 8 | name[2]) >> (BITS_MAX - index->bits);
 }
 
-void sl_fronts_of_sorted(struct sl_fronts *f, const void *rows, size_t count, size_t bytes)
+void sl_prefix_index_build(struct sl_prefix_index *index, const void *rows, size_t count,
+                           size_t row_size)
 {
-    sl_fronts_clear(f);
-    while (f->bits < BITS_MAX && count >> f->bits > 2)
-        f->bits++;
-    const size_t fronts = (size_t)1 << f->bits;
-    f->first = count <= UINT32_MAX ? calloc(fronts + 1, sizeof *f->first) : NULL;
-    if (f->first == NULL)
+    sl_prefix_index_clear(index);
+    while (index->bits < BITS_MAX && count >> index->bits > 2)
+        index->bits++;
+    const size_t bucket_count = (size_t)1 << index->bits;
+    index->bucket_start =
+        count <= UINT32_MAX ? calloc(bucket_count + 1, sizeof *index->bucket_start) : NULL;
+    if (index->bucket_start == NULL)
         return;
     for (size_t i = 0; i < count; i++)
-        f->first[front_of(f, (const uint8_t *)rows + i * bytes) + 1]++;
-    for (size_t front = 0; front < fronts; front++)
-        f->first[front + 1] += f->first[front];
+        index->bucket_start[bucket_of(index, (const uint8_t *)rows + i * row_size) + 1]++;
+    for (size_t bucket = 0; bucket < bucket_count; bucket++)
+        index->bucket_start[bucket + 1] += index->bucket_start[bucket];
 }
 
-static void swap(uint8_t *a, uint8_t *b, size_t bytes)
+static void swap_rows(uint8_t *a, uint8_t *b, size_t row_size)
 {
-    for (size_t at = 0; at < bytes; at += sizeof(uint32_t)) {
+    for (size_t at = 0; at < row_size; at += sizeof(uint32_t)) {
         uint32_t x, y;
         memcpy(&x, a + at, sizeof x);
         memcpy(&y, b + at, sizeof y);
@@ -48,73 +51,77 @@ static void swap(uint8_t *a, uint8_t *b, size_t bytes)
 }
 
 /* Each row is swapped to the next free place of its front, which `next` has. */
-static void deal(const struct sl_fronts *f, uint32_t *next, uint8_t *rows, size_t bytes)
+static void move_rows_to_buckets(const struct sl_prefix_index *index, uint32_t *next, uint8_t *rows,
+                                 size_t row_size)
 {
-    for (size_t front = 0; front < (size_t)1 << f->bits; front++) {
-        while (next[front] < f->first[front + 1]) {
-            uint8_t *here = rows + next[front] * bytes;
-            swap(here, rows + next[front_of(f, here)]++ * bytes, bytes);
+    for (size_t bucket = 0; bucket < (size_t)1 << index->bits; bucket++) {
+        while (next[bucket] < index->bucket_start[bucket + 1]) {
+            uint8_t *row = rows + next[bucket] * row_size;
+            swap_rows(row, rows + next[bucket_of(index, row)]++ * row_size, row_size);
         }
     }
 }
 
-static void sort_front(uint8_t *rows, size_t count, size_t bytes)
+static void sort_bucket(uint8_t *rows, size_t count, size_t row_size)
 {
-    if (count > FEW) {
-        qsort(rows, count, bytes, by_name);
+    if (count > LINEAR_ROWS_MAX) {
+        qsort(rows, count, row_size, compare_names);
         return;
     }
     for (size_t i = 1; i < count; i++)
-        for (uint8_t *at = rows + i * bytes; at > rows && by_name(at - bytes, at) > 0; at -= bytes)
-            swap(at - bytes, at, bytes);
+        for (uint8_t *at = rows + i * row_size; at > rows && compare_names(at - row_size, at) > 0;
+             at -= row_size)
+            swap_rows(at - row_size, at, row_size);
 }
 
-void sl_fronts_sort(struct sl_fronts *f, void *rows, size_t count, size_t bytes)
+void sl_prefix_index_sort(struct sl_prefix_index *index, void *rows, size_t count, size_t row_size)
 {
     uint8_t *at = rows;
 
-    assert(bytes >= SL_NAME_BYTES && bytes % sizeof(uint32_t) == 0);
-    sl_fronts_of_sorted(f, rows, count, bytes); /* where each will begin */
-    const size_t fronts = (size_t)1 << f->bits;
-    uint32_t *next = f->first != NULL ? malloc(fronts * sizeof *next) : NULL;
+    assert(row_size >= SL_NAME_BYTES && row_size % sizeof(uint32_t) == 0);
+    sl_prefix_index_build(index, rows, count, row_size); /* where each will begin */
+    const size_t bucket_count = (size_t)1 << index->bits;
+    uint32_t *next = index->bucket_start != NULL ? malloc(bucket_count * sizeof *next) : NULL;
     if (next == NULL) {
-        sort_front(at, count, bytes);
+        sort_bucket(at, count, row_size);
         return;
     }
-    memcpy(next, f->first, fronts * sizeof *next);
-    deal(f, next, at, bytes);
+    memcpy(next, index->bucket_start, bucket_count * sizeof *next);
+    move_rows_to_buckets(index, next, at, row_size);
     free(next);
-    for (size_t front = 0; count > 0 && front < fronts; front++)
-        sort_front(at + f->first[front] * bytes, f->first[front + 1] - f->first[front], bytes);
+    for (size_t bucket = 0; count > 0 && bucket < bucket_count; bucket++)
+        sort_bucket(at + index->bucket_start[bucket] * row_size,
+                    index->bucket_start[bucket + 1] - index->bucket_start[bucket], row_size);
 }
 
-void *sl_fronts_find(const struct sl_fronts *f, void *rows, size_t count, size_t bytes,
-                     const uint8_t name[SL_NAME_BYTES])
+void *sl_prefix_index_find(const struct sl_prefix_index *index, void *rows, size_t count,
+                           size_t row_size, const uint8_t name[SL_NAME_BYTES])
 {
     uint8_t *at = rows;
     size_t from = 0;
 
-    if (f->first != NULL) {
-        from = f->first[front_of(f, name)];
-        count = f->first[front_of(f, name) + 1] - from;
+    if (index->bucket_start != NULL) {
+        from = index->bucket_start[bucket_of(index, name)];
+        count = index->bucket_start[bucket_of(index, name) + 1] - from;
     }
-    if (count > FEW)
-        return bsearch(name, at + from * bytes, count, bytes, by_name);
+    if (count > LINEAR_ROWS_MAX)
+        return bsearch(name, at + from * row_size, count, row_size, compare_names);
     for (size_t i = from; i < from + count; i++)
-        if (memcmp(at + i * bytes, name, SL_NAME_BYTES) == 0)
-            return at + i * bytes;
+        if (memcmp(at + i * row_size, name, SL_NAME_BYTES) == 0)
+            return at + i * row_size;
     return NULL;
 }
 
-void sl_fronts_foresee(const struct sl_fronts *f, const void *rows, size_t bytes,
-                       const uint8_t name[SL_NAME_BYTES])
+void sl_prefix_index_prefetch(const struct sl_prefix_index *index, const void *rows,
+                              size_t row_size, const uint8_t name[SL_NAME_BYTES])
 {
-    if (f->first != NULL && rows != NULL)
-        __builtin_prefetch((const uint8_t *)rows + f->first[front_of(f, name)] * bytes);
+    if (index->bucket_start != NULL && rows != NULL)
+        __builtin_prefetch((const uint8_t *)rows +
+                           index->bucket_start[bucket_of(index, name)] * row_size);
 }
 
-void sl_fronts_clear(struct sl_fronts *f)
+void sl_prefix_index_clear(struct sl_prefix_index *index)
 {
-    free(f->first);
-    *f = (struct sl_fronts){ 0 };
+    free(index->bucket_start);
+    *index = (struct sl_prefix_index){ 0 };
 }

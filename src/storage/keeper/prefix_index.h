@@ -8,21 +8,24 @@
 
 #include "format/object_name.h"
 
-struct sl_fronts {
-    uint32_t *first; /* first row of each bucket, then the row count; NULL: a single bucket */
+struct sl_prefix_index {
+    /* first row of each bucket, then the row count; NULL: a single bucket */
+    uint32_t *bucket_start;
     unsigned bits;
 };
 
-/* Sorts `count` rows of `bytes` each (a multiple of 4), each beginning with a name. If memory is
- * short it still works, more slowly. *f must be zero or previously used; the caller clears it. */
-void sl_fronts_sort(struct sl_fronts *f, void *rows, size_t count, size_t bytes);
+/* Sorts `count` rows of `row_size` each (a multiple of 4), each beginning with a name. If memory is
+ * short it still works, more slowly. *index must be zero or previously used; the caller clears
+ * it. */
+void sl_prefix_index_sort(struct sl_prefix_index *index, void *rows, size_t count, size_t row_size);
 /* Builds the index for rows that are already sorted. */
-void sl_fronts_of_sorted(struct sl_fronts *f, const void *rows, size_t count, size_t bytes);
+void sl_prefix_index_build(struct sl_prefix_index *index, const void *rows, size_t count,
+                           size_t row_size);
 /* Returns the sorted row with this name, or NULL. */
-void *sl_fronts_find(const struct sl_fronts *f, void *rows, size_t count, size_t bytes,
-                     const uint8_t name[SL_NAME_BYTES]);
+void *sl_prefix_index_find(const struct sl_prefix_index *index, void *rows, size_t count,
+                           size_t row_size, const uint8_t name[SL_NAME_BYTES]);
 /* Prefetches the row for a name that will be looked up soon. Loading it from memory takes about as
  * long as computing the next name. */
-void sl_fronts_foresee(const struct sl_fronts *f, const void *rows, size_t bytes,
-                       const uint8_t name[SL_NAME_BYTES]);
-void sl_fronts_clear(struct sl_fronts *f);
+void sl_prefix_index_prefetch(const struct sl_prefix_index *index, const void *rows,
+                              size_t row_size, const uint8_t name[SL_NAME_BYTES]);
+void sl_prefix_index_clear(struct sl_prefix_index *index);

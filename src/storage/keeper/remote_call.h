@@ -11,34 +11,35 @@
 
 struct sl_remote { /* one network process at a time, always for the same server */
     const struct sl_os *os;
-    const struct sl_net_rules *rules;
+    const struct sl_net_settings *settings;
     struct sl_endpoint endpoint;
     struct sl_transport *transport; /* NULL: no process is running */
     bool is_open;                   /* SL_OP_OPEN has succeeded in this process */
     /* According to the dialler. `address` stays "" with a network proxy. */
-    bool connected, self;
+    bool connected, is_this_machine;
     char address[46];
 };
 
 struct sl_remote_request {
-    struct sl_call call; /* sl_remote_call() fills in the network settings and the lengths */
+    /* sl_remote_call() fills in the network settings and the lengths */
+    struct sl_remote_call_header call;
     struct sl_view texts[SL_TEXT_COUNT];
     const struct sl_view *body;
     size_t body_count;
     /* The bytes that follow the reply go to `to`. If that is NULL, they are read into `scratch`
      * piece by piece, and compared with `expected`, which is never sent. */
     uint8_t *to;
-    struct sl_pages scratch;
+    struct sl_aligned_memory scratch;
     const struct sl_view *expected;
     size_t expected_count;
-    sl_keeper_each each; /* for SL_OP_LIST */
-    void *who;
+    sl_keeper_object_fn each; /* for SL_OP_LIST */
+    void *ctx;
     uint64_t names_max;
     bool repeatable; /* the caller repeats it if a sleep interrupts it before any name is listed */
 };
 
-struct sl_result {
-    struct sl_reply reply;            /* without its views; all zero if none arrived */
+struct sl_remote_result {
+    struct sl_remote_reply reply;     /* without its views; all zero if none arrived */
     char text[SL_REPLY_TEXT_MAX + 1]; /* the reply's text, safe to show */
     uint64_t listed;                  /* names passed to `each` */
     bool as_expected;                 /* bytes followed, and all equal `expected` */
@@ -46,21 +47,22 @@ struct sl_result {
 };
 
 /* Starts no process yet. With `at->url` NULL, the process will be unable to connect. */
-sl_rc sl_remote_init(const struct sl_keeper_at *at, struct sl_remote *ret, struct sl_err *err);
+sl_rc sl_remote_init(const struct sl_keeper_config *config, struct sl_remote *ret,
+                     struct sl_err *err);
 /* Kills the process, if there is one. */
 void sl_remote_clear(struct sl_remote *r);
 /* Does the same if the process has died or has sent something since its last call. */
-void sl_remote_check_idle(struct sl_remote *r);
+void sl_remote_clear_unless_idle(struct sl_remote *r);
 /* Returns a request with the keeper's address, labels, folder and credentials, and the proxy. */
-struct sl_remote_request sl_remote_request_for(enum sl_operation operation,
-                                               const struct sl_keeper_at *at);
+struct sl_remote_request sl_remote_request_for_keeper(enum sl_remote_operation operation,
+                                                      const struct sl_keeper_config *config);
 
 /* Returns the result code of the operation or of `each`; SL_E_CANCELLED if our own rules say so;
  * or SL_E_RETRY if the process cannot start, dies, is late or replies wrongly. Always sets *ret. */
-sl_rc sl_remote_call(struct sl_remote *r, const struct sl_remote_request *q, struct sl_result *ret,
-                     struct sl_err *err);
+sl_rc sl_remote_call(struct sl_remote *r, const struct sl_remote_request *request,
+                     struct sl_remote_result *ret, struct sl_err *err);
 /* Fails with the reply's text after the server's name, so that no line begins with that text. */
-sl_rc sl_remote_fail(const struct sl_remote *r, const struct sl_result *result, sl_rc rc,
-                     struct sl_err *err);
+sl_rc sl_remote_fail_with_reply(const struct sl_remote *r, const struct sl_remote_result *result,
+                                sl_rc rc, struct sl_err *err);
 /* Reports a reply that breaks the protocol. Returns SL_E_RETRY. */
-sl_rc sl_remote_bad_reply(struct sl_err *err);
+sl_rc sl_remote_fail_bad_reply(struct sl_err *err);

@@ -7,23 +7,25 @@
 
 #include "keeper/remote_call.h"
 
-#define SL_REMOTE_TICK_MS 100u /* the longest wait between two calls of sl_deadline_check() */
+/* the longest wait between two calls of sl_remote_deadline_check() */
+#define SL_REMOTE_TICK_MS 100u
 
-struct sl_deadline {
+struct sl_remote_deadline {
     const struct sl_remote *remote;
     bool ends_after_sleep; /* give up early if nothing moves after a sleep */
     uint64_t checked_ns, woke_ns;
     /* These count only the time that this process was running. */
-    uint64_t limit_ns, spent_ns, heard_ns, moved_ns, warned_ns;
+    uint64_t limit_ns, spent_ns, last_reply_ns, last_transfer_ns, warned_ns;
     uint64_t reports;
     bool slept;
 };
 
 /* `bytes` is how much the call has to transfer. */
-struct sl_deadline sl_deadline_begin(const struct sl_remote *r, uint64_t bytes);
+struct sl_remote_deadline sl_remote_deadline_begin(const struct sl_remote *r, uint64_t bytes);
 /* Call this before each wait. Fails with SL_E_CANCELLED or SL_E_RETRY. */
-sl_rc sl_deadline_check(struct sl_deadline *d, struct sl_err *err);
+sl_rc sl_remote_deadline_check(struct sl_remote_deadline *d, struct sl_err *err);
 /* Records a sign of life. The time since the last check was an intended pause, not a sleep. */
-void sl_deadline_resume(struct sl_deadline *d);
+void sl_remote_deadline_resume(struct sl_remote_deadline *d);
 /* Passes a report of progress on to the observers in the network rules. It extends no deadline. */
-void sl_deadline_progress(struct sl_deadline *d, const struct sl_reply *report);
+void sl_remote_deadline_on_progress(struct sl_remote_deadline *d,
+                                    const struct sl_remote_reply *report);

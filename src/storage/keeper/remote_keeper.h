@@ -12,30 +12,31 @@ struct remote_keeper {
     struct sl_keeper keeper;
     struct sl_remote remote;
     /* for opening it again in a new process */
-    struct sl_keeper_at at;
+    struct sl_keeper_config config;
     char url[SL_NET_URL_MAX + 1], labels[SL_KEEPER_LABELS_MAX + 1];
     struct sl_id folder;
 
-    bool needs_tidying;      /* WebDAV: an upload has left a temporary folder */
-    bool write_only;         /* keep://: it has neither a read nor an audit token */
-    bool proved_from_memory; /* keep://: the server could not bypass its cache */
+    bool needs_cleanup;       /* WebDAV: an upload has left a temporary folder */
+    bool write_only;          /* keep://: it has neither a read nor an audit token */
+    bool verified_from_cache; /* keep://: the server could not bypass its cache */
 };
 
-static inline struct remote_keeper *remote_keeper_of(struct sl_keeper *k)
+static inline struct remote_keeper *as_remote_keeper(struct sl_keeper *k)
 {
     return (struct remote_keeper *)k;
 }
 
-struct sl_remote_request sl_remote_request_about(enum sl_operation operation,
-                                                 const struct sl_object *name);
+struct sl_remote_request sl_remote_request_for_object(enum sl_remote_operation operation,
+                                                      const struct sl_object *name);
 /* Like sl_remote_call(), but first opens the keeper again if that is necessary. */
-sl_rc sl_remote_forward(struct sl_keeper *keeper, struct sl_remote_request q, struct sl_result *ret,
-                        struct sl_err *err);
-/* Removes the keeper's folder after sl_server_test(), if the account may. */
-void sl_remote_remove_folder(struct sl_keeper *k);
+sl_rc sl_remote_keeper_call(struct sl_keeper *keeper, struct sl_remote_request request,
+                            struct sl_remote_result *ret, struct sl_err *err);
+/* Removes the keeper's folder after sl_server_test_run(), if the account may. */
+void sl_remote_keeper_remove_folder(struct sl_keeper *k);
 
-/* The three ways to implement sl_keeper_prove(). */
-typedef sl_rc sl_prove_function(struct sl_keeper *k, const struct sl_object *name,
-                                const struct sl_view *pieces, size_t count, struct sl_pages scratch,
-                                enum sl_proof *ret, struct sl_err *err);
-sl_prove_function sl_prove_by_mac, sl_prove_by_reading, sl_prove_by_etag;
+/* The three ways to implement sl_keeper_verify(). */
+typedef sl_rc sl_remote_verify_fn(struct sl_keeper *k, const struct sl_object *name,
+                                  const struct sl_view *pieces, size_t count,
+                                  struct sl_aligned_memory scratch, enum sl_proof *ret,
+                                  struct sl_err *err);
+sl_remote_verify_fn sl_remote_verify_by_mac, sl_remote_verify_by_reading, sl_remote_verify_by_etag;

@@ -10,23 +10,23 @@
 #include "keeper/keeper.h"
 #include "net/net.h"
 
-/* Each comment says which members of struct sl_reply hold the result. */
-enum sl_operation {
+/* Each comment says which members of struct sl_remote_reply hold the result. */
+enum sl_remote_operation {
     SL_OP_OPEN = 1,
     SL_OP_CLOSE, /* ends the connection; SL_OP_OPEN may follow, for the same keeper */
     SL_OP_PUT,
-    SL_OP_GET,       /* bytes follow */
-    SL_OP_READ_BACK, /* the whole object follows, unless `evidence.forbidden` */
-    SL_OP_DIGEST,    /* `evidence` */
-    SL_OP_HOLDS,     /* `yes` */
-    SL_OP_LIST,      /* SL_REPLY_NAMES; then `number` of names that are not ours */
-    SL_OP_SPACE,     /* `number` */
-    SL_OP_MEET,
-    SL_OP_POWERS, /* `powers` */
-    /* `number` and `read_ns`: the times; `yes`: the object remains; `text`: why the write was
+    SL_OP_GET,        /* bytes follow */
+    SL_OP_READ_BACK,  /* the whole object follows, unless `evidence.forbidden` */
+    SL_OP_DIGEST,     /* `evidence` */
+    SL_OP_HAS_OBJECT, /* `flag` */
+    SL_OP_LIST,       /* SL_REPLY_NAMES; then `number` of names that are not ours */
+    SL_OP_FREE_SPACE, /* `number` */
+    SL_OP_PING,
+    SL_OP_TEST_PERMISSIONS, /* `permissions` */
+    /* `number` and `read_ns`: the times; `flag`: the object remains; `text`: why the write was
      * refused. The bytes follow if they were read */
-    SL_OP_PACE,
-    SL_OP_NOTE, /* `text` */
+    SL_OP_MEASURE_SPEED,
+    SL_OP_STATUS_NOTE, /* `text` */
     SL_OP_ALLOW_ENTRIES,
     SL_OP_REMOVE_FOLDER,
     /* These need no open keeper. Their result follows; remote_requests.h describes them. */
@@ -37,7 +37,7 @@ enum sl_operation {
     SL_OP_SHORTEN_KEY,
 };
 
-enum sl_call_text {
+enum sl_remote_call_text {
     SL_TEXT_PROXY,
     SL_TEXT_URL,
     SL_TEXT_LABELS,
@@ -50,12 +50,13 @@ enum sl_call_text {
  * the process with the keys, so there must be none. */
 #pragma GCC diagnostic push
 #pragma GCC diagnostic error "-Wpadded"
-struct sl_call {
+struct sl_remote_call_header {
     uint8_t operation, object_kind;
-    bool create, adds_entries, etag_is_md5; /* see struct sl_keeper_at and struct sl_keeper */
-    /* These are from struct sl_net_rules, which callers may change between two calls. */
-    bool optional, brief, low_memory;
-    uint32_t tries, silence_ms, detects_sleep, sleep_repeats;
+    /* see struct sl_keeper_config and struct sl_keeper */
+    bool create, may_use_entry_token, etag_is_md5;
+    /* These are from struct sl_net_settings, which callers may change between two calls. */
+    bool optional, close_when_done, low_memory;
+    uint32_t tries, idle_timeout_ms, detects_sleep, sleep_repeats;
     uint64_t woke_ns, suspended_ns, up_bytes_s, down_bytes_s;
 
     uint8_t object_name[SL_NAME_BYTES], nonce[SL_KEEP_NONCE_BYTES];
@@ -66,7 +67,7 @@ struct sl_call {
 #pragma GCC diagnostic pop
 
 /* What a server says about an object, for remote_proof.c to judge. */
-struct sl_evidence {
+struct sl_remote_evidence {
     bool forbidden;  /* these credentials may not ask */
     bool has_digest; /* the MAC of keep://, or an ETag that has the form of an MD5 */
     /* keep:// read the object from its disk; S3 was not given the MD5 by the uploader */
@@ -74,47 +75,49 @@ struct sl_evidence {
     uint8_t digest[SL_SHA256_BYTES];
 };
 
-enum sl_reply_type {
+enum sl_remote_reply_type {
     SL_REPLY_PROGRESS = 1, /* at most every SL_PROGRESS_MS, and at least every few seconds */
-    SL_REPLY_PAY,          /* answered with one byte, when the rate limit allows */
+    SL_REPLY_BANDWIDTH,    /* answered with one byte, when the rate limit allows */
     SL_REPLY_NAMES,
     SL_REPLY_DONE,
 };
 
-#define SL_PROGRESS_MS    100u
-#define SL_LISTED_BYTES   (SL_NAME_BYTES + 8u) /* a name and a size */
-#define SL_LISTED_MAX     128u                 /* in one reply */
-#define SL_REPLY_MAX      4096u                /* bytes, after its length of two bytes */
-#define SL_REPLY_TEXT_MAX (sizeof((struct sl_err *)NULL)->text - 1)
+#define SL_PROGRESS_MS     100u
+#define SL_LIST_ITEM_BYTES (SL_NAME_BYTES + 8u) /* a name and a size */
+#define SL_LIST_ITEMS_MAX  128u                 /* in one reply */
+#define SL_REPLY_MAX       4096u                /* bytes, after its length of two bytes */
+#define SL_REPLY_TEXT_MAX  (sizeof((struct sl_err *)NULL)->text - 1)
 
-/* Since the last reply. SL_MOVED_RESET is for the retries after a sleep (sl_net_back_off). */
-enum sl_moved { SL_MOVED_NO, SL_MOVED_YES, SL_MOVED_RESET };
+/* Since the last reply. SL_ACTIVITY_RESET is for the retries after a sleep (sl_net_back_off). */
+enum sl_remote_activity { SL_ACTIVITY_NONE, SL_ACTIVITY_DATA, SL_ACTIVITY_RESET };
 
-struct sl_reply {
-    enum sl_reply_type type;
+struct sl_remote_reply {
+    enum sl_remote_reply_type type;
     /* SL_REPLY_PROGRESS and SL_REPLY_DONE */
-    enum sl_moved moved;
+    enum sl_remote_activity activity;
     uint32_t acknowledged; /* bytes, since the last reply */
     uint16_t stalled_s;    /* 0, or the length of a stall that the user should hear of */
-    /* SL_REPLY_PAY */
-    bool up;
-    uint32_t pay_bytes;
+    /* SL_REPLY_BANDWIDTH */
+    bool is_upload;
+    uint32_t requested_bytes;
     /* SL_REPLY_NAMES */
     struct sl_view names;
     /* SL_REPLY_DONE */
     sl_rc rc;
     const char *reason;        /* sl_err.kind */
-    bool met, yes;             /* the server has responded; see enum sl_operation */
+    bool has_responded, flag;  /* the server has responded; see enum sl_remote_operation */
     char key[SL_NET_KEY_TEXT]; /* of the server, or "" */
     uint64_t number, read_ns;
-    struct sl_evidence evidence;
-    struct sl_keeper_powers powers;
-    uint32_t follows;
+    struct sl_remote_evidence evidence;
+    struct sl_keeper_permissions permissions;
+    uint32_t payload_bytes;
     struct sl_view text; /* the error message, if there is one */
 };
 
 /* Encodes a reply with its length, and returns the bytes. An unlisted reason code is dropped. */
-struct sl_view sl_reply_write(const struct sl_reply *r, uint8_t to[2 + SL_REPLY_MAX]);
+struct sl_view sl_remote_reply_encode(const struct sl_remote_reply *r,
+                                      uint8_t to[2 + SL_REPLY_MAX]);
 /* Decodes a reply without its length. The views in *ret point into `in`. */
-bool sl_reply_read(struct sl_view in, struct sl_reply *ret);
-void sl_listed_write(const struct sl_object *name, uint64_t bytes, uint8_t to[SL_LISTED_BYTES]);
+bool sl_remote_reply_decode(struct sl_view in, struct sl_remote_reply *ret);
+void sl_remote_encode_list_item(const struct sl_object *name, uint64_t bytes,
+                                uint8_t to[SL_LIST_ITEM_BYTES]);

@@ -26,7 +26,7 @@ struct sl_transport {
 };
 
 static struct {
-    struct sl_latch lock;
+    struct sl_spinlock lock;
     pid_t parent; /* 0: none is running. After a fork(), the dialler is not the child's */
     struct sl_child process;
     struct sl_fd socket;
@@ -44,64 +44,67 @@ __attribute__((destructor)) static void stop_dialler(void)
     dialler.parent = 0;
 }
 
-static bool is_ready(const struct sl_fd *socket, bool to_write, unsigned ms)
+static bool poll_socket(const struct sl_fd *socket, bool to_write, unsigned timeout_ms)
 {
-    return socket->os->ready(socket->os->self, socket->fd, to_write, ms) != 0;
+    return socket->os->wait_ready(socket->os->self, socket->fd, to_write, timeout_ms) != 0;
 }
 
-static sl_rc await_dialler(const struct sl_net_rules *rules, bool to_write, struct sl_err *err)
+static sl_rc wait_for_dialler(const struct sl_net_settings *settings, bool to_write,
+                              struct sl_err *err)
 {
     for (unsigned waited = 0; waited < START_MS; waited += TICK_MS) {
-        if (is_ready(&dialler.socket, to_write, TICK_MS))
+        if (poll_socket(&dialler.socket, to_write, TICK_MS))
             return SL_OK;
-        if (sl_net_stopped(rules))
+        if (sl_net_is_cancelled(settings))
             return sl_fail(err, SL_E_CANCELLED, _("stopped"));
     }
-    return sl_helper_not_started(SL_DIALLER_PROGRAM, ETIMEDOUT, err);
+    return sl_program_fail_not_started(SL_DIALLER_PROGRAM, ETIMEDOUT, err);
 }
 
-static sl_rc start_dialler(const struct sl_net_rules *rules, struct sl_err *err)
+static sl_rc start_dialler(const struct sl_net_settings *settings, struct sl_err *err)
 {
     struct sl_hello hello;
 
-    SL_TRY(sl_helper_start(SL_DIALLER_PROGRAM, SOCK_SEQPACKET, &dialler.process, &dialler.socket,
-                           err));
+    SL_TRY(sl_program_start_helper(SL_DIALLER_PROGRAM, SOCK_SEQPACKET, &dialler.process,
+                                   &dialler.socket, err));
     dialler.parent = getpid();
-    SL_TRY(await_dialler(rules, false, err));
-    if (!sl_packet_receive(dialler.socket.fd, &hello, sizeof hello, NULL, 0))
-        return sl_helper_not_started(SL_DIALLER_PROGRAM, EPROTO, err);
+    SL_TRY(wait_for_dialler(settings, false, err));
+    if (!sl_socket_receive_packet(dialler.socket.fd, &hello, sizeof hello, NULL, 0))
+        return sl_program_fail_not_started(SL_DIALLER_PROGRAM, EPROTO, err);
     return sl_hello_check(&hello, SL_DIALLER_PROGRAM, err);
 }
 
 /* Call this with the lock. */
-static sl_rc ask_dialler(const struct sl_net_rules *rules, const struct sl_dial_target *target,
-                         const int sockets[2], struct sl_err *err)
+static sl_rc request_network_process(const struct sl_net_settings *settings,
+                                     const struct sl_dial_target *target, const int sockets[2],
+                                     struct sl_err *err)
 {
     /* The dialler sends nothing after its first message, so a readable socket means its end. */
-    if (dialler.parent != getpid() || is_ready(&dialler.socket, false, 0)) {
+    if (dialler.parent != getpid() || poll_socket(&dialler.socket, false, 0)) {
         stop_dialler();
-        sl_rc rc = start_dialler(rules, err);
+        sl_rc rc = start_dialler(settings, err);
         if (rc != SL_OK) {
             stop_dialler();
             return rc;
         }
     }
-    SL_TRY(await_dialler(rules, true, err));
-    return sl_packet_send(dialler.socket.fd, target, sizeof *target, sockets, 2)
+    SL_TRY(wait_for_dialler(settings, true, err));
+    return sl_socket_send_packet(dialler.socket.fd, target, sizeof *target, sockets, 2)
                ? SL_OK
-               : sl_helper_not_started(SL_NETWORK_PROGRAM, errno, err);
+               : sl_program_fail_not_started(SL_NETWORK_PROGRAM, errno, err);
 }
 
-static sl_rc choose_target(const struct sl_net_rules *rules, const struct sl_endpoint *to,
-                           struct sl_dial_target *ret, struct sl_err *err)
+static sl_rc choose_dial_target(const struct sl_net_settings *settings,
+                                const struct sl_endpoint *to, struct sl_dial_target *ret,
+                                struct sl_err *err)
 {
     const char *agent = to->uses_agent ? getenv("SSH_AUTH_SOCK") : NULL;
-    const bool proxied = rules->proxy[0] != '\0' && to->host[0] != '\0';
-    struct sl_url proxy = { 0 };
+    const bool proxied = settings->proxy[0] != '\0' && to->host[0] != '\0';
+    struct sl_net_url proxy = { 0 };
     char absolute[PATH_MAX];
 
     if (proxied)
-        SL_TRY(sl_net_proxy_address(rules->proxy, &proxy, err));
+        SL_TRY(sl_net_get_proxy_address(settings->proxy, &proxy, err));
     (void)snprintf(ret->host, sizeof ret->host, "%s", proxied ? proxy.host : to->host);
     ret->port = proxied ? proxy.port : to->url.port;
     /* The dialler has another working folder. */
@@ -114,7 +117,7 @@ static sl_rc choose_target(const struct sl_net_rules *rules, const struct sl_end
     return SL_OK;
 }
 
-sl_rc sl_transport_new(const struct sl_os *os, const struct sl_net_rules *rules,
+sl_rc sl_transport_new(const struct sl_os *os, const struct sl_net_settings *settings,
                        const struct sl_endpoint *to, struct sl_transport **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(transport) *t = malloc(sizeof *t);
@@ -125,13 +128,14 @@ sl_rc sl_transport_new(const struct sl_os *os, const struct sl_net_rules *rules,
     if (t == NULL)
         return sl_fail_memory(err);
     *t = (struct sl_transport){ .calls.fd = -1, .reports.fd = -1 };
-    SL_TRY(choose_target(rules, to, &target, err));
+    SL_TRY(choose_dial_target(settings, to, &target, err));
     if (!sl_socket_pair(SOCK_STREAM, &t->calls, &calls) ||
         !sl_socket_pair(SOCK_SEQPACKET, &t->reports, &reports))
-        return sl_helper_not_started(SL_NETWORK_PROGRAM, errno, err);
-    sl_latch_take(os, &dialler.lock);
-    sl_rc rc = ask_dialler(rules, &target, (const int[2]){ calls.fd, reports.fd }, err);
-    sl_latch_drop(&dialler.lock);
+        return sl_program_fail_not_started(SL_NETWORK_PROGRAM, errno, err);
+    sl_spinlock_lock(os, &dialler.lock);
+    sl_rc rc =
+        request_network_process(settings, &target, (const int[2]){ calls.fd, reports.fd }, err);
+    sl_spinlock_unlock(&dialler.lock);
     SL_TRY(rc);
     *ret = SL_TAKE(t);
     return SL_OK;
@@ -146,19 +150,20 @@ void sl_transport_free(struct sl_transport *t)
     free(t);
 }
 
-ssize_t sl_transport_send(struct sl_transport *t, struct sl_view bytes, unsigned ms)
+ssize_t sl_transport_send(struct sl_transport *t, struct sl_view bytes, unsigned timeout_ms)
 {
-    return sl_socket_send(t->calls.fd, bytes, ms);
+    return sl_socket_send(t->calls.fd, bytes, timeout_ms);
 }
 
-ssize_t sl_transport_receive(struct sl_transport *t, uint8_t *to, size_t count, unsigned ms)
+ssize_t sl_transport_receive(struct sl_transport *t, uint8_t *to, size_t count, unsigned timeout_ms)
 {
-    return sl_socket_receive(t->calls.fd, to, count, ms);
+    return sl_socket_receive(t->calls.fd, to, count, timeout_ms);
 }
 
-ssize_t sl_transport_report(struct sl_transport *t, struct sl_dial_report *ret, unsigned ms)
+ssize_t sl_transport_receive_report(struct sl_transport *t, struct sl_dial_report *ret,
+                                    unsigned timeout_ms)
 {
-    if (!is_ready(&t->reports, false, ms))
+    if (!poll_socket(&t->reports, false, timeout_ms))
         return 0;
-    return sl_packet_receive(t->reports.fd, ret, sizeof *ret, NULL, 0) ? 1 : -1;
+    return sl_socket_receive_packet(t->reports.fd, ret, sizeof *ret, NULL, 0) ? 1 : -1;
 }

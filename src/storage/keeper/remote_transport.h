@@ -10,17 +10,19 @@
 
 struct sl_transport;
 
-/* Asks the dialler for a network process that can connect only to the network proxy of `rules`, or
- * without one, only to `to`. If `to` has no host, it cannot connect at all. `os` and `rules` must
- * outlive the transport. */
-sl_rc sl_transport_new(const struct sl_os *os, const struct sl_net_rules *rules,
+/* Asks the dialler for a network process that can connect only to the network proxy of `settings`,
+ * or without one, only to `to`. If `to` has no host, it cannot connect at all. `os` and `settings`
+ * must outlive the transport. */
+sl_rc sl_transport_new(const struct sl_os *os, const struct sl_net_settings *settings,
                        const struct sl_endpoint *to, struct sl_transport **ret, struct sl_err *err);
 /* The dialler then kills the process. */
 void sl_transport_free(struct sl_transport *t);
 SL_OWNED(transport)
 
-/* These wait at most `ms`. They return the number of bytes or reports, which may be 0, or -1 if
- * the other process is gone. */
-ssize_t sl_transport_send(struct sl_transport *t, struct sl_view bytes, unsigned ms);
-ssize_t sl_transport_receive(struct sl_transport *t, uint8_t *to, size_t count, unsigned ms);
-ssize_t sl_transport_report(struct sl_transport *t, struct sl_dial_report *ret, unsigned ms);
+/* These wait at most `timeout_ms`. They return the number of bytes or reports, which may be 0, or
+ * -1 if the other process is gone. */
+ssize_t sl_transport_send(struct sl_transport *t, struct sl_view bytes, unsigned timeout_ms);
+ssize_t sl_transport_receive(struct sl_transport *t, uint8_t *to, size_t count,
+                             unsigned timeout_ms);
+ssize_t sl_transport_receive_report(struct sl_transport *t, struct sl_dial_report *ret,
+                                    unsigned timeout_ms);

@@ -7,13 +7,13 @@
 #include "keeper/keeper.h"
 #include "keeper/pasted_address.h"
 
-struct sl_server_test {
+struct sl_server_test_result {
     bool written;         /* a file of a shard's size was written, and read back */
-    bool left;            /* the account could not remove that file */
+    bool probe_remains;   /* the account could not remove that file */
     char fingerprint[96]; /* of an unknown host key or certificate; no credential was sent */
 };
 
-/* Uses `os`, `net` and `access` of `with`. An SFTP path that begins with SL_SFTP_HOME is made
- * absolute in *place. *ret is also filled on failure. */
-sl_rc sl_server_test(const struct sl_keeper_at *with, struct sl_pasted *place,
-                     struct sl_server_test *ret, struct sl_err *err);
+/* Uses `os`, `net` and `access` of `config`. An SFTP path that begins with SL_SFTP_HOME is made
+ * absolute in *address. *ret is also filled on failure. */
+sl_rc sl_server_test_run(const struct sl_keeper_config *config, struct sl_pasted_address *address,
+                         struct sl_server_test_result *ret, struct sl_err *err);

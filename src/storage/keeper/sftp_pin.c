@@ -16,31 +16,32 @@
 #include "keeper/sftp_pin.h"
 
 /* Key and password go together: one part's, and never a mixture. */
-static bool has_login(const struct sl_secret *access, enum sl_access_part part)
+static bool has_login(const struct sl_secret *credentials, enum sl_access_role role)
 {
-    struct sl_view word;
+    struct sl_view value;
 
-    return sl_access_word(access, part, "key", &word) ||
-           sl_access_word(access, part, "password", &word);
+    return sl_credentials_get(credentials, role, "key", &value) ||
+           sl_credentials_get(credentials, role, "password", &value);
 }
 
 /* A kit holds the words of one part only: who has no others shows these. */
-struct sl_view sl_sftp_word(const struct sl_secret *access, enum sftp_as as, const char *name)
+struct sl_view sl_sftp_get_credential(const struct sl_secret *credentials, enum sftp_role role,
+                                      const char *name)
 {
-    static const enum sl_access_part parts[SFTP_AS][3] = {
+    static const enum sl_access_role preference[SFTP_ROLES][3] = {
         { SL_ACCESS_WRITE, SL_ACCESS_READ, SL_ACCESS_AUDIT },
         { SL_ACCESS_READ, SL_ACCESS_AUDIT, SL_ACCESS_WRITE },
     };
     struct sl_view ret = { 0 };
     size_t i = 0;
 
-    while (i < 2 && !has_login(access, parts[as][i]))
+    while (i < 2 && !has_login(credentials, preference[role][i]))
         i++;
-    (void)sl_access_word(access, parts[as][i], name, &ret);
+    (void)sl_credentials_get(credentials, preference[role][i], name, &ret);
     return ret;
 }
 
-sl_rc sl_sftp_not_base64(const char *name, struct sl_err *err)
+sl_rc sl_sftp_fail_not_base64(const char *name, struct sl_err *err)
 {
     return sl_fail(
         err, SL_E_USAGE,
@@ -48,37 +49,38 @@ sl_rc sl_sftp_not_base64(const char *name, struct sl_err *err)
         name);
 }
 
-sl_rc sl_sftp_known(const struct sl_secret *access, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_sftp_decode_known_hosts(const struct sl_secret *credentials, struct sl_buf *ret,
+                                 struct sl_err *err)
 {
-    struct sl_view text = sl_sftp_word(access, SFTP_WRITER, "known-hosts");
+    struct sl_view text = sl_sftp_get_credential(credentials, SFTP_WRITER, "known-hosts");
     size_t len = 0;
 
     if (text.len == 0)
-        text = sl_sftp_word(access, SFTP_READER, "known-hosts");
+        text = sl_sftp_get_credential(credentials, SFTP_READER, "known-hosts");
     if (text.len == 0)
         return SL_OK;
-    size_t room = text.len / 4 * 3 + 1; /* never none */
-    uint8_t *bytes = malloc(room);
+    size_t capacity = text.len / 4 * 3 + 1; /* never none */
+    uint8_t *bytes = malloc(capacity);
     if (bytes == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), room);
-    *ret = sl_buf_upto(SL_ACCESS_MAX);
-    sl_rc rc = sl_base64_read_padded(text, bytes, room, &len)
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), capacity);
+    *ret = sl_buf_upto(SL_CREDENTIALS_BYTES_MAX);
+    sl_rc rc = sl_base64_decode_padded(text, bytes, capacity, &len)
                    ? sl_buf_put(ret, (struct sl_view){ bytes, len }, err)
-                   : sl_sftp_not_base64("known-hosts", err);
+                   : sl_sftp_fail_not_base64("known-hosts", err);
     free(bytes);
     return rc;
 }
 
-bool sl_keeper_wants_pin(const struct sl_keeper_info *k)
+bool sl_keeper_needs_host_key(const struct sl_keeper_info *k)
 {
     char pin[8];
 
-    sl_keeper_label(k->labels, "host-key", pin, sizeof pin);
+    sl_keeper_get_label(k->labels, "host-key", pin, sizeof pin);
     return strncmp(k->url, "sftp://", 7) == 0 && pin[0] == '\0';
 }
 
-static sl_rc unknown(const struct sl_keeper_info *k, const struct sl_url *u, unsigned port,
-                     struct sl_err *err)
+static sl_rc fail_unknown_host_key(const struct sl_keeper_info *k, const struct sl_net_url *u,
+                                   unsigned port, struct sl_err *err)
 {
     return sl_fail(
         err, SL_E_REFUSED,
@@ -89,22 +91,22 @@ static sl_rc unknown(const struct sl_keeper_info *k, const struct sl_url *u, uns
         u->host, k->alias, port, u->host, u->user, u->host);
 }
 
-sl_rc sl_keeper_pin(struct sl_keeper_info *k, const struct sl_secret *access,
-                    struct sl_view known_hosts, struct sl_err *err)
+sl_rc sl_keeper_pin_host_key(struct sl_keeper_info *k, const struct sl_secret *credentials,
+                             struct sl_view known_hosts, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) given = { 0 };
-    struct sl_url u;
+    struct sl_net_url u;
     char pin[SL_FINGERPRINT_TEXT], labels[SL_KEEPER_LABELS_MAX + SL_FINGERPRINT_TEXT + 16];
 
-    if (!sl_keeper_wants_pin(k))
+    if (!sl_keeper_needs_host_key(k))
         return SL_OK;
-    SL_TRY(sl_url_read(k->url, &u, err));
-    SL_TRY(sl_sftp_known(access, &given, err));
+    SL_TRY(sl_net_url_parse(k->url, &u, err));
+    SL_TRY(sl_sftp_decode_known_hosts(credentials, &given, err));
     unsigned port = u.port != 0 ? u.port : SL_SFTP_PORT;
-    sl_rc rc =
-        sl_remote_known_key(given.len > 0 ? sl_buf_view(&given) : known_hosts, k->url, pin, err);
+    sl_rc rc = sl_remote_find_known_host_key(given.len > 0 ? sl_buf_view(&given) : known_hosts,
+                                             k->url, pin, err);
     if (rc == SL_E_MISSING)
-        return unknown(k, &u, port, err);
+        return fail_unknown_host_key(k, &u, port, err);
     SL_TRY(rc);
     int len = snprintf(labels, sizeof labels, "%s%shost-key=%s", k->labels,
                        k->labels[0] != '\0' ? "," : "", pin);

@@ -12,65 +12,66 @@
 #include "base/message.h"
 #include "keeper/keeper.h"
 
-#define LABEL_ROOM 128u /* more than a fingerprint with colons, so that a longer one is seen */
+#define LABEL_TEXT 128u /* more than a fingerprint with colons, so that a longer one is seen */
 
 /* 64 digits, with a colon between all pairs or between none. */
-static bool read_fingerprint(const char *text, uint8_t ret[SL_NET_FINGERPRINT])
+static bool parse_fingerprint(const char *text, uint8_t ret[SL_NET_FINGERPRINT])
 {
     bool colons = strchr(text, ':') != NULL;
 
     for (size_t i = 0; i < SL_NET_FINGERPRINT; i++) {
         if (colons && i > 0 && *text++ != ':')
             return false;
-        if (!sl_hex_read_any((struct sl_view){ (const uint8_t *)text, strnlen(text, 2) }, ret + i,
-                             1))
+        if (!sl_hex_decode_any_case((struct sl_view){ (const uint8_t *)text, strnlen(text, 2) },
+                                    ret + i, 1))
             return false;
         text += 2;
     }
     return *text == '\0';
 }
 
-static sl_rc read_pin(const char *labels, const char *label, bool *has,
-                      uint8_t ret[SL_NET_FINGERPRINT], struct sl_err *err)
+static sl_rc parse_pin_label(const char *labels, const char *label, bool *has_pin,
+                             uint8_t ret[SL_NET_FINGERPRINT], struct sl_err *err)
 {
-    char text[LABEL_ROOM];
+    char text[LABEL_TEXT];
 
-    sl_keeper_label(labels, label, text, sizeof text);
+    sl_keeper_get_label(labels, label, text, sizeof text);
     if (text[0] == '\0')
         return SL_OK;
-    if (!read_fingerprint(text, ret))
+    if (!parse_fingerprint(text, ret))
         return sl_fail(err, SL_E_USAGE,
                        _("the keeper's label '%s' must be a SHA-256 fingerprint of 64 hex digits"),
                        label);
-    *has = true;
+    *has_pin = true;
     return SL_OK;
 }
 
-static bool has_text(struct sl_view in, const char *text)
+static bool contains_text(struct sl_view in, const char *text)
 {
     return memmem(in.at, in.len, text, strlen(text)) != NULL;
 }
 
-static sl_rc read_ca(const struct sl_secret *access, struct sl_keeper_trust *t, struct sl_err *err)
+static sl_rc decode_ca_certificates(const struct sl_secret *credentials, struct sl_tls_trust *t,
+                                    struct sl_err *err)
 {
     struct sl_view text = { 0 };
-    size_t len = 0, room;
+    size_t len = 0, capacity;
 
     /* A certificate is public, and the same for every part. */
-    if (!sl_access_word(access, SL_ACCESS_WRITE, "ca", &text) &&
-        !sl_access_word(access, SL_ACCESS_READ, "ca", &text) &&
-        !sl_access_word(access, SL_ACCESS_AUDIT, "ca", &text))
+    if (!sl_credentials_get(credentials, SL_ACCESS_WRITE, "ca", &text) &&
+        !sl_credentials_get(credentials, SL_ACCESS_READ, "ca", &text) &&
+        !sl_credentials_get(credentials, SL_ACCESS_AUDIT, "ca", &text))
         return SL_OK;
-    room = text.len / 4 * 3 + 1; /* never none */
-    t->ca = malloc(room);
+    capacity = text.len / 4 * 3 + 1; /* never none */
+    t->ca = malloc(capacity);
     if (t->ca == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), room);
-    if (!sl_base64_read_padded(text, t->ca, room, &len))
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), capacity);
+    if (!sl_base64_decode_padded(text, t->ca, capacity, &len))
         return sl_fail(err, SL_E_USAGE,
                        _("the keeper's certificate authority is not given as a file or as base64: "
                          "write ca=@FILE.pem in its credentials"));
     t->net.ca = (struct sl_view){ t->ca, len };
-    if (len > SL_NET_CA_MAX || !has_text(t->net.ca, "-----BEGIN CERTIFICATE-----"))
+    if (len > SL_NET_CA_MAX || !contains_text(t->net.ca, "-----BEGIN CERTIFICATE-----"))
         return sl_fail(err, SL_E_USAGE,
                        _("the keeper's certificate authority (ca=) must be PEM certificates, at "
                          "most %u bytes of them"),
@@ -78,33 +79,33 @@ static sl_rc read_ca(const struct sl_secret *access, struct sl_keeper_trust *t, 
     return SL_OK;
 }
 
-sl_rc sl_keeper_trust_read(const char *labels, const struct sl_secret *access,
-                           struct sl_keeper_trust *ret, struct sl_err *err)
+sl_rc sl_tls_trust_parse(const char *labels, const struct sl_secret *credentials,
+                         struct sl_tls_trust *ret, struct sl_err *err)
 {
-    struct sl_keeper_trust t = { 0 };
+    struct sl_tls_trust t = { 0 };
 
-    SL_TRY(read_pin(labels, "pin", &t.net.has_pin, t.net.pin, err));
-    SL_TRY(read_pin(labels, "key-pin", &t.net.has_key_pin, t.net.key_pin, err));
-    sl_rc rc = read_ca(access, &t, err);
+    SL_TRY(parse_pin_label(labels, "pin", &t.net.has_pin, t.net.pin, err));
+    SL_TRY(parse_pin_label(labels, "key-pin", &t.net.has_key_pin, t.net.key_pin, err));
+    sl_rc rc = decode_ca_certificates(credentials, &t, err);
     if (rc != SL_OK) {
-        sl_keeper_trust_clear(&t);
+        sl_tls_trust_clear(&t);
         return rc;
     }
     *ret = t;
     return SL_OK;
 }
 
-void sl_keeper_trust_clear(struct sl_keeper_trust *t)
+void sl_tls_trust_clear(struct sl_tls_trust *t)
 {
     free(t->ca);
-    *t = (struct sl_keeper_trust){ 0 };
+    *t = (struct sl_tls_trust){ 0 };
 }
 
-sl_rc sl_keeper_tls_off(const char *labels, bool *ret, struct sl_err *err)
+sl_rc sl_tls_is_disabled(const char *labels, bool *ret, struct sl_err *err)
 {
     char text[8];
 
-    sl_keeper_label(labels, "tls", text, sizeof text);
+    sl_keeper_get_label(labels, "tls", text, sizeof text);
     if (text[0] != '\0' && strcmp(text, "no") != 0 && strcmp(text, "yes") != 0)
         return sl_fail(
             err, SL_E_USAGE,

@@ -17,23 +17,23 @@
 #define WINDOW_BYTES 4096u /* a window is a multiple of this */
 #define COMPUTED     0xff  /* an output that equals no input */
 
-struct sl_code {
+struct sl_shard_coder {
     unsigned need;
     bool from_data;                 /* `have` is 0..need-1 */
-    size_t count;                   /* outputs */
+    size_t output_count;            /* outputs */
     size_t window;                  /* bytes of each input handled at once */
     uint8_t copy_of[SL_SHARDS_MAX]; /* for each output: the input that it equals, or COMPUTED */
     uint8_t tables[];               /* for the outputs that are computed, in their order */
 };
 
-static size_t window_for(size_t streams)
+static size_t choose_window_size(size_t streams)
 {
     size_t fits = CACHE_BYTES / streams / WINDOW_BYTES * WINDOW_BYTES;
 
     return fits > WINDOW_BYTES ? fits : WINDOW_BYTES;
 }
 
-static uint8_t input_of(unsigned need, const uint8_t *have, uint8_t number)
+static uint8_t find_input_index(unsigned need, const uint8_t *have, uint8_t number)
 {
     for (unsigned i = 0; i < need; i++) {
         if (have[i] == number)
@@ -42,92 +42,95 @@ static uint8_t input_of(unsigned need, const uint8_t *have, uint8_t number)
     return COMPUTED;
 }
 
-sl_rc sl_code_new(unsigned need, const uint8_t *have, const uint8_t *want, size_t count,
-                  struct sl_code **ret, struct sl_err *err)
+sl_rc sl_shard_coder_new(unsigned need, const uint8_t *have, const uint8_t *want, size_t count,
+                         struct sl_shard_coder **ret, struct sl_err *err)
 {
     uint8_t from[SL_NEED_MAX], computed[SL_SHARDS_MAX], rows[SL_SHARDS_MAX * SL_NEED_MAX];
     size_t computed_count = 0;
 
-    SL_TRY(sl_matrix_have(need, have, from, err));
+    SL_TRY(sl_shard_validate_numbers(need, have, from, err));
     if (count > SL_SHARDS_MAX)
         return sl_fail(err, SL_E_USAGE, _("cannot make %zu shards at once: the maximum is %u"),
                        count, SL_SHARDS_MAX);
-    struct sl_code *c = calloc(1, sizeof *c + (size_t)SL_CODE_TABLE_BYTES * need * count);
-    SL_TRY(sl_have(c, err));
+    struct sl_shard_coder *c =
+        calloc(1, sizeof *c + (size_t)SL_SHARD_CODER_TABLE_BYTES * need * count);
+    SL_TRY(sl_check_alloc(c, err));
     c->need = need;
     c->from_data = have == NULL;
-    c->count = count;
-    c->window = window_for(need + count);
+    c->output_count = count;
+    c->window = choose_window_size(need + count);
     for (size_t i = 0; i < count; i++) {
-        c->copy_of[i] = input_of(need, from, want[i]);
+        c->copy_of[i] = find_input_index(need, from, want[i]);
         if (c->copy_of[i] == COMPUTED)
             computed[computed_count++] = want[i];
     }
-    sl_matrix_rows(need, from, computed, computed_count, rows);
+    sl_shard_build_coding_matrix(need, from, computed, computed_count, rows);
     ec_init_tables((int)need, (int)computed_count, rows, c->tables);
     *ret = c;
     return SL_OK;
 }
 
-void sl_code_free(struct sl_code *c)
+void sl_shard_coder_free(struct sl_shard_coder *c)
 {
     free(c);
 }
 
-static void run_window(const struct sl_code *c, const uint8_t *const *from, uint8_t *const *to,
-                       size_t at, size_t len)
+static void compute_output_window(const struct sl_shard_coder *c, const uint8_t *const *from,
+                                  uint8_t *const *to, size_t at, size_t len)
 {
     uint8_t *in[SL_NEED_MAX], *out[SL_SHARDS_MAX];
     int computed = 0;
 
     for (unsigned i = 0; i < c->need; i++)
-        in[i] = sl_matrix_plain(from[i]) + at;
-    for (size_t i = 0; i < c->count; i++) {
+        in[i] = sl_shard_cast_away_const(from[i]) + at;
+    for (size_t i = 0; i < c->output_count; i++) {
         if (c->copy_of[i] == COMPUTED)
             out[computed++] = to[i] + at;
         else
             memcpy(to[i] + at, in[c->copy_of[i]], len);
     }
     if (computed > 0)
-        ec_encode_data((int)len, (int)c->need, computed, sl_matrix_plain(c->tables), in, out);
+        ec_encode_data((int)len, (int)c->need, computed, sl_shard_cast_away_const(c->tables), in,
+                       out);
 }
 
-static void run_range(const struct sl_code *c, const uint8_t *const *from, uint8_t *const *to,
-                      size_t at, size_t end)
+static void compute_output_range(const struct sl_shard_coder *c, const uint8_t *const *from,
+                                 uint8_t *const *to, size_t at, size_t end)
 {
     for (; at < end; at += c->window)
-        run_window(c, from, to, at, end - at < c->window ? end - at : c->window);
+        compute_output_window(c, from, to, at, end - at < c->window ? end - at : c->window);
 }
 
-void sl_code_run(const struct sl_code *c, const uint8_t *const *from, uint8_t *const *to,
-                 size_t len)
+void sl_shard_coder_compute(const struct sl_shard_coder *c, const uint8_t *const *from,
+                            uint8_t *const *to, size_t len)
 {
     assert(c != NULL);
-    run_range(c, from, to, 0, len);
+    compute_output_range(c, from, to, 0, len);
 }
 
-void sl_code_run_part(const struct sl_code *c, const uint8_t *payload, uint8_t *const *to,
-                      size_t at, size_t len)
+void sl_shard_coder_encode_range(const struct sl_shard_coder *c, const uint8_t *payload,
+                                 uint8_t *const *to, size_t at, size_t len)
 {
     const uint8_t *from[SL_NEED_MAX];
 
     assert(c->from_data);
     for (unsigned i = 0; i < c->need; i++)
         from[i] = payload + (size_t)i * SL_SLICE_BYTES;
-    run_range(c, from, to, at, at + len);
+    compute_output_range(c, from, to, at, at + len);
 }
 
-void sl_code_run_payload(const struct sl_code *c, const uint8_t *payload, uint8_t *const *to)
+void sl_shard_coder_encode_payload(const struct sl_shard_coder *c, const uint8_t *payload,
+                                   uint8_t *const *to)
 {
-    sl_code_run_part(c, payload, to, 0, SL_SLICE_BYTES);
+    sl_shard_coder_encode_range(c, payload, to, 0, SL_SLICE_BYTES);
 }
 
-sl_rc sl_code_rebuild(unsigned need, const uint8_t *have, const uint8_t *const *from, uint8_t want,
-                      uint8_t *to, struct sl_err *err)
+sl_rc sl_shard_rebuild_slice(unsigned need, const uint8_t *have, const uint8_t *const *from,
+                             uint8_t want, uint8_t *to, struct sl_err *err)
 {
-    SL_AUTO_FREE(code) *code = NULL;
+    SL_AUTO_FREE(shard_coder) *coder = NULL;
 
-    SL_TRY(sl_code_new(need, have, &want, 1, &code, err));
-    sl_code_run(code, from, &to, SL_SLICE_BYTES);
+    SL_TRY(sl_shard_coder_new(need, have, &want, 1, &coder, err));
+    sl_shard_coder_compute(coder, from, &to, SL_SLICE_BYTES);
     return SL_OK;
 }

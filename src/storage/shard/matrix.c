@@ -13,7 +13,8 @@
 
 #include "base/message.h"
 
-sl_rc sl_matrix_have(unsigned need, const uint8_t *have, uint8_t *ret, struct sl_err *err)
+sl_rc sl_shard_validate_numbers(unsigned need, const uint8_t *have, uint8_t *ret,
+                                struct sl_err *err)
 {
     bool seen[SL_SHARDS_MAX] = { false };
 
@@ -37,7 +38,7 @@ sl_rc sl_matrix_have(unsigned need, const uint8_t *have, uint8_t *ret, struct sl
 
 /* Row `number` of V: 1, x, x^2 ... with a different x for each of the 256 numbers (zero for number
  * 0, then the powers of the generator 2), so that any `need` rows have an inverse. */
-static void power_row(unsigned need, uint8_t number, uint8_t *ret)
+static void build_vandermonde_row(unsigned need, uint8_t number, uint8_t *ret)
 {
     uint8_t x = number == 0 ? 0 : 1;
 
@@ -48,20 +49,20 @@ static void power_row(unsigned need, uint8_t number, uint8_t *ret)
         ret[i] = gf_mul(ret[i - 1], x);
 }
 
-void sl_matrix_rows(unsigned need, const uint8_t *have, const uint8_t *want, size_t count,
-                    uint8_t *ret)
+void sl_shard_build_coding_matrix(unsigned need, const uint8_t *have, const uint8_t *want,
+                                  size_t count, uint8_t *ret)
 {
     uint8_t powers[SL_NEED_MAX * SL_NEED_MAX];
     uint8_t inverse[SL_NEED_MAX * SL_NEED_MAX];
     uint8_t row[SL_NEED_MAX];
 
     for (unsigned i = 0; i < need; i++)
-        power_row(need, have[i], powers + (size_t)i * need);
+        build_vandermonde_row(need, have[i], powers + (size_t)i * need);
     int singular = gf_invert_matrix(powers, inverse, (int)need);
     assert(!singular); /* different numbers: a Vandermonde matrix */
     (void)singular;
     for (size_t r = 0; r < count; r++) {
-        power_row(need, want[r], row);
+        build_vandermonde_row(need, want[r], row);
         for (unsigned col = 0; col < need; col++) {
             uint8_t sum = 0;
             for (unsigned i = 0; i < need; i++)

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The state of a keeper's copy of a shard, an entry or a whole roll. This is the only list of such
- * states. A roll's state is the worst state of its objects. Only SL_HELD_PROVED counts for "safe to
- * format".
+ * states. A roll's state is the worst state of its objects. Only SL_COPY_VERIFIED counts for "safe
+ * to format".
  */
 #pragma once
 
@@ -10,36 +10,36 @@
 
 /* Ordered from worst to best, so that a field that nobody has set verifies nothing. The numbers are
  * never stored. Compare them only through the functions below. */
-enum sl_held {
-    SL_HELD_UNKNOWN,
-    SL_HELD_LIES,    /* the keeper stores altered data */
-    SL_HELD_LACKS,   /* neither at the keeper nor in the spool */
-    SL_HELD_UNHEARD, /* the keeper was unreachable or gave no answer */
-    SL_HELD_WAITS,   /* waiting in the spool for the keeper */
-    SL_HELD_TAKEN,   /* accepted, but this machine cannot verify it */
-    SL_HELD_MEMORY,  /* read back, but possibly from memory: stored, not verified */
-    SL_HELD_PROVED,  /* verified, bypassing every known cache */
+enum sl_copy_state {
+    SL_COPY_UNKNOWN,
+    SL_COPY_ALTERED,     /* the keeper stores altered data */
+    SL_COPY_MISSING,     /* neither at the keeper nor in the spool */
+    SL_COPY_UNREACHABLE, /* the keeper was unreachable or gave no answer */
+    SL_COPY_SPOOLED,     /* waiting in the spool for the keeper */
+    SL_COPY_ACCEPTED,    /* accepted, but this machine cannot verify it */
+    SL_COPY_CACHED,      /* read back, but possibly from memory: stored, not verified */
+    SL_COPY_VERIFIED,    /* verified, bypassing every known cache */
 };
 
-static inline enum sl_held sl_held_worse(enum sl_held a, enum sl_held b)
+static inline enum sl_copy_state sl_copy_worse_state(enum sl_copy_state a, enum sl_copy_state b)
 {
     return a < b ? a : b;
 }
 
 /* The copy was read back and is correct, though perhaps from a cache. */
-static inline bool sl_copy_matches(enum sl_held state)
+static inline bool sl_copy_matches(enum sl_copy_state state)
 {
-    return state >= SL_HELD_MEMORY;
+    return state >= SL_COPY_CACHED;
 }
 
 /* The keeper accepted the copy, whether or not it was read back. */
-static inline bool sl_copy_delivered(enum sl_held state)
+static inline bool sl_copy_is_delivered(enum sl_copy_state state)
 {
-    return state >= SL_HELD_TAKEN;
+    return state >= SL_COPY_ACCEPTED;
 }
 
 /* The copy is known to be missing or altered. */
-static inline bool sl_copy_lost(enum sl_held state)
+static inline bool sl_copy_is_lost(enum sl_copy_state state)
 {
-    return state == SL_HELD_LACKS || state == SL_HELD_LIES;
+    return state == SL_COPY_MISSING || state == SL_COPY_ALTERED;
 }

@@ -14,49 +14,50 @@
 #include "keeper/other_copies.h"
 #include "transfer/fetch_request.h"
 
-#define NEED_LOW_MAX 7u /* a larger pack may not fit 64 MiB */
+#define LOW_MEMORY_NEED_MAX 7u /* a larger pack may not fit 64 MiB */
 
-bool sl_shard_of(const struct sl_session_brief *s, const struct sl_keeper_info *keeper,
-                 uint8_t *ret, bool *given)
+bool sl_fetch_find_shard_number(const struct sl_session_summary *s,
+                                const struct sl_keeper_info *keeper, uint8_t *ret, bool *assigned)
 {
     bool taken = false;
 
-    *given = false;
+    *assigned = false;
     *ret = keeper->shard;
-    for (size_t i = 0; i < s->seat_count; i++) {
-        if (sl_id_same(&s->seats[i].keeper, &keeper->id)) {
-            *given = true;
-            *ret = s->seats[i].shard;
+    for (size_t i = 0; i < s->slot_count; i++) {
+        if (sl_id_equal(&s->slots[i].keeper, &keeper->id)) {
+            *assigned = true;
+            *ret = s->slots[i].shard;
             return true;
         }
-        taken |= s->seats[i].shard == keeper->shard;
+        taken |= s->slots[i].shard == keeper->shard;
     }
     return !taken;
 }
 
-void sl_first_line(char *ret, size_t room, const char *text)
+void sl_keep_first_error_line(char *ret, size_t capacity, const char *text)
 {
     if (ret[0] != '\0')
         return;
-    (void)snprintf(ret, room, "%.*s", (int)strcspn(text, "\n"), text);
-    ret[sl_utf8_sentence(ret).len] = '\0';
+    (void)snprintf(ret, capacity, "%.*s", (int)strcspn(text, "\n"), text);
+    ret[sl_utf8_trim_partial_char(ret).len] = '\0';
 }
 
-enum sl_held sl_held_of(sl_rc rc)
+enum sl_copy_state sl_copy_state_from_error(sl_rc rc)
 {
     switch (rc) {
     case SL_E_RETRY:
-    case SL_E_CANCELLED: return SL_HELD_UNHEARD;
+    case SL_E_CANCELLED: return SL_COPY_UNREACHABLE;
     case SL_E_BROKEN:
-    case SL_E_REFUSED: return SL_HELD_LIES;
-    default: return SL_HELD_LACKS; /* a bad sector costs this object, not the keeper */
+    case SL_E_REFUSED: return SL_COPY_ALTERED;
+    default: return SL_COPY_MISSING; /* a bad sector costs this object, not the keeper */
     }
 }
 
 /* ---- proving ---- */
 
-static sl_rc read_back(struct sl_keeper *k, const struct sl_object *name, struct sl_view bytes,
-                       struct sl_pages scratch, enum sl_proof *ret, struct sl_err *err)
+static sl_rc read_back_and_compare(struct sl_keeper *k, const struct sl_object *name,
+                                   struct sl_view bytes, struct sl_aligned_memory scratch,
+                                   enum sl_proof *ret, struct sl_err *err)
 {
     assert(bytes.at != NULL);
     for (size_t at = 0; at < bytes.len;) {
@@ -67,234 +68,258 @@ static sl_rc read_back(struct sl_keeper *k, const struct sl_object *name, struct
                            _("the keeper's copy does not match the data that was sent"));
         at += len;
     }
-    *ret = sl_keeper_is_far(k) ? SL_PROOF_FAR : SL_PROOF_MEMORY;
+    *ret = sl_keeper_is_remote(k) ? SL_PROOF_REMOTE : SL_PROOF_MEMORY;
     return SL_OK;
 }
 
-sl_rc sl_prove_held(struct sl_keeper *k, const struct sl_object *name, struct sl_view bytes,
-                    struct sl_pages scratch, enum sl_held *ret, struct sl_err *err)
+sl_rc sl_fetch_verify_object(struct sl_keeper *k, const struct sl_object *name,
+                             struct sl_view bytes, struct sl_aligned_memory scratch,
+                             enum sl_copy_state *ret, struct sl_err *err)
 {
     enum sl_proof proof = SL_PROOF_NONE;
-    sl_rc rc = sl_keeper_prove(k, name, &bytes, 1, scratch, &proof, err);
+    sl_rc rc = sl_keeper_verify(k, name, &bytes, 1, scratch, &proof, err);
 
     if (rc == SL_E_REFUSED || (rc == SL_OK && proof == SL_PROOF_NONE))
-        rc = read_back(k, name, bytes, scratch, &proof, err);
+        rc = read_back_and_compare(k, name, bytes, scratch, &proof, err);
     if (rc == SL_OK)
-        *ret = sl_proof_counts(proof) ? SL_HELD_PROVED : SL_HELD_MEMORY;
+        *ret = sl_proof_is_sufficient(proof) ? SL_COPY_VERIFIED : SL_COPY_CACHED;
     return rc;
 }
 
 /* ---- one errand ---- */
 
-sl_rc sl_hand_reach(struct sl_gather *g, struct hand *h, unsigned place, struct sl_err *err)
+sl_rc sl_fetch_worker_connect(struct sl_fetcher *fetcher, struct fetch_worker *worker,
+                              unsigned keeper_index, struct sl_err *err)
 {
-    if (h->tags == NULL)
-        SL_TRY(sl_aead_new(&h->tags, err));
-    if (h->key.bytes == NULL)
-        SL_TRY(sl_secret_blank(SL_WRAPPED_KEY_BYTES, &h->key.bytes, err));
-    return h->keeper != NULL ? SL_OK : sl_hands_take(g->in.hands, place, &h->keeper, err);
+    if (worker->aead == NULL)
+        SL_TRY(sl_aead_new(&worker->aead, err));
+    if (worker->tag_key.bytes == NULL)
+        SL_TRY(sl_secret_new_zeroed(SL_WRAPPED_KEY_BYTES, &worker->tag_key.bytes, err));
+    return worker->keeper != NULL
+               ? SL_OK
+               : sl_handle_pool_acquire(fetcher->args.pool, keeper_index, &worker->keeper, err);
 }
 
-void sl_hand_clear(struct sl_gather *g, struct hand *h, unsigned place)
+void sl_fetch_worker_clear(struct sl_fetcher *fetcher, struct fetch_worker *worker,
+                           unsigned keeper_index)
 {
-    sl_hands_give(g->in.hands, place, h->keeper);
-    sl_aead_free(h->tags);
-    sl_secret_free(h->key.bytes);
-    *h = (struct hand){ 0 };
+    sl_handle_pool_release(fetcher->args.pool, keeper_index, worker->keeper);
+    sl_aead_free(worker->aead);
+    sl_secret_free(worker->tag_key.bytes);
+    *worker = (struct fetch_worker){ 0 };
 }
 
 /* The head, and then what lies side by side in one request each. */
-static sl_rc fetch_leaves(struct hand *h, const struct shard_request *e,
+static sl_rc fetch_leaves(struct fetch_worker *worker, const struct shard_request *request,
                           const struct sl_object *name, uint8_t *to, struct sl_err *err)
 {
-    struct sl_shard_id id = { &h->key, e->pack.number, e->number };
-    struct sl_shard_head head;
+    struct sl_shard_id id = { &worker->tag_key, request->pack.number, request->number };
+    struct sl_shard_header header;
 
-    SL_TRY(sl_keeper_get(h->keeper, name, 0, SL_SHARD_HEAD_BYTES, to, err));
-    SL_TRY(
-        sl_shard_head_read(h->tags, &id, (struct sl_view){ to, SL_SHARD_HEAD_BYTES }, &head, err));
+    SL_TRY(sl_keeper_get(worker->keeper, name, 0, SL_SHARD_HEADER_BYTES, to, err));
+    SL_TRY(sl_shard_header_verify(worker->aead, &id, (struct sl_view){ to, SL_SHARD_HEADER_BYTES },
+                                  &header, err));
     for (unsigned i = 0; i < SL_LEAVES; i++) {
         unsigned first = i;
         size_t bytes = 0;
-        for (; i < SL_LEAVES && (e->leaves >> i & 1) != 0; i++)
+        for (; i < SL_LEAVES && (request->leaves >> i & 1) != 0; i++)
             bytes += sl_shard_leaf_bytes(i);
         if (bytes == 0)
             continue;
-        uint32_t at = sl_shard_leaf_at(first);
-        SL_TRY(sl_keeper_get(h->keeper, name, at, bytes, to + at, err));
+        uint32_t at = sl_shard_leaf_offset(first);
+        SL_TRY(sl_keeper_get(worker->keeper, name, at, bytes, to + at, err));
         for (unsigned n = first; n < i; n++) {
-            struct sl_view leaf = { to + sl_shard_leaf_at(n), sl_shard_leaf_bytes(n) };
-            SL_TRY(sl_shard_leaf_check(h->tags, &id, &head, n, leaf, err));
+            struct sl_view leaf = { to + sl_shard_leaf_offset(n), sl_shard_leaf_bytes(n) };
+            SL_TRY(sl_shard_verify_leaf(worker->aead, &id, &header, n, leaf, err));
         }
     }
     return SL_OK;
 }
 
-static sl_rc fetch_whole(struct hand *h, const struct shard_request *e,
-                         const struct sl_object *name, uint8_t *to, struct sl_err *err)
+static sl_rc fetch_whole_shard(struct fetch_worker *worker, const struct shard_request *request,
+                               const struct sl_object *name, uint8_t *to, struct sl_err *err)
 {
-    struct sl_shard_id id = { &h->key, e->pack.number, e->number };
+    struct sl_shard_id id = { &worker->tag_key, request->pack.number, request->number };
 
-    SL_TRY(sl_keeper_get(h->keeper, name, 0, SL_FULL_BYTES, to, err));
-    return sl_shard_check(h->tags, &id, (struct sl_view){ to, SL_FULL_BYTES }, NULL, err);
+    SL_TRY(sl_keeper_get(worker->keeper, name, 0, SL_SHARD_BYTES, to, err));
+    return sl_shard_verify(worker->aead, &id, (struct sl_view){ to, SL_SHARD_BYTES }, NULL, err);
 }
 
 /* What is far was read past every cache that we know; what is at hand may come from memory. */
-static sl_rc fetch(struct hand *h, const struct shard_request *e, const struct sl_object *name,
-                   uint8_t *to, enum sl_held *ret, struct sl_err *err)
+static sl_rc fetch_shard(struct fetch_worker *worker, const struct shard_request *request,
+                         const struct sl_object *name, uint8_t *to, enum sl_copy_state *ret,
+                         struct sl_err *err)
 {
-    sl_keyring_unwrap(&e->pack.tags, sl_secret_fill(h->key.bytes));
-    SL_TRY(e->leaves != 0 ? fetch_leaves(h, e, name, to, err) : fetch_whole(h, e, name, to, err));
-    *ret = sl_keeper_is_far(h->keeper) ? SL_HELD_PROVED : SL_HELD_MEMORY;
+    sl_keyring_unwrap(&request->pack.tag_key, sl_secret_fill(worker->tag_key.bytes));
+    SL_TRY(request->leaves != 0 ? fetch_leaves(worker, request, name, to, err)
+                                : fetch_whole_shard(worker, request, name, to, err));
+    *ret = sl_keeper_is_remote(worker->keeper) ? SL_COPY_VERIFIED : SL_COPY_CACHED;
     return SL_OK;
 }
 
-static sl_rc fetch_uncached(struct hand *h, const struct shard_request *e,
-                            const struct sl_object *name, uint8_t *to, enum sl_held *ret,
-                            struct sl_err *err)
+static sl_rc fetch_shard_uncached(struct fetch_worker *worker, const struct shard_request *request,
+                                  const struct sl_object *name, uint8_t *to,
+                                  enum sl_copy_state *ret, struct sl_err *err)
 {
-    const struct sl_shard_id id = { &h->key, e->pack.number, e->number };
+    const struct sl_shard_id id = { &worker->tag_key, request->pack.number, request->number };
     enum sl_proof proof = SL_PROOF_NONE;
 
-    sl_keyring_unwrap(&e->pack.tags, sl_secret_fill(h->key.bytes));
-    SL_TRY(sl_keeper_get_uncached(h->keeper, name, to, &proof, err));
-    SL_TRY(sl_shard_check(h->tags, &id, (struct sl_view){ to, SL_FULL_BYTES }, NULL, err));
-    *ret = sl_proof_counts(proof) ? SL_HELD_PROVED : SL_HELD_MEMORY;
+    sl_keyring_unwrap(&request->pack.tag_key, sl_secret_fill(worker->tag_key.bytes));
+    SL_TRY(sl_keeper_get_uncached(worker->keeper, name, to, &proof, err));
+    SL_TRY(sl_shard_verify(worker->aead, &id, (struct sl_view){ to, SL_SHARD_BYTES }, NULL, err));
+    *ret = sl_proof_is_sufficient(proof) ? SL_COPY_VERIFIED : SL_COPY_CACHED;
     return SL_OK;
 }
 
 /* A shard that fails the comparison is read, because only its tags show whether it has rotted or
  * contradicts the others (REPAIR-3). */
-static sl_rc prove(struct hand *h, const struct shard_request *e, const struct sl_object *name,
-                   uint8_t *room, struct sl_said *ret, struct sl_err *err)
+static sl_rc verify_shard(struct fetch_worker *worker, const struct shard_request *request,
+                          const struct sl_object *name, uint8_t *buffer,
+                          struct sl_shard_result *ret, struct sl_err *err)
 {
-    const struct sl_view bytes = { e->proves, SL_FULL_BYTES };
-    const struct sl_pages scratch = { room, SL_FULL_BYTES };
-    enum sl_held unused = SL_HELD_LIES;
-    struct sl_err why = { 0 };
+    const struct sl_view bytes = { request->expected, SL_SHARD_BYTES };
+    const struct sl_aligned_memory scratch = { buffer, SL_SHARD_BYTES };
+    enum sl_copy_state unused = SL_COPY_ALTERED;
+    struct sl_err cause = { 0 };
 
-    const sl_rc rc = sl_prove_held(h->keeper, name, bytes, scratch, &ret->held, err);
+    const sl_rc rc = sl_fetch_verify_object(worker->keeper, name, bytes, scratch, &ret->state, err);
     if (rc != SL_E_BROKEN)
         return rc;
-    const sl_rc read = fetch(h, e, name, room, &unused, &why);
-    if (read != SL_OK && sl_held_of(read) == SL_HELD_UNHEARD)
-        return sl_fail(err, read, "%s", why.text);
-    ret->contradicts |= read == SL_OK && memcmp(room, e->proves, SL_FULL_BYTES) != 0;
+    const sl_rc read_rc = fetch_shard(worker, request, name, buffer, &unused, &cause);
+    if (read_rc != SL_OK && sl_copy_state_from_error(read_rc) == SL_COPY_UNREACHABLE)
+        return sl_fail(err, read_rc, "%s", cause.text);
+    ret->contradicts |= read_rc == SL_OK && memcmp(buffer, request->expected, SL_SHARD_BYTES) != 0;
     return rc;
 }
 
 /* Under whichever attempt's name. The first that is right counts, else the worst. */
-static sl_rc try_all(struct sl_gather *g, struct hand *h, const struct shard_request *e,
-                     uint8_t *room, struct sl_said *ret)
+static sl_rc try_each_object_name(struct sl_fetcher *fetcher, struct fetch_worker *worker,
+                                  const struct shard_request *request, uint8_t *buffer,
+                                  struct sl_shard_result *ret)
 {
-    const bool uncached = g->in.uncached && e->leaves == 0;
+    const bool uncached = fetcher->args.uncached && request->leaves == 0;
     sl_rc worst = SL_E_MISSING;
 
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
-        struct sl_err why = { 0 };
+        struct sl_err cause = { 0 };
         struct sl_object name;
-        sl_object_by_wrapped(&e->pack.names, SL_OBJECT_FULL, &g->vault->keepers[e->place].id,
-                             e->pack.number, e->number, attempt, &name);
+        sl_object_derive_name_wrapped(&request->pack.name_key, SL_OBJECT_SHARD,
+                                      &fetcher->vault->keepers[request->keeper_index].id,
+                                      request->pack.number, request->number, attempt, &name);
         sl_rc rc = SL_OK;
         do {
-            rc = e->proves != NULL ? prove(h, e, &name, room, ret, &why)
-                 : uncached        ? fetch_uncached(h, e, &name, room, &ret->held, &why)
-                                   : fetch(h, e, &name, room, &ret->held, &why);
+            rc = request->expected != NULL
+                     ? verify_shard(worker, request, &name, buffer, ret, &cause)
+                 : uncached
+                     ? fetch_shard_uncached(worker, request, &name, buffer, &ret->state, &cause)
+                     : fetch_shard(worker, request, &name, buffer, &ret->state, &cause);
         } while ((rc == SL_E_BROKEN || rc == SL_E_SYSTEM) &&
-                 sl_keeper_try_other_copy(h->keeper, &name));
+                 sl_keeper_try_other_copy(worker->keeper, &name));
         if (rc != SL_OK && rc != SL_E_MISSING)
-            sl_first_line(ret->trouble, sizeof ret->trouble, why.text);
-        if (rc == SL_OK || sl_held_of(rc) == SL_HELD_UNHEARD)
+            sl_keep_first_error_line(ret->first_error, sizeof ret->first_error, cause.text);
+        if (rc == SL_OK || sl_copy_state_from_error(rc) == SL_COPY_UNREACHABLE)
             return rc;
-        if (worst == SL_E_MISSING || sl_held_of(rc) == SL_HELD_LIES)
+        if (worst == SL_E_MISSING || sl_copy_state_from_error(rc) == SL_COPY_ALTERED)
             worst = rc;
     }
     return worst;
 }
 
-static uint64_t now(const struct sl_gather *g)
+static uint64_t now_ns(const struct sl_fetcher *fetcher)
 {
-    return g->os->monotonic_ns(g->os->self);
+    return fetcher->os->monotonic_ns(fetcher->os->self);
 }
 
 /* Whoever is away is asked last for a shard, and proves nothing any more. Whoever was silent is not
  * asked at all, for as long again as that took; if it was so from the beginning, not in this
  * command. Unless nobody has answered since: then it may be our own line. */
-static bool is_given_up(const struct sl_gather *g, const struct shard_request *e)
+static bool should_skip_keeper(const struct sl_fetcher *fetcher,
+                               const struct shard_request *request)
 {
-    uint64_t since = __atomic_load_n(&g->silent_ns[e->place], __ATOMIC_RELAXED);
+    uint64_t since =
+        __atomic_load_n(&fetcher->timed_out_at_ns[request->keeper_index], __ATOMIC_RELAXED);
 
-    if (e->proves != NULL && __atomic_load_n(&g->down[e->place], __ATOMIC_RELAXED))
+    if (request->expected != NULL &&
+        __atomic_load_n(&fetcher->unreachable[request->keeper_index], __ATOMIC_RELAXED))
         return true;
-    return since > 0 && __atomic_load_n(&g->heard_ns, __ATOMIC_RELAXED) > since &&
-           now(g) - since < __atomic_load_n(&g->silence_ns[e->place], __ATOMIC_RELAXED);
+    return since > 0 && __atomic_load_n(&fetcher->last_response_ns, __ATOMIC_RELAXED) > since &&
+           now_ns(fetcher) - since <
+               __atomic_load_n(&fetcher->timeout_length_ns[request->keeper_index],
+                               __ATOMIC_RELAXED);
 }
 
-static void note_away(struct sl_gather *g, unsigned place, uint64_t ns, const char *trouble)
+static void mark_keeper_unreachable(struct sl_fetcher *fetcher, unsigned keeper_index, uint64_t ns,
+                                    const char *message)
 {
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    __atomic_store_n(&g->down[place], true, __ATOMIC_RELAXED);
-    if (sl_way_is_silence(&g->in.hands->way, ns)) {
-        __atomic_store_n(&g->silence_ns[place], ns, __ATOMIC_RELAXED);
-        __atomic_store_n(&g->silent_ns[place], now(g), __ATOMIC_RELAXED);
+    __atomic_store_n(&fetcher->unreachable[keeper_index], true, __ATOMIC_RELAXED);
+    if (sl_connector_counts_as_timeout(&fetcher->args.pool->connector, ns)) {
+        __atomic_store_n(&fetcher->timeout_length_ns[keeper_index], ns, __ATOMIC_RELAXED);
+        __atomic_store_n(&fetcher->timed_out_at_ns[keeper_index], now_ns(fetcher),
+                         __ATOMIC_RELAXED);
     }
-    (void)sl_fail(&why, SL_E_RETRY, "%s", trouble);
-    sl_way_heard_after(&g->in.hands->way, place, ns, SL_E_RETRY, &why);
+    (void)sl_fail(&cause, SL_E_RETRY, "%s", message);
+    sl_connector_record_timed_result(&fetcher->args.pool->connector, keeper_index, ns, SL_E_RETRY,
+                                     &cause);
 }
 
-void sl_errand_do(struct sl_gather *g, struct hand *h, const struct shard_request *e, uint8_t *room,
-                  struct sl_said *ret)
+void sl_fetch_request_run(struct sl_fetcher *fetcher, struct fetch_worker *worker,
+                          const struct shard_request *request, uint8_t *buffer,
+                          struct sl_shard_result *ret)
 {
-    struct sl_said s = { .asked = true, .over = true };
-    struct sl_err why = { 0 };
-    uint64_t from = now(g);
+    struct sl_shard_result result = { .asked = true, .finished = true };
+    struct sl_err cause = { 0 };
+    uint64_t start_ns = now_ns(fetcher);
 
-    if (is_given_up(g, e)) {
-        *ret = (struct sl_said){ .asked = true, .over = true, .held = SL_HELD_UNHEARD };
+    if (should_skip_keeper(fetcher, request)) {
+        *ret = (struct sl_shard_result){ .asked = true,
+                                         .finished = true,
+                                         .state = SL_COPY_UNREACHABLE };
         return;
     }
-    sl_rc rc = sl_hand_reach(g, h, e->place, &why);
+    sl_rc rc = sl_fetch_worker_connect(fetcher, worker, request->keeper_index, &cause);
     if (rc != SL_OK) {
-        sl_first_line(s.trouble, sizeof s.trouble, why.text);
-        s.held = SL_HELD_UNHEARD;
+        sl_keep_first_error_line(result.first_error, sizeof result.first_error, cause.text);
+        result.state = SL_COPY_UNREACHABLE;
     } else {
-        rc = try_all(g, h, e, room, &s);
+        rc = try_each_object_name(fetcher, worker, request, buffer, &result);
         if (rc != SL_OK)
-            s.held = sl_held_of(rc);
+            result.state = sl_copy_state_from_error(rc);
     }
-    if (s.held != SL_HELD_UNHEARD)
-        __atomic_store_n(&g->heard_ns, now(g), __ATOMIC_RELAXED);
+    if (result.state != SL_COPY_UNREACHABLE)
+        __atomic_store_n(&fetcher->last_response_ns, now_ns(fetcher), __ATOMIC_RELAXED);
     else if (rc != SL_E_CANCELLED)
-        note_away(g, e->place, now(g) - from, s.trouble);
-    s.unfilled = s.held == SL_HELD_LACKS && rc == SL_E_MISSING && e->added;
-    s.unread = s.held == SL_HELD_LACKS && rc != SL_E_MISSING;
-    if (s.held == SL_HELD_LIES || rc == SL_E_SYSTEM || s.unfilled)
-        sl_gather_doubt(g, e->place);
-    *ret = s;
+        mark_keeper_unreachable(fetcher, request->keeper_index, now_ns(fetcher) - start_ns,
+                                result.first_error);
+    result.unfilled = result.state == SL_COPY_MISSING && rc == SL_E_MISSING && request->added_later;
+    result.unreadable = result.state == SL_COPY_MISSING && rc != SL_E_MISSING;
+    if (result.state == SL_COPY_ALTERED || rc == SL_E_SYSTEM || result.unfilled)
+        sl_fetcher_demote_keeper(fetcher, request->keeper_index);
+    *ret = result;
 }
 
 /* ---- which keepers ---- */
 
-void sl_gather_doubt(struct sl_gather *g, unsigned place)
+void sl_fetcher_demote_keeper(struct sl_fetcher *fetcher, unsigned keeper_index)
 {
-    __atomic_store_n(&g->doubted[place], true, __ATOMIC_RELAXED);
+    __atomic_store_n(&fetcher->demoted[keeper_index], true, __ATOMIC_RELAXED);
 }
 
 /* Who did well, who gave something wrong, who was away a moment ago. */
-static unsigned standing_of(const struct sl_gather *g, size_t place)
+static unsigned keeper_rank(const struct sl_fetcher *fetcher, size_t keeper_index)
 {
-    bool down = __atomic_load_n(&g->down[place], __ATOMIC_RELAXED);
-    bool doubted = __atomic_load_n(&g->doubted[place], __ATOMIC_RELAXED);
+    bool unreachable = __atomic_load_n(&fetcher->unreachable[keeper_index], __ATOMIC_RELAXED);
+    bool demoted = __atomic_load_n(&fetcher->demoted[keeper_index], __ATOMIC_RELAXED);
 
-    return (down ? 4 : doubted ? 2 : 0) + (g->in.last >> place & 1);
+    return (unreachable ? 4 : demoted ? 2 : 0) + (fetcher->args.ask_last >> keeper_index & 1);
 }
 
 /* Two that were given one number are one shard. */
-static bool has_number(const struct shard_request *at, unsigned count, uint8_t number)
+static bool has_shard_number(const struct shard_request *requests, unsigned count, uint8_t number)
 {
     for (unsigned i = 0; i < count; i++)
-        if (at[i].number == number)
+        if (requests[i].number == number)
             return true;
     return false;
 }
@@ -302,210 +327,229 @@ static bool has_number(const struct shard_request *at, unsigned count, uint8_t n
 /* Those that were not asked yet, each with a shard of its own, by standing; where that is the same
  * those with a seat in the session before those that were added, and so on from another keeper with
  * every pack. */
-static unsigned candidates(const struct sl_gather *g, const struct sl_pack_at *p,
-                           const struct sl_said *said, struct shard_request ret[SL_KEEPERS_MAX])
+static unsigned list_candidate_requests(const struct sl_fetcher *fetcher,
+                                        const struct sl_pack_ref *pack,
+                                        const struct sl_shard_result *results,
+                                        struct shard_request ret[SL_KEEPERS_MAX])
 {
     struct shard_request all[SL_KEEPERS_MAX];
-    size_t n = g->vault->keeper_count;
+    size_t n = fetcher->vault->keeper_count;
     unsigned found = 0, count = 0;
 
     for (size_t i = 0; i < n; i++) {
-        unsigned place = (unsigned)((p->number + i) % n);
-        struct shard_request e = { .pack = *p, .place = place, .standing = standing_of(g, place) };
-        bool given = false;
-        if (said[place].asked || ((g->in.never | p->skip) >> place & 1) != 0 ||
-            !sl_shard_of(&p->session, &g->vault->keepers[place], &e.number, &given))
+        unsigned keeper_index = (unsigned)((pack->number + i) % n);
+        struct shard_request request = { .pack = *pack,
+                                         .keeper_index = keeper_index,
+                                         .rank = keeper_rank(fetcher, keeper_index) };
+        bool assigned = false;
+        if (results[keeper_index].asked ||
+            ((fetcher->args.excluded | pack->skip) >> keeper_index & 1) != 0 ||
+            !sl_fetch_find_shard_number(&pack->session, &fetcher->vault->keepers[keeper_index],
+                                        &request.number, &assigned))
             continue;
-        e.added = !given;
-        all[found++] = e;
+        request.added_later = !assigned;
+        all[found++] = request;
     }
     for (unsigned rank = 0; rank < 12; rank++)
         for (unsigned i = 0; i < found; i++)
-            if (2 * all[i].standing + all[i].added == rank &&
-                !has_number(ret, count, all[i].number))
+            if (2 * all[i].rank + all[i].added_later == rank &&
+                !has_shard_number(ret, count, all[i].number))
                 ret[count++] = all[i];
     return count;
 }
 
 /* ---- one pack ---- */
 
-static sl_rc begin(struct sl_gather *g, struct sl_err *err)
+static sl_rc start_fetcher(struct sl_fetcher *fetcher, struct sl_err *err)
 {
-    size_t all = g->in.rooms;
+    size_t buffer_count = fetcher->args.buffer_count;
 
-    g->rooms = calloc(all, sizeof *g->rooms);
-    g->memory =
-        g->in.lean ? sl_pages_new_small(all * SL_FULL_BYTES) : sl_pages_new(all * SL_FULL_BYTES);
-    if (g->rooms == NULL || g->memory == NULL)
+    fetcher->buffers = calloc(buffer_count, sizeof *fetcher->buffers);
+    fetcher->memory = fetcher->args.drop_unused_pages
+                          ? sl_aligned_alloc_small_pages(buffer_count * SL_SHARD_BYTES)
+                          : sl_aligned_alloc(buffer_count * SL_SHARD_BYTES);
+    if (fetcher->buffers == NULL || fetcher->memory == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory while transferring shards"));
-    for (; g->room_count < all; g->room_count++)
-        g->rooms[g->room_count] = g->memory + g->room_count * SL_FULL_BYTES;
-    return g->in.one_thread ? SL_OK : sl_gather_start(g, err);
+    for (; fetcher->free_buffers < buffer_count; fetcher->free_buffers++)
+        fetcher->buffers[fetcher->free_buffers] =
+            fetcher->memory + fetcher->free_buffers * SL_SHARD_BYTES;
+    return fetcher->args.one_thread ? SL_OK : sl_fetcher_start_workers(fetcher, err);
 }
 
-void sl_gathered_add(struct sl_gathered *g, const struct shard_request *e, uint8_t *object)
+void sl_fetched_shards_add(struct sl_fetched_shards *fetched, const struct shard_request *request,
+                           uint8_t *object)
 {
-    g->object[g->count] = object;
-    g->number[g->count] = e->number;
-    g->place[g->count++] = e->place;
+    fetched->object[fetched->count] = object;
+    fetched->number[fetched->count] = request->number;
+    fetched->keeper_index[fetched->count++] = request->keeper_index;
 }
 
-static void do_alone(struct sl_gather *g, const struct shard_request *e, uint8_t *room,
-                     struct sl_said *ret)
+static void run_request_in_this_thread(struct sl_fetcher *fetcher,
+                                       const struct shard_request *request, uint8_t *buffer,
+                                       struct sl_shard_result *ret)
 {
-    struct hand h = { 0 };
+    struct fetch_worker worker = { 0 };
 
-    sl_errand_do(g, &h, e, room, ret);
-    sl_hand_clear(g, &h, e->place);
+    sl_fetch_request_run(fetcher, &worker, request, buffer, ret);
+    sl_fetch_worker_clear(fetcher, &worker, request->keeper_index);
 }
 
-static sl_rc gather(struct sl_gather *g, const struct shard_request *from, unsigned count,
-                    unsigned need, struct sl_gathered *ret, struct sl_err *err)
+static sl_rc fetch_needed_shards(struct sl_fetcher *fetcher, const struct shard_request *requests,
+                                 unsigned count, unsigned need, struct sl_fetched_shards *ret,
+                                 struct sl_err *err)
 {
-    if (g->gate != NULL)
-        return sl_gather_any(g, from, count, need, ret, err);
+    if (fetcher->mutex != NULL)
+        return sl_fetcher_get_from_fastest(fetcher, requests, count, need, ret, err);
     for (unsigned i = 0; i < count && ret->count < need; i++) {
-        uint8_t *room = g->rooms[g->room_count - 1];
-        do_alone(g, &from[i], room, &ret->said[from[i].place]);
-        if (!sl_said_right(&ret->said[from[i].place]))
+        uint8_t *buffer = fetcher->buffers[fetcher->free_buffers - 1];
+        run_request_in_this_thread(fetcher, &requests[i], buffer,
+                                   &ret->results[requests[i].keeper_index]);
+        if (!sl_shard_result_is_valid(&ret->results[requests[i].keeper_index]))
             continue;
-        g->room_count--;
-        sl_gathered_add(ret, &from[i], room);
+        fetcher->free_buffers--;
+        sl_fetched_shards_add(ret, &requests[i], buffer);
     }
     return SL_OK;
 }
 
-sl_rc sl_gather_pack(struct sl_gather *g, const struct sl_pack_at *p, struct sl_gathered *ret,
-                     struct sl_err *err)
+sl_rc sl_fetcher_get_shards(struct sl_fetcher *fetcher, const struct sl_pack_ref *pack,
+                            struct sl_fetched_shards *ret, struct sl_err *err)
 {
-    struct shard_request from[SL_KEEPERS_MAX];
+    struct shard_request requests[SL_KEEPERS_MAX];
 
-    *ret = (struct sl_gathered){ 0 };
-    if (g->rooms == NULL)
-        SL_TRY(begin(g, err));
-    unsigned count = candidates(g, p, ret->said, from);
-    return gather(g, from, count, p->session.need, ret, err);
+    *ret = (struct sl_fetched_shards){ 0 };
+    if (fetcher->buffers == NULL)
+        SL_TRY(start_fetcher(fetcher, err));
+    unsigned count = list_candidate_requests(fetcher, pack, ret->results, requests);
+    return fetch_needed_shards(fetcher, requests, count, pack->session.need, ret, err);
 }
 
-sl_rc sl_gather_leaves(struct sl_gather *g, const struct sl_pack_at *p,
-                       const uint64_t leaves[SL_NEED_MAX], struct sl_gathered *ret,
-                       struct sl_err *err)
+sl_rc sl_fetcher_get_leaves(struct sl_fetcher *fetcher, const struct sl_pack_ref *pack,
+                            const uint64_t leaves[SL_NEED_MAX], struct sl_fetched_shards *ret,
+                            struct sl_err *err)
 {
-    struct shard_request all[SL_KEEPERS_MAX], from[SL_KEEPERS_MAX];
+    struct shard_request all[SL_KEEPERS_MAX], requests[SL_KEEPERS_MAX];
     unsigned want = 0, found = 0;
 
-    *ret = (struct sl_gathered){ 0 };
-    if (g->rooms == NULL)
-        SL_TRY(begin(g, err));
-    for (unsigned i = 0; i < p->session.need; i++)
+    *ret = (struct sl_fetched_shards){ 0 };
+    if (fetcher->buffers == NULL)
+        SL_TRY(start_fetcher(fetcher, err));
+    for (unsigned i = 0; i < pack->session.need; i++)
         want += leaves[i] != 0 ? 1 : 0;
-    unsigned count = candidates(g, p, ret->said, all);
+    unsigned count = list_candidate_requests(fetcher, pack, ret->results, all);
     for (unsigned i = 0; i < count; i++) {
-        if (all[i].number >= p->session.need || leaves[all[i].number] == 0 || all[i].standing > 1)
+        if (all[i].number >= pack->session.need || leaves[all[i].number] == 0 || all[i].rank > 1)
             continue;
-        from[found] = all[i];
-        from[found++].leaves = leaves[all[i].number];
+        requests[found] = all[i];
+        requests[found++].leaves = leaves[all[i].number];
     }
-    return found == want ? gather(g, from, found, want, ret, err) : SL_OK;
+    return found == want ? fetch_needed_shards(fetcher, requests, found, want, ret, err) : SL_OK;
 }
 
-void sl_gather_rest(struct sl_gather *g, const struct sl_pack_at *p, struct sl_gathered *ret)
+void sl_fetcher_get_remaining_shards(struct sl_fetcher *fetcher, const struct sl_pack_ref *pack,
+                                     struct sl_fetched_shards *ret)
 {
-    struct shard_request from[SL_KEEPERS_MAX];
-    unsigned count = candidates(g, p, ret->said, from);
+    struct shard_request requests[SL_KEEPERS_MAX];
+    unsigned count = list_candidate_requests(fetcher, pack, ret->results, requests);
 
     for (unsigned i = 0; i < count; i++) {
-        uint8_t *object = malloc(SL_FULL_BYTES); /* others may have all rooms */
+        uint8_t *object = malloc(SL_SHARD_BYTES); /* others may have all rooms */
         if (object != NULL)
-            do_alone(g, &from[i], object, &ret->said[from[i].place]);
-        if (object == NULL || !sl_said_right(&ret->said[from[i].place])) {
+            run_request_in_this_thread(fetcher, &requests[i], object,
+                                       &ret->results[requests[i].keeper_index]);
+        if (object == NULL || !sl_shard_result_is_valid(&ret->results[requests[i].keeper_index])) {
             free(object);
             continue;
         }
-        sl_gathered_add(ret, &from[i], object);
-        ret->more++;
+        sl_fetched_shards_add(ret, &requests[i], object);
+        ret->extra_count++;
     }
 }
 
-void sl_gather_done(struct sl_gather *g, struct sl_gathered *done)
+void sl_fetcher_release_shards(struct sl_fetcher *fetcher, struct sl_fetched_shards *fetched)
 {
-    for (; done->more > 0; done->more--)
-        free(done->object[--done->count]);
-    for (size_t i = 0; g->in.lean && i < done->count; i++)
-        sl_pages_drop(done->object[i], SL_FULL_BYTES);
-    if (g->gate != NULL)
-        sl_gate_lock(g->gate);
-    while (done->count > 0)
-        g->rooms[g->room_count++] = done->object[--done->count];
-    if (g->gate != NULL)
-        sl_gate_unlock(g->gate);
+    for (; fetched->extra_count > 0; fetched->extra_count--)
+        free(fetched->object[--fetched->count]);
+    for (size_t i = 0; fetcher->args.drop_unused_pages && i < fetched->count; i++)
+        sl_aligned_release_pages(fetched->object[i], SL_SHARD_BYTES);
+    if (fetcher->mutex != NULL)
+        sl_mutex_lock(fetcher->mutex);
+    while (fetched->count > 0)
+        fetcher->buffers[fetcher->free_buffers++] = fetched->object[--fetched->count];
+    if (fetcher->mutex != NULL)
+        sl_mutex_unlock(fetcher->mutex);
 }
 
-void sl_gather_turn(struct sl_gather *g, size_t turn)
+void sl_fetcher_set_priority_pack(struct sl_fetcher *fetcher, size_t sequence)
 {
-    if (g->gate == NULL)
+    if (fetcher->mutex == NULL)
         return;
-    sl_gate_lock(g->gate);
-    g->turn = turn;
-    sl_gate_unlock(g->gate);
+    sl_mutex_lock(fetcher->mutex);
+    fetcher->priority_sequence = sequence;
+    sl_mutex_unlock(fetcher->mutex);
 }
 
-sl_rc sl_gather_prove(struct sl_gather *g, const struct sl_pack_at *p,
-                      const uint8_t *const bytes[SL_KEEPERS_MAX], struct sl_said *said,
-                      struct sl_err *err)
+sl_rc sl_fetcher_verify_shards(struct sl_fetcher *fetcher, const struct sl_pack_ref *pack,
+                               const uint8_t *const bytes[SL_KEEPERS_MAX],
+                               struct sl_shard_result *results, struct sl_err *err)
 {
-    struct shard_request from[SL_KEEPERS_MAX];
+    struct shard_request requests[SL_KEEPERS_MAX];
     unsigned count = 0;
 
-    for (unsigned i = 0; i < g->vault->keeper_count; i++) {
-        struct shard_request e = { .pack = *p, .place = i, .proves = bytes[i] };
-        bool given = false;
-        if (bytes[i] == NULL || !sl_shard_of(&p->session, &g->vault->keepers[i], &e.number, &given))
+    for (unsigned i = 0; i < fetcher->vault->keeper_count; i++) {
+        struct shard_request request = { .pack = *pack, .keeper_index = i, .expected = bytes[i] };
+        bool assigned = false;
+        if (bytes[i] == NULL ||
+            !sl_fetch_find_shard_number(&pack->session, &fetcher->vault->keepers[i],
+                                        &request.number, &assigned))
             continue;
-        e.added = !given;
-        from[count++] = e;
+        request.added_later = !assigned;
+        requests[count++] = request;
     }
-    if (g->gate != NULL)
-        return sl_gather_each(g, from, count, said, err);
+    if (fetcher->mutex != NULL)
+        return sl_fetcher_run_all_requests(fetcher, requests, count, results, err);
     for (unsigned i = 0; i < count; i++)
-        do_alone(g, &from[i], g->rooms[g->room_count - 1], &said[from[i].place]);
+        run_request_in_this_thread(fetcher, &requests[i],
+                                   fetcher->buffers[fetcher->free_buffers - 1],
+                                   &results[requests[i].keeper_index]);
     return SL_OK;
 }
 
 /* ---- start and end ---- */
 
-sl_rc sl_gather_new(const struct sl_gather_in *in, struct sl_gather **ret, struct sl_err *err)
+sl_rc sl_fetcher_new(const struct sl_fetcher_args *args, struct sl_fetcher **ret,
+                     struct sl_err *err)
 {
-    SL_AUTO_FREE(gather) *g = calloc(1, sizeof *g);
+    SL_AUTO_FREE(fetcher) *fetcher = calloc(1, sizeof *fetcher);
 
-    SL_TRY(sl_have(g, err));
-    g->in = *in;
-    g->os = in->hands->way.os;
-    g->vault = in->hands->way.vault;
-    g->heard_ns = now(g) + 1;
-    for (size_t i = 0; i < g->vault->keeper_count; i++) {
-        bool silent = sl_way_was_silent(&in->hands->way, i);
-        g->down[i] = silent || (in->away >> i & 1) != 0;
-        g->silent_ns[i] = silent ? g->heard_ns - 1 : 0;
-        g->silence_ns[i] = UINT64_MAX;
+    SL_TRY(sl_check_alloc(fetcher, err));
+    fetcher->args = *args;
+    fetcher->os = args->pool->connector.os;
+    fetcher->vault = args->pool->connector.vault;
+    fetcher->last_response_ns = now_ns(fetcher) + 1;
+    for (size_t i = 0; i < fetcher->vault->keeper_count; i++) {
+        bool timed_out = sl_connector_keeper_timed_out(&args->pool->connector, i);
+        fetcher->unreachable[i] = timed_out || (args->unreachable >> i & 1) != 0;
+        fetcher->timed_out_at_ns[i] = timed_out ? fetcher->last_response_ns - 1 : 0;
+        fetcher->timeout_length_ns[i] = UINT64_MAX;
     }
-    if (!in->seldom && g->vault->net.low_memory && g->vault->need > NEED_LOW_MAX &&
-        !in->hands->told_of_memory) {
-        in->hands->told_of_memory = true;
-        sl_hands_tell_memory(g->vault, in->voice);
+    if (!args->lazy_start && fetcher->vault->net.low_memory &&
+        fetcher->vault->need > LOW_MEMORY_NEED_MAX && !args->pool->warned_of_memory) {
+        args->pool->warned_of_memory = true;
+        sl_handle_pool_warn_low_memory(fetcher->vault, args->reporter);
     }
-    if (!in->seldom)
-        SL_TRY(begin(g, err));
-    *ret = SL_TAKE(g);
+    if (!args->lazy_start)
+        SL_TRY(start_fetcher(fetcher, err));
+    *ret = SL_TAKE(fetcher);
     return SL_OK;
 }
 
-void sl_gather_free(struct sl_gather *g)
+void sl_fetcher_free(struct sl_fetcher *fetcher)
 {
-    if (g == NULL)
+    if (fetcher == NULL)
         return;
-    sl_gather_end(g);
-    free(g->memory);
-    free(g->rooms);
-    free(g);
+    sl_fetcher_stop_workers(fetcher);
+    free(fetcher->memory);
+    free(fetcher->buffers);
+    free(fetcher);
 }

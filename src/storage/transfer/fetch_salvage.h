@@ -8,12 +8,12 @@
 #include "transfer/fetch.h"
 
 /* Returns the keepers (bit i: keeper i) whose shard is altered or unreadable. */
-uint32_t sl_gathered_damaged(const struct sl_gathered *got);
+uint32_t sl_fetch_damaged_keepers(const struct sl_fetched_shards *fetched);
 
-/* Takes each leaf from the first k shards in which its tag is valid: the whole ones in `got`, then
- * the damaged ones, which are read again. The keepers in p->skip are not used. `payload` has room
- * for k slices, and holds the pack's payload if *complete is true. Fails only on a local error or
- * on cancellation. */
-sl_rc sl_gather_salvage(struct sl_gather *g, const struct sl_pack_at *p,
-                        const struct sl_gathered *got, uint8_t *payload, bool *complete,
-                        struct sl_err *err);
+/* Takes each leaf from the first k shards in which its tag is valid: the whole ones in `fetched`,
+ * then the damaged ones, which are read again. The keepers in p->skip are not used. `payload` has
+ * room for k slices, and holds the pack's payload if *complete is true. Fails only on a local error
+ * or on cancellation. */
+sl_rc sl_fetch_salvage_pack(struct sl_fetcher *fetcher, const struct sl_pack_ref *pack,
+                            const struct sl_fetched_shards *fetched, uint8_t *payload,
+                            bool *complete, struct sl_err *err);

@@ -12,333 +12,351 @@
 
 #define TICK_MS 100u
 
-struct wish { /* an errand that somebody waits for */
-    struct wish *next;
-    struct shard_request what;
-    bool began, dropped; /* dropped: nobody waits for it any more */
-    struct sl_said said;
-    uint8_t *room; /* what was got, until somebody takes it */
+struct fetch_job { /* an errand that somebody waits for */
+    struct fetch_job *next;
+    struct shard_request request;
+    bool started, abandoned; /* dropped: nobody waits for it any more */
+    struct sl_shard_result result;
+    uint8_t *buffer; /* what was got, until somebody takes it */
 };
 
 /* ---- one hand ---- */
 
-static bool may_work(const struct sl_gather *g)
+static bool can_start_request(const struct sl_fetcher *fetcher)
 {
-    unsigned most = g->vault->net.connections;
+    unsigned max_connections = fetcher->vault->net.connections;
 
-    return g->room_count > 0 && (most == 0 || g->at_work < most);
+    return fetcher->free_buffers > 0 && (max_connections == 0 || fetcher->active < max_connections);
 }
 
 /* The first in the lane for which there is room, or NULL. */
-static struct wish *next_in(const struct lane *lane)
+static struct fetch_job *next_runnable_job(const struct fetch_queue *queue)
 {
-    const struct sl_gather *g = lane->gather;
-    struct wish *w = lane->head;
+    const struct sl_fetcher *fetcher = queue->fetcher;
+    struct fetch_job *job = queue->head;
 
-    while (w != NULL && g->room_count <= g->in.kept && w->what.pack.turn != g->turn)
-        w = w->next;
-    return may_work(g) ? w : NULL;
+    while (job != NULL && fetcher->free_buffers <= fetcher->args.reserved_buffers &&
+           job->request.pack.sequence != fetcher->priority_sequence)
+        job = job->next;
+    return can_start_request(fetcher) ? job : NULL;
 }
 
-static bool needs_hand(const void *who)
+static bool should_wake_worker(const void *ctx)
 {
-    const struct lane *lane = who;
+    const struct fetch_queue *queue = ctx;
 
-    return lane->gather->quit || next_in(lane) != NULL;
+    return queue->fetcher->quit || next_runnable_job(queue) != NULL;
 }
 
-static void take_out(struct lane *lane, const struct wish *w)
+static void remove_from_queue(struct fetch_queue *queue, const struct fetch_job *job)
 {
-    struct wish **at = &lane->head;
+    struct fetch_job **link = &queue->head;
 
-    while (*at != w)
-        at = &(*at)->next;
-    *at = w->next;
-    lane->waiting--;
+    while (*link != job)
+        link = &(*link)->next;
+    *link = job->next;
+    queue->waiting--;
 }
 
-static void give_room(struct sl_gather *g, uint8_t *room)
+static void release_buffer(struct sl_fetcher *fetcher, uint8_t *buffer)
 {
-    if (room != NULL)
-        g->rooms[g->room_count++] = room;
+    if (buffer != NULL)
+        fetcher->buffers[fetcher->free_buffers++] = buffer;
 }
 
-static void settle(struct sl_gather *g, struct lane *lane, struct wish *w, uint8_t *room,
-                   uint64_t ns)
+static void finish_job(struct sl_fetcher *fetcher, struct fetch_queue *queue, struct fetch_job *job,
+                       uint8_t *buffer, uint64_t ns)
 {
-    bool got = sl_said_right(&w->said) && w->what.proves == NULL;
+    bool has_shard = sl_shard_result_is_valid(&job->result) && job->request.expected == NULL;
 
-    if (got)
-        lane->took_ns = lane->took_ns == 0 ? ns : (3 * lane->took_ns + ns) / 4;
-    if (got && !w->dropped)
-        w->room = room;
+    if (has_shard)
+        queue->average_ns = queue->average_ns == 0 ? ns : (3 * queue->average_ns + ns) / 4;
+    if (has_shard && !job->abandoned)
+        job->buffer = buffer;
     else
-        give_room(g, room);
-    if (w->dropped) {
-        lane->stuck--;
-        free(w);
+        release_buffer(fetcher, buffer);
+    if (job->abandoned) {
+        queue->abandoned--;
+        free(job);
     }
 }
 
 /* With the gate held, which is given up while the keeper answers. */
-static void grant(struct sl_gather *g, struct hand *h, struct lane *lane, struct wish *w)
+static void run_job(struct sl_fetcher *fetcher, struct fetch_worker *worker,
+                    struct fetch_queue *queue, struct fetch_job *job)
 {
-    uint8_t *room = g->rooms[--g->room_count];
-    struct shard_request what = w->what;
-    struct sl_said said;
+    uint8_t *buffer = fetcher->buffers[--fetcher->free_buffers];
+    struct shard_request request = job->request;
+    struct sl_shard_result result;
 
-    take_out(lane, w);
-    w->began = true;
-    lane->at_work++;
-    g->at_work++;
-    sl_gate_unlock(g->gate);
-    uint64_t from = g->os->monotonic_ns(g->os->self);
-    sl_errand_do(g, h, &what, room, &said);
-    uint64_t ns = g->os->monotonic_ns(g->os->self) - from;
-    if (g->vault->net.connections > 0)
-        sl_hand_clear(g, h, what.place); /* another's turn to connect */
-    sl_gate_lock(g->gate);
-    lane->at_work--;
-    g->at_work--;
-    w->said = said;
-    settle(g, lane, w, room, ns);
+    remove_from_queue(queue, job);
+    job->started = true;
+    queue->active++;
+    fetcher->active++;
+    sl_mutex_unlock(fetcher->mutex);
+    uint64_t start_ns = fetcher->os->monotonic_ns(fetcher->os->self);
+    sl_fetch_request_run(fetcher, worker, &request, buffer, &result);
+    uint64_t ns = fetcher->os->monotonic_ns(fetcher->os->self) - start_ns;
+    /* another's turn to connect */
+    if (fetcher->vault->net.connections > 0)
+        sl_fetch_worker_clear(fetcher, worker, request.keeper_index);
+    sl_mutex_lock(fetcher->mutex);
+    queue->active--;
+    fetcher->active--;
+    job->result = result;
+    finish_job(fetcher, queue, job, buffer, ns);
 }
 
 /* Each takes a connection. With little memory there are no more than the rooms keep busy. */
-static size_t hands_of(const struct sl_gather *g)
+static size_t workers_per_keeper(const struct sl_fetcher *fetcher)
 {
-    size_t hands = g->vault->net.low_memory ? 1 : SL_GATHER_HANDS;
+    size_t workers = fetcher->vault->net.low_memory ? 1 : SL_FETCH_WORKERS;
 
-    while (hands < SL_GATHER_HANDS && hands * g->vault->keeper_count < g->in.rooms)
-        hands++;
-    return hands;
+    while (workers < SL_FETCH_WORKERS &&
+           workers * fetcher->vault->keeper_count < fetcher->args.buffer_count)
+        workers++;
+    return workers;
 }
 
-static void work(void *job, size_t number)
+static void run_fetch_worker(void *ctx, size_t thread_index)
 {
-    struct sl_gather *g = job;
-    unsigned place = (unsigned)(number / hands_of(g));
-    struct lane *lane = &g->lanes[place];
-    struct hand hand = { 0 };
+    struct sl_fetcher *fetcher = ctx;
+    unsigned keeper_index = (unsigned)(thread_index / workers_per_keeper(fetcher));
+    struct fetch_queue *queue = &fetcher->queues[keeper_index];
+    struct fetch_worker worker = { 0 };
 
-    bool there = (g->in.away >> place & 1) == 0; /* else all hands might wait for a silent server */
-    if (g->in.eager && there && g->vault->net.connections == 0 &&
-        sl_hand_reach(g, &hand, place, NULL) != SL_OK) /* a far one takes a second to be reached */
-        __atomic_store_n(&g->down[place], true, __ATOMIC_RELAXED);
-    sl_gate_lock(g->gate);
-    while (!g->quit) {
-        struct wish *w = next_in(lane);
-        if (w != NULL)
-            grant(g, &hand, lane, w);
+    /* else all hands might wait for a silent server */
+    bool reachable = (fetcher->args.unreachable >> keeper_index & 1) == 0;
+    /* a far one takes a second to be reached */
+    if (fetcher->args.connect_early && reachable && fetcher->vault->net.connections == 0 &&
+        sl_fetch_worker_connect(fetcher, &worker, keeper_index, NULL) != SL_OK)
+        __atomic_store_n(&fetcher->unreachable[keeper_index], true, __ATOMIC_RELAXED);
+    sl_mutex_lock(fetcher->mutex);
+    while (!fetcher->quit) {
+        struct fetch_job *job = next_runnable_job(queue);
+        if (job != NULL)
+            run_job(fetcher, &worker, queue, job);
         else
-            sl_gate_await(g->gate, needs_hand, lane, 0);
+            sl_mutex_wait_until(fetcher->mutex, should_wake_worker, queue, 0);
     }
-    sl_gate_unlock(g->gate);
-    sl_hand_clear(g, &hand, place);
+    sl_mutex_unlock(fetcher->mutex);
+    sl_fetch_worker_clear(fetcher, &worker, keeper_index);
 }
 
 /* ---- one pack ---- */
 
-struct waiting {
-    struct sl_gather *g;
-    struct wish *at[SL_KEEPERS_MAX]; /* asked, in order; NULL once they are done with */
-    unsigned count, open;
-    uint64_t began_ns, slowest_ns;
+struct pack_fetch {
+    struct sl_fetcher *fetcher;
+    struct fetch_job *jobs[SL_KEEPERS_MAX]; /* asked, in order; NULL once they are done with */
+    unsigned count, pending;
+    uint64_t start_ns, slowest_ns;
 };
 
-static uint64_t since(const struct waiting *p)
+static uint64_t elapsed_ns(const struct pack_fetch *fetch)
 {
-    return p->g->os->monotonic_ns(p->g->os->self) - p->began_ns;
+    return fetch->fetcher->os->monotonic_ns(fetch->fetcher->os->self) - fetch->start_ns;
 }
 
-static sl_rc ask(struct waiting *p, const struct shard_request *e, struct sl_err *err)
+static sl_rc enqueue_request(struct pack_fetch *fetch, const struct shard_request *request,
+                             struct sl_err *err)
 {
-    struct lane *lane = &p->g->lanes[e->place];
-    struct wish *w = calloc(1, sizeof *w), **end = &lane->head;
+    struct fetch_queue *queue = &fetch->fetcher->queues[request->keeper_index];
+    struct fetch_job *job = calloc(1, sizeof *job), **end = &queue->head;
 
-    SL_TRY(sl_have(w, err));
-    w->what = *e;
+    SL_TRY(sl_check_alloc(job, err));
+    job->request = *request;
     while (*end != NULL)
         end = &(*end)->next;
-    *end = w;
-    lane->waiting++;
-    p->at[p->count++] = w;
-    p->open++;
+    *end = job;
+    queue->waiting++;
+    fetch->jobs[fetch->count++] = job;
+    fetch->pending++;
     return SL_OK;
 }
 
-static bool has_answer(const void *waiting)
+static bool has_finished_job(const void *ctx)
 {
-    const struct waiting *p = waiting;
+    const struct pack_fetch *fetch = ctx;
 
-    for (unsigned i = 0; i < p->count; i++)
-        if (p->at[i] != NULL && p->at[i]->said.over)
+    for (unsigned i = 0; i < fetch->count; i++)
+        if (fetch->jobs[i] != NULL && fetch->jobs[i]->result.finished)
             return true;
     return false;
 }
 
 /* Take what was answered; shards into `ret` (NULL: only words) as long as it has too few. */
-static void collect(struct waiting *p, unsigned need, struct sl_gathered *ret, struct sl_said *said)
+static void collect_finished_jobs(struct pack_fetch *fetch, unsigned need,
+                                  struct sl_fetched_shards *ret, struct sl_shard_result *results)
 {
-    for (unsigned i = 0; i < p->count; i++) {
-        struct wish *w = p->at[i];
-        if (w == NULL || !w->said.over)
+    for (unsigned i = 0; i < fetch->count; i++) {
+        struct fetch_job *job = fetch->jobs[i];
+        if (job == NULL || !job->result.finished)
             continue;
-        said[w->what.place] = w->said;
-        if (ret != NULL && w->room != NULL && ret->count < need) {
-            sl_gathered_add(ret, &w->what, SL_TAKE(w->room));
-            p->slowest_ns = since(p);
+        results[job->request.keeper_index] = job->result;
+        if (ret != NULL && job->buffer != NULL && ret->count < need) {
+            sl_fetched_shards_add(ret, &job->request, SL_TAKE(job->buffer));
+            fetch->slowest_ns = elapsed_ns(fetch);
         }
-        give_room(p->g, w->room);
-        p->at[i] = NULL;
-        p->open--;
-        free(w);
+        release_buffer(fetch->fetcher, job->buffer);
+        fetch->jobs[i] = NULL;
+        fetch->pending--;
+        free(job);
     }
 }
 
 /* Nobody waits for these any more: out of their lanes, or left to their hands; but whoever has
  * begun to prove something reads the caller's memory, and is waited for. */
-static void drop_rest(struct waiting *p)
+static void abandon_remaining_jobs(struct pack_fetch *fetch)
 {
-    for (unsigned i = 0; i < p->count; i++) {
-        struct wish *w = p->at[i];
-        if (w == NULL)
+    for (unsigned i = 0; i < fetch->count; i++) {
+        struct fetch_job *job = fetch->jobs[i];
+        if (job == NULL)
             continue;
-        struct lane *lane = &p->g->lanes[w->what.place];
-        if (w->began && !w->said.over && w->what.proves != NULL)
+        struct fetch_queue *queue = &fetch->fetcher->queues[job->request.keeper_index];
+        if (job->started && !job->result.finished && job->request.expected != NULL)
             continue;
-        p->at[i] = NULL;
-        p->open--;
-        if (w->began && !w->said.over) {
-            w->dropped = true;
-            lane->stuck++;
+        fetch->jobs[i] = NULL;
+        fetch->pending--;
+        if (job->started && !job->result.finished) {
+            job->abandoned = true;
+            queue->abandoned++;
             continue;
         }
-        if (!w->said.over)
-            take_out(lane, w);
-        give_room(p->g, w->room);
-        free(w);
+        if (!job->result.finished)
+            remove_from_queue(queue, job);
+        release_buffer(fetch->fetcher, job->buffer);
+        free(job);
     }
 }
 
 /* When it would be here: what waits in that lane before it, at the pace of late. */
-static uint64_t wait_at(const struct lane *lane)
+static uint64_t estimate_wait_ns(const struct fetch_queue *queue)
 {
-    return (lane->waiting + lane->at_work + 1) * (lane->took_ns + 1);
+    return (queue->waiting + queue->active + 1) * (queue->average_ns + 1);
 }
 
 /* The one that answers soonest among those of the best standing; a keeper that left others waiting
  * is asked after those that did not. NULL: none is left. */
-static const struct shard_request *soonest(const struct waiting *p,
-                                           const struct shard_request *from, unsigned count,
-                                           const struct sl_said *said)
+static const struct shard_request *choose_fastest_request(const struct pack_fetch *fetch,
+                                                          const struct shard_request *requests,
+                                                          unsigned count,
+                                                          const struct sl_shard_result *results)
 {
     const struct shard_request *best = NULL;
-    unsigned best_standing = 0;
+    unsigned best_rank = 0;
 
     for (unsigned i = 0; i < count; i++) {
-        const struct lane *lane = &p->g->lanes[from[i].place];
-        unsigned standing = 2 * from[i].standing + (lane->stuck > 0 ? 1 : 0);
-        if (said[from[i].place].asked || (best != NULL && standing > best_standing))
+        const struct fetch_queue *queue = &fetch->fetcher->queues[requests[i].keeper_index];
+        unsigned rank = 2 * requests[i].rank + (queue->abandoned > 0 ? 1 : 0);
+        if (results[requests[i].keeper_index].asked || (best != NULL && rank > best_rank))
             continue;
-        if (best != NULL && standing == best_standing &&
-            wait_at(lane) >= wait_at(&p->g->lanes[best->place]))
+        if (best != NULL && rank == best_rank &&
+            estimate_wait_ns(queue) >=
+                estimate_wait_ns(&fetch->fetcher->queues[best->keeper_index]))
             continue;
-        best = &from[i];
-        best_standing = standing;
+        best = &requests[i];
+        best_rank = rank;
     }
     return best;
 }
 
-static bool is_late(const struct waiting *p)
+static bool should_ask_extra_keeper(const struct pack_fetch *fetch)
 {
-    uint64_t ns = since(p);
+    uint64_t ns = elapsed_ns(fetch);
 
-    return p->slowest_ns > 0 && ns > SL_GLANCE_MS * UINT64_C(1000000) &&
-           ns > SL_GLANCE_TIMES * p->slowest_ns;
+    return fetch->slowest_ns > 0 && ns > SL_LATE_MS * UINT64_C(1000000) &&
+           ns > SL_LATE_FACTOR * fetch->slowest_ns;
 }
 
 /* Who alone has some leaves as they are is not waited for as long as a line may be dead: others
  * have the whole pack. */
-static bool is_too_late(const struct waiting *p, const struct shard_request *from)
+static bool leaf_fetch_timed_out(const struct pack_fetch *fetch,
+                                 const struct shard_request *requests)
 {
-    return from->leaves != 0 && since(p) > SL_ANSWER_MS * UINT64_C(1000000);
+    return requests->leaves != 0 && elapsed_ns(fetch) > SL_INTERACTIVE_MS * UINT64_C(1000000);
 }
 
-sl_rc sl_gather_any(struct sl_gather *g, const struct shard_request *from, unsigned count,
-                    unsigned need, struct sl_gathered *ret, struct sl_err *err)
+sl_rc sl_fetcher_get_from_fastest(struct sl_fetcher *fetcher, const struct shard_request *requests,
+                                  unsigned count, unsigned need, struct sl_fetched_shards *ret,
+                                  struct sl_err *err)
 {
-    struct waiting p = { .g = g };
+    struct pack_fetch fetch = { .fetcher = fetcher };
     sl_rc rc = SL_OK;
 
-    sl_gate_lock(g->gate);
-    p.began_ns = g->os->monotonic_ns(g->os->self);
+    sl_mutex_lock(fetcher->mutex);
+    fetch.start_ns = fetcher->os->monotonic_ns(fetcher->os->self);
     while (rc == SL_OK && ret->count < need) {
-        unsigned most = need - ret->count + (is_late(&p) ? 1 : 0);
+        unsigned max_pending = need - ret->count + (should_ask_extra_keeper(&fetch) ? 1 : 0);
         const struct shard_request *next =
-            p.open < most ? soonest(&p, from, count, ret->said) : NULL;
+            fetch.pending < max_pending
+                ? choose_fastest_request(&fetch, requests, count, ret->results)
+                : NULL;
         if (next != NULL) {
-            ret->said[next->place].asked = true;
-            rc = ask(&p, next, err);
+            ret->results[next->keeper_index].asked = true;
+            rc = enqueue_request(&fetch, next, err);
             continue;
         }
-        if (p.open == 0 || is_too_late(&p, from))
+        if (fetch.pending == 0 || leaf_fetch_timed_out(&fetch, requests))
             break;
-        sl_gate_await(g->gate, has_answer, &p, TICK_MS);
-        collect(&p, need, ret, ret->said);
-        rc = sl_reporter_go_on(g->in.voice, err);
+        sl_mutex_wait_until(fetcher->mutex, has_finished_job, &fetch, TICK_MS);
+        collect_finished_jobs(&fetch, need, ret, ret->results);
+        rc = sl_reporter_check_cancelled(fetcher->args.reporter, err);
     }
-    drop_rest(&p);
-    sl_gate_unlock(g->gate);
+    abandon_remaining_jobs(&fetch);
+    sl_mutex_unlock(fetcher->mutex);
     return rc;
 }
 
-sl_rc sl_gather_each(struct sl_gather *g, const struct shard_request *from, unsigned count,
-                     struct sl_said *said, struct sl_err *err)
+sl_rc sl_fetcher_run_all_requests(struct sl_fetcher *fetcher, const struct shard_request *requests,
+                                  unsigned count, struct sl_shard_result *results,
+                                  struct sl_err *err)
 {
-    struct waiting p = { .g = g };
+    struct pack_fetch fetch = { .fetcher = fetcher };
     sl_rc rc = SL_OK;
 
-    sl_gate_lock(g->gate);
+    sl_mutex_lock(fetcher->mutex);
     for (unsigned i = 0; i < count && rc == SL_OK; i++)
-        rc = ask(&p, &from[i], err);
-    while (p.open > 0) {
-        sl_gate_await(g->gate, has_answer, &p, TICK_MS);
-        collect(&p, 0, NULL, said);
+        rc = enqueue_request(&fetch, &requests[i], err);
+    while (fetch.pending > 0) {
+        sl_mutex_wait_until(fetcher->mutex, has_finished_job, &fetch, TICK_MS);
+        collect_finished_jobs(&fetch, 0, NULL, results);
         if (rc == SL_OK)
-            rc = sl_reporter_go_on(g->in.voice, err);
+            rc = sl_reporter_check_cancelled(fetcher->args.reporter, err);
         if (rc != SL_OK)
-            drop_rest(&p);
+            abandon_remaining_jobs(&fetch);
     }
-    sl_gate_unlock(g->gate);
+    sl_mutex_unlock(fetcher->mutex);
     return rc;
 }
 
 /* ---- start and end ---- */
 
-static void leave(void *job)
+static void signal_workers_to_quit(void *ctx)
 {
-    struct sl_gather *g = job;
+    struct sl_fetcher *fetcher = ctx;
 
-    sl_way_hurry(&g->in.hands->way, true); /* nobody waits for what is under way */
-    sl_gate_lock(g->gate);
-    g->quit = true;
-    sl_gate_unlock(g->gate);
+    /* nobody waits for what is under way */
+    sl_connector_set_cancelled(&fetcher->args.pool->connector, true);
+    sl_mutex_lock(fetcher->mutex);
+    fetcher->quit = true;
+    sl_mutex_unlock(fetcher->mutex);
 }
 
-sl_rc sl_gather_start(struct sl_gather *g, struct sl_err *err)
+sl_rc sl_fetcher_start_workers(struct sl_fetcher *fetcher, struct sl_err *err)
 {
-    SL_TRY(sl_gate_new(&g->gate, err));
-    for (size_t i = 0; i < g->vault->keeper_count; i++)
-        g->lanes[i].gather = g;
-    return sl_crew_start(hands_of(g) * g->vault->keeper_count, work, leave, g, &g->crew, err);
+    SL_TRY(sl_mutex_new(&fetcher->mutex, err));
+    for (size_t i = 0; i < fetcher->vault->keeper_count; i++)
+        fetcher->queues[i].fetcher = fetcher;
+    return sl_threads_start(workers_per_keeper(fetcher) * fetcher->vault->keeper_count,
+                            run_fetch_worker, signal_workers_to_quit, fetcher, &fetcher->threads,
+                            err);
 }
 
-void sl_gather_end(struct sl_gather *g)
+void sl_fetcher_stop_workers(struct sl_fetcher *fetcher)
 {
-    if (g->crew != NULL)
-        leave(g);
-    sl_crew_join(g->crew);
-    sl_gate_free(g->gate);
-    sl_way_hurry(&g->in.hands->way, false);
+    if (fetcher->threads != NULL)
+        signal_workers_to_quit(fetcher);
+    sl_threads_join(fetcher->threads);
+    sl_mutex_free(fetcher->mutex);
+    sl_connector_set_cancelled(&fetcher->args.pool->connector, false);
 }

@@ -6,30 +6,30 @@
 
 #include "transfer/findings.h"
 
-#define SL_FINDINGS_EACH_MAX  2048u /* rows of one kind for one keeper */
-#define SL_FINDINGS_ROWS_MAX  65536u
-#define SL_FINDINGS_BYTES_MAX (4u << 20)
+#define SL_FINDINGS_PER_KIND_MAX 2048u /* rows of one kind for one keeper */
+#define SL_FINDINGS_ROWS_MAX     65536u
+#define SL_FINDINGS_BYTES_MAX    (4u << 20)
 
 struct sl_finding_row {
     struct sl_id keeper; /* zero if the finding is about no single keeper */
-    uint8_t what;        /* enum sl_finding */
-    struct sl_item item;
+    uint8_t kind;        /* enum sl_finding_kind */
+    struct sl_item_id item;
 };
 
-struct sl_keeper_record {
+struct sl_finding_keeper_record {
     struct sl_id keeper;
-    int64_t overflowed; /* when a row for it last did not fit; 0: never */
-    struct sl_round round;
+    int64_t overflowed_at; /* when a row for it last did not fit; 0: never */
+    struct sl_verify_round round;
 };
 
 struct sl_finding_list {
-    struct sl_keeper_record keepers[SL_KEEPERS_MAX];
+    struct sl_finding_keeper_record keepers[SL_KEEPERS_MAX];
     size_t keeper_count;
-    struct sl_finding_row *rows; /* in the order of sl_finding_order(), each once */
-    size_t count, room;
+    struct sl_finding_row *rows; /* in the order of sl_finding_compare_rows(), each once */
+    size_t count, capacity;
 };
 
-int sl_finding_order(const struct sl_finding_row *a, const struct sl_finding_row *b);
+int sl_finding_compare_rows(const struct sl_finding_row *a, const struct sl_finding_row *b);
 void sl_finding_list_clear(struct sl_finding_list *l);
 
 sl_rc sl_finding_list_write(const struct sl_finding_list *l, struct sl_buf *out,

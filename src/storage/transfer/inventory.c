@@ -17,39 +17,39 @@
 #include "home/scratch.h"
 #include "keeper/object_names.h"
 
-#define MARK    SL_NAME_BYTES
-#define FIRSTS  256u            /* by one byte */
-#define FRONTS  (FIRSTS * 256u) /* by two */
-#define AT_ONCE 256u            /* marks that are read: twice those of a front at 100 TB */
+#define HASH_BYTES      SL_NAME_BYTES
+#define BYTE_VALUES     256u                 /* by one byte */
+#define BUCKETS         (BYTE_VALUES * 256u) /* by two */
+#define HASHES_PER_READ 256u /* marks that are read: twice those of a front at 100 TB */
 
-struct run { /* in the file, counted in marks: where each first byte begins, then its end */
-    uint64_t from[FIRSTS + 1];
+struct sorted_run { /* in the file, counted in marks: where each first byte begins, then its end */
+    uint64_t starts[BYTE_VALUES + 1];
 };
 
 struct sl_inventory {
-    struct sl_inventory_room room;
+    struct sl_inventory_args args;
     struct sl_secret *key;
-    struct sl_names held; /* marks */
-    uint64_t count, cut;
+    struct sl_object_names in_memory; /* marks */
+    uint64_t count, wrong_size;
     struct sl_fd file;
-    bool refused; /* the home took no more */
-    struct run *runs;
-    size_t run_count, run_room;
-    uint64_t *fronts; /* once runs are merged: where each begins, then their end */
+    bool cannot_spill; /* the home took no more */
+    struct sorted_run *runs;
+    size_t run_count, run_capacity;
+    uint64_t *bucket_starts; /* once runs are merged: where each begins, then their end */
 };
 
-sl_rc sl_inventory_new(const struct sl_inventory_room *room, struct sl_inventory **ret,
+sl_rc sl_inventory_new(const struct sl_inventory_args *args, struct sl_inventory **ret,
                        struct sl_err *err)
 {
     SL_AUTO_FREE(inventory) *inv = calloc(1, sizeof *inv);
 
-    SL_TRY(sl_have(inv, err));
-    inv->room = *room;
-    if (room->names < SL_INVENTORY_LEAST)
-        inv->room.names = SL_INVENTORY_LEAST;
-    inv->refused = room->home == NULL;
-    inv->file = (struct sl_fd){ room->home != NULL ? sl_home_os(room->home) : NULL, -1 };
-    SL_TRY(sl_secret_new(SL_SHORT_KEY_BYTES, &inv->key, err));
+    SL_TRY(sl_check_alloc(inv, err));
+    inv->args = *args;
+    if (args->max_names < SL_INVENTORY_NAMES_MIN)
+        inv->args.max_names = SL_INVENTORY_NAMES_MIN;
+    inv->cannot_spill = args->home == NULL;
+    inv->file = (struct sl_fd){ args->home != NULL ? sl_home_os(args->home) : NULL, -1 };
+    SL_TRY(sl_secret_new_random(SL_SIPHASH_KEY_BYTES, &inv->key, err));
     *ret = SL_TAKE(inv);
     return SL_OK;
 }
@@ -60,69 +60,72 @@ void sl_inventory_free(struct sl_inventory *inv)
         return;
     sl_fd_clear(&inv->file);
     sl_secret_free(inv->key);
-    sl_names_clear(&inv->held);
+    sl_object_names_clear(&inv->in_memory);
     free(inv->runs);
-    free(inv->fronts);
+    free(inv->bucket_starts);
     free(inv);
 }
 
-static void mark_of(const struct sl_inventory *inv, const struct sl_object *name, bool whole,
-                    uint8_t ret[MARK])
+static void hash_name(const struct sl_inventory *inv, const struct sl_object *name, bool complete,
+                      uint8_t ret[HASH_BYTES])
 {
-    uint8_t said[SL_NAME_BYTES + 2] = { (uint8_t)name->kind, whole ? 1 : 0 };
+    uint8_t input[SL_NAME_BYTES + 2] = { (uint8_t)name->kind, complete ? 1 : 0 };
 
-    static_assert(MARK == SL_WIDE_HASH_BYTES);
-    memcpy(said + 2, name->name, SL_NAME_BYTES);
-    sl_wide_hash(sl_secret_expose(inv->key).at, (struct sl_view){ said, sizeof said }, ret);
+    static_assert(HASH_BYTES == SL_SIPHASH128_BYTES);
+    memcpy(input + 2, name->name, SL_NAME_BYTES);
+    sl_digest_siphash128(sl_secret_expose(inv->key).at, (struct sl_view){ input, sizeof input },
+                         ret);
 }
 
 /* ---- the file ---- */
 
-static bool put(const struct sl_inventory *inv, const struct sl_names *marks, uint64_t at)
+static bool write_hashes(const struct sl_inventory *inv, const struct sl_object_names *hashes,
+                         uint64_t at)
 {
-    return marks->count == 0 || sl_os_pwrite_all(inv->file.os, inv->file.fd, marks->at,
-                                                 marks->count * MARK, (off_t)(at * MARK)) == 0;
+    return hashes->count == 0 ||
+           sl_os_pwrite_all(inv->file.os, inv->file.fd, hashes->at, hashes->count * HASH_BYTES,
+                            (off_t)(at * HASH_BYTES)) == 0;
 }
 
 /* From `from` on, and before `until`: *got of them. */
-static sl_rc get(const struct sl_inventory *inv, uint64_t from, uint64_t until,
-                 uint8_t ret[AT_ONCE][MARK], size_t *got, struct sl_err *err)
+static sl_rc read_hashes(const struct sl_inventory *inv, uint64_t from, uint64_t until,
+                         uint8_t ret[HASHES_PER_READ][HASH_BYTES], size_t *got, struct sl_err *err)
 {
-    *got = until - from < AT_ONCE ? (size_t)(until - from) : AT_ONCE;
+    *got = until - from < HASHES_PER_READ ? (size_t)(until - from) : HASHES_PER_READ;
     errno = EIO; /* where it ends early */
-    if (sl_os_pread_all(inv->file.os, inv->file.fd, ret, *got * MARK, (off_t)(from * MARK)) !=
-        (ssize_t)(*got * MARK))
+    if (sl_os_pread_all(inv->file.os, inv->file.fd, ret, *got * HASH_BYTES,
+                        (off_t)(from * HASH_BYTES)) != (ssize_t)(*got * HASH_BYTES))
         return sl_fail_errno(
             err, _("cannot read back a temporary file in the key folder: its disk may be failing"));
     return SL_OK;
 }
 
-static sl_rc take_back(const struct sl_inventory *inv, uint64_t from, uint64_t until,
-                       struct sl_names *to, struct sl_err *err)
+static sl_rc load_hash_range(const struct sl_inventory *inv, uint64_t from, uint64_t until,
+                             struct sl_object_names *to, struct sl_err *err)
 {
-    uint8_t some[AT_ONCE][MARK];
+    uint8_t chunk[HASHES_PER_READ][HASH_BYTES];
 
     for (size_t got = 0; from < until; from += got) {
-        SL_TRY(get(inv, from, until, some, &got, err));
+        SL_TRY(read_hashes(inv, from, until, chunk, &got, err));
         for (size_t i = 0; i < got; i++)
-            SL_TRY(sl_names_add(to, some[i], err));
+            SL_TRY(sl_object_names_add(to, chunk[i], err));
     }
     return SL_OK;
 }
 
-static uint64_t end_of_runs(const struct sl_inventory *inv)
+static uint64_t spilled_hash_count(const struct sl_inventory *inv)
 {
-    return inv->run_count > 0 ? inv->runs[inv->run_count - 1].from[FIRSTS] : 0;
+    return inv->run_count > 0 ? inv->runs[inv->run_count - 1].starts[BYTE_VALUES] : 0;
 }
 
 /* Where the marks of each value of that byte begin, if sorted ones are put at `at`. */
-static void find_beginnings(const struct sl_names *marks, unsigned byte, uint64_t at,
-                            uint64_t ret[FIRSTS + 1])
+static void find_bucket_starts(const struct sl_object_names *hashes, unsigned byte, uint64_t at,
+                               uint64_t ret[BYTE_VALUES + 1])
 {
     size_t i = 0;
 
-    for (unsigned value = 0; value <= FIRSTS; value++) {
-        while (i < marks->count && marks->at[i][byte] < value)
+    for (unsigned value = 0; value <= BYTE_VALUES; value++) {
+        while (i < hashes->count && hashes->at[i][byte] < value)
             i++;
         ret[value] = at + i;
     }
@@ -130,101 +133,103 @@ static void find_beginnings(const struct sl_names *marks, unsigned byte, uint64_
 
 /* ---- filling ---- */
 
-static bool put_run(struct sl_inventory *inv)
+static bool spill_sorted_run(struct sl_inventory *inv)
 {
-    uint64_t at = end_of_runs(inv);
+    uint64_t at = spilled_hash_count(inv);
     void *runs = inv->runs;
 
-    if (inv->file.fd < 0 &&
-        sl_scratch_file(inv->room.home, inv->room.vault, &inv->file.fd, NULL) != SL_OK)
+    if (inv->file.fd < 0 && sl_scratch_create_unnamed_file(inv->args.home, inv->args.vault,
+                                                           &inv->file.fd, NULL) != SL_OK)
         return false;
-    if (sl_grow(&runs, inv->run_count, &inv->run_room, sizeof *inv->runs, NULL) != SL_OK)
+    if (sl_array_grow(&runs, inv->run_count, &inv->run_capacity, sizeof *inv->runs, NULL) != SL_OK)
         return false;
     inv->runs = runs;
-    sl_names_sort(&inv->held);
-    if (!put(inv, &inv->held, at))
+    sl_object_names_sort(&inv->in_memory);
+    if (!write_hashes(inv, &inv->in_memory, at))
         return false;
-    find_beginnings(&inv->held, 0, at, inv->runs[inv->run_count++].from);
-    inv->held.count = 0;
+    find_bucket_starts(&inv->in_memory, 0, at, inv->runs[inv->run_count++].starts);
+    inv->in_memory.count = 0;
     return true;
 }
 
-sl_rc sl_inventory_add(struct sl_inventory *inv, const struct sl_object *name, bool whole,
+sl_rc sl_inventory_add(struct sl_inventory *inv, const struct sl_object *name, bool complete,
                        struct sl_err *err)
 {
-    uint8_t mark[MARK];
+    uint8_t hash[HASH_BYTES];
 
-    if (inv->held.count == inv->room.names && !inv->refused)
-        inv->refused = !put_run(inv);
-    mark_of(inv, name, whole, mark);
-    SL_TRY(sl_names_add(&inv->held, mark, err));
+    if (inv->in_memory.count == inv->args.max_names && !inv->cannot_spill)
+        inv->cannot_spill = !spill_sorted_run(inv);
+    hash_name(inv, name, complete, hash);
+    SL_TRY(sl_object_names_add(&inv->in_memory, hash, err));
     inv->count++;
-    inv->cut += whole ? 0 : 1;
+    inv->wrong_size += complete ? 0 : 1;
     return SL_OK;
 }
 
-static int by_second(const void *a, const void *b)
+static int compare_second_byte(const void *a, const void *b)
 {
     return ((const uint8_t *)a)[1] - ((const uint8_t *)b)[1];
 }
 
-/* inv->refused: the home had no room for it. */
-static sl_rc merge(struct sl_inventory *inv, uint64_t fronts[FRONTS + 1], struct sl_err *err)
+/* inv->cannot_spill: the home had no room for it. */
+static sl_rc merge_runs(struct sl_inventory *inv, uint64_t bucket_starts[BUCKETS + 1],
+                        struct sl_err *err)
 {
-    __attribute__((cleanup(sl_names_clear))) struct sl_names same = { 0 };
-    uint64_t at = end_of_runs(inv);
+    __attribute__((cleanup(sl_object_names_clear))) struct sl_object_names merged = { 0 };
+    uint64_t at = spilled_hash_count(inv);
 
-    for (size_t first = 0; first < FIRSTS && !inv->refused; first++) {
-        same.count = 0;
+    for (size_t first = 0; first < BYTE_VALUES && !inv->cannot_spill; first++) {
+        merged.count = 0;
         for (size_t r = 0; r < inv->run_count; r++)
-            SL_TRY(
-                take_back(inv, inv->runs[r].from[first], inv->runs[r].from[first + 1], &same, err));
-        if (same.count > 0) /* not by fronts: they all have much the same */
-            qsort(same.at, same.count, MARK, by_second);
-        find_beginnings(&same, 1, at, fronts + first * FIRSTS);
-        inv->refused = !put(inv, &same, at);
-        at += same.count;
+            SL_TRY(load_hash_range(inv, inv->runs[r].starts[first], inv->runs[r].starts[first + 1],
+                                   &merged, err));
+        if (merged.count > 0) /* not by fronts: they all have much the same */
+            qsort(merged.at, merged.count, HASH_BYTES, compare_second_byte);
+        find_bucket_starts(&merged, 1, at, bucket_starts + first * BYTE_VALUES);
+        inv->cannot_spill = !write_hashes(inv, &merged, at);
+        at += merged.count;
     }
     return SL_OK;
 }
 
-static sl_rc settle_runs(struct sl_inventory *inv, struct sl_err *err)
+static sl_rc merge_or_reload_runs(struct sl_inventory *inv, struct sl_err *err)
 {
-    uint64_t *fronts = calloc(FRONTS + 1, sizeof *fronts);
+    uint64_t *bucket_starts = calloc(BUCKETS + 1, sizeof *bucket_starts);
 
-    SL_TRY(sl_have(fronts, err));
-    sl_rc rc = merge(inv, fronts, err);
-    if (rc == SL_OK && !inv->refused) {
-        inv->fronts = fronts;
+    SL_TRY(sl_check_alloc(bucket_starts, err));
+    sl_rc rc = merge_runs(inv, bucket_starts, err);
+    if (rc == SL_OK && !inv->cannot_spill) {
+        inv->bucket_starts = bucket_starts;
         return SL_OK;
     }
-    free(fronts);
+    free(bucket_starts);
     if (rc == SL_OK)
-        rc = take_back(inv, 0, end_of_runs(inv), &inv->held, err);
+        rc = load_hash_range(inv, 0, spilled_hash_count(inv), &inv->in_memory, err);
     sl_fd_clear(&inv->file); /* others may need the room */
     return rc;
 }
 
-sl_rc sl_inventory_complete(struct sl_inventory *inv, struct sl_err *err)
+sl_rc sl_inventory_finish(struct sl_inventory *inv, struct sl_err *err)
 {
-    sl_rc rc = inv->run_count > 0 ? settle_runs(inv, err) : SL_OK;
+    sl_rc rc = inv->run_count > 0 ? merge_or_reload_runs(inv, err) : SL_OK;
 
-    sl_names_sort(&inv->held);
+    sl_object_names_sort(&inv->in_memory);
     return rc;
 }
 
-static sl_rc add_listed(void *who, const struct sl_object *name, bool whole, struct sl_err *err)
+static sl_rc on_listed_object(void *ctx, const struct sl_object *name, bool complete,
+                              struct sl_err *err)
 {
-    return sl_inventory_add(who, name, whole, err);
+    return sl_inventory_add(ctx, name, complete, err);
 }
 
-sl_rc sl_inventory_read(struct sl_inventory *inv, struct sl_keeper *k, enum sl_object_kind kind,
-                        struct sl_err *err)
+sl_rc sl_inventory_list_keeper(struct sl_inventory *inv, struct sl_keeper *k,
+                               enum sl_object_kind kind, struct sl_err *err)
 {
-    sl_rc rc = sl_names_each(k, kind, add_listed, inv, err);
-    sl_rc end = sl_inventory_complete(inv, rc == SL_OK ? err : NULL);
+    sl_rc rc = sl_object_names_list_keeper(k, kind, on_listed_object, inv, err);
+    sl_rc finish_rc = sl_inventory_finish(inv, rc == SL_OK ? err : NULL);
 
-    return rc != SL_OK ? rc : end;
+    return rc != SL_OK ? rc : finish_rc;
 }
 
 /* ---- asking ---- */
@@ -234,33 +239,35 @@ uint64_t sl_inventory_count(const struct sl_inventory *inv)
     return inv->count;
 }
 
-static sl_rc has(const struct sl_inventory *inv, const struct sl_object *name, bool whole,
-                 bool *ret, struct sl_err *err)
+static sl_rc contains_name(const struct sl_inventory *inv, const struct sl_object *name,
+                           bool complete, bool *ret, struct sl_err *err)
 {
-    uint8_t mark[MARK], some[AT_ONCE][MARK];
+    uint8_t hash[HASH_BYTES], chunk[HASHES_PER_READ][HASH_BYTES];
 
-    mark_of(inv, name, whole, mark);
-    *ret = sl_names_have(&inv->held, mark);
-    if (inv->fronts == NULL)
+    hash_name(inv, name, complete, hash);
+    *ret = sl_object_names_contain(&inv->in_memory, hash);
+    if (inv->bucket_starts == NULL)
         return SL_OK;
-    const uint64_t *front = &inv->fronts[mark[0] * FIRSTS + mark[1]];
+    const uint64_t *bucket = &inv->bucket_starts[hash[0] * BYTE_VALUES + hash[1]];
     size_t got = 0;
-    for (uint64_t from = front[0]; from < front[1] && !*ret; from += got) {
-        SL_TRY(get(inv, from, front[1], some, &got, err));
+    for (uint64_t from = bucket[0]; from < bucket[1] && !*ret; from += got) {
+        SL_TRY(read_hashes(inv, from, bucket[1], chunk, &got, err));
         for (size_t i = 0; i < got && !*ret; i++)
-            *ret = memcmp(some[i], mark, MARK) == 0;
+            *ret = memcmp(chunk[i], hash, HASH_BYTES) == 0;
     }
     return SL_OK;
 }
 
 sl_rc sl_inventory_find(const struct sl_inventory *inv, const struct sl_object *name,
-                        enum sl_stock *ret, struct sl_err *err)
+                        enum sl_inventory_presence *ret, struct sl_err *err)
 {
-    bool whole = false, cut = false;
+    bool complete = false, wrong_size = false;
 
-    SL_TRY(has(inv, name, true, &whole, err));
-    if (!whole && inv->cut > 0)
-        SL_TRY(has(inv, name, false, &cut, err));
-    *ret = whole ? SL_STOCK_WHOLE : cut ? SL_STOCK_CUT : SL_STOCK_NONE;
+    SL_TRY(contains_name(inv, name, true, &complete, err));
+    if (!complete && inv->wrong_size > 0)
+        SL_TRY(contains_name(inv, name, false, &wrong_size, err));
+    *ret = complete     ? SL_INVENTORY_PRESENT
+           : wrong_size ? SL_INVENTORY_WRONG_SIZE
+                        : SL_INVENTORY_ABSENT;
     return SL_OK;
 }

@@ -13,37 +13,37 @@
 #include "home/home.h"
 #include "keeper/keeper.h"
 
-#define SL_INVENTORY_LEAST (1u << 15) /* names that are always allowed in memory */
-#define SL_INVENTORY_NAME  24u        /* most bytes per name during sorting */
+#define SL_INVENTORY_NAMES_MIN      (1u << 15) /* names that are always allowed in memory */
+#define SL_INVENTORY_BYTES_PER_NAME 24u        /* most bytes per name during sorting */
 
-struct sl_inventory_room { /* home and vault must outlive the inventory */
+struct sl_inventory_args { /* home and vault must outlive the inventory */
     struct sl_home *home;  /* NULL: use only memory */
     const struct sl_vault *vault;
-    size_t names; /* names allowed in memory, if more than SL_INVENTORY_LEAST */
+    size_t max_names; /* names allowed in memory, if more than SL_INVENTORY_NAMES_MIN */
 };
 
-enum sl_stock { SL_STOCK_NONE, SL_STOCK_CUT, SL_STOCK_WHOLE };
+enum sl_inventory_presence { SL_INVENTORY_ABSENT, SL_INVENTORY_WRONG_SIZE, SL_INVENTORY_PRESENT };
 
 struct sl_inventory;
 
 /* The caller owns *ret. */
-sl_rc sl_inventory_new(const struct sl_inventory_room *room, struct sl_inventory **ret,
+sl_rc sl_inventory_new(const struct sl_inventory_args *args, struct sl_inventory **ret,
                        struct sl_err *err);
 void sl_inventory_free(struct sl_inventory *inv);
 SL_OWNED(inventory)
 
 /* Fills a new inventory with all of a keeper's objects of one kind. Fails like sl_keeper_list();
  * the names listed before the failure can still be queried. */
-sl_rc sl_inventory_read(struct sl_inventory *inv, struct sl_keeper *k, enum sl_object_kind kind,
-                        struct sl_err *err);
+sl_rc sl_inventory_list_keeper(struct sl_inventory *inv, struct sl_keeper *k,
+                               enum sl_object_kind kind, struct sl_err *err);
 /* Fills it from the caller's names instead: add them all, then complete it once. SL_E_SYSTEM: out
  * of memory, or the temporary file cannot be read back. */
-sl_rc sl_inventory_add(struct sl_inventory *inv, const struct sl_object *name, bool whole,
+sl_rc sl_inventory_add(struct sl_inventory *inv, const struct sl_object *name, bool complete,
                        struct sl_err *err);
-sl_rc sl_inventory_complete(struct sl_inventory *inv, struct sl_err *err);
+sl_rc sl_inventory_finish(struct sl_inventory *inv, struct sl_err *err);
 
 uint64_t sl_inventory_count(const struct sl_inventory *inv);
-/* SL_STOCK_CUT means that the object has the wrong length for its kind. Fails like
+/* SL_INVENTORY_WRONG_SIZE means that the object has the wrong length for its kind. Fails like
  * sl_inventory_add(). */
 sl_rc sl_inventory_find(const struct sl_inventory *inv, const struct sl_object *name,
-                        enum sl_stock *ret, struct sl_err *err);
+                        enum sl_inventory_presence *ret, struct sl_err *err);

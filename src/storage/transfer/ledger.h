@@ -16,25 +16,25 @@
 #include "home/home.h"
 #include "transfer/copy_state.h"
 
-enum sl_thing {
+enum sl_ledger_subject {
     /* Kept only while rolls are unfinished: */
-    SL_THING_OBJECT, /* identified by its name */
+    SL_SUBJECT_OBJECT, /* identified by its name */
     /* all shards of a pack, or all stored copies of an entry; identified by its spool id */
-    SL_THING_GROUP,
+    SL_SUBJECT_GROUP,
     /* Kept permanently; only a home that can read the journal writes them: */
-    SL_THING_KEEPER, /* the keeper as a whole; `of` is NULL */
-    SL_THING_ROLL,   /* identified by the hash of its last part */
-    SL_THING_CARD,   /* what remains of that roll at the keeper once its card is formatted */
+    SL_SUBJECT_KEEPER, /* the keeper as a whole; `id` is NULL */
+    SL_SUBJECT_ROLL,   /* identified by the hash of its last part */
+    SL_SUBJECT_CARD,   /* what remains of that roll at the keeper once its card is formatted */
     /* all rolls up to a given one, identified by a hash of their last parts; TAKEN if the keeper
      * listed all their shards */
-    SL_THING_LISTED,
+    SL_SUBJECT_LISTED,
 };
 
-struct sl_fact {
-    enum sl_held held;
+struct sl_ledger_fact {
+    enum sl_copy_state state;
     const struct sl_id *keeper;
-    enum sl_thing thing;
-    const uint8_t *of; /* SL_ID_BYTES */
+    enum sl_ledger_subject subject;
+    const uint8_t *id; /* SL_ID_BYTES */
 };
 
 struct sl_ledger;
@@ -48,29 +48,30 @@ SL_OWNED(ledger)
 
 /* Records facts. They are durable when this returns SL_OK. After a failure, some may have been
  * recorded. */
-sl_rc sl_ledger_note(struct sl_ledger *l, const struct sl_fact *facts, size_t count,
-                     struct sl_err *err);
+sl_rc sl_ledger_record(struct sl_ledger *l, const struct sl_ledger_fact *facts, size_t count,
+                       struct sl_err *err);
 
-/* Looks up the newest of the states in `among` (one bit each) for a keeper and a thing, as of the
- * last time the ledger was read (on opening, on writing, or by sl_ledger_stands()). Returns false
- * if nothing is known. The result is SL_HELD_UNHEARD or worse if a newer row was lost. *when (may
- * be NULL) is the Unix time that the clock showed, or zero for facts that are kept only while a
- * roll is unfinished. */
-#define SL_AMONG(held) (1u << (held))
-#define SL_AMONG_ALL   UINT32_MAX
-bool sl_ledger_find(struct sl_ledger *l, uint32_t among, const struct sl_id *keeper,
-                    enum sl_thing thing, const uint8_t *of, enum sl_held *ret, int64_t *when);
+/* Looks up the newest of the states in `state_mask` (one bit each) for a keeper and a thing, as of
+ * the last time the ledger was read (on opening, on writing, or by sl_ledger_refresh()). Returns
+ * false if nothing is known. The result is SL_COPY_UNREACHABLE or worse if a newer row was lost.
+ * *when (may be NULL) is the Unix time that the clock showed, or zero for facts that are kept only
+ * while a roll is unfinished. */
+#define SL_STATE_BIT(held) (1u << (held))
+#define SL_ALL_STATE_BITS  UINT32_MAX
+bool sl_ledger_find_state(struct sl_ledger *l, uint32_t state_mask, const struct sl_id *keeper,
+                          enum sl_ledger_subject subject, const uint8_t *id,
+                          enum sl_copy_state *ret, int64_t *when);
 
-/* sl_ledger_stands() reads rows that other processes wrote, and returns the highest row number in
+/* sl_ledger_refresh() reads rows that other processes wrote, and returns the highest row number in
  * the book of unfinished rolls. A roll records this number when it begins and with each saved
- * state. sl_ledger_has_all() later checks that no row in that range is missing. */
-struct sl_ledger_mark {
+ * state. sl_ledger_has_all_rows() later checks that no row in that range is missing. */
+struct sl_ledger_range {
     uint32_t from, to;
 };
-sl_rc sl_ledger_stands(struct sl_ledger *l, uint32_t *ret, struct sl_err *err);
-bool sl_ledger_has_all(struct sl_ledger *l, const struct sl_ledger_mark *mark);
+sl_rc sl_ledger_refresh(struct sl_ledger *l, uint32_t *ret, struct sl_err *err);
+bool sl_ledger_has_all_rows(struct sl_ledger *l, const struct sl_ledger_range *range);
 
-/* Merges many ledger files into one. `over` means that no roll is unfinished and the spool is
- * empty, so the facts about unfinished rolls are deleted. Files that another process is writing are
- * kept. */
-sl_rc sl_ledger_tidy(struct sl_ledger *l, bool over, struct sl_err *err);
+/* Merges many ledger files into one. `all_finished` means that no roll is unfinished and the spool
+ * is empty, so the facts about unfinished rolls are deleted. Files that another process is writing
+ * are kept. */
+sl_rc sl_ledger_compact(struct sl_ledger *l, bool all_finished, struct sl_err *err);

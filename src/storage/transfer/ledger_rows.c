@@ -6,44 +6,45 @@
 
 #include <string.h>
 
-struct rows sl_ledger_rows_new(struct sl_pager *pager)
+struct ledger_rows sl_ledger_rows_new(struct sl_pager *pager)
 {
-    return (struct rows){ sl_table_new(pager, sizeof(struct row)), sl_table_of_numbers(pager) };
+    return (struct ledger_rows){ sl_table_new(pager, sizeof(struct ledger_row)),
+                                 sl_table_new_numbers(pager) };
 }
 
-void sl_ledger_rows_clear(struct rows *r)
+void sl_ledger_rows_clear(struct ledger_rows *r)
 {
     sl_table_clear(&r->all);
     sl_table_clear(&r->slots);
 }
 
-struct row sl_ledger_row_at(const struct rows *r, size_t index)
+struct ledger_row sl_ledger_rows_get(const struct ledger_rows *r, size_t index)
 {
-    struct row row;
+    struct ledger_row row;
 
     sl_table_get(&r->all, index, &row);
     return row;
 }
 
-static size_t slot_of(const struct rows *r, const uint8_t tag[TAG_BYTES])
+static size_t first_slot_for_tag(const struct ledger_rows *r, const uint8_t tag[TAG_BYTES])
 {
-    uint64_t word = 0;
+    uint64_t hash = 0;
 
-    memcpy(&word, tag, sizeof word);
-    return (size_t)word & (r->slots.count - 1);
+    memcpy(&hash, tag, sizeof hash);
+    return (size_t)hash & (r->slots.count - 1);
 }
 
-static void index_row(struct rows *r, size_t index)
+static void add_row_to_index(struct ledger_rows *r, size_t index)
 {
-    const struct row row = sl_ledger_row_at(r, index);
-    size_t at = slot_of(r, row.tag);
+    const struct ledger_row row = sl_ledger_rows_get(r, index);
+    size_t slot = first_slot_for_tag(r, row.tag);
 
-    while (sl_table_number(&r->slots, at) != 0)
-        at = (at + 1) & (r->slots.count - 1);
-    sl_table_set_number(&r->slots, at, index + 1);
+    while (sl_table_get_number(&r->slots, slot) != 0)
+        slot = (slot + 1) & (r->slots.count - 1);
+    sl_table_set_number(&r->slots, slot, index + 1);
 }
 
-static sl_rc make_slots(struct rows *r, struct sl_err *err)
+static sl_rc grow_index_if_needed(struct ledger_rows *r, struct sl_err *err)
 {
     const size_t count = r->slots.count > 0 ? r->slots.count * 2 : 64;
 
@@ -52,41 +53,45 @@ static sl_rc make_slots(struct rows *r, struct sl_err *err)
     sl_table_clear(&r->slots);
     SL_TRY(sl_table_grow(&r->slots, count, err));
     for (size_t i = 0; i < r->all.count; i++)
-        index_row(r, i);
+        add_row_to_index(r, i);
     return SL_OK;
 }
 
-/* The next row of that tag behind slot *at, which begins as slot_of() says. False: none. */
-static bool next_row(const struct rows *r, const uint8_t tag[TAG_BYTES], size_t *at,
-                     struct row *ret)
+/* The next row of that tag behind slot *slot, which begins as first_slot_for_tag() says. False:
+ * none. */
+static bool next_row_with_tag(const struct ledger_rows *r, const uint8_t tag[TAG_BYTES],
+                              size_t *slot, struct ledger_row *ret)
 {
-    for (uint32_t index; r->slots.count > 0 && (index = sl_table_number(&r->slots, *at)) != 0;) {
-        *ret = sl_ledger_row_at(r, index - 1);
-        *at = (*at + 1) & (r->slots.count - 1);
+    for (uint32_t index;
+         r->slots.count > 0 && (index = sl_table_get_number(&r->slots, *slot)) != 0;) {
+        *ret = sl_ledger_rows_get(r, index - 1);
+        *slot = (*slot + 1) & (r->slots.count - 1);
         if (memcmp(ret->tag, tag, TAG_BYTES) == 0)
             return true;
     }
     return false;
 }
 
-struct row sl_ledger_newest(const struct rows *r, const uint8_t tag[TAG_BYTES])
+struct ledger_row sl_ledger_rows_find_newest(const struct ledger_rows *r,
+                                             const uint8_t tag[TAG_BYTES])
 {
-    struct row best = { 0 }, one;
+    struct ledger_row best = { 0 }, candidate;
 
-    for (size_t at = slot_of(r, tag); next_row(r, tag, &at, &one);)
-        best = one.number > best.number ? one : best;
+    for (size_t slot = first_slot_for_tag(r, tag); next_row_with_tag(r, tag, &slot, &candidate);)
+        best = candidate.number > best.number ? candidate : best;
     return best;
 }
 
-sl_rc sl_ledger_rows_add(struct rows *r, const struct row *row, struct sl_err *err)
+sl_rc sl_ledger_rows_add(struct ledger_rows *r, const struct ledger_row *row, struct sl_err *err)
 {
-    struct row one;
+    struct ledger_row candidate;
 
-    for (size_t at = slot_of(r, row->tag); next_row(r, row->tag, &at, &one);)
-        if (one.number == row->number)
+    for (size_t slot = first_slot_for_tag(r, row->tag);
+         next_row_with_tag(r, row->tag, &slot, &candidate);)
+        if (candidate.number == row->number)
             return SL_OK;
-    SL_TRY(make_slots(r, err));
+    SL_TRY(grow_index_if_needed(r, err));
     SL_TRY(sl_table_add(&r->all, row, err));
-    index_row(r, r->all.count - 1);
+    add_row_to_index(r, r->all.count - 1);
     return SL_OK;
 }

@@ -9,20 +9,21 @@
 
 #define TAG_BYTES 16u
 
-struct row {
+struct ledger_row {
     uint8_t tag[TAG_BYTES];
     uint32_t number, time;
 };
 
-struct rows {
+struct ledger_rows {
     struct sl_table all;
     struct sl_table slots; /* hash index by tag: row + 1; a power of two, at most half full */
 };
 
-struct rows sl_ledger_rows_new(struct sl_pager *pager);
-void sl_ledger_rows_clear(struct rows *r); /* removes all rows */
-struct row sl_ledger_row_at(const struct rows *r, size_t index);
+struct ledger_rows sl_ledger_rows_new(struct sl_pager *pager);
+void sl_ledger_rows_clear(struct ledger_rows *r); /* removes all rows */
+struct ledger_row sl_ledger_rows_get(const struct ledger_rows *r, size_t index);
 /* Adds a row unless it already exists. An interrupted merge leaves duplicates. */
-sl_rc sl_ledger_rows_add(struct rows *r, const struct row *row, struct sl_err *err);
+sl_rc sl_ledger_rows_add(struct ledger_rows *r, const struct ledger_row *row, struct sl_err *err);
 /* Returns the row with this tag and the highest number. Number 0 means that there is none. */
-struct row sl_ledger_newest(const struct rows *r, const uint8_t tag[TAG_BYTES]);
+struct ledger_row sl_ledger_rows_find_newest(const struct ledger_rows *r,
+                                             const uint8_t tag[TAG_BYTES]);

@@ -6,157 +6,173 @@
 
 #include "transfer/ledger.h"
 
-static sl_rc note(struct sl_home *h, const struct sl_vault *v, const struct sl_fact *facts,
-                  size_t count, struct sl_err *err)
+static sl_rc record_facts(struct sl_home *h, const struct sl_vault *v,
+                          const struct sl_ledger_fact *facts, size_t count, struct sl_err *err)
 {
     SL_AUTO_FREE(ledger) *l = NULL;
 
     SL_TRY(sl_ledger_open(h, v, &l, err));
-    return sl_ledger_note(l, facts, count, err);
+    return sl_ledger_record(l, facts, count, err);
 }
 
 /* The ledger, with what others wrote since this command began. */
-static sl_rc open_now(struct sl_home *h, const struct sl_vault *v, struct sl_ledger **ret)
+static sl_rc open_and_refresh_ledger(struct sl_home *h, const struct sl_vault *v,
+                                     struct sl_ledger **ret)
 {
     uint32_t last = 0;
 
     SL_TRY(sl_ledger_open(h, v, ret, NULL));
-    return sl_ledger_stands(*ret, &last, NULL);
+    return sl_ledger_refresh(*ret, &last, NULL);
 }
 
 /* Also where the home cannot be read. */
-static bool is_noted(struct sl_home *h, const struct sl_vault *v, enum sl_held held,
-                     const struct sl_id *keeper, int64_t *when)
+static bool may_have_keeper_fact(struct sl_home *h, const struct sl_vault *v,
+                                 enum sl_copy_state state, const struct sl_id *keeper,
+                                 int64_t *when)
 {
     SL_AUTO_FREE(ledger) *l = NULL;
-    enum sl_held ret;
+    enum sl_copy_state ret;
 
-    return open_now(h, v, &l) != SL_OK ||
-           sl_ledger_find(l, SL_AMONG(held), keeper, SL_THING_KEEPER, NULL, &ret, when);
+    return open_and_refresh_ledger(h, v, &l) != SL_OK ||
+           sl_ledger_find_state(l, SL_STATE_BIT(state), keeper, SL_SUBJECT_KEEPER, NULL, &ret,
+                                when);
 }
 
-void sl_proved_note(struct sl_home *h, const struct sl_vault *v, const struct sl_id *keeper)
+void sl_ledger_mark_keeper_verified(struct sl_home *h, const struct sl_vault *v,
+                                    const struct sl_id *keeper)
 {
-    const struct sl_fact f = { .held = SL_HELD_PROVED, .keeper = keeper, .thing = SL_THING_KEEPER };
+    const struct sl_ledger_fact f = { .state = SL_COPY_VERIFIED,
+                                      .keeper = keeper,
+                                      .subject = SL_SUBJECT_KEEPER };
 
-    (void)note(h, v, &f, 1, NULL);
+    (void)record_facts(h, v, &f, 1, NULL);
 }
 
-int64_t sl_proved_when(struct sl_home *h, const struct sl_vault *v, const struct sl_id *keeper)
+int64_t sl_ledger_keeper_verified_time(struct sl_home *h, const struct sl_vault *v,
+                                       const struct sl_id *keeper)
 {
     int64_t when = 0;
 
-    (void)is_noted(h, v, SL_HELD_PROVED, keeper, &when);
+    (void)may_have_keeper_fact(h, v, SL_COPY_VERIFIED, keeper, &when);
     return when;
 }
 
-sl_rc sl_proved_doubt(struct sl_home *h, const struct sl_vault *v, const struct sl_id *keeper,
-                      struct sl_err *err)
+sl_rc sl_ledger_mark_unverified_send(struct sl_home *h, const struct sl_vault *v,
+                                     const struct sl_id *keeper, struct sl_err *err)
 {
-    const struct sl_fact f = { .held = SL_HELD_TAKEN, .keeper = keeper, .thing = SL_THING_KEEPER };
+    const struct sl_ledger_fact f = { .state = SL_COPY_ACCEPTED,
+                                      .keeper = keeper,
+                                      .subject = SL_SUBJECT_KEEPER };
     SL_AUTO_FREE(ledger) *l = NULL;
-    enum sl_held known;
+    enum sl_copy_state known;
 
     SL_TRY(sl_ledger_open(h, v, &l, err));
-    if (sl_ledger_find(l, SL_AMONG(f.held), keeper, f.thing, NULL, &known, NULL) && known == f.held)
+    if (sl_ledger_find_state(l, SL_STATE_BIT(f.state), keeper, f.subject, NULL, &known, NULL) &&
+        known == f.state)
         return SL_OK;
-    return sl_ledger_note(l, &f, 1, err);
+    return sl_ledger_record(l, &f, 1, err);
 }
 
-bool sl_proved_is_doubted(struct sl_home *h, const struct sl_vault *v, const struct sl_id *keeper)
+bool sl_ledger_has_unverified_send(struct sl_home *h, const struct sl_vault *v,
+                                   const struct sl_id *keeper)
 {
-    return is_noted(h, v, SL_HELD_TAKEN, keeper, NULL);
+    return may_have_keeper_fact(h, v, SL_COPY_ACCEPTED, keeper, NULL);
 }
 
 /* ---- of one roll ---- */
 
-/* What sl_proved_roll_note() writes, and nothing else: each word costs a hash to look for. */
-#define OF_CARDS (SL_AMONG(SL_HELD_PROVED) | SL_AMONG(SL_HELD_LACKS))
-#define OF_ROLLS (OF_CARDS | SL_AMONG(SL_HELD_WAITS))
+/* What sl_ledger_update_roll() writes, and nothing else: each word costs a hash to look for. */
+#define CARD_STATES (SL_STATE_BIT(SL_COPY_VERIFIED) | SL_STATE_BIT(SL_COPY_MISSING))
+#define ROLL_STATES (CARD_STATES | SL_STATE_BIT(SL_COPY_SPOOLED))
 
-static uint32_t *set_of(struct sl_proved_roll *r, struct sl_ledger *l, const struct sl_id *keeper,
-                        const uint8_t *last_part)
+static uint32_t *find_set_for_keeper(struct sl_ledger_roll_record *r, struct sl_ledger *l,
+                                     const struct sl_id *keeper, const uint8_t *last_part)
 {
-    enum sl_held held, card;
+    enum sl_copy_state state, card_state;
 
-    if (sl_ledger_find(l, OF_CARDS, keeper, SL_THING_CARD, last_part, &card, NULL) &&
-        card == SL_HELD_LACKS)
+    if (sl_ledger_find_state(l, CARD_STATES, keeper, SL_SUBJECT_CARD, last_part, &card_state,
+                             NULL) &&
+        card_state == SL_COPY_MISSING)
         return &r->on_card;
-    if (!sl_ledger_find(l, OF_ROLLS, keeper, SL_THING_ROLL, last_part, &held, NULL))
+    if (!sl_ledger_find_state(l, ROLL_STATES, keeper, SL_SUBJECT_ROLL, last_part, &state, NULL))
         return NULL;
-    return held == SL_HELD_PROVED ? &r->all : held == SL_HELD_WAITS ? &r->all_but : &r->not_all;
+    return state == SL_COPY_VERIFIED  ? &r->verified
+           : state == SL_COPY_SPOOLED ? &r->pending
+                                      : &r->failed;
 }
 
-static struct sl_proved_roll find(const struct sl_vault *v, struct sl_ledger *l,
-                                  const uint8_t *last_part)
+static struct sl_ledger_roll_record read_roll_record(const struct sl_vault *v, struct sl_ledger *l,
+                                                     const uint8_t *last_part)
 {
-    struct sl_proved_roll r = { 0 };
+    struct sl_ledger_roll_record r = { 0 };
 
     for (size_t i = 0; i < v->keeper_count; i++) {
-        uint32_t *set = set_of(&r, l, &v->keepers[i].id, last_part);
+        uint32_t *set = find_set_for_keeper(&r, l, &v->keepers[i].id, last_part);
         if (set != NULL)
             *set |= 1u << i;
     }
     return r;
 }
 
-struct sl_proved_roll sl_proved_roll(struct sl_home *h, const struct sl_vault *v,
-                                     const uint8_t last_part[SL_SHA256_BYTES])
+struct sl_ledger_roll_record sl_ledger_get_roll(struct sl_home *h, const struct sl_vault *v,
+                                                const uint8_t last_part[SL_SHA256_BYTES])
 {
     SL_AUTO_FREE(ledger) *l = NULL;
 
-    return open_now(h, v, &l) == SL_OK ? find(v, l, last_part)
-                                       : (struct sl_proved_roll){ .not_all = UINT32_MAX };
+    return open_and_refresh_ledger(h, v, &l) == SL_OK
+               ? read_roll_record(v, l, last_part)
+               : (struct sl_ledger_roll_record){ .failed = UINT32_MAX };
 }
 
-struct sl_proved_roll sl_proved_roll_before(struct sl_home *h, const struct sl_vault *v,
-                                            const uint8_t last_part[SL_SHA256_BYTES])
+struct sl_ledger_roll_record sl_ledger_get_roll_cached(struct sl_home *h, const struct sl_vault *v,
+                                                       const uint8_t last_part[SL_SHA256_BYTES])
 {
     SL_AUTO_FREE(ledger) *l = NULL;
 
     return sl_ledger_open(h, v, &l, NULL) == SL_OK
-               ? find(v, l, last_part)
-               : (struct sl_proved_roll){ .not_all = UINT32_MAX };
+               ? read_roll_record(v, l, last_part)
+               : (struct sl_ledger_roll_record){ .failed = UINT32_MAX };
 }
 
-static struct sl_proved_roll mixed(struct sl_proved_roll r, const struct sl_proved_roll *fresh,
-                                   bool asked)
+static struct sl_ledger_roll_record merge_roll_records(struct sl_ledger_roll_record r,
+                                                       const struct sl_ledger_roll_record *update,
+                                                       bool fully_checked)
 {
-    if (!asked)
-        r.on_card &= ~(fresh->all | fresh->not_all | fresh->all_but);
-    r.on_card |= fresh->on_card;
-    r.not_all = (asked ? r.not_all & ~fresh->all : r.not_all) | fresh->not_all;
-    r.all = (r.all | fresh->all) & ~r.not_all;
-    r.all_but = (r.all_but | fresh->all_but) & ~r.not_all & ~r.all;
-    r.all &= ~r.on_card;
-    r.not_all &= ~r.on_card;
-    r.all_but &= ~r.on_card;
+    if (!fully_checked)
+        r.on_card &= ~(update->verified | update->failed | update->pending);
+    r.on_card |= update->on_card;
+    r.failed = (fully_checked ? r.failed & ~update->verified : r.failed) | update->failed;
+    r.verified = (r.verified | update->verified) & ~r.failed;
+    r.pending = (r.pending | update->pending) & ~r.failed & ~r.verified;
+    r.verified &= ~r.on_card;
+    r.failed &= ~r.on_card;
+    r.pending &= ~r.on_card;
     return r;
 }
 
 /* Only what is new is written down: a row a keeper. */
-void sl_proved_roll_note(struct sl_home *h, const struct sl_vault *v,
-                         const uint8_t last_part[SL_SHA256_BYTES],
-                         const struct sl_proved_roll *fresh, bool asked)
+void sl_ledger_update_roll(struct sl_home *h, const struct sl_vault *v,
+                           const uint8_t last_part[SL_SHA256_BYTES],
+                           const struct sl_ledger_roll_record *update, bool fully_checked)
 {
-    const struct sl_proved_roll old = sl_proved_roll(h, v, last_part),
-                                now = mixed(old, fresh, asked);
+    const struct sl_ledger_roll_record old = sl_ledger_get_roll(h, v, last_part),
+                                       merged = merge_roll_records(old, update, fully_checked);
     const struct { /* what came to a set, or left it */
-        uint32_t who;
-        enum sl_held held;
-        enum sl_thing thing;
-    } news[] = { { now.on_card & ~old.on_card, SL_HELD_LACKS, SL_THING_CARD },
-                 { old.on_card & ~now.on_card, SL_HELD_PROVED, SL_THING_CARD },
-                 { now.all & ~old.all, SL_HELD_PROVED, SL_THING_ROLL },
-                 { now.all_but & ~old.all_but, SL_HELD_WAITS, SL_THING_ROLL },
-                 { now.not_all & ~old.not_all, SL_HELD_LACKS, SL_THING_ROLL } };
-    struct sl_fact facts[2 * SL_KEEPERS_MAX];
+        uint32_t keepers;
+        enum sl_copy_state state;
+        enum sl_ledger_subject subject;
+    } changes[] = { { merged.on_card & ~old.on_card, SL_COPY_MISSING, SL_SUBJECT_CARD },
+                    { old.on_card & ~merged.on_card, SL_COPY_VERIFIED, SL_SUBJECT_CARD },
+                    { merged.verified & ~old.verified, SL_COPY_VERIFIED, SL_SUBJECT_ROLL },
+                    { merged.pending & ~old.pending, SL_COPY_SPOOLED, SL_SUBJECT_ROLL },
+                    { merged.failed & ~old.failed, SL_COPY_MISSING, SL_SUBJECT_ROLL } };
+    struct sl_ledger_fact facts[2 * SL_KEEPERS_MAX];
     size_t count = 0;
 
-    for (size_t i = 0; i < sizeof news / sizeof *news; i++)
+    for (size_t i = 0; i < sizeof changes / sizeof *changes; i++)
         for (size_t k = 0; k < v->keeper_count; k++)
-            if ((news[i].who >> k & 1) != 0)
-                facts[count++] =
-                    (struct sl_fact){ news[i].held, &v->keepers[k].id, news[i].thing, last_part };
-    (void)note(h, v, facts, count, NULL);
+            if ((changes[i].keepers >> k & 1) != 0)
+                facts[count++] = (struct sl_ledger_fact){ changes[i].state, &v->keepers[k].id,
+                                                          changes[i].subject, last_part };
+    (void)record_facts(h, v, facts, count, NULL);
 }

@@ -9,55 +9,59 @@
 
 /* Nobody else can know our names: where other bytes stand there, or none that can be read, the
  * keeper altered them or its disk did. */
-sl_rc sl_put(struct sl_keeper *k, struct sl_putting *p, enum sl_held *ret, struct sl_err *err)
+sl_rc sl_put_and_verify(struct sl_keeper *k, struct sl_put_args *args, enum sl_copy_state *ret,
+                        struct sl_err *err)
 {
     enum sl_proof proof = SL_PROOF_NONE;
 
     for (uint32_t attempt = 1;; attempt++) {
-        sl_rc rc = sl_keeper_put(k, &p->name, p->pieces, p->count, err);
-        bool spoilt = rc == SL_E_REFUSED;
+        sl_rc rc = sl_keeper_put(k, &args->name, args->pieces, args->count, err);
+        bool name_unusable = rc == SL_E_REFUSED;
         if (rc == SL_OK) {
-            if (p->landed != NULL)
-                p->landed(p->who);
-            rc = sl_keeper_prove(k, &p->name, p->pieces, p->count, p->scratch, &proof, err);
-            spoilt = rc == SL_E_BROKEN || rc == SL_E_SYSTEM;
+            if (args->on_uploaded != NULL)
+                args->on_uploaded(args->ctx);
+            rc = sl_keeper_verify(k, &args->name, args->pieces, args->count, args->scratch, &proof,
+                                  err);
+            name_unusable = rc == SL_E_BROKEN || rc == SL_E_SYSTEM;
         }
         if (rc == SL_OK)
-            *ret = sl_held_by(proof);
-        if (!spoilt || p->names == NULL || attempt == SL_ATTEMPTS_MAX)
+            *ret = sl_copy_state_from_proof(proof);
+        if (!name_unusable || args->name_key == NULL || attempt == SL_ATTEMPTS_MAX)
             return rc;
-        sl_object_of(p->names, p->name.kind, p->keeper, p->number, p->shard, attempt, &p->name);
-        if (p->renamed != NULL)
-            p->renamed(p->who, &p->name);
+        sl_object_derive_name(args->name_key, args->name.kind, args->keeper, args->number,
+                              args->shard, attempt, &args->name);
+        if (args->on_renamed != NULL)
+            args->on_renamed(args->ctx, &args->name);
         if (rc == SL_E_SYSTEM)
             return rc;
     }
 }
 
-struct sl_push_room *sl_push_room_new(void)
+struct sl_put_buffer *sl_put_buffer_new(void)
 {
-    return aligned_alloc(SL_KEEPER_SCRATCH_ALIGN, sizeof(struct sl_push_room));
+    return aligned_alloc(SL_KEEPER_SCRATCH_ALIGN, sizeof(struct sl_put_buffer));
 }
 
-sl_rc sl_push(struct sl_spool *s, struct sl_keeper *k, const struct sl_id *keeper,
-              const struct sl_object *name, struct sl_push_room *room, enum sl_held *ret,
-              struct sl_err *err)
+sl_rc sl_put_from_spool(struct sl_spool *s, struct sl_keeper *k, const struct sl_id *keeper,
+                        const struct sl_object *name, struct sl_put_buffer *buffer,
+                        enum sl_copy_state *ret, struct sl_err *err)
 {
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
     struct sl_view bytes;
     struct sl_id group;
 
-    *ret = SL_HELD_WAITS;
-    sl_rc rc = sl_spool_get(s, keeper, false, name, room->object, &bytes, &group, &why);
+    *ret = SL_COPY_SPOOLED;
+    sl_rc rc = sl_spool_get(s, keeper, false, name, buffer->object, &bytes, &group, &cause);
     if (rc == SL_E_MISSING)
         return SL_OK;
     if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", why.text);
-    struct sl_putting p = { .name = *name,
-                            .pieces = &bytes,
-                            .count = 1,
-                            .scratch = { room->scratch, sizeof room->scratch } };
-    SL_TRY(sl_put(k, &p, ret, err));
-    return *ret == SL_HELD_TAKEN ? sl_spool_took(s, &group, keeper, name, &bytes, 1, err)
-                                 : sl_spool_leave(s, *ret, &group, keeper, name, err);
+        return sl_fail(err, rc, "%s", cause.text);
+    struct sl_put_args args = { .name = *name,
+                                .pieces = &bytes,
+                                .count = 1,
+                                .scratch = { buffer->scratch, sizeof buffer->scratch } };
+    SL_TRY(sl_put_and_verify(k, &args, ret, err));
+    return *ret == SL_COPY_ACCEPTED
+               ? sl_spool_move_to_unverified(s, &group, keeper, name, &bytes, 1, err)
+               : sl_spool_dequeue(s, *ret, &group, keeper, name, err);
 }

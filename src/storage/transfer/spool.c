@@ -20,26 +20,26 @@
 #include "home/state.h"
 #include "transfer/internal.h"
 
-#define ANSWERED "answered/"
-#define TAIL     (SL_SHA256_BYTES + SL_ID_BYTES)
+#define UNVERIFIED_DIR "answered/"
+#define TRAILER_BYTES  (SL_SHA256_BYTES + SL_ID_BYTES)
 
-#define SPOOL_PATH (2u * SL_FOLDER_TEXT + SL_OBJECT_TEXT + SL_NAME_MAX)
+#define SPOOL_PATH_BYTES (2u * SL_ID_TEXT + SL_OBJECT_TEXT + SL_NAME_MAX)
 
 static const struct sl_id NO_GROUP = { { 0 } };
 
-static sl_rc open_handle(struct sl_home *h, const struct sl_vault *v, struct sl_spool **ret,
-                         struct sl_err *err)
+static sl_rc open_spool_handle(struct sl_home *h, const struct sl_vault *v, struct sl_spool **ret,
+                               struct sl_err *err)
 {
     SL_AUTO_FREE(spool) *s = calloc(1, sizeof *s);
     SL_AUTO_FD dir = { sl_home_os(h), -1 };
 
-    SL_TRY(sl_have(s, err));
+    SL_TRY(sl_check_alloc(s, err));
     s->os = sl_home_os(h);
     s->home = h;
     s->vault = v;
     SL_TRY(sl_ledger_open(h, v, &s->ledger, err));
-    SL_TRY(sl_home_folder(h, v, "spool", &dir.fd, err));
-    SL_TRY(sl_shelf_new(s->os, dir.fd, &s->shelf, err));
+    SL_TRY(sl_home_open_or_create_folder(h, v, "spool", &dir.fd, err));
+    SL_TRY(sl_filestore_new(s->os, dir.fd, &s->store, err));
     dir.fd = -1; /* the shelf's */
     *ret = SL_TAKE(s);
     return SL_OK;
@@ -48,28 +48,29 @@ static sl_rc open_handle(struct sl_home *h, const struct sl_vault *v, struct sl_
 sl_rc sl_spool_open(struct sl_home *h, const struct sl_vault *v, struct sl_spool **ret,
                     struct sl_err *err)
 {
-    SL_TRY(open_handle(h, v, ret, err));
-    (void)sl_spool_lay_out(*ret,
-                           NULL); /* a disk that is full, or cannot be written to, may be read */
+    SL_TRY(open_spool_handle(h, v, ret, err));
+    (void)sl_spool_queue_leftover_batches(
+        *ret, NULL); /* a disk that is full, or cannot be written to, may be read */
     return SL_OK;
 }
 
-void sl_spool_warn_memory(struct sl_home *h, const struct sl_vault *v,
-                          const struct sl_reporter *voice)
+void sl_spool_warn_if_in_memory(struct sl_home *h, const struct sl_vault *v,
+                                const struct sl_reporter *reporter)
 {
-    if (sl_home_in_memory(h, v, "spool"))
-        voice->say(voice->who, SL_SAY_WARNING,
-                   _("the spool is in memory: data that waits for a keeper can fill the memory, "
-                     "and is lost when this computer is switched off\n"
-                     "  run 'safelight send' before you switch off, or use a key folder on a disk: "
-                     "--home DIR"));
+    if (sl_home_is_on_ram_disk(h, v, "spool"))
+        reporter->report(
+            reporter->ctx, SL_SAY_WARNING,
+            _("the spool is in memory: data that waits for a keeper can fill the memory, "
+              "and is lost when this computer is switched off\n"
+              "  run 'safelight send' before you switch off, or use a key folder on a disk: "
+              "--home DIR"));
 }
 
-sl_rc sl_spool_share(const struct sl_spool *from, struct sl_spool **ret, struct sl_err *err)
+sl_rc sl_spool_clone_handle(const struct sl_spool *from, struct sl_spool **ret, struct sl_err *err)
 {
-    SL_TRY(open_handle(from->home, from->vault, ret, err));
-    (*ret)->together = from->together;
-    (*ret)->shares = true;
+    SL_TRY(open_spool_handle(from->home, from->vault, ret, err));
+    (*ret)->batch = from->batch;
+    (*ret)->borrows_batch = true;
     return SL_OK;
 }
 
@@ -77,84 +78,85 @@ void sl_spool_free(struct sl_spool *s)
 {
     if (s == NULL)
         return;
-    if (!s->shares)
-        sl_together_free(s->together);
-    sl_shelf_free(s->shelf);
+    if (!s->borrows_batch)
+        sl_spool_batch_free(s->batch);
+    sl_filestore_free(s->store);
     sl_ledger_free(s->ledger);
     free(s);
 }
 
 /* ---- in ---- */
 
-static void path_of(const struct sl_id *keeper, bool answered, const struct sl_object *name,
-                    char ret[SPOOL_PATH])
+static void build_object_path(const struct sl_id *keeper, bool unverified,
+                              const struct sl_object *name, char ret[SPOOL_PATH_BYTES])
 {
-    char id[SL_FOLDER_TEXT], object[SL_OBJECT_TEXT];
+    char id[SL_ID_TEXT], object[SL_OBJECT_TEXT];
 
     sl_id_text(keeper, id);
-    sl_object_text(name, object);
-    (void)snprintf(ret, SPOOL_PATH, "%s%s/%s", answered ? ANSWERED : "", id, object);
+    sl_object_name_text(name, object);
+    (void)snprintf(ret, SPOOL_PATH_BYTES, "%s%s/%s", unverified ? UNVERIFIED_DIR : "", id, object);
 }
 
 /* The same object under another group: a run that goes on knows none. */
-static bool stands_already(struct sl_spool *s, const struct sl_id *keeper, bool answered,
-                           const struct sl_object *name, const struct sl_view *pieces, size_t count)
+static bool is_already_stored(struct sl_spool *s, const struct sl_id *keeper, bool unverified,
+                              const struct sl_object *name, const struct sl_view *pieces,
+                              size_t count)
 {
-    uint8_t *room = malloc(SL_SPOOL_ROOM);
-    struct sl_view have;
+    uint8_t *buffer = malloc(SL_SPOOL_BUFFER_BYTES);
+    struct sl_view stored;
     struct sl_id group;
 
-    bool same = room != NULL &&
-                sl_spool_get(s, keeper, answered, name, room, &have, &group, NULL) == SL_OK &&
-                sl_pieces_bytes(pieces, count) == have.len &&
-                sl_pieces_have(pieces, count, 0, have);
-    free(room);
+    bool same = buffer != NULL &&
+                sl_spool_get(s, keeper, unverified, name, buffer, &stored, &group, NULL) == SL_OK &&
+                sl_pieces_total_bytes(pieces, count) == stored.len &&
+                sl_pieces_match_at(pieces, count, 0, stored);
+    free(buffer);
     return same;
 }
 
-void sl_spool_of_roll(struct sl_spool *s, int64_t begun_s)
+void sl_spool_set_roll_time(struct sl_spool *s, int64_t roll_start_s)
 {
-    s->since_s = begun_s;
+    s->roll_start_s = roll_start_s;
 }
 
 /* The second names the roll, and what is below it the order in which it came (milliseconds of a
  * clock that begins anew after eleven days). What cannot be dated only leaves in another order. */
-static void date(struct sl_spool *s, const char *path)
+static void stamp_queue_time(struct sl_spool *s, const char *path)
 {
     SL_AUTO_FD file = { s->os, -1 };
     struct timespec now = { 0 };
     uint64_t bytes = 0;
 
-    if (s->since_s == 0 || s->os->clock(s->os->self, &now) != 0 ||
-        sl_shelf_open(s->shelf, path, 0, &bytes, &file.fd, NULL) != SL_OK)
+    if (s->roll_start_s == 0 || s->os->clock(s->os->self, &now) != 0 ||
+        sl_filestore_open_file(s->store, path, 0, &bytes, &file.fd, NULL) != SL_OK)
         return;
-    long order = (long)((now.tv_sec * 1000 + now.tv_nsec / 1000000) % 1000000000);
-    const struct timespec when[2] = { { .tv_sec = s->since_s, .tv_nsec = order },
-                                      { .tv_sec = s->since_s, .tv_nsec = order } };
+    long sequence = (long)((now.tv_sec * 1000 + now.tv_nsec / 1000000) % 1000000000);
+    const struct timespec when[2] = { { .tv_sec = s->roll_start_s, .tv_nsec = sequence },
+                                      { .tv_sec = s->roll_start_s, .tv_nsec = sequence } };
     (void)s->os->futimens(s->os->self, file.fd, when);
 }
 
-static sl_rc put(struct sl_spool *s, const struct sl_id *group, const struct sl_id *keeper,
-                 bool answered, const struct sl_object *name, const struct sl_view *pieces,
-                 size_t count, struct sl_err *err)
+static sl_rc store_object(struct sl_spool *s, const struct sl_id *group, const struct sl_id *keeper,
+                          bool unverified, const struct sl_object *name,
+                          const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
-    struct sl_view with_tail[SL_SPOOL_PIECES_MAX + 2];
-    size_t all = count;
+    struct sl_view with_trailer[SL_SPOOL_PIECES_MAX + 2];
+    size_t total = count;
     uint8_t hash[SL_SHA256_BYTES];
-    char path[SPOOL_PATH];
+    char path[SPOOL_PATH_BYTES];
 
     assert(count <= SL_SPOOL_PIECES_MAX);
-    path_of(keeper, answered, name, path);
-    memcpy(with_tail, pieces, count * sizeof *pieces);
-    with_tail[all] = (struct sl_view){ name->name, sizeof name->name };
-    sl_sha256_of_pieces(with_tail, all + 1, hash);
-    with_tail[all++] = (struct sl_view){ hash, sizeof hash };
-    with_tail[all++] = (struct sl_view){ group->bytes, sizeof group->bytes };
-    sl_rc rc = sl_shelf_put(s->shelf, path, with_tail, all, err);
-    if (rc == SL_OK && !answered)
-        date(s, path);
+    build_object_path(keeper, unverified, name, path);
+    memcpy(with_trailer, pieces, count * sizeof *pieces);
+    with_trailer[total] = (struct sl_view){ name->name, sizeof name->name };
+    sl_sha256_of_pieces(with_trailer, total + 1, hash);
+    with_trailer[total++] = (struct sl_view){ hash, sizeof hash };
+    with_trailer[total++] = (struct sl_view){ group->bytes, sizeof group->bytes };
+    sl_rc rc = sl_filestore_put(s->store, path, with_trailer, total, err);
+    if (rc == SL_OK && !unverified)
+        stamp_queue_time(s, path);
     if (rc == SL_OK ||
-        (rc == SL_E_REFUSED && stands_already(s, keeper, answered, name, pieces, count)))
+        (rc == SL_E_REFUSED && is_already_stored(s, keeper, unverified, name, pieces, count)))
         return SL_OK;
     return sl_note(err, rc, _("saving data in the spool"));
 }
@@ -162,415 +164,421 @@ static sl_rc put(struct sl_spool *s, const struct sl_id *group, const struct sl_
 sl_rc sl_spool_put(struct sl_spool *s, const struct sl_id *keeper, const struct sl_object *name,
                    const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
-    return put(s, &NO_GROUP, keeper, false, name, pieces, count, err);
+    return store_object(s, &NO_GROUP, keeper, false, name, pieces, count, err);
 }
 
-sl_rc sl_spool_put_of(struct sl_spool *s, const struct sl_id *group, const struct sl_id *keeper,
-                      const struct sl_object *name, const struct sl_view *pieces, size_t count,
-                      struct sl_err *err)
-{
-    return put(s, group, keeper, false, name, pieces, count, err);
-}
-
-sl_rc sl_spool_put_answered(struct sl_spool *s, const struct sl_id *group,
+sl_rc sl_spool_put_in_group(struct sl_spool *s, const struct sl_id *group,
                             const struct sl_id *keeper, const struct sl_object *name,
                             const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
-    return put(s, group, keeper, true, name, pieces, count, err);
+    return store_object(s, group, keeper, false, name, pieces, count, err);
 }
 
-bool sl_spool_has(struct sl_spool *s, const struct sl_id *keeper, bool answered,
+sl_rc sl_spool_put_unverified(struct sl_spool *s, const struct sl_id *group,
+                              const struct sl_id *keeper, const struct sl_object *name,
+                              const struct sl_view *pieces, size_t count, struct sl_err *err)
+{
+    return store_object(s, group, keeper, true, name, pieces, count, err);
+}
+
+bool sl_spool_has(struct sl_spool *s, const struct sl_id *keeper, bool unverified,
                   const struct sl_object *name)
 {
-    char path[SPOOL_PATH];
+    char path[SPOOL_PATH_BYTES];
     uint64_t bytes = 0;
 
-    if (!answered && sl_together_find(s->together, keeper, name) != NULL)
+    if (!unverified && sl_spool_batch_find_row(s->batch, keeper, name) != NULL)
         return true;
-    path_of(keeper, answered, name, path);
-    return sl_shelf_bytes(s->shelf, path, &bytes, NULL) != SL_E_MISSING;
+    build_object_path(keeper, unverified, name, path);
+    return sl_filestore_file_size(s->store, path, &bytes, NULL) != SL_E_MISSING;
 }
 
 /* SL_OK as well where it is not there: another run removed it meanwhile. */
-static sl_rc take_away(struct sl_spool *s, const struct sl_id *keeper, bool answered,
-                       const struct sl_object *name, struct sl_err *err)
+static sl_rc delete_object(struct sl_spool *s, const struct sl_id *keeper, bool unverified,
+                           const struct sl_object *name, struct sl_err *err)
 {
-    char path[SPOOL_PATH];
+    char path[SPOOL_PATH_BYTES];
 
-    path_of(keeper, answered, name, path);
-    sl_rc rc = sl_shelf_remove(s->shelf, path, err);
+    build_object_path(keeper, unverified, name, path);
+    sl_rc rc = sl_filestore_remove(s->store, path, err);
     return rc == SL_E_MISSING ? SL_OK : rc;
 }
 
-sl_rc sl_spool_leave(struct sl_spool *s, enum sl_held held, const struct sl_id *group,
-                     const struct sl_id *keeper, const struct sl_object *name, struct sl_err *err)
+sl_rc sl_spool_dequeue(struct sl_spool *s, enum sl_copy_state state, const struct sl_id *group,
+                       const struct sl_id *keeper, const struct sl_object *name, struct sl_err *err)
 {
-    const struct sl_fact facts[] = { { held, keeper, SL_THING_OBJECT, name->name },
-                                     { held, keeper, SL_THING_GROUP, group->bytes } };
-    size_t count = held == SL_HELD_PROVED && !sl_id_same(group, &NO_GROUP) ? 2 : 1;
-    struct sl_together_row *row = sl_together_find(s->together, keeper, name);
-    struct sl_err why = { 0 };
+    const struct sl_ledger_fact facts[] = { { state, keeper, SL_SUBJECT_OBJECT, name->name },
+                                            { state, keeper, SL_SUBJECT_GROUP, group->bytes } };
+    size_t count = state == SL_COPY_VERIFIED && !sl_id_equal(group, &NO_GROUP) ? 2 : 1;
+    struct sl_spool_batch_row *row = sl_spool_batch_find_row(s->batch, keeper, name);
+    struct sl_err cause = { 0 };
 
     if (row != NULL &&
-        sl_copy_delivered(held)) { /* the ledger hears of all when they are settled */
-        row->held = held;
-        row->left = true;
-        SL_TRY(take_away(s, keeper, false, name, err)); /* one that broke off has laid it out */
-        return sl_copy_matches(held) ? take_away(s, keeper, true, name, err) : SL_OK;
+        sl_copy_is_delivered(state)) { /* the ledger hears of all when they are settled */
+        row->state = state;
+        row->removed = true;
+        SL_TRY(delete_object(s, keeper, false, name, err)); /* one that broke off has laid it out */
+        return sl_copy_matches(state) ? delete_object(s, keeper, true, name, err) : SL_OK;
     }
-    sl_rc noted = sl_ledger_note(s->ledger, facts, count, &why);
-    if (noted != SL_OK && held == SL_HELD_LACKS) /* while it waits its keeper does not count */
-        return sl_fail(err, noted, "%s", why.text);
+    sl_rc ledger_rc = sl_ledger_record(s->ledger, facts, count, &cause);
+    /* while it waits its keeper does not count */
+    if (ledger_rc != SL_OK && state == SL_COPY_MISSING)
+        return sl_fail(err, ledger_rc, "%s", cause.text);
     if (row != NULL) {
-        row->held = SL_HELD_WAITS; /* nothing more is to be noted */
-        row->left = true;
+        row->state = SL_COPY_SPOOLED; /* nothing more is to be noted */
+        row->removed = true;
     }
-    SL_TRY(take_away(s, keeper, false, name, err));
-    if (sl_copy_matches(held))
-        SL_TRY(take_away(s, keeper, true, name, err));
-    if (noted != SL_OK) /* there may be room now; if not, the roll is sent once more */
-        (void)sl_ledger_note(s->ledger, facts, count, NULL);
+    SL_TRY(delete_object(s, keeper, false, name, err));
+    if (sl_copy_matches(state))
+        SL_TRY(delete_object(s, keeper, true, name, err));
+    if (ledger_rc != SL_OK) /* there may be room now; if not, the roll is sent once more */
+        (void)sl_ledger_record(s->ledger, facts, count, NULL);
     return SL_OK;
 }
 
-sl_rc sl_spool_spare(struct sl_spool *s, const struct sl_id *keeper, const struct sl_object *name,
-                     struct sl_err *err)
+sl_rc sl_spool_delete_unverified(struct sl_spool *s, const struct sl_id *keeper,
+                                 const struct sl_object *name, struct sl_err *err)
 {
-    return take_away(s, keeper, true, name, err);
+    return delete_object(s, keeper, true, name, err);
 }
 
 /* First where it is kept from now on, then away from where it waited: after a kill in between it
  * waits once more. */
-sl_rc sl_spool_took(struct sl_spool *s, const struct sl_id *group, const struct sl_id *keeper,
-                    const struct sl_object *name, const struct sl_view *pieces, size_t count,
-                    struct sl_err *err)
+sl_rc sl_spool_move_to_unverified(struct sl_spool *s, const struct sl_id *group,
+                                  const struct sl_id *keeper, const struct sl_object *name,
+                                  const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
-    SL_TRY(put(s, group, keeper, true, name, pieces, count, err));
-    return sl_spool_leave(s, SL_HELD_TAKEN, group, keeper, name, err);
+    SL_TRY(store_object(s, group, keeper, true, name, pieces, count, err));
+    return sl_spool_dequeue(s, SL_COPY_ACCEPTED, group, keeper, name, err);
 }
 
 /* Another process may have sent it a moment ago. */
-enum sl_held sl_spool_fate(struct sl_spool *s, const struct sl_id *keeper,
-                           const struct sl_object *name)
+enum sl_copy_state sl_spool_object_state(struct sl_spool *s, const struct sl_id *keeper,
+                                         const struct sl_object *name)
 {
-    const uint32_t left = SL_AMONG_ALL & ~SL_AMONG(SL_HELD_WAITS);
-    enum sl_held held = SL_HELD_LACKS;
+    const uint32_t final_states = SL_ALL_STATE_BITS & ~SL_STATE_BIT(SL_COPY_SPOOLED);
+    enum sl_copy_state state = SL_COPY_MISSING;
     uint32_t number = 0;
 
     if (sl_spool_has(s, keeper, false, name))
-        return SL_HELD_WAITS;
-    if (!sl_ledger_find(s->ledger, left, keeper, SL_THING_OBJECT, name->name, &held, NULL) &&
-        (sl_ledger_stands(s->ledger, &number, NULL) != SL_OK ||
-         !sl_ledger_find(s->ledger, left, keeper, SL_THING_OBJECT, name->name, &held, NULL)))
-        held = SL_HELD_LACKS;
-    if (sl_copy_delivered(held))
-        return held;
-    return sl_spool_has(s, keeper, true, name) ? SL_HELD_TAKEN : SL_HELD_LACKS;
+        return SL_COPY_SPOOLED;
+    if (!sl_ledger_find_state(s->ledger, final_states, keeper, SL_SUBJECT_OBJECT, name->name,
+                              &state, NULL) &&
+        (sl_ledger_refresh(s->ledger, &number, NULL) != SL_OK ||
+         !sl_ledger_find_state(s->ledger, final_states, keeper, SL_SUBJECT_OBJECT, name->name,
+                               &state, NULL)))
+        state = SL_COPY_MISSING;
+    if (sl_copy_is_delivered(state))
+        return state;
+    return sl_spool_has(s, keeper, true, name) ? SL_COPY_ACCEPTED : SL_COPY_MISSING;
 }
 
 /* ---- walking what waits for one keeper ---- */
 
-struct names { /* objects of one two-digit folder, read before any is removed */
-    struct sl_object *at;
-    size_t count, room;
+struct name_list { /* objects of one two-digit folder, read before any is removed */
+    struct sl_object *names;
+    size_t count, capacity;
     const char *folder; /* "f/ab" */
 };
 
-static sl_rc note_name(void *who, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc collect_object_name(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
-    struct names *n = who;
+    struct name_list *n = ctx;
     char text[SL_NAME_READ_MAX + 16];
     struct sl_object o;
 
     (void)snprintf(text, sizeof text, "%s/%s", n->folder, entry->name);
-    if (sl_object_read(sl_view_of(text), &o, NULL) != SL_OK)
+    if (sl_object_name_parse(sl_view_of(text), &o, NULL) != SL_OK)
         return SL_OK;
-    void *at = n->at;
-    SL_TRY(sl_grow(&at, n->count, &n->room, sizeof o, err));
-    n->at = at;
-    n->at[n->count++] = o;
+    void *at = n->names;
+    SL_TRY(sl_array_grow(&at, n->count, &n->capacity, sizeof o, err));
+    n->names = at;
+    n->names[n->count++] = o;
     return SL_OK;
 }
 
-typedef sl_rc folder_fn(struct names *n, void *who, struct sl_err *err);
+typedef sl_rc folder_fn(struct name_list *n, void *ctx, struct sl_err *err);
 
-static sl_rc note_folder(void *who, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc mark_subfolder_present(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
     static const char digits[] = "0123456789abcdef";
     const char *high = strchr(digits, entry->name[0]), *low = NULL;
-    bool *there = who;
+    bool *present = ctx;
 
     (void)err;
     if (entry->name[0] != '\0' && high != NULL)
         low = strchr(digits, entry->name[1]);
     if (low != NULL && entry->name[1] != '\0' && entry->name[2] == '\0')
-        there[(high - digits) * 16 + (low - digits)] = true;
+        present[(high - digits) * 16 + (low - digits)] = true;
     return SL_OK;
 }
 
 /* Every two-digit folder of one kind in order; where none is there, nothing waits. */
-static sl_rc each_of_kind(struct sl_spool *s, const char *root, char kind, folder_fn *each,
-                          void *who, struct sl_err *err)
+static sl_rc for_each_folder_of_kind(struct sl_spool *s, const char *root, char kind,
+                                     folder_fn *visit, void *ctx, struct sl_err *err)
 {
-    bool there[256] = { false };
-    char folder[8], path[SPOOL_PATH];
+    bool present[256] = { false };
+    char folder[8], path[SPOOL_PATH_BYTES];
 
     (void)snprintf(path, sizeof path, "%s/%c", root, kind);
-    SL_TRY(sl_shelf_list(s->shelf, path, note_folder, there, err));
+    SL_TRY(sl_filestore_list(s->store, path, mark_subfolder_present, present, err));
     for (unsigned i = 0; i < 256; i++) {
-        struct names n = { .folder = folder };
-        if (!there[i])
+        struct name_list n = { .folder = folder };
+        if (!present[i])
             continue;
         (void)snprintf(folder, sizeof folder, "%c/%02x", kind, i & 255u);
         (void)snprintf(path, sizeof path, "%s/%s", root, folder);
-        sl_rc rc = sl_shelf_list(s->shelf, path, note_name, &n, err);
+        sl_rc rc = sl_filestore_list(s->store, path, collect_object_name, &n, err);
         if (rc == SL_OK && n.count > 0)
-            rc = each(&n, who, err);
-        free(n.at);
+            rc = visit(&n, ctx, err);
+        free(n.names);
         SL_TRY(rc);
     }
     return SL_OK;
 }
 
-static sl_rc each_folder(struct sl_spool *s, const struct sl_id *keeper, bool answered,
-                         folder_fn *each, void *who, struct sl_err *err)
+static sl_rc for_each_folder(struct sl_spool *s, const struct sl_id *keeper, bool unverified,
+                             folder_fn *visit, void *ctx, struct sl_err *err)
 {
-    char id[SL_FOLDER_TEXT], root[SL_FOLDER_TEXT + sizeof ANSWERED];
+    char id[SL_ID_TEXT], root[SL_ID_TEXT + sizeof UNVERIFIED_DIR];
 
     sl_id_text(keeper, id);
-    (void)snprintf(root, sizeof root, "%s%s", answered ? ANSWERED : "", id);
-    SL_TRY(each_of_kind(s, root, SL_OBJECT_FULL, each, who, err));
-    return each_of_kind(s, root, SL_OBJECT_SLIP, each, who, err);
+    (void)snprintf(root, sizeof root, "%s%s", unverified ? UNVERIFIED_DIR : "", id);
+    SL_TRY(for_each_folder_of_kind(s, root, SL_OBJECT_SHARD, visit, ctx, err));
+    return for_each_folder_of_kind(s, root, SL_OBJECT_ENTRY, visit, ctx, err);
 }
 
-static sl_rc count_folder(struct names *n, void *who, struct sl_err *err)
+static sl_rc add_object_count(struct name_list *n, void *ctx, struct sl_err *err)
 {
     (void)err;
-    *(uint64_t *)who += n->count;
+    *(uint64_t *)ctx += n->count;
     return SL_OK;
 }
 
-sl_rc sl_spool_count(struct sl_spool *s, const struct sl_id *keeper, uint64_t *ret,
-                     struct sl_err *err)
+sl_rc sl_spool_count_waiting(struct sl_spool *s, const struct sl_id *keeper, uint64_t *ret,
+                             struct sl_err *err)
 {
     *ret = 0;
-    return each_folder(s, keeper, false, count_folder, ret, err);
+    return for_each_folder(s, keeper, false, add_object_count, ret, err);
 }
 
-sl_rc sl_spool_answered(struct sl_spool *s, const struct sl_id *keeper, uint64_t *ret,
-                        struct sl_err *err)
+sl_rc sl_spool_count_unverified(struct sl_spool *s, const struct sl_id *keeper, uint64_t *ret,
+                                struct sl_err *err)
 {
     *ret = 0;
-    return each_folder(s, keeper, true, count_folder, ret, err);
+    return for_each_folder(s, keeper, true, add_object_count, ret, err);
 }
 
-static sl_rc weigh_folder(struct names *n, void *who, struct sl_err *err)
+static sl_rc add_object_bytes(struct name_list *n, void *ctx, struct sl_err *err)
 {
     (void)err;
     for (size_t i = 0; i < n->count; i++)
-        *(uint64_t *)who += sl_object_bytes(n->at[i].kind);
+        *(uint64_t *)ctx += sl_object_bytes(n->names[i].kind);
     return SL_OK;
 }
 
-sl_rc sl_spool_bytes(struct sl_spool *s, const struct sl_id *keeper, uint64_t *ret,
-                     struct sl_err *err)
+sl_rc sl_spool_waiting_bytes(struct sl_spool *s, const struct sl_id *keeper, uint64_t *ret,
+                             struct sl_err *err)
 {
     *ret = 0;
-    return each_folder(s, keeper, false, weigh_folder, ret, err);
+    return for_each_folder(s, keeper, false, add_object_bytes, ret, err);
 }
 
-struct seeing {
+struct object_visitor {
     const struct sl_id *keeper;
-    sl_spool_see *see;
-    void *who;
+    sl_spool_visit_fn *visit;
+    void *ctx;
 };
 
-static sl_rc see_folder(struct names *n, void *who, struct sl_err *err)
+static sl_rc visit_folder_objects(struct name_list *n, void *ctx, struct sl_err *err)
 {
-    const struct seeing *s = who;
-    char path[SPOOL_PATH];
+    const struct object_visitor *visitor = ctx;
+    char path[SPOOL_PATH_BYTES];
 
     for (size_t i = 0; i < n->count; i++) {
-        path_of(s->keeper, false, &n->at[i], path);
-        SL_TRY(s->see(s->who, &n->at[i], path, err));
+        build_object_path(visitor->keeper, false, &n->names[i], path);
+        SL_TRY(visitor->visit(visitor->ctx, &n->names[i], path, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_spool_each(struct sl_spool *s, const struct sl_id *keeper, sl_spool_see *see, void *who,
-                    struct sl_err *err)
+sl_rc sl_spool_for_each_object(struct sl_spool *s, const struct sl_id *keeper,
+                               sl_spool_visit_fn *visit, void *ctx, struct sl_err *err)
 {
-    struct seeing seeing = { keeper, see, who };
+    struct object_visitor visitor = { keeper, visit, ctx };
 
-    return each_folder(s, keeper, false, see_folder, &seeing, err);
+    return for_each_folder(s, keeper, false, visit_folder_objects, &visitor, err);
 }
 
-struct some { /* of the names, in order */
+struct name_page { /* of the names, in order */
     const struct sl_object *after;
-    struct sl_object *at;
-    size_t count, room;
+    struct sl_object *names;
+    size_t count, capacity;
 };
 
-static int in_order(const void *a, const void *b)
+static int compare_object_names(const void *a, const void *b)
 {
     const struct sl_object *x = a, *y = b;
 
     if (x->kind != y->kind)
-        return x->kind == SL_OBJECT_FULL ? -1 : 1;
+        return x->kind == SL_OBJECT_SHARD ? -1 : 1;
     return memcmp(x->name, y->name, sizeof x->name);
 }
 
-static sl_rc some_of_folder(struct names *n, void *who, struct sl_err *err)
+static sl_rc add_names_to_page(struct name_list *n, void *ctx, struct sl_err *err)
 {
-    struct some *some = who;
+    struct name_page *page = ctx;
 
     (void)err;
-    qsort(n->at, n->count, sizeof *n->at, in_order);
-    for (size_t i = 0; i < n->count && some->count < some->room; i++)
-        if (some->after == NULL || in_order(&n->at[i], some->after) > 0)
-            some->at[some->count++] = n->at[i];
-    return some->count < some->room ? SL_OK : SL_E_CANCELLED; /* the rest comes later */
+    qsort(n->names, n->count, sizeof *n->names, compare_object_names);
+    for (size_t i = 0; i < n->count && page->count < page->capacity; i++)
+        if (page->after == NULL || compare_object_names(&n->names[i], page->after) > 0)
+            page->names[page->count++] = n->names[i];
+    return page->count < page->capacity ? SL_OK : SL_E_CANCELLED; /* the rest comes later */
 }
 
-sl_rc sl_spool_names(struct sl_spool *s, const struct sl_id *keeper, bool answered,
-                     const struct sl_object *after, struct sl_object *ret, size_t room,
-                     size_t *count, struct sl_err *err)
+sl_rc sl_spool_list_names(struct sl_spool *s, const struct sl_id *keeper, bool unverified,
+                          const struct sl_object *after, struct sl_object *ret, size_t capacity,
+                          size_t *count, struct sl_err *err)
 {
-    struct some some = { .after = after, .at = ret, .room = room };
+    struct name_page page = { .after = after, .names = ret, .capacity = capacity };
 
-    sl_rc rc = each_folder(s, keeper, answered, some_of_folder, &some, err);
+    sl_rc rc = for_each_folder(s, keeper, unverified, add_names_to_page, &page, err);
     if (rc != SL_OK && rc != SL_E_CANCELLED)
         return rc;
-    *count = some.count;
+    *count = page.count;
     return SL_OK;
 }
 
 /* ---- one object ---- */
 
 /* Objects of earlier versions have no group behind them. */
-static sl_rc judge(struct sl_view all, const struct sl_object *name, struct sl_id *group,
-                   struct sl_err *err)
+static sl_rc verify_file_checksum(struct sl_view content, const struct sl_object *name,
+                                  struct sl_id *group, struct sl_err *err)
 {
     uint8_t hash[SL_SHA256_BYTES];
     size_t len = sl_object_bytes(name->kind);
     char object[SL_OBJECT_TEXT];
 
-    sl_object_text(name, object);
+    sl_object_name_text(name, object);
     *group = NO_GROUP;
-    if (all.len != len + sizeof hash && all.len != len + TAIL)
+    if (content.len != len + sizeof hash && content.len != len + TRAILER_BYTES)
         return sl_fail(err, SL_E_BROKEN, _("'%s' in the spool has the wrong size"), object);
-    const struct sl_view whole[] = { { all.at, len }, { name->name, sizeof name->name } };
-    sl_sha256_of_pieces(whole, 2, hash);
-    if (memcmp(hash, all.at + len, sizeof hash) != 0)
+    const struct sl_view hashed[] = { { content.at, len }, { name->name, sizeof name->name } };
+    sl_sha256_of_pieces(hashed, 2, hash);
+    if (memcmp(hash, content.at + len, sizeof hash) != 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("'%s' in the spool is damaged: this machine's disk is failing"), object);
-    if (all.len == len + TAIL)
-        memcpy(group->bytes, all.at + len + sizeof hash, sizeof group->bytes);
+    if (content.len == len + TRAILER_BYTES)
+        memcpy(group->bytes, content.at + len + sizeof hash, sizeof group->bytes);
     return SL_OK;
 }
 
-sl_rc sl_spool_get(struct sl_spool *s, const struct sl_id *keeper, bool answered,
+sl_rc sl_spool_get(struct sl_spool *s, const struct sl_id *keeper, bool unverified,
                    const struct sl_object *name, uint8_t *to, struct sl_view *bytes,
                    struct sl_id *group, struct sl_err *err)
 {
-    const struct sl_together_row *row =
-        answered ? NULL : sl_together_find(s->together, keeper, name);
-    char path[SPOOL_PATH];
-    uint64_t all = 0;
+    const struct sl_spool_batch_row *row =
+        unverified ? NULL : sl_spool_batch_find_row(s->batch, keeper, name);
+    char path[SPOOL_PATH_BYTES];
+    uint64_t file_bytes = 0;
 
     if (row != NULL) {
-        SL_TRY(sl_together_read(s->together, row, to, err));
+        SL_TRY(sl_spool_batch_read_row(s->batch, row, to, err));
         *group = row->group;
-        *bytes = (struct sl_view){ to, SL_SLIP_BYTES };
+        *bytes = (struct sl_view){ to, SL_STORED_ENTRY_BYTES };
         return SL_OK;
     }
-    path_of(keeper, answered, name, path);
-    SL_TRY(sl_shelf_bytes(s->shelf, path, &all, err));
-    if (all > SL_SPOOL_ROOM)
-        all = 0;
-    SL_TRY(sl_shelf_read_into(s->shelf, path, to, (size_t)all, all > 0 ? err : NULL));
-    SL_TRY(judge((struct sl_view){ to, (size_t)all }, name, group, err));
+    build_object_path(keeper, unverified, name, path);
+    SL_TRY(sl_filestore_file_size(s->store, path, &file_bytes, err));
+    if (file_bytes > SL_SPOOL_BUFFER_BYTES)
+        file_bytes = 0;
+    SL_TRY(sl_filestore_read_into(s->store, path, to, (size_t)file_bytes,
+                                  file_bytes > 0 ? err : NULL));
+    SL_TRY(verify_file_checksum((struct sl_view){ to, (size_t)file_bytes }, name, group, err));
     *bytes = (struct sl_view){ to, sl_object_bytes(name->kind) };
     return SL_OK;
 }
 
 /* ---- what need not be kept ---- */
 
-sl_rc sl_spool_proved(struct sl_spool *s, const struct sl_id *group,
-                      const struct sl_id *const *keepers, size_t count, struct sl_err *err)
+sl_rc sl_spool_record_verified(struct sl_spool *s, const struct sl_id *group,
+                               const struct sl_id *const *keepers, size_t count, struct sl_err *err)
 {
-    struct sl_fact facts[SL_KEEPERS_MAX];
+    struct sl_ledger_fact facts[SL_KEEPERS_MAX];
 
     for (size_t i = 0; i < count; i++)
-        facts[i] = (struct sl_fact){ SL_HELD_PROVED, keepers[i], SL_THING_GROUP, group->bytes };
-    return sl_ledger_note(s->ledger, facts, count, err);
+        facts[i] =
+            (struct sl_ledger_fact){ SL_COPY_VERIFIED, keepers[i], SL_SUBJECT_GROUP, group->bytes };
+    return sl_ledger_record(s->ledger, facts, count, err);
 }
 
 /* The id behind a kept object; none where it cannot be read. */
-static struct sl_id group_of(struct sl_spool *s, const struct sl_id *keeper,
-                             const struct sl_object *name)
+static struct sl_id read_group_id(struct sl_spool *s, const struct sl_id *keeper,
+                                  const struct sl_object *name)
 {
     SL_AUTO_FD file = { s->os, -1 };
-    char path[SPOOL_PATH];
+    char path[SPOOL_PATH_BYTES];
     struct sl_id group;
     uint64_t bytes = 0;
 
-    path_of(keeper, true, name, path);
-    if (sl_shelf_open(s->shelf, path, 0, &bytes, &file.fd, NULL) != SL_OK ||
-        bytes != sl_object_bytes(name->kind) + TAIL ||
+    build_object_path(keeper, true, name, path);
+    if (sl_filestore_open_file(s->store, path, 0, &bytes, &file.fd, NULL) != SL_OK ||
+        bytes != sl_object_bytes(name->kind) + TRAILER_BYTES ||
         sl_os_pread_all(s->os, file.fd, group.bytes, sizeof group.bytes,
                         (off_t)(bytes - sizeof group.bytes)) != sizeof group.bytes)
         return NO_GROUP;
     return group;
 }
 
-static bool is_proved(struct sl_spool *s, const struct sl_id *group)
+static bool has_enough_verified_copies(struct sl_spool *s, const struct sl_id *group)
 {
-    unsigned provers = 0;
+    unsigned verified_count = 0;
 
-    for (size_t i = 0; i < s->vault->keeper_count && !sl_id_same(group, &NO_GROUP); i++) {
-        enum sl_held held = SL_HELD_LACKS;
-        bool known = sl_ledger_find(s->ledger, SL_AMONG(SL_HELD_PROVED), &s->vault->keepers[i].id,
-                                    SL_THING_GROUP, group->bytes, &held, NULL);
-        provers += known && held == SL_HELD_PROVED ? 1 : 0;
+    for (size_t i = 0; i < s->vault->keeper_count && !sl_id_equal(group, &NO_GROUP); i++) {
+        enum sl_copy_state state = SL_COPY_MISSING;
+        bool known = sl_ledger_find_state(s->ledger, SL_STATE_BIT(SL_COPY_VERIFIED),
+                                          &s->vault->keepers[i].id, SL_SUBJECT_GROUP, group->bytes,
+                                          &state, NULL);
+        verified_count += known && state == SL_COPY_VERIFIED ? 1 : 0;
     }
-    return provers > s->vault->need;
+    return verified_count > s->vault->need;
 }
 
-struct tidying {
+struct cleanup_state {
     struct sl_spool *spool;
     const struct sl_id *keeper;
-    uint64_t left;
+    uint64_t remaining;
 };
 
-static sl_rc tidy_folder(struct names *n, void *who, struct sl_err *err)
+static sl_rc delete_unneeded_in_folder(struct name_list *n, void *ctx, struct sl_err *err)
 {
-    struct tidying *t = who;
+    struct cleanup_state *cleanup = ctx;
 
     for (size_t i = 0; i < n->count; i++) {
-        struct sl_id group = group_of(t->spool, t->keeper, &n->at[i]);
-        if (is_proved(t->spool, &group))
-            SL_TRY(take_away(t->spool, t->keeper, true, &n->at[i], err));
+        struct sl_id group = read_group_id(cleanup->spool, cleanup->keeper, &n->names[i]);
+        if (has_enough_verified_copies(cleanup->spool, &group))
+            SL_TRY(delete_object(cleanup->spool, cleanup->keeper, true, &n->names[i], err));
         else
-            t->left++;
+            cleanup->remaining++;
     }
     return SL_OK;
 }
 
-sl_rc sl_spool_tidy(struct sl_spool *s, struct sl_err *err)
+sl_rc sl_spool_delete_unneeded(struct sl_spool *s, struct sl_err *err)
 {
-    struct tidying t = { .spool = s };
-    bool has_states = false;
+    struct cleanup_state cleanup = { .spool = s };
+    bool has_unfinished = false;
 
     for (size_t i = 0; i < s->vault->keeper_count; i++) {
         uint64_t waiting = 0;
-        t.keeper = &s->vault->keepers[i].id;
-        SL_TRY(each_folder(s, t.keeper, true, tidy_folder, &t, err));
-        SL_TRY(sl_spool_count(s, t.keeper, &waiting, err));
-        if (waiting == 0 && sl_spool_comes_by_hand(s, t.keeper))
-            SL_TRY(sl_spool_by_hand(s, t.keeper, false, err));
-        t.left += waiting;
+        cleanup.keeper = &s->vault->keepers[i].id;
+        SL_TRY(for_each_folder(s, cleanup.keeper, true, delete_unneeded_in_folder, &cleanup, err));
+        SL_TRY(sl_spool_count_waiting(s, cleanup.keeper, &waiting, err));
+        if (waiting == 0 && sl_spool_is_exported(s, cleanup.keeper))
+            SL_TRY(sl_spool_set_exported(s, cleanup.keeper, false, err));
+        cleanup.remaining += waiting;
     }
-    SL_TRY(sl_state_any(s->home, s->vault, &has_states, err));
-    return sl_ledger_tidy(s->ledger, t.left == 0 && !has_states, err);
+    SL_TRY(sl_state_any_exists(s->home, s->vault, &has_unfinished, err));
+    return sl_ledger_compact(s->ledger, cleanup.remaining == 0 && !has_unfinished, err);
 }

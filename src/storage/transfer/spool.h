@@ -21,12 +21,12 @@ void sl_spool_free(struct sl_spool *s);
 SL_OWNED(spool)
 
 /* Call this when something waits in the spool: it warns if the spool is in memory. */
-void sl_spool_warn_memory(struct sl_home *h, const struct sl_vault *v,
-                          const struct sl_reporter *voice);
+void sl_spool_warn_if_in_memory(struct sl_home *h, const struct sl_vault *v,
+                                const struct sl_reporter *reporter);
 
-/* Assigns everything that this handle stores from here on to one roll, begun at `begun_s` (Unix
- * time). The roll's objects are queued together, after older rolls and before newer ones. */
-void sl_spool_of_roll(struct sl_spool *s, int64_t begun_s);
+/* Assigns everything that this handle stores from here on to one roll, begun at `roll_start_s`
+ * (Unix time). The roll's objects are queued together, after older rolls and before newer ones. */
+void sl_spool_set_roll_time(struct sl_spool *s, int64_t roll_start_s);
 
 /* Durably stores an object for a keeper, concatenated from at most SL_SPOOL_PIECES_MAX pieces.
  * Returns SL_OK if the same object is already waiting, and SL_E_REFUSED if different data has its
@@ -37,132 +37,135 @@ sl_rc sl_spool_put(struct sl_spool *s, const struct sl_id *keeper, const struct 
 
 /* Like sl_spool_put(), for a shard of a pack or a stored entry. All keepers' objects for one pack
  * or entry form a group with a random id. */
-sl_rc sl_spool_put_of(struct sl_spool *s, const struct sl_id *group, const struct sl_id *keeper,
-                      const struct sl_object *name, const struct sl_view *pieces, size_t count,
-                      struct sl_err *err);
-/* Stores an object that its keeper accepted but that cannot be verified. It is not queued, but may
- * have to be sent again until k+1 other keepers' copies are verified. */
-sl_rc sl_spool_put_answered(struct sl_spool *s, const struct sl_id *group,
+sl_rc sl_spool_put_in_group(struct sl_spool *s, const struct sl_id *group,
                             const struct sl_id *keeper, const struct sl_object *name,
                             const struct sl_view *pieces, size_t count, struct sl_err *err);
+/* Stores an object that its keeper accepted but that cannot be verified. It is not queued, but may
+ * have to be sent again until k+1 other keepers' copies are verified. */
+sl_rc sl_spool_put_unverified(struct sl_spool *s, const struct sl_id *group,
+                              const struct sl_id *keeper, const struct sl_object *name,
+                              const struct sl_view *pieces, size_t count, struct sl_err *err);
 
 /* Atomically stores a batch of entries: every keeper's copy of every entry that one command writes.
  * On SL_OK they are durable, in one file in the home. */
-struct sl_spool_slip {
+struct sl_spool_entry {
     struct sl_id keeper, group;
     struct sl_object name;
-    const uint8_t *bytes; /* SL_SLIP_BYTES */
+    const uint8_t *bytes; /* SL_STORED_ENTRY_BYTES */
 };
-sl_rc sl_spool_put_together(struct sl_spool *s, const struct sl_spool_slip *slips, size_t count,
-                            struct sl_err *err);
-/* sl_spool_take() locks the batches that this handle stored, so that they can be sent directly from
- * their files while other commands leave them alone. sl_spool_settle() then moves whatever was not
- * accepted into each keeper's queue. In between, functions that cover the whole spool do not see
- * the batches. */
-sl_rc sl_spool_take(struct sl_spool *s, struct sl_err *err);
-sl_rc sl_spool_settle(struct sl_spool *s, struct sl_err *err);
+sl_rc sl_spool_put_batch(struct sl_spool *s, const struct sl_spool_entry *entries, size_t count,
+                         struct sl_err *err);
+/* sl_spool_lock_batches() locks the batches that this handle stored, so that they can be sent
+ * directly from their files while other commands leave them alone. sl_spool_finish_batches() then
+ * moves whatever was not accepted into each keeper's queue. In between, functions that cover the
+ * whole spool do not see the batches. */
+sl_rc sl_spool_lock_batches(struct sl_spool *s, struct sl_err *err);
+sl_rc sl_spool_finish_batches(struct sl_spool *s, struct sl_err *err);
 /* Returns a handle for another thread that shares the same batches. `from` must outlive it. The
  * caller owns *ret. */
-sl_rc sl_spool_share(const struct sl_spool *from, struct sl_spool **ret, struct sl_err *err);
+sl_rc sl_spool_clone_handle(const struct sl_spool *from, struct sl_spool **ret, struct sl_err *err);
 /* Moves batches that earlier commands did not finish sending into the keepers' queues. After a kill
  * the whole batch is queued, so some entries are sent twice. sl_spool_open() also does this, and
  * ignores errors. */
-sl_rc sl_spool_lay_out(struct sl_spool *s, struct sl_err *err);
+sl_rc sl_spool_queue_leftover_batches(struct sl_spool *s, struct sl_err *err);
 
 /* Deletes an accepted but unverified object, once k+1 keepers' copies of its group are verified. */
-sl_rc sl_spool_spare(struct sl_spool *s, const struct sl_id *keeper, const struct sl_object *name,
-                     struct sl_err *err);
+sl_rc sl_spool_delete_unverified(struct sl_spool *s, const struct sl_id *keeper,
+                                 const struct sl_object *name, struct sl_err *err);
 /* Records the keepers whose copies were verified, for a group that still has objects here. With k+1
- * of them, sl_spool_tidy() deletes the group's accepted but unverified objects. If this is not
- * recorded, they are merely kept longer. */
-sl_rc sl_spool_proved(struct sl_spool *s, const struct sl_id *group,
-                      const struct sl_id *const *keepers, size_t count, struct sl_err *err);
+ * of them, sl_spool_delete_unneeded() deletes the group's accepted but unverified objects. If this
+ * is not recorded, they are merely kept longer. */
+sl_rc sl_spool_record_verified(struct sl_spool *s, const struct sl_id *group,
+                               const struct sl_id *const *keepers, size_t count,
+                               struct sl_err *err);
 
 /* Count the objects that wait for one keeper, and those that it accepted but that are
  * unverified. */
-sl_rc sl_spool_count(struct sl_spool *s, const struct sl_id *keeper, uint64_t *ret,
-                     struct sl_err *err);
-sl_rc sl_spool_answered(struct sl_spool *s, const struct sl_id *keeper, uint64_t *ret,
-                        struct sl_err *err);
+sl_rc sl_spool_count_waiting(struct sl_spool *s, const struct sl_id *keeper, uint64_t *ret,
+                             struct sl_err *err);
+sl_rc sl_spool_count_unverified(struct sl_spool *s, const struct sl_id *keeper, uint64_t *ret,
+                                struct sl_err *err);
 /* Counts the bytes that wait for one keeper. */
-sl_rc sl_spool_bytes(struct sl_spool *s, const struct sl_id *keeper, uint64_t *ret,
-                     struct sl_err *err);
+sl_rc sl_spool_waiting_bytes(struct sl_spool *s, const struct sl_id *keeper, uint64_t *ret,
+                             struct sl_err *err);
 
-/* Like sl_spool_bytes(), and also counts the bytes of proxy clips, whose files are dated before the
- * year 2000. */
-sl_rc sl_spool_weigh(struct sl_spool *s, const struct sl_id *keeper, uint64_t *copies,
-                     uint64_t *all, struct sl_err *err);
+/* Like sl_spool_waiting_bytes(), and also counts the bytes of proxy clips, whose files are dated
+ * before the year 2000. */
+sl_rc sl_spool_measure_backlog(struct sl_spool *s, const struct sl_id *keeper,
+                               uint64_t *proxy_bytes, uint64_t *total_bytes, struct sl_err *err);
 
-/* Returns up to `room` names of objects that wait for one keeper (with `answered`: that it accepted
- * unverified), in a fixed order. It starts after *after, or at the first if `after` is NULL. */
-sl_rc sl_spool_names(struct sl_spool *s, const struct sl_id *keeper, bool answered,
-                     const struct sl_object *after, struct sl_object *ret, size_t room,
-                     size_t *count, struct sl_err *err);
+/* Returns up to `capacity` names of objects that wait for one keeper (with `unverified`: that it
+ * accepted unverified), in a fixed order. It starts after *after, or at the first if `after` is
+ * NULL. */
+sl_rc sl_spool_list_names(struct sl_spool *s, const struct sl_id *keeper, bool unverified,
+                          const struct sl_object *after, struct sl_object *ret, size_t capacity,
+                          size_t *count, struct sl_err *err);
 
-/* Iterates over a keeper's waiting objects, oldest first. `line` must be zero initially. After the
+/* Iterates over a keeper's waiting objects, oldest first. `iter` must be zero initially. After the
  * last object it is zero again and the result is SL_E_MISSING, which is not an error. Objects added
  * meanwhile come last. */
-struct sl_spool_due;
-struct sl_spool_line {
-    struct sl_spool_due *at, *last;
-    size_t count, next, room;
+struct sl_spool_item;
+struct sl_spool_iter {
+    struct sl_spool_item *items, *last;
+    size_t count, next, capacity;
 };
-sl_rc sl_spool_next(struct sl_spool *s, const struct sl_id *keeper, struct sl_spool_line *line,
-                    struct sl_object *ret, struct sl_err *err);
+sl_rc sl_spool_iter_next(struct sl_spool *s, const struct sl_id *keeper, struct sl_spool_iter *iter,
+                         struct sl_object *ret, struct sl_err *err);
 /* Counts the waiting shards of the roll that the last returned object belongs to, including that
  * object. */
-uint64_t sl_spool_line_left(const struct sl_spool_line *line);
-void sl_spool_line_clear(struct sl_spool_line *line);
+uint64_t sl_spool_iter_left_in_roll(const struct sl_spool_iter *iter);
+void sl_spool_iter_clear(struct sl_spool_iter *iter);
 
-/* Sets a waiting object's timestamp to `since_s`, which determines its position in the queue. Also
+/* Sets a waiting object's timestamp to `time_s`, which determines its position in the queue. Also
  * returns SL_OK if the object has left the spool. */
-sl_rc sl_spool_date(struct sl_spool *s, const struct sl_id *keeper, const struct sl_object *name,
-                    int64_t since_s, struct sl_err *err);
+sl_rc sl_spool_set_queue_time(struct sl_spool *s, const struct sl_id *keeper,
+                              const struct sl_object *name, int64_t time_s, struct sl_err *err);
 
 /* Copies a keeper's waiting objects, oldest first, to a disk that somebody will carry to the
  * keeper. A disk that fills up is reported in *ret and is not an error. */
 struct sl_disk_loaded;
-sl_rc sl_spool_carry(struct sl_spool *spool, const struct sl_reporter *voice,
-                     const struct sl_keeper_info *keeper, const char *disk,
-                     struct sl_disk_loaded *ret, struct sl_err *err);
+sl_rc sl_spool_export_to_disk(struct sl_spool *spool, const struct sl_reporter *reporter,
+                              const struct sl_keeper_info *keeper, const char *disk,
+                              struct sl_disk_loaded *ret, struct sl_err *err);
 /* Marks that this keeper's waiting objects may arrive on a disk, so that the keeper is checked for
  * each one before it is sent. The mark is removed when nothing is waiting. */
-sl_rc sl_spool_by_hand(struct sl_spool *s, const struct sl_id *keeper, bool comes,
-                       struct sl_err *err);
-bool sl_spool_comes_by_hand(struct sl_spool *s, const struct sl_id *keeper);
+sl_rc sl_spool_set_exported(struct sl_spool *s, const struct sl_id *keeper, bool exported,
+                            struct sl_err *err);
+bool sl_spool_is_exported(struct sl_spool *s, const struct sl_id *keeper);
 
-/* Reads one object into `to` (SL_SPOOL_ROOM bytes). *bytes points into `to`; *group is all zero if
- * it has no group. SL_E_MISSING: it has left the spool. SL_E_BROKEN: the local disk corrupted
- * it. */
-#define SL_SPOOL_ROOM ((size_t)SL_FULL_BYTES + 64u)
-sl_rc sl_spool_get(struct sl_spool *s, const struct sl_id *keeper, bool answered,
+/* Reads one object into `to` (SL_SPOOL_BUFFER_BYTES bytes). *bytes points into `to`; *group is all
+ * zero if it has no group. SL_E_MISSING: it has left the spool. SL_E_BROKEN: the local disk
+ * corrupted it. */
+#define SL_SPOOL_BUFFER_BYTES ((size_t)SL_SHARD_BYTES + 64u)
+sl_rc sl_spool_get(struct sl_spool *s, const struct sl_id *keeper, bool unverified,
                    const struct sl_object *name, uint8_t *to, struct sl_view *bytes,
                    struct sl_id *group, struct sl_err *err);
 
-/* Removes an object from the queue and records the reason, `held`, in the ledger:
+/* Removes an object from the queue and records the reason, `state`, in the ledger:
  *   - It was verified, which counts for its group. No copy is kept here.
  *   - It was read back only from memory, which does not count until a check verifies it. No copy is
  *     kept here.
  *   - It was accepted but cannot be verified.
  *   - It is lost. This is recorded before the file is removed. */
-sl_rc sl_spool_leave(struct sl_spool *s, enum sl_held held, const struct sl_id *group,
-                     const struct sl_id *keeper, const struct sl_object *name, struct sl_err *err);
+sl_rc sl_spool_dequeue(struct sl_spool *s, enum sl_copy_state state, const struct sl_id *group,
+                       const struct sl_id *keeper, const struct sl_object *name,
+                       struct sl_err *err);
 /* Removes an accepted but unverifiable object from the queue, and keeps it as
- * sl_spool_put_answered() does. `pieces` are its bytes. */
-sl_rc sl_spool_took(struct sl_spool *s, const struct sl_id *group, const struct sl_id *keeper,
-                    const struct sl_object *name, const struct sl_view *pieces, size_t count,
-                    struct sl_err *err);
+ * sl_spool_put_unverified() does. `pieces` are its bytes. */
+sl_rc sl_spool_move_to_unverified(struct sl_spool *s, const struct sl_id *group,
+                                  const struct sl_id *keeper, const struct sl_object *name,
+                                  const struct sl_view *pieces, size_t count, struct sl_err *err);
 
-/* Returns true if an object is waiting here for its keeper (with `answered`: is kept after being
+/* Returns true if an object is waiting here for its keeper (with `unverified`: is kept after being
  * accepted). Also returns true if a disk error prevents checking. */
-bool sl_spool_has(struct sl_spool *s, const struct sl_id *keeper, bool answered,
+bool sl_spool_has(struct sl_spool *s, const struct sl_id *keeper, bool unverified,
                   const struct sl_object *name);
-/* Returns what became of a spooled object; valid while a roll is unfinished. SL_HELD_WAITS: it is
- * still waiting, or a disk error prevents checking. SL_HELD_LACKS: it is not here and was not
+/* Returns what became of a spooled object; valid while a roll is unfinished. SL_COPY_SPOOLED: it is
+ * still waiting, or a disk error prevents checking. SL_COPY_MISSING: it is not here and was not
  * recorded as sent. */
-enum sl_held sl_spool_fate(struct sl_spool *s, const struct sl_id *keeper,
-                           const struct sl_object *name);
+enum sl_copy_state sl_spool_object_state(struct sl_spool *s, const struct sl_id *keeper,
+                                         const struct sl_object *name);
 
 /* Deletes copies that are not needed any more. If the spool is empty and no roll is unfinished, the
  * ledger also drops its facts about unfinished rolls. */
-sl_rc sl_spool_tidy(struct sl_spool *s, struct sl_err *err);
+sl_rc sl_spool_delete_unneeded(struct sl_spool *s, struct sl_err *err);

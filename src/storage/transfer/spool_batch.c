@@ -17,178 +17,185 @@
 #include "transfer/internal.h"
 #include "transfer/spool.h"
 
-#define LOCK_WAIT_MS 20u
-#define LOCK_TRIES   500u /* whoever lays out syncs every slip */
-#define FOLDER       "together"
-#define HEAD_BYTES   (2 * SL_ID_BYTES + SL_NAME_BYTES)
-#define ROW_BYTES    (HEAD_BYTES + SL_SLIP_BYTES + SL_SHA256_BYTES)
-#define PATH_ROOM    (sizeof FOLDER + SL_FOLDER_TEXT)
-#define FILES_ONCE   16u /* one command leaves one; the next opening goes on */
-#define ROW_PIECES   3u
+#define LOCK_WAIT_MS     20u
+#define LOCK_TRIES       500u /* whoever lays out syncs every slip */
+#define BATCH_DIR        "together"
+#define ROW_HEADER_BYTES (2 * SL_ID_BYTES + SL_NAME_BYTES)
+#define ROW_BYTES        (ROW_HEADER_BYTES + SL_STORED_ENTRY_BYTES + SL_SHA256_BYTES)
+#define BATCH_PATH_BYTES (sizeof BATCH_DIR + SL_ID_TEXT)
+#define FILES_PER_CALL   16u /* one command leaves one; the next opening goes on */
+#define ROW_PIECES       3u
 
 /* ---- in hand ---- */
 
-struct file { /* one that this handle put there */
-    char path[PATH_ROOM];
+struct batch_file { /* one that this handle put there */
+    char path[BATCH_PATH_BYTES];
     struct sl_fd fd; /* -1: it is not in hand, or went */
-    bool stays;      /* there is trouble with a row */
+    bool must_keep;  /* there is trouble with a row */
 };
 
-struct sl_together {
-    struct file *files;
-    size_t file_count, file_room;
-    struct sl_together_row *rows;
-    size_t count, room;
+struct sl_spool_batch {
+    struct batch_file *files;
+    size_t file_count, file_capacity;
+    struct sl_spool_batch_row *rows;
+    size_t count, capacity;
 };
 
-void sl_together_free(struct sl_together *t)
+void sl_spool_batch_free(struct sl_spool_batch *batch)
 {
-    if (t == NULL)
+    if (batch == NULL)
         return;
-    for (size_t i = 0; i < t->file_count; i++)
-        sl_fd_clear(&t->files[i].fd);
-    free(t->files);
-    free(t->rows);
-    free(t);
+    for (size_t i = 0; i < batch->file_count; i++)
+        sl_fd_clear(&batch->files[i].fd);
+    free(batch->files);
+    free(batch->rows);
+    free(batch);
 }
 
-static sl_rc add_file(const struct sl_spool *s, struct sl_together *t, const char *path,
-                      struct sl_err *err)
+static sl_rc add_batch_file(const struct sl_spool *s, struct sl_spool_batch *batch,
+                            const char *path, struct sl_err *err)
 {
-    void *files = t->files;
+    void *files = batch->files;
 
-    SL_TRY(sl_grow(&files, t->file_count, &t->file_room, sizeof *t->files, err));
-    t->files = files;
-    struct file *f = &t->files[t->file_count++];
-    *f = (struct file){ .fd = { s->os, -1 } };
+    SL_TRY(
+        sl_array_grow(&files, batch->file_count, &batch->file_capacity, sizeof *batch->files, err));
+    batch->files = files;
+    struct batch_file *f = &batch->files[batch->file_count++];
+    *f = (struct batch_file){ .fd = { s->os, -1 } };
     (void)snprintf(f->path, sizeof f->path, "%s", path);
     return SL_OK;
 }
 
 /* ---- in ---- */
 
-struct edges { /* of a row: what stands around the slip */
-    uint8_t head[HEAD_BYTES], hash[SL_SHA256_BYTES];
+struct row_frame { /* of a row: what stands around the slip */
+    uint8_t header[ROW_HEADER_BYTES], hash[SL_SHA256_BYTES];
 };
 
-static void write_row(const struct sl_spool_slip *slip, struct edges *e,
-                      struct sl_view ret[ROW_PIECES])
+static void encode_row(const struct sl_spool_entry *entry, struct row_frame *frame,
+                       struct sl_view ret[ROW_PIECES])
 {
-    memcpy(e->head, slip->keeper.bytes, SL_ID_BYTES);
-    memcpy(e->head + SL_ID_BYTES, slip->name.name, SL_NAME_BYTES);
-    memcpy(e->head + SL_ID_BYTES + SL_NAME_BYTES, slip->group.bytes, SL_ID_BYTES);
-    ret[0] = (struct sl_view){ e->head, sizeof e->head };
-    ret[1] = (struct sl_view){ slip->bytes, SL_SLIP_BYTES };
-    sl_sha256_of_pieces(ret, 2, e->hash);
-    ret[2] = (struct sl_view){ e->hash, sizeof e->hash };
+    memcpy(frame->header, entry->keeper.bytes, SL_ID_BYTES);
+    memcpy(frame->header + SL_ID_BYTES, entry->name.name, SL_NAME_BYTES);
+    memcpy(frame->header + SL_ID_BYTES + SL_NAME_BYTES, entry->group.bytes, SL_ID_BYTES);
+    ret[0] = (struct sl_view){ frame->header, sizeof frame->header };
+    ret[1] = (struct sl_view){ entry->bytes, SL_STORED_ENTRY_BYTES };
+    sl_sha256_of_pieces(ret, 2, frame->hash);
+    ret[2] = (struct sl_view){ frame->hash, sizeof frame->hash };
 }
 
-static void draw_path(char ret[PATH_ROOM])
+static void generate_batch_path(char ret[BATCH_PATH_BYTES])
 {
-    char text[SL_FOLDER_TEXT];
+    char text[SL_ID_TEXT];
     struct sl_id id;
 
-    sl_id_draw(&id);
+    sl_id_generate(&id);
     sl_id_text(&id, text);
-    (void)snprintf(ret, PATH_ROOM, FOLDER "/%s", text);
+    (void)snprintf(ret, BATCH_PATH_BYTES, BATCH_DIR "/%s", text);
 }
 
-sl_rc sl_spool_put_together(struct sl_spool *s, const struct sl_spool_slip *slips, size_t count,
-                            struct sl_err *err)
+sl_rc sl_spool_put_batch(struct sl_spool *s, const struct sl_spool_entry *entries, size_t count,
+                         struct sl_err *err)
 {
     struct sl_view *pieces = calloc(count + 1, ROW_PIECES * sizeof *pieces);
-    struct edges *edges = calloc(count + 1, sizeof *edges);
+    struct row_frame *frames = calloc(count + 1, sizeof *frames);
     sl_rc rc = SL_OK;
-    char path[PATH_ROOM];
+    char path[BATCH_PATH_BYTES];
 
-    draw_path(path);
-    if (s->together == NULL)
-        s->together = calloc(1, sizeof *s->together);
-    if (pieces == NULL || edges == NULL || s->together == NULL)
+    generate_batch_path(path);
+    if (s->batch == NULL)
+        s->batch = calloc(1, sizeof *s->batch);
+    if (pieces == NULL || frames == NULL || s->batch == NULL)
         rc = sl_fail_memory(err);
     for (size_t i = 0; i < count && rc == SL_OK; i++)
-        write_row(&slips[i], &edges[i], pieces + i * ROW_PIECES);
+        encode_row(&entries[i], &frames[i], pieces + i * ROW_PIECES);
     if (rc == SL_OK && count > 0)
-        rc = add_file(s, s->together, path, err);
+        rc = add_batch_file(s, s->batch, path, err);
     if (rc == SL_OK && count > 0)
-        rc = sl_shelf_put(s->shelf, path, pieces, count * ROW_PIECES, err);
+        rc = sl_filestore_put(s->store, path, pieces, count * ROW_PIECES, err);
     free(pieces);
-    free(edges);
+    free(frames);
     return rc == SL_OK ? SL_OK : sl_note(err, rc, _("saving data in the spool"));
 }
 
 /* ---- a row of it ---- */
 
-static sl_rc trouble(struct sl_err *err)
+static sl_rc fail_read(struct sl_err *err)
 {
     return sl_fail_errno(err, _("cannot read journal entries in the spool"));
 }
 
-static sl_rc damaged(struct sl_err *err)
+static sl_rc fail_damaged(struct sl_err *err)
 {
     return sl_fail(err, SL_E_BROKEN,
                    _("journal entries in the spool are damaged: this machine's disk is failing"));
 }
 
-struct sl_together_row *sl_together_find(struct sl_together *t, const struct sl_id *keeper,
-                                         const struct sl_object *name)
+struct sl_spool_batch_row *sl_spool_batch_find_row(struct sl_spool_batch *batch,
+                                                   const struct sl_id *keeper,
+                                                   const struct sl_object *name)
 {
-    for (size_t i = 0; t != NULL && i < t->count; i++) {
-        struct sl_together_row *r = &t->rows[i];
-        if (sl_id_same(&r->keeper, keeper) && r->name.kind == name->kind &&
+    for (size_t i = 0; batch != NULL && i < batch->count; i++) {
+        struct sl_spool_batch_row *r = &batch->rows[i];
+        if (sl_id_equal(&r->keeper, keeper) && r->name.kind == name->kind &&
             memcmp(r->name.name, name->name, SL_NAME_BYTES) == 0)
-            return r->left ? NULL : r;
+            return r->removed ? NULL : r;
     }
     return NULL;
 }
 
-sl_rc sl_together_read(const struct sl_together *t, const struct sl_together_row *row, uint8_t *to,
-                       struct sl_err *err)
+sl_rc sl_spool_batch_read_row(const struct sl_spool_batch *batch,
+                              const struct sl_spool_batch_row *row, uint8_t *to, struct sl_err *err)
 {
-    uint8_t head[HEAD_BYTES], hash[SL_SHA256_BYTES], again[SL_SHA256_BYTES];
-    const struct sl_view parts[] = { { head, sizeof head }, { to, SL_SLIP_BYTES } };
+    uint8_t header[ROW_HEADER_BYTES], hash[SL_SHA256_BYTES], computed[SL_SHA256_BYTES];
+    const struct sl_view parts[] = { { header, sizeof header }, { to, SL_STORED_ENTRY_BYTES } };
     const struct {
         void *at;
         size_t bytes;
-    } all[ROW_PIECES] = { { head, sizeof head }, { to, SL_SLIP_BYTES }, { hash, sizeof hash } };
-    const struct sl_fd *f = &t->files[row->file].fd;
-    off_t at = (off_t)row->at;
+    } reads[ROW_PIECES] = { { header, sizeof header },
+                            { to, SL_STORED_ENTRY_BYTES },
+                            { hash, sizeof hash } };
+    const struct sl_fd *f = &batch->files[row->file].fd;
+    off_t at = (off_t)row->offset;
 
     for (size_t i = 0; i < ROW_PIECES; i++) {
-        ssize_t got = sl_os_pread_all(f->os, f->fd, all[i].at, all[i].bytes, at);
+        ssize_t got = sl_os_pread_all(f->os, f->fd, reads[i].at, reads[i].bytes, at);
         if (got < 0)
-            return trouble(err);
-        if ((size_t)got != all[i].bytes)
-            return damaged(err);
+            return fail_read(err);
+        if ((size_t)got != reads[i].bytes)
+            return fail_damaged(err);
         at += got;
     }
-    sl_sha256_of_pieces(parts, 2, again);
-    return memcmp(hash, again, sizeof hash) == 0 ? SL_OK : damaged(err);
+    sl_sha256_of_pieces(parts, 2, computed);
+    return memcmp(hash, computed, sizeof hash) == 0 ? SL_OK : fail_damaged(err);
 }
 
 /* ---- taking it in hand ---- */
 
-static sl_rc note_row(struct sl_together *t, size_t file, int fd, uint64_t at, struct sl_err *err)
+static sl_rc load_row_header(struct sl_spool_batch *batch, size_t file, int fd, uint64_t at,
+                             struct sl_err *err)
 {
-    struct sl_together_row r = { .name = { .kind = SL_OBJECT_SLIP }, .file = file, .at = at };
-    uint8_t head[HEAD_BYTES];
-    void *rows = t->rows;
+    struct sl_spool_batch_row r = { .name = { .kind = SL_OBJECT_ENTRY },
+                                    .file = file,
+                                    .offset = at };
+    uint8_t header[ROW_HEADER_BYTES];
+    void *rows = batch->rows;
 
-    ssize_t got = sl_os_pread_all(t->files[file].fd.os, fd, head, sizeof head, (off_t)at);
-    if (got != sizeof head)
-        return got < 0 ? trouble(err) : damaged(err);
-    memcpy(r.keeper.bytes, head, SL_ID_BYTES);
-    memcpy(r.name.name, head + SL_ID_BYTES, SL_NAME_BYTES);
-    memcpy(r.group.bytes, head + SL_ID_BYTES + SL_NAME_BYTES, SL_ID_BYTES);
-    SL_TRY(sl_grow(&rows, t->count, &t->room, sizeof *t->rows, err));
-    t->rows = rows;
-    t->rows[t->count++] = r;
+    ssize_t got = sl_os_pread_all(batch->files[file].fd.os, fd, header, sizeof header, (off_t)at);
+    if (got != sizeof header)
+        return got < 0 ? fail_read(err) : fail_damaged(err);
+    memcpy(r.keeper.bytes, header, SL_ID_BYTES);
+    memcpy(r.name.name, header + SL_ID_BYTES, SL_NAME_BYTES);
+    memcpy(r.group.bytes, header + SL_ID_BYTES + SL_NAME_BYTES, SL_ID_BYTES);
+    SL_TRY(sl_array_grow(&rows, batch->count, &batch->capacity, sizeof *batch->rows, err));
+    batch->rows = rows;
+    batch->rows[batch->count++] = r;
     return SL_OK;
 }
 
 /* One command at a time: what another has in hand may have reached its keeper, and would wait anew.
  * SL_E_RETRY: it still has. Where it is done the file has no name any more. */
-static sl_rc wait_for(const struct sl_os *os, int fd, unsigned tries, struct sl_err *err)
+static sl_rc lock_with_retries(const struct sl_os *os, int fd, unsigned tries, struct sl_err *err)
 {
     for (; os->lock(os->self, fd) != 0 && errno == EWOULDBLOCK; tries--) {
         if (tries == 0)
@@ -199,177 +206,181 @@ static sl_rc wait_for(const struct sl_os *os, int fd, unsigned tries, struct sl_
     return SL_OK;
 }
 
-static sl_rc take_file(struct sl_spool *s, struct sl_together *t, size_t file, unsigned tries,
-                       struct sl_err *err)
+static sl_rc lock_and_load_file(struct sl_spool *s, struct sl_spool_batch *batch, size_t file,
+                                unsigned tries, struct sl_err *err)
 {
     SL_AUTO_FD f = { s->os, -1 };
-    size_t before = t->count;
+    size_t before = batch->count;
     uint64_t bytes = 0;
     struct stat st;
 
-    sl_rc rc = sl_shelf_open(s->shelf, t->files[file].path, 0, &bytes, &f.fd, err);
+    sl_rc rc = sl_filestore_open_file(s->store, batch->files[file].path, 0, &bytes, &f.fd, err);
     if (rc == SL_E_MISSING)
         return SL_OK;
     SL_TRY(rc);
-    SL_TRY(wait_for(s->os, f.fd, tries, err));
+    SL_TRY(lock_with_retries(s->os, f.fd, tries, err));
     if (s->os->fstat(s->os->self, f.fd, &st) != 0)
-        return trouble(err);
+        return fail_read(err);
     if (st.st_nlink == 0)
         return SL_OK;
     for (uint64_t at = 0; at < bytes && rc == SL_OK; at += ROW_BYTES)
-        rc = note_row(t, file, f.fd, at, err);
+        rc = load_row_header(batch, file, f.fd, at, err);
     if (rc != SL_OK) { /* it stays as it is: a row that is not noted would go with it */
-        t->count = before;
+        batch->count = before;
         return rc;
     }
-    t->files[file].fd = f;
+    batch->files[file].fd = f;
     f.fd = -1;
     return SL_OK;
 }
 
-sl_rc sl_spool_take(struct sl_spool *s, struct sl_err *err)
+sl_rc sl_spool_lock_batches(struct sl_spool *s, struct sl_err *err)
 {
-    struct sl_together *t = s->together;
+    struct sl_spool_batch *batch = s->batch;
 
-    for (size_t i = 0; t != NULL && i < t->file_count; i++)
-        if (t->files[i].fd.fd < 0)
-            SL_TRY(take_file(s, t, i, LOCK_TRIES, err));
+    for (size_t i = 0; batch != NULL && i < batch->file_count; i++)
+        if (batch->files[i].fd.fd < 0)
+            SL_TRY(lock_and_load_file(s, batch, i, LOCK_TRIES, err));
     return SL_OK;
 }
 
 /* ---- out ---- */
 
-static bool is_known(const struct sl_vault *v, const struct sl_id *keeper)
+static bool vault_has_keeper(const struct sl_vault *v, const struct sl_id *keeper)
 {
     for (size_t i = 0; i < v->keeper_count; i++)
-        if (sl_id_same(&v->keepers[i].id, keeper))
+        if (sl_id_equal(&v->keepers[i].id, keeper))
             return true;
     return false;
 }
 
 /* A founding that came to nothing had keepers that nobody knows: what it said goes nowhere. */
-static sl_rc lay_out_row(struct sl_spool *s, const struct sl_together *t, struct sl_together_row *r,
-                         uint8_t *room, struct sl_err *err)
+static sl_rc move_row_to_queue(struct sl_spool *s, const struct sl_spool_batch *batch,
+                               struct sl_spool_batch_row *r, uint8_t *buffer, struct sl_err *err)
 {
-    const struct sl_view slip = { room, SL_SLIP_BYTES };
+    const struct sl_view entry = { buffer, SL_STORED_ENTRY_BYTES };
 
-    if (r->left)
+    if (r->removed)
         return SL_OK;
-    SL_TRY(sl_together_read(t, r, room, err)); /* first: one that is damaged names anybody */
-    if (!is_known(s->vault, &r->keeper))
+    /* first: one that is damaged names anybody */
+    SL_TRY(sl_spool_batch_read_row(batch, r, buffer, err));
+    if (!vault_has_keeper(s->vault, &r->keeper))
         return SL_OK;
-    r->held = SL_HELD_WAITS;
-    r->left = true; /* first: it must not be held against itself */
-    sl_rc rc = sl_spool_put_of(s, &r->group, &r->keeper, &r->name, &slip, 1, err);
-    r->left = rc == SL_OK;
+    r->state = SL_COPY_SPOOLED;
+    r->removed = true; /* first: it must not be held against itself */
+    sl_rc rc = sl_spool_put_in_group(s, &r->group, &r->keeper, &r->name, &entry, 1, err);
+    r->removed = rc == SL_OK;
     return rc;
 }
 
 /* Whether a copy of something is kept here: then it matters who has proved the others. */
-static bool keeps_any(const struct sl_together *t)
+static bool has_unconfirmed_rows(const struct sl_spool_batch *batch)
 {
-    for (size_t i = 0; i < t->count; i++)
-        if (!t->rows[i].left || !sl_copy_matches(t->rows[i].held))
+    for (size_t i = 0; i < batch->count; i++)
+        if (!batch->rows[i].removed || !sl_copy_matches(batch->rows[i].state))
             return true;
     return false;
 }
 
 /* What the ledger does not take is only kept, or sent, once more. */
-static void note_facts(struct sl_spool *s, const struct sl_together *t)
+static void record_states_in_ledger(struct sl_spool *s, const struct sl_spool_batch *batch)
 {
-    struct sl_fact *facts = keeps_any(t) ? calloc(2 * t->count, sizeof *facts) : NULL;
+    struct sl_ledger_fact *facts =
+        has_unconfirmed_rows(batch) ? calloc(2 * batch->count, sizeof *facts) : NULL;
     const struct sl_id none = { { 0 } };
     size_t count = 0;
 
-    for (size_t i = 0; i < t->count && facts != NULL; i++) {
-        const struct sl_together_row *r = &t->rows[i];
-        if (!r->left || r->held == SL_HELD_WAITS)
+    for (size_t i = 0; i < batch->count && facts != NULL; i++) {
+        const struct sl_spool_batch_row *r = &batch->rows[i];
+        if (!r->removed || r->state == SL_COPY_SPOOLED)
             continue;
-        facts[count++] = (struct sl_fact){ r->held, &r->keeper, SL_THING_OBJECT, r->name.name };
-        if (r->held == SL_HELD_PROVED && !sl_id_same(&r->group, &none))
+        facts[count++] =
+            (struct sl_ledger_fact){ r->state, &r->keeper, SL_SUBJECT_OBJECT, r->name.name };
+        if (r->state == SL_COPY_VERIFIED && !sl_id_equal(&r->group, &none))
             facts[count++] =
-                (struct sl_fact){ r->held, &r->keeper, SL_THING_GROUP, r->group.bytes };
+                (struct sl_ledger_fact){ r->state, &r->keeper, SL_SUBJECT_GROUP, r->group.bytes };
     }
     if (count > 0)
-        (void)sl_ledger_note(s->ledger, facts, count, NULL);
+        (void)sl_ledger_record(s->ledger, facts, count, NULL);
     free(facts);
 }
 
-static sl_rc end_file(struct sl_spool *s, struct file *f, struct sl_err *err)
+static sl_rc delete_finished_file(struct sl_spool *s, struct batch_file *f, struct sl_err *err)
 {
-    if (f->fd.fd < 0 || f->stays)
+    if (f->fd.fd < 0 || f->must_keep)
         return SL_OK;
-    sl_rc rc = sl_shelf_drop(s->shelf, f->path, err); /* else its keepers hear of it twice */
-    if (rc != SL_OK && rc != SL_E_MISSING)            /* it is, where nothing can be locked */
+    /* else its keepers hear of it twice */
+    sl_rc rc = sl_filestore_remove_without_sync(s->store, f->path, err);
+    if (rc != SL_OK && rc != SL_E_MISSING) /* it is, where nothing can be locked */
         return rc;
     sl_fd_clear(&f->fd);
     return SL_OK;
 }
 
 /* What there is trouble with stays, and hinders nothing else. */
-static sl_rc end(struct sl_spool *s, struct sl_together *t, struct sl_err *err)
+static sl_rc finish_batch(struct sl_spool *s, struct sl_spool_batch *batch, struct sl_err *err)
 {
-    uint8_t *room = malloc(SL_SLIP_BYTES);
+    uint8_t *buffer = malloc(SL_STORED_ENTRY_BYTES);
     sl_rc worst = SL_OK;
 
-    SL_TRY(sl_have(room, err));
-    for (size_t i = 0; i < t->count; i++) {
-        sl_rc rc = lay_out_row(s, t, &t->rows[i], room, err);
-        t->files[t->rows[i].file].stays |= rc != SL_OK;
+    SL_TRY(sl_check_alloc(buffer, err));
+    for (size_t i = 0; i < batch->count; i++) {
+        sl_rc rc = move_row_to_queue(s, batch, &batch->rows[i], buffer, err);
+        batch->files[batch->rows[i].file].must_keep |= rc != SL_OK;
         worst = rc != SL_OK ? rc : worst;
     }
-    free(room);
-    note_facts(s, t);
-    for (size_t i = 0; i < t->file_count; i++) {
-        sl_rc rc = end_file(s, &t->files[i], err);
+    free(buffer);
+    record_states_in_ledger(s, batch);
+    for (size_t i = 0; i < batch->file_count; i++) {
+        sl_rc rc = delete_finished_file(s, &batch->files[i], err);
         worst = rc != SL_OK ? rc : worst;
     }
     return worst;
 }
 
-sl_rc sl_spool_settle(struct sl_spool *s, struct sl_err *err)
+sl_rc sl_spool_finish_batches(struct sl_spool *s, struct sl_err *err)
 {
-    return s->together != NULL ? end(s, s->together, err) : SL_OK;
+    return s->batch != NULL ? finish_batch(s, s->batch, err) : SL_OK;
 }
 
 /* ---- what other commands left ---- */
 
-struct paths {
-    char at[FILES_ONCE][PATH_ROOM];
+struct path_list {
+    char paths[FILES_PER_CALL][BATCH_PATH_BYTES];
     size_t count;
 };
 
-static sl_rc note_path(void *who, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc collect_batch_path(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
-    struct paths *p = who;
+    struct path_list *p = ctx;
 
     (void)err;
-    if (p->count < FILES_ONCE && strlen(entry->name) == SL_FOLDER_TEXT - 1)
-        (void)snprintf(p->at[p->count++], PATH_ROOM, FOLDER "/%s", entry->name);
+    if (p->count < FILES_PER_CALL && strlen(entry->name) == SL_ID_TEXT - 1)
+        (void)snprintf(p->paths[p->count++], BATCH_PATH_BYTES, BATCH_DIR "/%s", entry->name);
     return SL_OK;
 }
 
-static sl_rc lay_out_file(struct sl_spool *s, const char *path, struct sl_err *err)
+static sl_rc queue_leftover_file(struct sl_spool *s, const char *path, struct sl_err *err)
 {
-    SL_AUTO_FREE(together) *t = calloc(1, sizeof *t);
+    SL_AUTO_FREE(spool_batch) *batch = calloc(1, sizeof *batch);
 
-    SL_TRY(sl_have(t, err));
-    SL_TRY(add_file(s, t, path, err));
-    SL_TRY(take_file(s, t, 0, 0, err));
-    return end(s, t, err);
+    SL_TRY(sl_check_alloc(batch, err));
+    SL_TRY(add_batch_file(s, batch, path, err));
+    SL_TRY(lock_and_load_file(s, batch, 0, 0, err));
+    return finish_batch(s, batch, err);
 }
 
-sl_rc sl_spool_lay_out(struct sl_spool *s, struct sl_err *err)
+sl_rc sl_spool_queue_leftover_batches(struct sl_spool *s, struct sl_err *err)
 {
-    struct paths p = { .count = 0 };
+    struct path_list p = { .count = 0 };
     sl_rc worst = SL_OK;
 
-    SL_TRY(sl_shelf_list(s->shelf, FOLDER, note_path, &p, err));
+    SL_TRY(sl_filestore_list(s->store, BATCH_DIR, collect_batch_path, &p, err));
     for (size_t i = 0; i < p.count; i++) { /* one that is damaged hinders no other */
-        struct sl_err why = { 0 };
-        sl_rc rc = lay_out_file(s, p.at[i], &why);
+        struct sl_err cause = { 0 };
+        sl_rc rc = queue_leftover_file(s, p.paths[i], &cause);
         if (rc != SL_OK && rc != SL_E_RETRY) /* else who has it in hand sends it */
-            worst = sl_fail(err, rc, "%s", why.text);
+            worst = sl_fail(err, rc, "%s", cause.text);
     }
     return worst;
 }

@@ -12,432 +12,461 @@
 #include "transfer/ledger_verified.h"
 #include "transfer/upload_queue.h"
 
-#define NAMES_ONCE 64u
-#define SEND_ROOMS 10u
+#define OBJECTS_PER_STEP 64u
+#define SEND_BUFFERS_MAX 10u
 
 /* ---- one object ---- */
 
 /* Of no use to anybody, and in the way of every later card. A roll that counted on it finds out
  * when it looks for what it had put here. */
-static void forsake(struct sl_sending *s, struct lane *l, const struct sl_object *name)
+static void discard_spooled_object(struct sl_uploader *up, struct upload_queue *queue,
+                                   const struct sl_object *name)
 {
     const struct sl_id none = { { 0 } };
 
-    if (s->in.vault->care_identity == NULL ||
-        sl_proved_doubt(s->in.home, s->in.vault, &l->info->id, NULL) == SL_OK)
-        (void)sl_spool_leave(l->spool, SL_HELD_LACKS, &none, &l->info->id, name,
-                             NULL); /* or the next run */
+    if (up->args.vault->journal_identity == NULL ||
+        sl_ledger_mark_unverified_send(up->args.home, up->args.vault, &queue->info->id, NULL) ==
+            SL_OK)
+        (void)sl_spool_dequeue(queue->spool, SL_COPY_MISSING, &none, &queue->info->id, name,
+                               NULL); /* or the next run */
 }
 
-static sl_rc take_out(struct parcel *p, bool answered, uint8_t *room, struct sl_err *err)
+static sl_rc read_item_from_spool(struct upload_item *item, bool unverified, uint8_t *buffer,
+                                  struct sl_err *err)
 {
-    return sl_spool_get(p->lane->spool, &p->lane->info->id, answered, &p->name, room, &p->pieces[0],
-                        &p->group, err);
+    return sl_spool_get(item->queue->spool, &item->queue->info->id, unverified, &item->name, buffer,
+                        &item->pieces[0], &item->group, err);
 }
 
 /* Whether what its keeper holds under that name is past help: its disk altered it, or the keeper
  * did. What stands there stays, and another name only the keys of its session would give. */
-static bool is_spoilt(struct sl_sending *s, const struct parcel *p, bool was_there)
+static bool keeper_has_conflicting_copy(struct sl_uploader *up, const struct upload_item *item,
+                                        bool name_was_taken)
 {
-    struct lane *l = p->lane;
+    struct upload_queue *queue = item->queue;
     enum sl_proof proof = SL_PROOF_NONE;
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    if (sl_lane_reach(l, NULL) != SL_OK || sl_keeper_prove(l->keeper, &p->name, p->pieces, p->count,
-                                                           l->scratch, &proof, NULL) != SL_E_BROKEN)
+    if (sl_upload_queue_connect(queue, NULL) != SL_OK ||
+        sl_keeper_verify(queue->keeper, &item->name, item->pieces, item->piece_count,
+                         queue->scratch, &proof, NULL) != SL_E_BROKEN)
         return false;
-    bool whole = false;
-    if (was_there && p->name.kind == SL_OBJECT_SLIP &&
-        sl_keeper_holds(l->keeper, &p->name, &whole, NULL) == SL_OK && whole) {
+    bool complete = false;
+    if (name_was_taken && item->name.kind == SL_OBJECT_ENTRY &&
+        sl_keeper_has_object(queue->keeper, &item->name, &complete, NULL) == SL_OK && complete) {
         /* A fill encrypts each entry again. As an error, this would hide every later one. */
-        sl_gate_lock(s->in.gate);
-        l->had_entries = true;
-        sl_gate_unlock(s->in.gate);
+        sl_mutex_lock(up->args.mutex);
+        queue->had_entries = true;
+        sl_mutex_unlock(up->args.mutex);
         return true;
     }
-    (void)sl_fail(&why, SL_E_BROKEN,
+    (void)sl_fail(&cause, SL_E_BROKEN,
                   _("the keeper's copy differs from the data that was sent; run: safelight keeper "
                     "fill %s"),
-                  sl_typed(l->info->alias).text);
-    sl_lane_gave_up(s, l, SL_E_BROKEN, &why);
+                  sl_shell_quoted(queue->info->alias).text);
+    sl_upload_queue_record_failure(up, queue, SL_E_BROKEN, &cause);
     return true;
 }
 
 /* Somebody carried a disk there, perhaps while this command runs: what came by it is not sent. */
-static bool came_by_hand(struct parcel *p)
+static bool arrived_on_exported_disk(struct upload_item *item)
 {
-    struct lane *l = p->lane;
+    struct upload_queue *queue = item->queue;
     enum sl_proof proof = SL_PROOF_NONE;
 
-    if (!sl_spool_comes_by_hand(l->spool, &l->info->id) || sl_lane_reach(l, NULL) != SL_OK ||
-        sl_keeper_prove(l->keeper, &p->name, p->pieces, p->count, l->scratch, &proof, NULL) !=
-            SL_OK)
+    if (!sl_spool_is_exported(queue->spool, &queue->info->id) ||
+        sl_upload_queue_connect(queue, NULL) != SL_OK ||
+        sl_keeper_verify(queue->keeper, &item->name, item->pieces, item->piece_count,
+                         queue->scratch, &proof, NULL) != SL_OK)
         return false;
-    p->held = sl_held_by(proof);
-    p->came = true;
+    item->result = sl_copy_state_from_proof(proof);
+    item->arrived_on_disk = true;
     return true;
 }
 
-static void push_one(struct sl_sending *s, struct lane *l, const struct sl_object *name,
-                     uint8_t *room)
+static void send_spooled_object(struct sl_uploader *up, struct upload_queue *queue,
+                                const struct sl_object *name, uint8_t *buffer)
 {
-    struct parcel p = { .lane = l,
-                        .name = *name,
-                        .count = 1,
-                        .state = PARCEL_SPOOLED,
-                        .roll_left = sl_spool_line_left(&l->line) };
-    struct sl_err why = { 0 };
+    struct upload_item item = { .queue = queue,
+                                .name = *name,
+                                .piece_count = 1,
+                                .state = ITEM_SPOOLED,
+                                .left_in_roll = sl_spool_iter_left_in_roll(&queue->iter) };
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = take_out(&p, false, room, &why);
+    sl_rc rc = read_item_from_spool(&item, false, buffer, &cause);
     if (rc == SL_E_MISSING) { /* another run sent it meanwhile */
-        sl_lane_took(s, l, name->kind);
+        sl_upload_queue_count_accepted(up, queue, name->kind);
         return;
     }
-    if (rc == SL_E_BROKEN && take_out(&p, false, room, NULL) == SL_E_BROKEN)
-        forsake(s, l, name); /* our disk altered it: read twice */
-    if (rc == SL_OK && !came_by_hand(&p)) {
-        rc = sl_parcel_try(s, &p, &why);
-        if (rc == SL_E_REFUSED && is_spoilt(s, &p, why.rc == SL_E_REFUSED)) {
-            forsake(s, l, name);
+    if (rc == SL_E_BROKEN && read_item_from_spool(&item, false, buffer, NULL) == SL_E_BROKEN)
+        discard_spooled_object(up, queue, name); /* our disk altered it: read twice */
+    if (rc == SL_OK && !arrived_on_exported_disk(&item)) {
+        rc = sl_upload_item_send(up, &item, &cause);
+        if (rc == SL_E_REFUSED &&
+            keeper_has_conflicting_copy(up, &item, cause.rc == SL_E_REFUSED)) {
+            discard_spooled_object(up, queue, name);
             return;
         }
     }
     if (rc == SL_OK) {
-        sl_lane_took(s, l, name->kind);
-        sl_parcel_settle(s, &p);
+        sl_upload_queue_count_accepted(up, queue, name->kind);
+        sl_upload_item_record_success(up, &item);
     } else if (rc != SL_E_CANCELLED) {
-        sl_lane_gave_up(s, l, rc, &why);
+        sl_upload_queue_record_failure(up, queue, rc, &cause);
     }
 }
 
 /* ---- what was answered, and may be proved by now ---- */
 
 /* False: this keeper proves nothing to us, and need not be asked about the others. */
-static bool ask_one(struct sl_sending *s, struct lane *l, const struct sl_object *name,
-                    uint8_t *room)
+static bool verify_accepted_object(struct sl_uploader *up, struct upload_queue *queue,
+                                   const struct sl_object *name, uint8_t *buffer)
 {
-    struct parcel p = { .lane = l, .name = *name, .count = 1, .state = PARCEL_SPOOLED };
+    struct upload_item item = {
+        .queue = queue, .name = *name, .piece_count = 1, .state = ITEM_SPOOLED
+    };
     enum sl_proof proof = SL_PROOF_NONE;
 
-    if (take_out(&p, true, room, NULL) != SL_OK)
+    if (read_item_from_spool(&item, true, buffer, NULL) != SL_OK)
         return true;
-    if (sl_lane_reach(l, NULL) != SL_OK)
+    if (sl_upload_queue_connect(queue, NULL) != SL_OK)
         return false;
-    sl_rc rc = sl_keeper_prove(l->keeper, name, p.pieces, 1, l->scratch, &proof, NULL);
-    p.held = sl_held_by(proof);
+    sl_rc rc = sl_keeper_verify(queue->keeper, name, item.pieces, 1, queue->scratch, &proof, NULL);
+    item.result = sl_copy_state_from_proof(proof);
     if (rc == SL_E_MISSING || rc == SL_E_BROKEN) /* it said yes once, and has it no more */
-        rc = sl_parcel_try(s, &p, NULL);
-    if (rc != SL_OK || p.held != SL_HELD_PROVED) /* kept until enough others have */
+        rc = sl_upload_item_send(up, &item, NULL);
+    if (rc != SL_OK || item.result != SL_COPY_VERIFIED) /* kept until enough others have */
         return false;
-    sl_parcel_settle(s, &p);
+    sl_upload_item_record_success(up, &item);
     return true;
 }
 
 /* ---- a batch ---- */
 
-static bool goes_on(struct sl_sending *s, const struct lane *l)
+static bool can_send_more(struct sl_uploader *up, const struct upload_queue *queue)
 {
-    sl_gate_lock(s->in.gate);
-    bool on = !s->quit && l->now.state != SL_LANE_AWAY && l->queue.head == NULL;
-    sl_gate_unlock(s->in.gate);
-    return on && !(s->in.one_thread && sl_sending_stopped(s));
+    sl_mutex_lock(up->args.mutex);
+    bool can_continue =
+        !up->quit && queue->status.state != SL_UPLOAD_UNREACHABLE && queue->items.head == NULL;
+    sl_mutex_unlock(up->args.mutex);
+    return can_continue && !(up->args.one_thread && sl_uploader_is_stopped(up));
 }
 
 /* Some of what waits, the longest first. *end: that was the last. */
-static sl_rc push_some(struct sl_sending *s, struct lane *l, uint8_t *room, bool *end,
-                       struct sl_err *err)
+static sl_rc send_next_objects(struct sl_uploader *up, struct upload_queue *queue, uint8_t *buffer,
+                               bool *end, struct sl_err *err)
 {
     sl_rc rc = SL_OK;
 
-    for (unsigned i = 0; i < NAMES_ONCE && rc == SL_OK && goes_on(s, l); i++) {
+    for (unsigned i = 0; i < OBJECTS_PER_STEP && rc == SL_OK && can_send_more(up, queue); i++) {
         struct sl_object name;
-        rc = sl_spool_next(l->spool, &l->info->id, &l->line, &name, err);
+        rc = sl_spool_iter_next(queue->spool, &queue->info->id, &queue->iter, &name, err);
         if (rc == SL_OK)
-            push_one(s, l, &name, room);
+            send_spooled_object(up, queue, &name, buffer);
     }
     *end = rc == SL_E_MISSING;
     if (rc != SL_OK)
-        sl_turn_over(s, l);
+        sl_scheduler_mark_idle(up, queue);
     return *end ? SL_OK : rc;
 }
 
 /* Some of what was taken. *end: no more of it need be asked about. */
-static void ask_some(struct sl_sending *s, struct lane *l, uint8_t *room, bool *end)
+static void verify_next_accepted_objects(struct sl_uploader *up, struct upload_queue *queue,
+                                         uint8_t *buffer, bool *end)
 {
-    struct sl_object names[NAMES_ONCE];
-    bool begins = l->after.kind == 0, more = true;
+    struct sl_object names[OBJECTS_PER_STEP];
+    bool is_first = queue->verify_after.kind == 0, more = true;
     size_t count = 0;
 
-    (void)sl_spool_names(l->spool, &l->info->id, true, begins ? NULL : &l->after, names, NAMES_ONCE,
-                         &count, NULL);
-    for (size_t i = 0; i < count && more && goes_on(s, l); i++) {
-        l->after = names[i];
-        more = ask_one(s, l, &names[i], room);
+    (void)sl_spool_list_names(queue->spool, &queue->info->id, true,
+                              is_first ? NULL : &queue->verify_after, names, OBJECTS_PER_STEP,
+                              &count, NULL);
+    for (size_t i = 0; i < count && more && can_send_more(up, queue); i++) {
+        queue->verify_after = names[i];
+        more = verify_accepted_object(up, queue, &names[i], buffer);
     }
     *end = count == 0 || !more;
 }
 
-void sl_lane_push(struct sl_sending *s, struct lane *l, uint8_t *room)
+void sl_upload_queue_send_spooled(struct sl_uploader *up, struct upload_queue *queue,
+                                  uint8_t *buffer)
 {
-    struct sl_err why = { 0 };
-    bool taken = l->pass == PASS_OF_TAKEN, end = false;
+    struct sl_err cause = { 0 };
+    bool verifying = queue->pass == VERIFY_PASS, end = false;
     sl_rc rc = SL_OK;
 
-    if (l->line.last == NULL && !taken)
-        l->waits = SOMETHING_WAITS;
-    sl_gate_unlock(s->in.gate);
-    if (taken)
-        ask_some(s, l, room, &end);
+    if (queue->iter.last == NULL && !verifying)
+        queue->backlog = BACKLOG_IN_PROGRESS;
+    sl_mutex_unlock(up->args.mutex);
+    if (verifying)
+        verify_next_accepted_objects(up, queue, buffer, &end);
     else
-        rc = push_some(s, l, room, &end, &why);
+        rc = send_next_objects(up, queue, buffer, &end, &cause);
     if (rc != SL_OK)
-        sl_lane_gave_up(s, l, rc, &why);
-    sl_gate_lock(s->in.gate);
+        sl_upload_queue_record_failure(up, queue, rc, &cause);
+    sl_mutex_lock(up->args.mutex);
     if (end) {
-        l->after = (struct sl_object){ 0 };
-        l->pass = l->pass == FIRST_PASS ? PASS_OF_TAKEN : LATER_PASS;
-        if (l->pass == LATER_PASS && l->waits == SOMETHING_WAITS)
-            l->waits = NOTHING_WAITS;
+        queue->verify_after = (struct sl_object){ 0 };
+        queue->pass = queue->pass == FIRST_PASS ? VERIFY_PASS : LATER_PASS;
+        if (queue->pass == LATER_PASS && queue->backlog == BACKLOG_IN_PROGRESS)
+            queue->backlog = BACKLOG_NONE;
     }
-    sl_gate_wake(s->in.gate);
+    sl_mutex_wake_all(up->args.mutex);
 }
 
 /* ---- waiting for it ---- */
 
-void sl_sending_count(struct sl_sending *s)
+void sl_uploader_count_spooled(struct sl_uploader *up)
 {
-    s->sent.waiting = 0;
-    for (size_t i = 0; i < s->in.lane_count; i++) {
-        struct lane *l = &s->lanes[i];
-        uint64_t waiting = 0, answered = 0;
-        if (sl_spool_count(s->spool, &l->info->id, &waiting, NULL) != SL_OK ||
-            (waiting == 0 && sl_spool_answered(s->spool, &l->info->id, &answered, NULL) != SL_OK))
+    up->sent.waiting = 0;
+    for (size_t i = 0; i < up->args.queue_count; i++) {
+        struct upload_queue *queue = &up->queues[i];
+        uint64_t waiting = 0, unverified = 0;
+        if (sl_spool_count_waiting(up->spool, &queue->info->id, &waiting, NULL) != SL_OK ||
+            (waiting == 0 &&
+             sl_spool_count_unverified(up->spool, &queue->info->id, &unverified, NULL) != SL_OK))
             waiting = 1; /* what cannot be counted may wait */
-        sl_gate_lock(s->in.gate);
-        s->sent.waiting += waiting;
-        l->now.waiting = waiting;
-        l->now.unproved = answered > 0;
-        sl_gate_unlock(s->in.gate);
+        sl_mutex_lock(up->args.mutex);
+        up->sent.waiting += waiting;
+        queue->status.waiting = waiting;
+        queue->status.has_unverified = unverified > 0;
+        sl_mutex_unlock(up->args.mutex);
     }
 }
 
-bool sl_sending_has_news(const struct sl_sending *s)
+bool sl_uploader_has_warnings(const struct sl_uploader *up)
 {
-    bool news = false;
+    bool pending = false;
 
-    for (size_t i = 0; i < s->in.lane_count; i++)
-        news |= !s->lanes[i].now.said && s->lanes[i].now.trouble[0] != '\0';
-    return news;
+    for (size_t i = 0; i < up->args.queue_count; i++)
+        pending |=
+            !up->queues[i].status.error_reported && up->queues[i].status.first_error[0] != '\0';
+    return pending;
 }
 
-static void report_existing_entries(struct sl_sending *s, struct lane *l)
+static void report_existing_entries(struct sl_uploader *up, struct upload_queue *queue)
 {
     char text[600];
 
-    sl_gate_lock(s->in.gate);
-    const bool due = l->had_entries && !l->reported_entries;
-    l->reported_entries |= due;
-    sl_gate_unlock(s->in.gate);
-    if (!due)
+    sl_mutex_lock(up->args.mutex);
+    const bool should_report = queue->had_entries && !queue->reported_entries;
+    queue->reported_entries |= should_report;
+    sl_mutex_unlock(up->args.mutex);
+    if (!should_report)
         return;
     (void)snprintf(text, sizeof text,
                    _("keeper '%s' seems to have been updated from other keepers; if nobody did "
                      "that, run: safelight keeper fill %s"),
-                   l->info->alias, sl_typed(l->info->alias).text);
-    s->in.voice->say(s->in.voice->who, SL_SAY_INFO, text);
+                   queue->info->alias, sl_shell_quoted(queue->info->alias).text);
+    up->args.reporter->report(up->args.reporter->ctx, SL_SAY_INFO, text);
 }
 
-void sl_sending_say(struct sl_sending *s)
+void sl_uploader_report_warnings(struct sl_uploader *up)
 {
-    const struct sl_reporter *voice = s->in.voice;
+    const struct sl_reporter *reporter = up->args.reporter;
     char text[600];
 
-    for (size_t i = 0; i < s->in.lane_count; i++) {
-        struct lane *l = &s->lanes[i];
-        report_existing_entries(s, l);
-        sl_gate_lock(s->in.gate);
-        if (!l->now.said && sl_line_is_silent(s)) /* no keeper is to blame for the line */
-            l->now.trouble[0] = '\0';
-        bool say = l->now.trouble[0] != '\0' && !l->now.said, weak = l->now.weak && !l->said_weak;
-        l->now.said |= say;
-        l->said_weak |= weak;
-        (void)snprintf(text, sizeof text, _("keeper '%s': %s"), l->info->alias, l->now.trouble);
-        sl_gate_unlock(s->in.gate);
-        if (say)
-            voice->say(voice->who, SL_SAY_WARNING, text);
+    for (size_t i = 0; i < up->args.queue_count; i++) {
+        struct upload_queue *queue = &up->queues[i];
+        report_existing_entries(up, queue);
+        sl_mutex_lock(up->args.mutex);
+        /* no keeper is to blame for the line */
+        if (!queue->status.error_reported && sl_uploader_is_network_down(up))
+            queue->status.first_error[0] = '\0';
+        bool should_warn = queue->status.first_error[0] != '\0' && !queue->status.error_reported,
+             warn_cached = queue->status.read_from_cache && !queue->reported_cached;
+        queue->status.error_reported |= should_warn;
+        queue->reported_cached |= warn_cached;
+        (void)snprintf(text, sizeof text, _("keeper '%s': %s"), queue->info->alias,
+                       queue->status.first_error);
+        sl_mutex_unlock(up->args.mutex);
+        if (should_warn)
+            reporter->report(reporter->ctx, SL_SAY_WARNING, text);
         (void)snprintf(
             text, sizeof text,
-            s->in.os->proves_nothing
+            up->args.os->cannot_bypass_cache
                 ? _("Windows may have read the data of keeper '%s' from its cache, so the copy on "
                     "its disk is not proved: to prove it, run 'safelight check' on Linux")
                 : _("keeper '%s' is on a RAM disk, or its cache cannot be bypassed: it received "
                     "the "
                     "waiting data, but does not count until a check has verified it"),
-            l->info->alias);
+            queue->info->alias);
         /* On Windows, the verdict of an offload says itself what was read back. */
-        if (weak && !(s->in.os->proves_nothing && s->in.card_count > 0))
-            voice->say(voice->who, SL_SAY_WARNING, text);
+        if (warn_cached && !(up->args.os->cannot_bypass_cache && up->args.card_count > 0))
+            reporter->report(reporter->ctx, SL_SAY_WARNING, text);
     }
 }
 
-struct sl_progress_keeper sl_lane_progress(const struct sl_lane *l, const char *alias,
-                                           uint64_t done, uint64_t all)
+struct sl_progress_keeper sl_upload_status_to_progress(const struct sl_upload_status *status,
+                                                       const char *alias, uint64_t done,
+                                                       uint64_t total)
 {
     return (struct sl_progress_keeper){ .alias = alias,
                                         .done_bytes = done,
-                                        .all_bytes = all,
-                                        .waiting_bytes = l->due_bytes,
-                                        .away = l->state == SL_LANE_AWAY,
-                                        .unproved = l->given == SL_HELD_TAKEN ||
-                                                    l->given == SL_HELD_MEMORY || l->weak };
+                                        .all_bytes = total,
+                                        .waiting_bytes = status->pending_bytes,
+                                        .away = status->state == SL_UPLOAD_UNREACHABLE,
+                                        .unproved = status->worst_result == SL_COPY_ACCEPTED ||
+                                                    status->worst_result == SL_COPY_CACHED ||
+                                                    status->read_from_cache };
 }
 
 /* How far it has come since all was given. */
-static void show(struct sl_sending *s, const struct sl_sent *since)
+static void report_progress(struct sl_uploader *up, const struct sl_sent *baseline)
 {
     struct sl_progress_keeper keepers[SL_KEEPERS_MAX];
     struct sl_progress p = { .task = "send",
-                             .all_files = since->waiting,
-                             .keeper_count = (unsigned)s->in.lane_count,
+                             .all_files = baseline->waiting,
+                             .keeper_count = (unsigned)up->args.queue_count,
                              .keepers = keepers };
 
-    if (s->in.voice->progress == NULL || since->waiting == 0)
+    if (up->args.reporter->progress == NULL || baseline->waiting == 0)
         return;
-    sl_gate_lock(s->in.gate);
-    p.done_bytes = p.all_bytes = s->sent.bytes - since->bytes;
-    p.done_files = s->sent.objects - since->objects;
+    sl_mutex_lock(up->args.mutex);
+    p.done_bytes = p.all_bytes = up->sent.bytes - baseline->bytes;
+    p.done_files = up->sent.objects - baseline->objects;
     p.done_files = p.done_files < p.all_files ? p.done_files : p.all_files;
-    for (size_t i = 0; i < s->in.lane_count; i++) {
-        const struct lane *l = &s->lanes[i];
-        uint64_t due = l->now.due_bytes, all = due > l->due_before ? due : l->due_before;
-        keepers[i] = sl_lane_progress(&l->now, l->info->alias, all - due, all);
-        p.refusing |= l->now.refuses ? 1u << i : 0;
+    for (size_t i = 0; i < up->args.queue_count; i++) {
+        const struct upload_queue *queue = &up->queues[i];
+        uint64_t due = queue->status.pending_bytes,
+                 total = due > queue->pending_at_finish ? due : queue->pending_at_finish;
+        keepers[i] =
+            sl_upload_status_to_progress(&queue->status, queue->info->alias, total - due, total);
+        p.refusing |= queue->status.refuses ? 1u << i : 0;
         p.all_bytes += due;
     }
-    sl_gate_unlock(s->in.gate);
-    s->in.voice->progress(s->in.voice->who, &p);
+    sl_mutex_unlock(up->args.mutex);
+    up->args.reporter->progress(up->args.reporter->ctx, &p);
 }
 
-static bool moves(const struct sl_sending *s)
+static bool has_active_uploads(const struct sl_uploader *up)
 {
-    bool moves = s->to_spool.head != NULL || s->spilling;
+    bool active = up->to_spool.head != NULL || up->spilling;
 
-    for (size_t i = 0; i < s->in.lane_count; i++) {
-        const struct lane *l = &s->lanes[i];
-        moves |=
-            (s->in.stays || (l->now.state != SL_LANE_AWAY && !l->stuck)) && sl_lane_has_work(l);
+    for (size_t i = 0; i < up->args.queue_count; i++) {
+        const struct upload_queue *queue = &up->queues[i];
+        active |= (up->args.wait_for_all ||
+                   (queue->status.state != SL_UPLOAD_UNREACHABLE && !queue->stalled)) &&
+                  sl_upload_queue_has_work(queue);
     }
-    return moves && !s->failed;
+    return active && !up->failed;
 }
 
 /* Wait a moment and report progress. With the gate held, which is given up meanwhile. */
-static sl_rc wait_a_moment(struct sl_sending *s, const struct sl_sent *since, struct sl_err *err)
+static sl_rc wait_and_report_progress(struct sl_uploader *up, const struct sl_sent *baseline,
+                                      struct sl_err *err)
 {
-    if (s->in.stays || s->retries) /* each lane looks at the clock, and then for its keeper */
-        sl_gate_wake(s->in.gate);
-    sl_gate_wait(s->in.gate, SL_SHOW_MS);
-    sl_gate_unlock(s->in.gate);
-    show(s, since);
-    sl_sending_say(s);
-    if (s->in.stays)
-        sl_sending_mind(s);
-    sl_rc rc = sl_reporter_go_on(s->in.voice, err);
-    sl_gate_lock(s->in.gate);
+    /* each lane looks at the clock, and then for its keeper */
+    if (up->args.wait_for_all || up->retrying)
+        sl_mutex_wake_all(up->args.mutex);
+    sl_mutex_wait(up->args.mutex, SL_PROGRESS_INTERVAL_MS);
+    sl_mutex_unlock(up->args.mutex);
+    report_progress(up, baseline);
+    sl_uploader_report_warnings(up);
+    if (up->args.wait_for_all)
+        sl_uploader_monitor_progress(up);
+    sl_rc rc = sl_reporter_check_cancelled(up->args.reporter, err);
+    sl_mutex_lock(up->args.mutex);
     return rc;
 }
 
 /* All other lanes have finished. Returns the lanes to wait for, or 0. The gate is as above. */
-static uint32_t needed_lanes(struct sl_sending *s)
+static uint32_t queues_worth_waiting_for(struct sl_uploader *up)
 {
-    if (s->retry_ns == 0)
-        s->retry_ns = s->in.os->monotonic_ns(s->in.os->self);
-    uint32_t lanes = sl_lanes_to_retry(s);
-    if (lanes == 0 || s->in.needs_more == NULL)
-        return lanes;
-    sl_gate_unlock(s->in.gate);
-    bool needed = s->in.needs_more(s->in.who);
-    sl_gate_lock(s->in.gate);
-    return needed ? lanes : 0;
+    if (up->retry_ns == 0)
+        up->retry_ns = up->args.os->monotonic_ns(up->args.os->self);
+    uint32_t queues = sl_upload_queues_to_retry(up);
+    if (queues == 0 || up->args.needs_more_keepers == NULL)
+        return queues;
+    sl_mutex_unlock(up->args.mutex);
+    bool needed = up->args.needs_more_keepers(up->args.ctx);
+    sl_mutex_lock(up->args.mutex);
+    return needed ? queues : 0;
 }
 
-static sl_rc wait_for_lanes(struct sl_sending *s, const struct sl_sent *since, struct sl_err *err)
+static sl_rc wait_for_queues(struct sl_uploader *up, const struct sl_sent *baseline,
+                             struct sl_err *err)
 {
     for (;;) {
-        while (moves(s))
-            SL_TRY(wait_a_moment(s, since, err));
-        uint32_t needed = needed_lanes(s);
-        s->retries = needed != 0;
-        if (needed == 0 && !moves(s))
-            return sl_sending_failed(s, err);
-        while (needed != 0 && sl_lanes_to_retry(s) == needed && !moves(s))
-            SL_TRY(wait_a_moment(s, since, err));
+        while (has_active_uploads(up))
+            SL_TRY(wait_and_report_progress(up, baseline, err));
+        uint32_t needed = queues_worth_waiting_for(up);
+        up->retrying = needed != 0;
+        if (needed == 0 && !has_active_uploads(up))
+            return sl_uploader_get_error(up, err);
+        while (needed != 0 && sl_upload_queues_to_retry(up) == needed && !has_active_uploads(up))
+            SL_TRY(wait_and_report_progress(up, baseline, err));
     }
 }
 
-sl_rc sl_sending_finish(struct sl_sending *s, struct sl_err *err)
+sl_rc sl_uploader_finish(struct sl_uploader *up, struct sl_err *err)
 {
-    if (s->in.one_thread)
+    if (up->args.one_thread)
         return SL_OK;
-    sl_sending_count(s);
-    sl_gate_lock(s->in.gate);
-    struct sl_sent since = s->sent;
-    for (size_t i = 0; i < s->in.lane_count; i++)
-        s->lanes[i].due_before = s->lanes[i].now.due_bytes;
-    s->wanted |= SL_WANTED_END;
-    sl_rc rc = wait_for_lanes(s, &since, err);
-    sl_gate_unlock(s->in.gate);
-    sl_sending_say(s);
+    sl_uploader_count_spooled(up);
+    sl_mutex_lock(up->args.mutex);
+    struct sl_sent baseline = up->sent;
+    for (size_t i = 0; i < up->args.queue_count; i++)
+        up->queues[i].pending_at_finish = up->queues[i].status.pending_bytes;
+    up->waiting_for |= SL_WAIT_FOR_END;
+    sl_rc rc = wait_for_queues(up, &baseline, err);
+    sl_mutex_unlock(up->args.mutex);
+    sl_uploader_report_warnings(up);
     return rc;
 }
 
 /* ---- sending, and nothing else ---- */
 
 /* What came meanwhile may belong to an older roll, which this pass was done with. */
-static bool goes_on_again(struct sl_sending *s)
+static bool needs_another_pass(struct sl_uploader *up)
 {
-    uint64_t waits = 0;
+    uint64_t waiting = 0;
 
-    if (!s->in.stays || s->in.one_thread)
+    if (!up->args.wait_for_all || up->args.one_thread)
         return false;
-    sl_sending_count(s);
-    sl_gate_lock(s->in.gate);
-    for (size_t i = 0; i < s->in.lane_count; i++) {
-        struct lane *l = &s->lanes[i];
-        l->waits = l->now.waiting > 0 ? MORE_WAITS : l->waits;
-        waits += l->now.waiting;
+    sl_uploader_count_spooled(up);
+    sl_mutex_lock(up->args.mutex);
+    for (size_t i = 0; i < up->args.queue_count; i++) {
+        struct upload_queue *queue = &up->queues[i];
+        queue->backlog = queue->status.waiting > 0 ? BACKLOG_NEW : queue->backlog;
+        waiting += queue->status.waiting;
     }
-    if (waits > 0)
-        sl_gate_wait(s->in.gate, 10 * SL_SHOW_MS); /* it may be of no use to anybody */
-    sl_gate_unlock(s->in.gate);
-    return waits > 0;
+    /* it may be of no use to anybody */
+    if (waiting > 0)
+        sl_mutex_wait(up->args.mutex, 10 * SL_PROGRESS_INTERVAL_MS);
+    sl_mutex_unlock(up->args.mutex);
+    return waiting > 0;
 }
 
-static sl_rc send_all(const struct sl_sending_in *in, struct sl_sent *ret, struct sl_err *err)
+static sl_rc send_whole_spool(const struct sl_uploader_args *args, struct sl_sent *ret,
+                              struct sl_err *err)
 {
-    SL_AUTO_FREE(sending) *s = NULL;
+    SL_AUTO_FREE(uploader) *up = NULL;
 
-    SL_TRY(sl_sending_new(in, &s, err));
+    SL_TRY(sl_uploader_new(args, &up, err));
     do {
-        SL_TRY(sl_sending_finish(s, err));
-    } while (goes_on_again(s));
-    sl_sending_stop(s);
-    SL_TRY(sl_spool_tidy(s->spool, err));
-    sl_sending_count(s);
-    *ret = s->sent;
+        SL_TRY(sl_uploader_finish(up, err));
+    } while (needs_another_pass(up));
+    sl_uploader_stop(up);
+    SL_TRY(sl_spool_delete_unneeded(up->spool, err));
+    sl_uploader_count_spooled(up);
+    *ret = up->sent;
     return SL_OK;
 }
 
-sl_rc sl_send_waiting(const struct sl_sending_in *asked, struct sl_sent *ret, struct sl_err *err)
+sl_rc sl_upload_spooled_objects(const struct sl_uploader_args *base_args, struct sl_sent *ret,
+                                struct sl_err *err)
 {
-    struct sl_sending_in in = *asked;
+    struct sl_uploader_args args = *base_args;
 
     *ret = (struct sl_sent){ 0 };
-    SL_TRY(sl_gate_new(&in.gate, err));
-    for (unsigned i = 0; i < in.vault->keeper_count; i++)
-        if (!sl_vault_lost(in.vault, i) && (in.skipped >> i & 1) == 0)
-            in.lanes[in.lane_count++].place = i;
-    in.rooms = in.lane_count < SEND_ROOMS ? in.lane_count : SEND_ROOMS;
-    sl_rc rc = send_all(&in, ret, err);
-    sl_gate_free(in.gate);
+    SL_TRY(sl_mutex_new(&args.mutex, err));
+    for (unsigned i = 0; i < args.vault->keeper_count; i++)
+        if (!sl_vault_keeper_is_lost(args.vault, i) && (args.skipped >> i & 1) == 0)
+            args.queues[args.queue_count++].keeper_index = i;
+    args.buffer_count = args.queue_count < SEND_BUFFERS_MAX ? args.queue_count : SEND_BUFFERS_MAX;
+    sl_rc rc = send_whole_spool(&args, ret, err);
+    sl_mutex_free(args.mutex);
     return rc;
 }

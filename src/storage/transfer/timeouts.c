@@ -12,268 +12,279 @@
 #include "home/lost_keepers.h"
 #include "transfer/internal.h"
 
-sl_rc sl_fleet_new(struct sl_fleet **ret, struct sl_err *err)
+sl_rc sl_keeper_tracker_new(struct sl_keeper_tracker **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(fleet) *f = calloc(1, sizeof *f);
+    SL_AUTO_FREE(keeper_tracker) *tracker = calloc(1, sizeof *tracker);
 
-    SL_TRY(sl_have(f, err));
-    SL_TRY(sl_gate_new(&f->gate, err));
-    *ret = SL_TAKE(f);
+    SL_TRY(sl_check_alloc(tracker, err));
+    SL_TRY(sl_mutex_new(&tracker->mutex, err));
+    *ret = SL_TAKE(tracker);
     return SL_OK;
 }
 
-void sl_fleet_free(struct sl_fleet *f)
+void sl_keeper_tracker_free(struct sl_keeper_tracker *tracker)
 {
-    if (f == NULL)
+    if (tracker == NULL)
         return;
-    sl_ledger_free(f->ledger);
-    sl_gate_free(f->gate);
-    free(f);
+    sl_ledger_free(tracker->ledger);
+    sl_mutex_free(tracker->mutex);
+    free(tracker);
 }
 
 /* ---- one way ---- */
 
-static bool shall_stop(void *who)
+static bool is_cancelled(void *ctx)
 {
-    const struct sl_way *w = who;
-    const struct sl_net_rules *asked = &w->vault->net;
+    const struct sl_connector *connector = ctx;
+    const struct sl_net_settings *configured = &connector->vault->net;
 
-    return __atomic_load_n(&w->hurry, __ATOMIC_RELAXED) ||
-           (w->voice != NULL && w->voice->stopped != NULL && w->voice->stopped(w->voice->who)) ||
-           (asked->stopped != NULL && asked->stopped(asked->who));
+    return __atomic_load_n(&connector->cancelled, __ATOMIC_RELAXED) ||
+           (connector->reporter != NULL && connector->reporter->is_cancelled != NULL &&
+            connector->reporter->is_cancelled(connector->reporter->ctx)) ||
+           (configured->is_cancelled != NULL && configured->is_cancelled(configured->ctx));
 }
 
-void sl_way_wait(struct sl_way *w, enum sl_patience patience)
+void sl_connector_set_timeout(struct sl_connector *connector, enum sl_timeout_policy policy)
 {
-    const struct sl_net_rules *asked = &w->vault->net;
+    const struct sl_net_settings *configured = &connector->vault->net;
 
-    w->patience = patience;
-    w->net.tries = asked->tries;
-    w->net.silence_ms = asked->silence_ms;
-    if (patience == SL_PATIENCE_WORK)
+    connector->policy = policy;
+    connector->net.tries = configured->tries;
+    connector->net.stall_ms = configured->stall_ms;
+    if (policy == SL_TIMEOUT_TRANSFER)
         return;
-    w->net.tries = 1;
-    if (asked->silence_ms == 0 || asked->silence_ms > SL_ANSWER_MS)
-        w->net.silence_ms = SL_ANSWER_MS;
+    connector->net.tries = 1;
+    if (configured->stall_ms == 0 || configured->stall_ms > SL_INTERACTIVE_MS)
+        connector->net.stall_ms = SL_INTERACTIVE_MS;
 }
 
-void sl_way_begin(struct sl_way *w, const struct sl_os *os, const struct sl_vault *v,
-                  enum sl_patience patience)
+void sl_connector_init(struct sl_connector *connector, const struct sl_os *os,
+                       const struct sl_vault *v, enum sl_timeout_policy policy)
 {
-    *w = (struct sl_way){ .os = os, .vault = v, .net = v->net };
-    w->net.stopped = shall_stop;
-    w->net.who = w;
-    sl_way_wait(w, patience);
+    *connector = (struct sl_connector){ .os = os, .vault = v, .net = v->net };
+    connector->net.is_cancelled = is_cancelled;
+    connector->net.ctx = connector;
+    sl_connector_set_timeout(connector, policy);
 }
 
-void sl_way_clear(struct sl_way *w)
+void sl_connector_clear(struct sl_connector *connector)
 {
-    sl_wipe(w, sizeof *w);
+    sl_wipe(connector, sizeof *connector);
 }
 
-void sl_way_hurry(struct sl_way *w, bool hurry)
+void sl_connector_set_cancelled(struct sl_connector *connector, bool cancelled)
 {
-    __atomic_store_n(&w->hurry, hurry, __ATOMIC_RELAXED);
+    __atomic_store_n(&connector->cancelled, cancelled, __ATOMIC_RELAXED);
 }
 
 /* ---- who is away ---- */
 
-static sl_rc must_be_there(const struct sl_way *w, size_t place, struct sl_err *err)
+static sl_rc fail_if_known_unreachable(const struct sl_connector *connector, size_t keeper_index,
+                                       struct sl_err *err)
 {
-    struct sl_fleet *f = w->vault->fleet;
+    struct sl_keeper_tracker *tracker = connector->vault->timeouts;
     sl_rc rc = SL_OK;
 
-    if (f == NULL || w->anew || w->patience == SL_PATIENCE_WORK)
+    if (tracker == NULL || connector->retry_unreachable || connector->policy == SL_TIMEOUT_TRANSFER)
         return SL_OK;
-    sl_gate_lock(f->gate);
-    if (f->away[place].is && f->away[place].patience <= w->patience)
-        rc = sl_fail(err, SL_E_RETRY, "%s", f->away[place].why.text);
-    sl_gate_unlock(f->gate);
+    sl_mutex_lock(tracker->mutex);
+    if (tracker->outages[keeper_index].unreachable &&
+        tracker->outages[keeper_index].policy <= connector->policy)
+        rc = sl_fail(err, SL_E_RETRY, "%s", tracker->outages[keeper_index].cause.text);
+    sl_mutex_unlock(tracker->mutex);
     return rc;
 }
 
-void sl_way_heard(const struct sl_way *w, size_t place, sl_rc rc, const struct sl_err *why)
+void sl_connector_record_result(const struct sl_connector *connector, size_t keeper_index, sl_rc rc,
+                                const struct sl_err *cause)
 {
-    sl_way_heard_after(w, place, 0, rc, why);
+    sl_connector_record_timed_result(connector, keeper_index, 0, rc, cause);
 }
 
-bool sl_way_is_silence(const struct sl_way *w, uint64_t ns)
+bool sl_connector_counts_as_timeout(const struct sl_connector *connector, uint64_t ns)
 {
-    uint64_t ms = w->net.silence_ms > 0 ? w->net.silence_ms : SL_NET_SILENCE_MS;
+    uint64_t ms = connector->net.stall_ms > 0 ? connector->net.stall_ms : SL_NET_STALL_MS;
 
     return ns > ms * UINT64_C(500000); /* half of it: clocks differ, and tries wait in between */
 }
 
-bool sl_way_was_silent(const struct sl_way *w, size_t place)
+bool sl_connector_keeper_timed_out(const struct sl_connector *connector, size_t keeper_index)
 {
-    struct sl_fleet *f = w->vault->fleet;
+    struct sl_keeper_tracker *tracker = connector->vault->timeouts;
 
-    if (f == NULL)
+    if (tracker == NULL)
         return false;
-    sl_gate_lock(f->gate);
-    bool silent = f->away[place].is && f->away[place].silent;
-    sl_gate_unlock(f->gate);
-    return silent;
+    sl_mutex_lock(tracker->mutex);
+    bool timed_out =
+        tracker->outages[keeper_index].unreachable && tracker->outages[keeper_index].timed_out;
+    sl_mutex_unlock(tracker->mutex);
+    return timed_out;
 }
 
-void sl_way_heard_after(const struct sl_way *w, size_t place, uint64_t ns, sl_rc rc,
-                        const struct sl_err *why)
+void sl_connector_record_timed_result(const struct sl_connector *connector, size_t keeper_index,
+                                      uint64_t ns, sl_rc rc, const struct sl_err *cause)
 {
-    struct sl_fleet *f = w->vault->fleet;
+    struct sl_keeper_tracker *tracker = connector->vault->timeouts;
 
-    if (f == NULL || rc == SL_E_CANCELLED)
+    if (tracker == NULL || rc == SL_E_CANCELLED)
         return;
-    sl_gate_lock(f->gate);
-    struct away *a = &f->away[place];
+    sl_mutex_lock(tracker->mutex);
+    struct keeper_outage *outage = &tracker->outages[keeper_index];
     if (rc != SL_E_RETRY) {
-        a->is = false;
-    } else if (!a->is || a->patience > w->patience) {
-        *a = (struct away){ .is = true, .patience = w->patience };
-        if (why != NULL)
-            a->why = *why;
+        outage->unreachable = false;
+    } else if (!outage->unreachable || outage->policy > connector->policy) {
+        *outage = (struct keeper_outage){ .unreachable = true, .policy = connector->policy };
+        if (cause != NULL)
+            outage->cause = *cause;
         else
-            (void)sl_fail(&a->why, SL_E_RETRY, _("the keeper is unreachable"));
+            (void)sl_fail(&outage->cause, SL_E_RETRY, _("the keeper is unreachable"));
     }
-    a->silent |= a->is && sl_way_is_silence(w, ns);
-    sl_gate_unlock(f->gate);
+    outage->timed_out |= outage->unreachable && sl_connector_counts_as_timeout(connector, ns);
+    sl_mutex_unlock(tracker->mutex);
 }
 
-sl_rc sl_way_reach(const struct sl_way *w, size_t place, struct sl_keeper **ret, struct sl_err *err)
+sl_rc sl_connector_open_keeper(const struct sl_connector *connector, size_t keeper_index,
+                               struct sl_keeper **ret, struct sl_err *err)
 {
-    struct sl_keeper_at at;
-    struct sl_err why = { 0 };
+    struct sl_keeper_config open_args;
+    struct sl_err cause = { 0 };
 
-    sl_vault_way_to(w->os, w->vault, place, &at);
-    at.net = &w->net;
-    SL_TRY(must_be_there(w, place, err));
-    sl_rc rc = sl_keeper_open(&at, ret, &why);
+    sl_vault_keeper_open_args(connector->os, connector->vault, keeper_index, &open_args);
+    open_args.net = &connector->net;
+    SL_TRY(fail_if_known_unreachable(connector, keeper_index, err));
+    sl_rc rc = sl_keeper_open(&open_args, ret, &cause);
     if (rc == SL_OK)
         return SL_OK;
-    sl_lost_explain(w->vault, place, rc, &why);
-    sl_way_heard(w, place, rc, &why);
-    return sl_fail(err, rc, "%s", why.text);
+    sl_lost_keepers_reword_error(connector->vault, keeper_index, rc, &cause);
+    sl_connector_record_result(connector, keeper_index, rc, &cause);
+    return sl_fail(err, rc, "%s", cause.text);
 }
 
-sl_rc sl_way_try_out(const struct sl_os *os, const struct sl_vault *v, size_t place,
-                     struct sl_err *err)
+sl_rc sl_connector_test_upload(const struct sl_os *os, const struct sl_vault *v,
+                               size_t keeper_index, struct sl_err *err)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
-    struct sl_way way;
+    struct sl_connector connector;
 
-    sl_way_begin(&way, os, v, SL_PATIENCE_ANSWER);
-    way.anew = true;
-    sl_rc rc = sl_way_reach(&way, place, &k, err);
+    sl_connector_init(&connector, os, v, SL_TIMEOUT_INTERACTIVE);
+    connector.retry_unreachable = true;
+    sl_rc rc = sl_connector_open_keeper(&connector, keeper_index, &k, err);
     if (rc == SL_OK)
-        rc = sl_keeper_must_take(k, err);
+        rc = sl_keeper_check_accepts_shard(k, err);
     sl_keeper_free(SL_TAKE(k)); /* it borrows from the way */
-    sl_way_clear(&way);
+    sl_connector_clear(&connector);
     return rc;
 }
 
 /* ---- all of them ---- */
 
-struct round {
-    struct sl_way *way;
-    const struct sl_asking_all *asked;
-    struct sl_answers *ret;
-    struct sl_gate *gate;
-    unsigned places[SL_KEEPERS_MAX];
-    size_t count, next; /* keepers; whose turn it is, over all hands */
-    size_t open, heard; /* first hands: still out; that had an answer */
-    uint64_t began_ns, slowest_ns;
-    bool late; /* the rest is not waited for */
+struct query_run {
+    struct sl_connector *connector;
+    const struct sl_connector_query *query;
+    struct sl_connector_results *ret;
+    struct sl_mutex *mutex;
+    unsigned keeper_indices[SL_KEEPERS_MAX];
+    size_t count, next_task;   /* keepers; whose turn it is, over all hands */
+    size_t pending, responded; /* first hands: still out; that had an answer */
+    uint64_t start_ns, slowest_ns;
+    bool skip_rest; /* the rest is not waited for */
 };
 
-static uint64_t since(const struct round *r)
+static uint64_t elapsed_ns(const struct query_run *r)
 {
-    return r->way->os->monotonic_ns(r->way->os->self) - r->began_ns;
+    return r->connector->os->monotonic_ns(r->connector->os->self) - r->start_ns;
 }
 
-static void ask_one(struct round *r, size_t turn)
+static void query_one_keeper(struct query_run *r, size_t task)
 {
-    const struct sl_asking_all *a = r->asked;
-    size_t place = r->places[turn % r->count];
-    unsigned hand = (unsigned)(turn / r->count);
-    struct sl_err why = { 0 };
-    uint64_t from = since(r);
+    const struct sl_connector_query *query = r->query;
+    size_t keeper_index = r->keeper_indices[task % r->count];
+    unsigned worker_index = (unsigned)(task / r->count);
+    struct sl_err cause = { 0 };
+    uint64_t start_ns = elapsed_ns(r);
 
-    sl_rc rc = a->ask(a->who, place, hand, &why);
-    if (hand > 0)
+    sl_rc rc = query->query_keeper(query->ctx, keeper_index, worker_index, &cause);
+    if (worker_index > 0)
         return;
-    if (r->gate != NULL)
-        sl_gate_lock(r->gate);
-    if (rc == SL_E_CANCELLED && r->late)
-        rc = sl_fail(&why, SL_E_RETRY, _("the keeper did not respond, although the others did"));
-    r->ret->rc[place] = rc;
-    r->ret->why[place] = why;
-    r->open--;
-    r->heard += rc == SL_E_RETRY ? 0 : 1;
-    r->slowest_ns = rc == SL_E_RETRY ? r->slowest_ns : since(r);
-    if (r->gate != NULL) {
-        sl_gate_wake(r->gate);
-        sl_gate_unlock(r->gate);
+    if (r->mutex != NULL)
+        sl_mutex_lock(r->mutex);
+    if (rc == SL_E_CANCELLED && r->skip_rest)
+        rc = sl_fail(&cause, SL_E_RETRY, _("the keeper did not respond, although the others did"));
+    r->ret->rc[keeper_index] = rc;
+    r->ret->cause[keeper_index] = cause;
+    r->pending--;
+    r->responded += rc == SL_E_RETRY ? 0 : 1;
+    r->slowest_ns = rc == SL_E_RETRY ? r->slowest_ns : elapsed_ns(r);
+    if (r->mutex != NULL) {
+        sl_mutex_wake_all(r->mutex);
+        sl_mutex_unlock(r->mutex);
     }
-    sl_way_heard_after(r->way, place, since(r) - from, rc, &why);
+    sl_connector_record_timed_result(r->connector, keeper_index, elapsed_ns(r) - start_ns, rc,
+                                     &cause);
 }
 
-static void take_turns(void *job, size_t number)
+static void run_query_worker(void *ctx, size_t number)
 {
-    struct round *r = job;
+    struct query_run *r = ctx;
 
     (void)number;
     for (;;) {
-        size_t turn = __atomic_fetch_add(&r->next, 1, __ATOMIC_RELAXED);
-        if (turn >= r->count * r->asked->hands)
+        size_t task = __atomic_fetch_add(&r->next_task, 1, __ATOMIC_RELAXED);
+        if (task >= r->count * r->query->workers_per_keeper)
             return;
-        ask_one(r, turn);
+        query_one_keeper(r, task);
     }
 }
 
-static bool is_late(const struct round *r)
+static bool should_skip_slow_keepers(const struct query_run *r)
 {
-    uint64_t ns = since(r);
+    uint64_t ns = elapsed_ns(r);
 
-    return r->way->patience == SL_PATIENCE_GLANCE && r->heard > r->way->vault->need &&
-           ns > SL_GLANCE_MS * UINT64_C(1000000) && ns > SL_GLANCE_TIMES * r->slowest_ns;
+    return r->connector->policy == SL_TIMEOUT_SKIP_SLOW &&
+           r->responded > r->connector->vault->need && ns > SL_LATE_MS * UINT64_C(1000000) &&
+           ns > SL_LATE_FACTOR * r->slowest_ns;
 }
 
 /* Only where each keeper has a hand of its own is whoever is late the keeper, and not our turn. */
-static void watch(struct round *r)
+static void wait_or_cancel_slow_keepers(struct query_run *r)
 {
-    sl_gate_lock(r->gate);
-    while (r->open > 0 && !r->late) {
-        sl_gate_wait(r->gate, 50);
-        r->late = r->open > 0 && is_late(r);
+    sl_mutex_lock(r->mutex);
+    while (r->pending > 0 && !r->skip_rest) {
+        sl_mutex_wait(r->mutex, 50);
+        r->skip_rest = r->pending > 0 && should_skip_slow_keepers(r);
     }
-    sl_gate_unlock(r->gate);
-    if (r->late)
-        sl_way_hurry(r->way, true);
+    sl_mutex_unlock(r->mutex);
+    if (r->skip_rest)
+        sl_connector_set_cancelled(r->connector, true);
 }
 
-void sl_way_each(struct sl_way *w, const struct sl_asking_all *a, struct sl_answers *ret)
+void sl_connector_query_keepers(struct sl_connector *connector,
+                                const struct sl_connector_query *query,
+                                struct sl_connector_results *ret)
 {
-    struct round r = { .way = w, .asked = a, .ret = ret };
-    struct sl_crew *crew = NULL;
+    struct query_run r = { .connector = connector, .query = query, .ret = ret };
+    struct sl_threads *threads = NULL;
 
-    *ret = (struct sl_answers){ 0 };
-    for (unsigned i = 0; i < w->vault->keeper_count; i++)
-        if ((a->places >> i & 1) != 0)
-            r.places[r.count++] = i;
+    *ret = (struct sl_connector_results){ 0 };
+    for (unsigned i = 0; i < connector->vault->keeper_count; i++)
+        if ((query->keepers >> i & 1) != 0)
+            r.keeper_indices[r.count++] = i;
     if (r.count == 0)
         return;
-    r.open = r.count;
-    r.began_ns = w->os->monotonic_ns(w->os->self);
-    size_t turns = r.count * a->hands, hands = a->at_once < turns ? a->at_once : turns;
-    if (w->net.connections > 0 && hands > w->net.connections)
-        hands = w->net.connections;
-    if (hands > 1 && sl_gate_new(&r.gate, NULL) == SL_OK)
-        (void)sl_crew_start(hands < SL_CREW_MAX ? hands : SL_CREW_MAX, take_turns, NULL, &r, &crew,
-                            NULL);
-    if (crew != NULL && hands >= r.count)
-        watch(&r);
+    r.pending = r.count;
+    r.start_ns = connector->os->monotonic_ns(connector->os->self);
+    size_t tasks = r.count * query->workers_per_keeper,
+           thread_count = query->max_threads < tasks ? query->max_threads : tasks;
+    if (connector->net.connections > 0 && thread_count > connector->net.connections)
+        thread_count = connector->net.connections;
+    if (thread_count > 1 && sl_mutex_new(&r.mutex, NULL) == SL_OK)
+        (void)sl_threads_start(thread_count < SL_THREADS_MAX ? thread_count : SL_THREADS_MAX,
+                               run_query_worker, NULL, &r, &threads, NULL);
+    if (threads != NULL && thread_count >= r.count)
+        wait_or_cancel_slow_keepers(&r);
     else
-        take_turns(&r, 0);
-    sl_crew_join(crew);
-    sl_way_hurry(w, false);
-    sl_gate_free(r.gate);
+        run_query_worker(&r, 0);
+    sl_threads_join(threads);
+    sl_connector_set_cancelled(connector, false);
+    sl_mutex_free(r.mutex);
 }

@@ -13,78 +13,84 @@
 
 /* Timeout policies, from longest to shortest:
  *   - WORK: a transfer is in progress, on a connection that may be down for minutes.
- *   - ANSWER: the user is waiting; one attempt, with at most SL_ANSWER_MS of silence.
+ *   - ANSWER: the user is waiting; one attempt, with at most SL_INTERACTIVE_MS of silence.
  *   - GLANCE: once enough keepers have responded, a much slower one is not waited for. */
-enum sl_patience {
-    SL_PATIENCE_WORK,
-    SL_PATIENCE_ANSWER,
-    SL_PATIENCE_GLANCE,
+enum sl_timeout_policy {
+    SL_TIMEOUT_TRANSFER,
+    SL_TIMEOUT_INTERACTIVE,
+    SL_TIMEOUT_SKIP_SLOW,
 };
-#define SL_ANSWER_MS    10000u
-#define SL_GLANCE_MS    2000u /* a keeper is late after this time, if it is also ... */
-#define SL_GLANCE_TIMES 3u    /* ... this many times slower than the slowest of the others */
+#define SL_INTERACTIVE_MS 10000u
+#define SL_LATE_MS        2000u /* a keeper is late after this time, if it is also ... */
+#define SL_LATE_FACTOR    3u    /* ... this many times slower than the slowest of the others */
 
 /* Remembers which keepers were unreachable during one command. `vault->fleet` points to it; if that
  * is NULL, nothing is remembered. Thread-safe. */
-struct sl_fleet;
-sl_rc sl_fleet_new(struct sl_fleet **ret, struct sl_err *err);
-void sl_fleet_free(struct sl_fleet *f);
-SL_OWNED(fleet)
+struct sl_keeper_tracker;
+sl_rc sl_keeper_tracker_new(struct sl_keeper_tracker **ret, struct sl_err *err);
+void sl_keeper_tracker_free(struct sl_keeper_tracker *tracker);
+SL_OWNED(keeper_tracker)
 
 /* connection settings; must not move, and must outlive every handle opened through it */
-struct sl_way {
+struct sl_connector {
     const struct sl_os *os;
     const struct sl_vault *vault;
-    enum sl_patience patience;
-    struct sl_net_rules net; /* the vault's, with this timeout and our own cancellation callback */
-    const struct sl_reporter *voice; /* can also cancel; NULL: none */
-    bool anew;                       /* also try keepers that were unreachable in this command */
-    bool hurry;                      /* atomic */
+    enum sl_timeout_policy policy;
+    /* the vault's, with this timeout and our own cancellation callback */
+    struct sl_net_settings net;
+    const struct sl_reporter *reporter; /* can also cancel; NULL: none */
+    bool retry_unreachable;             /* also try keepers that were unreachable in this command */
+    bool cancelled;                     /* atomic */
 };
 
-void sl_way_begin(struct sl_way *w, const struct sl_os *os, const struct sl_vault *v,
-                  enum sl_patience patience);
-void sl_way_clear(struct sl_way *w); /* wipes it, because the network proxy may have a password */
+void sl_connector_init(struct sl_connector *connector, const struct sl_os *os,
+                       const struct sl_vault *v, enum sl_timeout_policy policy);
+/* wipes it, because the network proxy may have a password */
+void sl_connector_clear(struct sl_connector *connector);
 /* Changes the timeout policy, for open handles too. No handle may be in use during the call. */
-void sl_way_wait(struct sl_way *w, enum sl_patience patience);
-/* While `hurry` is set, every wait on these handles is cancelled. Thread-safe. */
-void sl_way_hurry(struct sl_way *w, bool hurry);
+void sl_connector_set_timeout(struct sl_connector *connector, enum sl_timeout_policy policy);
+/* While `cancelled` is set, every wait on these handles is cancelled. Thread-safe. */
+void sl_connector_set_cancelled(struct sl_connector *connector, bool cancelled);
 
-/* Opens keeper `place` of the vault, like sl_keeper_open(). Also returns SL_E_RETRY if the keeper
- * was already unreachable in this command with at least the current timeout. The caller owns
+/* Opens keeper `keeper_index` of the vault, like sl_keeper_open(). Also returns SL_E_RETRY if the
+ * keeper was already unreachable in this command with at least the current timeout. The caller owns
  * *ret. */
-sl_rc sl_way_reach(const struct sl_way *w, size_t place, struct sl_keeper **ret,
-                   struct sl_err *err);
-/* Tests whether the keeper accepts a whole shard (sl_keeper_must_take()), with
- * SL_PATIENCE_ANSWER. */
-sl_rc sl_way_try_out(const struct sl_os *os, const struct sl_vault *v, size_t place,
-                     struct sl_err *err);
-/* Records the result of a request to keeper `place`. SL_E_RETRY marks it unreachable; any other
- * result clears the mark. */
-void sl_way_heard(const struct sl_way *w, size_t place, sl_rc rc, const struct sl_err *why);
-/* Like sl_way_heard(), for a caller that knows the duration. The other two functions report whether
- * a keeper was silent: accepting a connection without responding costs a full timeout, unlike
- * refusing it. */
-void sl_way_heard_after(const struct sl_way *w, size_t place, uint64_t ns, sl_rc rc,
-                        const struct sl_err *why);
-bool sl_way_is_silence(const struct sl_way *w, uint64_t ns);
-bool sl_way_was_silent(const struct sl_way *w, size_t place);
+sl_rc sl_connector_open_keeper(const struct sl_connector *connector, size_t keeper_index,
+                               struct sl_keeper **ret, struct sl_err *err);
+/* Tests whether the keeper accepts a whole shard (sl_keeper_check_accepts_shard()), with
+ * SL_TIMEOUT_INTERACTIVE. */
+sl_rc sl_connector_test_upload(const struct sl_os *os, const struct sl_vault *v,
+                               size_t keeper_index, struct sl_err *err);
+/* Records the result of a request to keeper `keeper_index`. SL_E_RETRY marks it unreachable; any
+ * other result clears the mark. */
+void sl_connector_record_result(const struct sl_connector *connector, size_t keeper_index, sl_rc rc,
+                                const struct sl_err *cause);
+/* Like sl_connector_record_result(), for a caller that knows the duration. The other two functions
+ * report whether a keeper was silent: accepting a connection without responding costs a full
+ * timeout, unlike refusing it. */
+void sl_connector_record_timed_result(const struct sl_connector *connector, size_t keeper_index,
+                                      uint64_t ns, sl_rc rc, const struct sl_err *cause);
+bool sl_connector_counts_as_timeout(const struct sl_connector *connector, uint64_t ns);
+bool sl_connector_keeper_timed_out(const struct sl_connector *connector, size_t keeper_index);
 
 /* ---- all keepers in parallel ---- */
 
-typedef sl_rc sl_way_ask(void *who, size_t place, unsigned hand, struct sl_err *err);
-struct sl_asking_all {
-    uint32_t places; /* bit i: keeper i of the vault */
+typedef sl_rc sl_connector_query_fn(void *ctx, size_t keeper_index, unsigned worker_index,
+                                    struct sl_err *err);
+struct sl_connector_query {
+    uint32_t keepers; /* bit i: keeper i of the vault */
     /* workers per keeper; only the first one's result counts, the others may connect too */
-    unsigned hands;
-    size_t at_once; /* most workers in total; 1: only this thread, in order */
-    sl_way_ask *ask;
-    void *who;
+    unsigned workers_per_keeper;
+    size_t max_threads; /* most workers in total; 1: only this thread, in order */
+    sl_connector_query_fn *query_keeper;
+    void *ctx;
 };
-struct sl_answers {
+struct sl_connector_results {
     sl_rc rc[SL_KEEPERS_MAX]; /* SL_OK for keepers that were not asked */
-    struct sl_err why[SL_KEEPERS_MAX];
+    struct sl_err cause[SL_KEEPERS_MAX];
 };
-/* Runs the request for each keeper, and waits according to the timeout policy of `w`. A keeper that
- * did not respond gets SL_E_RETRY. */
-void sl_way_each(struct sl_way *w, const struct sl_asking_all *a, struct sl_answers *ret);
+/* Runs the request for each keeper, and waits according to the timeout policy of `connector`. A
+ * keeper that did not respond gets SL_E_RETRY. */
+void sl_connector_query_keepers(struct sl_connector *connector,
+                                const struct sl_connector_query *query,
+                                struct sl_connector_results *ret);

@@ -11,533 +11,567 @@
 #include "transfer/fetch.h"
 #include "transfer/upload_queue.h"
 
-#define PROBE_MS    10000u       /* between looks whether a keeper that failed is back */
-#define LATER_MS    20000u       /* with `stays` that time doubles from SOON_MS, up to this */
-#define GRACE_MS    5000u        /* for slips to be safe, when somebody said stop */
-#define SCRATCH     (2u << 20)   /* that a lane reads back at once: half a shard, ... */
-#define SCRATCH_LOW (256u << 10) /* ... or this, with --low-memory */
-#define SCRATCH_ALL (10u << 20)  /* of all lanes together: with more keepers each reads less */
+#define PROBE_MS            10000u /* between looks whether a keeper that failed is back */
+/* with `wait_for_all` that time doubles from PROBE_MIN_MS, up to this */
+#define PROBE_MAX_MS        20000u
+#define GRACE_MS            5000u        /* for slips to be safe, when somebody said stop */
+#define SCRATCH_BYTES       (2u << 20)   /* that a lane reads back at once: half a shard, ... */
+#define SCRATCH_LOW_BYTES   (256u << 10) /* ... or this, with --low-memory */
+/* of all lanes together: with more keepers each reads less */
+#define SCRATCH_TOTAL_BYTES (10u << 20)
 
 /* ---- parcels ---- */
 
-void sl_parcel_queue(struct queue *q, struct parcel *p)
+void sl_upload_list_append(struct item_list *list, struct upload_item *item)
 {
-    p->next = NULL;
-    if (q->head == NULL)
-        q->tail = &q->head;
-    *q->tail = p;
-    q->tail = &p->next;
+    item->next = NULL;
+    if (list->head == NULL)
+        list->tail = &list->head;
+    *list->tail = item;
+    list->tail = &item->next;
 }
 
-struct parcel *sl_parcel_next(struct queue *q)
+struct upload_item *sl_upload_list_pop(struct item_list *list)
 {
-    struct parcel *p = q->head;
+    struct upload_item *item = list->head;
 
-    if (p != NULL)
-        q->head = p->next;
-    return p;
+    if (item != NULL)
+        list->head = item->next;
+    return item;
 }
 
-void sl_parcel_tell(struct sl_sending *s, struct parcel *p, enum sl_held held)
+void sl_upload_item_report(struct sl_uploader *up, struct upload_item *item,
+                           enum sl_copy_state state)
 {
-    if (held == SL_HELD_LACKS)
-        p->lane->now.given = held;
-    s->slips -= p->load->in.kind == SL_OBJECT_SLIP ? 1 : 0;
-    s->in.told(s->in.who, &p->load->in, p->lane->number, &p->name, held);
-    sl_gate_wake(s->in.gate);
+    if (state == SL_COPY_MISSING)
+        item->queue->status.worst_result = state;
+    up->entries -= item->submission->request.kind == SL_OBJECT_ENTRY ? 1 : 0;
+    up->args.on_result(up->args.ctx, &item->submission->request, item->queue->index, &item->name,
+                       state);
+    sl_mutex_wake_all(up->args.mutex);
 }
 
-static void give_back(struct sl_sending *s, struct parcel *p)
+static void release_request_memory(struct sl_uploader *up, struct upload_item *item)
 {
-    struct load *d = p->load;
+    struct submission *submission = item->submission;
 
-    if (!p->lent)
+    if (!item->borrows_memory)
         return;
-    p->lent = false;
-    if (--d->lent > 0)
+    item->borrows_memory = false;
+    if (--submission->borrowers > 0)
         return;
-    s->packs -= d->in.kind == SL_OBJECT_FULL ? 1 : 0;
-    s->in.freed(s->in.who, &d->in);
-    sl_gate_wake(s->in.gate);
+    up->packs -= submission->request.kind == SL_OBJECT_SHARD ? 1 : 0;
+    up->args.on_memory_released(up->args.ctx, &submission->request);
+    sl_mutex_wake_all(up->args.mutex);
 }
 
 /* Where k+1 have proved, what the others took is not kept any longer; else, and while something
  * waits, the ledger learns who has. What is not noted is kept for longer. */
-static void settle_group(struct sl_sending *s, struct sl_spool *spool, const struct load *d)
+static void update_spool_for_group(struct sl_uploader *up, struct sl_spool *spool,
+                                   const struct submission *submission)
 {
-    const struct sl_id *proved[SL_KEEPERS_MAX];
-    bool enough = (unsigned)__builtin_popcount(d->proved) > s->in.vault->need;
-    size_t provers = 0;
+    const struct sl_id *verified[SL_KEEPERS_MAX];
+    bool enough = (unsigned)__builtin_popcount(submission->verified) > up->args.vault->need;
+    size_t verified_count = 0;
 
-    for (size_t i = 0; i < s->in.lane_count; i++) {
-        const struct sl_id *keeper = &s->lanes[i].info->id;
-        if (enough && (d->answered >> i & 1) != 0)
-            (void)sl_spool_spare(spool, keeper, &d->parcels[i].name, NULL);
-        if ((d->proved >> i & 1) != 0)
-            proved[provers++] = keeper;
+    for (size_t i = 0; i < up->args.queue_count; i++) {
+        const struct sl_id *keeper = &up->queues[i].info->id;
+        if (enough && (submission->unverified >> i & 1) != 0)
+            (void)sl_spool_delete_unverified(spool, keeper, &submission->items[i].name, NULL);
+        if ((submission->verified >> i & 1) != 0)
+            verified[verified_count++] = keeper;
     }
-    if (d->spooled != 0 || (d->answered != 0 && !enough))
-        (void)sl_spool_proved(spool, &d->parcels[0].group, proved, provers, NULL);
+    if (submission->spooled != 0 || (submission->unverified != 0 && !enough))
+        (void)sl_spool_record_verified(spool, &submission->items[0].group, verified, verified_count,
+                                       NULL);
 }
 
-void sl_parcel_over(struct sl_sending *s, struct sl_spool *spool, struct parcel *p)
+void sl_upload_item_release(struct sl_uploader *up, struct sl_spool *spool,
+                            struct upload_item *item)
 {
-    struct load *d = p->load, **at = &s->loads;
+    struct submission *submission = item->submission, **link = &up->submissions;
 
-    give_back(s, p);
-    if (--d->left > 0)
+    release_request_memory(up, item);
+    if (--submission->unfinished > 0)
         return;
-    while (*at != d)
-        at = &(*at)->next;
-    *at = d->next;
-    sl_gate_unlock(s->in.gate);
-    settle_group(s, spool, d);
-    sl_gate_lock(s->in.gate);
-    free(d);
+    while (*link != submission)
+        link = &(*link)->next;
+    *link = submission->next;
+    sl_mutex_unlock(up->args.mutex);
+    update_spool_for_group(up, spool, submission);
+    sl_mutex_lock(up->args.mutex);
+    free(submission);
 }
 
 /* ---- one lane ---- */
 
-static uint8_t *take_room(struct sl_sending *s)
+static uint8_t *acquire_buffer(struct sl_uploader *up)
 {
-    return s->room_count > 0 ? s->rooms[--s->room_count] : NULL;
+    return up->free_buffers > 0 ? up->buffers[--up->free_buffers] : NULL;
 }
 
-static void give_room(struct sl_sending *s, uint8_t *room)
+static void release_buffer(struct sl_uploader *up, uint8_t *buffer)
 {
-    if (room != NULL)
-        s->rooms[s->room_count++] = room;
-    sl_gate_wake(s->in.gate);
+    if (buffer != NULL)
+        up->buffers[up->free_buffers++] = buffer;
+    sl_mutex_wake_all(up->args.mutex);
 }
 
-static bool waits_for_room(const struct lane *l)
+static bool next_item_needs_buffer(const struct upload_queue *queue)
 {
-    return l->queue.head != NULL && l->queue.head->count == 0;
+    return queue->items.head != NULL && queue->items.head->piece_count == 0;
 }
 
-static bool has_parcel(const struct sl_sending *s, const struct lane *l)
+static bool has_sendable_item(const struct sl_uploader *up, const struct upload_queue *queue)
 {
-    return l->queue.head != NULL && (!waits_for_room(l) || s->room_count > 0);
+    return queue->items.head != NULL && (!next_item_needs_buffer(queue) || up->free_buffers > 0);
 }
 
 /* For what can wait. Of several the last one is for shards that have to be made. */
-static bool has_spare_room(const struct sl_sending *s)
+static bool has_spare_buffer(const struct sl_uploader *up)
 {
-    bool spare = s->room_count > (s->in.make != NULL && s->in.rooms > 1 ? 1 : 0);
+    bool spare =
+        up->free_buffers > (up->args.generate_shard != NULL && up->args.buffer_count > 1 ? 1 : 0);
 
-    for (size_t i = 0; spare && s->in.make != NULL && i < s->in.lane_count; i++)
-        spare = !waits_for_room(&s->lanes[i]);
+    for (size_t i = 0; spare && up->args.generate_shard != NULL && i < up->args.queue_count; i++)
+        spare = !next_item_needs_buffer(&up->queues[i]);
     return spare;
 }
 
-bool sl_parcel_make(struct sl_sending *s, struct parcel *p, uint8_t *room)
+bool sl_upload_item_generate_shard(struct sl_uploader *up, struct upload_item *item,
+                                   uint8_t *buffer)
 {
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    if (p->count > 0)
+    if (item->piece_count > 0)
         return true;
-    sl_gate_unlock(s->in.gate);
-    sl_rc rc = s->in.make(s->in.who, &p->load->in, p->lane->number, room, &why);
-    sl_gate_lock(s->in.gate);
+    sl_mutex_unlock(up->args.mutex);
+    sl_rc rc = up->args.generate_shard(up->args.ctx, &item->submission->request, item->queue->index,
+                                       buffer, &cause);
+    sl_mutex_lock(up->args.mutex);
     if (rc != SL_OK) {
-        sl_sending_fail(s, &why);
+        sl_uploader_set_error(up, &cause);
         return false;
     }
-    p->pieces[0] = (struct sl_view){ room, SL_FULL_BYTES };
-    p->count = 1;
+    item->pieces[0] = (struct sl_view){ buffer, SL_SHARD_BYTES };
+    item->piece_count = 1;
     return true;
 }
 
-bool sl_sending_lacks_room(const struct sl_sending *s)
+bool sl_uploader_is_short_of_memory(const struct sl_uploader *up)
 {
-    return (s->wanted & SL_WANTED_ROOM) != 0 && s->packs >= s->in.packs;
+    return (up->waiting_for & SL_WAIT_FOR_MEMORY) != 0 && up->packs >= up->args.max_packs;
 }
 
 /* Copy a parcel, so that the memory of its load need not wait for this keeper. */
-static void copy_out(struct sl_sending *s, struct parcel *p, uint8_t *room)
+static void copy_item_to_buffer(struct sl_uploader *up, struct upload_item *item, uint8_t *buffer)
 {
     size_t at = 0;
 
-    sl_gate_unlock(s->in.gate);
-    for (size_t i = 0; i < p->count; i++) {
-        memcpy(room + at, p->pieces[i].at, p->pieces[i].len);
-        at += p->pieces[i].len;
+    sl_mutex_unlock(up->args.mutex);
+    for (size_t i = 0; i < item->piece_count; i++) {
+        memcpy(buffer + at, item->pieces[i].at, item->pieces[i].len);
+        at += item->pieces[i].len;
     }
-    sl_gate_lock(s->in.gate);
-    while (p->state == PARCEL_SPILLING) /* the spiller reads the pieces */
-        sl_gate_wait(s->in.gate, 0);
-    p->pieces[0] = (struct sl_view){ room, at };
-    p->count = 1;
-    give_back(s, p);
+    sl_mutex_lock(up->args.mutex);
+    while (item->state == ITEM_SPILLING) /* the spiller reads the pieces */
+        sl_mutex_wait(up->args.mutex, 0);
+    item->pieces[0] = (struct sl_view){ buffer, at };
+    item->piece_count = 1;
+    release_request_memory(up, item);
 }
 
 /* The gate is held, and given up while the parcel is under way. */
-static void carry(struct sl_sending *s, struct lane *l, struct parcel *p)
+static void process_item(struct sl_uploader *up, struct upload_queue *queue,
+                         struct upload_item *item)
 {
-    bool away = l->now.state == SL_LANE_AWAY, packed = p->load->in.kind == SL_OBJECT_FULL;
-    bool copies = packed && !away && !s->in.one_thread && sl_sending_lacks_room(s);
-    const bool makes = p->count == 0;
-    uint8_t *room = makes || (copies && has_spare_room(s)) ? take_room(s) : NULL;
+    bool unreachable = queue->status.state == SL_UPLOAD_UNREACHABLE,
+         is_shard = item->submission->request.kind == SL_OBJECT_SHARD;
+    bool should_copy =
+        is_shard && !unreachable && !up->args.one_thread && sl_uploader_is_short_of_memory(up);
+    const bool must_generate = item->piece_count == 0;
+    uint8_t *buffer =
+        must_generate || (should_copy && has_spare_buffer(up)) ? acquire_buffer(up) : NULL;
 
-    if (!sl_parcel_make(s, p, room)) {
-        sl_parcel_tell(s, p, SL_HELD_LACKS);
-        give_room(s, room);
-        sl_parcel_over(s, l->spool, p);
+    if (!sl_upload_item_generate_shard(up, item, buffer)) {
+        sl_upload_item_report(up, item, SL_COPY_MISSING);
+        release_buffer(up, buffer);
+        sl_upload_item_release(up, queue->spool, item);
         return;
     }
-    l->at = p;
-    if (makes)
-        give_back(s, p);
-    else if (room != NULL)
-        copy_out(s, p, room);
-    if (away)
-        p->state = PARCEL_SETTLED;
-    sl_gate_unlock(s->in.gate);
-    if (!away)
-        sl_parcel_deliver(s, p);
-    else if (!sl_parcel_spool(s, l->spool, p))
-        p->held = SL_HELD_LACKS;
-    sl_gate_lock(s->in.gate);
-    l->at = NULL;
-    if (p->state != PARCEL_SPOOLED)
-        sl_parcel_tell(s, p, p->held);
-    give_room(s, room);
-    sl_parcel_over(s, l->spool, p);
-    sl_gate_wake(s->in.gate);
+    queue->current = item;
+    if (must_generate)
+        release_request_memory(up, item);
+    else if (buffer != NULL)
+        copy_item_to_buffer(up, item, buffer);
+    if (unreachable)
+        item->state = ITEM_FINISHING;
+    sl_mutex_unlock(up->args.mutex);
+    if (!unreachable)
+        sl_upload_item_send_or_spool(up, item);
+    else if (!sl_upload_item_write_to_spool(up, queue->spool, item))
+        item->result = SL_COPY_MISSING;
+    sl_mutex_lock(up->args.mutex);
+    queue->current = NULL;
+    if (item->state != ITEM_SPOOLED)
+        sl_upload_item_report(up, item, item->result);
+    release_buffer(up, buffer);
+    sl_upload_item_release(up, queue->spool, item);
+    sl_mutex_wake_all(up->args.mutex);
 }
 
-static unsigned probe_ms(const struct sl_sending *s, const struct lane *l)
+static unsigned probe_interval_ms(const struct sl_uploader *up, const struct upload_queue *queue)
 {
-    unsigned ms = SOON_MS << (l->looked < 4 ? l->looked : 4);
+    unsigned ms = PROBE_MIN_MS << (queue->failed_probes < 4 ? queue->failed_probes : 4);
 
-    if (s->retries)
-        return SOON_MS;
-    return !s->in.stays ? PROBE_MS : ms < LATER_MS ? ms : LATER_MS;
+    if (up->retrying)
+        return PROBE_MIN_MS;
+    return !up->args.wait_for_all ? PROBE_MS : ms < PROBE_MAX_MS ? ms : PROBE_MAX_MS;
 }
 
 /* A keeper that failed in the middle of a card may be back, or come for the first time. */
-static void probe(struct sl_sending *s, struct lane *l)
+static void probe_unreachable_keeper(struct sl_uploader *up, struct upload_queue *queue)
 {
-    uint64_t now = s->in.os->monotonic_ns(s->in.os->self);
-    bool ends = (s->wanted & SL_WANTED_END) != 0 && !s->in.stays && !s->retries;
-    struct sl_keeper_place where;
+    uint64_t now = up->args.os->monotonic_ns(up->args.os->self);
+    bool finishing =
+        (up->waiting_for & SL_WAIT_FOR_END) != 0 && !up->args.wait_for_all && !up->retrying;
+    struct sl_keeper_location location;
 
-    if (l->now.state != SL_LANE_AWAY || ends ||
-        now - l->away_ns < probe_ms(s, l) * UINT64_C(1000000))
+    if (queue->status.state != SL_UPLOAD_UNREACHABLE || finishing ||
+        now - queue->unreachable_ns < probe_interval_ms(up, queue) * UINT64_C(1000000))
         return;
-    sl_keeper_free(SL_TAKE(l->keeper));
-    sl_gate_unlock(s->in.gate);
-    bool back = sl_lane_glance(s, l, &where);
-    sl_gate_lock(s->in.gate);
-    l->away_ns = s->in.os->monotonic_ns(s->in.os->self);
-    l->looked = back ? 0 : l->looked + 1;
-    if (!back)
+    sl_keeper_free(SL_TAKE(queue->keeper));
+    sl_mutex_unlock(up->args.mutex);
+    bool reachable = sl_upload_queue_probe_keeper(up, queue, &location);
+    sl_mutex_lock(up->args.mutex);
+    queue->unreachable_ns = up->args.os->monotonic_ns(up->args.os->self);
+    queue->failed_probes = reachable ? 0 : queue->failed_probes + 1;
+    if (!reachable)
         return;
-    l->now.state = SL_LANE_KEEPS_UP;
-    l->now.where = where;
-    l->placed = true;
-    sl_spool_line_clear(&l->line); /* what was under way when it went is the oldest again */
+    queue->status.state = SL_UPLOAD_DIRECT;
+    queue->status.location = location;
+    queue->located = true;
+    sl_spool_iter_clear(&queue->iter); /* what was under way when it went is the oldest again */
 }
 
-struct lane_of {
-    const struct sl_sending *s;
-    const struct lane *l;
+struct queue_ref {
+    const struct sl_uploader *up;
+    const struct upload_queue *queue;
 };
 
-static bool needs_hand(const void *lane)
+static bool should_wake_worker(const void *ctx)
 {
-    const struct sl_sending *s = ((const struct lane_of *)lane)->s;
-    const struct lane *l = ((const struct lane_of *)lane)->l;
+    const struct sl_uploader *up = ((const struct queue_ref *)ctx)->up;
+    const struct upload_queue *queue = ((const struct queue_ref *)ctx)->queue;
 
-    return s->quit || has_parcel(s, l) || l->now.state == SL_LANE_AWAY ||
-           (l->waits != NOTHING_WAITS && has_spare_room(s));
+    return up->quit || has_sendable_item(up, queue) ||
+           queue->status.state == SL_UPLOAD_UNREACHABLE ||
+           (queue->backlog != BACKLOG_NONE && has_spare_buffer(up));
 }
 
-static void lane_work(struct sl_sending *s, struct lane *l)
+static void run_upload_queue(struct sl_uploader *up, struct upload_queue *queue)
 {
-    while (!s->quit) {
-        struct parcel *p = has_parcel(s, l) ? sl_parcel_next(&l->queue) : NULL;
-        bool away = l->now.state == SL_LANE_AWAY;
-        if (p != NULL) {
-            carry(s, l, p);
-        } else if (away) {
-            sl_gate_wait(s->in.gate, probe_ms(s, l));
-            probe(s, l);
-        } else if (l->waits != NOTHING_WAITS && has_spare_room(s)) {
-            uint8_t *room = take_room(s);
-            sl_lane_push(s, l, room);
-            give_room(s, room);
+    while (!up->quit) {
+        struct upload_item *item =
+            has_sendable_item(up, queue) ? sl_upload_list_pop(&queue->items) : NULL;
+        bool unreachable = queue->status.state == SL_UPLOAD_UNREACHABLE;
+        if (item != NULL) {
+            process_item(up, queue, item);
+        } else if (unreachable) {
+            sl_mutex_wait(up->args.mutex, probe_interval_ms(up, queue));
+            probe_unreachable_keeper(up, queue);
+        } else if (queue->backlog != BACKLOG_NONE && has_spare_buffer(up)) {
+            uint8_t *buffer = acquire_buffer(up);
+            sl_upload_queue_send_spooled(up, queue, buffer);
+            release_buffer(up, buffer);
         } else {
-            sl_gate_await(s->in.gate, needs_hand, &(struct lane_of){ s, l }, 0);
+            sl_mutex_wait_until(up->args.mutex, should_wake_worker,
+                                &(struct queue_ref){ up, queue }, 0);
         }
     }
 }
 
-static void work(void *job, size_t number)
+static void run_upload_thread(void *ctx, size_t index)
 {
-    struct sl_sending *s = job;
+    struct sl_uploader *up = ctx;
 
-    sl_gate_lock(s->in.gate);
-    if (number < s->in.lane_count)
-        lane_work(s, &s->lanes[number]);
+    sl_mutex_lock(up->args.mutex);
+    if (index < up->args.queue_count)
+        run_upload_queue(up, &up->queues[index]);
     else
-        sl_sending_spill(s);
-    sl_gate_unlock(s->in.gate);
+        sl_uploader_run_spill_thread(up);
+    sl_mutex_unlock(up->args.mutex);
 }
 
 /* ---- giving ---- */
 
-static void address(struct load *d, const struct sl_id *group, struct lane *l, struct parcel *p)
+static void init_upload_item(struct submission *submission, const struct sl_id *group,
+                             struct upload_queue *queue, struct upload_item *item)
 {
-    *p = (struct parcel){
-        .lane = l, .load = d, .held = SL_HELD_WAITS, .group = *group, .lent = true
-    };
-    memcpy(p->pieces, d->in.to[l->number].pieces, sizeof p->pieces);
-    p->count = p->pieces[1].len > 0 ? 2 : p->pieces[0].len > 0 ? 1 : 0;
-    sl_object_of(d->in.names, d->in.kind, &l->info->id, d->in.number, d->in.to[l->number].shard, 0,
-                 &p->name);
+    *item = (struct upload_item){ .queue = queue,
+                                  .submission = submission,
+                                  .result = SL_COPY_SPOOLED,
+                                  .group = *group,
+                                  .borrows_memory = true };
+    memcpy(item->pieces, submission->request.objects[queue->index].pieces, sizeof item->pieces);
+    item->piece_count = item->pieces[1].len > 0 ? 2 : item->pieces[0].len > 0 ? 1 : 0;
+    sl_object_derive_name(submission->request.name_key, submission->request.kind, &queue->info->id,
+                          submission->request.number,
+                          submission->request.objects[queue->index].shard, 0, &item->name);
 }
 
-sl_rc sl_sending_give(struct sl_sending *s, const struct sl_load *in, struct sl_err *err)
+sl_rc sl_uploader_submit(struct sl_uploader *up, const struct sl_upload_request *request,
+                         struct sl_err *err)
 {
-    struct load *d = calloc(1, sizeof *d);
-    size_t count = s->in.lane_count;
+    struct submission *submission = calloc(1, sizeof *submission);
+    size_t count = up->args.queue_count;
     struct sl_id group;
 
-    SL_TRY(sl_have(d, err));
-    d->in = *in;
-    d->left = d->lent = (unsigned)count;
-    sl_id_draw(&group);
+    SL_TRY(sl_check_alloc(submission, err));
+    submission->request = *request;
+    submission->unfinished = submission->borrowers = (unsigned)count;
+    sl_id_generate(&group);
     for (size_t i = 0; i < count; i++)
-        address(d, &group, &s->lanes[i], &d->parcels[i]);
-    sl_gate_lock(s->in.gate);
-    d->next = s->loads;
-    s->loads = d;
-    s->packs += in->kind == SL_OBJECT_FULL ? 1 : 0;
-    s->slips += in->kind == SL_OBJECT_SLIP ? count : 0;
+        init_upload_item(submission, &group, &up->queues[i], &submission->items[i]);
+    sl_mutex_lock(up->args.mutex);
+    submission->next = up->submissions;
+    up->submissions = submission;
+    up->packs += request->kind == SL_OBJECT_SHARD ? 1 : 0;
+    up->entries += request->kind == SL_OBJECT_ENTRY ? count : 0;
     for (size_t i = 0; i < count; i++) { /* with the last one the load may be gone */
-        struct lane *l = &s->lanes[i];
-        l->now.due_bytes += sl_object_bytes(in->kind);
-        if (s->in.one_thread)
-            carry(s, l, &d->parcels[i]);
+        struct upload_queue *queue = &up->queues[i];
+        queue->status.pending_bytes += sl_object_bytes(request->kind);
+        if (up->args.one_thread)
+            process_item(up, queue, &submission->items[i]);
         else
-            sl_parcel_queue(l->now.state == SL_LANE_BEHIND ? &s->to_spool : &l->queue,
-                            &d->parcels[i]);
+            sl_upload_list_append(queue->status.state == SL_UPLOAD_BEHIND ? &up->to_spool
+                                                                          : &queue->items,
+                                  &submission->items[i]);
     }
-    sl_gate_wake(s->in.gate);
-    sl_gate_unlock(s->in.gate);
+    sl_mutex_wake_all(up->args.mutex);
+    sl_mutex_unlock(up->args.mutex);
     return SL_OK;
 }
 
-bool sl_sending_stopped(const struct sl_sending *s)
+bool sl_uploader_is_stopped(const struct sl_uploader *up)
 {
-    return __atomic_load_n(&s->quit, __ATOMIC_RELAXED) ||
-           sl_reporter_go_on(s->in.voice, NULL) != SL_OK;
+    return __atomic_load_n(&up->quit, __ATOMIC_RELAXED) ||
+           sl_reporter_check_cancelled(up->args.reporter, NULL) != SL_OK;
 }
 
-sl_rc sl_sending_settle(struct sl_sending *s, struct sl_err *err)
+sl_rc sl_uploader_wait_for_entries(struct sl_uploader *up, struct sl_err *err)
 {
-    sl_gate_lock(s->in.gate);
-    s->wanted |= SL_WANTED_SLIPS;
-    sl_gate_wake(s->in.gate);
-    for (unsigned grace = GRACE_MS; s->slips > 0 && !s->quit && !s->failed && grace > 0;) {
-        sl_gate_wait(s->in.gate, TICK_MS);
-        grace -= sl_sending_stopped(s) ? TICK_MS : 0;
+    sl_mutex_lock(up->args.mutex);
+    up->waiting_for |= SL_WAIT_FOR_ENTRIES;
+    sl_mutex_wake_all(up->args.mutex);
+    for (unsigned grace = GRACE_MS; up->entries > 0 && !up->quit && !up->failed && grace > 0;) {
+        sl_mutex_wait(up->args.mutex, TICK_MS);
+        grace -= sl_uploader_is_stopped(up) ? TICK_MS : 0;
     }
-    s->wanted &= ~(unsigned)SL_WANTED_SLIPS;
-    sl_rc rc = sl_sending_failed(s, err);
-    if (rc == SL_OK && s->slips > 0)
+    up->waiting_for &= ~(unsigned)SL_WAIT_FOR_ENTRIES;
+    sl_rc rc = sl_uploader_get_error(up, err);
+    if (rc == SL_OK && up->entries > 0)
         rc = sl_fail(err, SL_E_CANCELLED, _("stopped"));
-    sl_gate_unlock(s->in.gate);
+    sl_mutex_unlock(up->args.mutex);
     return rc;
 }
 
-sl_rc sl_sending_wait(struct sl_sending *s, enum sl_wanted wanted, struct sl_err *err)
+sl_rc sl_uploader_wait(struct sl_uploader *up, enum sl_upload_wait waiting_for, struct sl_err *err)
 {
-    s->wanted |= wanted;
-    sl_gate_wake(s->in.gate);
-    sl_gate_wait(s->in.gate, TICK_MS);
-    if (wanted != SL_WANTED_END)
-        s->wanted &= ~(unsigned)wanted;
-    SL_TRY(sl_sending_failed(s, err));
-    return sl_reporter_go_on(s->in.voice, err);
+    up->waiting_for |= waiting_for;
+    sl_mutex_wake_all(up->args.mutex);
+    sl_mutex_wait(up->args.mutex, TICK_MS);
+    if (waiting_for != SL_WAIT_FOR_END)
+        up->waiting_for &= ~(unsigned)waiting_for;
+    SL_TRY(sl_uploader_get_error(up, err));
+    return sl_reporter_check_cancelled(up->args.reporter, err);
 }
 
-void sl_sending_fail(struct sl_sending *s, const struct sl_err *why)
+void sl_uploader_set_error(struct sl_uploader *up, const struct sl_err *cause)
 {
-    if (!s->failed)
-        s->first = *why;
-    s->failed = true;
-    sl_gate_wake(s->in.gate);
+    if (!up->failed)
+        up->first_error = *cause;
+    up->failed = true;
+    sl_mutex_wake_all(up->args.mutex);
 }
 
-sl_rc sl_sending_failed(const struct sl_sending *s, struct sl_err *err)
+sl_rc sl_uploader_get_error(const struct sl_uploader *up, struct sl_err *err)
 {
-    return s->failed ? sl_fail(err, s->first.rc, "%s", s->first.text) : SL_OK;
+    return up->failed ? sl_fail(err, up->first_error.rc, "%s", up->first_error.text) : SL_OK;
 }
 
 /* ---- what is known of a lane ---- */
 
-const struct sl_lane *sl_sending_lane(const struct sl_sending *s, size_t lane)
+const struct sl_upload_status *sl_uploader_queue_status(const struct sl_uploader *up,
+                                                        size_t queue_index)
 {
-    return &s->lanes[lane].now;
+    return &up->queues[queue_index].status;
 }
 
-const char *sl_sending_spool_trouble(const struct sl_sending *s)
+const char *sl_uploader_spool_error(const struct sl_uploader *up)
 {
-    return s->spool_trouble;
+    return up->spool_error;
 }
 
-bool sl_lane_has_work(const struct lane *l)
+bool sl_upload_queue_has_work(const struct upload_queue *queue)
 {
-    return l->at != NULL || l->queue.head != NULL || l->waits != NOTHING_WAITS;
+    return queue->current != NULL || queue->items.head != NULL || queue->backlog != BACKLOG_NONE;
 }
 
-void sl_lane_trouble(struct lane *l, const struct sl_err *why)
+void sl_upload_queue_set_error(struct upload_queue *queue, const struct sl_err *cause)
 {
-    sl_first_line(l->now.trouble, sizeof l->now.trouble, why->text);
+    sl_keep_first_error_line(queue->status.first_error, sizeof queue->status.first_error,
+                             cause->text);
 }
 
 /* ---- start and end ---- */
 
-static void leave(void *job)
+static void signal_workers_to_quit(void *ctx)
 {
-    struct sl_sending *s = job;
+    struct sl_uploader *up = ctx;
 
-    sl_gate_lock(s->in.gate);
-    __atomic_store_n(&s->quit, true, __ATOMIC_RELAXED);
-    for (size_t i = 0; i < s->in.lane_count; i++)
-        sl_way_hurry(&s->lanes[i].way, true);
-    sl_way_hurry(&s->looks, true);
-    sl_gate_wake(s->in.gate);
-    sl_gate_unlock(s->in.gate);
+    sl_mutex_lock(up->args.mutex);
+    __atomic_store_n(&up->quit, true, __ATOMIC_RELAXED);
+    for (size_t i = 0; i < up->args.queue_count; i++)
+        sl_connector_set_cancelled(&up->queues[i].connector, true);
+    sl_connector_set_cancelled(&up->probe_connector, true);
+    sl_mutex_wake_all(up->args.mutex);
+    sl_mutex_unlock(up->args.mutex);
 }
 
 /* One thread has one pair of hands. */
-static bool has_hands(const struct sl_sending *s, const struct lane *l)
+static bool owns_scratch_and_spool(const struct sl_uploader *up, const struct upload_queue *queue)
 {
-    return l->number == 0 || !s->in.one_thread;
+    return queue->index == 0 || !up->args.one_thread;
 }
 
-static sl_rc make_lane(struct sl_sending *s, unsigned number, struct sl_err *err)
+static sl_rc init_upload_queue(struct sl_uploader *up, unsigned index, struct sl_err *err)
 {
-    struct lane *l = &s->lanes[number];
+    struct upload_queue *queue = &up->queues[index];
 
-    *l = (struct lane){ .now = s->in.lanes[number],
-                        .info = &s->in.vault->keepers[s->in.lanes[number].place],
-                        .number = number,
-                        .waits = MORE_WAITS,
-                        .away_ns = s->start_ns };
-    l->now.given = SL_HELD_PROVED; /* the worst of no results */
-    sl_way_begin(&l->way, s->in.os, s->in.vault, SL_PATIENCE_WORK);
-    l->way.voice = s->in.voice;
-    l->way.net.moved_ns = &l->moved_ns;
-    l->way.net.through_bytes = &l->through_bytes;
-    l->way.net.quiet = NULL; /* upload_spill.c sees it, and says what follows */
-    (void)sl_spool_bytes(s->spool, &l->info->id, &l->now.due_bytes, NULL); /* only shown */
-    if (!has_hands(s, l)) {
-        l->scratch = s->lanes[0].scratch;
-        l->spool = s->lanes[0].spool;
+    *queue =
+        (struct upload_queue){ .status = up->args.queues[index],
+                               .info =
+                                   &up->args.vault->keepers[up->args.queues[index].keeper_index],
+                               .index = index,
+                               .backlog = BACKLOG_NEW,
+                               .unreachable_ns = up->start_ns };
+    queue->status.worst_result = SL_COPY_VERIFIED; /* the worst of no results */
+    sl_connector_init(&queue->connector, up->args.os, up->args.vault, SL_TIMEOUT_TRANSFER);
+    queue->connector.reporter = up->args.reporter;
+    queue->connector.net.progress_ns = &queue->last_transfer_ns;
+    queue->connector.net.acked_bytes = &queue->transferred_bytes;
+    queue->connector.net.on_stall = NULL; /* upload_spill.c sees it, and says what follows */
+    /* only shown */
+    (void)sl_spool_waiting_bytes(up->spool, &queue->info->id, &queue->status.pending_bytes, NULL);
+    if (!owns_scratch_and_spool(up, queue)) {
+        queue->scratch = up->queues[0].scratch;
+        queue->spool = up->queues[0].spool;
         return SL_OK;
     }
-    l->scratch.bytes = s->in.low_memory ? SCRATCH_LOW : SCRATCH;
-    while (l->scratch.bytes > SCRATCH_LOW && s->in.lane_count * l->scratch.bytes > SCRATCH_ALL)
-        l->scratch.bytes /= 2;
-    l->scratch.at = sl_pages_new(l->scratch.bytes);
-    SL_TRY(sl_have(l->scratch.at, err));
-    SL_TRY(sl_spool_open(s->in.home, s->in.vault, &l->spool, err));
-    sl_spool_of_roll(l->spool, s->in.begun_s);
+    queue->scratch.bytes = up->args.low_memory ? SCRATCH_LOW_BYTES : SCRATCH_BYTES;
+    while (queue->scratch.bytes > SCRATCH_LOW_BYTES &&
+           up->args.queue_count * queue->scratch.bytes > SCRATCH_TOTAL_BYTES)
+        queue->scratch.bytes /= 2;
+    queue->scratch.at = sl_aligned_alloc(queue->scratch.bytes);
+    SL_TRY(sl_check_alloc(queue->scratch.at, err));
+    SL_TRY(sl_spool_open(up->args.home, up->args.vault, &queue->spool, err));
+    sl_spool_set_roll_time(queue->spool, up->args.roll_start_s);
     return SL_OK;
 }
 
-static sl_rc make_rooms(struct sl_sending *s, struct sl_err *err)
+static sl_rc allocate_buffers(struct sl_uploader *up, struct sl_err *err)
 {
-    while (s->room_count < s->in.rooms && s->room_count < SL_KEEPERS_MAX) {
-        s->rooms[s->room_count] = sl_pages_new(SL_SPOOL_ROOM);
-        if (s->rooms[s->room_count++] == NULL)
+    while (up->free_buffers < up->args.buffer_count && up->free_buffers < SL_KEEPERS_MAX) {
+        up->buffers[up->free_buffers] = sl_aligned_alloc(SL_SPOOL_BUFFER_BYTES);
+        if (up->buffers[up->free_buffers++] == NULL)
             return sl_fail(err, SL_E_SYSTEM, _("out of memory while transferring shards"));
     }
-    if (s->in.make == NULL || s->in.one_thread)
+    if (up->args.generate_shard == NULL || up->args.one_thread)
         return SL_OK;
-    s->spillers_room = sl_pages_new(SL_FULL_BYTES);
-    return sl_have(s->spillers_room, err);
+    up->spill_buffer = sl_aligned_alloc(SL_SHARD_BYTES);
+    return sl_check_alloc(up->spill_buffer, err);
 }
 
 /* Everything that waits, lane after lane, by this thread. */
-static sl_rc push_alone(struct sl_sending *s, struct sl_err *err)
+static sl_rc send_spool_in_this_thread(struct sl_uploader *up, struct sl_err *err)
 {
-    for (size_t i = 0; i < s->in.lane_count; i++) {
-        struct lane *l = &s->lanes[i];
-        sl_gate_lock(s->in.gate);
-        while (l->waits != NOTHING_WAITS && l->now.state != SL_LANE_AWAY && !sl_sending_stopped(s))
-            sl_lane_push(s, l, s->rooms[0]);
-        sl_gate_unlock(s->in.gate);
-        SL_TRY(sl_reporter_go_on(s->in.voice, err));
+    for (size_t i = 0; i < up->args.queue_count; i++) {
+        struct upload_queue *queue = &up->queues[i];
+        sl_mutex_lock(up->args.mutex);
+        while (queue->backlog != BACKLOG_NONE && queue->status.state != SL_UPLOAD_UNREACHABLE &&
+               !sl_uploader_is_stopped(up))
+            sl_upload_queue_send_spooled(up, queue, up->buffers[0]);
+        sl_mutex_unlock(up->args.mutex);
+        SL_TRY(sl_reporter_check_cancelled(up->args.reporter, err));
     }
-    sl_sending_say(s);
+    sl_uploader_report_warnings(up);
     return SL_OK;
 }
 
-sl_rc sl_sending_new(const struct sl_sending_in *in, struct sl_sending **ret, struct sl_err *err)
+sl_rc sl_uploader_new(const struct sl_uploader_args *args, struct sl_uploader **ret,
+                      struct sl_err *err)
 {
-    SL_AUTO_FREE(sending) *s = calloc(1, sizeof *s);
+    SL_AUTO_FREE(uploader) *up = calloc(1, sizeof *up);
 
-    SL_TRY(sl_have(s, err));
-    s->in = *in;
-    s->start_ns = s->looked_ns = in->os->monotonic_ns(in->os->self);
-    sl_way_begin(&s->looks, in->os, in->vault, SL_PATIENCE_ANSWER);
-    s->looks.anew = true;
-    s->width.now = in->told == NULL ? 1 : 0; /* a card shall not wait until a line is known */
-    s->looks.voice = in->voice;
-    SL_TRY(sl_spool_open(in->home, in->vault, &s->spool, err));
-    SL_TRY(sl_spool_open(in->home, in->vault, &s->spillers, err));
-    sl_spool_of_roll(s->spillers, in->begun_s);
-    SL_TRY(make_rooms(s, err));
-    for (unsigned i = 0; i < in->lane_count; i++)
-        SL_TRY(make_lane(s, i, err));
-    if (in->one_thread)
-        SL_TRY(push_alone(s, err));
+    SL_TRY(sl_check_alloc(up, err));
+    up->args = *args;
+    up->start_ns = up->measured_ns = args->os->monotonic_ns(args->os->self);
+    sl_connector_init(&up->probe_connector, args->os, args->vault, SL_TIMEOUT_INTERACTIVE);
+    up->probe_connector.retry_unreachable = true;
+    /* a card shall not wait until a line is known */
+    up->limiter.limit = args->on_result == NULL ? 1 : 0;
+    up->probe_connector.reporter = args->reporter;
+    SL_TRY(sl_spool_open(args->home, args->vault, &up->spool, err));
+    SL_TRY(sl_spool_open(args->home, args->vault, &up->spill_spool, err));
+    sl_spool_set_roll_time(up->spill_spool, args->roll_start_s);
+    SL_TRY(allocate_buffers(up, err));
+    for (unsigned i = 0; i < args->queue_count; i++)
+        SL_TRY(init_upload_queue(up, i, err));
+    if (args->one_thread)
+        SL_TRY(send_spool_in_this_thread(up, err));
     else
-        SL_TRY(sl_crew_start(in->lane_count + 1, work, leave, s, &s->crew, err));
-    *ret = SL_TAKE(s);
+        SL_TRY(sl_threads_start(args->queue_count + 1, run_upload_thread, signal_workers_to_quit,
+                                up, &up->threads, err));
+    *ret = SL_TAKE(up);
     return SL_OK;
 }
 
-void sl_sending_stop(struct sl_sending *s)
+void sl_uploader_stop(struct sl_uploader *up)
 {
-    if (s == NULL || s->crew == NULL)
+    if (up == NULL || up->threads == NULL)
         return;
-    leave(s);
-    sl_crew_join(SL_TAKE(s->crew));
+    signal_workers_to_quit(up);
+    sl_threads_join(SL_TAKE(up->threads));
 }
 
-void sl_sending_free(struct sl_sending *s)
+void sl_uploader_free(struct sl_uploader *up)
 {
-    if (s == NULL)
+    if (up == NULL)
         return;
-    sl_sending_stop(s);
-    while (s->loads != NULL) { /* of a run that failed */
-        struct load *d = s->loads;
-        s->loads = d->next;
-        if (d->lent > 0)
-            s->in.freed(s->in.who, &d->in);
-        free(d);
+    sl_uploader_stop(up);
+    while (up->submissions != NULL) { /* of a run that failed */
+        struct submission *submission = up->submissions;
+        up->submissions = submission->next;
+        if (submission->borrowers > 0)
+            up->args.on_memory_released(up->args.ctx, &submission->request);
+        free(submission);
     }
-    for (size_t i = 0; i < s->in.lane_count; i++) {
-        struct lane *l = &s->lanes[i];
-        sl_keeper_free(l->keeper);
-        sl_way_clear(&l->way);
-        sl_spool_line_clear(&l->line);
-        if (has_hands(s, l)) {
-            sl_spool_free(l->spool);
-            free(l->scratch.at);
+    for (size_t i = 0; i < up->args.queue_count; i++) {
+        struct upload_queue *queue = &up->queues[i];
+        sl_keeper_free(queue->keeper);
+        sl_connector_clear(&queue->connector);
+        sl_spool_iter_clear(&queue->iter);
+        if (owns_scratch_and_spool(up, queue)) {
+            sl_spool_free(queue->spool);
+            free(queue->scratch.at);
         }
     }
-    for (size_t i = 0; i < s->room_count; i++)
-        free(s->rooms[i]);
-    free(s->spillers_room);
-    sl_spool_free(s->spool);
-    sl_spool_free(s->spillers);
-    sl_way_clear(&s->looks);
-    free(s);
+    for (size_t i = 0; i < up->free_buffers; i++)
+        free(up->buffers[i]);
+    free(up->spill_buffer);
+    sl_spool_free(up->spool);
+    sl_spool_free(up->spill_spool);
+    sl_connector_clear(&up->probe_connector);
+    free(up);
 }

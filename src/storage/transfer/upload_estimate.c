@@ -11,15 +11,16 @@
 #define HOUR   (60 * MINUTE)
 #define DAY    (24 * HOUR)
 
-struct sl_span sl_span_of(uint64_t s)
+struct sl_estimate_duration sl_estimate_format_duration(uint64_t seconds)
 {
-    uint64_t minutes = s / MINUTE + 1, hours = (s + HOUR - 1) / HOUR, days = (s + DAY - 1) / DAY;
-    struct sl_span ret;
+    uint64_t minutes = seconds / MINUTE + 1, hours = (seconds + HOUR - 1) / HOUR,
+             days = (seconds + DAY - 1) / DAY;
+    struct sl_estimate_duration ret;
 
-    if (s > 2 * DAY)
+    if (seconds > 2 * DAY)
         (void)snprintf(ret.text, sizeof ret.text, N_("%llu day", "%llu days", days),
                        (unsigned long long)days);
-    else if (s > 2 * HOUR)
+    else if (seconds > 2 * HOUR)
         (void)snprintf(ret.text, sizeof ret.text, N_("%llu hour", "%llu hours", hours),
                        (unsigned long long)hours);
     else
@@ -28,73 +29,83 @@ struct sl_span sl_span_of(uint64_t s)
     return ret;
 }
 
-static int by_size(const void *a, const void *b)
+static int compare_u64(const void *a, const void *b)
 {
     const uint64_t *x = a, *y = b;
 
     return (*x > *y) - (*x < *y);
 }
 
-struct left {            /* of one sort */
-    uint64_t first, all; /* bytes until as many have it as give it back; until all have it */
-    unsigned have;       /* have it now */
+struct remaining_upload { /* of one sort */
+    /* bytes until as many have it as give it back; until all have it */
+    uint64_t until_restorable, total;
+    unsigned complete_keepers; /* have it now */
 };
 
 /* Those who lack least come first: see upload_scheduler.h. */
-static struct left left_of(const struct sl_outlook *o, bool copies)
+static struct remaining_upload sum_remaining_bytes(const struct sl_upload_estimate *estimate,
+                                                   bool proxies)
 {
-    uint64_t lacks[SL_KEEPERS_MAX];
-    struct left l = { 0 };
+    uint64_t missing[SL_KEEPERS_MAX];
+    struct remaining_upload remaining = { 0 };
 
-    for (unsigned i = 0; i < o->count; i++) {
-        lacks[i] = copies ? o->lacks[i].copies : o->lacks[i].all - o->lacks[i].copies;
-        l.all += lacks[i];
-        l.have += lacks[i] == 0 ? 1 : 0;
+    for (unsigned i = 0; i < estimate->count; i++) {
+        missing[i] = proxies ? estimate->backlog[i].proxy_bytes
+                             : estimate->backlog[i].total_bytes - estimate->backlog[i].proxy_bytes;
+        remaining.total += missing[i];
+        remaining.complete_keepers += missing[i] == 0 ? 1 : 0;
     }
-    qsort(lacks, o->count, sizeof *lacks, by_size);
-    for (unsigned i = 0; i < o->count && i < o->need; i++)
-        l.first += lacks[i];
-    return l;
+    qsort(missing, estimate->count, sizeof *missing, compare_u64);
+    for (unsigned i = 0; i < estimate->count && i < estimate->need; i++)
+        remaining.until_restorable += missing[i];
+    return remaining;
 }
 
-bool sl_outlook_copies(const struct sl_outlook *o, bool had_copies, char ret[SL_OUTLOOK_TEXT])
+bool sl_estimate_format_proxies(const struct sl_upload_estimate *estimate, bool had_proxies,
+                                char ret[SL_ESTIMATE_TEXT])
 {
-    struct left l = left_of(o, true);
+    struct remaining_upload remaining = sum_remaining_bytes(estimate, true);
 
     ret[0] = '\0';
-    if (o->count < o->need || (!had_copies && l.all == 0))
+    if (estimate->count < estimate->need || (!had_proxies && remaining.total == 0))
         return false;
-    if (l.have >= o->need)
+    if (remaining.complete_keepers >= estimate->need)
         (void)snprintf(
-            ret, SL_OUTLOOK_TEXT,
-            _("proxy clips: uploaded to %u of %u remote keepers; any %u can restore them"), l.have,
-            o->count, o->need);
-    else if (o->bytes_s > 0)
-        (void)snprintf(ret, SL_OUTLOOK_TEXT,
-                       _("proxy clips: %s to send; they can be restored from remote keepers in %s"),
-                       sl_amount_of(l.all).text, sl_span_of(l.first / o->bytes_s).text);
-    return l.have >= o->need;
+            ret, SL_ESTIMATE_TEXT,
+            _("proxy clips: uploaded to %u of %u remote keepers; any %u can restore them"),
+            remaining.complete_keepers, estimate->count, estimate->need);
+    else if (estimate->bytes_per_s > 0)
+        (void)snprintf(
+            ret, SL_ESTIMATE_TEXT,
+            _("proxy clips: %s to send; they can be restored from remote keepers in %s"),
+            sl_amount_format(remaining.total).text,
+            sl_estimate_format_duration(remaining.until_restorable / estimate->bytes_per_s).text);
+    return remaining.complete_keepers >= estimate->need;
 }
 
 /* Before them go the small copies. */
-void sl_outlook_originals(const struct sl_outlook *o, char ret[SL_OUTLOOK_TEXT])
+void sl_estimate_format_originals(const struct sl_upload_estimate *estimate,
+                                  char ret[SL_ESTIMATE_TEXT])
 {
-    struct left l = left_of(o, false), copies = left_of(o, true);
+    struct remaining_upload remaining = sum_remaining_bytes(estimate, false),
+                            proxies = sum_remaining_bytes(estimate, true);
 
     ret[0] = '\0';
-    if (l.all == 0 || o->bytes_s == 0)
+    if (remaining.total == 0 || estimate->bytes_per_s == 0)
         return;
-    uint64_t all_s = (copies.all + l.all) / o->bytes_s;
-    if (l.have >= o->need || o->count <= o->need)
+    uint64_t total_s = (proxies.total + remaining.total) / estimate->bytes_per_s;
+    if (remaining.complete_keepers >= estimate->need || estimate->count <= estimate->need)
         (void)snprintf(
-            ret, SL_OUTLOOK_TEXT,
+            ret, SL_ESTIMATE_TEXT,
             _("originals: %s to send; at this speed, all remote keepers will have them in %s"),
-            sl_amount_of(l.all).text, sl_span_of(all_s).text);
+            sl_amount_format(remaining.total).text, sl_estimate_format_duration(total_s).text);
     else
-        (void)snprintf(ret, SL_OUTLOOK_TEXT,
+        (void)snprintf(ret, SL_ESTIMATE_TEXT,
                        _("originals: %s to send; at this speed, %u remote keepers will have them "
                          "in %s, and all %u in %s"),
-                       sl_amount_of(l.all).text, o->need,
-                       sl_span_of((copies.all + l.first) / o->bytes_s).text, o->count,
-                       sl_span_of(all_s).text);
+                       sl_amount_format(remaining.total).text, estimate->need,
+                       sl_estimate_format_duration((proxies.total + remaining.until_restorable) /
+                                                   estimate->bytes_per_s)
+                           .text,
+                       estimate->count, sl_estimate_format_duration(total_s).text);
 }

@@ -10,24 +10,27 @@
 #include "base/message.h"
 #include "format/setup.h"
 
-#define SL_OUTLOOK_TEXT 300u
+#define SL_ESTIMATE_TEXT 300u
 
-struct sl_outlook { /* what remote keepers still lack */
-    unsigned need;  /* keepers needed to restore everything */
+struct sl_upload_estimate { /* what remote keepers still lack */
+    unsigned need;          /* keepers needed to restore everything */
     unsigned count;
     struct {
-        uint64_t copies, all; /* bytes of proxy clips, and total bytes including them */
-    } lacks[SL_KEEPERS_MAX];
-    uint64_t bytes_s; /* measured rate, including outages; 0: unknown */
+        /* bytes of proxy clips, and total bytes including them */
+        uint64_t proxy_bytes, total_bytes;
+    } backlog[SL_KEEPERS_MAX];
+    uint64_t bytes_per_s; /* measured rate, including outages; 0: unknown */
 };
 
-/* Each writes "" if there is nothing to report. `had_copies`: proxy clips were waiting earlier in
+/* Each writes "" if there is nothing to report. `had_proxies`: proxy clips were waiting earlier in
  * this command. Returns true if the proxy clips can be restored from the remote keepers. */
-bool sl_outlook_copies(const struct sl_outlook *o, bool had_copies, char ret[SL_OUTLOOK_TEXT]);
-void sl_outlook_originals(const struct sl_outlook *o, char ret[SL_OUTLOOK_TEXT]);
+bool sl_estimate_format_proxies(const struct sl_upload_estimate *estimate, bool had_proxies,
+                                char ret[SL_ESTIMATE_TEXT]);
+void sl_estimate_format_originals(const struct sl_upload_estimate *estimate,
+                                  char ret[SL_ESTIMATE_TEXT]);
 
 /* A duration such as "9 days", "5 hours" or "20 minutes": rounded up, and at least one minute. */
-struct sl_span {
+struct sl_estimate_duration {
     char text[48];
 };
-struct sl_span sl_span_of(uint64_t seconds);
+struct sl_estimate_duration sl_estimate_format_duration(uint64_t seconds);

@@ -15,311 +15,328 @@
 
 /* ---- the keeper ---- */
 
-struct way_of { /* a parcel */
-    struct sl_sending *sending;
-    struct parcel *parcel;
+struct put_context { /* a parcel */
+    struct sl_uploader *up;
+    struct upload_item *item;
 };
 
 /* What is in the spool already keeps its name. */
-static void rename_parcel(void *who, const struct sl_object *name)
+static void on_item_renamed(void *ctx, const struct sl_object *name)
 {
-    const struct way_of *r = who;
-    struct sl_gate *gate = r->sending->in.gate;
+    const struct put_context *context = ctx;
+    struct sl_mutex *mutex = context->up->args.mutex;
 
-    sl_gate_lock(gate);
-    while (r->parcel->state == PARCEL_SPILLING)
-        sl_gate_wait(gate, 0);
-    if (r->parcel->state != PARCEL_SPOOLED)
-        r->parcel->name = *name;
-    sl_gate_unlock(gate);
+    sl_mutex_lock(mutex);
+    while (context->item->state == ITEM_SPILLING)
+        sl_mutex_wait(mutex, 0);
+    if (context->item->state != ITEM_SPOOLED)
+        context->item->name = *name;
+    sl_mutex_unlock(mutex);
 }
 
 /* Entries are short, and wait for nobody's turn. */
-static bool takes_turns(const struct sl_sending *s, const struct parcel *p)
+static bool is_scheduled_upload(const struct sl_uploader *up, const struct upload_item *item)
 {
-    return p->name.kind == SL_OBJECT_FULL && !s->in.one_thread &&
-           sl_keeper_is_dialled(p->lane->info->url);
+    return item->name.kind == SL_OBJECT_SHARD && !up->args.one_thread &&
+           sl_keeper_is_server_url(item->queue->info->url);
 }
 
 /* What memory waits for goes at once. */
-static bool may_send(struct sl_sending *s, struct parcel *p)
+static bool wait_for_upload_turn(struct sl_uploader *up, struct upload_item *item)
 {
-    if (!takes_turns(s, p))
+    if (!is_scheduled_upload(up, item))
         return true;
-    if (p->load == NULL)
-        return sl_turn_take(s, p->lane, p->roll_left);
-    sl_turn_sends(s, p->lane);
+    if (item->submission == NULL)
+        return sl_scheduler_wait_for_turn(up, item->queue, item->left_in_roll);
+    sl_scheduler_mark_uploading(up, item->queue);
     return true;
 }
 
-static void landed(void *who)
+static void on_item_uploaded(void *ctx)
 {
-    const struct way_of *w = who;
+    const struct put_context *context = ctx;
 
-    if (takes_turns(w->sending, w->parcel))
-        sl_turn_rests(w->sending, w->parcel->lane);
+    if (is_scheduled_upload(context->up, context->item))
+        sl_scheduler_mark_uploaded(context->up, context->item->queue);
 }
 
-static sl_rc put(struct sl_sending *s, struct parcel *p, struct sl_err *err)
+static sl_rc put_item(struct sl_uploader *up, struct upload_item *item, struct sl_err *err)
 {
-    const struct sl_load *in = p->load != NULL ? &p->load->in : NULL;
-    struct way_of way = { s, p };
-    struct sl_putting put = { .name = p->name,
-                              .pieces = p->pieces,
-                              .count = p->count,
-                              .scratch = p->lane->scratch,
-                              .names = in != NULL ? in->names : NULL,
-                              .keeper = &p->lane->info->id,
-                              .number = in != NULL ? in->number : 0,
-                              .shard = in != NULL ? in->to[p->lane->number].shard : 0,
-                              .renamed = rename_parcel,
-                              .landed = landed,
-                              .who = &way };
+    const struct sl_upload_request *request =
+        item->submission != NULL ? &item->submission->request : NULL;
+    struct put_context context = { up, item };
+    struct sl_put_args args = { .name = item->name,
+                                .pieces = item->pieces,
+                                .count = item->piece_count,
+                                .scratch = item->queue->scratch,
+                                .name_key = request != NULL ? request->name_key : NULL,
+                                .keeper = &item->queue->info->id,
+                                .number = request != NULL ? request->number : 0,
+                                .shard = request != NULL
+                                             ? request->objects[item->queue->index].shard
+                                             : 0,
+                                .on_renamed = on_item_renamed,
+                                .on_uploaded = on_item_uploaded,
+                                .ctx = &context };
 
-    return sl_put(p->lane->keeper, &put, &p->held, err);
+    return sl_put_and_verify(item->queue->keeper, &args, &item->result, err);
 }
 
 /* So many connections at a time: whoever is to have one more waits, and gives it up behind it. */
-static bool is_bounded(const struct sl_sending *s, const struct lane *l)
+static bool has_connection_limit(const struct sl_uploader *up, const struct upload_queue *queue)
 {
-    return s->in.vault->net.connections > 0 && sl_keeper_is_dialled(l->info->url);
+    return up->args.vault->net.connections > 0 && sl_keeper_is_server_url(queue->info->url);
 }
 
-static void take_connection(struct sl_sending *s, const struct lane *l)
+static void acquire_connection(struct sl_uploader *up, const struct upload_queue *queue)
 {
-    if (!is_bounded(s, l))
+    if (!has_connection_limit(up, queue))
         return;
-    sl_gate_lock(s->in.gate);
-    while (s->connected >= s->in.vault->net.connections && !s->quit)
-        sl_gate_wait(s->in.gate, 0);
-    s->connected++;
-    sl_gate_unlock(s->in.gate);
+    sl_mutex_lock(up->args.mutex);
+    while (up->connections >= up->args.vault->net.connections && !up->quit)
+        sl_mutex_wait(up->args.mutex, 0);
+    up->connections++;
+    sl_mutex_unlock(up->args.mutex);
 }
 
-static void give_connection(struct sl_sending *s, struct lane *l)
+static void release_connection(struct sl_uploader *up, struct upload_queue *queue)
 {
-    if (!is_bounded(s, l))
+    if (!has_connection_limit(up, queue))
         return;
-    sl_keeper_disconnect(l->keeper);
-    sl_gate_lock(s->in.gate);
-    s->connected--;
-    sl_gate_wake(s->in.gate);
-    sl_gate_unlock(s->in.gate);
+    sl_keeper_disconnect(queue->keeper);
+    sl_mutex_lock(up->args.mutex);
+    up->connections--;
+    sl_mutex_wake_all(up->args.mutex);
+    sl_mutex_unlock(up->args.mutex);
 }
 
-sl_rc sl_lane_reach(struct lane *l, struct sl_err *err)
+sl_rc sl_upload_queue_connect(struct upload_queue *queue, struct sl_err *err)
 {
-    if (l->keeper == NULL)
-        SL_TRY(sl_way_reach(&l->way, l->now.place, &l->keeper, err));
-    if (l->keeper != NULL)
-        l->keeper->spares_line = true;
+    if (queue->keeper == NULL)
+        SL_TRY(sl_connector_open_keeper(&queue->connector, queue->status.keeper_index,
+                                        &queue->keeper, err));
+    if (queue->keeper != NULL)
+        queue->keeper->avoid_reupload = true;
     return SL_OK;
 }
 
 /* With the patience that objects get, a host that drops what it is sent would hold its lane for
  * minutes. */
-bool sl_lane_glance(struct sl_sending *s, const struct lane *l, struct sl_keeper_place *ret)
+bool sl_upload_queue_probe_keeper(struct sl_uploader *up, const struct upload_queue *queue,
+                                  struct sl_keeper_location *ret)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
 
-    if (sl_way_reach(&s->looks, l->now.place, &k, NULL) != SL_OK)
+    if (sl_connector_open_keeper(&up->probe_connector, queue->status.keeper_index, &k, NULL) !=
+        SL_OK)
         return false;
-    sl_keeper_place_of(k, ret);
-    sl_way_heard(&s->looks, l->now.place, ret->silent ? SL_E_RETRY : SL_OK, NULL);
-    return !ret->silent;
+    sl_keeper_get_location(k, ret);
+    sl_connector_record_result(&up->probe_connector, queue->status.keeper_index,
+                               ret->no_response ? SL_E_RETRY : SL_OK, NULL);
+    return !ret->no_response;
 }
 
 /* Who was asked where it is before it was there (a store that was starting) is asked again by the
  * handle through which it has taken something. A folder was there, or was not opened. */
-static void see_where(struct sl_sending *s, struct lane *l)
+static void update_keeper_location(struct sl_uploader *up, struct upload_queue *queue)
 {
-    struct sl_keeper_place where;
+    struct sl_keeper_location location;
 
-    if (l->placed || !sl_keeper_is_dialled(l->info->url))
+    if (queue->located || !sl_keeper_is_server_url(queue->info->url))
         return;
-    sl_keeper_place_of(l->keeper, &where);
-    sl_gate_lock(s->in.gate);
-    l->now.where = where;
-    l->placed = true;
-    sl_gate_unlock(s->in.gate);
+    sl_keeper_get_location(queue->keeper, &location);
+    sl_mutex_lock(up->args.mutex);
+    queue->status.location = location;
+    queue->located = true;
+    sl_mutex_unlock(up->args.mutex);
 }
 
 /* Wait before another try; false: there shall be none. */
-static bool pause_after(const struct sl_sending *s, unsigned tried)
+static bool wait_before_retry(const struct sl_uploader *up, unsigned tried)
 {
     unsigned ms = PAUSE_MS << (2 * (tried - 1));
     uint8_t jitter = 0;
 
-    (void)s->in.os->random(s->in.os->self, &jitter, sizeof jitter);
-    for (ms += ms * jitter / 512; ms > TICK_MS && !sl_sending_stopped(s); ms -= TICK_MS)
-        s->in.os->sleep_ms(s->in.os->self, TICK_MS);
-    return !sl_sending_stopped(s);
+    (void)up->args.os->random(up->args.os->self, &jitter, sizeof jitter);
+    for (ms += ms * jitter / 512; ms > TICK_MS && !sl_uploader_is_stopped(up); ms -= TICK_MS)
+        up->args.os->sleep_ms(up->args.os->self, TICK_MS);
+    return !sl_uploader_is_stopped(up);
 }
 
-sl_rc sl_parcel_try(struct sl_sending *s, struct parcel *p, struct sl_err *err)
+sl_rc sl_upload_item_send(struct sl_uploader *up, struct upload_item *item, struct sl_err *err)
 {
-    struct lane *l = p->lane;
+    struct upload_queue *queue = item->queue;
 
     for (unsigned tried = 1;; tried++) {
-        if (!may_send(s, p))
+        if (!wait_for_upload_turn(up, item))
             return sl_fail(err, SL_E_CANCELLED, _("stopped"));
-        take_connection(s, l);
-        __atomic_store_n(&l->busy_ns, s->in.os->monotonic_ns(s->in.os->self), __ATOMIC_RELAXED);
-        sl_rc rc = sl_lane_reach(l, err);
+        acquire_connection(up, queue);
+        __atomic_store_n(&queue->busy_since_ns, up->args.os->monotonic_ns(up->args.os->self),
+                         __ATOMIC_RELAXED);
+        sl_rc rc = sl_upload_queue_connect(queue, err);
         if (rc == SL_OK)
-            rc = put(s, p, err);
+            rc = put_item(up, item, err);
         if (rc == SL_OK)
-            see_where(s, l);
-        __atomic_store_n(&l->busy_ns, 0, __ATOMIC_RELAXED);
-        give_connection(s, l);
-        if (rc != SL_OK && takes_turns(s, p))
-            sl_turn_over(s, l);
+            update_keeper_location(up, queue);
+        __atomic_store_n(&queue->busy_since_ns, 0, __ATOMIC_RELAXED);
+        release_connection(up, queue);
+        if (rc != SL_OK && is_scheduled_upload(up, item))
+            sl_scheduler_mark_idle(up, queue);
         if (rc == SL_E_BROKEN)
             rc = SL_E_REFUSED; /* broken is what this machine's disk altered */
-        if (rc != SL_E_RETRY || tried == TRIES || !pause_after(s, tried))
+        if (rc != SL_E_RETRY || tried == TRIES || !wait_before_retry(up, tried))
             return rc;
-        sl_keeper_free(SL_TAKE(l->keeper));
+        sl_keeper_free(SL_TAKE(queue->keeper));
     }
 }
 
 /* ---- what came of it ---- */
 
-void sl_lane_gave_up(struct sl_sending *s, struct lane *l, sl_rc rc, const struct sl_err *why)
+void sl_upload_queue_record_failure(struct sl_uploader *up, struct upload_queue *queue, sl_rc rc,
+                                    const struct sl_err *cause)
 {
-    sl_gate_lock(s->in.gate);
+    sl_mutex_lock(up->args.mutex);
     if (rc != SL_E_BROKEN) { /* that is this disk's fault */
-        l->now.state = SL_LANE_AWAY;
-        l->away_ns = s->in.os->monotonic_ns(s->in.os->self);
+        queue->status.state = SL_UPLOAD_UNREACHABLE;
+        queue->unreachable_ns = up->args.os->monotonic_ns(up->args.os->self);
     }
     if (rc != SL_E_CANCELLED) {
-        sl_lane_trouble(l, why);
-        l->now.refuses = sl_lane_is_refusal(rc);
+        sl_upload_queue_set_error(queue, cause);
+        queue->status.refuses = sl_upload_error_is_refusal(rc);
     }
-    sl_gate_wake(s->in.gate);
-    sl_gate_unlock(s->in.gate);
+    sl_mutex_wake_all(up->args.mutex);
+    sl_mutex_unlock(up->args.mutex);
 }
 
-bool sl_parcel_spool(struct sl_sending *s, struct sl_spool *spool, struct parcel *p)
+bool sl_upload_item_write_to_spool(struct sl_uploader *up, struct sl_spool *spool,
+                                   struct upload_item *item)
 {
-    struct lane *l = p->lane;
-    struct sl_err why = { 0 };
+    struct upload_queue *queue = item->queue;
+    struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_spool_put_of(spool, &p->group, &l->info->id, &p->name, p->pieces, p->count, &why);
-    sl_gate_lock(s->in.gate);
+    sl_rc rc = sl_spool_put_in_group(spool, &item->group, &queue->info->id, &item->name,
+                                     item->pieces, item->piece_count, &cause);
+    sl_mutex_lock(up->args.mutex);
     if (rc == SL_OK) {
-        p->state = PARCEL_SPOOLED;
-        p->load->spooled |= 1u << l->number;
-        l->waits = MORE_WAITS;
-        l->spilled++;
-        sl_parcel_tell(s, p, SL_HELD_WAITS);
+        item->state = ITEM_SPOOLED;
+        item->submission->spooled |= 1u << queue->index;
+        queue->backlog = BACKLOG_NEW;
+        queue->spilled++;
+        sl_upload_item_report(up, item, SL_COPY_SPOOLED);
     } else {
-        (void)snprintf(s->spool_trouble, sizeof s->spool_trouble, "%.*s",
-                       (int)strcspn(why.text, "\n"), why.text);
-        sl_lane_trouble(l, &why);
+        (void)snprintf(up->spool_error, sizeof up->spool_error, "%.*s",
+                       (int)strcspn(cause.text, "\n"), cause.text);
+        sl_upload_queue_set_error(queue, &cause);
     }
-    sl_gate_unlock(s->in.gate);
+    sl_mutex_unlock(up->args.mutex);
     return rc == SL_OK;
 }
 
 /* Formatting the card may empty it: it is none of the k+1 for whose sake the spool forgets. */
-static bool is_on_card(const struct sl_sending *s, const struct lane *l)
+static bool is_keeper_on_card(const struct sl_uploader *up, const struct upload_queue *queue)
 {
-    struct sl_disk_seat lies = { l->info, &l->now.where };
+    struct sl_domain_keeper slot = { queue->info, &queue->status.location };
 
-    return sl_disk_tie_to_any(&lies, s->in.cards, s->in.card_count) == SL_DISK_ON_CARD;
+    return sl_domain_overlap_with_cards(&slot, up->args.cards, up->args.card_count) ==
+           SL_DOMAIN_ON_CARD;
 }
 
 /* What it took without a word about it is kept until k+1 others have proved theirs. A home that
  * remembers what was proved must know first that its spool says nothing of this keeper any more. */
-static sl_rc unspool(struct sl_sending *s, struct parcel *p, bool on_card, bool enough,
-                     struct sl_err *err)
+static sl_rc update_spool_after_upload(struct sl_uploader *up, struct upload_item *item,
+                                       bool on_card, bool enough, struct sl_err *err)
 {
-    const struct sl_id none = { { 0 } }, *keeper = &p->lane->info->id;
-    struct sl_spool *spool = p->lane->spool;
-    bool spooled = p->state == PARCEL_SPOOLED, taken = p->held == SL_HELD_TAKEN;
+    const struct sl_id none = { { 0 } }, *keeper = &item->queue->info->id;
+    struct sl_spool *spool = item->queue->spool;
+    bool spooled = item->state == ITEM_SPOOLED, only_accepted = item->result == SL_COPY_ACCEPTED;
 
-    if (p->load == NULL && p->held != SL_HELD_PROVED && s->in.vault->care_identity != NULL)
-        SL_TRY(sl_proved_doubt(s->in.home, s->in.vault, keeper, err));
-    if (taken && !enough)
-        return (spooled ? sl_spool_took : sl_spool_put_answered)(spool, &p->group, keeper, &p->name,
-                                                                 p->pieces, p->count, err);
-    return spooled
-               ? sl_spool_leave(spool, p->held, on_card ? &none : &p->group, keeper, &p->name, err)
-               : SL_OK;
+    if (item->submission == NULL && item->result != SL_COPY_VERIFIED &&
+        up->args.vault->journal_identity != NULL)
+        SL_TRY(sl_ledger_mark_unverified_send(up->args.home, up->args.vault, keeper, err));
+    if (only_accepted && !enough)
+        return (spooled ? sl_spool_move_to_unverified : sl_spool_put_unverified)(
+            spool, &item->group, keeper, &item->name, item->pieces, item->piece_count, err);
+    return spooled ? sl_spool_dequeue(spool, item->result, on_card ? &none : &item->group, keeper,
+                                      &item->name, err)
+                   : SL_OK;
 }
 
-void sl_lane_took(struct sl_sending *s, struct lane *l, enum sl_object_kind kind)
+void sl_upload_queue_count_accepted(struct sl_uploader *up, struct upload_queue *queue,
+                                    enum sl_object_kind kind)
 {
-    uint64_t bytes = sl_object_bytes(kind), *due = &l->now.due_bytes;
+    uint64_t bytes = sl_object_bytes(kind), *pending = &queue->status.pending_bytes;
 
-    sl_gate_lock(s->in.gate);
-    *due -= *due < bytes ? *due : bytes;
-    l->stuck = l->now.refuses = false;
-    if (s->in.stays && !l->now.said) /* what the line did, and is over */
-        l->now.trouble[0] = '\0';
-    sl_gate_unlock(s->in.gate);
+    sl_mutex_lock(up->args.mutex);
+    *pending -= *pending < bytes ? *pending : bytes;
+    queue->stalled = queue->status.refuses = false;
+    if (up->args.wait_for_all && !queue->status.error_reported) /* what the line did, and is over */
+        queue->status.first_error[0] = '\0';
+    sl_mutex_unlock(up->args.mutex);
 }
 
 /* With the gate held. */
-static void note_held(struct load *d, struct lane *l, enum sl_held held, bool counts, bool kept)
+static void record_copy_state(struct submission *submission, struct upload_queue *queue,
+                              enum sl_copy_state state, bool verified, bool kept_in_spool)
 {
-    uint32_t bit = 1u << l->number;
+    uint32_t bit = 1u << queue->index;
 
-    l->now.given = sl_held_worse(l->now.given, held);
-    d->spooled &= ~bit;
-    d->proved |= counts ? bit : 0;
-    d->answered |= kept ? bit : 0;
+    queue->status.worst_result = sl_copy_worse_state(queue->status.worst_result, state);
+    submission->spooled &= ~bit;
+    submission->verified |= verified ? bit : 0;
+    submission->unverified |= kept_in_spool ? bit : 0;
 }
 
-void sl_parcel_settle(struct sl_sending *s, struct parcel *p)
+void sl_upload_item_record_success(struct sl_uploader *up, struct upload_item *item)
 {
-    struct lane *l = p->lane;
-    struct load *d = p->load;
-    struct sl_err why = { 0 };
+    struct upload_queue *queue = item->queue;
+    struct submission *submission = item->submission;
+    struct sl_err cause = { 0 };
 
-    sl_gate_lock(s->in.gate);
-    bool on_card = is_on_card(s, l), spooled = p->state == PARCEL_SPOOLED;
-    bool enough = d != NULL && (unsigned)__builtin_popcount(d->proved) > s->in.vault->need;
-    sl_gate_unlock(s->in.gate);
-    sl_rc rc = unspool(s, p, on_card, enough, &why);
-    if (rc != SL_OK && d == NULL) {
-        sl_lane_gave_up(s, l, rc, &why);
+    sl_mutex_lock(up->args.mutex);
+    bool on_card = is_keeper_on_card(up, queue), spooled = item->state == ITEM_SPOOLED;
+    bool enough = submission != NULL &&
+                  (unsigned)__builtin_popcount(submission->verified) > up->args.vault->need;
+    sl_mutex_unlock(up->args.mutex);
+    sl_rc rc = update_spool_after_upload(up, item, on_card, enough, &cause);
+    if (rc != SL_OK && submission == NULL) {
+        sl_upload_queue_record_failure(up, queue, rc, &cause);
         return;
     }
-    sl_gate_lock(s->in.gate);
+    sl_mutex_lock(up->args.mutex);
     if (rc != SL_OK)
-        sl_lane_trouble(l, &why);
-    if (d == NULL)
-        l->now.weak |= p->held == SL_HELD_MEMORY;
+        sl_upload_queue_set_error(queue, &cause);
+    if (submission == NULL)
+        queue->status.read_from_cache |= item->result == SL_COPY_CACHED;
     else
-        note_held(d, l, p->held, p->held == SL_HELD_PROVED && !on_card,
-                  p->held == SL_HELD_TAKEN && !enough && rc == SL_OK);
-    if (rc == SL_OK && spooled && l->spilled > 0 && --l->spilled == 0 &&
-        l->now.state == SL_LANE_BEHIND)
-        l->now.state = SL_LANE_KEEPS_UP;
-    s->sent.objects++;
-    s->sent.bytes += p->came ? 0 : sl_object_bytes(p->name.kind);
-    sl_gate_unlock(s->in.gate);
+        record_copy_state(submission, queue, item->result,
+                          item->result == SL_COPY_VERIFIED && !on_card,
+                          item->result == SL_COPY_ACCEPTED && !enough && rc == SL_OK);
+    if (rc == SL_OK && spooled && queue->spilled > 0 && --queue->spilled == 0 &&
+        queue->status.state == SL_UPLOAD_BEHIND)
+        queue->status.state = SL_UPLOAD_DIRECT;
+    up->sent.objects++;
+    up->sent.bytes += item->arrived_on_disk ? 0 : sl_object_bytes(item->name.kind);
+    sl_mutex_unlock(up->args.mutex);
 }
 
-void sl_parcel_deliver(struct sl_sending *s, struct parcel *p)
+void sl_upload_item_send_or_spool(struct sl_uploader *up, struct upload_item *item)
 {
-    struct lane *l = p->lane;
-    struct sl_err why = { 0 };
-    sl_rc rc = sl_parcel_try(s, p, &why);
+    struct upload_queue *queue = item->queue;
+    struct sl_err cause = { 0 };
+    sl_rc rc = sl_upload_item_send(up, item, &cause);
 
-    sl_gate_lock(s->in.gate);
-    while (p->state == PARCEL_SPILLING)
-        sl_gate_wait(s->in.gate, 0);
-    if (p->state == PARCEL_DUE)
-        p->state = PARCEL_SETTLED;
-    sl_gate_unlock(s->in.gate);
+    sl_mutex_lock(up->args.mutex);
+    while (item->state == ITEM_SPILLING)
+        sl_mutex_wait(up->args.mutex, 0);
+    if (item->state == ITEM_PENDING)
+        item->state = ITEM_FINISHING;
+    sl_mutex_unlock(up->args.mutex);
     if (rc == SL_OK) {
-        sl_lane_took(s, l, p->name.kind);
-        sl_parcel_settle(s, p);
+        sl_upload_queue_count_accepted(up, queue, item->name.kind);
+        sl_upload_item_record_success(up, item);
         return;
     }
-    sl_lane_gave_up(s, l, rc, &why);
-    if (p->state != PARCEL_SPOOLED && !sl_parcel_spool(s, l->spool, p))
-        p->held = SL_HELD_LACKS;
+    sl_upload_queue_record_failure(up, queue, rc, &cause);
+    if (item->state != ITEM_SPOOLED && !sl_upload_item_write_to_spool(up, queue->spool, item))
+        item->result = SL_COPY_MISSING;
 }

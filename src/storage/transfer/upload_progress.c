@@ -10,135 +10,140 @@
 #include "transfer/upload_estimate.h"
 #include "transfer/upload_queue.h"
 
-#define SECOND    UINT64_C(1000000000)
-#define DEAD_NS   (10 * SECOND)
-#define SILENT_NS (60 * SECOND)  /* then it is said */
-#define FIRST_NS  (120 * SECOND) /* before that the pace says little */
-#define LOOK_NS   (600 * SECOND)
-#define SAY_NS    (3600 * SECOND)
-#define PACE_NS   (86400 * SECOND)
+#define SECOND               UINT64_C(1000000000)
+#define OUTAGE_NS            (10 * SECOND)
+#define REPORT_OUTAGE_NS     (60 * SECOND)  /* then it is said */
+#define FIRST_ESTIMATE_NS    (120 * SECOND) /* before that the pace says little */
+#define ESTIMATE_INTERVAL_NS (600 * SECOND)
+#define REPORT_INTERVAL_NS   (3600 * SECOND)
+#define RATE_WINDOW_NS       (86400 * SECOND)
 
-static void say(const struct sl_sending *s, const char *text)
+static void report_info(const struct sl_uploader *up, const char *text)
 {
     if (text[0] != '\0')
-        s->in.voice->say(s->in.voice->who, SL_SAY_INFO, text);
+        up->args.reporter->report(up->args.reporter->ctx, SL_SAY_INFO, text);
 }
 
 /* With the gate held. */
-static void measure(struct sl_sending *s, uint64_t now)
+static void measure_throughput(struct sl_uploader *up, uint64_t now)
 {
-    struct minding *m = &s->minding;
-    uint64_t through = 0;
+    struct upload_monitor *monitor = &up->monitor;
+    uint64_t transferred = 0;
 
-    for (size_t i = 0; i < s->in.lane_count; i++) {
-        const struct lane *l = &s->lanes[i];
-        uint64_t moved = __atomic_load_n(&l->moved_ns, __ATOMIC_RELAXED);
-        through += __atomic_load_n(&l->through_bytes, __ATOMIC_RELAXED);
-        m->moved_ns = moved > m->moved_ns ? moved : m->moved_ns;
+    for (size_t i = 0; i < up->args.queue_count; i++) {
+        const struct upload_queue *queue = &up->queues[i];
+        uint64_t last_transfer = __atomic_load_n(&queue->last_transfer_ns, __ATOMIC_RELAXED);
+        transferred += __atomic_load_n(&queue->transferred_bytes, __ATOMIC_RELAXED);
+        monitor->last_transfer_ns =
+            last_transfer > monitor->last_transfer_ns ? last_transfer : monitor->last_transfer_ns;
     }
-    m->bytes += through - m->through;
-    m->through = through;
-    m->ns += now - m->at_ns;
-    m->at_ns = now;
-    if (m->ns > PACE_NS) { /* of the last day, about */
-        m->ns /= 2;
-        m->bytes /= 2;
+    monitor->window_bytes += transferred - monitor->counted_bytes;
+    monitor->counted_bytes = transferred;
+    monitor->window_ns += now - monitor->measured_ns;
+    monitor->measured_ns = now;
+    if (monitor->window_ns > RATE_WINDOW_NS) { /* of the last day, about */
+        monitor->window_ns /= 2;
+        monitor->window_bytes /= 2;
     }
 }
 
 /* ---- the line ---- */
 
 /* With the gate held. Whoever has nothing to send is not silent. */
-static bool has_far_work(const struct sl_sending *s)
+static bool has_remote_backlog(const struct sl_uploader *up)
 {
-    for (size_t i = 0; i < s->in.lane_count; i++)
-        if (s->lanes[i].waits != NOTHING_WAITS && sl_keeper_is_dialled(s->lanes[i].info->url))
+    for (size_t i = 0; i < up->args.queue_count; i++)
+        if (up->queues[i].backlog != BACKLOG_NONE &&
+            sl_keeper_is_server_url(up->queues[i].info->url))
             return true;
     return false;
 }
 
-static void clock_ago(const struct sl_sending *s, uint64_t ns, char ret[8])
+static void format_past_time(const struct sl_uploader *up, uint64_t ago_ns, char ret[8])
 {
     struct timespec now = { 0 };
     struct tm tm = { 0 };
 
-    (void)s->in.os->clock(s->in.os->self, &now);
-    time_t then = now.tv_sec - (time_t)(ns / SECOND);
+    (void)up->args.os->clock(up->args.os->self, &now);
+    time_t then = now.tv_sec - (time_t)(ago_ns / SECOND);
     if (localtime_r(&then, &tm) == NULL || strftime(ret, 8, "%H:%M", &tm) == 0)
         (void)snprintf(ret, 8, "?");
 }
 
-bool sl_line_is_silent(const struct sl_sending *s)
+bool sl_uploader_is_network_down(const struct sl_uploader *up)
 {
-    return s->in.stays && s->minding.at_ns > s->minding.moved_ns + DEAD_NS;
+    return up->args.wait_for_all &&
+           up->monitor.measured_ns > up->monitor.last_transfer_ns + OUTAGE_NS;
 }
 
-static void tell_silence(struct sl_sending *s, uint64_t now)
+static void report_outage_change(struct sl_uploader *up, uint64_t now)
 {
-    struct minding *m = &s->minding;
-    bool silent = now > m->moved_ns && now - m->moved_ns >= SILENT_NS;
+    struct upload_monitor *monitor = &up->monitor;
+    bool is_down =
+        now > monitor->last_transfer_ns && now - monitor->last_transfer_ns >= REPORT_OUTAGE_NS;
     char since[8], text[200];
 
-    if (silent == m->told)
+    if (is_down == monitor->outage_reported)
         return;
-    m->told = silent;
-    clock_ago(s, now - m->moved_ns, since);
+    monitor->outage_reported = is_down;
+    format_past_time(up, now - monitor->last_transfer_ns, since);
     (void)snprintf(text, sizeof text,
                    _("no connection since %s; sending will resume automatically"), since);
-    say(s, silent ? text : _("the connection is working again"));
+    report_info(up, is_down ? text : _("the connection is working again"));
 }
 
 /* ---- what is abroad ---- */
 
-static void look(struct sl_sending *s, struct sl_outlook *o)
+static void collect_estimate(struct sl_uploader *up, struct sl_upload_estimate *estimate)
 {
-    struct minding *m = &s->minding;
+    struct upload_monitor *monitor = &up->monitor;
 
-    *o = (struct sl_outlook){ .need = s->in.vault->need };
-    o->bytes_s = m->bytes / (m->ns / SECOND + 1);
-    for (size_t i = 0; i < s->in.lane_count; i++) {
-        const struct lane *l = &s->lanes[i];
-        if (sl_keeper_is_dialled(l->info->url) &&
-            sl_spool_weigh(s->spool, &l->info->id, &o->lacks[o->count].copies,
-                           &o->lacks[o->count].all, NULL) == SL_OK)
-            o->count++;
+    *estimate = (struct sl_upload_estimate){ .need = up->args.vault->need };
+    estimate->bytes_per_s = monitor->window_bytes / (monitor->window_ns / SECOND + 1);
+    for (size_t i = 0; i < up->args.queue_count; i++) {
+        const struct upload_queue *queue = &up->queues[i];
+        if (sl_keeper_is_server_url(queue->info->url) &&
+            sl_spool_measure_backlog(
+                up->spool, &queue->info->id, &estimate->backlog[estimate->count].proxy_bytes,
+                &estimate->backlog[estimate->count].total_bytes, NULL) == SL_OK)
+            estimate->count++;
     }
 }
 
-static void tell_outlook(struct sl_sending *s, uint64_t now)
+static void report_time_left(struct sl_uploader *up, uint64_t now)
 {
-    struct minding *m = &s->minding;
-    char copies[SL_OUTLOOK_TEXT], originals[SL_OUTLOOK_TEXT];
-    struct sl_outlook o;
+    struct upload_monitor *monitor = &up->monitor;
+    char proxies[SL_ESTIMATE_TEXT], originals[SL_ESTIMATE_TEXT];
+    struct sl_upload_estimate estimate;
 
-    look(s, &o);
-    m->look_ns = now + LOOK_NS;
-    bool abroad = sl_outlook_copies(&o, m->had_copies, copies);
-    sl_outlook_originals(&o, originals);
-    m->had_copies |= copies[0] != '\0';
-    if (now < m->say_ns && abroad == m->abroad)
+    collect_estimate(up, &estimate);
+    monitor->next_estimate_ns = now + ESTIMATE_INTERVAL_NS;
+    bool restorable = sl_estimate_format_proxies(&estimate, monitor->had_proxies, proxies);
+    sl_estimate_format_originals(&estimate, originals);
+    monitor->had_proxies |= proxies[0] != '\0';
+    if (now < monitor->next_report_ns && restorable == monitor->proxies_restorable)
         return;
-    m->say_ns = now + SAY_NS;
-    m->abroad = abroad;
-    say(s, copies);
-    say(s, originals);
+    monitor->next_report_ns = now + REPORT_INTERVAL_NS;
+    monitor->proxies_restorable = restorable;
+    report_info(up, proxies);
+    report_info(up, originals);
 }
 
-void sl_sending_mind(struct sl_sending *s)
+void sl_uploader_monitor_progress(struct sl_uploader *up)
 {
-    struct minding *m = &s->minding;
-    uint64_t now = s->in.os->monotonic_ns(s->in.os->self);
+    struct upload_monitor *monitor = &up->monitor;
+    uint64_t now = up->args.os->monotonic_ns(up->args.os->self);
 
-    if (m->at_ns == 0) {
-        m->at_ns = m->moved_ns = now;
-        m->look_ns = m->say_ns = now + FIRST_NS;
+    if (monitor->measured_ns == 0) {
+        monitor->measured_ns = monitor->last_transfer_ns = now;
+        monitor->next_estimate_ns = monitor->next_report_ns = now + FIRST_ESTIMATE_NS;
     }
-    sl_gate_lock(s->in.gate);
-    measure(s, now);
-    if (!has_far_work(s))
-        m->moved_ns = now;
-    sl_gate_unlock(s->in.gate);
-    tell_silence(s, now);
-    if (now >= m->look_ns && !m->told)
-        tell_outlook(s, now);
+    sl_mutex_lock(up->args.mutex);
+    measure_throughput(up, now);
+    if (!has_remote_backlog(up))
+        monitor->last_transfer_ns = now;
+    sl_mutex_unlock(up->args.mutex);
+    report_outage_change(up, now);
+    if (now >= monitor->next_estimate_ns && !monitor->outage_reported)
+        report_time_left(up, now);
 }

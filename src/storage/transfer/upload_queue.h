@@ -11,165 +11,176 @@
 #include "transfer/upload.h"
 #include "transfer/upload_scheduler.h"
 
-#define TICK_MS 50u
-#define SOON_MS 2000u /* between probes of a keeper that is being waited for */
+#define TICK_MS      50u
+#define PROBE_MIN_MS 2000u /* between probes of a keeper that is being waited for */
 
-enum parcel_state {
-    PARCEL_DUE,      /* neither at its keeper nor in the spool */
-    PARCEL_SPILLING, /* its lane is sending it while the spill thread writes it to the spool */
-    PARCEL_SPOOLED,  /* in the spool; its lane continues to send it */
-    PARCEL_SETTLED,  /* its lane handles the rest; it must not be spilled */
+enum upload_item_state {
+    ITEM_PENDING,   /* neither at its keeper nor in the spool */
+    ITEM_SPILLING,  /* its lane is sending it while the spill thread writes it to the spool */
+    ITEM_SPOOLED,   /* in the spool; its lane continues to send it */
+    ITEM_FINISHING, /* its lane handles the rest; it must not be spilled */
 };
 
-struct parcel {
-    struct parcel *next;
-    struct lane *lane;
-    struct load *load; /* NULL: it comes from the spool, and its alternative names are unknown */
-    enum parcel_state state;
-    enum sl_held held;     /* result at its keeper; initially SL_HELD_WAITS */
+struct upload_item {
+    struct upload_item *next;
+    struct upload_queue *queue;
+    /* NULL: it comes from the spool, and its alternative names are unknown */
+    struct submission *submission;
+    enum upload_item_state state;
+    enum sl_copy_state result; /* result at its keeper; initially SL_COPY_SPOOLED */
     struct sl_object name; /* of attempt 0, or of the first attempt not occupied by wrong data */
     struct sl_id group;    /* its group in the spool */
     struct sl_view pieces[2];
-    size_t count;       /* number of pieces; 0: not yet generated */
-    bool lent;          /* its pieces point into its load's memory */
-    bool came;          /* already at the keeper, delivered on a disk */
-    uint64_t roll_left; /* objects of its roll that wait for this keeper, including this one */
+    size_t piece_count;    /* number of pieces; 0: not yet generated */
+    bool borrows_memory;   /* its pieces point into its load's memory */
+    bool arrived_on_disk;  /* already at the keeper, delivered on a disk */
+    uint64_t left_in_roll; /* objects of its roll that wait for this keeper, including this one */
 };
 
-struct queue {
-    struct parcel *head, **tail;
+struct item_list {
+    struct upload_item *head, **tail;
 };
 
-struct load { /* the objects of one call to sl_sending_give() */
-    struct load *next;
-    struct sl_load in;
-    unsigned left, lent;                /* parcels in progress; parcels that need its memory */
-    uint32_t proved, spooled, answered; /* bit sets of lanes */
-    struct parcel parcels[SL_KEEPERS_MAX];
+struct submission { /* the objects of one call to sl_uploader_submit() */
+    struct submission *next;
+    struct sl_upload_request request;
+    unsigned unfinished, borrowers;         /* parcels in progress; parcels that need its memory */
+    uint32_t verified, spooled, unverified; /* bit sets of lanes */
+    struct upload_item items[SL_KEEPERS_MAX];
 };
 
-struct lane {
-    struct sl_lane now;
+struct upload_queue {
+    struct sl_upload_status status;
     const struct sl_keeper_info *info;
-    unsigned number;
-    struct queue queue;
-    struct parcel *at; /* the parcel being sent */
+    unsigned index;
+    struct item_list items;
+    struct upload_item *current; /* the parcel being sent */
     /* The spool is sent in passes, oldest object first, with another pass if more arrived
      * meanwhile. The first pass is followed by one that tries to verify what the keeper accepted
-     * earlier, in name order, starting after `after`. */
-    enum { NOTHING_WAITS, SOMETHING_WAITS, MORE_WAITS } waits;
-    enum { FIRST_PASS, PASS_OF_TAKEN, LATER_PASS } pass;
-    struct sl_spool_line line;
-    struct sl_object after;
-    bool said_weak;         /* see sl_lane.weak */
-    bool had_entries;       /* the keeper had its own copy of a spooled entry */
-    bool reported_entries;  /* the user was told that */
-    uint64_t spilled;       /* objects spooled by this run and not yet sent */
-    uint64_t due_before;    /* due_bytes when the last load was submitted */
-    uint64_t away_ns;       /* when it was last found unreachable */
-    unsigned looked;        /* unsuccessful probes */
-    struct sl_way way;      /* its own, so that the lane can measure its traffic */
-    uint64_t busy_ns;       /* atomic: when the current upload began; 0: idle */
-    uint64_t moved_ns;      /* atomic: when bytes were last transferred */
-    uint64_t through_bytes; /* atomic: bytes transferred */
-    uint64_t stuck_ns;      /* when `stuck` was set */
-    struct sl_turn turn;
-    bool stuck;  /* stalled: until it accepts an object, only upload_retry.c waits for it */
-    bool placed; /* its location was determined after an upload or a reconnection */
+     * earlier, in name order, starting after `verify_after`. */
+    enum { BACKLOG_NONE, BACKLOG_IN_PROGRESS, BACKLOG_NEW } backlog;
+    enum { FIRST_PASS, VERIFY_PASS, LATER_PASS } pass;
+    struct sl_spool_iter iter;
+    struct sl_object verify_after;
+    bool reported_cached;          /* see sl_upload_status.weak */
+    bool had_entries;              /* the keeper had its own copy of a spooled entry */
+    bool reported_entries;         /* the user was told that */
+    uint64_t spilled;              /* objects spooled by this run and not yet sent */
+    uint64_t pending_at_finish;    /* due_bytes when the last load was submitted */
+    uint64_t unreachable_ns;       /* when it was last found unreachable */
+    unsigned failed_probes;        /* unsuccessful probes */
+    struct sl_connector connector; /* its own, so that the lane can measure its traffic */
+    uint64_t busy_since_ns;        /* atomic: when the current upload began; 0: idle */
+    uint64_t last_transfer_ns;     /* atomic: when bytes were last transferred */
+    uint64_t transferred_bytes;    /* atomic: bytes transferred */
+    uint64_t stalled_ns;           /* when `stalled` was set */
+    struct sl_scheduler_turn turn;
+    bool stalled; /* stalled: until it accepts an object, only upload_retry.c waits for it */
+    bool located; /* its location was determined after an upload or a reconnection */
     /* Used only by the lane's own thread: */
     struct sl_keeper *keeper;
     struct sl_spool *spool;
-    struct sl_pages scratch;
+    struct sl_aligned_memory scratch;
 };
 
-struct minding {                 /* upload_progress.c: progress of a long upload */
-    uint64_t at_ns, moved_ns;    /* the last measurement; when a byte was last transferred */
-    uint64_t through, bytes, ns; /* bytes counted so far; the rate, including outages */
-    uint64_t look_ns, say_ns;    /* when to next estimate and report */
+struct upload_monitor { /* upload_progress.c: progress of a long upload */
+    /* the last measurement; when a byte was last transferred */
+    uint64_t measured_ns, last_transfer_ns;
+    /* bytes counted so far; the rate, including outages */
+    uint64_t counted_bytes, window_bytes, window_ns;
+    uint64_t next_estimate_ns, next_report_ns; /* when to next estimate and report */
     /* outage reported; proxy clips were waiting; they are restorable remotely */
-    bool told, had_copies, abroad;
+    bool outage_reported, had_proxies, proxies_restorable;
 };
 
-struct sl_sending {
-    struct sl_sending_in in;
-    struct sl_way looks; /* for probing unreachable keepers */
-    struct lane lanes[SL_KEEPERS_MAX];
-    struct sl_crew *crew;
+struct sl_uploader {
+    struct sl_uploader_args args;
+    struct sl_connector probe_connector; /* for probing unreachable keepers */
+    struct upload_queue queues[SL_KEEPERS_MAX];
+    struct sl_threads *threads;
     /* for the submitting thread and the spill thread; a handle serves one thread */
-    struct sl_spool *spool, *spillers;
-    uint8_t *rooms[SL_KEEPERS_MAX]; /* free buffers of SL_SPOOL_ROOM bytes each */
-    size_t room_count;
+    struct sl_spool *spool, *spill_spool;
+    uint8_t *buffers[SL_KEEPERS_MAX]; /* free buffers of SL_SPOOL_BUFFER_BYTES bytes each */
+    size_t free_buffers;
     /* the spill thread's buffer for generating shards; lanes may hold all others for long */
-    uint8_t *spillers_room;
-    unsigned connected; /* current connections to servers */
-    struct load *loads;
-    struct queue to_spool;
+    uint8_t *spill_buffer;
+    unsigned connections; /* current connections to servers */
+    struct submission *submissions;
+    struct item_list to_spool;
     bool spilling;
-    bool no_room;            /* the spool is full: nothing more is spilled in this run */
-    char spool_trouble[160]; /* the last error from writing to the spool */
-    unsigned wanted;         /* enum sl_wanted */
+    bool spool_full;       /* the spool is full: nothing more is spilled in this run */
+    char spool_error[160]; /* the last error from writing to the spool */
+    unsigned waiting_for;  /* enum sl_wanted */
     /* packs whose memory is in use; stored entries neither at a keeper nor in the spool */
-    size_t packs, slips;
-    uint64_t start_ns, held_up_ns, held_up_all_ns;
-    uint64_t looked_ns;    /* when the connection was last measured */
-    struct sl_width width; /* how many objects to send at a time */
-    uint64_t shared;       /* `sent` of the lane that had the last turn */
-    uint64_t retry_ns;     /* when all other lanes had first finished; 0: not yet */
-    bool retries;          /* sl_sending_finish() waits for keepers to come back */
-    struct minding minding;
+    size_t packs, entries;
+    uint64_t start_ns, delay_ns, total_delay_ns;
+    uint64_t measured_ns;                /* when the connection was last measured */
+    struct sl_scheduler_limiter limiter; /* how many objects to send at a time */
+    uint64_t last_turn_sent;             /* `sent` of the lane that had the last turn */
+    uint64_t retry_ns;                   /* when all other lanes had first finished; 0: not yet */
+    bool retrying;                       /* sl_uploader_finish() waits for keepers to come back */
+    struct upload_monitor monitor;
     bool quit, failed;
-    struct sl_err first;
+    struct sl_err first_error;
     struct sl_sent sent;
 };
 
 /* upload.c */
-void sl_parcel_queue(struct queue *q, struct parcel *p);
-struct parcel *sl_parcel_next(struct queue *q);
-/* sl_parcel_tell() reports a parcel's result. sl_parcel_over() releases the parcel, and lets the
- * spool drop copies that are not needed. Call both with the mutex held; the last parcel of a load
- * releases it temporarily. */
-void sl_parcel_tell(struct sl_sending *s, struct parcel *p, enum sl_held held);
-void sl_parcel_over(struct sl_sending *s, struct sl_spool *spool, struct parcel *p);
-/* Generates the shard in `room` if the parcel has no pieces. Call it with the mutex held, which it
- * releases temporarily. Returns false if the whole upload has failed. */
-bool sl_parcel_make(struct sl_sending *s, struct parcel *p, uint8_t *room);
-bool sl_sending_stopped(const struct sl_sending *s); /* by the submitter or by the user */
+void sl_upload_list_append(struct item_list *list, struct upload_item *item);
+struct upload_item *sl_upload_list_pop(struct item_list *list);
+/* sl_upload_item_report() reports a parcel's result. sl_upload_item_release() releases the parcel,
+ * and lets the spool drop copies that are not needed. Call both with the mutex held; the last
+ * parcel of a load releases it temporarily. */
+void sl_upload_item_report(struct sl_uploader *up, struct upload_item *item,
+                           enum sl_copy_state state);
+void sl_upload_item_release(struct sl_uploader *up, struct sl_spool *spool,
+                            struct upload_item *item);
+/* Generates the shard in `buffer` if the parcel has no pieces. Call it with the mutex held, which
+ * it releases temporarily. Returns false if the whole upload has failed. */
+bool sl_upload_item_generate_shard(struct sl_uploader *up, struct upload_item *item,
+                                   uint8_t *buffer);
+bool sl_uploader_is_stopped(const struct sl_uploader *up); /* by the submitter or by the user */
 /* Returns true if the submitter is waiting for memory and the lanes hold all of it. Call it with
  * the mutex held. */
-bool sl_sending_lacks_room(const struct sl_sending *s);
-bool sl_lane_has_work(const struct lane *l);
-void sl_lane_trouble(struct lane *l, const struct sl_err *why);
+bool sl_uploader_is_short_of_memory(const struct sl_uploader *up);
+bool sl_upload_queue_has_work(const struct upload_queue *queue);
+void sl_upload_queue_set_error(struct upload_queue *queue, const struct sl_err *cause);
 
 /* upload_object.c: call these without the mutex */
 /* Stores and verifies a parcel, then updates the spool and its load. */
-void sl_parcel_deliver(struct sl_sending *s, struct parcel *p);
+void sl_upload_item_send_or_spool(struct sl_uploader *up, struct upload_item *item);
 /* Writes a parcel to the spool and reports this. Returns false if the spool cannot store it. */
-bool sl_parcel_spool(struct sl_sending *s, struct sl_spool *spool, struct parcel *p);
+bool sl_upload_item_write_to_spool(struct sl_uploader *up, struct sl_spool *spool,
+                                   struct upload_item *item);
 /* Connects, stores and verifies, retrying where that may help. SL_E_REFUSED: the keeper has
  * different data under that name. */
-sl_rc sl_parcel_try(struct sl_sending *s, struct parcel *p, struct sl_err *err);
+sl_rc sl_upload_item_send(struct sl_uploader *up, struct upload_item *item, struct sl_err *err);
 /* Removes an accepted object from the spool or, if it is unverified, keeps it there until k+1 other
  * keepers' copies are verified. */
-void sl_parcel_settle(struct sl_sending *s, struct parcel *p);
+void sl_upload_item_record_success(struct sl_uploader *up, struct upload_item *item);
 /* Subtracts an accepted object from the bytes that are due. */
-void sl_lane_took(struct sl_sending *s, struct lane *l, enum sl_object_kind kind);
-sl_rc sl_lane_reach(struct lane *l, struct sl_err *err);
+void sl_upload_queue_count_accepted(struct sl_uploader *up, struct upload_queue *queue,
+                                    enum sl_object_kind kind);
+sl_rc sl_upload_queue_connect(struct upload_queue *queue, struct sl_err *err);
 /* Probes once, with a separate handle, whether the keeper responds, and returns its location. */
-bool sl_lane_glance(struct sl_sending *s, const struct lane *l, struct sl_keeper_place *ret);
-void sl_lane_gave_up(struct sl_sending *s, struct lane *l, sl_rc rc, const struct sl_err *why);
+bool sl_upload_queue_probe_keeper(struct sl_uploader *up, const struct upload_queue *queue,
+                                  struct sl_keeper_location *ret);
+void sl_upload_queue_record_failure(struct sl_uploader *up, struct upload_queue *queue, sl_rc rc,
+                                    const struct sl_err *cause);
 
 /* spool_send.c: sends some spooled objects. Call it with the mutex held, which it releases
  * temporarily. */
-void sl_lane_push(struct sl_sending *s, struct lane *l, uint8_t *room);
+void sl_upload_queue_send_spooled(struct sl_uploader *up, struct upload_queue *queue,
+                                  uint8_t *buffer);
 
 /* upload_progress.c: call this without the mutex */
-void sl_sending_mind(struct sl_sending *s);
+void sl_uploader_monitor_progress(struct sl_uploader *up);
 /* Returns true if no data reaches any keeper, in which case no single keeper is at fault. */
-bool sl_line_is_silent(const struct sl_sending *s);
+bool sl_uploader_is_network_down(const struct sl_uploader *up);
 
 /* upload_retry.c: returns the lanes that are still worth waiting for, one bit each. Call it with
  * the mutex held. */
-uint32_t sl_lanes_to_retry(const struct sl_sending *s);
+uint32_t sl_upload_queues_to_retry(const struct sl_uploader *up);
 
 /* upload_spill.c */
-void sl_sending_spill(struct sl_sending *s);
+void sl_uploader_run_spill_thread(struct sl_uploader *up);

@@ -5,32 +5,35 @@
  */
 #include "transfer/upload_queue.h"
 
-#define MS UINT64_C(1000000)
+#define NS_PER_MS UINT64_C(1000000)
 
 /* A connection that is only slow to recover gets SL_STALL_MAX_MS. An unreachable keeper is probed
  * once more, because nobody probes it while the other lanes finish, and that can take hours. */
-static bool may_recover(const struct sl_sending *s, const struct lane *l, uint64_t now)
+static bool keeper_may_recover(const struct sl_uploader *up, const struct upload_queue *queue,
+                               uint64_t now)
 {
-    uint64_t moved = __atomic_load_n(&l->moved_ns, __ATOMIC_RELAXED);
+    uint64_t last_transfer = __atomic_load_n(&queue->last_transfer_ns, __ATOMIC_RELAXED);
 
-    if (s->in.needs_more == NULL || !sl_keeper_is_dialled(l->info->url))
+    if (up->args.needs_more_keepers == NULL || !sl_keeper_is_server_url(queue->info->url))
         return false;
-    if (l->now.state == SL_LANE_AWAY)
-        return l->away_ns + SOON_MS * MS < s->retry_ns;
-    return now < (moved > l->stuck_ns ? moved : l->stuck_ns) + SL_STALL_MAX_MS * MS;
+    if (queue->status.state == SL_UPLOAD_UNREACHABLE)
+        return queue->unreachable_ns + PROBE_MIN_MS * NS_PER_MS < up->retry_ns;
+    return now < (last_transfer > queue->stalled_ns ? last_transfer : queue->stalled_ns) +
+                     SL_STALL_MAX_MS * NS_PER_MS;
 }
 
-uint32_t sl_lanes_to_retry(const struct sl_sending *s)
+uint32_t sl_upload_queues_to_retry(const struct sl_uploader *up)
 {
-    uint32_t lanes = 0;
+    uint32_t queues = 0;
 
-    for (size_t i = 0; i < s->in.lane_count && !s->failed; i++) {
-        const struct lane *l = &s->lanes[i];
-        if (!sl_lane_has_work(l) || (l->now.state != SL_LANE_AWAY && !l->stuck))
+    for (size_t i = 0; i < up->args.queue_count && !up->failed; i++) {
+        const struct upload_queue *queue = &up->queues[i];
+        if (!sl_upload_queue_has_work(queue) ||
+            (queue->status.state != SL_UPLOAD_UNREACHABLE && !queue->stalled))
             continue;
-        if (sl_net_just_woke(s->in.os, &s->in.vault->net) ||
-            may_recover(s, l, s->in.os->monotonic_ns(s->in.os->self)))
-            lanes |= 1u << i;
+        if (sl_net_has_just_woken(up->args.os, &up->args.vault->net) ||
+            keeper_may_recover(up, queue, up->args.os->monotonic_ns(up->args.os->self)))
+            queues |= 1u << i;
     }
-    return lanes;
+    return queues;
 }

@@ -7,188 +7,199 @@
 
 #include "transfer/upload_queue.h"
 
-#define SECOND   UINT64_C(1000000000)
-#define FIRST_NS (4 * SECOND)   /* to see that a line is thin */
-#define EACH_NS  (12 * SECOND)  /* to see what it carries with so many */
-#define QUIET_NS (3 * SECOND)   /* without a byte, the line is dead: that says nothing of it */
-#define AGAIN_NS (180 * SECOND) /* until one more is tried again */
-#define MORE     115u           /* per cent of what was carried, for one more to be worth it */
-#define REST_NS  SECOND         /* whoever goes first is waited for so long, between two objects */
-#define DEAD_NS  (10 * SECOND)  /* without a byte: is it the line, or that keeper? */
-#define CHECK_NS (5 * SECOND)   /* for who hung with the line to go on */
+#define SECOND          UINT64_C(1000000000)
+#define FIRST_SAMPLE_NS (4 * SECOND)  /* to see that a line is thin */
+#define SAMPLE_NS       (12 * SECOND) /* to see what it carries with so many */
+#define OUTAGE_NS       (3 * SECOND) /* without a byte, the line is dead: that says nothing of it */
+#define RETEST_NS       (180 * SECOND) /* until one more is tried again */
+#define GAIN_PERCENT    115u   /* per cent of what was carried, for one more to be worth it */
+#define PAUSE_MAX_NS    SECOND /* whoever goes first is waited for so long, between two objects */
+#define STALL_NS        (10 * SECOND) /* without a byte: is it the line, or that keeper? */
+#define RECOVERY_NS     (5 * SECOND)  /* for who hung with the line to go on */
 
 /* ---- how many at a time ---- */
 
-static void begin(struct sl_width *w)
+static void reset_measurement(struct sl_scheduler_limiter *limiter)
 {
-    w->bytes = w->ns = w->quiet_ns = 0;
+    limiter->bytes = limiter->ns = limiter->idle_ns = 0;
 }
 
-static void judge(struct sl_width *w, uint64_t rate)
+static void adjust_upload_limit(struct sl_scheduler_limiter *limiter, uint64_t rate)
 {
-    if (w->tries && rate * 100 < w->carried * MORE) {
-        w->tries = false;
-        w->now--;
-        w->since_ns = 1;
-    } else if (w->since_ns == 0 || w->since_ns > AGAIN_NS) { /* it was worth it, or may be now */
-        w->carried = rate;
-        w->tries = true;
-        w->now++;
-        w->since_ns = 0;
+    if (limiter->testing && rate * 100 < limiter->baseline_rate * GAIN_PERCENT) {
+        limiter->testing = false;
+        limiter->limit--;
+        limiter->since_test_ns = 1;
+    } else if (limiter->since_test_ns == 0 || limiter->since_test_ns > RETEST_NS) {
+        /* it was worth it, or may be now */
+        limiter->baseline_rate = rate;
+        limiter->testing = true;
+        limiter->limit++;
+        limiter->since_test_ns = 0;
     }
 }
 
-void sl_width_look(struct sl_width *w, uint64_t ns, uint64_t bytes, unsigned at_work)
+void sl_scheduler_update_limit(struct sl_scheduler_limiter *limiter, uint64_t ns, uint64_t bytes,
+                               unsigned active)
 {
-    if (w->since_ns > 0)
-        w->since_ns += ns;
-    if (w->now == 0 ? at_work < 2 : at_work != w->now) { /* that says nothing of so many */
-        begin(w);
+    if (limiter->since_test_ns > 0)
+        limiter->since_test_ns += ns;
+    /* that says nothing of so many */
+    if (limiter->limit == 0 ? active < 2 : active != limiter->limit) {
+        reset_measurement(limiter);
         return;
     }
     if (bytes == 0) {
-        w->quiet_ns += ns;
+        limiter->idle_ns += ns;
         return;
     }
-    w->ns += ns + (w->quiet_ns < QUIET_NS ? w->quiet_ns : 0);
-    w->bytes += bytes;
-    w->quiet_ns = 0;
-    uint64_t rate = w->bytes / (w->ns / 1000000 + 1) * 1000;
-    if (w->now > 0 && w->ns >= SECOND && rate > UINT64_C(2) * SL_THIN_BYTES_S) {
-        *w = (struct sl_width){ 0 };
+    limiter->ns += ns + (limiter->idle_ns < OUTAGE_NS ? limiter->idle_ns : 0);
+    limiter->bytes += bytes;
+    limiter->idle_ns = 0;
+    uint64_t rate = limiter->bytes / (limiter->ns / 1000000 + 1) * 1000;
+    if (limiter->limit > 0 && limiter->ns >= SECOND && rate > UINT64_C(2) * SL_SLOW_BYTES_PER_S) {
+        *limiter = (struct sl_scheduler_limiter){ 0 };
         return;
     }
-    if (w->ns < (w->now == 0 ? FIRST_NS : EACH_NS))
+    if (limiter->ns < (limiter->limit == 0 ? FIRST_SAMPLE_NS : SAMPLE_NS))
         return;
-    begin(w);
-    if (w->now > 0)
-        judge(w, rate);
-    else if (rate < SL_THIN_BYTES_S)
-        w->now = 1;
+    reset_measurement(limiter);
+    if (limiter->limit > 0)
+        adjust_upload_limit(limiter, rate);
+    else if (rate < SL_SLOW_BYTES_PER_S)
+        limiter->limit = 1;
 }
 
 /* ---- who is next ---- */
 
-bool sl_turn_before(const struct sl_turn *x, const struct sl_turn *y)
+bool sl_scheduler_goes_before(const struct sl_scheduler_turn *x, const struct sl_scheduler_turn *y)
 {
     uint64_t a = x->sent + x->left, b = y->sent + y->left;
 
     return a != b ? a < b : x->shard < y->shard;
 }
 
-static uint64_t now_ns(const struct sl_sending *s)
+static uint64_t now_ns(const struct sl_uploader *up)
 {
-    return s->in.os->monotonic_ns(s->in.os->self);
+    return up->args.os->monotonic_ns(up->args.os->self);
 }
 
-static void become(struct sl_sending *s, struct lane *l, enum sl_turn_is is)
+static void set_turn_state(struct sl_uploader *up, struct upload_queue *queue,
+                           enum sl_scheduler_state state)
 {
-    l->turn.is = is;
-    l->turn.since_ns = now_ns(s);
-    sl_gate_wake(s->in.gate);
+    queue->turn.state = state;
+    queue->turn.since_ns = now_ns(up);
+    sl_mutex_wake_all(up->args.mutex);
 }
 
-static bool hangs(const struct lane *l, uint64_t now)
+static bool is_upload_stalled(const struct upload_queue *queue, uint64_t now)
 {
-    uint64_t moved = __atomic_load_n(&l->moved_ns, __ATOMIC_RELAXED);
+    uint64_t last_transfer = __atomic_load_n(&queue->last_transfer_ns, __ATOMIC_RELAXED);
 
-    moved = moved > l->turn.since_ns ? moved : l->turn.since_ns;
-    return now > moved && now - moved >= DEAD_NS;
+    last_transfer = last_transfer > queue->turn.since_ns ? last_transfer : queue->turn.since_ns;
+    return now > last_transfer && now - last_transfer >= STALL_NS;
 }
 
-/* `but_hung`: as if nobody were at work who gets nothing through. */
-static bool may_go(const struct sl_sending *s, const struct lane *l, bool but_hung)
+/* `ignore_stalled`: as if nobody were at work who gets nothing through. */
+static bool can_start_upload(const struct sl_uploader *up, const struct upload_queue *queue,
+                             bool ignore_stalled)
 {
-    uint64_t now = now_ns(s);
-    unsigned at_work = 0;
+    uint64_t now = now_ns(up);
+    unsigned active = 0;
 
-    if (s->width.now == 0 || l->turn.quick || !sl_keeper_is_dialled(l->info->url))
+    if (up->limiter.limit == 0 || queue->turn.is_fast || !sl_keeper_is_server_url(queue->info->url))
         return true;
-    for (size_t i = 0; i < s->in.lane_count; i++) {
-        const struct lane *x = &s->lanes[i];
-        const struct sl_turn *t = &x->turn;
-        if (x == l || t->quick || t->is == SL_TURN_NONE)
+    for (size_t i = 0; i < up->args.queue_count; i++) {
+        const struct upload_queue *other = &up->queues[i];
+        const struct sl_scheduler_turn *t = &other->turn;
+        if (other == queue || t->is_fast || t->state == SL_TURN_IDLE)
             continue;
-        if (t->is == SL_TURN_SENDS)
-            at_work += but_hung && hangs(x, now) ? 0 : 1;
-        else if (sl_turn_before(t, &l->turn) &&
-                 (t->is == SL_TURN_WANTS || (t->rest_ns < REST_NS && now - t->since_ns < REST_NS)))
+        if (t->state == SL_TURN_UPLOADING)
+            active += ignore_stalled && is_upload_stalled(other, now) ? 0 : 1;
+        else if (sl_scheduler_goes_before(t, &queue->turn) &&
+                 (t->state == SL_TURN_WAITING ||
+                  (t->pause_ns < PAUSE_MAX_NS && now - t->since_ns < PAUSE_MAX_NS)))
             return false;
     }
-    return at_work < s->width.now;
+    return active < up->limiter.limit;
 }
 
 /* Those at work get nothing through. If this keeper answers, and they go on to hang, it is not the
  * line. */
-static bool is_their_fault(struct sl_sending *s, struct lane *l)
+static bool only_others_are_stalled(struct sl_uploader *up, struct upload_queue *queue)
 {
-    struct sl_keeper_place where;
+    struct sl_keeper_location location;
 
-    sl_gate_unlock(s->in.gate);
-    bool there = sl_lane_glance(s, l, &where);
-    sl_gate_lock(s->in.gate);
-    for (uint64_t from = now_ns(s); !s->quit && now_ns(s) - from < CHECK_NS;)
-        sl_gate_wait(s->in.gate, TICK_MS * 5);
-    return there && may_go(s, l, true);
+    sl_mutex_unlock(up->args.mutex);
+    bool reachable = sl_upload_queue_probe_keeper(up, queue, &location);
+    sl_mutex_lock(up->args.mutex);
+    for (uint64_t start_ns = now_ns(up); !up->quit && now_ns(up) - start_ns < RECOVERY_NS;)
+        sl_mutex_wait(up->args.mutex, TICK_MS * 5);
+    return reachable && can_start_upload(up, queue, true);
 }
 
-bool sl_turn_take(struct sl_sending *s, struct lane *l, uint64_t left)
+bool sl_scheduler_wait_for_turn(struct sl_uploader *up, struct upload_queue *queue, uint64_t left)
 {
-    sl_gate_lock(s->in.gate);
-    if (l->turn.is == SL_TURN_RESTS)
-        l->turn.rest_ns = now_ns(s) - l->turn.since_ns;
-    else if (l->turn.is == SL_TURN_NONE && l->turn.sent < s->shared)
-        l->turn.sent = s->shared;
-    l->turn.left = left;
-    l->turn.shard = l->info->shard;
-    become(s, l, SL_TURN_WANTS);
-    while (!s->quit && !may_go(s, l, false) && !(may_go(s, l, true) && is_their_fault(s, l)))
-        sl_gate_wait(s->in.gate, TICK_MS * 5);
-    s->shared = l->turn.sent;
-    become(s, l, SL_TURN_SENDS);
-    bool on = !s->quit;
-    sl_gate_unlock(s->in.gate);
-    return on;
+    sl_mutex_lock(up->args.mutex);
+    if (queue->turn.state == SL_TURN_PAUSED)
+        queue->turn.pause_ns = now_ns(up) - queue->turn.since_ns;
+    else if (queue->turn.state == SL_TURN_IDLE && queue->turn.sent < up->last_turn_sent)
+        queue->turn.sent = up->last_turn_sent;
+    queue->turn.left = left;
+    queue->turn.shard = queue->info->shard;
+    set_turn_state(up, queue, SL_TURN_WAITING);
+    while (!up->quit && !can_start_upload(up, queue, false) &&
+           !(can_start_upload(up, queue, true) && only_others_are_stalled(up, queue)))
+        sl_mutex_wait(up->args.mutex, TICK_MS * 5);
+    up->last_turn_sent = queue->turn.sent;
+    set_turn_state(up, queue, SL_TURN_UPLOADING);
+    bool can_continue = !up->quit;
+    sl_mutex_unlock(up->args.mutex);
+    return can_continue;
 }
 
-void sl_turn_sends(struct sl_sending *s, struct lane *l)
+void sl_scheduler_mark_uploading(struct sl_uploader *up, struct upload_queue *queue)
 {
-    sl_gate_lock(s->in.gate);
-    become(s, l, SL_TURN_SENDS);
-    sl_gate_unlock(s->in.gate);
+    sl_mutex_lock(up->args.mutex);
+    set_turn_state(up, queue, SL_TURN_UPLOADING);
+    sl_mutex_unlock(up->args.mutex);
 }
 
-void sl_turn_rests(struct sl_sending *s, struct lane *l)
+void sl_scheduler_mark_uploaded(struct sl_uploader *up, struct upload_queue *queue)
 {
-    sl_gate_lock(s->in.gate);
-    uint64_t took = now_ns(s) - l->turn.since_ns;
-    l->turn.quick = SL_FULL_BYTES * SECOND / (took + 1) > UINT64_C(2) * SL_THIN_BYTES_S;
-    l->turn.sent++;
-    l->turn.left -= l->turn.left > 0 ? 1 : 0;
-    become(s, l, SL_TURN_RESTS);
-    sl_gate_unlock(s->in.gate);
+    sl_mutex_lock(up->args.mutex);
+    uint64_t duration_ns = now_ns(up) - queue->turn.since_ns;
+    queue->turn.is_fast =
+        SL_SHARD_BYTES * SECOND / (duration_ns + 1) > UINT64_C(2) * SL_SLOW_BYTES_PER_S;
+    queue->turn.sent++;
+    queue->turn.left -= queue->turn.left > 0 ? 1 : 0;
+    set_turn_state(up, queue, SL_TURN_PAUSED);
+    sl_mutex_unlock(up->args.mutex);
 }
 
-void sl_turn_over(struct sl_sending *s, struct lane *l)
+void sl_scheduler_mark_idle(struct sl_uploader *up, struct upload_queue *queue)
 {
-    sl_gate_lock(s->in.gate);
-    become(s, l, SL_TURN_NONE);
-    sl_gate_unlock(s->in.gate);
+    sl_mutex_lock(up->args.mutex);
+    set_turn_state(up, queue, SL_TURN_IDLE);
+    sl_mutex_unlock(up->args.mutex);
 }
 
-void sl_turns_look(struct sl_sending *s, uint64_t passed_ns)
+void sl_scheduler_measure_throughput(struct sl_uploader *up, uint64_t elapsed_ns)
 {
-    unsigned at_work = 0;
+    unsigned active = 0;
     uint64_t bytes = 0;
 
-    for (size_t i = 0; i < s->in.lane_count; i++) {
-        struct lane *l = &s->lanes[i];
-        uint64_t through = __atomic_load_n(&l->through_bytes, __ATOMIC_RELAXED);
-        if (!l->turn.quick) {
-            at_work += l->turn.is == SL_TURN_SENDS && sl_keeper_is_dialled(l->info->url) ? 1 : 0;
-            bytes += through - l->turn.seen_bytes;
+    for (size_t i = 0; i < up->args.queue_count; i++) {
+        struct upload_queue *queue = &up->queues[i];
+        uint64_t transferred = __atomic_load_n(&queue->transferred_bytes, __ATOMIC_RELAXED);
+        if (!queue->turn.is_fast) {
+            active +=
+                queue->turn.state == SL_TURN_UPLOADING && sl_keeper_is_server_url(queue->info->url)
+                    ? 1
+                    : 0;
+            bytes += transferred - queue->turn.counted_bytes;
         }
-        l->turn.seen_bytes = through;
+        queue->turn.counted_bytes = transferred;
     }
-    sl_width_look(&s->width, passed_ns, bytes, at_work);
+    sl_scheduler_update_limit(&up->limiter, elapsed_ns, bytes, active);
 }

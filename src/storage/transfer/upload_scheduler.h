@@ -16,47 +16,50 @@
 
 /* ---- number of concurrent uploads ---- */
 
-#define SL_THIN_BYTES_S 524288u /* a connection with less total throughput counts as slow */
+#define SL_SLOW_BYTES_PER_S 524288u /* a connection with less total throughput counts as slow */
 
-struct sl_width { /* initially all zero */
-    unsigned now; /* concurrent uploads allowed; 0: unlimited */
-    bool tries;   /* testing one more upload than `carried` was measured with */
-    uint64_t carried;
-    uint64_t bytes, ns, quiet_ns; /* of the current measurement */
-    uint64_t since_ns;            /* time since an extra upload last brought no gain */
+struct sl_scheduler_limiter { /* initially all zero */
+    unsigned limit;           /* concurrent uploads allowed; 0: unlimited */
+    bool testing;             /* testing one more upload than `baseline_rate` was measured with */
+    uint64_t baseline_rate;
+    uint64_t bytes, ns, idle_ns; /* of the current measurement */
+    uint64_t since_test_ns;      /* time since an extra upload last brought no gain */
 };
-/* Updates the limit, given that `bytes` were transferred in the last `ns` over `at_work`
+/* Updates the limit, given that `bytes` were transferred in the last `ns` over `active`
  * connections. */
-void sl_width_look(struct sl_width *w, uint64_t ns, uint64_t bytes, unsigned at_work);
+void sl_scheduler_update_limit(struct sl_scheduler_limiter *limiter, uint64_t ns, uint64_t bytes,
+                               unsigned active);
 
 /* ---- order of uploads ---- */
 
-enum sl_turn_is { SL_TURN_NONE, SL_TURN_WANTS, SL_TURN_SENDS, SL_TURN_RESTS };
+enum sl_scheduler_state { SL_TURN_IDLE, SL_TURN_WAITING, SL_TURN_UPLOADING, SL_TURN_PAUSED };
 
-struct sl_turn { /* one lane's scheduling state; protected by the mutex */
-    enum sl_turn_is is;
-    uint64_t since_ns; /* when `is` last changed */
-    uint64_t rest_ns;  /* pause between its last two objects, mostly for verification */
+struct sl_scheduler_turn { /* one lane's scheduling state; protected by the mutex */
+    enum sl_scheduler_state state;
+    uint64_t since_ns; /* when `state` last changed */
+    uint64_t pause_ns; /* pause between its last two objects, mostly for verification */
     uint64_t sent;     /* objects sent; a lane that rejoins starts at its fair share */
     uint64_t left;     /* objects left of its current roll */
     uint8_t shard;
-    bool quick; /* it has a separate or fast connection, so it never waits */
-    uint64_t seen_bytes;
+    bool is_fast; /* it has a separate or fast connection, so it never waits */
+    uint64_t counted_bytes;
 };
 /* Returns true if x goes before y. */
-bool sl_turn_before(const struct sl_turn *x, const struct sl_turn *y);
+bool sl_scheduler_goes_before(const struct sl_scheduler_turn *x, const struct sl_scheduler_turn *y);
 
 /* ---- taking turns: call these without the mutex ---- */
 
-struct sl_sending;
-struct lane;
+struct sl_uploader;
+struct upload_queue;
 /* Waits until this lane may send an object of a roll that has `left` objects remaining. Returns
  * false if stopped. */
-bool sl_turn_take(struct sl_sending *s, struct lane *l, uint64_t left);
-void sl_turn_sends(struct sl_sending *s, struct lane *l); /* starts sending without waiting */
-void sl_turn_rests(struct sl_sending *s, struct lane *l); /* the keeper has received the bytes */
+bool sl_scheduler_wait_for_turn(struct sl_uploader *up, struct upload_queue *queue, uint64_t left);
+/* starts sending without waiting */
+void sl_scheduler_mark_uploading(struct sl_uploader *up, struct upload_queue *queue);
+/* the keeper has received the bytes */
+void sl_scheduler_mark_uploaded(struct sl_uploader *up, struct upload_queue *queue);
 /* nothing more to send, or no connection */
-void sl_turn_over(struct sl_sending *s, struct lane *l);
+void sl_scheduler_mark_idle(struct sl_uploader *up, struct upload_queue *queue);
 
 /* Measures the throughput. Call it about once a second, with the mutex held. */
-void sl_turns_look(struct sl_sending *s, uint64_t passed_ns);
+void sl_scheduler_measure_throughput(struct sl_uploader *up, uint64_t elapsed_ns);

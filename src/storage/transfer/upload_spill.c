@@ -12,193 +12,201 @@
 #include "base/message.h"
 #include "transfer/upload_queue.h"
 
-#define PATIENCE_MS 1000u  /* that all others wait for one keeper, at a stretch ... */
-#define PATIENCE    32u    /* ... or one part in so many of the run's time, together */
-#define END_MS      5000u  /* the same when only the end of what was given is waited for */
-#define STUCK_MS    10000u /* without a byte that got through */
-#define WATCH_MS    1000u  /* between looks while nobody waits */
+#define DELAY_MAX_MS      1000u  /* that all others wait for one keeper, at a stretch ... */
+#define DELAY_DIVISOR     32u    /* ... or one part in so many of the run's time, together */
+#define END_DELAY_MAX_MS  5000u  /* the same when only the end of what was given is waited for */
+#define STALL_MS          10000u /* without a byte that got through */
+#define CHECK_INTERVAL_MS 1000u  /* between looks while nobody waits */
 
 /* Its parcels that are neither at the keeper nor in the spool. */
-static unsigned lag(const struct lane *l)
+static unsigned count_pending_items(const struct upload_queue *queue)
 {
-    unsigned count = l->at != NULL && l->at->state == PARCEL_DUE ? 1 : 0;
+    unsigned count = queue->current != NULL && queue->current->state == ITEM_PENDING ? 1 : 0;
 
-    for (const struct parcel *p = l->queue.head; p != NULL; p = p->next)
+    for (const struct upload_item *item = queue->items.head; item != NULL; item = item->next)
         count++;
     return count;
 }
 
-static void no_room(struct sl_sending *s, struct lane *l)
+static void mark_spool_full(struct sl_uploader *up, struct upload_queue *queue)
 {
-    s->no_room = true;
-    if (l->now.state == SL_LANE_BEHIND)
-        l->now.state = SL_LANE_KEEPS_UP;
+    up->spool_full = true;
+    if (queue->status.state == SL_UPLOAD_BEHIND)
+        queue->status.state = SL_UPLOAD_DIRECT;
 }
 
-static void spill(struct sl_sending *s, struct parcel *p)
+static void spill_queued_item(struct sl_uploader *up, struct upload_item *item)
 {
-    struct lane *l = p->lane;
-    const size_t pieces = p->count;
+    struct upload_queue *queue = item->queue;
+    const size_t pieces = item->piece_count;
 
-    s->spilling = true;
-    const bool there = sl_parcel_make(s, p, s->spillers_room);
-    sl_gate_unlock(s->in.gate);
-    bool kept = there && sl_parcel_spool(s, s->spillers, p);
-    sl_gate_lock(s->in.gate);
-    s->spilling = false;
-    p->count = pieces;                                    /* that room is the next one's */
-    if (!kept && there && l->now.state != SL_LANE_AWAY) { /* no room: so all wait for the keeper */
-        no_room(s, l);
-        sl_parcel_queue(&l->queue, p);
-        sl_gate_wake(s->in.gate);
+    up->spilling = true;
+    const bool generated = sl_upload_item_generate_shard(up, item, up->spill_buffer);
+    sl_mutex_unlock(up->args.mutex);
+    bool spooled = generated && sl_upload_item_write_to_spool(up, up->spill_spool, item);
+    sl_mutex_lock(up->args.mutex);
+    up->spilling = false;
+    item->piece_count = pieces; /* that room is the next one's */
+    /* no room: so all wait for the keeper */
+    if (!spooled && generated && queue->status.state != SL_UPLOAD_UNREACHABLE) {
+        mark_spool_full(up, queue);
+        sl_upload_list_append(&queue->items, item);
+        sl_mutex_wake_all(up->args.mutex);
         return;
     }
-    if (!kept)
-        sl_parcel_tell(s, p, SL_HELD_LACKS);
-    sl_parcel_over(s, s->spillers, p);
+    if (!spooled)
+        sl_upload_item_report(up, item, SL_COPY_MISSING);
+    sl_upload_item_release(up, up->spill_spool, item);
 }
 
 /* The lane goes on with it all the same; it will find that it is in the spool. */
-static void spill_in_hand(struct sl_sending *s, struct parcel *p)
+static void spill_current_item(struct sl_uploader *up, struct upload_item *item)
 {
-    p->state = PARCEL_SPILLING;
-    sl_gate_unlock(s->in.gate);
-    bool kept = sl_parcel_spool(s, s->spillers, p);
-    sl_gate_lock(s->in.gate);
-    if (!kept) {
-        p->state = PARCEL_DUE;
-        no_room(s, p->lane);
+    item->state = ITEM_SPILLING;
+    sl_mutex_unlock(up->args.mutex);
+    bool spooled = sl_upload_item_write_to_spool(up, up->spill_spool, item);
+    sl_mutex_lock(up->args.mutex);
+    if (!spooled) {
+        item->state = ITEM_PENDING;
+        mark_spool_full(up, item->queue);
     }
-    sl_gate_wake(s->in.gate);
+    sl_mutex_wake_all(up->args.mutex);
 }
 
-static void spill_lane(struct sl_sending *s, struct lane *l)
+static void spill_queue(struct sl_uploader *up, struct upload_queue *queue)
 {
-    if (l->now.state == SL_LANE_KEEPS_UP)
-        l->now.state = SL_LANE_BEHIND;
-    for (struct parcel *p; (p = sl_parcel_next(&l->queue)) != NULL;)
-        sl_parcel_queue(&s->to_spool, p);
-    if (l->at != NULL && l->at->state == PARCEL_DUE)
-        spill_in_hand(s, l->at);
+    if (queue->status.state == SL_UPLOAD_DIRECT)
+        queue->status.state = SL_UPLOAD_BEHIND;
+    for (struct upload_item *item; (item = sl_upload_list_pop(&queue->items)) != NULL;)
+        sl_upload_list_append(&up->to_spool, item);
+    if (queue->current != NULL && queue->current->state == ITEM_PENDING)
+        spill_current_item(up, queue->current);
 }
 
 /* ---- who takes nothing ---- */
 
 /* A folder moves no bytes that could be counted: its disk may just be slow. */
-static bool takes_nothing(const struct lane *l, uint64_t woke, uint64_t now)
+static bool is_queue_stalled(const struct upload_queue *queue, uint64_t woke, uint64_t now)
 {
-    uint64_t since = __atomic_load_n(&l->busy_ns, __ATOMIC_RELAXED);
-    uint64_t moved = __atomic_load_n(&l->moved_ns, __ATOMIC_RELAXED);
+    uint64_t since = __atomic_load_n(&queue->busy_since_ns, __ATOMIC_RELAXED);
+    uint64_t last_transfer = __atomic_load_n(&queue->last_transfer_ns, __ATOMIC_RELAXED);
 
-    if (since == 0 || l->now.state == SL_LANE_AWAY || !sl_keeper_is_dialled(l->info->url))
+    if (since == 0 || queue->status.state == SL_UPLOAD_UNREACHABLE ||
+        !sl_keeper_is_server_url(queue->info->url))
         return false;
-    since = moved > since ? moved : since;
+    since = last_transfer > since ? last_transfer : since;
     since = woke > since ? woke : since;
-    return now > since && now - since >= STUCK_MS * UINT64_C(1000000);
+    return now > since && now - since >= STALL_MS * UINT64_C(1000000);
 }
 
 /* True: something was done. */
-static bool see_stuck(struct sl_sending *s, uint64_t now)
+static bool spill_stalled_queues(struct sl_uploader *up, uint64_t now)
 {
-    uint64_t woke = sl_net_woke_ns(s->in.os, &s->in.vault->net);
-    bool done = false;
+    uint64_t woke = sl_net_last_wake_ns(up->args.os, &up->args.vault->net);
+    bool changed = false;
 
-    for (size_t i = 0; i < s->in.lane_count; i++) {
-        struct lane *l = &s->lanes[i];
-        struct sl_err why = { 0 };
-        if (!l->stuck && (!takes_nothing(l, woke, now) || sl_line_is_silent(s)))
+    for (size_t i = 0; i < up->args.queue_count; i++) {
+        struct upload_queue *queue = &up->queues[i];
+        struct sl_err cause = { 0 };
+        if (!queue->stalled &&
+            (!is_queue_stalled(queue, woke, now) || sl_uploader_is_network_down(up)))
             continue;
-        if (!l->stuck) {
-            (void)sl_fail(&why, SL_E_RETRY,
+        if (!queue->stalled) {
+            (void)sl_fail(&cause, SL_E_RETRY,
                           _("no data has reached the keeper for %u s; the network may be dropping "
                             "large requests; unsent data waits on this computer"),
-                          STUCK_MS / 1000);
-            sl_lane_trouble(l, &why);
-            l->stuck = done = true;
-            l->stuck_ns = now;
+                          STALL_MS / 1000);
+            sl_upload_queue_set_error(queue, &cause);
+            queue->stalled = changed = true;
+            queue->stalled_ns = now;
         }
-        if (lag(l) > 0 && !s->no_room) {
-            spill_lane(s, l);
-            done = true;
+        if (count_pending_items(queue) > 0 && !up->spool_full) {
+            spill_queue(up, queue);
+            changed = true;
         }
     }
-    return done;
+    return changed;
 }
 
 /* ---- who holds the others up ---- */
 
 /* Somebody waits for lanes, and not all of them are at work. */
-static bool are_held_up(struct sl_sending *s, unsigned *most)
+static bool is_delayed_by_slow_queue(struct sl_uploader *up, unsigned *max_pending)
 {
     bool idle = false;
 
-    *most = 0;
-    for (size_t i = 0; i < s->in.lane_count; i++) {
-        unsigned parcels = lag(&s->lanes[i]);
-        idle |= parcels == 0;
-        *most = parcels > *most ? parcels : *most;
+    *max_pending = 0;
+    for (size_t i = 0; i < up->args.queue_count; i++) {
+        unsigned items = count_pending_items(&up->queues[i]);
+        idle |= items == 0;
+        *max_pending = items > *max_pending ? items : *max_pending;
     }
-    return idle && *most > 0 &&
-           (sl_sending_lacks_room(s) || (s->wanted & ~(unsigned)SL_WANTED_ROOM) != 0) &&
-           !s->no_room && s->to_spool.head == NULL;
+    return idle && *max_pending > 0 &&
+           (sl_uploader_is_short_of_memory(up) ||
+            (up->waiting_for & ~(unsigned)SL_WAIT_FOR_MEMORY) != 0) &&
+           !up->spool_full && up->to_spool.head == NULL;
 }
 
 /* Look once; true: something was done. */
-static bool look(struct sl_sending *s, uint64_t passed_ns)
+static bool spill_slowest_queues(struct sl_uploader *up, uint64_t elapsed_ns)
 {
-    uint64_t now = s->in.os->monotonic_ns(s->in.os->self), most_ns = END_MS * UINT64_C(1000000);
-    unsigned most = 0;
+    uint64_t now = up->args.os->monotonic_ns(up->args.os->self),
+             max_delay_ns = END_DELAY_MAX_MS * UINT64_C(1000000);
+    unsigned max_pending = 0;
 
-    if (!are_held_up(s, &most)) {
-        s->held_up_ns = 0;
+    if (!is_delayed_by_slow_queue(up, &max_pending)) {
+        up->delay_ns = 0;
         return false;
     }
-    if ((s->wanted & (SL_WANTED_ROOM | SL_WANTED_SLIPS)) != 0)
-        most_ns = PATIENCE_MS * UINT64_C(1000000);
-    s->held_up_ns += passed_ns;
-    s->held_up_all_ns += (s->wanted & SL_WANTED_ROOM) != 0 ? passed_ns : 0;
-    if (s->held_up_ns < most_ns &&
-        s->held_up_all_ns < PATIENCE_MS * UINT64_C(1000000) + (now - s->start_ns) / PATIENCE)
+    if ((up->waiting_for & (SL_WAIT_FOR_MEMORY | SL_WAIT_FOR_ENTRIES)) != 0)
+        max_delay_ns = DELAY_MAX_MS * UINT64_C(1000000);
+    up->delay_ns += elapsed_ns;
+    up->total_delay_ns += (up->waiting_for & SL_WAIT_FOR_MEMORY) != 0 ? elapsed_ns : 0;
+    if (up->delay_ns < max_delay_ns &&
+        up->total_delay_ns <
+            DELAY_MAX_MS * UINT64_C(1000000) + (now - up->start_ns) / DELAY_DIVISOR)
         return false;
-    for (size_t i = 0; i < s->in.lane_count; i++)
-        if (lag(&s->lanes[i]) == most)
-            spill_lane(s, &s->lanes[i]);
-    s->held_up_ns = 0;
+    for (size_t i = 0; i < up->args.queue_count; i++)
+        if (count_pending_items(&up->queues[i]) == max_pending)
+            spill_queue(up, &up->queues[i]);
+    up->delay_ns = 0;
     return true;
 }
 
-void sl_sending_spill(struct sl_sending *s)
+void sl_uploader_run_spill_thread(struct sl_uploader *up)
 {
     uint64_t last = 0, waited_from = 0; /* the latter is 0 unless a timed wait just ended */
 
-    while (!s->quit) {
-        struct parcel *p = sl_parcel_next(&s->to_spool);
-        if (p != NULL) {
-            spill(s, p);
+    while (!up->quit) {
+        struct upload_item *item = sl_upload_list_pop(&up->to_spool);
+        if (item != NULL) {
+            spill_queued_item(up, item);
             waited_from = 0;
             continue;
         }
-        uint64_t now = s->in.os->monotonic_ns(s->in.os->self), passed = last > 0 ? now - last : 0;
-        uint64_t most = UINT64_C(4000000) * TICK_MS; /* a look that came late was no waiting */
+        uint64_t now = up->args.os->monotonic_ns(up->args.os->self),
+                 elapsed = last > 0 ? now - last : 0;
+        /* a look that came late was no waiting */
+        uint64_t max_step_ns = UINT64_C(4000000) * TICK_MS;
         last = now;
         if (waited_from != 0)
-            sl_net_note_gap(&s->in.vault->net, waited_from, now);
+            sl_net_record_clock_gap(&up->args.vault->net, waited_from, now);
         waited_from = 0;
-        if (now - s->looked_ns >= WATCH_MS * UINT64_C(1000000)) {
-            sl_turns_look(s, now - s->looked_ns);
-            s->looked_ns = now;
+        if (now - up->measured_ns >= CHECK_INTERVAL_MS * UINT64_C(1000000)) {
+            sl_scheduler_measure_throughput(up, now - up->measured_ns);
+            up->measured_ns = now;
         }
-        if (see_stuck(s, now))
+        if (spill_stalled_queues(up, now))
             continue;
-        if (look(s, passed < most ? passed : most))
+        if (spill_slowest_queues(up, elapsed < max_step_ns ? elapsed : max_step_ns))
             continue;
-        bool ticks = s->wanted != 0;
-        bool works = false;
-        for (size_t i = 0; i < s->in.lane_count; i++)
-            works |= sl_lane_has_work(&s->lanes[i]);
-        waited_from = ticks || works ? now : 0;
-        sl_gate_wait(s->in.gate, ticks ? TICK_MS : works ? WATCH_MS : 0);
-        if (!ticks) /* nobody waited until then */
+        bool submitter_waits = up->waiting_for != 0;
+        bool has_work = false;
+        for (size_t i = 0; i < up->args.queue_count; i++)
+            has_work |= sl_upload_queue_has_work(&up->queues[i]);
+        waited_from = submitter_waits || has_work ? now : 0;
+        sl_mutex_wait(up->args.mutex, submitter_waits ? TICK_MS : has_work ? CHECK_INTERVAL_MS : 0);
+        if (!submitter_waits) /* nobody waited until then */
             last = 0;
     }
 }

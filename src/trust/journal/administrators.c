@@ -14,228 +14,238 @@
 
 /* ---- asked for ---- */
 
-size_t sl_authority_maker(const struct sl_orders *o, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+size_t sl_authority_admin_index(const struct sl_quorum_chain *chain,
+                                const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
-    for (size_t i = 0; i < o->maker_count; i++)
-        if (sl_journal_same_key(o->makers[i], key))
+    for (size_t i = 0; i < chain->admin_count; i++)
+        if (sl_journal_same_key(chain->admins[i], key))
             return i;
-    return SL_MAKERS_MAX;
+    return SL_ADMINS_MAX;
 }
 
-static bool is_among(const struct sl_orders *o, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
-                     uint32_t makers)
+static bool is_in_admin_set(const struct sl_quorum_chain *chain,
+                            const uint8_t key[SL_SIGN_PUBLIC_BYTES], uint32_t admins)
 {
-    const size_t i = sl_authority_maker(o, key);
+    const size_t i = sl_authority_admin_index(chain, key);
 
-    return i < SL_MAKERS_MAX && (makers >> i & 1) != 0;
+    return i < SL_ADMINS_MAX && (admins >> i & 1) != 0;
 }
 
-bool sl_journal_is_maker(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
-                         char alias[SL_ALIAS_MAX + 1])
+bool sl_authority_is_or_was_admin(const struct sl_journal *j,
+                                  const uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                                  char alias[SL_ALIAS_MAX + 1])
 {
-    const struct sl_orders *o = sl_journal_orders(j);
+    const struct sl_quorum_chain *chain = sl_journal_quorum_chain(j);
 
-    if (!is_among(o, key, o->now.makers | o->now.ended))
+    if (!is_in_admin_set(chain, key, chain->current.admins | chain->current.former_admins))
         return false;
-    const size_t maker = sl_authority_maker(o, key);
-    (void)snprintf(alias, SL_ALIAS_MAX + 1, "%s", maker > 0 ? o->aliases[maker] : _("maker"));
+    const size_t admin = sl_authority_admin_index(chain, key);
+    (void)snprintf(alias, SL_ALIAS_MAX + 1, "%s", admin > 0 ? chain->aliases[admin] : _("maker"));
     return true;
 }
 
-bool sl_journal_has_ended(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+bool sl_journal_is_former_admin(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
-    return is_among(sl_journal_orders(j), key, sl_journal_orders(j)->now.ended);
+    return is_in_admin_set(sl_journal_quorum_chain(j), key,
+                           sl_journal_quorum_chain(j)->current.former_admins);
 }
 
-bool sl_journal_may_be_maker(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+bool sl_authority_may_be_admin(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
-    const struct authority *a = &j->told->authority;
+    const struct authority *a = &j->tables->authority;
 
-    for (size_t i = 0; i < a->heard_count; i++)
-        if (sl_journal_same_key(a->heard[i], key))
+    for (size_t i = 0; i < a->parsed_admin_count; i++)
+        if (sl_journal_same_key(a->parsed_admins[i], key))
             return true;
-    return sl_journal_same_key(key, j->vault->maker);
+    return sl_journal_same_key(key, j->vault->admin);
 }
 
 /* ---- filling the tables ---- */
 
 /* The maker's bit, with a number from now on; 0: the table is full. */
-static uint32_t number(struct authority *a, const struct sl_ordered_maker *m)
+static uint32_t register_admin(struct authority *a, const struct sl_motion_admin *admin)
 {
-    struct sl_orders *o = &a->orders;
-    size_t i = sl_authority_maker(o, m->key);
+    struct sl_quorum_chain *chain = &a->chain;
+    size_t i = sl_authority_admin_index(chain, admin->key);
 
-    if (i == SL_MAKERS_MAX && o->maker_count == SL_MAKERS_MAX) {
-        a->too_many_makers = true;
+    if (i == SL_ADMINS_MAX && chain->admin_count == SL_ADMINS_MAX) {
+        a->too_many_admins = true;
         return 0;
     }
-    if (i == SL_MAKERS_MAX) {
-        i = o->maker_count++;
-        memcpy(o->makers[i], m->key, sizeof m->key);
-        o->aliases[i][0] = '\0';
+    if (i == SL_ADMINS_MAX) {
+        i = chain->admin_count++;
+        memcpy(chain->admins[i], admin->key, sizeof admin->key);
+        chain->aliases[i][0] = '\0';
     }
-    if (i > 0 && o->aliases[i][0] == '\0')
-        memcpy(o->aliases[i], m->alias, sizeof m->alias);
+    if (i > 0 && chain->aliases[i][0] == '\0')
+        memcpy(chain->aliases[i], admin->alias, sizeof admin->alias);
     return 1u << i;
 }
 
-static void take_chain(struct authority *a)
+static void add_chain_to_succession(struct authority *a)
 {
-    struct sl_offices_in *in = &a->orders.approved;
+    struct sl_succession_args *args = &a->chain.approved;
 
-    in->quorum_count = a->orders.quorum_count;
-    for (size_t i = 0; i < in->quorum_count; i++) {
-        const struct sl_journal_quorum *q = &a->orders.quorums[i];
-        in->quorums[i].need = (uint8_t)sl_voice_need(q->is.need, q->is.count);
-        memcpy(in->quorums[i].handed, q->handed, sizeof q->handed);
-        if (q->by == NULL)
+    args->quorum_count = a->chain.quorum_count;
+    for (size_t i = 0; i < args->quorum_count; i++) {
+        const struct sl_journal_quorum *q = &a->chain.quorums[i];
+        args->quorums[i].need = (uint8_t)sl_signers_threshold(q->block.need, q->block.count);
+        memcpy(args->quorums[i].handovers, q->handovers, sizeof q->handovers);
+        if (q->motion == NULL)
             continue;
-        in->quorums[i].order = (uint8_t)in->order_count;
-        struct sl_ordered *row = &in->orders[in->order_count++];
-        row->trustees = true;
-        for (size_t k = 0; k < q->by->is.maker_count; k++)
-            row->makers |= number(a, &q->by->is.makers[k]);
+        args->quorums[i].motion = (uint8_t)args->motion_count;
+        struct sl_succession_motion *row = &args->motions[args->motion_count++];
+        row->for_trustees = true;
+        for (size_t k = 0; k < q->motion->parsed.admin_count; k++)
+            row->admins |= register_admin(a, &q->motion->parsed.admins[k]);
     }
 }
 
-static bool has_revoked(const struct sl_journal *j, const uint8_t by[SL_SIGN_PUBLIC_BYTES],
-                        const uint8_t whom[SL_SIGN_PUBLIC_BYTES])
+static bool has_revoked_key(const struct sl_journal *j, const uint8_t revoker[SL_SIGN_PUBLIC_BYTES],
+                            const uint8_t revoked[SL_SIGN_PUBLIC_BYTES])
 {
-    for (size_t i = 0; i < j->told->taken_count; i++) {
-        const struct taken_back *t = &j->told->taken[i];
-        if (sl_journal_same_key(t->key, whom) &&
-            sl_journal_same_key(sl_session_at(j, t->word.session).explained.author, by))
+    for (size_t i = 0; i < j->tables->revocation_count; i++) {
+        const struct revocation *revocation = &j->tables->revocations[i];
+        if (sl_journal_same_key(revocation->key, revoked) &&
+            sl_journal_same_key(sl_journal_session_at(j, revocation->position.session).brief.author,
+                                revoker))
             return true;
     }
     return false;
 }
 
 /* Motions of one quorum for one maker share a row, so repeating one fills nothing. */
-static struct sl_ordered *row_for(struct authority *a, size_t maker, size_t quorum)
+static struct sl_succession_motion *find_or_add_motion_row(struct authority *a, size_t admin,
+                                                           size_t quorum)
 {
-    struct sl_offices_in *in = &a->orders.approved;
+    struct sl_succession_args *args = &a->chain.approved;
 
-    for (size_t i = 0; i < in->order_count; i++)
-        if (!in->orders[i].trustees && in->orders[i].maker == maker &&
-            in->orders[i].yes[quorum] != 0)
-            return &in->orders[i];
-    if (in->order_count == SL_ORDERS_MAX) {
-        a->too_many_makers = true;
+    for (size_t i = 0; i < args->motion_count; i++)
+        if (!args->motions[i].for_trustees && args->motions[i].admin == admin &&
+            args->motions[i].votes[quorum] != 0)
+            return &args->motions[i];
+    if (args->motion_count == SL_MOTIONS_MAX) {
+        a->too_many_admins = true;
         return NULL;
     }
-    in->orders[in->order_count].maker = (uint8_t)maker;
-    return &in->orders[in->order_count++];
+    args->motions[args->motion_count].admin = (uint8_t)admin;
+    return &args->motions[args->motion_count++];
 }
 
 /* Copies of a replaced quorum's shares can name any keys beside a true maker. Of those, only the
  * ones that this maker revoked have any effect, so only they get a number. */
-static void take_motion(struct sl_journal *j, const struct sl_quorum_order *is, size_t quorum,
-                        uint32_t yes, bool *more)
+static void add_admin_motion(struct sl_journal *j, const struct sl_motion_text *motion,
+                             size_t quorum, uint32_t votes, bool *changed)
 {
-    struct authority *a = &j->told->authority;
-    const bool in_force = (a->orders.now.quorums >> quorum & 1) != 0;
+    struct authority *a = &j->tables->authority;
+    const bool in_force = (a->chain.current.quorums >> quorum & 1) != 0;
 
-    if (!in_force && !is_among(&a->orders, is->maker.key, a->orders.now.counted[quorum]))
+    if (!in_force && !is_in_admin_set(&a->chain, motion->new_admin.key,
+                                      a->chain.current.valid_appointees[quorum]))
         return; /* ORDER-4 */
-    const uint32_t maker = number(a, &is->maker);
-    struct sl_ordered *row = maker != 0 ? row_for(a, (size_t)__builtin_ctz(maker), quorum) : NULL;
+    const uint32_t admin = register_admin(a, &motion->new_admin);
+    struct sl_succession_motion *row =
+        admin != 0 ? find_or_add_motion_row(a, (size_t)__builtin_ctz(admin), quorum) : NULL;
     if (row == NULL)
         return;
-    const uint32_t before = row->makers;
-    for (size_t i = 0; i < is->maker_count; i++)
-        if (in_force || sl_authority_maker(&a->orders, is->makers[i].key) < SL_MAKERS_MAX ||
-            has_revoked(j, is->maker.key, is->makers[i].key))
-            row->makers |= number(a, &is->makers[i]);
-    *more |= row->yes[quorum] == 0 || row->makers != before;
-    row->yes[quorum] |= yes;
+    const uint32_t before = row->admins;
+    for (size_t i = 0; i < motion->admin_count; i++)
+        if (in_force ||
+            sl_authority_admin_index(&a->chain, motion->admins[i].key) < SL_ADMINS_MAX ||
+            has_revoked_key(j, motion->new_admin.key, motion->admins[i].key))
+            row->admins |= register_admin(a, &motion->admins[i]);
+    *changed |= row->votes[quorum] == 0 || row->admins != before;
+    row->votes[quorum] |= votes;
 }
 
-static sl_rc take_motions(struct sl_journal *j, bool *more, struct sl_err *err)
+static sl_rc add_passed_admin_motions(struct sl_journal *j, bool *changed, struct sl_err *err)
 {
-    const struct authority *a = &j->told->authority;
-    SL_AUTO_FREE(journal_order) *m = calloc(1, sizeof *m);
+    const struct authority *a = &j->tables->authority;
+    SL_AUTO_FREE(journal_motion) *m = calloc(1, sizeof *m);
     struct sl_tally t;
 
-    SL_TRY(sl_have(m, err));
-    for (size_t row = 0; sl_tally_next(&a->ballots, &row, &t);) {
-        uint32_t quorums = t.to_block ? 0 : sl_authority_passed_by(&a->orders, t.by);
+    SL_TRY(sl_check_alloc(m, err));
+    for (size_t row = 0; sl_ballots_next_tally(&a->ballots, &row, &t);) {
+        uint32_t quorums = t.for_block ? 0 : sl_authority_passing_quorums(&a->chain, t.voters);
         bool found = false;
         if (quorums != 0)
-            SL_TRY(sl_ballots_text(&a->ballots, t.motion, &m->is, &found, err));
-        for (size_t q = 0; found && !m->is.of_trustees && q < a->orders.quorum_count; q++)
+            SL_TRY(sl_ballots_read_motion(&a->ballots, t.motion, &m->parsed, &found, err));
+        for (size_t q = 0; found && !m->parsed.replaces_trustees && q < a->chain.quorum_count; q++)
             if ((quorums >> q & 1) != 0)
-                take_motion(j, &m->is, q, t.by[q], more);
+                add_admin_motion(j, &m->parsed, q, t.voters[q], changed);
     }
     return SL_OK;
 }
 
 /* ORDER-5: whom a maker revoked, whatever became of that maker since. */
-static void take_revocations(const struct sl_journal *j, struct sl_orders *o)
+static void add_admin_revocations(const struct sl_journal *j, struct sl_quorum_chain *chain)
 {
-    for (size_t i = 0; i < j->told->taken_count; i++) {
-        const struct taken_back *t = &j->told->taken[i];
-        const size_t whom = sl_authority_maker(o, t->key);
-        if (whom == SL_MAKERS_MAX)
+    for (size_t i = 0; i < j->tables->revocation_count; i++) {
+        const struct revocation *revocation = &j->tables->revocations[i];
+        const size_t revoked = sl_authority_admin_index(chain, revocation->key);
+        if (revoked == SL_ADMINS_MAX)
             continue;
-        size_t by = sl_authority_maker(o, sl_session_at(j, t->word.session).explained.author);
-        if (by < SL_MAKERS_MAX)
-            o->approved.takes_back[by] |= 1u << whom;
+        size_t revoker = sl_authority_admin_index(
+            chain, sl_journal_session_at(j, revocation->position.session).brief.author);
+        if (revoker < SL_ADMINS_MAX)
+            chain->approved.revocations[revoker] |= 1u << revoked;
     }
 }
 
-sl_rc sl_authority_appoint(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_authority_derive_admins(struct sl_journal *j, struct sl_err *err)
 {
-    struct authority *a = &j->told->authority;
-    struct sl_orders *o = &a->orders;
+    struct authority *a = &j->tables->authority;
+    struct sl_quorum_chain *chain = &a->chain;
 
-    memset(&o->approved, 0, sizeof o->approved);
-    memcpy(o->makers[0], j->vault->maker, sizeof o->makers[0]);
-    o->maker_count = 1;
-    a->too_many_makers = false;
-    take_chain(a);
-    for (bool more = true; more;) { /* a motion that counts can make an older one count */
-        more = false;
-        sl_offices_judge(&o->approved, &o->now);
-        SL_TRY(take_motions(j, &more, err));
+    memset(&chain->approved, 0, sizeof chain->approved);
+    memcpy(chain->admins[0], j->vault->admin, sizeof chain->admins[0]);
+    chain->admin_count = 1;
+    a->too_many_admins = false;
+    add_chain_to_succession(a);
+    for (bool changed = true; changed;) { /* a motion that counts can make an older one count */
+        changed = false;
+        sl_succession_evaluate(&chain->approved, &chain->current);
+        SL_TRY(add_passed_admin_motions(j, &changed, err));
     }
-    take_revocations(j, o);
-    sl_offices_judge(&o->approved, &o->now);
+    add_admin_revocations(j, chain);
+    sl_succession_evaluate(&chain->approved, &chain->current);
     return SL_OK;
 }
 
 /* ---- what a maker wrote before it was known that they are one ---- */
 
-static sl_rc hear_maker(struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
-                        struct sl_err *err)
+static sl_rc parse_entries_of_new_admin(struct sl_journal *j,
+                                        const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-    struct authority *a = &j->told->authority;
-    void *heard = a->heard;
+    SL_AUTO_CLEAR(buf) journal_body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    struct authority *a = &j->tables->authority;
+    void *keys = a->parsed_admins;
 
-    SL_TRY(sl_grow(&heard, a->heard_count, &a->heard_room, sizeof *a->heard, err));
-    a->heard = heard;
-    memcpy(a->heard[a->heard_count++], key, sizeof *a->heard);
-    for (size_t i = 0; i < a->ballots.waiting.count; i++) {
-        const struct sl_ballot row = sl_ballot_at(&a->ballots.waiting, i);
-        if (!sl_journal_same_key(sl_session_at(j, row.session).explained.author, key))
+    SL_TRY(sl_array_grow(&keys, a->parsed_admin_count, &a->parsed_admin_capacity,
+                         sizeof *a->parsed_admins, err));
+    a->parsed_admins = keys;
+    memcpy(a->parsed_admins[a->parsed_admin_count++], key, sizeof *a->parsed_admins);
+    for (size_t i = 0; i < a->ballots.pending_admin.count; i++) {
+        const struct sl_ballot row = sl_ballots_row_at(&a->ballots.pending_admin, i);
+        if (!sl_journal_same_key(sl_journal_session_at(j, row.session).brief.author, key))
             continue;
-        const size_t entry = sl_journal_find(j, row.session, row.number);
-        SL_TRY(sl_ballot_body(&a->ballots, &row, &care, err));
-        const struct sl_journal_entry e = sl_entry_at(j, entry);
-        SL_TRY(sl_journal_read_again(j, &e, sl_buf_view(&care), err));
+        const size_t entry = sl_journal_find_entry(j, row.session, row.number);
+        SL_TRY(sl_ballots_read_body(&a->ballots, &row, &journal_body, err));
+        const struct sl_journal_entry e = sl_journal_entry_at(j, entry);
+        SL_TRY(sl_journal_reparse_admin_entry(j, &e, sl_buf_view(&journal_body), err));
     }
     return SL_OK;
 }
 
-sl_rc sl_authority_hear_makers(struct sl_journal *j, bool *more, struct sl_err *err)
+sl_rc sl_authority_parse_admin_entries(struct sl_journal *j, bool *more, struct sl_err *err)
 {
-    const struct sl_orders *o = sl_journal_orders(j);
+    const struct sl_quorum_chain *chain = sl_journal_quorum_chain(j);
 
     *more = false;
-    for (size_t i = 0; i < o->maker_count; i++) {
-        if (sl_journal_may_be_maker(j, o->makers[i]))
+    for (size_t i = 0; i < chain->admin_count; i++) {
+        if (sl_authority_may_be_admin(j, chain->admins[i]))
             continue;
-        SL_TRY(hear_maker(j, o->makers[i], err));
+        SL_TRY(parse_entries_of_new_admin(j, chain->admins[i], err));
         *more = true;
     }
     return SL_OK;

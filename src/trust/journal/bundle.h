@@ -11,10 +11,10 @@
 #include "journal/load.h"
 #include "journal/write.h"
 
-struct sl_bundle_in {
+struct sl_bundle_args {
     struct sl_home *home; /* the entries are those that it remembers (remembered.h) */
     const struct sl_vault *vault;
-    const struct sl_reporter *voice;
+    const struct sl_reporter *reporter;
     const struct sl_entry_set *unsent; /* more entries, which it has just written; or NULL */
     const struct sl_locker_info *lockers;
     size_t locker_count;
@@ -22,13 +22,16 @@ struct sl_bundle_in {
 
 /* Appends the unencrypted content of a bundle for this author. It appends nothing if the entries do
  * not authorise the key. */
-sl_rc sl_bundle_content(const struct sl_bundle_in *in, const uint8_t author[SL_SIGN_PUBLIC_BYTES],
-                        struct sl_buf *out, struct sl_err *err);
+sl_rc sl_bundle_write_content(const struct sl_bundle_args *args,
+                              const uint8_t author[SL_SIGN_PUBLIC_BYTES], struct sl_buf *out,
+                              struct sl_err *err);
 /* Gives a kit or a key folder on set its bundle, for its own lockers. Returns SL_E_RETRY if the
  * entries for its key or for one of its lockers are not at hand. */
-sl_rc sl_bundle_give(const struct sl_bundle_in *in, struct sl_vault *machine, struct sl_err *err);
+sl_rc sl_bundle_make_for_machine(const struct sl_bundle_args *args, struct sl_vault *machine,
+                                 struct sl_err *err);
 /* Appends the encrypted bundle for the vault's own sessions. An older kit has none. */
-sl_rc sl_bundle_own(const struct sl_bundle_in *in, struct sl_buf *out, struct sl_err *err);
+sl_rc sl_bundle_write_own(const struct sl_bundle_args *args, struct sl_buf *out,
+                          struct sl_err *err);
 
 /* Takes the next piece from an encrypted bundle, as the body of *entry. False: none is left. */
-bool sl_bundle_attach(struct sl_view *rest, struct sl_entry_in *entry);
+bool sl_bundle_attach_next_piece(struct sl_view *rest, struct sl_entry_args *entry);

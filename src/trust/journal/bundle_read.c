@@ -15,126 +15,134 @@
 #define ADMINISTRATOR_BYTES (20u << 20)
 #define FAILURES_MAX        32u
 
-struct pieces {
+struct bundle_pieces {
     struct sl_buf content;
     uint8_t salt[SL_SALT_BYTES];
     bool complete;
 };
 
-static void pieces_clear(struct pieces *p)
+static void clear_bundle_pieces(struct bundle_pieces *p)
 {
     sl_buf_clear(&p->content);
 }
-#define AUTO_PIECES __attribute__((cleanup(pieces_clear))) struct pieces
+#define AUTO_PIECES __attribute__((cleanup(clear_bundle_pieces))) struct bundle_pieces
 
-static sl_rc add_piece(const struct sl_journal *j, const struct opened_slip *s, struct pieces *p)
+static sl_rc decrypt_bundle_piece(const struct sl_journal *j,
+                                  const struct decrypted_entry *decrypted, struct bundle_pieces *p)
 {
-    return sl_bundle_decrypt(s->slip.body, s->record.body, j->vault->care_identity, p->salt,
-                             &p->content, &p->complete, NULL);
+    return sl_bundle_decrypt_piece(decrypted->stored.body, decrypted->record.body,
+                                   j->vault->journal_identity, p->salt, &p->content, &p->complete,
+                                   NULL);
 }
 
 /* A malformed bundle encloses nothing, and takes nothing away from its session (BUNDLE-6). */
-static sl_rc unpack(struct sl_journal *j, const uint8_t id[SL_SHA256_BYTES], const struct pieces *p,
-                    struct sl_err *err)
+static sl_rc import_bundle_entries(struct sl_journal *j, const uint8_t id[SL_SHA256_BYTES],
+                                   const struct bundle_pieces *p, struct sl_err *err)
 {
     SL_AUTO_CLEAR(entry_set) enclosed = { 0 };
-    struct sl_entry_set *set = &j->told->spare.set;
-    bool all = true;
+    struct sl_entry_set *set = &j->tables->spare.set;
+    bool all_added = true;
 
     if (sl_entry_set_read(sl_buf_view(&p->content), &enclosed, NULL) == SL_E_SYSTEM)
         return sl_fail_memory(err);
     for (size_t i = 0; i < enclosed.count; i++) {
-        const struct sl_set_entry *e = enclosed.at[i];
-        AUTO_OPENED s = { 0 };
+        const struct sl_entry_set_item *e = enclosed.items[i];
+        AUTO_DECRYPTED decrypted = { 0 };
         if (sl_entry_set_find(set, e->block, e->record.number, e->hash) != NULL ||
-            sl_spare_verify(j->vault, e, &s, NULL) != SL_OK)
+            sl_spare_verify_copy(j->vault, e, &decrypted, NULL) != SL_OK)
             continue;
-        if (set->bytes <
-            (sl_journal_may_be_maker(j, s.session.author) ? ADMINISTRATOR_BYTES : ANY_AUTHOR_BYTES))
-            SL_TRY(sl_spare_add(j->vault, set, &s.slip, &s.record, err));
+        if (set->bytes < (sl_authority_may_be_admin(j, decrypted.session.author)
+                              ? ADMINISTRATOR_BYTES
+                              : ANY_AUTHOR_BYTES))
+            SL_TRY(sl_spare_add_copy(j->vault, set, &decrypted.stored, &decrypted.record, err));
         else
-            all = false;
+            all_added = false;
     }
-    j->told->spare.new_bundles |= all;
-    return all ? sl_entry_set_note_bundle(set, id, err) : SL_OK;
+    j->tables->spare.new_bundles |= all_added;
+    return all_added ? sl_entry_set_add_bundle_id(set, id, err) : SL_OK;
 }
 
-sl_rc sl_bundle_note(struct sl_journal *j, size_t session, const struct opened_slip *s,
-                     struct sl_err *err)
+sl_rc sl_spare_read_or_queue_bundle(struct sl_journal *j, size_t session,
+                                    const struct decrypted_entry *decrypted, struct sl_err *err)
 {
     AUTO_PIECES p = { .content = sl_buf_upto(SL_BUNDLE_CONTENT_MAX) };
-    struct spare_copies *spare = &j->told->spare;
-    struct unread_bundle later = { .session = session };
+    struct spare_copies *spare = &j->tables->spare;
+    struct unread_bundle unread = { .session = session };
 
-    if (sl_entry_set_has_bundle(&spare->set, s->record.body))
+    if (sl_entry_set_has_bundle(&spare->set, decrypted->record.body))
         return SL_OK;
     /* The cache has no such body. */
-    if (s->slip.body.len > 0 && add_piece(j, s, &p) == SL_OK && p.complete)
-        return unpack(j, s->record.body, &p, err);
-    memcpy(later.id, s->record.body, sizeof later.id);
-    return sl_table_add(&spare->unread, &later, err);
+    if (decrypted->stored.body.len > 0 && decrypt_bundle_piece(j, decrypted, &p) == SL_OK &&
+        p.complete)
+        return import_bundle_entries(j, decrypted->record.body, &p, err);
+    memcpy(unread.id, decrypted->record.body, sizeof unread.id);
+    return sl_table_add(&spare->unread, &unread, err);
 }
 
 /* ---- fetching ---- */
 
 /* Returns SL_OK if entry `number` was the next piece, or an entry that precedes it. */
-static sl_rc fetch_at(struct sl_journal *j, struct sl_journal_keeper *k,
-                      const struct unread_bundle *b, uint64_t number, struct pieces *p)
+static sl_rc fetch_bundle_piece(struct sl_journal *j, struct sl_journal_keeper *k,
+                                const struct unread_bundle *b, uint64_t number,
+                                struct bundle_pieces *p)
 {
     const struct sl_journal_entry e = { .session = (uint32_t)b->session, .number = number };
-    struct sl_object name = { .kind = SL_OBJECT_SLIP };
-    struct entry_request there;
-    struct sl_err why = { 0 };
-    AUTO_OPENED s = { 0 };
+    struct sl_object name = { .kind = SL_OBJECT_ENTRY };
+    struct entry_request request;
+    struct sl_err cause = { 0 };
+    AUTO_DECRYPTED decrypted = { 0 };
 
-    if (k->away || !sl_journal_where(j, k, &e, NULL, &there))
+    if (k->unreachable || !sl_journal_find_in_listing(j, k, &e, NULL, &request))
         return SL_E_MISSING;
-    memcpy(name.name, there.at.name, sizeof name.name);
-    const sl_rc rc = sl_journal_fetch(j, k, &name, j->room.slip, &j->room.plain, &s, &why);
+    memcpy(name.name, request.listed.name, sizeof name.name);
+    const sl_rc rc = sl_journal_fetch_and_decrypt(j, k, &name, j->buffers.stored, &j->buffers.plain,
+                                                  &decrypted, &cause);
     if (rc == SL_E_RETRY)
-        sl_journal_went_away(j, k, &why);
+        sl_journal_mark_unreachable(j, k, &cause);
     SL_TRY(rc);
-    if (s.record.number != number ||
-        sl_journal_claim(j, s.record.session, s.explains) != b->session ||
-        (number == 0 && memcmp(s.record.body, b->id, sizeof b->id) != 0))
+    if (decrypted.record.number != number ||
+        sl_journal_session_by_block(j, decrypted.record.session, decrypted.block_hash) !=
+            b->session ||
+        (number == 0 && memcmp(decrypted.record.body, b->id, sizeof b->id) != 0))
         return SL_E_BROKEN;
-    if (number > 0 && (s.record.kind == SL_ENTRY_TELLING || s.record.kind == SL_ENTRY_WAY_BACK))
+    if (number > 0 && (decrypted.record.kind == SL_ENTRY_TESTIMONY ||
+                       decrypted.record.kind == SL_ENTRY_RECOVERY_RECORD))
         return SL_OK;
-    return add_piece(j, &s, p);
+    return decrypt_bundle_piece(j, &decrypted, p);
 }
 
-static sl_rc fetch(struct sl_journal *j, const struct unread_bundle *b,
-                   const struct sl_reporter *voice, struct sl_err *err)
+static sl_rc fetch_bundle(struct sl_journal *j, const struct unread_bundle *b,
+                          const struct sl_reporter *reporter, struct sl_err *err)
 {
     AUTO_PIECES p = { .content = sl_buf_upto(SL_BUNDLE_CONTENT_MAX) };
     sl_rc rc = SL_OK;
 
     for (uint64_t number = 0; rc == SL_OK && !p.complete; number++) {
-        if (voice != NULL)
-            SL_TRY(sl_reporter_go_on(voice, err));
+        if (reporter != NULL)
+            SL_TRY(sl_reporter_check_cancelled(reporter, err));
         rc = SL_E_MISSING;
         for (size_t i = 0; i < j->keeper_count && rc != SL_OK && rc != SL_E_SYSTEM; i++) {
-            rc = fetch_at(j, &j->keepers[i], b, number, &p);
-            sl_journal_forget_plain(&j->room);
+            rc = fetch_bundle_piece(j, &j->keepers[i], b, number, &p);
+            sl_journal_wipe_plaintext(&j->buffers);
         }
     }
     if (rc == SL_E_SYSTEM)
-        return sl_journal_unless_lost(j, sl_fail_memory(err), err);
-    return p.complete ? unpack(j, b->id, &p, err) : SL_OK;
+        return sl_journal_error_or(j, sl_fail_memory(err), err);
+    return p.complete ? import_bundle_entries(j, b->id, &p, err) : SL_OK;
 }
 
-sl_rc sl_bundle_fetch_noted(struct sl_journal *j, const struct sl_reporter *voice,
-                            struct sl_err *err)
+sl_rc sl_spare_fetch_queued_bundles(struct sl_journal *j, const struct sl_reporter *reporter,
+                                    struct sl_err *err)
 {
-    struct spare_copies *spare = &j->told->spare;
+    struct spare_copies *spare = &j->tables->spare;
 
     for (size_t i = 0; i < spare->unread.count && spare->failures < FAILURES_MAX; i++) {
         struct unread_bundle b;
         sl_table_get(&spare->unread, i, &b);
-        SL_TRY(sl_journal_sound(j, err));
+        SL_TRY(sl_journal_status(j, err));
         if (sl_entry_set_has_bundle(&spare->set, b.id))
             continue;
-        SL_TRY(fetch(j, &b, voice, err));
+        SL_TRY(fetch_bundle(j, &b, reporter, err));
         spare->failures += sl_entry_set_has_bundle(&spare->set, b.id) ? 0 : 1;
     }
     sl_table_clear(&spare->unread);

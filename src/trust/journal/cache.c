@@ -14,257 +14,265 @@
 #include "base/message.h"
 #include "journal/cache_internal.h"
 
-#define NAMES_ONCE 16u
-#define LOOKS      8u /* while others make one sheet of many */
+#define NAME_BATCH 16u
+#define SCANS_MAX  8u /* while others make one sheet of many */
 
 /* ---- words ---- */
 
-static void warn(const struct sl_memory *m, const char *what, const struct sl_err *why)
+static void report_warning(const struct sl_cache *cache, const char *what,
+                           const struct sl_err *cause)
 {
-    char text[sizeof why->text + 256];
+    char text[sizeof cause->text + 256];
 
-    if (m->voice == NULL || m->voice->say == NULL)
+    if (cache->reporter == NULL || cache->reporter->report == NULL)
         return;
-    (void)snprintf(text, sizeof text, "%s: %s", what, why->text);
-    m->voice->say(m->voice->who, SL_SAY_WARNING, text);
+    (void)snprintf(text, sizeof text, "%s: %s", what, cause->text);
+    cache->reporter->report(cache->reporter->ctx, SL_SAY_WARNING, text);
 }
 
 /* ---- what is there ---- */
 
-static void forget_held(struct held *h)
+static void close_cache_file(struct open_cache_file *file)
 {
-    sl_sheet_free(h->sheet);
-    h->sheet = NULL;
-    sl_fd_clear(&h->file);
+    sl_cache_file_free(file->reader);
+    file->reader = NULL;
+    sl_fd_clear(&file->file);
 }
 
-void sl_memory_give_up(struct sl_memory *m, uint32_t number, const struct sl_err *why)
+void sl_cache_abandon_file(struct sl_cache *cache, uint32_t number, const struct sl_err *cause)
 {
-    struct held *h = &m->held[number];
+    struct open_cache_file *file = &cache->files[number];
 
-    warn(m,
-         _("part of the journal cache in this key folder is unusable, and will be fetched again"),
-         why);
-    if (why->rc == SL_E_BROKEN) /* else it may be right, and the disk is not */
-        (void)m->os->unlinkat(m->os->self, m->dir.fd, h->name, 0);
-    forget_held(h);
+    report_warning(
+        cache,
+        _("part of the journal cache in this key folder is unusable, and will be fetched again"),
+        cause);
+    if (cause->rc == SL_E_BROKEN) /* else it may be right, and the disk is not */
+        (void)cache->os->unlinkat(cache->os->self, cache->dir.fd, file->name, 0);
+    close_cache_file(file);
 }
 
-/* *gone: it became a part of another meanwhile. */
-static sl_rc open_sheet(struct sl_memory *m, const char *name, bool *gone, struct sl_err *err)
+/* *vanished: it became a part of another meanwhile. */
+static sl_rc open_cache_file(struct sl_cache *cache, const char *name, bool *vanished,
+                             struct sl_err *err)
 {
-    const struct sl_os *os = m->os;
-    void *at = m->held;
-    struct sl_err why = { 0 };
+    const struct sl_os *os = cache->os;
+    void *at = cache->files;
+    struct sl_err cause = { 0 };
     struct stat st;
 
-    if (*gone) /* all are looked at once more */
+    if (*vanished) /* all are looked at once more */
         return SL_OK;
-    SL_TRY(sl_grow(&at, m->held_count, &m->held_room, sizeof *m->held, err));
-    m->held = at;
-    struct held *h = &m->held[m->held_count];
-    *h = (struct held){ .file = { os, os->open(os->self, m->dir.fd, name, O_RDONLY | O_NOFOLLOW, 0,
-                                               0) } };
-    (void)snprintf(h->name, sizeof h->name, "%s", name);
-    *gone |= h->file.fd < 0 && errno == ENOENT;
-    if (*gone)
+    SL_TRY(sl_array_grow(&at, cache->file_count, &cache->file_capacity, sizeof *cache->files, err));
+    cache->files = at;
+    struct open_cache_file *file = &cache->files[cache->file_count];
+    *file = (struct open_cache_file){ .file = { os, os->open(os->self, cache->dir.fd, name,
+                                                             O_RDONLY | O_NOFOLLOW, 0, 0) } };
+    (void)snprintf(file->name, sizeof file->name, "%s", name);
+    *vanished |= file->file.fd < 0 && errno == ENOENT;
+    if (*vanished)
         return SL_OK;
-    m->held_count++;
-    if (h->file.fd < 0 || os->fstat(os->self, h->file.fd, &st) != 0)
-        (void)sl_fail_errno(&why, _("cannot read a file in the key folder"));
-    else if (sl_sheet_open(os, h->file.fd, m->vault, SL_SHEET_OF_HOME, &h->sheet, &why) == SL_OK)
-        h->bytes = (uint64_t)st.st_size;
-    if (h->sheet == NULL)
-        sl_memory_give_up(m, (uint32_t)m->held_count - 1, &why);
+    cache->file_count++;
+    if (file->file.fd < 0 || os->fstat(os->self, file->file.fd, &st) != 0)
+        (void)sl_fail_errno(&cause, _("cannot read a file in the key folder"));
+    else if (sl_cache_file_open(os, file->file.fd, cache->vault, SL_CACHE_HOME_KEY, &file->reader,
+                                &cause) == SL_OK)
+        file->bytes = (uint64_t)st.st_size;
+    if (file->reader == NULL)
+        sl_cache_abandon_file(cache, (uint32_t)cache->file_count - 1, &cause);
     return SL_OK;
 }
 
 /* What a killed run left. One that goes on holds its lock. */
-static void remove_left(const struct sl_memory *m, const char *name)
+static void remove_abandoned_file(const struct sl_cache *cache, const char *name)
 {
-    const struct sl_os *os = m->os;
-    SL_AUTO_FD f = { os, os->open(os->self, m->dir.fd, name, O_RDONLY | O_NOFOLLOW, 0, 0) };
+    const struct sl_os *os = cache->os;
+    SL_AUTO_FD f = { os, os->open(os->self, cache->dir.fd, name, O_RDONLY | O_NOFOLLOW, 0, 0) };
 
     if (f.fd >= 0 && os->lock(os->self, f.fd) == 0)
-        (void)os->unlinkat(os->self, m->dir.fd, name, 0);
+        (void)os->unlinkat(os->self, cache->dir.fd, name, 0);
 }
 
-static void forget_all(struct sl_memory *m)
+static void close_all_files(struct sl_cache *cache)
 {
-    while (m->held_count > 0)
-        forget_held(&m->held[--m->held_count]);
+    while (cache->file_count > 0)
+        close_cache_file(&cache->files[--cache->file_count]);
 }
 
-static sl_rc look_once(struct sl_memory *m, bool *gone, struct sl_err *err)
+static sl_rc scan_cache_folder(struct sl_cache *cache, bool *vanished, struct sl_err *err)
 {
-    const struct sl_os *os = m->os;
-    struct sl_os_entry e[NAMES_ONCE];
+    const struct sl_os *os = cache->os;
+    struct sl_os_entry e[NAME_BATCH];
     ssize_t count = 0;
-    SL_AUTO_FD dir = { os, os->open(os->self, m->dir.fd, ".", O_RDONLY | O_DIRECTORY, 0, 0) };
+    SL_AUTO_FD dir = { os, os->open(os->self, cache->dir.fd, ".", O_RDONLY | O_DIRECTORY, 0, 0) };
 
-    while (dir.fd >= 0 && (count = os->list(os->self, dir.fd, e, NAMES_ONCE)) > 0)
+    while (dir.fd >= 0 && (count = os->list(os->self, dir.fd, e, NAME_BATCH)) > 0)
         for (ssize_t i = 0; i < count; i++) {
-            if (begins(e[i].name, READ_FRONT))
-                SL_TRY(open_sheet(m, e[i].name, gone, err));
-            else if (begins(e[i].name, NEW_FRONT))
-                remove_left(m, e[i].name);
+            if (name_has_prefix(e[i].name, READ_PREFIX))
+                SL_TRY(open_cache_file(cache, e[i].name, vanished, err));
+            else if (name_has_prefix(e[i].name, NEW_PREFIX))
+                remove_abandoned_file(cache, e[i].name);
         }
     if (dir.fd < 0 || count < 0)
         return sl_fail_errno(err, _("cannot read a subfolder of the key folder"));
     return SL_OK;
 }
 
-sl_rc sl_memory_look(struct sl_memory *m, struct sl_err *err)
+sl_rc sl_cache_open_files(struct sl_cache *cache, struct sl_err *err)
 {
-    bool gone = true;
+    bool vanished = true;
 
-    for (unsigned looks = 0; gone && looks < LOOKS; looks++) {
-        gone = false;
-        forget_all(m);
-        SL_TRY(look_once(m, &gone, err));
+    for (unsigned scans = 0; vanished && scans < SCANS_MAX; scans++) {
+        vanished = false;
+        close_all_files(cache);
+        SL_TRY(scan_cache_folder(cache, &vanished, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_memory_open(struct sl_home *h, const struct sl_vault *v, const struct sl_reporter *voice,
-                     struct sl_memory **ret, struct sl_err *err)
+sl_rc sl_cache_open(struct sl_home *h, const struct sl_vault *v, const struct sl_reporter *reporter,
+                    struct sl_cache **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(memory) *m = calloc(1, sizeof *m);
+    SL_AUTO_FREE(cache) *cache = calloc(1, sizeof *cache);
 
-    SL_TRY(sl_have(m, err));
-    m->os = sl_home_os(h);
-    m->vault = v;
-    m->voice = voice;
-    m->locker = SL_SHEET_OF_HOME;
-    m->dir = m->file = (struct sl_fd){ m->os, -1 };
-    SL_TRY(sl_home_folder(h, v, "seen", &m->dir.fd, err));
-    SL_TRY(sl_memory_look(m, err));
-    *ret = SL_TAKE(m);
+    SL_TRY(sl_check_alloc(cache, err));
+    cache->os = sl_home_os(h);
+    cache->vault = v;
+    cache->reporter = reporter;
+    cache->locker = SL_CACHE_HOME_KEY;
+    cache->dir = cache->file = (struct sl_fd){ cache->os, -1 };
+    SL_TRY(sl_home_open_or_create_folder(h, v, "seen", &cache->dir.fd, err));
+    SL_TRY(sl_cache_open_files(cache, err));
+    *ret = SL_TAKE(cache);
     return SL_OK;
 }
 
 /* The sheet under way goes, too. */
-void sl_memory_leave_sheet(struct sl_memory *m)
+void sl_cache_discard_file(struct sl_cache *cache)
 {
-    char name[NAME_ROOM];
+    char name[CACHE_NAME_BYTES];
 
-    if (m->file.fd < 0)
+    if (cache->file.fd < 0)
         return;
-    (void)snprintf(name, sizeof name, NEW_FRONT "%s", m->name);
-    (void)m->os->unlinkat(m->os->self, m->dir.fd, name, 0);
-    sl_sheet_out_free(SL_TAKE(m->out));
-    sl_fd_clear(&m->file);
+    (void)snprintf(name, sizeof name, NEW_PREFIX "%s", cache->name);
+    (void)cache->os->unlinkat(cache->os->self, cache->dir.fd, name, 0);
+    sl_cache_file_writer_free(SL_TAKE(cache->writer));
+    sl_fd_clear(&cache->file);
 }
 
-void sl_memory_free(struct sl_memory *m)
+void sl_cache_free(struct sl_cache *cache)
 {
-    if (m == NULL)
+    if (cache == NULL)
         return;
-    sl_memory_leave_sheet(m);
-    forget_all(m);
-    sl_fd_clear(&m->dir);
-    free(m->held);
-    sl_table_clear(&m->known);
-    sl_table_clear(&m->written);
-    free(m);
+    sl_cache_discard_file(cache);
+    close_all_files(cache);
+    sl_fd_clear(&cache->dir);
+    free(cache->files);
+    sl_table_clear(&cache->cached_hashes);
+    sl_table_clear(&cache->written);
+    free(cache);
 }
 
-struct sl_sheet *sl_memory_sheet(struct sl_memory *m, uint32_t *number)
+struct sl_cache_file *sl_cache_next_file(struct sl_cache *cache, uint32_t *number)
 {
-    while (*number < m->held_count && m->held[*number].sheet == NULL)
+    while (*number < cache->file_count && cache->files[*number].reader == NULL)
         ++*number;
-    return *number < m->held_count ? m->held[*number].sheet : NULL;
+    return *number < cache->file_count ? cache->files[*number].reader : NULL;
 }
 
-sl_rc sl_memory_row(struct sl_memory *m, const struct sl_remembered *r, struct sl_row *ret,
-                    struct sl_err *err)
+sl_rc sl_cache_get_row(struct sl_cache *cache, const struct sl_cache_position *position,
+                       struct sl_cache_row *ret, struct sl_err *err)
 {
-    struct sl_sheet *sheet = r->sheet > 0 ? m->held[r->sheet - 1].sheet : NULL;
-    const struct sl_row_place at = { .chunk = r->chunk, .at = r->at };
+    struct sl_cache_file *reader =
+        position->file > 0 ? cache->files[position->file - 1].reader : NULL;
+    const struct sl_cache_range at = { .chunk = position->chunk, .offset = position->offset };
 
-    if (sheet == NULL)
+    if (reader == NULL)
         return sl_fail(err, SL_E_MISSING, _("this journal entry is not in the key folder's cache"));
-    return sl_sheet_again(sheet, &at, ret, err);
+    return sl_cache_file_read_row_at(reader, &at, ret, err);
 }
 
-sl_rc sl_memory_body(struct sl_memory *m, const struct sl_remembered *r,
-                     const struct sl_row_place *body, struct sl_view *ret, struct sl_err *err)
+sl_rc sl_cache_get_body(struct sl_cache *cache, const struct sl_cache_position *position,
+                        const struct sl_cache_range *body, struct sl_view *ret, struct sl_err *err)
 {
     if (body->bytes == 0)
         return sl_fail(err, SL_E_MISSING, _("this journal entry is not in the key folder's cache"));
-    return sl_sheet_body(m->held[r->sheet - 1].sheet, body, ret, err);
+    return sl_cache_file_read_body(cache->files[position->file - 1].reader, body, ret, err);
 }
 
 /* ---- which entries are there ---- */
 
-static uint64_t front_of(const uint8_t hash[SL_SHA256_BYTES])
+static uint64_t hash_prefix(const uint8_t hash[SL_SHA256_BYTES])
 {
-    uint64_t front;
+    uint64_t prefix;
 
-    memcpy(&front, hash, sizeof front);
-    return front;
+    memcpy(&prefix, hash, sizeof prefix);
+    return prefix;
 }
 
-static int by_value(const void *a, const void *b, void *nobody)
+static int compare_u64(const void *a, const void *b, void *unused)
 {
     uint64_t x = *(const uint64_t *)a, y = *(const uint64_t *)b;
 
-    (void)nobody;
+    (void)unused;
 
     return x < y ? -1 : x > y ? 1 : 0;
 }
 
-void sl_memory_begin(struct sl_memory *m, struct sl_pager *pager)
+void sl_cache_set_pager(struct sl_cache *cache, struct sl_pager *pager)
 {
-    m->known = sl_table_new(pager, sizeof(uint64_t));
-    m->written = sl_table_new(pager, sizeof(struct written));
+    cache->cached_hashes = sl_table_new(pager, sizeof(uint64_t));
+    cache->written = sl_table_new(pager, sizeof(struct written_rows));
 }
 
-sl_rc sl_memory_has(struct sl_memory *m, const uint8_t hash[SL_SHA256_BYTES], struct sl_err *err)
+sl_rc sl_cache_mark_present(struct sl_cache *cache, const uint8_t hash[SL_SHA256_BYTES],
+                            struct sl_err *err)
 {
-    m->sorted = false;
-    return sl_table_add(&m->known, &(uint64_t){ front_of(hash) }, err);
+    cache->hashes_sorted = false;
+    return sl_table_add(&cache->cached_hashes, &(uint64_t){ hash_prefix(hash) }, err);
 }
 
 /* Where that cannot be told it is learned again. */
-static bool is_known(struct sl_memory *m, const uint8_t hash[SL_SHA256_BYTES])
+static bool is_entry_cached(struct sl_cache *cache, const uint8_t hash[SL_SHA256_BYTES])
 {
-    const uint64_t front = front_of(hash);
-    uint64_t there = ~front;
+    const uint64_t prefix = hash_prefix(hash);
+    uint64_t found = ~prefix;
 
-    m->sorted = m->sorted || sl_table_sort(&m->known, by_value, NULL, NULL) == SL_OK;
-    const size_t at = sl_table_seek(&m->known, &front, by_value, NULL);
-    if (at < m->known.count)
-        sl_table_get(&m->known, at, &there);
-    return there == front;
+    cache->hashes_sorted = cache->hashes_sorted ||
+                           sl_table_sort(&cache->cached_hashes, compare_u64, NULL, NULL) == SL_OK;
+    const size_t at = sl_table_lower_bound(&cache->cached_hashes, &prefix, compare_u64, NULL);
+    if (at < cache->cached_hashes.count)
+        sl_table_get(&cache->cached_hashes, at, &found);
+    return found == prefix;
 }
 
 /* ---- a new sheet ---- */
 
-static sl_rc begin_sheet(struct sl_memory *m, struct sl_err *err)
+static sl_rc begin_cache_file(struct sl_cache *cache, struct sl_err *err)
 {
-    const struct sl_os *os = m->os;
-    char name[NAME_ROOM];
+    const struct sl_os *os = cache->os;
+    char name[CACHE_NAME_BYTES];
     struct sl_id id;
 
-    sl_id_draw(&id);
-    sl_id_text(&id, m->name);
-    (void)snprintf(name, sizeof name, NEW_FRONT "%s", m->name);
-    m->file.fd =
-        os->open(os->self, m->dir.fd, name, O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW, 0600, 0);
-    if (m->file.fd < 0 || os->lock(os->self, m->file.fd) != 0)
+    sl_id_generate(&id);
+    sl_id_text(&id, cache->name);
+    (void)snprintf(name, sizeof name, NEW_PREFIX "%s", cache->name);
+    cache->file.fd =
+        os->open(os->self, cache->dir.fd, name, O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW, 0600, 0);
+    if (cache->file.fd < 0 || os->lock(os->self, cache->file.fd) != 0)
         return sl_fail_errno(err, _("cannot write a file in the key folder"));
-    return sl_sheet_begin(os, m->file.fd, m->vault, m->locker, &m->out, err);
+    return sl_cache_file_begin(os, cache->file.fd, cache->vault, cache->locker, &cache->writer,
+                               err);
 }
 
 /* It takes at most half of what was free: others need the disk, too. */
-static sl_rc leaves_room(const struct sl_memory *m, struct sl_err *err)
+static sl_rc check_free_space(const struct sl_cache *cache, struct sl_err *err)
 {
     struct sl_os_space space;
     struct stat st;
 
-    if (m->os->fstat(m->os->self, m->file.fd, &st) != 0 ||
-        m->os->space(m->os->self, m->file.fd, &space) != 0)
+    if (cache->os->fstat(cache->os->self, cache->file.fd, &st) != 0 ||
+        cache->os->space(cache->os->self, cache->file.fd, &space) != 0)
         return sl_fail_errno(err, _("cannot write a file in the key folder"));
     if (space.free_bytes < (uint64_t)st.st_size)
         return sl_fail(err, SL_E_SYSTEM, _("the key folder's disk is nearly full"));
@@ -272,113 +280,124 @@ static sl_rc leaves_room(const struct sl_memory *m, struct sl_err *err)
 }
 
 /* Somebody who took it for a killed run's has removed it: what it says is learned again. */
-sl_rc sl_memory_end_sheet(struct sl_memory *m, struct sl_err *err)
+sl_rc sl_cache_commit_file(struct sl_cache *cache, struct sl_err *err)
 {
-    const struct sl_os *os = m->os;
-    char from[NAME_ROOM], to[NAME_ROOM];
+    const struct sl_os *os = cache->os;
+    char from[CACHE_NAME_BYTES], to[CACHE_NAME_BYTES];
 
-    (void)snprintf(from, sizeof from, NEW_FRONT "%s", m->name);
-    (void)snprintf(to, sizeof to, READ_FRONT "%s", m->name);
-    if (m->into[0] != '\0')
-        memcpy(to, m->into, sizeof to);
-    SL_TRY(sl_sheet_end(m->out, err));
-    SL_TRY(leaves_room(m, err));
-    if (os->renameat(os->self, m->dir.fd, from, m->dir.fd, to, true) != 0 && errno != ENOENT)
+    (void)snprintf(from, sizeof from, NEW_PREFIX "%s", cache->name);
+    (void)snprintf(to, sizeof to, READ_PREFIX "%s", cache->name);
+    if (cache->target_name[0] != '\0')
+        memcpy(to, cache->target_name, sizeof to);
+    SL_TRY(sl_cache_file_finish(cache->writer, err));
+    SL_TRY(check_free_space(cache, err));
+    if (os->renameat(os->self, cache->dir.fd, from, cache->dir.fd, to, true) != 0 &&
+        errno != ENOENT)
         return sl_fail_errno(err, _("cannot write a file in the key folder"));
-    sl_sheet_out_free(SL_TAKE(m->out));
-    sl_fd_clear(&m->file);
+    sl_cache_file_writer_free(SL_TAKE(cache->writer));
+    sl_fd_clear(&cache->file);
     return SL_OK;
 }
 
-sl_rc sl_memory_make_ready(struct sl_memory *m, bool *new, struct sl_err *err)
+sl_rc sl_cache_ensure_writer(struct sl_cache *cache, bool *started, struct sl_err *err)
 {
-    if (m->out != NULL && sl_sheet_is_full(m->out))
-        SL_TRY(sl_memory_end_sheet(m, err));
-    *new = m->out == NULL;
-    return *new ? begin_sheet(m, err) : leaves_room(m, err);
+    if (cache->writer != NULL && sl_cache_file_is_full(cache->writer))
+        SL_TRY(sl_cache_commit_file(cache, err));
+    *started = cache->writer == NULL;
+    return *started ? begin_cache_file(cache, err) : check_free_space(cache, err);
 }
 
 /* ---- learning ---- */
 
-static struct written written_of(const struct sl_memory *m, size_t session)
+static struct written_rows get_written_rows(const struct sl_cache *cache, size_t session)
 {
-    struct written w;
+    struct written_rows w;
 
-    sl_table_get(&m->written, session, &w);
+    sl_table_get(&cache->written, session, &w);
     return w;
 }
 
-static sl_rc add_once(struct sl_memory *m, enum sl_row_kind kind,
-                      const uint8_t key[SL_SHA256_BYTES], struct sl_view bytes, uint32_t *ret,
-                      struct sl_err *err)
+static sl_rc add_shared_row(struct sl_cache *cache, enum sl_cache_row_kind kind,
+                            const uint8_t key[SL_SHA256_BYTES], struct sl_view bytes, uint32_t *ret,
+                            struct sl_err *err)
 {
-    struct sl_row row = { .kind = kind, .bytes = bytes };
+    struct sl_cache_row row = { .kind = kind, .bytes = bytes };
 
     memcpy(row.key, key, sizeof row.key);
-    SL_TRY(sl_sheet_add(m->out, &row, (struct sl_view){ 0 }, ret, err));
+    SL_TRY(sl_cache_file_add_row(cache->writer, &row, (struct sl_view){ 0 }, ret, err));
     ++*ret;
     return SL_OK;
 }
 
-static sl_rc learn(struct sl_memory *m, size_t session, const struct opened_slip *s,
-                   struct sl_err *err)
+static sl_rc write_entry_rows(struct sl_cache *cache, size_t session,
+                              const struct decrypted_entry *decrypted, struct sl_err *err)
 {
-    struct sl_row row = { .kind = SL_ROW_ENTRY, .record = s->record, .bytes = s->slip.care_body };
+    struct sl_cache_row row = { .kind = SL_CACHE_ROW_ENTRY,
+                                .record = decrypted->record,
+                                .bytes = decrypted->stored.journal_body };
     /* What is read again and again by who opens a locker. */
-    bool body = s->record.kind == SL_ENTRY_PART || s->record.kind == SL_ENTRY_TELLING;
-    struct written w;
-    bool new = false;
+    bool cache_body =
+        decrypted->record.kind == SL_ENTRY_PART || decrypted->record.kind == SL_ENTRY_TESTIMONY;
+    struct written_rows w;
+    bool started = false;
 
-    SL_TRY(sl_memory_make_ready(m, &new, err));
-    if (new)
-        sl_table_clear(&m->written);
-    SL_TRY(sl_table_grow(&m->written, session + 1, err));
-    w = written_of(m, session);
-    SL_TRY(sl_pager_sound(m->written.bytes.pager, err));
+    SL_TRY(sl_cache_ensure_writer(cache, &started, err));
+    if (started)
+        sl_table_clear(&cache->written);
+    SL_TRY(sl_table_grow(&cache->written, session + 1, err));
+    w = get_written_rows(cache, session);
+    SL_TRY(sl_pager_status(cache->written.bytes.pager, err));
     if (w.session == 0)
-        SL_TRY(add_once(m, SL_ROW_SESSION, s->record.session, s->slip.session, &w.session, err));
-    if (s->slip.heads.len > 0 &&
-        (w.heads == 0 || memcmp(w.heads_hash, s->record.heads, sizeof w.heads_hash) != 0)) {
-        SL_TRY(add_once(m, SL_ROW_HEADS, s->record.heads, s->slip.heads, &w.heads, err));
-        memcpy(w.heads_hash, s->record.heads, sizeof w.heads_hash);
+        SL_TRY(add_shared_row(cache, SL_CACHE_ROW_SESSION, decrypted->record.session,
+                              decrypted->stored.session, &w.session, err));
+    if (decrypted->stored.heads.len > 0 &&
+        (w.heads == 0 || memcmp(w.heads_hash, decrypted->record.heads, sizeof w.heads_hash) != 0)) {
+        SL_TRY(add_shared_row(cache, SL_CACHE_ROW_HEADS, decrypted->record.heads,
+                              decrypted->stored.heads, &w.heads, err));
+        memcpy(w.heads_hash, decrypted->record.heads, sizeof w.heads_hash);
     }
-    sl_table_set(&m->written, session, &w);
+    sl_table_set(&cache->written, session, &w);
     row.session = w.session - 1;
-    row.heads = s->slip.heads.len > 0 ? w.heads : 0;
-    memcpy(row.key, s->hash, sizeof row.key);
-    return sl_sheet_add(m->out, &row, body ? s->slip.body : (struct sl_view){ 0 }, NULL, err);
+    row.heads = decrypted->stored.heads.len > 0 ? w.heads : 0;
+    memcpy(row.key, decrypted->hash, sizeof row.key);
+    return sl_cache_file_add_row(cache->writer, &row,
+                                 cache_body ? decrypted->stored.body : (struct sl_view){ 0 }, NULL,
+                                 err);
 }
 
-void sl_memory_learn(struct sl_memory *m, size_t session, const struct opened_slip *s)
+void sl_cache_add_entry(struct sl_cache *cache, size_t session,
+                        const struct decrypted_entry *decrypted)
 {
-    if (m->trouble.rc != SL_OK || is_known(m, s->hash))
+    if (cache->error.rc != SL_OK || is_entry_cached(cache, decrypted->hash))
         return;
-    if (learn(m, session, s, &m->trouble) != SL_OK)
-        sl_memory_leave_sheet(m);
+    if (write_entry_rows(cache, session, decrypted, &cache->error) != SL_OK)
+        sl_cache_discard_file(cache);
 }
 
 /* Whether the journal has too much of somebody who is in the sheet just written. */
-static bool has_left_out(const struct sl_memory *m, const struct sl_journal *j)
+static bool has_cached_dropped_session(const struct sl_cache *cache, const struct sl_journal *j)
 {
-    for (size_t i = 0; i < j->session_count && i < m->written.count; i++)
-        if (written_of(m, i).session > 0 && sl_session_at(j, i).left_out)
+    for (size_t i = 0; i < j->session_count && i < cache->written.count; i++)
+        if (get_written_rows(cache, i).session > 0 && sl_journal_session_at(j, i).dropped)
             return true;
     return false;
 }
 
-bool sl_memory_keep(struct sl_memory *m, const struct sl_journal *j)
+bool sl_cache_commit(struct sl_cache *cache, const struct sl_journal *j)
 {
-    bool learned = m->out != NULL;
+    bool has_new_entries = cache->writer != NULL;
 
-    if (learned && sl_memory_end_sheet(m, &m->trouble) != SL_OK)
-        sl_memory_leave_sheet(m);
-    if (m->trouble.rc != SL_OK)
-        warn(m, _("cannot save the journal cache, so the entries will be fetched again"),
-             &m->trouble);
-    else if (learned && (m->held_count >= SL_MEMORY_SHEETS || has_left_out(m, j)))
-        sl_memory_merge(m, j);
-    m->voice = NULL;
-    sl_table_clear(&m->known); /* nothing more is learned */
-    sl_table_clear(&m->written);
-    return m->trouble.rc == SL_OK;
+    if (has_new_entries && sl_cache_commit_file(cache, &cache->error) != SL_OK)
+        sl_cache_discard_file(cache);
+    if (cache->error.rc != SL_OK)
+        report_warning(cache,
+                       _("cannot save the journal cache, so the entries will be fetched again"),
+                       &cache->error);
+    else if (has_new_entries &&
+             (cache->file_count >= SL_CACHE_FILES_MAX || has_cached_dropped_session(cache, j)))
+        sl_cache_merge_files(cache, j);
+    cache->reporter = NULL;
+    sl_table_clear(&cache->cached_hashes); /* nothing more is learned */
+    sl_table_clear(&cache->written);
+    return cache->error.rc == SL_OK;
 }

@@ -13,7 +13,7 @@
  * is, so grants, answers and the reasons for requests are always fetched from a keeper.
  *
  * The cache is in the home's folder seen/. Each run that read new entries adds a file ("sheet")
- * named "read-HEX" (cache_file.h). Above SL_MEMORY_SHEETS files, the smaller ones are merged.
+ * named "read-HEX" (cache_file.h). Above SL_CACHE_FILES_MAX files, the smaller ones are merged.
  * "new-HEX" is a file being written, locked by its writer. Nothing is synced. A file that is lost,
  * truncated, from another production or older than the home only causes entries to be fetched
  * again.
@@ -25,49 +25,51 @@
 #include "journal/cache_file.h"
 #include "journal/load.h"
 
-#define SL_MEMORY_SHEETS 16u
+#define SL_CACHE_FILES_MAX 16u
 
-struct sl_memory;
-struct opened_slip;
+struct sl_cache;
+struct decrypted_entry;
 
-/* Opens the cache. A damaged file is removed and reported through `voice`, which may be NULL and
- * must stay valid until sl_memory_keep(). Returns SL_E_SYSTEM if memory runs out or the folder is
+/* Opens the cache. A damaged file is removed and reported through `reporter`, which may be NULL and
+ * must stay valid until sl_cache_commit(). Returns SL_E_SYSTEM if memory runs out or the folder is
  * unavailable. The caller owns *ret. */
-sl_rc sl_memory_open(struct sl_home *h, const struct sl_vault *v, const struct sl_reporter *voice,
-                     struct sl_memory **ret, struct sl_err *err);
-void sl_memory_free(struct sl_memory *m);
-SL_OWNED(memory)
+sl_rc sl_cache_open(struct sl_home *h, const struct sl_vault *v, const struct sl_reporter *reporter,
+                    struct sl_cache **ret, struct sl_err *err);
+void sl_cache_free(struct sl_cache *cache);
+SL_OWNED(cache)
 /* Sets the pager for the cache's tables. Call it before loading a journal. The pager must outlive
  * the cache. */
-void sl_memory_begin(struct sl_memory *m, struct sl_pager *pager);
+void sl_cache_set_pager(struct sl_cache *cache, struct sl_pager *pager);
 
-/* sl_memory_forget() durably removes the whole cache, and adds the totals to *ret. Only the alias
- * of `v` is used. */
-struct sl_forgotten {
+/* sl_cache_delete_all() durably removes the whole cache, and adds the totals to *ret. Only the
+ * alias of `v` is used. */
+struct sl_cache_deleted {
     unsigned files;
     uint64_t bytes;
 };
-sl_rc sl_memory_forget(struct sl_home *h, const struct sl_vault *v, struct sl_forgotten *ret,
-                       struct sl_err *err);
+sl_rc sl_cache_delete_all(struct sl_home *h, const struct sl_vault *v, struct sl_cache_deleted *ret,
+                          struct sl_err *err);
 
 /* Returns the first cache file at or after *number, and updates *number; NULL if there is none.
- * Call sl_memory_give_up() for a file that turns out to be damaged; it is then skipped. */
-struct sl_sheet *sl_memory_sheet(struct sl_memory *m, uint32_t *number);
-void sl_memory_give_up(struct sl_memory *m, uint32_t number, const struct sl_err *why);
+ * Call sl_cache_abandon_file() for a file that turns out to be damaged; it is then skipped. */
+struct sl_cache_file *sl_cache_next_file(struct sl_cache *cache, uint32_t *number);
+void sl_cache_abandon_file(struct sl_cache *cache, uint32_t number, const struct sl_err *cause);
 /* Records that the entry with this hash is already cached, so it need not be added. */
-sl_rc sl_memory_has(struct sl_memory *m, const uint8_t hash[SL_SHA256_BYTES], struct sl_err *err);
+sl_rc sl_cache_mark_present(struct sl_cache *cache, const uint8_t hash[SL_SHA256_BYTES],
+                            struct sl_err *err);
 
 /* Reads a row again, with its bytes; for an entry, these are the salted journal body. Returns
  * SL_E_MISSING if the row is not cached. The bytes are borrowed until the next call, as is the
- * encrypted body from sl_memory_body(). */
-sl_rc sl_memory_row(struct sl_memory *m, const struct sl_remembered *r, struct sl_row *ret,
-                    struct sl_err *err);
-sl_rc sl_memory_body(struct sl_memory *m, const struct sl_remembered *r,
-                     const struct sl_row_place *body, struct sl_view *ret, struct sl_err *err);
+ * encrypted body from sl_cache_get_body(). */
+sl_rc sl_cache_get_row(struct sl_cache *cache, const struct sl_cache_position *position,
+                       struct sl_cache_row *ret, struct sl_err *err);
+sl_rc sl_cache_get_body(struct sl_cache *cache, const struct sl_cache_position *position,
+                        const struct sl_cache_range *body, struct sl_view *ret, struct sl_err *err);
 
 /* Caches an entry that was read from a keeper. `session` is its session's index in the journal.
- * Errors are reported once, by sl_memory_keep(). */
-void sl_memory_learn(struct sl_memory *m, size_t session, const struct opened_slip *s);
+ * Errors are reported once, by sl_cache_commit(). */
+void sl_cache_add_entry(struct sl_cache *cache, size_t session,
+                        const struct decrypted_entry *decrypted);
 /* Commits the newly cached entries, except those that the journal dropped. Call it once everything
  * is read and evaluated. Returns false, after a warning, if they could not be saved. */
-bool sl_memory_keep(struct sl_memory *m, const struct sl_journal *j);
+bool sl_cache_commit(struct sl_cache *cache, const struct sl_journal *j);

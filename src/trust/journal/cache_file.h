@@ -28,45 +28,46 @@
 
 /* ---- writing ---- */
 
-struct sl_sheet_out;
+struct sl_cache_file_writer;
 
-#define SL_SHEET_OF_HOME (-1) /* passed instead of the index of an unlocked locker */
+#define SL_CACHE_HOME_KEY (-1) /* passed instead of the index of an unlocked locker */
 
 /* Starts writing to the empty file `fd`, which the caller still owns. The caller owns *ret. */
-sl_rc sl_sheet_begin(const struct sl_os *os, int fd, const struct sl_vault *v, int locker,
-                     struct sl_sheet_out **ret, struct sl_err *err);
-void sl_sheet_out_free(struct sl_sheet_out *s);
-SL_OWNED(sheet_out)
+sl_rc sl_cache_file_begin(const struct sl_os *os, int fd, const struct sl_vault *v, int locker,
+                          struct sl_cache_file_writer **ret, struct sl_err *err);
+void sl_cache_file_writer_free(struct sl_cache_file_writer *file);
+SL_OWNED(cache_file_writer)
 
 /* Adds a row. If `number` is not NULL, it receives the row's index among rows of its kind. For an
  * entry, `body` is stored too, and row->body is set to its location. After a failure, the file is
  * unusable. */
-sl_rc sl_sheet_add(struct sl_sheet_out *s, struct sl_row *row, struct sl_view body,
-                   uint32_t *number, struct sl_err *err);
+sl_rc sl_cache_file_add_row(struct sl_cache_file_writer *file, struct sl_cache_row *row,
+                            struct sl_view body, uint32_t *number, struct sl_err *err);
 /* Returns whether a new file should be started, because the last chunk cannot list more chunks. */
-bool sl_sheet_is_full(const struct sl_sheet_out *s);
+bool sl_cache_file_is_full(const struct sl_cache_file_writer *file);
 /* Completes the file. It is not synced, because lost entries can be fetched again from the
  * keepers. */
-sl_rc sl_sheet_end(struct sl_sheet_out *s, struct sl_err *err);
+sl_rc sl_cache_file_finish(struct sl_cache_file_writer *file, struct sl_err *err);
 
 /* ---- reading ---- */
 
-struct sl_sheet;
+struct sl_cache_file;
 
 /* Starts reading the open file `fd`, which the caller still owns. Returns SL_E_BROKEN if it is
  * damaged or belongs to another home or production. The caller owns *ret. */
-sl_rc sl_sheet_open(const struct sl_os *os, int fd, const struct sl_vault *v, int locker,
-                    struct sl_sheet **ret, struct sl_err *err);
-void sl_sheet_free(struct sl_sheet *s);
-SL_OWNED(sheet)
+sl_rc sl_cache_file_open(const struct sl_os *os, int fd, const struct sl_vault *v, int locker,
+                         struct sl_cache_file **ret, struct sl_err *err);
+void sl_cache_file_free(struct sl_cache_file *file);
+SL_OWNED(cache_file)
 
-/* Reads the next row. After the last row it yields SL_ROW_END, and then starts again. The row's
- * bytes are valid until the next call. If `at` is not NULL, it receives the row's location. */
-sl_rc sl_sheet_next(struct sl_sheet *s, struct sl_row *ret, struct sl_row_place *at,
-                    struct sl_err *err);
-/* Reads the row at `at` again, without moving the position of sl_sheet_next(). */
-sl_rc sl_sheet_again(struct sl_sheet *s, const struct sl_row_place *at, struct sl_row *ret,
-                     struct sl_err *err);
+/* Reads the next row. After the last row it yields SL_CACHE_ROW_END, and then starts again. The
+ * row's bytes are valid until the next call. If `at` is not NULL, it receives the row's
+ * location. */
+sl_rc sl_cache_file_next_row(struct sl_cache_file *file, struct sl_cache_row *ret,
+                             struct sl_cache_range *at, struct sl_err *err);
+/* Reads the row at `at` again, without moving the position of sl_cache_file_next_row(). */
+sl_rc sl_cache_file_read_row_at(struct sl_cache_file *file, const struct sl_cache_range *at,
+                                struct sl_cache_row *ret, struct sl_err *err);
 /* Reads the body of an entry. It is borrowed until the next call. */
-sl_rc sl_sheet_body(struct sl_sheet *s, const struct sl_row_place *body, struct sl_view *ret,
-                    struct sl_err *err);
+sl_rc sl_cache_file_read_body(struct sl_cache_file *file, const struct sl_cache_range *body,
+                              struct sl_view *ret, struct sl_err *err);

@@ -10,55 +10,55 @@
 #include "journal/cache.h"
 #include "journal/internal.h"
 
-#define READ_FRONT  "read-"
-#define NEW_FRONT   "new-"
-#define PARTS_FRONT "parts-"                                    /* cache_parts.h */
-#define NAME_ROOM   (sizeof PARTS_FRONT + SL_FOLDER_TEXT + 11u) /* with an epoch */
+#define READ_PREFIX      "read-"
+#define NEW_PREFIX       "new-"
+#define PARTS_PREFIX     "parts-"                                 /* cache_parts.h */
+#define CACHE_NAME_BYTES (sizeof PARTS_PREFIX + SL_ID_TEXT + 11u) /* with an epoch */
 
-static inline bool begins(const char *name, const char *front)
+static inline bool name_has_prefix(const char *name, const char *prefix)
 {
-    return strncmp(name, front, strlen(front)) == 0 && strlen(name) < NAME_ROOM;
+    return strncmp(name, prefix, strlen(prefix)) == 0 && strlen(name) < CACHE_NAME_BYTES;
 }
 
-struct held { /* an existing cache file */
-    char name[NAME_ROOM];
+struct open_cache_file { /* an existing cache file */
+    char name[CACHE_NAME_BYTES];
     struct sl_fd file;
     uint64_t bytes;
-    struct sl_sheet *sheet; /* NULL: abandoned as unusable */
+    struct sl_cache_file *reader; /* NULL: abandoned as unusable */
 };
 
-struct written { /* a session's rows in the file being written: row number + 1 */
+struct written_rows { /* a session's rows in the file being written: row number + 1 */
     uint32_t session, heads;
     uint8_t heads_hash[SL_SHA256_BYTES];
 };
 
-struct sl_memory {
+struct sl_cache {
     const struct sl_os *os;
     const struct sl_vault *vault;
-    const struct sl_reporter *voice;
+    const struct sl_reporter *reporter;
     struct sl_fd dir;
-    struct held *held;
-    size_t held_count, held_room;
-    struct sl_table known; /* hash prefix of each cached entry */
-    bool sorted;
+    struct open_cache_file *files;
+    size_t file_count, file_capacity;
+    struct sl_table cached_hashes; /* hash prefix of each cached entry */
+    bool hashes_sorted;
     /* The file being written: */
-    /* `into` is "", or the name of the file that this one replaces */
-    char name[SL_FOLDER_TEXT], into[NAME_ROOM];
-    int locker; /* the locker whose key encrypts it, or SL_SHEET_OF_HOME */
+    /* `target_name` is "", or the name of the file that this one replaces */
+    char name[SL_ID_TEXT], target_name[CACHE_NAME_BYTES];
+    int locker; /* the locker whose key encrypts it, or SL_CACHE_HOME_KEY */
     struct sl_fd file;
-    struct sl_sheet_out *out;
+    struct sl_cache_file_writer *writer;
     struct sl_table written; /* indexed by the journal's session index */
-    struct sl_err trouble;   /* once set, nothing more is cached */
+    struct sl_err error;     /* once set, nothing more is cached */
 };
 
 /* Opens the cache files in the folder. */
-sl_rc sl_memory_look(struct sl_memory *m, struct sl_err *err);
-/* Ensures that there is a file to add rows to. Sets *new if it had to start one, because there was
- * none or the current one was full. */
-sl_rc sl_memory_make_ready(struct sl_memory *m, bool *new, struct sl_err *err);
+sl_rc sl_cache_open_files(struct sl_cache *cache, struct sl_err *err);
+/* Ensures that there is a file to add rows to. Sets *started if it had to start one, because there
+ * was none or the current one was full. */
+sl_rc sl_cache_ensure_writer(struct sl_cache *cache, bool *started, struct sl_err *err);
 /* Completes the current file and gives it its final name. */
-sl_rc sl_memory_end_sheet(struct sl_memory *m, struct sl_err *err);
-void sl_memory_leave_sheet(struct sl_memory *m); /* discards the current file */
+sl_rc sl_cache_commit_file(struct sl_cache *cache, struct sl_err *err);
+void sl_cache_discard_file(struct sl_cache *cache); /* discards the current file */
 /* Merges the smaller files into one, omitting entries that the journal dropped. A failure loses
  * nothing (cache_merge.c). */
-void sl_memory_merge(const struct sl_memory *m, const struct sl_journal *j);
+void sl_cache_merge_files(const struct sl_cache *cache, const struct sl_journal *j);

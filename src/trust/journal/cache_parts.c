@@ -19,69 +19,69 @@
 #define LOCK_TRIES   500u
 #define LOCK_WAIT_MS 10u
 
-#define ROW_MAX (SL_SHA256_BYTES + SL_ALIAS_MAX + 64) /* bytes of what a body says */
-#define STEP    4u
+#define FIELDS_BYTES_MAX (SL_SHA256_BYTES + SL_ALIAS_MAX + 64) /* bytes of what a body says */
+#define RECORD_ALIGN     4u
 
-struct said { /* by a part's body; kept as far as it goes, from a multiple of STEP on */
+struct part_record { /* by a part's body; kept as far as it goes, from a multiple of STEP on */
     uint8_t entry[SL_SHA256_BYTES];
     uint8_t len; /* 0: the locker does not open it, and nothing else is known */
-    uint8_t bytes[ROW_MAX];
+    uint8_t bytes[FIELDS_BYTES_MAX];
 };
 
-struct sl_parts {
+struct sl_clip_parts {
     const struct sl_os *os;
     const struct sl_vault *vault;
-    struct sl_paged said;
-    struct sl_places lockers[SL_LOCKERS_MAX]; /* where theirs are, in steps, by entry */
+    struct sl_paged records;
+    struct sl_hash_index lockers[SL_LOCKERS_MAX]; /* where theirs are, in steps, by entry */
 };
 
-static void name_of(const struct sl_vault *v, int locker, char ret[NAME_ROOM])
+static void format_cache_file_name(const struct sl_vault *v, int locker, char ret[CACHE_NAME_BYTES])
 {
-    char id[SL_FOLDER_TEXT];
+    char id[SL_ID_TEXT];
 
     sl_id_text(&v->lockers[locker].id, id);
-    (void)snprintf(ret, NAME_ROOM, PARTS_FRONT "%s-%u", id, v->lockers[locker].epoch);
+    (void)snprintf(ret, CACHE_NAME_BYTES, PARTS_PREFIX "%s-%u", id, v->lockers[locker].epoch);
 }
 
 /* ---- rows ---- */
 
-static sl_rc write_row(struct sl_sheet_out *out, const struct sl_part_says *part, bool other,
-                       struct sl_err *err)
+static sl_rc write_part_row(struct sl_cache_file_writer *out, const struct sl_part_fields *part,
+                            bool unreadable, struct sl_err *err)
 {
-    uint8_t room[ROW_MAX];
-    struct sl_buf bytes = sl_buf_fixed(room, sizeof room);
-    struct sl_row row = { .kind = SL_ROW_PART };
-    struct sl_pen p = sl_pen_to(&bytes, err);
+    uint8_t buffer[FIELDS_BYTES_MAX];
+    struct sl_buf bytes = sl_buf_fixed(buffer, sizeof buffer);
+    struct sl_cache_row row = { .kind = SL_CACHE_ROW_PART };
+    struct sl_writer writer = sl_writer_to(&bytes, err);
     const struct sl_part_body *b = &part->body;
 
     memcpy(row.key, part->hash, sizeof row.key);
-    if (!other) {
-        sl_pen_bytes(&p, b->roll.bytes, sizeof b->roll.bytes);
-        sl_pen_bytes(&p, b->after, sizeof b->after);
-        sl_pen_u8(&p, b->last ? 1 : 0);
-        sl_pen_u64(&p, b->number);
-        sl_pen_u64(&p, b->files);
-        sl_pen_u64(&p, b->bytes);
-        sl_pen_bytes(&p, (const uint8_t *)b->roll_name, strlen(b->roll_name));
-        SL_TRY(sl_pen_done(&p));
+    if (!unreadable) {
+        sl_writer_bytes(&writer, b->roll.bytes, sizeof b->roll.bytes);
+        sl_writer_bytes(&writer, b->previous_part, sizeof b->previous_part);
+        sl_writer_u8(&writer, b->last ? 1 : 0);
+        sl_writer_u64(&writer, b->number);
+        sl_writer_u64(&writer, b->files);
+        sl_writer_u64(&writer, b->bytes);
+        sl_writer_bytes(&writer, (const uint8_t *)b->roll_name, strlen(b->roll_name));
+        SL_TRY(sl_writer_finish(&writer));
     }
     row.bytes = sl_buf_view(&bytes);
-    return sl_sheet_add(out, &row, (struct sl_view){ 0 }, NULL, err);
+    return sl_cache_file_add_row(out, &row, (struct sl_view){ 0 }, NULL, err);
 }
 
-static sl_rc read_body(struct sl_view bytes, struct sl_part_body *ret, struct sl_err *err)
+static sl_rc decode_part_fields(struct sl_view bytes, struct sl_part_body *ret, struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(bytes);
 
     *ret = (struct sl_part_body){ 0 };
     sl_cur_copy(&c, ret->roll.bytes, sizeof ret->roll.bytes);
-    sl_cur_copy(&c, ret->after, sizeof ret->after);
+    sl_cur_copy(&c, ret->previous_part, sizeof ret->previous_part);
     ret->last = sl_cur_u8(&c) != 0;
     ret->number = sl_cur_u64(&c);
     ret->files = sl_cur_u64(&c);
     ret->bytes = sl_cur_u64(&c);
     struct sl_view name = sl_cur_take(&c, c.left);
-    if (c.spoilt || name.len == 0 || name.len > SL_ALIAS_MAX)
+    if (c.failed || name.len == 0 || name.len > SL_ALIAS_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("the journal's cache file is damaged: its record of a roll is invalid"));
     memcpy(ret->roll_name, name.at, name.len);
@@ -90,216 +90,225 @@ static sl_rc read_body(struct sl_view bytes, struct sl_part_body *ret, struct sl
 
 /* ---- reading ---- */
 
-static sl_rc keep_row(struct sl_parts *p, struct sl_places *l, const struct sl_row *row,
-                      struct said *said, struct sl_err *err)
+static sl_rc index_part_row(struct sl_clip_parts *cache, struct sl_hash_index *index,
+                            const struct sl_cache_row *row, struct part_record *record,
+                            struct sl_err *err)
 {
-    const size_t at = p->said.len, bytes = offsetof(struct said, bytes) + row->bytes.len;
+    const size_t at = cache->records.len,
+                 bytes = offsetof(struct part_record, bytes) + row->bytes.len;
     struct sl_part_body body;
 
     if (row->bytes.len > 0) {
-        SL_TRY(read_body(row->bytes, &body, err));
+        SL_TRY(decode_part_fields(row->bytes, &body, err));
         if (sl_alias_check(sl_view_of(body.roll_name), "", NULL) != SL_OK)
             return sl_fail(
                 err, SL_E_BROKEN,
                 _("the journal's cache file is damaged: its record of a roll is invalid"));
-        memcpy(said->bytes, row->bytes.at, row->bytes.len);
+        memcpy(record->bytes, row->bytes.at, row->bytes.len);
     }
-    memcpy(said->entry, row->key, sizeof said->entry);
-    said->len = (uint8_t)row->bytes.len;
-    SL_TRY(sl_paged_put(&p->said, said, (bytes + STEP - 1) / STEP * STEP, err));
-    return sl_places_add(l, sl_places_key_of(said->entry), at / STEP, err);
+    memcpy(record->entry, row->key, sizeof record->entry);
+    record->len = (uint8_t)row->bytes.len;
+    SL_TRY(sl_paged_append(&cache->records, record,
+                           (bytes + RECORD_ALIGN - 1) / RECORD_ALIGN * RECORD_ALIGN, err));
+    return sl_hash_index_add(index, sl_hash_index_make_key(record->entry), at / RECORD_ALIGN, err);
 }
 
-static sl_rc read_rows(struct sl_parts *p, struct sl_places *l, struct sl_sheet *sheet,
-                       struct sl_err *err)
+static sl_rc load_part_rows(struct sl_clip_parts *cache, struct sl_hash_index *index,
+                            struct sl_cache_file *reader, struct sl_err *err)
 {
-    struct said said = { 0 };
-    struct sl_row row;
+    struct part_record record = { 0 };
+    struct sl_cache_row row;
 
     for (;;) {
-        SL_TRY(sl_sheet_next(sheet, &row, NULL, err));
-        if (row.kind == SL_ROW_END)
+        SL_TRY(sl_cache_file_next_row(reader, &row, NULL, err));
+        if (row.kind == SL_CACHE_ROW_END)
             return SL_OK;
-        if (l->count > 0 && memcmp(said.entry, row.key, sizeof row.key) >= 0)
+        if (index->count > 0 && memcmp(record.entry, row.key, sizeof row.key) >= 0)
             return sl_fail(err, SL_E_BROKEN,
                            _("the journal's cache file is damaged: its records are not sorted"));
-        SL_TRY(keep_row(p, l, &row, &said, err));
+        SL_TRY(index_part_row(cache, index, &row, &record, err));
     }
 }
 
-static void read_locker(struct sl_parts *p, int dir, int locker)
+static void load_locker_cache(struct sl_clip_parts *cache, int dir, int locker)
 {
-    const struct sl_os *os = p->os;
-    struct sl_places *l = &p->lockers[locker];
-    SL_AUTO_FREE(sheet) *sheet = NULL;
-    char name[NAME_ROOM];
+    const struct sl_os *os = cache->os;
+    struct sl_hash_index *index = &cache->lockers[locker];
+    SL_AUTO_FREE(cache_file) *reader = NULL;
+    char name[CACHE_NAME_BYTES];
 
-    *l = sl_places_new(p->said.pager);
-    name_of(p->vault, locker, name);
+    *index = sl_hash_index_new(cache->records.pager);
+    format_cache_file_name(cache->vault, locker, name);
     SL_AUTO_FD file = { os, os->open(os->self, dir, name, O_RDONLY | O_NOFOLLOW, 0, 0) };
-    if (file.fd >= 0 && (sl_sheet_open(os, file.fd, p->vault, locker, &sheet, NULL) != SL_OK ||
-                         read_rows(p, l, sheet, NULL) != SL_OK))
-        sl_places_clear(l);
+    if (file.fd >= 0 &&
+        (sl_cache_file_open(os, file.fd, cache->vault, locker, &reader, NULL) != SL_OK ||
+         load_part_rows(cache, index, reader, NULL) != SL_OK))
+        sl_hash_index_clear(index);
 }
 
-sl_rc sl_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl_pager *pager,
-                    struct sl_parts **ret, struct sl_err *err)
+sl_rc sl_cache_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl_pager *pager,
+                          struct sl_clip_parts **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(parts) *p = calloc(1, sizeof *p);
+    SL_AUTO_FREE(clip_parts) *cache = calloc(1, sizeof *cache);
     SL_AUTO_FD dir = { sl_home_os(h), -1 };
 
-    SL_TRY(sl_have(p, err));
-    p->os = sl_home_os(h);
-    p->vault = v;
-    p->said.pager = pager;
-    SL_TRY(sl_home_folder(h, v, "seen", &dir.fd, err));
+    SL_TRY(sl_check_alloc(cache, err));
+    cache->os = sl_home_os(h);
+    cache->vault = v;
+    cache->records.pager = pager;
+    SL_TRY(sl_home_open_or_create_folder(h, v, "seen", &dir.fd, err));
     for (size_t i = 0; i < v->locker_count; i++)
         if (v->locker_identities[i] != NULL)
-            read_locker(p, dir.fd, (int)i);
-    *ret = SL_TAKE(p);
+            load_locker_cache(cache, dir.fd, (int)i);
+    *ret = SL_TAKE(cache);
     return SL_OK;
 }
 
-void sl_parts_free(struct sl_parts *p)
+void sl_clip_parts_free(struct sl_clip_parts *cache)
 {
-    if (p == NULL)
+    if (cache == NULL)
         return;
     for (size_t i = 0; i < SL_LOCKERS_MAX; i++)
-        sl_places_clear(&p->lockers[i]);
-    sl_paged_clear(&p->said);
-    free(p);
+        sl_hash_index_clear(&cache->lockers[i]);
+    sl_paged_clear(&cache->records);
+    free(cache);
 }
 
-static bool find(const struct sl_parts *p, size_t locker, const uint8_t hash[SL_SHA256_BYTES],
-                 struct said *ret)
+static bool find_part_record(const struct sl_clip_parts *cache, size_t locker,
+                             const uint8_t hash[SL_SHA256_BYTES], struct part_record *ret)
 {
-    struct sl_places_look look = sl_places_look(&p->lockers[locker], sl_places_key_of(hash));
+    struct sl_hash_index_lookup lookup =
+        sl_hash_index_begin_lookup(&cache->lockers[locker], sl_hash_index_make_key(hash));
 
-    for (size_t at = 0; sl_places_next(&look, &at);) {
-        const size_t left = p->said.len - at * STEP;
-        sl_paged_read(&p->said, at * STEP, ret, left < sizeof *ret ? left : sizeof *ret);
+    for (size_t at = 0; sl_hash_index_next_candidate(&lookup, &at);) {
+        const size_t left = cache->records.len - at * RECORD_ALIGN;
+        sl_paged_read(&cache->records, at * RECORD_ALIGN, ret,
+                      left < sizeof *ret ? left : sizeof *ret);
         if (memcmp(ret->entry, hash, sizeof ret->entry) == 0)
             return true;
     }
     return false;
 }
 
-sl_rc sl_parts_tell(const struct sl_parts *p, const uint8_t hash[SL_SHA256_BYTES],
-                    struct sl_part_told *ret, struct sl_err *err)
+sl_rc sl_cache_parts_lookup(const struct sl_clip_parts *cache, const uint8_t hash[SL_SHA256_BYTES],
+                            struct sl_cached_part *ret, struct sl_err *err)
 {
-    *ret = (struct sl_part_told){ .known = p != NULL, .locker = -1 };
-    for (size_t i = 0; p != NULL && i < p->vault->locker_count; i++) {
-        struct said said;
-        if (p->vault->locker_identities[i] == NULL)
+    *ret = (struct sl_cached_part){ .is_cached = cache != NULL, .locker = -1 };
+    for (size_t i = 0; cache != NULL && i < cache->vault->locker_count; i++) {
+        struct part_record record;
+        if (cache->vault->locker_identities[i] == NULL)
             continue;
-        if (!find(p, i, hash, &said)) {
-            ret->known = false;
-        } else if (said.len > 0) {
-            ret->known = true;
+        if (!find_part_record(cache, i, hash, &record)) {
+            ret->is_cached = false;
+        } else if (record.len > 0) {
+            ret->is_cached = true;
             ret->locker = (int)i;
-            return read_body((struct sl_view){ said.bytes, said.len }, &ret->body, err);
+            return decode_part_fields((struct sl_view){ record.bytes, record.len }, &ret->body,
+                                      err);
         }
     }
-    return p != NULL ? sl_pager_sound(p->said.pager, err) : SL_OK;
+    return cache != NULL ? sl_pager_status(cache->records.pager, err) : SL_OK;
 }
 
 /* ---- writing ---- */
 
 /* A locker's file has the parts whose bodies it opens, and those that no open one does. */
-static bool is_for(const struct sl_journal_entry *e, int locker)
+static bool belongs_in_locker_cache(const struct sl_journal_entry *e, int locker)
 {
     return e->kind == SL_ENTRY_PART && !e->malformed && (!e->readable || e->locker == locker);
 }
 
 /* Whether one of them may not be in it. */
-static bool lacks_one(const struct sl_journal *j, int locker)
+static bool has_uncached_part(const struct sl_journal *j, int locker)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        if (is_for(&e, locker) && !e.recalled)
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        if (belongs_in_locker_cache(&e, locker) && !e.from_part_cache)
             return true;
     }
     return false;
 }
 
-struct hashed {
+struct hashed_entry {
     uint8_t hash[SL_SHA256_BYTES];
     uint32_t entry;
 };
 
-static int by_hash(const void *a, const void *b, void *nobody)
+static int compare_by_hash(const void *a, const void *b, void *unused)
 {
-    (void)nobody;
+    (void)unused;
     return memcmp(a, b, SL_SHA256_BYTES);
 }
 
-static sl_rc write_rows(struct sl_memory *m, const struct sl_journal *j, struct sl_err *err)
+static sl_rc write_part_rows(struct sl_cache *cache, const struct sl_journal *j, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) parts = sl_table_new(j->pager, sizeof(struct hashed));
-    struct hashed one;
-    bool new = false;
+    SL_AUTO_CLEAR(table) parts = sl_table_new(j->pager, sizeof(struct hashed_entry));
+    struct hashed_entry item;
+    bool started = false;
 
-    for (one.entry = 0; one.entry < j->entry_count; one.entry++) {
-        const struct sl_journal_entry e = sl_entry_at(j, one.entry);
-        if (!is_for(&e, m->locker))
+    for (item.entry = 0; item.entry < j->entry_count; item.entry++) {
+        const struct sl_journal_entry e = sl_journal_entry_at(j, item.entry);
+        if (!belongs_in_locker_cache(&e, cache->locker))
             continue;
-        SL_TRY(sl_journal_hash(j, &e, one.hash, err));
-        SL_TRY(sl_table_add(&parts, &one, err));
+        SL_TRY(sl_journal_entry_hash(j, &e, item.hash, err));
+        SL_TRY(sl_table_add(&parts, &item, err));
     }
-    SL_TRY(sl_table_sort(&parts, by_hash, NULL, err));
-    SL_TRY(sl_memory_make_ready(m, &new, err));
+    SL_TRY(sl_table_sort(&parts, compare_by_hash, NULL, err));
+    SL_TRY(sl_cache_ensure_writer(cache, &started, err));
     for (size_t i = 0; i < parts.count; i++) {
-        struct sl_part_says part;
-        sl_table_get(&parts, i, &one);
-        const struct sl_journal_entry e = sl_entry_at(j, one.entry);
-        SL_TRY(sl_journal_part_says(j, &e, &part, err));
-        SL_TRY(write_row(m->out, &part, !e.readable, err));
+        struct sl_part_fields part;
+        sl_table_get(&parts, i, &item);
+        const struct sl_journal_entry e = sl_journal_entry_at(j, item.entry);
+        SL_TRY(sl_journal_part_fields(j, &e, &part, err));
+        SL_TRY(write_part_row(cache->writer, &part, !e.readable, err));
     }
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }
 
-static sl_rc keep_locker(struct sl_home *h, struct sl_memory *m, const struct sl_journal *j,
-                         struct sl_err *err)
+static sl_rc save_locker_cache(struct sl_home *h, struct sl_cache *cache,
+                               const struct sl_journal *j, struct sl_err *err)
 {
-    const struct sl_os *os = m->os;
+    const struct sl_os *os = cache->os;
 
-    SL_TRY(sl_home_folder(h, j->vault, "seen", &m->dir.fd, err));
-    SL_TRY(write_rows(m, j, err));
-    if (os->lock(os->self, m->dir.fd) != 0 || !sl_opened_is_open(h, j->vault, m->locker))
+    SL_TRY(sl_home_open_or_create_folder(h, j->vault, "seen", &cache->dir.fd, err));
+    SL_TRY(write_part_rows(cache, j, err));
+    if (os->lock(os->self, cache->dir.fd) != 0 ||
+        !sl_locker_keys_is_unlocked(h, j->vault, cache->locker))
         return SL_OK;
-    return sl_memory_end_sheet(m, err);
+    return sl_cache_commit_file(cache, err);
 }
 
-sl_rc sl_parts_keep(struct sl_home *h, const struct sl_journal *j, struct sl_err *err)
+sl_rc sl_cache_parts_save(struct sl_home *h, const struct sl_journal *j, struct sl_err *err)
 {
     for (size_t i = 0; i < j->vault->locker_count; i++) {
-        struct sl_memory m = { .os = sl_home_os(h), .vault = j->vault, .locker = (int)i };
-        if (j->vault->locker_identities[i] == NULL || !lacks_one(j, (int)i))
+        struct sl_cache cache = { .os = sl_home_os(h), .vault = j->vault, .locker = (int)i };
+        if (j->vault->locker_identities[i] == NULL || !has_uncached_part(j, (int)i))
             continue;
-        m.dir = m.file = (struct sl_fd){ m.os, -1 };
-        name_of(j->vault, (int)i, m.into);
-        sl_rc rc = keep_locker(h, &m, j, err);
-        sl_memory_leave_sheet(&m);
-        sl_fd_clear(&m.dir);
+        cache.dir = cache.file = (struct sl_fd){ cache.os, -1 };
+        format_cache_file_name(j->vault, (int)i, cache.target_name);
+        sl_rc rc = save_locker_cache(h, &cache, j, err);
+        sl_cache_discard_file(&cache);
+        sl_fd_clear(&cache.dir);
         SL_TRY(rc);
     }
     return SL_OK;
 }
 
-sl_rc sl_parts_forget(struct sl_home *h, const struct sl_vault *v, int locker, struct sl_err *err)
+sl_rc sl_cache_parts_delete(struct sl_home *h, const struct sl_vault *v, int locker,
+                            struct sl_err *err)
 {
     const struct sl_os *os = sl_home_os(h);
     SL_AUTO_FD dir = { os, -1 };
-    struct sl_err why = { 0 };
-    char name[NAME_ROOM];
+    struct sl_err cause = { 0 };
+    char name[CACHE_NAME_BYTES];
 
-    sl_rc rc = sl_home_find(h, v, "seen", &dir.fd, &why);
+    sl_rc rc = sl_home_open_subfolder(h, v, "seen", &dir.fd, &cause);
     if (rc != SL_OK)
-        return rc == SL_E_MISSING ? SL_OK : sl_fail(err, rc, "%s", why.text);
+        return rc == SL_E_MISSING ? SL_OK : sl_fail(err, rc, "%s", cause.text);
     for (unsigned i = 0; i < LOCK_TRIES && os->lock(os->self, dir.fd) != 0 && errno == EWOULDBLOCK;
          i++)
         os->sleep_ms(os->self, LOCK_WAIT_MS);
-    name_of(v, locker, name);
+    format_cache_file_name(v, locker, name);
     if (os->unlinkat(os->self, dir.fd, name, 0) != 0 && errno != ENOENT)
         return sl_fail_errno(err, _("cannot remove '%s' from the key folder"), name);
     return SL_OK;

@@ -14,29 +14,30 @@
 #include "home/home.h"
 #include "journal/load.h"
 
-struct sl_parts;
+struct sl_clip_parts;
 
 /* Reads the existing files. An unreadable file is treated as absent, and is rewritten later. The
  * caller owns *ret, and `pager` must outlive it. */
-sl_rc sl_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl_pager *pager,
-                    struct sl_parts **ret, struct sl_err *err);
-void sl_parts_free(struct sl_parts *p);
-SL_OWNED(parts)
+sl_rc sl_cache_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl_pager *pager,
+                          struct sl_clip_parts **ret, struct sl_err *err);
+void sl_clip_parts_free(struct sl_clip_parts *cache);
+SL_OWNED(clip_parts)
 
-struct sl_part_told {
-    bool known; /* false: the body must be decrypted */
-    int locker; /* -1: no locker unlocked here can decrypt it */
+struct sl_cached_part {
+    bool is_cached; /* false: the body must be decrypted */
+    int locker;     /* -1: no locker unlocked here can decrypt it */
     struct sl_part_body body;
 };
-/* Looks up the cached fields of a part. `p` may be NULL. Returns SL_E_SYSTEM if the pager has
+/* Looks up the cached fields of a part. `cache` may be NULL. Returns SL_E_SYSTEM if the pager has
  * failed. */
-sl_rc sl_parts_tell(const struct sl_parts *p, const uint8_t hash[SL_SHA256_BYTES],
-                    struct sl_part_told *ret, struct sl_err *err);
+sl_rc sl_cache_parts_lookup(const struct sl_clip_parts *cache, const uint8_t hash[SL_SHA256_BYTES],
+                            struct sl_cached_part *ret, struct sl_err *err);
 
 /* Saves newly decrypted fields, for lockers that are still unlocked. If another command holds the
  * folder's lock, it returns SL_OK without saving, and the parts are decrypted again next time. */
-sl_rc sl_parts_keep(struct sl_home *h, const struct sl_journal *j, struct sl_err *err);
+sl_rc sl_cache_parts_save(struct sl_home *h, const struct sl_journal *j, struct sl_err *err);
 
 /* Removes the file of a locker that was locked, including one that another command is about to
  * write. */
-sl_rc sl_parts_forget(struct sl_home *h, const struct sl_vault *v, int locker, struct sl_err *err);
+sl_rc sl_cache_parts_delete(struct sl_home *h, const struct sl_vault *v, int locker,
+                            struct sl_err *err);

@@ -20,20 +20,20 @@
 #include "base/bytes.h"
 #include "format/entry.h"
 
-enum sl_row_kind {
-    SL_ROW_END,
-    SL_ROW_SESSION,
-    SL_ROW_HEADS,
-    SL_ROW_ENTRY,
-    SL_ROW_PART,
+enum sl_cache_row_kind {
+    SL_CACHE_ROW_END,
+    SL_CACHE_ROW_SESSION,
+    SL_CACHE_ROW_HEADS,
+    SL_CACHE_ROW_ENTRY,
+    SL_CACHE_ROW_PART,
 };
 
-struct sl_row_place { /* a byte range in a chunk of a file */
-    uint32_t chunk, at, bytes;
+struct sl_cache_range { /* a byte range in a chunk of a file */
+    uint32_t chunk, offset, bytes;
 };
 
-struct sl_row {
-    enum sl_row_kind kind;
+struct sl_cache_row {
+    enum sl_cache_row_kind kind;
     /* the session key, the hash of the heads, or the hash of the entry */
     uint8_t key[SL_SHA256_BYTES];
     struct sl_view bytes; /* the session block, the list, or the journal body; borrowed */
@@ -41,9 +41,9 @@ struct sl_row {
     uint32_t session, heads;
     /* without production, session, and the hashes of heads and journal body */
     struct sl_entry_record record;
-    struct sl_row_place body;
+    struct sl_cache_range body;
 };
 
-sl_rc sl_row_write(const struct sl_row *r, struct sl_buf *out, struct sl_err *err);
-/* Reads the next row, or SL_ROW_END. Returns SL_E_BROKEN if the row is malformed. */
-sl_rc sl_row_read(struct sl_cur *c, struct sl_row *ret, struct sl_err *err);
+sl_rc sl_cache_row_write(const struct sl_cache_row *r, struct sl_buf *out, struct sl_err *err);
+/* Reads the next row, or SL_CACHE_ROW_END. Returns SL_E_BROKEN if the row is malformed. */
+sl_rc sl_cache_row_read(struct sl_cur *c, struct sl_cache_row *ret, struct sl_err *err);

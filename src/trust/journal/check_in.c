@@ -18,21 +18,23 @@
 
 /* ---- what is new ---- */
 
-static struct sl_silence_session *find(struct sl_silence *s, const uint8_t *session)
+static struct sl_check_in_session *find_or_add_session(struct sl_check_in_timer *timer,
+                                                       const uint8_t *session)
 {
-    for (size_t i = 0; i < s->session_count; i++)
-        if (memcmp(s->sessions[i].name, session, sizeof s->sessions[i].name) == 0)
-            return &s->sessions[i];
-    if (s->session_count == SL_SILENCE_SESSIONS_MAX)
+    for (size_t i = 0; i < timer->session_count; i++)
+        if (memcmp(timer->sessions[i].key_prefix, session, sizeof timer->sessions[i].key_prefix) ==
+            0)
+            return &timer->sessions[i];
+    if (timer->session_count == SL_CHECK_IN_SESSIONS_MAX)
         return NULL;
-    struct sl_silence_session *new = &s->sessions[s->session_count++];
-    *new = (struct sl_silence_session){ .entries = 0 };
-    memcpy(new->name, session, sizeof new->name);
+    struct sl_check_in_session *new = &timer->sessions[timer->session_count++];
+    *new = (struct sl_check_in_session){ .entries = 0 };
+    memcpy(new->key_prefix, session, sizeof new->key_prefix);
     return new;
 }
 
 /* Where the key is among the authors, or belongs. */
-static size_t place_of(const struct sl_wait *w, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+static size_t seek_author(const struct sl_check_in_wait *w, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
     size_t low = 0, high = w->author_count;
 
@@ -46,37 +48,39 @@ static size_t place_of(const struct sl_wait *w, const uint8_t key[SL_SIGN_PUBLIC
     return low;
 }
 
-static bool is_author(const struct sl_wait *w, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+static bool is_awaited_author(const struct sl_check_in_wait *w,
+                              const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
-    const size_t place = place_of(w, key);
+    const size_t position = seek_author(w, key);
 
-    return place < w->author_count && sl_journal_same_key(w->authors[place], key);
+    return position < w->author_count && sl_journal_same_key(w->authors[position], key);
 }
 
-sl_rc sl_wait_add(struct sl_wait *w, const uint8_t author[SL_SIGN_PUBLIC_BYTES], unsigned days,
-                  struct sl_err *err)
+sl_rc sl_check_in_wait_add_author(struct sl_check_in_wait *w,
+                                  const uint8_t author[SL_SIGN_PUBLIC_BYTES], unsigned days,
+                                  struct sl_err *err)
 {
     void *at = w->authors;
 
-    if (days > 0 && !is_author(w, author)) {
-        const size_t place = place_of(w, author);
-        SL_TRY(sl_grow(&at, w->author_count, &w->author_room, sizeof *w->authors, err));
+    if (days > 0 && !is_awaited_author(w, author)) {
+        const size_t position = seek_author(w, author);
+        SL_TRY(sl_array_grow(&at, w->author_count, &w->author_capacity, sizeof *w->authors, err));
         w->authors = at;
-        memmove(w->authors + place + 1, w->authors + place,
-                (w->author_count++ - place) * sizeof *w->authors);
-        w->authors[place] = author;
+        memmove(w->authors + position + 1, w->authors + position,
+                (w->author_count++ - position) * sizeof *w->authors);
+        w->authors[position] = author;
     }
     w->days = days > w->days ? days : w->days;
     return SL_OK;
 }
 
-void sl_wait_clear(struct sl_wait *w)
+void sl_check_in_wait_clear(struct sl_check_in_wait *w)
 {
     free(w->authors);
-    *w = (struct sl_wait){ 0 };
+    *w = (struct sl_check_in_wait){ 0 };
 }
 
-static uint64_t fingerprint(const uint8_t session[SL_SESSION_BYTES], uint32_t entries)
+static uint64_t hash_session_progress(const uint8_t session[SL_SESSION_BYTES], uint32_t entries)
 {
     uint8_t both[SL_SESSION_BYTES + sizeof entries], hash[SL_SHA256_BYTES];
     uint64_t ret = 0;
@@ -91,111 +95,116 @@ static uint64_t fingerprint(const uint8_t session[SL_SESSION_BYTES], uint32_t en
 /* Whether a believed entry of an author's is there that was not there before. VIGIL-5: counting the
  * entries that do not fit the table would not do. Once somebody's junk is revoked or hidden, the
  * count would stay below its highest value however much a living author wrote. */
-static bool hears(struct sl_silence *s, const struct sl_journal *j, const struct sl_wait *w)
+static bool detect_new_activity(struct sl_check_in_timer *timer, const struct sl_journal *j,
+                                const struct sl_check_in_wait *w)
 {
-    uint64_t rest = 0;
+    uint64_t overflow_hash = 0;
     bool ret = false;
 
     for (size_t i = 0; i < j->session_count; i++) {
-        const struct sl_journal_session one = sl_session_at(j, i);
-        if (one.newest == SIZE_MAX || !is_author(w, one.explained.author))
+        const struct sl_journal_session session = sl_journal_session_at(j, i);
+        if (session.newest == SIZE_MAX || !is_awaited_author(w, session.brief.author))
             continue;
-        uint64_t number = sl_entry_at(j, one.newest).number;
+        uint64_t number = sl_journal_entry_at(j, session.newest).number;
         uint32_t entries = number < UINT32_MAX ? (uint32_t)number + 1 : UINT32_MAX;
-        struct sl_silence_session *was = find(s, one.explained.session);
-        if (was == NULL) {
-            rest += fingerprint(one.explained.session, entries);
-        } else if (was->entries < entries) {
-            was->entries = entries;
+        struct sl_check_in_session *tracked = find_or_add_session(timer, session.brief.session);
+        if (tracked == NULL) {
+            overflow_hash += hash_session_progress(session.brief.session, entries);
+        } else if (tracked->entries < entries) {
+            tracked->entries = entries;
             ret = true;
         }
     }
-    ret |= rest != s->rest;
-    s->rest = rest;
+    ret |= overflow_hash != timer->overflow_hash;
+    timer->overflow_hash = overflow_hash;
     return ret;
 }
 
-static bool most_answered(const struct sl_journal *j)
+static bool is_majority_reachable(const struct sl_journal *j)
 {
-    size_t here = 0;
+    size_t reachable = 0;
 
     for (size_t i = 0; i < j->keeper_count; i++)
-        here += j->keepers[i].away ? 0 : 1;
-    return here * 2 > j->keeper_count;
+        reachable += j->keepers[i].unreachable ? 0 : 1;
+    return reachable * 2 > j->keeper_count;
 }
 
 /* ---- counting ---- */
 
 /* VIGIL-2 */
-void sl_silence_look(struct sl_silence *s, const struct sl_journal *j, const struct sl_wait *w,
-                     int64_t now)
+void sl_check_in_timer_update(struct sl_check_in_timer *timer, const struct sl_journal *j,
+                              const struct sl_check_in_wait *w, int64_t now)
 {
-    bool begins = s->first == 0 && s->session_count == 0, heard = hears(s, j, w);
-    int64_t passed = 0;
+    bool is_first = timer->first_check == 0 && timer->session_count == 0,
+         active = detect_new_activity(timer, j, w);
+    int64_t elapsed = 0;
 
-    if (begins || heard) {
-        s->first = begins ? now : s->first;
-        s->heard += begins ? 0 : 1;
-        s->looks = 0;
-        s->seconds = 0;
-    } else if (most_answered(j)) {
-        if (!__builtin_sub_overflow(now, s->last, &passed) && passed > 0)
-            s->seconds += (uint64_t)(passed < WEEK ? passed : WEEK);
-        s->looks++;
+    if (is_first || active) {
+        timer->first_check = is_first ? now : timer->first_check;
+        timer->resets += is_first ? 0 : 1;
+        timer->checks = 0;
+        timer->seconds = 0;
+    } else if (is_majority_reachable(j)) {
+        if (!__builtin_sub_overflow(now, timer->last_check, &elapsed) && elapsed > 0)
+            timer->seconds += (uint64_t)(elapsed < WEEK ? elapsed : WEEK);
+        timer->checks++;
     }
-    s->last = now;
+    timer->last_check = now;
 }
 
-unsigned sl_silence_days(const struct sl_silence *s)
+unsigned sl_check_in_days_inactive(const struct sl_check_in_timer *timer)
 {
-    uint64_t days = s->seconds / DAY;
+    uint64_t days = timer->seconds / DAY;
 
     return days < UINT32_MAX ? (unsigned)days : UINT32_MAX;
 }
 
 /* ---- the file ---- */
 
-sl_rc sl_silence_write(const struct sl_silence *s, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_check_in_timer_write(const struct sl_check_in_timer *timer, struct sl_buf *out,
+                              struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    sl_pen_stamp(&p, MAGIC);
-    sl_pen_u32(&p, s->looks);
-    sl_pen_u32(&p, s->heard);
-    sl_pen_u32(&p, (uint32_t)s->session_count);
-    sl_pen_u32(&p, s->wait);
-    sl_pen_u64(&p, (uint64_t)s->first);
-    sl_pen_u64(&p, (uint64_t)s->last);
-    sl_pen_u64(&p, s->seconds);
-    sl_pen_u64(&p, s->rest);
-    for (size_t i = 0; i < s->session_count; i++) {
-        sl_pen_bytes(&p, s->sessions[i].name, sizeof s->sessions[i].name);
-        sl_pen_u32(&p, s->sessions[i].entries);
+    sl_writer_magic(&writer, MAGIC);
+    sl_writer_u32(&writer, timer->checks);
+    sl_writer_u32(&writer, timer->resets);
+    sl_writer_u32(&writer, (uint32_t)timer->session_count);
+    sl_writer_u32(&writer, timer->wait_days);
+    sl_writer_u64(&writer, (uint64_t)timer->first_check);
+    sl_writer_u64(&writer, (uint64_t)timer->last_check);
+    sl_writer_u64(&writer, timer->seconds);
+    sl_writer_u64(&writer, timer->overflow_hash);
+    for (size_t i = 0; i < timer->session_count; i++) {
+        sl_writer_bytes(&writer, timer->sessions[i].key_prefix,
+                        sizeof timer->sessions[i].key_prefix);
+        sl_writer_u32(&writer, timer->sessions[i].entries);
     }
-    return sl_pen_done(&p);
+    return sl_writer_finish(&writer);
 }
 
-sl_rc sl_silence_read(struct sl_view in, struct sl_silence *ret, struct sl_err *err)
+sl_rc sl_check_in_timer_read(struct sl_view in, struct sl_check_in_timer *ret, struct sl_err *err)
 {
     const char *what = _("the saved count of days without a check-in");
     struct sl_cur c = sl_cur_over(in);
 
-    SL_TRY(sl_stamp_read(&c, MAGIC, what, err));
-    uint32_t looks = sl_cur_u32(&c);
-    uint32_t heard = sl_cur_u32(&c);
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
+    uint32_t checks = sl_cur_u32(&c);
+    uint32_t resets = sl_cur_u32(&c);
     uint32_t count = sl_cur_u32(&c);
-    uint32_t wait = sl_cur_u32(&c);
-    if (count > SL_SILENCE_SESSIONS_MAX ||
-        in.len != SL_SILENCE_HEAD_BYTES + (size_t)count * SL_SILENCE_EACH_BYTES)
+    uint32_t wait_days = sl_cur_u32(&c);
+    if (count > SL_CHECK_IN_SESSIONS_MAX ||
+        in.len != SL_CHECK_IN_HEADER_BYTES + (size_t)count * SL_CHECK_IN_SESSION_BYTES)
         return sl_fail(err, SL_E_BROKEN, _("%s has the wrong length"), what);
-    *ret =
-        (struct sl_silence){ .looks = looks, .heard = heard, .wait = wait, .session_count = count };
-    ret->first = (int64_t)sl_cur_u64(&c);
-    ret->last = (int64_t)sl_cur_u64(&c);
+    *ret = (struct sl_check_in_timer){
+        .checks = checks, .resets = resets, .wait_days = wait_days, .session_count = count
+    };
+    ret->first_check = (int64_t)sl_cur_u64(&c);
+    ret->last_check = (int64_t)sl_cur_u64(&c);
     ret->seconds = sl_cur_u64(&c);
-    ret->rest = sl_cur_u64(&c);
+    ret->overflow_hash = sl_cur_u64(&c);
     for (size_t i = 0; i < count; i++) {
-        sl_cur_copy(&c, ret->sessions[i].name, sizeof ret->sessions[i].name);
+        sl_cur_copy(&c, ret->sessions[i].key_prefix, sizeof ret->sessions[i].key_prefix);
         ret->sessions[i].entries = sl_cur_u32(&c);
     }
     return SL_OK;

@@ -22,45 +22,47 @@
 
 #include "journal/load.h"
 
-#define SL_SILENCE_SESSIONS_MAX 1024u
-#define SL_SILENCE_HEAD_BYTES   60u
-#define SL_SILENCE_EACH_BYTES   12u /* per session */
-#define SL_SILENCE_BYTES_MAX                                                                       \
-    (SL_SILENCE_HEAD_BYTES + SL_SILENCE_EACH_BYTES * SL_SILENCE_SESSIONS_MAX)
+#define SL_CHECK_IN_SESSIONS_MAX  1024u
+#define SL_CHECK_IN_HEADER_BYTES  60u
+#define SL_CHECK_IN_SESSION_BYTES 12u /* per session */
+#define SL_CHECK_IN_BYTES_MAX                                                                      \
+    (SL_CHECK_IN_HEADER_BYTES + SL_CHECK_IN_SESSION_BYTES * SL_CHECK_IN_SESSIONS_MAX)
 
-struct sl_silence { /* all zero before the first check */
-    uint32_t looks, heard;
-    uint32_t wait; /* days; stored so that it is known when no keeper is reachable */
-    int64_t first, last;
+struct sl_check_in_timer { /* all zero before the first check */
+    uint32_t checks, resets;
+    uint32_t wait_days; /* days; stored so that it is known when no keeper is reachable */
+    int64_t first_check, last_check;
     uint64_t seconds;
     /* The author's entries seen so far, so that a keeper that rolls back and then restores entries
-     * does not fake a check-in. Sessions that do not fit in the table share the fingerprint `rest`;
-     * any change to it resets the count. */
-    uint64_t rest;
+     * does not fake a check-in. Sessions that do not fit in the table share the fingerprint
+     * `overflow_hash`; any change to it resets the count. */
+    uint64_t overflow_hash;
     size_t session_count;
-    struct sl_silence_session {
-        uint8_t name[8];
+    struct sl_check_in_session {
+        uint8_t key_prefix[8];
         uint32_t entries;
-    } sessions[SL_SILENCE_SESSIONS_MAX];
+    } sessions[SL_CHECK_IN_SESSIONS_MAX];
 };
 
 /* The waiting condition of a text, according to the journal. Everyone who asked for a wait must
  * have stopped checking in; no author's request replaces another's (VIGIL-5). */
-struct sl_wait {
+struct sl_check_in_wait {
     unsigned days; /* the longest wait requested; 0: no wait */
-    size_t author_count, author_room;
+    size_t author_count, author_capacity;
     const uint8_t **authors; /* keys, borrowed from the journal; sorted, without duplicates */
 };
-sl_rc sl_wait_add(struct sl_wait *w, const uint8_t author[SL_SIGN_PUBLIC_BYTES], unsigned days,
-                  struct sl_err *err);
-void sl_wait_clear(struct sl_wait *w);
+sl_rc sl_check_in_wait_add_author(struct sl_check_in_wait *w,
+                                  const uint8_t author[SL_SIGN_PUBLIC_BYTES], unsigned days,
+                                  struct sl_err *err);
+void sl_check_in_wait_clear(struct sl_check_in_wait *w);
 
 /* Updates the count from the journal, at time `now` by this machine's clock. The result is valid
- * only if sl_journal_sound() succeeds. */
-void sl_silence_look(struct sl_silence *s, const struct sl_journal *j, const struct sl_wait *w,
-                     int64_t now);
+ * only if sl_journal_status() succeeds. */
+void sl_check_in_timer_update(struct sl_check_in_timer *timer, const struct sl_journal *j,
+                              const struct sl_check_in_wait *w, int64_t now);
 /* Returns the number of whole days without a check-in. */
-unsigned sl_silence_days(const struct sl_silence *s);
+unsigned sl_check_in_days_inactive(const struct sl_check_in_timer *timer);
 
-sl_rc sl_silence_write(const struct sl_silence *s, struct sl_buf *out, struct sl_err *err);
-sl_rc sl_silence_read(struct sl_view in, struct sl_silence *ret, struct sl_err *err);
+sl_rc sl_check_in_timer_write(const struct sl_check_in_timer *timer, struct sl_buf *out,
+                              struct sl_err *err);
+sl_rc sl_check_in_timer_read(struct sl_view in, struct sl_check_in_timer *ret, struct sl_err *err);

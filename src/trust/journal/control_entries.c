@@ -9,52 +9,53 @@
 #include "base/message.h"
 #include "journal/internal.h"
 
-static bool is_among(const struct sl_journal_entry *e, sl_kind_set kinds)
+static bool has_kind_in_set(const struct sl_journal_entry *e, sl_kind_set kinds)
 {
-    return !e->unread && sl_entry_kind_known(e->kind) && (kinds >> e->kind & 1) != 0;
+    return !e->unread && sl_entry_kind_is_known(e->kind) && (kinds >> e->kind & 1) != 0;
 }
 
-static void take_word(const struct sl_journal *j, struct sl_journal_entry e, struct sl_words *to)
+static void append_entry_to_list(const struct sl_journal *j, struct sl_journal_entry e,
+                                 struct sl_journal_entries *to)
 {
-    const struct sl_journal_session s = sl_session_at(j, e.session);
-    struct sl_entry_says *says = &to->says[to->count];
+    const struct sl_journal_session s = sl_journal_session_at(j, e.session);
+    struct sl_entry_fields *fields = &to->fields[to->count];
 
-    *says = sl_entry_row(j, &e).other;
-    memcpy(says->by.key, s.explained.author, sizeof says->by.key);
-    says->by.alias = s.author;
-    says->by.role = s.role;
-    says->by.revoked = s.revoked;
-    e.says = says;
+    *fields = sl_journal_entry_row(j, &e).other;
+    memcpy(fields->author.key, s.brief.author, sizeof fields->author.key);
+    fields->author.alias = s.author;
+    fields->author.role = s.role;
+    fields->author.revoked = s.revoked;
+    e.fields = fields;
     to->at[to->count++] = e;
 }
 
-sl_rc sl_words_read(const struct sl_journal *j, sl_kind_set kinds, struct sl_words *ret,
-                    struct sl_err *err)
+sl_rc sl_journal_entries_load(const struct sl_journal *j, sl_kind_set kinds,
+                              struct sl_journal_entries *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) found = sl_table_of_numbers(j->pager);
+    SL_AUTO_CLEAR(table) found = sl_table_new_numbers(j->pager);
 
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        if (is_among(&e, kinds))
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        if (has_kind_in_set(&e, kinds))
             SL_TRY(sl_table_add_number(&found, i, err));
     }
-    *ret = (struct sl_words){ .at = calloc(found.count + 1, sizeof *ret->at),
-                              .says = calloc(found.count + 1, sizeof *ret->says) };
-    if (ret->at == NULL || ret->says == NULL)
+    *ret = (struct sl_journal_entries){ .at = calloc(found.count + 1, sizeof *ret->at),
+                                        .fields = calloc(found.count + 1, sizeof *ret->fields) };
+    if (ret->at == NULL || ret->fields == NULL)
         return sl_fail_memory(err);
     for (size_t i = 0; i < found.count; i++)
-        take_word(j, sl_entry_at(j, sl_table_number(&found, i)), ret);
-    return sl_journal_sound(j, err);
+        append_entry_to_list(j, sl_journal_entry_at(j, sl_table_get_number(&found, i)), ret);
+    return sl_journal_status(j, err);
 }
 
-void sl_words_clear(struct sl_words *w)
+void sl_journal_entries_clear(struct sl_journal_entries *list)
 {
-    free(w->at);
-    free(w->says);
-    *w = (struct sl_words){ 0 };
+    free(list->at);
+    free(list->fields);
+    *list = (struct sl_journal_entries){ 0 };
 }
 
 bool sl_entry_wins_tie(const struct sl_journal_entry *e, const struct sl_journal_entry *best)
 {
-    return best == NULL || memcmp(e->says->hash, best->says->hash, sizeof e->says->hash) < 0;
+    return best == NULL || memcmp(e->fields->hash, best->fields->hash, sizeof e->fields->hash) < 0;
 }

@@ -9,45 +9,47 @@
 #include "base/hex.h"
 #include "journal/internal.h"
 
-bool sl_decision_applies(const struct sl_journal_entry *e)
+bool sl_decision_is_applicable(const struct sl_journal_entry *e)
 {
     return !e->malformed && (e->trust == SL_TRUST_REVOKED || e->trust == SL_TRUST_UNKNOWN_AUTHOR);
 }
 
-enum sl_outcome sl_decision_on(const struct sl_journal *j, const struct sl_journal_entry *e,
-                               const uint8_t hash[SL_SHA256_BYTES])
+enum sl_decision_outcome sl_decision_on_entry(const struct sl_journal *j,
+                                              const struct sl_journal_entry *e,
+                                              const uint8_t hash[SL_SHA256_BYTES])
 {
-    const struct sl_journal_session s = sl_session_at(j, e->session);
+    const struct sl_journal_session s = sl_journal_session_at(j, e->session);
     bool rejected = false;
 
-    for (size_t i = 0; i < j->words.count; i++) {
-        const struct sl_journal_entry *d = &j->words.at[i];
+    for (size_t i = 0; i < j->control.count; i++) {
+        const struct sl_journal_entry *d = &j->control.at[i];
         if (d->kind != SL_ENTRY_DECISION || d->trust != SL_TRUST_YES)
             continue;
-        const enum sl_decision decision = d->says->decision;
-        const bool named = memcmp(d->says->request, hash, SL_SHA256_BYTES) == 0;
-        if (decision == SL_DECISION_ACCEPT && named && e->kind == SL_ENTRY_TELLING)
+        const enum sl_decision decision = d->fields->decision;
+        const bool names_entry = memcmp(d->fields->subject_hash, hash, SL_SHA256_BYTES) == 0;
+        if (decision == SL_DECISION_ACCEPT && names_entry && e->kind == SL_ENTRY_TESTIMONY)
             return SL_ACCEPTED;
-        rejected |= decision == SL_DECISION_REJECT && named;
+        rejected |= decision == SL_DECISION_REJECT && names_entry;
         rejected |= decision == SL_DECISION_REJECT_KEY &&
-                    sl_journal_same_key(d->says->to, s.explained.author);
+                    sl_journal_same_key(d->fields->subject_key, s.brief.author);
         rejected |= decision == SL_DECISION_REJECT_UNKNOWN && s.role == 0;
     }
     return rejected ? SL_REJECTED : SL_UNDECIDED;
 }
 
-void sl_decision_id(const uint8_t hash[SL_SHA256_BYTES], char ret[SL_DECISION_ID_DIGITS + 1])
+void sl_decision_format_id(const uint8_t hash[SL_SHA256_BYTES], char ret[SL_DECISION_ID_DIGITS + 1])
 {
-    sl_hex_write((struct sl_view){ hash, SL_DECISION_ID_DIGITS / 2 }, ret);
+    sl_hex_encode((struct sl_view){ hash, SL_DECISION_ID_DIGITS / 2 }, ret);
     ret[SL_DECISION_ID_DIGITS] = '\0';
 }
 
-static void judge_part(const struct sl_journal *j, struct sl_journal_entry part,
-                       const uint8_t hash[SL_SHA256_BYTES], struct sl_roll_decision *ret)
+static void look_up_decision_on_part(const struct sl_journal *j, struct sl_journal_entry part,
+                                     const uint8_t hash[SL_SHA256_BYTES],
+                                     struct sl_roll_decision *ret)
 {
     ret->part = part;
-    ret->rejected = sl_decision_on(j, &part, hash) == SL_REJECTED;
-    sl_decision_id(hash, ret->id);
+    ret->rejected = sl_decision_on_entry(j, &part, hash) == SL_REJECTED;
+    sl_decision_format_id(hash, ret->id);
 }
 
 sl_rc sl_decision_on_roll(const struct sl_journal *j, const struct sl_roll *roll,
@@ -56,27 +58,28 @@ sl_rc sl_decision_on_roll(const struct sl_journal *j, const struct sl_roll *roll
     struct sl_roll_decision found = { 0 };
 
     if (roll->part_count > 0)
-        judge_part(j, sl_roll_part(j, roll, roll->part_count - 1), roll->last, &found);
+        look_up_decision_on_part(j, sl_journal_roll_part(j, roll, roll->part_count - 1),
+                                 roll->last_part_hash, &found);
     for (size_t i = 0; roll->part_count == 0 && !found.rejected && i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        struct sl_part_says says;
-        if (e.kind != SL_ENTRY_PART || !e.readable || !sl_decision_applies(&e))
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        struct sl_part_fields fields;
+        if (e.kind != SL_ENTRY_PART || !e.readable || !sl_decision_is_applicable(&e))
             continue;
-        SL_TRY(sl_journal_part_says(j, &e, &says, err));
-        if (sl_id_same(&says.body.roll, &roll->id))
-            judge_part(j, e, says.hash, &found);
+        SL_TRY(sl_journal_part_fields(j, &e, &fields, err));
+        if (sl_id_equal(&fields.body.roll, &roll->id))
+            look_up_decision_on_part(j, e, fields.hash, &found);
     }
-    SL_TRY(sl_journal_sound(j, err));
+    SL_TRY(sl_journal_status(j, err));
     *ret = found;
     return SL_OK;
 }
 
-sl_rc sl_undecided_rolls(const struct sl_journal *j, uint64_t *count, size_t *first,
-                         struct sl_err *err)
+sl_rc sl_decision_count_undecided_rolls(const struct sl_journal *j, uint64_t *count, size_t *first,
+                                        struct sl_err *err)
 {
     *count = 0;
-    for (size_t i = sl_journal_believed_rolls(j); i < sl_journal_all_rolls(j); i++) {
-        const struct sl_roll roll = sl_roll_at(j, i);
+    for (size_t i = sl_journal_trusted_roll_count(j); i < sl_journal_total_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
         struct sl_roll_decision d;
         SL_TRY(sl_decision_on_roll(j, &roll, &d, err));
         if (!d.rejected && ++*count == 1)

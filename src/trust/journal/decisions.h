@@ -10,13 +10,14 @@
 
 #define SL_DECISION_ID_DIGITS 32u /* a thief could match fewer digits of an entry's hash */
 
-enum sl_outcome { SL_UNDECIDED, SL_ACCEPTED, SL_REJECTED };
+enum sl_decision_outcome { SL_UNDECIDED, SL_ACCEPTED, SL_REJECTED };
 
 /* Returns whether the entry is untrusted only because its author is revoked or unknown. */
-bool sl_decision_applies(const struct sl_journal_entry *e);
+bool sl_decision_is_applicable(const struct sl_journal_entry *e);
 /* `hash` is the hash of `e`. An accepted roll is trusted, so a part is never SL_ACCEPTED. */
-enum sl_outcome sl_decision_on(const struct sl_journal *j, const struct sl_journal_entry *e,
-                               const uint8_t hash[SL_SHA256_BYTES]);
+enum sl_decision_outcome sl_decision_on_entry(const struct sl_journal *j,
+                                              const struct sl_journal_entry *e,
+                                              const uint8_t hash[SL_SHA256_BYTES]);
 
 struct sl_roll_decision {
     bool rejected;
@@ -27,6 +28,7 @@ struct sl_roll_decision {
 sl_rc sl_decision_on_roll(const struct sl_journal *j, const struct sl_roll *roll,
                           struct sl_roll_decision *ret, struct sl_err *err);
 /* Counts the undecided rolls. If there are any, *first is the index of one of them. */
-sl_rc sl_undecided_rolls(const struct sl_journal *j, uint64_t *count, size_t *first,
-                         struct sl_err *err);
-void sl_decision_id(const uint8_t hash[SL_SHA256_BYTES], char ret[SL_DECISION_ID_DIGITS + 1]);
+sl_rc sl_decision_count_undecided_rolls(const struct sl_journal *j, uint64_t *count, size_t *first,
+                                        struct sl_err *err);
+void sl_decision_format_id(const uint8_t hash[SL_SHA256_BYTES],
+                           char ret[SL_DECISION_ID_DIGITS + 1]);

@@ -11,77 +11,80 @@
 #include "journal/internal.h"
 #include "journal/second_copy.h"
 
-sl_rc sl_journal_fetch(struct sl_journal *j, struct sl_journal_keeper *k,
-                       const struct sl_object *name, uint8_t *slip, struct sl_buf *plain,
-                       struct opened_slip *ret, struct sl_err *err)
+sl_rc sl_journal_fetch_and_decrypt(struct sl_journal *j, struct sl_journal_keeper *k,
+                                   const struct sl_object *name, uint8_t *stored,
+                                   struct sl_buf *plain, struct decrypted_entry *ret,
+                                   struct sl_err *err)
 {
-    sl_rc rc = sl_journal_get_entry(j, k->handle, name, slip, err);
+    sl_rc rc = sl_journal_get_from_any_copy(j, k->handle, name, stored, err);
 
     if (rc == SL_E_SYSTEM) /* once may be chance: who fills it would give it again */
-        rc = sl_keeper_get(k->handle, name, 0, SL_SLIP_BYTES, slip, err);
+        rc = sl_keeper_get(k->handle, name, 0, SL_STORED_ENTRY_BYTES, stored, err);
     if (rc == SL_E_SYSTEM) /* a bad sector, say: this slip is gone there, and nobody lied */
         return sl_fail(err, SL_E_MISSING, _("a journal entry cannot be read at this keeper"));
     SL_TRY(rc);
-    return sl_journal_open_slip(j, slip, plain, ret, err);
+    return sl_journal_decrypt_entry(j, stored, plain, ret, err);
 }
 
 /* Signatures are most of what a slip costs, and each keeper's copy has the same ones. */
-static sl_rc known_of(const struct sl_journal *j, const struct opened_slip *s,
-                      struct sl_slip_known *ret, struct sl_err *err)
+static sl_rc find_verified_signatures(const struct sl_journal *j,
+                                      const struct decrypted_entry *decrypted,
+                                      struct sl_verified_signatures *ret, struct sl_err *err)
 {
     struct sl_entry_record r;
 
-    *ret = (struct sl_slip_known){ 0 };
-    if (sl_entry_record_read((struct sl_view){ s->slip.record_bytes, SL_ENTRY_RECORD_BYTES }, &r,
-                             NULL) != SL_OK)
+    *ret = (struct sl_verified_signatures){ 0 };
+    if (sl_entry_record_read(
+            (struct sl_view){ decrypted->stored.record_bytes, SL_ENTRY_RECORD_BYTES }, &r, NULL) !=
+        SL_OK)
         return SL_OK;
-    size_t session = sl_journal_claim(j, r.session, s->explains);
+    size_t session = sl_journal_session_by_block(j, r.session, decrypted->block_hash);
     if (session == j->session_count)
         return SL_OK;
     ret->session = true;
-    return sl_journal_has_hash(j, sl_journal_find(j, session, r.number), s->hash, &ret->record,
-                               err);
+    return sl_journal_entry_has_hash(j, sl_journal_find_entry(j, session, r.number),
+                                     decrypted->hash, &ret->record, err);
 }
 
-sl_rc sl_journal_open_slip(struct sl_journal *j, const uint8_t *bytes, struct sl_buf *plain,
-                           struct opened_slip *ret, struct sl_err *err)
+sl_rc sl_journal_decrypt_entry(struct sl_journal *j, const uint8_t *bytes, struct sl_buf *plain,
+                               struct decrypted_entry *ret, struct sl_err *err)
 {
-    struct sl_age_identity *const care[] = { j->vault->care_identity };
-    struct sl_view in = { bytes, SL_SLIP_BYTES };
-    struct sl_slip_known known;
+    struct sl_age_identity *const journal_key[] = { j->vault->journal_identity };
+    struct sl_view in = { bytes, SL_STORED_ENTRY_BYTES };
+    struct sl_verified_signatures known;
 
     plain->len = 0;
-    SL_TRY(sl_slip_open(in, care, 1, plain, &ret->slip, err));
-    sl_entry_record_hash(ret->slip.record_bytes, ret->slip.signature, ret->hash);
-    sl_sha256_of(ret->slip.session, ret->explains);
-    SL_TRY(known_of(j, ret, &known, err));
-    SL_TRY(sl_slip_judge_but(&ret->slip, known, &ret->record, &ret->session, err));
+    SL_TRY(sl_stored_entry_decrypt(in, journal_key, 1, plain, &ret->stored, err));
+    sl_entry_record_hash(ret->stored.record_bytes, ret->stored.signature, ret->hash);
+    sl_sha256_of(ret->stored.session, ret->block_hash);
+    SL_TRY(find_verified_signatures(j, ret, &known, err));
+    SL_TRY(sl_stored_entry_verify_except(&ret->stored, known, &ret->record, &ret->session, err));
     if (memcmp(ret->record.production, j->vault->production, SL_PRODUCTION_BYTES) != 0)
         return sl_fail(err, SL_E_REFUSED, _("this journal entry belongs to another production"));
     return SL_OK;
 }
 
-void sl_journal_forget_plain(struct sl_slip_room *r)
+void sl_journal_wipe_plaintext(struct sl_journal_buffers *buffers)
 {
-    sl_wipe(r->plain.at, r->plain.len);
-    r->plain.len = 0;
+    sl_wipe(buffers->plain.at, buffers->plain.len);
+    buffers->plain.len = 0;
 }
 
-sl_rc sl_slip_room_make(struct sl_slip_room *ret, struct sl_err *err)
+sl_rc sl_journal_buffers_init(struct sl_journal_buffers *ret, struct sl_err *err)
 {
-    SL_TRY(sl_secret_blank(SL_SLIP_BYTES, &ret->guarded, err));
-    ret->plain = sl_buf_fixed(sl_secret_fill(ret->guarded), SL_SLIP_BYTES);
-    ret->slip = malloc(SL_SLIP_BYTES);
-    return sl_have(ret->slip, err);
+    SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &ret->guarded, err));
+    ret->plain = sl_buf_fixed(sl_secret_fill(ret->guarded), SL_STORED_ENTRY_BYTES);
+    ret->stored = malloc(SL_STORED_ENTRY_BYTES);
+    return sl_check_alloc(ret->stored, err);
 }
 
-void sl_slip_room_clear(struct sl_slip_room *r)
+void sl_journal_buffers_clear(struct sl_journal_buffers *buffers)
 {
-    sl_secret_free(r->guarded);
-    free(r->slip);
+    sl_secret_free(buffers->guarded);
+    free(buffers->stored);
 }
 
-void sl_opened_slip_clear(struct opened_slip *s)
+void sl_journal_clear_decrypted(struct decrypted_entry *decrypted)
 {
-    sl_wipe(&s->session, sizeof s->session);
+    sl_wipe(&decrypted->session, sizeof decrypted->session);
 }

@@ -16,92 +16,98 @@
 #include "journal/quorum_chain.h"
 #include "journal/roles.h"
 
-static int64_t day_of_founding(const struct sl_journal *j)
+static int64_t get_setup_time(const struct sl_journal *j)
 {
-    for (size_t i = 0; i < j->words.count; i++)
-        if (j->words.at[i].kind == SL_ENTRY_FOUNDING && j->words.at[i].trust == SL_TRUST_YES)
-            return j->words.at[i].claimed;
+    for (size_t i = 0; i < j->control.count; i++)
+        if (j->control.at[i].kind == SL_ENTRY_SETUP && j->control.at[i].trust == SL_TRUST_YES)
+            return j->control.at[i].claimed_time;
     return 0;
 }
 
-void sl_journal_looks(const char *alias, enum sl_role role, char ret[SL_ALIAS_MAX + 1])
+void sl_journal_normalise_alias(const char *alias, enum sl_role role, char ret[SL_ALIAS_MAX + 1])
 {
     if (role == SL_ROLE_CAPTURE)
         (void)snprintf(ret, SL_ALIAS_MAX + 1, "%s", alias);
     else
-        sl_alike(alias, ret);
+        sl_confusables_skeleton(alias, ret);
 }
 
-static void add(struct sl_namesake *all, size_t *count, const struct sl_namesake *one)
+static void append_author(struct sl_journal_author *all, size_t *count,
+                          const struct sl_journal_author *source)
 {
-    struct sl_namesake *n = &all[(*count)++];
+    struct sl_journal_author *author = &all[(*count)++];
 
-    *n = *one;
-    sl_journal_looks(n->alias, n->role, n->looks);
+    *author = *source;
+    sl_journal_normalise_alias(author->alias, author->role, author->normalised);
 }
 
-static void add_founders(const struct sl_journal *j, struct sl_namesake *all, size_t *count)
+static void add_setup_authors(const struct sl_journal *j, struct sl_journal_author *all,
+                              size_t *count)
 {
     const struct sl_vault *v = j->vault;
-    struct sl_namesake n = { .role = SL_ROLE_MAKER,
-                             .named = day_of_founding(j),
-                             .session = SIZE_MAX };
+    struct sl_journal_author author = { .role = SL_ROLE_ADMIN,
+                                        .added_time = get_setup_time(j),
+                                        .session = SIZE_MAX };
 
-    (void)snprintf(n.alias, sizeof n.alias, "%s", _("maker"));
-    memcpy(n.key, v->maker, sizeof n.key);
-    add(all, count, &n);
-    n.role = SL_ROLE_TRUSTEE;
+    (void)snprintf(author.alias, sizeof author.alias, "%s", _("maker"));
+    memcpy(author.key, v->admin, sizeof author.key);
+    append_author(all, count, &author);
+    author.role = SL_ROLE_TRUSTEE;
     for (unsigned i = 0; i < v->trustee_count; i++) {
-        if (sl_founding_trustee_key(v->quorum, v->quorum_bytes, i + 1, n.key, NULL) != SL_OK)
+        if (sl_setup_entry_trustee_key(v->quorum, v->quorum_bytes, i + 1, author.key, NULL) !=
+            SL_OK)
             continue;
-        (void)snprintf(n.alias, sizeof n.alias, "%s", v->trustees[i].alias);
-        add(all, count, &n);
+        (void)snprintf(author.alias, sizeof author.alias, "%s", v->trustees[i].alias);
+        append_author(all, count, &author);
     }
 }
 
 /* Trustees whom others ordered: who stays is called as before, by another key, and is no namesake
  * of their own. */
-static void add_heirs(const struct sl_journal *j, struct sl_namesake *all, size_t *count)
+static void add_successor_trustees(const struct sl_journal *j, struct sl_journal_author *all,
+                                   size_t *count)
 {
-    const struct sl_journal_quorum *q = sl_journal_trustees(j);
-    struct sl_namesake n = { .role = SL_ROLE_TRUSTEE, .session = SIZE_MAX };
+    const struct sl_journal_quorum *q = sl_journal_current_quorum(j);
+    struct sl_journal_author author = { .role = SL_ROLE_TRUSTEE, .session = SIZE_MAX };
 
-    for (unsigned i = 0; q != NULL && q->by != NULL && i < q->is.count; i++) {
-        n.named = q->by->claimed;
-        memcpy(n.key, q->is.keys[i], sizeof n.key);
-        memcpy(n.alias, q->aliases[i], sizeof n.alias);
-        add(all, count, &n);
+    for (unsigned i = 0; q != NULL && q->motion != NULL && i < q->block.count; i++) {
+        author.added_time = q->motion->claimed_time;
+        memcpy(author.key, q->block.keys[i], sizeof author.key);
+        memcpy(author.alias, q->aliases[i], sizeof author.alias);
+        append_author(all, count, &author);
     }
 }
 
 /* Every naming, not only the one that counts: a key that is renamed keeps no name free. */
-static void add_named(const struct sl_journal *j, struct sl_namesake *all, size_t *count)
+static void add_authorised_authors(const struct sl_journal *j, struct sl_journal_author *all,
+                                   size_t *count)
 {
-    for (size_t i = 0; i < j->told->author_count; i++) {
-        const struct author *a = &j->told->authors[i];
-        struct sl_namesake n = { .role = (enum sl_role)a->who.role,
-                                 .named = a->claimed,
-                                 .session = a->word.session };
-        if (!sl_journal_makers_word(j, &a->word))
+    for (size_t i = 0; i < j->tables->author_count; i++) {
+        const struct authorisation *a = &j->tables->authors[i];
+        struct sl_journal_author author = { .role = (enum sl_role)a->author.role,
+                                            .added_time = a->claimed_time,
+                                            .session = a->position.session };
+        if (!sl_journal_is_by_valid_admin(j, &a->position))
             continue;
-        (void)snprintf(n.alias, sizeof n.alias, "%s", a->who.alias);
-        memcpy(n.key, a->who.key, sizeof n.key);
-        n.revoked = sl_journal_revoked(j, n.key);
-        add(all, count, &n);
+        (void)snprintf(author.alias, sizeof author.alias, "%s", a->author.alias);
+        memcpy(author.key, a->author.key, sizeof author.key);
+        author.revoked = sl_journal_is_key_revoked(j, author.key);
+        append_author(all, count, &author);
     }
 }
 
-static int by_looks(const void *a, const void *b)
+static int compare_by_normalised_alias(const void *a, const void *b)
 {
-    const struct sl_namesake *x = a, *y = b;
-    int looks = strcmp(x->looks, y->looks);
+    const struct sl_journal_author *x = a, *y = b;
+    int order = strcmp(x->normalised, y->normalised);
 
-    if (looks != 0 || x->named == y->named)
-        return looks != 0 ? looks : memcmp(x->key, y->key, sizeof x->key);
-    return x->named < y->named ? -1 : 1;
+    if (order != 0 || x->added_time == y->added_time)
+        return order != 0 ? order : memcmp(x->key, y->key, sizeof x->key);
+    return x->added_time < y->added_time ? -1 : 1;
 }
 
-static bool has_key(const struct sl_namesake *all, size_t from, size_t to, const uint8_t *key)
+static bool range_has_key(const struct sl_journal_author *all, size_t from, size_t to,
+                          const uint8_t *key)
 {
     for (size_t i = from; i < to; i++)
         if (sl_journal_same_key(all[i].key, key))
@@ -110,95 +116,99 @@ static bool has_key(const struct sl_namesake *all, size_t from, size_t to, const
 }
 
 /* Administrators whom the trustees appointed, and whom nobody had invited before. */
-static void add_appointed(const struct sl_journal *j, struct sl_namesake *all, size_t *count)
+static void add_appointed_admins(const struct sl_journal *j, struct sl_journal_author *all,
+                                 size_t *count)
 {
-    const struct sl_orders *orders = sl_journal_orders(j);
-    struct sl_namesake n = { .role = SL_ROLE_MAKER, .session = SIZE_MAX };
+    const struct sl_quorum_chain *chain = sl_journal_quorum_chain(j);
+    struct sl_journal_author author = { .role = SL_ROLE_ADMIN, .session = SIZE_MAX };
 
-    for (size_t i = 0; i < orders->maker_count; i++) {
-        memcpy(n.key, orders->makers[i], sizeof n.key);
-        if (!has_key(all, 0, *count, n.key) && sl_journal_role_of(j, n.key, n.alias) == n.role)
-            add(all, count, &n);
+    for (size_t i = 0; i < chain->admin_count; i++) {
+        memcpy(author.key, chain->admins[i], sizeof author.key);
+        if (!range_has_key(all, 0, *count, author.key) &&
+            sl_journal_role_of(j, author.key, author.alias) == author.role)
+            append_author(all, count, &author);
     }
 }
 
 /* Keep of all[from..to), who look alike, each key once, if they are two or more and one is a
  * person. Returns where the next may stand. */
-static size_t keep(struct sl_namesake *all, size_t from, size_t to, size_t at)
+static size_t keep_group_if_duplicate(struct sl_journal_author *all, size_t from, size_t to,
+                                      size_t at)
 {
     size_t first = at;
-    bool person = false;
+    bool has_person = false;
 
     for (size_t i = from; i < to; i++) {
-        if (has_key(all, first, at, all[i].key))
+        if (range_has_key(all, first, at, all[i].key))
             continue;
-        person |= all[i].role != SL_ROLE_CAPTURE;
+        has_person |= all[i].role != SL_ROLE_CAPTURE;
         all[at++] = all[i];
     }
-    return person && at - first > 1 ? at : first;
+    return has_person && at - first > 1 ? at : first;
 }
 
-/* Founders first, and those who came by a vote where `heirs`; the caller frees *ret. */
-static sl_rc add_all(const struct sl_journal *j, bool heirs, struct sl_namesake **ret,
-                     size_t *founders, size_t *count, struct sl_err *err)
+/* Founders first, and those who came by a vote where `with_elected`; the caller frees *ret. */
+static sl_rc collect_authors(const struct sl_journal *j, bool with_elected,
+                             struct sl_journal_author **ret, size_t *leading_count, size_t *count,
+                             struct sl_err *err)
 {
-    size_t room = 1 + j->vault->trustee_count + SL_TRUSTEES_MAX + j->told->author_count +
-                  sl_journal_orders(j)->maker_count;
+    size_t capacity = 1 + j->vault->trustee_count + SL_TRUSTEES_MAX + j->tables->author_count +
+                      sl_journal_quorum_chain(j)->admin_count;
 
-    *founders = *count = 0;
-    *ret = calloc(room, sizeof **ret);
-    SL_TRY(sl_have(*ret, err));
-    add_founders(j, *ret, count);
-    if (heirs)
-        add_heirs(j, *ret, count);
-    *founders = *count;
-    add_named(j, *ret, count);
-    if (heirs)
-        add_appointed(j, *ret, count);
+    *leading_count = *count = 0;
+    *ret = calloc(capacity, sizeof **ret);
+    SL_TRY(sl_check_alloc(*ret, err));
+    add_setup_authors(j, *ret, count);
+    if (with_elected)
+        add_successor_trustees(j, *ret, count);
+    *leading_count = *count;
+    add_authorised_authors(j, *ret, count);
+    if (with_elected)
+        add_appointed_admins(j, *ret, count);
     return SL_OK;
 }
 
-sl_rc sl_journal_namesakes(const struct sl_journal *j, struct sl_namesake **ret, size_t *count,
-                           struct sl_err *err)
+sl_rc sl_journal_list_duplicate_names(const struct sl_journal *j, struct sl_journal_author **ret,
+                                      size_t *count, struct sl_err *err)
 {
-    struct sl_namesake *all = NULL;
-    size_t founders = 0, have = 0, kept = 0;
+    struct sl_journal_author *all = NULL;
+    size_t leading_count = 0, total = 0, kept = 0;
 
-    SL_TRY(add_all(j, false, &all, &founders, &have, err));
-    qsort(all, have, sizeof *all, by_looks);
-    for (size_t from = 0, to = 0; from < have; from = to) {
-        while (to < have && strcmp(all[to].looks, all[from].looks) == 0)
+    SL_TRY(collect_authors(j, false, &all, &leading_count, &total, err));
+    qsort(all, total, sizeof *all, compare_by_normalised_alias);
+    for (size_t from = 0, to = 0; from < total; from = to) {
+        while (to < total && strcmp(all[to].normalised, all[from].normalised) == 0)
             to++;
-        kept = keep(all, from, to, kept);
+        kept = keep_group_if_duplicate(all, from, to, kept);
     }
     *ret = all;
     *count = kept;
     return SL_OK;
 }
 
-static int by_naming(const void *a, const void *b)
+static int compare_by_added_time(const void *a, const void *b)
 {
-    const struct sl_namesake *x = a, *y = b;
+    const struct sl_journal_author *x = a, *y = b;
 
-    if (x->named == y->named)
+    if (x->added_time == y->added_time)
         return memcmp(x->key, y->key, sizeof x->key);
-    return x->named < y->named ? -1 : 1;
+    return x->added_time < y->added_time ? -1 : 1;
 }
 
-sl_rc sl_journal_everybody(const struct sl_journal *j, struct sl_namesake **ret, size_t *count,
-                           struct sl_err *err)
+sl_rc sl_journal_list_authors(const struct sl_journal *j, struct sl_journal_author **ret,
+                              size_t *count, struct sl_err *err)
 {
-    struct sl_namesake *all = NULL;
-    size_t founders = 0, have = 0, kept = 0;
+    struct sl_journal_author *all = NULL;
+    size_t leading_count = 0, total = 0, kept = 0;
 
-    SL_TRY(add_all(j, true, &all, &founders, &have, err));
-    qsort(all + founders, have - founders, sizeof *all, by_naming);
-    for (size_t i = 0; i < have; i++) {
-        if (has_key(all, 0, kept, all[i].key))
+    SL_TRY(collect_authors(j, true, &all, &leading_count, &total, err));
+    qsort(all + leading_count, total - leading_count, sizeof *all, compare_by_added_time);
+    for (size_t i = 0; i < total; i++) {
+        if (range_has_key(all, 0, kept, all[i].key))
             continue;
         all[kept] = all[i];
         all[kept].role = sl_journal_role_of(j, all[kept].key, all[kept].alias); /* what counts */
-        all[kept].revoked = sl_journal_revoked(j, all[kept].key);
+        all[kept].revoked = sl_journal_is_key_revoked(j, all[kept].key);
         kept++;
     }
     *ret = all;
@@ -206,33 +216,39 @@ sl_rc sl_journal_everybody(const struct sl_journal *j, struct sl_namesake **ret,
     return SL_OK;
 }
 
-bool sl_name_means(const char *name, const char *alias, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+bool sl_journal_name_matches_author(const char *name, const char *alias,
+                                    const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
-    char hex[SL_HEX_TEXT(SL_SIGN_PUBLIC_BYTES) + 1] = "";
+    char hex[SL_HEX_LEN(SL_SIGN_PUBLIC_BYTES) + 1] = "";
     size_t len = strlen(name);
 
-    sl_hex_write((struct sl_view){ key, SL_SIGN_PUBLIC_BYTES }, hex);
-    if (len >= SL_KEY_DIGITS_LEAST && strncmp(hex, name, len) == 0)
+    sl_hex_encode((struct sl_view){ key, SL_SIGN_PUBLIC_BYTES }, hex);
+    if (len >= SL_KEY_DIGITS_MIN && strncmp(hex, name, len) == 0)
         return true;
-    bool whole = len == strlen(hex) && strspn(name, "0123456789abcdef") == len;
-    return !whole && strcmp(alias, name) == 0;
+    bool is_full_key = len == strlen(hex) && strspn(name, "0123456789abcdef") == len;
+    return !is_full_key && strcmp(alias, name) == 0;
 }
 
-size_t sl_journal_called(const struct sl_journal *j, const char *name, enum sl_role role,
-                         struct sl_namesake *ret, size_t room)
+size_t sl_journal_find_authors_by_name(const struct sl_journal *j, const char *name,
+                                       enum sl_role role, struct sl_journal_author *ret,
+                                       size_t capacity)
 {
     size_t count = 0;
 
-    for (size_t i = 0; i < j->told->author_count && count < room; i++) {
-        const struct author *a = &j->told->authors[i];
-        if (a->who.role != role || !sl_name_means(name, a->who.alias, a->who.key) ||
-            !sl_journal_makers_word(j, &a->word) || has_key(ret, 0, count, a->who.key))
+    for (size_t i = 0; i < j->tables->author_count && count < capacity; i++) {
+        const struct authorisation *a = &j->tables->authors[i];
+        if (a->author.role != role ||
+            !sl_journal_name_matches_author(name, a->author.alias, a->author.key) ||
+            !sl_journal_is_by_valid_admin(j, &a->position) ||
+            range_has_key(ret, 0, count, a->author.key))
             continue;
-        struct sl_namesake n = { .role = role, .named = a->claimed, .session = a->word.session };
-        (void)snprintf(n.alias, sizeof n.alias, "%s", a->who.alias);
-        memcpy(n.key, a->who.key, sizeof n.key);
-        n.revoked = sl_journal_revoked(j, n.key);
-        add(ret, &count, &n);
+        struct sl_journal_author author = { .role = role,
+                                            .added_time = a->claimed_time,
+                                            .session = a->position.session };
+        (void)snprintf(author.alias, sizeof author.alias, "%s", a->author.alias);
+        memcpy(author.key, a->author.key, sizeof author.key);
+        author.revoked = sl_journal_is_key_revoked(j, author.key);
+        append_author(ret, &count, &author);
     }
     return count;
 }

@@ -15,47 +15,49 @@
 
 struct sl_journal;
 
-struct sl_remembered { /* position of a row in this home's journal cache (cache.h) */
-    uint32_t sheet;    /* cache file number + 1; 0: the entry was read from a keeper */
-    uint32_t chunk, at;
+struct sl_cache_position { /* position of a row in this home's journal cache (cache.h) */
+    uint32_t file;         /* cache file number + 1; 0: the entry was read from a keeper */
+    uint32_t chunk, offset;
 };
 
-struct sl_entry_says { /* content of entries other than parts */
+struct sl_entry_fields { /* content of entries other than parts */
     uint8_t hash[SL_SHA256_BYTES];
     uint8_t previous[SL_SHA256_BYTES];
-    struct sl_remembered remembered;
+    struct sl_cache_position cache_position;
     /* REQUEST, ANSWER: hash of the request; TEXT, SAID: hash of the text */
-    uint8_t request[SL_SHA256_BYTES];
+    uint8_t subject_hash[SL_SHA256_BYTES];
     /* GRANT: the grantee's signing key; REVOKED: the revoked key; VOICE: the declared key;
      * LOCKER: the C of the encrypted key */
-    uint8_t to[SL_SIGN_PUBLIC_BYTES];
+    uint8_t subject_key[SL_SIGN_PUBLIC_BYTES];
     struct sl_id locker; /* GRANT, REQUEST, LOCKER, LOCKER_NAME: the locker's id */
     uint32_t row;        /* LOCKER_NAME: its row in the journal's later.parsed, while loading */
     uint32_t epoch;      /* VOICE: epoch of the trustee's quorum */
     uint8_t trustee;     /* VOICE, SAID: the trustee's number */
-    uint8_t decision;    /* DECISION: enum sl_decision, on the entry `request` by the key `to` */
-    bool is_voice;       /* TEXT: it is a signers file (VOICE.txt), readable with the journal key */
-    struct {             /* the author, copied from the session */
+    /* DECISION: enum sl_decision, on the entry `subject_hash` by the key `subject_key` */
+    uint8_t decision;
+    /* TEXT: it is a signers file (VOICE.txt), readable with the journal key */
+    bool is_signers_file;
+    struct { /* the author, copied from the session */
         uint8_t key[SL_SIGN_PUBLIC_BYTES];
         const char *alias;
         enum sl_role role;
         bool revoked;
-    } by;
+    } author;
 };
 
 struct sl_part_body { /* fields of a part that need the locker's key; zero without it */
     struct sl_id roll;
 
-    uint8_t after[SL_SHA256_BYTES]; /* hash of the previous part's entry */
+    uint8_t previous_part[SL_SHA256_BYTES]; /* hash of the previous part's entry */
     uint64_t number, files, bytes;
     bool last;
     char roll_name[SL_ALIAS_MAX + 1];
 };
 
-struct sl_part_says {
+struct sl_part_fields {
     uint8_t hash[SL_SHA256_BYTES];
     uint8_t previous[SL_SHA256_BYTES];
-    struct sl_remembered remembered;
+    struct sl_cache_position cache_position;
     uint64_t first_pack;
     /* range in the journal's table of references to earlier parts */
     size_t first_earlier, earlier_count;
@@ -77,32 +79,33 @@ enum sl_trust {
 
 struct sl_journal_entry {
     uint64_t number;
-    int64_t claimed;
-    const struct sl_entry_says *says;     /* NULL unless the entry belongs to a `struct sl_words` */
-    uint64_t row_at : 48, row_bytes : 16; /* location of the entry's content */
-    uint32_t index;                       /* index of this entry */
-    uint32_t pack_count;                  /* for a part */
-    uint32_t session;                     /* index of the session */
+    int64_t claimed_time;
+    /* NULL unless the entry belongs to a `struct sl_journal_entries` */
+    const struct sl_entry_fields *fields;
+    uint64_t row_offset : 48, row_bytes : 16; /* location of the entry's content */
+    uint32_t index;                           /* index of this entry */
+    uint32_t pack_count;                      /* for a part */
+    uint32_t session;                         /* index of the session */
     uint32_t kind;
-    uint32_t held;   /* bit i: keeper i holds this entry (listed or decrypted) */
-    uint32_t wrong;  /* bit i: keeper i holds wrong bytes under this name */
-    uint32_t behind; /* bit i: not yet copied to keeper i, which is not a fault */
-    int16_t locker;  /* PART, REQUEST, GRANT: index of the locker; -1: unknown */
-    uint8_t trust;   /* enum sl_trust */
+    uint32_t held_by;    /* bit i: keeper i holds this entry (listed or decrypted) */
+    uint32_t altered_by; /* bit i: keeper i holds wrong bytes under this name */
+    uint32_t behind;     /* bit i: not yet copied to keeper i, which is not a fault */
+    int16_t locker;      /* PART, REQUEST, GRANT: index of the locker; -1: unknown */
+    uint8_t trust;       /* enum sl_trust */
     bool has_body : 1;
-    bool malformed : 1; /* its author wrote invalid content; it has no effect */
-    bool founds : 1;    /* the hash of its journal body is the production id */
-    bool unread : 1;    /* known only by its name: see load_control.c */
-    bool readable : 1;  /* a part whose body this home decrypted */
-    bool recalled : 1;  /* the body's fields came from the cache instead (cache_parts.h) */
+    bool malformed : 1;       /* its author wrote invalid content; it has no effect */
+    bool is_setup : 1;        /* the hash of its journal body is the production id */
+    bool unread : 1;          /* known only by its name: see load_control.c */
+    bool readable : 1;        /* a part whose body this home decrypted */
+    bool from_part_cache : 1; /* the body's fields came from the cache instead (cache_parts.h) */
 };
 
 /* Reads the content of an SL_ENTRY_PART entry. */
-sl_rc sl_journal_part_says(const struct sl_journal *j, const struct sl_journal_entry *e,
-                           struct sl_part_says *ret, struct sl_err *err);
+sl_rc sl_journal_part_fields(const struct sl_journal *j, const struct sl_journal_entry *e,
+                             struct sl_part_fields *ret, struct sl_err *err);
 /* Reads the hash of an entry of any kind. */
-sl_rc sl_journal_hash(const struct sl_journal *j, const struct sl_journal_entry *e,
-                      uint8_t ret[SL_SHA256_BYTES], struct sl_err *err);
+sl_rc sl_journal_entry_hash(const struct sl_journal *j, const struct sl_journal_entry *e,
+                            uint8_t ret[SL_SHA256_BYTES], struct sl_err *err);
 
 /* ---- control entries (control_entries.c) ---- */
 
@@ -110,20 +113,21 @@ sl_rc sl_journal_hash(const struct sl_journal *j, const struct sl_journal_entry 
  * in the journal's `words`. */
 #define SL_KINDS_MANY                                                                              \
     (SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(PART) | SL_KIND(VERDICT) | SL_KIND(CHECKPOINT) |  \
-     SL_KIND(ALIVE) | SL_KIND(TELLING) | SL_KIND(DATED) | SL_KIND(QUALIFICATION) |                 \
+     SL_KIND(CHECK_IN) | SL_KIND(TESTIMONY) | SL_KIND(TIMESTAMP) | SL_KIND(QUALIFICATION) |        \
      SL_KIND(BUNDLE) | SL_KIND(MISREAD))
 
-struct sl_words { /* entries that were read, trusted or not, held in memory with their `says` */
+/* entries that were read, trusted or not, held in memory with their `fields` */
+struct sl_journal_entries {
     struct sl_journal_entry *at;
-    struct sl_entry_says *says;
+    struct sl_entry_fields *fields;
     size_t count;
 };
 /* Loads the entries of these kinds, in journal order. The caller clears *ret, even after a
  * failure. */
-sl_rc sl_words_read(const struct sl_journal *j, sl_kind_set kinds, struct sl_words *ret,
-                    struct sl_err *err);
-void sl_words_clear(struct sl_words *w);
+sl_rc sl_journal_entries_load(const struct sl_journal *j, sl_kind_set kinds,
+                              struct sl_journal_entries *ret, struct sl_err *err);
+void sl_journal_entries_clear(struct sl_journal_entries *list);
 /* Returns whether `e` has a smaller hash than `best`, or `best` is NULL. Both must belong to a
- * `struct sl_words`. Use it to choose among equal entries: their order in the journal is the order
- * of reading, which a writer controls. */
+ * `struct sl_journal_entries`. Use it to choose among equal entries: their order in the journal is
+ * the order of reading, which a writer controls. */
 bool sl_entry_wins_tie(const struct sl_journal_entry *e, const struct sl_journal_entry *best);

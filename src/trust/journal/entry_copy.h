@@ -12,13 +12,14 @@ struct sl_entry_copy {
     struct sl_view bytes;  /* as received; stored in the room */
     /* Hash of the encrypted body. The signature covers only the plaintext, so without the locker's
      * key the copies of a body can only be compared with each other (SESSION-10). */
-    uint8_t body[SL_SHA256_BYTES];
+    uint8_t body_hash[SL_SHA256_BYTES];
 };
 
 /* Records that the caller has stored a good copy at this keeper. The keeper's listing stays as it
  * was, so the new copy cannot be fetched until the journal is loaded again. */
-void sl_journal_note_copy(struct sl_journal *j, size_t entry, size_t place);
+void sl_entry_copy_mark_stored(struct sl_journal *j, size_t entry, size_t keeper_index);
 
-/* Works like sl_journal_slip_at(). */
-sl_rc sl_journal_copy_at(struct sl_journal *j, size_t place, const struct sl_journal_entry *e,
-                         struct sl_slip_room *room, struct sl_entry_copy *ret, struct sl_err *err);
+/* Works like sl_journal_fetch_from_keeper(). */
+sl_rc sl_entry_copy_fetch(struct sl_journal *j, size_t keeper_index,
+                          const struct sl_journal_entry *e, struct sl_journal_buffers *buffers,
+                          struct sl_entry_copy *ret, struct sl_err *err);

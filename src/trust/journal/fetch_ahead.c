@@ -14,232 +14,245 @@
 #include "journal/second_copy.h"
 #include "pipeline/threads.h"
 
-#define WINDOW     64u                   /* slips under way and waiting for their turn: 4 MiB */
-#define HANDS_EACH (1u + SL_HANDS_READY) /* for one keeper, where that pays: it has MANY slips */
-                                         /* to give, or the hands are there already */
-#define HANDS_MAX  64u
-#define MANY       8u
-#define STRIDE     32u /* hands hear of room for so many at once: each word wakes all of them */
-#define NONE       SIZE_MAX
+#define WINDOW             64u /* slips under way and waiting for their turn: 4 MiB */
+/* for one keeper, where that pays: it has MANY slips */
+#define WORKERS_PER_KEEPER (1u + SL_HANDLE_POOL_SIZE)
+/* to give, or the hands are there already */
+#define WORKERS_MAX        64u
+#define MANY_REQUESTS      8u
+/* hands hear of room for so many at once: each word wakes all of them */
+#define WAKE_INTERVAL      32u
+#define NO_REQUEST         SIZE_MAX
 
 struct slot {
-    uint8_t *slip;
-    struct sl_err why; /* rc is SL_OK where the slip came */
-    bool here;
+    uint8_t *stored;
+    struct sl_err error; /* rc is SL_OK where the slip came */
+    bool ready;
 };
 
-struct from {           /* a keeper that is asked */
-    size_t place, next; /* in the journal; its next errand */
-    bool gone;          /* not asked once more */
+struct source {                /* a keeper that is asked */
+    size_t keeper_index, next; /* in the journal; its next errand */
+    bool unreachable;          /* not asked once more */
 };
 
-struct ahead {
+struct prefetcher {
     struct sl_journal *j;
-    const struct entry_request *errands;
-    size_t count, turn; /* whose turn it is */
-    struct from from[SL_KEEPERS_MAX];
-    size_t from_count, hands, each; /* of the hands, for each keeper */
-    struct sl_gate *gate;
-    struct sl_crew *crew;
+    const struct entry_request *requests;
+    size_t count, next_result; /* whose turn it is */
+    struct source sources[SL_KEEPERS_MAX];
+    size_t source_count, worker_count, per_keeper; /* of the hands, for each keeper */
+    struct sl_mutex *mutex;
+    struct sl_threads *threads;
     bool quit;
     struct slot slots[WINDOW];
-    uint8_t *slips; /* theirs, in one piece: that goes back to the system, and packs need it */
+    uint8_t *buffer; /* theirs, in one piece: that goes back to the system, and packs need it */
 };
 
-static size_t place_of(const struct ahead *a, size_t errand)
+static size_t keeper_of_request(const struct prefetcher *p, size_t request)
 {
-    return (size_t)(a->errands[errand].k - a->j->keepers);
+    return (size_t)(p->requests[request].keeper - p->j->keepers);
 }
 
-static size_t next_of(const struct ahead *a, size_t place, size_t from)
+static size_t next_request_for_keeper(const struct prefetcher *p, size_t keeper_index, size_t from)
 {
-    while (from < a->count && place_of(a, from) != place)
+    while (from < p->count && keeper_of_request(p, from) != keeper_index)
         from++;
     return from;
 }
 
 /* ---- one hand ---- */
 
-static void fetch(struct ahead *a, size_t errand, struct sl_keeper *handle, bool gone)
+static void fetch_into_slot(struct prefetcher *p, size_t request, struct sl_keeper *handle,
+                            bool unreachable)
 {
-    struct slot *s = &a->slots[errand % WINDOW];
-    struct sl_object name = { .kind = SL_OBJECT_SLIP };
+    struct slot *s = &p->slots[request % WINDOW];
+    struct sl_object name = { .kind = SL_OBJECT_ENTRY };
 
-    s->why = (struct sl_err){ 0 };
-    memcpy(name.name, a->errands[errand].at.name, SL_NAME_BYTES);
-    if (gone)
-        (void)sl_fail(&s->why, SL_E_RETRY, _("the keeper became unreachable"));
+    s->error = (struct sl_err){ 0 };
+    memcpy(name.name, p->requests[request].listed.name, SL_NAME_BYTES);
+    if (unreachable)
+        (void)sl_fail(&s->error, SL_E_RETRY, _("the keeper became unreachable"));
     else
-        (void)sl_journal_get_entry(a->j, handle, &name, s->slip, &s->why);
+        (void)sl_journal_get_from_any_copy(p->j, handle, &name, s->stored, &s->error);
 }
 
 /* Does this hand fetch from that keeper? With several for one they have nobody else. */
-static bool is_mine(const struct ahead *a, size_t from, size_t hand)
+static bool worker_serves_source(const struct prefetcher *p, size_t source, size_t worker)
 {
-    return a->each > 1 ? hand / a->each == from : from % a->hands == hand;
+    return p->per_keeper > 1 ? worker / p->per_keeper == source
+                             : source % p->worker_count == worker;
 }
 
 /* The next errand of this hand's keepers, waited for until it is near enough; NONE: no more. With
  * the gate held. */
-static size_t take(struct ahead *a, size_t hand, struct from **ret)
+static size_t claim_next_request(struct prefetcher *p, size_t worker, struct source **ret)
 {
-    while (!a->quit) {
+    while (!p->quit) {
         *ret = NULL;
-        for (size_t i = 0; i < a->from_count; i++)
-            if (is_mine(a, i, hand) && (*ret == NULL || a->from[i].next < (*ret)->next))
-                *ret = &a->from[i];
-        size_t errand = *ret != NULL ? (*ret)->next : a->count;
-        if (errand == a->count)
-            return NONE;
-        if (errand < a->turn + WINDOW) {
-            (*ret)->next = next_of(a, (*ret)->place, errand + 1);
-            return errand;
+        for (size_t i = 0; i < p->source_count; i++)
+            if (worker_serves_source(p, i, worker) &&
+                (*ret == NULL || p->sources[i].next < (*ret)->next))
+                *ret = &p->sources[i];
+        size_t request = *ret != NULL ? (*ret)->next : p->count;
+        if (request == p->count)
+            return NO_REQUEST;
+        if (request < p->next_result + WINDOW) {
+            (*ret)->next = next_request_for_keeper(p, (*ret)->keeper_index, request + 1);
+            return request;
         }
-        sl_gate_wait(a->gate, 0);
+        sl_mutex_wait(p->mutex, 0);
     }
-    return NONE;
+    return NO_REQUEST;
 }
 
 /* A handle serves one thread: the first hand has the journal's, others make their own, and leave it
  * to the first where they cannot. */
-static void work(void *job, size_t number)
+static void run_fetch_worker(void *ctx, size_t worker)
 {
-    struct ahead *a = job;
-    SL_AUTO_FREE(keeper) *own = NULL;
-    struct from *from = NULL;
-    size_t errand;
+    struct prefetcher *p = ctx;
+    SL_AUTO_FREE(keeper) *own_handle = NULL;
+    struct source *source = NULL;
+    size_t request;
 
-    if (number % a->each > 0 &&
-        sl_hands_take(a->j->hands, a->from[number / a->each].place, &own, NULL) != SL_OK)
+    if (worker % p->per_keeper > 0 &&
+        sl_handle_pool_acquire(p->j->handle_pool, p->sources[worker / p->per_keeper].keeper_index,
+                               &own_handle, NULL) != SL_OK)
         return;
-    sl_gate_lock(a->gate);
-    while ((errand = take(a, number, &from)) != NONE) {
-        bool gone = from->gone;
-        sl_gate_unlock(a->gate);
-        fetch(a, errand, own != NULL ? own : a->errands[errand].k->handle, gone);
-        sl_gate_lock(a->gate);
-        from->gone |= a->slots[errand % WINDOW].why.rc == SL_E_RETRY;
-        a->slots[errand % WINDOW].here = true;
-        if (errand == a->turn) /* nobody waits for another */
-            sl_gate_wake(a->gate);
+    sl_mutex_lock(p->mutex);
+    while ((request = claim_next_request(p, worker, &source)) != NO_REQUEST) {
+        bool unreachable = source->unreachable;
+        sl_mutex_unlock(p->mutex);
+        fetch_into_slot(p, request,
+                        own_handle != NULL ? own_handle : p->requests[request].keeper->handle,
+                        unreachable);
+        sl_mutex_lock(p->mutex);
+        source->unreachable |= p->slots[request % WINDOW].error.rc == SL_E_RETRY;
+        p->slots[request % WINDOW].ready = true;
+        if (request == p->next_result) /* nobody waits for another */
+            sl_mutex_wake_all(p->mutex);
     }
-    sl_gate_unlock(a->gate);
-    if (own != NULL)
-        sl_hands_give(a->j->hands, a->from[number / a->each].place, SL_TAKE(own));
+    sl_mutex_unlock(p->mutex);
+    if (own_handle != NULL)
+        sl_handle_pool_release(p->j->handle_pool, p->sources[worker / p->per_keeper].keeper_index,
+                               SL_TAKE(own_handle));
 }
 
-static void leave(void *job)
+static void stop_workers(void *ctx)
 {
-    struct ahead *a = job;
+    struct prefetcher *p = ctx;
 
-    sl_gate_lock(a->gate);
-    a->quit = true;
-    sl_gate_wake(a->gate);
-    sl_gate_unlock(a->gate);
+    sl_mutex_lock(p->mutex);
+    p->quit = true;
+    sl_mutex_wake_all(p->mutex);
+    sl_mutex_unlock(p->mutex);
 }
 
 /* ---- in turn ---- */
 
-static sl_rc await(struct ahead *a, const struct sl_reporter *voice, struct sl_err *err)
+static sl_rc wait_for_next_result(struct prefetcher *p, const struct sl_reporter *reporter,
+                                  struct sl_err *err)
 {
-    struct slot *s = &a->slots[a->turn % WINDOW];
+    struct slot *s = &p->slots[p->next_result % WINDOW];
     sl_rc rc = SL_OK;
 
-    if (a->crew == NULL) { /* one hand, and it is ours */
-        struct from *from = NULL;
-        size_t errand = take(a, 0, &from);
-        assert(from != NULL); /* whoever waits for a turn has an errand left */
-        fetch(a, errand, a->errands[errand].k->handle, from->gone);
-        from->gone |= s->why.rc == SL_E_RETRY;
+    if (p->threads == NULL) { /* one hand, and it is ours */
+        struct source *source = NULL;
+        size_t request = claim_next_request(p, 0, &source);
+        assert(source != NULL); /* whoever waits for a turn has an errand left */
+        fetch_into_slot(p, request, p->requests[request].keeper->handle, source->unreachable);
+        source->unreachable |= s->error.rc == SL_E_RETRY;
         return SL_OK;
     }
-    sl_gate_lock(a->gate);
-    while (rc == SL_OK && !s->here) {
-        sl_gate_wait(a->gate, 100);
-        rc = voice != NULL ? sl_reporter_go_on(voice, err) : SL_OK;
+    sl_mutex_lock(p->mutex);
+    while (rc == SL_OK && !s->ready) {
+        sl_mutex_wait(p->mutex, 100);
+        rc = reporter != NULL ? sl_reporter_check_cancelled(reporter, err) : SL_OK;
     }
-    sl_gate_unlock(a->gate);
+    sl_mutex_unlock(p->mutex);
     return rc;
 }
 
-static void next(struct ahead *a)
+static void release_result_slot(struct prefetcher *p)
 {
-    sl_gate_lock(a->gate);
-    a->slots[a->turn % WINDOW].here = false;
-    if (++a->turn % STRIDE == 0)
-        sl_gate_wake(a->gate);
-    sl_gate_unlock(a->gate);
+    sl_mutex_lock(p->mutex);
+    p->slots[p->next_result % WINDOW].ready = false;
+    if (++p->next_result % WAKE_INTERVAL == 0)
+        sl_mutex_wake_all(p->mutex);
+    sl_mutex_unlock(p->mutex);
 }
 
-static sl_rc run(struct ahead *a, slip_taken *take_in, const struct sl_reporter *voice,
-                 struct sl_err *err)
+static sl_rc fetch_and_deliver(struct prefetcher *p, entry_fetched_fn *on_fetched,
+                               const struct sl_reporter *reporter, struct sl_err *err)
 {
-    SL_TRY(sl_gate_new(&a->gate, err));
-    a->slips = calloc(a->count < WINDOW ? a->count : WINDOW, SL_SLIP_BYTES);
-    SL_TRY(sl_have(a->slips, err));
-    for (size_t i = 0; i < WINDOW && i < a->count; i++)
-        a->slots[i].slip = a->slips + i * SL_SLIP_BYTES;
-    if (a->hands > 1)
-        SL_TRY(sl_crew_start(a->hands, work, leave, a, &a->crew, err));
-    while (a->turn < a->count) {
-        const struct slot *s = &a->slots[a->turn % WINDOW];
-        if (voice != NULL)
-            SL_TRY(sl_reporter_go_on(voice, err));
-        SL_TRY(await(a, voice, err));
-        if (s->why.rc == SL_E_RETRY)
-            sl_journal_went_away(a->j, a->errands[a->turn].k, &s->why);
+    SL_TRY(sl_mutex_new(&p->mutex, err));
+    p->buffer = calloc(p->count < WINDOW ? p->count : WINDOW, SL_STORED_ENTRY_BYTES);
+    SL_TRY(sl_check_alloc(p->buffer, err));
+    for (size_t i = 0; i < WINDOW && i < p->count; i++)
+        p->slots[i].stored = p->buffer + i * SL_STORED_ENTRY_BYTES;
+    if (p->worker_count > 1)
+        SL_TRY(
+            sl_threads_start(p->worker_count, run_fetch_worker, stop_workers, p, &p->threads, err));
+    while (p->next_result < p->count) {
+        const struct slot *s = &p->slots[p->next_result % WINDOW];
+        if (reporter != NULL)
+            SL_TRY(sl_reporter_check_cancelled(reporter, err));
+        SL_TRY(wait_for_next_result(p, reporter, err));
+        if (s->error.rc == SL_E_RETRY)
+            sl_journal_mark_unreachable(p->j, p->requests[p->next_result].keeper, &s->error);
         else
-            SL_TRY(take_in(a->j, &a->errands[a->turn], s->slip, &s->why, err));
-        next(a);
+            SL_TRY(on_fetched(p->j, &p->requests[p->next_result], s->stored, &s->error, err));
+        release_result_slot(p);
     }
     return SL_OK;
 }
 
-size_t sl_journal_hands(const struct sl_journal *j)
+size_t sl_journal_max_parallel_keepers(const struct sl_journal *j)
 {
-    unsigned most = j->vault->net.connections;
+    unsigned max = j->vault->net.connections;
 
-    return most == 0 || most > j->keeper_count ? j->keeper_count : most;
+    return max == 0 || max > j->keeper_count ? j->keeper_count : max;
 }
 
 /* Who is asked, and by how many hands. */
-static void share_out(struct ahead *a)
+static void assign_workers(struct prefetcher *p)
 {
-    size_t most = a->j->vault->net.connections, longest = 0;
+    size_t max = p->j->vault->net.connections, longest = 0;
     bool ready = false;
 
-    for (size_t place = 0; place < a->j->keeper_count; place++) {
-        size_t first = next_of(a, place, 0), many = 0;
-        for (size_t i = first; i < a->count; i = next_of(a, place, i + 1))
-            many++;
-        longest = many > longest ? many : longest;
-        ready |= many > 1 && sl_hands_are_ready(a->j->hands, place);
-        if (many > 0)
-            a->from[a->from_count++] = (struct from){ .place = place, .next = first };
+    for (size_t keeper_index = 0; keeper_index < p->j->keeper_count; keeper_index++) {
+        size_t first = next_request_for_keeper(p, keeper_index, 0), request_count = 0;
+        for (size_t i = first; i < p->count; i = next_request_for_keeper(p, keeper_index, i + 1))
+            request_count++;
+        longest = request_count > longest ? request_count : longest;
+        ready |= request_count > 1 && sl_handle_pool_has_idle(p->j->handle_pool, keeper_index);
+        if (request_count > 0)
+            p->sources[p->source_count++] =
+                (struct source){ .keeper_index = keeper_index, .next = first };
     }
-    a->hands = most == 0 || most > a->from_count ? a->from_count : most;
-    a->each = longest >= MANY || ready ? HANDS_EACH : 1;
-    if (a->each * a->from_count > (most > 0 ? most : HANDS_MAX))
-        a->each = 1;
-    a->hands *= a->each;
+    p->worker_count = max == 0 || max > p->source_count ? p->source_count : max;
+    p->per_keeper = longest >= MANY_REQUESTS || ready ? WORKERS_PER_KEEPER : 1;
+    if (p->per_keeper * p->source_count > (max > 0 ? max : WORKERS_MAX))
+        p->per_keeper = 1;
+    p->worker_count *= p->per_keeper;
 }
 
-sl_rc sl_journal_ahead(struct sl_journal *j, const struct entry_request *errands, size_t count,
-                       slip_taken *take_in, const struct sl_reporter *voice, struct sl_err *err)
+sl_rc sl_journal_fetch_batch(struct sl_journal *j, const struct entry_request *requests,
+                             size_t count, entry_fetched_fn *on_fetched,
+                             const struct sl_reporter *reporter, struct sl_err *err)
 {
-    struct ahead *a = calloc(1, sizeof *a);
+    struct prefetcher *p = calloc(1, sizeof *p);
 
-    SL_TRY(sl_have(a, err));
-    a->j = j;
-    a->errands = errands;
-    a->count = count;
-    share_out(a);
-    sl_rc rc = run(a, take_in, voice, err);
-    if (a->crew != NULL)
-        leave(a);
-    sl_crew_join(a->crew);
-    sl_gate_free(a->gate);
-    free(a->slips);
-    free(a);
+    SL_TRY(sl_check_alloc(p, err));
+    p->j = j;
+    p->requests = requests;
+    p->count = count;
+    assign_workers(p);
+    sl_rc rc = fetch_and_deliver(p, on_fetched, reporter, err);
+    if (p->threads != NULL)
+        stop_workers(p);
+    sl_threads_join(p->threads);
+    sl_mutex_free(p->mutex);
+    free(p->buffer);
+    free(p);
     return rc;
 }

@@ -10,121 +10,129 @@
 #include "journal/internal.h"
 
 /* From one keeper, whichever attempt's name it is right under: *name. */
-static sl_rc fetch_from(struct sl_journal *j, struct sl_journal_keeper *k,
-                        const struct sl_journal_entry *e, struct sl_object *name, uint8_t *slip,
-                        struct sl_buf *plain, struct opened_slip *ret, struct sl_err *err)
+static sl_rc fetch_entry_from_keeper(struct sl_journal *j, struct sl_journal_keeper *k,
+                                     const struct sl_journal_entry *e, struct sl_object *name,
+                                     uint8_t *stored, struct sl_buf *plain,
+                                     struct decrypted_entry *ret, struct sl_err *err)
 {
-    struct entry_request there;
+    struct entry_request request;
     uint8_t hash[SL_SHA256_BYTES];
 
-    SL_TRY(sl_journal_hash(j, e, hash, err));
+    SL_TRY(sl_journal_entry_hash(j, e, hash, err));
     sl_rc rc =
         sl_fail(err, SL_E_MISSING,
                 _("the keeper does not have the requested journal entry in its list of files"));
 
-    for (bool tried = false;
-         sl_journal_where(j, k, e, NULL, &there) && !(tried && there.at.state == LISTED_WRONG);
+    for (bool tried = false; sl_journal_find_in_listing(j, k, e, NULL, &request) &&
+                             !(tried && request.listed.state == LISTED_WRONG);
          tried = true) {
-        *name = (struct sl_object){ .kind = SL_OBJECT_SLIP };
-        memcpy(name->name, there.at.name, SL_NAME_BYTES);
-        rc = sl_journal_fetch(j, k, name, slip, plain, ret, err);
+        *name = (struct sl_object){ .kind = SL_OBJECT_ENTRY };
+        memcpy(name->name, request.listed.name, SL_NAME_BYTES);
+        rc = sl_journal_fetch_and_decrypt(j, k, name, stored, plain, ret, err);
         if (rc == SL_OK && memcmp(ret->hash, hash, sizeof hash) != 0)
             rc = sl_fail(err, SL_E_BROKEN,
                          _("the keeper stores a different journal entry under this name than the "
                            "one expected"));
         if (rc == SL_OK || (rc != SL_E_BROKEN && rc != SL_E_REFUSED))
             return rc;
-        sl_journal_wrong_at(&there);
+        sl_journal_mark_copy_wrong(&request);
     }
-    return sl_journal_unless_lost(j, rc, err);
+    return sl_journal_error_or(j, rc, err);
 }
 
 /* Until keepers were compared, whoever lists it may have it. */
-static bool may_hold(struct sl_journal *j, size_t place, const struct sl_journal_entry *e)
+static bool keeper_may_hold_entry(struct sl_journal *j, size_t keeper_index,
+                                  const struct sl_journal_entry *e)
 {
-    struct entry_request there;
+    struct entry_request request;
 
-    return j->compared ? (e->held >> place & 1) != 0
-                       : !j->keepers[place].away &&
-                             sl_journal_where(j, &j->keepers[place], e, NULL, &there);
+    return j->keepers_compared
+               ? (e->held_by >> keeper_index & 1) != 0
+               : !j->keepers[keeper_index].unreachable &&
+                     sl_journal_find_in_listing(j, &j->keepers[keeper_index], e, NULL, &request);
 }
 
-static sl_rc fetch_again(struct sl_journal *j, const struct sl_journal_entry *e,
-                         struct sl_buf *plain, struct opened_slip *ret, struct sl_err *err)
+static sl_rc refetch_entry(struct sl_journal *j, const struct sl_journal_entry *e,
+                           struct sl_buf *plain, struct decrypted_entry *ret, struct sl_err *err)
 {
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    if (e->held == 0 && sl_spare_of(j, e) != NULL)
-        return sl_spare_verify(j->vault, sl_spare_of(j, e), ret, err);
-    if (j->told->mail != NULL)
-        return sl_journal_fetch_mail(j, e, ret, err);
-    for (size_t turn = 0; turn < 2 * j->keeper_count; turn++) { /* who was away is asked last */
-        size_t i = turn < j->keeper_count ? turn : turn - j->keeper_count;
+    if (e->held_by == 0 && sl_spare_find_copy(j, e) != NULL)
+        return sl_spare_verify_copy(j->vault, sl_spare_find_copy(j, e), ret, err);
+    if (j->tables->mail != NULL)
+        return sl_journal_fetch_from_mail(j, e, ret, err);
+    for (size_t step = 0; step < 2 * j->keeper_count; step++) { /* who was away is asked last */
+        size_t i = step < j->keeper_count ? step : step - j->keeper_count;
         struct sl_journal_keeper *k = &j->keepers[i];
         struct sl_object name;
-        if (!may_hold(j, i, e) || k->handle == NULL || k->away != (turn >= j->keeper_count))
+        if (!keeper_may_hold_entry(j, i, e) || k->handle == NULL ||
+            k->unreachable != (step >= j->keeper_count))
             continue;
-        sl_rc rc = fetch_from(j, k, e, &name, j->room.slip, plain, ret, &why);
+        sl_rc rc = fetch_entry_from_keeper(j, k, e, &name, j->buffers.stored, plain, ret, &cause);
         if (rc == SL_OK)
             return SL_OK;
         if (rc == SL_E_SYSTEM) /* ours, and held against no keeper */
-            return sl_fail(err, rc, "%s", why.text);
-        sl_journal_trouble(k, why.text);
-        bool lie = rc == SL_E_BROKEN || rc == SL_E_REFUSED;
-        k->lied += lie && j->compared ? 1 : 0; /* else that counts it */
+            return sl_fail(err, rc, "%s", cause.text);
+        sl_journal_note_keeper_error(k, cause.text);
+        bool lied = rc == SL_E_BROKEN || rc == SL_E_REFUSED;
+        k->lied += lied && j->keepers_compared ? 1 : 0; /* else that counts it */
     }
-    if (sl_spare_of(j, e) != NULL)
-        return sl_spare_verify(j->vault, sl_spare_of(j, e), ret, err);
-    SL_TRY(sl_journal_sound(j, err));
+    if (sl_spare_find_copy(j, e) != NULL)
+        return sl_spare_verify_copy(j->vault, sl_spare_find_copy(j, e), ret, err);
+    SL_TRY(sl_journal_status(j, err));
     return sl_fail(
         err, SL_E_BROKEN,
         _("a journal entry was available a moment ago, but now no keeper returns it: %s"),
-        why.text);
+        cause.text);
 }
 
-struct openers {
-    struct sl_age_identity *at[SL_VAULT_OPENERS_MAX];
+struct identity_list {
+    struct sl_age_identity *at[SL_VAULT_IDENTITIES_MAX];
     size_t count;
 };
 
-static sl_rc open_body(struct sl_journal *j, const struct sl_journal_entry *e,
-                       const struct openers *with, struct sl_buf *body, struct sl_err *err)
+static sl_rc fetch_and_decrypt_body(struct sl_journal *j, const struct sl_journal_entry *e,
+                                    const struct identity_list *identities, struct sl_buf *body,
+                                    struct sl_err *err)
 {
-    AUTO_OPENED opened = { 0 };
+    AUTO_DECRYPTED decrypted = { 0 };
 
-    SL_TRY(fetch_again(j, e, &j->room.plain, &opened, err));
-    return sl_slip_body(&opened.slip, &opened.record, with->at, with->count, body, err);
+    SL_TRY(refetch_entry(j, e, &j->buffers.plain, &decrypted, err));
+    return sl_stored_entry_decrypt_body(&decrypted.stored, &decrypted.record, identities->at,
+                                        identities->count, body, err);
 }
 
-sl_rc sl_journal_body(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_buf *body,
-                      struct sl_err *err)
+sl_rc sl_journal_decrypt_body(struct sl_journal *j, const struct sl_journal_entry *e,
+                              struct sl_buf *body, struct sl_err *err)
 {
-    struct openers with;
+    struct identity_list identities;
 
-    with.count = sl_vault_openers(j->vault, with.at);
-    sl_rc rc = open_body(j, e, &with, body, err);
-    sl_journal_forget_plain(&j->room);
+    identities.count = sl_vault_list_identities(j->vault, identities.at);
+    sl_rc rc = fetch_and_decrypt_body(j, e, &identities, body, err);
+    sl_journal_wipe_plaintext(&j->buffers);
     return rc;
 }
 
-sl_rc sl_journal_body_with(struct sl_journal *j, const struct sl_journal_entry *e,
-                           struct sl_age_identity *identity, struct sl_buf *body,
-                           struct sl_err *err)
+sl_rc sl_journal_decrypt_body_with(struct sl_journal *j, const struct sl_journal_entry *e,
+                                   struct sl_age_identity *identity, struct sl_buf *body,
+                                   struct sl_err *err)
 {
-    const struct openers with = { { identity }, 1 };
+    const struct identity_list identities = { { identity }, 1 };
 
-    sl_rc rc = open_body(j, e, &with, body, err);
-    sl_journal_forget_plain(&j->room);
+    sl_rc rc = fetch_and_decrypt_body(j, e, &identities, body, err);
+    sl_journal_wipe_plaintext(&j->buffers);
     return rc;
 }
 
-static sl_rc open_by(const struct sl_slip *slip, const struct sl_entry_record *record,
-                     const struct openers *with, struct sl_buf *body,
-                     const struct sl_age_identity **by, struct sl_err *err)
+static sl_rc decrypt_with_any_identity(const struct sl_stored_entry *stored,
+                                       const struct sl_entry_record *record,
+                                       const struct identity_list *identities, struct sl_buf *body,
+                                       const struct sl_age_identity **used_identity,
+                                       struct sl_err *err)
 {
-    for (size_t i = 0; i < with->count; i++) {
-        sl_rc rc = sl_slip_body(slip, record, &with->at[i], 1, body, err);
-        *by = with->at[i];
+    for (size_t i = 0; i < identities->count; i++) {
+        sl_rc rc = sl_stored_entry_decrypt_body(stored, record, &identities->at[i], 1, body, err);
+        *used_identity = identities->at[i];
         if (rc != SL_E_REFUSED)
             return rc;
     }
@@ -133,113 +141,124 @@ static sl_rc open_by(const struct sl_slip *slip, const struct sl_entry_record *r
         _("the journal entry is encrypted to other keys, so this key folder cannot decrypt it"));
 }
 
-sl_rc sl_journal_body_by(struct sl_journal *j, const struct sl_journal_entry *e,
-                         struct sl_buf *body, const struct sl_age_identity **by, struct sl_err *err)
+sl_rc sl_journal_decrypt_body_get_key(struct sl_journal *j, const struct sl_journal_entry *e,
+                                      struct sl_buf *body,
+                                      const struct sl_age_identity **used_identity,
+                                      struct sl_err *err)
 {
-    AUTO_OPENED opened = { 0 };
-    struct openers with;
+    AUTO_DECRYPTED decrypted = { 0 };
+    struct identity_list identities;
     struct entry_link link;
-    struct sl_row row;
+    struct sl_cache_row row;
 
-    SL_TRY(sl_journal_link(j, e, &link, err));
-    with.count = sl_vault_openers(j->vault, with.at);
-    if (j->memory != NULL && sl_memory_row(j->memory, &link.remembered, &row, NULL) == SL_OK &&
+    SL_TRY(sl_journal_entry_link(j, e, &link, err));
+    identities.count = sl_vault_list_identities(j->vault, identities.at);
+    if (j->cache != NULL && sl_cache_get_row(j->cache, &link.cache_position, &row, NULL) == SL_OK &&
         row.body.bytes > 0 &&
-        sl_memory_body(j->memory, &link.remembered, &row.body, &opened.slip.body, NULL) == SL_OK)
-        return open_by(&opened.slip, &row.record, &with, body, by, err);
-    sl_rc rc = fetch_again(j, e, &j->room.plain, &opened, err);
+        sl_cache_get_body(j->cache, &link.cache_position, &row.body, &decrypted.stored.body,
+                          NULL) == SL_OK)
+        return decrypt_with_any_identity(&decrypted.stored, &row.record, &identities, body,
+                                         used_identity, err);
+    sl_rc rc = refetch_entry(j, e, &j->buffers.plain, &decrypted, err);
     if (rc == SL_OK)
-        rc = open_by(&opened.slip, &opened.record, &with, body, by, err);
-    sl_journal_forget_plain(&j->room);
+        rc = decrypt_with_any_identity(&decrypted.stored, &decrypted.record, &identities, body,
+                                       used_identity, err);
+    sl_journal_wipe_plaintext(&j->buffers);
     return rc;
 }
 
 /* As this home has read it; of a journal that was loaded thoroughly it remembers nothing. */
-static sl_rc part_again(struct sl_journal *j, const struct sl_journal_entry *e,
-                        const struct openers *with, struct sl_buf *body, struct sl_err *err)
+static sl_rc decrypt_cached_body(struct sl_journal *j, const struct sl_journal_entry *e,
+                                 const struct identity_list *identities, struct sl_buf *body,
+                                 struct sl_err *err)
 {
-    struct sl_slip slip = { 0 };
+    struct sl_stored_entry stored = { 0 };
     struct entry_link link;
-    struct sl_row row;
+    struct sl_cache_row row;
 
-    SL_TRY(sl_journal_link(j, e, &link, err));
-    SL_TRY(sl_memory_row(j->memory, &link.remembered, &row, err));
-    SL_TRY(sl_memory_body(j->memory, &link.remembered, &row.body, &slip.body, err));
-    return sl_slip_body(&slip, &row.record, with->at, with->count, body, err);
+    SL_TRY(sl_journal_entry_link(j, e, &link, err));
+    SL_TRY(sl_cache_get_row(j->cache, &link.cache_position, &row, err));
+    SL_TRY(sl_cache_get_body(j->cache, &link.cache_position, &row.body, &stored.body, err));
+    return sl_stored_entry_decrypt_body(&stored, &row.record, identities->at, identities->count,
+                                        body, err);
 }
 
-sl_rc sl_journal_part(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_buf *body,
-                      struct sl_err *err)
+sl_rc sl_journal_decrypt_part(struct sl_journal *j, const struct sl_journal_entry *e,
+                              struct sl_buf *body, struct sl_err *err)
 {
-    struct openers with;
+    struct identity_list identities;
 
-    with.count = sl_vault_openers(j->vault, with.at);
-    if (j->memory != NULL && part_again(j, e, &with, body, NULL) == SL_OK)
+    identities.count = sl_vault_list_identities(j->vault, identities.at);
+    if (j->cache != NULL && decrypt_cached_body(j, e, &identities, body, NULL) == SL_OK)
         return SL_OK;
-    sl_rc rc = open_body(j, e, &with, body, err);
-    sl_journal_forget_plain(&j->room);
+    sl_rc rc = fetch_and_decrypt_body(j, e, &identities, body, err);
+    sl_journal_wipe_plaintext(&j->buffers);
     return rc;
 }
 
-sl_rc sl_journal_care(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_buf *care,
-                      struct sl_err *err)
+sl_rc sl_journal_read_journal_body(struct sl_journal *j, const struct sl_journal_entry *e,
+                                   struct sl_buf *journal_body, struct sl_err *err)
 {
-    AUTO_OPENED opened = { 0 };
+    AUTO_DECRYPTED decrypted = { 0 };
     struct entry_link link;
-    struct sl_row row;
+    struct sl_cache_row row;
 
-    SL_TRY(sl_journal_link(j, e, &link, err));
-    if (j->memory != NULL && sl_memory_row(j->memory, &link.remembered, &row, NULL) == SL_OK) {
-        opened.slip.care_body = row.bytes;
-        return sl_buf_put(care, sl_slip_care_body(&opened.slip), err);
+    SL_TRY(sl_journal_entry_link(j, e, &link, err));
+    if (j->cache != NULL && sl_cache_get_row(j->cache, &link.cache_position, &row, NULL) == SL_OK) {
+        decrypted.stored.journal_body = row.bytes;
+        return sl_buf_put(journal_body, sl_stored_entry_journal_body(&decrypted.stored), err);
     }
 
-    sl_rc rc = fetch_again(j, e, &j->room.plain, &opened, err);
+    sl_rc rc = refetch_entry(j, e, &j->buffers.plain, &decrypted, err);
     if (rc == SL_OK)
-        rc = sl_buf_put(care, sl_slip_care_body(&opened.slip), err);
-    sl_journal_forget_plain(&j->room);
+        rc = sl_buf_put(journal_body, sl_stored_entry_journal_body(&decrypted.stored), err);
+    sl_journal_wipe_plaintext(&j->buffers);
     return rc;
 }
 
-sl_rc sl_journal_copy_at(struct sl_journal *j, size_t place, const struct sl_journal_entry *e,
-                         struct sl_slip_room *room, struct sl_entry_copy *ret, struct sl_err *err)
+sl_rc sl_entry_copy_fetch(struct sl_journal *j, size_t keeper_index,
+                          const struct sl_journal_entry *e, struct sl_journal_buffers *buffers,
+                          struct sl_entry_copy *ret, struct sl_err *err)
 {
-    struct sl_journal_keeper *k = &j->keepers[place];
-    AUTO_OPENED opened = { 0 };
+    struct sl_journal_keeper *k = &j->keepers[keeper_index];
+    AUTO_DECRYPTED decrypted = { 0 };
 
     if (k->handle == NULL)
-        return sl_fail(err, SL_E_RETRY, "%s", k->trouble);
-    sl_rc rc = fetch_from(j, k, e, &ret->name, room->slip, &room->plain, &opened, err);
+        return sl_fail(err, SL_E_RETRY, "%s", k->first_error);
+    sl_rc rc = fetch_entry_from_keeper(j, k, e, &ret->name, buffers->stored, &buffers->plain,
+                                       &decrypted, err);
     if (rc == SL_OK)
-        sl_sha256_of(opened.slip.body, ret->body);
-    sl_journal_forget_plain(room);
+        sl_sha256_of(decrypted.stored.body, ret->body_hash);
+    sl_journal_wipe_plaintext(buffers);
     if (rc == SL_E_REFUSED) /* it does not open, or is of another production */
         return sl_note(err, SL_E_BROKEN, _("reading a journal entry"));
-    ret->bytes = (struct sl_view){ room->slip, SL_SLIP_BYTES };
+    ret->bytes = (struct sl_view){ buffers->stored, SL_STORED_ENTRY_BYTES };
     return rc;
 }
 
-sl_rc sl_journal_slip_at(struct sl_journal *j, size_t place, const struct sl_journal_entry *e,
-                         struct sl_slip_room *room, struct sl_object *name, struct sl_view *bytes,
-                         struct sl_err *err)
+sl_rc sl_journal_fetch_from_keeper(struct sl_journal *j, size_t keeper_index,
+                                   const struct sl_journal_entry *e,
+                                   struct sl_journal_buffers *buffers, struct sl_object *name,
+                                   struct sl_view *bytes, struct sl_err *err)
 {
     struct sl_entry_copy copy = { 0 };
-    const sl_rc rc = sl_journal_copy_at(j, place, e, room, &copy, err);
+    const sl_rc rc = sl_entry_copy_fetch(j, keeper_index, e, buffers, &copy, err);
 
     *name = copy.name;
     *bytes = copy.bytes;
     return rc;
 }
 
-sl_rc sl_journal_whole(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_buf *plain,
-                       struct sl_slip *slip, struct sl_entry_record *record,
-                       struct sl_session *session, struct sl_err *err)
+sl_rc sl_journal_fetch_full_entry(struct sl_journal *j, const struct sl_journal_entry *e,
+                                  struct sl_buf *plain, struct sl_stored_entry *stored,
+                                  struct sl_entry_record *record, struct sl_session *session,
+                                  struct sl_err *err)
 {
-    AUTO_OPENED opened = { 0 };
+    AUTO_DECRYPTED decrypted = { 0 };
 
-    SL_TRY(fetch_again(j, e, plain, &opened, err));
-    *slip = opened.slip;
-    *record = opened.record;
-    *session = opened.session;
+    SL_TRY(refetch_entry(j, e, plain, &decrypted, err));
+    *stored = decrypted.stored;
+    *record = decrypted.record;
+    *session = decrypted.session;
     return SL_OK;
 }

@@ -11,132 +11,144 @@
 #include "base/message.h"
 #include "journal/internal.h"
 
-#define SHORT 256u /* entries: 16 MiB at each keeper */
+#define SHORT_JOURNAL_ENTRIES 256u /* entries: 16 MiB at each keeper */
 
 /* `chosen` has indices of entries, in no order and some twice. */
-static sl_rc choose_others(const struct sl_journal *j, struct sl_table *chosen, struct sl_err *err)
+static sl_rc choose_spot_check_entries(const struct sl_journal *j, struct sl_table *chosen,
+                                       struct sl_err *err)
 {
-    uint64_t any = 0;
+    uint64_t random_value = 0;
 
-    for (size_t i = 0; j->entry_count <= SHORT && i < j->entry_count; i++)
+    for (size_t i = 0; j->entry_count <= SHORT_JOURNAL_ENTRIES && i < j->entry_count; i++)
         SL_TRY(sl_table_add_number(chosen, i, err));
-    if (j->entry_count <= SHORT)
+    if (j->entry_count <= SHORT_JOURNAL_ENTRIES)
         return SL_OK;
-    sl_random(&any, sizeof any);
-    return sl_table_add_number(chosen, any % j->entry_count, err);
+    sl_random_bytes(&random_value, sizeof random_value);
+    return sl_table_add_number(chosen, random_value % j->entry_count, err);
 }
 
-static sl_rc choose_part(void *chosen, const struct sl_journal *j,
-                         const struct sl_journal_entry *part, struct sl_err *err)
+static sl_rc add_part_to_chosen(void *chosen, const struct sl_journal *j,
+                                const struct sl_journal_entry *part, struct sl_err *err)
 {
     (void)j;
     return sl_table_add_number(chosen, part->index, err);
 }
 
 /* The parts of a roll, with what they refer to. */
-static sl_rc choose(const struct sl_journal *j, const struct sl_roll *roll, struct sl_table *chosen,
-                    struct sl_err *err)
+static sl_rc choose_parts_of_roll(const struct sl_journal *j, const struct sl_roll *roll,
+                                  struct sl_table *chosen, struct sl_err *err)
 {
     for (size_t n = 0; n < roll->part_count; n++) {
-        const struct sl_journal_entry part = sl_roll_part(j, roll, n);
-        SL_TRY(choose_part(chosen, j, &part, err));
-        SL_TRY(sl_journal_each_earlier(j, &part, choose_part, chosen, NULL, err));
+        const struct sl_journal_entry part = sl_journal_roll_part(j, roll, n);
+        SL_TRY(add_part_to_chosen(chosen, j, &part, err));
+        SL_TRY(sl_journal_each_referenced_part(j, &part, add_part_to_chosen, chosen, NULL, err));
     }
     return SL_OK;
 }
 
 /* The names of some from *next on at all keepers, one of each in turn. */
-static size_t list(struct sl_journal *j, const struct sl_table *chosen, size_t *next,
-                   struct entry_request *ret)
+static size_t build_request_batch(struct sl_journal *j, const struct sl_table *chosen, size_t *next,
+                                  struct entry_request *ret)
 {
     size_t count = 0;
 
-    for (; *next < chosen->count && count < ERRANDS_ONCE; ++*next) {
-        const struct sl_journal_entry e = sl_entry_at(j, sl_table_number(chosen, *next));
+    for (; *next < chosen->count && count < REQUEST_BATCH; ++*next) {
+        const struct sl_journal_entry e =
+            sl_journal_entry_at(j, sl_table_get_number(chosen, *next));
         for (size_t k = 0; k < j->keeper_count; k++)
-            if (!j->keepers[k].away && sl_journal_where(j, &j->keepers[k], &e, NULL, &ret[count]) &&
-                ret[count].at.state == LISTED_OPENED)
+            if (!j->keepers[k].unreachable &&
+                sl_journal_find_in_listing(j, &j->keepers[k], &e, NULL, &ret[count]) &&
+                ret[count].listed.state == LISTED_VERIFIED)
                 count++;
     }
     return count;
 }
 
-static sl_rc is_known(const struct sl_journal *j, const struct entry_request *e,
-                      const struct opened_slip *s, bool *ret, struct sl_err *err)
+static sl_rc matches_known_entry(const struct sl_journal *j, const struct entry_request *request,
+                                 const struct decrypted_entry *decrypted, bool *ret,
+                                 struct sl_err *err)
 {
-    const size_t session = sl_journal_claim(j, s->session.session, s->explains);
-    size_t at = sl_journal_find(j, session, s->record.number);
+    const size_t session =
+        sl_journal_session_by_block(j, decrypted->session.session, decrypted->block_hash);
+    size_t at = sl_journal_find_entry(j, session, decrypted->record.number);
 
-    SL_TRY(sl_journal_has_hash(j, at, s->hash, ret, err));
+    SL_TRY(sl_journal_entry_has_hash(j, at, decrypted->hash, ret, err));
     if (!*ret)
         return SL_OK;
-    const struct sl_journal_entry known = sl_entry_at(j, at);
-    *ret = sl_journal_is_at(j, e, &known);
-    return sl_journal_sound(j, err);
+    const struct sl_journal_entry known = sl_journal_entry_at(j, at);
+    *ret = sl_journal_request_matches(j, request, &known);
+    return sl_journal_status(j, err);
 }
 
-static sl_rc compare(struct sl_journal *j, const struct entry_request *e, const uint8_t *slip,
-                     const struct sl_err *came, struct sl_err *err)
+static sl_rc on_copy_fetched(struct sl_journal *j, const struct entry_request *request,
+                             const uint8_t *stored, const struct sl_err *fetch_error,
+                             struct sl_err *err)
 {
-    AUTO_OPENED opened = { 0 };
-    struct sl_err why = *came;
+    AUTO_DECRYPTED decrypted = { 0 };
+    struct sl_err cause = *fetch_error;
     bool known = false;
 
-    if (why.rc == SL_OK && sl_journal_open_slip(j, slip, &j->room.plain, &opened, &why) == SL_OK)
-        (void)is_known(j, e, &opened, &known, &why);
-    sl_journal_forget_plain(&j->room);
-    if (came->rc == SL_OK && why.rc == SL_E_SYSTEM)
-        return sl_fail(err, why.rc, "%s", why.text);
+    if (cause.rc == SL_OK &&
+        sl_journal_decrypt_entry(j, stored, &j->buffers.plain, &decrypted, &cause) == SL_OK)
+        (void)matches_known_entry(j, request, &decrypted, &known, &cause);
+    sl_journal_wipe_plaintext(&j->buffers);
+    if (fetch_error->rc == SL_OK && cause.rc == SL_E_SYSTEM)
+        return sl_fail(err, cause.rc, "%s", cause.text);
     if (!known)
-        sl_journal_wrong_at(e);
+        sl_journal_mark_copy_wrong(request);
     return SL_OK;
 }
 
-static sl_rc read_all(struct sl_journal *j, const struct sl_table *chosen,
-                      const struct sl_reporter *voice, bool *same, struct sl_err *err)
+static sl_rc verify_chosen_entries(struct sl_journal *j, const struct sl_table *chosen,
+                                   const struct sl_reporter *reporter, bool *all_match,
+                                   struct sl_err *err)
 {
-    struct entry_request *some = calloc(ERRANDS_ONCE + SL_KEEPERS_MAX, sizeof *some);
+    struct entry_request *requests = calloc(REQUEST_BATCH + SL_KEEPERS_MAX, sizeof *requests);
     sl_rc rc = SL_OK;
 
-    SL_TRY(sl_have(some, err));
+    SL_TRY(sl_check_alloc(requests, err));
     for (size_t next = 0; rc == SL_OK && next < chosen->count;) {
-        size_t count = list(j, chosen, &next, some);
+        size_t count = build_request_batch(j, chosen, &next, requests);
         if (count > 0)
-            rc = sl_journal_ahead(j, some, count, compare, voice, err);
+            rc = sl_journal_fetch_batch(j, requests, count, on_copy_fetched, reporter, err);
         for (size_t i = 0; i < count; i++)
-            *same &= sl_listing_state(some[i].k->listing, &some[i].at) != LISTED_WRONG;
+            *all_match &= sl_listing_get_state(requests[i].keeper->listing, &requests[i].listed) !=
+                          LISTED_WRONG;
     }
-    free(some);
+    free(requests);
     return rc;
 }
 
-sl_rc sl_journal_anew(struct sl_journal *j, int locker, const struct sl_roll *roll,
-                      const struct sl_reporter *voice, bool *same, struct sl_err *err)
+sl_rc sl_journal_reverify_parts(struct sl_journal *j, int locker, const struct sl_roll *roll,
+                                const struct sl_reporter *reporter, bool *all_match,
+                                struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) rolls = sl_table_of_numbers(j->pager);
+    SL_AUTO_CLEAR(table) rolls = sl_table_new_numbers(j->pager);
 
     if (roll != NULL)
         SL_TRY(sl_table_add_number(&rolls, roll->index, err));
-    for (size_t i = 0; roll == NULL && i < sl_journal_all_rolls(j); i++)
-        if (sl_roll_at(j, i).locker == locker)
+    for (size_t i = 0; roll == NULL && i < sl_journal_total_roll_count(j); i++)
+        if (sl_journal_roll_at(j, i).locker == locker)
             SL_TRY(sl_table_add_number(&rolls, i, err));
-    return sl_journal_anew_rolls(j, &rolls, voice, same, err);
+    return sl_journal_reverify_rolls(j, &rolls, reporter, all_match, err);
 }
 
-sl_rc sl_journal_anew_rolls(struct sl_journal *j, const struct sl_table *rolls,
-                            const struct sl_reporter *voice, bool *same, struct sl_err *err)
+sl_rc sl_journal_reverify_rolls(struct sl_journal *j, const struct sl_table *rolls,
+                                const struct sl_reporter *reporter, bool *all_match,
+                                struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) chosen = sl_table_of_numbers(j->pager);
+    SL_AUTO_CLEAR(table) chosen = sl_table_new_numbers(j->pager);
 
     for (size_t i = 0; i < rolls->count; i++) {
-        const struct sl_roll roll = sl_roll_at(j, sl_table_number(rolls, i));
-        SL_TRY(choose(j, &roll, &chosen, err));
+        const struct sl_roll roll = sl_journal_roll_at(j, sl_table_get_number(rolls, i));
+        SL_TRY(choose_parts_of_roll(j, &roll, &chosen, err));
     }
-    SL_TRY(choose_others(j, &chosen, err));
-    SL_TRY(sl_table_settle_numbers(&chosen, err));
-    *same = true;
-    sl_way_wait(&j->hands->way, SL_PATIENCE_ANSWER); /* as when it was loaded */
-    sl_rc rc = read_all(j, &chosen, voice, same, err);
-    sl_way_wait(&j->hands->way, SL_PATIENCE_WORK);
-    return sl_journal_unless_lost(j, rc, err);
+    SL_TRY(choose_spot_check_entries(j, &chosen, err));
+    SL_TRY(sl_table_sort_unique_numbers(&chosen, err));
+    *all_match = true;
+    /* as when it was loaded */
+    sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_INTERACTIVE);
+    sl_rc rc = verify_chosen_entries(j, &chosen, reporter, all_match, err);
+    sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
+    return sl_journal_error_or(j, rc, err);
 }

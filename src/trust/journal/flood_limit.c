@@ -12,290 +12,298 @@
 #include "base/message.h"
 #include "journal/internal.h"
 
-struct rank {
+struct session_rank {
     size_t session;
-    uint8_t author[SL_SIGN_PUBLIC_BYTES], bytes[SL_SESSION_BYTES];
-    enum standing { MAY_WRITE, TAKEN_BACK, NOBODY } standing;
-    bool vouched; /* something that is believed, and is not this author's, refers to it */
-    int keepers;  /* that hold the same entry of it */
-    int64_t claimed;
+    uint8_t author[SL_SIGN_PUBLIC_BYTES], session_key[SL_SESSION_BYTES];
+    enum author_status { AUTHOR_VALID, AUTHOR_REVOKED, AUTHOR_UNKNOWN } status;
+    bool must_keep; /* something that is believed, and is not this author's, refers to it */
+    int copies;     /* that hold the same entry of it */
+    int64_t claimed_time;
 };
 
-struct sieve {
+struct limiter {
     struct sl_journal *j;
-    struct sl_table ranks; /* by session, until they are sorted */
-    size_t refers;         /* the session of the part at hand */
+    struct sl_table ranks;    /* by session, until they are sorted */
+    size_t referring_session; /* the session of the part at hand */
 };
 
-static struct rank rank_at(const struct sieve *s, size_t row)
+static struct session_rank session_rank_at(const struct limiter *limiter, size_t row)
 {
-    struct rank r;
+    struct session_rank r;
 
-    sl_table_get(&s->ranks, row, &r);
+    sl_table_get(&limiter->ranks, row, &r);
     return r;
 }
 
 /* ---- whose ---- */
 
 /* Keys that nobody named are drawn as easily as sessions: all of them are one author. */
-static int by_group(const struct rank *a, const struct rank *b)
+static int compare_by_author(const struct session_rank *a, const struct session_rank *b)
 {
-    if (a->standing != b->standing)
-        return a->standing < b->standing ? -1 : 1;
-    return a->standing == NOBODY ? 0 : memcmp(a->author, b->author, sizeof a->author);
+    if (a->status != b->status)
+        return a->status < b->status ? -1 : 1;
+    return a->status == AUTHOR_UNKNOWN ? 0 : memcmp(a->author, b->author, sizeof a->author);
 }
 
-static int by_rank(const void *x, const void *y, void *nobody)
+static int compare_by_priority(const void *x, const void *y, void *unused)
 {
-    const struct rank *a = x, *b = y;
-    int order = by_group(a, b);
+    const struct session_rank *a = x, *b = y;
+    int order = compare_by_author(a, b);
 
-    (void)nobody;
+    (void)unused;
     if (order != 0)
         return order;
-    if (a->vouched != b->vouched)
-        return a->vouched ? -1 : 1;
-    if (a->keepers != b->keepers)
-        return a->keepers > b->keepers ? -1 : 1;
-    if (a->claimed != b->claimed)
-        return a->claimed < b->claimed ? -1 : 1;
-    return memcmp(a->bytes, b->bytes, sizeof a->bytes);
+    if (a->must_keep != b->must_keep)
+        return a->must_keep ? -1 : 1;
+    if (a->copies != b->copies)
+        return a->copies > b->copies ? -1 : 1;
+    if (a->claimed_time != b->claimed_time)
+        return a->claimed_time < b->claimed_time ? -1 : 1;
+    return memcmp(a->session_key, b->session_key, sizeof a->session_key);
 }
 
-static size_t limit_of(const struct rank *r)
+static size_t session_limit_for_author(const struct session_rank *r)
 {
-    return r->standing == MAY_WRITE ? SL_AUTHOR_SESSIONS_MAX : SL_DOUBTED_SESSIONS_MAX;
+    return r->status == AUTHOR_VALID ? SL_AUTHOR_SESSIONS_MAX : SL_UNTRUSTED_SESSIONS_MAX;
 }
 
 /* Sorted: where the group ends that begins at `from`. */
-static size_t end_of(const struct sieve *s, size_t from)
+static size_t find_author_group_end(const struct limiter *limiter, size_t from)
 {
-    const struct rank first = rank_at(s, from);
+    const struct session_rank first = session_rank_at(limiter, from);
     size_t to = from + 1;
 
-    for (; to < s->ranks.count; to++) {
-        const struct rank next = rank_at(s, to);
-        if (by_group(&first, &next) != 0)
+    for (; to < limiter->ranks.count; to++) {
+        const struct session_rank next = session_rank_at(limiter, to);
+        if (compare_by_author(&first, &next) != 0)
             break;
     }
     return to;
 }
 
-static enum standing standing_of(const struct sl_journal_session *s)
+static enum author_status get_author_status(const struct sl_journal_session *s)
 {
-    return s->role == 0 ? NOBODY : s->believed_below == 0 ? TAKEN_BACK : MAY_WRITE;
+    return s->role == 0 ? AUTHOR_UNKNOWN : s->trusted_below == 0 ? AUTHOR_REVOKED : AUTHOR_VALID;
 }
 
 /* Most journals have fewer of each standing in all than one author may have. */
-static bool may_be_over(const struct sl_journal *j)
+static bool may_exceed_session_limit(const struct sl_journal *j)
 {
-    size_t counts[NOBODY + 1] = { 0 };
+    size_t counts[AUTHOR_UNKNOWN + 1] = { 0 };
 
     for (size_t i = 0; i < j->session_count; i++) {
-        const struct sl_journal_session s = sl_session_at(j, i);
-        counts[standing_of(&s)]++;
+        const struct sl_journal_session s = sl_journal_session_at(j, i);
+        counts[get_author_status(&s)]++;
     }
-    return counts[MAY_WRITE] > SL_AUTHOR_SESSIONS_MAX ||
-           counts[TAKEN_BACK] > SL_DOUBTED_SESSIONS_MAX || counts[NOBODY] > SL_DOUBTED_SESSIONS_MAX;
+    return counts[AUTHOR_VALID] > SL_AUTHOR_SESSIONS_MAX ||
+           counts[AUTHOR_REVOKED] > SL_UNTRUSTED_SESSIONS_MAX ||
+           counts[AUTHOR_UNKNOWN] > SL_UNTRUSTED_SESSIONS_MAX;
 }
 
-static sl_rc rank_all(struct sieve *s, struct sl_err *err)
+static sl_rc rank_all_sessions(struct limiter *limiter, struct sl_err *err)
 {
-    struct sl_journal *j = s->j;
+    struct sl_journal *j = limiter->j;
 
     for (size_t i = 0; i < j->session_count; i++) {
-        const struct sl_journal_session x = sl_session_at(j, i);
-        struct rank r = { .session = i, .standing = standing_of(&x), .claimed = INT64_MAX };
-        memcpy(r.author, x.explained.author, sizeof r.author);
-        memcpy(r.bytes, x.explained.session, sizeof r.bytes);
-        SL_TRY(sl_table_add(&s->ranks, &r, err));
+        const struct sl_journal_session x = sl_journal_session_at(j, i);
+        struct session_rank r = { .session = i,
+                                  .status = get_author_status(&x),
+                                  .claimed_time = INT64_MAX };
+        memcpy(r.author, x.brief.author, sizeof r.author);
+        memcpy(r.session_key, x.brief.session, sizeof r.session_key);
+        SL_TRY(sl_table_add(&limiter->ranks, &r, err));
     }
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        struct rank r = rank_at(s, e.session);
-        int keepers = __builtin_popcount(e.held);
-        r.keepers = keepers > r.keepers ? keepers : r.keepers;
-        if (!e.unread && e.claimed < r.claimed)
-            r.claimed = e.claimed;
-        sl_table_set(&s->ranks, e.session, &r);
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        struct session_rank r = session_rank_at(limiter, e.session);
+        int copies = __builtin_popcount(e.held_by);
+        r.copies = copies > r.copies ? copies : r.copies;
+        if (!e.unread && e.claimed_time < r.claimed_time)
+            r.claimed_time = e.claimed_time;
+        sl_table_set(&limiter->ranks, e.session, &r);
     }
     return SL_OK;
 }
 
 /* ---- what speaks for a session ---- */
 
-static void vouch(struct sieve *s, size_t session)
+static void protect_session(struct limiter *limiter, size_t session)
 {
-    struct rank r = rank_at(s, session);
+    struct session_rank r = session_rank_at(limiter, session);
 
-    r.vouched = true;
-    sl_table_set(&s->ranks, session, &r);
+    r.must_keep = true;
+    sl_table_set(&limiter->ranks, session, &r);
 }
 
-static void hear(struct sieve *s, size_t of, size_t by)
+static void protect_if_other_author(struct limiter *limiter, size_t target, size_t referrer)
 {
-    if (!sl_journal_same_key(rank_at(s, of).author, rank_at(s, by).author))
-        vouch(s, of);
+    if (!sl_journal_same_key(session_rank_at(limiter, target).author,
+                             session_rank_at(limiter, referrer).author))
+        protect_session(limiter, target);
 }
 
-static void note_seen(void *who, const struct sl_journal *j,
-                      const uint8_t session[SL_SESSION_BYTES], size_t by)
+static void on_session_seen(void *ctx, const struct sl_journal *j,
+                            const uint8_t session[SL_SESSION_BYTES], size_t referrer)
 {
-    size_t of = sl_journal_session(j, session);
+    size_t target = sl_journal_session_by_key(j, session);
 
-    if (of < j->session_count)
-        hear(who, of, by);
+    if (target < j->session_count)
+        protect_if_other_author(ctx, target, referrer);
 }
 
-static sl_rc note_referred(void *who, const struct sl_journal *j,
-                           const struct sl_journal_entry *part, struct sl_err *err)
+static sl_rc on_part_referenced(void *ctx, const struct sl_journal *j,
+                                const struct sl_journal_entry *part, struct sl_err *err)
 {
-    struct sieve *s = who;
+    struct limiter *limiter = ctx;
 
     (void)j;
     (void)err;
-    hear(s, part->session, s->refers);
+    protect_if_other_author(limiter, part->session, limiter->referring_session);
     return SL_OK;
 }
 
-static void note_ballot(void *who, size_t session)
+static void on_vote_session(void *ctx, size_t session)
 {
-    vouch(who, session);
+    protect_session(ctx, session);
 }
 
 /* AUTH-5: no flood displaces its own author's approval, answer, signature or statement. */
-static bool is_decision(const struct sl_journal_entry *e)
+static bool is_trusted_non_roll_entry(const struct sl_journal_entry *e)
 {
-    const sl_kind_set footage = SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(PART) |
-                                SL_KIND(VERDICT) | SL_KIND(QUALIFICATION) | SL_KIND(BUNDLE) |
-                                SL_KIND(MISREAD);
+    const sl_kind_set roll_kinds = SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(PART) |
+                                   SL_KIND(VERDICT) | SL_KIND(QUALIFICATION) | SL_KIND(BUNDLE) |
+                                   SL_KIND(MISREAD);
 
-    return e->trust == SL_TRUST_YES && (footage >> e->kind & 1) == 0;
+    return e->trust == SL_TRUST_YES && (roll_kinds >> e->kind & 1) == 0;
 }
 
 /* LOCKER-7: footage may depend on a locker whose entry was cancelled. */
-static bool names_locker(const struct sl_journal *j, const struct sl_journal_entry *e)
+static bool is_admin_locker_announcement(const struct sl_journal *j,
+                                         const struct sl_journal_entry *e)
 {
-    return e->kind == SL_ENTRY_LOCKER_NAME && sl_session_at(j, e->session).role == SL_ROLE_MAKER;
+    return e->kind == SL_ENTRY_LOCKER_NAME &&
+           sl_journal_session_at(j, e->session).role == SL_ROLE_ADMIN;
 }
 
 /* Whatever others have seen, or what their parts refer to; and what people have decided. */
-static sl_rc hear_others(struct sieve *s, struct sl_err *err)
+static sl_rc protect_needed_sessions(struct limiter *limiter, struct sl_err *err)
 {
-    struct sl_journal *j = s->j;
-    const struct journal_tables *t = j->told;
+    struct sl_journal *j = limiter->j;
+    const struct journal_tables *t = j->tables;
 
-    sl_journal_each_seen(j, note_seen, s);
-    SL_TRY(sl_journal_sort_parts(j, err));
+    sl_journal_each_seen_session(j, on_session_seen, limiter);
+    SL_TRY(sl_journal_index_parts(j, err));
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        s->refers = e.session;
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        limiter->referring_session = e.session;
         if (e.trust == SL_TRUST_YES)
-            SL_TRY(sl_journal_each_earlier(j, &e, note_referred, s, NULL, err));
-        if (is_decision(&e) || names_locker(j, &e))
-            vouch(s, e.session);
+            SL_TRY(sl_journal_each_referenced_part(j, &e, on_part_referenced, limiter, NULL, err));
+        if (is_trusted_non_roll_entry(&e) || is_admin_locker_announcement(j, &e))
+            protect_session(limiter, e.session);
     }
-    sl_journal_each_ballot(j, note_ballot, s);
+    sl_authority_each_vote_session(j, on_vote_session, limiter);
     for (size_t i = 0; i < t->author_count; i++)
-        vouch(s, t->authors[i].word.session);
-    for (size_t i = 0; i < t->taken_count; i++)
-        vouch(s, t->taken[i].word.session);
+        protect_session(limiter, t->authors[i].position.session);
+    for (size_t i = 0; i < t->revocation_count; i++)
+        protect_session(limiter, t->revocations[i].position.session);
     return SL_OK;
 }
 
 /* ---- leaving out ---- */
 
-void sl_journal_over_by(struct sl_journal *j, const char *alias)
+void sl_journal_set_flood_author(struct sl_journal *j, const char *alias)
 {
-    char plain[SL_PLAIN_BYTES(SL_ALIAS_MAX)];
+    char plain[SL_ESCAPED_BYTES(SL_ALIAS_MAX)];
 
     if (alias == NULL)
-        (void)snprintf(j->over_text, sizeof j->over_text, "%s", _("unauthorised keys"));
+        (void)snprintf(j->flood_author, sizeof j->flood_author, "%s", _("unauthorised keys"));
     else
-        (void)snprintf(j->over_text, sizeof j->over_text, "'%.90s'",
-                       sl_plain(sl_view_of(alias), plain, sizeof plain));
+        (void)snprintf(j->flood_author, sizeof j->flood_author, "'%.90s'",
+                       sl_message_escape(sl_view_of(alias), plain, sizeof plain));
 }
 
-static void choose(struct sieve *s)
+static void mark_excess_sessions(struct limiter *limiter)
 {
-    struct sl_journal *j = s->j;
-    size_t most = j->over_sessions; /* that were put off */
+    struct sl_journal *j = limiter->j;
+    size_t max_dropped = j->dropped_sessions; /* that were put off */
 
     for (size_t from = 0, to = 0; from < j->session_count; from = to) {
-        const struct rank first = rank_at(s, from);
-        size_t left = 0;
-        to = end_of(s, from);
-        for (size_t i = from + limit_of(&first); i < to; i++) {
-            const struct rank r = rank_at(s, i);
-            if (r.vouched)
+        const struct session_rank first = session_rank_at(limiter, from);
+        size_t dropped = 0;
+        to = find_author_group_end(limiter, from);
+        for (size_t i = from + session_limit_for_author(&first); i < to; i++) {
+            const struct session_rank r = session_rank_at(limiter, i);
+            if (r.must_keep)
                 continue;
-            struct sl_journal_session x = sl_session_at(j, r.session);
-            x.left_out = true;
+            struct sl_journal_session x = sl_journal_session_at(j, r.session);
+            x.dropped = true;
             x.newest = SIZE_MAX;
-            sl_session_keep(j, &x);
-            left++;
+            sl_journal_update_session(j, &x);
+            dropped++;
         }
-        j->over_sessions += left;
-        if (left <= most)
+        j->dropped_sessions += dropped;
+        if (dropped <= max_dropped)
             continue;
-        most = left;
-        sl_journal_over_by(j, first.standing == NOBODY ? NULL
-                                                       : sl_session_at(j, first.session).author);
+        max_dropped = dropped;
+        sl_journal_set_flood_author(j, first.status == AUTHOR_UNKNOWN
+                                           ? NULL
+                                           : sl_journal_session_at(j, first.session).author);
     }
 }
 
-static void move_entry(struct sl_journal *j, struct sl_journal_entry e, struct sl_journal_session s,
-                       size_t to)
+static void move_entry_to_index(struct sl_journal *j, struct sl_journal_entry e,
+                                struct sl_journal_session s, size_t to)
 {
     for (size_t i = 0; i < j->keeper_count; i++) {
-        uint8_t usual = 0;
+        uint8_t state = 0;
         if (j->keepers[i].listing == NULL)
             continue;
-        sl_table_get(&j->keepers[i].listing->usual, e.index, &usual);
-        sl_table_set(&j->keepers[i].listing->usual, to, &usual);
+        sl_table_get(&j->keepers[i].listing->compact_states, e.index, &state);
+        sl_table_set(&j->keepers[i].listing->compact_states, to, &state);
     }
     if (s.newest == e.index) {
         s.newest = to;
-        sl_session_keep(j, &s);
+        sl_journal_update_session(j, &s);
     }
     e.index = (uint32_t)to;
-    sl_entry_keep(j, &e);
+    sl_journal_update_entry(j, &e);
 }
 
 /* The session's row stays: what others say of it is not missing. Of those that are left out, the
  * ones that nothing can speak for are not read again. */
-static sl_rc drop_entries(struct sl_journal *j, struct sl_err *err)
+static sl_rc drop_marked_sessions_entries(struct sl_journal *j, struct sl_err *err)
 {
     size_t kept = 0;
 
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        const struct sl_journal_session s = sl_session_at(j, e.session);
-        if (s.left_out && standing_of(&s) != MAY_WRITE)
-            SL_TRY(sl_journal_pass(j, &e, err));
-        if (!s.left_out && kept++ < i)
-            move_entry(j, e, s, kept - 1);
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        const struct sl_journal_session s = sl_journal_session_at(j, e.session);
+        if (s.dropped && get_author_status(&s) != AUTHOR_VALID)
+            SL_TRY(sl_journal_record_dropped_entry(j, &e, err));
+        if (!s.dropped && kept++ < i)
+            move_entry_to_index(j, e, s, kept - 1);
     }
-    j->over_entries += j->entry_count - kept;
+    j->dropped_entries += j->entry_count - kept;
     j->entry_count = kept;
-    sl_table_clear(&j->told->by_session);
+    sl_table_clear(&j->tables->by_session);
     return SL_OK;
 }
 
-static sl_rc sift(struct sieve *s, struct sl_err *err)
+static sl_rc drop_excess_sessions(struct limiter *limiter, struct sl_err *err)
 {
-    SL_TRY(rank_all(s, err));
-    SL_TRY(hear_others(s, err));
-    SL_TRY(sl_table_sort(&s->ranks, by_rank, NULL, err));
-    choose(s);
-    return drop_entries(s->j, err);
+    SL_TRY(rank_all_sessions(limiter, err));
+    SL_TRY(protect_needed_sessions(limiter, err));
+    SL_TRY(sl_table_sort(&limiter->ranks, compare_by_priority, NULL, err));
+    mark_excess_sessions(limiter);
+    return drop_marked_sessions_entries(limiter->j, err);
 }
 
-sl_rc sl_journal_limit(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_apply_flood_limit(struct sl_journal *j, struct sl_err *err)
 {
-    struct sieve s = { .j = j, .ranks = sl_table_new(j->pager, sizeof(struct rank)) };
-    sl_rc rc = may_be_over(j) ? sift(&s, err) : SL_OK;
+    struct limiter limiter = { .j = j,
+                               .ranks = sl_table_new(j->pager, sizeof(struct session_rank)) };
+    sl_rc rc = may_exceed_session_limit(j) ? drop_excess_sessions(&limiter, err) : SL_OK;
 
-    sl_table_clear(&s.ranks);
+    sl_table_clear(&limiter.ranks);
     return rc;
 }

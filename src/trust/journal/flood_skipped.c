@@ -17,219 +17,235 @@
 #include "journal/roles.h"
 #include "journal/rollback_check.h"
 
-#define SESSION_PART 16u /* bytes of a session that a row has, behind the name */
+#define SESSION_PREFIX_BYTES 16u /* bytes of a session that a row has, behind the name */
 
-static const uint8_t *session_of(const struct put_off *p)
+static const uint8_t *session_key_prefix(const struct deferred_entry *deferred)
 {
-    return p->row.session + SL_NAME_BYTES;
+    return deferred->row.session + SL_NAME_BYTES;
 }
 
-static int by_session(const void *a, const void *b)
+static int compare_by_session(const void *a, const void *b)
 {
-    const struct put_off *x = a, *y = b;
-    int order = memcmp(session_of(x), session_of(y), SESSION_PART);
+    const struct deferred_entry *x = a, *y = b;
+    int order = memcmp(session_key_prefix(x), session_key_prefix(y), SESSION_PREFIX_BYTES);
 
     if (order == 0 && x->row.number != y->row.number)
         order = x->row.number < y->row.number ? -1 : 1;
     return order;
 }
 
-static struct listed listed_as(const struct sl_journal *j, const struct put_off *p)
+static struct listing_row get_listing_row(const struct sl_journal *j,
+                                          const struct deferred_entry *deferred)
 {
-    return sl_listing_at(j->keepers[p->keeper].listing, p->at);
+    return sl_listing_row_at(j->keepers[deferred->keeper].listing, deferred->listing_row);
 }
 
-static bool is_listed(const struct sl_journal *j, const struct put_off *p, enum listed_state as)
+static bool has_listing_state(const struct sl_journal *j, const struct deferred_entry *deferred,
+                              enum listed_state state)
 {
-    const struct listed l = listed_as(j, p);
+    const struct listing_row listed = get_listing_row(j, deferred);
 
-    return l.state == as;
+    return listed.state == state;
 }
 
 /* ---- putting off ---- */
 
-sl_rc sl_journal_put_off(struct sl_journal *j, const struct sl_seen *past, struct sl_err *err)
+sl_rc sl_journal_defer_dropped(struct sl_journal *j, const struct sl_rollback_record *dropped,
+                               struct sl_err *err)
 {
-    struct journal_tables *t = j->told;
+    struct journal_tables *t = j->tables;
 
-    for (size_t i = 0; i < past->count; i++) {
+    for (size_t i = 0; i < dropped->count; i++) {
         for (uint32_t k = 0; k < j->keeper_count; k++) {
-            void *at = t->put_off;
-            struct listed l;
-            if (j->keepers[k].away ||
-                !sl_listing_find(j->keepers[k].listing, past->rows[i].session, &l) ||
-                l.state != LISTED_UNKNOWN)
+            void *at = t->deferred;
+            struct listing_row listed;
+            if (j->keepers[k].unreachable ||
+                !sl_listing_find(j->keepers[k].listing, dropped->rows[i].session, &listed) ||
+                listed.state != LISTED_UNKNOWN)
                 continue;
-            SL_TRY(sl_grow(&at, t->put_off_count, &t->put_off_room, sizeof *t->put_off, err));
-            t->put_off = at;
-            t->put_off[t->put_off_count++] =
-                (struct put_off){ .row = past->rows[i], .keeper = k, .at = l.row };
-            sl_listing_mark(j->keepers[k].listing, &l, LISTED_PUT_OFF);
+            SL_TRY(sl_array_grow(&at, t->deferred_count, &t->deferred_capacity, sizeof *t->deferred,
+                                 err));
+            t->deferred = at;
+            t->deferred[t->deferred_count++] = (struct deferred_entry){ .row = dropped->rows[i],
+                                                                        .keeper = k,
+                                                                        .listing_row = listed.row };
+            sl_listing_set_state(j->keepers[k].listing, &listed, LISTED_DEFERRED);
         }
     }
-    if (t->put_off_count > 0)
-        qsort(t->put_off, t->put_off_count, sizeof *t->put_off, by_session);
+    if (t->deferred_count > 0)
+        qsort(t->deferred, t->deferred_count, sizeof *t->deferred, compare_by_session);
     return SL_OK;
 }
 
-/* The first that was put off of that session; put_off_count: none was. */
-static size_t first_of(const struct journal_tables *t, const uint8_t session[SL_SESSION_BYTES])
+/* The first that was put off of that session; deferred_count: none was. */
+static size_t find_first_deferred(const struct journal_tables *t,
+                                  const uint8_t session[SL_SESSION_BYTES])
 {
-    size_t from = 0, to = t->put_off_count;
+    size_t from = 0, to = t->deferred_count;
 
     while (from < to) {
         size_t middle = from + (to - from) / 2;
-        if (memcmp(session_of(&t->put_off[middle]), session, SESSION_PART) < 0)
+        if (memcmp(session_key_prefix(&t->deferred[middle]), session, SESSION_PREFIX_BYTES) < 0)
             from = middle + 1;
         else
             to = middle;
     }
-    return from < t->put_off_count &&
-                   memcmp(session_of(&t->put_off[from]), session, SESSION_PART) == 0
+    return from < t->deferred_count && memcmp(session_key_prefix(&t->deferred[from]), session,
+                                              SESSION_PREFIX_BYTES) == 0
                ? from
-               : t->put_off_count;
+               : t->deferred_count;
 }
 
-bool sl_journal_is_put_off(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES])
+bool sl_journal_is_session_deferred(const struct sl_journal *j,
+                                    const uint8_t session[SL_SESSION_BYTES])
 {
-    return first_of(j->told, session) < j->told->put_off_count;
+    return find_first_deferred(j->tables, session) < j->tables->deferred_count;
 }
 
 /* ---- taking up ---- */
 
 /* Somebody has seen that session. What an author says of their own speaks for nothing. */
-static void speak_for(void *who, const struct sl_journal *j,
-                      const uint8_t session[SL_SESSION_BYTES], size_t by)
+static void mark_seen_session_for_reading(void *ctx, const struct sl_journal *j,
+                                          const uint8_t session[SL_SESSION_BYTES], size_t seen_by)
 {
-    struct journal_tables *t = who;
+    struct journal_tables *t = ctx;
 
-    for (size_t i = first_of(t, session);
-         i < t->put_off_count && memcmp(session_of(&t->put_off[i]), session, SESSION_PART) == 0;
+    for (size_t i = find_first_deferred(t, session);
+         i < t->deferred_count &&
+         memcmp(session_key_prefix(&t->deferred[i]), session, SESSION_PREFIX_BYTES) == 0;
          i++)
-        t->put_off[i].again |=
-            !sl_journal_same_key(t->put_off[i].row.hash, sl_session_at(j, by).explained.author);
+        t->deferred[i].must_read |= !sl_journal_same_key(
+            t->deferred[i].row.hash, sl_journal_session_at(j, seen_by).brief.author);
 }
 
 /* A part that is believed may refer to one that was put off: which, nobody can tell. */
-static sl_rc lacks_earlier(struct sl_journal *j, bool *ret, struct sl_err *err)
+static sl_rc detect_missing_earlier_part(struct sl_journal *j, bool *ret, struct sl_err *err)
 {
-    SL_TRY(sl_journal_sort_parts(j, err));
+    SL_TRY(sl_journal_index_parts(j, err));
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        const struct sl_journal_session s = sl_session_at(j, e.session);
-        if (s.believed && e.number < s.believed_below)
-            SL_TRY(sl_journal_each_earlier(j, &e, NULL, NULL, ret, err));
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        const struct sl_journal_session s = sl_journal_session_at(j, e.session);
+        if (s.trusted && e.number < s.trusted_below)
+            SL_TRY(sl_journal_each_referenced_part(j, &e, NULL, NULL, ret, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_journal_take_up(struct sl_journal *j, bool *more, struct sl_err *err)
+sl_rc sl_journal_reinstate_deferred(struct sl_journal *j, bool *more, struct sl_err *err)
 {
-    struct journal_tables *t = j->told;
+    struct journal_tables *t = j->tables;
     char alias[SL_ALIAS_MAX + 1];
-    bool all = false;
+    bool read_all = false;
 
-    if (t->put_off_count == 0)
+    if (t->deferred_count == 0)
         return SL_OK;
-    SL_TRY(sl_journal_judge_authors(j, err));
-    sl_journal_each_seen(j, speak_for, t);
-    for (size_t i = 0; i < t->kept_count; i++)
-        speak_for(t, j, t->kept[i].head.session, t->kept[i].word.session);
-    all = sl_journal_lacks_motion(j);
-    if (!j->people)
-        SL_TRY(lacks_earlier(j, &all, err));
-    for (size_t i = 0; i < t->put_off_count; i++) {
-        const struct put_off *p = &t->put_off[i];
-        const struct listed l = listed_as(j, p);
-        if (all || p->again ||
-            (sl_journal_role_of(j, p->row.hash, alias) != 0 && !sl_journal_revoked(j, p->row.hash)))
-            sl_listing_mark(j->keepers[p->keeper].listing, &l, LISTED_UNKNOWN);
-        *more |= is_listed(j, p, LISTED_UNKNOWN);
+    SL_TRY(sl_journal_evaluate_sessions(j, err));
+    sl_journal_each_seen_session(j, mark_seen_session_for_reading, t);
+    for (size_t i = 0; i < t->range_count; i++)
+        mark_seen_session_for_reading(t, j, t->ranges[i].head.session,
+                                      t->ranges[i].position.session);
+    read_all = sl_authority_is_motion_missing(j);
+    if (!j->control_only)
+        SL_TRY(detect_missing_earlier_part(j, &read_all, err));
+    for (size_t i = 0; i < t->deferred_count; i++) {
+        const struct deferred_entry *deferred = &t->deferred[i];
+        const struct listing_row listed = get_listing_row(j, deferred);
+        if (read_all || deferred->must_read ||
+            (sl_journal_role_of(j, deferred->row.hash, alias) != 0 &&
+             !sl_journal_is_key_revoked(j, deferred->row.hash)))
+            sl_listing_set_state(j->keepers[deferred->keeper].listing, &listed, LISTED_UNKNOWN);
+        *more |= has_listing_state(j, deferred, LISTED_UNKNOWN);
     }
     return SL_OK;
 }
 
-static void say_whose(struct sl_journal *j)
+static void identify_flood_author(struct sl_journal *j)
 {
-    const struct journal_tables *t = j->told;
-    char alias[SL_ALIAS_MAX + 1], named[SL_ALIAS_MAX + 1] = "";
-    size_t strangers = 0;
+    const struct journal_tables *t = j->tables;
+    char alias[SL_ALIAS_MAX + 1], known_alias[SL_ALIAS_MAX + 1] = "";
+    size_t unauthorised = 0;
 
-    for (size_t i = 0; i < t->put_off_count; i++) {
-        if (sl_journal_role_of(j, t->put_off[i].row.hash, alias) == 0)
-            strangers++;
+    for (size_t i = 0; i < t->deferred_count; i++) {
+        if (sl_journal_role_of(j, t->deferred[i].row.hash, alias) == 0)
+            unauthorised++;
         else
-            memcpy(named, alias, sizeof named);
+            memcpy(known_alias, alias, sizeof known_alias);
     }
-    sl_journal_over_by(j, strangers * 2 >= t->put_off_count ? NULL : named);
+    sl_journal_set_flood_author(j, unauthorised * 2 >= t->deferred_count ? NULL : known_alias);
 }
 
 /* Those that are still put off; once no more is read. */
-void sl_journal_count_put_off(struct sl_journal *j)
+void sl_journal_count_deferred(struct sl_journal *j)
 {
-    struct journal_tables *t = j->told;
+    struct journal_tables *t = j->tables;
     size_t kept = 0;
 
-    for (size_t i = 0; i < t->put_off_count; i++)
-        if (is_listed(j, &t->put_off[i], LISTED_PUT_OFF))
-            t->put_off[kept++] = t->put_off[i];
-    t->put_off_count = kept;
+    for (size_t i = 0; i < t->deferred_count; i++)
+        if (has_listing_state(j, &t->deferred[i], LISTED_DEFERRED))
+            t->deferred[kept++] = t->deferred[i];
+    t->deferred_count = kept;
     for (size_t i = 0; i < kept; i++) {
-        const struct put_off *p = &t->put_off[i], *before = i > 0 ? p - 1 : NULL;
-        bool same = before != NULL && memcmp(session_of(before), session_of(p), SESSION_PART) == 0;
-        j->over_sessions += same ? 0 : 1;
-        j->over_entries += same && before->row.number == p->row.number ? 0 : 1;
+        const struct deferred_entry *deferred = &t->deferred[i],
+                                    *before = i > 0 ? deferred - 1 : NULL;
+        bool same =
+            before != NULL && memcmp(session_key_prefix(before), session_key_prefix(deferred),
+                                     SESSION_PREFIX_BYTES) == 0;
+        j->dropped_sessions += same ? 0 : 1;
+        j->dropped_entries += same && before->row.number == deferred->row.number ? 0 : 1;
     }
-    j->unbelieved += j->over_entries;
+    j->untrusted += j->dropped_entries;
     if (kept > 0)
-        say_whose(j);
+        identify_flood_author(j);
 }
 
-void sl_journal_settle_put_off(struct sl_journal *j, size_t keeper)
+void sl_journal_note_still_deferred(struct sl_journal *j, size_t keeper)
 {
-    for (size_t i = 0; i < j->told->put_off_count; i++) {
-        struct put_off *p = &j->told->put_off[i];
-        if (p->keeper == keeper)
-            p->stays = is_listed(j, p, LISTED_PUT_OFF);
+    for (size_t i = 0; i < j->tables->deferred_count; i++) {
+        struct deferred_entry *deferred = &j->tables->deferred[i];
+        if (deferred->keeper == keeper)
+            deferred->still_deferred = has_listing_state(j, deferred, LISTED_DEFERRED);
     }
 }
 
 /* ---- remembering ---- */
 
-sl_rc sl_journal_pass(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_err *err)
+sl_rc sl_journal_record_dropped_entry(struct sl_journal *j, const struct sl_journal_entry *e,
+                                      struct sl_err *err)
 {
-    const struct sl_session_brief s = sl_session_at(j, e->session).explained;
-    struct journal_tables *t = j->told;
+    const struct sl_session_summary s = sl_journal_session_at(j, e->session).brief;
+    struct journal_tables *t = j->tables;
 
-    for (size_t i = 0; i < j->keeper_count && t->passed_count < SL_SEEN_SESSIONS_MAX; i++) {
-        struct entry_request there;
-        void *at = t->passed;
-        if ((e->held >> i & 1) == 0 || e->number == UINT64_MAX ||
-            !sl_journal_where(j, &j->keepers[i], e, NULL, &there))
+    for (size_t i = 0; i < j->keeper_count && t->dropped_count < SL_ROLLBACK_SESSIONS_MAX; i++) {
+        struct entry_request request;
+        void *at = t->dropped;
+        if ((e->held_by >> i & 1) == 0 || e->number == UINT64_MAX ||
+            !sl_journal_find_in_listing(j, &j->keepers[i], e, NULL, &request))
             continue;
-        SL_TRY(sl_grow(&at, t->passed_count, &t->passed_room, sizeof *t->passed, err));
-        t->passed = at;
-        struct sl_head *row = &t->passed[t->passed_count++];
+        SL_TRY(sl_array_grow(&at, t->dropped_count, &t->dropped_capacity, sizeof *t->dropped, err));
+        t->dropped = at;
+        struct sl_session_head *row = &t->dropped[t->dropped_count++];
         row->number = e->number + 1;
-        memcpy(row->session, there.at.name, SL_NAME_BYTES);
-        memcpy(row->session + SL_NAME_BYTES, s.session, SESSION_PART);
+        memcpy(row->session, request.listed.name, SL_NAME_BYTES);
+        memcpy(row->session + SL_NAME_BYTES, s.session, SESSION_PREFIX_BYTES);
         memcpy(row->hash, s.author, sizeof row->hash);
     }
     return SL_OK;
 }
 
 /* All that is passed over from here on: what was put off, and what was left out this time. */
-sl_rc sl_journal_passed(const struct sl_journal *j, struct sl_seen *ret, struct sl_err *err)
+sl_rc sl_journal_list_dropped(const struct sl_journal *j, struct sl_rollback_record *ret,
+                              struct sl_err *err)
 {
-    const struct journal_tables *t = j->told;
-    struct sl_seen s = { .rows = calloc(t->put_off_count + t->passed_count + 1, sizeof *s.rows) };
+    const struct journal_tables *t = j->tables;
+    struct sl_rollback_record record = { .rows = calloc(t->deferred_count + t->dropped_count + 1,
+                                                        sizeof *record.rows) };
 
-    SL_TRY(sl_have(s.rows, err));
-    for (size_t i = 0; i < t->put_off_count && s.count < SL_SEEN_SESSIONS_MAX; i++)
-        if (t->put_off[i].stays)
-            s.rows[s.count++] = t->put_off[i].row;
-    for (size_t i = 0; i < t->passed_count && s.count < SL_SEEN_SESSIONS_MAX; i++)
-        s.rows[s.count++] = t->passed[i];
-    *ret = s;
+    SL_TRY(sl_check_alloc(record.rows, err));
+    for (size_t i = 0; i < t->deferred_count && record.count < SL_ROLLBACK_SESSIONS_MAX; i++)
+        if (t->deferred[i].still_deferred)
+            record.rows[record.count++] = t->deferred[i].row;
+    for (size_t i = 0; i < t->dropped_count && record.count < SL_ROLLBACK_SESSIONS_MAX; i++)
+        record.rows[record.count++] = t->dropped[i];
+    *ret = record;
     return SL_OK;
 }

@@ -9,187 +9,194 @@
 #include "journal/internal.h"
 #include "journal/motions.h"
 
-static const struct sl_ballots *ballots_of(const struct sl_journal *j)
+static const struct sl_ballots *get_ballots(const struct sl_journal *j)
 {
-    return &j->told->authority.ballots;
+    return &j->tables->authority.ballots;
 }
 
 /* ---- the block of a motion ---- */
 
-static sl_rc fill_block(const struct sl_journal *j, const struct sl_journal_order *motion,
-                        const struct sl_tally *t, const struct sl_quorum *block,
-                        struct sl_journal_quorum *ret, struct sl_err *err)
+static sl_rc describe_new_quorum(const struct sl_journal *j, const struct sl_journal_motion *motion,
+                                 const struct sl_tally *t, const struct sl_quorum *block,
+                                 struct sl_journal_quorum *ret, struct sl_err *err)
 {
-    *ret = (struct sl_journal_quorum){ .is = *block };
+    *ret = (struct sl_journal_quorum){ .block = *block };
     memcpy(ret->cited, t->cited, sizeof ret->cited);
-    memcpy(ret->handed, t->by, sizeof ret->handed);
-    for (size_t i = 0; i < motion->is.count; i++)
-        memcpy(ret->aliases[i], motion->is.trustees[i].alias, sizeof ret->aliases[i]);
-    return sl_ballots_accepted(ballots_of(j), t, block, &ret->accepted, err);
+    memcpy(ret->handovers, t->voters, sizeof ret->handovers);
+    for (size_t i = 0; i < motion->parsed.count; i++)
+        memcpy(ret->aliases[i], motion->parsed.trustees[i].alias, sizeof ret->aliases[i]);
+    return sl_ballots_find_acceptances(get_ballots(j), t, block, &ret->accepted, err);
 }
 
 /* A trustee hands over once, ever. If a dealer could take the block away afterwards, by dealing
  * again and differently, that trustee's vote would be lost for good. */
-static sl_rc find_begun(const struct sl_journal *j, const struct sl_journal_order *motion,
-                        struct sl_journal_quorum *ret, bool *found, struct sl_err *err)
+static sl_rc find_handover_in_progress(const struct sl_journal *j,
+                                       const struct sl_journal_motion *motion,
+                                       struct sl_journal_quorum *ret, bool *found,
+                                       struct sl_err *err)
 {
-    const struct sl_ballots *b = ballots_of(j);
-    size_t row = sl_ballots_seek(&b->approvals, motion->is.hash);
+    const struct sl_ballots *b = get_ballots(j);
+    size_t row = sl_ballots_seek_motion(&b->votes, motion->parsed.hash);
     struct sl_quorum block;
     struct sl_tally t;
 
     *found = false;
-    while (!*found && sl_tally_next(b, &row, &t) &&
-           memcmp(t.motion, motion->is.hash, sizeof t.motion) == 0) {
-        if (!t.to_block)
+    while (!*found && sl_ballots_next_tally(b, &row, &t) &&
+           memcmp(t.motion, motion->parsed.hash, sizeof t.motion) == 0) {
+        if (!t.for_block)
             continue;
-        SL_TRY(sl_tally_block(b, &t, j->vault->production, &block, err));
-        if (!sl_journal_came_of(j, &motion->is, &block))
+        SL_TRY(sl_ballots_read_voted_quorum(b, &t, j->vault->production, &block, err));
+        if (!sl_journal_quorum_fits_motion(j, &motion->parsed, &block))
             continue;
-        SL_TRY(fill_block(j, motion, &t, &block, ret, err));
+        SL_TRY(describe_new_quorum(j, motion, &t, &block, ret, err));
         *found = __builtin_popcount(ret->accepted) == block.count;
     }
     return SL_OK;
 }
 
-sl_rc sl_handover_block(const struct sl_journal *j, const struct sl_journal_order *motion,
-                        const struct sl_quorum *dealt, struct sl_journal_quorum *ret, bool *settled,
-                        struct sl_err *err)
+sl_rc sl_motions_get_new_quorum(const struct sl_journal *j, const struct sl_journal_motion *motion,
+                                const struct sl_quorum *dealt, struct sl_journal_quorum *ret,
+                                bool *is_final, struct sl_err *err)
 {
-    const struct sl_orders *o = sl_journal_orders(j);
+    const struct sl_quorum_chain *chain = sl_journal_quorum_chain(j);
     uint8_t cited[SL_SHA256_BYTES];
 
-    for (size_t i = 1; i < o->quorum_count; i++) {
-        if (memcmp(o->quorums[i].by->is.hash, motion->is.hash, sizeof motion->is.hash) != 0)
+    for (size_t i = 1; i < chain->quorum_count; i++) {
+        if (memcmp(chain->quorums[i].motion->parsed.hash, motion->parsed.hash,
+                   sizeof motion->parsed.hash) != 0)
             continue;
-        *ret = o->quorums[i];
-        ret->by = NULL;
-        *settled = true;
+        *ret = chain->quorums[i];
+        ret->motion = NULL;
+        *is_final = true;
         return SL_OK;
     }
-    SL_TRY(find_begun(j, motion, ret, settled, err));
-    if (!*settled)
+    SL_TRY(find_handover_in_progress(j, motion, ret, is_final, err));
+    if (!*is_final)
         *ret = (struct sl_journal_quorum){ 0 };
-    if (*settled || dealt == NULL)
-        return sl_journal_sound(j, err);
-    SL_TRY(sl_yes_cited(motion->is.hash, dealt, cited, err));
-    const struct sl_tally t = sl_tally_of(ballots_of(j), motion->is.hash, cited);
-    return fill_block(j, motion, &t, dealt, ret, err);
+    if (*is_final || dealt == NULL)
+        return sl_journal_status(j, err);
+    SL_TRY(sl_vote_subject_hash(motion->parsed.hash, dealt, cited, err));
+    const struct sl_tally t = sl_ballots_tally_votes(get_ballots(j), motion->parsed.hash, cited);
+    return describe_new_quorum(j, motion, &t, dealt, ret, err);
 }
 
 /* ---- who handed over ---- */
 
 /* To the block of this tally. Approving the own block is an acceptance. */
-static uint32_t handed_by(const struct sl_journal *j, size_t quorum, const struct sl_tally *t)
+static uint32_t trustees_who_handed_over(const struct sl_journal *j, size_t quorum,
+                                         const struct sl_tally *t)
 {
-    const uint8_t *own = sl_journal_orders(j)->quorums[quorum].cited;
+    const uint8_t *own = sl_journal_quorum_chain(j)->quorums[quorum].cited;
 
-    return t->to_block && memcmp(t->cited, own, sizeof t->cited) != 0 ? t->by[quorum] : 0;
+    return t->for_block && memcmp(t->cited, own, sizeof t->cited) != 0 ? t->voters[quorum] : 0;
 }
 
-uint32_t sl_handover_elsewhere(const struct sl_journal *j, size_t quorum,
-                               const struct sl_journal_quorum *but)
+uint32_t sl_motions_other_handovers(const struct sl_journal *j, size_t quorum,
+                                    const struct sl_journal_quorum *except)
 {
     struct sl_tally t;
-    uint32_t who = 0;
+    uint32_t trustees = 0;
 
-    for (size_t row = 0; sl_tally_next(ballots_of(j), &row, &t);)
-        if (but == NULL || memcmp(t.cited, but->cited, sizeof t.cited) != 0)
-            who |= handed_by(j, quorum, &t);
-    return who;
+    for (size_t row = 0; sl_ballots_next_tally(get_ballots(j), &row, &t);)
+        if (except == NULL || memcmp(t.cited, except->cited, sizeof t.cited) != 0)
+            trustees |= trustees_who_handed_over(j, quorum, &t);
+    return trustees;
 }
 
-uint32_t sl_journal_torn(const struct sl_journal *j, size_t quorum)
+uint32_t sl_motions_double_handovers(const struct sl_journal *j, size_t quorum)
 {
-    uint32_t once = 0, torn = 0;
+    uint32_t once = 0, repeated = 0;
     struct sl_tally t;
 
-    for (size_t row = 0; sl_tally_next(ballots_of(j), &row, &t);) {
-        torn |= once & handed_by(j, quorum, &t);
-        once |= handed_by(j, quorum, &t);
+    for (size_t row = 0; sl_ballots_next_tally(get_ballots(j), &row, &t);) {
+        repeated |= once & trustees_who_handed_over(j, quorum, &t);
+        once |= trustees_who_handed_over(j, quorum, &t);
     }
-    return torn;
+    return repeated;
 }
 
-sl_rc sl_handover_begun(const struct sl_journal *j, const struct sl_share *share, bool *ret,
-                        struct sl_err *err)
+sl_rc sl_motions_is_handover_started(const struct sl_journal *j, const struct sl_share *share,
+                                     bool *ret, struct sl_err *err)
 {
     struct sl_quorum block;
     struct sl_tally t;
 
     *ret = false;
-    for (size_t row = 0; !*ret && sl_tally_next(ballots_of(j), &row, &t);) {
-        if (!t.to_block)
+    for (size_t row = 0; !*ret && sl_ballots_next_tally(get_ballots(j), &row, &t);) {
+        if (!t.for_block)
             continue;
-        SL_TRY(sl_tally_block(ballots_of(j), &t, j->vault->production, &block, err));
-        *ret = sl_share_check(&block, share, NULL) == SL_OK;
+        SL_TRY(sl_ballots_read_voted_quorum(get_ballots(j), &t, j->vault->production, &block, err));
+        *ret = sl_quorum_verify_share(&block, share, NULL) == SL_OK;
     }
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }
 
 /* ---- what a quorum's decisions rest on ---- */
 
-struct copying {
+struct evidence_walk {
     const struct sl_journal *j;
     size_t quorum;
-    const uint8_t *but;
-    sl_decision_each *each;
-    void *who;
+    const uint8_t *except;
+    sl_motions_evidence_fn *each;
+    void *ctx;
 };
 
-/* Gives one of the rows with the hashes of `like`; of approvals, one that this trustee made. */
-static sl_rc give_one(const struct copying *c, uint32_t kind, const struct sl_ballot *like,
-                      struct sl_err *err)
+/* Gives one of the rows with the hashes of `wanted`; of approvals, one that this trustee made. */
+static sl_rc emit_motion_or_vote(const struct evidence_walk *walk, uint32_t kind,
+                                 const struct sl_ballot *wanted, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
-    const struct sl_ballots *b = ballots_of(c->j);
-    const struct sl_table *from = kind == SL_ENTRY_ORDER ? &b->texts : &b->approvals;
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    const struct sl_ballots *b = get_ballots(walk->j);
+    const struct sl_table *from = kind == SL_ENTRY_MOTION ? &b->texts : &b->votes;
     struct sl_ballot chosen = { 0 };
 
-    for (size_t i = sl_ballots_seek(from, like->motion); i < from->count; i++) {
-        const struct sl_ballot row = sl_ballot_at(from, i);
-        if (memcmp(row.motion, like->motion, sizeof row.motion) != 0)
+    for (size_t i = sl_ballots_seek_motion(from, wanted->motion); i < from->count; i++) {
+        const struct sl_ballot row = sl_ballots_row_at(from, i);
+        if (memcmp(row.motion, wanted->motion, sizeof row.motion) != 0)
             break;
-        if (kind == SL_ENTRY_YES &&
-            ((row.verified >> c->quorum & 1) == 0 || row.trustee != like->trustee ||
-             memcmp(row.cited, like->cited, sizeof row.cited) != 0))
+        if (kind == SL_ENTRY_VOTE &&
+            ((row.verified >> walk->quorum & 1) == 0 || row.trustee != wanted->trustee ||
+             memcmp(row.cited, wanted->cited, sizeof row.cited) != 0))
             continue;
-        if (sl_journal_same_key(sl_session_at(c->j, row.session).explained.author, c->but))
+        if (sl_journal_same_key(sl_journal_session_at(walk->j, row.session).brief.author,
+                                walk->except))
             return SL_OK;
         chosen = row;
     }
-    SL_TRY(sl_ballot_body(b, &chosen, &body, err));
-    return c->each(c->who, kind, sl_buf_view(&body), err);
+    SL_TRY(sl_ballots_read_body(b, &chosen, &body, err));
+    return walk->each(walk->ctx, kind, sl_buf_view(&body), err);
 }
 
-static sl_rc give_decision(const struct copying *c, const struct sl_tally *t, struct sl_err *err)
+static sl_rc emit_evidence_of_tally(const struct evidence_walk *walk, const struct sl_tally *t,
+                                    struct sl_err *err)
 {
-    struct sl_ballot like = { 0 };
+    struct sl_ballot wanted = { 0 };
 
-    memcpy(like.motion, t->motion, sizeof like.motion);
-    memcpy(like.cited, t->cited, sizeof like.cited);
-    if (!t->to_block)
-        SL_TRY(give_one(c, SL_ENTRY_ORDER, &like, err));
-    for (like.trustee = 1; like.trustee <= SL_TRUSTEES_MAX; like.trustee++)
-        if ((t->by[c->quorum] >> like.trustee & 1) != 0)
-            SL_TRY(give_one(c, SL_ENTRY_YES, &like, err));
+    memcpy(wanted.motion, t->motion, sizeof wanted.motion);
+    memcpy(wanted.cited, t->cited, sizeof wanted.cited);
+    if (!t->for_block)
+        SL_TRY(emit_motion_or_vote(walk, SL_ENTRY_MOTION, &wanted, err));
+    for (wanted.trustee = 1; wanted.trustee <= SL_TRUSTEES_MAX; wanted.trustee++)
+        if ((t->voters[walk->quorum] >> wanted.trustee & 1) != 0)
+            SL_TRY(emit_motion_or_vote(walk, SL_ENTRY_VOTE, &wanted, err));
     return SL_OK;
 }
 
-sl_rc sl_decisions_each(const struct sl_journal *j, size_t quorum,
-                        const uint8_t but[SL_SIGN_PUBLIC_BYTES], sl_decision_each *each, void *who,
-                        struct sl_err *err)
+sl_rc sl_motions_each_evidence(const struct sl_journal *j, size_t quorum,
+                               const uint8_t except[SL_SIGN_PUBLIC_BYTES],
+                               sl_motions_evidence_fn *each, void *ctx, struct sl_err *err)
 {
-    const struct sl_journal_quorum *q = &sl_journal_orders(j)->quorums[quorum];
-    const struct copying c = { j, quorum, but, each, who };
+    const struct sl_journal_quorum *q = &sl_journal_quorum_chain(j)->quorums[quorum];
+    const struct evidence_walk walk = { j, quorum, except, each, ctx };
     struct sl_tally t;
 
-    for (size_t row = 0; sl_tally_next(ballots_of(j), &row, &t);) {
-        SL_AUTO_FREE(journal_order) *m = NULL;
-        if (sl_journal_enough(q, t.to_block ? handed_by(j, quorum, &t) : t.by[quorum]))
-            SL_TRY(sl_motion_get(j, t.motion, &m, err));
-        if (m != NULL && m->holds)
-            SL_TRY(give_decision(&c, &t, err));
+    for (size_t row = 0; sl_ballots_next_tally(get_ballots(j), &row, &t);) {
+        SL_AUTO_FREE(journal_motion) *m = NULL;
+        if (sl_journal_has_enough_votes(q, t.for_block ? trustees_who_handed_over(j, quorum, &t)
+                                                       : t.voters[quorum]))
+            SL_TRY(sl_motions_find_by_hash(j, t.motion, &m, err));
+        if (m != NULL && m->passed)
+            SL_TRY(emit_evidence_of_tally(&walk, &t, err));
     }
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }

@@ -12,106 +12,109 @@
 #include "base/own.h"
 #include "crypto/secret.h"
 
-#define SLOTS_FIRST 512u /* one page */
+#define INITIAL_SLOTS 512u /* one page */
 
 struct slot {
     uint32_t hash;
     uint32_t row; /* and 1; 0: it is free */
 };
 
-struct sl_places sl_places_new(struct sl_pager *pager)
+struct sl_hash_index sl_hash_index_new(struct sl_pager *pager)
 {
-    struct sl_places p = { .slots = sl_table_new(pager, sizeof(struct slot)) };
+    struct sl_hash_index index = { .slots = sl_table_new(pager, sizeof(struct slot)) };
 
-    sl_random(p.factors, sizeof p.factors);
-    p.factors[0] |= 1; /* an even one would waste places */
-    p.factors[1] |= 1;
-    return p;
+    sl_random_bytes(index.factors, sizeof index.factors);
+    index.factors[0] |= 1; /* an even one would waste places */
+    index.factors[1] |= 1;
+    return index;
 }
 
-void sl_places_clear(struct sl_places *p)
+void sl_hash_index_clear(struct sl_hash_index *index)
 {
-    sl_table_clear(&p->slots);
-    p->count = 0;
+    sl_table_clear(&index->slots);
+    index->count = 0;
 }
 
-struct sl_places_key sl_places_key_of(const uint8_t bytes[static sizeof(struct sl_places_key)])
+struct sl_hash_index_key
+sl_hash_index_make_key(const uint8_t bytes[static sizeof(struct sl_hash_index_key)])
 {
-    struct sl_places_key key;
+    struct sl_hash_index_key key;
 
     memcpy(&key, bytes, sizeof key);
     return key;
 }
 
 /* Multiplied once, numbers that follow each other lie in rows, and some factors make these meet. */
-static uint32_t hash_of(const struct sl_places *p, struct sl_places_key key)
+static uint32_t hash_key(const struct sl_hash_index *index, struct sl_hash_index_key key)
 {
-    const uint64_t sum = key.one * p->factors[0] + key.other * p->factors[1];
+    const uint64_t sum = key.first * index->factors[0] + key.second * index->factors[1];
 
-    return (uint32_t)((sum ^ sum >> 32) * p->factors[0] >> 32);
+    return (uint32_t)((sum ^ sum >> 32) * index->factors[0] >> 32);
 }
 
-static size_t first_slot(const struct sl_table *slots, uint32_t hash)
+static size_t first_slot_for_hash(const struct sl_table *slots, uint32_t hash)
 {
     return (size_t)((uint64_t)hash * slots->count >> 32);
 }
 
-static void put(struct sl_table *slots, struct slot new)
+static void insert_slot(struct sl_table *slots, struct slot new)
 {
-    size_t at = first_slot(slots, new.hash);
-    struct slot there;
+    size_t at = first_slot_for_hash(slots, new.hash);
+    struct slot occupant;
 
-    for (sl_table_get(slots, at, &there); there.row != 0; sl_table_get(slots, at, &there))
+    for (sl_table_get(slots, at, &occupant); occupant.row != 0; sl_table_get(slots, at, &occupant))
         at = (at + 1) & (slots->count - 1);
     sl_table_set(slots, at, &new);
 }
 
-static sl_rc grow(struct sl_places *p, struct sl_err *err)
+static sl_rc grow_index(struct sl_hash_index *index, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) other = sl_table_new(p->slots.bytes.pager, sizeof(struct slot));
-    const struct sl_table old = p->slots;
+    SL_AUTO_CLEAR(table) other = sl_table_new(index->slots.bytes.pager, sizeof(struct slot));
+    const struct sl_table old = index->slots;
 
-    SL_TRY(sl_table_grow(&other, old.count > 0 ? 2 * old.count : SLOTS_FIRST, err));
+    SL_TRY(sl_table_grow(&other, old.count > 0 ? 2 * old.count : INITIAL_SLOTS, err));
     for (size_t i = 0; i < old.count; i++) {
         struct slot s;
         sl_table_get(&old, i, &s);
         if (s.row != 0)
-            put(&other, s);
+            insert_slot(&other, s);
     }
-    p->slots = other;
+    index->slots = other;
     other = old;
     return SL_OK;
 }
 
-sl_rc sl_places_add(struct sl_places *p, struct sl_places_key key, size_t row, struct sl_err *err)
+sl_rc sl_hash_index_add(struct sl_hash_index *index, struct sl_hash_index_key key, size_t row,
+                        struct sl_err *err)
 {
     if (row > INT32_MAX)
         return sl_fail_memory(err);
-    if (p->count >= p->slots.count / 3 * 2)
-        SL_TRY(grow(p, err));
-    put(&p->slots, (struct slot){ hash_of(p, key), (uint32_t)row + 1 });
-    p->count++;
-    return sl_pager_sound(p->slots.bytes.pager, err);
+    if (index->count >= index->slots.count / 3 * 2)
+        SL_TRY(grow_index(index, err));
+    insert_slot(&index->slots, (struct slot){ hash_key(index, key), (uint32_t)row + 1 });
+    index->count++;
+    return sl_pager_status(index->slots.bytes.pager, err);
 }
 
-struct sl_places_look sl_places_look(const struct sl_places *p, struct sl_places_key key)
+struct sl_hash_index_lookup sl_hash_index_begin_lookup(const struct sl_hash_index *index,
+                                                       struct sl_hash_index_key key)
 {
-    const uint32_t hash = hash_of(p, key);
+    const uint32_t hash = hash_key(index, key);
 
-    return (struct sl_places_look){ p, hash, first_slot(&p->slots, hash) };
+    return (struct sl_hash_index_lookup){ index, hash, first_slot_for_hash(&index->slots, hash) };
 }
 
-bool sl_places_next(struct sl_places_look *l, size_t *row)
+bool sl_hash_index_next_candidate(struct sl_hash_index_lookup *lookup, size_t *row)
 {
-    const struct sl_table *slots = &l->in->slots;
+    const struct sl_table *slots = &lookup->index->slots;
     struct slot s;
 
     while (slots->count > 0) {
-        sl_table_get(slots, l->next, &s);
+        sl_table_get(slots, lookup->next, &s);
         if (s.row == 0)
             break;
-        l->next = (l->next + 1) & (slots->count - 1);
-        if (s.hash == l->hash) {
+        lookup->next = (lookup->next + 1) & (slots->count - 1);
+        if (s.hash == lookup->hash) {
             *row = s.row - 1;
             return true;
         }

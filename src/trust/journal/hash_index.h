@@ -9,26 +9,30 @@
 
 #include "base/table.h"
 
-struct sl_places { /* may be moved in memory */
+struct sl_hash_index { /* may be moved in memory */
     struct sl_table slots;
     size_t count;
     uint64_t factors[2];
 };
-struct sl_places sl_places_new(struct sl_pager *pager);
-void sl_places_clear(struct sl_places *p); /* leaves an empty index */
+struct sl_hash_index sl_hash_index_new(struct sl_pager *pager);
+void sl_hash_index_clear(struct sl_hash_index *index); /* leaves an empty index */
 
-struct sl_places_key { /* 16 bytes that distinguish rows */
-    uint64_t one, other;
+struct sl_hash_index_key { /* 16 bytes that distinguish rows */
+    uint64_t first, second;
 };
-struct sl_places_key sl_places_key_of(const uint8_t bytes[static sizeof(struct sl_places_key)]);
+struct sl_hash_index_key
+sl_hash_index_make_key(const uint8_t bytes[static sizeof(struct sl_hash_index_key)]);
 
 /* Adds a row. Returns SL_E_SYSTEM if the pager has failed, or `row` is 2^31 or more. */
-sl_rc sl_places_add(struct sl_places *p, struct sl_places_key key, size_t row, struct sl_err *err);
+sl_rc sl_hash_index_add(struct sl_hash_index *index, struct sl_hash_index_key key, size_t row,
+                        struct sl_err *err);
 
-struct sl_places_look {
-    const struct sl_places *in;
+struct sl_hash_index_lookup {
+    const struct sl_hash_index *index;
     uint32_t hash;
     size_t next;
 };
-struct sl_places_look sl_places_look(const struct sl_places *p, struct sl_places_key key);
-bool sl_places_next(struct sl_places_look *l, size_t *row); /* false: there are no more */
+struct sl_hash_index_lookup sl_hash_index_begin_lookup(const struct sl_hash_index *index,
+                                                       struct sl_hash_index_key key);
+/* false: there are no more */
+bool sl_hash_index_next_candidate(struct sl_hash_index_lookup *lookup, size_t *row);

@@ -13,9 +13,9 @@
 #include "journal/internal.h"
 #include "journal/roles.h"
 
-#define LISTS_LOOKED_AT 8u /* a session's entries have one list of heads, or few */
+#define LISTS_SEARCHED_MAX 8u /* a session's entries have one list of heads, or few */
 
-static struct heads_list list_at(const struct journal_tables *t, size_t index)
+static struct heads_list heads_list_at(const struct journal_tables *t, size_t index)
 {
     struct heads_list l;
 
@@ -23,7 +23,7 @@ static struct heads_list list_at(const struct journal_tables *t, size_t index)
     return l;
 }
 
-static struct seen_head head_at(const struct journal_tables *t, size_t index)
+static struct seen_head seen_head_at(const struct journal_tables *t, size_t index)
 {
     struct seen_head h;
 
@@ -33,17 +33,17 @@ static struct seen_head head_at(const struct journal_tables *t, size_t index)
 
 /* Whether the session has a list of that hash, kind and fate among its newest; it is that of this
  * entry, too, then. */
-static bool has_list(struct sl_journal *j, const struct opened_slip *s,
-                     const struct sl_journal_entry *e)
+static bool reuse_equal_heads_list(struct sl_journal *j, const struct decrypted_entry *decrypted,
+                                   const struct sl_journal_entry *e)
 {
-    size_t at = sl_session_loading(j, e->session).newest_heads;
+    size_t at = sl_journal_session_load_state(j, e->session).newest_heads;
 
-    for (unsigned tries = 0; at > 0 && tries < LISTS_LOOKED_AT; tries++) {
-        struct heads_list l = list_at(j->told, at - 1);
+    for (unsigned tries = 0; at > 0 && tries < LISTS_SEARCHED_MAX; tries++) {
+        struct heads_list l = heads_list_at(j->tables, at - 1);
         if (l.kind == e->kind && l.malformed == e->malformed &&
-            memcmp(l.hash, s->record.heads, sizeof l.hash) == 0) {
+            memcmp(l.hash, decrypted->record.heads, sizeof l.hash) == 0) {
             l.number = e->number < l.number ? e->number : l.number;
-            sl_table_set(&j->told->lists, at - 1, &l);
+            sl_table_set(&j->tables->lists, at - 1, &l);
             return true;
         }
         at = l.older;
@@ -53,48 +53,49 @@ static bool has_list(struct sl_journal *j, const struct opened_slip *s,
 
 /* ---- each head once: sessions of one time have seen much the same ---- */
 
-static sl_rc add_head(struct journal_tables *t, const struct sl_head *head, struct sl_err *err)
+static sl_rc intern_head(struct journal_tables *t, const struct sl_session_head *head,
+                         struct sl_err *err)
 {
-    struct sl_places_key key = sl_places_key_of(head->hash);
+    struct sl_hash_index_key key = sl_hash_index_make_key(head->hash);
     const size_t count = t->heads.count;
 
-    key.other += head->number + sl_places_key_of(head->session).one;
-    struct sl_places_look look = sl_places_look(&t->head_places, key);
-    for (size_t at = 0; sl_places_next(&look, &at);) {
-        const struct sl_head x = head_at(t, at).head;
+    key.second += head->number + sl_hash_index_make_key(head->session).first;
+    struct sl_hash_index_lookup lookup = sl_hash_index_begin_lookup(&t->head_index, key);
+    for (size_t at = 0; sl_hash_index_next_candidate(&lookup, &at);) {
+        const struct sl_session_head x = seen_head_at(t, at).head;
         if (x.number == head->number && memcmp(x.hash, head->hash, sizeof x.hash) == 0 &&
             memcmp(x.session, head->session, sizeof x.session) == 0)
             return sl_table_add_number(&t->seen, at, err);
     }
-    SL_TRY(sl_table_add(&t->heads, &(struct seen_head){ *head, BY_NOBODY }, err));
-    SL_TRY(sl_places_add(&t->head_places, key, count, err));
+    SL_TRY(sl_table_add(&t->heads, &(struct seen_head){ *head, SEEN_BY_NOBODY }, err));
+    SL_TRY(sl_hash_index_add(&t->head_index, key, count, err));
     return sl_table_add_number(&t->seen, count, err);
 }
 
-sl_rc sl_journal_add_heads(struct sl_journal *j, struct sl_view list, struct heads_at *ret,
+sl_rc sl_journal_add_heads(struct sl_journal *j, struct sl_view list, struct heads_range *ret,
                            struct sl_err *err)
 {
-    struct sl_head heads[SL_HEADS_MAX];
-    struct journal_tables *t = j->told;
+    struct sl_session_head heads[SL_HEADS_MAX];
+    struct journal_tables *t = j->tables;
     size_t count = 0;
 
-    SL_TRY(sl_heads_read(list, heads, &count, err));
-    *ret = (struct heads_at){ .from = t->seen.count };
+    SL_TRY(sl_session_heads_read(list, heads, &count, err));
+    *ret = (struct heads_range){ .from = t->seen.count };
     if (count > HEADS_KEPT_MAX - t->heads.count) {
-        ret->over = count;
+        ret->overflow = count;
         return SL_OK;
     }
     for (size_t i = 0; i < count; i++)
-        SL_TRY(add_head(t, &heads[i], err));
+        SL_TRY(intern_head(t, &heads[i], err));
     ret->count = count;
     return SL_OK;
 }
 
-static sl_rc add_list(struct sl_journal *j, const struct opened_slip *s,
-                      const struct sl_journal_entry *e, const struct heads_at *heads,
-                      struct sl_err *err)
+static sl_rc add_heads_list(struct sl_journal *j, const struct decrypted_entry *decrypted,
+                            const struct sl_journal_entry *e, const struct heads_range *heads,
+                            struct sl_err *err)
 {
-    struct loading_session loading = sl_session_loading(j, e->session);
+    struct session_load_state loading = sl_journal_session_load_state(j, e->session);
     struct heads_list new = { .session = e->session,
                               .number = e->number,
                               .kind = e->kind,
@@ -103,120 +104,124 @@ static sl_rc add_list(struct sl_journal *j, const struct opened_slip *s,
                               .count = heads->count,
                               .older = loading.newest_heads };
 
-    memcpy(new.hash, s->record.heads, sizeof new.hash);
-    SL_TRY(sl_table_add(&j->told->lists, &new, err));
-    loading.newest_heads = (uint32_t)j->told->lists.count;
-    sl_table_set(&j->told->loading, e->session, &loading);
+    memcpy(new.hash, decrypted->record.heads, sizeof new.hash);
+    SL_TRY(sl_table_add(&j->tables->lists, &new, err));
+    loading.newest_heads = (uint32_t)j->tables->lists.count;
+    sl_table_set(&j->tables->loading, e->session, &loading);
     return SL_OK;
 }
 
-sl_rc sl_journal_note_heads(struct sl_journal *j, const struct opened_slip *s,
-                            const struct sl_journal_entry *e, struct sl_err *err)
+sl_rc sl_journal_record_entry_heads(struct sl_journal *j, const struct decrypted_entry *decrypted,
+                                    const struct sl_journal_entry *e, struct sl_err *err)
 {
-    struct heads_at heads = s->heads != NULL ? *s->heads : (struct heads_at){ 0 };
+    struct heads_range heads =
+        decrypted->heads != NULL ? *decrypted->heads : (struct heads_range){ 0 };
 
-    if ((s->heads != NULL && heads.count + heads.over == 0) || has_list(j, s, e))
+    if ((decrypted->heads != NULL && heads.count + heads.overflow == 0) ||
+        reuse_equal_heads_list(j, decrypted, e))
         return SL_OK;
-    if (s->heads == NULL)
-        SL_TRY(sl_journal_add_heads(j, s->slip.heads, &heads, err));
-    j->heads_over += heads.over;
-    return heads.count > 0 ? add_list(j, s, e, &heads, err) : SL_OK;
+    if (decrypted->heads == NULL)
+        SL_TRY(sl_journal_add_heads(j, decrypted->stored.heads, &heads, err));
+    j->heads_skipped += heads.overflow;
+    return heads.count > 0 ? add_heads_list(j, decrypted, e, &heads, err) : SL_OK;
 }
 
 /* Whether an entry is believed that brings the list. */
-static bool counts(const struct sl_journal *j, const struct heads_list *l)
+static bool is_heads_list_trusted(const struct sl_journal *j, const struct heads_list *l)
 {
-    const struct sl_journal_session s = sl_session_at(j, l->session);
+    const struct sl_journal_session s = sl_journal_session_at(j, l->session);
 
-    return s.believed && l->number < s.believed_below && sl_journal_may(s.role, l->kind) &&
+    return s.trusted && l->number < s.trusted_below && sl_journal_role_may_write(s.role, l->kind) &&
            !l->malformed;
 }
 
 /* Heads give the number of an entry; here it counts entries. */
-static sl_rc name_seen(struct sl_journal *j, const struct seen_head *seen, struct sl_err *err)
+static sl_rc expect_seen_head(struct sl_journal *j, const struct seen_head *seen,
+                              struct sl_err *err)
 {
-    struct sl_head head = seen->head;
+    struct sl_session_head head = seen->head;
 
     if (head.number < UINT64_MAX)
         head.number++;
-    return sl_journal_name(j, &head, seen->by, err);
+    return sl_journal_expect_head(j, &head, seen->seen_by, err);
 }
 
 sl_rc sl_journal_compare_heads(struct sl_journal *j, struct sl_err *err)
 {
-    struct journal_tables *t = j->told;
+    struct journal_tables *t = j->tables;
 
     for (size_t i = 0; i < t->lists.count; i++) {
-        const struct heads_list l = list_at(t, i);
-        for (size_t k = counts(j, &l) ? 0 : l.count; k < l.count; k++) {
-            const size_t index = sl_table_number(&t->seen, l.from + k);
-            struct seen_head h = head_at(t, index);
-            if (h.by <= l.session)
+        const struct heads_list l = heads_list_at(t, i);
+        for (size_t k = is_heads_list_trusted(j, &l) ? 0 : l.count; k < l.count; k++) {
+            const size_t index = sl_table_get_number(&t->seen, l.from + k);
+            struct seen_head h = seen_head_at(t, index);
+            if (h.seen_by <= l.session)
                 continue;
-            h.by = l.session;
+            h.seen_by = l.session;
             sl_table_set(&t->heads, index, &h);
         }
     }
     for (size_t i = 0; i < t->heads.count; i++) {
-        const struct seen_head h = head_at(t, i);
-        if (h.by != BY_NOBODY)
-            SL_TRY(name_seen(j, &h, err));
+        const struct seen_head h = seen_head_at(t, i);
+        if (h.seen_by != SEEN_BY_NOBODY)
+            SL_TRY(expect_seen_head(j, &h, err));
     }
-    for (size_t i = 0; i < t->kept_count; i++) /* who takes a key back has seen what stays */
-        if (sl_session_at(j, t->kept[i].word.session).believed)
-            SL_TRY(sl_journal_name(j, &t->kept[i].head, t->kept[i].word.session, err));
+    for (size_t i = 0; i < t->range_count; i++) /* who takes a key back has seen what stays */
+        if (sl_journal_session_at(j, t->ranges[i].position.session).trusted)
+            SL_TRY(
+                sl_journal_expect_head(j, &t->ranges[i].head, t->ranges[i].position.session, err));
     return sl_journal_count_missing(j, err);
 }
 
-static struct sl_head head_in(const struct journal_tables *t, const struct heads_list *l,
-                              size_t number)
+static struct sl_session_head get_head_of_list(const struct journal_tables *t,
+                                               const struct heads_list *l, size_t number)
 {
-    return head_at(t, sl_table_number(&t->seen, l->from + number)).head;
+    return seen_head_at(t, sl_table_get_number(&t->seen, l->from + number)).head;
 }
 
-void sl_journal_each_seen(const struct sl_journal *j, seen_session *each, void *who)
+void sl_journal_each_seen_session(const struct sl_journal *j, seen_session_fn *each, void *ctx)
 {
-    for (size_t i = 0; i < j->told->lists.count; i++) {
-        const struct heads_list l = list_at(j->told, i);
-        for (size_t k = counts(j, &l) ? 0 : l.count; k < l.count; k++)
-            each(who, j, head_in(j->told, &l, k).session, l.session);
+    for (size_t i = 0; i < j->tables->lists.count; i++) {
+        const struct heads_list l = heads_list_at(j->tables, i);
+        for (size_t k = is_heads_list_trusted(j, &l) ? 0 : l.count; k < l.count; k++)
+            each(ctx, j, get_head_of_list(j->tables, &l, k).session, l.session);
     }
 }
 
 /* ---- what this journal has seen ---- */
 
-struct newest {
+struct newest_entry {
     struct sl_journal_entry entry;
     uint8_t session[SL_SESSION_BYTES];
 };
 
-static bool wrote_later(const struct newest *a, const struct newest *b)
+static bool is_newer_entry(const struct newest_entry *a, const struct newest_entry *b)
 {
-    if (a->entry.claimed != b->entry.claimed)
-        return a->entry.claimed > b->entry.claimed;
+    if (a->entry.claimed_time != b->entry.claimed_time)
+        return a->entry.claimed_time > b->entry.claimed_time;
     return memcmp(a->session, b->session, SL_SESSION_BYTES) < 0;
 }
 
-static int by_session(const void *a, const void *b)
+static int compare_by_session(const void *a, const void *b)
 {
-    return memcmp(((const struct sl_head *)a)->session, ((const struct sl_head *)b)->session,
-                  SL_SESSION_BYTES);
+    return memcmp(((const struct sl_session_head *)a)->session,
+                  ((const struct sl_session_head *)b)->session, SL_SESSION_BYTES);
 }
 
-sl_rc sl_journal_heads(const struct sl_journal *j, struct sl_head ret[SL_HEADS_MAX], size_t *count,
-                       struct sl_err *err)
+sl_rc sl_journal_list_heads(const struct sl_journal *j, struct sl_session_head ret[SL_HEADS_MAX],
+                            size_t *count, struct sl_err *err)
 {
-    struct newest top[SL_HEADS_MAX + 1]; /* the latest first, and one to fall off */
+    struct newest_entry top[SL_HEADS_MAX + 1]; /* the latest first, and one to fall off */
     size_t found = 0;
 
     for (size_t i = 0; i < j->session_count; i++) {
-        const struct sl_journal_session s = sl_session_at(j, i);
+        const struct sl_journal_session s = sl_journal_session_at(j, i);
         if (s.newest == SIZE_MAX || s.outranked)
             continue;
-        struct newest new = { .entry = sl_entry_at(j, s.newest) };
-        memcpy(new.session, s.explained.session, sizeof new.session);
+        struct newest_entry new = { .entry = sl_journal_entry_at(j, s.newest) };
+        memcpy(new.session, s.brief.session, sizeof new.session);
         size_t at = found;
-        for (; at > 0 && wrote_later(&new, &top[at - 1]); at--)
+        for (; at > 0 && is_newer_entry(&new, &top[at - 1]); at--)
             top[at] = top[at - 1];
         top[at] = new;
         found += found < SL_HEADS_MAX ? 1 : 0;
@@ -224,14 +229,14 @@ sl_rc sl_journal_heads(const struct sl_journal *j, struct sl_head ret[SL_HEADS_M
     for (size_t i = 0; i < found; i++) {
         ret[i].number = top[i].entry.number;
         memcpy(ret[i].session, top[i].session, sizeof ret[i].session);
-        SL_TRY(sl_journal_hash(j, &top[i].entry, ret[i].hash, err));
+        SL_TRY(sl_journal_entry_hash(j, &top[i].entry, ret[i].hash, err));
     }
-    qsort(ret, found, sizeof *ret, by_session);
+    qsort(ret, found, sizeof *ret, compare_by_session);
     *count = found;
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }
 
-int64_t sl_seen_since(const struct sl_table *since, size_t session)
+int64_t sl_journal_first_seen_time_of(const struct sl_table *since, size_t session)
 {
     int64_t when = 0;
 
@@ -241,50 +246,52 @@ int64_t sl_seen_since(const struct sl_table *since, size_t session)
 
 /* When who wrote that list had seen what stands in it, as far as anybody else can tell: a maker's
  * own word counts from when others saw the maker's session. */
-static int64_t time_of(const struct sl_journal *j, const struct heads_list *l,
-                       const struct sl_table *since)
+static int64_t credible_time_of_list(const struct sl_journal *j, const struct heads_list *l,
+                                     const struct sl_table *since)
 {
     char alias[SL_ALIAS_MAX + 1];
-    size_t entry = sl_journal_find(j, l->session, l->number);
+    size_t entry = sl_journal_find_entry(j, l->session, l->number);
 
-    if (!sl_session_at(j, l->session).believed || entry == j->entry_count)
+    if (!sl_journal_session_at(j, l->session).trusted || entry == j->entry_count)
         return INT64_MAX;
-    return sl_journal_is_maker(j, sl_session_at(j, l->session).explained.author, alias)
-               ? sl_seen_since(since, l->session)
-               : sl_entry_at(j, entry).claimed;
+    return sl_authority_is_or_was_admin(j, sl_journal_session_at(j, l->session).brief.author, alias)
+               ? sl_journal_first_seen_time_of(since, l->session)
+               : sl_journal_entry_at(j, entry).claimed_time;
 }
 
-sl_rc sl_journal_seen_since(const struct sl_journal *j, struct sl_table *ret, struct sl_err *err)
+sl_rc sl_journal_first_seen_times(const struct sl_journal *j, struct sl_table *ret,
+                                  struct sl_err *err)
 {
-    const struct journal_tables *t = j->told;
-    bool more = true;
+    const struct journal_tables *t = j->tables;
+    bool changed = true;
 
-    assert(!t->heads_forgotten);
+    assert(!t->heads_freed);
     *ret = sl_table_new(j->pager, sizeof(int64_t));
     for (size_t i = 0; i < j->session_count; i++)
         SL_TRY(sl_table_add(ret, &(int64_t){ INT64_MAX }, err));
-    while (more) {
-        more = false;
+    while (changed) {
+        changed = false;
         for (size_t i = 0; i < t->lists.count; i++) {
-            const struct heads_list l = list_at(t, i);
-            const int64_t when = time_of(j, &l, ret);
+            const struct heads_list l = heads_list_at(t, i);
+            const int64_t when = credible_time_of_list(j, &l, ret);
             for (size_t k = 0; when < INT64_MAX && k < l.count; k++) {
-                size_t session = sl_journal_session(j, head_in(t, &l, k).session);
-                if (session == j->session_count || sl_seen_since(ret, session) <= when)
+                size_t session = sl_journal_session_by_key(j, get_head_of_list(t, &l, k).session);
+                if (session == j->session_count ||
+                    sl_journal_first_seen_time_of(ret, session) <= when)
                     continue;
                 sl_table_set(ret, session, &when);
-                more = true;
+                changed = true;
             }
         }
     }
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }
 
-void sl_journal_forget_heads(struct journal_tables *t)
+void sl_journal_free_heads(struct journal_tables *t)
 {
     sl_table_clear(&t->lists);
     sl_table_clear(&t->heads);
     sl_table_clear(&t->seen);
-    sl_places_clear(&t->head_places);
-    t->heads_forgotten = true;
+    sl_hash_index_clear(&t->head_index);
+    t->heads_freed = true;
 }

@@ -9,61 +9,66 @@
 
 #include "crypto/secret.h"
 
-#define ROOM_FIRST 64u
+#define INITIAL_CAPACITY 64u
 
-struct sl_once_kept {
+struct sl_interned_string {
     size_t len;
     char bytes[];
 };
 
 /* Where they stand, or would. */
-static struct sl_once_kept **place_of(const struct sl_once *n, struct sl_view bytes)
+static struct sl_interned_string **find_slot(const struct sl_intern_table *table,
+                                             struct sl_view bytes)
 {
-    size_t p = (size_t)sl_short_hash(n->key, bytes) & (n->room - 1);
+    size_t i = (size_t)sl_digest_siphash64(table->key, bytes) & (table->capacity - 1);
 
-    while (n->places[p] != NULL && (n->places[p]->len != bytes.len ||
-                                    memcmp(n->places[p]->bytes, bytes.at, bytes.len) != 0))
-        p = (p + 1) & (n->room - 1);
-    return &n->places[p];
+    while (table->slots[i] != NULL && (table->slots[i]->len != bytes.len ||
+                                       memcmp(table->slots[i]->bytes, bytes.at, bytes.len) != 0))
+        i = (i + 1) & (table->capacity - 1);
+    return &table->slots[i];
 }
 
-static sl_rc grow(struct sl_once *n, struct sl_err *err)
+static sl_rc grow_table(struct sl_intern_table *table, struct sl_err *err)
 {
-    struct sl_once more = { .count = n->count, .room = n->room > 0 ? 2 * n->room : ROOM_FIRST };
+    struct sl_intern_table larger = { .count = table->count,
+                                      .capacity = table->capacity > 0 ? 2 * table->capacity
+                                                                      : INITIAL_CAPACITY };
 
-    more.places = calloc(more.room, sizeof(struct sl_once_kept *));
-    SL_TRY(sl_have(more.places, err));
-    sl_random(more.key, sizeof more.key);
-    for (size_t i = 0; i < n->room; i++) {
-        struct sl_once_kept *k = n->places[i];
-        if (k != NULL)
-            *place_of(&more, (struct sl_view){ (const uint8_t *)k->bytes, k->len }) = k;
+    larger.slots = calloc(larger.capacity, sizeof(struct sl_interned_string *));
+    SL_TRY(sl_check_alloc(larger.slots, err));
+    sl_random_bytes(larger.key, sizeof larger.key);
+    for (size_t i = 0; i < table->capacity; i++) {
+        struct sl_interned_string *string = table->slots[i];
+        if (string != NULL)
+            *find_slot(&larger, (struct sl_view){ (const uint8_t *)string->bytes, string->len }) =
+                string;
     }
-    free(n->places);
-    *n = more;
+    free(table->slots);
+    *table = larger;
     return SL_OK;
 }
 
-sl_rc sl_once_keep(struct sl_once *n, struct sl_view bytes, const char **ret, struct sl_err *err)
+sl_rc sl_intern_string(struct sl_intern_table *table, struct sl_view bytes, const char **ret,
+                       struct sl_err *err)
 {
-    if (n->count >= n->room / 2)
-        SL_TRY(grow(n, err));
-    struct sl_once_kept **place = place_of(n, bytes);
-    if (*place == NULL) {
-        *place = calloc(1, sizeof **place + bytes.len + 1);
-        SL_TRY(sl_have(*place, err));
-        (*place)->len = bytes.len;
-        memcpy((*place)->bytes, bytes.at, bytes.len);
-        n->count++;
+    if (table->count >= table->capacity / 2)
+        SL_TRY(grow_table(table, err));
+    struct sl_interned_string **slot = find_slot(table, bytes);
+    if (*slot == NULL) {
+        *slot = calloc(1, sizeof **slot + bytes.len + 1);
+        SL_TRY(sl_check_alloc(*slot, err));
+        (*slot)->len = bytes.len;
+        memcpy((*slot)->bytes, bytes.at, bytes.len);
+        table->count++;
     }
-    *ret = (*place)->bytes;
+    *ret = (*slot)->bytes;
     return SL_OK;
 }
 
-void sl_once_clear(struct sl_once *n)
+void sl_intern_table_clear(struct sl_intern_table *table)
 {
-    for (size_t i = 0; i < n->room; i++)
-        free(n->places[i]);
-    free(n->places);
-    *n = (struct sl_once){ 0 };
+    for (size_t i = 0; i < table->capacity; i++)
+        free(table->slots[i]);
+    free(table->slots);
+    *table = (struct sl_intern_table){ 0 };
 }

@@ -8,13 +8,13 @@
 #include "journal/load.h"
 
 struct sl_keeper_use {
-    struct sl_seat seat;  /* the keeper in question */
-    bool proved_footage;  /* an offload verified footage there */
+    struct sl_keeper_slot slot; /* the keeper in question */
+    bool has_verified_footage;  /* an offload verified footage there */
     bool used_by_trustee; /* a trustee's session has this seat; no administrator can forge that */
     bool used;            /* some session has this seat */
 };
 
-/* Fills in each element of `asked`, and reorders the array. The journal must have been loaded with
+/* Fills in each element of `uses`, and reorders the array. The journal must have been loaded with
  * its rolls, not with `people`. */
-sl_rc sl_journal_keeper_use(const struct sl_journal *j, struct sl_keeper_use **asked, size_t count,
-                            struct sl_err *err);
+sl_rc sl_keeper_use_find_evidence(const struct sl_journal *j, struct sl_keeper_use **uses,
+                                  size_t count, struct sl_err *err);

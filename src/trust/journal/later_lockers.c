@@ -17,219 +17,230 @@
 #include "journal/roles.h"
 #include "quorum/later_locker.h"
 
-#define DIGITS_LEAST 4u
-#define CHAIN_MAX    256u /* replacements; a longer chain can only be a forged cycle */
+#define DIGITS_MIN 4u
+#define CHAIN_MAX  256u /* replacements; a longer chain can only be a forged cycle */
 
 /* ---- the list ---- */
 
 /* LOCKER-7: revoking an administrator must not make footage unreadable. */
 static bool is_by_administrator(const struct sl_journal_entry *e, uint32_t kind)
 {
-    return e->kind == kind && !e->malformed && e->says->by.role == SL_ROLE_MAKER;
+    return e->kind == kind && !e->malformed && e->fields->author.role == SL_ROLE_ADMIN;
 }
 
 /* LATER-3 */
-static bool has_right_id(const struct sl_journal *j, const struct sl_journal_entry *e,
-                         const struct sl_locker_name *said)
+static bool has_valid_locker_id(const struct sl_journal *j, const struct sl_journal_entry *e,
+                                const struct sl_locker_name *announced)
 {
-    const bool trustees = j->vault->quorum_bytes > 0;
+    const bool has_trustees = j->vault->quorum_bytes > 0;
     char recipient[SL_AGE_RECIPIENT_TEXT];
     struct sl_point c;
     struct sl_id id;
 
-    if (trustees) {
-        const size_t at = sl_journal_entry(j, e->session, e->number - 1);
+    if (has_trustees) {
+        const size_t at = sl_journal_entry_index(j, e->session, e->number - 1);
         if (e->number == 0 || at == j->entry_count)
             return false;
-        const struct sl_journal_entry key = sl_entry_at(j, at);
-        const struct sl_entry_says says = sl_entry_row(j, &key).other;
-        if (key.kind != SL_ENTRY_LOCKER || !sl_id_same(&says.locker, &said->id))
+        const struct sl_journal_entry key = sl_journal_entry_at(j, at);
+        const struct sl_entry_fields fields = sl_journal_entry_row(j, &key).other;
+        if (key.kind != SL_ENTRY_LOCKER || !sl_id_equal(&fields.locker, &announced->id))
             return false;
-        memcpy(c.bytes, says.to, sizeof c.bytes);
+        memcpy(c.bytes, fields.subject_key, sizeof c.bytes);
     }
-    sl_age_recipient_text(&said->recipient, recipient);
-    sl_later_locker_id_of(j->vault->production, trustees ? &c : NULL, recipient, said->name, &id);
-    return sl_id_same(&id, &said->id);
+    sl_age_recipient_to_text(&announced->recipient, recipient);
+    sl_later_locker_derive_id(j->vault->production, has_trustees ? &c : NULL, recipient,
+                              announced->name, &id);
+    return sl_id_equal(&id, &announced->id);
 }
 
 /* The id is the first member, so this also compares an id with a locker. */
-static int by_id(const void *a, const void *b)
+static int compare_by_id(const void *a, const void *b)
 {
     return memcmp(a, b, sizeof(struct sl_id));
 }
 
-static int by_id_best_first(const void *a, const void *b)
+static int compare_by_id_trusted_first(const void *a, const void *b)
 {
-    const struct sl_journal_later *x = a, *y = b;
+    const struct sl_journal_later_locker *x = a, *y = b;
 
-    if (by_id(x, y) != 0)
-        return by_id(x, y);
+    if (compare_by_id(x, y) != 0)
+        return compare_by_id(x, y);
     if (x->trusted != y->trusted)
         return x->trusted ? -1 : 1;
-    return memcmp(x->entry->says->hash, y->entry->says->hash, SL_SHA256_BYTES);
+    return memcmp(x->entry->fields->hash, y->entry->fields->hash, SL_SHA256_BYTES);
 }
 
-static void collect(struct sl_journal *j)
+static void collect_announced_lockers(struct sl_journal *j)
 {
-    struct sl_later_list *all = &j->later;
+    struct sl_later_locker_list *all = &j->later_lockers;
     size_t count = 0;
 
-    for (const struct sl_journal_entry *e = j->words.at; e < j->words.at + j->words.count; e++) {
+    for (const struct sl_journal_entry *e = j->control.at; e < j->control.at + j->control.count;
+         e++) {
         if (!is_by_administrator(e, SL_ENTRY_LOCKER_NAME))
             continue;
-        struct sl_journal_later l = { .claimed = e->claimed,
-                                      .entry = e,
-                                      .author = e->says->by.alias,
-                                      .session = e->session,
-                                      .trusted = e->trust == SL_TRUST_YES };
-        sl_table_get(&all->parsed, e->says->row, &l.said);
-        if (!has_right_id(j, e, &l.said))
+        struct sl_journal_later_locker l = { .claimed_time = e->claimed_time,
+                                             .entry = e,
+                                             .author = e->fields->author.alias,
+                                             .session = e->session,
+                                             .trusted = e->trust == SL_TRUST_YES };
+        sl_table_get(&all->parsed, e->fields->row, &l.announced);
+        if (!has_valid_locker_id(j, e, &l.announced))
             continue;
         /* The id does not bind `replaces`, so a stolen key can repeat the entry with another. */
-        const struct sl_later_locker *known = sl_later_remembered(j->vault, &l.said.id);
+        const struct sl_later_locker *known = sl_later_locker_find_saved(j->vault, &l.announced.id);
         if (!l.trusted)
-            l.said.replaces = (struct sl_id){ { 0 } };
-        else if (known != NULL && known->own)
-            l.said.replaces = known->said.replaces;
+            l.announced.replaces = (struct sl_id){ { 0 } };
+        else if (known != NULL && known->created_here)
+            l.announced.replaces = known->announced.replaces;
         all->at[count++] = l;
     }
-    qsort(all->at, count, sizeof *all->at, by_id_best_first);
+    qsort(all->at, count, sizeof *all->at, compare_by_id_trusted_first);
     for (size_t i = 0; i < count; i++)
-        if (all->count == 0 || by_id(&all->at[all->count - 1], &all->at[i]) != 0)
+        if (all->count == 0 || compare_by_id(&all->at[all->count - 1], &all->at[i]) != 0)
             all->at[all->count++] = all->at[i];
 }
 
-static bool is_from_setup(const struct sl_vault *v, const struct sl_id *id)
+static bool is_locker_from_setup(const struct sl_vault *v, const struct sl_id *id)
 {
-    const int locker = sl_vault_locker_of(v, id, 0);
+    const int locker = sl_vault_find_locker_by_id(v, id, 0);
 
-    return locker >= 0 && !v->later[locker].is;
+    return locker >= 0 && !v->later[locker].is_later;
 }
 
-static void find_family(const struct sl_journal *j, struct sl_journal_later *l)
+static void trace_replacement_chain(const struct sl_journal *j, struct sl_journal_later_locker *l)
 {
-    const struct sl_journal_later *at = l, *before = NULL;
+    const struct sl_journal_later_locker *at = l, *before = NULL;
     uint32_t depth = 0;
 
-    for (; depth < CHAIN_MAX && (before = sl_journal_later(j, &at->said.replaces)) != NULL; depth++)
+    for (; depth < CHAIN_MAX &&
+           (before = sl_journal_later_locker_by_id(j, &at->announced.replaces)) != NULL;
+         depth++)
         at = before;
     if (depth == CHAIN_MAX) {
         at = l;
         depth = 0;
     }
-    const bool from_setup = is_from_setup(j->vault, &at->said.replaces);
-    l->family = from_setup ? at->said.replaces : at->said.id;
+    const bool from_setup = is_locker_from_setup(j->vault, &at->announced.replaces);
+    l->family = from_setup ? at->announced.replaces : at->announced.id;
     l->depth = depth + (from_setup ? 1 : 0);
 }
 
 /* ---- names (LOCKER-8) ---- */
 
-static bool is_in_use(const struct sl_vault *v, const char *name)
+static bool is_locker_name_in_use(const struct sl_vault *v, const char *name)
 {
     for (size_t i = 0; i < v->remembered_count; i++)
-        if (strcmp(v->remembered[i].shown, name) == 0)
+        if (strcmp(v->remembered[i].local_name, name) == 0)
             return true;
-    return sl_vault_locker(v, name) >= 0 || strncmp(name, "text-", strlen("text-")) == 0;
+    return sl_vault_find_locker(v, name) >= 0 || strncmp(name, "text-", strlen("text-")) == 0;
 }
 
-static int by_name(const void *a, const void *b)
+static int compare_by_name(const void *a, const void *b)
 {
-    const struct sl_journal_later *x = a, *y = b;
-    const int order = strcmp(x->said.name, y->said.name);
+    const struct sl_journal_later_locker *x = a, *y = b;
+    const int order = strcmp(x->announced.name, y->announced.name);
 
-    return order != 0 ? order : by_id(x, y);
+    return order != 0 ? order : compare_by_id(x, y);
 }
 
-static size_t digits_in_common(const struct sl_journal_later *a, const struct sl_journal_later *b)
+static size_t common_id_prefix_length(const struct sl_journal_later_locker *a,
+                                      const struct sl_journal_later_locker *b)
 {
-    char x[SL_FOLDER_TEXT], y[SL_FOLDER_TEXT];
+    char x[SL_ID_TEXT], y[SL_ID_TEXT];
     size_t count = 0;
 
-    sl_id_text(&a->said.id, x);
-    sl_id_text(&b->said.id, y);
+    sl_id_text(&a->announced.id, x);
+    sl_id_text(&b->announced.id, y);
     while (x[count] != '\0' && x[count] == y[count])
         count++;
     return count;
 }
 
-/* `same` are the lockers of one name, sorted by id. The plain name goes to the only one, or to the
+/* `group` are the lockers of one name, sorted by id. The plain name goes to the only one, or to the
  * only trusted one. */
-static void name_each(const struct sl_vault *v, struct sl_journal_later *same, size_t count)
+static void disambiguate_locker_names(const struct sl_vault *v,
+                                      struct sl_journal_later_locker *group, size_t count)
 {
-    const bool free = !is_in_use(v, same->said.name);
+    const bool name_is_free = !is_locker_name_in_use(v, group->announced.name);
     size_t trusted = 0;
 
     for (size_t i = 0; i < count; i++)
-        trusted += same[i].trusted ? 1 : 0;
+        trusted += group[i].trusted ? 1 : 0;
     for (size_t i = 0; i < count; i++) {
-        struct sl_journal_later *l = &same[i];
-        const struct sl_later_locker *known = sl_later_remembered(v, &l->said.id);
-        const size_t before = i > 0 ? digits_in_common(l, l - 1) : 0;
-        const size_t after = i + 1 < count ? digits_in_common(l, l + 1) : 0;
+        struct sl_journal_later_locker *l = &group[i];
+        const struct sl_later_locker *known = sl_later_locker_find_saved(v, &l->announced.id);
+        const size_t before = i > 0 ? common_id_prefix_length(l, l - 1) : 0;
+        const size_t after = i + 1 < count ? common_id_prefix_length(l, l + 1) : 0;
         const size_t digits = 1 + (before > after ? before : after);
         if (known != NULL) {
-            memcpy(l->shown, known->shown, sizeof l->shown);
-        } else if (free && (count == 1 || (l->trusted && trusted == 1))) {
-            memcpy(l->shown, l->said.name, sizeof l->shown);
+            memcpy(l->local_name, known->local_name, sizeof l->local_name);
+        } else if (name_is_free && (count == 1 || (l->trusted && trusted == 1))) {
+            memcpy(l->local_name, l->announced.name, sizeof l->local_name);
         } else {
-            sl_later_long_name(&l->said, digits > DIGITS_LEAST ? digits : DIGITS_LEAST, l->shown);
-            if (is_in_use(v, l->shown))
-                sl_later_long_name(&l->said, SL_FOLDER_TEXT - 1, l->shown);
+            sl_later_locker_name_with_id(&l->announced, digits > DIGITS_MIN ? digits : DIGITS_MIN,
+                                         l->local_name);
+            if (is_locker_name_in_use(v, l->local_name))
+                sl_later_locker_name_with_id(&l->announced, SL_ID_TEXT - 1, l->local_name);
         }
     }
 }
 
-static void give_names(const struct sl_vault *v, struct sl_later_list *all)
+static void assign_local_names(const struct sl_vault *v, struct sl_later_locker_list *all)
 {
-    qsort(all->at, all->count, sizeof *all->at, by_name);
+    qsort(all->at, all->count, sizeof *all->at, compare_by_name);
     for (size_t first = 0, end = 0; first < all->count; first = end) {
-        while (end < all->count && strcmp(all->at[end].said.name, all->at[first].said.name) == 0)
+        while (end < all->count &&
+               strcmp(all->at[end].announced.name, all->at[first].announced.name) == 0)
             end++;
-        name_each(v, &all->at[first], end - first);
+        disambiguate_locker_names(v, &all->at[first], end - first);
     }
-    qsort(all->at, all->count, sizeof *all->at, by_id);
+    qsort(all->at, all->count, sizeof *all->at, compare_by_id);
 }
 
-sl_rc sl_journal_list_later(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_list_later_lockers(struct sl_journal *j, struct sl_err *err)
 {
-    struct sl_later_list *all = &j->later;
+    struct sl_later_locker_list *all = &j->later_lockers;
 
     if (all->parsed.count == 0)
         return SL_OK;
     all->at = calloc(all->parsed.count, sizeof *all->at);
-    SL_TRY(sl_have(all->at, err));
-    collect(j);
+    SL_TRY(sl_check_alloc(all->at, err));
+    collect_announced_lockers(j);
     sl_table_clear(&all->parsed);
-    give_names(j->vault, all);
+    assign_local_names(j->vault, all);
     for (size_t i = 0; i < all->count; i++)
-        find_family(j, &all->at[i]);
-    return sl_journal_sound(j, err);
+        trace_replacement_chain(j, &all->at[i]);
+    return sl_journal_status(j, err);
 }
 
 /* ---- looking up ---- */
 
-const struct sl_journal_later *sl_journal_later(const struct sl_journal *j, const struct sl_id *id)
+const struct sl_journal_later_locker *sl_journal_later_locker_by_id(const struct sl_journal *j,
+                                                                    const struct sl_id *id)
 {
-    if (j == NULL || j->later.count == 0)
+    if (j == NULL || j->later_lockers.count == 0)
         return NULL;
-    return bsearch(id, j->later.at, j->later.count, sizeof *j->later.at, by_id);
+    return bsearch(id, j->later_lockers.at, j->later_lockers.count, sizeof *j->later_lockers.at,
+                   compare_by_id);
 }
 
-const struct sl_journal_later *sl_journal_later_named(const struct sl_journal *j, const char *name)
+const struct sl_journal_later_locker *sl_journal_later_locker_by_name(const struct sl_journal *j,
+                                                                      const char *name)
 {
     const char *digits = strchr(name, '~');
-    const struct sl_journal_later *by_digits = NULL;
+    const struct sl_journal_later_locker *by_digits = NULL;
     size_t count = 0;
 
-    for (size_t i = 0; j != NULL && i < j->later.count; i++) {
-        const struct sl_journal_later *l = &j->later.at[i];
-        char spelt[SL_ALIAS_MAX + 1];
-        if (strcmp(l->shown, name) == 0)
+    for (size_t i = 0; j != NULL && i < j->later_lockers.count; i++) {
+        const struct sl_journal_later_locker *l = &j->later_lockers.at[i];
+        char long_name[SL_ALIAS_MAX + 1];
+        if (strcmp(l->local_name, name) == 0)
             return l;
-        if (digits == NULL || strlen(digits + 1) < DIGITS_LEAST)
+        if (digits == NULL || strlen(digits + 1) < DIGITS_MIN)
             continue;
-        sl_later_long_name(&l->said, strnlen(digits + 1, SL_FOLDER_TEXT - 1), spelt);
-        if (strcmp(spelt, name) == 0) {
+        sl_later_locker_name_with_id(&l->announced, strnlen(digits + 1, SL_ID_TEXT - 1), long_name);
+        if (strcmp(long_name, name) == 0) {
             by_digits = l;
             count++;
         }
@@ -239,161 +250,175 @@ const struct sl_journal_later *sl_journal_later_named(const struct sl_journal *j
 
 const char *sl_journal_locker_name(const struct sl_journal *j, const struct sl_id *id)
 {
-    const struct sl_journal_later *l = sl_journal_later(j, id);
+    const struct sl_journal_later_locker *l = sl_journal_later_locker_by_id(j, id);
 
     for (size_t i = 0; i < j->vault->locker_count; i++)
-        if (sl_id_same(&j->vault->lockers[i].id, id))
+        if (sl_id_equal(&j->vault->lockers[i].id, id))
             return j->vault->lockers[i].alias;
-    return l != NULL ? l->shown : NULL;
+    return l != NULL ? l->local_name : NULL;
 }
 
-const struct sl_journal_later *sl_journal_replacement(const struct sl_journal *j,
-                                                      const struct sl_id *id)
+const struct sl_journal_later_locker *sl_journal_replacement_locker(const struct sl_journal *j,
+                                                                    const struct sl_id *id)
 {
-    const struct sl_journal_later *old = sl_journal_later(j, id), *newest = NULL;
+    const struct sl_journal_later_locker *old = sl_journal_later_locker_by_id(j, id),
+                                         *newest = NULL;
 
-    for (size_t i = 0; j != NULL && i < j->later.count; i++) {
-        const struct sl_journal_later *l = &j->later.at[i];
-        if (!sl_id_same(&l->family, old != NULL ? &old->family : id) ||
+    for (size_t i = 0; j != NULL && i < j->later_lockers.count; i++) {
+        const struct sl_journal_later_locker *l = &j->later_lockers.at[i];
+        if (!sl_id_equal(&l->family, old != NULL ? &old->family : id) ||
             l->depth <= (old != NULL ? old->depth : 0))
             continue;
         if (newest == NULL || l->depth > newest->depth ||
-            (l->depth == newest->depth && l->claimed > newest->claimed))
+            (l->depth == newest->depth && l->claimed_time > newest->claimed_time))
             newest = l;
     }
     return newest;
 }
 
-bool sl_journal_same_in_replacement(const struct sl_journal *j, const struct sl_roll *roll,
-                                    const struct sl_roll *other)
+bool sl_journal_same_roll_in_replacement(const struct sl_journal *j, const struct sl_roll *roll,
+                                         const struct sl_roll *other)
 {
     struct sl_roll moved = *other;
 
     moved.locker = roll->locker;
-    return sl_later_replaces(j->vault, other->locker, roll->locker) &&
-           sl_journal_one_name(roll, &moved);
+    return sl_later_locker_replaces(j->vault, other->locker, roll->locker) &&
+           sl_journal_same_roll_name(roll, &moved);
 }
 
-void sl_journal_warn_replaced(const struct sl_journal *j, int locker,
-                              const struct sl_reporter *voice)
+void sl_journal_warn_locker_replaced(const struct sl_journal *j, int locker,
+                                     const struct sl_reporter *reporter)
 {
     const struct sl_locker_info *old = j != NULL ? &j->vault->lockers[locker] : NULL;
-    const struct sl_journal_later *l = j != NULL ? sl_journal_replacement(j, &old->id) : NULL;
+    const struct sl_journal_later_locker *l =
+        j != NULL ? sl_journal_replacement_locker(j, &old->id) : NULL;
     char text[800];
 
-    if (l == NULL || voice == NULL || voice->say == NULL)
+    if (l == NULL || reporter == NULL || reporter->report == NULL)
         return;
     (void)snprintf(
         text, sizeof text,
         _("locker '%s' was replaced by '%s', but this computer still writes to the old one\n"
           "  the old key may be stolen; go on, and ask the administrator for a new kit"),
-        old->alias, l->shown);
-    voice->say(voice->who, SL_SAY_WARNING, text);
+        old->alias, l->local_name);
+    reporter->report(reporter->ctx, SL_SAY_WARNING, text);
 }
 
 /* ---- the entries ---- */
 
 /* LATER-4. A false entry can have the true id with another C, or the true C with a bad proof. */
-sl_rc sl_journal_later_key(struct sl_journal *j, const struct sl_journal_later *l,
-                           struct sl_sealed_locker *ret, struct sl_err *err)
+sl_rc sl_journal_later_locker_key(struct sl_journal *j, const struct sl_journal_later_locker *l,
+                                  struct sl_locker_key *ret, struct sl_err *err)
 {
     const struct sl_vault *v = j->vault;
     struct sl_quorum q;
 
     SL_TRY(sl_quorum_read((struct sl_view){ v->quorum, v->quorum_bytes }, v->production, &q, err));
-    for (const struct sl_journal_entry *e = j->words.at; e < j->words.at + j->words.count; e++) {
-        SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
-        struct sl_locker_deed deed;
-        struct sl_sealed_locker key;
-        if (!is_by_administrator(e, SL_ENTRY_LOCKER) || !sl_id_same(&e->says->locker, &l->said.id))
+    for (const struct sl_journal_entry *e = j->control.at; e < j->control.at + j->control.count;
+         e++) {
+        SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
+        struct sl_locker_body parsed;
+        struct sl_locker_key key;
+        if (!is_by_administrator(e, SL_ENTRY_LOCKER) ||
+            !sl_id_equal(&e->fields->locker, &l->announced.id))
             continue;
-        if (sl_journal_care(j, e, &body, NULL) == SL_OK &&
-            sl_locker_deed_read(sl_buf_view(&body), &deed, NULL) == SL_OK &&
-            sl_locker_read(deed.sealed, &key, NULL) == SL_OK &&
-            sl_later_locker_named(&key, l->said.name) && sl_locker_check(&q, &key, NULL) == SL_OK) {
+        if (sl_journal_read_journal_body(j, e, &body, NULL) == SL_OK &&
+            sl_locker_body_read(sl_buf_view(&body), &parsed, NULL) == SL_OK &&
+            sl_locker_key_read(parsed.encrypted_key, &key, NULL) == SL_OK &&
+            sl_later_locker_matches_name(&key, l->announced.name) &&
+            sl_locker_key_verify(&q, &key, NULL) == SL_OK) {
             *ret = key;
             return SL_OK;
         }
     }
-    SL_TRY(sl_journal_sound(j, err));
+    SL_TRY(sl_journal_status(j, err));
     return sl_fail(err, SL_E_MISSING,
                    _("the trustees cannot unlock locker '%s': no reachable keeper has a valid copy "
                      "of its encrypted key"),
-                   l->shown);
+                   l->local_name);
 }
 
-/* Of the keepers in `among`, those that hold `last` and every entry before it in its session. */
-static uint32_t holders(struct sl_journal *j, const struct sl_journal_entry *last, uint32_t among,
-                        struct sl_slip_room *read_into)
+/* Of the keepers in `candidates`, those that hold `last` and every entry before it in its
+ * session. */
+static uint32_t keepers_holding_session_up_to(struct sl_journal *j,
+                                              const struct sl_journal_entry *last,
+                                              uint32_t candidates,
+                                              struct sl_journal_buffers *buffers)
 {
-    for (uint64_t number = 0; number <= last->number && among != 0; number++) {
-        const size_t at = sl_journal_entry(j, last->session, number);
+    for (uint64_t number = 0; number <= last->number && candidates != 0; number++) {
+        const size_t at = sl_journal_entry_index(j, last->session, number);
         if (at == j->entry_count)
             return 0;
-        const struct sl_journal_entry e = sl_entry_at(j, at);
-        among &= e.held;
-        for (size_t place = 0; read_into != NULL && place < j->keeper_count; place++) {
+        const struct sl_journal_entry e = sl_journal_entry_at(j, at);
+        candidates &= e.held_by;
+        for (size_t keeper_index = 0; buffers != NULL && keeper_index < j->keeper_count;
+             keeper_index++) {
             struct sl_object name;
             struct sl_view bytes;
-            if ((among >> place & 1) != 0 &&
-                sl_journal_slip_at(j, place, &e, read_into, &name, &bytes, NULL) != SL_OK)
-                among &= ~(1u << place);
+            if ((candidates >> keeper_index & 1) != 0 &&
+                sl_journal_fetch_from_keeper(j, keeper_index, &e, buffers, &name, &bytes, NULL) !=
+                    SL_OK)
+                candidates &= ~(1u << keeper_index);
         }
     }
-    return among;
+    return candidates;
 }
 
-sl_rc sl_journal_later_copies(struct sl_journal *j, const struct sl_id *id, bool read_back,
-                              uint32_t *ret, struct sl_err *err)
+sl_rc sl_journal_later_locker_keepers(struct sl_journal *j, const struct sl_id *id, bool read_back,
+                                      uint32_t *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(slip_room) room = { 0 };
+    SL_AUTO_CLEAR(journal_buffers) buffers = { 0 };
     uint32_t found = 0;
 
-    SL_TRY(sl_slip_room_make(&room, err));
-    for (const struct sl_journal_entry *e = j->words.at; e < j->words.at + j->words.count; e++)
+    SL_TRY(sl_journal_buffers_init(&buffers, err));
+    for (const struct sl_journal_entry *e = j->control.at; e < j->control.at + j->control.count;
+         e++)
         if (e->kind == SL_ENTRY_LOCKER_NAME && e->trust == SL_TRUST_YES &&
-            sl_id_same(&e->says->locker, id))
-            found |= holders(j, e, ~found & ~j->vault->lost, read_back ? &room : NULL);
-    SL_TRY(sl_journal_sound(j, err));
+            sl_id_equal(&e->fields->locker, id))
+            found |= keepers_holding_session_up_to(j, e, ~found & ~j->vault->lost,
+                                                   read_back ? &buffers : NULL);
+    SL_TRY(sl_journal_status(j, err));
     *ret = found;
     return SL_OK;
 }
 
 /* The name of attempt 0 stays free for the author's own copy, which may still be in a spool. */
-static sl_rc copy_entry(struct sl_journal *j, const struct sl_journal_entry *e, size_t place,
-                        struct sl_slip_room *room)
+static sl_rc copy_and_verify_entry(struct sl_journal *j, const struct sl_journal_entry *e,
+                                   size_t keeper_index, struct sl_journal_buffers *buffers)
 {
-    const struct sl_wrapped_key names = sl_session_at(j, e->session).names;
-    const struct sl_journal_keeper *k = &j->keepers[place];
-    struct sl_view bytes = { room->slip, SL_SLIP_BYTES };
+    const struct sl_wrapped_key names = sl_journal_session_at(j, e->session).name_key;
+    const struct sl_journal_keeper *k = &j->keepers[keeper_index];
+    struct sl_view bytes = { buffers->stored, SL_STORED_ENTRY_BYTES };
     struct sl_object name;
 
-    if ((e->held >> place & 1) != 0)
-        return sl_journal_slip_at(j, place, e, room, &name, &bytes, NULL);
-    SL_TRY(sl_journal_reseal(j, e, room->slip, NULL));
-    sl_object_by_wrapped(&names, SL_OBJECT_SLIP, &k->info->id, e->number, 0, 1, &name);
+    if ((e->held_by >> keeper_index & 1) != 0)
+        return sl_journal_fetch_from_keeper(j, keeper_index, e, buffers, &name, &bytes, NULL);
+    SL_TRY(sl_journal_reencrypt_entry(j, e, buffers->stored, NULL));
+    sl_object_derive_name_wrapped(&names, SL_OBJECT_ENTRY, &k->info->id, e->number, 0, 1, &name);
     SL_TRY(sl_keeper_put(k->handle, &name, &bytes, 1, NULL));
-    SL_TRY(sl_keeper_get(k->handle, &name, 0, SL_SLIP_BYTES, j->room.slip, NULL));
-    return memcmp(room->slip, j->room.slip, SL_SLIP_BYTES) == 0 ? SL_OK : SL_E_BROKEN;
+    SL_TRY(sl_keeper_get(k->handle, &name, 0, SL_STORED_ENTRY_BYTES, j->buffers.stored, NULL));
+    return memcmp(buffers->stored, j->buffers.stored, SL_STORED_ENTRY_BYTES) == 0 ? SL_OK
+                                                                                  : SL_E_BROKEN;
 }
 
-sl_rc sl_journal_later_spread(struct sl_journal *j, const struct sl_id *id, uint32_t *copies,
-                              struct sl_err *err)
+sl_rc sl_journal_replicate_later_locker(struct sl_journal *j, const struct sl_id *id,
+                                        uint32_t *copies, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(slip_room) room = { 0 };
-    const struct sl_journal_later *l = sl_journal_later(j, id);
+    SL_AUTO_CLEAR(journal_buffers) buffers = { 0 };
+    const struct sl_journal_later_locker *l = sl_journal_later_locker_by_id(j, id);
 
-    if (l == NULL || !l->trusted || sl_journal_unbroken(j, l->session) <= l->entry->number)
+    if (l == NULL || !l->trusted ||
+        sl_journal_entries_before_gap(j, l->session) <= l->entry->number)
         return SL_OK;
-    SL_TRY(sl_slip_room_make(&room, err));
-    sl_way_wait(&j->hands->way, SL_PATIENCE_GLANCE);
+    SL_TRY(sl_journal_buffers_init(&buffers, err));
+    sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_SKIP_SLOW);
     for (size_t i = 0; i < j->keeper_count && __builtin_popcount(*copies) <= j->vault->need; i++) {
-        bool good = !j->keepers[i].away && ((*copies | j->vault->lost) >> i & 1) == 0;
-        struct sl_session_walk w = sl_session_walk(j, l->session);
-        for (struct sl_journal_entry e; good && sl_session_next(&w, &e);)
-            good = copy_entry(j, &e, i, &room) == SL_OK;
+        bool good = !j->keepers[i].unreachable && ((*copies | j->vault->lost) >> i & 1) == 0;
+        struct sl_journal_walk w = sl_journal_walk_session(j, l->session);
+        for (struct sl_journal_entry e; good && sl_journal_walk_next(&w, &e);)
+            good = copy_and_verify_entry(j, &e, i, &buffers) == SL_OK;
         *copies |= good ? 1u << i : 0;
     }
-    sl_way_wait(&j->hands->way, SL_PATIENCE_WORK);
-    return sl_journal_sound(j, err);
+    sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
+    return sl_journal_status(j, err);
 }

@@ -9,12 +9,13 @@
 #include "journal/load.h"
 #include "quorum/locker_key.h"
 
-struct sl_journal_later {
-    struct sl_locker_name said;   /* `replaces` is zero unless the entry is trusted */
-    char shown[SL_ALIAS_MAX + 1]; /* its name in this home: said.name, or NAME~DIGITS (LOCKER-8) */
+struct sl_journal_later_locker {
+    struct sl_locker_name announced; /* `replaces` is zero unless the entry is trusted */
+    /* its name in this home: said.name, or NAME~DIGITS (LOCKER-8) */
+    char local_name[SL_ALIAS_MAX + 1];
     struct sl_id family; /* the first locker of its chain of replacements; its own id if none */
     uint32_t depth;      /* 0: it replaces no locker; 1: it replaces the first; and so on */
-    int64_t claimed;
+    int64_t claimed_time;
     const struct sl_journal_entry *entry; /* its LOCKER_NAME entry, in the journal's `words` */
     const char *author;                   /* alias; owned by the journal */
     size_t session;
@@ -22,35 +23,37 @@ struct sl_journal_later {
 };
 
 /* Builds the list. Call it once the journal has its `words`. */
-sl_rc sl_journal_list_later(struct sl_journal *j, struct sl_err *err);
+sl_rc sl_journal_list_later_lockers(struct sl_journal *j, struct sl_err *err);
 
 /* Return a later locker by its id, or by its name in this home; NULL if there is none. NAME~DIGITS
  * may have more digits than needed. */
-const struct sl_journal_later *sl_journal_later(const struct sl_journal *j, const struct sl_id *id);
-const struct sl_journal_later *sl_journal_later_named(const struct sl_journal *j, const char *name);
+const struct sl_journal_later_locker *sl_journal_later_locker_by_id(const struct sl_journal *j,
+                                                                    const struct sl_id *id);
+const struct sl_journal_later_locker *sl_journal_later_locker_by_name(const struct sl_journal *j,
+                                                                      const char *name);
 /* Returns this home's name for any locker, or NULL if it is unknown. */
 const char *sl_journal_locker_name(const struct sl_journal *j, const struct sl_id *id);
 /* Returns the newest trusted replacement of any locker, or NULL. */
-const struct sl_journal_later *sl_journal_replacement(const struct sl_journal *j,
-                                                      const struct sl_id *id);
+const struct sl_journal_later_locker *sl_journal_replacement_locker(const struct sl_journal *j,
+                                                                    const struct sl_id *id);
 /* Returns whether `other` has the name of `roll`, and is in a replacement of its locker. A card
  * that was offloaded before and after a seizure has two such rolls. */
-bool sl_journal_same_in_replacement(const struct sl_journal *j, const struct sl_roll *roll,
-                                    const struct sl_roll *other);
+bool sl_journal_same_roll_in_replacement(const struct sl_journal *j, const struct sl_roll *roll,
+                                         const struct sl_roll *other);
 /* Warns if locker number `locker` of the vault has been replaced (LOCKER-11). */
-void sl_journal_warn_replaced(const struct sl_journal *j, int locker,
-                              const struct sl_reporter *voice);
+void sl_journal_warn_locker_replaced(const struct sl_journal *j, int locker,
+                                     const struct sl_reporter *reporter);
 
 /* Finds a later locker's key as encrypted to the quorum, with a valid proof and the right id.
  * SL_E_MISSING: no reachable keeper has one. */
-sl_rc sl_journal_later_key(struct sl_journal *j, const struct sl_journal_later *l,
-                           struct sl_sealed_locker *ret, struct sl_err *err);
+sl_rc sl_journal_later_locker_key(struct sl_journal *j, const struct sl_journal_later_locker *l,
+                                  struct sl_locker_key *ret, struct sl_err *err);
 
 /* Returns the keepers (bit i: keeper i) that list the trusted entries which announce this locker
  * and hold its key. With `read_back`, each copy is also fetched and verified. */
-sl_rc sl_journal_later_copies(struct sl_journal *j, const struct sl_id *id, bool read_back,
-                              uint32_t *ret, struct sl_err *err);
+sl_rc sl_journal_later_locker_keepers(struct sl_journal *j, const struct sl_id *id, bool read_back,
+                                      uint32_t *ret, struct sl_err *err);
 /* Copies these entries to reachable keepers that are not in *copies, until k + 1 have them. Adds
  * each keeper that returns them unchanged. */
-sl_rc sl_journal_later_spread(struct sl_journal *j, const struct sl_id *id, uint32_t *copies,
-                              struct sl_err *err);
+sl_rc sl_journal_replicate_later_locker(struct sl_journal *j, const struct sl_id *id,
+                                        uint32_t *copies, struct sl_err *err);

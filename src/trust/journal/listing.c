@@ -12,220 +12,226 @@
 
 #include "base/message.h"
 
-#define ROW_BYTES  offsetof(struct listed, row)
-#define EACH_FRONT 4u   /* names, at most on the average */
-#define AT_ONCE    128u /* rows: keepers list side by side, and take turns at the pager */
+#define ROW_BYTES        offsetof(struct listing_row, row)
+#define NAMES_PER_PREFIX 4u   /* names, at most on the average */
+#define ROW_BATCH        128u /* rows: keepers list side by side, and take turns at the pager */
 
 /* Its first bytes, which nearly always tell names apart. */
-static uint64_t head_of(const uint8_t name[SL_NAME_BYTES])
+static uint64_t name_prefix_u64(const uint8_t name[SL_NAME_BYTES])
 {
-    uint64_t head;
+    uint64_t prefix;
 
-    memcpy(&head, name, sizeof head);
-    return be64toh(head);
+    memcpy(&prefix, name, sizeof prefix);
+    return be64toh(prefix);
 }
 
-static int by_name(const void *a, const void *b, void *nobody)
+static int compare_by_name(const void *a, const void *b, void *unused)
 {
-    const uint64_t x = head_of(a), y = head_of(b);
+    const uint64_t x = name_prefix_u64(a), y = name_prefix_u64(b);
 
-    (void)nobody;
+    (void)unused;
     return x != y ? (x > y) - (x < y) : memcmp(a, b, SL_NAME_BYTES);
 }
 
-static size_t front_of(const struct listing *l, const uint8_t name[SL_NAME_BYTES])
+static size_t prefix_index_slot(const struct lister *l, const uint8_t name[SL_NAME_BYTES])
 {
-    return (size_t)(head_of(name) >> 32 >> (32 - l->bits));
+    return (size_t)(name_prefix_u64(name) >> 32 >> (32 - l->prefix_bits));
 }
 
 /* ---- read ---- */
 
-struct reading {
-    struct listing *l;
-    uint8_t rows[AT_ONCE][ROW_BYTES];
+struct listing_reader {
+    struct lister *listing;
+    uint8_t rows[ROW_BATCH][ROW_BYTES];
     size_t count;
 };
 
-static sl_rc note_slip(void *who, const struct sl_object *name, bool whole, struct sl_err *err)
+static sl_rc on_name_listed(void *ctx, const struct sl_object *name, bool has_right_size,
+                            struct sl_err *err)
 {
-    struct listed at = { .odd_size = !whole };
-    struct reading *r = who;
+    struct listing_row listed = { .wrong_size = !has_right_size };
+    struct listing_reader *r = ctx;
 
-    memcpy(at.name, name->name, sizeof at.name);
-    memcpy(r->rows[r->count++], &at, ROW_BYTES);
-    if (r->count < AT_ONCE)
+    memcpy(listed.name, name->name, sizeof listed.name);
+    memcpy(r->rows[r->count++], &listed, ROW_BYTES);
+    if (r->count < ROW_BATCH)
         return SL_OK;
     r->count = 0;
-    return sl_table_add_rows(&r->l->rows, r->rows, AT_ONCE, err);
+    return sl_table_add_rows(&r->listing->rows, r->rows, ROW_BATCH, err);
 }
 
-sl_rc sl_listing_read(struct sl_keeper *k, struct sl_pager *pager, struct listing **ret,
+sl_rc sl_listing_read(struct sl_keeper *k, struct sl_pager *pager, struct lister **ret,
                       struct sl_err *err)
 {
-    struct reading r = { .l = calloc(1, sizeof *r.l) };
+    struct listing_reader r = { .listing = calloc(1, sizeof *r.listing) };
 
-    SL_TRY(sl_have(r.l, err));
-    r.l->rows = sl_table_new(pager, ROW_BYTES);
-    r.l->fronts = sl_table_of_numbers(pager);
-    r.l->usual = sl_table_new(pager, 1);
-    sl_rc rc = sl_names_each(k, SL_OBJECT_SLIP, note_slip, &r, err);
+    SL_TRY(sl_check_alloc(r.listing, err));
+    r.listing->rows = sl_table_new(pager, ROW_BYTES);
+    r.listing->prefix_index = sl_table_new_numbers(pager);
+    r.listing->compact_states = sl_table_new(pager, 1);
+    sl_rc rc = sl_object_names_list_keeper(k, SL_OBJECT_ENTRY, on_name_listed, &r, err);
     if (rc == SL_OK)
-        rc = sl_table_add_rows(&r.l->rows, r.rows, r.count, err);
+        rc = sl_table_add_rows(&r.listing->rows, r.rows, r.count, err);
     if (rc == SL_OK)
-        rc = sl_table_sort(&r.l->rows, by_name, NULL, err);
-    r.l->listed = r.l->unknown = r.l->rows.count;
+        rc = sl_table_sort(&r.listing->rows, compare_by_name, NULL, err);
+    r.listing->original_count = r.listing->unknown_count = r.listing->rows.count;
     if (rc == SL_OK)
-        *ret = r.l;
+        *ret = r.listing;
     else
-        sl_listing_free(r.l);
+        sl_listing_free(r.listing);
     return rc;
 }
 
-sl_rc sl_listing_order(struct listing *l, struct sl_err *err)
+sl_rc sl_listing_build_index(struct lister *l, struct sl_err *err)
 {
-    struct listed before = { 0 };
+    struct listing_row previous = { 0 };
 
-    sl_table_clear(&l->fronts);
-    for (l->bits = 0; l->rows.count >> l->bits > EACH_FRONT;)
-        l->bits++;
+    sl_table_clear(&l->prefix_index);
+    for (l->prefix_bits = 0; l->rows.count >> l->prefix_bits > NAMES_PER_PREFIX;)
+        l->prefix_bits++;
     for (size_t i = 0; i < l->rows.count; i++) {
-        struct listed at = sl_listing_at(l, i);
-        while (l->fronts.count <= front_of(l, at.name))
-            SL_TRY(sl_table_add_number(&l->fronts, i, err));
-        if (i == 0 || by_name(&before, &at, NULL) != 0) {
-            before = at;
-        } else if (at.odd_size && !before.odd_size) { /* listed twice: the first is found */
-            before.odd_size = true;
-            sl_listing_keep(l, &before);
+        struct listing_row listed = sl_listing_row_at(l, i);
+        while (l->prefix_index.count <= prefix_index_slot(l, listed.name))
+            SL_TRY(sl_table_add_number(&l->prefix_index, i, err));
+        if (i == 0 || compare_by_name(&previous, &listed, NULL) != 0) {
+            previous = listed;
+        } else if (listed.wrong_size && !previous.wrong_size) {
+            /* listed twice: the first is found */
+            previous.wrong_size = true;
+            sl_listing_update_row(l, &previous);
         }
     }
-    while (l->fronts.count <= (size_t)1 << l->bits)
-        SL_TRY(sl_table_add_number(&l->fronts, l->rows.count, err));
+    while (l->prefix_index.count <= (size_t)1 << l->prefix_bits)
+        SL_TRY(sl_table_add_number(&l->prefix_index, l->rows.count, err));
     return SL_OK;
 }
 
-void sl_listing_free(struct listing *l)
+void sl_listing_free(struct lister *l)
 {
     if (l == NULL)
         return;
     sl_table_clear(&l->rows);
-    sl_table_clear(&l->fronts);
-    sl_table_clear(&l->usual);
+    sl_table_clear(&l->prefix_index);
+    sl_table_clear(&l->compact_states);
     free(l);
 }
 
 /* ---- looked in ---- */
 
-struct listed sl_listing_at(const struct listing *l, size_t row)
+struct listing_row sl_listing_row_at(const struct lister *l, size_t row)
 {
-    struct listed at;
+    struct listing_row listed;
 
-    sl_table_get(&l->rows, row, &at);
-    at.row = (uint32_t)row;
-    return at;
+    sl_table_get(&l->rows, row, &listed);
+    listed.row = (uint32_t)row;
+    return listed;
 }
 
-bool sl_listing_find(const struct listing *l, const uint8_t name[SL_NAME_BYTES], struct listed *ret)
+bool sl_listing_find(const struct lister *l, const uint8_t name[SL_NAME_BYTES],
+                     struct listing_row *ret)
 {
-    uint8_t some[4 * EACH_FRONT][ROW_BYTES];
+    uint8_t candidates[4 * NAMES_PER_PREFIX][ROW_BYTES];
     uint32_t span[2];
 
     if (l == NULL)
         return false;
-    sl_table_get_rows(&l->fronts, front_of(l, name), 2, span);
-    while (span[1] - span[0] > sizeof some / sizeof *some) { /* names that were made up */
-        const struct listed middle = sl_listing_at(l, span[0] + (span[1] - span[0]) / 2);
-        span[by_name(&middle, name, NULL) < 0 ? 0 : 1] = middle.row + 1;
+    sl_table_get_rows(&l->prefix_index, prefix_index_slot(l, name), 2, span);
+    /* names that were made up */
+    while (span[1] - span[0] > sizeof candidates / sizeof *candidates) {
+        const struct listing_row middle = sl_listing_row_at(l, span[0] + (span[1] - span[0]) / 2);
+        span[compare_by_name(&middle, name, NULL) < 0 ? 0 : 1] = middle.row + 1;
     }
-    sl_table_get_rows(&l->rows, span[0], span[1] - span[0], some);
+    sl_table_get_rows(&l->rows, span[0], span[1] - span[0], candidates);
     for (uint32_t i = 0; i < span[1] - span[0]; i++) {
-        if (memcmp(some[i], name, SL_NAME_BYTES) != 0)
+        if (memcmp(candidates[i], name, SL_NAME_BYTES) != 0)
             continue;
-        memcpy(ret, some[i], ROW_BYTES);
+        memcpy(ret, candidates[i], ROW_BYTES);
         ret->row = span[0] + i;
         return true;
     }
     return false;
 }
 
-bool sl_listing_find_first(struct listing *l, size_t entry, const uint8_t name[SL_NAME_BYTES],
-                           struct listed *ret)
+bool sl_listing_find_first_attempt(struct lister *l, size_t entry,
+                                   const uint8_t name[SL_NAME_BYTES], struct listing_row *ret)
 {
-    uint8_t usual = LISTED_UNKNOWN;
+    uint8_t state = LISTED_UNKNOWN;
 
-    if (l != NULL && l->thin)
-        sl_table_get(&l->usual, entry, &usual);
-    if (usual != LISTED_UNKNOWN) {
-        *ret = (struct listed){ .stands_in = true, .state = usual & 7u };
+    if (l != NULL && l->compacted)
+        sl_table_get(&l->compact_states, entry, &state);
+    if (state != LISTED_UNKNOWN) {
+        *ret = (struct listing_row){ .synthetic = true, .state = state & 7u };
         memcpy(ret->name, name, sizeof ret->name);
-        sl_listed_is(ret, entry);
+        sl_listing_row_set_entry(ret, entry);
         return true;
     }
     if (!sl_listing_find(l, name, ret))
         return false;
-    if (!l->thin && !ret->first) {
-        ret->first = true;
-        sl_listing_keep(l, ret);
+    if (!l->compacted && !ret->first_attempt) {
+        ret->first_attempt = true;
+        sl_listing_update_row(l, ret);
     }
     return true;
 }
 
-enum listed_state sl_listing_state(const struct listing *l, const struct listed *at)
+enum listed_state sl_listing_get_state(const struct lister *l, const struct listing_row *listed)
 {
-    uint8_t usual = 0;
+    uint8_t state = 0;
 
-    if (!at->stands_in)
-        return sl_listing_at(l, at->row).state;
-    sl_table_get(&l->usual, at->entry - 1u, &usual);
-    return usual;
+    if (!listed->synthetic)
+        return sl_listing_row_at(l, listed->row).state;
+    sl_table_get(&l->compact_states, listed->entry - 1u, &state);
+    return state;
 }
 
-void sl_listed_is(struct listed *at, size_t index)
+void sl_listing_row_set_entry(struct listing_row *listed, size_t index)
 {
-    at->entry = (index < LISTED_ENTRY_MAX ? index + 1 : 0) & LISTED_ENTRY_MAX;
+    listed->entry = (index < LISTED_ENTRY_MAX ? index + 1 : 0) & LISTED_ENTRY_MAX;
 }
 
-bool sl_listed_may_be_right(const struct listed *at)
+bool sl_listing_row_may_be_valid(const struct listing_row *listed)
 {
-    return at->state != LISTED_WRONG && !at->odd_size;
+    return listed->state != LISTED_WRONG && !listed->wrong_size;
 }
 
 /* ---- changed ---- */
 
-void sl_listing_keep(struct listing *l, const struct listed *at)
+void sl_listing_update_row(struct lister *l, const struct listing_row *listed)
 {
-    l->unknown -= sl_listing_state(l, at) == LISTED_UNKNOWN ? 1 : 0;
-    sl_table_set(&l->rows, at->row, at);
-    if (at->state != LISTED_UNKNOWN)
+    l->unknown_count -= sl_listing_get_state(l, listed) == LISTED_UNKNOWN ? 1 : 0;
+    sl_table_set(&l->rows, listed->row, listed);
+    if (listed->state != LISTED_UNKNOWN)
         return;
-    l->unknown++;
-    l->none_below = at->row < l->none_below ? at->row : l->none_below;
+    l->unknown_count++;
+    l->unknown_from = listed->row < l->unknown_from ? listed->row : l->unknown_from;
 }
 
-void sl_listing_mark(struct listing *l, const struct listed *at, enum listed_state state)
+void sl_listing_set_state(struct lister *l, const struct listing_row *listed,
+                          enum listed_state state)
 {
-    if (at->stands_in) {
-        sl_table_set(&l->usual, at->entry - 1u, &(uint8_t){ (uint8_t)state });
+    if (listed->synthetic) {
+        sl_table_set(&l->compact_states, listed->entry - 1u, &(uint8_t){ (uint8_t)state });
         return;
     }
-    struct listed now = sl_listing_at(l, at->row);
-    now.state = state & 7;
-    sl_listing_keep(l, &now);
+    struct listing_row current = sl_listing_row_at(l, listed->row);
+    current.state = state & 7;
+    sl_listing_update_row(l, &current);
 }
 
-sl_rc sl_listing_thin(struct listing *l, size_t entries, struct sl_err *err)
+sl_rc sl_listing_compact(struct lister *l, size_t entries, struct sl_err *err)
 {
     size_t kept = 0;
 
-    SL_TRY(sl_table_grow(&l->usual, entries, err));
+    SL_TRY(sl_table_grow(&l->compact_states, entries, err));
     for (size_t i = 0; i < l->rows.count; i++) {
-        const struct listed at = sl_listing_at(l, i);
-        if (at.state == LISTED_OPENED && at.first && at.entry > 0 && !at.doubted)
-            sl_table_set(&l->usual, at.entry - 1u, &(uint8_t){ LISTED_OPENED });
+        const struct listing_row listed = sl_listing_row_at(l, i);
+        if (listed.state == LISTED_VERIFIED && listed.first_attempt && listed.entry > 0 &&
+            !listed.suspect)
+            sl_table_set(&l->compact_states, listed.entry - 1u, &(uint8_t){ LISTED_VERIFIED });
         else
-            sl_table_set(&l->rows, kept++, &at);
+            sl_table_set(&l->rows, kept++, &listed);
     }
-    sl_table_cut(&l->rows, kept);
-    l->thin = true;
-    return sl_listing_order(l, err);
+    sl_table_truncate(&l->rows, kept);
+    l->compacted = true;
+    return sl_listing_build_index(l, err);
 }

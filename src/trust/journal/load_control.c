@@ -15,82 +15,83 @@
 #include "base/message.h"
 #include "journal/internal.h"
 
-#define ONCE_LEAST 8u  /* slips that are under way together: each may be of a new session, */
-#define ONCE_MOST  64u /* or of one that another of them explains */
+#define BATCH_MIN 8u  /* slips that are under way together: each may be of a new session, */
+#define BATCH_MAX 64u /* or of one that another of them explains */
 
 /* ---- names ---- */
 
-static struct unread unread_of(const struct sl_journal *j, const struct listed *at)
+static struct unread_entry get_unread_entry(const struct sl_journal *j,
+                                            const struct listing_row *listed)
 {
-    struct unread u;
+    struct unread_entry u;
 
-    sl_table_get(&j->told->unread, at->entry - 1u, &u);
+    sl_table_get(&j->tables->unread, listed->entry - 1u, &u);
     return u;
 }
 
 /* No session explains this name from here on: its slip is read. */
-static void read_anyway(struct sl_journal_keeper *k, struct listed *at)
+static void force_fetch_of_row(struct sl_journal_keeper *k, struct listing_row *listed)
 {
-    at->state = LISTED_UNKNOWN;
-    at->entry = 0;
-    at->doubted = true;
-    sl_listing_keep(k->listing, at);
+    listed->state = LISTED_UNKNOWN;
+    listed->entry = 0;
+    listed->suspect = true;
+    sl_listing_update_row(k->listing, listed);
 }
 
 /* Does anybody list this entry? Its names are explained. Another attempt's name is not: what lies
  * there is read. */
-static sl_rc name_one(struct sl_journal *j, struct sl_mac *names, size_t session, uint64_t number,
-                      bool *listed, struct sl_err *err)
+static sl_rc match_entry_in_listings(struct sl_journal *j, struct sl_mac *names, size_t session,
+                                     uint64_t number, bool *is_listed, struct sl_err *err)
 {
-    struct sl_table *unread = &j->told->unread;
-    bool named = false;
+    struct sl_table *unread = &j->tables->unread;
+    bool matched = false;
 
-    *listed = false;
+    *is_listed = false;
     for (size_t i = 0; i < j->keeper_count; i++) {
         struct sl_journal_keeper *k = &j->keepers[i];
         struct sl_object o;
-        struct listed at;
-        if (k->away)
+        struct listing_row listed;
+        if (k->unreachable)
             continue;
-        sl_object_by(names, SL_OBJECT_SLIP, &k->info->id, number, 0, 0, &o);
-        if (!sl_listing_find(k->listing, o.name, &at) || !sl_listed_may_be_right(&at))
+        sl_object_derive_name_with_mac(names, SL_OBJECT_ENTRY, &k->info->id, number, 0, 0, &o);
+        if (!sl_listing_find(k->listing, o.name, &listed) || !sl_listing_row_may_be_valid(&listed))
             continue;
-        *listed = true;
-        if (at.state == LISTED_NAMED && unread_of(j, &at).session != session)
-            read_anyway(k, &at);
-        if (at.state != LISTED_UNKNOWN || at.doubted || unread->count == LISTED_ENTRY_MAX)
+        *is_listed = true;
+        if (listed.state == LISTED_NAME_ONLY && get_unread_entry(j, &listed).session != session)
+            force_fetch_of_row(k, &listed);
+        if (listed.state != LISTED_UNKNOWN || listed.suspect || unread->count == LISTED_ENTRY_MAX)
             continue;
-        at.state = LISTED_NAMED;
-        at.first = true;
-        sl_listed_is(&at, unread->count);
-        sl_listing_keep(k->listing, &at);
-        named = true;
+        listed.state = LISTED_NAME_ONLY;
+        listed.first_attempt = true;
+        sl_listing_row_set_entry(&listed, unread->count);
+        sl_listing_update_row(k->listing, &listed);
+        matched = true;
     }
-    const struct unread u = { (uint32_t)session, (uint32_t)number };
-    return named ? sl_table_add(unread, &u, err) : SL_OK;
+    const struct unread_entry u = { (uint32_t)session, (uint32_t)number };
+    return matched ? sl_table_add(unread, &u, err) : SL_OK;
 }
 
 /* The names around an entry, each way up to one that nobody lists. What lies behind that is not
  * explained: a slip of it is read, and then it is known for sure that one is missing. */
-static sl_rc name_around(struct sl_journal *j, struct sl_mac *names, size_t session,
-                         uint64_t number, struct sl_err *err)
+static sl_rc match_neighbouring_entries(struct sl_journal *j, struct sl_mac *names, size_t session,
+                                        uint64_t number, struct sl_err *err)
 {
-    struct loading_session s = sl_session_loading(j, session);
+    struct session_load_state s = sl_journal_session_load_state(j, session);
     uint64_t from = number, to = number;
-    bool listed = false;
+    bool is_listed = false;
 
-    if ((number >= s.named_from && number < s.named_to) || number >= UINT32_MAX)
+    if ((number >= s.matched_from && number < s.matched_to) || number >= UINT32_MAX)
         return SL_OK;
-    const struct sl_wrapped_key key = sl_session_at(j, session).names;
-    sl_mac_take_wrapped(names, &key);
-    SL_TRY(name_one(j, names, session, to++, &listed, err));
-    for (listed = true; listed && to < UINT32_MAX; to += listed ? 1 : 0)
-        SL_TRY(name_one(j, names, session, to, &listed, err));
-    for (listed = true; listed && from > 0; from -= listed ? 1 : 0)
-        SL_TRY(name_one(j, names, session, from - 1, &listed, err));
-    s.named_from = (uint32_t)from;
-    s.named_to = (uint32_t)to;
-    sl_table_set(&j->told->loading, session, &s);
+    const struct sl_wrapped_key key = sl_journal_session_at(j, session).name_key;
+    sl_keyring_set_mac_key(names, &key);
+    SL_TRY(match_entry_in_listings(j, names, session, to++, &is_listed, err));
+    for (is_listed = true; is_listed && to < UINT32_MAX; to += is_listed ? 1 : 0)
+        SL_TRY(match_entry_in_listings(j, names, session, to, &is_listed, err));
+    for (is_listed = true; is_listed && from > 0; from -= is_listed ? 1 : 0)
+        SL_TRY(match_entry_in_listings(j, names, session, from - 1, &is_listed, err));
+    s.matched_from = (uint32_t)from;
+    s.matched_to = (uint32_t)to;
+    sl_table_set(&j->tables->loading, session, &s);
     return SL_OK;
 }
 
@@ -98,204 +99,219 @@ static sl_rc name_around(struct sl_journal *j, struct sl_mac *names, size_t sess
 
 /* How many to read together. Of few sessions that are left, most of many slips would be read in
  * vain: their number is guessed by how many names each had so far. */
-static size_t how_many(const struct sl_journal *j)
+static size_t choose_batch_size(const struct sl_journal *j)
 {
-    size_t left = 0, explained = 1;
+    size_t left = 0, matched = 1;
 
     for (size_t i = 0; i < j->keeper_count; i++) {
-        const struct listing *l = j->keepers[i].listing;
-        left += j->keepers[i].away ? 0 : l->unknown;
-        explained += j->keepers[i].away ? 0 : l->rows.count - l->unknown;
+        const struct lister *l = j->keepers[i].listing;
+        left += j->keepers[i].unreachable ? 0 : l->unknown_count;
+        matched += j->keepers[i].unreachable ? 0 : l->rows.count - l->unknown_count;
     }
-    size_t sessions = left * j->session_count / explained;
-    size_t once = sessions / 4 < ONCE_MOST ? sessions / 4 : ONCE_MOST;
-    return left == 0 ? 0 : once > ONCE_LEAST ? once : ONCE_LEAST;
+    size_t sessions = left * j->session_count / matched;
+    size_t batch_size = sessions / 4 < BATCH_MAX ? sessions / 4 : BATCH_MAX;
+    return left == 0 ? 0 : batch_size > BATCH_MIN ? batch_size : BATCH_MIN;
 }
 
 /* The names around the first *named entries are explained already. */
-static sl_rc meet_sessions(struct sl_journal *j, size_t *named, const struct sl_reporter *voice,
-                           struct sl_err *err)
+static sl_rc discover_sessions(struct sl_journal *j, size_t *matched_count,
+                               const struct sl_reporter *reporter, struct sl_err *err)
 {
     SL_AUTO_FREE(mac) *names = NULL;
-    size_t once = 0;
+    size_t batch_size = 0;
 
     SL_TRY(sl_mac_new(&names, err));
     do {
-        for (; *named < j->entry_count; ++*named)
-            SL_TRY(name_around(j, names, sl_entry_at(j, *named).session,
-                               sl_entry_at(j, *named).number, err));
-        SL_TRY(sl_journal_sound(j, err));
-        once = how_many(j);
-        if (once > 0)
-            SL_TRY(sl_journal_ask(j, 0, j->keeper_count, once, voice, err));
-    } while (once > 0);
+        for (; *matched_count < j->entry_count; ++*matched_count)
+            SL_TRY(match_neighbouring_entries(j, names,
+                                              sl_journal_entry_at(j, *matched_count).session,
+                                              sl_journal_entry_at(j, *matched_count).number, err));
+        SL_TRY(sl_journal_status(j, err));
+        batch_size = choose_batch_size(j);
+        if (batch_size > 0)
+            SL_TRY(sl_journal_fetch_unknown(j, 0, j->keeper_count, batch_size, reporter, err));
+    } while (batch_size > 0);
     return SL_OK;
 }
 
 /* ---- what people say ---- */
 
-static bool is_wanted(const struct sl_journal *j, struct unread u, bool all)
+static bool must_fetch_entry(const struct sl_journal *j, struct unread_entry u, bool all)
 {
-    if (j->told->later_attempts && sl_session_loading(j, u.session).later_attempt)
+    if (j->tables->has_retried_entries &&
+        sl_journal_session_load_state(j, u.session).has_retried_entry)
         return true; /* what is known under this number may not be what the name holds */
-    return (all || u.number == 0 || sl_journal_is_person(sl_session_at(j, u.session).role)) &&
-           sl_journal_find(j, u.session, u.number) == j->entry_count;
+    return (all || u.number == 0 ||
+            sl_journal_role_is_person(sl_journal_session_at(j, u.session).role)) &&
+           sl_journal_find_entry(j, u.session, u.number) == j->entry_count;
 }
 
 /* Each keeper gives its share of the entries, and in later turns what others could not give. */
-static bool choose(struct sl_journal *j, size_t turn, bool all)
+static bool mark_entries_to_fetch(struct sl_journal *j, size_t round, bool all)
 {
     bool any = false;
 
     for (size_t i = 0; i < j->keeper_count; i++)
-        for (size_t n = 0; !j->keepers[i].away && n < j->keepers[i].listing->rows.count; n++) {
-            struct listed at = sl_listing_at(j->keepers[i].listing, n);
-            if (at.state != LISTED_NAMED)
+        for (size_t n = 0; !j->keepers[i].unreachable && n < j->keepers[i].listing->rows.count;
+             n++) {
+            struct listing_row listed = sl_listing_row_at(j->keepers[i].listing, n);
+            if (listed.state != LISTED_NAME_ONLY)
                 continue;
-            const struct unread u = unread_of(j, &at);
-            if ((u.session + u.number + turn) % j->keeper_count != i || !is_wanted(j, u, all))
+            const struct unread_entry u = get_unread_entry(j, &listed);
+            if ((u.session + u.number + round) % j->keeper_count != i ||
+                !must_fetch_entry(j, u, all))
                 continue;
-            at.state = LISTED_UNKNOWN;
-            at.entry = 0;
-            sl_listing_keep(j->keepers[i].listing, &at);
+            listed.state = LISTED_UNKNOWN;
+            listed.entry = 0;
+            sl_listing_update_row(j->keepers[i].listing, &listed);
             any = true;
         }
     return any;
 }
 
-static sl_rc read_wanted(struct sl_journal *j, bool all, const struct sl_reporter *voice,
-                         bool *more, struct sl_err *err)
+static sl_rc fetch_needed_entries(struct sl_journal *j, bool all,
+                                  const struct sl_reporter *reporter, bool *more,
+                                  struct sl_err *err)
 {
-    for (size_t turn = 0; turn < j->keeper_count; turn++) {
-        if (!choose(j, turn, all))
+    for (size_t round = 0; round < j->keeper_count; round++) {
+        if (!mark_entries_to_fetch(j, round, all))
             continue;
-        SL_TRY(sl_journal_ask(j, 0, j->keeper_count, SIZE_MAX, voice, err));
+        SL_TRY(sl_journal_fetch_unknown(j, 0, j->keeper_count, SIZE_MAX, reporter, err));
         *more = true;
     }
     return SL_OK;
 }
 
 /* The maker's words say who the others are. */
-sl_rc sl_journal_ask_people(struct sl_journal *j, const struct sl_reporter *voice,
-                            struct sl_err *err)
+sl_rc sl_journal_fetch_control_entries(struct sl_journal *j, const struct sl_reporter *reporter,
+                                       struct sl_err *err)
 {
-    size_t named = 0;
+    size_t matched_count = 0;
     bool more = true;
 
     while (more) {
         more = false;
-        SL_TRY(meet_sessions(j, &named, voice, err));
-        SL_TRY(sl_journal_judge_authors(j, err));
-        SL_TRY(read_wanted(j, false, voice, &more, err));
+        SL_TRY(discover_sessions(j, &matched_count, reporter, err));
+        SL_TRY(sl_journal_evaluate_sessions(j, err));
+        SL_TRY(fetch_needed_entries(j, false, reporter, &more, err));
         if (!more) {
-            SL_TRY(sl_spare_take(j, voice, err));
-            more = named < j->entry_count;
+            SL_TRY(sl_spare_import_copies(j, reporter, err));
+            more = matched_count < j->entry_count;
         }
-        if (!more && sl_journal_lacks_motion(j)) /* AUTH-4: whoever wrote its text */
-            SL_TRY(read_wanted(j, true, voice, &more, err));
+        if (!more && sl_authority_is_motion_missing(j)) /* AUTH-4: whoever wrote its text */
+            SL_TRY(fetch_needed_entries(j, true, reporter, &more, err));
     }
     return SL_OK;
 }
 
 /* ---- what is not read ---- */
 
-static sl_rc append_unread(struct sl_journal *j, const struct unread *u, struct sl_err *err)
+static sl_rc append_unread_entry(struct sl_journal *j, const struct unread_entry *u,
+                                 struct sl_err *err)
 {
-    const struct entry_read e = {
-        .is = { .session = u->session, .number = u->number, .unread = true, .locker = -1 }
+    const struct parsed_entry e = {
+        .entry = { .session = u->session, .number = u->number, .unread = true, .locker = -1 }
     };
 
-    return sl_journal_append(j, &e, err);
+    return sl_journal_append_entry(j, &e, err);
 }
 
-sl_rc sl_journal_take_named(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_add_unread_entries(struct sl_journal *j, struct sl_err *err)
 {
-    for (size_t i = 0; i < j->keeper_count && j->told->unread.count > 0; i++)
-        for (size_t n = 0; !j->keepers[i].away && n < j->keepers[i].listing->rows.count; n++) {
-            struct listed at = sl_listing_at(j->keepers[i].listing, n);
-            if (at.state != LISTED_NAMED)
+    for (size_t i = 0; i < j->keeper_count && j->tables->unread.count > 0; i++)
+        for (size_t n = 0; !j->keepers[i].unreachable && n < j->keepers[i].listing->rows.count;
+             n++) {
+            struct listing_row listed = sl_listing_row_at(j->keepers[i].listing, n);
+            if (listed.state != LISTED_NAME_ONLY)
                 continue;
-            const struct unread u = unread_of(j, &at);
-            size_t entry = sl_journal_find(j, u.session, u.number);
+            const struct unread_entry u = get_unread_entry(j, &listed);
+            size_t entry = sl_journal_find_entry(j, u.session, u.number);
             if (entry == j->entry_count)
-                SL_TRY(append_unread(j, &u, err));
-            at.state = LISTED_PRESENT;
-            sl_listed_is(&at, entry);
-            sl_listing_keep(j->keepers[i].listing, &at);
+                SL_TRY(append_unread_entry(j, &u, err));
+            listed.state = LISTED_PRESENT;
+            sl_listing_row_set_entry(&listed, entry);
+            sl_listing_update_row(j->keepers[i].listing, &listed);
         }
-    sl_table_clear(&j->told->unread);
+    sl_table_clear(&j->tables->unread);
     return SL_OK;
 }
 
 /* ---- what others may be told ---- */
 
-static sl_rc note_newest(struct sl_journal *j, const struct entry_request *e,
-                         const struct opened_slip *s, struct sl_err *err)
+static sl_rc record_newest_entry(struct sl_journal *j, const struct entry_request *request,
+                                 const struct decrypted_entry *decrypted, struct sl_err *err)
 {
-    const size_t session = sl_journal_claim(j, s->session.session, s->explains);
-    size_t at = sl_journal_find(j, session, s->record.number);
+    const size_t session =
+        sl_journal_session_by_block(j, decrypted->session.session, decrypted->block_hash);
+    size_t at = sl_journal_find_entry(j, session, decrypted->record.number);
     union entry_row row = { .other = { .epoch = 0 } };
 
     if (at == j->entry_count)
         return SL_OK;
-    struct sl_journal_entry named = sl_entry_at(j, at);
-    if (!named.unread || !sl_journal_is_at(j, e, &named))
+    struct sl_journal_entry entry = sl_journal_entry_at(j, at);
+    if (!entry.unread || !sl_journal_request_matches(j, request, &entry))
         return SL_OK;
-    memcpy(row.other.hash, s->hash, sizeof s->hash);
-    SL_TRY(sl_entry_keep_row(j, &named, &row, err));
-    named.claimed = s->record.claimed;
-    sl_entry_keep(j, &named);
-    struct sl_journal_session its = sl_session_at(j, named.session);
-    its.newest = at;
-    sl_session_keep(j, &its);
+    memcpy(row.other.hash, decrypted->hash, sizeof decrypted->hash);
+    SL_TRY(sl_journal_store_entry_row(j, &entry, &row, err));
+    entry.claimed_time = decrypted->record.claimed_time;
+    sl_journal_update_entry(j, &entry);
+    struct sl_journal_session owner = sl_journal_session_at(j, entry.session);
+    owner.newest = at;
+    sl_journal_update_session(j, &owner);
     return SL_OK;
 }
 
-static sl_rc take_newest(struct sl_journal *j, const struct entry_request *e, const uint8_t *slip,
-                         const struct sl_err *came, struct sl_err *err)
+static sl_rc on_newest_entry_fetched(struct sl_journal *j, const struct entry_request *request,
+                                     const uint8_t *stored, const struct sl_err *fetch_error,
+                                     struct sl_err *err)
 {
-    AUTO_OPENED s = { 0 };
-    struct sl_err why = *came;
+    AUTO_DECRYPTED decrypted = { 0 };
+    struct sl_err cause = *fetch_error;
 
-    if (why.rc == SL_OK && sl_journal_open_slip(j, slip, &j->room.plain, &s, &why) == SL_OK)
-        (void)note_newest(j, e, &s, &why);
-    sl_journal_forget_plain(&j->room);
-    return came->rc == SL_OK && why.rc == SL_E_SYSTEM ? sl_fail(err, why.rc, "%s", why.text)
-                                                      : SL_OK;
+    if (cause.rc == SL_OK &&
+        sl_journal_decrypt_entry(j, stored, &j->buffers.plain, &decrypted, &cause) == SL_OK)
+        (void)record_newest_entry(j, request, &decrypted, &cause);
+    sl_journal_wipe_plaintext(&j->buffers);
+    return fetch_error->rc == SL_OK && cause.rc == SL_E_SYSTEM
+               ? sl_fail(err, cause.rc, "%s", cause.text)
+               : SL_OK;
 }
 
 /* Of the sessions that would be named, the newest entries that were not read. */
-static sl_rc read_some_newest(struct sl_journal *j, size_t turn, const struct sl_reporter *voice,
-                              struct sl_err *err)
+static sl_rc fetch_newest_entries_round(struct sl_journal *j, size_t round,
+                                        const struct sl_reporter *reporter, struct sl_err *err)
 {
-    struct entry_request errands[SL_HEADS_MAX];
-    struct sl_head heads[SL_HEADS_MAX];
+    struct entry_request requests[SL_HEADS_MAX];
+    struct sl_session_head heads[SL_HEADS_MAX];
     size_t count = 0, found = 0;
 
-    SL_TRY(sl_journal_heads(j, heads, &count, err));
+    SL_TRY(sl_journal_list_heads(j, heads, &count, err));
     for (size_t i = 0; i < count; i++) {
-        struct sl_journal_keeper *k = &j->keepers[(i + turn) % j->keeper_count];
-        size_t session = sl_journal_session(j, heads[i].session);
-        SL_TRY(sl_journal_sound(j, err));
-        const struct sl_journal_session s = sl_session_at(j, session);
-        uint64_t entries = s.entries < s.believed_below ? s.entries : s.believed_below;
-        size_t newest = sl_journal_find(j, session, entries - 1);
-        if (k->away || newest == j->entry_count || newest == s.newest)
+        struct sl_journal_keeper *k = &j->keepers[(i + round) % j->keeper_count];
+        size_t session = sl_journal_session_by_key(j, heads[i].session);
+        SL_TRY(sl_journal_status(j, err));
+        const struct sl_journal_session s = sl_journal_session_at(j, session);
+        uint64_t entries = s.entries < s.trusted_below ? s.entries : s.trusted_below;
+        size_t newest = sl_journal_find_entry(j, session, entries - 1);
+        if (k->unreachable || newest == j->entry_count || newest == s.newest)
             continue;
-        const struct sl_journal_entry e = sl_entry_at(j, newest);
-        found += sl_journal_where(j, k, &e, NULL, &errands[found]) ? 1 : 0;
+        const struct sl_journal_entry e = sl_journal_entry_at(j, newest);
+        found += sl_journal_find_in_listing(j, k, &e, NULL, &requests[found]) ? 1 : 0;
     }
-    return found > 0 ? sl_journal_ahead(j, errands, found, take_newest, voice, err) : SL_OK;
+    return found > 0
+               ? sl_journal_fetch_batch(j, requests, found, on_newest_entry_fetched, reporter, err)
+               : SL_OK;
 }
 
-sl_rc sl_journal_read_newest(struct sl_journal *j, const struct sl_reporter *voice,
-                             struct sl_err *err)
+sl_rc sl_journal_fetch_newest_entries(struct sl_journal *j, const struct sl_reporter *reporter,
+                                      struct sl_err *err)
 {
     sl_rc rc = SL_OK;
 
-    sl_way_wait(&j->hands->way, SL_PATIENCE_ANSWER); /* as when it was loaded */
-    for (size_t turn = 0; j->people && rc == SL_OK && turn < j->keeper_count; turn++)
-        rc = read_some_newest(j, turn, voice, err);
-    sl_way_wait(&j->hands->way, SL_PATIENCE_WORK);
-    return sl_journal_unless_lost(j, rc, err);
+    /* as when it was loaded */
+    sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_INTERACTIVE);
+    for (size_t round = 0; j->control_only && rc == SL_OK && round < j->keeper_count; round++)
+        rc = fetch_newest_entries_round(j, round, reporter, err);
+    sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
+    return sl_journal_error_or(j, rc, err);
 }

@@ -8,65 +8,69 @@
 #include "base/message.h"
 #include "journal/internal.h"
 
-uint64_t sl_journal_listed(const struct sl_journal *j, size_t place)
+uint64_t sl_journal_count_listed_entries(const struct sl_journal *j, size_t keeper_index)
 {
-    return j->keepers[place].listing != NULL ? j->keepers[place].listing->listed : 0;
+    return j->keepers[keeper_index].listing != NULL
+               ? j->keepers[keeper_index].listing->original_count
+               : 0;
 }
 
 /* ---- the name of an entry ---- */
 
 /* The first that may be right; else the first that is there. */
-bool sl_journal_where(const struct sl_journal *j, struct sl_journal_keeper *k,
-                      const struct sl_journal_entry *e, struct sl_mac *names,
-                      struct entry_request *ret)
+bool sl_journal_find_in_listing(const struct sl_journal *j, struct sl_journal_keeper *k,
+                                const struct sl_journal_entry *e, struct sl_mac *names,
+                                struct entry_request *ret)
 {
-    const struct sl_wrapped_key key = sl_session_at(j, e->session).names;
-    bool any = false;
+    const struct sl_wrapped_key key = sl_journal_session_at(j, e->session).name_key;
+    bool found = false;
 
-    *ret = (struct entry_request){ .k = k };
+    *ret = (struct entry_request){ .keeper = k };
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
         struct sl_object o;
-        struct listed at;
+        struct listing_row listed;
         if (names != NULL)
-            sl_object_by(names, SL_OBJECT_SLIP, &k->info->id, e->number, 0, attempt, &o);
+            sl_object_derive_name_with_mac(names, SL_OBJECT_ENTRY, &k->info->id, e->number, 0,
+                                           attempt, &o);
         else
-            sl_object_by_wrapped(&key, SL_OBJECT_SLIP, &k->info->id, e->number, 0, attempt, &o);
-        if (!(attempt == 0 ? sl_listing_find_first(k->listing, e->index, o.name, &at)
-                           : sl_listing_find(k->listing, o.name, &at)))
+            sl_object_derive_name_wrapped(&key, SL_OBJECT_ENTRY, &k->info->id, e->number, 0,
+                                          attempt, &o);
+        if (!(attempt == 0 ? sl_listing_find_first_attempt(k->listing, e->index, o.name, &listed)
+                           : sl_listing_find(k->listing, o.name, &listed)))
             continue;
-        if (!any || sl_listed_may_be_right(&at))
-            ret->at = at;
-        any = true;
-        if (sl_listed_may_be_right(&at))
+        if (!found || sl_listing_row_may_be_valid(&listed))
+            ret->listed = listed;
+        found = true;
+        if (sl_listing_row_may_be_valid(&listed))
             break;
     }
-    return any;
+    return found;
 }
 
-bool sl_journal_is_at(const struct sl_journal *j, const struct entry_request *errand,
-                      const struct sl_journal_entry *e)
+bool sl_journal_request_matches(const struct sl_journal *j, const struct entry_request *request,
+                                const struct sl_journal_entry *e)
 {
-    struct entry_request its;
+    struct entry_request expected;
 
-    return sl_journal_where(j, errand->k, e, NULL, &its) &&
-           memcmp(its.at.name, errand->at.name, SL_NAME_BYTES) == 0;
+    return sl_journal_find_in_listing(j, request->keeper, e, NULL, &expected) &&
+           memcmp(expected.listed.name, request->listed.name, SL_NAME_BYTES) == 0;
 }
 
-void sl_journal_wrong_at(const struct entry_request *e)
+void sl_journal_mark_copy_wrong(const struct entry_request *request)
 {
-    sl_listing_mark(e->k->listing, &e->at, LISTED_WRONG);
+    sl_listing_set_state(request->keeper->listing, &request->listed, LISTED_WRONG);
 }
 
 /* ---- entries by session and number ---- */
 
-static size_t find_settled(const struct sl_journal *j, size_t session, uint64_t number)
+static size_t find_in_sorted_index(const struct sl_journal *j, size_t session, uint64_t number)
 {
-    for (struct sl_session_walk w = sl_session_walk(j, session); w.next < w.end;) {
+    for (struct sl_journal_walk w = sl_journal_walk_session(j, session); w.next < w.end;) {
         const size_t middle = w.next + (w.end - w.next) / 2;
-        const struct of_session o = sl_journal_sorted(j, middle);
-        if (o.number == number)
-            return o.entry;
-        if (o.number < number)
+        const struct sorted_entry sorted = sl_journal_sorted_entry_at(j, middle);
+        if (sorted.number == number)
+            return sorted.entry;
+        if (sorted.number < number)
             w.next = middle + 1;
         else
             w.end = middle;
@@ -74,26 +78,27 @@ static size_t find_settled(const struct sl_journal *j, size_t session, uint64_t 
     return j->entry_count;
 }
 
-size_t sl_journal_find(const struct sl_journal *j, size_t session, uint64_t number)
+size_t sl_journal_find_entry(const struct sl_journal *j, size_t session, uint64_t number)
 {
-    const struct sl_places_key key = { number, session };
+    const struct sl_hash_index_key key = { number, session };
 
     if (session >= j->session_count)
         return j->entry_count;
-    if (j->told->settled)
-        return find_settled(j, session, number);
-    struct sl_places_look look = sl_places_look(&j->told->entry_places, key);
-    for (size_t at = 0; sl_places_next(&look, &at);) {
-        const struct sl_journal_entry e = sl_entry_at(j, at);
+    if (j->tables->index_final)
+        return find_in_sorted_index(j, session, number);
+    struct sl_hash_index_lookup lookup = sl_hash_index_begin_lookup(&j->tables->entry_index, key);
+    for (size_t at = 0; sl_hash_index_next_candidate(&lookup, &at);) {
+        const struct sl_journal_entry e = sl_journal_entry_at(j, at);
         if (e.session == session && e.number == number)
             return at;
     }
     return j->entry_count;
 }
 
-sl_rc sl_journal_index(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_err *err)
+sl_rc sl_journal_index_entry(struct sl_journal *j, const struct sl_journal_entry *e,
+                             struct sl_err *err)
 {
-    const struct sl_places_key key = { e->number, e->session };
+    const struct sl_hash_index_key key = { e->number, e->session };
 
-    return sl_places_add(&j->told->entry_places, key, e->index, err);
+    return sl_hash_index_add(&j->tables->entry_index, key, e->index, err);
 }

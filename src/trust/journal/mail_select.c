@@ -12,138 +12,147 @@
 /* For each class of untrusted entries, so that a revoked key cannot make the file too large. */
 #define UNTRUSTED_BYTES (512u << 10)
 
-enum class { TRUSTED, UNTRUSTED_MOTIONS, UNTRUSTED_OTHERS, CLASSES };
+enum trust_class { TRUSTED, UNTRUSTED_MOTIONS, UNTRUSTED_OTHERS, CLASS_COUNT };
 
-struct dated {
-    int64_t claimed;
+struct session_time {
+    int64_t claimed_time;
     size_t session;
 };
 
-struct choosing {
+struct exporter {
     struct sl_journal *j;
-    const struct sl_reporter *voice;
+    const struct sl_reporter *reporter;
     struct sl_mail_writer *writer;
-    struct sl_mail_chosen chosen;
-    struct sl_slip_room room;
-    enum class now;
+    struct sl_journal_mail_counts counts;
+    struct sl_journal_buffers buffers;
+    enum trust_class current_class;
     size_t limit; /* of the content's length, for this class */
 };
 
 /* AUTH-4: the text of a motion and a vote count whoever stored them. */
-static enum class class_of(const struct sl_journal_entry *e) {
-    if (e->trust == SL_TRUST_YES || e->trust == SL_TRUST_UNKNOWN_KIND) return TRUSTED;
-    return e->kind == SL_ENTRY_ORDER || e->kind == SL_ENTRY_YES ? UNTRUSTED_MOTIONS
-                                                                : UNTRUSTED_OTHERS;
+static enum trust_class get_trust_class(const struct sl_journal_entry *e)
+{
+    if (e->trust == SL_TRUST_YES || e->trust == SL_TRUST_UNKNOWN_KIND)
+        return TRUSTED;
+    return e->kind == SL_ENTRY_MOTION || e->kind == SL_ENTRY_VOTE ? UNTRUSTED_MOTIONS
+                                                                  : UNTRUSTED_OTHERS;
 }
 
-static sl_rc add(struct choosing *c, const struct sl_journal_entry *e, uint32_t skipped,
-                 struct sl_err *err)
+static sl_rc export_entry(struct exporter *exporter, const struct sl_journal_entry *e,
+                          uint32_t skipped, struct sl_err *err)
 {
-    struct sl_mail_entry one = { .skipped = skipped };
+    struct sl_mail_entry entry = { .skipped = skipped };
     struct sl_entry_record record;
     struct sl_session session = { 0 };
 
-    if (class_of(e) != c->now)
+    if (get_trust_class(e) != exporter->current_class)
         return SL_OK;
-    if (c->writer->content.len > c->limit) {
-        c->chosen.left_out++;
+    if (exporter->writer->content.len > exporter->limit) {
+        exporter->counts.omitted++;
         return SL_OK;
     }
-    SL_TRY(sl_reporter_go_on(c->voice, err));
-    sl_rc rc = sl_journal_whole(c->j, e, &c->room.plain, &one.slip, &record, &session, err);
+    SL_TRY(sl_reporter_check_cancelled(exporter->reporter, err));
+    sl_rc rc = sl_journal_fetch_full_entry(exporter->j, e, &exporter->buffers.plain, &entry.stored,
+                                           &record, &session, err);
     if (sl_mail_omits_body(e->kind))
-        one.slip.body = (struct sl_view){ 0 };
+        entry.stored.body = (struct sl_view){ 0 };
     else if (e->has_body && (e->kind == SL_ENTRY_OPENED || e->kind == SL_ENTRY_BUNDLE))
-        one.slip.body = sl_view_of("-"); /* the file has the bundle's entries themselves */
+        entry.stored.body = sl_view_of("-"); /* the file has the bundle's entries themselves */
     if (rc == SL_OK)
-        rc = sl_mail_add(c->writer, &one, err);
-    c->chosen.entries++;
+        rc = sl_mail_writer_add(exporter->writer, &entry, err);
+    exporter->counts.entries++;
     sl_wipe(&session, sizeof session);
-    sl_journal_forget_plain(&c->room);
+    sl_journal_wipe_plaintext(&exporter->buffers);
     return rc;
 }
 
 /* The number of the session's first entry of a roll; UINT64_MAX if it has none. */
-static uint64_t first_of_roll(const struct sl_journal *j, size_t session)
+static uint64_t first_roll_entry_number(const struct sl_journal *j, size_t session)
 {
     struct sl_journal_entry e;
 
-    for (struct sl_session_walk w = sl_session_walk(j, session); sl_session_next(&w, &e);)
-        if (sl_mail_is_of_roll(e.kind))
+    for (struct sl_journal_walk w = sl_journal_walk_session(j, session);
+         sl_journal_walk_next(&w, &e);)
+        if (sl_mail_is_offload_entry_kind(e.kind))
             return e.number;
     return UINT64_MAX;
 }
 
 /* MAIL-6. An entry is skipped only if the next one is there to say so, and is equally trusted. */
-static bool may_skip(const struct sl_journal_entry *e, const struct sl_journal_entry *next,
-                     uint64_t proof)
+static bool may_skip_entry(const struct sl_journal_entry *e, const struct sl_journal_entry *next,
+                           uint64_t first_roll_entry)
 {
-    return proof != UINT64_MAX && e->number != proof &&
-           (sl_mail_is_of_roll(e->kind) || e->kind == SL_ENTRY_OPENED) && next != NULL &&
-           next->number == e->number + 1 && class_of(next) == class_of(e);
+    return first_roll_entry != UINT64_MAX && e->number != first_roll_entry &&
+           (sl_mail_is_offload_entry_kind(e->kind) || e->kind == SL_ENTRY_OPENED) && next != NULL &&
+           next->number == e->number + 1 && get_trust_class(next) == get_trust_class(e);
 }
 
-static sl_rc add_session(struct choosing *c, size_t session, struct sl_err *err)
+static sl_rc export_session(struct exporter *exporter, size_t session, struct sl_err *err)
 {
-    const uint64_t proof = first_of_roll(c->j, session);
-    struct sl_session_walk w = sl_session_walk(c->j, session);
+    const uint64_t first_roll_entry = first_roll_entry_number(exporter->j, session);
+    struct sl_journal_walk w = sl_journal_walk_session(exporter->j, session);
     struct sl_journal_entry next;
     uint32_t skipped = 0;
 
-    for (bool more = sl_session_next(&w, &next); more;) {
+    for (bool more = sl_journal_walk_next(&w, &next); more;) {
         const struct sl_journal_entry e = next;
-        more = sl_session_next(&w, &next);
-        if (may_skip(&e, more ? &next : NULL, proof)) {
+        more = sl_journal_walk_next(&w, &next);
+        if (may_skip_entry(&e, more ? &next : NULL, first_roll_entry)) {
             skipped++;
             continue;
         }
-        SL_TRY(add(c, &e, skipped, err));
+        SL_TRY(export_entry(exporter, &e, skipped, err));
         skipped = 0;
     }
     return SL_OK;
 }
 
-static int by_time(const void *a, const void *b)
+static int compare_by_time(const void *a, const void *b)
 {
-    const struct dated *x = a, *y = b;
+    const struct session_time *x = a, *y = b;
 
-    if (x->claimed != y->claimed)
-        return x->claimed < y->claimed ? -1 : 1;
+    if (x->claimed_time != y->claimed_time)
+        return x->claimed_time < y->claimed_time ? -1 : 1;
     return (x->session > y->session) - (x->session < y->session);
 }
 
 /* Sessions of one time have nearly the same heads, and compress well side by side. */
-static sl_rc add_all(struct choosing *c, struct dated *order, struct sl_err *err)
+static sl_rc export_all_sessions(struct exporter *exporter, struct session_time *sessions,
+                                 struct sl_err *err)
 {
-    const size_t count = c->j->session_count;
+    const size_t count = exporter->j->session_count;
 
     for (size_t i = 0; i < count; i++) {
-        struct sl_session_walk w = sl_session_walk(c->j, i);
+        struct sl_journal_walk w = sl_journal_walk_session(exporter->j, i);
         struct sl_journal_entry first = { 0 };
-        (void)sl_session_next(&w, &first);
-        order[i] = (struct dated){ first.claimed, i };
+        (void)sl_journal_walk_next(&w, &first);
+        sessions[i] = (struct session_time){ first.claimed_time, i };
     }
-    qsort(order, count, sizeof *order, by_time);
-    SL_TRY(sl_slip_room_make(&c->room, err));
-    for (c->now = TRUSTED; c->now < CLASSES; c->now++) {
-        c->limit = c->now == TRUSTED ? SIZE_MAX : c->writer->content.len + UNTRUSTED_BYTES;
+    qsort(sessions, count, sizeof *sessions, compare_by_time);
+    SL_TRY(sl_journal_buffers_init(&exporter->buffers, err));
+    for (exporter->current_class = TRUSTED; exporter->current_class < CLASS_COUNT;
+         exporter->current_class++) {
+        exporter->limit = exporter->current_class == TRUSTED
+                              ? SIZE_MAX
+                              : exporter->writer->content.len + UNTRUSTED_BYTES;
         for (size_t i = 0; i < count; i++)
-            SL_TRY(add_session(c, order[i].session, err));
+            SL_TRY(export_session(exporter, sessions[i].session, err));
     }
-    return sl_journal_sound(c->j, err);
+    return sl_journal_status(exporter->j, err);
 }
 
-sl_rc sl_journal_to_mail(struct sl_journal *j, const struct sl_reporter *voice,
-                         struct sl_mail_writer *w, struct sl_mail_chosen *ret, struct sl_err *err)
+sl_rc sl_journal_export_to_mail(struct sl_journal *j, const struct sl_reporter *reporter,
+                                struct sl_mail_writer *w, struct sl_journal_mail_counts *ret,
+                                struct sl_err *err)
 {
-    struct choosing c = { .j = j, .voice = voice, .writer = w };
-    struct dated *order = calloc(j->session_count + 1, sizeof *order);
+    struct exporter exporter = { .j = j, .reporter = reporter, .writer = w };
+    struct session_time *sessions = calloc(j->session_count + 1, sizeof *sessions);
 
-    SL_TRY(sl_have(order, err));
-    sl_rc rc = add_all(&c, order, err);
-    sl_slip_room_clear(&c.room);
-    free(order);
+    SL_TRY(sl_check_alloc(sessions, err));
+    sl_rc rc = export_all_sessions(&exporter, sessions, err);
+    sl_journal_buffers_clear(&exporter.buffers);
+    free(sessions);
     if (rc == SL_OK)
-        *ret = c.chosen;
+        *ret = exporter.counts;
     return rc;
 }

@@ -15,46 +15,51 @@
 
 /* ---- who says so, in words ---- */
 
-#define WHO_ROOM 96u
+#define LABEL_BYTES 96u
 
-static const char *who_saw(const struct sl_journal *j, size_t by, char ret[WHO_ROOM])
+static const char *format_observer_name(const struct sl_journal *j, size_t seen_by,
+                                        char ret[LABEL_BYTES])
 {
-    char plain[SL_PLAIN_BYTES(SL_ALIAS_MAX)];
+    char plain[SL_ESCAPED_BYTES(SL_ALIAS_MAX)];
 
-    if (by == BY_HOME) {
-        (void)snprintf(ret, WHO_ROOM, "%s", _("this key folder"));
+    if (seen_by == SEEN_BY_HOME) {
+        (void)snprintf(ret, LABEL_BYTES, "%s", _("this key folder"));
         return ret;
     }
-    const char *alias = sl_session_at(j, by).author;
+    const char *alias = sl_journal_session_at(j, seen_by).author;
     struct sl_view name = sl_view_of(alias);
-    (void)snprintf(ret, WHO_ROOM, "'%.90s'", sl_plain(name, plain, sizeof plain));
+    (void)snprintf(ret, LABEL_BYTES, "'%.90s'", sl_message_escape(name, plain, sizeof plain));
     return ret;
 }
 
 /* Whose session it is, where that is known. */
-static const char *whose(const struct sl_journal *j, size_t session, char ret[WHO_ROOM])
+static const char *format_author_name(const struct sl_journal *j, size_t session,
+                                      char ret[LABEL_BYTES])
 {
-    if (session < j->session_count && sl_session_at(j, session).author[0] != '\0')
-        return who_saw(j, session, ret);
-    (void)snprintf(ret, WHO_ROOM, "%s", _("an unknown author"));
+    if (session < j->session_count && sl_journal_session_at(j, session).author[0] != '\0')
+        return format_observer_name(j, session, ret);
+    (void)snprintf(ret, LABEL_BYTES, "%s", _("an unknown author"));
     return ret;
 }
 
-static void say_disagreement(struct sl_journal *j, size_t session, uint64_t number, size_t by)
+static void record_disagreement(struct sl_journal *j, size_t session, uint64_t number,
+                                size_t seen_by)
 {
-    char who[WHO_ROOM], author[WHO_ROOM];
+    char observer[LABEL_BYTES], author[LABEL_BYTES];
 
     if (j->disagreements++ > 0)
         return;
     (void)snprintf(j->disagreement_text, sizeof j->disagreement_text,
                    _("%s saw a different version of journal entry %llu by %s than the keepers now "
                      "return: one of the two may be forged"),
-                   who_saw(j, by, who), (unsigned long long)number, whose(j, session, author));
+                   format_observer_name(j, seen_by, observer), (unsigned long long)number,
+                   format_author_name(j, session, author));
 }
 
-static void say_missing(struct sl_journal *j, size_t session, uint64_t entries, size_t by)
+static void describe_first_missing(struct sl_journal *j, size_t session, uint64_t entries,
+                                   size_t seen_by)
 {
-    char who[WHO_ROOM], author[WHO_ROOM];
+    char observer[LABEL_BYTES], author[LABEL_BYTES];
     uint64_t number = 0;
 
     if (j->missing_text[0] != '\0')
@@ -63,147 +68,153 @@ static void say_missing(struct sl_journal *j, size_t session, uint64_t entries, 
         (void)snprintf(
             j->missing_text, sizeof j->missing_text,
             _("%s saw journal entries that no keeper returns: part of the journal is missing"),
-            who_saw(j, by, who));
+            format_observer_name(j, seen_by, observer));
         return;
     }
-    while (number < entries && sl_journal_find(j, session, number) < j->entry_count)
+    while (number < entries && sl_journal_find_entry(j, session, number) < j->entry_count)
         number++;
-    if (by == session) /* the chain itself */
+    if (seen_by == session) /* the chain itself */
         (void)snprintf(j->missing_text, sizeof j->missing_text,
                        _("journal entry %llu by %s is missing, although later entries exist"),
-                       (unsigned long long)number, whose(j, session, author));
+                       (unsigned long long)number, format_author_name(j, session, author));
     else
         (void)snprintf(j->missing_text, sizeof j->missing_text,
                        _("journal entry %llu by %s is missing, although %s saw it"),
-                       (unsigned long long)number, whose(j, session, author), who_saw(j, by, who));
+                       (unsigned long long)number, format_author_name(j, session, author),
+                       format_observer_name(j, seen_by, observer));
 }
 
 /* ---- naming ---- */
 
 /* Of some entries this home knows no more than that they were listed. */
-static sl_rc compare(struct sl_journal *j, size_t session, const struct sl_head *head, size_t by,
-                     struct sl_err *err)
+static sl_rc check_head_against_entry(struct sl_journal *j, size_t session,
+                                      const struct sl_session_head *head, size_t seen_by,
+                                      struct sl_err *err)
 {
-    bool listed = by == BY_HOME && sl_all_zero((struct sl_view){ head->hash, sizeof head->hash });
-    size_t held = sl_journal_find(j, session, head->number - 1);
+    bool name_only = seen_by == SEEN_BY_HOME &&
+                     sl_view_is_all_zero((struct sl_view){ head->hash, sizeof head->hash });
+    size_t entry = sl_journal_find_entry(j, session, head->number - 1);
     bool same = false;
 
-    if (listed || held == j->entry_count || sl_entry_at(j, held).unread)
+    if (name_only || entry == j->entry_count || sl_journal_entry_at(j, entry).unread)
         return SL_OK;
-    SL_TRY(sl_journal_has_hash(j, held, head->hash, &same, err));
+    SL_TRY(sl_journal_entry_has_hash(j, entry, head->hash, &same, err));
     if (!same)
-        say_disagreement(j, session, head->number - 1, by);
+        record_disagreement(j, session, head->number - 1, seen_by);
     return SL_OK;
 }
 
 /* So many entries its own chain has to have. A session that nobody vouches for, or that contradicts
  * itself, has to have nothing; nor has what came after its key was taken back. */
-static uint64_t chain_of(const struct sl_journal *j, size_t session)
+static uint64_t trusted_chain_length(const struct sl_journal *j, size_t session)
 {
-    const struct sl_journal_session s = sl_session_at(j, session);
+    const struct sl_journal_session s = sl_journal_session_at(j, session);
 
-    return s.believed && s.newest != SIZE_MAX ? sl_entry_at(j, s.newest).number + 1 : 0;
+    return s.trusted && s.newest != SIZE_MAX ? sl_journal_entry_at(j, s.newest).number + 1 : 0;
 }
 
-sl_rc sl_journal_name(struct sl_journal *j, const struct sl_head *head, size_t by,
-                      struct sl_err *err)
+sl_rc sl_journal_expect_head(struct sl_journal *j, const struct sl_session_head *head,
+                             size_t seen_by, struct sl_err *err)
 {
-    const struct named new = { *head, by };
+    const struct expected_head new = { *head, seen_by };
 
-    size_t session = sl_journal_session(j, head->session);
+    size_t session = sl_journal_session_by_key(j, head->session);
     if (session < j->session_count) {
-        SL_TRY(compare(j, session, head, by, err));
-        if (head->number <= chain_of(j, session)) /* nearly all: it says nothing new */
+        SL_TRY(check_head_against_entry(j, session, head, seen_by, err));
+        if (head->number <= trusted_chain_length(j, session)) /* nearly all: it says nothing new */
             return SL_OK;
     }
-    return sl_table_add(&j->told->named, &new, err);
+    return sl_table_add(&j->tables->expected, &new, err);
 }
 
-static int by_session(const void *a, const void *b, void *nobody)
+static int compare_by_session(const void *a, const void *b, void *unused)
 {
-    (void)nobody;
-    return memcmp(((const struct named *)a)->head.session, ((const struct named *)b)->head.session,
-                  SL_SESSION_BYTES);
+    (void)unused;
+    return memcmp(((const struct expected_head *)a)->head.session,
+                  ((const struct expected_head *)b)->head.session, SL_SESSION_BYTES);
 }
 
 /* Of each session, who saw most first. */
-static int by_most_seen(const void *a, const void *b, void *nobody)
+static int compare_by_session_longest_first(const void *a, const void *b, void *unused)
 {
-    const struct named *x = a, *y = b;
-    int order = by_session(a, b, nobody);
+    const struct expected_head *x = a, *y = b;
+    int order = compare_by_session(a, b, unused);
 
     if (order == 0 && x->head.number != y->head.number)
         order = x->head.number > y->head.number ? -1 : 1;
-    if (order == 0 && x->by != y->by)
-        order = x->by < y->by ? -1 : 1;
+    if (order == 0 && x->seen_by != y->seen_by)
+        order = x->seen_by < y->seen_by ? -1 : 1;
     return order;
 }
 
 /* ---- counting ---- */
 
-struct session_count {
+struct expected_count {
     uint64_t entries; /* that there are */
-    size_t by;        /* session that says so, its own where the chain does */
+    size_t seen_by;   /* session that says so, its own where the chain does */
 };
 
-static void add_missing(struct sl_journal *j, uint64_t more)
+static void add_to_missing_count(struct sl_journal *j, uint64_t more)
 {
     if (__builtin_add_overflow(j->missing, more, &j->missing))
         j->missing = UINT64_MAX;
 }
 
 /* What others have seen of one session. */
-static void count_named(struct sl_journal *j, const struct named *n, struct sl_table *counts)
+static void apply_expected_head(struct sl_journal *j, const struct expected_head *expected,
+                                struct sl_table *counts)
 {
-    const size_t session = sl_journal_session(j, n->head.session);
-    struct session_count c;
+    const size_t session = sl_journal_session_by_key(j, expected->head.session);
+    struct expected_count c;
 
-    if (session == j->session_count && sl_journal_is_put_off(j, n->head.session))
+    if (session == j->session_count && sl_journal_is_session_deferred(j, expected->head.session))
         return;
     if (session == j->session_count) {
-        add_missing(j, n->head.number);
-        say_missing(j, session, n->head.number, n->by);
+        add_to_missing_count(j, expected->head.number);
+        describe_first_missing(j, session, expected->head.number, expected->seen_by);
         return;
     }
     sl_table_get(counts, session, &c);
-    if (!sl_session_at(j, session).left_out && n->head.number > c.entries)
-        sl_table_set(counts, session, &(struct session_count){ n->head.number, n->by });
+    if (!sl_journal_session_at(j, session).dropped && expected->head.number > c.entries)
+        sl_table_set(counts, session,
+                     &(struct expected_count){ expected->head.number, expected->seen_by });
 }
 
 sl_rc sl_journal_count_missing(struct sl_journal *j, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) counts = sl_table_new(j->pager, sizeof(struct session_count));
-    struct sl_table *named = &j->told->named;
+    SL_AUTO_CLEAR(table) counts = sl_table_new(j->pager, sizeof(struct expected_count));
+    struct sl_table *heads = &j->tables->expected;
 
     j->missing = 0;
     j->missing_text[0] = '\0';
     for (size_t i = 0; i < j->session_count; i++)
-        SL_TRY(sl_table_add(&counts, &(struct session_count){ chain_of(j, i), i }, err));
+        SL_TRY(
+            sl_table_add(&counts, &(struct expected_count){ trusted_chain_length(j, i), i }, err));
 
     /* What others have seen. */
-    SL_TRY(sl_table_sort(named, by_most_seen, NULL, err));
-    sl_table_each_once(named, by_session, NULL);
-    for (size_t i = 0; i < named->count; i++) {
-        struct named n;
-        sl_table_get(named, i, &n);
-        count_named(j, &n, &counts);
+    SL_TRY(sl_table_sort(heads, compare_by_session_longest_first, NULL, err));
+    sl_table_remove_duplicates(heads, compare_by_session, NULL);
+    for (size_t i = 0; i < heads->count; i++) {
+        struct expected_head expected;
+        sl_table_get(heads, i, &expected);
+        apply_expected_head(j, &expected, &counts);
     }
 
     /* And what keepers give. */
     for (size_t i = 0, next = 0; i < j->session_count; i++) {
-        struct session_count c;
-        uint64_t held = 0;
+        struct expected_count c;
+        uint64_t present = 0;
         sl_table_get(&counts, i, &c);
         for (; next < j->entry_count; next++) {
-            const struct of_session which = sl_journal_sorted(j, next);
-            if (which.session != i)
+            const struct sorted_entry sorted = sl_journal_sorted_entry_at(j, next);
+            if (sorted.session != i)
                 break;
-            held += which.number < c.entries ? 1 : 0;
+            present += sorted.number < c.entries ? 1 : 0;
         }
-        if (held >= c.entries)
+        if (present >= c.entries)
             continue;
-        add_missing(j, c.entries - held);
-        say_missing(j, i, c.entries, c.by);
+        add_to_missing_count(j, c.entries - present);
+        describe_first_missing(j, i, c.entries, c.seen_by);
     }
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }

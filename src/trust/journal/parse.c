@@ -18,102 +18,105 @@
 #include "quorum/locker_key.h"
 #include "quorum/reshare.h"
 
-struct reading {
+struct entry_parser {
     struct sl_journal *j;
-    const struct opened_slip *s;
-    struct sl_view care; /* without salt */
-    struct sl_journal_entry *e;
-    struct sl_entry_says *says;
+    const struct decrypted_entry *decrypted;
+    struct sl_view journal_body; /* without salt */
+    struct sl_journal_entry *entry;
+    struct sl_entry_fields *fields;
     union entry_row *row;
 };
 
-static sl_rc read_founding(struct reading *r, struct sl_err *err)
+static sl_rc parse_setup_entry(struct entry_parser *p, struct sl_err *err)
 {
     uint8_t hash[SL_PRODUCTION_BYTES];
-    struct sl_founding *f = malloc(sizeof *f); /* some 60 KiB */
+    struct sl_setup_entry *setup = malloc(sizeof *setup); /* some 60 KiB */
 
-    SL_TRY(sl_have(f, err));
-    sl_rc rc = sl_founding_read(r->care, f, err);
-    free(f);
+    SL_TRY(sl_check_alloc(setup, err));
+    sl_rc rc = sl_setup_entry_read(p->journal_body, setup, err);
+    free(setup);
     SL_TRY(rc);
-    sl_production_of(r->s->slip.care_body, hash);
-    r->e->founds = memcmp(hash, r->j->vault->production, sizeof hash) == 0;
+    sl_setup_production_id(p->decrypted->stored.journal_body, hash);
+    p->entry->is_setup = memcmp(hash, p->j->vault->production, sizeof hash) == 0;
     return SL_OK;
 }
 
-static sl_rc read_opened(struct reading *r, struct sl_err *err)
+static sl_rc parse_session_opened(struct entry_parser *p, struct sl_err *err)
 {
 
-    struct sl_opened o;
+    struct sl_session_start_body o;
 
-    SL_TRY(sl_opened_read(r->care, &o, err));
-    if (r->e->number != 0)
+    SL_TRY(sl_session_start_body_read(p->journal_body, &o, err));
+    if (p->entry->number != 0)
         return SL_OK; /* what a session goes on with is said at its beginning */
-    struct sl_journal_session s = sl_session_at(r->j, r->e->session);
-    s.opened_as = (enum sl_role)o.role;
-    s.goes_on = o.goes_on;
-    memcpy(s.left.session, o.left_session, sizeof s.left.session);
-    s.left.entries = o.left_entries;
-    sl_session_keep(r->j, &s);
+    struct sl_journal_session s = sl_journal_session_at(p->j, p->entry->session);
+    s.stated_role = (enum sl_role)o.role;
+    s.resumes = o.resumes;
+    memcpy(s.resumed.session, o.resumed_session, sizeof s.resumed.session);
+    s.resumed.entries = o.resumed_entries;
+    sl_journal_update_session(p->j, &s);
     return SL_OK;
 }
 
-static sl_rc read_closed(struct reading *r, struct sl_err *err)
+static sl_rc parse_session_closed(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_closed c;
+    struct sl_session_end_body c;
 
-    return sl_closed_read(r->care, &c, err);
+    return sl_session_end_body_read(p->journal_body, &c, err);
 }
 
-static sl_rc read_checkpoint(struct reading *r, struct sl_err *err)
+static sl_rc parse_checkpoint(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_checkpoint c;
 
-    return sl_checkpoint_read(r->care, &c, err);
+    return sl_checkpoint_read(p->journal_body, &c, err);
 }
 
 /* Rows cost memory, and time for every session: they are kept only where a key says so that may be
  * a maker's, since nobody else's word could count. Whether it does is judged when all is read. */
-static bool is_makers(const struct reading *r)
+static bool author_may_be_admin(const struct entry_parser *p)
 {
-    return sl_journal_may_be_maker(r->j, sl_session_at(r->j, r->e->session).explained.author);
+    return sl_authority_may_be_admin(p->j,
+                                     sl_journal_session_at(p->j, p->entry->session).brief.author);
 }
 
-static struct word word_of(const struct reading *r)
+static struct entry_position get_entry_position(const struct entry_parser *p)
 {
-    return (struct word){ r->e->session, r->e->number };
+    return (struct entry_position){ p->entry->session, p->entry->number };
 }
 
 /* For quorum_chain.c, which looks at it once more is read. Without trustees nothing can come of
  * it. */
-static sl_rc put_aside(const struct reading *r, struct sl_table *to, struct sl_ballot row,
-                       struct sl_err *err)
+static sl_rc save_body_in_ballots(const struct entry_parser *p, struct sl_table *to,
+                                  struct sl_ballot row, struct sl_err *err)
 {
-    if (r->j->vault->quorum_bytes == 0)
+    if (p->j->vault->quorum_bytes == 0)
         return SL_OK;
-    row.session = r->e->session;
-    row.number = r->e->number;
-    row.claimed = r->e->claimed;
-    memcpy(row.entry, r->says->hash, sizeof row.entry);
-    return sl_ballots_add(&r->j->told->authority.ballots, to, row, r->care, err);
+    row.session = p->entry->session;
+    row.number = p->entry->number;
+    row.claimed_time = p->entry->claimed_time;
+    memcpy(row.entry, p->fields->hash, sizeof row.entry);
+    return sl_ballots_add(&p->j->tables->authority.ballots, to, row, p->journal_body, err);
 }
 
-static sl_rc wait_for_appointment(const struct reading *r, struct sl_err *err)
+static sl_rc defer_until_author_is_admin(const struct entry_parser *p, struct sl_err *err)
 {
-    return put_aside(r, &r->j->told->authority.ballots.waiting, (struct sl_ballot){ 0 }, err);
+    return save_body_in_ballots(p, &p->j->tables->authority.ballots.pending_admin,
+                                (struct sl_ballot){ 0 }, err);
 }
 
-static sl_rc read_author(struct reading *r, struct sl_err *err)
+static sl_rc parse_authorisation(struct entry_parser *p, struct sl_err *err)
 {
-    struct author a = { .word = word_of(r), .claimed = r->e->claimed };
-    struct journal_tables *t = r->j->told;
+    struct authorisation a = { .position = get_entry_position(p),
+                               .claimed_time = p->entry->claimed_time };
+    struct journal_tables *t = p->j->tables;
     void *at = t->authors;
 
-    SL_TRY(sl_author_read(r->care, &a.who, err));
-    if (!is_makers(r))
-        return wait_for_appointment(r, err);
-    memcpy(a.hash, r->says->hash, sizeof a.hash);
-    SL_TRY(sl_grow(&at, t->author_count, &t->author_room, sizeof a, err));
+    SL_TRY(sl_author_body_read(p->journal_body, &a.author, err));
+    if (!author_may_be_admin(p))
+        return defer_until_author_is_admin(p, err);
+    memcpy(a.hash, p->fields->hash, sizeof a.hash);
+    SL_TRY(sl_array_grow(&at, t->author_count, &t->author_capacity, sizeof a, err));
     t->authors = at;
     t->authors[t->author_count++] = a;
     return SL_OK;
@@ -121,64 +124,67 @@ static sl_rc read_author(struct reading *r, struct sl_err *err)
 
 /* ---- parts ---- */
 
-static sl_rc fill_part(struct reading *r, const struct sl_part *part, int locker,
-                       struct sl_err *err)
+static sl_rc copy_part_fields(struct entry_parser *p, const struct sl_part *part, int locker,
+                              struct sl_err *err)
 {
-    struct sl_part_body *body = &r->row->part.body;
+    struct sl_part_body *body = &p->row->part.body;
 
-    r->e->locker = (int16_t)locker;
-    r->e->readable = true;
+    p->entry->locker = (int16_t)locker;
+    p->entry->readable = true;
     body->roll = part->roll;
     body->number = part->number;
     body->last = part->last;
     body->files = part->files;
     body->bytes = part->bytes;
-    memcpy(body->after, part->after, sizeof body->after);
+    memcpy(body->previous_part, part->previous_part, sizeof body->previous_part);
     if (sl_alias_check(part->roll_name, "", NULL) != SL_OK)
         return sl_fail(err, SL_E_BROKEN, _("a roll has an invalid name"));
     memcpy(body->roll_name, part->roll_name.at, part->roll_name.len);
     return SL_OK;
 }
 
-static void take_told(struct reading *r, const struct sl_part_told *told)
+static void use_cached_part(struct entry_parser *p, const struct sl_cached_part *cached)
 {
-    r->e->locker = (int16_t)told->locker;
-    r->e->readable = told->locker >= 0;
-    r->e->recalled = true;
-    r->row->part.body = told->body;
+    p->entry->locker = (int16_t)cached->locker;
+    p->entry->readable = cached->locker >= 0;
+    p->entry->from_part_cache = true;
+    p->row->part.body = cached->body;
 }
 
-static void wiped_clear(struct sl_buf *b)
+static void wipe_and_clear_buf(struct sl_buf *b)
 {
     if (b->at != NULL)
         sl_wipe(b->at, b->cap);
     sl_buf_clear(b);
 }
 
-static sl_rc note_earlier(struct reading *r, const struct sl_part_care *care, struct sl_err *err)
+static sl_rc record_part_references(struct entry_parser *p,
+                                    const struct sl_part_journal_body *journal_body,
+                                    struct sl_err *err)
 {
-    struct sl_table *all = &r->j->told->earlier;
+    struct sl_table *all = &p->j->tables->earlier;
 
-    r->row->part.first_earlier = all->count;
-    r->row->part.earlier_count = care->earlier_count;
-    return sl_table_add_rows(all, care->earlier, care->earlier_count, err);
+    p->row->part.first_earlier = all->count;
+    p->row->part.earlier_count = journal_body->earlier_count;
+    return sl_table_add_rows(all, journal_body->earlier, journal_body->earlier_count, err);
 }
 
 /* Opened by the key of the locker that it names, or not believed: who may write to one locker must
  * not have a roll appear in another. */
-static sl_rc read_part_body(struct reading *r, struct sl_err *err)
+static sl_rc parse_part_body(struct entry_parser *p, struct sl_err *err)
 {
-    __attribute__((cleanup(wiped_clear))) struct sl_buf body = sl_buf_upto(SL_SLIP_BYTES);
-    const struct sl_vault *v = r->j->vault;
-    struct sl_part_told told = { 0 };
-    bool elsewhere = false;
+    __attribute__((cleanup(wipe_and_clear_buf))) struct sl_buf body =
+        sl_buf_upto(SL_STORED_ENTRY_BYTES);
+    const struct sl_vault *v = p->j->vault;
+    struct sl_cached_part cached = { 0 };
+    bool wrong_locker = false;
 
-    if (r->s->told != NULL)
-        told = *r->s->told;
+    if (p->decrypted->cached_part != NULL)
+        cached = *p->decrypted->cached_part;
     else
-        SL_TRY(sl_parts_tell(r->j->parts, r->s->hash, &told, err));
-    if (told.known) {
-        take_told(r, &told);
+        SL_TRY(sl_cache_parts_lookup(p->j->part_cache, p->decrypted->hash, &cached, err));
+    if (cached.is_cached) {
+        use_cached_part(p, &cached);
         return SL_OK;
     }
     for (size_t i = 0; i < v->locker_count; i++) {
@@ -186,297 +192,305 @@ static sl_rc read_part_body(struct reading *r, struct sl_err *err)
         if (v->locker_identities[i] == NULL)
             continue;
         body.len = 0;
-        sl_rc rc =
-            sl_slip_body(&r->s->slip, &r->s->record, &v->locker_identities[i], 1, &body, err);
+        sl_rc rc = sl_stored_entry_decrypt_body(&p->decrypted->stored, &p->decrypted->record,
+                                                &v->locker_identities[i], 1, &body, err);
         if (rc == SL_E_REFUSED)
             continue; /* a locker that this home was not given, or the next */
         SL_TRY(rc);
-        SL_TRY(sl_part_read(sl_buf_view(&body), r->s->session.need, &part, err));
-        if (sl_vault_locker_of(v, &part.locker, part.epoch) == (int)i)
-            return fill_part(r, &part, (int)i, err);
-        elsewhere = true;
+        SL_TRY(sl_part_read(sl_buf_view(&body), p->decrypted->session.need, &part, err));
+        if (sl_vault_find_locker_by_id(v, &part.locker, part.epoch) == (int)i)
+            return copy_part_fields(p, &part, (int)i, err);
+        wrong_locker = true;
     }
-    return elsewhere ? sl_fail(err, SL_E_BROKEN,
-                               _("a roll is invalid: part of it is encrypted to a different locker "
-                                 "than the one it names"))
-                     : SL_OK;
+    return wrong_locker
+               ? sl_fail(err, SL_E_BROKEN,
+                         _("a roll is invalid: part of it is encrypted to a different locker "
+                           "than the one it names"))
+               : SL_OK;
 }
 
-static sl_rc read_part(struct reading *r, struct sl_err *err)
+static sl_rc parse_part(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_part_care care;
+    struct sl_part_journal_body journal_body;
 
-    SL_TRY(sl_part_care_read(r->care, &care, err));
-    r->row->part.first_pack = care.first_pack;
-    r->e->pack_count = (uint32_t)care.pack_count; /* PART-12 */
-    SL_TRY(note_earlier(r, &care, err));
-    return read_part_body(r, err);
+    SL_TRY(sl_part_journal_body_read(p->journal_body, &journal_body, err));
+    p->row->part.first_pack = journal_body.first_pack;
+    p->entry->pack_count = (uint32_t)journal_body.pack_count; /* PART-12 */
+    SL_TRY(record_part_references(p, &journal_body, err));
+    return parse_part_body(p, err);
 }
 
-static sl_rc read_verdict(struct reading *r, struct sl_err *err)
+static sl_rc parse_verdict(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_verdict_care v;
+    struct sl_verdict_body v;
 
-    SL_TRY(sl_verdict_care_read(r->care, &v, err));
-    v.proved &= sl_seats_all(r->s->session.seat_count);
-    r->row->verdict.said = v;
+    SL_TRY(sl_verdict_body_read(p->journal_body, &v, err));
+    v.verified &= sl_session_slot_mask(p->decrypted->session.slot_count);
+    p->row->verdict.body = v;
     return SL_OK;
 }
 
-static sl_rc read_misread(struct reading *r, struct sl_err *err)
+static sl_rc parse_misread_mark(struct entry_parser *p, struct sl_err *err)
 {
-    return sl_misread_mark_read(r->care, &r->row->misread.mark, err);
+    return sl_misread_mark_read(p->journal_body, &p->row->misread.mark, err);
 }
 
-static sl_rc read_qualification(struct reading *r, struct sl_err *err)
+static sl_rc parse_qualification(struct entry_parser *p, struct sl_err *err)
 {
-    return sl_qualification_read(r->care, &r->row->qualification.said, err);
+    return sl_qualification_read(p->journal_body, &p->row->qualification.body, err);
 }
 
 /* ---- deeds ---- */
 
-static sl_rc read_locker(struct reading *r, struct sl_err *err)
+static sl_rc parse_encrypted_locker_key(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_locker_deed d;
-    struct sl_sealed_locker key;
+    struct sl_locker_body body;
+    struct sl_locker_key key;
 
-    SL_TRY(sl_locker_deed_read(r->care, &d, err));
-    if (d.purpose == SL_LOCKER_REAL && sl_locker_read(d.sealed, &key, NULL) == SL_OK) {
-        r->says->locker = key.locker;
-        memcpy(r->says->to, key.c.bytes, sizeof r->says->to);
+    SL_TRY(sl_locker_body_read(p->journal_body, &body, err));
+    if (body.purpose == SL_LOCKER_REAL &&
+        sl_locker_key_read(body.encrypted_key, &key, NULL) == SL_OK) {
+        p->fields->locker = key.locker;
+        memcpy(p->fields->subject_key, key.c.bytes, sizeof p->fields->subject_key);
     }
     return SL_OK;
 }
 
 /* Kept until later_lockers.c knows who wrote it, so that no keeper is asked for it again. */
-static sl_rc read_locker_name(struct reading *r, struct sl_err *err)
+static sl_rc parse_locker_announcement(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_locker_name said;
+    struct sl_locker_name announced;
 
-    SL_TRY(sl_locker_name_read(r->care, &said, err));
-    r->says->locker = said.id;
-    r->says->row = (uint32_t)r->j->later.parsed.count;
-    return sl_table_add(&r->j->later.parsed, &said, err);
+    SL_TRY(sl_locker_name_read(p->journal_body, &announced, err));
+    p->fields->locker = announced.id;
+    p->fields->row = (uint32_t)p->j->later_lockers.parsed.count;
+    return sl_table_add(&p->j->later_lockers.parsed, &announced, err);
 }
 
-static sl_rc read_grant(struct reading *r, struct sl_err *err)
+static sl_rc parse_grant(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_grant_care g;
+    struct sl_grant_journal_body g;
 
-    SL_TRY(sl_grant_care_read(r->care, &g, err));
-    r->e->locker = (int16_t)sl_vault_locker_of(r->j->vault, &g.locker, g.epoch);
-    r->says->locker = g.locker;
-    memcpy(r->says->to, g.to, sizeof r->says->to);
+    SL_TRY(sl_grant_journal_body_read(p->journal_body, &g, err));
+    p->entry->locker = (int16_t)sl_vault_find_locker_by_id(p->j->vault, &g.locker, g.epoch);
+    p->fields->locker = g.locker;
+    memcpy(p->fields->subject_key, g.grantee, sizeof p->fields->subject_key);
     return SL_OK;
 }
 
-static sl_rc read_request(struct reading *r, struct sl_err *err)
+static sl_rc parse_request(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_request_care q;
+    struct sl_request_journal_body q;
 
-    SL_TRY(sl_request_care_read(r->care, &q, err));
-    r->e->locker = (int16_t)sl_vault_locker_of(r->j->vault, &q.locker, q.epoch);
-    r->says->locker = q.locker;
-    memcpy(r->says->request, q.request, sizeof r->says->request);
+    SL_TRY(sl_request_journal_body_read(p->journal_body, &q, err));
+    p->entry->locker = (int16_t)sl_vault_find_locker_by_id(p->j->vault, &q.locker, q.epoch);
+    p->fields->locker = q.locker;
+    memcpy(p->fields->subject_hash, q.request, sizeof p->fields->subject_hash);
     return SL_OK;
 }
 
-static sl_rc read_answer(struct reading *r, struct sl_err *err)
+static sl_rc parse_answer(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_answer_care a;
+    struct sl_answer_journal_body a;
 
-    SL_TRY(sl_answer_care_read(r->care, &a, err));
-    memcpy(r->says->request, a.request, sizeof r->says->request);
+    SL_TRY(sl_answer_journal_body_read(p->journal_body, &a, err));
+    memcpy(p->fields->subject_hash, a.request, sizeof p->fields->subject_hash);
     return SL_OK;
 }
 
-static sl_rc read_accepted(struct reading *r, struct sl_err *err)
+static sl_rc parse_trustee_acceptance(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_accepted_deed a;
+    struct sl_acceptance_body a;
 
-    return sl_accepted_deed_read(r->care, &a, err);
+    return sl_acceptance_body_read(p->journal_body, &a, err);
 }
 
-static sl_rc note_taken(struct journal_tables *t, const struct sl_revoked_deed *d, struct word word,
-                        struct sl_err *err)
+static sl_rc record_revocation(struct journal_tables *t, const struct sl_revocation_body *body,
+                               struct entry_position position, struct sl_err *err)
 {
-    void *taken = t->taken;
+    void *rows = t->revocations;
 
-    SL_TRY(sl_grow(&taken, t->taken_count, &t->taken_room, sizeof *t->taken, err));
-    t->taken = taken;
-    struct taken_back *row = &t->taken[t->taken_count++];
-    row->word = word;
-    memcpy(row->key, d->key, sizeof row->key);
+    SL_TRY(sl_array_grow(&rows, t->revocation_count, &t->revocation_capacity,
+                         sizeof *t->revocations, err));
+    t->revocations = rows;
+    struct revocation *row = &t->revocations[t->revocation_count++];
+    row->position = position;
+    memcpy(row->key, body->key, sizeof row->key);
     return SL_OK;
 }
 
-static sl_rc note_kept(struct journal_tables *t, const struct sl_revoked_deed *d, struct word word,
-                       bool chosen, struct sl_err *err)
+static sl_rc record_trusted_ranges(struct journal_tables *t, const struct sl_revocation_body *body,
+                                   struct entry_position position, bool accepted_later,
+                                   struct sl_err *err)
 {
-    void *kept = t->kept;
+    void *rows = t->ranges;
 
-    for (size_t i = 0; i < d->count; i++) {
-        SL_TRY(sl_grow(&kept, t->kept_count, &t->kept_room, sizeof *t->kept, err));
-        t->kept = kept;
-        struct kept_back *k = &t->kept[t->kept_count++];
-        *k = (struct kept_back){ .word = word,
-                                 .head.number = d->sessions[i].entries,
-                                 .chosen = chosen };
-        memcpy(k->key, d->key, sizeof k->key);
-        memcpy(k->head.session, d->sessions[i].session, sizeof k->head.session);
-        memcpy(k->head.hash, d->sessions[i].hash, sizeof k->head.hash);
+    for (size_t i = 0; i < body->count; i++) {
+        SL_TRY(sl_array_grow(&rows, t->range_count, &t->range_capacity, sizeof *t->ranges, err));
+        t->ranges = rows;
+        struct trusted_range *range = &t->ranges[t->range_count++];
+        *range = (struct trusted_range){ .position = position,
+                                         .head.number = body->sessions[i].entries,
+                                         .accepted_later = accepted_later };
+        memcpy(range->key, body->key, sizeof range->key);
+        memcpy(range->head.session, body->sessions[i].session, sizeof range->head.session);
+        memcpy(range->head.hash, body->sessions[i].hash, sizeof range->head.hash);
     }
     return SL_OK;
 }
 
-static sl_rc read_revoked(struct reading *r, struct sl_err *err)
+static sl_rc parse_revocation_or_trusted_roll(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_revoked_deed *d = malloc(sizeof *d); /* some 56 KiB */
+    struct sl_revocation_body *body = malloc(sizeof *body); /* some 56 KiB */
 
-    SL_TRY(sl_have(d, err));
-    bool takes = r->e->kind == SL_ENTRY_REVOKED;
-    sl_rc rc =
-        takes ? sl_revoked_deed_read(r->care, d, err) : sl_believed_deed_read(r->care, d, err);
-    memcpy(r->says->to, d->key, sizeof r->says->to);
-    if (rc == SL_OK && is_makers(r) && takes)
-        rc = note_taken(r->j->told, d, word_of(r), err);
+    SL_TRY(sl_check_alloc(body, err));
+    bool is_revocation = p->entry->kind == SL_ENTRY_REVOKED;
+    sl_rc rc = is_revocation ? sl_revocation_body_read(p->journal_body, body, err)
+                             : sl_trusted_body_read(p->journal_body, body, err);
+    memcpy(p->fields->subject_key, body->key, sizeof p->fields->subject_key);
+    if (rc == SL_OK && author_may_be_admin(p) && is_revocation)
+        rc = record_revocation(p->j->tables, body, get_entry_position(p), err);
     if (rc == SL_OK)
-        rc = is_makers(r) ? note_kept(r->j->told, d, word_of(r), !takes, err)
-                          : wait_for_appointment(r, err);
-    free(d);
+        rc = author_may_be_admin(p)
+                 ? record_trusted_ranges(p->j->tables, body, get_entry_position(p), !is_revocation,
+                                         err)
+                 : defer_until_author_is_admin(p, err);
+    free(body);
     return rc;
 }
 
-static sl_rc read_decision(struct reading *r, struct sl_err *err)
+static sl_rc parse_decision(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_decision_body d;
+    struct sl_decision_body body;
 
-    SL_TRY(sl_decision_read(r->care, &d, err));
-    r->says->decision = (uint8_t)d.decision;
-    memcpy(r->says->to, d.key, sizeof r->says->to);
-    memcpy(r->says->request, d.entry, sizeof r->says->request);
+    SL_TRY(sl_decision_read(p->journal_body, &body, err));
+    p->fields->decision = (uint8_t)body.decision;
+    memcpy(p->fields->subject_key, body.key, sizeof p->fields->subject_key);
+    memcpy(p->fields->subject_hash, body.entry, sizeof p->fields->subject_hash);
     return SL_OK;
 }
 
 /* Only judged: whoever may take it up asks for the body again (context/credentials.h,
  * context/moved_keepers.h). */
-static sl_rc read_keeper(struct reading *r, struct sl_err *err)
+static sl_rc parse_keeper_added_or_moved(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_keeper_deed k;
+    struct sl_keeper_body k;
 
-    return r->e->kind == SL_ENTRY_MOVED ? sl_moved_deed_read(r->care, &k, err)
-                                        : sl_keeper_deed_read(r->care, &k, err);
+    return p->entry->kind == SL_ENTRY_MOVED ? sl_keeper_moved_body_read(p->journal_body, &k, err)
+                                            : sl_keeper_body_read(p->journal_body, &k, err);
 }
 
-static sl_rc read_right(struct reading *r, struct sl_err *err)
+static sl_rc parse_entry_token(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_right_deed d;
+    struct sl_entry_token_body body;
 
-    return sl_right_deed_read(r->care, &d, err);
+    return sl_entry_token_body_read(p->journal_body, &body, err);
 }
 
 /* ---- what is said to the world ---- */
 
 /* VOICE-9. A founding's trustee may have given it to a maker, who passed it on. Later ones, whose
  * numbers permissions.c knows, speak for themselves. */
-static bool is_signed(const struct reading *r, const struct sl_voice_deed *d, uint32_t *epoch)
+static bool is_signed_by_trustee(const struct entry_parser *p,
+                                 const struct sl_signing_key_body *body, uint32_t *epoch)
 {
-    const struct sl_vault *v = r->j->vault;
+    const struct sl_vault *v = p->j->vault;
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
 
     *epoch = 0;
-    if (sl_founding_trustee_key(v->quorum, v->quorum_bytes, d->number, key, NULL) == SL_OK &&
-        sl_voice_deed_signed(d, v->production, key))
+    if (sl_setup_entry_trustee_key(v->quorum, v->quorum_bytes, body->number, key, NULL) == SL_OK &&
+        sl_signing_key_body_verify(body, v->production, key))
         return true;
-    *epoch = d->epoch;
-    return d->epoch > 0 && sl_voice_deed_signed(d, v->production, r->s->session.author);
+    *epoch = body->epoch;
+    return body->epoch > 0 &&
+           sl_signing_key_body_verify(body, v->production, p->decrypted->session.author);
 }
 
-static sl_rc read_voice(struct reading *r, struct sl_err *err)
+static sl_rc parse_signing_key_announcement(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_voice_deed d;
+    struct sl_signing_key_body body;
 
-    SL_TRY(sl_voice_deed_read(r->care, &d, err));
-    if (!is_signed(r, &d, &r->says->epoch))
+    SL_TRY(sl_signing_key_body_read(p->journal_body, &body, err));
+    if (!is_signed_by_trustee(p, &body, &p->fields->epoch))
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry that announces a trustee's signing key is invalid: it is "
                          "not signed by that trustee"));
-    r->says->trustee = d.number;
-    memcpy(r->says->to, d.key, sizeof r->says->to);
+    p->fields->trustee = body.number;
+    memcpy(p->fields->subject_key, body.key, sizeof p->fields->subject_key);
     return SL_OK;
 }
 
-static sl_rc read_text(struct reading *r, struct sl_err *err)
+static sl_rc parse_text_to_sign(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_text_care t;
+    struct sl_text_journal_body t;
 
-    SL_TRY(sl_text_care_read(r->care, &t, err));
-    memcpy(r->says->request, t.text, sizeof r->says->request);
-    r->says->is_voice = t.voice.len > 0;
+    SL_TRY(sl_text_journal_body_read(p->journal_body, &t, err));
+    memcpy(p->fields->subject_hash, t.text_hash, sizeof p->fields->subject_hash);
+    p->fields->is_signers_file = t.signers_file.len > 0;
     return SL_OK;
 }
 
-static sl_rc read_said(struct reading *r, struct sl_err *err)
+static sl_rc parse_text_signature(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_said_deed s;
+    struct sl_signature_body body;
 
-    SL_TRY(sl_said_deed_read(r->care, &s, err)); /* VOICE-11: permissions.c */
-    r->says->trustee = s.number;
-    memcpy(r->says->request, s.text, sizeof r->says->request);
+    SL_TRY(sl_signature_body_read(p->journal_body, &body, err)); /* VOICE-11: permissions.c */
+    p->fields->trustee = body.number;
+    memcpy(p->fields->subject_hash, body.text_hash, sizeof p->fields->subject_hash);
     return SL_OK;
 }
 
 /* Only judged: that it is there is all it says. */
-static sl_rc read_alive(struct reading *r, struct sl_err *err)
+static sl_rc parse_check_in(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_alive_deed a;
+    struct sl_check_in_body body;
 
-    return sl_alive_deed_read(r->care, &a, err);
+    return sl_check_in_body_read(p->journal_body, &body, err);
 }
 
 /* ---- motions and approvals: kept whoever wrote them (AUTH-4) ---- */
 
-static sl_rc read_order(struct reading *r, struct sl_err *err)
+static sl_rc parse_motion(struct entry_parser *p, struct sl_err *err)
 {
-    SL_AUTO_FREE(journal_order) *m = calloc(1, sizeof *m);
+    SL_AUTO_FREE(journal_motion) *m = calloc(1, sizeof *m);
     struct sl_ballot row = { 0 };
 
-    SL_TRY(sl_have(m, err));
-    SL_TRY(sl_quorum_order_read(r->care, &m->is, err));
-    memcpy(r->says->request, m->is.hash, sizeof r->says->request);
-    memcpy(row.motion, m->is.hash, sizeof row.motion);
-    if (memcmp(m->is.production, r->j->vault->production, sizeof m->is.production) != 0)
+    SL_TRY(sl_check_alloc(m, err));
+    SL_TRY(sl_motion_text_read(p->journal_body, &m->parsed, err));
+    memcpy(p->fields->subject_hash, m->parsed.hash, sizeof p->fields->subject_hash);
+    memcpy(row.motion, m->parsed.hash, sizeof row.motion);
+    if (memcmp(m->parsed.production, p->j->vault->production, sizeof m->parsed.production) != 0)
         return SL_OK;
-    return put_aside(r, &r->j->told->authority.ballots.texts, row, err);
+    return save_body_in_ballots(p, &p->j->tables->authority.ballots.texts, row, err);
 }
 
-static sl_rc read_yes(struct reading *r, struct sl_err *err)
+static sl_rc parse_vote(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_yes y;
+    struct sl_vote vote;
 
-    SL_TRY(sl_yes_read(r->care, r->j->vault->production, &y, err));
-    memcpy(r->says->request, y.order, sizeof r->says->request);
-    r->says->trustee = y.answer.number;
-    struct sl_ballot row = { .epoch = y.answer.quorum_epoch, .trustee = y.answer.number };
-    memcpy(row.motion, y.order, sizeof row.motion);
-    memcpy(row.cited, y.answer.request, sizeof row.cited);
-    return put_aside(r, &r->j->told->authority.ballots.approvals, row, err);
+    SL_TRY(sl_vote_read(p->journal_body, p->j->vault->production, &vote, err));
+    memcpy(p->fields->subject_hash, vote.motion_hash, sizeof p->fields->subject_hash);
+    p->fields->trustee = vote.answer.number;
+    struct sl_ballot row = { .epoch = vote.answer.quorum_epoch, .trustee = vote.answer.number };
+    memcpy(row.motion, vote.motion_hash, sizeof row.motion);
+    memcpy(row.cited, vote.answer.request, sizeof row.cited);
+    return save_body_in_ballots(p, &p->j->tables->authority.ballots.votes, row, err);
 }
 
-static sl_rc read_dealt(struct reading *r, struct sl_err *err)
+static sl_rc parse_dealing(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_dealing d;
+    struct sl_reshare_dealing body;
 
-    SL_TRY(sl_dealing_read(r->care, &d, err));
-    memcpy(r->says->request, d.order, sizeof r->says->request);
-    r->says->trustee = d.number;
+    SL_TRY(sl_reshare_dealing_read(p->journal_body, &body, err));
+    memcpy(p->fields->subject_hash, body.motion_hash, sizeof p->fields->subject_hash);
+    p->fields->trustee = body.number;
     return SL_OK;
 }
 
 /* What it says is for the person alone. */
-static sl_rc read_way_back(struct reading *r, struct sl_err *err)
+static sl_rc parse_recovery_record(struct entry_parser *p, struct sl_err *err)
 {
-    return r->care.len == 0
+    return p->journal_body.len == 0
                ? SL_OK
                : sl_fail(err, SL_E_BROKEN,
                          _("a record for recovering a person's keys is invalid: it must be "
@@ -484,9 +498,9 @@ static sl_rc read_way_back(struct reading *r, struct sl_err *err)
 }
 
 /* Its piece is read together with the session's first entry (bundle_read.c). */
-static sl_rc read_bundle(struct reading *r, struct sl_err *err)
+static sl_rc parse_bundle_piece(struct entry_parser *p, struct sl_err *err)
 {
-    if (r->care.len > 0)
+    if (p->journal_body.len > 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("a journal entry with copies of other entries is invalid"));
     return SL_OK;
@@ -494,29 +508,30 @@ static sl_rc read_bundle(struct reading *r, struct sl_err *err)
 
 /* TELL-3. What it says is for its recipient alone; where trustees are to open it, that one's key
  * lies sealed beside it. */
-static sl_rc read_telling(struct reading *r, struct sl_err *err)
+static sl_rc parse_testimony(struct entry_parser *p, struct sl_err *err)
 {
     size_t header = 0, recipients = 0;
-    struct sl_sealed_locker *key = r->care.len > 0 ? malloc(sizeof *key) : NULL; /* some 3 KiB */
+    /* some 3 KiB */
+    struct sl_locker_key *key = p->journal_body.len > 0 ? malloc(sizeof *key) : NULL;
     struct sl_id id;
 
-    if (r->care.len > 0) {
-        SL_TRY(sl_have(key, err));
-        sl_telling_key_id(r->s->session.session, &id);
-        sl_rc rc = sl_locker_read(r->care, key, err);
-        bool own = rc == SL_OK && sl_id_same(&key->locker, &id) && key->epoch == 0;
+    if (p->journal_body.len > 0) {
+        SL_TRY(sl_check_alloc(key, err));
+        sl_testimony_key_id(p->decrypted->session.session, &id);
+        sl_rc rc = sl_locker_key_read(p->journal_body, key, err);
+        bool is_own_key = rc == SL_OK && sl_id_equal(&key->locker, &id) && key->epoch == 0;
         free(key);
         SL_TRY(rc);
-        if (!own)
+        if (!is_own_key)
             return sl_fail(err, SL_E_BROKEN,
                            _("a testimony's journal entry is invalid: it contains a key that does "
                              "not belong to the testimony"));
     }
-    if (r->s->slip.body.len == 0 && r->e->has_body)
+    if (p->decrypted->stored.body.len == 0 && p->entry->has_body)
         return SL_OK; /* remembered, in a home that opens none: it was judged when it came */
-    if (sl_age_header_length(r->s->slip.body, &header, NULL) == SL_OK)
-        SL_TRY(sl_age_header_recipients((struct sl_view){ r->s->slip.body.at, header }, &recipients,
-                                        err));
+    if (sl_age_header_length(p->decrypted->stored.body, &header, NULL) == SL_OK)
+        SL_TRY(sl_age_header_count_recipients(
+            (struct sl_view){ p->decrypted->stored.body.at, header }, &recipients, err));
     return recipients == 1 ? SL_OK
                            : sl_fail(err, SL_E_BROKEN,
                                      _("a testimony's journal entry is invalid: it is not "
@@ -524,82 +539,90 @@ static sl_rc read_telling(struct reading *r, struct sl_err *err)
 }
 
 /* Only judged: what a page dates is found by whoever holds the keys (testimony/timestamps.c). */
-static sl_rc read_dated(struct reading *r, struct sl_err *err)
+static sl_rc parse_timestamps(struct entry_parser *p, struct sl_err *err)
 {
-    struct sl_dated d;
+    struct sl_timestamp_page body;
 
-    return sl_dated_read(r->care, &d, err);
+    return sl_timestamp_page_read(p->journal_body, &body, err);
 }
 
-sl_rc sl_journal_read_entry(struct sl_journal *j, const struct opened_slip *s, struct entry_read *e,
-                            struct sl_err *err)
+sl_rc sl_journal_parse_entry(struct sl_journal *j, const struct decrypted_entry *decrypted,
+                             struct parsed_entry *e, struct sl_err *err)
 {
-    static sl_rc (*const readers[SL_ENTRY_KIND_LAST + 1])(struct reading *, struct sl_err *) = {
-        [SL_ENTRY_FOUNDING] = read_founding,
-        [SL_ENTRY_OPENED] = read_opened,
-        [SL_ENTRY_CLOSED] = read_closed,
-        [SL_ENTRY_PART] = read_part,
-        [SL_ENTRY_AUTHOR] = read_author,
-        [SL_ENTRY_LOCKER] = read_locker,
-        [SL_ENTRY_KEEPER] = read_keeper,
-        [SL_ENTRY_CHECKPOINT] = read_checkpoint,
-        [SL_ENTRY_GRANT] = read_grant,
-        [SL_ENTRY_REQUEST] = read_request,
-        [SL_ENTRY_ANSWER] = read_answer,
-        [SL_ENTRY_ACCEPTED] = read_accepted,
-        [SL_ENTRY_REVOKED] = read_revoked,
-        [SL_ENTRY_VERDICT] = read_verdict,
-        [SL_ENTRY_MISREAD] = read_misread,
-        [SL_ENTRY_VOICE] = read_voice,
-        [SL_ENTRY_TEXT] = read_text,
-        [SL_ENTRY_SAID] = read_said,
-        [SL_ENTRY_ALIVE] = read_alive,
-        [SL_ENTRY_BELIEVED] = read_revoked,
-        [SL_ENTRY_DECISION] = read_decision,
-        [SL_ENTRY_RIGHT] = read_right,
-        [SL_ENTRY_MOVED] = read_keeper,
-        [SL_ENTRY_WAY_BACK] = read_way_back,
-        [SL_ENTRY_YES] = read_yes,
-        [SL_ENTRY_ORDER] = read_order,
-        [SL_ENTRY_DEALT] = read_dealt,
-        [SL_ENTRY_BUNDLE] = read_bundle,
-        [SL_ENTRY_TELLING] = read_telling,
-        [SL_ENTRY_DATED] = read_dated,
-        [SL_ENTRY_QUALIFICATION] = read_qualification,
-        [SL_ENTRY_LOCKER_NAME] = read_locker_name,
+    static sl_rc (*const parsers[SL_ENTRY_KIND_LAST + 1])(struct entry_parser *,
+                                                          struct sl_err *) = {
+        [SL_ENTRY_SETUP] = parse_setup_entry,
+        [SL_ENTRY_OPENED] = parse_session_opened,
+        [SL_ENTRY_CLOSED] = parse_session_closed,
+        [SL_ENTRY_PART] = parse_part,
+        [SL_ENTRY_AUTHOR] = parse_authorisation,
+        [SL_ENTRY_LOCKER] = parse_encrypted_locker_key,
+        [SL_ENTRY_KEEPER] = parse_keeper_added_or_moved,
+        [SL_ENTRY_CHECKPOINT] = parse_checkpoint,
+        [SL_ENTRY_GRANT] = parse_grant,
+        [SL_ENTRY_REQUEST] = parse_request,
+        [SL_ENTRY_ANSWER] = parse_answer,
+        [SL_ENTRY_ACCEPTED] = parse_trustee_acceptance,
+        [SL_ENTRY_REVOKED] = parse_revocation_or_trusted_roll,
+        [SL_ENTRY_VERDICT] = parse_verdict,
+        [SL_ENTRY_MISREAD] = parse_misread_mark,
+        [SL_ENTRY_SIGNING_KEY] = parse_signing_key_announcement,
+        [SL_ENTRY_TEXT] = parse_text_to_sign,
+        [SL_ENTRY_SIGNATURE] = parse_text_signature,
+        [SL_ENTRY_CHECK_IN] = parse_check_in,
+        [SL_ENTRY_TRUSTED] = parse_revocation_or_trusted_roll,
+        [SL_ENTRY_DECISION] = parse_decision,
+        [SL_ENTRY_TOKEN] = parse_entry_token,
+        [SL_ENTRY_MOVED] = parse_keeper_added_or_moved,
+        [SL_ENTRY_RECOVERY_RECORD] = parse_recovery_record,
+        [SL_ENTRY_VOTE] = parse_vote,
+        [SL_ENTRY_MOTION] = parse_motion,
+        [SL_ENTRY_RESHARE] = parse_dealing,
+        [SL_ENTRY_BUNDLE] = parse_bundle_piece,
+        [SL_ENTRY_TESTIMONY] = parse_testimony,
+        [SL_ENTRY_TIMESTAMP] = parse_timestamps,
+        [SL_ENTRY_QUALIFICATION] = parse_qualification,
+        [SL_ENTRY_LOCKER_NAME] = parse_locker_announcement,
     };
-    struct reading r = { j, s, sl_slip_care_body(&s->slip), &e->is, &e->row.other, &e->row };
-    const uint32_t kind = e->is.kind;
+    struct entry_parser p = {
+        j,         decrypted,     sl_stored_entry_journal_body(&decrypted->stored),
+        &e->entry, &e->row.other, &e->row
+    };
+    const uint32_t kind = e->entry.kind;
 
-    memcpy(e->row.link.hash, s->hash, sizeof s->hash);
+    memcpy(e->row.link.hash, decrypted->hash, sizeof decrypted->hash);
 
-    memcpy(e->row.link.previous, s->record.previous, sizeof s->record.previous);
-    e->row.link.remembered = s->remembered;
-    return kind <= SL_ENTRY_KIND_LAST && readers[kind] != NULL ? readers[kind](&r, err) : SL_OK;
+    memcpy(e->row.link.previous, decrypted->record.previous, sizeof decrypted->record.previous);
+    e->row.link.cache_position = decrypted->cache_position;
+    return kind <= SL_ENTRY_KIND_LAST && parsers[kind] != NULL ? parsers[kind](&p, err) : SL_OK;
 }
 
-sl_rc sl_journal_read_twin(struct sl_journal *j, size_t session, const struct opened_slip *s,
-                           struct sl_err *err)
+sl_rc sl_journal_parse_conflicting_entry(struct sl_journal *j, size_t session,
+                                         const struct decrypted_entry *decrypted,
+                                         struct sl_err *err)
 {
-    struct entry_read e = { .is = { .session = (uint32_t)session,
-                                    .number = s->record.number,
-                                    .kind = s->record.kind,
-                                    .claimed = s->record.claimed } };
-    struct sl_err why = { 0 };
+    struct parsed_entry e = { .entry = { .session = (uint32_t)session,
+                                         .number = decrypted->record.number,
+                                         .kind = decrypted->record.kind,
+                                         .claimed_time = decrypted->record.claimed_time } };
+    struct sl_err cause = { 0 };
 
-    if (e.is.kind != SL_ENTRY_ORDER && e.is.kind != SL_ENTRY_YES)
+    if (e.entry.kind != SL_ENTRY_MOTION && e.entry.kind != SL_ENTRY_VOTE)
         return SL_OK;
-    return sl_journal_read_entry(j, s, &e, &why) == SL_E_SYSTEM
-               ? sl_fail(err, SL_E_SYSTEM, "%s", why.text)
+    return sl_journal_parse_entry(j, decrypted, &e, &cause) == SL_E_SYSTEM
+               ? sl_fail(err, SL_E_SYSTEM, "%s", cause.text)
                : SL_OK;
 }
 
-sl_rc sl_journal_read_again(struct sl_journal *j, const struct sl_journal_entry *e,
-                            struct sl_view care, struct sl_err *err)
+sl_rc sl_journal_reparse_admin_entry(struct sl_journal *j, const struct sl_journal_entry *e,
+                                     struct sl_view journal_body, struct sl_err *err)
 {
-    struct sl_journal_entry same = *e; /* nothing of it changes */
-    struct sl_entry_says says = sl_entry_row(j, e).other;
-    struct reading r = { .j = j, .care = care, .e = &same, .says = &says };
+    struct sl_journal_entry copy = *e; /* nothing of it changes */
+    struct sl_entry_fields fields = sl_journal_entry_row(j, e).other;
+    struct entry_parser p = {
+        .j = j, .journal_body = journal_body, .entry = &copy, .fields = &fields
+    };
 
-    return e->kind == SL_ENTRY_AUTHOR ? read_author(&r, err) : read_revoked(&r, err);
+    return e->kind == SL_ENTRY_AUTHOR ? parse_authorisation(&p, err)
+                                      : parse_revocation_or_trusted_roll(&p, err);
 }

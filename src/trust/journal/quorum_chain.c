@@ -14,134 +14,141 @@
 #include "journal/motions.h"
 #include "signing/signers.h"
 
-const struct sl_orders *sl_journal_orders(const struct sl_journal *j)
+const struct sl_quorum_chain *sl_journal_quorum_chain(const struct sl_journal *j)
 {
-    return &j->told->authority.orders;
+    return &j->tables->authority.chain;
 }
 
-void sl_journal_order_free(struct sl_journal_order *m)
+void sl_journal_motion_free(struct sl_journal_motion *m)
 {
     free(m);
 }
 
 void sl_authority_clear(struct authority *a)
 {
-    for (size_t i = 0; i < a->orders.quorum_count; i++)
-        free(a->orders.quorums[i].by);
+    for (size_t i = 0; i < a->chain.quorum_count; i++)
+        free(a->chain.quorums[i].motion);
     sl_ballots_clear(&a->ballots);
     sl_table_clear(&a->trustees);
-    free(a->heard);
+    free(a->parsed_admins);
 }
 
-bool sl_journal_enough(const struct sl_journal_quorum *q, uint32_t trustees)
+bool sl_journal_has_enough_votes(const struct sl_journal_quorum *q, uint32_t trustees)
 {
-    return (unsigned)__builtin_popcount(trustees) >= sl_voice_need(q->is.need, q->is.count);
+    return (unsigned)__builtin_popcount(trustees) >=
+           sl_signers_threshold(q->block.need, q->block.count);
 }
 
-uint32_t sl_authority_passed_by(const struct sl_orders *o, const uint32_t yes[SL_QUORUMS_MAX])
+uint32_t sl_authority_passing_quorums(const struct sl_quorum_chain *chain,
+                                      const uint32_t votes[SL_QUORUMS_MAX])
 {
     uint32_t quorums = 0;
 
-    for (size_t q = 0; q < o->quorum_count; q++)
-        quorums |= sl_journal_enough(&o->quorums[q], yes[q]) ? 1u << q : 0;
+    for (size_t q = 0; q < chain->quorum_count; q++)
+        quorums |= sl_journal_has_enough_votes(&chain->quorums[q], votes[q]) ? 1u << q : 0;
     return quorums;
 }
 
 /* ---- the chain (AUTH-1) ---- */
 
-bool sl_journal_came_of(const struct sl_journal *j, const struct sl_quorum_order *is,
-                        const struct sl_quorum *block)
+bool sl_journal_quorum_fits_motion(const struct sl_journal *j, const struct sl_motion_text *motion,
+                                   const struct sl_quorum *block)
 {
-    const struct sl_quorum *first = &sl_journal_orders(j)->quorums[0].is;
+    const struct sl_quorum *first = &sl_journal_quorum_chain(j)->quorums[0].block;
     bool fits =
-        is->of_trustees && block->epoch == is->epoch + 1 && block->need == is->need &&
-        block->count == is->count &&
+        motion->replaces_trustees && block->epoch == motion->epoch + 1 &&
+        block->need == motion->need && block->count == motion->count &&
         memcmp(&block->commitments[0], &first->commitments[0], sizeof *first->commitments) == 0;
 
-    for (size_t i = 0; i < is->count && fits; i++)
-        fits = sl_journal_same_key(block->keys[i], is->trustees[i].card.sign);
+    for (size_t i = 0; i < motion->count && fits; i++)
+        fits = sl_journal_same_key(block->keys[i], motion->trustees[i].contact.sign_key);
     return fits;
 }
 
-static void begin_chain(struct sl_journal *j)
+static void reset_chain_to_first_quorum(struct sl_journal *j)
 {
     const struct sl_vault *v = j->vault;
-    struct sl_orders *o = &j->told->authority.orders;
+    struct sl_quorum_chain *chain = &j->tables->authority.chain;
 
-    for (size_t i = 0; i < o->quorum_count; i++)
-        free(o->quorums[i].by);
-    o->quorums[0] = (struct sl_journal_quorum){ 0 };
-    o->quorum_count = 0;
+    for (size_t i = 0; i < chain->quorum_count; i++)
+        free(chain->quorums[i].motion);
+    chain->quorums[0] = (struct sl_journal_quorum){ 0 };
+    chain->quorum_count = 0;
     if (sl_quorum_read((struct sl_view){ v->quorum, v->quorum_bytes }, v->production,
-                       &o->quorums[0].is, NULL) != SL_OK)
+                       &chain->quorums[0].block, NULL) != SL_OK)
         return; /* there is none, or none that could pass a motion */
     for (size_t i = 0; i < v->trustee_count; i++)
-        memcpy(o->quorums[0].aliases[i], v->trustees[i].alias, sizeof o->quorums[0].aliases[i]);
-    o->quorum_count = 1;
+        memcpy(chain->quorums[0].aliases[i], v->trustees[i].alias,
+               sizeof chain->quorums[0].aliases[i]);
+    chain->quorum_count = 1;
 }
 
 /* Enough trustees of that epoch have handed over: the block joins the chain if it fits a motion
  * that they passed. */
-static sl_rc extend_chain(struct sl_journal *j, const struct sl_tally *handover, uint32_t epoch,
-                          struct sl_err *err)
+static sl_rc extend_quorum_chain(struct sl_journal *j, const struct sl_tally *handover,
+                                 uint32_t epoch, struct sl_err *err)
 {
-    struct authority *a = &j->told->authority;
-    struct sl_orders *o = &a->orders;
-    const struct sl_tally approvals = sl_tally_of(&a->ballots, handover->motion, handover->motion);
-    SL_AUTO_FREE(journal_order) *by = calloc(1, sizeof *by);
+    struct authority *a = &j->tables->authority;
+    struct sl_quorum_chain *chain = &a->chain;
+    const struct sl_tally votes =
+        sl_ballots_tally_votes(&a->ballots, handover->motion, handover->motion);
+    SL_AUTO_FREE(journal_motion) *motion = calloc(1, sizeof *motion);
     struct sl_quorum block;
     bool found = false;
 
-    SL_TRY(sl_have(by, err));
-    SL_TRY(sl_ballots_text(&a->ballots, handover->motion, &by->is, &found, err));
-    SL_TRY(sl_tally_block(&a->ballots, handover, j->vault->production, &block, err));
-    if (!found || by->is.epoch != epoch || sl_authority_passed_by(o, approvals.by) == 0 ||
-        !sl_journal_came_of(j, &by->is, &block))
+    SL_TRY(sl_check_alloc(motion, err));
+    SL_TRY(sl_ballots_read_motion(&a->ballots, handover->motion, &motion->parsed, &found, err));
+    SL_TRY(sl_ballots_read_voted_quorum(&a->ballots, handover, j->vault->production, &block, err));
+    if (!found || motion->parsed.epoch != epoch ||
+        sl_authority_passing_quorums(chain, votes.voters) == 0 ||
+        !sl_journal_quorum_fits_motion(j, &motion->parsed, &block))
         return SL_OK;
-    if (o->quorum_count == SL_QUORUMS_MAX) {
+    if (chain->quorum_count == SL_QUORUMS_MAX) {
         a->too_many_quorums = true;
         return SL_OK;
     }
-    struct sl_journal_quorum *q = &o->quorums[o->quorum_count++];
-    *q = (struct sl_journal_quorum){ .is = block };
+    struct sl_journal_quorum *q = &chain->quorums[chain->quorum_count++];
+    *q = (struct sl_journal_quorum){ .block = block };
     memcpy(q->cited, handover->cited, sizeof q->cited);
-    for (size_t i = 0; i < by->is.count; i++)
-        memcpy(q->aliases[i], by->is.trustees[i].alias, sizeof q->aliases[i]);
-    q->by = SL_TAKE(by);
+    for (size_t i = 0; i < motion->parsed.count; i++)
+        memcpy(q->aliases[i], motion->parsed.trustees[i].alias, sizeof q->aliases[i]);
+    q->motion = SL_TAKE(motion);
     return SL_OK;
 }
 
 static void count_handovers(struct authority *a)
 {
-    for (size_t i = 1; i < a->orders.quorum_count; i++) {
-        struct sl_journal_quorum *q = &a->orders.quorums[i];
-        const struct sl_tally t = sl_tally_of(&a->ballots, q->by->is.hash, q->cited);
-        q->accepted = t.by[i];
+    for (size_t i = 1; i < a->chain.quorum_count; i++) {
+        struct sl_journal_quorum *q = &a->chain.quorums[i];
+        const struct sl_tally t =
+            sl_ballots_tally_votes(&a->ballots, q->motion->parsed.hash, q->cited);
+        q->accepted = t.voters[i];
         for (size_t old = 0; old < i; old++)
-            q->handed[old] = a->orders.quorums[old].is.epoch + 1 == q->is.epoch ? t.by[old] : 0;
+            q->handovers[old] =
+                a->chain.quorums[old].block.epoch + 1 == q->block.epoch ? t.voters[old] : 0;
     }
 }
 
 /* One epoch after the other: an approval is verified only against a quorum that is in the chain. */
-static sl_rc build_chain(struct sl_journal *j, struct sl_err *err)
+static sl_rc build_quorum_chain(struct sl_journal *j, struct sl_err *err)
 {
-    struct authority *a = &j->told->authority;
-    struct sl_orders *o = &a->orders;
+    struct authority *a = &j->tables->authority;
+    struct sl_quorum_chain *chain = &a->chain;
     struct sl_tally t;
 
-    begin_chain(j);
+    reset_chain_to_first_quorum(j);
     a->too_many_quorums = false;
     SL_TRY(sl_ballots_sort(&a->ballots, err));
-    for (size_t next = 0; next < o->quorum_count;) {
-        const uint32_t epoch = o->quorums[next].is.epoch;
+    for (size_t next = 0; next < chain->quorum_count;) {
+        const uint32_t epoch = chain->quorums[next].block.epoch;
         uint32_t newest = 0;
-        for (; next < o->quorum_count; next++) {
-            SL_TRY(sl_ballots_verify(&a->ballots, &o->quorums[next].is, next, err));
+        for (; next < chain->quorum_count; next++) {
+            SL_TRY(sl_ballots_verify_votes(&a->ballots, &chain->quorums[next].block, next, err));
             newest |= 1u << next;
         }
-        for (size_t row = 0; sl_tally_next(&a->ballots, &row, &t);)
-            if (t.to_block && (sl_authority_passed_by(o, t.by) & newest) != 0)
-                SL_TRY(extend_chain(j, &t, epoch, err));
+        for (size_t row = 0; sl_ballots_next_tally(&a->ballots, &row, &t);)
+            if (t.for_block && (sl_authority_passing_quorums(chain, t.voters) & newest) != 0)
+                SL_TRY(extend_quorum_chain(j, &t, epoch, err));
     }
     count_handovers(a);
     return SL_OK;
@@ -149,25 +156,25 @@ static sl_rc build_chain(struct sl_journal *j, struct sl_err *err)
 
 /* ---- the whole ---- */
 
-sl_rc sl_journal_hear_orders(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_authority_apply_motions(struct sl_journal *j, struct sl_err *err)
 {
-    struct authority *a = &j->told->authority;
-    const size_t ballots = a->ballots.texts.count + a->ballots.approvals.count;
-    const bool is_new = a->orders.maker_count == 0 || ballots != a->ballots_counted;
+    struct authority *a = &j->tables->authority;
+    const size_t ballots = a->ballots.texts.count + a->ballots.votes.count;
+    const bool must_rebuild = a->chain.admin_count == 0 || ballots != a->ballots_counted;
     bool more = true;
 
-    if (is_new)
-        SL_TRY(build_chain(j, err));
+    if (must_rebuild)
+        SL_TRY(build_quorum_chain(j, err));
     a->ballots_counted = ballots;
     while (more) { /* whom a new administrator revoked is known once their entries are heard */
-        SL_TRY(sl_authority_appoint(j, err));
-        SL_TRY(sl_authority_hear_makers(j, &more, err));
+        SL_TRY(sl_authority_derive_admins(j, err));
+        SL_TRY(sl_authority_parse_admin_entries(j, &more, err));
     }
-    return is_new ? sl_authority_name_trustees(j, err) : SL_OK;
+    return must_rebuild ? sl_authority_index_trustees(j, err) : SL_OK;
 }
 
 /* AUTH-5 */
-static sl_rc too_many(unsigned most, const char *what, struct sl_err *err)
+static sl_rc fail_too_many(unsigned max, const char *what, struct sl_err *err)
 {
     return sl_fail(
         err, SL_E_BROKEN,
@@ -175,18 +182,18 @@ static sl_rc too_many(unsigned most, const char *what, struct sl_err *err)
           "Safelight's limit\n"
           "  only enough trustees together, or copies of their old shares, can cause this\n"
           "  the footage can still be restored with standard tools: see recover.md"),
-        most, what);
+        max, what);
 }
 
-sl_rc sl_journal_end_orders(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_authority_finish_loading(struct sl_journal *j, struct sl_err *err)
 {
-    struct authority *a = &j->told->authority;
+    struct authority *a = &j->tables->authority;
 
     if (a->too_many_quorums)
-        return too_many(SL_QUORUMS_MAX, _("sets of trustees"), err);
-    if (a->too_many_makers)
-        return too_many(SL_MAKERS_MAX, _("administrators"), err);
-    for (size_t i = 1; i < a->orders.quorum_count; i++)
-        (void)sl_motion_describe(j, a->orders.quorums[i].by);
-    return sl_journal_sound(j, err);
+        return fail_too_many(SL_QUORUMS_MAX, _("sets of trustees"), err);
+    if (a->too_many_admins)
+        return fail_too_many(SL_ADMINS_MAX, _("administrators"), err);
+    for (size_t i = 1; i < a->chain.quorum_count; i++)
+        (void)sl_motions_fill_status(j, a->chain.quorums[i].motion);
+    return sl_journal_status(j, err);
 }

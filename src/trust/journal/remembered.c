@@ -12,30 +12,31 @@
 
 #define FILE_NAME "remembered.age"
 
-static void warn(const struct sl_reporter *voice, const struct sl_err *why)
+static void report_warning(const struct sl_reporter *reporter, const struct sl_err *cause)
 {
-    if (voice != NULL && voice->say != NULL && why->rc != SL_E_CANCELLED)
-        voice->say(voice->who, SL_SAY_WARNING, why->text);
+    if (reporter != NULL && reporter->report != NULL && cause->rc != SL_E_CANCELLED)
+        reporter->report(reporter->ctx, SL_SAY_WARNING, cause->text);
 }
 
-static void warn_unsaved(const struct sl_reporter *voice, const struct sl_err *why)
+static void warn_save_failed(const struct sl_reporter *reporter, const struct sl_err *cause)
 {
     struct sl_err text = { 0 };
 
-    (void)sl_fail(&text, why->rc,
+    (void)sl_fail(&text, cause->rc,
                   _("cannot save this key folder's copy of the entries about people, lockers and "
                     "keepers: %s"),
-                  why->text);
-    warn(voice, &text);
+                  cause->text);
+    report_warning(reporter, &text);
 }
 
 /* ---- reading ---- */
 
-static sl_rc read_file(const struct sl_seen_folder *f, struct sl_entry_set *ret, struct sl_err *err)
+static sl_rc read_remembered_file(const struct sl_seen_folder *f, struct sl_entry_set *ret,
+                                  struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_ENTRY_SET_BYTES_MAX);
 
-    SL_TRY(sl_seen_folder_read(f, FILE_NAME, &plain, err));
+    SL_TRY(sl_seen_folder_read_file(f, FILE_NAME, &plain, err));
     return sl_entry_set_read(sl_buf_view(&plain), ret, err);
 }
 
@@ -43,129 +44,135 @@ sl_rc sl_remembered_read(struct sl_home *home, const struct sl_vault *v, struct 
                          struct sl_err *err)
 {
     SL_AUTO_CLEAR(seen_folder) f = { 0 };
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    if (v->care_identity == NULL)
+    if (v->journal_identity == NULL)
         return SL_OK;
-    sl_rc rc = sl_seen_folder_open(&f, home, v, false, &why);
+    sl_rc rc = sl_seen_folder_open(&f, home, v, false, &cause);
     if (rc == SL_OK)
-        rc = read_file(&f, ret, &why);
+        rc = read_remembered_file(&f, ret, &cause);
     if (rc != SL_OK && rc != SL_E_MISSING)
         return sl_fail(err, rc == SL_E_SYSTEM ? rc : SL_E_BROKEN,
                        _("cannot read this key folder's copy of the entries about people, lockers "
                          "and keepers: %s\n"
                          "  to make it again, connect the keepers and run: safelight status"),
-                       why.text);
+                       cause.text);
     for (size_t i = 0; i < ret->count; i++)
-        ret->at[i]->marks = SPARE_SAVED;
+        ret->items[i]->marks = SPARE_SAVED;
     return SL_OK;
 }
 
-void sl_remembered_try(struct sl_home *home, const struct sl_vault *v,
-                       const struct sl_reporter *voice, struct sl_entry_set *ret)
+void sl_remembered_read_or_warn(struct sl_home *home, const struct sl_vault *v,
+                                const struct sl_reporter *reporter, struct sl_entry_set *ret)
 {
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
-    if (sl_remembered_read(home, v, ret, &why) != SL_OK)
-        warn(voice, &why);
+    if (sl_remembered_read(home, v, ret, &cause) != SL_OK)
+        report_warning(reporter, &cause);
 }
 
-sl_rc sl_journal_load_set(struct sl_home *home, const struct sl_vault *v,
-                          struct sl_entry_set *entries, struct sl_journal **ret, struct sl_err *err)
+sl_rc sl_journal_load_from_set(struct sl_home *home, const struct sl_vault *v,
+                               struct sl_entry_set *entries, struct sl_journal **ret,
+                               struct sl_err *err)
 {
-    struct sl_past past = { .home = home, .people = true, .offline = true, .spare = entries };
+    struct sl_journal_state bypass = {
+        .home = home, .control_only = true, .offline = true, .spare = entries
+    };
 
-    return sl_journal_load_but(sl_home_os(home), v, &past, false, SL_PATIENCE_GLANCE, NULL, ret,
-                               err);
+    return sl_journal_load_with_state(sl_home_os(home), v, &bypass, false, SL_TIMEOUT_SKIP_SLOW,
+                                      NULL, ret, err);
 }
 
-sl_rc sl_journal_load_remembered(struct sl_home *home, const struct sl_vault *v,
+sl_rc sl_remembered_load_journal(struct sl_home *home, const struct sl_vault *v,
                                  struct sl_journal **ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(entry_set) entries = { 0 };
 
     SL_TRY(sl_remembered_read(home, v, &entries, err));
-    return sl_journal_load_set(home, v, &entries, ret, err);
+    return sl_journal_load_from_set(home, v, &entries, ret, err);
 }
 
 /* ---- writing ---- */
 
-/* Adds the file's entries to *all, except those in `judged` (may be NULL), and replaces the file.
- * It is read again under the lock, because another command may have added to it. */
-static sl_rc update_file(struct sl_home *home, const struct sl_vault *v, struct sl_entry_set *all,
-                         const struct sl_entry_set *judged, struct sl_err *err)
+/* Adds the file's entries to *all, except those in `evaluated` (may be NULL), and replaces the
+ * file. It is read again under the lock, because another command may have added to it. */
+static sl_rc update_remembered_file(struct sl_home *home, const struct sl_vault *v,
+                                    struct sl_entry_set *all, const struct sl_entry_set *evaluated,
+                                    struct sl_err *err)
 {
     SL_AUTO_CLEAR(seen_folder) f = { 0 };
     SL_AUTO_CLEAR(entry_set) old = { 0 };
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_ENTRY_SET_BYTES_MAX);
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
 
     SL_TRY(sl_seen_folder_open(&f, home, v, true, err));
     SL_TRY(sl_seen_folder_lock(&f, err));
-    if (read_file(&f, &old, &why) == SL_E_SYSTEM) /* a damaged file is replaced */
-        return sl_fail(err, SL_E_SYSTEM, "%s", why.text);
+    if (read_remembered_file(&f, &old, &cause) == SL_E_SYSTEM) /* a damaged file is replaced */
+        return sl_fail(err, SL_E_SYSTEM, "%s", cause.text);
     for (size_t i = 0; i < old.count; i++) {
-        const struct sl_set_entry *e = old.at[i], *same = NULL;
-        if (judged != NULL)
-            same = sl_entry_set_find(judged, e->block, e->record.number, e->hash);
+        const struct sl_entry_set_item *e = old.items[i], *same = NULL;
+        if (evaluated != NULL)
+            same = sl_entry_set_find(evaluated, e->block, e->record.number, e->hash);
         if (same == NULL || (same->marks & SPARE_SAVED) == 0)
-            SL_TRY(sl_entry_set_add(all, &e->slip, err));
+            SL_TRY(sl_entry_set_add(all, &e->stored, err));
     }
-    SL_TRY(sl_entry_set_merge(all, &(struct sl_entry_set){ .bundles = old.bundles }, err));
+    SL_TRY(sl_entry_set_merge(all, &(struct sl_entry_set){ .bundle_ids = old.bundle_ids }, err));
     SL_TRY(sl_entry_set_write(all, &plain, err));
-    return sl_seen_folder_replace(&f, FILE_NAME, sl_buf_view(&plain), err);
+    return sl_seen_folder_replace_file(&f, FILE_NAME, sl_buf_view(&plain), err);
 }
 
 /* Unless the choice is `complete`, nothing is dropped, and no bundle counts as read. */
-static sl_rc save_wanted(struct sl_journal *j, struct sl_home *home, bool complete,
-                         struct sl_err *err)
+static sl_rc save_selected_entries(struct sl_journal *j, struct sl_home *home, bool complete,
+                                   struct sl_err *err)
 {
     SL_AUTO_CLEAR(entry_set) all = { 0 };
-    const struct sl_entry_set *set = &j->told->spare.set;
-    bool changed = j->told->spare.new_bundles;
+    const struct sl_entry_set *set = &j->tables->spare.set;
+    bool changed = j->tables->spare.new_bundles;
 
     for (size_t i = 0; i < set->count; i++)
-        changed |= (set->at[i]->marks & (SPARE_WANTED | SPARE_SAVED)) == SPARE_WANTED;
+        changed |= (set->items[i]->marks & (SPARE_SELECTED | SPARE_SAVED)) == SPARE_SELECTED;
     if (!changed)
         return SL_OK;
     for (size_t i = 0; i < set->count; i++)
-        if ((set->at[i]->marks & SPARE_WANTED) != 0)
-            SL_TRY(sl_entry_set_add(&all, &set->at[i]->slip, err));
+        if ((set->items[i]->marks & SPARE_SELECTED) != 0)
+            SL_TRY(sl_entry_set_add(&all, &set->items[i]->stored, err));
     if (complete)
-        SL_TRY(sl_entry_set_merge(&all, &(struct sl_entry_set){ .bundles = set->bundles }, err));
-    return update_file(home, j->vault, &all, complete ? set : NULL, err);
+        SL_TRY(
+            sl_entry_set_merge(&all, &(struct sl_entry_set){ .bundle_ids = set->bundle_ids }, err));
+    return update_remembered_file(home, j->vault, &all, complete ? set : NULL, err);
 }
 
-void sl_remember_journal(struct sl_journal *j, struct sl_home *home,
-                         const struct sl_reporter *voice)
+void sl_remembered_save_journal(struct sl_journal *j, struct sl_home *home,
+                                const struct sl_reporter *reporter)
 {
-    struct sl_err why = { 0 };
+    struct sl_err cause = { 0 };
     bool full = false;
-    const bool complete = sl_spare_choose(j, voice, &full, &why) == SL_OK;
+    const bool complete = sl_spare_select_copies_to_save(j, reporter, &full, &cause) == SL_OK;
 
     if (full)
-        (void)sl_fail(&why, SL_E_REFUSED, _("the journal has too many of them"));
-    if (save_wanted(j, home, complete, &why) != SL_OK || !complete || full)
-        warn_unsaved(voice, &why);
+        (void)sl_fail(&cause, SL_E_REFUSED, _("the journal has too many of them"));
+    if (save_selected_entries(j, home, complete, &cause) != SL_OK || !complete || full)
+        warn_save_failed(reporter, &cause);
 }
 
-void sl_remember_own(struct sl_home *home, const struct sl_vault *v,
-                     const struct sl_entry_set *entries, const struct sl_reporter *voice)
+void sl_remembered_save_own_entries(struct sl_home *home, const struct sl_vault *v,
+                                    const struct sl_entry_set *entries,
+                                    const struct sl_reporter *reporter)
 {
     SL_AUTO_CLEAR(entry_set) all = { 0 };
-    struct sl_err why = { 0 };
-    bool matters = false;
+    struct sl_err cause = { 0 };
+    bool worth_saving = false;
 
     for (size_t i = 0; i < entries->count; i++)
-        matters |= entries->at[i]->record.kind != SL_ENTRY_OPENED &&
-                   entries->at[i]->record.kind != SL_ENTRY_CLOSED;
-    if (matters && (sl_entry_set_merge(&all, entries, &why) != SL_OK ||
-                    update_file(home, v, &all, NULL, &why) != SL_OK))
-        warn_unsaved(voice, &why);
+        worth_saving |= entries->items[i]->record.kind != SL_ENTRY_OPENED &&
+                        entries->items[i]->record.kind != SL_ENTRY_CLOSED;
+    if (worth_saving && (sl_entry_set_merge(&all, entries, &cause) != SL_OK ||
+                         update_remembered_file(home, v, &all, NULL, &cause) != SL_OK))
+        warn_save_failed(reporter, &cause);
 }
 
-sl_rc sl_remember_bundle(struct sl_home *home, const struct sl_vault *v, struct sl_view content,
-                         struct sl_err *err)
+sl_rc sl_remembered_save_bundle(struct sl_home *home, const struct sl_vault *v,
+                                struct sl_view content, struct sl_err *err)
 {
     SL_AUTO_CLEAR(entry_set) enclosed = { 0 }, all = { 0 };
 
@@ -173,33 +180,34 @@ sl_rc sl_remember_bundle(struct sl_home *home, const struct sl_vault *v, struct 
         return SL_OK;
     SL_TRY(sl_entry_set_read(content, &enclosed, err));
     for (size_t i = 0; i < enclosed.count; i++) {
-        AUTO_OPENED s = { 0 };
-        SL_TRY(sl_spare_verify(v, enclosed.at[i], &s, err));
-        SL_TRY(sl_spare_add(v, &all, &s.slip, &s.record, err));
+        AUTO_DECRYPTED decrypted = { 0 };
+        SL_TRY(sl_spare_verify_copy(v, enclosed.items[i], &decrypted, err));
+        SL_TRY(sl_spare_add_copy(v, &all, &decrypted.stored, &decrypted.record, err));
     }
-    return update_file(home, v, &all, NULL, err);
+    return update_remembered_file(home, v, &all, NULL, err);
 }
 
-sl_rc sl_remember_in_copy(struct sl_home *from, struct sl_home *to, const struct sl_vault *v,
-                          const struct sl_reporter *voice, struct sl_err *err)
+sl_rc sl_remembered_copy_to_home(struct sl_home *from, struct sl_home *to, const struct sl_vault *v,
+                                 const struct sl_reporter *reporter, struct sl_err *err)
 {
     SL_AUTO_CLEAR(entry_set) all = { 0 };
 
-    sl_remembered_try(from, v, voice, &all);
-    return all.count > 0 ? update_file(to, v, &all, NULL, err) : SL_OK;
+    sl_remembered_read_or_warn(from, v, reporter, &all);
+    return all.count > 0 ? update_remembered_file(to, v, &all, NULL, err) : SL_OK;
 }
 
-sl_rc sl_remember_collect(const struct sl_vault *v, const uint8_t stored[SL_SLIP_BYTES],
-                          struct sl_entry_set *to, struct sl_err *err)
+sl_rc sl_remembered_collect_entry(const struct sl_vault *v,
+                                  const uint8_t stored[SL_STORED_ENTRY_BYTES],
+                                  struct sl_entry_set *to, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(slip_room) room = { 0 };
+    SL_AUTO_CLEAR(journal_buffers) buffers = { 0 };
     struct sl_entry_record record;
-    struct sl_slip slip;
+    struct sl_stored_entry entry;
 
-    SL_TRY(sl_slip_room_make(&room, err));
-    SL_TRY(sl_slip_open((struct sl_view){ stored, SL_SLIP_BYTES }, &v->care_identity, 1,
-                        &room.plain, &slip, err));
-    SL_TRY(sl_entry_record_read((struct sl_view){ slip.record_bytes, sizeof slip.record_bytes },
+    SL_TRY(sl_journal_buffers_init(&buffers, err));
+    SL_TRY(sl_stored_entry_decrypt((struct sl_view){ stored, SL_STORED_ENTRY_BYTES },
+                                   &v->journal_identity, 1, &buffers.plain, &entry, err));
+    SL_TRY(sl_entry_record_read((struct sl_view){ entry.record_bytes, sizeof entry.record_bytes },
                                 &record, err));
-    return sl_spare_add(v, to, &slip, &record, err);
+    return sl_spare_add_copy(v, to, &entry, &record, err);
 }

@@ -12,26 +12,28 @@
 
 /* Loads a journal from the remembered entries alone, of which there may be none. No keeper is
  * contacted, all count as away, and there are no rolls. The caller owns *ret. */
-sl_rc sl_journal_load_remembered(struct sl_home *home, const struct sl_vault *v,
+sl_rc sl_remembered_load_journal(struct sl_home *home, const struct sl_vault *v,
                                  struct sl_journal **ret, struct sl_err *err);
 
 /* Whether the entry can be read and stored again without any keeper's own copy. */
-bool sl_journal_has_copy(const struct sl_journal *j, const struct sl_journal_entry *e);
+bool sl_remembered_has_entry(const struct sl_journal *j, const struct sl_journal_entry *e);
 /* Counts the trusted entries that no reachable keeper holds. `missing` does not include them. */
-uint64_t sl_journal_unstored(const struct sl_journal *j);
+uint64_t sl_remembered_count_unstored(const struct sl_journal *j);
 
 /* Remembers the entries of a journal, as every load from keepers does. A failure is a warning. */
-void sl_remember_journal(struct sl_journal *j, struct sl_home *home,
-                         const struct sl_reporter *voice);
+void sl_remembered_save_journal(struct sl_journal *j, struct sl_home *home,
+                                const struct sl_reporter *reporter);
 /* Does the same for entries that this key folder has just stored. */
-void sl_remember_own(struct sl_home *home, const struct sl_vault *v,
-                     const struct sl_entry_set *entries, const struct sl_reporter *voice);
+void sl_remembered_save_own_entries(struct sl_home *home, const struct sl_vault *v,
+                                    const struct sl_entry_set *entries,
+                                    const struct sl_reporter *reporter);
 /* Remembers the entries in the content of an invitation's bundle, which may be empty. */
-sl_rc sl_remember_bundle(struct sl_home *home, const struct sl_vault *v, struct sl_view content,
-                         struct sl_err *err);
+sl_rc sl_remembered_save_bundle(struct sl_home *home, const struct sl_vault *v,
+                                struct sl_view content, struct sl_err *err);
 /* Gives a new copy of a key folder what the original remembers. */
-sl_rc sl_remember_in_copy(struct sl_home *from, struct sl_home *to, const struct sl_vault *v,
-                          const struct sl_reporter *voice, struct sl_err *err);
+sl_rc sl_remembered_copy_to_home(struct sl_home *from, struct sl_home *to, const struct sl_vault *v,
+                                 const struct sl_reporter *reporter, struct sl_err *err);
 /* Adds a stored entry that this key folder has written to *to, if such entries are remembered. */
-sl_rc sl_remember_collect(const struct sl_vault *v, const uint8_t stored[SL_SLIP_BYTES],
-                          struct sl_entry_set *to, struct sl_err *err);
+sl_rc sl_remembered_collect_entry(const struct sl_vault *v,
+                                  const uint8_t stored[SL_STORED_ENTRY_BYTES],
+                                  struct sl_entry_set *to, struct sl_err *err);

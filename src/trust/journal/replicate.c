@@ -13,102 +13,109 @@
 
 /* Sessions of members and trustees without a roll: a roll's entries go where its shards go.
  * False: there are no such people. */
-static bool find_said(struct sl_journal *j)
+static bool mark_sessions_to_replicate(struct sl_journal *j)
 {
     bool any = false;
 
     for (size_t i = 0; i < j->session_count; i++) {
-        struct sl_journal_session s = sl_session_at(j, i);
-        s.said = s.role == SL_ROLE_MEMBER || s.role == SL_ROLE_TRUSTEE;
-        if (s.said)
-            sl_session_keep(j, &s);
-        any |= s.said;
+        struct sl_journal_session s = sl_journal_session_at(j, i);
+        s.needs_replication = s.role == SL_ROLE_MEMBER || s.role == SL_ROLE_TRUSTEE;
+        if (s.needs_replication)
+            sl_journal_update_session(j, &s);
+        any |= s.needs_replication;
     }
     for (size_t i = 0; any && i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         if (e.kind != SL_ENTRY_PART && e.kind != SL_ENTRY_VERDICT)
             continue;
-        struct sl_journal_session s = sl_session_at(j, e.session);
-        if (!s.said)
+        struct sl_journal_session s = sl_journal_session_at(j, e.session);
+        if (!s.needs_replication)
             continue;
-        s.said = false;
-        sl_session_keep(j, &s);
+        s.needs_replication = false;
+        sl_journal_update_session(j, &s);
     }
     return any;
 }
 
 /* Was this keeper given the entry, as far as can be known? Folders are written to alike: who
  * reached one of them reached all that were there. */
-static bool was_given(size_t place, const struct sl_journal_entry *e, uint32_t folders)
+static bool was_written_to_keeper(size_t keeper_index, const struct sl_journal_entry *e,
+                                  uint32_t folder_keepers)
 {
-    return (folders >> place & 1) != 0 && (e->held & folders) != 0;
+    return (folder_keepers >> keeper_index & 1) != 0 && (e->held_by & folder_keepers) != 0;
 }
 
-static void excuse(struct sl_journal *j, size_t place, struct sl_journal_entry *e, uint32_t folders)
+static void mark_keeper_behind(struct sl_journal *j, size_t keeper_index,
+                               struct sl_journal_entry *e, uint32_t folder_keepers)
 {
-    struct sl_journal_keeper *k = &j->keepers[place];
-    struct entry_request there;
-    uint8_t number = 0;
-    bool seat = false;
+    struct sl_journal_keeper *k = &j->keepers[keeper_index];
+    struct entry_request request;
+    uint8_t shard = 0;
+    bool has_slot = false;
 
-    if (k->away || ((e->held | e->wrong) >> place & 1) != 0 || was_given(place, e, folders) ||
-        sl_journal_where(j, k, e, NULL, &there))
+    if (k->unreachable || ((e->held_by | e->altered_by) >> keeper_index & 1) != 0 ||
+        was_written_to_keeper(keeper_index, e, folder_keepers) ||
+        sl_journal_find_in_listing(j, k, e, NULL, &request))
         return;
-    const struct sl_session_brief s = sl_session_at(j, e->session).explained;
-    (void)sl_shard_of(&s, k->info, &number, &seat);
-    if (!seat)
+    const struct sl_session_summary s = sl_journal_session_at(j, e->session).brief;
+    (void)sl_fetch_find_shard_number(&s, k->info, &shard, &has_slot);
+    if (!has_slot)
         return;
-    k->lacks--;
+    k->missing--;
     if (e->trust != SL_TRUST_YES && e->trust != SL_TRUST_UNKNOWN_KIND)
         return; /* carried nowhere */
-    e->behind |= 1u << place;
-    sl_entry_keep(j, e);
+    e->behind |= 1u << keeper_index;
+    sl_journal_update_entry(j, e);
     k->behind++;
 }
 
-void sl_journal_excuse(struct sl_journal *j)
+void sl_journal_mark_unreplicated(struct sl_journal *j)
 {
-    uint32_t folders = 0;
+    uint32_t folder_keepers = 0;
 
-    if (!find_said(j))
+    if (!mark_sessions_to_replicate(j))
         return;
     for (size_t i = 0; i < j->keeper_count; i++)
-        folders |= sl_keeper_is_dialled(j->keepers[i].info->url) ? 0 : 1u << i;
+        folder_keepers |= sl_keeper_is_server_url(j->keepers[i].info->url) ? 0 : 1u << i;
     for (size_t i = 0; i < j->entry_count; i++) {
-        struct sl_journal_entry e = sl_entry_at(j, i);
-        const bool said = e.held != 0 && sl_session_at(j, e.session).said;
-        for (size_t k = 0; said && k < j->keeper_count; k++)
-            excuse(j, k, &e, folders);
+        struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        const bool needs_replication =
+            e.held_by != 0 && sl_journal_session_at(j, e.session).needs_replication;
+        for (size_t k = 0; needs_replication && k < j->keeper_count; k++)
+            mark_keeper_behind(j, k, &e, folder_keepers);
     }
 }
 
 /* BACK-4: who has nothing but the words opens a way back by its file key, wherever it lies. */
-static sl_rc keep_file_key(const struct sl_journal *j, const struct sl_journal_entry *e,
-                           struct sl_age_key *ret, struct sl_err *err)
+static sl_rc get_recovery_record_file_key(const struct sl_journal *j,
+                                          const struct sl_journal_entry *e, struct sl_age_key *ret,
+                                          struct sl_err *err)
 {
-    struct sl_age_identity *const care[] = { j->vault->care_identity };
+    struct sl_age_identity *const journal_key[] = { j->vault->journal_identity };
 
-    if (e->kind != SL_ENTRY_WAY_BACK)
+    if (e->kind != SL_ENTRY_RECOVERY_RECORD)
         return SL_OK;
-    return sl_slip_file_key((struct sl_view){ j->room.slip, SL_SLIP_BYTES }, care, 1, ret, err);
+    return sl_stored_entry_file_key((struct sl_view){ j->buffers.stored, SL_STORED_ENTRY_BYTES },
+                                    journal_key, 1, ret, err);
 }
 
-sl_rc sl_journal_reseal(struct sl_journal *j, const struct sl_journal_entry *e, uint8_t *to,
-                        struct sl_err *err)
+sl_rc sl_journal_reencrypt_entry(struct sl_journal *j, const struct sl_journal_entry *e,
+                                 uint8_t *to, struct sl_err *err)
 {
     struct sl_age_key key = { 0 };
-    SL_AUTO_FREE(secret) *room = NULL; /* an opened slip holds session keys */
+    SL_AUTO_FREE(secret) *guarded = NULL; /* an opened slip holds session keys */
     struct sl_session session = { 0 };
     struct sl_entry_record record;
-    struct sl_slip slip;
+    struct sl_stored_entry stored;
 
-    SL_TRY(sl_secret_blank(SL_SLIP_BYTES, &room, err));
-    struct sl_buf plain = sl_buf_fixed(sl_secret_fill(room), SL_SLIP_BYTES);
-    sl_rc rc = sl_journal_whole(j, e, &plain, &slip, &record, &session, err);
+    SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &guarded, err));
+    struct sl_buf plain = sl_buf_fixed(sl_secret_fill(guarded), SL_STORED_ENTRY_BYTES);
+    sl_rc rc = sl_journal_fetch_full_entry(j, e, &plain, &stored, &record, &session, err);
     if (rc == SL_OK)
-        rc = keep_file_key(j, e, &key, err);
+        rc = get_recovery_record_file_key(j, e, &key, err);
     if (rc == SL_OK)
-        rc = sl_slip_seal_with(&slip, &j->vault->care, key.bytes != NULL ? &key : NULL, to, err);
+        rc = sl_stored_entry_encrypt_with_key(&stored, &j->vault->journal_recipient,
+                                              key.bytes != NULL ? &key : NULL, to, err);
     sl_secret_free(key.bytes);
     sl_wipe(&session, sizeof session);
     return rc;
@@ -116,43 +123,43 @@ sl_rc sl_journal_reseal(struct sl_journal *j, const struct sl_journal_entry *e, 
 
 /* Where other bytes stand under its name another home was quicker, or the keeper hides them: the
  * next name is tried. */
-static sl_rc put_anywhere(struct sl_journal *j, size_t place, const struct sl_journal_entry *e,
-                          struct sl_err *err)
+static sl_rc store_under_free_name(struct sl_journal *j, size_t keeper_index,
+                                   const struct sl_journal_entry *e, struct sl_err *err)
 {
-    struct sl_keeper *k = j->keepers[place].handle;
-    struct sl_view whole = { j->room.slip, SL_SLIP_BYTES };
+    struct sl_keeper *k = j->keepers[keeper_index].handle;
+    struct sl_view bytes = { j->buffers.stored, SL_STORED_ENTRY_BYTES };
     sl_rc rc = SL_E_REFUSED;
-    bool there = true;
-    const struct sl_wrapped_key names = sl_session_at(j, e->session).names;
+    bool name_taken = true;
+    const struct sl_wrapped_key names = sl_journal_session_at(j, e->session).name_key;
 
-    SL_TRY(sl_journal_sound(j, err));
-    for (uint32_t attempt = 0; rc == SL_E_REFUSED && there && attempt < SL_ATTEMPTS_MAX;
+    SL_TRY(sl_journal_status(j, err));
+    for (uint32_t attempt = 0; rc == SL_E_REFUSED && name_taken && attempt < SL_ATTEMPTS_MAX;
          attempt++) {
         struct sl_object name;
-        sl_object_by_wrapped(&names, SL_OBJECT_SLIP, &j->vault->keepers[place].id, e->number, 0,
-                             attempt, &name);
-        rc = sl_keeper_put(k, &name, &whole, 1, err);
-        if (rc == SL_E_REFUSED && sl_keeper_holds(k, &name, &there, NULL) != SL_OK)
-            there = false;
+        sl_object_derive_name_wrapped(&names, SL_OBJECT_ENTRY, &j->vault->keepers[keeper_index].id,
+                                      e->number, 0, attempt, &name);
+        rc = sl_keeper_put(k, &name, &bytes, 1, err);
+        if (rc == SL_E_REFUSED && sl_keeper_has_object(k, &name, &name_taken, NULL) != SL_OK)
+            name_taken = false;
     }
     return rc;
 }
 
-void sl_journal_note_copy(struct sl_journal *j, size_t entry, size_t place)
+void sl_entry_copy_mark_stored(struct sl_journal *j, size_t entry, size_t keeper_index)
 {
-    struct sl_journal_entry e = sl_entry_at(j, entry);
+    struct sl_journal_entry e = sl_journal_entry_at(j, entry);
 
-    e.held |= 1u << place;
-    sl_entry_keep(j, &e);
+    e.held_by |= 1u << keeper_index;
+    sl_journal_update_entry(j, &e);
 }
 
-sl_rc sl_journal_carry(struct sl_journal *j, size_t place, struct sl_journal_entry *e,
-                       struct sl_err *err)
+sl_rc sl_journal_replicate_entry(struct sl_journal *j, size_t keeper_index,
+                                 struct sl_journal_entry *e, struct sl_err *err)
 {
-    SL_TRY(sl_journal_reseal(j, e, j->room.slip, err));
-    SL_TRY(put_anywhere(j, place, e, err));
-    e->behind &= ~(1u << place);
-    sl_entry_keep(j, e);
-    j->keepers[place].behind--;
+    SL_TRY(sl_journal_reencrypt_entry(j, e, j->buffers.stored, err));
+    SL_TRY(store_under_free_name(j, keeper_index, e, err));
+    e->behind &= ~(1u << keeper_index);
+    sl_journal_update_entry(j, e);
+    j->keepers[keeper_index].behind--;
     return SL_OK;
 }

@@ -6,39 +6,40 @@
  */
 #include "journal/internal.h"
 
-sl_rc sl_journal_note_later(struct sl_journal *j, const struct entry_request *e, size_t session,
-                            const struct opened_slip *s, uint32_t attempt, bool *waits,
-                            struct sl_err *err)
+sl_rc sl_journal_note_retried_entry(struct sl_journal *j, const struct entry_request *request,
+                                    size_t session, const struct decrypted_entry *decrypted,
+                                    uint32_t attempt, bool *deferred, struct sl_err *err)
 {
-    struct loading_session loading = sl_session_loading(j, session);
-    const struct later_slip later = { (uint32_t)(e->k - j->keepers), e->at.row };
+    struct session_load_state loading = sl_journal_session_load_state(j, session);
+    const struct retried_entry retried = { (uint32_t)(request->keeper - j->keepers),
+                                           request->listed.row };
 
-    loading.later_attempt = j->told->later_attempts = true;
-    sl_table_set(&j->told->loading, session, &loading);
+    loading.has_retried_entry = j->tables->has_retried_entries = true;
+    sl_table_set(&j->tables->loading, session, &loading);
     /* Every reader can check a bundle, and fetches another copy if this one is false. */
-    *waits = attempt > j->told->attempts_taken && s->slip.body.len > 0 &&
-             s->record.kind != SL_ENTRY_OPENED &&
-             sl_journal_find(j, session, s->record.number) == j->entry_count;
-    return *waits ? sl_table_add(&j->told->later, &later, err) : SL_OK;
+    *deferred = attempt > j->tables->max_attempt && decrypted->stored.body.len > 0 &&
+                decrypted->record.kind != SL_ENTRY_OPENED &&
+                sl_journal_find_entry(j, session, decrypted->record.number) == j->entry_count;
+    return *deferred ? sl_table_add(&j->tables->retried, &retried, err) : SL_OK;
 }
 
-sl_rc sl_journal_ask_later(struct sl_journal *j, const struct sl_reporter *voice,
-                           struct sl_err *err)
+sl_rc sl_journal_fetch_retried_entries(struct sl_journal *j, const struct sl_reporter *reporter,
+                                       struct sl_err *err)
 {
-    struct journal_tables *t = j->told;
+    struct journal_tables *t = j->tables;
 
-    while (t->later.count > 0) {
-        for (size_t i = 0; i < t->later.count; i++) {
-            struct later_slip later;
-            sl_table_get(&t->later, i, &later);
-            SL_TRY(sl_journal_sound(j, err));
-            struct listing *l = j->keepers[later.keeper].listing;
-            const struct listed at = sl_listing_at(l, later.row);
-            sl_listing_mark(l, &at, LISTED_UNKNOWN);
+    while (t->retried.count > 0) {
+        for (size_t i = 0; i < t->retried.count; i++) {
+            struct retried_entry retried;
+            sl_table_get(&t->retried, i, &retried);
+            SL_TRY(sl_journal_status(j, err));
+            struct lister *l = j->keepers[retried.keeper].listing;
+            const struct listing_row listed = sl_listing_row_at(l, retried.row);
+            sl_listing_set_state(l, &listed, LISTED_UNKNOWN);
         }
-        sl_table_clear(&t->later);
-        t->attempts_taken++;
-        SL_TRY(sl_journal_ask(j, 0, j->keeper_count, SIZE_MAX, voice, err));
+        sl_table_clear(&t->retried);
+        t->max_attempt++;
+        SL_TRY(sl_journal_fetch_unknown(j, 0, j->keeper_count, SIZE_MAX, reporter, err));
     }
     return SL_OK;
 }

@@ -18,33 +18,34 @@ bool sl_journal_same_key(const uint8_t a[SL_SIGN_PUBLIC_BYTES],
     return memcmp(a, b, SL_SIGN_PUBLIC_BYTES) == 0; /* no secret */
 }
 
-bool sl_journal_makers_word(const struct sl_journal *j, const struct word *w)
+bool sl_journal_is_by_valid_admin(const struct sl_journal *j, const struct entry_position *position)
 {
-    const struct sl_journal_session s = sl_session_at(j, w->session);
+    const struct sl_journal_session s = sl_journal_session_at(j, position->session);
     char alias[SL_ALIAS_MAX + 1];
 
-    if (s.convicted || !sl_journal_is_maker(j, s.explained.author, alias))
+    if (s.convicted || !sl_authority_is_or_was_admin(j, s.brief.author, alias))
         return false;
-    return !sl_journal_has_ended(j, s.explained.author) || w->number < s.believed_below;
+    return !sl_journal_is_former_admin(j, s.brief.author) || position->number < s.trusted_below;
 }
 
 /* One key named twice: what was said first counts, whichever keeper answers first. */
-static bool said_before(const struct author *a, const struct author *b)
+static bool is_earlier_authorisation(const struct authorisation *a, const struct authorisation *b)
 {
-    if (a->claimed != b->claimed)
-        return a->claimed < b->claimed;
+    if (a->claimed_time != b->claimed_time)
+        return a->claimed_time < b->claimed_time;
     return memcmp(a->hash, b->hash, sizeof a->hash) < 0;
 }
 
-static const struct author *named(const struct sl_journal *j,
-                                  const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+static const struct authorisation *find_authorisation(const struct sl_journal *j,
+                                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
-    const struct author *found = NULL;
+    const struct authorisation *found = NULL;
 
-    for (size_t i = 0; i < j->told->author_count; i++) {
-        const struct author *a = &j->told->authors[i];
-        if (sl_journal_same_key(a->who.key, key) && sl_journal_makers_word(j, &a->word) &&
-            (found == NULL || said_before(a, found)))
+    for (size_t i = 0; i < j->tables->author_count; i++) {
+        const struct authorisation *a = &j->tables->authors[i];
+        if (sl_journal_same_key(a->author.key, key) &&
+            sl_journal_is_by_valid_admin(j, &a->position) &&
+            (found == NULL || is_earlier_authorisation(a, found)))
             found = a;
     }
     return found;
@@ -54,86 +55,89 @@ enum sl_role sl_journal_role_of(const struct sl_journal *j, const uint8_t key[SL
                                 char alias[SL_ALIAS_MAX + 1])
 {
     alias[0] = '\0';
-    if (sl_journal_is_maker(j, key, alias))
-        return SL_ROLE_MAKER;
-    struct sl_named_trustee t;
-    const bool trustee = sl_journal_trustee(j, key, &t);
+    if (sl_authority_is_or_was_admin(j, key, alias))
+        return SL_ROLE_ADMIN;
+    struct sl_journal_trustee_info t;
+    const bool is_trustee = sl_authority_find_trustee(j, key, &t);
     /* Copies of replaced shares can still name anybody, so that takes nobody's role away. */
-    const struct author *a = !trustee || t.standing == SL_TRUSTEE_OVERTAKEN ? named(j, key) : NULL;
-    if (a == NULL && !trustee)
+    const struct authorisation *a =
+        !is_trustee || t.status == SL_TRUSTEE_SUPERSEDED ? find_authorisation(j, key) : NULL;
+    if (a == NULL && !is_trustee)
         return 0;
-    (void)snprintf(alias, SL_ALIAS_MAX + 1, "%s", a != NULL ? a->who.alias : t.alias);
-    return a != NULL ? (enum sl_role)a->who.role : SL_ROLE_TRUSTEE;
+    (void)snprintf(alias, SL_ALIAS_MAX + 1, "%s", a != NULL ? a->author.alias : t.alias);
+    return a != NULL ? (enum sl_role)a->author.role : SL_ROLE_TRUSTEE;
 }
 
-size_t sl_journal_named_by(const struct sl_journal *j, size_t session)
+size_t sl_journal_authorising_entry(const struct sl_journal *j, size_t session)
 {
-    const struct author *a = named(j, sl_session_at(j, session).explained.author);
+    const struct authorisation *a =
+        find_authorisation(j, sl_journal_session_at(j, session).brief.author);
 
-    return a != NULL ? sl_journal_find(j, a->word.session, a->word.number) : j->entry_count;
+    return a != NULL ? sl_journal_find_entry(j, a->position.session, a->position.number)
+                     : j->entry_count;
 }
 
-bool sl_journal_revoked(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+bool sl_journal_is_key_revoked(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
     char alias[SL_ALIAS_MAX + 1];
-    struct sl_named_trustee t;
+    struct sl_journal_trustee_info t;
 
     /* DEED-11: only trustees remove a maker or a trustee, whatever a maker's entry says. */
-    if (sl_journal_is_maker(j, key, alias))
-        return sl_journal_has_ended(j, key);
-    if (sl_journal_trustee(j, key, &t) && t.standing != SL_TRUSTEE_OVERTAKEN)
+    if (sl_authority_is_or_was_admin(j, key, alias))
+        return sl_journal_is_former_admin(j, key);
+    if (sl_authority_find_trustee(j, key, &t) && t.status != SL_TRUSTEE_SUPERSEDED)
         return false;
-    for (size_t i = 0; i < j->told->taken_count; i++)
-        if (sl_journal_same_key(j->told->taken[i].key, key) &&
-            sl_journal_makers_word(j, &j->told->taken[i].word))
+    for (size_t i = 0; i < j->tables->revocation_count; i++)
+        if (sl_journal_same_key(j->tables->revocations[i].key, key) &&
+            sl_journal_is_by_valid_admin(j, &j->tables->revocations[i].position))
             return true;
     return false;
 }
 
-static bool is_taken_for(const char *looks, const char *alias, enum sl_role role)
+static bool alias_normalises_to(const char *normalised, const char *alias, enum sl_role role)
 {
-    char theirs[SL_ALIAS_MAX + 1];
+    char other[SL_ALIAS_MAX + 1];
 
-    sl_journal_looks(alias, role, theirs);
-    return strcmp(looks, theirs) == 0;
+    sl_journal_normalise_alias(alias, role, other);
+    return strcmp(normalised, other) == 0;
 }
 
-bool sl_journal_alias_taken(const struct sl_journal *j, const char *alias, enum sl_role role)
+bool sl_journal_is_alias_taken(const struct sl_journal *j, const char *alias, enum sl_role role)
 {
-    char looks[SL_ALIAS_MAX + 1];
+    char normalised[SL_ALIAS_MAX + 1];
 
-    sl_journal_looks(alias, role, looks);
-    if (is_taken_for(looks, _("maker"), SL_ROLE_MAKER))
+    sl_journal_normalise_alias(alias, role, normalised);
+    if (alias_normalises_to(normalised, _("maker"), SL_ROLE_ADMIN))
         return true;
     for (size_t i = 0; i < j->vault->trustee_count; i++)
-        if (is_taken_for(looks, j->vault->trustees[i].alias, SL_ROLE_TRUSTEE))
+        if (alias_normalises_to(normalised, j->vault->trustees[i].alias, SL_ROLE_TRUSTEE))
             return true;
-    for (size_t i = 0; i < j->told->author_count; i++) {
-        const struct author *a = &j->told->authors[i];
-        if (is_taken_for(looks, a->who.alias, (enum sl_role)a->who.role) &&
-            sl_journal_makers_word(j, &a->word))
+    for (size_t i = 0; i < j->tables->author_count; i++) {
+        const struct authorisation *a = &j->tables->authors[i];
+        if (alias_normalises_to(normalised, a->author.alias, (enum sl_role)a->author.role) &&
+            sl_journal_is_by_valid_admin(j, &a->position))
             return true;
     }
     return false;
 }
 
-bool sl_journal_is_founding(const struct sl_journal *j, size_t session)
+bool sl_journal_is_setup_session(const struct sl_journal *j, size_t session)
 {
-    const size_t first = sl_journal_find(j, session, 0);
+    const size_t first = sl_journal_find_entry(j, session, 0);
 
-    return first < j->entry_count && sl_entry_at(j, first).founds;
+    return first < j->entry_count && sl_journal_entry_at(j, first).is_setup;
 }
 
-size_t sl_journal_entry(const struct sl_journal *j, size_t session, uint64_t number)
+size_t sl_journal_entry_index(const struct sl_journal *j, size_t session, uint64_t number)
 {
-    return sl_journal_find(j, session, number);
+    return sl_journal_find_entry(j, session, number);
 }
 
-uint64_t sl_journal_unbroken(const struct sl_journal *j, size_t session)
+uint64_t sl_journal_entries_before_gap(const struct sl_journal *j, size_t session)
 {
     uint64_t count = 0;
 
-    while (sl_journal_find(j, session, count) < j->entry_count)
+    while (sl_journal_find_entry(j, session, count) < j->entry_count)
         count++;
     return count;
 }

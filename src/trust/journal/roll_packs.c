@@ -13,59 +13,63 @@
 
 /* ---- parts by the hash of their entry ---- */
 
-sl_rc sl_journal_sort_parts(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_index_parts(struct sl_journal *j, struct sl_err *err)
 {
-    sl_places_clear(&j->told->part_places);
+    sl_hash_index_clear(&j->tables->part_index);
     j->packs = 0;
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         uint8_t hash[SL_SHA256_BYTES];
         j->packs += e.pack_count;
         if (e.kind != SL_ENTRY_PART || e.malformed ||
-            (j->told->contested && sl_session_at(j, e.session).outranked))
+            (j->tables->has_shared_keys && sl_journal_session_at(j, e.session).outranked))
             continue;
-        SL_TRY(sl_journal_hash(j, &e, hash, err));
-        SL_TRY(sl_places_add(&j->told->part_places, sl_places_key_of(hash), i, err));
+        SL_TRY(sl_journal_entry_hash(j, &e, hash, err));
+        SL_TRY(sl_hash_index_add(&j->tables->part_index, sl_hash_index_make_key(hash), i, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_journal_part_of(const struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
-                         struct sl_journal_entry *ret, bool *found, struct sl_err *err)
+sl_rc sl_journal_find_part_by_hash(const struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
+                                   struct sl_journal_entry *ret, bool *found, struct sl_err *err)
 {
-    struct sl_places_look look = sl_places_look(&j->told->part_places, sl_places_key_of(hash));
+    struct sl_hash_index_lookup lookup =
+        sl_hash_index_begin_lookup(&j->tables->part_index, sl_hash_index_make_key(hash));
     size_t at = 0;
 
-    for (*found = false; !*found && sl_places_next(&look, &at);)
-        SL_TRY(sl_journal_has_hash(j, at, hash, found, err));
+    for (*found = false; !*found && sl_hash_index_next_candidate(&lookup, &at);)
+        SL_TRY(sl_journal_entry_has_hash(j, at, hash, found, err));
     if (*found)
-        *ret = sl_entry_at(j, at);
-    return sl_journal_sound(j, err);
+        *ret = sl_journal_entry_at(j, at);
+    return sl_journal_status(j, err);
 }
 
-struct sl_part_earlier sl_part_refers_to(const struct sl_journal *j,
-                                         const struct sl_part_says *part, size_t number)
+struct sl_part_pack_range sl_journal_part_reference_at(const struct sl_journal *j,
+                                                       const struct sl_part_fields *part,
+                                                       size_t number)
 {
-    struct sl_part_earlier x;
+    struct sl_part_pack_range reference;
 
-    sl_table_get(&j->told->earlier, part->first_earlier + number, &x);
-    return x;
+    sl_table_get(&j->tables->earlier, part->first_earlier + number, &reference);
+    return reference;
 }
 
-sl_rc sl_journal_each_earlier(const struct sl_journal *j, const struct sl_journal_entry *e,
-                              sl_part_each *each, void *who, bool *lost, struct sl_err *err)
+sl_rc sl_journal_each_referenced_part(const struct sl_journal *j, const struct sl_journal_entry *e,
+                                      sl_journal_part_fn *each, void *ctx, bool *lost,
+                                      struct sl_err *err)
 {
-    struct sl_part_says says;
+    struct sl_part_fields fields;
 
-    if (e->kind != SL_ENTRY_PART || j->told->earlier.count == 0)
+    if (e->kind != SL_ENTRY_PART || j->tables->earlier.count == 0)
         return SL_OK;
-    SL_TRY(sl_journal_part_says(j, e, &says, err));
-    for (size_t i = 0; i < says.earlier_count; i++) {
+    SL_TRY(sl_journal_part_fields(j, e, &fields, err));
+    for (size_t i = 0; i < fields.earlier_count; i++) {
         struct sl_journal_entry part;
         bool found = false;
-        SL_TRY(sl_journal_part_of(j, sl_part_refers_to(j, &says, i).entry, &part, &found, err));
+        SL_TRY(sl_journal_find_part_by_hash(j, sl_journal_part_reference_at(j, &fields, i).entry,
+                                            &part, &found, err));
         if (found && each != NULL)
-            SL_TRY(each(who, j, &part, err));
+            SL_TRY(each(ctx, j, &part, err));
         if (!found && lost != NULL)
             *lost = true;
     }
@@ -74,14 +78,14 @@ sl_rc sl_journal_each_earlier(const struct sl_journal *j, const struct sl_journa
 
 /* ---- packs ---- */
 
-struct sl_pack_at sl_session_pack(const struct sl_journal_session *s, uint64_t number)
+struct sl_pack_ref sl_journal_locate_pack(const struct sl_journal_session *s, uint64_t number)
 {
-    return (struct sl_pack_at){
-        .session = s->explained, .names = s->names, .tags = s->tags, .number = number
+    return (struct sl_pack_ref){
+        .session = s->brief, .name_key = s->name_key, .tag_key = s->tag_key, .number = number
     };
 }
 
-struct sl_pack_runs sl_pack_runs_none(const struct sl_journal *j)
+struct sl_pack_runs sl_pack_runs_new(const struct sl_journal *j)
 {
     return (struct sl_pack_runs){ .at = sl_table_new(j->pager, sizeof(struct sl_pack_run)) };
 }
@@ -94,23 +98,23 @@ struct sl_pack_run sl_pack_run_at(const struct sl_pack_runs *r, size_t number)
     return run;
 }
 
-static int by_number(const void *a, const void *b, void *nobody)
+static int compare_pack_runs(const void *a, const void *b, void *unused)
 {
     const struct sl_pack_run *x = a, *y = b;
 
-    (void)nobody;
+    (void)unused;
     if (x->session != y->session)
         return x->session < y->session ? -1 : 1;
     return x->first < y->first ? -1 : x->first > y->first ? 1 : 0;
 }
 
 /* Several parts may refer to one pack: each stands there once. */
-sl_rc sl_pack_runs_settle(struct sl_pack_runs *r, struct sl_err *err)
+sl_rc sl_pack_runs_sort_and_merge(struct sl_pack_runs *r, struct sl_err *err)
 {
     struct sl_pack_run last = { 0 };
     size_t kept = 0;
 
-    SL_TRY(sl_table_sort(&r->at, by_number, NULL, err));
+    SL_TRY(sl_table_sort(&r->at, compare_pack_runs, NULL, err));
     r->packs = 0;
     for (size_t i = 0; i < r->at.count; i++) {
         const struct sl_pack_run x = sl_pack_run_at(r, i);
@@ -124,8 +128,8 @@ sl_rc sl_pack_runs_settle(struct sl_pack_runs *r, struct sl_err *err)
         last.count = x.first + x.count - last.first;
         sl_table_set(&r->at, kept - 1, &last);
     }
-    sl_table_cut(&r->at, kept);
-    return sl_pager_sound(r->at.bytes.pager, err);
+    sl_table_truncate(&r->at, kept);
+    return sl_pager_status(r->at.bytes.pager, err);
 }
 
 /* Most go on where the one before ended: the parts of a roll take one place. */
@@ -144,47 +148,48 @@ sl_rc sl_pack_runs_append(struct sl_pack_runs *r, struct sl_pack_run run, struct
 }
 
 /* The packs must be that part's own, or its entry is as good as gone. */
-static sl_rc add_earlier(struct sl_pack_runs *r, const struct sl_journal *j,
-                         struct sl_part_earlier x, struct sl_err *err)
+static sl_rc add_referenced_packs(struct sl_pack_runs *r, const struct sl_journal *j,
+                                  struct sl_part_pack_range reference, struct sl_err *err)
 {
     struct sl_journal_entry e = { 0 };
-    struct sl_part_says says = { 0 };
+    struct sl_part_fields fields = { 0 };
     bool found = false;
 
-    SL_TRY(sl_journal_part_of(j, x.entry, &e, &found, err));
+    SL_TRY(sl_journal_find_part_by_hash(j, reference.entry, &e, &found, err));
     if (found)
-        SL_TRY(sl_journal_part_says(j, &e, &says, err));
-    if (!found || x.first_pack < says.first_pack || x.first_pack - says.first_pack > e.pack_count ||
-        x.pack_count > e.pack_count - (x.first_pack - says.first_pack)) {
-        r->lost += x.pack_count;
+        SL_TRY(sl_journal_part_fields(j, &e, &fields, err));
+    if (!found || reference.first_pack < fields.first_pack ||
+        reference.first_pack - fields.first_pack > e.pack_count ||
+        reference.pack_count > e.pack_count - (reference.first_pack - fields.first_pack)) {
+        r->lost += reference.pack_count;
         return SL_OK;
     }
-    return sl_pack_runs_append(r, (struct sl_pack_run){ e.session, x.first_pack, x.pack_count },
-                               err);
+    return sl_pack_runs_append(
+        r, (struct sl_pack_run){ e.session, reference.first_pack, reference.pack_count }, err);
 }
 
-sl_rc sl_pack_runs_add(struct sl_pack_runs *r, const struct sl_journal *j,
-                       const struct sl_journal_entry *part, struct sl_err *err)
+sl_rc sl_pack_runs_add_part(struct sl_pack_runs *r, const struct sl_journal *j,
+                            const struct sl_journal_entry *part, struct sl_err *err)
 {
-    struct sl_part_says says;
+    struct sl_part_fields fields;
 
-    SL_TRY(sl_journal_part_says(j, part, &says, err));
+    SL_TRY(sl_journal_part_fields(j, part, &fields, err));
     SL_TRY(sl_pack_runs_append(
-        r, (struct sl_pack_run){ part->session, says.first_pack, part->pack_count }, err));
-    for (size_t i = 0; i < says.earlier_count; i++)
-        SL_TRY(add_earlier(r, j, sl_part_refers_to(j, &says, i), err));
+        r, (struct sl_pack_run){ part->session, fields.first_pack, part->pack_count }, err));
+    for (size_t i = 0; i < fields.earlier_count; i++)
+        SL_TRY(add_referenced_packs(r, j, sl_journal_part_reference_at(j, &fields, i), err));
     return SL_OK;
 }
 
-sl_rc sl_journal_packs(const struct sl_journal *j, const struct sl_roll *roll,
-                       struct sl_pack_runs *ret, struct sl_err *err)
+sl_rc sl_journal_list_roll_packs(const struct sl_journal *j, const struct sl_roll *roll,
+                                 struct sl_pack_runs *ret, struct sl_err *err)
 {
-    *ret = sl_pack_runs_none(j);
+    *ret = sl_pack_runs_new(j);
     for (size_t i = 0; i < roll->part_count; i++) {
-        const struct sl_journal_entry part = sl_roll_part(j, roll, i);
-        SL_TRY(sl_pack_runs_add(ret, j, &part, err));
+        const struct sl_journal_entry part = sl_journal_roll_part(j, roll, i);
+        SL_TRY(sl_pack_runs_add_part(ret, j, &part, err));
     }
-    return sl_pack_runs_settle(ret, err);
+    return sl_pack_runs_sort_and_merge(ret, err);
 }
 
 void sl_pack_runs_clear(struct sl_pack_runs *r)

@@ -8,8 +8,8 @@
 
 #include "journal/internal.h"
 
-struct progress { /* of a roll, at the end of a run that did not finish it */
-    struct {      /* compared as bytes; it has no padding */
+struct roll_progress { /* of a roll, at the end of a run that did not finish it */
+    struct {           /* compared as bytes; it has no padding */
         uint8_t author[SL_SIGN_PUBLIC_BYTES];
         struct sl_id roll;
         uint64_t parts, packs;
@@ -17,87 +17,92 @@ struct progress { /* of a roll, at the end of a run that did not finish it */
     uint32_t session;
 };
 
-static int by_key(const void *a, const void *b, void *nobody)
+static int compare_progress(const void *a, const void *b, void *unused)
 {
-    const struct progress *x = a, *y = b;
+    const struct roll_progress *x = a, *y = b;
 
-    (void)nobody;
+    (void)unused;
     return memcmp(&x->key, &y->key, sizeof x->key);
 }
 
-static struct progress progress_of(const struct sl_journal *j, const struct verdict *v)
+static struct roll_progress progress_from_verdict(const struct sl_journal *j,
+                                                  const struct verdict *v)
 {
-    struct progress p = {
-        .key = { .roll = v->said.roll, .parts = v->said.parts, .packs = v->said.packs },
+    struct roll_progress p = {
+        .key = { .roll = v->body.roll, .parts = v->body.parts, .packs = v->body.packs },
         .session = v->entry.session
     };
 
-    memcpy(p.key.author, sl_session_at(j, p.session).explained.author, sizeof p.key.author);
+    memcpy(p.key.author, sl_journal_session_at(j, p.session).brief.author, sizeof p.key.author);
     return p;
 }
 
 /* A verdict on proxy clips always says that something of the card was left out. */
-static bool may_be_on_proxies(const struct verdict *v, bool revoked)
+static bool may_be_proxy_clip_verdict(const struct verdict *v, bool revoked)
 {
-    return (v->said.flags & SL_VERDICT_NOTHING) == 0 && (revoked || v->entry.trust == SL_TRUST_YES);
+    return (v->body.flags & SL_VERDICT_NOTHING_SKIPPED) == 0 &&
+           (revoked || v->entry.trust == SL_TRUST_YES);
 }
 
 /* Subtract the parts that the run wrote itself, over all its sessions if it was killed and resumed.
  * `session` becomes the first of them. */
-static struct progress before_run(const struct sl_journal *j, struct progress p, bool revoked)
+static struct roll_progress progress_before_run(const struct sl_journal *j, struct roll_progress p,
+                                                bool revoked)
 {
     uint64_t below = UINT64_MAX;
     struct sl_journal_entry e;
 
     for (size_t at = p.session, steps = 0; at < j->session_count && steps < j->session_count;
-         at = sl_journal_session_before(j, at), steps++) {
-        for (struct sl_session_walk w = sl_session_walk(j, at); sl_session_next(&w, &e);) {
-            if (e.number >= below || e.readable || !sl_journal_counts_part(&e, revoked))
+         at = sl_journal_resumed_session(j, at), steps++) {
+        for (struct sl_journal_walk w = sl_journal_walk_session(j, at);
+             sl_journal_walk_next(&w, &e);) {
+            if (e.number >= below || e.readable || !sl_journal_is_usable_part(&e, revoked))
                 continue;
             p.key.parts--;
             p.key.packs -= e.pack_count;
         }
-        below = sl_session_at(j, at).left.entries;
+        below = sl_journal_session_at(j, at).resumed.entries;
         p.session = (uint32_t)at;
     }
     return p;
 }
 
-static sl_rc list_unfinished(const struct sl_journal *j, bool revoked, struct sl_table *ret,
-                             struct sl_err *err)
+static sl_rc list_unfinished_rolls(const struct sl_journal *j, bool revoked, struct sl_table *ret,
+                                   struct sl_err *err)
 {
     struct verdict v;
 
-    for (size_t i = 0; i < j->told->verdicts.count; i++) {
-        sl_table_get(&j->told->verdicts, i, &v);
-        if (!may_be_on_proxies(&v, revoked) || (v.said.flags & SL_VERDICT_WHOLE) != 0)
+    for (size_t i = 0; i < j->tables->verdicts.count; i++) {
+        sl_table_get(&j->tables->verdicts, i, &v);
+        if (!may_be_proxy_clip_verdict(&v, revoked) || (v.body.flags & SL_VERDICT_COMPLETE) != 0)
             continue;
-        const struct progress p = progress_of(j, &v);
+        const struct roll_progress p = progress_from_verdict(j, &v);
         SL_TRY(sl_table_add(ret, &p, err));
     }
-    return sl_table_sort(ret, by_key, NULL, err);
+    return sl_table_sort(ret, compare_progress, NULL, err);
 }
 
-sl_rc sl_journal_link_proxies(const struct sl_journal *j, bool revoked, struct sl_table *ret,
-                              struct sl_err *err)
+sl_rc sl_journal_link_proxy_sessions(const struct sl_journal *j, bool revoked, struct sl_table *ret,
+                                     struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) unfinished = sl_table_new(j->pager, sizeof(struct progress));
-    struct progress earlier;
+    SL_AUTO_CLEAR(table) unfinished = sl_table_new(j->pager, sizeof(struct roll_progress));
+    struct roll_progress earlier;
     struct verdict v;
 
     SL_TRY(sl_table_grow(ret, j->session_count, err));
-    SL_TRY(list_unfinished(j, revoked, &unfinished, err));
-    for (size_t i = 0; unfinished.count > 0 && i < j->told->verdicts.count; i++) {
-        sl_table_get(&j->told->verdicts, i, &v);
-        if (!may_be_on_proxies(&v, revoked))
+    SL_TRY(list_unfinished_rolls(j, revoked, &unfinished, err));
+    for (size_t i = 0; unfinished.count > 0 && i < j->tables->verdicts.count; i++) {
+        sl_table_get(&j->tables->verdicts, i, &v);
+        if (!may_be_proxy_clip_verdict(&v, revoked))
             continue;
-        const struct progress start = before_run(j, progress_of(j, &v), revoked);
-        const size_t at = sl_table_seek(&unfinished, &start, by_key, NULL);
-        if (start.key.parts >= v.said.parts || at == unfinished.count)
+        const struct roll_progress start =
+            progress_before_run(j, progress_from_verdict(j, &v), revoked);
+        const size_t at = sl_table_lower_bound(&unfinished, &start, compare_progress, NULL);
+        if (start.key.parts >= v.body.parts || at == unfinished.count)
             continue;
         sl_table_get(&unfinished, at, &earlier);
-        if (by_key(&earlier, &start, NULL) == 0)
+        if (compare_progress(&earlier, &start, NULL) == 0)
             sl_table_set_number(ret, start.session, earlier.session + 1);
     }
-    return sl_journal_sound(j, err);
+    return sl_journal_status(j, err);
 }

@@ -25,27 +25,28 @@
 #include "transfer/timeouts.h"
 
 /* Beyond this limit, the oldest sessions of the authors with the most sessions are forgotten. */
-#define SL_SEEN_SESSIONS_MAX 65536u
-#define SL_SEEN_BYTES_MAX    (48u + 72u * SL_SEEN_SESSIONS_MAX)
+#define SL_ROLLBACK_SESSIONS_MAX 65536u
+#define SL_ROLLBACK_BYTES_MAX    (48u + 72u * SL_ROLLBACK_SESSIONS_MAX)
 
 /* Adds to j->missing, and describes, the entries that this home saw before and no keeper returned.
  * Then it records the new entries in this journal. Nothing is forgotten or lowered, except beyond
  * the limit. A damaged record is renamed to seen/damaged.age, and one that cannot be saved is lost.
- * Both are reported through `voice`, which may be NULL, and the journal remains valid. The only
+ * Both are reported through `reporter`, which may be NULL, and the journal remains valid. The only
  * failure is SL_E_SYSTEM, for a local error. */
-sl_rc sl_journal_recall(struct sl_journal *j, struct sl_home *home, const struct sl_reporter *voice,
-                        struct sl_err *err);
+sl_rc sl_rollback_check_and_record(struct sl_journal *j, struct sl_home *home,
+                                   const struct sl_reporter *reporter, struct sl_err *err);
 
 /* ---- the decrypted file, for tests and the fuzz target ---- */
 
-struct sl_seen { /* in each row, `number` is a count of entries */
-    struct sl_head *rows;
+struct sl_rollback_record { /* in each row, `number` is a count of entries */
+    struct sl_session_head *rows;
     size_t count;
 };
-void sl_seen_clear(struct sl_seen *s);
-sl_rc sl_seen_write(const struct sl_seen *s, const uint8_t production[SL_PRODUCTION_BYTES],
-                    struct sl_buf *out, struct sl_err *err);
+void sl_rollback_record_clear(struct sl_rollback_record *record);
+sl_rc sl_rollback_record_write(const struct sl_rollback_record *record,
+                               const uint8_t production[SL_PRODUCTION_BYTES], struct sl_buf *out,
+                               struct sl_err *err);
 /* Parses the file. Returns SL_E_BROKEN if it is malformed, and SL_E_REFUSED if it belongs to
  * another production. The caller clears *ret. */
-sl_rc sl_seen_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
-                   struct sl_seen *ret, struct sl_err *err);
+sl_rc sl_rollback_record_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
+                              struct sl_rollback_record *ret, struct sl_err *err);

@@ -10,121 +10,126 @@
 #include "journal/internal.h"
 
 /* The first session with a key is indexed by that key, later ones by the hash of their block. */
-size_t sl_journal_first_claim(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES])
+size_t sl_journal_first_session_by_key(const struct sl_journal *j,
+                                       const uint8_t session[SL_SESSION_BYTES])
 {
-    struct sl_places_look look =
-        sl_places_look(&j->told->session_places, sl_places_key_of(session));
+    struct sl_hash_index_lookup lookup =
+        sl_hash_index_begin_lookup(&j->tables->session_index, sl_hash_index_make_key(session));
     size_t first = j->session_count;
 
-    for (size_t at = 0; sl_places_next(&look, &at);) {
-        const struct sl_journal_session s = sl_session_at(j, at);
-        if (at < first && memcmp(s.explained.session, session, SL_SESSION_BYTES) == 0)
+    for (size_t at = 0; sl_hash_index_next_candidate(&lookup, &at);) {
+        const struct sl_journal_session s = sl_journal_session_at(j, at);
+        if (at < first && memcmp(s.brief.session, session, SL_SESSION_BYTES) == 0)
             first = at;
     }
     return first;
 }
 
-static bool is_claim(const struct sl_journal *j, size_t at, const uint8_t session[SL_SESSION_BYTES],
-                     const uint8_t block[SL_SHA256_BYTES])
+static bool session_has_key_and_block(const struct sl_journal *j, size_t at,
+                                      const uint8_t session[SL_SESSION_BYTES],
+                                      const uint8_t block_hash[SL_SHA256_BYTES])
 {
-    const struct sl_journal_session s = sl_session_at(j, at);
+    const struct sl_journal_session s = sl_journal_session_at(j, at);
 
-    return memcmp(s.explained.session, session, SL_SESSION_BYTES) == 0 &&
-           memcmp(s.block, block, sizeof s.block) == 0;
+    return memcmp(s.brief.session, session, SL_SESSION_BYTES) == 0 &&
+           memcmp(s.block_hash, block_hash, sizeof s.block_hash) == 0;
 }
 
-size_t sl_journal_claim(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES],
-                        const uint8_t block[SL_SHA256_BYTES])
+size_t sl_journal_session_by_block(const struct sl_journal *j,
+                                   const uint8_t session[SL_SESSION_BYTES],
+                                   const uint8_t block_hash[SL_SHA256_BYTES])
 {
-    const size_t first = sl_journal_first_claim(j, session);
+    const size_t first = sl_journal_first_session_by_key(j, session);
 
-    if (first == j->session_count || is_claim(j, first, session, block))
+    if (first == j->session_count || session_has_key_and_block(j, first, session, block_hash))
         return first;
-    struct sl_places_look look = sl_places_look(&j->told->session_places, sl_places_key_of(block));
-    for (size_t at = 0; sl_places_next(&look, &at);)
-        if (is_claim(j, at, session, block))
+    struct sl_hash_index_lookup lookup =
+        sl_hash_index_begin_lookup(&j->tables->session_index, sl_hash_index_make_key(block_hash));
+    for (size_t at = 0; sl_hash_index_next_candidate(&lookup, &at);)
+        if (session_has_key_and_block(j, at, session, block_hash))
             return at;
     return j->session_count;
 }
 
-size_t sl_journal_session(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES])
+size_t sl_journal_session_by_key(const struct sl_journal *j,
+                                 const uint8_t session[SL_SESSION_BYTES])
 {
-    const size_t first = sl_journal_first_claim(j, session);
+    const size_t first = sl_journal_first_session_by_key(j, session);
 
-    if (first == j->session_count || !j->told->contested)
+    if (first == j->session_count || !j->tables->has_shared_keys)
         return first;
-    const uint32_t preferred = sl_session_at(j, first).preferred;
+    const uint32_t preferred = sl_journal_session_at(j, first).preferred;
     return preferred > 0 ? preferred - 1 : first;
 }
 
-sl_rc sl_journal_index_claim(struct sl_journal *j, size_t session, struct sl_err *err)
+sl_rc sl_journal_index_session(struct sl_journal *j, size_t session, struct sl_err *err)
 {
-    struct sl_places *index = &j->told->session_places;
-    struct sl_journal_session new = sl_session_at(j, session);
-    const size_t at = sl_journal_first_claim(j, new.explained.session);
+    struct sl_hash_index *index = &j->tables->session_index;
+    struct sl_journal_session new = sl_journal_session_at(j, session);
+    const size_t at = sl_journal_first_session_by_key(j, new.brief.session);
 
     if (at == j->session_count)
-        return sl_places_add(index, sl_places_key_of(new.explained.session), session, err);
-    struct sl_journal_session first = sl_session_at(j, at);
-    new.next_claim = first.next_claim;
+        return sl_hash_index_add(index, sl_hash_index_make_key(new.brief.session), session, err);
+    struct sl_journal_session first = sl_journal_session_at(j, at);
+    new.next_same_key = first.next_same_key;
     new.outranked = true;
-    first.next_claim = (uint32_t)session + 1;
-    sl_session_keep(j, &new);
-    sl_session_keep(j, &first);
-    j->told->contested = true;
-    return sl_places_add(index, sl_places_key_of(new.block), session, err);
+    first.next_same_key = (uint32_t)session + 1;
+    sl_journal_update_session(j, &new);
+    sl_journal_update_session(j, &first);
+    j->tables->has_shared_keys = true;
+    return sl_hash_index_add(index, sl_hash_index_make_key(new.block_hash), session, err);
 }
 
-static uint64_t trusted_entries(const struct sl_journal_session *s)
+static uint64_t count_trusted_entries(const struct sl_journal_session *s)
 {
-    if (!s->believed)
+    if (!s->trusted)
         return 0;
-    return s->entries < s->believed_below ? s->entries : s->believed_below;
+    return s->entries < s->trusted_below ? s->entries : s->trusted_below;
 }
 
 /* The first entry is signed by the session's key, so a copy cannot change the role in it. A member
  * may have been appointed since. */
-static bool fits_role(const struct sl_journal_session *s)
+static bool author_has_stated_role(const struct sl_journal_session *s)
 {
-    return s->role != 0 && (s->opened_as == s->role ||
-                            (s->role == SL_ROLE_MAKER && s->opened_as == SL_ROLE_MEMBER));
+    return s->role != 0 && (s->stated_role == s->role ||
+                            (s->role == SL_ROLE_ADMIN && s->stated_role == SL_ROLE_MEMBER));
 }
 
 /* Whoever copies a session has a key in the wrong hands, which is revoked sooner or later. */
-static bool outranks(const struct sl_journal_session *a, const struct sl_journal_session *b)
+static bool session_outranks(const struct sl_journal_session *a, const struct sl_journal_session *b)
 {
-    if (fits_role(a) != fits_role(b))
-        return fits_role(a);
-    if (trusted_entries(a) != trusted_entries(b))
-        return trusted_entries(a) > trusted_entries(b);
-    if (a->believed != b->believed)
-        return a->believed;
+    if (author_has_stated_role(a) != author_has_stated_role(b))
+        return author_has_stated_role(a);
+    if (count_trusted_entries(a) != count_trusted_entries(b))
+        return count_trusted_entries(a) > count_trusted_entries(b);
+    if (a->trusted != b->trusted)
+        return a->trusted;
     if (a->revoked != b->revoked)
         return b->revoked;
-    return memcmp(a->block, b->block, sizeof a->block) < 0;
+    return memcmp(a->block_hash, b->block_hash, sizeof a->block_hash) < 0;
 }
 
-static void rank(struct sl_journal *j, size_t first)
+static void choose_preferred_session(struct sl_journal *j, size_t first)
 {
-    struct sl_journal_session best = sl_session_at(j, first), s = best;
+    struct sl_journal_session best = sl_journal_session_at(j, first), s = best;
 
-    while (s.next_claim > 0) {
-        s = sl_session_at(j, s.next_claim - 1);
-        best = outranks(&s, &best) ? s : best;
+    while (s.next_same_key > 0) {
+        s = sl_journal_session_at(j, s.next_same_key - 1);
+        best = session_outranks(&s, &best) ? s : best;
     }
-    for (size_t at = first + 1; at > 0; at = s.next_claim) {
-        s = sl_session_at(j, at - 1);
+    for (size_t at = first + 1; at > 0; at = s.next_same_key) {
+        s = sl_journal_session_at(j, at - 1);
         s.outranked = s.index != best.index;
         s.preferred = (uint32_t)best.index + 1;
-        sl_session_keep(j, &s);
+        sl_journal_update_session(j, &s);
     }
 }
 
-void sl_journal_rank_claims(struct sl_journal *j)
+void sl_journal_rank_same_key_sessions(struct sl_journal *j)
 {
-    for (size_t i = 0; j->told->contested && i < j->session_count; i++) {
-        const struct sl_journal_session s = sl_session_at(j, i);
-        if (s.next_claim > 0 && sl_journal_first_claim(j, s.explained.session) == i)
-            rank(j, i);
+    for (size_t i = 0; j->tables->has_shared_keys && i < j->session_count; i++) {
+        const struct sl_journal_session s = sl_journal_session_at(j, i);
+        if (s.next_same_key > 0 && sl_journal_first_session_by_key(j, s.brief.session) == i)
+            choose_preferred_session(j, i);
     }
 }

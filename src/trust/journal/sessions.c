@@ -11,83 +11,84 @@
 #include "base/message.h"
 #include "journal/internal.h"
 
-struct sl_journal_session sl_session_at(const struct sl_journal *j, size_t index)
+struct sl_journal_session sl_journal_session_at(const struct sl_journal *j, size_t index)
 {
     struct sl_journal_session s;
 
-    sl_paged_read(&j->told->sessions, index * sizeof s, &s, sizeof s);
+    sl_paged_read(&j->tables->sessions, index * sizeof s, &s, sizeof s);
     s.author = s.author != NULL ? s.author : "";
     return s;
 }
 
-void sl_session_keep(struct sl_journal *j, const struct sl_journal_session *s)
+void sl_journal_update_session(struct sl_journal *j, const struct sl_journal_session *s)
 {
-    sl_paged_write(&j->told->sessions, s->index * sizeof *s, s, sizeof *s);
+    sl_paged_write(&j->tables->sessions, s->index * sizeof *s, s, sizeof *s);
 }
 
-struct loading_session sl_session_loading(const struct sl_journal *j, size_t session)
+struct session_load_state sl_journal_session_load_state(const struct sl_journal *j, size_t session)
 {
-    struct loading_session l = { 0 };
+    struct session_load_state l = { 0 };
 
-    if (session < j->told->loading.count)
-        sl_table_get(&j->told->loading, session, &l);
+    if (session < j->tables->loading.count)
+        sl_table_get(&j->tables->loading, session, &l);
     return l;
 }
 
 /* ---- new ones ---- */
 
-sl_rc sl_journal_keep_session(struct sl_journal *j, const struct sl_session *s,
-                              struct sl_view block, struct session_kept *ret, struct sl_err *err)
+sl_rc sl_journal_copy_session_data(struct sl_journal *j, const struct sl_session *s,
+                                   struct sl_view block, struct session_data *ret,
+                                   struct sl_err *err)
 {
-    const struct sl_view seats = { (const uint8_t *)s->seats, s->seat_count * sizeof *s->seats };
-    struct journal_tables *t = j->told;
-    const char *kept = NULL;
+    const struct sl_view slots = { (const uint8_t *)s->slots, s->slot_count * sizeof *s->slots };
+    struct journal_tables *t = j->tables;
+    const char *interned = NULL;
 
-    static_assert(alignof(struct sl_seat) == 1, "seats are kept as bytes");
-    SL_TRY(sl_once_keep(&t->once, seats, &kept, err));
-    ret->brief = (struct sl_session_brief){ .need = s->need,
-                                            .seat_count = s->seat_count,
-                                            .seats = (const struct sl_seat *)kept };
+    static_assert(alignof(struct sl_keeper_slot) == 1, "seats are kept as bytes");
+    SL_TRY(sl_intern_string(&t->interned, slots, &interned, err));
+    ret->brief = (struct sl_session_summary){ .need = s->need,
+                                              .slot_count = s->slot_count,
+                                              .slots = (const struct sl_keeper_slot *)interned };
     memcpy(ret->brief.session, s->session, sizeof s->session);
     memcpy(ret->brief.author, s->author, sizeof s->author);
-    ret->names = sl_keyring_wrap(t->keys, s->name_key);
-    ret->tags = sl_keyring_wrap(t->keys, s->tag_key);
-    sl_sha256_of(block, ret->block);
+    ret->name_key = sl_keyring_wrap(t->keys, s->name_key);
+    ret->tag_key = sl_keyring_wrap(t->keys, s->tag_key);
+    sl_sha256_of(block, ret->block_hash);
     return SL_OK;
 }
 
-sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_kept *s, struct sl_err *err)
+sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_data *s, struct sl_err *err)
 {
-    struct sl_journal_session new = { .explained = s->brief,
-                                      .names = s->names,
-                                      .tags = s->tags,
+    struct sl_journal_session new = { .brief = s->brief,
+                                      .name_key = s->name_key,
+                                      .tag_key = s->tag_key,
                                       .index = j->session_count,
-                                      .believed_below = UINT64_MAX,
+                                      .trusted_below = UINT64_MAX,
                                       .newest = SIZE_MAX };
-    struct journal_tables *t = j->told;
+    struct journal_tables *t = j->tables;
 
-    memcpy(new.block, s->block, sizeof new.block);
-    SL_TRY(sl_paged_put(&t->sessions, &new, sizeof new, err));
+    memcpy(new.block_hash, s->block_hash, sizeof new.block_hash);
+    SL_TRY(sl_paged_append(&t->sessions, &new, sizeof new, err));
     SL_TRY(sl_table_grow(&t->loading, ++j->session_count, err));
-    j->need_most = s->brief.need > j->need_most ? s->brief.need : j->need_most;
-    return sl_journal_index_claim(j, new.index, err);
+    j->max_need = s->brief.need > j->max_need ? s->brief.need : j->max_need;
+    return sl_journal_index_session(j, new.index, err);
 }
 
 /* ---- the entries of each ---- */
 
-struct of_session sl_journal_sorted(const struct sl_journal *j, size_t place)
+struct sorted_entry sl_journal_sorted_entry_at(const struct sl_journal *j, size_t position)
 {
-    struct of_session o;
+    struct sorted_entry sorted;
 
-    sl_table_get(&j->told->by_session, place, &o);
-    return o;
+    sl_table_get(&j->tables->by_session, position, &sorted);
+    return sorted;
 }
 
-static int by_number(const void *a, const void *b, void *nobody)
+static int compare_by_session_and_number(const void *a, const void *b, void *unused)
 {
-    const struct of_session *x = a, *y = b;
+    const struct sorted_entry *x = a, *y = b;
 
-    (void)nobody;
+    (void)unused;
     if (x->session != y->session)
         return x->session < y->session ? -1 : 1;
     return (x->number > y->number) - (x->number < y->number);
@@ -95,46 +96,46 @@ static int by_number(const void *a, const void *b, void *nobody)
 
 sl_rc sl_journal_sort_entries(struct sl_journal *j, struct sl_err *err)
 {
-    struct journal_tables *t = j->told;
+    struct journal_tables *t = j->tables;
 
     if (t->by_session.count == j->entry_count)
         return SL_OK;
     for (size_t i = t->by_session.count; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        SL_TRY(sl_table_add(&t->by_session, &(struct of_session){ e.session, e.index, e.number },
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        SL_TRY(sl_table_add(&t->by_session, &(struct sorted_entry){ e.session, e.index, e.number },
                             err));
     }
-    return sl_table_sort(&t->by_session, by_number, NULL, err);
+    return sl_table_sort(&t->by_session, compare_by_session_and_number, NULL, err);
 }
 
-sl_rc sl_journal_settle_entries(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_finish_entry_index(struct sl_journal *j, struct sl_err *err)
 {
-    struct journal_tables *t = j->told;
+    struct journal_tables *t = j->tables;
 
-    sl_places_clear(&t->entry_places);
+    sl_hash_index_clear(&t->entry_index);
     SL_TRY(sl_journal_sort_entries(j, err));
     for (size_t i = 0; i <= j->entry_count; i++) {
         const size_t session =
-            i < j->entry_count ? sl_journal_sorted(j, i).session : j->session_count;
-        while (t->firsts.count <= session)
-            SL_TRY(sl_table_add_number(&t->firsts, i, err));
+            i < j->entry_count ? sl_journal_sorted_entry_at(j, i).session : j->session_count;
+        while (t->session_starts.count <= session)
+            SL_TRY(sl_table_add_number(&t->session_starts, i, err));
     }
-    t->settled = true;
+    t->index_final = true;
     return SL_OK;
 }
 
-struct sl_session_walk sl_session_walk(const struct sl_journal *j, size_t session)
+struct sl_journal_walk sl_journal_walk_session(const struct sl_journal *j, size_t session)
 {
     uint32_t span[2];
 
-    sl_table_get_rows(&j->told->firsts, session, 2, span);
-    return (struct sl_session_walk){ j, span[0], span[1] };
+    sl_table_get_rows(&j->tables->session_starts, session, 2, span);
+    return (struct sl_journal_walk){ j, span[0], span[1] };
 }
 
-bool sl_session_next(struct sl_session_walk *w, struct sl_journal_entry *ret)
+bool sl_journal_walk_next(struct sl_journal_walk *w, struct sl_journal_entry *ret)
 {
     if (w->next == w->end)
         return false;
-    *ret = sl_entry_at(w->j, sl_journal_sorted(w->j, w->next++).entry);
+    *ret = sl_journal_entry_at(w->j, sl_journal_sorted_entry_at(w->j, w->next++).entry);
     return true;
 }

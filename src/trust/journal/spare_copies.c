@@ -14,141 +14,148 @@
 
 #define READ_BYTES_MAX (1u << 20) /* beyond this, an entry is fetched again to be remembered */
 
-bool sl_spare_is_kind(const struct sl_vault *v, uint32_t kind, const uint8_t *grantee)
+bool sl_spare_is_allowed_kind(const struct sl_vault *v, uint32_t kind, const uint8_t *grantee)
 {
-    const sl_kind_set kinds = SL_KIND(FOUNDING) | SL_KIND(OPENED) | SL_KIND(CLOSED) |
-                              SL_KIND(AUTHOR) | SL_KIND(REVOKED) | SL_KIND(BELIEVED) |
-                              SL_KIND(DECISION) | SL_KIND(LOCKER) | SL_KIND(LOCKER_NAME) |
-                              SL_KIND(KEEPER) | SL_KIND(MOVED) | SL_KIND(ORDER) | SL_KIND(YES);
+    const sl_kind_set kinds = SL_KIND(SETUP) | SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(AUTHOR) |
+                              SL_KIND(REVOKED) | SL_KIND(TRUSTED) | SL_KIND(DECISION) |
+                              SL_KIND(LOCKER) | SL_KIND(LOCKER_NAME) | SL_KIND(KEEPER) |
+                              SL_KIND(MOVED) | SL_KIND(MOTION) | SL_KIND(VOTE);
 
     if (kind == SL_ENTRY_GRANT) /* without trustees, this is how a later locker's key is stored */
-        return v->quorum_bytes == 0 && sl_journal_same_key(grantee, v->maker);
-    return sl_entry_kind_known(kind) && (kinds >> kind & 1) != 0;
+        return v->quorum_bytes == 0 && sl_journal_same_key(grantee, v->admin);
+    return sl_entry_kind_is_known(kind) && (kinds >> kind & 1) != 0;
 }
 
 /* SESSION-10: only its recipient can tell that an encrypted body was replaced. */
-static sl_rc check_grant(const struct sl_vault *v, const struct sl_slip *slip,
-                         const struct sl_entry_record *record, struct sl_err *err)
+static sl_rc verify_grant_body(const struct sl_vault *v, const struct sl_stored_entry *stored,
+                               const struct sl_entry_record *record, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *room = NULL;
+    SL_AUTO_FREE(secret) *guarded = NULL;
 
-    if (v->role != SL_ROLE_MAKER || v->person == NULL)
+    if (v->role != SL_ROLE_ADMIN || v->person == NULL)
         return SL_OK;
-    SL_TRY(sl_secret_blank(SL_SLIP_BYTES, &room, err));
-    struct sl_buf body = sl_buf_fixed(sl_secret_fill(room), SL_SLIP_BYTES);
-    return sl_slip_body(slip, record, &v->person, 1, &body, err);
+    SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &guarded, err));
+    struct sl_buf body = sl_buf_fixed(sl_secret_fill(guarded), SL_STORED_ENTRY_BYTES);
+    return sl_stored_entry_decrypt_body(stored, record, &v->person, 1, &body, err);
 }
 
-sl_rc sl_spare_add(const struct sl_vault *v, struct sl_entry_set *to, const struct sl_slip *slip,
-                   const struct sl_entry_record *record, struct sl_err *err)
+sl_rc sl_spare_add_copy(const struct sl_vault *v, struct sl_entry_set *to,
+                        const struct sl_stored_entry *stored, const struct sl_entry_record *record,
+                        struct sl_err *err)
 {
     const bool is_grant = record->kind == SL_ENTRY_GRANT;
-    struct sl_grant_care grant = { 0 };
+    struct sl_grant_journal_body grant = { 0 };
 
-    if (is_grant ? sl_grant_care_read(sl_slip_care_body(slip), &grant, NULL) != SL_OK
-                 : slip->body.len > 0)
+    if (is_grant ? sl_grant_journal_body_read(sl_stored_entry_journal_body(stored), &grant, NULL) !=
+                       SL_OK
+                 : stored->body.len > 0)
         return SL_OK;
-    if (!sl_spare_is_kind(v, record->kind, grant.to))
+    if (!sl_spare_is_allowed_kind(v, record->kind, grant.grantee))
         return SL_OK;
-    const sl_rc rc = is_grant ? check_grant(v, slip, record, NULL) : SL_OK;
+    const sl_rc rc = is_grant ? verify_grant_body(v, stored, record, NULL) : SL_OK;
     if (rc != SL_OK)
         return rc == SL_E_SYSTEM ? sl_fail_memory(err) : SL_OK;
-    return sl_entry_set_add(to, slip, err);
+    return sl_entry_set_add(to, stored, err);
 }
 
-sl_rc sl_spare_verify(const struct sl_vault *v, const struct sl_set_entry *copy,
-                      struct opened_slip *ret, struct sl_err *err)
+sl_rc sl_spare_verify_copy(const struct sl_vault *v, const struct sl_entry_set_item *copy,
+                           struct decrypted_entry *ret, struct sl_err *err)
 {
     if (memcmp(copy->record.production, v->production, sizeof v->production) != 0)
         return sl_fail(err, SL_E_REFUSED, _("this journal entry belongs to another production"));
-    ret->slip = copy->slip;
+    ret->stored = copy->stored;
     memcpy(ret->hash, copy->hash, sizeof ret->hash);
-    memcpy(ret->explains, copy->block, sizeof ret->explains);
-    return sl_slip_judge(&ret->slip, &ret->record, &ret->session, err); /* BUNDLE-6 */
+    memcpy(ret->block_hash, copy->block, sizeof ret->block_hash);
+    return sl_stored_entry_verify(&ret->stored, &ret->record, &ret->session, err); /* BUNDLE-6 */
 }
 
-struct sl_set_entry *sl_spare_of(const struct sl_journal *j, const struct sl_journal_entry *e)
+struct sl_entry_set_item *sl_spare_find_copy(const struct sl_journal *j,
+                                             const struct sl_journal_entry *e)
 {
-    const struct sl_journal_session s = sl_session_at(j, e->session);
+    const struct sl_journal_session s = sl_journal_session_at(j, e->session);
     uint8_t hash[SL_SHA256_BYTES];
 
-    if (sl_journal_hash(j, e, hash, NULL) != SL_OK)
+    if (sl_journal_entry_hash(j, e, hash, NULL) != SL_OK)
         return NULL;
-    return sl_entry_set_find(&j->told->spare.set, s.block, e->number, hash);
+    return sl_entry_set_find(&j->tables->spare.set, s.block_hash, e->number, hash);
 }
 
-bool sl_journal_has_copy(const struct sl_journal *j, const struct sl_journal_entry *e)
+bool sl_remembered_has_entry(const struct sl_journal *j, const struct sl_journal_entry *e)
 {
-    return sl_spare_of(j, e) != NULL;
+    return sl_spare_find_copy(j, e) != NULL;
 }
 
-uint64_t sl_journal_unstored(const struct sl_journal *j)
+uint64_t sl_remembered_count_unstored(const struct sl_journal *j)
 {
-    const struct sl_entry_set *set = &j->told->spare.set;
+    const struct sl_entry_set *set = &j->tables->spare.set;
     uint64_t count = 0;
 
-    for (size_t i = 0; j->told->mail == NULL && i < set->count; i++) {
-        const struct sl_set_entry *copy = set->at[i];
-        const size_t session = sl_journal_claim(j, copy->record.session, copy->block);
-        const size_t at = sl_journal_find(j, session, copy->record.number);
+    for (size_t i = 0; j->tables->mail == NULL && i < set->count; i++) {
+        const struct sl_entry_set_item *copy = set->items[i];
+        const size_t session = sl_journal_session_by_block(j, copy->record.session, copy->block);
+        const size_t at = sl_journal_find_entry(j, session, copy->record.number);
         if (at == j->entry_count)
             continue;
-        const struct sl_journal_entry e = sl_entry_at(j, at);
-        count += e.held == 0 && e.trust == SL_TRUST_YES ? 1 : 0;
+        const struct sl_journal_entry e = sl_journal_entry_at(j, at);
+        count += e.held_by == 0 && e.trust == SL_TRUST_YES ? 1 : 0;
     }
     return count;
 }
 
 /* ---- while loading ---- */
 
-sl_rc sl_spare_note(struct sl_journal *j, size_t session, const struct opened_slip *s,
-                    struct sl_err *err)
+sl_rc sl_spare_on_entry_added(struct sl_journal *j, size_t session,
+                              const struct decrypted_entry *decrypted, struct sl_err *err)
 {
-    struct spare_copies *spare = &j->told->spare;
+    struct spare_copies *spare = &j->tables->spare;
     const size_t before = spare->set.bytes;
-    const bool from_cache = s->heads != NULL; /* it has no signature */
+    const bool from_cache = decrypted->heads != NULL; /* it has no signature */
 
-    if (j->told->mail != NULL)
+    if (j->tables->mail != NULL)
         return SL_OK;
-    if (s->record.kind == SL_ENTRY_OPENED && s->record.number == 0 &&
-        !sl_all_zero((struct sl_view){ s->record.body, sizeof s->record.body }))
-        return sl_bundle_note(j, session, s, err);
-    if (from_cache || j->memory == NULL || spare->read_bytes > READ_BYTES_MAX)
+    if (decrypted->record.kind == SL_ENTRY_OPENED && decrypted->record.number == 0 &&
+        !sl_view_is_all_zero(
+            (struct sl_view){ decrypted->record.body, sizeof decrypted->record.body }))
+        return sl_spare_read_or_queue_bundle(j, session, decrypted, err);
+    if (from_cache || j->cache == NULL || spare->read_bytes > READ_BYTES_MAX)
         return SL_OK;
-    SL_TRY(sl_spare_add(j->vault, &spare->set, &s->slip, &s->record, err));
+    SL_TRY(sl_spare_add_copy(j->vault, &spare->set, &decrypted->stored, &decrypted->record, err));
     spare->read_bytes += spare->set.bytes - before;
     return SL_OK;
 }
 
-static sl_rc take_one(struct sl_journal *j, const struct sl_set_entry *copy, struct sl_err *err)
+static sl_rc import_spare_copy(struct sl_journal *j, const struct sl_entry_set_item *copy,
+                               struct sl_err *err)
 {
-    const size_t session = sl_journal_claim(j, copy->record.session, copy->block);
-    const size_t at = sl_journal_find(j, session, copy->record.number);
-    AUTO_OPENED s = { 0 };
+    const size_t session = sl_journal_session_by_block(j, copy->record.session, copy->block);
+    const size_t at = sl_journal_find_entry(j, session, copy->record.number);
+    AUTO_DECRYPTED decrypted = { 0 };
     bool known = false;
 
-    SL_TRY(sl_journal_has_hash(j, at, copy->hash, &known, err));
-    if (known || (at < j->entry_count && sl_entry_at(j, at).unread) ||
-        sl_spare_verify(j->vault, copy, &s, NULL) != SL_OK)
+    SL_TRY(sl_journal_entry_has_hash(j, at, copy->hash, &known, err));
+    if (known || (at < j->entry_count && sl_journal_entry_at(j, at).unread) ||
+        sl_spare_verify_copy(j->vault, copy, &decrypted, NULL) != SL_OK)
         return SL_OK;
     if (session == j->session_count) {
-        struct session_kept kept;
-        SL_TRY(sl_journal_keep_session(j, &s.session, s.slip.session, &kept, err));
-        SL_TRY(sl_journal_add_session(j, &kept, err));
+        struct session_data data;
+        SL_TRY(sl_journal_copy_session_data(j, &decrypted.session, decrypted.stored.session, &data,
+                                            err));
+        SL_TRY(sl_journal_add_session(j, &data, err));
     }
-    return sl_journal_take_entry(j, session, &s, err);
+    return sl_journal_import_entry(j, session, &decrypted, err);
 }
 
-sl_rc sl_spare_take(struct sl_journal *j, const struct sl_reporter *voice, struct sl_err *err)
+sl_rc sl_spare_import_copies(struct sl_journal *j, const struct sl_reporter *reporter,
+                             struct sl_err *err)
 {
-    const struct sl_entry_set *set = &j->told->spare.set;
+    const struct sl_entry_set *set = &j->tables->spare.set;
 
-    SL_TRY(sl_bundle_fetch_noted(j, voice, err));
+    SL_TRY(sl_spare_fetch_queued_bundles(j, reporter, err));
     for (size_t i = 0; i < set->count; i++) {
-        if ((set->at[i]->marks & SPARE_TAKEN) != 0)
+        if ((set->items[i]->marks & SPARE_IMPORTED) != 0)
             continue;
-        set->at[i]->marks |= SPARE_TAKEN;
-        SL_TRY(take_one(j, set->at[i], err));
+        set->items[i]->marks |= SPARE_IMPORTED;
+        SL_TRY(import_spare_copy(j, set->items[i], err));
     }
     return SL_OK;
 }

@@ -6,110 +6,117 @@
  */
 #include "journal/succession.h"
 
-static bool enough(uint32_t trustees, const struct sl_heirs *q)
+static bool has_enough_votes(uint32_t trustees, const struct sl_succession_quorum *q)
 {
     return (unsigned)__builtin_popcount(trustees) >= q->need;
 }
 
-/* Those to whom enough trustees of a quorum in `now` have handed over. */
-static uint32_t heirs_of(const struct sl_offices_in *in, uint32_t now)
+/* Those to whom enough trustees of a quorum in `quorums` have handed over. */
+static uint32_t successor_quorums(const struct sl_succession_args *args, uint32_t quorums)
 {
-    uint32_t heirs = 0;
+    uint32_t successors = 0;
 
-    for (size_t next = 1; next < in->quorum_count; next++)
-        for (size_t q = 0; q < in->quorum_count; q++)
-            if ((now >> q & 1) != 0 && enough(in->quorums[next].handed[q], &in->quorums[q]))
-                heirs |= 1u << next;
-    return heirs;
+    for (size_t next = 1; next < args->quorum_count; next++)
+        for (size_t q = 0; q < args->quorum_count; q++)
+            if ((quorums >> q & 1) != 0 &&
+                has_enough_votes(args->quorums[next].handovers[q], &args->quorums[q]))
+                successors |= 1u << next;
+    return successors;
 }
 
 /* The makers whom these quorums began with. */
-static uint32_t begun_with(const struct sl_offices_in *in, uint32_t quorums)
+static uint32_t initial_admins(const struct sl_succession_args *args, uint32_t quorums)
 {
-    uint32_t makers = quorums & 1;
+    uint32_t admins = quorums & 1;
 
-    for (size_t q = 1; q < in->quorum_count; q++)
+    for (size_t q = 1; q < args->quorum_count; q++)
         if ((quorums >> q & 1) != 0)
-            makers |= in->orders[in->quorums[q].order].makers;
-    return makers;
+            admins |= args->motions[args->quorums[q].motion].admins;
+    return admins;
 }
 
-static bool ordered_by(const struct sl_offices_in *in, const struct sl_ordered *o, uint32_t quorums)
+static bool is_passed_by_quorums(const struct sl_succession_args *args,
+                                 const struct sl_succession_motion *motion, uint32_t quorums)
 {
-    for (size_t q = 0; q < in->quorum_count; q++)
-        if ((quorums >> q & 1) != 0 && enough(o->yes[q], &in->quorums[q]))
+    for (size_t q = 0; q < args->quorum_count; q++)
+        if ((quorums >> q & 1) != 0 && has_enough_votes(motion->votes[q], &args->quorums[q]))
             return true;
     return false;
 }
 
-/* ORDER-4: orders for makers by these quorums, of which those count that lead to one of `known`.
- * Copies of old trustees' homes may order whom they like, for ever: nobody newer names these. */
-static uint64_t orders_to(const struct sl_offices_in *in, uint32_t quorums, uint32_t *known)
+/* ORDER-4: orders for makers by these quorums, of which those count that lead to one of
+ * `known_admins`. Copies of old trustees' homes may order whom they like, for ever: nobody newer
+ * names these. */
+static uint64_t valid_admin_motions(const struct sl_succession_args *args, uint32_t quorums,
+                                    uint32_t *known_admins)
 {
-    uint64_t count = 0, before;
+    uint64_t motions = 0, before;
 
     do {
-        before = count;
-        for (size_t i = 0; i < in->order_count; i++) {
-            const struct sl_ordered *o = &in->orders[i];
-            if (o->trustees || (*known >> o->maker & 1) == 0 || !ordered_by(in, o, quorums))
+        before = motions;
+        for (size_t i = 0; i < args->motion_count; i++) {
+            const struct sl_succession_motion *motion = &args->motions[i];
+            if (motion->for_trustees || (*known_admins >> motion->admin & 1) == 0 ||
+                !is_passed_by_quorums(args, motion, quorums))
                 continue;
-            count |= UINT64_C(1) << i;
-            *known |= o->makers;
+            motions |= UINT64_C(1) << i;
+            *known_admins |= motion->admins;
         }
-    } while (count != before);
-    return count;
+    } while (motions != before);
+    return motions;
 }
 
 /* ORDER-5: for ever, whatever becomes of who took them back. */
-static uint32_t ended(const struct sl_offices_in *in, uint64_t orders)
+static uint32_t revoked_admins(const struct sl_succession_args *args, uint64_t motions)
 {
-    uint32_t gone = 0;
+    uint32_t revoked = 0;
 
-    for (size_t i = 0; i < in->order_count; i++)
-        if ((orders >> i & 1) != 0)
-            gone |= in->takes_back[in->orders[i].maker] & in->orders[i].makers;
-    return gone;
+    for (size_t i = 0; i < args->motion_count; i++)
+        if ((motions >> i & 1) != 0)
+            revoked |= args->revocations[args->motions[i].admin] & args->motions[i].admins;
+    return revoked;
 }
 
-static uint32_t named_by(const struct sl_offices_in *in, uint64_t orders)
+static uint32_t appointed_admins(const struct sl_succession_args *args, uint64_t motions)
 {
-    uint32_t makers = 0;
+    uint32_t admins = 0;
 
-    for (size_t i = 0; i < in->order_count; i++)
-        if ((orders >> i & 1) != 0)
-            makers |= 1u << in->orders[i].maker;
-    return makers;
+    for (size_t i = 0; i < args->motion_count; i++)
+        if ((motions >> i & 1) != 0)
+            admins |= 1u << args->motions[i].admin;
+    return admins;
 }
 
 /* DEAL-7: the founding's trustees, then to whom they handed over, and so on; each set at once. */
-static size_t line_of(const struct sl_offices_in *in, uint32_t ret[SL_QUORUMS_MAX])
+static size_t list_quorum_generations(const struct sl_succession_args *args,
+                                      uint32_t ret[SL_QUORUMS_MAX])
 {
     uint32_t ever = 0, next = 1;
     size_t count = 0;
 
-    for (; next != 0; next = heirs_of(in, next) & ~ever) {
+    for (; next != 0; next = successor_quorums(args, next) & ~ever) {
         ever |= next;
         ret[count++] = next;
     }
     return count;
 }
 
-void sl_offices_judge(const struct sl_offices_in *in, struct sl_offices *ret)
+void sl_succession_evaluate(const struct sl_succession_args *args, struct sl_succession *ret)
 {
-    uint32_t line[SL_QUORUMS_MAX], known = UINT32_MAX; /* all orders of the newest count */
-    size_t count = line_of(in, line);
+    /* all orders of the newest count */
+    uint32_t generations[SL_QUORUMS_MAX], known_admins = UINT32_MAX;
+    size_t count = list_quorum_generations(args, generations);
 
-    *ret = (struct sl_offices){ .quorums = line[count - 1] };
-    for (size_t i = count; i-- > 0; known = begun_with(in, line[i])) {
-        uint64_t orders = orders_to(in, line[i], &known);
-        for (uint32_t left = line[i]; left != 0; left &= left - 1)
-            ret->counted[__builtin_ctz(left)] = known;
+    *ret = (struct sl_succession){ .quorums = generations[count - 1] };
+    for (size_t i = count; i-- > 0; known_admins = initial_admins(args, generations[i])) {
+        uint64_t motions = valid_admin_motions(args, generations[i], &known_admins);
+        for (uint32_t left = generations[i]; left != 0; left &= left - 1)
+            ret->valid_appointees[__builtin_ctz(left)] = known_admins;
         if (i == count - 1)
-            ret->makers = begun_with(in, line[i]) | named_by(in, orders);
-        ret->quorums_ever |= line[i];
-        ret->orders |= orders;
+            ret->admins = initial_admins(args, generations[i]) | appointed_admins(args, motions);
+        ret->quorums_ever |= generations[i];
+        ret->motions |= motions;
     }
-    ret->ended = ended(in, ret->orders);
-    ret->makers &= ~ret->ended;
+    ret->former_admins = revoked_admins(args, ret->motions);
+    ret->admins &= ~ret->former_admins;
 }

@@ -14,87 +14,89 @@
 #include "journal/internal.h"
 
 /* At a time: a keeper may lie about all it lists. */
-#define ROWS_MAX ((size_t)2 * SL_SEEN_SESSIONS_MAX)
+#define ROWS_MAX ((size_t)2 * SL_ROLLBACK_SESSIONS_MAX)
 
-static bool find(const struct sl_journal_keeper *k, const struct sl_head *row, struct listed *ret)
+static bool find_name_at_keeper(const struct sl_journal_keeper *k,
+                                const struct sl_session_head *row, struct listing_row *ret)
 {
-    return !k->away && sl_listing_find(k->listing, row->session, ret);
+    return !k->unreachable && sl_listing_find(k->listing, row->session, ret);
 }
 
-void sl_journal_doubt(struct sl_journal *j, const struct sl_seen *before)
+void sl_journal_mark_suspect_names(struct sl_journal *j, const struct sl_rollback_record *saved)
 {
-    for (size_t i = 0; i < before->count; i++)
+    for (size_t i = 0; i < saved->count; i++)
         for (size_t k = 0; k < j->keeper_count; k++) {
-            struct listed at;
-            if (!find(&j->keepers[k], &before->rows[i], &at))
+            struct listing_row listed;
+            if (!find_name_at_keeper(&j->keepers[k], &saved->rows[i], &listed))
                 continue;
-            at.doubted = true;
-            sl_listing_keep(j->keepers[k].listing, &at);
+            listed.suspect = true;
+            sl_listing_update_row(j->keepers[k].listing, &listed);
         }
 }
 
-static bool is_wrong(const struct listed *l)
+static bool is_wrong_or_unreadable(const struct listing_row *listed)
 {
-    return l->state == LISTED_WRONG || l->state == LISTED_UNREAD;
+    return listed->state == LISTED_WRONG || listed->state == LISTED_UNREADABLE;
 }
 
 /* Whoever is away may go on lying once it is back. */
-static bool may_be_wrong(struct sl_journal *j, const struct sl_head *row)
+static bool may_be_at_unreachable_keeper(struct sl_journal *j, const struct sl_session_head *row)
 {
-    bool away = false, listed = false;
-    struct listed at;
+    bool unreachable = false, is_listed = false;
+    struct listing_row listed;
 
     for (size_t i = 0; i < j->keeper_count; i++) {
-        away |= j->keepers[i].away;
-        listed |= find(&j->keepers[i], row, &at);
+        unreachable |= j->keepers[i].unreachable;
+        is_listed |= find_name_at_keeper(&j->keepers[i], row, &listed);
     }
-    return away && !listed;
+    return unreachable && !is_listed;
 }
 
-static int by_name(const void *a, const void *b)
+static int compare_by_name(const void *a, const void *b)
 {
-    return memcmp(((const struct sl_head *)a)->session, ((const struct sl_head *)b)->session,
-                  SL_SESSION_BYTES);
+    return memcmp(((const struct sl_session_head *)a)->session,
+                  ((const struct sl_session_head *)b)->session, SL_SESSION_BYTES);
 }
 
 /* Each once, and as many as are remembered. */
-static void tidy(struct sl_seen *s)
+static void deduplicate_and_truncate(struct sl_rollback_record *record)
 {
     size_t kept = 0;
 
-    qsort(s->rows, s->count, sizeof *s->rows, by_name);
-    for (size_t i = 0; i < s->count; i++)
-        if (kept == 0 || by_name(&s->rows[kept - 1], &s->rows[i]) != 0)
-            s->rows[kept++] = s->rows[i];
-    s->count = kept < SL_SEEN_SESSIONS_MAX ? kept : SL_SEEN_SESSIONS_MAX;
+    qsort(record->rows, record->count, sizeof *record->rows, compare_by_name);
+    for (size_t i = 0; i < record->count; i++)
+        if (kept == 0 || compare_by_name(&record->rows[kept - 1], &record->rows[i]) != 0)
+            record->rows[kept++] = record->rows[i];
+    record->count = kept < SL_ROLLBACK_SESSIONS_MAX ? kept : SL_ROLLBACK_SESSIONS_MAX;
 }
 
-sl_rc sl_journal_doubted(struct sl_journal *j, const struct sl_seen *before, struct sl_seen *ret,
-                         struct sl_err *err)
+sl_rc sl_journal_list_suspect_names(struct sl_journal *j, const struct sl_rollback_record *saved,
+                                    struct sl_rollback_record *ret, struct sl_err *err)
 {
-    size_t most = before->count + 1;
+    size_t capacity = saved->count + 1;
 
     for (size_t i = 0; i < j->keeper_count; i++)
-        most += j->keepers[i].away ? 0 : j->keepers[i].listing->rows.count;
-    struct sl_seen s = { .rows = calloc(most < ROWS_MAX ? most : ROWS_MAX, sizeof *s.rows) };
-    SL_TRY(sl_have(s.rows, err));
-    for (size_t i = 0; i < before->count; i++)
-        if (may_be_wrong(j, &before->rows[i]))
-            s.rows[s.count++] = before->rows[i];
+        capacity += j->keepers[i].unreachable ? 0 : j->keepers[i].listing->rows.count;
+    struct sl_rollback_record record = { .rows = calloc(capacity < ROWS_MAX ? capacity : ROWS_MAX,
+                                                        sizeof *record.rows) };
+    SL_TRY(sl_check_alloc(record.rows, err));
+    for (size_t i = 0; i < saved->count; i++)
+        if (may_be_at_unreachable_keeper(j, &saved->rows[i]))
+            record.rows[record.count++] = saved->rows[i];
     for (size_t i = 0; i < j->keeper_count; i++) {
-        const struct listing *l = j->keepers[i].listing;
-        for (size_t n = 0; !j->keepers[i].away && n < l->rows.count; n++) {
-            const struct listed at = sl_listing_at(l, n);
-            if (!is_wrong(&at))
+        const struct lister *l = j->keepers[i].listing;
+        for (size_t n = 0; !j->keepers[i].unreachable && n < l->rows.count; n++) {
+            const struct listing_row listed = sl_listing_row_at(l, n);
+            if (!is_wrong_or_unreadable(&listed))
                 continue;
-            if (s.count == ROWS_MAX)
-                tidy(&s);
-            struct sl_head *row = &s.rows[s.count++];
-            *row = (struct sl_head){ .number = 1 };
-            memcpy(row->session, at.name, SL_NAME_BYTES);
+            if (record.count == ROWS_MAX)
+                deduplicate_and_truncate(&record);
+            struct sl_session_head *row = &record.rows[record.count++];
+            *row = (struct sl_session_head){ .number = 1 };
+            memcpy(row->session, listed.name, SL_NAME_BYTES);
         }
     }
-    tidy(&s);
-    *ret = s;
+    deduplicate_and_truncate(&record);
+    *ret = record;
     return SL_OK;
 }

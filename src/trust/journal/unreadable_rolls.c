@@ -10,126 +10,129 @@
 #include "base/message.h"
 #include "journal/internal.h"
 
-size_t sl_journal_session_before(const struct sl_journal *j, size_t session)
+size_t sl_journal_resumed_session(const struct sl_journal *j, size_t session)
 {
-    const struct sl_journal_session s = sl_session_at(j, session);
+    const struct sl_journal_session s = sl_journal_session_at(j, session);
 
-    size_t left = s.goes_on ? sl_journal_session(j, s.left.session) : j->session_count;
+    size_t resumed = s.resumes ? sl_journal_session_by_key(j, s.resumed.session) : j->session_count;
 
-    if (left < j->session_count && left != session &&
-        sl_journal_same_key(sl_session_at(j, left).explained.author, s.explained.author))
-        return left;
+    if (resumed < j->session_count && resumed != session &&
+        sl_journal_same_key(sl_journal_session_at(j, resumed).brief.author, s.brief.author))
+        return resumed;
     return j->session_count;
 }
 
-static bool is_shut_part(const struct sl_journal_entry *e, bool revoked)
+static bool is_locked_part(const struct sl_journal_entry *e, bool revoked)
 {
-    return !e->readable && sl_journal_counts_part(e, revoked);
+    return !e->readable && sl_journal_is_usable_part(e, revoked);
 }
 
 /* A session of which nothing is believed takes up nobody's roll, unless that roll is no more than
  * revoked itself. */
-static bool takes_up(const struct sl_journal_session *s, bool revoked)
+static bool validly_resumes_roll(const struct sl_journal_session *s, bool revoked)
 {
-    return s->goes_on && (revoked ? !s->convicted : s->believed && s->believed_below > 0);
+    return s->resumes && (revoked ? !s->convicted : s->trusted && s->trusted_below > 0);
 }
 
 /* Append the session's parts below `below`, in their order. *revoked: one of them is. */
-static sl_rc add_parts(struct sl_journal *j, size_t session, uint64_t below, struct sl_roll *roll,
-                       bool *revoked, struct sl_err *err)
+static sl_rc add_session_parts_to_roll(struct sl_journal *j, size_t session, uint64_t below,
+                                       struct sl_roll *roll, bool *any_untrusted,
+                                       struct sl_err *err)
 {
     struct sl_journal_entry e;
 
-    for (struct sl_session_walk w = sl_session_walk(j, session); sl_session_next(&w, &e);) {
-        if (e.number >= below || !is_shut_part(&e, roll->revoked))
+    for (struct sl_journal_walk w = sl_journal_walk_session(j, session);
+         sl_journal_walk_next(&w, &e);) {
+        if (e.number >= below || !is_locked_part(&e, roll->revoked))
             continue;
-        SL_TRY(sl_table_add_number(&j->told->parts, e.index, err));
+        SL_TRY(sl_table_add_number(&j->tables->parts, e.index, err));
         roll->part_count++;
         roll->packs += e.pack_count;
-        *revoked |= e.trust != SL_TRUST_YES;
+        *any_untrusted |= e.trust != SL_TRUST_YES;
     }
     return SL_OK;
 }
 
-static void call_by_session(const struct sl_journal *j, size_t first, struct sl_roll *r)
+static void name_roll_after_session(const struct sl_journal *j, size_t first, struct sl_roll *r)
 {
-    const struct sl_session_brief s = sl_session_at(j, first).explained;
+    const struct sl_session_summary s = sl_journal_session_at(j, first).brief;
 
-    sl_journal_number(j, first, r->number);
+    sl_journal_roll_number(j, first, r->number);
     (void)snprintf(r->name, sizeof r->name, "%02x%02x%02x%02x", s.session[0], s.session[1],
                    s.session[2], s.session[3]);
 }
 
-/* The session before this one in its roll. `proxies` is from sl_journal_link_proxies(). */
-static size_t predecessor(const struct sl_journal *j, const struct sl_table *proxies,
-                          size_t session)
+/* The session before this one in its roll. `proxies` is from sl_journal_link_proxy_sessions(). */
+static size_t previous_session_of_roll(const struct sl_journal *j, const struct sl_table *proxies,
+                                       size_t session)
 {
-    const uint32_t link = sl_table_number(proxies, session);
+    const uint32_t link = sl_table_get_number(proxies, session);
 
-    return link > 0 ? link - 1 : sl_journal_session_before(j, session);
+    return link > 0 ? link - 1 : sl_journal_resumed_session(j, session);
 }
 
-/* The roll that ends in session `leaf`. A thief's chain may be a ring. */
-static sl_rc follow(struct sl_journal *j, const struct sl_table *proxies, size_t leaf, bool revoked,
-                    struct sl_err *err)
+/* The roll that ends in session `last_session`. A thief's chain may be a ring. */
+static sl_rc assemble_locked_roll(struct sl_journal *j, const struct sl_table *proxies,
+                                  size_t last_session, bool revoked, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) chain = sl_table_of_numbers(j->pager);
-    struct sl_roll r = { .locker = -1, .revoked = revoked, .first_part = j->told->parts.count };
-    bool wanted = !revoked; /* else it may stand among those that are believed */
+    SL_AUTO_CLEAR(table) chain = sl_table_new_numbers(j->pager);
+    struct sl_roll r = { .locker = -1, .revoked = revoked, .first_part = j->tables->parts.count };
+    bool include = !revoked; /* else it may stand among those that are believed */
 
-    for (size_t at = leaf; at < j->session_count && chain.count < j->session_count;
-         at = predecessor(j, proxies, at))
+    for (size_t at = last_session; at < j->session_count && chain.count < j->session_count;
+         at = previous_session_of_roll(j, proxies, at))
         SL_TRY(sl_table_add_number(&chain, at, err));
     for (size_t i = chain.count; i > 0; i--) {
-        const size_t next = i > 1 ? sl_table_number(&chain, i - 2) : j->session_count;
+        const size_t next = i > 1 ? sl_table_get_number(&chain, i - 2) : j->session_count;
         uint64_t below = UINT64_MAX;
-        if (next < j->session_count && sl_table_number(proxies, next) > 0)
+        if (next < j->session_count && sl_table_get_number(proxies, next) > 0)
             r.qualified = SL_QUALIFIED_PROXIES; /* no other roll grows so */
         else if (next < j->session_count)
-            below = sl_session_at(j, next).left.entries;
-        SL_TRY(add_parts(j, sl_table_number(&chain, i - 1), below, &r, &wanted, err));
+            below = sl_journal_session_at(j, next).resumed.entries;
+        SL_TRY(add_session_parts_to_roll(j, sl_table_get_number(&chain, i - 1), below, &r, &include,
+                                         err));
     }
-    if (r.part_count == 0 || !wanted)
+    if (r.part_count == 0 || !include)
         return SL_OK;
-    SL_TRY(sl_journal_roll_ends(j, &r, err));
-    call_by_session(j, sl_table_number(&chain, chain.count - 1), &r);
-    const struct sl_journal_entry first = sl_roll_part(j, &r, 0);
-    r.claimed = first.claimed;
-    r.author = sl_session_at(j, first.session).author;
-    const struct sl_verdict_care said = sl_journal_hear_verdicts(j, &r);
-    r.id = said.roll;
-    r.whole = (said.flags & SL_VERDICT_WHOLE) != 0;
-    return sl_journal_list_roll(j, &r, err);
+    SL_TRY(sl_journal_set_roll_totals(j, &r, err));
+    name_roll_after_session(j, sl_table_get_number(&chain, chain.count - 1), &r);
+    const struct sl_journal_entry first = sl_journal_roll_part(j, &r, 0);
+    r.claimed_time = first.claimed_time;
+    r.author = sl_journal_session_at(j, first.session).author;
+    const struct sl_verdict_body verdict = sl_journal_apply_verdicts(j, &r);
+    r.id = verdict.roll;
+    r.complete = (verdict.flags & SL_VERDICT_COMPLETE) != 0;
+    return sl_journal_append_roll(j, &r, err);
 }
 
-enum { HAS_PARTS = 1, TAKEN_UP = 2 }; /* of a session */
+enum { HAS_PARTS = 1, WAS_RESUMED = 2 }; /* of a session */
 
-static void mark(struct sl_table *marks, size_t session, uint32_t what)
+static void set_session_flag(struct sl_table *flags, size_t session, uint32_t flag)
 {
-    sl_table_set_number(marks, session, sl_table_number(marks, session) | what);
+    sl_table_set_number(flags, session, sl_table_get_number(flags, session) | flag);
 }
 
-sl_rc sl_journal_make_shut(struct sl_journal *j, bool revoked, struct sl_err *err)
+sl_rc sl_journal_assemble_locked_rolls(struct sl_journal *j, bool revoked, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) marks = sl_table_of_numbers(j->pager);
-    SL_AUTO_CLEAR(table) proxies = sl_table_of_numbers(j->pager);
+    SL_AUTO_CLEAR(table) flags = sl_table_new_numbers(j->pager);
+    SL_AUTO_CLEAR(table) proxies = sl_table_new_numbers(j->pager);
 
-    SL_TRY(sl_journal_link_proxies(j, revoked, &proxies, err));
-    SL_TRY(sl_table_grow(&marks, j->session_count + 1, err)); /* the last: where there is none */
+    SL_TRY(sl_journal_link_proxy_sessions(j, revoked, &proxies, err));
+    SL_TRY(sl_table_grow(&flags, j->session_count + 1, err)); /* the last: where there is none */
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        if (is_shut_part(&e, revoked))
-            mark(&marks, e.session, HAS_PARTS);
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        if (is_locked_part(&e, revoked))
+            set_session_flag(&flags, e.session, HAS_PARTS);
     }
     for (size_t i = 0; i < j->session_count; i++) {
-        const struct sl_journal_session s = sl_session_at(j, i);
-        if (!takes_up(&s, revoked) && sl_table_number(&proxies, i) == 0)
+        const struct sl_journal_session s = sl_journal_session_at(j, i);
+        if (!validly_resumes_roll(&s, revoked) && sl_table_get_number(&proxies, i) == 0)
             continue;
-        mark(&marks, i, HAS_PARTS); /* those before it may */
-        mark(&marks, predecessor(j, &proxies, i), TAKEN_UP);
+        set_session_flag(&flags, i, HAS_PARTS); /* those before it may */
+        set_session_flag(&flags, previous_session_of_roll(j, &proxies, i), WAS_RESUMED);
     }
     for (size_t i = 0; i < j->session_count; i++)
-        if (sl_table_number(&marks, i) == HAS_PARTS)
-            SL_TRY(follow(j, &proxies, i, revoked, err));
+        if (sl_table_get_number(&flags, i) == HAS_PARTS)
+            SL_TRY(assemble_locked_roll(j, &proxies, i, revoked, err));
     return SL_OK;
 }

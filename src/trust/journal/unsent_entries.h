@@ -9,5 +9,5 @@
 #include "transfer/spool.h"
 
 /* Sets *ret to whether there is such an entry. */
-sl_rc sl_journal_unsent(const struct sl_journal *j, struct sl_spool *spool, bool *ret,
-                        struct sl_err *err);
+sl_rc sl_journal_has_unsent_entries(const struct sl_journal *j, struct sl_spool *spool, bool *ret,
+                                    struct sl_err *err);

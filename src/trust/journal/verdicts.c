@@ -9,17 +9,18 @@
 #include "journal/decisions.h"
 #include "journal/internal.h"
 
-static bool may_count(const struct sl_journal_entry *e)
+static bool is_usable_verdict(const struct sl_journal_entry *e)
 {
-    return e->kind == SL_ENTRY_VERDICT && (e->trust == SL_TRUST_YES || sl_decision_applies(e));
+    return e->kind == SL_ENTRY_VERDICT &&
+           (e->trust == SL_TRUST_YES || sl_decision_is_applicable(e));
 }
 
-static int by_last_part(const void *a, const void *b, void *nobody)
+static int compare_by_last_part(const void *a, const void *b, void *unused)
 {
     const struct verdict *x = a, *y = b;
-    int order = memcmp(x->said.last_part, y->said.last_part, SL_SHA256_BYTES);
+    int order = memcmp(x->body.last_part, y->body.last_part, SL_SHA256_BYTES);
 
-    (void)nobody;
+    (void)unused;
     return order != 0 ? order
                       : (x->entry.index > y->entry.index) - (x->entry.index < y->entry.index);
 }
@@ -27,60 +28,61 @@ static int by_last_part(const void *a, const void *b, void *nobody)
 sl_rc sl_journal_sort_verdicts(struct sl_journal *j, struct sl_err *err)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
-        struct verdict v = { .entry = sl_entry_at(j, i) };
-        if (!may_count(&v.entry))
+        struct verdict v = { .entry = sl_journal_entry_at(j, i) };
+        if (!is_usable_verdict(&v.entry))
             continue;
-        v.said = sl_entry_row(j, &v.entry).verdict.said;
-        SL_TRY(sl_table_add(&j->told->verdicts, &v, err));
+        v.body = sl_journal_entry_row(j, &v.entry).verdict.body;
+        SL_TRY(sl_table_add(&j->tables->verdicts, &v, err));
     }
-    return sl_table_sort(&j->told->verdicts, by_last_part, NULL, err);
+    return sl_table_sort(&j->tables->verdicts, compare_by_last_part, NULL, err);
 }
 
 size_t sl_journal_first_verdict(const struct sl_journal *j, const uint8_t part[SL_SHA256_BYTES])
 {
     struct verdict first = { .entry.index = 0 };
 
-    memcpy(first.said.last_part, part, SL_SHA256_BYTES);
-    return sl_table_seek(&j->told->verdicts, &first, by_last_part, NULL);
+    memcpy(first.body.last_part, part, SL_SHA256_BYTES);
+    return sl_table_lower_bound(&j->tables->verdicts, &first, compare_by_last_part, NULL);
 }
 
-bool sl_journal_verdict_on(const struct sl_journal *j, const uint8_t part[SL_SHA256_BYTES],
-                           size_t at, struct verdict *ret)
+bool sl_journal_get_verdict(const struct sl_journal *j, const uint8_t part[SL_SHA256_BYTES],
+                            size_t at, struct verdict *ret)
 {
-    if (at >= j->told->verdicts.count)
+    if (at >= j->tables->verdicts.count)
         return false;
-    sl_table_get(&j->told->verdicts, at, ret);
-    return memcmp(ret->said.last_part, part, SL_SHA256_BYTES) == 0;
+    sl_table_get(&j->tables->verdicts, at, ret);
+    return memcmp(ret->body.last_part, part, SL_SHA256_BYTES) == 0;
 }
 
 /* BODY-21 */
-static bool speaks_of(const struct sl_journal *j, const struct verdict *v,
-                      const struct sl_roll *roll)
+static bool verdict_matches_roll(const struct sl_journal *j, const struct verdict *v,
+                                 const struct sl_roll *roll)
 {
-    const struct sl_journal_entry last = sl_roll_part(j, roll, roll->part_count - 1);
-    const struct sl_verdict_care *said = &v->said;
+    const struct sl_journal_entry last = sl_journal_roll_part(j, roll, roll->part_count - 1);
+    const struct sl_verdict_body *body = &v->body;
 
-    return (v->entry.trust == SL_TRUST_YES || (roll->revoked && sl_decision_applies(&v->entry))) &&
-           said->parts == roll->part_count && said->packs == roll->packs &&
-           (roll->locker < 0 || sl_id_same(&said->roll, &roll->id)) &&
-           sl_journal_same_key(sl_session_at(j, v->entry.session).explained.author,
-                               sl_session_at(j, last.session).explained.author);
+    return (v->entry.trust == SL_TRUST_YES ||
+            (roll->revoked && sl_decision_is_applicable(&v->entry))) &&
+           body->parts == roll->part_count && body->packs == roll->packs &&
+           (roll->locker < 0 || sl_id_equal(&body->roll, &roll->id)) &&
+           sl_journal_same_key(sl_journal_session_at(j, v->entry.session).brief.author,
+                               sl_journal_session_at(j, last.session).brief.author);
 }
 
 /* Has a later run of this roll spoken? Each takes up the one before; clocks say nothing. Those on
  * the roll begin at `first`. */
-static bool is_overtaken(const struct sl_journal *j, const struct sl_roll *roll, size_t first,
-                         const struct verdict *v)
+static bool is_verdict_superseded(const struct sl_journal *j, const struct sl_roll *roll,
+                                  size_t first, const struct verdict *v)
 {
     struct verdict other;
 
-    for (size_t i = first; sl_journal_verdict_on(j, roll->last, i, &other); i++) {
+    for (size_t i = first; sl_journal_get_verdict(j, roll->last_part_hash, i, &other); i++) {
         size_t at = other.entry.session, steps = 0;
         if ((at == v->entry.session && other.entry.number <= v->entry.number) ||
-            !speaks_of(j, &other, roll))
+            !verdict_matches_roll(j, &other, roll))
             continue;
         while (at != v->entry.session && at != j->session_count && steps++ < j->session_count)
-            at = sl_journal_session_before(j, at);
+            at = sl_journal_resumed_session(j, at);
         if (at == v->entry.session)
             return true;
     }
@@ -88,85 +90,89 @@ static bool is_overtaken(const struct sl_journal *j, const struct sl_roll *roll,
 }
 
 /* Seats of the verdict's session, as places in the vault. */
-static uint32_t places_of(const struct sl_journal *j, const struct verdict *v, uint32_t seats)
+static uint32_t slots_to_keeper_mask(const struct sl_journal *j, const struct verdict *v,
+                                     uint32_t slots)
 {
-    const struct sl_session_brief s = sl_session_at(j, v->entry.session).explained;
-    uint32_t places = 0;
+    const struct sl_session_summary s = sl_journal_session_at(j, v->entry.session).brief;
+    uint32_t keepers = 0;
 
-    for (size_t seat = 0; seat < s.seat_count; seat++)
-        for (size_t place = 0; place < j->vault->keeper_count; place++)
-            if ((seats >> seat & 1) != 0 &&
-                sl_id_same(&s.seats[seat].keeper, &j->vault->keepers[place].id))
-                places |= 1u << place;
-    return places;
+    for (size_t slot = 0; slot < s.slot_count; slot++)
+        for (size_t keeper_index = 0; keeper_index < j->vault->keeper_count; keeper_index++)
+            if ((slots >> slot & 1) != 0 &&
+                sl_id_equal(&s.slots[slot].keeper, &j->vault->keepers[keeper_index].id))
+                keepers |= 1u << keeper_index;
+    return keepers;
 }
 
 /* BODY-23 to BODY-25: add the verdict's qualification to the roll. A verdict does not say whether
  * it has one, so false means that this cannot be known. */
-static bool qualify(const struct sl_journal *j, const struct verdict *v, struct sl_roll *roll,
-                    struct sl_qualification *said)
+static bool apply_verdict_qualification(const struct sl_journal *j, const struct verdict *v,
+                                        struct sl_roll *roll,
+                                        struct sl_qualification *qualification)
 {
-    *said = (struct sl_qualification){ 0 };
+    *qualification = (struct sl_qualification){ 0 };
     if (v->entry.number == 0)
         return true;
-    const size_t at = sl_journal_find(j, v->entry.session, v->entry.number - 1);
+    const size_t at = sl_journal_find_entry(j, v->entry.session, v->entry.number - 1);
     if (at == j->entry_count)
         return false;
-    const struct sl_journal_entry before = sl_entry_at(j, at);
+    const struct sl_journal_entry before = sl_journal_entry_at(j, at);
     if (before.kind != SL_ENTRY_QUALIFICATION)
         return !before.unread;
     if (before.malformed)
         return false;
-    *said = sl_entry_row(j, &before).qualification.said;
-    roll->qualified |= said->flags;
-    roll->declared_apart |= places_of(j, v, said->declared_apart);
+    *qualification = sl_journal_entry_row(j, &before).qualification.body;
+    roll->qualified |= qualification->flags;
+    roll->declared_apart |= slots_to_keeper_mask(j, v, qualification->declared_separate);
     return true;
 }
 
 /* BODY-30: for a verdict that no other supersedes. If there are several, a declaration counts only
  * where none of them contradicts it. */
-static void note_unplugged(const struct sl_journal *j, const struct verdict *v,
-                           const struct sl_qualification *said, struct sl_roll *roll)
+static void apply_guided_offload_result(const struct sl_journal *j, const struct verdict *v,
+                                        const struct sl_qualification *qualification,
+                                        struct sl_roll *roll)
 {
-    const uint32_t flags = v->said.flags | said->declared_flags;
+    const uint32_t flags = v->body.flags | qualification->declared_flags;
 
     roll->declared_flags = roll->has_verdict ? roll->declared_flags & flags : flags;
-    if ((said->flags & SL_QUALIFIED_UNPLUGGED) == 0)
+    if ((qualification->flags & SL_QUALIFIED_UNPLUGGED) == 0)
         return;
-    const uint32_t read_back = places_of(j, v, said->read_back);
+    const uint32_t read_back = slots_to_keeper_mask(j, v, qualification->read_back);
     roll->read_back = roll->unplugged ? roll->read_back & read_back : read_back;
-    roll->on_card |= places_of(j, v, said->on_card);
-    if (said->pulled_disks > roll->pulled_disks)
-        roll->pulled_disks = said->pulled_disks;
+    roll->on_card |= slots_to_keeper_mask(j, v, qualification->on_card);
+    if (qualification->unplugged_disks > roll->pulled_disks)
+        roll->pulled_disks = qualification->unplugged_disks;
     roll->unplugged = true;
 }
 
 /* A later run read the card again, and may have seen more on it: its word counts, whatever an
  * earlier one said. Of several that nobody has overtaken (a home was put back), the one that knows
  * least. */
-struct sl_verdict_care sl_journal_hear_verdicts(const struct sl_journal *j, struct sl_roll *roll)
+struct sl_verdict_body sl_journal_apply_verdicts(const struct sl_journal *j, struct sl_roll *roll)
 {
-    const size_t first = sl_journal_first_verdict(j, roll->last);
-    struct sl_verdict_care last = { 0 };
+    const size_t first = sl_journal_first_verdict(j, roll->last_part_hash);
+    struct sl_verdict_body chosen = { 0 };
     struct verdict v;
 
-    for (size_t i = first; roll->part_count > 0 && sl_journal_verdict_on(j, roll->last, i, &v);
-         i++) {
-        if (!speaks_of(j, &v, roll))
+    for (size_t i = first;
+         roll->part_count > 0 && sl_journal_get_verdict(j, roll->last_part_hash, i, &v); i++) {
+        if (!verdict_matches_roll(j, &v, roll))
             continue;
-        roll->proved |= places_of(j, &v, v.said.proved);
-        struct sl_qualification said;
-        const bool known = qualify(j, &v, roll, &said);
-        if (is_overtaken(j, roll, first, &v))
+        roll->verified_keepers |= slots_to_keeper_mask(j, &v, v.body.verified);
+        struct sl_qualification qualification;
+        const bool known = apply_verdict_qualification(j, &v, roll, &qualification);
+        if (is_verdict_superseded(j, roll, first, &v))
             continue;
         roll->qualification_unknown |= !known;
-        note_unplugged(j, &v, &said, roll);
-        if (roll->has_verdict && __builtin_popcount(v.said.flags) >= __builtin_popcount(last.flags))
+        apply_guided_offload_result(j, &v, &qualification, roll);
+        if (roll->has_verdict &&
+            __builtin_popcount(v.body.flags) >= __builtin_popcount(chosen.flags))
             continue;
-        last = v.said;
+        chosen = v.body;
         roll->has_verdict = true;
         roll->verdict = v.entry.index;
-        roll->verdict_flags = last.flags;
+        roll->verdict_flags = chosen.flags;
     }
-    return last;
+    return chosen;
 }

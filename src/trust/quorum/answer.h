@@ -10,41 +10,43 @@
 #include "base/bytes.h"
 #include "quorum/request.h"
 
-#define SL_MARK_BYTES   512u /* an ephemeral key, and 32 bytes for each of 15 other trustees */
-#define SL_ANSWER_BYTES 780u
+/* an ephemeral key, and 32 bytes for each of 15 other trustees */
+#define SL_ANSWER_MARK_BYTES 512u
+#define SL_ANSWER_BYTES      780u
 
-enum sl_answer_says { SL_ANSWER_SAYS_YES = 1, SL_ANSWER_SAYS_NO = 2 };
+enum sl_answer_decision { SL_ANSWER_APPROVAL = 1, SL_ANSWER_REFUSAL = 2 };
 
 struct sl_answer { /* public; no pointers */
     uint8_t production[SL_PRODUCTION_BYTES];
     uint32_t quorum_epoch;
     uint8_t number; /* of the trustee */
-    enum sl_answer_says says;
+    enum sl_answer_decision decision;
     struct sl_id locker;
     uint32_t locker_epoch;
     uint8_t request[SL_SHA256_BYTES]; /* hash of the request being answered */
-    struct sl_point part;             /* s_i C; meaningless in a refusal */
+    struct sl_point partial;          /* s_i C; meaningless in a refusal */
     struct sl_dleq_proof proof;
-    uint8_t mark[SL_MARK_BYTES];
+    uint8_t mark[SL_ANSWER_MARK_BYTES];
     uint8_t bytes[SL_ANSWER_BYTES]; /* the encoding that is signed and sent */
 };
 
 /* The context of an answer: the quorum, the locker and the request. */
-struct sl_asked {
+struct sl_answer_args {
     const struct sl_quorum *quorum;
-    const struct sl_sealed_locker *locker; /* from the journal, never from the request */
+    const struct sl_locker_key *locker; /* from the journal, never from the request */
     /* parsed, with its signature verified; the caller checks expiry */
     const struct sl_request *request;
 };
 
 /* Create an approval or a refusal. The share, the locker's proof and the request are checked before
- * C is used. `mark` is SL_MARK_BYTES long, or NULL for random bytes. `key` must be the signing key
- * that the quorum lists for this trustee; otherwise the result is SL_E_REFUSED. */
-sl_rc sl_answer_yes(const struct sl_asked *asked, const struct sl_share *share,
-                    const struct sl_sign_key *key, const uint8_t *mark, struct sl_answer *ret,
-                    struct sl_err *err);
-sl_rc sl_answer_no(const struct sl_asked *asked, unsigned number, const struct sl_sign_key *key,
-                   const uint8_t *mark, struct sl_answer *ret, struct sl_err *err);
+ * C is used. `mark` is SL_ANSWER_MARK_BYTES long, or NULL for random bytes. `key` must be the
+ * signing key that the quorum lists for this trustee; otherwise the result is SL_E_REFUSED. */
+sl_rc sl_answer_create_approval(const struct sl_answer_args *args, const struct sl_share *share,
+                                const struct sl_sign_key *key, const uint8_t *mark,
+                                struct sl_answer *ret, struct sl_err *err);
+sl_rc sl_answer_create_refusal(const struct sl_answer_args *args, unsigned number,
+                               const struct sl_sign_key *key, const uint8_t *mark,
+                               struct sl_answer *ret, struct sl_err *err);
 
 /* Parses SL_ANSWER_BYTES, checking only the layout (SL_E_BROKEN). To write an answer, use
  * ret->bytes. */
@@ -52,7 +54,9 @@ sl_rc sl_answer_read(struct sl_view in, struct sl_answer *ret, struct sl_err *er
 
 /* Checks that the answer is signed by the trustee that it names, and answers this request for this
  * locker. Returns SL_E_REFUSED with the mismatch, which is not evidence against anyone. */
-sl_rc sl_answer_fits(const struct sl_asked *asked, const struct sl_answer *a, struct sl_err *err);
-/* Verifies the proof in an approval that passed sl_answer_fits(). Returns SL_E_REFUSED, naming the
- * trustee who signed it, if the proof is invalid. */
-sl_rc sl_answer_true(const struct sl_asked *asked, const struct sl_answer *a, struct sl_err *err);
+sl_rc sl_answer_check_matches_request(const struct sl_answer_args *args, const struct sl_answer *a,
+                                      struct sl_err *err);
+/* Verifies the proof in an approval that passed sl_answer_check_matches_request(). Returns
+ * SL_E_REFUSED, naming the trustee who signed it, if the proof is invalid. */
+sl_rc sl_answer_verify_proof(const struct sl_answer_args *args, const struct sl_answer *a,
+                             struct sl_err *err);

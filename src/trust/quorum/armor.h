@@ -9,24 +9,25 @@
 
 #include "base/bytes.h"
 
-#define SL_POST_TEXT_MAX  1500u       /* characters per text, including newlines */
-#define SL_POST_INPUT_MAX (32u << 20) /* maximum size of a message that is searched for texts */
-#define SL_POST_TEXTS_MAX 64u         /* texts per message */
+#define SL_ARMOR_TEXT_MAX       1500u /* characters per text, including newlines */
+/* maximum size of a message that is searched for texts */
+#define SL_ARMOR_TEXT_INPUT_MAX (32u << 20)
+#define SL_ARMOR_TEXTS_MAX      64u /* texts per message */
 
-enum sl_post_kind {
-    SL_POST_REQUEST, /* a request */
-    SL_POST_ANSWER,  /* an answer, encrypted with age to the requester */
-    SL_POST_CARD,    /* a contact file (docs/format/people.md) */
-    SL_POST_LOCKER,  /* the key that a request asks for (locker_text.h) */
-    SL_POST_KINDS,
+enum sl_armor_text_kind {
+    SL_ARMOR_TEXT_REQUEST, /* a request */
+    SL_ARMOR_TEXT_ANSWER,  /* an answer, encrypted with age to the requester */
+    SL_ARMOR_TEXT_CONTACT, /* a contact file (docs/format/people.md) */
+    SL_ARMOR_TEXT_LOCKER,  /* the key that a request asks for (locker_text.h) */
+    SL_ARMOR_TEXT_KINDS,
 };
 
-/* Appends `what` as armoured text. Returns SL_E_USAGE if the text would exceed SL_POST_TEXT_MAX
+/* Appends `payload` as armoured text. Returns SL_E_USAGE if the text would exceed SL_ARMOR_TEXT_MAX
  * characters. */
-sl_rc sl_post_write(enum sl_post_kind kind, struct sl_view what, struct sl_buf *out,
-                    struct sl_err *err);
+sl_rc sl_armor_text_write(enum sl_armor_text_kind kind, struct sl_view payload, struct sl_buf *out,
+                          struct sl_err *err);
 /* Decodes text number `index` (from 0) of this kind in a message, ignoring whatever surrounds it,
  * and appends the bytes. Returns SL_E_MISSING if there is no such text, SL_E_USAGE if there is only
  * a text of another kind, and SL_E_BROKEN if the text was truncated or changed in transit. */
-sl_rc sl_post_read(enum sl_post_kind kind, struct sl_view letter, size_t index, struct sl_buf *ret,
-                   struct sl_err *err);
+sl_rc sl_armor_text_read(enum sl_armor_text_kind kind, struct sl_view message, size_t index,
+                         struct sl_buf *ret, struct sl_err *err);

@@ -10,37 +10,39 @@
 #include "base/message.h"
 #include "quorum/internal.h"
 
-void sl_weight_of(const uint8_t *numbers, size_t count, size_t which, struct sl_scalar *ret)
+void sl_quorum_lagrange_coefficient(const uint8_t *numbers, size_t count, size_t position,
+                                    struct sl_scalar *ret)
 {
-    struct sl_scalar over, under, i, j, step;
+    struct sl_scalar numerator, denominator, i, j, factor;
 
-    sl_scalar_number(1, &over);
-    sl_scalar_number(1, &under);
-    sl_scalar_number(numbers[which], &i);
+    sl_scalar_from_u32(1, &numerator);
+    sl_scalar_from_u32(1, &denominator);
+    sl_scalar_from_u32(numbers[position], &i);
     for (size_t k = 0; k < count; k++) {
-        if (k == which)
+        if (k == position)
             continue;
-        sl_scalar_number(numbers[k], &j);
-        sl_scalar_mul(&over, &j, &over);
-        sl_scalar_sub(&j, &i, &step);
-        sl_scalar_mul(&under, &step, &under);
+        sl_scalar_from_u32(numbers[k], &j);
+        sl_scalar_mul(&numerator, &j, &numerator);
+        sl_scalar_sub(&j, &i, &factor);
+        sl_scalar_mul(&denominator, &factor, &denominator);
     }
-    bool can = sl_scalar_invert(&under, &step);
-    assert(can); /* the numbers differ: callers looked */
-    sl_scalar_mul(&over, &step, ret);
+    bool invertible = sl_scalar_invert(&denominator, &factor);
+    assert(invertible); /* the numbers differ: callers looked */
+    sl_scalar_mul(&numerator, &factor, ret);
 }
 
 /* QUORUM-26 */
-static sl_rc judge_numbers(const uint8_t *numbers, size_t count, unsigned most, struct sl_err *err)
+static sl_rc check_distinct_trustees(const uint8_t *numbers, size_t count, unsigned trustee_count,
+                                     struct sl_err *err)
 {
     uint32_t seen = 0;
 
-    if (count < 1 || count > most || most > SL_TRUSTEES_MAX)
+    if (count < 1 || count > trustee_count || trustee_count > SL_TRUSTEES_MAX)
         return sl_fail(err, SL_E_REFUSED,
                        _("cannot unlock the locker with %zu answers: there are %u trustees"), count,
-                       most);
+                       trustee_count);
     for (size_t k = 0; k < count; k++) {
-        SL_TRY(sl_number_judge(numbers[k], most, err));
+        SL_TRY(sl_quorum_check_trustee_number(numbers[k], trustee_count, err));
         if ((seen & 1u << numbers[k]) != 0)
             return sl_fail(err, SL_E_REFUSED,
                            _("the approval of trustee %u can be counted only once"), numbers[k]);
@@ -49,73 +51,76 @@ static sl_rc judge_numbers(const uint8_t *numbers, size_t count, unsigned most, 
     return SL_OK;
 }
 
-sl_rc sl_combine(const uint8_t *numbers, const struct sl_point *parts, size_t count, unsigned most,
-                 struct sl_point *ret, struct sl_err *err)
+sl_rc sl_quorum_interpolate_points(const uint8_t *numbers, const struct sl_point *partials,
+                                   size_t count, unsigned trustee_count, struct sl_point *ret,
+                                   struct sl_err *err)
 {
-    struct sl_sum sum = { 0 };
+    struct sl_point_sum sum = { 0 };
     struct sl_scalar weight;
 
-    SL_TRY(judge_numbers(numbers, count, most, err));
+    SL_TRY(check_distinct_trustees(numbers, count, trustee_count, err));
     for (size_t k = 0; k < count; k++) {
-        sl_weight_of(numbers, count, k, &weight);
-        sl_sum_add_times(&sum, &weight, &parts[k]);
+        sl_quorum_lagrange_coefficient(numbers, count, k, &weight);
+        sl_point_sum_add_product(&sum, &weight, &partials[k]);
     }
-    bool some = sl_sum_point(&sum, ret);
+    bool valid = sl_point_sum_get(&sum, ret);
     sl_wipe(&sum, sizeof sum);
-    if (!some)
+    if (!valid)
         return sl_fail(err, SL_E_REFUSED,
                        _("these trustees' answers cannot unlock the locker: combined, they do not "
                          "give a valid key"));
     return SL_OK;
 }
 
-sl_rc sl_gathering_begin(const struct sl_quorum *q, const struct sl_sealed_locker *l,
-                         struct sl_gathering *ret, struct sl_err *err)
+sl_rc sl_combiner_init(const struct sl_quorum *q, const struct sl_locker_key *l,
+                       struct sl_combiner *ret, struct sl_err *err)
 {
-    SL_TRY(sl_locker_check(q, l, err));
-    *ret = (struct sl_gathering){ .quorum = q, .locker = l };
+    SL_TRY(sl_locker_key_verify(q, l, err));
+    *ret = (struct sl_combiner){ .quorum = q, .locker = l };
     return SL_OK;
 }
 
-sl_rc sl_gathering_add(struct sl_gathering *g, const struct sl_request *request,
-                       const struct sl_answer *a, struct sl_err *err)
+sl_rc sl_combiner_add_answer(struct sl_combiner *combiner, const struct sl_request *request,
+                             const struct sl_answer *a, struct sl_err *err)
 {
-    struct sl_asked asked = { .quorum = g->quorum, .locker = g->locker, .request = request };
+    struct sl_answer_args args = { .quorum = combiner->quorum,
+                                   .locker = combiner->locker,
+                                   .request = request };
 
-    SL_TRY(sl_answer_fits(&asked, a, err));
+    SL_TRY(sl_answer_check_matches_request(&args, a, err));
     uint32_t bit = 1u << a->number;
     /* Verified first: a false answer is named whether it comes before or after the true one. */
-    sl_rc rc = a->says == SL_ANSWER_SAYS_NO ? SL_OK : sl_answer_true(&asked, a, err);
+    sl_rc rc = a->decision == SL_ANSWER_REFUSAL ? SL_OK : sl_answer_verify_proof(&args, a, err);
     if (rc != SL_OK) {
-        g->false_by |= bit;
+        combiner->cheaters |= bit;
         return rc;
     }
-    if ((g->yes & bit) != 0) /* QUORUM-26 */
+    if ((combiner->approved & bit) != 0) /* QUORUM-26 */
         return sl_fail(err, SL_E_REFUSED,
                        _("trustee %u has already approved, and is counted only once"), a->number);
-    if (a->says == SL_ANSWER_SAYS_NO) {
-        g->no |= bit;
+    if (a->decision == SL_ANSWER_REFUSAL) {
+        combiner->refused |= bit;
         return SL_OK;
     }
-    g->parts[a->number] = a->part;
-    g->yes |= bit;
-    g->no &= ~bit;
+    combiner->partials[a->number] = a->partial;
+    combiner->approved |= bit;
+    combiner->refused &= ~bit;
     return SL_OK;
 }
 
-unsigned sl_gathering_missing(const struct sl_gathering *g)
+unsigned sl_combiner_approvals_needed(const struct sl_combiner *combiner)
 {
-    unsigned have = (unsigned)__builtin_popcount(g->yes);
+    unsigned approvals = (unsigned)__builtin_popcount(combiner->approved);
 
-    return have < g->quorum->need ? g->quorum->need - have : 0;
+    return approvals < combiner->quorum->need ? combiner->quorum->need - approvals : 0;
 }
 
-sl_rc sl_gathering_open(const struct sl_gathering *g, struct sl_age_identity **ret,
-                        struct sl_err *err)
+sl_rc sl_combiner_decrypt_locker_key(const struct sl_combiner *combiner,
+                                     struct sl_age_identity **ret, struct sl_err *err)
 {
-    unsigned missing = sl_gathering_missing(g);
+    unsigned missing = sl_combiner_approvals_needed(combiner);
     uint8_t numbers[SL_TRUSTEES_MAX];
-    struct sl_point parts[SL_TRUSTEES_MAX], shared;
+    struct sl_point partials[SL_TRUSTEES_MAX], shared;
     size_t count = 0;
 
     if (missing > 0)
@@ -124,14 +129,16 @@ sl_rc sl_gathering_open(const struct sl_gathering *g, struct sl_age_identity **r
                           "%u more trustees must approve before this locker can be unlocked",
                           missing),
                        missing);
-    for (uint8_t number = 1; number <= g->quorum->count && count < g->quorum->need; number++) {
-        if ((g->yes & 1u << number) == 0)
+    for (uint8_t number = 1; number <= combiner->quorum->count && count < combiner->quorum->need;
+         number++) {
+        if ((combiner->approved & 1u << number) == 0)
             continue;
         numbers[count] = number;
-        parts[count++] = g->parts[number];
+        partials[count++] = combiner->partials[number];
     }
-    SL_TRY(sl_combine(numbers, parts, count, g->quorum->count, &shared, err));
-    sl_rc rc = sl_locker_open_with(g->quorum, g->locker, &shared, ret, err);
+    SL_TRY(sl_quorum_interpolate_points(numbers, partials, count, combiner->quorum->count, &shared,
+                                        err));
+    sl_rc rc = sl_quorum_decrypt_locker_key(combiner->quorum, combiner->locker, &shared, ret, err);
     sl_wipe(&shared, sizeof shared);
     return rc;
 }

@@ -11,28 +11,28 @@
 #include "quorum/answer.h"
 
 /* Borrows `quorum` and `locker`. In the sets, bit i is trustee i. */
-struct sl_gathering {
+struct sl_combiner {
     const struct sl_quorum *quorum;
-    const struct sl_sealed_locker *locker;
-    uint32_t yes;      /* valid approvals, one per trustee */
-    uint32_t no;       /* trustees who signed a refusal and have not approved since */
-    uint32_t false_by; /* trustees who signed a false answer; a valid one from them still counts */
-    struct sl_point parts[SL_TRUSTEES_MAX + 1];
+    const struct sl_locker_key *locker;
+    uint32_t approved; /* valid approvals, one per trustee */
+    uint32_t refused;  /* trustees who signed a refusal and have not approved since */
+    uint32_t cheaters; /* trustees who signed a false answer; a valid one from them still counts */
+    struct sl_point partials[SL_TRUSTEES_MAX + 1];
 };
 
 /* Starts collecting, and checks the locker's proof. Returns SL_E_REFUSED if its key is not
  * encrypted to this quorum. */
-sl_rc sl_gathering_begin(const struct sl_quorum *q, const struct sl_sealed_locker *l,
-                         struct sl_gathering *ret, struct sl_err *err);
+sl_rc sl_combiner_init(const struct sl_quorum *q, const struct sl_locker_key *l,
+                       struct sl_combiner *ret, struct sl_err *err);
 /* Counts an answer to `request`. Returns SL_E_REFUSED if the answer is false (its author is added
- * to `false_by`), is for something else, is not signed, or was already counted. Collecting can
+ * to `cheaters`), is for something else, is not signed, or was already counted. Collecting can
  * continue after that. */
-sl_rc sl_gathering_add(struct sl_gathering *g, const struct sl_request *request,
-                       const struct sl_answer *a, struct sl_err *err);
+sl_rc sl_combiner_add_answer(struct sl_combiner *combiner, const struct sl_request *request,
+                             const struct sl_answer *a, struct sl_err *err);
 /* Returns how many more trustees must approve. */
-unsigned sl_gathering_missing(const struct sl_gathering *g);
+unsigned sl_combiner_approvals_needed(const struct sl_combiner *combiner);
 /* Decrypts the locker's key with the collected approvals. Returns SL_E_REFUSED if there are too
  * few, and SL_E_BROKEN if the locker's creator encrypted something other than the identity for its
  * recipient. The caller frees *ret. */
-sl_rc sl_gathering_open(const struct sl_gathering *g, struct sl_age_identity **ret,
-                        struct sl_err *err);
+sl_rc sl_combiner_decrypt_locker_key(const struct sl_combiner *combiner,
+                                     struct sl_age_identity **ret, struct sl_err *err);

@@ -10,14 +10,15 @@
 #include "format/field_writer.h"
 #include "quorum/internal.h"
 
-void sl_later_locker_id_of(const uint8_t production[SL_PRODUCTION_BYTES], const struct sl_point *c,
-                           const char *recipient, const char *name, struct sl_id *ret)
+void sl_later_locker_derive_id(const uint8_t production[SL_PRODUCTION_BYTES],
+                               const struct sl_point *c, const char *recipient, const char *name,
+                               struct sl_id *ret)
 {
     static const char purpose[] = "safelight/1 locker id"; /* and its zero byte */
     static const struct sl_point no_trustees;              /* never a valid C (QUORUM-10) */
-    const size_t a = strlen(recipient), b = strlen(name);
-    const uint8_t recipient_bytes[] = { (uint8_t)a, (uint8_t)(a >> 8) };
-    const uint8_t name_bytes[] = { (uint8_t)b, (uint8_t)(b >> 8) };
+    const size_t recipient_len = strlen(recipient), name_len = strlen(name);
+    const uint8_t recipient_bytes[] = { (uint8_t)recipient_len, (uint8_t)(recipient_len >> 8) };
+    const uint8_t name_bytes[] = { (uint8_t)name_len, (uint8_t)(name_len >> 8) };
     const struct sl_view pieces[] = {
         { (const uint8_t *)purpose, sizeof purpose },
         { production, SL_PRODUCTION_BYTES },
@@ -33,62 +34,64 @@ void sl_later_locker_id_of(const uint8_t production[SL_PRODUCTION_BYTES], const 
     memcpy(ret->bytes, hash, sizeof ret->bytes);
 }
 
-void sl_later_locker_id(const struct sl_sealed_locker *key, const char *name, struct sl_id *ret)
+void sl_later_locker_id_from_key(const struct sl_locker_key *key, const char *name,
+                                 struct sl_id *ret)
 {
-    sl_later_locker_id_of(key->production, &key->c, key->recipient, name, ret);
+    sl_later_locker_derive_id(key->production, &key->c, key->recipient, name, ret);
 }
 
-bool sl_later_locker_named(const struct sl_sealed_locker *key, const char *name)
+bool sl_later_locker_matches_name(const struct sl_locker_key *key, const char *name)
 {
     struct sl_id id;
 
     if (key->epoch != 0 || sl_alias_check(sl_view_of(name), "", NULL) != SL_OK)
         return false;
-    sl_later_locker_id(key, name, &id);
-    return sl_id_same(&id, &key->locker);
+    sl_later_locker_id_from_key(key, name, &id);
+    return sl_id_equal(&id, &key->locker);
 }
 
 /* Does with the encoding what trustees and a requester will do, with r in place of the shares. */
-static sl_rc rehearse_opening(const struct sl_quorum *at_setup, const struct sl_sealed_locker *made,
-                              const char *name, const struct sl_secret *r, struct sl_err *err)
+static sl_rc self_test_decryption(const struct sl_quorum *at_setup, const struct sl_locker_key *key,
+                                  const char *name, const struct sl_secret *r, struct sl_err *err)
 {
-    uint8_t bytes[SL_LOCKER_BYTES_MAX];
+    uint8_t bytes[SL_LOCKER_KEY_BYTES_MAX];
     struct sl_buf encoded = sl_buf_fixed(bytes, sizeof bytes);
-    SL_AUTO_FREE(age_identity) *opened = NULL;
-    struct sl_sealed_locker read;
+    SL_AUTO_FREE(age_identity) *identity = NULL;
+    struct sl_locker_key parsed;
     struct sl_point shared;
 
-    SL_TRY(sl_locker_write(made, &encoded, err));
-    SL_TRY(sl_locker_read(sl_buf_view(&encoded), &read, err));
-    SL_TRY(sl_locker_check(at_setup, &read, err));
-    if (!sl_later_locker_named(&read, name) ||
-        !sl_point_times_secret(&at_setup->commitments[0], r, &shared))
+    SL_TRY(sl_locker_key_write(key, &encoded, err));
+    SL_TRY(sl_locker_key_read(sl_buf_view(&encoded), &parsed, err));
+    SL_TRY(sl_locker_key_verify(at_setup, &parsed, err));
+    if (!sl_later_locker_matches_name(&parsed, name) ||
+        !sl_point_mul_secret(&at_setup->commitments[0], r, &shared))
         return sl_fail(err, SL_E_BROKEN,
                        _("the encrypted locker key cannot be used: it belongs to another locker"));
-    const sl_rc rc = sl_locker_open_with(at_setup, &read, &shared, &opened, err); /* QUORUM-15 */
+    /* QUORUM-15 */
+    const sl_rc rc = sl_quorum_decrypt_locker_key(at_setup, &parsed, &shared, &identity, err);
     sl_wipe(&shared, sizeof shared);
     return rc;
 }
 
-sl_rc sl_later_locker_make(const struct sl_quorum *q, const struct sl_quorum *at_setup,
-                           const char *name, struct sl_sealed_locker *ret, struct sl_err *err)
+sl_rc sl_later_locker_generate_key(const struct sl_quorum *q, const struct sl_quorum *at_setup,
+                                   const char *name, struct sl_locker_key *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *identity = NULL;
     SL_AUTO_FREE(secret) *r = NULL;
-    struct sl_sealed_locker l = { 0 };
-    struct sl_age_recipient to;
+    struct sl_locker_key l = { 0 };
+    struct sl_age_recipient recipient;
 
     SL_TRY(sl_alias_check(sl_view_of(name), _("locker"), err));
     SL_TRY(sl_age_identity_new(&identity, err));
-    SL_TRY(sl_scalar_draw(&r, err));
-    if (!sl_point_base_times_secret(r, &l.c))
-        return sl_fail(err, SL_E_SYSTEM, "%s", SL_NO_RANDOM);
+    SL_TRY(sl_scalar_generate(&r, err));
+    if (!sl_point_mul_base_secret(r, &l.c))
+        return sl_fail(err, SL_E_SYSTEM, "%s", SL_QUORUM_BROKEN_RNG_TEXT);
     memcpy(l.production, q->production, sizeof l.production);
-    sl_age_identity_recipient(identity, &to);
-    sl_age_recipient_text(&to, l.recipient);
-    sl_later_locker_id(&l, name, &l.locker);
-    SL_TRY(sl_locker_seal_as(q, identity, r, &l, err));
-    SL_TRY(rehearse_opening(at_setup, &l, name, r, err));
+    sl_age_identity_to_recipient(identity, &recipient);
+    sl_age_recipient_to_text(&recipient, l.recipient);
+    sl_later_locker_id_from_key(&l, name, &l.locker);
+    SL_TRY(sl_quorum_encrypt_key_unchecked(q, identity, r, &l, err));
+    SL_TRY(self_test_decryption(at_setup, &l, name, r, err));
     *ret = l;
     return SL_OK;
 }

@@ -10,18 +10,20 @@
 
 /* Computes the id that a later locker must have (LTEXT-3). `c` is the C of its encrypted key, or
  * NULL in a production without trustees. `recipient` is in age's text form. */
-void sl_later_locker_id_of(const uint8_t production[SL_PRODUCTION_BYTES], const struct sl_point *c,
-                           const char *recipient, const char *name, struct sl_id *ret);
+void sl_later_locker_derive_id(const uint8_t production[SL_PRODUCTION_BYTES],
+                               const struct sl_point *c, const char *recipient, const char *name,
+                               struct sl_id *ret);
 /* The same, with the production, C and recipient of `key`. */
-void sl_later_locker_id(const struct sl_sealed_locker *key, const char *name, struct sl_id *ret);
+void sl_later_locker_id_from_key(const struct sl_locker_key *key, const char *name,
+                                 struct sl_id *ret);
 
 /* Returns whether `name` is a valid name, and `key` has epoch 0 and the id for that name. The proof
- * is not verified: call sl_locker_check() too. */
-bool sl_later_locker_named(const struct sl_sealed_locker *key, const char *name);
+ * is not verified: call sl_locker_key_verify() too. */
+bool sl_later_locker_matches_name(const struct sl_locker_key *key, const char *name);
 
 /* Generates a locker's identity, encrypts it to `q`, and wipes it: from then on it takes t trustees
  * to read the locker. Footage would be lost if the result were wrong, so its encoding is first
  * parsed, verified and decrypted with `at_setup`, the quorum in the setup entry. Returns SL_E_USAGE
  * for an invalid name, and SL_E_REFUSED if `q` is not a successor of `at_setup`. */
-sl_rc sl_later_locker_make(const struct sl_quorum *q, const struct sl_quorum *at_setup,
-                           const char *name, struct sl_sealed_locker *ret, struct sl_err *err);
+sl_rc sl_later_locker_generate_key(const struct sl_quorum *q, const struct sl_quorum *at_setup,
+                                   const char *name, struct sl_locker_key *ret, struct sl_err *err);

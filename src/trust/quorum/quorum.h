@@ -48,7 +48,7 @@ void sl_share_clear(struct sl_share *s); /* wipes the share; accepts a zeroed st
 
 /* Returns SL_E_USAGE unless 1 <= t <= m <= SL_TRUSTEES_MAX. Questioning unwise choices (t = 1, t =
  * m) is left to the caller. */
-sl_rc sl_quorum_possible(unsigned need, unsigned count, struct sl_err *err);
+sl_rc sl_quorum_check_threshold(unsigned need, unsigned count, struct sl_err *err);
 
 /* Generates s and a polynomial of degree t - 1 with uniformly random coefficients, and computes the
  * shares. *q must have its epoch, need, count and keys (and production, if known), and receives the
@@ -56,23 +56,25 @@ sl_rc sl_quorum_possible(unsigned need, unsigned count, struct sl_err *err);
  * caller clears. s and the polynomial are wiped before the function returns. Returns SL_E_USAGE for
  * invalid t or m, and SL_E_SYSTEM if guarded memory runs out or the random source is broken (a
  * coefficient is zero, which has probability 2^-252). */
-sl_rc sl_quorum_deal(struct sl_quorum *q, struct sl_share shares[SL_TRUSTEES_MAX],
-                     struct sl_err *err);
+sl_rc sl_quorum_generate_shares(struct sl_quorum *q, struct sl_share shares[SL_TRUSTEES_MAX],
+                                struct sl_err *err);
 
 /* Verifies a share against the commitments without revealing it. Returns SL_E_REFUSED if its
  * production, epoch, t or m differ, or if it is not the committed share for its number. */
-sl_rc sl_share_check(const struct sl_quorum *q, const struct sl_share *s, struct sl_err *err);
+sl_rc sl_quorum_verify_share(const struct sl_quorum *q, const struct sl_share *s,
+                             struct sl_err *err);
 
 /* Returns the number of the trustee with this signing key, or 0 if there is none. */
-unsigned sl_quorum_number(const struct sl_quorum *q, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
+unsigned sl_quorum_trustee_number(const struct sl_quorum *q,
+                                  const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 
 /* Returns whether two quorums have the same public block and production. */
-bool sl_quorum_same(const struct sl_quorum *a, const struct sl_quorum *b);
+bool sl_quorum_equal(const struct sl_quorum *a, const struct sl_quorum *b);
 
 /* Computes s_i G from the commitments alone. Returns SL_E_REFUSED if `number` is 0 or above m, or
  * if the result is the identity element, which means that the share is not secret. */
-sl_rc sl_quorum_share_point(const struct sl_quorum *q, unsigned number, struct sl_point *ret,
-                            struct sl_err *err);
+sl_rc sl_quorum_compute_public_share(const struct sl_quorum *q, unsigned number,
+                                     struct sl_point *ret, struct sl_err *err);
 
 /* Append the public block, and parse one that fills `in` exactly. The production id is not in the
  * block, because it is the hash of the setup entry that contains the block; the caller supplies it.
@@ -84,5 +86,5 @@ sl_rc sl_quorum_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_B
 
 /* Encode and decode a share as stored, under a passphrase, in its trustee's file: SL_SHARE_BYTES
  * secret bytes. The caller frees or clears *ret. A malformed share gives SL_E_BROKEN. */
-sl_rc sl_share_write(const struct sl_share *s, struct sl_secret **ret, struct sl_err *err);
-sl_rc sl_share_read(struct sl_view in, struct sl_share *ret, struct sl_err *err);
+sl_rc sl_quorum_share_write(const struct sl_share *s, struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_quorum_share_read(struct sl_view in, struct sl_share *ret, struct sl_err *err);

@@ -17,40 +17,43 @@
 #define DEAL_DST "safelight/1 deal"
 
 /* What is known of the new quorum before anything is dealt. */
-static struct sl_quorum new_quorum(const struct sl_quorum_order *o)
+static struct sl_quorum init_quorum_from_motion(const struct sl_motion_text *motion)
 {
-    struct sl_quorum q = { .epoch = o->epoch + 1, .need = o->need, .count = o->count };
+    struct sl_quorum q = { .epoch = motion->epoch + 1,
+                           .need = motion->need,
+                           .count = motion->count };
 
-    memcpy(q.production, o->production, sizeof q.production);
-    for (size_t i = 0; i < o->count; i++)
-        memcpy(q.keys[i], o->trustees[i].card.sign, sizeof q.keys[i]);
+    memcpy(q.production, motion->production, sizeof q.production);
+    for (size_t i = 0; i < motion->count; i++)
+        memcpy(q.keys[i], motion->trustees[i].contact.sign_key, sizeof q.keys[i]);
     return q;
 }
 
-static sl_rc judge_order(const struct sl_quorum_order *o, const struct sl_quorum *q,
-                         struct sl_err *err)
+static sl_rc check_motion_allows_reshare(const struct sl_motion_text *motion,
+                                         const struct sl_quorum *q, struct sl_err *err)
 {
-    if (!o->of_trustees)
+    if (!motion->replaces_trustees)
         return sl_fail(err, SL_E_REFUSED,
                        _("cannot make shares for new trustees: this motion names no new trustees"));
-    return sl_quorum_order_check(o, q, err);
+    return sl_motion_text_check_quorum(motion, q, err);
 }
 
 /* ---- an old trustee ---- */
 
 /* DEAL-2: made of the share and the order, so that a copy of this home, or a run that was killed,
  * does not deal another polynomial. */
-static sl_rc draw(const struct sl_quorum_order *o, const struct sl_share *share,
-                  struct sl_poly *ret, struct sl_err *err)
+static sl_rc derive_reshare_polynomial(const struct sl_motion_text *motion,
+                                       const struct sl_share *share, struct sl_quorum_poly *ret,
+                                       struct sl_err *err)
 {
     struct sl_view secret = sl_secret_expose(share->key.bytes);
     uint8_t wide[SL_WIDE_BYTES];
 
     SL_TRY(sl_secret_copy(secret, &ret->coefficients[0], err));
-    for (ret->count = 1; ret->count < o->need; ret->count++) {
+    for (ret->count = 1; ret->count < motion->need; ret->count++) {
         const uint8_t k = (uint8_t)ret->count;
-        struct sl_view pieces[] = { secret, { o->hash, sizeof o->hash }, { &k, 1 } };
-        sl_expand_sha512(sl_view_of(DEAL_DST), pieces, 3, wide, sizeof wide);
+        struct sl_view pieces[] = { secret, { motion->hash, sizeof motion->hash }, { &k, 1 } };
+        sl_group_expand_message(sl_view_of(DEAL_DST), pieces, 3, wide, sizeof wide);
         sl_rc rc = sl_scalar_secret_reduce(wide, &ret->coefficients[ret->count], err);
         sl_wipe(wide, sizeof wide);
         SL_TRY(rc);
@@ -58,289 +61,302 @@ static sl_rc draw(const struct sl_quorum_order *o, const struct sl_share *share,
     return SL_OK;
 }
 
-static sl_rc put_value(const struct sl_ordered_trustee *to, const struct sl_share *value,
-                       struct sl_pen *p, struct sl_err *err)
+static sl_rc write_encrypted_subshare(const struct sl_motion_trustee *to,
+                                      const struct sl_share *subshare, struct sl_writer *writer,
+                                      struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(SL_VALUE_SEALED_MAX);
+    SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(SL_RESHARE_SUBSHARE_MAX);
     SL_AUTO_FREE(secret) *plain = NULL;
 
-    SL_TRY(sl_value_write(value, &plain, err));
-    SL_TRY(sl_age_seal(&to->card.recipient, 1, sl_secret_expose(plain), &sealed, err));
-    sl_pen_carried(p, sl_buf_view(&sealed));
+    SL_TRY(sl_quorum_subshare_write(subshare, &plain, err));
+    SL_TRY(sl_age_encrypt(&to->contact.recipient, 1, sl_secret_expose(plain), &encrypted, err));
+    sl_writer_with_length(writer, sl_buf_view(&encrypted));
     return SL_OK;
 }
 
-static sl_rc put_all(const struct sl_quorum_order *o, const struct sl_quorum *dealt,
-                     const struct sl_share *values, unsigned dealer, struct sl_buf *out,
-                     struct sl_err *err)
+static sl_rc encode_dealing(const struct sl_motion_text *motion, const struct sl_quorum *sub_quorum,
+                            const struct sl_share *subshares, unsigned dealer, struct sl_buf *out,
+                            struct sl_err *err)
 {
-    struct sl_pen p = sl_pen_to(out, err);
+    struct sl_writer writer = sl_writer_to(out, err);
 
-    sl_pen_stamp(&p, MAGIC);
-    sl_pen_u16(&p, SL_QUORUM_SUITE);
-    sl_pen_u8(&p, (uint8_t)dealer);
-    sl_pen_u8(&p, dealt->need);
-    sl_pen_u8(&p, dealt->count);
-    sl_pen_zeros(&p, 3);
-    sl_pen_u32(&p, dealt->epoch);
-    sl_pen_bytes(&p, o->hash, sizeof o->hash);
-    for (size_t i = 0; i < dealt->need; i++)
-        sl_pen_bytes(&p, dealt->commitments[i].bytes, SL_POINT_BYTES);
-    for (size_t i = 0; i < dealt->count; i++)
-        SL_TRY(put_value(&o->trustees[i], &values[i], &p, err));
-    return sl_pen_done(&p);
+    sl_writer_magic(&writer, MAGIC);
+    sl_writer_u16(&writer, SL_QUORUM_SUITE);
+    sl_writer_u8(&writer, (uint8_t)dealer);
+    sl_writer_u8(&writer, sub_quorum->need);
+    sl_writer_u8(&writer, sub_quorum->count);
+    sl_writer_zeros(&writer, 3);
+    sl_writer_u32(&writer, sub_quorum->epoch);
+    sl_writer_bytes(&writer, motion->hash, sizeof motion->hash);
+    for (size_t i = 0; i < sub_quorum->need; i++)
+        sl_writer_bytes(&writer, sub_quorum->commitments[i].bytes, SL_POINT_BYTES);
+    for (size_t i = 0; i < sub_quorum->count; i++)
+        SL_TRY(write_encrypted_subshare(&motion->trustees[i], &subshares[i], &writer, err));
+    return sl_writer_finish(&writer);
 }
 
-sl_rc sl_dealing_write(const struct sl_quorum_order *o, const struct sl_quorum *q,
-                       const struct sl_share *share, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_reshare_dealing_write(const struct sl_motion_text *motion, const struct sl_quorum *q,
+                               const struct sl_share *share, struct sl_buf *out, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_DEALING_BYTES_MAX);
-    struct sl_share values[SL_TRUSTEES_MAX] = { 0 };
-    SL_AUTO_CLEAR(poly) p = { 0 };
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_RESHARE_DEALING_BYTES_MAX);
+    struct sl_share subshares[SL_TRUSTEES_MAX] = { 0 };
+    SL_AUTO_CLEAR(quorum_poly) p = { 0 };
 
-    SL_TRY(judge_order(o, q, err));
-    SL_TRY(sl_share_check(q, share, err));
-    if ((o->dealers >> share->number & 1) == 0)
+    SL_TRY(check_motion_allows_reshare(motion, q, err));
+    SL_TRY(sl_quorum_verify_share(q, share, err));
+    if ((motion->dealers >> share->number & 1) == 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("this motion did not choose trustee %u to make the new trustees' shares"),
                        share->number);
-    struct sl_quorum dealt = new_quorum(o);
-    SL_TRY(draw(o, share, &p, err));
-    SL_TRY(sl_poly_deal(&p, &dealt, values, err));
-    sl_rc rc = put_all(o, &dealt, values, share->number, &body, err);
-    for (size_t i = 0; i < dealt.count; i++)
-        sl_share_clear(&values[i]);
+    struct sl_quorum sub_quorum = init_quorum_from_motion(motion);
+    SL_TRY(derive_reshare_polynomial(motion, share, &p, err));
+    SL_TRY(sl_quorum_poly_make_shares(&p, &sub_quorum, subshares, err));
+    sl_rc rc = encode_dealing(motion, &sub_quorum, subshares, share->number, &body, err);
+    for (size_t i = 0; i < sub_quorum.count; i++)
+        sl_share_clear(&subshares[i]);
     return rc == SL_OK ? sl_buf_put(out, sl_buf_view(&body), err) : rc;
 }
 
 /* ---- reading ---- */
 
-static sl_rc read_lists(struct sl_cur *c, struct sl_dealing *d, struct sl_err *err)
+static sl_rc read_commitments_and_subshares(struct sl_cur *c, struct sl_reshare_dealing *d,
+                                            struct sl_err *err)
 {
     d->commitments = sl_cur_take(c, d->need * (size_t)SL_POINT_BYTES);
     for (size_t i = 0; i < d->count; i++) {
-        d->values[i] = sl_cur_take(c, sl_cur_u16(c));
-        if (!c->spoilt && (d->values[i].len == 0 || d->values[i].len > SL_VALUE_SEALED_MAX))
+        d->subshares[i] = sl_cur_take(c, sl_cur_u16(c));
+        if (!c->failed &&
+            (d->subshares[i].len == 0 || d->subshares[i].len > SL_RESHARE_SUBSHARE_MAX))
             return sl_fail(err, SL_E_BROKEN,
                            _("an encrypted piece of a new trustee's share has the wrong size: %zu "
                              "bytes; expected 1 to %u"),
-                           d->values[i].len, SL_VALUE_SEALED_MAX);
+                           d->subshares[i].len, SL_RESHARE_SUBSHARE_MAX);
     }
     return sl_cur_end(c, _("the journal entry with the new trustees' shares"), err);
 }
 
-sl_rc sl_dealing_read(struct sl_view in, struct sl_dealing *ret, struct sl_err *err)
+sl_rc sl_reshare_dealing_read(struct sl_view in, struct sl_reshare_dealing *ret, struct sl_err *err)
 {
     const char *what = _("the journal entry with the new trustees' shares");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_dealing d = { 0 };
+    struct sl_reshare_dealing d = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, MAGIC, what, err));
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
     uint16_t suite = sl_cur_u16(&c);
     d.number = sl_cur_u8(&c);
     d.need = sl_cur_u8(&c);
     d.count = sl_cur_u8(&c);
-    SL_TRY(sl_zeros_read(&c, 3, what, err));
+    SL_TRY(sl_field_read_zeros(&c, 3, what, err));
     d.epoch = sl_cur_u32(&c);
-    sl_cur_copy(&c, d.order, sizeof d.order);
-    if (c.spoilt)
+    sl_cur_copy(&c, d.motion_hash, sizeof d.motion_hash);
+    if (c.failed)
         return sl_cur_end(&c, what, err);
-    SL_TRY(sl_suites_judge(suite, SL_SUITE_ED25519, what, err));
+    SL_TRY(sl_quorum_check_cipher_suites(suite, SL_SUITE_ED25519, what, err));
     if (d.number < 1 || d.number > SL_TRUSTEES_MAX || d.need < 2 || d.need > d.count ||
         d.count > SL_TRUSTEES_MAX)
         return sl_fail(err, SL_E_BROKEN,
                        _("%s is invalid: it gives an impossible trustee number (%u), or an "
                          "impossible rule that %u of %u new trustees must approve"),
                        what, d.number, d.need, d.count);
-    SL_TRY(read_lists(&c, &d, err));
+    SL_TRY(read_commitments_and_subshares(&c, &d, err));
     *ret = d;
     return SL_OK;
 }
 
 /* ---- adding up ---- */
 
-void sl_dealings_clear(struct sl_dealings *d)
+void sl_reshare_clear(struct sl_reshare *reshare)
 {
-    sl_secret_free(d->share.bytes);
-    *d = (struct sl_dealings){ 0 };
+    sl_secret_free(reshare->share.bytes);
+    *reshare = (struct sl_reshare){ 0 };
 }
 
 /* The number of the new trustee with that identity; 0: nobody's. */
-static unsigned number_of(const struct sl_quorum_order *o, const struct sl_age_identity *person)
+static unsigned find_new_trustee_number(const struct sl_motion_text *motion,
+                                        const struct sl_age_identity *person)
 {
     struct sl_age_recipient r;
 
-    sl_age_identity_recipient(person, &r);
-    for (unsigned i = 0; i < o->count; i++)
-        if (memcmp(&r, &o->trustees[i].card.recipient, sizeof r) == 0)
+    sl_age_identity_to_recipient(person, &r);
+    for (unsigned i = 0; i < motion->count; i++)
+        if (memcmp(&r, &motion->trustees[i].contact.recipient, sizeof r) == 0)
             return i + 1;
     return 0;
 }
 
-sl_rc sl_dealings_begin(const struct sl_quorum_order *o, const struct sl_quorum *q,
-                        struct sl_age_identity *person, struct sl_dealings *ret, struct sl_err *err)
+sl_rc sl_reshare_init(const struct sl_motion_text *motion, const struct sl_quorum *q,
+                      struct sl_age_identity *person, struct sl_reshare *ret, struct sl_err *err)
 {
-    struct sl_dealings d = { .order = o, .quorum = q, .person = person };
+    struct sl_reshare reshare = { .motion = motion, .quorum = q, .person = person };
 
-    SL_TRY(judge_order(o, q, err));
+    SL_TRY(check_motion_allows_reshare(motion, q, err));
     if (person != NULL) {
-        d.mine = number_of(o, person);
-        if (d.mine == 0)
+        reshare.own_number = find_new_trustee_number(motion, person);
+        if (reshare.own_number == 0)
             return sl_fail(err, SL_E_REFUSED,
                            _("this motion to replace the trustees does not include your contact "
                              "file, so you get no new share"));
-        SL_TRY(sl_secret_blank(SL_SCALAR_BYTES, &d.share.bytes, err));
+        SL_TRY(sl_secret_new_zeroed(SL_SCALAR_BYTES, &reshare.share.bytes, err));
     }
-    *ret = d;
+    *ret = reshare;
     return SL_OK;
 }
 
 /* w_i of the order's dealers. */
-static void weight_of(const struct sl_quorum_order *o, unsigned number, struct sl_scalar *ret)
+static void dealer_lagrange_coefficient(const struct sl_motion_text *motion, unsigned number,
+                                        struct sl_scalar *ret)
 {
     uint8_t numbers[SL_TRUSTEES_MAX];
-    size_t count = 0, which = 0;
+    size_t count = 0, position = 0;
 
     for (unsigned i = 1; i <= SL_TRUSTEES_MAX; i++) {
-        if ((o->dealers >> i & 1) == 0)
+        if ((motion->dealers >> i & 1) == 0)
             continue;
-        which = i == number ? count : which;
+        position = i == number ? count : position;
         numbers[count++] = (uint8_t)i;
     }
-    sl_weight_of(numbers, count, which, ret);
+    sl_quorum_lagrange_coefficient(numbers, count, position, ret);
 }
 
 /* DEAL-3: what everybody can judge. *ret becomes the quorum that this one dealing would make. */
-static sl_rc judge_public(const struct sl_dealings *d, const struct sl_dealing *one,
-                          struct sl_quorum *ret, struct sl_err *err)
+static sl_rc verify_dealer_commitments(const struct sl_reshare *reshare,
+                                       const struct sl_reshare_dealing *dealing,
+                                       struct sl_quorum *ret, struct sl_err *err)
 {
-    struct sl_quorum dealt = new_quorum(d->order);
-    struct sl_cur c = sl_cur_over(one->commitments);
-    struct sl_point share;
+    struct sl_quorum sub_quorum = init_quorum_from_motion(reshare->motion);
+    struct sl_cur c = sl_cur_over(dealing->commitments);
+    struct sl_point public_share;
 
-    if (one->need != dealt.need || one->count != dealt.count || one->epoch != dealt.epoch)
+    if (dealing->need != sub_quorum.need || dealing->count != sub_quorum.count ||
+        dealing->epoch != sub_quorum.epoch)
         return sl_fail(err, SL_E_REFUSED,
                        _("trustee %u made new shares for any %u of %u trustees in set number %u, "
                          "which does not match the motion"),
-                       one->number, one->need, one->count, one->epoch);
-    for (unsigned i = 0; i < dealt.need; i++)
-        if (!sl_point_take(&c, &dealt.commitments[i]))
+                       dealing->number, dealing->need, dealing->count, dealing->epoch);
+    for (unsigned i = 0; i < sub_quorum.need; i++)
+        if (!sl_quorum_read_point(&c, &sub_quorum.commitments[i]))
             return sl_fail(err, SL_E_REFUSED,
                            _("trustee %u made invalid shares for the new trustees: value %u for "
                              "verifying them is malformed"),
-                           one->number, i + 1);
-    SL_TRY(sl_quorum_share_point(d->quorum, one->number, &share, err));
-    if (!sl_point_same(&share, &dealt.commitments[0]))
+                           dealing->number, i + 1);
+    SL_TRY(sl_quorum_compute_public_share(reshare->quorum, dealing->number, &public_share, err));
+    if (!sl_point_equal(&public_share, &sub_quorum.commitments[0]))
         return sl_fail(err, SL_E_REFUSED,
                        _("trustee %u made false shares for the new trustees: they are not derived "
                          "from that trustee's own share"),
-                       one->number);
-    *ret = dealt;
+                       dealing->number);
+    *ret = sub_quorum;
     return SL_OK;
 }
 
 /* DEAL-4: what only its new trustee can judge. */
-static sl_rc open_value(const struct sl_dealings *d, const struct sl_dealing *one,
-                        const struct sl_quorum *dealt, struct sl_secret **ret, struct sl_err *err)
+static sl_rc decrypt_and_verify_subshare(const struct sl_reshare *reshare,
+                                         const struct sl_reshare_dealing *dealing,
+                                         const struct sl_quorum *sub_quorum, struct sl_secret **ret,
+                                         struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *plain = NULL;
-    SL_AUTO_CLEAR(share) value = { 0 };
+    SL_AUTO_CLEAR(share) subshare = { 0 };
 
-    sl_rc rc = sl_age_open_secret(one->values[d->mine - 1], &d->person, 1, &plain, err);
+    sl_rc rc = sl_age_decrypt_to_secret(dealing->subshares[reshare->own_number - 1],
+                                        &reshare->person, 1, &plain, err);
     if (rc == SL_OK)
-        rc = sl_value_read(sl_secret_expose(plain), &value, err);
+        rc = sl_quorum_subshare_read(sl_secret_expose(plain), &subshare, err);
     if (rc == SL_OK)
-        rc = sl_share_check(dealt, &value, err);
+        rc = sl_quorum_verify_share(sub_quorum, &subshare, err);
     if (rc == SL_E_SYSTEM)
         return rc; /* nobody's fault */
-    if (rc != SL_OK || value.number != d->mine)
+    if (rc != SL_OK || subshare.number != reshare->own_number)
         return sl_fail(err, SL_E_REFUSED,
                        _("trustee %u sent you a false piece of your new share: it does not match "
                          "the verification values that they published"),
-                       one->number);
-    *ret = SL_TAKE(value.key.bytes);
+                       dealing->number);
+    *ret = SL_TAKE(subshare.key.bytes);
     return SL_OK;
 }
 
 /* Hold a dealing of this order against all that is known, and add it where it is the first of its
  * dealer. */
-static sl_rc add(struct sl_dealings *d, const struct sl_dealing *one, struct sl_err *err)
+static sl_rc verify_and_add_dealing(struct sl_reshare *reshare,
+                                    const struct sl_reshare_dealing *dealing, struct sl_err *err)
 {
-    uint8_t *public = d->public[one->number], hash[SL_SHA256_BYTES];
-    bool first = (d->dealt >> one->number & 1) == 0;
-    SL_AUTO_FREE(secret) *value = NULL;
-    struct sl_quorum dealt;
+    uint8_t *known_hash = reshare->commitment_hashes[dealing->number], hash[SL_SHA256_BYTES];
+    bool first = (reshare->received >> dealing->number & 1) == 0;
+    SL_AUTO_FREE(secret) *subshare = NULL;
+    struct sl_quorum sub_quorum;
     struct sl_scalar weight;
 
-    SL_TRY(judge_public(d, one, &dealt, err));
-    sl_sha256_of(one->commitments, hash);
-    if (!first && memcmp(public, hash, sizeof hash) != 0) /* DEAL-3 */
+    SL_TRY(verify_dealer_commitments(reshare, dealing, &sub_quorum, err));
+    sl_sha256_of(dealing->commitments, hash);
+    if (!first && memcmp(known_hash, hash, sizeof hash) != 0) /* DEAL-3 */
         return sl_fail(err, SL_E_REFUSED,
                        _("trustee %u made two different sets of shares for the new trustees, so "
                          "neither can be trusted"),
-                       one->number);
-    if (d->mine > 0)
-        SL_TRY(open_value(d, one, &dealt, &value, err));
+                       dealing->number);
+    if (reshare->own_number > 0)
+        SL_TRY(decrypt_and_verify_subshare(reshare, dealing, &sub_quorum, &subshare, err));
     if (!first)
         return SL_OK;
-    weight_of(d->order, one->number, &weight);
-    for (size_t i = 0; i < dealt.need; i++) /* DEAL-5 */
-        sl_sum_add_times(&d->sums[i], &weight, &dealt.commitments[i]);
-    if (value != NULL)
-        sl_scalar_add_times(d->share.bytes, &weight, value);
-    memcpy(public, hash, sizeof hash);
-    d->dealt |= 1u << one->number;
+    dealer_lagrange_coefficient(reshare->motion, dealing->number, &weight);
+    for (size_t i = 0; i < sub_quorum.need; i++) /* DEAL-5 */
+        sl_point_sum_add_product(&reshare->sums[i], &weight, &sub_quorum.commitments[i]);
+    if (subshare != NULL)
+        sl_scalar_add_product(reshare->share.bytes, &weight, subshare);
+    memcpy(known_hash, hash, sizeof hash);
+    reshare->received |= 1u << dealing->number;
     return SL_OK;
 }
 
-sl_rc sl_dealings_add(struct sl_dealings *d, unsigned by, struct sl_view body, struct sl_err *err)
+sl_rc sl_reshare_add_dealing(struct sl_reshare *reshare, unsigned author, struct sl_view body,
+                             struct sl_err *err)
 {
-    struct sl_dealing one = { 0 };
+    struct sl_reshare_dealing dealing = { 0 };
 
-    SL_TRY(sl_dealing_read(body, &one, err));
-    if (memcmp(one.order, d->order->hash, sizeof one.order) != 0)
+    SL_TRY(sl_reshare_dealing_read(body, &dealing, err));
+    if (memcmp(dealing.motion_hash, reshare->motion->hash, sizeof dealing.motion_hash) != 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("trustee %u made the new trustees' shares for another motion"), by);
-    if (one.number != by)
+                       _("trustee %u made the new trustees' shares for another motion"), author);
+    if (dealing.number != author)
         return sl_fail(err, SL_E_REFUSED,
                        _("trustee %u made the new trustees' shares in the name of trustee %u, so "
                          "they are rejected"),
-                       by, one.number);
-    if ((d->order->dealers >> by & 1) == 0) /* DEAL-3 */
+                       author, dealing.number);
+    if ((reshare->motion->dealers >> author & 1) == 0) /* DEAL-3 */
         return sl_fail(err, SL_E_REFUSED,
                        _("this motion did not choose trustee %u to make the new trustees' shares"),
-                       by);
-    sl_rc rc = add(d, &one, err);
+                       author);
+    sl_rc rc = verify_and_add_dealing(reshare, &dealing, err);
     if (rc == SL_E_REFUSED)
-        d->false_by |= 1u << by;
+        reshare->cheaters |= 1u << author;
     return rc;
 }
 
-uint32_t sl_dealings_missing(const struct sl_dealings *d)
+uint32_t sl_reshare_missing_dealers(const struct sl_reshare *reshare)
 {
-    return d->order->dealers & ~d->dealt;
+    return reshare->motion->dealers & ~reshare->received;
 }
 
-sl_rc sl_dealings_block(const struct sl_dealings *d, struct sl_quorum *ret, struct sl_err *err)
+sl_rc sl_reshare_compute_quorum(const struct sl_reshare *reshare, struct sl_quorum *ret,
+                                struct sl_err *err)
 {
-    struct sl_quorum q = new_quorum(d->order);
-    uint32_t missing = sl_dealings_missing(d);
+    struct sl_quorum q = init_quorum_from_motion(reshare->motion);
+    uint32_t missing = sl_reshare_missing_dealers(reshare);
 
-    if (d->false_by != 0)
+    if (reshare->cheaters != 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("trustee %d made false shares: a new motion is needed, in which other "
                          "trustees make the new shares"),
-                       __builtin_ctz(d->false_by));
+                       __builtin_ctz(reshare->cheaters));
     if (missing != 0)
         return sl_fail(err, SL_E_MISSING,
                        _("trustee %d has not made the shares for the new trustees yet"),
                        __builtin_ctz(missing));
     for (size_t i = 0; i < q.need; i++)
-        if (!sl_sum_point(&d->sums[i], &q.commitments[i])) /* DEAL-5 */
+        if (!sl_point_sum_get(&reshare->sums[i], &q.commitments[i])) /* DEAL-5 */
             return sl_fail(err, SL_E_REFUSED,
                            _("the new trustees' shares are unusable: one of the trustees who made "
                              "them sabotaged them"));
-    if (!sl_point_same(&q.commitments[0], &d->quorum->commitments[0])) /* DEAL-5 */
+    if (!sl_point_equal(&q.commitments[0], &reshare->quorum->commitments[0])) /* DEAL-5 */
         return sl_fail(err, SL_E_BROKEN,
                        _("this machine made a calculation error while checking the new trustees' "
                          "shares: do not use this machine"));
@@ -348,20 +364,20 @@ sl_rc sl_dealings_block(const struct sl_dealings *d, struct sl_quorum *ret, stru
     return SL_OK;
 }
 
-sl_rc sl_dealings_share(const struct sl_dealings *d, struct sl_quorum *block, struct sl_share *ret,
-                        struct sl_err *err)
+sl_rc sl_reshare_compute_share(const struct sl_reshare *reshare, struct sl_quorum *block,
+                               struct sl_share *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(share) share = { 0 };
     struct sl_quorum q;
 
-    assert(d->mine > 0);
-    SL_TRY(sl_dealings_block(d, &q, err));
+    assert(reshare->own_number > 0);
+    SL_TRY(sl_reshare_compute_quorum(reshare, &q, err));
     share = (struct sl_share){
-        .epoch = q.epoch, .number = (uint8_t)d->mine, .need = q.need, .count = q.count
+        .epoch = q.epoch, .number = (uint8_t)reshare->own_number, .need = q.need, .count = q.count
     };
     memcpy(share.production, q.production, sizeof share.production);
-    SL_TRY(sl_secret_copy(sl_secret_expose(d->share.bytes), &share.key.bytes, err));
-    SL_TRY(sl_share_check(&q, &share, err));
+    SL_TRY(sl_secret_copy(sl_secret_expose(reshare->share.bytes), &share.key.bytes, err));
+    SL_TRY(sl_quorum_verify_share(&q, &share, err));
     *block = q;
     *ret = share;
     share.key.bytes = NULL; /* the caller's now */

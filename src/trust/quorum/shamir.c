@@ -15,14 +15,14 @@ void sl_share_clear(struct sl_share *s)
     *s = (struct sl_share){ 0 };
 }
 
-void sl_poly_clear(struct sl_poly *p)
+void sl_quorum_poly_clear(struct sl_quorum_poly *p)
 {
     for (size_t i = 0; i < SL_TRUSTEES_MAX; i++)
         sl_secret_free(p->coefficients[i]);
-    *p = (struct sl_poly){ 0 };
+    *p = (struct sl_quorum_poly){ 0 };
 }
 
-sl_rc sl_quorum_possible(unsigned need, unsigned count, struct sl_err *err)
+sl_rc sl_quorum_check_threshold(unsigned need, unsigned count, struct sl_err *err)
 {
     if (count < 1 || count > SL_TRUSTEES_MAX)
         return sl_fail(err, SL_E_USAGE, _("there must be 1 to %u trustees, not %u"),
@@ -34,88 +34,90 @@ sl_rc sl_quorum_possible(unsigned need, unsigned count, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_poly_draw(struct sl_poly *ret, size_t count, struct sl_err *err)
+sl_rc sl_quorum_poly_generate(struct sl_quorum_poly *ret, size_t count, struct sl_err *err)
 {
     for (ret->count = 0; ret->count < count; ret->count++)
-        SL_TRY(sl_scalar_draw(&ret->coefficients[ret->count], err));
+        SL_TRY(sl_scalar_generate(&ret->coefficients[ret->count], err));
     return SL_OK;
 }
 
-sl_rc sl_poly_at(const struct sl_poly *p, uint32_t x, struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_quorum_poly_evaluate(const struct sl_quorum_poly *p, uint32_t x, struct sl_secret **ret,
+                              struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *sum = NULL;
-    struct sl_scalar at;
+    struct sl_scalar x_scalar;
 
-    sl_scalar_number(x, &at);
-    SL_TRY(sl_secret_blank(SL_SCALAR_BYTES, &sum, err));
+    sl_scalar_from_u32(x, &x_scalar);
+    SL_TRY(sl_secret_new_zeroed(SL_SCALAR_BYTES, &sum, err));
     for (size_t i = p->count; i-- > 0;)
-        sl_scalar_horner(sum, &at, p->coefficients[i]);
+        sl_scalar_horner_step(sum, &x_scalar, p->coefficients[i]);
     *ret = SL_TAKE(sum);
     return SL_OK;
 }
 
 /* No coefficient is chosen or refused for its value (that is how other sharings leaked); but one
  * of zero would be published as the identity, which no reader takes, and is 2^-252 away. */
-static sl_rc commit(const struct sl_poly *p, struct sl_point ret[SL_TRUSTEES_MAX],
-                    struct sl_err *err)
+static sl_rc compute_commitments(const struct sl_quorum_poly *p,
+                                 struct sl_point ret[SL_TRUSTEES_MAX], struct sl_err *err)
 {
     for (size_t i = 0; i < p->count; i++)
-        if (!sl_point_base_times_secret(p->coefficients[i], &ret[i])) /* QUORUM-3 */
-            return sl_fail(err, SL_E_SYSTEM, "%s", SL_NO_RANDOM);
+        if (!sl_point_mul_base_secret(p->coefficients[i], &ret[i])) /* QUORUM-3 */
+            return sl_fail(err, SL_E_SYSTEM, "%s", SL_QUORUM_BROKEN_RNG_TEXT);
     return SL_OK;
 }
 
 /* Every share is held against the commitments before it leaves: a bit flipped in memory must not
  * become a trustee's worry. */
-static sl_rc deal_one(const struct sl_poly *p, const struct sl_quorum *q, uint8_t number,
-                      struct sl_share *ret, struct sl_err *err)
+static sl_rc compute_verified_share(const struct sl_quorum_poly *p, const struct sl_quorum *q,
+                                    uint8_t number, struct sl_share *ret, struct sl_err *err)
 {
     *ret = (struct sl_share){
         .epoch = q->epoch, .number = number, .need = q->need, .count = q->count
     };
     memcpy(ret->production, q->production, sizeof ret->production);
-    SL_TRY(sl_poly_at(p, number, &ret->key.bytes, err));
-    sl_rc rc = sl_share_check(q, ret, err);
+    SL_TRY(sl_quorum_poly_evaluate(p, number, &ret->key.bytes, err));
+    sl_rc rc = sl_quorum_verify_share(q, ret, err);
     return sl_note(err, rc, _("generating the share of trustee %u"), number);
 }
 
-sl_rc sl_poly_deal(const struct sl_poly *p, struct sl_quorum *q,
-                   struct sl_share shares[SL_TRUSTEES_MAX], struct sl_err *err)
+sl_rc sl_quorum_poly_make_shares(const struct sl_quorum_poly *p, struct sl_quorum *q,
+                                 struct sl_share shares[SL_TRUSTEES_MAX], struct sl_err *err)
 {
-    struct sl_share dealt[SL_TRUSTEES_MAX] = { 0 };
-    struct sl_quorum whole = *q;
+    struct sl_share new_shares[SL_TRUSTEES_MAX] = { 0 };
+    struct sl_quorum result = *q;
 
-    SL_TRY(sl_quorum_possible(q->need, q->count, err));
+    SL_TRY(sl_quorum_check_threshold(q->need, q->count, err));
     if (p->count != q->need)
         return sl_fail(err, SL_E_USAGE,
                        _("internal error: cannot split the key into shares, because %zu random "
                          "values is the wrong number when %u trustees are needed"),
                        p->count, q->need);
-    SL_TRY(commit(p, whole.commitments, err));
+    SL_TRY(compute_commitments(p, result.commitments, err));
     for (unsigned number = 1; number <= q->count; number++) {
-        sl_rc rc = deal_one(p, &whole, (uint8_t)number, &dealt[number - 1], err);
+        sl_rc rc =
+            compute_verified_share(p, &result, (uint8_t)number, &new_shares[number - 1], err);
         if (rc != SL_OK) {
             while (number > 0)
-                sl_share_clear(&dealt[--number]);
+                sl_share_clear(&new_shares[--number]);
             return rc;
         }
     }
-    memcpy(shares, dealt, q->count * sizeof *shares); /* the secrets are the caller's now */
-    *q = whole;
+    memcpy(shares, new_shares, q->count * sizeof *shares); /* the secrets are the caller's now */
+    *q = result;
     return SL_OK;
 }
 
-sl_rc sl_quorum_deal(struct sl_quorum *q, struct sl_share shares[SL_TRUSTEES_MAX],
-                     struct sl_err *err)
+sl_rc sl_quorum_generate_shares(struct sl_quorum *q, struct sl_share shares[SL_TRUSTEES_MAX],
+                                struct sl_err *err)
 {
-    SL_AUTO_CLEAR(poly) p = { 0 };
+    SL_AUTO_CLEAR(quorum_poly) p = { 0 };
 
-    SL_TRY(sl_quorum_possible(q->need, q->count, err));
-    SL_TRY(sl_poly_draw(&p, q->need, err));
-    return sl_poly_deal(&p, q, shares, err);
+    SL_TRY(sl_quorum_check_threshold(q->need, q->count, err));
+    SL_TRY(sl_quorum_poly_generate(&p, q->need, err));
+    return sl_quorum_poly_make_shares(&p, q, shares, err);
 }
 
-sl_rc sl_number_judge(unsigned number, unsigned count, struct sl_err *err)
+sl_rc sl_quorum_check_trustee_number(unsigned number, unsigned count, struct sl_err *err)
 {
     if (number < 1 || number > count) /* QUORUM-9 */
         return sl_fail(err, SL_E_REFUSED,
@@ -123,15 +125,16 @@ sl_rc sl_number_judge(unsigned number, unsigned count, struct sl_err *err)
     return SL_OK;
 }
 
-unsigned sl_quorum_number(const struct sl_quorum *q, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+unsigned sl_quorum_trustee_number(const struct sl_quorum *q,
+                                  const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
     for (unsigned i = 0; i < q->count; i++)
-        if (sl_same(q->keys[i], key, SL_SIGN_PUBLIC_BYTES))
+        if (sl_constant_time_equal(q->keys[i], key, SL_SIGN_PUBLIC_BYTES))
             return i + 1;
     return 0;
 }
 
-bool sl_quorum_same(const struct sl_quorum *a, const struct sl_quorum *b)
+bool sl_quorum_equal(const struct sl_quorum *a, const struct sl_quorum *b)
 {
     return a->epoch == b->epoch && a->need == b->need && a->count == b->count &&
            memcmp(a->production, b->production, sizeof a->production) == 0 &&
@@ -139,19 +142,19 @@ bool sl_quorum_same(const struct sl_quorum *a, const struct sl_quorum *b)
            memcmp(a->keys, b->keys, a->count * sizeof *a->keys) == 0;
 }
 
-sl_rc sl_quorum_share_point(const struct sl_quorum *q, unsigned number, struct sl_point *ret,
-                            struct sl_err *err)
+sl_rc sl_quorum_compute_public_share(const struct sl_quorum *q, unsigned number,
+                                     struct sl_point *ret, struct sl_err *err)
 {
-    struct sl_sum sum = { 0 };
+    struct sl_point_sum sum = { 0 };
     struct sl_scalar x;
 
-    SL_TRY(sl_number_judge(number, q->count, err));
-    sl_scalar_number(number, &x);
+    SL_TRY(sl_quorum_check_trustee_number(number, q->count, err));
+    sl_scalar_from_u32(number, &x);
     for (size_t i = q->need; i-- > 0;) {
-        sl_sum_times(&sum, &x);
-        sl_sum_add(&sum, &q->commitments[i]);
+        sl_point_sum_mul(&sum, &x);
+        sl_point_sum_add(&sum, &q->commitments[i]);
     }
-    if (!sl_sum_point(&sum, ret))
+    if (!sl_point_sum_get(&sum, ret))
         return sl_fail(
             err, SL_E_REFUSED,
             _("the shares were generated incorrectly: the share of trustee %u is not secret"),
@@ -159,11 +162,12 @@ sl_rc sl_quorum_share_point(const struct sl_quorum *q, unsigned number, struct s
     return SL_OK;
 }
 
-sl_rc sl_share_check(const struct sl_quorum *q, const struct sl_share *s, struct sl_err *err)
+sl_rc sl_quorum_verify_share(const struct sl_quorum *q, const struct sl_share *s,
+                             struct sl_err *err)
 {
-    struct sl_point want, have;
+    struct sl_point expected, actual;
 
-    if (!sl_same(s->production, q->production, sizeof s->production)) /* QUORUM-8 */
+    if (!sl_constant_time_equal(s->production, q->production, sizeof s->production)) /* QUORUM-8 */
         return sl_fail(err, SL_E_REFUSED, _("share %u belongs to another production"), s->number);
     if (s->epoch != q->epoch)
         return sl_fail(err, SL_E_REFUSED,
@@ -174,8 +178,8 @@ sl_rc sl_share_check(const struct sl_quorum *q, const struct sl_share *s, struct
             err, SL_E_REFUSED,
             _("share %u was made for any %u of %u trustees, but this production needs %u of %u"),
             s->number, s->need, s->count, q->need, q->count);
-    SL_TRY(sl_quorum_share_point(q, s->number, &want, err));
-    if (!sl_point_base_times_secret(s->key.bytes, &have) || !sl_point_same(&want, &have))
+    SL_TRY(sl_quorum_compute_public_share(q, s->number, &expected, err));
+    if (!sl_point_mul_base_secret(s->key.bytes, &actual) || !sl_point_equal(&expected, &actual))
         return sl_fail(
             err, SL_E_REFUSED,
             _("share %u does not match the published values for verifying the trustees' shares\n"

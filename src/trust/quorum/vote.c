@@ -15,108 +15,110 @@
 #define DST   "safelight/1 yes"
 
 /* YES-1: no locker, and a C of which nobody knows the logarithm, nor that to any locker's. */
-static struct sl_about about_of(const uint8_t cites[SL_SHA256_BYTES])
+static struct sl_answer_subject make_vote_subject(const uint8_t cited_hash[SL_SHA256_BYTES])
 {
-    struct sl_about about = { 0 };
-    struct sl_view cited = { cites, SL_SHA256_BYTES };
+    struct sl_answer_subject subject = { 0 };
+    struct sl_view cited = { cited_hash, SL_SHA256_BYTES };
 
-    memcpy(about.cites, cites, sizeof about.cites);
-    sl_point_hash(sl_view_of(DST), &cited, 1, &about.c);
-    return about;
+    memcpy(subject.cited_hash, cited_hash, sizeof subject.cited_hash);
+    sl_group_hash_to_point(sl_view_of(DST), &cited, 1, &subject.c);
+    return subject;
 }
 
-static sl_rc cite_block(const uint8_t order[SL_SHA256_BYTES], const struct sl_quorum *block,
-                        struct sl_buf *bytes, uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
+static sl_rc encode_and_hash_new_quorum(const uint8_t motion_hash[SL_SHA256_BYTES],
+                                        const struct sl_quorum *block, struct sl_buf *bytes,
+                                        uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
 {
-    SL_TRY(sl_buf_put(bytes, (struct sl_view){ order, SL_SHA256_BYTES }, err));
+    SL_TRY(sl_buf_put(bytes, (struct sl_view){ motion_hash, SL_SHA256_BYTES }, err));
     SL_TRY(sl_quorum_write(block, bytes, err));
     sl_sha256_of(sl_buf_view(bytes), ret);
     return SL_OK;
 }
 
-sl_rc sl_yes_cited(const uint8_t order[SL_SHA256_BYTES], const struct sl_quorum *block,
-                   uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
+sl_rc sl_vote_subject_hash(const uint8_t motion_hash[SL_SHA256_BYTES],
+                           const struct sl_quorum *block, uint8_t ret[SL_SHA256_BYTES],
+                           struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_SHA256_BYTES + SL_QUORUM_BYTES_MAX);
 
-    return cite_block(order, block, &bytes, ret, err);
+    return encode_and_hash_new_quorum(motion_hash, block, &bytes, ret, err);
 }
 
-sl_rc sl_yes_write(const struct sl_quorum *q, const struct sl_share *share,
-                   const struct sl_sign_key *key, const uint8_t order[SL_SHA256_BYTES],
-                   const struct sl_quorum *block, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_vote_write(const struct sl_quorum *q, const struct sl_share *share,
+                    const struct sl_sign_key *key, const uint8_t motion_hash[SL_SHA256_BYTES],
+                    const struct sl_quorum *block, struct sl_buf *out, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) new = sl_buf_upto(SL_SHA256_BYTES + SL_QUORUM_BYTES_MAX);
-    uint8_t cites[SL_SHA256_BYTES];
+    SL_AUTO_CLEAR(buf) encoded = sl_buf_upto(SL_SHA256_BYTES + SL_QUORUM_BYTES_MAX);
+    uint8_t cited_hash[SL_SHA256_BYTES];
     struct sl_answer a;
 
-    memcpy(cites, order, sizeof cites);
+    memcpy(cited_hash, motion_hash, sizeof cited_hash);
     if (block != NULL)
-        SL_TRY(cite_block(order, block, &new, cites, err));
-    struct sl_about about = about_of(cites);
-    SL_TRY(sl_about_say_yes(q, &about, share, key, NULL, &a, err));
-    struct sl_pen p = sl_pen_to(out, err);
-    sl_pen_stamp(&p, MAGIC);
-    sl_pen_carried(&p, (struct sl_view){ a.bytes, sizeof a.bytes });
-    sl_pen_carried(&p, sl_buf_view(&new));
-    return sl_pen_done(&p);
+        SL_TRY(encode_and_hash_new_quorum(motion_hash, block, &encoded, cited_hash, err));
+    struct sl_answer_subject subject = make_vote_subject(cited_hash);
+    SL_TRY(sl_quorum_create_approval(q, &subject, share, key, NULL, &a, err));
+    struct sl_writer writer = sl_writer_to(out, err);
+    sl_writer_magic(&writer, MAGIC);
+    sl_writer_with_length(&writer, (struct sl_view){ a.bytes, sizeof a.bytes });
+    sl_writer_with_length(&writer, sl_buf_view(&encoded));
+    return sl_writer_finish(&writer);
 }
 
 /* The block, and that it is what the answer cites. */
-static sl_rc read_block(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
-                        struct sl_yes *y, struct sl_err *err)
+static sl_rc read_new_quorum(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
+                             struct sl_vote *vote, struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(in);
-    uint8_t cites[SL_SHA256_BYTES];
+    uint8_t cited_hash[SL_SHA256_BYTES];
 
-    y->to_block = true;
-    sl_cur_copy(&c, y->order, sizeof y->order);
+    vote->is_for_block = true;
+    sl_cur_copy(&c, vote->motion_hash, sizeof vote->motion_hash);
     struct sl_view block = sl_cur_take(&c, c.left);
-    SL_TRY(sl_quorum_read(block, production, &y->block, err));
-    sl_sha256_of(in, cites); /* YES-1 */
-    if (memcmp(cites, y->answer.request, sizeof cites) != 0)
+    SL_TRY(sl_quorum_read(block, production, &vote->block, err));
+    sl_sha256_of(in, cited_hash); /* YES-1 */
+    if (memcmp(cited_hash, vote->answer.request, sizeof cited_hash) != 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("a trustee's vote is invalid: its signature is not for the motion and the "
                          "trustees that the vote names"));
     return SL_OK;
 }
 
-sl_rc sl_yes_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
-                  struct sl_yes *ret, struct sl_err *err)
+sl_rc sl_vote_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
+                   struct sl_vote *ret, struct sl_err *err)
 {
     const char *what = _("a trustee's vote");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_yes y = { 0 };
+    struct sl_vote vote = { 0 };
 
-    SL_TRY(sl_stamp_read(&c, MAGIC, what, err));
+    SL_TRY(sl_field_read_magic(&c, MAGIC, what, err));
     struct sl_view answer = sl_cur_take(&c, sl_cur_u16(&c));
     struct sl_view block = sl_cur_take(&c, sl_cur_u16(&c));
     SL_TRY(sl_cur_end(&c, what, err));
-    SL_TRY(sl_answer_read(answer, &y.answer, err));
-    if (y.answer.says != SL_ANSWER_SAYS_YES || y.answer.locker_epoch != 0 ||
-        !sl_all_zero((struct sl_view){ y.answer.locker.bytes, SL_ID_BYTES })) /* YES-1 */
+    SL_TRY(sl_answer_read(answer, &vote.answer, err));
+    if (vote.answer.decision != SL_ANSWER_APPROVAL || vote.answer.locker_epoch != 0 ||
+        !sl_view_is_all_zero((struct sl_view){ vote.answer.locker.bytes, SL_ID_BYTES })) /* YES-1 */
         return sl_fail(err, SL_E_BROKEN,
                        _("%s is invalid: it is a refusal, or an answer about a locker, rather than "
                          "a vote in favour"),
                        what);
     if (block.len > 0)
-        SL_TRY(read_block(block, production, &y, err));
+        SL_TRY(read_new_quorum(block, production, &vote, err));
     else
-        memcpy(y.order, y.answer.request, sizeof y.order);
-    *ret = y;
+        memcpy(vote.motion_hash, vote.answer.request, sizeof vote.motion_hash);
+    *ret = vote;
     return SL_OK;
 }
 
-sl_rc sl_yes_check(const struct sl_quorum *q, const struct sl_yes *y, struct sl_err *err)
+sl_rc sl_vote_verify(const struct sl_quorum *q, const struct sl_vote *vote, struct sl_err *err)
 {
-    struct sl_about about = about_of(y->answer.request);
-    bool proved = false;
+    struct sl_answer_subject subject = make_vote_subject(vote->answer.request);
+    bool valid = false;
 
-    SL_TRY(sl_answer_signed(q, &y->answer, err));
-    SL_TRY(sl_about_proved(q, &about, &y->answer, &proved, err));
-    if (!proved) /* YES-1 */
+    SL_TRY(sl_quorum_check_answer_signature(q, &vote->answer, err));
+    SL_TRY(sl_quorum_verify_approval_proof(q, &subject, &vote->answer, &valid, err));
+    if (!valid) /* YES-1 */
         return sl_fail(err, SL_E_REFUSED,
                        _("trustee %u voted without a valid share, so the vote does not count"),
-                       y->answer.number);
+                       vote->answer.number);
     return SL_OK;
 }

@@ -12,9 +12,9 @@
 #include "signing/lookalike.h"
 #include "signing/signers.h"
 
-#define MOTION "# SAFELIGHT ORDER 1\n"
+#define MOTION_FIRST_LINE "# SAFELIGHT ORDER 1\n"
 
-static sl_rc check_release(struct sl_view text, struct sl_err *err)
+static sl_rc check_release_format(struct sl_view text, struct sl_err *err)
 {
     SL_AUTO_FREE(release) *release = NULL;
 
@@ -23,17 +23,18 @@ static sl_rc check_release(struct sl_view text, struct sl_err *err)
 }
 
 /* Two special lines are allowed: a joint letter's last, and that of a translation (TEXT-6). */
-static sl_rc check_lines(struct sl_view text, struct sl_text_class *ret, struct sl_err *err)
+static sl_rc reject_lookalike_lines(struct sl_view text, struct sl_text_class *ret,
+                                    struct sl_err *err)
 {
     uint8_t original[SL_SHA256_BYTES];
-    bool translation = sl_letter_original(text, original);
+    bool is_translation = sl_letter_parse_original_hash(text, original);
 
     for (unsigned number = 1; text.len > 0; number++) {
         struct sl_view line = sl_view_until(&text, '\n');
         if ((text.len == 0 && ret->kind == SL_KIND_JOINT_LETTER) ||
-            (translation && sl_letter_original(line, original)))
+            (is_translation && sl_letter_parse_original_hash(line, original)))
             continue;
-        const char *imitated = sl_lookalike_of(line);
+        const char *imitated = sl_lookalike_find_marker(line);
         if (imitated == NULL)
             continue;
         ret->kind = SL_KIND_LOOKALIKE;
@@ -46,40 +47,40 @@ static sl_rc check_lines(struct sl_view text, struct sl_text_class *ret, struct 
     return SL_OK;
 }
 
-sl_rc sl_text_classify(struct sl_view text, struct sl_text_class *ret, struct sl_err *err)
+sl_rc sl_classify_text(struct sl_view text, struct sl_text_class *ret, struct sl_err *err)
 {
-    struct sl_voice_file signers;
+    struct sl_signers_file signers;
 
     *ret = (struct sl_text_class){ .kind = SL_KIND_LETTER };
-    if (sl_voice_file_read(text, &signers, NULL) == SL_OK) {
+    if (sl_signers_file_read(text, &signers, NULL) == SL_OK) {
         ret->kind = SL_KIND_SIGNERS;
         return SL_OK;
     }
-    if (sl_release_is(text)) {
+    if (sl_release_has_header(text)) {
         ret->kind = SL_KIND_RELEASE;
-        return check_release(text, err);
+        return check_release_format(text, err);
     }
-    if (sl_withdrawal_is(text)) {
+    if (sl_withdrawal_has_header(text)) {
         ret->kind = SL_KIND_WITHDRAWAL;
         return sl_withdrawal_read(text, &ret->withdrawal, err);
     }
-    if (sl_field_begins(text, MOTION))
+    if (sl_field_has_prefix(text, MOTION_FIRST_LINE))
         ret->kind = SL_KIND_MOTION;
-    SL_TRY(sl_letter_judge(text, err)); /* refuses a motion, too: TEXT-2 */
+    SL_TRY(sl_letter_validate(text, err)); /* refuses a motion, too: TEXT-2 */
 
     sl_rc rc = sl_joint_list_read(text, &ret->list, err);
     if (rc != SL_E_MISSING) {
         ret->kind = SL_KIND_NAME_LIST;
         return rc;
     }
-    if (sl_promise_read(text, &ret->promise))
+    if (sl_joint_promise_read(text, &ret->promise))
         ret->kind = SL_KIND_JOINT_LETTER;
-    return check_lines(text, ret, err); /* TEXT-8 */
+    return reject_lookalike_lines(text, ret, err); /* TEXT-8 */
 }
 
-const char *sl_text_caveat(const struct sl_text_class *class, sl_rc classified)
+const char *sl_classify_imitation_warning(const struct sl_text_class *class, sl_rc classify_rc)
 {
-    if (classified == SL_OK ||
+    if (classify_rc == SL_OK ||
         (class->kind != SL_KIND_LOOKALIKE && class->kind != SL_KIND_NAME_LIST))
         return NULL;
     return _("This text imitates a joint letter's list of names, a film release or another "

@@ -22,7 +22,7 @@ enum sl_text_kind {
 
 struct sl_text_class {
     enum sl_text_kind kind;
-    struct sl_promise promise;       /* of a joint letter */
+    struct sl_joint_promise promise; /* of a joint letter */
     struct sl_joint_list list;       /* of a list of names */
     struct sl_withdrawal withdrawal; /* of a withdrawal or an objection */
 };
@@ -30,9 +30,9 @@ struct sl_text_class {
 /* Returns SL_OK if the text is well formed and may be signed. Otherwise `err` gives the reason.
  * ret->kind is set in both cases, because a refused text is still listed. The other members are set
  * only with SL_OK. */
-sl_rc sl_text_classify(struct sl_view text, struct sl_text_class *ret, struct sl_err *err);
+sl_rc sl_classify_text(struct sl_view text, struct sl_text_class *ret, struct sl_err *err);
 
 /* For verifiers: returns the warning to show beside valid signatures on a text that
- * sl_text_classify() refused, or NULL if there is none. Earlier releases signed such texts, and
+ * sl_classify_text() refused, or NULL if there is none. Earlier releases signed such texts, and
  * their signatures remain valid. */
-const char *sl_text_caveat(const struct sl_text_class *class, sl_rc classified);
+const char *sl_classify_imitation_warning(const struct sl_text_class *class, sl_rc classify_rc);

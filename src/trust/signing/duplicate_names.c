@@ -12,38 +12,38 @@
 #include "base/confusables.h"
 #include "base/message.h"
 
-#define NUMBER_LEAST 7u /* digits of a telephone */
-#define NUMBER_LAST  9u /* ... that stay, whatever is dialled before them */
-#define ROOM         (SL_JOINT_NAME_MAX + 1u)
+#define PHONE_DIGITS_MIN    7u /* digits of a telephone */
+#define PHONE_SUFFIX_DIGITS 9u /* ... that stay, whatever is dialled before them */
+#define TEXT_SIZE           (SL_JOINT_NAME_MAX + 1u)
 
-static uint64_t hash_of(const char *text)
+static uint64_t short_hash_of_text(const char *text)
 {
     uint8_t hash[SL_SHA256_BYTES];
-    uint64_t some = 0;
+    uint64_t short_hash = 0;
 
     if (text[0] == '\0')
         return 0;
     sl_sha256_of(sl_view_of(text), hash);
-    memcpy(&some, hash, sizeof some);
-    return some;
+    memcpy(&short_hash, hash, sizeof short_hash);
+    return short_hash;
 }
 
-static uint32_t next_point(struct sl_view *in, struct sl_view *bytes)
+static uint32_t next_code_point(struct sl_view *in, struct sl_view *bytes)
 {
     size_t len = 0;
-    uint32_t point = sl_utf8_point(*in, &len);
+    uint32_t code_point = sl_utf8_decode_char(*in, &len);
 
     *bytes = (struct sl_view){ in->at, len > 0 ? len : 1 };
     *in = (struct sl_view){ in->at + bytes->len, in->len - bytes->len };
-    return point;
+    return code_point;
 }
 
 /* ---- the name ---- */
 
 /* Arabic letters that people write with their sign or without; NULL: it stays. */
-static const char *bare_letter(uint32_t point)
+static const char *arabic_base_letter(uint32_t code_point)
 {
-    switch (point) {
+    switch (code_point) {
     case 0x622:
     case 0x623:
     case 0x625: return "\u0627"; /* alef */
@@ -57,99 +57,105 @@ static const char *bare_letter(uint32_t point)
 
 /* Words with one blank between them, no signs, and one letter for two of a kind: Mohamad is
  * Mohammad. Never longer than the name. */
-static void simplify(struct sl_view name, char ret[ROOM])
+static void normalise_name(struct sl_view name, char ret[TEXT_SIZE])
 {
-    uint32_t before = 0;
+    uint32_t previous = 0;
 
     while (name.len > 0) {
         struct sl_view bytes;
-        uint32_t point = next_point(&name, &bytes);
-        bool sign = (point < 0x80 && !isalnum((int)point)) || point == 0x60c || point == 0x2019;
-        point = sign ? ' ' : point < 0x80 ? (uint32_t)tolower((int)point) : point;
-        if (sign || bare_letter(point) != NULL)
-            bytes = sl_view_of(sign ? " " : bare_letter(point));
-        if (point == before && sl_digit(point) > 9)
+        uint32_t code_point = next_code_point(&name, &bytes);
+        bool is_separator = (code_point < 0x80 && !isalnum((int)code_point)) ||
+                            code_point == 0x60c || code_point == 0x2019;
+        code_point = is_separator        ? ' '
+                     : code_point < 0x80 ? (uint32_t)tolower((int)code_point)
+                                         : code_point;
+        if (is_separator || arabic_base_letter(code_point) != NULL)
+            bytes = sl_view_of(is_separator ? " " : arabic_base_letter(code_point));
+        if (code_point == previous && sl_confusables_digit_value(code_point) > 9)
             continue;
         memcpy(ret, bytes.at, bytes.len);
         ret += bytes.len;
-        before = point;
+        previous = code_point;
     }
     *ret = '\0';
 }
 
-static void name_traits(struct sl_view name, struct sl_traits *ret)
+static void compute_name_hashes(struct sl_view name, struct sl_duplicate_traits *ret)
 {
-    char words[ROOM], alike[ROOM], *rest = NULL;
+    char normalised[TEXT_SIZE], skeleton[TEXT_SIZE], *rest = NULL;
 
-    simplify(name, words);
-    sl_alike(words, alike);
-    ret->letters = hash_of(alike);
-    for (const char *word = strtok_r(words, " ", &rest); word != NULL;
-         word = strtok_r(NULL, " ", &rest)) {
-        sl_alike(word, alike);
-        ret->words += hash_of(alike); /* a sum has no order */
+    normalise_name(name, normalised);
+    sl_confusables_skeleton(normalised, skeleton);
+    ret->letters_hash = short_hash_of_text(skeleton);
+    for (const char *token = strtok_r(normalised, " ", &rest); token != NULL;
+         token = strtok_r(NULL, " ", &rest)) {
+        sl_confusables_skeleton(token, skeleton);
+        ret->tokens_hash += short_hash_of_text(skeleton); /* a sum has no order */
     }
-    sl_wipe(words, sizeof words);
-    sl_wipe(alike, sizeof alike);
+    sl_wipe(normalised, sizeof normalised);
+    sl_wipe(skeleton, sizeof skeleton);
 }
 
 /* ---- the way to reach them: "ask Ana" is that of many, and has no trait ---- */
 
-static void add_contact(struct sl_traits *t, const char *whole, const char *shortened)
+static void add_contact_hash(struct sl_duplicate_traits *t, const char *full, const char *shortened)
 {
-    if (t->contact_count < SL_CONTACTS_MAX)
-        t->contacts[t->contact_count++] = (struct sl_contact){ hash_of(whole), hash_of(shortened) };
+    if (t->contact_count < SL_CONTACT_HASHES_MAX)
+        t->contacts[t->contact_count++] =
+            (struct sl_contact_hash){ short_hash_of_text(full), short_hash_of_text(shortened) };
 }
 
 /* The ASCII character that a phone's keyboard means; 0 for an invisible mark. */
-static uint32_t folded(uint32_t point)
+static uint32_t fold_code_point(uint32_t code_point)
 {
-    if (point >= 0xff01 && point <= 0xff5e) /* full width */
-        point -= 0xfee0;
-    if (sl_digit(point) <= 9)
-        return '0' + sl_digit(point);
-    if (point == 0xa0 || point == 0x202f)
+    if (code_point >= 0xff01 && code_point <= 0xff5e) /* full width */
+        code_point -= 0xfee0;
+    if (sl_confusables_digit_value(code_point) <= 9)
+        return '0' + sl_confusables_digit_value(code_point);
+    if (code_point == 0xa0 || code_point == 0x202f)
         return ' ';
-    if (point >= 0x2010 && point <= 0x2015)
+    if (code_point >= 0x2010 && code_point <= 0x2015)
         return '-';
-    if (point == 0x60c || point == 0x61b || point == 0xab || point == 0xbb ||
-        (point >= 0x2018 && point <= 0x201f)) /* commas and quotation marks */
+    if (code_point == 0x60c || code_point == 0x61b || code_point == 0xab || code_point == 0xbb ||
+        (code_point >= 0x2018 && code_point <= 0x201f)) /* commas and quotation marks */
         return ',';
-    if (point == 0x61c || (point >= 0x200b && point <= 0x200f) ||
-        (point >= 0x202a && point <= 0x202e) || (point >= 0x2066 && point <= 0x2069))
+    if (code_point == 0x61c || (code_point >= 0x200b && code_point <= 0x200f) ||
+        (code_point >= 0x202a && code_point <= 0x202e) ||
+        (code_point >= 0x2066 && code_point <= 0x2069))
         return 0;
-    return point < 0x80 ? (uint32_t)tolower((int)point) : point;
+    return code_point < 0x80 ? (uint32_t)tolower((int)code_point) : code_point;
 }
 
-static uint32_t hex_digit(uint8_t digit)
+static uint32_t hex_digit_value(uint8_t digit)
 {
     return (uint32_t)(isdigit(digit) ? digit - '0' : tolower(digit) - 'a' + 10);
 }
 
-/* Lower case, ASCII digits and punctuation, and %XX decoded. Never longer than `reach`. */
-static void fold(struct sl_view reach, char ret[ROOM])
+/* Lower case, ASCII digits and punctuation, and %XX decoded. Never longer than `contact`. */
+static void normalise_contact_text(struct sl_view contact, char ret[TEXT_SIZE])
 {
-    while (reach.len > 0) {
+    while (contact.len > 0) {
         struct sl_view bytes;
-        uint32_t point = folded(next_point(&reach, &bytes));
-        if (point == '%' && reach.len >= 2 && isxdigit(reach.at[0]) && isxdigit(reach.at[1])) {
-            point = hex_digit(reach.at[0]) * 16 + hex_digit(reach.at[1]);
-            reach = (struct sl_view){ reach.at + 2, reach.len - 2 };
-            *ret++ = (char)(point > 0 ? point : ' ');
-        } else if (point >= 0x80) {
+        uint32_t code_point = fold_code_point(next_code_point(&contact, &bytes));
+        if (code_point == '%' && contact.len >= 2 && isxdigit(contact.at[0]) &&
+            isxdigit(contact.at[1])) {
+            code_point = hex_digit_value(contact.at[0]) * 16 + hex_digit_value(contact.at[1]);
+            contact = (struct sl_view){ contact.at + 2, contact.len - 2 };
+            *ret++ = (char)(code_point > 0 ? code_point : ' ');
+        } else if (code_point >= 0x80) {
             memcpy(ret, bytes.at, bytes.len);
             ret += bytes.len;
-        } else if (point > 0) {
-            *ret++ = (char)point;
+        } else if (code_point > 0) {
+            *ret++ = (char)code_point;
         }
     }
     *ret = '\0';
 }
 
-/* Every telephone number. Some countries have one digit less than NUMBER_LAST. */
-static void add_numbers(const char *text, struct sl_traits *t)
+/* Every telephone number. Some countries have one digit less than PHONE_SUFFIX_DIGITS. */
+static void add_phone_numbers(const char *text, struct sl_duplicate_traits *t)
 {
-    char digits[ROOM];
+    char digits[TEXT_SIZE];
 
     while (*text != '\0') {
         size_t count = 0;
@@ -158,10 +164,11 @@ static void add_numbers(const char *text, struct sl_traits *t)
             if (isdigit((unsigned char)*text))
                 digits[count++] = *text;
         digits[count] = '\0';
-        if (count >= NUMBER_LAST)
-            add_contact(t, digits + count - NUMBER_LAST, digits + count - NUMBER_LAST + 1);
-        else if (count >= NUMBER_LEAST)
-            add_contact(t, digits, "");
+        if (count >= PHONE_SUFFIX_DIGITS)
+            add_contact_hash(t, digits + count - PHONE_SUFFIX_DIGITS,
+                             digits + count - PHONE_SUFFIX_DIGITS + 1);
+        else if (count >= PHONE_DIGITS_MIN)
+            add_contact_hash(t, digits, "");
     }
     sl_wipe(digits, sizeof digits);
 }
@@ -171,14 +178,14 @@ static bool starts_with(const char *text, const char *start)
     return strncmp(text, start, strlen(start)) == 0;
 }
 
-static void trim_end(char *word)
+static void trim_trailing_punctuation(char *token)
 {
-    for (size_t len = strlen(word); len > 0 && strchr("/.:!?#", word[len - 1]) != NULL; len--)
-        word[len - 1] = '\0';
+    for (size_t len = strlen(token); len > 0 && strchr("/.:!?#", token[len - 1]) != NULL; len--)
+        token[len - 1] = '\0';
 }
 
 /* An app adds these to a link each time that it is shared. */
-static void cut_tracking(char *link)
+static void strip_tracking_parameters(char *link)
 {
     static const char *const keys[] = { "utm_", "igsh", "fbclid=", "mibextid=", "si=",  "s=",
                                         "t=",   "ref=", "hl=",     "lang=",     "text=" };
@@ -192,115 +199,119 @@ static void cut_tracking(char *link)
 }
 
 /* `link` has no scheme. Its last segment is usually the name of the account. */
-static void add_link(char *link, struct sl_traits *t)
+static void add_link_as_contact(char *link, struct sl_duplicate_traits *t)
 {
     static const char *const hosts[][2] = { { "telegram.me/", "t.me/" },
                                             { "twitter.com/", "x.com/" },
                                             { "fb.com/", "facebook.com/" } };
-    char whole[ROOM + 16], handle[ROOM + 1] = "";
+    char full[TEXT_SIZE + 16], handle[TEXT_SIZE + 1] = "";
     const char *host = "";
 
-    cut_tracking(link);
-    trim_end(link);
+    strip_tracking_parameters(link);
+    trim_trailing_punctuation(link);
     if (starts_with(link, "www.") || (starts_with(link, "m.") && !starts_with(link, "m.me/")))
         link = strchr(link, '.') + 1;
     const char *last = strrchr(link, '/');
     if (last != NULL)
-        (void)snprintf(handle, sizeof handle, "@%.*s", (int)ROOM - 1, last + 1 + (last[1] == '@'));
+        (void)snprintf(handle, sizeof handle, "@%.*s", (int)TEXT_SIZE - 1,
+                       last + 1 + (last[1] == '@'));
     for (size_t i = 0; i < sizeof hosts / sizeof *hosts && host[0] == '\0'; i++)
         if (starts_with(link, hosts[i][0])) {
             host = hosts[i][1];
             link += strlen(hosts[i][0]);
         }
-    (void)snprintf(whole, sizeof whole, "%.15s%.*s", host, (int)ROOM - 1, link);
-    if (whole[0] != '\0')
-        add_contact(t, whole, handle);
-    sl_wipe(whole, sizeof whole);
+    (void)snprintf(full, sizeof full, "%.15s%.*s", host, (int)TEXT_SIZE - 1, link);
+    if (full[0] != '\0')
+        add_contact_hash(t, full, handle);
+    sl_wipe(full, sizeof full);
     sl_wipe(handle, sizeof handle);
 }
 
 /* Whether it begins with a host name such as t.me, and not with "p.m." or "18.30". */
-static bool has_host(const char *word)
+static bool starts_with_host_name(const char *token)
 {
-    const size_t len = strcspn(word, "/:?#");
-    const char *dot = memrchr(word, '.', len);
+    const size_t len = strcspn(token, "/:?#");
+    const char *dot = memrchr(token, '.', len);
 
-    return dot != NULL && dot > word && memchr(word, '@', len) == NULL &&
+    return dot != NULL && dot > token && memchr(token, '@', len) == NULL &&
            isalpha((unsigned char)dot[1]) && isalpha((unsigned char)dot[2]);
 }
 
 /* A link, a mail address or an @name; other words are no contact. */
-static void add_word(char *word, struct sl_traits *t)
+static void add_token_if_contact(char *token, struct sl_duplicate_traits *t)
 {
-    const size_t label = strcspn(word, ":/.@"); /* https://, mailto:, Telegram: */
-    const bool has_scheme = starts_with(word + label, "://");
+    const size_t label = strcspn(token, ":/.@"); /* https://, mailto:, Telegram: */
+    const bool has_scheme = starts_with(token + label, "://");
 
-    if (word[label] == ':' || word[label] == '/')
-        word += label + strspn(word + label, ":/");
-    trim_end(word);
-    if (has_scheme || has_host(word)) {
-        add_link(word, t);
+    if (token[label] == ':' || token[label] == '/')
+        token += label + strspn(token + label, ":/");
+    trim_trailing_punctuation(token);
+    if (has_scheme || starts_with_host_name(token)) {
+        add_link_as_contact(token, t);
         return;
     }
-    const size_t len = strlen(word);
-    if (len < 2 || strchr(word, '@') == NULL)
+    const size_t len = strlen(token);
+    if (len < 2 || strchr(token, '@') == NULL)
         return;
-    if (word[len - 1] == '@') { /* as @name appears in a right-to-left line */
-        memmove(word + 1, word, len - 1);
-        word[0] = '@';
+    if (token[len - 1] == '@') { /* as @name appears in a right-to-left line */
+        memmove(token + 1, token, len - 1);
+        token[0] = '@';
     }
-    add_contact(t, word, "");
+    add_contact_hash(t, token, "");
 }
 
 /* Letters beyond ASCII end a word, except in the path of a link. */
-static void add_words(char *text, struct sl_traits *t)
+static void add_links_and_addresses(char *text, struct sl_duplicate_traits *t)
 {
     static const char separators[] = " ,;<>()[]\"'";
-    bool dot = false, path = false;
+    bool seen_dot = false, in_path = false;
     char *rest = NULL;
 
     for (char *at = text; *at != '\0'; at++) {
-        if ((*at & 0x80) != 0 && !path)
+        if ((*at & 0x80) != 0 && !in_path)
             *at = ' ';
-        const bool goes_on = strchr(separators, *at) == NULL;
-        dot = goes_on && (dot || *at == '.');
-        path = goes_on && (path || (dot && *at == '/'));
+        const bool in_token = strchr(separators, *at) == NULL;
+        seen_dot = in_token && (seen_dot || *at == '.');
+        in_path = in_token && (in_path || (seen_dot && *at == '/'));
     }
-    for (char *word = strtok_r(text, separators, &rest); word != NULL;
-         word = strtok_r(NULL, separators, &rest))
-        add_word(word, t);
+    for (char *token = strtok_r(text, separators, &rest); token != NULL;
+         token = strtok_r(NULL, separators, &rest))
+        add_token_if_contact(token, t);
 }
 
-void sl_traits_of(const struct sl_joint_name *n, struct sl_traits *ret)
+void sl_duplicate_traits_from_name(const struct sl_joint_name *n, struct sl_duplicate_traits *ret)
 {
-    char reach[ROOM];
+    char contact[TEXT_SIZE];
 
-    *ret = (struct sl_traits){ 0 };
-    name_traits(n->name, ret);
-    fold(n->reach, reach);
-    add_numbers(reach, ret);
-    add_words(reach, ret);
-    sl_wipe(reach, sizeof reach);
+    *ret = (struct sl_duplicate_traits){ 0 };
+    compute_name_hashes(n->name, ret);
+    normalise_contact_text(n->contact, contact);
+    add_phone_numbers(contact, ret);
+    add_links_and_addresses(contact, ret);
+    sl_wipe(contact, sizeof contact);
 }
 
 /* ---- comparing ---- */
 
-static bool same(uint64_t a, uint64_t b)
+static bool nonzero_hashes_equal(uint64_t a, uint64_t b)
 {
     return a != 0 && a == b;
 }
 
 /* Two shortened forms are not compared: the same account name at two services is common. */
-static bool same_contact(const struct sl_contact *a, const struct sl_contact *b)
+static bool contacts_match(const struct sl_contact_hash *a, const struct sl_contact_hash *b)
 {
-    return same(a->whole, b->whole) || same(a->whole, b->shortened) || same(a->shortened, b->whole);
+    return nonzero_hashes_equal(a->full, b->full) || nonzero_hashes_equal(a->full, b->shortened) ||
+           nonzero_hashes_equal(a->shortened, b->full);
 }
 
-bool sl_are_twins(const struct sl_traits *a, const struct sl_traits *b)
+bool sl_duplicate_traits_match(const struct sl_duplicate_traits *a,
+                               const struct sl_duplicate_traits *b)
 {
     for (size_t i = 0; i < a->contact_count; i++)
         for (size_t k = 0; k < b->contact_count; k++)
-            if (same_contact(&a->contacts[i], &b->contacts[k]))
+            if (contacts_match(&a->contacts[i], &b->contacts[k]))
                 return true;
-    return same(a->letters, b->letters) || same(a->words, b->words);
+    return nonzero_hashes_equal(a->letters_hash, b->letters_hash) ||
+           nonzero_hashes_equal(a->tokens_hash, b->tokens_hash);
 }

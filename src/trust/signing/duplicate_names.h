@@ -8,19 +8,20 @@
 
 #include "signing/joint_letter.h"
 
-#define SL_CONTACTS_MAX 8u /* contacts compared for each signer */
+#define SL_CONTACT_HASHES_MAX 8u /* contacts compared for each signer */
 
 /* Every member is a short hash, or 0 if the value is absent. */
-struct sl_contact {
-    uint64_t whole;
+struct sl_contact_hash {
+    uint64_t full;
     uint64_t shortened; /* short form: @sara for t.me/sara */
 };
-struct sl_traits {
-    uint64_t letters, words; /* of the name */
-    struct sl_contact contacts[SL_CONTACTS_MAX];
+struct sl_duplicate_traits {
+    uint64_t letters_hash, tokens_hash; /* of the name */
+    struct sl_contact_hash contacts[SL_CONTACT_HASHES_MAX];
     size_t contact_count;
 };
 /* Computes the traits of a name, which must be valid. */
-void sl_traits_of(const struct sl_joint_name *n, struct sl_traits *ret);
+void sl_duplicate_traits_from_name(const struct sl_joint_name *n, struct sl_duplicate_traits *ret);
 
-bool sl_are_twins(const struct sl_traits *a, const struct sl_traits *b);
+bool sl_duplicate_traits_match(const struct sl_duplicate_traits *a,
+                               const struct sl_duplicate_traits *b);

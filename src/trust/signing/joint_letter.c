@@ -16,73 +16,77 @@
 #include "base/hex.h"
 #include "base/message.h"
 
-#define PROMISE        "# printed with "
-#define PROMISE_TO     "names or more: "
-#define LIST           "# names: "
-#define LIST_PROMISED  " promised: "
-#define LIST_LETTER    " letter: "
-#define LINE_ROOM      160u
-#define SUFFIX_ROOM    24u
-#define HASH_TEXT      ((size_t)2 * SL_SHA256_BYTES)
-#define LIST_NAMES_MAX 1000000u
+#define PROMISE_PREFIX     "# printed with "
+#define PROMISE_KEY_PREFIX "names or more: "
+#define LIST_PREFIX        "# names: "
+#define LIST_PROMISED      " promised: "
+#define LIST_LETTER        " letter: "
+#define LINE_SIZE          160u
+#define SUFFIX_SIZE        24u
+#define HASH_TEXT          ((size_t)2 * SL_SHA256_BYTES)
+#define LIST_NAMES_MAX     1000000u
 
-_Static_assert(SL_JOINT_NAME_MAX + SL_JOINT_REACH_MAX + HASH_TEXT + 3 <= SL_JOINT_PLAIN, "a name");
+_Static_assert(SL_JOINT_NAME_MAX + SL_JOINT_CONTACT_MAX + HASH_TEXT + 3 <= SL_JOINT_PLAIN_BYTES,
+               "a name");
 
-static bool can_be_promised(uint64_t names)
+static bool is_valid_name_threshold(uint64_t names)
 {
-    return names >= SL_JOINT_LEAST && names <= SL_JOINT_MOST;
+    return names >= SL_JOINT_PROMISE_MIN && names <= SL_JOINT_PROMISE_MAX;
 }
 
 /* ---- the letter's last line ---- */
 
-static void promise_text(const struct sl_promise *p, char ret[LINE_ROOM])
+static void format_promise_line(const struct sl_joint_promise *p, char ret[LINE_SIZE])
 {
-    char to[SL_AGE_RECIPIENT_TEXT];
+    char recipient[SL_AGE_RECIPIENT_TEXT];
 
-    sl_age_recipient_text(&p->to, to);
-    (void)snprintf(ret, LINE_ROOM, PROMISE "%u " PROMISE_TO "%s\n", p->names, to); /* LETTER-1 */
+    sl_age_recipient_to_text(&p->recipient, recipient);
+    /* LETTER-1 */
+    (void)snprintf(ret, LINE_SIZE, PROMISE_PREFIX "%u " PROMISE_KEY_PREFIX "%s\n", p->min_names,
+                   recipient);
 }
 
-sl_rc sl_promise_write(const struct sl_promise *p, struct sl_buf *letter, struct sl_err *err)
+sl_rc sl_joint_promise_write(const struct sl_joint_promise *p, struct sl_buf *letter,
+                             struct sl_err *err)
 {
-    char line[LINE_ROOM];
+    char line[LINE_SIZE];
 
-    if (!can_be_promised(p->names))
+    if (!is_valid_name_threshold(p->min_names))
         return sl_fail(err, SL_E_USAGE,
                        _("a joint letter must set how many people have to sign before their names "
                          "are published, from %u to %u: use --at NUMBER"),
-                       SL_JOINT_LEAST, SL_JOINT_MOST);
-    promise_text(p, line);
+                       SL_JOINT_PROMISE_MIN, SL_JOINT_PROMISE_MAX);
+    format_promise_line(p, line);
     return sl_buf_put(letter, sl_view_of(line), err);
 }
 
-bool sl_promise_read(struct sl_view letter, struct sl_promise *ret)
+bool sl_joint_promise_read(struct sl_view letter, struct sl_joint_promise *ret)
 {
     struct sl_view last = letter;
-    struct sl_promise p;
-    char again[LINE_ROOM];
+    struct sl_joint_promise p;
+    char reencoded[LINE_SIZE];
 
     for (struct sl_view rest = letter; rest.len > 0; (void)sl_view_until(&rest, '\n'))
         last = rest;
     struct sl_view in = last;
-    if (!sl_field_past(&in, PROMISE))
+    if (!sl_field_skip_prefix(&in, PROMISE_PREFIX))
         return false;
     uint64_t names = sl_view_number(sl_view_until(&in, ' '));
-    if (!can_be_promised(names) || !sl_field_past(&in, PROMISE_TO) ||
-        sl_age_recipient_read(sl_view_until(&in, '\n'), &p.to, NULL) != SL_OK)
+    if (!is_valid_name_threshold(names) || !sl_field_skip_prefix(&in, PROMISE_KEY_PREFIX) ||
+        sl_age_recipient_parse(sl_view_until(&in, '\n'), &p.recipient, NULL) != SL_OK)
         return false;
-    p.names = (unsigned)names;
-    promise_text(&p, again);
-    if (!sl_view_is(last, again))
+    p.min_names = (unsigned)names;
+    format_promise_line(&p, reencoded);
+    if (!sl_view_is(last, reencoded))
         return false;
     *ret = p;
     return true;
 }
 
-unsigned sl_promise_line(struct sl_view text)
+unsigned sl_joint_promise_find_line(struct sl_view text)
 {
     for (unsigned number = 1; text.len > 0; number++)
-        if (sl_field_begins(sl_view_until(&text, '\n'), PROMISE))
+        if (sl_field_has_prefix(sl_view_until(&text, '\n'), PROMISE_PREFIX))
             return number;
     return 0;
 }
@@ -90,76 +94,79 @@ unsigned sl_promise_line(struct sl_view text)
 /* ---- a name ---- */
 
 /* LETTER-5: what a terminal and a list show is what stands there. */
-static enum sl_joint_fault fault_of(struct sl_view line, size_t most)
+static enum sl_joint_fault validate_printable_line(struct sl_view line, size_t max)
 {
-    char shown[SL_JOINT_NAME_MAX + 16];
+    char printable[SL_JOINT_NAME_MAX + 16];
 
     if (line.len == 0)
         return SL_JOINT_EMPTY;
-    if (line.len > most)
-        return SL_JOINT_LONG;
-    bool plain = sl_view_is(line, sl_plain(line, shown, sizeof shown));
-    sl_wipe(shown, sizeof shown);
-    return plain && line.at[0] != ' ' && line.at[line.len - 1] != ' ' ? SL_JOINT_RIGHT
-                                                                      : SL_JOINT_SIGN;
+    if (line.len > max)
+        return SL_JOINT_TOO_LONG;
+    bool plain = sl_view_is(line, sl_message_escape(line, printable, sizeof printable));
+    sl_wipe(printable, sizeof printable);
+    return plain && line.at[0] != ' ' && line.at[line.len - 1] != ' ' ? SL_JOINT_VALID
+                                                                      : SL_JOINT_BAD_CHARACTER;
 }
 
-enum sl_joint_fault sl_joint_name_fault(struct sl_view name)
+enum sl_joint_fault sl_joint_validate_name(struct sl_view name)
 {
     /* In the list it could pass for a line of ours. */
-    return sl_field_begins(name, "#") ? SL_JOINT_SIGN : fault_of(name, SL_JOINT_NAME_MAX);
+    return sl_field_has_prefix(name, "#") ? SL_JOINT_BAD_CHARACTER
+                                          : validate_printable_line(name, SL_JOINT_NAME_MAX);
 }
 
-enum sl_joint_fault sl_joint_reach_fault(struct sl_view reach)
+enum sl_joint_fault sl_joint_validate_contact(struct sl_view contact)
 {
-    return fault_of(reach, SL_JOINT_REACH_MAX);
+    return validate_printable_line(contact, SL_JOINT_CONTACT_MAX);
 }
 
-static uint8_t *put_line(uint8_t *at, struct sl_view line)
+static uint8_t *copy_with_newline(uint8_t *at, struct sl_view line)
 {
     memcpy(at, line.at, line.len);
     at[line.len] = '\n';
     return at + line.len + 1;
 }
 
-bool sl_joint_name_write(const struct sl_joint_name *n, uint8_t ret[SL_JOINT_PLAIN])
+bool sl_joint_name_write(const struct sl_joint_name *n, uint8_t ret[SL_JOINT_PLAIN_BYTES])
 {
     char letter[HASH_TEXT + 1] = "";
 
-    if (sl_joint_name_fault(n->name) != SL_JOINT_RIGHT ||
-        sl_joint_reach_fault(n->reach) != SL_JOINT_RIGHT)
+    if (sl_joint_validate_name(n->name) != SL_JOINT_VALID ||
+        sl_joint_validate_contact(n->contact) != SL_JOINT_VALID)
         return false;
-    sl_hex_write((struct sl_view){ n->letter, sizeof n->letter }, letter);
-    memset(ret, 0, SL_JOINT_PLAIN); /* LETTER-2 */
-    (void)put_line(put_line(put_line(ret, n->name), n->reach), sl_view_of(letter));
+    sl_hex_encode((struct sl_view){ n->letter_hash, sizeof n->letter_hash }, letter);
+    memset(ret, 0, SL_JOINT_PLAIN_BYTES); /* LETTER-2 */
+    (void)copy_with_newline(copy_with_newline(copy_with_newline(ret, n->name), n->contact),
+                            sl_view_of(letter));
     return true;
 }
 
 bool sl_joint_name_read(struct sl_view plain, struct sl_joint_name *ret)
 {
-    uint8_t again[SL_JOINT_PLAIN];
+    uint8_t reencoded[SL_JOINT_PLAIN_BYTES];
     struct sl_view in = plain;
     struct sl_joint_name n;
 
-    if (plain.len != SL_JOINT_PLAIN)
+    if (plain.len != SL_JOINT_PLAIN_BYTES)
         return false;
     n.name = sl_view_until(&in, '\n');
-    n.reach = sl_view_until(&in, '\n');
-    bool right = sl_hex_read(sl_view_until(&in, '\n'), n.letter, sizeof n.letter) &&
-                 sl_joint_name_write(&n, again) && sl_same(again, plain.at, sizeof again);
-    sl_wipe(again, sizeof again);
-    if (right)
+    n.contact = sl_view_until(&in, '\n');
+    bool valid = sl_hex_decode(sl_view_until(&in, '\n'), n.letter_hash, sizeof n.letter_hash) &&
+                 sl_joint_name_write(&n, reencoded) &&
+                 sl_constant_time_equal(reencoded, plain.at, sizeof reencoded);
+    sl_wipe(reencoded, sizeof reencoded);
+    if (valid)
         *ret = n;
-    return right;
+    return valid;
 }
 
 /* ---- the list ---- */
 
-sl_rc sl_joint_enough(unsigned remain, unsigned promised, struct sl_err *err)
+sl_rc sl_joint_check_enough_names(unsigned remaining, unsigned promised, struct sl_err *err)
 {
-    if (remain >= promised) /* LETTER-3 */
+    if (remaining >= promised) /* LETTER-3 */
         return SL_OK;
-    if (remain == 1) /* a page knows no plurals */
+    if (remaining == 1) /* a page knows no plurals */
         return sl_fail(err, SL_E_REFUSED,
                        _("Only one name remains on the joint letter, but its signers were promised "
                          "at least %u. No name will be published. Collect names again with a new "
@@ -169,15 +176,15 @@ sl_rc sl_joint_enough(unsigned remain, unsigned promised, struct sl_err *err)
                    _("Only %u names remain, but the signers of the joint letter were promised at "
                      "least %u. No name will be published. Collect names again with a new letter, "
                      "or give up and delete them."),
-                   remain, promised);
+                   remaining, promised);
 }
 
-static int by_bytes(const void *one, const void *other)
+static int compare_views(const void *one, const void *other)
 {
     const struct sl_view *a = one, *b = other;
-    int order = memcmp(a->at, b->at, a->len < b->len ? a->len : b->len);
+    int cmp = memcmp(a->at, b->at, a->len < b->len ? a->len : b->len);
 
-    return order != 0 ? order : (a->len > b->len) - (a->len < b->len);
+    return cmp != 0 ? cmp : (a->len > b->len) - (a->len < b->len);
 }
 
 struct keyed_name {
@@ -186,48 +193,48 @@ struct keyed_name {
 };
 
 /* False: no letter or digit of the name is visible. */
-static bool key_name(struct sl_view name, struct keyed_name *ret)
+static bool make_name_comparison_key(struct sl_view name, struct keyed_name *ret)
 {
-    char text[SL_JOINT_NAME_MAX + 1], looks[SL_JOINT_NAME_MAX + 1];
+    char text[SL_JOINT_NAME_MAX + 1], skeleton[SL_JOINT_NAME_MAX + 1];
     size_t len = 0;
 
     (void)snprintf(text, sizeof text, "%.*s", (int)name.len, (const char *)name.at);
-    sl_alike(text, looks);
-    for (const char *at = looks; *at != '\0'; at++)
+    sl_confusables_skeleton(text, skeleton);
+    for (const char *at = skeleton; *at != '\0'; at++)
         if ((*at & 0x80) != 0 || isalnum((unsigned char)*at))
             text[len++] = *at;
     sl_sha256_of((struct sl_view){ (const uint8_t *)text, len }, ret->key);
     ret->name = name;
     sl_wipe(text, sizeof text);
-    sl_wipe(looks, sizeof looks);
+    sl_wipe(skeleton, sizeof skeleton);
     return len > 0;
 }
 
-static bool look_the_same(const struct keyed_name *a, const struct keyed_name *b)
+static bool are_lookalike_names(const struct keyed_name *a, const struct keyed_name *b)
 {
     return memcmp(a->key, b->key, sizeof a->key) == 0;
 }
 
-static int by_key(const void *one, const void *other)
+static int compare_keyed_names(const void *one, const void *other)
 {
     const struct keyed_name *a = one, *b = other;
-    int order = memcmp(a->key, b->key, sizeof a->key);
+    int cmp = memcmp(a->key, b->key, sizeof a->key);
 
-    return order != 0 ? order : by_bytes(&a->name, &b->name);
+    return cmp != 0 ? cmp : compare_views(&a->name, &b->name);
 }
 
 /* LETTER-9: one name on many lines, or lines that show nothing, would fill any count. */
-static sl_rc check_distinct(struct sl_view lines, size_t count, struct sl_err *err)
+static sl_rc check_names_distinct(struct sl_view lines, size_t count, struct sl_err *err)
 {
     struct keyed_name *all = calloc(count + 1, sizeof *all);
     bool distinct = true;
 
-    SL_TRY(sl_have(all, err));
+    SL_TRY(sl_check_alloc(all, err));
     for (size_t i = 0; i < count; i++)
-        distinct &= key_name(sl_view_until(&lines, '\n'), &all[i]);
-    qsort(all, count, sizeof *all, by_key);
+        distinct &= make_name_comparison_key(sl_view_until(&lines, '\n'), &all[i]);
+    qsort(all, count, sizeof *all, compare_keyed_names);
     for (size_t i = 1; i < count; i++)
-        distinct &= !look_the_same(&all[i - 1], &all[i]);
+        distinct &= !are_lookalike_names(&all[i - 1], &all[i]);
     free(all);
     return distinct ? SL_OK
                     : sl_fail(err, SL_E_REFUSED,
@@ -235,40 +242,40 @@ static sl_rc check_distinct(struct sl_view lines, size_t count, struct sl_err *e
                                 "line without a name"));
 }
 
-static void head_text(const struct sl_joint_list *l, char ret[LINE_ROOM])
+static void format_list_header(const struct sl_joint_list *l, char ret[LINE_SIZE])
 {
     char letter[HASH_TEXT + 1] = "";
 
-    sl_hex_write((struct sl_view){ l->letter, sizeof l->letter }, letter);
-    (void)snprintf(ret, LINE_ROOM, LIST "%u," LIST_PROMISED "%u," LIST_LETTER "%s", l->names,
-                   l->promised, letter);
+    sl_hex_encode((struct sl_view){ l->letter_hash, sizeof l->letter_hash }, letter);
+    (void)snprintf(ret, LINE_SIZE, LIST_PREFIX "%u," LIST_PROMISED "%u," LIST_LETTER "%s",
+                   l->name_count, l->promised, letter);
 }
 
-static sl_rc put_list_line(struct sl_buf *out, struct sl_view line, struct sl_err *err)
+static sl_rc append_list_line(struct sl_buf *out, struct sl_view line, struct sl_err *err)
 {
     SL_TRY(sl_buf_put(out, line, err));
     return sl_buf_put(out, sl_view_of("\n"), err);
 }
 
 /* Appends a line for each name. The second of two people with one name becomes "NAME (2)". */
-static sl_rc number_namesakes(const struct sl_view *names, size_t count, struct sl_buf *lines,
-                              struct sl_err *err)
+static sl_rc write_names_numbering_repeats(const struct sl_view *names, size_t count,
+                                           struct sl_buf *lines, struct sl_err *err)
 {
     struct keyed_name *all = calloc(count + 1, sizeof *all);
     sl_rc rc = SL_OK;
 
-    SL_TRY(sl_have(all, err));
+    SL_TRY(sl_check_alloc(all, err));
     for (size_t i = 0; i < count; i++)
-        (void)key_name(names[i], &all[i]);
-    qsort(all, count, sizeof *all, by_key);
+        (void)make_name_comparison_key(names[i], &all[i]);
+    qsort(all, count, sizeof *all, compare_keyed_names);
     for (size_t i = 0, number = 1; i < count && rc == SL_OK; i++) {
-        char suffix[SUFFIX_ROOM] = "";
-        number = i > 0 && look_the_same(&all[i - 1], &all[i]) ? number + 1 : 1;
+        char suffix[SUFFIX_SIZE] = "";
+        number = i > 0 && are_lookalike_names(&all[i - 1], &all[i]) ? number + 1 : 1;
         if (number > 1)
             (void)snprintf(suffix, sizeof suffix, " (%zu)", number);
         rc = sl_buf_put(lines, all[i].name, err);
         if (rc == SL_OK)
-            rc = put_list_line(lines, sl_view_of(suffix), err);
+            rc = append_list_line(lines, sl_view_of(suffix), err);
     }
     free(all);
     return rc;
@@ -277,63 +284,65 @@ static sl_rc number_namesakes(const struct sl_view *names, size_t count, struct 
 sl_rc sl_joint_list_write(const struct sl_joint_list *l, struct sl_view *names, struct sl_buf *out,
                           struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) lines = sl_buf_upto((size_t)l->names * (SL_JOINT_NAME_MAX + SUFFIX_ROOM));
-    char head[LINE_ROOM];
+    SL_AUTO_CLEAR(buf) lines =
+        sl_buf_upto((size_t)l->name_count * (SL_JOINT_NAME_MAX + SUFFIX_SIZE));
+    char header[LINE_SIZE];
 
-    SL_TRY(sl_joint_enough(l->names, l->promised, err));
-    SL_TRY(number_namesakes(names, l->names, &lines, err));
+    SL_TRY(sl_joint_check_enough_names(l->name_count, l->promised, err));
+    SL_TRY(write_names_numbering_repeats(names, l->name_count, &lines, err));
     struct sl_view rest = sl_buf_view(&lines);
-    for (unsigned i = 0; i < l->names; i++)
+    for (unsigned i = 0; i < l->name_count; i++)
         names[i] = sl_view_until(&rest, '\n');
-    qsort(names, l->names, sizeof *names, by_bytes); /* LETTER-9: nobody was first */
-    head_text(l, head);
-    SL_TRY(put_list_line(out, sl_view_of(head), err));
-    for (unsigned i = 0; i < l->names; i++)
-        SL_TRY(put_list_line(out, names[i], err));
+    qsort(names, l->name_count, sizeof *names, compare_views); /* LETTER-9: nobody was first */
+    format_list_header(l, header);
+    SL_TRY(append_list_line(out, sl_view_of(header), err));
+    for (unsigned i = 0; i < l->name_count; i++)
+        SL_TRY(append_list_line(out, names[i], err));
     return SL_OK;
 }
 
-static bool read_head(struct sl_view line, struct sl_joint_list *ret)
+static bool parse_list_header(struct sl_view line, struct sl_joint_list *ret)
 {
     struct sl_view in = line;
-    char again[LINE_ROOM];
+    char reencoded[LINE_SIZE];
 
-    if (!sl_field_past(&in, LIST))
+    if (!sl_field_skip_prefix(&in, LIST_PREFIX))
         return false;
     uint64_t names = sl_view_number(sl_view_until(&in, ','));
-    if (names > LIST_NAMES_MAX || !sl_field_past(&in, LIST_PROMISED))
+    if (names > LIST_NAMES_MAX || !sl_field_skip_prefix(&in, LIST_PROMISED))
         return false;
     uint64_t promised = sl_view_number(sl_view_until(&in, ','));
-    if (!can_be_promised(promised) || !sl_field_past(&in, LIST_LETTER) ||
-        !sl_hex_read(in, ret->letter, sizeof ret->letter))
+    if (!is_valid_name_threshold(promised) || !sl_field_skip_prefix(&in, LIST_LETTER) ||
+        !sl_hex_decode(in, ret->letter_hash, sizeof ret->letter_hash))
         return false;
-    ret->names = (unsigned)names;
+    ret->name_count = (unsigned)names;
     ret->promised = (unsigned)promised;
-    head_text(ret, again);
-    return sl_view_is(line, again);
+    format_list_header(ret, reencoded);
+    return sl_view_is(line, reencoded);
 }
 
 sl_rc sl_joint_list_read(struct sl_view text, struct sl_joint_list *ret, struct sl_err *err)
 {
-    struct sl_view rest = text, before = sl_view_of("");
+    struct sl_view rest = text, previous = sl_view_of("");
     struct sl_joint_list l;
     size_t count = 0;
 
-    if (text.len == 0 || !read_head(sl_view_until(&rest, '\n'), &l))
+    if (text.len == 0 || !parse_list_header(sl_view_until(&rest, '\n'), &l))
         return SL_E_MISSING;
     const struct sl_view lines = rest;
-    bool right = text.at[text.len - 1] == '\n';
-    for (; right && rest.len > 0; count++) {
+    bool valid = text.at[text.len - 1] == '\n';
+    for (; valid && rest.len > 0; count++) {
         struct sl_view name = sl_view_until(&rest, '\n');
-        right = sl_joint_name_fault(name) == SL_JOINT_RIGHT && by_bytes(&before, &name) <= 0;
-        before = name;
+        valid =
+            sl_joint_validate_name(name) == SL_JOINT_VALID && compare_views(&previous, &name) <= 0;
+        previous = name;
     }
-    if (!right || count != l.names)
+    if (!valid || count != l.name_count)
         return sl_fail(err, SL_E_REFUSED,
                        _("this list of names was changed after it was written: its names do not "
                          "match its first line"));
-    SL_TRY(sl_joint_enough(l.names, l.promised, err));
-    SL_TRY(check_distinct(lines, count, err));
+    SL_TRY(sl_joint_check_enough_names(l.name_count, l.promised, err));
+    SL_TRY(check_names_distinct(lines, count, err));
     *ret = l;
     return SL_OK;
 }

@@ -12,22 +12,25 @@
 #include "base/hex.h"
 #include "base/message.h"
 
-#define OURS     "# SAFELIGHT"
-#define ORIGINAL "# original: "
+#define RESERVED_PREFIX "# SAFELIGHT"
+#define ORIGINAL_PREFIX "# original: "
 
-_Static_assert(SL_ORIGINAL_LINE == sizeof ORIGINAL + SL_HEX_TEXT(SL_SHA256_BYTES), "its line");
+_Static_assert(SL_LETTER_ORIGINAL_LINE_BYTES ==
+                   sizeof ORIGINAL_PREFIX + SL_HEX_LEN(SL_SHA256_BYTES),
+               "its line");
 
 /* ---- mail ---- */
 
-sl_rc sl_letter_undo(struct sl_view file, struct sl_buf *ret, bool *changed, struct sl_err *err)
+sl_rc sl_letter_normalise(struct sl_view file, struct sl_buf *ret, bool *changed,
+                          struct sl_err *err)
 {
     struct sl_view in = file;
-    size_t before = ret->len;
+    size_t start = ret->len;
 
     *changed = false;
     if (file.len == 0)
         return SL_OK;
-    while (sl_field_past(&in, "\xef\xbb\xbf")) {
+    while (sl_field_skip_prefix(&in, "\xef\xbb\xbf")) {
     }
     while (in.len > 0) { /* TEXT-2 */
         struct sl_view line = sl_view_until(&in, '\n');
@@ -36,7 +39,7 @@ sl_rc sl_letter_undo(struct sl_view file, struct sl_buf *ret, bool *changed, str
         SL_TRY(sl_buf_put(ret, line, err));
         SL_TRY(sl_buf_put(ret, (struct sl_view){ (const uint8_t *)"\n", 1 }, err));
     }
-    *changed = !sl_field_same((struct sl_view){ ret->at + before, ret->len - before }, file);
+    *changed = !sl_field_equal((struct sl_view){ ret->at + start, ret->len - start }, file);
     return SL_OK;
 }
 
@@ -44,42 +47,42 @@ sl_rc sl_letter_undo(struct sl_view file, struct sl_buf *ret, bool *changed, str
 
 /* What a terminal shows as it stands, and what a letter cannot do without: line ends, tabs, and the
  * three marks by which right-to-left scripts keep numbers and names in place. */
-static bool may_stand(struct sl_view point, uint32_t value)
+static bool is_allowed_character(struct sl_view utf8, uint32_t code_point)
 {
-    char shown[16];
+    char printable[16];
 
-    if (value == '\n' || value == '\t' || value == '\\' || value == 0x200e || value == 0x200f ||
-        value == 0x61c)
+    if (code_point == '\n' || code_point == '\t' || code_point == '\\' || code_point == 0x200e ||
+        code_point == 0x200f || code_point == 0x61c)
         return true;
-    (void)sl_plain(point, shown, sizeof shown);
-    return strlen(shown) == point.len && memcmp(shown, point.at, point.len) == 0;
+    (void)sl_message_escape(utf8, printable, sizeof printable);
+    return strlen(printable) == utf8.len && memcmp(printable, utf8.at, utf8.len) == 0;
 }
 
-static sl_rc judge_signs(struct sl_view letter, struct sl_err *err)
+static sl_rc validate_characters(struct sl_view letter, struct sl_err *err)
 {
     unsigned line = 1;
 
     while (letter.len > 0) {
         size_t len = 0;
-        uint32_t value = sl_utf8_point(letter, &len);
+        uint32_t code_point = sl_utf8_decode_char(letter, &len);
         if (len == 0)
             return sl_fail(err, SL_E_USAGE,
                            _("line %u is not UTF-8\n  save the text as UTF-8 (\"plain text\")"),
                            line);
-        if (!may_stand((struct sl_view){ letter.at, len }, value))
+        if (!is_allowed_character((struct sl_view){ letter.at, len }, code_point))
             return sl_fail(err, SL_E_USAGE,
                            _("line %u contains an invisible character that may change how the text "
                              "is read: U+%04X\n"
                              "  remove it"),
-                           line, (unsigned)value);
-        line += value == '\n' ? 1 : 0;
+                           line, (unsigned)code_point);
+        line += code_point == '\n' ? 1 : 0;
         letter.at += len;
         letter.len -= len;
     }
     return SL_OK;
 }
 
-sl_rc sl_letter_judge(struct sl_view letter, struct sl_err *err)
+sl_rc sl_letter_validate(struct sl_view letter, struct sl_err *err)
 {
     if (letter.len > SL_LETTER_MAX) /* TEXT-1 */
         return sl_fail(err, SL_E_USAGE, _("a text can have at most %u bytes, but this one has %zu"),
@@ -87,27 +90,27 @@ sl_rc sl_letter_judge(struct sl_view letter, struct sl_err *err)
     if (letter.len == 0 || letter.at[letter.len - 1] != '\n')
         return sl_fail(err, SL_E_USAGE,
                        _("the text is empty, or its last line does not end with a newline"));
-    if (sl_field_begins(letter, OURS)) /* TEXT-2 */
+    if (sl_field_has_prefix(letter, RESERVED_PREFIX)) /* TEXT-2 */
         return sl_fail(
             err, SL_E_USAGE,
             _("a letter must not begin with '%s': such texts have a special meaning to Safelight\n"
               "  reword the first line"),
-            OURS);
-    return judge_signs(letter, err); /* TEXT-5 */
+            RESERVED_PREFIX);
+    return validate_characters(letter, err); /* TEXT-5 */
 }
 
 /* ---- translations ---- */
 
-bool sl_letter_original(struct sl_view letter, uint8_t ret[SL_SHA256_BYTES])
+bool sl_letter_parse_original_hash(struct sl_view letter, uint8_t ret[SL_SHA256_BYTES])
 {
     uint8_t hash[SL_SHA256_BYTES];
     unsigned count = 0;
 
     while (letter.len > 0) {
         struct sl_view line = sl_view_until(&letter, '\n');
-        if (!sl_field_past(&line, ORIGINAL))
+        if (!sl_field_skip_prefix(&line, ORIGINAL_PREFIX))
             continue;
-        if (!sl_hex_read(line, hash, sizeof hash))
+        if (!sl_hex_decode(line, hash, sizeof hash))
             return false;
         count++;
     }
@@ -117,10 +120,11 @@ bool sl_letter_original(struct sl_view letter, uint8_t ret[SL_SHA256_BYTES])
     return true;
 }
 
-void sl_letter_original_write(const uint8_t hash[SL_SHA256_BYTES], char ret[SL_ORIGINAL_LINE + 1])
+void sl_letter_format_original_line(const uint8_t hash[SL_SHA256_BYTES],
+                                    char ret[SL_LETTER_ORIGINAL_LINE_BYTES + 1])
 {
     char text[2 * SL_SHA256_BYTES + 1] = "";
 
-    sl_hex_write((struct sl_view){ hash, SL_SHA256_BYTES }, text);
-    (void)snprintf(ret, SL_ORIGINAL_LINE + 1, "%s%s\n", ORIGINAL, text);
+    sl_hex_encode((struct sl_view){ hash, SL_SHA256_BYTES }, text);
+    (void)snprintf(ret, SL_LETTER_ORIGINAL_LINE_BYTES + 1, "%s%s\n", ORIGINAL_PREFIX, text);
 }

@@ -42,7 +42,7 @@ static const struct {
 /* ---- one character ---- */
 
 /* The ASCII character behind a mathematical, circled or small-capital one; any other stays. */
-static uint32_t unstyled(uint32_t p)
+static uint32_t styled_to_ascii(uint32_t p)
 {
     static const uint16_t small_capitals[26] = { 0x1d00, 0x299,  0x1d04, 0x1d05, 0x1d07, 0xa730,
                                                  0x262,  0x29c,  0x26a,  0x1d0a, 0x1d0b, 0x29f,
@@ -67,98 +67,101 @@ static uint32_t unstyled(uint32_t p)
 }
 
 /* Takes one character from *line: a lower-case letter, a digit, '#', IGNORED or UNKNOWN. */
-static char next_symbol(struct sl_view *line)
+static char next_normalised_symbol(struct sl_view *line)
 {
-    char character[5] = "", looks[5];
+    char character[5] = "", skeleton[5];
     size_t len = 0;
-    uint32_t p = unstyled(sl_utf8_point(*line, &len));
+    uint32_t p = styled_to_ascii(sl_utf8_decode_char(*line, &len));
 
     len = len > 0 ? len : 1;
     memcpy(character, line->at, len);
     *line = (struct sl_view){ line->at + len, line->len - len };
-    if (sl_digit(p) <= 9)
-        return (char)('0' + sl_digit(p));
+    if (sl_confusables_digit_value(p) <= 9)
+        return (char)('0' + sl_confusables_digit_value(p));
     if (p < 0x80)
         return (char)(isalpha((int)p) ? tolower((int)p) : p == '#' ? '#' : IGNORED);
-    sl_alike(character, looks);
-    return (char)(looks[0] == '\0' ? IGNORED : (looks[0] & 0x80) != 0 ? UNKNOWN : looks[0]);
+    sl_confusables_skeleton(character, skeleton);
+    return (char)(skeleton[0] == '\0'         ? IGNORED
+                  : (skeleton[0] & 0x80) != 0 ? UNKNOWN
+                                              : skeleton[0]);
 }
 
-static char shape_of(char c)
+static char fold_confusable_char(char c)
 {
     return (char)(c == 'i' || c == '1' ? 'l' : c == '0' ? 'o' : c);
 }
 
-static bool fits(char symbol, char wanted)
+static bool symbol_matches(char symbol, char pattern_char)
 {
-    if (wanted == 'N')
+    if (pattern_char == 'N')
         return isdigit((unsigned char)symbol) != 0;
-    if (wanted == 'X')
+    if (pattern_char == 'X')
         return isxdigit((unsigned char)symbol) != 0;
-    return shape_of(symbol) == shape_of(wanted);
+    return fold_confusable_char(symbol) == fold_confusable_char(pattern_char);
 }
 
 /* ---- one pattern ---- */
 
-static void lower(uint8_t *cost, unsigned to)
+static void keep_lower_cost(uint8_t *cost, unsigned candidate)
 {
-    if (to < *cost)
-        *cost = (uint8_t)to;
+    if (candidate < *cost)
+        *cost = (uint8_t)candidate;
 }
 
 /* cost[i] is the least number of stand-ins with which the line so far matches i characters of the
  * pattern. This advances it by one symbol, so the time is linear in the line. */
-static void advance(const char *pattern, size_t len, char symbol, uint8_t cost[PATTERN_MAX + 1])
+static void advance_fuzzy_match(const char *pattern, size_t len, char symbol,
+                                uint8_t cost[PATTERN_MAX + 1])
 {
     uint8_t next[PATTERN_MAX + 1];
     bool may_skip = symbol == UNKNOWN || symbol == '#';
-    bool may_stand_in = symbol == UNKNOWN || isdigit((unsigned char)symbol);
+    bool may_substitute = symbol == UNKNOWN || isdigit((unsigned char)symbol);
 
     memset(next, NO_MATCH, sizeof next);
     for (size_t i = 0; i <= len; i++) {
         if (cost[i] == NO_MATCH)
             continue;
-        bool in_number = i > 0 && pattern[i - 1] == 'N' && fits(symbol, 'N');
+        bool in_number = i > 0 && pattern[i - 1] == 'N' && symbol_matches(symbol, 'N');
         if (may_skip || in_number || pattern[i] == '*')
-            lower(&next[i], cost[i]);
+            keep_lower_cost(&next[i], cost[i]);
         size_t at = pattern[i] == '*' ? i + 1 : i;
-        if (at < len && fits(symbol, pattern[at]))
-            lower(&next[at + 1], cost[i]);
-        else if (at < len && may_stand_in && pattern[at] != '#' && pattern[at + 1] != '$')
-            lower(&next[at + 1], cost[i] + 1u);
+        if (at < len && symbol_matches(symbol, pattern[at]))
+            keep_lower_cost(&next[at + 1], cost[i]);
+        else if (at < len && may_substitute && pattern[at] != '#' && pattern[at + 1] != '$')
+            keep_lower_cost(&next[at + 1], cost[i] + 1u);
     }
     memcpy(cost, next, sizeof next);
 }
 
-static bool matches(struct sl_view line, const char *pattern)
+static bool line_matches_pattern(struct sl_view line, const char *pattern)
 {
-    size_t len = strcspn(pattern, "$"), allowed = len / 6;
-    bool to_the_end = pattern[len] == '$', alive = true;
+    size_t len = strcspn(pattern, "$"), max_cost = len / 6;
+    bool anchored = pattern[len] == '$', can_match = true;
     uint8_t cost[PATTERN_MAX + 1];
 
     memset(cost, NO_MATCH, sizeof cost);
     cost[0] = 0;
-    while (alive && line.len > 0 && (to_the_end || cost[len] == NO_MATCH)) {
-        char symbol = next_symbol(&line);
+    while (can_match && line.len > 0 && (anchored || cost[len] == NO_MATCH)) {
+        char symbol = next_normalised_symbol(&line);
         if (symbol == IGNORED)
             continue;
-        advance(pattern, len, symbol, cost);
-        alive = false;
+        advance_fuzzy_match(pattern, len, symbol, cost);
+        can_match = false;
         for (size_t i = 0; i <= len; i++) {
-            cost[i] = cost[i] <= allowed ? cost[i] : NO_MATCH;
-            alive |= cost[i] != NO_MATCH;
+            cost[i] = cost[i] <= max_cost ? cost[i] : NO_MATCH;
+            can_match |= cost[i] != NO_MATCH;
         }
     }
     return cost[len] != NO_MATCH;
 }
 
-const char *sl_lookalike_of(struct sl_view line)
+const char *sl_lookalike_find_marker(struct sl_view line)
 {
-    const size_t most = sizeof MARKERS->patterns / sizeof *MARKERS->patterns;
+    const size_t pattern_count = sizeof MARKERS->patterns / sizeof *MARKERS->patterns;
 
     for (size_t i = 0; i < sizeof MARKERS / sizeof *MARKERS; i++)
-        for (size_t k = 0; k < most && MARKERS[i].patterns[k] != NULL; k++)
-            if (matches(line, MARKERS[i].patterns[k]))
+        for (size_t k = 0; k < pattern_count && MARKERS[i].patterns[k] != NULL; k++)
+            if (line_matches_pattern(line, MARKERS[i].patterns[k]))
                 return MARKERS[i].marker;
     return NULL;
 }

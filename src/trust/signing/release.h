@@ -38,12 +38,12 @@ SL_OWNED(release)
 sl_rc sl_release_path_check(struct sl_view path, struct sl_err *err);
 /* Returns true if this path, relative to the release folder, is one that the list never names: the
  * list itself, a withdrawal or an objection, or a signature of one of these or of VOICE.txt. */
-bool sl_release_is_about(const char *path);
-/* Returns true if checks ignore this path: sl_release_is_about() is true for it, or an operating
- * system created the file for its own use. */
-bool sl_release_passes_over(const char *path);
+bool sl_release_is_metadata_path(const char *path);
+/* Returns true if checks ignore this path: sl_release_is_metadata_path() is true for it, or an
+ * operating system created the file for its own use. */
+bool sl_release_is_ignored_path(const char *path);
 /* Returns the listed file with this path, or NULL if the release has none. */
-const struct sl_release_file *sl_release_find(const struct sl_release *r, const char *path);
+const struct sl_release_file *sl_release_find_file(const struct sl_release *r, const char *path);
 
 /* Appends the text. With SL_E_USAGE, `err` says which value is not allowed. */
 sl_rc sl_release_write(const struct sl_release *r, struct sl_buf *out, struct sl_err *err);
@@ -51,4 +51,4 @@ sl_rc sl_release_write(const struct sl_release *r, struct sl_buf *out, struct sl
  * Safelight writes. */
 sl_rc sl_release_read(struct sl_view in, struct sl_release *ret, struct sl_err *err);
 /* Returns true if the text begins with the first line of a release. */
-bool sl_release_is(struct sl_view text);
+bool sl_release_has_header(struct sl_view text);

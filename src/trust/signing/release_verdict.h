@@ -9,17 +9,18 @@
 #include "signing/withdrawal.h"
 
 struct sl_release_facts {
-    struct sl_weighed list;        /* RELEASE.txt */
-    size_t files, altered, others; /* files listed; altered or missing; present but not listed */
-    size_t missing;                /* how many of `altered` are missing */
-    const char *first_altered, *first_other; /* safe to display; NULL if none */
+    struct sl_verify_result signatures; /* RELEASE.txt */
+    size_t files, altered, unlisted; /* files listed; altered or missing; present but not listed */
+    size_t missing;                  /* how many of `altered` are missing */
+    const char *first_altered, *first_unlisted; /* safe to display; NULL if none */
     /* the signers file, if it came with the film; empty if known before */
-    struct sl_view came_with;
-    bool asked_back; /* the folder has a withdrawal, evaluated in `back` */
-    struct sl_withdrawing back;
+    struct sl_view enclosed_signers;
+    bool has_withdrawal; /* the folder has a withdrawal, evaluated in `withdrawal` */
+    struct sl_withdrawal_tally withdrawal;
 };
 
 /* Writes the verdict as a sentence. Returns SL_OK, SL_E_REFUSED, SL_E_BROKEN, or SL_E_UNSAFE if
  * nothing proves whose film it is or if the film is being withdrawn. */
-#define SL_RELEASE_SENTENCE 1024u
-sl_rc sl_release_sentence(const struct sl_release_facts *f, char ret[SL_RELEASE_SENTENCE]);
+#define SL_RELEASE_VERDICT_SIZE 1024u
+sl_rc sl_release_verdict_describe(const struct sl_release_facts *f,
+                                  char ret[SL_RELEASE_VERDICT_SIZE]);

@@ -6,54 +6,59 @@
 
 #include <string.h>
 
-unsigned sl_voice_number(const struct sl_voice_file *v, const struct sl_ssh_signature *s)
+unsigned sl_signature_signer_number(const struct sl_signers_file *signers,
+                                    const struct sl_ssh_signature *s)
 {
-    for (unsigned i = 1; i <= v->count && i <= SL_TRUSTEES_MAX; i++)
-        if ((v->has >> i & 1) != 0 && memcmp(s->key, v->keys[i - 1], sizeof s->key) == 0)
+    for (unsigned i = 1; i <= signers->count && i <= SL_TRUSTEES_MAX; i++)
+        if ((signers->present >> i & 1) != 0 &&
+            memcmp(s->key, signers->keys[i - 1], sizeof s->key) == 0)
             return i;
     return 0;
 }
 
-static sl_rc weigh(const struct sl_found *f, const struct sl_view signatures[SL_TRUSTEES_MAX],
-                   struct sl_weighed *ret, struct sl_err *err)
+static sl_rc verify_signatures(const struct sl_signature_search *search,
+                               const struct sl_view signatures[SL_TRUSTEES_MAX],
+                               struct sl_verify_result *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) signed_text = sl_buf_upto(SL_LETTER_ROOM);
+    SL_AUTO_CLEAR(buf) signed_text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
 
-    return sl_text_weigh(f->voice, f->text, signatures, &signed_text, ret, err);
+    return sl_verify_signed_text(search->signers, search->text, signatures, &signed_text, ret, err);
 }
 
-sl_rc sl_found_begin(struct sl_found *f, const struct sl_voice_file *v, struct sl_view text,
-                     const struct sl_view named[SL_TRUSTEES_MAX], struct sl_err *err)
+sl_rc sl_signature_search_init(struct sl_signature_search *search,
+                               const struct sl_signers_file *signers, struct sl_view text,
+                               const struct sl_view named[SL_TRUSTEES_MAX], struct sl_err *err)
 {
-    *f = (struct sl_found){ .voice = v, .text = text };
-    memcpy(f->view, named, sizeof f->view);
-    return weigh(f, f->view, &f->have, err);
+    *search = (struct sl_signature_search){ .signers = signers, .text = text };
+    memcpy(search->signatures, named, sizeof search->signatures);
+    return verify_signatures(search, search->signatures, &search->result, err);
 }
 
-bool sl_found_all(const struct sl_found *f)
+bool sl_signature_search_is_complete(const struct sl_signature_search *search)
 {
-    return f->have.signers >= f->voice->count;
+    return search->result.valid_count >= search->signers->count;
 }
 
-sl_rc sl_found_try(struct sl_found *f, const struct sl_ssh_signature *s, struct sl_err *err)
+sl_rc sl_signature_search_add_if_valid(struct sl_signature_search *search,
+                                       const struct sl_ssh_signature *s, struct sl_err *err)
 {
-    struct sl_view alone[SL_TRUSTEES_MAX] = { 0 };
-    unsigned number = sl_voice_number(f->voice, s);
-    struct sl_weighed w;
+    struct sl_view single[SL_TRUSTEES_MAX] = { 0 };
+    unsigned number = sl_signature_signer_number(search->signers, s);
+    struct sl_verify_result result;
 
-    if (number == 0 || f->have.by[number - 1] == SL_SIGNED)
+    if (number == 0 || search->result.status[number - 1] == SL_SIGNATURE_VALID)
         return SL_OK;
-    char *file = f->file[number - 1];
-    sl_ssh_signature_write(s, file);
-    alone[number - 1] = sl_view_of(file);
-    SL_TRY(weigh(f, alone, &w, err));
-    if (w.by[number - 1] != SL_SIGNED) {
-        f->others++;
+    char *file = search->storage[number - 1];
+    sl_ssh_signature_format(s, file);
+    single[number - 1] = sl_view_of(file);
+    SL_TRY(verify_signatures(search, single, &result, err));
+    if (result.status[number - 1] != SL_SIGNATURE_VALID) {
+        search->for_other_texts++;
         return SL_OK;
     }
-    f->view[number - 1] = alone[number - 1];
-    f->have.by[number - 1] = SL_SIGNED;
-    f->have.signers++;
-    f->unnamed |= 1u << number;
+    search->signatures[number - 1] = single[number - 1];
+    search->result.status[number - 1] = SL_SIGNATURE_VALID;
+    search->result.valid_count++;
+    search->found_by_content |= 1u << number;
     return SL_OK;
 }

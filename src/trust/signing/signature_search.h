@@ -9,26 +9,30 @@
 
 #include "signing/verify.h"
 
-struct sl_found { /* must not be moved or copied */
-    const struct sl_voice_file *voice;
-    struct sl_view text;                  /* as received */
-    struct sl_view view[SL_TRUSTEES_MAX]; /* signature i at index i - 1, for sl_text_weigh() */
-    struct sl_weighed have;               /* result of verifying `view` */
-    uint32_t unnamed;                     /* bit i: signature i was found by its content */
-    unsigned others;                      /* signatures by these signers over other texts */
-    char file[SL_TRUSTEES_MAX][SL_SSH_SIGNATURE_TEXT + 1];
+struct sl_signature_search { /* must not be moved or copied */
+    const struct sl_signers_file *signers;
+    struct sl_view text; /* as received */
+    /* signature i at index i - 1, for sl_verify_signed_text() */
+    struct sl_view signatures[SL_TRUSTEES_MAX];
+    struct sl_verify_result result; /* result of verifying `signatures` */
+    uint32_t found_by_content;      /* bit i: signature i was found by its content */
+    unsigned for_other_texts;       /* signatures by these signers over other texts */
+    char storage[SL_TRUSTEES_MAX][SL_SSH_SIGNATURE_TEXT + 1];
 };
 
-/* Starts with the signatures that have the expected file names. `v`, `text` and `named` are
+/* Starts with the signatures that have the expected file names. `signers`, `text` and `named` are
  * borrowed. */
-sl_rc sl_found_begin(struct sl_found *f, const struct sl_voice_file *v, struct sl_view text,
-                     const struct sl_view named[SL_TRUSTEES_MAX], struct sl_err *err);
+sl_rc sl_signature_search_init(struct sl_signature_search *search,
+                               const struct sl_signers_file *signers, struct sl_view text,
+                               const struct sl_view named[SL_TRUSTEES_MAX], struct sl_err *err);
 /* Tries a signature from a file of any name. It is used if it is valid for the text and its signer
  * has no valid signature yet. */
-sl_rc sl_found_try(struct sl_found *f, const struct sl_ssh_signature *s, struct sl_err *err);
+sl_rc sl_signature_search_add_if_valid(struct sl_signature_search *search,
+                                       const struct sl_ssh_signature *s, struct sl_err *err);
 /* Returns true if more signatures would change nothing. */
-bool sl_found_all(const struct sl_found *f);
+bool sl_signature_search_is_complete(const struct sl_signature_search *search);
 
 /* Returns the number that the signature's key has in this signers file, or 0 if the key is not in
  * the file. */
-unsigned sl_voice_number(const struct sl_voice_file *v, const struct sl_ssh_signature *s);
+unsigned sl_signature_signer_number(const struct sl_signers_file *signers,
+                                    const struct sl_ssh_signature *s);

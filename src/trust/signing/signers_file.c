@@ -14,13 +14,13 @@
 #include "crypto/ssh_sign.h"
 #include "signing/signers.h"
 
-#define MAKERS_LINE "# SAFELIGHT VOICE "
-#define OWN_LINE    "# SAFELIGHT OWN VOICE "
-#define KEY_WORDS   " namespaces=\"" SL_SSH_NAMESPACE "\" "
+#define FILMMAKERS_FIRST_LINE "# SAFELIGHT VOICE "
+#define PERSONAL_FIRST_LINE   "# SAFELIGHT OWN VOICE "
+#define KEY_OPTIONS           " namespaces=\"" SL_SSH_NAMESPACE "\" "
 
 /* Five numbers: need, count, need, count, need. */
-#define MAKERS_WORDS                                                                               \
-    MAKERS_LINE                                                                                    \
+#define FILMMAKERS_HEADER                                                                          \
+    FILMMAKERS_FIRST_LINE                                                                          \
     "1\n# need: %u of %u\n"                                                                        \
     "# What %u of these %u keys have signed is said in the name of the film's makers. "            \
     "Nothing else is, whoever\n"                                                                   \
@@ -31,58 +31,61 @@
     "received it and\n"                                                                            \
     "# told every contact of the release, if it still holds then.\n"
 
-#define OWN_WORDS                                                                                  \
-    OWN_LINE                                                                                       \
+#define PERSONAL_HEADER                                                                            \
+    PERSONAL_FIRST_LINE                                                                            \
     "1\n# What this key has signed is the word of one person. It releases no film and takes "      \
     "none back.\n"
 
-unsigned sl_voice_need(unsigned quorum, unsigned count)
+unsigned sl_signers_threshold(unsigned quorum, unsigned count)
 {
-    unsigned most = count / 2 + 1; /* two such groups share a trustee */
+    unsigned majority = count / 2 + 1; /* two such groups share a trustee */
 
-    return quorum > most ? quorum : most;
+    return quorum > majority ? quorum : majority;
 }
 
 /* ---- writing ---- */
 
-static sl_rc judge(const struct sl_voice_file *v, struct sl_err *err)
+static sl_rc validate_signers(const struct sl_signers_file *signers, struct sl_err *err)
 {
-    unsigned have = (unsigned)__builtin_popcount(v->has);
+    unsigned key_count = (unsigned)__builtin_popcount(signers->present);
 
-    if (v->count < 1 || v->count > SL_TRUSTEES_MAX || v->need < 1 || v->need > v->count ||
-        v->has >> v->count >> 1 != 0 || (v->has & 1) != 0 || (v->own && v->count != 1))
+    if (signers->count < 1 || signers->count > SL_TRUSTEES_MAX || signers->need < 1 ||
+        signers->need > signers->count || signers->present >> signers->count >> 1 != 0 ||
+        (signers->present & 1) != 0 || (signers->is_personal && signers->count != 1))
         return sl_fail(err, SL_E_USAGE,
-                       _("a signers file cannot require signatures from %u of %u keys"), v->need,
-                       v->count);
-    if (have < v->need)
+                       _("a signers file cannot require signatures from %u of %u keys"),
+                       signers->need, signers->count);
+    if (key_count < signers->need)
         return sl_fail(err, SL_E_USAGE,
                        _("the signers file has too few signing keys: %u present, %u needed for a "
                          "valid statement"),
-                       have, v->need);
-    for (unsigned i = 1; i <= v->count; i++)
+                       key_count, signers->need);
+    for (unsigned i = 1; i <= signers->count; i++)
+        /* VOICE-3 */
         for (unsigned k = 1; k < i; k++)
-            if ((v->has >> i & v->has >> k & 1) != 0 &&
-                memcmp(v->keys[i - 1], v->keys[k - 1], SL_SIGN_PUBLIC_BYTES) == 0) /* VOICE-3 */
+            if ((signers->present >> i & signers->present >> k & 1) != 0 &&
+                memcmp(signers->keys[i - 1], signers->keys[k - 1], SL_SIGN_PUBLIC_BYTES) == 0)
                 return sl_fail(err, SL_E_USAGE, _("signers %u and %u have the same key"), k, i);
     return SL_OK;
 }
 
-sl_rc sl_voice_file_write(const struct sl_voice_file *v, struct sl_buf *out, struct sl_err *err)
+sl_rc sl_signers_file_write(const struct sl_signers_file *signers, struct sl_buf *out,
+                            struct sl_err *err)
 {
-    char text[SL_VOICE_FILE_MAX], key[SL_SSH_KEY_TEXT + 1];
+    char text[SL_SIGNERS_FILE_MAX], key[SL_SSH_KEY_TEXT + 1];
     size_t used = 0;
 
-    SL_TRY(judge(v, err));
-    if (v->own)
-        used = (size_t)snprintf(text, sizeof text, "%s", OWN_WORDS);
+    SL_TRY(validate_signers(signers, err));
+    if (signers->is_personal)
+        used = (size_t)snprintf(text, sizeof text, "%s", PERSONAL_HEADER);
     else
-        used = (size_t)snprintf(text, sizeof text, MAKERS_WORDS, v->need, v->count, v->need,
-                                v->count, v->need);
-    for (unsigned i = 1; i <= v->count; i++) {
-        if ((v->has >> i & 1) == 0)
+        used = (size_t)snprintf(text, sizeof text, FILMMAKERS_HEADER, signers->need, signers->count,
+                                signers->need, signers->count, signers->need);
+    for (unsigned i = 1; i <= signers->count; i++) {
+        if ((signers->present >> i & 1) == 0)
             continue;
-        sl_ssh_key_write(v->keys[i - 1], key);
-        used += (size_t)snprintf(text + used, sizeof text - used, "%u" KEY_WORDS "%s\n", i, key);
+        sl_ssh_public_key_format(signers->keys[i - 1], key);
+        used += (size_t)snprintf(text + used, sizeof text - used, "%u" KEY_OPTIONS "%s\n", i, key);
     }
     return sl_buf_put(out, (struct sl_view){ (const uint8_t *)text, used }, err);
 }
@@ -91,7 +94,7 @@ sl_rc sl_voice_file_write(const struct sl_voice_file *v, struct sl_buf *out, str
 
 /* A number of one or two digits at the beginning; what is not one is 0, and the text written again
  * tells the rest. */
-static unsigned take_number(struct sl_view *in)
+static unsigned parse_two_digit_number(struct sl_view *in)
 {
     unsigned value = 0;
 
@@ -103,83 +106,84 @@ static unsigned take_number(struct sl_view *in)
     return value;
 }
 
-static bool read_key(struct sl_view line, struct sl_voice_file *v)
+static bool parse_key_line(struct sl_view line, struct sl_signers_file *signers)
 {
-    unsigned number = take_number(&line);
+    unsigned number = parse_two_digit_number(&line);
 
-    if (number < 1 || number > v->count || !sl_field_past(&line, KEY_WORDS) ||
-        !sl_ssh_key_read(line, v->keys[number - 1]))
+    if (number < 1 || number > signers->count || !sl_field_skip_prefix(&line, KEY_OPTIONS) ||
+        !sl_ssh_public_key_parse(line, signers->keys[number - 1]))
         return false;
-    v->has |= 1u << number;
+    signers->present |= 1u << number;
     return true;
 }
 
-static bool read_lines(struct sl_view in, struct sl_voice_file *v)
+static bool parse_signers_text(struct sl_view in, struct sl_signers_file *signers)
 {
-    if (v->own) {
-        v->need = v->count = 1;
+    if (signers->is_personal) {
+        signers->need = signers->count = 1;
     } else {
         (void)sl_view_until(&in, '\n');
         struct sl_view need = sl_view_until(&in, '\n');
-        if (!sl_field_past(&need, "# need: "))
+        if (!sl_field_skip_prefix(&need, "# need: "))
             return false;
-        v->need = take_number(&need);
-        if (!sl_field_past(&need, " of "))
+        signers->need = parse_two_digit_number(&need);
+        if (!sl_field_skip_prefix(&need, " of "))
             return false;
-        v->count = take_number(&need);
+        signers->count = parse_two_digit_number(&need);
     }
-    if (v->count < 1 || v->count > SL_TRUSTEES_MAX)
+    if (signers->count < 1 || signers->count > SL_TRUSTEES_MAX)
         return false;
     while (in.len > 0) {
         struct sl_view line = sl_view_until(&in, '\n');
-        if (!sl_field_begins(line, "#") && !read_key(line, v))
+        if (!sl_field_has_prefix(line, "#") && !parse_key_line(line, signers))
             return false;
     }
     return true;
 }
 
 /* The word behind the first line's name: "1" is what this version knows. */
-static sl_rc judge_first_line(struct sl_view in, bool *own, struct sl_err *err)
+static sl_rc parse_kind_and_version(struct sl_view in, bool *is_personal, struct sl_err *err)
 {
     struct sl_view line = sl_view_until(&in, '\n');
-    char shown[64];
+    char printable[64];
 
-    *own = sl_field_past(&line, OWN_LINE);
-    if (!*own && !sl_field_past(&line, MAKERS_LINE))
+    *is_personal = sl_field_skip_prefix(&line, PERSONAL_FIRST_LINE);
+    if (!*is_personal && !sl_field_skip_prefix(&line, FILMMAKERS_FIRST_LINE))
         return sl_fail(err, SL_E_BROKEN,
                        _("this is not a signers file: its first line is not that of a VOICE.txt"));
     if (line.len == 1 && line.at[0] == '1')
         return SL_OK;
     return sl_fail(err, SL_E_BROKEN,
                    _("this signers file has version %s, which this program does not support"),
-                   sl_plain(line, shown, sizeof shown));
+                   sl_message_escape(line, printable, sizeof printable));
 }
 
-sl_rc sl_voice_file_read(struct sl_view in, struct sl_voice_file *ret, struct sl_err *err)
+sl_rc sl_signers_file_read(struct sl_view in, struct sl_signers_file *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) again = sl_buf_upto(SL_VOICE_FILE_MAX);
-    struct sl_voice_file v = { 0 };
+    SL_AUTO_CLEAR(buf) reencoded = sl_buf_upto(SL_SIGNERS_FILE_MAX);
+    struct sl_signers_file signers = { 0 };
 
-    SL_TRY(judge_first_line(in, &v.own, err));
-    if (read_lines(in, &v) && sl_voice_file_write(&v, &again, NULL) == SL_OK &&
-        sl_field_same(sl_buf_view(&again), in)) { /* VOICE-3 */
-        *ret = v;
+    SL_TRY(parse_kind_and_version(in, &signers.is_personal, err));
+    if (parse_signers_text(in, &signers) &&
+        sl_signers_file_write(&signers, &reencoded, NULL) == SL_OK &&
+        sl_field_equal(sl_buf_view(&reencoded), in)) { /* VOICE-3 */
+        *ret = signers;
         return SL_OK;
     }
     return sl_fail(err, SL_E_BROKEN,
                    _("this signers file was altered: it is not exactly as Safelight writes it"));
 }
 
-void sl_voice_digits(struct sl_view file, char ret[SL_VOICE_DIGITS_TEXT])
+void sl_signers_fingerprint(struct sl_view file, char ret[SL_SIGNERS_FINGERPRINT_TEXT])
 {
     uint8_t hash[SL_SHA256_BYTES];
-    char digits[SL_HEX_TEXT(16)];
+    char hex[SL_HEX_LEN(16)];
 
     sl_sha256_of(file, hash);
-    sl_hex_write((struct sl_view){ hash, 16 }, digits);
-    for (size_t i = 0; i < sizeof digits; i += 4) {
-        memcpy(ret + i / 4 * 5, digits + i, 4);
+    sl_hex_encode((struct sl_view){ hash, 16 }, hex);
+    for (size_t i = 0; i < sizeof hex; i += 4) {
+        memcpy(ret + i / 4 * 5, hex + i, 4);
         ret[i / 4 * 5 + 4] = ' ';
     }
-    ret[SL_VOICE_DIGITS_TEXT - 1] = '\0';
+    ret[SL_SIGNERS_FINGERPRINT_TEXT - 1] = '\0';
 }

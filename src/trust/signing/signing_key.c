@@ -9,17 +9,18 @@
 #include "crypto/derive.h"
 #include "signing/signers.h"
 
-#define MAKERS_INFO "safelight/1 voice key"
-#define OWN_INFO    "safelight/1 own voice key"
+#define FILMMAKERS_KEY_INFO "safelight/1 voice key"
+#define PERSONAL_KEY_INFO   "safelight/1 own voice key"
 
-sl_rc sl_voice_key(const struct sl_age_identity *person, struct sl_view production,
-                   struct sl_sign_key *ret, struct sl_err *err)
+sl_rc sl_signers_derive_signing_key(const struct sl_age_identity *person, struct sl_view production,
+                                    struct sl_sign_key *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *identity = NULL, *seed = NULL;
-    const char *info = production.len > 0 ? MAKERS_INFO : OWN_INFO; /* VOICE-1, VOICE-7 */
+    /* VOICE-1, VOICE-7 */
+    const char *info = production.len > 0 ? FILMMAKERS_KEY_INFO : PERSONAL_KEY_INFO;
 
-    SL_TRY(sl_age_identity_secret(person, &identity, err));
-    SL_TRY(sl_secret_blank(SL_SIGN_SEED_BYTES, &seed, err));
+    SL_TRY(sl_age_identity_copy_secret(person, &identity, err));
+    SL_TRY(sl_secret_new_zeroed(SL_SIGN_SEED_BYTES, &seed, err));
     sl_hkdf_sha256(sl_secret_expose(identity), production, sl_view_of(info), sl_secret_fill(seed),
                    SL_SIGN_SEED_BYTES);
     ret->bytes = SL_TAKE(seed);

@@ -11,54 +11,59 @@
 #include "base/message.h"
 
 /* TEXT-3: number i counts once, and only by the key of line i. */
-static enum sl_signed look(const struct sl_voice_file *v, unsigned number, struct sl_view file,
-                           struct sl_view letter)
+static enum sl_signature_status verify_one_signature(const struct sl_signers_file *signers,
+                                                     unsigned number, struct sl_view file,
+                                                     struct sl_view letter)
 {
     struct sl_ssh_signature s;
 
     if (file.len == 0)
-        return SL_SIGNED_NOT;
-    if (!sl_ssh_signature_read(file, &s))
-        return SL_SIGNED_DAMAGED;
-    if (number > v->count || (v->has >> number & 1) == 0 ||
-        memcmp(s.key, v->keys[number - 1], sizeof s.key) != 0)
-        return SL_SIGNED_STRANGE;
-    return sl_ssh_sign_check(&s, letter) ? SL_SIGNED : SL_SIGNED_OTHER;
+        return SL_SIGNATURE_ABSENT;
+    if (!sl_ssh_signature_parse(file, &s))
+        return SL_SIGNATURE_DAMAGED;
+    if (number > signers->count || (signers->present >> number & 1) == 0 ||
+        memcmp(s.key, signers->keys[number - 1], sizeof s.key) != 0)
+        return SL_SIGNATURE_WRONG_KEY;
+    return sl_ssh_sign_verify(&s, letter) ? SL_SIGNATURE_VALID : SL_SIGNATURE_OTHER_TEXT;
 }
 
-static bool any(const struct sl_weighed *w, enum sl_signed what)
+static bool any_signature_has_status(const struct sl_verify_result *result,
+                                     enum sl_signature_status status)
 {
     for (size_t i = 0; i < SL_TRUSTEES_MAX; i++)
-        if (w->by[i] == what)
+        if (result->status[i] == status)
             return true;
     return false;
 }
 
-static enum sl_weighed_as judge(const struct sl_weighed *w, bool own)
+static enum sl_verify_outcome decide_outcome(const struct sl_verify_result *result,
+                                             bool is_personal)
 {
-    if (w->signers >= w->need)
-        return own ? SL_WEIGHED_PERSON : SL_WEIGHED_MAKERS;
-    if (w->signers > 0)
-        return SL_WEIGHED_TOO_FEW;
-    if (any(w, SL_SIGNED_OTHER))
-        return SL_WEIGHED_ALTERED;
-    return any(w, SL_SIGNED_DAMAGED) ? SL_WEIGHED_DAMAGED : SL_WEIGHED_STRANGERS;
+    if (result->valid_count >= result->need)
+        return is_personal ? SL_VERIFY_PERSON : SL_VERIFY_FILMMAKERS;
+    if (result->valid_count > 0)
+        return SL_VERIFY_TOO_FEW;
+    if (any_signature_has_status(result, SL_SIGNATURE_OTHER_TEXT))
+        return SL_VERIFY_ALTERED;
+    return any_signature_has_status(result, SL_SIGNATURE_DAMAGED) ? SL_VERIFY_DAMAGED
+                                                                  : SL_VERIFY_UNKNOWN_SIGNERS;
 }
 
-static void count(const struct sl_voice_file *v, const struct sl_view signatures[SL_TRUSTEES_MAX],
-                  struct sl_view text, struct sl_weighed *w)
+static void count_valid_signatures(const struct sl_signers_file *signers,
+                                   const struct sl_view signatures[SL_TRUSTEES_MAX],
+                                   struct sl_view text, struct sl_verify_result *result)
 {
-    w->signers = 0;
+    result->valid_count = 0;
     for (unsigned i = 1; i <= SL_TRUSTEES_MAX; i++) {
-        w->by[i - 1] = look(v, i, signatures[i - 1], text);
-        w->signers += w->by[i - 1] == SL_SIGNED ? 1 : 0;
+        result->status[i - 1] = verify_one_signature(signers, i, signatures[i - 1], text);
+        result->valid_count += result->status[i - 1] == SL_SIGNATURE_VALID ? 1 : 0;
     }
 }
 
 /* TEXT-2: what a text is without blanks that nobody sees, at its lines' ends and its own. */
-static sl_rc tidy(struct sl_view text, struct sl_buf *ret, struct sl_err *err)
+static sl_rc strip_trailing_whitespace(struct sl_view text, struct sl_buf *ret, struct sl_err *err)
 {
-    size_t solid = 0;
+    size_t content_end = 0;
 
     while (text.len > 0) {
         struct sl_view line = sl_view_until(&text, '\n');
@@ -66,139 +71,154 @@ static sl_rc tidy(struct sl_view text, struct sl_buf *ret, struct sl_err *err)
             line.len--;
         SL_TRY(sl_buf_put(ret, line, err));
         SL_TRY(sl_buf_put(ret, (struct sl_view){ (const uint8_t *)"\n", 1 }, err));
-        solid = line.len > 0 ? ret->len : solid;
+        content_end = line.len > 0 ? ret->len : content_end;
     }
-    ret->len = solid;
+    ret->len = content_end;
     return SL_OK;
 }
 
 /* VOICE-15: what enough keys of a voice sign may be the voice after it. */
-static void find_heirs(const struct sl_voice_file *v, struct sl_view text, struct sl_weighed *w)
+static void detect_successor_signers(const struct sl_signers_file *signers, struct sl_view text,
+                                     struct sl_verify_result *result)
 {
-    SL_AUTO_CLEAR(buf) same = sl_buf_upto(SL_VOICE_FILE_MAX);
-    struct sl_voice_file next;
+    SL_AUTO_CLEAR(buf) current = sl_buf_upto(SL_SIGNERS_FILE_MAX);
+    struct sl_signers_file next;
 
-    if (w->as != SL_WEIGHED_MAKERS || sl_voice_file_read(text, &next, NULL) != SL_OK || next.own ||
-        sl_voice_file_write(v, &same, NULL) != SL_OK || sl_field_same(text, sl_buf_view(&same)))
+    if (result->outcome != SL_VERIFY_FILMMAKERS ||
+        sl_signers_file_read(text, &next, NULL) != SL_OK || next.is_personal ||
+        sl_signers_file_write(signers, &current, NULL) != SL_OK ||
+        sl_field_equal(text, sl_buf_view(&current)))
         return;
-    w->as = SL_WEIGHED_HEIRS;
-    sl_voice_digits(text, w->heirs);
+    result->outcome = SL_VERIFY_SUCCESSOR;
+    sl_signers_fingerprint(text, result->successor_fingerprint);
 }
 
-void sl_weighed_later(struct sl_weighed *w, const struct sl_weighed *voice)
+void sl_verify_merge_successor(struct sl_verify_result *result,
+                               const struct sl_verify_result *successor)
 {
-    bool open = w->as == SL_WEIGHED_STRANGERS || w->as == SL_WEIGHED_HEIRS;
-    bool other = w->as == SL_WEIGHED_HEIRS && strcmp(w->heirs, voice->heirs) != 0;
+    bool may_merge =
+        result->outcome == SL_VERIFY_UNKNOWN_SIGNERS || result->outcome == SL_VERIFY_SUCCESSOR;
+    bool conflicts = result->outcome == SL_VERIFY_SUCCESSOR &&
+                     strcmp(result->successor_fingerprint, successor->successor_fingerprint) != 0;
 
-    if (!open || (voice->as != SL_WEIGHED_HEIRS && voice->as != SL_WEIGHED_TORN))
+    if (!may_merge || (successor->outcome != SL_VERIFY_SUCCESSOR &&
+                       successor->outcome != SL_VERIFY_RIVAL_SUCCESSORS))
         return;
-    w->as = voice->as == SL_WEIGHED_TORN || other ? SL_WEIGHED_TORN : SL_WEIGHED_HEIRS;
-    memcpy(w->heirs, voice->heirs, sizeof w->heirs);
+    result->outcome = successor->outcome == SL_VERIFY_RIVAL_SUCCESSORS || conflicts
+                          ? SL_VERIFY_RIVAL_SUCCESSORS
+                          : SL_VERIFY_SUCCESSOR;
+    memcpy(result->successor_fingerprint, successor->successor_fingerprint,
+           sizeof result->successor_fingerprint);
 }
 
-sl_rc sl_text_weigh(const struct sl_voice_file *v, struct sl_view file,
-                    const struct sl_view signatures[SL_TRUSTEES_MAX], struct sl_buf *ret,
-                    struct sl_weighed *weighed, struct sl_err *err)
+sl_rc sl_verify_signed_text(const struct sl_signers_file *signers, struct sl_view file,
+                            const struct sl_view signatures[SL_TRUSTEES_MAX], struct sl_buf *ret,
+                            struct sl_verify_result *verification, struct sl_err *err)
 {
-    struct sl_weighed w = { .need = v->need, .count = v->count };
-    size_t before = ret->len;
+    struct sl_verify_result result = { .need = signers->need, .count = signers->count };
+    size_t start = ret->len;
 
-    SL_TRY(sl_letter_undo(file, ret, &w.undone, err));
-    struct sl_view text = { ret->at + before, ret->len - before };
-    count(v, signatures, text, &w);
-    if (w.signers == 0 && any(&w, SL_SIGNED_OTHER)) {
-        SL_AUTO_CLEAR(buf) bare = sl_buf_upto(text.len);
-        struct sl_weighed again = w;
-        SL_TRY(tidy(text, &bare, err));
-        count(v, signatures, sl_buf_view(&bare), &again);
-        if (again.signers > 0) {
-            memcpy(ret->at + before, bare.at, bare.len);
-            ret->len = before + bare.len;
-            again.undone = true;
-            w = again;
+    SL_TRY(sl_letter_normalise(file, ret, &result.was_normalised, err));
+    struct sl_view text = { ret->at + start, ret->len - start };
+    count_valid_signatures(signers, signatures, text, &result);
+    if (result.valid_count == 0 && any_signature_has_status(&result, SL_SIGNATURE_OTHER_TEXT)) {
+        SL_AUTO_CLEAR(buf) stripped = sl_buf_upto(text.len);
+        struct sl_verify_result retry = result;
+        SL_TRY(strip_trailing_whitespace(text, &stripped, err));
+        count_valid_signatures(signers, signatures, sl_buf_view(&stripped), &retry);
+        if (retry.valid_count > 0) {
+            memcpy(ret->at + start, stripped.at, stripped.len);
+            ret->len = start + stripped.len;
+            retry.was_normalised = true;
+            result = retry;
         }
     }
-    w.as = judge(&w, v->own);
-    find_heirs(v, (struct sl_view){ ret->at + before, ret->len - before }, &w);
-    *weighed = w;
+    result.outcome = decide_outcome(&result, signers->is_personal);
+    detect_successor_signers(signers, (struct sl_view){ ret->at + start, ret->len - start },
+                             &result);
+    *verification = result;
     return SL_OK;
 }
 
-sl_rc sl_letter_weigh(const struct sl_voice_file *v, struct sl_view file,
-                      const struct sl_view signatures[SL_TRUSTEES_MAX], struct sl_buf *letter,
-                      struct sl_weighed *ret, struct sl_err *err)
+sl_rc sl_verify_signed_letter(const struct sl_signers_file *signers, struct sl_view file,
+                              const struct sl_view signatures[SL_TRUSTEES_MAX],
+                              struct sl_buf *letter, struct sl_verify_result *ret,
+                              struct sl_err *err)
 {
-    size_t before = letter->len;
-    struct sl_weighed w;
+    size_t start = letter->len;
+    struct sl_verify_result result;
 
-    SL_TRY(sl_text_weigh(v, file, signatures, letter, &w, err));
-    if (sl_weighed_rc(&w) == SL_OK) /* TEXT-4: not before */
-        SL_TRY(sl_letter_judge((struct sl_view){ letter->at + before, letter->len - before }, err));
-    *ret = w;
+    SL_TRY(sl_verify_signed_text(signers, file, signatures, letter, &result, err));
+    if (sl_verify_result_to_rc(&result) == SL_OK) /* TEXT-4: not before */
+        SL_TRY(
+            sl_letter_validate((struct sl_view){ letter->at + start, letter->len - start }, err));
+    *ret = result;
     return SL_OK;
 }
 
-void sl_weighed_sentence(const struct sl_weighed *w, char ret[SL_WEIGHED_TEXT])
+void sl_verify_describe_result(const struct sl_verify_result *result,
+                               char ret[SL_VERIFY_SENTENCE_SIZE])
 {
-    const char *says = "";
+    const char *sentence = "";
 
-    switch (w->as) {
-    case SL_WEIGHED_MAKERS:
-        (void)snprintf(ret, SL_WEIGHED_TEXT,
-                       _("Signed by the film-makers: %u of %u signed this text."), w->signers,
-                       w->count);
+    switch (result->outcome) {
+    case SL_VERIFY_FILMMAKERS:
+        (void)snprintf(ret, SL_VERIFY_SENTENCE_SIZE,
+                       _("Signed by the film-makers: %u of %u signed this text."),
+                       result->valid_count, result->count);
         return;
-    case SL_WEIGHED_TOO_FEW:
+    case SL_VERIFY_TOO_FEW:
         (void)snprintf(
-            ret, SL_WEIGHED_TEXT,
+            ret, SL_VERIFY_SENTENCE_SIZE,
             _("Not a statement of the film-makers: it has only %u of the %u signatures needed."),
-            w->signers, w->need);
+            result->valid_count, result->need);
         return;
-    case SL_WEIGHED_PERSON:
-        says = _("Signed by the person to whom this page or signers file belongs.");
+    case SL_VERIFY_PERSON:
+        sentence = _("Signed by the person to whom this page or signers file belongs.");
         break;
-    case SL_WEIGHED_ALTERED:
-        says =
+    case SL_VERIFY_ALTERED:
+        sentence =
             _("This text is not the one that they signed: it differs from the signers' original.");
         break;
-    case SL_WEIGHED_DAMAGED:
-        says = _("No signature arrived intact. Get new copies of the text and its signatures.");
+    case SL_VERIFY_DAMAGED:
+        sentence = _("No signature arrived intact. Get new copies of the text and its signatures.");
         break;
-    case SL_WEIGHED_STRANGERS:
-        says = _("Not signed by the people who gave you this page or signers file. Somebody may be "
-                 "pretending to be them. Call them.");
+    case SL_VERIFY_UNKNOWN_SIGNERS:
+        sentence =
+            _("Not signed by the people who gave you this page or signers file. Somebody may be "
+              "pretending to be them. Call them.");
         break;
-    case SL_WEIGHED_HEIRS:
+    case SL_VERIFY_SUCCESSOR:
         (void)snprintf(
-            ret, SL_WEIGHED_TEXT,
+            ret, SL_VERIFY_SENTENCE_SIZE,
             _("The film-makers have new signing keys. Call somebody whom you already know, compare "
               "the fingerprint %s, then keep the new signers file (VOICE.txt)."),
-            w->heirs);
+            result->successor_fingerprint);
         return;
-    case SL_WEIGHED_TORN:
-        says = _("Two different sets of new signing keys were signed, so somebody else has the "
-                 "film-makers' old keys. Trust neither set. Call the film-makers.");
+    case SL_VERIFY_RIVAL_SUCCESSORS:
+        sentence = _("Two different sets of new signing keys were signed, so somebody else has the "
+                     "film-makers' old keys. Trust neither set. Call the film-makers.");
         break;
     }
-    (void)snprintf(ret, SL_WEIGHED_TEXT, "%s", says);
+    (void)snprintf(ret, SL_VERIFY_SENTENCE_SIZE, "%s", sentence);
 }
 
-sl_rc sl_weighed_rc(const struct sl_weighed *w)
+sl_rc sl_verify_result_to_rc(const struct sl_verify_result *result)
 {
-    if (w->as == SL_WEIGHED_MAKERS || w->as == SL_WEIGHED_PERSON)
+    if (result->outcome == SL_VERIFY_FILMMAKERS || result->outcome == SL_VERIFY_PERSON)
         return SL_OK;
-    if (w->as == SL_WEIGHED_HEIRS)
+    if (result->outcome == SL_VERIFY_SUCCESSOR)
         return SL_E_UNSAFE;
-    return w->as == SL_WEIGHED_DAMAGED ? SL_E_BROKEN : SL_E_REFUSED;
+    return result->outcome == SL_VERIFY_DAMAGED ? SL_E_BROKEN : SL_E_REFUSED;
 }
 
-void sl_weighed_stranger(struct sl_view voice, char ret[SL_WEIGHED_TEXT])
+void sl_verify_describe_unconfirmed(struct sl_view signers, char ret[SL_VERIFY_SENTENCE_SIZE])
 {
-    char digits[SL_VOICE_DIGITS_TEXT];
+    char fingerprint[SL_SIGNERS_FINGERPRINT_TEXT];
 
-    sl_voice_digits(voice, digits);
-    (void)snprintf(ret, SL_WEIGHED_TEXT,
+    sl_signers_fingerprint(signers, fingerprint);
+    (void)snprintf(ret, SL_VERIFY_SENTENCE_SIZE,
                    _("Intact. You know who signed it only if you got this fingerprint from another "
                      "source: %s"),
-                   digits);
+                   fingerprint);
 }

@@ -6,4 +6,4 @@
 
 enum { MADV_HUGEPAGE = 1, MADV_NOHUGEPAGE, MADV_DONTNEED };
 
-int madvise(void *at, size_t bytes, int advice);
+int madvise(void *address, size_t bytes, int advice);

@@ -15,4 +15,4 @@ typedef long long time_t;
 #define strerrordesc_np strerror
 
 void qsort_r(void *base, __SIZE_TYPE__ count, __SIZE_TYPE__ size,
-             int (*compare)(const void *, const void *, void *), void *context);
+             int (*compare)(const void *, const void *, void *), void *ctx);
