@@ -24,7 +24,8 @@ void sl_crypto_abort_unless(bool succeeded)
 __attribute__((import_module("page"), import_name("random"))) void page_random(void *to,
                                                                                size_t count);
 
-/* libsodium's own would look for a device. */
+/* Replaces libsodium's randombytes_buf(), which would look for a random device that a page
+ * lacks. */
 void randombytes_buf(void *const to, const size_t count)
 {
     page_random(to, count);
@@ -49,7 +50,8 @@ sl_rc sl_sha256_new(struct sl_sha256 **ret, struct sl_err *err)
 
 void sl_sha256_restart(struct sl_sha256 *hash)
 {
-    (void)crypto_hash_sha256_init(&hash->state); /* always 0, as all of them */
+    /* libsodium's SHA-256 functions always return 0. */
+    (void)crypto_hash_sha256_init(&hash->state);
 }
 
 void sl_sha256_update(struct sl_sha256 *hash, struct sl_view in)
@@ -104,7 +106,7 @@ void sl_hmac_sha256_of_pieces(struct sl_view key, struct sl_view prefix,
     (void)crypto_auth_hmacsha256_final(&state, ret);
 }
 
-/* RFC 5869 over that HMAC: Debian 12's libsodium has no call for it. */
+/* Implements HKDF (RFC 5869) with HMAC, because Debian 12's libsodium has no HKDF. */
 void sl_hkdf_sha256(struct sl_view key, struct sl_view salt, struct sl_view info, uint8_t *ret,
                     size_t count)
 {

@@ -17,7 +17,8 @@ static struct {
 } inputs[PAGE_INPUT_SLOTS];
 static struct sl_buf results = { .limit = RESULTS_MAX };
 
-/* What assert() ends in: libc's own would write to a file, and a page has none. */
+/* A failed assert() calls this. The C library's version would write to stderr, which a page
+ * lacks. */
 _Noreturn void __assert_fail(const char *condition, const char *file, int line,
                              const char *function)
 {
@@ -28,7 +29,7 @@ _Noreturn void __assert_fail(const char *condition, const char *file, int line,
     abort();
 }
 
-/* A page has no environment, and libc's time would look for a zone there. */
+/* The C library's time functions look for the time zone in the environment, which a page lacks. */
 char *getenv(const char *name)
 {
     (void)name;
@@ -37,12 +38,12 @@ char *getenv(const char *name)
 
 /* ---- called by common.js ---- */
 
-/* Forget what was given and told. */
+/* Discards the inputs and results of the previous call. */
 PAGE_CALL(page_anew)
 {
     for (size_t i = 0; i < PAGE_INPUT_SLOTS; i++) {
         if (inputs[i].at != NULL)
-            explicit_bzero(inputs[i].at, inputs[i].len); /* it may have been a passphrase */
+            explicit_bzero(inputs[i].at, inputs[i].len); /* The input may be a passphrase. */
         free(inputs[i].at);
         inputs[i].at = NULL;
         inputs[i].len = 0;
@@ -50,7 +51,7 @@ PAGE_CALL(page_anew)
     sl_buf_clear(&results);
 }
 
-/* Room for a file, which the script fills. */
+/* Allocates the buffer of an input slot. The script then fills it. */
 __attribute__((export_name("page_room"))) uint8_t *page_room(unsigned slot, size_t bytes)
 {
     if (slot >= PAGE_INPUT_SLOTS || inputs[slot].at != NULL)
@@ -72,7 +73,7 @@ __attribute__((export_name("page_told_bytes"))) size_t page_told_bytes(void)
     return results.len;
 }
 
-/* Room for a translated sentence, which stays. */
+/* Allocates a buffer for a translated message. The buffer is never freed. */
 __attribute__((export_name("page_word_room"))) char *page_word_room(size_t bytes)
 {
     char *buffer = malloc(bytes);
@@ -82,14 +83,14 @@ __attribute__((export_name("page_word_room"))) char *page_word_room(size_t bytes
     return buffer;
 }
 
-/* ---- called by the pages' C ---- */
+/* ---- called by the C code of the pages ---- */
 
 struct sl_view page_get_input(unsigned slot)
 {
     return (struct sl_view){ inputs[slot].at, inputs[slot].len };
 }
 
-/* Its length in four bytes, and the bytes. */
+/* Appends the length of `in` to the results as four bytes, and then its content. */
 static void append_length_prefixed(struct sl_view in)
 {
     uint32_t len = (uint32_t)in.len;

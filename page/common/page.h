@@ -12,7 +12,7 @@
 
 #define PAGE_INPUT_SLOTS 40u
 
-/* Returns the input in slot `slot`. `at` is NULL if none was given; for an empty file it is not
+/* Returns the input in `slot`. Its `at` is NULL if no input was given; for an empty file it is not
  * NULL. */
 struct sl_view page_get_input(unsigned slot);
 

@@ -26,8 +26,9 @@ static sl_rc start_age_writer(const struct sl_age_recipient *recipient, bool arm
     return rc;
 }
 
-/* For the recipient ("age1...") at place 0. Where something lies at place 1, it becomes letters
- * that can be pasted. Tells "wrong" where that is no recipient. */
+/* Starts encrypting to the recipient ("age1...") in input slot 0. If slot 1 is set, the output has
+ * ASCII armor, so that it can be pasted. Reports the error "recipient" if the recipient is
+ * invalid. */
 PAGE_CALL(page_seal)
 {
     struct sl_age_recipient recipient;
@@ -40,7 +41,8 @@ PAGE_CALL(page_seal)
         page_report_text("wrong", "failed");
 }
 
-/* It goes on with what is at place 0. Tells "sealed". */
+/* Encrypts the next piece, from input slot 0, and reports the ciphertext under the name
+ * "sealed". */
 PAGE_CALL(page_seal_put)
 {
     struct sl_view in = page_get_input(0);
@@ -49,7 +51,7 @@ PAGE_CALL(page_seal_put)
     report_ciphertext(sl_age_writer_push(writer, in, &ciphertext, NULL), &ciphertext);
 }
 
-/* It ends. Tells the rest of "sealed". */
+/* Finishes the age file, and reports the remaining ciphertext under the name "sealed". */
 PAGE_CALL(page_seal_end)
 {
     SL_AUTO_CLEAR(buf) ciphertext = sl_buf_upto(2 * SL_AGE_STREAM_SLACK);

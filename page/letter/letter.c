@@ -10,10 +10,10 @@
 #include "signing/verify.h"
 #include "text/text.h"
 
-enum { SLOT_SIGNERS, SLOT_LETTER }; /* signature i lies i places behind the letter */
+enum { SLOT_SIGNERS, SLOT_LETTER }; /* Signature i is in input slot SLOT_LETTER + i. */
 enum { SLOT_NAME, SLOT_CONTACT };
 
-#define FIELD_BYTES_MAX 65536u /* bytes of a field that are looked at */
+#define FIELD_BYTES_MAX 65536u /* size of the buffer for one form field */
 
 static struct {
     bool is_verified;
@@ -22,7 +22,9 @@ static struct {
 
 /* ---- the letter ---- */
 
-/* LETTER-1. Tells "letter", "names" and "recipient"; or "wrong", and then nothing of it: TEXT-4. */
+/* Verifies the letter's signatures (LETTER-1), and reports "letter", "names" and "recipient" to the
+ * script. If too few trustees signed, it reports only an error, because unverified content must not
+ * be shown (TEXT-4). */
 PAGE_CALL(page_letter)
 {
     SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
@@ -50,9 +52,10 @@ PAGE_CALL(page_letter)
     page_report_text("recipient", recipient);
 }
 
-/* ---- a name ---- */
+/* ---- the signer's name ---- */
 
-/* What keyboards and address books put around a name or a number, and nobody sees, is left out. */
+/* Reads and validates a field. It drops the spaces and invisible marks that keyboards and address
+ * books put around a name or a phone number. */
 static enum sl_joint_fault read_form_field(unsigned slot, struct sl_buf *ret)
 {
     SL_AUTO_CLEAR(buf) normalised = sl_buf_upto(FIELD_BYTES_MAX);
@@ -91,7 +94,8 @@ static bool read_field_or_report(unsigned slot, struct sl_buf *ret)
     return false;
 }
 
-/* Tells "plain", which is to be sealed (LETTER-2); or "wrong", and in which "field". */
+/* Builds the fixed-size record of a signer's name (LETTER-2), and reports it as "plain" for the
+ * script to encrypt. For invalid input, it reports an error code and the field's name. */
 PAGE_CALL(page_name)
 {
     SL_AUTO_CLEAR(buf) name = sl_buf_upto(FIELD_BYTES_MAX), contact = sl_buf_upto(FIELD_BYTES_MAX);

@@ -14,11 +14,12 @@
 static struct {
     struct sl_age_reader *reader;
     uint64_t file_bytes;
-    bool armored, has_output; /* the file is text; something of the clip came out */
-    const char *error_code;   /* what it means when the next step fails */
+    bool armored, has_output; /* the file has ASCII armor; some plaintext was produced */
+    const char *error_code;   /* the code to report if the next step fails */
 } clip;
 
-/* How long the payload is, at least: in armor 48 bytes take a line of 64 and its end. */
+/* Estimates the smallest size of the payload. In ASCII armor, 48 bytes take a line of 64 characters
+ * and a line ending. */
 static uint64_t min_payload_bytes(size_t header_len)
 {
     uint64_t binary_bytes = clip.armored ? clip.file_bytes / 66 * 48 : clip.file_bytes;
@@ -49,7 +50,7 @@ void trustee_forget_clip(void)
     clip.reader = NULL;
 }
 
-/* Begin with a file of as many bytes as the number at place 0 says. */
+/* Starts decrypting a clip. Input slot 0 holds the size of the encrypted file. */
 PAGE_CALL(page_clip)
 {
     static const struct sl_age_key_provider key_provider = { .unwrap_key = decrypt_clip_header };
@@ -61,8 +62,9 @@ PAGE_CALL(page_clip)
     (void)trustee_ok_or_report(sl_age_reader_new(&key_provider, &clip.reader, NULL), "failed");
 }
 
-/* Invitations are sealed to the same key. Who takes one for a clip must not be led to save it open:
- * what the program writes begins with SL and a word, and a newline ends that within eight bytes. */
+/* Invitations are encrypted to the same key as clips. A user who mistakes one for a clip must not
+ * be led to save it decrypted. Safelight's own formats begin with "SL", a name and a newline,
+ * within eight bytes. */
 static bool has_safelight_magic(struct sl_view plaintext)
 {
     return plaintext.len >= 8 && memcmp(plaintext.at, "SL", 2) == 0 &&
@@ -80,7 +82,8 @@ static void report_plaintext(sl_rc rc, struct sl_view plaintext)
         page_report("plain", plaintext);
 }
 
-/* The file goes on with what is at place 0. Tells "plain": what can be read by now. */
+/* Decrypts the next piece of the file, from input slot 0. Reports the plaintext that is ready as
+ * "plain". */
 PAGE_CALL(page_clip_put)
 {
     struct sl_view in = page_get_input(0);
@@ -92,7 +95,8 @@ PAGE_CALL(page_clip_put)
     report_plaintext(rc, sl_buf_view(&plaintext));
 }
 
-/* The file ends. Tells the rest; where nothing is wrong, all of it was whole. */
+/* Finishes decrypting, and reports the remaining plaintext. If no error is reported, the whole clip
+ * is intact. */
 PAGE_CALL(page_clip_end)
 {
     SL_AUTO_CLEAR(buf) plaintext = sl_buf_upto(SL_AGE_STREAM_SLACK);

@@ -13,9 +13,10 @@
 #include "text/text.h"
 #include "trustee/trustee.h"
 
-/* ---- telling ---- */
+/* ---- reporting a motion to the script ---- */
 
-/* One of those who are named: who it is, and the six words that are compared with them. */
+/* Reports one person whom the motion proposes: the alias, and the verification code to compare with
+ * that person. */
 static void report_candidate(unsigned number, const char *alias, const char *code)
 {
     char name[32], numbers[SL_WORDS_TEXT];
@@ -53,8 +54,9 @@ static void report_proposed_admin(const struct sl_motion_text *motion)
     report_candidate(1, motion->new_admin.alias, code);
 }
 
-/* ---- reading ---- */
+/* ---- parsing a motion ---- */
 
+/* Returns NULL if this trustee's quorum can vote on the motion, and otherwise an error code. */
 static const char *read_and_check_motion(struct sl_view input, struct sl_motion_text *motion)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX),
@@ -76,10 +78,12 @@ static const char *read_and_check_motion(struct sl_view input, struct sl_motion_
     return motion->epoch == current_trustee.quorum.epoch ? NULL : "not-yours-to-order";
 }
 
-/* Look at the order at place 0: tells who is to be what. */
+/* Parses the motion in input slot 0, and reports the administrator or the trustees that it
+ * proposes. */
 PAGE_CALL(page_order)
 {
-    struct sl_motion_text *motion = calloc(1, sizeof *motion); /* some 10 KiB */
+    /* A motion takes about 10 KiB, so it is not put on the stack. */
+    struct sl_motion_text *motion = calloc(1, sizeof *motion);
     const char *error_code = motion != NULL ? NULL : "memory";
 
     if (error_code == NULL)

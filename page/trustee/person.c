@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * A person's identity in safelight.html: the contact file, the passphrase, the key file and the
- * recovery phrase. The formats are those of a home (home/identity.c).
+ * recovery phrase. The formats are those of a key folder (home/identity.c).
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,7 +22,7 @@
 
 struct trustee current_trustee;
 
-/* ---- telling ---- */
+/* ---- reporting results to the script ---- */
 
 void trustee_report_error(const char *code)
 {
@@ -77,7 +77,7 @@ void trustee_report_name(void)
 
 /* ---- a new person ---- */
 
-/* Whoever was here is gone. */
+/* Erases the keys and all other state of the current user. */
 PAGE_CALL(page_forget)
 {
     trustee_forget_clip();
@@ -105,7 +105,8 @@ static sl_rc generate_identity_and_contact(struct sl_err *err)
     return SL_OK;
 }
 
-/* The person of this name: at place 0. */
+/* Generates the keys of a new person, whose name is in input slot 0, and reports the contact
+ * file. */
 PAGE_CALL(page_person)
 {
     struct sl_view name = page_get_input(0);
@@ -119,7 +120,7 @@ PAGE_CALL(page_person)
 
 /* ---- the passphrase ---- */
 
-/* One that nobody guesses. */
+/* Generates a random passphrase, and reports it to the script. */
 PAGE_CALL(page_draw)
 {
     char passphrase[SL_VERIFICATION_CODE_BYTES];
@@ -142,7 +143,7 @@ static sl_rc encrypt_identity(const struct sl_secret *passphrase, struct sl_err 
                                   err);
 }
 
-/* The passphrase at place 0 locks the key file. */
+/* Encrypts the identity with the passphrase in input slot 0, and reports the resulting key file. */
 PAGE_CALL(page_lock)
 {
     SL_AUTO_FREE(secret) *passphrase = NULL;
@@ -157,7 +158,8 @@ PAGE_CALL(page_lock)
 
 /* ---- the key file ---- */
 
-/* NULL: it asks for a passphrase, as the identity does. */
+/* Returns NULL if the age file is encrypted with a passphrase, as an identity must be. Otherwise
+ * returns an error code. */
 static const char *check_identity_header(struct sl_view file)
 {
     size_t header_len = 0;
@@ -182,6 +184,7 @@ static void read_person_name(struct sl_view identity)
         memcpy(current_trustee.name, line.at + skip, line.len - skip);
 }
 
+/* Uses the passphrase in input slot 1. Returns NULL on success, and otherwise an error code. */
 static const char *decrypt_identity(struct sl_view encrypted)
 {
     SL_AUTO_FREE(secret) *passphrase = NULL, *text = NULL;
@@ -202,7 +205,8 @@ static const char *decrypt_identity(struct sl_view encrypted)
     return NULL;
 }
 
-/* The identity comes first, and an invitation that was accepted behind it. */
+/* A key file holds up to two age files: first the identity, then the invitation that was accepted.
+ * Returns NULL on success, and otherwise an error code. */
 static const char *load_key_file_part(struct sl_view encrypted)
 {
     const char *error_code = NULL;
@@ -216,8 +220,8 @@ static const char *load_key_file_part(struct sl_view encrypted)
     return error_code == NULL || strcmp(error_code, "memory") == 0 ? error_code : "key-cut";
 }
 
-/* Open the key file at place 0 with the passphrase at place 1. Tells "trustee" where an invitation
- * lies in it. */
+/* Decrypts the key file in input slot 0 with the passphrase in slot 1. Reports "trustee" if the
+ * file contains an invitation. */
 PAGE_CALL(page_unlock)
 {
     sl_rc rc = SL_OK;
@@ -239,9 +243,9 @@ PAGE_CALL(page_unlock)
         page_report_text("trustee", "");
 }
 
-/* ---- paper ---- */
+/* ---- the recovery phrase ---- */
 
-/* Tells "paper": the 24 numbers. */
+/* Reports the recovery phrase, as 24 numbers, under the name "paper". */
 PAGE_CALL(page_paper)
 {
     SL_AUTO_FREE(secret) *key = NULL;
@@ -261,7 +265,8 @@ PAGE_CALL(page_paper)
     sl_wipe(text, sizeof text);
 }
 
-/* What was typed, as numbers: false, and told, where that cannot be. WORDS-1, WORDS-2 */
+/* Converts a typed phrase of words, prefixes or numbers to 24 numbers (WORDS-1). On failure, it
+ * reports the error with the position of the wrong word (WORDS-2), and returns false. */
 static bool parse_recovery_phrase(struct sl_view text, unsigned ret[SL_RECOVERY_PHRASE_LENGTH])
 {
     struct sl_phrase_sheet sheet = { 0 };
@@ -282,7 +287,8 @@ static bool parse_recovery_phrase(struct sl_view text, unsigned ret[SL_RECOVERY_
     return complete;
 }
 
-/* Be the person of the numbers at place 0, or of the words that stand for them. */
+/* Recreates the identity from the recovery phrase in input slot 0, which may be words or
+ * numbers. */
 PAGE_CALL(page_recover)
 {
     unsigned numbers[SL_RECOVERY_PHRASE_LENGTH] = { 0 };

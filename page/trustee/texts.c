@@ -14,10 +14,10 @@
 #include "trustee/trustee.h"
 
 static struct {
-    struct sl_buf text; /* as it will be signed */
+    struct sl_buf text; /* the exact bytes that will be signed */
     struct sl_text_class class;
     struct sl_signers_file signers;
-    struct sl_buf letter; /* that a list of names belongs to */
+    struct sl_buf letter; /* if the text is a list of names, its joint letter */
     bool checked;         /* the text has passed every check */
 } signing;
 
@@ -58,7 +58,7 @@ static sl_rc report_text_kind(struct sl_view text, const struct sl_text_class *c
     return SL_OK;
 }
 
-/* The code of the page's sentence for a text that nobody may sign. */
+/* Returns the error code, which selects a message in the page, for a text that nobody may sign. */
 static const char *choose_refusal_code(struct sl_view text, enum sl_text_kind kind)
 {
     if (kind == SL_KIND_MOTION)
@@ -70,7 +70,8 @@ static const char *choose_refusal_code(struct sl_view text, enum sl_text_kind ki
     return kind == SL_KIND_LOOKALIKE ? "lookalike" : "not-text";
 }
 
-/* Append the text in the file at place 0, as it is signed. */
+/* Appends the text from input slot 0 in the form that is signed: in UTF-8, and without a mail
+ * program's changes. */
 static sl_rc read_input_text(struct sl_buf *ret)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX);
@@ -80,7 +81,8 @@ static sl_rc read_input_text(struct sl_buf *ret)
     return sl_letter_normalise(sl_buf_view(&file), ret, &was_repaired, NULL);
 }
 
-/* Look at the text at place 0: tells what it is, what is compared aloud, and all of it. */
+/* Validates the text in input slot 0. Reports its kind, the fingerprint that people compare aloud,
+ * and its content. */
 PAGE_CALL(page_text)
 {
     struct sl_text_class *class = &signing.class;
@@ -111,7 +113,7 @@ PAGE_CALL(page_text)
     page_report("text", text);
 }
 
-/* ---- the voice in which it is signed ---- */
+/* ---- the signers file ---- */
 
 static sl_rc get_trustee_signing_key(struct sl_sign_key *ret)
 {
@@ -122,7 +124,8 @@ static sl_rc get_trustee_signing_key(struct sl_sign_key *ret)
                                          NULL);
 }
 
-/* Look at the VOICE.txt at place 0. Of its lines only this trustee's own can be known here. */
+/* Validates the signers file (VOICE.txt) in input slot 0. Of the keys in it, the page can check
+ * only this trustee's own. */
 PAGE_CALL(page_text_voice)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_SIGNERS_FILE_MAX);
@@ -143,9 +146,10 @@ PAGE_CALL(page_text_voice)
         sl_secret_free(key.bytes);
 }
 
-/* ---- the letter that a list of names belongs to: LETTER-11 ---- */
+/* ---- the joint letter that a list of names belongs to (LETTER-11) ---- */
 
-/* The page remembers nothing, so it is given the letter at place 0. */
+/* Checks the list of names against its joint letter. The page stores nothing between uses, so the
+ * user supplies the letter in input slot 0. */
 PAGE_CALL(page_list_letter)
 {
     const struct sl_joint_list *list = &signing.class.list;
@@ -165,8 +169,8 @@ PAGE_CALL(page_list_letter)
         sl_joint_list_check(current_trustee.vault, list, &class.promise, NULL), "bad-list");
 }
 
-/* Anybody can write a letter with a lower number. This trustee's own signature, or enough of the
- * others', must be among the files at place 0 and after. */
+/* Anybody could write a joint letter that requires fewer names. So the input files must contain
+ * this trustee's own signature of the letter, or those of a quorum. */
 PAGE_CALL(page_list_letter_signed)
 {
     uint32_t signer_mask = 0;
@@ -181,7 +185,7 @@ PAGE_CALL(page_list_letter_signed)
             if (sl_ssh_sign_verify(&found[i], sl_buf_view(&signing.letter)))
                 signer_mask |= 1u << sl_signature_signer_number(&signing.signers, &found[i]);
     }
-    signer_mask &= ~1u; /* number 0 is a stranger */
+    signer_mask &= ~1u; /* Bit 0 stands for keys that are not in the signers file. */
     signing.checked = (signer_mask >> current_trustee.share.number & 1) != 0 ||
                       (unsigned)__builtin_popcount(signer_mask) >= signing.signers.need;
     if (!signing.checked)

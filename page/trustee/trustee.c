@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Accepts invitations and answers unlock requests in safelight.html. The steps are those of
- * join/accept.c and requests/answer.c. The page has no journal, so it knows only the
- * invitation and the LOCKER text.
+ * join/accept.c and requests/answer.c. The page has no journal, so it knows lockers only from the
+ * invitation and from the LOCKER text that is attached to a request.
  */
 #include "trustee/trustee.h"
 
@@ -23,7 +23,8 @@
 
 /* ---- an invitation ---- */
 
-struct decrypted_invitation { /* views of `in` point into `plaintext` */
+/* The views in `fields` point into `plaintext`. */
+struct decrypted_invitation {
     struct sl_secret *plaintext;
     struct sl_invitation fields;
     struct sl_setup_entry setup;
@@ -68,7 +69,8 @@ static const char *decrypt_invitation(struct sl_view encrypted,
         return "for-another";
     if (invitation->fields.role != SL_INVITED_TRUSTEE)
         return "not-trustee";
-    /* What others hand on wants the journal's word, which a page cannot ask for (BACK-2). */
+    /* An invitation that another person passed on must be checked against the journal (BACK-2). A
+     * page cannot read the journal, so it refuses such an invitation. */
     bool is_self_issued =
         sl_constant_time_equal(own_public_key, invitation->fields.signer, sizeof own_public_key) &&
         invitation->fields.share.len > 0;
@@ -92,7 +94,7 @@ static const char *decrypt_and_store_invitation(struct sl_view encrypted,
 
 const char *trustee_load_invitation(struct sl_view encrypted, char *code)
 {
-    /* too large for a page's stack */
+    /* The struct is too large for a page's stack. */
     struct decrypted_invitation *invitation = calloc(1, sizeof *invitation);
     const char *error_code = "memory";
 
@@ -109,8 +111,8 @@ const char *trustee_load_invitation(struct sl_view encrypted, char *code)
     return error_code;
 }
 
-/* Look at the invitation at place 0. An old key file has one, too, behind what its passphrase
- * locks. */
+/* Loads the invitation in input slot 0. The input may be an old key file, in which the invitation
+ * follows the encrypted identity, so every age file in it is tried. */
 PAGE_CALL(page_invitation)
 {
     char code[SL_VERIFICATION_CODE_BYTES];
@@ -135,7 +137,8 @@ PAGE_CALL(page_invitation)
     page_report_number("count", current_trustee.quorum.count);
 }
 
-/* Accept it: tells the text for the maker, and the key file with the invitation in it. */
+/* Accepts the loaded invitation. Reports the acknowledgement for the administrator, and the key
+ * file, which now includes the invitation. */
 PAGE_CALL(page_accept)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto((size_t)SL_ACK_TEXTS * SL_ARMOR_TEXT_MAX);
@@ -148,16 +151,16 @@ PAGE_CALL(page_accept)
     trustee_report_key_file();
 }
 
-/* ---- a request ---- */
+/* ---- an unlock request ---- */
 
 static struct {
     struct sl_request request;
     struct sl_locker_key encrypted_key;
-    struct sl_locker_text text; /* if the invitation does not have the locker */
-    int locker_index;           /* in the invitation, or -1 */
+    struct sl_locker_text text; /* describes the locker if the invitation does not list it */
+    int locker_index;           /* index among the invitation's lockers, or -1 */
 } pending;
 
-/* What stands in a text where no request does. */
+/* For a message that holds no request, returns an error code that says what it holds instead. */
 static const char *classify_non_request(struct sl_view message)
 {
     SL_AUTO_CLEAR(buf) other = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX);
@@ -173,7 +176,8 @@ static const char *classify_non_request(struct sl_view message)
     return "not-request";
 }
 
-/* Everything that a trustee's program checks before it computes anything with C. */
+/* Makes all the checks that must pass before the trustee's share is applied to the encrypted locker
+ * key. Returns NULL if they pass, and otherwise an error code. */
 static const char *validate_unlock_request(struct sl_view bytes, struct sl_view message)
 {
     const struct sl_vault *vault = current_trustee.vault;
@@ -210,7 +214,8 @@ static void report_unix_time(const char *name, int64_t seconds)
     page_report_text(name, text);
 }
 
-/* LTEXT-5: only what the statement itself signs. */
+/* Reports the statement's day and author, but only as far as the statement itself commits to them
+ * (LTEXT-5). */
 static void report_statement(const struct sl_locker_text *locker_text)
 {
     char id[SL_HEX_LEN(SL_ID_BYTES) + 1] = "", code[SL_VERIFICATION_CODE_BYTES],
@@ -309,7 +314,8 @@ static sl_rc write_encrypted_answer(bool approve, struct sl_buf *text, struct sl
     return sl_armor_text_write(SL_ARMOR_TEXT_ANSWER, sl_buf_view(&encrypted), text, err);
 }
 
-/* Answer the request that was looked at last: yes where place 0 has something. */
+/* Answers the request that page_request() validated last. The answer is an approval if input slot 0
+ * is not empty, and otherwise a refusal. */
 PAGE_CALL(page_answer)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ARMOR_TEXT_MAX);

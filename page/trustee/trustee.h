@@ -10,9 +10,9 @@
 #include "quorum/quorum.h"
 
 struct trustee {
-    char name[128];                   /* "" if the key was restored from paper */
+    char name[128];                   /* "" if the key came from a recovery phrase */
     struct sl_age_identity *identity; /* NULL until a key is loaded */
-    struct sl_buf encrypted_identity; /* `identity`, encrypted with the passphrase, in armor */
+    struct sl_buf encrypted_identity; /* encrypted with the passphrase, in armor */
     struct sl_buf invitation; /* encrypted to `identity`, in armor; empty until one is accepted */
     struct sl_vault *vault;   /* the content of that invitation */
     struct sl_quorum quorum;

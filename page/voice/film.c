@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Verifies a film's folder in voice.html. First the signatures on its list are checked. Then the
- * script passes in each listed file, the unlisted files, and any withdrawal. The verdict comes
- * last. The steps are those of publish/release_check.c.
+ * Verifies a film's folder in voice.html. First the signatures of its release (RELEASE.txt) are
+ * checked. Then the script passes in each listed file, the unlisted files, and any withdrawal. The
+ * result comes last. The steps are those of publish/release_check.c.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,17 +17,17 @@
 
 static struct {
     struct sl_signers_file signers;
-    struct sl_release *release; /* NULL before enough have signed it: TEXT-4 */
+    struct sl_release *release; /* NULL until enough signatures are verified (TEXT-4) */
     uint8_t release_hash[SL_SHA256_BYTES];
     struct sl_sha256 *file_hasher;
     struct sl_release_facts facts;
     enum { FILE_INTACT, FILE_ALTERED, FILE_MISSING } file_states[SL_RELEASE_FILES_MAX];
-    char *found_as[SL_RELEASE_FILES_MAX]; /* the name under which it arrived; NULL: its own */
-    /* the first of each */
+    /* the other name under which each file was found; NULL: not renamed */
+    char *found_as[SL_RELEASE_FILES_MAX];
     char first_altered[ESCAPED_PATH_BYTES], first_unlisted[ESCAPED_PATH_BYTES];
 } film;
 
-/* ---- its list ---- */
+/* ---- the release ---- */
 
 static sl_rc verify_and_load_release(struct sl_err *err)
 {
@@ -54,8 +54,8 @@ static sl_rc verify_and_load_release(struct sl_err *err)
     return SL_OK;
 }
 
-/* Begin with RELEASE.txt and its signatures. Tells a "file" for each that is to be read, or why
- * none is. */
+/* Starts the check by verifying RELEASE.txt and its signatures. Reports a "file" for each file that
+ * the script must read, or an error. */
 PAGE_CALL(page_film)
 {
     struct sl_err err = { 0 };
@@ -74,9 +74,9 @@ PAGE_CALL(page_film)
         page_report_text("file", film.release->files[i].path);
 }
 
-/* ---- its files ---- */
+/* ---- the film's files ---- */
 
-/* The path that the script gave, ended by NUL. */
+/* Copies the path from input slot 0 into `ret` as a C string, and returns `ret`. */
 static const char *copy_input_path(char ret[SL_PATH_MAX + 1])
 {
     struct sl_view path = page_get_input(0);
@@ -90,15 +90,16 @@ PAGE_CALL(page_film_piece)
     sl_sha256_update(film.file_hasher, page_get_input(0));
 }
 
-/* The hash of all pieces since it was asked last. */
+/* Gets the hash of the pieces that page_film_piece() received, and restarts the hash for the next
+ * file. */
 static void finish_file_hash(uint8_t ret[SL_SHA256_BYTES])
 {
     sl_sha256_get_digest(film.file_hasher, ret);
     sl_sha256_restart(film.file_hasher);
 }
 
-/* The pieces since the last call were the file of this path; of one that is missing there were
- * none, and something lies at place 1. */
+/* Finishes a listed file, whose path is in input slot 0, and compares its hash with the release.
+ * The script sets slot 1 if the file is missing. */
 PAGE_CALL(page_film_file)
 {
     char path[SL_PATH_MAX + 1];
@@ -113,8 +114,8 @@ PAGE_CALL(page_film_file)
         page_get_input(1).at != NULL ? FILE_MISSING : FILE_ALTERED;
 }
 
-/* They were the file of this path, which the list does not name: a browser calls it "film (1).mov".
- * Tells a "theirs" for each missing one whose bytes these are. */
+/* Finishes an unlisted file, which may be a listed one that a browser renamed, as in "film
+ * (1).mov". Reports "theirs" for each missing file that has the same hash. */
 PAGE_CALL(page_film_stray)
 {
     uint8_t actual_hash[SL_SHA256_BYTES];
@@ -133,7 +134,8 @@ PAGE_CALL(page_film_stray)
     }
 }
 
-/* Whether the small file at place 1 is one of their signatures, and nothing else. */
+/* Returns whether the file in input slot 1 holds only a signature that names a key of the signers
+ * file. */
 static bool is_input_trustee_signature(void)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_TEXT_OUTPUT_MAX(page_get_input(1).len));
@@ -144,7 +146,8 @@ static bool is_input_trustee_signature(void)
            sl_signature_signer_number(&film.signers, &signature) != 0;
 }
 
-/* A file lies in the folder; a small one is given, too. */
+/* Counts a file in the folder if it does not belong to the release. Input slot 0 has its path, and
+ * slot 1 its content if the file is small. */
 PAGE_CALL(page_film_lies)
 {
     char path[SL_PATH_MAX + 1];
@@ -157,9 +160,10 @@ PAGE_CALL(page_film_lies)
         (void)sl_message_escape(page_get_input(0), film.first_unlisted, sizeof film.first_unlisted);
 }
 
-/* ---- who wants it back, and the verdict ---- */
+/* ---- withdrawals and the final result ---- */
 
-/* Any text, at place 0. Tells "withdrawal" where it says that it takes this film back. */
+/* Reports "withdrawal" if the text in input slot 0 is a withdrawal of this release. Its signatures
+ * are checked later. */
 PAGE_CALL(page_film_withdrawal)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX),
@@ -176,8 +180,9 @@ PAGE_CALL(page_film_withdrawal)
         page_report_text("withdrawal", "");
 }
 
-/* What is too long for a text, or no UTF-8, was signed by nobody. An objection is the same text
- * whoever makes it, so none has to come. */
+/* Returns a bit mask of the trustees who signed the withdrawal or objection. A file that is too
+ * long or not valid text has no signers. Every trustee's objection has the same text, so that text
+ * is rebuilt here and need not be supplied. */
 static uint32_t find_withdrawal_signers(unsigned slot, const struct sl_withdrawal *expected)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX);
@@ -221,7 +226,7 @@ static void count_bad_files(void)
     }
 }
 
-/* Who plays them needs the names that they should have. */
+/* A person who plays the film needs to know the correct names of files that were renamed. */
 static void report_renamed_files(void)
 {
     char text[2 * ESCAPED_PATH_BYTES + 128];
@@ -236,7 +241,8 @@ static void report_renamed_files(void)
     }
 }
 
-/* Its files only where all of them are whole: what was altered is not shown. */
+/* Reports the release's details. The files are listed only if all are intact, so that an altered
+ * film is not offered for viewing. */
 static void report_release(void)
 {
     const struct sl_release *release = film.release;
@@ -251,7 +257,8 @@ static void report_release(void)
         page_report_text("whole", release->files[i].path);
 }
 
-/* WITHDRAWAL.txt and OBJECTION.txt with their signatures, where they lie there. */
+/* Reports the final result. The inputs are WITHDRAWAL.txt and OBJECTION.txt with their signatures,
+ * if the folder has them. */
 PAGE_CALL(page_film_verdict)
 {
     struct sl_release_facts *facts = &film.facts;

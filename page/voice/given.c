@@ -10,7 +10,9 @@
 
 static void get_named_signature_files(unsigned slot, struct sl_view ret[SL_TRUSTEES_MAX])
 {
-    static const uint8_t damaged[] = { '?' }; /* an empty file, or one that is far too long */
+    /* This invalid signature replaces a file that is empty or too long, so that the file is
+     * reported as damaged. */
+    static const uint8_t damaged[] = { '?' };
 
     for (unsigned i = 1; i <= SL_TRUSTEES_MAX; i++) {
         struct sl_view file = page_get_input(slot + i);
@@ -46,7 +48,8 @@ bool page_has_signature(const struct sl_signature_search *found)
     return false;
 }
 
-/* Any file, at place 0: the signatures in it, as they are given back at UNNAMED. */
+/* Reports the signatures in the file in input slot 0, in the form that the script later passes back
+ * in SLOT_OTHER_SIGNATURES. */
 PAGE_CALL(page_find_signatures)
 {
     struct sl_ssh_signature signatures[SL_TRUSTEES_MAX];

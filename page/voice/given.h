@@ -20,8 +20,8 @@ enum {
 
 _Static_assert(SLOTS_USED <= PAGE_INPUT_SLOTS, "places");
 
-/* Finds the signatures of the text in slot `slot`, whose content is `file`. The slots after it
- * hold the signatures that have the expected names. *ret borrows from `signers` and `file`. */
+/* Finds the signatures of the text in `slot`, whose content is `file`. The slots after it hold the
+ * signatures that have the expected names. *ret borrows from `signers` and `file`. */
 sl_rc page_collect_signatures(unsigned slot, const struct sl_signers_file *signers,
                               struct sl_view file, struct sl_signature_search *ret,
                               struct sl_err *err);

@@ -34,8 +34,8 @@ static sl_rc check_successor_signers(struct sl_view input, struct sl_err *err)
     return SL_OK;
 }
 
-/* One of the texts that were chosen, with its signatures; without one all are forgotten. What is no
- * voice says nothing here. */
+/* Checks whether one of the chosen texts is a signed successor of the signers file. Other texts
+ * have no effect. A call without a text discards the earlier results. */
 PAGE_CALL(page_later)
 {
     if (page_get_input(SLOT_LETTER).at == NULL)

@@ -14,7 +14,7 @@
 #include "text/text.h"
 #include "voice/given.h"
 
-/* ---- whose page this is ---- */
+/* ---- describing the signers file that is embedded in the page ---- */
 
 PAGE_CALL(page_voice)
 {
@@ -39,7 +39,7 @@ PAGE_CALL(page_voice)
         page_report_text("film", "");
 }
 
-/* ---- a letter ---- */
+/* ---- verifying a letter ---- */
 
 static void report_bad_signatures(const struct sl_verify_result *result)
 {
@@ -57,7 +57,8 @@ static void report_bad_signatures(const struct sl_verify_result *result)
     }
 }
 
-/* Nobody here works out a hash: a joint letter and its list show the same digits. */
+/* A joint letter and its list of names are shown with the same fingerprint, so that readers can
+ * match them without computing a hash. */
 static void report_joint_letter(struct sl_view letter)
 {
     struct sl_text_class class;
@@ -88,7 +89,8 @@ static void report_joint_letter(struct sl_view letter)
     page_report_text("joint-digits", fingerprint);
 }
 
-/* TEXT-4: only what enough have signed is shown. */
+/* Call this only after enough signatures are verified, because no other text may be shown
+ * (TEXT-4). */
 static void report_verified_letter(struct sl_view letter)
 {
     uint8_t hash[SL_SHA256_BYTES];

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the command needs of OpenSSL and libgcrypt beyond page/common/crypto.c: repeated HMAC from
- * libsodium, and the hashes of MHL manifests from libsodium and libmd.
+ * Replaces the parts of OpenSSL and libgcrypt that the command needs and page/common/crypto.c
+ * lacks: repeated HMAC, and the hashes of MHL manifests. It uses libsodium and libmd.
  */
 #include <md5.h>
 #include <sha1.h>

@@ -10,7 +10,8 @@
 #define IMPORT(name) __attribute__((import_module("page"), import_name(#name)))
 #define EXPORT(name) __attribute__((export_name(#name)))
 
-/* In the order of CALLS in worker.js. file_calls.js describes their arguments. */
+/* The operations of page_call(), in the same order as CALLS in worker.js. file_calls.js describes
+ * their arguments. */
 enum page_call {
     CALL_OPEN,
     CALL_CLOSE,
@@ -34,9 +35,10 @@ enum page_call {
 double page_call(enum page_call call, intptr_t a, intptr_t b, intptr_t c, intptr_t d,
                  double number);
 
-/* Milliseconds since 1970, or on the monotonic clock. */
+/* Returns the milliseconds since 1970 if `wall_clock` is set, and otherwise those of the monotonic
+ * clock. */
 IMPORT(now) double host_now(int wall_clock);
-/* Seconds that local time is ahead of UTC at this time. */
+/* Returns how many seconds local time is ahead of UTC at this time. */
 IMPORT(zone_offset) int host_zone_offset(double seconds);
 IMPORT(random) void host_random(void *to, size_t count);
 /* Ends the command at once, and reports `reason` as a defect. */

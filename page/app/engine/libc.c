@@ -56,7 +56,8 @@ static struct sort_state {
     void *ctx;
 } current_sort;
 
-/* A comparison may read a file, and another thread may start its own sort meanwhile. */
+/* Restores `current_sort` after each comparison: a comparison may read a file, and another thread
+ * may start its own sort meanwhile. */
 static int compare_with_ctx(const void *a, const void *b)
 {
     const struct sort_state saved = current_sort;
@@ -81,7 +82,7 @@ int isatty(int)
     return 0;
 }
 
-/* libxml2 asks for it only to find external files, which it never loads here. */
+/* libxml2 calls getcwd() only to find external files, which it never loads here. */
 char *getcwd(char *, size_t)
 {
     errno = ENOSYS;
@@ -119,12 +120,14 @@ __wasi_errno_t __wasi_fd_seek(__wasi_fd_t, __wasi_filedelta_t, __wasi_whence_t, 
     { return __WASI_ERRNO_BADF; }
 /* clang-format on */
 
-/* The scripts make a new view of the memory for each access. */
+/* Nothing needs to be done when the memory grows, because the scripts make a new view of it for
+ * each access. */
 void emscripten_notify_memory_growth(size_t)
 {
 }
 
-#if __clang_major__ > 14 /* Debian 13's emscripten has other names for these two */
+/* Debian 13's emscripten has other names for stackSave() and stackRestore(). */
+#if __clang_major__ > 14
 uintptr_t emscripten_stack_get_current(void);
 void _emscripten_stack_restore(uintptr_t pointer);
 
@@ -139,7 +142,7 @@ void stackRestore(uintptr_t pointer)
 }
 #endif
 
-/* ---- defects ---- */
+/* ---- failed assertions and aborts ---- */
 
 void __assert_fail(const char *condition, const char *file, int line, const char *)
 {

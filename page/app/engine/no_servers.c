@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Remote keepers in a build without network code: the app page and safelight.exe. They count as
- * away, so a production that has some stays usable with its folders.
+ * Stubs for remote keepers in the builds without network code: the app page and safelight.exe.
+ * Remote keepers count as unreachable, so a production that has some can still use its folder
+ * keepers.
  */
 #include "no_servers.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a build that links no_servers.c must define.
+ * Declares the function that a build must define if it links no_servers.c.
  */
 #pragma once
 

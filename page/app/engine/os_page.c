@@ -16,9 +16,9 @@
 #define CALL(call, a, b, c)                                                                        \
     ((int)page_call(call, (intptr_t)(a), (intptr_t)(b), (intptr_t)(c), 0, 0))
 #define CURRENT_OFFSET (-1)
-#define PATH_BYTES     8192 /* as in file_calls.js */
+#define PATH_BYTES     8192 /* This must match file_calls.js. */
 
-/* As in file_calls.js. */
+/* These open flags and file types must match those in file_calls.js. */
 enum { CREATE = 1, EXCLUSIVE = 2, TRUNCATE = 4, FOLDER = 8, UNNAMED = 16, WRITE = 32 };
 enum { BENEATH = 64, ONE_DEVICE = 128 };
 enum { IS_FILE = 1, IS_FOLDER = 2, IS_PIPE = 3 };
@@ -84,7 +84,8 @@ static ssize_t page_write(void *self, int fd, const void *from, size_t count)
     return page_pwritev(self, fd, &(struct iovec){ (void *)from, count }, 1, CURRENT_OFFSET);
 }
 
-/* Hands the file to the operating system. A browser cannot make it durable. */
+/* Only passes the file's data to the operating system. A browser cannot force the data onto the
+ * disk. */
 static int page_sync(void *, int fd)
 {
     return CALL(CALL_SYNC, fd, 0, 0);
@@ -184,11 +185,12 @@ static int page_wait_ready(void *, int fd, bool to_write, unsigned ms)
     return (int)page_call(CALL_READY, fd, to_write, 0, 0, ms == SL_OS_NO_TIMEOUT ? -1.0 : ms);
 }
 
-/* ---- what a browser knows nothing of ---- */
+/* ---- operations that a browser does not support ---- */
 
 /* clang-format off */
 
-/* As on FAT, these succeed and change nothing; sl_os_space.in_browser tells callers so. */
+/* Setting permissions and times succeeds but changes nothing, as on FAT. Callers learn this from
+ * sl_os_space.in_browser. */
 static int page_fchmod(void *, int, mode_t) { return 0; }
 static int page_futimens(void *, int, const struct timespec[2]) { return 0; }
 static void page_write_back(void *, int, off_t, size_t) {}
@@ -203,7 +205,7 @@ static int page_identify_medium(void *, int, struct sl_os_medium *)
 static size_t page_list_removable(void *, struct sl_os_removable *, size_t) { return 0; }
 static uint64_t page_suspended_ns(void *) { return 0; }
 
-/* There are no other programs, no terminal and no core dumps. */
+/* A page has no other programs, no terminal and no core dumps. */
 static int page_run_program(void *, const char *const *, struct sl_buf *)
     { return fail_with_errno(ENOENT); }
 static int page_start_child(void *, const struct sl_os_start_args *, struct sl_os_child *)
@@ -218,7 +220,7 @@ static int page_disable_dumps(void *) { return 0; }
 
 static int page_disk_names(void *, int, char ret[SL_OS_DISK_TEXT])
 {
-    ret[0] = '\0'; /* unknown */
+    ret[0] = '\0'; /* An empty name means that the disk is unknown. */
     return 0;
 }
 

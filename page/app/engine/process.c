@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Makes a worker look like a process: starts main(), and delivers a screen's Stop as Ctrl-C.
+ * Makes a web worker behave like a process: starts main(), and delivers a click on the Stop button
+ * as SIGINT (Ctrl-C).
  */
 #include <errno.h>
 #include <jansson.h>
@@ -12,7 +13,7 @@
 
 int main(int argc, char **argv);
 
-/* `arguments` holds `count` strings, one after the other. */
+/* Runs main(). `arguments` holds `count` NUL-terminated strings, one after the other. */
 EXPORT(page_main) int page_main(char *arguments, int count)
 {
     char **argv = calloc((size_t)count + 1, sizeof *argv);
@@ -22,7 +23,8 @@ EXPORT(page_main) int page_main(char *arguments, int count)
         host_crash("out of memory");
     for (int i = 0; i < count; i++, arguments += strlen(arguments) + 1)
         argv[i] = arguments;
-    host_random(&seed, sizeof seed); /* jansson finds no source of its own here */
+    /* The JSON library, jansson, cannot find random bytes for its hash seed in a browser. */
+    host_random(&seed, sizeof seed);
     json_object_seed(seed);
     const int status = main(count, argv);
     free(argv);
@@ -57,7 +59,8 @@ int raise(int)
     host_crash("the command raised a signal");
 }
 
-/* Runs as a thread of its own. A Stop that comes before the handler is installed waits for it. */
+/* Delivers SIGINT, in a thread of its own. If the user clicks Stop before the command has installed
+ * a handler, this waits for the handler. */
 EXPORT(page_interrupt) void page_interrupt(void)
 {
     while (sigint_handler == SIG_DFL)

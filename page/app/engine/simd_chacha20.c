@@ -10,10 +10,10 @@
 #include <wasm_simd128.h>
 
 #define STEP_BYTES    256u
-#define COUNTER_INDEX 12 /* the word of the state that counts blocks */
+#define COUNTER_INDEX 12 /* This word of the ChaCha20 state is the block counter. */
 #define INLINE        static inline __attribute__((always_inline))
 
-/* One word of the state, in each of four blocks. */
+/* A vector holds the same 32-bit word of the state for each of four blocks. */
 typedef uint32_t u32x4 __attribute__((vector_size(16), aligned(1), may_alias));
 
 INLINE u32x4 rotate_left(u32x4 v, int bits)
@@ -35,7 +35,8 @@ INLINE void quarter_round(u32x4 x[16], int a, int b, int c, int d)
     x[b] = rotate_left(x[b] ^ x[c], 7);
 }
 
-/* Transposes four words of four blocks, and adds them to the text. A block is four vectors. */
+/* Transposes four keystream words of four blocks, and XORs them with the input. One block is as
+ * long as four vectors. */
 INLINE void xor_keystream(const u32x4 x[4], const u32x4 *in, u32x4 *out)
 {
     const u32x4 low01 = __builtin_shufflevector(x[0], x[1], 0, 4, 1, 5);

@@ -7,8 +7,8 @@
 #include <stddef.h>
 #include <wasm_simd128.h>
 
-/* For each factor, ec_init_tables() writes its products with the 16 values of a byte's low half,
- * and then with those of its high half. */
+/* For each coefficient, ec_init_tables() writes its products with the 16 values of a byte's low
+ * four bits, and then with those of the high four bits. */
 #define TABLE_BYTES 32
 
 static v128_t gf_multiply_vector(const unsigned char *table, v128_t in)

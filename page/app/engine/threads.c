@@ -21,7 +21,8 @@ IMPORT(wake) void host_wake(const void *address);
 uintptr_t stackSave(void);
 void stackRestore(uintptr_t pointer);
 
-/* All threads share the stack pointer and errno, so each one puts its own back. */
+/* All threads share the stack pointer and errno, so each thread restores its own values when it
+ * resumes. */
 __attribute__((noinline)) double page_call(enum page_call call, intptr_t a, intptr_t b, intptr_t c,
                                            intptr_t d, double number)
 {
@@ -34,7 +35,7 @@ __attribute__((noinline)) double page_call(enum page_call call, intptr_t a, intp
     return result < 0 ? -1 : result;
 }
 
-/* Until host_wake(address), or for `ms`. */
+/* Suspends this thread until another one calls host_wake(address), or until `ms` have passed. */
 static void sleep_until_woken(const void *address, double ms)
 {
     (void)page_call(CALL_SLEEP, (intptr_t)address, 0, 0, 0, ms);
@@ -152,7 +153,7 @@ int pthread_cond_broadcast(pthread_cond_t *condition)
     return 0;
 }
 
-/* POSIX allows waking more than one. */
+/* POSIX allows pthread_cond_signal() to wake more than one thread. */
 int pthread_cond_signal(pthread_cond_t *condition)
 {
     return pthread_cond_broadcast(condition);
@@ -163,7 +164,7 @@ int pthread_condattr_setclock(pthread_condattr_t *, clockid_t clock)
     return clock == CLOCK_MONOTONIC ? 0 : EINVAL;
 }
 
-/* ---- objects without state, and priorities, which a page lacks ---- */
+/* ---- stubs for objects that need no state, and for thread priorities ---- */
 
 /* clang-format off */
 int pthread_attr_init(pthread_attr_t *) { return 0; }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the app page cannot do, because it has no network, no other programs and no OpenSSL. Each
- * of these fails with an error that says so. tools/modules.txt lists the files that they replace.
+ * Stubs for the features that the app page lacks, because it has no network, no other programs and
+ * no OpenSSL. Each stub fails with an error that says so. tools/modules.txt lists the files that
+ * the stubs replace.
  */
 #include "base/message.h"
 #include "cli/cmd.h"
@@ -37,7 +38,7 @@ UNAVAILABLE_COMMAND(rehearse)
 UNAVAILABLE_COMMAND(testimony)
 UNAVAILABLE_COMMAND(web)
 
-/* ---- keepers on servers: they count as away ---- */
+/* ---- remote keepers, which count as unreachable ---- */
 
 sl_rc sl_no_servers_fail(sl_rc rc, struct sl_err *err)
 {
@@ -45,7 +46,7 @@ sl_rc sl_no_servers_fail(sl_rc rc, struct sl_err *err)
     return rc == SL_E_REFUSED ? sl_fail_kind(err, rc, "not-in-browser") : rc;
 }
 
-/* ---- advice for Debian, which nobody can follow in a browser ---- */
+/* ---- the sandbox for FFmpeg, whose usual advice applies only to Debian ---- */
 
 enum sl_media_sandbox_status sl_media_sandbox_check(const struct sl_os *)
 {
@@ -57,7 +58,8 @@ const char *sl_media_sandbox_status_text(enum sl_media_sandbox_status)
     return "a page in a browser cannot run FFmpeg";
 }
 
-/* No page can ever lock memory, so this is no warning. The threat model says it too. */
+/* No browser page can ever lock memory, so this is reported as information and not as a warning.
+ * The threat model also states this limit. */
 void sl_warn_unlocked(struct sl *sl)
 {
     static bool reported;
@@ -67,12 +69,13 @@ void sl_warn_unlocked(struct sl *sl)
     reported = reported || !sl_secret_memory_is_locked();
 }
 
-/* ---- what meson fills in for the installed program ---- */
+/* ---- constants that Meson generates for the installed program ---- */
 
 const char sl_cli_build_text[] = "app page";
 const char sl_cli_locale_dir[] = "/";
 
-/* The commands that write the other pages say that this build has none. */
+/* The embedded HTML pages are empty, so the commands that write them report that this build lacks
+ * them. */
 const char sl_trustee_page[] = "", sl_voice_page_head[] = "", sl_voice_page_tail[] = "",
            sl_letter_page_head[] = "", sl_letter_page_tail[] = "", sl_tell_page_head[] = "",
            sl_tell_page_tail[] = "", sl_app_page_text[] = "";
