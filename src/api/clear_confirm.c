@@ -12,7 +12,7 @@
 #include "base/message.h"
 #include "context/production.h"
 
-/* ---- before an offload ---- */
+/* ---- Confirmation before an offload ---- */
 
 static struct sl_clear_args make_clear_args(struct sl *sl, const struct sl_reporter *reporter,
                                             const char *card, const char *roll)
@@ -22,7 +22,8 @@ static struct sl_clear_args make_clear_args(struct sl *sl, const struct sl_repor
     };
 }
 
-/* What keeps the card from being read its offload tells better. */
+/* Decides whether the card can be overwritten, and asks the user. An unreadable card is not an
+ * error here, because its offload reports the cause more precisely. */
 static sl_rc confirm_card(struct sl *sl, const struct sl_offload *job, const struct sl_queued *card,
                           struct sl_clear_consent *ret, struct sl_err *err)
 {
@@ -70,7 +71,7 @@ sl_rc sl_clear_confirm_cards(struct sl *sl, const struct sl_offload *job,
     return rc;
 }
 
-/* ---- without one ---- */
+/* ---- Clearing without an offload ---- */
 
 struct card_snapshots {
     struct sl_clear_snapshot before, after;
@@ -112,6 +113,7 @@ static sl_rc clear_empty_card(const struct sl_clear_args *args, struct card_snap
     return sl_fail_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
 }
 
+/* Finishes an interrupted clearing: overwrites a card that has no files left. */
 sl_rc sl_clear_rest(struct sl *sl, const char *card, sl_clear_ask *ask, void *ctx,
                     struct sl_cleared *ret, struct sl_err *err)
 {

@@ -54,7 +54,8 @@ static void find_texts_of_kind(struct file_scan *scan, enum sl_armor_text_kind k
     }
 }
 
-/* The content is encrypted, so only the header can tell these apart. */
+/* The content of an age file is encrypted, so its kind is inferred from the header, which shows
+ * whether it needs a passphrase or a key. */
 static void report_age_file(struct file_scan *scan, struct sl_view file,
                             const char *kind_if_passphrase, const char *kind_if_key)
 {
@@ -69,7 +70,8 @@ static void report_age_file(struct file_scan *scan, struct sl_view file,
         scan->damaged = true;
 }
 
-/* Only the first counts: a key file has its invitation behind it. */
+/* Only the first armored block is reported, because a trustee's key file has its invitation as a
+ * second block. */
 static void find_armored_age_file(struct file_scan *scan)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(scan->file.len));

@@ -12,9 +12,9 @@
 #include "keepd/keepd.h"
 #include "net/net.h"
 
-#define DEFAULT_NAMES_MAX 1000u /* "film-1000" is no name that anybody wants */
+#define DEFAULT_NAMES_MAX 1000u /* The default names of invitations end at "film-1000". */
 
-/* ---- inviting ---- */
+/* ---- Creating invitations ---- */
 
 void sl_keep_invited_clear(struct sl_keep_invited *invitation)
 {
@@ -37,7 +37,8 @@ static sl_rc check_address(const char *address, struct sl_err *err)
     return SL_OK;
 }
 
-/* The first name that is free, where the owner gave none. */
+/* If the server's owner gave no name, the invitation gets the first free one of "film", "film-2"
+ * and so on. */
 static sl_rc create_invitation(struct sl *sl, const struct sl_keep_invite *job,
                                struct sl_keep_invited *ret, struct sl_keepd_invite_result *created,
                                struct sl_err *err)
@@ -74,6 +75,8 @@ sl_rc sl_keep_invite_one(struct sl *sl, const struct sl_keep_invite *job,
     return SL_OK;
 }
 
+/* Passes the invitation's text, which is its URL and its secret credentials, to the callback in
+ * pieces. */
 void sl_keep_invited_line(const struct sl_keep_invited *invitation,
                           void (*callback)(void *ctx, const void *bytes, size_t count), void *ctx)
 {
@@ -85,7 +88,7 @@ void sl_keep_invited_line(const struct sl_keep_invited *invitation,
     callback(ctx, credentials.at, credentials.len);
 }
 
-/* ---- looking, revoking ---- */
+/* ---- Listing, revoking and renewing invitations ---- */
 
 struct list_context {
     sl_keep_each_line *callback;
@@ -126,6 +129,7 @@ sl_rc sl_keep_list_all(struct sl *sl, const char *root, sl_keep_each_line *callb
 
 _Static_assert(SL_KEEP_PAGE_ROOM == SL_KEEPD_PAGE_URL_TEXT, "room for the address of the page");
 
+/* Returns the secret address of the server's status page. */
 sl_rc sl_keep_page(struct sl *sl, const char *root, char ret[SL_KEEP_PAGE_ROOM], struct sl_err *err)
 {
     SL_TRY(require_root_folder(root, err));

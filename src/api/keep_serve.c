@@ -38,8 +38,8 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
         sl_log(sl, SL_SAY_WARNING,
                _("the keeper's folder is on a RAM disk: a power cut will erase everything in it"));
 
-    /* The words of a service end up in the system's log: there the command is named that shows the
-     * page. */
+    /* A service's output goes to the system log, which must not contain the secret address. In that
+     * case, print only the command that shows the address. */
     if (job->show_page) {
         SL_TRY(sl_keepd_get_page_url(sl->os, job->root, page_url, err));
         sl_log(sl, SL_SAY_INFO,
@@ -54,7 +54,7 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
                  "page --root DIR"));
     }
 
-    /* Until somebody stops it. */
+    /* The server runs until the user or the system stops it. */
     uint64_t reported_errors = state.disk_errors;
     while (sl_check_cancelled(sl, NULL) == SL_OK) {
         sl->os->sleep_ms(sl->os->self, TICK_MS);

@@ -22,9 +22,10 @@
 #include "reporting/report.h"
 #include "transfer/spool.h"
 
-/* ---- what an offload goes to ---- */
+/* ---- The destination of an offload ---- */
 
-/* Who is lost for good is left out of every run. */
+/* Returns a bit mask of the keepers that --without names. Keepers marked as lost are always
+ * included in the mask. */
 static sl_rc get_excluded_keepers(const struct sl_vault *v, const struct sl_offload *job,
                                   uint32_t *ret, struct sl_err *err)
 {
@@ -37,8 +38,8 @@ static sl_rc get_excluded_keepers(const struct sl_vault *v, const struct sl_offl
     return SL_OK;
 }
 
-/* An offload that does not depend on the journal only looks for changes. If the key has no known
- * copy, nobody else should have made any, so it does not wait for a server. */
+/* An offload that does not depend on the journal only checks it for changes. If the key has no
+ * known copy, nobody else should have made any, so the offload does not wait for a server. */
 static enum sl_production_read_mode choose_journal_read_mode(const struct sl_production *prod)
 {
     if (!sl_vault_holds_locker_keys(prod->vault))
@@ -47,8 +48,9 @@ static enum sl_production_read_mode choose_journal_read_mode(const struct sl_pro
                                                                              : SL_READ_CHANGES;
 }
 
-/* Footage that is sealed to a key which nobody can put together is lost with the card, and nobody
- * looks for what a revoked key wrote. Kits cannot ask: who makes one is asked then. */
+/* Returns why the footage might be unusable later, or NULL or "" if there is no such risk. Footage
+ * is lost with its card if too few trustees can unlock the locker, and rolls from a revoked key are
+ * ignored. A kit cannot check this, so the check runs when the kit is created. */
 static const char *describe_access_risk(const struct sl_production_state *state, int locker)
 {
     const struct sl_vault *v = state->prod->vault;
@@ -90,8 +92,8 @@ static sl_rc choose_locker(struct sl *sl, struct sl_production *prod, const char
     return SL_OK;
 }
 
-/* Fill in all but card and roll; *ret borrows from *open, which the caller clears, also after a
- * failure. */
+/* Fills in all arguments except the card and the roll. *ret borrows from the opened production,
+ * which the caller clears even after a failure. */
 static sl_rc prepare_offload_args(struct sl *sl, const struct sl_offload *job,
                                   struct sl_production *prod, struct sl_offload_args *ret,
                                   struct sl_err *err)
@@ -114,7 +116,8 @@ static sl_rc prepare_offload_args(struct sl *sl, const struct sl_offload *job,
                                      .unplugged = job->unplugged };
     if (job->unplugged != NULL)
         *job->unplugged = (struct sl_unplugged){ 0 };
-    if (job->unplug != NULL && (job->clear || job->proxies)) /* PAGE-9 */
+    /* A guided offload never overwrites the card (PAGE-9). */
+    if (job->unplug != NULL && (job->clear || job->proxies))
         return sl_fail(err, SL_E_USAGE, _("--unplug cannot be used with --clear or --proxies"));
     SL_TRY(sl_production_open(sl, &job->at, prod, err));
     if (prod->vault->role == SL_ROLE_TRUSTEE)
@@ -124,7 +127,7 @@ static sl_rc prepare_offload_args(struct sl *sl, const struct sl_offload *job,
     SL_TRY(choose_locker(sl, prod, job->locker, ret, err));
     SL_TRY(get_excluded_keepers(prod->vault, job, &ret->without, err));
     ret->key_in_memory = sl_copies_is_only_key_in_ram(prod->home, prod->vault);
-    if (job->dry_run) /* a real run gives it as a reason */
+    if (job->dry_run) /* A real run reports this problem in its verdict instead. */
         sl_copies_warn_if_key_in_ram(sl, prod->home, prod->vault);
     ret->reporter = &prod->reporter;
     ret->home = prod->home;
@@ -164,6 +167,7 @@ sl_rc sl_offload_card(struct sl *sl, const struct sl_offload *job, struct sl_ver
                : sl_note(err, rc, _("offloading '%s'"), sl_printable(job->card).text);
 }
 
+/* Deletes the saved state of an unfinished roll, so that its offload is not resumed. */
 sl_rc sl_offload_forget(struct sl *sl, const struct sl_home_at *at, const char *roll, bool dry_run,
                         unsigned *dropped, struct sl_err *err)
 {
@@ -178,9 +182,10 @@ sl_rc sl_offload_forget(struct sl *sl, const struct sl_home_at *at, const char *
     return SL_OK;
 }
 
-/* ---- before anything begins ---- */
+/* ---- Checks before the queue starts ---- */
 
-/* Which folder it is, whatever its path; false: it cannot be said, and its turn will tell why. */
+/* Gets the device and inode, which identify a folder under any path. Returns false on an error,
+ * which the card's own offload reports later. */
 static bool stat_folder(const struct sl_os *os, const char *card, struct stat *ret)
 {
     SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, card, O_PATH | O_DIRECTORY, 0, 0) };
@@ -216,7 +221,7 @@ static sl_rc validate_queue(const struct sl_os *os, const struct sl_queued *card
     return SL_OK;
 }
 
-/* ---- one after the other ---- */
+/* ---- Offloading one card of a queue ---- */
 
 static unsigned error_severity(sl_rc rc)
 {
@@ -244,20 +249,23 @@ static void offload_queued_card(struct sl *sl, struct sl_offload_args *args,
         return;
     }
     sl_rc rc = sl_report_run_offload(sl, args, verdict, outcome);
+    /* The offload succeeded, so discard any error from which it recovered. */
     if (rc == SL_OK)
-        *outcome = (struct sl_err){ 0 }; /* what went wrong on the way was cured */
+        *outcome = (struct sl_err){ 0 };
     else if (verdict->sentence[0] == '\0')
         (void)sl_note(outcome, rc, _("offloading '%s'"), sl_printable(card->card).text);
 }
 
-/* ---- what safe rolls left here, until somebody has heard of them ---- */
+/* ---- Local state of safe rolls, kept until the user has the verdict ---- */
 
 struct sl_offload_cleanup {
     struct sl_production prod;
-    struct sl_state_slot **states;      /* room for one of each card; NULL: it was not safe */
-    struct sl_proxy_roll **proxy_rolls; /* likewise; NULL: it has no proxy clips */
+    struct sl_state_slot **states;      /* one for each card; NULL if the card was not safe */
+    struct sl_proxy_roll **proxy_rolls; /* one for each card; NULL if the card has no proxy clips */
     size_t count;
-    bool cancelled; /* before every card was safe: the user will probably repeat the command */
+    /* The user stopped the queue before every card was safe, and will probably repeat the
+     * command. */
+    bool cancelled;
 };
 
 static void sl_offload_cleanup_free(struct sl_offload_cleanup *pending)
@@ -290,8 +298,9 @@ static sl_rc sl_offload_cleanup_new(size_t count, struct sl_offload_cleanup **re
     return SL_OK;
 }
 
-/* A caller that waits for the exit code does not have the verdict yet. So everything that waits for
- * the disk comes first, while a repeated command still finds the states. */
+/* Deletes the local state of the safe rolls. A caller that waits for the exit code does not have
+ * the verdict yet. Slow disk operations therefore come first, while a repeated command can still
+ * find the states. */
 void sl_offload_done(struct sl *sl)
 {
     SL_AUTO_FREE(offload_cleanup) *pending = SL_TAKE(sl->offload_cleanup);
@@ -318,16 +327,18 @@ void sl_offload_done(struct sl *sl)
         (void)sl_spool_delete_unneeded(spool, NULL);
 }
 
-/* ---- several, one after the other ---- */
+/* ---- Reporting on the cards of a queue ---- */
 
-/* Under which other names they were begun here; whoever is told may change those in the queue. */
+/* Reports each card that has an interrupted offload under another roll name. The callback may
+ * change the names in the queue, so the queue is validated again. */
 static sl_rc report_interrupted_rolls(struct sl_offload_args *args, const struct sl_offload *job,
                                       const struct sl_queued *cards, size_t count, void *ctx,
                                       struct sl_err *err)
 {
     char name[SL_ALIAS_MAX + 1];
 
-    if (job->begun == NULL || job->dry_run) /* looking for it may make a folder */
+    /* A dry run skips the search, because it may create a folder. */
+    if (job->begun == NULL || job->dry_run)
         return SL_OK;
     for (size_t i = 0; i < count; i++) {
         args->card = cards[i].card;
@@ -339,7 +350,8 @@ static sl_rc report_interrupted_rolls(struct sl_offload_args *args, const struct
     return validate_queue(args->os, cards, count, err);
 }
 
-/* Whoever shares a disk with a later card is told of when that is read; so is who comes after. */
+/* Reports verdicts in queue order. If a card is on the same disk as a later card, its verdict and
+ * all following ones wait until that later card has been read. */
 static sl_rc report_ready_verdicts(struct sl_card_result *results, size_t count, size_t read_count,
                                    size_t *reported_count, sl_queue_each *callback, void *ctx,
                                    struct sl_err *err)
@@ -353,7 +365,7 @@ static sl_rc report_ready_verdicts(struct sl_card_result *results, size_t count,
     return SL_OK;
 }
 
-/* ---- their small copies ---- */
+/* ---- Proxy clips, and running the queue ---- */
 
 static sl_rc send_existing_proxies(const struct sl_offload *job, struct sl_offload_args *args,
                                    const struct sl_queued *card, struct sl_proxy_roll **ret,
@@ -361,7 +373,8 @@ static sl_rc send_existing_proxies(const struct sl_offload *job, struct sl_offlo
 {
     args->card = card->card;
     args->roll = card->roll;
-    if (args->unplug != NULL) /* proxy clips go first only for the sake of a server */
+    /* A guided offload skips this step: sending proxy clips first helps only with a server. */
+    if (args->unplug != NULL)
         return SL_OK;
     SL_TRY(sl_proxy_roll_new(args, job->proxies, ret, err));
     if (*ret != NULL)
@@ -369,7 +382,8 @@ static sl_rc send_existing_proxies(const struct sl_offload *job, struct sl_offlo
     return SL_OK;
 }
 
-/* Every verdict is spoken, and nothing changes it any more. */
+/* Generates the missing proxy clips. All verdicts have been reported by now, and nothing here
+ * changes them. */
 static void finish_proxy_rolls(struct sl_proxy_roll **proxy_rolls,
                                const struct sl_card_result *results, size_t count)
 {
@@ -411,7 +425,7 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
     return rc;
 }
 
-/* The gravest failure is the queue's. */
+/* The queue's result is the most severe failure of any of its cards. */
 static sl_rc summarize_queue_result(const struct sl_card_result *results, size_t count,
                                     struct sl_err *err)
 {
@@ -431,7 +445,8 @@ static sl_rc summarize_queue_result(const struct sl_card_result *results, size_t
                    failed_count, count);
 }
 
-/* Whoever hears the order formats all cards of the queue, and what lies on any of them. */
+/* One verdict line covers the whole queue. The user will then format every card, so data stored on
+ * any of them will be erased. */
 static sl_rc locate_queued_cards(const struct sl_queued *cards, size_t count,
                                  struct sl_offload_args *args, struct sl_domain_card **ret,
                                  struct sl_err *err)
@@ -463,7 +478,8 @@ sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct
     for (size_t i = 0; i < count; i++)
         SL_TRY(sl_report_check_destination(sl, &args, cards[i].card, err));
     SL_TRY(report_interrupted_rolls(&args, job, cards, count, ctx, err));
-    if (count > 1) /* a question would hold up the cards behind it */
+    /* Do not offer to clear a card, because the question would delay the cards after it. */
+    if (count > 1)
         args.clear_ask = NULL;
     SL_TRY(sl_clear_confirm_cards(sl, job, cards, count, &consents, err));
     sl_rc rc = locate_queued_cards(cards, count, &args, &locations, err);
@@ -480,7 +496,7 @@ sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct
     if (rc == SL_OK)
         rc = summarize_queue_result(results, count, err);
     if (defer_cleanup) {
-        sl_offload_done(sl); /* of an earlier queue */
+        sl_offload_done(sl); /* Finish any cleanup that an earlier queue left pending. */
         pending->cancelled = rc == SL_E_CANCELLED;
         sl->offload_cleanup = SL_TAKE(pending);
     }

@@ -16,8 +16,9 @@
 #include "transfer/findings.h"
 #include "transfer/upload.h"
 
-/* Two runs would read everything twice, and use up two names for each damaged entry. A home that
- * cannot be written still repairs, and warns when it cannot save its findings. */
+/* Two concurrent repairs would read everything twice, and use up two object names for each damaged
+ * entry. A read-only key folder repairs without the lock, and warns when it cannot save its
+ * findings. */
 static sl_rc lock_out_other_repairs(const struct sl_production *prod, struct sl_seen_folder *lock,
                                     struct sl_err *err)
 {
@@ -32,8 +33,8 @@ static sl_rc lock_out_other_repairs(const struct sl_production *prod, struct sl_
                         "repair-running");
 }
 
-/* An old disk may turn up. A roll that is whole again must count again, or its next damage would
- * go unreported. */
+/* A roll that was given up as lost may become complete again, for example when an old disk is
+ * found. It must then count in the health again, or new damage to it would not be reported. */
 static sl_rc reinstate_recovered_rolls(struct sl *sl, const struct sl_survey *survey,
                                        struct sl_err *err)
 {
@@ -58,7 +59,8 @@ static sl_rc reinstate_recovered_rolls(struct sl *sl, const struct sl_survey *su
     return SL_OK;
 }
 
-/* Likewise, entries that have come back must not hide the loss of others. */
+/* Lowers the number of entries given up as lost when some are readable again. Otherwise that number
+ * would hide the loss of other entries. */
 static sl_rc reinstate_recovered_entries(const struct sl_survey *survey, struct sl_err *err)
 {
     struct sl_findings *findings = survey->journal->findings;
@@ -70,7 +72,7 @@ static sl_rc reinstate_recovered_entries(const struct sl_survey *survey, struct 
     return SL_OK;
 }
 
-/* Returns the reachable keepers for which the spool has anything. */
+/* Returns a bit mask of the reachable keepers for which data waits in the spool. */
 static sl_rc find_keepers_with_spooled_data(const struct sl_production *prod,
                                             const struct sl_journal *j, uint32_t *ret,
                                             struct sl_err *err)
@@ -78,7 +80,7 @@ static sl_rc find_keepers_with_spooled_data(const struct sl_production *prod,
     SL_AUTO_FREE(spool) *spool = NULL;
 
     *ret = 0;
-    /* see lock_out_other_repairs() */
+    /* A read-only key folder may fail to open its spool, and must still repair. */
     if (sl_spool_open(prod->home, prod->vault, &spool, NULL) != SL_OK)
         return SL_OK;
     SL_TRY(sl_survey_find_spooled_keepers(spool, prod->vault, ret, err));
@@ -89,8 +91,8 @@ static sl_rc find_keepers_with_spooled_data(const struct sl_production *prod,
     return SL_OK;
 }
 
-/* REPAIR-1: the spool may have the only copy of a shard, and its copies need no confirmation. The
- * journal is loaded again afterwards, because the spool holds entries too. */
+/* The spool is sent first (REPAIR-1): it may have the only copy of a shard, and its copies need no
+ * confirmation. The journal is loaded again afterwards, because the spool holds entries too. */
 static sl_rc send_spool(struct sl *sl, const struct sl_repair *job, struct sl_production *prod,
                         struct sl_journal **j, struct sl_repaired *ret, struct sl_err *err)
 {
@@ -111,14 +113,16 @@ static sl_rc send_spool(struct sl *sl, const struct sl_repair *job, struct sl_pr
     sl_journal_free(SL_TAKE(*j));
     const sl_rc rc = sl_upload_spooled_objects(&args, &sent, &cause);
     SL_TRY(sl_check_cancelled(sl, err));
-    if (rc != SL_OK) /* REPAIR-9 */
+    /* A failure at one keeper must not stop the repair of the others (REPAIR-9). */
+    if (rc != SL_OK)
         sl_log(sl, SL_SAY_WARNING,
                _("the data that waits in this key folder could not be sent: %s"), cause.text);
     ret->sent_objects = sent.objects;
     return sl_production_load_journal_within(sl, prod, false, SL_TIMEOUT_INTERACTIVE, j, err);
 }
 
-/* REPAIR-11: another repair would meet the same obstacles, so `status` has to know them. */
+/* Saves why each keeper could not be repaired. Another repair would fail in the same way, so
+ * `status` needs the reason for its advice (REPAIR-11). */
 static sl_rc record_obstacles(const struct sl_production *prod, const struct sl_journal *j,
                               struct sl_repaired *result, struct sl_err *err)
 {
@@ -177,7 +181,8 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     if (!job->dry_run && prod.vault->journal_identity != NULL)
         SL_TRY(lock_out_other_repairs(&prod, &lock, err));
-    /* Not sl_production_load_journal(), which forwards entries without comparing their copies. */
+    /* Do not use sl_production_load_journal() here: it copies entries between keepers without
+     * comparing their copies first. */
     SL_TRY(sl_production_load_journal_within(sl, &prod, false, SL_TIMEOUT_INTERACTIVE, &j, err));
     if (!job->dry_run)
         SL_TRY(send_spool(sl, job, &prod, &j, ret, err));

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight repair --lost` and `--lost-entries`: take a roll, or journal entries, that are beyond
- * repair out of this home's health, so that they do not hide the state of the rest for ever.
+ * `safelight repair --lost` and `--lost-entries`: exclude a roll, or journal entries, that cannot
+ * be repaired from the health that this key folder reports. Otherwise they would hide the state of
+ * the other data for ever.
  */
 #include <stdio.h>
 #include <string.h>
@@ -40,7 +41,9 @@ static sl_rc find_unrepairable_roll(const struct sl_survey *survey, const char *
                            _("several damaged rolls are called '%s'\n"
                              "  give the number of one of them: %s or %s"),
                            sl_printable(roll_name).text, ret->number, roll.number);
-        if (all_given_up) /* of several with one number, each run takes the next */
+        /* If several rolls share one number, each run chooses the first that is not yet given
+         * up. */
+        if (all_given_up)
             *ret = roll;
         all_given_up &= health.given_up;
     }

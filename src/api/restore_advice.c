@@ -29,7 +29,7 @@ static bool format_unreachable_keepers(const struct sl_restored *result, char *r
     return ret[0] != '\0';
 }
 
-/* The largest number of packs that `need` keepers each list. */
+/* Returns the largest number N such that at least `need` keepers each list N shards of the roll. */
 static uint64_t count_restorable_packs(const uint64_t shard_counts[SL_KEEPERS_MAX], unsigned need)
 {
     uint64_t max = 0;
@@ -69,8 +69,9 @@ static void explain_missing_shards(const struct sl_production *prod, const struc
     if (count_keepers(complete) >= need ||
         count_keepers(complete | (incomplete & ~verified)) < need)
         return;
-    /* A keeper that has the last part may have had the shards too. And if this key folder spooled
-     * the missing shards, the restore would have found them unless they were sent. */
+    /* Find the keepers that may once have had the shards. One that has the roll's last part may
+     * have had them. If this key folder spooled the missing shards, they were sent, because the
+     * restore would otherwise have found them in the spool. */
     const uint32_t maybe_uploaded =
         verified | local.pending | sl_journal_roll_part(j, roll, roll->part_count - 1).held_by;
     if (unreachable != 0 || count_keepers(verified) >= need || (incomplete & maybe_uploaded) != 0)

@@ -12,7 +12,8 @@
 #include "base/message.h"
 #include "home/state.h"
 
-/* What cannot be asked has no mates here; its offload tells why. */
+/* A card whose partitions cannot be listed is treated as having no siblings. Its own offload
+ * reports the error. */
 static sl_rc list_disk_partitions(const struct sl_os *os, struct sl_card_result *result,
                                   struct sl_err *err)
 {
@@ -28,8 +29,8 @@ static sl_rc list_disk_partitions(const struct sl_os *os, struct sl_card_result 
     return SL_OK;
 }
 
-/* The partition of `card` on which the other card lies, or NULL. Two folders of one partition are
- * no mates: one lies beside the other. */
+/* Returns the partition of this card's disk that holds the other card, or NULL. Two folders on the
+ * same partition are not siblings. */
 static const struct sl_os_volume *find_sibling_partition(const struct sl_card_result *card,
                                                          const struct sl_card_result *other)
 {
@@ -114,7 +115,7 @@ void sl_siblings_finish_verdict(struct sl_card_result *results, size_t count, si
     if (result->safe_state != NULL)
         *result->safe_state = SL_TAKE(result->pending_state);
     else
-        /* else the next run looks at this card again */
+        /* If deleting the state fails, the next run merely checks this card again. */
         (void)sl_state_delete(result->pending_state, NULL);
     result->verdict = result->combined_verdict;
     result->outcome = (struct sl_err){ 0 };

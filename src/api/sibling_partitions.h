@@ -23,7 +23,7 @@ struct sl_card_result { /* one card of a queue, and its result */
     struct sl_err outcome;
 };
 
-/* Allocate `count` turns in *ret. The caller frees them, even after a failure. */
+/* Allocate `count` results in *ret. The caller frees them, even after a failure. */
 sl_rc sl_siblings_new_results(const struct sl_os *os, const struct sl_queued *cards, size_t count,
                               struct sl_card_result **ret, struct sl_err *err);
 void sl_siblings_free_results(struct sl_card_result *results, size_t count);
